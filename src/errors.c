@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * errors.c
- *	  Which SQLSTATE a core status has.
+ *	  The SQLSTATE of a core status, and errors that several files raise.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,4 +35,29 @@ cvg_errcode_input(CvgStatus status)
 			break;
 	}
 	return ERRCODE_INTERNAL_ERROR;
+}
+
+void
+cvg_strong_random(void *buf, size_t len)
+{
+	if (!pg_strong_random(buf, len))
+		ereport(ERROR,
+				(errcode(ERRCODE_INTERNAL_ERROR),
+				 errmsg("could not generate random values")));
+}
+
+void
+cvg_report_not_trigger(const char *function)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
+			 errmsg("function converge.%s() can only be called as a trigger", function)));
+}
+
+void
+cvg_report_no_relation(Oid relid)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_UNDEFINED_TABLE),
+			 errmsg("relation with OID %u does not exist", relid)));
 }

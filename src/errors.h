@@ -25,6 +25,8 @@
 #ifndef CVG_ERRORS_H
 #define CVG_ERRORS_H
 
+#include "compat.h"
+
 #include "core/base/base.h"
 
 /* A warning: committed, but not on as many nodes as the session asked for. */
@@ -32,5 +34,12 @@
 
 /* SQLSTATE for a core status that came from text or bytes a user gave. */
 extern int	cvg_errcode_input(CvgStatus status);
+
+/* pg_strong_random(), or ERROR. */
+extern void cvg_strong_random(void *buf, size_t len);
+
+/* Errors that several files raise.  function is a name in schema converge. */
+pg_noreturn extern void cvg_report_not_trigger(const char *function);
+pg_noreturn extern void cvg_report_no_relation(Oid relid);
 
 #endif							/* CVG_ERRORS_H */

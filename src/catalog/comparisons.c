@@ -23,14 +23,14 @@
 bool
 cvg_comparison_is_due(int interval_s)
 {
+	List	   *tables = cvg_registered_tables();
+
 	if (!cvg_table_exists(CVG_T_COMPARISONS))
 		return false;
-	cvg_sql("DELETE FROM converge.comparisons c WHERE NOT EXISTS "
-			"(SELECT FROM " CVG_REPLICATED_TABLES " r WHERE r.relid = c.relid)", "");
-	cvg_sql("DELETE FROM converge.found_differences d WHERE NOT EXISTS "
-			"(SELECT FROM " CVG_REPLICATED_TABLES " r WHERE r.relid = d.relid)", "");
-	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r.relid FROM " CVG_REPLICATED_TABLES " r "
-			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r.relid)", "");
+	cvg_sql("DELETE FROM converge.comparisons WHERE relid <> ALL ($1)", "O", tables);
+	cvg_sql("DELETE FROM converge.found_differences WHERE relid <> ALL ($1)", "O", tables);
+	cvg_sql("INSERT INTO converge.comparisons (relid) SELECT r FROM pg_catalog.unnest($1) r "
+			"WHERE NOT EXISTS (SELECT FROM converge.comparisons c WHERE c.relid = r)", "O", tables);
 	return cvg_sql("SELECT FROM converge.comparisons c WHERE " DUE " LIMIT 1", "i", interval_s) > 0;
 }
 

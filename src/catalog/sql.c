@@ -13,6 +13,7 @@
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "jit/jit.h"
+#include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -67,6 +68,16 @@ get_arg(char type, va_list *ap, Datum *value, char *null)
 				*null = text == NULL ? 'n' : ' ';
 				*value = text == NULL ? (Datum) 0 : CStringGetTextDatum(text);
 				return TEXTOID;
+			}
+		case 'O':
+			{
+				List	   *oids = va_arg(*ap, List *);
+				Datum	   *elements = palloc(sizeof(Datum) * list_length(oids));
+
+				for (int i = 0; i < list_length(oids); i++)
+					elements[i] = ObjectIdGetDatum(list_nth_oid(oids, i));
+				*value = PointerGetDatum(construct_array(elements, list_length(oids), OIDOID, sizeof(Oid), true, TYPALIGN_INT));
+				return OIDARRAYOID;
 			}
 		case 'y':
 			*value = cvg_varlena_copy(*va_arg(*ap, const CvgSlice *));

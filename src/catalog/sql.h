@@ -23,7 +23,8 @@ extern void cvg_sql_end(void);
 /*
  * Run one statement and return how many rows it processed.  types has one
  * letter per argument that follows:
- *	 i int32, l int64, o Oid, b bool, t timestamptz, s text (char *, NULL), y bytea (const CvgSlice *)
+ *	 i int32, l int64, o Oid, b bool, t timestamptz, s text (char *, NULL), y bytea (const CvgSlice *),
+ *	 O oid[] (List * of OIDs)
  * A result is in SPI_tuptable until the next statement.
  */
 extern uint64 cvg_sql(const char *query, const char *types,...);

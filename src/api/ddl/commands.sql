@@ -13,15 +13,7 @@ CREATE TABLE converge.commands (
 COMMENT ON TABLE converge.commands IS 'commands for all nodes: see converge.execute_ddl()';
 COMMENT ON COLUMN converge.commands.role IS 'who issued it';
 COMMENT ON COLUMN converge.commands.settings IS 'what names and constants in it depend on: name=value';
-ALTER TABLE converge.commands ALTER COLUMN _converge SET STORAGE MAIN, ALTER COLUMN _converge SET STATISTICS 0;
-CREATE TRIGGER "~~converge_stamp" BEFORE INSERT OR UPDATE OR DELETE ON converge.commands
-    FOR EACH ROW EXECUTE FUNCTION converge.stamp();
-CREATE TRIGGER "!converge_capture" AFTER INSERT OR UPDATE OR DELETE ON converge.commands
-    FOR EACH ROW EXECUTE FUNCTION converge.capture();
-CREATE TRIGGER "~~converge_truncate" BEFORE TRUNCATE ON converge.commands
-    FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate();
-INSERT INTO converge.replicated (relid, key_index, on_delete, granularity, key_columns)
-    VALUES ('converge.commands'::pg_catalog.regclass, 'converge.commands_pkey'::pg_catalog.regclass, 0, 1, '{1}');
+@replicated_table table=commands keys=1
 
 CREATE TABLE converge.command_results (
     id text PRIMARY KEY,

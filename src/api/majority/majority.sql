@@ -23,13 +23,7 @@ CREATE TABLE converge.guards (
     PRIMARY KEY (table_name, index_name)
 );
 COMMENT ON TABLE converge.guards IS 'indexes whose values one row has, on all nodes: see converge.unique_everywhere()';
-ALTER TABLE converge.guards ALTER COLUMN _converge SET STORAGE MAIN, ALTER COLUMN _converge SET STATISTICS 0;
-CREATE TRIGGER "~~converge_stamp" BEFORE INSERT OR UPDATE OR DELETE ON converge.guards
-    FOR EACH ROW EXECUTE FUNCTION converge.stamp();
-CREATE TRIGGER "!converge_capture" AFTER INSERT OR UPDATE OR DELETE ON converge.guards
-    FOR EACH ROW EXECUTE FUNCTION converge.capture();
-CREATE TRIGGER "~~converge_truncate" BEFORE TRUNCATE ON converge.guards
-    FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate();
+@replicated_table table=guards keys=1,2
 -- Sessions hear of a row that came from another node, too.
 CREATE FUNCTION converge.guards_changed() RETURNS trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'guards_changed';
@@ -37,8 +31,6 @@ COMMENT ON FUNCTION converge.guards_changed() IS 'trigger of converge.guards';
 CREATE TRIGGER guards_changed AFTER INSERT OR UPDATE OR DELETE ON converge.guards
     FOR EACH ROW EXECUTE FUNCTION converge.guards_changed();
 ALTER TABLE converge.guards ENABLE ALWAYS TRIGGER guards_changed;
-INSERT INTO converge.replicated (relid, key_index, on_delete, granularity, key_columns)
-    VALUES ('converge.guards'::pg_catalog.regclass, 'converge.guards_pkey'::pg_catalog.regclass, 0, 1, '{1,2}');
 GRANT SELECT ON converge.guards TO PUBLIC;
 
 CREATE EVENT TRIGGER converge_ddl_indexes ON ddl_command_end

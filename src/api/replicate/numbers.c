@@ -29,6 +29,7 @@
 #include "catalog/objectaccess.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
+#include "errors.h"
 #include "executor/executor.h"
 #include "guc.h"
 #include "log/attach.h"
@@ -65,9 +66,9 @@ static const char sequences_query[] =
 "       quote_ident(tn.nspname) || '.' || quote_ident(t.relname), quote_ident(a.attname),"
 "       a.atttypid IN ('int2'::regtype, 'int4'::regtype, 'int8'::regtype)"
 "  FROM (SELECT sequence, relid, attnum, increment, min, max, certain FROM converge.drawn_sequences"
-"         WHERE relid IN " CVG_REPLICATED_TABLES
+"         WHERE relid = ANY ($2)"
 "        UNION ALL SELECT sequence, NULL, NULL, increment, min, max, false FROM converge.loose_sequences"
-"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid IN " CVG_REPLICATED_TABLES ")) x"
+"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($2))) x"
 "  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
 "  LEFT JOIN pg_class t ON t.oid = x.relid LEFT JOIN pg_namespace tn ON tn.oid = t.relnamespace"
 "  LEFT JOIN pg_attribute a ON a.attrelid = x.relid AND a.attnum = x.attnum"
@@ -91,7 +92,7 @@ typedef struct DrawnSequence
 static List *
 find_sequences(Oid relid, MemoryContext mcxt)
 {
-	uint64		n = cvg_sql(sequences_query, "o", relid);
+	uint64		n = cvg_sql(sequences_query, "oO", relid, cvg_registered_tables());
 	List	   *result = NIL;
 	uint64		i;
 
@@ -449,10 +450,7 @@ CVG_FUNCTION(uuid7)
 	now += (POSTGRES_EPOCH_JDATE - UNIX_EPOCH_JDATE) * USECS_PER_DAY;
 	ms = (uint64) now / 1000;
 	part = (uint32) ((uint64) now % 1000 * 4096 / 1000);
-	if (!pg_strong_random(uuid->data + 8, UUID_LEN - 8))
-		ereport(ERROR,
-				(errcode(ERRCODE_INTERNAL_ERROR),
-				 errmsg("could not generate random values")));
+	cvg_strong_random(uuid->data + 8, UUID_LEN - 8);
 	for (i = 0; i < 6; i++)
 		uuid->data[i] = (unsigned char) (ms >> (40 - 8 * i));
 	uuid->data[6] = 0x70 | part >> 8;

@@ -7,15 +7,7 @@ CREATE TABLE converge.placement (
     _converge converge.row_state
 );
 COMMENT ON TABLE converge.placement IS 'how many nodes answer for each key of a store: see converge.set_copies()';
-ALTER TABLE converge.placement ALTER COLUMN _converge SET STORAGE MAIN, ALTER COLUMN _converge SET STATISTICS 0;
-CREATE TRIGGER "~~converge_stamp" BEFORE INSERT OR UPDATE OR DELETE ON converge.placement
-    FOR EACH ROW EXECUTE FUNCTION converge.stamp();
-CREATE TRIGGER "!converge_capture" AFTER INSERT OR UPDATE OR DELETE ON converge.placement
-    FOR EACH ROW EXECUTE FUNCTION converge.capture();
-CREATE TRIGGER "~~converge_truncate" BEFORE TRUNCATE ON converge.placement
-    FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate();
-INSERT INTO converge.replicated (relid, key_index, on_delete, granularity, key_columns)
-    VALUES ('converge.placement'::pg_catalog.regclass, 'converge.placement_pkey'::pg_catalog.regclass, 0, 1, '{1}');
+@replicated_table table=placement keys=1
 GRANT SELECT ON converge.placement TO PUBLIC;
 
 CREATE FUNCTION converge.set_copies(store regclass, copies int4) RETURNS void

@@ -95,3 +95,23 @@ cvg_unit_id(CvgSlice name)
 
 	return id == 0 ? 1 : id;
 }
+
+CvgSlice
+cvg_slice_copy(CvgSlice s)
+{
+	uint8	   *data = palloc(s.len + 1);
+
+	if (s.len > 0)
+		memcpy(data, s.data, s.len);
+	data[s.len] = '\0';
+	return cvg_slice(data, s.len);
+}
+
+/* The capacity is not stored: it is the next power of two, and at least 4. */
+void *
+cvg_grow(void *array, size_t n, size_t size)
+{
+	if (n == 0)
+		return palloc(4 * size);
+	return n >= 4 && (n & (n - 1)) == 0 ? repalloc(array, 2 * n * size) : array;
+}

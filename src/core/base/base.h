@@ -98,6 +98,15 @@ extern bool cvg_replica_id_valid(CvgSlice id);
 /* Stable, never 0: what the name of a column, or a path, is called in row states (XXH32 of the bytes). */
 extern uint32 cvg_unit_id(CvgSlice name);
 
+/* A palloc'ed copy of the bytes, with a NUL after them. */
+extern CvgSlice cvg_slice_copy(CvgSlice s);
+
+/*
+ * Make room for element n of a palloc'ed array that grows one element at a time; with
+ * n = 0, allocate it.  Returns the array, which may have moved.
+ */
+extern void *cvg_grow(void *array, size_t n, size_t size);
+
 static inline CvgSlice
 cvg_slice(const void *data, size_t len)
 {
@@ -112,6 +121,13 @@ static inline CvgSlice
 cvg_slice_cstring(const char *str)
 {
 	return cvg_slice(str, strlen(str));
+}
+
+/* The bytes as a palloc'ed string. */
+static inline char *
+cvg_slice_string(CvgSlice s)
+{
+	return (char *) cvg_slice_copy(s).data;
 }
 
 /* Byte order, shorter first on a tie: the order of ids in every format. */
