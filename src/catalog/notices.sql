@@ -9,7 +9,6 @@ CREATE TABLE converge.notices (
     PRIMARY KEY (node_name, channel)
 );
 COMMENT ON TABLE converge.notices IS 'the latest NOTIFY of each node on the channels of converge.notify_channels';
-@replicated_table table=notices keys=1,2
 
 CREATE FUNCTION converge.notice_arrived() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'notice_arrived';
@@ -17,3 +16,4 @@ COMMENT ON FUNCTION converge.notice_arrived() IS 'trigger: says here what NOTIFY
 CREATE TRIGGER converge_notice AFTER INSERT OR UPDATE ON converge.notices
     FOR EACH ROW EXECUTE FUNCTION converge.notice_arrived();
 ALTER TABLE converge.notices ENABLE REPLICA TRIGGER converge_notice;
+@replicated_table table=notices keys=1,2

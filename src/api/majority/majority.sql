@@ -23,7 +23,6 @@ CREATE TABLE converge.guards (
     PRIMARY KEY (table_name, index_name)
 );
 COMMENT ON TABLE converge.guards IS 'indexes whose values one row has, on all nodes: see converge.unique_everywhere()';
-@replicated_table table=guards keys=1,2
 -- Sessions hear of a row that came from another node, too.
 CREATE FUNCTION converge.guards_changed() RETURNS trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'guards_changed';
@@ -31,6 +30,7 @@ COMMENT ON FUNCTION converge.guards_changed() IS 'trigger of converge.guards';
 CREATE TRIGGER guards_changed AFTER INSERT OR UPDATE OR DELETE ON converge.guards
     FOR EACH ROW EXECUTE FUNCTION converge.guards_changed();
 ALTER TABLE converge.guards ENABLE ALWAYS TRIGGER guards_changed;
+@replicated_table table=guards keys=1,2
 GRANT SELECT ON converge.guards TO PUBLIC;
 
 CREATE EVENT TRIGGER converge_ddl_indexes ON ddl_command_end
