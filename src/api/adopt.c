@@ -3,10 +3,8 @@
  * adopt.c
  *	  The rows of a copy get the states that they have at the peer.
  *
- * A row that is stamped here is a write that the peer has not seen.  With update_wins
- * that would bring back what it deletes in the same moment.  So there, rows that the peer has
- * already are taken as what they are: its rows, as they are by now, with their states; and those that it has deleted
- * since it was asked (replicate/copies.c) go.  Nobody has to hear of them from here.
+ * core/gossip/copies.h says when.  Each row becomes what it is at the peer by now, with its state,
+ * and rows that the peer has deleted since it was asked go.  Nothing is logged.
  *
  *-------------------------------------------------------------------------
  */

@@ -68,6 +68,24 @@ for my $options (map { my $state = $_; map { "state => '$state', on_delete => '$
 }
 Clock::set($a, 0);
 
+# --- a copy that is written to while replicate() waits for its lock --------------------------------
+{
+	$g->all("CREATE TABLE written (id int PRIMARY KEY); INSERT INTO written VALUES (1)");
+	my $replicate = "SELECT converge.replicate('written', on_delete => 'update_wins')";
+	$a->sql($replicate);
+	my $writer = $b->server->background_psql('postgres');
+	$writer->query_safe('BEGIN; INSERT INTO written VALUES (2)');
+	my $output = '';
+	my $waiting = IPC::Run::start([ 'psql', '-XAtq', '-v', 'VERBOSITY=verbose', '-d', $b->connstr, '-c', $replicate ], '>&', \$output);
+	ok($b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'written'::regclass AND NOT granted", '1'), 'replicate() waits for a writer');
+	$writer->query_safe('COMMIT');
+	$writer->quit;
+	$waiting->finish;
+	like($output, qr/40001: table "written" was written to while its rows were compared/, 'and fails');
+	is($b->sql('SELECT count(*) FROM written'), '2', 'rather than lose what it has written');
+	$b->sql("TRUNCATE written; $replicate");
+}
+
 # --- one node was without the table for a while ----------------------------------------------
 $b->sql("SELECT converge.unreplicate('t')");
 $a->sql("INSERT INTO t VALUES (21, 'meanwhile'); UPDATE t SET v = 'meanwhile' WHERE id = 14; DELETE FROM t WHERE id = 15");
@@ -96,5 +114,23 @@ is($b->sql('SELECT note FROM "Local"'), 'a', 'with the rows that were there firs
 $a->server->stop;
 $b->sql('CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)');
 like(($b->try("SELECT converge.replicate('later')"))[2], qr/NOTICE:  peer "a" could not be asked whether it has these rows already/, 'one that is down does not stand in the way');
+
+$b->server->stop;
+
+# --- a member that is no peer is not asked: what it has written is still on its way -------------
+my $chain = Converge->new_group(names => [qw(x y z)], one_server => 1, topology => { x => ['y'], y => [qw(x z)], z => ['y'] });
+my ($x, $y, $z) = $chain->nodes;
+my @tables = qw(column_lww column_delete_wins outside_lww outside_delete_wins);
+my $replicate = join ' ', map { my ($state, $policy) = split /_/, $_, 2; "SELECT converge.replicate('$_', state => '$state', on_delete => '$policy');" } @tables;
+$chain->all("CREATE TABLE $_ (id int PRIMARY KEY, v text)") for @tables;
+for my $node ($x, $z) { $node->sql("INSERT INTO $_ SELECT i, 'old' FROM generate_series(1, 3) i") for @tables }
+$_->sql($replicate) for $y, $x;
+ok($y->wait_for("SELECT count(*) FROM $tables[-1]", '3'), 'the node in the middle has the rows');
+$y->pause('x');
+$x->sql("UPDATE $_ SET v = 'new' WHERE id = 1; DELETE FROM $_ WHERE id = 2") for @tables;
+$z->sql($replicate);
+$y->resume('x');
+$chain->converged_ok('a copy that equals what the peer has is replicated', @tables);
+is($z->sql("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $_"), '1new 3old', "and overwrites nothing, $_") for @tables;
 
 done_testing();

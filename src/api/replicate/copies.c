@@ -3,23 +3,11 @@
  * copies.c
  *	  Is a table that is to be replicated an old copy of what peers have?
  *
- * Rows that are there when replicate() is called are new to the group: they win
- * over what others have written before.  That is right for the first node that
- * has them.  On another one, whose table was copied from it some time ago, they
- * would replace newer rows, and bring deleted ones back.  So the peers are asked
- * before what they have, by a function of its own, converge.holds(); the same rows do
- * no harm.  A peer that cannot be asked does not stand in the way: it may be the
- * next to be set up.
+ * core/gossip/copies.h decides.  Here are its question to the peers, converge.holds(), which
+ * answers it and the other questions of table/table_questions.h, and the digest of a table's rows.
  *
- * What the peer writes after it has answered is later than the rows here, however long
- * they have to wait for their lock, and whatever its clock says: their stamps are drawn before the question is
- * asked, it tells the latest of them, and the peer answers once nobody is in the middle of writing to the table.
- *
- * Request: a byte 1, then schema and table of each.  Answer: a byte 1, then a text
- * for each: a digest of its rows, or nothing if the table is not replicated there, or
- * has no row and none that was deleted.  With byte 2 it is the past of the tables that
- * is asked for: table_past.c; with byte 3, since when they are not replicated: receive/given_up.c; with byte 4,
- * what the key is: other_key.c; with byte 5, a stamp comes before the tables, and the rest is as with byte 1.
+ * Request: the kind of question; for CVG_ASK_ROWS_NOW a stamp; then the schema and name of each
+ * table.  Answer: the kind of question, then what is said of each table.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,7 +29,7 @@
 #include "catalog/sql.h"
 #include "catalog/table_history.h"
 #include "catalog/versions.h"
-#include "core/base/buf.h"
+#include "core/gossip/copies.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "miscadmin.h"
@@ -59,8 +47,8 @@
 #define MAX_STAMPS	10000000	/* further rows get later ones */
 
 /*
- * A query has the server compute what is constant in expressions of indexes, which are the owner's, with the rights of
- * who asks.  As long as an index is open it keeps what came of it, so that is done before, as the owner.
+ * The planner evaluates the constant parts of index expressions with the rights of the current user, although they
+ * are the owner's code.  An open index keeps the result, so open them first, as the owner.
  */
 static List *
 open_indexes(Oid relid)
@@ -130,14 +118,23 @@ digest_rows(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* Those who write to the table now may have stamps from before the question. */
+/* The CvgHoldsOps; their table is a pointer to its OID. */
+
+/* Entries with a stamp further ahead are held back here in any case. */
 static void
-wait_for_writers(Oid relid)
+observe(void *table, CvgStamp seen)
+{
+	if (seen != 0)
+		cvg_stamp_observe(cvg_db(), Min(seen, cvg_latest_stamp()));
+}
+
+static void
+await_writers(void *table)
 {
 	List	   *tags = NIL;
 	ListCell   *lc;
 
-	foreach(lc, find_all_inheritors(relid, NoLock, NULL))
+	foreach(lc, find_all_inheritors(*(Oid *) table, NoLock, NULL))
 	{
 		LOCKTAG    *tag = palloc0_object(LOCKTAG);
 
@@ -158,13 +155,24 @@ has_tombstones(Oid relid)
 }
 
 static bool
-has_had_rows(Oid relid)
+has_rows(Oid relid)
 {
-	return is_true(psprintf("SELECT EXISTS (SELECT FROM %s)", cvg_qualified_name(relid)), relid) ||
-		has_tombstones(relid);
+	return is_true(psprintf("SELECT EXISTS (SELECT FROM %s)", cvg_qualified_name(relid)), relid);
 }
 
-/* One that never was is told from one that was given up. */
+static bool
+has_had_rows(void *table)
+{
+	return has_rows(*(Oid *) table) || has_tombstones(*(Oid *) table);
+}
+
+static CvgSlice
+digest(void *table)
+{
+	return cvg_slice_cstring(digest_rows(*(Oid *) table));
+}
+
+/* Tells a table that was given up from one that was never replicated. */
 static CvgStamp
 given_up_since(CvgSlice schema, CvgSlice table)
 {
@@ -175,7 +183,10 @@ given_up_since(CvgSlice schema, CvgSlice table)
 	return cvg_history_table(schema, table, &past) ? past.gone : CVG_LIFE_UNKNOWN;
 }
 
-/* Who asks may be new, and knows nothing of earlier tables of the name; but not of a table that is still to be renamed here. */
+/*
+ * A new node knows nothing of earlier tables of this name, so its number may be smaller than ours.  A larger one
+ * means a table that has not been renamed here yet.
+ */
 static Oid
 asked_table(CvgSlice schema, CvgSlice table)
 {
@@ -186,8 +197,9 @@ asked_table(CvgSlice schema, CvgSlice table)
 }
 
 static void
-answer_for(uint8 format, CvgSlice schema, CvgSlice table, CvgBuf *out)
+answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf *out)
 {
+	static const CvgHoldsOps ops = {observe, await_writers, has_had_rows, digest};
 	Oid			relid = asked_table(schema, table);
 
 	switch (format)
@@ -199,13 +211,10 @@ answer_for(uint8 format, CvgSlice schema, CvgSlice table, CvgBuf *out)
 			cvg_put_varint(out, given_up_since(schema, table));
 			break;
 		case CVG_ASK_KEY:
-			cvg_tell_key(relid, OidIsValid(relid) && has_had_rows(relid), out);
+			cvg_tell_key(relid, OidIsValid(relid) && has_had_rows(&relid), out);
 			break;
 		default:
-			if (OidIsValid(relid))
-				wait_for_writers(relid);
-			cvg_put_slice(out, OidIsValid(relid) && has_had_rows(relid) ?
-						  cvg_slice_cstring(digest_rows(relid)) : cvg_slice(NULL, 0));
+			cvg_put_slice(out, cvg_copy_answer(&ops, &relid, OidIsValid(relid), stamp));
 	}
 }
 
@@ -215,19 +224,15 @@ CVG_FUNCTION(holds)
 	CvgReader	reader;
 	CvgBuf		out;
 	uint8		format;
+	CvgStamp	stamp = 0;
 
 	cvg_check_peer("holds");
 	cvg_reader_init(&reader, PG_GETARG_CVG_SLICE(0));
 	format = cvg_get_u8(&reader);
 	if (format < CVG_ASK_ROWS || format > CVG_ASK_ROWS_NOW)
 		cvg_reader_fail(&reader, CVG_E_MALFORMED);
-	/* what is stamped further ahead is held back here in any case */
 	if (format == CVG_ASK_ROWS_NOW)
-	{
-		CvgStamp	seen = (CvgStamp) cvg_get_varint_max(&reader, PG_INT64_MAX);
-
-		cvg_stamp_observe(cvg_db(), Min(seen, cvg_latest_stamp()));
-	}
+		stamp = (CvgStamp) cvg_get_varint_max(&reader, PG_INT64_MAX);
 	cvg_varlena_begin(&out);
 	cvg_put_u8(&out, format);
 	while (cvg_reader_ok(&reader) && !cvg_reader_at_end(&reader))
@@ -236,7 +241,7 @@ CVG_FUNCTION(holds)
 		CvgSlice	table = cvg_get_slice(&reader, CVG_MAX_NAME);
 
 		if (cvg_reader_ok(&reader))
-			answer_for(format, schema, table, &out);
+			answer_for(format, stamp, schema, table, &out);
 	}
 	if (!cvg_reader_ok(&reader))
 		ereport(ERROR,
@@ -263,57 +268,29 @@ cvg_has_new_rows(Oid relid)
 }
 
 /*
- * A table that was dropped and is back from a dump has rows with states.  The group went on meanwhile: what it has
- * deleted would be deleted here again, though somebody has just restored it.
+ * A table that was dropped and then restored from a dump has rows with states.  The group went on meanwhile: what it
+ * has deleted would be deleted here again, although somebody has just restored it.
  */
 bool
 cvg_is_restored(Oid relid)
 {
 	return cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
-							 cvg_slice_cstring(get_rel_name(relid))) &&
-		is_true(psprintf("SELECT EXISTS (SELECT FROM %s)", cvg_qualified_name(relid)), relid);
+							 cvg_slice_cstring(get_rel_name(relid))) && has_rows(relid);
 }
 
-/* Tables that were found to be copies since the stamp was drawn, in the transaction that it is of. */
-typedef struct Copy
+/* One call of replicate() or replicate_schema(). */
+typedef struct Asking
 {
-	Oid			relid;
-	char		peer[CVG_NAME_LEN];
-} Copy;
+	CvgCopies	copies;			/* first */
+	List	   *relids;
+	CvgPeerSpec *peers;
+} Asking;
 
-static List *copies;			/* in its memory */
-static CvgStamp copies_since;
+/* The latest one, in the memory of the transaction that drew asking_stamp. */
+static Asking *asking;
+static CvgStamp asking_stamp;
 
-static void
-note_copy(Oid relid, const char *peer)
-{
-	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	Copy	   *copy = palloc(sizeof(Copy));
-
-	copy->relid = relid;
-	strlcpy(copy->peer, peer, CVG_NAME_LEN);
-	copies = lappend(copies, copy);
-	MemoryContextSwitchTo(old);
-}
-
-const char *
-cvg_copied_from(Oid relid)
-{
-	ListCell   *lc;
-
-	if (copies_since == 0 || !cvg_xactlog_is_own(copies_since))
-		return NULL;
-	foreach(lc, copies)
-	{
-		Copy	   *copy = lfirst(lc);
-
-		if (copy->relid == relid)
-			return copy->peer;
-	}
-	return NULL;
-}
-
-/* What goes wrong is told and forgotten. */
+/* A peer that cannot be asked is only worth a notice. */
 static CvgSlice
 try_to_ask(const CvgPeerSpec *peer, CvgSlice request)
 {
@@ -334,54 +311,69 @@ try_to_ask(const CvgPeerSpec *peer, CvgSlice request)
 	return answer;
 }
 
-static void
-check_answer(const CvgPeerSpec *peer, CvgSlice answer, List *relids)
+static bool
+ask_peer(CvgCopies *c, int peer, CvgSlice *answers)
 {
+	Asking	   *a = (Asking *) c;
+	CvgSlice	request = cvg_table_question(CVG_ASK_ROWS, a->relids);
 	CvgReader	reader;
-	ListCell   *lc;
+	CvgBuf		buf;
 
-	cvg_reader_init(&reader, answer);
-	if (answer.len == 0)
-		return;
-	(void) cvg_get_u8(&reader);
-	foreach(lc, relids)
+	if (c->stamp != 0)
 	{
-		CvgSlice	there = cvg_get_slice(&reader, answer.len);
-
-		if (there.len == 0)
-			continue;
-		if (cvg_slice_eq(there, cvg_slice_cstring(digest_rows(lfirst_oid(lc)))))
-		{
-			if (copies_since != 0)
-				note_copy(lfirst_oid(lc), peer->name);
-			continue;
-		}
-		if (cvg_is_restored(lfirst_oid(lc)) && !cvg_has_new_rows(lfirst_oid(lc)))
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("table \"%s\" was restored, and has other rows here than at peer \"%s\"",
-							get_rel_name(lfirst_oid(lc)), peer->name),
-					 errdetail("The other nodes have gone on with it, and what they have deleted would be deleted here again."),
-					 errhint("Call converge.unreplicate(), TRUNCATE the table, call converge.replicate(), and load its rows with pg_restore --data-only.")));
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has other rows here than at peer \"%s\", which replicates it already",
-						get_rel_name(lfirst_oid(lc)), peer->name),
-				 errdetail("Those here would replace newer ones of other nodes, and bring deleted ones back."),
-				 errhint("Empty the table and replicate it then: its rows come from the peer. What only this node has can be kept in another table and inserted afterwards, with ON CONFLICT DO NOTHING.")));
+		cvg_buf_init(&buf);
+		cvg_put_u8(&buf, CVG_ASK_ROWS_NOW);
+		cvg_put_varint(&buf, (uint64) c->stamp);
+		cvg_put_bytes(&buf, request.data + 1, request.len - 1);
+		request = cvg_buf_slice(&buf);
 	}
+	cvg_reader_init(&reader, try_to_ask(&a->peers[peer], request));
+	(void) cvg_get_u8(&reader);
+	for (int i = 0; i < c->ntables; i++)
+		answers[i] = cvg_get_slice(&reader, reader.len);
+	return cvg_reader_ok(&reader);
 }
 
-/* Rows of these tables get stamps now: a microsecond each, which have passed when a peer is asked. */
-static void
-draw_stamps(List *relids)
+/* How many members there are; with a name, whether that one has reported. */
+static int
+count_members(const char *name)
+{
+	CvgDb	   *db = cvg_db();
+	int			n = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		const CvgMemberSlot *m = &db->members[i];
+
+		n += cvg_member_counts(m) && (name == NULL || (m->received_at != 0 && strcmp(m->node_name, name) == 0));
+	}
+	LWLockRelease(&db->lock);
+	return n;
+}
+
+static bool
+is_member(CvgCopies *c, int peer)
+{
+	return count_members(((Asking *) c)->peers[peer].name) > 0;
+}
+
+static CvgSlice
+own_digest(CvgCopies *c, int table)
+{
+	return cvg_slice_cstring(digest_rows(list_nth_oid(((Asking *) c)->relids, table)));
+}
+
+/* Each row takes a microsecond.  We wait until these have passed, so the peer's clock is not pushed ahead. */
+static CvgStamp
+reserve_stamps(CvgCopies *c)
 {
 	int64		n = 0;
 	TimestampTz passed;
 	long		ms;
 	ListCell   *lc;
 
-	foreach(lc, relids)
+	foreach(lc, ((Asking *) c)->relids)
 		n += strtoll(ask(psprintf("SELECT pg_catalog.count(*) FROM %s", cvg_qualified_name(lfirst_oid(lc))),
 						 lfirst_oid(lc)), NULL, 10);
 	n = Min(n, MAX_STAMPS) + 1;
@@ -393,51 +385,81 @@ draw_stamps(List *relids)
 		ResetLatch(MyLatch);
 		CHECK_FOR_INTERRUPTS();
 	}
+	return cvg_all_run(cvg_db(), CVG_RELEASE(0, 3, 0), NULL) ? cvg_xactlog_stamp(cvg_db()) : 0;
 }
 
-/* Which rows the peers have; and that what they write from then on is later than the rows here. */
-static CvgSlice
-rows_question(List *relids)
+static void
+refuse_copy(Oid relid, const char *peer)
 {
-	CvgDb	   *db = cvg_db();
-	CvgSlice	request = cvg_table_question(CVG_ASK_ROWS, relids);
-	CvgBuf		buf;
+	if (cvg_is_restored(relid) && !cvg_has_new_rows(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" was restored, and has other rows here than at peer \"%s\"", get_rel_name(relid), peer),
+				 errdetail("The other nodes have gone on with it, and what they have deleted would be deleted here again."),
+				 errhint("Call converge.unreplicate(), TRUNCATE the table, call converge.replicate(), and load its rows with pg_restore --data-only.")));
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("table \"%s\" has other rows here than at peer \"%s\", which replicates it already",
+					get_rel_name(relid), peer),
+			 errdetail("Those here would replace newer ones of other nodes, and bring deleted ones back."),
+			 errhint("Empty the table and replicate it then: its rows come from the peer. What only this node has can be kept in another table and inserted afterwards, with ON CONFLICT DO NOTHING.")));
+}
 
-	copies = NIL;
-	copies_since = 0;
-	if (relids == NIL || !cvg_all_run(db, CVG_RELEASE(0, 3, 0), NULL))
-		return request;
-	copies_since = cvg_xactlog_stamp(db);
-	cvg_buf_init(&buf);
-	cvg_put_u8(&buf, CVG_ASK_ROWS_NOW);
-	cvg_put_varint(&buf, (uint64) copies_since);
-	cvg_put_bytes(&buf, request.data + 1, request.len - 1);
-	return cvg_buf_slice(&buf);
+static void
+ask_peers(List *relids, CvgPeerSpec *peers, int npeers)
+{
+	static const CvgCopiesOps ops = {reserve_stamps, ask_peer, is_member, own_digest};
+	Asking	   *a = palloc(sizeof(Asking));
+
+	*a = (Asking) {{&ops, count_members(NULL), npeers, list_length(relids)}, relids, peers};
+	if (!cvg_copies_ask(&a->copies))
+		refuse_copy(list_nth_oid(relids, a->copies.other_table), peers[a->copies.other_peer].name);
+	asking = a;
+	asking_stamp = a->copies.stamp;
 }
 
 void
 cvg_refuse_copies(List *relids)
 {
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	List	   *filled = NIL;
 	int			npeers;
 	CvgPeerSpec *peers = cvg_peers_to_ask(&npeers);
-	CvgSlice	request;
 	ListCell   *lc;
 
-	if (npeers == 0)
-		return;
+	asking_stamp = 0;
 	foreach(lc, relids)
 	{
-		if (get_rel_name(lfirst_oid(lc)) == NULL || cvg_registration_find(lfirst_oid(lc), NULL))
+		if (npeers == 0 || get_rel_name(lfirst_oid(lc)) == NULL || cvg_registration_find(lfirst_oid(lc), NULL))
 			continue;
 		cvg_check_owner(lfirst_oid(lc));
 		if (cvg_has_new_rows(lfirst_oid(lc)) || cvg_is_restored(lfirst_oid(lc)))
 			filled = lappend_oid(filled, lfirst_oid(lc));
 	}
 	if (filled != NIL)
-		draw_stamps(filled);
-	request = rows_question(filled);
-	for (int i = 0; filled != NIL && i < npeers; i++)
-		check_answer(&peers[i], try_to_ask(&peers[i], request), filled);
-	cvg_peers_free(peers, npeers);
+		ask_peers(filled, peers, npeers);
+	else
+		cvg_peers_free(peers, npeers);
+	MemoryContextSwitchTo(old);
+}
+
+const char *
+cvg_copied_from(Oid relid, CvgOnDelete policy)
+{
+	if (asking_stamp == 0 || !cvg_xactlog_is_own(asking_stamp))
+		return NULL;
+	for (int i = 0; i < asking->copies.ntables; i++)
+	{
+		CvgCopyFate fate = list_nth_oid(asking->relids, i) == relid ? cvg_copy_fate(&asking->copies, i, policy) : CVG_COPY_LOG;
+
+		if (fate == CVG_COPY_CHANGED)
+			ereport(ERROR,
+					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+					 errmsg("table \"%s\" was written to while its rows were compared with those of the peers", get_rel_name(relid)),
+					 errdetail("It was a copy of a peer's table, and what has been written since would be lost."),
+					 errhint("Let nobody write to the table on this node until it is replicated.")));
+		if (fate == CVG_COPY_ADOPT)
+			return asking->peers[asking->copies.tables[i].peer].name;
+	}
+	return NULL;
 }

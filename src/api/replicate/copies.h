@@ -10,6 +10,7 @@
 
 #include "compat.h"
 
+#include "core/gossip/copies.h"
 #include "nodes/pg_list.h"
 
 /*
@@ -19,8 +20,8 @@
  */
 extern void cvg_refuse_copies(List *relids);
 
-/* The peer that had the rows of a table when this transaction asked, and can tell their states; or NULL. */
-extern const char *cvg_copied_from(Oid relid);
+/* The peer whose states the rows of a table are to get, or NULL if they are logged.  The table is locked. */
+extern const char *cvg_copied_from(Oid relid, CvgOnDelete policy);
 
 /* Are there rows that no node has stamped?  Those of a dump have states, if nobody has written them since. */
 extern bool cvg_has_new_rows(Oid relid);

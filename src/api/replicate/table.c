@@ -411,9 +411,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const st
 	Relation	rel;
 	ListCell   *lc;
 	CvgStatePlace is;
-	/* elsewhere the later write counts, and what others have written since is later */
-	const char *peer = reg->on_delete == CVG_ON_DELETE_UPDATE_WINS && !cvg_has_states(relid, &is) &&
-		OidIsValid(reg->key_index) ? cvg_copied_from(relid) : NULL;
+	const char *peer = !cvg_has_states(relid, &is) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
 
 	give_states(relid, tree, place);
 	if (!OidIsValid(reg->key_index))
