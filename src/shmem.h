@@ -128,7 +128,6 @@ typedef struct CvgMemberSlot
 	uint64		boot_id;		/* as of that request; 0 unknown */
 	pid_t		server_pid;		/* backend that serves it here, 0 if none */
 	uint64		obituaries;		/* which members it knows to be forgotten */
-	uint64		kick_answered;	/* a message of its own was sent after this CvgDb.kick */
 	CvgHeard	heard;
 	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0: wants no echoes */
 	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* what it had heard of others, by slot; what it asks is its own */

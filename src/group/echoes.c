@@ -3,12 +3,11 @@
  * echoes.c
  *	  Questions and answers between nodes that are not linked.
  *
- * A node wants echoes while somebody is there who does not pull from it: all others answer
- * a kick.  So nothing of this is sent where all are linked with all.
+ * A node wants echoes while there is a member that does not pull from it; all others answer
+ * a kick.  So in a full mesh none of this is sent.
  *
- * A question is in the report of its node, and goes to all; the answers go to the node that
- * asks if it is served here, and else to all.  Whoever has been told once is not told again,
- * so both come to an end.
+ * Questions and answers travel in reports.  No member is told the same news twice, so passing
+ * them on comes to an end.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,7 +44,7 @@ cvg_echoes_own(CvgDb *db, CvgStamp generation, int64 at, CvgEchoes *echoes)
 
 		if (!cvg_member_counts(m))
 			continue;
-		wants |= m->server_pid == 0 && cvg_reported_lately(m->received_at);
+		wants |= cvg_needs_echoes(cvg_reported_lately(m->received_at), m->server_pid != 0);
 		if (m->asks != 0)
 			add_echo(echoes, m->node_name, m->generation);
 	}
@@ -108,25 +107,23 @@ cvg_echoes_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 	int			x = member - db->members;
 	CvgStamp	now[CVG_MAX_MEMBERS];
 	CvgStamp	asks[CVG_MAX_MEMBERS];
-	uint64		news;
-	int			i;
+	uint64		pulls = 0;
+	CvgNews		news;
 
 	read_echoes(db, report->horizon, now);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
 		asks[i] = db->members[i].in_use ? db->members[i].asks : 0;
-	news = cvg_heard_news(x, member->echoes, now, asks, CVG_MAX_MEMBERS);
+		pulls |= (uint64) (db->members[i].server_pid != 0) << i;
+	}
+	news = cvg_heard_news(x, member->echoes, now, asks, pulls, CVG_MAX_MEMBERS);
 	memcpy(member->echoes, now, sizeof(now));
 	member->asks = now[x];
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		if ((news >> i & 1) == 0)
-			continue;
-		if (i == x || db->members[i].server_pid == 0)
-			pg_atomic_fetch_add_u64(&db->asking.told, 1);
-		else
-			db->members[i].told++;
-	}
-	return news != 0;
+	if (news.all)
+		pg_atomic_fetch_add_u64(&db->asking.told, 1);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		db->members[i].told += news.members >> i & 1;
+	return news.all || news.members != 0;
 }
 
 void

@@ -13,12 +13,8 @@
  *				 the receivers end, so nothing else moves progress;
  *	 copying	 the receiver for that peer runs alone.  It makes replicated what the peer
  *				 replicates, empties the tables and fills them;
- *	 catching up all receivers run.  Nothing may be written here that does not know what
- *				 its writer could see: the peer's rows may show entries later than their
- *				 progress (last_seq); and a member that had not heard of this node may have
- *				 forgotten deletes that have not come here.  So when all have had time to
- *				 hear of it since it greeted the peer, before the copy, all in touch are asked,
- *				 and we must have what they had.
+ *	 catching up all receivers run, and nothing may be written here until
+ *				 core/gossip/newcomer.h allows it.
  *
  * What this node alone has is not lost: the peer answers only when it has all our
  * entries, and its progress must cover ours.
@@ -40,13 +36,14 @@
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
+#include "catalog/pg_inherits.h"
 #include "catalog/reasons.h"
 #include "catalog/replicated.h"
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
 #include "core/base/backoff.h"
 #include "core/gossip/entry.h"
-#include "core/gossip/wire.h"
+#include "core/gossip/newcomer.h"
 #include "group/beside.h"
 #include "group/join.h"
 #include "lib/stringinfo.h"
@@ -59,6 +56,7 @@
 #include "table/states.h"
 #include "table/truncate.h"
 #include "utils/builtins.h"
+#include "utils/lsyscache.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
@@ -172,61 +170,67 @@ look_at_copy(CvgDb *db)
 	set_state(db, CVG_JOIN_CATCHING_UP);
 }
 
-/* Have we all that a member had when it was asked?  Under db->lock. */
+/* Under db->lock. */
 static bool
-covers_member(const CvgDb *db, const CvgMemberSlot *m, uint64 kick)
+is_in_touch(CvgDb *db, const CvgMemberSlot *m)
 {
-	bool		in_touch = m->server_pid != 0;
+	const CvgPeerSlot *peer = cvg_peer_slot(db, m->node_name);
 
-	for (int i = 0; i < CVG_MAX_PEERS && !in_touch; i++)
-		in_touch = db->peers[i].in_use && db->peers[i].state == CVG_PEER_STREAMING &&
-			strcmp(db->peers[i].name, m->node_name) == 0;
-	if (!in_touch || (m->flags & CVG_REPORT_FORGOTTEN))
-		return true;
-	if (m->kick_answered < kick)
-		return false;
-	for (int i = 0; i < db->norigins; i++)
-	{
-		if (db->origins[i].id != db->origin && db->origins[i].seq < m->progress[i])
-			return false;
-	}
-	return true;
+	return m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING);
 }
 
 bool
 cvg_covers_members(CvgDb *db, uint64 kick)
 {
+	int64		applied[CVG_MAX_ORIGINS];
 	bool		all = true;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < db->norigins; i++)
+		applied[i] = db->origins[i].id == db->origin ? PG_INT64_MAX : db->origins[i].seq;
 	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
-		all = !db->members[i].in_use || covers_member(db, &db->members[i], kick);
+	{
+		const CvgMemberSlot *m = &db->members[i];
+
+		all = !m->in_use || cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress},
+												  is_in_touch(db, m), kick, applied, db->norigins);
+	}
 	LWLockRelease(&db->lock);
 	return all;
 }
 
 /*
- * A peer that has got another replica id goes on with its last entries under that one;
- * what it says it has, then, is what we must have.
+ * If the peer has a new replica id by now, its last entries come under that one, and its
+ * report says how many we need.
  */
 static bool
-has_caught_up(CvgDb *db)
+has_source(void *arg)
 {
+	CvgDb	   *db = arg;
 	const CvgOriginSlot *peer;
-	bool		all = true;
+	bool		has = true;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	peer = cvg_origin_slot_by_name(db, cvg_slice_cstring(db->join.replica_id));
-	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		const CvgMemberSlot *m = &db->members[i];
-
-		if (m->in_use && strcmp(m->replica_id, db->join.replica_id) == 0)
-			all = (peer != NULL ? peer->seq : 0) >= db->join.last_seq;
-		all = all && (!m->in_use || covers_member(db, m, db->join.kick));
+		if (db->members[i].in_use && strcmp(db->members[i].replica_id, db->join.replica_id) == 0)
+			has = (peer != NULL ? peer->seq : 0) >= db->join.last_seq;
 	}
 	LWLockRelease(&db->lock);
-	return all;
+	return has;
+}
+
+static uint64
+kick_members(void *db)
+{
+	return cvg_kick(db);
+}
+
+static bool
+covers_members(void *db, uint64 kick)
+{
+	return cvg_covers_members(db, kick);
 }
 
 /* A CvgAttemptFn. */
@@ -239,8 +243,8 @@ set_sequences(void *arg)
 }
 
 /*
- * The numbers may have been assigned before there were any rows: sequences go on behind
- * those that have come, a former life of this node's among them.
+ * This node may have got its number before it had any rows.  Move its sequences past the ids
+ * that have arrived, including those it gave out in a former life.
  */
 static void
 follow_rows(void)
@@ -263,14 +267,9 @@ follow_rows(void)
 static void
 catch_up(CvgDb *db)
 {
-	if (!cvg_has_passed(db->join.greeted_at, GetCurrentTimestamp(), HEARD_MS))
-		return;
-	if (db->join.kick == 0)
-	{
-		db->join.kick = cvg_kick(db);
-		return;
-	}
-	if (!has_caught_up(db))
+	static const CvgCatchUpOps ops = {kick_members, has_source, covers_members};
+
+	if (!cvg_newcomer_catch_up(&ops, db, cvg_has_passed(db->join.greeted_at, GetCurrentTimestamp(), HEARD_MS), &db->join.kick))
 		return;
 	follow_rows();
 	end_join(db, NULL);
@@ -374,13 +373,14 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 
 	if (strcmp(schema, CVG_SCHEMA) == 0)
 		return;					/* converge.commands: it is always there */
-	if (cvg_sql("SELECT WHERE pg_catalog.to_regclass($1) IS NOT NULL", "s", name) == 0)
+	(void) cvg_sql("SELECT pg_catalog.to_regclass($1)::pg_catalog.int8", "s", name);
+	relid = (Oid) cvg_sql_int64(0, 1);
+	if (!OidIsValid(relid))
 	{
 		appendStringInfo(missing, "%s%s", missing->len > 0 ? ", " : "", name);
 		return;
 	}
-	fresh = cvg_sql("SELECT FROM " CVG_REPLICATED_TABLES " r WHERE relid OPERATOR(pg_catalog.=) pg_catalog.to_regclass($1)",
-					"s", name) == 0;
+	fresh = !cvg_registration_find(relid, NULL);
 	if (fresh)
 		(void) cvg_sql("SELECT converge.replicate(pg_catalog.to_regclass($1), $2::pg_catalog.name, $3, $4)", "ssss",
 					   name, key, granularities[t->granularity], policies[t->on_delete]);
@@ -462,21 +462,23 @@ typedef struct Taking
 	int64		rows;
 } Taking;
 
-/* What is here is here because others have it too, so it comes again. */
+/* The peer has all rows that are here, so they come back with its own. */
 static void
 empty_tables(void)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql("SELECT DISTINCT c.oid FROM " CVG_REPLICATED_TABLES " r, "
-							"LATERAL (SELECT r.relid UNION SELECT relid FROM pg_catalog.pg_partition_tree(r.relid)) t "
-							"JOIN pg_catalog.pg_class c ON c.oid OPERATOR(pg_catalog.=) t.relid "
-							"WHERE c.relkind OPERATOR(pg_catalog.=) 'r' ORDER BY c.oid", "");
-	Oid		   *relids = palloc(sizeof(Oid) * Max(n, 1));
+	List	   *relids = NIL;
+	ListCell   *lc;
 
-	for (uint64 i = 0; i < n; i++)
-		relids[i] = (Oid) cvg_sql_int64(i, 1);
-	for (uint64 i = 0; i < n; i++)
-		cvg_truncate(relids[i]);
+	foreach(lc, cvg_registered_tables())
+		relids = list_concat(relids, find_all_inheritors(lfirst_oid(lc), NoLock, NULL));
+	list_sort(relids, list_oid_cmp);
+	list_deduplicate_oid(relids);
+	foreach(lc, relids)
+	{
+		if (get_rel_relkind(lfirst_oid(lc)) == RELKIND_RELATION)
+			cvg_truncate(lfirst_oid(lc));
+	}
 	cvg_shelves_truncate();
 	cvg_reasons_clear();
 	cvg_states_replace();
@@ -547,7 +549,7 @@ take_rows(Taking *t, CvgReader *r, size_t len)
 	LWLockRelease(&t->db->lock);
 }
 
-/* Entries that we lack: who has been here before, or has written, has some of them. */
+/* Add the entries that our log lacks.  A node that was a member before has some of them. */
 static void
 take_log(Taking *t, CvgReader *r, bool part)
 {
@@ -641,7 +643,7 @@ take_message(Taking *t, CvgSlice message)
 	t->messages++;
 }
 
-/* How far the rows are, by origin; our own entries we know best. */
+/* Take over the progress of all origins but our own. */
 static void
 take_progress(Taking *t)
 {
@@ -659,7 +661,7 @@ take_progress(Taking *t)
 			cvg_apply_taken_over(entry.id, &reached, cvg_vclock_get(t->start.floor, entry.id));
 	}
 
-	/* of some origins it may have nothing at all: an error, too, if we have entries of them */
+	/* it is also an error if we have entries of an origin of which the peer has none */
 	LWLockAcquire(&t->db->lock, LW_SHARED);
 	for (int i = 0; i < t->db->norigins; i++)
 	{

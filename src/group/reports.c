@@ -159,27 +159,6 @@ progress_of(CvgDb *db, CvgSlice origin)
 	return slot != NULL ? slot->seq : 0;
 }
 
-/*
- * A report says how old what is here of its node is, if it answers what we sent then, or its node
- * had heard another report of ours.  Returns whether it had heard more than before.
- */
-static bool
-note_answer(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report, int64 sent_at)
-{
-	CvgStamp	heard = cvg_heard_up_to(report->horizon, cvg_slice_cstring(db->node_name),
-										cvg_slice_cstring(db->replica_id));
-	bool		news = heard > slot->heard.ours;
-
-	if (news)
-	{
-		slot->heard.ours = heard;
-		sent_at = Max(sent_at, cvg_marks_time(&db->asking.marks, heard));
-	}
-	if (sent_at != 0)
-		cvg_heard_answer(&slot->heard, report, sent_at, progress_of(db, report->replica_id));
-	return news;
-}
-
 void
 cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 sent_at)
 {
@@ -218,13 +197,11 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	}
 	if (slot != NULL && !is_forgotten(slot))
 	{
+		CvgReply	reply = {fresh_kick, sent_at,
+		cvg_heard_up_to(report->horizon, cvg_slice_cstring(db->node_name), cvg_slice_cstring(db->replica_id))};
+
 		advance_horizon(db, report);
-		if (fresh_kick > slot->kick_answered)
-		{
-			slot->kick_answered = fresh_kick;
-			wake = true;
-		}
-		wake |= note_answer(db, slot, report, sent_at);
+		wake = cvg_heard_take(&slot->heard, report, reply, &db->asking.marks, progress_of(db, report->replica_id));
 		own = cvg_own_slot(db);
 		has = own >= 0 ? slot->progress[own] : 0;
 	}

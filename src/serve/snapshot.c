@@ -3,18 +3,12 @@
  * snapshot.c
  *	  converge.snapshot(): all replicated rows, for a node that joins.
  *
- * All that is sent is of one moment: rows, deleted ones included, how far each
- * origin is applied in them, what is stable, and the end of the log that not every
- * member has yet.  So it is one very long entry to who gets it (group/join.c).
+ * Everything comes from one snapshot: rows, tombstones, the progress of each origin, the
+ * stable clock, and the end of the log that not every member has yet.  The receiver
+ * (group/join.c) applies it like one very long entry.  core/gossip/newcomer.h decides what
+ * belongs to it.
  *
- * The watermark of our own entries is read before the snapshot is taken: what is
- * at or below it is in the rows.  Rows may show later entries, too, for those are
- * visible before the ones with smaller numbers have ended; they come again by the log.
- * Their writers may have seen what else the rows show, so whoever joins writes
- * nothing before it has them all: last_seq.
- *
- * Nothing is sent that a crash could take back: what the snapshot shows is flushed
- * before the first row.  It is held to the end, and with it VACUUM.
+ * The snapshot is held until the last message, and holds back VACUUM that long.
  *
  *-------------------------------------------------------------------------
  */
@@ -59,7 +53,7 @@
 /* Size at which a message is closed. */
 #define MESSAGE_BYTES	(64 * 1024)
 
-/* So long we wait for entries of the asker that we do not have. */
+/* How long we wait for entries of the newcomer that we lack. */
 #define ENTRIES_MS		10000
 
 /* What comes next. */
@@ -85,7 +79,7 @@ typedef struct Tail
 typedef struct Copy
 {
 	CvgDb	   *db;
-	CvgSlice	stable;			/* S, as of the snapshot */
+	CvgJoinStart start;
 	MemoryContext mcxt;			/* as long as the answer */
 	MemoryContext row_mcxt;		/* reset after each row */
 	Snapshot	snapshot;
@@ -180,7 +174,7 @@ last_entry(Copy *copy, int64 watermark, int64 floor, int64 *last_seq, CvgStamp *
 	return found;
 }
 
-/* How much of an origin all members have, but for who asks. */
+/* How much of an origin all members have, not counting the newcomer. */
 static int64
 acknowledged(Copy *copy, const CvgMember *members, int nmembers, CvgSlice replica_id)
 {
@@ -247,17 +241,16 @@ read_progress(Copy *copy, CvgOriginSlot *origins, int norigins)
 }
 
 static void
-queue_start(Copy *copy, int64 watermark)
+describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 {
+	Copy	   *copy = arg;
 	CvgDb	   *db = copy->db;
 	CvgOriginSlot *origins = palloc(sizeof(db->origins));
 	Clocks	   *clocks = palloc0(sizeof(Clocks));
-	CvgJoinStart start = {0};
 	CvgNodeRow	node;
 	int			nmembers;
 	CvgMember  *members = cvg_members_known(db, &nmembers);
 	int			norigins;
-	CvgBuf		buf;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	norigins = db->norigins;
@@ -272,26 +265,23 @@ queue_start(Copy *copy, int64 watermark)
 
 		if (origin->id == db->origin)
 		{
-			origin->seq = last_entry(copy, watermark, origin->floor, &start.last_seq, &origin->stamp);
+			origin->seq = last_entry(copy, watermark, origin->floor, &start->last_seq, &origin->stamp);
 			origin->seq = Max(origin->seq, origin->floor);
 			origin->horizon = 0;	/* our next report says it */
 		}
 		if (origin->seq > 0 || origin->horizon > 0)
 			add_origin(copy, clocks, origin, members, nmembers);
 	}
-	start.progress = cvg_make_clock(clocks->progress, clocks->n);
-	start.stamps = cvg_make_clock(clocks->stamps, clocks->n);
-	start.horizon = cvg_make_clock(clocks->horizon, clocks->n);
-	start.floor = cvg_make_clock(clocks->floor, clocks->n);
+	start->progress = cvg_make_clock(clocks->progress, clocks->n);
+	start->stamps = cvg_make_clock(clocks->stamps, clocks->n);
+	start->horizon = cvg_make_clock(clocks->horizon, clocks->n);
+	start->floor = cvg_make_clock(clocks->floor, clocks->n);
 	if (!cvg_node_read(copy->snapshot, &node))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("table \"converge.node\" is empty")));
-	start.stable = copy->stable = node.stable;
-	start.latest = (CvgStamp) pg_atomic_read_u64(&db->hlc);
-	cvg_buf_init(&buf);
-	cvg_join_start_encode(&start, &buf);
-	cvg_message_put(&copy->ready, &buf);
+	start->stable = node.stable;
+	start->latest = (CvgStamp) pg_atomic_read_u64(&db->hlc);
 }
 
 /* ----------------------------------------------------------------
@@ -470,7 +460,7 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 		uint64		here;
 
 		cvg_shelf_row(&copy->shelf, &row);
-		if (info != NULL && (shelf != CVG_TOMBSTONES || cvg_newcomer_needs(row.state, copy->stable)))
+		if (info != NULL && (shelf != CVG_TOMBSTONES || cvg_newcomer_needs(&copy->start, row.state)))
 		{
 			CvgReader	reader;
 
@@ -616,11 +606,34 @@ await_entries(CvgDb *db, int64 last_seq)
 	ConditionVariableCancelSleep();
 }
 
-/* All that is visible by now is durable after this. */
+static int64
+read_watermark(void *arg)
+{
+	return cvg_log_own_watermark(((Copy *) arg)->db);
+}
+
 static void
-flush_all(void)
+take_snapshot(void *arg)
+{
+	((Copy *) arg)->snapshot = RegisterSnapshot(GetLatestSnapshot());
+}
+
+static void
+flush_all(void *arg)
 {
 	XLogFlush(cvg_log_message("pg_converge", "", 0));
+}
+
+static void
+queue_start(Copy *copy)
+{
+	static const CvgHandoverOps ops = {read_watermark, take_snapshot, describe_snapshot, flush_all};
+	CvgBuf		buf;
+
+	cvg_handover_begin(&ops, copy, &copy->start);
+	cvg_buf_init(&buf);
+	cvg_join_start_encode(&copy->start, &buf);
+	cvg_message_put(&copy->ready, &buf);
 }
 
 static Copy *
@@ -631,7 +644,6 @@ begin_copy(FuncCallContext *funcctx, bytea *arg)
 	CvgJoinRequest req;
 	CvgError	err;
 	HASHCTL		ctl = {0};
-	int64		watermark = 0;
 	CvgStatus	status;
 
 	cvg_check_peer("snapshot");
@@ -651,18 +663,14 @@ begin_copy(FuncCallContext *funcctx, bytea *arg)
 	ctl.hcxt = copy->mcxt;
 	copy->ready.descriptors = hash_create("pg_converge descriptors of a snapshot", 64, &ctl,
 										  HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
-	if (!req.tables)
+	if (req.tables)
+		take_snapshot(copy);
+	else
 	{
 		await_entries(db, req.last_seq);
-		watermark = cvg_log_own_watermark(db);
+		queue_start(copy);
 	}
-	copy->snapshot = RegisterSnapshot(GetLatestSnapshot());
 	list_tables(copy, req.tables);
-	if (!req.tables)
-	{
-		queue_start(copy, watermark);
-		flush_all();
-	}
 	copy->phase = req.tables ? SEND_END : SEND_ROWS;
 	return copy;
 }

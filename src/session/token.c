@@ -128,7 +128,7 @@ catch_up(CvgDb *db)
 
 		strlcpy(names + i * CVG_NAME_LEN, slot->replica_id, CVG_NAME_LEN);
 		entries[i].id = cvg_slice_cstring(names + i * CVG_NAME_LEN);
-		entries[i].value = slot->id == db->origin ? own : Max(slot->seq, slot->pending_seq);
+		entries[i].value = slot->id == db->origin ? own : cvg_token_seen(slot->seq, slot->pending_seq);
 		if (slot->id == cvg_last_write.origin)
 			written = i;
 	}

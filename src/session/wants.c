@@ -4,17 +4,16 @@
  *	  What a statement is to see before it begins, and the wait for it.
  *
  * Other nodes are asked by a kick (cvg_ask()): all that pull from us are answered at
- * once, and what they ask for next begins with a report that is younger.  So
- * any number of sessions that come meanwhile are served by the next round, and no
- * connection or message is made for one.  Members that do not pull from us hear the
- * question from others, who hand the answers on (core/gossip/heard.h).
+ * once, and their next request begins with a newer report.  So any number of sessions
+ * share one round, and none needs a connection or message of its own.  Members that do not
+ * pull from us hear the question from others, who pass the answers on (core/gossip/heard.h).
  *
  * A member counts when it has answered and we have applied all that it had, of
- * every origin: a commit that reached enough nodes is then seen by all who ask enough.
+ * every origin.  A commit that reached enough nodes is then seen by all who ask enough.
  *
- * No wait without end.  What is waited for may need a lock that our transaction
- * holds, and the deadlock detector does not know that we wait.  So we look whom the
- * receivers wait for, and give up at once if it comes back to us.
+ * Every wait ends.  Apply may need a lock that our transaction holds, and the deadlock
+ * detector does not know that we wait for apply.  So we follow whom the receivers wait
+ * for, and give up at once if that leads back to us.
  *
  *-------------------------------------------------------------------------
  */
@@ -58,8 +57,7 @@ typedef struct Wait
 	const CvgWants *wants;
 	bool		fixed;			/* applied is as a snapshot shows it */
 	Applied		applied;
-	uint64		kick;			/* 0: nobody is asked */
-	CvgStamp	asked;
+	CvgPoll		poll;			/* zero: nobody is asked */
 	/* as last looked */
 	bool		answered;		/* by enough nodes, */
 	bool		level;			/* and we have what they had */
@@ -73,10 +71,10 @@ typedef struct Wait
  */
 
 /*
- * Of an origin whose entries were ours and go on under another replica id, they are here.  So are all
- * of our own; others may know of more if this machine was set back to an earlier state and has not
- * been told yet.  (Who knows of one has been told after it was numbered: commit_lock is not
- * needed.)  The rest is as a snapshot shows it, if there is one that counts.
+ * All our own entries count as applied, and so do those that were moved from a former replica id.
+ * Others may know of more if this machine was set back and has not noticed yet.  (An entry is
+ * numbered before anybody hears of it, so commit_lock is not needed.)  fixed: the other origins
+ * stay as read_fixed() found them.
  */
 static void
 read_applied(CvgDb *db, Applied *applied, bool fixed)
@@ -94,7 +92,7 @@ read_applied(CvgDb *db, Applied *applied, bool fixed)
 	}
 }
 
-/* Of a replica id, its place in arrays by origin; -1: it is not known. */
+/* The index of a replica id in arrays by origin; -1 if it is unknown. */
 static int
 index_of(CvgDb *db, CvgSlice replica_id)
 {
@@ -136,7 +134,7 @@ has_answered(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
 	const Wait *w = arg;
 
-	return member->kick_answered >= w->kick || cvg_has_heard(&member->heard, w->asked);
+	return cvg_poll_answered(w->poll, &member->heard);
 }
 
 /* A CvgHasFn. */
@@ -145,8 +143,8 @@ is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
 	const Wait *w = arg;
 
-	return has_answered(db, member, arg) &&
-		cvg_report_is_here(member->flags, member->progress, w->applied.seq, db->norigins);
+	return w->poll.kick != 0 &&
+		cvg_poll_counts(w->poll, &(CvgReported) {&member->heard, member->flags, member->progress}, w->applied.seq, db->norigins);
 }
 
 static int64
@@ -165,8 +163,8 @@ cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member)
 }
 
 /*
- * That of the member of which we know the least.  Whose answer to this very wait is covered is
- * as fresh as can be, however short the time that is allowed.
+ * The age of the stalest member's data.  A member whose answer to this very wait is covered
+ * counts as fresh, however tight the limit.
  */
 static int64
 worst_staleness(Wait *w)
@@ -180,7 +178,7 @@ worst_staleness(Wait *w)
 		const CvgMemberSlot *m = &db->members[i];
 		int64		age;
 
-		if (!cvg_member_counts(m) || (w->kick != 0 && is_seen(db, m, w)))
+		if (!cvg_member_counts(m) || is_seen(db, m, w))
 			continue;
 		age = staleness_of(&w->applied, m);
 		worst = age < 0 ? -1 : Max(worst, age);
@@ -224,7 +222,7 @@ look(Wait *w)
 	LWLockAcquire(&w->db->lock, LW_SHARED);
 	read_applied(w->db, &w->applied, w->fixed);
 	w->answered = w->level = is_local(w->wants);
-	if (!w->level && w->kick != 0)
+	if (!w->level && w->poll.kick != 0)
 	{
 		w->answered = suffice(w, has_answered);
 		w->level = suffice(w, is_seen);
@@ -390,7 +388,7 @@ list_stale(Wait *w, StringInfo list)
 		const CvgMemberSlot *m = &w->db->members[i];
 		int64		age;
 
-		if (!cvg_member_counts(m) || (w->kick != 0 && is_seen(w->db, m, w)))
+		if (!cvg_member_counts(m) || is_seen(w->db, m, w))
 			continue;
 		age = staleness_of(&w->applied, m);
 		if (age < 0)
@@ -530,7 +528,7 @@ cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
 		read_fixed(w, fixed);
 	(void) look(w);
 	if (judge_staleness(w) || !is_local(wants))
-		w->kick = cvg_ask(db, &w->asked);
+		w->poll.kick = cvg_ask(db, &w->poll.stamp);
 	else
 		relaxed.max_staleness_ms = -1;
 	wait_until(w, deadline);

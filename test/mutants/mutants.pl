@@ -7,7 +7,7 @@
 #   mutants.pl tap NAME           TAP files that concern it
 #   mutants.pl torture NAME       options of the torture that concern it
 #   mutants.pl sim NAME           options of the simulator that concern it
-#   mutants.pl file NAME          file that it changes
+#   mutants.pl simulator NAME     the program of test/sim that takes them
 #   mutants.pl id NAME            changes when the mutant does
 #   mutants.pl table RESULTS      what run.sh has found, as a table (Markdown)
 #   mutants.pl apply NAME TREE    make the mistake in a copy of the source
@@ -222,12 +222,71 @@ my @mutants = (
 		'if (db != NULL && isCommit)', 'if (false)', '090', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'alone-at-first', 'a node that has just started takes itself for all', 'src/log/attach.c',
 		'if (likely(db->members_read))', 'if (true)', '090', '--faults restore,promote,clock_back,clock_step,pair_cut' ],
-	[ 'old-answer-counts', 'a statement that asks a quorum takes what the nodes had said before', 'src/session/wants.c',
-		'return member->kick_answered >= w->kick ||', 'return true ||', '091', '--faults pair_cut,node_cut,delay_jitter' ],
+	[ 'old-answer-counts', 'a statement that asks a quorum takes what the nodes had said before', 'src/core/gossip/heard.c',
+		'return heard->kick >= poll.kick ||', 'return true ||', '091', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'snapshot-kept', 'a statement that has waited goes on with its snapshot from before', 'src/session/statement.c',
 		"InvalidSnapshot);\n\t\trenew_snapshot(query);", "InvalidSnapshot);\n\t\tif (false)\n\t\t\trenew_snapshot(query);", '091', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'seen-left-behind', 'of a token only what the session has written counts on the next node', 'src/session/token.c',
 		'keep(&seen, cvg_buf_slice(&clocks[1]));', 'keep(&seen, cvg_slice(NULL, 0));', '091', '--faults pair_cut,node_cut,delay_jitter' ],
+
+	[ 'kick-unanswered', 'the next message of a member is no answer to a kick', 'src/core/gossip/heard.c',
+		'heard->kick = Max(heard->kick, reply.kick);', '', '091', '', '-n 400 -j 1' ],
+	[ 'answer-not-applied', 'a member counts for a level although what it had is not here', 'src/core/gossip/heard.c',
+		' && cvg_report_is_here(member, applied, norigins);', ';', '091' ],
+	[ 'star-without-echoes', 'members that are not linked with a node do not answer its questions', 'src/core/gossip/heard.c',
+		'return is_there && !pulls;', 'return false;', '091' ],
+	[ 'question-waits', 'a question is passed on with the next heartbeat only', 'src/core/gossip/heard.c',
+		'.all = now[x] > Max(before[x], CVG_ASKS_NOTHING)', '.all = false', '091' ],
+	[ 'fresh-when-answered', 'data is as young as the latest answer, applied or not', 'src/core/gossip/heard.c',
+		"\n\tif (heard->answered_seq <= here)", "\n\tif (true)", '091' ],
+	[ 'age-by-stamp', 'the age of data goes by a stamp, which a fast clock pushes ahead', 'src/core/gossip/heard.c',
+		'cvg_marks_time(marks, reply.heard)', 'reply.heard', '091' ],
+	[ 'token-forgets-reads', 'a session on another node may see less than it has seen', 'src/core/gossip/token.c',
+		'(reads ? CVG_MONOTONIC_READS : 0)', '0', '091' ],
+	[ 'token-without-pending', 'a token lacks rows that are visible before their progress is', 'src/core/gossip/token.c',
+		'return Max(published, pending);', 'return published;', '091' ],
+
+	# --- join()
+	[ 'join-watermark-late', 'the watermark is read after the snapshot, and covers entries that its rows lack', 'src/core/gossip/newcomer.c',
+		'ops->describe(arg, watermark, start);', "(void) watermark;\n\tops->describe(arg, ops->watermark(arg), start);", '071', '', '-n 2000 -j 1' ],
+	[ 'join-unflushed', 'a node that joins gets rows that a crash can take back', 'src/core/gossip/newcomer.c',
+		'ops->flush(arg);', '', '071', '', '-n 2000 -j 1' ],
+	[ 'join-tombstone-left-out', 'a node that joins does not get tombstones that it may not forget yet', 'src/core/gossip/newcomer.c',
+		'tombstone, start->stable);', 'tombstone, start->horizon);', '071', '', '-n 2000 -j 1' ],
+	[ 'join-without-log', 'a node that joins does not get the entries that some member lacks', 'src/core/gossip/newcomer.c',
+		'return Min(Max(acknowledged, floor), seq);', 'return seq;', '071', '', '-n 2000 -j 1 -f 20000 -F 20000' ],
+	[ 'join-writes-at-once', 'a node that has joined writes before it has what the members had', 'src/core/gossip/newcomer.c',
+		' && ops->covers_members(arg, *kick);', ';', '071', '', '-n 2000 -j 1' ],
+	[ 'join-old-report', 'a node that has joined goes by what members said before it asked', 'src/core/gossip/newcomer.c',
+		'member->heard->kick >= kick && ', '', '071', '', '-n 2000 -j 1' ],
+	[ 'join-unknown-origin', 'a node that has joined does not wait for origins that it has never heard of', 'src/core/gossip/newcomer.c',
+		'cvg_report_is_here(member, applied', 'cvg_report_is_here(&(CvgReported) {member->heard, 0, member->progress}, applied', '071', '', '-n 2000 -j 1' ],
+
+	# --- replicate() of a table with rows
+	[ 'copy-not-refused', 'an old copy of a table replaces newer rows', 'src/core/gossip/copies.c',
+		'if (!cvg_slice_eq(answers[i], c->ops->digest(c, i)))', 'if (false)', '061', '', '-n 5000' ],
+	[ 'copy-stamp-unseen', 'what a peer writes after its answer may be earlier than the copy', 'src/core/gossip/copies.c',
+		'ops->observe(table, stamp);', '', '061', '', '-n 5000' ],
+	[ 'copy-over-open-write', 'a peer answers in the middle of a write, which the copy then overwrites', 'src/core/gossip/copies.c',
+		'ops->await_writers(table);', '', '061', '', '-n 5000' ],
+	[ 'copy-stamped-late', 'the rows of a copy get their stamps after the peers have answered', 'src/core/gossip/copies.c',
+		'pfree(answers);', "pfree(answers);\n\tc->stamp = c->ops->reserve_stamps(c);", '061', '', '-n 5000' ],
+	[ 'copy-undoes-delete', 'update_wins: a copy brings back what a peer deletes meanwhile', 'src/core/gossip/copies.c',
+		' && policy != CVG_ON_DELETE_UPDATE_WINS)', ')', '061', '', '-n 5000' ],
+	[ 'copy-over-unasked', 'a copy overwrites the writes of a member that was not asked', 'src/core/gossip/copies.c',
+		'if (c->all_asked && ', 'if (', '061', '', '-n 5000' ],
+	[ 'copy-loses-own-write', 'what is written to a copy while replicate() waits is lost', 'src/core/gossip/copies.c',
+		'? CVG_COPY_ADOPT : CVG_COPY_CHANGED;', '? CVG_COPY_ADOPT : CVG_COPY_ADOPT;', '061', '', '-n 5000' ],
+
+	# --- definitions that change
+	[ 'column-by-name', 'a column that takes the name of an earlier one is taken for that', 'src/core/gossip/columns.c',
+		'cvg_past_number(past, npast, own) : last + 1;', 'cvg_past_number(past, npast, own) : 1;', '066', '', '-n 2000' ],
+	[ 'column-not-found', 'columns are not found when nodes were migrated in another order', 'src/core/gossip/columns.c',
+		"if (!equal)\n", "if (false)\n", '066', '', '-n 2000' ],
+	[ 'using-left-out', 'a value from before ALTER COLUMN TYPE ... USING stays what it was', 'src/core/gossip/columns.c',
+		'past[i].derived == NULL || past[i].since <= then->since)', 'true)', '066', '', '-n 2000' ],
+	[ 'table-by-name', 'a table that takes the name of an earlier one is taken for that', 'src/core/gossip/tables.c',
+		'return last + 1;', 'return 1;', '066', '', '-n 2000' ],
 
 	# --- leases, and the voters that decide about them
 	[ 'half-agrees', 'half of the voters decide', 'src/core/majority/voters.c',
@@ -349,6 +408,15 @@ sub table
 	}
 }
 
+# The program of test/sim that runs the code which a mutant changes.
+sub simulator
+{
+	my ($m) = @_;
+	my %by_file = (columns => 'migrate', tables => 'tables', copies => 'copies');
+	return 'majority' if $m->[2] =~ /majority/;
+	return $m->[2] =~ m{core/gossip/(\w+)\.c$} && $by_file{$1} || 'sim';
+}
+
 my ($command, $name, $tree) = @ARGV;
 $command //= '';
 if ($command eq 'list') { print "$_->[0]\n" for grep { $_->[2] =~ ($name // '') } @mutants; exit }
@@ -358,8 +426,8 @@ my $m = $mutant{ $name // '' } or die "no mutant " . ($name // '') . "\n";
 if ($command eq 'tap') { print join(' ', map { glob "test/t/$_*.pl" } split ' ', $m->[5]), "\n" }
 elsif ($command eq 'torture') { print $m->[6] // '', "\n" }
 elsif ($command eq 'sim') { print $m->[7] // '-n 400', "\n" }
+elsif ($command eq 'simulator') { print simulator($m), "\n" }
 elsif ($command eq 'says') { print "$m->[1]\n" }
-elsif ($command eq 'file') { print "$m->[2]\n" }
 elsif ($command eq 'id') { print substr(md5_hex(join "\0", @$m[ 2 .. 4 ]), 0, 8), "\n" }
 elsif ($command eq 'apply')
 {
@@ -371,4 +439,4 @@ elsif ($command eq 'revert')
 	keep("$tree/$m->[2].orig", "$tree/$m->[2]");
 	unlink "$tree/$m->[2].orig";
 }
-else { die "usage: mutants.pl list [FILES] | check | table RESULTS | says NAME | tap NAME | torture NAME | sim NAME | file NAME | id NAME | apply NAME TREE | revert NAME TREE\n" }
+else { die "usage: mutants.pl list [FILES] | check | table RESULTS | says NAME | tap NAME | torture NAME | sim NAME | simulator NAME | id NAME | apply NAME TREE | revert NAME TREE\n" }

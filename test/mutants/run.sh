@@ -52,10 +52,11 @@ run_unit()
 }
 
 build_sim() { as_user make -s -C test/sim -j "$(nproc)" PG_CONFIG="$pc" all; }
-programs_sim() { echo test/sim/build/sim; }
+programs_sim() { echo test/sim/build/{sim,migrate,tables,copies}; }
 run_sim()
 {
-	as_user test/sim/build/sim -q 1 -n 400 -s 1 && as_user test/sim/build/sim -q 1 -n 1000 -s 1 -x 1 -f 41
+	as_user test/sim/build/sim -q 1 -n 400 -s 1 && as_user test/sim/build/sim -q 1 -n 1000 -s 1 -x 1 -f 41 &&
+		as_user test/sim/build/migrate && as_user test/sim/build/tables && as_user test/sim/build/copies
 }
 
 build_server() { cvg_build_install CVG_CFLAGS=-DUSE_ASSERT_CHECKING; }

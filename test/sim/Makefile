@@ -12,22 +12,27 @@ LIBS = -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpg
 B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
-all: $(B)/sim $(B)/migrate $(B)/tables $(B)/majority
+SMALL = $(B)/migrate $(B)/tables $(B)/copies
+
+all: $(B)/sim $(SMALL) $(B)/majority
 
 $(B)/core_%.o: ../../src/core/%.c $(wildcard ../../src/core/*/*.h)
 	@mkdir -p $(@D)
 	$(CC) $(CFLAGS) -c $< -o $@
 
-$(B)/%.o: %.c sim.h ../unit/cell.h majority.h $(wildcard ../../src/core/*/*.h)
+$(B)/%.o: %.c ../unit/cell.h $(wildcard *.h ../../src/core/*/*.h)
 	@mkdir -p $(@D)
 	$(CC) $(CFLAGS) -c $< -o $@
 
 $(B)/sim: $(OBJS)
 	$(CC) $(CFLAGS) -o $@ $^ $(LIBS)
 
-# Programs of their own: definitions of columns and of tables that change; leases and values.
+# Programs of their own: definitions of columns and of tables that change, replicate() of a table
+# with rows; leases and values.
+$(SMALL): $(B)/seeds.o
+$(B)/copies: $(B)/course.o
 $(B)/majority: $(B)/values.o
-$(B)/migrate $(B)/tables $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(B)/%.o
+$(SMALL) $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(B)/%.o
 	$(CC) $(CFLAGS) -o $@ $^ $(LIBS)
 
 # The short form for make test: all faults, narrow histories of three nodes
@@ -40,9 +45,8 @@ check: all $(B)-san/sim
 	@$(B)/sim -n 200 -s 1 -a 1
 	@$(B)/sim -M 1
 	@$(B)/migrate -n 2000
-	@$(B)/migrate -M 1
 	@$(B)/tables -n 2000
-	@$(B)/tables -M 1
+	@$(B)/copies -n 5000
 	@$(B)/majority -n 100
 	@ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || { cat $(B)-san/log.*; exit 1; }
 
@@ -57,8 +61,8 @@ scale: all
 	@$(B)/sim -S ../../docs/scale.svg > ../../docs/scale.md
 	@cat ../../docs/scale.md
 
-$(B)-san/sim: $(SIM) sim.h $(CORE)
-	@$(MAKE) --no-print-directory -s B=$(B)-san OPT="-O1 -fsanitize=address,undefined -fno-sanitize-recover=undefined" all
+$(B)-san/sim: $(SIM) $(CORE) $(wildcard *.h ../../src/core/*/*.h)
+	@$(MAKE) --no-print-directory -s B=$(B)-san OPT="-O1 -fsanitize=address,undefined -fno-sanitize-recover=undefined" $@
 
 clean:
 	rm -rf $(B) $(B)-san

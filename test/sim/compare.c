@@ -68,7 +68,7 @@ sight_of(const Look *look)
 static bool
 can_be_asked(Node *node)
 {
-	return node->exists && node->shm.ready && !node->set_back && !node->past_lost && has_caught_up(node);
+	return node->exists && node->shm.ready && !node->set_back && !node->past_lost && !node->joined;
 }
 
 static void

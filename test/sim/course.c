@@ -4,7 +4,7 @@
  * It runs on a stack of its own.  Where the server would wait, or others can come between, it gives
  * way to whoever runs it, and goes on from there with the next step.
  */
-#include "sim.h"
+#include "course.h"
 
 #include <ucontext.h>
 
@@ -34,6 +34,17 @@ run_course(void)
 	(void) swapcontext(&current->own, &current->caller);
 }
 
+/* Apart from course_begin(), whose variables getcontext() might clobber. */
+static void
+prepare_stack(Course *c)
+{
+	(void) getcontext(&c->own);
+	c->own.uc_stack.ss_sp = c + 1;
+	c->own.uc_stack.ss_size = STACK_BYTES;
+	c->own.uc_link = NULL;
+	makecontext(&c->own, run_course, 0);
+}
+
 Course *
 course_begin(void (*fn) (void *arg), void *arg)
 {
@@ -51,11 +62,7 @@ course_begin(void (*fn) (void *arg), void *arg)
 	c->fn = fn;
 	c->arg = arg;
 	c->state = COURSE_WAITS;
-	(void) getcontext(&c->own);
-	c->own.uc_stack.ss_sp = c + 1;
-	c->own.uc_stack.ss_size = STACK_BYTES;
-	c->own.uc_link = NULL;
-	makecontext(&c->own, run_course, 0);
+	prepare_stack(c);
 	return c;
 }
 

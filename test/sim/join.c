@@ -1,6 +1,6 @@
 /*
- * join.c: a new node takes over one snapshot of another, with its progress, S and
- * what is left of its log; and when it may write: snapshot.c, join.c of the server.
+ * join.c: a new node takes over one snapshot of another, with its progress, S and the end of its
+ * log, and then catches up.  core/gossip/newcomer.h decides; others come between all steps.
  */
 #include "sim.h"
 
@@ -9,20 +9,13 @@
 /* By then everybody who is connected has heard of the new node. */
 #define HEARD			(400 * MS)
 
-/* What the server does, in its order. */
-typedef enum JoinStep
-{
-	READ_WATERMARK, TAKE_SNAPSHOT, FLUSH, SEND_ROWS, SEND_TOMBSTONES, END
-} JoinStep;
-
 typedef struct Join
 {
 	Node	   *from;
 	uint32		epoch;
-	JoinStep	step;
-	int64		watermark;
+	Course	   *course;
+	CvgJoinStart start;
 	int			from_id;
-	int64		last_seq;		/* that the rows show */
 	int64		lsn;			/* of the snapshot */
 	Db			rows;			/* the snapshot, and what is left of it to take over */
 } Join;
@@ -75,8 +68,7 @@ take_log(Join *j)
 	for (i = 0; i < w.nids; i++)
 	{
 		Log		   *log = &db->log[i];
-		int64		after = MUTANT(M_JOIN_LOG) ? db->seq[i] :
-			cvg_newcomer_log_after(members_acknowledged(j->from, i), db->floor[i], db->seq[i]);
+		int64		after = cvg_newcomer_log_after(members_acknowledged(j->from, i), db->floor[i], db->seq[i]);
 		int			kept = 0;
 
 		for (k = 0; k < log->n; k++)
@@ -93,14 +85,15 @@ take_log(Join *j)
 static void
 take_tombstones(Join *j)
 {
-	int			k;
+	CvgJoinStart start = j->start;
 
-	for (k = 0; k < w.cfg.nkeys; k++)
+	if (MUTANT(M_JOIN_YOUNGER))
+		start.stable = clock_bytes(j->from->shm.stable);
+	for (int k = 0; k < w.cfg.nkeys; k++)
 	{
 		Row		   *tomb = &j->rows.tomb[k];
 
-		if (tomb->present &&
-			!cvg_newcomer_needs(tomb->state, clock_bytes(MUTANT(M_JOIN_YOUNGER) ? j->from->shm.stable : j->rows.stable)))
+		if (tomb->present && !cvg_newcomer_needs(&start, tomb->state))
 			memset(tomb, 0, sizeof(Row));
 	}
 }
@@ -128,6 +121,98 @@ become_member(Node *to, Join *j)
 	db_copy(&to->disk, db);
 }
 
+/* ---- catching up ---- */
+
+static uint64
+kick(void *arg)
+{
+	Node	   *node = arg;
+
+	broadcast(node);
+	return ++node->shm.kick;
+}
+
+static bool
+has_source(void *arg)
+{
+	Node	   *node = arg;
+
+	return node->shm.seq[node->join_id] >= node->join_seq;
+}
+
+static bool
+covers_members(void *arg, uint64 kick)
+{
+	Node	   *node = arg;
+	int64		applied[MAX_IDS];
+
+	memcpy(applied, node->shm.seq, sizeof(applied));
+	applied[node->mem.self] = PG_INT64_MAX;
+	for (int i = 0; i < MAX_NODES; i++)
+	{
+		const Member *m = &node->shm.members[i];
+
+		if (m->in_use &&
+			!cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress}, is_connected(node, i), kick, applied, w.nids))
+			return false;
+	}
+	return true;
+}
+
+/* For the check: what each node really has at the moment of the question. */
+static void
+note_owed(Node *node)
+{
+	for (int i = 0; i < MAX_NODES; i++)
+	{
+		const Node *other = &w.nodes[i];
+
+		node->owed[i].epoch = other->epoch;
+		if (other != node && other->exists && other->shm.ready)
+			progress_clock(&w.nodes[i], node->owed[i].progress);
+	}
+}
+
+static void
+check_caught_up(Node *node)
+{
+	for (int i = 0; i < MAX_NODES; i++)
+	{
+		const Member *m = &node->shm.members[i];
+
+		if (!m->in_use || (m->flags & CVG_REPORT_FORGOTTEN) != 0 || !is_connected(node, i) ||
+			node->owed[i].epoch != w.nodes[i].epoch)
+			continue;
+		for (int id = 0; id < w.nids; id++)
+		{
+			if (id != node->mem.self && node->shm.seq[id] < node->owed[i].progress[id])
+				fail(-1, "%s has joined without entry %s#" INT64_FORMAT ", which %s had when it was asked",
+					 node->name, w.ids[id].name, node->owed[i].progress[id], w.nodes[i].name);
+		}
+	}
+}
+
+/* The manager of the new node. */
+static void
+catch_up(void *arg)
+{
+	static const CvgCatchUpOps ops = {kick, has_source, covers_members};
+	Node	   *node = arg;
+
+	if (node->shm.join_kick == 0)
+		note_owed(node);
+	if (!node->running || !node->shm.ready ||
+		!cvg_newcomer_catch_up(&ops, node, w.now >= node->joined_at + HEARD, &node->shm.join_kick))
+	{
+		at(1 + below(10 * MS), catch_up, node);
+		return;
+	}
+	COUNT(caught_up);
+	TRACE("%s has caught up", node->name);
+	check_caught_up(node);
+	node->joined = false;
+}
+
 static void
 end_join(Join *j)
 {
@@ -139,63 +224,93 @@ end_join(Join *j)
 	become_member(to, j);
 	to->exists = to->joined = true;
 	to->join_id = j->from_id;
-	to->join_seq = j->last_seq;
+	to->join_seq = j->start.last_seq;
 	to->joined_at = w.now;
 	TRACE("%s joins with the rows of %s, which show entries up to " INT64_FORMAT, to->name, j->from->name, to->join_seq);
 	connect_to_all(to);
 	start_node(to);
+	at(1, catch_up, to);
 }
 
-/* The snapshot: all that is sent is of this moment, but for who has acknowledged what. */
+/* ---- the node whose rows are taken ---- */
+
 static void
-take_snapshot(Join *j)
+let_others_come(void)
 {
-	const Node *from = j->from;
-	const Log  *log = &from->mem.log[from->mem.self];
-
-	j->from_id = from->mem.self;
-	j->last_seq = log->n > 0 ? log->rows[log->n - 1].seq : 0;
-	j->lsn = from->lsn;
-	db_copy(&j->rows, &from->mem);
-	take_own_progress(&j->rows, from, last_entry(from, j->watermark));
+	course_wait(1 + below(w.cfg.think));
 }
 
-/* One thing after the other, while everybody goes on. */
+static int64
+read_watermark(void *arg)
+{
+	int64		lsn;
+
+	let_others_come();
+	return own_watermark(((Join *) arg)->from, &lsn);
+}
+
+static void
+take_snapshot(void *arg)
+{
+	Join	   *j = arg;
+
+	let_others_come();
+	j->from_id = j->from->mem.self;
+	j->lsn = j->from->lsn;
+	db_copy(&j->rows, &j->from->mem);
+}
+
+static void
+describe(void *arg, int64 watermark, CvgJoinStart *start)
+{
+	Join	   *j = arg;
+	const Log  *log = &j->rows.log[j->from_id];
+
+	start->last_seq = log->n > 0 ? log->rows[log->n - 1].seq : 0;
+	take_own_progress(&j->rows, j->from, last_entry(j->from, watermark));
+	start->horizon = clock_bytes(j->rows.horizon);
+	start->stable = clock_bytes(j->rows.stable);
+}
+
+static void
+flush(void *arg)
+{
+	Join	   *j = arg;
+	int64		delay;
+
+	while (!flush_wait(j->from, j->lsn, &delay))
+		course_wait(delay);
+}
+
+static void
+hand_over(void *arg)
+{
+	static const CvgHandoverOps ops = {read_watermark, take_snapshot, describe, flush};
+	Join	   *j = arg;
+
+	cvg_handover_begin(&ops, j, &j->start);
+	if (j->from->flushed < j->lsn)
+		fail(-1, "%s sends rows that a crash could take back", j->from->name);
+	let_others_come();
+	take_log(j);
+	course_wait(1 + below(2 * SECOND));
+	take_tombstones(j);
+	let_others_come();
+}
+
 static void
 join_step(void *arg)
 {
 	Join	   *j = arg;
 	Node	   *from = j->from;
-	int64		delay = 1 + below(w.cfg.think);
-	int64		lsn;
+	int64		delay;
 
 	if (w.quiet || from->epoch != j->epoch || !from->shm.ready || from->shm.claimed_seq != 0)
 		return;
-	switch (j->step)
-	{
-		case READ_WATERMARK:
-			j->watermark = own_watermark(from, &lsn);
-			break;
-		case TAKE_SNAPSHOT:
-			take_snapshot(j);
-			break;
-		case FLUSH:				/* what is shown must be flushed before it is sent */
-			if (!flush_wait(from, j->lsn, &delay))
-				j->step--;
-			break;
-		case SEND_ROWS:
-			take_log(j);
-			delay = 1 + below(2 * SECOND);
-			break;
-		case SEND_TOMBSTONES:
-			take_tombstones(j);
-			break;
-		case END:
-			end_join(j);
-			return;
-	}
-	j->step++;
-	at(delay, join_step, j);
+	if (course_step(j->course, &delay) == COURSE_WAITS)
+		at(delay, join_step, j);
+	else
+		end_join(j);
 }
 
 void
@@ -207,47 +322,6 @@ join_later(void *arg)
 	if (j->from == NULL || w.quiet)
 		return;
 	j->epoch = j->from->epoch;
+	j->course = course_begin(hand_over, j);
 	at(1, join_step, j);
-}
-
-/* All who are in touch are asked what they have. */
-static void
-ask_all(Node *node)
-{
-	int			i;
-
-	for (i = 0; i < MAX_NODES; i++)
-	{
-		Node	   *other = &w.nodes[i];
-		int64		told[MAX_IDS];
-		int			k;
-
-		if (i == node->index || !other->exists || other->left || !is_connected(node, i))
-			continue;
-		progress_clock(other, told);
-		for (k = 0; k < w.nids; k++)
-			node->join_told[k] = Max(node->join_told[k], told[k]);
-	}
-	node->join_asked = true;
-}
-
-/* May a node that has joined write? */
-bool
-has_caught_up(Node *node)
-{
-	int			k;
-
-	if (!node->joined || MUTANT(M_JOIN_EARLY))
-		return true;
-	if (node->shm.seq[node->join_id] < node->join_seq || w.now < node->joined_at + HEARD)
-		return false;
-	if (!node->join_asked)
-		ask_all(node);
-	for (k = 0; k < w.nids; k++)
-	{
-		if (k != node->mem.self && node->shm.seq[k] < node->join_told[k])
-			return false;
-	}
-	node->joined = false;		/* from now on it is like any other */
-	return true;
 }

@@ -563,7 +563,7 @@ begin_xact(Client *c)
 		c->proc.dead = true;
 		return;
 	}
-	if (!node->shm.ready || !may_write(node) || !has_caught_up(node))
+	if (!node->shm.ready || !may_write(node) || node->joined)
 	{
 		schedule(&c->proc, around(50 * MS));
 		return;

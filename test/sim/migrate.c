@@ -1,17 +1,13 @@
 /*
  * migrate.c: nodes are migrated one after the other while all of them write.
  *
- *	migrate -n SEEDS -s FIRST	so many seeds from this one on
- *	migrate -M 1				leave out one rule after the other, each of which must be noticed
- *
  * Each node has one table, its history as past/history.c notes it, and the changes of the others, which it
  * reads by core/gossip/columns.h.  Two lists of commands about different names are run by all, each list in its
  * order, and at moments of each node's own.  A node may begin with a dump of another one.  What must hold:
  * a value gets into the column that it was written to, whatever that is called by then, and has become there what
  * it became where it was written; nothing waits for ever.
  */
-#include "postgres_fe.h"
-#include <inttypes.h>
+#include "seeds.h"
 
 #include "core/gossip/columns.h"
 
@@ -23,16 +19,6 @@
 #define RECORDS		256
 #define WRITES		150
 #define GONE		1600		/* columns that were gone before the dump have numbers above it */
-
-/* Rules that can be left out. */
-typedef enum Mutant
-{
-	NONE,
-	NO_NUMBERS,					/* descriptions have names alone */
-	MOST_COLUMNS,				/* read with the moment that has most of a description */
-	NO_STEPS,					/* values from before stay what they were */
-	NMUTANTS
-} Mutant;
 
 typedef enum Kind
 {
@@ -83,16 +69,6 @@ typedef struct Node
 static Node nodes[NODES];
 static Command commands[LISTS][COMMANDS];
 static int64 now;
-static uint64 state;
-static char failure[200];
-static Mutant mutant = NONE;
-
-static int
-below(int n)
-{
-	state = state * UINT64CONST(6364136223846793005) + UINT64CONST(1442695040888963407);
-	return (int) ((state >> 33) % (uint64) n);
-}
 
 static int
 find_name(const Node *node, const char *name)
@@ -239,8 +215,7 @@ describe(const Node *node, int attnum, int *index)
 			*index = desc.ncolumns;
 		column->name = cvg_slice_cstring(node->columns[i].name);
 		column->type_name = cvg_slice_cstring(node->columns[i].type);
-		column->number = mutant == NO_NUMBERS ? 1 :
-			cvg_past_next_number(node->past, node->npast, i, column->name, false);
+		column->number = cvg_past_next_number(node->past, node->npast, i, column->name, false);
 		column->unit = cvg_past_unit(node->past, node->npast, i, column->name);
 		desc.ncolumns++;
 	}
@@ -268,48 +243,6 @@ write_value(Node *node)
 	node->nwrites++;
 }
 
-/* What the record of a column was at a moment that has its name; NULL: there was none. */
-static const CvgPastColumn *
-named_at(const Node *node, CvgSlice name, int64 at)
-{
-	for (int i = 0; i < node->npast; i++)
-	{
-		const CvgPastColumn *last = NULL;
-
-		for (int j = 0; j < node->npast; j++)
-		{
-			if (node->past[j].attnum == node->past[i].attnum && node->past[j].since <= at &&
-				(last == NULL || last->since < node->past[j].since))
-				last = &node->past[j];
-		}
-		if (last != NULL && cvg_slice_eq(last->name, name))
-			return last;
-	}
-	return NULL;
-}
-
-/* The mutant MOST_COLUMNS. */
-static void
-find_by_most(const Node *node, const CvgDescriptor *desc, const CvgPastColumn **then)
-{
-	int			best = -1;
-	int64		best_at = 0;
-
-	for (int i = node->npast - 1; i >= 0; i--)
-	{
-		int			n = 0;
-
-		for (int j = 0; j < desc->ncolumns; j++)
-			n += named_at(node, desc->columns[j].name, node->past[i].since) != NULL;
-		if (n <= best)
-			continue;
-		best = n;
-		best_at = node->past[i].since;
-	}
-	for (int j = 0; j < desc->ncolumns; j++)
-		then[j] = named_at(node, desc->columns[j].name, best_at);
-}
-
 /* The next change of another node; false: it waits for a migration. */
 static bool
 apply(Node *node, int origin)
@@ -324,13 +257,10 @@ apply(Node *node, int origin)
 
 	if (cvg_descriptor_decode(write->descriptor, &desc, NULL) != CVG_OK)
 	{
-		snprintf(failure, sizeof(failure), "a description cannot be read");
+		fail("a description cannot be read");
 		return false;
 	}
-	if (mutant == MOST_COLUMNS)
-		find_by_most(node, &desc, then);
-	else
-		cvg_past_find(node->past, node->npast, &desc, then);
+	cvg_past_find(node->past, node->npast, &desc, then);
 	pfree(desc.columns);
 	for (int i = 0; i < desc.ncolumns; i++)
 	{
@@ -342,9 +272,9 @@ apply(Node *node, int origin)
 		return true;
 	column = &node->columns[then[write->column]->attnum];
 	if (column->id != write->id)
-		snprintf(failure, sizeof(failure), "what was written to column %d went into column %d, \"%s\"",
-				 write->id, column->id, column->name);
-	nsteps = mutant == NO_STEPS ? 0 : cvg_past_steps(node->past, node->npast, then[write->column], steps);
+		fail("what was written to column %d went into column %d, \"%s\"",
+			 write->id, column->id, column->name);
+	nsteps = cvg_past_steps(node->past, node->npast, then[write->column], steps);
 	for (int i = 0; i < nsteps; i++)
 		value = compute(value, steps[i]->derived);
 	if (write->stamp > column->stamp[write->row])
@@ -368,7 +298,7 @@ check_equal(const Node *a, const Node *b)
 		if (column->name[0] == '\0')
 			continue;
 		if (column->id != other->id || memcmp(column->value, other->value, sizeof(column->value)) != 0)
-			snprintf(failure, sizeof(failure), "column \"%s\" differs between two nodes", column->name);
+			fail("column \"%s\" differs between two nodes", column->name);
 	}
 }
 
@@ -401,26 +331,24 @@ finish(Node *node)
 	}
 	for (int origin = 0; origin < NODES; origin++)
 	{
-		while (failure[0] == '\0' && &nodes[origin] != node && node->applied[origin] < nodes[origin].nwrites)
+		while (!has_failed() && &nodes[origin] != node && node->applied[origin] < nodes[origin].nwrites)
 		{
-			if (!apply(node, origin) && failure[0] == '\0')
-				snprintf(failure, sizeof(failure), "a change waits though all are migrated");
+			if (!apply(node, origin))
+				fail("a change waits though all are migrated");
 		}
 	}
 }
 
-static bool
-run_seed(uint64 seed)
+void
+run_history(void)
 {
-	state = seed * UINT64CONST(0x9E3779B97F4A7C15);
 	now = 0;
-	failure[0] = '\0';
 	memset(nodes, 0, sizeof(nodes));
 	for (int list = 0; list < LISTS; list++)
 		make_commands(list);
 	for (int i = 0; i < NODES - 1; i++)
 		nodes[i].exists = true;
-	for (int i = 0; i < 600 && failure[0] == '\0'; i++)
+	for (int i = 0; i < 600 && !has_failed(); i++)
 		step(&nodes[below(NODES)]);
 	/* what a dump has of its node's own writes, it has */
 	for (int i = 0; i < NODES; i++)
@@ -428,50 +356,9 @@ run_seed(uint64 seed)
 		if (nodes[i].exists)
 			finish(&nodes[i]);
 	}
-	for (int i = 1; i < NODES && failure[0] == '\0'; i++)
+	for (int i = 1; i < NODES && !has_failed(); i++)
 	{
 		if (nodes[i].exists)
 			check_equal(&nodes[0], &nodes[i]);
 	}
-	if (failure[0] != '\0' && mutant == NONE)
-		printf("seed " UINT64_FORMAT ": %s\n", seed, failure);
-	return failure[0] == '\0';
-}
-
-/* How many were not noticed. */
-static int
-try_mutants(void)
-{
-	static const char *const names[] = {"none", "no-numbers", "most-columns", "no-steps"};
-	int			missed = 0;
-
-	for (mutant = NONE + 1; mutant < NMUTANTS; mutant++)
-	{
-		int			seed = 1;
-
-		while (seed <= 1000 && run_seed((uint64) seed))
-			seed++;
-		printf("%-20s %s\n", names[mutant], seed <= 1000 ? failure : "NOT NOTICED");
-		missed += seed > 1000;
-	}
-	return missed;
-}
-
-int
-main(int argc, char **argv)
-{
-	int			n = 1000;
-	int			first = 1;
-	int			failed = 0;
-
-	for (int i = 1; i + 1 < argc; i += 2)
-	{
-		if (argv[i][1] == 'M')
-			return try_mutants() > 0;
-		*(argv[i][1] == 'n' ? &n : &first) = atoi(argv[i + 1]);
-	}
-	for (int i = 0; i < n && failed < 3; i++)
-		failed += !run_seed((uint64) (first + i));
-	printf("migrations: %d seeds, %d failed\n", n, failed);
-	return failed > 0;
 }

@@ -362,7 +362,6 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 	if (index == node->index)
 		return;
 	m = make_member(node, index);
-	m->kick_answered = Max(m->kick_answered, kick);
 	if (supersedes(report, m))
 	{
 		if (m->id != id)
@@ -390,7 +389,14 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 	if ((m->flags & CVG_REPORT_FORGOTTEN) == 0 && id != node->mem.self &&
 		node->mem.known[id] && cvg_horizon_is_ours(node->shm.seq[id], report->last_seq))
 		node->shm.horizon[id] = Max(node->shm.horizon[id], horizon);
-	take_echoes(node, index, report, sent_at);
+	if ((m->flags & CVG_REPORT_FORGOTTEN) == 0)
+	{
+		CvgReply	reply = {kick, sent_at,
+		cvg_heard_up_to(report->horizon, cvg_slice_cstring(node->name), w.ids[node->mem.self].slice)};
+
+		(void) cvg_heard_take(&m->heard, report, reply, &node->shm.marks, node->shm.seq[id]);
+	}
+	take_echoes(node, index, report);
 	check_reached(node);
 }
 

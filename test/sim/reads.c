@@ -2,9 +2,9 @@
  * reads.c: statements that ask other nodes, and sessions that move: session/wants.c,
  * group/echoes.c.
  *
- * A reader asks a quorum, now and then all, or takes along what the one before it has seen on
- * another node.  What had reached a quorum when it began it must see, and so must it what that one saw.
- * How old data is, is compared with what really was committed at that time.
+ * A reader asks a quorum, or all nodes, or none, and brings the token of the reader before it from
+ * another node.  It must see all that this one saw, and all that had reached a quorum when it asked one.
+ * The age of data is compared with what really was committed at that time.
  */
 #include "sim.h"
 
@@ -28,8 +28,7 @@ typedef struct Reader
 	bool		settled;		/* all had all when it asked */
 	CvgLevel	level;
 	int64		began;
-	uint64		kick;
-	CvgStamp	asked;
+	CvgPoll		poll;
 	CvgSlice	needs;			/* a clock of seqs */
 	int64		must_see[MAX_IDS];
 } Reader;
@@ -46,7 +45,7 @@ static struct
 {
 	int64		reached[MAX_IDS];	/* by a quorum, as its node knows */
 	int64		saw[MAX_IDS];	/* the session that goes on elsewhere */
-	CvgSlice	seen;			/* its token */
+	const char *token;			/* NULL: there is none yet */
 	int			seen_at;
 	struct
 	{
@@ -71,6 +70,12 @@ is_old(const Node *node)
 	return (w.cfg.older >> node->index & 1) != 0;
 }
 
+static bool
+pulls(const Member *m)
+{
+	return m->pulled_at != 0 && w.now - m->pulled_at <= LATELY;
+}
+
 void
 own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 {
@@ -86,8 +91,7 @@ own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 
 		if (!m->in_use || (m->flags & CVG_REPORT_FORGOTTEN) != 0)
 			continue;
-		wants |= m->received_at != 0 && w.now - m->received_at < LATELY &&
-			(m->pulled_at == 0 || w.now - m->pulled_at > LATELY);
+		wants |= cvg_needs_echoes(m->received_at != 0 && w.now - m->received_at < LATELY, pulls(m));
 		if (m->asks != 0)
 			echoes[i] = m->generation;
 	}
@@ -129,44 +133,30 @@ static void
 tell(Node *node, const CvgStamp *now, int index)
 {
 	CvgStamp	asks[MAX_NODES];
-	uint64		news;
-	int			i;
+	uint64		served = 0;
+	CvgNews		news;
 
-	for (i = 0; i < MAX_NODES; i++)
-		asks[i] = node->shm.members[i].asks;
-	news = cvg_heard_news(index, node->shm.members[index].echoes, now, asks, MAX_NODES);
-	for (i = 0; i < MAX_NODES; i++)
+	for (int i = 0; i < MAX_NODES; i++)
 	{
-		Member	   *m = &node->shm.members[i];
-
-		if ((news >> i & 1) == 0)
-			continue;
-		if (i == index || m->pulled_at == 0 || w.now - m->pulled_at > LATELY)
-			node->shm.told++;
-		else
-			m->told++;
+		asks[i] = node->shm.members[i].asks;
+		served |= (uint64) pulls(&node->shm.members[i]) << i;
 	}
-	if (news != 0)
+	news = cvg_heard_news(index, node->shm.members[index].echoes, now, asks, served, MAX_NODES);
+	node->shm.told += news.all;
+	for (int i = 0; i < MAX_NODES; i++)
+		node->shm.members[i].told += news.members >> i & 1;
+	if (news.all || news.members != 0)
 		broadcast(node);
 }
 
 void
-take_echoes(Node *node, int index, const CvgReport *report, int64 sent_at)
+take_echoes(Node *node, int index, const CvgReport *report)
 {
 	Member	   *m = &node->shm.members[index];
-	CvgStamp	heard = cvg_heard_up_to(report->horizon, cvg_slice_cstring(node->name),
-										w.ids[node->mem.self].slice);
 	CvgStamp	now[MAX_NODES];
 	char		id[CVG_MAX_REPLICA_ID + 1];
 	int			i;
 
-	if (heard > m->heard.ours)
-	{
-		m->heard.ours = heard;
-		sent_at = Max(sent_at, cvg_marks_time(&node->shm.marks, heard));
-	}
-	if (sent_at != 0)
-		cvg_heard_answer(&m->heard, report, sent_at, node->shm.seq[id_by_name(report->replica_id)]);
 	if (is_old(node) || report->generation != m->generation)
 		return;
 	for (i = 0; i < MAX_NODES; i++)
@@ -259,8 +249,7 @@ is_answered(Reader *r)
 		const Member *m = &node->shm.members[i];
 
 		if (m->in_use && (m->flags & CVG_REPORT_FORGOTTEN) == 0)
-			voters[n++] = (CvgVoter) {0, (m->kick_answered >= r->kick || cvg_has_heard(&m->heard, r->asked)) &&
-			cvg_report_is_here(m->flags, m->progress, here, w.nids)};
+			voters[n++] = (CvgVoter) {0, cvg_poll_counts(r->poll, &(CvgReported) {&m->heard, m->flags, m->progress}, here, w.nids)};
 	}
 	return n == w.cfg.nnodes && cvg_level_reached(r->level, voters, n) &&
 		cvg_clock_is_applied(r->needs, applied, node);
@@ -288,13 +277,18 @@ is_settled(void)
 static CvgSlice
 take_token(Reader *r)
 {
+	static CvgBuf wrote;
+	static CvgBuf seen;
 	static CvgBuf needs;
 	int			i;
 
-	if (reads.seen.len == 0 || reads.seen_at == r->proc.node->index)
+	if (reads.token == NULL || reads.seen_at == r->proc.node->index)
 		return cvg_slice(NULL, 0);
+	cvg_buf_reset(&wrote);
+	cvg_buf_reset(&seen);
 	cvg_buf_reset(&needs);
-	if (cvg_token_needs(CVG_CAUSAL, true, false, cvg_slice(NULL, 0), reads.seen, &needs) != CVG_OK)
+	if (cvg_token_parse(reads.token, &wrote, &seen, NULL) != CVG_OK ||
+		cvg_token_needs(CVG_CAUSAL, true, false, cvg_buf_slice(&wrote), cvg_buf_slice(&seen), &needs) != CVG_OK)
 		fail(-1, "a token cannot be read");
 	for (i = 0; i < w.nids; i++)
 		r->must_see[i] = Max(r->must_see[i], reads.saw[i]);
@@ -306,14 +300,19 @@ static void
 leave_token(Node *node)
 {
 	int64		seen[MAX_IDS];
+	CvgBuf		text;
 	int			i;
 
 	for (i = 0; i < w.nids; i++)
-		seen[i] = Max(node->shm.seq[i], node->shm.pending[i]);
+		seen[i] = cvg_token_seen(node->shm.seq[i], node->shm.pending[i]);
 	seen[node->mem.self] = node->shm.last_committed_seq;
 	memcpy(reads.saw, node->mem.seq, sizeof(reads.saw));
 	reads.saw[node->mem.self] = node->shm.last_committed_seq;
-	reads.seen = clock_bytes(seen);
+	cvg_buf_init(&text);
+	cvg_token_print(cvg_slice(NULL, 0), clock_bytes(seen), &text);
+	cvg_put_u8(&text, '\0');
+	reads.token = (const char *) sim_keep(cvg_buf_slice(&text)).data;
+	cvg_buf_free(&text);
 	reads.seen_at = node->index;
 }
 
@@ -321,16 +320,18 @@ static void
 ask(Reader *r)
 {
 	Node	   *node = r->proc.node;
+	CvgLevel	level = chance(0.5) ? CVG_LEVEL_QUORUM : CVG_LEVEL_ONE;	/* at one, the token alone makes it wait */
 
 	COUNT(questions);
-	memcpy(r->must_see, reads.reached, sizeof(r->must_see));
+	for (int i = 0; i < MAX_IDS; i++)
+		r->must_see[i] = level == CVG_LEVEL_QUORUM ? reads.reached[i] : 0;
 	r->needs = take_token(r);
 	r->settled = is_settled();
-	r->level = r->settled ? CVG_LEVEL_ALL : CVG_LEVEL_QUORUM;
+	r->level = r->settled ? CVG_LEVEL_ALL : level;
 	r->began = w.now;
-	r->asked = stamp_draw(node);
-	node->shm.asked = Max(node->shm.asked, r->asked);
-	r->kick = ++node->shm.kick;
+	r->poll.stamp = stamp_draw(node);
+	node->shm.asked = Max(node->shm.asked, r->poll.stamp);
+	r->poll.kick = ++node->shm.kick;
 	r->waits = true;
 	broadcast(node);
 }
@@ -348,7 +349,8 @@ look(Reader *r)
 		for (i = 0; i < w.nids; i++)
 		{
 			if (applied(w.ids[i].slice, node) < r->must_see[i])
-				fail(-1, "%s has asked a quorum, and does not see entry %s#" INT64_FORMAT, node->name,
+				fail(-1, "%s has %s, and does not see entry %s#" INT64_FORMAT, node->name,
+					 r->level == CVG_LEVEL_ONE ? "a token" : "asked a quorum",
 					 w.ids[i].name, r->must_see[i]);
 		}
 		leave_token(node);

@@ -90,8 +90,6 @@ static const struct
 	{"not-fetched", ~0u, false},
 	{"bare-tombstone", ~0u, false},
 	{"join-hole", ~0u, false},
-	{"join-early", ~0u, false},
-	{"join-log", 1u << F_LEAVE, false},
 	{"join-younger", ~0u, false},
 	{"sent-once", ~0u, false},
 };

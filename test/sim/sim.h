@@ -52,6 +52,7 @@
 #include "core/gossip/stability.h"
 #include "core/gossip/wire.h"
 #include "core/row/rowstate.h"
+#include "course.h"
 
 #define MAX_NODES	10
 #define MAX_IDS		48			/* replica ids of one run */
@@ -137,8 +138,6 @@ typedef enum Mutant
 	M_NOT_FETCHED,				/* a change whose base is missing is applied without it */
 	M_BARE_TOMBSTONE,			/* a tombstone has no values */
 	M_JOIN_HOLE,				/* progress of a node that joins is the watermark, an entry or not */
-	M_JOIN_EARLY,				/* it writes at once */
-	M_JOIN_LOG,					/* it does not get the end of the log */
 	M_JOIN_YOUNGER,				/* tombstones are left out by a younger S than the one it gets */
 	M_SENT_ONCE,				/* what was sent is not sent again with the next request */
 	NMUTANTS
@@ -289,7 +288,6 @@ typedef struct Member
 	CvgStamp	horizon[MAX_IDS];
 	int64		received_at;
 	int64		pulled_at;		/* its latest request */
-	uint64		kick_answered;
 	CvgHeard	heard;
 	CvgStamp	asks;
 	CvgStamp	echoes[MAX_NODES];	/* what it asks is its own */
@@ -329,6 +327,7 @@ typedef struct Shm
 	Member		members[MAX_NODES];
 	uint64		kick;
 	uint64		told;
+	uint64		join_kick;
 	CvgStamp	asked;
 	CvgMarks	marks;
 } Shm;
@@ -573,8 +572,11 @@ struct Node
 	int64		joined_at;
 	int			join_id;		/* whose rows it has, ... */
 	int64		join_seq;		/* ... which show its entries up to this one */
-	bool		join_asked;
-	int64		join_told[MAX_IDS]; /* what the others had then */
+	struct
+	{
+		uint32		epoch;
+		int64		progress[MAX_IDS];
+	}			owed[MAX_NODES];	/* what the others had when it asked them */
 	Db		   *backup;
 	int			backup_boot;
 	int64		took_back_at;	/* a former replica id */
@@ -696,7 +698,7 @@ extern bool tracing;
 	X(tombstones_dropped) X(treated_absent) X(stable_grew) X(stable_by_entry) X(stable_late) \
 	X(crashes) X(records_lost) X(slow_disks) X(cuts) X(one_way_cuts) X(resets) X(lost_messages) X(went_on) \
 	X(doubled_messages) X(late_messages) X(clock_jumps) X(clock_rates) X(long_xacts) \
-	X(restores) X(snapshots) X(promotions) X(clones) X(joins) X(forgotten_members) X(returns) X(turned_away) \
+	X(restores) X(snapshots) X(promotions) X(clones) X(joins) X(caught_up) X(forgotten_members) X(returns) X(turned_away) \
 	X(renewals) X(taken_back) X(moved_entries) X(moved_known) X(claims) X(log_cuts) X(cut_refused) X(history_differs) \
 	X(gaps_copied) X(confused_rows) X(split_by_forks) X(left_behind) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
 	X(quarantine) X(overtakes) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
@@ -874,21 +876,6 @@ extern void server_hears(Conn *conn, int n, CvgSlice bytes, Call call);
 extern void deliver(int from, int to, void (*fn) (void *arg), void *arg);
 extern bool can_reach(int from, int to);
 
-/* ---- course.c ---- */
-typedef struct Course Course;
-typedef enum CourseState
-{
-	COURSE_WAITS, COURSE_DONE, COURSE_FAILED
-} CourseState;
-
-extern Course *course_begin(void (*fn) (void *arg), void *arg);
-extern CourseState course_step(Course *c, int64 *delay);
-extern void courses_reset(void);
-
-/* Within one: others come now; or give up the transaction. */
-extern void course_wait(int64 delay);
-extern void course_fail(void);
-
 /* apply one change of the current entry: see rows.c */
 typedef struct RowWork RowWork;
 typedef enum RowResult
@@ -960,7 +947,7 @@ extern Node *spare_node(void);
 extern bool is_old(const Node *node);
 extern void own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes);
 extern CvgSlice with_echoes(CvgSlice horizon, const CvgStamp *echoes);
-extern void take_echoes(Node *node, int index, const CvgReport *report, int64 sent_at);
+extern void take_echoes(Node *node, int index, const CvgReport *report);
 extern uint64 told_to(const Node *node, int index);
 extern void start_reader(Node *node);
 
@@ -970,7 +957,6 @@ extern void reads_reset(void);
 
 /* ---- join.c ---- */
 extern void join_later(void *arg);
-extern bool has_caught_up(Node *node);
 
 /* ---- relog.c ---- */
 extern void say_again(Txn *t, int key);

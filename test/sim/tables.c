@@ -1,15 +1,12 @@
 /*
  * tables.c: tables are made, renamed and dropped on one node after the other while all of them write.
  *
- *	tables -n SEEDS -s FIRST	so many seeds from this one on
- *	tables -M 1					without numbers, which must be noticed
- *
  * Each node notes the names of its tables as catalog/table_history.c does, and reads what the others write by
  * core/gossip/tables.h.  Commands are run by all in one order, at moments of each node's own.  A node may begin with a
  * dump of another one.  What must hold: a row gets into the table that it was written to, whatever that is
  * called by then; nothing waits for ever.  Names of a table that is dropped are not given to another one here.
  */
-#include "postgres_fe.h"
+#include "seeds.h"
 
 #include "core/gossip/tables.h"
 
@@ -65,16 +62,6 @@ static Node nodes[NODES];
 static Command commands[COMMANDS];
 static int64 now;
 static uint32 last_oid;
-static uint64 state;
-static char failure[200];
-static bool mutant = false;
-
-static int
-below(int n)
-{
-	state = state * UINT64CONST(6364136223846793005) + UINT64CONST(1442695040888963407);
-	return (int) ((state >> 33) % (uint64) n);
-}
 
 static int
 find_table(const Node *node, int name)
@@ -216,7 +203,7 @@ write_row(Node *node)
 		return;
 	name = cvg_slice_cstring(names[table->name]);
 	n = get_names(node, name, like);
-	*write = (Write) {cvg_numbered_name(name, mutant ? 1 : cvg_past_name_number(like, n, table->oid)), id, below(ROWS), ++now};
+	*write = (Write) {cvg_numbered_name(name, cvg_past_name_number(like, n, table->oid)), id, below(ROWS), ++now};
 	table->stamp[write->row] = write->stamp;
 	node->nwrites++;
 }
@@ -239,8 +226,8 @@ apply(Node *node, int origin)
 		return false;
 	node->applied[origin]++;
 	if (found != NULL && (found->gone == 0 ? found->id != meant->oid : meant->name >= 0))
-		snprintf(failure, sizeof(failure), "what was written to table %d, \"%s\" %d, went elsewhere",
-				 write->table, names[name.data[0] - 'a'], number);
+		fail("what was written to table %d, \"%s\" %d, went elsewhere",
+			 write->table, names[name.data[0] - 'a'], number);
 	if (found != NULL && found->gone == 0 && write->stamp > meant->stamp[write->row])
 		node->tables[write->table].stamp[write->row] = write->stamp;
 	return true;
@@ -273,34 +260,32 @@ finish(Node *node)
 		run(node);
 	for (int origin = 0; origin < NODES; origin++)
 	{
-		while (failure[0] == '\0' && &nodes[origin] != node && node->applied[origin] < nodes[origin].nwrites)
+		while (!has_failed() && &nodes[origin] != node && node->applied[origin] < nodes[origin].nwrites)
 		{
 			if (!apply(node, origin))
-				snprintf(failure, sizeof(failure), "a change waits though all are migrated");
+				fail("a change waits though all are migrated");
 		}
 	}
 }
 
-static bool
-run_seed(uint64 seed)
+void
+run_history(void)
 {
-	state = seed * UINT64CONST(0x9E3779B97F4A7C15);
 	now = 0;
-	failure[0] = '\0';
 	make_commands();
 	for (int i = 0; i < NODES; i++)
 	{
 		clear(&nodes[i]);
 		nodes[i].exists = i < NODES - 1;
 	}
-	for (int i = 0; i < 600 && failure[0] == '\0'; i++)
+	for (int i = 0; i < 600 && !has_failed(); i++)
 		step(&nodes[below(NODES)]);
 	for (int i = 0; i < NODES; i++)
 	{
 		if (nodes[i].exists)
 			finish(&nodes[i]);
 	}
-	for (int i = 1; i < NODES && failure[0] == '\0'; i++)
+	for (int i = 1; i < NODES && !has_failed(); i++)
 	{
 		for (int id = 0; nodes[i].exists && id < COMMANDS; id++)
 		{
@@ -308,33 +293,7 @@ run_seed(uint64 seed)
 			const Table *b = &nodes[i].tables[id];
 
 			if (a->name != b->name || (a->name >= 0 && memcmp(a->stamp, b->stamp, sizeof(a->stamp)) != 0))
-				snprintf(failure, sizeof(failure), "table %d differs between two nodes", id);
+				fail("table %d differs between two nodes", id);
 		}
 	}
-	if (failure[0] != '\0' && !mutant)
-		printf("seed " UINT64_FORMAT ": %s\n", seed, failure);
-	return failure[0] == '\0';
-}
-
-int
-main(int argc, char **argv)
-{
-	int			n = 1000;
-	int			first = 1;
-	int			failed = 0;
-
-	for (int i = 1; i + 1 < argc; i += 2)
-	{
-		if (argv[i][1] == 'M')
-			mutant = true;
-		else
-			*(argv[i][1] == 'n' ? &n : &first) = atoi(argv[i + 1]);
-	}
-	for (int i = 0; i < n && failed < 3; i++)
-		failed += !run_seed((uint64) (first + i));
-	if (mutant)
-		printf("%-20s %s\n", "no-table-numbers", failed > 0 ? failure : "NOT NOTICED");
-	else
-		printf("tables: %d seeds, %d failed\n", n, failed);
-	return mutant ? failed == 0 : failed > 0;
 }

@@ -50,20 +50,26 @@ test_age(void)
 	CvgReport	report = report_with(7, 0);
 
 	CHECK(cvg_heard_age(&heard, 7, 1000) == -1);
-	cvg_heard_answer(&heard, &report, 500, 5);
+	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 500}, NULL, 5);
 	CHECK(cvg_heard_age(&heard, 6, 1000) == -1);
 	CHECK(cvg_heard_age(&heard, 7, 1000) == 500);
 	/* a later answer does not take the place of one that is not covered yet */
 	report = report_with(9, 0);
-	cvg_heard_answer(&heard, &report, 800, 6);
+	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 800}, NULL, 6);
 	CHECK(cvg_heard_age(&heard, 7, 1000) == 500);
-	cvg_heard_answer(&heard, &report, 900, 7);
+	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 900}, NULL, 7);
 	CHECK(cvg_heard_age(&heard, 8, 1000) == 500);
 	CHECK(cvg_heard_age(&heard, 9, 1000) == 100);
 	/* who passes it on may not know its node's entries */
 	report = report_with(0, CVG_REPORT_PARTIAL);
-	cvg_heard_answer(&heard, &report, 990, 9);
+	(void) cvg_heard_take(&heard, &report, (CvgReply) {.sent_at = 990}, NULL, 9);
 	CHECK(cvg_heard_age(&heard, 8, 1000) == 500);
+}
+
+static bool
+tells(CvgNews news, bool all, uint64 members)
+{
+	return news.all == all && news.members == members;
 }
 
 static void
@@ -75,11 +81,12 @@ test_news(void)
 	CvgStamp	now[3] = {CVG_ASKS_NOTHING, 50, 0};
 	CvgStamp	question[3] = {60, 50, 0};
 
-	CHECK(cvg_heard_news(0, none, old, asks, 3) == 0);
-	CHECK(cvg_heard_news(0, old, now, asks, 3) == 2);	/* it answers member 1 */
-	CHECK(cvg_heard_news(0, now, now, asks, 3) == 0);
-	CHECK(cvg_heard_news(0, now, question, asks, 3) == 1);	/* and asks itself */
-	CHECK(cvg_heard_news(0, question, question, asks, 3) == 0);
+	CHECK(tells(cvg_heard_news(0, none, old, asks, 7, 3), false, 0));
+	CHECK(tells(cvg_heard_news(0, old, now, asks, 7, 3), false, 2));	/* it answers member 1 */
+	CHECK(tells(cvg_heard_news(0, old, now, asks, 5, 3), true, 2));	/* which does not pull from us */
+	CHECK(tells(cvg_heard_news(0, now, now, asks, 7, 3), false, 0));
+	CHECK(tells(cvg_heard_news(0, now, question, asks, 7, 3), true, 0));	/* and asks itself */
+	CHECK(tells(cvg_heard_news(0, question, question, asks, 7, 3), false, 0));
 }
 
 static void
@@ -93,7 +100,7 @@ test_up_to(void)
 	cvg_buf_init(&clock);
 	CHECK(cvg_vclock_from_entries(entries, 2, &clock) == CVG_OK);
 	heard.ours = cvg_heard_up_to(cvg_buf_slice(&clock), cvg_slice_cstring("a"), cvg_slice_cstring("a~1"));
-	CHECK(heard.ours == 8 && cvg_has_heard(&heard, 8) && !cvg_has_heard(&heard, 9));
+	CHECK(heard.ours == 8 && cvg_poll_answered((CvgPoll) {1, 8}, &heard) && !cvg_poll_answered((CvgPoll) {1, 9}, &heard));
 	CHECK(cvg_heard_up_to(cvg_buf_slice(&clock), cvg_slice_cstring("b"), cvg_slice_cstring("a~1")) == 5);
 	cvg_buf_free(&clock);
 }

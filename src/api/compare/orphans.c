@@ -49,7 +49,7 @@ typedef struct ForeignKey
 	char	   *parent_key;		/* arguments of jsonb_build_object() */
 } ForeignKey;
 
-/* Keys of one table, or of all replicated ones; temporal ones have other operators. */
+/* Foreign keys of one table, or of all if $1 is 0.  Temporal keys are left out: they use other operators. */
 static const char keys_query[] =
 "SELECT k.conname, k.conrelid::int8, k.confrelid::int8,"
 "       string_agg(format('c.%I IS NOT NULL', ca.attname), ' AND ' ORDER BY u.i),"
@@ -59,11 +59,11 @@ static const char keys_query[] =
 "  JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
 "  JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
 "  JOIN pg_operator o ON o.oid = u.op JOIN pg_namespace n ON n.oid = o.oprnamespace"
-" WHERE k.contype = 'f' AND (k.conrelid = $1 OR $1 = 0::oid AND k.conparentid = 0"
-"       AND k.conrelid IN " CVG_REPLICATED_TABLES ")"
+" WHERE k.contype = 'f' AND (k.conrelid = $1 OR $1 = 0::oid AND k.conparentid = 0)"
 " GROUP BY k.oid, k.conname, k.conrelid, k.confrelid HAVING bool_and(o.oprname = '=')"
 " ORDER BY k.conname, k.conrelid";
 
+/* InvalidOid stands for all replicated tables. */
 static List *
 find_keys(Oid relid)
 {
@@ -74,8 +74,11 @@ find_keys(Oid relid)
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 i = 0; i < n; i++)
 	{
-		ForeignKey *key = palloc(sizeof(ForeignKey));
+		ForeignKey *key;
 
+		if (!OidIsValid(relid) && !cvg_registration_find((Oid) cvg_sql_int64(i, 2), NULL))
+			continue;
+		key = palloc(sizeof(ForeignKey));
 		*key = (ForeignKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2), (Oid) cvg_sql_int64(i, 3),
 		cvg_sql_text(i, 4), cvg_sql_text(i, 5), cvg_sql_text(i, 6)};
 		result = lappend(result, key);

@@ -101,7 +101,7 @@ look_at_member(CvgDb *db, const CvgMemberSlot *m, int own, const SyncTarget *tar
 		note_behind(state, m->node_name, "has not taken everything from here");
 	else if (progress_of(db, m->replica_id) < m->last_seq)
 		note_behind(state, m->node_name, "has more than is applied here");
-	else if (m->kick_answered < target->kick)
+	else if (m->heard.kick < target->kick)
 		note_behind(state, m->node_name, "has not answered yet");
 }
 

@@ -87,7 +87,7 @@ look_at_member(CvgDb *db, const CvgMemberSlot *m, const Question *q, TimestampTz
 			 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
 		cvg_names_add(&v->stalled, m->node_name);
 	else if (gap.there > 0 || gap.here > 0 ||
-			 (m->kick_answered < q->kick && is_linked(db, m)))
+			 (m->heard.kick < q->kick && is_linked(db, m)))
 		cvg_names_add(&v->syncing, m->node_name);
 }
 

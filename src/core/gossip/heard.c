@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * heard.c
- *	  Which of our reports a member had heard when it made its latest one.
+ *	  Has a member answered a question, and how old is what we have of it?
  *
  *-------------------------------------------------------------------------
  */
@@ -28,39 +28,49 @@ cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id)
 }
 
 bool
-cvg_has_heard(const CvgHeard *heard, CvgStamp asked)
+cvg_poll_answered(CvgPoll poll, const CvgHeard *heard)
 {
-	return heard->ours >= asked;
+	return heard->kick >= poll.kick || heard->ours >= poll.stamp;
 }
 
 bool
-cvg_report_is_here(uint8 flags, const int64 *progress, const int64 *applied, int norigins)
+cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins)
 {
-	int			i;
-
-	if ((flags & CVG_REPORT_PARTIAL) != 0)
+	/* it names origins that we have never heard of */
+	if ((member->flags & CVG_REPORT_PARTIAL) != 0)
 		return false;
-	for (i = 0; i < norigins; i++)
+	for (int i = 0; i < norigins; i++)
 	{
-		if (progress[i] > applied[i])
+		if (member->progress[i] > applied[i])
 			return false;
 	}
 	return true;
 }
 
-uint64
-cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
-			   int nmembers)
+bool
+cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied, int norigins)
 {
-	uint64		news = 0;
-	int			i;
+	return cvg_poll_answered(poll, member->heard) && cvg_report_is_here(member, applied, norigins);
+}
 
-	for (i = 0; i < nmembers; i++)
+bool
+cvg_needs_echoes(bool is_there, bool pulls)
+{
+	return is_there && !pulls;
+}
+
+/* A question goes to all.  An answer goes to the node that asked if we serve it, and else to all. */
+CvgNews
+cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks, uint64 pulls, int nmembers)
+{
+	CvgNews		news = {.all = now[x] > Max(before[x], CVG_ASKS_NOTHING)};
+
+	for (int i = 0; i < nmembers; i++)
 	{
-		if (i == x ? now[i] > Max(before[i], CVG_ASKS_NOTHING) :
-			asks[i] > CVG_ASKS_NOTHING && before[i] < asks[i] && now[i] >= asks[i])
-			news |= UINT64CONST(1) << i;
+		if (i != x && asks[i] > CVG_ASKS_NOTHING && before[i] < asks[i] && now[i] >= asks[i])
+			news.members |= UINT64CONST(1) << i;
 	}
+	news.all |= (news.members & ~pulls) != 0;
 	return news;
 }
 
@@ -94,10 +104,14 @@ cvg_marks_time(const CvgMarks *marks, CvgStamp heard)
 	return at;
 }
 
-void
-cvg_heard_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here)
+/*
+ * An earlier answer stays until it is covered: from a member that always has more, we would never
+ * have all of the latest one.
+ */
+static void
+note_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here)
 {
-	/* who has passed it on may have left out what the node itself has written */
+	/* a node that passed it on may have left out the member's own entries */
 	if ((report->flags & CVG_REPORT_PARTIAL) != 0)
 		return;
 	if (heard->answered_at != 0 && heard->answered_seq <= here)
@@ -110,6 +124,22 @@ cvg_heard_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 
 		heard->answered_at = sent_at;
 		heard->answered_seq = cvg_vclock_get(report->progress, report->replica_id);
 	}
+}
+
+bool
+cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks, int64 here)
+{
+	bool		news = reply.kick > heard->kick || reply.heard > heard->ours;
+
+	heard->kick = Max(heard->kick, reply.kick);
+	if (reply.heard > heard->ours)
+	{
+		heard->ours = reply.heard;
+		reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.heard));
+	}
+	if (reply.sent_at != 0)
+		note_answer(heard, report, reply.sent_at, here);
+	return news;
 }
 
 int64

@@ -1,12 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * heard.h
- *	  Which of our reports a member had heard when it made its latest one.  So: has it
- *	  answered a question, and how old is what is here of it?
+ *	  Has a member answered a question, and how old is what we have of it?
  *
- * Who is linked with us answers with its next message.  Of others we know by echoes: in
- * its reports a node says up to which report it has heard those who want to know, and what
- * it has asked itself.  Who hears a new question passes it on at once, and so the answers.
+ * A member that is linked with us answers a kick with its next message.  Of the others we know
+ * by echoes: in its reports a node says up to which report it has heard from those who want to
+ * know, and what it has asked itself.  New questions and their answers are passed on at once.
  *
  * Echoes are in the horizon clock of a report, under the node's name behind a "~", with
  * which no replica id begins.  An older release takes them for origins that it does not
@@ -29,6 +28,7 @@
 /* What is known of a member.  Times are microseconds, 0: never. */
 typedef struct CvgHeard
 {
+	uint64		kick;			/* it has sent us a message after this kick */
 	CvgStamp	ours;			/* its report was made after it had heard our stamps up to this */
 	int64		answered_at;	/* we sent then what it has answered ... */
 	int64		answered_seq;	/* ... when this was its last entry */
@@ -41,22 +41,45 @@ extern CvgSlice cvg_echo_id(CvgSlice node_name, char *buffer);
 /* What a report's horizon clock says of stamps of this node, which has this replica id. */
 extern CvgStamp cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id);
 
-/* Was the member's latest report made after it had heard a question with this stamp? */
-extern bool cvg_has_heard(const CvgHeard *heard, CvgStamp asked);
+/* A member's latest report. */
+typedef struct CvgReported
+{
+	const CvgHeard *heard;
+	uint8		flags;
+	const int64 *progress;		/* by origin */
+} CvgReported;
+
+/* A question to all members: a kick for those that are linked with us, a stamp for the others. */
+typedef struct CvgPoll
+{
+	uint64		kick;
+	CvgStamp	stamp;
+} CvgPoll;
+
+extern bool cvg_poll_answered(CvgPoll poll, const CvgHeard *heard);
+
+/* Have we applied all that the member had when it made its report?  applied: by origin. */
+extern bool cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins);
+
+/* Does the member count for a level?  It has answered, and we have all that it had. */
+extern bool cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied, int norigins);
+
+/* Do we need echoes to hear this member's answers?  One that pulls from us answers a kick. */
+extern bool cvg_needs_echoes(bool is_there, bool pulls);
+
+/* Who has to be told of a report at once. */
+typedef struct CvgNews
+{
+	bool		all;
+	uint64		members;		/* as bits */
+} CvgNews;
 
 /*
- * Is all here that a member had when it made its report?  flags, progress: of the report; applied: what is
- * here; both by origin.
+ * A report of member x has come.  before, now: its echoes of all members; asks: the latest
+ * questions of all members, that of x as it was; pulls: the members that we serve, as bits.
  */
-extern bool cvg_report_is_here(uint8 flags, const int64 *progress, const int64 *applied, int norigins);
-
-/*
- * A report of member x has come.  before, now: its echoes of all members, before and now;
- * asks: the latest questions of all members, that of x as it was.  Returns as bits who is to be
- * told at once: the asker of what it answers; x stands for all, which have to hear what it asks.
- */
-extern uint64 cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
-							 int nmembers);
+extern CvgNews cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
+							  uint64 pulls, int nmembers);
 
 /* ---- our own reports ---- */
 
@@ -75,17 +98,24 @@ typedef struct CvgMarks
 /* A stamp was drawn at this time, or later; noted unless there is one of less than so long ago. */
 extern void cvg_marks_add(CvgMarks *marks, CvgStamp stamp, int64 at, int64 gap);
 
-/* What has heard this stamp of ours was made after this time; 0: too long ago to say. */
+/* A report that echoes this stamp of ours was made after the returned time; 0: too long ago to say. */
 extern int64 cvg_marks_time(const CvgMarks *marks, CvgStamp heard);
 
 /* ---- how old is what is here ---- */
 
+/* What a report is an answer to. */
+typedef struct CvgReply
+{
+	uint64		kick;			/* its message was made after this kick, ... */
+	int64		sent_at;		/* ... and answers what we sent then; both 0 if it was passed on */
+	CvgStamp	heard;			/* cvg_heard_up_to() */
+} CvgReply;
+
 /*
- * A report answers what we sent then.  here: the last entry of its node that we have.  A former
- * answer stays until it is covered: where there is always more, we would never see the end of
- * the latest one.
+ * Take in a report.  here: the last entry of its node that we have.  True if it may answer a
+ * question that was open.
  */
-extern void cvg_heard_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here);
+extern bool cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks, int64 here);
 
 /* How long ago was all here that the member had committed?  -1: never. */
 extern int64 cvg_heard_age(const CvgHeard *heard, int64 here, int64 now);

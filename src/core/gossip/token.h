@@ -3,8 +3,8 @@
  * token.h
  *	  What a session has written and may have seen, as text: "1;{a:5};{a:5,b:9}".
  *
- * Both clocks are of seqs, in the text form of vclock.h.  Who has applied both has
- * all that the session can know of, whichever nodes it has been on.
+ * Both clocks are of seqs, in the text form of vclock.h.  A node that has applied both has
+ * everything the session can know of, whichever nodes it has been on.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,7 +36,10 @@ extern void cvg_token_print(CvgSlice wrote, CvgSlice seen, CvgBuf *out);
 extern CvgStatus cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote, CvgSlice seen,
 								 CvgBuf *out);
 
-/* Is there all that a clock of seqs names? */
+/* How much of an origin a session may have seen: rows become visible before their progress is published. */
+extern int64 cvg_token_seen(int64 published, int64 pending);
+
+/* Has every entry that a clock of seqs names been applied? */
 extern bool cvg_clock_is_applied(CvgSlice clock, CvgProgressFn progress, void *arg);
 
 #endif							/* CVG_CORE_GOSSIP_TOKEN_H */
