@@ -2,10 +2,12 @@
 # PostgreSQL server.  Started by "make worlds"; the last line is "N passed, N failed".
 #	--seed N     the first world (1)
 #	--worlds N   how many; or --seconds N
+#	--seeds LIST or just these
 #	--ways LIST  of: in turn, side by side, rivals
 #	--known LIST kinds of failures to pass over
 #	--reduce N   seconds for making a failure smaller (120)
-#	--out DIR    where they are written to
+#	--out DIR    where the scripts of failures are written
+#	--patience N seconds to wait for nodes that are not in sync (60)
 use strict;
 use warnings;
 use Getopt::Long;
@@ -17,25 +19,24 @@ use Worlds::Servers;
 use Worlds::Smaller;
 
 my %opt = (seed => 1, worlds => 1e9, seconds => 1e9, ways => 'in turn,side by side,rivals', reduce => 120, known => '', out => '');
-GetOptions(\%opt, 'seed=i', 'worlds=i', 'seconds=i', 'ways=s', 'known=s', 'reduce=i', 'out=s') or die;
+GetOptions(\%opt, 'seed=i', 'worlds=i', 'seconds=i', 'ways=s', 'known=s', 'seeds=s', 'patience=i', 'reduce=i', 'out=s') or die;
 my @ways = split /\s*,\s*/, $opt{ways};
-my $judge = Worlds::Judge->new(Worlds::Servers->new);
+my $judge = Worlds::Judge->new(Worlds::Servers->new($opt{patience}));
 my $until = time + $opt{seconds};
 my ($n, %kinds) = (0);
-for my $seed ($opt{seed} .. $opt{seed} + $opt{worlds} - 1)
+my @seeds = split /,/, $opt{seeds} // '';
+while ($n < (@seeds || $opt{worlds}) && time < $until)
 {
-	last if time > $until;
+	my $seed = $seeds[$n] // $opt{seed} + $n;
 	$n++;
 	my $world = Worlds::Application->new($seed)->world(@ways);
-	my $failure = $judge->run($world) or next;
+	my $failure = $judge->run(Worlds::Smaller::without($world, {})) or next;
 	next if $opt{known} && $failure->{kind} =~ /$opt{known}/;
 	$kinds{ $failure->{kind} }++;
 	diag "world $seed: $failure->{kind}: " . substr $failure->{text}, 0, 1000;
-	next if !$opt{reduce} || $kinds{ $failure->{kind} } > 2;
-	my ($without, $rest) = Worlds::Smaller::reduce($judge, $world, $failure, $opt{reduce});
-	my $script = Worlds::Smaller::script($world, $without, $rest);
-	diag "world $seed: ", Worlds::Smaller::size($world, $without), ' statements are left';
-	diag $script;
+	my ($small, $rest) = Worlds::Smaller::reduce($judge, $world, $failure, $kinds{ $failure->{kind} } > 2 ? 0 : $opt{reduce});
+	my $script = Worlds::Smaller::script($small, $rest);
+	diag "world $seed: ", Worlds::Smaller::size($small), ' of ', Worlds::Smaller::size($world), " statements are left\n$script" if $opt{reduce} && $kinds{ $failure->{kind} } <= 2;
 	PostgreSQL::Test::Utils::append_to_file("$opt{out}/world-$seed.pl", $script) if $opt{out};
 }
 my $failed = 0;

@@ -3,14 +3,15 @@
 #
 # A world is a list of items.  Each has a number, by which it can be left out when a failure
 # is made smaller:
-#	{ all => SQL }				definitions, everywhere
-#	{ nodes => SQL }			what only nodes know; { each => SQL } with the number of the node
-#	{ a => SQL }				what one node tells the others; { one => SQL } rows that only one has
-#	{ way => 'in turn' | 'side by side' | 'rivals', items => [...] }	a round:
-#		{ on => 'a', do => [ SQL... ] }		a transaction, or statements of their own; as => a role
-#		{ migrate => [ [SQL...], [SQL...] ] }	what a and the others run, and the plain server as a
-#		{ on => 'a', tend => [ SQL... ] }	what changes no row, on a node, or on all without on
-#		{ on => 'a', care => 'restore' | 'hear' | 'fast' | 'immediate' | 'join', ... }	see Judge.pm
+#	{ all => SQL }				a definition, on the nodes and the plain server
+#	{ nodes => SQL }			on the nodes only; { each => SQL } likewise, with the node's number for %d
+#	{ a => SQL }				on node a only; { one => SQL } on node a and the plain server
+#	{ way => 'in turn' | 'side by side' | 'rivals', items => [...] }	a round, which consists of:
+#		{ on => 'a', do => [ SQL... ] }		a transaction, or separate statements; as => a role
+#		{ first => 'a', migrate => [ SQL... ] }	run on all, but the others run others => [ SQL... ] if given;
+#							with travels, pg_converge sends the commands to them
+#		{ on => 'a', tend => [ SQL... ] }	changes no row; runs on one node, or on all if there is no "on"
+#		{ on => 'a', care => WHAT, ... }	an administrator's action or a fault: see Judge.pm
 package Worlds::Application;
 
 use strict;
@@ -24,7 +25,7 @@ sub new
 {
 	my ($class, $seed) = @_;
 	srand $seed;
-	my $self = bless { seed => $seed, items => 0, columns => 0, tables => [], setup => [], late => [], address => [], amount => 'bigint', own_values => 0 }, $class;
+	my $self = bless { seed => $seed, items => 0, columns => 0, tables => [], setup => [], late => [], address => [], amount => 'bigint', own_values => 0, emptying => 0.04 }, $class;
 	$self->{nodes} = chance(0.15) ? [qw(a b c)] : [qw(a b)];
 	$self->{first_nodes} = [ @{ $self->{nodes} } ];
 	$self->{role} = chance(0.25) ? 'app' : '';
@@ -34,6 +35,9 @@ sub new
 	$self->all("CREATE COLLATION nocase (provider = icu, locale = 'und-u-ks-level2', deterministic = false)");
 	$self->all("CREATE TYPE mood AS ENUM ('sad', 'ok', 'glad')");
 	$self->all('CREATE DOMAIN amount AS bigint');
+	$self->all("CREATE DOMAIN code AS varchar(8) CHECK (VALUE <> 'D3')");
+	$self->all(q{DO $$ BEGIN EXECUTE (SELECT 'CREATE TYPE grade AS ENUM (' || string_agg(quote_literal('g' || i), ', ') || ')' FROM generate_series(199, 0, -1) i); END $$});
+	$self->all(q{CREATE FUNCTION noise(n int) RETURNS text IMMUTABLE LANGUAGE sql RETURN (SELECT string_agg(md5(n || '-' || i), '') FROM generate_series(1, 150) i)});
 	$self->all('CREATE TYPE address AS (street text)');
 	$self->make_table("t$_") for 1 .. pick(1, 1, 2, 3);
 	$self->make_numbered if chance(0.3);
@@ -51,19 +55,23 @@ sub column { my ($self, $name, $kind) = @_; return { name => $name, kind => $kin
 
 # --- tables ---------------------------------------------------------------------------
 
-# One value for one row: as constraints or as indexes.
+# A unique constraint or index, of this column alone or together with another.
 sub make_unique
 {
-	my ($self, $t, $c) = @_;
-	$t->{unique}{ $c->{name} } = $t->{fixed}{ $c->{name} } = 1;
-	if (chance(0.7))
+	my ($self, $t, $c, $other) = @_;
+	my @names = map { $_->{name} } $c, $other != $c && $KIND{ $other->{kind} }[3] && chance(0.3) ? $other : ();
+	$t->{unique}{$_} = $t->{fixed}{$_} = 1 for @names;
+	push @names, 'part' if $t->{partitioned};
+	if (chance(0.6))
 	{
-		my $when = pick('', '', ' DEFERRABLE INITIALLY DEFERRED');
+		my $when = pick('', '', '', ' DEFERRABLE', ' DEFERRABLE INITIALLY DEFERRED');
 		$t->{deferred} ||= $when;
-		return "UNIQUE ($c->{name})$when";
+		return 'UNIQUE (' . join(', ', @names) . ")$when";
 	}
-	my $what = $c->{kind} =~ /^(text|varchar)$/ ? "lower($c->{name})" : $c->{name};
-	push @{ $t->{after} }, "CREATE UNIQUE INDEX ON $t->{name} ($what)" . pick('', " WHERE $c->{name} IS NOT NULL");
+	$names[0] = "lower($names[0])" if $c->{kind} =~ /^(text|varchar)$/;
+	my $where = pick('', " WHERE $other->{name} IS NOT NULL");
+	$t->{fixed}{ $other->{name} } = 1 if $where;
+	push @{ $t->{after} }, "CREATE UNIQUE INDEX ON $t->{name} (" . join(', ', @names) . ")$where";
 	return;
 }
 
@@ -71,19 +79,18 @@ sub make_constraints
 {
 	my ($self, $t, @columns) = @_;
 	my @parts;
-	return @parts if $t->{partitioned};
 	for my $c (grep { $KIND{ $_->{kind} }[3] } @columns)
 	{
-		push @parts, $self->make_unique($t, $c) if chance(0.4);
+		push @parts, $self->make_unique($t, $c, pick(@columns)) if chance(0.35);
 	}
 	my ($span) = grep { $_->{kind} eq 'span' } @columns;
-	if ($span && chance(0.5))
+	if ($span && !$t->{partitioned} && chance(0.8))
 	{
 		$t->{unique}{ $span->{name} } = $t->{fixed}{ $span->{name} } = 1;
 		push @parts, "EXCLUDE USING gist ($span->{name} WITH &&)";
 	}
 	my ($low, $high) = grep { $_->{kind} eq 'int' && !$t->{unique}{ $_->{name} } } @columns;
-	if ($high && chance(0.5))    # each half is right where it is written
+	if ($high && chance(0.5))    # two nodes can each keep to it and break it together
 	{
 		$t->{fixed}{ $_->{name} } = 1 for $low, $high;
 		push @parts, "CHECK ($low->{name} <= $high->{name} + 2)";
@@ -97,7 +104,7 @@ sub make_table
 	my $t = { name => $name, grown => 0, unique => {}, generated => 0, after => [], partitioned => chance(0.2) };
 	my @keyable = grep { $KIND{$_}[3] } @KINDS;
 	my @key = ($self->column('k1', chance(0.6) ? 'int' : pick(@keyable)), chance(0.25) ? $self->column('k2', pick(@keyable, 'mood')) : ());
-	my @rest = map { $self->column("c$_", chance(0.2) ? 'int' : pick(@KINDS)) } 1 .. 2 + int rand 4;
+	my @rest = map { $self->column("c$_", chance(0.3) ? pick(qw(int int int text numeric span amount address)) : pick(@KINDS)) } 1 .. 2 + int rand 4;
 	$_->{default} = $KIND{ $_->{kind} }[1]->(7) for grep { $_->{kind} ne 'address' && !is_filled($_) && chance(0.15) } @rest;
 	push @key, $self->column('part', 'int') if $t->{partitioned};
 	$t->{columns} = [ @key, @rest ];
@@ -106,13 +113,16 @@ sub make_table
 	$t->{keyless} = !$t->{partitioned} && chance(0.08);
 	my @constraints = $self->make_constraints($t, @rest);
 	delete $_->{default} for grep { $t->{unique}{ $_->{name} } } @rest;
-	my @parts = (map({ Worlds::Changes::definition($_) } @{ $t->{columns} }), @constraints);
+	my @parts = (listed(sub { Worlds::Changes::definition($_) }, ', ', @{ $t->{columns} }), @constraints);
 	$t->{by_index} = !$t->{keyless} && !$t->{partitioned} && chance(0.1);
 	push @parts, ($t->{by_index} ? "CONSTRAINT ${name}_pkey UNIQUE (" : 'PRIMARY KEY (') . join(', ', @{ $t->{key} }) . ')' if !$t->{keyless};
 	push @{ $t->{after} }, map { "ALTER TABLE $name ALTER $_ SET NOT NULL" } @{ $t->{key} } if $t->{by_index};
-	if ($key[0]{kind} eq 'int' && chance(0.2))
+	my @numbers = grep { $_->{kind} eq 'int' && $_->{name} ne 'part' } @{ $t->{columns} };
+	if (@numbers && chance(0.2))
 	{
-		push @parts, 'g int GENERATED ALWAYS AS (k1 * 2) STORED';
+		my @from = map { pick(@numbers)->{name} } 1, 2;
+		$t->{fixed}{$_} = 1 for @from;
+		push @parts, "g int GENERATED ALWAYS AS ($from[0] + $from[1]) STORED";
 		$t->{generated} = 1;
 	}
 	my ($parent) = grep { !$_->{keyless} && !$_->{partitioned} && @{ $_->{key} } == 1 } chance(0.2) ? $t : (), @{ $self->{tables} };
@@ -126,7 +136,7 @@ sub make_table
 		$t->{unique}{parent} = $t->{fixed}{parent} = 1;    # a value of its own side
 	}
 	$self->all("CREATE TABLE $name (" . join(', ', @parts) . ')' . ($t->{partitioned} ? ' PARTITION BY LIST (part)' : ''));
-	$self->make_partitions($name) if $t->{partitioned};
+	$self->make_partitions($t) if $t->{partitioned};
 	$self->all($_) for @{ $t->{after} };
 	$self->make_replicated($t);
 	push @{ $self->{tables} }, $t;
@@ -135,9 +145,18 @@ sub make_table
 
 sub make_partitions
 {
-	my ($self, $name) = @_;
+	my ($self, $t) = @_;
+	my $name = $t->{name};
 	$self->all("CREATE TABLE ${name}_0 PARTITION OF $name FOR VALUES IN (0, 1)");
-	$self->all("CREATE TABLE ${name}_1 PARTITION OF $name FOR VALUES IN (2, 3)");
+	if (!$t->{generated} && chance(0.4))    # its columns are in another order
+	{
+		$self->all("CREATE TABLE ${name}_1 (gone int, LIKE $name INCLUDING DEFAULTS INCLUDING CONSTRAINTS); ALTER TABLE ${name}_1 DROP gone, DROP part, ADD part int NOT NULL;"
+			  . " ALTER TABLE $name ATTACH PARTITION ${name}_1 FOR VALUES IN (2, 3)");
+	}
+	else
+	{
+		$self->all("CREATE TABLE ${name}_1 PARTITION OF $name FOR VALUES IN (2, 3)");
+	}
 	my $parted = chance(0.3);
 	$self->all("CREATE TABLE ${name}_2 PARTITION OF $name DEFAULT" . ($parted ? ' PARTITION BY RANGE (part)' : ''));
 	return if !$parted;
@@ -163,8 +182,8 @@ sub make_replicated
 		$self->late("ALTER TABLE $t->{name} ENABLE ROW LEVEL SECURITY");
 		$self->late("CREATE POLICY mine ON $t->{name} USING ($c->{name} <> " . $KIND{ $c->{kind} }[1]->(3) . ')' . pick('', ' WITH CHECK (true)'));
 	}
-	# rows from before: the same everywhere, as after a copy, or of one node
-	$self->on_one((grep { $KIND{ $_->{kind} }[4] } @{ $t->{columns} }) ? 'one' : pick('all', 'one') => 'DO $do$ BEGIN ' . ($self->insert($t, 0, $self->new_key($t, 0)) =~ s/ ON CONFLICT.*//r) . '; EXCEPTION WHEN integrity_constraint_violation THEN NULL; END $do$')
+	# rows from before replicate(): on all nodes, as after a copy, or on one only
+	$self->on_one((grep { merges($_) } @{ $t->{columns} }) ? 'one' : pick('all', 'one') => 'DO $do$ BEGIN ' . ($self->insert($t, 0, $self->new_key($t, 0)) =~ s/ ON CONFLICT.*//r) . '; EXCEPTION WHEN integrity_constraint_violation THEN NULL; END $do$')
 	  if !$t->{keyless} && !$t->{parent} && chance(0.2);
 	$self->on_nodes($t->{replicate});
 	my @merging = grep { $STRATEGY{ $_->{kind} } && !$t->{unique}{ $_->{name} } } Worlds::Changes::free($t);
@@ -179,18 +198,18 @@ sub make_replicated
 sub make_numbered
 {
 	my ($self) = @_;
-	my $id = pick('id int GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY', 'id serial PRIMARY KEY',
-		'id int GENERATED BY DEFAULT AS IDENTITY (INCREMENT BY -1) PRIMARY KEY', "id int DEFAULT nextval('numbers'::text) PRIMARY KEY");
+	my $id = pick('int GENERATED BY DEFAULT AS IDENTITY', 'int GENERATED ALWAYS AS IDENTITY', 'serial', ('int GENERATED BY DEFAULT AS IDENTITY (INCREMENT BY -1)') x 2,
+		"int DEFAULT nextval('numbers'::text)", 'uuid DEFAULT gen_random_uuid()', 'uuid DEFAULT converge.uuid7()', 'bigint DEFAULT converge.next_id()');
 	$self->all('CREATE SEQUENCE numbers');
-	$self->all("CREATE TABLE doc ($id, tag text)");
-	$self->all('CREATE TABLE part_of (id int GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY, doc int REFERENCES doc, tag text)');
+	$self->all("CREATE TABLE doc (id $id PRIMARY KEY, tag text, made timestamptz DEFAULT clock_timestamp())");
+	$self->all('CREATE TABLE part_of (id int GENERATED BY DEFAULT AS IDENTITY PRIMARY KEY, doc ' . ($id =~ /^uuid/ ? 'uuid' : 'bigint') . ' REFERENCES doc ON DELETE CASCADE, tag text, made timestamptz)');
 	$self->on_nodes("SELECT converge.replicate('$_')") for qw(doc part_of);
 	push @{ $self->{late} }, $self->item(each => 'SELECT converge.own_sequences(%d, 16)');
 	$self->{numbered} = 1;
 	return;
 }
 
-# Two halves that fit a page only alone.
+# Either half of a row fits a page, but not both.
 sub make_wide
 {
 	my ($self) = @_;
@@ -214,11 +233,11 @@ sub make_triggers
 		$self->late("CREATE TRIGGER counted BEFORE INSERT OR UPDATE ON $t->{name} FOR EACH ROW EXECUTE FUNCTION counted()");
 	}
 	my ($event, $each, $rows) = @{ pick([ 'INSERT OR UPDATE OR DELETE', 'ROW', 'SELECT TG_OP || coalesce(new.k1, old.k1)::text, 1' ],
-		[ 'INSERT', 'STATEMENT', 'SELECT TG_OP || k1, count(*) FROM fresh GROUP BY 1' ]) };
+		[ pick(qw(INSERT UPDATE DELETE)), 'STATEMENT', 'SELECT TG_OP || k1, count(*) FROM changed GROUP BY 1' ]) };
 	$self->late("CREATE FUNCTION audited() RETURNS trigger LANGUAGE plpgsql AS \$\$ BEGIN INSERT INTO audit $rows ON CONFLICT (what) DO NOTHING; RETURN NULL; END \$\$");
-	my $constraint = $each eq 'ROW' && chance(0.3);
+	my $constraint = $each eq 'ROW' && chance(0.4);
 	$self->late('CREATE' . ($constraint ? ' CONSTRAINT' : '') . " TRIGGER audited AFTER $event ON $t->{name}" . ($constraint ? ' DEFERRABLE INITIALLY DEFERRED' : '')
-		  . ($each eq 'ROW' ? '' : ' REFERENCING NEW TABLE AS fresh') . " FOR EACH $each EXECUTE FUNCTION audited()");
+		  . ($each eq 'ROW' ? '' : ' REFERENCING ' . ($event eq 'DELETE' ? 'OLD' : 'NEW') . ' TABLE AS changed') . " FOR EACH $each EXECUTE FUNCTION audited()");
 	return;
 }
 
@@ -227,12 +246,12 @@ sub make_triggers
 sub in_turn
 {
 	my ($self) = @_;
-	my @items = chance(0.02) ? $self->newcomer : ();
+	my @items = chance(0.04) ? $self->newcomer : ();
 	for (1 .. 6 + int rand 12)
 	{
 		my $node = pick(@{ $self->{nodes} });
 		my $t = pick(@{ $self->{tables} });
-		push @items, chance(0.14) ? $self->migration(1) // () : chance(0.12) ? $self->care($node, $t) : $self->transaction($node);
+		push @items, chance(0.14) ? $self->migration_in_turn($node, $t) : chance(0.12) ? $self->care($node, $t) : $self->transaction($node);
 	}
 	return @items;
 }
@@ -243,11 +262,14 @@ sub side_by_side
 	my @items;
 	$self->{own_values} += 40;
 	my $last = pick(0, 1, 1, 2);
+	# a table that only one side writes to can also be emptied, or updated as a whole
+	local $self->{sole} = @{ $self->{tables} } > 1 && chance(0.5) && pick(grep { !$self->is_related($_) } @{ $self->{tables} });
+	local $self->{sole_side} = int rand @{ $self->{nodes} };
 	for my $part (0 .. $last)
 	{
 		if ($part)
 		{
-			my $migration = chance(0.3) && $self->attributes || $self->migration;
+			my $migration = chance(0.4) && $self->attributes || $self->migration_apart;
 			push @items, $migration // next;
 		}
 		for (1 .. 4 + int rand 8)
@@ -256,6 +278,7 @@ sub side_by_side
 			push @items, $self->transaction($self->{nodes}[$side], $side);
 		}
 	}
+	push @items, $self->late_fault if chance(0.06);
 	push @items, $self->interruption(pick(@{ $self->{nodes} })) if !$last && chance(0.3);
 	return @items;
 }
@@ -264,9 +287,11 @@ sub rivals
 {
 	my ($self) = @_;
 	$self->{fresh} = ($self->{fresh} // 20) + 10;
+	local $self->{emptying} = pick(0.02, 0.02, 0.2);
 	my @items = map { $self->transaction(pick(@{ $self->{nodes} })) } 1 .. 8 + int rand 14;
 	splice @items, rand @items, 0, $self->interruption(pick(@{ $self->{nodes} })) if chance(0.25);
 	push @items, map { $self->item(on => $self->{nodes}[$_], do => [ $self->write_wide($_) ]) } 0, 1 if $self->{wide};
+	push @items, $self->late_fault if chance(0.06);
 	return @items;
 }
 
@@ -286,8 +311,14 @@ sub world
 		  if $way eq 'side by side';
 		push @rounds, $self->item(way => $way, items => [ $self->$make ]);
 	}
-	return { seed => $self->{seed}, nodes => $self->{first_nodes}, role => $self->{role}, items => [ @{ $self->{setup} }, @{ $self->{late} }, @rounds ],
-		tables => [ map { $_->{name} } @{ $self->{tables} } ] };
+	my @rest = (@{ $self->{late} }, @rounds);
+	# types and functions that nothing uses only take time
+	for my $item (reverse @{ $self->{setup} })
+	{
+		my ($name) = $item->{all} =~ /CREATE (?:FUNCTION|COLLATION|TYPE|DOMAIN) (\w+)/;
+		unshift @rest, $item if !$name || words(@rest) =~ /\b$name\b/;
+	}
+	return { seed => $self->{seed}, nodes => $self->{first_nodes}, role => $self->{role}, items => \@rest };
 }
 
 1;

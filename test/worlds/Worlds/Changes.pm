@@ -10,11 +10,14 @@ sub definition { my ($c) = @_; return "$c->{name} $KIND{ $c->{kind} }[0]" . ($c-
 sub view
 {
 	my ($t) = @_;
-	return "CREATE VIEW see_$t->{name} AS SELECT " . join(', ', map { $_->{name} } @{ $t->{columns} }) . " FROM $t->{name}";
+	return "CREATE VIEW see_$t->{name} AS SELECT " . listed(sub { $_->{name} }, ', ', @{ $t->{columns} }) . " FROM $t->{name}";
 }
 
 # Columns that no key and no constraint needs.
 sub free { my ($t) = @_; return grep { !$t->{fixed}{ $_->{name} } } @{ $t->{columns} } }
+
+# Does a foreign key lead to or from the table?
+sub is_related { my ($self, $t) = @_; return $t->{parent} || scalar grep { ($_->{parent} // '') eq $t->{name} } @{ $self->{tables} } }
 
 sub add_column
 {
@@ -24,11 +27,23 @@ sub add_column
 	return 'ADD COLUMN ' . definition($c);
 }
 
+# New types for a kind of column: the new kind, and the end of the command.
+my %RETYPED = (
+	numeric => [ [ int => 'int USING %s * 100' ], [ money => 'numeric(12,2)' ] ],
+	int     => [ [ bigint => 'bigint USING %s + 1' ], [ bigint => 'bigint' ], [ text => 'text' ], [ numeric => 'numeric' ] ],
+	time    => [ [ moment => 'timestamptz' ], [ date => 'date' ] ],
+	varchar => [ [ text => 'text' ] ],
+	text    => [ [ text => 'text USING upper(%s)' ], [ textc => 'text COLLATE "C"' ] ],
+	json    => [ [ jsonb => 'jsonb' ] ],
+	mood    => [ [ text => 'text' ] ],
+	bool    => [ [ int => 'int USING %s::int' ] ]);
+
+# Migrations that succeed whatever the rows are.
 my %WAYS = (
 	add => sub {
 		my ($self, $t) = @_;
 		my $kind = pick(grep { $_ ne 'address' } @KINDS);
-		my @new = map { $self->column('m' . ++$self->{added}, $kind) } 1 .. pick(1, 2);
+		my @new = map { $self->column('m' . ++$self->{added}, $kind) } 1 .. pick(1, 2, 2);
 		$_->{default} = chance(0.5) && !is_filled($_) && $KIND{$kind}[1]->(3) for @new;
 		return "ALTER TABLE $t->{name} " . join ', ', map { $self->add_column($t, $_) } @new;
 	},
@@ -52,6 +67,12 @@ my %WAYS = (
 		$c->{name} = 'old' . ++$self->{added};
 		return ("ALTER TABLE $t->{name} RENAME $new->{name} TO $c->{name}", "ALTER TABLE $t->{name} " . $self->add_column($t, $new));
 	},
+	again => sub {
+		my ($self, $t) = @_;
+		my $c = pick(free($t)) // return;
+		@{ $t->{columns} } = grep { $_ != $c } @{ $t->{columns} };
+		return ("ALTER TABLE $t->{name} DROP COLUMN $c->{name}", "ALTER TABLE $t->{name} " . $self->add_column($t, $self->column($c->{name}, pick($c->{kind}, 'text'))));
+	},
 	swap => sub {
 		my ($self, $t) = @_;
 		my %by_kind;
@@ -64,9 +85,8 @@ my %WAYS = (
 	},
 	type => sub {
 		my ($self, $t) = @_;
-		my ($c) = grep { $_->{kind} =~ /^(numeric|int|time)$/ } free($t) or return;
-		my ($kind, $how) = @{ { numeric => [ int => 'int USING %s * 100' ], int => [ bigint => 'bigint USING %s + 1' ], time => [ time => 'timestamptz' ] }->{ $c->{kind} } };
-		$c->{kind} = $kind;
+		my $c = pick(grep { $RETYPED{ $_->{kind} } && !$_->{default} } free($t)) // return;
+		($c->{kind}, my $how) = @{ pick(@{ $RETYPED{ $c->{kind} } }) };
 		return "ALTER TABLE $t->{name} ALTER COLUMN $c->{name} TYPE " . $how =~ s/%s/$c->{name}/r;
 	},
 	base => sub {
@@ -84,12 +104,17 @@ my %WAYS = (
 	},
 	label => sub {
 		my ($self) = @_;
-		return if $self->{labels}++;
+		return if !grep { $_->{kind} =~ /^mood/ } map { @{ $_->{columns} } } @{ $self->{tables} } or $self->{labels}++;
 		return ("ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'", "ALTER TYPE mood ADD VALUE 'ok'");
+	},
+	index => sub {
+		my ($self, $t) = @_;
+		my $c = pick(grep { $KIND{ $_->{kind} }[3] } @{ $t->{columns} });
+		return "CREATE INDEX ON $t->{name} " . pick("($c->{name} DESC)", "USING hash ($c->{name})", "(($c->{name} IS NULL))", "($t->{key}[0]) WHERE $c->{name} IS NOT NULL");
 	},
 );
 
-# What rows may be against, so that nodes which are apart would not come to the same definitions.
+# Migrations that depend on the rows, so that nodes which are apart would end with different definitions.
 my %STRICT = (
 	constraint => sub {
 		my ($self, $t) = @_;
@@ -103,11 +128,12 @@ my %STRICT = (
 	partition => sub {
 		my ($self, $t) = @_;
 		return if !$t->{partitioned} || $t->{parted}++;
-		return pick("CREATE TABLE $t->{name}_4 PARTITION OF $t->{name} FOR VALUES IN (4)", "DROP TABLE $t->{name}_1");
+		return pick("CREATE TABLE $t->{name}_4 PARTITION OF $t->{name} FOR VALUES IN (4)", "DROP TABLE $t->{name}_1",
+			"ALTER TABLE $t->{name} DETACH PARTITION $t->{name}_1; DROP TABLE $t->{name}_1");
 	},
 	table => sub {
 		my ($self, $t) = @_;
-		return if $t->{partitioned} || $t->{view} || $t->{parent} || grep { ($_->{parent} // '') eq $t->{name} } @{ $self->{tables} };
+		return if $t->{partitioned} || $t->{view} || $self->is_related($t);
 		my $old = $t->{name};
 		$t->{name} .= 'n';
 		$t->{replicate} =~ s/'$old'/'$t->{name}'/;
@@ -115,25 +141,67 @@ my %STRICT = (
 	},
 );
 
-# A change of definitions, and what the application knows from then on.
-sub migration
+# The commands of a migration of this table, or of another one if that has nothing to change in this way.
+sub commands
 {
-	my ($self, $together) = @_;
-	my $t = pick(@{ $self->{tables} });
-	my $way = $together && chance(0.25) ? $STRICT{ pick(sort keys %STRICT) } : $WAYS{ pick(qw(add add drop rename reuse reuse swap type type base label)) };
-	my @commands = $way->($self, $t) or return;
-	@commands = ("DROP VIEW see_$t->{name}", @commands, view($t)) if $t->{view};
-	return $self->item(migrate => [ \@commands, \@commands ]);
+	my ($self, $way, $t) = @_;
+	for my $table ($t, grep { $_ != $t } @{ $self->{tables} })
+	{
+		my @commands = $way->($self, $table) or next;
+		return ($table, $table->{view} ? ("DROP VIEW see_$table->{name}", @commands, view($table)) : @commands);
+	}
+	return;
 }
 
-# Two that do not need one another may come in any order.
+sub any_way { return $WAYS{ pick(qw(add add add drop rename reuse reuse again swap type type type base base label index)) } }
+
+sub migration_apart
+{
+	my ($self) = @_;
+	my (undef, @commands) = $self->commands(any_way(), pick(@{ $self->{tables} })) or return;
+	return $self->item(first => 'a', migrate => \@commands);
+}
+
+# A migration that begins on this node, and some writes to the table that it has changed.
+sub migration_in_turn
+{
+	my ($self, $node, $t) = @_;
+	return $self->attaching($node, $t) if $t->{partitioned} && chance(0.2) && !$t->{attached}++;
+	my $strict = chance(0.25);
+	my @before = $self->insert($t);
+	my ($changed, @commands) = $self->commands($strict ? $STRICT{ pick(sort keys %STRICT) } : any_way(), $t) or return;
+	my %item = (first => $node, migrate => \@commands, $self->{role} && chance(0.5) ? (travels => 1) : ());
+	# rows that are written before the other nodes have had their turn
+	if (!$strict && chance(0.4))
+	{
+		my @writes = map { "DO \$do\$ BEGIN $_; EXCEPTION WHEN integrity_constraint_violation THEN NULL; END \$do\$" }
+		  map { /^INSERT INTO \w+  VALUES/ ? 'NULL' : $_ } @before, $self->insert($changed), $self->update($changed, undef, 1);
+		my $together = !grep { /ADD VALUE/ } @commands;
+		@item{qw(others migrate)} = (\@commands, [ $together ? ('BEGIN', $writes[0], 'SET CONSTRAINTS ALL IMMEDIATE', @commands, 'COMMIT') : @commands, @writes[ 1, 2 ] ]);
+		splice @{ $item{migrate} }, -3, 0, "DO \$do\$ BEGIN " . $self->update($changed) . '; EXCEPTION WHEN OTHERS THEN NULL; END $do$' if $together;
+	}
+	return $self->item(%item), map { $self->item(on => pick(@{ $self->{nodes} }), do => [ $self->insert($changed) ]) } 1 .. pick(0, 2);
+}
+
+# A table that has been filled on one node becomes a partition on all.
+sub attaching
+{
+	my ($self, $node, $t) = @_;
+	my $part = "$t->{name}_9";
+	my ($create, $attach) = ("CREATE TABLE $part (LIKE $t->{name} INCLUDING DEFAULTS INCLUDING CONSTRAINTS INCLUDING GENERATED)", "ALTER TABLE $t->{name} ATTACH PARTITION $part FOR VALUES IN (900)");
+	my $key = { %{ $self->new_key($t) }, part => 900 };
+	my $fill = "INSERT INTO $part (" . join(', ', @{ $t->{key} }) . ') VALUES (' . join(', ', @$key{ @{ $t->{key} } }) . ')';
+	return $self->item(first => $node, migrate => [ $create, $fill, $attach ], others => [ $create, $attach ]);
+}
+
+# Two independent migrations, which the other nodes run in the opposite order.
 sub attributes
 {
 	my ($self) = @_;
 	return if @{ $self->{address} } || !grep { $_->{kind} eq 'address' } map { @{ $_->{columns} } } @{ $self->{tables} };
 	my @commands = map { "ALTER TYPE address ADD ATTRIBUTE $_ text" } qw(city zip);
 	$self->{address} = [qw(city zip)];
-	return $self->item(migrate => [ \@commands, [ reverse @commands ] ]);
+	return $self->item(first => 'a', migrate => \@commands, others => [ reverse @commands ]);
 }
 
 # --- what administrators do ---------------------------------------------------------------------------
@@ -142,12 +210,22 @@ sub attributes
 sub restoring
 {
 	my ($self, $node, $t) = @_;
-	return if $t->{partitioned} || $t->{keyless} || $t->{view} || $t->{parent} || grep { ($_->{parent} // '') eq $t->{name} } @{ $self->{tables} };
-	my @how = @{ pick([ 'clean', $t->{replicate}, '--clean' ], [ 'clean', $t->{replicate}, qw(--clean --if-exists --single-transaction) ],
-		[ 'data', '', '--data-only' ], [ 'past', '', qw(--data-only --disable-triggers) ]) };
-	# all or nothing, and a replicated table refuses to lose its triggers
-	my $before = "@how" =~ /single/ ? "SELECT converge.unreplicate('$t->{name}')" : '';
-	return $self->item(on => $node, care => 'restore', table => $t->{name}, how => shift @how, replicate => shift @how, before => $before, options => \@how, write => $self->delete($t));
+	return if $t->{view} || $self->is_related($t);
+	my $format = pick(qw(custom custom directory tar));
+	my @dump = ("--format=$format", "--table=$t->{name}", $t->{partitioned} ? ("--table=$t->{name}_*", pick([], ['--load-via-partition-root'])->@*) : ());
+	my @restore = @{ pick(['--data-only'], ['--section=data'], [qw(--data-only --single-transaction)], $format eq 'tar' ? () : [qw(--data-only --jobs=2)],
+		$t->{keyless} ? () : [qw(--data-only --disable-triggers)],
+		$t->{keyless} || $t->{partitioned} ? () : (['--clean'], ['--clean'], [qw(--clean --if-exists --single-transaction)], [qw(--clean --exit-on-error --no-owner --single-transaction)])) };
+	push @dump, pick('--column-inserts', '--column-inserts --rows-per-insert=3') if chance(0.25);
+	return $self->item(on => $node, care => 'restore', table => $t->{name}, dump => "@dump", restore => "@restore", replicate => $t->{replicate}, write => $self->delete($t));
+}
+
+# The whole database is dumped, and loaded into another one.
+sub staging
+{
+	my ($self, $node) = @_;
+	my @runs = @{ pick([''], ['--jobs=2'], ['--single-transaction'], [ map { "--section=$_" } qw(pre-data data post-data) ], [ '--schema-only', '--data-only --disable-triggers' ], [ '', '--clean --if-exists' ]) };
+	return $self->item(on => $node, care => 'stage', dump => pick('--format=custom', '--format=directory --jobs=2', '--format=custom --inserts'), restore => \@runs);
 }
 
 # A partition is corrected while it is on its own.  What is deleted there stays elsewhere, and values that merge are merged
@@ -155,9 +233,9 @@ sub restoring
 sub detaching
 {
 	my ($self, $node, $t) = @_;
-	return if !$t->{partitioned} || $t->{merging} || grep { $KIND{ $_->{kind} }[4] } @{ $t->{columns} };
+	return if !$t->{partitioned} || $t->{merging} || grep { merges($_) } @{ $t->{columns} };
 	my $part = "$t->{name}_0";
-	my @do = map { s/\b$t->{name}\b/$part/r } $self->update($t, undef, 1), $self->update($t);
+	my @do = map { s/\b$t->{name}\b/$part/r } $self->update($t, undef, 1), $self->update($t), $self->insert($t, undef, { %{ $self->new_key($t) }, part => 1 }) =~ s/ ON CONFLICT.*//r;
 	return $self->item(on => $node, do => [ "ALTER TABLE $t->{name} DETACH PARTITION $part", @do, "ALTER TABLE $t->{name} ATTACH PARTITION $part FOR VALUES IN (0, 1)" ]);
 }
 
@@ -176,8 +254,9 @@ sub tending
 sub care
 {
 	my ($self, $node, $t) = @_;
-	return $self->item(on => $node, care => pick(qw(fast immediate))) if chance(0.02);
-	return chance(0.4) && $self->restoring($node, $t) || chance(0.6) && $self->detaching($node, $t) || $self->tending($node, $t);
+	return $self->item(on => $node, care => pick(qw(fast immediate kill))) if chance(0.03);
+	return $self->staging($node) if chance(0.05);
+	return chance(0.3) && $self->restoring($node, $t) || chance(0.6) && $self->detaching($node, $t) || $self->tending($node, $t);
 }
 
 # Another node, after all that has been.
@@ -193,7 +272,14 @@ sub newcomer
 sub interruption
 {
 	my ($self, $node) = @_;
-	return $self->item(on => $node, care => pick(qw(hear hear hear fast immediate)));
+	return $self->item(on => $node, care => pick(qw(hear hear hear hear hear fast immediate kill)));
+}
+
+# A fault while the nodes are catching up with one another.
+sub late_fault
+{
+	my ($self) = @_;
+	return $self->item(on => pick(@{ $self->{nodes} }), care => pick(qw(cut cut kill immediate)), late => 1);
 }
 
 1;

@@ -2,18 +2,18 @@
 #
 # In turn: a statement on either node, then all are in sync.  Side by side: both write while
 # they are apart, to rows and values of their own.  In both the plain server, which runs the
-# same, is right.  Rivals write to the same rows; then what must hold is in check_rivals(),
+# same, is right.  Rivals write to the same rows; then what must hold is in Rivals.pm,
 # and the plain server goes on with the rows that are there.
 package Worlds::Judge;
 
 use strict;
 use warnings;
-use JSON::PP;
+use parent 'Worlds::Rivals';
+use Test::More;
 use Worlds::Servers;
 
-my $json = JSON::PP->new->canonical->allow_nonref;
 # Large values are shown by their beginnings.
-sub wrong { my ($kind, $text) = @_; die { kind => $kind, text => ($text // '') =~ s/((\d+ large )\2)\2+/$1... /gr } }
+sub wrong { my ($kind, $text) = @_; die { kind => $kind, text => ($text // '') =~ s/((\d+ large )\2)\2+/$1... /gir =~ s/(\w{40})\w+/$1.../gr } }
 
 sub new
 {
@@ -23,20 +23,30 @@ sub new
 
 sub count { my ($self, $what) = @_; $self->{count}{$what}++; return }
 
-# undef, or { kind, text } of what is wrong.  Items whose numbers are in %$without are left out.
+# A world as a test of its own.
+sub alone
+{
+	my (%world) = @_;
+	my $failure = Worlds::Judge->new(Worlds::Servers->new)->run(\%world);
+	ok(!$failure, 'nothing is wrong in this world') or diag "$failure->{kind}: $failure->{text}";
+	return done_testing();
+}
+
+# Returns undef, or { kind, text } of what is wrong.
 sub run
 {
-	my ($self, $world, $without) = @_;
+	my ($self, $world) = @_;
 	my $servers = $self->{servers};
-	@$self{qw(world without seen reached quarantined ended)} = ($world, $without || {}, {}, {}, 0, 0);
+	@$self{qw(world seen reached quarantined ended)} = ($world, {}, {}, 0, 0);
 	my $failure;
 	eval {
 		$servers->begin(@{ $world->{nodes} });
-		for my $item (grep { !$self->{without}{ $_->{number} } } @{ $world->{items} })
+		for my $item (@{ $world->{items} })
 		{
 			last if $self->{ended};
 			$item->{way} ? $self->round($item) : $self->define($item);
 		}
+		$self->count('ended early') if $self->{ended};
 		$self->check_links;
 		$self->check_comparison if !$self->{ended};
 		1;
@@ -54,9 +64,7 @@ sub define
 	{
 		my $sql = $item->{all} // $item->{nodes} // $item->{a} // $item->{one} // sprintf $item->{each}, ++$number;
 		my ($came) = $servers->run_as($item->{all} && $self->{world}{role}, $name, $sql);
-		next if $came->[0] eq '';
-		wrong("definition $came->[0]", "$name: $sql\n$came->[2]") if !%{ $self->{without} };
-		wrong('nothing', $came->[2]);    # something that it needs was left out
+		wrong("definition $came->[0]", "$name: $sql\n$came->[2]") if $came->[0];
 	}
 	return;
 }
@@ -69,28 +77,34 @@ sub sync
 	return;
 }
 
+sub reach { my ($self, @items) = @_; $self->{reached}{ $_->{number} // 0 } = 1 for @items; return }
+
 sub round
 {
 	my ($self, $round) = @_;
-	my @items = grep { !$self->{without}{ $_->{number} } } @{ $round->{items} };
-	$self->{reached}{ $round->{number} } = 1;
+	my $servers = $self->{servers};
+	my @items = @{ $round->{items} };
+	$self->reach($round);
 	$self->sync;
 	if ($round->{way} eq 'in turn')
 	{
 		for my $item (@items)
 		{
-			$self->{reached}{ $item->{number} } = 1;
+			$self->reach($item);
 			$self->one_in_turn($item);
 			return if $self->{ended};
 		}
 		return;
 	}
-	$self->{reached}{ $_->{number} } = 1 for @items;
-	$self->{servers}->pause($_) for $self->{servers}->nodes;
-	my %came = map { $_->{number} => $self->one_apart($_, $round->{way} eq 'rivals') } @items;
-	$self->{servers}->resume($_) for $self->{servers}->nodes;
+	my $rivals = $round->{way} eq 'rivals';
+	$self->reach(@items);
+	$servers->pause($_) for $servers->nodes;
+	$self->begin_rivals if $rivals;
+	my %came = map { $_ => $self->one_apart($_, $rivals) } grep { !$_->{late} } @items;
+	$servers->resume($_) for $servers->nodes;
+	$self->disturb($_) for grep { $_->{late} } @items;
 	$self->sync;
-	if ($round->{way} eq 'rivals')
+	if ($rivals)
 	{
 		$self->check_rivals;
 		$self->refill;
@@ -99,30 +113,37 @@ sub round
 	for my $item (grep { !$_->{care} } @items)
 	{
 		my $name = $self->node($item) // 'a';
-		$self->on_plain($item, $name, $came{ $item->{number} }{$name});
+		$self->on_plain($item, $name, $came{$item}{$name}) if !$self->{ended};
 	}
 	$self->compare_rows if !$self->{ended};
 	return;
 }
 
-# { node => what came of its statements }
+sub disturb
+{
+	my ($self, $item) = @_;
+	my ($name, $what) = ($self->node($item), $item->{care});
+	$self->count($what);
+	return $what =~ /^(hear|cut)$/ ? $self->{servers}->$what($name) : $self->{servers}->restart($name, $what);
+}
+
+# Returns { node => what came of its statements }.
 sub one_apart
 {
-	my ($self, $item, $noted) = @_;
-	my $servers = $self->{servers};
+	my ($self, $item, $rivals) = @_;
 	my %came;
 	if ($item->{care})
 	{
-		my $name = $self->node($item);
-		$item->{care} eq 'hear' ? $servers->hear($name) : $servers->restart($name, $item->{care});
+		$self->disturb($item);
+		$self->note_heard($self->node($item)) if $rivals;
 		return \%came;
 	}
-	for my $name ($self->node($item) // $servers->nodes)
+	for my $name ($self->node($item) // $self->{servers}->nodes)
 	{
 		for my $sql (transactions($self->statements($item, $name)))
 		{
 			push @{ $came{$name} }, $self->run_there($name, $item, @$sql);
-			$self->note_cells($name) if $noted;
+			$self->note_written($name) if $rivals;
 		}
 	}
 	return \%came;
@@ -131,11 +152,11 @@ sub one_apart
 sub statements
 {
 	my ($self, $item, $name) = @_;
-	my @sql = @{ $item->{do} // $item->{tend} // $item->{migrate}[ $name eq 'a' ? 0 : 1 ] };
-	return map { $sql[$_] } grep { !$self->{without}{"$item->{number}.$_"} } 0 .. $#sql;
+	return @{ $item->{others} } if $item->{others} && $name ne $self->present($item->{first});
+	return @{ $item->{do} // $item->{tend} // $item->{migrate} };
 }
 
-# What is committed together.
+# Splits statements into the groups that are committed together.
 sub transactions
 {
 	my (@sql) = @_;
@@ -152,7 +173,10 @@ sub transactions
 sub run_there
 {
 	my ($self, $name, $item, @sql) = @_;
-	return $self->{servers}->run_as($item->{as} // $self->{world}{role}, $name, @sql ? @sql : $self->statements($item, $name));
+	@sql = $self->statements($item, $name) if !@sql;
+	my @came = $self->{servers}->run_as($item->{as} // $self->{world}{role}, $name, @sql);
+	$came[$_][4] = $self->refusal($name, $sql[$_], $came[$_]) for grep { $came[$_][0] } 0 .. $#sql;
+	return @came;
 }
 
 # --- with a plain server ----------------------------------------------------------------
@@ -160,54 +184,69 @@ sub run_there
 sub one_in_turn
 {
 	my ($self, $item) = @_;
-	my $servers = $self->{servers};
-	return $self->restore($item) if ($item->{care} // '') eq 'restore';
-	return $self->tend($item) if $item->{tend} || $item->{care};
-	my $name = $self->node($item) // ($servers->nodes)[ $item->{number} % $servers->nodes ];
-	my @came = $self->run_there($name, $item);
-	$self->on_plain($item, $name, \@came);
-	$self->sync;
-	for my $other ($item->{migrate} ? $servers->others($name) : ())
+	my $care = $item->{care} // '';
+	if ($item->{do})
 	{
-		my @there = $self->run_there($other, $item);
-		wrong("migration $there[$_][0]", "$other: " . ($self->statements($item, $other))[$_] . "\n$there[$_][2]")
-		  for grep { $there[$_][0] ne $came[$_][0] } 0 .. $#there;
-		$self->sync;
+		my $name = $self->node($item);
+		$self->on_plain($item, $name, [ $self->run_there($name, $item) ]);
 	}
-	$self->compare_rows;
+	elsif ($item->{migrate}) { $self->migrate($item) }
+	elsif ($item->{tend}) { $self->tend($item) }
+	elsif ($care eq 'join') { $self->join_group($item->{on}) }
+	elsif ($care =~ /^(restore|stage)$/) { $self->$care($item) }
+	else { $self->disturb($item) }
+	$self->{servers}->await_links if $item->{tend} || $care;
+	$self->sync;
+	$self->compare_rows if !$self->{ended};
 	return;
 }
 
-# Where it is done: if the one that joins is left out, on another.
-sub node
+# One node after the other, or the first one for all.  What fails on the first is left out on the others.
+sub migrate
 {
 	my ($self, $item) = @_;
-	return if !$item->{on};
-	return (grep { $_ eq $item->{on} } $self->{servers}->nodes) ? $item->{on} : 'a';
+	my ($servers, $first) = ($self->{servers}, $self->present($item->{first}));
+	$servers->run($first, 'SET converge.replicate_ddl = on') if $item->{travels};
+	my @sql = $self->statements($item, $first);
+	my @came = $self->run_there($first, $item);
+	$servers->run($first, 'RESET converge.replicate_ddl') if $item->{travels};
+	$self->on_plain($item, $first, \@came);
+	$self->count($item->{travels} ? 'migration that travels' : 'migration');
+	return if $item->{travels};
+	my (%done, $at);
+	for my $part (transactions(@sql))
+	{
+		my $failed = grep { $came[ $at++ ][0] } @$part;
+		$done{$_} = 1 for $failed ? () : @$part;
+	}
+	for my $other ($servers->others($first))
+	{
+		$self->sync if !$item->{others};    # otherwise there are rows that may wait for the migration
+		for my $sql (grep { $done{$_} } $self->statements($item, $other))
+		{
+			my ($there) = $self->run_there($other, $item, $sql);
+			wrong("migration $there->[0]", "$other: $sql\n$there->[2]") if $there->[0];
+		}
+	}
+	return;
 }
 
-# What changes no row: done on a node, or on all.
+# A node that would have joined may be left out; then a stands in for it.
+sub present { my ($self, $name) = @_; return (grep { $_ eq $name } $self->{servers}->nodes) ? $name : 'a' }
+sub node { my ($self, $item) = @_; return $item->{on} && $self->present($item->{on}) }
+
+# Statements that change no row, and must not fail.
 sub tend
 {
 	my ($self, $item) = @_;
-	my $servers = $self->{servers};
-	if ($item->{care})
-	{
-		$item->{care} eq 'join' ? $self->join_group($item->{on}) : $servers->restart($self->node($item), $item->{care});
-	}
-	for my $name ($item->{care} ? () : $self->node($item) // $servers->nodes)
+	for my $name ($self->node($item) // $self->{servers}->nodes)
 	{
 		my @sql = $self->statements($item, $name);
-		my @came = $servers->run_all($name, @sql);
-		for (grep { $came[$_][0] } 0 .. $#came)
-		{
-			return $self->{ended} = 1 if $self->{quarantined};
-			wrong("tending $came[$_][0]", "$name: $sql[$_]\n$came[$_][2]");
-		}
+		my @came = $self->{servers}->run_all($name, @sql);
+		my ($i) = grep { $came[$_][0] } 0 .. $#came or next;
+		return $self->{ended} = 1 if $self->refusal($name, $sql[$i], $came[$i]);
+		wrong("tending $came[$i][0]", "$name: $sql[$i]\n$came[$i][2]");
 	}
-	$servers->await_links;
-	$self->sync;
-	$self->compare_rows;
 	return;
 }
 
@@ -221,17 +260,29 @@ sub join_group
 	return;
 }
 
-# What nodes may refuse, and a plain server does not: docs/replication.md lists it.
-sub is_refused
+# What nodes may refuse although a plain server does not, and where the manual says so.
+my @REFUSALS = (
+	[ 'a strategy that does not fit the new type (strategies.md)', '42804', qr/has strategy .* does not fit/ ],
+	[ 'other rows than the peer has (replication.md)', '55000', qr/has other rows here than at peer/ ],
+	[ 'another type for a key whose states are outside (applications.md)', '0A000', qr/cannot convert key column/ ]);
+
+# Returns the name of the refusal, if the error is one.
+sub refusal
 {
-	my ($sql, $came) = @_;
-	# values without a list of columns are refused where a table has grown, for whatever reason comes first
-	return 1 if $sql =~ /^INSERT INTO \w+  VALUES/ && $came->[0] =~ /^(22|42)/;
-	return 1 if $came->[0] eq '42804' && $came->[2] =~ /has strategy .* does not fit/;
-	return $came->[0] =~ /^(0A000|55000|55006)$/ && $came->[2] =~ /replica|converge/;
+	my ($self, $name, $sql, $came) = @_;
+	my ($found) = map { $_->[0] } grep { $came->[0] eq $_->[1] && $came->[2] =~ $_->[2] } @REFUSALS;
+	# the server may stumble over one of the misplaced values before the extension sees the statement
+	if ($came->[0] =~ /^(22|42|0A)/ && $sql =~ /^INSERT INTO (\w+)  VALUES/)
+	{
+		my ($grown) = $self->{servers}->column($name, q{SELECT bool_or(b.attnum > a.attnum) FROM pg_attribute a JOIN pg_attribute b USING (attrelid)
+			WHERE attrelid = to_regclass(?) AND a.attname = '_converge' AND NOT b.attisdropped}, "$1");
+		$found = 'values by position in a table that has grown (applications.md)' if $grown;
+	}
+	$self->count("refused: $found") if $found;
+	return $found;
 }
 
-# What nodes do where a plain server refuses: a new partition gets its rows out of the default one.
+# Nodes move rows out of the default partition into a new one, where a plain server refuses.
 sub is_more
 {
 	my ($is, $should) = @_;
@@ -243,10 +294,8 @@ sub on_plain
 {
 	my ($self, $item, $name, $came) = @_;
 	my @sql = $self->statements($item, $name);
-	my @refused = grep { is_refused($sql[$_], $came->[$_]) } 0 .. $#sql;
-	$self->count("refused $came->[$refused[0]][0]") if @refused;
-	# an error there, too, for the sake of the transaction
-	$sql[$_] = 'SELECT 1/0' for @refused;
+	# a refusal has to end the transaction there, too
+	$sql[$_] = 'SELECT 1/0' for grep { $came->[$_][4] } 0 .. $#sql;
 	my @right = $self->{servers}->run_as($item->{as} // $self->{world}{role}, 'plain', @sql);
 	for my $i (0 .. $#sql)
 	{
@@ -254,17 +303,18 @@ sub on_plain
 		next if $sql[$i] eq 'SELECT 1/0';
 		$self->count('answer ' . ($should->[0] || 'ok'));
 		# which of two violations is found first depends on the order of rows
-		next if $is->[0] eq $should->[0] && ($is->[0] || $is->[1] == $should->[1] || $sql[$i] !~ /^(INSERT|UPDATE|DELETE|MERGE|COPY)/) || "$is->[0] $should->[0]" =~ /^23... 23/;
+		next if $is->[0] eq $should->[0] && ($is->[0] || $is->[1] == $should->[1] && ($is->[3] // '') eq ($should->[3] // '') || $sql[$i] !~ /^(INSERT|UPDATE|DELETE|MERGE|COPY|WITH)/) || "$is->[0] $should->[0]" =~ /^23... 23/;
 		return $self->{ended} = 1 if $self->{quarantined} || is_more($is, $should);
 		wrong('answer ' . ($is->[0] eq $should->[0] ? 'rows' : "'$is->[0]' for '$should->[0]'"),
-			"$name: $sql[$i]\nplain server: $should->[1] rows $should->[0] $should->[2]\n$name: $is->[1] rows $is->[0] $is->[2]");
+			"$name: $sql[$i]\nplain server: $should->[1] rows $should->[0] " . ($should->[3] // $should->[2]) . "\n$name: $is->[1] rows $is->[0] " . ($is->[3] // $is->[2]));
 	}
 	return;
 }
 
+# Generated ids and times differ from server to server, so these tables are compared by what refers to them.
 my %BY_TAG = (
-	doc => q{SELECT to_jsonb(tag)::text FROM doc},
-	part_of => q{SELECT concat_ws(' ', to_jsonb(p.tag), 'in', to_jsonb(doc.tag)) FROM part_of p LEFT JOIN doc ON p.doc = doc.id});
+	doc => q{SELECT concat_ws(' ', to_jsonb(tag), made IS NOT NULL) FROM doc},
+	part_of => q{SELECT concat_ws(' ', to_jsonb(p.tag), 'in', to_jsonb(doc.tag), p.made = doc.made) FROM part_of p LEFT JOIN doc ON p.doc = doc.id});
 
 sub tables
 {
@@ -275,29 +325,36 @@ sub tables
 
 sub rows
 {
-	my ($self, $name, $table) = @_;
-	my @rows = sort $self->{servers}->column($name, $BY_TAG{$table} // $self->row_query($table) . ' ORDER BY 1');
+	my ($self, $name, $query) = @_;
+	my @rows = sort $self->{servers}->column($name, $query);
 	return @rows;
 }
 
 # Types that merge are read in their plain forms, which the plain server has.
-sub row_query
+sub row_form
 {
 	my ($self, $table) = @_;
-	my ($merging) = $self->{servers}->column('plain', q{SELECT string_agg(format('%L, %I::%s', attname, attname, format_type(typbasetype, -1)), ', ')
+	my ($merging) = $self->{servers}->column('plain', q{SELECT string_agg(format('%L, t.%I::%s', attname, attname, format_type(typbasetype, -1)), ', ')
 		FROM pg_attribute a JOIN pg_type y ON y.oid = a.atttypid WHERE attrelid = ?::regclass AND typnamespace = 'converge'::regnamespace}, $table);
-	return qq{SELECT (to_jsonb(t) - '_converge'} . ($merging ? " || jsonb_build_object($merging)" : '') . qq{)::text AS r FROM "$table" t};
+	return q{(to_jsonb(t) - '_converge'} . ($merging ? " || jsonb_build_object($merging))" : ')');
 }
+
+sub row_query { my ($self, $table) = @_; return $BY_TAG{$table} // 'SELECT ' . $self->row_form($table) . "::text FROM $table t" }
 
 sub compare_rows
 {
-	my ($self) = @_;
+	my ($self, @names) = @_;
 	for my $table ($self->tables)
 	{
-		my @right = $self->rows('plain', $table);
-		for my $name ($self->{servers}->nodes)
+		my $query = $self->row_query($table);
+		my @right = $self->rows('plain', $query);
+		for my $name (@names ? @names : $self->{servers}->nodes)
 		{
-			my @is = $self->rows($name, $table);
+			my @is = $self->rows($name, $query);
+			next if "@is" eq "@right";
+			# rows that have waited for a migration come back in the background
+			$self->{servers}->until($name, 'SELECT count(*) FROM converge.quarantine', 0) if !$self->{quarantined} && !@names;
+			@is = $self->rows($name, $query);
 			next if "@is" eq "@right";
 			my ($missing, $more) = (difference(\@right, \@is), difference(\@is, \@right));
 			# a row may have come back from quarantine, and the plain server knows nothing of it
@@ -316,123 +373,65 @@ sub difference
 	return [ grep { !$n{$_} || !$n{$_}-- } @$x ];
 }
 
-# A wrong statement, and then a table from yesterday's dump.
+sub must
+{
+	my ($self, $name, @sql) = @_;
+	for my $sql (@sql)
+	{
+		my $came = $self->{servers}->run($name, $sql);
+		wrong("restoring $came->[0]", "$name: $sql\n$came->[2]") if $came->[0];
+	}
+	return;
+}
+
+# A wrong statement, and then a table from yesterday's dump, as docs/operations.md describes it.
 sub restore
 {
 	my ($self, $item) = @_;
-	my ($servers, $table, $node) = ($self->{servers}, $item->{table}, $self->node($item));
-	return if $self->{quarantined};    # who comes back meanwhile is not in the dump
-	for my $name ($node, 'plain')
+	my ($servers, $table, $node, $options) = ($self->{servers}, $item->{table}, $self->node($item), $item->{restore});
+	return if $self->{quarantined};    # a row that comes back meanwhile is not in the dump
+	$self->count('restore');
+	my ($clean, %restore, %errors) = scalar $options =~ /--clean/;
+	for my $name ('plain', $node)
 	{
-		my $step = $servers->restore($name, $table, @{ $item->{options} });
-		$step->('dump') and die "pg_dump fails on $name\n";
+		$restore{$name} = $servers->take_dump($name, $item->{dump});
 		$servers->run($name, $item->{write});
-		$servers->run($name, "TRUNCATE $table") if $item->{how} ne 'clean';
+		$self->must($name, "TRUNCATE $table") if !$clean;
 		$self->sync if $name ne 'plain';
-		$servers->run($name, $item->{before}) if $name ne 'plain' && $item->{before};
-		$step->('restore');
+		$self->must($name, "SELECT converge.unreplicate('$table')") if $name ne 'plain' && $clean && $options =~ /--single/;
+		$errors{$name} = $restore{$name}->($options);
 	}
-	my @after = $item->{how} eq 'clean' ? $item->{replicate} : $item->{how} eq 'past' ? map { "SELECT converge.repair('$table', '$_', 'here')" } $servers->others($node) : ();
-	for my $sql (@after)
-	{
-		my $came = $servers->run($node, $sql);
-		return $self->{ended} = 1 if is_refused($sql, $came);
-		wrong("restoring $came->[0]", "$sql: $came->[2]") if $came->[0];
-	}
+	# with --clean it cannot drop the triggers of a replicated table, and goes on to drop the table
+	wrong('pg_restore', "$options: $errors{$node}") if $errors{$node} && !$errors{plain} && (!$clean || $options =~ /--single/);
+	$self->must($node, map { "SELECT converge.repair('$table', '$_', 'here')" } $servers->others($node)) if $options =~ /--disable-triggers/;
+	return if !$clean;
+	my $came = $servers->run($node, $item->{replicate});
+	return if !$came->[0];
+	wrong("restoring $came->[0]", "$item->{replicate}: $came->[2]") if !$self->refusal($node, $item->{replicate}, $came);
+	$self->must($node, "SELECT converge.unreplicate('$table')", "TRUNCATE $table", $item->{replicate});
 	$self->sync;
-	$self->compare_rows;
+	$self->must('plain', "TRUNCATE $table");
+	$errors{$_} = $restore{$_}->('--data-only') for 'plain', $node;
+	wrong('pg_restore', "--data-only: $errors{$node}") if $errors{$node} && !$errors{plain};
 	return;
 }
 
-# --- without one ---------------------------------------------------------------------------
-
-# All values that somebody has written, by the row that had them.
-sub note_cells
+# A dump of the whole database has all rows, and can be loaded into a database that is no node.
+sub stage
 {
-	my ($self, $name) = @_;
-	for my $table ($self->tables)
-	{
-		$self->{seen}{$_} = 1 for $self->cells($name, $table);
-	}
-	return;
-}
-
-sub cells
-{
-	my ($self, $name, $table) = @_;
-	return if $BY_TAG{$table};
-	my %made = map { $_ => 1 } 'g', $self->{servers}->column($name, q{SELECT column_name::text FROM converge.strategies WHERE "table" = $1::regclass AND strategy !~ '^(max|min|lww|siblings)'
-		UNION ALL SELECT attname FROM pg_attribute JOIN pg_type y ON y.oid = atttypid WHERE attrelid = $1::regclass AND typnamespace = 'converge'::regnamespace}, $table);
-	return map { my $row = $json->decode($_); map { "$table $_ " . $json->encode($row->{$_}) } grep { !$made{$_} } keys %$row } $self->rows($name, $table);
-}
-
-sub check_rivals
-{
-	my ($self) = @_;
-	my $servers = $self->{servers};
-	for my $table ($self->tables)
-	{
-		$self->check_equal($table, $_) for $servers->others('a');
-		my @strange = grep { !$self->{seen}{$_} } $self->cells('a', $table);
-		wrong("nobody wrote $table", "@strange") if @strange;
-		$self->check_constraints($_, $table) for $servers->nodes;
-		$self->check_orphans($_, $table) for $servers->nodes;
-	}
-	($self->{quarantined}) = $servers->column('a', 'SELECT count(*) FROM converge.quarantine');
-	$self->count('with quarantined rows') if $self->{quarantined};
-	return;
-}
-
-# In sync means that all is there; what comes back from quarantine may take a moment.
-sub check_equal
-{
-	my ($self, $table, $name) = @_;
-	my (@a, @b, $pause);
-	for (1 .. 60)
-	{
-		@a = $self->rows('a', $table);
-		@b = $self->rows($name, $table);
-		return if "@a" eq "@b";
-		Pace::rest($pause);
-	}
-	return wrong("nodes differ in $table", 'only a: ' . join(' ', @{ difference(\@a, \@b) }) . "\nonly $name: " . join ' ', @{ difference(\@b, \@a) });
-}
-
-# A copy has the same constraints, and computes what is generated anew.
-sub check_constraints
-{
-	my ($self, $name, $table) = @_;
-	my $servers = $self->{servers};
-	my $columns = join ', ', $servers->column($name, q{SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = ?::regclass AND attnum > 0
-		AND NOT attisdropped AND attgenerated = '' AND attname <> '_converge' ORDER BY attnum}, $table);
-	my @came = $servers->run_all($name, 'BEGIN', "CREATE TEMP TABLE copied (LIKE $table INCLUDING ALL)", 'ALTER TABLE copied DROP COLUMN IF EXISTS _converge CASCADE',
-		"INSERT INTO copied ($columns) OVERRIDING SYSTEM VALUE SELECT $columns FROM $table", 'SET CONSTRAINTS ALL IMMEDIATE', 'ROLLBACK');
-	my ($bad) = grep { $_->[0] } @came;
-	wrong("constraints of $table", "$name: $bad->[2]") if $bad;
-	return;
-}
-
-# But for foreign keys: who has no parent is listed, and nobody else.
-sub check_orphans
-{
-	my ($self, $name, $table) = @_;
-	my $servers = $self->{servers};
-	my @keys = $servers->column('plain', q{SELECT jsonb_build_array(conname, c.attname, p.attname, confrelid::regclass) FROM pg_constraint
-		JOIN pg_attribute c ON c.attrelid = conrelid AND c.attnum = conkey[1] JOIN pg_attribute p ON p.attrelid = confrelid AND p.attnum = confkey[1]
-		WHERE contype = 'f' AND conrelid = ?::regclass}, $table);
-	for (map { $json->decode($_) } @keys)
-	{
-		my ($key, $column, $id, $parent) = @$_;
-		my ($bad) = $servers->column($name, qq{WITH listed AS (SELECT key, parent_key FROM converge.orphans('$table') WHERE foreign_key = '$key'),
-			alone AS (SELECT to_jsonb(c) AS r, jsonb_build_object('$id', $column) AS p FROM $table c WHERE $column IS NOT NULL AND NOT EXISTS (SELECT FROM $parent p WHERE p.$id = c.$column))
-			SELECT concat_ws(' ', 'without parent:', (SELECT jsonb_agg(r) FROM alone), 'listed:', (SELECT jsonb_agg(to_jsonb(l)) FROM listed l))
-			WHERE (SELECT count(*) FROM alone) <> (SELECT count(*) FROM listed)
-				OR EXISTS (SELECT FROM alone WHERE NOT EXISTS (SELECT FROM listed WHERE r @> coalesce(key, '{}') AND p = parent_key))});
-		wrong("orphans of $table", "$name: $bad") if $bad;
-		my ($n) = $servers->column($name, "SELECT count(*) FROM converge.orphans('$table')");
-		$self->count('with orphans') if $n;
-	}
-	return;
+	my ($self, $item) = @_;
+	my ($servers, $node) = ($self->{servers}, $self->node($item));
+	$self->count('staging');
+	my $load = sub {
+		my ($name) = @_;
+		my $restore = $servers->take_dump($name, $item->{dump});
+		$servers->make_staging($name);
+		return join '', map { $restore->($_, 'staging') } @{ $item->{restore} };
+	};
+	my $errors = $load->($node);
+	wrong('pg_restore into staging', $errors) if $errors && !$load->('plain');
+	local $servers->{db}{staging} = $servers->open_session($node, 'staging');
+	return $self->compare_rows('staging');
 }
 
 # The plain server goes on with what the nodes have come to.
@@ -446,7 +445,7 @@ sub refill
 	{
 		my $columns = join ', ', $servers->column('plain', q{SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = ?::regclass AND attnum > 0
 			AND NOT attisdropped AND attgenerated = '' ORDER BY attnum}, $table);
-		my ($rows) = $servers->column('a', "SELECT coalesce(jsonb_agg(r::jsonb), '[]')::text FROM (" . $self->row_query($table) . ') q');
+		my ($rows) = $servers->column('a', "SELECT coalesce(jsonb_agg(" . $self->row_form($table) . "), '[]')::text FROM $table t");
 		$plain->do(qq{DELETE FROM "$table"});
 		$plain->do(qq{INSERT INTO "$table" ($columns) OVERRIDING SYSTEM VALUE SELECT $columns FROM jsonb_populate_recordset(NULL::"$table", ?)}, undef, $rows)
 		  or die 'plain: ' . $plain->errstr . "\n";

@@ -5,10 +5,10 @@ use strict;
 use warnings;
 use parent 'Exporter';
 
-our @EXPORT = qw(%KIND @KINDS %STRATEGY is_filled pick chance);
+our @EXPORT = qw(%KIND @KINDS %STRATEGY is_filled merges listed words pick chance);
 
-# its type; a value for a number; expressions for an UPDATE; may it be a key; what the plain server has
-# in place of a type that merges
+# For each kind: its type, a value for a number, expressions for an UPDATE, whether it can be a key,
+# and, for a type that merges, the type that the plain server has instead.
 our %KIND = (
 	int     => [ 'int', sub { $_[0] }, [ '%s + 1000', '-%s' ], 1 ],
 	bigint  => [ 'bigint', sub { $_[0] . '000000007' }, ['-%s'], 1 ],
@@ -25,11 +25,19 @@ our %KIND = (
 	jsonb   => [ 'jsonb', sub { qq('{"n": $_[0], "o": {"a": [1]}}') }, [q(%s || '{"x": null}')], 0 ],
 	bytes   => [ 'bytea', sub { sprintf "'\\x%04x'", $_[0] }, [], 1 ],
 	large   => [ 'text', sub { "repeat('$_[0] large ', 400)" }, [], 0 ],
+	toasted => [ 'text', sub { "noise($_[0])" }, ["%s || 'x'"], 0 ],
+	grade   => [ 'grade', sub { "'g$_[0]'" }, [], 1 ],
+	code    => [ 'code', sub { "'d$_[0]'" }, [ "%s || 'x'", 'upper(%s)' ], 1 ],
+	moods   => [ 'mood[]', sub { ("'{sad,ok}'", "'{}'", "'{ok,NULL,glad}'")[ $_[0] % 3 ] }, [], 0 ],
+	grid    => [ 'text[]', sub { "'[0:1][2:3]={{a,$_[0]},{NULL,b}}'" }, [], 0 ],
+	moment  => [ 'timestamptz', sub { $_[0] == 4 ? "'infinity'" : sprintf "'%d-03-01 02:30+05'", 1900 + $_[0] }, [], 1 ],
+	real    => [ 'float4', sub { (qw('NaN' '-Infinity' '0.1' '1e-30' '3.1415927'))[ $_[0] % 5 ] }, ['-%s'], 0 ],
+	words   => [ 'tsvector', sub { "'a:1 w$_[0]:2B'" }, [], 0 ],
 	mood    => [ 'mood', sub { (qw('sad' 'ok' 'glad'))[ $_[0] % 3 ] }, [], 0 ],
 	amount  => [ 'amount', sub { $_[0] * 100 }, ['%s + 1'], 1 ],
 	address => [ 'address', undef, [], 0 ],
 	span    => [ 'int4range', sub { "int4range($_[0]0, $_[0]5)" }, [], 0 ],
-	# those that are equal and do not look so
+	# values that are equal although they look different
 	nocase  => [ 'text COLLATE nocase', sub { pick("'n$_[0]'", "'N$_[0]'") }, ['upper(%s)'], 1 ],
 	time_of => [ 'interval', sub { pick("interval '$_[0] days'", "interval '" . 24 * $_[0] . " hours'") }, [ '%s * 2', 'justify_hours(%s)' ], 1 ],
 	char    => [ 'char(6)', sub { "'c$_[0]'" }, ['upper(%s)'], 1 ],
@@ -58,6 +66,19 @@ our %STRATEGY = (
 
 # Without NULL, and with a default.
 sub is_filled { return $KIND{ $_[0]{kind} }[0] =~ /NOT NULL/ }
+sub merges { return $KIND{ $_[0]{kind} }[4] }
+
+# A list with one member for each column.  All members but the first are marked, so that Smaller.pm
+# can leave a column out.
+sub listed(&$@)    ## no critic (ProhibitSubroutinePrototypes)
+{
+	my ($member, $between, $first, @more) = @_;
+	return join '', map({ $member->() } $first), map { "\1$_->{id}\2$between" . $member->() . "\3" } @more;
+}
+
+# All the text in some items.
+sub words { my (@items) = @_; return join ' ', map { ref $_ eq 'HASH' ? words(values %$_) : ref $_ ? words(@$_) : $_ } @items }
+
 sub pick { return $_[ rand @_ ] }
 sub chance { return rand() < $_[0] }
 

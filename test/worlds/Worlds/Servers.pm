@@ -7,36 +7,40 @@ use warnings;
 use Converge;
 use DBD::Pg qw(PG_ASYNC);
 use DBI;
+use File::Path ();
+use IPC::Run ();
 use PostgreSQL::Test::Utils;
 use Time::HiRes qw(time);
 use Worlds::Kinds;
 
 sub new
 {
-	my ($class) = @_;
-	# patience: seconds until what should be in sync is not
-	return bless { number => 0, db => {}, patience => 60 }, $class;
+	my ($class, $patience) = @_;
+	# patience: how many seconds to wait for nodes before that is a failure
+	return bless { number => 0, db => {}, patience => $patience // 60 }, $class;
 }
 
 sub nodes { return @{ $_[0]{nodes} } }
 sub others { my ($self, $name) = @_; return grep { $_ ne $name } $self->nodes }
 
-# Those that are not there yet.
+# Starts those that do not run yet.
 sub start
 {
 	my ($self, @names) = @_;
 	for my $name (grep { !$self->{server}{$_} } @names)
 	{
 		my $conf = $name eq 'plain' ? "shared_preload_libraries = ''\n"
-		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\n";
-		$self->{server}{$name} = Converge::new_server($name, conf => $conf . "timezone = 'UTC'\n");
+		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\nconverge.accept_ddl = 'all'\n";
+		$self->{server}{$name} = Converge::new_server($name, conf => $conf . "timezone = 'UTC'\nrestart_after_crash = on\nfull_page_writes = off\nshared_buffers = '32MB'\n");
 		$self->{server}{$name}->start;
 		$self->{server}{$name}->safe_psql('postgres', 'CREATE ROLE app; CREATE ROLE guest; CREATE DATABASE template_world');
-		# of types that merge the plain server has the plain forms
+		# the plain server has plain forms of the types that merge, and of the functions that give out ids
 		my $ours = $name ne 'plain' ? 'CREATE EXTENSION pg_converge'
-		  : join '; ', 'CREATE SCHEMA converge', 'GRANT USAGE ON SCHEMA converge TO PUBLIC', map { 'CREATE DOMAIN ' . $$_[0] =~ s/ .*//r . " AS $$_[4]" } grep { $$_[4] } values %KIND;
+		  : join '; ', 'CREATE SCHEMA converge', 'GRANT USAGE ON SCHEMA converge TO PUBLIC', 'CREATE SEQUENCE converge.ids', 'GRANT ALL ON converge.ids TO PUBLIC',
+		  q{CREATE FUNCTION converge.next_id() RETURNS bigint RETURN nextval('converge.ids')}, 'CREATE FUNCTION converge.uuid7() RETURNS uuid RETURN gen_random_uuid()',
+		  map { 'CREATE DOMAIN ' . $$_[0] =~ s/ .*//r . " AS $$_[4]" } grep { $$_[4] } values %KIND;
 		my @rights = map { my $what = $_; map { "ALTER DEFAULT PRIVILEGES $_ IN SCHEMA public GRANT ALL ON $what TO guest" } '', 'FOR ROLE app' } qw(TABLES SEQUENCES);
-		$self->{server}{$name}->safe_psql('template_world', join '; ', 'CREATE EXTENSION btree_gist', 'GRANT ALL ON SCHEMA public TO app', $ours, @rights);
+		$self->{server}{$name}->safe_psql('template_world', join '; ', 'GRANT ALL ON SCHEMA public TO app', $ours, @rights);
 		$self->{admin}{$name} = $self->open_session($name, 'postgres');
 	}
 	return;
@@ -49,7 +53,7 @@ sub open_session
 		{ RaiseError => 0, PrintError => 0, PrintWarn => 0, AutoCommit => 1, pg_server_prepare => 0 }) // die "$name: " . DBI->errstr;
 }
 
-# The same command on all servers at a time.
+# Runs a command on all servers at once, and returns their errors.
 sub at_once
 {
 	my ($self, $sql) = @_;
@@ -72,7 +76,7 @@ sub begin
 	return $self->await_links;
 }
 
-# All to one another.
+# Makes each node a peer of all others.
 sub connect_nodes
 {
 	my ($self) = @_;
@@ -121,14 +125,32 @@ sub reconnect
 	return;
 }
 
+# $how is a mode of pg_ctl stop, or 'kill' for SIGKILL to a worker of the extension.
 sub restart
 {
 	my ($self, $name, $how) = @_;
-	$self->{server}{$name}->stop($how);
-	$self->{server}{$name}->start;
+	my $server = $self->{server}{$name};
+	if ($how eq 'kill')
+	{
+		Converge::Node->new($name, $server, 'postgres')->kill9_process("backend_type LIKE 'pg_converge%'") or die "$name does not recover\n";
+	}
+	else
+	{
+		$server->stop($how);
+		$server->start;
+	}
 	$self->{admin}{$name} = $self->open_session($name, 'postgres');
 	$self->reconnect($name);
 	$self->until($name, 'SELECT replica_id IS NOT NULL FROM converge.node_info()', 1) or die "$name does not come up\n";
+	return;
+}
+
+# The node loses its connections to its peers, and they lose theirs to it.
+sub cut
+{
+	my ($self, $name) = @_;
+	$self->column($name, q{SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()
+		AND (backend_type = 'client backend' OR backend_type LIKE 'pg_converge%')});
 	return;
 }
 
@@ -140,7 +162,7 @@ sub end
 	return;
 }
 
-# One statement: [SQLSTATE or '', number of rows, message].
+# One statement: [SQLSTATE or '', number of rows, message, what it has returned].
 sub run
 {
 	my ($self, $name, $sql) = @_;
@@ -152,6 +174,12 @@ sub run
 		return [ $state, 0, $db->errstr ] unless defined $rows;
 		$db->pg_putcopydata($sql);
 		return $db->pg_putcopyend ? [ '', $sql =~ tr/\n//, '' ] : [ $db->state, 0, $db->errstr ];
+	}
+	if ($sql =~ / RETURNING (to_jsonb|\S+\) SELECT count)/)
+	{
+		my $returned = $db->selectall_arrayref($sql);
+		return [ $db->state || 'lost', 0, $db->errstr ] if $db->err;
+		return [ '', scalar @$returned, '', join ' ', sort map { join ',', map { $_ // '' } @$_ } @$returned ];
 	}
 	my $rows = $db->do($sql);
 	return defined $rows ? [ '', $rows + 0, '' ] : [ $db->state || 'lost', 0, $db->errstr ];
@@ -213,7 +241,7 @@ sub resume
 	return;
 }
 
-# One takes what the others have, which do not hear of it.
+# One node takes what the others have written, while they stay apart.
 sub hear
 {
 	my ($self, $name) = @_;
@@ -238,19 +266,29 @@ sub sync
 	return '';
 }
 
-# A dump of one table, restored as people do it.
-sub restore
+# Dumps from a server's database; returns a function that restores with given options, and returns its errors.
+sub take_dump
 {
-	my ($self, $name, $table, @options) = @_;
+	my ($self, $name, $options) = @_;
 	my $server = $self->{server}{$name};
-	my $file = PostgreSQL::Test::Utils::tempdir() . '/dump';
-	my ($dump, $restore) = map { $server->installed_command($_) } qw(pg_dump pg_restore);
-	my @where = ('-h', $server->host, '-p', $server->port);
-	return sub {
-		my ($step) = @_;
-		return system($dump, @where, '-Fc', '-t', $table, '-f', $file, $self->{dbname}) if $step eq 'dump';
-		return system("$restore @where @options -d $self->{dbname} $file >/dev/null 2>&1");
+	my $file = ($self->{dumps} //= PostgreSQL::Test::Utils::tempdir()) . "/$name";
+	my $run = sub {
+		my ($program, @arguments) = @_;
+		my $said = '';
+		return IPC::Run::run([ $server->installed_command($program), '-h', $server->host, '-p', $server->port, @arguments ], '>&', \$said) ? '' : $said || 'failed';
 	};
+	File::Path::remove_tree($file);
+	my $error = $run->('pg_dump', split(' ', $options), '--no-sync', '-f', $file, $self->{dbname});
+	die "pg_dump on $name: $error\n" if $error;
+	return sub { my ($how, $dbname) = @_; return $run->('pg_restore', split(' ', $how), '-d', $dbname // $self->{dbname}, $file) };
+}
+
+# An empty database named staging.
+sub make_staging
+{
+	my ($self, $name) = @_;
+	$self->{admin}{$name}->do($_) for 'DROP DATABASE IF EXISTS staging WITH (FORCE)', 'CREATE DATABASE staging';
+	return;
 }
 
 1;

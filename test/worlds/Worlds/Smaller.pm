@@ -1,26 +1,47 @@
 # Makes a world that fails smaller, and writes it as a test that runs alone.
+#
+# The parts that can be left out have names: "7" is item 7, "7.2" its third statement, and "c4" column 4.
 package Worlds::Smaller;
 
 use strict;
 use warnings;
 use Time::HiRes qw(time);
+use Worlds::Kinds;
 
-# What is likely not to matter, all of it at once: what was not reached, and what is about other tables.
-sub guesses
+# The world as the judge runs it: without these parts, and without the marks around columns.
+sub without
 {
-	my ($judge, $world, $failure) = @_;
-	my @steps = map { @{ $_->{items} } } grep { $_->{way} } @{ $world->{items} };
-	my @late = grep { !$judge->{reached}{$_} } map { $_->{number} } @steps, grep { $_->{way} } @{ $world->{items} };
-	my ($table) = $failure->{kind} =~ /(?:rows of|nodes differ in|nobody wrote|constraints of|orphans of|compare\(\) of|repair\(\) of) (\w+)/ or return \@late;
-	my $other = sub { my ($sql) = @_; return $sql =~ /\b(?:t\dn*|doc|wide|audit\w*)\b/ && $sql !~ /\b(?:see_)?$table\b/ };
-	my @statements = map { my $item = $_; map { "$item->{number}.$_" } grep { $other->($item->{do}[$_]) } 0 .. $#{ $item->{do} || [] } } @steps;
-	my @migrations = map { $_->{number} } grep { $_->{migrate} && $other->("@{ $_->{migrate}[0] }") } @steps;
-	my @definitions = map { $_->{number} } grep { $other->($_->{all} // $_->{nodes} // $_->{a} // $_->{one} // '') } @{ $world->{items} };
-	return (\@late, [ @statements, @migrations ], \@definitions);
+	my ($world, $without) = @_;
+	my $copy = sub {
+		my ($x, $again) = @_;
+		return $x =~ s/\x01(\d+)\x02(.*?)\x03/$without->{"c$1"} ? '' : $2/gser if !ref $x;
+		return [ map { $again->($_, $again) } grep { ref $_ ne 'HASH' || !$without->{ $_->{number} } } @$x ] if ref $x eq 'ARRAY';
+		my %item = map { $_ => $again->($x->{$_}, $again) } keys %$x;
+		$item{do} = [ map { $item{do}[$_] } grep { !$without->{"$item{number}.$_"} } 0 .. $#{ $item{do} } ] if $item{do};
+		return $item{do} && !@{ $item{do} } ? () : \%item;
+	};
+	return $copy->($world, $copy);
 }
 
-# Leaves out whatever can be while the world fails in the same way.  Returns what is left
-# out, and the failure that remains.
+sub rounds { my ($world) = @_; return grep { $_->{way} } @{ $world->{items} } }
+sub steps { my ($world) = @_; return map { @{ $_->{items} } } rounds($world) }
+sub definitions { my ($world) = @_; return grep { !$_->{way} } @{ $world->{items} } }
+
+# Large parts that probably do not matter: what was not reached, and everything about one table.
+sub guesses
+{
+	my ($judge, $world) = @_;
+	my @guesses = [ grep { !$judge->{reached}{$_} } map { $_->{number} } steps($world), rounds($world) ];
+	for my $table (qw(doc|part_of wide audit\w* t3\w* t2\w* t1\w*))
+	{
+		my $about = qr/\b(?:see_)?(?:$table)\b/;
+		my @statements = map { my $item = $_; map { "$item->{number}.$_" } grep { $item->{do}[$_] =~ $about } 0 .. $#{ $item->{do} } } grep { $_->{do} } steps($world);
+		push @guesses, [ @statements, map { $_->{number} } grep { !$_->{do} && words($_) =~ $about } steps($world), definitions($world) ];
+	}
+	return @guesses;
+}
+
+# Leaves out whatever it can while the world fails in the same way.  Returns the smaller world and its failure.
 sub reduce
 {
 	my ($judge, $world, $failure, $seconds) = @_;
@@ -30,23 +51,24 @@ sub reduce
 		my @more = @_;
 		return 0 if !@more || time > $until;
 		my %now = (%without, map { $_ => 1 } @more);
-		my $came = $judge->run($world, \%now);
+		my $came = $judge->run(without($world, \%now));
 		return 0 if !$came || $came->{kind} ne $failure->{kind};
 		%without = %now;
 		$failure = $came;
 		return 1;
 	};
-	local $judge->{servers}{patience} = 20;
-	$try->(@$_) for guesses($judge, $world, $failure);
-	my @rounds = grep { $_->{way} } @{ $world->{items} };
+	local $judge->{count} = {};
+	local $judge->{servers}{patience} = 5;
+	$try->(@$_) for guesses($judge, $world);
 	my @lists = (
-		sub { map { $_->{number} } @rounds },
-		sub { map { $_->{number} } map { @{ $_->{items} } } @rounds },
-		sub { map { my $item = $_; map { "$item->{number}.$_" } 0 .. $#{ $item->{do} || [] } } map { @{ $_->{items} } } grep { !$without{ $_->{number} } } @rounds },
-		sub { map { $_->{number} } reverse grep { !$_->{way} } @{ $world->{items} } });
+		sub { map { $_->{number} } rounds(@_) },
+		sub { map { $_->{number} } steps(@_) },
+		sub { my %left = map { $_->{number} => 1 } steps(@_); map { my $item = $_; map { "$item->{number}.$_" } 0 .. $#{ $item->{do} } } grep { $left{ $_->{number} } && @{ $_->{do} // [] } > 1 } steps($world) },
+		sub { my %left = map { $_->{number} => 1 } definitions(@_); map { "c$_" } map { words($_) =~ /\x01(\d+)/g } grep { $left{ $_->{number} } && words($_) =~ /CREATE TABLE/ } definitions($world) },
+		sub { map { $_->{number} } reverse definitions(@_) });
 	for my $list (@lists)
 	{
-		my @units = grep { !$without{$_} && !$without{ int $_ } } $list->();
+		my @units = grep { !$without{$_} } $list->(without($world, \%without));
 		for (my $size = int((@units + 1) / 2); $size > 0; $size = int($size / 2))
 		{
 			for (my $i = 0; $i < @units;)
@@ -56,71 +78,32 @@ sub reduce
 			}
 		}
 	}
-	return (\%without, $failure);
+	return (without($world, \%without), $failure);
 }
 
-sub quoted
-{
-	my ($sql) = @_;
-	return $sql =~ /[{}\\]/ ? "<<'SQL');\n$sql\nSQL\n" : "q{$sql});\n";
-}
-
-# How many statements of users are left.
+# How many statements the rounds have.
 sub size
 {
-	my ($world, $without) = @_;
-	my $n = 0;
-	for my $item (grep { !$without->{ $_->{number} } } map { @{ $_->{items} } } grep { $_->{way} && !$without->{ $_->{number} } } @{ $world->{items} })
-	{
-		my @sql = @{ $item->{do} // $item->{tend} // ($item->{migrate} || [ [ $item->{care} ] ])->[0] };
-		$n += grep { !$without->{"$item->{number}.$_"} } 0 .. $#sql;
-	}
-	return $n;
+	my ($world) = @_;
+	return scalar map { @{ $_->{do} // $_->{tend} // $_->{migrate} // [ $_->{care} ] } } steps($world);
 }
 
-# What is done on one node, or on all.
-sub step
+sub source
 {
-	my ($step, $without, @nodes) = @_;
-	return "# on $step->{on}: pg_dump -t $step->{table}; $step->{write}; "
-	  . ($step->{how} eq 'clean' ? '' : 'TRUNCATE; ') . "$step->{before}; pg_restore @{ $step->{options} }; $step->{replicate}\n" if ($step->{care} // '') eq 'restore';
-	return "\$$step->{on}->sql(q{SELECT converge.join('a')});	# it had nothing until now\n" if ($step->{care} // '') eq 'join';
-	return "# $step->{on}: $step->{care}\n" if $step->{care};
-	my $text = '';
-	for my $name ($step->{on} // @nodes)
-	{
-		my @sql = @{ $step->{do} // $step->{tend} // $step->{migrate}[ $name eq 'a' ? 0 : 1 ] };
-		@sql = map { $sql[$_] } grep { !$without->{"$step->{number}.$_"} } 0 .. $#sql;
-		$text .= "\$$name->try(" . quoted(join ";\n", $step->{as} ? "SET ROLE $step->{as}" : (), @sql) if @sql;
-	}
-	return $text;
+	my ($x, $indent) = @_;
+	return $x =~ /['\\]/ ? 'q~' . $x =~ s/([~\\])/\\$1/gr . '~' : "'$x'" if !ref $x;
+	return '{ ' . join(', ', map { "$_ => " . source($x->{$_}, $indent) } sort { !!ref $x->{$a} <=> !!ref $x->{$b} or $a cmp $b } grep { $_ ne 'number' } keys %$x) . ' }' if ref $x eq 'HASH';
+	return '[ ' . join(', ', map { source($_) } @$x) . ' ]' if !grep { ref } @$x and @$x < 2 || length "@$x" < 60;
+	return "[\n" . join(",\n", map { "$indent\t" . source($_, "$indent\t") } @$x) . ' ]';
 }
 
-# A TAP test of the project.
+# A TAP test that fails in the same way.
 sub script
 {
-	my ($world, $without, $failure) = @_;
-	my @steps = grep { !$without->{ $_->{number} } } map { @{ $_->{items} // [] } } grep { !$without->{ $_->{number} } } @{ $world->{items} };
-	my @new = map { $_->{on} } grep { ($_->{care} // '') eq 'join' } @steps;
-	my @nodes = (@{ $world->{nodes} }, @new);
-	my $text = "# World $world->{seed}: $failure->{kind}\n" . (substr($failure->{text}, 0, 2000) =~ s/^/# /gmr) . "\n";
-	$text .= "use strict;\nuse warnings;\nuse Converge;\nuse Test::More;\n\nmy \$g = Converge->new_group(names => [qw(@nodes)]);\nmy (" . join(', ', map { "\$$_" } @nodes) . ") = \$g->nodes;\n";
-	$text .= "\$_->sql('CREATE EXTENSION btree_gist') for \$g->nodes;\n";
-	$text .= "\$_->sql('CREATE ROLE guest; ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO guest') for \$g->nodes;\n" if grep { $_->{as} } @steps;
-	$text .= "# definitions and statements are those of a role that owns the tables and is no superuser\n" if $world->{role};
-	for my $item (grep { !$without->{ $_->{number} } } @{ $world->{items} })
-	{
-		$text .= '$g->all(' . quoted($item->{all} // $item->{nodes}) if $item->{all} || $item->{nodes};
-		$text .= '$a->sql(' . quoted($item->{a} // $item->{one}) if $item->{a} || $item->{one};
-		$text .= join '', map { "\$$nodes[$_]->sql(" . quoted(sprintf $item->{each}, $_ + 1) } 0 .. $#nodes if $item->{each};
-		my @steps = map { step($_, $without, @nodes) || () } grep { !$without->{ $_->{number} } } @{ $item->{items} // [] } or next;
-		my $apart = $item->{way} ne 'in turn';
-		$text .= "\n# $item->{way}\n" . ($apart ? "\$g->pause;\n" : '') . join($apart ? '' : "\$_->wait_synced for \$g->nodes;\n", @steps)
-		  . ($apart ? "\$g->resume;\n" : '') . "\$_->wait_synced for \$g->nodes;\n";
-	}
-	my ($table) = $failure->{kind} =~ /\b(\w+)$/;
-	$table = ($world->{tables}[0] // 'doc') if $failure->{kind} !~ /^(rows of|nodes differ|nobody wrote|constraints|compare|repair)/;
-	return $text . "\n\$g->converged_ok('equal', '$table');\nnote \$a->content('$table');\ndone_testing();\n";
+	my ($world, $failure) = @_;
+	return "# World $world->{seed}: $failure->{kind}\n" . (substr($failure->{text}, 0, 2000) =~ s/\s+\z//r =~ s/^/# /gmr) . "\n"
+	  . "use strict;\nuse warnings;\nuse lib 'test/worlds';\nuse Worlds::Judge;\n\n"
+	  . 'Worlds::Judge::alone(' . join(', ', map { "$_ => " . source($world->{$_}, '') } qw(nodes role items)) . ");\n";
 }
 
 1;

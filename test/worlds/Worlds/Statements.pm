@@ -55,8 +55,8 @@ sub insert
 	my ($self, $t, $side, $key) = @_;
 	my %is_key = map { $_ => 1 } @{ $t->{key} };
 	my @columns = grep { $is_key{ $_->{name} } || chance(0.8) } @{ $t->{columns} };
-	my $list = '(' . join(', ', map { $_->{name} } @columns) . ')';
-	my $by_place = !$t->{generated} && chance($t->{grown} ? 0.4 : 0.1);
+	my $list = '(' . listed(sub { $_->{name} }, ', ', @columns) . ')';
+	my $by_place = !$t->{generated} && chance($t->{grown} ? 0.5 : 0.1);
 	if ($by_place)    # as people type it: no list, a DEFAULT among the values, and not all of them
 	{
 		@columns = @{ $t->{columns} };
@@ -65,7 +65,7 @@ sub insert
 	}
 	my $row = sub {
 		my $its = $key // $self->new_key($t, $side);
-		return '(' . join(', ', map { $its->{ $_->{name} } // ($by_place && chance(0.3) ? 'DEFAULT' : $self->value($t, $_, $side)) } @columns) . ')';
+		return '(' . listed(sub { $its->{ $_->{name} } // ($by_place && chance(0.4) ? 'DEFAULT' : $self->value($t, $_, $side)) }, ', ', @columns) . ')';
 	};
 	my @rows = map { $row->() } 1 .. ($key ? 1 : pick(1, 1, 1, 2, 3));
 	my $conflict = $t->{keyless} ? '' : pick('', '', ' ON CONFLICT DO NOTHING');
@@ -83,10 +83,10 @@ sub copy
 	my @columns = grep { $is_key{ $_->{name} } || $_->{kind} =~ /^(int|bigint|text|textc|varchar|numeric|float|bool|uuid|ints|mood|amount)$/ } @{ $t->{columns} };
 	my @lines = map {
 		my $key = $self->new_key($t, $side);
-		join "\t", map { copied($key->{ $_->{name} } // $self->value($t, $_, $side, 1)) } @columns
+		listed { copied($key->{ $_->{name} } // $self->value($t, $_, $side, 1)) } "\t", @columns
 	} 1 .. pick(1, 3);
-	return $self->insert($t, $side) if grep { /\(|\+/ } @lines;
-	return "COPY $t->{name} (" . join(', ', map { $_->{name} } @columns) . ") FROM STDIN\n" . join "\n", @lines, '';
+	return $self->insert($t, $side) if grep { /\(|\+|'/ } @lines;
+	return "COPY $t->{name} (" . listed(sub { $_->{name} }, ', ', @columns) . ") FROM STDIN\n" . join "\n", @lines, '';
 }
 
 sub copied
@@ -125,7 +125,7 @@ sub update
 		$set{ $c->{name} } = @expressions && ($all || chance(0.3)) ? sprintf(pick(@expressions), $c->{name}) : $self->value($t, $c, $side);
 	}
 	return $self->update($t, $side) if !%set;
-	return "UPDATE $t->{name} SET " . join(', ', map { "$_ = $set{$_}" } sort keys %set) . ($all ? '' : ' WHERE ' . $self->filter($t, $side));
+	return "UPDATE $t->{name} SET " . listed(sub { "$_->{name} = $set{ $_->{name} }" }, ', ', grep { exists $set{ $_->{name} } } @columns) . ($all ? '' : ' WHERE ' . $self->filter($t, $side));
 }
 
 sub delete { my ($self, $t, $side) = @_; return "DELETE FROM $t->{name} WHERE " . $self->filter($t, $side) }
@@ -134,7 +134,35 @@ sub move_key
 {
 	my ($self, $t, $side) = @_;
 	my $to = $self->new_key($t, $side);
-	return "UPDATE $t->{name} SET $t->{key}[0] = $to->{ $t->{key}[0] } WHERE " . $self->filter($t, $side);
+	my $column = $t->{partitioned} && chance(0.7) ? 'part' : $t->{key}[0];
+	return "UPDATE $t->{name} SET $column = $to->{$column} WHERE " . $self->filter($t, $side);
+}
+
+# Enough rows for the ways in which many are written and applied at a time.
+sub insert_many
+{
+	my ($self, $t, $side) = @_;
+	return $self->insert($t, $side) if $t->{columns}[0]{kind} ne 'int';
+	my $key = $self->new_key($t, $side);
+	my $from = 300 + 60 * int(rand 2) + ($side // 0);
+	$key->{ $t->{key}[0] } = "generate_series($from, $from + 300, 3)";
+	return "INSERT INTO $t->{name} (" . join(', ', @{ $t->{key} }) . ') SELECT ' . join(', ', @$key{ @{ $t->{key} } }) . ($t->{deferred} ? '' : ' ON CONFLICT DO NOTHING');
+}
+
+# All rows go, and often others are loaded in their place.
+sub reload
+{
+	my ($self, $t) = @_;
+	my $name = $t->{name};
+	my $empty = sub { pick("DELETE FROM $name", ("TRUNCATE $name CASCADE") x 3, $t->{partitioned} ? "TRUNCATE ${name}_" . pick(0, 2) : ()) };
+	my $load = sub { chance(0.5) ? $self->copy($t) : chance(0.2) ? $self->insert_many($t) : $self->insert($t) };
+	my $columns = listed { $_->{name} } ', ', @{ $t->{columns} };
+	my @steps = @{ pick(
+		[$empty], [ $empty, $load ], [ $empty, $load ], [ $load, $self->update($t), $empty, $load ], [ $empty, $load, $empty, $load ],
+		[ $load, 'SAVEPOINT e', $empty, $load, pick('ROLLBACK TO e', 'RELEASE e'), $self->update($t) ],
+		[ $empty, 'SAVEPOINT e', $load, $empty, 'ROLLBACK TO e', $load ],
+		[ "CREATE TEMP TABLE kept ON COMMIT DROP AS SELECT $columns FROM $name", $empty, "INSERT INTO $name ($columns) SELECT * FROM kept" ]) };
+	return map { ref $_ ? $_->() : $_ } @steps;
 }
 
 # Other forms of what an application writes; L is the list of columns.
@@ -155,9 +183,8 @@ sub other_form
 	my %is_key = map { $_ => 1 } @{ $t->{key} };
 	my $c = pick(grep { !$is_key{ $_->{name} } } @{ $t->{columns} }) // return;
 	my $to = $self->new_key($t, $side);
-	my @names = map { $_->{name} } @{ $t->{columns} };
 	my %part = (T => $t->{name}, C => $c->{name}, J => join(' AND ', map { "$t->{name}.$_ = o.$_" } @{ $t->{key} }), F => $self->filter($t, $side) =~ s/(^| AND )/$1$t->{name}./gr, V => $self->value($t, $c, $side, 1),
-		L => join(', ', @names), M => join(', ', map { $to->{$_} // $_ } @names));
+		L => listed(sub { $_->{name} }, ', ', @{ $t->{columns} }), M => listed(sub { $to->{ $_->{name} } // $_->{name} }, ', ', @{ $t->{columns} }));
 	return map { s/\b([TCJFVLM])\b/$part{$1}/gr } split /; /, pick($t->{deferred} ? @FORMS[ 1 .. $#FORMS ] : @FORMS);
 }
 
@@ -172,10 +199,12 @@ sub replace
 # Rows with ids of the database's own: only tags say which is which.
 sub write_numbered
 {
-	my ($self) = @_;
+	my ($self, $side) = @_;
 	my $tag = 'd' . ++$self->{tags};
+	return "DELETE FROM doc WHERE tag = 'd" . int(rand $self->{tags}) . q{'} if !defined $side && chance(0.15);
+	return 'TRUNCATE doc, part_of' . pick('', ' RESTART IDENTITY') if !defined $side && chance(0.05);
 	return pick("INSERT INTO doc (tag) VALUES ('$tag')",
-		"WITH d AS (INSERT INTO doc (tag) VALUES ('$tag') RETURNING id) INSERT INTO part_of (doc, tag) SELECT id, 'of $tag' FROM d");
+		"WITH d AS (INSERT INTO doc (tag) VALUES ('$tag') RETURNING id, made) INSERT INTO part_of (doc, tag, made) SELECT id, 'of $tag', made FROM d");
 }
 
 sub write_wide
@@ -187,27 +216,31 @@ sub write_wide
 
 # --- what is around a statement ---------------------------------------------------------------
 
-# The same by way of a view, a query, or a function that looks after errors itself.
+# Sometimes a statement goes through a view or a function, or returns its rows.
 sub dress
 {
 	my ($self, $t, $sql) = @_;
-	return $sql if $sql !~ /^(INSERT INTO \w+ \(|UPDATE|DELETE)/ || chance(0.7);
+	return $sql if $sql !~ /^(INSERT INTO \w+ \(|UPDATE|DELETE)/ || chance(0.6);
 	return $sql =~ s/^(INSERT INTO|UPDATE|DELETE FROM) \w+/$1 see_$t->{name}/r if $t->{view} && chance(0.6);
 	return "SELECT perform(\$do\$$sql\$do\$)" if chance(0.2);
-	return "DO \$do\$ BEGIN $sql; EXCEPTION WHEN integrity_constraint_violation THEN NULL; END \$do\$" if chance(0.5);
+	return "DO \$do\$ BEGIN $sql; EXCEPTION WHEN integrity_constraint_violation THEN NULL; END \$do\$" if chance(0.3);
+	return "$sql RETURNING " . listed { "to_jsonb($_->{name})" } ', ', grep { !merges($_) } @{ $t->{columns} } if chance(0.6);
 	return "WITH w AS ($sql RETURNING $t->{key}[0]) SELECT count(*) FROM w";
 }
 
 sub statements
 {
-	my ($self, $side) = @_;
-	return $self->write_numbered if $self->{numbered} && chance(0.2);
-	my $t = pick(@{ $self->{tables} });
+	my ($self, $side, $t) = @_;
+	return $self->write_numbered($side) if !$t && $self->{numbered} && chance(0.2);
+	my $sole = $self->{sole} || 0;
+	$t //= pick(grep { $_ != $sole || $side == $self->{sole_side} } @{ $self->{tables} });
+	undef $side if $t == $sole;
+	return $self->reload($t) if !defined $side && chance($self->{emptying});
 	my $what = rand;
-	return 'TRUNCATE ' . $t->{name} . ' CASCADE' if $what < 0.01 && !defined $side;
+	return $self->insert_many($t, $side) if $what < 0.01;
 	return $self->copy($t, $side) if $what < 0.05;
 	return $self->merge($t, $side) if $what < 0.10 && !$t->{keyless};
-	return $self->move_key($t, $side) if $what < 0.14 && !$t->{keyless} && !$t->{partitioned};
+	return $self->move_key($t, $side) if $what < 0.14 && !$t->{keyless};
 	return $self->replace($t, $side) if $what < 0.18;
 	return $self->other_form($t, $side) if $what < 0.25 && !$t->{keyless};
 	return $self->dress($t, $self->insert($t, $side)) if $what < 0.52;
@@ -215,15 +248,20 @@ sub statements
 	return $self->dress($t, $self->delete($t, $side));
 }
 
+# Settings of the writing session must not change what the others get.
+my @SETTINGS = ("DateStyle = 'SQL, DMY'", "IntervalStyle = 'sql_standard'", 'extra_float_digits = -3', "bytea_output = 'escape'", 'enable_seqscan = off');
+
 sub transaction
 {
-	my ($self, $node, $side) = @_;
-	my @do = map { $self->statements($side) } 1 .. pick(1, 1, 1, 2, 3);
-	if (@do > 1 && chance(0.7))
+	my ($self, $node, $side, $t) = @_;
+	my @do = map { $self->statements($side, $t) } 1 .. pick(1, 1, 1, 2, 3);
+	if (grep { /^(SAVEPOINT|CREATE TEMP)/ } @do or @do > 1 && chance(0.7))
 	{
-		@do = map { chance(0.3) ? ('SAVEPOINT s', $_, pick('ROLLBACK TO s', 'RELEASE s')) : $_ } @do;
+		@do = map { chance(0.25) && !/^(SAVEPOINT|ROLLBACK|RELEASE)/ ? ('SAVEPOINT s', $_, pick('ROLLBACK TO s', 'RELEASE s')) : $_ } grep { !/^(BEGIN|COMMIT)$/ } @do;
 		unshift @do, 'SET CONSTRAINTS ALL DEFERRED' if chance(0.2);
-		@do = ('BEGIN', @do, pick('COMMIT', 'COMMIT', 'COMMIT', 'ROLLBACK'));
+		unshift @do, 'SET LOCAL ' . pick(@SETTINGS) if chance(0.15);
+		unshift @do, 'SET TRANSACTION ISOLATION LEVEL ' . pick('REPEATABLE READ', 'SERIALIZABLE') if chance(0.15);
+		@do = ('BEGIN', @do, chance(0.85) ? 'COMMIT' : 'ROLLBACK');
 	}
 	return $self->item(on => $node, do => \@do, $self->{guest} && chance(0.5) ? (as => 'guest') : ());
 }
