@@ -20,6 +20,7 @@ use Worlds::Smaller;
 
 my %opt = (seed => 1, worlds => 1e9, seconds => 1e9, ways => 'in turn,side by side,rivals', reduce => 120, known => '', out => '');
 GetOptions(\%opt, 'seed=i', 'worlds=i', 'seconds=i', 'ways=s', 'known=s', 'seeds=s', 'patience=i', 'reduce=i', 'out=s') or die;
+-d $opt{out} or mkdir $opt{out} or die "$opt{out}: $!\n" if $opt{out};
 my @ways = split /\s*,\s*/, $opt{ways};
 my $judge = Worlds::Judge->new(Worlds::Servers->new($opt{patience}));
 my $until = time + $opt{seconds};
