@@ -58,6 +58,10 @@
 #include "utils/uuid.h"
 #include "utils/xml.h"
 
+/* Arithmetic yields NaNs with other bits than these, which a dump does not keep.  They are all the same value. */
+#define NAN_FLOAT4	0x7fc00000
+#define NAN_FLOAT8	UINT64CONST(0x7ff8000000000000)
+
 /* How a type travels, from best to worst. */
 typedef enum Travel
 {
@@ -73,10 +77,11 @@ typedef enum FastFormat
 	FAST_NEUTRAL,				/* send/receive as they are */
 	FAST_BOOL,
 	FAST_INT2,
-	FAST_INT4,					/* and float4 */
+	FAST_INT4,
 	FAST_OID,
 	FAST_DATE,
 	FAST_INT8,
+	FAST_FLOAT4,
 	FAST_FLOAT8,
 	FAST_TIMESTAMP,				/* with and without time zone */
 	FAST_UUID,
@@ -95,7 +100,7 @@ static const struct
 	{BOOLOID, FAST_BOOL},
 	{INT2OID, FAST_INT2},
 	{INT4OID, FAST_INT4},
-	{FLOAT4OID, FAST_INT4},
+	{FLOAT4OID, FAST_FLOAT4},
 	{OIDOID, FAST_OID},
 	{DATEOID, FAST_DATE},
 	{INT8OID, FAST_INT8},
@@ -481,8 +486,13 @@ cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out)
 		case FAST_DATE:
 			put_uint32(out, DatumGetUInt32(value));
 			break;
-		case FAST_INT8:
+		case FAST_FLOAT4:
+			put_uint32(out, isnan(DatumGetFloat4(value)) ? NAN_FLOAT4 : DatumGetUInt32(value));
+			break;
 		case FAST_FLOAT8:
+			put_uint64(out, isnan(DatumGetFloat8(value)) ? NAN_FLOAT8 : (uint64) DatumGetInt64(value));
+			break;
+		case FAST_INT8:
 		case FAST_TIMESTAMP:
 			put_uint64(out, (uint64) DatumGetInt64(value));
 			break;
@@ -744,8 +754,8 @@ get_binary(CvgCodec *codec, CvgSlice bytes)
 		case FAST_INT2:
 			return Int16GetDatum((int16) get_integer(codec, bytes));
 		case FAST_INT4:
-			if (codec->base == INT4OID && bytes.len != sizeof(int32))
-				return Int32GetDatum((int32) get_integer(codec, bytes));
+			return Int32GetDatum(bytes.len == sizeof(int32) ? (int32) get_uint32(codec, bytes) : (int32) get_integer(codec, bytes));
+		case FAST_FLOAT4:
 			return Int32GetDatum((int32) get_uint32(codec, bytes));
 		case FAST_OID:
 			return ObjectIdGetDatum((Oid) get_uint32(codec, bytes));

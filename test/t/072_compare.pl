@@ -121,6 +121,13 @@ is(differences($a, 'b', 'u'), '', 'a quarantined row does not differ');
 is($a->sql('SELECT "table", key, "row", reason FROM converge.quarantined_rows'),
 	'u|{"id": 2}|{"id": 2, "name": "same"}|unique', 'and can be read');
 
+# --- NaN has many bit patterns, and a dump keeps none of them ---------------------------------------------
+$g->all("CREATE TABLE floats (id int PRIMARY KEY, r real, d float8); SELECT converge.replicate('floats')");
+$a->sql("INSERT INTO floats VALUES (1, -'NaN'::real, -'NaN'::float8)");
+$g->converged_ok('NaN with a sign', 'floats');
+$b->sql('SET session_replication_role = replica; UPDATE floats SET r = r::text::real, d = d::text::float8');
+is(differences($a, 'b', 'floats'), '', 'is the same as the one that is read from its text');
+
 # --- an older peer, and another definition --------------------------------------------------------------
 $b->sql('ALTER TABLE u ADD COLUMN more int');
 $a->fails_ok("SELECT * FROM converge.compare('u', 'b')", '55000', qr/has other columns at peer "b"/, 'tables must have the same columns');
