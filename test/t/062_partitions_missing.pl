@@ -78,6 +78,41 @@ for my $place (qw(column outside))
 		'of each row the later write stays, on ' . $_->name) for $a, $b;
 }
 
+# --- a default partition that has partitions of its own -------------------------------------------
+for my $place (qw(column outside))
+{
+	my $table = "trip_$place";
+	$g->all("CREATE TABLE $table (year int, id int, v text, PRIMARY KEY (year, id)) PARTITION BY LIST (year);
+		CREATE TABLE ${table}_rest PARTITION OF $table DEFAULT PARTITION BY RANGE (id);
+		CREATE TABLE ${table}_low PARTITION OF ${table}_rest FOR VALUES FROM (0) TO (3);
+		CREATE TABLE ${table}_high (v text, id int NOT NULL, year int NOT NULL); ALTER TABLE ${table}_rest ATTACH PARTITION ${table}_high DEFAULT;
+		SELECT converge.replicate('$table', state => '$place')");
+	my $create = "CREATE TABLE ${table}_new PARTITION OF $table FOR VALUES IN (2027)";
+	$b->sql("$create; INSERT INTO $table SELECT y, i, 'old' FROM generate_series(2026, 2027) y, generate_series(1, 4) i");
+	$g->converged_ok("rows are in the partitions of a default partition, states in $place", $table);
+	$a->sql($create);
+	is($a->sql("SELECT count(*) FROM ${table}_new"), 4, 'they move into the new partition');
+	$g->converged_ok('with their states', $table);
+	$a->sql("INSERT INTO $table VALUES (2025, 1); DROP TABLE ${table}_new; INSERT INTO $table VALUES (2027, 0);
+		$create; INSERT INTO $table VALUES (2025, 2); ALTER TABLE $table DETACH PARTITION ${table}_new; INSERT INTO $table VALUES (2027, 2)");
+	is($a->sql("SELECT id FROM ${table}_low WHERE year = 2027"), 2, 'when a partition goes, they take its rows at once');
+	$a->sql("ALTER TABLE $table ATTACH PARTITION ${table}_new FOR VALUES IN (2027)");
+	$_->wait_synced for $a, $b;
+}
+
+# --- a row arrives in the default partition while the command waits for its lock --------------------
+{
+	my $writer = $a->server->background_psql('postgres');
+	$writer->query_safe("BEGIN; INSERT INTO trip_column VALUES (2028, 1)");
+	my $output = '';
+	my $waiting = IPC::Run::start([ 'psql', '-XAtq', '-d', $a->connstr, '-c', 'CREATE TABLE trip_late PARTITION OF trip_column FOR VALUES IN (2028)' ], '>&', \$output);
+	ok($a->wait_for('SELECT count(*) FROM pg_locks WHERE NOT granted', '1'), 'a new partition waits for a writer');
+	$writer->query_safe('COMMIT');
+	$writer->quit;
+	$waiting->finish;
+	is($output . $a->sql('SELECT count(*) FROM trip_column WHERE tableoid::regclass::text = $$trip_late$$'), 1, 'and gets its row');
+}
+
 # --- there already, in the default partition ---------------------------------------------------
 $g->all("CREATE TABLE region (code text, id int GENERATED ALWAYS AS IDENTITY, note text, size int GENERATED ALWAYS AS (length(note)) STORED, PRIMARY KEY (code, id)) PARTITION BY LIST (code);
 	CREATE TABLE region_north PARTITION OF region FOR VALUES IN ('n'); CREATE TABLE region_other PARTITION OF region DEFAULT;

@@ -333,7 +333,28 @@ partition_attached(Oid partition)
 	}
 }
 
-/* The server takes back the row triggers it had cloned; the other is ours. */
+/*
+ * When a partition goes, the default partition takes more rows.  The server tells that partition,
+ * but not its own partitions, which keep their old constraint in the cache.  It checks that
+ * constraint only in tables with a trigger before INSERT, and we have added one.
+ */
+static void
+widen_default_partitions(void)
+{
+	uint64		n;
+
+	SPI_connect();
+	n = cvg_sql("SELECT d.partrelid FROM pg_catalog.pg_partitioned_table p "
+				"JOIN pg_catalog.pg_partitioned_table d ON d.partrelid OPERATOR(pg_catalog.=) p.partdefid", "");
+	for (uint64 i = 0; i < n; i++)
+	{
+		if (OidIsValid(cvg_registered_root((Oid) cvg_sql_int64(i, 1))))
+			cvg_invalidate_tree((Oid) cvg_sql_int64(i, 1));
+	}
+	SPI_finish();
+}
+
+/* The server removes the row triggers that it had cloned; the one for TRUNCATE is ours to remove. */
 static void
 partition_detached(Oid partition)
 {
@@ -350,6 +371,7 @@ partition_detached(Oid partition)
 							cvg_qualified_name(lfirst_oid(lc)));
 	}
 	cvg_invalidate_tree(partition);
+	widen_default_partitions();
 }
 
 /*
@@ -581,6 +603,7 @@ CVG_FUNCTION(ddl_drop)
 {
 	List	   *objects;
 	List	   *tables = NIL;
+	bool		relations = false;
 	ListCell   *lc;
 
 	require_event(fcinfo, "ddl_drop");
@@ -591,7 +614,14 @@ CVG_FUNCTION(ddl_drop)
 							  "FROM pg_catalog.pg_event_trigger_dropped_objects() "
 							  "WHERE NOT is_temporary");
 	foreach(lc, objects)
-		tables = list_append_unique_oid(tables, examine_dropped(lfirst(lc)));
+	{
+		TouchedObject *object = lfirst(lc);
+
+		relations |= object->classid == RelationRelationId && object->objsubid == 0;
+		tables = list_append_unique_oid(tables, examine_dropped(object));
+	}
+	if (relations)
+		widen_default_partitions();
 	foreach(lc, tables)
 	{
 		if (is_table(lfirst_oid(lc)) && OidIsValid(cvg_registered_root(lfirst_oid(lc))))

@@ -1,16 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * default_partition.c
- *	  Event triggers: a partition is made for rows that are in the default one.
+ *	  Event triggers that make room for a new partition in the default one.
  *
- * Nodes make their partitions one after the other, and what the first one writes to its new
- * one is in the default partition of the others.  There the server refuses to make the
- * partition, and who deletes the rows in the way deletes them everywhere.  So they are taken out
- * before the command and put back after it, with their states and without a trace in the log: nothing
- * has happened to them.  If anything is in the way, the command fails as it does without us.
+ * Nodes create their partitions one after the other, and what the first node writes to its new
+ * partition lands in the default partition of the others.  There the server refuses to create the
+ * partition, and deleting the rows that are in the way would delete them everywhere.  So they are taken
+ * out before the command and put back after it, with their states and without a trace in the log.
+ * If that is not possible, the command fails as it would without us.
  *
- * A partition that was detached may come back with a row that another node has written meanwhile, and that
- * is in the default partition since.  One of the two is quarantined, as it would have been without a
+ * A detached partition may come back with a row that another node has written meanwhile, and that
+ * has landed in the default partition.  One of the two is quarantined, as it would have been without a
  * default partition, and is merged with the other.
  *
  *-------------------------------------------------------------------------
@@ -52,18 +52,25 @@
 #include "utils/ruleutils.h"
 #include "utils/snapmgr.h"
 
-/* A command that makes a partition, and the rows that were in its way. */
+/* Rows that were in the way, from the default partition or from one of its own partitions. */
+typedef struct Taken
+{
+	Oid			leaf;
+	int			nrows;
+	Datum		rows[FLEXIBLE_ARRAY_MEMBER];	/* of the leaf's type */
+} Taken;
+
+/* A command that makes a partition. */
 typedef struct Making
 {
 	Oid			parent;
 	Oid			other;			/* the default partition */
 	PartitionBoundSpec *bound;
-	char	   *qual;			/* that its rows meet */
+	char	   *qual;			/* that the rows of the new partition meet */
 	char	   *columns;		/* that an INSERT can name */
-	Oid			partition;		/* afterwards */
+	Oid			partition;		/* known after the command */
 	bool		attached;		/* with rows of its own */
-	int			nrows;
-	Datum	   *rows;			/* of its type */
+	List	   *taken;
 } Making;
 
 static Making *making = NULL;	/* in memory of the transaction */
@@ -82,7 +89,7 @@ end_making(XactEvent event, void *arg)
 }
 
 /* ----------------------------------------------------------------
- *		Statements that nobody hears of
+ *		Statements that are not captured
  * ----------------------------------------------------------------
  */
 
@@ -144,7 +151,7 @@ list_columns(Relation rel)
 	return list.data;
 }
 
-/* The server has made another statement of ours. */
+/* A rule has rewritten our statement. */
 static void
 refuse_rule(Oid relid)
 {
@@ -155,34 +162,45 @@ refuse_rule(Oid relid)
 }
 
 static void
+take_from_leaf(Making *m, Oid leaf)
+{
+	MemoryContext old;
+	Taken	   *taken;
+	bool		isnull;
+
+	if (SPI_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone", cvg_qualified_name(leaf), m->qual), false, 0) != SPI_OK_DELETE_RETURNING)
+		refuse_rule(leaf);
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	taken = MemoryContextAllocHuge(TopTransactionContext, offsetof(Taken, rows) + sizeof(Datum) * SPI_processed);
+	taken->leaf = leaf;
+	for (taken->nrows = 0; taken->nrows < SPI_processed; taken->nrows++)
+		taken->rows[taken->nrows] = datumCopy(SPI_getbinval(SPI_tuptable->vals[taken->nrows], SPI_tuptable->tupdesc, 1, &isnull), false, -1);
+	m->taken = lappend(m->taken, taken);
+	MemoryContextSwitchTo(old);
+}
+
+static void
 take_out(Making *m)
 {
-	char	   *other = cvg_qualified_name(m->other);
+	ListCell   *lc;
 
-	if (SPI_execute(psprintf("SELECT FROM %s WHERE %s", other, m->qual), true, 1) != SPI_OK_SELECT || SPI_processed == 0)
+	if (SPI_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual), false, 1) != SPI_OK_SELECT || SPI_processed == 0)
 		return;
-	LockRelationOid(m->other, AccessExclusiveLock);
-	if (SPI_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone", other, m->qual), false, 0) != SPI_OK_DELETE_RETURNING)
-		refuse_rule(m->other);
-	m->rows = MemoryContextAllocHuge(TopTransactionContext, sizeof(Datum) * Max(SPI_processed, 1));
-	for (uint64 i = 0; i < SPI_processed; i++)
+	foreach(lc, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
 	{
-		MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-		bool		isnull;
-
-		m->rows[m->nrows++] = datumCopy(SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 1, &isnull),
-										false, -1);
-		MemoryContextSwitchTo(old);
+		if (get_rel_relkind(lfirst_oid(lc)) == RELKIND_RELATION)
+			take_from_leaf(m, lfirst_oid(lc));
 	}
 }
 
-/* A CvgAttemptFn. */
+/* A CvgAttemptFn.  It takes the locks that the command will take, in the same order, so that no row arrives in between. */
 static void
 make_room(void *arg)
 {
 	Making	   *m = arg;
-	Relation	parent = table_open(m->parent, ShareUpdateExclusiveLock);
+	Relation	parent = table_open(m->parent, m->attached ? ShareUpdateExclusiveLock : AccessExclusiveLock);
 
+	LockRelationOid(m->other, AccessExclusiveLock);
 	m->qual = describe_bound(parent, m->bound);
 	m->columns = MemoryContextStrdup(TopTransactionContext, list_columns(parent));
 	table_close(parent, NoLock);
@@ -232,7 +250,7 @@ CVG_FUNCTION(partition_start)
 	stmt = ((EventTriggerData *) fcinfo->context)->parsetree;
 	parent = stmt != NULL ? find_parent(stmt, &bound) : InvalidOid;
 	other = OidIsValid(parent) ? get_default_partition_oid(parent) : InvalidOid;
-	if (!OidIsValid(other) || making != NULL || get_rel_relkind(other) != RELKIND_RELATION)
+	if (!OidIsValid(other) || making != NULL)
 		PG_RETURN_NULL();
 	if (!registered)
 		RegisterXactCallback(end_making, NULL);
@@ -241,7 +259,8 @@ CVG_FUNCTION(partition_start)
 	m->parent = parent;
 	m->other = other;
 	m->bound = bound;
-	if (cvg_attempt(make_room, m) == NULL && m->nrows > 0)
+	m->attached = IsA(stmt, AlterTableStmt);
+	if (cvg_attempt(make_room, m) == NULL && m->taken != NIL)
 		making = m;
 	PG_RETURN_NULL();
 }
@@ -273,17 +292,17 @@ is_there(Making *m, const CvgKey *key)
 
 /* Rows whose keys have come with the partition. */
 static void
-quarantine_twins(Making *m)
+quarantine_twins(Making *m, Taken *taken)
 {
-	Relation	other = table_open(m->other, AccessShareLock);
+	Relation	other = table_open(taken->leaf, AccessShareLock);
 	CvgRel	   *rel = cvg_rel(other);
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(other), &TTSOpsHeapTuple);
 	int			nest = cvg_codec_enter();
 	int			n = 0;
 
-	for (int i = 0; i < m->nrows; i++)
+	for (int i = 0; i < taken->nrows; i++)
 	{
-		HeapTupleHeader row = DatumGetHeapTupleHeader(m->rows[i]);
+		HeapTupleHeader row = DatumGetHeapTupleHeader(taken->rows[i]);
 		HeapTupleData tuple = {.t_len = HeapTupleHeaderGetDatumLength(row),.t_data = row};
 		CvgSlice	state;
 		CvgKey		key;
@@ -295,31 +314,40 @@ quarantine_twins(Making *m)
 		if (state.len > 0 && is_there(m, &key))
 			cvg_quarantine_absent(rel, slot, &key, state, "partition", "came while its partition was detached");
 		else
-			m->rows[n++] = m->rows[i];
+			taken->rows[n++] = taken->rows[i];
 	}
-	m->nrows = n;
+	taken->nrows = n;
 	cvg_codec_leave(nest);
 	ExecDropSingleTupleTableSlot(slot);
 	table_close(other, NoLock);
 }
 
 static void
-put_back(Making *m)
+put_back_taken(Making *m, Taken *taken)
 {
-	Oid			type = get_rel_type_id(m->other);
+	Oid			type = get_rel_type_id(taken->leaf);
 	SPIPlanPtr	plan = SPI_prepare(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM (SELECT ($1).*) AS back",
 											cvg_qualified_name(m->parent), m->columns, m->columns), 1, &type);
 
 	if (m->attached)
-		quarantine_twins(m);
+		quarantine_twins(m, taken);
 	if (plan == NULL)
 		elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent), SPI_result_code_string(SPI_result));
-	for (int i = 0; i < m->nrows; i++)
+	for (int i = 0; i < taken->nrows; i++)
 	{
 		CHECK_FOR_INTERRUPTS();
-		if (SPI_execute_plan(plan, &m->rows[i], NULL, false, 0) != SPI_OK_INSERT)
+		if (SPI_execute_plan(plan, &taken->rows[i], NULL, false, 0) != SPI_OK_INSERT)
 			refuse_rule(m->parent);
 	}
+}
+
+static void
+put_back(Making *m)
+{
+	ListCell   *lc;
+
+	foreach(lc, m->taken)
+		put_back_taken(m, lfirst(lc));
 }
 
 /* A CvgRowFn: states that are outside are known by partition and key. */
@@ -371,6 +399,7 @@ CVG_FUNCTION(partition_end)
 {
 	Making	   *m = making;
 	Node	   *stmt;
+	ListCell   *lc;
 
 	if (!CALLED_AS_EVENT_TRIGGER(fcinfo) || cvg_running_command || !cvg_extension_exists())
 		PG_RETURN_NULL();
@@ -381,9 +410,13 @@ CVG_FUNCTION(partition_end)
 		PG_RETURN_NULL();
 	making = NULL;
 	m->partition = find_partition(stmt);
-	m->attached = IsA(stmt, AlterTableStmt);
 	silently(put_back, m);
-	if (cvg_states_outside(m->other, NULL))
-		move_states(m->partition, m->other);
+	foreach(lc, m->taken)
+	{
+		Taken	   *taken = lfirst(lc);
+
+		if (cvg_states_outside(taken->leaf, NULL))
+			move_states(m->partition, taken->leaf);
+	}
 	PG_RETURN_NULL();
 }
