@@ -215,7 +215,7 @@ sub restoring
 	my @dump = ("--format=$format", "--table=$t->{name}", $t->{partitioned} ? ("--table=$t->{name}_*", pick([], ['--load-via-partition-root'])->@*) : ());
 	my @restore = @{ pick(['--data-only'], ['--section=data'], [qw(--data-only --single-transaction)], $format eq 'tar' ? () : [qw(--data-only --jobs=2)],
 		$t->{keyless} ? () : [qw(--data-only --disable-triggers)],
-		$t->{keyless} || $t->{partitioned} ? () : (['--clean'], ['--clean'], [qw(--clean --if-exists --single-transaction)], [qw(--clean --exit-on-error --no-owner --single-transaction)])) };
+		$t->{keyless} || $t->{partitioned} ? () : (['--clean'], ['--clean'], [qw(--clean --if-exists --single-transaction)], [qw(--clean --if-exists --exit-on-error --no-owner --single-transaction)])) };
 	push @dump, pick('--column-inserts', '--column-inserts --rows-per-insert=3') if chance(0.25);
 	return $self->item(on => $node, care => 'restore', table => $t->{name}, dump => "@dump", restore => "@restore", replicate => $t->{replicate}, write => $self->delete($t));
 }

@@ -408,11 +408,12 @@ sub restore
 	my $came = $servers->run($node, $item->{replicate});
 	return if !$came->[0];
 	wrong("restoring $came->[0]", "$item->{replicate}: $came->[2]") if !$self->refusal($node, $item->{replicate}, $came);
-	$self->must($node, "SELECT converge.unreplicate('$table')", "TRUNCATE $table", $item->{replicate});
+	$self->must($node, $came->[2] =~ /unreplicate/ ? "SELECT converge.unreplicate('$table')" : (), "TRUNCATE $table", $item->{replicate});
 	$self->sync;
-	$self->must('plain', "TRUNCATE $table");
-	$errors{$_} = $restore{$_}->('--data-only') for 'plain', $node;
-	wrong('pg_restore', "--data-only: $errors{$node}") if $errors{$node} && !$errors{plain};
+	my ($other) = $servers->others($node);
+	$self->must($_, "TRUNCATE $table") for 'plain', $other;
+	($errors{plain}, $errors{$other}) = ($restore{plain}->('--data-only'), $restore{$node}->('--data-only', node => $other));
+	wrong('pg_restore', "--data-only: $errors{$other}") if $errors{$other} && !$errors{plain};
 	return;
 }
 
@@ -426,7 +427,7 @@ sub stage
 		my ($name) = @_;
 		my $restore = $servers->take_dump($name, $item->{dump});
 		$servers->make_staging($name);
-		return join '', map { $restore->($_, 'staging') } @{ $item->{restore} };
+		return join '', map { $restore->($_, dbname => 'staging') } @{ $item->{restore} };
 	};
 	my $errors = $load->($node);
 	wrong('pg_restore into staging', $errors) if $errors && !$load->('plain');

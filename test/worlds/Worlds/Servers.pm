@@ -266,21 +266,26 @@ sub sync
 	return '';
 }
 
-# Dumps from a server's database; returns a function that restores with given options, and returns its errors.
+# Runs a client program; returns its errors.
+sub client
+{
+	my ($self, $name, $program, @arguments) = @_;
+	my ($server, $said) = ($self->{server}{$name}, '');
+	return IPC::Run::run([ $server->installed_command($program), '-h', $server->host, '-p', $server->port, @arguments ], '>&', \$said) ? '' : $said || 'failed';
+}
+
+# Returns a function that restores the dump with some options, by default into the same database.
 sub take_dump
 {
 	my ($self, $name, $options) = @_;
-	my $server = $self->{server}{$name};
 	my $file = ($self->{dumps} //= PostgreSQL::Test::Utils::tempdir()) . "/$name";
-	my $run = sub {
-		my ($program, @arguments) = @_;
-		my $said = '';
-		return IPC::Run::run([ $server->installed_command($program), '-h', $server->host, '-p', $server->port, @arguments ], '>&', \$said) ? '' : $said || 'failed';
-	};
 	File::Path::remove_tree($file);
-	my $error = $run->('pg_dump', split(' ', $options), '--no-sync', '-f', $file, $self->{dbname});
+	my $error = $self->client($name, 'pg_dump', split(' ', $options), '--no-sync', '-f', $file, $self->{dbname});
 	die "pg_dump on $name: $error\n" if $error;
-	return sub { my ($how, $dbname) = @_; return $run->('pg_restore', split(' ', $how), '-d', $dbname // $self->{dbname}, $file) };
+	return sub {
+		my ($how, %to) = @_;
+		return $self->client($to{node} // $name, 'pg_restore', split(' ', $how), '-d', $to{dbname} // $self->{dbname}, $file);
+	};
 }
 
 # An empty database named staging.

@@ -27,11 +27,11 @@ sub rounds { my ($world) = @_; return grep { $_->{way} } @{ $world->{items} } }
 sub steps { my ($world) = @_; return map { @{ $_->{items} } } rounds($world) }
 sub definitions { my ($world) = @_; return grep { !$_->{way} } @{ $world->{items} } }
 
-# Large parts that probably do not matter: what was not reached, and everything about one table.
+# Large parts that probably do not matter: everything about one table.
 sub guesses
 {
-	my ($judge, $world) = @_;
-	my @guesses = [ grep { !$judge->{reached}{$_} } map { $_->{number} } steps($world), rounds($world) ];
+	my ($world) = @_;
+	my @guesses;
 	for my $table (qw(doc|part_of wide audit\w* t3\w* t2\w* t1\w*))
 	{
 		my $about = qr/\b(?:see_)?(?:$table)\b/;
@@ -46,7 +46,7 @@ sub reduce
 {
 	my ($judge, $world, $failure, $seconds) = @_;
 	my $until = time + $seconds;
-	my %without;
+	my %without = map { $_ => 1 } grep { !$judge->{reached}{$_} } map { $_->{number} } steps($world), rounds($world);
 	my $try = sub {
 		my @more = @_;
 		return 0 if !@more || time > $until;
@@ -59,7 +59,7 @@ sub reduce
 	};
 	local $judge->{count} = {};
 	local $judge->{servers}{patience} = 5;
-	$try->(@$_) for guesses($judge, $world);
+	$try->(@$_) for guesses($world);
 	my @lists = (
 		sub { map { $_->{number} } rounds(@_) },
 		sub { map { $_->{number} } steps(@_) },
