@@ -142,6 +142,7 @@ sub one_apart
 	{
 		for my $sql (transactions($self->statements($item, $name)))
 		{
+			local $self->{servers}{observer} = $rivals && sub { $self->note_passing($name) };
 			push @{ $came{$name} }, $self->run_there($name, $item, @$sql);
 			$self->note_written($name) if $rivals;
 		}

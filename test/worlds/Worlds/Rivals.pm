@@ -7,7 +7,7 @@ use warnings;
 use JSON::PP;
 
 # Queries for a table: "cells" lists its values, except those that are computed or merged; "versions"
-# lists the key, the content and the state of each row.  Equal keys can look different, so they are hashed.
+# lists the key, the content and the state of each row, and "keys" only the key.  Equal keys can look different, so they are hashed.
 sub queries
 {
 	my ($self, $table) = @_;
@@ -20,6 +20,7 @@ sub queries
 		WHERE conrelid = ?::regclass AND conname ~ '_pkey$'}, $table);
 	return {
 		cells => "SELECT DISTINCT '$table ' || key || ' ' || value FROM $table t, jsonb_each($row - '{" . join(',', @made) . "}'::text[])",
+		keys => $key && "SELECT hash_record_extended(ROW($key), 0) FROM $table t",
 		versions => $key && "SELECT concat_ws(E'\\t', hash_record_extended(ROW($key), 0), $row, converge.state(t)) FROM $table t" };
 }
 
@@ -57,6 +58,17 @@ sub note_quarantine
 {
 	my ($self, $name) = @_;
 	$self->{had_quarantine}{$_} = 1 for $self->{servers}->column($name, 'SELECT DISTINCT "table"::text FROM converge.quarantined_rows');
+	return;
+}
+
+# A row that a transaction inserts and deletes again counts as deleted there.
+sub note_passing
+{
+	my ($self, $name) = @_;
+	for my $table (grep { $self->{queries}{$_}{keys} } keys %{ $self->{queries} })
+	{
+		$self->{written}{$table}{$_}{$name} = '' for grep { !$self->{has}{$name}{$table}{$_} } $self->{servers}->column($name, $self->{queries}{$table}{keys});
+	}
 	return;
 }
 

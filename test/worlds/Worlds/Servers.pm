@@ -185,11 +185,17 @@ sub run
 	return defined $rows ? [ '', $rows + 0, '' ] : [ $db->state || 'lost', 0, $db->errstr ];
 }
 
-# Statements in a row; what is left of a transaction is rolled back.
+# Statements in a row; what is left of a transaction is rolled back.  If there is an observer, it is
+# called after each write inside a transaction.
 sub run_all
 {
 	my ($self, $name, @sql) = @_;
-	my @came = map { $self->run($name, $_) } @sql;
+	my @came;
+	for my $sql (@sql)
+	{
+		push @came, $self->run($name, $sql);
+		$self->{observer}->() if $self->{observer} && $sql[0] eq 'BEGIN' && !$came[-1][0] && $sql =~ /INSERT|UPDATE|COPY/;
+	}
 	$self->{db}{$name}->do('ROLLBACK') if $self->{db}{$name}->ping > 1;
 	return @came;
 }
