@@ -283,11 +283,12 @@ sub refusal
 	return $found;
 }
 
-# Nodes move rows out of the default partition into a new one, where a plain server refuses.
+# What a plain server refuses and nodes need not: they move rows out of the default partition into a
+# new one, and one value too many in an INSERT goes to the column _converge.
 sub is_more
 {
 	my ($is, $should) = @_;
-	return !$is->[0] && $should->[2] =~ /partition constraint for default partition/;
+	return !$is->[0] && $should->[2] =~ /partition constraint for default partition/ || $should->[2] =~ /INSERT has more expressions than target columns/;
 }
 
 # The plain server does the same, and has to give the same answers.
