@@ -68,6 +68,18 @@ for my $options (map { my $state = $_; map { "state => '$state', on_delete => '$
 }
 Clock::set($a, 0);
 
+# --- a copy of rows that a counter has counted in ---------------------------------------------------
+for my $place (qw(column outside))
+{
+	my $table = "counted_$place";
+	my $replicate = "SELECT converge.replicate('$table', state => '$place')";
+	$g->all("CREATE TABLE $table (id int PRIMARY KEY, n int)");
+	$a->sql("$replicate; SELECT converge.set_strategy('$table', 'n', 'counter'); INSERT INTO $table VALUES (1, 5)");
+	$b->sql("INSERT INTO $table VALUES (1, 5); $replicate");
+	$g->converged_ok("a copy of a table with a counter, states in $place", $table);
+	is($b->sql("SELECT n FROM $table"), 5, 'is not added to it');
+}
+
 # --- a copy that is written to while replicate() waits for its lock --------------------------------
 {
 	$g->all("CREATE TABLE written (id int PRIMARY KEY); INSERT INTO written VALUES (1)");

@@ -134,6 +134,23 @@ PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $a->connstr, $
 is($a->sql('SELECT count(*) FROM doc'), '8', 'the table is restored');
 $a->fails_ok("SELECT converge.replicate('doc')", '55000', qr/"doc" was restored, and has other rows here than at peer "b".*TRUNCATE.*--data-only/s,
 	'the group has gone on without it');
+for my $place (qw(column outside))
+{
+	my $table = "guest_$place";
+	my $replicate = "SELECT converge.replicate('$table', on_delete => 'delete_wins', state => '$place')";
+	$g->all("CREATE TABLE $table (id int PRIMARY KEY); $replicate");
+	$a->sql("INSERT INTO $table VALUES (1), (2)");
+	command_ok([ 'pg_dump', '-Fc', '-t', $table, '-f', $dump, '-d', $a->connstr ], "a dump with states in $place");
+	$a->sql("DELETE FROM $table WHERE id = 1; INSERT INTO $table VALUES (3)");
+	$g->converged_ok('a wrong DELETE', $table);
+	PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $a->connstr, $dump ]);
+	$a->fails_ok($replicate, '55000', qr/was restored.*on another node, TRUNCATE/s, 'the hint says what to do');
+	$a->sql("SELECT converge.unreplicate('$table'); TRUNCATE $table; $replicate");
+	$b->sql("TRUNCATE $table");
+	command_ok([ 'pg_restore', '--data-only', '-d', $b->connstr, $dump ], 'which can be done');
+	$g->converged_ok('and leaves the nodes equal', $table);
+	is($a->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM $table"), '1 2', 'with the rows of the dump');
+}
 
 # --- or with the rows that all have --------------------------------------------------------------------------
 my $place = 'CREATE TABLE place (id int PRIMARY KEY, name text)';

@@ -7,7 +7,8 @@
  * answers it and the other questions of table/table_questions.h, and the digest of a table's rows.
  *
  * Request: the kind of question; for CVG_ASK_ROWS_NOW a stamp; then the schema and name of each
- * table.  Answer: the kind of question, then what is said of each table.
+ * table.  Answer: the kind of question, then what is said of each table; for CVG_ASK_ROWS_NOW then a
+ * byte that says whether one of them has a strategy.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,6 +23,8 @@
 #include "api/replicate/table_past.h"
 #include "api/run.h"
 #include "api/table_check.h"
+#include "capture/capture.h"
+#include "catalog/column_strategies.h"
 #include "catalog/meta.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
@@ -29,6 +32,7 @@
 #include "catalog/sql.h"
 #include "catalog/table_history.h"
 #include "catalog/versions.h"
+#include "commands/trigger.h"
 #include "core/gossip/copies.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
@@ -196,6 +200,14 @@ asked_table(CvgSlice schema, CvgSlice table)
 	return OidIsValid(relid) && cvg_history_table_number(relid) >= number ? relid : InvalidOid;
 }
 
+static bool
+has_strategies(Oid relid)
+{
+	CvgStrategyRow *rows;
+
+	return OidIsValid(relid) && cvg_column_strategies(relid, &rows) > 0;
+}
+
 static void
 answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf *out)
 {
@@ -225,6 +237,7 @@ CVG_FUNCTION(holds)
 	CvgBuf		out;
 	uint8		format;
 	CvgStamp	stamp = 0;
+	bool		strategies = false;
 
 	cvg_check_peer("holds");
 	cvg_reader_init(&reader, PG_GETARG_CVG_SLICE(0));
@@ -240,9 +253,13 @@ CVG_FUNCTION(holds)
 		CvgSlice	schema = cvg_get_slice(&reader, NAMEDATALEN - 1);
 		CvgSlice	table = cvg_get_slice(&reader, CVG_MAX_NAME);
 
-		if (cvg_reader_ok(&reader))
-			answer_for(format, stamp, schema, table, &out);
+		if (!cvg_reader_ok(&reader))
+			break;
+		answer_for(format, stamp, schema, table, &out);
+		strategies |= format == CVG_ASK_ROWS_NOW && has_strategies(asked_table(schema, table));
 	}
+	if (format == CVG_ASK_ROWS_NOW)
+		cvg_put_u8(&out, strategies);
 	if (!cvg_reader_ok(&reader))
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
@@ -331,6 +348,8 @@ ask_peer(CvgCopies *c, int peer, CvgSlice *answers)
 	(void) cvg_get_u8(&reader);
 	for (int i = 0; i < c->ntables; i++)
 		answers[i] = cvg_get_slice(&reader, reader.len);
+	if (c->stamp != 0 && cvg_get_u8(&reader) != 0)
+		c->strategies = true;
 	return cvg_reader_ok(&reader);
 }
 
@@ -391,12 +410,12 @@ reserve_stamps(CvgCopies *c)
 static void
 refuse_copy(Oid relid, const char *peer)
 {
-	if (cvg_is_restored(relid) && !cvg_has_new_rows(relid))
+	if (cvg_is_restored(relid) && OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" was restored, and has other rows here than at peer \"%s\"", get_rel_name(relid), peer),
 				 errdetail("The other nodes have gone on with it, and what they have deleted would be deleted here again."),
-				 errhint("Call converge.unreplicate(), TRUNCATE the table, call converge.replicate(), and load its rows with pg_restore --data-only.")));
+				 errhint("Call converge.unreplicate(), TRUNCATE the table, and call converge.replicate(). Then, on another node, TRUNCATE it and load its rows with pg_restore --data-only.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("table \"%s\" has other rows here than at peer \"%s\", which replicates it already",

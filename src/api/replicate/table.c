@@ -603,14 +603,11 @@ cvg_check_no_dependents(Relation rel, Oid key_index, const char *what)
 	SPI_finish();
 }
 
-/* Does the table come from a dump, with what replicate() had added to it? */
+/* Does the table come from a dump?  That has our triggers, even if the row states were outside. */
 static bool
 is_from_dump(Oid relid)
 {
-	CvgStatePlace place;
-
-	return !get_rel_relispartition(relid) &&	/* that has all of it from its table */
-		cvg_has_states(relid, &place) &&
+	return !get_rel_relispartition(relid) &&	/* a partition has it all from its table */
 		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true));
 }
 

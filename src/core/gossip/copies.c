@@ -70,7 +70,7 @@ cvg_copy_fate(CvgCopies *c, int table, CvgOnDelete policy)
 	/* older releases cannot tell the states of their rows */
 	if (copy->peer < 0 || c->stamp == 0)
 		return CVG_COPY_LOG;
-	if (c->all_asked && policy != CVG_ON_DELETE_UPDATE_WINS)
+	if (c->all_asked && !c->strategies && policy != CVG_ON_DELETE_UPDATE_WINS)
 		return CVG_COPY_LOG;
 	return cvg_slice_eq(c->ops->digest(c, table), copy->digest) ? CVG_COPY_ADOPT : CVG_COPY_CHANGED;
 }

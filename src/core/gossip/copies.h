@@ -15,7 +15,8 @@
  * that were writing to the table have ended.
  *
  * That is not enough if a member was not asked, for its writes may still be on their way.  Nor is it
- * with update_wins, where any write that a delete has not seen brings the row back.  Then the
+ * with update_wins, where any write that a delete has not seen brings the row back, or with
+ * strategies, where a counter would add the copy to what it has counted.  Then the
  * copy is not written at all: its rows are *adopted*, with the states that they have at the peer.
  *
  *-------------------------------------------------------------------------
@@ -66,6 +67,7 @@ struct CvgCopies
 	int			nmembers;		/* other than this node */
 	int			npeers;
 	int			ntables;
+	bool		strategies;		/* a peer has some for these tables; set by CvgCopiesOps.ask */
 
 	/* set by cvg_copies_ask() */
 	CvgStamp	stamp;
