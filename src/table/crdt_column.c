@@ -232,12 +232,16 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 	return cvg_buf_slice(&buf);
 }
 
+/* Have the row hold a value, unless it is the given one itself. */
 static void
-replace(CvgReplaced *out, const CvgRelColumn *col, CvgCrdtValue value)
+replace(CvgReplaced *out, const CvgRelColumn *col, CvgCrdtValue given, CvgCrdtValue value)
 {
 	bool		isnull;
-	Datum		datum = cvg_crdt_datum(value, &isnull);
+	Datum		datum;
 
+	if ((value.data == given.data && value.len == given.len) || cvg_slice_eq(value, given))
+		return;
+	datum = cvg_crdt_datum(value, &isnull);
 	cvg_replaced_add(out, col->attnum, datum, isnull);
 }
 
@@ -275,7 +279,6 @@ cvg_crdt_insert_columns(CvgRel *rel, TupleTableSlot *slot, CvgSlice old_image,
 		const CvgRelColumn *col = &rel->columns[i];
 		CvgCrdtValue old = {NULL, 0};
 		CvgCrdtValue given;
-		CvgCrdtValue value;
 
 		if (col->crdt == NULL)
 			continue;
@@ -284,9 +287,7 @@ cvg_crdt_insert_columns(CvgRel *rel, TupleTableSlot *slot, CvgSlice old_image,
 		given = cvg_crdt_slot_value(col, slot);
 		if (again)
 			old = cvg_crdt_merge_values(old, given);
-		value = assign(col->crdt, rel->desc->columns[i].name, old, given, old.len > 0);
-		if (!cvg_slice_eq(value, given))
-			replace(out, col, value);
+		replace(out, col, given, assign(col->crdt, rel->desc->columns[i].name, old, given, old.len > 0));
 	}
 }
 
@@ -309,7 +310,6 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 		const CvgRelColumn *col = &rel->columns[i];
 		CvgCrdtValue old;
 		CvgCrdtValue given;
-		CvgCrdtValue value;
 
 		if (col->crdt == NULL || (!first && cvg_slot_same(oldslot, newslot, col->attnum)))
 			continue;
@@ -317,9 +317,7 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 		old = cvg_crdt_slot_value(col, oldslot);
 		if (is_edited(col, newslot, old, given))
 			continue;
-		value = assign(col->crdt, rel->desc->columns[i].name, old, given, false);
-		if (!cvg_slice_eq(value, given))
-			replace(out, col, value);
+		replace(out, col, given, assign(col->crdt, rel->desc->columns[i].name, old, given, false));
 	}
 }
 
@@ -381,7 +379,6 @@ cvg_crdt_keep_columns(CvgRel *rel, TupleTableSlot *slot, CvgReplaced *out)
 		if (col->crdt == NULL)
 			continue;
 		value = cvg_crdt_slot_value(col, slot);
-		if (value.len > 0 && cvg_crdt_is_made(value))
-			replace(out, col, cvg_crdt_kept(value));
+		replace(out, col, value, cvg_crdt_kept(value));
 	}
 }

@@ -149,16 +149,24 @@ cvg_crdt_out_arg(FunctionCallInfo fcinfo)
 }
 
 /*
- * Text inside bytes that came from outside must be text here.  Printing the
- * value shows all of it, and nothing else that is beyond ASCII.
+ * Text inside bytes from outside must be valid in this database's encoding.
+ * The printed value has all of that text, and is otherwise ASCII.  Documents
+ * are large, and core has checked all but the replica ids at their start.
  */
 static void
 verify_encoding(CvgSlice value)
 {
+	CvgReader	r = cvg_crdt_body(value);
 	CvgBuf		buf;
 
 	cvg_buf_init(&buf);
-	cvg_crdt_print(value, &buf);
+	if (value.data[1] != CVG_CRDT_DOCUMENT || GetDatabaseEncoding() != PG_UTF8)
+		cvg_crdt_print(value, &buf);
+	else
+	{
+		for (uint64 n = cvg_get_varint(&r); n > 0; n--)
+			cvg_print_dot(&buf, cvg_get_replica_id(&r), 0);
+	}
 	(void) pg_verifymbstr((const char *) buf.data, (int) buf.len, false);
 	cvg_buf_free(&buf);
 }

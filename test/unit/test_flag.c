@@ -151,24 +151,23 @@ static bool
 is_bits(CvgSlice set, Bits b)
 {
 	CvgReader	r = reader(set);
-	CvgDotRange *ranges;
-	int			n;
+	CvgDead		loaded;
 	int			i;
 	bool		same = true;
 
 	cvg_dotset_check(&r);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		return false;
-	ranges = cvg_dotset_load(reader(set), &n);
+	cvg_dead_load(&loaded, reader(set));
 	for (i = 0; i < 128; i++)
 	{
 		CvgDot		d = {bit_replica(i / 64), 1 + i % 64};
 		bool		has = (b.r[i / 64] >> (i % 64)) & 1;
 
-		if (cvg_dotset_contains(reader(set), d) != has || cvg_dots_contain(ranges, n, d) != has)
+		if (cvg_dotset_contains(reader(set), d) != has || cvg_is_dead(&loaded, d) != has)
 			same = false;
 	}
-	pfree(ranges);
+	pfree(loaded.ranges);
 	return same;
 }
 
@@ -272,7 +271,7 @@ test_joining(int cases)
 		CvgBuf		empty;
 		CvgBuf		killed;
 		int			i;
-		int			count;
+		CvgDead		loaded;
 
 		for (i = 0; i < 300; i++)
 		{
@@ -295,8 +294,9 @@ test_joining(int cases)
 			CHECK(!cvg_dotset_contains(reader(cvg_buf_slice(&buf)), live[i]));
 		for (i = 0; i < ndead; i++)
 			CHECK(cvg_dotset_contains(reader(cvg_buf_slice(&buf)), dead[i]));
-		pfree(cvg_dotset_load(reader(cvg_buf_slice(&buf)), &count));
-		CHECK(count <= nlive + 2 * CVG_CRDT_RECENT + 2);
+		cvg_dead_load(&loaded, reader(cvg_buf_slice(&buf)));
+		pfree(loaded.ranges);
+		CHECK(loaded.n <= nlive + 2 * CVG_CRDT_RECENT + 2);
 		cvg_buf_free(&buf);
 		cvg_buf_free(&killed);
 		cvg_buf_free(&empty);

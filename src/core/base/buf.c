@@ -117,34 +117,12 @@ cvg_put_u64(CvgBuf *buf, uint64 v)
 	cvg_put_u32(buf, (uint32) v);
 }
 
-/* Is there room for n more bytes?  If not, fail the reader. */
-static bool
-reader_need(CvgReader *r, size_t n)
-{
-	if (r->status != CVG_OK)
-		return false;
-	if (r->len - r->pos < n)
-	{
-		r->status = CVG_E_TRUNCATED;
-		return false;
-	}
-	return true;
-}
-
-uint8
-cvg_get_u8(CvgReader *r)
-{
-	if (!reader_need(r, 1))
-		return 0;
-	return r->data[r->pos++];
-}
-
 uint32
 cvg_get_u32(CvgReader *r)
 {
 	const uint8 *p;
 
-	if (!reader_need(r, 4))
+	if (!cvg_reader_need(r, 4))
 		return 0;
 	p = r->data + r->pos;
 	r->pos += 4;
@@ -223,40 +201,6 @@ cvg_get_long_varint(CvgReader *r)
 	}
 	r->status = CVG_E_TRUNCATED;
 	return 0;
-}
-
-uint64
-cvg_get_varint_max(CvgReader *r, uint64 max)
-{
-	uint64		v = cvg_get_varint(r);
-
-	if (r->status == CVG_OK && v > max)
-	{
-		r->status = CVG_E_LIMIT;
-		return 0;
-	}
-	return v;
-}
-
-CvgSlice
-cvg_get_bytes(CvgReader *r, size_t len)
-{
-	CvgSlice	s = {NULL, 0};
-
-	if (!reader_need(r, len))
-		return s;
-	s.data = r->data + r->pos;
-	s.len = len;
-	r->pos += len;
-	return s;
-}
-
-CvgSlice
-cvg_get_slice(CvgReader *r, size_t max)
-{
-	uint64		len = cvg_get_varint_max(r, max);
-
-	return cvg_get_bytes(r, (size_t) len);
 }
 
 void

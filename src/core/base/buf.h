@@ -44,18 +44,8 @@ extern void cvg_put_slice(CvgBuf *buf, CvgSlice s);
 extern void cvg_put_u32(CvgBuf *buf, uint32 v);
 extern void cvg_put_u64(CvgBuf *buf, uint64 v);
 
-extern uint8 cvg_get_u8(CvgReader *r);
 extern uint32 cvg_get_u32(CvgReader *r);
 extern uint64 cvg_get_u64(CvgReader *r);
-
-/* A varint that must fit 0..max; larger sets CVG_E_LIMIT and returns 0. */
-extern uint64 cvg_get_varint_max(CvgReader *r, uint64 max);
-
-/* len bytes in place; NULL data on failure. */
-extern CvgSlice cvg_get_bytes(CvgReader *r, size_t len);
-
-/* varint length and that many bytes, length at most max. */
-extern CvgSlice cvg_get_slice(CvgReader *r, size_t max);
 
 /* The version byte of a message: another one than this sets CVG_E_VERSION. */
 extern void cvg_get_version(CvgReader *r, uint8 version);
@@ -75,7 +65,7 @@ cvg_reader_init(CvgReader *r, CvgSlice s)
 	r->status = CVG_OK;
 }
 
-/* Most are of one byte. */
+/* What follows is inline, as large values are read with it entry by entry. */
 extern uint64 cvg_get_long_varint(CvgReader *r);
 
 static inline uint64
@@ -103,6 +93,50 @@ cvg_reader_fail(CvgReader *r, CvgStatus status)
 {
 	if (r->status == CVG_OK)
 		r->status = status;
+}
+
+/* Are there n more bytes?  If not, the reader fails. */
+static inline bool
+cvg_reader_need(CvgReader *r, size_t n)
+{
+	if (r->len - r->pos < n)
+		cvg_reader_fail(r, CVG_E_TRUNCATED);
+	return r->status == CVG_OK;
+}
+
+static inline uint8
+cvg_get_u8(CvgReader *r)
+{
+	return cvg_reader_need(r, 1) ? r->data[r->pos++] : 0;
+}
+
+/* A varint that must fit 0..max; a larger one sets CVG_E_LIMIT and returns 0. */
+static inline uint64
+cvg_get_varint_max(CvgReader *r, uint64 max)
+{
+	uint64		v = cvg_get_varint(r);
+
+	if (v <= max)
+		return v;
+	cvg_reader_fail(r, CVG_E_LIMIT);
+	return 0;
+}
+
+/* len bytes in place; NULL data on failure. */
+static inline CvgSlice
+cvg_get_bytes(CvgReader *r, size_t len)
+{
+	if (!cvg_reader_need(r, len))
+		return cvg_slice(NULL, 0);
+	r->pos += len;
+	return cvg_slice(r->data + r->pos - len, len);
+}
+
+/* A varint length of at most max, and that many bytes. */
+static inline CvgSlice
+cvg_get_slice(CvgReader *r, size_t max)
+{
+	return cvg_get_bytes(r, (size_t) cvg_get_varint_max(r, max));
 }
 
 static inline void

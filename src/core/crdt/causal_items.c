@@ -110,21 +110,6 @@ cvg_names_find(const CvgNames *names, CvgSlice id)
 	return (uint32) low;
 }
 
-void
-cvg_dead_load(CvgDead *dead, CvgReader dotset)
-{
-	int			i;
-
-	dead->ranges = cvg_dotset_load(dotset, &dead->n);
-	dead->first = PG_INT64_MAX;
-	dead->last = 0;
-	for (i = 0; i < dead->n; i++)
-	{
-		dead->first = Min(dead->first, dead->ranges[i].lo);
-		dead->last = Max(dead->last, dead->ranges[i].hi);
-	}
-}
-
 /* --- reading ------------------------------------------------------------------- */
 
 void

@@ -46,15 +46,6 @@ typedef struct CvgItemsHead
 	CvgStamp	base;
 } CvgItemsHead;
 
-/* Dead dots of one side, for many look-ups. */
-typedef struct CvgDead
-{
-	CvgDotRange *ranges;
-	int			n;
-	CvgStamp	first;			/* none is outside of these */
-	CvgStamp	last;
-} CvgDead;
-
 /* A set being read, at one of its entries, and there at one of its dots. */
 typedef struct CvgItems
 {
@@ -118,8 +109,6 @@ extern void cvg_items_put(CvgItemsWriter *w, CvgSlice text, const CvgMark *mark)
 extern void cvg_items_copy(CvgItemsWriter *w, const CvgItems *it);
 extern void cvg_items_finish(CvgItemsWriter *w);
 
-extern void cvg_dead_load(CvgDead *dead, CvgReader dotset);
-
 static inline CvgDot
 cvg_mark_dot(const CvgNames *names, const CvgMark *mark)
 {
@@ -131,8 +120,7 @@ cvg_mark_dot(const CvgNames *names, const CvgMark *mark)
 static inline bool
 cvg_mark_is_dead(const CvgDead *dead, const CvgNames *names, const CvgMark *mark)
 {
-	return mark->stamp >= dead->first && mark->stamp <= dead->last &&
-		cvg_dots_contain(dead->ranges, dead->n, cvg_mark_dot(names, mark));
+	return cvg_is_dead(dead, cvg_mark_dot(names, mark));
 }
 
 static inline int

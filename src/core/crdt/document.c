@@ -148,17 +148,6 @@ utf8_char(const uint8 *p, const uint8 *end)
 	return len;
 }
 
-/* Are the eight bytes from p on ASCII without a NUL? */
-static inline bool
-is_plain_word(const uint8 *p)
-{
-	uint64		word;
-
-	memcpy(&word, p, sizeof(word));
-	return ((word | (word - UINT64CONST(0x0101010101010101))) &
-			UINT64CONST(0x8080808080808080)) == 0;
-}
-
 int64
 cvg_utf8_count(CvgSlice s)
 {
@@ -170,7 +159,7 @@ cvg_utf8_count(CvgSlice s)
 	{
 		int			len;
 
-		while (end - p >= 8 && is_plain_word(p))
+		while (end - p >= 8 && cvg_is_ascii_word(p))
 		{
 			p += 8;
 			n += 8;

@@ -152,12 +152,27 @@ cvg_utf8_len(uint8 lead)
 /* Number of characters, -1 if it is not UTF-8 or contains a NUL. */
 extern int64 cvg_utf8_count(CvgSlice s);
 
-/* Past so many characters of valid text. */
+/* Are the eight bytes from p on ASCII, and none of them NUL? */
+static inline bool
+cvg_is_ascii_word(const uint8 *p)
+{
+	uint64		word;
+
+	memcpy(&word, p, sizeof(word));
+	return ((word | (word - UINT64CONST(0x0101010101010101))) & UINT64CONST(0x8080808080808080)) == 0;
+}
+
+/* Skip a number of characters of valid text. */
 static inline const uint8 *
 cvg_utf8_skip(const uint8 *p, uint32 chars)
 {
-	while (chars-- > 0)
-		p += cvg_utf8_len(*p);
+	while (chars > 0)
+	{
+		bool		word = chars >= 8 && cvg_is_ascii_word(p);
+
+		p += word ? 8 : cvg_utf8_len(*p);
+		chars -= word ? 8 : 1;
+	}
 	return p;
 }
 

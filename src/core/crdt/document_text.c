@@ -16,7 +16,7 @@ print_quoted(CvgBuf *out, const uint8 *p, const uint8 *end)
 	cvg_put_u8(out, '"');
 	for (; p < end; p++)
 	{
-		const char *special = *p != 0 ? strchr(plain, *p) : NULL;
+		const char *special = *p == '"' || *p == '\\' || (*p != 0 && *p < ' ') ? strchr(plain, *p) : NULL;
 
 		if (special != NULL)
 		{

@@ -256,47 +256,22 @@ cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out)
 	writer_finish(&w);
 }
 
-CvgDotRange *
-cvg_dotset_load(CvgReader set, int *n)
+void
+cvg_dead_load(CvgDead *dead, CvgReader set)
 {
 	CvgDotIter	it;
 	CvgDotRange range;
-	CvgDotRange *ranges;
+	int			n = 0;
 
-	*n = 0;
-	cvg_dotset_iter(&it, set);
-	while (cvg_dotset_next(&it, &range))
-		(*n)++;
-	ranges = palloc_extended(sizeof(CvgDotRange) * ((size_t) *n + 1),
-							 MCXT_ALLOC_HUGE);
-	*n = 0;
-	cvg_dotset_iter(&it, set);
-	while (cvg_dotset_next(&it, &range))
-		ranges[(*n)++] = range;
-	return ranges;
-}
-
-bool
-cvg_dots_contain(const CvgDotRange *ranges, int n, CvgDot dot)
-{
-	int			low = 0;
-
-	while (n > 0)
+	for (cvg_dotset_iter(&it, set); cvg_dotset_next(&it, &range);)
+		n++;
+	*dead = (CvgDead) {palloc_extended(sizeof(CvgDotRange) * ((size_t) n + 1), MCXT_ALLOC_HUGE), 0, PG_INT64_MAX, 0};
+	for (cvg_dotset_iter(&it, set); cvg_dotset_next(&it, &range);)
 	{
-		const CvgDotRange *r = &ranges[low + n / 2];
-		int			c = cvg_slice_cmp(dot.replica, r->id);
-
-		if (c == 0 && dot.stamp >= r->lo && dot.stamp <= r->hi)
-			return true;
-		if (c < 0 || (c == 0 && dot.stamp < r->lo))
-			n /= 2;
-		else
-		{
-			low += n / 2 + 1;
-			n -= n / 2 + 1;
-		}
+		dead->ranges[dead->n++] = range;
+		dead->first = Min(dead->first, range.lo);
+		dead->last = Max(dead->last, range.hi);
 	}
-	return false;
 }
 
 bool
@@ -335,6 +310,14 @@ range_behind(const CvgDotRange *ranges, int n, CvgDot dot)
 			n = mid;
 	}
 	return low;
+}
+
+bool
+cvg_dead_search(const CvgDead *dead, CvgDot dot)
+{
+	int			i = range_behind(dead->ranges, dead->n, dot) - 1;
+
+	return i >= 0 && dead->ranges[i].hi >= dot.stamp && cvg_slice_eq(dead->ranges[i].id, dot.replica);
 }
 
 /*
@@ -406,31 +389,29 @@ cvg_dotset_of(CvgDot *dots, int n, CvgBuf *out)
 }
 
 void
-cvg_dotset_add(CvgReader set, CvgReader dead, CvgNextDot next_live, void *arg, CvgBuf *out)
+cvg_dotset_add(CvgReader set, CvgReader dying, CvgNextDot next_live, void *arg, CvgBuf *out)
 {
 	CvgBuf		all;
 	CvgReader	r;
 	Writer		w = {out};
-	CvgDotRange *ranges;
+	CvgDead		dead;
 	bool	   *gaps;
-	int			n;
-	int			i;
-	int			start;
+	int			end;
 
 	cvg_buf_init(&all);
-	cvg_dotset_union(set, dead, &all);
+	cvg_dotset_union(set, dying, &all);
 	cvg_reader_init(&r, cvg_buf_slice(&all));
-	ranges = cvg_dotset_load(r, &n);
-	gaps = find_live_gaps(ranges, n, next_live, arg);
-	for (start = 0; start < n; start = i)
+	cvg_dead_load(&dead, r);
+	gaps = find_live_gaps(dead.ranges, dead.n, next_live, arg);
+	for (int start = 0; start < dead.n; start = end)
 	{
-		for (i = start + 1; i < n && cvg_slice_eq(ranges[i].id, ranges[start].id); i++)
+		for (end = start + 1; end < dead.n && cvg_slice_eq(dead.ranges[end].id, dead.ranges[start].id); end++)
 			 /* to the end of this replica */ ;
-		write_joined(&w, ranges + start, gaps + start, i - start);
+		write_joined(&w, dead.ranges + start, gaps + start, end - start);
 	}
 	writer_finish(&w);
 	pfree(gaps);
-	pfree(ranges);
+	pfree(dead.ranges);
 	cvg_buf_free(&all);
 }
 

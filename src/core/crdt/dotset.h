@@ -93,12 +93,23 @@ typedef bool (*CvgNextDot) (void *arg, CvgDot *dot);
 extern void cvg_dotset_add(CvgReader set, CvgReader dead, CvgNextDot next_live, void *arg,
 						   CvgBuf *out);
 
-/*
- * All ranges in an array, in order, to be freed with pfree; for many
- * look-ups.  Ids are borrowed.
- */
-extern CvgDotRange *cvg_dotset_load(CvgReader set, int *n);
-extern bool cvg_dots_contain(const CvgDotRange *ranges, int n, CvgDot dot);
+/* A set that is loaded for many look-ups.  Ids are borrowed; pfree the ranges. */
+typedef struct CvgDead
+{
+	CvgDotRange *ranges;
+	int			n;
+	CvgStamp	first;			/* smallest and largest stamp */
+	CvgStamp	last;
+} CvgDead;
+
+extern void cvg_dead_load(CvgDead *dead, CvgReader set);
+extern bool cvg_dead_search(const CvgDead *dead, CvgDot dot);
+
+static inline bool
+cvg_is_dead(const CvgDead *dead, CvgDot dot)
+{
+	return dot.stamp >= dead->first && dot.stamp <= dead->last && cvg_dead_search(dead, dot);
+}
 
 /*
  * CvgCrdtOps.akin for the types whose bodies are a dotset and what is live:

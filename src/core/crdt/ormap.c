@@ -36,17 +36,22 @@ has_snapshots(const CvgCrdtOps *ops)
 	return ops->reset == NULL;
 }
 
-bool
-cvg_map_next_dot(CvgMapEntry *e, int *n, CvgDotted *item)
+static pg_attribute_always_inline bool
+next_dot(CvgMapDots *dots, CvgDotted *item)
 {
-	if (*n >= e->ndots || !cvg_reader_ok(&e->dots))
+	if (dots->left == 0)
 		return false;
-	(*n)++;
-	item->dot.replica = cvg_get_slice(&e->dots, CVG_MAX_REPLICA_ID);
-	item->dot.stamp = cvg_get_stamp(&e->dots);
-	item->payload = has_snapshots(e->ops) ?
-		cvg_get_slice(&e->dots, CVG_CRDT_MAX_BYTES) : cvg_slice(NULL, 0);
-	return cvg_reader_ok(&e->dots);
+	dots->left--;
+	item->dot.replica = cvg_get_slice(&dots->r, CVG_MAX_REPLICA_ID);
+	item->dot.stamp = cvg_get_stamp(&dots->r);
+	item->payload = dots->snapshots ? cvg_get_slice(&dots->r, CVG_CRDT_MAX_BYTES) : cvg_slice(NULL, 0);
+	return cvg_reader_ok(&dots->r);
+}
+
+bool
+cvg_map_next_dot(CvgMapDots *dots, CvgDotted *item)
+{
+	return next_dot(dots, item);
 }
 
 CvgReader
@@ -62,7 +67,8 @@ bool
 cvg_map_next(CvgReader *r, CvgMapEntry *e)
 {
 	const uint8 *start = r->data + r->pos;
-	int			n;
+	CvgMapDots	dots;
+	CvgDotted	item;
 
 	if (!cvg_reader_ok(r) || cvg_reader_at_end(r))
 		return false;
@@ -73,23 +79,16 @@ cvg_map_next(CvgReader *r, CvgMapEntry *e)
 		cvg_reader_fail(r, CVG_E_MALFORMED);
 	if (!cvg_reader_ok(r))
 		return false;
-	e->dots = *r;
-	e->last.replica = cvg_slice(NULL, 0);
-	e->last.stamp = 0;
-	for (n = e->ndots; n > 0 && cvg_reader_ok(r); n--)
+	e->dots = dots = (CvgMapDots) {{r->data, r->len, r->pos}, e->ndots, has_snapshots(e->ops)};
+	e->last = (CvgDot) {{NULL, 0}, 0};
+	while (next_dot(&dots, &item))
 	{
-		CvgSlice	replica = cvg_get_slice(r, CVG_MAX_REPLICA_ID);
-		CvgStamp	stamp = cvg_get_stamp(r);
-
-		if (has_snapshots(e->ops))
-			(void) cvg_get_slice(r, CVG_CRDT_MAX_BYTES);
-		if (cvg_reader_ok(r) &&
-			cvg_dot_cmp(stamp, replica, e->last.stamp, e->last.replica) > 0)
-			e->last = (CvgDot) {replica, stamp};
+		if (cvg_dot_cmp(item.dot.stamp, item.dot.replica, e->last.stamp, e->last.replica) > 0)
+			e->last = item.dot;
 	}
-	e->value = cvg_slice(NULL, 0);
-	if (!has_snapshots(e->ops))
-		e->value = cvg_get_slice(r, CVG_CRDT_MAX_BYTES);
+	r->pos = dots.r.pos;
+	r->status = dots.r.status;
+	e->value = dots.snapshots ? cvg_slice(NULL, 0) : cvg_get_slice(r, CVG_CRDT_MAX_BYTES);
 	e->bytes = cvg_slice(start, r->data + r->pos - start);
 	return cvg_reader_ok(r);
 }
@@ -128,21 +127,15 @@ put_merged(const CvgCrdtOps *ops, CvgSlice a, CvgSlice b, CvgBuf *out)
 CvgSlice
 cvg_map_entry_value(const CvgMapEntry *e, CvgBuf *scratch)
 {
-	CvgMapEntry walk = *e;
-	CvgSlice	value = {NULL, 0};
+	CvgMapDots	dots = e->dots;
+	CvgSlice	value = e->value;
 	CvgDotted	item;
 	CvgBuf		merged;
-	int			n = 0;
 
-	if (!has_snapshots(e->ops))
-		return e->value;
-	while (cvg_map_next_dot(&walk, &n, &item))
+	if (has_snapshots(e->ops) && cvg_map_next_dot(&dots, &item))
+		value = item.payload;
+	while (has_snapshots(e->ops) && cvg_map_next_dot(&dots, &item))
 	{
-		if (n == 1)
-		{
-			value = item.payload;
-			continue;
-		}
 		cvg_buf_init(&merged);
 		put_merged(e->ops, value, item.payload, &merged);
 		cvg_buf_reset(scratch);
@@ -229,22 +222,21 @@ is_bottom(const CvgCrdtOps *ops, CvgSlice value)
 
 /* What cvg_map_next() does not mind in one entry. */
 static CvgStatus
-check_entry(const CvgMapEntry *e, const CvgDotRange *dead, int ndead, int depth)
+check_entry(const CvgMapEntry *e, const CvgDead *dead, int depth)
 {
-	CvgMapEntry walk = *e;
+	CvgMapDots	dots = e->dots;
 	CvgDot		previous = {{NULL, 0}, 0};
 	CvgDotted	item;
 	CvgStatus	status;
-	int			n = 0;
 
 	if (!cvg_map_key_valid(e->key))
 		return CVG_E_MALFORMED;
-	while (cvg_map_next_dot(&walk, &n, &item))
+	while (cvg_map_next_dot(&dots, &item))
 	{
 		if (!cvg_replica_id_valid(item.dot.replica))
 			return CVG_E_BAD_ID;
 		if (item.dot.stamp == 0 || cvg_dot_id_cmp(previous, item.dot) >= 0 ||
-			cvg_dots_contain(dead, ndead, item.dot))
+			cvg_is_dead(dead, item.dot))
 			return CVG_E_NOT_CANONICAL;
 		previous = item.dot;
 		if (!has_snapshots(e->ops))
@@ -266,8 +258,7 @@ static void
 check_map(CvgReader *r, const CvgCrdtOps *only, int depth)
 {
 	CvgReader	set = *r;
-	CvgDotRange *dead;
-	int			ndead;
+	CvgDead		dead;
 	CvgMapEntry e;
 	CvgMapEntry previous = {{NULL, 0}};
 
@@ -276,10 +267,10 @@ check_map(CvgReader *r, const CvgCrdtOps *only, int depth)
 	cvg_dotset_check(r);
 	if (!cvg_reader_ok(r))
 		return;
-	dead = cvg_dotset_load(set, &ndead);
+	cvg_dead_load(&dead, set);
 	while (cvg_map_next(r, &e))
 	{
-		CvgStatus	status = check_entry(&e, dead, ndead, depth + 1);
+		CvgStatus	status = check_entry(&e, &dead, depth + 1);
 
 		if (only != NULL && e.ops != only)
 			status = CVG_E_MALFORMED;
@@ -289,7 +280,7 @@ check_map(CvgReader *r, const CvgCrdtOps *only, int depth)
 			cvg_reader_fail(r, status);
 		previous = e;
 	}
-	pfree(dead);
+	pfree(dead.ranges);
 }
 
 void
@@ -341,8 +332,7 @@ put_entry(CvgBuf *out, const CvgMapEntry *e, int ndots, const CvgBuf *items,
 typedef struct Side
 {
 	CvgReader	r;
-	CvgDotRange *dead;
-	int			ndead;
+	CvgDead		dead;
 	CvgMapEntry e;
 	bool		has;
 } Side;
@@ -351,50 +341,22 @@ static void
 side_begin(Side *s, CvgReader body)
 {
 	s->r = body;
-	s->dead = cvg_dotset_load(body, &s->ndead);
+	cvg_dead_load(&s->dead, body);
 	(void) cvg_dotset_skip(&s->r);
 	s->has = cvg_map_next(&s->r, &s->e);
 }
 
 static bool
-has_dead_dot(CvgMapEntry e, const Side *other)
+has_dead_dot(CvgMapDots dots, const Side *other)
 {
 	CvgDotted	item;
-	int			n = 0;
 
-	while (other->ndead > 0 && cvg_map_next_dot(&e, &n, &item))
+	while (other->dead.n > 0 && cvg_map_next_dot(&dots, &item))
 	{
-		if (cvg_dots_contain(other->dead, other->ndead, item.dot))
+		if (cvg_is_dead(&other->dead, item.dot))
 			return true;
 	}
 	return false;
-}
-
-/* An entry that the other side does not have; its dots may be dead there. */
-static void
-merge_alone(const CvgMapEntry *e, const Side *other, CvgBuf *out)
-{
-	CvgMapEntry walk = *e;
-	CvgDotted	item;
-	CvgBuf		items;
-	int			kept = 0;
-	int			n = 0;
-
-	if (!has_dead_dot(*e, other))
-	{
-		cvg_print_slice(out, e->bytes);
-		return;
-	}
-	cvg_buf_init(&items);
-	while (cvg_map_next_dot(&walk, &n, &item))
-	{
-		if (cvg_dots_contain(other->dead, other->ndead, item.dot))
-			continue;
-		put_item(&items, e->ops, &item);
-		kept++;
-	}
-	put_entry(out, e, kept, &items, e->value);
-	cvg_buf_free(&items);
 }
 
 /* A dot that both sides have; only a damaged one has other snapshots. */
@@ -415,19 +377,14 @@ put_same_dot(CvgBuf *out, const CvgCrdtOps *ops, CvgDotted *a, const CvgDotted *
 	cvg_buf_free(&merged);
 }
 
-/* The dots of an entry of both sides; returns how many there are. */
+/* Append the dots of an entry that survive a merge; returns how many there are. */
 static int
-merge_dots(Side *a, Side *b, CvgBuf *out)
+merge_dots(const CvgCrdtOps *ops, CvgMapDots da, CvgMapDots db, const Side *a, const Side *b, CvgBuf *out)
 {
-	const CvgCrdtOps *ops = a->e.ops;
-	CvgMapEntry wa = a->e;
-	CvgMapEntry wb = b->e;
 	CvgDotted	ia;
 	CvgDotted	ib;
-	int			na = 0;
-	int			nb = 0;
-	bool		has_a = cvg_map_next_dot(&wa, &na, &ia);
-	bool		has_b = cvg_map_next_dot(&wb, &nb, &ib);
+	bool		has_a = cvg_map_next_dot(&da, &ia);
+	bool		has_b = cvg_map_next_dot(&db, &ib);
 	int			kept = 0;
 
 	while (has_a || has_b)
@@ -437,39 +394,40 @@ merge_dots(Side *a, Side *b, CvgBuf *out)
 
 		if (c == 0)
 			put_same_dot(out, ops, &ia, &ib);
-		else if (c < 0 && !cvg_dots_contain(b->dead, b->ndead, ia.dot))
+		else if (c < 0 && !cvg_is_dead(&b->dead, ia.dot))
 			put_item(out, ops, &ia);
-		else if (c > 0 && !cvg_dots_contain(a->dead, a->ndead, ib.dot))
+		else if (c > 0 && !cvg_is_dead(&a->dead, ib.dot))
 			put_item(out, ops, &ib);
 		if (out->len > before)
 			kept++;
 		if (c <= 0)
-			has_a = cvg_map_next_dot(&wa, &na, &ia);
+			has_a = cvg_map_next_dot(&da, &ia);
 		if (c >= 0)
-			has_b = cvg_map_next_dot(&wb, &nb, &ib);
+			has_b = cvg_map_next_dot(&db, &ib);
 	}
 	return kept;
 }
 
+/* Append the current entry of a.  both: b is at an entry with the same key and type. */
 static void
-merge_both(Side *a, Side *b, CvgBuf *out)
+merge_entry(const Side *a, const Side *b, bool both, CvgBuf *out)
 {
-	const CvgCrdtOps *ops = a->e.ops;
+	const CvgMapEntry *e = &a->e;
 	CvgBuf		items;
 	CvgBuf		value;
 	int			kept;
 
-	if (cvg_slice_eq(a->e.bytes, b->e.bytes))
+	if (both ? cvg_slice_eq(e->bytes, b->e.bytes) : !has_dead_dot(e->dots, b))
 	{
-		cvg_print_slice(out, a->e.bytes);
+		cvg_print_slice(out, e->bytes);
 		return;
 	}
 	cvg_buf_init(&items);
 	cvg_buf_init(&value);
-	kept = merge_dots(a, b, &items);
-	if (!has_snapshots(ops))
-		put_merged(ops, a->e.value, b->e.value, &value);
-	put_entry(out, &a->e, kept, &items, cvg_buf_slice(&value));
+	kept = merge_dots(e->ops, e->dots, both ? b->e.dots : (CvgMapDots) {.left = 0}, a, b, &items);
+	if (both && !has_snapshots(e->ops))
+		put_merged(e->ops, e->value, b->e.value, &value);
+	put_entry(out, e, kept, &items, both ? cvg_buf_slice(&value) : e->value);
 	cvg_buf_free(&value);
 	cvg_buf_free(&items);
 }
@@ -487,38 +445,34 @@ cvg_map_merge_body(CvgReader ra, CvgReader rb, CvgBuf *out)
 	{
 		int			c = !a.has ? 1 : (!b.has ? -1 : entry_cmp(&a.e, &b.e));
 
-		if (c < 0)
-			merge_alone(&a.e, &b, out);
-		else if (c > 0)
-			merge_alone(&b.e, &a, out);
+		if (c <= 0)
+			merge_entry(&a, &b, c == 0, out);
 		else
-			merge_both(&a, &b, out);
+			merge_entry(&b, &a, false, out);
 		if (c <= 0)
 			a.has = cvg_map_next(&a.r, &a.e);
 		if (c >= 0)
 			b.has = cvg_map_next(&b.r, &b.e);
 	}
-	pfree(a.dead);
-	pfree(b.dead);
+	pfree(a.dead.ranges);
+	pfree(b.dead.ranges);
 }
 
 /* Dots of "new" that "old" does not have as they are; returns their number. */
 static int
 delta_dots(const CvgMapEntry *old, const CvgMapEntry *new, CvgBuf *out)
 {
-	CvgMapEntry wo = *old;
-	CvgMapEntry wn = *new;
+	CvgMapDots	wo = old->dots;
+	CvgMapDots	wn = new->dots;
 	CvgDotted	io;
 	CvgDotted	in;
-	int			no = 0;
-	int			nn = 0;
-	bool		has_old = cvg_map_next_dot(&wo, &no, &io);
+	bool		has_old = cvg_map_next_dot(&wo, &io);
 	int			put = 0;
 
-	while (cvg_map_next_dot(&wn, &nn, &in))
+	while (cvg_map_next_dot(&wn, &in))
 	{
 		while (has_old && cvg_dot_id_cmp(io.dot, in.dot) < 0)
-			has_old = cvg_map_next_dot(&wo, &no, &io);
+			has_old = cvg_map_next_dot(&wo, &io);
 		if (has_old && cvg_dot_id_cmp(io.dot, in.dot) == 0 &&
 			cvg_slice_eq(io.payload, in.payload))
 			continue;
@@ -589,14 +543,12 @@ cvg_map_latest_body(CvgReader r)
 	(void) cvg_dotset_skip(&r);
 	while (cvg_map_next(&r, &e))
 	{
-		CvgMapEntry walk = e;
 		CvgDotted	item;
-		int			n = 0;
 
 		latest = Max(latest, e.last.stamp);
 		if (!has_snapshots(e.ops))
 			see_latest(&latest, e.value);
-		while (has_snapshots(e.ops) && cvg_map_next_dot(&walk, &n, &item))
+		while (has_snapshots(e.ops) && next_dot(&e.dots, &item))
 			see_latest(&latest, item.payload);
 	}
 	return latest;
@@ -606,14 +558,13 @@ cvg_map_latest_body(CvgReader r)
 static void
 rewrite_entry(const CvgMapEntry *e, CvgMapRegister write, void *arg, CvgBuf *out)
 {
-	CvgMapEntry walk = *e;
+	CvgMapDots	dots = e->dots;
 	CvgBuf		value;
 	CvgDotted	item;
-	int			n = 0;
 
 	cvg_buf_init(&value);
 	put_entry_head(out, e->key, e->ops, e->ndots);
-	while (cvg_map_next_dot(&walk, &n, &item))
+	while (cvg_map_next_dot(&dots, &item))
 	{
 		if (e->ops->tag == CVG_CRDT_LWWREG)
 		{
@@ -663,12 +614,11 @@ print_dots(const CvgMapEntry *e, CvgBuf *out)
 {
 	bool		snapshots = has_snapshots(e->ops);
 	const char *separator = "";
-	CvgMapEntry walk = *e;
+	CvgMapDots	dots = e->dots;
 	CvgDotted	item;
-	int			n = 0;
 
 	cvg_put_u8(out, '[');
-	while (cvg_map_next_dot(&walk, &n, &item))
+	while (cvg_map_next_dot(&dots, &item))
 	{
 		cvg_print_string(out, separator);
 		if (snapshots)

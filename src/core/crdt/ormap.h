@@ -67,13 +67,21 @@
 
 extern const CvgCrdtOps cvg_ormap_ops;
 
+/* The presence dots of an entry; a copy iterates on its own. */
+typedef struct CvgMapDots
+{
+	CvgReader	r;
+	int			left;
+	bool		snapshots;
+} CvgMapDots;
+
 /* One pair (key, type), live or not. */
 typedef struct CvgMapEntry
 {
 	CvgSlice	key;
 	const CvgCrdtOps *ops;
 	int			ndots;
-	CvgReader	dots;			/* read with cvg_map_next_dot() */
+	CvgMapDots	dots;			/* read with cvg_map_next_dot() */
 	CvgDot		last;			/* largest dot, null if there is none */
 	CvgSlice	value;			/* resettable types only */
 	CvgSlice	bytes;			/* all of the entry */
@@ -83,8 +91,8 @@ typedef struct CvgMapEntry
 extern CvgReader cvg_map_begin(CvgSlice map);
 extern bool cvg_map_next(CvgReader *r, CvgMapEntry *e);
 
-/* Dots of an entry, with their snapshots; *n begins at 0. */
-extern bool cvg_map_next_dot(CvgMapEntry *e, int *n, CvgDotted *item);
+/* The next dot, with its snapshot if it has one. */
+extern bool cvg_map_next_dot(CvgMapDots *dots, CvgDotted *item);
 
 /*
  * Live entries, one per key: the visible ones.  *next is for the functions'

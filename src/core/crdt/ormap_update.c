@@ -38,11 +38,10 @@ cvg_map_writer_init(CvgMapWriter *w)
 static void
 note_dead(CvgMapWriter *w, const CvgMapEntry *e)
 {
-	CvgMapEntry walk = *e;
+	CvgMapDots	dots = e->dots;
 	CvgDotted	item;
-	int			n = 0;
 
-	while (cvg_map_next_dot(&walk, &n, &item))
+	while (cvg_map_next_dot(&dots, &item))
 		cvg_put_bytes(&w->dead, &item.dot, sizeof(CvgDot));
 }
 
@@ -116,21 +115,14 @@ cvg_map_writer_put(CvgMapWriter *w, CvgSlice key, const CvgCrdtOps *ops,
 	cvg_put_slice(&w->entries, value);
 }
 
-/* The dots of a map, one after the other. */
+/* Iterates over the dots of a map, and counts those that an update kills. */
 typedef struct LiveDots
 {
 	CvgReader	r;
 	CvgMapEntry e;
-	int			n;
+	CvgDead		dying;
+	int			killed;
 } LiveDots;
-
-static void
-begin_live(LiveDots *live, CvgReader body)
-{
-	(void) cvg_dotset_skip(&body);
-	live->r = body;
-	live->e.ndots = live->n = 0;
-}
 
 static bool
 next_live(void *arg, CvgDot *dot)
@@ -138,34 +130,33 @@ next_live(void *arg, CvgDot *dot)
 	LiveDots   *live = arg;
 	CvgDotted	item;
 
-	while (!cvg_map_next_dot(&live->e, &live->n, &item))
+	while (!cvg_map_next_dot(&live->e.dots, &item))
 	{
-		live->n = 0;
 		if (!cvg_map_next(&live->r, &live->e))
 			return false;
 	}
 	*dot = item.dot;
+	live->killed += cvg_is_dead(&live->dying, item.dot);
 	return true;
 }
 
-/* Is the write of an entry that stays also that of one of the n that are gone? */
+/*
+ * Append the old map's dotset with n dots more.  False if they kill more than
+ * n, which means that an entry that stays shares its dot with one that goes.
+ */
 static bool
-share_dots(CvgReader old, CvgReader dead, int n)
+put_dead(CvgReader old, CvgReader dying, int n, CvgBuf *out)
 {
-	LiveDots	live;
-	CvgDotRange *ranges;
-	CvgStamp	latest = cvg_dotset_latest(dead);
+	LiveDots	live = {old};
 	CvgDot		dot;
-	int			nranges;
 
-	ranges = cvg_dotset_load(dead, &nranges);
-	for (begin_live(&live, old); n >= 0 && next_live(&live, &dot);)
-	{
-		if (dot.stamp <= latest && cvg_dots_contain(ranges, nranges, dot))
-			n--;
-	}
-	pfree(ranges);
-	return n < 0;
+	(void) cvg_dotset_skip(&live.r);
+	cvg_dead_load(&live.dying, dying);
+	cvg_dotset_add(old, dying, next_live, &live, out);
+	while (n > 0 && next_live(&live, &dot))
+		 /* count the rest */ ;
+	pfree(live.dying.ranges);
+	return live.killed <= n;
 }
 
 CvgStatus
@@ -174,7 +165,6 @@ cvg_map_writer_finish(CvgMapWriter *w, const CvgReader *old, CvgBuf *out)
 	int			ndead = (int) (w->dead.len / sizeof(CvgDot));
 	CvgStatus	status = CVG_OK;
 	CvgReader	dead;
-	LiveDots	live;
 	CvgBuf		dots;
 
 	cvg_buf_init(&dots);
@@ -182,13 +172,8 @@ cvg_map_writer_finish(CvgMapWriter *w, const CvgReader *old, CvgBuf *out)
 	cvg_reader_init(&dead, cvg_buf_slice(&dots));
 	if (old == NULL)
 		cvg_print_slice(out, cvg_buf_slice(&dots));
-	else
-	{
-		if (ndead > 0 && share_dots(*old, dead, ndead))
-			status = CVG_E_MALFORMED;
-		begin_live(&live, *old);
-		cvg_dotset_add(*old, dead, next_live, &live, out);
-	}
+	else if (!put_dead(*old, dead, ndead, out))
+		status = CVG_E_MALFORMED;
 	put_entries(w, out);
 	cvg_buf_free(&dots);
 	cvg_buf_free(&w->copied);
