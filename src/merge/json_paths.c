@@ -30,15 +30,9 @@ add_leaf(Leaves *to, const CvgBuf *path, bool empty, bool null, CvgSlice value)
 	CvgLeaf    *leaf;
 	CvgBuf		copy;
 
-	if (to->n == to->max)
-	{
-		to->max = to->max == 0 ? 16 : to->max * 2;
-		to->leaves = to->leaves == NULL ? palloc(sizeof(CvgLeaf) * to->max) :
-			repalloc(to->leaves, sizeof(CvgLeaf) * to->max);
-	}
 	cvg_buf_init(&copy);
 	cvg_put_bytes(&copy, path->data, path->len);
-	leaf = &to->leaves[to->n++];
+	leaf = CVG_PUSH(to->leaves, to->n, to->max);
 	leaf->path = cvg_buf_slice(&copy);
 	leaf->empty = empty;
 	leaf->null = null;

@@ -80,11 +80,7 @@ amount_bytes(Oid type, Datum amount)
 
 	cvg_buf_init(&out);
 	if (amount_type(type) == INT8OID)
-	{
-		int64		n = DatumGetInt64(amount);
-
-		cvg_put_varint(&out, ((uint64) n << 1) ^ (n < 0 ? ~UINT64CONST(0) : 0));
-	}
+		cvg_put_signed(&out, DatumGetInt64(amount));
 	else
 	{
 		bytea	   *sent = DatumGetByteaPP(type == FLOAT8OID ?
@@ -106,15 +102,15 @@ bytes_amount(Oid type, CvgSlice bytes)
 	if (amount_type(type) == INT8OID)
 	{
 		CvgReader	r;
-		uint64		u;
+		int64		n;
 
 		cvg_reader_init(&r, bytes);
-		u = cvg_get_varint(&r);
+		n = cvg_get_signed(&r);
 		if (!cvg_reader_ok(&r) || !cvg_reader_at_end(&r))
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
 					 errmsg("an amount in the state of a row is damaged")));
-		return Int64GetDatum((int64) ((u >> 1) ^ ((u & 1) ? ~UINT64CONST(0) : 0)));
+		return Int64GetDatum(n);
 	}
 	initStringInfo(&buf);
 	appendBinaryStringInfo(&buf, (const char *) bytes.data, (int) bytes.len);

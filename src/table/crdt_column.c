@@ -33,36 +33,19 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "catalog/descriptors.h"
-#include "catalog/meta.h"
-#include "catalog/namespace.h"
-#include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
 #include "table/crdt_column.h"
-#include "table/dot_source.h"
 #include "table/relrow.h"
+#include "types/crdt_type.h"
 #include "types/document_value.h"
-#include "types/types.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
-#include "utils/syscache.h"
 
 const CvgCrdtOps *
 cvg_crdt_of_type(Oid type)
 {
-	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(getBaseType(type)));
-	const CvgCrdtOps *ops = NULL;
-	Form_pg_type form;
-
-	if (!HeapTupleIsValid(tuple))
-		return NULL;
-	form = (Form_pg_type) GETSTRUCT(tuple);
-	if (form->typtype == TYPTYPE_BASE &&
-		form->typnamespace == get_namespace_oid(CVG_SCHEMA, true))
-		ops = cvg_crdt_ops_by_name(cvg_slice_cstring(NameStr(form->typname)));
-	ReleaseSysCache(tuple);
-	return ops;
+	return cvg_crdt_type_ops(getBaseType(type));
 }
 
 CvgCrdtValue
@@ -149,16 +132,6 @@ cvg_crdt_put_delta(CvgCrdtValue old, CvgCrdtValue new, CvgBuf *out)
  * ----------------------------------------------------------------
  */
 
-static CvgCrdtValue
-bottom(const CvgCrdtOps *ops)
-{
-	CvgBuf		buf;
-
-	cvg_buf_init(&buf);
-	cvg_crdt_bottom(ops, &buf);
-	return cvg_buf_slice(&buf);
-}
-
 /* What is left of the value of a deleted row, if its type can go back at all. */
 static CvgCrdtValue
 undone(CvgCrdtValue old)
@@ -217,14 +190,14 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 	else
 	{
 		if (old.len == 0)
-			old = bottom(ops);
-		dots = cvg_node_dots(0);
+			old = ops->bottom;
+		dots = cvg_dot_supply(0);
 		status = cvg_crdt_assign(old, new, anew, &dots, &buf);
 	}
 	if (anew && status == CVG_E_FORBIDDEN && ops->tag == CVG_CRDT_BCOUNTER)
 	{
-		dots = cvg_node_dots(cvg_crdt_latest(old));
-		status = cvg_bcounter_begin_anew(old, new.len == 0 ? bottom(ops) : new, &dots, &buf);
+		dots = cvg_dot_supply(cvg_crdt_latest(old));
+		status = cvg_bcounter_begin_anew(old, new.len == 0 ? ops->bottom : new, &dots, &buf);
 	}
 	else if (anew && status == CVG_E_FORBIDDEN)
 		return cvg_crdt_merge_values(old, new);

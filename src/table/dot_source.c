@@ -16,7 +16,7 @@
 #include "log/xactlog.h"
 #include "shmem.h"
 #include "table/dot_source.h"
-#include "types/dot.h"
+#include "types/crdt_type.h"
 
 /*
  * A value can contain a stamp ahead of our clock: it came by another way
@@ -53,21 +53,4 @@ void
 cvg_dot_source_init(void)
 {
 	cvg_dot_source = draw_dots;
-}
-
-static CvgDot
-next_dots(CvgDotSupply *supply, int n)
-{
-	CvgDot		dot;
-
-	draw_dots(supply->after, n, &dot);
-	return dot;
-}
-
-CvgDotSupply
-cvg_node_dots(CvgStamp after)
-{
-	CvgDotSupply supply = {next_dots, after};
-
-	return supply;
 }

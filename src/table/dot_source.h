@@ -8,11 +8,6 @@
 #ifndef CVG_TABLE_DOT_SOURCE_H
 #define CVG_TABLE_DOT_SOURCE_H
 
-#include "core/crdt/crdt.h"
-
-/* Dots of this node with stamps larger than "after", for any number of updates. */
-extern CvgDotSupply cvg_node_dots(CvgStamp after);
-
 extern void cvg_dot_source_init(void);	/* from _PG_init, when preloaded */
 
 #endif							/* CVG_TABLE_DOT_SOURCE_H */

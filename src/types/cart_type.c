@@ -9,49 +9,37 @@
 
 #include "core/crdt/cart.h"
 #include "types/crdt_type.h"
-#include "types/map.h"
 
-CVG_CRDT_TYPE(cart, &cvg_cart_ops, NULL);
+CVG_CRDT_TYPE(cart);
 
-static int64
-get_number(int64 n)
+/* Put some of an article in, or take them out.  None is no update. */
+static Datum
+change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice, int64, CvgDot, CvgBuf *))
 {
+	CvgSlice	cart = PG_GETARG_CVG_SLICE(0);
+	CvgSlice	sku = PG_GETARG_CVG_SLICE(1);
+	int64		n = PG_GETARG_INT64(2);
+	CvgBuf		buf;
+
 	if (n < 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("quantity must not be negative")));
-	return n;
-}
-
-/* Nothing put in or taken out is no update. */
-CVG_FUNCTION(cart_add)
-{
-	CvgSlice	cart = PG_GETARG_CVG_SLICE(0);
-	CvgSlice	sku = PG_GETARG_CVG_SLICE(1);
-	int64		n = get_number(PG_GETARG_INT64(2));
-	CvgBuf		buf;
-
 	cvg_check_map_key(sku);
 	if (n == 0)
-		PG_RETURN_DATUM(cvg_crdt_unchanged(cart));
+		return cvg_crdt_unchanged(cart);
 	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_cart_add(cart, sku, n, cvg_draw_dot(cart), &buf), cart);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return cvg_crdt_result(change(cart, sku, n, cvg_draw_dots(cart, 1), &buf), cart, &buf);
+}
+
+CVG_FUNCTION(cart_add)
+{
+	return change_quantity(fcinfo, cvg_cart_add);
 }
 
 CVG_FUNCTION(cart_remove)
 {
-	CvgSlice	cart = PG_GETARG_CVG_SLICE(0);
-	CvgSlice	sku = PG_GETARG_CVG_SLICE(1);
-	int64		n = get_number(PG_GETARG_INT64(2));
-	CvgBuf		buf;
-
-	cvg_check_map_key(sku);
-	if (n == 0)
-		PG_RETURN_DATUM(cvg_crdt_unchanged(cart));
-	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_cart_remove(cart, sku, n, cvg_draw_dot(cart), &buf), cart);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return change_quantity(fcinfo, cvg_cart_remove);
 }
 
 CVG_FUNCTION(cart_remove_all)
@@ -62,8 +50,7 @@ CVG_FUNCTION(cart_remove_all)
 
 	cvg_check_map_key(sku);
 	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_cart_remove_all(cart, sku, &buf), cart);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return cvg_crdt_result(cvg_cart_remove_all(cart, sku, &buf), cart, &buf);
 }
 
 CVG_FUNCTION(cart_reset)
@@ -99,12 +86,6 @@ CVG_FUNCTION(cart_items)
 	int64		quantity;
 
 	while (cvg_cart_next(&r, &sku, &quantity))
-	{
-		Datum		values[2];
-
-		values[0] = cvg_id_text(sku);
-		values[1] = Int64GetDatum(quantity);
-		cvg_srf_put(rsi, values, NULL);
-	}
+		cvg_srf_put(rsi, (Datum[]) {cvg_varlena_copy(sku), Int64GetDatum(quantity)});
 	return (Datum) 0;
 }

@@ -1,24 +1,86 @@
 /*-------------------------------------------------------------------------
  *
  * counter_type.c
- *	  Types converge.gcounter and converge.pncounter.
+ *	  Types converge.gcounter, converge.pncounter and converge.bcounter.
  *
- * Reads and merges are immutable.  An update takes a dot of this node at
- * this moment, so it is volatile.
+ * Reads and merges are immutable.  An update draws a new dot, so it is
+ * volatile.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "common/int.h"
+#include "lib/stringinfo.h"
 
+#include "core/crdt/bcounter.h"
 #include "core/crdt/counter.h"
+#include "core/crdt/parts.h"
 #include "types/crdt_type.h"
 
-CVG_CRDT_TYPE(gcounter, &cvg_gcounter_ops, NULL);
-CVG_CRDT_TYPE(pncounter, &cvg_pncounter_ops, NULL);
+/* At most this many holders of rights are named in an error message. */
+#define MAX_NAMED	20
 
-/* The counter with n more. */
+CVG_CRDT_TYPE(gcounter);
+CVG_CRDT_TYPE(pncounter);
+CVG_CRDT_TYPE(bcounter);
+
+/* "london 3, paris 4": who holds rights, as far as one line can say. */
+static char *
+describe_holders(CvgSlice counter)
+{
+	StringInfoData text;
+	CvgRights  *rights;
+	int			n;
+	int			named = 0;
+	int			i;
+
+	initStringInfo(&text);
+	rights = cvg_bcounter_rights(counter, &n);
+	for (i = 0; i < n; i++)
+	{
+		if (rights[i].held == 0)
+			continue;
+		if (named++ >= MAX_NAMED)
+		{
+			appendStringInfoString(&text, ", ...");
+			break;
+		}
+		appendStringInfo(&text, "%s%.*s " INT64_FORMAT, named > 1 ? ", " : "",
+						 (int) rights[i].replica.len,
+						 (const char *) rights[i].replica.data,
+						 cvg_clamp_int64(rights[i].held));
+	}
+	return named > 0 ? text.data : "nobody";
+}
+
+/* Raise an error unless this node holds n rights. */
+static void
+require_rights(CvgSlice counter, CvgSlice replica, int64 n)
+{
+	int128		held = cvg_bcounter_usable(counter, replica);
+
+	if (held >= n)
+		return;
+	ereport(ERROR,
+			(errcode(ERRCODE_CHECK_VIOLATION),
+			 errmsg("node \"%.*s\" cannot take " INT64_FORMAT " from the bounded counter, as it holds rights to " INT64_FORMAT,
+					(int) replica.len, (const char *) replica.data,
+					n, cvg_clamp_int64(held)),
+			 errdetail("The bound is " INT64_FORMAT ". Rights to what is above it are held by: %s.",
+					   cvg_bcounter_bound(counter), describe_holders(counter)),
+			 errhint("A node that holds rights can hand some over with converge.transfer().")));
+}
+
+static int64
+negated(int64 n)
+{
+	if (n == PG_INT64_MIN)
+		cvg_crdt_check_status(CVG_E_OVERFLOW, cvg_pncounter_ops.bottom);
+	return -n;
+}
+
+/* Add n, which may be negative, to a counter of any type. */
 static Datum
 counter_add(CvgSlice counter, int64 n)
 {
@@ -32,105 +94,135 @@ counter_add(CvgSlice counter, int64 n)
 				 errhint("Use type converge.pncounter for a counter that goes down.")));
 	if (n == 0)
 		return cvg_crdt_unchanged(counter);
-	dot = cvg_draw_dot(counter);
+	dot = cvg_draw_dots(counter, 1);
 	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_counter_add(counter, dot.replica, dot.stamp, n,
-										  &buf), counter);
-	return cvg_varlena_finish(&buf);
+	if (counter.data[1] != CVG_CRDT_BCOUNTER)
+		return cvg_crdt_result(cvg_counter_add(counter, dot.replica, dot.stamp, n, &buf), counter, &buf);
+	if (n > 0)
+		return cvg_crdt_result(cvg_bcounter_add(counter, dot, n, &buf), counter, &buf);
+	require_rights(counter, dot.replica, negated(n));
+	return cvg_crdt_result(cvg_bcounter_take(counter, dot, -n, &buf), counter, &buf);
 }
 
-/* counter + n */
-CVG_FUNCTION(counter_plus)
+static int64
+value_of(CvgSlice counter)
 {
-	PG_RETURN_DATUM(counter_add(PG_GETARG_CVG_SLICE(0), PG_GETARG_INT64(1)));
+	int64		value;
+
+	cvg_crdt_check_status(counter.data[1] == CVG_CRDT_BCOUNTER ?
+						  cvg_bcounter_value(counter, &value) : cvg_counter_value(counter, &value), counter);
+	return value;
 }
 
-/* counter - n */
-CVG_FUNCTION(counter_minus)
+static int
+compare_bigint(CvgSlice counter, Datum n, bool *isnull)
 {
-	int64		n;
+	int64		value = value_of(counter);
 
-	if (pg_sub_s64_overflow(0, PG_GETARG_INT64(1), &n))
-		cvg_crdt_check_status(CVG_E_OVERFLOW, PG_GETARG_CVG_SLICE(0));
-	PG_RETURN_DATUM(counter_add(PG_GETARG_CVG_SLICE(0), n));
+	return (value > DatumGetInt64(n)) - (value < DatumGetInt64(n));
 }
 
-static Datum
-from_plain(CvgSlice empty, int64 n)
-{
-	return cvg_crdt_plain(counter_add(empty, n));
-}
+/* +, -, the value, and comparisons; gcounter and pncounter share theirs. */
+#define COUNTER_FUNCTIONS(name) \
+	CVG_FUNCTION(name##_plus) \
+	{ return counter_add(PG_GETARG_CVG_SLICE(0), PG_GETARG_INT64(1)); } \
+	CVG_FUNCTION(name##_minus) \
+	{ return counter_add(PG_GETARG_CVG_SLICE(0), negated(PG_GETARG_INT64(1))); } \
+	CVG_FUNCTION(name##_value) \
+	{ PG_RETURN_INT64(value_of(PG_GETARG_CVG_SLICE(0))); } \
+	CVG_EQUALITY(name, bigint, compare_bigint); \
+	CVG_ORDERING(name, bigint, compare_bigint)
 
-CVG_FUNCTION(gcounter_from_bigint)
-{
-	return from_plain(cvg_crdt_empty_slice(&cvg_gcounter_ops), PG_GETARG_INT64(0));
-}
+COUNTER_FUNCTIONS(counter);
+COUNTER_FUNCTIONS(bcounter);
 
-CVG_FUNCTION(pncounter_from_bigint)
-{
-	return from_plain(cvg_crdt_empty_slice(&cvg_pncounter_ops), PG_GETARG_INT64(0));
-}
+#define CASTS(type) \
+	CVG_FUNCTION(type##_from_bigint) \
+	{ return cvg_crdt_plain(counter_add(cvg_##type##_ops.bottom, PG_GETARG_INT64(0))); } \
+	CVG_FUNCTION(type##_from_integer) \
+	{ return cvg_crdt_plain(counter_add(cvg_##type##_ops.bottom, PG_GETARG_INT32(0))); } \
+	extern int cvg_needs_semicolon
 
-CVG_FUNCTION(gcounter_from_integer)
-{
-	return from_plain(cvg_crdt_empty_slice(&cvg_gcounter_ops), PG_GETARG_INT32(0));
-}
-
-CVG_FUNCTION(pncounter_from_integer)
-{
-	return from_plain(cvg_crdt_empty_slice(&cvg_pncounter_ops), PG_GETARG_INT32(0));
-}
+CASTS(gcounter);
+CASTS(pncounter);
+CASTS(bcounter);
 
 CVG_FUNCTION(counter_reset)
 {
 	return cvg_crdt_reset_arg(fcinfo);
 }
 
-static int64
-counter_arg(FunctionCallInfo fcinfo, int n)
-{
-	CvgSlice	counter = PG_GETARG_CVG_SLICE(n);
-	int64		value;
-
-	cvg_crdt_check_status(cvg_counter_value(counter, &value), counter);
-	return value;
-}
-
-CVG_FUNCTION(counter_value)
-{
-	PG_RETURN_INT64(counter_arg(fcinfo, 0));
-}
-
 CVG_FUNCTION(counter_contributions)
 {
-	CvgReader	r = cvg_crdt_body(PG_GETARG_CVG_SLICE(0));
+	CvgSlice	counter = PG_GETARG_CVG_SLICE(0);
+	CvgReader	r = cvg_crdt_body(counter);
 	ReturnSetInfo *rsi = cvg_srf_begin(fcinfo);
 	CvgSlice	id;
 	int64		amount;
 
 	while (cvg_counter_next(&r, &id, &amount))
-	{
-		Datum		values[2];
-
-		values[0] = cvg_id_text(id);
-		values[1] = Int64GetDatum(amount);
-		cvg_srf_put(rsi, values, NULL);
-	}
-	cvg_crdt_check_status(r.status, PG_GETARG_CVG_SLICE(0));
+		cvg_srf_put(rsi, (Datum[]) {cvg_varlena_copy(id), Int64GetDatum(amount)});
+	cvg_crdt_check_status(r.status, counter);
 	return (Datum) 0;
 }
 
-/* Comparison of the value with a number, which may stand on either side. */
-#define COMPARE(name, op) \
-	CVG_FUNCTION(counter_##name##_bigint) \
-	{ PG_RETURN_BOOL(counter_arg(fcinfo, 0) op PG_GETARG_INT64(1)); } \
-	CVG_FUNCTION(bigint_##name##_counter) \
-	{ PG_RETURN_BOOL(PG_GETARG_INT64(0) op counter_arg(fcinfo, 1)); } \
-	extern int	cvg_counter_##name##_needs_semicolon
+/* --- bounds and rights --------------------------------------------------- */
 
-COMPARE(eq, ==);
-COMPARE(ne, !=);
-COMPARE(lt, <);
-COMPARE(le, <=);
-COMPARE(gt, >);
-COMPARE(ge, >=);
+/* The result is not plain, since it has more to it than a number: its bound. */
+CVG_FUNCTION(bcounter_new)
+{
+	CvgBuf		buf;
+
+	cvg_varlena_begin(&buf);
+	(void) cvg_bcounter_new(PG_GETARG_INT64(0), &buf);
+	return cvg_crdt_flagged(cvg_varlena_finish(&buf), CVG_CRDT_MADE);
+}
+
+CVG_FUNCTION(bcounter_bound)
+{
+	PG_RETURN_INT64(cvg_bcounter_bound(PG_GETARG_CVG_SLICE(0)));
+}
+
+CVG_FUNCTION(bcounter_transfer)
+{
+	CvgSlice	counter = PG_GETARG_CVG_SLICE(0);
+	CvgSlice	to = PG_GETARG_CVG_SLICE(1);
+	int64		n = PG_GETARG_INT64(2);
+	CvgDot		dot;
+	CvgBuf		buf;
+
+	if (!cvg_replica_id_valid(to))
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid replica id \"%.*s\"",
+						(int) to.len, (const char *) to.data)));
+	if (n <= 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("number of rights to transfer must be positive")));
+	dot = cvg_draw_dots(counter, 1);
+	if (cvg_slice_eq(to, dot.replica))
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("cannot transfer rights from node \"%.*s\" to itself",
+						(int) to.len, (const char *) to.data)));
+	require_rights(counter, dot.replica, n);
+	cvg_varlena_begin(&buf);
+	return cvg_crdt_result(cvg_bcounter_transfer(counter, dot, to, n, &buf), counter, &buf);
+}
+
+CVG_FUNCTION(bcounter_rights)
+{
+	CvgSlice	counter = PG_GETARG_CVG_SLICE(0);
+	ReturnSetInfo *rsi = cvg_srf_begin(fcinfo);
+	int			n;
+	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
+
+	for (int i = 0; i < n; i++)
+	{
+		if (!cvg_fits_int64(rights[i].held))
+			cvg_crdt_check_status(CVG_E_OVERFLOW, counter);
+		cvg_srf_put(rsi, (Datum[]) {cvg_varlena_copy(rights[i].replica), Int64GetDatum((int64) rights[i].held)});
+	}
+	return (Datum) 0;
+}

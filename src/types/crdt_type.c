@@ -1,57 +1,259 @@
 /*-------------------------------------------------------------------------
  *
  * crdt_type.c
- *	  SQL functions that every CRDT type has.
+ *	  What the SQL functions of all CRDT types share.
  *
- * A value is the core's bytes in a varlena.  Stored values are valid and
- * canonical, so equality and hashing look at bytes only.
+ * A value is the bytes of core in a varlena.  Input makes sure that they are
+ * valid and canonical, so equality and hashing need only look at bytes.
  *
- * Text inside a value (replica ids, strings, jsonb) is in the encoding of
- * the database; output and input check nothing but that it is text there.
+ * Text inside a value (replica ids, strings, jsonb) is in the database
+ * encoding.  The payload of a register is a jsonb as the server prints it,
+ * which is the same bytes on every node.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include "access/htup_details.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "mb/pg_wchar.h"
 #include "utils/builtins.h"
+#include "utils/syscache.h"
 #include "utils/tuplestore.h"
 
+#include "core/crdt/ormap.h"
 #include "errors.h"
 #include "types/crdt_type.h"
 
-static const char *
-qualified_name(const CvgCrdtOps *ops)
+const CvgCrdtOps *
+cvg_crdt_type_ops(Oid type)
 {
-	return psprintf("converge.%s", ops->name);
+	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
+	const CvgCrdtOps *ops = NULL;
+	Form_pg_type form;
+
+	if (!HeapTupleIsValid(tuple))
+		return NULL;
+	form = (Form_pg_type) GETSTRUCT(tuple);
+	if (form->typtype == TYPTYPE_BASE && form->typnamespace == get_namespace_oid("converge", true))
+		ops = cvg_crdt_ops_by_name(cvg_slice_cstring(NameStr(form->typname)));
+	ReleaseSysCache(tuple);
+	return ops;
 }
 
 const char *
 cvg_crdt_type_name(CvgSlice value)
 {
-	return qualified_name(cvg_crdt_ops(value.data[1]));
+	return psprintf("converge.%s", cvg_crdt_ops(value.data[1])->name);
 }
 
-/* Dots for what is only looked at. */
-static CvgDot
-next_dummy(CvgDotSupply *supply, int n)
-{
-	CvgDot		dot = {cvg_slice_cstring("parsed"), supply->after + 1};
+/* --- dots ---------------------------------------------------------------- */
 
-	supply->after += n;
+void		(*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot) = NULL;
+
+static CvgDot
+draw_dots(CvgStamp after, int n)
+{
+	CvgDot		dot;
+
+	if (cvg_dot_source == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("pg_converge must be loaded via shared_preload_libraries"),
+				 errdetail("An update of a replicated data type needs the identity and the clock of this node."),
+				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
+	cvg_dot_source(after, n, &dot);
 	return dot;
 }
 
+CvgDot
+cvg_draw_dots(CvgSlice value, int n)
+{
+	return draw_dots(cvg_crdt_latest(value), n);
+}
+
+static CvgDot
+next_dots(CvgDotSupply *supply, int n)
+{
+	return draw_dots(supply->after, n);
+}
+
+CvgDotSupply
+cvg_dot_supply(CvgStamp after)
+{
+	return (CvgDotSupply) {next_dots, after};
+}
+
+/* --- results ------------------------------------------------------------- */
+
+void
+cvg_crdt_check_status(CvgStatus status, CvgSlice value)
+{
+	switch (status)
+	{
+		case CVG_OK:
+			break;
+		case CVG_E_OVERFLOW:
+			ereport(ERROR,
+					(errcode(cvg_errcode_input(status)),
+					 errmsg("bigint out of range")));
+			break;
+		case CVG_E_LIMIT:
+			ereport(ERROR,
+					(errcode(cvg_errcode_input(status)),
+					 errmsg("value of type %s would be too large",
+							cvg_crdt_type_name(value)),
+					 errdetail("A value has at most %zu bytes.",
+							   CVG_CRDT_MAX_BYTES)));
+			break;
+		default:
+			elog(ERROR, "unexpected status %d of an operation on type %s",
+				 (int) status, cvg_crdt_type_name(value));
+	}
+}
+
+Datum
+cvg_crdt_result(CvgStatus status, CvgSlice value, CvgBuf *buf)
+{
+	cvg_crdt_check_status(status, value);
+	return cvg_varlena_finish(buf);
+}
+
+Datum
+cvg_crdt_unchanged(CvgSlice value)
+{
+	return cvg_crdt_flagged(cvg_varlena_copy(value), cvg_crdt_is_made(value) ? CVG_CRDT_MADE : 0);
+}
+
+Datum
+cvg_crdt_flagged(Datum value, uint8 flags)
+{
+	((uint8 *) VARDATA_ANY(DatumGetPointer(value)))[2] = flags;
+	return value;
+}
+
+CvgSlice
+cvg_jsonb_text(Jsonb *json)
+{
+	StringInfoData text;
+
+	initStringInfo(&text);
+	(void) JsonbToCString(&text, &json->root, VARSIZE(json));
+	return cvg_slice(text.data, text.len);
+}
+
+Datum
+cvg_text_jsonb(CvgSlice json)
+{
+	char	   *text = pnstrdup((const char *) json.data, json.len);
+
+	return DirectFunctionCall1(jsonb_in, CStringGetDatum(text));
+}
+
+Datum
+cvg_value_jsonb(CvgSlice value)
+{
+	CvgBuf		json;
+
+	cvg_buf_init(&json);
+	cvg_crdt_print_plain(value, &json);
+	return cvg_text_jsonb(cvg_buf_slice(&json));
+}
+
+ReturnSetInfo *
+cvg_srf_begin(FunctionCallInfo fcinfo)
+{
+	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
+	return (ReturnSetInfo *) fcinfo->resultinfo;
+}
+
+void
+cvg_srf_put(ReturnSetInfo *rsi, Datum *values)
+{
+	bool		nulls[8] = {false};
+
+	Assert(rsi->setDesc->natts <= lengthof(nulls));
+	tuplestore_putvalues(rsi->setResult, rsi->setDesc, values, nulls);
+}
+
+/* --- input and output ---------------------------------------------------- */
+
+void
+cvg_require_utf8(void)
+{
+	if (GetDatabaseEncoding() != PG_UTF8)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("type %s needs a database with encoding UTF8",
+						"converge.document"),
+				 errdetail("The encoding of this database is %s.",
+						   GetDatabaseEncodingName())));
+}
+
+static void
+check_documents(CvgSlice value)
+{
+	CvgMapEntry e;
+
+	if (value.data[1] == CVG_CRDT_DOCUMENT)
+		cvg_require_utf8();
+	if (value.data[1] != CVG_CRDT_ORMAP || GetDatabaseEncoding() == PG_UTF8)
+		return;
+	for (CvgReader r = cvg_map_begin(value); cvg_map_next(&r, &e);)
+		check_documents(e.ops == &cvg_ormap_ops ? e.value : e.ops->bottom);
+}
+
 /*
- * Some types write their empty value as a plain one ({} for a cart).  It is
- * taken for that, so that assigning it empties a column; but not where the
- * type cannot go back, and so the plain value would be refused.
+ * Append a register with its payloads as the server prints them.  In a text
+ * form they may be spelled in any way; in bytes they must be right already.
+ */
+static void
+canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
+{
+	CvgReader	r = cvg_dotted_begin(reg);
+	CvgDotted	item;
+
+	cvg_put_bytes(out, reg.data, r.pos);
+	while (cvg_dotted_next(&r, &item))
+	{
+		CvgSlice	canonical = cvg_jsonb_text(DatumGetJsonbP(cvg_text_jsonb(item.payload)));
+		CvgError	err = {CVG_E_NOT_CANONICAL, item.payload.data - reg.data};
+
+		if (!*(bool *) from_text && !cvg_slice_eq(item.payload, canonical))
+			cvg_report_input_error(&err, cvg_crdt_type_name(reg), NULL, NULL);
+		item.payload = canonical;
+		cvg_dotted_put(out, &item);
+	}
+}
+
+/* The datum for a value from outside, after checking what is opaque to core. */
+static Datum
+accept_value(CvgSlice value, bool from_text)
+{
+	CvgBuf		buf;
+
+	check_documents(value);
+	cvg_varlena_begin(&buf);
+	if (value.data[1] == CVG_CRDT_LWWREG || value.data[1] == CVG_CRDT_MVREG)
+		canonize_register(value, &from_text, &buf);
+	else if (value.data[1] == CVG_CRDT_ORMAP)
+		cvg_map_rewrite_registers(value, canonize_register, &from_text, &buf);
+	else
+		cvg_print_slice(&buf, value);
+	return cvg_crdt_result(cvg_crdt_finish(CVG_OK, VARHDRSZ, &buf), value, &buf);
+}
+
+/*
+ * The text form of some empty values is also a plain form ({} for a cart).  It
+ * is taken as plain, so that assigning it empties a column, unless the type has
+ * no reset and would refuse that.
  */
 static bool
 is_plain_empty(const CvgCrdtOps *ops, CvgSlice text, CvgSlice value)
 {
-	CvgDotSupply dots = {next_dummy, 0};
+	CvgDotSupply dots = cvg_dummy_dots();
 	CvgBuf		buf;
 	bool		result;
 
@@ -65,73 +267,43 @@ is_plain_empty(const CvgCrdtOps *ops, CvgSlice text, CvgSlice value)
 }
 
 /*
- * A state, or a plain form.  What is wrong with a text that is neither is
- * said about the state.
+ * A text form that ends in a space is of a plain value.  Without that mark, a
+ * dumped CHECK (n <> '5') would change its meaning.  Types without a history
+ * need none: their text form is the plain value.
  */
 static bool
-parse_value(const CvgCrdtOps *ops, CvgSlice text, CvgBuf *buf, CvgError *err)
+is_always_plain(CvgSlice value)
 {
+	return value.data[1] == CVG_CRDT_MAXREG || value.data[1] == CVG_CRDT_MINREG;
+}
+
+/* A text form or a plain form.  If it is neither, the error is about the first. */
+Datum
+cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
+{
+	CvgSlice	text = cvg_slice_cstring(PG_GETARG_CSTRING(0));
 	CvgDotSupply dots = cvg_dot_supply(0);
-	size_t		start = buf->len;
-	CvgStatus	status = cvg_crdt_parse(ops, text, buf, err);
-
-	if (status == CVG_E_SYNTAX)
-		status = cvg_crdt_parse_plain(ops, text, &dots, buf, NULL);
-	else if (status == CVG_OK &&
-			 is_plain_empty(ops, text, cvg_slice(buf->data + start, buf->len - start)))
-		cvg_crdt_set_plain(buf, start);
-	return status == CVG_OK;
-}
-
-Datum
-cvg_crdt_plain(Datum value)
-{
-	((uint8 *) VARDATA_ANY(DatumGetPointer(value)))[2] = CVG_CRDT_PLAIN;
-	return value;
-}
-
-Datum
-cvg_crdt_unchanged(CvgSlice value)
-{
-	CvgBuf		buf;
-
-	cvg_varlena_begin(&buf);
-	cvg_crdt_put_unchanged(value, &buf);
-	return cvg_varlena_finish(&buf);
-}
-
-/*
- * How a value was made is part of its text, or a dumped CHECK (n <> '5') would mean
- * another thing: a space at the end says that it is plain.  Types without a history
- * need no mark: the text of a state is the plain value.
- */
-static bool
-is_its_text(const CvgCrdtOps *ops)
-{
-	return ops->tag == CVG_CRDT_MAXREG || ops->tag == CVG_CRDT_MINREG;
-}
-
-Datum
-cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops,
-				CvgCrdtCanonize canonize)
-{
-	char	   *text = PG_GETARG_CSTRING(0);
-	size_t		len = strlen(text);
-	CvgBuf		buf;
+	CvgStatus	status;
 	CvgError	err;
+	CvgBuf		buf;
+	Datum		result;
 
-	cvg_varlena_begin(&buf);
-	if (!parse_value(ops, cvg_slice_cstring(text), &buf, &err))
+	cvg_buf_init(&buf);
+	status = cvg_crdt_parse(ops, text, &buf, &err);
+	if (status == CVG_E_SYNTAX)
+		status = cvg_crdt_parse_plain(ops, text, &dots, &buf, NULL);
+	else if (status == CVG_OK && is_plain_empty(ops, text, cvg_buf_slice(&buf)))
+		cvg_crdt_set_plain(&buf, 0);
+	if (status != CVG_OK)
 	{
-		cvg_report_input_error(&err, qualified_name(ops), text,
-							   fcinfo->context);
+		cvg_report_input_error(&err, cvg_crdt_type_name(ops->bottom), PG_GETARG_CSTRING(0), fcinfo->context);
 		PG_RETURN_NULL();
 	}
-	if (canonize != NULL)
-		canonize(&buf, text);
-	if (is_its_text(ops) || (len > 0 && text[len - 1] == ' '))
-		cvg_crdt_set_plain(&buf, VARHDRSZ);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	if (is_always_plain(ops->bottom) || (text.len > 0 && text.data[text.len - 1] == ' '))
+		cvg_crdt_set_plain(&buf, 0);
+	result = accept_value(cvg_buf_slice(&buf), true);
+	cvg_buf_free(&buf);
+	return result;
 }
 
 Datum
@@ -142,7 +314,7 @@ cvg_crdt_out_arg(FunctionCallInfo fcinfo)
 
 	cvg_buf_init(&buf);
 	cvg_crdt_print(value, &buf);
-	if (cvg_crdt_is_plain(value) && !is_its_text(cvg_crdt_ops(value.data[1])))
+	if (cvg_crdt_is_plain(value) && !is_always_plain(value))
 		cvg_put_u8(&buf, ' ');
 	cvg_put_u8(&buf, '\0');
 	PG_RETURN_CSTRING((char *) buf.data);
@@ -172,76 +344,25 @@ verify_encoding(CvgSlice value)
 }
 
 Datum
-cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops,
-				  CvgCrdtCanonize canonize)
+cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 {
 	CvgSlice	bytes = cvg_recv_slice((StringInfo) PG_GETARG_POINTER(0));
-	CvgBuf		buf;
 	CvgError	err;
 
 	if (cvg_crdt_validate(ops, bytes, &err) != CVG_OK)
-		cvg_report_input_error(&err, qualified_name(ops), NULL, NULL);
+		cvg_report_input_error(&err, cvg_crdt_type_name(ops->bottom), NULL, NULL);
 	verify_encoding(bytes);
-	cvg_varlena_begin(&buf);
-	cvg_put_bytes(&buf, bytes.data, bytes.len);
-	if (canonize != NULL)
-		canonize(&buf, NULL);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return accept_value(bytes, false);
 }
 
+/* Flags are not sent. */
 Datum
 cvg_crdt_send_arg(FunctionCallInfo fcinfo)
 {
-	CvgBuf		buf;
-
-	/* how a value was made stays here */
-	cvg_varlena_begin(&buf);
-	cvg_crdt_put_unflagged(PG_GETARG_CVG_SLICE(0), &buf);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return cvg_crdt_flagged(cvg_varlena_copy(PG_GETARG_CVG_SLICE(0)), 0);
 }
 
-Datum
-cvg_crdt_empty(const CvgCrdtOps *ops)
-{
-	CvgBuf		buf;
-
-	cvg_varlena_begin(&buf);
-	cvg_crdt_bottom(ops, &buf);
-	return cvg_crdt_plain(cvg_varlena_finish(&buf));
-}
-
-CvgSlice
-cvg_crdt_empty_slice(const CvgCrdtOps *ops)
-{
-	return cvg_varlena_slice((struct varlena *)
-							 DatumGetPointer(cvg_crdt_empty(ops)));
-}
-
-void
-cvg_crdt_check_status(CvgStatus status, CvgSlice value)
-{
-	switch (status)
-	{
-		case CVG_OK:
-			break;
-		case CVG_E_OVERFLOW:
-			ereport(ERROR,
-					(errcode(cvg_errcode_input(status)),
-					 errmsg("bigint out of range")));
-			break;
-		case CVG_E_LIMIT:
-			ereport(ERROR,
-					(errcode(cvg_errcode_input(status)),
-					 errmsg("value of type %s would be too large",
-							cvg_crdt_type_name(value)),
-					 errdetail("A value has at most %zu bytes.",
-							   CVG_CRDT_MAX_BYTES)));
-			break;
-		default:
-			elog(ERROR, "unexpected status %d of an operation on type %s",
-				 (int) status, cvg_crdt_type_name(value));
-	}
-}
+/* --- the lattice --------------------------------------------------------- */
 
 /* Equal arguments are common, and then nothing is copied. */
 Datum
@@ -254,8 +375,7 @@ cvg_crdt_merge_args(FunctionCallInfo fcinfo)
 	if (cvg_slice_eq(a, b) && !cvg_crdt_is_plain(a))
 		PG_RETURN_DATUM(PG_GETARG_DATUM(0));
 	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_crdt_merge(a, b, &buf), a);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return cvg_crdt_result(cvg_crdt_merge(a, b, &buf), a, &buf);
 }
 
 Datum
@@ -266,60 +386,7 @@ cvg_crdt_delta_args(FunctionCallInfo fcinfo)
 	CvgBuf		buf;
 
 	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_crdt_delta(old, new, &buf), old);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
-}
-
-/*
- * Is argument "low" below or equal to argument "high" in the lattice?  A plain value
- * is compared as such.
- */
-bool
-cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high)
-{
-	CvgSlice	a = PG_GETARG_CVG_SLICE(low);
-	CvgSlice	b = PG_GETARG_CVG_SLICE(high);
-	CvgOrder	order;
-
-	if (cvg_crdt_is_plain(a) || cvg_crdt_is_plain(b))
-		return cvg_crdt_reads_le(a, b);
-	order = cvg_crdt_compare(a, b);
-	return order == CVG_EQUAL || order == CVG_BEFORE;
-}
-
-bool
-cvg_crdt_eq_args(FunctionCallInfo fcinfo)
-{
-	struct varlena *a = PG_GETARG_VARLENA_PP(0);
-	struct varlena *b = PG_GETARG_VARLENA_PP(1);
-	bool		equal = cvg_crdt_eq(cvg_varlena_slice(a),
-									cvg_varlena_slice(b));
-
-	PG_FREE_IF_COPY(a, 0);
-	PG_FREE_IF_COPY(b, 1);
-	return equal;
-}
-
-/* Tag and body: the flags do not count. */
-static uint64
-hash_state(CvgSlice value, uint64 seed)
-{
-	return DatumGetUInt64(hash_any_extended(value.data + CVG_CRDT_HEADER,
-											(int) (value.len - CVG_CRDT_HEADER),
-											seed + value.data[1]));
-}
-
-Datum
-cvg_crdt_hash_arg(FunctionCallInfo fcinfo)
-{
-	PG_RETURN_INT32((int32) hash_state(PG_GETARG_CVG_SLICE(0), 0));
-}
-
-Datum
-cvg_crdt_hash_extended_arg(FunctionCallInfo fcinfo)
-{
-	PG_RETURN_INT64((int64) hash_state(PG_GETARG_CVG_SLICE(0),
-									   (uint64) PG_GETARG_INT64(1)));
+	return cvg_crdt_result(cvg_crdt_delta(old, new, &buf), old, &buf);
 }
 
 Datum
@@ -329,30 +396,15 @@ cvg_crdt_reset_arg(FunctionCallInfo fcinfo)
 	CvgBuf		buf;
 
 	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_crdt_reset(value, &buf), value);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return cvg_crdt_result(cvg_crdt_reset(value, &buf), value, &buf);
 }
 
-ReturnSetInfo *
-cvg_srf_begin(FunctionCallInfo fcinfo)
+/* Of tag and body; flags do not count. */
+uint64
+cvg_crdt_hash_arg(FunctionCallInfo fcinfo, uint64 seed)
 {
-	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
-	return (ReturnSetInfo *) fcinfo->resultinfo;
-}
+	CvgSlice	value = PG_GETARG_CVG_SLICE(0);
 
-void
-cvg_srf_put(ReturnSetInfo *rsi, const Datum *values, const bool *nulls)
-{
-	static const bool no_nulls[8] = {false};
-
-	Assert(nulls != NULL || rsi->setDesc->natts <= lengthof(no_nulls));
-	tuplestore_putvalues(rsi->setResult, rsi->setDesc, (Datum *) values,
-						 (bool *) (nulls != NULL ? nulls : no_nulls));
-}
-
-Datum
-cvg_id_text(CvgSlice id)
-{
-	return PointerGetDatum(cstring_to_text_with_len((const char *) id.data,
-													(int) id.len));
+	return DatumGetUInt64(hash_any_extended(value.data + CVG_CRDT_HEADER, (int) (value.len - CVG_CRDT_HEADER),
+											seed + value.data[1]));
 }

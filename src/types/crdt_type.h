@@ -1,16 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * crdt_type.h
- *	  SQL functions that every CRDT type has.
+ *	  What the SQL functions of all CRDT types share.
  *
- * CVG_CRDT_TYPE(name, ops, value) defines for a type:
+ * CVG_CRDT_TYPE(name) defines the functions that every type has:
  *	  name_in, name_out, name_recv, name_send
  *	  name_empty		constructor without arguments
  *	  name_merge		also the operator || and the aggregate
  *	  name_delta
  *	  name_le, name_ge	lattice order
- *	  name_eq, name_ne, name_hash, name_hash_extended		by bytes, without the flags
- * and a file of the type adds what is special.
+ *	  name_eq, name_ne, name_hash, name_hash_extended		by bytes, ignoring flags
+ * The type's own file adds the rest.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,75 +20,89 @@
 #include "compat.h"
 
 #include "funcapi.h"
+#include "utils/array.h"
+#include "utils/jsonb.h"
 
-#include "core/crdt/crdt.h"
-#include "types/dot.h"
+#include "core/crdt/set.h"
 #include "types/types.h"
 
-/*
- * Makes what is opaque to core (a jsonb in a register) canonical or raises
- * an error.  Gets a value as a varlena being built; may replace the buffer.
- */
-typedef void (*CvgCrdtCanonize) (CvgBuf *buf, const char *text);
+/* The operations of an SQL type; NULL if it is none of ours.  A catalog lookup. */
+extern const CvgCrdtOps *cvg_crdt_type_ops(Oid type);
 
-extern Datum cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops,
-							 CvgCrdtCanonize canonize);
-extern Datum cvg_crdt_out_arg(FunctionCallInfo fcinfo);
-extern Datum cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops,
-							   CvgCrdtCanonize canonize);
-extern Datum cvg_crdt_send_arg(FunctionCallInfo fcinfo);
-extern Datum cvg_crdt_empty(const CvgCrdtOps *ops);
-extern Datum cvg_crdt_merge_args(FunctionCallInfo fcinfo);
-extern Datum cvg_crdt_delta_args(FunctionCallInfo fcinfo);
-extern bool cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high);
-
-/* By what they read as, where one of them was made from a plain value; reading.c. */
-extern bool cvg_crdt_reads_le(CvgSlice a, CvgSlice b);
-extern bool cvg_crdt_eq_args(FunctionCallInfo fcinfo);
-extern Datum cvg_crdt_hash_arg(FunctionCallInfo fcinfo);
-extern Datum cvg_crdt_hash_extended_arg(FunctionCallInfo fcinfo);
-extern Datum cvg_crdt_reset_arg(FunctionCallInfo fcinfo);
-
-/*
- * Flag a value that was just built as made from a plain one: for casts from
- * plain types.  See "Plain values" in core/crdt/crdt.h.
- */
-extern Datum cvg_crdt_plain(Datum value);
-
-/* The result of an update that finds nothing to do. */
-extern Datum cvg_crdt_unchanged(CvgSlice value);
-
-/* Name of the type with its schema, for messages. */
+/* Name of a value's type with its schema, for messages. */
 extern const char *cvg_crdt_type_name(CvgSlice value);
 
-/* The empty value as a slice, for constructors that go on from it. */
-extern CvgSlice cvg_crdt_empty_slice(const CvgCrdtOps *ops);
+/*
+ * The types know neither the node's identity nor its clock, so dots come from
+ * this hook, which is NULL unless the library is preloaded.  It returns the
+ * first of n new dots with consecutive stamps later than "after", or raises an
+ * error.  The replica id lives as long as the backend.
+ */
+extern void (*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot);
+
+/* Dots for any number of updates, later than "after". */
+extern CvgDotSupply cvg_dot_supply(CvgStamp after);
+
+/* The first of n dots for updates of a value. */
+extern CvgDot cvg_draw_dots(CvgSlice value, int n);
 
 /* Raise the error of a failed operation on a value; CVG_OK returns. */
 extern void cvg_crdt_check_status(CvgStatus status, CvgSlice value);
 
-/*
- * Rows of a set-returning function with the output columns declared in SQL;
- * begin once, then append.
- */
+/* Check the status of an operation on a value, and finish the varlena it has built in buf. */
+extern Datum cvg_crdt_result(CvgStatus status, CvgSlice value, CvgBuf *buf);
+
+/* The result of an update that finds nothing to do. */
+extern Datum cvg_crdt_unchanged(CvgSlice value);
+
+/* Set the flags of a value that was just built; see "Assignment" in core/crdt/crdt.h. */
+extern Datum cvg_crdt_flagged(Datum value, uint8 flags);
+
+#define cvg_crdt_plain(value)	cvg_crdt_flagged(value, CVG_CRDT_PLAIN)
+
+/* Raise an error unless documents can be used in this database. */
+extern void cvg_require_utf8(void);
+
+/* Between jsonb and its text, and what a value reads as. */
+extern CvgSlice cvg_jsonb_text(Jsonb *json);
+extern Datum cvg_text_jsonb(CvgSlice json);
+extern Datum cvg_value_jsonb(CvgSlice value);
+
+/* Return rows with the output columns that are declared in SQL, none of them null. */
 extern ReturnSetInfo *cvg_srf_begin(FunctionCallInfo fcinfo);
-extern void cvg_srf_put(ReturnSetInfo *rsi, const Datum *values,
-						const bool *nulls);
+extern void cvg_srf_put(ReturnSetInfo *rsi, Datum *values);
 
-/* A replica id as text. */
-extern Datum cvg_id_text(CvgSlice id);
+/* The texts in an array, sorted and distinct; contains.c.  has_null may be NULL. */
+extern CvgSetIter cvg_array_elements(ArrayType *array, bool *has_null);
 
-#define CVG_CRDT_TYPE(type, ops, canonize) \
+/* What carts share with maps; ormap_type.c.  All may raise errors. */
+extern Datum cvg_map_from_jsonb(const CvgCrdtOps *ops, Jsonb *json);
+extern Datum cvg_map_assign_jsonb(CvgSlice old, Jsonb *json);
+extern void cvg_check_map_key(CvgSlice key);
+
+/* The bodies of the functions that every type has; the comparisons are in reading.c. */
+extern Datum cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops);
+extern Datum cvg_crdt_out_arg(FunctionCallInfo fcinfo);
+extern Datum cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops);
+extern Datum cvg_crdt_send_arg(FunctionCallInfo fcinfo);
+extern Datum cvg_crdt_merge_args(FunctionCallInfo fcinfo);
+extern Datum cvg_crdt_delta_args(FunctionCallInfo fcinfo);
+extern Datum cvg_crdt_reset_arg(FunctionCallInfo fcinfo);
+extern bool cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high);
+extern bool cvg_crdt_eq_args(FunctionCallInfo fcinfo);
+extern uint64 cvg_crdt_hash_arg(FunctionCallInfo fcinfo, uint64 seed);
+
+#define CVG_CRDT_TYPE(type) \
 	CVG_FUNCTION(type##_in) \
-	{ return cvg_crdt_in_arg(fcinfo, ops, canonize); } \
+	{ return cvg_crdt_in_arg(fcinfo, &cvg_##type##_ops); } \
 	CVG_FUNCTION(type##_out) \
 	{ return cvg_crdt_out_arg(fcinfo); } \
 	CVG_FUNCTION(type##_recv) \
-	{ return cvg_crdt_recv_arg(fcinfo, ops, canonize); } \
+	{ return cvg_crdt_recv_arg(fcinfo, &cvg_##type##_ops); } \
 	CVG_FUNCTION(type##_send) \
 	{ return cvg_crdt_send_arg(fcinfo); } \
 	CVG_FUNCTION(type##_empty) \
-	{ return cvg_crdt_empty(ops); } \
+	{ return cvg_crdt_plain(cvg_varlena_copy(cvg_##type##_ops.bottom)); } \
 	CVG_FUNCTION(type##_merge) \
 	{ return cvg_crdt_merge_args(fcinfo); } \
 	CVG_FUNCTION(type##_delta) \
@@ -102,9 +116,9 @@ extern Datum cvg_id_text(CvgSlice id);
 	CVG_FUNCTION(type##_ne) \
 	{ PG_RETURN_BOOL(!cvg_crdt_eq_args(fcinfo)); } \
 	CVG_FUNCTION(type##_hash) \
-	{ return cvg_crdt_hash_arg(fcinfo); } \
+	{ PG_RETURN_INT32((int32) cvg_crdt_hash_arg(fcinfo, 0)); } \
 	CVG_FUNCTION(type##_hash_extended) \
-	{ return cvg_crdt_hash_extended_arg(fcinfo); } \
-	extern int cvg_##type##_needs_semicolon
+	{ PG_RETURN_INT64((int64) cvg_crdt_hash_arg(fcinfo, (uint64) PG_GETARG_INT64(1))); } \
+	extern int cvg_needs_semicolon
 
 #endif							/* CVG_TYPES_CRDT_TYPE_H */

@@ -3,53 +3,32 @@
  * document_type.c
  *	  Type converge.document: collaborative text.
  *
- * Text in a document is UTF-8, so that a value is the same bytes on every
- * node, and a database of another encoding could not show all of it: there
- * the type is refused.  Positions are those of substr(): from 1, in
- * characters.
+ * The text of a document is UTF-8, so that a value is the same bytes on every
+ * node.  A database with another encoding could not show all of it, so the type
+ * is refused there.  Positions count characters from 1, as in substr().
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "core/crdt/document.h"
-#include "mb/pg_wchar.h"
 #include "utils/builtins.h"
 
 #include "types/crdt_type.h"
 #include "types/document_value.h"
 
-static void
-require_utf8(void)
-{
-	if (GetDatabaseEncoding() != PG_UTF8)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("type %s needs a database with encoding UTF8",
-						"converge.document"),
-				 errdetail("The encoding of this database is %s.",
-						   GetDatabaseEncodingName())));
-}
-
-/* Text has no other form than one. */
-static void
-canonize_document(CvgBuf *buf, const char *text)
-{
-	require_utf8();
-}
-
-CVG_CRDT_TYPE(document, &cvg_document_ops, canonize_document);
+CVG_CRDT_TYPE(document);
 
 static inline CvgSlice
 text_slice(text *t)
 {
-	require_utf8();
+	cvg_require_utf8();
 	return cvg_slice(VARDATA_ANY(t), VARSIZE_ANY_EXHDR(t));
 }
 
 /*
- * Typed characters go on with the write before them.  There is one session for
- * each of its dots, so their offsets are given away here and nowhere else.
+ * Typed characters extend the write before them.  Only the session that drew a
+ * dot may extend its write, so the pens are local to the session.
  */
 static CvgDocumentPens pens;
 
@@ -61,12 +40,11 @@ static CvgDot
 insertion_dot(const CvgDocumentValue *value, CvgSlice inserted)
 {
 	CvgDotSupply dots = cvg_dot_supply(value->version.latest);
-	CvgDot		none = {{NULL, 0}, 0};
 
-	return inserted.len > 0 ? cvg_next_dot(&dots) : none;
+	return inserted.len > 0 ? cvg_next_dot(&dots) : CVG_NO_DOT;
 }
 
-/* What an edit made in the memory of the document, or why it failed: at a position, if it has one. */
+/* Leave the document's memory context, and return the edit's result or raise its error. */
 static Datum
 finish_edit(FunctionCallInfo fcinfo, CvgDocumentValue *value, MemoryContext old,
 			CvgStatus status, int32 position)
@@ -105,17 +83,14 @@ CVG_FUNCTION(document_insert)
 CVG_FUNCTION(document_from_text)
 {
 	CvgSlice	given = text_slice(PG_GETARG_TEXT_PP(0));
-	CvgSlice	empty = cvg_crdt_empty_slice(&cvg_document_ops);
-	CvgDot		none = {{NULL, 0}, 0};
+	CvgDotSupply dots = cvg_dot_supply(0);
 	CvgBuf		buf;
 
 	cvg_varlena_begin(&buf);
 	if (cvg_doc_looks_like_state(given) &&
 		cvg_crdt_parse(&cvg_document_ops, given, &buf, NULL) == CVG_OK)
 		return cvg_varlena_finish(&buf);
-	cvg_crdt_check_status(cvg_document_insert(empty, given.len > 0 ? cvg_draw_dot(empty) : none, 0,
-											  given, &buf), empty);
-	return cvg_crdt_plain(cvg_varlena_finish(&buf));
+	return cvg_crdt_plain(cvg_crdt_result(cvg_document_new(given, &dots, &buf), cvg_document_ops.bottom, &buf));
 }
 
 CVG_FUNCTION(document_delete)
@@ -186,13 +161,12 @@ CVG_FUNCTION(document_authors)
 	{
 		Datum		values[5];
 
-		values[0] = cvg_id_text(runs[i].replica);
+		values[0] = cvg_varlena_copy(runs[i].replica);
 		values[1] = Int32GetDatum((int32) runs[i].position + 1);
 		values[2] = Int32GetDatum((int32) runs[i].len);
-		values[3] = PointerGetDatum(cstring_to_text_with_len((char *) text.data + runs[i].byte,
-															 (int) runs[i].nbytes));
+		values[3] = cvg_varlena_copy(cvg_slice(text.data + runs[i].byte, runs[i].nbytes));
 		values[4] = Int64GetDatum(runs[i].stamp);
-		cvg_srf_put(rsi, values, NULL);
+		cvg_srf_put(rsi, values);
 	}
 	cvg_buf_free(&text);
 	return (Datum) 0;

@@ -3,18 +3,17 @@
  * document_value.c
  *	  Documents that stay open from one SQL function to the next.
  *
- * An edit returns an expanded object (utils/expandeddatum.h): a version of a
- * document that is open.  The server keeps it as it is where a value goes from
- * function to function, into a variable of plpgsql, or from row to row of an
- * aggregate, and makes bytes of it where it is stored.
+ * An edit returns an expanded object (utils/expandeddatum.h) that holds a
+ * version of an open document.  The server passes it on as it is from function
+ * to function, into a PL/pgSQL variable, or through an aggregate, and flattens
+ * it only to store it.
  *
- * An object never changes, so it does not matter whether the server hands out
- * a pointer to read or to write; no version of it has to know that these
- * functions could write.  The next edit makes another object, which
- * shares all but its tree of pieces (core/crdt/document_open.h) with the first.
- * What they share has a memory context of its own, which goes with the last of them.
+ * Such an object never changes, so it does not matter whether the server hands
+ * out a read-only or a read-write pointer.  The next edit makes a new object,
+ * which shares everything but its tree of pieces (core/crdt/document_open.h).
+ * The shared part has its own memory context, which goes with the last object.
  *
- * Small documents are taken apart and written again instead: that is less work.
+ * Small documents are simply decoded and encoded again, which is less work.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,15 +37,15 @@ struct CvgSharedDocument
 typedef struct ExpandedDocument
 {
 	ExpandedObjectHeader header;
-	CvgSharedDocument *shared;	/* NULL until it is taken part in */
+	CvgSharedDocument *shared;	/* NULL until the object is complete */
 	CvgDocVersion version;
-	struct varlena *flat;		/* once somebody wanted it */
+	struct varlena *flat;		/* made on demand */
 	MemoryContextCallback callback;
 } ExpandedDocument;
 
 /* --- what versions share -------------------------------------------------------- */
 
-/* Lives as long as the current context until somebody takes part in it. */
+/* It belongs to the current context until an object refers to it. */
 static CvgSharedDocument *
 open_shared(CvgSlice document, CvgDocVersion *version)
 {
@@ -111,7 +110,7 @@ static const ExpandedObjectMethods document_methods = {
 
 /* --- arguments and results --------------------------------------------------------- */
 
-/* An expanded object that can be gone on with. */
+/* If the datum is an expanded object, fill in the value from it. */
 static bool
 is_open(Datum arg, CvgDocumentValue *value)
 {

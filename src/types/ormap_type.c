@@ -3,81 +3,27 @@
  * ormap_type.c
  *	  Type converge.ormap.
  *
- * The functions are in two groups.  Those by plain values (set_path, add,
- * enable, assign, ...) take the type that a key has already, and a usual one
- * for a new key.  get() and put() take the value of a key out and merge it
- * back as what it is, so that everything that its type can do can be done to
- * a value inside a map.
+ * There are two groups of functions.  Those that take plain values (set_path,
+ * add, enable, assign, ...) use the type that a key already has, and a default
+ * type for a new key.  get() and put() take a value out and merge it back in as
+ * its own type, which makes all operations of that type available.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
-#include "catalog/namespace.h"
 #include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
-#include "common/int.h"
-#include "mb/pg_wchar.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/syscache.h"
 
 #include "core/crdt/bcounter.h"
 #include "core/crdt/counter.h"
-#include "core/crdt/flag.h"
-#include "core/crdt/plain.h"
-#include "core/crdt/sets.h"
+#include "core/crdt/ormap.h"
+#include "core/crdt/set.h"
 #include "types/crdt_type.h"
-#include "types/map.h"
-#include "types/register.h"
 
-static void
-canonize_one(CvgSlice reg, void *arg, CvgBuf *out)
-{
-	cvg_register_canonize(reg, *(bool *) arg, out);
-}
-
-/* Text in a document is UTF-8 in every database. */
-static void
-refuse_documents(CvgSlice map)
-{
-	CvgReader	r = cvg_map_begin(map);
-	CvgMapEntry e;
-
-	while (cvg_map_next(&r, &e))
-	{
-		if (e.ops == &cvg_ormap_ops)
-			refuse_documents(e.value);
-		else if (e.ops->tag == CVG_CRDT_DOCUMENT)
-			ereport(ERROR,
-					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("type %s needs a database with encoding UTF8",
-							"converge.document"),
-					 errdetail("The encoding of this database is %s.",
-							   GetDatabaseEncodingName())));
-	}
-}
-
-/* What is inside a map from outside. */
-static void
-canonize_map(CvgBuf *buf, const char *text)
-{
-	CvgSlice	value = cvg_slice(buf->data + VARHDRSZ, buf->len - VARHDRSZ);
-	bool		from_text = text != NULL;
-	CvgBuf		out;
-
-	if (GetDatabaseEncoding() != PG_UTF8)
-		refuse_documents(value);
-	cvg_varlena_begin(&out);
-	cvg_map_rewrite_registers(value, canonize_one, &from_text, &out);
-	if (out.len - VARHDRSZ > CVG_CRDT_MAX_BYTES)
-		cvg_crdt_check_status(CVG_E_LIMIT, value);
-	*buf = out;
-}
-
-CVG_CRDT_TYPE(ormap, &cvg_ormap_ops, canonize_map);
+CVG_CRDT_TYPE(ormap);
 
 /* --- paths, errors ---------------------------------------------------------- */
 
@@ -358,8 +304,7 @@ remove_path(CvgSlice map, Path path)
 
 	require_keys(path);
 	cvg_varlena_begin(&buf);
-	cvg_crdt_check_status(cvg_map_remove(map, path.keys, path.n, NULL, &buf), map);
-	return cvg_varlena_finish(&buf);
+	return cvg_crdt_result(cvg_map_remove(map, path.keys, path.n, NULL, &buf), map, &buf);
 }
 
 CVG_FUNCTION(ormap_remove_path)
@@ -377,16 +322,6 @@ CVG_FUNCTION(ormap_remove_key)
 }
 
 /* --- plain values -------------------------------------------------------------- */
-
-Datum
-cvg_value_jsonb(CvgSlice value)
-{
-	CvgBuf		json;
-
-	cvg_buf_init(&json);
-	cvg_crdt_print_plain(value, &json);
-	return cvg_text_jsonb(cvg_buf_slice(&json));
-}
 
 /* Append a value of a type that reads as the JSON; raises errors. */
 static void
@@ -422,21 +357,11 @@ cvg_map_from_jsonb(const CvgCrdtOps *ops, Jsonb *json)
 	return cvg_crdt_plain(cvg_varlena_finish(&buf));
 }
 
-/* Dots for what is read only: the assignment takes no dots from it. */
-static CvgDot
-next_dummy(CvgDotSupply *supply, int n)
-{
-	CvgDot		dot = {cvg_slice_cstring("assigned"), supply->after + 1};
-
-	supply->after += n;
-	return dot;
-}
-
 Datum
 cvg_map_assign_jsonb(CvgSlice old, Jsonb *json)
 {
 	const CvgCrdtOps *ops = cvg_crdt_ops(old.data[1]);
-	CvgDotSupply dummies = {next_dummy, 0};
+	CvgDotSupply dummies = cvg_dummy_dots();
 	CvgDotSupply dots = cvg_dot_supply(cvg_crdt_latest(old));
 	Path		none = {NULL, 0};
 	CvgBuf		new;
@@ -480,7 +405,7 @@ CVG_FUNCTION(ormap_set_path)
 	Path		path = PG_GETARG_PATH(1);
 	Jsonb	   *jsonb = PG_GETARG_JSONB_P(2);
 	CvgSlice	json = cvg_jsonb_text(jsonb);
-	CvgDotSupply dummies = {next_dummy, 0};
+	CvgDotSupply dummies = cvg_dummy_dots();
 	const CvgCrdtOps *ops;
 	CvgSlice	wanted;
 	CvgBuf		value;
@@ -596,9 +521,9 @@ CVG_FUNCTION(ormap_keys)
 
 	while (cvg_map_next_visible(&r, &next, &e))
 	{
-		Datum		key = cvg_id_text(e.key);
+		Datum		key = cvg_varlena_copy(e.key);
 
-		cvg_srf_put(rsi, &key, NULL);
+		cvg_srf_put(rsi, &key);
 		pfree(DatumGetPointer(key));
 	}
 	return (Datum) 0;
@@ -624,13 +549,13 @@ CVG_FUNCTION(ormap_entries)
 			continue;
 		if (seen.ops == NULL || !cvg_slice_eq(seen.key, e.key))
 			(void) cvg_map_next_visible(&visible, &next, &seen);
-		values[0] = cvg_id_text(e.key);
+		values[0] = cvg_varlena_copy(e.key);
 		values[1] = CStringGetTextDatum(e.ops->name);
 		values[2] = cvg_value_jsonb(cvg_map_entry_value(&e, &scratch));
 		values[3] = BoolGetDatum(seen.ops == e.ops);
-		values[4] = cvg_id_text(e.last.replica);
+		values[4] = cvg_varlena_copy(e.last.replica);
 		values[5] = Int64GetDatum(e.last.stamp);
-		cvg_srf_put(rsi, values, NULL);
+		cvg_srf_put(rsi, values);
 	}
 	return (Datum) 0;
 }
@@ -641,17 +566,8 @@ CVG_FUNCTION(ormap_entries)
 static const CvgCrdtOps *
 type_ops(Oid type)
 {
-	const CvgCrdtOps *ops = NULL;
-	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
+	const CvgCrdtOps *ops = cvg_crdt_type_ops(type);
 
-	if (HeapTupleIsValid(tuple))
-	{
-		Form_pg_type form = (Form_pg_type) GETSTRUCT(tuple);
-
-		if (form->typnamespace == get_namespace_oid("converge", true))
-			ops = cvg_crdt_ops_by_name(cvg_slice_cstring(NameStr(form->typname)));
-		ReleaseSysCache(tuple);
-	}
 	if (ops == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),

@@ -1,17 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * reading.c
- *	  Comparing CRDT values by what they read as.
+ *	  Comparing CRDT values, by state or by what they read as.
  *
- * Two states are equal if they know the same updates, and that is what
- * operators mean between two values that have a history.  A value that was made
- * from a plain one has none worth the name: in "stock >= '3'", and with a parameter
- * whose type the server chooses, the 3 is a value of the column's type, and
- * stands for what it reads as.  So where one side is plain, the readings are
- * compared, as their plain types would compare them; sets by containment.
+ * Between two values with a history, operators compare states: they are equal
+ * if they know the same updates.  But in "stock >= '3'", or with a parameter
+ * whose type the server infers, the 3 becomes a value of the column's type
+ * that only stands for what it reads as.  So if one side is plain, readings
+ * are compared, as their plain types would be; sets by containment.
  *
- * Sorting and btree need one order of all values: by readings, and of equal
- * readings by states.  Equality there is that of states.
+ * Sorting and btree need a total order.  It goes by readings and then by
+ * states, so that equality is that of states.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,7 +32,6 @@
 #include "core/crdt/extremum.h"
 #include "core/crdt/set.h"
 #include "types/crdt_type.h"
-#include "types/map.h"
 
 /* Order of readings.  An extremum's own order is that of its values. */
 static int
@@ -57,35 +55,42 @@ compare_readings(CvgSlice a, CvgSlice b)
 }
 
 static bool
-is_set(CvgSlice value)
+is_empty_extremum(CvgSlice value)
 {
-	return value.data[1] == CVG_CRDT_GSET || value.data[1] == CVG_CRDT_TWOPSET ||
-		value.data[1] == CVG_CRDT_ORSET || value.data[1] == CVG_CRDT_RWSET;
+	return (value.data[1] == CVG_CRDT_MAXREG || value.data[1] == CVG_CRDT_MINREG) &&
+		cvg_extremum_get(value).kind == CVG_EXTREMUM_EMPTY;
 }
 
-static bool
-is_extremum(CvgSlice value)
-{
-	return value.data[1] == CVG_CRDT_MAXREG || value.data[1] == CVG_CRDT_MINREG;
-}
-
+/* Is argument "low" below or equal to argument "high"? */
 bool
-cvg_crdt_reads_le(CvgSlice a, CvgSlice b)
+cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high)
 {
-	if (is_set(a))
+	CvgSlice	a = PG_GETARG_CVG_SLICE(low);
+	CvgSlice	b = PG_GETARG_CVG_SLICE(high);
+
+	if (cvg_crdt_eq(a, b))
+		return true;
+	if (!cvg_crdt_is_plain(a) && !cvg_crdt_is_plain(b))
+		return cvg_crdt_compare(a, b) == CVG_BEFORE;
+	if (cvg_set_ops(a.data[1]) != NULL)
 		return cvg_set_covers(cvg_set_iter(b), cvg_set_iter(a));
-	if (is_extremum(a) && !cvg_crdt_eq(a, b) &&
-		(cvg_extremum_get(a).kind == CVG_EXTREMUM_EMPTY ||
-		 cvg_extremum_get(b).kind == CVG_EXTREMUM_EMPTY))
-		return false;			/* as NULL would */
+	if (is_empty_extremum(a) || is_empty_extremum(b))
+		return false;			/* as with NULL */
 	return compare_readings(a, b) <= 0;
 }
 
-/* Does any of the two stand for what it reads as? */
-static bool
-is_plain_comparison(CvgSlice a, CvgSlice b)
+/* Equality of states, whatever the flags are. */
+bool
+cvg_crdt_eq_args(FunctionCallInfo fcinfo)
 {
-	return cvg_crdt_is_plain(a) || cvg_crdt_is_plain(b);
+	struct varlena *a = PG_GETARG_VARLENA_PP(0);
+	struct varlena *b = PG_GETARG_VARLENA_PP(1);
+	bool		equal = cvg_crdt_eq(cvg_varlena_slice(a),
+									cvg_varlena_slice(b));
+
+	PG_FREE_IF_COPY(a, 0);
+	PG_FREE_IF_COPY(b, 1);
+	return equal;
 }
 
 static bool
@@ -96,7 +101,7 @@ equal_args(FunctionCallInfo fcinfo)
 
 	if (cvg_crdt_eq(a, b))
 		return true;
-	return is_plain_comparison(a, b) && compare_readings(a, b) == 0;
+	return (cvg_crdt_is_plain(a) || cvg_crdt_is_plain(b)) && compare_readings(a, b) == 0;
 }
 
 CVG_FUNCTION(crdt_value_eq)
@@ -125,8 +130,8 @@ is_state(PlannerInfo *root, Node *arg)
 }
 
 /*
- * Equality of states is another operator, which indexes and joins know: that of
- * schema converge takes its place where both come to the same.
+ * Indexes and joins only know OPERATOR(converge.=), the equality of states.  It
+ * replaces a call where the two mean the same.
  */
 static Node *
 states_equal(const SupportRequestSimplify *request)
@@ -171,100 +176,42 @@ CVG_FUNCTION(row_state_eq_support)
 
 /* --- with plain values of the server's types ------------------------------------ */
 
-static bool
-reads_as_jsonb(CvgSlice value, Datum json)
+static int
+compare_jsonb(CvgSlice value, Datum json, bool *isnull)
 {
-	return DatumGetBool(DirectFunctionCall2(jsonb_eq, cvg_value_jsonb(value), json));
+	return DatumGetInt32(DirectFunctionCall2(jsonb_cmp, cvg_value_jsonb(value), json));
 }
 
-CVG_FUNCTION(crdt_eq_jsonb)
-{
-	PG_RETURN_BOOL(reads_as_jsonb(PG_GETARG_CVG_SLICE(0), PG_GETARG_DATUM(1)));
-}
+CVG_EQUALITY(crdt, jsonb, compare_jsonb);
 
-CVG_FUNCTION(crdt_ne_jsonb)
-{
-	PG_RETURN_BOOL(!reads_as_jsonb(PG_GETARG_CVG_SLICE(0), PG_GETARG_DATUM(1)));
-}
-
-CVG_FUNCTION(jsonb_eq_crdt)
-{
-	PG_RETURN_BOOL(reads_as_jsonb(PG_GETARG_CVG_SLICE(1), PG_GETARG_DATUM(0)));
-}
-
-CVG_FUNCTION(jsonb_ne_crdt)
-{
-	PG_RETURN_BOOL(!reads_as_jsonb(PG_GETARG_CVG_SLICE(1), PG_GETARG_DATUM(0)));
-}
-
-static bool
-reads_as_text(CvgSlice document, CvgSlice text)
+static int
+compare_document(CvgSlice document, Datum text, bool *isnull)
 {
 	CvgBuf		buf;
 
 	cvg_buf_init(&buf);
 	cvg_document_text(document, &buf);
-	return cvg_slice_eq(cvg_buf_slice(&buf), text);
+	return cvg_slice_cmp(cvg_buf_slice(&buf), cvg_datum_slice(text));
 }
 
-CVG_FUNCTION(document_eq_text)
-{
-	PG_RETURN_BOOL(reads_as_text(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
-}
+CVG_EQUALITY(document, text, compare_document);
 
-CVG_FUNCTION(document_ne_text)
+/* The text is read as an extremum.  An empty one compares as NULL. */
+static int
+compare_extremum(CvgSlice reg, Datum given, bool *isnull)
 {
-	PG_RETURN_BOOL(!reads_as_text(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
-}
-
-CVG_FUNCTION(text_eq_document)
-{
-	PG_RETURN_BOOL(reads_as_text(PG_GETARG_CVG_SLICE(1), PG_GETARG_CVG_SLICE(0)));
-}
-
-CVG_FUNCTION(text_ne_document)
-{
-	PG_RETURN_BOOL(!reads_as_text(PG_GETARG_CVG_SLICE(1), PG_GETARG_CVG_SLICE(0)));
-}
-
-/* Order of a register's value and a text that reads as one; false if it is empty. */
-static bool
-compare_text(CvgSlice reg, Datum other_text, int *order)
-{
-	const CvgCrdtOps *ops = cvg_crdt_ops(reg.data[1]);
-	char	   *str = TextDatumGetCString(other_text);
+	char	   *str = TextDatumGetCString(given);
 	CvgError	err;
 	CvgBuf		other;
 
 	cvg_buf_init(&other);
-	if (cvg_crdt_parse(ops, cvg_slice_cstring(str), &other, &err) != CVG_OK)
+	if (cvg_crdt_parse(cvg_crdt_ops(reg.data[1]), cvg_slice_cstring(str), &other, &err) != CVG_OK)
 		cvg_report_input_error(&err, cvg_crdt_type_name(reg), str, NULL);
-	*order = compare_readings(reg, cvg_buf_slice(&other));
-	return cvg_extremum_get(reg).kind != CVG_EXTREMUM_EMPTY &&
-		cvg_extremum_get(cvg_buf_slice(&other)).kind != CVG_EXTREMUM_EMPTY;
+	*isnull = is_empty_extremum(reg) || is_empty_extremum(cvg_buf_slice(&other));
+	return compare_readings(reg, cvg_buf_slice(&other));
 }
 
-#define COMPARE(name, op) \
-	CVG_FUNCTION(extremum_##name##_text) \
-	{ \
-		int			order; \
-		if (!compare_text(PG_GETARG_CVG_SLICE(0), PG_GETARG_DATUM(1), &order)) \
-			PG_RETURN_NULL(); \
-		PG_RETURN_BOOL(order op 0); \
-	} \
-	CVG_FUNCTION(text_##name##_extremum) \
-	{ \
-		int			order; \
-		if (!compare_text(PG_GETARG_CVG_SLICE(1), PG_GETARG_DATUM(0), &order)) \
-			PG_RETURN_NULL(); \
-		PG_RETURN_BOOL(0 op order); \
-	} \
-	extern int	cvg_extremum_##name##_text_needs_semicolon
-
-COMPARE(lt, <);
-COMPARE(le, <=);
-COMPARE(gt, >);
-COMPARE(ge, >=);
+CVG_ORDERING(extremum, text, compare_extremum);
 
 /* --- one order of all values ---------------------------------------------------- */
 
@@ -284,27 +231,4 @@ sort_args(FunctionCallInfo fcinfo)
 						 cvg_slice(b.data + CVG_CRDT_HEADER, b.len - CVG_CRDT_HEADER));
 }
 
-CVG_FUNCTION(crdt_sort_cmp)
-{
-	PG_RETURN_INT32(sort_args(fcinfo));
-}
-
-CVG_FUNCTION(crdt_sort_lt)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) < 0);
-}
-
-CVG_FUNCTION(crdt_sort_le)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) <= 0);
-}
-
-CVG_FUNCTION(crdt_sort_gt)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) > 0);
-}
-
-CVG_FUNCTION(crdt_sort_ge)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) >= 0);
-}
+CVG_SORT_FUNCTIONS(crdt, sort_args);

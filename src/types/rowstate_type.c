@@ -206,34 +206,11 @@ CVG_FUNCTION(row_state_hash_extended)
 	return cvg_hash_extended_arg(fcinfo);
 }
 
-/* Order of bytes: only that there is one matters, where rows are sorted as a whole. */
+/* By bytes.  Any order will do; one is needed where whole rows are sorted. */
 static int
 compare_args(FunctionCallInfo fcinfo)
 {
 	return cvg_slice_cmp(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1));
 }
 
-CVG_FUNCTION(row_state_sort_cmp)
-{
-	PG_RETURN_INT32(compare_args(fcinfo));
-}
-
-CVG_FUNCTION(row_state_sort_lt)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) < 0);
-}
-
-CVG_FUNCTION(row_state_sort_le)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) <= 0);
-}
-
-CVG_FUNCTION(row_state_sort_gt)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) > 0);
-}
-
-CVG_FUNCTION(row_state_sort_ge)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) >= 0);
-}
+CVG_SORT_FUNCTIONS(row_state, compare_args);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * types.c
- *	  Glue shared by the SQL types.
+ *	  What all SQL types share, and type converge.relation.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,8 +10,8 @@
 #include "common/hashfn.h"
 #include "libpq/pqformat.h"
 #include "mb/pg_wchar.h"
+#include "utils/builtins.h"
 
-#include "core/base/vclock.h"
 #include "errors.h"
 #include "types/types.h"
 
@@ -86,21 +86,6 @@ cvg_recv_slice(StringInfo message)
 	return cvg_slice(pq_getmsgbytes(message, len), len);
 }
 
-/*
- * Core takes any high byte in a replica id, since states travel between
- * databases of different encodings.  What a user sends must be text here.
- */
-void
-cvg_verify_clock_encoding(CvgSlice clock)
-{
-	CvgClockIter it;
-	CvgClockEntry e;
-
-	cvg_vclock_iter(&it, clock);
-	while (cvg_vclock_next(&it, &e))
-		(void) pg_verifymbstr((const char *) e.id.data, (int) e.id.len, false);
-}
-
 Datum
 cvg_hash_arg(FunctionCallInfo fcinfo)
 {
@@ -122,4 +107,26 @@ cvg_hash_extended_arg(FunctionCallInfo fcinfo)
 
 	PG_FREE_IF_COPY(v, 0);
 	return hash;
+}
+
+/*
+ * converge.relation is the OID of a table, written as its name, so that a dump
+ * of our catalog finds the tables of another database.  Unlike with regclass,
+ * an unknown name is 0 and no error: a table that was left out of a dump must
+ * not keep the rows of all others from being restored.  A number, which is how
+ * a dropped table was written, is 0 as well.
+ */
+CVG_FUNCTION(relation_in)
+{
+	const char *name = PG_GETARG_CSTRING(0);
+	LOCAL_FCINFO(call, 1);
+	Datum		oid;
+
+	if (strspn(name, "-0123456789") == strlen(name))
+		PG_RETURN_OID(InvalidOid);
+	InitFunctionCallInfoData(*call, NULL, 1, InvalidOid, NULL, NULL);
+	call->args[0].value = PointerGetDatum(cstring_to_text(name));
+	call->args[0].isnull = false;
+	oid = to_regclass(call);
+	PG_RETURN_OID(call->isnull ? InvalidOid : DatumGetObjectId(oid));
 }

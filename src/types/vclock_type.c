@@ -14,6 +14,7 @@
  */
 #include "compat.h"
 
+#include "mb/pg_wchar.h"
 #include "utils/builtins.h"
 #include "utils/jsonb.h"
 #include "utils/numeric.h"
@@ -50,6 +51,21 @@ CVG_FUNCTION(vclock_out)
 }
 
 /*
+ * Core takes any high byte in a replica id, since states travel between
+ * databases of different encodings.  What a user sends must be text here.
+ */
+static void
+verify_encoding(CvgSlice clock)
+{
+	CvgClockIter it;
+	CvgClockEntry e;
+
+	cvg_vclock_iter(&it, clock);
+	while (cvg_vclock_next(&it, &e))
+		(void) pg_verifymbstr((const char *) e.id.data, (int) e.id.len, false);
+}
+
+/*
  * The binary form is the core's bytes.  Core reads no bytes at all as the
  * empty clock but never writes it so: here it would be a second form.
  */
@@ -64,7 +80,7 @@ CVG_FUNCTION(vclock_recv)
 		(void) cvg_vclock_validate(bytes, &err);
 	if (err.status != CVG_OK)
 		cvg_report_input_error(&err, TYPE_NAME, NULL, NULL);
-	cvg_verify_clock_encoding(bytes);
+	verify_encoding(bytes);
 	PG_RETURN_DATUM(cvg_varlena_copy(bytes));
 }
 
@@ -248,30 +264,7 @@ sort_args(FunctionCallInfo fcinfo)
 	return cmp;
 }
 
-CVG_FUNCTION(vclock_sort_cmp)
-{
-	PG_RETURN_INT32(sort_args(fcinfo));
-}
-
-CVG_FUNCTION(vclock_sort_lt)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) < 0);
-}
-
-CVG_FUNCTION(vclock_sort_le)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) <= 0);
-}
-
-CVG_FUNCTION(vclock_sort_ge)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) >= 0);
-}
-
-CVG_FUNCTION(vclock_sort_gt)
-{
-	PG_RETURN_BOOL(sort_args(fcinfo) > 0);
-}
+CVG_SORT_FUNCTIONS(vclock, sort_args);
 
 CVG_FUNCTION(vclock_hash)
 {

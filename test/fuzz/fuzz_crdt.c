@@ -5,10 +5,8 @@
  */
 #include "fuzz.h"
 #include "core/crdt/document.h"
-#include "core/crdt/lwwreg.h"
-#include "core/crdt/mvreg.h"
+#include "core/crdt/register.h"
 #include "core/crdt/ormap.h"
-#include "core/crdt/plain.h"
 
 static CvgSlice
 merged(CvgSlice a, CvgSlice b)

@@ -17,7 +17,6 @@
 #include "gen.h"
 #include <math.h>
 #include "core/crdt/crdt.h"
-#include "core/crdt/plain.h"
 
 #define MAX_OPS		512
 #define MAX_STATES	8

@@ -400,5 +400,4 @@ gen_entry_header(void)
 	return h;
 }
 
-
 #endif

@@ -6,7 +6,6 @@
 #include "recode.h"
 #include "core/crdt/cart.h"
 #include "core/crdt/counter.h"
-#include "core/crdt/plain.h"
 
 enum
 {

@@ -12,6 +12,22 @@
 #include "core/base/diff.h"
 #include "core/crdt/document_open.h"
 
+/* One deletion from a value that is not open. */
+static CvgStatus
+delete_chars(CvgSlice document, int64 position, int64 len, CvgBuf *out)
+{
+	CvgOpenDoc	o;
+	CvgDocVersion v;
+	CvgStatus	status;
+
+	cvg_doc_open(&o, document, &v);
+	status = cvg_doc_delete(&o, &v, position, len);
+	if (status == CVG_OK)
+		status = cvg_doc_save(&o, &v, out);
+	cvg_doc_close(&o);
+	return status;
+}
+
 /* Operation and offset; op -1 is the start. */
 typedef struct Id
 {
@@ -474,7 +490,7 @@ apply(CvgSlice value, Op *op, CvgBuf *out)
 			pos = small ? (n - 1) / 2 : unit_below(n);
 			n = small ? 1 : 1 + unit_below(n > 40 ? n - pos : Min(n - pos, 4));
 			model_delete(&op->seen, &m, index, pos, n);
-			status = cvg_document_delete(value, pos, n, out);
+			status = delete_chars(value, pos, n, out);
 			break;
 		default:
 			status = apply_edit(value, op, &m, index, &t, out);
@@ -567,7 +583,7 @@ del(CvgSlice d, int64 pos, int64 len)
 	CvgBuf		buf;
 
 	cvg_buf_init(&buf);
-	CHECK(cvg_document_delete(d, pos, len, &buf) == CVG_OK);
+	CHECK(delete_chars(d, pos, len, &buf) == CVG_OK);
 	return gen_take(&buf);
 }
 
@@ -874,9 +890,9 @@ test_refused(void)
 	CHECK(cvg_document_insert(d, dot, 4, x, &buf) == CVG_E_OVERFLOW);
 	CHECK(cvg_document_insert(d, old, 0, x, &buf) == CVG_E_FORBIDDEN);
 	CHECK(cvg_document_insert(d, nobody, 0, x, &buf) == CVG_E_BAD_ID);
-	CHECK(cvg_document_delete(d, 4, 1, &buf) == CVG_E_OVERFLOW);
-	CHECK(cvg_document_delete(d, -1, 1, &buf) == CVG_E_OVERFLOW);
-	CHECK(cvg_document_delete(d, 0, -1, &buf) == CVG_E_OVERFLOW);
+	CHECK(delete_chars(d, 4, 1, &buf) == CVG_E_OVERFLOW);
+	CHECK(delete_chars(d, -1, 1, &buf) == CVG_E_OVERFLOW);
+	CHECK(delete_chars(d, 0, -1, &buf) == CVG_E_OVERFLOW);
 	CHECK(cvg_document_insert(d, dot, 0, cvg_slice("\0", 1), &buf) == CVG_E_SYNTAX);
 	for (i = 0; i < lengthof(bad); i++)
 	{

@@ -4,7 +4,7 @@
  */
 #include "crdt.h"
 #include "recode.h"
-#include "core/crdt/flag.h"
+#include "core/crdt/register.h"
 
 enum
 {

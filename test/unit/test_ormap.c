@@ -9,14 +9,11 @@
 #include "core/crdt/counter.h"
 #include "core/crdt/document.h"
 #include "core/crdt/extremum.h"
-#include "core/crdt/flag.h"
+#include "core/crdt/register.h"
 #include "core/base/json.h"
 #include "core/crdt/bcounter.h"
-#include "core/crdt/lwwreg.h"
-#include "core/crdt/mvreg.h"
 #include "core/crdt/ormap.h"
-#include "core/crdt/plain.h"
-#include "core/crdt/sets.h"
+#include "core/crdt/set.h"
 
 /*
  * Operations.  Op.arg is the path: keys with a '/' between them.  Op.n is the
@@ -62,7 +59,7 @@ change(CvgSlice value, CvgDot dot, void *arg, CvgBuf *out)
 		case COUNT:
 			return cvg_counter_add(value, dot.replica, dot.stamp, op->n, out);
 		case WRITE:
-			return cvg_lwwreg_set(value, dot, cvg_slice_cstring(text), out);
+			return cvg_register_set(value, dot, cvg_slice_cstring(text), out);
 		case SEE:
 			return cvg_extremum_see_number(value, cvg_slice_cstring(text), out);
 		default:

@@ -5,8 +5,7 @@
 #include "crdt.h"
 #include "recode.h"
 #include "core/crdt/extremum.h"
-#include "core/crdt/lwwreg.h"
-#include "core/crdt/mvreg.h"
+#include "core/crdt/register.h"
 
 /* JSON texts with everything that could lead a scanner astray. */
 static const char *const payloads[] = {"1", "null", "\"\"", "\"a, b] }\"", "[]", "{}", "-1.5e10",
@@ -24,7 +23,7 @@ apply_mvreg(CvgSlice value, Op *op, CvgBuf *out)
 	op->arg = cvg_slice_cstring(payloads[unit_below(lengthof(payloads))]);
 	if (op->kind == CLEAR)
 		return gen_chance(30) ? cvg_crdt_reset(value, out) : CVG_E_FORBIDDEN;
-	return cvg_dotted_write(value, op->dot, op->arg, out);
+	return cvg_register_set(value, op->dot, op->arg, out);
 }
 
 /* Exactly the writes that nothing later has seen. */
@@ -51,14 +50,14 @@ is_mvreg(CvgSlice value, const World *w, const OpSet *ops)
 			return false;
 		n++;
 	}
-	return n == cvg_mvreg_count(value);
+	return n == cvg_register_count(value);
 }
 
 static CvgStatus
 apply_lwwreg(CvgSlice value, Op *op, CvgBuf *out)
 {
 	op->arg = cvg_slice_cstring(payloads[unit_below(lengthof(payloads))]);
-	return cvg_lwwreg_set(value, op->dot, op->arg, out);
+	return cvg_register_set(value, op->dot, op->arg, out);
 }
 
 static bool
@@ -77,7 +76,7 @@ is_lwwreg(CvgSlice value, const World *w, const OpSet *ops)
 										 last->dot.stamp, last->dot.replica) > 0))
 			last = op;
 	}
-	if (!cvg_lwwreg_get(value, &item))
+	if (!cvg_register_get(value, &item))
 		return last == NULL;
 	return last != NULL && cvg_dot_id_cmp(item.dot, last->dot) == 0 && same(item.payload, last->arg);
 }
@@ -271,7 +270,7 @@ write_value(const CvgCrdtOps *ops, CvgSlice r, const char *replica, CvgStamp sta
 	CvgBuf		buf;
 
 	cvg_buf_init(&buf);
-	CHECK((ops == &cvg_mvreg_ops ? cvg_dotted_write : cvg_lwwreg_set) (r, d, cvg_slice_cstring(text), &buf) == CVG_OK);
+	CHECK(cvg_register_set(r, d, cvg_slice_cstring(text), &buf) == CVG_OK);
 	return gen_take(&buf);
 }
 
@@ -289,10 +288,10 @@ test_siblings(void)
 	CvgSlice	m = crdt_merge(x, y);
 	CvgDotted	item;
 
-	CHECK(cvg_mvreg_count(m) == 2, "both, and not the one they replaced");
-	CHECK(cvg_mvreg_latest(m, &item) && item.dot.stamp == 3);
-	CHECK(cvg_mvreg_count(write_value(&cvg_mvreg_ops, m, "b", 4, "4")) == 1);
-	CHECK(cvg_mvreg_count(crdt_merge(write_value(&cvg_mvreg_ops, x, "a", 4, "4"), y)) == 2,
+	CHECK(cvg_register_count(m) == 2, "both, and not the one they replaced");
+	CHECK(cvg_register_get(m, &item) && item.dot.stamp == 3);
+	CHECK(cvg_register_count(write_value(&cvg_mvreg_ops, m, "b", 4, "4")) == 1);
+	CHECK(cvg_register_count(crdt_merge(write_value(&cvg_mvreg_ops, x, "a", 4, "4"), y)) == 2,
 		  "a write supersedes what it has seen and nothing else");
 	gen_reset();
 }

@@ -5,7 +5,7 @@
 #include "crdt.h"
 #include "recode.h"
 #include "core/crdt/dotset.h"
-#include "core/crdt/sets.h"
+#include "core/crdt/set.h"
 
 /* What a step of a test does; kinds of operations for the random worlds. */
 enum
@@ -457,9 +457,9 @@ test_sort(void)
 {
 	CvgSlice	e[] = {element(3), element(1), element(0), element(3), element(2), element(1)};
 
-	CHECK(cvg_elements_sort(e, lengthof(e)) == 4);
+	CHECK(cvg_slices_sort(e, lengthof(e)) == 4);
 	CHECK(same(e[0], element(0)) && same(e[1], element(1)) && same(e[2], element(2)) && same(e[3], element(3)));
-	CHECK(cvg_elements_sort(e, 0) == 0);
+	CHECK(cvg_slices_sort(e, 0) == 0);
 }
 
 static void
@@ -517,7 +517,7 @@ large_set(const CvgCrdtOps *ops, int n, int replicas)
 			elements[k++] = gen_copy(cvg_slice_cstring(name));
 		}
 		cvg_buf_init(&buf);
-		CHECK(cvg_set_update(set, dot, elements, cvg_elements_sort(elements, k), false, &buf) == CVG_OK);
+		CHECK(cvg_set_update(set, dot, elements, cvg_slices_sort(elements, k), false, &buf) == CVG_OK);
 		set = gen_take(&buf);
 		now += n;
 		free(elements);
@@ -740,7 +740,7 @@ test_plain_text(void)
 
 	for (i = 0; i < lengthof(texts) * 4; i++)
 	{
-		const CvgSetOps *ops = cvg_set_ops(types[i % 4].ops->tag);
+		const CvgCrdtOps *ops = types[i % 4].ops;
 		const char *text = texts[i / 4].text;
 		CvgDotSupply dots = {gen_next_dots, 0};
 		CvgError	err;
@@ -748,14 +748,14 @@ test_plain_text(void)
 		char		found[100] = "";
 
 		cvg_buf_init(&buf);
-		k = cvg_crdt_parse_plain(ops->crdt, gen_copy(cvg_slice_cstring(text)), &dots, &buf, &err);
-		CHECK((k == CVG_OK) == (texts[i / 4].contents != NULL), "%s: %s", ops->crdt->name, text);
+		k = cvg_crdt_parse_plain(ops, gen_copy(cvg_slice_cstring(text)), &dots, &buf, &err);
+		CHECK((k == CVG_OK) == (texts[i / 4].contents != NULL), "%s: %s", ops->name, text);
 		if (k == CVG_OK)
 		{
 			CvgSetIter	it = cvg_set_iter(cvg_buf_slice(&buf));
 			CvgSlice	e;
 
-			CHECK(cvg_crdt_validate(ops->crdt, cvg_buf_slice(&buf), NULL) == CVG_OK);
+			CHECK(cvg_crdt_validate(ops, cvg_buf_slice(&buf), NULL) == CVG_OK);
 			CHECK(cvg_crdt_is_plain(cvg_buf_slice(&buf)));
 			while (cvg_set_next(&it, &e))
 				sprintf(found + strlen(found), "%.*s|", (int) e.len, e.data);

@@ -1,11 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * backoff.h
- *	  When it is time to do something again.
+ *	  When it is time to try again.
  *
- * Attempts that fail are repeated after pauses that grow, with full jitter.  Times are of the wall clock,
- * in microseconds.  Where that is set back by an hour nothing may rest for an hour: a
- * moment that lies further ahead than can be is taken for one that has passed.
+ * Failed attempts are repeated after growing pauses, with jitter.  Times are
+ * wall clock times in microseconds.  Setting the clock back by an hour must
+ * not stall anything for an hour, so a deadline that is further away than it
+ * could ever have been set counts as passed.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * base.c
- *	  Texts of core status codes, the rule for replica ids, numbers for names.
+ *	  Status texts, the rule for replica ids, unit ids, and arrays.
  *
  *-------------------------------------------------------------------------
  */
@@ -114,4 +114,65 @@ cvg_grow(void *array, size_t n, size_t size)
 	if (n == 0)
 		return palloc(4 * size);
 	return n >= 4 && (n & (n - 1)) == 0 ? repalloc(array, 2 * n * size) : array;
+}
+
+static int
+slice_qsort_cmp(const void *a, const void *b)
+{
+	return cvg_slice_cmp(*(const CvgSlice *) a, *(const CvgSlice *) b);
+}
+
+int
+cvg_slices_sort(CvgSlice *slices, int n)
+{
+	int			kept = 0;
+
+	if (n > 1)
+		qsort(slices, n, sizeof(CvgSlice), slice_qsort_cmp);
+	for (int i = 0; i < n; i++)
+	{
+		if (kept == 0 || !cvg_slice_eq(slices[kept - 1], slices[i]))
+			slices[kept++] = slices[i];
+	}
+	return kept;
+}
+
+int
+cvg_slices_find(const CvgSlice *sorted, int n, CvgSlice slice)
+{
+	int			low = 0;
+
+	while (low < n)
+	{
+		int			mid = low + (n - low) / 2;
+
+		if (cvg_slice_cmp(sorted[mid], slice) < 0)
+			low = mid + 1;
+		else
+			n = mid;
+	}
+	return low;
+}
+
+void *
+cvg_array_alloc(size_t n, size_t width)
+{
+	return palloc_extended(width * (n + 1), MCXT_ALLOC_HUGE | MCXT_ALLOC_ZERO);
+}
+
+void *
+cvg_array_reserve(void *array, int used, int *max, uint64 more, size_t width)
+{
+	void	   *larger;
+
+	if (array != NULL && used + more <= *max)
+		return array;
+	*max = (int) Max(used + more, Max(2 * (uint64) *max, 16));
+	larger = palloc_extended(width * *max, MCXT_ALLOC_HUGE);
+	if (array != NULL)
+	{
+		memcpy(larger, array, width * used);
+		pfree(array);
+	}
+	return larger;
 }

@@ -1,16 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * base.h
- *	  What every core file stands on: the backend/frontend switch, status
- *	  codes, byte slices, limits.
+ *	  What every core file builds on: status codes, byte slices, dots, limits.
  *
- * Core is the part of pg_converge that a simulator, a fuzzer and a unit test
- * can run: it reads no clock, no GUC, no catalog, raises no error and knows
- * no Datum.  Time, randomness, node names and policy come in as arguments;
- * failures go out as a CvgStatus.  The same files are compiled twice: into
- * the extension, and with -DFRONTEND for the programs below test/.
- *
- * Memory: core allocates with palloc/pfree, which exist on both sides.
+ * Core is the part of pg_converge that runs without a server, in the
+ * simulator, the fuzzers and the unit tests.  It reads no clock, setting or
+ * catalog, raises no errors and knows nothing of Datums.  Time, randomness,
+ * node names and policy come in as arguments; failures go out as a CvgStatus.
+ * Its files are compiled twice: into the extension, and with -DFRONTEND for
+ * the programs in test/.  They allocate with palloc, which both sides have.
  *
  *-------------------------------------------------------------------------
  */
@@ -95,7 +93,7 @@ extern const char *cvg_order_name(CvgOrder order);
 /* True when the bytes may serve as a replica id (see base.c for the rule). */
 extern bool cvg_replica_id_valid(CvgSlice id);
 
-/* Stable, never 0: what the name of a column, or a path, is called in row states (XXH32 of the bytes). */
+/* The id of a column or path in row states: XXH32 of its name, but never 0. */
 extern uint32 cvg_unit_id(CvgSlice name);
 
 /* A palloc'ed copy of the bytes, with a NUL after them. */
@@ -106,6 +104,23 @@ extern CvgSlice cvg_slice_copy(CvgSlice s);
  * n = 0, allocate it.  Returns the array, which may have moved.
  */
 extern void *cvg_grow(void *array, size_t n, size_t size);
+
+/* Sort slices and drop duplicates; returns how many are left. */
+extern int	cvg_slices_sort(CvgSlice *slices, int n);
+
+/* Index of the first of n sorted slices that is not less than the given one. */
+extern int	cvg_slices_find(const CvgSlice *sorted, int n, CvgSlice slice);
+
+/* A zeroed array of n elements and a spare one.  These arrays may exceed 1 GB. */
+extern void *cvg_array_alloc(size_t n, size_t width);
+
+/* Make room for more elements in an array, which may be NULL at first. */
+extern void *cvg_array_reserve(void *array, int used, int *max, uint64 more, size_t width);
+
+/* Append an uninitialized element to such an array; yields a pointer to it. */
+#define CVG_PUSH(array, n, max) \
+	((n) < (max) ? &(array)[(n)++] : \
+	 ((array) = cvg_array_reserve((array), (n), &(max), 1, sizeof(*(array))), &(array)[(n)++]))
 
 static inline CvgSlice
 cvg_slice(const void *data, size_t len)

@@ -153,4 +153,19 @@ cvg_buf_slice(const CvgBuf *buf)
 	return cvg_slice(buf->data, buf->len);
 }
 
+/* Signed integers: 0, -1, 1, -2, ... as varints 0, 1, 2, 3, ... */
+static inline void
+cvg_put_signed(CvgBuf *out, int64 v)
+{
+	cvg_put_varint(out, ((uint64) v << 1) ^ (v < 0 ? ~UINT64CONST(0) : 0));
+}
+
+static inline int64
+cvg_get_signed(CvgReader *r)
+{
+	uint64		u = cvg_get_varint(r);
+
+	return (int64) ((u >> 1) ^ ((u & 1) ? ~UINT64CONST(0) : 0));
+}
+
 #endif							/* CVG_CORE_BASE_BUF_H */

@@ -3,12 +3,13 @@
  * diff.h
  *	  Shortest edit script between two texts.
  *
- * What is equal at the beginning and at the end is set aside; between, the
- * greedy algorithm of Myers 1986 finds the fewest insertions and deletions,
- * in time O(length * their number).  When they are more than
- * CVG_DIFF_MAX_DISTANCE, or finding them takes more than CVG_DIFF_MAX_STEPS,
- * all that was not set aside is replaced instead: of texts so different the
- * shortest script says little, and finding it would take seconds.
+ * The common prefix and suffix are set aside.  For the rest, the greedy
+ * algorithm of Myers 1986 finds the fewest insertions and deletions, in time
+ * O(length * their number).  If there are more than CVG_DIFF_MAX_DISTANCE, or
+ * finding them takes more than CVG_DIFF_MAX_STEPS, the rest is replaced as a
+ * whole: for texts so different, the shortest script would mean little and
+ * take seconds to find.
+
  *
  *-------------------------------------------------------------------------
  */

@@ -9,7 +9,7 @@
 #include "core/base/histogram.h"
 #include "port/pg_bitutils.h"
 
-/* Where a bucket begins and ends; nothing was shorter than the shortest, or longer than the longest. */
+/* The bounds of a bucket, narrowed to the shortest and longest duration seen. */
 static double
 lower_end(const CvgHistogram *h, int i)
 {

@@ -1,13 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * histogram.h
- *	  How long things take, in little room: counts by powers of two of
- *	  microseconds.
+ *	  Durations, counted in buckets by powers of two.
  *
- * Bucket i has what took 2^i microseconds and more, but less than twice that; the last
- * one has all that took longer.  A share of them, as the 99th percentile, is somewhere in a
- * bucket, and taken to be where it would be if they were spread evenly in it.
- * No locks, no allocation: the caller sees to the first, and all zero is empty.
+ * Bucket i counts durations of at least 2^i microseconds and less than twice
+ * that; the last bucket also counts everything longer.  A quantile is
+ * estimated as if durations were spread evenly within their bucket.  A zeroed
+ * histogram is empty.  Nothing is allocated, and locking is up to the caller.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,13 +26,13 @@ typedef struct CvgHistogram
 	int64		buckets[CVG_HISTOGRAM_BUCKETS];
 } CvgHistogram;
 
-/* Less than nothing counts as nothing. */
+/* A negative duration counts as 0. */
 extern void cvg_histogram_add(CvgHistogram *h, int64 us);
 
-/* All of "from" as well. */
+/* Add all durations of another histogram. */
 extern void cvg_histogram_join(CvgHistogram *h, const CvgHistogram *from);
 
-/* Microseconds in which this share of them, 0 to 1, was done; 0 if it is empty. */
+/* The duration that this share (0 to 1) did not exceed; 0 if the histogram is empty. */
 extern double cvg_histogram_quantile(const CvgHistogram *h, double share);
 
 /* The share that took longer than this; 0 if it is empty. */

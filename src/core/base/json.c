@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * json.c
- *	  The little of JSON that core needs: strings, and the parts of a text.
+ *	  The little JSON that core needs.
  *
  *-------------------------------------------------------------------------
  */
@@ -144,10 +144,7 @@ member_cmp(const void *a, const void *b)
 						 ((const CvgJsonMember *) b)->name);
 }
 
-/*
- * Names lie one after the other, from an offset on; only when all are there
- * does their buffer no longer move.
- */
+/* Point at the names, now that their buffer no longer moves, and sort by them. */
 static CvgStatus
 finish_members(CvgJsonMember *members, int n, const CvgBuf *names,
 			   size_t offset)
@@ -173,44 +170,27 @@ CvgStatus
 cvg_json_members(CvgSlice json, CvgBuf *names, CvgJsonMember **members, int *n)
 {
 	bool		object = cvg_json_kind(json) == CVG_JSON_OBJECT;
-	char		close = object ? '}' : ']';
-	int			size = 16;
 	size_t		first = names->len;
-	CvgJsonMember *list = palloc(sizeof(CvgJsonMember) * size);
+	int			max = 0;
 	CvgScanner	s;
 
-	*members = list;
+	*members = cvg_array_reserve(NULL, 0, &max, 0, sizeof(CvgJsonMember));
 	*n = 0;
 	cvg_scan_init(&s, json);
-	(void) cvg_scan_expect(&s, object ? '{' : '[');
-	if (!cvg_scan_char(&s, close))
+	cvg_scan_each(&s, object ? '{' : '[', object ? '}' : ']')
 	{
-		do
-		{
-			CvgJsonMember m = {{NULL, 0}, {NULL, 0}};
-			size_t		start = names->len;
+		CvgJsonMember *m = CVG_PUSH(*members, *n, max);
+		size_t		start = names->len;
 
-			if (object)
-			{
-				cvg_json_scan_string(&s, names);
-				(void) cvg_scan_expect(&s, ':');
-			}
-			m.name.len = names->len - start;
-			m.value = cvg_scan_json(&s);
-			if (*n == size)
-			{
-				size *= 2;
-				list = *members = repalloc(list, sizeof(CvgJsonMember) * size);
-			}
-			list[(*n)++] = m;
-		} while (cvg_scan_char(&s, ','));
-		(void) cvg_scan_expect(&s, close);
+		if (object)
+		{
+			cvg_json_scan_string(&s, names);
+			(void) cvg_scan_expect(&s, ':');
+		}
+		m->name = cvg_slice(NULL, names->len - start);
+		m->value = cvg_scan_json(&s);
 	}
-	if (cvg_scan_ok(&s) && !cvg_scan_at_end(&s))
-		(void) cvg_scan_fail(&s, CVG_E_SYNTAX, s.p);
-	if (cvg_scan_ok(&s) && object)
-		return finish_members(list, *n, names, first);
-	return s.status;
+	return cvg_scan_finish(&s) && object ? finish_members(*members, *n, names, first) : s.status;
 }
 
 bool

@@ -1,13 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * json.h
- *	  The little of JSON that core needs: strings, and the parts of a text.
+ *	  The little JSON that core needs: strings, integers, and the members of
+ *	  an object or array.
  *
- * Texts come from the server, as it writes a jsonb, or from the text form of
- * a value.  A string is any text here, in the encoding of the database; an
- * escape \uXXXX is read for ASCII only, which is all that the server and the
- * functions below write.  Numbers, words and what else is inside arrays are
- * not looked at.
+ * The texts come from the server's jsonb output, or from the text form of a
+ * value.  Strings are in the database encoding.  The escape \uXXXX is only
+ * read for ASCII, which is all that the server and this file write it for.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,10 +45,9 @@ typedef struct CvgJsonMember
 } CvgJsonMember;
 
 /*
- * Members of an object in byte order of their names, or elements of an
- * array as they stand.  One palloc, with the names in names, which the caller
- * has initialized and frees.  CVG_E_SYNTAX; CVG_E_DUPLICATE for a name that
- * is there twice.
+ * The members of an object, sorted by name, or the elements of an array.
+ * *members is palloc'ed; the names are appended to the caller's buffer.
+ * Fails with CVG_E_SYNTAX, or CVG_E_DUPLICATE if a name appears twice.
  */
 extern CvgStatus cvg_json_members(CvgSlice json, CvgBuf *names,
 								  CvgJsonMember **members, int *n);

@@ -44,18 +44,30 @@ is_digit(char c)
 	return c >= '0' && c <= '9';
 }
 
-void
+const char *
 cvg_scan_spaces(CvgScanner *s)
 {
 	while (s->p < s->end && is_space(*s->p))
 		s->p++;
+	return s->p;
 }
 
 bool
 cvg_scan_at_end(CvgScanner *s)
 {
-	cvg_scan_spaces(s);
-	return s->p >= s->end;
+	return cvg_scan_spaces(s) >= s->end;
+}
+
+bool
+cvg_scan_finish(CvgScanner *s)
+{
+	return cvg_scan_ok(s) && (cvg_scan_at_end(s) || cvg_scan_fail(s, CVG_E_SYNTAX, s->p));
+}
+
+bool
+cvg_scan_in_item(CvgScanner *s)
+{
+	return cvg_scan_ok(s) && !cvg_scan_at_end(s) && *s->p != ',' && *s->p != '}';
 }
 
 bool
@@ -97,68 +109,43 @@ cvg_scan_expect_word(CvgScanner *s, const char *word)
 CvgSlice
 cvg_scan_id(CvgScanner *s)
 {
-	CvgSlice	id = {NULL, 0};
-	const char *start;
+	const char *start = cvg_scan_spaces(s);
 
-	cvg_scan_spaces(s);
-	start = s->p;
 	while (s->p < s->end && cvg_replica_id_valid(cvg_slice(s->p, 1)))
 		s->p++;
-	if (s->p == start)
-	{
-		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
-		return id;
-	}
-	id = cvg_slice(start, s->p - start);
-	if (!cvg_replica_id_valid(id))
-		(void) cvg_scan_fail(s, CVG_E_BAD_ID, start);
-	return id;
+	if (s->p == start || s->p - start > CVG_MAX_REPLICA_ID)
+		(void) cvg_scan_fail(s, s->p == start ? CVG_E_SYNTAX : CVG_E_BAD_ID, start);
+	return cvg_slice(start, s->p - start);
 }
 
 int64
 cvg_scan_int64(CvgScanner *s)
 {
-	const char *start;
-	bool		negative;
+	const char *start = cvg_scan_spaces(s);
+	bool		negative = cvg_scan_char(s, '-');
+	bool		overflow = false;
 	int64		v = 0;
 
-	cvg_scan_spaces(s);
-	start = s->p;
-	negative = cvg_scan_char(s, '-');
 	if (!negative)
 		(void) cvg_scan_char(s, '+');
 	if (s->p >= s->end || !is_digit(*s->p))
-	{
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
-		return 0;
-	}
-	for (; s->p < s->end && is_digit(*s->p); s->p++)
-	{
-		/* downwards, since the smallest one has no opposite */
-		if (pg_mul_s64_overflow(v, 10, &v) ||
-			pg_sub_s64_overflow(v, *s->p - '0', &v))
-		{
-			(void) cvg_scan_fail(s, CVG_E_OVERFLOW, start);
-			return 0;
-		}
-	}
-	if (!negative && pg_sub_s64_overflow(0, v, &v))
-	{
-		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, start);
-		return 0;
-	}
-	return v;
+
+	/* count downwards, since the smallest number has no opposite */
+	for (; s->p < s->end && is_digit(*s->p) && !overflow; s->p++)
+		overflow = pg_mul_s64_overflow(v, 10, &v) || pg_sub_s64_overflow(v, *s->p - '0', &v);
+	if (!overflow && (negative || !pg_sub_s64_overflow(0, v, &v)))
+		return v;
+	(void) cvg_scan_fail(s, CVG_E_OVERFLOW, start);
+	return 0;
 }
 
 CvgStamp
 cvg_scan_stamp(CvgScanner *s)
 {
-	const char *start;
-	int64		v;
+	const char *start = cvg_scan_spaces(s);
+	int64		v = cvg_scan_int64(s);
 
-	cvg_scan_spaces(s);
-	start = s->p;
-	v = cvg_scan_int64(s);
 	if (v <= 0)
 		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, start);
 	return v;
@@ -175,10 +162,8 @@ cvg_scan_at_stamp(CvgScanner *s)
 CvgSlice
 cvg_scan_number(CvgScanner *s)
 {
-	const char *start;
+	const char *start = cvg_scan_spaces(s);
 
-	cvg_scan_spaces(s);
-	start = s->p;
 	(void) cvg_scan_char(s, '-');
 	while (s->p < s->end && is_digit(*s->p))
 		s->p++;
@@ -209,11 +194,9 @@ scan_json_string(CvgScanner *s)
 CvgSlice
 cvg_scan_json(CvgScanner *s)
 {
-	const char *start;
+	const char *start = cvg_scan_spaces(s);
 	int			depth = 0;
 
-	cvg_scan_spaces(s);
-	start = s->p;
 	while (s->p < s->end && s->status == CVG_OK)
 	{
 		char		c = *s->p;
@@ -242,7 +225,7 @@ cvg_scan_json(CvgScanner *s)
 	return cvg_slice(start, s->p - start);
 }
 
-/* Can it stand in a text without quotes? */
+/* May this character appear in a text without quotes? */
 static inline bool
 is_bare(char c)
 {
@@ -352,6 +335,13 @@ cvg_print_int128(CvgBuf *out, int128 value)
 	if (value < 0)
 		digits[--i] = '-';
 	cvg_put_bytes(out, digits + i, sizeof(digits) - i);
+}
+
+void
+cvg_print_comma(CvgBuf *out)
+{
+	if (out->data[out->len - 1] != '{' && out->data[out->len - 1] != '[')
+		cvg_print_string(out, ", ");
 }
 
 void

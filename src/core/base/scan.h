@@ -3,9 +3,9 @@
  * scan.h
  *	  Reading and writing the text forms of CRDT values.
  *
- * Like a CvgReader, a scanner keeps its first failure and the place of it,
- * and answers nothing useful afterwards, so that a parser checks once per
- * loop.  Spaces are allowed before every token.
+ * Like a CvgReader, a scanner remembers its first failure and where it was,
+ * and matches nothing afterwards, so a parser need only check once per loop.
+ * Spaces are allowed before every token.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,16 +32,28 @@ extern void cvg_scan_init(CvgScanner *s, CvgSlice text);
 /* Fail at a place in the text; always returns false. */
 extern bool cvg_scan_fail(CvgScanner *s, CvgStatus status, const char *at);
 
-extern void cvg_scan_spaces(CvgScanner *s);
+/* Skip spaces; returns the position behind them. */
+extern const char *cvg_scan_spaces(CvgScanner *s);
 extern bool cvg_scan_at_end(CvgScanner *s);
+
+/* Fail unless only spaces are left; returns whether all went well. */
+extern bool cvg_scan_finish(CvgScanner *s);
 
 /* Take this character, or this whole word, if it comes next. */
 extern bool cvg_scan_char(CvgScanner *s, char c);
 extern bool cvg_scan_word(CvgScanner *s, const char *word);
 
-/* The same, but its absence is a syntax error. */
+/* Take this character or word; it is a syntax error if it is not there. */
 extern bool cvg_scan_expect(CvgScanner *s, char c);
 extern bool cvg_scan_expect_word(CvgScanner *s, const char *word);
+
+/* Run the statement that follows for each item of a bracketed list with commas. */
+#define cvg_scan_each(s, open, close) \
+	for (bool more_items = cvg_scan_expect(s, open) && !cvg_scan_char(s, close); more_items; \
+		 more_items = cvg_scan_char(s, ',') || (cvg_scan_expect(s, close), false))
+
+/* Does the current item of a list in braces go on? */
+extern bool cvg_scan_in_item(CvgScanner *s);
 
 /* A bare replica id; points into the text. */
 extern CvgSlice cvg_scan_id(CvgScanner *s);
@@ -53,19 +65,18 @@ extern int64 cvg_scan_int64(CvgScanner *s);
 extern CvgStamp cvg_scan_stamp(CvgScanner *s);
 extern CvgStamp cvg_scan_at_stamp(CvgScanner *s);
 
-/* The digits and the minus of such a sum as they stand, perhaps none. */
+/* An optional minus sign and digits, of any length, perhaps none. */
 extern CvgSlice cvg_scan_number(CvgScanner *s);
 
 /*
- * One JSON value, by its brackets and quotes only: the caller's caller knows
- * whether it is valid.  No spaces around it.
+ * One JSON value, without the spaces around it.  Only brackets and quotes are
+ * looked at; the SQL layer checks the rest.
  */
 extern CvgSlice cvg_scan_json(CvgScanner *s);
 
 /*
- * Any text, with a backslash before a quote or a backslash in quotes, or bare
- * if it is made of nothing but letters, digits, what is beyond ASCII, and
- * signs that have no meaning in the forms of values.  Reading appends it.
+ * Any text.  It is quoted, with a backslash before quotes and backslashes, if
+ * it is empty or has spaces or punctuation that the text forms use.
  */
 extern void cvg_scan_text(CvgScanner *s, CvgBuf *out);
 extern void cvg_print_text(CvgBuf *out, CvgSlice text);
@@ -82,6 +93,9 @@ extern void cvg_print_int64(CvgBuf *out, int64 value);
 /* A sum that may be beyond int64, as merges of large counters can be. */
 extern void cvg_print_int128(CvgBuf *out, int128 value);
 extern void cvg_print_slice(CvgBuf *out, CvgSlice s);
+
+/* Begin an item of a list: a comma, unless the opening bracket came last. */
+extern void cvg_print_comma(CvgBuf *out);
 
 /* id@stamp */
 extern void cvg_print_dot(CvgBuf *out, CvgSlice id, CvgStamp stamp);

@@ -18,8 +18,8 @@
 
 #include "common/int.h"
 
-/* Longest text of an int64, and the longest varint. */
-#define MAX_INT64_DIGITS	19
+#include "core/base/scan.h"
+
 #define MAX_VARINT_BYTES	10
 
 /* Position in a clock: the entry there, and where its bytes are. */
@@ -555,130 +555,34 @@ cvg_vclock_from_entries(CvgClockEntry *entries, int n, CvgBuf *out)
 	return writer_finish(&w);
 }
 
-/* Text being read; p is at the first byte not read yet. */
-typedef struct Scanner
+/* A replica id, bare or in double quotes; the slice points into the text. */
+static CvgSlice
+scan_id(CvgScanner *s)
 {
-	const char *text;
-	const char *p;
-	CvgError   *err;
-} Scanner;
+	CvgSlice	id;
 
-static CvgStatus
-scan_fail(Scanner *s, CvgStatus status, const void *at)
-{
-	return cvg_fail(s->err, status, (const char *) at - s->text);
+	if (!cvg_scan_char(s, '"'))
+		return cvg_scan_id(s);
+	id = cvg_slice(s->p, strcspn(s->p, "\""));
+	s->p += id.len;
+	if (cvg_scan_expect(s, '"') && !cvg_replica_id_valid(id))
+		(void) cvg_scan_fail(s, CVG_E_BAD_ID, (const char *) id.data);
+	return id;
 }
 
-static void
-skip_spaces(Scanner *s)
+/* A decimal integer from 0 to 2^63-1, without a plus sign. */
+static int64
+scan_value(CvgScanner *s)
 {
-	while (*s->p == ' ' || (*s->p >= '\t' && *s->p <= '\r'))
-		s->p++;
-}
+	const char *start = cvg_scan_spaces(s);
+	int64		value;
 
-/* Skip spaces, then take this character if it is there. */
-static bool
-accept_char(Scanner *s, char c)
-{
-	skip_spaces(s);
-	if (*s->p != c)
-		return false;
-	s->p++;
-	return true;
-}
-
-/* Replica id, bare or in double quotes; the slice points into the text. */
-static CvgStatus
-scan_id(Scanner *s, CvgSlice *id)
-{
-	const char *start;
-
-	if (accept_char(s, '"'))
-	{
-		start = s->p;
-		while (*s->p != '"')
-		{
-			if (*s->p == '\0')
-				return scan_fail(s, CVG_E_SYNTAX, s->p);
-			s->p++;
-		}
-		*id = cvg_slice(start, s->p - start);
-		s->p++;
-	}
-	else
-	{
-		start = s->p;
-		while (cvg_replica_id_valid(cvg_slice(s->p, 1)))
-			s->p++;
-		if (s->p == start)
-			return scan_fail(s, CVG_E_SYNTAX, start);
-		*id = cvg_slice(start, s->p - start);
-	}
-	if (!cvg_replica_id_valid(*id))
-		return scan_fail(s, CVG_E_BAD_ID, start);
-	return CVG_OK;
-}
-
-/* Decimal integer, 0 .. 2^63-1. */
-static CvgStatus
-scan_value(Scanner *s, int64 *value)
-{
-	const char *start;
-	bool		negative;
-	int64		v = 0;
-
-	skip_spaces(s);
-	start = s->p;
-	negative = accept_char(s, '-');
-	if (*s->p < '0' || *s->p > '9')
-		return scan_fail(s, CVG_E_SYNTAX, s->p);
-	for (; *s->p >= '0' && *s->p <= '9'; s->p++)
-	{
-		if (pg_mul_s64_overflow(v, 10, &v) ||
-			pg_add_s64_overflow(v, *s->p - '0', &v))
-			return scan_fail(s, CVG_E_OVERFLOW, start);
-	}
-	if (negative && v != 0)
-		return scan_fail(s, CVG_E_OVERFLOW, start);
-	*value = v;
-	return CVG_OK;
-}
-
-/* Entries up to and with the closing brace, into a growing array. */
-static CvgStatus
-scan_entries(Scanner *s, CvgClockEntry **entries, int *n)
-{
-	int			size = 8;
-
-	*entries = palloc(size * sizeof(CvgClockEntry));
-	*n = 0;
-	if (accept_char(s, '}'))
-		return CVG_OK;
-	for (;;)
-	{
-		CvgClockEntry e;
-		CvgStatus	status = scan_id(s, &e.id);
-
-		if (status == CVG_OK && !accept_char(s, ':'))
-			status = scan_fail(s, CVG_E_SYNTAX, s->p);
-		if (status == CVG_OK)
-			status = scan_value(s, &e.value);
-		if (status != CVG_OK)
-			return status;
-		if (*n >= CVG_MAX_CLOCK)
-			return scan_fail(s, CVG_E_LIMIT, e.id.data);
-		if (*n >= size)
-		{
-			size *= 2;
-			*entries = repalloc(*entries, size * sizeof(CvgClockEntry));
-		}
-		(*entries)[(*n)++] = e;
-
-		if (accept_char(s, '}'))
-			return CVG_OK;
-		if (!accept_char(s, ','))
-			return scan_fail(s, CVG_E_SYNTAX, s->p);
-	}
+	if (*start == '+')
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
+	value = cvg_scan_int64(s);
+	if (value < 0)
+		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, start);
+	return value;
 }
 
 /* Where the second of two entries with the same id stands in the text. */
@@ -702,45 +606,28 @@ find_duplicate(const CvgClockEntry *sorted, int n)
 CvgStatus
 cvg_vclock_parse(const char *text, CvgBuf *out, CvgError *err)
 {
-	Scanner		s;
 	CvgClockEntry *entries = NULL;
 	int			n = 0;
-	CvgStatus	status;
+	int			max = 0;
+	CvgScanner	s;
 
-	s.text = s.p = text;
-	s.err = err;
-	if (!accept_char(&s, '{'))
-		return scan_fail(&s, CVG_E_SYNTAX, s.p);
-	status = scan_entries(&s, &entries, &n);
-	if (status == CVG_OK)
+	cvg_scan_init(&s, cvg_slice_cstring(text));
+	cvg_scan_each(&s, '{', '}')
 	{
-		skip_spaces(&s);
-		if (*s.p != '\0')
-			status = scan_fail(&s, CVG_E_SYNTAX, s.p);
+		CvgClockEntry *e = CVG_PUSH(entries, n, max);
+
+		e->id = scan_id(&s);
+		e->value = cvg_scan_expect(&s, ':') ? scan_value(&s) : 0;
+		if (n > CVG_MAX_CLOCK)
+			(void) cvg_scan_fail(&s, CVG_E_LIMIT, (const char *) e->id.data);
 	}
-	if (status == CVG_OK)
-	{
-		status = cvg_vclock_from_entries(entries, n, out);
-		if (status != CVG_OK)	/* all else was seen while scanning */
-			status = scan_fail(&s, status, find_duplicate(entries, n));
-	}
-	pfree(entries);
-	return status;
-}
 
-static void
-print_int64(CvgBuf *out, int64 value)
-{
-	char		digits[MAX_INT64_DIGITS];
-	int			i = MAX_INT64_DIGITS;
-	uint64		v = (uint64) value & PG_INT64_MAX;
-
-	do
-	{
-		digits[--i] = (char) ('0' + v % 10);
-		v /= 10;
-	} while (v > 0);
-	cvg_put_bytes(out, digits + i, MAX_INT64_DIGITS - i);
+	/* a duplicate is the only fault that scanning has not found */
+	if (cvg_scan_finish(&s) && cvg_vclock_from_entries(entries, n, out) != CVG_OK)
+		(void) cvg_scan_fail(&s, CVG_E_DUPLICATE, (const char *) find_duplicate(entries, n));
+	if (entries != NULL)
+		pfree(entries);
+	return cvg_scan_ok(&s) ? CVG_OK : cvg_fail(err, s.status, s.offset);
 }
 
 void
@@ -754,7 +641,7 @@ cvg_vclock_print(CvgSlice clock, CvgBuf *out)
 		cvg_put_u8(out, before);
 		cvg_put_bytes(out, c.entry.id.data, c.entry.id.len);
 		cvg_put_u8(out, ':');
-		print_int64(out, c.entry.value);
+		cvg_print_int64(out, c.entry.value & PG_INT64_MAX);
 		before = ',';
 	}
 	if (before == '{')

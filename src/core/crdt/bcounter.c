@@ -1,16 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * bcounter.c
- *	  Bounded counter: never below its bound although nobody is asked.
+ *	  Bounded counter: stays above its bound without coordination.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/bcounter.h"
 
+#include "common/int.h"
+
+#include "core/base/json.h"
 #include "core/crdt/counter.h"
 #include "core/crdt/parts.h"
-
-#include "common/int.h"
 
 /* A step between stamps leaves two bits of a varint for the kind. */
 #define MAX_STAMP	(PG_INT64_MAX >> 1)
@@ -22,35 +23,27 @@ typedef enum Kind
 	HANDED = 2
 } Kind;
 
-/* One recent update. */
-typedef struct Update
-{
-	CvgStamp	stamp;
-	Kind		kind;
-	int64		amount;
-	CvgSlice	to;				/* HANDED: to whom */
-} Update;
-
-/* One replica's part. */
-typedef struct Entry
-{
-	CvgPart		part;
-	CvgStamp	base;			/* 0: no totals */
-	int64		added;
-	int64		taken;
-	CvgReader	handed;			/* the totals handed on */
-	CvgSlice	totals;			/* bytes of all totals */
-	CvgReader	updates;
-	int			nupdates;
-} Entry;
-
-static const CvgPartOps part_ops;
-
 typedef struct Head
 {
 	bool		bounded;
 	int64		bound;
 } Head;
+
+/* Rights being added up, ascending by id. */
+typedef struct Ledger
+{
+	CvgRights  *rights;
+	int			n;
+	int			max;
+} Ledger;
+
+typedef struct Totals
+{
+	CvgStamp	base;			/* 0: there are none */
+	int64		added;
+	int64		taken;
+	CvgReader	handed;			/* read with next_handed() */
+} Totals;
 
 static Head
 get_head(CvgReader *r)
@@ -74,175 +67,8 @@ put_head(CvgBuf *out, Head h)
 		cvg_put_signed(out, h.bound);
 }
 
-static int64
-get_amount(CvgReader *r, bool may_be_zero)
-{
-	int64		n = cvg_get_stamp(r);
-
-	if (n == 0 && !may_be_zero)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	return n;
-}
-
-/* The next total handed on; false behind the last. */
-static bool
-next_handed(CvgReader *r, CvgSlice *to, int64 *amount)
-{
-	if (!cvg_reader_ok(r))
-		return false;
-	if (r->pos < r->len && r->data[r->pos] == 0)
-	{
-		r->pos++;
-		return false;
-	}
-	*to = cvg_get_replica_id(r);
-	*amount = get_amount(r, false);
-	return cvg_reader_ok(r);
-}
-
-/* The next update; u holds the one before, or the base's stamp. */
-static bool
-next_update(CvgReader *r, Update *u)
-{
-	uint64		code = cvg_get_varint(r);
-
-	if (code == 0 || !cvg_reader_ok(r))
-		return false;
-	u->kind = (Kind) (code & 3);
-	u->amount = get_amount(r, false);
-	u->to = u->kind == HANDED ? cvg_get_replica_id(r) : cvg_slice(NULL, 0);
-	if (code >> 2 == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	if (u->kind > HANDED)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	if (pg_add_s64_overflow(u->stamp, (int64) (code >> 2), &u->stamp) ||
-		u->stamp > MAX_STAMP)
-		cvg_reader_fail(r, CVG_E_OVERFLOW);
-	return cvg_reader_ok(r);
-}
-
-static void
-put_update(CvgBuf *out, CvgStamp *last, const Update *u)
-{
-	cvg_put_varint(out, (uint64) (u->stamp - *last) << 2 | u->kind);
-	cvg_put_varint(out, (uint64) u->amount);
-	if (u->kind == HANDED)
-		cvg_put_slice(out, u->to);
-	*last = u->stamp;
-}
-
-static inline Update
-before_updates(const Entry *e)
-{
-	Update		u = {e->base, ADDED, 0, {NULL, 0}};
-
-	return u;
-}
-
-/* Totals, with their order checked. */
-static void
-read_totals(CvgReader *r, Entry *e)
-{
-	size_t		start = r->pos;
-	CvgSlice	previous = {NULL, 0};
-	CvgSlice	to;
-	int64		amount;
-
-	e->base = cvg_get_stamp(r);
-	e->added = e->taken = 0;
-	e->handed = *r;
-	if (e->base > MAX_STAMP)
-		cvg_reader_fail(r, CVG_E_OVERFLOW);
-	if (e->base != 0)
-	{
-		e->added = get_amount(r, true);
-		e->taken = get_amount(r, true);
-		e->handed = *r;
-		while (next_handed(r, &to, &amount))
-		{
-			if (cvg_slice_cmp(previous, to) >= 0 || cvg_slice_eq(to, e->part.id))
-				cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-			previous = to;
-		}
-	}
-	e->totals = cvg_slice(r->data + start, r->pos - start);
-}
-
-/* The next entry, with everything in it checked; false at the end. */
-static bool
-next_part(CvgReader *r, CvgPart *part)
-{
-	Entry	   *e = (Entry *) part;
-	size_t		start = r->pos;
-	Update		u;
-
-	if (!cvg_reader_ok(r) || cvg_reader_at_end(r))
-		return false;
-	part->id = cvg_get_replica_id(r);
-	read_totals(r, e);
-	e->updates = *r;
-	e->nupdates = 0;
-	u = before_updates(e);
-	while (next_update(r, &u))
-	{
-		if (u.kind == HANDED && cvg_slice_eq(u.to, part->id))
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-		e->nupdates++;
-	}
-	part->latest = u.stamp;
-	if (e->base == 0 && e->nupdates == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	part->bytes = cvg_slice(r->data + start, r->pos - start);
-	return cvg_reader_ok(r);
-}
-
-static inline bool
-next_entry(CvgReader *r, Entry *e)
-{
-	return next_part(r, &e->part);
-}
-
-static void
-bcounter_check(CvgReader *r)
-{
-	Entry		e;
-
-	(void) get_head(r);
-	cvg_parts_check(&part_ops, r, &e.part);
-}
-
-static void
-bcounter_bottom(CvgBuf *out)
-{
-	Head		none = {false, 0};
-
-	put_head(out, none);
-}
-
-CvgStatus
-cvg_bcounter_new(int64 bound, CvgBuf *out)
-{
-	Head		h = {true, bound};
-
-	cvg_crdt_put_header(&cvg_bcounter_ops, out);
-	put_head(out, h);
-	return CVG_OK;
-}
-
-/* ----------------------------------------------------------------
- *		Reading
- * ----------------------------------------------------------------
- */
-
-/* Rights being added up, ascending by id. */
-typedef struct Ledger
-{
-	CvgRights  *rights;
-	int			n;
-	int			size;
-} Ledger;
-
-static void
+/* Add to what a replica holds; returns the sum. */
+static int128
 ledger_add(Ledger *l, CvgSlice replica, int128 amount)
 {
 	int			low = 0;
@@ -259,55 +85,390 @@ ledger_add(Ledger *l, CvgSlice replica, int128 amount)
 	}
 	if (low == l->n || !cvg_slice_eq(l->rights[low].replica, replica))
 	{
-		if (l->n == l->size)
-		{
-			l->size *= 2;
-			l->rights = repalloc(l->rights, l->size * sizeof(CvgRights));
-		}
-		memmove(&l->rights[low + 1], &l->rights[low],
-				(l->n - low) * sizeof(CvgRights));
-		l->rights[low].replica = replica;
-		l->rights[low].held = 0;
-		l->n++;
+		l->rights = cvg_array_reserve(l->rights, l->n, &l->max, 1, sizeof(CvgRights));
+		memmove(&l->rights[low + 1], &l->rights[low], (l->n++ - low) * sizeof(CvgRights));
+		l->rights[low] = (CvgRights) {replica, 0};
 	}
-	l->rights[low].held += amount;
+	return l->rights[low].held += amount;
+}
+
+static Ledger
+new_ledger(void)
+{
+	return (Ledger) {cvg_array_alloc(8, sizeof(CvgRights)), 0, 8};
+}
+
+/* --- one replica's part -------------------------------------------------- */
+
+static int64
+get_amount(CvgReader *r)
+{
+	int64		n = cvg_get_stamp(r);
+
+	if (n == 0)
+		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	return n;
+}
+
+static Totals
+get_totals(CvgReader r)
+{
+	Totals		t = {cvg_get_stamp(&r)};
+
+	if (t.base > MAX_STAMP)
+		cvg_reader_fail(&r, CVG_E_OVERFLOW);
+	if (t.base != 0)
+	{
+		t.added = cvg_get_stamp(&r);
+		t.taken = cvg_get_stamp(&r);
+	}
+	t.handed = r;
+	return t;
+}
+
+/* The next replica that was handed rights, and how many; false after the last. */
+static bool
+next_handed(Totals *t, CvgCount *u)
+{
+	CvgReader  *r = &t->handed;
+
+	if (t->base == 0 || !cvg_reader_ok(r))
+		return false;
+	if (r->pos < r->len && r->data[r->pos] == 0)
+	{
+		r->pos++;
+		return false;
+	}
+	u->kind = HANDED;
+	u->to = cvg_get_replica_id(r);
+	u->amount = get_amount(r);
+	return cvg_reader_ok(r);
 }
 
 static void
-ledger_add_entry(Ledger *l, Entry *e)
+read_totals(CvgReader *r, CvgPart *part)
 {
-	Update		u = before_updates(e);
-	int128		own = (int128) e->added - e->taken;
-	CvgSlice	to;
-	int64		amount;
+	Totals		t = get_totals(*r);
+	CvgSlice	previous = {NULL, 0};
+	CvgCount	u;
 
-	while (e->base != 0 && next_handed(&e->handed, &to, &amount))
+	for (; next_handed(&t, &u); previous = u.to)
 	{
-		ledger_add(l, to, amount);
-		own -= amount;
+		if (cvg_slice_cmp(previous, u.to) >= 0 || cvg_slice_eq(u.to, part->id))
+			cvg_reader_fail(&t.handed, CVG_E_NOT_CANONICAL);
 	}
-	while (next_update(&e->updates, &u))
+	*r = t.handed;
+	part->base = part->latest = t.base;
+}
+
+static CvgSlice
+totals_bytes(const CvgPart *part)
+{
+	return cvg_slice(part->totals.data + part->totals.pos, part->totals.len - part->totals.pos);
+}
+
+static bool
+has_later_totals(const CvgPart *a, const CvgPart *b)
+{
+	return a->base != b->base ? a->base > b->base : cvg_slice_cmp(totals_bytes(a), totals_bytes(b)) > 0;
+}
+
+static CvgStamp
+merge_totals(const CvgPart *a, const CvgPart *b, CvgBuf *out)
+{
+	const CvgPart *later = has_later_totals(a, b) ? a : b;
+
+	cvg_print_slice(out, totals_bytes(later));
+	return later->base;
+}
+
+static bool
+delta_totals(const CvgPart *old, const CvgPart *new, CvgStamp *base, CvgBuf *out)
+{
+	*base = has_later_totals(new, old) ? new->base : 0;
+	if (*base != 0)
+		cvg_print_slice(out, totals_bytes(new));
+	else
+		cvg_put_u8(out, 0);
+	return *base != 0;
+}
+
+static bool
+next_update(CvgRecent *it)
+{
+	CvgReader  *r = &it->r;
+	CvgCount   *u = &it->u;
+	uint64		code = cvg_get_varint(r);
+
+	if (code == 0)
+		return false;
+	u->kind = (int) (code & 3);
+	u->amount = get_amount(r);
+	u->to = u->kind == HANDED ? cvg_get_replica_id(r) : cvg_slice(NULL, 0);
+	if (code >> 2 == 0)
+		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	if (u->kind > HANDED)
+		cvg_reader_fail(r, CVG_E_MALFORMED);
+	if (pg_add_s64_overflow(u->stamp, (int64) (code >> 2), &u->stamp) || u->stamp > MAX_STAMP)
+		cvg_reader_fail(r, CVG_E_OVERFLOW);
+	if (cvg_slice_eq(u->to, it->id))
+		cvg_reader_fail(r, CVG_E_MALFORMED);
+	return cvg_reader_ok(r);
+}
+
+static void
+put_update(CvgStamp step, const CvgCount *u, CvgBuf *out)
+{
+	cvg_put_varint(out, (uint64) step << 2 | u->kind);
+	cvg_put_varint(out, (uint64) u->amount);
+	if (u->kind == HANDED)
+		cvg_put_slice(out, u->to);
+}
+
+/* Any order will do: only damaged values differ under the same stamp. */
+static CvgCount
+join_updates(const CvgCount *a, const CvgCount *b)
+{
+	if (a->kind != b->kind)
+		return a->kind > b->kind ? *a : *b;
+	if (a->amount != b->amount)
+		return a->amount > b->amount ? *a : *b;
+	return cvg_slice_cmp(a->to, b->to) >= 0 ? *a : *b;
+}
+
+static int128
+part_value(const CvgPart *part)
+{
+	Totals		t = get_totals(part->totals);
+	int128		value = (int128) t.added - t.taken;
+
+	for (CvgRecent it = part->recent; next_update(&it);)
+		value += it.u.kind == HANDED ? 0 : it.u.kind == ADDED ? it.u.amount : -it.u.amount;
+	return value;
+}
+
+/* Fold one update in; false, with nothing changed, if a total would overflow. */
+static bool
+fold_update(Totals *t, Ledger *handed, const CvgCount *u)
+{
+	int64	   *total = u->kind == TAKEN ? &t->taken : &t->added;
+
+	if (!cvg_fits_int64((u->kind == HANDED ? ledger_add(handed, u->to, 0) : *total) + u->amount))
+		return false;
+	if (u->kind == HANDED)
+		(void) ledger_add(handed, u->to, u->amount);
+	else
+		*total += u->amount;
+	t->base = u->stamp;
+	return true;
+}
+
+static void
+fold(CvgPart *part, CvgBuf *out)
+{
+	Totals		t = get_totals(part->totals);
+	Ledger		handed = new_ledger();
+	CvgRecent	it = part->recent;
+	CvgCount	u;
+
+	while (next_handed(&t, &u))
+		(void) ledger_add(&handed, u.to, u.amount);
+	for (int n = part->nrecent; n >= CVG_CRDT_RECENT && next_update(&it) && fold_update(&t, &handed, &it.u); n--)
+		part->recent = it;
+	cvg_put_varint(out, (uint64) t.base);
+	if (t.base != 0)
 	{
-		if (u.kind == HANDED)
-			ledger_add(l, u.to, u.amount);
-		own += u.kind == ADDED ? u.amount : -(int128) u.amount;
+		cvg_put_varint(out, (uint64) t.added);
+		cvg_put_varint(out, (uint64) t.taken);
+		for (int i = 0; i < handed.n; i++)
+		{
+			cvg_put_slice(out, handed.rights[i].replica);
+			cvg_put_varint(out, (uint64) handed.rights[i].held);
+		}
+		cvg_put_u8(out, 0);
 	}
-	ledger_add(l, e->part.id, own);
+	pfree(handed.rights);
+}
+
+/* Kind, receiver and amount of an update or a total. */
+static void
+print_amount(CvgBuf *out, CvgCount u)
+{
+	cvg_put_u8(out, ' ');
+	cvg_put_u8(out, "+->"[u.kind]);
+	if (u.kind == HANDED)
+	{
+		cvg_print_slice(out, u.to);
+		cvg_put_u8(out, ' ');
+	}
+	cvg_print_int64(out, u.amount);
+}
+
+static void
+print_part(const CvgPart *part, CvgBuf *out)
+{
+	Totals		t = get_totals(part->totals);
+	CvgCount	u;
+
+	if (t.base != 0)
+	{
+		cvg_print_string(out, " total");
+		print_amount(out, (CvgCount) {.kind = ADDED, .amount = t.added});
+		print_amount(out, (CvgCount) {.kind = TAKEN, .amount = t.taken});
+		while (next_handed(&t, &u))
+			print_amount(out, u);
+		cvg_print_string(out, " @");
+		cvg_print_int64(out, t.base);
+	}
+	for (CvgRecent it = part->recent; next_update(&it);)
+	{
+		print_amount(out, it.u);
+		cvg_put_u8(out, '@');
+		cvg_print_int64(out, it.u.stamp);
+	}
+}
+
+static void
+scan_amount(CvgScanner *s, CvgCount *u)
+{
+	u->kind = cvg_scan_char(s, '+') ? ADDED : (cvg_scan_char(s, '-') ? TAKEN : HANDED);
+	u->to = u->kind == HANDED && cvg_scan_expect(s, '>') ? cvg_scan_id(s) : cvg_slice(NULL, 0);
+	u->amount = cvg_scan_int64(s);
+	if (u->amount < 0)
+		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, s->p);
+}
+
+static CvgStamp
+scan_totals(CvgScanner *s, CvgBuf *out)
+{
+	int64		amounts[2] = {0, 0};
+	CvgBuf		handed;
+	CvgStamp	base;
+	CvgCount	u;
+
+	if (!cvg_scan_word(s, "total"))
+	{
+		cvg_put_u8(out, 0);
+		return 0;
+	}
+	cvg_buf_init(&handed);
+	while (cvg_scan_ok(s) && !cvg_scan_char(s, '@'))
+	{
+		scan_amount(s, &u);
+		if (u.kind != HANDED)
+			amounts[u.kind] = u.amount;
+		else
+		{
+			cvg_put_slice(&handed, u.to);
+			cvg_put_varint(&handed, (uint64) u.amount);
+		}
+	}
+	base = cvg_scan_stamp(s);
+	cvg_put_varint(out, (uint64) base);
+	cvg_put_varint(out, (uint64) amounts[ADDED]);
+	cvg_put_varint(out, (uint64) amounts[TAKEN]);
+	cvg_put_bytes(out, handed.data, handed.len);
+	cvg_put_u8(out, 0);
+	cvg_buf_free(&handed);
+	return base;
+}
+
+static void
+scan_update(CvgScanner *s, CvgCount *u)
+{
+	const char *at = s->p;
+
+	scan_amount(s, u);
+	u->stamp = cvg_scan_at_stamp(s);
+	if (u->stamp > MAX_STAMP)
+		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, at);
+}
+
+static const CvgPartOps parts = {
+	read_totals, merge_totals, delta_totals, fold, next_update, put_update,
+	join_updates, part_value, print_part, scan_totals, scan_update
+};
+
+/* --- reading ------------------------------------------------------------- */
+
+/* A reader at the first part. */
+static CvgReader
+parts_of(CvgSlice counter)
+{
+	CvgReader	r = cvg_crdt_body(counter);
+
+	(void) get_head(&r);
+	return r;
+}
+
+static void
+hand_over(Ledger *l, CvgSlice from, const CvgCount *u)
+{
+	(void) ledger_add(l, from, -u->amount);
+	(void) ledger_add(l, u->to, u->amount);
 }
 
 CvgRights *
 cvg_bcounter_rights(CvgSlice counter, int *n)
 {
-	CvgReader	r = cvg_crdt_body(counter);
-	Ledger		l = {NULL, 0, 8};
-	Entry		e;
+	CvgReader	r = parts_of(counter);
+	Ledger		l = new_ledger();
+	CvgPart		part;
+	CvgCount	u;
 
-	l.rights = palloc(l.size * sizeof(CvgRights));
-	(void) get_head(&r);
-	while (next_entry(&r, &e))
-		ledger_add_entry(&l, &e);
+	while (cvg_parts_next(&parts, &r, &part))
+	{
+		(void) ledger_add(&l, part.id, part_value(&part));
+		for (Totals t = get_totals(part.totals); next_handed(&t, &u);)
+			hand_over(&l, part.id, &u);
+		for (CvgRecent it = part.recent; next_update(&it);)
+		{
+			if (it.u.kind == HANDED)
+				hand_over(&l, part.id, &it.u);
+		}
+	}
 	*n = l.n;
 	return l.rights;
+}
+
+int128
+cvg_bcounter_held(CvgSlice counter, CvgSlice replica)
+{
+	int			n;
+	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
+	int128		held = 0;
+	int			i;
+
+	for (i = 0; i < n; i++)
+	{
+		if (cvg_slice_eq(rights[i].replica, replica))
+			held = rights[i].held;
+	}
+	pfree(rights);
+	return held;
+}
+
+int128
+cvg_bcounter_usable(CvgSlice counter, CvgSlice replica)
+{
+	int			n;
+	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
+	int128		owed = 0;
+	int128		usable = 0;
+	int			i;
+
+	for (i = 0; i < n; i++)
+		owed -= Min(rights[i].held, 0);
+	for (i = 0; i < n; i++)
+	{
+		int128		good = Min(owed, Max(rights[i].held, 0));
+
+		owed -= good;
+		if (cvg_slice_eq(rights[i].replica, replica))
+			usable = rights[i].held - good;
+	}
+	pfree(rights);
+	return usable;
 }
 
 int64
@@ -319,496 +480,220 @@ cvg_bcounter_bound(CvgSlice counter)
 }
 
 static int128
-body_value(CvgReader r)
+value_of(CvgSlice counter)
 {
-	int128		value = get_head(&r).bound;
-	Entry		e;
-
-	while (next_entry(&r, &e))
-	{
-		Update		u = before_updates(&e);
-
-		value += (int128) e.added - e.taken;
-		while (next_update(&e.updates, &u))
-		{
-			if (u.kind != HANDED)
-				value += u.kind == ADDED ? u.amount : -(int128) u.amount;
-		}
-	}
-	return value;
+	return cvg_bcounter_bound(counter) + cvg_parts_value(&parts, parts_of(counter));
 }
 
 CvgStatus
 cvg_bcounter_value(CvgSlice counter, int64 *value)
 {
-	int128		v = body_value(cvg_crdt_body(counter));
+	int128		v = value_of(counter);
 
 	*value = cvg_fits_int64(v) ? (int64) v : 0;
 	return cvg_fits_int64(v) ? CVG_OK : CVG_E_OVERFLOW;
 }
 
-static CvgStamp
-bcounter_latest(CvgReader r)
-{
-	Entry		e;
+/* --- updates ------------------------------------------------------------- */
 
-	(void) get_head(&r);
-	return cvg_parts_latest(&part_ops, r, &e.part);
+CvgStatus
+cvg_bcounter_new(int64 bound, CvgBuf *out)
+{
+	Head		h = {true, bound};
+
+	cvg_crdt_put_header(&cvg_bcounter_ops, out);
+	put_head(out, h);
+	return CVG_OK;
 }
 
-/* ----------------------------------------------------------------
- *		Updates
- * ----------------------------------------------------------------
- */
-
-/* Totals as they are while updates are folded into them. */
-typedef struct Totals
-{
-	CvgStamp	base;
-	int64		added;
-	int64		taken;
-	Ledger		handed;
-} Totals;
-
-static void
-put_totals(CvgBuf *out, const Totals *t)
-{
-	int			i;
-
-	cvg_put_varint(out, (uint64) t->base);
-	if (t->base == 0)
-		return;
-	cvg_put_varint(out, (uint64) t->added);
-	cvg_put_varint(out, (uint64) t->taken);
-	for (i = 0; i < t->handed.n; i++)
-	{
-		cvg_put_slice(out, t->handed.rights[i].replica);
-		cvg_put_varint(out, (uint64) t->handed.rights[i].held);
-	}
-	cvg_put_varint(out, 0);
-}
-
-/* Fold one update in; false, with nothing changed, if a total overflows. */
-static bool
-fold_update(Totals *t, const Update *u)
-{
-	int64		total = u->kind == TAKEN ? t->taken : t->added;
-	int			i;
-
-	if (u->kind != HANDED && pg_add_s64_overflow(total, u->amount, &total))
-		return false;
-	if (u->kind == ADDED)
-		t->added = total;
-	else if (u->kind == TAKEN)
-		t->taken = total;
-	else
-	{
-		ledger_add(&t->handed, u->to, u->amount);
-		for (i = 0; i < t->handed.n; i++)
-		{
-			if (!cvg_fits_int64(t->handed.rights[i].held))
-			{
-				ledger_add(&t->handed, u->to, -(int128) u->amount);
-				return false;
-			}
-		}
-	}
-	t->base = u->stamp;
-	return true;
-}
-
-/* An entry with one more update and the oldest folded; e may be new. */
-static void
-put_added(CvgPart *part, const void *added, CvgBuf *out)
-{
-	Entry	   *e = (Entry *) part;
-	Totals		t = {e->base, e->added, e->taken, {NULL, 0, 8}};
-	Update		u = before_updates(e);
-	int			excess = e->nupdates + 1 - CVG_CRDT_RECENT;
-	CvgReader	rest = e->updates;
-	CvgStamp	last;
-	CvgSlice	to;
-	int64		amount;
-	int			n = e->nupdates;
-
-	t.handed.rights = palloc(t.handed.size * sizeof(CvgRights));
-	while (e->base != 0 && next_handed(&e->handed, &to, &amount))
-		ledger_add(&t.handed, to, amount);
-	for (; excess > 0 && n > 0; excess--, n--)
-	{
-		CvgReader	before = rest;
-		Update		last_u = u;
-
-		if (next_update(&rest, &u) && fold_update(&t, &u))
-			continue;
-		rest = before;
-		u = last_u;
-		break;
-	}
-	cvg_put_slice(out, part->id);
-	put_totals(out, &t);
-	last = t.base;
-	while (n-- > 0 && next_update(&rest, &u))
-		put_update(out, &last, &u);
-	put_update(out, &last, added);
-	cvg_put_varint(out, 0);
-	pfree(t.handed.rights);
-}
-
+/* Append the counter with one more update.  The caller has checked the rights. */
 static CvgStatus
-append_update(CvgSlice counter, CvgSlice replica, const Update *added,
-			  CvgBuf *out)
+update(CvgSlice counter, CvgDot dot, Kind kind, int64 n, CvgSlice to, CvgBuf *out)
 {
 	CvgReader	r = cvg_crdt_body(counter);
 	size_t		start = out->len;
-	CvgDot		dot = {replica, added->stamp};
-	Entry		e;
+	CvgCount	u = {dot.stamp, kind, n, to};
 
-	if (added->stamp > MAX_STAMP)
+	if (!cvg_replica_id_valid(dot.replica))
+		return CVG_E_BAD_ID;
+	if (n <= 0)
+		return CVG_E_FORBIDDEN;
+	if (dot.stamp > MAX_STAMP)
 		return CVG_E_OVERFLOW;
 	cvg_crdt_put_header_of(counter, out);
 	put_head(out, get_head(&r));
-	return cvg_crdt_finish(cvg_parts_add(&part_ops, r, &e.part, dot, added, out), start, out);
+	return cvg_crdt_finish(cvg_parts_add(&parts, r, dot.replica, &u, out), start, out);
 }
 
 CvgStatus
 cvg_bcounter_add(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
 {
-	Update		u = {dot.stamp, ADDED, n, {NULL, 0}};
-
-	if (!cvg_replica_id_valid(dot.replica))
-		return CVG_E_BAD_ID;
-	if (n <= 0)
-		return CVG_E_FORBIDDEN;
-	if (!cvg_fits_int64(body_value(cvg_crdt_body(counter)) + n) ||
-		!cvg_fits_int64(cvg_bcounter_held(counter, dot.replica) + n))
+	if (n > 0 && (!cvg_fits_int64(value_of(counter) + n) ||
+				  !cvg_fits_int64(cvg_bcounter_held(counter, dot.replica) + n)))
 		return CVG_E_OVERFLOW;
-	return append_update(counter, dot.replica, &u, out);
+	return update(counter, dot, ADDED, n, cvg_slice(NULL, 0), out);
 }
 
 CvgStatus
 cvg_bcounter_take(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
 {
-	return cvg_bcounter_usable(counter, dot.replica) < n ? CVG_E_FORBIDDEN :
-		cvg_bcounter_write_off(counter, dot, n, out);
-}
-
-CvgStatus
-cvg_bcounter_write_off(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
-{
-	Update		u = {dot.stamp, TAKEN, n, {NULL, 0}};
-
-	if (!cvg_replica_id_valid(dot.replica))
-		return CVG_E_BAD_ID;
-	if (n <= 0)
+	if (cvg_bcounter_usable(counter, dot.replica) < n)
 		return CVG_E_FORBIDDEN;
-	return append_update(counter, dot.replica, &u, out);
+	return update(counter, dot, TAKEN, n, cvg_slice(NULL, 0), out);
 }
 
 CvgStatus
-cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n,
-					  CvgBuf *out)
+cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf *out)
 {
-	Update		u = {dot.stamp, HANDED, n, to};
-
 	if (!cvg_replica_id_valid(dot.replica) || !cvg_replica_id_valid(to))
 		return CVG_E_BAD_ID;
-	if (n <= 0 || cvg_slice_eq(dot.replica, to) ||
-		cvg_bcounter_usable(counter, dot.replica) < n)
+	if (cvg_slice_eq(dot.replica, to) || cvg_bcounter_usable(counter, dot.replica) < n)
 		return CVG_E_FORBIDDEN;
-	return append_update(counter, dot.replica, &u, out);
+	return update(counter, dot, HANDED, n, to, out);
 }
 
-/* ----------------------------------------------------------------
- *		Merge, delta
- * ----------------------------------------------------------------
- */
-
-static int
-totals_cmp(const Entry *a, const Entry *b)
+/* Change the value to that of new; the bound stays.  owing: even without the rights. */
+static CvgStatus
+change_value(CvgSlice old, CvgSlice new, bool owing, CvgDotSupply *dots, CvgBuf *out)
 {
-	if (a->base != b->base)
-		return a->base < b->base ? -1 : 1;
-	return cvg_slice_cmp(a->totals, b->totals);
+	int64		from;
+	int64		to;
+	int64		n;
+
+	if (cvg_bcounter_value(old, &from) != CVG_OK ||
+		cvg_bcounter_value(new, &to) != CVG_OK ||
+		pg_sub_s64_overflow(to, from, &n) || n == PG_INT64_MIN)
+		return CVG_E_OVERFLOW;
+	if (n == 0)
+		return cvg_crdt_put_unchanged(old, out);
+	if (n > 0)
+		return cvg_bcounter_add(old, cvg_next_dot(dots), n, out);
+	return owing ? update(old, cvg_next_dot(dots), TAKEN, -n, cvg_slice(NULL, 0), out) :
+		cvg_bcounter_take(old, cvg_next_dot(dots), -n, out);
 }
 
-/* Any order will do: only damaged values differ under the same stamp. */
-static int
-update_cmp(const Update *a, const Update *b)
+CvgStatus
+cvg_bcounter_begin_anew(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
-	if (a->kind != b->kind)
-		return a->kind < b->kind ? -1 : 1;
-	if (a->amount != b->amount)
-		return a->amount < b->amount ? -1 : 1;
-	return cvg_slice_cmp(a->to, b->to);
+	return change_value(old, new, true, dots, out);
 }
 
-/* Two entries of one replica. */
+/* --- the functions of CvgCrdtOps ----------------------------------------- */
+
 static void
-merge_entry(CvgPart *pa, CvgPart *pb, CvgBuf *out)
+bcounter_check(CvgReader *r)
 {
-	Entry	   *a = (Entry *) pa;
-	Entry	   *b = (Entry *) pb;
-	Entry	   *base = totals_cmp(a, b) >= 0 ? a : b;
-	CvgStamp	last = base->base;
-	Update		ua = before_updates(a);
-	Update		ub = before_updates(b);
-	bool		has_a = next_update(&a->updates, &ua);
-	bool		has_b = next_update(&b->updates, &ub);
+	(void) get_head(r);
+	cvg_parts_check(&parts, r);
+}
 
-	cvg_put_slice(out, pa->id);
-	cvg_print_slice(out, base->totals);
-	while (has_a || has_b)
-	{
-		bool		take_a = has_a && (!has_b || ua.stamp <= ub.stamp);
-		bool		take_b = has_b && (!has_a || ub.stamp <= ua.stamp);
-		Update		u = take_a && (!take_b || update_cmp(&ua, &ub) >= 0) ? ua : ub;
-
-		if (u.stamp > base->base)
-			put_update(out, &last, &u);
-		if (take_a)
-			has_a = next_update(&a->updates, &ua);
-		if (take_b)
-			has_b = next_update(&b->updates, &ub);
-	}
-	cvg_put_varint(out, 0);
+static CvgStamp
+bcounter_latest(CvgReader r)
+{
+	(void) get_head(&r);
+	return cvg_parts_latest(&parts, r);
 }
 
 static void
-bcounter_merge(CvgReader ra, CvgReader rb, CvgBuf *out)
+bcounter_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
-	Head		ha = get_head(&ra);
-	Head		hb = get_head(&rb);
-	Entry		a;
-	Entry		b;
+	Head		ha = get_head(&a);
+	Head		hb = get_head(&b);
 
 	put_head(out, !hb.bounded || (ha.bounded && ha.bound >= hb.bound) ? ha : hb);
-	cvg_parts_merge(&part_ops, ra, rb, &a.part, &b.part, out);
-}
-
-/* What entry "new" has beyond "old"; appends nothing if that is nothing. */
-static void
-delta_entry(CvgPart *old_part, CvgPart *new_part, CvgBuf *out)
-{
-	Entry	   *old = (Entry *) old_part;
-	Entry	   *new = (Entry *) new_part;
-	size_t		start = out->len;
-	bool		folded = totals_cmp(new, old) > 0;
-	CvgStamp	last = folded ? new->base : 0;
-	Update		uo = before_updates(old);
-	Update		un = before_updates(new);
-	bool		has_old = next_update(&old->updates, &uo);
-	bool		any = folded;
-
-	cvg_put_slice(out, new_part->id);
-	if (folded)
-		cvg_print_slice(out, new->totals);
-	else
-		cvg_put_varint(out, 0);
-	while (next_update(&new->updates, &un))
-	{
-		while (has_old && uo.stamp < un.stamp)
-			has_old = next_update(&old->updates, &uo);
-		if (un.stamp <= old->base || (has_old && uo.stamp == un.stamp &&
-									  update_cmp(&uo, &un) >= 0))
-			continue;
-		put_update(out, &last, &un);
-		any = true;
-	}
-	cvg_put_varint(out, 0);
-	if (!any)
-		out->len = start;
+	cvg_parts_merge(&parts, a, b, out);
 }
 
 static void
-bcounter_delta(CvgReader ro, CvgReader rn, CvgBuf *out)
+bcounter_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
-	Head		ho = get_head(&ro);
-	Head		hn = get_head(&rn);
+	Head		ho = get_head(&old);
+	Head		hn = get_head(&new);
 	Head		none = {false, 0};
-	Entry		old;
-	Entry		new;
 
 	put_head(out, ho.bounded && hn.bound <= ho.bound ? none : hn);
-	cvg_parts_delta(&part_ops, ro, rn, &old.part, &new.part, out);
-}
-
-/* ----------------------------------------------------------------
- *		Text
- * ----------------------------------------------------------------
- */
-
-static void
-print_update(CvgBuf *out, Kind kind, CvgSlice to, int64 amount)
-{
-	cvg_put_u8(out, ' ');
-	cvg_put_u8(out, "+->"[kind]);
-	if (kind == HANDED)
-	{
-		cvg_print_slice(out, to);
-		cvg_put_u8(out, ' ');
-	}
-	cvg_print_int64(out, amount);
-}
-
-static void
-print_totals(CvgBuf *out, Entry *e)
-{
-	CvgSlice	none = {NULL, 0};
-	CvgSlice	to;
-	int64		amount;
-
-	if (e->base == 0)
-		return;
-	cvg_print_string(out, " total");
-	print_update(out, ADDED, none, e->added);
-	print_update(out, TAKEN, none, e->taken);
-	while (next_handed(&e->handed, &to, &amount))
-		print_update(out, HANDED, to, amount);
-	cvg_print_string(out, " @");
-	cvg_print_int64(out, e->base);
+	cvg_parts_delta(&parts, old, new, out);
 }
 
 static void
 bcounter_print(CvgReader r, CvgBuf *out)
 {
-	const char *separator = "";
-	Head		h;
-	Entry		e;
+	Head		h = get_head(&r);
 
-	cvg_print_int128(out, body_value(r));
-	h = get_head(&r);
+	cvg_print_int128(out, h.bound + cvg_parts_value(&parts, r));
 	if (h.bounded)
 	{
 		cvg_print_string(out, " >= ");
 		cvg_print_int64(out, h.bound);
 	}
-	cvg_print_string(out, " {");
-	while (next_entry(&r, &e))
-	{
-		Update		u = before_updates(&e);
-
-		cvg_print_string(out, separator);
-		cvg_print_slice(out, e.part.id);
-		print_totals(out, &e);
-		while (next_update(&e.updates, &u))
-		{
-			print_update(out, u.kind, u.to, u.amount);
-			cvg_put_u8(out, '@');
-			cvg_print_int64(out, u.stamp);
-		}
-		separator = ", ";
-	}
-	cvg_put_u8(out, '}');
-}
-
-/* Kind, replica and amount of an update or a total. */
-static void
-scan_update(CvgScanner *s, Update *u)
-{
-	u->to = cvg_slice(NULL, 0);
-	u->kind = cvg_scan_char(s, '+') ? ADDED :
-		(cvg_scan_char(s, '-') ? TAKEN : HANDED);
-	if (u->kind == HANDED && cvg_scan_expect(s, '>'))
-		u->to = cvg_scan_id(s);
-	u->amount = cvg_scan_int64(s);
-	if (u->amount < 0)
-		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, s->p);
+	cvg_parts_print(&parts, r, out);
 }
 
 static void
-scan_totals(CvgScanner *s, CvgBuf *out, CvgStamp *base)
+bcounter_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	CvgBuf		handed;
-	int64		amounts[2] = {0, 0};
-	Update		u;
+	CvgSlice	number = cvg_scan_number(s);
+	Head		h = {cvg_scan_char(s, '>'), 0};
 
-	*base = 0;
-	if (!cvg_scan_word(s, "total"))
-	{
-		cvg_put_varint(out, 0);
-		return;
-	}
-	cvg_buf_init(&handed);
-	while (cvg_scan_ok(s) && !cvg_scan_char(s, '@'))
-	{
-		scan_update(s, &u);
-		if (u.kind != HANDED)
-			amounts[u.kind] = u.amount;
-		else if (cvg_scan_ok(s))
-		{
-			cvg_put_slice(&handed, u.to);
-			cvg_put_varint(&handed, (uint64) u.amount);
-		}
-	}
-	if (cvg_scan_ok(s))
-		*base = cvg_scan_stamp(s);
-	cvg_put_varint(out, (uint64) *base);
-	cvg_put_varint(out, (uint64) amounts[ADDED]);
-	cvg_put_varint(out, (uint64) amounts[TAKEN]);
-	cvg_put_bytes(out, handed.data, handed.len);
-	cvg_put_varint(out, 0);
-	cvg_buf_free(&handed);
-}
-
-static void
-scan_entry(CvgScanner *s, CvgBuf *out)
-{
-	CvgStamp	last;
-	Update		u;
-
-	cvg_put_slice(out, cvg_scan_id(s));
-	scan_totals(s, out, &last);
-	while (cvg_scan_ok(s) && !cvg_scan_at_end(s) && *s->p != ',' && *s->p != '}')
-	{
-		const char *at = s->p;
-
-		scan_update(s, &u);
-		u.stamp = cvg_scan_at_stamp(s);
-		if (cvg_scan_ok(s) && u.stamp <= last)
-			(void) cvg_scan_fail(s, CVG_E_NOT_CANONICAL, at);
-		if (cvg_scan_ok(s) && u.stamp > MAX_STAMP)
-			(void) cvg_scan_fail(s, CVG_E_OVERFLOW, at);
-		if (cvg_scan_ok(s))
-			put_update(out, &last, &u);
-	}
-	cvg_put_varint(out, 0);
-}
-
-/* The value in front is what the rest adds up to, or the text is refused. */
-static void
-bcounter_parse(CvgScanner *s, CvgBuf *out)
-{
-	const char *at = (cvg_scan_spaces(s), s->p);
-	size_t		start = out->len;
-	CvgSlice	given = cvg_scan_number(s);
-	Head		h = {false, 0};
-
-	if (cvg_scan_char(s, '>'))
-	{
-		(void) cvg_scan_expect(s, '=');
-		h.bounded = true;
+	if (h.bounded && cvg_scan_expect(s, '='))
 		h.bound = cvg_scan_int64(s);
-	}
 	put_head(out, h);
-	cvg_parts_parse(&part_ops, s, given, at, start, out);
+	cvg_parts_parse(&parts, s, number, h.bound, out);
 }
 
-static const CvgPartOps part_ops = {sizeof(Entry), next_part, merge_entry, delta_entry, put_added, scan_entry, body_value};
+static CvgStatus
+bcounter_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
+{
+	return change_value(old, new, false, dots, out);
+}
+
+/* They share an update unless all of new is news to old. */
+static bool
+bcounter_akin(CvgSlice old, CvgSlice new)
+{
+	CvgReader	r = parts_of(new);
+	CvgBuf		news;
+	bool		result;
+
+	cvg_buf_init(&news);
+	cvg_parts_delta(&parts, parts_of(old), r, &news);
+	result = !cvg_slice_eq(cvg_buf_slice(&news), cvg_slice(r.data + r.pos, r.len - r.pos));
+	cvg_buf_free(&news);
+	return result;
+}
+
+/* The plain form is a number; the bound is then 0. */
+static CvgStatus
+bcounter_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+{
+	int64		n = cvg_scan_int64(s);
+
+	if (!cvg_scan_ok(s) || !cvg_scan_at_end(s))
+		return CVG_E_SYNTAX;
+	if (n <= 0)
+		return n < 0 ? CVG_E_FORBIDDEN : cvg_crdt_put_unchanged(ops->bottom, out);
+	return cvg_bcounter_add(ops->bottom, cvg_next_dot(dots), n, out);
+}
+
+static CvgStatus
+bcounter_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
+{
+	int64		n;
+
+	return cvg_json_integer(json, &n) ? cvg_bcounter_new(n, out) : CVG_E_MALFORMED;
+}
 
 const CvgCrdtOps cvg_bcounter_ops = {
-	.tag = CVG_CRDT_BCOUNTER,
-	.name = "bcounter",
-	.print_json = cvg_counter_print_json,
-	.from_json = cvg_bcounter_from_json,
-	.assign = cvg_bcounter_assign,
-	.akin = cvg_bcounter_akin,
-	.parse_plain = cvg_bcounter_parse_plain,
+	CVG_CRDT_NAMED(CVG_CRDT_BCOUNTER, "bcounter", 1),
 	.check = bcounter_check,
-	.bottom = bcounter_bottom,
 	.merge = bcounter_merge,
 	.delta = bcounter_delta,
 	.latest = bcounter_latest,
 	.print = bcounter_print,
 	.parse = bcounter_parse,
+	.assign = bcounter_assign,
+	.akin = bcounter_akin,
+	.parse_plain = bcounter_parse_plain,
+	.from_json = bcounter_from_json,
+	.print_json = cvg_counter_print_json,
 };

@@ -1,29 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * bcounter.h
- *	  Bounded counter: never below its bound although nobody is asked.
+ *	  Bounded counter: stays above its bound without coordination.
  *
- * What the counter is above its bound are rights to take something away, and
- * each right is held by one replica: a replica that adds n gets n of them,
- * taking away uses them up, and they can be handed to another replica.  A
- * replica only uses or hands on what it holds, so no combination of
- * concurrent updates goes below the bound:
+ * The amount above the bound is divided into rights to count down, each held
+ * by one replica.  A replica that adds n gets n rights, counting down uses
+ * them up, and they can be handed to another replica.  As a replica only uses
+ * or hands over what it holds, no concurrent updates can go below the bound:
  *	  rights(i) = added by i + handed to i - handed on by i - taken by i >= 0
  *	  value - bound = sum of all rights
  *
- * State: per replica, what it added, took and handed to whom; recent updates
- * one by one, older ones as totals up to a stamp, as in counter.h, and merged
- * like there.  Only replica i writes about what i holds, and that is what
- * makes it safe, as long as there is one line of history.
+ * Each replica has a part (parts.h) with what it added, took, and handed to
+ * whom.  Only replica i gives away what i holds, which makes this safe as long
+ * as there is a single line of history.
  *
- * There is one exception: a row that is deleted and inserted again begins anew,
- * and the one who inserts it may not hold the rights to what the old one had.
- * It writes that off, and owes it.  The others use that much less, once they know.
+ * There is one exception.  A row that is deleted and inserted again starts
+ * over, and the inserting node may not hold the rights to the old value.  It
+ * takes them anyway, and owes them.  Once the others know, they can use that
+ * much less.
  *
- * A copied value has its rights twice.  Merging the copies back counts all
- * that was taken in both, exactly (crdt.h), and the value may then be below
- * the bound, because it is: more was taken than was there.  Rights can be
- * negative then, and nothing is taken until they have been made good.
+ * Copying a value duplicates its rights.  Merging the copies counts all that
+ * was taken from both (crdt.h), so the value may end up below the bound.
+ * Rights are then negative, and nothing can be taken until that is made good.
  *
  * Body: 0, or 1 and the signed bound; then per replica, ascending:
  *	  varint id length, id
@@ -47,8 +45,6 @@
 
 #include "core/crdt/crdt.h"
 
-extern const CvgCrdtOps cvg_bcounter_ops;
-
 /* A new one; the value is the bound. */
 extern CvgStatus cvg_bcounter_new(int64 bound, CvgBuf *out);
 
@@ -63,8 +59,9 @@ typedef struct CvgRights
 extern CvgRights *cvg_bcounter_rights(CvgSlice counter, int *n);
 
 /*
- * What one replica holds; and what it can use of that, for what others owe is
- * made good by those who hold something, in order of their ids.
+ * What one replica holds, and how much of that it may use: debts of others
+ * are covered by the replicas that hold rights, in the order of their ids.
+
  */
 extern int128 cvg_bcounter_held(CvgSlice counter, CvgSlice replica);
 extern int128 cvg_bcounter_usable(CvgSlice counter, CvgSlice replica);
@@ -86,24 +83,11 @@ extern CvgStatus cvg_bcounter_take(CvgSlice counter, CvgDot dot, int64 n,
 extern CvgStatus cvg_bcounter_transfer(CvgSlice counter, CvgDot dot,
 									   CvgSlice to, int64 n, CvgBuf *out);
 
-/* Take n away without asking for rights: the replica owes what it lacks. */
-extern CvgStatus cvg_bcounter_write_off(CvgSlice counter, CvgDot dot, int64 n,
-										CvgBuf *out);
-
 /*
  * The counter of a row that is inserted again: reads as new does, even if others
  * hold rights to what is gone.
  */
 extern CvgStatus cvg_bcounter_begin_anew(CvgSlice old, CvgSlice new,
 										 CvgDotSupply *dots, CvgBuf *out);
-
-/* As CvgCrdtOps has them; bcounter_assign.c. */
-extern bool cvg_bcounter_akin(CvgSlice old, CvgSlice new);
-extern CvgStatus cvg_bcounter_assign(CvgSlice old, CvgSlice new,
-									 CvgDotSupply *dots, CvgBuf *out);
-extern CvgStatus cvg_bcounter_parse_plain(CvgScanner *s, CvgDotSupply *dots,
-										  CvgBuf *out);
-extern CvgStatus cvg_bcounter_from_json(const CvgCrdtOps *ops, CvgSlice json,
-										CvgDotSupply *dots, CvgBuf *out);
 
 #endif							/* CVG_CORE_CRDT_BCOUNTER_H */

@@ -9,13 +9,6 @@
 
 #include "core/base/json.h"
 #include "core/crdt/counter.h"
-#include "core/crdt/plain.h"
-
-static void
-cart_check(CvgReader *r)
-{
-	cvg_map_check_body(r, &cvg_pncounter_ops);
-}
 
 /* What a counter of the cart stands for. */
 static int64
@@ -104,7 +97,7 @@ assign_article(const CvgMapEntry *old, CvgSlice sku, int64 quantity,
 			   CvgDotSupply *dots, CvgMapWriter *w)
 {
 	int64		is = old != NULL && old->ndots > 0 ? quantity_of(old->value) : 0;
-	int64		n = quantity;
+	int64		n = quantity - is;
 	CvgBuf		value;
 	CvgDot		dot;
 	CvgStatus	status;
@@ -120,21 +113,9 @@ assign_article(const CvgMapEntry *old, CvgSlice sku, int64 quantity,
 		cvg_map_writer_remove(w, old);
 		return CVG_OK;
 	}
-	if (is > 0)
-		n -= is;
 	cvg_buf_init(&value);
 	dot = cvg_next_dot(dots);
-	if (old == NULL)
-	{
-		CvgBuf		bottom;
-
-		cvg_buf_init(&bottom);
-		cvg_crdt_bottom(&cvg_pncounter_ops, &bottom);
-		status = count(cvg_buf_slice(&bottom), dot, &n, &value);
-		cvg_buf_free(&bottom);
-	}
-	else
-		status = count(old->value, dot, &n, &value);
+	status = count(old != NULL ? old->value : cvg_pncounter_ops.bottom, dot, &n, &value);
 	if (status == CVG_OK)
 		cvg_map_writer_put(w, sku, &cvg_pncounter_ops, old, dot,
 						   cvg_buf_slice(&value));
@@ -175,82 +156,27 @@ cart_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	return status == CVG_OK ? finished : status;
 }
 
-/* A JSON object of quantities. */
-static CvgStatus
-cart_parse_plain(CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	CvgSlice	json = cvg_scan_json(s);
-
-	return cvg_scan_ok(s) ?
-		cvg_crdt_from_json(&cvg_cart_ops, json, dots, out) : s->status;
-}
-
-static void
-cart_print(CvgReader r, CvgBuf *out)
-{
-	cvg_map_print_body(r, &cvg_pncounter_ops, out);
-}
-
-static void
-cart_parse(CvgScanner *s, CvgBuf *out)
-{
-	cvg_map_parse_body(s, &cvg_pncounter_ops, out);
-}
-
 static void
 cart_print_json(CvgSlice value, CvgBuf *out)
 {
 	CvgReader	r = cvg_map_begin(value);
-	const char *separator = "";
 	CvgSlice	sku;
 	int64		quantity;
 
 	cvg_put_u8(out, '{');
 	while (cvg_cart_next(&r, &sku, &quantity))
 	{
-		cvg_print_string(out, separator);
+		cvg_print_comma(out);
 		cvg_json_print_string(out, sku);
 		cvg_print_string(out, ": ");
 		cvg_print_int64(out, quantity);
-		separator = ", ";
 	}
 	cvg_put_u8(out, '}');
 }
 
-/* Quantities, and nothing for none. */
-static CvgStatus
-cart_member(CvgSlice json, int depth, CvgDotSupply *dots, CvgBuf *out,
-			const CvgCrdtOps **ops)
-{
-	int64		quantity;
-
-	*ops = &cvg_pncounter_ops;
-	if (!cvg_json_integer(json, &quantity) || quantity < 0)
-		return CVG_E_MALFORMED;
-	return quantity == 0 ? CVG_OK : cvg_counter_from_json(*ops, json, dots, out);
-}
-
-static CvgStatus
-cart_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
-{
-	return cvg_map_from_members(ops, json, 1, cart_member, dots, out);
-}
-
 const CvgCrdtOps cvg_cart_ops = {
-	.tag = CVG_CRDT_CART,
-	.name = "cart",
-	.print_json = cart_print_json,
-	.from_json = cart_from_json,
-	.check = cart_check,
-	.bottom = cvg_dotset_empty,
-	.merge = cvg_map_merge_body,
-	.delta = cvg_map_delta_body,
-	.latest = cvg_map_latest_body,
-	.reset = cvg_map_reset_body,
-	.print = cart_print,
-	.parse = cart_parse,
+	CVG_CRDT_NAMED(CVG_CRDT_CART, "cart", 1),
+	CVG_MAP_OPS,
 	.assign = cart_assign,
-	.akin = cvg_causal_akin,
-	.trim = cvg_map_trim,
-	.parse_plain = cart_parse_plain,
+	.print_json = cart_print_json,
 };

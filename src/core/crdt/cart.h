@@ -3,15 +3,14 @@
  * cart.h
  *	  Shopping cart: how many of what.
  *
- * A map (ormap.h) from article to up-and-down counter (counter.h), and
- * stored as one.  Concurrent additions add up.  Taking an article out resets
- * its counter and so takes out exactly what was seen; taking out as many as
- * are there, or more, is the same.  Taking out fewer counts down.
+ * A cart is stored as a map (ormap.h) from article to pncounter (counter.h),
+ * so concurrent additions add up.  Removing an article, or at least as many as
+ * there are, resets its counter, and so removes exactly what was seen.
+ * Removing fewer counts down.
  *
- * Never negative: nodes that each take out a part of the same few, not seeing
- * each other, can together count below zero.  Nothing is then in the cart,
- * and the debt is not kept: the next addition that sees it resets the
- * counter before it counts up.
+ * Nodes that concurrently remove a part of the same few can together count
+ * below zero.  The cart then has none of the article, and keeps no debt: the
+ * next addition resets the counter first.
  *
  * Text: {"apple": 3 {london 3@7} at [london@7]} seen {london 5}
  *
@@ -24,8 +23,6 @@
 #define CVG_CORE_CRDT_CART_H
 
 #include "core/crdt/ormap.h"
-
-extern const CvgCrdtOps cvg_cart_ops;
 
 /* 0 if the article is not in the cart, or not any more. */
 extern int64 cvg_cart_quantity(CvgSlice cart, CvgSlice sku);

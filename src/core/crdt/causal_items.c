@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * causal_items.c
- *	  Entries of causal sets, read and written one by one.
+ *	  The entries of an orset or rwset, read and written one by one.
  *
  *-------------------------------------------------------------------------
  */
@@ -76,7 +76,7 @@ cvg_names_join(CvgItemsHead *a, CvgItemsHead *b, CvgNames *names)
 	CvgSlice	ida;
 	CvgSlice	idb;
 
-	names->ids = cvg_items_array((size_t) na + nb, sizeof(CvgSlice));
+	names->ids = cvg_array_alloc((size_t) na + nb, sizeof(CvgSlice));
 	names->n = 0;
 	ida = next_name(&ra, &na);
 	idb = next_name(&rb, &nb);
@@ -92,24 +92,6 @@ cvg_names_join(CvgItemsHead *a, CvgItemsHead *b, CvgNames *names)
 	}
 }
 
-uint32
-cvg_names_find(const CvgNames *names, CvgSlice id)
-{
-	int			low = 0;
-	int			high = names->n;
-
-	while (low < high)
-	{
-		int			mid = low + (high - low) / 2;
-
-		if (cvg_slice_cmp(names->ids[mid], id) < 0)
-			low = mid + 1;
-		else
-			high = mid;
-	}
-	return (uint32) low;
-}
-
 /* --- reading ------------------------------------------------------------------- */
 
 void
@@ -119,9 +101,9 @@ cvg_items_begin(CvgItems *it, CvgReader r, CvgItemsHead *head, const CvgNames *n
 	int			i;
 
 	it->names = names;
-	it->places = cvg_items_array(head->nnames, sizeof(uint32));
+	it->places = cvg_array_alloc(head->nnames, sizeof(uint32));
 	for (i = 0; i < head->nnames; i++)
-		it->places[i] = cvg_names_find(names, cvg_get_replica_id(&ids));
+		it->places[i] = cvg_slices_find(names->ids, names->n, cvg_get_replica_id(&ids));
 	it->base = head->base;
 	it->nnames = head->nnames;
 	it->r = r;
@@ -174,8 +156,7 @@ cvg_items_write(CvgItemsWriter *w, const CvgNames *names, CvgStamp base, CvgBuf 
 	w->entries = out->len;
 	w->code = 0;
 	w->copied = cvg_slice(NULL, 0);
-	w->used = cvg_items_array(names->n, sizeof(bool));
-	memset(w->used, 0, names->n);
+	w->used = cvg_array_alloc(names->n, sizeof(bool));
 	w->smallest = PG_INT64_MAX;
 }
 
@@ -238,20 +219,20 @@ cvg_items_copy(CvgItemsWriter *w, const CvgItems *it)
 	w->copied.len += it->bytes.len;
 }
 
-/* With the names that are used, and from the smallest stamp on. */
+/* Write everything again, with only the names that are used and the right base. */
 static void
 write_again(CvgItemsWriter *w)
 {
 	CvgSlice	entries = {w->out->data + w->entries, w->out->len - w->entries};
-	uint8	   *copy = cvg_items_array(entries.len, 1);
-	CvgNames	names = {cvg_items_array(w->names->n, sizeof(CvgSlice)), 0};
+	uint8	   *copy = cvg_array_alloc(entries.len, 1);
+	CvgNames	names = {cvg_array_alloc(w->names->n, sizeof(CvgSlice)), 0};
 	CvgItems	it = {.names = &names, .base = w->base};
 	CvgItemsWriter again;
 	int			i;
 
 	memcpy(copy, entries.data, entries.len);
 	cvg_reader_init(&it.r, cvg_slice(copy, entries.len));
-	it.places = cvg_items_array(w->names->n, sizeof(uint32));
+	it.places = cvg_array_alloc(w->names->n, sizeof(uint32));
 	for (i = 0; i < w->names->n; i++)
 	{
 		it.places[i] = names.n;

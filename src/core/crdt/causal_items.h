@@ -1,15 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * causal_items.h
- *	  Entries of causal sets (causal_set.h), read and written one by one.
+ *	  The entries of an orset or rwset, read and written one by one.
  *
- * Dots name their replica by its place in one list of ids, made for the sets
- * at hand, so that comparing them compares integers.  Texts and ids are
- * borrowed from the bytes that were read.
+ * Body: dotset of the dead; nothing else if there are no elements; else
+ *	  varint number of replicas with live dots, their ids ascending (varint
+ *	  length, id); varint smallest live stamp; entries in order of elements:
+ *	  varint length, bytes, and dots ascending by replica, stamp, kind:
+ *	  varint replica * 4 + remove? * 2 + more?, varint stamp - smallest stamp
  *
- * What stays as it was is copied, many entries at a time.  The head stands before the
- * entries, but depends on all of them: it is written for what is likely to come, and
- * where that was wrong, all is written again.
+ * A short element that was added within an hour of the oldest one takes 7
+ * bytes more than its text.
+ *
+ * In memory a dot is a "mark", which names its replica by an index into a list
+ * of ids made for the sets at hand, so that comparing marks compares integers.
+ * Texts and ids point into the bytes that were read.
+ *
+ * Runs of unchanged entries are copied at once.  The head comes before the
+ * entries but depends on all of them, so the writer guesses it, and writes
+ * everything again if the guess was wrong.
  *
  *-------------------------------------------------------------------------
  */
@@ -78,13 +87,6 @@ typedef struct CvgItemsWriter
 	CvgStamp	smallest;
 } CvgItemsWriter;
 
-/* Arrays of a large set are larger than palloc would have them. */
-static inline void *
-cvg_items_array(size_t n, size_t size)
-{
-	return palloc_extended((n + 1) * size, MCXT_ALLOC_HUGE);
-}
-
 /*
  * The head, or the part of it that is behind the dotset; then elements, each with its dots;
  * cvg_mark_read() returns whether another dot follows.
@@ -96,14 +98,16 @@ extern bool cvg_mark_read(CvgReader *r, CvgStamp base, CvgMark *mark);
 
 /* The ids of two heads; the second may be NULL. */
 extern void cvg_names_join(CvgItemsHead *a, CvgItemsHead *b, CvgNames *names);
-extern uint32 cvg_names_find(const CvgNames *names, CvgSlice id);
 
 /* The entries of a valid set; r stands behind the head.  Begins at the first one. */
 extern void cvg_items_begin(CvgItems *it, CvgReader r, CvgItemsHead *head, const CvgNames *names);
 extern void cvg_items_next(CvgItems *it);
 extern void cvg_items_next_mark(CvgItems *it);
 
-/* Of an element one dot after the other; or the entry that a set is at, of which no dot was passed. */
+/*
+ * Writing.  put appends one dot of an element; copy appends the whole entry that
+ * a reader is at, before any of its dots was skipped.
+ */
 extern void cvg_items_write(CvgItemsWriter *w, const CvgNames *names, CvgStamp base, CvgBuf *out);
 extern void cvg_items_put(CvgItemsWriter *w, CvgSlice text, const CvgMark *mark);
 extern void cvg_items_copy(CvgItemsWriter *w, const CvgItems *it);

@@ -1,20 +1,36 @@
 /*-------------------------------------------------------------------------
  *
  * causal_set.c
- *	  Elements, each with the dots of the updates that it stands on.
+ *	  orset and rwset: elements with the dots of the updates behind them.
  *
- * Everything is linear in the sets, up to a binary search per dot in the
- * other side's dead ones.  An update is merged like one that comes from elsewhere.
+ * A change of an element replaces all the dots it has.  A merge keeps a dot
+ * unless it is dead on the other side (dotset.h).
+ *
+ * In an orset, an add leaves a new dot and a remove leaves none.  An element
+ * is present while it has a dot, so an add survives a remove that has not seen
+ * it.  Nothing is kept of a removed element but its dead dots.
+ *	Text: {apple london@7, pear london@8 paris@9} seen {london 3-5}
+ *
+ * In an rwset, a remove leaves a dot too, and an element is present while it
+ * has dots and none is of a remove.  So a remove beats concurrent adds, and
+ * only an add that has seen it brings the element back.  A removed element is
+ * therefore kept until it is added again or the set is reset, even if it was
+ * never present: someone may be adding it.
+ *	Text: {apple london@7} removed {pear paris@9 -} seen {london 3-5}
+ *
+ * An empty set always prints its "seen", to tell it from an empty array.  The
+ * bytes are described in causal_items.h.  Operations are linear in the size of
+ * the sets.  An update is made as a small set, which is then merged in.
+ *
+ * Bieniusa et al. 2012; Almeida, Shoker, Baquero 2018, section 7.
  *
  *-------------------------------------------------------------------------
  */
-#include "core/crdt/causal_set.h"
-
 #include "core/crdt/causal_items.h"
-#include "core/crdt/trim.h"
+#include "core/crdt/set.h"
 
-void
-cvg_cset_begin(CvgReader *r)
+static void
+causal_begin(CvgReader *r)
 {
 	CvgItemsHead head;
 
@@ -22,8 +38,8 @@ cvg_cset_begin(CvgReader *r)
 }
 
 /* In an orset no dot is of a remove, so one rule does for both. */
-bool
-cvg_cset_next(CvgReader *r, CvgSlice *element, bool *present)
+static bool
+causal_next(CvgReader *r, CvgSlice *element, bool *present)
 {
 	uint64		code;
 
@@ -54,13 +70,13 @@ skip_item(CvgReader *r)
 	CvgSlice	element;
 	bool		present;
 
-	return cvg_cset_next(r, &element, &present);
+	return causal_next(r, &element, &present);
 }
 
-bool
-cvg_cset_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small)
+static bool
+causal_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small)
 {
-	return cvg_trim_entries(a, b, skip_item, skip_names, small);
+	return cvg_causal_trim(a, b, skip_names, skip_item, small);
 }
 
 /* --- checking --------------------------------------------------------------- */
@@ -70,7 +86,7 @@ static CvgSlice *
 check_names(CvgReader *r, const CvgItemsHead *head)
 {
 	CvgReader	names = head->names;
-	CvgSlice   *ids = cvg_items_array(head->nnames, sizeof(CvgSlice));
+	CvgSlice   *ids = cvg_array_alloc(head->nnames, sizeof(CvgSlice));
 	int			i;
 
 	if (head->nnames == 0)
@@ -87,7 +103,7 @@ check_names(CvgReader *r, const CvgItemsHead *head)
 /* The dots of one entry; what is used is noted. */
 static void
 check_marks(CvgReader *r, const CvgItemsHead *head, const CvgNames *names,
-			const CvgDead *dead, bool removes, bool *used, CvgStamp *smallest)
+			const CvgDead *dead, bool *used, CvgStamp *smallest)
 {
 	CvgMark		previous = {0, 0, false};
 	CvgMark		mark;
@@ -98,7 +114,7 @@ check_marks(CvgReader *r, const CvgItemsHead *head, const CvgNames *names,
 		more = cvg_mark_read(r, head->base, &mark);
 		if (!cvg_reader_ok(r))
 			return;
-		if (mark.replica >= (uint32) names->n || (mark.remove && !removes))
+		if (mark.replica >= (uint32) names->n || (mark.remove && cvg_crdt_tag(r) == CVG_CRDT_ORSET))
 		{
 			cvg_reader_fail(r, CVG_E_MALFORMED);
 			return;
@@ -111,8 +127,8 @@ check_marks(CvgReader *r, const CvgItemsHead *head, const CvgNames *names,
 	} while (more && cvg_reader_ok(r));
 }
 
-void
-cvg_cset_check(CvgReader *r, bool removes)
+static void
+causal_check(CvgReader *r)
 {
 	CvgReader	set = *r;
 	CvgItemsHead head;
@@ -134,11 +150,10 @@ cvg_cset_check(CvgReader *r, bool removes)
 	names.ids = check_names(r, &head);
 	names.n = head.nnames;
 	cvg_dead_load(&dead, set);
-	used = cvg_items_array(names.n, sizeof(bool));
-	memset(used, 0, names.n);
+	used = cvg_array_alloc(names.n, sizeof(bool));
 	while (cvg_item_read(r, &element) &&
 		   cvg_set_check_element(r, element, &previous))
-		check_marks(r, &head, &names, &dead, removes, used, &smallest);
+		check_marks(r, &head, &names, &dead, used, &smallest);
 	for (i = 0; i < names.n; i++)
 	{
 		if (!used[i])
@@ -152,12 +167,6 @@ cvg_cset_check(CvgReader *r, bool removes)
 }
 
 /* --- operations of the lattice -------------------------------------------------- */
-
-void
-cvg_cset_bottom(CvgBuf *out)
-{
-	cvg_dotset_empty(out);
-}
 
 /* Two sets with one list of names, and what is made of them. */
 typedef struct Pair
@@ -263,8 +272,8 @@ merge_items(CvgReader a, CvgReader b, CvgBuf *out)
 	pfree(dead_b.ranges);
 }
 
-void
-cvg_cset_merge(CvgReader a, CvgReader b, CvgBuf *out)
+static void
+causal_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
 	cvg_dotset_union(a, b, out);
 	merge_items(a, b, out);
@@ -283,8 +292,8 @@ minus_item(Pair *p, CvgItems a, CvgItems b)
 	}
 }
 
-void
-cvg_cset_delta(CvgReader old, CvgReader new, CvgBuf *out)
+static void
+causal_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
 	Pair		p;
 
@@ -304,8 +313,8 @@ cvg_cset_delta(CvgReader old, CvgReader new, CvgBuf *out)
 	end_pair(&p);
 }
 
-CvgStamp
-cvg_cset_latest(CvgReader r)
+static CvgStamp
+causal_latest(CvgReader r)
 {
 	CvgStamp	latest = cvg_dotset_latest(r);
 	CvgItemsHead head;
@@ -350,7 +359,7 @@ find_place(CvgReader *r, CvgSlice element)
 	CvgSlice	other;
 	bool		present;
 
-	while (cvg_cset_next(&next, &other, &present))
+	while (causal_next(&next, &other, &present))
 	{
 		int			c = cvg_slice_cmp(other, element);
 
@@ -362,9 +371,9 @@ find_place(CvgReader *r, CvgSlice element)
 }
 
 /*
- * A change of one element that is not there: no dot dies, and if the replica has
- * others, nothing changes but that the element comes in between.  False if it is
- * not as simple as that.
+ * Shortcut for a change of one element that is not in the set.  No dot dies, so
+ * if the replica is already named in the head, the entry is just inserted.
+ * Returns false if it is not that simple.
  */
 static bool
 put_between(CvgReader body, CvgDot dot, const CvgSetChange *change, bool dots,
@@ -428,12 +437,9 @@ find_dots(CvgItems it, const CvgSetChange *changes, int n, CvgBuf *dots)
 	}
 }
 
-/*
- * The set after an update, which makes a small set of what it adds, with the dots that
- * die; changes may be NULL: all elements go.
- */
+/* Append the set after some changes, or without any elements if changes is NULL. */
 static void
-update(CvgReader r, CvgDot dot, const CvgSetChange *changes, int n, bool removes, CvgBuf *out)
+update(CvgReader r, CvgDot dot, const CvgSetChange *changes, int n, CvgBuf *out)
 {
 	CvgReader	items = r;
 	CvgReader	added;
@@ -457,7 +463,7 @@ update(CvgReader r, CvgDot dot, const CvgSetChange *changes, int n, bool removes
 	{
 		CvgMark		mark = {dot.stamp + k, 0, changes[k].remove};
 
-		if (!mark.remove || removes)
+		if (!mark.remove || cvg_crdt_tag(&r) == CVG_CRDT_RWSET)
 			cvg_items_put(&w, changes[k].element, &mark);
 	}
 	cvg_items_finish(&w);
@@ -470,22 +476,19 @@ update(CvgReader r, CvgDot dot, const CvgSetChange *changes, int n, bool removes
 	pfree(names.ids);
 }
 
-void
-cvg_cset_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
-				bool removes, CvgBuf *out)
+static void
+causal_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n, CvgBuf *out)
 {
 	CvgReader	r = cvg_crdt_body(set);
 
 	if (n != 1 || !put_between(r, dot, changes, cvg_set_needs_dots(set, changes, n), out))
-		update(r, dot, changes, n, removes, out);
+		update(r, dot, changes, n, out);
 }
 
-void
-cvg_cset_reset(CvgReader r, CvgBuf *out)
+static void
+causal_reset(CvgReader r, CvgBuf *out)
 {
-	CvgDot		none = {{NULL, 0}, 0};
-
-	update(r, none, NULL, 0, false, out);
+	update(r, CVG_NO_DOT, NULL, 0, out);
 }
 
 /* --- text ----------------------------------------------------------------------- */
@@ -514,7 +517,6 @@ is_present(CvgItems it)
 static bool
 print_list(CvgItems it, bool wanted, CvgBuf *out)
 {
-	const char *separator = "";
 	bool		others = false;
 
 	cvg_put_u8(out, '{');
@@ -525,8 +527,7 @@ print_list(CvgItems it, bool wanted, CvgBuf *out)
 			others = true;
 			continue;
 		}
-		cvg_print_string(out, separator);
-		separator = ", ";
+		cvg_print_comma(out);
 		cvg_print_text(out, it.text);
 		print_marks(it, out);
 	}
@@ -534,8 +535,8 @@ print_list(CvgItems it, bool wanted, CvgBuf *out)
 	return others;
 }
 
-void
-cvg_cset_print(CvgReader r, CvgBuf *out)
+static void
+causal_print(CvgReader r, CvgBuf *out)
 {
 	CvgReader	dead = r;
 	CvgItemsHead head;
@@ -550,11 +551,9 @@ cvg_cset_print(CvgReader r, CvgBuf *out)
 		cvg_print_string(out, " removed ");
 		(void) print_list(it, false, out);
 	}
-	if (head.dead.len > 1 || !it.has)
-	{
-		cvg_print_string(out, " seen ");
-		cvg_dotset_print(dead, out);
-	}
+	if (head.dead.len == 1 && !it.has)
+		cvg_print_string(out, " seen {}");
+	cvg_dotset_print(dead, out);
 	pfree(it.places);
 	pfree(names.ids);
 }
@@ -584,32 +583,14 @@ scan_dots(CvgScanner *s, void *arg)
 
 	do
 	{
-		ScannedDot *d;
+		ScannedDot *d = CVG_PUSH(scan->dots, scan->n, scan->size);
 
-		if (scan->n == scan->size)
-		{
-			scan->size *= 2;
-			scan->dots = repalloc(scan->dots, sizeof(ScannedDot) * scan->size);
-		}
-		d = &scan->dots[scan->n++];
 		d->dot.replica = cvg_scan_id(s);
 		d->dot.stamp = cvg_scan_at_stamp(s);
 		d->remove = scan->removes && cvg_scan_char(s, '-');
 		d->element = scan->elements;
-	} while (cvg_scan_ok(s) && !cvg_scan_at_end(s) && *s->p != ',' && *s->p != '}');
+	} while (cvg_scan_in_item(s));
 	scan->elements++;
-}
-
-/* The ids of all dots. */
-static void
-scanned_names(const ScannedDots *scan, CvgNames *names)
-{
-	int			i;
-
-	names->ids = cvg_items_array(scan->n, sizeof(CvgSlice));
-	for (i = 0; i < scan->n; i++)
-		names->ids[i] = scan->dots[i].dot.replica;
-	names->n = cvg_elements_sort(names->ids, scan->n);
 }
 
 static int
@@ -630,13 +611,15 @@ static void
 put_scanned(CvgScanner *s, const CvgScannedSet *elements,
 			const ScannedDots *scan, CvgBuf *out)
 {
-	int		   *first = cvg_items_array(elements->n, sizeof(int));
-	CvgNames	names;
+	int		   *first = cvg_array_alloc(elements->n, sizeof(int));
+	CvgNames	names = {cvg_array_alloc(scan->n, sizeof(CvgSlice))};
 	CvgItemsWriter w;
 	int			i;
 	int			k;
 
-	scanned_names(scan, &names);
+	for (k = 0; k < scan->n; k++)
+		names.ids[k] = scan->dots[k].dot.replica;
+	names.n = cvg_slices_sort(names.ids, scan->n);
 	cvg_items_write(&w, &names, 0, out);
 	first[elements->n] = scan->n;
 	for (k = scan->n - 1; k >= 0; k--)
@@ -652,7 +635,7 @@ put_scanned(CvgScanner *s, const CvgScannedSet *elements,
 		for (; k < end; k++)
 		{
 			const ScannedDot *d = &scan->dots[k];
-			CvgMark		mark = {d->dot.stamp, cvg_names_find(&names, d->dot.replica), d->remove};
+			CvgMark		mark = {d->dot.stamp, cvg_slices_find(names.ids, names.n, d->dot.replica), d->remove};
 
 			cvg_items_put(&w, e->text, &mark);
 			removed = removed || mark.remove;
@@ -665,23 +648,41 @@ put_scanned(CvgScanner *s, const CvgScannedSet *elements,
 	pfree(first);
 }
 
-void
-cvg_cset_parse(CvgScanner *s, bool removes, CvgBuf *out)
+static void
+causal_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	ScannedDots scan = {palloc(sizeof(ScannedDot) * 16), 0, 16, 0, removes};
+	ScannedDots scan = {palloc(sizeof(ScannedDot) * 16), 0, 16, 0, ops->set->remove_has_dot};
 	CvgScannedSet elements;
 
-	if (cvg_set_scan(s, &elements, removes, scan_dots, &scan))
-	{
-		if (cvg_scan_word(s, "seen"))
-			cvg_dotset_scan(s, out);
-		else if (elements.n > 0)
-			cvg_dotset_empty(out);
-		else
-			(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
-		if (cvg_scan_ok(s))
-			put_scanned(s, &elements, &scan, out);
-	}
+	if (cvg_set_scan(s, &elements, scan.removes, scan_dots, &scan) && !cvg_dotset_scan(s, out) && elements.n == 0)
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
+	if (cvg_scan_ok(s))
+		put_scanned(s, &elements, &scan, out);
 	cvg_set_scan_free(&elements);
 	pfree(scan.dots);
 }
+
+#define CAUSAL_SET \
+	.add_has_dot = true, \
+	.can_remove = true, \
+	.begin = causal_begin, \
+	.next = causal_next, \
+	.change = causal_change
+
+static const CvgSetOps orset = {CAUSAL_SET};
+static const CvgSetOps rwset = {CAUSAL_SET, .remove_has_dot = true};
+
+#define CAUSAL_OPS \
+	CVG_SET_OPS, \
+	.check = causal_check, \
+	.merge = causal_merge, \
+	.delta = causal_delta, \
+	.latest = causal_latest, \
+	.reset = causal_reset, \
+	.print = causal_print, \
+	.parse = causal_parse, \
+	.akin = cvg_causal_akin, \
+	.trim = causal_trim
+
+const CvgCrdtOps cvg_orset_ops = {CVG_CRDT_NAMED(CVG_CRDT_ORSET, "orset", 1), CAUSAL_OPS, .set = &orset};
+const CvgCrdtOps cvg_rwset_ops = {CVG_CRDT_NAMED(CVG_CRDT_RWSET, "rwset", 1), CAUSAL_OPS, .set = &rwset};

@@ -11,11 +11,9 @@
  *
  * The value is the sum of the recent amounts not marked reset, plus for each
  * base its total less the total of the reset, or nothing if the reset
- * reaches beyond the base.  A reset is never subtracted in place: the total
- * goes on, and so a concurrent update that extends it keeps its meaning, two
- * concurrent resets are one, and an update that a reset did not see survives
- * it.  (Subtracting in place, or a reset written as "- value", loses or
- * doubles those.)
+ * reaches beyond the base.  A reset never subtracts from the total.  That way
+ * a concurrent update keeps its meaning, two concurrent resets count once, and
+ * an update that a reset did not see survives it.
  *
  * Merge: per replica, the larger base, the larger reset, the union of recent
  * updates above the base, reset if either side says so.
@@ -42,9 +40,6 @@
 
 #include "core/crdt/crdt.h"
 
-extern const CvgCrdtOps cvg_gcounter_ops;
-extern const CvgCrdtOps cvg_pncounter_ops;
-
 /*
  * Add n by the update (replica, stamp).  CVG_E_OVERFLOW if the value would
  * leave the int64 range; CVG_E_FORBIDDEN if n is negative in a gcounter or
@@ -63,9 +58,7 @@ extern CvgStatus cvg_counter_value(CvgSlice counter, int64 *value);
  */
 extern bool cvg_counter_next(CvgReader *r, CvgSlice *replica, int64 *amount);
 
-/* A number: print_json and from_json of CvgCrdtOps. */
+/* CvgCrdtOps.print_json of all counters. */
 extern void cvg_counter_print_json(CvgSlice value, CvgBuf *out);
-extern CvgStatus cvg_counter_from_json(const CvgCrdtOps *ops, CvgSlice json,
-									   CvgDotSupply *dots, CvgBuf *out);
 
 #endif							/* CVG_CORE_CRDT_COUNTER_H */

@@ -27,6 +27,21 @@ cvg_crdt_ops_by_name(CvgSlice name)
 	return NULL;
 }
 
+static CvgDot
+next_dummy(CvgDotSupply *supply, int n)
+{
+	CvgDot		dot = {cvg_slice_cstring("assigned"), supply->after + 1};
+
+	supply->after += n;
+	return dot;
+}
+
+CvgDotSupply
+cvg_dummy_dots(void)
+{
+	return (CvgDotSupply) {next_dummy, 0};
+}
+
 /* The type of a valid value. */
 static const CvgCrdtOps *
 ops_of(CvgSlice value)
@@ -66,11 +81,12 @@ cvg_crdt_put_unflagged(CvgSlice value, CvgBuf *out)
 	put_body(value, out);
 }
 
-void
+CvgStatus
 cvg_crdt_put_unchanged(CvgSlice value, CvgBuf *out)
 {
 	cvg_crdt_put_header_of(value, out);
 	put_body(value, out);
+	return CVG_OK;
 }
 
 CvgStatus
@@ -113,9 +129,7 @@ cvg_crdt_validate(const CvgCrdtOps *ops, CvgSlice value, CvgError *err)
 void
 cvg_crdt_bottom(const CvgCrdtOps *ops, CvgBuf *out)
 {
-	cvg_crdt_put_header(ops, out);
-	if (ops->bottom != NULL)
-		ops->bottom(out);
+	cvg_print_slice(out, ops->bottom);
 }
 
 CvgStatus
@@ -126,7 +140,7 @@ cvg_crdt_merge(CvgSlice a, CvgSlice b, CvgBuf *out)
 
 	Assert(ops == ops_of(b));
 	cvg_buf_grow(out, Max(a.len, b.len));
-	/* goes back to what either of them goes back to */
+	/* the result is flagged only if both are */
 	cvg_crdt_put_header_of(cvg_crdt_is_made(a) ? b : a, out);
 	ops->merge(cvg_crdt_body(a), cvg_crdt_body(b), out);
 	return cvg_crdt_finish(CVG_OK, start, out);
@@ -163,8 +177,8 @@ cvg_crdt_eq(CvgSlice a, CvgSlice b)
 }
 
 /*
- * Append the merge of the two, if that is what an assignment of new means.  A
- * value without updates may have been read while there were none.
+ * Append the merge of the two, if new is the column's own value.  One without
+ * updates counts as such: it may have been read before there were any.
  */
 static bool
 assign_merged(const CvgCrdtOps *ops, CvgSlice old, CvgSlice new,
@@ -198,8 +212,8 @@ cvg_crdt_assign(CvgSlice old, CvgSlice new, bool plain, CvgDotSupply *dots,
 	{
 		if (dots != NULL && dots->after == 0)
 		{
-			latest = ops->latest(cvg_crdt_body(new));
-			dots->after = ops->latest(cvg_crdt_body(old));
+			latest = cvg_crdt_latest(new);
+			dots->after = cvg_crdt_latest(old);
 			dots->after = Max(dots->after, latest);
 		}
 		if (ops->assign != NULL)
@@ -217,10 +231,12 @@ cvg_crdt_assign(CvgSlice old, CvgSlice new, bool plain, CvgDotSupply *dots,
 CvgStamp
 cvg_crdt_latest(CvgSlice value)
 {
-	return ops_of(value)->latest(cvg_crdt_body(value));
+	const CvgCrdtOps *ops = ops_of(value);
+
+	return ops->latest != NULL ? ops->latest(cvg_crdt_body(value)) : 0;
 }
 
-/* Is this what a value looks like that is merged?  What was trimmed need not be canonical. */
+/* Does a merge equal this value?  A trimmed one must be made canonical first. */
 static bool
 is_merged(const CvgCrdtOps *ops, CvgSlice merged, CvgSlice value, bool trimmed)
 {
@@ -237,7 +253,7 @@ is_merged(const CvgCrdtOps *ops, CvgSlice merged, CvgSlice value, bool trimmed)
 	return result;
 }
 
-/* By the definition of the order, as equal states are equal bytes. */
+/* a <= b if merge(a, b) = b, and equal states are equal bytes. */
 CvgOrder
 cvg_crdt_compare(CvgSlice a, CvgSlice b)
 {
@@ -292,13 +308,11 @@ void
 cvg_crdt_scan(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
 	size_t		start = out->len;
-	const char *at;
+	const char *at = cvg_scan_spaces(s);
 	CvgError	err;
 
-	cvg_scan_spaces(s);
-	at = s->p;
 	cvg_crdt_put_header(ops, out);
-	ops->parse(s, out);
+	ops->parse(ops, s, out);
 	if (cvg_scan_ok(s) &&
 		cvg_crdt_validate(ops, cvg_slice(out->data + start, out->len - start),
 						  &err) != CVG_OK)
@@ -314,9 +328,7 @@ cvg_crdt_parse(const CvgCrdtOps *ops, CvgSlice text, CvgBuf *out, CvgError *err)
 
 	cvg_scan_init(&s, text);
 	cvg_crdt_scan(ops, &s, out);
-	if (cvg_scan_ok(&s) && !cvg_scan_at_end(&s))
-		(void) cvg_scan_fail(&s, CVG_E_SYNTAX, s.p);
-	if (cvg_scan_ok(&s))
+	if (cvg_scan_finish(&s))
 		return CVG_OK;
 	out->len = start;
 	return cvg_fail(err, s.status, s.offset);
@@ -333,14 +345,38 @@ cvg_crdt_parse_plain(const CvgCrdtOps *ops, CvgSlice text, CvgDotSupply *dots,
 	if (ops->parse_plain == NULL)
 		return cvg_fail(err, CVG_E_SYNTAX, 0);
 	cvg_scan_init(&s, text);
-	status = ops->parse_plain(&s, dots, out);
-	if (status == CVG_OK && cvg_scan_ok(&s) && !cvg_scan_at_end(&s))
-		(void) cvg_scan_fail(&s, CVG_E_SYNTAX, s.p);
-	if (status == CVG_OK)
+	status = ops->parse_plain(ops, &s, dots, out);
+	if (status == CVG_OK && !cvg_scan_finish(&s))
 		status = s.status;
 	status = cvg_crdt_finish(status, start, out);
 	if (status != CVG_OK)
 		return cvg_fail(err, status, s.offset);
 	cvg_crdt_set_plain(out, start);
 	return CVG_OK;
+}
+
+void
+cvg_crdt_print_plain(CvgSlice value, CvgBuf *out)
+{
+	cvg_crdt_ops(value.data[1])->print_json(value, out);
+}
+
+CvgStatus
+cvg_crdt_from_plain(const CvgCrdtOps *ops, CvgSlice text, CvgDotSupply *dots, CvgBuf *out)
+{
+	size_t		start = out->len;
+	CvgStatus	status = cvg_crdt_parse_plain(ops, text, dots, out, NULL);
+
+	if (status == CVG_OK)
+		out->data[start + 2] = 0;
+	return status == CVG_E_SYNTAX ? CVG_E_MALFORMED : status;
+}
+
+CvgStatus
+cvg_crdt_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots,
+				   CvgBuf *out)
+{
+	size_t		start = out->len;
+
+	return cvg_crdt_finish(ops->from_json(ops, json, dots, out), start, out);
 }

@@ -1,63 +1,57 @@
 /*-------------------------------------------------------------------------
  *
  * crdt.h
- *	  What all CRDT values have in common: header, table of operations,
- *	  limits.
+ *	  What all CRDT values have in common: their header, a table of
+ *	  operations, and limits.
  *
- * A value is a header of three bytes and a body:
- *	  version (1), type tag, flags, body
- * The tag makes a value self-describing, so that one can be nested in
- * another and so that code which moves values about (apply, the map, the
- * fuzzers) can work on any of them through CvgCrdtOps.
+ * A value is a version byte (1), a type tag, a byte of flags, and a body.  The
+ * tag lets values be nested, and lets code that only moves them about (apply,
+ * maps, the fuzzers) work on any type through CvgCrdtOps.
  *
- * Every body is canonical: equal states are equal bytes, whatever order of
- * updates and merges led there.  Equality, hashing and the lattice order
- * rely on that: a <= b is merge(a, b) = b.
+ * Bodies are canonical: equal states are equal bytes, whatever order of
+ * updates and merges led to them.  Equality, hashing and the lattice order
+ * rely on this; a <= b means merge(a, b) = b.
  *
- * Dots, and what a value remembers of them
- * ----------------------------------------
- * Each update draws a dot (replica id, stamp of the hybrid clock), unique
- * for ever.  Stamps only grow, but a replica's dots of one value are not
- * contiguous, and not all of a replica's dots belong to this value.  "All of
- * replica r up to stamp s is contained here" is therefore true only among
- * states with one line of history: where every update made by r started
- * from a state that contained all earlier ones made by r.  A replicated
- * column is like that, because a row lock serializes its writers.  It is not
- * true of a value that was copied to another row (or into a variable, or
- * read by a client) and then updated in both places: each branch has dots
- * of the same replica, with interleaved stamps, that the other lacks.
+ * Dots, and how many a value remembers
+ * ------------------------------------
+ * Each update draws a dot, a pair of replica id and clock stamp that is never
+ * used again.  A replica's stamps grow, but those in one value have gaps.  So
+ * "this value has every update of replica r up to stamp s" only holds where
+ * there is a single line of history, in which each update by r started from a
+ * state with all of r's earlier ones.  A replicated column is like that,
+ * because the row lock serializes its writers.  A value that was copied (to
+ * another row, a variable, a client) and then updated in both places is not:
+ * each branch has dots of r that the other lacks, with interleaved stamps.
  *
- * So a value keeps, for each replica, exact stamps of the latest
- * CVG_CRDT_RECENT updates, and writes older ones shorter: "all up to this
- * stamp" (counters), "all from here to there" (dotset.h).  Branches merge
- * exactly as long as neither has made more than CVG_CRDT_RECENT updates by
- * one replica since they parted or last merged.  Beyond that an update of
- * one branch may count as contained in the other where it is not, and is
- * lost.  Values with one line of history never come to that, whatever their
- * age.  Only updates write a history shorter, never a merge, which is not a
- * write; so merge is a lattice join for every pair of valid values, not only
- * for those with a sensible history.
+ * Therefore a value keeps the exact stamps of each replica's latest
+ * CVG_CRDT_RECENT updates, and only summarizes older ones, as "all up to this
+ * stamp" (counters) or "all in this range" (dotset.h).  Two branches merge
+ * exactly unless one replica has made more updates than that in one of them
+ * since they last met.  Beyond that, an update in one branch may be taken for
+ * part of the other, and is lost.  This never happens with a single line of
+ * history.  Only updates summarize, merges do not, so merge is a lattice join
+ * for any two valid values, whatever their history.
  *
  * Assignment
  * ----------
- * What is assigned to a column that holds a value is one of two things
- * (cvg_crdt_assign decides which):
- *	- The column's own value, read before and perhaps changed.  It is merged,
- *	  so that nothing is taken back that others did meanwhile.
- *	- Any other value.  It stands for what it reads as, and the assignment for
- *	  the updates that lead there, as with a column of a plain type.
- * A value goes back to the column's if the two have an update in common.
+ * A value that is assigned to a column is one of two things, and
+ * cvg_crdt_assign() decides which:
+ *	- The column's own value, read earlier and perhaps changed.  The two have
+ *	  an update in common.  It is merged, so that what others did in the
+ *	  meantime is not undone.
+ *	- Any other value.  Only what it reads as matters: the column gets the
+ *	  updates that lead there, so it behaves like a column of a plain type.
  *
  * A value made from a plain one (a number, an array, a literal without
- * history, the empty value) goes back to none, and has a flag that says so,
- * since its dots may be as old as the plan that it is in: CVG_CRDT_PLAIN, and
- * after an operation CVG_CRDT_MADE.  It is a state like any other, with
- * new dots, and the flags are no part of the state: equality, hash and order
- * do not see them, and what a row holds or a peer gets has none.
+ * history, the empty value) is always of the second kind.  Its dots cannot
+ * tell, as they may be as old as the cached plan that holds it.  So it is
+ * flagged CVG_CRDT_PLAIN, which the first operation turns into CVG_CRDT_MADE.
+ * Flags are not part of the state: equality, hash and order ignore them, and
+ * they are cleared before a value is stored in a row or sent to a peer.
  *
- * A delta says what is new, exactly, and may be merged late or twice.  It
- * must not be updated: to write its history shorter would claim what it
- * leaves out.  Whoever receives one merges it into a state that has its base.
+ * A delta holds exactly what is new, and may be merged late or twice, into a
+ * state that has its base.  It must not be updated, because summarizing its
+ * history would claim the updates that it leaves out.
  *
  * Shapiro et al. 2011; deltas: Almeida, Shoker, Baquero 2018.
  *
@@ -104,18 +98,23 @@ typedef enum CvgCrdtTag
 } CvgCrdtTag;
 
 /*
- * Where an operation that makes any number of updates takes their dots from:
- * each is new, of one replica, and larger than the one before and than all
- * in the values that the caller knew of.  next gives the first of n dots
- * with consecutive stamps.
+ * A source of dots for an operation that makes any number of updates.  They
+ * are new, of one replica, ascending, and later than "after".  next returns
+ * the first of n dots with consecutive stamps.
  */
 typedef struct CvgDotSupply CvgDotSupply;
 struct CvgDotSupply
 {
 	CvgDot		(*next) (CvgDotSupply *supply, int n);
-	CvgStamp	after;			/* these are for whoever implements next */
-	void	   *arg;
+	CvgStamp	after;
+	void	   *arg;			/* for the use of next */
 };
+
+/* Made-up dots, for a value that is only going to be read. */
+extern CvgDotSupply cvg_dummy_dots(void);
+
+/* For an update that turns out to need no dot. */
+#define CVG_NO_DOT	((CvgDot) {{NULL, 0}, 0})
 
 static inline CvgDot
 cvg_next_dots(CvgDotSupply *supply, int n)
@@ -130,20 +129,19 @@ cvg_next_dot(CvgDotSupply *supply)
 }
 
 /*
- * One type.  Readers stand at the first byte of a body and end with it;
- * output is appended to out and is the body only.  The bodies given to
- * anything but check are valid.
+ * The operations of one type.  A reader spans a whole value and stands at the
+ * start of its body, so types that share a function can tell which they are by
+ * cvg_crdt_tag().  A function that takes readers appends only a body; one that
+ * takes slices appends a whole value.  Only check is given invalid values.
  */
 typedef struct CvgCrdtOps
 {
 	CvgCrdtTag	tag;
 	const char *name;			/* of the SQL type, without schema */
+	CvgSlice	bottom;			/* the value without any updates */
 
 	/* Read the whole body; a failure goes into the reader's status. */
 	void		(*check) (CvgReader *r);
-
-	/* Body of the bottom value; NULL if that is no bytes at all. */
-	void		(*bottom) (CvgBuf *out);
 
 	/* Least upper bound.  Total: never fails. */
 	void		(*merge) (CvgReader a, CvgReader b, CvgBuf *out);
@@ -151,73 +149,69 @@ typedef struct CvgCrdtOps
 	/* Something small d with merge(old, d) = merge(old, new). */
 	void		(*delta) (CvgReader old, CvgReader new, CvgBuf *out);
 
-	/* Largest stamp in the value, 0 if none: the next must be larger. */
+	/* Largest stamp in the value, 0 if none; NULL for a type without dots. */
 	CvgStamp	(*latest) (CvgReader r);
 
 	/*
-	 * The value after everything seen so far in it is undone, so that a
-	 * concurrent update survives; NULL for a type that cannot.  Whether a
-	 * type has one decides how a map holds it (ormap.h) and so is for ever.
+	 * Undo every update that the value has seen, so that only concurrent ones
+	 * survive; NULL for a type that cannot.  This decides how a map stores the
+	 * type (ormap.h), so it must never change.
 	 */
 	void		(*reset) (CvgReader r, CvgBuf *out);
 
 	/*
-	 * Text form, which says where it ends, so that it can be nested.  What
-	 * parse appends is checked by the caller.
+	 * The text form.  Its end can be recognized, so that it can be nested.
+	 * The caller of parse checks the result.
 	 */
 	void		(*print) (CvgReader r, CvgBuf *out);
-	void		(*parse) (CvgScanner *s, CvgBuf *out);
+	void		(*parse) (const struct CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
 
 	/*
-	 * Plain assignment: append the whole value (header and body) to which
-	 * updates of old lead so that it reads as new does.  Both are whole
-	 * values; nothing is known about new's dots.  If old reads as new already, or
-	 * no update leads nearer, it is old (without flags).  CVG_E_FORBIDDEN if
-	 * an update would lead there that the type does not have (a grow-only
-	 * set cannot lose elements); CVG_E_OVERFLOW, CVG_E_LIMIT.  NULL: a merge
-	 * does it (maxreg: one more value seen).
+	 * Update old until it reads as new does, ignoring the dots of new.  Fails
+	 * with CVG_E_FORBIDDEN if that takes an update that the type does not have
+	 * (a grow-only set cannot lose elements), CVG_E_OVERFLOW or CVG_E_LIMIT.
+	 * NULL if a merge does it, as for maxreg.
 	 */
 	CvgStatus	(*assign) (CvgSlice old, CvgSlice new, CvgDotSupply *dots,
 						   CvgBuf *out);
 
-	/*
-	 * Have two whole values an update in common?  NULL: values of the type do
-	 * not tell.  In doubt they have.
-	 */
+	/* Do two values share an update?  True if in doubt; NULL if the type cannot tell. */
 	bool		(*akin) (CvgSlice a, CvgSlice b);
 
 	/*
-	 * Read a plain form that is no text form of a state (5 for a counter,
-	 * {a,b} for a set): append the whole value that results from updates of
-	 * the bottom value.  The scanner is at the start; the caller checks that
-	 * it is at the end afterwards.  NULL: there is none.
+	 * Make a value, by updating the bottom, from a plain form (5 for a counter,
+	 * {a,b} for a set) or from JSON.  parse_plain is NULL if there is no plain
+	 * form; its caller checks that nothing is left of the text.
 	 */
-	CvgStatus	(*parse_plain) (CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
-
-	/* Append what a whole value reads as, as a JSON text: plain.h. */
-	void		(*print_json) (CvgSlice value, CvgBuf *out);
-
-	/*
-	 * Append a whole value of this type that reads as a JSON text, made by
-	 * updates of the bottom value.
-	 */
+	CvgStatus	(*parse_plain) (const struct CvgCrdtOps *ops, CvgScanner *s,
+								CvgDotSupply *dots, CvgBuf *out);
 	CvgStatus	(*from_json) (const struct CvgCrdtOps *ops, CvgSlice json,
 							  CvgDotSupply *dots, CvgBuf *out);
 
-	/*
-	 * Leave out of two whole values much of what they have in common, as trim.h says, or
-	 * return false.  NULL: never.
-	 */
+	/* Append what a value reads as, as JSON. */
+	void		(*print_json) (CvgSlice value, CvgBuf *out);
+
+	/* Drop what two large values have in common (cvg_causal_trim()); may be NULL. */
 	bool		(*trim) (CvgSlice *a, CvgSlice *b, CvgBuf *small);
 
-	/* Of a set, what set.h works with; else NULL. */
+	/* The operations of set.h; NULL unless the type is a set. */
 	const struct CvgSetOps *set;
 } CvgCrdtOps;
 
-/* All types, by tag: crdt_types.c.  Values can hold values of any of them. */
+/* The first fields of a CvgCrdtOps.  The body of a bottom is no or one zero byte. */
+#define CVG_CRDT_NAMED(type_tag, type_name, zeros) \
+	.tag = type_tag, \
+	.name = type_name, \
+	.bottom = {(const uint8[]) {CVG_CRDT_VERSION, type_tag, 0, 0}, CVG_CRDT_HEADER + (zeros)}
+
+extern const CvgCrdtOps cvg_gcounter_ops, cvg_pncounter_ops, cvg_bcounter_ops;
+extern const CvgCrdtOps cvg_maxreg_ops, cvg_minreg_ops;
+extern const CvgCrdtOps cvg_lwwreg_ops, cvg_mvreg_ops, cvg_ewflag_ops, cvg_dwflag_ops;
+extern const CvgCrdtOps cvg_gset_ops, cvg_twopset_ops, cvg_orset_ops, cvg_rwset_ops;
+extern const CvgCrdtOps cvg_ormap_ops, cvg_cart_ops, cvg_document_ops;
 extern const CvgCrdtOps *const cvg_crdt_types[CVG_CRDT_DOCUMENT + 1];
 
-/* NULL for a tag that no type has. */
+/* By tag; NULL if no type has it. */
 extern const CvgCrdtOps *cvg_crdt_ops(uint8 tag);
 
 /* By type name; NULL if there is none. */
@@ -237,9 +231,9 @@ extern CvgStamp cvg_crdt_latest(CvgSlice value);
 extern CvgOrder cvg_crdt_compare(CvgSlice a, CvgSlice b);
 
 /*
- * What a column holds after "new" was assigned to it while it held old: see
- * "Assignment" above.  plain: as if new were made from a plain value.  Sets
- * no flag.  Dots are asked for after all that are in the two, unless the supply says after what.
+ * What a column that holds old holds after new is assigned to it; see
+ * "Assignment" above.  plain: treat new as made from a plain value.  The result
+ * has no flags.  If dots->after is 0, it is set to the latest stamp of the two.
  */
 extern CvgStatus cvg_crdt_assign(CvgSlice old, CvgSlice new, bool plain,
 								 CvgDotSupply *dots, CvgBuf *out);
@@ -269,9 +263,31 @@ extern CvgStatus cvg_crdt_parse_plain(const CvgCrdtOps *ops, CvgSlice text,
 									  CvgDotSupply *dots, CvgBuf *out,
 									  CvgError *err);
 
-/* A value without its flags; one as an update leaves it that changes nothing. */
+/*
+ * Append what a value reads as, as JSON: a number for a counter; a number,
+ * string or null for an extremum; the latest value or null for a register; a
+ * boolean for a flag; an array of strings for a set; a string for a document;
+ * an object for a map or cart.
+ */
+extern void cvg_crdt_print_plain(CvgSlice value, CvgBuf *out);
+
+/*
+ * Append a new value that reads as a JSON text; in a map, objects become maps
+ * and all else registers.  CVG_E_MALFORMED if no value of the type reads so;
+ * also CVG_E_SYNTAX, CVG_E_DUPLICATE, CVG_E_OVERFLOW, CVG_E_LIMIT.
+ */
+extern CvgStatus cvg_crdt_from_json(const CvgCrdtOps *ops, CvgSlice json,
+									CvgDotSupply *dots, CvgBuf *out);
+
+/* CvgCrdtOps.from_json for a type whose plain form is JSON. */
+extern CvgStatus cvg_crdt_from_plain(const CvgCrdtOps *ops, CvgSlice text,
+									 CvgDotSupply *dots, CvgBuf *out);
+
+/* Append a value without its flags. */
 extern void cvg_crdt_put_unflagged(CvgSlice value, CvgBuf *out);
-extern void cvg_crdt_put_unchanged(CvgSlice value, CvgBuf *out);
+
+/* Append the result of an update that has nothing to do; returns CVG_OK. */
+extern CvgStatus cvg_crdt_put_unchanged(CvgSlice value, CvgBuf *out);
 
 /* Equality of states: all but the flags. */
 extern bool cvg_crdt_eq(CvgSlice a, CvgSlice b);
@@ -288,9 +304,9 @@ extern CvgStatus cvg_crdt_parse(const CvgCrdtOps *ops, CvgSlice text,
 extern void cvg_crdt_scan(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
 
 /*
- * For the types: write the header, of a new value or one that comes of an
- * update of another; end an update that began at "start", taking it back if
- * it became too large or status is a failure.
+ * For the types.  Begin with the header of a new value, or of an update of a
+ * value.  cvg_crdt_finish() takes back what was appended from "start" on if
+ * the update failed or the value became too large.
  */
 extern void cvg_crdt_put_header(const CvgCrdtOps *ops, CvgBuf *out);
 extern void cvg_crdt_put_header_of(CvgSlice value, CvgBuf *out);
@@ -307,19 +323,10 @@ cvg_crdt_body(CvgSlice value)
 	return r;
 }
 
-/* Signed integers: 0, -1, 1, -2, ... as varints 0, 1, 2, 3, ... */
-static inline void
-cvg_put_signed(CvgBuf *out, int64 v)
+static inline CvgCrdtTag
+cvg_crdt_tag(const CvgReader *body)
 {
-	cvg_put_varint(out, ((uint64) v << 1) ^ (v < 0 ? ~UINT64CONST(0) : 0));
-}
-
-static inline int64
-cvg_get_signed(CvgReader *r)
-{
-	uint64		u = cvg_get_varint(r);
-
-	return (int64) ((u >> 1) ^ ((u & 1) ? ~UINT64CONST(0) : 0));
+	return (CvgCrdtTag) body->data[1];
 }
 
 /* A stamp or 0 as a varint. */

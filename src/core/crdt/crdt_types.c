@@ -5,15 +5,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "core/crdt/bcounter.h"
-#include "core/crdt/cart.h"
-#include "core/crdt/counter.h"
-#include "core/crdt/document.h"
-#include "core/crdt/extremum.h"
-#include "core/crdt/flag.h"
-#include "core/crdt/lwwreg.h"
-#include "core/crdt/mvreg.h"
-#include "core/crdt/sets.h"
+#include "core/crdt/crdt.h"
 
 const CvgCrdtOps *const cvg_crdt_types[] = {
 	[CVG_CRDT_GCOUNTER] = &cvg_gcounter_ops,

@@ -10,49 +10,14 @@
 
 #define PLACE_TYPED		3
 
-void *
-cvg_doc_alloc(size_t n, size_t width)
-{
-	return palloc_extended(width * (n + 1), MCXT_ALLOC_HUGE | MCXT_ALLOC_ZERO);
-}
-
-void *
-cvg_doc_grow(void *array, int used, int *max, size_t width)
-{
-	int			size = Max(16, used * 2);
-	void	   *grown = palloc_extended(width * size, MCXT_ALLOC_HUGE);
-
-	if (used > 0)
-		memcpy(grown, array, width * used);
-	if (array != NULL)
-		pfree(array);
-	*max = size;
-	return grown;
-}
-
-void *
-cvg_doc_reserve(void *array, int used, int *max, uint64 more, size_t width)
-{
-	void	   *larger;
-
-	if (used + more <= *max)
-		return array;
-	/* a value of many replicas asks once for each */
-	*max = (int) Max(used + more, 2 * (uint64) *max);
-	larger = palloc_extended(width * *max, MCXT_ALLOC_HUGE);
-	memcpy(larger, array, width * used);
-	pfree(array);
-	return larger;
-}
-
-/* The arrays are there from the beginning: they can be pointed into. */
+/* The arrays are never NULL, so that pointers into them can be formed. */
 void
 cvg_doc_init(CvgDoc *doc)
 {
 	memset(doc, 0, sizeof(*doc));
-	doc->writes = cvg_doc_grow(NULL, 0, &doc->max_writes, sizeof(CvgDocWrite));
-	doc->hunks = cvg_doc_grow(NULL, 0, &doc->max_hunks, sizeof(CvgDocHunk));
-	doc->dead = cvg_doc_grow(NULL, 0, &doc->max_dead, sizeof(CvgDocRange));
+	doc->writes = cvg_array_reserve(NULL, 0, &doc->max_writes, 0, sizeof(CvgDocWrite));
+	doc->hunks = cvg_array_reserve(NULL, 0, &doc->max_hunks, 0, sizeof(CvgDocHunk));
+	doc->dead = cvg_array_reserve(NULL, 0, &doc->max_dead, 0, sizeof(CvgDocRange));
 }
 
 void
@@ -75,7 +40,7 @@ cvg_doc_free(CvgDoc *doc)
 void
 cvg_doc_begin_write(CvgDoc *doc, int replica, CvgStamp stamp)
 {
-	CvgDocWrite *w = CVG_DOC_PUSH(doc->writes, doc->nwrites, doc->max_writes);
+	CvgDocWrite *w = CVG_PUSH(doc->writes, doc->nwrites, doc->max_writes);
 
 	w->stamp = stamp;
 	w->replica = replica;
@@ -91,7 +56,7 @@ void
 cvg_doc_add_hunk(CvgDoc *doc, const CvgDocHunk *hunk)
 {
 	CvgDocWrite *w = &doc->writes[doc->nwrites - 1];
-	CvgDocHunk *added = CVG_DOC_PUSH(doc->hunks, doc->nhunks, doc->max_hunks);
+	CvgDocHunk *added = CVG_PUSH(doc->hunks, doc->nhunks, doc->max_hunks);
 
 	*added = *hunk;
 	w->nhunks++;
@@ -110,7 +75,7 @@ cvg_doc_add_dead(CvgDoc *doc, uint32 from, uint32 to)
 		added->to = Max(added->to, to);
 		return;
 	}
-	added = CVG_DOC_PUSH(doc->dead, doc->ndead, doc->max_dead);
+	added = CVG_PUSH(doc->dead, doc->ndead, doc->max_dead);
 	added->from = from;
 	added->to = to;
 	w->ndead++;
@@ -119,7 +84,7 @@ cvg_doc_add_dead(CvgDoc *doc, uint32 from, uint32 to)
 CvgBuf *
 cvg_doc_add_text(CvgDoc *doc)
 {
-	CvgBuf	   *buf = CVG_DOC_PUSH(doc->texts, doc->ntexts, doc->max_texts);
+	CvgBuf	   *buf = CVG_PUSH(doc->texts, doc->ntexts, doc->max_texts);
 
 	cvg_buf_init(buf);
 	return buf;
@@ -243,7 +208,7 @@ read_ids(CvgReader *r, CvgDoc *doc)
 
 		if (doc->nids > 0 && cvg_slice_cmp(doc->ids[doc->nids - 1], id) >= 0)
 			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-		*CVG_DOC_PUSH(doc->ids, doc->nids, max) = id;
+		*CVG_PUSH(doc->ids, doc->nids, max) = id;
 	}
 }
 
@@ -388,20 +353,28 @@ read_general(CvgReader *r, CvgDoc *doc)
 		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
 }
 
+/* For each replica id, 1 if a write or the parent of a hunk names it, else 0; palloc'ed. */
+static int *
+used_ids(const CvgDoc *doc)
+{
+	int		   *used = cvg_array_alloc(doc->nids, sizeof(int));
+
+	for (int i = 0; i < doc->nwrites; i++)
+		used[doc->writes[i].replica] = 1;
+	for (int i = 0; i < doc->nhunks; i++)
+	{
+		if (doc->hunks[i].place != CVG_DOC_START)
+			used[doc->hunks[i].replica] = 1;
+	}
+	return used;
+}
+
 static void
 check_ids_used(CvgReader *r, const CvgDoc *doc)
 {
-	bool	   *used = cvg_doc_alloc(doc->nids, sizeof(bool));
-	int			i;
+	int		   *used = used_ids(doc);
 
-	for (i = 0; i < doc->nwrites; i++)
-		used[doc->writes[i].replica] = true;
-	for (i = 0; i < doc->nhunks; i++)
-	{
-		if (doc->hunks[i].place != CVG_DOC_START)
-			used[doc->hunks[i].replica] = true;
-	}
-	for (i = 0; i < doc->nids; i++)
+	for (int i = 0; i < doc->nids; i++)
 	{
 		if (!used[i])
 			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
@@ -421,9 +394,9 @@ cvg_doc_read(CvgReader *r, CvgDoc *doc)
 		uint64		n = cvg_get_varint_max(r, (r->len - r->pos) / 2);
 		CvgStamp	stamp = 0;
 
-		doc->writes = cvg_doc_reserve(doc->writes, doc->nwrites, &doc->max_writes,
+		doc->writes = cvg_array_reserve(doc->writes, doc->nwrites, &doc->max_writes,
 									  n, sizeof(CvgDocWrite));
-		doc->hunks = cvg_doc_reserve(doc->hunks, doc->nhunks, &doc->max_hunks,
+		doc->hunks = cvg_array_reserve(doc->hunks, doc->nhunks, &doc->max_hunks,
 									 n, sizeof(CvgDocHunk));
 		while (n-- > 0 && cvg_reader_ok(r))
 		{
@@ -479,21 +452,14 @@ write_general(const CvgDoc *doc, int write, const int *renumber, CvgBuf *out)
 		cvg_put_slice(out, w->text);
 }
 
-/* The table of those ids that are used; how they are numbered in it. */
+/* Append the ids that are in use; returns the new number of each id, or -1. */
 static int *
 write_ids(const CvgDoc *doc, CvgBuf *out)
 {
-	int		   *number = cvg_doc_alloc(doc->nids, sizeof(int));
+	int		   *number = used_ids(doc);
 	int			n = 0;
 	int			i;
 
-	for (i = 0; i < doc->nwrites; i++)
-		number[doc->writes[i].replica] = 1;
-	for (i = 0; i < doc->nhunks; i++)
-	{
-		if (doc->hunks[i].place != CVG_DOC_START)
-			number[doc->hunks[i].replica] = 1;
-	}
 	for (i = 0; i < doc->nids; i++)
 		number[i] = number[i] ? n++ : -1;
 	cvg_put_varint(out, n);
@@ -551,42 +517,33 @@ document_check(CvgReader *r)
 	cvg_doc_free(&doc);
 }
 
+/* Decode two bodies, combine them, and encode the result. */
 static void
-document_bottom(CvgBuf *out)
-{
-	cvg_put_varint(out, 0);
-}
-
-static void
-document_merge(CvgReader a, CvgReader b, CvgBuf *out)
+combine(CvgReader a, CvgReader b, void (*how) (const CvgDoc *a, const CvgDoc *b, CvgDoc *out), CvgBuf *out)
 {
 	CvgDoc		da;
 	CvgDoc		db;
-	CvgDoc		merged;
+	CvgDoc		result;
 
 	cvg_doc_read(&a, &da);
 	cvg_doc_read(&b, &db);
-	cvg_doc_merge(&da, &db, &merged);
-	cvg_doc_write(&merged, out);
-	cvg_doc_free(&merged);
+	how(&da, &db, &result);
+	cvg_doc_write(&result, out);
+	cvg_doc_free(&result);
 	cvg_doc_free(&da);
 	cvg_doc_free(&db);
 }
 
 static void
+document_merge(CvgReader a, CvgReader b, CvgBuf *out)
+{
+	combine(a, b, cvg_doc_merge, out);
+}
+
+static void
 document_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
-	CvgDoc		a;
-	CvgDoc		b;
-	CvgDoc		delta;
-
-	cvg_doc_read(&old, &a);
-	cvg_doc_read(&new, &b);
-	cvg_doc_delta(&a, &b, &delta);
-	cvg_doc_write(&delta, out);
-	cvg_doc_free(&delta);
-	cvg_doc_free(&a);
-	cvg_doc_free(&b);
+	combine(old, new, cvg_doc_delta, out);
 }
 
 /* Past a write that is not a typed character. */
@@ -623,7 +580,7 @@ skip_general(CvgReader *r)
 		(void) cvg_get_slice(r, CVG_CRDT_MAX_BYTES);
 }
 
-/* Asked before each update: so nothing is taken apart. */
+/* Called before every update, so it allocates nothing. */
 static CvgStamp
 document_latest(CvgReader r)
 {
@@ -652,7 +609,7 @@ document_latest(CvgReader r)
 	return latest;
 }
 
-/* All that is written here is deleted, visible or not. */
+/* Delete every character of every write, visible or not. */
 static void
 document_reset(CvgReader r, CvgBuf *out)
 {
@@ -663,7 +620,7 @@ document_reset(CvgReader r, CvgBuf *out)
 
 	cvg_doc_read(&r, &doc);
 	cvg_doc_init(&reset);
-	reset.ids = cvg_doc_alloc(doc.nids, sizeof(CvgSlice));
+	reset.ids = cvg_array_alloc(doc.nids, sizeof(CvgSlice));
 	for (i = 0; i < doc.nids; i++)
 		reset.ids[reset.nids++] = doc.ids[i];
 	for (i = 0; i < doc.nwrites; i++)
@@ -684,12 +641,10 @@ document_reset(CvgReader r, CvgBuf *out)
 }
 
 const CvgCrdtOps cvg_document_ops = {
-	.tag = CVG_CRDT_DOCUMENT,
-	.name = "document",
+	CVG_CRDT_NAMED(CVG_CRDT_DOCUMENT, "document", 1),
 	.print_json = cvg_doc_print_json,
 	.from_json = cvg_doc_from_json,
 	.check = document_check,
-	.bottom = document_bottom,
 	.merge = document_merge,
 	.delta = document_delta,
 	.latest = document_latest,

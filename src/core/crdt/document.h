@@ -3,55 +3,47 @@
  * document.h
  *	  Collaborative text: concurrent edits merge without interleaving.
  *
- * The sequence is that of Fugue.  Characters are the nodes of a tree; each
- * was inserted as the left or right child of one that its writer saw, and a
- * walk of the tree (left children, the character itself, right children) is
- * the order of the text.  A character typed behind another one becomes its
- * right child if it has none, else the left child of the character that
- * follows (deleted ones count), so that a passage typed forwards or
- * backwards is one subtree, which a concurrent passage at the same place
- * comes wholly before or wholly behind.  (RGA mixes passages typed backwards,
- * Logoot and its kin any.  FugueMax of the same paper sorts right siblings by
- * what they were inserted before, which keeps apart one rare constellation
- * more; it would cost a second reference in each hunk, and an order that
- * depends on what may not be there yet.)
+ * The algorithm is Fugue.  Characters are the nodes of a tree, each inserted
+ * as the left or right child of one that its writer saw.  An in-order walk
+ * gives the text.  A character typed after another becomes its right child if
+ * it has none, and otherwise the left child of the next character, deleted or
+ * not.  So a passage typed forwards or backwards is one subtree, and a
+ * concurrent passage at the same place comes wholly before or after it.  (RGA
+ * interleaves passages typed backwards, Logoot any.  FugueMax, from the same
+ * paper, avoids one more rare case, but would cost a second reference in each
+ * hunk and an order that depends on writes that may not have arrived.)
  *
  * State
  * -----
  * A *write* is what one update inserted: one or more *hunks* of consecutive
- * characters, each with its place.  Who types may go on with the last hunk of
- * its write (CvgDocumentPens).  The id of a character is the dot of its
- * write and its offset in it, counted over the hunks from 0.  Within a hunk
- * each character is the right child of the one before; the first is the
- * right child of the start of the document, or the right ("after") or left
- * ("before") child of another character.
+ * characters, each with its place.  Someone who types may extend the last hunk
+ * of their write (CvgDocumentPens).  A character's id is the dot of its write
+ * and its offset there, counted from 0 across hunks.  Within a hunk, each
+ * character is the right child of the one before.  The first is the right child
+ * of the start of the document, or the right ("after") or left ("before") child
+ * of another character.
  *
- * The state is a set of writes, which change in no other way, and a set of deleted
- * ids, both of which only grow: merge is the union of either.  The text of a
- * deleted character is dropped; its place in the tree stays, since a write
- * not seen yet may hang on it.  The order of the text is a function of the
- * state and is found when it is read, so it cannot depend on the order of
- * merges, and nothing is refused or lost for want of something else: a write
- * whose parent is not in the value (a delta alone has many) is kept, and is
- * no part of the text until the parent comes; a deletion is kept
- * without the write that it is about, too.
+ * The state is a set of writes and a set of deleted ids.  Both only grow, and
+ * merge is their union.  A deleted character loses its text but keeps its place
+ * in the tree, since a write not seen yet may hang on it.  The order of the
+ * text is computed from the state when it is read, so it cannot depend on the
+ * order of merges.  A write whose parent is missing, as in a delta, is kept,
+ * and shows once the parent arrives; so is a deletion whose write is missing.
  *
- * Siblings are in order of stamp, then replica id, then offset.  A parent's
- * stamp is smaller than the stamp of what hangs on it, as an update draws a
- * stamp larger than all in the value; that is checked in bytes from
- * outside, so that no value has a cycle.
+ * Siblings are ordered by stamp, replica id and offset.  A parent's stamp is
+ * smaller than its children's, because an update draws a stamp later than all
+ * in the value.  Bytes from outside are checked for this, which rules out
+ * cycles.
  *
- * Of two writes under one dot the larger structure wins, which is the one that
- * was gone on with.  Others that differ exist only in forged values.  Merge is a lattice
- * join for them too: of two texts of one structure, each character is the larger one.
+ * Of two writes with one dot, the larger structure wins: it is the one that was
+ * extended.  They can differ in other ways only in forged values.  To be a
+ * lattice join for those too, merge takes the larger of each character.
  *
- * Size: a text inserted at once costs its bytes and some 10 more, and so does one typed
- * character by character in one session, for each CVG_DOCUMENT_TYPED_CHARS; where each
- * character comes in another session, about 3 bytes beside its
- * own (what the stamp differs from the one before).  A deleted passage
- * gives back its text and costs up to 4 bytes for each range.  So a
- * value is bounded by its text plus its number of updates, times a few
- * bytes.  In memory it is about ten times as large while it is worked on.
+ * Size: text inserted at once costs its bytes and about 10 more.  So does each
+ * CVG_DOCUMENT_TYPED_CHARS typed one by one in a session.  A character that
+ * comes from a session of its own costs about 3 bytes more.  A deletion frees
+ * the text and costs up to 4 bytes per range.  So a value is no larger than its
+ * text plus a few bytes per update; decoded, it can be about ten times that.
  *
  * Body
  * ----
@@ -93,14 +85,11 @@
 
 #include "core/crdt/crdt.h"
 
-extern const CvgCrdtOps cvg_document_ops;
-
 /*
- * Writes that their writer goes on with, while it types: what comes behind the last
- * character of one gets its next offset.  Each offset is given away once, so
- * all values that have some of a write have a beginning of it; what is longer
- * is later, and that is what merge takes.  So whoever draws dots keeps one of these
- * with them, and never two for one replica's dots.
+ * A pen is a write that its writer may extend by typing: text inserted after
+ * its last character gets the next offsets.  Each offset is used only once, so
+ * every value that has the write has a prefix of it, and merge takes the
+ * longest.  This requires that only the session that drew a dot has a pen for it.
  */
 #define CVG_DOCUMENT_PENS			16
 
@@ -137,13 +126,14 @@ typedef struct CvgDocumentRun
  * Updates.  Positions are from 0.  CVG_E_OVERFLOW for a position outside the
  * text, CVG_E_SYNTAX for a text that is not UTF-8 or contains a NUL,
  * CVG_E_BAD_ID, CVG_E_FORBIDDEN for a stamp that is not larger than all in
- * the document.  A deletion needs no dot and ends at the end of the text.
+ * the document.
  */
 extern CvgStatus cvg_document_insert(CvgSlice document, CvgDot dot,
 									 int64 position, CvgSlice text,
 									 CvgBuf *out);
-extern CvgStatus cvg_document_delete(CvgSlice document, int64 position,
-									 int64 len, CvgBuf *out);
+
+/* A new document with this text; draws a dot unless it is empty. */
+extern CvgStatus cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out);
 
 /*
  * Make the text this one, by the fewest insertions and deletions if they are

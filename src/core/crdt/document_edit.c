@@ -9,6 +9,7 @@
 
 #include "core/base/json.h"
 #include "core/crdt/document_open.h"
+#include "core/crdt/dotset.h"
 
 /* --- reads ------------------------------------------------------------------- */
 
@@ -54,7 +55,7 @@ cvg_document_authors(CvgSlice document, int *n, CvgBuf *text)
 			continue;
 		if (run == NULL || !cvg_slice_eq(run->replica, id))
 		{
-			run = CVG_DOC_PUSH(runs, *n, max);
+			run = CVG_PUSH(runs, *n, max);
 			memset(run, 0, sizeof(*run));
 			run->replica = id;
 			run->position = position;
@@ -95,13 +96,9 @@ cvg_document_insert(CvgSlice document, CvgDot dot, int64 position,
 }
 
 CvgStatus
-cvg_document_delete(CvgSlice document, int64 position, int64 len, CvgBuf *out)
+cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgOpenDoc	o;
-	CvgDocVersion v;
-
-	cvg_doc_open(&o, document, &v);
-	return finish_update(&o, &v, cvg_doc_delete(&o, &v, position, len), out);
+	return cvg_document_insert(cvg_document_ops.bottom, text.len > 0 ? cvg_next_dot(dots) : CVG_NO_DOT, 0, text, out);
 }
 
 CvgStatus
@@ -128,10 +125,7 @@ cvg_doc_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	cvg_document_text(old, &is);
 	cvg_document_text(new, &wanted);
 	if (cvg_slice_eq(cvg_buf_slice(&is), cvg_buf_slice(&wanted)))
-	{
-		cvg_print_slice(out, old);
-		status = CVG_OK;
-	}
+		status = cvg_crdt_put_unchanged(old, out);
 	else
 		status = cvg_document_edit(old, cvg_next_dot(dots),
 								   cvg_buf_slice(&wanted), out);
@@ -154,12 +148,9 @@ cvg_doc_akin(CvgSlice a, CvgSlice b)
 	read_document(b, &db);
 	while (!result && i < da.nwrites && j < db.nwrites)
 	{
-		CvgDot		x = {da.ids[da.writes[i].replica], da.writes[i].stamp};
-		CvgDot		y = {db.ids[db.writes[j].replica], db.writes[j].stamp};
-		int			c = cvg_slice_cmp(x.replica, y.replica);
+		int			c = cvg_dot_id_cmp((CvgDot) {da.ids[da.writes[i].replica], da.writes[i].stamp},
+									   (CvgDot) {db.ids[db.writes[j].replica], db.writes[j].stamp});
 
-		if (c == 0)
-			c = x.stamp < y.stamp ? -1 : x.stamp > y.stamp;
 		result = c == 0;
 		if (c <= 0)
 			i++;
@@ -172,27 +163,16 @@ cvg_doc_akin(CvgSlice a, CvgSlice b)
 }
 
 /*
- * Any text is a plain form, but for one that begins as a state does: if that
- * is damaged, it is an error and not the new content.
+ * Any text is a plain form, unless it begins like the text form of a state: a
+ * damaged state must raise an error and not become the new content.
  */
 CvgStatus
-cvg_doc_parse_plain(CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+cvg_doc_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgSlice	text = cvg_slice(s->p, s->end - s->p);
-	CvgDot		none = {{NULL, 0}, 0};
-	CvgStatus	status;
-	CvgBuf		bottom;
 
-	if (cvg_doc_looks_like_state(text))
-		return CVG_E_SYNTAX;
 	s->p = s->end;
-	cvg_buf_init(&bottom);
-	cvg_crdt_bottom(&cvg_document_ops, &bottom);
-	status = cvg_document_insert(cvg_buf_slice(&bottom),
-								 text.len > 0 ? cvg_next_dot(dots) : none, 0,
-								 text, out);
-	cvg_buf_free(&bottom);
-	return status;
+	return cvg_doc_looks_like_state(text) ? CVG_E_SYNTAX : cvg_document_new(text, dots, out);
 }
 
 void
@@ -207,29 +187,16 @@ cvg_doc_print_json(CvgSlice value, CvgBuf *out)
 }
 
 CvgStatus
-cvg_doc_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots,
-				   CvgBuf *out)
+cvg_doc_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgDot		dot = {{NULL, 0}, 0};
 	CvgScanner	s;
 	CvgBuf		text;
-	CvgBuf		bottom;
 	CvgStatus	status;
 
 	cvg_buf_init(&text);
-	cvg_buf_init(&bottom);
 	cvg_scan_init(&s, json);
 	cvg_json_scan_string(&s, &text);
-	status = s.status;
-	if (status == CVG_OK)
-	{
-		if (text.len > 0)
-			dot = cvg_next_dot(dots);
-		cvg_crdt_bottom(ops, &bottom);
-		status = cvg_document_insert(cvg_buf_slice(&bottom), dot, 0,
-									 cvg_buf_slice(&text), out);
-	}
-	cvg_buf_free(&bottom);
+	status = cvg_scan_ok(&s) ? cvg_document_new(cvg_buf_slice(&text), dots, out) : s.status;
 	cvg_buf_free(&text);
 	return status == CVG_E_SYNTAX ? CVG_E_MALFORMED : status;
 }

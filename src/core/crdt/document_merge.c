@@ -25,15 +25,15 @@ pair_begin(Pair *pair, const CvgDoc *a, const CvgDoc *b, CvgDoc *out)
 	int			j = 0;
 
 	cvg_doc_init(out);
-	out->writes = cvg_doc_reserve(out->writes, 0, &out->max_writes,
+	out->writes = cvg_array_reserve(out->writes, 0, &out->max_writes,
 								  (uint64) a->nwrites + b->nwrites, sizeof(CvgDocWrite));
-	out->hunks = cvg_doc_reserve(out->hunks, 0, &out->max_hunks,
+	out->hunks = cvg_array_reserve(out->hunks, 0, &out->max_hunks,
 								 (uint64) a->nhunks + b->nhunks, sizeof(CvgDocHunk));
-	out->ids = cvg_doc_alloc((size_t) a->nids + b->nids, sizeof(CvgSlice));
+	out->ids = cvg_array_alloc((size_t) a->nids + b->nids, sizeof(CvgSlice));
 	pair->doc[0] = a;
 	pair->doc[1] = b;
-	pair->number[0] = cvg_doc_alloc(a->nids, sizeof(int));
-	pair->number[1] = cvg_doc_alloc(b->nids, sizeof(int));
+	pair->number[0] = cvg_array_alloc(a->nids, sizeof(int));
+	pair->number[1] = cvg_array_alloc(b->nids, sizeof(int));
 	while (i < a->nids || j < b->nids)
 	{
 		int			c = i >= a->nids ? 1 : (j >= b->nids ? -1 :

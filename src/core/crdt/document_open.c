@@ -41,7 +41,7 @@ cvg_doc_open(CvgOpenDoc *o, CvgSlice document, CvgDocVersion *v)
 	cvg_doc_read(&r, &o->base);
 	cvg_doc_order(&o->order, &o->base);
 	for (i = 0; i < o->base.nids; i++)
-		*CVG_DOC_PUSH(o->ids, o->nids, o->max_ids) = o->base.ids[i];
+		*CVG_PUSH(o->ids, o->nids, o->max_ids) = o->base.ids[i];
 	for (i = 0; i < o->base.nwrites; i++)
 		v->latest = Max(v->latest, o->base.writes[i].stamp);
 	v->most_bytes = document.len;
@@ -72,7 +72,7 @@ cvg_doc_close(CvgOpenDoc *o)
 	cvg_doc_free(&o->base);
 }
 
-/* Some times what it takes to open it: so edits cost the same, however many. */
+/* The limit is a multiple of what reopening costs, so that is amortized over the edits. */
 bool
 cvg_doc_is_used_up(const CvgOpenDoc *o)
 {
@@ -220,14 +220,11 @@ replica_number(CvgOpenDoc *o, CvgSlice id)
 	/* the caller's may not live as long */
 	copy = palloc(id.len);
 	memcpy(copy, id.data, id.len);
-	*CVG_DOC_PUSH(o->ids, o->nids, o->max_ids) = cvg_slice(copy, id.len);
+	*CVG_PUSH(o->ids, o->nids, o->max_ids) = cvg_slice(copy, id.len);
 	return o->nids - 1;
 }
 
-/*
- * The pen that has written this character last and may go on with it: nobody
- * else has ever given the next offset of that write to anything.
- */
+/* The pen whose write ends with this character and may be extended by len; or NULL. */
 static CvgDocumentPen *
 pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 {
@@ -248,7 +245,7 @@ pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 	return NULL;
 }
 
-/* The new write, if there is one, may be gone on with. */
+/* If there is a new write, keep a pen for it. */
 static void
 finish_write(CvgDocVersion *v, const Writer *writer)
 {
@@ -278,7 +275,7 @@ add_text(CvgOpenDoc *o, CvgDocInsertion *insertion, CvgSlice text, uint32 len)
 static CvgDocPiece
 new_insertion(CvgOpenDoc *o, CharId first, const CvgDocHunk *hunk, CvgSlice text, uint32 len)
 {
-	CvgDocInsertion *insertion = CVG_DOC_PUSH(o->insertions, o->ninsertions, o->max_insertions);
+	CvgDocInsertion *insertion = CVG_PUSH(o->insertions, o->ninsertions, o->max_insertions);
 
 	memset(insertion, 0, sizeof(*insertion));
 	insertion->replica = first.replica;
@@ -430,7 +427,7 @@ cvg_doc_delete(CvgOpenDoc *o, CvgDocVersion *v, int64 position, int64 len)
 static uint32 *
 code_points(CvgSlice text, int64 n)
 {
-	uint32	   *points = cvg_doc_alloc((size_t) n, sizeof(uint32));
+	uint32	   *points = cvg_array_alloc((size_t) n, sizeof(uint32));
 	const uint8 *p = text.data;
 	int64		i;
 
@@ -502,8 +499,8 @@ find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **
 }
 
 /*
- * Hunks are apart, so none hangs on another of this write: its dot is not
- * smaller than itself.
+ * Equal text separates the hunks, so none hangs on another of this write, which
+ * would break the rule that a parent has a smaller stamp.
  */
 static void
 apply_difference(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, CvgSlice text,

@@ -3,19 +3,18 @@
  * document_open.h
  *	  Collaborative text: a document that is open, to be edited many times.
  *
- * A document is taken apart once, when it is opened; then an edit costs the
- * logarithm of the number of edits, whatever the length of the text.
+ * A document is decoded once, when it is opened.  After that an edit costs the
+ * logarithm of the number of edits, however long the text is.
  *
- * What was there when it was opened never changes: its characters are
- * numbered in the order of the text, deleted ones too, and a *piece* is a range of
- * them.  What is inserted is kept with the document, and is in pieces as
- * well.  The pieces in the order of the text are a balanced tree (document_pieces.c).
- * Its nodes do not change either: an edit makes those anew that
- * lead to its place.  So a version of the text is a pointer to a tree, costs nothing to
- * keep, and an edit that fails has changed nothing.
+ * The document as it was opened, the base, never changes.  Its characters,
+ * deleted ones included, are numbered in text order, and a *piece* is a range
+ * of them, or of an insertion made since.  The pieces form a balanced tree in
+ * text order.  Its nodes never change either: an edit copies those on the path
+ * to its place.  So a version of the text is just a pointer to a tree, and an
+ * edit that fails has changed nothing.
  *
- * What edits leave behind is given back when the document is closed.  Whoever
- * keeps one open for long opens it anew when cvg_doc_is_used_up() says so.
+ * Memory is only freed when the document is closed.  A caller that keeps one
+ * open for long reopens it when cvg_doc_is_used_up() says so.
  *
  *	  document_pieces.c		the tree
  *	  document_open.c		edits and reads

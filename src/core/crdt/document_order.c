@@ -195,7 +195,7 @@ add_span(CvgDocOrder *o, int write, uint32 from, uint32 len, const uint8 *text,
 	if (s == NULL || s->write != write || s->from + s->len != from ||
 		(s->text == NULL) != (text == NULL))
 	{
-		s = CVG_DOC_PUSH(o->spans, o->nspans, o->max_spans);
+		s = CVG_PUSH(o->spans, o->nspans, o->max_spans);
 		s->write = write;
 		s->from = from;
 		s->text = text;
@@ -250,7 +250,7 @@ walk_chars(CvgDocOrder *o, int hunk, uint32 from, uint32 to)
 static inline void
 push(CvgDocOrder *o, int hunk, uint32 from, bool single)
 {
-	CvgDocTask *t = CVG_DOC_PUSH(o->stack, o->depth, o->max_depth);
+	CvgDocTask *t = CVG_PUSH(o->stack, o->depth, o->max_depth);
 
 	t->hunk = hunk;
 	t->from = from;
@@ -328,8 +328,7 @@ cvg_doc_order(CvgDocOrder *o, const CvgDoc *doc)
 
 	memset(o, 0, sizeof(*o));
 	o->doc = doc;
-	o->spans = cvg_doc_grow(NULL, 0, &o->max_spans, sizeof(CvgDocSpan));
-	o->spans = cvg_doc_reserve(o->spans, 0, &o->max_spans,
+	o->spans = cvg_array_reserve(o->spans, 0, &o->max_spans,
 							   (uint64) doc->nhunks + 2 * (uint64) doc->ndead,
 							   sizeof(CvgDocSpan));
 	make_tree(o);

@@ -22,7 +22,7 @@ allocate(CvgOpenDoc *o)
 		int			n = o->nblocks < 7 ? FIRST_BLOCK << o->nblocks : LARGEST_BLOCK;
 		CvgDocPiece *block = palloc(sizeof(CvgDocPiece) * n);
 
-		*CVG_DOC_PUSH(o->blocks, o->nblocks, o->max_blocks) = block;	/* NOLINT: of pointers */
+		*CVG_PUSH(o->blocks, o->nblocks, o->max_blocks) = block;	/* NOLINT: of pointers */
 		o->left = n;
 		o->spent += sizeof(CvgDocPiece) * n;
 	}
@@ -127,7 +127,7 @@ make(CvgOpenDoc *o, const CvgDocPiece *left, const CvgDocPiece *piece,
 	return p;
 }
 
-/* The same for neighbours whose heights may differ by one more than they should. */
+/* Make a node, and rotate if the heights of its subtrees differ by three. */
 static const CvgDocPiece *
 make_even(CvgOpenDoc *o, const CvgDocPiece *l, const CvgDocPiece *piece,
 		  const CvgDocPiece *r)

@@ -34,7 +34,7 @@ typedef struct Save
 static void
 add_change(Save *save, int replica, CvgStamp stamp, uint32 from, uint32 to)
 {
-	Change	   *c = CVG_DOC_PUSH(save->changes, save->nchanges, save->max_changes);
+	Change	   *c = CVG_PUSH(save->changes, save->nchanges, save->max_changes);
 
 	memset(c, 0, sizeof(*c));
 	c->replica = save->number[replica];
@@ -109,9 +109,9 @@ number_ids(Save *save)
 	int			i;
 	int			j;
 
-	delta->ids = cvg_doc_alloc(o->nids, sizeof(CvgSlice));
+	delta->ids = cvg_array_alloc(o->nids, sizeof(CvgSlice));
 	delta->nids = o->nids;
-	save->number = cvg_doc_alloc(o->nids, sizeof(int));
+	save->number = cvg_array_alloc(o->nids, sizeof(int));
 	for (i = 0; i < o->nids; i++)
 	{
 		bool		new = i >= o->base.nids;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * document_state.h
- *	  A document (document.h) taken apart: what its files share.
+ *	  A decoded document (document.h), and what its files share.
  *
  *	  document.c		state and bytes
  *	  document_merge.c	merge, delta
@@ -114,7 +114,7 @@ extern void cvg_doc_plain(const CvgDoc *doc, CvgBuf *out);
 
 /* Text form (CvgCrdtOps). */
 extern void cvg_doc_print(CvgReader r, CvgBuf *out);
-extern void cvg_doc_parse(CvgScanner *s, CvgBuf *out);
+extern void cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
 
 /* Does a text begin with document "..." { or an end within that? */
 extern bool cvg_doc_looks_like_state(CvgSlice text);
@@ -123,24 +123,12 @@ extern bool cvg_doc_looks_like_state(CvgSlice text);
 extern CvgStatus cvg_doc_assign(CvgSlice old, CvgSlice new,
 								CvgDotSupply *dots, CvgBuf *out);
 extern bool cvg_doc_akin(CvgSlice a, CvgSlice b);
-extern CvgStatus cvg_doc_parse_plain(CvgScanner *s, CvgDotSupply *dots,
-									 CvgBuf *out);
+extern CvgStatus cvg_doc_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
 
 /* A string (CvgCrdtOps). */
 extern void cvg_doc_print_json(CvgSlice value, CvgBuf *out);
 extern CvgStatus cvg_doc_from_json(const CvgCrdtOps *ops, CvgSlice json,
 								   CvgDotSupply *dots, CvgBuf *out);
-
-/* Arrays that may pass 1 GB, as a value of many small writes needs. */
-extern void *cvg_doc_alloc(size_t n, size_t width);	/* one more, zeroed */
-extern void *cvg_doc_reserve(void *array, int used, int *max, uint64 more,
-							 size_t width);
-extern void *cvg_doc_grow(void *array, int used, int *max, size_t width);
-
-#define CVG_DOC_PUSH(array, n, max) \
-	((n) < (max) ? &(array)[(n)++] : \
-	 (((array) = cvg_doc_grow((array), (n), &(max), sizeof(*(array)))), \
-	  &(array)[(n)++]))
 
 /* Bytes of the UTF-8 character that begins with this byte. */
 static inline int

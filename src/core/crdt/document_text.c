@@ -158,7 +158,7 @@ id_number(Parse *parse, CvgSlice id)
 
 	if (doc->nids > 0 && cvg_slice_eq(doc->ids[doc->nids - 1], id))
 		return doc->nids - 1;
-	*CVG_DOC_PUSH(doc->ids, doc->nids, parse->max_ids) = id;
+	*CVG_PUSH(doc->ids, doc->nids, parse->max_ids) = id;
 	return doc->nids - 1;
 }
 
@@ -186,7 +186,7 @@ unescaped(char c)
 static void
 scan_quoted(CvgScanner *s, CvgBuf *text)
 {
-	const char *start = (cvg_scan_spaces(s), s->p);
+	const char *start = cvg_scan_spaces(s);
 
 	if (!cvg_scan_expect(s, '"'))
 		return;
@@ -215,7 +215,7 @@ scan_quoted(CvgScanner *s, CvgBuf *text)
 static uint32
 scan_count(CvgScanner *s, uint32 least, uint32 most)
 {
-	const char *at = (cvg_scan_spaces(s), s->p);
+	const char *at = cvg_scan_spaces(s);
 	int64		n = cvg_scan_int64(s);
 
 	if (cvg_scan_ok(s) && (n < least || n > most))
@@ -227,7 +227,7 @@ static bool
 scan_place(Parse *parse, CvgStamp stamp, CvgDocHunk *hunk)
 {
 	CvgScanner *s = parse->s;
-	const char *at = (cvg_scan_spaces(s), s->p);
+	const char *at = cvg_scan_spaces(s);
 
 	memset(hunk, 0, sizeof(*hunk));
 	if (cvg_scan_word(s, "start"))
@@ -336,45 +336,23 @@ scan_write(Parse *parse)
 	doc->writes[doc->nwrites - 1].text.len = parse->text->len - start;
 }
 
-static int
-id_cmp(const void *a, const void *b)
-{
-	return cvg_slice_cmp(*(const CvgSlice *) a, *(const CvgSlice *) b);
-}
-
-static int
-sorted_number(const CvgDoc *doc, CvgSlice id)
-{
-	const CvgSlice *found = bsearch(&id, doc->ids, doc->nids, sizeof(CvgSlice), id_cmp);
-
-	return (int) (found - doc->ids);
-}
-
 /* Number the replicas in order; false unless the writes are in order then. */
 static bool
 sort_ids(Parse *parse)
 {
 	CvgDoc	   *doc = &parse->doc;
-	CvgSlice   *unsorted = cvg_doc_alloc(doc->nids, sizeof(CvgSlice));
-	int			n = 0;
+	CvgSlice   *unsorted = cvg_array_alloc(doc->nids, sizeof(CvgSlice));
 	int			i;
 
 	for (i = 0; i < doc->nids; i++)
 		unsorted[i] = doc->ids[i];
-	if (doc->nids > 1)
-		qsort(doc->ids, doc->nids, sizeof(CvgSlice), id_cmp);
-	for (i = 0; i < doc->nids; i++)
-	{
-		if (n == 0 || !cvg_slice_eq(doc->ids[n - 1], doc->ids[i]))
-			doc->ids[n++] = doc->ids[i];
-	}
-	doc->nids = n;
+	doc->nids = cvg_slices_sort(doc->ids, doc->nids);
 	for (i = 0; i < doc->nwrites; i++)
-		doc->writes[i].replica = sorted_number(doc, unsorted[doc->writes[i].replica]);
+		doc->writes[i].replica = cvg_slices_find(doc->ids, doc->nids, unsorted[doc->writes[i].replica]);
 	for (i = 0; i < doc->nhunks; i++)
 	{
 		if (doc->hunks[i].place != CVG_DOC_START)
-			doc->hunks[i].replica = sorted_number(doc, unsorted[doc->hunks[i].replica]);
+			doc->hunks[i].replica = cvg_slices_find(doc->ids, doc->nids, unsorted[doc->hunks[i].replica]);
 	}
 	pfree(unsorted);
 	for (i = 1; i < doc->nwrites; i++)
@@ -417,9 +395,9 @@ finish_parse(Parse *parse, const char *at, const CvgBuf *given, CvgBuf *out)
 }
 
 void
-cvg_doc_parse(CvgScanner *s, CvgBuf *out)
+cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	const char *at = (cvg_scan_spaces(s), s->p);
+	const char *at = cvg_scan_spaces(s);
 	Parse		parse = {.s = s};
 	CvgBuf		given;
 
@@ -429,13 +407,8 @@ cvg_doc_parse(CvgScanner *s, CvgBuf *out)
 	cvg_buf_init(&given);
 	if (cvg_scan_expect_word(s, "document"))
 		scan_quoted(s, &given);
-	if (cvg_scan_ok(s) && cvg_scan_expect(s, '{') && !cvg_scan_char(s, '}'))
-	{
-		do
-			scan_write(&parse);
-		while (cvg_scan_ok(s) && cvg_scan_char(s, ','));
-		(void) cvg_scan_expect(s, '}');
-	}
+	cvg_scan_each(s, '{', '}')
+		scan_write(&parse);
 	finish_parse(&parse, at, &given, out);
 	cvg_buf_free(&given);
 	cvg_doc_free(&parse.ranges);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * dotset.c
- *	  Causal context: which dots a value has seen and no longer contains.
+ *	  Causal context: the dots that a value has seen but no longer contains.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,9 +9,20 @@
 
 #include "common/int.h"
 
+#include "core/base/diff.h"
+
+/* Reads ranges in order; initialize it with a reader, and the rest zero. */
+typedef struct Ranges
+{
+	CvgReader	reader;
+	CvgSlice	id;				/* of the current replica, empty before it */
+	CvgStamp	last;			/* end of the range before */
+	bool		first;			/* the current range is the replica's first */
+} Ranges;
+
 /* The next range of the current replica; false behind the last. */
 static bool
-next_range(CvgDotIter *it, CvgDotRange *range)
+next_of_replica(Ranges *it, CvgDotRange *range)
 {
 	CvgReader  *r = &it->reader;
 	uint64		code = cvg_get_varint(r);
@@ -34,15 +45,16 @@ next_range(CvgDotIter *it, CvgDotRange *range)
 	return cvg_reader_ok(r);
 }
 
-bool
-cvg_dotset_next(CvgDotIter *it, CvgDotRange *range)
+/* False at the end, when the reader stands behind the set, or on failure. */
+static bool
+next_range(Ranges *it, CvgDotRange *range)
 {
 	CvgReader  *r = &it->reader;
 
 	if (!cvg_reader_ok(r))
 		return false;
 	it->first = false;
-	if (it->id.len > 0 && next_range(it, range))
+	if (it->id.len > 0 && next_of_replica(it, range))
 		return true;
 	it->id.len = 0;
 	it->last = 0;
@@ -55,22 +67,21 @@ cvg_dotset_next(CvgDotIter *it, CvgDotRange *range)
 	}
 	it->id = cvg_get_replica_id(r);
 	it->first = true;
-	if (next_range(it, range))
+	if (next_of_replica(it, range))
 		return true;
 	cvg_reader_fail(r, CVG_E_NOT_CANONICAL);	/* a replica without ranges */
 	return false;
 }
 
-/* What cvg_dotset_next() does not mind: order, ranges that touch. */
+/* Beyond what next_range() checks: the order, and that no ranges touch. */
 void
 cvg_dotset_check(CvgReader *r)
 {
-	CvgDotIter	it;
+	Ranges		it = {*r};
 	CvgDotRange range;
 	CvgDotRange previous = {{NULL, 0}, 0, 0};
 
-	cvg_dotset_iter(&it, *r);
-	while (cvg_dotset_next(&it, &range))
+	while (next_range(&it, &range))
 	{
 		int			c = cvg_slice_cmp(previous.id, range.id);
 
@@ -87,11 +98,10 @@ CvgSlice
 cvg_dotset_skip(CvgReader *r)
 {
 	size_t		start = r->pos;
-	CvgDotIter	it;
+	Ranges		it = {*r};
 	CvgDotRange range;
 
-	cvg_dotset_iter(&it, *r);
-	while (cvg_dotset_next(&it, &range))
+	while (next_range(&it, &range))
 		 /* nothing */ ;
 	*r = it.reader;
 	return cvg_slice(r->data + start, r->pos - start);
@@ -163,11 +173,10 @@ CvgStamp
 cvg_dotset_latest(CvgReader set)
 {
 	CvgStamp	latest = 0;
-	CvgDotIter	it;
+	Ranges		it = {set};
 	CvgDotRange range;
 
-	cvg_dotset_iter(&it, set);
-	while (cvg_dotset_next(&it, &range))
+	while (next_range(&it, &range))
 		latest = Max(latest, range.hi);
 	return latest;
 }
@@ -185,29 +194,25 @@ range_cmp(const CvgDotRange *a, const CvgDotRange *b)
 void
 cvg_dotset_union(CvgReader a, CvgReader b, CvgBuf *out)
 {
-	CvgDotIter	ia;
-	CvgDotIter	ib;
+	Ranges		ia = {a};
+	Ranges		ib = {b};
 	CvgDotRange ra;
 	CvgDotRange rb;
-	bool		has_a;
-	bool		has_b;
+	bool		has_a = next_range(&ia, &ra);
+	bool		has_b = next_range(&ib, &rb);
 	Writer		w = {out};
 
-	cvg_dotset_iter(&ia, a);
-	cvg_dotset_iter(&ib, b);
-	has_a = cvg_dotset_next(&ia, &ra);
-	has_b = cvg_dotset_next(&ib, &rb);
 	while (has_a || has_b)
 	{
 		if (has_a && (!has_b || range_cmp(&ra, &rb) <= 0))
 		{
 			writer_put(&w, &ra);
-			has_a = cvg_dotset_next(&ia, &ra);
+			has_a = next_range(&ia, &ra);
 		}
 		else
 		{
 			writer_put(&w, &rb);
-			has_b = cvg_dotset_next(&ib, &rb);
+			has_b = next_range(&ib, &rb);
 		}
 	}
 	writer_finish(&w);
@@ -216,21 +221,18 @@ cvg_dotset_union(CvgReader a, CvgReader b, CvgBuf *out)
 void
 cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out)
 {
-	CvgDotIter	ia;
-	CvgDotIter	ib;
+	Ranges		ia = {a};
+	Ranges		ib = {b};
 	CvgDotRange ra;
 	CvgDotRange rb;
-	bool		has_b;
+	bool		has_b = next_range(&ib, &rb);
 	Writer		w = {out};
 
-	cvg_dotset_iter(&ia, a);
-	cvg_dotset_iter(&ib, b);
-	has_b = cvg_dotset_next(&ib, &rb);
-	while (cvg_dotset_next(&ia, &ra))
+	while (next_range(&ia, &ra))
 	{
-		bool		left = true;	/* is there something left of ra? */
+		bool		remains = true; /* is anything left of ra? */
 
-		while (has_b && left)
+		while (has_b && remains)
 		{
 			int			c = cvg_slice_cmp(rb.id, ra.id);
 			CvgDotRange before = ra;
@@ -242,15 +244,15 @@ cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out)
 				before.hi = rb.lo - 1;
 				if (before.hi >= before.lo)
 					writer_put(&w, &before);
-				left = rb.hi < ra.hi;
-				if (left)
+				remains = rb.hi < ra.hi;
+				if (remains)
 					ra.lo = rb.hi + 1;
 			}
 			/* the same range of b may reach into the next one of a */
-			if (left)
-				has_b = cvg_dotset_next(&ib, &rb);
+			if (remains)
+				has_b = next_range(&ib, &rb);
 		}
-		if (left)
+		if (remains)
 			writer_put(&w, &ra);
 	}
 	writer_finish(&w);
@@ -259,14 +261,13 @@ cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out)
 void
 cvg_dead_load(CvgDead *dead, CvgReader set)
 {
-	CvgDotIter	it;
 	CvgDotRange range;
 	int			n = 0;
 
-	for (cvg_dotset_iter(&it, set); cvg_dotset_next(&it, &range);)
+	for (Ranges it = {set}; next_range(&it, &range);)
 		n++;
 	*dead = (CvgDead) {palloc_extended(sizeof(CvgDotRange) * ((size_t) n + 1), MCXT_ALLOC_HUGE), 0, PG_INT64_MAX, 0};
-	for (cvg_dotset_iter(&it, set); cvg_dotset_next(&it, &range);)
+	for (Ranges it = {set}; next_range(&it, &range);)
 	{
 		dead->ranges[dead->n++] = range;
 		dead->first = Min(dead->first, range.lo);
@@ -277,11 +278,10 @@ cvg_dead_load(CvgDead *dead, CvgReader set)
 bool
 cvg_dotset_contains(CvgReader set, CvgDot dot)
 {
-	CvgDotIter	it;
+	Ranges		it = {set};
 	CvgDotRange range;
 
-	cvg_dotset_iter(&it, set);
-	while (cvg_dotset_next(&it, &range))
+	while (next_range(&it, &range))
 	{
 		int			c = cvg_slice_cmp(range.id, dot.replica);
 
@@ -418,20 +418,18 @@ cvg_dotset_add(CvgReader set, CvgReader dying, CvgNextDot next_live, void *arg, 
 void
 cvg_dotset_print(CvgReader set, CvgBuf *out)
 {
-	CvgDotIter	it;
+	Ranges		it = {set};
 	CvgDotRange range;
-	CvgSlice	id = {NULL, 0};
 
-	cvg_put_u8(out, '{');
-	cvg_dotset_iter(&it, set);
-	while (cvg_dotset_next(&it, &range))
+	if (set.data[set.pos] == 0)
+		return;
+	cvg_print_string(out, " seen {");
+	while (next_range(&it, &range))
 	{
-		if (id.len == 0 || !cvg_slice_eq(id, range.id))
+		if (it.first)
 		{
-			if (id.len > 0)
-				cvg_print_string(out, ", ");
+			cvg_print_comma(out);
 			cvg_print_slice(out, range.id);
-			id = range.id;
 		}
 		cvg_put_u8(out, ' ');
 		cvg_print_int64(out, range.lo);
@@ -444,46 +442,43 @@ cvg_dotset_print(CvgReader set, CvgBuf *out)
 	cvg_put_u8(out, '}');
 }
 
-/* In order, as it is printed; anything else fails. */
-void
+/* A replica and its ranges, which must be in the order in which they are printed. */
+static void
+scan_replica(CvgScanner *s, CvgSlice *previous, Writer *w)
+{
+	CvgDotRange range = {cvg_scan_id(s), 0, 0};
+
+	if (cvg_slice_cmp(*previous, range.id) >= 0)
+		(void) cvg_scan_fail(s, CVG_E_NOT_CANONICAL, (const char *) range.id.data);
+	*previous = range.id;
+	do
+	{
+		const char *at = cvg_scan_spaces(s);
+		CvgStamp	last = range.hi;
+
+		range.lo = cvg_scan_stamp(s);
+		range.hi = cvg_scan_char(s, '-') ? cvg_scan_stamp(s) : range.lo;
+		if (range.lo <= last || range.hi < range.lo)
+			(void) cvg_scan_fail(s, CVG_E_NOT_CANONICAL, at);
+		if (cvg_scan_ok(s))
+			writer_put(w, &range);
+	} while (cvg_scan_in_item(s));
+}
+
+bool
 cvg_dotset_scan(CvgScanner *s, CvgBuf *out)
 {
+	bool		seen = cvg_scan_word(s, "seen");
 	CvgSlice	previous = {NULL, 0};
 	Writer		w = {out};
 
-	if (!cvg_scan_expect(s, '{'))
-		return;
-	if (cvg_scan_char(s, '}'))
+	if (seen)
 	{
-		writer_finish(&w);
-		return;
+		cvg_scan_each(s, '{', '}')
+			scan_replica(s, &previous, &w);
 	}
-	do
-	{
-		CvgDotRange range = {cvg_scan_id(s), 0, 0};
-		CvgStamp	last = 0;
-
-		if (cvg_scan_ok(s) && previous.len > 0 &&
-			cvg_slice_cmp(previous, range.id) >= 0)
-			(void) cvg_scan_fail(s, CVG_E_NOT_CANONICAL,
-								 (const char *) range.id.data);
-		previous = range.id;
-		do
-		{
-			const char *at = (cvg_scan_spaces(s), s->p);
-
-			range.lo = range.hi = cvg_scan_stamp(s);
-			if (cvg_scan_char(s, '-'))
-				range.hi = cvg_scan_stamp(s);
-			if (cvg_scan_ok(s) && (range.lo <= last || range.hi < range.lo))
-				(void) cvg_scan_fail(s, CVG_E_NOT_CANONICAL, at);
-			if (cvg_scan_ok(s))
-				writer_put(&w, &range);
-			last = range.hi;
-		} while (cvg_scan_ok(s) && !cvg_scan_at_end(s) && *s->p != ',' && *s->p != '}');
-	} while (cvg_scan_char(s, ','));
-	(void) cvg_scan_expect(s, '}');
 	writer_finish(&w);
+	return seen;
 }
 
 /* ----------------------------------------------------------------
@@ -491,13 +486,25 @@ cvg_dotset_scan(CvgScanner *s, CvgBuf *out)
  * ----------------------------------------------------------------
  */
 
+CvgReader
+cvg_causal_items(CvgReader body)
+{
+	(void) cvg_dotset_skip(&body);
+	return body;
+}
+
+static inline size_t
+left(const CvgReader *r)
+{
+	return r->len - r->pos;
+}
+
 static CvgSlice
 live_part(CvgSlice value)
 {
-	CvgReader	r = cvg_crdt_body(value);
+	CvgReader	r = cvg_causal_items(cvg_crdt_body(value));
 
-	(void) cvg_dotset_skip(&r);
-	return cvg_slice(r.data + r.pos, r.len - r.pos);
+	return cvg_slice(r.data + r.pos, left(&r));
 }
 
 /* Has a seen the end of something that is live in b? */
@@ -505,17 +512,17 @@ static bool
 has_killed(CvgSlice a, CvgSlice b)
 {
 	CvgBuf		dead;
-	CvgBuf		left;
+	CvgBuf		rest;
 	CvgReader	r = cvg_crdt_body(a);
 	bool		result;
 
 	cvg_buf_init(&dead);
-	cvg_buf_init(&left);
+	cvg_buf_init(&rest);
 	cvg_crdt_put_header_of(a, &dead);
 	cvg_print_slice(&dead, cvg_dotset_skip(&r));
-	(void) cvg_crdt_merge(cvg_buf_slice(&dead), b, &left);
-	result = !cvg_slice_eq(live_part(cvg_buf_slice(&left)), live_part(b));
-	cvg_buf_free(&left);
+	(void) cvg_crdt_merge(cvg_buf_slice(&dead), b, &rest);
+	result = !cvg_slice_eq(live_part(cvg_buf_slice(&rest)), live_part(b));
+	cvg_buf_free(&rest);
 	cvg_buf_free(&dead);
 	return result;
 }
@@ -532,4 +539,67 @@ cvg_causal_akin(CvgSlice a, CvgSlice b)
 	result = !cvg_crdt_eq(cvg_buf_slice(&rest), b);
 	cvg_buf_free(&rest);
 	return result || has_killed(a, b) || has_killed(b, a);
+}
+
+/* Move both readers to the first entry that differs. */
+static void
+skip_equal(bool (*skip) (CvgReader *r), CvgReader *a, CvgReader *b)
+{
+	size_t		same = a->pos + cvg_common_start(a->data + a->pos, b->data + b->pos, Min(left(a), left(b)));
+	size_t		start = a->pos;
+	CvgReader	next = *a;
+
+	while (next.pos < same && skip(&next) && next.pos <= same)
+		a->pos = next.pos;
+	b->pos += a->pos - start;
+}
+
+/* Move both readers to the entry from which on all are equal. */
+static void
+skip_different(bool (*skip) (CvgReader *r), CvgReader *a, CvgReader *b)
+{
+	size_t		same = cvg_common_end(a->data + a->len, b->data + b->len, Min(left(a), left(b)));
+
+	while (left(a) != left(b) || left(a) > same)
+		(void) skip(left(a) >= left(b) ? a : b);
+}
+
+/*
+ * An edit of a large value leaves the bytes before and after one place alone.
+ * Comparing bytes is far cheaper than decoding entries, so these are only
+ * walked to find out where one begins.
+ */
+bool
+cvg_causal_trim(CvgSlice *a, CvgSlice *b, void (*skip_head) (CvgReader *r),
+				bool (*skip_entry) (CvgReader *r), CvgBuf *small)
+{
+	CvgReader	r[2] = {cvg_causal_items(cvg_crdt_body(*a)), cvg_causal_items(cvg_crdt_body(*b))};
+	CvgReader	end[2];
+	CvgSlice	head[2];
+	size_t		entries[2];
+	size_t		stop[2];
+
+	for (int i = 0; i < 2; i++)
+	{
+		size_t		start = r[i].pos;
+
+		if (skip_head != NULL)
+			skip_head(&r[i]);
+		head[i] = cvg_slice(r[i].data + start, r[i].pos - start);
+		entries[i] = r[i].pos;
+	}
+	if (!cvg_slice_eq(head[0], head[1]))
+		return false;
+	skip_equal(skip_entry, &r[0], &r[1]);
+	memcpy(end, r, sizeof(end));
+	skip_different(skip_entry, &end[0], &end[1]);
+	for (int i = 0; i < 2; i++)
+	{
+		cvg_put_bytes(small, r[i].data, entries[i]);
+		cvg_put_bytes(small, r[i].data + r[i].pos, end[i].pos - r[i].pos);
+		stop[i] = small->len;
+	}
+	*a = cvg_slice(small->data, stop[0]);
+	*b = cvg_slice(small->data + stop[0], stop[1] - stop[0]);
+	return true;
 }

@@ -1,28 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * dotset.h
- *	  Causal context: which dots a value has seen and no longer contains.
+ *	  Causal context: the dots that a value has seen but no longer contains.
  *
- * A value of a type with a causal context is a pair (live dots with what
- * they stand for, dotset of dead dots).  A dot is born live and dies once,
- * when an update that has seen it supersedes or removes it.  Merge: a dot
- * live on one side stays unless it is dead on the other; the dead are
- * united.  Live dots are never in the dotset, so it holds nothing for what
- * was only ever added.
+ * A value with a causal context is a pair: live dots with what they stand
+ * for, and a dotset of dead ones.  A dot dies when an update that has seen it
+ * replaces or removes it.  A merge unites the dotsets, and keeps a live dot
+ * unless the other side has it as dead.  Live dots are never in the dotset, so
+ * it is empty for a value that was only added to.
  *
- * The dead are kept as ranges of stamps per replica, and a new one is a range
- * of its own.  An update joins neighbouring ranges, the oldest first, when a
- * replica has more than CVG_CRDT_RECENT, but never across a live dot.  What
- * lies in the gap is then taken for dead.  With one line of history
- * (crdt.h) that is simply true: whatever this replica wrote between two dots
- * that are known here is known here, and is not live.  In a branch of a
- * copied value, which may have dots of its own in the gap, it is why more
- * than CVG_CRDT_RECENT updates in one branch can cost the other some.
+ * Dead dots are kept as ranges of stamps per replica.  When a replica has more
+ * than CVG_CRDT_RECENT ranges, an update joins neighbours, oldest first, but
+ * never across a live dot.  Everything in the gap then counts as dead.  With a
+ * single line of history (crdt.h) that is true: whatever the replica wrote
+ * between two known dots is known too, and is not live.  But another branch of
+ * a copied value may have dots in the gap, and loses them.
  *
- * As ranges are only sets of dots, written shorter, union and difference are
- * exact, merge is a lattice join for any two values, and a delta names only
- * the dots that died.  There are at most CVG_CRDT_RECENT ranges more than
- * live dots (and, just after merging branches, what both sides had).
+ * Ranges are just a compact way to write sets of dots.  So union and
+ * difference are exact, merge is a lattice join for any two values, and a
+ * delta names only the dots that died.  There are at most CVG_CRDT_RECENT more
+ * ranges than live dots, except right after a merge of branches.
  *
  * Bytes: per replica with dead dots, ascending: varint id length, id; ranges
  * ascending: varint (first - last of the range before, or - 0) * 2 + more?,
@@ -49,25 +46,6 @@ typedef struct CvgDotRange
 	CvgStamp	hi;
 } CvgDotRange;
 
-/* Reads ranges in order; initialize with cvg_dotset_iter(). */
-typedef struct CvgDotIter
-{
-	CvgReader	reader;
-	CvgSlice	id;				/* of the current replica, empty before it */
-	CvgStamp	last;			/* end of the range before */
-	bool		first;			/* the range given is the replica's first */
-} CvgDotIter;
-
-static inline void
-cvg_dotset_iter(CvgDotIter *it, CvgReader set)
-{
-	memset(it, 0, sizeof(*it));
-	it->reader = set;
-}
-
-/* False at the end, when it->reader stands behind the set, or on failure. */
-extern bool cvg_dotset_next(CvgDotIter *it, CvgDotRange *range);
-
 /* Read a set and check all of it; the reader ends behind it. */
 extern void cvg_dotset_check(CvgReader *r);
 
@@ -85,12 +63,12 @@ extern void cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out);
 extern void cvg_dotset_of(CvgDot *dots, int n, CvgBuf *out);
 
 /*
- * For updates: the set with a set of dots that have just died.  next_live gives those
- * that were live before the update, one after the other, in any order; what the update
- * wrote is later than all of them.
+ * For updates: append the set together with the dots that are dying, joining
+ * old ranges if need be.  next_live yields the dots that were live before the
+ * update, in any order.
  */
 typedef bool (*CvgNextDot) (void *arg, CvgDot *dot);
-extern void cvg_dotset_add(CvgReader set, CvgReader dead, CvgNextDot next_live, void *arg,
+extern void cvg_dotset_add(CvgReader set, CvgReader dying, CvgNextDot next_live, void *arg,
 						   CvgBuf *out);
 
 /* A set that is loaded for many look-ups.  Ids are borrowed; pfree the ranges. */
@@ -117,11 +95,26 @@ cvg_is_dead(const CvgDead *dead, CvgDot dot)
  */
 extern bool cvg_causal_akin(CvgSlice a, CvgSlice b);
 
+/*
+ * CvgCrdtOps.trim for a body that is a dotset, a head and sorted entries.
+ * skip_head (NULL if there is no head) and skip_entry (false at the end) move
+ * a reader past these.  The entries before and after all that differs are
+ * dropped from both values, which then point into "small", an empty buffer.
+ * They compare as before and have the same delta, but need not be canonical.
+ * Returns false, and does nothing, if the heads differ.
+ */
+extern bool cvg_causal_trim(CvgSlice *a, CvgSlice *b, void (*skip_head) (CvgReader *r),
+							bool (*skip_entry) (CvgReader *r), CvgBuf *small);
+
+/* A reader of a value with a causal context that stands behind the dotset. */
+extern CvgReader cvg_causal_items(CvgReader body);
+
 /* One look-up, in time linear in the set. */
 extern bool cvg_dotset_contains(CvgReader set, CvgDot dot);
 
+/* " seen {...}", or nothing for the empty set; scan returns whether it was there. */
 extern void cvg_dotset_print(CvgReader set, CvgBuf *out);
-extern void cvg_dotset_scan(CvgScanner *s, CvgBuf *out);
+extern bool cvg_dotset_scan(CvgScanner *s, CvgBuf *out);
 
 /* Order of dots inside values: by id, then stamp (not that of cvg_dot_cmp). */
 static inline int

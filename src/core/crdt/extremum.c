@@ -105,8 +105,9 @@ whole_digits(CvgSlice abs)
 	return n;
 }
 
-int
-cvg_decimal_cmp(CvgSlice a, CvgSlice b)
+/* Order of two canonical numbers. */
+static int
+decimal_cmp(CvgSlice a, CvgSlice b)
 {
 	int			sa = special_number(a);
 	int			sb = special_number(b);
@@ -145,72 +146,38 @@ time_valid(int64 t)
 		(t >= TIME_MIN && t < TIME_END);
 }
 
-/* A number with at least so many digits. */
-static void
-print_padded(CvgBuf *out, int64 v, int digits)
-{
-	char		text[32];
-
-	snprintf(text, sizeof(text), "%0*lld", digits, (long long) v);
-	cvg_print_string(out, text);
-}
-
 /*
- * Proleptic Gregorian calendar in years that begin in March, so that the
- * leap day comes last: the day of the year of month m is (153 m + 2) / 5.
+ * The calendar is the proleptic Gregorian one.  Years are taken to begin in
+ * March, so that the leap day comes last, and month m begins on day
+ * (153 m + 2) / 5 of its year.
  */
-static void
-print_date(CvgBuf *out, int64 days)
-{
-	int64		d = days + DAYS_TO_2000;
-	int64		era = (d >= 0 ? d : d - 146096) / 146097;
-	int64		doe = d - era * 146097;
-	int64		yoe = (doe - doe / 1460 + doe / 36524 - doe / 146096) / 365;
-	int64		doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
-	int64		m = (5 * doy + 2) / 153;
-	int64		year = yoe + era * 400 + (m >= 10 ? 1 : 0);
-
-	if (year < 0)
-		cvg_put_u8(out, '-');
-	print_padded(out, year < 0 ? -year : year, 4);
-	cvg_put_u8(out, '-');
-	print_padded(out, m < 10 ? m + 3 : m - 9, 2);
-	cvg_put_u8(out, '-');
-	print_padded(out, doy - (153 * m + 2) / 5 + 1, 2);
-}
-
 static void
 print_time(CvgBuf *out, int64 t)
 {
-	int64		days = t / USECS_PER_DAY_;
-	int64		rest = t % USECS_PER_DAY_;
-	int64		usecs;
+	int64		usecs = (t % USECS_PER_DAY_ + USECS_PER_DAY_) % USECS_PER_DAY_;
+	int			secs = (int) (usecs / USECS_PER_SEC_);
+	int			d = (int) (t / USECS_PER_DAY_) - (t % USECS_PER_DAY_ < 0) + DAYS_TO_2000;
+	int			era = (d >= 0 ? d : d - 146096) / 146097;
+	int			doe = d - era * 146097;
+	int			yoe = (doe - doe / 1460 + doe / 36524 - doe / 146096) / 365;
+	int			doy = doe - (365 * yoe + yoe / 4 - yoe / 100);
+	int			m = (5 * doy + 2) / 153;
+	int			year = yoe + era * 400 + (m >= 10 ? 1 : 0);
+	char		text[64];
 
 	if (t == TIME_INFINITY || t == TIME_MINUS_INFINITY)
 	{
 		cvg_print_string(out, t > 0 ? "infinity" : "-infinity");
 		return;
 	}
-	if (rest < 0)
-	{
-		rest += USECS_PER_DAY_;
-		days--;
-	}
-	print_date(out, days);
-	cvg_put_u8(out, 'T');
-	print_padded(out, rest / (3600 * USECS_PER_SEC_), 2);
-	cvg_put_u8(out, ':');
-	print_padded(out, rest / (60 * USECS_PER_SEC_) % 60, 2);
-	cvg_put_u8(out, ':');
-	print_padded(out, rest / USECS_PER_SEC_ % 60, 2);
-	usecs = rest % USECS_PER_SEC_;
-	if (usecs > 0)
-	{
-		cvg_put_u8(out, '.');
-		print_padded(out, usecs, 6);
-		while (out->data[out->len - 1] == '0')
-			out->len--;
-	}
+	snprintf(text, sizeof(text), "%s%04d-%02d-%02dT%02d:%02d:%02d.%06d", year < 0 ? "-" : "", abs(year),
+			 m < 10 ? m + 3 : m - 9, doy - (153 * m + 2) / 5 + 1,
+			 secs / 3600, secs / 60 % 60, secs % 60, (int) (usecs % USECS_PER_SEC_));
+	cvg_print_string(out, text);
+	while (out->data[out->len - 1] == '0')
+		out->len--;
+	if (out->data[out->len - 1] == '.')
+		out->len--;
 	cvg_put_u8(out, 'Z');
 }
 
@@ -367,7 +334,7 @@ extremum_cmp(CvgExtremum a, CvgExtremum b)
 	if (a.kind != b.kind)
 		return a.kind < b.kind ? -1 : 1;
 	if (a.kind == CVG_EXTREMUM_NUMBER)
-		return cvg_decimal_cmp(a.number, b.number);
+		return decimal_cmp(a.number, b.number);
 	return a.time < b.time ? -1 : (a.time > b.time ? 1 : 0);
 }
 
@@ -384,52 +351,22 @@ is_further(CvgExtremum a, CvgExtremum b, bool up)
 }
 
 static void
-merge_extremum(CvgReader ra, CvgReader rb, bool up, CvgBuf *out)
+extremum_merge(CvgReader ra, CvgReader rb, CvgBuf *out)
 {
 	CvgExtremum a = read_body(&ra);
 	CvgExtremum b = read_body(&rb);
 
-	put_body(out, is_further(a, b, up) ? b : a);
+	put_body(out, is_further(a, b, cvg_crdt_tag(&ra) == CVG_CRDT_MAXREG) ? b : a);
 }
 
 static void
-delta_extremum(CvgReader ro, CvgReader rn, bool up, CvgBuf *out)
+extremum_delta(CvgReader ro, CvgReader rn, CvgBuf *out)
 {
 	CvgExtremum old = read_body(&ro);
 	CvgExtremum new = read_body(&rn);
 
-	if (is_further(old, new, up))
+	if (is_further(old, new, cvg_crdt_tag(&ro) == CVG_CRDT_MAXREG))
 		put_body(out, new);
-}
-
-static void
-maxreg_merge(CvgReader a, CvgReader b, CvgBuf *out)
-{
-	merge_extremum(a, b, true, out);
-}
-
-static void
-minreg_merge(CvgReader a, CvgReader b, CvgBuf *out)
-{
-	merge_extremum(a, b, false, out);
-}
-
-static void
-maxreg_delta(CvgReader old, CvgReader new, CvgBuf *out)
-{
-	delta_extremum(old, new, true, out);
-}
-
-static void
-minreg_delta(CvgReader old, CvgReader new, CvgBuf *out)
-{
-	delta_extremum(old, new, false, out);
-}
-
-static CvgStamp
-extremum_latest(CvgReader r)
-{
-	return 0;
 }
 
 CvgExtremum
@@ -521,7 +458,7 @@ looks_like_time(const CvgScanner *s)
 }
 
 static void
-extremum_parse(CvgScanner *s, CvgBuf *out)
+extremum_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
 	static const char *const specials[] = {"NaN", "Infinity", "-Infinity"};
 	CvgExtremum e = {CVG_EXTREMUM_TIME};
@@ -556,28 +493,22 @@ extremum_parse(CvgScanner *s, CvgBuf *out)
 	put_body(out, e);
 }
 
+/* NaN, the infinities and times are strings.  Their text needs no escapes. */
 static void
 extremum_print_json(CvgSlice value, CvgBuf *out)
 {
 	CvgExtremum e = cvg_extremum_get(value);
-	CvgBuf		text;
-	bool		number = e.kind == CVG_EXTREMUM_NUMBER &&
-		e.number.data[e.number.len - 1] <= '9';
 
 	if (e.kind == CVG_EXTREMUM_EMPTY)
-	{
 		cvg_print_string(out, "null");
-		return;
-	}
-	if (number)
-	{
+	else if (e.kind == CVG_EXTREMUM_NUMBER && special_number(e.number) == 0)
 		cvg_print_slice(out, e.number);
-		return;
+	else
+	{
+		cvg_put_u8(out, '"');
+		cvg_crdt_print(value, out);
+		cvg_put_u8(out, '"');
 	}
-	cvg_buf_init(&text);
-	cvg_crdt_print(value, &text);
-	cvg_json_print_string(out, cvg_buf_slice(&text));
-	cvg_buf_free(&text);
 }
 
 /* A number as it stands, or a string with one of the text forms. */
@@ -603,28 +534,14 @@ extremum_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots,
 	return status == CVG_OK ? status : CVG_E_MALFORMED;
 }
 
-const CvgCrdtOps cvg_maxreg_ops = {
-	.tag = CVG_CRDT_MAXREG,
-	.name = "maxreg",
-	.print_json = extremum_print_json,
-	.from_json = extremum_from_json,
-	.check = extremum_check,
-	.merge = maxreg_merge,
-	.delta = maxreg_delta,
-	.latest = extremum_latest,
-	.print = extremum_print,
-	.parse = extremum_parse,
-};
+#define EXTREMUM_OPS \
+	.check = extremum_check, \
+	.merge = extremum_merge, \
+	.delta = extremum_delta, \
+	.print = extremum_print, \
+	.parse = extremum_parse, \
+	.from_json = extremum_from_json, \
+	.print_json = extremum_print_json
 
-const CvgCrdtOps cvg_minreg_ops = {
-	.tag = CVG_CRDT_MINREG,
-	.name = "minreg",
-	.print_json = extremum_print_json,
-	.from_json = extremum_from_json,
-	.check = extremum_check,
-	.merge = minreg_merge,
-	.delta = minreg_delta,
-	.latest = extremum_latest,
-	.print = extremum_print,
-	.parse = extremum_parse,
-};
+const CvgCrdtOps cvg_maxreg_ops = {CVG_CRDT_NAMED(CVG_CRDT_MAXREG, "maxreg", 0), EXTREMUM_OPS};
+const CvgCrdtOps cvg_minreg_ops = {CVG_CRDT_NAMED(CVG_CRDT_MINREG, "minreg", 0), EXTREMUM_OPS};

@@ -30,9 +30,6 @@
 
 #include "core/crdt/crdt.h"
 
-extern const CvgCrdtOps cvg_maxreg_ops;
-extern const CvgCrdtOps cvg_minreg_ops;
-
 typedef enum CvgExtremumKind
 {
 	CVG_EXTREMUM_EMPTY = 0,
@@ -56,9 +53,6 @@ extern CvgExtremum cvg_extremum_get(CvgSlice reg);
  */
 extern CvgStatus cvg_extremum_see_number(CvgSlice reg, CvgSlice text, CvgBuf *out);
 extern CvgStatus cvg_extremum_see_time(CvgSlice reg, int64 time, CvgBuf *out);
-
-/* Order of two canonical numbers. */
-extern int	cvg_decimal_cmp(CvgSlice a, CvgSlice b);
 
 /* Append the canonical form of a number; false if it is none. */
 extern bool cvg_decimal_canonical(CvgSlice text, CvgBuf *out);

@@ -1,14 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * marked_set.c
- *	  Elements, of which some are marked as removed.
+ *	  gset and twopset: elements, some of them marked as removed.
+ *
+ * An element goes from absent to present to removed, and never back, so a
+ * merge takes whichever is further, and no dots are needed.  Adding a removed
+ * element changes nothing, nor does removing an absent one.  A gset has no
+ * removed elements.
+ *
+ * Body: entries in order: varint length * 2 + removed?, bytes.
+ * Text: {apple, "red, green"}; a twopset always has both lists, as in {apple}
+ * removed {pear}.
+ *
+ * Shapiro et al. 2011, 3.3.1 and 3.3.2.
  *
  *-------------------------------------------------------------------------
  */
-#include "core/crdt/marked_set.h"
+#include "core/crdt/set.h"
 
-bool
-cvg_mset_next(CvgReader *r, CvgSlice *element, bool *present)
+static bool
+next_entry(CvgReader *r, CvgSlice *element, bool *present)
 {
 	uint64		code;
 
@@ -27,31 +38,31 @@ put_entry(CvgBuf *out, CvgSlice element, bool present)
 	cvg_print_slice(out, element);
 }
 
-void
-cvg_mset_check(CvgReader *r, bool can_remove)
+static void
+marked_check(CvgReader *r)
 {
 	CvgSlice	previous = {NULL, 0};
 	CvgSlice	element;
 	bool		present;
 
-	while (cvg_mset_next(r, &element, &present))
+	while (next_entry(r, &element, &present))
 	{
 		if (!cvg_set_check_element(r, element, &previous))
 			return;
-		if (!present && !can_remove)
+		if (!present && cvg_crdt_tag(r) == CVG_CRDT_GSET)
 			cvg_reader_fail(r, CVG_E_MALFORMED);
 	}
 }
 
-void
-cvg_mset_merge(CvgReader a, CvgReader b, CvgBuf *out)
+static void
+marked_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
 	CvgSlice	ea;
 	CvgSlice	eb;
 	bool		in_a = false;
 	bool		in_b = false;
-	bool		has_a = cvg_mset_next(&a, &ea, &in_a);
-	bool		has_b = cvg_mset_next(&b, &eb, &in_b);
+	bool		has_a = next_entry(&a, &ea, &in_a);
+	bool		has_b = next_entry(&b, &eb, &in_b);
 
 	while (has_a || has_b)
 	{
@@ -62,48 +73,37 @@ cvg_mset_merge(CvgReader a, CvgReader b, CvgBuf *out)
 		else
 			put_entry(out, eb, in_b);
 		if (c <= 0)
-			has_a = cvg_mset_next(&a, &ea, &in_a);
+			has_a = next_entry(&a, &ea, &in_a);
 		if (c >= 0)
-			has_b = cvg_mset_next(&b, &eb, &in_b);
+			has_b = next_entry(&b, &eb, &in_b);
 	}
 }
 
-void
-cvg_mset_delta(CvgReader old, CvgReader new, CvgBuf *out)
+static void
+marked_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
 	CvgSlice	eo;
 	CvgSlice	en;
 	bool		in_old;
 	bool		in_new;
-	bool		has_old = cvg_mset_next(&old, &eo, &in_old);
+	bool		has_old = next_entry(&old, &eo, &in_old);
 
-	while (cvg_mset_next(&new, &en, &in_new))
+	while (next_entry(&new, &en, &in_new))
 	{
 		while (has_old && cvg_slice_cmp(eo, en) < 0)
-			has_old = cvg_mset_next(&old, &eo, &in_old);
+			has_old = next_entry(&old, &eo, &in_old);
 		if (!has_old || !cvg_slice_eq(eo, en) || (in_old && !in_new))
 			put_entry(out, en, in_new);
 	}
 }
 
-CvgStamp
-cvg_mset_latest(CvgReader r)
-{
-	return 0;
-}
-
-/*
- * An element that is not present is not removed, and one that was removed
- * is not added.
- */
-void
-cvg_mset_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
-				CvgBuf *out)
+static void
+marked_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n, CvgBuf *out)
 {
 	CvgReader	r = cvg_crdt_body(set);
 	CvgSlice	element;
 	bool		present;
-	bool		has = cvg_mset_next(&r, &element, &present);
+	bool		has = next_entry(&r, &element, &present);
 	int			i = 0;
 
 	while (has || i < n)
@@ -115,7 +115,7 @@ cvg_mset_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
 		else if (!changes[i].remove)
 			put_entry(out, changes[i].element, true);
 		if (c <= 0)
-			has = cvg_mset_next(&r, &element, &present);
+			has = next_entry(&r, &element, &present);
 		if (c >= 0)
 			i++;
 	}
@@ -125,36 +125,35 @@ cvg_mset_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
 static void
 print_list(CvgReader r, bool wanted, CvgBuf *out)
 {
-	const char *separator = "";
 	CvgSlice	element;
 	bool		present;
 
 	cvg_put_u8(out, '{');
-	while (cvg_mset_next(&r, &element, &present))
+	while (next_entry(&r, &element, &present))
 	{
 		if (present != wanted)
 			continue;
-		cvg_print_string(out, separator);
+		cvg_print_comma(out);
 		cvg_print_text(out, element);
-		separator = ", ";
 	}
 	cvg_put_u8(out, '}');
 }
 
-void
-cvg_mset_print(CvgReader r, bool can_remove, CvgBuf *out)
+static void
+marked_print(CvgReader r, CvgBuf *out)
 {
 	print_list(r, true, out);
-	if (can_remove)
+	if (cvg_crdt_tag(&r) == CVG_CRDT_TWOPSET)
 	{
 		cvg_print_string(out, " removed ");
 		print_list(r, false, out);
 	}
 }
 
-void
-cvg_mset_parse(CvgScanner *s, bool can_remove, CvgBuf *out)
+static void
+marked_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
+	bool		can_remove = ops->set->can_remove;
 	CvgScannedSet set;
 	int			i;
 
@@ -167,3 +166,17 @@ cvg_mset_parse(CvgScanner *s, bool can_remove, CvgBuf *out)
 	}
 	cvg_set_scan_free(&set);
 }
+
+static const CvgSetOps gset = {.next = next_entry, .change = marked_change};
+static const CvgSetOps twopset = {.can_remove = true, .next = next_entry, .change = marked_change};
+
+#define MARKED_OPS \
+	CVG_SET_OPS, \
+	.check = marked_check, \
+	.merge = marked_merge, \
+	.delta = marked_delta, \
+	.print = marked_print, \
+	.parse = marked_parse
+
+const CvgCrdtOps cvg_gset_ops = {CVG_CRDT_NAMED(CVG_CRDT_GSET, "gset", 0), MARKED_OPS, .set = &gset};
+const CvgCrdtOps cvg_twopset_ops = {CVG_CRDT_NAMED(CVG_CRDT_TWOPSET, "twopset", 0), MARKED_OPS, .set = &twopset};

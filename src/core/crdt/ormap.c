@@ -12,7 +12,6 @@
 #include "core/crdt/ormap.h"
 
 #include "core/base/json.h"
-#include "core/crdt/plain.h"
 
 bool
 cvg_map_key_valid(CvgSlice key)
@@ -36,6 +35,13 @@ has_snapshots(const CvgCrdtOps *ops)
 	return ops->reset == NULL;
 }
 
+/* The type of all values in a cart; NULL for a map, which holds any. */
+static const CvgCrdtOps *
+only_type(CvgCrdtTag tag)
+{
+	return tag == CVG_CRDT_CART ? &cvg_pncounter_ops : NULL;
+}
+
 static pg_attribute_always_inline bool
 next_dot(CvgMapDots *dots, CvgDotted *item)
 {
@@ -57,10 +63,7 @@ cvg_map_next_dot(CvgMapDots *dots, CvgDotted *item)
 CvgReader
 cvg_map_begin(CvgSlice map)
 {
-	CvgReader	r = cvg_crdt_body(map);
-
-	(void) cvg_dotset_skip(&r);
-	return r;
+	return cvg_causal_items(cvg_crdt_body(map));
 }
 
 bool
@@ -104,9 +107,7 @@ cvg_map_next_visible(CvgReader *r, CvgMapEntry *next, CvgMapEntry *e)
 			break;
 		if (found && !cvg_slice_eq(next->key, e->key))
 			break;
-		if (next->ndots > 0 &&
-			(!found || cvg_dot_cmp(next->last.stamp, next->last.replica,
-								   e->last.stamp, e->last.replica) >= 0))
+		if (cvg_map_hides(next, found ? e : NULL))
 		{
 			*e = *next;
 			found = true;
@@ -160,11 +161,9 @@ find_key(CvgSlice map, CvgSlice key, const CvgCrdtOps *ops, CvgMapEntry *e)
 
 		if (c > 0)
 			break;
-		if (c < 0 || next.ndots == 0 || (ops != NULL && ops != next.ops))
+		if (c < 0 || (ops != NULL && ops != next.ops) || !cvg_map_hides(&next, found ? e : NULL))
 			continue;
-		if (!found || cvg_dot_cmp(next.last.stamp, next.last.replica,
-								  e->last.stamp, e->last.replica) >= 0)
-			*e = next;
+		*e = next;
 		found = true;
 	}
 	return found;
@@ -186,7 +185,7 @@ cvg_map_find(CvgSlice map, const CvgSlice *path, int n, const CvgCrdtOps *ops,
 	return find_key(map, path[n - 1], ops, e);
 }
 
-static void check_map(CvgReader *r, const CvgCrdtOps *only, int depth);
+static void check_map(CvgReader *r, int depth);
 
 /* A nested value. */
 static CvgStatus
@@ -194,7 +193,7 @@ check_value(const CvgCrdtOps *ops, CvgSlice value, int depth)
 {
 	CvgReader	r;
 
-	/* how a value was made is said of whole values only */
+	/* only the outermost value has flags */
 	if (value.len >= CVG_CRDT_HEADER && value.data[2] != 0)
 		return CVG_E_NOT_CANONICAL;
 	if (ops != &cvg_ormap_ops)
@@ -203,24 +202,12 @@ check_value(const CvgCrdtOps *ops, CvgSlice value, int depth)
 	if (cvg_get_u8(&r) != CVG_CRDT_VERSION || cvg_get_u8(&r) != ops->tag)
 		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	(void) cvg_get_u8(&r);
-	check_map(&r, NULL, depth);
+	if (cvg_reader_ok(&r))
+		check_map(&r, depth);
 	return cvg_reader_finish(&r, NULL);
 }
 
-static bool
-is_bottom(const CvgCrdtOps *ops, CvgSlice value)
-{
-	CvgBuf		bottom;
-	bool		same;
-
-	cvg_buf_init(&bottom);
-	cvg_crdt_bottom(ops, &bottom);
-	same = cvg_slice_eq(value, cvg_buf_slice(&bottom));
-	cvg_buf_free(&bottom);
-	return same;
-}
-
-/* What cvg_map_next() does not mind in one entry. */
+/* Check what cvg_map_next() has not. */
 static CvgStatus
 check_entry(const CvgMapEntry *e, const CvgDead *dead, int depth)
 {
@@ -248,15 +235,15 @@ check_entry(const CvgMapEntry *e, const CvgDead *dead, int depth)
 	if (has_snapshots(e->ops))
 		return e->ndots > 0 ? CVG_OK : CVG_E_NOT_CANONICAL;
 	status = check_value(e->ops, e->value, depth);
-	if (status == CVG_OK && e->ndots == 0 && is_bottom(e->ops, e->value))
+	if (status == CVG_OK && e->ndots == 0 && cvg_slice_eq(e->value, e->ops->bottom))
 		status = CVG_E_NOT_CANONICAL;
 	return status;
 }
 
-/* "only" is the type that all values must have, or NULL. */
 static void
-check_map(CvgReader *r, const CvgCrdtOps *only, int depth)
+check_map(CvgReader *r, int depth)
 {
+	const CvgCrdtOps *only = only_type(cvg_crdt_tag(r));
 	CvgReader	set = *r;
 	CvgDead		dead;
 	CvgMapEntry e;
@@ -284,15 +271,9 @@ check_map(CvgReader *r, const CvgCrdtOps *only, int depth)
 }
 
 void
-cvg_map_check_body(CvgReader *r, const CvgCrdtOps *only)
+cvg_map_check_body(CvgReader *r)
 {
-	check_map(r, only, 1);
-}
-
-static void
-ormap_check(CvgReader *r)
-{
-	check_map(r, NULL, 1);
+	check_map(r, 1);
 }
 
 static void
@@ -312,18 +293,13 @@ put_item(CvgBuf *out, const CvgCrdtOps *ops, const CvgDotted *item)
 		cvg_put_slice(out, item->payload);
 }
 
-/*
- * An entry from its parts: nothing, if it would say nothing.  The value is
- * empty with snapshots.
- */
-static void
-put_entry(CvgBuf *out, const CvgMapEntry *e, int ndots, const CvgBuf *items,
-		  CvgSlice value)
+void
+cvg_map_put_entry(CvgBuf *out, const CvgMapEntry *e, int ndots, CvgSlice items, CvgSlice value)
 {
-	if (ndots == 0 && (has_snapshots(e->ops) || is_bottom(e->ops, value)))
+	if (ndots == 0 && (has_snapshots(e->ops) || cvg_slice_eq(value, e->ops->bottom)))
 		return;
 	put_entry_head(out, e->key, e->ops, ndots);
-	cvg_put_bytes(out, items->data, items->len);
+	cvg_print_slice(out, items);
 	if (!has_snapshots(e->ops))
 		cvg_put_slice(out, value);
 }
@@ -340,9 +316,8 @@ typedef struct Side
 static void
 side_begin(Side *s, CvgReader body)
 {
-	s->r = body;
+	s->r = cvg_causal_items(body);
 	cvg_dead_load(&s->dead, body);
-	(void) cvg_dotset_skip(&s->r);
 	s->has = cvg_map_next(&s->r, &s->e);
 }
 
@@ -427,7 +402,7 @@ merge_entry(const Side *a, const Side *b, bool both, CvgBuf *out)
 	kept = merge_dots(e->ops, e->dots, both ? b->e.dots : (CvgMapDots) {.left = 0}, a, b, &items);
 	if (both && !has_snapshots(e->ops))
 		put_merged(e->ops, e->value, b->e.value, &value);
-	put_entry(out, e, kept, &items, both ? cvg_buf_slice(&value) : e->value);
+	cvg_map_put_entry(out, e, kept, cvg_buf_slice(&items), both ? cvg_buf_slice(&value) : e->value);
 	cvg_buf_free(&value);
 	cvg_buf_free(&items);
 }
@@ -498,7 +473,7 @@ delta_entry(const CvgMapEntry *old, const CvgMapEntry *new, CvgBuf *out)
 		cvg_crdt_put_header(ops, &value);
 		ops->delta(cvg_crdt_body(old->value), cvg_crdt_body(new->value), &value);
 	}
-	put_entry(out, new, n, &items, cvg_buf_slice(&value));
+	cvg_map_put_entry(out, new, n, cvg_buf_slice(&items), cvg_buf_slice(&value));
 	cvg_buf_free(&value);
 	cvg_buf_free(&items);
 }
@@ -525,7 +500,7 @@ cvg_map_delta_body(CvgReader ro, CvgReader rn, CvgBuf *out)
 	}
 }
 
-/* Max() would go through its arguments twice, and so on at each level. */
+/* Not in Max(), which evaluates its arguments twice, at every level of nesting. */
 static inline void
 see_latest(CvgStamp *latest, CvgSlice value)
 {
@@ -554,7 +529,7 @@ cvg_map_latest_body(CvgReader r)
 	return latest;
 }
 
-/* Registers of one entry, replaced. */
+/* Append an entry with its registers replaced. */
 static void
 rewrite_entry(const CvgMapEntry *e, CvgMapRegister write, void *arg, CvgBuf *out)
 {
@@ -613,21 +588,19 @@ static void
 print_dots(const CvgMapEntry *e, CvgBuf *out)
 {
 	bool		snapshots = has_snapshots(e->ops);
-	const char *separator = "";
 	CvgMapDots	dots = e->dots;
 	CvgDotted	item;
 
 	cvg_put_u8(out, '[');
 	while (cvg_map_next_dot(&dots, &item))
 	{
-		cvg_print_string(out, separator);
+		cvg_print_comma(out);
 		if (snapshots)
 		{
 			cvg_crdt_print(item.payload, out);
 			cvg_print_string(out, " at ");
 		}
 		cvg_print_dot(out, item.dot.replica, item.dot.stamp);
-		separator = ", ";
 	}
 	cvg_put_u8(out, ']');
 }
@@ -656,32 +629,19 @@ print_entry(const CvgMapEntry *e, const CvgCrdtOps *only, CvgBuf *out)
 }
 
 void
-cvg_map_print_body(CvgReader r, const CvgCrdtOps *only, CvgBuf *out)
+cvg_map_print_body(CvgReader r, CvgBuf *out)
 {
-	CvgReader	dead = r;
-	bool		any_dead = cvg_dotset_skip(&r).len > 1;
-	const char *separator = "";
+	CvgReader	entries = cvg_causal_items(r);
 	CvgMapEntry e;
 
 	cvg_put_u8(out, '{');
-	while (cvg_map_next(&r, &e))
+	while (cvg_map_next(&entries, &e))
 	{
-		cvg_print_string(out, separator);
-		print_entry(&e, only, out);
-		separator = ", ";
+		cvg_print_comma(out);
+		print_entry(&e, only_type(cvg_crdt_tag(&r)), out);
 	}
 	cvg_put_u8(out, '}');
-	if (any_dead)
-	{
-		cvg_print_string(out, " seen ");
-		cvg_dotset_print(dead, out);
-	}
-}
-
-static void
-ormap_print(CvgReader r, CvgBuf *out)
-{
-	cvg_map_print_body(r, NULL, out);
+	cvg_dotset_print(r, out);
 }
 
 static void scan_map(CvgScanner *s, const CvgCrdtOps *only, CvgBuf *out,
@@ -709,26 +669,24 @@ scan_dots(CvgScanner *s, const CvgCrdtOps *ops, CvgBuf *out, int depth)
 	CvgDotted	item;
 	int			n = 0;
 
+	if (!cvg_scan_expect(s, '['))
+		return 0;
 	cvg_buf_init(&value);
-	if (cvg_scan_expect(s, '['))
+	do
 	{
-		do
+		cvg_buf_reset(&value);
+		if (has_snapshots(ops))
 		{
-			cvg_buf_reset(&value);
-			if (has_snapshots(ops))
-			{
-				scan_value(s, ops, &value, depth);
-				(void) cvg_scan_expect_word(s, "at");
-			}
-			item.payload = cvg_buf_slice(&value);
-			item.dot.replica = cvg_scan_id(s);
-			item.dot.stamp = cvg_scan_at_stamp(s);
-			if (cvg_scan_ok(s))
-				put_item(out, ops, &item);
-			n++;
-		} while (cvg_scan_char(s, ','));
-		(void) cvg_scan_expect(s, ']');
-	}
+			scan_value(s, ops, &value, depth);
+			(void) cvg_scan_expect_word(s, "at");
+		}
+		item.payload = cvg_buf_slice(&value);
+		item.dot.replica = cvg_scan_id(s);
+		item.dot.stamp = cvg_scan_at_stamp(s);
+		put_item(out, ops, &item);
+		n++;
+	} while (cvg_scan_char(s, ','));
+	(void) cvg_scan_expect(s, ']');
 	cvg_buf_free(&value);
 	return n;
 }
@@ -737,7 +695,7 @@ scan_dots(CvgScanner *s, const CvgCrdtOps *ops, CvgBuf *out, int depth)
 static const CvgCrdtOps *
 scan_type(CvgScanner *s)
 {
-	const char *at = (cvg_scan_spaces(s), s->p);
+	const char *at = cvg_scan_spaces(s);
 	const CvgCrdtOps *ops = cvg_crdt_ops_by_name(cvg_scan_id(s));
 
 	if (ops == NULL)
@@ -787,61 +745,16 @@ scan_map(CvgScanner *s, const CvgCrdtOps *only, CvgBuf *out, int depth)
 
 	if (depth > CVG_MAP_MAX_DEPTH)
 		(void) cvg_scan_fail(s, CVG_E_LIMIT, s->p);
-	if (!cvg_scan_expect(s, '{'))
-		return;
 	cvg_buf_init(&entries);
-	if (!cvg_scan_char(s, '}'))
-	{
-		do
-			scan_entry(s, only, &entries, depth + 1);
-		while (cvg_scan_char(s, ','));
-		(void) cvg_scan_expect(s, '}');
-	}
-	if (cvg_scan_word(s, "seen"))
-		cvg_dotset_scan(s, out);
-	else
-		cvg_dotset_empty(out);
+	cvg_scan_each(s, '{', '}')
+		scan_entry(s, only, &entries, depth + 1);
+	(void) cvg_dotset_scan(s, out);
 	cvg_put_bytes(out, entries.data, entries.len);
 	cvg_buf_free(&entries);
 }
 
 void
-cvg_map_parse_body(CvgScanner *s, const CvgCrdtOps *only, CvgBuf *out)
+cvg_map_parse_body(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	scan_map(s, only, out, 1);
+	scan_map(s, only_type(ops->tag), out, 1);
 }
-
-static void
-ormap_parse(CvgScanner *s, CvgBuf *out)
-{
-	scan_map(s, NULL, out, 1);
-}
-
-/* A JSON object. */
-static CvgStatus
-ormap_parse_plain(CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	CvgSlice	json = cvg_scan_json(s);
-
-	return cvg_scan_ok(s) ?
-		cvg_crdt_from_json(&cvg_ormap_ops, json, dots, out) : s->status;
-}
-
-const CvgCrdtOps cvg_ormap_ops = {
-	.tag = CVG_CRDT_ORMAP,
-	.name = "ormap",
-	.print_json = cvg_map_print_json,
-	.from_json = cvg_map_from_json,
-	.check = ormap_check,
-	.bottom = cvg_dotset_empty,
-	.merge = cvg_map_merge_body,
-	.delta = cvg_map_delta_body,
-	.latest = cvg_map_latest_body,
-	.reset = cvg_map_reset_body,
-	.print = ormap_print,
-	.parse = ormap_parse,
-	.assign = cvg_map_assign,
-	.akin = cvg_causal_akin,
-	.trim = cvg_map_trim,
-	.parse_plain = ormap_parse_plain,
-};

@@ -3,41 +3,32 @@
  * ormap.h
  *	  Observed-remove map: text keys to values of any CRDT type.
  *
- * What a removal means
- * --------------------
- * Removing a key undoes what was seen of it.  A concurrent update of the key
- * survives, and so does the key; what it is worth then is what that update
- * made, without what was removed.  A key that is removed and written again
- * starts from nothing, as far as the remover had seen.
+ * Removing a key undoes what the remover has seen of it.  A concurrent update
+ * of the key survives and keeps the key alive, with only what that update
+ * contributed.  A key that is removed and written again starts from nothing.
  *
- * Presence is kept by dots, as in an ORSWOT: every update of a key replaces
- * the dots of the key that it has seen by its own, a removal leaves none, and
- * a key is there while it has one.  The dots of all keys share one causal
- * context (dotset.h), so a presence dot leaves nothing behind when it dies.
+ * Presence is tracked by dots, as in an orset.  An update of a key replaces
+ * the key's dots by its own, a removal leaves none, and a key is present while
+ * it has one.  All keys share one causal context (dotset.h).
  *
- * Values come in two sorts, by whether their type can be reset
- * (CvgCrdtOps.reset):
- *	  resettable	one value per key.  An update changes it in place, a removal
- *					resets it, and merge merges it; so counters, sets and maps
- *					keep exactly the concurrent part.  What a reset leaves (the
- *					dots it has seen, the totals it took back) stays in the map
- *					without a presence dot: forgetting it would bring back, or
- *					count twice, what a late merge still carries.
- *	  snapshots		each presence dot has the value as its update left it, and
- *					what is read is the merge of these.  The next update makes
- *					one of them.  A dot that dies takes its value along, so a
- *					removed key leaves nothing, and a concurrent update survives
- *					with all that it had seen.  That is the only sound answer for
- *					a type whose state says nothing about who made what of it
- *					(maxreg, gset); in an lwwreg it is just the value written.
+ * How a value is kept depends on whether its type has CvgCrdtOps.reset:
+ *	  resettable	One value per key, which an update changes, a removal resets
+ *					and a merge merges.  So counters, sets and maps keep exactly
+ *					the concurrent part.  What a reset leaves behind stays in the
+ *					map without a presence dot; without it, a late merge would
+ *					bring removed updates back, or count them twice.
+ *	  snapshots		Each presence dot has the value as its update left it, and
+ *					the key reads as the merge of these.  A snapshot goes with its
+ *					dot, so a removed key leaves nothing, and a concurrent update
+ *					survives with all that it had seen.  Nothing else is sound for
+ *					a type that does not record who did what (maxreg, gset).
  *
- * Two nodes may create one key with different types at the same time.  Both
- * values are kept, as (key, type) is what names a value.  Seen under the key
- * is the type with the largest presence dot: the one written last.  The others
- * stay until they are removed.
+ * Two nodes may concurrently create one key with different types.  An entry is
+ * identified by key and type, so both are kept until they are removed.  The one
+ * with the largest presence dot is visible.
  *
- * An update of a nested key is an update of every map on the way to it.  All
- * of these take the same dot, each in its own context.
+ * An update of a nested key also updates every map on the way to it, all with
+ * the same dot, each in its own context.
  *
  * Body: dotset of the dead presence dots; then per (key, tag), ascending:
  *	  varint key length, key
@@ -60,12 +51,10 @@
 #ifndef CVG_CORE_CRDT_ORMAP_H
 #define CVG_CORE_CRDT_ORMAP_H
 
-#include "core/crdt/dotted.h"
+#include "core/crdt/register.h"
 
 #define CVG_MAP_MAX_DEPTH	32
 #define CVG_MAP_MAX_KEY		65535
-
-extern const CvgCrdtOps cvg_ormap_ops;
 
 /* The presence dots of an entry; a copy iterates on its own. */
 typedef struct CvgMapDots
@@ -101,12 +90,20 @@ extern bool cvg_map_next_dot(CvgMapDots *dots, CvgDotted *item);
 extern bool cvg_map_next_visible(CvgReader *r, CvgMapEntry *next,
 								 CvgMapEntry *e);
 
-/* What an entry is worth; it is in the entry, or put into scratch. */
+/* Is an entry live, and would it hide an earlier one (or NULL) of the same key? */
+static inline bool
+cvg_map_hides(const CvgMapEntry *e, const CvgMapEntry *other)
+{
+	return e->ndots > 0 &&
+		(other == NULL || cvg_dot_cmp(e->last.stamp, e->last.replica, other->last.stamp, other->last.replica) >= 0);
+}
+
+/* The value of an entry; it points into the entry, or into scratch. */
 extern CvgSlice cvg_map_entry_value(const CvgMapEntry *e, CvgBuf *scratch);
 
 /*
- * The live entry at the end of a path of n >= 1 keys: of that type, by way of
- * maps; or, ops being NULL, what is visible by way of visible maps.
+ * Find the live entry of type ops at a path of n >= 1 keys.  If ops is NULL,
+ * follow the visible entries instead.
  */
 extern bool cvg_map_find(CvgSlice map, const CvgSlice *path, int n,
 						 const CvgCrdtOps *ops, CvgMapEntry *e);
@@ -114,31 +111,44 @@ extern bool cvg_map_find(CvgSlice map, const CvgSlice *path, int n,
 /* At most CVG_MAP_MAX_KEY bytes, perhaps none, without a NUL. */
 extern bool cvg_map_key_valid(CvgSlice key);
 
-/* Of maps inside maps; 1 for one without. */
+/* How deep maps are nested; 1 if there is none inside. */
 extern int	cvg_map_depth(CvgSlice map);
 
 /*
- * The same value with the contents of registers, at any depth, replaced by
- * what "write" appends for them.
+ * Append a map in which each register, at any depth, is replaced by what
+ * "write" appends for it.
  */
 typedef void (*CvgMapRegister) (CvgSlice reg, void *arg, CvgBuf *out);
 extern void cvg_map_rewrite_registers(CvgSlice map, CvgMapRegister write,
 									  void *arg, CvgBuf *out);
 
 /*
- * Functions of CvgCrdtOps, for the cart, which is a map of one type ("only"),
- * whose name is then not in the text.
+ * The functions of CvgCrdtOps that maps share with carts, which are maps of
+ * pncounters and do not name that type in their text form.
  */
-extern void cvg_map_check_body(CvgReader *r, const CvgCrdtOps *only);
+extern void cvg_map_check_body(CvgReader *r);
 extern void cvg_map_merge_body(CvgReader a, CvgReader b, CvgBuf *out);
 extern void cvg_map_delta_body(CvgReader old, CvgReader new, CvgBuf *out);
 extern CvgStamp cvg_map_latest_body(CvgReader r);
 extern bool cvg_map_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small);
 extern void cvg_map_reset_body(CvgReader r, CvgBuf *out);
-extern void cvg_map_print_body(CvgReader r, const CvgCrdtOps *only,
-							   CvgBuf *out);
-extern void cvg_map_parse_body(CvgScanner *s, const CvgCrdtOps *only,
-							   CvgBuf *out);
+extern void cvg_map_print_body(CvgReader r, CvgBuf *out);
+extern void cvg_map_parse_body(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
+extern CvgStatus cvg_map_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
+extern CvgStatus cvg_map_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out);
+
+#define CVG_MAP_OPS \
+	.check = cvg_map_check_body, \
+	.merge = cvg_map_merge_body, \
+	.delta = cvg_map_delta_body, \
+	.latest = cvg_map_latest_body, \
+	.reset = cvg_map_reset_body, \
+	.print = cvg_map_print_body, \
+	.parse = cvg_map_parse_body, \
+	.akin = cvg_causal_akin, \
+	.parse_plain = cvg_map_parse_plain, \
+	.from_json = cvg_map_from_json, \
+	.trim = cvg_map_trim
 
 /*
  * Updates
@@ -152,11 +162,11 @@ typedef CvgStatus (*CvgMapChange) (CvgSlice value, CvgDot dot, void *arg,
 								   CvgBuf *out);
 
 /*
- * Apply a change to the value of type ops at a path of n >= 1 keys, making
- * the maps on the way.  The dot must be larger than all in the map; if it is
- * not larger than all presence dots on the way, CVG_E_FORBIDDEN.  CVG_E_DUPLICATE if a key of the path has live values,
- * but of other types; CVG_E_LIMIT for a key or a path that is too long;
- * CVG_E_BAD_ID; what the change returns.
+ * Apply a change to the value of type ops at a path of n >= 1 keys, creating
+ * the maps on the way.  The dot must be the latest in the map.  Fails with
+ * CVG_E_FORBIDDEN if a presence dot on the way is not earlier, CVG_E_DUPLICATE
+ * if a key has live values of other types only, CVG_E_LIMIT if a key or the
+ * path is too long, CVG_E_BAD_ID, or whatever the change returns.
  */
 extern CvgStatus cvg_map_update(CvgSlice map, const CvgSlice *path, int n,
 								const CvgCrdtOps *ops, CvgDot dot,
@@ -199,39 +209,20 @@ extern void cvg_map_writer_put(CvgMapWriter *w, CvgSlice key,
 							   CvgDot dot, CvgSlice value);
 
 /*
- * Append the body that came of it; old is the body there was, if any.
- * CVG_E_MALFORMED if two keys had one dot, which no update makes: then one cannot go
- * without the other.
+ * Append the new body; old is the previous one, if any.  CVG_E_MALFORMED if a
+ * key that stays shares a dot with one that goes, which no update brings about.
  */
 extern CvgStatus cvg_map_writer_finish(CvgMapWriter *w, const CvgReader *old,
 								  CvgBuf *out);
 
 /*
- * Plain assignment, as CvgCrdtOps.assign: keys that are not in new are
- * removed; values of the types that old has under a key are assigned as
- * their types do; a register in new stands for its JSON, which any type that
- * can read so takes over.  Where the type is another, the key is removed
- * and written anew.
+ * Append an entry: its dots are already encoded in items, and its value is
+ * ignored if it has snapshots.  Nothing is appended for an entry that has no
+ * dots and remembers nothing.
  */
-extern CvgStatus cvg_map_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots,
-								CvgBuf *out);
+extern void cvg_map_put_entry(CvgBuf *out, const CvgMapEntry *e, int ndots, CvgSlice items, CvgSlice value);
 
-/* The type that a JSON value gets in a map where nothing says another. */
+/* The type that a JSON value gets under a new key. */
 extern const CvgCrdtOps *cvg_json_type(CvgSlice json);
-
-/* An object of what is visible: print_json and from_json of CvgCrdtOps. */
-extern void cvg_map_print_json(CvgSlice value, CvgBuf *out);
-extern CvgStatus cvg_map_from_json(const CvgCrdtOps *ops, CvgSlice json,
-								   CvgDotSupply *dots, CvgBuf *out);
-
-/*
- * For types that are stored as a map: the same, where member appends the value of
- * a member of an object and says of which type it is.  It may append nothing:
- * then there is no such key.
- */
-typedef CvgStatus (*CvgMapMemberFn) (CvgSlice json, int depth, CvgDotSupply *dots,
-									 CvgBuf *out, const CvgCrdtOps **ops);
-extern CvgStatus cvg_map_from_members(const CvgCrdtOps *map, CvgSlice json, int depth,
-									  CvgMapMemberFn member, CvgDotSupply *dots, CvgBuf *out);
 
 #endif							/* CVG_CORE_CRDT_ORMAP_H */

@@ -1,18 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * ormap_assign.c
- *	  Plain assignment to an observed-remove map.
+ *	  Maps and plain values: assignment, and conversion to and from JSON.
  *
- * Both maps are walked key by key.  What reads as it should is not touched,
- * so that an assignment travels as little as it changes, and takes nothing
- * from others but what it means to.
+ * An assignment walks both maps key by key.  Keys that the new map lacks are
+ * removed.  A value of the type that the old map has is assigned by that
+ * type's rules; a register stands for its JSON, and keeps the old type if that
+ * can read so.  Otherwise the key is removed and written anew.  What already
+ * reads as it should is not touched, so the delta is small and concurrent
+ * updates elsewhere in the map survive.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/ormap.h"
 
-#include "core/crdt/lwwreg.h"
-#include "core/crdt/plain.h"
+#include "core/base/json.h"
 
 /* All entries of one key: one per type. */
 typedef struct Group
@@ -37,10 +39,7 @@ next_group(CvgReader *r, CvgMapEntry *next, Group *g)
 		*e = *next;
 		next->ops = NULL;
 		g->n++;
-		if (e->ndots > 0 &&
-			(g->visible == NULL ||
-			 cvg_dot_cmp(e->last.stamp, e->last.replica,
-						 g->visible->last.stamp, g->visible->last.replica) >= 0))
+		if (cvg_map_hides(e, g->visible))
 			g->visible = e;
 	}
 	return g->n > 0;
@@ -59,37 +58,21 @@ find_type(const Group *g, const CvgCrdtOps *ops)
 	return NULL;
 }
 
-/* A dot that is never part of a value: what it makes is only read. */
-static CvgDot
-next_dummy(CvgDotSupply *supply, int n)
-{
-	CvgDot		dot = {cvg_slice_cstring("assigned"), supply->after + 1};
-
-	supply->after += n;
-	return dot;
-}
-
-/*
- * The register "new" as a value of the type that is seen under the key, if
- * that type can read so; false if not.
- */
+/* If new is a register, append its value as the key's visible type; false if that cannot be. */
 static bool
 convert(const Group *g, const CvgMapEntry *new, CvgSlice value, CvgBuf *out)
 {
-	CvgDotSupply dummies = {next_dummy, 0};
+	CvgDotSupply dummies = cvg_dummy_dots();
 	const CvgMapEntry *old = find_type(g, new->ops);
 	CvgDotted	item;
 
 	if (g == NULL || g->visible == NULL || (old != NULL && old->ndots > 0) ||
-		new->ops != &cvg_lwwreg_ops || !cvg_lwwreg_get(value, &item))
+		new->ops != &cvg_lwwreg_ops || !cvg_register_get(value, &item))
 		return false;
 	return cvg_crdt_from_json(g->visible->ops, item.payload, &dummies, out) == CVG_OK;
 }
 
-/*
- * Write a key that has the value "wanted" now, of type ops, instead of what
- * the group (may be NULL) has.
- */
+/* Make a key read as "wanted", of type ops.  g is what the old map has for it, or NULL. */
 static CvgStatus
 put_key(const Group *g, CvgSlice key, const CvgCrdtOps *ops, CvgSlice wanted,
 		CvgDotSupply *dots, CvgMapWriter *w)
@@ -105,13 +88,7 @@ put_key(const Group *g, CvgSlice key, const CvgCrdtOps *ops, CvgSlice wanted,
 
 	cvg_buf_init(&scratch);
 	cvg_buf_init(&value);
-	if (old != NULL)
-		is = cvg_map_entry_value(old, &scratch);
-	else
-	{
-		cvg_crdt_bottom(ops, &scratch);
-		is = cvg_buf_slice(&scratch);
-	}
+	is = old != NULL ? cvg_map_entry_value(old, &scratch) : ops->bottom;
 	status = cvg_crdt_assign(is, wanted, true, dots, &value);
 	for (i = 0; status == CVG_OK && i < (g != NULL ? g->n : 0); i++)
 	{
@@ -182,8 +159,8 @@ remove_key(const Group *g, CvgMapWriter *w)
 	}
 }
 
-CvgStatus
-cvg_map_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
+static CvgStatus
+ormap_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgReader	body = cvg_crdt_body(old);
 	CvgReader	ro = cvg_map_begin(old);
@@ -217,3 +194,107 @@ cvg_map_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	finished = cvg_map_writer_finish(&w, &body, out);
 	return status == CVG_OK ? finished : status;
 }
+
+/* --- JSON ---------------------------------------------------------------- */
+
+static void
+ormap_print_json(CvgSlice value, CvgBuf *out)
+{
+	CvgReader	r = cvg_map_begin(value);
+	CvgMapEntry next = {{NULL, 0}};
+	CvgMapEntry e;
+	CvgBuf		scratch;
+
+	cvg_buf_init(&scratch);
+	cvg_put_u8(out, '{');
+	while (cvg_map_next_visible(&r, &next, &e))
+	{
+		cvg_print_comma(out);
+		cvg_json_print_string(out, e.key);
+		cvg_print_string(out, ": ");
+		cvg_crdt_print_plain(cvg_map_entry_value(&e, &scratch), out);
+	}
+	cvg_put_u8(out, '}');
+	cvg_buf_free(&scratch);
+}
+
+const CvgCrdtOps *
+cvg_json_type(CvgSlice json)
+{
+	return cvg_json_kind(json) == CVG_JSON_OBJECT ?
+		&cvg_ormap_ops : &cvg_lwwreg_ops;
+}
+
+static CvgStatus from_object(const CvgCrdtOps *map, CvgSlice json, int depth, CvgDotSupply *dots, CvgBuf *out);
+
+/* Append the value for a member of an object.  A cart has none for the quantity 0. */
+static CvgStatus
+from_member(const CvgCrdtOps *map, CvgSlice json, int depth, CvgDotSupply *dots, CvgBuf *out)
+{
+	int64		quantity;
+
+	if (map == &cvg_ormap_ops && cvg_json_type(json) == map)
+		return from_object(map, json, depth + 1, dots, out);
+	if (map == &cvg_ormap_ops)
+		return cvg_crdt_from_json(&cvg_lwwreg_ops, json, dots, out);
+	if (!cvg_json_integer(json, &quantity) || quantity < 0)
+		return CVG_E_MALFORMED;
+	return quantity == 0 ? CVG_OK : cvg_crdt_from_json(&cvg_pncounter_ops, json, dots, out);
+}
+
+static CvgStatus
+from_object(const CvgCrdtOps *map, CvgSlice json, int depth, CvgDotSupply *dots, CvgBuf *out)
+{
+	CvgJsonMember *members;
+	CvgMapWriter w;
+	CvgBuf		names;
+	CvgBuf		value;
+	CvgStatus	status;
+	int			n;
+
+	if (depth > CVG_MAP_MAX_DEPTH)
+		return CVG_E_LIMIT;
+	if (cvg_json_kind(json) != CVG_JSON_OBJECT)
+		return CVG_E_MALFORMED;
+	cvg_buf_init(&names);
+	cvg_buf_init(&value);
+	cvg_map_writer_init(&w);
+	cvg_crdt_put_header(map, out);
+	status = cvg_json_members(json, &names, &members, &n);
+	for (int i = 0; i < n && status == CVG_OK; i++)
+	{
+		cvg_buf_reset(&value);
+		status = cvg_map_key_valid(members[i].name) ?
+			from_member(map, members[i].value, depth, dots, &value) : CVG_E_LIMIT;
+		if (status == CVG_OK && value.len > 0)
+			cvg_map_writer_put(&w, members[i].name, cvg_crdt_ops(value.data[1]), NULL,
+							   cvg_next_dot(dots), cvg_buf_slice(&value));
+	}
+	(void) cvg_map_writer_finish(&w, NULL, out);
+	pfree(members);
+	cvg_buf_free(&value);
+	cvg_buf_free(&names);
+	return status;
+}
+
+CvgStatus
+cvg_map_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
+{
+	return from_object(ops, json, 1, dots, out);
+}
+
+/* The plain form is a JSON object. */
+CvgStatus
+cvg_map_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+{
+	CvgSlice	json = cvg_scan_json(s);
+
+	return cvg_scan_ok(s) ? cvg_crdt_from_json(ops, json, dots, out) : s->status;
+}
+
+const CvgCrdtOps cvg_ormap_ops = {
+	CVG_CRDT_NAMED(CVG_CRDT_ORMAP, "ormap", 1),
+	CVG_MAP_OPS,
+	.assign = ormap_assign,
+	.print_json = ormap_print_json,
+};

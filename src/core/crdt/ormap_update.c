@@ -4,13 +4,11 @@
  *	  Updates of the observed-remove map.
  *
  * A map is written in one pass over its entries, whatever number of them
- * changes, as its causal context is written once.
+ * change, so that its causal context is written only once.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/ormap.h"
-
-#include "core/crdt/trim.h"
 
 static bool
 skip_entry(CvgReader *r)
@@ -23,7 +21,7 @@ skip_entry(CvgReader *r)
 bool
 cvg_map_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small)
 {
-	return cvg_trim_entries(a, b, skip_entry, NULL, small);
+	return cvg_causal_trim(a, b, NULL, skip_entry, small);
 }
 
 void
@@ -45,7 +43,7 @@ note_dead(CvgMapWriter *w, const CvgMapEntry *e)
 		cvg_put_bytes(&w->dead, &item.dot, sizeof(CvgDot));
 }
 
-/* Neighbours are copied together, once it is known what stands before them. */
+/* Runs of kept entries are copied at the end, after the dotset that precedes them. */
 void
 cvg_map_writer_keep(CvgMapWriter *w, const CvgMapEntry *e)
 {
@@ -78,26 +76,15 @@ put_entries(const CvgMapWriter *w, CvgBuf *out)
 void
 cvg_map_writer_remove(CvgMapWriter *w, const CvgMapEntry *e)
 {
-	const CvgCrdtOps *ops = e->ops;
 	CvgBuf		value;
-	CvgBuf		bottom;
 
 	note_dead(w, e);
-	if (ops->reset == NULL)
+	if (e->ops->reset == NULL)
 		return;
 	cvg_buf_init(&value);
-	cvg_buf_init(&bottom);
-	cvg_crdt_put_header(ops, &value);
-	ops->reset(cvg_crdt_body(e->value), &value);
-	cvg_crdt_bottom(ops, &bottom);
-	if (!cvg_slice_eq(cvg_buf_slice(&value), cvg_buf_slice(&bottom)))
-	{
-		cvg_put_slice(&w->entries, e->key);
-		cvg_put_u8(&w->entries, (uint8) ops->tag);
-		cvg_put_varint(&w->entries, 0);
-		cvg_put_slice(&w->entries, cvg_buf_slice(&value));
-	}
-	cvg_buf_free(&bottom);
+	cvg_crdt_put_header(e->ops, &value);
+	e->ops->reset(cvg_crdt_body(e->value), &value);
+	cvg_map_put_entry(&w->entries, e, 0, cvg_slice(NULL, 0), cvg_buf_slice(&value));
 	cvg_buf_free(&value);
 }
 
@@ -147,10 +134,9 @@ next_live(void *arg, CvgDot *dot)
 static bool
 put_dead(CvgReader old, CvgReader dying, int n, CvgBuf *out)
 {
-	LiveDots	live = {old};
+	LiveDots	live = {cvg_causal_items(old)};
 	CvgDot		dot;
 
-	(void) cvg_dotset_skip(&live.r);
 	cvg_dead_load(&live.dying, dying);
 	cvg_dotset_add(old, dying, next_live, &live, out);
 	while (n > 0 && next_live(&live, &dot))
@@ -236,13 +222,7 @@ update_value(const PathUpdate *u, int level, const CvgMapEntry *old,
 	CvgStatus	status;
 
 	cvg_buf_init(&scratch);
-	if (old != NULL)
-		value = cvg_map_entry_value(old, &scratch);
-	else
-	{
-		cvg_crdt_bottom(ops, &scratch);
-		value = cvg_buf_slice(&scratch);
-	}
+	value = old != NULL ? cvg_map_entry_value(old, &scratch) : ops->bottom;
 	if (level < u->n - 1)
 	{
 		cvg_crdt_put_header(ops, out);
@@ -378,49 +358,32 @@ update_map(const PathUpdate *u, int level, CvgReader r, CvgBuf *out)
 }
 
 static CvgStatus
-check_path(const CvgSlice *path, int n)
+update_path(CvgSlice map, const PathUpdate *u, CvgBuf *out)
 {
-	int			i;
+	size_t		start = out->len;
 
-	Assert(n >= 1);
-	if (n > CVG_MAP_MAX_DEPTH)
-		return CVG_E_LIMIT;
-	for (i = 0; i < n; i++)
+	Assert(u->n >= 1);
+	for (int i = 0; i < u->n; i++)
 	{
-		if (!cvg_map_key_valid(path[i]))
+		if (i == CVG_MAP_MAX_DEPTH || !cvg_map_key_valid(u->path[i]))
 			return CVG_E_LIMIT;
 	}
-	return CVG_OK;
+	if (u->change != NULL && !cvg_replica_id_valid(u->dot.replica))
+		return CVG_E_BAD_ID;
+	cvg_crdt_put_header_of(map, out);
+	return cvg_crdt_finish(update_map(u, 0, cvg_crdt_body(map), out), start, out);
 }
 
 CvgStatus
 cvg_map_update(CvgSlice map, const CvgSlice *path, int n, const CvgCrdtOps *ops,
 			   CvgDot dot, CvgMapChange change, void *arg, CvgBuf *out)
 {
-	PathUpdate	u = {path, n, ops, dot, change, arg};
-	size_t		start = out->len;
-	CvgStatus	status = check_path(path, n);
-
-	if (status != CVG_OK)
-		return status;
-	if (!cvg_replica_id_valid(dot.replica))
-		return CVG_E_BAD_ID;
-	cvg_crdt_put_header_of(map, out);
-	status = update_map(&u, 0, cvg_crdt_body(map), out);
-	return cvg_crdt_finish(status, start, out);
+	return update_path(map, &(PathUpdate) {path, n, ops, dot, change, arg}, out);
 }
 
 CvgStatus
 cvg_map_remove(CvgSlice map, const CvgSlice *path, int n, const CvgCrdtOps *ops,
 			   CvgBuf *out)
 {
-	PathUpdate	u = {path, n, ops, {{NULL, 0}, 0}, NULL, NULL};
-	size_t		start = out->len;
-	CvgStatus	status = check_path(path, n);
-
-	if (status != CVG_OK)
-		return status;
-	cvg_crdt_put_header_of(map, out);
-	status = update_map(&u, 0, cvg_crdt_body(map), out);
-	return cvg_crdt_finish(status, start, out);
+	return update_path(map, &(PathUpdate) {path, n, ops}, out);
 }

@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * parts.h
- *	  Bodies that have a part for each replica, ascending by its id: those of counters.
+ *	  What all counters are made of: a part for each replica.
  *
- * Nothing is decoded into arrays: a body is walked part by part, and a part that one side does not
- * change is copied as it stands.
+ * A part is a replica id, the totals of that replica's older updates, and its
+ * recent updates one by one, ended by a zero byte.  The totals reach up to a
+ * stamp, the base.  Parts are sorted by id.  A merge takes the later totals
+ * and the union of the recent updates that come after them.
+ *
+ * Bodies are walked part by part, and an unchanged part is copied as it is.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,41 +17,93 @@
 
 #include "core/crdt/crdt.h"
 
-/* What a type's own structure begins with. */
+/* One recent update. */
+typedef struct CvgCount
+{
+	CvgStamp	stamp;
+	int			kind;			/* up to the type */
+	int64		amount;
+	CvgSlice	to;				/* bcounter: who is handed rights */
+} CvgCount;
+
+/* Iterator over the recent updates of a part. */
+typedef struct CvgRecent
+{
+	CvgReader	r;
+	CvgSlice	id;
+	CvgCount	u;				/* the current one; at first only the base's stamp */
+} CvgRecent;
+
 typedef struct CvgPart
 {
 	CvgSlice	id;
-	CvgStamp	latest;			/* a further update has to be later */
-	CvgSlice	bytes;			/* all of it */
+	CvgReader	totals;
+	CvgStamp	base;			/* 0: there are no totals */
+	CvgRecent	recent;
+	int			nrecent;
+	CvgStamp	latest;			/* the next update must be later */
+	CvgSlice	bytes;			/* the whole part */
 } CvgPart;
 
+/* What differs between the types. */
 typedef struct CvgPartOps
 {
-	size_t		size;			/* of the type's structure */
-	bool		(*next) (CvgReader *r, CvgPart *part);	/* with everything in it checked; false at the end */
-	void		(*merge) (CvgPart *a, CvgPart *b, CvgBuf *out);
-	void		(*delta) (CvgPart *old, CvgPart *new, CvgBuf *out); /* nothing if there is nothing new */
-	void		(*add) (CvgPart *part, const void *update, CvgBuf *out);
-	void		(*scan) (CvgScanner *s, CvgBuf *out);
-	int128		(*value) (CvgReader body);
+	/* Read and check the totals; set base, and latest to their largest stamp. */
+	void		(*read_totals) (CvgReader *r, CvgPart *part);
+
+	/* Append the merged totals; returns their base. */
+	CvgStamp	(*merge_totals) (const CvgPart *a, const CvgPart *b, CvgBuf *out);
+
+	/* Append those totals that are later in new, and set *base; false if none are. */
+	bool		(*delta_totals) (const CvgPart *old, const CvgPart *new, CvgStamp *base, CvgBuf *out);
+
+	/* Append the totals, with enough updates moved into them to make room for one. */
+	void		(*fold) (CvgPart *part, CvgBuf *out);
+
+	/* Read and check the next update; append one whose stamp is step after the last. */
+	bool		(*next) (CvgRecent *it);
+	void		(*put) (CvgStamp step, const CvgCount *u, CvgBuf *out);
+
+	/* Merge two versions of one update. */
+	CvgCount	(*join) (const CvgCount *a, const CvgCount *b);
+
+	/* What a part adds to the value. */
+	int128		(*value) (const CvgPart *part);
+
+	/* Text form.  print has the whole part behind its id; scan_totals returns the base. */
+	void		(*print) (const CvgPart *part, CvgBuf *out);
+	CvgStamp	(*scan_totals) (CvgScanner *s, CvgBuf *out);
+	void		(*scan_update) (CvgScanner *s, CvgCount *u);
 } CvgPartOps;
 
-/* Callers lend the room for one part, or two. */
-extern void cvg_parts_check(const CvgPartOps *ops, CvgReader *r, CvgPart *part);
-extern CvgStamp cvg_parts_latest(const CvgPartOps *ops, CvgReader r, CvgPart *part);
-extern void cvg_parts_merge(const CvgPartOps *ops, CvgReader ra, CvgReader rb, CvgPart *a, CvgPart *b, CvgBuf *out);
-extern void cvg_parts_delta(const CvgPartOps *ops, CvgReader ro, CvgReader rn, CvgPart *old, CvgPart *new, CvgBuf *out);
+/* The next part, fully checked; false at the end. */
+extern bool cvg_parts_next(const CvgPartOps *ops, CvgReader *r, CvgPart *part);
 
-/* Append the parts with one more update, of this replica; FORBIDDEN if it is not later than those before. */
-extern CvgStatus cvg_parts_add(const CvgPartOps *ops, CvgReader r, CvgPart *part, CvgDot dot, const void *update, CvgBuf *out);
+/* The functions of CvgCrdtOps, for readers that stand at the first part. */
+extern void cvg_parts_check(const CvgPartOps *ops, CvgReader *r);
+extern CvgStamp cvg_parts_latest(const CvgPartOps *ops, CvgReader r);
+extern void cvg_parts_merge(const CvgPartOps *ops, CvgReader ra, CvgReader rb, CvgBuf *out);
+extern void cvg_parts_delta(const CvgPartOps *ops, CvgReader ro, CvgReader rn, CvgBuf *out);
+extern void cvg_parts_print(const CvgPartOps *ops, CvgReader r, CvgBuf *out);
+extern int128 cvg_parts_value(const CvgPartOps *ops, CvgReader r);
 
-/* The rest of the text form, whose value in front has to be what the body is worth; start: where that begins in out. */
-extern void cvg_parts_parse(const CvgPartOps *ops, CvgScanner *s, CvgSlice given, const char *at, size_t start, CvgBuf *out);
+/* Append the parts with one more update; CVG_E_FORBIDDEN unless it is the replica's latest. */
+extern CvgStatus cvg_parts_add(const CvgPartOps *ops, CvgReader r, CvgSlice replica,
+							   const CvgCount *u, CvgBuf *out);
+
+/* Read the parts of a text form, which must add up to the number in front less the bound. */
+extern void cvg_parts_parse(const CvgPartOps *ops, CvgScanner *s, CvgSlice number, int64 bound, CvgBuf *out);
 
 static inline bool
 cvg_fits_int64(int128 v)
 {
 	return v >= PG_INT64_MIN && v <= PG_INT64_MAX;
+}
+
+static inline int64
+cvg_clamp_int64(int128 v)
+{
+	return (int64) Max(Min(v, PG_INT64_MAX), PG_INT64_MIN);
 }
 
 #endif							/* CVG_CORE_CRDT_PARTS_H */

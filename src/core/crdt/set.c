@@ -39,12 +39,7 @@ cvg_set_iter(CvgSlice set)
 CvgSetIter
 cvg_elements_iter(const CvgSlice *elements, int n)
 {
-	CvgSetIter	it;
-
-	memset(&it, 0, sizeof(it));
-	it.elements = elements;
-	it.left = n;
-	return it;
+	return (CvgSetIter) {.elements = elements, .left = n};
 }
 
 bool
@@ -130,28 +125,6 @@ cvg_set_overlaps(CvgSetIter a, CvgSetIter b)
 	return false;
 }
 
-static int
-slice_qsort_cmp(const void *a, const void *b)
-{
-	return cvg_slice_cmp(*(const CvgSlice *) a, *(const CvgSlice *) b);
-}
-
-int
-cvg_elements_sort(CvgSlice *elements, int n)
-{
-	int			kept = 0;
-	int			i;
-
-	if (n > 1)
-		qsort(elements, n, sizeof(CvgSlice), slice_qsort_cmp);
-	for (i = 0; i < n; i++)
-	{
-		if (kept == 0 || !cvg_slice_eq(elements[kept - 1], elements[i]))
-			elements[kept++] = elements[i];
-	}
-	return kept;
-}
-
 /* --- changes ------------------------------------------------------------- */
 
 bool
@@ -220,53 +193,49 @@ cvg_set_update(CvgSlice set, CvgDot dot, const CvgSlice *elements, int n,
 	return status;
 }
 
-/* What leads from a set to what is wanted, of which there are at most n. */
+/* The changes that turn one set into another; palloc'ed. */
 static CvgSetChange *
-find_changes(CvgSlice set, CvgSetIter wanted, int n, int *nchanges)
+find_changes(CvgSetIter old, CvgSetIter new, int *n)
 {
-	CvgSetChange *changes = palloc_extended(sizeof(CvgSetChange) *
-											((size_t) cvg_set_cardinality(set) + n + 1),
-											MCXT_ALLOC_HUGE);
-	CvgSetIter	it = cvg_set_iter(set);
+	int			max = 0;
+	CvgSetChange *changes = cvg_array_reserve(NULL, 0, &max, 0, sizeof(CvgSetChange));
 	CvgSlice	is;
 	CvgSlice	want;
-	bool		has_is = cvg_set_next(&it, &is);
-	bool		has_want = cvg_set_next(&wanted, &want);
+	bool		has_is = cvg_set_next(&old, &is);
+	bool		has_want = cvg_set_next(&new, &want);
 
-	*nchanges = 0;
+	*n = 0;
 	while (has_is || has_want)
 	{
 		int			c = !has_is ? 1 : !has_want ? -1 : cvg_slice_cmp(is, want);
 
 		if (c != 0)
-		{
-			CvgSetChange *change = &changes[(*nchanges)++];
-
-			change->element = c < 0 ? is : want;
-			change->remove = c < 0;
-		}
+			*CVG_PUSH(changes, *n, max) = (CvgSetChange) {c < 0 ? is : want, c < 0};
 		if (c <= 0)
-			has_is = cvg_set_next(&it, &is);
+			has_is = cvg_set_next(&old, &is);
 		if (c >= 0)
-			has_want = cvg_set_next(&wanted, &want);
+			has_want = cvg_set_next(&new, &want);
 	}
 	return changes;
+}
+
+/* Add the missing elements and remove the surplus ones; the rest is not touched. */
+static CvgStatus
+change_to(CvgSlice set, CvgSetIter wanted, CvgDotSupply *dots, CvgBuf *out)
+{
+	int			n;
+	CvgSetChange *changes = find_changes(cvg_set_iter(set), wanted, &n);
+	CvgDot		dot = cvg_set_needs_dots(set, changes, n) ? cvg_next_dots(dots, n) : CVG_NO_DOT;
+	CvgStatus	status = cvg_set_change(set, dot, changes, n, out);
+
+	pfree(changes);
+	return status;
 }
 
 CvgStatus
 cvg_set_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgDot		dot = {{NULL, 0}, 0};
-	CvgSetChange *changes;
-	CvgStatus	status;
-	int			n;
-
-	changes = find_changes(old, cvg_set_iter(new), cvg_set_cardinality(new), &n);
-	if (cvg_set_needs_dots(old, changes, n))
-		dot = cvg_next_dots(dots, n);
-	status = cvg_set_change(old, dot, changes, n, out);
-	pfree(changes);
-	return status;
+	return change_to(old, cvg_set_iter(new), dots, out);
 }
 
 /* --- for the types --------------------------------------------------------- */
@@ -286,44 +255,34 @@ cvg_set_check_element(CvgReader *r, CvgSlice bytes, CvgSlice *previous)
 	return cvg_reader_ok(r);
 }
 
-/* Room for the element that comes next; its text goes into texts. */
-static CvgScannedElement *
-scanned_element(CvgScanner *s, CvgScannedSet *set, bool removed)
+static void
+begin_scanned(CvgScannedSet *set)
 {
-	CvgScannedElement *e;
+	memset(set, 0, sizeof(*set));
+	cvg_buf_init(&set->texts);
+}
 
-	if (set->n == set->size)
-	{
-		set->size = Max(16, set->size * 2);
-		set->elements = set->elements == NULL ?
-			palloc(sizeof(CvgScannedElement) * set->size) :
-			repalloc(set->elements, sizeof(CvgScannedElement) * set->size);
-	}
-	cvg_scan_spaces(s);
-	e = &set->elements[set->n];
-	e->removed = removed;
-	e->index = set->n++;
-	e->offset = set->texts.len;
-	e->at = s->p;
-	return e;
+/* Read an element with the given function. */
+static void
+scan_element(CvgScanner *s, CvgScannedSet *set, bool removed, void (*scan) (CvgScanner *s, CvgBuf *out))
+{
+	CvgScannedElement e = {.removed = removed, .index = set->n, .offset = set->texts.len, .at = cvg_scan_spaces(s)};
+
+	scan(s, &set->texts);
+	e.text.len = set->texts.len - e.offset;
+	*CVG_PUSH(set->elements, set->n, set->size) = e;
 }
 
 static void
 scan_list(CvgScanner *s, CvgScannedSet *set, bool removed,
 		  void (*more) (CvgScanner *s, void *arg), void *arg)
 {
-	if (!cvg_scan_expect(s, '{') || cvg_scan_char(s, '}'))
-		return;
-	do
+	cvg_scan_each(s, '{', '}')
 	{
-		CvgScannedElement *e = scanned_element(s, set, removed);
-
-		cvg_scan_text(s, &set->texts);
-		e->text.len = set->texts.len - e->offset;
+		scan_element(s, set, removed, cvg_scan_text);
 		if (more != NULL && cvg_scan_ok(s))
 			more(s, arg);
-	} while (cvg_scan_char(s, ','));
-	(void) cvg_scan_expect(s, '}');
+	}
 }
 
 static int
@@ -342,14 +301,11 @@ cvg_set_scan(CvgScanner *s, CvgScannedSet *set, bool can_remove,
 {
 	int			i;
 
-	memset(set, 0, sizeof(*set));
-	cvg_buf_init(&set->texts);
+	begin_scanned(set);
 	scan_list(s, set, false, more, arg);
-	if (can_remove && cvg_scan_word(s, "removed"))
-	{
+	set->has_removed = can_remove && cvg_scan_word(s, "removed");
+	if (set->has_removed)
 		scan_list(s, set, true, more, arg);
-		set->has_removed = true;
-	}
 	if (!cvg_scan_ok(s))
 		return false;
 	for (i = 0; i < set->n; i++)
@@ -375,17 +331,22 @@ cvg_set_scan_free(CvgScannedSet *set)
 /* --- arrays ------------------------------------------------------------------ */
 
 /*
- * An element without quotes; not NULL.  One with spaces in it wants quotes,
- * which the server writes anyway: so a damaged text of a state, with dots
- * behind its elements, is not taken for an array of odd ones.
+ * An element of an array, which must not be NULL.  One with spaces must be
+ * quoted, as the server does anyway.  So a damaged text form, with dots behind
+ * its elements, is not mistaken for an array.
  */
 static void
-scan_bare_element(CvgScanner *s, CvgBuf *out)
+scan_array_element(CvgScanner *s, CvgBuf *out)
 {
 	const char *at = s->p;
 	size_t		start = out->len;
 	bool		escaped = false;
 
+	if (s->p < s->end && *s->p == '"')
+	{
+		cvg_scan_text(s, out);
+		return;
+	}
 	while (s->p < s->end && strchr(",{}\" \t\n\v\f\r", *s->p) == NULL)
 	{
 		if (*s->p == '\\')
@@ -401,123 +362,62 @@ scan_bare_element(CvgScanner *s, CvgBuf *out)
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, at);
 }
 
-static void
-scan_array(CvgScanner *s, CvgScannedSet *set)
+/* Append a new set of the scanned elements. */
+static CvgStatus
+from_scanned(const CvgCrdtOps *ops, const CvgScannedSet *set, CvgDotSupply *dots, CvgBuf *out)
 {
-	if (!cvg_scan_expect(s, '{') || cvg_scan_char(s, '}'))
-		return;
-	do
-	{
-		CvgScannedElement *e = scanned_element(s, set, false);
+	CvgSlice   *elements = cvg_array_alloc(set->n, sizeof(CvgSlice));
+	CvgStatus	status;
 
-		if (s->p < s->end && *s->p == '"')
-			cvg_scan_text(s, &set->texts);
-		else
-			scan_bare_element(s, &set->texts);
-		e->text.len = set->texts.len - e->offset;
-	} while (cvg_scan_char(s, ','));
-	(void) cvg_scan_expect(s, '}');
+	for (int i = 0; i < set->n; i++)
+		elements[i] = cvg_slice(set->texts.data + set->elements[i].offset, set->elements[i].text.len);
+	status = change_to(ops->bottom, cvg_elements_iter(elements, cvg_slices_sort(elements, set->n)), dots, out);
+	pfree(elements);
+	return status;
 }
 
+/* The plain form is an array of text. */
 CvgStatus
-cvg_set_parse_plain(const CvgSetOps *ops, CvgScanner *s, CvgDotSupply *dots,
-					CvgBuf *out)
+cvg_set_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgScannedSet set;
-	CvgSlice   *elements = NULL;
-	CvgDot		dot = {{NULL, 0}, 0};
-	CvgBuf		bottom;
-	int			i;
-	int			n = 0;
+	CvgStatus	status;
 
-	memset(&set, 0, sizeof(set));
-	cvg_buf_init(&set.texts);
-	scan_array(s, &set);
-	if (cvg_scan_ok(s) && cvg_scan_at_end(s))
-	{
-		elements = palloc(sizeof(CvgSlice) * (set.n + 1));
-		for (i = 0; i < set.n; i++)
-			elements[i] = cvg_slice(set.texts.data + set.elements[i].offset,
-									set.elements[i].text.len);
-		n = cvg_elements_sort(elements, set.n);
-		if (n > 0 && ops->add_has_dot)
-			dot = cvg_next_dots(dots, n);
-		cvg_buf_init(&bottom);
-		cvg_crdt_bottom(ops->crdt, &bottom);
-		s->status = cvg_set_update(cvg_buf_slice(&bottom), dot, elements, n,
-								   false, out);
-		cvg_buf_free(&bottom);
-		pfree(elements);
-	}
-	else
-		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
+	begin_scanned(&set);
+	cvg_scan_each(s, '{', '}')
+		scan_element(s, &set, false, scan_array_element);
+	status = cvg_scan_finish(s) ? from_scanned(ops, &set, dots, out) : s->status;
 	cvg_set_scan_free(&set);
-	return s->status;
+	return status;
 }
 
 void
 cvg_set_print_json(CvgSlice value, CvgBuf *out)
 {
 	CvgSetIter	it = cvg_set_iter(value);
-	const char *separator = "";
 	CvgSlice	element;
 
 	cvg_put_u8(out, '[');
 	while (cvg_set_next(&it, &element))
 	{
-		cvg_print_string(out, separator);
+		cvg_print_comma(out);
 		cvg_json_print_string(out, element);
-		separator = ", ";
 	}
 	cvg_put_u8(out, ']');
 }
 
 CvgStatus
-cvg_set_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots,
-				  CvgBuf *out)
+cvg_set_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgDot		dot = {{NULL, 0}, 0};
-	CvgJsonMember *members = NULL;
-	CvgSlice   *elements = NULL;
-	CvgBuf		texts;
-	CvgBuf		bottom;
+	CvgScannedSet set;
+	CvgScanner	s;
 	CvgStatus	status;
-	int			n;
-	int			i;
 
-	if (cvg_json_kind(json) != CVG_JSON_ARRAY)
-		return CVG_E_MALFORMED;
-	cvg_buf_init(&texts);
-	cvg_buf_init(&bottom);
-	status = cvg_json_members(json, &texts, &members, &n);
-	elements = palloc(sizeof(CvgSlice) * (n + 1));
-	for (i = 0; i < n && status == CVG_OK; i++)
-	{
-		CvgScanner	s;
-		size_t		start = texts.len;
-
-		cvg_scan_init(&s, members[i].value);
-		cvg_json_scan_string(&s, &texts);
-		if (!cvg_scan_ok(&s))
-			status = CVG_E_MALFORMED;
-		elements[i].len = texts.len - start;
-	}
-	if (status == CVG_OK)
-	{
-		size_t		offset = 0;
-
-		for (i = 0; i < n; offset += elements[i++].len)
-			elements[i].data = texts.data + offset;
-		n = cvg_elements_sort(elements, n);
-		if (n > 0 && ops->set->add_has_dot)
-			dot = cvg_next_dots(dots, n);
-		cvg_crdt_bottom(ops, &bottom);
-		status = cvg_set_update(cvg_buf_slice(&bottom), dot, elements, n,
-								false, out);
-	}
-	pfree(elements);
-	pfree(members);
-	cvg_buf_free(&bottom);
-	cvg_buf_free(&texts);
+	begin_scanned(&set);
+	cvg_scan_init(&s, json);
+	cvg_scan_each(&s, '[', ']')
+		scan_element(&s, &set, false, cvg_json_scan_string);
+	status = cvg_scan_finish(&s) ? from_scanned(ops, &set, dots, out) : CVG_E_MALFORMED;
+	cvg_set_scan_free(&set);
 	return status;
 }

@@ -1,24 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * set.h
- *	  What the four set types have in common.
+ *	  Sets of text.
  *
- * An element is a text without NUL, kept as its bytes; the order is that of
- * the bytes.  Each type keeps entries in that order, one per element that it
- * remembers, present or not, and brings a CvgSetOps beside its CvgCrdtOps.
- * Reading goes through the entries and allocates nothing.
+ * The four types differ in what happens to an element that one side adds and
+ * the other removes:
+ *	gset		only grows
+ *	twopset		a removed element never comes back
+ *	orset		adding wins
+ *	rwset		removing wins
+ * The first two are in marked_set.c, the others in causal_set.c.
+ *
+ * An element is a text without NUL, and elements are sorted by their bytes.
+ * A set has one entry for each element that it remembers, present or not.
+ * Reading walks the entries and allocates nothing.
  *
  * An update is a list of changes, one per element.  Each change that needs a
- * dot has one of its own, so that elements which came together can go one by
- * one.
+ * dot gets its own, so that elements added together can be removed one by one.
  *
- * Text: the elements, those that are remembered but not present, and what
- * was replaced (dotset.h):
+ * The text form lists the elements, in any order, then those that are
+ * remembered but not present, then the dead dots (dotset.h):
  *	  {apple, "red, green"} removed {pear}
  *	  {apple london@7, "b c" london@8 paris@9} seen {london 3-5}
- * In a text elements may come in any order.  The form of a state differs from
- * that of an array, which is a plain value (crdt.h), but for a gset, where it
- * makes no difference: no assignment takes anything from it.
+ * That tells it from an array, which is a plain value (crdt.h).  The two look
+ * alike only for a gset, where it does not matter, as nothing is ever removed.
  *
  * Shapiro et al. 2011, section 3.3.
  *
@@ -35,10 +40,9 @@ typedef struct CvgSetChange
 	bool		remove;			/* otherwise: add */
 } CvgSetChange;
 
-/* One type. */
+/* What a set type has besides its CvgCrdtOps. */
 typedef struct CvgSetOps
 {
-	const CvgCrdtOps *crdt;
 	bool		add_has_dot;
 	bool		remove_has_dot;
 	bool		can_remove;
@@ -49,7 +53,7 @@ typedef struct CvgSetOps
 	/* The next entry: its element, and whether that is present. */
 	bool		(*next) (CvgReader *r, CvgSlice *element, bool *present);
 
-	/* cvg_set_change(), with everything about the arguments checked. */
+	/* cvg_set_change(), after its arguments were checked; appends the body. */
 	void		(*change) (CvgSlice set, CvgDot dot, const CvgSetChange *changes,
 						   int n, CvgBuf *out);
 } CvgSetOps;
@@ -80,13 +84,10 @@ extern bool cvg_set_has(CvgSlice set, CvgSlice element);
 extern bool cvg_set_covers(CvgSetIter a, CvgSetIter b);
 extern bool cvg_set_overlaps(CvgSetIter a, CvgSetIter b);
 
-/* Sort elements and leave each there once; returns how many there are. */
-extern int	cvg_elements_sort(CvgSlice *elements, int n);
-
 /*
- * The set after changes, sorted, one per element.  dot is the first of n
- * with consecutive stamps, change i has the i-th, whether it needs one or
- * not; cvg_set_needs_dots() says if any does, else dot is ignored.
+ * Apply changes, which are sorted and have distinct elements.  dot is the first
+ * of n with consecutive stamps, one for each change.  It is ignored unless
+ * cvg_set_needs_dots().
  *
  * CVG_E_BAD_ID; CVG_E_FORBIDDEN for a stamp that is not larger than all in
  * the set, or a removal from a set that only grows; CVG_E_OVERFLOW beyond
@@ -96,35 +97,28 @@ extern CvgStatus cvg_set_change(CvgSlice set, CvgDot dot,
 								const CvgSetChange *changes, int n, CvgBuf *out);
 extern bool cvg_set_needs_dots(CvgSlice set, const CvgSetChange *changes, int n);
 
-/* The same for some elements, sorted, each there once. */
+/* Add or remove some elements, which are sorted and distinct. */
 extern CvgStatus cvg_set_update(CvgSlice set, CvgDot dot,
 								const CvgSlice *elements, int n, bool remove,
 								CvgBuf *out);
 
-/*
- * Assignment, as CvgCrdtOps has it: what is missing is added, what is too
- * much removed, and what is there already is not touched.
- */
-extern CvgStatus cvg_set_assign(CvgSlice old, CvgSlice new,
-								CvgDotSupply *dots, CvgBuf *out);
-
-/* The plain form is that of an array of text without nulls. */
-extern CvgStatus cvg_set_parse_plain(const CvgSetOps *ops, CvgScanner *s,
-									 CvgDotSupply *dots, CvgBuf *out);
-
-/* An array of strings: print_json and from_json of CvgCrdtOps. */
+/* The functions of CvgCrdtOps that all sets share. */
+extern CvgStatus cvg_set_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out);
+extern CvgStatus cvg_set_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
+extern CvgStatus cvg_set_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out);
 extern void cvg_set_print_json(CvgSlice value, CvgBuf *out);
-extern CvgStatus cvg_set_from_json(const CvgCrdtOps *ops, CvgSlice json,
-								   CvgDotSupply *dots, CvgBuf *out);
 
-/* For the types: the next element of an entry, checked; false at the end. */
+#define CVG_SET_OPS \
+	.assign = cvg_set_assign, \
+	.parse_plain = cvg_set_parse_plain, \
+	.from_json = cvg_set_from_json, \
+	.print_json = cvg_set_print_json
+
+/* For the types: check an element, and that it comes after the previous one. */
 extern bool cvg_set_check_element(CvgReader *r, CvgSlice bytes,
 								  CvgSlice *previous);
 
-/*
- * For the types: reading a text.  more reads what follows an element, in
- * the order of the index; afterwards elements are sorted.
- */
+/* For the types: an element of a text form. */
 typedef struct CvgScannedElement
 {
 	CvgSlice	text;
@@ -143,7 +137,10 @@ typedef struct CvgScannedSet
 	bool		has_removed;	/* there was a second list */
 } CvgScannedSet;
 
-/* Free it in any case; false on failure, which is in the scanner. */
+/*
+ * Read and sort the elements of a text form; "more" reads what follows each.
+ * Returns false if the scanner has failed.  Free the result in any case.
+ */
 extern bool cvg_set_scan(CvgScanner *s, CvgScannedSet *set, bool can_remove,
 						 void (*more) (CvgScanner *s, void *arg), void *arg);
 extern void cvg_set_scan_free(CvgScannedSet *set);

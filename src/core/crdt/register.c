@@ -1,0 +1,520 @@
+/*-------------------------------------------------------------------------
+ *
+ * register.c
+ *	  Registers and flags: values that carry the dot of their write.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/crdt/register.h"
+
+#include "core/base/json.h"
+
+#define ENABLED		cvg_slice(NULL, 0)
+#define DISABLED	cvg_slice_cstring("-")
+
+CvgReader
+cvg_dotted_begin(CvgSlice value)
+{
+	CvgReader	r = cvg_crdt_body(value);
+
+	return value.data[1] == CVG_CRDT_LWWREG ? r : cvg_causal_items(r);
+}
+
+bool
+cvg_dotted_next(CvgReader *items, CvgDotted *item)
+{
+	if (!cvg_reader_ok(items) || cvg_reader_at_end(items))
+		return false;
+	item->dot.replica = cvg_get_replica_id(items);
+	item->dot.stamp = cvg_get_stamp(items);
+	item->payload = cvg_get_slice(items, CVG_CRDT_MAX_BYTES);
+	return cvg_reader_ok(items);
+}
+
+void
+cvg_dotted_put(CvgBuf *out, const CvgDotted *item)
+{
+	cvg_put_slice(out, item->dot.replica);
+	cvg_put_varint(out, (uint64) item->dot.stamp);
+	cvg_put_slice(out, item->payload);
+}
+
+/* --- the last write wins ------------------------------------------------- */
+
+static void
+lwwreg_check(CvgReader *r)
+{
+	CvgDotted	item;
+
+	if (cvg_dotted_next(r, &item) &&
+		(item.dot.stamp == 0 || item.payload.len == 0))
+		cvg_reader_fail(r, CVG_E_MALFORMED);
+}
+
+static inline int
+item_cmp(const CvgDotted *a, const CvgDotted *b)
+{
+	int			c = cvg_dot_cmp(a->dot.stamp, a->dot.replica,
+								b->dot.stamp, b->dot.replica);
+
+	/* only a damaged value has another payload under the same dot */
+	return c != 0 ? c : cvg_slice_cmp(a->payload, b->payload);
+}
+
+static void
+lwwreg_merge(CvgReader a, CvgReader b, CvgBuf *out)
+{
+	CvgDotted	ia;
+	CvgDotted	ib;
+	bool		has_a = cvg_dotted_next(&a, &ia);
+	bool		has_b = cvg_dotted_next(&b, &ib);
+
+	if (has_a && (!has_b || item_cmp(&ia, &ib) >= 0))
+		cvg_dotted_put(out, &ia);
+	else if (has_b)
+		cvg_dotted_put(out, &ib);
+}
+
+static void
+lwwreg_delta(CvgReader old, CvgReader new, CvgBuf *out)
+{
+	CvgDotted	io;
+	CvgDotted	in;
+	bool		has_old = cvg_dotted_next(&old, &io);
+
+	if (cvg_dotted_next(&new, &in) && (!has_old || item_cmp(&in, &io) > 0))
+		cvg_dotted_put(out, &in);
+}
+
+static CvgStamp
+lwwreg_latest(CvgReader r)
+{
+	CvgDotted	item;
+
+	return cvg_dotted_next(&r, &item) ? item.dot.stamp : 0;
+}
+
+static void
+lwwreg_print(CvgReader r, CvgBuf *out)
+{
+	CvgDotted	item;
+
+	if (!cvg_dotted_next(&r, &item))
+	{
+		cvg_print_string(out, "unset");
+		return;
+	}
+	cvg_print_dot(out, item.dot.replica, item.dot.stamp);
+	cvg_put_u8(out, ' ');
+	cvg_print_slice(out, item.payload);
+}
+
+static void
+lwwreg_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
+{
+	CvgScanner	before = *s;
+	CvgDotted	item;
+
+	/* "unset" could also be a replica id */
+	if (cvg_scan_word(s, "unset") && (cvg_scan_at_end(s) || *s->p != '@'))
+		return;
+	*s = before;
+	item.dot.replica = cvg_scan_id(s);
+	item.dot.stamp = cvg_scan_at_stamp(s);
+	item.payload = cvg_scan_json(s);
+	cvg_dotted_put(out, &item);
+}
+
+/* --- concurrent writes are kept ------------------------------------------ */
+
+static bool
+payload_valid(CvgCrdtTag tag, CvgSlice payload)
+{
+	if (tag == CVG_CRDT_MVREG)
+		return payload.len > 0;
+	return payload.len == 0 || (tag == CVG_CRDT_DWFLAG && cvg_slice_eq(payload, DISABLED));
+}
+
+static void
+dotted_check(CvgReader *r)
+{
+	CvgReader	dead = *r;
+	CvgDotted	item;
+	CvgDot		previous = {{NULL, 0}, 0};
+
+	cvg_dotset_check(r);
+	while (cvg_dotted_next(r, &item))
+	{
+		if (item.dot.stamp == 0 || cvg_dot_id_cmp(previous, item.dot) >= 0 ||
+			cvg_dotset_contains(dead, item.dot))
+			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		if (!payload_valid(cvg_crdt_tag(r), item.payload))
+			cvg_reader_fail(r, CVG_E_MALFORMED);
+		previous = item.dot;
+	}
+}
+
+static void
+dotted_merge(CvgReader a, CvgReader b, CvgBuf *out)
+{
+	CvgReader	dead_a = a;
+	CvgReader	dead_b = b;
+	CvgDotted	ia;
+	CvgDotted	ib;
+	bool		has_a;
+	bool		has_b;
+
+	cvg_dotset_union(a, b, out);
+	(void) cvg_dotset_skip(&a);
+	(void) cvg_dotset_skip(&b);
+	has_a = cvg_dotted_next(&a, &ia);
+	has_b = cvg_dotted_next(&b, &ib);
+	while (has_a || has_b)
+	{
+		int			c = !has_a ? 1 : (!has_b ? -1 : cvg_dot_id_cmp(ia.dot, ib.dot));
+
+		/* only a damaged value has another payload under the same dot */
+		if (c == 0)
+			cvg_dotted_put(out, cvg_slice_cmp(ia.payload, ib.payload) >= 0 ? &ia : &ib);
+		else if (c < 0 && !cvg_dotset_contains(dead_b, ia.dot))
+			cvg_dotted_put(out, &ia);
+		else if (c > 0 && !cvg_dotset_contains(dead_a, ib.dot))
+			cvg_dotted_put(out, &ib);
+		if (c <= 0)
+			has_a = cvg_dotted_next(&a, &ia);
+		if (c >= 0)
+			has_b = cvg_dotted_next(&b, &ib);
+	}
+}
+
+static void
+dotted_delta(CvgReader old, CvgReader new, CvgBuf *out)
+{
+	CvgDotted	io;
+	CvgDotted	in;
+	bool		has_old;
+
+	cvg_dotset_minus(new, old, out);
+	(void) cvg_dotset_skip(&old);
+	(void) cvg_dotset_skip(&new);
+	has_old = cvg_dotted_next(&old, &io);
+	while (cvg_dotted_next(&new, &in))
+	{
+		while (has_old && cvg_dot_id_cmp(io.dot, in.dot) < 0)
+			has_old = cvg_dotted_next(&old, &io);
+		if (!has_old || cvg_dot_id_cmp(io.dot, in.dot) != 0 ||
+			cvg_slice_cmp(io.payload, in.payload) < 0)
+			cvg_dotted_put(out, &in);
+	}
+}
+
+static CvgStamp
+dotted_latest(CvgReader r)
+{
+	CvgStamp	latest = cvg_dotset_latest(r);
+	CvgDotted	item;
+
+	(void) cvg_dotset_skip(&r);
+	while (cvg_dotted_next(&r, &item))
+		latest = Max(latest, item.dot.stamp);
+	return latest;
+}
+
+static bool
+next_dot(void *items, CvgDot *dot)
+{
+	CvgDotted	item;
+
+	if (!cvg_dotted_next(items, &item))
+		return false;
+	*dot = item.dot;
+	return true;
+}
+
+/* Kill every live value. */
+static void
+dotted_reset(CvgReader r, CvgBuf *out)
+{
+	CvgReader	items = cvg_causal_items(r);
+	CvgReader	dying;
+	CvgBuf		dots;
+	CvgBuf		small;
+	CvgDot		dot;
+
+	cvg_buf_init(&dots);
+	cvg_buf_init(&small);
+	while (next_dot(&items, &dot))
+		cvg_put_bytes(&dots, &dot, sizeof(dot));
+	cvg_dotset_of((CvgDot *) dots.data, (int) (dots.len / sizeof(CvgDot)), &small);
+	cvg_reader_init(&dying, cvg_buf_slice(&small));
+	cvg_dotset_add(r, dying, next_dot, &items, out);	/* no item is left */
+	cvg_buf_free(&small);
+	cvg_buf_free(&dots);
+}
+
+static void
+dotted_print(CvgReader r, CvgBuf *out)
+{
+	CvgReader	items = cvg_causal_items(r);
+	CvgDotted	item;
+
+	cvg_put_u8(out, '[');
+	while (cvg_dotted_next(&items, &item))
+	{
+		cvg_print_comma(out);
+		cvg_print_dot(out, item.dot.replica, item.dot.stamp);
+		if (item.payload.len > 0)
+			cvg_put_u8(out, ' ');
+		cvg_print_slice(out, item.payload);
+	}
+	cvg_put_u8(out, ']');
+	cvg_dotset_print(r, out);
+}
+
+static void
+dotted_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
+{
+	CvgBuf		items;
+	CvgDotted	item;
+
+	cvg_buf_init(&items);
+	cvg_scan_each(s, '[', ']')
+	{
+		item.dot.replica = cvg_scan_id(s);
+		item.dot.stamp = cvg_scan_at_stamp(s);
+		if (ops->tag == CVG_CRDT_MVREG)
+			item.payload = cvg_scan_json(s);
+		else
+			item.payload = cvg_scan_char(s, '-') ? DISABLED : ENABLED;
+		cvg_dotted_put(&items, &item);
+	}
+	(void) cvg_dotset_scan(s, out);
+	cvg_put_bytes(out, items.data, items.len);
+	cvg_buf_free(&items);
+}
+
+/* --- registers ----------------------------------------------------------- */
+
+int
+cvg_register_count(CvgSlice reg)
+{
+	CvgReader	items = cvg_dotted_begin(reg);
+	CvgDotted	item;
+	int			n = 0;
+
+	while (cvg_dotted_next(&items, &item))
+		n++;
+	return n;
+}
+
+bool
+cvg_register_get(CvgSlice reg, CvgDotted *item)
+{
+	CvgReader	items = cvg_dotted_begin(reg);
+	CvgDotted	next;
+	bool		found = false;
+
+	while (cvg_dotted_next(&items, &next))
+	{
+		if (!found || cvg_dot_cmp(next.dot.stamp, next.dot.replica,
+								  item->dot.stamp, item->dot.replica) > 0)
+			*item = next;
+		found = true;
+	}
+	return found;
+}
+
+CvgStatus
+cvg_register_set(CvgSlice reg, CvgDot dot, CvgSlice payload, CvgBuf *out)
+{
+	bool		lww = reg.data[1] == CVG_CRDT_LWWREG;
+	size_t		start = out->len;
+	CvgDotted	new = {dot, payload};
+	CvgDotted	old;
+
+	if (!cvg_replica_id_valid(dot.replica))
+		return CVG_E_BAD_ID;
+	if (lww ? cvg_register_get(reg, &old) && item_cmp(&old, &new) >= 0 : dot.stamp <= cvg_crdt_latest(reg))
+		return CVG_E_FORBIDDEN;
+	cvg_crdt_put_header_of(reg, out);
+	if (!lww)
+		dotted_reset(cvg_crdt_body(reg), out);
+	cvg_dotted_put(out, &new);
+	return cvg_crdt_finish(CVG_OK, start, out);
+}
+
+static CvgStatus
+register_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
+{
+	CvgDotted	is;
+	CvgDotted	wanted;
+
+	if (!cvg_register_get(new, &wanted))
+		return old.data[1] == CVG_CRDT_MVREG ? cvg_crdt_reset(old, out) : cvg_crdt_put_unchanged(old, out);
+	if (cvg_register_count(old) == 1 && cvg_register_get(old, &is) && cvg_slice_eq(is.payload, wanted.payload))
+		return cvg_crdt_put_unchanged(old, out);
+	return cvg_register_set(old, cvg_next_dot(dots), wanted.payload, out);
+}
+
+/* The plain form is a JSON value. */
+static CvgStatus
+register_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+{
+	CvgSlice	json = cvg_scan_json(s);
+
+	if (!cvg_scan_ok(s) || !cvg_scan_at_end(s))
+		return CVG_E_SYNTAX;
+	return cvg_register_set(ops->bottom, cvg_next_dot(dots), json, out);
+}
+
+static void
+register_print_json(CvgSlice value, CvgBuf *out)
+{
+	CvgDotted	item;
+
+	cvg_print_slice(out, cvg_register_get(value, &item) ? item.payload : cvg_slice_cstring("null"));
+}
+
+/* --- flags --------------------------------------------------------------- */
+
+CvgStatus
+cvg_flag_set(CvgSlice flag, CvgDot dot, bool enable, CvgBuf *out)
+{
+	if (!enable && flag.data[1] == CVG_CRDT_EWFLAG)
+		return cvg_crdt_reset(flag, out);
+	return cvg_register_set(flag, dot, enable ? ENABLED : DISABLED, out);
+}
+
+/* One rule does for both flags, as an ewflag keeps no disables. */
+static bool
+is_enabled(CvgReader body)
+{
+	CvgReader	items = cvg_causal_items(body);
+	bool		enabled = false;
+	CvgDotted	item;
+
+	while (cvg_dotted_next(&items, &item))
+	{
+		if (item.payload.len > 0)
+			return false;
+		enabled = true;
+	}
+	return enabled;
+}
+
+bool
+cvg_flag_value(CvgSlice flag)
+{
+	return is_enabled(cvg_crdt_body(flag));
+}
+
+static void
+flag_print(CvgReader r, CvgBuf *out)
+{
+	cvg_print_string(out, is_enabled(r) ? "true " : "false ");
+	dotted_print(r, out);
+}
+
+/* The value in front must agree with the rest. */
+static void
+flag_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
+{
+	const char *at = cvg_scan_spaces(s);
+	size_t		start = out->len;
+	bool		given = cvg_scan_word(s, "true");
+	CvgReader	body;
+
+	if (!given)
+		(void) cvg_scan_expect_word(s, "false");
+	dotted_parse(ops, s, out);
+	cvg_reader_init(&body, cvg_slice(out->data + start, out->len - start));
+	if (cvg_scan_ok(s) && is_enabled(body) != given)
+		(void) cvg_scan_fail(s, CVG_E_MALFORMED, at);
+}
+
+/* Have a flag read so, unless it does already.  Disabling an ewflag takes no dot. */
+static CvgStatus
+change_flag(CvgSlice flag, bool wanted, CvgDotSupply *dots, CvgBuf *out)
+{
+	if (cvg_flag_value(flag) == wanted)
+		return cvg_crdt_put_unchanged(flag, out);
+	return cvg_flag_set(flag, wanted || flag.data[1] == CVG_CRDT_DWFLAG ? cvg_next_dot(dots) : CVG_NO_DOT,
+						wanted, out);
+}
+
+static CvgStatus
+flag_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
+{
+	return change_flag(old, cvg_flag_value(new), dots, out);
+}
+
+/* The plain form is a boolean. */
+static CvgStatus
+flag_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+{
+	bool		enabled = cvg_scan_word(s, "true") || cvg_scan_word(s, "t") || cvg_scan_word(s, "on");
+
+	if (!enabled && !cvg_scan_word(s, "false") && !cvg_scan_word(s, "f") && !cvg_scan_word(s, "off"))
+		return CVG_E_SYNTAX;
+	return cvg_scan_at_end(s) ? change_flag(ops->bottom, enabled, dots, out) : CVG_E_SYNTAX;
+}
+
+static void
+flag_print_json(CvgSlice value, CvgBuf *out)
+{
+	cvg_print_string(out, cvg_flag_value(value) ? "true" : "false");
+}
+
+static CvgStatus
+flag_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
+{
+	if (cvg_json_kind(json) != CVG_JSON_BOOLEAN)
+		return CVG_E_MALFORMED;
+	return cvg_crdt_from_plain(ops, json, dots, out);
+}
+
+/* --- the types ----------------------------------------------------------- */
+
+#define DOTTED_OPS \
+	.check = dotted_check, \
+	.merge = dotted_merge, \
+	.delta = dotted_delta, \
+	.latest = dotted_latest, \
+	.reset = dotted_reset, \
+	.akin = cvg_causal_akin
+
+#define REGISTER_OPS \
+	.assign = register_assign, \
+	.parse_plain = register_parse_plain, \
+	.from_json = cvg_crdt_from_plain, \
+	.print_json = register_print_json
+
+#define FLAG_OPS \
+	.print = flag_print, \
+	.parse = flag_parse, \
+	.assign = flag_assign, \
+	.parse_plain = flag_parse_plain, \
+	.from_json = flag_from_json, \
+	.print_json = flag_print_json
+
+const CvgCrdtOps cvg_lwwreg_ops = {
+	CVG_CRDT_NAMED(CVG_CRDT_LWWREG, "lwwreg", 0),
+	REGISTER_OPS,
+	.check = lwwreg_check,
+	.merge = lwwreg_merge,
+	.delta = lwwreg_delta,
+	.latest = lwwreg_latest,
+	.print = lwwreg_print,
+	.parse = lwwreg_parse,
+};
+
+const CvgCrdtOps cvg_mvreg_ops = {
+	CVG_CRDT_NAMED(CVG_CRDT_MVREG, "mvreg", 1),
+	DOTTED_OPS,
+	REGISTER_OPS,
+	.print = dotted_print,
+	.parse = dotted_parse,
+};
+
+const CvgCrdtOps cvg_ewflag_ops = {CVG_CRDT_NAMED(CVG_CRDT_EWFLAG, "ewflag", 1), DOTTED_OPS, FLAG_OPS};
+const CvgCrdtOps cvg_dwflag_ops = {CVG_CRDT_NAMED(CVG_CRDT_DWFLAG, "dwflag", 1), DOTTED_OPS, FLAG_OPS};
