@@ -22,7 +22,7 @@ SQL_PARTS = src/pre.sql \
 	src/api/node/node.sql src/api/ddl/commands.sql src/api/replicate/table.sql src/api/replicate/numbers.sql src/api/publish.sql src/api/advice.sql src/api/replicate/strategy.sql src/api/ddl/ddl.sql src/api/majority/majority.sql src/api/compare/digest.sql \
 	src/api/watch/stats.sql src/api/node/join.sql src/api/compare/compare.sql src/api/compare/quarantined.sql src/api/compare/discard.sql src/keep/comparer.sql src/api/watch/consistency.sql \
 	src/api/watch/figures.sql src/api/watch/check.sql src/api/watch/rules.sql src/api/watch/guide.sql src/api/watch/report.sql \
-	src/api/replicate/store.sql src/catalog/notices.sql \
+	src/api/replicate/store.sql src/keep/notices.sql \
 	src/post.sql
 SQL_TEMPLATES = src/types/templates
 INSTALL_SQL = $(EXTENSION)--$(EXTVERSION).sql

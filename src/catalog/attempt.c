@@ -72,3 +72,24 @@ cvg_worker_recover(void)
 	AbortOutOfAnyTransaction();
 	RESUME_INTERRUPTS();
 }
+
+ErrorData *
+cvg_worker_attempt(CvgAttemptFn fn, void *arg)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	ErrorData  *volatile error = NULL;
+
+	PG_TRY();
+	{
+		fn(arg);
+	}
+	PG_CATCH();
+	{
+		MemoryContextSwitchTo(mcxt);
+		error = CopyErrorData();
+		cvg_worker_recover();
+	}
+	PG_END_TRY();
+	MemoryContextSwitchTo(mcxt);
+	return error;
+}

@@ -30,4 +30,7 @@ extern ErrorData *cvg_attempt_undone(CvgAttemptFn fn, void *arg);
  */
 extern void cvg_worker_recover(void);
 
+/* Call fn(arg) in a worker, outside a transaction.  Returns NULL, or its error after recovering from it. */
+extern ErrorData *cvg_worker_attempt(CvgAttemptFn fn, void *arg);
+
 #endif							/* CVG_CATALOG_ATTEMPT_H */

@@ -7,18 +7,18 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "access/xact.h"
 #include "catalog/column_history.h"
+#include "catalog/former_columns.h"
 #include "catalog/rows.h"
 #include "catalog/versions.h"
 #include "miscadmin.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
+#include "utils/syscache.h"
 #include "varlena.h"
 
-/* Columns. */
 enum
 {
 	COLUMN_RELID = 1,
@@ -29,34 +29,26 @@ enum
 	COLUMN_SINCE,
 	COLUMN_FILL,
 	COLUMN_DERIVED,
-	COLUMN_NUMBER,
+	COLUMN_NUMBER,				/* since 0.3.0 */
 	COLUMN_NATTS = COLUMN_NUMBER
 };
 
-/* The number is new in 0.3.0; the table may be older. */
-static bool
-has_number(Oid table)
+static CvgPastColumn
+read_column(const CvgRows *rows)
 {
-	return get_attnum(table, "number") != InvalidAttrNumber;
-}
+	Datum		fill = cvg_rows_get(rows, COLUMN_FILL);
+	Datum		derived = cvg_rows_get(rows, COLUMN_DERIVED);
 
-static void
-read_column(CvgRows *rows, CvgPastColumn *column)
-{
-	bool		isnull;
-	Datum		fill = heap_getattr(rows->tuple, COLUMN_FILL, RelationGetDescr(rows->rel), &isnull);
-	Datum		derived;
-
-	column->attnum = DatumGetInt16(cvg_rows_get(rows, COLUMN_ATTNUM));
-	column->name = cvg_rows_get_name(rows, COLUMN_ATTNAME);
-	column->type_name = cvg_slice_cstring(TextDatumGetCString(cvg_rows_get(rows, COLUMN_TYPE_NAME)));
-	column->unit = (uint32) DatumGetInt64(cvg_rows_get(rows, COLUMN_UNIT));
-	column->since = DatumGetInt64(cvg_rows_get(rows, COLUMN_SINCE));
-	column->fill = isnull ? cvg_slice(NULL, 0) : cvg_datum_slice_copy(fill);
-	derived = heap_getattr(rows->tuple, COLUMN_DERIVED, RelationGetDescr(rows->rel), &isnull);
-	column->derived = isnull ? NULL : TextDatumGetCString(derived);
-	column->number = RelationGetNumberOfAttributes(rows->rel) < COLUMN_NUMBER ? 0 :
-		DatumGetInt32(cvg_rows_get(rows, COLUMN_NUMBER));
+	return (CvgPastColumn) {
+		.attnum = DatumGetInt16(cvg_rows_get(rows, COLUMN_ATTNUM)),
+		.name = cvg_rows_get_name(rows, COLUMN_ATTNAME),
+		.type_name = cvg_rows_get_text(rows, COLUMN_TYPE_NAME),
+		.unit = (uint32) DatumGetInt64(cvg_rows_get(rows, COLUMN_UNIT)),
+		.since = DatumGetInt64(cvg_rows_get(rows, COLUMN_SINCE)),
+		.fill = fill != 0 ? cvg_datum_slice_copy(fill) : cvg_slice(NULL, 0),
+		.derived = derived != 0 ? TextDatumGetCString(derived) : NULL,
+		.number = DatumGetInt32(cvg_rows_get(rows, COLUMN_NUMBER))
+	};
 }
 
 bool
@@ -69,24 +61,13 @@ CvgPastColumn *
 cvg_history_columns(Oid rootid, int *n)
 {
 	CvgPastColumn *columns = NULL;
-	int			size = 0;
-	CvgRows		rows;
 
 	*n = 0;
-	if (!cvg_history_has_columns())
-		return NULL;
-	cvg_rows_begin(&rows, CVG_T_COLUMN_HISTORY, rootid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_COLUMN_HISTORY, rootid, AccessShareLock)
 	{
-		if (*n == size)
-		{
-			size = Max(size * 2, 16);
-			columns = columns == NULL ? palloc(sizeof(CvgPastColumn) * size) :
-				repalloc(columns, sizeof(CvgPastColumn) * size);
-		}
-		read_column(&rows, &columns[(*n)++]);
+		columns = cvg_grow(columns, *n, sizeof(CvgPastColumn));
+		columns[(*n)++] = read_column(&rows);
 	}
-	cvg_rows_end(&rows);
 	return columns;
 }
 
@@ -99,29 +80,21 @@ cvg_history_forget_columns(Oid rootid)
 void
 cvg_history_add_column(Oid rootid, const CvgPastColumn *column)
 {
-	NameData	attname;
 	Datum		values[COLUMN_NATTS];
 	bool		nulls[COLUMN_NATTS] = {false};
 
-	memset(&attname, 0, sizeof(attname));
-	if (column->name.len > 0)
-		memcpy(NameStr(attname), column->name.data, Min(column->name.len, NAMEDATALEN - 1));
 	values[COLUMN_RELID - 1] = ObjectIdGetDatum(rootid);
 	values[COLUMN_ATTNUM - 1] = Int16GetDatum(column->attnum);
-	values[COLUMN_ATTNAME - 1] = NameGetDatum(&attname);
-	values[COLUMN_TYPE_NAME - 1] =
-		PointerGetDatum(cstring_to_text_with_len((const char *) column->type_name.data,
-												 (int) column->type_name.len));
+	values[COLUMN_ATTNAME - 1] = cvg_name_datum(column->name);
+	values[COLUMN_TYPE_NAME - 1] = cvg_varlena_copy(column->type_name);
 	values[COLUMN_UNIT - 1] = Int64GetDatum(column->unit);
 	values[COLUMN_SINCE - 1] = Int64GetDatum(column->since);
-	values[COLUMN_FILL - 1] =
-		PointerGetDatum(cstring_to_text_with_len((const char *) column->fill.data, (int) column->fill.len));
+	values[COLUMN_FILL - 1] = cvg_varlena_copy(column->fill);
 	nulls[COLUMN_FILL - 1] = column->fill.len == 0;
 	values[COLUMN_DERIVED - 1] = column->derived != NULL ? CStringGetTextDatum(column->derived) : (Datum) 0;
 	nulls[COLUMN_DERIVED - 1] = column->derived == NULL;
 	values[COLUMN_NUMBER - 1] = Int32GetDatum(column->number);
-	cvg_rows_add(CVG_T_COLUMN_HISTORY, values, nulls,
-				 has_number(cvg_table_oid(CVG_T_COLUMN_HISTORY)) ? COLUMN_NATTS : COLUMN_NUMBER - 1);
+	cvg_rows_add(CVG_T_COLUMN_HISTORY, values, nulls, COLUMN_NATTS);
 }
 
 bool
@@ -158,4 +131,92 @@ cvg_history_set_number(Oid rootid, const char *column, int number)
 	cvg_history_add_column(rootid, &numbered);
 	CacheInvalidateRelcacheByRelid(rootid);
 	CommandCounterIncrement();
+}
+
+/* ----------------------------------------------------------------
+ *		Reused names
+ * ----------------------------------------------------------------
+ */
+
+enum
+{
+	FORMER_RELID = 1,
+	FORMER_ATTNUM,
+	FORMER_REPLICA,
+	FORMER_SINCE,
+	FORMER_RENEWED,
+	FORMER_NATTS = FORMER_RENEWED
+};
+
+void
+cvg_former_add(Oid rootid, const CvgFormer *former)
+{
+	Datum		values[FORMER_NATTS];
+	bool		nulls[FORMER_NATTS] = {false};
+
+	values[FORMER_RELID - 1] = ObjectIdGetDatum(rootid);
+	values[FORMER_ATTNUM - 1] = Int16GetDatum(former->attnum);
+	values[FORMER_REPLICA - 1] = cvg_varlena_copy(former->replica);
+	values[FORMER_SINCE - 1] = Int64GetDatum(former->since);
+	values[FORMER_RENEWED - 1] = BoolGetDatum(former->renewed);
+	cvg_rows_add(CVG_T_FORMER_COLUMNS, values, nulls, FORMER_NATTS);
+	CacheInvalidateRelcacheByRelid(rootid);
+}
+
+void
+cvg_former_end(Oid rootid, AttrNumber attnum, CvgSlice replica)
+{
+	bool		deleted = false;
+
+	cvg_foreach_row(rows, CVG_T_FORMER_COLUMNS, rootid, RowExclusiveLock)
+	{
+		if ((attnum == 0 || DatumGetInt16(cvg_rows_get(&rows, FORMER_ATTNUM)) == attnum) &&
+			(replica.len == 0 || cvg_slice_eq(cvg_rows_get_text(&rows, FORMER_REPLICA), replica)))
+		{
+			cvg_rows_delete(&rows);
+			deleted = true;
+		}
+	}
+	if (deleted && SearchSysCacheExists1(RELOID, ObjectIdGetDatum(rootid)))
+		CacheInvalidateRelcacheByRelid(rootid);
+}
+
+void
+cvg_former_renew(Oid rootid, AttrNumber attnum, CvgSlice replica)
+{
+	CvgFormer	renewed = {attnum, replica,.renewed = true};
+
+	cvg_foreach_row(rows, CVG_T_FORMER_COLUMNS, rootid, RowExclusiveLock)
+	{
+		if (DatumGetInt16(cvg_rows_get(&rows, FORMER_ATTNUM)) != attnum ||
+			!cvg_slice_eq(cvg_rows_get_text(&rows, FORMER_REPLICA), replica))
+			continue;
+		renewed.since = DatumGetInt64(cvg_rows_get(&rows, FORMER_SINCE));
+		cvg_rows_delete(&rows);
+	}
+	cvg_former_add(rootid, &renewed);
+}
+
+bool
+cvg_former_any(Oid rootid)
+{
+	return cvg_rows_any(CVG_T_FORMER_COLUMNS, rootid);
+}
+
+List *
+cvg_formers(Oid rootid)
+{
+	List	   *result = NIL;
+
+	cvg_foreach_row(rows, CVG_T_FORMER_COLUMNS, rootid, AccessShareLock)
+	{
+		CvgFormer  *former = palloc(sizeof(CvgFormer));
+
+		former->attnum = DatumGetInt16(cvg_rows_get(&rows, FORMER_ATTNUM));
+		former->replica = cvg_rows_get_text(&rows, FORMER_REPLICA);
+		former->since = DatumGetInt64(cvg_rows_get(&rows, FORMER_SINCE));
+		former->renewed = DatumGetBool(cvg_rows_get(&rows, FORMER_RENEWED));
+		result = lappend(result, former);
+	}
+	return result;
 }

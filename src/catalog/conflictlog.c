@@ -113,8 +113,7 @@ cvg_conflict_log(const CvgConflict *conflict)
 	values[CONFLICT_REMOTE_ROW - 1] = optional(conflict->remote_row, &nulls[CONFLICT_REMOTE_ROW - 1]);
 	values[CONFLICT_LOCAL_CLOCK - 1] = cvg_state_clock(conflict->local_state, &nulls[CONFLICT_LOCAL_CLOCK - 1]);
 	values[CONFLICT_REMOTE_CLOCK - 1] = cvg_state_clock(conflict->remote_state, &nulls[CONFLICT_REMOTE_CLOCK - 1]);
-	values[CONFLICT_ORIGIN - 1] = PointerGetDatum(cstring_to_text_with_len((const char *) conflict->origin.data,
-														  conflict->origin.len));
+	values[CONFLICT_ORIGIN - 1] = cvg_varlena_copy(conflict->origin);
 	cvg_meta_insert(rel, values, nulls, CONFLICT_COLUMNS);
 	table_close(rel, NoLock);
 }

@@ -23,23 +23,7 @@ enum
 bool
 cvg_guards_exist(void)
 {
-	CvgRows		rows;
-	bool		found;
-
-	if (!cvg_table_exists(CVG_T_GUARDS))
-		return false;
-	cvg_rows_begin(&rows, CVG_T_GUARDS, InvalidOid, AccessShareLock);
-	found = cvg_rows_next(&rows);
-	cvg_rows_end(&rows);
-	return found;
-}
-
-static void
-read_row(const CvgRows *rows, CvgGuardRow *row)
-{
-	row->table = TextDatumGetCString(cvg_rows_get(rows, GUARDS_TABLE_NAME));
-	row->index = TextDatumGetCString(cvg_rows_get(rows, GUARDS_INDEX_NAME));
-	row->definition = TextDatumGetCString(cvg_rows_get(rows, GUARDS_DEFINITION));
+	return cvg_rows_any(CVG_T_GUARDS, InvalidOid);
 }
 
 /* There are a few at most, so this is faster than the index. */
@@ -47,18 +31,17 @@ List *
 cvg_guard_rows(const char *table)
 {
 	List	   *found = NIL;
-	CvgRows		rows;
 
-	cvg_rows_begin(&rows, CVG_T_GUARDS, InvalidOid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_GUARDS, InvalidOid, AccessShareLock)
 	{
 		CvgGuardRow *row = palloc(sizeof(CvgGuardRow));
 
-		read_row(&rows, row);
+		row->table = TextDatumGetCString(cvg_rows_get(&rows, GUARDS_TABLE_NAME));
+		row->index = TextDatumGetCString(cvg_rows_get(&rows, GUARDS_INDEX_NAME));
+		row->definition = TextDatumGetCString(cvg_rows_get(&rows, GUARDS_DEFINITION));
 		if (table == NULL || strcmp(row->table, table) == 0)
 			found = lappend(found, row);
 	}
-	cvg_rows_end(&rows);
 	return found;
 }
 
@@ -66,23 +49,22 @@ bool
 cvg_guard_find(const char *index, CvgGuardRow *row, Oid *relid)
 {
 	RangeVar   *wanted = makeRangeVarFromNameList(cvg_name_list(index));
-	bool		found = false;
-	CvgRows		rows;
+	ListCell   *lc;
 
-	cvg_rows_begin(&rows, CVG_T_GUARDS, InvalidOid, AccessShareLock);
-	while (!found && cvg_rows_next(&rows))
+	foreach(lc, cvg_guard_rows(NULL))
 	{
 		RangeVar   *table;
 
-		read_row(&rows, row);
+		*row = *(CvgGuardRow *) lfirst(lc);
 		table = makeRangeVarFromNameList(cvg_name_list(row->table));
-		found = strcmp(row->index, wanted->relname) == 0 &&
-			(wanted->schemaname == NULL || strcmp(wanted->schemaname, table->schemaname) == 0);
-		if (found)
+		if (strcmp(row->index, wanted->relname) == 0 &&
+			(wanted->schemaname == NULL || strcmp(wanted->schemaname, table->schemaname) == 0))
+		{
 			*relid = RangeVarGetRelid(table, NoLock, true);
+			return true;
+		}
 	}
-	cvg_rows_end(&rows);
-	return found;
+	return false;
 }
 
 void

@@ -47,8 +47,8 @@ read_formers(Oid type)
 
 		if (!cvg_reader_ok(&r))
 			break;
-		former->name = pnstrdup((const char *) name.data, name.len);
-		former->present = pnstrdup((const char *) present.data, present.len);
+		former->name = cvg_slice_string(name);
+		former->present = cvg_slice_string(present);
 		result = lappend(result, former);
 	}
 	return result;
@@ -121,6 +121,19 @@ has_member(Oid type, const char *name)
 	return get_attnum(get_typ_typrelid(type), name) != InvalidAttrNumber;
 }
 
+static bool
+has_string(List *strings, const char *wanted)
+{
+	ListCell   *lc;
+
+	foreach(lc, strings)
+	{
+		if (strcmp(lfirst(lc), wanted) == 0)
+			return true;
+	}
+	return false;
+}
+
 const char *
 cvg_member_named(Oid type, const char *name, int n)
 {
@@ -130,28 +143,17 @@ cvg_member_named(Oid type, const char *name, int n)
 	foreach(lc, read_formers(type))
 	{
 		const Former *former = lfirst(lc);
-		ListCell   *other;
 
 		if (strcmp(former->name, name) != 0)
 			continue;
-		/* it had the name before */
-		foreach(other, seen)
-		{
-			if (former->present[0] != '\0' && strcmp(lfirst(other), former->present) == 0)
-				break;
-		}
-		if (other != NULL)
+		/* a member that had the name twice counts once */
+		if (former->present[0] != '\0' && has_string(seen, former->present))
 			continue;
 		if (--n == 0)
 			return former->present;
 		seen = lappend(seen, former->present);
 	}
-	foreach(lc, seen)
-	{
-		if (strcmp(lfirst(lc), name) == 0)
-			return NULL;
-	}
-	return n == 1 && has_member(type, name) ? name : NULL;
+	return n == 1 && !has_string(seen, name) && has_member(type, name) ? name : NULL;
 }
 
 int
@@ -180,14 +182,8 @@ cvg_former_names(Oid type)
 	foreach(lc, read_formers(type))
 	{
 		char	   *name = ((Former *) lfirst(lc))->name;
-		ListCell   *other;
 
-		foreach(other, result)
-		{
-			if (strcmp(lfirst(other), name) == 0)
-				break;
-		}
-		if (other == NULL)
+		if (!has_string(result, name))
 			result = lappend(result, name);
 	}
 	list_sort(result, compare_names);

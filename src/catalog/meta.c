@@ -163,17 +163,11 @@ cvg_table_oid(CvgTable table)
 {
 	/* it may take a look into the catalogs, however seldom */
 	Assert(IsTransactionState());
-	if (!OidIsValid(table_oids[table]))
-	{
-		Oid			oid = lookup_table(table);
-
-		if (!OidIsValid(oid))
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("extension \"pg_converge\" is not installed in this database"),
-					 errhint("Use CREATE EXTENSION pg_converge.")));
-		table_oids[table] = oid;
-	}
+	if (!cvg_table_exists(table))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("extension \"pg_converge\" is not installed in this database"),
+				 errhint("Use CREATE EXTENSION pg_converge.")));
 	return table_oids[table];
 }
 

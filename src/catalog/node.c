@@ -11,8 +11,8 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/tableam.h"
-#include "catalog/meta.h"
 #include "catalog/node.h"
+#include "catalog/rows.h"
 #include "catalog/sql.h"
 #include "core/base/vclock.h"
 #include "guc.h"
@@ -91,28 +91,19 @@ cvg_node_join_stable(CvgSlice clock)
 {
 	Relation	rel = table_open(cvg_table_oid(CVG_T_NODE), RowExclusiveLock);
 	TupleTableSlot *slot = table_slot_create(rel, NULL);
-	HeapTuple	tuple = cvg_meta_lock_row(rel, InvalidOid, NULL, slot);
-	int			column = NODE_STABLE;
-	Datum		value;
-	CvgSlice	now;
+	CvgRows		row = {.rel = rel,.tuple = cvg_meta_lock_row(rel, InvalidOid, NULL, slot)};
 	CvgBuf		joined;
-	bool		isnull;
 
-	if (tuple == NULL)
+	if (row.tuple == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("table \"converge.node\" is empty")));
-	now = cvg_datum_slice(heap_getattr(tuple, NODE_STABLE, RelationGetDescr(rel), &isnull));
 	cvg_varlena_begin(&joined);
-	if (cvg_vclock_join(now, clock, &joined) != CVG_OK)
+	if (cvg_vclock_join(cvg_datum_slice(cvg_rows_get(&row, NODE_STABLE)), clock, &joined) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("stable clock has too many entries")));
-	value = cvg_varlena_finish(&joined);
-	isnull = false;
-	cvg_meta_update_tuple(rel, &tuple->t_self,
-						  heap_modify_tuple_by_cols(tuple, RelationGetDescr(rel), 1, &column,
-													&value, &isnull));
+	cvg_rows_set(&row, NODE_STABLE, cvg_varlena_finish(&joined));
 	ExecDropSingleTupleTableSlot(slot);
 	table_close(rel, NoLock);
 }

@@ -23,6 +23,7 @@
 #include "miscadmin.h"
 #include "utils/builtins.h"
 #include "utils/rel.h"
+#include "varlena.h"
 
 /* Columns. */
 enum
@@ -229,7 +230,7 @@ cvg_origin_id(CvgDb *db, CvgSlice replica_id)
 		check_ids_left(db, id);
 		values[ORIGIN_ID - 1] = Int32GetDatum(id);
 		values[ORIGIN_REPLICA_ID - 1] =
-			PointerGetDatum(cstring_to_text_with_len((const char *) replica_id.data, replica_id.len));
+			cvg_varlena_copy(replica_id);
 		values[ORIGIN_MOVED_SEQ - 1] = Int64GetDatum(0);
 		cvg_meta_insert(rel, values, nulls, ORIGIN_COLUMNS);
 	}

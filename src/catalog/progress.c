@@ -49,18 +49,13 @@ cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows)
 	Relation	rel = table_open(cvg_table_oid(CVG_T_PROGRESS), AccessShareLock);
 	SysScanDesc scan = systable_beginscan(rel, InvalidOid, false, snapshot, 0, NULL);
 	HeapTuple	tuple;
-	int			room = 16;
 	int			n = 0;
 
-	*rows = palloc(sizeof(CvgProgressRow) * room);
+	*rows = cvg_grow(NULL, 0, sizeof(CvgProgressRow));
 	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
 	{
-		if (n == room)
-		{
-			room *= 2;
-			*rows = repalloc(*rows, sizeof(CvgProgressRow) * room);
-		}
 		read_row(rel, tuple, &(*rows)[n++]);
+		*rows = cvg_grow(*rows, n, sizeof(CvgProgressRow));
 	}
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);

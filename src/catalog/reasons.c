@@ -142,8 +142,7 @@ cvg_reasons_purge(Oid relid)
 void
 cvg_reasons_forget(Oid relid)
 {
-	if (cvg_reasons_exist())
-		cvg_rows_delete_all(CVG_T_REASONS, relid);
+	cvg_rows_delete_all(CVG_T_REASONS, relid);
 }
 
 Oid
@@ -198,7 +197,7 @@ cvg_quarantine_rules_forget(Oid relid)
 bool
 cvg_quarantine_rules_any(void)
 {
-	return cvg_table_exists(CVG_T_QUARANTINE_RULES) && cvg_sql("SELECT FROM converge.quarantine_rules LIMIT 1", "") > 0;
+	return cvg_rows_any(CVG_T_QUARANTINE_RULES, InvalidOid);
 }
 
 int

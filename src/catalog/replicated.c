@@ -23,6 +23,7 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/timestamp.h"
+#include "varlena.h"
 
 /* Columns of converge.replicated. */
 enum
@@ -89,32 +90,22 @@ cvg_registration_of(Oid relid, CvgRegistration *reg)
 Oid
 cvg_replicated_oid(CvgSlice schema, CvgSlice table)
 {
-	char	   *schema_name = pnstrdup((const char *) schema.data, schema.len);
-	char	   *table_name = pnstrdup((const char *) table.data, table.len);
-	Oid			nsp = get_namespace_oid(schema_name, true);
-	Oid			relid;
+	Oid			nsp = get_namespace_oid(cvg_slice_string(schema), true);
+	Oid			relid = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(table), nsp) : InvalidOid;
 
-	if (!OidIsValid(nsp))
-		return InvalidOid;
-	relid = get_relname_relid(table_name, nsp);
-	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL))
-		return InvalidOid;
-	return relid;
+	return OidIsValid(relid) && cvg_registration_find(relid, NULL) ? relid : InvalidOid;
 }
 
 Oid
 cvg_registration_by_key(Oid index)
 {
-	CvgRows		rows;
 	Oid			result = InvalidOid;
 
-	cvg_rows_begin(&rows, CVG_T_REPLICATED, InvalidOid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_REPLICATED, InvalidOid, AccessShareLock)
 	{
 		if (DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_KEY_INDEX)) == index)
 			result = DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_RELID));
 	}
-	cvg_rows_end(&rows);
 	return result;
 }
 
@@ -122,12 +113,9 @@ List *
 cvg_registered_tables(void)
 {
 	List	   *tables = NIL;
-	CvgRows		rows;
 
-	cvg_rows_begin(&rows, CVG_T_REPLICATED, InvalidOid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_REPLICATED, InvalidOid, AccessShareLock)
 		tables = lappend_oid(tables, DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_RELID)));
-	cvg_rows_end(&rows);
 	return tables;
 }
 
@@ -207,10 +195,8 @@ List *
 cvg_groups_read(Oid relid)
 {
 	List	   *members = NIL;
-	CvgRows		rows;
 
-	cvg_rows_begin(&rows, CVG_T_REPLICATED_COLUMNS, relid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_REPLICATED_COLUMNS, relid, AccessShareLock)
 	{
 		CvgGroupMember *member = palloc(sizeof(CvgGroupMember));
 
@@ -218,7 +204,6 @@ cvg_groups_read(Oid relid)
 		member->unit = (uint32) DatumGetInt64(cvg_rows_get(&rows, GROUP_UNIT));
 		members = lappend(members, member);
 	}
-	cvg_rows_end(&rows);
 	return members;
 }
 
@@ -320,26 +305,20 @@ enum
 int
 cvg_placement_copies(const char *store)
 {
-	size_t		len = strlen(store);
 	int			copies = 0;
-	CvgRows		rows;
 
-	cvg_rows_begin(&rows, CVG_T_PLACEMENT, InvalidOid, AccessShareLock);
-	while (copies == 0 && cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_PLACEMENT, InvalidOid, AccessShareLock)
 	{
-		text	   *name = DatumGetTextPP(cvg_rows_get(&rows, PLACEMENT_TABLE_NAME));
-
-		if (VARSIZE_ANY_EXHDR(name) == len && memcmp(VARDATA_ANY(name), store, len) == 0)
+		if (cvg_slice_eq(cvg_datum_slice(cvg_rows_get(&rows, PLACEMENT_TABLE_NAME)), cvg_slice_cstring(store)))
 			copies = DatumGetInt32(cvg_rows_get(&rows, PLACEMENT_COPIES));
 	}
-	cvg_rows_end(&rows);
 	return copies;
 }
 
 bool
 cvg_placement_any(void)
 {
-	return cvg_table_exists(CVG_T_PLACEMENT) && cvg_trusted_sql("SELECT FROM converge.placement LIMIT 1", "") > 0;
+	return cvg_rows_any(CVG_T_PLACEMENT, InvalidOid);
 }
 
 uint64

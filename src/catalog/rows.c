@@ -51,12 +51,39 @@ cvg_rows_end(CvgRows *rows)
 	table_close(rows->rel, NoLock);
 }
 
+bool
+cvg_rows_step(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lockmode)
+{
+	if (rows->rel == NULL)
+	{
+		if (!cvg_table_exists(table))
+			return false;
+		cvg_rows_begin(rows, table, relid, lockmode);
+	}
+	if (cvg_rows_next(rows))
+		return true;
+	cvg_rows_end(rows);
+	return false;
+}
+
+bool
+cvg_rows_any(CvgTable table, Oid relid)
+{
+	CvgRows		rows = {NULL};
+
+	if (!cvg_rows_step(&rows, table, relid, AccessShareLock))
+		return false;
+	cvg_rows_end(&rows);
+	return true;
+}
+
 Datum
 cvg_rows_get(const CvgRows *rows, AttrNumber attnum)
 {
+	TupleDesc	desc = RelationGetDescr(rows->rel);
 	bool		isnull;
 
-	return heap_getattr(rows->tuple, attnum, RelationGetDescr(rows->rel), &isnull);
+	return attnum <= desc->natts ? heap_getattr(rows->tuple, attnum, desc, &isnull) : (Datum) 0;
 }
 
 CvgSlice
@@ -72,6 +99,15 @@ cvg_rows_get_text(const CvgRows *rows, AttrNumber attnum)
 }
 
 void
+cvg_rows_set(const CvgRows *rows, int attnum, Datum value)
+{
+	bool		isnull = false;
+
+	cvg_meta_update_tuple(rows->rel, &rows->tuple->t_self,
+						  heap_modify_tuple_by_cols(rows->tuple, RelationGetDescr(rows->rel), 1, &attnum, &value, &isnull));
+}
+
+void
 cvg_rows_delete(const CvgRows *rows)
 {
 	TM_FailureData failure;
@@ -82,12 +118,8 @@ cvg_rows_delete(const CvgRows *rows)
 void
 cvg_rows_delete_all(CvgTable table, Oid relid)
 {
-	CvgRows		rows;
-
-	cvg_rows_begin(&rows, table, relid, RowExclusiveLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, table, relid, RowExclusiveLock)
 		cvg_rows_delete(&rows);
-	cvg_rows_end(&rows);
 }
 
 Oid
@@ -114,12 +146,21 @@ cvg_rows_next_relid(CvgTable table, Oid after)
 	return result;
 }
 
+Datum
+cvg_name_datum(CvgSlice name)
+{
+	Name		result = palloc(NAMEDATALEN);
+
+	namestrcpy(result, cvg_slice_string(name));
+	return NameGetDatum(result);
+}
+
 void
 cvg_rows_add(CvgTable table, Datum *values, bool *nulls, int ncolumns)
 {
 	Relation	rel = table_open(cvg_table_oid(table), RowExclusiveLock);
 
-	cvg_meta_insert(rel, values, nulls, ncolumns);
+	cvg_meta_insert(rel, values, nulls, Min(ncolumns, RelationGetNumberOfAttributes(rel)));
 	table_close(rel, NoLock);
 	CommandCounterIncrement();
 }

@@ -32,10 +32,24 @@ extern void cvg_rows_begin(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lo
 extern bool cvg_rows_next(CvgRows *rows);
 extern void cvg_rows_end(CvgRows *rows);
 
-/* A column of the row at hand that is never null; a name and a text, palloc'ed. */
+/*
+ * Loop over the rows that cvg_rows_begin() finds.  Do not leave the loop early: its
+ * last step ends the scan.  A table that ALTER EXTENSION UPDATE has yet to create is empty.
+ */
+#define cvg_foreach_row(rows, table, relid, lockmode) \
+	for (CvgRows rows = {NULL}; cvg_rows_step(&rows, table, relid, lockmode);)
+extern bool cvg_rows_step(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lockmode);
+
+/* Would that loop find a row? */
+extern bool cvg_rows_any(CvgTable table, Oid relid);
+
+/* A column of the current row; 0 if it is null or does not exist yet.  Names and texts are palloc'ed. */
 extern Datum cvg_rows_get(const CvgRows *rows, AttrNumber attnum);
 extern CvgSlice cvg_rows_get_name(const CvgRows *rows, AttrNumber attnum);
 extern CvgSlice cvg_rows_get_text(const CvgRows *rows, AttrNumber attnum);
+
+/* Change one column of the current row. */
+extern void cvg_rows_set(const CvgRows *rows, int attnum, Datum value);
 
 /*
  * Delete the row at hand.  Somebody else may do so at the same time; that it is gone
@@ -49,7 +63,10 @@ extern void cvg_rows_delete_all(CvgTable table, Oid relid);
 /* The next table of a user, after one, that there are rows about; InvalidOid: none. */
 extern Oid	cvg_rows_next_relid(CvgTable table, Oid after);
 
-/* Insert a row, visible to what comes next. */
+/* A value for a column of type name. */
+extern Datum cvg_name_datum(CvgSlice name);
+
+/* Insert a row and make it visible.  Columns that the table does not have yet are left out. */
 extern void cvg_rows_add(CvgTable table, Datum *values, bool *nulls, int ncolumns);
 
 #endif							/* CVG_CATALOG_ROWS_H */

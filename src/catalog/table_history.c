@@ -10,7 +10,6 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/catalog.h"
@@ -27,7 +26,6 @@
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 
-/* Columns. */
 enum
 {
 	TABLE_RELID = 1,
@@ -36,7 +34,7 @@ enum
 	TABLE_SINCE,
 	TABLE_GONE,
 	TABLE_PASSED,
-	TABLE_NUMBER,
+	TABLE_NUMBER,				/* since 0.3.0 */
 	TABLE_NATTS = TABLE_NUMBER
 };
 
@@ -45,12 +43,6 @@ enum
  * ----------------------------------------------------------------
  */
 
-static char *
-string(CvgSlice name)
-{
-	return pnstrdup((const char *) name.data, name.len);
-}
-
 /* A table with this name is gone, or there is one again. */
 static void
 note_gone(CvgSlice schema, CvgSlice table, CvgStamp since)
@@ -58,7 +50,7 @@ note_gone(CvgSlice schema, CvgSlice table, CvgStamp since)
 	if (cvg_table_exists(CVG_T_GONE_TABLES))
 		(void) cvg_trusted_sql("INSERT INTO converge.gone_tables VALUES ($1, $2, $3) "
 							   "ON CONFLICT (schema_name, table_name) DO UPDATE SET gone = excluded.gone",
-							   "ssl", string(schema), string(table), since);
+							   "ssl", cvg_slice_string(schema), cvg_slice_string(table), since);
 }
 
 static void
@@ -66,7 +58,7 @@ forget_gone(CvgSlice schema, CvgSlice table)
 {
 	if (cvg_table_exists(CVG_T_GONE_TABLES))
 		(void) cvg_trusted_sql("DELETE FROM converge.gone_tables WHERE schema_name = $1::name AND table_name = $2::name",
-							   "ss", string(schema), string(table));
+							   "ss", cvg_slice_string(schema), cvg_slice_string(table));
 }
 
 /* Since when it is gone, and no other has its name here; 0 if it is not. */
@@ -76,7 +68,7 @@ gone_since(CvgSlice schema, CvgSlice table)
 	char	   *since = !cvg_table_exists(CVG_T_GONE_TABLES) ? NULL :
 		cvg_trusted_text("SELECT gone FROM converge.gone_tables WHERE schema_name = $1::name AND table_name = $2::name "
 						 "AND pg_catalog.to_regclass(pg_catalog.format('%I.%I', $1, $2)) IS NULL",
-						 "ss", string(schema), string(table));
+						 "ss", cvg_slice_string(schema), cvg_slice_string(table));
 
 	return since != NULL ? strtoll(since, NULL, 10) : 0;
 }
@@ -86,20 +78,13 @@ cvg_gone_was_here(CvgSlice schema, CvgSlice table)
 {
 	return cvg_table_exists(CVG_T_GONE_TABLES) &&
 		cvg_trusted_sql("SELECT FROM converge.gone_tables WHERE schema_name = $1::name AND table_name = $2::name",
-						"ss", string(schema), string(table)) > 0;
+						"ss", cvg_slice_string(schema), cvg_slice_string(table)) > 0;
 }
 
 /* ----------------------------------------------------------------
  *		Names of replicated tables
  * ----------------------------------------------------------------
  */
-
-/* The number is new in 0.3.0; the table may be older. */
-static int
-table_natts(void)
-{
-	return get_attnum(cvg_table_oid(CVG_T_TABLE_HISTORY), "number") != InvalidAttrNumber ? TABLE_NATTS : TABLE_PASSED;
-}
 
 CvgStamp
 cvg_history_now(void)
@@ -109,22 +94,6 @@ cvg_history_now(void)
 	return db != NULL ? cvg_stamp_draw(db) : GetCurrentTimestamp();
 }
 
-/* Replace one value of a row of table_history. */
-static void
-update_table_row(CvgRows *rows, int column, Datum value)
-{
-	Datum		values[TABLE_NATTS];
-	bool		nulls[TABLE_NATTS];
-	HeapTuple	tuple;
-	int			natts = table_natts();
-
-	cvg_meta_deform_tuple(rows->rel, rows->tuple, values, nulls, natts);
-	values[column - 1] = value;
-	tuple = cvg_meta_form_tuple(rows->rel, values, nulls, natts);
-	cvg_meta_update_tuple(rows->rel, &rows->tuple->t_self, tuple);
-	heap_freetuple(tuple);
-}
-
 static bool
 has_name(CvgRows *rows, CvgSlice schema, CvgSlice table)
 {
@@ -132,46 +101,27 @@ has_name(CvgRows *rows, CvgSlice schema, CvgSlice table)
 		cvg_slice_eq(cvg_rows_get_name(rows, TABLE_TABLE_NAME), table);
 }
 
-static CvgPastName
-read_name(CvgRows *rows)
-{
-	CvgPastName name = {
-		.id = DatumGetObjectId(cvg_rows_get(rows, TABLE_RELID)),
-		.schema = cvg_rows_get_name(rows, TABLE_SCHEMA_NAME),
-		.table = cvg_rows_get_name(rows, TABLE_TABLE_NAME),
-		.since = DatumGetInt64(cvg_rows_get(rows, TABLE_SINCE)),
-		.gone = DatumGetInt64(cvg_rows_get(rows, TABLE_GONE)),
-		.number = RelationGetNumberOfAttributes(rows->rel) < TABLE_NUMBER ? 0 :
-		DatumGetInt32(cvg_rows_get(rows, TABLE_NUMBER))
-	};
-
-	return name;
-}
-
 /* Names of one table, or records of one name. */
 static int
 read_names(Oid rootid, CvgSlice schema, CvgSlice table, CvgPastName **names)
 {
-	int			room = 4;
 	int			n = 0;
-	CvgRows		rows;
 
-	*names = palloc(sizeof(CvgPastName) * room);
-	if (!cvg_table_exists(CVG_T_TABLE_HISTORY))
-		return 0;
-	cvg_rows_begin(&rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	*names = NULL;
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock)
 	{
 		if (!OidIsValid(rootid) && !has_name(&rows, schema, table))
 			continue;
-		if (n == room)
-		{
-			room *= 2;
-			*names = repalloc(*names, sizeof(CvgPastName) * room);
-		}
-		(*names)[n++] = read_name(&rows);
+		*names = cvg_grow(*names, n, sizeof(CvgPastName));
+		(*names)[n++] = (CvgPastName) {
+			.id = DatumGetObjectId(cvg_rows_get(&rows, TABLE_RELID)),
+			.schema = cvg_rows_get_name(&rows, TABLE_SCHEMA_NAME),
+			.table = cvg_rows_get_name(&rows, TABLE_TABLE_NAME),
+			.since = DatumGetInt64(cvg_rows_get(&rows, TABLE_SINCE)),
+			.gone = DatumGetInt64(cvg_rows_get(&rows, TABLE_GONE)),
+			.number = DatumGetInt32(cvg_rows_get(&rows, TABLE_NUMBER))
+		};
 	}
-	cvg_rows_end(&rows);
 	return n;
 }
 
@@ -182,30 +132,19 @@ cvg_history_names(Oid rootid, CvgPastName **names)
 }
 
 static void
-copy_name(NameData *to, CvgSlice name)
-{
-	memset(to, 0, sizeof(NameData));
-	memcpy(NameStr(*to), name.data, Min(name.len, NAMEDATALEN - 1));
-}
-
-static void
 add_name(Oid rootid, const CvgPastName *name, CvgStamp gone)
 {
-	NameData	schema;
-	NameData	table;
 	Datum		values[TABLE_NATTS];
 	bool		nulls[TABLE_NATTS] = {false};
 
-	copy_name(&schema, name->schema);
-	copy_name(&table, name->table);
 	values[TABLE_RELID - 1] = ObjectIdGetDatum(rootid);
-	values[TABLE_SCHEMA_NAME - 1] = NameGetDatum(&schema);
-	values[TABLE_TABLE_NAME - 1] = NameGetDatum(&table);
+	values[TABLE_SCHEMA_NAME - 1] = cvg_name_datum(name->schema);
+	values[TABLE_TABLE_NAME - 1] = cvg_name_datum(name->table);
 	values[TABLE_SINCE - 1] = Int64GetDatum(name->since);
 	values[TABLE_GONE - 1] = Int64GetDatum(gone);
 	values[TABLE_PASSED - 1] = Int64GetDatum(0);
 	values[TABLE_NUMBER - 1] = Int32GetDatum(name->number);
-	cvg_rows_add(CVG_T_TABLE_HISTORY, values, nulls, table_natts());
+	cvg_rows_add(CVG_T_TABLE_HISTORY, values, nulls, TABLE_NATTS);
 }
 
 void
@@ -226,17 +165,14 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 	CvgPastName now = *name;
 	bool		noted = false;
 	CvgPastName *names;
-	CvgRows		rows;
 	int			n;
 
-	cvg_rows_begin(&rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock)
 	{
 		if (DatumGetInt64(cvg_rows_get(&rows, TABLE_GONE)) != 0)
-			update_table_row(&rows, TABLE_GONE, Int64GetDatum(0));
+			cvg_rows_set(&rows, TABLE_GONE, Int64GetDatum(0));
 		noted |= has_name(&rows, name->schema, name->table);
 	}
-	cvg_rows_end(&rows);
 	CommandCounterIncrement();
 	forget_gone(name->schema, name->table);
 	if (noted)
@@ -267,7 +203,7 @@ cvg_history_table_number(Oid rootid)
 void
 cvg_history_count_tables(void)
 {
-	if (table_natts() == TABLE_NATTS)
+	if (get_attnum(cvg_table_oid(CVG_T_TABLE_HISTORY), "number") != InvalidAttrNumber)
 		(void) cvg_trusted_sql("UPDATE converge.table_history t SET number = - o.number "
 							   "FROM (SELECT ctid, 1 + count(*) FILTER (WHERE gone = 0) OVER (PARTITION BY schema_name, table_name "
 							   "ORDER BY since ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS number "
@@ -279,15 +215,12 @@ cvg_history_set_table_number(Oid rootid, int number)
 {
 	CvgSlice	schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(rootid)));
 	CvgSlice	table = cvg_slice_cstring(get_rel_name(rootid));
-	CvgRows		rows;
 
-	cvg_rows_begin(&rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock)
 	{
 		if (has_name(&rows, schema, table))
-			update_table_row(&rows, TABLE_NUMBER, Int32GetDatum(number));
+			cvg_rows_set(&rows, TABLE_NUMBER, Int32GetDatum(number));
 	}
-	cvg_rows_end(&rows);
 	CommandCounterIncrement();
 	CacheInvalidateRelcacheByRelid(rootid);
 }
@@ -296,18 +229,15 @@ void
 cvg_history_end(Oid rootid)
 {
 	CvgStamp	stamp;
-	CvgRows		rows;
 
 	if (!cvg_table_exists(CVG_T_TABLE_HISTORY))
 		return;
 	stamp = cvg_history_now();
-	cvg_rows_begin(&rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock)
 	{
-		update_table_row(&rows, TABLE_GONE, Int64GetDatum(stamp));
+		cvg_rows_set(&rows, TABLE_GONE, Int64GetDatum(stamp));
 		note_gone(cvg_rows_get_name(&rows, TABLE_SCHEMA_NAME), cvg_rows_get_name(&rows, TABLE_TABLE_NAME), stamp);
 	}
-	cvg_rows_end(&rows);
 	CommandCounterIncrement();
 }
 
@@ -340,7 +270,7 @@ cvg_history_passed(Oid rootid, int64 changes)
 
 	cvg_rows_begin(&rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock);
 	if (cvg_rows_next(&rows))
-		update_table_row(&rows, TABLE_PASSED, Int64GetDatum(DatumGetInt64(cvg_rows_get(&rows, TABLE_PASSED)) + changes));
+		cvg_rows_set(&rows, TABLE_PASSED, Int64GetDatum(DatumGetInt64(cvg_rows_get(&rows, TABLE_PASSED)) + changes));
 	cvg_rows_end(&rows);
 	CommandCounterIncrement();
 }
@@ -349,20 +279,15 @@ bool
 cvg_history_left(Oid rootid, int64 *missed)
 {
 	bool		left = false;
-	CvgRows		rows;
 
 	*missed = 0;
-	if (!cvg_table_exists(CVG_T_TABLE_HISTORY))
-		return false;
-	cvg_rows_begin(&rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock)
 	{
 		if (DatumGetInt64(cvg_rows_get(&rows, TABLE_GONE)) == 0)
 			continue;
 		left = true;
 		*missed += DatumGetInt64(cvg_rows_get(&rows, TABLE_PASSED));
 	}
-	cvg_rows_end(&rows);
 	return left;
 }
 
@@ -370,8 +295,8 @@ cvg_history_left(Oid rootid, int64 *missed)
 static Oid
 find_or_make_oid(CvgSlice schema, CvgSlice table)
 {
-	Oid			nsp = get_namespace_oid(string(schema), true);
-	Oid			relid = OidIsValid(nsp) ? get_relname_relid(string(table), nsp) : InvalidOid;
+	Oid			nsp = get_namespace_oid(cvg_slice_string(schema), true);
+	Oid			relid = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(table), nsp) : InvalidOid;
 	Relation	rel;
 
 	if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))

@@ -25,10 +25,8 @@ static bool
 find_note(Oid root, bool take)
 {
 	bool		found = false;
-	CvgRows		rows;
 
-	cvg_rows_begin(&rows, CVG_T_UNCAPTURED, InvalidOid, RowExclusiveLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_UNCAPTURED, InvalidOid, RowExclusiveLock)
 	{
 		if (DatumGetObjectId(cvg_rows_get(&rows, UNCAPTURED_RELID)) != root)
 			continue;
@@ -36,7 +34,6 @@ find_note(Oid root, bool take)
 		if (take)
 			cvg_rows_delete(&rows);
 	}
-	cvg_rows_end(&rows);
 	return found;
 }
 
@@ -62,5 +59,5 @@ cvg_uncaptured_note(Oid root)
 bool
 cvg_uncaptured_forget(Oid root)
 {
-	return cvg_table_exists(CVG_T_UNCAPTURED) && find_note(root, true);
+	return find_note(root, true);
 }

@@ -59,8 +59,9 @@ installed_version(void)
 	return result;
 }
 
-int
-cvg_own_release(void)
+/* The older of the library and its SQL objects.  Needs a transaction. */
+static int
+own_release(void)
 {
 	char	   *installed = installed_version();
 
@@ -91,7 +92,7 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 bool
 cvg_all_run(CvgDb *db, int release, char *laggard)
 {
-	if (cvg_own_release() >= release)
+	if (own_release() >= release)
 		return cvg_members_run(db, release, laggard);
 	if (laggard != NULL)
 		strlcpy(laggard, db->node_name, CVG_NAME_LEN);
@@ -117,37 +118,48 @@ cvg_require_release(CvgDb *db, int release, const char *what)
  * ----------------------------------------------------------------
  */
 
+/* Releases copied out of shared memory: element 0 is for this node, the rest are members. */
+typedef struct Known
+{
+	int			n;
+	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
+	char		names[CVG_MAX_MEMBERS + 1][CVG_NAME_LEN];
+} Known;
+
+static void
+add_known(Known *known, const char *node_name, int release, CvgStamp stamp)
+{
+	char	   *name = known->names[known->n];
+
+	strlcpy(name, node_name, CVG_NAME_LEN);
+	known->runs[known->n++] = (CvgRuns) {.node_name = cvg_slice_cstring(name),.release = release,.stamp = stamp};
+}
+
+static void
+copy_known(CvgDb *db, Known *known)
+{
+	known->n = 0;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	add_known(known, db->node_name, 0, 0);
+	for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+	{
+		if (m->in_use && m->release_at != 0)
+			add_known(known, m->node_name, m->release, m->release_at);
+	}
+	LWLockRelease(&db->lock);
+}
+
 CvgSlice
 cvg_versions_known(CvgDb *db)
 {
-	CvgRuns    *runs = palloc0(sizeof(CvgRuns) * (CVG_MAX_MEMBERS + 1));
-	CvgMemberSlot *members = palloc(sizeof(db->members));
-	char		node_name[CVG_NAME_LEN];
+	Known		known;
 	CvgBuf		out;
-	int			n = 1;
-	int			i;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
-		cvg_member_copy(&members[i], &db->members[i], 0);
-	strlcpy(node_name, db->node_name, CVG_NAME_LEN);
-	LWLockRelease(&db->lock);
-
-	runs[0].node_name = cvg_slice_cstring(node_name);
-	runs[0].release = cvg_own_release();
-	runs[0].stamp = cvg_stamp_draw(db);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		if (!members[i].in_use || members[i].release_at == 0)
-			continue;
-		runs[n].node_name = cvg_slice_cstring(members[i].node_name);
-		runs[n].release = members[i].release;
-		runs[n++].stamp = members[i].release_at;
-	}
+	copy_known(db, &known);
+	known.runs[0].release = own_release();
+	known.runs[0].stamp = cvg_stamp_draw(db);
 	cvg_buf_init(&out);
-	cvg_versions_encode(runs, n, &out);
-	pfree(members);
-	pfree(runs);
+	cvg_versions_encode(known.runs, known.n, &out);
 	return cvg_buf_slice(&out);
 }
 
@@ -205,27 +217,17 @@ cvg_versions_load(CvgDb *db)
 void
 cvg_versions_save(CvgDb *db)
 {
-	CvgMemberSlot *members;
-	int			i;
+	Known		known;
 
 	if (!cvg_table_exists(CVG_T_MEMBER_VERSIONS))
 		return;
-	members = palloc(sizeof(db->members));
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
-		cvg_member_copy(&members[i], &db->members[i], 0);
-	LWLockRelease(&db->lock);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		if (!members[i].in_use || members[i].release_at == 0)
-			continue;
+	copy_known(db, &known);
+	for (int i = 1; i < known.n; i++)
 		(void) cvg_sql("INSERT INTO converge.member_versions AS m (node_name, release, heard_at) "
 					   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
 					   "release = excluded.release, heard_at = excluded.heard_at "
-					   "WHERE m.release <> excluded.release", "sil", members[i].node_name,
-					   members[i].release, members[i].release_at);
-	}
-	pfree(members);
+					   "WHERE m.release <> excluded.release", "sil", known.names[i],
+					   known.runs[i].release, known.runs[i].stamp);
 }
 
 /* Who may greet may ask the rest. */

@@ -44,9 +44,6 @@ extern bool cvg_all_run(CvgDb *db, int release, char *laggard);
 /* The same without this node itself; no transaction is needed. */
 extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
 
-/* What runs here, in a transaction: the older of the library and its SQL objects. */
-extern int	cvg_own_release(void);
-
 /*
  * ERROR unless the current role may connect as a peer: for functions of the protocol
  * that roles must have that were let in before there was the function.

@@ -31,6 +31,8 @@ get(void *arg, const char *name)
 	ScanKeyData key;
 	CvgRows		rows;
 
+	if (!cvg_table_exists(CVG_T_VOTES))
+		return vote;			/* before ALTER EXTENSION UPDATE */
 	ScanKeyEntryInitialize(&key, 0, VOTES_NAME, BTEqualStrategyNumber, InvalidOid, DEFAULT_COLLATION_OID, F_TEXTEQ,
 						   CStringGetTextDatum(name));
 	cvg_rows_search(&rows, CVG_T_VOTES, &key, AccessShareLock);
@@ -51,7 +53,7 @@ static void
 clear(void *arg)
 {
 	(void) cvg_sql("DELETE FROM converge.votes", "");
-	cvg_bids_clear();
+	(void) cvg_sql("DELETE FROM converge.bids", "");
 }
 
 static int
@@ -64,12 +66,6 @@ list(void *arg, char (**names)[CVG_MAX_VOTE_NAME + 1])
 	for (uint64 i = 0; i < n; i++)
 		strlcpy((*names)[i], cvg_sql_text(i, 1), sizeof(**names));
 	return (int) n;
-}
-
-CvgVoteStore
-cvg_votes(void)
-{
-	return (CvgVoteStore) {NULL, get, put, clear, list, cvg_bids_put, cvg_bids_get};
 }
 
 void
@@ -94,16 +90,9 @@ enum
 	BIDS_NCOLUMNS = BIDS_REPLICA_ID
 };
 
-typedef struct Found
-{
-	int			n;
-	int			room;
-	CvgBid	   *bids;
-} Found;
-
-/* All that are noted for a place. */
-static void
-find_bids(uint64 place, Found *found)
+/* Append the bids for a place to an array of n; returns its new length. */
+static int
+find_bids(uint64 place, CvgBid **bids, int n)
 {
 	ScanKeyData key;
 	CvgRows		rows;
@@ -112,37 +101,31 @@ find_bids(uint64 place, Found *found)
 	cvg_rows_search(&rows, CVG_T_BIDS, &key, AccessShareLock);
 	while (cvg_rows_next(&rows))
 	{
-		CvgBid	   *bid;
-
-		if (found->n == found->room)
-			found->bids = repalloc_huge(found->bids, sizeof(CvgBid) * (found->room *= 2));
-		bid = &found->bids[found->n++];
-		bid->place = place;
-		bid->stamp = DatumGetInt64(cvg_rows_get(&rows, BIDS_STAMP));
-		text_to_cstring_buffer(DatumGetTextPP(cvg_rows_get(&rows, BIDS_REPLICA_ID)), bid->replica_id, sizeof(bid->replica_id));
+		*bids = cvg_grow(*bids, n, sizeof(CvgBid));
+		(*bids)[n] = (CvgBid) {place, DatumGetInt64(cvg_rows_get(&rows, BIDS_STAMP))};
+		text_to_cstring_buffer(DatumGetTextPP(cvg_rows_get(&rows, BIDS_REPLICA_ID)), (*bids)[n++].replica_id, CVG_MAX_REPLICA_ID + 1);
 	}
 	cvg_rows_end(&rows);
+	return n;
 }
 
-/* The caller has the lock of those who vote, so what is not there now will not be. */
-void
-cvg_bids_put(void *arg, const CvgBid *bids, int n)
+/* The caller holds cvg_votes_lock(), so nobody inserts the same bid concurrently. */
+static void
+put_bids(void *arg, const CvgBid *bids, int n)
 {
 	for (int i = 0; i < n; i++)
 	{
-		Found		found = {0, 8, palloc(sizeof(CvgBid) * 8)};
+		CvgBid	   *found = NULL;
+		int			nfound = find_bids(bids[i].place, &found, 0);
 		Datum		values[BIDS_NCOLUMNS];
 		bool		nulls[BIDS_NCOLUMNS] = {false};
 
-		find_bids(bids[i].place, &found);
-		if (!cvg_bids_have(found.bids, found.n, &bids[i]))
-		{
-			values[BIDS_PLACE - 1] = Int64GetDatum((int64) bids[i].place);
-			values[BIDS_STAMP - 1] = Int64GetDatum(bids[i].stamp);
-			values[BIDS_REPLICA_ID - 1] = CStringGetTextDatum(bids[i].replica_id);
-			cvg_rows_add(CVG_T_BIDS, values, nulls, BIDS_NCOLUMNS);
-		}
-		pfree(found.bids);
+		if (cvg_bids_have(found, nfound, &bids[i]))
+			continue;
+		values[BIDS_PLACE - 1] = Int64GetDatum((int64) bids[i].place);
+		values[BIDS_STAMP - 1] = Int64GetDatum(bids[i].stamp);
+		values[BIDS_REPLICA_ID - 1] = CStringGetTextDatum(bids[i].replica_id);
+		cvg_rows_add(CVG_T_BIDS, values, nulls, BIDS_NCOLUMNS);
 	}
 }
 
@@ -159,23 +142,23 @@ take_result(uint64 n, CvgBid **found)
 	return (int) n;
 }
 
-int
-cvg_bids_get(void *arg, const CvgBid *wanted, int n, CvgBid **found)
+static int
+get_bids(void *arg, const CvgBid *wanted, int n, CvgBid **found)
 {
-	Found		all = {0, 16, palloc(sizeof(CvgBid) * 16)};
+	int			nfound = 0;
 
 	if (n == 0)
 		return take_result(cvg_sql("SELECT place, stamp, replica_id FROM converge.bids ORDER BY replica_id", ""), found);
+	*found = NULL;
 	for (int i = 0; i < n; i++)
-		find_bids(wanted[i].place, &all);
-	*found = all.bids;
-	return all.n;
+		nfound = find_bids(wanted[i].place, found, nfound);
+	return nfound;
 }
 
-void
-cvg_bids_clear(void)
+CvgVoteStore
+cvg_votes(void)
 {
-	(void) cvg_sql("DELETE FROM converge.bids", "");
+	return (CvgVoteStore) {NULL, get, put, clear, list, put_bids, get_bids};
 }
 
 bool

@@ -19,11 +19,6 @@ extern CvgVoteStore cvg_votes(void);
 /* One votes at a time, to the end of the transaction: what it has read stays true until it has answered. */
 extern void cvg_votes_lock(void);
 
-/* For the store of core/majority/vote.h, with SPI connected, as the superuser. */
-extern void cvg_bids_put(void *arg, const CvgBid *bids, int n);
-extern int	cvg_bids_get(void *arg, const CvgBid *wanted, int n, CvgBid **found);
-extern void cvg_bids_clear(void);
-
 /* Is the table there?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_bids_exist(void);
 

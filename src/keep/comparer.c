@@ -28,6 +28,7 @@
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "portability/instr_time.h"
+#include "utils/builtins.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
@@ -91,23 +92,14 @@ static void
 start_worker(CvgDb *db)
 {
 	static bool complained = false;
-	BackgroundWorker settings;
-	char		name[BGW_MAXLEN];
-	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
-	snprintf(name, sizeof(name), "pg_converge comparer %s", db->node_name);
-	cvg_worker_init(&settings, "cvg_comparer_main", "pg_converge comparer", name, MyDatabaseId);
-	if (!RegisterDynamicBackgroundWorker(&settings, &worker))
-	{
-		worker = NULL;
-		if (!complained)
-			ereport(LOG,
-					(errcode(ERRCODE_INSUFFICIENT_RESOURCES),
-					 errmsg("no background worker slot is free to compare tables"),
-					 errhint("Increase max_worker_processes.")));
-		complained = true;
-	}
-	MemoryContextSwitchTo(old);
+	if (cvg_worker_launch("cvg_comparer_main", "comparer", db->node_name, MyDatabaseId, NULL, &worker) || complained)
+		return;
+	complained = true;
+	ereport(LOG,
+			(errcode(ERRCODE_INSUFFICIENT_RESOURCES),
+			 errmsg("no background worker slot is free to compare tables"),
+			 errhint("Increase max_worker_processes.")));
 }
 
 void
@@ -214,8 +206,9 @@ repair_batch(const Job *job, int batch)
 }
 
 static void
-do_job(const Job *job)
+do_job(void *arg)
 {
+	const Job  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
 
 	if (compare_table(job) == 0 || !cvg_auto_repair)
@@ -226,77 +219,44 @@ do_job(const Job *job)
 
 /* Of the row that somebody has read. */
 static void
-compare_row(const CvgReadRepair *r)
+compare_row(void *arg)
 {
+	const CvgReadRepair *r = arg;
 	char		hex[2 * CVG_READ_KEY_LEN + 1];
 
-	for (int i = 0; i < r->len; i++)
-		snprintf(hex + 2 * i, 3, "%02x", r->key[i]);
-	hex[2 * r->len] = '\0';
+	hex[hex_encode((const char *) r->key, r->len, hex)] = '\0';
 	cvg_sql_begin();
 	cvg_comparison_of_row(r->relid, r->peer, hex, cvg_auto_repair);
 	cvg_sql_end();
 }
 
-/* One that fails, as the table or the peer has gone, is given up. */
-static void
-attempt_row(const CvgReadRepair *r, MemoryContext mcxt)
-{
-	PG_TRY();
-	{
-		compare_row(r);
-	}
-	PG_CATCH();
-	{
-		MemoryContextSwitchTo(mcxt);
-		cvg_worker_recover();
-	}
-	PG_END_TRY();
-	MemoryContextSwitchTo(mcxt);
-}
-
 /* As many as wait at a time, since others come as fast; false if there was none. */
 static bool
-compare_read_rows(CvgDb *db, MemoryContext mcxt)
+compare_read_rows(CvgDb *db)
 {
 	CvgReadRepair r;
 	int			n = 0;
 
 	while (n < CVG_READ_REPAIRS && cvg_read_repair_take(db, &r))
 	{
-		attempt_row(&r, mcxt);
+		/* if the table or the peer is gone, skip the row */
+		(void) cvg_worker_attempt(compare_row, &r);
 		n++;
 	}
 	return n > 0;
 }
 
-/* An error is for converge.stat_compare; the table's turn comes again. */
+/* An error is recorded in converge.stat_compare, and the table is tried again later. */
 static void
-note_failure(const Job *job, const char *message)
+attempt_job(Job *job)
 {
+	ErrorData  *error = cvg_worker_attempt(do_job, job);
+
+	if (error == NULL)
+		return;
 	cvg_sql_begin();
-	cvg_comparison_failed(job->relid, job->peer, message);
+	cvg_comparison_failed(job->relid, job->peer, error->message);
 	cvg_sql_end();
-}
-
-static void
-attempt_job(const Job *job, MemoryContext mcxt)
-{
-	PG_TRY();
-	{
-		do_job(job);
-	}
-	PG_CATCH();
-	{
-		ErrorData  *error;
-
-		MemoryContextSwitchTo(mcxt);
-		error = CopyErrorData();
-		cvg_worker_recover();
-		note_failure(job, error->message);
-	}
-	PG_END_TRY();
-	MemoryContextSwitchTo(mcxt);
 }
 
 /* Are we still wanted? */
@@ -325,11 +285,11 @@ cvg_comparer_main(Datum arg)
 
 		INSTR_TIME_SET_CURRENT(started);
 		MemoryContextSwitchTo(mcxt);
-		if (!compare_read_rows(db, mcxt))
+		if (!compare_read_rows(db))
 		{
 			if (!choose_job(db, &job))
 				break;
-			attempt_job(&job, mcxt);
+			attempt_job(&job);
 			pfree(job.table);
 		}
 		MemoryContextReset(mcxt);

@@ -22,6 +22,5 @@ extern void cvg_listener_run(CvgDb *db);
 /* Outside of a transaction: start the worker that compares tables if one is due; end it, without waiting for that. */
 extern void cvg_comparer_tend(CvgDb *db);
 extern void cvg_comparer_stop(void);
-extern PGDLLEXPORT void cvg_comparer_main(Datum arg);
 
 #endif							/* CVG_KEEP_KEEP_H */

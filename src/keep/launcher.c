@@ -81,10 +81,8 @@ cvg_launcher_register(void)
 {
 	BackgroundWorker worker;
 
-	cvg_worker_init(&worker, "cvg_launcher_main", "pg_converge launcher",
-					"pg_converge launcher", InvalidOid);
+	cvg_worker_init(&worker, "cvg_launcher_main", "launcher", "", InvalidOid);
 	worker.bgw_restart_time = RESTART_S;
-	worker.bgw_notify_pid = 0;
 	RegisterBackgroundWorker(&worker);
 }
 
@@ -119,13 +117,7 @@ see_database(Launcher *l, Form_pg_database form)
 	Watched    *w = hash_search(l->databases, &form->oid, HASH_ENTER, &found);
 
 	if (!found)
-	{
-		Oid			dboid = w->dboid;
-
-		memset(w, 0, sizeof(Watched));
-		w->dboid = dboid;
-		w->probe_due = true;
-	}
+		*w = (Watched) {.dboid = form->oid,.probe_due = true};
 	w->seen = true;
 	strlcpy(w->name, NameStr(form->datname), NAMEDATALEN);
 }
@@ -167,20 +159,6 @@ list_databases(Launcher *l)
  */
 
 static void
-do_later(Launcher *l, TimestampTz when)
-{
-	if (when < l->wake_at)
-		l->wake_at = when;
-}
-
-/* Is a slot free for one more database? */
-static bool
-slot_available(void)
-{
-	return cvg_db_find(InvalidOid) != NULL;
-}
-
-static void
 complain(Launcher *l, TimestampTz now, const char *what, const char *hint)
 {
 	if (now < l->complain_at)
@@ -195,11 +173,8 @@ complain(Launcher *l, TimestampTz now, const char *what, const char *hint)
 static void
 start_manager(Launcher *l, Watched *w, TimestampTz now)
 {
-	BackgroundWorker worker;
-	char		name[BGW_MAXLEN];
-	MemoryContext old;
-
-	if (cvg_db_find(w->dboid) == NULL && !slot_available())
+	/* a free slot is one without a database */
+	if (cvg_db_find(w->dboid) == NULL && cvg_db_find(InvalidOid) == NULL)
 	{
 		/* most likely other databases are just being looked at */
 		if (l->starting == 0)
@@ -211,12 +186,8 @@ start_manager(Launcher *l, Watched *w, TimestampTz now)
 		return;
 	}
 	(void) cvg_db_acquire(w->dboid);
-	snprintf(name, sizeof(name), "pg_converge manager %s", w->name);
-	cvg_worker_init(&worker, "cvg_manager_main", "pg_converge manager", name, w->dboid);
-	old = MemoryContextSwitchTo(TopMemoryContext);
-	if (!RegisterDynamicBackgroundWorker(&worker, &w->handle))
+	if (!cvg_worker_launch("cvg_manager_main", "manager", w->name, w->dboid, NULL, &w->handle))
 	{
-		w->handle = NULL;
 		complain(l, now, "no background worker slot is free for pg_converge",
 				 "Increase max_worker_processes.");
 		w->retry_at = TimestampTzPlusMilliseconds(now, RETRY_BASE_MS * 10);
@@ -227,7 +198,6 @@ start_manager(Launcher *l, Watched *w, TimestampTz now)
 		w->started_at = now;
 		l->starting++;
 	}
-	MemoryContextSwitchTo(old);
 }
 
 /* A manager has ended: decide when the next one starts, if at all. */
@@ -294,7 +264,7 @@ tend_database(Launcher *l, Watched *w, TimestampTz now)
 	if (running || !wanted || (db == NULL && !w->probe_due))
 		return;
 	if (!cvg_has_come(w->retry_at, now, RETRY_MAX_MS))
-		do_later(l, w->retry_at);
+		l->wake_at = Min(l->wake_at, w->retry_at);
 	else if (l->starting < MAX_PROBES)
 		start_manager(l, w, now);
 }
@@ -333,7 +303,7 @@ take_probe_requests(Launcher *l, bool reloaded, TimestampTz now)
 		return;
 	if (!cvg_has_come(l->next_probe, now, PROBE_GAP_MS) && !reloaded)
 	{
-		do_later(l, l->next_probe);
+		l->wake_at = Min(l->wake_at, l->next_probe);
 		return;
 	}
 	l->probes_done = requests;

@@ -19,21 +19,35 @@
 #undef USE_OPENSSL
 #undef USE_SSL
 
-#include "catalog/notices.h"
+#include "access/htup_details.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "commands/async.h"
+#include "commands/trigger.h"
+#include "errors.h"
 #include "guc.h"
 #include "keep/keep.h"
 #include "libpq/libpq.h"
 #include "port/pg_bswap.h"
 #include "tcop/dest.h"
 #include "tcop/tcopprot.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/memutils.h"
+#include "utils/rel.h"
 #include "utils/varlena.h"
 
 /* Receivers that may have said something that we have not heard yet. */
 #define RECEIVERS_KEPT	(CVG_MAX_PEERS * 4)
+
+/* Columns of converge.notices. */
+enum
+{
+	NOTICES_NODE_NAME = 1,
+	NOTICES_CHANNEL,
+	NOTICES_PAYLOADS
+};
 
 typedef struct Channel
 {
@@ -147,6 +161,21 @@ cvg_listener_start(void)
 	MemoryContextSwitchTo(TopMemoryContext);
 }
 
+static void
+send_notices(const char *node_name, const Channel *channel)
+{
+	Datum	   *texts = palloc_array(Datum, list_length(channel->payloads));
+	ListCell   *lc;
+	int			n = 0;
+
+	foreach(lc, channel->payloads)
+		texts[n++] = CStringGetTextDatum(lfirst(lc));
+	(void) cvg_sql("INSERT INTO converge.notices AS n (node_name, channel, payloads, sent_at) "
+				   "VALUES ($1, $2, $3::pg_catalog.text[], clock_timestamp()) ON CONFLICT (node_name, channel) DO UPDATE "
+				   "SET payloads = excluded.payloads, sent_at = excluded.sent_at", "sss", node_name, channel->name,
+				   OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(construct_array(texts, n, TEXTOID, -1, false, TYPALIGN_INT))));
+}
+
 void
 cvg_listener_run(CvgDb *db)
 {
@@ -164,10 +193,32 @@ cvg_listener_run(CvgDb *db)
 		if (cvg_all_run(db, CVG_RELEASE_NOTICES, NULL))
 		{
 			foreach(lc, heard)
-				cvg_notices_send(db->node_name, ((Channel *) lfirst(lc))->name, ((Channel *) lfirst(lc))->payloads);
+				send_notices(db->node_name, lfirst(lc));
 		}
 		cvg_sql_end();
 	}
 	heard = NIL;
 	MemoryContextReset(heard_mcxt);
+}
+
+CVG_FUNCTION(notice_arrived)
+{
+	TriggerData *event = (TriggerData *) fcinfo->context;
+	TupleDesc	desc;
+	HeapTuple	tuple;
+	char	   *channel;
+	Datum	   *payloads;
+	int			n;
+	bool		isnull;
+
+	if (!CALLED_AS_TRIGGER(fcinfo) || !TRIGGER_FIRED_FOR_ROW(event->tg_event) || TRIGGER_FIRED_BY_DELETE(event->tg_event))
+		cvg_report_not_trigger("notice_arrived");
+	desc = RelationGetDescr(event->tg_relation);
+	tuple = TRIGGER_FIRED_BY_UPDATE(event->tg_event) ? event->tg_newtuple : event->tg_trigtuple;
+	channel = TextDatumGetCString(heap_getattr(tuple, NOTICES_CHANNEL, desc, &isnull));
+	deconstruct_array(DatumGetArrayTypeP(heap_getattr(tuple, NOTICES_PAYLOADS, desc, &isnull)),
+					  TEXTOID, -1, false, TYPALIGN_INT, &payloads, NULL, &n);
+	for (int i = 0; i < n; i++)
+		Async_Notify(channel, TextDatumGetCString(payloads[i]));
+	return PointerGetDatum(NULL);
 }

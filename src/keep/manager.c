@@ -94,6 +94,12 @@ static Manager manager;			/* for the exit callback too */
  * ----------------------------------------------------------------
  */
 
+static uint64
+hash_string(const char *s)
+{
+	return DatumGetUInt64(hash_any_extended((const unsigned char *) s, (int) strlen(s), 0));
+}
+
 /* Hash of our settings in one row of pg_db_role_setting. */
 static uint64
 hash_settings(Relation rel, HeapTuple tuple)
@@ -116,8 +122,7 @@ hash_settings(Relation rel, HeapTuple tuple)
 
 		if (pg_strncasecmp(setting, "converge.", 9) == 0 &&
 			pg_strncasecmp(setting, "converge.node_database=", 23) != 0)
-			hash += DatumGetUInt64(hash_any_extended((unsigned char *) setting,
-													 (int) strlen(setting), 0));
+			hash += hash_string(setting);
 	}
 	return hash;
 }
@@ -201,6 +206,17 @@ stop_receiver(Manager *m, int i)
 }
 
 static void
+stop_receivers_and_wait(Manager *m)
+{
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		stop_receiver(m, i);
+		if (m->receivers[i].handle != NULL)
+			(void) WaitForBackgroundWorkerShutdown(m->receivers[i].handle);
+	}
+}
+
+static void
 manager_exit(int code, Datum arg)
 {
 	Manager    *m = &manager;
@@ -271,18 +287,10 @@ static void
 end_for_good(Manager *m)
 {
 	CvgDb	   *db = cvg_db_find(m->dboid);
-	int			i;
 
 	/* receivers write to the slot until they are gone */
-	for (i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		if (m->receivers[i].handle != NULL)
-		{
-			stop_receiver(m, i);
-			(void) WaitForBackgroundWorkerShutdown(m->receivers[i].handle);
-			m->receivers[i].handle = NULL;
-		}
-	}
+	stop_receivers_and_wait(m);
+	memset(m->receivers, 0, sizeof(m->receivers));
 	if (db != NULL)
 	{
 		bool		again = db->ready;
@@ -299,12 +307,6 @@ end_for_good(Manager *m)
  *		Peers
  * ----------------------------------------------------------------
  */
-
-static uint64
-hash_string(const char *s)
-{
-	return DatumGetUInt64(hash_any_extended((const unsigned char *) s, (int) strlen(s), 0));
-}
 
 /* Index of a peer's slot, a new one if it has none; -1 when all are taken. */
 static int
@@ -408,44 +410,21 @@ read_orders(Manager *m)
 }
 
 static void
-report_no_worker(CvgPeerSlot *slot, TimestampTz now)
-{
-	slot->state = CVG_PEER_FAILED;
-	slot->last_error_at = now;
-	slot->retry_at = TimestampTzPlusMilliseconds(now, NO_SLOT_RETRY_MS);
-	strlcpy(slot->last_error,
-			"no background worker slot is free; increase max_worker_processes",
-			CVG_ERROR_LEN);
-}
-
-static void
 start_receiver(Manager *m, int i)
 {
 	CvgPeerSlot *slot = &m->db->peers[i];
-	TimestampTz now = GetCurrentTimestamp();
-	BackgroundWorker worker;
-	CvgReceiverArg arg;
-	char		name[BGW_MAXLEN];
-	MemoryContext old;
+	CvgReceiverArg arg = {.slot = i};
 	bool		complain;
 
-	memset(&arg, 0, sizeof(arg));
-	arg.slot = i;
 	strlcpy(arg.name, slot->name, CVG_NAME_LEN);
-	snprintf(name, sizeof(name), "pg_converge receiver %s", slot->name);
-	cvg_worker_init(&worker, "cvg_receiver_main", "pg_converge receiver", name, m->dboid);
-	memcpy(worker.bgw_extra, &arg, sizeof(arg));
-	old = MemoryContextSwitchTo(TopMemoryContext);
-	if (RegisterDynamicBackgroundWorker(&worker, &m->receivers[i].handle))
-	{
-		MemoryContextSwitchTo(old);
+	if (cvg_worker_launch("cvg_receiver_main", "receiver", arg.name, m->dboid, &arg, &m->receivers[i].handle))
 		return;
-	}
-	MemoryContextSwitchTo(old);
-	m->receivers[i].handle = NULL;
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
 	complain = slot->state != CVG_PEER_FAILED;
-	report_no_worker(slot, now);
+	slot->state = CVG_PEER_FAILED;
+	slot->last_error_at = GetCurrentTimestamp();
+	slot->retry_at = TimestampTzPlusMilliseconds(slot->last_error_at, NO_SLOT_RETRY_MS);
+	strlcpy(slot->last_error, "no background worker slot is free; increase max_worker_processes", CVG_ERROR_LEN);
 	LWLockRelease(&m->db->lock);
 	if (complain)
 		ereport(LOG,
@@ -455,20 +434,14 @@ start_receiver(Manager *m, int i)
 				 errhint("Increase max_worker_processes.")));
 }
 
-/* What is to be done about a peer. */
-typedef enum PeerAction
-{
-	PEER_LEAVE,
-	PEER_START,
-	PEER_STOP
-} PeerAction;
-
-static PeerAction
-decide_peer(Manager *m, int i, TimestampTz now)
+/* Start or stop the receiver of a peer, as needed. */
+static void
+tend_peer(Manager *m, int i, TimestampTz now)
 {
 	CvgPeerSlot *slot = &m->db->peers[i];
 	Receiver   *r = &m->receivers[i];
-	PeerAction	action = PEER_LEAVE;
+	bool		start = false;
+	bool		stop = false;
 
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
 	if (!slot->in_use)
@@ -476,7 +449,7 @@ decide_peer(Manager *m, int i, TimestampTz now)
 	else if (!r->configured || slot->paused || !cvg_exchange || cvg_join_blocks_peer(m->db, slot->name))
 	{
 		if (r->handle != NULL)
-			action = PEER_STOP;
+			stop = true;
 		else if (slot->pid == 0 && !r->configured)
 			memset(slot, 0, sizeof(CvgPeerSlot));
 		else if (slot->pid == 0)
@@ -494,14 +467,17 @@ decide_peer(Manager *m, int i, TimestampTz now)
 		if (r->handle == NULL && slot->pid == 0 &&
 			cvg_has_come(slot->retry_at, now, Max(cvg_max_retry_interval_ms, NO_SLOT_RETRY_MS)))
 		{
-			action = PEER_START;
+			start = true;
 			slot->back = false;
 		}
 		else if (r->handle == NULL)
 			m->wake_at = Min(m->wake_at, Max(slot->retry_at, now));
 	}
 	LWLockRelease(&m->db->lock);
-	return action;
+	if (start)
+		start_receiver(m, i);
+	else if (stop)
+		stop_receiver(m, i);
 }
 
 /* Has the receiver ended?  One that gave no reason is not restarted in haste. */
@@ -531,17 +507,7 @@ tend_peers(Manager *m)
 	for (i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		reap_receiver(m, i, now);
-		switch (decide_peer(m, i, now))
-		{
-			case PEER_START:
-				start_receiver(m, i);
-				break;
-			case PEER_STOP:
-				stop_receiver(m, i);
-				break;
-			case PEER_LEAVE:
-				break;
-		}
+		tend_peer(m, i, now);
 	}
 }
 
@@ -582,21 +548,13 @@ static void
 check_claims(Manager *m)
 {
 	bool		past_lost;
-	int			i;
 
 	LWLockAcquire(&m->db->lock, LW_SHARED);
 	past_lost = m->db->claimed_seq > 0;
 	LWLockRelease(&m->db->lock);
 	if (!past_lost)
 		return;
-	for (i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		if (m->receivers[i].handle != NULL)
-		{
-			stop_receiver(m, i);
-			(void) WaitForBackgroundWorkerShutdown(m->receivers[i].handle);
-		}
-	}
+	stop_receivers_and_wait(m);
 	cvg_identity_renew(m->db, "a peer has entries of this node that this node has lost",
 					   cvg_members_let_take_back);
 }

@@ -17,7 +17,7 @@
 #include "catalog/attempt.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
-#include "majority/asker.h"
+#include "errors.h"
 #include "majority/links.h"
 #include "majority/own_leases.h"
 #include "majority/places.h"
@@ -116,16 +116,13 @@ static Job *
 make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 {
 	Job		   *job = jobs;
-	MemoryContext old;
 
 	while (job < jobs + NJOBS && job->mcxt != NULL)
 		job++;
 	if (job == jobs + NJOBS)
 		return NULL;
 	job->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge question", ALLOCSET_DEFAULT_SIZES);
-	old = MemoryContextSwitchTo(job->mcxt);
-	job->ask = palloc0(sizeof(CvgAsk));
-	MemoryContextSwitchTo(old);
+	job->ask = MemoryContextAllocZero(job->mcxt, sizeof(CvgAsk));
 	job->question = NULL;
 	job->give_up_at = cvg_boot_clock() + patience;
 	job->ask->wish = wish;
@@ -134,10 +131,7 @@ make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 	cvg_all_members(db, &job->ask->members);
 	job->ask->me = job->ask->members.electors[0];
 	job->ask->electorate = voters.number > 0 ? voters : job->ask->members;
-	if (!pg_strong_random(&job->ask->ballot.nonce, sizeof(job->ask->ballot.nonce)))
-		ereport(ERROR,
-				(errcode(ERRCODE_INTERNAL_ERROR),
-				 errmsg("could not generate random values")));
+	cvg_strong_random(&job->ask->ballot.nonce, sizeof(job->ask->ballot.nonce));
 	return job;
 }
 
@@ -156,13 +150,11 @@ find_voters(const CvgElectorate *members, const CvgQuestion *question, CvgElecto
 {
 	for (int i = 0; i < question->nvoters; i++)
 	{
-		int			j = 0;
+		const CvgElector *member = cvg_electorate_find(members, question->voters[i]);
 
-		while (j < members->n && strcmp(members->electors[j].node_name, question->voters[i]) != 0)
-			j++;
-		if (j == members->n || members->electors[j].replica_id[0] == '\0')
+		if (member == NULL || member->replica_id[0] == '\0')
 			return false;
-		wanted->electors[wanted->n++] = members->electors[j];
+		wanted->electors[wanted->n++] = *member;
 	}
 	return true;
 }
@@ -488,15 +480,13 @@ ask_ourselves(CvgDb *db, CvgSlice request)
 	PG_TRY();
 	{
 		CvgSlice	bytes;
-		uint8	   *copy;
 
 		cvg_sql_begin();
 		(void) cvg_limit_lock_waits();
 		bytes = cvg_vote_here(db, request);
-		copy = MemoryContextAlloc(mcxt, bytes.len);
-		memcpy(copy, bytes.data, bytes.len);
+		MemoryContextSwitchTo(mcxt);
+		answer = cvg_slice_copy(bytes);
 		cvg_sql_end();
-		answer = cvg_slice(copy, bytes.len);
 	}
 	PG_CATCH();
 	{

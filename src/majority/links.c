@@ -23,6 +23,7 @@ typedef struct Link
 	CvgConn    *conn;
 	bool		calling;
 	CvgCallFor	what;
+	CvgSlice	request;		/* valid while it is being sent */
 	int64		sent_at;
 	int64		answered_at;	/* 0: not on this connection */
 	CvgSlice	answer;			/* what has come of it */
@@ -68,31 +69,17 @@ close_link(Link *link, const char *problem)
 	strlcpy(link->problem, problem, CVG_ERROR_LEN);
 }
 
-/* Do something with a connection; if it fails, that is the end of it. */
+/* Call work(link); if it fails, close the connection. */
 static bool
-try_link(Link *link, void (*work) (Link *link, void *arg), void *arg)
+try_link(Link *link, CvgAttemptFn work)
 {
-	MemoryContext mcxt = CurrentMemoryContext;
-	volatile bool done = false;
+	ErrorData  *error = cvg_worker_attempt(work, link);
 
-	PG_TRY();
-	{
-		work(link, arg);
-		done = true;
-	}
-	PG_CATCH();
-	{
-		ErrorData  *error;
-
-		MemoryContextSwitchTo(mcxt);
-		error = CopyErrorData();
-		cvg_worker_recover();
-		close_link(link, error->message);
-		FreeErrorData(error);
-	}
-	PG_END_TRY();
-	MemoryContextSwitchTo(mcxt);
-	return done;
+	if (error == NULL)
+		return true;
+	close_link(link, error->message);
+	FreeErrorData(error);
+	return false;
 }
 
 /* ----------------------------------------------------------------
@@ -115,8 +102,9 @@ seems_up(CvgDb *db, const char *node_name)
 }
 
 static void
-open_link(Link *link, void *arg)
+open_link(void *arg)
 {
+	Link	   *link = arg;
 	char	   *conninfo = cvg_exchange ? cvg_peer_conninfo(link->node_name, true) : NULL;
 
 	if (conninfo == NULL)
@@ -144,7 +132,7 @@ is_open(CvgDb *db, Link *link)
 		strlcpy(link->problem, "it is not connected", CVG_ERROR_LEN);
 		return false;
 	}
-	return try_link(link, open_link, NULL);
+	return try_link(link, open_link);
 }
 
 /* ----------------------------------------------------------------
@@ -153,9 +141,11 @@ is_open(CvgDb *db, Link *link)
  */
 
 static void
-send_request(Link *link, void *arg)
+send_request(void *arg)
 {
-	cvg_conn_send(link->conn, "converge.vote", *(CvgSlice *) arg, OPEN_MS);
+	Link	   *link = arg;
+
+	cvg_conn_send(link->conn, "converge.vote", link->request, OPEN_MS);
 }
 
 bool
@@ -171,7 +161,10 @@ cvg_link_call(CvgDb *db, const char *node_name, CvgSlice request, CvgCallFor wha
 {
 	Link	   *link = find_link(node_name);
 
-	if (link == NULL || !is_open(db, link) || !try_link(link, send_request, &request))
+	if (link == NULL || !is_open(db, link))
+		return false;
+	link->request = request;
+	if (!try_link(link, send_request))
 		return false;
 	link->calling = true;
 	link->what = what;
@@ -183,8 +176,9 @@ cvg_link_call(CvgDb *db, const char *node_name, CvgSlice request, CvgCallFor wha
 }
 
 static void
-poll_link(Link *link, void *arg)
+poll_link(void *arg)
 {
+	Link	   *link = arg;
 	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);	/* it may come in pieces */
 	bool		complete = cvg_conn_poll(link->conn, &link->answer);
 
@@ -209,7 +203,7 @@ cvg_link_answer(CvgCallFor *what, CvgSlice *answer)
 
 		if (!link->calling)
 			continue;
-		failed = !try_link(link, poll_link, NULL);
+		failed = !try_link(link, poll_link);
 		if (link->calling && !failed)
 			continue;
 		link->calling = false;

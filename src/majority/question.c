@@ -65,15 +65,7 @@ is_to_start(CvgDb *db)
 static bool
 wake_asker(CvgDb *db)
 {
-	BackgroundWorker settings;
-	char		name[BGW_MAXLEN];
-
-	if (!is_to_start(db))
-		return true;
-	snprintf(name, sizeof(name), "pg_converge asker %s", db->node_name);
-	cvg_worker_init(&settings, "cvg_asker_main", "pg_converge asker", name, MyDatabaseId);
-	settings.bgw_notify_pid = 0;	/* it outlives this session */
-	if (RegisterDynamicBackgroundWorker(&settings, NULL))
+	if (!is_to_start(db) || cvg_worker_launch("cvg_asker_main", "asker", db->node_name, MyDatabaseId, NULL, NULL))
 		return true;
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
 	cvg_asker(db)->started_at = 0;

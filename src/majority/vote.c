@@ -7,17 +7,24 @@
  */
 #include "compat.h"
 
+#include "catalog/guards.h"
+#include "catalog/namespace.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "catalog/votes.h"
+#include "guc.h"
 #include "log/attach.h"
-#include "majority/guard.h"
+#include "majority/forget.h"
 #include "majority/own_leases.h"
 #include "majority/places.h"
 #include "majority/question.h"
 #include "majority/vote.h"
 #include "serve/smart_stop.h"
+#include "session/wants.h"
+#include "table/guarded.h"
 #include "utils/guc.h"
+#include "utils/memutils.h"
+#include "utils/timestamp.h"
 #include "varlena.h"
 
 CvgVoterSelf
@@ -41,15 +48,118 @@ cvg_is_voter(const char *node_name)
 	CvgSlice	value = next.len > 0 ? next : cvg_vote_value(store.get(store.arg, CVG_VOTE_SET));
 	CvgElectorate voters = {0};
 
-	if (value.len == 0 || cvg_electorate_decode(value, &voters) != CVG_OK)
-		return false;
-	for (int i = 0; i < voters.n; i++)
+	return value.len > 0 && cvg_electorate_decode(value, &voters) == CVG_OK &&
+		cvg_electorate_find(&voters, node_name) != NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		Starting to guard an index
+ *
+ * The requesting node records the index in a replicated table, so nodes that join later
+ * know of it before they take writes.  Once a member has that row, it briefly locks out
+ * writers: transactions that did not bid have then ended, and all later ones bid.  It
+ * answers with its last entry.  When all members have all these entries, every index
+ * contains every value that was taken without a bid.
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_guard_put(const char *table, const char *index, const char *definition, CvgBuf *out)
+{
+	cvg_put_slice(out, cvg_slice_cstring(table));
+	cvg_put_slice(out, cvg_slice_cstring(index));
+	cvg_put_slice(out, cvg_slice_cstring(definition));
+}
+
+static char *
+next_part(CvgReader *r)
+{
+	CvgSlice	part = cvg_get_slice(r, CVG_GUARD_LEN);
+
+	if (!cvg_reader_ok(r))
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid request to guard an index")));
+	return cvg_slice_string(part);
+}
+
+/* It has to be here, and the same; the table is locked against writers. */
+static void
+check_index(const char *table, const char *index, const char *definition)
+{
+	RangeVar   *name = makeRangeVarFromNameList(cvg_name_list(table));
+	char	   *table_here;
+	Oid			indexid;
+
+	(void) RangeVarGetRelid(name, ShareRowExclusiveLock, false);
+	name->relname = pstrdup(index);
+	indexid = RangeVarGetRelid(name, NoLock, false);
+	if (strcmp(cvg_guarded_check(indexid, &table_here), definition) != 0 || strcmp(table_here, table) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("index \"%s\" has another definition here", index)));
+}
+
+static bool
+is_noted(const char *table, const char *index, const char *definition)
+{
+	ListCell   *lc;
+
+	foreach(lc, cvg_guard_rows(table))
 	{
-		if (strcmp(voters.electors[i].node_name, node_name) == 0)
+		const CvgGuardRow *row = lfirst(lc);
+
+		if (strcmp(row->index, index) == 0 && strcmp(row->definition, definition) == 0)
 			return true;
 	}
 	return false;
 }
+
+/* ERROR if the index is missing here, or defined differently. */
+static void
+guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
+{
+	CvgReader	r;
+	char	   *table;
+	char	   *index;
+	char	   *definition;
+	CvgClockEntry last;
+	CvgBuf		clock;
+	bool		behind;
+
+	cvg_reader_init(&r, req->value);
+	table = next_part(&r);
+	index = next_part(&r);
+	definition = next_part(&r);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	behind = !cvg_clock_is_here(db, req->list);
+	LWLockRelease(&db->lock);
+	if (behind)
+	{
+		cvg_vote_say(CVG_VOTE_REFUSED, out);
+		return;
+	}
+	check_index(table, index, definition);
+	if (strcmp(req->asker, req->voter) == 0)
+		cvg_guard_add(table, index, definition);
+	else if (!is_noted(table, index, definition))
+	{
+		cvg_vote_say(CVG_VOTE_REFUSED, out);
+		return;
+	}
+	LWLockAcquire(&db->commit_lock, LW_SHARED);
+	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id), db->last_committed_seq};
+	LWLockRelease(&db->commit_lock);
+	cvg_buf_init(&clock);
+	if (cvg_vclock_from_entries(&last, 1, &clock) != CVG_OK)
+		elog(ERROR, "invalid replica id");
+	cvg_vote_say_clock(cvg_buf_slice(&clock), out);
+}
+
+/* ----------------------------------------------------------------
+ *		Requests
+ * ----------------------------------------------------------------
+ */
 
 static void
 drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
@@ -111,7 +221,7 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	else if (req.kind == CVG_VOTE_RIVAL)
 		answer_rival(db, &self, &req, &out);
 	else if (req.kind == CVG_VOTE_GUARD)
-		cvg_guard_here(db, &req, &out);
+		guard_here(db, &req, &out);
 	else
 	{
 		CvgVoteWord word = cvg_vote(&self, &store, &req, &out);
@@ -147,4 +257,94 @@ CVG_FUNCTION(vote)
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);
 	PG_RETURN_DATUM(answer);
+}
+
+/* ----------------------------------------------------------------
+ *		Forgetting bids
+ *
+ * A voter could forget a bid as soon as it has the bid's rows, but later bidders would then
+ * need those rows too.  To keep slightly lagging nodes from waiting, it waits until all
+ * members have them, though no longer than the log is kept for an absent node.
+ * ----------------------------------------------------------------
+ */
+
+/* What was here at a moment. */
+static struct
+{
+	TimestampTz at;				/* 0: none */
+	CvgSlice	stamps;			/* what was stamped up to these was in the tables, */
+	CvgSlice	entries;		/* and in entries up to these */
+}			mark;
+
+static void
+set_mark(CvgDb *db)
+{
+	CvgSlice	stamps = cvg_visible_clock(db);
+	CvgSlice	entries = cvg_progress_clock(db);
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+
+	if (mark.at != 0)
+	{
+		pfree(unconstify(uint8 *, mark.stamps.data));
+		pfree(unconstify(uint8 *, mark.entries.data));
+	}
+	mark.stamps = cvg_slice_copy(stamps);
+	mark.entries = cvg_slice_copy(entries);
+	mark.at = GetCurrentTimestamp();
+	MemoryContextSwitchTo(old);
+}
+
+static bool
+all_have_it(CvgDb *db)
+{
+	bool		all = true;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
+		all = !cvg_member_counts(&db->members[i]) || cvg_clock_is_there(db, &db->members[i], mark.entries);
+	LWLockRelease(&db->lock);
+	return all;
+}
+
+/* Who does not find one of them any more finds what was committed before. */
+static void
+drop_bids(void)
+{
+	CvgBid	   *oldest;
+	int			n;
+
+	cvg_sql_begin();
+	n = cvg_bids_oldest(&oldest);
+	for (int i = 0; i < n; i++)
+		cvg_bids_drop(oldest[i].replica_id, cvg_vclock_get(mark.stamps, cvg_slice_cstring(oldest[i].replica_id)));
+	cvg_sql_end();
+}
+
+void
+cvg_bids_tend(CvgDb *db)
+{
+	CvgVoteStore store = cvg_votes();
+	CvgBid	   *oldest;
+	int			n;
+
+	if (mark.at != 0 && !all_have_it(db) &&
+		!TimestampDifferenceExceeds(mark.at, GetCurrentTimestamp(), Min(cvg_max_hint_age_s, INT_MAX / 1000) * 1000))
+		return;
+	if (mark.at != 0)
+	{
+		CvgVoterSelf self;
+
+		cvg_sql_begin();
+		n = cvg_bids_exist() ? cvg_bids_oldest(&oldest) : 0;
+		if (n > 0)
+		{
+			cvg_votes_lock();
+			self = cvg_voter_self(db);
+			cvg_vote_forget(&self, &store, mark.entries);
+		}
+		cvg_sql_end();
+		if (n > 0)
+			drop_bids();
+	}
+	set_mark(db);
 }

@@ -25,4 +25,7 @@ extern bool cvg_is_voter(const char *node_name);
  */
 extern CvgSlice cvg_vote_here(CvgDb *db, CvgSlice request);
 
+/* Encode the request to guard an index. */
+extern void cvg_guard_put(const char *table, const char *index, const char *definition, CvgBuf *out);
+
 #endif							/* CVG_MAJORITY_VOTE_H */

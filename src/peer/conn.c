@@ -40,7 +40,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "core/base/backoff.h"
+#include "catalog/attempt.h"
 #include "libpq/libpq-be-fe-helpers.h"
 #include "mb/pg_wchar.h"
 #include "peer/conn.h"
@@ -120,8 +120,7 @@ is_secret(const PQconninfoOption *opt)
 		strcmp(opt->keyword, "scram_server_key") == 0;
 }
 
-static void begin_answer(CvgConn *conn);
-static void flush_output(CvgConn *conn, int timeout_ms);
+static void finish_sending(CvgConn *conn, bool queued, int timeout_ms);
 
 CvgConninfoCheck
 cvg_conninfo_check(const char *conninfo)
@@ -172,6 +171,15 @@ report_no_extension(CvgConn *conn)
 			 errdetail("There is no schema \"converge\" in its database \"%s\".",
 					   PQdb(conn->pg)),
 			 errhint("Use CREATE EXTENSION pg_converge there; all else happens by itself.")));
+}
+
+pg_noreturn static void
+report_invalid_answer(CvgConn *conn, const char *detail)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_PROTOCOL_VIOLATION),
+			 errmsg("peer \"%s\" sent an invalid answer", conn->name),
+			 detail != NULL ? errdetail_internal("%s", detail) : 0));
 }
 
 static char *
@@ -250,22 +258,10 @@ poll_connection(PGconn *pg, TimestampTz deadline, int timeout_ms)
 	{
 		int			io = status == PGRES_POLLING_READING ?
 			WL_SOCKET_READABLE : WL_SOCKET_WRITEABLE;
-		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);
-		int			rc;
 
-		if (left <= 0)
+		if (!cvg_await_socket(PQsocket(pg), io, deadline, timeout_ms))
 			return false;
-		rc = WaitLatchOrSocket(MyLatch,
-							   WL_EXIT_ON_PM_DEATH | WL_LATCH_SET | WL_TIMEOUT | io,
-							   PQsocket(pg), left,
-							   cvg_wait_event(CVG_WAIT_CONNECT));
-		if (rc & WL_LATCH_SET)
-		{
-			ResetLatch(MyLatch);
-			CHECK_FOR_INTERRUPTS();
-		}
-		if (rc & io)
-			status = PQconnectPoll(pg);
+		status = PQconnectPoll(pg);
 	}
 	return true;
 }
@@ -406,14 +402,11 @@ run_sql(CvgConn *conn, const char *sql, int timeout_ms)
 	char	   *first = NULL;
 	CvgSlice	row;
 
-	if (PQsendQuery(conn->pg, sql) == 0 || PQsetSingleRowMode(conn->pg) == 0)
-		report_connection_error(conn);
-	begin_answer(conn);
-	flush_output(conn, timeout_ms);
+	finish_sending(conn, PQsendQuery(conn->pg, sql) && PQsetSingleRowMode(conn->pg), timeout_ms);
 	while (cvg_conn_recv(conn, timeout_ms, &row))
 	{
 		if (first == NULL)
-			first = pnstrdup((const char *) row.data, row.len);
+			first = cvg_slice_string(row);
 	}
 	return first;
 }
@@ -587,14 +580,6 @@ reset_pace(CvgConn *conn)
 	conn->heard = 0;
 }
 
-static void
-begin_answer(CvgConn *conn)
-{
-	reset_pace(conn);
-	conn->silent_ms = 0;
-	conn->notices = 0;
-}
-
 /* ERROR if the peer has been too slow for a whole timeout. */
 static void
 check_pace(CvgConn *conn, int timeout_ms)
@@ -626,16 +611,17 @@ await_input(CvgConn *conn, int timeout_ms)
 	if (PQisBusy(conn->pg))
 		check_pace(conn, timeout_ms);
 	if (conn->notices > MAX_NOTICES)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", conn->name),
-				 errdetail("There are more than %d notices in it.", MAX_NOTICES)));
+		report_invalid_answer(conn, psprintf("There are more than %d notices in it.", MAX_NOTICES));
 }
 
-/* Push out what libpq has buffered. */
+/* Flush a query that libpq has queued, and get ready for its answer. */
 static void
-flush_output(CvgConn *conn, int timeout_ms)
+finish_sending(CvgConn *conn, bool queued, int timeout_ms)
 {
+	if (!queued)
+		report_connection_error(conn);
+	conn->silent_ms = 0;
+	conn->notices = 0;
 	for (;;)
 	{
 		int			left = PQflush(conn->pg);
@@ -675,10 +661,7 @@ cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms)
 	if (conn->pooled)
 		return;
 	query = psprintf("SELECT %s($1)", function);
-	if (PQsendPrepare(conn->pg, function, query, 1, NULL) == 0)
-		report_connection_error(conn);
-	begin_answer(conn);
-	flush_output(conn, timeout_ms);
+	finish_sending(conn, PQsendPrepare(conn->pg, function, query, 1, NULL), timeout_ms);
 	while (cvg_conn_recv(conn, timeout_ms, &row))
 		 /* no rows */ ;
 	pfree(query);
@@ -702,10 +685,7 @@ send_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 	}
 	else
 		sent = PQsendQueryPrepared(conn->pg, function, 1, values, lengths, formats, 1);
-	if (sent == 0 || PQsetSingleRowMode(conn->pg) == 0)
-		report_connection_error(conn);
-	begin_answer(conn);
-	flush_output(conn, timeout_ms);
+	finish_sending(conn, sent && PQsetSingleRowMode(conn->pg), timeout_ms);
 }
 
 /* Begin the transaction of a call; cvg_conn_recv() ends it. */
@@ -756,9 +736,7 @@ take_value(CvgConn *conn, PGresult *res)
 		memcpy(copy, PQgetvalue(res, 0, 0), len);
 	PQclear(res);
 	if (!valid)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", conn->name)));
+		report_invalid_answer(conn, NULL);
 	if (copy == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OUT_OF_MEMORY),
@@ -845,8 +823,55 @@ cvg_conn_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 	cvg_conn_send(conn, function, arg, timeout_ms);
 	if (!cvg_conn_recv(conn, timeout_ms, &row) ||
 		cvg_conn_recv(conn, timeout_ms, &extra))
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", conn->name)));
+		report_invalid_answer(conn, NULL);
 	return row;
+}
+
+/* ----------
+ * One call on its own connection
+ * ----------
+ */
+
+#define CONNECT_MS	5000
+
+typedef struct Asked
+{
+	const char *name;
+	const char *conninfo;
+	const char *application_name;
+	const char *function;
+	CvgSlice	request;
+	int			answer_ms;
+	CvgSlice	answer;
+} Asked;
+
+/* A CvgConnFn. */
+static void
+ask(CvgConn *conn, void *arg)
+{
+	Asked	   *asked = arg;
+
+	if (!cvg_conn_has_function(conn, psprintf("%s(pg_catalog.bytea)", asked->function), CONNECT_MS))
+		return;
+	cvg_conn_prepare(conn, asked->function, CONNECT_MS);
+	asked->answer = cvg_conn_call(conn, asked->function, asked->request, asked->answer_ms);
+}
+
+/* A CvgAttemptFn. */
+static void
+connect_and_ask(void *arg)
+{
+	const Asked *asked = arg;
+
+	cvg_conn_use(asked->name, asked->conninfo, asked->application_name, Min(CONNECT_MS, asked->answer_ms), ask, arg);
+}
+
+CvgSlice
+cvg_ask_peer(const char *name, const char *conninfo, const char *application_name, const char *function,
+			 CvgSlice request, int answer_ms, ErrorData **error)
+{
+	Asked		asked = {name, conninfo, application_name, function, request, answer_ms, {NULL, 0}};
+
+	*error = cvg_attempt(connect_and_ask, &asked);
+	return *error == NULL ? asked.answer : cvg_slice(NULL, 0);
 }

@@ -121,12 +121,9 @@ start_lookup(const char *name, Lookup **result)
 	return ends[0];
 }
 
-/* False when time runs out. */
-static bool
-wait_for_end(int fd, int timeout_ms)
+bool
+cvg_await_socket(int fd, int io, TimestampTz deadline, int timeout_ms)
 {
-	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), timeout_ms);
-
 	for (;;)
 	{
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);
@@ -135,14 +132,14 @@ wait_for_end(int fd, int timeout_ms)
 		if (left <= 0)
 			return false;
 		rc = WaitLatchOrSocket(MyLatch,
-							   WL_EXIT_ON_PM_DEATH | WL_LATCH_SET | WL_TIMEOUT | WL_SOCKET_READABLE,
+							   WL_EXIT_ON_PM_DEATH | WL_LATCH_SET | WL_TIMEOUT | io,
 							   fd, left, cvg_wait_event(CVG_WAIT_CONNECT));
 		if (rc & WL_LATCH_SET)
 		{
 			ResetLatch(MyLatch);
 			CHECK_FOR_INTERRUPTS();
 		}
-		if (rc & WL_SOCKET_READABLE)
+		if (rc & io)
 			return true;
 	}
 }
@@ -244,7 +241,7 @@ look_up(Lists *lists, const char *name, const char *port, int timeout_ms)
 	ReserveExternalFD();
 	PG_TRY();
 	{
-		if (wait_for_end(fd, timeout_ms))
+		if (cvg_await_socket(fd, WL_SOCKET_READABLE, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), timeout_ms), timeout_ms))
 			problem = add_found(lists, lookup, port);
 		else
 			problem = psprintf("The address of host \"%s\" was not found within %d ms.", name,

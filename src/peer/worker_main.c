@@ -20,6 +20,7 @@
 #include "storage/proc.h"
 #include "tcop/tcopprot.h"
 #include "utils/guc.h"
+#include "utils/memutils.h"
 #include "utils/timeout.h"
 #include "utils/timestamp.h"
 
@@ -43,7 +44,7 @@ static int	lock_watch_ms = DEADLOCK_CHECK_MAX_MS;
 
 void
 cvg_worker_init(BackgroundWorker *worker, const char *function,
-				const char *type, const char *name, Oid dboid)
+				const char *kind, const char *subject, Oid dboid)
 {
 	memset(worker, 0, sizeof(*worker));
 	worker->bgw_flags = BGWORKER_SHMEM_ACCESS | BGWORKER_BACKEND_DATABASE_CONNECTION;
@@ -51,10 +52,26 @@ cvg_worker_init(BackgroundWorker *worker, const char *function,
 	worker->bgw_restart_time = BGW_NEVER_RESTART;
 	strlcpy(worker->bgw_library_name, "pg_converge", BGW_MAXLEN);
 	strlcpy(worker->bgw_function_name, function, BGW_MAXLEN);
-	strlcpy(worker->bgw_type, type, BGW_MAXLEN);
-	strlcpy(worker->bgw_name, name, BGW_MAXLEN);
+	snprintf(worker->bgw_type, BGW_MAXLEN, "pg_converge %s", kind);
+	snprintf(worker->bgw_name, BGW_MAXLEN, "pg_converge %s%s%s", kind, subject[0] != '\0' ? " " : "", subject);
 	worker->bgw_main_arg = ObjectIdGetDatum(dboid);
-	worker->bgw_notify_pid = MyProcPid;
+}
+
+bool
+cvg_worker_launch(const char *function, const char *kind, const char *subject, Oid dboid,
+				  const CvgReceiverArg *extra, BackgroundWorkerHandle **handle)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+	BackgroundWorker worker;
+	bool		started;
+
+	cvg_worker_init(&worker, function, kind, subject, dboid);
+	worker.bgw_notify_pid = handle != NULL ? MyProcPid : 0;
+	if (extra != NULL)
+		memcpy(worker.bgw_extra, extra, sizeof(*extra));
+	started = RegisterDynamicBackgroundWorker(&worker, handle);
+	MemoryContextSwitchTo(old);
+	return started;
 }
 
 /*

@@ -26,10 +26,19 @@ StaticAssertDecl(sizeof(CvgReceiverArg) <= BGW_EXTRALEN, "argument must fit");
 extern PGDLLEXPORT void cvg_launcher_main(Datum arg);
 extern PGDLLEXPORT void cvg_manager_main(Datum arg);
 extern PGDLLEXPORT void cvg_receiver_main(Datum arg);
+extern PGDLLEXPORT void cvg_comparer_main(Datum arg);
+extern PGDLLEXPORT void cvg_asker_main(Datum arg);
 
-/* Fill in what all dynamic workers share; name goes to ps and logs. */
+/* Describe a worker of type "pg_converge <kind>"; subject, or "", completes its name. */
 extern void cvg_worker_init(BackgroundWorker *worker, const char *function,
-							const char *type, const char *name, Oid dboid);
+							const char *kind, const char *subject, Oid dboid);
+
+/*
+ * Start such a worker; false if no slot is free.  The handle is allocated in TopMemoryContext.
+ * Without one, the caller is not notified and may exit first.  extra may be NULL.
+ */
+extern bool cvg_worker_launch(const char *function, const char *kind, const char *subject, Oid dboid,
+							  const CvgReceiverArg *extra, BackgroundWorkerHandle **handle);
 
 /*
  * Signals, then the connection (InvalidOid: to no database).  Nothing set for

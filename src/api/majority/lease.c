@@ -41,11 +41,11 @@ ask_here(CvgDb *db, CvgSlice request)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	CvgSlice	answer = cvg_vote_here(db, request);
-	uint8	   *copy = MemoryContextAlloc(caller.mcxt, answer.len);
 
-	memcpy(copy, answer.data, answer.len);
+	MemoryContextSwitchTo(caller.mcxt);
+	answer = cvg_slice_copy(answer);
 	cvg_trusted_end(&caller);
-	return cvg_slice(copy, answer.len);
+	return answer;
 }
 
 /* Empty if the node cannot be asked. */
@@ -181,7 +181,7 @@ CVG_FUNCTION(lease)
 CVG_FUNCTION(fence)
 {
 	char	   *name = get_name(fcinfo);
-	CvgTenure		held;
+	CvgTenure	held;
 
 	(void) cvg_db();
 	held = cvg_own_lease(name);
@@ -198,7 +198,7 @@ CVG_FUNCTION(end_lease)
 	char	   *name = get_name(fcinfo);
 	CvgQuestion question = {.wish = CVG_ASK_END, .only_mine = true};
 	CvgDb	   *db = cvg_db();
-	CvgTenure		held = cvg_own_lease(name);
+	CvgTenure	held = cvg_own_lease(name);
 
 	if (!cvg_tenure_lasts(&held, cvg_boot_clock()))
 		PG_RETURN_BOOL(false);
@@ -278,11 +278,8 @@ get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
 	for (int i = 0; i < n; i++)
 	{
 		const char *name = nulls[i] ? "" : TextDatumGetCString(names[i]);
-		int			j = 0;
 
-		while (j < members.n && strcmp(members.electors[j].node_name, name) != 0)
-			j++;
-		if (j == members.n)
+		if (cvg_electorate_find(&members, name) == NULL)
 			ereport(ERROR,
 					(errcode(ERRCODE_UNDEFINED_OBJECT),
 					 errmsg("no node \"%s\" is known", name),

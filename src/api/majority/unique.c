@@ -12,9 +12,10 @@
 #include "catalog/index.h"
 #include "catalog/versions.h"
 #include "commands/trigger.h"
+#include "errors.h"
 #include "log/attach.h"
-#include "majority/guard.h"
 #include "majority/question.h"
+#include "majority/vote.h"
 #include "table/guarded.h"
 #include "table/tombstone.h"
 #include "utils/builtins.h"
@@ -103,9 +104,7 @@ CVG_FUNCTION(unique_here)
 CVG_FUNCTION(guards_changed)
 {
 	if (!CALLED_AS_TRIGGER(fcinfo))
-		ereport(ERROR,
-				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("function converge.guards_changed() can only be called as a trigger")));
+		cvg_report_not_trigger("guards_changed");
 	cvg_guards_changed();
 	return PointerGetDatum(NULL);
 }

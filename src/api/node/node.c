@@ -13,19 +13,18 @@
 #include "access/xact.h"
 #include "api/columns.h"
 #include "catalog/members.h"
+#include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "core/gossip/wire.h"
-#include "executor/spi.h"
 #include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "log/owners.h"
 #include "majority/vote.h"
 #include "shmem.h"
-#include "types/types.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
+#include "varlena.h"
 
 /* ----------------------------------------------------------------
  *		node_info
@@ -202,41 +201,26 @@ CVG_FUNCTION(all_run)
  */
 
 /*
- * Plain GRANTs on the functions of the peer protocol, so that pg_dump and \df show them as any others.  One by
- * somebody who may not would only warn.
+ * These are plain GRANTs on the protocol's functions, so that pg_dump and \df show them.  We
+ * check for a superuser because GRANT would only warn about a missing privilege.
  */
-static void
-check_permission(void)
-{
-	if (!superuser())
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("must be superuser to choose who may connect as a peer")));
-}
-
-static void
-run(const char *sql)
-{
-	int			rc = SPI_execute(sql, false, 0);
-
-	if (rc != SPI_OK_UTILITY)
-		elog(ERROR, "could not execute \"%s\": %s", sql, SPI_result_code_string(rc));
-}
-
 static void
 change_grants(const char *role, bool grant)
 {
 	const char *quoted;
 
-	check_permission();
+	if (!superuser())
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("must be superuser to choose who may connect as a peer")));
 	(void) get_role_oid(role, false);
 	quoted = quote_identifier(role);
 	SPI_connect();
-	run(psprintf("%s EXECUTE ON FUNCTION converge.hello(pg_catalog.bytea), "
-				 "converge.pull(pg_catalog.bytea), converge.fetch(pg_catalog.bytea) %s %s",
-				 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quoted));
-	run(psprintf("%s USAGE ON SCHEMA converge %s %s",
-				 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quoted));
+	cvg_sql(psprintf("%s EXECUTE ON FUNCTION converge.hello(pg_catalog.bytea), "
+					 "converge.pull(pg_catalog.bytea), converge.fetch(pg_catalog.bytea) %s %s",
+					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quoted), "");
+	cvg_sql(psprintf("%s USAGE ON SCHEMA converge %s %s",
+					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quoted), "");
 	SPI_finish();
 }
 
@@ -250,51 +234,4 @@ CVG_FUNCTION(revoke_peer)
 {
 	change_grants(NameStr(*PG_GETARG_NAME(0)), false);
 	PG_RETURN_VOID();
-}
-
-/* ----------------------------------------------------------------
- *		Who answers for a key
- * ----------------------------------------------------------------
- */
-
-static Datum
-slice_text(CvgSlice s)
-{
-	return PointerGetDatum(cstring_to_text_with_len((const char *) s.data, (int) s.len));
-}
-
-CVG_FUNCTION(owners)
-{
-	const CvgRing *ring;
-	int			nodes[CVG_MAX_MEMBERS + 1];
-	int			n;
-
-	if (PG_GETARG_INT32(1) < 1)
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("\"copies\" must be at least 1")));
-	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
-	ring = cvg_ring(cvg_db());
-	n = cvg_ring_owners(ring, PG_GETARG_CVG_SLICE(0), PG_GETARG_INT32(1), nodes);
-	for (int i = 0; i < n; i++)
-		cvg_put_single(fcinfo, slice_text(ring->nodes[nodes[i]].name));
-	return (Datum) 0;
-}
-
-CVG_FUNCTION(stat_get_ring)
-{
-	const CvgRing *ring;
-
-	InitMaterializedSRF(fcinfo, 0);
-	ring = cvg_ring(cvg_db());
-	for (int i = 0; i < ring->nnodes; i++)
-	{
-		const CvgRingNode *node = &ring->nodes[i];
-		Datum		values[5] = {slice_text(node->name), slice_text(node->datacenter), slice_text(node->rack),
-		Float8GetDatum(cvg_ring_share(ring, i)), Int32GetDatum(CVG_RING_POINTS)};
-		bool		nulls[5] = {false, node->datacenter.len == 0, node->rack.len == 0, false, false};
-
-		cvg_put_row(fcinfo, values, nulls);
-	}
-	return (Datum) 0;
 }

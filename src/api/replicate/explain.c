@@ -33,7 +33,6 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/timestamp.h"
-#include "utils/tuplestore.h"
 #include "utils/typcache.h"
 #include "varlena.h"
 
@@ -184,21 +183,19 @@ sibling_row(FoundRow *row, CvgDot dot, TupleDesc rowdesc)
 }
 
 static void
-put_sibling(ReturnSetInfo *rsinfo, FoundRow *row, CvgDot dot, TupleDesc rowdesc)
+put_sibling(FunctionCallInfo fcinfo, FoundRow *row, CvgDot dot, TupleDesc rowdesc)
 {
 	Datum		values[3];
 	bool		nulls[3] = {false, false, false};
 
 	values[0] = sibling_row(row, dot, rowdesc);
-	values[1] = PointerGetDatum(cstring_to_text_with_len((const char *) dot.replica.data,
-														 (int) dot.replica.len));
+	values[1] = cvg_varlena_copy(dot.replica);
 	values[2] = TimestampTzGetDatum(dot.stamp);
-	tuplestore_putvalues(rsinfo->setResult, rsinfo->setDesc, values, nulls);
+	cvg_put_row(fcinfo, values, nulls);
 }
 
 CVG_FUNCTION(siblings)
 {
-	ReturnSetInfo *rsinfo = (ReturnSetInfo *) fcinfo->resultinfo;
 	Oid			type = get_fn_expr_argtype(fcinfo->flinfo, 0);
 	Oid			relid = cvg_table_of_row(type, "Call it as converge.siblings(NULL::my_table, '{\"id\": 1}').");
 	TupleDesc	rowdesc;
@@ -216,9 +213,9 @@ CVG_FUNCTION(siblings)
 	rowdesc = lookup_rowtype_tupdesc(type, -1);
 	dots = kept_dots(&row, &n);
 	for (int i = 0; i < n; i++)
-		put_sibling(rsinfo, &row, dots[i], rowdesc);
+		put_sibling(fcinfo, &row, dots[i], rowdesc);
 	if (n == 0 && row.state.len > 0)
-		put_sibling(rsinfo, &row, cvg_rowstate_last_dot(row.state), rowdesc);
+		put_sibling(fcinfo, &row, cvg_rowstate_last_dot(row.state), rowdesc);
 	ReleaseTupleDesc(rowdesc);
 	cvg_codec_leave(nestlevel);
 	return (Datum) 0;

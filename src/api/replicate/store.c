@@ -18,6 +18,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "api/columns.h"
 #include "api/replicate/store.h"
 #include "api/run.h"
 #include "api/table_check.h"
@@ -27,7 +28,9 @@
 #include "catalog/table_history.h"
 #include "catalog/versions.h"
 #include "common/pg_prng.h"
+#include "errors.h"
 #include "executor/spi.h"
+#include "funcapi.h"
 #include "guc.h"
 #include "levels.h"
 #include "log/attach.h"
@@ -45,6 +48,7 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
+#include "varlena.h"
 
 /*
  * The statements of one store.  They are made anew when it has got another name, and the old
@@ -108,9 +112,7 @@ check_store(Oid relid)
 	Oid			type = value > 0 ? get_atttype(relid, value) : InvalidOid;
 
 	if (get_rel_name(relid) == NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_TABLE),
-				 errmsg("relation with OID %u does not exist", relid)));
+		cvg_report_no_relation(relid);
 	if (key <= 0 || get_atttype(relid, key) != TEXTOID || !OidIsValid(type) ||
 		!cvg_slice_eq(cvg_type_name(type), cvg_slice_cstring("converge.mvreg")))
 		ereport(ERROR,
@@ -363,17 +365,57 @@ CVG_FUNCTION(store_get)
  * ----------------------------------------------------------------
  */
 
-CVG_FUNCTION(set_copies)
+static int
+get_copies(FunctionCallInfo fcinfo)
 {
-	Oid			relid = PG_GETARG_OID(0);
-	int			copies = PG_GETARG_INT32(1);
-
-	(void) check_store(relid);
-	cvg_check_owner(relid);
-	if (copies < 1)
+	if (PG_GETARG_INT32(1) < 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("\"copies\" must be at least 1")));
+	return PG_GETARG_INT32(1);
+}
+
+CVG_FUNCTION(owners)
+{
+	int			copies = get_copies(fcinfo);
+	const CvgRing *ring;
+	int			nodes[CVG_MAX_MEMBERS + 1];
+	int			n;
+
+	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
+	ring = cvg_ring(cvg_db());
+	n = cvg_ring_owners(ring, PG_GETARG_CVG_SLICE(0), copies, nodes);
+	for (int i = 0; i < n; i++)
+		cvg_put_single(fcinfo, cvg_varlena_copy(ring->nodes[nodes[i]].name));
+	return (Datum) 0;
+}
+
+CVG_FUNCTION(stat_get_ring)
+{
+	const CvgRing *ring;
+
+	InitMaterializedSRF(fcinfo, 0);
+	ring = cvg_ring(cvg_db());
+	for (int i = 0; i < ring->nnodes; i++)
+	{
+		const CvgRingNode *node = &ring->nodes[i];
+		Datum		values[5] = {cvg_varlena_copy(node->name), cvg_varlena_copy(node->datacenter), cvg_varlena_copy(node->rack),
+		Float8GetDatum(cvg_ring_share(ring, i)), Int32GetDatum(CVG_RING_POINTS)};
+		bool		nulls[5] = {false, node->datacenter.len == 0, node->rack.len == 0, false, false};
+
+		cvg_put_row(fcinfo, values, nulls);
+	}
+	return (Datum) 0;
+}
+
+CVG_FUNCTION(set_copies)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	int			copies;
+
+	(void) check_store(relid);
+	cvg_check_owner(relid);
+	copies = get_copies(fcinfo);
 	cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "the number of copies cannot be set");
 	cvg_placement_set(placement_name(relid), copies);
 	PG_RETURN_VOID();
@@ -389,8 +431,8 @@ follow_store(Oid relid)
 
 	for (int i = 0; i < n; i++)
 	{
-		char	   *schema = pnstrdup((const char *) past[i].schema.data, past[i].schema.len);
-		char	   *table = pnstrdup((const char *) past[i].table.data, past[i].table.len);
+		char	   *schema = cvg_slice_string(past[i].schema);
+		char	   *table = cvg_slice_string(past[i].table);
 		Oid			namespace = get_namespace_oid(schema, true);
 
 		if (!OidIsValid(namespace) || !OidIsValid(get_relname_relid(table, namespace)))

@@ -118,7 +118,7 @@ static void
 put_slice(StringInfo out, const char *before, CvgSlice text, const char *after)
 {
 	appendStringInfoString(out, before);
-	put_text(out, pnstrdup((const char *) text.data, text.len));
+	put_text(out, cvg_slice_string(text));
 	appendStringInfoString(out, after);
 }
 

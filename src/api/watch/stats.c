@@ -24,24 +24,13 @@
 #define STAT_PEERS_COLUMNS		18
 #define STAT_LINKS_COLUMNS		6
 
-static const char *
-peer_state_name(CvgPeerState state)
-{
-	switch (state)
-	{
-		case CVG_PEER_OFF:
-			return "off";
-		case CVG_PEER_CONNECTING:
-			return "connecting";
-		case CVG_PEER_STREAMING:
-			return "streaming";
-		case CVG_PEER_PAUSED:
-			return "paused";
-		case CVG_PEER_FAILED:
-			return "failed";
-	}
-	return "unknown";
-}
+static const char *const state_names[] = {
+	[CVG_PEER_OFF] = "off",
+	[CVG_PEER_CONNECTING] = "connecting",
+	[CVG_PEER_STREAMING] = "streaming",
+	[CVG_PEER_PAUSED] = "paused",
+	[CVG_PEER_FAILED] = "failed",
+};
 
 /* What of a peer is known through its replica id. */
 typedef struct PeerLag
@@ -151,7 +140,7 @@ form_peer(const CvgPeerSlot *peer, const PeerLag *lag, Datum *values, bool *null
 {
 	memset(nulls, 0, STAT_PEERS_COLUMNS * sizeof(bool));
 	values[0] = CStringGetTextDatum(peer->name);
-	values[1] = CStringGetTextDatum(peer_state_name(shown_state(peer)));
+	values[1] = CStringGetTextDatum(state_names[shown_state(peer)]);
 	set_text(values, nulls, 2, peer->replica_id);
 	values[3] = Int32GetDatum(peer->pid);
 	nulls[3] = peer->pid == 0;

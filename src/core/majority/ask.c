@@ -8,6 +8,7 @@
 #include "core/majority/ask.h"
 
 #include "core/base/vclock.h"
+#include "port/pg_bitutils.h"
 
 #define PHASE_US	INT64CONST(2000000)	/* who has not answered by then is passed over */
 #define PAUSE_US	INT64CONST(5000)	/* of those who are in one another's way, at first */
@@ -15,26 +16,6 @@
 #define LOOK_EVERY	4			/* failures: the voters that we know may have gone long ago */
 
 static void start(CvgAsk *ask, int64 now);
-
-static int
-count(uint64 bits)
-{
-	int			n = 0;
-
-	for (; bits != 0; bits &= bits - 1)
-		n++;
-	return n;
-}
-
-static CvgSlice
-copy(CvgSlice s)
-{
-	uint8	   *data = palloc(Max(s.len, 1));
-
-	if (s.len > 0)
-		memcpy(data, s.data, s.len);
-	return cvg_slice(data, s.len);
-}
 
 static void
 begin_phase(CvgAsk *ask, CvgAskPhase phase, const CvgElectorate *targets, int64 now)
@@ -82,11 +63,7 @@ find_listed(CvgAsk *ask, const char *name)
 		item++;
 	if (item < ask->listed + ask->nlisted)
 		return item;
-	/* room for a power of two */
-	if (ask->nlisted == 0)
-		ask->listed = palloc(sizeof(CvgListed));
-	else if ((ask->nlisted & (ask->nlisted - 1)) == 0)
-		ask->listed = repalloc(ask->listed, 2 * sizeof(CvgListed) * ask->nlisted);
+	ask->listed = cvg_grow(ask->listed, ask->nlisted, sizeof(CvgListed));
 	item = &ask->listed[ask->nlisted++];
 	memset(item, 0, sizeof(*item));
 	strlcpy(item->name, name, sizeof(item->name));
@@ -137,7 +114,7 @@ merge_listed(CvgAsk *ask, const CvgListed *from)
 	if (cmp > 0)
 	{
 		item->agreed = from->agreed;
-		item->agreed.value = copy(from->agreed.value);
+		item->agreed.value = cvg_slice_copy(from->agreed.value);
 	}
 	else if (cmp == 0)
 		item->agreed.age = Max(item->agreed.age, from->agreed.age);
@@ -182,7 +159,7 @@ merge_latest(CvgLatest *latest, const CvgAgreed *agreed)
 	if (cmp > 0)
 	{
 		latest->agreed = *agreed;
-		latest->agreed.value = copy(agreed->value);
+		latest->agreed.value = cvg_slice_copy(agreed->value);
 		latest->n = 1;
 	}
 	else if (cmp == 0)
@@ -396,15 +373,10 @@ want_same_nodes(CvgAsk *ask)
 	ask->wanted = ask->electorate;
 	for (int i = 0; i < ask->wanted.n; i++)
 	{
-		CvgElector *elector = &ask->wanted.electors[i];
+		const CvgElector *member = cvg_electorate_find(&ask->members, ask->wanted.electors[i].node_name);
 
-		for (int j = 0; j < ask->members.n; j++)
-		{
-			const CvgElector *member = &ask->members.electors[j];
-
-			if (strcmp(member->node_name, elector->node_name) == 0 && member->replica_id[0] != '\0')
-				*elector = *member;
-		}
+		if (member != NULL && member->replica_id[0] != '\0')
+			ask->wanted.electors[i] = *member;
 	}
 }
 
@@ -474,14 +446,14 @@ weigh(CvgAsk *ask, int64 now)
 		if (ask->answered != 0)
 			finish(ask, CVG_ASK_HEARD);
 	}
-	else if (count(ask->yes) >= quorum(ask))
+	else if (pg_popcount64(ask->yes) >= quorum(ask))
 		next_phase(ask, now);
 	else if (ask->held.n >= quorum(ask))
 	{
 		(void) cvg_lease_decode(ask->held.agreed.value, &ask->lease);
 		finish(ask, CVG_ASK_HELD);
 	}
-	else if (count(ask->answered) < ask->targets.n)
+	else if (pg_popcount64(ask->answered) < ask->targets.n)
 		return;
 	else if (ask->phase != CVG_ASK_LOOK)
 	{

@@ -30,8 +30,8 @@ cvg_lease_decode(CvgSlice bytes, CvgLease *lease)
 	cvg_reader_init(&r, bytes);
 	lease->number = (int64) cvg_get_varint_max(&r, PG_INT64_MAX);
 	lease->length = (int64) cvg_get_varint_max(&r, PG_INT64_MAX / 2);
-	cvg_get_name(&r, lease->holder.node_name);
-	cvg_get_name(&r, lease->holder.replica_id);
+	cvg_get_name(&r, lease->holder.node_name, sizeof(lease->holder.node_name));
+	cvg_get_name(&r, lease->holder.replica_id, sizeof(lease->holder.replica_id));
 	return cvg_reader_finish(&r, NULL);
 }
 

@@ -36,16 +36,6 @@ get_ballot(CvgReader *r)
 }
 
 static void
-get_vote_name(CvgReader *r, char *name)
-{
-	CvgSlice	s = cvg_get_slice(r, CVG_MAX_VOTE_NAME);
-
-	if (s.len > 0)
-		memcpy(name, s.data, s.len);
-	name[s.len] = '\0';
-}
-
-static void
 put_agreed(CvgBuf *out, const char *name, const CvgAgreed *agreed)
 {
 	cvg_put_slice(out, cvg_slice_cstring(name));
@@ -57,7 +47,7 @@ put_agreed(CvgBuf *out, const char *name, const CvgAgreed *agreed)
 static void
 get_agreed(CvgReader *r, char *name, CvgAgreed *agreed)
 {
-	get_vote_name(r, name);
+	cvg_get_name(r, name, CVG_MAX_VOTE_NAME + 1);
 	agreed->ballot = get_ballot(r);
 	agreed->age = (int64) cvg_get_u64(r);
 	agreed->value = cvg_get_slice(r, MAX_VALUE);
@@ -104,8 +94,8 @@ cvg_vote_request_decode(CvgSlice bytes, CvgVoteRequest *req)
 	if (req->kind < CVG_VOTE_PREPARE || req->kind > CVG_VOTE_GUARD)
 		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	req->set = (int64) cvg_get_varint_max(&r, PG_INT64_MAX / 2);
-	cvg_get_name(&r, req->voter);
-	cvg_get_name(&r, req->asker);
+	cvg_get_name(&r, req->voter, sizeof(req->voter));
+	cvg_get_name(&r, req->asker, sizeof(req->asker));
 	req->polite = cvg_get_u8(&r) != 0;
 	get_agreed(&r, req->name, &wish);
 	req->ballot = wish.ballot;
@@ -323,17 +313,15 @@ static void
 note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgBid **bids, int *n)
 {
 	CvgReader	r;
-	int			room = 16;
 
-	*bids = palloc(sizeof(CvgBid) * room);
+	*bids = NULL;
 	*n = 0;
 	cvg_reader_init(&r, list);
 	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
 	{
 		CvgBid	   *bid;
 
-		if (*n == room)
-			*bids = repalloc(*bids, sizeof(CvgBid) * (room *= 2));
+		*bids = cvg_grow(*bids, *n, sizeof(CvgBid));
 		bid = &(*bids)[*n];
 		cvg_get_bid(&r, bid);
 		if (bid->replica_id[0] == '\0')

@@ -28,10 +28,21 @@ cvg_electorate_same(const CvgElectorate *a, const CvgElectorate *b)
 	return a->n == b->n;
 }
 
-void
-cvg_get_name(CvgReader *r, char *name)
+const CvgElector *
+cvg_electorate_find(const CvgElectorate *e, const char *node_name)
 {
-	CvgSlice	s = cvg_get_slice(r, CVG_MAX_REPLICA_ID);
+	for (int i = 0; i < e->n; i++)
+	{
+		if (strcmp(e->electors[i].node_name, node_name) == 0)
+			return &e->electors[i];
+	}
+	return NULL;
+}
+
+void
+cvg_get_name(CvgReader *r, char *name, size_t size)
+{
+	CvgSlice	s = cvg_get_slice(r, size - 1);
 
 	if (s.len > 0)
 		memcpy(name, s.data, s.len);
@@ -60,8 +71,8 @@ cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e)
 	e->n = (int) cvg_get_varint_max(&r, CVG_MAX_ELECTORS);
 	for (int i = 0; i < e->n; i++)
 	{
-		cvg_get_name(&r, e->electors[i].node_name);
-		cvg_get_name(&r, e->electors[i].replica_id);
+		cvg_get_name(&r, e->electors[i].node_name, sizeof(e->electors[i].node_name));
+		cvg_get_name(&r, e->electors[i].replica_id, sizeof(e->electors[i].replica_id));
 	}
 	return cvg_reader_finish(&r, NULL);
 }

@@ -37,10 +37,13 @@ extern int	cvg_electorate_quorum(const CvgElectorate *e);
 /* Does it have the same voters in the same lives, whatever its number and their order? */
 extern bool cvg_electorate_same(const CvgElectorate *a, const CvgElectorate *b);
 
+/* The elector with this node name, or NULL. */
+extern const CvgElector *cvg_electorate_find(const CvgElectorate *e, const char *node_name);
+
 extern void cvg_electorate_encode(const CvgElectorate *e, CvgBuf *out);
 extern CvgStatus cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e);
 
 /* A name or replica id with its NUL, which may be empty. */
-extern void cvg_get_name(CvgReader *r, char *name);
+extern void cvg_get_name(CvgReader *r, char *name, size_t size);
 
 #endif							/* CVG_CORE_MAJORITY_VOTERS_H */
