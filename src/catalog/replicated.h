@@ -40,7 +40,6 @@ extern Oid	cvg_registration_by_key(Oid index);
 
 /* OIDs of all replicated tables; and in the text of a statement, as column relid. */
 extern List *cvg_registered_tables(void);
-#define CVG_REPLICATED_TABLES	"(SELECT relid FROM converge.replicated)"
 
 /* All of them by name, in order of their OIDs, with SPI connected and as long as that. */
 typedef struct CvgNamedRegistration
