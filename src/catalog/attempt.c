@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * attempt.c
- *	  Going on after something has failed.
+ *	  Catching an error and carrying on.
  *
  *-------------------------------------------------------------------------
  */
@@ -66,7 +66,7 @@ void
 cvg_worker_recover(void)
 {
 	HOLD_INTERRUPTS();
-	disable_all_timeouts(false);	/* first, or another might come */
+	disable_all_timeouts(false);	/* first, or another could fire */
 	QueryCancelPending = false;
 	FlushErrorState();
 	AbortOutOfAnyTransaction();

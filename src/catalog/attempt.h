@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * attempt.h
- *	  Something that may fail, and leave the transaction as it was.
+ *	  Catching an error and carrying on.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,22 +11,21 @@
 #include "compat.h"
 
 /*
- * Call fn(arg) in a subtransaction and the current memory context.  NULL, or the
- * error that it ended with, palloc'ed; then nothing of it is left.
+ * Call fn(arg) in a subtransaction, in the current memory context.  Returns NULL on success; otherwise
+ * rolls back and returns the error, palloc'ed.
  */
 typedef void (*CvgAttemptFn) (void *arg);
 extern ErrorData *cvg_attempt(CvgAttemptFn fn, void *arg);
 
-/* Raise the error again if it says that somebody wants the statement to end, whatever was attempted. */
+/* Rethrow the error if it is a cancel or shutdown request, which must not be swallowed. */
 extern void cvg_attempt_obey(ErrorData *error);
 
-/* The same as cvg_attempt() to see whether it would fail: nothing of it is left in any case. */
+/* Like cvg_attempt(), but always rolls back: it only finds out whether fn would fail. */
 extern ErrorData *cvg_attempt_undone(CvgAttemptFn fn, void *arg);
 
 /*
- * A process of ours goes on after an error that was caught: ends the transaction.
- * A timeout or a cancel that was on its way is for what failed, and not for what
- * comes next.
+ * Recover from an error caught in a worker: abort the transaction, and discard pending timeouts and
+ * cancels, which were meant for the work that failed.
  */
 extern void cvg_worker_recover(void);
 

@@ -1,12 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * codec_settings.c
- *	  Settings that the bytes of a value depend on.
+ *	  Settings that affect how values are encoded.
  *
- * Text forms depend on settings; cvg_codec_enter() pins every one that the
- * input or output of a built-in type looks at, TimeZone included, so that
- * equal rows have equal bytes.  Queries of our own run with them too: under a
- * search_path that nobody else has chosen.
+ * cvg_codec_enter() pins every setting that the input or output function of a built-in type reads,
+ * including TimeZone, so that equal rows have equal bytes.  Our own queries use these settings too, which
+ * gives them a safe search_path.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,7 +21,7 @@
 #include "utils/guc.h"
 #include "utils/xml.h"
 
-/* Of utils/pg_locale.h, which wants ICU's headers where the server has ICU. */
+/* Declared in utils/pg_locale.h, which would require ICU's headers. */
 extern PGDLLIMPORT char *locale_monetary;
 
 #define SEARCH_PATH	"pg_catalog, pg_temp"

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * codec_settings.h
- *	  Settings that the bytes of a value depend on.
+ *	  Settings that affect how values are encoded.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,13 +11,13 @@
 #include "compat.h"
 
 /*
- * Around any number of calls that may put or get text values: sets the
- * output GUCs, and restores them.  Cheap when they are right already.
+ * Pin these settings, and restore them, around code that converts values to or from text.  This is cheap
+ * if they already have the right values.
  */
 extern int	cvg_codec_enter(void);
 extern void cvg_codec_leave(int nestlevel);
 
-/* Set one until leave, unless it is right already; makes the nest level when it is the first. */
+/* Pin another setting unless it is already right.  Opens the nest level if it is still 0. */
 extern void cvg_pin_setting(int *nestlevel, bool already, const char *name, const char *value);
 
 #endif							/* CVG_CATALOG_CODEC_SETTINGS_H */

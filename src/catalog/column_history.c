@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * column_history.c
- *	  converge.column_history: names and types that columns of replicated tables have had.
+ *	  The past of replicated columns: converge.column_history has their former names and types, and
+ *	  converge.former_columns the nodes that may still use a dropped column whose name was reused.
  *
  *-------------------------------------------------------------------------
  */

@@ -15,20 +15,20 @@
 #define cvg_history_first	cvg_past_first
 #define cvg_history_last	cvg_past_last
 
-/* Can it be recorded?  Not before ALTER EXTENSION UPDATE. */
+/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_history_has_columns(void);
 
-/* All that is recorded of a table's columns, in the current context. */
+/* The history of a table's columns, in the current context. */
 extern CvgPastColumn *cvg_history_columns(Oid rootid, int *n);
 
-/* Do columns get numbers here?  Once all members can read them: core/gossip/columns.h. */
+/* Are columns numbered here?  Only once all members can read the numbers (core/gossip/columns.h). */
 extern bool cvg_history_counts(void);
 
-/* Which column of its name this one is; take it from a node that has had the table for longer. */
+/* A column's number among those that had its name; the setter adopts it from a node that has had the table longer. */
 extern int	cvg_history_number(Oid rootid, const char *column);
 extern void cvg_history_set_number(Oid rootid, const char *column, int number);
 
-/* Delete what is recorded; record one. */
+/* Delete a table's history; add one record. */
 extern void cvg_history_forget_columns(Oid rootid);
 extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
 

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * column_strategies.c
- *	  converge.column_strategies: what set_strategy() was told, by which node and when.
+ *	  converge.column_strategies: each column's strategy, and which node set it when.
  *
  *-------------------------------------------------------------------------
  */

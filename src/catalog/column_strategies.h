@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * column_strategies.h
- *	  converge.column_strategies: what set_strategy() was told, by which node and when.
+ *	  converge.column_strategies: each column's strategy, and which node set it when.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,13 +21,13 @@ typedef struct CvgStrategyRow
 	CvgStamp	set_at;
 } CvgStrategyRow;
 
-/* All of one table, palloc'ed; returns how many. */
+/* The strategies of a table, palloc'ed; returns their number. */
 extern int	cvg_column_strategies(Oid relid, CvgStrategyRow **rows);
 
-/* Forget that of one column, or all of a table (NULL). */
+/* Delete the strategy of one column, or of all if column is NULL. */
 extern void cvg_strategies_delete(Oid relid, const char *column);
 
-/* The caller has deleted what there was. */
+/* The caller has deleted any previous strategy. */
 extern void cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row);
 
 #endif							/* CVG_CATALOG_COLUMN_STRATEGIES_H */

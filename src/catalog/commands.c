@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * commands.c
- *	  Commands that travel: converge.commands, and what came of them here:
- *	  converge.seen_commands and converge.command_results.
+ *	  Replicated DDL: converge.commands, and its local results in seen_commands and command_results.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,7 +19,7 @@ cvg_command_write(const CvgCommand *command)
 						   command->settings[2], command->settings[3], command->settings[4], command->settings[5]);
 }
 
-/* condition: with one argument. */
+/* The condition refers to arg as $1. */
 static List *
 find_commands(const char *condition, const char *arg)
 {
@@ -65,7 +64,7 @@ cvg_commands_like(const char *prefix)
 	return find_commands("command OPERATOR(pg_catalog.^@) $1", prefix);
 }
 
-/* Ids end with ":" and a stamp; notes about tables are no commands. */
+/* Ids end with ":" and a stamp.  Notes about tables start with "-- " and are skipped. */
 List *
 cvg_commands_after(CvgStamp stamp)
 {

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * commands.h
- *	  Commands that travel: converge.commands, and what came of them here:
- *	  converge.seen_commands and converge.command_results.
+ *	  Replicated DDL: converge.commands, and its local results in seen_commands and command_results.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,7 +14,7 @@
 
 #include "nodes/pg_list.h"
 
-/* As the origin issued it.  Strings live in the context it was read into. */
+/* A command as its origin issued it.  Strings live in the context it was read into. */
 #define CVG_COMMAND_SETTINGS	6
 typedef struct CvgCommand
 {
@@ -31,19 +30,19 @@ extern void cvg_command_write(const CvgCommand *command);
 /* Read a command from the table; false if it is not there. */
 extern bool cvg_command_find(const char *id, CvgCommand *command);
 
-/* The same; false also if it was run here before, or before this was a copy. */
+/* Like cvg_command_find(), but false if it has already run here, or on the node that this is a copy of. */
 extern bool cvg_command_is_new(const char *id, CvgCommand *command);
 
-/* All (CvgCommand *) whose text begins so. */
+/* The commands (CvgCommand *) whose text starts with prefix. */
 extern List *cvg_commands_like(const char *prefix);
 
-/* Those with a later stamp in their ids that were run here, in no order. */
+/* The commands that ran here and are later than stamp, in no particular order. */
 extern List *cvg_commands_after(CvgStamp stamp);
 
-/* Record what came of it; error NULL: it was run. */
+/* Record the result; error is NULL on success. */
 extern void cvg_command_note(const char *id, const char *error);
 
-/* As the superuser, with SPI connected: all that are there have been run. */
+/* Mark all commands as run.  Call as the superuser, with SPI connected. */
 extern void cvg_commands_note_all(void);
 
 #endif							/* CVG_CATALOG_COMMANDS_H */

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * comparisons.c
- *	  converge.comparisons, when each table was compared with that of a peer, and
- *	  converge.found_differences, what was found.
+ *	  Automatic comparisons with peers (converge.comparisons) and their findings (found_differences).
  *
  *-------------------------------------------------------------------------
  */
@@ -13,7 +12,7 @@
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 
-/* After a failure the table is due again after this part of the interval. */
+/* After a failure, the table is due again after this fraction of the interval. */
 #define RETRY_PART		24
 
 #define DUE	"c.compared_at + pg_catalog.make_interval(secs => $1) <= pg_catalog.now() AND " \

@@ -1,11 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * comparisons.h
- *	  converge.comparisons, when each table was compared with that of a peer, and
- *	  converge.found_differences, what was found (keep/comparer.c).
+ *	  Automatic comparisons with peers (converge.comparisons) and their findings (found_differences).
  *
- * Rows are compared by converge.compare_rows().  All of this with SPI connected, as
- * the superuser.
+ * keep/comparer.c drives them, and converge.compare_rows() compares the rows.  Call these functions as the
+ * superuser, with SPI connected.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,40 +13,40 @@
 
 #include "compat.h"
 
-/* So many findings are kept of one comparison. */
+/* The most findings kept from one comparison. */
 #define CVG_MAX_FINDINGS	10000
 
-/* Keep the list of tables; is one of them due, after this interval? */
+/* Bring the list of tables up to date, and return whether any is due. */
 extern bool cvg_comparison_is_due(int interval_s);
 
-/* The one that has waited longest; false: none is due.  Strings live as long as SPI. */
+/* The table that has waited longest; false if none is due.  Strings live until SPI_finish(). */
 typedef struct CvgDueTable
 {
 	Oid			relid;
-	const char *table;			/* its name, for people */
-	const char *peer;			/* from whose it differed last, or NULL */
+	const char *table;			/* its name, for messages */
+	const char *peer;			/* the peer it last differed from, or NULL */
 } CvgDueTable;
 extern bool cvg_comparison_next(int interval_s, CvgDueTable *due);
 
-/* Compare a table, and keep what differs. */
+/* Compare a table and record the differences. */
 typedef struct CvgCompared
 {
 	int64		rows;			/* that differ */
-	int64		known;			/* of these, nobody has to decide what is done */
+	int64		known;			/* how many of them can be repaired automatically */
 } CvgCompared;
 extern CvgCompared cvg_comparison_make(Oid relid, const char *peer);
 
-/* It took so long; again: there is more to be found, so it is due at once. */
+/* Record the outcome.  With again, findings were left out, so the table stays due. */
 extern void cvg_comparison_done(Oid relid, const char *peer, int64 rows, int64 us, bool again);
 extern void cvg_comparison_failed(Oid relid, const char *peer, const char *message);
 
-/* Repair some of those rows; false: there was none. */
+/* Repair up to max recorded rows; false if there were none. */
 extern bool cvg_comparison_repair(Oid relid, const char *peer, int max);
 
-/* Compare one row, by the hexadecimal digits of its key. */
+/* Compare one row, whose key is given in hexadecimal. */
 extern void cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair);
 
-/* Of what was found only these still differ: the text of a bytea[], and how many there are. */
+/* Keep only the n findings whose keys, given as the text of a bytea[], still differ. */
 extern void cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n);
 
 #endif							/* CVG_CATALOG_COMPARISONS_H */

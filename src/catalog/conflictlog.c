@@ -3,10 +3,8 @@
  * conflictlog.c
  *	  converge.conflict_log: how conflicts were resolved.
  *
- * The record is part of the transaction that resolves the conflict: it is
- * there exactly once, whether the apply is retried or not.  Without SPI:
- * where two nodes write the same rows all the time, every other change is a
- * conflict.
+ * The record is written by the transaction that resolves the conflict, so it exists exactly once even if
+ * applying is retried.  We avoid SPI because, with hot rows, every other change can be a conflict.
  *
  *-------------------------------------------------------------------------
  */
@@ -118,7 +116,7 @@ cvg_conflict_log(const CvgConflict *conflict)
 	table_close(rel, NoLock);
 }
 
-/* A whole key is found by the index, a part of one by a look at all conflicts. */
+/* A whole key can use the index; a partial key needs a scan of all conflicts. */
 uint64
 cvg_conflicts_in_words(Oid relid, const char *key, int nkeys)
 {

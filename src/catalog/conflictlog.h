@@ -40,14 +40,14 @@ extern Datum cvg_state_clock(CvgSlice state, bool *isnull);
 extern void cvg_conflict_log(const CvgConflict *conflict);
 
 /*
- * With SPI connected, as the superuser: what met what in a row, and how it ended.  Returns how many; columns are
- * the time and the words.  key is a json object, nkeys how many columns the table's key has.
+ * Describe the conflicts of a row.  Returns the number of result rows (time, text).  key is a JSON object,
+ * and nkeys the number of key columns in the table.  Call as the superuser, with SPI connected.
  */
 extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, int nkeys);
 
 /*
- * As our own process, in cvg_sql_begin(): delete some records that are older, and some that are
- * more than limit; false if that was all of them.
+ * Delete up to max records that are older than oldest, and up to max beyond limit.  Returns true if more
+ * may be left.  Call inside cvg_sql_begin().
  */
 extern bool cvg_conflicts_trim(TimestampTz oldest, int limit, int max);
 

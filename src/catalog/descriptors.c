@@ -38,7 +38,7 @@ typedef struct DescriptorEntry
 } DescriptorEntry;
 
 static HTAB *descriptors = NULL;
-static Oid	descriptors_table = InvalidOid; /* that "stored" speaks of */
+static Oid	descriptors_table = InvalidOid; /* the table that "stored" refers to */
 static MemoryContext descriptors_context = NULL;
 static bool stored_in_xact = false;
 
@@ -69,12 +69,12 @@ static void
 descriptors_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
 							 SubTransactionId parentSubid, void *arg)
 {
-	/* which subtransaction stored them is not known: store again if needed */
+	/* we do not know which subtransaction stored them, so store them again when needed */
 	if (event == SUBXACT_EVENT_ABORT_SUB && stored_in_xact)
 		forget_stored(false);
 }
 
-/* The extension was dropped and created again: nothing is stored. */
+/* If the extension was dropped and recreated, nothing is stored any more. */
 static void
 follow_descriptors_table(void)
 {

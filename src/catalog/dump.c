@@ -1,19 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * dump.c
- *	  What a dump takes along of a table.
+ *	  Security labels that carry our metadata through pg_dump.
  *
- * Strategies.  Our tables know tables by OID, so their rows are of no use in
- * another database.  A security label of the column says the same: pg_dump takes it
- * along, also with a single table, and it follows the column when that is renamed.
- * replicate() reads it where a table comes without strategies.
+ * Our tables refer to users' tables by OID, which means nothing in another database.  So a column's
+ * strategy is also kept in a security label, which pg_dump includes even for a single table and which
+ * follows a rename.  replicate() reads it if the table has no strategies.
  *
- * History.  The change logs of the peers have entries that are older than the dump,
- * and their tables had columns and names that the dump does not have.  The label of
- * the table says what these were (history.c), and one of an enum which labels it had
- * (labels.c).
+ * Peers' logs may hold entries older than the dump, which use columns and names that the dump no longer
+ * has.  A table's label records those (past/history.c), and a type's label its former members (labels.c).
  *
- * Without the extension nobody can load such labels any more, so they go when it goes.
+ * The labels cannot be restored without the extension, so they are dropped with it.
  *
  *-------------------------------------------------------------------------
  */
@@ -86,7 +83,7 @@ is_label(const ObjectAddress *object, const char *label)
 		parse_label(pstrdup(label), &strategy, &set_by, &set_at);
 }
 
-/* Only dumps set them; those of replicated tables are made here. */
+/* Only restoring a dump may set them by SQL; we maintain those of replicated tables ourselves. */
 static void
 check_label(const ObjectAddress *object, const char *label)
 {
@@ -119,7 +116,7 @@ forget_labels(void)
 	table_close(rel, RowExclusiveLock);
 }
 
-/* DROP EXTENSION, and what else drops it. */
+/* Run a command that may drop the extension, and remove our labels if it did. */
 static void
 watch_drop(CvgUtility *u)
 {
@@ -134,8 +131,8 @@ watch_drop(CvgUtility *u)
 }
 
 /*
- * SECURITY LABEL without FOR is for whoever is the only provider.  A dump names us:
- * so we are none before that, and in the way of no other.
+ * SECURITY LABEL without FOR only works while there is a single provider.  To stay out of other providers'
+ * way, we register only when a command names us, as dumps do.
  */
 void
 cvg_dump_utility(CvgUtility *u)

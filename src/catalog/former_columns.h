@@ -16,12 +16,12 @@
 #include "nodes/pg_list.h"
 
 /*
- * The former column of a replica.  Since: a stamp of ours; whoever has applied what we wrote until
- * then has the new one.  Renewed: it has that already, and changes from before are on their way.
+ * A replica that may still write to the dropped column.  It has the new column once it has applied our
+ * writes up to the stamp "since".  "renewed" means that it does, but older changes are still in transit.
  */
 typedef struct CvgFormer
 {
-	AttrNumber	attnum;			/* of the new one, here */
+	AttrNumber	attnum;			/* local number of the new column */
 	CvgSlice	replica;
 	CvgStamp	since;
 	bool		renewed;
@@ -29,16 +29,16 @@ typedef struct CvgFormer
 
 extern void cvg_former_add(Oid rootid, const CvgFormer *former);
 
-/* It has this one; a replica of no length: the column, or with attnum 0 the table, is gone. */
+/* Delete a replica's record.  An empty replica means all replicas, and attnum 0 all columns. */
 extern void cvg_former_end(Oid rootid, AttrNumber attnum, CvgSlice replica);
 
-/* The replica has the new column by now. */
+/* Record that the replica now has the new column. */
 extern void cvg_former_renew(Oid rootid, AttrNumber attnum, CvgSlice replica);
 
-/* Is there any column of the table that somebody may have the former one of? */
+/* Does the table have any such record? */
 extern bool cvg_former_any(Oid rootid);
 
-/* All of a table, as CvgFormer *. */
+/* The records of a table, as a list of CvgFormer *. */
 extern List *cvg_formers(Oid rootid);
 
 #endif							/* CVG_CATALOG_FORMER_COLUMNS_H */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * guards.c
- *	  converge.guards: the indexes of which a majority guards the values.
+ *	  converge.guards: the unique indexes that a majority guards.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,7 +26,7 @@ cvg_guards_exist(void)
 	return cvg_rows_any(CVG_T_GUARDS, InvalidOid);
 }
 
-/* There are a few at most, so this is faster than the index. */
+/* There are few rows, so a scan is faster than the index. */
 List *
 cvg_guard_rows(const char *table)
 {

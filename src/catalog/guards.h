@@ -1,9 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * guards.h
- *	  converge.guards: the indexes of which a majority guards the values.
+ *	  converge.guards: the unique indexes that a majority guards.
  *
- * A replicated table like any other.  Tables have the names of table/typename.h there.
+ * This is an ordinary replicated table.  It names tables as table/typename.h does.
  *
  *-------------------------------------------------------------------------
  */
@@ -18,26 +18,26 @@ typedef struct CvgGuardRow
 {
 	char	   *table;
 	char	   *index;
-	char	   *definition;		/* as table/guarded.h has it */
+	char	   *definition;		/* in the form of table/guarded.h */
 } CvgGuardRow;
 
 /* Is any index guarded? */
 extern bool cvg_guards_exist(void);
 
-/* Those of a table, or all, palloc'ed. */
+/* The guards of a table, or all if it is NULL; palloc'ed. */
 extern List *cvg_guard_rows(const char *table);
 
 /*
- * The guard of an index, by its name with or without the schema: *relid is its table, or InvalidOid if that is gone.
- * false: there is none.
+ * Find the guard of an index by its optionally qualified name; false if there is none.  *relid is set to
+ * its table, or InvalidOid if that was dropped.
  */
 extern bool cvg_guard_find(const char *index, CvgGuardRow *row, Oid *relid);
 
-/* The other nodes get it, too.  The first as the superuser, with SPI connected. */
+/* Both changes are replicated.  Call cvg_guard_add() as the superuser, with SPI connected. */
 extern void cvg_guard_add(const char *table, const char *index, const char *definition);
 extern void cvg_guard_remove(const CvgGuardRow *row);
 
-/* The table, whose invalidation says that there are others now; InvalidOid before ALTER EXTENSION UPDATE. */
+/* The table's OID, invalidated when guards change; InvalidOid before ALTER EXTENSION UPDATE. */
 extern Oid	cvg_guards_oid(void);
 
 #endif							/* CVG_CATALOG_GUARDS_H */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * json_object.c
- *	  A jsonb object of values of any types.
+ *	  Building a jsonb object from values of any type.
  *
  *-------------------------------------------------------------------------
  */

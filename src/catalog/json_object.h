@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * json_object.h
- *	  A jsonb object of values of any types, as jsonb_build_object() makes it.
+ *	  Building a jsonb object from values of any type, like jsonb_build_object().
  *
  *-------------------------------------------------------------------------
  */
@@ -13,7 +13,7 @@
 #include "catalog/pg_attribute.h"
 #include "nodes/pg_list.h"
 
-/* The list with one more member: a column's value, or a text (NULL: null). */
+/* Append a member: a column's value, or a string (NULL for null). */
 extern List *cvg_json_add(List *members, Form_pg_attribute att, Datum value, bool isnull);
 extern List *cvg_json_add_text(List *members, const char *name, const char *value);
 

@@ -3,14 +3,11 @@
  * keyindex.c
  *	  The index that identifies the rows of a replicated table.
  *
- * It is recorded by OID, so that renaming it changes nothing.  REINDEX
- * CONCURRENTLY makes another index with another OID, swaps the two, and drops
- * the old one, without any event that an extension hears of before 17.  So its
- * columns are recorded too, as attribute numbers, and whoever reads the record
- * takes the valid index on these columns when the recorded one is not valid
- * any more.  The swap sends a relcache invalidation, and so everybody looks
- * again before the old index ceases to be maintained.  The manager brings the
- * record up to date later (janitor.c).
+ * It is recorded by OID, so renaming it is harmless.  But REINDEX CONCURRENTLY swaps in an index with a
+ * new OID, and before 17 no event tells an extension.  So we also record the key's attribute numbers, and
+ * if the recorded index is no longer valid, readers use the valid index on those columns.  The swap sends
+ * a relcache invalidation, so everyone looks again before the old index stops being maintained.  The
+ * manager updates the record later (janitor.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -57,7 +54,7 @@ is_valid_index(Oid indexid)
 	return valid;
 }
 
-/* No key of the user's looks like this. */
+/* A user's key is unique and on plain columns, so it cannot look like this. */
 static bool
 looks_like_birth(Relation index)
 {
@@ -135,7 +132,7 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 	return result;
 }
 
-/* Not RelationGetPrimaryKeyIndex(), which passes over a deferrable one. */
+/* RelationGetPrimaryKeyIndex() would skip a deferrable key. */
 Oid
 cvg_primary_key(Relation rel)
 {

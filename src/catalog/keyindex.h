@@ -23,9 +23,8 @@ extern ArrayType *cvg_key_columns(Oid index);
 extern bool cvg_is_birth_index(Oid indexid);
 
 /*
- * The index on these columns that is good now: the recorded one, or what
- * REINDEX CONCURRENTLY has put in its place.  The recorded one again if there
- * is none.  Locks the table for reading.
+ * The currently valid index on these columns: the recorded one, or its replacement after REINDEX
+ * CONCURRENTLY.  Returns the recorded one if there is none.  May lock the table for reading.
  */
 extern Oid	cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns);
 

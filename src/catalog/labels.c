@@ -1,12 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * labels.c
- *	  Names that the members of a type have had: labels of an enum, attributes of a composite type.
+ *	  Former names of a type's members: enum labels, and attributes of composite types.
  *
- * The catalog forgets them.  They are kept in a security label of the type, which goes into dumps
- * (dump.c): each name that a member gave up and what that member is called now, in the order in
- * which that happened.  So the members that had a name can be counted, as columns are
- * (core/gossip/columns.h): those that gave it up, and then the one that has it.
+ * The catalogs forget them, so we keep them in a security label on the type, which dumps include (dump.c).
+ * It lists, in order, each name that a member gave up and that member's current name.  This lets us number
+ * the members that had a name, as we do columns (core/gossip/columns.h): first those that gave it up, then
+ * the one that has it.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,7 +26,7 @@
 typedef struct Former
 {
 	char	   *name;
-	char	   *present;		/* of the member that had it; empty: it was dropped */
+	char	   *present;		/* that member's current name; empty if dropped */
 } Former;
 
 static List *

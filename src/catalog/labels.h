@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * labels.h
- *	  Names that the members of a type have had: labels of an enum, attributes of a composite type.
+ *	  Former names of a type's members: enum labels, and attributes of composite types.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,22 +12,19 @@
 
 #include "nodes/parsenodes.h"
 
-/* Record it, if the statement has renamed a member of a type, or dropped one. */
+/* If the statement renamed or dropped a member of a type, record that. */
 extern void cvg_labels_note(Node *stmt);
 
-/*
- * The n-th member that had the name, as it is called now: empty if it was dropped, NULL if there
- * never were so many.
- */
+/* The current name of the n-th member that had this name: empty if it was dropped, NULL if there were fewer. */
 extern const char *cvg_member_named(Oid type, const char *name, int n);
 
-/* Which member of its name one is that the type has now. */
+/* The number of a current member among those that had its name. */
 extern int	cvg_member_number(Oid type, const char *name);
 
-/* Names (char *) that members have had and others may have now, sorted. */
+/* The names (char *) that members gave up, sorted.  They may be in use again. */
 extern List *cvg_former_names(Oid type);
 
-/* The value of an enum that had this label last; InvalidOid if none had. */
+/* The enum value that last had this label, or InvalidOid. */
 extern Oid	cvg_former_label(Oid type, const char *label);
 
 #endif							/* CVG_CATALOG_LABELS_H */

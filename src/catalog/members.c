@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * members.c
- *	  What this node keeps of the others: converge.members, former_members, peer_state and peer_facts.
+ *	  What we store about other nodes: converge.members, former_members, peer_state and peer_facts.
  *
  *-------------------------------------------------------------------------
  */
@@ -100,9 +100,9 @@ cvg_peer_state_write(const char *peer, bool paused)
  * ----------------------------------------------------------------
  */
 
-/* Known as long as no table and no function has changed: there may be thousands. */
+/* Cached until a table or function changes, because there may be thousands of tables. */
 static char *definitions = NULL;
-static uint64 definitions_of = 0;	/* which of the changes */
+static uint64 definitions_of = 0;	/* value of "changes" when cached */
 static uint64 changes = 1;
 
 static void
@@ -117,7 +117,7 @@ forget_definitions(Datum arg, int cacheid, uint32 hash)
 	changes++;
 }
 
-/* Not before ALTER EXTENSION UPDATE. */
+/* Does peer_facts track definitions?  Not before ALTER EXTENSION UPDATE. */
 static bool
 knows_definitions(void)
 {

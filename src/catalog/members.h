@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * members.h
- *	  What this node keeps of the others: converge.members, former_members, peer_state and peer_facts.
+ *	  What we store about other nodes: converge.members, former_members, peer_state and peer_facts.
  *
- * Shared memory has most of it while the server runs (group/reports.h).  But for the functions that say
- * otherwise, SPI is connected, as our own process is in cvg_sql_begin(), and what is read lives as long as that.
+ * While the server runs, most of this is in shared memory (group/reports.h).  Unless noted otherwise, call
+ * these functions inside cvg_sql_begin(); results live until cvg_sql_end().
  *
  *-------------------------------------------------------------------------
  */
@@ -17,7 +17,7 @@
 #include "datatype/timestamp.h"
 #include "nodes/pg_list.h"
 
-/* A node that was heard of. */
+/* A node that we have heard of. */
 typedef struct CvgMemberRow
 {
 	const char *node_name;
@@ -28,10 +28,10 @@ typedef struct CvgMemberRow
 extern CvgMemberRow *cvg_member_rows(uint64 *n);
 extern void cvg_member_row_write(const CvgMemberRow *member);
 
-/* As whoever calls converge.forget_peer(); false: there is no such member. */
+/* Mark a member as removed; false if there is none.  Any session may call this. */
 extern bool cvg_member_row_forget(const char *node_name);
 
-/* A former self of a member that the log keeps something for (group/formers.c). */
+/* A member's former replica id, for which the log is still kept (group/formers.c). */
 typedef struct CvgFormerRow
 {
 	const char *replica_id;
@@ -42,17 +42,17 @@ typedef struct CvgFormerRow
 
 extern CvgFormerRow *cvg_former_rows(uint64 *n);
 
-/* These are all that there are. */
+/* Replace all rows. */
 extern void cvg_former_rows_write(const CvgFormerRow *rows, int n);
 
-/* Names (char *) of paused peers; and as whoever calls converge.peer_pause() or converge.peer_resume(). */
+/* The names (char *) of paused peers.  Any session may call the second function. */
 extern List *cvg_peer_state_paused(void);
 extern void cvg_peer_state_write(const char *peer, bool paused);
 
-/* What a peer last said of itself (group/facts.c): the text of a jsonb. */
+/* Store what a peer reported about itself (group/facts.c), given as jsonb text. */
 extern void cvg_peer_facts_write(const char *node_name, const char *about);
 
-/* What our replicated tables are, as the text of a jsonb that lives until the next call. */
+/* The definitions of our replicated tables, as jsonb text that lives until the next call. */
 extern const char *cvg_own_definitions(void);
 
 #endif							/* CVG_CATALOG_MEMBERS_H */

@@ -3,16 +3,13 @@
  * meta.c
  *	  Access to our own tables.
  *
- * Indexes.  An administrator may REINDEX our tables, CONCURRENTLY too, or add
- * indexes of his own.  So a row goes into every index that is ready, valid or
- * not, as the server does it, and whoever has written keeps the lock on the
- * table to the end of the transaction: that is what REINDEX CONCURRENTLY waits
- * for before it relies on us.  We read by a valid index on the columns that we
- * search for, whichever that is now.
+ * An administrator may REINDEX our tables, even CONCURRENTLY, or add indexes.  So, like the server, we
+ * insert into every index that is ready, valid or not, and writers keep their table lock until the
+ * transaction ends, because that is what REINDEX CONCURRENTLY waits for.  Searches use whichever valid
+ * index currently covers the search columns.
  *
- * Width.  An older library may meet tables of a newer release, which have more
- * columns.  Rows are read and written by the columns that this one knows; the
- * others get what ALTER TABLE ADD COLUMN gave to the rows that were there.
+ * An older library may find the tables of a newer release, with more columns.  It reads and writes the
+ * columns it knows; the others get the value that ADD COLUMN gave to existing rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -89,12 +86,12 @@ static const char *const table_names[] = {
 
 StaticAssertDecl(lengthof(table_names) == CVG_NUM_TABLES, "a name per table");
 
-/* No table of ours has more that are updated here. */
+/* The most columns that cvg_meta_update() is called with. */
 #define MAX_COLUMNS	16
 
 static Oid	table_oids[CVG_NUM_TABLES];
 static Oid	index_oids[CVG_NUM_TABLES];
-static uint64 invalidations = 0;	/* how often they were forgotten */
+static uint64 invalidations = 0;	/* how often the OIDs were forgotten */
 static Oid	row_state_oid = InvalidOid;
 static bool callbacks_registered = false;
 
@@ -161,7 +158,7 @@ cvg_table_exists(CvgTable table)
 Oid
 cvg_table_oid(CvgTable table)
 {
-	/* it may take a look into the catalogs, however seldom */
+	/* the lookup may need the catalogs */
 	Assert(IsTransactionState());
 	if (!cvg_table_exists(table))
 		ereport(ERROR,
@@ -171,7 +168,7 @@ cvg_table_oid(CvgTable table)
 	return table_oids[table];
 }
 
-/* On columns, as all that come with the extension are. */
+/* Is it a simple index on columns, like those that come with the extension? */
 static bool
 is_plain_index(Relation index)
 {
@@ -250,7 +247,7 @@ cvg_index_oid(CvgTable table)
 	if (OidIsValid(index_oids[table]))
 		return index_oids[table];
 	oid = find_index(table);
-	/* if it was replaced while we looked, look again next time */
+	/* if it was replaced during the lookup, do not cache it */
 	if (invalidations == before)
 		index_oids[table] = oid;
 	return oid;
@@ -335,7 +332,7 @@ insert_entry(Relation rel, Relation index, HeapTuple tuple, Datum *values, bool 
 				 false, info);
 }
 
-/* No executor state is needed for a plain one. */
+/* A plain index needs no executor state. */
 static void
 insert_plain_entry(Relation rel, Relation index, HeapTuple tuple)
 {
@@ -350,7 +347,7 @@ insert_plain_entry(Relation rel, Relation index, HeapTuple tuple)
 	insert_entry(rel, index, tuple, values, nulls, &info);
 }
 
-/* An index that somebody has added, of any kind. */
+/* Insert into an index of any kind that an administrator has added. */
 static void
 insert_other_entry(Relation rel, Relation index, HeapTuple tuple)
 {
@@ -372,7 +369,7 @@ insert_other_entry(Relation rel, Relation index, HeapTuple tuple)
 	FreeExecutorState(estate);
 }
 
-/* Entries of tuples just stored; see the file header. */
+/* Insert the index entries for tuples just stored; see the file header. */
 static void
 insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizing)
 {
@@ -427,7 +424,7 @@ void
 cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n)
 {
 	TupleTableSlot **slots = palloc(sizeof(TupleTableSlot *) * n);
-	TupleDesc	desc = CreateTupleDescCopy(RelationGetDescr(rel));	/* none to pin for each slot */
+	TupleDesc	desc = CreateTupleDescCopy(RelationGetDescr(rel));	/* a copy, so slots need not pin it */
 	bool		pushed = !HaveRegisteredOrActiveSnapshot();
 
 	if (pushed)

@@ -66,7 +66,7 @@ typedef enum CvgTable
 /* Is the extension installed in this database (as the transaction sees it)? */
 extern bool cvg_extension_exists(void);
 
-/* Does the table exist?  One of a later version does not before ALTER EXTENSION UPDATE. */
+/* Does the table exist?  Those of a later version are missing until ALTER EXTENSION UPDATE. */
 extern bool cvg_table_exists(CvgTable table);
 
 /*
@@ -76,7 +76,7 @@ extern bool cvg_table_exists(CvgTable table);
 extern Oid	cvg_table_oid(CvgTable table);
 extern Oid	cvg_index_oid(CvgTable table);
 
-/* The column of the table that is the first one of that index. */
+/* The table column that comes first in that index. */
 extern AttrNumber cvg_search_column(CvgTable table);
 
 /* Do we search this table by this index?  Is this table one of own_0 .. own_7? */
@@ -86,10 +86,7 @@ extern bool cvg_table_is_own_log(Oid relid);
 /* The type converge.row_state. */
 extern Oid	cvg_row_state_oid(void);
 
-/*
- * Rows of our tables, by the first ncolumns columns: those that this library
- * knows.  There may be more.
- */
+/* Form and deform rows using the first ncolumns columns, which this library knows.  The table may have more. */
 extern HeapTuple cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns);
 extern void cvg_meta_deform_tuple(Relation rel, HeapTuple tuple, Datum *values, bool *nulls,
 								  int ncolumns);
@@ -107,26 +104,26 @@ extern void cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n);	/* a
 extern void cvg_meta_index_tuple(Relation rel, HeapTuple tuple);
 extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple);
 
-/* Write a row anew; columns that this library does not know stay as they are. */
+/* Update a row, preserving the columns that this library does not know. */
 extern void cvg_meta_update(Relation rel, HeapTuple tuple, Datum *values, bool *nulls, int ncolumns);
 
 /*
- * The latest version of one of our rows, locked; NULL when there is none.
- * key NULL: the only row.  slot is of the table, and has the result.
+ * Lock and return the latest version of a row, or NULL if there is none.  With a NULL key, the table has
+ * only one row.  The result is stored in slot, which must match the table.
  */
 extern HeapTuple cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slot);
 
 /*
- * Call fn for the tuples of a block that a snapshot, which may be a dirty one, shows,
- * until it has enough and returns false.  The block is locked meanwhile.
+ * Call fn for each tuple of a block that the snapshot (possibly dirty) sees, until it returns false.  The
+ * block is locked meanwhile.
  */
 typedef bool (*CvgTupleFn) (HeapTuple tuple, TupleDesc desc, void *arg);
 extern void cvg_meta_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strategy,
 								Snapshot snapshot, CvgTupleFn fn, void *arg);
 
 /*
- * Advisory locks of ours: those of users have 1 or 2 in the last field.  By
- * origin, to apply its entries; by table, to decide which rows are quarantined; to vote.
+ * Our advisory locks; users' locks have class 1 or 2.  They serialize applying the entries of an origin,
+ * deciding which rows of a table are quarantined, and voting.
  */
 #define CVG_LOCK_CLASS		3
 #define CVG_LOCK_ORIGIN		1

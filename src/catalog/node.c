@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * node.c
- *	  This node: converge.node, its identity, one row; converge.own_numbers; and converge.joining.
+ *	  This node's tables: converge.node (its identity, in one row), own_numbers and joining.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,7 +60,7 @@ read_row(Relation rel, HeapTuple tuple, CvgNodeRow *row)
 	row->confirmed_seq = DatumGetInt64(values[NODE_CONFIRMED_SEQ - 1]);
 }
 
-/* row NULL: is there one? */
+/* row may be NULL, to test for existence. */
 bool
 cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 {

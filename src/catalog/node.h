@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * node.h
- *	  This node: converge.node, its identity, one row; converge.own_numbers; and converge.joining.
+ *	  This node's tables: converge.node (its identity, in one row), own_numbers and joining.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,7 +13,7 @@
 #include "shmem.h"
 #include "utils/snapshot.h"
 
-/* Where the row was written. */
+/* Where the row was written, which reveals a restore or a copy. */
 typedef struct CvgNodePlace
 {
 	int64		system_identifier;
@@ -34,25 +34,25 @@ typedef struct CvgNodeRow
 	int64		confirmed_seq;
 } CvgNodeRow;
 
-/* false: there is none yet. */
+/* These return false if the row does not exist yet. */
 extern bool cvg_node_read(Snapshot snapshot, CvgNodeRow *row);
 extern bool cvg_node_exists(void);
 
-/* Join a clock into S; others may have written it meanwhile. */
+/* Merge a clock into the stable clock, which others may have advanced concurrently. */
 extern void cvg_node_join_stable(CvgSlice clock);
 
 /*
- * With SPI: a new identity, of which nothing is confirmed; segment and S are those
- * of the row that is there.
+ * These need SPI.  The first stores a new identity with no confirmed entries, and keeps the log segment
+ * and stable clock of an existing row.
  */
 extern void cvg_node_write(const CvgNodeRow *row, bool exists);
 extern void cvg_node_write_ceiling(CvgStamp ceiling, int64 confirmed_seq);
 extern void cvg_node_write_segment(int segment);
 
-/* The table itself: another one means that the extension was made anew. */
+/* The table's OID; if it changes, the extension was recreated. */
 extern Oid	cvg_node_table(void);
 
-/* The numbers of this node, of which its ids are made (api/replicate/numbers.c). */
+/* The numbers from which this node generates ids (api/replicate/numbers.c). */
 typedef struct CvgOwnNumbers
 {
 	int32		number;			/* 0: none assigned */
@@ -62,30 +62,30 @@ typedef struct CvgOwnNumbers
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_own_numbers_exist(void);
 
-/* They are the node's by its name; what was read is kept until they change. */
+/* The numbers recorded for the current node name; cached until they change. */
 extern CvgOwnNumbers cvg_own_numbers(void);
 
 /* As the superuser, with SPI connected. */
 extern void cvg_own_numbers_write(CvgOwnNumbers own);
 
-/* How far this node is with taking over the rows of a peer (group/join.c). */
+/* The progress of a join, which copies a peer's rows (group/join.c). */
 typedef struct CvgJoining
 {
 	const char *peer;
-	bool		copied;			/* its rows are here; then: */
-	int64		last_seq;		/* of its entries that may be in them */
+	bool		copied;			/* its rows are here, and these are set: */
+	int64		last_seq;		/* its last entry that the copy may contain */
 	const char *replica_id;
 } CvgJoining;
 
-/* These with SPI connected; what is read lives as long as that.  False: none is under way. */
+/* These need SPI, and strings live until SPI_finish().  Returns false if no join is under way. */
 extern bool cvg_joining_read(CvgJoining *joining);
 
-/* Copying from a peer begins; is done; and all has come, or it has failed. */
+/* Record that copying has begun, that it is done, and that the join has succeeded or failed. */
 extern void cvg_joining_begin(const char *peer);
 extern void cvg_joining_copied(const char *replica_id, int64 last_seq);
 extern void cvg_joining_end(const char *error);
 
-/* Deletes that all others have forgotten may be on their way to a node that joins. */
+/* ERROR during a join: deletes that all other nodes have forgotten may still be on their way here. */
 extern void cvg_joining_refuse_compare(CvgDb *db);
 
 #endif							/* CVG_CATALOG_NODE_H */

@@ -1,13 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * origins.c
- *	  converge.origins: replica ids known here, by local number.
+ *	  converge.origins: the replica ids known here, with their local numbers.
  *
- * A new replica id gets its row in converge.origins in the
- * transaction that needs it, under a self-conflicting lock on that table held
- * to the end, and its shared slot at once, marked uncommitted.  Others do not
- * see such a slot by name: they go for the lock, and find the slot committed
- * or gone when they get it.  So an id in use anywhere has a committed row.
+ * The transaction that first needs a replica id inserts its row, holding a self-conflicting table lock
+ * until it ends, and at once takes a shared slot marked uncommitted.  Others cannot find such a slot by
+ * name: they wait for the lock, and then find the slot committed or gone.  So any id in use has a
+ * committed row.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,7 +33,7 @@ enum
 	ORIGIN_COLUMNS = ORIGIN_MOVED_SEQ
 };
 
-static CvgDb *new_origins_db = NULL;	/* has slots uncommitted by us */
+static CvgDb *new_origins_db = NULL;	/* set while we have uncommitted slots there */
 
 int
 cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots)
@@ -66,7 +65,7 @@ cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots)
 	return n;
 }
 
-/* Slots of origins whose rows this transaction inserted: keep or drop. */
+/* Keep or drop the slots of the origins that this transaction inserted. */
 static void
 finish_new_origins(bool commit)
 {
@@ -150,7 +149,7 @@ find_origin(CvgDb *db, CvgSlice replica_id)
 	return id;
 }
 
-/* Above all that are in use; under db->lock. */
+/* A number above all those in use.  The caller holds db->lock. */
 static int32
 next_number(CvgDb *db)
 {
@@ -193,7 +192,7 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		slot->id = id;
 		slot->uncommitted = MyProcPid;
 		memcpy(slot->replica_id, replica_id.data, replica_id.len);
-		/* the place may have been another's, whose insert was rolled back */
+		/* the slot may have been used by an insert that was rolled back */
 		db->stable[db->norigins] = 0;
 		for (i = 0; i < CVG_MAX_MEMBERS; i++)
 		{

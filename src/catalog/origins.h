@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * origins.h
- *	  converge.origins: replica ids known here, by local number.
+ *	  converge.origins: the replica ids known here, with their local numbers.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,7 +13,7 @@
 #include "shmem.h"
 #include "utils/snapshot.h"
 
-/* All rows, into so many slots (CVG_MAX_ORIGINS), zeroed but for what is in the table. */
+/* Read all rows into CVG_MAX_ORIGINS slots, zeroing the other fields; returns their number. */
 extern int	cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots);
 
 /*
@@ -25,13 +25,13 @@ extern int32 cvg_origin_id(CvgDb *db, CvgSlice replica_id);
 pg_noreturn extern void cvg_report_out_of_ids(void);
 
 /*
- * Give an origin of which the log has nothing a number above all others, for a node that
- * takes it back: its entries go on after those that it had.  The shared slot keeps the old
- * number until the identity is loaded.
+ * Give a new, highest number to an origin that has no entries in the log, when a node reuses that replica
+ * id.  Its new entries continue after its old ones.  The shared slot keeps the old number until the
+ * identity is loaded.
  */
 extern int32 cvg_origin_renumber(CvgDb *db, int32 id);
 
-/* Entries up to this one, of a former identity of this node, go on under a later one. */
+/* Record that a former identity's entries up to seq were reissued under a later one. */
 extern void cvg_origin_note_moved(int32 id, int64 seq);
 
 #endif							/* CVG_CATALOG_ORIGINS_H */

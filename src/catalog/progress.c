@@ -111,7 +111,7 @@ cvg_progress_add(int32 origin)
 	cvg_sql("INSERT INTO converge.progress VALUES ($1, 0, 0, 0, 0, 0) ON CONFLICT DO NOTHING", "i", origin);
 }
 
-/* What it is known to have had of our entries was said of the former identity. */
+/* Resets own_seq everywhere, because those confirmations were for our former identity. */
 void
 cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStamp horizon)
 {

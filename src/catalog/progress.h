@@ -25,7 +25,7 @@ typedef struct CvgProgressRow
 /* All rows, palloc'ed; returns how many. */
 extern int	cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows);
 
-/* The table, open to have rows written. */
+/* The table, opened for writing. */
 typedef struct CvgProgressTable
 {
 	Relation	rel;
@@ -36,15 +36,15 @@ extern void cvg_progress_open(CvgProgressTable *table);
 extern void cvg_progress_close(CvgProgressTable *table);
 
 /*
- * An origin is applied so far; reached becomes what the row says then (cvg_reached_publish()).
- * floor: so are entries up to this one which are not in the log; 0: none.
+ * Record how far an origin is applied, and set *reached to the stored result (cvg_reached_publish()).
+ * Entries up to floor are applied but not in the log; pass 0 if there are none.
  */
 extern void cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *reached, int64 floor);
 
-/* With SPI: an origin of which nothing is here; and one that was ours, up to now. */
+/* With SPI: add an origin that has nothing applied yet. */
 extern void cvg_progress_add(int32 origin);
 
-/* With SPI: an origin is ours again, under another number. */
+/* With SPI: renumber an origin that is ours again; record the end of one that was ours until now. */
 extern void cvg_progress_renumber(int32 origin, int32 next);
 extern void cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStamp horizon);
 

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * reasons.c
- *	  Why rows are quarantined, and which end by themselves: converge.reasons and converge.quarantine_rules.
+ *	  What quarantined rows wait for (converge.reasons), and when they end (quarantine_rules).
  *
  * Entries are inserted and deleted, never updated.  An entry that is being
  * inserted or deleted by a transaction in progress counts as there.
@@ -162,7 +162,7 @@ cvg_reasons_clear(void)
  * ----------------------------------------------------------------
  */
 
-/* So many rows are ended in one go. */
+/* The most rows ended in one pass. */
 #define MAX_ROWS	"100"
 
 static void

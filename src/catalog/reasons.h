@@ -1,17 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * reasons.h
- *	  What quarantined rows want: the values that they claim in unique indexes
- *	  and exclusion constraints, by their hashes (table/wanted.h).
- *	  Table converge.reasons (relid oid, keyhash int8, quarantined int8), index
- *	  (relid, keyhash); relid is the root's, keyhash is the hash of the value,
- *	  quarantined that of the quarantined row's key, as in converge.quarantine.
+ *	  What quarantined rows wait for (converge.reasons), and when they end (quarantine_rules).
  *
- * Whatever changes a visible row asks for those that want what it had, and looks at
- * them again (core/row/claims.h).  An entry too many costs a look, and is dropped by
- * cvg_reasons_purge().  Entries are written by whoever holds the lock on what is
- * quarantined of the table; that they are not missed is explained in
- * apply/contest.c.  The table is missing before ALTER EXTENSION UPDATE.
+ * converge.reasons lists the values that quarantined rows claim in unique indexes and exclusion
+ * constraints (table/wanted.h).  relid is the root table, keyhash the hash of the value, and quarantined
+ * the hash of the row's key, as in converge.quarantine.  It is indexed on (relid, keyhash).
+ *
+ * When a visible row changes, we look up the rows that wanted its old values and reconsider them
+ * (core/row/claims.h).  A stale entry only costs a lookup, and cvg_reasons_purge() removes it.  Writers
+ * hold the table's quarantine lock; apply/contest.c explains why no entry is missed.  The table is missing
+ * before ALTER EXTENSION UPDATE.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,42 +24,42 @@
 /* Is the table there? */
 extern bool cvg_reasons_exist(void);
 
-/* Note what a row wants; false when it was there already. */
+/* Record a value that a row wants; false if it was already recorded. */
 extern bool cvg_reason_add(Oid relid, int64 keyhash, int64 quarantined);
 
 /* Call fn for all rows that may want this value, those of transactions in progress included. */
 typedef void (*CvgReasonFn) (int64 quarantined, void *arg);
 extern void cvg_reason_each(Oid relid, int64 keyhash, CvgReasonFn fn, void *arg);
 
-/* Drop those of rows that are not quarantined any more; the caller has the lock. */
+/* Delete the entries of rows that are no longer quarantined.  The caller holds the lock. */
 extern void cvg_reasons_purge(Oid relid);
 
-/* Drop those of one table; the next table, after one, that has any; as the superuser with SPI: drop all. */
+/* Delete a table's entries; find the next table that has any; delete all (as the superuser, with SPI). */
 extern void cvg_reasons_forget(Oid relid);
 extern Oid	cvg_reasons_next_table(Oid after);
 extern void cvg_reasons_clear(void);
 
-/* As the superuser, with SPI connected, but for the one that says otherwise. */
+/* Unless noted otherwise, call the following as the superuser, with SPI connected. */
 
-/* columns: as for converge.unite(), or NULL: rows are not united. */
+/* columns is as for converge.unite(); NULL turns the rule off. */
 extern void cvg_quarantine_rule_unite(Oid relid, const char *columns);
 
-/* after: how long rows wait, as text; NULL: for ever. */
+/* after is the text of an interval; NULL turns the rule off. */
 extern void cvg_quarantine_rule_discard(Oid relid, const char *after);
 
-/* The table is not replicated any more; called from anywhere. */
+/* Delete the rules of a table that is no longer replicated.  Any session may call this. */
 extern void cvg_quarantine_rules_forget(Oid relid);
 
-/* A quarantined row whose time has come. */
+/* A quarantined row to which a rule applies. */
 typedef struct CvgEndedRow
 {
 	Oid			relid;
 	Oid			owner;
 	char	   *key;			/* jsonb */
-	char	   *columns;		/* it is to be united; else discarded */
+	char	   *columns;		/* set: unite it; NULL: discard it */
 } CvgEndedRow;
 
-/* Some of them. */
+/* Are there any rules?  Fetch a batch of such rows. */
 extern bool cvg_quarantine_rules_any(void);
 extern int	cvg_quarantine_rule_rows(CvgEndedRow **rows);
 

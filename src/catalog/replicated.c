@@ -1,10 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * replicated.c
- *	  What is replicated, and how: converge.replicated, replicated_columns and replicated_schemas.
+ *	  What is replicated, and how: converge.replicated, replicated_columns, replicated_schemas and placement.
  *
- * The owner of a table has no rights on these tables: they are written by heap
- * functions, after the caller has checked who may.
+ * Table owners have no privileges on these tables, so callers check permissions themselves.
  *
  *-------------------------------------------------------------------------
  */
@@ -301,7 +300,7 @@ enum
 	PLACEMENT_COPIES
 };
 
-/* There are a few stores at most, so this is faster than the index. */
+/* There are few stores, so a scan is faster than the index. */
 int
 cvg_placement_copies(const char *store)
 {
@@ -347,8 +346,8 @@ cvg_placement_rename(const char *from, const char *to)
  */
 
 /*
- * Where migration tools note what they have done.  A name that others may have
- * as well counts only with the column that the tool gives its table.
+ * The bookkeeping tables of migration tools.  A name that an application might also use only matches
+ * together with a column typical of the tool.
  */
 static const struct
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * replicated.h
- *	  What is replicated, and how: converge.replicated, replicated_columns and replicated_schemas.
+ *	  What is replicated, and how: converge.replicated, replicated_columns, replicated_schemas and placement.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,10 +38,10 @@ extern Oid	cvg_replicated_oid(CvgSlice schema, CvgSlice table);
 /* The replicated table whose key is this index. */
 extern Oid	cvg_registration_by_key(Oid index);
 
-/* OIDs of all replicated tables; and in the text of a statement, as column relid. */
+/* OIDs of all replicated tables. */
 extern List *cvg_registered_tables(void);
 
-/* All of them by name, in order of their OIDs, with SPI connected and as long as that. */
+/* All replicated tables with their names, in OID order.  Needs SPI; results live until SPI_finish(). */
 typedef struct CvgNamedRegistration
 {
 	Oid			relid;
@@ -54,17 +54,14 @@ typedef struct CvgNamedRegistration
 
 extern CvgNamedRegistration *cvg_registrations_named(uint64 *n);
 
-/*
- * Callers that change a table's rows here hold AccessExclusiveLock, or the lock of an
- * ALTER TABLE, on it.
- */
+/* Callers hold AccessExclusiveLock, or the lock of an ALTER TABLE, on the user's table. */
 extern void cvg_registration_insert(Oid relid, const CvgRegistration *reg);
 extern void cvg_registration_remove(Oid relid);
 
-/* With SPI: record the index that is the key now, where REINDEX CONCURRENTLY has made another one. */
+/* With SPI: update the records of key indexes that REINDEX CONCURRENTLY has replaced. */
 extern void cvg_registrations_follow_keys(void);
 
-/* A column that moves together with others: they have the same unit. */
+/* A column in a group that is merged as one unit. */
 typedef struct CvgGroupMember
 {
 	NameData	attname;
@@ -77,26 +74,26 @@ extern void cvg_groups_replace(Oid relid, List *members);
 /* A schema whose future tables may be replicated (api/ddl/schema_tables.c). */
 typedef struct CvgSchemaNote
 {
-	bool		found;			/* they are, but for */
-	List	   *exclude;		/* those of these names (char *) */
+	bool		found;			/* they are replicated */
+	List	   *exclude;		/* except tables with these names (char *) */
 } CvgSchemaNote;
 
 extern CvgSchemaNote cvg_schema_note(Oid schema);
 extern void cvg_schema_note_write(Oid schema, List *exclude);
 extern void cvg_schema_note_delete(Oid schema);
 
-/* Names of all schemas that have a note, with SPI connected and as long as that. */
+/* Names of all schemas that have a note.  Needs SPI; results live until SPI_finish(). */
 extern List *cvg_schemas_noted(void);
 
-/* 0: it does not say, and all nodes do. */
+/* The number of owners per key in a store; 0 if it is not set, which means all nodes. */
 extern int	cvg_placement_copies(const char *store);
 
 extern bool cvg_placement_any(void);
 
-/* All of them, with SPI connected, as rows (store, copies) of the result. */
+/* With SPI: select (store, copies) for all stores, and return the row count. */
 extern uint64 cvg_placement_list(void);
 
-/* The other nodes get it, too. */
+/* These changes are replicated. */
 extern void cvg_placement_set(const char *store, int copies);
 extern void cvg_placement_rename(const char *from, const char *to);
 

@@ -14,19 +14,19 @@
 #include "catalog/meta.h"
 #include "core/base/base.h"
 
-/* Rows as they are by now.  The lock on the table stays to the end of the transaction. */
+/* A scan with the latest snapshot.  The table stays locked until the transaction ends. */
 typedef struct CvgRows
 {
 	Relation	rel;
 	Snapshot	snapshot;
 	SysScanDesc scan;
-	HeapTuple	tuple;			/* the row at hand */
+	HeapTuple	tuple;			/* the current row */
 } CvgRows;
 
-/* All of a table, or if there is a key for its first column, those that have it. */
+/* Scan the rows that match a key on the first index column, or all rows if key is NULL. */
 extern void cvg_rows_search(CvgRows *rows, CvgTable table, ScanKey key, LOCKMODE lockmode);
 
-/* The first column is the OID of a user's table: those about that one, or if relid is invalid, all. */
+/* Scan the rows about a user's table, or all rows if relid is invalid. */
 extern void cvg_rows_begin(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lockmode);
 
 extern bool cvg_rows_next(CvgRows *rows);
@@ -51,16 +51,13 @@ extern CvgSlice cvg_rows_get_text(const CvgRows *rows, AttrNumber attnum);
 /* Change one column of the current row. */
 extern void cvg_rows_set(const CvgRows *rows, int attnum, Datum value);
 
-/*
- * Delete the row at hand.  Somebody else may do so at the same time; that it is gone
- * is all we want.
- */
+/* Delete the current row.  A concurrent delete is not an error. */
 extern void cvg_rows_delete(const CvgRows *rows);
 
-/* All rows about a table. */
+/* Delete all rows about a user's table. */
 extern void cvg_rows_delete_all(CvgTable table, Oid relid);
 
-/* The next table of a user, after one, that there are rows about; InvalidOid: none. */
+/* The next larger OID of a user's table that has rows here, or InvalidOid. */
 extern Oid	cvg_rows_next_relid(CvgTable table, Oid after);
 
 /* A value for a column of type name. */

@@ -3,23 +3,17 @@
  * snapshot.c
  *	  Waiting in a function without holding back VACUUM.
  *
- * A SELECT has a snapshot from its start to its end, and while it has one no
- * row version that it might see is removed, in any table of the database: not
- * by VACUUM, and not by whoever updates the row once more.  A function that
- * waits is then what it waits for: hot rows get chains of thousands of dead
- * versions.  CREATE INDEX CONCURRENTLY waits for old snapshots, too.
+ * A SELECT holds a snapshot from start to end, and meanwhile neither VACUUM nor pruning can remove any row
+ * version it might see, in any table.  A function that waits can thus slow down what it waits for: hot
+ * rows grow chains of thousands of dead versions.  CREATE INDEX CONCURRENTLY also waits for old snapshots.
  *
- * The server lets only procedures give their snapshot back.  But where the
- * plan of a statement is one call and no table, nobody looks at the snapshot
- * again, and it can be exchanged while the function runs: the portal, the
- * executor and the stack of active snapshots each have a reference to it.
- * What they get instead is a snapshot that sees nothing and needs nothing
- * kept.  The same goes while a row of the answer is sent to a client that
- * does not read.
+ * The server lets only procedures release their snapshot.  But if a statement's plan is a single call
+ * without tables, nothing uses the snapshot again, so we can replace it while the function runs.  The
+ * portal, the executor and the active snapshot stack each hold a reference; they get a snapshot that sees
+ * nothing and retains nothing.  We also do this while sending a row to a client that is not reading.
  *
- * All other callers keep theirs: statements that also read tables, functions
- * and DO blocks, and transactions in which one snapshot has to serve all
- * statements.
+ * All other callers keep their snapshot: statements that also read tables, functions, DO blocks, and
+ * transactions that use one snapshot throughout.
  *
  *-------------------------------------------------------------------------
  */
@@ -53,7 +47,7 @@ plan_is_call(const PlannedStmt *stmt, Oid function)
 	return IsA(expr, FuncExpr) && ((FuncExpr *) expr)->funcid == function;
 }
 
-/* The statement whose snapshot is ours to exchange, NULL if there is none. */
+/* The statement whose snapshot we may replace, or NULL. */
 static QueryDesc *
 own_statement(FunctionCallInfo fcinfo)
 {
@@ -69,7 +63,7 @@ own_statement(FunctionCallInfo fcinfo)
 	return query;
 }
 
-/* All references go first: only then is the old one really given back. */
+/* The snapshot is only released once all references to it are gone. */
 static void
 give_back(QueryDesc *query)
 {
@@ -92,7 +86,7 @@ put_in_place(QueryDesc *query, Snapshot snapshot)
 void
 cvg_snapshot_give_back(FunctionCallInfo fcinfo)
 {
-	/* no transaction is older than xmax: all others are still running for it */
+	/* with xmax 0, every transaction counts as still running */
 	static SnapshotData nothing = {.snapshot_type = SNAPSHOT_MVCC};
 	QueryDesc  *query = own_statement(fcinfo);
 

@@ -10,14 +10,10 @@
 
 #include "compat.h"
 
-/*
- * Before a wait: give back the snapshot of the statement, if the call of this
- * function is all that the statement does.  From then on it has one that sees
- * nothing.
- */
+/* Before a wait: if the statement only calls this function, replace its snapshot with an empty one. */
 extern void cvg_snapshot_give_back(FunctionCallInfo fcinfo);
 
-/* After the last wait: give such a statement a new one. */
+/* After the last wait: give such a statement a fresh snapshot. */
 extern void cvg_snapshot_renew(FunctionCallInfo fcinfo);
 
 #endif							/* CVG_CATALOG_SNAPSHOT_H */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * sql.c
- *	  SQL statements of our own processes.
+ *	  Running our own SQL statements through SPI.
  *
  *-------------------------------------------------------------------------
  */
@@ -125,9 +125,9 @@ cvg_trusted_begin(void)
 	GetUserIdAndSecContext(&caller.user, &caller.security);
 	SetUserIdAndSecContext(BOOTSTRAP_SUPERUSERID, caller.security | SECURITY_LOCAL_USERID_CHANGE);
 	caller.nest = cvg_codec_enter();
-	/* compiling takes longer than any of these */
+	/* JIT compilation takes longer than any of our statements */
 	cvg_pin_setting(&caller.nest, !jit_enabled, "jit", "off");
-	if (caller.pushed)			/* at the end of a statement there is none */
+	if (caller.pushed)			/* there is none at the end of a statement */
 		PushActiveSnapshot(GetTransactionSnapshot());
 	SPI_connect();
 	return caller;

@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * sql.h
- *	  SQL statements of our own processes, where speed does not matter.
+ *	  Running our own SQL statements through SPI, where speed does not matter.
  *
- * Only for processes that run as superuser with an empty search_path: SPI
- * checks permissions and resolves names.  Queries qualify all names.
+ * SPI checks permissions and resolves names, so callers must run as a superuser with a safe search_path:
+ * in one of our workers, or inside cvg_trusted_begin().
  *
  *-------------------------------------------------------------------------
  */
@@ -16,7 +16,7 @@
 #include "core/base/base.h"
 #include "executor/spi.h"
 
-/* A transaction with a snapshot and SPI connected; end commits it. */
+/* Start a transaction with a snapshot and connect to SPI; cvg_sql_end() commits it. */
 extern void cvg_sql_begin(void);
 extern void cvg_sql_end(void);
 
@@ -30,8 +30,8 @@ extern void cvg_sql_end(void);
 extern uint64 cvg_sql(const char *query, const char *types,...);
 
 /*
- * Between these two we are the superuser, whoever has called, names are as the server has them, and SPI is
- * connected.  An error ends it as well.  What is to stay is allocated in mcxt, the context of the caller.
+ * Between these calls we run as the superuser, with a safe search_path and SPI connected.  An error also
+ * restores the previous state.  Allocate results in mcxt, the caller's context.
  */
 typedef struct CvgTrusted
 {
@@ -45,11 +45,11 @@ typedef struct CvgTrusted
 extern CvgTrusted cvg_trusted_begin(void);
 extern void cvg_trusted_end(const CvgTrusted *caller);
 
-/* One such statement; of its result only the number of rows is left, or the first column of the first row. */
+/* Run one statement that way.  They return the row count, or the first column of the first row. */
 extern uint64 cvg_trusted_sql(const char *query, const char *types,...);
 extern char *cvg_trusted_text(const char *query, const char *types,...);
 
-/* Columns of result row i (from 0), column from 1; NULL is 0 or NULL. */
+/* A value of the latest result.  Rows count from 0, columns from 1; SQL NULL gives 0 or NULL. */
 extern int64 cvg_sql_int64(uint64 row, int column);
 extern bool cvg_sql_bool(uint64 row, int column);
 extern char *cvg_sql_text(uint64 row, int column);

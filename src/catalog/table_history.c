@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * table_history.c
- *	  converge.table_history: names that replicated tables have had; converge.gone_tables: those of dropped ones.
+ *	  Former names of replicated tables (converge.table_history) and of dropped ones (gone_tables).
  *
- * The first knows tables by OID, which means nothing in another database.  A node that is made from a dump reads
- * the second: its peers' logs may have older entries.
+ * table_history refers to tables by OID, which means nothing in another database.  A node restored from a
+ * dump reads gone_tables instead, since its peers' logs may hold entries for those tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,7 +43,7 @@ enum
  * ----------------------------------------------------------------
  */
 
-/* A table with this name is gone, or there is one again. */
+/* Record that the table with this name was dropped. */
 static void
 note_gone(CvgSlice schema, CvgSlice table, CvgStamp since)
 {
@@ -61,7 +61,7 @@ forget_gone(CvgSlice schema, CvgSlice table)
 							   "ss", cvg_slice_string(schema), cvg_slice_string(table));
 }
 
-/* Since when it is gone, and no other has its name here; 0 if it is not. */
+/* When it was dropped; 0 if it was not, or if a table has the name again. */
 static CvgStamp
 gone_since(CvgSlice schema, CvgSlice table)
 {
@@ -101,7 +101,7 @@ has_name(CvgRows *rows, CvgSlice schema, CvgSlice table)
 		cvg_slice_eq(cvg_rows_get_name(rows, TABLE_TABLE_NAME), table);
 }
 
-/* Names of one table, or records of one name. */
+/* The names of one table or, if rootid is invalid, all records of one name. */
 static int
 read_names(Oid rootid, CvgSlice schema, CvgSlice table, CvgPastName **names)
 {
@@ -291,7 +291,7 @@ cvg_history_left(Oid rootid, int64 *missed)
 	return left;
 }
 
-/* The table that has the name now and is still to be replicated, or a number that no table has. */
+/* The OID of the unreplicated table that now has the name, or else an unused OID. */
 static Oid
 find_or_make_oid(CvgSlice schema, CvgSlice table)
 {
@@ -319,7 +319,7 @@ cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTa
 	add_name(past->relid, &name, since);
 }
 
-/* A table that was gone when the dump was made that this database comes from. */
+/* Adopt a table that had been dropped before the dump that this database was restored from. */
 static bool
 adopt_gone(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 {

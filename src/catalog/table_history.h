@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * table_history.h
- *	  converge.table_history: names that replicated tables have had; converge.gone_tables: those of dropped ones.
+ *	  Former names of replicated tables (converge.table_history) and of dropped ones (gone_tables).
  *
  *-------------------------------------------------------------------------
  */
@@ -12,54 +12,51 @@
 
 #include "core/gossip/tables.h"
 
-/* All of a table, in the current context; returns how many. */
+/* All names of a table, in the current context; returns their number. */
 extern int	cvg_history_names(Oid rootid, CvgPastName **names);
 extern void cvg_history_forget_names(Oid rootid);
 extern void cvg_history_add_name(Oid rootid, const CvgPastName *name);
 
-/* The table is replicated under this name.  True if it did not have it before. */
+/* Record the table's current name.  Returns true if it is new for this table. */
 extern bool cvg_history_note_name(Oid rootid, const CvgPastName *name);
 
-/* Which table of its present name it is; another node knows better. */
+/* A table's number among those that had its current name; the setter adopts it from another node. */
 extern int	cvg_history_table_number(Oid rootid);
 extern void cvg_history_set_table_number(Oid rootid, int number);
 
-/* From now on descriptions say so: give numbers to those that were noted before, for good. */
+/* Permanently number the existing records, once descriptors start to carry the numbers. */
 extern void cvg_history_count_tables(void);
 
-/* The table is dropped, or not replicated any more. */
+/* Record that the table was dropped or unreplicated. */
 extern void cvg_history_end(Oid rootid);
 
 typedef struct CvgPastTable
 {
 	Oid			relid;
-	bool		replicated;		/* it is, under another name perhaps */
-	CvgStamp	gone;			/* since when it is not */
+	bool		replicated;		/* it still is, perhaps under another name */
+	CvgStamp	gone;			/* otherwise, since when it is not */
 } CvgPastTable;
 
-/*
- * The table that is meant by this name and number (cvg_numbered_name()): it may be called otherwise by now.  False:
- * there is none.
- */
+/* Find the table meant by a name and number (cvg_numbered_name()), even if it was renamed; false if there is none. */
 extern bool cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past);
 
-/* The same, if it is replicated; else InvalidOid, or ERROR. */
+/* The OID of such a table if it is replicated.  Otherwise the first returns InvalidOid, and the second fails. */
 extern Oid	cvg_history_oid(CvgSlice schema, CvgSlice table);
 extern Oid	cvg_replicated_table(CvgSlice schema, CvgSlice table);
 
-/* The other nodes have had such a table, and have it no longer: it counts as one that is gone here. */
+/* Record as dropped a table that only other nodes ever had. */
 extern void cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTable *past);
 
-/* Count changes of a table that is gone. */
+/* Count skipped changes to a table that is gone. */
 extern void cvg_history_passed(Oid rootid, int64 changes);
 
-/* Was the table unreplicated here?  *missed: how many changes were passed over since. */
+/* Was the table unreplicated here?  *missed is set to the number of changes skipped since. */
 extern bool cvg_history_left(Oid rootid, int64 *missed);
 
-/* Was a table with this name replicated here, and is not now?  There may be one again. */
+/* Did a table with this name stop being replicated here?  The name may be in use again. */
 extern bool cvg_gone_was_here(CvgSlice schema, CvgSlice table);
 
-/* Now, by this node's clock of stamps. */
+/* The current time, as a stamp. */
 extern CvgStamp cvg_history_now(void);
 
 #endif							/* CVG_CATALOG_TABLE_HISTORY_H */

@@ -20,7 +20,7 @@ enum
 	UNCAPTURED_COLUMNS = UNCAPTURED_SINCE
 };
 
-/* Is a table noted?  take: and not any more.  There are a few at most. */
+/* Does the table have a note?  With take, delete it.  There are few, so scan them all. */
 static bool
 find_note(Oid root, bool take)
 {
@@ -38,8 +38,8 @@ find_note(Oid root, bool take)
 }
 
 /*
- * Two transactions may both note the same table.  No new command begins: the
- * statement at hand has its number already.
+ * Two transactions may both note the same table.  We must not increment the command counter here, because
+ * the running statement already has its command id.
  */
 void
 cvg_uncaptured_note(Oid root)

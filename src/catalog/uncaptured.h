@@ -11,13 +11,10 @@
 
 #include "compat.h"
 
-/* A table, by its root, was written to. */
+/* Note that a table, given by its root, was written to. */
 extern void cvg_uncaptured_note(Oid root);
 
-/*
- * It does not matter any more; false if there was no note.  The caller has locked out
- * writers.
- */
+/* Delete the note; false if there was none.  The caller has locked out writers. */
 extern bool cvg_uncaptured_forget(Oid root);
 
 #endif							/* CVG_CATALOG_UNCAPTURED_H */

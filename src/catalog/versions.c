@@ -1,18 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * versions.c
- *	  Which release of pg_converge the members run: converge.versions() for
- *	  peers, converge.all_run() for everybody.
+ *	  Which release of pg_converge each member runs.
  *
- * Entries travel verbatim through nodes of every release, so nobody may write
- * what a member cannot read.  Receivers ask their peers, who answer with what they
- * run themselves and what they know of others; so it reaches those that are not
- * connected to one another.  A peer without converge.versions() is older than
- * all that can be asked for, which is passed on too.
+ * Entries pass unchanged through nodes of every release, so no node may write what a member cannot read.
+ * Receivers call converge.versions() on their peers, which answer for themselves and for the nodes they
+ * know, so indirectly connected nodes learn it too.  A peer without that function is older than any
+ * release we ask about, and that is passed on as well.
  *
- * It is in shared memory, and in converge.member_versions for the next start of the
- * server: a node that is away then still counts with what it ran.  Who is not known
- * counts as old.
+ * The releases are kept in shared memory, and in converge.member_versions across restarts, so an absent
+ * node counts with its last known release.  An unknown node counts as old.
  *
  *-------------------------------------------------------------------------
  */
@@ -163,7 +160,7 @@ cvg_versions_known(CvgDb *db)
 	return cvg_buf_slice(&out);
 }
 
-/* Of nodes that are no members here yet it is heard again. */
+/* Nodes that are not members here yet are skipped; we will hear of them again. */
 void
 cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 {
@@ -230,7 +227,7 @@ cvg_versions_save(CvgDb *db)
 					   known.runs[i].release, known.runs[i].stamp);
 }
 
-/* Who may greet may ask the rest. */
+/* A role that may call converge.hello() may call the rest of the protocol. */
 void
 cvg_check_peer(const char *function)
 {

@@ -16,50 +16,49 @@
 /* The first release with converge.commands. */
 #define CVG_RELEASE_COMMANDS	CVG_RELEASE(0, 2, 0)
 
-/* The first that passes over a tombstone which is said again and was forgotten. */
+/* The first release that ignores a resent tombstone that it has already forgotten. */
 #define CVG_RELEASE_AGAIN		CVG_RELEASE(0, 2, 0)
 
-/* The first that reads the state of a row that was inserted anew (core/row/rowstate.h). */
+/* The first release that can read the state of a reinserted row (core/row/rowstate.h). */
 #define CVG_RELEASE_ANEW		CVG_RELEASE(0, 2, 0)
 
-/* The first that knows the notes of past/notes.h. */
+/* The first release that knows the notes of past/notes.h. */
 #define CVG_RELEASE_NOTES		CVG_RELEASE(0, 3, 0)
 
-/* The first with converge.notices. */
+/* The first release with converge.notices. */
 #define CVG_RELEASE_NOTICES		CVG_RELEASE(0, 3, 0)
 
-/* The first that votes about leases. */
+/* The first release that votes on leases. */
 #define CVG_RELEASE_VOTES		CVG_RELEASE(0, 3, 0)
 
 /*
- * Does every member run at least this release?  If not, laggard is one that does
- * not, or of which it is not known (CVG_NAME_LEN bytes; may be NULL).  In a
- * transaction.  Members that were forgotten do not count; one that is away
- * counts with what it ran when it was last heard of.
+ * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is set to
+ * one that is older or unknown.  Removed members do not count; an absent one counts with its last known
+ * release.  Needs a transaction.
  *
- * Whatever an older node would stop at may be written only when this says so.
+ * Check this before writing anything that an older node cannot apply.
  */
 extern bool cvg_all_run(CvgDb *db, int release, char *laggard);
 
-/* The same without this node itself; no transaction is needed. */
+/* Like cvg_all_run(), but ignores this node and needs no transaction. */
 extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
 
 /*
- * ERROR unless the current role may connect as a peer: for functions of the protocol
- * that roles must have that were let in before there was the function.
+ * ERROR unless the current role may connect as a peer.  Newer protocol functions use this, so that they
+ * work for roles that were granted access before the function existed.
  */
 extern void cvg_check_peer(const char *function);
 
 /*
- * What a peer calls waits for no lock for long: the peer may hold locks itself, and our users
- * wait behind it.  Ends with AtEOXact_GUC(true, what this returns).
+ * Limit lock waits in a function that a peer calls: the peer may hold locks itself, and our users would
+ * queue behind it.  Undo with AtEOXact_GUC(true, result).
  */
 extern int	cvg_limit_lock_waits(void);
 
-/* ERROR unless it is so; what: "commands cannot be sent" before. */
+/* ERROR unless cvg_all_run().  "what" starts the message, as in "commands cannot be sent". */
 extern void cvg_require_release(CvgDb *db, int release, const char *what);
 
-/* Manager, in a transaction with SPI: converge.member_versions. */
+/* Read and write converge.member_versions.  For the manager, with SPI connected. */
 extern void cvg_versions_load(CvgDb *db);
 extern void cvg_versions_save(CvgDb *db);
 

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * votes.c
- *	  What this node has promised, agreed to and noted as a voter: converge.votes and converge.bids.
+ *	  This node's durable state as a voter: converge.votes and converge.bids.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +23,7 @@ enum
 	VOTES_VOTE
 };
 
-/* Every vote begins with some of these, so it is no statement. */
+/* Every vote calls this several times, so it avoids SPI. */
 static CvgSlice
 get(void *arg, const char *name)
 {

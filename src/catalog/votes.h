@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * votes.h
- *	  converge.votes: what this node has promised and agreed to as a voter.
+ *	  This node's durable state as a voter: converge.votes and converge.bids.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,16 +13,16 @@
 #include "core/majority/bids.h"
 #include "core/majority/vote.h"
 
-/* The store of core/majority/vote.h, with SPI connected, as the superuser. */
+/* The store for core/majority/vote.h.  Use it as the superuser, with SPI connected. */
 extern CvgVoteStore cvg_votes(void);
 
-/* One votes at a time, to the end of the transaction: what it has read stays true until it has answered. */
+/* Serialize voting until the transaction ends, so that what a voter has read stays true until it answers. */
 extern void cvg_votes_lock(void);
 
 /* Is the table there?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_bids_exist(void);
 
-/* Drop those of a replica id up to a stamp; the ids that there are, and the oldest bid of each. */
+/* Delete a replica's bids up to a stamp; get the oldest bid of each replica. */
 extern void cvg_bids_drop(const char *replica_id, CvgStamp upto);
 extern int	cvg_bids_oldest(CvgBid **oldest);
 

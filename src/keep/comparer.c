@@ -1,17 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * comparer.c
- *	  Tables are compared with those of the peers by themselves.
+ *	  The worker that automatically compares tables with peers.
  *
- * Each table once in converge.compare_interval, with a peer chosen at random, or the one that it
- * differed from last.  What clocks prove is repaired in batches, each looked at once more; the rest
- * waits in converge.differences.
+ * Each table is compared once per converge.compare_interval, with the peer it last differed from or else a
+ * random one.  A new table waits a whole interval.  Differences that the clocks explain are rechecked and
+ * repaired in batches; the rest stay in converge.differences.  The worker also compares a sample of the
+ * rows that store_get() has read (shmem.h).
  *
- * Rows that store_get() has read are compared here, too, if chance will have it (shmem.h).
- *
- * The manager starts the worker when a table is due, and the worker ends when none is.  It
- * sleeps nineteen times as long as it and the peer work, outside of transactions, and gives way to commands that
- * wait for the table.  A table that is new is due after a whole interval.
+ * The manager starts the worker when there is work, and it exits when none is left.  Between transactions
+ * it sleeps nineteen times as long as it and the peer have worked, and it yields to commands that wait for
+ * the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,13 +32,13 @@
 #include "utils/timestamp.h"
 
 #define SLEEP_FACTOR	(2 * 19)	/* the peer works as long as we do */
-#define LOOK_MAX_S		60		/* a table that is due waits so long at most */
+#define LOOK_MAX_S		60		/* longest delay for a table that is due */
 #define BATCH_ROWS		1000	/* repaired in one transaction at most */
 
 typedef struct Job
 {
 	Oid			relid;
-	char	   *table;			/* its name, for people */
+	char	   *table;			/* its name, for messages */
 	char		peer[CVG_NAME_LEN];
 } Job;
 
@@ -50,7 +49,7 @@ static BackgroundWorkerHandle *worker = NULL;	/* in the manager */
  * ----------------------------------------------------------------
  */
 
-/* One of the peers that can compare, wanted if it is one of them; false if there is none. */
+/* Choose a peer that can compare, preferring "wanted"; false if there is none. */
 static bool
 choose_peer(CvgDb *db, const char *wanted, char *name)
 {
@@ -185,7 +184,7 @@ compare_table(const Job *job)
 
 	cvg_sql_begin();
 	found = cvg_comparison_make(job->relid, job->peer);
-	/* those that are not kept come next time, and that is soon */
+	/* if findings were left out, compare again soon */
 	cvg_comparison_done(job->relid, job->peer, found.rows, GetCurrentTimestamp() - started_at,
 						cvg_auto_repair && found.known > CVG_MAX_FINDINGS);
 	cvg_sql_end();
@@ -193,7 +192,7 @@ compare_table(const Job *job)
 	return found.known;
 }
 
-/* One batch of what was found; false if there was none. */
+/* Repair one batch of findings; false if there were none. */
 static bool
 repair_batch(const Job *job, int batch)
 {
@@ -217,7 +216,7 @@ do_job(void *arg)
 		(void) cvg_worker_wait(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
 }
 
-/* Of the row that somebody has read. */
+/* Compare a row that store_get() has read. */
 static void
 compare_row(void *arg)
 {
@@ -230,7 +229,7 @@ compare_row(void *arg)
 	cvg_sql_end();
 }
 
-/* As many as wait at a time, since others come as fast; false if there was none. */
+/* Compare at most one queue's worth of rows, since it may refill as fast.  False if it was empty. */
 static bool
 compare_read_rows(CvgDb *db)
 {
@@ -294,7 +293,7 @@ cvg_comparer_main(Datum arg)
 		}
 		MemoryContextReset(mcxt);
 		pgstat_report_stat(true);
-		/* a clock that is set forward meanwhile does not make it rest for days */
+		/* use the monotonic clock, so that a clock step cannot make us sleep for days */
 		INSTR_TIME_SET_CURRENT(took);
 		INSTR_TIME_SUBTRACT(took, started);
 		(void) cvg_worker_wait((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR, CVG_WAIT_COMPARER);

@@ -12,14 +12,14 @@
 
 #include "shmem.h"
 
-/* Do what is due.  Outside of a transaction; errors are logged, not raised. */
+/* Run the housekeeping that is due.  Call outside a transaction; errors are logged, not raised. */
 extern void cvg_janitor_run(CvgDb *db);
 
-/* Listen to the channels of converge.notify_channels: once, and in every turn. */
+/* Start listening on converge.notify_channels; forward notifications, once per turn. */
 extern void cvg_listener_start(void);
 extern void cvg_listener_run(CvgDb *db);
 
-/* Outside of a transaction: start the worker that compares tables if one is due; end it, without waiting for that. */
+/* Start the comparer if a table is due (outside a transaction); tell it to stop, without waiting. */
 extern void cvg_comparer_tend(CvgDb *db);
 extern void cvg_comparer_stop(void);
 

@@ -1,24 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * launcher.c
- *	  The process that keeps a manager in each database that takes part.
+ *	  The process that keeps a manager running in each database that replicates.
  *
- * It is connected to no database, so that none is ever blocked by it, and
- * can read pg_database only.  Whether a database has the extension and a
- * node name is for a manager to see, which ends at once and gives the
- * database's slot back when not.  So a manager is started
- *	 - once in every database that is seen for the first time (templates and
- *	   databases that allow no connections excepted);
- *	 - once in every database without one when somebody asks: CREATE
- *	   EXTENSION, ALTER DATABASE SET and the like (make_way.c), SIGHUP, a
- *	   backend that finds no manager;
- *	 - again, with back-off, where one has ended and left its slot, which
- *	   means that there is work.
- * The slot in shared memory is taken before the manager starts, so DROP
- * DATABASE can hold the database's processes off by it.
+ * It connects to no database, so it never blocks one, and can read only pg_database.  A manager finds out
+ * whether its database has the extension and a node name; if not, it releases the slot and exits.  So the
+ * launcher starts a manager:
+ * - once in every newly seen database, except templates and those that allow no connections;
+ * - once in every database without one, on request: after CREATE EXTENSION, ALTER DATABASE SET and the
+ *   like (make_way.c), on SIGHUP, or when a backend finds no manager;
+ * - again, with backoff, where one has exited but kept its slot, which means that there is work.
  *
- * What the launcher knows is lost when it dies; the postmaster restarts it,
- * and it looks at all databases again.  Managers live on meanwhile.
+ * The shared slot is taken before the manager starts, so DROP DATABASE can use it to keep our processes
+ * out.  If the launcher dies, managers keep running; the postmaster restarts it, and it probes all
+ * databases again.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,7 +42,7 @@
 #define MAX_PROBES			4		/* managers starting at a time */
 #define RETRY_BASE_MS		500
 #define RETRY_MAX_MS		60000
-#define STEADY_MS			60000	/* a manager that lived so long was no failure */
+#define STEADY_MS			60000	/* a manager that lived this long did not fail */
 #define COMPLAIN_MS			60000
 #define STOP_LOOK_MS		1000	/* see smart_stop.h */
 
@@ -71,7 +66,7 @@ typedef struct Launcher
 	uint32		probes_done;	/* of CvgShared.probe_requests */
 	TimestampTz next_probe;
 	TimestampTz complain_at;
-	TimestampTz wake_at;		/* earliest of what has to be done later */
+	TimestampTz wake_at;		/* when there is work next */
 	int			starting;
 	MemoryContext round;		/* reset after each round */
 } Launcher;
@@ -229,7 +224,7 @@ manager_ended(Watched *w, TimestampTz now)
 																 pg_prng_uint32(&pg_global_prng_state)));
 }
 
-/* What runs, and what may run, in the slot of a database. */
+/* Is a manager running in this slot, and is one allowed to? */
 static void
 look_at_slot(CvgDb *db, bool *running, bool *wanted)
 {
@@ -269,7 +264,7 @@ tend_database(Launcher *l, Watched *w, TimestampTz now)
 		start_manager(l, w, now);
 }
 
-/* The database is gone; its manager could not stop that, or had ended. */
+/* Forget a dropped database, once its manager has exited. */
 static void
 forget_database(Launcher *l, Watched *w)
 {
@@ -288,7 +283,7 @@ forget_database(Launcher *l, Watched *w)
 	hash_search(l->databases, &w->dboid, HASH_REMOVE, NULL);
 }
 
-/* Take up requests to look everywhere, but not too often. */
+/* Handle requests to probe all databases, at a limited rate. */
 static void
 take_probe_requests(Launcher *l, bool reloaded, TimestampTz now)
 {
@@ -352,7 +347,7 @@ make_launcher(void)
 	return l;
 }
 
-/* Until there is something to do. */
+/* Sleep until there is something to do. */
 static void
 rest(Launcher *l)
 {

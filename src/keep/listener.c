@@ -1,14 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * listener.c
- *	  The manager listens to the channels of converge.notify_channels.
+ *	  NOTIFY across nodes, through the table converge.notices.
  *
- * There is no hook for NOTIFY, and most of it comes from pg_notify() in triggers.  So the
- * manager is a listener like any client.  It hears of a transaction that has committed, and
- * what it writes then comes after that one, on every node.
+ * There is no hook for NOTIFY, and it mostly comes from pg_notify() in triggers.  So the manager listens
+ * on converge.notify_channels like any client.  It is notified after the transaction commits, so what it
+ * then writes follows that transaction on every node.  Having no client, it intercepts the server's
+ * messages.  It ignores notifications from receivers, which came from other nodes.
  *
- * To a client the server sends what was heard; the manager has none, and takes the messages
- * instead.  What receivers say comes from other nodes, and is not told again.
+ * converge.notices is an ordinary replicated table with one row per node and channel, so its rows never
+ * conflict or pile up.  A trigger repeats the notifications wherever a row arrives.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,7 +39,7 @@
 #include "utils/rel.h"
 #include "utils/varlena.h"
 
-/* Receivers that may have said something that we have not heard yet. */
+/* How many receivers we remember: one that has exited may still have notifications queued. */
 #define RECEIVERS_KEPT	(CVG_MAX_PEERS * 4)
 
 /* Columns of converge.notices. */
@@ -103,7 +104,7 @@ add_payload(const char *name, const char *payload)
 	channel->payloads = lappend(channel->payloads, pstrdup(payload));
 }
 
-/* A message for a client: the process, the channel and the payload. */
+/* Intercept a notification meant for the client: process id, channel and payload. */
 static int
 take_message(char type, const char *body, size_t len)
 {
@@ -150,7 +151,7 @@ cvg_listener_start(void)
 	List	   *channels;
 	ListCell   *lc;
 
-	/* the check hook has seen it */
+	/* the check hook has validated the list */
 	if (!SplitIdentifierString(names, ',', &channels) || channels == NIL)
 		return;
 	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices", ALLOCSET_SMALL_SIZES);

@@ -3,26 +3,20 @@
  * manager.c
  *	  The process that runs pg_converge in one database.
  *
- * It makes sure of the node's identity, keeps the stamp ceiling ahead, starts
- * and watches one receiver per entry of converge.peers, and does the
- * housekeeping (janitor.c).
+ * It establishes the node's identity, keeps the stamp ceiling ahead, runs one receiver per entry of
+ * converge.peers, and does the housekeeping (janitor.c).
  *
- * Settings.  A session does not see a later ALTER DATABASE SET, so the
- * manager looks at pg_db_role_setting itself, at the latest every five
- * seconds, and ends when something of ours has changed there; the launcher
- * starts the next one at once.  At its start it applies these settings once
- * more, from the same snapshot that it remembers, so that no change falls
- * between.  postgresql.conf is reloaded in place; a changed list of peers
- * stops and starts just the receivers concerned.
+ * A session does not see a later ALTER DATABASE SET, so the manager checks pg_db_role_setting at least
+ * every five seconds, and exits if one of our settings has changed; the launcher restarts it at once.  At
+ * startup it reapplies these settings from the same snapshot that it remembers, so no change is missed.
+ * postgresql.conf is reloaded in place; a changed peer list restarts only the affected receivers.
  *
- * Receivers belong to the manager that started them: it stops them when it
- * ends, however that happens, and a new manager does not start a receiver
- * for a peer whose old one is still there.
+ * Receivers belong to the manager that started them.  It stops them however it exits, and a new manager
+ * does not start a receiver while the peer's old one still runs.
  *
- * When the extension or the node name is missing the manager gives the
- * database's slot back and ends; somebody has to ask the launcher to have
- * another look (launcher.c).  When the extension was dropped and created again
- * the manager asks itself: nothing in the slot is true of the new one.
+ * If the extension or the node name is missing, the manager releases the database's slot and exits until
+ * someone asks the launcher to look again (launcher.c).  If the extension was recreated, the slot is
+ * stale, so the manager releases it and asks the launcher itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -61,8 +55,8 @@
 #include "utils/timestamp.h"
 
 #define TURN_MS				500		/* length of a turn when nothing happens */
-#define CHECK_MS			5000	/* settings and extension are looked at so often */
-#define CHECK_GAP_MS		200		/* but, when we are woken, not more often than this */
+#define CHECK_MS			5000	/* interval for checking settings and extension */
+#define CHECK_GAP_MS		200		/* shortest such interval, when we are woken */
 #define JOIN_TURN_MS		20		/* while a join waits for something that does not wake us */
 #define RESTART_GAP_MS		500		/* after a receiver that ended without an error */
 #define NO_SLOT_RETRY_MS	5000
@@ -81,9 +75,9 @@ typedef struct Manager
 	uint64		settings;		/* hash of ours in pg_db_role_setting */
 	TimestampTz checked_at;
 	bool		fresh;			/* peers are configured for the first time */
-	bool		woken;			/* since then */
-	bool		name_noted;		/* as that of this database */
-	TimestampTz wake_at;		/* next thing to do */
+	bool		woken;			/* since checked_at */
+	bool		name_noted;		/* converge.node_database is set */
+	TimestampTz wake_at;		/* when there is work next */
 	Receiver	receivers[CVG_MAX_PEERS];
 } Manager;
 
@@ -127,7 +121,7 @@ hash_settings(Relation rel, HeapTuple tuple)
 	return hash;
 }
 
-/* Hash of all that apply to us: of this database or all, of our role or all. */
+/* Hash of all settings that apply to us: for this database or all, and for our role or all. */
 static uint64
 look_at_settings(Relation rel, Snapshot snapshot)
 {
@@ -157,7 +151,7 @@ look_at_settings(Relation rel, Snapshot snapshot)
 	return hash;
 }
 
-/* Apply them, and remember what they were; in the order of their precedence. */
+/* Apply the settings in order of precedence, and remember their hash. */
 static void
 take_settings(Manager *m)
 {
@@ -194,7 +188,7 @@ has_node_name(void)
  * ----------------------------------------------------------------
  */
 
-/* Tell a receiver to end, and that it was told: it does not call that an error. */
+/* Tell a receiver to stop.  The flag keeps it from reporting that as an error. */
 static void
 stop_receiver(Manager *m, int i)
 {
@@ -226,7 +220,7 @@ manager_exit(int code, Datum arg)
 		stop_receiver(m, i);
 	cvg_comparer_stop();
 
-	/* a slot that was given back may have another database by now */
+	/* a released slot may belong to another database by now */
 	if (m->db->dboid != m->dboid)
 		return;
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
@@ -260,7 +254,7 @@ take_office(Manager *m)
 	return taken;
 }
 
-/* End because the next manager does better; the launcher shall not hesitate. */
+/* Exit, and ask the launcher to start a new manager without delay. */
 static void
 end_for_restart(Manager *m, const char *why)
 {
@@ -272,17 +266,14 @@ end_for_restart(Manager *m, const char *why)
 	proc_exit(0);
 }
 
-/* Is what the slot says of an extension that is gone?  In a transaction. */
+/* Does the slot describe an extension that was dropped?  Needs a transaction. */
 static bool
 is_left_over(CvgDb *db)
 {
 	return db->ready && !cvg_db_is_current(db);
 }
 
-/*
- * End because there is nothing to do here, or all has to begin anew; the
- * launcher looks which.
- */
+/* Release the slot and exit.  If the node was running, ask the launcher to look again. */
 static void
 end_for_good(Manager *m)
 {
@@ -382,7 +373,7 @@ configure_peers(Manager *m)
 	}
 }
 
-/* What peer_pause(), peer_resume() and forget_peer() have left. */
+/* Load what peer_pause(), peer_resume() and forget_peer() have recorded. */
 static void
 read_orders(Manager *m)
 {
@@ -480,7 +471,7 @@ tend_peer(Manager *m, int i, TimestampTz now)
 		stop_receiver(m, i);
 }
 
-/* Has the receiver ended?  One that gave no reason is not restarted in haste. */
+/* Notice a receiver's exit.  After an unexplained one, delay the restart. */
 static void
 reap_receiver(Manager *m, int i, TimestampTz now)
 {
@@ -516,7 +507,7 @@ tend_peers(Manager *m)
  * ----------------------------------------------------------------
  */
 
-/* Do the extension, our name and our settings stand as they did? */
+/* Exit if the extension or our settings have changed. */
 static void
 check_foundations(Manager *m)
 {
@@ -543,7 +534,7 @@ check_foundations(Manager *m)
 	m->name_noted = m->name_noted || cvg_name_note();
 }
 
-/* A peer has entries of ours that we do not know: go on as somebody else. */
+/* If a peer has entries of ours that we have lost, continue under a new replica id. */
 static void
 check_claims(Manager *m)
 {
@@ -589,7 +580,7 @@ turn(Manager *m, bool reloaded)
 	cvg_janitor_run(m->db);
 }
 
-/* Is there anything to do in this database?  Takes its settings. */
+/* Apply the database's settings, and return whether it needs a manager. */
 static bool
 look_around(Manager *m)
 {
@@ -611,7 +602,7 @@ look_around(Manager *m)
 	return exists && has_node_name() && !dumped;
 }
 
-/* A clock that was ahead and is right again: stamps go on from there. */
+/* Stamps never go back, so they stay ahead after a fast clock is corrected. */
 static void
 warn_of_stamps(Manager *m)
 {

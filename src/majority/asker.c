@@ -1,14 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * asker.c
- *	  The process that asks voters what sessions want to know.
+ *	  The worker that puts sessions' questions to the voters.
  *
- * A job is a question (core/majority/ask.h) that is being asked.  Jobs go on side by side; there is one for each
- * lease at a time, so that what this node believes of it changes in one place.  And there is one for bids: all sessions
- * that come while the voters note the bids of others are in the next one together.
+ * A job is a question in progress (core/majority/ask.h).  Jobs run concurrently, but only one per lease,
+ * so this node's view of a lease changes in one place.  There is also one job for bids: sessions that
+ * arrive while it runs are batched into the next.
  *
- * Who has asked for a lease in vain, or has gone meanwhile, may be the only one who does not know that he has it.  So the
- * job goes on for a moment and gives back what voters may have agreed to; a new question for this lease ends that.
+ * A session that timed out or disconnected may have won a lease without knowing it.  So its job continues
+ * briefly and releases whatever the voters agreed to, unless a new question about that lease arrives.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,9 +29,9 @@
 #include "storage/ipc.h"
 #include "utils/memutils.h"
 
-#define IDLE_US			INT64CONST(600000000)	/* without a question it ends */
+#define IDLE_US			INT64CONST(600000000)	/* exit after this long without a question */
 #define TAKE_BACK_US	INT64CONST(3000000)
-#define BID_US			INT64CONST(1000000)	/* then those who bid are answered, and ask anew */
+#define BID_US			INT64CONST(1000000)	/* then bidders get an answer, and retry */
 #define LOOK_MS			1000
 
 typedef struct Job
@@ -39,7 +39,7 @@ typedef struct Job
 	MemoryContext mcxt;			/* NULL: free */
 	CvgAsk	   *ask;
 	CvgQuestion *question;		/* NULL: nobody waits for it */
-	int			nbidders;		/* their questions, in place of one */
+	int			nbidders;		/* for bids: the number of bidders' questions */
 	CvgQuestion *bidders[CVG_MAX_QUESTIONS];
 	int64		give_up_at;
 } Job;
@@ -54,7 +54,7 @@ static CvgElectorate voters;	/* the latest that this process has heard of */
  * ----------------------------------------------------------------
  */
 
-/* A session that waits has its answer; who has gone leaves the place. */
+/* Hand the answer to the waiting session, or free the slot if nobody waits. */
 static void
 answer_question(CvgQuestion *question, const CvgAsk *ask, const char *problem)
 {
@@ -75,7 +75,7 @@ answer_question(CvgQuestion *question, const CvgAsk *ask, const char *problem)
 	ConditionVariableBroadcast(&m->answered);
 }
 
-/* Whom could we not ask, and why? */
+/* Describe which nodes could not be asked, and why. */
 static char *
 describe_problem(const CvgAsk *ask)
 {
@@ -111,7 +111,7 @@ find_job(const char *name)
 	return NULL;
 }
 
-/* A job without anything to ask yet; NULL if all places are taken. */
+/* Create a job without starting it; NULL if all slots are taken. */
 static Job *
 make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 {
@@ -144,7 +144,7 @@ begin_job(Job *job)
 	MemoryContextSwitchTo(old);
 }
 
-/* The lives that nodes have now, by name; false: one is not known. */
+/* Look up the current replica ids of the named nodes; false if one is unknown. */
 static bool
 find_voters(const CvgElectorate *members, const CvgQuestion *question, CvgElectorate *wanted)
 {
@@ -159,7 +159,7 @@ find_voters(const CvgElectorate *members, const CvgQuestion *question, CvgElecto
 	return true;
 }
 
-/* Jobs of one name wait for each other. */
+/* Choose the job's name.  Jobs with the same name run one at a time. */
 static void
 name_job(const CvgQuestion *question, char *name, size_t size)
 {
@@ -171,7 +171,7 @@ name_job(const CvgQuestion *question, char *name, size_t size)
 		strlcpy(name, question->wish == CVG_ASK_GUARD ? "guard" : CVG_VOTE_SUCCESSOR, size);
 }
 
-/* What the question is about, but for a lease.  All of it lives as long as the job. */
+/* Copy the details of a rival or guard question into the job's memory. */
 static void
 give_details(Job *job, const CvgQuestion *question)
 {
@@ -229,7 +229,7 @@ take_up(CvgDb *db, CvgQuestion *question)
 	give_details(job, question);
 	if (find_voters(&job->ask->members, question, &job->ask->wanted))
 	{
-		/* a later life of that node knows nothing of it */
+		/* a later incarnation of that node would not know the bid */
 		if (question->wish == CVG_ASK_RIVAL)
 			strlcpy(job->ask->wanted.electors[0].replica_id, question->rival.replica_id, CVG_NAME_LEN);
 		begin_job(job);
@@ -249,7 +249,7 @@ is_asked(const CvgQuestion *question)
 
 #define BID_BYTES		20		/* in a request */
 
-/* All who bid and wait for their turn, with their places, as far as there is room; false: nobody does. */
+/* Collect the places of all waiting bidders that fit in the list; false if there are none. */
 static bool
 gather_bidders(Job *job, CvgBuf *list)
 {
@@ -317,7 +317,7 @@ take_up_all(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* Give back what voters may have agreed to, or have. */
+/* Release a lease that the voters may have granted. */
 static void
 take_back(Job *job)
 {
@@ -329,7 +329,7 @@ take_back(Job *job)
 	MemoryContextSwitchTo(old);
 }
 
-/* Without those whose rows are here: a value may have been taken and given back many times of late. */
+/* Drop the rivals whose rows are already here; a recently reused value can have many. */
 static CvgSlice
 unseen_rivals(CvgDb *db, const CvgAsk *ask)
 {
@@ -349,7 +349,7 @@ unseen_rivals(CvgDb *db, const CvgAsk *ask)
 	return cvg_buf_slice(&left);
 }
 
-/* Whom it has to look at.  Several bids of one transaction count as one. */
+/* Give a bidder its rivals.  Several bids of one transaction count as one. */
 static void
 give_rivals(CvgBidderSlot *slot, CvgSlice rivals)
 {
@@ -418,7 +418,7 @@ give_up(CvgDb *db, Job *job)
 		return;
 	}
 	answer_question(question, NULL, describe_problem(job->ask));
-	/* who has the lease keeps it to the end of its time */
+	/* a node that already holds the lease keeps it until it expires */
 	if (job->ask->wish == CVG_ASK_LEASE && !cvg_tenure_lasts(&job->ask->mine, cvg_boot_clock()))
 		take_back(job);
 	else
@@ -435,7 +435,7 @@ finish_job(CvgDb *db, Job *job)
 	answer_bidders(db, job, "");
 	if (ask->result == CVG_ASK_TAKEN && !cvg_own_lease_take(name, ask->lease.number, ask->until))
 	{
-		/* it was taken away while we asked */
+		/* it was revoked while we asked */
 		ask->mine = cvg_own_lease(name);
 		begin_job(job);
 	}
@@ -470,7 +470,7 @@ hear(Job *job, const CvgCallFor *what, CvgSlice answer)
 	MemoryContextSwitchTo(old);
 }
 
-/* This node is a voter like others, and its promises last as long. */
+/* Vote locally, as durably as any other voter. */
 static CvgSlice
 ask_ourselves(CvgDb *db, CvgSlice request)
 {
@@ -500,7 +500,7 @@ ask_ourselves(CvgDb *db, CvgSlice request)
 	return answer;
 }
 
-/* false: there is another call on its way to this node. */
+/* Send the request to one target; false if another call to it is in progress. */
 static bool
 ask_target(CvgDb *db, Job *job, int target)
 {
@@ -519,7 +519,7 @@ ask_target(CvgDb *db, Job *job, int target)
 	return true;
 }
 
-/* Ask the first that can be asked now: the others before this node, so that they work while it votes. */
+/* Ask one available target.  Other nodes go first, so that they work while this one votes. */
 static bool
 ask_one(CvgDb *db, Job *job)
 {
@@ -538,7 +538,7 @@ ask_one(CvgDb *db, Job *job)
 	return false;
 }
 
-/* As far as it goes now. */
+/* Advance a job as far as possible without waiting. */
 static void
 go_on(CvgDb *db, Job *job)
 {
@@ -547,7 +547,7 @@ go_on(CvgDb *db, Job *job)
 
 	cvg_ask_tick(job->ask, now);
 	while (ask_one(db, job))
-		 /* an answer may have brought other questions */ ;
+		 /* an answer may lead to more requests */ ;
 	MemoryContextSwitchTo(old);
 	if (job->ask->phase == CVG_ASK_DONE)
 		finish_job(db, job);
@@ -560,7 +560,7 @@ go_on(CvgDb *db, Job *job)
  * ----------------------------------------------------------------
  */
 
-/* Nobody waits for who has ended. */
+/* At exit, fail all open questions so that no session keeps waiting. */
 static void
 leave(int code, Datum arg)
 {
@@ -579,7 +579,7 @@ leave(int code, Datum arg)
 	}
 }
 
-/* false: another one runs already. */
+/* Register as the database's asker; false if there already is one. */
 static bool
 enter(CvgDb *db)
 {
@@ -599,7 +599,7 @@ enter(CvgDb *db)
 	return first;
 }
 
-/* Until something has to be done; 0: now. */
+/* Milliseconds until a job needs attention. */
 static long
 time_to_wait(void)
 {
@@ -640,7 +640,7 @@ cvg_asker_main(Datum arg)
 	if (db == NULL || !enter(db))
 		return;
 	manager = db->manager_pid;
-	/* another manager: settings have changed, or the database is to go */
+	/* a new manager means that settings changed, or that the database is being dropped */
 	while (db->dboid == MyDatabaseId && db->manager_wanted && cvg_boot_clock() - idle_since < IDLE_US &&
 		   (db->manager_pid == manager || has_jobs()))
 	{

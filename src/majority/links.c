@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * links.c
- *	  Connections to voters, of the process that asks them.
+ *	  The asker's connections to voters.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,7 +15,7 @@
 
 #define OPEN_MS		1000
 #define ANSWER_US	INT64CONST(3000000)
-#define RETRY_US	INT64CONST(500000)	/* after it could not be reached */
+#define RETRY_US	INT64CONST(500000)	/* pause after a failed connection */
 
 typedef struct Link
 {
@@ -25,16 +25,16 @@ typedef struct Link
 	CvgCallFor	what;
 	CvgSlice	request;		/* valid while it is being sent */
 	int64		sent_at;
-	int64		answered_at;	/* 0: not on this connection */
-	CvgSlice	answer;			/* what has come of it */
-	int64		failed_at;		/* 0: it has not */
+	int64		answered_at;	/* 0: no answer on this connection yet */
+	CvgSlice	answer;			/* as far as it has arrived */
+	int64		failed_at;		/* 0: no recent failure */
 	char		problem[CVG_ERROR_LEN];
 } Link;
 
 static Link links[CVG_MAX_ELECTORS];
 static int	nlinks = 0;
 
-/* NULL: there were more nodes than there can be members. */
+/* Find or create a node's link; NULL if we have seen more nodes than there can be members. */
 static Link *
 find_link(const char *node_name)
 {
@@ -49,7 +49,7 @@ find_link(const char *node_name)
 	return &links[i];
 }
 
-/* It was open and unused, and the node has been restarted since: that says nothing of how it is now. */
+/* Did an idle connection fail at once?  Then the node may merely have restarted, and we can retry. */
 static bool
 was_stale(const Link *link)
 {
@@ -87,7 +87,7 @@ try_link(Link *link, CvgAttemptFn work)
  * ----------------------------------------------------------------
  */
 
-/* What this node's receiver says of the peer, as long as it has not been paused. */
+/* Judge by our receiver's connection to the peer, unless that is paused. */
 static bool
 seems_up(CvgDb *db, const char *node_name)
 {
@@ -179,7 +179,7 @@ static void
 poll_link(void *arg)
 {
 	Link	   *link = arg;
-	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);	/* it may come in pieces */
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);	/* the answer may span several polls */
 	bool		complete = cvg_conn_poll(link->conn, &link->answer);
 
 	MemoryContextSwitchTo(old);

@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * links.h
- *	  Connections to voters, of the process that asks them.
+ *	  The asker's connections to voters.
  *
- * One call at a time is on each.  They stay open as long as the process: to connect takes far longer than to ask.
- * Nobody waits for a node that cannot be reached: its receiver here knows.
+ * Each carries one call at a time.  They stay open until the process exits, because connecting takes far
+ * longer than asking.  We do not try a node that our receiver knows to be unreachable.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,7 +16,7 @@
 #include "core/base/base.h"
 #include "shmem.h"
 
-/* Who is asked what; given back with the answer. */
+/* Identifies a call; returned with its answer. */
 typedef struct CvgCallFor
 {
 	int			job;
@@ -24,17 +24,17 @@ typedef struct CvgCallFor
 	int			turn;
 } CvgCallFor;
 
-/* Is a call to this node on its way?  If not, there can be another one; false: it cannot be reached. */
+/* Is a call to this node in progress?  If not, cvg_link_call() starts one, or returns false if it cannot. */
 extern bool cvg_link_is_busy(const char *node_name);
 extern bool cvg_link_call(CvgDb *db, const char *node_name, CvgSlice request, CvgCallFor what);
 
-/* The next answer that is there, for pfree(), or empty if the call has failed; false if there is none. */
+/* Get a completed call; false if there is none.  The caller frees the answer, which is empty after a failure. */
 extern bool cvg_link_answer(CvgCallFor *what, CvgSlice *answer);
 
-/* Wait for one, or for the latch. */
+/* Wait for an answer, or for the latch. */
 extern void cvg_links_wait(long timeout_ms);
 
-/* Why a node could not be asked lately; "" if there is nothing to say. */
+/* Why the last call to a node failed, or "". */
 extern const char *cvg_link_problem(const char *node_name);
 
 #endif							/* CVG_MAJORITY_LINKS_H */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * own_leases.c
- *	  Which leases this node has.
+ *	  The leases that this node holds.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,10 +11,10 @@
 #include "miscadmin.h"
 #include "shmem.h"
 
-/* Nobody still asks for a lease that was asked for, or taken away, so long ago. */
+/* After this long, no request for an expired or revoked lease can still be in progress. */
 #define FORGET_US	INT64CONST(600000000)
 
-/* Under the lock. */
+/* The caller holds the lock. */
 static CvgOwnLease *
 find(const char *name)
 {
@@ -28,7 +28,7 @@ find(const char *name)
 	return NULL;
 }
 
-/* A place for another one, or NULL. */
+/* A free slot, or NULL. */
 static CvgOwnLease *
 find_room(int64 now)
 {

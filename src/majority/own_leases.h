@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * own_leases.h
- *	  Which leases this node has.
+ *	  The leases that this node holds.
  *
- * In shared memory, for they are worth nothing after a crash: whoever worked under them is
- * no client of this server any more, and may still be at it.  So the node itself takes them anew, under another number.
+ * They are kept only in shared memory, because they must not survive a crash: their users are no longer
+ * connected, but may still be working.  So the node acquires them again, with a new number.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,10 +15,10 @@
 
 #include "core/majority/lease.h"
 
-/* What is known of one; all zero if nothing is. */
+/* The state of a lease; all zero if it is unknown. */
 extern CvgTenure cvg_own_lease(const char *name);
 
-/* Before a lease is asked for: ERROR if there is no room to note it. */
+/* Reserve a slot before requesting a lease; ERROR if none is free. */
 extern void cvg_own_lease_reserve(const char *name);
 
 /* See cvg_tenure_take() and cvg_tenure_drop(). */

@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * places.c
- *	  The current transaction takes values that one row at a time has, on all nodes.
+ *	  Taking values of guarded indexes for the current transaction.
  *
- * A rival is waited for by its horizon, which comes with every report.  Other transactions of its node hold that
- * back, so the node itself is asked, too.
+ * We wait for a rival by watching its node's horizon, which comes with every report.  Other transactions
+ * on that node can hold the horizon back, so we also ask the node directly.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,11 +23,11 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
-#define VOTE_US			INT64CONST(1000000)	/* then it is asked anew: others wait in the same round */
+#define VOTE_US			INT64CONST(1000000)	/* then ask again: others wait for the same round */
 #define RIVAL_US		INT64CONST(1000000)
 #define LOOK_MS			20
 #define NEWS_MS			1000
-#define MAX_DOUBLED		5			/* a rival that stands is asked about less and less often */
+#define MAX_DOUBLED		5			/* ask about an open rival less and less often */
 
 typedef struct Rival
 {
@@ -43,7 +43,7 @@ typedef struct Taking
 	TimestampTz deadline;
 	int			n;
 	Rival		rivals[CVG_MAX_RIVALS + CVG_MAX_AHEAD];
-	int			nahead;			/* of those that were let ahead */
+	int			nahead;			/* how many rivals we have yielded to */
 	int			looks;
 	char		problem[CVG_ERROR_LEN];
 } Taking;
@@ -81,7 +81,7 @@ cvg_bid_is_here(CvgDb *db, const CvgBid *bid)
 	return is_seen(db, &rival);
 }
 
-/* The node that has this replica id now; false: none has. */
+/* Find the node that currently has this replica id; false if none does. */
 static bool
 find_node(CvgDb *db, const char *replica_id, char *node_name)
 {
@@ -113,7 +113,7 @@ report_rival(Taking *t, const char *hint)
 			 errhint("%s", hint)));
 }
 
-/* Have its node say what has become of it. */
+/* Ask a rival's node about the state of its bid. */
 static void
 ask_about(Taking *t, Rival *rival)
 {
@@ -154,7 +154,7 @@ add_rival(Taking *t, const CvgBid *bid)
 		t->rivals[t->n++] = (Rival) {*bid, false, -1};
 }
 
-/* Those that are not seen come first; how many? */
+/* Move the rivals we still wait for to the front, and return their number. */
 static int
 sort_rivals(Taking *t)
 {
@@ -172,7 +172,7 @@ sort_rivals(Taking *t)
 	return left;
 }
 
-/* Others may ask whom we wait for, and be let ahead meanwhile. */
+/* Publish whom we wait for, and pick up the rivals that were allowed to go ahead of us. */
 static void
 exchange_rivals(Taking *t, int left)
 {
@@ -189,7 +189,7 @@ exchange_rivals(Taking *t, int left)
 		add_rival(t, &ahead[i]);
 }
 
-/* An entry that a rival has ended in is on its way: errors say if it cannot come. */
+/* Wait for the entry in which a rival committed; ERROR if it cannot arrive.  False if there is none. */
 static bool
 await_entries(Taking *t)
 {
@@ -208,7 +208,7 @@ await_entries(Taking *t)
 	return false;
 }
 
-/* Until all rivals are seen. */
+/* Wait until all rivals are seen. */
 static void
 await_rivals(Taking *t)
 {
@@ -246,7 +246,7 @@ await_rivals(Taking *t)
 	}
 }
 
-/* Have a majority note the bids; false: ask again. */
+/* Have a majority record our bids; false means try again. */
 static bool
 ask_voters(Taking *t)
 {
@@ -292,7 +292,7 @@ cvg_places_take(CvgDb *db, const uint64 *places, int n)
 	bool		rivals = false;
 	bool		more;
 
-	(void) cvg_my_inflight();	/* who looks for bidders looks as far as that */
+	(void) cvg_my_inflight();	/* make sure that searches for bidders reach our slot */
 	t->db = db;
 	t->slot = &cvg_bidders[CVG_MY_SLOT()];
 	t->deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), cvg_consistency_timeout_ms);
@@ -352,7 +352,7 @@ cvg_places_answer(CvgDb *db, CvgStamp stamp, const CvgBid *asker, int64 *last_se
 	word = cvg_bidder_answer(bidder, db->replica_id, asker);
 	LWLockRelease(&cvg_shared->majority.lock);
 
-	/* read after that: if the transaction is over, its entry is among these */
+	/* read this second: if the transaction has ended, its entry is included */
 	*last_seq = cvg_committed_seq(db);
 	return word;
 }

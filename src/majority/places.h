@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * places.h
- *	  The current transaction takes values that one row at a time has, on all nodes.
+ *	  Taking values of guarded indexes for the current transaction.
  *
  * The protocol is in core/majority/bids.h.  A place is the hash of a guarded index and a value.
  *
@@ -15,22 +15,22 @@
 #include "shmem.h"
 
 /*
- * Ask for up to CVG_MAX_BIDS places.  After that this node has the rows of all who may have had them, and nobody else
- * gets them before this transaction has ended and its rows are there.  ERROR 40001 if that cannot be.
- * true: there were rivals, so other rows may be here by now.
+ * Take up to CVG_MAX_BIDS places, or fail with 40001.  Afterwards this node has the rows of everyone who
+ * may have held them, and nobody else gets them until this transaction has ended and its rows have
+ * arrived.  Returns true if there were rivals, whose rows may have just arrived.
  */
 extern bool cvg_places_take(CvgDb *db, const uint64 *places, int n);
 
 /* Is the transaction of this bid over, and are its rows here, as far as its node has reported? */
 extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid);
 
-/* Wait for what the other nodes in touch have written by now, for a moment at most. */
+/* Wait briefly for the latest writes of the reachable nodes. */
 extern void cvg_places_await_news(CvgDb *db);
 
-/* Before cvg_xactlog_init(): what a transaction has taken ends after its entry has. */
+/* Call before cvg_xactlog_init(), so that a transaction releases its places after finishing its entry. */
 extern void cvg_places_init(void);
 
-/* For the node of a rival: what has become of a bid of ours with this stamp? */
+/* Tell a rival's node the state of our bid with this stamp. */
 extern CvgBidWord cvg_places_answer(CvgDb *db, CvgStamp stamp, const CvgBid *asker, int64 *last_seq);
 
 #endif							/* CVG_MAJORITY_PLACES_H */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * question.c
- *	  Questions of sessions to the voters.
+ *	  How a session puts a question to the voters.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,9 +17,9 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
-#define LOOK_MS		100			/* has the process that asks gone? */
+#define LOOK_MS		100			/* how often to check that the asker runs */
 #define MEND_US		INT64CONST(5000000)
-#define START_US	INT64CONST(5000000) /* it has not started for so long: once more */
+#define START_US	INT64CONST(5000000) /* start it again if it has not appeared by then */
 
 void
 cvg_all_members(CvgDb *db, CvgElectorate *members)
@@ -41,7 +41,7 @@ cvg_all_members(CvgDb *db, CvgElectorate *members)
 	LWLockRelease(&db->lock);
 }
 
-/* Does nobody else start the process?  If it runs, it is woken. */
+/* Wake the asker if it runs.  Otherwise, return whether it is our turn to start it. */
 static bool
 is_to_start(CvgDb *db)
 {
@@ -61,7 +61,7 @@ is_to_start(CvgDb *db)
 	return start;
 }
 
-/* false: there is no place for another process. */
+/* Wake or start the asker; false if no worker slot is free. */
 static bool
 wake_asker(CvgDb *db)
 {
@@ -83,7 +83,7 @@ need_asker(CvgDb *db)
 				 errhint("Increase max_worker_processes.")));
 }
 
-/* NULL: all places are taken. */
+/* Queue a question; NULL if all slots are taken. */
 static CvgQuestion *
 put_question(const CvgQuestion *question)
 {
@@ -106,7 +106,7 @@ put_question(const CvgQuestion *question)
 	return slot;
 }
 
-/* The session has gone, or does not want to know any more. */
+/* Withdraw a question after an error or at exit. */
 static void
 give_up(int code, Datum arg)
 {

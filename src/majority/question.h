@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * question.h
- *	  Questions of sessions to the voters.
+ *	  How a session puts a question to the voters.
  *
- * A vote of this node has to be on disk before others hear of it, whatever comes of the transaction that wants a
- * lease.  So a process of its own asks (asker.c): it keeps the connections, and ends when nobody has asked anything for a while.
+ * This node's vote must be on disk before others hear of it, even if the requesting transaction aborts. So
+ * a separate worker does the asking (asker.c).  It keeps the connections open, and exits when idle.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,19 +16,19 @@
 #include "core/majority/ask.h"
 #include "shmem.h"
 
-/* Have the question asked, and wait for the answer: it is in there then. */
+/* Ask, and wait until the answer is stored in *question. */
 extern void cvg_question(CvgDb *db, CvgQuestion *question);
 
-/* This node has missed something as a voter: have that seen to.  Never an error. */
+/* Start repairing this node's state as a voter, in the background.  Never raises an error. */
 extern void cvg_mend_voters(CvgDb *db);
 
-/* Nodes of the group as voters: all that somebody here knows of. */
+/* All known members as an electorate, with this node first. */
 extern void cvg_all_members(CvgDb *db, CvgElectorate *members);
 
-/* There are no voters yet. */
+/* ERROR: no voters have been chosen. */
 pg_noreturn extern void cvg_report_no_voters(void);
 
-/* No majority has answered; problem: why, or "". */
+/* ERROR: no majority answered.  problem is the reason, or "". */
 pg_noreturn extern void cvg_report_no_majority(const char *problem);
 
 #endif							/* CVG_MAJORITY_QUESTION_H */

@@ -34,7 +34,7 @@ cvg_voter_self(CvgDb *db)
 	char	   *replica_id = palloc(CVG_NAME_LEN);
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	/* one that is getting another identity is nobody now */
+	/* a node that is changing its identity has none */
 	strlcpy(replica_id, db->ready ? db->replica_id : "", CVG_NAME_LEN);
 	LWLockRelease(&db->lock);
 	return (CvgVoterSelf) {replica_id, cvg_boot_clock(), m->started_at, m->start};
@@ -83,7 +83,7 @@ next_part(CvgReader *r)
 	return cvg_slice_string(part);
 }
 
-/* It has to be here, and the same; the table is locked against writers. */
+/* Check that the same index exists here, and lock its table against writers. */
 static void
 check_index(const char *table, const char *index, const char *definition)
 {
@@ -171,7 +171,7 @@ drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 	cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_LIFE, out);
 }
 
-/* A bid of ours is in somebody's way. */
+/* Tell another node the state of one of our bids that is in its way. */
 static void
 answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 {
@@ -191,7 +191,7 @@ answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, Cvg
 	cvg_vote_say_bid(word, last_seq, out);
 }
 
-/* Only voters have something on disk to lock, and others ask them whether they are up to date. */
+/* Does this kind of request concern the durable state of a voter? */
 static bool
 is_for_voters(CvgVoteKind kind)
 {
@@ -215,7 +215,7 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	cvg_buf_init(&out);
 	if (is_for_voters(req.kind) && req.kind != CVG_VOTE_LIST)
 		cvg_votes_lock();
-	self = cvg_voter_self(db);		/* the time is that of the vote, and not of the wait */
+	self = cvg_voter_self(db);		/* read the clock after waiting for the lock */
 	if (req.kind == CVG_VOTE_DROP)
 		drop_lease(&self, &req, &out);
 	else if (req.kind == CVG_VOTE_RIVAL)
@@ -246,7 +246,7 @@ CVG_FUNCTION(vote)
 		ereport(FATAL,
 				(errcode(ERRCODE_ADMIN_SHUTDOWN),
 				 errmsg("terminating connection of a peer because a command needs the database alone")));
-	/* to the end of the transaction: what is answered is on disk then, whatever this database has set */
+	/* flush at commit whatever the database's setting, so that the answer is durable */
 	(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION, GUC_ACTION_LOCAL,
 							 true, 0, false);
 	nest = cvg_limit_lock_waits();
@@ -268,12 +268,12 @@ CVG_FUNCTION(vote)
  * ----------------------------------------------------------------
  */
 
-/* What was here at a moment. */
+/* What this node had at one point in time. */
 static struct
 {
 	TimestampTz at;				/* 0: none */
-	CvgSlice	stamps;			/* what was stamped up to these was in the tables, */
-	CvgSlice	entries;		/* and in entries up to these */
+	CvgSlice	stamps;			/* writes up to these stamps were applied */
+	CvgSlice	entries;		/* they are in entries up to these */
 }			mark;
 
 static void
@@ -306,7 +306,7 @@ all_have_it(CvgDb *db)
 	return all;
 }
 
-/* Who does not find one of them any more finds what was committed before. */
+/* Delete the bids covered by the mark.  The note that they are forgotten has already committed. */
 static void
 drop_bids(void)
 {

@@ -13,15 +13,15 @@
 #include "core/majority/vote.h"
 #include "shmem.h"
 
-/* As what it votes now; palloc'ed. */
+/* This node's current identity as a voter; palloc'ed. */
 extern CvgVoterSelf cvg_voter_self(CvgDb *db);
 
-/* Is that node one of the voters, as far as this one knows, who may be none? */
+/* Is that node a voter, as far as we know?  This node need not be one. */
 extern bool cvg_is_voter(const char *node_name);
 
 /*
- * Answer a request, palloc'ed, with SPI connected, as the superuser.  Nobody may hear of it before the transaction
- * has committed, and is flushed.
+ * Answer a request; the result is palloc'ed.  Call as the superuser, with SPI connected.  Do not use the
+ * answer until the transaction has committed and is flushed.
  */
 extern CvgSlice cvg_vote_here(CvgDb *db, CvgSlice request);
 

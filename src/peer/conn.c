@@ -1,36 +1,27 @@
 /*-------------------------------------------------------------------------
  *
  * conn.c
- *	  The only file that knows libpq.
+ *	  Connections to peers.  This is the only file that uses libpq.
  *
- * The connection is in non-blocking mode: neither a large request nor a peer
- * that does not read can keep us from seeing interrupts.  Rows come in
- * single-row mode, so that memory holds one message at a time.
+ * Connections are non-blocking, so neither a large request nor a peer that does not read can delay
+ * interrupts.  Results use single-row mode, so only one message is in memory at a time.
  *
- * A dead peer is noticed by TCP (keepalives when idle, tcp_user_timeout when
- * data is unacknowledged) in about five seconds, a hung one by the timeout
- * that every call takes; the user's conninfo may override the former.  One
- * that dribbles is as good as hung: while we wait for an answer, it must bring
- * MIN_BYTES_PER_S on average over each timeout.  libpq does not tell how much
- * it has read, so the socket is asked before it reads; what an encrypted
- * connection adds is counted too.  Only time spent waiting counts, by the
- * monotonic clock: neither the caller's work between two rows nor a step of
- * the wall clock is the peer's fault.
+ * TCP detects a dead peer in about five seconds (keepalives when idle, tcp_user_timeout for unacknowledged
+ * data), unless the conninfo overrides that.  The timeout of each call detects a hung peer, or a very slow
+ * one: it must average MIN_BYTES_PER_S over each timeout.  libpq does not report how much it reads, so we
+ * ask the socket first, which includes encryption overhead.  Only time spent waiting counts, on the
+ * monotonic clock, so the peer is not blamed for our own work or for a clock step.
  *
- * Poolers.  Who connects through a pooler in transaction mode shares the
- * peer's sessions with applications, one transaction at a time, and nothing of
- * ours may stay in them.  A pooler gives itself away: the process that it named
- * when we connected is not the one that answers.  Then there are no prepared
- * statements, and each call is a transaction with its own settings; it begins
- * with a greeting, for the session may be one that has never seen us.
+ * Through a pooler in transaction mode we share sessions with applications, and must leave no state in
+ * them.  We detect a pooler because the process id reported at connection time differs from the one that
+ * answers.  We then use no prepared statements, and each call is a transaction with its own settings and
+ * its own greeting, since the session may be new to us.
  *
- * Names of hosts are looked up before libpq would do that and block (lookup.h).
- * Besides, the resolver is told to give up within the time that connecting may
- * take, so that no look-ups pile up that nobody waits for.
+ * We resolve host names ourselves, because libpq would block (lookup.h).  The resolver is told to give up
+ * within the connection timeout, so abandoned lookups do not pile up.
  *
- * The process that owns a connection dies with its socket, so nothing is
- * cleaned up at exit; within a process, cvg_conn_close() is the caller's duty
- * on all paths.
+ * Sockets close when the process exits, so there is no exit callback.  Within a process, callers must call
+ * cvg_conn_close() on all paths.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,16 +43,16 @@
 #include "wait_event.h"
 
 /*
- * The session at the peer: nothing that the database or role there has set
- * may make us somebody else, cut a long poll short or change what our functions
- * see.  The first four are of no use once a transaction has begun.
+ * Settings for our session at the peer, so that nothing set for the database or role there changes our
+ * role, cuts a long poll short, or affects what our functions see.  The first four have no effect inside a
+ * transaction.
  */
 static const struct
 {
 	const char *name;
 	const char *value;
 	int			since;			/* version of the server */
-	bool		superuser;		/* only they may set it */
+	bool		superuser;		/* only superusers may set it */
 }			session_settings[] =
 {
 	{"default_transaction_isolation", "read committed"},
@@ -83,13 +74,13 @@ static const struct
 #define BEGIN_CALL \
 	"BEGIN ISOLATION LEVEL READ COMMITTED, READ WRITE, NOT DEFERRABLE; "
 
-/* A slower peer than this, by far less than any modem, does not answer. */
+/* A peer slower than this, which is far below any modem, counts as hung. */
 #define MIN_BYTES_PER_S		128
 
-/* An answer of which all but the end has come is waited for so long. */
+/* How long to wait for the end of an otherwise complete answer. */
 #define END_MS				1000
 
-/* Nobody has so many warnings for us in one answer. */
+/* An answer with more notices than this is invalid. */
 #define MAX_NOTICES			1000
 
 struct CvgConn
@@ -98,9 +89,9 @@ struct CvgConn
 	WaitEventSet *wait_set;		/* latch, postmaster, socket */
 	int			socket_pos;
 	char	   *name;			/* of the peer */
-	double		silent_ms;		/* waited without a sign of the socket */
-	double		waited_ms;		/* for input, since the pace was last looked at */
-	int64		heard;			/* bytes, meanwhile */
+	double		silent_ms;		/* time waited without socket activity */
+	double		waited_ms;		/* time waited since the last pace check */
+	int64		heard;			/* bytes received in that time */
 	int			notices;		/* in this answer */
 	bool		pooled;			/* sessions are shared with others */
 	bool		calling;		/* pooled, in the transaction of a call */
@@ -108,10 +99,7 @@ struct CvgConn
 	void	   *greeting_arg;
 };
 
-/*
- * libpq marks what has to be hidden when it is typed, and in the newest
- * versions has keys that are as good as a password and not marked.
- */
+/* libpq marks password-like options, except for the SCRAM keys of newer versions. */
 static bool
 is_secret(const PQconninfoOption *opt)
 {
@@ -150,7 +138,7 @@ cvg_conninfo_check(const char *conninfo)
  * ----------
  */
 
-/* libpq's own complaint about the connection. */
+/* Report libpq's error about the connection. */
 static void
 report_connection_error(CvgConn *conn)
 {
@@ -190,7 +178,7 @@ result_field(const PGresult *res, int code)
 	return field != NULL ? pstrdup(field) : NULL;
 }
 
-/* The next step where the peer says none.  There are only functions of ours that we may not call. */
+/* A hint for an error that has none.  We only call our own functions, so a privilege error is about those. */
 static char *
 hint_at(CvgConn *conn, int code)
 {
@@ -215,7 +203,7 @@ report_remote_error(CvgConn *conn, PGresult *res)
 	if (primary == NULL)
 		report_connection_error(conn);
 
-	/* the one schema that we ever name */
+	/* undefined schema: converge is the only one we name */
 	if (sqlstate != NULL && strcmp(sqlstate, "3F000") == 0)
 		report_no_extension(conn);
 	if (sqlstate != NULL && strlen(sqlstate) == 5)
@@ -236,7 +224,7 @@ report_remote_error(CvgConn *conn, PGresult *res)
  * ----------
  */
 
-/* What the peer's server has to say besides; libpq would print it to stderr. */
+/* Log the peer's notices, which libpq would print to stderr. */
 static void
 receive_notice(void *arg, const char *text)
 {
@@ -267,9 +255,8 @@ poll_connection(PGconn *pg, TimestampTz deadline, int timeout_ms)
 }
 
 /*
- * Have the system's resolver try each of its servers once, so that a name
- * costs about as much time as connecting may take.  Who has set RES_OPTIONS
- * for the server knows better.
+ * Make the resolver try each name server once, so that a lookup takes about as long as the connection
+ * timeout.  An existing RES_OPTIONS is left alone.
  */
 static void
 bound_resolver(int timeout_ms)
@@ -281,10 +268,7 @@ bound_resolver(int timeout_ms)
 	(void) setenv("RES_OPTIONS", options, 0);
 }
 
-/*
- * Why libpq has found no password: it says so on stderr, if at all.  NULL if
- * that is not what was lacking.
- */
+/* Explain why libpq found no password, which it only prints to stderr.  NULL if none was needed. */
 static char *
 explain_no_password(PGconn *pg)
 {
@@ -329,9 +313,9 @@ report_not_connected(CvgConn *conn, const CvgHosts *hosts, bool in_time, int tim
 }
 
 /*
- * The hosts that a conninfo comes to, with services and the environment.  libpq
- * tells that of a connection only: so one is begun with a setting that it refuses
- * before it does anything, and a password, so that it looks for none.
+ * The hosts of a conninfo, after applying service files and the environment.  libpq only reveals them for
+ * a connection, so we start one with an invalid option, which fails before doing anything, and with a
+ * password, so that it does not look for one.
  */
 static void
 get_hosts(const char *conninfo, CvgHosts *hosts)
@@ -372,7 +356,7 @@ find_hosts(const char *name, const char *conninfo, int timeout_ms, CvgHosts *hos
 				 errdetail_internal("%s", problem)));
 }
 
-/* The peer's conninfo with our defaults below it and our musts above it. */
+/* Later keywords win: our defaults come before the conninfo, and our requirements after it. */
 static PGconn *
 start_connection(const char *conninfo, const CvgHosts *hosts, const char *application_name)
 {
@@ -411,7 +395,7 @@ run_sql(CvgConn *conn, const char *sql, int timeout_ms)
 	return first;
 }
 
-/* SET or SET LOCAL for all that we may set, from the given one on. */
+/* Append SET or SET LOCAL for each setting we may set, starting at index "from". */
 static void
 append_settings(CvgConn *conn, StringInfo sql, const char *set, int from)
 {
@@ -429,8 +413,8 @@ append_settings(CvgConn *conn, StringInfo sql, const char *set, int from)
 }
 
 /*
- * Who answers, and is the extension there?  Asked for, it is no error, which
- * would fill the log of a peer that is not ready yet.
+ * Which process answers, and does it have the extension?  Asking avoids errors that would fill the log of
+ * a peer that is not set up yet.
  */
 #define ASK_SESSION \
 	"SELECT pg_catalog.concat(pg_catalog.pg_backend_pid(), ' ', pg_catalog.to_regnamespace('converge'))"
@@ -539,9 +523,9 @@ cvg_conn_encoding(CvgConn *conn)
  */
 
 /*
- * Wait for the socket: ERROR when there has been no sign of it for timeout_ms,
- * in however many calls; a receiver's latch is set every few milliseconds while it
- * applies.  Returns the socket's events, 0 if it was something else.
+ * Wait for the socket, and return its events, or 0 if something else woke us.  ERROR once it has been
+ * silent for timeout_ms, summed over calls, because an applying receiver's latch is set every few
+ * milliseconds.
  */
 static uint32
 wait_socket(CvgConn *conn, uint32 io, int timeout_ms)
@@ -628,7 +612,7 @@ finish_sending(CvgConn *conn, bool queued, int timeout_ms)
 
 		if (left == 0)
 		{
-			reset_pace(conn);	/* the answer is waited for from now on */
+			reset_pace(conn);	/* the wait for the answer starts now */
 			return;
 		}
 		if (left < 0)
@@ -642,7 +626,7 @@ finish_sending(CvgConn *conn, bool queued, int timeout_ms)
 	}
 }
 
-/* Asked for, it is no error in the log of a peer that is older. */
+/* Asking first avoids an error in the log of an older peer. */
 bool
 cvg_conn_has_function(CvgConn *conn, const char *signature, int timeout_ms)
 {
@@ -667,7 +651,7 @@ cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms)
 	pfree(query);
 }
 
-/* The call itself: of a prepared statement, unless there can be none. */
+/* Send the call, as a prepared statement unless we are behind a pooler. */
 static void
 send_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 {
@@ -704,7 +688,7 @@ begin_pooled_call(CvgConn *conn, int timeout_ms)
 	{
 		send_call(conn, "converge.hello", conn->greeting(conn->greeting_arg), timeout_ms);
 		while (cvg_conn_recv(conn, timeout_ms, &row))
-			 /* it has been looked at when we connected */ ;
+			 /* the answer was checked when we connected */ ;
 	}
 	conn->calling = true;
 }
@@ -724,7 +708,7 @@ cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 	send_call(conn, function, arg, timeout_ms);
 }
 
-/* Copy the bytes of the one value out of a result, and free that. */
+/* Copy the single value out of a result, and free the result. */
 static CvgSlice
 take_value(CvgConn *conn, PGresult *res)
 {

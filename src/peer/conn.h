@@ -1,11 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * conn.h
- *	  A connection to a peer, as a client of it.
+ *	  A client connection to a peer.
  *
- * All waiting handles interrupts.  Every failure is an ERROR that names the
- * peer and never shows its connection string; after one, the connection is
- * good for nothing but cvg_conn_close().
+ * All waits handle interrupts.  Every failure is an ERROR that names the peer and never shows its
+ * connection string.  After one, the connection can only be closed.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,7 +23,7 @@ typedef enum CvgConninfoCheck
 	CVG_CONNINFO_PASSWORD		/* holds a secret */
 } CvgConninfoCheck;
 
-/* Does libpq understand it, and may everybody see it?  Never an error. */
+/* Is the connection string valid, and free of secrets?  Never raises an error. */
 extern CvgConninfoCheck cvg_conninfo_check(const char *conninfo);
 
 typedef struct CvgConn CvgConn;
@@ -40,8 +39,8 @@ extern void cvg_conn_use(const char *name, const char *conninfo, const char *app
 						 int timeout_ms, CvgConnFn fn, void *arg);
 
 /*
- * Connect, call one function from bytea to bytea, and close the connection.  The answer is empty if the peer does not
- * have the function, or with *error if it cannot be asked; the transaction goes on then.
+ * Connect, call one function from bytea to bytea, and disconnect.  The answer is empty if the peer lacks
+ * the function, or if the call fails; then *error is set, and the transaction continues.
  */
 extern CvgSlice cvg_ask_peer(const char *name, const char *conninfo, const char *application_name, const char *function,
 							 CvgSlice request, int answer_ms, ErrorData **error);
@@ -49,10 +48,7 @@ extern CvgSlice cvg_ask_peer(const char *name, const char *conninfo, const char 
 /* Encoding of the peer's database, by name; NULL if it has not said so. */
 extern const char *cvg_conn_encoding(CvgConn *conn);
 
-/*
- * What a call begins with where each may find another session: the argument of
- * converge.hello(), palloc'ed.
- */
+/* Behind a pooler, each call starts with converge.hello().  The callback returns its argument, palloc'ed. */
 typedef CvgSlice (*CvgGreeting) (void *arg);
 extern void cvg_conn_greet(CvgConn *conn, CvgGreeting greeting, void *arg);
 
@@ -72,7 +68,7 @@ extern void cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg,
 extern bool cvg_conn_recv(CvgConn *conn, int timeout_ms, CvgSlice *row);
 
 /*
- * After cvg_conn_send(), without waiting: is the answer complete?  What has come of it by then is kept in *row,
+ * After cvg_conn_send(): is the answer complete?  Never waits.  The latest row received is stored in *row,
  * palloc'ed in the current context.
  */
 extern bool cvg_conn_poll(CvgConn *conn, CvgSlice *row);
@@ -80,7 +76,7 @@ extern bool cvg_conn_poll(CvgConn *conn, CvgSlice *row);
 /* Wait until one of these has something to read, the latch is set, or the time is over. */
 extern void cvg_conns_wait(CvgConn **conns, int n, long timeout_ms, CvgWaitEvent event);
 
-/* Send, and get the one row there is. */
+/* Send a call and return its single row. */
 extern CvgSlice cvg_conn_call(CvgConn *conn, const char *function,
 							  CvgSlice arg, int timeout_ms);
 

@@ -1,19 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * lookup.c
- *	  Addresses of hosts, found without blocking.
+ *	  Resolving host names without blocking.
  *
- * getaddrinfo() returns when the system's resolver has an answer or gives up,
- * and nothing can interrupt it: a process that is in it hears of no shutdown
- * and no new setting.  So a thread calls it, and we wait for that as for
- * anything else.  libpq gets the addresses beside the names, with which it
- * still checks certificates and finds passwords.
+ * getaddrinfo() cannot be interrupted, so a process inside it would ignore shutdown and reload requests.
+ * We call it in a thread and wait for that like any other event.  libpq gets both the addresses and the
+ * names, which it still needs to check certificates and find passwords.
  *
- * The thread has all signals blocked, calls nothing of the server, and allocates
- * with malloc().  What it says it says by closing its end of a pipe.  Who gives
- * up on it leaves it alone: the last one of the two frees what they share, and
- * a process that ends takes it along.  Where there can be no thread, libpq looks
- * the name up.
+ * The thread blocks all signals, calls no server code, and allocates with malloc().  It signals completion
+ * by closing its end of a pipe.  A caller that gives up leaves it running; whichever finishes last frees
+ * the shared state.  If no thread can be started, libpq resolves the name.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,7 +35,7 @@
 
 typedef struct Lookup
 {
-	pg_atomic_uint32 users;		/* the thread, and who asked */
+	pg_atomic_uint32 users;		/* the thread and the caller */
 	int			done;			/* end of a pipe that the thread closes */
 	int			error;
 	struct addrinfo *found;
@@ -161,7 +157,7 @@ count_items(const char *list)
 	return n;
 }
 
-/* Empty if the list is shorter. */
+/* Item i of a comma-separated list; empty if the list is shorter. */
 static char *
 list_item(const char *list, int i)
 {
@@ -190,7 +186,7 @@ add_host(Lists *lists, const char *host, const char *address, const char *port)
 	appendStringInfo(&lists->port, "%s%s", separator, port);
 }
 
-/* Neither a socket's folder nor an address. */
+/* Is it a host name, rather than a socket directory or an address? */
 static bool
 is_name(const char *host)
 {
@@ -205,7 +201,7 @@ is_name(const char *host)
 	return false;
 }
 
-/* What a look-up has found; NULL, or why that is nothing. */
+/* Add the addresses that a lookup found.  Returns NULL, or an error message if there are none. */
 static char *
 add_found(Lists *lists, const Lookup *lookup, const char *port)
 {
@@ -269,7 +265,7 @@ cvg_lookup_hosts(CvgHosts *hosts, int timeout_ms)
 	int			i;
 
 	if ((naddresses > 0 && naddresses != n) || (nports > 1 && nports != n))
-		return NULL;			/* libpq says what is wrong */
+		return NULL;			/* libpq will report the mismatch */
 	initStringInfo(&lists.host);
 	initStringInfo(&lists.hostaddr);
 	initStringInfo(&lists.port);
@@ -283,7 +279,7 @@ cvg_lookup_hosts(CvgHosts *hosts, int timeout_ms)
 			add_host(&lists, host, address, port);
 		else
 		{
-			/* one that nobody knows leaves time for the others */
+			/* an unresolvable name must leave time for the others */
 			problem = look_up(&lists, host, port, timeout_ms / n);
 			nnames++;
 		}
@@ -312,7 +308,7 @@ replace_all(const char *text, const char *from, const char *to)
 	return result.data;
 }
 
-/* Of a host that it was given an address for it says that only. */
+/* When given an address, libpq's messages omit the host name. */
 char *
 cvg_name_hosts(const CvgHosts *hosts, const char *message)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lookup.h
- *	  Addresses of hosts, found without blocking.
+ *	  Resolving host names without blocking.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,7 +10,7 @@
 
 #include "datatype/timestamp.h"
 
-/* Parameters of libpq: lists with commas, NULL or empty if not set. */
+/* libpq parameters: comma-separated lists, NULL or empty if not set. */
 typedef struct CvgHosts
 {
 	char	   *host;
@@ -19,13 +19,12 @@ typedef struct CvgHosts
 } CvgHosts;
 
 /*
- * Put the addresses of all names into hostaddr, so that libpq has none to look up.  A
- * host of several addresses is there several times.  Returns NULL, or why there is no
- * address of any host, palloc'ed.  Handles interrupts.
+ * Resolve all names into hostaddr, repeating a host for each of its addresses.  Returns NULL, or a
+ * palloc'ed message if no host has an address.  Handles interrupts.
  */
 extern char *cvg_lookup_hosts(CvgHosts *hosts, int timeout_ms);
 
-/* What libpq says of such hosts, with their names beside the addresses; palloc'ed. */
+/* Add the host names to the addresses in a libpq message; palloc'ed. */
 extern char *cvg_name_hosts(const CvgHosts *hosts, const char *message);
 
 /* Wait for io (WL_SOCKET_*), handling interrupts.  False at the deadline, which was set timeout_ms ahead. */

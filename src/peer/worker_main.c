@@ -25,16 +25,14 @@
 #include "utils/timestamp.h"
 
 /*
- * A receiver that waits for a user's lock looks for a deadlock long before
- * the user's backend does, so that it is the one to give way; intake.c has
- * it look again and again.
+ * A receiver that waits for a user's lock checks for deadlocks long before the user's backend does, so
+ * that the receiver is the victim.  intake.c makes it repeat the check.
  */
 #define RECEIVER_DEADLOCK_TIMEOUT	"1ms"
 
 /*
- * The server looks once per wait, which is too early for a cycle that a user
- * closes later; it would then be the user's backend that finds it, and fails.
- * So we look several times within users' deadlock_timeout.
+ * The server checks once per wait, too early for a cycle that a user closes later; the user's backend
+ * would then detect it and fail.  So we check several times within the users' deadlock_timeout.
  */
 #define DEADLOCK_CHECKS		4
 #define DEADLOCK_CHECK_MAX_MS	10
@@ -75,10 +73,9 @@ cvg_worker_launch(const char *function, const char *kind, const char *subject, O
 }
 
 /*
- * What ALTER DATABASE, ALTER ROLE or postgresql.conf may have set for all
- * sessions and would change who we are, what our statements and the functions
- * of users' constraints mean, or how long we may wait.  How values look as
- * text is up to codec.c, which pins that wherever it matters.
+ * Settings that postgresql.conf, ALTER DATABASE or ALTER ROLE could use to change our role, the meaning of
+ * our statements and of users' constraints, or how long we may wait.  Settings that affect the text form
+ * of values are pinned by catalog/codec_settings.c.
  */
 static const struct
 {
@@ -159,7 +156,7 @@ cvg_worker_session(bool applies)
 		lock_watch_ms = Min(Max(DeadlockTimeout / DEADLOCK_CHECKS, 1), DEADLOCK_CHECK_MAX_MS);
 		cvg_worker_set("deadlock_timeout", RECEIVER_DEADLOCK_TIMEOUT);
 
-		/* it would be logged at each look */
+		/* the wait would be logged at each check */
 		cvg_worker_set("log_lock_waits", "off");
 	}
 }

@@ -41,15 +41,15 @@ extern bool cvg_worker_launch(const char *function, const char *kind, const char
 							  const CvgReceiverArg *extra, BackgroundWorkerHandle **handle);
 
 /*
- * Signals, then the connection (InvalidOid: to no database).  Nothing set for
- * the database or the role may end our waits or change what our statements mean.
+ * Set up signals, connect (to no database if dboid is invalid), and override database and role settings
+ * that could end our waits or change what our statements mean.
  */
 extern void cvg_worker_start(Oid dboid);
 
-/* Settings of our sessions in a database that depend on what they do. */
+/* Set the session settings that depend on whether the worker applies changes. */
 extern void cvg_worker_session(bool applies);
 
-/* Set a setting for this process, above all other sources. */
+/* Override a setting for this process. */
 extern void cvg_worker_set(const char *name, const char *value);
 
 /*
@@ -58,16 +58,13 @@ extern void cvg_worker_set(const char *name, const char *value);
  */
 extern bool cvg_worker_wait(long timeout_ms, CvgWaitEvent event);
 
-/* Pause for all of that time, whatever sets the latch. */
+/* Sleep for the whole time, even if the latch is set. */
 extern void cvg_worker_rest(int64 us, CvgWaitEvent event);
 
-/*
- * While on, a wait for a lock looks for a deadlock again and again: the other
- * side may close the cycle long after our wait has begun.
- */
+/* While on, lock waits repeat the deadlock check, because the other side may close the cycle much later. */
 extern void cvg_worker_watch_locks(bool on);
 
-/* Handle SIGHUP if it came; returns whether it had. */
+/* Reload the configuration if SIGHUP arrived, and return whether it did. */
 extern bool cvg_worker_reload(void);
 
 #endif							/* CVG_WORKER_MAIN_H */

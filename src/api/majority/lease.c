@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lease.c
- *	  Leases that one node at a time has, and the voters that decide about them.
+ *	  SQL functions for leases and voters.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,7 +35,7 @@
  * ----------------------------------------------------------------
  */
 
-/* This node is a voter like others. */
+/* Ask this node, like any other voter. */
 static CvgSlice
 ask_here(CvgDb *db, CvgSlice request)
 {
@@ -66,7 +66,7 @@ ask_node(CvgDb *db, const char *node_name, CvgSlice request)
 	return answer;
 }
 
-/* All who are to be asked now. */
+/* Ask every target of the current phase. */
 static void
 ask_targets(CvgDb *db, CvgAsk *ask)
 {
@@ -173,7 +173,7 @@ CVG_FUNCTION(lease)
 	{
 		ask(db, &question, name);
 		held = cvg_own_lease(name);
-		/* we may hear of it when its time is over */
+		/* the lease may have expired before the answer arrived */
 	} while (question.result == CVG_ASK_TAKEN && !cvg_tenure_lasts(&held, cvg_boot_clock()));
 	PG_RETURN_BOOL(question.result == CVG_ASK_TAKEN);
 }
@@ -202,7 +202,7 @@ CVG_FUNCTION(end_lease)
 
 	if (!cvg_tenure_lasts(&held, cvg_boot_clock()))
 		PG_RETURN_BOOL(false);
-	cvg_own_lease_drop(name, held.number);	/* whatever comes of the rest */
+	cvg_own_lease_drop(name, held.number);	/* even if the voters cannot be told */
 	ask(db, &question, name);
 	PG_RETURN_BOOL(true);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * unique.c
- *	  Indexes whose values one row has, on all nodes.
+ *	  SQL functions for unique indexes that a majority guards.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,7 +36,7 @@ table_of(Oid index)
 	return relid;
 }
 
-/* What is there already has to be as unique as what comes. */
+/* The existing rows must already be unique. */
 static void
 check_rows(Oid relid)
 {

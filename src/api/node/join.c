@@ -1,8 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * join.c
- *	  join(), stat_get_join(): to start the taking over of a peer's rows, and to
- *	  see how far it is.  The manager and a receiver do it: group/join.c.
+ *	  join() and stat_get_join(): start copying a peer's rows, and show the progress.  The manager and a
+ *	  receiver do the work (group/join.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -49,7 +49,7 @@ start(CvgDb *db, const char *peer)
 	cvg_wake_manager(db);
 }
 
-/* Until it has ended; why it has failed, or "". */
+/* Wait for the join to end.  Returns its error message, or "". */
 static char *
 await_end(FunctionCallInfo fcinfo, CvgDb *db)
 {

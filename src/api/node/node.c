@@ -1,10 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * node.c
- *	  What people ask of a node, and tell it about its peers.
+ *	  SQL functions that describe this node and manage its peers.
  *
- * What peer_pause() and peer_resume() write (catalog/members.h) takes
- * effect in shared memory when the transaction commits.
+ * What peer_pause() and peer_resume() write (catalog/members.h) takes effect in shared memory at commit.
  *
  *-------------------------------------------------------------------------
  */
@@ -53,7 +52,7 @@ CVG_FUNCTION(node_info)
  * ----------------------------------------------------------------
  */
 
-/* Changes of this transaction that commit makes effective. */
+/* Changes that take effect when this transaction commits. */
 static int	npending = 0;
 static struct
 {
@@ -124,7 +123,7 @@ CVG_FUNCTION(peer_resume)
 	PG_RETURN_VOID();
 }
 
-/* Is a member of that node name in touch with us, either way? */
+/* Is a member with that name connected to us, in either direction? */
 static bool
 member_is_connected(CvgDb *db, const char *node_name)
 {
@@ -149,10 +148,7 @@ member_is_connected(CvgDb *db, const char *node_name)
 	return connected;
 }
 
-/*
- * The manager reads that, marks the member's slot forgotten, and
- * gossip spreads the obituary.
- */
+/* We only update the table.  The manager then marks the member's slot, and gossip tells the other nodes. */
 CVG_FUNCTION(forget_peer)
 {
 	char	   *name = text_to_cstring(PG_GETARG_TEXT_PP(0));

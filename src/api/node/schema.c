@@ -1,13 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * schema.c
- *	  Is schema converge ours alone?  Asked by the install and update scripts.
+ *	  Checks, for the install and update scripts, that only superusers control schema converge.
  *
- * CREATE EXTENSION takes a schema of that name that is there already, as one
- * that was restored from a dump is.  Whoever may create functions and operators
- * in it would have them called by our scripts and by all who use us, with the
- * rights of superusers.  So the schema and what is in it must belong to
- * superusers, and nobody else may create anything there.
+ * CREATE EXTENSION reuses an existing schema of that name, such as one restored from a dump.  Anyone who
+ * could create functions or operators in it could get them called with superuser privileges.  So the
+ * schema and its contents must belong to superusers, and nobody else may create objects there.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,7 +32,7 @@ static const char faults_query[] =
 "  WHERE o.schema = (SELECT oid FROM pg_namespace WHERE nspname = 'converge') AND NOT r.rolsuper"
 "    AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = o.catalog AND d.objid = o.oid AND d.deptype = 'e')";
 
-/* All else works without it, up to the first call that needs it; so it is said at once. */
+/* Warn now, since a missing preload would otherwise go unnoticed until a function needs it. */
 static void
 warn_of_library(void)
 {

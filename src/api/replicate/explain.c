@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * explain.c
- *	  converge.siblings(), explain_conflict() and row_status(): what is known of a
- *	  row's concurrent writes, and where it is.
+ *	  siblings(), explain_conflict() and row_status(): a row's concurrent writes, and which nodes have it.
  *
  * The row is read by a query of the caller, with the caller's rights.
  *
@@ -45,7 +44,7 @@ typedef struct FoundRow
 	CvgSlice	state;
 } FoundRow;
 
-/* Conditions on the key columns, so that the key's index is of use. */
+/* Conditions on the key columns, so that the query can use the index. */
 static char *
 key_condition(CvgRel *rel)
 {
@@ -149,7 +148,7 @@ kept_dots(FoundRow *row, int *n)
 	return dots;
 }
 
-/* The row with what one write left in it, where that is kept. */
+/* The row with one write's values in the columns that keep concurrent values. */
 static Datum
 sibling_row(FoundRow *row, CvgDot dot, TupleDesc rowdesc)
 {
@@ -263,7 +262,7 @@ why_text(const CvgStrategy *s)
 	}
 }
 
-/* Shown value of a column in the row that was found. */
+/* The current value of a column in the row, as a literal. */
 static const char *
 shown_text(FoundRow *row, int column)
 {
@@ -351,7 +350,7 @@ explain_column(FunctionCallInfo fcinfo, FoundRow *row, int column)
 	put_line(fcinfo, out.data);
 }
 
-/* What the conflict log has on the row, for those who see it in converge.conflicts. */
+/* Add the row's entries in the conflict log, if the caller may see them in converge.conflicts. */
 static void
 explain_log(FunctionCallInfo fcinfo, const CvgRel *rel, Datum key)
 {
@@ -374,7 +373,7 @@ explain_log(FunctionCallInfo fcinfo, const CvgRel *rel, Datum key)
 		lines[i] = cvg_sql_text(i, 2);
 	}
 	cvg_trusted_end(&caller);
-	for (uint64 i = 0; i < n; i++)	/* times as the caller has them */
+	for (uint64 i = 0; i < n; i++)	/* format times with the caller's settings */
 		put_line(fcinfo, psprintf("%s%s", DatumGetCString(DirectFunctionCall1(timestamptz_out, TimestampTzGetDatum(at[i]))), lines[i]));
 }
 
@@ -406,7 +405,7 @@ CVG_FUNCTION(explain_conflict)
  * ----------------------------------------------------------------
  */
 
-/* Has a user to decide between versions? */
+/* Does the row have versions that a user must choose between? */
 static bool
 has_siblings(FoundRow *row)
 {
@@ -423,8 +422,8 @@ has_siblings(FoundRow *row)
 }
 
 /*
- * Has a member all writes that are in the row?  It says up to which stamp it has all of an
- * origin; where that stands still, it may have every entry that we have.  Under CvgDb.lock.
+ * Does a member have all the writes in the row?  It does if, for each origin, its horizon covers the write
+ * or it has every entry that we have.  The caller holds db->lock.
  */
 static bool
 member_has(CvgDb *db, const CvgMemberSlot *m, CvgSlice clock, int64 last_own)

@@ -1,15 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * store.c
- *	  Keys and values: converge.store_put(), store_get(), set_copies().
+ *	  Key-value stores: store_put(), store_get(), and which nodes own a key.
  *
- * A store is a replicated table (key text PRIMARY KEY, value converge.mvreg), and these are plain
- * statements on it, with the caller's rights.  A value that was read earlier and is written back is merged by
- * its type: what it has not seen stays beside it.
+ * A store is a replicated table (key text PRIMARY KEY, value converge.mvreg), accessed by plain statements
+ * with the caller's privileges.  The type merges a value that is written back, so concurrent values that
+ * the writer has not seen are kept.
  *
- * All nodes keep all rows.  The nodes that answer for a key (log/owners.h) are those that
- * have to confirm a put, and that a get asks.  How many there are of each key is in
- * converge.placement, a replicated table like any other.
+ * All nodes keep all rows.  A key's owners (log/owners.h) are the nodes that must confirm a put and that a
+ * get asks.  Their number is in converge.placement, an ordinary replicated table.
  *
  *-------------------------------------------------------------------------
  */
@@ -51,16 +50,16 @@
 #include "varlena.h"
 
 /*
- * The statements of one store.  They are made anew when it has got another name, and the old
- * ones stay: one of them may be what runs a trigger that calls us.
+ * The prepared statements of a store.  After a rename we prepare new ones but never free the old, because
+ * one of them may be running the trigger that called us.
  */
 typedef struct Store
 {
 	Oid			relid;			/* key */
-	uint64		checked;		/* when definitions had changed so often */
-	char	   *name;			/* as the statements have it; NULL: there are none */
+	uint64		checked;		/* value of "definitions" when last checked */
+	char	   *name;			/* as used in the statements; NULL: none yet */
 	char	   *placement;		/* what converge.placement calls it */
-	Oid			type;			/* of values, likewise */
+	Oid			type;			/* of the value column */
 	SPIPlanPtr	put;
 	SPIPlanPtr	get;
 } Store;
@@ -68,7 +67,7 @@ typedef struct Store
 static HTAB *stores = NULL;
 static uint64 definitions = 1;		/* how often definitions have changed */
 
-/* A relation has; and a schema, or another one has its name. */
+/* Invalidation callbacks, for changes to relations and schemas. */
 static void
 relation_changed(Datum arg, Oid relid)
 {
@@ -103,7 +102,7 @@ find_store(Oid relid)
 	return store;
 }
 
-/* The type of its values, if it is a store. */
+/* Check that the table is a store, and return the type of its values. */
 static Oid
 check_store(Oid relid)
 {
@@ -179,7 +178,7 @@ get_store(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* The argument, or what the session wants. */
+/* The level given as an argument, or else the session's. */
 static CvgLevel
 get_level(FunctionCallInfo fcinfo, int arg, int session_level)
 {
@@ -200,7 +199,7 @@ get_level(FunctionCallInfo fcinfo, int arg, int session_level)
 	return CVG_LEVEL_ONE;		/* not reached */
 }
 
-/* copies: 0 if all nodes answer for all keys. */
+/* copies is 0 if all nodes own all keys. */
 static void
 find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owners)
 {
@@ -220,7 +219,7 @@ find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owne
  * ----------------------------------------------------------------
  */
 
-/* Run a statement of a store: its value, in the caller's context. */
+/* Run a store's statement, and return its value, allocated in mcxt, or 0. */
 static Datum
 execute(SPIPlanPtr plan, Datum *args, const char *nulls, MemoryContext mcxt)
 {
@@ -266,7 +265,7 @@ CVG_FUNCTION(store_put)
 	value = execute(store->put, args, nulls, mcxt);
 	SPI_finish();
 	copies = level == CVG_LEVEL_ANY ? 0 : cvg_placement_copies(store->placement);
-	/* where all nodes answer this one does, too */
+	/* if all nodes are owners, this one is too */
 	if (level == CVG_LEVEL_ONE && copies == 0)
 		level = CVG_LEVEL_ANY;
 	if (level != CVG_LEVEL_ANY)
@@ -277,7 +276,7 @@ CVG_FUNCTION(store_put)
 	PG_RETURN_DATUM(value);
 }
 
-/* Chance has it that the row is compared with that of another node that answers for the key. */
+/* Queue the row for comparison with another, randomly chosen owner. */
 static void
 compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 {
@@ -309,7 +308,7 @@ compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 	table_close(rel, AccessShareLock);
 }
 
-/* Does this node alone decide about a level? */
+/* Can this node satisfy the level by itself? */
 static bool
 answers_alone(CvgLevel level, const CvgOwners *owners)
 {
@@ -343,7 +342,7 @@ CVG_FUNCTION(store_get)
 	value = execute(store->get, &key, NULL, mcxt);
 	wants.level = cvg_level_now(db, level, false);
 	copies = wants.level == CVG_LEVEL_ANY ? 0 : cvg_placement_copies(store->placement);
-	/* where all nodes answer this one does, too */
+	/* if all nodes are owners, this one is too */
 	alone = wants.level == CVG_LEVEL_ANY || (wants.level == CVG_LEVEL_ONE && copies == 0);
 	if (!alone || compares)
 		find_owners(db, PG_GETARG_CVG_SLICE(1), copies, wants.level, &owners);
@@ -421,7 +420,7 @@ CVG_FUNCTION(set_copies)
 	PG_RETURN_VOID();
 }
 
-/* One that has had names which nobody has now. */
+/* Move the placement of a table's former names, unless they are in use again, to its current name. */
 static void
 follow_store(Oid relid)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * consistency.c
- *	  What a session got of the consistency that it asked for.
+ *	  SQL functions that report on consistency levels, tokens and staleness.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,7 +28,7 @@
  * ----------------------------------------------------------------
  */
 
-/* By name, who has it and who has not. */
+/* List the nodes that have and have not confirmed the session's last write. */
 static void
 list_voters(CvgDb *db, CvgNames *acknowledged, CvgNames *missing)
 {

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * figures.c
- *	  How long changes take, for people: what was measured (src/figures.h), and
- *	  what to expect.
+ *	  SQL functions for how long changes take: measurements (src/figures.h) and estimates.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,7 +40,7 @@ put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
 	cvg_put_row(fcinfo, values, nulls);
 }
 
-/* Does a node that is there now write under this replica id? */
+/* Does a current member write under this replica id? */
 static bool
 is_written(const CvgMemberSlot *members, const char *replica_id)
 {
@@ -125,10 +124,9 @@ CVG_FUNCTION(staleness_probability)
  */
 
 /*
- * Rounds until each of n nodes has what all have written, as docs/scale.md has measured
- * them.  When each pulls from f others picked at random: until somebody has picked
- * the writer (ln n / f, for the unluckiest of them), until most have it (each round
- * there are f + 1 times as many), and until the last one has picked one of those.
+ * Rounds until each of n nodes has everyone's writes, when each pulls from f random others; docs/scale.md
+ * has the measurements.  The terms are the rounds until someone picks the unluckiest writer, until most
+ * nodes have its write (f + 1 times as many each round), and until the last node picks one of those.
  */
 static double
 random_rounds(int n, int f)

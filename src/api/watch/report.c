@@ -1,15 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * report.c
- *	  converge.report(): how the group is doing, as one HTML page with pictures.
+ *	  converge.report(): the state of the group, as one HTML page with charts.
  *
- * It shows what our views show to whoever calls it, in the order in which somebody
- * asks at night: is all well, who is behind, how long does it take, what met.  There
- * is no script in it, and nothing is loaded.  Pictures are as wide as a phone,
- * WIDTH units, and grow with the page.
+ * It shows the caller what our views would, in the order of troubleshooting: overall state, lag,
+ * replication times, conflicts.  The page has no scripts and loads nothing.  Charts are WIDTH units wide,
+ * to fit a phone, and scale with the page.
  *
- * Whatever comes out of a query is put in by put_cell(), which makes text of it.
- * The function has its own search_path: names are those of the server.
+ * All query results go through put_cell(), which escapes them.  The function sets its own search_path.
  *
  *-------------------------------------------------------------------------
  */
@@ -66,14 +64,14 @@ static const char page_head[] =
 	"td.lacks { color: var(--bad); font-weight: 600; }\n"
 	"</style>\n";
 
-/* Text of others in a page that we make. */
+/* Append text, escaped for HTML. */
 static void
 put_text(StringInfo out, const char *text)
 {
 	int			left = strlen(text);
 	const char *p = text;
 
-	/* what a database without an encoding has may or may not be UTF-8 */
+	/* text in an SQL_ASCII database may or may not be UTF-8 */
 	if (GetDatabaseEncoding() != PG_SQL_ASCII)
 	{
 		p = pg_server_to_any(text, left, PG_UTF8);
@@ -102,7 +100,7 @@ put_text(StringInfo out, const char *text)
 	}
 }
 
-/* A column of the latest query, from 1, as text in HTML between two pieces of HTML. */
+/* Append a value of the latest query (columns count from 1), escaped, between two pieces of HTML. */
 static void
 put_cell(StringInfo out, const char *before, uint64 row, int column, const char *after)
 {
@@ -187,13 +185,13 @@ static const char links_query[] =
 	" CASE WHEN h.reported_at IS NULL THEN 'not heard of yet'"
 	"  ELSE concat(CASE WHEN NOT h.alive THEN format('silent since %s, ', to_char(h.reported_at, 'Mon DD HH24:MI')) END,"
 	"   CASE WHEN h.kept_entries = 0 THEN 'has all of ours' ELSE format('lacks %s of ours', h.kept_entries) END) END"
-	/* of a node without a link others say what it has reported */
+	/* a node without a link is judged by its relayed reports */
 	" FROM converge.stat_peers p FULL JOIN (SELECT *, available OR reported_at > clock_timestamp()"
 	"   - current_setting('converge.heartbeat_interval')::interval - interval '5 s' AS alive"
 	"  FROM converge.hints WHERE NOT forgotten) h ON h.node_name = p.name"
 	" ORDER BY 1";
 
-/* This node is the root, and each other one hangs on its link. */
+/* Draw a tree with this node as the root and a branch for each other node. */
 static void
 put_links(StringInfo out, const char *node)
 {
@@ -228,7 +226,7 @@ typedef struct Standing
 {
 	char		name[CVG_NAME_LEN];
 	int64		last_seq;		/* of its own */
-	int			origin;			/* that it writes as: place in CvgDb.origins; -1: nothing of it is here */
+	int			origin;			/* its index in CvgDb.origins; -1: unknown here */
 	int64		has[MAX_NODES]; /* of each of these nodes */
 } Standing;
 
@@ -272,7 +270,7 @@ take_standings(CvgDb *db, Standing *nodes)
 	return n;
 }
 
-/* Each link of the group, or what goes over others where there is none: a line for who takes. */
+/* A table with a row for each node, showing how many transactions it lacks from each other node. */
 static void
 put_gaps(StringInfo out)
 {
@@ -319,7 +317,7 @@ put_time(StringInfo out, double us)
 		appendStringInfo(out, "%.0f s", us / 1000000);
 }
 
-/* Bars from the first to the last bucket that has something, from y to 80 below. */
+/* Draw bars from the first to the last nonempty bucket, 80 units high, starting at y. */
 static void
 put_bars(StringInfo out, int y, const int64 *counts)
 {
@@ -497,7 +495,7 @@ put_differences(StringInfo out)
 
 /* ---- Who answers for which keys? ---- */
 
-/* The ring from end to end, as a strip for each node with what it answers for first. */
+/* Draw the ring as a strip, marking the keys for which a node is the first owner. */
 static void
 put_arcs(StringInfo out, const CvgRing *ring, int node, int y)
 {
@@ -519,7 +517,7 @@ put_arcs(StringInfo out, const CvgRing *ring, int node, int y)
 	appendStringInfoString(out, "\"/>\n");
 }
 
-/* Only where some nodes count and others do not. */
+/* Shown only if some store has a number of copies. */
 static void
 put_ring(StringInfo out)
 {

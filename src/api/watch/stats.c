@@ -1,9 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * stats.c
- *	  Functions behind converge.stat_peers and converge.hints.
+ *	  The functions behind converge.stat_peers and converge.hints.
  *
- * It copies a slot under the lock and formats it afterwards.
+ * They copy a slot under the lock, and format it afterwards.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,20 +32,19 @@ static const char *const state_names[] = {
 	[CVG_PEER_FAILED] = "failed",
 };
 
-/* What of a peer is known through its replica id. */
+/* What we know about a peer's lag. */
 typedef struct PeerLag
 {
 	int64		applied;
 	CvgStamp	horizon;
 	int64		last_seq;		/* the peer's, as last heard ... */
 	TimestampTz heard_at;		/* ... then */
-	int64		age_us;			/* of what is here of it; -1: not known */
+	int64		age_us;			/* age of its data here; -1: unknown */
 } PeerLag;
 
 /*
- * The peer also tells how far it is when it pulls from us, and others pass it
- * on; our own link may hear nothing for a long time, while it applies what it
- * has or waits for a lock.
+ * A peer also reports its position when it pulls from us, and other nodes relay it.  That matters because
+ * our own link may hear nothing for a long time while it applies changes or waits for a lock.
  */
 static void
 hear_of_peer(CvgDb *db, const CvgPeerSlot *peer, PeerLag *lag)
@@ -93,17 +92,14 @@ set_text(Datum *values, bool *nulls, int i, const char *value)
 		values[i] = CStringGetTextDatum(value);
 }
 
-/* Paused is a peer only once its receiver has ended: nothing more is taken. */
+/* A peer counts as paused only once its receiver has exited. */
 static CvgPeerState
 shown_state(const CvgPeerSlot *peer)
 {
 	return peer->paused && peer->pid == 0 ? CVG_PEER_PAUSED : peer->state;
 }
 
-/*
- * How many transactions of the peer are missing here, at least; unknown when
- * none is known of and nothing was heard of it lately.
- */
+/* A lower bound on the peer's transactions missing here; NULL if it is zero but we have no recent report. */
 static void
 set_lag(Datum *values, bool *nulls, int i, const PeerLag *lag)
 {
@@ -115,8 +111,8 @@ set_lag(Datum *values, bool *nulls, int i, const PeerLag *lag)
 }
 
 /*
- * By our own clock, if the peer has answered us.  Its horizon is a time of its clock, and stands
- * still while rows are quarantined there.
+ * Prefer the age measured on our own clock.  The fallback, the peer's horizon, depends on its clock and
+ * stands still while rows are quarantined there.
  */
 static void
 set_lag_seconds(Datum *values, bool *nulls, int i, const PeerLag *lag)
@@ -127,7 +123,7 @@ set_lag_seconds(Datum *values, bool *nulls, int i, const PeerLag *lag)
 	values[i] = Float8GetDatum((double) age_us / USECS_PER_SEC);
 }
 
-/* Has all that came since the latest error been applied? */
+/* Has the link recovered from its last error? */
 static bool
 is_over(const CvgPeerSlot *peer)
 {
@@ -248,12 +244,9 @@ CVG_FUNCTION(stat_get_links)
  */
 
 #define HINTS_COLUMNS	10
-#define MEMBERS_COLUMNS	7		/* of them; all that 0.1.0 has */
+#define MEMBERS_COLUMNS	7		/* the first ones, which 0.1.0 has */
 
-/*
- * A node that was removed gets nothing any more, and what was dropped from the log is not kept, whether a node has
- * taken it or not.
- */
+/* What the log keeps for a member.  That excludes entries already dropped, and is nothing for a removed node. */
 typedef struct Hint
 {
 	CvgMemberSlot member;
@@ -265,7 +258,7 @@ typedef struct Hint
 	CvgStamp	horizon;		/* own writes up to this are there; 0: not known */
 } Hint;
 
-/* Has our receiver heard of it lately?  Under db->lock. */
+/* Has our receiver heard from it recently?  The caller holds db->lock. */
 static bool
 answers_us(CvgDb *db, const char *node_name)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * ask.c
- *	  A question to a majority, from its first message to the last.
+ *	  The state machine of one question to a majority.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,10 +10,10 @@
 #include "core/base/vclock.h"
 #include "port/pg_bitutils.h"
 
-#define PHASE_US	INT64CONST(2000000)	/* who has not answered by then is passed over */
-#define PAUSE_US	INT64CONST(5000)	/* of those who are in one another's way, at first */
+#define PHASE_US	INT64CONST(2000000)	/* stop waiting for answers after this long */
+#define PAUSE_US	INT64CONST(5000)	/* initial backoff between competing askers */
 #define MAX_DOUBLED	7
-#define LOOK_EVERY	4			/* failures: the voters that we know may have gone long ago */
+#define LOOK_EVERY	4			/* failures between checks for newer voters */
 
 static void start(CvgAsk *ask, int64 now);
 
@@ -36,7 +36,7 @@ finish(CvgAsk *ask, CvgAskResult result)
 	ask->result = result;
 }
 
-/* Once more, after a random pause that grows: two who are in each other's way part. */
+/* Retry after a random, growing pause, so that competing askers separate. */
 static void
 again(CvgAsk *ask, int64 now)
 {
@@ -70,7 +70,7 @@ find_listed(CvgAsk *ask, const char *name)
 	return item;
 }
 
-/* All that either clock has, as a copy. */
+/* The union of two clocks, as a copy. */
 static CvgSlice
 join_clocks(CvgSlice a, CvgSlice b)
 {
@@ -80,7 +80,7 @@ join_clocks(CvgSlice a, CvgSlice b)
 	return cvg_vclock_join(a, b, &both) == CVG_OK ? cvg_buf_slice(&both) : a;
 }
 
-/* Bids are all kept, and forgotten is what one voter has forgotten. */
+/* Keep the bids of all voters, and count as forgotten what any has forgotten.  False for other items. */
 static bool
 merge_bids(CvgListed *item, const CvgListed *from)
 {
@@ -100,7 +100,7 @@ merge_bids(CvgListed *item, const CvgListed *from)
 	return true;
 }
 
-/* The latest counts; of two voters that have agreed to the same, the first one knows how long ago that was. */
+/* The latest ballot wins.  If two voters accepted the same one, keep the greater age. */
 static void
 merge_listed(CvgAsk *ask, const CvgListed *from)
 {
@@ -136,7 +136,7 @@ merge_list(CvgAsk *ask, CvgSlice list)
 	}
 }
 
-/* What a voter says that has noted bids. */
+/* Merge a voter's answer to our bids: its forgotten clock, then the rivals. */
 static void
 merge_rivals(CvgAsk *ask, CvgSlice list)
 {
@@ -193,7 +193,7 @@ propose_lease(CvgAsk *ask, const CvgLease *lease, CvgAskResult then, int64 now)
 	propose(ask, cvg_buf_slice(&value), 0, then, now);
 }
 
-/* Somebody's successor of these voters, if there may be one, or ours. */
+/* Propose the successor that a voter has already accepted, if any, or else our own. */
 static void
 propose_voters(CvgAsk *ask, int64 now)
 {
@@ -225,7 +225,7 @@ take_lease(CvgAsk *ask, int64 now)
 
 	if (!cvg_lease_is_free(&ask->lease, agreed->age, ask->me.replica_id))
 	{
-		/* it may be that of an attempt that has failed: then it is made good, as old as it is */
+		/* a failed attempt may have left it on a minority: complete that, keeping its age */
 		if (ask->promised.n >= cvg_electorate_quorum(&ask->electorate))
 			finish(ask, CVG_ASK_HELD);
 		else
@@ -245,7 +245,7 @@ free_lease(CvgAsk *ask, int64 now)
 	propose_lease(ask, &nobody, CVG_ASK_ENDED, now);
 }
 
-/* Its holder has to know before anybody else. */
+/* End a lease.  Its holder must be told before anyone else can get it. */
 static void
 end_lease(CvgAsk *ask, int64 now)
 {
@@ -309,7 +309,7 @@ collected(CvgAsk *ask, int64 now)
 		begin_phase(ask, CVG_ASK_OPEN, &ask->electorate, now);
 }
 
-/* They are asked once more, and say yes when they have what all had written before they knew of it. */
+/* Ask the members a second time; they agree once they have everything written before the guard. */
 static void
 told(CvgAsk *ask, int64 now)
 {
@@ -355,7 +355,7 @@ next_phase(CvgAsk *ask, int64 now)
 	}
 }
 
-/* What do the voters have?  Or who are they? */
+/* Collect the voters' state or, if we know no voters, look for some. */
 static void
 start_look(CvgAsk *ask, int64 now)
 {
@@ -366,7 +366,7 @@ start_look(CvgAsk *ask, int64 now)
 		begin_phase(ask, CVG_ASK_COLLECT, &ask->electorate, now);
 }
 
-/* The same nodes, as what they are now. */
+/* Ask for the current voters again, with their current replica ids. */
 static void
 want_same_nodes(CvgAsk *ask)
 {
@@ -380,7 +380,7 @@ want_same_nodes(CvgAsk *ask)
 	}
 }
 
-/* What has to be done next, from the beginning. */
+/* Choose the first phase of a new attempt. */
 static void
 start(CvgAsk *ask, int64 now)
 {
@@ -403,12 +403,12 @@ start(CvgAsk *ask, int64 now)
 	else if (ask->wish == CVG_ASK_LIST || (ask->wish == CVG_ASK_MEND && !ask->opened))
 		start_look(ask, now);
 	else if (changes && !ask->about_set && ask->opened)
-		start_look(ask, now);	/* being asked, they know that they are voters now */
+		start_look(ask, now);	/* being asked tells them that they are voters now */
 	else if (changes && !ask->about_set)
 		finish(ask, CVG_ASK_CHANGED);
 	else if (ask->wish == CVG_ASK_BID && !ask->about_set)
 	{
-		/* whoever has answered before has noted them, too: its rivals stay */
+		/* voters that answered an earlier attempt have recorded the bids, so keep their rivals */
 		if (ask->rivals.data == NULL)
 			cvg_buf_init(&ask->rivals);
 		begin_phase(ask, CVG_ASK_NOTE, &ask->electorate, now);
@@ -430,14 +430,14 @@ is_polite(const CvgAsk *ask)
 	return ask->phase == CVG_ASK_PREPARE && ask->wish == CVG_ASK_LEASE && !ask->about_set && !ask->rude;
 }
 
-/* How many are enough in this phase. */
+/* How many yes answers this phase needs. */
 static int
 quorum(const CvgAsk *ask)
 {
 	return ask->phase == CVG_ASK_LOOK ? ask->targets.n + 1 : cvg_electorate_quorum(&ask->targets);
 }
 
-/* Go on, or begin anew, if the answers are enough for that. */
+/* Advance or retry, if there are enough answers to decide. */
 static void
 weigh(CvgAsk *ask, int64 now)
 {
@@ -464,14 +464,14 @@ weigh(CvgAsk *ask, int64 now)
 		finish(ask, CVG_ASK_NO_VOTERS);
 	else
 	{
-		/* an administrator has made all members forget them: it begins anew */
+		/* an administrator has reset the votes on all members: start over */
 		if (ask->nbehind == ask->members.n)
 			ask->electorate = ask->members;
 		start(ask, now);
 	}
 }
 
-/* The voter is in a later set than we know of. */
+/* Switch to the later set of voters that an answer names. */
 static void
 follow(CvgAsk *ask, CvgSlice value, int64 now)
 {
@@ -480,7 +480,7 @@ follow(CvgAsk *ask, CvgSlice value, int64 now)
 	if (cvg_electorate_decode(value, &later) != CVG_OK || later.number <= ask->electorate.number)
 		return;
 	ask->electorate = later;
-	/* one that was a voter before need not know yet who came after it: the list is that of the latest voters */
+	/* a former voter may not know the latest set, so a listing waits for the other answers */
 	if (ask->wish == CVG_ASK_LIST && ask->phase == CVG_ASK_LOOK)
 		return;
 	ask->unfinished = ask->opened = false;

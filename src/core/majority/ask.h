@@ -1,11 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * ask.h
- *	  A question to a majority, from its first message to the last.
+ *	  The state machine of one question to a majority.
  *
- * Whoever carries the messages asks each of ask.targets what cvg_ask_wants() it to be asked, and brings the
- * answers in any order, or none.  When voters have changed, or a change of them was left half done, the
- * question sees to that first and goes on.  It never gives up: the caller does, when the time is over.
+ * The caller sends a request to each of ask.targets for which cvg_ask_wants() is true, and delivers the
+ * answers in any order, or not at all.  If the voters have changed, or a change was left unfinished, the
+ * question handles that first.  It never gives up; the caller does, on timeout.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,26 +16,26 @@
 
 typedef enum CvgAskWish
 {
-	CVG_ASK_LEASE,				/* have a lease, or have it for longer */
-	CVG_ASK_END,				/* nobody is to have it, whoever has it now */
+	CVG_ASK_LEASE,				/* acquire or extend a lease */
+	CVG_ASK_END,				/* end a lease, whoever holds it */
 	CVG_ASK_LIST,				/* see all leases */
-	CVG_ASK_VOTERS,				/* other voters */
-	CVG_ASK_BID,				/* have bids noted */
-	CVG_ASK_RIVAL,				/* what has become of a bid: the node that is wanted, alone */
-	CVG_ASK_GUARD,				/* all members bid for the values of an index from now on */
-	CVG_ASK_MEND				/* all voters vote, in the lives that they have now */
+	CVG_ASK_VOTERS,				/* change the voters */
+	CVG_ASK_BID,				/* record bids */
+	CVG_ASK_RIVAL,				/* ask the one node in "wanted" about its bid */
+	CVG_ASK_GUARD,				/* make all members guard an index */
+	CVG_ASK_MEND				/* update the voters to their current replica ids */
 } CvgAskWish;
 
 typedef enum CvgAskPhase
 {
 	CVG_ASK_PREPARE,
 	CVG_ASK_AGREE,
-	CVG_ASK_DROP,				/* its holder is to let go of a lease */
-	CVG_ASK_COLLECT,			/* lists of voters */
-	CVG_ASK_OPEN,				/* voters begin to vote in a set */
+	CVG_ASK_DROP,				/* tell the holder to drop its lease */
+	CVG_ASK_COLLECT,			/* collect the voters' lists */
+	CVG_ASK_OPEN,				/* hand the state to a new set of voters */
 	CVG_ASK_NOTE,
-	CVG_ASK_HEAR,				/* what the node of a rival says */
-	CVG_ASK_TELL,				/* all members of an index */
+	CVG_ASK_HEAR,				/* ask a rival's node */
+	CVG_ASK_TELL,				/* tell all members about an index */
 	CVG_ASK_LOOK,				/* does any member know of later voters? */
 	CVG_ASK_PAUSE,
 	CVG_ASK_DONE
@@ -55,7 +55,7 @@ typedef enum CvgAskResult
 	CVG_ASK_NO_VOTERS			/* nobody has chosen any */
 } CvgAskResult;
 
-/* The latest that some voters have agreed to, and how many of them have. */
+/* The latest value that any voter has accepted, and how many have accepted it. */
 typedef struct CvgLatest
 {
 	CvgAgreed	agreed;
@@ -69,8 +69,8 @@ typedef struct CvgAsk
 	CvgElector	me;
 	char		name[CVG_MAX_VOTE_NAME + 1];	/* with CVG_VOTE_LEASE */
 	int64		length;
-	CvgTenure		mine;			/* what this node has of the lease */
-	CvgStamp	stamp;			/* now, for numbers */
+	CvgTenure		mine;			/* this node's hold on the lease */
+	CvgStamp	stamp;			/* current time, for lease numbers */
 	bool		only_mine;		/* CVG_ASK_END: if this node has it */
 	CvgElectorate members;		/* all nodes of the group */
 	CvgElectorate electorate;	/* the latest one known, or the members */
@@ -85,49 +85,49 @@ typedef struct CvgAsk
 	int			nlisted;
 	CvgListed  *listed;			/* registers, leases with CVG_VOTE_LEASE */
 	CvgBuf		rivals;			/* bids of others, some of them twice */
-	CvgSlice	forgotten;		/* who lacks one of these entries cannot go by that yet */
+	CvgSlice	forgotten;		/* the rivals are complete only for a node with these entries */
 	CvgVoteWord word;			/* 0: the node could not be asked */
 	int64		last_seq;
 
-	/* on the way */
+	/* working state */
 	CvgAskPhase phase;
 	int			turn;			/* answers to earlier ones do not count */
 	CvgElectorate targets;
 	uint64		asked;			/* of targets, as bits */
 	uint64		answered;
 	uint64		yes;
-	int			nbehind;		/* have never heard of these voters */
-	int64		over_at;		/* pause or phase */
+	int			nbehind;		/* targets that do not know these voters */
+	int64		over_at;		/* end of the pause or phase */
 	CvgBallot	ballot;
 	int64		seen_round;		/* the highest that anybody has promised */
 	uint64		random;
 	int			failures;
-	bool		rude;			/* promise though somebody seems to have it */
-	bool		about_set;		/* the successor of the electorate is decided */
+	bool		rude;			/* ask for a promise even if the lease seems held */
+	bool		about_set;		/* we are deciding on the next set of voters */
 	bool		unfinished;		/* somebody has begun to change voters */
-	bool		told;			/* all members know of the index, and what they had written before is in forgotten */
-	bool		opened;			/* a majority of the electorate is ready to vote, as we have seen */
-	CvgLatest	promised;		/* of those who have promised */
-	CvgLatest	held;			/* of those who have not, since somebody has the lease */
+	bool		told;			/* all members know the index; their earlier writes are in "forgotten" */
+	bool		opened;			/* we have seen a majority of the electorate ready to vote */
+	CvgLatest	promised;		/* among voters that promised */
+	CvgLatest	held;			/* among voters that declined because the lease is held */
 	CvgAgreed	proposal;
 	CvgAskResult then;			/* the result when a majority agrees to it */
 	int64		sent_at;
 } CvgAsk;
 
-/* The question and a random number are filled in, the rest is zero. */
+/* Start.  The question and ballot.nonce (random) must be set, and the rest zero. */
 extern void cvg_ask_begin(CvgAsk *ask, int64 now);
 
-/* Time goes by. */
+/* Handle timeouts. */
 extern void cvg_ask_tick(CvgAsk *ask, int64 now);
 
-/* Is this target to be asked now?  Then with this, and it is noted. */
+/* Should this target be asked now?  If so, cvg_ask_request() builds the request and marks it as asked. */
 extern bool cvg_ask_wants(const CvgAsk *ask, int target);
 extern void cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out);
 
-/* What came of it, as of that turn; nothing: it cannot be reached. */
+/* Deliver a target's answer to the request of that turn; empty if the target is unreachable. */
 extern void cvg_ask_answer(CvgAsk *ask, int target, int turn, CvgSlice answer, int64 now);
 
-/* The caller does not want the lease any more, and voters may have agreed to it. */
+/* Turn an abandoned lease request into a release, since voters may have accepted it. */
 extern void cvg_ask_take_back(CvgAsk *ask, int64 now);
 
 #endif							/* CVG_CORE_MAJORITY_ASK_H */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * bids.c
- *	  Values that one row at a time has, on all nodes: who takes one bids for it.
+ *	  Bidding for the values of guarded unique indexes.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,22 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * bids.h
- *	  Values that one row at a time has, on all nodes: who takes one bids for it.
+ *	  Bidding for the values of guarded unique indexes.
  *
- * A value of a guarded index is a *place*.  Voters decide nothing about places.  They note who bids, and answer
- * who else has: the rivals.  The transaction that bids goes on once a majority has noted it and each rival is *seen*:
- * that transaction is over, and what came of it is in the tables of this node.  Then the index here knows whether the
- * value is free, as on one server, and the new row depends on all that was looked at.  Of two bids one has been noted
- * after the other by some voter, so one of them sees the other.
+ * A value of a guarded index is a *place*.  Voters decide nothing about places: they record each bid and
+ * return the other bids for that place, the *rivals*.  A transaction proceeds once a majority has recorded
+ * its bid and each rival is *seen*: that transaction has ended, and its result is in this node's tables.
+ * The local index then knows whether the value is free, as on a single server, and the new row depends on
+ * everything it checked.  For any two bids, some voter recorded one after the other, so one sees the
+ * other.
  *
- * Nobody has to be told how a transaction has ended.  Its node says so when it is asked, and all of its horizon do
- * as well (gossip/horizon.h): so an abort, or a crash, frees a place without a message that has to arrive.
+ * A transaction need not announce its end.  Its node answers when asked, and its horizon implies the
+ * answer (gossip/horizon.h), so an abort or crash frees a place without any message having to arrive.
  *
- * Two that ask at the same time may each have been noted first by somebody.  Then the older bid goes ahead: whoever has the
- * younger one says so when it is asked, and waits, unless it holds the place by then.  And of two transactions that wait
- * for one another, since each holds what the other wants, the younger one is told to give up.
+ * Two simultaneous bids may each reach some voter first.  Then the older one goes ahead: when asked, the
+ * younger one yields and waits, unless it already holds the place.  If two transactions each hold what the
+ * other wants, the younger one is told to abort.
  *
- * A voter forgets bids that it has seen itself.  Who asks it then has to have all that it had (vote.h).
+ * A voter forgets bids that it has seen itself.  Later bidders must then have every entry it had (vote.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -25,31 +26,31 @@
 
 #include "core/base/buf.h"
 
-#define CVG_MAX_BIDS	250		/* that a transaction asks for at a time */
+#define CVG_MAX_BIDS	250		/* per request of a transaction */
 #define CVG_MAX_AHEAD	8
 
-/* All bids of a transaction have the same stamp, one that it has drawn for this. */
+/* All bids of a transaction carry the same stamp, drawn for this purpose. */
 typedef struct CvgBid
 {
 	uint64		place;
 	CvgStamp	stamp;
-	char		replica_id[CVG_MAX_REPLICA_ID + 1];	/* in requests "": of who asks */
+	char		replica_id[CVG_MAX_REPLICA_ID + 1];	/* in a request, "" means the asker */
 } CvgBid;
 
 extern void cvg_put_bid(CvgBuf *out, const CvgBid *bid);
 extern void cvg_get_bid(CvgReader *r, CvgBid *bid);
 
-/* Is there one of the same transaction among them? */
+/* Does the array contain a bid of the same transaction? */
 extern bool cvg_bids_have(const CvgBid *bids, int n, const CvgBid *bid);
 
-/* What is known here of whoever made a bid. */
+/* What this node knows about the node that made a bid. */
 typedef struct CvgBidFacts
 {
-	bool		ours;			/* this node in this life: its own index sees to the order */
-	CvgStamp	horizon;		/* what it wrote up to this is here */
-	bool		ended;			/* that life is over for good, and nobody has more of it than we */
-	int64		over_in;		/* it has said that the bid is over, and all of it in entries up to this; -1: it has not */
-	int64		progress;		/* of its entries, here */
+	bool		ours;			/* our own replica id: the local index orders such bids */
+	CvgStamp	horizon;		/* its writes up to this stamp are here */
+	bool		ended;			/* that incarnation has ended, and we have all its entries */
+	int64		over_in;		/* it said that the bid ended by this entry; -1: it has not */
+	int64		progress;		/* its last entry applied here */
 } CvgBidFacts;
 
 extern bool cvg_bid_is_seen(const CvgBid *bid, const CvgBidFacts *facts);
@@ -58,31 +59,31 @@ extern bool cvg_bid_is_seen(const CvgBid *bid, const CvgBidFacts *facts);
 typedef struct CvgBidder
 {
 	CvgStamp	stamp;			/* of its bids; 0: it has none */
-	int			nplaces;		/* it asks for these now, and does not hold them yet */
+	int			nplaces;		/* places that it is requesting but does not hold yet */
 	uint64		places[CVG_MAX_BIDS];
-	int			nahead;			/* rivals that have been let ahead since it began to ask */
+	int			nahead;			/* rivals it has yielded to during this request */
 	CvgBid		ahead[CVG_MAX_AHEAD];
-	int			nrivals;		/* some of those for whom it waits */
+	int			nrivals;		/* some of the rivals it waits for */
 	CvgBid		rivals[CVG_MAX_AHEAD];
 } CvgBidder;
 
 typedef enum CvgBidWord
 {
 	CVG_BID_OVER,
-	CVG_BID_WAITS,				/* for the one who asks */
+	CVG_BID_WAITS,				/* it waits for the asker */
 	CVG_BID_STANDS,
-	CVG_BID_CIRCLE				/* it waits for the one who asks, who is to give up */
+	CVG_BID_CIRCLE				/* deadlock: the asker must abort */
 } CvgBidWord;
 
 /*
- * Somebody has found a bid of this transaction in its way and asks what it is about; NULL: no transaction
- * here has that stamp any more.  Under the lock under which bidders change.
+ * Answer a rival that asks about this transaction's bid.  bidder is NULL if no transaction has that stamp
+ * any more.  The caller holds the lock that protects bidders.
  */
 extern CvgBidWord cvg_bidder_answer(CvgBidder *bidder, const char *replica_id, const CvgBid *asker);
 
 /*
- * All rivals are seen, and the first so many that were let ahead: it holds what it has asked for.  false: others
- * were let ahead meanwhile.
+ * Take the requested places, once all rivals and the first nseen that we yielded to are seen.  Returns
+ * false if we have yielded to more in the meantime.
  */
 extern bool cvg_bidder_hold(CvgBidder *bidder, int nseen);
 

@@ -1,13 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * lease.c
- *	  What voters agree on about a lease, and what a node believes of its own ones.
+ *	  A lease as the voters store it, and as its holder sees it.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/majority/lease.h"
 
-/* One clock is faster than another by at most one part in so many. */
+/* Clock rates differ by at most one part in this many. */
 #define CLOCK_MARGIN	100
 
 void

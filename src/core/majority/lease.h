@@ -1,14 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * lease.h
- *	  What voters agree on about a lease, and what a node believes of its own ones.
+ *	  A lease as the voters store it, and as its holder sees it.
  *
- * Time.  The holder counts from before it asked, and whoever wants the lease next from when a
- * voter has agreed, one part in a hundred longer: so much may one clock be faster than another.  These clocks
- * count the time since boot, which nobody sets.  A voter that was restarted counts anew from its start.
+ * The holder counts from before it asked.  The next claimant counts from when a voter accepted, and waits
+ * 1% longer to allow for clock drift.  Both use the time since boot, which cannot be set.  A restarted
+ * voter counts from its restart.
  *
- * Numbers grow from holder to holder.  They are microseconds of the holder's clock, unless that is behind,
- * so they also grow where nobody remembers the former one.
+ * Lease numbers increase with each holder.  They are the holder's clock in microseconds, unless that is
+ * behind, so they increase even if nobody remembers the previous number.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,31 +21,31 @@ typedef struct CvgLease
 {
 	int64		number;			/* 0: nobody has ever had it */
 	int64		length;			/* microseconds */
-	CvgElector	holder;			/* without a name: it was given back */
+	CvgElector	holder;			/* empty name: it was released */
 } CvgLease;
 
 extern void cvg_lease_encode(const CvgLease *lease, CvgBuf *out);
 
-/* Of an empty slice: a lease that nobody has had. */
+/* An empty slice is a lease that nobody has held. */
 extern CvgStatus cvg_lease_decode(CvgSlice bytes, CvgLease *lease);
 
-/* May a node have it, if a voter has agreed to what it is so long ago? */
+/* May this replica take the lease, which a voter accepted "age" ago? */
 extern bool cvg_lease_is_free(const CvgLease *lease, int64 age, const char *replica_id);
 
-/* What a node has of a lease, in its own eyes. */
+/* A node's own view of its hold on a lease. */
 typedef struct CvgTenure
 {
-	int64		number;			/* the latest that it had, or that was taken from it */
-	int64		until;			/* by its clock; 0: it has given it back, and has it no more under this number */
+	int64		number;			/* the latest that it held, or that was revoked */
+	int64		until;			/* by its clock; 0: released, for good under this number */
 } CvgTenure;
 
-/* Does it have it now?  held may be NULL. */
+/* Does the node hold it now?  held may be NULL. */
 extern bool cvg_tenure_lasts(const CvgTenure *held, int64 now);
 
-/* A majority has agreed.  false: it was taken away meanwhile. */
+/* Record that a majority agreed; false if the lease was revoked meanwhile. */
 extern bool cvg_tenure_take(CvgTenure *held, int64 number, int64 until);
 
-/* It is given back or taken away up to this number. */
+/* Record a release or revocation, up to this number. */
 extern void cvg_tenure_drop(CvgTenure *held, int64 number);
 
 #endif							/* CVG_CORE_MAJORITY_LEASE_H */

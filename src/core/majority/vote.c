@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * vote.c
- *	  What a voter remembers, is asked, and answers.
+ *	  A voter: its durable state, its requests and its answers.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,7 +29,7 @@ get_ballot(CvgReader *r)
 {
 	CvgBallot	ballot;
 
-	/* there is room for the rounds after it */
+	/* leave room for later rounds */
 	ballot.round = (int64) cvg_get_varint_max(r, PG_INT64_MAX / 2);
 	ballot.nonce = cvg_get_u64(r);
 	return ballot;
@@ -169,7 +169,7 @@ cvg_vote_say_clock(CvgSlice clock, CvgBuf *out)
  * ----------------------------------------------------------------
  */
 
-/* As it is stored: the age is a time. */
+/* Decode a stored vote, whose age field holds a clock reading. */
 static void
 decode_vote(CvgSlice bytes, CvgVote *vote)
 {
@@ -195,7 +195,7 @@ cvg_vote_value(CvgSlice bytes)
 	return vote.agreed.value;
 }
 
-/* With the age as of now: who was restarted counts from its start. */
+/* Read a vote and compute its age.  After a restart, the age counts from the restart. */
 static void
 read_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, CvgVote *vote)
 {
@@ -250,8 +250,8 @@ put_bids_item(const CvgVoteStore *store, CvgBuf *out)
 }
 
 /*
- * What this voter has promised and agreed to about all leases, as a slice, with the bids unless leases are all that is
- * wanted; and if it is for a voter of the same set, about its successor.
+ * Append the state of all leases as a slice, optionally with the bids.  For a voter of the same set,
+ * include the successor.
  */
 static void
 put_list(const CvgVoterSelf *self, const CvgVoteStore *store, bool bids, bool same_set, CvgBuf *out)
@@ -288,7 +288,7 @@ set_number(CvgSlice value)
 	return value.len > 0 && cvg_electorate_decode(value, &set) == CVG_OK ? set.number : 0;
 }
 
-/* A set that this voter may be in from now on, and all that was decided before. */
+/* Store a set that this voter may join, with its initial state. */
 static CvgVoteWord
 expect_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req)
 {
@@ -308,7 +308,7 @@ expect_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteReq
 	return CVG_VOTE_YES;
 }
 
-/* Note bids; those without a replica id are of this one. */
+/* Record bids, filling in replica_id where it is missing. */
 static void
 note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgBid **bids, int *n)
 {
@@ -331,7 +331,7 @@ note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgB
 	store->put_bids(store->arg, *bids, *n);
 }
 
-/* What a set of voters begins with. */
+/* Store one item of a new set's initial state. */
 static void
 take_over(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgListed *item)
 {
@@ -345,7 +345,7 @@ take_over(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgListed *
 		write_vote(self, store, item->name, item->promised, item->agreed);
 }
 
-/* Somebody knows that a majority expects this set: vote in it.  false: we do not. */
+/* Join the expected set, now that an asker says a majority has it.  False if we do not expect it. */
 static bool
 enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 {
@@ -374,7 +374,7 @@ enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 	return true;
 }
 
-/* May it vote in this set?  If not, that is the answer. */
+/* Returns YES if this voter may vote in the requested set, or else the answer to send. */
 static CvgVoteWord
 check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgVote *set)
 {
@@ -444,7 +444,7 @@ answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteR
 	return CVG_VOTE_YES;
 }
 
-/* Note bids, and say who else has made some for the same places.  Those of one node see to it among themselves. */
+/* Record bids and return their rivals.  Bids from the asker's node are omitted: its index orders those. */
 static CvgVoteWord
 answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgBuf *out)
 {

@@ -1,13 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * voters.h
- *	  The nodes of which a majority decides.
+ *	  Sets of voters.
  *
- * Sets of voters are numbered, and each has one successor, on which a majority of it agrees.  The
- * first one has no former voters who could: it needs all members, which are set 0.
+ * Sets are numbered, and each has one successor, chosen by a majority of its voters.  Set 0 consists of
+ * all members, and must be unanimous in choosing the first real set.
  *
- * A voter is a node in one of its lives: it has a replica id there.  Who was restored from a backup has
- * lost promises, comes back under another one, and has to be chosen anew.
+ * A voter is one incarnation of a node, identified by its replica id.  A node restored from a backup has
+ * lost its promises, so it returns with a new id and must be chosen again.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,7 +34,7 @@ typedef struct CvgElectorate
 /* How many of them have to agree. */
 extern int	cvg_electorate_quorum(const CvgElectorate *e);
 
-/* Does it have the same voters in the same lives, whatever its number and their order? */
+/* Do the sets have the same replica ids, ignoring their numbers and order? */
 extern bool cvg_electorate_same(const CvgElectorate *a, const CvgElectorate *b);
 
 /* The elector with this node name, or NULL. */
@@ -43,7 +43,7 @@ extern const CvgElector *cvg_electorate_find(const CvgElectorate *e, const char 
 extern void cvg_electorate_encode(const CvgElectorate *e, CvgBuf *out);
 extern CvgStatus cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e);
 
-/* A name or replica id with its NUL, which may be empty. */
+/* Read a possibly empty name into a buffer of this size, with a terminating NUL. */
 extern void cvg_get_name(CvgReader *r, char *name, size_t size);
 
 #endif							/* CVG_CORE_MAJORITY_VOTERS_H */
