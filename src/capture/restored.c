@@ -23,6 +23,7 @@
 #include "catalog/meta.h"
 #include "catalog/pg_class.h"
 #include "catalog/uncaptured.h"
+#include "errors.h"
 #include "table/codec.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
@@ -87,9 +88,7 @@ CVG_FUNCTION(written_detached)
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;
 
 	if (!CALLED_AS_TRIGGER(fcinfo))
-		ereport(ERROR,
-				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("function converge.written_detached() can only be called as a trigger")));
+		cvg_report_not_trigger("written_detached");
 	if (!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event))
 		cvg_uncaptured_note(RelationGetRelid(trigdata->tg_relation));
 	else if (TRIGGER_FIRED_BEFORE(trigdata->tg_event))

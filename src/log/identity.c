@@ -73,6 +73,7 @@
 #include "catalog/sql.h"
 #include "core/gossip/horizon.h"
 #include "core/gossip/incarnation.h"
+#include "errors.h"
 #include "guc.h"
 #include "log/changelog.h"
 #include "log/identity.h"
@@ -370,10 +371,7 @@ cvg_identity_load(CvgDb *db)
 								 ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(mcxt);
 	l = palloc0(sizeof(Loaded));
-	if (!pg_strong_random(&l->boot_id, sizeof(l->boot_id)))
-		ereport(ERROR,
-				(errcode(ERRCODE_INTERNAL_ERROR),
-				 errmsg("could not generate random values")));
+	cvg_strong_random(&l->boot_id, sizeof(l->boot_id));
 	l->boot_id |= 1;			/* 0 means unknown */
 	result = read_all(l) && publish(db, l);
 	MemoryContextSwitchTo(old);
@@ -454,10 +452,7 @@ choose_replica_id(Loaded *l, char *id)
 			taken = strcmp(l->origins[i].replica_id, id) == 0;
 		if (!taken)
 			return;
-		if (!pg_strong_random(random, sizeof(random)))
-			ereport(ERROR,
-					(errcode(ERRCODE_INTERNAL_ERROR),
-					 errmsg("could not generate random values")));
+		cvg_strong_random(random, sizeof(random));
 		id[len] = '~';
 		for (i = 0; i < SUFFIX_LEN; i++)
 			id[len + 1 + i] = alphabet[random[i] % 32];

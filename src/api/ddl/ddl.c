@@ -31,7 +31,6 @@
 #include "api/replicate/numbers.h"
 #include "api/replicate/place.h"
 #include "api/replicate/registry.h"
-#include "api/replicate/store.h"
 #include "api/replicate/table.h"
 #include "api/run.h"
 #include "api/table_check.h"

@@ -31,7 +31,7 @@
 /* ----------------------------------------------------------------
  *		What the voters have agreed to
  *
- * Nothing is promised for that, so the session asks itself, one voter after the other.
+ * Reading needs no promises, so the session asks the voters directly, one at a time.
  * ----------------------------------------------------------------
  */
 

@@ -1,19 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * sync.c
- *	  wait_for_sync(): do the others have what is here, and we what they have?
+ *	  wait_for_sync(): wait until the other nodes have our changes, and we have theirs.
  *
- * Each node in touch is asked, whichever of the two pulls from the other: it
- * says in its reports how much it has applied of ours, and its own last seq.
- * That its link to us works is no sign that it applies anything: the other
- * direction may stand still because of an error or a lock.
+ * Every connected node is asked, whichever side pulls.  Its reports say how much of ours it has applied,
+ * and its own last seq.  A working link in one direction proves nothing about the other, which may be
+ * stuck on an error or a lock.
  *
- * To have fresh reports we bump CvgDb.kick, whereupon every long poll that
- * peers have open here is answered at once, and their next requests carry
- * them.  Those whom we pull from and who do not pull from us report with
- * their next answers, within two heartbeats.  When each report made after the
- * kick covers what we had committed, and we have what it announced, both
- * directions are done.
+ * To get fresh reports we bump CvgDb.kick.  That ends every long poll that peers have open here, and their
+ * next requests carry reports.  Peers that do not pull from us report with their next answers, within two
+ * heartbeats.  We are done when every report made after the kick covers our commits, and we have what it
+ * announced.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,8 +57,8 @@ progress_of(CvgDb *db, const char *replica_id)
 }
 
 /*
- * Is our link to a peer up?  One that ended with an error after the peer had
- * greeted is tried again: the peer is there, and we do not have all of it.
+ * Is our link to a peer up?  A link that failed after the greeting counts: the peer is there, we lack some
+ * of its changes, and we will retry.
  */
 static Touch
 link_touch(const CvgPeerSlot *peer)
@@ -81,7 +78,7 @@ note_behind(SyncState *state, const char *name, const char *what)
 	appendStringInfo(&state->who, "\"%s\" (%s)", name, what);
 }
 
-/* Does this member have ours, and we its? */
+/* Does this member have our changes, and do we have its changes? */
 static void
 look_at_member(CvgDb *db, const CvgMemberSlot *m, int own, const SyncTarget *target,
 			   SyncState *state)
@@ -156,23 +153,15 @@ report_unreachable(CvgDb *db)
 	}
 }
 
-static SyncTarget
-begin_sync(CvgDb *db)
-{
-	SyncTarget	target;
-
-	target.own_seq = cvg_committed_seq(db);
-	target.kick = cvg_kick(db);
-	return target;
-}
-
-/* Look again and again until nobody is behind, or the time is over. */
+/* Poll until nobody is behind, or the timeout expires. */
 static void
 wait_for_others(FunctionCallInfo fcinfo, CvgDb *db, int64 timeout_ms, SyncState *state)
 {
 	TimestampTz deadline = GetCurrentTimestamp() + timeout_ms * 1000;
-	SyncTarget	target = begin_sync(db);
+	SyncTarget	target;
 
+	target.own_seq = cvg_committed_seq(db);
+	target.kick = cvg_kick(db);
 	ConditionVariablePrepareToSleep(&db->changed);
 	for (;;)
 	{

@@ -18,7 +18,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "api/columns.h"
-#include "api/replicate/store.h"
+#include "api/replicate/table.h"
 #include "api/run.h"
 #include "api/table_check.h"
 #include "catalog/namespace.h"

@@ -47,6 +47,7 @@
 #include "catalog/table_history.h"
 #include "commands/defrem.h"
 #include "commands/trigger.h"
+#include "errors.h"
 #include "funcapi.h"
 #include "log/attach.h"
 #include "merge/strategies.h"
@@ -334,9 +335,7 @@ cvg_open_own_table(Oid relid, LOCKMODE lockmode)
 	cvg_check_owner(relid);
 	rel = try_relation_open(relid, lockmode);
 	if (rel == NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_TABLE),
-				 errmsg("relation with OID %u does not exist", relid)));
+		cvg_report_no_relation(relid);
 	cvg_check_owner(relid);		/* it may have changed while we waited */
 	return rel;
 }

@@ -49,4 +49,7 @@ extern void cvg_check_no_dependents(Relation rel, Oid key_index, const char *wha
  */
 extern void cvg_adopt_partition(Oid relid);
 
+/* After tables or schemas were renamed: rename stores in converge.placement too (store.c). */
+extern void cvg_stores_follow(void);
+
 #endif							/* CVG_API_REPLICATE_TABLE_H */

@@ -1,20 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * verdict.c
- *	  Is everything in sync?  One answer, for whoever asks: converge.check(), and
- *	  whatever shows it to an application.
+ *	  Is everything in sync?  The single answer behind converge.check() and sync_status().
  *
- * Yes is said only when every member that was not forgotten has been heard of lately,
- * has all that is committed here, and we all that it has: silence proves nothing.
- * While others write that is true at no moment.  So who has patience is told of
- * what was committed when he asked: members are asked as in sync.c, and those we
- * have a link with must have answered since then.
+ * Silence proves nothing, so the answer is yes only if every member has reported recently, has all our
+ * commits, and we have all of its own.  That is never true while others keep writing.  So a caller with
+ * "patience" gets an answer about what was committed when it asked: members are asked as in sync.c, and
+ * those with a direct link must have answered since.
  *
- * Entries on their way, and entries that do not move, look the same for a moment.
- * Members' slots say when something was taken last (figures.c).
+ * At any one moment, entries in transit look like stuck ones.  The members' slots record when they last
+ * made progress (figures.c).
  *
- * Who has patience also wants to know what peers say of themselves (group/facts.c), as of after
- * they have taken what was committed: a table that came with it is there.
+ * A patient caller also waits for the peers' facts (group/facts.c) from after they have applied those
+ * commits, so that the facts include any table that came with them.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,10 +31,10 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
-/* Something is taken within the heartbeat and this, or nothing moves. */
+/* Without progress for a heartbeat plus this long, a member is stalled. */
 #define STALLED_MS	10000
 
-/* Facts come in the time of the way there; a peer that is busy, or runs an older release, may take so long. */
+/* Facts normally take one round trip, but a busy or older peer may need this long. */
 #define FACTS_MS	3000
 
 typedef struct Question
@@ -57,19 +55,13 @@ typedef struct Verdict
 	TimestampTz heard_at;		/* the oldest of their reports; 0 if one has none */
 } Verdict;
 
-/* Is there a link over which it answers? */
+/* Is the member connected to us, in either direction? */
 static bool
 is_linked(CvgDb *db, const CvgMemberSlot *m)
 {
-	int			i;
+	const CvgPeerSlot *peer = cvg_peer_slot(db, m->node_name);
 
-	for (i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		if (db->peers[i].in_use && db->peers[i].state == CVG_PEER_STREAMING &&
-			strcmp(db->peers[i].name, m->node_name) == 0)
-			return true;
-	}
-	return m->server_pid != 0;
+	return (peer != NULL && peer->state == CVG_PEER_STREAMING) || m->server_pid != 0;
 }
 
 static void
@@ -99,7 +91,7 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 
 	memset(v, 0, sizeof(*v));
 	LWLockAcquire(&db->lock, LW_SHARED);
-	now = GetCurrentTimestamp();	/* later than all that is noted there */
+	now = GetCurrentTimestamp();	/* under the lock, so it is later than all times there */
 	for (i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
@@ -160,7 +152,7 @@ await_facts(CvgDb *db)
 	ConditionVariableCancelSleep();
 }
 
-/* Look until there is nothing to wait for, or patience is at its end. */
+/* Poll until there is nothing to wait for, or patience runs out. */
 static void
 find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 {
@@ -301,9 +293,9 @@ CVG_FUNCTION(sync_verdict)
  */
 
 /*
- * For load balancers.  Nobody is asked anything and no table is read: it looks at what members have said lately.
- * One that is silent does not count against this node, or a node that fails would take all others with it; but who
- * hears nobody is alone, and the others are better.  max_lag: -1 is any.  With the slot's lock.
+ * The health check for load balancers.  It uses only the members' recent reports.  A silent member does
+ * not count against this node, or one failure would make all nodes unready; but a node that hears nobody
+ * is not ready.  A max_lag of -1 allows any lag.  The caller holds db->lock.
  */
 static bool
 keeps_up(CvgDb *db, int64 max_lag)
