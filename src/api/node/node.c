@@ -15,7 +15,6 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "core/gossip/wire.h"
-#include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "majority/vote.h"

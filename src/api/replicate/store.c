@@ -14,7 +14,6 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "api/columns.h"

@@ -7,7 +7,6 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "api/columns.h"
 #include "core/gossip/token.h"
 #include "errors.h"

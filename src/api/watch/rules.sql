@@ -288,7 +288,7 @@ CREATE VIEW converge.advice AS
 COMMENT ON VIEW converge.advice IS 'internal: what converge.advise() says';
 GRANT SELECT ON converge.advice TO PUBLIC;
 
--- The same finding about many tables is one line.
+-- One line for each finding, however many tables it concerns.
 CREATE VIEW converge.advice_in_short AS
     SELECT a.severity, pg_catalog.count(*) AS places, (pg_catalog.array_agg(a.relid ORDER BY a.name))[1]::pg_catalog.regclass AS "table", (pg_catalog.array_agg(a.column_name ORDER BY a.name))[1] AS column_name,
         pg_catalog.concat(a.finding, CASE WHEN pg_catalog.count(*) OPERATOR(pg_catalog.>) 1 THEN pg_catalog.concat('; so it is with ', pg_catalog.array_to_string((pg_catalog.array_agg(a.name ORDER BY a.name))[2:5], ', ')) END,

@@ -27,7 +27,6 @@
 #include "shmem.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
-#include "utils/fmgrprotos.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
