@@ -41,7 +41,7 @@ sub new
 	$self->all('CREATE TYPE address AS (street text)');
 	$self->make_table("t$_") for 1 .. pick(1, 1, 2, 3);
 	$self->make_numbered if chance(0.3);
-	$self->make_wide if chance(0.07);
+	$self->make_wide if chance(0.1);
 	$self->make_triggers if chance(0.3);
 	return $self;
 }
@@ -223,6 +223,7 @@ sub make_triggers
 {
 	my ($self) = @_;
 	my ($t) = grep { !$_->{keyless} } @{ $self->{tables} } or return;
+	$t->{audited} = 1;
 	$self->all('CREATE TABLE audit (what text PRIMARY KEY, n int NOT NULL)');
 	$self->on_nodes(q{SELECT converge.replicate('audit')});
 	my ($c) = grep { $_->{kind} eq 'int' && !$t->{fixed}{ $_->{name} } } @{ $t->{columns} };
@@ -256,6 +257,14 @@ sub in_turn
 	return @items;
 }
 
+# Each side writes a whole row of each table, so that all columns are on their way across a migration.
+sub fresh_rows
+{
+	my ($self) = @_;
+	my @tables = grep { $_ != ($self->{sole} || 0) } @{ $self->{tables} };
+	return map { my $side = $_; $self->item(on => $self->{nodes}[$side], do => [ map { $self->replace($_, $side) } @tables ]) } 0 .. $#{ $self->{nodes} };
+}
+
 sub side_by_side
 {
 	my ($self) = @_;
@@ -269,8 +278,9 @@ sub side_by_side
 	{
 		if ($part)
 		{
-			my $migration = chance(0.4) && $self->attributes || $self->migration_apart;
-			push @items, $migration // next;
+			my @before = $self->fresh_rows;
+			my $migration = chance(0.5) && $self->attributes || $self->migration_apart || $self->migration_apart || next;
+			push @items, @before, $migration, $self->fresh_rows;
 		}
 		for (1 .. 4 + int rand 8)
 		{
@@ -310,6 +320,9 @@ sub world
 		push @rounds, $self->item(way => 'in turn', items => [ map { $self->item(on => 'a', do => ["UPDATE $_->{name} SET parent = NULL"]) } grep { $_->{parent} } @{ $self->{tables} } ])
 		  if $way eq 'side by side';
 		push @rounds, $self->item(way => $way, items => [ $self->$make ]);
+		# rows that others may be waiting behind in quarantine get other unique values
+		push @rounds, $self->item(way => 'in turn', items => [ map { $self->item(on => pick(@{ $self->{nodes} }), do => [$_]) } map { $self->shift_unique($_) } @{ $self->{tables} } ])
+		  if $way eq 'rivals' && chance(0.5);
 	}
 	my @rest = (@{ $self->{late} }, @rounds);
 	# types and functions that nothing uses only take time

@@ -19,6 +19,13 @@ sub free { my ($t) = @_; return grep { !$t->{fixed}{ $_->{name} } } @{ $t->{colu
 # Does a foreign key lead to or from the table?
 sub is_related { my ($self, $t) = @_; return $t->{parent} || scalar grep { ($_->{parent} // '') eq $t->{name} } @{ $self->{tables} } }
 
+sub has_kind
+{
+	my ($self, @kinds) = @_;
+	my %has = map { $_->{kind} => 1 } map { @{ $_->{columns} } } @{ $self->{tables} };
+	return scalar grep { $has{$_} } @kinds;
+}
+
 sub add_column
 {
 	my ($self, $t, $c) = @_;
@@ -104,8 +111,22 @@ my %WAYS = (
 	},
 	label => sub {
 		my ($self) = @_;
-		return if !grep { $_->{kind} =~ /^mood/ } map { @{ $_->{columns} } } @{ $self->{tables} } or $self->{labels}++;
+		return if !$self->has_kind(qw(mood moods)) || $self->{labels}++;
 		return ("ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'", "ALTER TYPE mood ADD VALUE 'ok'");
+	},
+	key => sub {
+		my ($self, $t) = @_;
+		my $c = $t->{columns}[0];
+		return if $t->{audited} || $t->{keyless};    # its trigger names the column
+		return "ALTER TABLE $t->{name} ALTER $c->{name} TYPE bigint" if $c->{kind} eq 'int' && chance(0.5);
+		my $old = $c->{name};
+		$t->{fixed}{ $t->{key}[0] = $c->{name} = 'k' . ++$self->{added} . 'r' } = 1;
+		return "ALTER TABLE $t->{name} RENAME $old TO $c->{name}";
+	},
+	attribute => sub {
+		my ($self) = @_;
+		return if !$self->has_kind('address') || $self->{attribute}++;
+		return pick('ALTER TYPE address RENAME ATTRIBUTE street TO road', 'ALTER TYPE address DROP ATTRIBUTE street'), 'ALTER TYPE address ADD ATTRIBUTE street text';
 	},
 	index => sub {
 		my ($self, $t) = @_;
@@ -153,7 +174,7 @@ sub commands
 	return;
 }
 
-sub any_way { return $WAYS{ pick(qw(add add add drop rename reuse reuse again swap type type type base base label index)) } }
+sub any_way { return $WAYS{ pick(qw(add add add drop rename reuse reuse again swap type type type base base label label key attribute index)) } }
 
 sub migration_apart
 {
@@ -198,7 +219,7 @@ sub attaching
 sub attributes
 {
 	my ($self) = @_;
-	return if @{ $self->{address} } || !grep { $_->{kind} eq 'address' } map { @{ $_->{columns} } } @{ $self->{tables} };
+	return if @{ $self->{address} } || !$self->has_kind('address');
 	my @commands = map { "ALTER TYPE address ADD ATTRIBUTE $_ text" } qw(city zip);
 	$self->{address} = [qw(city zip)];
 	return $self->item(first => 'a', migrate => \@commands, others => [ reverse @commands ]);
@@ -243,6 +264,12 @@ sub tending
 {
 	my ($self, $node, $t) = @_;
 	return $self->item(tend => [ "SELECT converge.unreplicate('$t->{name}')" ]), $self->item(tend => [ $t->{replicate} ]) if !$t->{keyless} && chance(0.1);
+	my $c = pick(grep { $STRATEGY{ $_->{kind} } && !$t->{unique}{ $_->{name} } } free($t));
+	if ($c && $t->{replicate} !~ /granularity/ && chance(0.15))
+	{
+		$t->{merging} = 1;
+		return $self->item(on => $node, tend => [ "SELECT converge.set_strategy('$t->{name}', '$c->{name}', '" . pick('lww', @{ $STRATEGY{ $c->{kind} } }) . q{')} ]);
+	}
 	my @own = map { my $own = $_; map { "$_ converge.$own" } 'VACUUM FULL', 'ANALYZE', 'REINDEX TABLE' } qw(tombstones quarantine log states);
 	my @other = grep { $_ ne $node } @{ $self->{nodes} };
 	my @all = ("REINDEX TABLE $t->{name}", "VACUUM FULL $t->{name}", "VACUUM ANALYZE $t->{name}", $t->{keyless} || $t->{partitioned} ? () : "CLUSTER $t->{name} USING " . ($t->{name} =~ s/n+$//r) . '_pkey');

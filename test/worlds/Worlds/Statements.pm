@@ -128,6 +128,14 @@ sub update
 	return "UPDATE $t->{name} SET " . listed(sub { "$_->{name} = $set{ $_->{name} }" }, ', ', grep { exists $set{ $_->{name} } } @columns) . ($all ? '' : ' WHERE ' . $self->filter($t, $side));
 }
 
+# One unique column gets new values in all rows.
+sub shift_unique
+{
+	my ($self, $t) = @_;
+	my $c = pick(grep { $t->{unique}{ $_->{name} } && $_->{kind} =~ /^(int|text)$/ && $_->{name} ne 'parent' } @{ $t->{columns} }) // return;
+	return "UPDATE $t->{name} SET $c->{name} = " . sprintf $KIND{ $c->{kind} }[2][0], $c->{name};
+}
+
 sub delete { my ($self, $t, $side) = @_; return "DELETE FROM $t->{name} WHERE " . $self->filter($t, $side) }
 
 sub move_key
