@@ -31,6 +31,7 @@
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/table_history.h"
+#include "catalog/versions.h"
 #include "common/hashfn.h"
 #include "storage/lmgr.h"
 #include "table/crdt_column.h"
@@ -64,7 +65,17 @@ typedef struct RelEntry
 
 static HTAB *rel_cache = NULL;
 static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
+static bool waits_for_members = false;	/* some table is described for an older release than ours */
 static uint64 changes_heard = 0;	/* of tables, schemas and types */
+
+/* This is false for a moment, too, whenever a member turns up that has not said yet what it runs. */
+static bool
+members_read_numbers(void)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	return db != NULL && cvg_members_run(db, CVG_RELEASE_NUMBERS, NULL);
+}
 
 static const CvgRel *
 info_of(const RelEntry *entry)
@@ -224,11 +235,13 @@ build_descriptor(Relation root, const CvgRegistration *reg)
 {
 	TupleDesc	tupdesc = RelationGetDescr(root);
 	CvgDescriptor *desc = palloc0(sizeof(CvgDescriptor));
-	bool		counts = cvg_history_counts();
+	bool		members = members_read_numbers();
+	bool		counts = members && cvg_history_counts();
 	int			npast = 0;
 	CvgPastColumn *past = counts ? cvg_history_columns(RelationGetRelid(root), &npast) : NULL;
 	int			i;
 
+	waits_for_members |= !members;
 	desc->on_delete = reg->on_delete;
 	desc->granularity = reg->granularity;
 	desc->schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(root)));
@@ -505,6 +518,11 @@ cvg_rel(Relation relation)
 	CvgRegistration reg;
 
 	init_cache();
+	if (unlikely(waits_for_members) && members_read_numbers())
+	{
+		waits_for_members = false;
+		rel_inval((Datum) 0, InvalidOid);
+	}
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
 	if (likely(entry != NULL && entry->valid))
 		return entry->rel;
