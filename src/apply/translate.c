@@ -185,44 +185,74 @@ raise_type_differs(const CvgDescriptor *theirs, const CvgColumn *here, const Cvg
 			 errhint("Make the table definitions equal.")));
 }
 
-/* By its text, as USING c::text::type does, if there is no other way. */
+/* By the cast that there is, or else by its text.  A value that is too long is an error, and is not cut. */
 static Node *
-convert_to(Node *value, const CvgCodec *to)
+convert_to(Node *value, Oid type, int32 typmod)
 {
-	Node	   *cast = coerce_to_target_type(NULL, value, exprType(value), to->type, to->typmod,
-											 COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
+	Node	   *cast = coerce_to_target_type(NULL, value, exprType(value), type, typmod, COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
 
-	return cast != NULL ? cast : coerce_to_target_type(NULL, value, exprType(value), to->type, to->typmod,
-													   COERCION_PLPGSQL, COERCE_EXPLICIT_CAST, -1);
+	if (cast != NULL)
+		return cast;
+	cast = coerce_to_target_type(NULL, value, exprType(value), type, -1, COERCION_EXPLICIT, COERCE_EXPLICIT_CAST, -1);
+	if (cast == NULL)
+		cast = value;
+	return coerce_to_target_type(NULL, cast, exprType(cast), type, typmod, COERCION_PLPGSQL, COERCE_IMPLICIT_CAST, -1);
 }
 
-/* What ALTER COLUMN TYPE has made of such values here: the steps that are recorded, and a conversion. */
+/* The next record of the same column, or NULL. */
+static const CvgPastColumn *
+next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
+{
+	const CvgPastColumn *next = NULL;
+
+	for (int i = 0; i < npast; i++)
+	{
+		if (past[i].attnum == after->attnum && past[i].since > after->since && (next == NULL || past[i].since < next->since))
+			next = &past[i];
+	}
+	return next;
+}
+
+/*
+ * What ALTER COLUMN TYPE has made of such values here since that record.  They go through each type that
+ * the column has had: a boolean that becomes an integer and then a text is "0", and not "false".
+ */
 static Retype *
-make_retype(CvgStore *store, CvgTranslation *t, int i, const CvgRelColumn *column,
-			const CvgPastColumn **steps, int nsteps)
+make_retype(CvgStore *store, CvgTranslation *t, int i, const CvgPastColumn *then, const CvgPastColumn *past, int npast)
 {
 	const CvgColumn *there = &t->theirs->columns[i];
 	const CvgColumn *here = &t->ours->desc->columns[t->to[i]];
+	const CvgCodec *codec = &t->ours->columns[t->to[i]].codec;
 	Retype	   *retype = palloc0(sizeof(Retype));
 	Oid			type = cvg_type_of_form(there->type_name);
 	CaseTestExpr *value = makeNode(CaseTestExpr);
 	Node	   *cast = (Node *) value;
+	const CvgPastColumn *step;
+	bool		reached = false;	/* the type that the origin has */
 
 	if (!OidIsValid(type))
 		raise_type_differs(t->theirs, here, there);
 	value->typeId = type;
 	value->typeMod = -1;
 	value->collation = get_typcollation(type);
-	for (int j = 0; j < nsteps && cast != NULL; j++)
-		cast = cvg_using_apply(steps[j], cast, &retype->settings);
+	for (; cast != NULL && (step = next_record(past, npast, then)) != NULL; then = step)
+	{
+		Oid			between = cvg_type_same(step->type_name, then->type_name) ? InvalidOid : cvg_type_of_form(step->type_name);
+
+		reached |= cvg_type_same(then->type_name, there->type_name);
+		retype->nulls |= step->derived != NULL;
+		if (step->derived != NULL)
+			cast = cvg_using_apply(step, cast, &retype->settings);
+		else if (reached && OidIsValid(between))
+			cast = convert_to(cast, between, -1);
+	}
 	if (cast != NULL)
-		cast = convert_to(cast, &column->codec);
+		cast = convert_to(cast, codec->type, codec->typmod);
 	if (cast == NULL)
 		raise_type_differs(t->theirs, here, there);
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
 	retype->cast = ExecInitExpr(expression_planner((Expr *) cast), NULL);
 	retype->econtext = GetPerTupleExprContext(store->estate);
-	retype->nulls = nsteps > 0;
 	return retype;
 }
 
@@ -344,7 +374,7 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
 	if (!had_type(past, npast, then->attnum, there->type_name) &&
 		!is_convertible(there->type_name, column->codec.type))
 		return false;
-	t->retype[i] = make_retype(store, t, i, column, steps, nsteps);
+	t->retype[i] = make_retype(store, t, i, then, past, npast);
 	return true;
 }
 

@@ -3,10 +3,10 @@
  * using.c
  *	  How ALTER COLUMN TYPE made new values of old ones.
  *
- * Nodes are migrated one after the other, and what comes from one that still has the old type must
- * become what the command makes of the same value there.  A plain conversion needs no record, unless
- * it depends on settings as the time zone.  Others are kept in converge.column_history, in lines:
- * the type before, three settings of the session, and the expression, in which $1 is the old value.
+ * Nodes are migrated one after the other, and a value from one that still has the old type must
+ * become what the command makes of it there.  A single cast needs no record, unless it depends on
+ * settings such as the time zone.  Anything else is kept in converge.column_history, in lines:
+ * the old type, three settings of the session, and the expression, in which $1 is the old value.
  *
  *-------------------------------------------------------------------------
  */
@@ -82,12 +82,16 @@ cvg_using_text(AttrNumber attnum, bool *anew)
  * ----------------------------------------------------------------
  */
 
-/* Nothing but casts, of whatever number? */
-static bool
-is_conversion(Node *expr)
+/* How many casts to another base type the expression consists of; -1 if it has anything but casts. */
+static int
+count_casts(Node *expr)
 {
+	int			n = 0;
+
 	while (!IsA(expr, Var))
 	{
+		Oid			type = getBaseType(exprType(expr));
+
 		if (IsA(expr, RelabelType))
 			expr = (Node *) ((RelabelType *) expr)->arg;
 		else if (IsA(expr, CoerceViaIO))
@@ -103,9 +107,10 @@ is_conversion(Node *expr)
 				  ((FuncExpr *) expr)->funcformat == COERCE_IMPLICIT_CAST))
 			expr = linitial(((FuncExpr *) expr)->args);
 		else
-			return false;
+			return -1;
+		n += type != getBaseType(exprType(expr));
 	}
-	return true;
+	return n;
 }
 
 /* Does it look at other columns than this one? */
@@ -195,7 +200,8 @@ cvg_using_look(Oid relid, const AlterTableCmd *cmd)
 	MemoryContext old;
 	Using	   *item;
 	int32		typmod;
-	Oid			type;
+	Oid			type = InvalidOid;
+	int			casts = 0;
 
 	if (expr != NULL)
 	{
@@ -203,21 +209,24 @@ cvg_using_look(Oid relid, const AlterTableCmd *cmd)
 		converted = coerce_to_target_type(pstate, expr, exprType(expr), type, typmod, COERCION_ASSIGNMENT,
 										  COERCE_IMPLICIT_CAST, -1);
 	}
+	if (converted != NULL)
+		casts = count_casts(converted);
 	if (converted != NULL && !cvg_members_run(cvg_db(), PG_INT32_MAX, NULL))
 	{
 		if (uses_others(expr, attnum))
 			refuse_using(rel, cmd->name, "It would be computed of other columns, and nodes that are not migrated yet send changes without them.");
-		if (!is_conversion(expr) && cvg_derived_differs(expr))
+		if (casts < 0 && cvg_derived_differs(expr))
 			refuse_using(rel, cmd->name, "The expression depends on the node, the session or the time.");
 	}
-	if (converted != NULL && (!is_conversion(expr) || contain_mutable_functions(converted)) && !uses_others(expr, attnum))
+	if (converted != NULL && (casts < 0 || casts > 1 || contain_mutable_functions(converted)) && !uses_others(expr, attnum))
 	{
 		if (using_mcxt == NULL)
 			using_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING", ALLOCSET_SMALL_SIZES);
 		old = MemoryContextSwitchTo(using_mcxt);
 		item = palloc(sizeof(Using));
 		item->attnum = attnum;
-		item->anew = !is_conversion(expr);
+		/* casts that end at the same type have changed values, and nothing else would tell */
+		item->anew = casts < 0 || (casts > 1 && type == get_atttype(relid, attnum));
 		item->text = make_text(rel, attnum, expr);
 		usings = lappend(usings, item);
 		MemoryContextSwitchTo(old);

@@ -42,4 +42,26 @@ is($a->sql(q{SELECT count(*) FROM converge.compare('p', 'b')}), '0', 'which is n
 $b->sql('SET session_replication_role = replica; UPDATE p SET v.zip = 4 WHERE id = 1');
 is($a->sql(q{SELECT kind, key FROM converge.compare('p', 'b')}), 'content|{"id": 1}', 'another value is one');
 
+# --- several casts in a row are not the same as one ------------------------------------------------
+$g->all('CREATE TABLE cast_on (id int PRIMARY KEY, twice bool, through numeric, back numeric)');
+$g->replicate('cast_on');
+$g->pause;
+$b->sql('INSERT INTO cast_on VALUES (1, false, 2.6, 2.6)');
+$g->all('ALTER TABLE cast_on ALTER twice TYPE int USING twice::int, ALTER through TYPE text USING through::int, ALTER back TYPE numeric USING back::int;
+	ALTER TABLE cast_on ALTER twice TYPE text');
+$g->resume;
+$g->converged_ok('a row that was written before several casts', 'cast_on');
+is($a->sql('SELECT twice, through, back FROM cast_on'), '0|3|3', 'has gone through each of them');
+
+# --- for a while there is a member that has not said what it runs -------------------------------------
+$a->set('converge.peers', 'b=' . $b->conninfo . ', later=' . $b->conninfo . '_later');
+ok($a->wait_for(q{SELECT NOT converge.all_run('0.3.0')}), 'a new member may be an old one');
+my $session = $a->server->background_psql('postgres');
+$session->query_safe(q{SELECT converge.digest('e')});
+$g->set_peers('a', 'b');
+ok($a->wait_for(q{SELECT count(*) FROM converge.stat_peers}, 1), 'it leaves');
+ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), 'all are new again, says ' . $_->name) for $a, $b;
+is($session->query(q{SELECT count(*) FROM converge.compare('e', 'b')}), '0', 'and a session of that time describes types as the others do');
+$session->quit;
+
 done_testing();
