@@ -353,6 +353,7 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 	CvgSlice	writer = ap->joining ? cvg_slice_cstring(ap->peer) : ap->header.origin;
 	CvgPastTable past;
 	CvgMap	   *map;
+	CvgRel	   *rel;
 	Oid			relid;
 
 	for (map = ap->maps; map != NULL; map = map->next)
@@ -361,8 +362,10 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 			return map;
 	}
 	relid = cvg_replicated_oid(desc->schema, desc->table);
+	/* unreplicate() may commit while we wait for the lock */
+	rel = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
 	/* our descriptions have numbers once all members can read them */
-	if (!OidIsValid(relid) || !cvg_history_counts() || cvg_rel_by_oid(relid)->desc->number != desc->number)
+	if (rel == NULL || !cvg_history_counts() || rel->desc->number != desc->number)
 	{
 		bool		known = cvg_history_table(desc->schema, cvg_numbered_name(desc->table, desc->number), &past);
 
