@@ -38,7 +38,9 @@ while ($n < (@seeds || $opt{worlds}) && time < $until)
 	my ($small, $rest) = Worlds::Smaller::reduce($judge, $world, $failure, $kinds{ $failure->{kind} } > 2 ? 0 : $opt{reduce});
 	my $script = Worlds::Smaller::script($small, $rest);
 	diag "world $seed: ", Worlds::Smaller::size($small), ' of ', Worlds::Smaller::size($world), " statements are left\n$script" if $opt{reduce} && $kinds{ $failure->{kind} } <= 2;
-	PostgreSQL::Test::Utils::append_to_file("$opt{out}/world-$seed.pl", $script) if $opt{out};
+	next if !$opt{out};
+	unlink "$opt{out}/world-$seed.pl";
+	PostgreSQL::Test::Utils::append_to_file("$opt{out}/world-$seed.pl", $script);
 }
 my $failed = 0;
 $failed += $_ for values %kinds;
