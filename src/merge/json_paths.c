@@ -10,9 +10,9 @@
  */
 #include "compat.h"
 
-#include "catalog/descriptors.h"
 #include "core/gossip/entry.h"
 #include "merge/json_paths.h"
+#include "table/earlier.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 #include "utils/jsonb.h"
@@ -121,26 +121,17 @@ cvg_json_marks(const CvgJson *old, const CvgJson *new, bool insert, int *n)
 bool
 cvg_json_in_image(CvgRel *rel, int column, CvgSlice bytes, CvgJson *out)
 {
-	const CvgColumn *wanted = &rel->desc->columns[column];
-	const CvgDescriptor *desc;
+	const CvgValue *value;
 	CvgImage	image;
 
-	if (bytes.len == 0 || cvg_image_decode(bytes, &image, NULL) != CVG_OK ||
-		(desc = cvg_descriptor_lookup(image.hash)) == NULL)
+	if (bytes.len == 0 || cvg_image_decode(bytes, &image, NULL) != CVG_OK)
 		return false;
-	for (int i = 0; i < image.ncolumns; i++)
-	{
-		const CvgColumn *col = &desc->columns[image.cols[i]];
-
-		if (!cvg_slice_eq(col->name, wanted->name) ||
-			!cvg_slice_eq(col->type_name, wanted->type_name))
-			continue;
-		if (image.values[i].kind == CVG_VALUE_TEXT)
-			return false;		/* it never was a document: see invalid_value.h */
-		out->doc = cvg_codec_get(&rel->columns[column].codec, image.values[i], &out->isnull);
-		return true;
-	}
-	return false;
+	value = cvg_earlier_value(rel, column, &image);
+	/* one that is kept as text never was a document: see invalid_value.h */
+	if (value == NULL || value->kind == CVG_VALUE_TEXT)
+		return false;
+	out->doc = cvg_codec_get(&rel->columns[column].codec, *value, &out->isnull);
+	return true;
 }
 
 /* ----------------------------------------------------------------

@@ -33,9 +33,9 @@
  */
 #include "compat.h"
 
-#include "catalog/descriptors.h"
 #include "core/crdt/bcounter.h"
 #include "table/crdt_column.h"
+#include "table/earlier.h"
 #include "table/relrow.h"
 #include "types/crdt_type.h"
 #include "types/document_value.h"
@@ -218,45 +218,29 @@ replace(CvgReplaced *out, const CvgRelColumn *col, CvgCrdtValue given, CvgCrdtVa
 	cvg_replaced_add(out, col->attnum, datum, isnull);
 }
 
-/* The value of a column in the image of a deleted row, NULL if not there. */
-static CvgCrdtValue
-image_value(const CvgImage *image, const CvgDescriptor *desc, const CvgColumn *column)
-{
-	for (int i = 0; i < image->ncolumns; i++)
-	{
-		const CvgColumn *col = &desc->columns[image->cols[i]];
-
-		if (image->values[i].kind == CVG_VALUE_BINARY &&
-			cvg_slice_eq(col->name, column->name) &&
-			cvg_slice_eq(col->type_name, column->type_name))
-			return image->values[i].bytes;
-	}
-	return cvg_slice(NULL, 0);
-}
-
 void
 cvg_crdt_insert_columns(CvgRel *rel, TupleTableSlot *slot, CvgSlice old_image,
 						bool again, CvgReplaced *out)
 {
-	const CvgDescriptor *old_desc = NULL;
 	CvgImage   *image = NULL;
 
 	if (old_image.len > 0)
 	{
 		image = palloc(sizeof(CvgImage));
-		if (cvg_image_decode(old_image, image, NULL) == CVG_OK)
-			old_desc = cvg_descriptor_lookup(image->hash);
+		if (cvg_image_decode(old_image, image, NULL) != CVG_OK)
+			image = NULL;
 	}
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		const CvgRelColumn *col = &rel->columns[i];
+		const CvgValue *buried = col->crdt != NULL && image != NULL ? cvg_earlier_value(rel, i, image) : NULL;
 		CvgCrdtValue old = {NULL, 0};
 		CvgCrdtValue given;
 
 		if (col->crdt == NULL)
 			continue;
-		if (old_desc != NULL)
-			old = image_value(image, old_desc, &rel->desc->columns[i]);
+		if (buried != NULL && buried->kind == CVG_VALUE_BINARY)
+			old = buried->bytes;
 		given = cvg_crdt_slot_value(col, slot);
 		if (again)
 			old = cvg_crdt_merge_values(old, given);
@@ -294,7 +278,7 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 	}
 }
 
-/* By column: its unit, which is its own for as long as it lives, and a delta. */
+/* By column: the unit that it has now, and a delta. */
 CvgSlice
 cvg_crdt_undone(CvgRel *rel, TupleTableSlot *slot)
 {
@@ -328,7 +312,7 @@ cvg_crdt_undone_of(const CvgRel *rel, int column, CvgSlice undone)
 	cvg_reader_init(&r, undone);
 	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
 	{
-		bool		found = cvg_get_u32(&r) == rel->desc->columns[column].unit;
+		bool		found = cvg_earlier_unit(rel, column, cvg_get_u32(&r));
 		CvgSlice	delta = cvg_get_slice(&r, undone.len);
 
 		if (found && cvg_reader_ok(&r))

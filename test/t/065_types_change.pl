@@ -53,6 +53,34 @@ $g->resume;
 $g->converged_ok('a row that was written before several casts', 'cast_on');
 is($a->sql('SELECT twice, through, back FROM cast_on'), '0|3|3', 'has gone through each of them');
 
+# --- a column that merges is renamed between the end of a row and its next beginning ------------------
+$g->all(q{CREATE TABLE reborn (id int PRIMARY KEY, d converge.document DEFAULT '', n converge.pncounter DEFAULT 0, j jsonb)});
+$g->replicate('reborn');
+$a->sql(q{SELECT converge.set_strategy('reborn', 'j', 'jsonb_merge')});
+$a->sql(q{INSERT INTO reborn VALUES (1, 'old', 5, '{"old": 1}')});
+$g->converged_ok('a row with values that merge', 'reborn');
+$g->pause;
+$b->sql(q{INSERT INTO reborn VALUES (2, 'old', 5, '{"old": 1}'); DELETE FROM reborn});
+$g->all(join '; ', map { "ALTER TABLE reborn RENAME $_ TO ${_}2" } qw(d n j));
+$b->sql(q{INSERT INTO reborn (id, d2, n2, j2) VALUES (1, 'new', 1, '{"new": 1}')});
+$a->write_after($b);
+$a->sql(q{INSERT INTO reborn (id, d2, n2) VALUES (2, 'new', 1)});
+$g->resume;
+$g->converged_ok('rows are inserted again, with and without knowing of the delete', 'reborn');
+is($a->sql('SELECT id, d2::text, n2::bigint FROM reborn ORDER BY id'), "1|new|1\n2|new|1", 'and have nothing of the deleted ones');
+is($a->sql('SELECT j2 FROM reborn WHERE id = 1'), '{"new": 1}', 'nor has a document that merges by its paths');
+
+# --- a table is given up while a change waits for its lock ------------------------------------------
+{
+	my $session = $b->server->background_psql('postgres');
+	$session->query_safe(q{BEGIN; SELECT converge.unreplicate('reborn')});
+	$a->sql('INSERT INTO reborn (id) VALUES (3); INSERT INTO cast_on (id) VALUES (3)');
+	ok($b->wait_for(q{SELECT count(*) FROM pg_locks WHERE relation = 'reborn'::regclass AND NOT granted}, 1), 'a change waits for unreplicate()');
+	$session->query_safe('COMMIT');
+	$session->quit;
+	$g->converged_ok('and is passed over', 'cast_on');
+}
+
 # --- for a while there is a member that has not said what it runs -------------------------------------
 $a->set('converge.peers', 'b=' . $b->conninfo . ', later=' . $b->conninfo . '_later');
 ok($a->wait_for(q{SELECT NOT converge.all_run('0.3.0')}), 'a new member may be an old one');
