@@ -4,7 +4,7 @@
  *	  How far each origin is applied here, and what is stable.
  *
  * A transaction that applies an entry holds an advisory lock on its origin to its
- * end: core/gossip/admission.h.
+ * end: core/gossip/progress.h.
  *
  * Shared memory follows the commit: pending_seq goes up before it, so that a
  * local transaction which sees the rows names the entry as a dependency; seq
@@ -31,7 +31,7 @@
 #include "catalog/node.h"
 #include "catalog/origins.h"
 #include "catalog/progress.h"
-#include "core/gossip/admission.h"
+#include "core/gossip/progress.h"
 #include "log/identity.h"
 #include "storage/lmgr.h"
 #include "storage/lock.h"

@@ -3,13 +3,13 @@
  * beside.c
  *	  What a node that joins needs of a peer beside replicated rows.
  *
- * Schemas whose future tables are replicated: else the next table would be missing
- * from the node, and with it all that comes after its first row.  And the tables in
- * which migration tools note what they have done.  Each node has its own, but the
- * definitions of a new one come from a dump, and an application that finds no notes
- * beside its tables takes the database for new.  Notes that are here already stay.
+ * It needs the schemas whose future tables are replicated.  Otherwise it would lack the next
+ * table, and stop at that table's first row.  And it needs the tables in which migration tools
+ * note what they have done.  Each node has its own, but a new node's definitions come from a
+ * dump, and an application that finds no notes takes the database for new.  Notes that are here
+ * already stay.
  *
- * Request of converge.beside(): a byte 1.  Answer: the same; schemas, each with the names that stay out;
+ * Request of converge.beside(): a byte 1.  Answer: a byte 1; schemas, each with the names that stay out;
  * tables, each with its rows in JSON.
  *
  *-------------------------------------------------------------------------
@@ -198,7 +198,7 @@ columns_of(Relation rel)
 	return names.data;
 }
 
-/* What the tool notes next must not get the number of a note that has come. */
+/* The tool's next note must not reuse the number of one that was copied. */
 static void
 move_sequences(const UsersTable *t)
 {

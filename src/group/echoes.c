@@ -17,7 +17,7 @@
 #include "reachable.h"
 #include "storage/condition_variable.h"
 
-/* Marks are so many a heartbeat: together they last longer than a report is on its way. */
+/* At this rate, the marks that are kept reach further back than a report is on its way. */
 #define MARKS_PER_HEARTBEAT	4
 
 static void

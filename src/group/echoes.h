@@ -21,12 +21,12 @@ typedef struct CvgEchoes
 } CvgEchoes;
 
 /*
- * Those of our next report, which has this number, drawn at that time or later.  To be called before
+ * The echoes of our next report, whose generation was drawn at "at" or later.  Call before
  * its clocks are read.
  */
 extern void cvg_echoes_own(CvgDb *db, CvgStamp generation, int64 at, CvgEchoes *echoes);
 
-/* Those of a member's latest report, to be passed on.  Under CvgDb.lock, or of a copy. */
+/* The echoes of a member's latest report, to be passed on.  Under CvgDb.lock, or of a copy. */
 extern void cvg_echoes_of(const CvgDb *db, const CvgMemberSlot *member, CvgEchoes *echoes);
 
 /* The horizon clock with them; palloc'ed if there are any. */
@@ -39,7 +39,7 @@ extern CvgSlice cvg_echoes_join(CvgEchoes *echoes, CvgSlice horizon);
 extern bool cvg_echoes_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *report);
 extern void cvg_echoes_tell(CvgDb *db);
 
-/* Another number when there is something to be told to this member at once; it may be NULL. */
+/* Changes when this member has to be told something at once; member may be NULL. */
 extern uint64 cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member);
 
 #endif							/* CVG_GROUP_ECHOES_H */

@@ -1,20 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * facts.c
- *	  What only a peer knows: its tables, its own peers, its clock.
+ *	  What a receiver asks its peer now and then: who runs which release, and the peer's tables, peers and clock.
  *
- * converge.facts() is a call of its own, for the messages of 0.1.0 have no room
- * for more, and a peer of 0.1.0 has none.  What it says is kept in
- * converge.peer_facts, where converge.check() compares it with what is here; the
- * clocks are in the slots of the members.
+ * converge.versions() and converge.facts() are calls of their own, because the messages of 0.1.0
+ * have no room for more; a peer of 0.1.0 has neither.  Releases are kept by catalog/versions.c.
+ * Facts are kept in converge.peer_facts, where converge.check() compares them with what is
+ * here; clocks are kept in the slots of the members.
  *
- * An error ends the link like any other.  So the time of asking is noted first, in shared
+ * An error ends the link like any other.  So the time of asking for facts is noted first, in shared
  * memory: the next receiver gets on with the changes, and asks when it is time again.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include "access/xact.h"
 #include "catalog/members.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -31,7 +32,7 @@
 
 #define ANSWER_MS	10000
 
-/* Asked for each so many heartbeats, and at once, but not more often than this, if somebody wants to know. */
+/* A peer is asked every so many heartbeats; when somebody wants to know, at once, but with this gap. */
 #define IDLE_HEARTBEATS 60
 #define WANTED_GAP_MS	50
 
@@ -49,20 +50,55 @@ is_due(CvgDb *db, CvgPeerSlot *peer, TimestampTz now)
 						  wanted ? WANTED_GAP_MS : cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS);
 }
 
-/* An older release has not got it. */
+/* Older releases lack the function. */
 static bool
-can_be_asked(CvgConn *conn, CvgFactsState *state)
+can_call(CvgConn *conn, const char *function, bool *prepared)
 {
-	if (*state == CVG_FACTS_UNKNOWN)
+	if (!*prepared && cvg_conn_has_function(conn, psprintf("%s(pg_catalog.bytea)", function), ANSWER_MS))
 	{
-		*state = CVG_FACTS_NONE;
-		if (cvg_conn_has_function(conn, "converge.facts(pg_catalog.bytea)", ANSWER_MS))
-		{
-			cvg_conn_prepare(conn, "converge.facts", ANSWER_MS);
-			*state = CVG_FACTS_PREPARED;
-		}
+		cvg_conn_prepare(conn, function, ANSWER_MS);
+		*prepared = true;
 	}
-	return *state == CVG_FACTS_PREPARED;
+	return *prepared;
+}
+
+static CvgSlice
+own_knowledge(CvgDb *db)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	CvgSlice	known;
+
+	SetCurrentStatementStartTimestamp();
+	StartTransactionCommand();
+	MemoryContextSwitchTo(mcxt);
+	known = cvg_versions_known(db);
+	CommitTransactionCommand();
+	MemoryContextSwitchTo(mcxt);
+	return known;
+}
+
+/* With every heartbeat while some node runs an older release or an unknown one. */
+static void
+ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
+{
+	TimestampTz now = GetCurrentTimestamp();
+	bool		complete = cvg_members_run(db, cvg_release_parse(CVG_VERSION), NULL);
+	CvgRuns		old = {cvg_slice_cstring(peer_name)};
+	CvgRuns    *runs = &old;
+	CvgError	err;
+	int			n = 1;
+
+	if (!cvg_has_passed(asked->versions_at, now, cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
+		return;
+	asked->versions_at = now;
+	old.stamp = cvg_stamp_draw(db);
+	if (can_call(conn, "converge.versions", &asked->has_versions) &&
+		cvg_versions_decode(cvg_conn_call(conn, "converge.versions", own_knowledge(db), ANSWER_MS), &runs, &n, &err) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an invalid list of versions", peer_name),
+				 errdetail("Reason: %s.", cvg_status_message(err.status))));
+	cvg_versions_absorb(db, runs, n);
 }
 
 static void
@@ -102,7 +138,7 @@ keep(const char *peer_name, CvgSlice about)
 }
 
 static void
-ask(CvgConn *conn, CvgDb *db, const char *peer_name)
+ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 {
 	CvgFacts	facts;
 	CvgError	err;
@@ -126,28 +162,26 @@ ask(CvgConn *conn, CvgDb *db, const char *peer_name)
 }
 
 void
-cvg_ask_facts(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgFactsState *state,
-			  MemoryContext scratch)
+cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch)
 {
+	MemoryContext old = MemoryContextSwitchTo(scratch);
 	TimestampTz now = GetCurrentTimestamp();
-	MemoryContext old;
 
-	if (!is_due(db, peer, now))
-		return;
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	peer->facts_at = now;
-	LWLockRelease(&db->lock);
-	if (can_be_asked(conn, state))
+	ask_versions(conn, db, peer->name, asked);
+	if (is_due(db, peer, now))
 	{
-		old = MemoryContextSwitchTo(scratch);
-		ask(conn, db, pstrdup(peer->name));
-		MemoryContextSwitchTo(old);
-		MemoryContextReset(scratch);
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		peer->facts_at = now;
+		LWLockRelease(&db->lock);
+		if (can_call(conn, "converge.facts", &asked->has_facts))
+			ask_facts(conn, db, pstrdup(peer->name));
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		peer->facts_heard = now;
+		LWLockRelease(&db->lock);
+		ConditionVariableBroadcast(&db->changed);
 	}
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	peer->facts_heard = now;
-	LWLockRelease(&db->lock);
-	ConditionVariableBroadcast(&db->changed);
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(scratch);
 }
 
 /* ----------------------------------------------------------------
@@ -209,4 +243,24 @@ CVG_FUNCTION(facts)
 	cvg_varlena_begin(&buf);
 	cvg_facts_encode(&facts, &buf);
 	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+}
+
+CVG_FUNCTION(versions)
+{
+	CvgDb	   *db = cvg_db();
+	CvgRuns    *runs;
+	CvgError	err;
+	CvgSlice	known;
+	int			n;
+
+	cvg_check_peer("versions");
+	if (cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, &err) != CVG_OK)
+		ereport(ERROR,
+				(errcode(err.status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED :
+						 ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid list of versions"),
+				 errdetail("Reason: %s.", cvg_status_message(err.status))));
+	cvg_versions_absorb(db, runs, n);
+	known = cvg_versions_known(db);
+	PG_RETURN_DATUM(cvg_varlena_copy(known));
 }

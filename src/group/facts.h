@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * facts.h
- *	  A receiver asks its peer what only that one knows, for converge.check().
+ *	  What a receiver asks its peer now and then.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,19 +13,15 @@
 #include "peer/conn.h"
 #include "shmem.h"
 
-/* What is known of one connection; zero at its start. */
-typedef enum CvgFactsState
+/* Of one connection; zero at its start. */
+typedef struct CvgAsked
 {
-	CVG_FACTS_UNKNOWN = 0,
-	CVG_FACTS_NONE,				/* an older peer has none */
-	CVG_FACTS_PREPARED
-} CvgFactsState;
+	bool		has_versions;	/* the peer has the function, and it is prepared */
+	bool		has_facts;
+	TimestampTz versions_at;
+} CvgAsked;
 
-/*
- * Now and then, and when somebody has called check() since.  Between two requests, outside
- * of a transaction; scratch is reset.
- */
-extern void cvg_ask_facts(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgFactsState *state,
-						  MemoryContext scratch);
+/* Ask what is due.  Call between two requests, outside of a transaction; scratch is reset. */
+extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch);
 
 #endif							/* CVG_GROUP_FACTS_H */

@@ -13,8 +13,8 @@
  * Only the log is kept.  The stable clock goes on without the former self:
  * converge.tombstone_retention is for those who come back from the past.
  *
- * Shared memory has them, and a table for the time after a restart.  That one is
- * missing until ALTER EXTENSION UPDATE where 0.1.0 was installed.
+ * They are kept in shared memory, and in a table that survives a restart.  An installation of
+ * 0.1.0 lacks that table until ALTER EXTENSION UPDATE.
  *
  *-------------------------------------------------------------------------
  */

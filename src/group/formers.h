@@ -13,8 +13,8 @@
 #include "shmem.h"
 
 /*
- * A member is about to get this replica id: what it had as another one stays
- * claimed, and nothing more is for the one that it is now.  Under db->lock.
+ * A member is about to get this replica id.  Keep the log for its old id, and drop what was
+ * kept for the new one.  Under db->lock.
  */
 extern void cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later);
 
@@ -25,8 +25,8 @@ extern void cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice lat
 extern int64 cvg_formers_acknowledged(CvgDb *db, int origin);
 
 /*
- * Manager: read them at its start, and save what has changed, without those that
- * are older than the log keeps anything; makes its own transactions.
+ * For the manager: read them at its start, and save what has changed, leaving out those
+ * for which the log keeps nothing any more.  These start their own transactions.
  */
 extern void cvg_formers_load(CvgDb *db);
 extern void cvg_formers_save(CvgDb *db);

@@ -11,7 +11,7 @@
  * Steps, each made by the manager when the one before is done:
  *	 fencing	 transactions that have written here end, new ones are refused, and
  *				 the receivers end, so nothing else moves progress;
- *	 copying	 the receiver for that peer runs alone.  It makes replicated what the peer
+ *	 copying	 the receiver for that peer runs alone.  It replicates the tables that the peer
  *				 replicates, empties the tables and fills them;
  *	 catching up all receivers run, and nothing may be written here until
  *				 core/gossip/newcomer.h allows it.
@@ -63,7 +63,7 @@
 /* A peer that reads a large table, or waits for our entries, says something within this. */
 #define ANSWER_MS		60000
 
-/* In this time after a greeting all members have heard of a new one, over some links. */
+/* Within this time after a greeting all members have heard of a new one, even over several links. */
 #define HEARD_MS		1000
 
 /* ----------------------------------------------------------------
@@ -101,8 +101,8 @@ receivers_are_gone(CvgDb *db)
 }
 
 /*
- * From one step to the next.  Receivers that failed before need not wait for the end of
- * their pause: things are different now.
+ * Go to the next step.  Receivers that failed before may try again at once, since the reason
+ * may be gone.
  */
 static void
 set_state(CvgDb *db, CvgJoinState state)
@@ -296,7 +296,7 @@ cvg_join_tend(CvgDb *db)
 			break;
 	}
 
-	/* while rows are copied we are woken, and an end needs no further look */
+	/* while rows are copied, the receiver wakes us */
 	return db->join.state == CVG_JOIN_FENCING || db->join.state == CVG_JOIN_CATCHING_UP;
 }
 
@@ -344,7 +344,7 @@ ask(CvgConn *conn, bool tables, int64 last_seq)
 	cvg_buf_free(&buf);
 }
 
-/* The number of messages before the last one, which says how many there were. */
+/* The last message says how many came before it. */
 static void
 check_end(const char *peer, CvgSlice message, uint64 messages)
 {

@@ -3,10 +3,11 @@
  * lives.c
  *	  Replica ids that nobody has any more.
  *
- * This node can take a former one of its own back if no member needs it.  Members are greeted under that id.  Who
- * has removed it, serves somebody of that id, or knows more of it than we do turns us away, or says so with its
- * progress; nodes of all releases answer that.  Whoever cannot be asked may need it: so all must be in
- * converge.peers and answer, soon, for sessions wait to write.
+ * This node can take back one of its former ids if no member needs it.  To find out, it greets the
+ * members under that id.  A member that has removed the id, serves another node with it, or has more
+ * of its entries than we do, turns us away or shows that by its progress; this works with all releases.
+ * A member that cannot be asked may need the id.  So all must be in converge.peers, and must answer
+ * quickly, because sessions are waiting to write.
  *
  *-------------------------------------------------------------------------
  */
@@ -91,7 +92,7 @@ agrees(const CvgFormerQuestion *question, const char *peer, CvgSlice answer)
 		cvg_former_is_done_at(&question->former, question->latest, hello.progress, question->progress);
 }
 
-/* Are all members among the peers, but for those that were removed? */
+/* Are all members among the peers, except those that were removed? */
 static bool
 know_all(const CvgPeerSpec *peers, int npeers)
 {

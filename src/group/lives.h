@@ -14,8 +14,8 @@
 #include "shmem.h"
 
 /*
- * Is nobody this replica id any more, nor will be, and have all members no more of its entries than we?  A former self
- * may be back for as long as the log keeps something for it (formers.h), a removed member is gone when all know so.
+ * Is this replica id gone for good, with no member holding entries of it that we lack?  A former incarnation
+ * may come back as long as the log keeps something for it (formers.h).  A removed member is gone when all know of it.
  */
 extern bool cvg_life_has_ended(CvgDb *db, const char *replica_id);
 

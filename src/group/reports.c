@@ -3,9 +3,9 @@
  * reports.c
  *	  What we know of the other nodes.
  *
- * A member is a node by name: it is one from when it says hello, or is reported by
- * another member, and it stays one, through all
- * its incarnations, until forget_peer().  Members are what the stable clock
+ * A member is a node, known by its name.  It becomes one when it says hello or
+ * another member reports it, and stays one, through all its incarnations, until
+ * forget_peer().  Members are what the stable clock
  * and the cutting of the log wait for.  Their latest reports live in shared
  * memory only; after a restart a member without a report holds everything
  * back until it is heard of, which errs on the safe side.
@@ -14,7 +14,7 @@
  * kept for it.  No other node hears of it, and it is gone when it is no longer
  * configured: its name may have been typed wrong.
  *
- * Membership must not be forgotten by a crash once it has been counted with:
+ * A crash must not lose a member that has been taken into account, so
  * the manager saves new members before it advances the stable clock
  * (janitor.c calls in that order, with members that come in between counted
  * only in the next round, as they hold everything back anyway).
@@ -33,7 +33,7 @@
  *
  * Coming back.  The forgotten one is turned away, and so is a later
  * incarnation that brings entries of the forgotten one which nobody else has:
- * they were written without knowing of what has been forgotten since.  The same
+ * they were written without knowing of what has been forgotten since.  That also
  * goes for entries of another forgotten one: the two may have gone on together.
  * Without such entries it is somebody new.  Nothing is lost: what it has
  * stays where it is.
@@ -56,7 +56,7 @@
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
-/* The reports of others are passed on over a connection no more often. */
+/* The least time between passing on the reports of others over one connection. */
 #define PASS_ON_MS		200
 
 static bool
@@ -249,7 +249,7 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 {
 	Newcomer	newcomer = {db, node_name};
 	CvgMemberSlot *slot;
-	CvgAdmission admission = CVG_WELCOME;
+	CvgWelcome	admission = CVG_WELCOME;
 	char		dead[CVG_NAME_LEN] = "";
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
@@ -283,8 +283,8 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 }
 
 /*
- * The closer one of two measurements that agree.  One that does not agree any more
- * was true before a clock was set.
+ * Of two measurements that agree, keep the more exact one.  If they disagree, a clock
+ * was set, and the newer one counts.
  */
 static bool
 is_better(const CvgMemberSlot *slot, const CvgClockOf *clock, TimestampTz now)
@@ -506,7 +506,7 @@ told_to(CvgDb *db, const char *node_name)
 	return told;
 }
 
-/* Of whom is there a report that has not been passed on?  The one it goes to knows its own. */
+/* Whose reports have not been passed on yet?  The recipient's own is left out. */
 static uint64
 find_news(CvgDb *db, const char *to, const CvgPassedOn *passed)
 {

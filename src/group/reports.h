@@ -31,7 +31,7 @@ extern void cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_k
 extern void cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 							 CvgSlice progress, CvgSlice past, CvgPeerSlot *link);
 
-/* Keep such a past while the process lives, instead of the one of an earlier greeting. */
+/* Keep a greeting's past for the life of the process, replacing that of an earlier greeting. */
 extern void cvg_member_keep_past(CvgSlice *kept, CvgSlice past);
 
 /* How far the clock of a member is ahead of ours. */
@@ -44,8 +44,8 @@ extern void cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock);
 extern void cvg_member_own_report(CvgDb *db, CvgReport *report);
 
 /*
- * What goes to converge.hello() and comes back from it, palloc'ed: with our own report,
- * and as one of whom this much is known.  past: as in CvgHello.
+ * The request to converge.hello() or its answer, palloc'ed: with our own report, or
+ * with only what is given here.  past: as in CvgHello.
  */
 extern CvgSlice cvg_member_own_greeting(CvgDb *db);
 extern CvgSlice cvg_member_greeting(const CvgReport *self, uint64 boot_id, CvgSlice past);

@@ -33,7 +33,6 @@
 #include "group/facts.h"
 #include "group/join.h"
 #include "group/reports.h"
-#include "group/versions.h"
 #include "guc.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
@@ -77,8 +76,7 @@ typedef struct Receiver
 	char		replica_id[CVG_NAME_LEN];	/* the peer's */
 	CvgSlice	past;			/* what it brings along, as it greeted */
 	CvgConn    *conn;
-	CvgAsked	asked_versions;
-	CvgFactsState facts;
+	CvgAsked	asked_about;
 	CvgConn    *fetch;			/* second connection, once it is needed */
 	bool		fetching;		/* a call on it was begun */
 	bool		failed;			/* the last exchange ended with an error */
@@ -762,8 +760,7 @@ may_go_on(Receiver *r)
 	(void) cvg_worker_reload();
 	if (!is_wanted(r))
 		return false;
-	cvg_ask_versions(r->conn, r->db, r->name, &r->asked_versions, r->request_mcxt);
-	cvg_ask_facts(r->conn, r->db, r->slot, &r->facts, r->request_mcxt);
+	cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
 	return true;
 }
 

@@ -1,12 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * digests.c
- *	  converge.digests(): a peer compares a table with ours (core/gossip/sums.h); and
- *	  converge.again(): it has lost rows that we have.
+ *	  What peers ask about the rows of a table.
  *
- * The sums of the latest table are kept between calls: they only lead to the
- * rows that may differ, and these are looked up as they are then.  If a pooler gives us
- * to somebody else meanwhile, the table is read once more.
+ * converge.digests(): a peer compares a table with ours (core/gossip/sums.h).  The sums of the
+ * latest table are kept between calls.  They only lead to the rows that may differ, which are looked up
+ * afresh.  If a pooler hands this session to another client meanwhile, the table is read once more.
+ *
+ * converge.again(): the peer has lost rows that we have, so we log them again.
+ *
+ * converge.fetch(): the peer needs the whole of one row to apply a change.
+ *
+ * None of them checks privileges on the table: the functions themselves are granted to peers.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,6 +22,7 @@
 #include "catalog/table_history.h"
 #include "catalog/versions.h"
 #include "core/gossip/sums.h"
+#include "core/gossip/wire.h"
 #include "funcapi.h"
 #include "log/attach.h"
 #include "serve/serve.h"
@@ -103,7 +109,7 @@ send_rows(Answer *answer, Relation rel, const CvgSumsRequest *req)
 	send_message(answer);
 }
 
-/* How far we are is read before the rows, and what is stable after them. */
+/* The horizon is read before the rows, and the stable clock after them. */
 static void
 send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 {
@@ -222,4 +228,41 @@ CVG_FUNCTION(digests)
 	table_close(rel, NoLock);
 	AtEOXact_GUC(true, nest);
 	return (Datum) 0;
+}
+
+/*
+ * A stable tombstone counts as absent (table/lookup.h), so the answer says what is stable here: it may not be
+ * yet at the peer.  The row may be newer than the entry that the peer is applying; it merges.
+ */
+CVG_FUNCTION(converge_fetch)
+{
+	CvgFetchRequest req;
+	CvgFetchAnswer answer = {0};
+	CvgError	err;
+	CvgBuf		out;
+	CvgRel	   *root;
+	int			limit = cvg_limit_lock_waits();
+	int			nest = 0;
+
+	cvg_smart_stop_mark();
+	if (cvg_fetch_request_decode(cvg_datum_slice(PG_GETARG_DATUM(0)), &req, &err) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid request for a row: %s", cvg_status_message(err.status))));
+	root = cvg_rel_by_oid(cvg_replicated_table(req.schema, req.table));
+	if (root->has_text)
+		nest = cvg_codec_enter();
+	cvg_row_lookup(root, req.key, &answer);
+	if (root->has_text)
+		cvg_codec_leave(nest);
+
+	AtEOXact_GUC(true, limit);
+	if (answer.state.len == 0)
+		answer.found = 0;		/* written while triggers were off: it says nothing to others */
+
+	/* read last: it covers what has been taken for absent */
+	answer.stable = cvg_stable_clock(cvg_db());
+	cvg_varlena_begin(&out);
+	cvg_fetch_answer_encode(&answer, &out);
+	PG_RETURN_DATUM(cvg_varlena_finish(&out));
 }

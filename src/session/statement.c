@@ -8,18 +8,16 @@
  * statement has its snapshot already, and gets a new one after the wait.  COPY of a
  * table, TRUNCATE and BEGIN do not get there, and wait as commands.
  *
- * Which statements: those about a replicated table, and those that call a function of a
- * user, which may read one.  What such a statement runs in turn, in functions and triggers,
- * does not wait again: it would hold the locks of the statement meanwhile.  Checks
- * of foreign keys never wait.
+ * A statement waits if it uses a replicated table, or calls a user's function, which may read
+ * one.  What it runs in turn, in functions and triggers, does not wait again, because it would
+ * hold the statement's locks meanwhile.  Checks of foreign keys never wait.
  *
- * Snapshots that cannot be renewed.  Those of REPEATABLE READ and SERIALIZABLE: so BEGIN
- * waits, before there is one, and without BEGIN it is an error if the snapshot shows
- * too little.  And those that belong to a caller: a STABLE function sees what its caller
- * sees.  A renewed snapshot is marked, and so are its copies; whoever has a marked one has
- * waited.
+ * Some snapshots cannot be renewed.  At REPEATABLE READ and SERIALIZABLE, BEGIN waits
+ * before there is one; without BEGIN it is an error if the snapshot shows too little.  And a
+ * STABLE function uses the snapshot of its caller.  A renewed snapshot is marked, and so are its
+ * copies, so a statement with a marked one knows that the wait is over.
  *
- * While a session wants nothing, its statements pay a look at cvg_statements_wait.
+ * In a session that asks for nothing, a statement only tests cvg_statements_wait.
  *
  *-------------------------------------------------------------------------
  */
@@ -137,7 +135,7 @@ is_own_function(CvgDb *db, uint32 hash)
 	return bsearch(&hash, own_functions, n_own_functions, sizeof(uint32), compare_hashes) != NULL;
 }
 
-/* The lock is that of whoever reads the table, who has it already. */
+/* The statement that reads the table holds this lock already. */
 static bool
 is_replicated(Oid relid)
 {
@@ -243,10 +241,9 @@ has_waited(Snapshot snapshot)
  */
 
 /*
- * The node, NULL if there is nothing to wait for: a database that is none, as one that was
- * loaded from a dump, or a part of a statement that has waited.  Where replicated
- * tables are concerned there has to be one that runs; a standby knows nothing of other
- * nodes, and must not seem to.
+ * Returns NULL if there is nothing to wait for: the database is no node (one loaded from a
+ * dump, for instance), or the enclosing statement has waited.  Replicated tables need a node
+ * that runs; a standby knows nothing of other nodes, and must not pretend to.
  */
 static CvgDb *
 current_node(bool concerned)
@@ -452,7 +449,7 @@ before_command(Node *stmt)
 		await(db, false, true, InvalidSnapshot);
 }
 
-/* Does a transaction begin with the command, or get the rule that one snapshot is for all of it? */
+/* Does the command begin a transaction, or make it use one snapshot throughout? */
 static bool
 may_begin(const Node *stmt)
 {
@@ -462,7 +459,7 @@ may_begin(const Node *stmt)
 	return IsA(stmt, VariableSetStmt) && ((const VariableSetStmt *) stmt)->kind == VAR_SET_MULTI;
 }
 
-/* It has, and has not taken the snapshot yet. */
+/* After such a command, before the transaction takes its snapshot. */
 static void
 after_begin(void)
 {

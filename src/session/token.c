@@ -3,19 +3,17 @@
  * token.c
  *	  What this session has written and may have seen, on whichever nodes.
  *
- * The two clocks are kept here.  The setting converge.session_token is how they come in
- * and go out: SET replaces them, also with nothing, as a pooler's RESET ALL does; what
- * SHOW says, and the client is told after each transaction, is made from them.
- * A rollback, which gives the setting its former value, leaves them alone: the
- * session has seen what it has seen.
+ * The two clocks are kept here, and pass in and out through the setting converge.session_token.
+ * SET replaces them, even with nothing, as a pooler's RESET ALL does.  SHOW, and the report
+ * to the client after each transaction, are made from them.  A rollback restores the setting
+ * but leaves the clocks alone, because the session cannot unsee rows.
  *
- * Seen.  Rows of other nodes are visible before progress is published, so
- * that which is pending counts.  Of this node it is the last seq that is committed; one
- * that has just become visible, and is not noted as committed yet, counts too.
- * One that may still fail must not: nobody would ever have it.
+ * Rows of other nodes are visible before their progress is published, so pending progress counts
+ * as seen.  Of this node's entries, the last committed one counts, even if it has only just become
+ * visible.  One that may still fail must not count, or the session would wait for it for ever.
  *
- * The server tells a client the value of a setting when that was set.  So we set it, to
- * what it is, when a statement has to do with it, and again before the commit.
+ * The server reports a setting to the client only after it was set.  So we set it to its own
+ * value when a statement uses it, and again before the commit.
  *
  *-------------------------------------------------------------------------
  */
@@ -183,7 +181,7 @@ assign_token(const char *newval, void *extra)
 	cvg_buf_free(&clocks[0]);
 	cvg_buf_free(&clocks[1]);
 
-	/* what was done here before is of somebody else, or in the token */
+	/* earlier work in this backend was another client's, or is in the token */
 	moved = false;
 	before = cvg_last_write;
 }
@@ -225,8 +223,8 @@ have_it_told(void)
 }
 
 /*
- * What was told within the transaction is without its own writes.  A rollback has the former
- * value told by itself.
+ * A report within the transaction lacks its own writes.  After a rollback the server reports the
+ * former value by itself.
  */
 static void
 token_xact_callback(XactEvent event, void *arg)

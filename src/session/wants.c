@@ -40,7 +40,7 @@
 /* Nobody tells us that a receiver waits for a lock, or has heard of somebody through others. */
 #define LOOK_AGAIN_MS	20
 
-/* So many processes that wait for one another are looked at. */
+/* The longest chain of waiting processes that we follow. */
 #define MAX_WAITERS		64
 
 /* What is here, by origin, indexed like CvgDb.origins. */
@@ -479,7 +479,7 @@ count_staleness(Wait *w, bool waits)
 	LWLockRelease(&w->db->lock);
 }
 
-/* Has what is here to be made fresher?  False: it is fresh, or may be stale. */
+/* Must we wait for fresher data?  False if it is fresh, or is allowed to be stale. */
 static bool
 judge_staleness(Wait *w)
 {

@@ -31,14 +31,13 @@ typedef struct CvgWants
  */
 extern void cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed);
 
-/* Has this node all that a clock of seqs says?  And a member, as it has reported?  Under CvgDb.lock. */
+/* Does this node, or a member by its latest report, have all that a clock of seqs names?  Under CvgDb.lock. */
 extern bool cvg_clock_is_here(CvgDb *db, CvgSlice clock);
 extern bool cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock);
 
 /*
- * How long ago was it that we have all that a member had committed then, in microseconds?
- * -1: never.  By our clock alone: that is when we sent what it had heard when it made a report
- * that is covered here.  Under CvgDb.lock.
+ * How old is our data of a member, in microseconds?  -1: unknown.  Only our own clock is used: the
+ * time at which we sent what the member had heard when it made a report that we have caught up with.  Under CvgDb.lock.
  */
 extern int64 cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member);
 

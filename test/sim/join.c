@@ -57,6 +57,19 @@ take_own_progress(Db *db, const Node *from, int64 seq)
 		db->log[id].n--;
 }
 
+/* If the source is removed later, the new node may be the only one to have what a member lacks. */
+static void
+check_log(const Join *j, int id, int64 after)
+{
+	for (int i = 0; i < MAX_NODES && w.lost_ids == 0 && after > j->rows.floor[id]; i++)
+	{
+		const Node *member = &w.nodes[i];
+
+		if (j->from->shm.members[i].in_use && id != member->mem.self && member->mem.seq[id] < after)
+			fail(-1, "a node that joins does not get entry %s#" INT64_FORMAT ", which %s lacks", w.ids[id].name, after, member->name);
+	}
+}
+
 /* The end of the log that not all members have. */
 static void
 take_log(Join *j)
@@ -71,6 +84,7 @@ take_log(Join *j)
 		int64		after = cvg_newcomer_log_after(members_acknowledged(j->from, i), db->floor[i], db->seq[i]);
 		int			kept = 0;
 
+		check_log(j, i, after);
 		for (k = 0; k < log->n; k++)
 		{
 			if (log->rows[k].seq > after)

@@ -195,6 +195,8 @@ check_age(Node *node, int index)
 	int64		age = cvg_heard_age(&m->heard, node->shm.seq[m->id], w.now);
 	int			i;
 
+	if (age < -1)
+		fail(-1, "%s takes what it has of %s for data of the future", node->name, w.nodes[index].name);
 	for (i = 0; i < NSAMPLES && age >= 0; i++)
 	{
 		const Sample *s = &reads.nodes[index].samples[i];
@@ -316,6 +318,14 @@ leave_token(Node *node)
 	reads.seen_at = node->index;
 }
 
+/* A session may read them at once, before the progress that goes with them is published. */
+void
+note_visible(Node *node)
+{
+	if (has_quorums() && chance(0.3))
+		leave_token(node);
+}
+
 static void
 ask(Reader *r)
 {
@@ -329,10 +339,12 @@ ask(Reader *r)
 	r->settled = is_settled();
 	r->level = r->settled ? CVG_LEVEL_ALL : level;
 	r->began = w.now;
+	r->waits = true;
+	if (r->level == CVG_LEVEL_ONE)
+		return;
 	r->poll.stamp = stamp_draw(node);
 	node->shm.asked = Max(node->shm.asked, r->poll.stamp);
 	r->poll.kick = ++node->shm.kick;
-	r->waits = true;
 	broadcast(node);
 }
 
@@ -361,6 +373,13 @@ look(Reader *r)
 		r->waits = false;
 }
 
+/* After the last fault only one node asks, so that no other's question carries its own along. */
+static bool
+may_ask(const Node *node)
+{
+	return !w.quiet || node->index == (int) (w.cfg.seed / 4 % w.cfg.nnodes);
+}
+
 static void
 reader_step(Proc *p)
 {
@@ -377,7 +396,7 @@ reader_step(Proc *p)
 		}
 		if (r->waits)
 			look(r);
-		else if (chance(0.05))
+		else if (may_ask(p->node) && chance(0.05))
 			ask(r);
 	}
 	schedule(p, r->waits ? 1 * MS : 5 * MS);

@@ -5,7 +5,7 @@
 #include "sim.h"
 
 #include "core/base/backoff.h"
-#include "core/gossip/admission.h"
+#include "core/gossip/progress.h"
 #include "core/gossip/receive.h"
 
 #define HEARTBEAT		(500 * MS)
@@ -27,7 +27,7 @@ struct Receiver
 	bool		streaming;
 	bool		admitted;		/* what comes may be applied */
 	int64		last_contact;
-	int64		contact_clock;	/* the same, by the clock of the node */
+	int64		contact_clock;	/* that time by the clock of the node */
 	int			failures;
 	ReportJob	job;
 	int64		deadline;
@@ -56,7 +56,7 @@ struct Receiver
 	bool		fetch_failed;
 	uint64		kick;			/* as of the last request ... */
 	int64		sent_at;		/* ... and when it was made */
-	uint64		heard_kick;		/* the same of the one that the answer at hand is to */
+	uint64		heard_kick;		/* as of the request that the answer at hand is to */
 	int64		heard_sent_at;
 };
 

@@ -953,6 +953,7 @@ extern void start_reader(Node *node);
 
 /* A quorum of so many nodes has this own entry, as the node knows. */
 extern void note_reached(Node *node, int64 seq, int nvoters);
+extern void note_visible(Node *node);
 extern void reads_reset(void);
 
 /* ---- join.c ---- */

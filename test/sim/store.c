@@ -615,6 +615,8 @@ txn_commit_step(Txn *t, int64 *delay)
 			return false;
 		case 2:
 			make_visible(t->node, t->record);
+			if (t->apply)
+				note_visible(t->node);
 			release_rows(t);
 			t->stage = 3;
 			return false;

@@ -40,7 +40,7 @@ row_json(CvgComparison *c, const CvgFetchAnswer *row)
 	return cvg_image_json(c->rel, c->info, row->image, &desc);
 }
 
-/* The kinds of a difference for people; n of them, which are two if each has lost something. */
+/* The names of a difference for users; there are two if each side has lost something. */
 static const char *const *
 kinds(CvgDifference difference, int *n)
 {
@@ -94,7 +94,7 @@ typedef struct Finding
 	CvgRepair	repair;
 } Finding;
 
-/* Is it mended, or can it be?  An error takes both back. */
+/* Is it mended, or can it be?  An error undoes both. */
 static void
 put_finding(CvgComparison *c, const CvgDifferingRow *row)
 {

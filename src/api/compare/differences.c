@@ -8,9 +8,9 @@
  * clocks say whether something was lost (core/gossip/difference.h).  What they cannot say yet
  * is looked at again, for some seconds.
  *
- * While a key is quarantined and has been used again, it is in two places, until
- * somebody looks at quarantined rows.  So where there are such rows, only what stays
- * for longer than that is a difference.
+ * A key that is quarantined and was used again is in two places until the next sweep of
+ * quarantined rows.  So in a table that has such rows, a difference counts only if it lasts
+ * longer than that.
  *
  *-------------------------------------------------------------------------
  */
@@ -374,7 +374,7 @@ find_doubtful(Compare *c)
  * ----------------------------------------------------------------
  */
 
-/* Ends when there are so many bytes of rows; returns of how many keys. */
+/* Stops once the rows take so many bytes; returns how many keys it has looked up. */
 static int
 look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
 {
@@ -454,7 +454,7 @@ same_value(CvgSlice a_type, CvgValue a, CvgSlice b_type, CvgValue b)
 		cvg_slice_eq(cvg_form_order_value(a_type, a).bytes, cvg_form_order_value(b_type, b).bytes);
 }
 
-/* Have two rows other values in a column that both have? */
+/* Do two rows differ in a column that both have? */
 static bool
 contents_differ(const CvgFetchAnswer *a, const CvgFetchAnswer *b)
 {
@@ -510,7 +510,7 @@ sight_of(const Side *side, int i, bool vague)
 	return sight;
 }
 
-/* The same as seen from here. */
+/* A difference in which the peer was first, as seen from here. */
 static CvgDifference
 turned(CvgDifference difference)
 {
@@ -576,7 +576,7 @@ look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
 	return kept;
 }
 
-/* What is without a verdict stays among the doubtful ones.  Rows to come are taken to be as large as the last. */
+/* Rows without a verdict stay doubtful.  The next rows are assumed to be as large as the last ones. */
 static void
 look_at_keys(Compare *c)
 {
@@ -601,7 +601,7 @@ look_at_keys(Compare *c)
 	marks->n = kept;
 }
 
-/* Who has the row must be looked at last, or it proves nothing: so we look before the peer, and after it. */
+/* The node that has the row must be looked at last, or that proves nothing: so we look before the peer, and after it. */
 static void
 look_until_settled(Compare *c)
 {

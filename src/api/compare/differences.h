@@ -35,7 +35,7 @@ typedef struct CvgComparison
 	CvgConn    *conn;			/* converge.digests() is prepared */
 	List	   *keys;			/* of the rows to look at (CvgSlice *); NIL: all rows */
 	bool		gives_way;		/* to commands that wait for the table */
-	int			patience_ms;	/* so long what is on its way is waited for */
+	int			patience_ms;	/* how long to wait for changes on their way */
 
 	/* A difference; what is given lives as long as the call. */
 	void		(*found) (struct CvgComparison *c, const CvgDifferingRow *row);
@@ -53,7 +53,7 @@ extern CvgSlice cvg_comparison_request(const CvgComparison *c, CvgSumsRequest *r
 /* Compare a table with the peer of this name.  All from "keys" on is the caller's. */
 extern void cvg_compare(Oid relid, const char *peer, CvgComparison *c);
 
-/* Open a replicated table to compare it; ERROR if the user may not, or the transaction. */
+/* Open a replicated table to compare it; ERROR if the user or the transaction may not. */
 extern Relation cvg_open_to_compare(Oid relid);
 
 #endif							/* CVG_API_COMPARE_DIFFERENCES_H */

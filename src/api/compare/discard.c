@@ -3,18 +3,18 @@
  * discard.c
  *	  Quarantined rows: how they are shown, and how converge.discard() and converge.unite() end them.
  *
- * To discard a row is no write to it: where it is visible it stays.  It goes into the log as a
- * delete with the state that the row has, which no delete of a row has.  Who has the row
- * quarantined, and no later write to it, puts it among the tombstones as it is: so nobody
- * looks at it any more, a later write from where it is visible brings it back, and it is
- * forgotten when tombstones are.
+ * Discarding a row is not a write: on nodes where it is visible, it stays.  It is logged as a
+ * delete with the row's unchanged state, which no ordinary delete has.  A node that has the row
+ * quarantined, with no later write to it, moves it to the tombstones as it is.  There it is
+ * ignored, a later write from a node where it is visible brings it back, and it is
+ * forgotten like any tombstone.
  *
- * To unite a row with the visible one that is in its way, whatever refers to the first is made to
- * refer to the second, by ordinary UPDATEs of who calls, and the first is discarded.
+ * To unite a row with the visible one that is in its way, the caller's ordinary UPDATEs make
+ * whatever refers to the first refer to the second, and the first is discarded.
  *
- * Tables that fill themselves, as a list of tags, have two rows for one thing again and again; and rows that come late
- * for a partition that was dropped by its age wait for nothing.  The owner says once what is to become of them, and the
- * manager calls the same functions as he would.
+ * Tables that fill themselves, such as a list of tags, often get two rows for one thing; and late
+ * rows for a partition that was dropped for its age would wait for ever.  The owner sets a rule
+ * for these once, and the manager then calls the same functions in the owner's name.
  *
  *-------------------------------------------------------------------------
  */
@@ -274,7 +274,7 @@ CVG_FUNCTION(discard_after)
 	PG_RETURN_VOID();
 }
 
-/* As the owner of the table, who would call the same. */
+/* Runs as the owner of the table. */
 static void
 end_row(void *arg)
 {

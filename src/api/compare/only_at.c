@@ -3,10 +3,9 @@
  * only_at.c
  *	  only_at(): a trigger that lets one node decide who gets a value.
  *
- * What is unique, or excludes other rows, can be taken on two nodes at the
- * same time.  Where all such writes are made on one node, its own index sees
- * them all.  Changes that come from there are applied as everywhere: this is
- * for what sessions write.
+ * Two nodes can take the same unique or exclusive value at the same time.  If all such writes are
+ * made on one node, its own index sees them all.  The trigger restricts only sessions; changes from that
+ * node are applied as usual.
  *
  *-------------------------------------------------------------------------
  */

@@ -102,7 +102,7 @@ orphans_of(const ForeignKey *key)
 					from_table(key->table), key->given, from_table(key->parent), key->matches);
 }
 
-/* With SPI connected, as the owner of a table, who may do nothing with it that lasts. */
+/* Run work with SPI connected, as the table's owner, in a restricted operation. */
 static void
 run_as_owner(Oid relid, void (*work) (void *), void *arg)
 {
@@ -278,7 +278,7 @@ search_as_owner(void *arg)
 	run_as_owner(((Search *) arg)->key->table, look_at_rows, arg);
 }
 
-/* Does nobody mind that we look, and is there something to tell? */
+/* Can we look without disturbing anybody, and is there something to report? */
 static bool
 has_orphans(const ForeignKey *key, int64 *pages_left)
 {
@@ -304,7 +304,7 @@ CVG_FUNCTION(tables_with_orphans)
 	ListCell   *lc;
 
 	InitMaterializedSRF(fcinfo, 0);
-	nest = cvg_codec_enter();	/* not under a search_path of whoever asks */
+	nest = cvg_codec_enter();	/* not under the caller's search_path */
 	cvg_pin_setting(&nest, false, "row_security", "off");	/* an error, and no half of the rows */
 	foreach(lc, keys)
 	{

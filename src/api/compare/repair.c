@@ -3,9 +3,9 @@
  * repair.c
  *	  converge.repair(): mend what differs between us and a peer.
  *
- * What is done about a row is decided in core/gossip/difference.h.  What clocks prove is said again
- * by who has it, and goes to all nodes (table/relog.h).  Else a version is written anew
- * (capture/anew.h), or deleted, and only here: a peer lets us read, and no more.
+ * core/gossip/difference.h decides what is done about a row.  If the clocks prove that a write was lost, the
+ * node that has it logs the row again for all nodes (table/relog.h).  Otherwise one version is written anew
+ * (capture/anew.h) or deleted, and only on this node, because a peer lets us do no more than read.
  *
  *-------------------------------------------------------------------------
  */
@@ -126,8 +126,8 @@ note_place(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * Delete a row, with all that hangs on it: so the owner's triggers fire, with his rights.  One of which no
- * clock speaks gets one first, or nobody would hear of its end.
+ * Delete a row with an ordinary DELETE, so that foreign keys and the owner's triggers act, with the owner's rights.
+ * A row without a clock gets one first, or no other node would hear of the delete.
  */
 static bool
 remove_row(CvgRel *info, const CvgRewrite *row)
@@ -205,14 +205,14 @@ list_keys(List *keys)
 	return s.data;
 }
 
-/* All are known, and the connection is there. */
+/* Called when all differences are known, while the peer is still connected. */
 static void
 mend(CvgComparison *c)
 {
 	CvgRepair  *r = c->arg;
 
 	r->rows = cvg_repair_ask(c, r) + cvg_repair_write(c->info, r);
-	/* what was found when the tables were compared by themselves is out of date, but for the rest */
+	/* the findings of the automatic comparison are out of date, except for the rows that are left */
 	cvg_comparison_settle(c->info->rootid, c->peer, list_keys(r->rest), list_length(r->rest));
 	tell_rest(c, r);
 }

@@ -37,7 +37,7 @@ typedef struct CvgRepair
 /* Take in a difference.  False if it cannot be mended so, or from here. */
 extern bool cvg_repair_sort(CvgRepair *r, const CvgDifferingRow *row);
 
-/* Mend what takes the peer, while it is connected; and what takes writes here.  How many rows. */
+/* Mend the rows that need the peer, while it is connected; and those that need writes here.  Both return a count. */
 extern int64 cvg_repair_ask(CvgComparison *c, CvgRepair *r);
 extern int64 cvg_repair_write(CvgRel *info, CvgRepair *r);
 

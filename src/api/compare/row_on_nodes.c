@@ -32,7 +32,7 @@
 #include "utils/tuplestore.h"
 
 /*
- * What is on its way for longer is shown as it is.  How far a node is it knows within a
+ * Changes that take longer to arrive are shown as they are.  A node learns its horizon within a
  * heartbeat, and without that nothing proves that a row was lost.
  */
 #define PATIENCE_MS		(Min(cvg_heartbeat_interval_ms, 5000) + 1000)

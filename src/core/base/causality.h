@@ -19,7 +19,7 @@ typedef enum CvgVerdict
 	CVG_WAIT_DEPS,				/* a dependency is not applied here yet */
 	CVG_WAIT_CLOCK,				/* stamped too far in the future: hold back */
 	CVG_FORKED,					/* its origin has two histories */
-	CVG_BUSY					/* not in a transaction that holds others: see admission.h */
+	CVG_BUSY					/* not in a transaction that holds others: see gossip/progress.h */
 } CvgVerdict;
 
 /* progress of one origin here, 0 when unknown */

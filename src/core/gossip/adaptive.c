@@ -7,7 +7,7 @@
  */
 #include "core/gossip/adaptive.h"
 
-/* Beyond these it is not worth while; below those it is again. */
+/* The limits above which we stop waiting, and below which we start again. */
 #define SLOW_US			100000
 #define FAST_US			20000
 
@@ -29,7 +29,7 @@ cvg_adaptive_waits(CvgAdaptive *a)
 	return true;
 }
 
-/* How many of the last waits failed, or took longer; those that failed did. */
+/* How many of the last waits failed, or took longer than a limit; a failure counts as longer. */
 static int
 count_above(const CvgAdaptive *a, int32 us)
 {

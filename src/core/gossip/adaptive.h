@@ -3,9 +3,9 @@
  * adaptive.h
  *	  Whether to go on waiting for other nodes.
  *
- * Level "adaptive" is quorum as long as that is to be had: it becomes one when of
+ * Level "adaptive" is quorum as long as that works: it becomes one when of
  * the last 200 waits one in ten failed, or more than one in a hundred took
- * above 100 ms.  Then one commit in fifty still waits, to see; it is quorum
+ * above 100 ms.  Then one commit in fifty still waits, as a probe; it is quorum
  * again when fewer than one in a hundred failed and as few took above 20 ms.
  * No change follows another within ten seconds, and each begins a new count.
  * A share is judged once there are enough waits to know it.

@@ -16,7 +16,7 @@ is_absent(const CvgSight *sight, const CvgSight *other)
 }
 
 /*
- * May who has nothing have deleted the row of the other and forgotten that?  Its own
+ * Could the node that has nothing have deleted the other's row and forgotten it?  Its own
  * stable clock says so.  The other's may be younger, and counts only if the tombstone may be
  * that of this row.  One that the row contains is not: the row was written over it, and is on its way.
  * If the row was looked at last, it may also have been inserted after the tombstone was
@@ -76,7 +76,7 @@ is_live(const CvgSight *sight)
 	return sight->by_hand || (sight->state.len > 0 && !sight->deleted);
 }
 
-/* No clock speaks of the row of one node; but a write of the other may be on its way to it. */
+/* One node's row has no clock; but a write of the other may be on its way to it. */
 static CvgDifference
 difference_by_hand(const CvgSight *it, const CvgSight *other, CvgDifference lost_by_other)
 {
@@ -118,7 +118,7 @@ cvg_row_difference(const CvgSight *first, const CvgSight *second)
 	return at_second == LACKS_FOR_GOOD ? CVG_LOST_SECOND : CVG_DIFFERS_NOT;
 }
 
-/* What nobody has to decide. */
+/* What can be mended without asking a person. */
 static int
 mend_known(CvgDifference difference, const CvgSight *here, const CvgSight *there, CvgKeep keep)
 {

@@ -16,10 +16,10 @@
  * A row can be written past the extension: then it has no clock.  Or it is there beside its
  * tombstone, which no write of ours leaves so: somebody has put it back.
  *
- * What is done about it follows from two rules.  A living row is somebody's write, whoever
- * made it; and no repair undoes a delete.  So what is beside its tombstone is told
- * to the others, a tombstone that one node has lost comes back, and where nobody knows of
- * a delete any more, people decide.
+ * Two rules say what is done about a difference.  A live row is somebody's write, however it
+ * was made; and no repair undoes a delete.  So a row beside its tombstone is sent
+ * to the others, a tombstone that one node has lost comes back, and if no node remembers
+ * a delete any more, a person decides.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,7 +47,7 @@ typedef enum CvgDifference
 	CVG_LOST_SECOND,
 	CVG_LOST_BOTH,				/* each has lost something that the other has */
 	CVG_GONE,					/* one has the row, the other had it or never got it */
-	CVG_DIFFERS_CONTENT			/* for who compares values: both have the row, and they are not the same */
+	CVG_DIFFERS_CONTENT			/* for callers that compare values: both have the row, and they are not the same */
 } CvgDifference;
 
 /* The second one was looked at after the first. */

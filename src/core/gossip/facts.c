@@ -11,12 +11,12 @@
 
 #define FACTS_VERSION	1
 
-/* More than a node knows of others, and more than it can say of itself. */
+/* Upper limits for the clocks and the description in an answer. */
 #define MAX_CLOCKS		1000
 #define MIN_CLOCK_SIZE	11
 #define MAX_ABOUT		(4 * 1024 * 1024)
 
-/* Clocks are not further apart than this, or one is not a clock: some 3000 years. */
+/* No two real clocks are further apart than this: some 3000 years. */
 #define MAX_APART		INT64CONST(100000000000000000)
 
 CvgClockOf

@@ -7,11 +7,10 @@
  * Request: u8 version.  Answer: u8 version | u64 received | u64 sent | varint n |
  * (slice node name | u64 ahead | varint error)* | slice about.
  *
- * The two times are those of the wall clock of who answers.  With those of who
- * asked they tell how far the clocks are apart, as in NTP: the time that the answer took to be
- * made does not matter.  The clocks of other nodes are as the peer has found them, for
- * those who have no link with them.  "about" is a JSON object; who reads it takes what it
- * knows.
+ * The two times are by the wall clock of the node that answers.  With the asker's own they tell
+ * how far the clocks are apart, as in NTP, however long the answer took to make.  The clocks of
+ * other nodes are as the peer has measured them, for askers that have no link with them.  "about"
+ * is a JSON object, of which readers ignore what they do not know.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,7 +39,7 @@ typedef struct CvgFacts
 	CvgSlice	about;
 } CvgFacts;
 
-/* How far the clock of who answered is ahead of the one that asked_at and heard_at are from. */
+/* How far the peer's clock is ahead of ours, by which asked_at and heard_at are measured. */
 extern CvgClockOf cvg_facts_clock(const CvgFacts *facts, int64 asked_at, int64 heard_at);
 
 /* A time of this clock, by ours. */

@@ -44,7 +44,7 @@
  * all have forgotten, would come back.  So such an entry names its former
  * numbers ("moved" in its body), and whoever has applied it under one of them
  * does nothing; the commit stamp tells it from another entry of the same
- * number.  The reverse is harmless.  Who applies it under the new number first
+ * number.  The reverse is harmless.  A node that applies it under the new number first
  * has not reported any horizon of the former self that covers its writes, for
  * that takes progress of the former number; so nobody forgets a tombstone of
  * them before the old entry has come, too.  Only the node itself has, in its
@@ -61,7 +61,7 @@
  *
  * Taking an id back.  A node can know only so many replica ids.  When they become few,
  * a new incarnation takes one that the node had before, if nobody needs that any more:
- * the log has nothing of it, nothing is known of it for so long that who still has it
+ * the log has nothing of it, nothing is known of it for so long that a node that still has it
  * would have to join anew, and all members can be asked and say that they have as much
  * of it as we do.  Numbers go on after the last entry that all have, and stamps after all
  * that were told, so no dot and no seq means two things.  A restored backup may be older
@@ -116,7 +116,7 @@ cvg_past_claim(int64 progress, int64 shared, int64 claimed)
 	return claimed == 0 ? progress : Min(claimed, progress);
 }
 
-/* What is told as brought along: last is the last entry, which has moved. */
+/* The seq that the greeting names as brought along; last is the last entry that has moved. */
 static inline int64
 cvg_past_brought(int64 last, bool claimed)
 {
@@ -142,14 +142,14 @@ typedef struct CvgFormerSelf
 } CvgFormerSelf;
 
 /*
- * Is it done with, as far as we can tell?  oldest: who was there after that may be only
- * away; certain: entries after this one get another number now, or PG_INT64_MAX if
- * there are none, and must not meet its own.
+ * Can the id be taken back, as far as we can tell?  oldest: a node that was active after this may be only
+ * away.  certain: entries after this seq get new numbers now, which must not collide with the id's own;
+ * PG_INT64_MAX if there are none.
  */
 extern bool cvg_former_is_done(const CvgFormerSelf *former, CvgStamp oldest, int64 certain);
 
 /*
- * Does a member say the same?  theirs, ours: progress there and here; latest: the id that
+ * Does a member agree?  theirs, ours: progress there and here; latest: the id that
  * we go on from, of which peers may have more than we do.
  */
 extern bool cvg_former_is_done_at(const CvgFormerSelf *former, CvgSlice latest,

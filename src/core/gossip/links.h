@@ -1,16 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * links.h
- *	  Whom a node asks for what, and how it notices that somebody does not
- *	  bring what he was asked for.
+ *	  Which peer a node asks for which origin, and how it notices that
+ *	  entries do not come.
  *
  * A node has a link to each of its peers.  An origin that has a link of its
  * own, and one that works, is asked of nobody else: else everything would come
- * as often as there are peers.  All other origins are asked of everybody: who
- * has them is not known.  Two exceptions.  An origin whose next entry has to
+ * as often as there are peers.  All other origins are asked of everybody, since
+ * we do not know who has them.  Two exceptions.  An origin whose next entry has to
  * wait is not asked for (core/gossip/blocks.h).  And the origin that it waits for is
- * asked of the same peer, whatever its own link is like: who has applied the
- * entry has what it depends on, while a link that works may bring nothing for
+ * asked of the same peer, whatever its own link is like: a peer that has applied
+ * the entry has what it depends on, while a link that works may bring nothing for
  * as long as it is called healthy.
  *
  * So an origin can be missed in two ways.  Its own link was the only one to

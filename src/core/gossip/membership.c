@@ -42,7 +42,7 @@ cvg_report_is_partial(const CvgReport *report, CvgKnownFn known, void *arg)
  * another: they were written without knowing of what has been forgotten since.
  * So were those of others who are forgotten, which it may have from them.
  */
-CvgAdmission
+CvgWelcome
 cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
 					 CvgSlice progress, CvgSlice past, int64 have,
 					 CvgUnheardFn unheard, void *arg)
@@ -139,7 +139,7 @@ is_of_member(CvgSlice origin, const CvgMember *members, int nmembers)
 	return false;
 }
 
-/* Have we entries of somebody who is neither us nor a member? */
+/* Do we have entries of a node that is not a member? */
 static bool
 has_stranger(CvgSlice progress, CvgSlice node_name, const CvgMember *members, int nmembers)
 {

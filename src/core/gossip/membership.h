@@ -25,18 +25,18 @@ typedef struct CvgMember
 typedef bool (*CvgKnownFn) (CvgSlice origin, void *arg);
 
 /*
- * Has the reporter entries of origins that are unknown here?  What is kept of
+ * Does the reporter have entries of origins that are unknown here?  What is kept of
  * it is then less than it said (CVG_REPORT_PARTIAL).
  */
 extern bool cvg_report_is_partial(const CvgReport *report, CvgKnownFn known, void *arg);
 
-typedef enum CvgAdmission
+typedef enum CvgWelcome
 {
 	CVG_WELCOME = 0,
 	CVG_REMOVED,				/* it was forgotten */
 	CVG_REMOVED_BEFORE,			/* brings what only its forgotten former self had */
 	CVG_REMOVED_OTHERS			/* brings what only others had who are forgotten */
-} CvgAdmission;
+} CvgWelcome;
 
 /* Is there more, up to seq, of a forgotten member of another name than we have? */
 typedef bool (*CvgUnheardFn)(CvgSlice origin, int64 seq, void *arg);
@@ -47,7 +47,7 @@ typedef bool (*CvgUnheardFn)(CvgSlice origin, int64 seq, void *arg);
  * being up to where it has entries of former selves under other numbers; have:
  * progress of member_id here.
  */
-extern CvgAdmission cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
+extern CvgWelcome cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
 										 CvgSlice progress, CvgSlice past, int64 have,
 										 CvgUnheardFn unheard, void *arg);
 
@@ -77,7 +77,7 @@ extern CvgStatus cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, 
 									 CvgSlice progress, CvgStamp limit,
 									 bool *grew, CvgBuf *out);
 
-/* Has a member still to take the entry of this number, or one before it? */
+/* Does some member still lack the entry of this number, or one before it? */
 extern bool cvg_member_lacks(const CvgMember *member, CvgSlice origin, int64 seq);
 
 /*

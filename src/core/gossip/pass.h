@@ -35,7 +35,7 @@
  *
  * What can come between.  Other receivers commit at any time, entries of the
  * same origins among them.  So whether an entry may be applied is decided in the
- * transaction that does it (admission.h), and what has been decided here
+ * transaction that does it (progress.h), and what has been decided here
  * (blocks) is only ever a reason not to try: it costs time, never an entry.
  * An origin that is another receiver's is waited for only while nothing of
  * ours is in the transaction (CVG_BUSY), so two receivers do not wait for one another.

@@ -1,14 +1,19 @@
 /*-------------------------------------------------------------------------
  *
  * progress.h
- *	  How far an origin is applied here, what S a transaction works with, and
- *	  what of the log may go.
+ *	  How far an origin is applied here, whether the next entry may be, and what of the log may go.
  *
- * Progress of an origin is moved by one transaction at a time; its row, its
- * place in shared memory and the transaction that moves it each have a
- * CvgReached.  A transaction that applies entries takes S as it is published,
- * again before each entry, and joins what the entry says.  What others have
- * published is in their transactions; what an entry brought goes with ours.
+ * The catalog, shared memory and the transaction that applies entries each have a CvgReached
+ * for an origin.  causality.h decides by it whether an entry may be applied.  Two receivers may be
+ * offered the same entries, so a transaction locks the origin until its end, and looks at progress
+ * again under that lock.  If it holds one origin's lock it does not wait for another's, or two could
+ * wait for each other: it commits what it has and tries again.
+ *
+ * When an entry is applied, the stable clock S must be at least what its author told
+ * before it, and what the entries it depends on told.  Another receiver may have
+ * applied those since this transaction began, so S is read again for each entry, after
+ * the decision; progress and S are published together.  Otherwise a tombstone that the author
+ * had forgotten would be merged with its new row here and nowhere else.
  *
  *-------------------------------------------------------------------------
  */
@@ -56,6 +61,37 @@ cvg_is_unsaid(uint64 moved, uint64 said)
 {
 	return said == 0 || moved > said;
 }
+
+/* ---- may this transaction apply an entry? ---- */
+
+typedef struct CvgAdmission
+{
+	CvgSlice	self;			/* our replica id */
+	CvgStamp	now;
+	int64		max_skew;
+	bool		holds;			/* entries of its origin are in the transaction */
+	bool		has_locks;		/* it has locked any origin */
+	CvgProgressFn progress;		/* as the transaction has it */
+	int64		(*last_own) (void *arg);	/* seq of our last entry */
+
+	/*
+	 * Lock the origin until the end of the transaction; false if another one has it.
+	 * A caller that cannot sleep here returns false too, and later decides again with
+	 * "waited" set: the entry was admitted except for the lock.
+	 */
+	bool		(*lock) (CvgSlice origin, bool wait, void *arg);
+	bool		waited;
+	void		(*refresh) (void *arg); /* join S as others have published it */
+	void	   *arg;
+} CvgAdmission;
+
+/* The decision as of now, without a lock; it may be different later. */
+extern CvgVerdict cvg_admission_look(const CvgAdmission *a, const CvgEntryHeader *header,
+									 CvgSlice deps, CvgClockEntry *missing);
+
+/* The decision; after CVG_ADMIT the transaction has the origin. */
+extern CvgVerdict cvg_admission_decide(const CvgAdmission *a, const CvgEntryHeader *header,
+									   CvgSlice deps, CvgClockEntry *missing);
 
 /* ---- S in a transaction that applies ---- */
 

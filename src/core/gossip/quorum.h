@@ -8,9 +8,8 @@
  * both be a majority.  Each is in a datacenter, by the list that an
  * administrator gives; those that it does not name are in one together.
  *
- * Two levels, one of who has a commit and one of whom a statement asks, meet in a node if
- * they are quorum and quorum, each_quorum and local_quorum (of any
- * datacenter), or all and any other.  What one has then, the other sees.
+ * A read sees every confirmed commit if the nodes of their two levels overlap: quorum and quorum,
+ * each_quorum and local_quorum (of any datacenter), or all and any other.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,7 +32,7 @@ typedef enum CvgLevel
 	CVG_NUM_LEVELS
 } CvgLevel;
 
-/* Who is this node comes first. */
+/* This node comes first. */
 typedef struct CvgVoter
 {
 	int			datacenter;		/* any number; equal ones are together */
@@ -47,9 +46,9 @@ extern bool cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoter
 extern bool cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvoters);
 
 /*
- * The same where only some nodes count, who may be others than this one: those that answer for a
- * key.  datacenter: this node's, for local_quorum; where none of them is there, more than half
- * of all do.  Level "any" is reached: this node has it.
+ * Do they suffice, if only the nodes that answer for a key count?  This node need not be among them.
+ * datacenter: this node's, for local_quorum; if none of them is there, more than half of all are needed.
+ * Level "any" is always reached, because this node has the write.
  */
 extern bool cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int datacenter);
 

@@ -5,7 +5,7 @@
  *
  * Each row has a hash, and a place by the hash of its key: one of 65,536
  * leaves.  A leaf is the sum of its rows' hashes, so it does not depend on their
- * order; 128 leaves are a group.  Who compares asks for the sum of all, for the leaves of
+ * order; 128 leaves are a group.  The node that compares asks for the sum of all, for the leaves of
  * the groups that differ, for the rows of the leaves that differ, and at last for what there
  * is of those rows.  Sums are made when they are asked for: a write pays nothing for them.
  *

@@ -3,7 +3,7 @@
  * tables.c
  *	  Which table of this node another one means.
  *
- * Only tables that are still there count, for these are what a dump or a node that joins knows of.
+ * Only tables that still exist count, because a dump or a node that joins knows of no others.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,7 +37,7 @@ cvg_past_name_find(const CvgPastName *names, int n, uint32 present, int number)
 
 	for (int i = 0; i < n; i++)
 	{
-		/* before there were numbers nobody could say which one he meant */
+		/* before there were numbers, a node could not say which one it meant */
 		if (cvg_past_name_number(names, n, names[i].id) != number && (number > 1 || names[i].number > 0))
 			continue;
 		if (names[i].id == present)

@@ -3,9 +3,9 @@
  * tables.h
  *	  Which table of this node another one means.
  *
- * Tables of one name have numbers, as columns have (columns.h): the first is 1, and one that gets the name while
- * another that was called so is still there, under a new name, is 2.  One that is made anew after a DROP
- * goes on in the place of the former: so it is with a table that is restored from a dump on one node.
+ * Tables of one name have numbers, as columns do (columns.h).  The first is 1.  A table that gets the name while
+ * an earlier one still exists under a new name is 2.  A table that is created after a DROP takes the
+ * place of the dropped one, as does a table that is restored from a dump on one node.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,7 +25,7 @@ typedef struct CvgPastName
 	int			number;			/* 0: noted while descriptions had none; below 0: and counted since */
 } CvgPastName;
 
-/* Names are all records of one name in these. */
+/* In these functions, "names" are all records of one name. */
 
 /* The number of a table that gets the name. */
 extern int	cvg_past_name_number(const CvgPastName *names, int n, uint32 id);
@@ -37,8 +37,8 @@ extern int	cvg_past_name_number(const CvgPastName *names, int n, uint32 id);
 extern const CvgPastName *cvg_past_name_find(const CvgPastName *names, int n, uint32 present, int number);
 
 /*
- * Name and number in one, as requests have them: a table that is not the first of its name is called by it, a
- * zero byte and the number.  Take that apart again.
+ * Join a name and a number as requests have them, and split them again.  Number 1 is the bare name; others
+ * follow it after a zero byte.
  */
 extern CvgSlice cvg_numbered_name(CvgSlice name, int number);
 extern int	cvg_name_number(CvgSlice *name);
