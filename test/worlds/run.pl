@@ -35,9 +35,11 @@ while ($n < (@seeds || $opt{worlds}) && time < $until)
 	next if $opt{known} && $failure->{kind} =~ /$opt{known}/;
 	$kinds{ $failure->{kind} }++;
 	diag "world $seed: $failure->{kind}: " . substr $failure->{text}, 0, 1000;
-	my ($small, $rest) = Worlds::Smaller::reduce($judge, $world, $failure, $kinds{ $failure->{kind} } > 2 ? 0 : $opt{reduce});
+	# a long run spends its time on the first two failures of each kind
+	my $seconds = @seeds || $kinds{ $failure->{kind} } <= 2 ? $opt{reduce} : 0;
+	my ($small, $rest) = Worlds::Smaller::reduce($judge, $world, $failure, $seconds);
 	my $script = Worlds::Smaller::script($small, $rest);
-	diag "world $seed: ", Worlds::Smaller::size($small), ' of ', Worlds::Smaller::size($world), " statements are left\n$script" if $opt{reduce} && $kinds{ $failure->{kind} } <= 2;
+	diag "world $seed: ", Worlds::Smaller::size($small), ' of ', Worlds::Smaller::size($world), " statements are left\n$script" if $seconds;
 	next if !$opt{out};
 	unlink "$opt{out}/world-$seed.pl";
 	PostgreSQL::Test::Utils::append_to_file("$opt{out}/world-$seed.pl", $script);

@@ -236,7 +236,7 @@ sub restoring
 	my @dump = ("--format=$format", "--table=$t->{name}", $t->{partitioned} ? ("--table=$t->{name}_*", pick([], ['--load-via-partition-root'])->@*) : ());
 	my @restore = @{ pick(['--data-only'], ['--section=data'], [qw(--data-only --single-transaction)], $format eq 'tar' ? () : [qw(--data-only --jobs=2)],
 		$t->{keyless} ? () : [qw(--data-only --disable-triggers)],
-		$t->{keyless} || $t->{partitioned} ? () : (['--clean'], ['--clean'], [qw(--clean --if-exists --single-transaction)], [qw(--clean --if-exists --exit-on-error --no-owner --single-transaction)])) };
+		$t->{keyless} || $t->{partitioned} ? () : (['--clean'], ['--clean'], [qw(--clean --if-exists --single-transaction)], [qw(--clean --if-exists --exit-on-error --single-transaction)])) };
 	# --clean may end with loading the dump on another node, which has the attributes of address in another order
 	@restore = '--data-only' if $restore[0] eq '--clean' && @{ $self->{address} };
 	push @dump, pick('--column-inserts', '--column-inserts --rows-per-insert=3') if chance(0.25);
