@@ -173,7 +173,7 @@ print_leaf(StringInfo out, const CvgLeaf *leaf, int depth)
 		if (++n < depth)
 			continue;
 		appendStringInfoString(out, n == depth ? "," : "{");
-		escape_json(out, pnstrdup((const char *) key.data, key.len));
+		escape_json(out, cvg_slice_string(key));
 		appendStringInfoChar(out, ':');
 	}
 	if (leaf->empty)

@@ -14,9 +14,8 @@
 #include "table/relinfo.h"
 
 /*
- * An update of more marks than the first is one of the whole document; so is
- * a write that leaves more than the second in the row, or an insert that would
- * if another one met it.
+ * A write counts as one of the whole document if it is an update of more than
+ * MAX_PATHS paths, or could leave more than MAX_MARKS marks in the row.
  */
 #define CVG_JSON_MAX_PATHS	100
 #define CVG_JSON_MAX_MARKS	1000

@@ -1,7 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * merge_function.h
- *	  Functions of users that merge concurrent values.
+ *	  Users' functions that merge concurrent values of a column, or
+ *	  concurrent versions of a whole row.
+ *
+ * Strategy "row_function:schema.fn" needs a table that is replicated by row.
+ * The unit is then the whole row, so each value that is kept is a complete
+ * version.  With replication by column, the state does not say what the other
+ * columns were when a value was written, and a result that depended on them
+ * would differ from node to node.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,19 +17,26 @@
 
 #include "compat.h"
 
+#include "core/row/rowstate.h"
 #include "table/relinfo.h"
 
-/* The function fn(t, t) returns t of that name; ERROR if it will not do. */
+/* Look up a function fn(t, t) returns t; ERROR if there is none or it is unfit. */
 extern Oid	cvg_merge_function(CvgRel *rel, const char *name, Oid type);
 
 /*
- * The function fn(t, t, jsonb) returns t of that name, t being the row type of
- * the table; ERROR if there is none, or it will not do, or the table is
- * replicated by column.
+ * Look up a function fn(t, t, jsonb) returns t, where t is the table's row type.
+ * ERROR if there is none, it is unfit, or the table is replicated by column.
  */
 extern Oid	cvg_row_function(CvgRel *rel, const char *name);
 
-/* Its name, with the schema: the same function in every session and on every node. */
+/* The name with its schema, which means the same in every session and on every node. */
 extern char *cvg_function_name(Oid function);
+
+/*
+ * Merge all versions of a row, into values and nulls by the descriptor's
+ * columns.  keys are in key order.
+ */
+extern void cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view,
+								  const Datum *keys, Datum *values, bool *nulls);
 
 #endif							/* CVG_MERGE_MERGE_FUNCTION_H */

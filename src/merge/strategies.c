@@ -3,30 +3,27 @@
  * strategies.c
  *	  Which columns have which strategy.
  *
- * The strategy of a column is a last-write-wins register: who set it, and
- * when, goes with it.  A table's descriptor carries all of them, so that they
- * reach a node before the first change that was recorded by them: a node
- * compares each descriptor that it receives with what it has, and adopts what
- * is newer before it applies anything else.  set_strategy() makes a log entry
- * that has nothing but the descriptor.  Old entries name old descriptors;
- * these have nothing newer to say.
+ * A column's strategy is a last-write-wins register: it carries who set it,
+ * and when.  A table's descriptor has all of them, so they reach a node before
+ * the first change that was recorded under them.  The node compares each
+ * descriptor that it receives with its own, and adopts what is newer before it
+ * applies anything else.  set_strategy() logs an entry with nothing but the
+ * descriptor.
  *
- * Nothing waits for other nodes, and none has to be reachable: merging states
- * does not depend on strategies (core/row/rowcell.h), only what is shown of
- * several values does.  That is computed anew here for the rows in question.
- * ShareRowExclusiveLock keeps writers out meanwhile: whoever comes later uses
- * the new strategy.
+ * No node waits for another, or needs to reach one.  Merging states does not
+ * depend on strategies (core/row/rowcell.h); only what a row with several
+ * values shows does, and that is recomputed here.  ShareRowExclusiveLock keeps
+ * writers out meanwhile, and later ones use the new strategy.
  *
- * A node that does not replicate the table keeps what it knew of it, and adopts
- * nothing.  A descriptor that passed by meanwhile is not sent again on the same
- * connection: where a change refers to one that has news (apply_map.c), the
- * connection is given up, and the next one begins with the descriptor.
+ * A node that does not replicate the table keeps what it knew, and adopts
+ * nothing.  A descriptor is sent only once per connection.  So if a change
+ * later refers to one with news (apply_map.c), the connection is dropped, and
+ * the next one begins with the descriptor.
  *
- * Nodes know a column by its name, and so do these rows; its number, which is
- * local, tells a renamed column from a dropped one.  A node that renames a
- * column announces the strategy under the new name: what was set elsewhere
- * and passed on under the old name may find no such column on a node that
- * was faster.
+ * Nodes know a column by its name, and so does our catalog; the local column
+ * number tells a renamed column from a dropped one.  A node that renames a
+ * column announces its strategy under the new name, because a setting that
+ * travels under the old name finds no such column on a node that was faster.
  *
  *-------------------------------------------------------------------------
  */
@@ -180,7 +177,7 @@ row_error_context(void *arg)
 			   (int) desc->table.len, (const char *) desc->table.data, key.data);
 }
 
-/* The functions that fold are the owner's to call; the rest is ours. */
+/* Only the fold, which may call users' functions, runs as the table's owner. */
 static bool
 fold_one(CvgRel *info, TupleTableSlot *slot, void *arg)
 {
@@ -226,7 +223,7 @@ fold_tree(List *tree, bool adopted)
 {
 	ListCell   *lc;
 
-	/* functions of users want one, and a receiver has none yet */
+	/* users' functions need a snapshot, and a receiver has none yet */
 	PushActiveSnapshot(GetLatestSnapshot());
 	foreach(lc, tree)
 	{
@@ -253,10 +250,7 @@ announce(Relation table)
 	cvg_xactlog_announce(rel->desc->hash, rel->desc_bytes);
 }
 
-/*
- * All with one stamp: of two nodes that do this to the same columns at the same
- * time, one wins for all of them.
- */
+/* All get one stamp, so of two nodes that do this at once, one wins for all columns. */
 void
 cvg_strategy_set(Relation rel, List *columns, const char *strategy)
 {
@@ -285,9 +279,9 @@ cvg_strategy_set(Relation rel, List *columns, const char *strategy)
 }
 
 /*
- * Make the rows follow their columns, which may have other names or be gone;
- * returns whether a column with a strategy has another name.  All go before any
- * comes back, for columns may have exchanged their names.
+ * Bring our catalog up to date with renamed and dropped columns; returns whether
+ * one with a strategy was renamed.  All rows are deleted before any is inserted
+ * again, since columns may have swapped names.
  */
 static bool
 follow_columns(Relation root)
@@ -324,7 +318,7 @@ cvg_strategies_follow(Relation root)
 	announce(root);
 }
 
-/* Does a column of a table that is replicated again keep the strategy it had?  Says so. */
+/* Does a column of a table that is replicated again keep its strategy?  Tells the user. */
 static bool
 revives(const CvgRel *rel, const CvgStrategyRow *row, const char *table)
 {
@@ -345,7 +339,7 @@ revives(const CvgRel *rel, const CvgStrategyRow *row, const char *table)
 	return false;
 }
 
-/* A table from a dump has its strategies with it, and no rows. */
+/* A restored table carries its strategies, but our catalog has no rows for it. */
 static void
 take_from_dump(Relation root)
 {
@@ -442,10 +436,10 @@ static void
 adopt_column(CvgRel *rel, const CvgColumn *col)
 {
 	Oid			relid = rel->rootid;
-	char	   *name = pnstrdup((const char *) col->name.data, col->name.len);
-	char	   *strategy = pnstrdup((const char *) col->strategy.data, col->strategy.len);
+	char	   *name = cvg_slice_string(col->name);
+	char	   *strategy = cvg_slice_string(col->strategy);
 
-	/* what does not fit the column stops that peer's stream until it does */
+	/* a strategy that does not fit the column stops the peer's stream until it does */
 	(void) cvg_strategy_parse_name(rel, strategy, get_atttype(relid, get_attnum(relid, name)), name);
 	if (col->set_at > cvg_latest_stamp())
 		ereport(ERROR,

@@ -25,10 +25,10 @@ extern void cvg_strategies_follow(Relation root);
 extern void cvg_strategies_revive(Relation root);
 
 /*
- * Set that of some columns (a list of names), by this node, at this moment;
- * or adopt what a descriptor of another node says where that is newer.  Both
- * compute anew what rows show.  cvg_strategies_news: is there anything to adopt?
- * cvg_strategies_differ: the same, of a decoded one and our table (or NULL).
+ * Set the strategy of some columns (a list of names), or adopt those of another
+ * node's descriptor that are newer.  Both recompute what rows show.
+ * cvg_strategies_news() tells whether there is anything to adopt, and so does
+ * cvg_strategies_differ() for a decoded descriptor and our table (or NULL).
  */
 extern void cvg_strategy_set(Relation rel, List *columns, const char *strategy);
 extern bool cvg_strategies_news(CvgSlice descriptor);

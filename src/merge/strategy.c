@@ -3,17 +3,15 @@
  * strategy.c
  *	  Recording writes, and computing what a column shows, by its strategy.
  *
- * Counts.  The amount of a contribution is the difference between the value
- * assigned and the value that the row showed.  Amounts are int8 for the
- * integer types, else numeric or float8, in send format.  Sums are taken in
- * the order of replica ids, so that float8 gives the same everywhere; a sum
- * beyond the column's type shows the nearest value of the type, and is not
- * lost.  After each local write the column is set to what the state says, so
- * that it is the same here as elsewhere.
+ * A contribution to a counter is the difference between the value assigned and
+ * the value that the row showed.  Amounts are int8 for the integer types, and
+ * otherwise numeric or float8 in send format.  They are summed in the order of
+ * replica ids, so that float8 rounds alike everywhere.  A sum beyond the
+ * column's type is not lost, but shows as the nearest value of the type.  After
+ * each local write the column is set to what the state says, as on other nodes.
  *
- * Folds go by dot order.  max and min compare by the type's default order, text
- * by its bytes.  NULL is less than every value for both.  union takes elements
- * in dot order, each once.
+ * Folds go in dot order.  max and min use the type's default order, text by its
+ * bytes, and both ignore NULL.  union takes each element once.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,7 +26,6 @@
 #include "libpq/pqformat.h"
 #include "merge/json_paths.h"
 #include "merge/merge_function.h"
-#include "merge/row_function.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
 #include "table/invalid_value.h"
@@ -143,7 +140,7 @@ add_amounts(Oid type, Datum a, Datum b, bool subtract)
 	}
 }
 
-/* An amount that is no number cannot be taken away again. */
+/* Infinity and NaN could never be subtracted again. */
 static void
 check_amount(Oid type, Datum amount, CvgSlice column)
 {
@@ -257,7 +254,7 @@ record_paths(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_stat
 	return out->paths;
 }
 
-/* The column whose strategy is that of a unit: set last.  -1 if it has none. */
+/* The column of a unit whose strategy was set last, or -1. */
 static int
 strategy_column(CvgRel *rel, int unit)
 {
@@ -294,7 +291,7 @@ is_reset(CvgRel *rel, int column)
 		cvg_slice_eq(rel->desc->columns[column].name, cvg_slice_cstring(cvg_rewriting.column));
 }
 
-/* Is a unit in an ascending list?  For one walk over both: *at moves along. */
+/* Is a unit in a sorted list?  Units are asked for in order, and *at keeps the place. */
 static bool
 contains(const uint32 *units, int n, int *at, uint32 unit)
 {
@@ -563,7 +560,7 @@ row_function(CvgRel *rel, int unit)
 	return s != NULL && s->kind == CVG_STRATEGY_ROW_FUNCTION ? s->function : NULL;
 }
 
-/* One column of what it makes; it is called for the first of them. */
+/* One column of the merged row; the function is called for the first column only. */
 static Datum
 row_function_column(CvgFold *fold, const char *function, const CvgCellView *view, int column,
 					bool *isnull)

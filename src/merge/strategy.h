@@ -3,14 +3,13 @@
  * strategy.h
  *	  How concurrent writes to an ordinary column are merged.
  *
- * A strategy has two sides.  A local write *records* what it does as the
- * strategy wants it: as a value that the last write wins (lww), as one of
- * several values that are all kept while they are concurrent, or as a
- * contribution to a count.  Merging states needs to know nothing else
- * (core/row/rowcell.h).  What the column *shows* when there are several values or
- * contributions is computed from the merged state: the fold.  So nodes that
- * disagree about a strategy for a while still agree about states, and show the
- * same as soon as they agree.
+ * A strategy has two sides.  A local write is *recorded* in the row's state in
+ * one of three ways: as a value that the next write replaces (lww), as a value
+ * that is kept beside concurrent ones, or as a contribution to a count.  That
+ * is all that merging states needs to know (core/row/rowcell.h).  What the
+ * column *shows* is then computed from the merged state: the fold.  So nodes
+ * that disagree about a strategy for a while still agree about states, and show
+ * the same once they agree.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,10 +28,10 @@ extern const CvgStrategy *cvg_unit_strategy(CvgRel *rel, int unit);
 /* --- recording --- */
 
 /*
- * The state after an insert (oldslot NULL) or update.  image is of the deleted
- * row that the insert goes on from, as old_state is.  units are those with a
- * changed column.  Columns that are counted in may come out with another value
- * than was assigned: these go to replaced.
+ * What an insert (oldslot is NULL) or update writes into the state.  For an insert,
+ * old_state and image are those of the deleted row that it replaces.  units are
+ * those with a changed column.  A counter may then show another value than was
+ * assigned; cvg_strategy_show_counts() adds those to replaced.
  */
 struct CvgReplaced;
 typedef struct CvgRecorded
@@ -50,10 +49,9 @@ extern void cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot
 									 struct CvgReplaced *replaced);
 
 /*
- * An UPDATE that is more than it says, while it runs: of reset(), whose column
- * is set and not counted in; of resolve(), which writes every unit of which
- * several values are kept, even if it is set to the value that it shows; of
- * repair(), which writes all units.
+ * Set while one of our functions runs an UPDATE with a special meaning.  reset()
+ * sets its column instead of counting.  resolve() writes every unit that has
+ * several values, even if what it shows stays.  repair() writes all units.
  */
 typedef enum CvgRewriteMode
 {
@@ -72,7 +70,7 @@ typedef struct CvgRewriting
 
 extern CvgRewriting cvg_rewriting;
 
-/* The units that such an UPDATE writes besides; ascending, as units[] is. */
+/* Add the units that such an UPDATE also writes, keeping them sorted; returns their number. */
 extern int	cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits);
 
 /* --- showing --- */
@@ -97,13 +95,13 @@ typedef struct CvgFold
 extern bool cvg_strategy_folds(CvgFold *fold, int column);
 
 /*
- * What a column shows, of a state in which its unit has a cell with values or
- * counts.  Whether the column can have it is for invalid_value.h to say.  Runs functions
- * of users: as the table's owner.
+ * What a column shows whose unit has several values or counts.  invalid_value.h
+ * decides whether the column can hold that.  This may call users' functions, so
+ * run it as the table's owner.
  */
 extern Datum cvg_strategy_fold(CvgFold *fold, int column, bool *isnull);
 
-/* ERROR if a value that is kept of the column cannot be one of it now. */
+/* ERROR if a value that is kept for the column can no longer be read as its type. */
 extern void cvg_strategy_read_kept(CvgFold *fold, int column);
 
 /* What one replica has contributed to a count, as text. */

@@ -4,11 +4,10 @@
  *	  Which strategies a column can have: when one is set, and when the table's
  *	  definition changes under one.
  *
- * Two things can make a strategy unfit: another type of the column, and columns
- * that move together with it.  DDL that would do so is refused, with a word on
- * what to do first.  A change of type leaves the values in row states as they
- * were encoded, so it is refused too where any are kept there, unless the new
- * type reads them.
+ * Two things can make a strategy unfit: a new type for the column, and other
+ * columns that come to move together with it.  Such DDL is refused, with a hint
+ * on what to do first.  A change of type does not convert the values kept in row
+ * states, so it is also refused if there are any that the new type cannot read.
  *
  *-------------------------------------------------------------------------
  */
@@ -118,12 +117,6 @@ cvg_strategy_fits_unit(CvgRel *rel, int column, CvgStrategyKind kind)
 	return n == 1;
 }
 
-static char *
-strategy_text(const CvgColumn *col)
-{
-	return pnstrdup((const char *) col->strategy.data, col->strategy.len);
-}
-
 bool
 cvg_strategy_fits(CvgRel *rel, int column)
 {
@@ -148,7 +141,7 @@ cvg_strategies_check_units(Relation root)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\" and cannot move together with other columns",
-						name, RelationGetRelationName(root), strategy_text(&rel->desc->columns[i])),
+						name, RelationGetRelationName(root), cvg_slice_string(rel->desc->columns[i].strategy)),
 				 errdetail("A CHECK, a foreign key or the partition key would tie them."),
 				 errhint("Use converge.set_strategy('%s', '%s', 'lww') first.",
 						 RelationGetRelationName(root), name)));
@@ -200,7 +193,7 @@ any_kept(Oid relid, int column)
 	return found;
 }
 
-/* Does any row, in any partition? */
+/* Does any row, in any partition, keep values of the column? */
 static bool
 tree_keeps_values(Oid relid, int column)
 {
@@ -220,13 +213,8 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 {
 	CvgRel	   *rel = cvg_rel_by_oid(relid);
 	const char *table = get_rel_name(relid);
-	int			at = -1;
+	int			at = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 
-	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
-	{
-		if (cvg_slice_eq(rel->desc->columns[i].name, cvg_slice_cstring(column)))
-			at = i;
-	}
 	if (at < 0 || rel->columns[at].unit < 0 || !rel->has_strategies)
 		return;
 	if (rel->columns[at].strategy != NULL &&
@@ -234,7 +222,7 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
 				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", which does not fit type %s",
-						column, table, strategy_text(&rel->desc->columns[at]), format_type_be(type)),
+						column, table, cvg_slice_string(rel->desc->columns[at].strategy), format_type_be(type)),
 				 errhint("Use converge.set_strategy('%s', '%s', 'lww') first.", table, column)));
 	if (!cvg_type_is_readable(rel->columns[at].codec.type, type) && tree_keeps_values(relid, at))
 		ereport(ERROR,

@@ -20,13 +20,13 @@
 extern CvgStrategy *cvg_strategy_parse(CvgRel *rel, const char *text, Oid type,
 									   const char *column);
 
-/* The same, whether the function is there or not. */
+/* Like cvg_strategy_parse(), but without looking up the function. */
 extern CvgStrategy *cvg_strategy_parse_name(CvgRel *rel, const char *text, Oid type,
 											const char *column);
 
 extern void cvg_strategy_unknown(const char *text);
 
-/* Can a column have such a strategy, by what it moves together with? */
+/* Do the columns that this one moves together with allow such a strategy? */
 extern bool cvg_strategy_fits_unit(CvgRel *rel, int column, CvgStrategyKind kind);
 
 /* Can a column have the strategy that it has? */

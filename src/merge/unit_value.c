@@ -3,9 +3,9 @@
  * unit_value.c
  *	  Values of units as they are kept in the state of a row.
  *
- * A value in a cell is the column's value as it is in a change (varint of
- * kind and length, bytes).  Of a unit of several columns it is, for each of
- * them by ascending id, u32 id and value; the id is the hash of its name.
+ * A cell holds a column's value as a change does: varint of kind and length,
+ * then bytes.  For a unit of several columns it holds a u32 id and a value for
+ * each, by ascending id, where the id is the hash of the column's name.
  *
  *-------------------------------------------------------------------------
  */

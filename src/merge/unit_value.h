@@ -15,7 +15,7 @@
 /* Bytes of the value of a unit in a row, as they are kept in a cell. */
 extern CvgSlice cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot);
 
-/* The same from values as they are in changes and images, by our columns. */
+/* Those bytes, made from the values of a change or image, indexed by our columns. */
 extern CvgSlice cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue *values,
 								  const bool *known);
 

@@ -147,7 +147,7 @@ cvg_jsonb_text(Jsonb *json)
 Datum
 cvg_text_jsonb(CvgSlice json)
 {
-	char	   *text = pnstrdup((const char *) json.data, json.len);
+	char	   *text = cvg_slice_string(json);
 
 	return DirectFunctionCall1(jsonb_in, CStringGetDatum(text));
 }
@@ -192,6 +192,7 @@ cvg_require_utf8(void)
 						   GetDatabaseEncodingName())));
 }
 
+/* Raise an error for a document, at any depth of a map, unless the database is UTF-8. */
 static void
 check_documents(CvgSlice value)
 {

@@ -89,7 +89,7 @@ get_numeric(CvgSlice reg, bool *isnull)
 
 	if (*isnull)
 		return (Datum) 0;
-	return DirectFunctionCall3(numeric_in, CStringGetDatum(pnstrdup((const char *) e.number.data, e.number.len)),
+	return DirectFunctionCall3(numeric_in, CStringGetDatum(cvg_slice_string(e.number)),
 							   ObjectIdGetDatum(InvalidOid), Int32GetDatum(-1));
 }
 

@@ -19,7 +19,7 @@ merged(CvgSlice a, CvgSlice b)
 	return gen_take(&buf);
 }
 
-/* The same register with JSON in it. */
+/* Append a register with valid JSON in place of its payloads. */
 static void
 write_json(CvgSlice reg, void *arg, CvgBuf *out)
 {

@@ -287,7 +287,7 @@ world_replica(int i)
 	return cvg_slice_cstring(names[i % lengthof(names)]);
 }
 
-/* The same state, as if made from a plain value. */
+/* A copy of a value, flagged as made from a plain one. */
 static inline CvgSlice
 plain_copy(CvgSlice value)
 {

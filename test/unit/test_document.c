@@ -662,7 +662,7 @@ contains(CvgSlice text, const char *word)
 }
 
 /*
- * The same in random texts full of deletions: three writers, each forwards,
+ * No interleaving in random texts full of deletions: three writers, each forwards,
  * backwards or at once, at one place; their words stay whole.
  */
 static void

@@ -10,7 +10,7 @@
 #include "core/base/json.h"
 #include "core/crdt/counter.h"
 
-/* What a counter of the cart stands for. */
+/* The quantity that a counter stands for. */
 static int64
 quantity_of(CvgSlice counter)
 {
@@ -91,7 +91,7 @@ cvg_cart_next(CvgReader *r, CvgSlice *sku, int64 *quantity)
 	return false;
 }
 
-/* The entry of an article in the old cart, which is to read as quantity. */
+/* Write an article's entry with this quantity; old is its previous entry, or NULL. */
 static CvgStatus
 assign_article(const CvgMapEntry *old, CvgSlice sku, int64 quantity,
 			   CvgDotSupply *dots, CvgMapWriter *w)

@@ -81,7 +81,7 @@ causal_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small)
 
 /* --- checking --------------------------------------------------------------- */
 
-/* The ids in front: how many, ascending, no more than that. */
+/* Read the replica ids of the head, which must be sorted. */
 static CvgSlice *
 check_names(CvgReader *r, const CvgItemsHead *head)
 {
@@ -100,7 +100,7 @@ check_names(CvgReader *r, const CvgItemsHead *head)
 	return ids;
 }
 
-/* The dots of one entry; what is used is noted. */
+/* Check the dots of one entry, noting the replicas used and the smallest stamp. */
 static void
 check_marks(CvgReader *r, const CvgItemsHead *head, const CvgNames *names,
 			const CvgDead *dead, bool *used, CvgStamp *smallest)

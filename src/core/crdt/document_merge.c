@@ -3,9 +3,9 @@
  * document_merge.c
  *	  Collaborative text: merge and difference of two states.
  *
- * Either is a walk over the writes of both sides in their common order.
- * What is under one dot is joined as document.h says: a total order of
- * structures first, then the union of what is deleted, then the text.
+ * Both walk the writes of the two sides in order.  Writes with the same dot are
+ * joined as document.h says: the larger structure, the union of the deletions,
+ * and then the text.
  *
  *-------------------------------------------------------------------------
  */

@@ -442,7 +442,7 @@ code_points(CvgSlice text, int64 n)
 	return points;
 }
 
-/* Without what two texts begin and end with; returns the number of characters at the beginning. */
+/* Cut off the common prefix and suffix of two texts; returns the prefix's length in characters. */
 static int
 cut_equal_ends(CvgSlice *a, CvgSlice *b)
 {
@@ -483,7 +483,7 @@ find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **
 	nold = (int) cvg_utf8_count(was);
 	nnew = (int) cvg_utf8_count(text);
 
-	/* of a text that only grows or shrinks nothing has to be known but the place */
+	/* if one side is empty, the diff does not look at the other's characters */
 	old = code_points(was, nnew > 0 ? nold : 0);
 	new = code_points(text, nold > 0 ? nnew : 0);
 	n = cvg_diff(old, nold, new, nnew, script);

@@ -100,7 +100,7 @@ change_cmp(const void *pa, const void *pb)
 	return a->from < b->from ? -1 : 1;
 }
 
-/* The ids of the open document in order, which all but new ones are. */
+/* Sort the ids of the open document.  Those of the base are sorted already. */
 static void
 number_ids(Save *save)
 {
@@ -134,7 +134,7 @@ put_hunk(Save *save, CvgDocHunk hunk, uint32 len)
 	cvg_doc_add_hunk(&save->delta, &hunk);
 }
 
-/* Those of the base, the last of which may have grown, and new ones. */
+/* The hunks that the write had in the base, of which the last may have grown, and new ones. */
 static void
 put_hunks(Save *save, const CvgDocWrite *base, const Change *c, const Change *end)
 {
@@ -211,8 +211,8 @@ put_text(Save *save, const CvgDocWrite *base, const Change *c, const Change *end
 }
 
 /*
- * All changes of one write.  One of the base that grew is there as a whole: it is
- * later than what the base has, and so the one that merge takes.
+ * All changes of one write.  A write of the base that was extended is included
+ * whole, so that the merge prefers it to the shorter one.
  */
 static void
 put_write(Save *save, const Change *c, const Change *end)

@@ -83,10 +83,7 @@ extern bool cvg_map_next(CvgReader *r, CvgMapEntry *e);
 /* The next dot, with its snapshot if it has one. */
 extern bool cvg_map_next_dot(CvgMapDots *dots, CvgDotted *item);
 
-/*
- * Live entries, one per key: the visible ones.  *next is for the functions'
- * use and begins as an entry with ops NULL.
- */
+/* The next visible entry.  *next is the function's look-ahead; zero it at first. */
 extern bool cvg_map_next_visible(CvgReader *r, CvgMapEntry *next,
 								 CvgMapEntry *e);
 
