@@ -12,20 +12,34 @@
 #include "core/base/diff.h"
 #include "core/crdt/document_open.h"
 
-/* One deletion from a value that is not open. */
+/* Close a document after one edit, and append the value if that succeeded. */
+static CvgStatus
+close_edited(CvgOpenDoc *o, const CvgDocVersion *v, CvgStatus status, CvgBuf *out)
+{
+	if (status == CVG_OK)
+		status = cvg_doc_save(o, v, out);
+	cvg_doc_close(o);
+	return status;
+}
+
+static CvgStatus
+insert_text(CvgSlice document, CvgDot dot, int64 position, CvgSlice text, CvgBuf *out)
+{
+	CvgOpenDoc	o;
+	CvgDocVersion v;
+
+	cvg_doc_open(&o, document, &v);
+	return close_edited(&o, &v, cvg_doc_insert(&o, &v, dot, NULL, position, text), out);
+}
+
 static CvgStatus
 delete_chars(CvgSlice document, int64 position, int64 len, CvgBuf *out)
 {
 	CvgOpenDoc	o;
 	CvgDocVersion v;
-	CvgStatus	status;
 
 	cvg_doc_open(&o, document, &v);
-	status = cvg_doc_delete(&o, &v, position, len);
-	if (status == CVG_OK)
-		status = cvg_doc_save(&o, &v, out);
-	cvg_doc_close(&o);
-	return status;
+	return close_edited(&o, &v, cvg_doc_delete(&o, &v, position, len), out);
 }
 
 /* Operation and offset; op -1 is the start. */
@@ -481,7 +495,7 @@ apply(CvgSlice value, Op *op, CvgBuf *out)
 			text = small ? cvg_slice_cstring(op->kind == INSERT ? "ab" : "x") :
 				some_text(op->kind == INSERT ? 3 : 1);
 			model_insert(&op->seen, &m, index, pos, text);
-			status = small ? cvg_document_insert(value, op->dot, pos, text, out) :
+			status = small ? insert_text(value, op->dot, pos, text, out) :
 				insert_in_session(value, index, &m, pos, text, out);
 			break;
 		case DELETE:
@@ -573,7 +587,7 @@ insert(CvgSlice d, const char *replica, CvgStamp stamp, int64 pos, CvgSlice text
 	CvgBuf		buf;
 
 	cvg_buf_init(&buf);
-	CHECK(cvg_document_insert(d, dot, pos, text, &buf) == CVG_OK);
+	CHECK(insert_text(d, dot, pos, text, &buf) == CVG_OK);
 	return gen_take(&buf);
 }
 
@@ -886,20 +900,20 @@ test_refused(void)
 	int			i;
 
 	cvg_buf_init(&buf);
-	CHECK(cvg_document_insert(d, dot, -1, x, &buf) == CVG_E_OVERFLOW);
-	CHECK(cvg_document_insert(d, dot, 4, x, &buf) == CVG_E_OVERFLOW);
-	CHECK(cvg_document_insert(d, old, 0, x, &buf) == CVG_E_FORBIDDEN);
-	CHECK(cvg_document_insert(d, nobody, 0, x, &buf) == CVG_E_BAD_ID);
+	CHECK(insert_text(d, dot, -1, x, &buf) == CVG_E_OVERFLOW);
+	CHECK(insert_text(d, dot, 4, x, &buf) == CVG_E_OVERFLOW);
+	CHECK(insert_text(d, old, 0, x, &buf) == CVG_E_FORBIDDEN);
+	CHECK(insert_text(d, nobody, 0, x, &buf) == CVG_E_BAD_ID);
 	CHECK(delete_chars(d, 4, 1, &buf) == CVG_E_OVERFLOW);
 	CHECK(delete_chars(d, -1, 1, &buf) == CVG_E_OVERFLOW);
 	CHECK(delete_chars(d, 0, -1, &buf) == CVG_E_OVERFLOW);
-	CHECK(cvg_document_insert(d, dot, 0, cvg_slice("\0", 1), &buf) == CVG_E_SYNTAX);
+	CHECK(insert_text(d, dot, 0, cvg_slice("\0", 1), &buf) == CVG_E_SYNTAX);
 	for (i = 0; i < lengthof(bad); i++)
 	{
-		CHECK(cvg_document_insert(d, dot, 0, cvg_slice_cstring(bad[i]), &buf) == CVG_E_SYNTAX, "%d", i);
+		CHECK(insert_text(d, dot, 0, cvg_slice_cstring(bad[i]), &buf) == CVG_E_SYNTAX, "%d", i);
 		CHECK(cvg_document_edit(d, dot, cvg_slice_cstring(bad[i]), &buf) == CVG_E_SYNTAX, "%d", i);
 	}
-	CHECK(cvg_document_insert(d, dot, 0, cvg_slice(gen_alloc(1), 0), &buf) == CVG_OK);
+	CHECK(insert_text(d, dot, 0, cvg_slice(gen_alloc(1), 0), &buf) == CVG_OK);
 	CHECK(same(gen_take(&buf), d), "nothing inserted is no change");
 	CHECK(reads(del(d, 1, 1000), "a"), "to the end");
 	gen_reset();
@@ -907,7 +921,7 @@ test_refused(void)
 	/* a value has a largest size */
 	d = insert(crdt_bottom(&cvg_document_ops), "a", 1, 0, long_text(CVG_CRDT_MAX_BYTES - 100));
 	cvg_buf_init(&buf);
-	CHECK(cvg_document_insert(d, dot, 0, long_text(100), &buf) == CVG_E_LIMIT);
+	CHECK(insert_text(d, dot, 0, long_text(100), &buf) == CVG_E_LIMIT);
 	CHECK(buf.len == 0);
 	cvg_buf_free(&buf);
 	gen_reset();

@@ -123,14 +123,11 @@ typedef struct CvgDocumentRun
 } CvgDocumentRun;
 
 /*
- * Updates.  Positions are from 0.  CVG_E_OVERFLOW for a position outside the
- * text, CVG_E_SYNTAX for a text that is not UTF-8 or contains a NUL,
- * CVG_E_BAD_ID, CVG_E_FORBIDDEN for a stamp that is not larger than all in
- * the document.
+ * Updates, here and in document_open.h.  Positions count from 0.  They fail with
+ * CVG_E_OVERFLOW for a position outside the text, CVG_E_SYNTAX for a text that
+ * is not UTF-8 or contains a NUL, CVG_E_BAD_ID, or CVG_E_FORBIDDEN unless the
+ * dot is the latest in the document.
  */
-extern CvgStatus cvg_document_insert(CvgSlice document, CvgDot dot,
-									 int64 position, CvgSlice text,
-									 CvgBuf *out);
 
 /* A new document with this text; draws a dot unless it is empty. */
 extern CvgStatus cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out);

@@ -74,31 +74,30 @@ cvg_document_authors(CvgSlice document, int *n, CvgBuf *text)
 
 /* --- updates ------------------------------------------------------------------ */
 
-/* Close a document after one edit, and append the value if it was made. */
-static CvgStatus
-finish_update(CvgOpenDoc *o, const CvgDocVersion *v, CvgStatus status, CvgBuf *out)
-{
-	if (status == CVG_OK)
-		status = cvg_doc_save(o, v, out);
-	cvg_doc_close(o);
-	return status;
-}
-
-CvgStatus
-cvg_document_insert(CvgSlice document, CvgDot dot, int64 position,
-					CvgSlice text, CvgBuf *out)
-{
-	CvgOpenDoc	o;
-	CvgDocVersion v;
-
-	cvg_doc_open(&o, document, &v);
-	return finish_update(&o, &v, cvg_doc_insert(&o, &v, dot, NULL, position, text), out);
-}
-
+/* One write of one hunk.  It borrows the text, which may be large. */
 CvgStatus
 cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out)
 {
-	return cvg_document_insert(cvg_document_ops.bottom, text.len > 0 ? cvg_next_dot(dots) : CVG_NO_DOT, 0, text, out);
+	int64		len = cvg_utf8_count(text);
+	size_t		start = out->len;
+	CvgDoc		doc;
+	CvgDot		dot;
+
+	if (len == 0)
+		return cvg_crdt_put_unchanged(cvg_document_ops.bottom, out);
+	if (len < 0 || text.len > CVG_CRDT_MAX_BYTES)
+		return len < 0 ? CVG_E_SYNTAX : CVG_E_LIMIT;
+	dot = cvg_next_dot(dots);
+	cvg_doc_init(&doc);
+	doc.ids = palloc(sizeof(CvgSlice));
+	doc.ids[doc.nids++] = dot.replica;
+	cvg_doc_begin_write(&doc, 0, dot.stamp);
+	cvg_doc_add_hunk(&doc, &(CvgDocHunk) {.place = CVG_DOC_START, .len = (uint32) len});
+	doc.writes[0].text = text;
+	cvg_crdt_put_header(&cvg_document_ops, out);
+	cvg_doc_write(&doc, out);
+	cvg_doc_free(&doc);
+	return cvg_crdt_finish(CVG_OK, start, out);
 }
 
 CvgStatus
@@ -106,9 +105,14 @@ cvg_document_edit(CvgSlice document, CvgDot dot, CvgSlice text, CvgBuf *out)
 {
 	CvgOpenDoc	o;
 	CvgDocVersion v;
+	CvgStatus	status;
 
 	cvg_doc_open(&o, document, &v);
-	return finish_update(&o, &v, cvg_doc_edit(&o, &v, dot, NULL, text), out);
+	status = cvg_doc_edit(&o, &v, dot, NULL, text);
+	if (status == CVG_OK)
+		status = cvg_doc_save(&o, &v, out);
+	cvg_doc_close(&o);
+	return status;
 }
 
 /* --- plain texts -------------------------------------------------------------- */
@@ -126,6 +130,8 @@ cvg_doc_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	cvg_document_text(new, &wanted);
 	if (cvg_slice_eq(cvg_buf_slice(&is), cvg_buf_slice(&wanted)))
 		status = cvg_crdt_put_unchanged(old, out);
+	else if (cvg_crdt_eq(old, cvg_document_ops.bottom))
+		status = cvg_document_new(cvg_buf_slice(&wanted), dots, out);
 	else
 		status = cvg_document_edit(old, cvg_next_dot(dots),
 								   cvg_buf_slice(&wanted), out);
