@@ -7,10 +7,29 @@
  */
 #include "core/crdt/crdt.h"
 
+static const CvgCrdtOps *const types[] = {
+	[CVG_CRDT_GCOUNTER] = &cvg_gcounter_ops,
+	[CVG_CRDT_PNCOUNTER] = &cvg_pncounter_ops,
+	[CVG_CRDT_BCOUNTER] = &cvg_bcounter_ops,
+	[CVG_CRDT_MAXREG] = &cvg_maxreg_ops,
+	[CVG_CRDT_MINREG] = &cvg_minreg_ops,
+	[CVG_CRDT_LWWREG] = &cvg_lwwreg_ops,
+	[CVG_CRDT_MVREG] = &cvg_mvreg_ops,
+	[CVG_CRDT_EWFLAG] = &cvg_ewflag_ops,
+	[CVG_CRDT_DWFLAG] = &cvg_dwflag_ops,
+	[CVG_CRDT_GSET] = &cvg_gset_ops,
+	[CVG_CRDT_TWOPSET] = &cvg_twopset_ops,
+	[CVG_CRDT_ORSET] = &cvg_orset_ops,
+	[CVG_CRDT_RWSET] = &cvg_rwset_ops,
+	[CVG_CRDT_ORMAP] = &cvg_ormap_ops,
+	[CVG_CRDT_CART] = &cvg_cart_ops,
+	[CVG_CRDT_DOCUMENT] = &cvg_document_ops,
+};
+
 const CvgCrdtOps *
 cvg_crdt_ops(uint8 tag)
 {
-	return tag < lengthof(cvg_crdt_types) ? cvg_crdt_types[tag] : NULL;
+	return tag < lengthof(types) ? types[tag] : NULL;
 }
 
 const CvgCrdtOps *
@@ -18,11 +37,11 @@ cvg_crdt_ops_by_name(CvgSlice name)
 {
 	int			i;
 
-	for (i = 0; i < lengthof(cvg_crdt_types); i++)
+	for (i = 0; i < lengthof(types); i++)
 	{
-		if (cvg_crdt_types[i] != NULL &&
-			cvg_slice_eq(name, cvg_slice_cstring(cvg_crdt_types[i]->name)))
-			return cvg_crdt_types[i];
+		if (types[i] != NULL &&
+			cvg_slice_eq(name, cvg_slice_cstring(types[i]->name)))
+			return types[i];
 	}
 	return NULL;
 }

@@ -209,7 +209,6 @@ extern const CvgCrdtOps cvg_maxreg_ops, cvg_minreg_ops;
 extern const CvgCrdtOps cvg_lwwreg_ops, cvg_mvreg_ops, cvg_ewflag_ops, cvg_dwflag_ops;
 extern const CvgCrdtOps cvg_gset_ops, cvg_twopset_ops, cvg_orset_ops, cvg_rwset_ops;
 extern const CvgCrdtOps cvg_ormap_ops, cvg_cart_ops, cvg_document_ops;
-extern const CvgCrdtOps *const cvg_crdt_types[CVG_CRDT_DOCUMENT + 1];
 
 /* By tag; NULL if no type has it. */
 extern const CvgCrdtOps *cvg_crdt_ops(uint8 tag);
