@@ -117,7 +117,7 @@ $_->set('converge.tombstone_retention', '0') for $g->nodes;
 $b->sql("DELETE FROM shop.stock");
 $_->wait_for('SELECT count(*) FROM converge.tombstones', '0') for $g->nodes;
 past($a, "INSERT INTO shop.stock (sku, place, n) SELECT sku, place, n FROM public.stock WHERE place = 2");
-$a->wait_for(q{SELECT string_agg(DISTINCT kind, ',') || count(*) FROM converge.differences}, 'lost_there4');
+$a->wait_for(q{SELECT string_agg(DISTINCT kind, ',') || count(*) FROM converge.differences WHERE "table" = 'shop.stock'::regclass}, 'lost_there4');
 is($_->sql('SELECT count(*) FROM shop.stock'), $_ == $a ? 4 : 0, 'nobody knows, and nothing is done at ' . $_->name) for $g->nodes;
 is($a->sql("SELECT converge.repair('shop.stock', 'c')"), '4', 'until somebody has them sent');
 $g->converged_ok('then they are everywhere', @tables);
