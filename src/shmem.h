@@ -530,12 +530,12 @@ extern void cvg_wake_manager(CvgDb *db);
 extern uint64 cvg_kick(CvgDb *db);
 
 /*
- * The same, and those who do not pull from here are asked through others: their reports answer that have
- * heard a stamp of ours which is no older than *asked.
+ * Like cvg_kick(), but also asks, through other nodes, those that do not pull from here.  A report counts
+ * as an answer if its node has heard a stamp of ours no older than *asked.
  */
 extern uint64 cvg_ask(CvgDb *db, CvgStamp *asked);
 
-/* The same, and those whom we pull from answer us at once, too: our receivers get to do other things. */
+/* Like cvg_ask(), but the peers we pull from also answer at once, which frees our receivers for other work. */
 extern uint64 cvg_ask_loudly(CvgDb *db);
 
 /*

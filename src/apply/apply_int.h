@@ -211,7 +211,7 @@ extern void cvg_bulk_begin(CvgApply *ap);
 extern bool cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes);
 extern void cvg_bulk_flush(CvgApply *ap);
 
-/* The same, before tables are closed. */
+/* Flush the batch before its tables are closed. */
 extern void cvg_bulk_close(CvgApply *ap);
 
 /* --- quarantine.c --- */

@@ -153,7 +153,7 @@ extern void (*cvg_before_row_wait) (void);
  */
 extern bool cvg_row_find(CvgTarget *target, const CvgKey *key);
 
-/* The same in a table without a key, by birth; the target, or NULL. */
+/* Find the live row with this birth in a table without a key; returns its target, or NULL. */
 extern CvgTarget *cvg_row_find_birth(CvgStore *store, CvgSlice birth);
 
 /* The state of target->found; give target->fresh, whose values are there, its own. */
@@ -194,9 +194,9 @@ extern void cvg_rowcheck_init(CvgTarget *target);
 extern void cvg_row_generate(CvgTarget *target, TupleTableSlot *slot);
 
 /*
- * The same of fresh.  False if the row cannot be there, whatever other rows are: an expression of the
- * table fails for it, or, if it is to be written, it does not fit a page or an index.  Where invalid
- * values are not allowed (table/invalid_value.h) that is an ERROR, here or of the write.
+ * Compute the generated columns of target->fresh.  Returns false if the row is impossible regardless of
+ * other rows: an expression of the table fails for it or, with write, it does not fit a page or an index.
+ * Where invalid values are not allowed (table/invalid_value.h), that is an ERROR, here or in the write.
  */
 extern bool cvg_row_complete(CvgTarget *target, bool write, CvgViolation *violation);
 

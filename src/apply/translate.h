@@ -39,7 +39,7 @@ extern bool cvg_translation_lacks(const CvgTranslation *t, int column);
  */
 extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out);
 
-/* The same for a row's state, and for its image. */
+/* Translate a row's state, or its image, to our own definition. */
 extern CvgSlice cvg_translate_state(const CvgTranslation *t, CvgSlice state);
 extern void cvg_translate_image(CvgTranslation *t, CvgSlice state, CvgImage *image);
 

@@ -19,7 +19,7 @@
  */
 extern void cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers);
 
-/* The same of what COPY and TRUNCATE have written to. */
+/* Utility hook: cvg_uncaptured_check() for the tables that COPY and TRUNCATE write to. */
 extern void cvg_uncaptured_utility(CvgUtility *u);
 
 #endif							/* CVG_CAPTURE_UNCAPTURED_H */

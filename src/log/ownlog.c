@@ -381,7 +381,7 @@ blocks_ascend(Relation rel, Snapshot snapshot, BlockNumber nblocks)
 	return true;
 }
 
-/* The same, asked until it is so for each file: what we write is in order. */
+/* Do the blocks ascend?  A yes is remembered for each file, because our own writes keep the order. */
 static bool
 is_in_order(Relation rel, Snapshot snapshot, BlockNumber nblocks)
 {

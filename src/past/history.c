@@ -47,7 +47,7 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
-/* The same for all rows: derived.h has the others. */
+/* Evaluate a default that is equal for all rows; derived.h handles the others. */
 static Datum
 evaluate_default(Relation root, AttrNumber attnum, bool *isnull)
 {

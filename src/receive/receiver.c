@@ -61,7 +61,7 @@
  */
 #define LACK_HEARTBEATS		60
 
-/* The same error again is logged once in so many times. */
+/* A repeated error is logged only once in this many times. */
 #define LOG_EVERY			20
 
 typedef struct Receiver

@@ -176,8 +176,8 @@ served_elsewhere(CvgDb *db, const CvgHello *hello)
 }
 
 /*
- * The same, but after a while in which a connection of which only our end is
- * left is found out: when its long poll is answered.
+ * Like served_elsewhere(), but first allows time to detect a dead connection, which happens when its long
+ * poll is answered.
  */
 static bool
 served_elsewhere_still(CvgDb *db, const CvgHello *hello)

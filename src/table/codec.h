@@ -51,7 +51,7 @@ extern void cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out
  */
 extern Datum cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull);
 
-/* The same value as text, which other types may take, too. */
+/* Convert a value to its text form, which other types may also accept. */
 extern CvgValue cvg_codec_as_text(CvgCodec *codec, CvgValue value);
 
 /* Is its binary form the characters, so that types like it take each other's? */
@@ -63,7 +63,7 @@ extern bool cvg_codec_sends_characters(const CvgCodec *codec);
  */
 extern bool cvg_datum_same(Datum a, Datum b, bool typbyval, int typlen);
 
-/* The same of one column in two rows of a table. */
+/* Is one column equal, byte for byte, in two rows of a table? */
 extern bool cvg_slot_same(TupleTableSlot *a, TupleTableSlot *b, AttrNumber attnum);
 
 /* Is the value a label that its enum has no more, or has under another name? */

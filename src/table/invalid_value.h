@@ -61,7 +61,7 @@ extern const ErrorData *cvg_invalid_attempt(CvgAttemptFn fn, void *arg);
 extern Datum cvg_invalid_get(CvgInvalid **invalid, CvgRel *rel, int column, CvgValue value,
 							bool *isnull);
 
-/* The same of a value that was computed: it may be rounded, or padded. */
+/* Like cvg_invalid_get(), for a computed value, which may be rounded or padded. */
 extern Datum cvg_invalid_fit(CvgInvalid **invalid, CvgRel *rel, int column, Datum value,
 							bool *isnull);
 

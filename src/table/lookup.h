@@ -31,8 +31,8 @@
 extern void cvg_row_lookup(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer);
 
 /*
- * The same for who compares: where somebody has put the row back over its tombstone, that is in
- * beside, zero before.  No clock speaks of such a row, though it may have a state.
+ * cvg_row_lookup() for comparisons.  If the row was put back over its tombstone, it is returned in beside,
+ * which the caller has zeroed.  No clock covers such a row, though it may have a state.
  */
 extern void cvg_row_lookup_with(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer, CvgFetchAnswer *beside);
 

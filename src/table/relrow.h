@@ -22,7 +22,7 @@
 extern CvgSlice cvg_rel_state(CvgRel *rel, TupleTableSlot *slot);
 extern CvgSlice cvg_rel_state_as_of(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot);
 
-/* The same with its entry, of a table whose states are outside. */
+/* A row's state with its entry, in a table whose states are outside. */
 extern void cvg_rel_find_entry(CvgRel *rel, const CvgKey *key, Snapshot snapshot,
 							   CvgStateEntry *entry);
 

@@ -35,7 +35,7 @@ extern void cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice 
 							CvgReplaced *replaced);
 extern void cvg_restamp_end(CvgRestamp *restamp);
 
-/* The same; returns the last row's new version, in the current context. */
+/* Like cvg_restamp_end(), but returns the last row's new version, in the current context. */
 extern TupleTableSlot *cvg_restamp_end_with(CvgRestamp *restamp);
 
 /* A row with its place, in the current context and needing nothing else. */

@@ -81,7 +81,7 @@ get_bytes(HeapTuple tuple, AttrNumber attnum, TupleDesc desc, bool copy)
 	return copy ? cvg_datum_slice_copy(value) : cvg_datum_slice(value);
 }
 
-/* The same key, as its own operators see it? */
+/* Are the keys equal according to their own operators? */
 static bool
 is_key(CvgRel *rel, const CvgKey *key, CvgSlice bytes)
 {

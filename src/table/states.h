@@ -59,7 +59,7 @@ extern bool cvg_states_public(void);
 /* As the superuser, with SPI connected: from now on not everybody may. */
 extern void cvg_states_hide(void);
 
-/* The same: rows come from another node, with their states; nothing is left of those here. */
+/* As the superuser, with SPI connected: drop the local states, before rows arrive from another node with theirs. */
 extern void cvg_states_replace(void);
 
 /* As our own process, in cvg_sql_begin(): delete some entries of a table that does not keep them here any more. */

@@ -277,6 +277,15 @@ check('nothing sleeps instead of waiting for a condition', @sleeps);
 check('no trailing white space', @blank);
 check('what users can cause is an ereport with a code', @bare);
 
+# Such a comment makes the reader look at its neighbour first.
+my %exempt = map { $_ => 1 } qw(src/capture/capture.c src/init.c src/log/changelog.h);
+my @leaning;
+for my $file (grep { !$exempt{$_} } @c)
+{
+	push @leaning, "$file: $1" while $text{$file} =~ m{/\*[\s*]*(The same\b.*)}g;
+}
+check('no comment begins with "The same"', @leaning);
+
 # --- names in SQL ---------------------------------------------------------
 # A function or an operator of somebody else's can be a better match for an
 # unqualified name than the one meant, and is called by whoever reads a view.

@@ -141,7 +141,7 @@ accept_rows(Relation rel)
 	cvg_restamp_end(restamp);
 }
 
-/* The same where states are outside: rows without an entry have one together. */
+/* Accepting row states that are kept outside the table.  Rows without an entry share one state. */
 typedef struct Accepting
 {
 	Relation	rel;
@@ -156,7 +156,7 @@ accept_entry(Datum state, void *arg)
 	accept_state(cvg_db(), accepting->rel, state, accepting->limit);
 }
 
-/* The same for a table and its partitions. */
+/* Accept the row states of a table and its partitions. */
 static void
 accept_tree(List *tree)
 {

@@ -34,7 +34,7 @@ struct CvgPasts;
 extern void cvg_replicate_table(Oid relid, const char *key, CvgGranularity granularity,
 								CvgOnDelete on_delete, const char *state, const struct CvgPasts *pasts);
 
-/* The same for a table that has just been made, whose rows are nobody's copy. */
+/* Replicate a newly created table, whose rows cannot be a copy of another node's. */
 extern void cvg_replicate_new_table(Oid relid);
 
 /* The column for row states, if it is missing; filled: with a first state for each row. */

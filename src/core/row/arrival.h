@@ -192,7 +192,7 @@ extern void cvg_change_apply(CvgArrival *a);
  */
 extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound *shelved);
 
-/* The same of a row that was taken from there. */
+/* Like cvg_shelved_settle(), for a row that was already taken from "place". */
 extern void cvg_shelved_merge(CvgArrival *a, CvgRowPlace place);
 
 /*

@@ -232,7 +232,7 @@ typedef struct CvgCellView
 /* False if the unit has none; palloc'ed, for the caller's context to free. */
 extern bool cvg_rowstate_cell(CvgSlice state, uint32 unit, CvgCellView *view);
 
-/* The same of all these units at once, palloc'ed; NULL if none has a cell. */
+/* The cells of several units at once, palloc'ed; NULL if none has a cell. */
 extern CvgCellView *cvg_rowstate_cells(CvgSlice state, const uint32 *units, int nunits);
 
 extern CvgOrder cvg_rowstate_compare(CvgSlice a, CvgSlice b);

@@ -16,7 +16,7 @@
 extern CvgStatus cvg_row_parse(CvgSlice bytes, CvgRowParts *parts,
 							   CvgError *err);
 
-/* The same where an empty slice stands for "no row": parts without a dot. */
+/* Parse a state.  An empty slice means "no row", and gives parts without a dot. */
 extern CvgStatus cvg_row_load(CvgSlice state, CvgRowParts *parts);
 
 /* Flag and row clock only; false, with no replicas, if empty or garbage. */
