@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * run.c
- *	  Statements of ours, while which our event triggers stand aside.
+ *	  Running our own statements without firing our event triggers.
  *
  *-------------------------------------------------------------------------
  */

@@ -10,7 +10,6 @@
 
 #include "access/xact.h"
 #include "catalog/column_history.h"
-#include "catalog/former_columns.h"
 #include "catalog/rows.h"
 #include "catalog/versions.h"
 #include "miscadmin.h"

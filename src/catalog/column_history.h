@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * column_history.h
- *	  converge.column_history: names and types that columns of replicated tables have had.
+ *	  The past of replicated columns: converge.column_history and converge.former_columns (past/readded.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -10,7 +10,9 @@
 
 #include "compat.h"
 
+#include "access/attnum.h"
 #include "core/gossip/columns.h"
+#include "nodes/pg_list.h"
 
 #define cvg_history_first	cvg_past_first
 #define cvg_history_last	cvg_past_last
@@ -31,5 +33,31 @@ extern void cvg_history_set_number(Oid rootid, const char *column, int number);
 /* Delete a table's history; add one record. */
 extern void cvg_history_forget_columns(Oid rootid);
 extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
+
+/*
+ * A replica that may still write to the dropped column.  It has the new column once it has applied our
+ * writes up to the stamp "since".  "renewed" means that it does, but older changes are still in transit.
+ */
+typedef struct CvgFormer
+{
+	AttrNumber	attnum;			/* local number of the new column */
+	CvgSlice	replica;
+	CvgStamp	since;
+	bool		renewed;
+} CvgFormer;
+
+extern void cvg_former_add(Oid rootid, const CvgFormer *former);
+
+/* Delete a replica's record.  An empty replica means all replicas, and attnum 0 all columns. */
+extern void cvg_former_end(Oid rootid, AttrNumber attnum, CvgSlice replica);
+
+/* Record that the replica now has the new column. */
+extern void cvg_former_renew(Oid rootid, AttrNumber attnum, CvgSlice replica);
+
+/* Does the table have any such record? */
+extern bool cvg_former_any(Oid rootid);
+
+/* The records of a table, as a list of CvgFormer *. */
+extern List *cvg_formers(Oid rootid);
 
 #endif							/* CVG_CATALOG_COLUMN_HISTORY_H */

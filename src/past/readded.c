@@ -37,7 +37,6 @@
 #include "access/xact.h"
 #include "catalog/column_history.h"
 #include "catalog/descriptors.h"
-#include "catalog/former_columns.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/table_history.h"
 #include "catalog/versions.h"

@@ -22,7 +22,6 @@
 #include "access/xact.h"
 #include "catalog/column_history.h"
 #include "catalog/column_strategies.h"
-#include "catalog/former_columns.h"
 #include "catalog/keyindex.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"

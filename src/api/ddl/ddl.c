@@ -36,7 +36,6 @@
 #include "api/table_check.h"
 #include "catalog/column_history.h"
 #include "catalog/column_strategies.h"
-#include "catalog/former_columns.h"
 #include "catalog/labels.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
