@@ -195,7 +195,7 @@ printf '%-8s %14s %13s %15s %10s   %s\n' node "transactions" "entries sent" "ent
 for i in 0 1 2; do
 	tx=$(grep -oE 'actually processed: [0-9]+' "$CVG_WORK/bench$i.out" | grep -oE '[0-9]+')
 	sent=$(q "${ports[i]}" $db "SELECT count(*) FROM converge.log l JOIN converge.node n ON n.origin = l.origin WHERE seq > 0 AND coalesce(part, 0) = 0")
-	got=$(q "${ports[i]}" $db "SELECT count(*) FROM converge.log l JOIN converge.node n ON n.origin <> l.origin WHERE part = 0")
+	got=$(q "${ports[i]}" $db "SELECT sum(greatest(-spill, 1)) FROM converge.log l JOIN converge.node n ON n.origin <> l.origin WHERE part = 0")
 	conflicts=$(q "${ports[i]}" $db "SELECT sum(conflicts) FROM converge.stat_peers")
 	digest=$(q "${ports[i]}" $db "SELECT converge.digest('pgbench_accounts')")
 	printf '%-8s %14s %13s %15s %10s   %s\n' "${names[i]}" "$tx" "$sent" "$got" "$conflicts" "${digest:0:32}"

@@ -11,6 +11,7 @@
 #include "access/table.h"
 #include "catalog/log_tables.h"
 #include "catalog/sql.h"
+#include "utils/rel.h"
 #include "varlena.h"
 
 Relation
@@ -26,13 +27,10 @@ cvg_log_index(int segment)
 }
 
 HeapTuple
-cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq,
-				   CvgStamp stamp, int64 spill, CvgSlice body)
+cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq, CvgStamp stamp, int64 spill, Datum body)
 {
 	Datum		values[CVG_LOG_COLUMNS];
 	bool		nulls[CVG_LOG_COLUMNS] = {false};
-	Datum		bytes = cvg_varlena_copy(body);
-	HeapTuple	tuple;
 
 	values[CVG_LOG_SEQ - 1] = Int64GetDatum(seq);
 	values[CVG_LOG_STAMP - 1] = Int64GetDatum(stamp);
@@ -43,10 +41,28 @@ cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part, int64 prev_s
 	nulls[CVG_LOG_PREV_SEQ - 1] = prev_seq == 0;
 	values[CVG_LOG_SPILL - 1] = Int64GetDatum(spill);
 	nulls[CVG_LOG_SPILL - 1] = spill == 0;
-	values[CVG_LOG_BODY - 1] = bytes;
-	tuple = cvg_meta_form_tuple(rel, values, nulls, CVG_LOG_COLUMNS);
+	values[CVG_LOG_BODY - 1] = body;
+	return cvg_meta_form_tuple(rel, values, nulls, CVG_LOG_COLUMNS);
+}
+
+HeapTuple
+cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq,
+				   CvgStamp stamp, int64 spill, CvgSlice body)
+{
+	Datum		bytes = cvg_varlena_copy(body);
+	HeapTuple	tuple = cvg_log_tuple_of(rel, origin, seq, part, prev_seq, stamp, spill, bytes);
+
 	pfree(DatumGetPointer(bytes));
 	return tuple;
+}
+
+int64
+cvg_log_number(Relation rel, HeapTuple tuple, CvgLogColumn column)
+{
+	bool		isnull;
+	Datum		value = heap_getattr(tuple, column, RelationGetDescr(rel), &isnull);
+
+	return isnull ? 0 : DatumGetInt64(value);
 }
 
 /* ----------------------------------------------------------------

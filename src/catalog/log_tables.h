@@ -39,6 +39,11 @@ typedef enum CvgLogColumn
 extern HeapTuple cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part,
 									int64 prev_seq, CvgStamp stamp, int64 spill,
 									CvgSlice body);
+extern HeapTuple cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part,
+								  int64 prev_seq, CvgStamp stamp, int64 spill, Datum body);
+
+/* One of its int8 columns; 0 if it is null. */
+extern int64 cvg_log_number(Relation rel, HeapTuple tuple, CvgLogColumn column);
 
 /* ---- both tables of a segment; in cvg_sql_begin() ---- */
 

@@ -34,7 +34,6 @@
 #include "log/ownlog.h"
 #include "storage/bufmgr.h"
 #include "utils/fmgroids.h"
-#include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
@@ -45,8 +44,8 @@ typedef struct TableScan
 	Relation	index;			/* NULL: own_N */
 	SysScanDesc scan;
 	CvgOwnScan *own;
-	HeapTuple	head;			/* copied; NULL at the end */
-	int64		head_seq;
+	HeapTuple	tuple;			/* NULL at the end; of own_N a copy */
+	CvgBatchReader batch;		/* of that */
 } TableScan;
 
 struct CvgLogScan
@@ -54,6 +53,7 @@ struct CvgLogScan
 	int			ntables;
 	TableScan	tables[2 * CVG_LOG_SEGMENTS];
 	int64		until;
+	TableScan  *given;			/* the one whose entry was returned last */
 };
 
 void
@@ -68,105 +68,41 @@ cvg_log_insert(CvgDb *db, int32 origin, int64 seq, int part, int64 prev_seq,
 	table_close(rel, NoLock);
 }
 
-/* ----------------------------------------------------------------
- *		Many entries at once
- *
- * Many small entries of others are applied in one transaction.  Their rows wait
- * until there is a page full of them, or somebody looks for one, or the transaction is
- * about to commit: nobody else can see them before.
- * ----------------------------------------------------------------
- */
-
-#define WAITING_ROWS	64
-#define WAITING_BYTES	(BLCKSZ - 1024)
-
-static struct
-{
-	Relation	rel;			/* open while some wait */
-	int			n;
-	Size		bytes;
-	HeapTuple	tuples[WAITING_ROWS];	/* in TopTransactionContext, as the next is */
-	MemoryContextCallback forget;
-}			waiting;
-
 static void
-forget_waiting(void *arg)
+drop_tuple(TableScan *table)
 {
-	memset(&waiting, 0, sizeof(waiting));
+	cvg_batch_close(&table->batch);
+	if (table->own != NULL && table->tuple != NULL)
+		heap_freetuple(table->tuple);
+	table->tuple = NULL;
 }
 
-void
-cvg_log_flush(void)
+static HeapTuple
+next_tuple(TableScan *table)
 {
-	if (waiting.n == 0)
-		return;
-	cvg_meta_insert_tuples(waiting.rel, waiting.tuples, waiting.n);
-	for (int i = 0; i < waiting.n; i++)
-		heap_freetuple(waiting.tuples[i]);
-	table_close(waiting.rel, NoLock);
-	waiting.rel = NULL;
-	waiting.n = 0;
-	waiting.bytes = 0;
+	int64		seq;
+
+	return table->own != NULL ? cvg_ownlog_scan_next(table->own, &seq) :
+		systable_getnext_ordered(table->scan, ForwardScanDirection);
 }
 
-void
-cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, CvgSlice body)
+/* Go to the table's next entry in a range; its tuple becomes NULL at the end. */
+static void
+advance(TableScan *table, int64 from, int64 until)
 {
-	MemoryContext old;
-
-	if (waiting.n == WAITING_ROWS || waiting.bytes + body.len > WAITING_BYTES)
-		cvg_log_flush();
-	if (body.len > WAITING_BYTES / 4)
+	do
 	{
-		cvg_log_insert(db, origin, seq, 0, prev_seq, stamp, 0, body);
-		return;
-	}
-	old = MemoryContextSwitchTo(TopTransactionContext);
-	if (waiting.n == 0)
-	{
-		if (waiting.forget.func == NULL)
+		while (!cvg_batch_next(&table->batch))
 		{
-			waiting.forget.func = forget_waiting;
-			MemoryContextRegisterResetCallback(TopTransactionContext, &waiting.forget);
+			drop_tuple(table);
+			table->tuple = next_tuple(table);
+			if (table->tuple == NULL)
+				return;
+			cvg_batch_open(&table->batch, table->heap, table->tuple);
 		}
-		waiting.rel = cvg_log_open(db->log_segment, false, RowExclusiveLock);
-		waiting.bytes = 0;
-	}
-	waiting.tuples[waiting.n++] = cvg_log_form_tuple(waiting.rel, origin, seq, 0, prev_seq, stamp,
-													 0, body);
-	waiting.bytes += body.len;
-	MemoryContextSwitchTo(old);
-}
-
-static int64
-get_int64(HeapTuple tuple, Relation rel, AttrNumber att)
-{
-	bool		isnull;
-	Datum		value = heap_getattr(tuple, att, RelationGetDescr(rel), &isnull);
-
-	return isnull ? 0 : DatumGetInt64(value);
-}
-
-/* Advance one table's scan; its head becomes NULL at the end. */
-static void
-advance(TableScan *table, int64 until)
-{
-	HeapTuple	tuple;
-
-	if (table->head != NULL)
-		heap_freetuple(table->head);
-	if (table->own != NULL)
-	{
-		table->head = cvg_ownlog_scan_next(table->own, &table->head_seq);
-		return;
-	}
-	table->head = NULL;
-	tuple = systable_getnext_ordered(table->scan, ForwardScanDirection);
-	if (!HeapTupleIsValid(tuple))
-		return;
-	table->head_seq = get_int64(tuple, table->heap, CVG_LOG_SEQ);
-	if (table->head_seq <= until)
-		table->head = heap_copytuple(tuple);
+	} while (table->batch.entry.seq < from);
+	if (table->batch.entry.seq > until)
+		drop_tuple(table);
 }
 
 static void
@@ -194,13 +130,14 @@ open_table(CvgLogScan *scan, int segment, bool own, int32 origin, int64 from_seq
 		table->index = index_open(cvg_log_index(segment), AccessShareLock);
 		table->scan = systable_beginscan_ordered(heap, table->index, snapshot, 3, keys);
 	}
-	advance(table, until_seq);
+	advance(table, from_seq, until_seq);
 	scan->ntables++;
 }
 
 static void
 close_table(TableScan *table)
 {
+	drop_tuple(table);
 	if (table->own != NULL)
 		cvg_ownlog_scan_end(table->own);
 	else
@@ -209,8 +146,6 @@ close_table(TableScan *table)
 		index_close(table->index, AccessShareLock);
 	}
 	table_close(table->heap, AccessShareLock);
-	if (table->head != NULL)
-		heap_freetuple(table->head);
 }
 
 static void
@@ -227,6 +162,7 @@ new_scan(int64 until_seq)
 
 	scan->until = until_seq;
 	scan->ntables = 0;
+	scan->given = NULL;
 	return scan;
 }
 
@@ -259,31 +195,20 @@ bool
 cvg_log_scan_next(CvgLogScan *scan, CvgLogRow *row)
 {
 	TableScan  *best = NULL;
-	bytea	   *body;
-	int64		spill;
-	bool		isnull;
-	int			i;
 
-	for (i = 0; i < scan->ntables; i++)
+	if (scan->given != NULL)
+		advance(scan->given, PG_INT64_MIN, scan->until);
+	for (int i = 0; i < scan->ntables; i++)
 	{
 		TableScan  *table = &scan->tables[i];
 
-		if (table->head != NULL && (best == NULL || table->head_seq < best->head_seq))
+		if (table->tuple != NULL && (best == NULL || table->batch.entry.seq < best->batch.entry.seq))
 			best = table;
 	}
-	if (best == NULL)
-		return false;
-
-	body = DatumGetByteaPCopy(heap_getattr(best->head, CVG_LOG_BODY,
-										   RelationGetDescr(best->heap), &isnull));
-	spill = get_int64(best->head, best->heap, CVG_LOG_SPILL);
-	row->seq = best->head_seq;
-	row->prev_seq = get_int64(best->head, best->heap, CVG_LOG_PREV_SEQ);
-	row->stamp = get_int64(best->head, best->heap, CVG_LOG_STAMP);
-	row->spill_key = spill != 0 ? -spill : row->seq;
-	row->body = cvg_slice(VARDATA(body), VARSIZE(body) - VARHDRSZ);
-	advance(best, scan->until);
-	return true;
+	scan->given = best;
+	if (best != NULL)
+		*row = *cvg_batch_entry(&best->batch);
+	return best != NULL;
 }
 
 void
@@ -304,19 +229,13 @@ cvg_log_find(int32 origin, int64 seq, CvgStamp *stamp)
 	CvgLogRow	row;
 	bool		found;
 
-	if (waiting.n > 0)
-	{
-		cvg_log_flush();
+	if (cvg_log_flush())
 		CommandCounterIncrement();
-	}
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	scan = cvg_log_scan_begin(origin, seq, seq, snapshot);
 	found = cvg_log_scan_next(scan, &row);
 	if (found)
-	{
 		*stamp = row.stamp;
-		pfree((char *) row.body.data - VARHDRSZ);
-	}
 	cvg_log_scan_end(scan);
 	UnregisterSnapshot(snapshot);
 	return found;
@@ -371,10 +290,10 @@ look_at_last(int segment, int32 origin, Snapshot snapshot, int64 *last, CvgStamp
 	ScanKeyInit(&keys[1], CVG_LOG_SEQ, BTGreaterStrategyNumber, F_INT8GT, Int64GetDatum(0));
 	scan = systable_beginscan_ordered(heap, index, snapshot, 2, keys);
 	tuple = systable_getnext_ordered(scan, BackwardScanDirection);
-	if (HeapTupleIsValid(tuple) && get_int64(tuple, heap, CVG_LOG_SEQ) > *last)
+	if (HeapTupleIsValid(tuple) && cvg_log_number(heap, tuple, CVG_LOG_SEQ) > *last)
 	{
-		*last = get_int64(tuple, heap, CVG_LOG_SEQ);
-		*stamp = get_int64(tuple, heap, CVG_LOG_STAMP);
+		*last = cvg_log_number(heap, tuple, CVG_LOG_SEQ);
+		*stamp = cvg_log_number(heap, tuple, CVG_LOG_STAMP);
 	}
 	systable_endscan_ordered(scan);
 	index_close(index, AccessShareLock);
@@ -393,7 +312,7 @@ cvg_log_segment_last(int segment, int32 origin, Snapshot snapshot, CvgStamp *sta
 	if (tuple != NULL)
 	{
 		last = seq;
-		*stamp = get_int64(tuple, own, CVG_LOG_STAMP);
+		*stamp = cvg_log_number(own, tuple, CVG_LOG_STAMP);
 		heap_freetuple(tuple);
 	}
 	table_close(own, AccessShareLock);

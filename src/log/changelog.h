@@ -8,7 +8,7 @@
  * origins, and parts: the changes of a spilled entry, under the entry's
  * (origin, seq) and part 1..n or, for an own transaction, under (origin,
  * -spill), because they are written before the seq is known.  Entries have
- * part 0, or null in own_N.
+ * part 0, or null in own_N.  Entries of other origins may share a row (batch.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -19,7 +19,7 @@
 
 #include "core/gossip/entry.h"
 #include "core/gossip/wire.h"
-#include "shmem.h"
+#include "log/batch.h"
 #include "utils/relcache.h"
 #include "utils/snapshot.h"
 
@@ -31,25 +31,7 @@ extern void cvg_log_insert(CvgDb *db, int32 origin, int64 seq, int part,
 						   int64 prev_seq, CvgStamp stamp, int64 spill,
 						   CvgSlice body);
 
-/*
- * The same for an entry that is one of many: it is written with others, at the end of the
- * transaction at the latest.  Not in a subtransaction.  Flush: now.
- */
-extern void cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp,
-						CvgSlice body);
-extern void cvg_log_flush(void);
-
-/* A row read from the log; bytes palloc'ed in the current context. */
-typedef struct CvgLogRow
-{
-	int64		seq;
-	int64		prev_seq;		/* 0 for own entries: the reader has it from the row before */
-	CvgStamp	stamp;
-	int64		spill_key;		/* seq under which parts are found */
-	CvgSlice	body;			/* sealed */
-} CvgLogRow;
-
-/* Its head, for the seal. */
+/* The head of an entry, for the seal. */
 static inline CvgEntryHeader
 cvg_log_header(const CvgLogRow *row, const char *replica_id)
 {
@@ -67,9 +49,11 @@ typedef struct CvgLogScan CvgLogScan;
 extern CvgLogScan *cvg_log_scan_begin(int32 origin, int64 from_seq,
 									  int64 until_seq, Snapshot snapshot);
 
-/* The same of this node's own ones, up to the watermark: the latest are in one segment. */
+/* Likewise for this node's own entries up to the watermark, the latest of which are in one segment. */
 extern CvgLogScan *cvg_log_scan_begin_own(CvgDb *db, int32 origin, int64 from_seq,
 										  int64 until_seq, Snapshot snapshot);
+
+/* The body lives until the next call for this scan. */
 extern bool cvg_log_scan_next(CvgLogScan *scan, CvgLogRow *row);
 extern void cvg_log_scan_end(CvgLogScan *scan);
 
@@ -84,10 +68,8 @@ extern bool cvg_log_read_part(int32 origin, int64 spill_key, int part,
 extern int64 cvg_log_segment_last(int segment, int32 origin, Snapshot snapshot,
 								  CvgStamp *stamp);
 
-/* The same in the whole log. */
+/* Largest seq of an origin in the whole log, in a snapshot or as it is now. */
 extern int64 cvg_log_last(int32 origin, Snapshot snapshot, CvgStamp *stamp);
-
-/* The same, as it is now. */
 extern int64 cvg_log_last_now(int32 origin, CvgStamp *stamp);
 
 /*

@@ -94,15 +94,6 @@ typedef struct OldRows
 
 typedef void (*OldRowFn) (OldRows *old, HeapTuple tuple, int64 seq);
 
-static int64
-get_column(OldRows *old, HeapTuple tuple, AttrNumber attnum)
-{
-	bool		isnull;
-	Datum		value = heap_getattr(tuple, attnum, RelationGetDescr(old->rel), &isnull);
-
-	return isnull ? 0 : DatumGetInt64(value);
-}
-
 static void
 each_old_row(OldRows *old, int segment, bool own, OldRowFn fn)
 {
@@ -118,7 +109,7 @@ each_old_row(OldRows *old, int segment, bool own, OldRowFn fn)
 	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
 	{
 		CHECK_FOR_INTERRUPTS();
-		fn(old, tuple, get_column(old, tuple, CVG_LOG_SEQ));
+		fn(old, tuple, cvg_log_number(old->rel, tuple, CVG_LOG_SEQ));
 	}
 	systable_endscan(scan);
 	table_close(old->rel, NoLock);
@@ -135,6 +126,23 @@ delete_row(OldRows *old, HeapTuple tuple)
 			 RelationGetRelationName(old->rel));
 }
 
+/* Those of a batch that stay get rows of their own. */
+static void
+keep_certain(OldRows *old, HeapTuple tuple)
+{
+	CvgBatchReader batch;
+
+	cvg_batch_open(&batch, old->rel, tuple);
+	while (cvg_batch_next(&batch) && batch.entry.seq <= old->certain)
+	{
+		const CvgLogRow *row = cvg_batch_entry(&batch);
+
+		cvg_meta_insert_tuple(old->rel, cvg_log_form_tuple(old->rel, old->past->origin, row->seq, 0, row->prev_seq,
+														   row->stamp, 0, row->body));
+	}
+	cvg_batch_close(&batch);
+}
+
 static void
 delete_entry(OldRows *old, HeapTuple tuple, int64 seq)
 {
@@ -142,8 +150,10 @@ delete_entry(OldRows *old, HeapTuple tuple, int64 seq)
 
 	if (seq <= old->certain)
 		return;
-	spill = get_column(old, tuple, CVG_LOG_SPILL);
-	if (spill != 0)
+	spill = cvg_log_number(old->rel, tuple, CVG_LOG_SPILL);
+	if (spill < 0)
+		keep_certain(old, tuple);
+	else if (spill > 0)
 	{
 		if (old->nspills == old->max_spills)
 		{
@@ -234,7 +244,6 @@ move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 		kept = 0;
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(one);
-		pfree((char *) row.body.data - VARHDRSZ);
 	}
 	cvg_log_scan_end(scan);
 	table_close(rel, NoLock);

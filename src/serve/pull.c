@@ -391,7 +391,6 @@ fill_from_range(Response *rs, Range *range, CvgStamp limit, CvgBuf *out)
 			range->stamp = row.stamp;
 			exhausted = false;
 		}
-		pfree((char *) row.body.data - VARHDRSZ);
 	}
 	cvg_log_scan_end(scan);
 	UnregisterSnapshot(snapshot);

@@ -16,6 +16,7 @@
 # that, so there is none then.
 use strict;
 use warnings;
+use Digest::MD5 ();
 use FindBin;
 use lib "$FindBin::Bin/lib";
 use Getopt::Long;
@@ -275,7 +276,29 @@ my %final = (
 	told  => 'SELECT k, n, converge.describe(converge.state(x)) FROM told x ORDER BY k',
 	ctr   => 'SELECT k, n, converge.describe(converge.state(x)) FROM ctr x ORDER BY k',
 	quarantine => "SELECT relid::regclass, encode(key, 'hex'), reason, converge.describe(state) FROM converge.quarantine ORDER BY 2");
-my $log_sql = "SELECT o.replica_id, l.seq || '.' || coalesce(l.part, 0), md5(l.body) FROM converge.log l JOIN converge.origins o ON o.id = l.origin ORDER BY 1, l.seq, coalesce(l.part, 0)";
+my $log_sql = "SELECT o.replica_id, l.seq || '.' || coalesce(l.part, 0), md5(l.body), CASE WHEN l.spill < 0 THEN encode(l.body, 'hex') END "
+  . 'FROM converge.log l JOIN converge.origins o ON o.id = l.origin ORDER BY 1, l.seq, coalesce(l.part, 0)';
+
+# The entries in a row of the log, which may be a batch of them (src/log/batch.c): [origin, seq.part, digest]
+sub entries_of
+{
+	my ($origin, $number, $digest, $batch) = @_;
+	return [ $origin, $number, $digest ] if !defined $batch;
+	my ($bytes, $seq, @entries) = (substr(pack('H*', $batch), 1), 0);
+	my $varint = sub {
+		my $value = 0;
+		$bytes =~ s/\A([\x80-\xff]*.)//s or die "a batch of $origin up to $number is cut short";
+		$value = $value << 7 | $_ & 0x7f for reverse unpack 'C*', $1;
+		return $value;
+	};
+	while (length $bytes)
+	{
+		my ($step, undef, undef, $length) = map { $varint->() } 1 .. 4;
+		$seq += $step;
+		push @entries, [ $origin, "$seq.0", Digest::MD5::md5_hex(substr $bytes, 0, $length, '') ];
+	}
+	return @entries;
+}
 for my $node ($lab->nodes)
 {
 	my $h = Torture::History->create("$opt{work}/history/final.$node->{name}.hist");
@@ -287,7 +310,7 @@ for my $node ($lab->nodes)
 		$h->line('f', $node->{name}, $table, map { $_ // '\N' } @$_) for @{ $r->{results}[0] };
 	}
 	my $r = $c->query($log_sql);
-	$h->line('l', $node->{name}, @$_) for @{ $r->{results}[0] };
+	$h->line('l', $node->{name}, @$_) for map { entries_of(@$_) } @{ $r->{results}[0] };
 	$c->close;
 }
 say_line('quarantined rows, by node: ' . join ', ', map {
