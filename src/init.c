@@ -29,6 +29,7 @@
 #include "session/token.h"
 #include "shmem.h"
 #include "table/dot_source.h"
+#include "table/gravefilter.h"
 
 /* 18: name and version of a module can be asked for. */
 #ifdef PG_MODULE_MAGIC_EXT
@@ -70,7 +71,7 @@ _PG_init(void)
 	cvg_shmem_init();
 	cvg_places_init();			/* before the next one */
 	cvg_xactlog_init();
-	cvg_shelves_init();			/* the later one hears of the commit first, before there is a seq */
+	cvg_shelves_init(cvg_grave_written);	/* the later one hears of the commit first, before there is a seq */
 	cvg_reach_init();
 	cvg_statement_init();
 	cvg_execstamp_init();

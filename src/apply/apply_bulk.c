@@ -105,8 +105,11 @@ next_slot(void)
 	{
 		MemoryContext old = MemoryContextSwitchTo(target->store->mcxt);
 
-		bulk.slots[bulk.nslots++] =
-			ExecInitExtraTupleSlot(target->estate, RelationGetDescr(target->rel), &TTSOpsVirtual);
+		/* a copy: a thousand pins on the table's own would make each further one slow */
+		TupleDesc	desc = bulk.nslots > 0 ? bulk.slots[0]->tts_tupleDescriptor :
+			CreateTupleDescCopyConstr(RelationGetDescr(target->rel));
+
+		bulk.slots[bulk.nslots++] = ExecInitExtraTupleSlot(target->estate, desc, &TTSOpsVirtual);
 		MemoryContextSwitchTo(old);
 	}
 	return bulk.slots[bulk.n];
@@ -239,7 +242,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	if (bulk.n == 0)
 	{
 		bulk.deleters = cvg_progress_deleters(ap);
-		bulk.shelf_empty = cvg_shelf_is_empty(CVG_TOMBSTONES);
+		bulk.shelf_empty = cvg_tombstones_none();
 	}
 	target = route(map, change, &key);
 	if (bulk.n > 0 && (target != bulk.target || map != bulk.map))

@@ -415,9 +415,13 @@ static void
 bury(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
+	CvgSlice	image = w->as_it_is ? w->shelved[a->place].image : cvg_values_dead_image(w);
 
-	cvg_shelf_insert(CVG_TOMBSTONES, w->map->store->info, &w->key, w->state,
-					 w->as_it_is ? w->shelved[a->place].image : cvg_values_dead_image(w), NULL, NULL);
+	/* without the lock of a live row, others must see the tombstone at once */
+	if (a->place == CVG_ROW_LIVE)
+		cvg_tombstone_insert(w->map->store->info, &w->key, w->state, image, (int64) w->ap->body.nchanges);
+	else
+		cvg_shelf_insert(CVG_TOMBSTONES, w->map->store->info, &w->key, w->state, image, NULL, NULL);
 }
 
 /* The merged row is in target->fresh, unless it was quarantined before. */

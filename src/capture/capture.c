@@ -4,10 +4,10 @@
  *	  Triggers on replicated tables: stamp() before a row is written,
  *	  capture() after.
  *
- * Stamps of UPDATE and DELETE are drawn when the row is locked: the server
- * locks it before BEFORE ROW triggers run.  So the stamps of the writes to
- * one row ascend in the order in which they happen.  Most UPDATEs are stamped
- * without the trigger, and without that lock: see execstamp.c.
+ * The stamp of an UPDATE is drawn when the row is locked, as the server does before BEFORE ROW
+ * triggers run, and that of a DELETE when the row is gone.  So the stamps of the writes to
+ * one row ascend in the order in which they happen.  Most UPDATEs and DELETEs do
+ * without these triggers: see execstamp.c and execdelete.c.
  *
  * INSERT is different: there is no row to lock yet.  BEFORE ROW looks for a
  * tombstone of the key and builds on it; then the insert may have to wait in
@@ -125,9 +125,9 @@ write_state(CvgDb *db, CvgRel *rel, const CvgLocalWrite *write, CvgSlice old, Cv
 }
 
 /*
- * The same for a row that is inserted (oldslot NULL; image is of the row that
- * was deleted before) or updated, in a table whose columns have strategies, or had: they say how the write is recorded,
- * and columns that are counted in may come out with another value than shown has.
+ * The state of an inserted or updated row in a table whose columns have strategies, or had, which say how the write
+ * is recorded.  For an insert oldslot is NULL, and image is that of the row that was deleted before.  Columns
+ * that count may come out with another value than "shown" has.
  */
 static void
 write_recorded(CvgDb *db, CvgRel *rel, CvgSlice old, CvgSlice image,
@@ -204,7 +204,8 @@ cvg_find_tombstone(CvgDb *db, CvgRel *rel, const CvgKey *key, CvgShelved *out)
 static bool
 find_and_remember(CvgDb *db, CvgRel *rel, const CvgKey *key, CvgShelved *out)
 {
-	if (!(cvg_tombstone_near(rel, key, out) ? counts(db, rel, key, out) : cvg_find_tombstone(db, rel, key, out)))
+	if (!cvg_tombstone_first_look(rel, key, out) ||
+		(!counts(db, rel, key, out) && !cvg_find_tombstone(db, rel, key, out)))
 		return false;
 	cvg_tombstone_remember(rel, key, &out->tid);
 	return true;
@@ -263,7 +264,7 @@ cvg_entomb(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot, CvgS
 	cvg_xactlog_note_delete(db);
 	cvg_buf_init(&image);
 	cvg_rel_put_image(rel, slot, NULL, &image);
-	cvg_tombstone_insert(rel, key, cvg_buf_slice(&state), cvg_buf_slice(&image));
+	cvg_tombstone_insert(rel, key, cvg_buf_slice(&state), cvg_buf_slice(&image), cvg_xactlog_changes());
 	return cvg_buf_slice(&state);
 }
 
@@ -760,6 +761,29 @@ cvg_capture_inserted(Relation relation, TupleTableSlot *slot)
 }
 
 static void
+capture_delete(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot)
+{
+	CvgSlice	state = cvg_rel_state(rel, slot);
+
+	if (state.len > 0)
+		cvg_bury(db, relation, rel, slot, state);
+}
+
+void
+cvg_capture_deleted(Relation relation, TupleTableSlot *slot)
+{
+	CvgRel	   *rel = cvg_rel(relation);
+	int			nestlevel;
+
+	if (cvg_applying || rel == NULL)
+		return;
+	nestlevel = rel->has_text ? cvg_codec_enter() : 0;
+	capture_delete(cvg_db(), relation, rel, slot);
+	if (rel->has_text)
+		cvg_codec_leave(nestlevel);
+}
+
+static void
 capture_update(CvgDb *db, Relation relation, CvgRel *rel,
 			   TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
@@ -768,8 +792,7 @@ capture_update(CvgDb *db, Relation relation, CvgRel *rel,
 
 	if (cvg_key_changed(rel, oldslot, newslot))
 	{
-		if (old.len > 0)
-			cvg_bury(db, relation, rel, oldslot, old);
+		capture_delete(db, relation, rel, oldslot);
 		capture_insert(db, relation, rel, newslot);
 	}
 	else if (!cvg_find_current(relation, rel, &last))
@@ -820,12 +843,7 @@ CVG_FUNCTION(capture)
 	else if (TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event))
 		capture_update(db, relation, rel, trigdata->tg_trigslot, trigdata->tg_newslot);
 	else
-	{
-		CvgSlice	state = cvg_rel_state(rel, trigdata->tg_trigslot);
-
-		if (state.len > 0)
-			cvg_bury(db, relation, rel, trigdata->tg_trigslot, state);
-	}
+		capture_delete(db, relation, rel, trigdata->tg_trigslot);
 	if (rel->has_text)
 		cvg_codec_leave(nestlevel);
 	return PointerGetDatum(NULL);

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * capture_int.h
- *	  What tables with their row states outside share with others when a
- *	  write is captured.
+ *	  What the files of this folder share when a write is captured.
  *
  *-------------------------------------------------------------------------
  */
@@ -72,7 +71,21 @@ extern void cvg_captured_insert(CvgRel *rel, TupleTableSlot *slot, CvgSlice stat
 extern void cvg_captured_update(CvgDb *db, CvgRel *rel, CvgSlice old, TupleTableSlot *oldslot,
 								TupleTableSlot *slot, CvgSlice written, CvgSlice state);
 
+/* What the AFTER ROW trigger does for a deleted row that has its state in the column. */
+extern void cvg_capture_deleted(Relation relation, TupleTableSlot *slot);
+
+/* --- execstamp.c, execdelete.c --- */
+
+/* Is ours of this name the only row trigger for an event, and does it fire? */
+extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing, int16 event);
+
+/* The executor has been started for a DELETE from this table. */
+extern void cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri);
+
 /* --- late.c --- */
+
+/* Has this transaction updated or deleted this version of a row? */
+extern bool cvg_is_replaced_here(TupleTableSlot *slot);
 
 /*
  * A row was written.  *slot becomes its last version under its key; false if that was deleted,

@@ -55,6 +55,7 @@
 typedef struct Load
 {
 	Relation	rel;
+	TupleDesc	desc;			/* a copy: a thousand pins on the table's would make each further one slow */
 	CvgRel	   *info;
 	CopyFromState input;
 	EState	   *estate;			/* its memory per tuple is that of a batch */
@@ -208,6 +209,7 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	pstate->p_sourcetext = query_string;
 	columns = check_privileges(pstate, rel, copy->attlist);
 	load->rel = rel;
+	load->desc = CreateTupleDescCopyConstr(RelationGetDescr(rel));
 	load->info = cvg_rel(rel);
 	load->input = BeginCopyFrom(pstate, rel, NULL, copy->filename, false, NULL, copy->attlist,
 								copy->options);
@@ -229,8 +231,7 @@ static TupleTableSlot *
 next_slot(Load *load)
 {
 	if (load->n == load->nslots)
-		load->slots[load->nslots++] = MakeSingleTupleTableSlot(RelationGetDescr(load->rel),
-															   &TTSOpsVirtual);
+		load->slots[load->nslots++] = MakeSingleTupleTableSlot(load->desc, &TTSOpsVirtual);
 	return ExecClearTuple(load->slots[load->n]);
 }
 

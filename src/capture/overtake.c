@@ -161,13 +161,14 @@ go_ahead(CvgDb *db, Relation relation, const Taken *taken, TupleTableSlot **slot
 void
 cvg_overtake(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot, CvgSlice state)
 {
-	Taken		taken = {.rel = rel};
+	Taken		taken;			/* large: not cleared for each row */
 	List	   *indexes;
 	ListCell   *lc;
 
 	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) || !cvg_reasons_exist() ||
 		!cvg_all_run(db, CVG_RELEASE_CLAIMS, NULL))
 		return;
+	taken.rel = rel;
 	taken.estate = CreateExecutorState();
 	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
 	indexes = RelationGetIndexList(relation);

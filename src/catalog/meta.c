@@ -41,6 +41,7 @@ static const char *const table_names[] = {
 	[CVG_T_PROGRESS] = "progress",
 	[CVG_T_DESCRIPTORS] = "descriptors",
 	[CVG_T_TOMBSTONES] = "tombstones",
+	[CVG_T_TOMBSTONE_PACKS] = "tombstone_packs",
 	[CVG_T_QUARANTINE] = "quarantine",
 	[CVG_T_REPLICATED] = "replicated",
 	[CVG_T_REPLICATED_COLUMNS] = "replicated_columns",
@@ -183,11 +184,14 @@ searched_columns(CvgTable table)
 {
 	static const AttrNumber first[] = {1, 0};
 	static const AttrNumber shelf[] = {1, 2, 0};
+	static const AttrNumber packs[] = {1, 2, 3, 4, 5, 0};
 	static const AttrNumber states[] = {2, 1, 0};
 	static const AttrNumber log[] = {3, 1, 4, 0};	/* origin, seq, part */
 
 	if (table == CVG_T_STATES)
 		return states;
+	if (table == CVG_T_TOMBSTONE_PACKS)
+		return packs;
 	if (table == CVG_T_TOMBSTONES || table == CVG_T_QUARANTINE)
 		return shelf;
 	return table >= CVG_T_LOG_0 ? log : first;

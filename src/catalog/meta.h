@@ -33,6 +33,7 @@ typedef enum CvgTable
 	CVG_T_PROGRESS,
 	CVG_T_DESCRIPTORS,
 	CVG_T_TOMBSTONES,
+	CVG_T_TOMBSTONE_PACKS,
 	CVG_T_QUARANTINE,
 	CVG_T_REPLICATED,
 	CVG_T_REPLICATED_COLUMNS,
@@ -123,11 +124,12 @@ extern void cvg_meta_read_block(Relation rel, BlockNumber block, BufferAccessStr
 
 /*
  * Our advisory locks; users' locks have class 1 or 2.  They serialize applying the entries of an origin,
- * deciding which rows of a table are quarantined, and voting.
+ * deciding which rows of a table are quarantined, voting, and packing the tombstones of a table.
  */
 #define CVG_LOCK_CLASS		3
 #define CVG_LOCK_ORIGIN		1
 #define CVG_LOCK_QUARANTINE	2
 #define CVG_LOCK_VOTES		3
+#define CVG_LOCK_PACKS		4
 
 #endif							/* CVG_CATALOG_META_H */

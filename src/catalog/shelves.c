@@ -25,7 +25,8 @@
  *
  * The tombstone of a live row is not looked for by others before the transaction that deletes
  * the row has ended, for they wait for the row.  So it waits in memory (waiting.c), and is written
- * before the commit, or when this process is to change all tombstones of a table.
+ * before the commit, or when this process is to change all tombstones of a table.  Many are written as packs (packs.c).
+ * A search looks there first and prefers a single tombstone, so it cannot miss one that replaces a packed one meanwhile.
  *
  * Crash: shelf rows are ordinary rows of the transaction that moves the row.
  *
@@ -43,7 +44,6 @@
 #include "catalog/rows.h"
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
-#include "catalog/waiting.h"
 #include "executor/tuptable.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
@@ -78,102 +78,103 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
 }
 
 /* ----------------------------------------------------------------
- *		Tombstones that wait
+ *		Tombstones that wait, and packed ones
  * ----------------------------------------------------------------
  */
 
-/* In place of a row's number on its page. */
+/* They have no row, so their tid has one of these offsets, which no page has, and a number for the block. */
 #define WAITING_OFFSET		(SpecTokenOffsetNumber - 2)
+#define PACKED_OFFSET		(WAITING_OFFSET - CVG_PACK_ROWS)
+
+/* Fewer are written one by one: a table has only so much room for packs. */
+#define WORTH_PACKING		1000
 
 #define WRITTEN_AT_ONCE		500
 
-/* Who wants to know what is in the table. */
 static CvgBuriedFn tell_written;
-static void *tell_arg;
 
-bool
-cvg_tombstone_later(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice image,
-					CvgBuriedFn written, void *arg)
+static void
+get_buried(const CvgBuried *row, BlockNumber number, OffsetNumber offset, CvgShelved *out)
 {
-	tell_written = written;
-	tell_arg = arg;
-	return cvg_waiting_add(relid, keyhash, key, state, image);
-}
+	Size		len = (Size) row->key_len + row->state_len + row->image_len;
+	CvgBuried	copy = *row;
 
-static CvgSlice
-copy_slice(CvgSlice from)
-{
-	uint8	   *to = palloc(from.len + 1);
-
-	if (from.len > 0)
-		memcpy(to, from.data, from.len);
-	return cvg_slice(to, from.len);
+	copy.bytes = memcpy(palloc(len), row->bytes, len);
+	*out = (CvgShelved) {.key = cvg_buried_key(&copy),.state = cvg_buried_state(&copy),.image = cvg_buried_image(&copy)};
+	ItemPointerSet(&out->tid, number, offset);
 }
 
 static void
-get_waiting(int i, CvgShelved *out)
+get_packed(const CvgPacked *packed, CvgShelved *out)
 {
-	const CvgWaiting *row = cvg_waiting_get(i);
-
-	ItemPointerSet(&out->tid, i, WAITING_OFFSET);
-	out->key = copy_slice(cvg_waiting_key(row));
-	out->state = copy_slice(cvg_waiting_state(row));
-	out->image = copy_slice(cvg_waiting_image(row));
+	get_buried(packed->row, packed->pack, PACKED_OFFSET + packed->index, out);
 }
 
 bool
-cvg_tombstone_waits(const CvgShelfKey *key, CvgShelved *out)
+cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain)
 {
-	int			i = cvg_waiting_find(key->relid, key->keyhash, key->matches, key->arg);
+	int			i = cvg_waiting_find(key);
+	CvgPacked	packed;
 
+	*certain = true;
 	if (i >= 0)
-		get_waiting(i, out);
-	return i >= 0;
-}
-
-/* Is it still there? */
-static bool
-waits_at(int i, const CvgShelfKey *key, CvgShelved *out)
-{
-	const CvgWaiting *row = cvg_waiting_get(i);
-
-	if (row == NULL || row->relid != key->relid || !key->matches(cvg_waiting_key(row), key->arg))
+		get_buried(cvg_waiting_get(i), i, WAITING_OFFSET, out);
+	else if (cvg_packed_at_hand(key, &packed, certain))
+		get_packed(&packed, out);
+	else
 		return false;
-	get_waiting(i, out);
 	return true;
 }
 
 static HeapTuple
-form_row(Relation rel, const CvgWaiting *row)
+form_row(Relation rel, const CvgBuried *row)
 {
 	Datum		values[SHELF_IMAGE];
 	bool		nulls[SHELF_IMAGE] = {0};
 
 	values[SHELF_RELID - 1] = ObjectIdGetDatum(row->relid);
 	values[SHELF_KEYHASH - 1] = Int64GetDatum(row->keyhash);
-	values[SHELF_KEY - 1] = cvg_varlena_copy(cvg_waiting_key(row));
-	values[SHELF_STATE - 1] = cvg_varlena_copy(cvg_waiting_state(row));
-	values[SHELF_IMAGE - 1] = cvg_varlena_copy(cvg_waiting_image(row));
+	values[SHELF_KEY - 1] = cvg_varlena_copy(cvg_buried_key(row));
+	values[SHELF_STATE - 1] = cvg_varlena_copy(cvg_buried_state(row));
+	values[SHELF_IMAGE - 1] = cvg_varlena_copy(cvg_buried_image(row));
 	return cvg_meta_form_tuple(rel, values, nulls, SHELF_IMAGE);
 }
 
 static void
-write_some(Relation rel, CvgWaiting **rows, int n)
+write_singly(Relation rel, CvgBuried **rows, int n)
 {
 	HeapTuple	tuples[WRITTEN_AT_ONCE];
 
 	for (int i = 0; i < n; i++)
 		tuples[i] = form_row(rel, rows[i]);
 	cvg_meta_insert_tuples(rel, tuples, n);
-	for (int i = 0; i < n; i++)
-		tell_written(rows[i]->relid, rows[i]->keyhash, tell_arg);
+}
+
+/* Write a pack if these rows begin with one, and all that come before it; returns how many that were. */
+static int
+write_some(Relation rel, CvgBuried **rows, int n, bool packing)
+{
+	bool		packed = false;
+	int			singles = packing ? 0 : Min(n, WRITTEN_AT_ONCE);
+	int			done = singles;
+
+	while (packing && !packed && done < Min(n, WRITTEN_AT_ONCE - CVG_PACK_ROWS))
+	{
+		done += cvg_pack_write(rows + done, n - done, &packed);
+		singles = packed ? singles : done;
+	}
+	if (singles > 0)
+		write_singly(rel, rows, singles);
+	for (int i = 0; i < done; i++)
+		(void) tell_written(rows[i], NULL);
+	return done;
 }
 
 void
 cvg_tombstones_write(void)
 {
 	int			n;
-	CvgWaiting **rows = cvg_waiting_all(&n);
+	CvgBuried **rows = cvg_waiting_all(&n);
 	MemoryContext context;
 	MemoryContext old;
 	Relation	rel;
@@ -186,10 +187,10 @@ cvg_tombstones_write(void)
 	rel = open_shelf(CVG_TOMBSTONES, RowExclusiveLock);
 	context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge written tombstones", ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(context);
-	for (int i = 0; i < n; i += WRITTEN_AT_ONCE)
+	for (int i = 0; i < n;)
 	{
 		CHECK_FOR_INTERRUPTS();
-		write_some(rel, rows + i, Min(n - i, WRITTEN_AT_ONCE));
+		i += write_some(rel, rows + i, n - i, n >= WORTH_PACKING);
 		MemoryContextReset(context);
 	}
 	MemoryContextSwitchTo(old);
@@ -202,13 +203,18 @@ cvg_tombstones_write(void)
 static void
 shelves_xact_callback(XactEvent event, void *arg)
 {
-	if (event == XACT_EVENT_PRE_COMMIT && cvg_waiting_any() && cvg_extension_exists())
+	if (event != XACT_EVENT_PRE_COMMIT)
+		return;
+	if (cvg_waiting_any() && cvg_extension_exists())
 		cvg_tombstones_write();
+	cvg_packs_commit();
 }
 
 void
-cvg_shelves_init(void)
+cvg_shelves_init(CvgBuriedFn written)
 {
+	tell_written = written;
+	RegisterSubXactCallback(cvg_packs_subxact, NULL);
 	RegisterXactCallback(shelves_xact_callback, NULL);
 	RegisterSubXactCallback(cvg_waiting_subxact, NULL);
 }
@@ -335,6 +341,9 @@ cvg_shelf_search(CvgShelf shelf, const CvgShelfKey *key, Snapshot snapshot, CvgS
 {
 	ShelfProbe	probe = {.key = key};
 	TransactionId wait;
+	CvgShelved	single;
+	CvgPacked	packed;
+	bool		is_packed = shelf == CVG_TOMBSTONES && cvg_packed_find(key, snapshot, &packed);
 	bool		found;
 
 	probe.rel = open_shelf(shelf, AccessShareLock);
@@ -343,13 +352,17 @@ cvg_shelf_search(CvgShelf shelf, const CvgShelfKey *key, Snapshot snapshot, CvgS
 	ScanKeyInit(&probe.keys[0], 1, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(key->relid));
 	ScanKeyInit(&probe.keys[1], 2, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(key->keyhash));
 	if (snapshot != NULL)
-		found = shelf_probe(&probe, snapshot, out, &wait) == PROBE_FOUND;
+		found = shelf_probe(&probe, snapshot, &single, &wait) == PROBE_FOUND;
 	else
-		found = shelf_look(&probe, out);
+		found = shelf_look(&probe, &single);
+	if (found)
+		*out = single;
+	else if (is_packed)
+		get_packed(&packed, out);
 	ExecDropSingleTupleTableSlot(probe.slot);
 	index_close(probe.index, AccessShareLock);
 	table_close(probe.rel, AccessShareLock);
-	return found;
+	return found || is_packed;
 }
 
 bool
@@ -359,8 +372,12 @@ cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out)
 	bool		found = false;
 	bool		isnull;
 
-	if (ItemPointerGetOffsetNumberNoCheck(tid) == WAITING_OFFSET)
-		return waits_at(ItemPointerGetBlockNumberNoCheck(tid), key, out);
+	if (ItemPointerGetOffsetNumberNoCheck(tid) >= PACKED_OFFSET)
+	{
+		/* that it is still there says nothing of a packed one: another may have come beside it */
+		return ((cvg_tombstone_at_hand(key, out, &found) && found) || cvg_shelf_search(CVG_TOMBSTONES, key, NULL, out)) &&
+			ItemPointerEquals(tid, &out->tid);
+	}
 	probe.rel = open_shelf(CVG_TOMBSTONES, AccessShareLock);
 	probe.slot = table_slot_create(probe.rel, NULL);
 	if (table_tuple_fetch_row_version(probe.rel, tid, SnapshotSelf, probe.slot))
@@ -406,6 +423,8 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
 
 	if (ItemPointerGetOffsetNumberNoCheck(tid) == WAITING_OFFSET)
 		return cvg_waiting_take(ItemPointerGetBlockNumberNoCheck(tid));
+	if (ItemPointerGetOffsetNumberNoCheck(tid) >= PACKED_OFFSET)
+		return cvg_packed_take(ItemPointerGetBlockNumberNoCheck(tid), ItemPointerGetOffsetNumberNoCheck(tid) - PACKED_OFFSET);
 	rel = open_shelf(shelf, RowExclusiveLock);
 	result = cvg_heap_delete(rel, tid, GetCurrentCommandId(true), &tmfd);
 	table_close(rel, NoLock);
@@ -441,46 +460,13 @@ get_row(HeapTuple tuple, TupleDesc desc, CvgShelved *out)
 	out->image = cvg_datum_slice_copy(heap_getattr(tuple, SHELF_IMAGE, desc, &isnull));
 }
 
-typedef struct BesideReader
-{
-	CvgTombstoneFn fn;
-	void	   *arg;
-} BesideReader;
-
-static bool
-read_beside(HeapTuple tuple, TupleDesc desc, void *arg)
-{
-	const BesideReader *reader = arg;
-	CvgShelved	row;
-	int64		keyhash;
-	Oid			relid;
-
-	if (HeapTupleHasExternal(tuple))
-		return true;			/* the page is locked */
-	relid = get_place(tuple, desc, &keyhash);
-	get_row(tuple, desc, &row);
-	reader->fn(relid, keyhash, &row, reader->arg);
-	return true;
-}
-
-void
-cvg_tombstones_beside(ItemPointer tid, CvgTombstoneFn fn, void *arg)
-{
-	BesideReader reader = {fn, arg};
-	Relation	rel;
-
-	if (ItemPointerGetOffsetNumberNoCheck(tid) == WAITING_OFFSET)
-		return;
-	rel = open_shelf(CVG_TOMBSTONES, AccessShareLock);
-	cvg_meta_read_block(rel, ItemPointerGetBlockNumber(tid), NULL, SnapshotSelf, read_beside, &reader);
-	table_close(rel, AccessShareLock);
-}
-
 void
 cvg_shelf_begin_all(CvgShelfScan *s, CvgShelf shelf, Snapshot snapshot)
 {
 	s->rel = open_shelf(shelf, AccessShareLock);
 	s->scan = systable_beginscan(s->rel, InvalidOid, false, snapshot, 0, NULL);
+	s->packs = shelf == CVG_TOMBSTONES ? cvg_packs_begin(InvalidOid, PG_INT64_MIN, PG_INT64_MAX, snapshot) : NULL;
+	s->in_packs = false;
 }
 
 void
@@ -501,18 +487,22 @@ cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 l
 	}
 	s->rel = open_shelf(shelf, AccessShareLock);
 	s->scan = systable_beginscan(s->rel, cvg_index_oid(tables[shelf]), true, snapshot, n, keys);
+	s->packs = shelf == CVG_TOMBSTONES ? cvg_packs_begin(relid, first, last, snapshot) : NULL;
+	s->in_packs = false;
 }
 
 bool
 cvg_shelf_next(CvgShelfScan *s)
 {
-	s->tuple = systable_getnext(s->scan);
-	return HeapTupleIsValid(s->tuple);
+	s->tuple = s->in_packs ? NULL : systable_getnext(s->scan);
+	s->in_packs = !HeapTupleIsValid(s->tuple);
+	return !s->in_packs || cvg_packs_next(s->packs, &s->packed);
 }
 
 void
 cvg_shelf_end(CvgShelfScan *s)
 {
+	cvg_packs_end(s->packs);
 	systable_endscan(s->scan);
 	table_close(s->rel, AccessShareLock);
 	s->scan = NULL;
@@ -521,13 +511,19 @@ cvg_shelf_end(CvgShelfScan *s)
 Oid
 cvg_shelf_place(const CvgShelfScan *s, int64 *keyhash)
 {
-	return get_place(s->tuple, RelationGetDescr(s->rel), keyhash);
+	if (!s->in_packs)
+		return get_place(s->tuple, RelationGetDescr(s->rel), keyhash);
+	*keyhash = s->packed.row->keyhash;
+	return s->packed.row->relid;
 }
 
 void
 cvg_shelf_row(const CvgShelfScan *s, CvgShelved *out)
 {
-	get_row(s->tuple, RelationGetDescr(s->rel), out);
+	if (s->in_packs)
+		get_packed(&s->packed, out);
+	else
+		get_row(s->tuple, RelationGetDescr(s->rel), out);
 }
 
 bool
@@ -547,13 +543,20 @@ cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snaps
 }
 
 bool
-cvg_shelf_is_empty(CvgShelf shelf)
+cvg_tombstones_none(void)
 {
-	Relation	rel = open_shelf(shelf, AccessShareLock);
-	bool		empty = RelationGetNumberOfBlocks(rel) == 0;
+	bool		none = !cvg_waiting_any();
 
-	table_close(rel, AccessShareLock);
-	return empty;
+	for (int packs = 0; packs <= 1 && none; packs++)
+	{
+		Relation	rel = cvg_tombstones_open(packs);
+
+		if (rel == NULL)
+			continue;
+		none = RelationGetNumberOfBlocks(rel) == 0;
+		table_close(rel, AccessShareLock);
+	}
+	return none;
 }
 
 bool
@@ -580,6 +583,31 @@ cvg_shelf_next_table(CvgShelf shelf, Oid after)
 	return cvg_rows_next_relid(tables[shelf], after);
 }
 
+/* Turn the packed tombstones of a table into single ones.  The caller's lock keeps its writers out. */
+static void
+unpack(Oid relid)
+{
+	CvgPackScan *scan = cvg_packs_begin(relid, PG_INT64_MIN, PG_INT64_MAX, NULL);
+	MemoryContext context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge unpacked tombstone", ALLOCSET_DEFAULT_SIZES);
+	Relation	rel = open_shelf(CVG_TOMBSTONES, RowExclusiveLock);
+	CvgPacked	packed;
+
+	while (cvg_packs_next(scan, &packed))
+	{
+		MemoryContext old = MemoryContextSwitchTo(context);
+
+		cvg_meta_insert_tuple(rel, form_row(rel, packed.row));
+		(void) tell_written(packed.row, NULL);
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(context);
+	}
+	table_close(rel, NoLock);
+	MemoryContextDelete(context);
+	cvg_packs_end(scan);
+	cvg_packs_delete(relid);
+	CommandCounterIncrement();
+}
+
 void
 cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 {
@@ -587,6 +615,8 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 	CvgRows		rows;
 
 	cvg_tombstones_write();
+	if (shelf == CVG_TOMBSTONES)
+		unpack(rootid);
 	cvg_rows_begin(&rows, tables[shelf], rootid, RowExclusiveLock);
 	while (cvg_rows_next(&rows))
 	{
@@ -594,6 +624,7 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 		bool		isnull = false;
 		CvgShelved	row;
 		CvgBuf		image;
+		CvgBuried	place;
 		Datum		value;
 
 		get_row(rows.tuple, desc, &row);
@@ -603,6 +634,11 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 		value = cvg_varlena_copy(cvg_buf_slice(&image));
 		cvg_meta_update_tuple(rows.rel, &row.tid,
 							  heap_modify_tuple_by_cols(rows.tuple, desc, 1, &column, &value, &isnull));
+
+		/* it may have moved to a page that the filter is not going to read */
+		place.relid = get_place(rows.tuple, desc, &place.keyhash);
+		if (shelf == CVG_TOMBSTONES)
+			(void) tell_written(&place, NULL);
 	}
 	cvg_rows_end(&rows);
 	CommandCounterIncrement();
@@ -612,6 +648,7 @@ void
 cvg_shelves_forget(Oid relid)
 {
 	cvg_tombstones_write();
+	cvg_packs_delete(relid);
 	cvg_rows_delete_all(CVG_T_TOMBSTONES, relid);
 	cvg_rows_delete_all(CVG_T_QUARANTINE, relid);
 }
@@ -622,13 +659,14 @@ cvg_shelves_forget(Oid relid)
  */
 
 Relation
-cvg_tombstones_open(void)
+cvg_tombstones_open(bool packs)
 {
-	return open_shelf(CVG_TOMBSTONES, AccessShareLock);
+	return packs ? cvg_packs_open() : open_shelf(CVG_TOMBSTONES, AccessShareLock);
 }
 
 typedef struct BlockReader
 {
+	bool		packs;
 	CvgBuriedFn fn;
 	void	   *arg;
 } BlockReader;
@@ -637,10 +675,15 @@ static bool
 read_buried(HeapTuple tuple, TupleDesc desc, void *arg)
 {
 	const BlockReader *reader = arg;
-	int64		keyhash;
-	Oid			relid = get_place(tuple, desc, &keyhash);
+	CvgBuried	place;
 
-	reader->fn(relid, keyhash, reader->arg);
+	if (reader->packs)
+		cvg_pack_read(tuple, desc, reader->fn, reader->arg);
+	else
+	{
+		place.relid = get_place(tuple, desc, &place.keyhash);
+		(void) reader->fn(&place, reader->arg);
+	}
 	return true;
 }
 
@@ -648,7 +691,7 @@ void
 cvg_tombstones_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strategy,
 						  CvgBuriedFn fn, void *arg)
 {
-	BlockReader reader = {fn, arg};
+	BlockReader reader = {RelationGetRelid(rel) != cvg_table_oid(CVG_T_TOMBSTONES), fn, arg};
 	SnapshotData dirty;
 
 	InitDirtySnapshot(dirty);
@@ -686,6 +729,7 @@ void
 cvg_shelves_truncate(void)
 {
 	(void) cvg_sql("TRUNCATE converge.tombstones, converge.quarantine", "");
+	cvg_packs_delete(InvalidOid);
 }
 
 char *

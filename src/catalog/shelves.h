@@ -6,7 +6,8 @@
  *
  * Both are tables (relid oid, keyhash int8, key bytea, state row_state, image bytea)
  * with an index (relid, keyhash); relid is the root's.  Who knows the key of a row
- * uses table/tombstone.h.
+ * uses table/tombstone.h.  The tombstones of large transactions are first in memory (waiting.h) and
+ * then in packs (packs.h); the functions here find them in all three places.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,7 +17,7 @@
 #include "compat.h"
 
 #include "access/genam.h"
-#include "core/base/buf.h"
+#include "catalog/packs.h"
 #include "storage/bufmgr.h"
 #include "storage/itemptr.h"
 #include "utils/relcache.h"
@@ -30,22 +31,13 @@ typedef enum CvgShelf
 
 typedef struct CvgShelved
 {
-	ItemPointerData tid;		/* of the shelf row */
+	ItemPointerData tid;		/* of the shelf row, or what stands for it */
 	CvgSlice	key;
 	CvgSlice	state;
 	CvgSlice	image;			/* may be empty: row contents unknown */
 } CvgShelved;
 
 /* ---- one key ---- */
-
-typedef struct CvgShelfKey
-{
-	Oid			relid;
-	int64		keyhash;
-	bool		(*matches) (CvgSlice key, void *arg);	/* is it this one? */
-	void	   *arg;
-	bool		others;			/* not what this transaction has written */
-} CvgShelfKey;
 
 /*
  * Find the row of a key; copies into the current context.  snapshot NULL: the
@@ -57,10 +49,6 @@ extern bool cvg_shelf_search(CvgShelf shelf, const CvgShelfKey *key, Snapshot sn
 /* Is its tombstone still where it was found? */
 extern bool cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out);
 
-/* Those on the same page; none whose values are elsewhere. */
-typedef void (*CvgTombstoneFn) (Oid relid, int64 keyhash, const CvgShelved *row, void *arg);
-extern void cvg_tombstones_beside(ItemPointer tid, CvgTombstoneFn fn, void *arg);
-
 /*
  * Insert a row; the caller makes it visible to itself.  reason and detail only for
  * the quarantine, NULL for tombstones.
@@ -69,22 +57,21 @@ extern void cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key
 						  CvgSlice image, const char *reason, const char *detail);
 
 /*
- * Insert the tombstone of a row that this transaction has deleted, at its end at the latest.
- * False: there is no room for it in memory.  written hears of those that are in the table.
+ * Find a tombstone without a search: one that waits to be written, or one in the pack that was read last.  That
+ * one may have been replaced since, unless *certain.
  */
-typedef void (*CvgBuriedFn) (Oid relid, int64 keyhash, void *arg);
-extern bool cvg_tombstone_later(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice image,
-								CvgBuriedFn written, void *arg);
+extern bool cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain);
 
-/* Is that of a key among them?  Insert all of them now: for who is to scan the shelf. */
-extern bool cvg_tombstone_waits(const CvgShelfKey *key, CvgShelved *out);
+/* Write the tombstones that wait now, and not just before the commit. */
 extern void cvg_tombstones_write(void);
 
-extern void cvg_shelves_init(void);
+/* written hears of each tombstone once it is in a table. */
+extern void cvg_shelves_init(CvgBuriedFn written);
 
 /*
  * Delete a row that was found; waits for others.  False when another
- * transaction (or this one) has deleted it since: look again.
+ * transaction (or this one) has deleted it since: look again.  A packed tombstone is no lock,
+ * and several transactions may delete it.
  */
 extern bool cvg_shelf_delete(CvgShelf shelf, ItemPointer tid);
 
@@ -94,7 +81,10 @@ typedef struct CvgShelfScan
 {
 	Relation	rel;
 	SysScanDesc scan;
-	HeapTuple	tuple;			/* the row at hand */
+	HeapTuple	tuple;			/* the row at hand; NULL once those in packs have begun */
+	CvgPackScan *packs;
+	CvgPacked	packed;
+	bool		in_packs;
 } CvgShelfScan;
 
 /* All rows; or those of a table whose keys have these hashes, first to last. */
@@ -111,8 +101,8 @@ extern void cvg_shelf_row(const CvgShelfScan *s, CvgShelved *out);
 /* Is there one of these?  snapshot NULL: those of transactions in progress included. */
 extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snapshot);
 
-/* Does the shelf's table have no page?  False says nothing. */
-extern bool cvg_shelf_is_empty(CvgShelf shelf);
+/* Are there no tombstones at all?  False says nothing. */
+extern bool cvg_tombstones_none(void);
 
 /* Is there any row, one that is not committed yet or not gone for good included? */
 extern bool cvg_shelf_any(CvgShelf shelf);
@@ -132,7 +122,8 @@ extern void cvg_shelves_forget(Oid relid);
 
 /* ---- by page: to learn of all tombstones in pieces (table/gravefilter.c) ---- */
 
-extern Relation cvg_tombstones_open(void);
+/* The table of single tombstones, or that of packs, for which it may be NULL. */
+extern Relation cvg_tombstones_open(bool packs);
 extern void cvg_tombstones_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strategy,
 									  CvgBuriedFn fn, void *arg);
 

@@ -53,6 +53,20 @@ CREATE TABLE converge.tombstones (
 CREATE INDEX tombstones_key_idx ON converge.tombstones (relid, keyhash);
 COMMENT ON TABLE converge.tombstones IS 'deleted rows that a concurrent write may still reach';
 
+-- A row with a body is a pack; one without says which of its tombstones were taken (src/catalog/packs.c).
+CREATE TABLE converge.tombstone_packs (
+    relid oid NOT NULL,
+    layer int2 NOT NULL,
+    last_hash int8 NOT NULL,
+    id int8 NOT NULL,
+    taken int8,
+    tombstones int2,
+    first_hash int8,
+    body bytea
+) WITH (toast_tuple_target = 8160);
+CREATE INDEX tombstone_packs_idx ON converge.tombstone_packs (relid, layer, last_hash, id, taken);
+COMMENT ON TABLE converge.tombstone_packs IS 'tombstones of transactions that deleted many rows, up to 64 to a row';
+
 CREATE TABLE converge.quarantine (
     relid oid NOT NULL,
     keyhash int8 NOT NULL,
@@ -144,7 +158,8 @@ COMMENT ON TABLE converge.conflict_log IS 'conflicts that apply resolved; see th
 
 -- The change log: a ring of segments below one parent, of two tables each.
 -- own_N has what was committed here, in order and without an index
--- (src/log/ownlog.c); log_N the entries of other origins, and parts.  A
+-- (src/log/ownlog.c); log_N the entries of other origins, several to a row
+-- (src/log/batch.c), and parts.  A
 -- column that says nothing is null.  Values stay in line up to a page: entries
 -- are read once or twice and then cut as a whole.
 CREATE TABLE converge.log (

@@ -32,7 +32,8 @@ static struct
 	int			n;
 	int			nlive;			/* of these, not taken */
 	int			max;
-	CvgWaiting *rows;
+	CvgBuried  *rows;
+	int			nlinked;		/* rows that are in the buckets: none until somebody searches */
 	uint32		nbuckets;		/* a power of two */
 	uint32	   *buckets;		/* 1 + index */
 	int			nmarks;
@@ -51,7 +52,7 @@ static struct
 #define ROOM_MAX		(1024 * 1024)
 
 static bool
-is_taken(const CvgWaiting *row)
+is_taken(const CvgBuried *row)
 {
 	return (row->next & TAKEN) != 0;
 }
@@ -65,8 +66,9 @@ forget(void *arg)
 static void *
 grow(void *array, int *max, Size size)
 {
+	array = repalloc_huge(array, 2 * size * *max);
 	*max *= 2;
-	return repalloc_huge(array, *max * size);
+	return array;
 }
 
 static void
@@ -80,40 +82,43 @@ begin(void)
 	MemoryContextRegisterResetCallback(waiting.mcxt, &waiting.forget);
 	old = MemoryContextSwitchTo(waiting.mcxt);
 	waiting.max = waiting.max_marks = waiting.max_taken = 16;
-	waiting.nbuckets = 16;
-	waiting.rows = palloc(sizeof(CvgWaiting) * waiting.max);
-	waiting.buckets = palloc0(sizeof(uint32) * waiting.nbuckets);
+	waiting.rows = palloc(sizeof(CvgBuried) * waiting.max);
 	waiting.marks = palloc(sizeof(Mark) * waiting.max_marks);
 	waiting.taken = palloc(sizeof(int) * waiting.max_taken);
 	MemoryContextSwitchTo(old);
 }
 
+/* Keys that are numbers are their own hashes, and often come in order: neighbours get neighbouring buckets. */
 static uint32 *
 bucket_of(int64 keyhash)
 {
-	return &waiting.buckets[murmurhash32((uint32) (keyhash ^ (keyhash >> 32))) & (waiting.nbuckets - 1)];
+	uint32		place = murmurhash32((uint32) ((keyhash >> 8) ^ (keyhash >> 40))) + (uint8) keyhash;
+
+	return &waiting.buckets[place & (waiting.nbuckets - 1)];
 }
 
 static void
-link_row(int i)
+link_rows(void)
 {
-	uint32	   *bucket = bucket_of(waiting.rows[i].keyhash);
+	if (waiting.nbuckets < waiting.max)
+	{
+		uint32	   *buckets = MemoryContextAllocExtended(waiting.mcxt, sizeof(uint32) * waiting.max,
+														 MCXT_ALLOC_HUGE | MCXT_ALLOC_ZERO);
 
-	waiting.rows[i].next = *bucket | (waiting.rows[i].next & TAKEN);
-	*bucket = i + 1;
-}
+		if (waiting.buckets != NULL)
+			pfree(waiting.buckets);
+		waiting.buckets = buckets;
+		waiting.nbuckets = waiting.max;
+		waiting.nlinked = 0;
+	}
+	while (waiting.nlinked < waiting.n)
+	{
+		CvgBuried  *row = &waiting.rows[waiting.nlinked];
+		uint32	   *bucket = bucket_of(row->keyhash);
 
-static void
-make_room(void)
-{
-	if (waiting.n < waiting.max)
-		return;
-	waiting.rows = grow(waiting.rows, &waiting.max, sizeof(CvgWaiting));
-	waiting.buckets = repalloc_huge(waiting.buckets, sizeof(uint32) * waiting.max);
-	waiting.nbuckets = waiting.max;
-	memset(waiting.buckets, 0, sizeof(uint32) * waiting.nbuckets);
-	for (int i = 0; i < waiting.n; i++)
-		link_row(i);
+		row->next = *bucket | (row->next & TAKEN);
+		*bucket = ++waiting.nlinked;
+	}
 }
 
 /* Remember where this subtransaction began, when it does something for the first time. */
@@ -163,7 +168,6 @@ copy(uint8 *to, CvgSlice from)
 bool
 cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice image)
 {
-	CvgWaiting *row;
 	uint8	   *bytes;
 
 	if (waiting.mcxt == NULL)
@@ -171,35 +175,36 @@ cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice
 	if (waiting.n == PG_INT32_MAX / 2 ||
 		MemoryContextMemAllocated(waiting.mcxt, false) > maintenance_work_mem * 1024.0 * hash_mem_multiplier)
 		return false;
-	make_room();
+	if (waiting.n == waiting.max)
+		waiting.rows = grow(waiting.rows, &waiting.max, sizeof(CvgBuried));
 	mark_subxact();
 	bytes = get_room(key.len + state.len + image.len);
 	copy(bytes, key);
 	copy(bytes + key.len, state);
 	copy(bytes + key.len + state.len, image);
-	row = &waiting.rows[waiting.n];
-	*row = (CvgWaiting) {keyhash, relid, 0, bytes, key.len, state.len, image.len};
-	link_row(waiting.n++);
+	waiting.rows[waiting.n++] = (CvgBuried) {keyhash, relid, 0, bytes, key.len, state.len, image.len};
 	waiting.nlive++;
 	return true;
 }
 
 int
-cvg_waiting_find(Oid relid, int64 keyhash, bool (*matches) (CvgSlice key, void *arg), void *arg)
+cvg_waiting_find(const CvgShelfKey *key)
 {
-	if (waiting.n == 0)
+	if (waiting.nlive == 0)
 		return -1;
-	for (uint32 i = *bucket_of(keyhash); i != 0; i = waiting.rows[i - 1].next & ~TAKEN)
+	link_rows();
+	for (uint32 i = *bucket_of(key->keyhash); i != 0; i = waiting.rows[i - 1].next & ~TAKEN)
 	{
-		const CvgWaiting *row = &waiting.rows[i - 1];
+		const CvgBuried *row = &waiting.rows[i - 1];
 
-		if (!is_taken(row) && row->keyhash == keyhash && row->relid == relid && matches(cvg_waiting_key(row), arg))
+		if (!is_taken(row) && row->keyhash == key->keyhash && row->relid == key->relid &&
+			key->matches(cvg_buried_key(row), key->arg))
 			return i - 1;
 	}
 	return -1;
 }
 
-const CvgWaiting *
+const CvgBuried *
 cvg_waiting_get(int i)
 {
 	return i < waiting.n && !is_taken(&waiting.rows[i]) ? &waiting.rows[i] : NULL;
@@ -210,7 +215,7 @@ cvg_waiting_has(Oid relid, int64 first, int64 last)
 {
 	for (int i = 0; i < waiting.n && waiting.nlive > 0; i++)
 	{
-		const CvgWaiting *row = &waiting.rows[i];
+		const CvgBuried *row = &waiting.rows[i];
 
 		if (!is_taken(row) && row->relid == relid && row->keyhash >= first && row->keyhash <= last)
 			return true;
@@ -238,24 +243,24 @@ cvg_waiting_take(int i)
 static int
 compare_places(const void *a, const void *b)
 {
-	const CvgWaiting *x = *(CvgWaiting *const *) a;
-	const CvgWaiting *y = *(CvgWaiting *const *) b;
+	const CvgBuried *x = *(CvgBuried *const *) a;
+	const CvgBuried *y = *(CvgBuried *const *) b;
 
 	if (x->relid != y->relid)
 		return x->relid < y->relid ? -1 : 1;
 	return x->keyhash == y->keyhash ? 0 : x->keyhash < y->keyhash ? -1 : 1;
 }
 
-CvgWaiting **
+CvgBuried **
 cvg_waiting_all(int *n)
 {
-	CvgWaiting **rows;
+	CvgBuried **rows;
 	bool		sorted = true;
 
 	*n = 0;
 	if (waiting.nlive == 0)
 		return NULL;
-	rows = MemoryContextAllocHuge(waiting.mcxt, sizeof(CvgWaiting *) * waiting.n);
+	rows = MemoryContextAllocHuge(waiting.mcxt, sizeof(CvgBuried *) * waiting.n);
 	for (int i = 0; i < waiting.n; i++)
 	{
 		if (is_taken(&waiting.rows[i]))
@@ -265,7 +270,7 @@ cvg_waiting_all(int *n)
 		(*n)++;
 	}
 	if (!sorted)
-		qsort(rows, *n, sizeof(CvgWaiting *), compare_places);
+		qsort(rows, *n, sizeof(CvgBuried *), compare_places);
 	return rows;
 }
 

@@ -16,7 +16,19 @@
 #include "access/xact.h"
 #include "core/base/buf.h"
 
-typedef struct CvgWaiting
+/* A key whose row is looked for on a shelf. */
+typedef struct CvgShelfKey
+{
+	Oid			relid;
+	int64		keyhash;
+	bool		(*matches) (CvgSlice key, void *arg);	/* is it this one? */
+	void	   *arg;
+	bool		others;			/* skip what this transaction has written */
+	uint64		calm;			/* cvg_xactlog_calm() before the search, or 0 */
+} CvgShelfKey;
+
+/* A tombstone in memory. */
+typedef struct CvgBuried
 {
 	int64		keyhash;
 	Oid			relid;
@@ -25,22 +37,22 @@ typedef struct CvgWaiting
 	uint32		key_len;
 	uint32		state_len;
 	uint32		image_len;
-} CvgWaiting;
+} CvgBuried;
 
 static inline CvgSlice
-cvg_waiting_key(const CvgWaiting *row)
+cvg_buried_key(const CvgBuried *row)
 {
 	return cvg_slice(row->bytes, row->key_len);
 }
 
 static inline CvgSlice
-cvg_waiting_state(const CvgWaiting *row)
+cvg_buried_state(const CvgBuried *row)
 {
 	return cvg_slice(row->bytes + row->key_len, row->state_len);
 }
 
 static inline CvgSlice
-cvg_waiting_image(const CvgWaiting *row)
+cvg_buried_image(const CvgBuried *row)
 {
 	return cvg_slice(row->bytes + row->key_len + row->state_len, row->image_len);
 }
@@ -50,11 +62,11 @@ extern bool cvg_waiting_any(void);
 /* False if there is no room: write all of them, or this one at once. */
 extern bool cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice image);
 
-/* Offer those of a hash to matches, the latest first; the index of the one it takes, or -1. */
-extern int	cvg_waiting_find(Oid relid, int64 keyhash, bool (*matches) (CvgSlice key, void *arg), void *arg);
+/* The index of the latest tombstone of a key, or -1. */
+extern int	cvg_waiting_find(const CvgShelfKey *key);
 
 /* NULL if it has been taken. */
-extern const CvgWaiting *cvg_waiting_get(int i);
+extern const CvgBuried *cvg_waiting_get(int i);
 
 /* Is there one of these hashes? */
 extern bool cvg_waiting_has(Oid relid, int64 first, int64 last);
@@ -63,7 +75,7 @@ extern bool cvg_waiting_has(Oid relid, int64 first, int64 last);
 extern bool cvg_waiting_take(int i);
 
 /* Those that have not been taken, by table and hash; they live until the next call here.  *n may be 0. */
-extern CvgWaiting **cvg_waiting_all(int *n);
+extern CvgBuried **cvg_waiting_all(int *n);
 
 /* All of them are in the table now, or taken: their memory goes, unless a savepoint may want them back. */
 extern void cvg_waiting_written(void);

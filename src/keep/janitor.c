@@ -102,6 +102,7 @@ static struct
 {
 	uint64		version;		/* of the stable clock that it is about */
 	bool		done;
+	bool		in_packs;		/* they come after the single ones */
 	Oid			relid;
 	int64		keyhash;
 }			sweep;
@@ -178,6 +179,23 @@ advance_stable(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+static bool
+is_forgotten(const CvgBuried *row, void *db)
+{
+	return cvg_tombstone_forgotten(db, row->relid, row->keyhash, cvg_buried_state(row));
+}
+
+static int
+drop_pack_batch(CvgDb *db)
+{
+	int			dropped = 0;
+
+	cvg_sql_begin();
+	sweep.done = cvg_packs_sweep(is_forgotten, db, &dropped);
+	cvg_sql_end();
+	return dropped;
+}
+
 /*
  * One batch from where the last one stopped; returns how many were dropped.
  * Rows that share their key hash with the last row of a batch may be missed;
@@ -200,14 +218,14 @@ drop_tombstone_batch(CvgDb *db)
 		if (cvg_tombstone_forgotten(db, rows[i].relid, rows[i].keyhash, rows[i].state) && cvg_shelf_delete(CVG_TOMBSTONES, &tid))
 			dropped++;
 	}
-	sweep.done = n < TOMBSTONE_BATCH;
-	if (!sweep.done)
+	sweep.in_packs = n < TOMBSTONE_BATCH;
+	if (!sweep.in_packs)
 	{
 		sweep.relid = rows[n - 1].relid;
 		sweep.keyhash = rows[n - 1].keyhash;
 	}
 	cvg_sql_end();
-	return dropped;
+	return dropped + (sweep.in_packs ? drop_pack_batch(db) : 0);
 }
 
 /*
@@ -222,12 +240,12 @@ drop_tombstones(CvgDb *db)
 
 	if (sweep.done && sweep.version == version)
 		return;
-	if (sweep.done || sweep.relid == InvalidOid)
+	if (sweep.done || (sweep.relid == InvalidOid && !sweep.in_packs))
 	{
 		memset(&sweep, 0, sizeof(sweep));
 		sweep.version = version;
 	}
-	while (drop_tombstone_batch(db) > TOMBSTONE_BATCH / 2 && !sweep.done &&
+	while ((sweep.in_packs ? drop_pack_batch(db) : drop_tombstone_batch(db)) > TOMBSTONE_BATCH / 2 && !sweep.done &&
 		   GetCurrentTimestamp() < enough)
 		CHECK_FOR_INTERRUPTS();
 }

@@ -200,6 +200,16 @@ cvg_xactlog_delete_possible(CvgDb *db)
 	return !xl.looked || now != xl.deleters_seen || (uint32) now != 0;
 }
 
+uint64
+cvg_xactlog_calm(CvgDb *db)
+{
+	uint64		others;
+
+	pg_memory_barrier();
+	others = pg_atomic_read_u64(&db->deleters) - (xl.deletes ? 1 : 0);
+	return (uint32) others == 0 ? others + 1 : 0;
+}
+
 /* ----------------------------------------------------------------
  *		The buffer
  * ----------------------------------------------------------------

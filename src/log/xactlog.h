@@ -59,6 +59,9 @@ extern void cvg_xactlog_note_delete(CvgDb *db);
 extern void cvg_xactlog_note_lookup(CvgDb *db);
 extern bool cvg_xactlog_delete_possible(CvgDb *db);
 
+/* 0 while another transaction is writing tombstones; else a number that stays the same until one does. */
+extern uint64 cvg_xactlog_calm(CvgDb *db);
+
 /* This process prepares and empties tables while the node joins: others must not write. */
 extern bool cvg_writes_while_joining;
 

@@ -42,6 +42,7 @@
 #include "access/xact.h"
 #include "catalog/shelves.h"
 #include "common/hashfn.h"
+#include "log/attach.h"
 #include "miscadmin.h"
 #include "storage/bufmgr.h"
 #include "table/gravefilter.h"
@@ -62,6 +63,7 @@
 static struct
 {
 	bool		running;
+	bool		packs;			/* which table is being read: that of packs comes first */
 	Oid			file;			/* number of the table's file */
 	BlockNumber next;
 	BlockNumber nblocks;
@@ -141,16 +143,24 @@ begin_learning(CvgGraves *graves)
 	for (i = 0; i < lengthof(graves->bits); i++)
 		pg_atomic_write_u32(&graves->bits[i], 0);
 	pg_memory_barrier();
-	learning.running = true;
+	learning.running = learning.packs = true;
 	learning.file = InvalidOid;
 	learning.rows = 0;
 }
 
-static void
-learn_key(Oid relid, int64 keyhash, void *arg)
+bool
+cvg_grave_written(const CvgBuried *row, void *arg)
 {
-	cvg_grave_note(arg, relid, keyhash);
+	cvg_grave_note(cvg_db(), row->relid, row->keyhash);
+	return true;
+}
+
+static bool
+learn_key(const CvgBuried *row, void *arg)
+{
+	cvg_grave_note(arg, row->relid, row->keyhash);
 	learning.rows++;
+	return true;
 }
 
 /* Go on reading the table for a while; true when it is through. */
@@ -192,8 +202,15 @@ cvg_graves_learn(CvgDb *db)
 		begin_learning(graves);
 	}
 	StartTransactionCommand();
-	rel = cvg_tombstones_open();
-	if (learn_on(db, rel))
+	if (learning.packs)
+	{
+		rel = cvg_tombstones_open(true);
+		learning.packs = rel != NULL && !learn_on(db, rel);
+		if (rel != NULL)
+			table_close(rel, AccessShareLock);
+	}
+	rel = cvg_tombstones_open(false);
+	if (!learning.packs && learn_on(db, rel))
 	{
 		learning.running = false;
 		graves->rows = learning.rows;

@@ -10,6 +10,7 @@
 
 #include "compat.h"
 
+#include "catalog/shelves.h"
 #include "shmem.h"
 
 /*
@@ -17,6 +18,7 @@
  * been done yet.
  */
 extern void cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash);
+extern bool cvg_grave_written(const CvgBuried *row, void *arg);	/* a CvgBuriedFn that calls it */
 
 /*
  * May the key have one?  False covers all that were noted before, committed or not.

@@ -44,30 +44,44 @@ is_sought(CvgSlice key, void *arg)
 	return cvg_rel_key_matches(sought->rel, key, sought->key->values);
 }
 
-bool
-cvg_shelf_find(CvgShelf shelf, CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgShelved *out)
+/* hint: a tombstone will do that has been replaced since. */
+static bool
+find(CvgShelf shelf, CvgRel *rel, const CvgKey *key, Snapshot snapshot, bool hint, CvgShelved *out)
 {
 	Sought		sought = {rel, key};
 	CvgShelfKey shelf_key = {rel->rootid, cvg_key_hash(rel, key), is_sought, &sought};
 
 	/* a snapshot may show tombstones that the filter has forgotten */
 	bool		filtered = shelf == CVG_TOMBSTONES && snapshot == NULL;
+	bool		certain;
 
-	if (shelf == CVG_TOMBSTONES && cvg_tombstone_waits(&shelf_key, out))
+	if (filtered)
+		shelf_key.calm = cvg_xactlog_calm(cvg_db());
+	if (shelf != CVG_TOMBSTONES || !cvg_tombstone_at_hand(&shelf_key, out, &certain) || !(certain || hint))
 	{
-		out->state = cvg_rel_present_state(rel, out->state);
-		return true;
-	}
-	if (filtered && !cvg_grave_possible(cvg_db(), rel->rootid, shelf_key.keyhash))
-		return false;
-	if (!cvg_shelf_search(shelf, &shelf_key, snapshot, out))
-	{
-		if (filtered)
-			cvg_grave_missed(cvg_db());
-		return false;
+		if (filtered && !cvg_grave_possible(cvg_db(), rel->rootid, shelf_key.keyhash))
+			return false;
+		if (!cvg_shelf_search(shelf, &shelf_key, snapshot, out))
+		{
+			if (filtered)
+				cvg_grave_missed(cvg_db());
+			return false;
+		}
 	}
 	out->state = cvg_rel_present_state(rel, out->state);
 	return true;
+}
+
+bool
+cvg_shelf_find(CvgShelf shelf, CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgShelved *out)
+{
+	return find(shelf, rel, key, snapshot, false, out);
+}
+
+bool
+cvg_tombstone_first_look(CvgRel *rel, const CvgKey *key, CvgShelved *out)
+{
+	return find(CVG_TOMBSTONES, rel, key, NULL, true, out);
 }
 
 bool
@@ -96,12 +110,6 @@ cvg_shelf_insert(CvgShelf shelf, CvgRel *rel, const CvgKey *key, CvgSlice state,
 	CommandCounterIncrement();
 }
 
-static void
-note_written(Oid relid, int64 keyhash, void *arg)
-{
-	cvg_grave_note(arg, relid, keyhash);
-}
-
 /*
  * To wait pays where a transaction deletes many rows.  Those of a few are in the table at once, for whoever
  * looks there in the same transaction.
@@ -109,10 +117,9 @@ note_written(Oid relid, int64 keyhash, void *arg)
 #define FEW_CHANGES		100
 
 void
-cvg_tombstone_insert(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgSlice image)
+cvg_tombstone_insert(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgSlice image, int64 changes)
 {
-	if (cvg_xactlog_changes() < FEW_CHANGES ||
-		!cvg_tombstone_later(rel->rootid, cvg_key_hash(rel, key), key->bytes, state, image, note_written, cvg_db()))
+	if (changes < FEW_CHANGES || !cvg_waiting_add(rel->rootid, cvg_key_hash(rel, key), key->bytes, state, image))
 	{
 		cvg_tombstones_write();
 		cvg_shelf_insert(CVG_TOMBSTONES, rel, key, state, image, NULL, NULL);
@@ -176,100 +183,11 @@ make_room(void)
 	return remembered.n < remembered.size;
 }
 
-/* ---- those beside it ---- */
-
-/*
- * Keys that were deleted together are often inserted together, and their tombstones are on
- * one page.  When two of a page have been found one after the other, all of it is copied.
- */
-static struct
-{
-	MemoryContext mcxt;			/* child of TopTransactionContext */
-	MemoryContextCallback forget;
-	Oid			relid;
-	BlockNumber block;
-	int			n;
-	int			next;			/* in order, the next one is wanted next */
-	int64		keyhashes[MaxHeapTuplesPerPage];
-	CvgShelved	rows[MaxHeapTuplesPerPage];
-}			near;
-
-static void
-forget_near(void *arg)
-{
-	near.mcxt = NULL;
-	near.relid = InvalidOid;
-	near.n = near.next = 0;
-}
-
-/* A CvgTombstoneFn. */
-static void
-keep_near(Oid relid, int64 keyhash, const CvgShelved *row, void *arg)
-{
-	if (relid != near.relid)
-		return;
-	near.keyhashes[near.n] = keyhash;
-	near.rows[near.n++] = *row;
-}
-
-static void
-look_around(Oid relid, ItemPointer tid)
-{
-	BlockNumber block = ItemPointerGetBlockNumberNoCheck(tid);
-	MemoryContext old;
-
-	if (near.relid != relid || near.block != block)
-	{
-		near.relid = relid;
-		near.block = block;
-		near.n = near.next = 0;
-		return;
-	}
-	if (near.n > 0)
-		return;
-	if (near.mcxt == NULL)
-	{
-		near.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge tombstones of a page", ALLOCSET_DEFAULT_SIZES);
-		near.forget.func = forget_near;
-		MemoryContextRegisterResetCallback(TopTransactionContext, &near.forget);
-	}
-	MemoryContextReset(near.mcxt);
-	old = MemoryContextSwitchTo(near.mcxt);
-	cvg_tombstones_beside(tid, keep_near, NULL);
-	MemoryContextSwitchTo(old);
-}
-
-bool
-cvg_tombstone_near(CvgRel *rel, const CvgKey *key, CvgShelved *out)
-{
-	Sought		sought = {rel, key};
-	CvgShelfKey shelf_key = {rel->rootid, 0, is_sought, &sought};
-
-	if (near.n == 0 || near.relid != rel->rootid)
-		return false;
-	shelf_key.keyhash = cvg_key_hash(rel, key);
-	if (cvg_tombstone_waits(&shelf_key, out))
-		return true;
-	for (int i = 0; i < near.n; i++)
-	{
-		int			at = (near.next + i) % near.n;
-
-		if (near.keyhashes[at] != shelf_key.keyhash || !is_sought(near.rows[at].key, &sought))
-			continue;
-		near.next = at + 1;
-		*out = near.rows[at];
-		out->state = cvg_rel_present_state(rel, out->state);
-		return true;
-	}
-	return false;
-}
-
 void
 cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, ItemPointer tid)
 {
 	Remembered *entry;
 
-	look_around(rel->rootid, tid);
 	if (!make_room())
 		return;
 	entry = &remembered.entries[remembered.n++];
@@ -310,6 +228,7 @@ cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgShelved *out)
 	if (remembered.n == 0)
 		return false;
 	shelf_key.keyhash = cvg_key_hash(rel, key);
+	shelf_key.calm = cvg_xactlog_calm(cvg_db());
 	return take_remembered(rel->rootid, shelf_key.keyhash, &tid) && cvg_tombstone_at(&tid, &shelf_key, out);
 }
 

@@ -33,8 +33,8 @@ extern bool cvg_tombstone_of_others(CvgRel *rel, const CvgKey *key);
 extern void cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, ItemPointer tid);
 extern bool cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgShelved *out);
 
-/* Was it beside the last ones that were remembered?  It may have gone since. */
-extern bool cvg_tombstone_near(CvgRel *rel, const CvgKey *key, CvgShelved *out);
+/* The first look of an insert, which is followed by a second one: what it finds may have been replaced. */
+extern bool cvg_tombstone_first_look(CvgRel *rel, const CvgKey *key, CvgShelved *out);
 
 /* Whoever quarantines rows of a table, or decides about them, has this to the end of its transaction. */
 extern void cvg_shelf_lock_quarantined(Oid relid);
@@ -53,8 +53,8 @@ extern bool cvg_shelf_any_quarantined(Oid relid, uint64 *none);
 extern void cvg_shelf_insert(CvgShelf shelf, CvgRel *rel, const CvgKey *key, CvgSlice state,
 							 CvgSlice image, const char *reason, const char *detail);
 
-/* Of a row that this transaction has just deleted, whose key it so has for itself. */
-extern void cvg_tombstone_insert(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgSlice image);
+/* The tombstone of a live row that this transaction has just deleted; changes: how many the transaction has. */
+extern void cvg_tombstone_insert(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgSlice image, int64 changes);
 
 /*
  * A tombstone that S covers counts as absent for everything, unless a row of its key, given by the hash, is

@@ -656,6 +656,15 @@ sub put_back
 
 # --- processes --------------------------------------------------------------
 
+# How many tombstones there are, of one table or of all: single ones, and those in packs that nobody has taken.
+sub tombstones
+{
+	my ($self, $table) = @_;
+	my $of = defined $table ? "relid = '$table'::regclass" : 'true';
+	return $self->sql("SELECT (SELECT count(*) FROM converge.tombstones WHERE $of) + (SELECT coalesce(sum(n), 0) FROM
+		(SELECT max(tombstones) - bit_count(coalesce(bit_or(taken), 0)::bit(64)) AS n FROM converge.tombstone_packs WHERE $of GROUP BY id) p)");
+}
+
 sub worker_pids
 {
 	my ($self, $kind) = @_;

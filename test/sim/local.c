@@ -23,6 +23,7 @@ typedef struct Client
 	int			key;
 	int			columns;
 	CvgSlice	state;			/* of the row to be inserted */
+	int			grave_version;
 	CvgSlice	grave_n;		/* counter of the tombstone that it is inserted over */
 	CvgStamp	stamp;
 	int			amount;			/* added by the insert */
@@ -345,6 +346,7 @@ do_delete(Client *c)
 	if (txn_tomb(t, c->key)->present)
 		fail(c->key, "%s: a live row has a tombstone beside it", t->node->name);
 	txn_set_tomb(t, c->key, &row);
+	txn_may_pack(t, c->key);
 	capture(t, 'D', c->key, &old, &row, stamp, 0, 0);
 	t->ops[t->nchanges - 1]->ends = write.ends;
 	COUNT(deletes);
@@ -372,6 +374,8 @@ find_tombstone(Txn *t, int key, CvgSlice *state, CvgSlice *counter)
 	}
 	COUNT(treated_absent);
 	TRACE("%s: finds the tombstone of %d forgotten", t->node->name, key);
+	if (txn_take_packed(t, key, tomb->version))
+		return LOCKED;
 	(void) lock_shelf(t, key, true);
 	txn_set_tomb(t, key, &none);
 	return LOCKED;
@@ -398,6 +402,7 @@ before_insert(Client *c)
 	if (old.len > 0)
 		COUNT(over_tombstone);
 	t->over_grave = old.len > 0;
+	c->grave_version = old.len > 0 ? txn_tomb(t, c->key)->version : 0;
 	t->saw = txn_table_seen(t, c->key);
 	c->amount = w.cfg.counter[c->key] || CELLS(c->key) ? 1 + below(9) : 0;
 	c->state = write_state(t, c->key, old, (Write) {'I',.amount = c->amount}, &c->stamp);
@@ -446,8 +451,14 @@ find_second(CvgInserted *i, bool *known)
 	*known = false;
 	if (MUTANT(M_NO_SECOND_LOOK))
 		return false;
+
+	/* a packed one is still the only one unless somebody has deleted */
+	*known = in->client->grave_version < 0 && (!delete_possible(in->client->txn) || MUTANT(M_PACKED_TRUSTED));
+	if (*known)
+		return true;
 	while ((lock = find_tombstone(in->client->txn, in->client->key, &i->found, &in->counter)) != LOCKED)
 		await(lock);
+	in->client->grave_version = txn_tomb(in->client->txn, in->client->key)->version;
 	return i->found.len > 0;
 }
 
@@ -458,6 +469,8 @@ take_second(CvgInserted *i)
 	const Client *c = ((Inserted *) i)->client;
 	LockResult	lock;
 
+	if (txn_take_packed(c->txn, c->key, c->grave_version))
+		return true;
 	while ((lock = lock_shelf(c->txn, c->key, true)) != LOCKED)
 		await(lock);
 	txn_set_tomb(c->txn, c->key, &none);

@@ -264,12 +264,14 @@ take(CvgArrival *a, CvgRowPlace place, const CvgFound *row)
 		txn_take_quarantined(t, rw->key);
 		return true;
 	}
-	await_shelf(rw, true);
 	if (rw->beside.present && rw->beside.version == (int) row->version)
 	{
 		rw->beside = none;
 		return true;
 	}
+	if (txn_take_packed(t, rw->key, (int) row->version))
+		return true;
+	await_shelf(rw, true);
 	if (!txn_tomb(t, rw->key)->present || txn_tomb(t, rw->key)->version != (int) row->version)
 		return false;
 	txn_set_tomb(t, rw->key, &none);
@@ -550,12 +552,16 @@ insert(CvgArrival *a)
 	RowWork    *rw = work_of(a);
 
 	give_way();
-	await_row(rw, false);
-	if (txn_live(rw->txn, rw->key)->present)
-		return CVG_WRITE_RETRY;
-	if (is_refused(rw, NULL))
-		return CVG_WRITE_VIOLATES;
-	await_row(rw, true);
+
+	/* nobody comes between the look for rivals and the write, as in a unique index */
+	do
+	{
+		await_row(rw, false);
+		if (txn_live(rw->txn, rw->key)->present)
+			return CVG_WRITE_RETRY;
+		if (is_refused(rw, NULL))
+			return CVG_WRITE_VIOLATES;
+	} while (lock_row(rw->txn, rw->key, true) != LOCKED);
 	if (txn_live(rw->txn, rw->key)->present)
 		return CVG_WRITE_RETRY;
 	txn_set_live(rw->txn, rw->key, &rw->merged);
@@ -625,6 +631,8 @@ static void
 bury(CvgArrival *a)
 {
 	put_tombstone(work_of(a), &work_of(a)->merged);
+	if (a->place == CVG_ROW_LIVE)
+		txn_may_pack(work_of(a)->txn, work_of(a)->key);
 }
 
 static void

@@ -92,6 +92,7 @@ static const struct
 	{"join-hole", ~0u, false},
 	{"join-younger", ~0u, false},
 	{"sent-once", ~0u, false},
+	{"packed-trusted", ~0u, false},
 };
 
 #define ROUND	(1 * SECOND)	/* heartbeat, back-off and latency */

@@ -140,6 +140,7 @@ typedef enum Mutant
 	M_JOIN_HOLE,				/* progress of a node that joins is the watermark, an entry or not */
 	M_JOIN_YOUNGER,				/* tombstones are left out by a younger S than the one it gets */
 	M_SENT_ONCE,				/* what was sent is not sent again with the next request */
+	M_PACKED_TRUSTED,			/* an insert that has found a packed tombstone looks for no other */
 	NMUTANTS
 } Mutant;
 
@@ -192,7 +193,7 @@ typedef struct Row
 	int			values[NCOLS];
 	bool		n_known;
 	CvgSlice	n;				/* a pncounter, empty: NULL */
-	int			version;		/* of the tuple: changes with every write */
+	int			version;		/* of the tuple: changes with every write; negative: a packed tombstone */
 	Bits		over;			/* writes of a quarantined row that it was written over */
 } Row;
 
@@ -341,6 +342,7 @@ typedef struct Record
 	uint32		tomb_set;
 	Row			live[MAX_KEYS];
 	Row			tomb[MAX_KEYS];
+	int			unpacked[MAX_KEYS];
 	Bits		seen[MAX_KEYS];
 	bool		seen_set;
 	uint32		quarantined_set;
@@ -403,6 +405,7 @@ struct Txn
 	uint32		tomb_set;
 	Row			live[MAX_KEYS];
 	Row			tomb[MAX_KEYS];
+	int			unpacked[MAX_KEYS]; /* version of a packed tombstone that it has taken */
 	Bits		seen[MAX_KEYS];
 	bool		over_grave;		/* the insert that goes on began with a tombstone, */
 	Bits		saw;			/* and saw this */
@@ -695,7 +698,7 @@ extern bool tracing;
 	X(keyless_changes) X(born_again) X(over_tombstone) X(restamped) X(deadlocks) X(lock_timeouts) \
 	X(entries_applied) X(forwarded) X(covered) X(waited_gap) X(waited_deps) X(waited_clock) \
 	X(retried) X(concurrent) X(rows_resurrected) X(fetched) X(fetched_nothing) X(gave_up) X(deltas) X(unknown_bases) \
-	X(tombstones_dropped) X(treated_absent) X(stable_grew) X(stable_by_entry) X(stable_late) \
+	X(packed_taken) X(tombstones_dropped) X(treated_absent) X(stable_grew) X(stable_by_entry) X(stable_late) \
 	X(crashes) X(records_lost) X(slow_disks) X(cuts) X(one_way_cuts) X(resets) X(lost_messages) X(went_on) \
 	X(doubled_messages) X(late_messages) X(clock_jumps) X(clock_rates) X(long_xacts) \
 	X(restores) X(snapshots) X(promotions) X(clones) X(joins) X(caught_up) X(forgotten_members) X(returns) X(turned_away) \
@@ -805,6 +808,8 @@ extern const Row *txn_live(Txn *t, int key);
 extern const Row *txn_tomb(Txn *t, int key);
 extern void txn_set_live(Txn *t, int key, const Row *row);
 extern void txn_set_tomb(Txn *t, int key, const Row *row);
+extern void txn_may_pack(Txn *t, int key);
+extern bool txn_take_packed(Txn *t, int key, int version);
 extern Bits txn_seen(Txn *t, int key);
 
 typedef enum LockResult

@@ -120,7 +120,10 @@ txn_live(Txn *t, int key)
 const Row *
 txn_tomb(Txn *t, int key)
 {
-	return t->tomb_set & (1u << key) ? &t->tomb[key] : &t->node->mem.tomb[key];
+	static const Row none;
+	const Row  *committed = &t->node->mem.tomb[key];
+
+	return t->tomb_set & (1u << key) ? &t->tomb[key] : committed->version == t->unpacked[key] ? &none : committed;
 }
 
 void
@@ -141,6 +144,25 @@ txn_set_tomb(Txn *t, int key, const Row *row)
 	t->tomb[key] = *row;
 	t->tomb[key].version = ++t->node->version;
 	t->tomb_set |= 1u << key;
+}
+
+/* In every other history, half of the tombstones of live rows go into packs (catalog/packs.c). */
+void
+txn_may_pack(Txn *t, int key)
+{
+	if (w.cfg.seed % 4 < 2 && cvg_rowstate_last_dot(t->tomb[key].state).stamp % 2 == 0)
+		t->tomb[key].version = -t->tomb[key].version;
+}
+
+/* That takes no lock, and succeeds although others have taken it, or are doing so.  False if it is no such one. */
+bool
+txn_take_packed(Txn *t, int key, int version)
+{
+	if (version >= 0 || t->unpacked[key] == version || ((t->tomb_set & (1u << key)) && t->tomb[key].version == version))
+		return false;
+	t->unpacked[key] = version;
+	COUNT(packed_taken);
+	return true;
 }
 
 Bits
@@ -368,6 +390,8 @@ apply_rows(Db *db, const Record *r)
 	{
 		if (r->live_set & (1u << k))
 			db->live[k] = r->live[k];
+		if (r->unpacked[k] != 0 && db->tomb[k].version == r->unpacked[k])
+			db->tomb[k] = (Row) {0};
 		if (r->tomb_set & (1u << k))
 			db->tomb[k] = r->tomb[k];
 		if (r->quarantined_set & (1u << k))
@@ -490,6 +514,7 @@ fill_record(Txn *t, Record *r)
 	r->tomb_set = t->tomb_set;
 	memcpy(r->live, t->live, sizeof(r->live));
 	memcpy(r->tomb, t->tomb, sizeof(r->tomb));
+	memcpy(r->unpacked, t->unpacked, sizeof(r->unpacked));
 	memcpy(r->seen, t->seen, sizeof(r->seen));
 	r->seen_set = true;
 	r->quarantined_set = t->quarantined_set;

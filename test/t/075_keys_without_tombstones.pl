@@ -28,7 +28,7 @@ sub sure_ok
 	select undef, undef, undef, 0.1 while looks($node, $insert) > 0 && $tries-- > 0;
 	ok($tries > 0, $name);
 }
-sub tombstones { return $_[0]->sql('SELECT count(*) FROM converge.tombstones') }
+sub tombstones { return $_[0]->tombstones }
 
 my $others = "INSERT INTO t SELECT i FROM generate_series(10001, 10500) i; INSERT INTO w SELECT 'k' || i, i FROM generate_series(1, 20) i";
 sure_ok($_, $others, 'no look where nothing was deleted, on ' . $_->name) for $a, $b;

@@ -52,10 +52,11 @@ for my $round (1 .. 25)
 $g->converged_ok('after all rounds', 't');
 
 # --- more than there is room for -----------------------------------------------------------------
+my $before = $a->tombstones('t');
 $a->sql("INSERT INTO t SELECT i, repeat('x', 200) FROM generate_series(1001, 21000) i");
 $a->sql("SET maintenance_work_mem = '1MB'; BEGIN; DELETE FROM t WHERE id > 1000; SAVEPOINT s; INSERT INTO t SELECT i, 'again' FROM generate_series(1001, 11000) i;
 	DELETE FROM t WHERE id BETWEEN 1001 AND 6000; ROLLBACK TO s; INSERT INTO t SELECT i, 'at last' FROM generate_series(1001, 2000) i; COMMIT");
-is($a->sql("SELECT count(*), count(DISTINCT keyhash) FROM converge.tombstones WHERE keyhash > 1000"), '19000|19000', 'each has one where memory is short');
+is($a->tombstones('t') - $before, 19000, 'each has one where memory is short');
 $g->converged_ok('after that', 't');
 
 # Nor does memory grow with what is deleted then, in a savepoint or where all that had waited came back.
@@ -67,11 +68,11 @@ $g->converged_ok('after that, too', 't');
 
 # --- what reads or changes all of them, in the transaction that deletes ----------------------------
 $a->sql("BEGIN; DELETE FROM t WHERE id > 20000; SELECT converge.unreplicate('t'); COMMIT");
-is($a->sql("SELECT count(*) FROM converge.tombstones WHERE relid = 't'::regclass"), 0, 'none is left of a table that is not replicated any more');
+is($a->tombstones('t'), 0, 'none is left of a table that is not replicated any more');
 $a->sql("SELECT converge.replicate('t')");
 $g->converged_ok('replicated again');
 $a->sql('BEGIN; DELETE FROM t; DROP TABLE t; COMMIT');
-is($a->sql('SELECT count(*) FROM converge.tombstones'), 0, 'nor of one that was dropped');
+is($a->tombstones, 0, 'nor of one that was dropped');
 $a->sql('CREATE TABLE u (id int PRIMARY KEY)');
 $a->sql("SELECT converge.replicate('u'); INSERT INTO u VALUES (1)");
 $a->sql('BEGIN; DELETE FROM u; DROP EXTENSION pg_converge CASCADE; COMMIT');

@@ -92,7 +92,8 @@ CREATE VIEW converge.stat_node AS
               FROM pg_catalog.pg_inherits i
              WHERE i.inhparent OPERATOR(pg_catalog.=) 'converge.log'::pg_catalog.regclass) AS log_bytes,
            n.log_segment,
-           pg_catalog.pg_total_relation_size('converge.tombstones') AS tombstone_bytes,
+           pg_catalog.pg_total_relation_size('converge.tombstones') OPERATOR(pg_catalog.+)
+               pg_catalog.pg_total_relation_size('converge.tombstone_packs') AS tombstone_bytes,
            (SELECT pg_catalog.count(*) FROM converge.quarantine) AS quarantined,
            (SELECT pg_catalog.count(*) FROM converge.conflict_log) AS conflicts_logged,
            n.stable

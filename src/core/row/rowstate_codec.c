@@ -74,7 +74,7 @@
 #define MIN_END_BYTES		3
 
 /* base + a zigzag varint, which must be a stamp. */
-static CvgStamp
+static inline CvgStamp
 get_stamp(CvgReader *r, CvgStamp base)
 {
 	uint64		raw = cvg_get_varint(r);
@@ -91,7 +91,7 @@ get_stamp(CvgReader *r, CvgStamp base)
 	return stamp;
 }
 
-static CvgRowDot
+static inline CvgRowDot
 get_dot(CvgReader *r, const CvgRowParts *parts)
 {
 	uint64		ref = cvg_get_varint(r);
@@ -137,14 +137,15 @@ get_shape(CvgReader *r, int *nreplicas, int *nunits)
 static void
 skip_varint(CvgReader *r)
 {
+	size_t		pos = r->pos;
+
 	if (!cvg_reader_ok(r))
 		return;
-	while (r->pos < r->len && (r->data[r->pos] & 0x80))
-		r->pos++;
-	if (r->pos >= r->len)
+	while (pos < r->len && (r->data[pos] & 0x80))
+		pos++;
+	r->pos = Min(pos + 1, r->len);
+	if (pos >= r->len)
 		cvg_reader_fail(r, CVG_E_TRUNCATED);
-	else
-		r->pos++;
 }
 
 /*
@@ -270,7 +271,7 @@ get_head(CvgReader *r, CvgRowParts *parts, bool *cells)
 }
 
 /* One of w, d, o, e; "field" is its offset in CvgRowReplica. */
-static int
+static inline int
 get_clock(CvgReader *r, CvgRowParts *parts, size_t field)
 {
 	int			n = (int) cvg_get_varint_max(r, parts->nreplicas);
@@ -508,7 +509,7 @@ put_stamp(CvgBuf *out, CvgStamp base, CvgStamp stamp)
 	cvg_put_varint(out, ((uint64) diff << 1) ^ (uint64) (diff < 0 ? -1 : 0));
 }
 
-static void
+static inline void
 put_dot(CvgBuf *out, const CvgRowParts *parts, int replica, CvgStamp stamp)
 {
 	CvgStamp	latest = parts->replicas[replica].vc;
@@ -519,7 +520,7 @@ put_dot(CvgBuf *out, const CvgRowParts *parts, int replica, CvgStamp stamp)
 		cvg_put_varint(out, (uint64) (latest - stamp));
 }
 
-static void
+static inline void
 put_clock(CvgBuf *out, const CvgRowParts *parts, size_t field)
 {
 	int			n = 0;

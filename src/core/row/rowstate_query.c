@@ -150,7 +150,7 @@ cvg_rowstate_birth(CvgSlice state)
 	CvgRowParts parts;
 	CvgDot		dot = {{NULL, 0}, 0};
 
-	if (cvg_row_load(state, &parts) != CVG_OK)
+	if (!cvg_row_load_clock(state, &parts))
 		return dot;
 	dot = cvg_row_public_dot(&parts, parts.birth);
 	cvg_row_free(&parts);

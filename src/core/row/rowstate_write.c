@@ -232,7 +232,8 @@ cvg_rowstate_insert_cells(CvgSlice old, CvgSlice replica, CvgStamp stamp,
 
 	if (status != CVG_OK)
 		return status;
-	(void) cvg_row_load(old, &seen);
+	/* only cells ask what was seen */
+	(void) cvg_row_load(ncells > 0 || parts.ncells > 0 ? old : cvg_slice(NULL, 0), &seen);
 	for (i = 0; i < parts.nreplicas; i++)
 		parts.replicas[i].e = parts.replicas[i].d;
 	parts.replicas[dot.replica].vc = stamp;

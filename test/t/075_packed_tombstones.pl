@@ -1,0 +1,118 @@
+# The tombstones of a large transaction share rows.  Whoever needs one finds it there, and using one key again
+# holds up nobody who uses another.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b)], conf => "converge.tombstone_retention = '1d'\n");
+my ($a, $b) = $g->nodes;
+my $tables = 'CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE words (k text PRIMARY KEY, v text); CREATE TABLE keyless (v int)';
+$g->all($tables);
+$g->replicate(qw(t words keyless));
+
+sub fill { my ($from, $to, $v) = @_; return "INSERT INTO t SELECT i, '$v' FROM generate_series($from, $to) i ON CONFLICT DO NOTHING" }
+sub singles { my ($node) = @_; return $node->sql('SELECT count(*) FROM converge.tombstones') }
+
+# Rows that were inserted over a tombstone have its delete in their state.
+sub knowing { my ($node, $table) = @_; return $node->sql("SELECT count(*) FROM $table x WHERE converge.describe(converge.state(x)) ~ ' d [{]'") }
+
+# --- written, on the node of the statement and on its peer ---------------------------------------------
+$a->sql(fill(-2500, 2499, 'first') . "; INSERT INTO words SELECT 'k' || i FROM generate_series(1, 2000) i; INSERT INTO keyless SELECT generate_series(1, 2000)");
+$a->sql('DELETE FROM t; TRUNCATE words; DELETE FROM keyless');
+$g->converged_ok('all rows are deleted', qw(t words keyless));
+is($_->tombstones, 9000, 'each has a tombstone on ' . $_->name) for $a, $b;
+cmp_ok(singles($_), '<', 320, 'in packs, but for the first hundred of a transaction') for $a, $b;
+
+# --- found after a restart, and taken ------------------------------------------------------------------
+$b->server->restart;
+$b->wait_ready;
+$b->sql(fill(-2500, -1501, 'second') . "; INSERT INTO words SELECT 'k' || i FROM generate_series(1, 4000, 2) i");
+$g->converged_ok('keys are used again', qw(t words));
+is(knowing($_, 't') . ' ' . knowing($_, 'words') . ' ' . $_->tombstones, '1000 1000 7000', 'over their tombstones on ' . $_->name) for $a, $b;
+
+$a->sql('BEGIN; ' . fill(0, 9, 'stays') . '; SAVEPOINT s; ' . fill(10, 99, 'goes') . '; SAVEPOINT inside; ' . fill(100, 199, 'goes')
+	  . '; RELEASE inside; ROLLBACK TO s; ' . fill(90, 109, 'stays') . '; COMMIT');
+is($a->tombstones('t'), 3970, 'what a savepoint had taken is there again');
+is(knowing($a, 't'), 1030, 'and is found again');
+
+# --- neighbours ----------------------------------------------------------------------------------------
+my ($one, $two) = map { $a->server->background_psql('postgres') } 1, 2;
+$_->query_safe('BEGIN ISOLATION LEVEL SERIALIZABLE') for $one, $two;
+$one->query_safe("INSERT INTO t VALUES (200, 'one')");
+$two->query_safe("INSERT INTO t VALUES (201, 'two'), (202, 'two')");
+$one->query_safe("INSERT INTO t VALUES (203, 'one')");
+$_->query_safe('COMMIT') for $one, $two;
+is($a->tombstones('t'), 3966, 'two transactions take from one pack, without waiting or failing');
+
+# A session has a pack at hand when one of its tombstones is replaced: by a single one, and by one in a newer pack.
+for my $case ([ 300, 'id = 301' ], [ 400, 'id >= 401' ])
+{
+	my ($key, $where) = @$case;
+	$one->query_safe("BEGIN; INSERT INTO t VALUES ($key, 'at hand')");
+	$b->sql(fill($key + 1, $key == 300 ? 301 : 2499, 'meanwhile'));
+	$b->sql("DELETE FROM t WHERE $where");
+	$b->wait_synced;
+	my $before = $a->tombstones('t');
+	$one->query_safe("INSERT INTO t VALUES ($key + 1, 'over the later one'); COMMIT");
+	is($before - $a->tombstones('t'), 2, "$where: the later tombstone is taken");
+	$g->converged_ok('and the row knows of it', 't');
+}
+$_->quit for $one, $two;
+
+# --- a write that has not heard of the delete meets the tombstone -------------------------------------------
+$a->sql(fill(10001, 12000, 'old'));
+$g->converged_ok('more rows', 't');
+$g->pause;
+$b->sql("UPDATE t SET v = 'loses' WHERE id = 10500");
+$a->write_after($b);
+$a->sql('DELETE FROM t WHERE id > 10000');
+$b->write_after($a);
+$b->sql("UPDATE t SET v = 'wins' WHERE id = 11000");
+$g->resume;
+$g->converged_ok('deleted here, updated there', 't');
+is($a->sql('SELECT id, v FROM t WHERE id > 10000'), '11000|wins', 'the later one counts');
+
+# --- the same range again and again: when the layers are used up, single ones are written ------------------
+my $before = $a->tombstones('t');
+$a->sql("INSERT INTO t SELECT i * 10 + $_ FROM generate_series(2000, 2999) i") for 0 .. 5;
+my $singles = singles($a);
+$a->sql("DELETE FROM t WHERE id >= 20000 AND id % 10 = $_") for 0 .. 5;
+is($a->tombstones('t') - $before, 6000, 'six deletes in one range');
+cmp_ok(singles($a) - $singles, '>=', 1900, 'of which four have room in packs');
+$a->sql('VACUUM FULL converge.tombstone_packs');
+$a->sql('REINDEX TABLE CONCURRENTLY converge.tombstone_packs');
+my $knew = knowing($a, 't');
+$a->sql(fill(20000, 29999, 'all layers'));
+is(knowing($a, 't') - $knew, 6000, 'each is found, also after VACUUM FULL');
+$g->converged_ok('after that', 't');
+
+# --- a column of the same name is another column in kept rows, too ----------------------------------------
+$before = $a->tombstones('words');
+$g->all('ALTER TABLE words DROP COLUMN v; ALTER TABLE words ADD COLUMN v text');
+is($a->tombstones('words'), $before, 'tombstones stay when their rows are changed');
+$a->sql("INSERT INTO words SELECT 'k' || i FROM generate_series(2, 100, 2) i");
+is(knowing($a, 'words'), 1050, 'and are found');
+$g->converged_ok('after that', 'words');
+
+# --- damage is noticed ----------------------------------------------------------------------------------
+$a->fails_ok("BEGIN; UPDATE converge.tombstone_packs SET body = substr(body, 1, 100) WHERE relid = 't'::regclass; " . fill(-100, -100, 'x'),
+	'XX001', qr/tombstone_packs" is damaged/, 'a pack that is cut short');
+
+# --- a node that joins gets those that were not taken ---------------------------------------------------
+my $j = Converge->new_group(names => ['j'], topology => 'none', conf => "converge.tombstone_retention = '1d'\n")->node('j');
+$j->sql($tables);
+$j->set('converge.peers', 'a=' . $a->conninfo);
+$j->sql("SELECT converge.join('a')");
+is($j->tombstones, $a->tombstones, 'a new node has as many');
+is($j->digest('t'), $a->digest('t'), 'and the same rows');
+$j->server->stop;
+ok($_->wait_for("SELECT count(*) FROM converge.members WHERE node_name = 'j'", 1), 'all have heard of it') for $a, $b;
+ok($a->wait_for("SELECT converge.forget_peer('j')", qr/^/), 'it leaves');
+
+# --- forgotten ------------------------------------------------------------------------------------------
+$_->set('converge.tombstone_retention', '0') for $a, $b;
+ok($_->wait_for('SELECT count(*) FROM converge.tombstone_packs', 0), 'packs go in the end, on ' . $_->name) for $a, $b;
+$g->converged_ok('at the end', qw(t words keyless));
+
+done_testing();
