@@ -34,6 +34,7 @@
 
 #include "access/tableam.h"
 #include "capture/capture.h"
+#include "capture/capture_int.h"
 #include "capture/uncaptured.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_trigger.h"
@@ -103,24 +104,19 @@ evaluate_and_stamp(ExprState *state, ExprContext *econtext, bool *isnull)
 	return result;
 }
 
-/* Is ours the only trigger that would fire before a row is updated? */
-static bool
-only_our_trigger(const ResultRelInfo *rri)
+bool
+cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing, int16 event)
 {
 	const TriggerDesc *desc = rri->ri_TrigDesc;
 	bool		ours = false;
-	int			i;
 
-	if (desc == NULL || !desc->trig_update_before_row)
-		return false;
-	for (i = 0; i < desc->numtriggers; i++)
+	for (int i = 0; desc != NULL && i < desc->numtriggers; i++)
 	{
 		const Trigger *trigger = &desc->triggers[i];
 
-		if (!TRIGGER_TYPE_MATCHES(trigger->tgtype, TRIGGER_TYPE_ROW,
-								  TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_UPDATE))
+		if (!TRIGGER_TYPE_MATCHES(trigger->tgtype, TRIGGER_TYPE_ROW, timing, event))
 			continue;
-		if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) != 0)
+		if (strcmp(trigger->tgname, name) != 0)
 			return false;
 		ours = cvg_trigger_fires(trigger);
 	}
@@ -156,7 +152,8 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 
 	if (rri->ri_projectNewInfoValid ||
 		rri->ri_RelationDesc->rd_rel->relkind != RELKIND_RELATION ||
-		!only_our_trigger(rri) || (info = cvg_rel(rri->ri_RelationDesc)) == NULL)
+		!cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_UPDATE) ||
+		(info = cvg_rel(rri->ri_RelationDesc)) == NULL)
 		return;
 	if (info->state_attnum == 0 && !info->desc->merges &&
 		(cvg_guards_none || cvg_guards_of(rri->ri_RelationDesc) == NULL))
@@ -195,6 +192,8 @@ take_over_node(PlanState *node)
 		cvg_uncaptured_check(rri->ri_RelationDesc, rri->ri_TrigDesc);
 		if (mtstate->operation == CMD_UPDATE)
 			take_over(mtstate, rri, i);
+		else if (mtstate->operation == CMD_DELETE)
+			cvg_delete_begins(mtstate, rri);
 	}
 }
 

@@ -39,6 +39,12 @@ is_current(HeapTupleHeader header)
 }
 
 bool
+cvg_is_replaced_here(TupleTableSlot *slot)
+{
+	return !is_current(header_of(slot));
+}
+
+bool
 cvg_find_current(Relation relation, CvgRel *rel, TupleTableSlot **slot)
 {
 	TupleTableSlot *next = NULL;

@@ -1,0 +1,140 @@
+/*-------------------------------------------------------------------------
+ *
+ * execdelete.c
+ *	  Capturing the rows of a plain DELETE without triggers.
+ *
+ * For an AFTER ROW trigger the server fetches each row twice more and queues an event, which costs as much as
+ * the DELETE itself.  Where ours is the only such trigger and the rows come straight from a scan of the table, we
+ * stand in front of that scan instead.  When it is asked for the next row and the statement's count has gone up, the
+ * row that it still holds has been deleted, and is captured there and then.
+ *
+ * If somebody else updated the row meanwhile, the server has deleted a later version (READ COMMITTED).  The scanned one
+ * leads to it, for our snapshot keeps all versions in between.
+ *
+ * The trigger remains for everything else: joins, partitions, RETURNING (whose caller may stop after any row), WITH
+ * queries that write, and tables with other row triggers, those of foreign keys included.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/tableam.h"
+#include "capture/capture.h"
+#include "capture/capture_int.h"
+#include "catalog/pg_trigger.h"
+#include "executor/executor.h"
+#include "lib/ilist.h"
+#include "table/relcache.h"
+#include "utils/memutils.h"
+#include "utils/rel.h"
+#include "utils/snapmgr.h"
+
+/* A scan that we stand in front of; lives as long as the query. */
+typedef struct WatchedScan
+{
+	slist_node	node;
+	ScanState  *scan;
+	ExecProcNodeMtd next_row;	/* the scan's own function */
+	uint64		captured;
+	MemoryContextCallback forget;
+} WatchedScan;
+
+static slist_head scans = SLIST_STATIC_INIT(scans);
+
+static void
+forget_scan(void *arg)
+{
+	slist_delete(&scans, &((WatchedScan *) arg)->node);
+}
+
+static WatchedScan *
+find_scan(PlanState *node)
+{
+	slist_iter	iter;
+
+	slist_foreach(iter, &scans)
+	{
+		WatchedScan *watched = slist_container(WatchedScan, node, iter.cur);
+
+		if (&watched->scan->ps == node)
+			return watched;
+	}
+	elog(ERROR, "scan of a DELETE is not known");
+	return NULL;
+}
+
+static void
+capture_deleted(Relation relation, TupleTableSlot *scanned)
+{
+	TupleTableSlot *slot = scanned;
+
+	while (!cvg_is_replaced_here(slot))
+	{
+		ItemPointerData tid = ExecFetchSlotHeapTuple(slot, false, NULL)->t_data->t_ctid;
+
+		if (slot == scanned)
+			slot = table_slot_create(relation, NULL);
+		if (ItemPointerEquals(&tid, &slot->tts_tid) || !table_tuple_fetch_row_version(relation, &tid, SnapshotAny, slot))
+			elog(ERROR, "deleted row of table \"%s\" was not found", RelationGetRelationName(relation));
+	}
+	cvg_capture_deleted(relation, slot);
+	if (slot != scanned)
+		ExecDropSingleTupleTableSlot(slot);
+}
+
+static TupleTableSlot *
+capture_and_go_on(PlanState *node)
+{
+	WatchedScan *watched = find_scan(node);
+
+	if (watched->captured != node->state->es_processed)
+	{
+		/* the server resets this context for each row */
+		MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(node->state));
+
+		watched->captured = node->state->es_processed;
+		capture_deleted(watched->scan->ss_currentRelation, watched->scan->ss_ScanTupleSlot);
+		MemoryContextSwitchTo(old);
+	}
+	return watched->next_row(node);
+}
+
+/* Does the statement do nothing but delete what a scan of the table finds? */
+static bool
+is_plain(ModifyTableState *mtstate, PlanState *scan)
+{
+	EState	   *estate = mtstate->ps.state;
+	ResultRelInfo *rri = mtstate->resultRelInfo;
+
+	return mtstate->mt_nrels == 1 && mtstate->canSetTag && rri->ri_projectReturning == NULL &&
+		!estate->es_plannedstmt->hasModifyingCTE &&
+		(IsA(scan, SeqScanState) || IsA(scan, IndexScanState) || IsA(scan, BitmapHeapScanState)) &&
+		((Scan *) scan->plan)->scanrelid == rri->ri_RangeTableIndex &&
+		TTS_IS_BUFFERTUPLE(((ScanState *) scan)->ss_ScanTupleSlot);
+}
+
+void
+cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri)
+{
+	PlanState  *scan = outerPlanState(mtstate);
+	MemoryContext context = mtstate->ps.state->es_query_cxt;
+	WatchedScan *watched;
+	CvgRel	   *rel;
+
+	/* before a row is deleted ours has nothing to do, and the server would lock the row for it */
+	if (!cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_DELETE))
+		return;
+	rri->ri_TrigDesc->trig_delete_before_row = false;
+	if (!is_plain(mtstate, scan) || !cvg_is_only_trigger(rri, CVG_TRIGGER_CAPTURE, TRIGGER_TYPE_AFTER, TRIGGER_TYPE_DELETE) ||
+		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL || rel->state_attnum == 0)
+		return;
+	watched = MemoryContextAllocZero(context, sizeof(WatchedScan));
+	watched->scan = (ScanState *) scan;
+	watched->next_row = scan->ExecProcNodeReal;
+	watched->forget.func = forget_scan;
+	watched->forget.arg = watched;
+	slist_push_head(&scans, &watched->node);
+	MemoryContextRegisterResetCallback(context, &watched->forget);
+	ExecSetExecProcNode(scan, capture_and_go_on);
+	rri->ri_TrigDesc->trig_delete_after_row = false;
+}
