@@ -431,6 +431,31 @@ queue_rows(Copy *copy)
 	return true;
 }
 
+/* The key that a row is kept under may be spelled differently (1.0, 1.00), but an insert must have it as its columns do. */
+static CvgSlice
+key_of_image(const CvgShelved *row)
+{
+	CvgImage   *image = palloc(sizeof(CvgImage));
+	const CvgDescriptor *desc;
+	CvgBuf		key;
+
+	if (row->image.len == 0 || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
+		(desc = cvg_descriptor_lookup(image->hash)) == NULL)
+		return row->key;
+	cvg_buf_init(&key);
+	for (int k = 0; k < desc->nkeys; k++)
+	{
+		int			i = 0;
+
+		while (i < image->ncolumns && image->cols[i] != desc->keycols[k])
+			i++;
+		if (i == image->ncolumns)
+			return row->key;
+		cvg_put_value(&key, image->values[i].kind, image->values[i].bytes.data, image->values[i].bytes.len);
+	}
+	return cvg_buf_slice(&key);
+}
+
 /*
  * Deleted or quarantined rows.  Each image has a description of its own time; one
  * that is unknown says nothing but that the row was deleted.
@@ -462,6 +487,7 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 		cvg_shelf_row(&copy->shelf, &row);
 		if (info != NULL && (shelf != CVG_TOMBSTONES || cvg_newcomer_needs(&copy->start, row.state)))
 		{
+			CvgSlice	key = info->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : key_of_image(&row);
 			CvgReader	reader;
 
 			cvg_reader_init(&reader, row.image);
@@ -476,8 +502,7 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 				begin_rows(&buf, here);
 				hash = here;
 			}
-			put_row(&buf, row.state,
-					info->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : row.key, row.image);
+			put_row(&buf, row.state, key, row.image);
 		}
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(copy->row_mcxt);
