@@ -50,7 +50,8 @@ sub files
 			}
 		},
 		grep { -e } @dirs);
-	return sort @found;
+	@found = sort @found;
+	return @found;
 }
 
 sub finish
