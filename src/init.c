@@ -54,7 +54,7 @@ static const CvgUtilityStep utility_steps[] = {
 	NULL
 };
 
-/* The same where nothing but the types is needed. */
+/* The utility steps when only the data types are needed. */
 static const CvgUtilityStep types_only_steps[] = {cvg_dump_utility, NULL};
 
 void

@@ -47,6 +47,7 @@
 #include "catalog/versions.h"
 #include "commands/trigger.h"
 #include "core/row/inserted.h"
+#include "errors.h"
 #include "executor/executor.h"
 #include "guc.h"
 #include "log/attach.h"
@@ -167,9 +168,7 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 	CvgRel	   *rel;
 
 	if (!CALLED_AS_TRIGGER(fcinfo))
-		ereport(ERROR,
-				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("function converge.%s() can only be called as a trigger", function)));
+		cvg_report_not_trigger(function);
 	rel = cvg_rel(trigdata->tg_relation);
 	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
 		ereport(ERROR,

@@ -58,7 +58,7 @@
 #include "guc.h"
 #include "keep/keep.h"
 #include "log/changelog.h"
-#include "majority/forget.h"
+#include "majority/vote.h"
 #include "table/gravefilter.h"
 #include "table/states.h"
 #include "table/tombstone.h"

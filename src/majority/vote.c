@@ -14,7 +14,6 @@
 #include "catalog/votes.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "majority/forget.h"
 #include "majority/own_leases.h"
 #include "majority/places.h"
 #include "majority/question.h"

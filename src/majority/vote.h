@@ -28,4 +28,7 @@ extern CvgSlice cvg_vote_here(CvgDb *db, CvgSlice request);
 /* Encode the request to guard an index. */
 extern void cvg_guard_put(const char *table, const char *index, const char *definition, CvgBuf *out);
 
+/* Forget old bids.  The manager calls this periodically, outside a transaction. */
+extern void cvg_bids_tend(CvgDb *db);
+
 #endif							/* CVG_MAJORITY_VOTE_H */

@@ -279,9 +279,8 @@ check('no trailing white space', @blank);
 check('what users can cause is an ereport with a code', @bare);
 
 # Such a comment makes the reader look at its neighbour first.
-my %exempt = map { $_ => 1 } qw(src/capture/capture.c src/init.c src/log/changelog.h);
 my @leaning;
-for my $file (grep { !$exempt{$_} } @c)
+for my $file (@c)
 {
 	push @leaning, "$file: $1" while $text{$file} =~ m{/\*[\s*]*(The same\b.*)}g;
 }
