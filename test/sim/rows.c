@@ -564,6 +564,9 @@ insert(CvgArrival *a)
 	} while (lock_row(rw->txn, rw->key, true) != LOCKED);
 	if (txn_live(rw->txn, rw->key)->present)
 		return CVG_WRITE_RETRY;
+	/* a unique index checks and inserts in one step, and we may have waited since */
+	if (is_refused(rw, NULL))
+		return CVG_WRITE_VIOLATES;
 	txn_set_live(rw->txn, rw->key, &rw->merged);
 	if (a->place == CVG_ROW_TOMBSTONE)
 		COUNT(rows_resurrected);
@@ -594,6 +597,8 @@ update(CvgArrival *a)
 	if (has_changed(rw))
 		return CVG_WRITE_RETRY;
 	await_row(rw, true);
+	if (is_refused(rw, &rw->found[CVG_ROW_LIVE]))
+		return CVG_WRITE_VIOLATES;
 	txn_set_live(rw->txn, rw->key, &rw->merged);
 	return CVG_WRITE_OK;
 }
