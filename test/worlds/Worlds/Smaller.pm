@@ -17,7 +17,8 @@ sub without
 		return $x =~ s/\x01(\d+)\x02(.*?)\x03/$without->{"c$1"} ? '' : $2/gser if !ref $x;
 		return [ map { $again->($_, $again) } grep { ref $_ ne 'HASH' || !$without->{ $_->{number} } } @$x ] if ref $x eq 'ARRAY';
 		my %item = map { $_ => $again->($x->{$_}, $again) } keys %$x;
-		$item{do} = [ map { $item{do}[$_] } grep { !$without->{"$item{number}.$_"} } 0 .. $#{ $item{do} } ] if $item{do};
+		# a partition that stayed detached on one node would be a failure of our own making
+		$item{do} = [ map { $item{do}[$_] } grep { !$without->{"$item{number}.$_"} || $item{do}[$_] =~ /TACH PARTITION/ } 0 .. $#{ $item{do} } ] if $item{do};
 		return $item{do} && !@{ $item{do} } ? () : \%item;
 	};
 	return $copy->($world, $copy);
