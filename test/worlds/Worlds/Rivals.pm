@@ -61,13 +61,16 @@ sub note_quarantine
 	return;
 }
 
-# A row that a transaction inserts and deletes again counts as deleted there.
+# A row that a transaction inserts and deletes again counts as deleted there, and its values as written:
+# another node's write may bring them back.
 sub note_passing
 {
 	my ($self, $name) = @_;
 	for my $table (grep { $self->{queries}{$_}{keys} } keys %{ $self->{queries} })
 	{
-		$self->{written}{$table}{$_}{$name} = '' for grep { !$self->{has}{$name}{$table}{$_} } $self->{servers}->column($name, $self->{queries}{$table}{keys});
+		my @new = grep { !$self->{has}{$name}{$table}{$_} } $self->{servers}->column($name, $self->{queries}{$table}{keys});
+		$self->{written}{$table}{$_}{$name} = '' for @new;
+		$self->{seen}{$_} = 1 for $self->{servers}->column($name, $self->{queries}{$table}{cells});
 	}
 	return;
 }
