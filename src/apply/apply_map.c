@@ -361,7 +361,7 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 		if (map->strict && map->hash == desc->hash && is_for(map, writer))
 			return map;
 	}
-	relid = cvg_replicated_oid(desc->schema, desc->table);
+	relid = cvg_rel_named(desc->schema, desc->table);
 	/* unreplicate() may commit while we wait for the lock */
 	rel = OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
 	/* our descriptions have numbers once all members can read them */

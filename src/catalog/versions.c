@@ -18,6 +18,7 @@
 #include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "access/xact.h"
 #include "catalog/meta.h"
 #include "catalog/pg_extension.h"
 #include "catalog/pg_type.h"
@@ -27,6 +28,7 @@
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/guc.h"
+#include "utils/memutils.h"
 #include "utils/rel.h"
 
 /* The version of the SQL objects, palloc'ed; NULL if there are none. */
@@ -56,15 +58,34 @@ installed_version(void)
 	return result;
 }
 
+/* Has this transaction found that the SQL objects are those of the library?  Apply asks for each table. */
+static bool is_up_to_date = false;
+
+static void
+forget_up_to_date(void *arg)
+{
+	is_up_to_date = false;
+}
+
 /* The older of the library and its SQL objects.  Needs a transaction. */
 static int
 own_release(void)
 {
-	char	   *installed = installed_version();
+	static MemoryContextCallback forget = {forget_up_to_date};
+	int			library = cvg_release_parse(CVG_VERSION);
+	char	   *installed;
+	int			release;
 
-	if (installed == NULL)
-		return 0;
-	return Max(Min(cvg_release_parse(CVG_VERSION), cvg_release_parse(installed)), 0);
+	if (is_up_to_date)
+		return library;
+	installed = installed_version();
+	release = installed == NULL ? 0 : Max(Min(library, cvg_release_parse(installed)), 0);
+
+	/* a subtransaction may have made the update, and roll it back */
+	is_up_to_date = release == library && !IsSubTransaction();
+	if (is_up_to_date)
+		MemoryContextRegisterResetCallback(TopTransactionContext, &forget);
+	return release;
 }
 
 bool

@@ -550,6 +550,20 @@ cvg_rel_restored(Relation relation)
 	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true) : NULL;
 }
 
+Oid
+cvg_rel_named(CvgSlice schema, CvgSlice table)
+{
+	Oid			nsp = get_namespace_oid(cvg_slice_string(schema), true);
+	Oid			relid = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(table), nsp) : InvalidOid;
+	RelEntry   *entry;
+
+	init_cache();
+	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	if (entry != NULL && entry->valid && entry->rel != NULL && entry->rel->rootid == relid)
+		return relid;
+	return cvg_replicated_oid(schema, table);
+}
+
 CvgRel *
 cvg_rel_by_oid(Oid relid)
 {

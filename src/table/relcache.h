@@ -22,6 +22,9 @@
 extern CvgRel *cvg_rel(Relation rel);
 extern CvgRel *cvg_rel_by_oid(Oid relid);
 
+/* cvg_replicated_oid(), which a table that is in the cache does not need to ask. */
+extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
+
 /*
  * Info of a relation that is not replicated, as replicate() would have it: to find the
  * states that a dump has of its rows.  NULL if it has no primary key.
