@@ -61,3 +61,19 @@ cvg_report_no_relation(Oid relid)
 			(errcode(ERRCODE_UNDEFINED_TABLE),
 			 errmsg("relation with OID %u does not exist", relid)));
 }
+
+void
+cvg_report_stable_too_large(void)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+			 errmsg("stable clock has too many entries")));
+}
+
+void
+cvg_report_damaged_state(void)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_DATA_CORRUPTED),
+			 errmsg("metadata of the row is damaged")));
+}

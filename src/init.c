@@ -28,7 +28,6 @@
 #include "session/statement.h"
 #include "session/token.h"
 #include "shmem.h"
-#include "table/dot_source.h"
 #include "table/gravefilter.h"
 
 /* 18: name and version of a module can be asked for. */

@@ -17,6 +17,7 @@
 #include "compat.h"
 
 #include "catalog/pg_type.h"
+#include "errors.h"
 #include "merge/json_paths.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
@@ -530,9 +531,7 @@ merge_input(RowWork *w, int number, CvgSlice *state)
 	cvg_buf_init(&out);
 	out.len = VARHDRSZ;
 	if (cvg_rowstate_merge_cells(*state, in->state, &merge, &out) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("metadata of the row is damaged")));
+		cvg_report_damaged_state();
 	w->order = merge.order;
 	note_sources(w, number, &merge);
 	fold_merged(w, in, *state, &merge);

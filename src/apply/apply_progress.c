@@ -32,6 +32,7 @@
 #include "catalog/origins.h"
 #include "catalog/progress.h"
 #include "core/gossip/progress.h"
+#include "errors.h"
 #include "log/identity.h"
 #include "storage/lmgr.h"
 #include "storage/lock.h"
@@ -312,9 +313,7 @@ adopt_stable(CvgApply *ap, CvgSlice stable, bool from_entry)
 
 	cvg_buf_init(&joined);
 	if (cvg_stable_adopt(&ap->stable, stable, from_entry, &joined) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("stable clock has too many entries")));
+		cvg_report_stable_too_large();
 	MemoryContextSwitchTo(old);
 }
 

@@ -19,6 +19,7 @@
 #include "catalog/descriptors.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/tables.h"
+#include "errors.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/tombstone.h"
@@ -203,9 +204,7 @@ adopt_stable(RowWork *w, CvgSlice stable)
 
 	cvg_buf_init(&joined);
 	if (cvg_vclock_join(w->at.stable, stable, &joined) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("stable clock has too many entries")));
+		cvg_report_stable_too_large();
 	w->at.stable = cvg_buf_slice(&joined);
 }
 
@@ -271,8 +270,7 @@ fetch(CvgArrival *a)
  * ----------------------------------------------------------------
  */
 
-/* The name of what happened, NULL if it is no conflict. */
-static const char *
+static CvgConflictType
 conflict_type(RowWork *w)
 {
 	bool		concurrent = w->order == CVG_CONCURRENT;
@@ -281,26 +279,26 @@ conflict_type(RowWork *w)
 	{
 		case CVG_OP_INSERT:
 			if (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED)
-				return concurrent || w->at.found.state.len == 0 ? "insert_exists" : NULL;
-			return concurrent && !w->at.alive ? "update_deleted" : NULL;
+				return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
+			return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
 		case CVG_OP_UPDATE:
 			if (w->at.place == CVG_ROW_ABSENT)
-				return "update_missing";
+				return CVG_CT_UPDATE_MISSING;
 			if (!concurrent)
-				return NULL;
-			return w->at.place == CVG_ROW_TOMBSTONE ? "update_deleted" : "update_origin_differs";
+				return CVG_CT_NONE;
+			return w->at.place == CVG_ROW_TOMBSTONE ? CVG_CT_UPDATE_DELETED : CVG_CT_UPDATE_ORIGIN_DIFFERS;
 		case CVG_OP_DELETE:
 			if (w->at.place == CVG_ROW_ABSENT)
-				return "delete_missing";
+				return CVG_CT_DELETE_MISSING;
 			if (!concurrent)
-				return NULL;
-			return w->at.place == CVG_ROW_TOMBSTONE ? "delete_missing" : "delete_origin_differs";
+				return CVG_CT_NONE;
+			return w->at.place == CVG_ROW_TOMBSTONE ? CVG_CT_DELETE_MISSING : CVG_CT_DELETE_ORIGIN_DIFFERS;
 	}
-	return NULL;
+	return CVG_CT_NONE;
 }
 
 /* Whose side the merge took. */
-static const char *
+static CvgConflictDecision
 conflict_decision(RowWork *w)
 {
 	bool		local = false;
@@ -309,11 +307,11 @@ conflict_decision(RowWork *w)
 	int			i;
 
 	if (w->change->op == CVG_OP_DELETE)
-		return w->at.alive ? "keep_local" : "apply_remote";
+		return w->at.alive ? CVG_CD_KEEP_LOCAL : CVG_CD_APPLY_REMOTE;
 	if (!w->at.alive)
-		return "keep_local";
+		return CVG_CD_KEEP_LOCAL;
 	if (w->at.place == CVG_ROW_ABSENT || w->at.place == CVG_ROW_TOMBSTONE)
-		return "apply_remote";
+		return CVG_CD_APPLY_REMOTE;
 	for (i = 0; i < w->map->store->info->nunits; i++)
 	{
 		if (w->source[i] == w->ninputs - 1)
@@ -321,18 +319,18 @@ conflict_decision(RowWork *w)
 		else if (w->inputs[w->ninputs - 1].carries[i])
 			local = true;		/* the change wrote it, and was not taken */
 		if (w->source[i] == FROM_FOLD && w->order == CVG_CONCURRENT)
-			return "merge";
+			return CVG_CD_MERGE;
 	}
 	for (i = 0; w->merged != NULL && i < change->ncolumns; i++)
 	{
 		int			at = change->map->local[change->cols[i]];
 
 		if (at >= 0 && w->map->store->info->columns[at].crdt != NULL)
-			return "merge";
+			return CVG_CD_MERGE;
 	}
 	if ((remote && local) || w->paths_merged)
-		return "merge";
-	return remote ? "apply_remote" : "keep_local";
+		return CVG_CD_MERGE;
+	return remote ? CVG_CD_APPLY_REMOTE : CVG_CD_KEEP_LOCAL;
 }
 
 /* Report a conflict. */
@@ -340,18 +338,18 @@ static void
 applied(CvgArrival *a, bool refused)
 {
 	RowWork    *w = work_of(a);
-	const char *type = conflict_type(w);
-	const char *decision;
+	CvgConflictType type = conflict_type(w);
+	CvgConflictDecision decision;
 
 	if (refused)
 	{
-		decision = "set_aside";
+		decision = CVG_CD_SET_ASIDE;
 		if (w->violation.nindexes > 1 || w->as_it_is)
-			type = "multiple_unique_conflicts";
+			type = CVG_CT_MULTIPLE_UNIQUE_CONFLICTS;
 		else
-			type = w->change->op == CVG_OP_INSERT ? "insert_exists" : "update_exists";
+			type = w->change->op == CVG_OP_INSERT ? CVG_CT_INSERT_EXISTS : CVG_CT_UPDATE_EXISTS;
 	}
-	else if (type == NULL)
+	else if (type == CVG_CT_NONE)
 		return;
 	else
 		decision = conflict_decision(w);

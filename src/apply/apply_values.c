@@ -736,7 +736,7 @@ local_slot(RowWork *w, bool *include)
 }
 
 void
-cvg_values_log_conflict(RowWork *w, const char *type, const char *decision)
+cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 {
 	CvgRel	   *rel = w->target->info;
 	int			natts = RelationGetDescr(w->target->rel)->natts;

@@ -12,6 +12,7 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
+#include "catalog/conflictlog.h"
 #include "core/row/arrival.h"
 #include "merge/strategy.h"
 #include "table/crdt_column.h"
@@ -129,6 +130,6 @@ extern CvgSlice cvg_values_dead_image(RowWork *w);
 /* What a column shows that is computed from the state. */
 extern Datum cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *isnull);
 
-extern void cvg_values_log_conflict(RowWork *w, const char *type, const char *decision);
+extern void cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision);
 
 #endif							/* CVG_APPLY_APPLY_VALUES_H */

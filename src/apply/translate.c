@@ -29,6 +29,7 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
+#include "errors.h"
 #include "executor/executor.h"
 #include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
@@ -575,9 +576,7 @@ cvg_translate_state(const CvgTranslation *t, CvgSlice state)
 		return state;
 	cvg_buf_init(&out);
 	if (cvg_rowstate_move_units(state, cells ? t->cell_moves : t->moves, n, &moved, &out) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("metadata of the row is damaged")));
+		cvg_report_damaged_state();
 	return moved ? cvg_buf_slice(&out) : state;
 }
 

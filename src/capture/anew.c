@@ -14,7 +14,7 @@
  */
 #include "compat.h"
 
-#include "capture/anew.h"
+#include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "log/attach.h"
 #include "log/xactlog.h"

@@ -41,7 +41,6 @@
 #include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "capture/guarded.h"
-#include "capture/overtake.h"
 #include "catalog/descriptors.h"
 #include "catalog/meta.h"
 #include "catalog/versions.h"

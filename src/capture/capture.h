@@ -63,4 +63,7 @@ extern void cvg_capture_table(Relation rel, bool attached);
  */
 extern void cvg_capture_left_over(Oid relid, CvgSlice state);
 
+/* Write a row anew as it is.  over: its state at a peer, or empty.  False if there is no such row. */
+extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
+
 #endif							/* CVG_CAPTURE_CAPTURE_H */

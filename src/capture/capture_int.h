@@ -118,4 +118,9 @@ extern void cvg_outside_capture(CvgDb *db, CvgRel *rel, TriggerData *trigdata);
 extern HeapTuple cvg_restored_stamp(Relation relation, HeapTuple tuple);
 extern void cvg_restored_written(TriggerData *trigdata);
 
+/* --- overtake.c --- */
+
+/* A row was written and captured with this state: put it ahead of quarantined rows that want its values. */
+extern void cvg_overtake(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot, CvgSlice state);
+
 #endif							/* CVG_CAPTURE_CAPTURE_INT_H */

@@ -29,7 +29,6 @@
 #include "access/htup_details.h"
 #include "access/xact.h"
 #include "capture/capture_int.h"
-#include "capture/overtake.h"
 #include "log/xactlog.h"
 #include "table/crdt_column.h"
 #include "table/lookup.h"

@@ -17,7 +17,6 @@
 
 #include "access/genam.h"
 #include "capture/capture_int.h"
-#include "capture/overtake.h"
 #include "catalog/index.h"
 #include "catalog/reasons.h"
 #include "catalog/versions.h"

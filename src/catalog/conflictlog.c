@@ -23,6 +23,24 @@
 #include "utils/timestamp.h"
 #include "varlena.h"
 
+static const char *const type_names[] = {
+	[CVG_CT_INSERT_EXISTS] = "insert_exists",
+	[CVG_CT_UPDATE_ORIGIN_DIFFERS] = "update_origin_differs",
+	[CVG_CT_UPDATE_EXISTS] = "update_exists",
+	[CVG_CT_UPDATE_MISSING] = "update_missing",
+	[CVG_CT_UPDATE_DELETED] = "update_deleted",
+	[CVG_CT_DELETE_ORIGIN_DIFFERS] = "delete_origin_differs",
+	[CVG_CT_DELETE_MISSING] = "delete_missing",
+	[CVG_CT_MULTIPLE_UNIQUE_CONFLICTS] = "multiple_unique_conflicts"
+};
+
+static const char *const decision_names[] = {
+	[CVG_CD_APPLY_REMOTE] = "apply_remote",
+	[CVG_CD_KEEP_LOCAL] = "keep_local",
+	[CVG_CD_MERGE] = "merge",
+	[CVG_CD_SET_ASIDE] = "set_aside"
+};
+
 enum
 {
 	CONFLICT_ID = 1,
@@ -104,8 +122,8 @@ cvg_conflict_log(const CvgConflict *conflict)
 	values[CONFLICT_RELID - 1] = ObjectIdGetDatum(conflict->relid);
 	values[CONFLICT_SCHEMA_NAME - 1] = CStringGetTextDatum(get_namespace_name(get_rel_namespace(conflict->relid)));
 	values[CONFLICT_TABLE_NAME - 1] = CStringGetTextDatum(get_rel_name(conflict->relid));
-	values[CONFLICT_TYPE - 1] = CStringGetTextDatum(conflict->type);
-	values[CONFLICT_DECISION - 1] = CStringGetTextDatum(conflict->decision);
+	values[CONFLICT_TYPE - 1] = CStringGetTextDatum(type_names[conflict->type]);
+	values[CONFLICT_DECISION - 1] = CStringGetTextDatum(decision_names[conflict->decision]);
 	values[CONFLICT_KEY - 1] = optional(conflict->key, &nulls[CONFLICT_KEY - 1]);
 	values[CONFLICT_LOCAL_ROW - 1] = optional(conflict->local_row, &nulls[CONFLICT_LOCAL_ROW - 1]);
 	values[CONFLICT_REMOTE_ROW - 1] = optional(conflict->remote_row, &nulls[CONFLICT_REMOTE_ROW - 1]);

@@ -14,11 +14,33 @@
 #include "executor/tuptable.h"
 #include "utils/relcache.h"
 
+/* What met what.  Where the server has such a conflict, this is its name there. */
+typedef enum CvgConflictType
+{
+	CVG_CT_NONE,
+	CVG_CT_INSERT_EXISTS,
+	CVG_CT_UPDATE_ORIGIN_DIFFERS,
+	CVG_CT_UPDATE_EXISTS,
+	CVG_CT_UPDATE_MISSING,
+	CVG_CT_UPDATE_DELETED,
+	CVG_CT_DELETE_ORIGIN_DIFFERS,
+	CVG_CT_DELETE_MISSING,
+	CVG_CT_MULTIPLE_UNIQUE_CONFLICTS
+} CvgConflictType;
+
+typedef enum CvgConflictDecision
+{
+	CVG_CD_APPLY_REMOTE,
+	CVG_CD_KEEP_LOCAL,
+	CVG_CD_MERGE,
+	CVG_CD_SET_ASIDE
+} CvgConflictDecision;
+
 typedef struct CvgConflict
 {
 	Oid			relid;			/* of the root */
-	const char *type;
-	const char *decision;
+	CvgConflictType type;
+	CvgConflictDecision decision;
 	CvgSlice	origin;
 	Datum		key;			/* jsonb, 0 = none; made by cvg_conflict_row() */
 	Datum		local_row;

@@ -14,6 +14,7 @@
 #include "catalog/rows.h"
 #include "catalog/sql.h"
 #include "core/base/vclock.h"
+#include "errors.h"
 #include "guc.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
@@ -99,9 +100,7 @@ cvg_node_join_stable(CvgSlice clock)
 				 errmsg("table \"converge.node\" is empty")));
 	cvg_varlena_begin(&joined);
 	if (cvg_vclock_join(cvg_datum_slice(cvg_rows_get(&row, NODE_STABLE)), clock, &joined) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("stable clock has too many entries")));
+		cvg_report_stable_too_large();
 	cvg_rows_set(&row, NODE_STABLE, cvg_varlena_finish(&joined));
 	ExecDropSingleTupleTableSlot(slot);
 	table_close(rel, NoLock);

@@ -47,6 +47,7 @@
 #include "catalog/versions.h"
 #include "common/hashfn.h"
 #include "core/base/backoff.h"
+#include "errors.h"
 #include "figures.h"
 #include "group/echoes.h"
 #include "group/formers.h"
@@ -732,9 +733,7 @@ cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable)
 	cvg_buf_init(&out);
 	if (cvg_members_advance(old, horizon, cvg_slice_cstring(node_name), members, nmembers,
 							cvg_progress_clock(db), limit, &grew, &out) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("the stable clock has too many entries")));
+		cvg_report_stable_too_large();
 	*stable = cvg_buf_slice(&out);
 	return grew;
 }

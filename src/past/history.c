@@ -41,7 +41,7 @@
 #include "past/using.h"
 #include "rewrite/rewriteHandler.h"
 #include "table/relcache.h"
-#include "table/unit_moves.h"
+#include "table/relrow.h"
 #include "utils/datum.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"

@@ -34,6 +34,7 @@
 #include "compat.h"
 
 #include "core/crdt/bcounter.h"
+#include "errors.h"
 #include "table/crdt_column.h"
 #include "table/earlier.h"
 #include "table/relrow.h"
@@ -319,9 +320,7 @@ cvg_crdt_undone_of(const CvgRel *rel, int column, CvgSlice undone)
 			value = delta;
 	}
 	if (!cvg_reader_ok(&r) || (value.len > 0 && cvg_crdt_validate(rel->columns[column].crdt, value, NULL) != CVG_OK))
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("metadata of the row is damaged")));
+		cvg_report_damaged_state();
 	return value;
 }
 

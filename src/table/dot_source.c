@@ -10,12 +10,12 @@
  */
 #include "compat.h"
 
+#include "init.h"
 #include "log/attach.h"
 #include "utils/timestamp.h"
 
 #include "log/xactlog.h"
 #include "shmem.h"
-#include "table/dot_source.h"
 #include "types/crdt_type.h"
 
 /*

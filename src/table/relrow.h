@@ -75,4 +75,13 @@ typedef bool (*CvgRowFn) (CvgRel *rel, TupleTableSlot *slot, void *arg);
  */
 extern bool cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg);
 
+/* TRUNCATE ONLY, whatever foreign keys refer to the table: the caller fills it again in this transaction. */
+extern void cvg_truncate(Oid relid);
+
+/*
+ * The moves that bring what a row state says of former units of a table to the present ones; NULL if there are none.
+ * Those with "before" come last, since rows in the table do not need them.
+ */
+extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, int *n);
+
 #endif							/* CVG_TABLE_RELROW_H */

@@ -22,7 +22,7 @@
 #include "pgstat.h"
 #include "storage/predicate.h"
 #include "table/as_owner.h"
-#include "table/truncate.h"
+#include "table/relrow.h"
 #include "utils/rel.h"
 
 static void

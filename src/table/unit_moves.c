@@ -8,7 +8,7 @@
 #include "compat.h"
 
 #include "catalog/column_history.h"
-#include "table/unit_moves.h"
+#include "table/relrow.h"
 #include "utils/lsyscache.h"
 
 /*

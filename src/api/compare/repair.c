@@ -14,7 +14,7 @@
 #include "api/compare/differences.h"
 #include "api/compare/repair.h"
 #include "api/run.h"
-#include "capture/anew.h"
+#include "capture/capture.h"
 #include "catalog/comparisons.h"
 #include "table/as_owner.h"
 #include "table/lookup.h"
