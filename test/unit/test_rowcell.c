@@ -670,6 +670,38 @@ check_small(double limit)
 }
 
 /* What cells add to the state of a row with one writer. */
+/* An insert that brings the replica's total to "total", an update of nothing, or a delete. */
+static CvgSlice
+after(CvgSlice old, char kind, const char *replica, CvgStamp stamp, int64 total)
+{
+	static uint8 states[8][256];
+	static int	next = 0;
+	uint8		bytes[8];
+	CvgCellWrite count = {.unit = units[0],.count = true,.amount = number_slice(total, bytes)};
+	CvgSlice	id = cvg_slice_cstring(replica);
+	CvgBuf		out = {states[next++], 0, sizeof(states[0])};
+
+	CHECK((kind == 'I' ? cvg_rowstate_insert_cells(old, id, stamp, false, &count, 1, &out) :
+		   kind == 'U' ? cvg_rowstate_update(old, id, stamp, NULL, 0, &out) :
+		   cvg_rowstate_delete(old, id, stamp, &out)) == CVG_OK, "write");
+	return cvg_buf_slice(&out);
+}
+
+/* b inserts over a tombstone that a and c have forgotten.  What c had counted before stays taken back. */
+static void
+check_forgotten_count(void)
+{
+	CvgSlice	none = {NULL, 0};
+	CvgSlice	at_b = after(after(after(none, 'I', "c", 10, 19), 'D', "c", 11, 0), 'I', "b", 20, 7);
+	CvgSlice	at_a = after(after(after(after(none, 'I', "a", 30, 4), 'U', "c", 31, 0), 'D', "c", 32, 0), 'I', "a", 40, 4 + 9);
+	CvgBuf		both;
+
+	cvg_buf_init(&both);
+	CHECK(cvg_rowstate_merge(at_a, at_b, NULL, 0, NULL, NULL, &both) == CVG_OK, "merge");
+	CHECK(counted_in(cvg_buf_slice(&both), units[0]) == 7 + 9, "only the two last inserts count");
+	cvg_buf_free(&both);
+}
+
 static void
 print_sizes(void)
 {
@@ -713,6 +745,7 @@ main(void)
 		CHECK(cases < 100 || (kept > 0) == (strategy != LWW && strategy != COUNTER), "several values");
 		CHECK(cases < 100 || (counted > 0) == (strategy == ANY || strategy == COUNTER), "counts");
 	}
+	check_forgotten_count();
 	print_sizes();
 	return unit_done();
 }

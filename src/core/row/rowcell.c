@@ -421,13 +421,16 @@ cvg_cell_floor(CvgCell *cell, const CvgRowParts *clock)
 
 	for (i = 0; i < clock->nreplicas; i++)
 	{
-		CvgCellShare *share;
+		for (int k = 0; k < cell->nshares; k++)
+		{
+			CvgCellShare *share = &cell->shares[k];
 
-		if (clock->replicas[i].vc == 0)
-			continue;
-		share = cvg_cell_share(cell, clock->replicas[i].id);
-		share->fc = clock->replicas[i].vc;
-		share->floor = share->amount;
+			/* an empty floor would replace one that others still have from before this node forgot the row */
+			if (share->last == 0 || !cvg_slice_eq(share->id, clock->replicas[i].id))
+				continue;
+			share->fc = clock->replicas[i].vc;
+			share->floor = share->amount;
+		}
 	}
 }
 
