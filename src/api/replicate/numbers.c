@@ -92,7 +92,9 @@ typedef struct DrawnSequence
 static List *
 find_sequences(Oid relid, MemoryContext mcxt)
 {
-	uint64		n = cvg_sql(sequences_query, "oO", relid, cvg_registered_tables());
+	/* replicate_schema() asks for each of its tables, and must not go through all of them each time */
+	List	   *tables = OidIsValid(relid) && cvg_registration_find(relid, NULL) ? list_make1_oid(relid) : cvg_registered_tables();
+	uint64		n = cvg_sql(sequences_query, "oO", relid, tables);
 	List	   *result = NIL;
 	uint64		i;
 
