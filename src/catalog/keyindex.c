@@ -15,7 +15,6 @@
 
 #include "access/genam.h"
 #include "access/htup_details.h"
-#include "access/relation.h"
 #include "access/table.h"
 #include "catalog/meta.h"
 #include "catalog/pg_index.h"
@@ -56,19 +55,21 @@ is_valid_index(Oid indexid)
 
 /* A user's key is unique and on plain columns, so it cannot look like this. */
 static bool
-looks_like_birth(Relation index)
+looks_like_birth(Form_pg_index form)
 {
-	return !index->rd_index->indisunique && index->rd_index->indkey.values[0] == 0;
+	return !form->indisunique && form->indkey.values[0] == 0;
 }
 
 bool
 cvg_is_birth_index(Oid indexid)
 {
-	Relation	index = try_relation_open(indexid, AccessShareLock);
-	bool		result = index != NULL && index->rd_index != NULL && looks_like_birth(index);
+	HeapTuple	tuple = SearchSysCache1(INDEXRELID, ObjectIdGetDatum(indexid));
+	bool		result;
 
-	if (index != NULL)
-		relation_close(index, AccessShareLock);
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	result = looks_like_birth((Form_pg_index) GETSTRUCT(tuple));
+	ReleaseSysCache(tuple);
 	return result;
 }
 
@@ -101,7 +102,7 @@ can_replace(Relation index, const int16 *columns, int n)
 			return false;
 	}
 	if (columns[0] == 0)
-		return looks_like_birth(index) && is_on_state(index);
+		return looks_like_birth(form) && is_on_state(index);
 	return form->indisunique && form->indimmediate;
 }
 

@@ -164,29 +164,31 @@ cvg_registrations_follow_keys(void)
 	}
 }
 
+/* The recorded key index may have been replaced (keyindex.c), so this must not be a join with pg_index. */
 CvgNamedRegistration *
 cvg_registrations_named(uint64 *n)
 {
-	CvgNamedRegistration *named;
+	List	   *tables = cvg_registered_tables();
+	CvgNamedRegistration *named = palloc(sizeof(CvgNamedRegistration) * (list_length(tables) + 1));
+	CvgRegistration reg;
+	ListCell   *lc;
 
-	*n = cvg_sql("SELECT r.relid, n.nspname, c.relname, r.on_delete, r.granularity, "
-				 "CASE WHEN x.indkey[0] OPERATOR(pg_catalog.<>) 0 THEN i.relname END "
-				 "FROM converge.replicated r "
-				 "JOIN pg_catalog.pg_class c ON c.oid OPERATOR(pg_catalog.=) r.relid "
-				 "JOIN pg_catalog.pg_namespace n ON n.oid OPERATOR(pg_catalog.=) c.relnamespace "
-				 "JOIN pg_catalog.pg_class i ON i.oid OPERATOR(pg_catalog.=) r.key_index "
-				 "JOIN pg_catalog.pg_index x ON x.indexrelid OPERATOR(pg_catalog.=) i.oid "
-				 "ORDER BY r.relid", "");
-	named = palloc(sizeof(CvgNamedRegistration) * (*n + 1));
-	for (uint64 i = 0; i < *n; i++)
-		named[i] = (CvgNamedRegistration) {
-		.relid = (Oid) cvg_sql_int64(i, 1),
-		.schema = cvg_sql_text(i, 2),
-		.table = cvg_sql_text(i, 3),
-		.on_delete = (int) cvg_sql_int64(i, 4),
-		.granularity = (int) cvg_sql_int64(i, 5),
-		.key_index = cvg_sql_text(i, 6)
-	};
+	*n = 0;
+	list_sort(tables, list_oid_cmp);
+	foreach(lc, tables)
+	{
+		Oid			relid = lfirst_oid(lc);
+
+		if (cvg_registration_find(relid, &reg) && get_rel_name(relid) != NULL)
+			named[(*n)++] = (CvgNamedRegistration) {
+			.relid = relid,
+			.schema = get_namespace_name(get_rel_namespace(relid)),
+			.table = get_rel_name(relid),
+			.on_delete = reg.on_delete,
+			.granularity = reg.granularity,
+			.key_index = cvg_is_birth_index(reg.key_index) ? NULL : get_rel_name(reg.key_index)
+		};
+	}
 	return named;
 }
 

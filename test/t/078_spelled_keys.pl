@@ -32,4 +32,17 @@ for my $pair ([ $a, 'b' ], [ $b, 'a' ])
 $g->resume;
 $g->converged_ok('and all are equal', 't');
 
+# --- the index of the key has been replaced, and the manager has not noted that yet -----------------------
+$g->all('CREATE TABLE keyless (v int)');
+$g->replicate('keyless');
+$b->sql('INSERT INTO keyless VALUES (1), (1)');
+$g->converged_ok('one more table', 'keyless');
+my $rows = $b->sql('SELECT (SELECT count(*) FROM t), (SELECT count(*) FROM keyless)');
+$b->sql('CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RETURN NULL; END $$');
+$b->sql('CREATE TRIGGER not_yet BEFORE UPDATE ON converge.replicated FOR EACH ROW EXECUTE FUNCTION skip(); ALTER TABLE converge.replicated ENABLE ALWAYS TRIGGER not_yet');
+$b->sql("REINDEX TABLE CONCURRENTLY $_") for qw(t keyless);
+$a->sql("SELECT converge.join('b')");
+is($b->sql('SELECT count(*) FROM converge.replicated WHERE key_index NOT IN (SELECT indexrelid FROM pg_index)'), 2, 'the peer has two indexes on record that are gone');
+is($a->sql('SELECT (SELECT count(*) FROM t), (SELECT count(*) FROM keyless)'), $rows, 'their tables come along all the same');
+
 done_testing();
