@@ -9,7 +9,7 @@ use Exporter 'import';
 use Time::HiRes qw(time);
 
 our @EXPORT = qw($bin $work %port %database q1 ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
-  conninfo syscalls);
+  conninfo syscalls bytes_sent);
 
 our ($bin, $work) = @ENV{qw(CVG_BIN CVG_WORK)};
 our %port = (plain => 1, a => 2, b => 3, p => 4, q => 5);
@@ -130,22 +130,40 @@ sub finish_pgbench
 	return ($tps, $n);
 }
 
-# How many system calls the processes of some servers make while work is done; undef without strace.
-sub syscalls
+# What strace says of processes while work is done; undef without strace.
+sub traced
 {
-	my ($work_fn, @servers) = @_;
+	my ($work_fn, $options, @pids) = @_;
 	return if system('command -v strace >/dev/null') != 0;
 	my $out = "$work/strace.out";
 	my $pid = fork // die;
-	exec 'strace', '-f', '-c', '-q', '-o', $out, map { ('-p', $_->[0]) } map { processes($_) } @servers if $pid == 0;
+	exec 'strace', @$options, '-q', '-o', $out, map { ('-p', $_) } @pids if $pid == 0;
 	select undef, undef, undef, 1;
 	$work_fn->();
 	kill 'INT', $pid;
 	waitpid $pid, 0;
 	open my $f, '<', $out or return;
-	my ($total) = map { /^\s*100\.00\s+\S+\s+(?:\d+\s+)?(\d+)\s.*total$/ ? $1 : () } <$f>;
+	local $/ = undef;
+	my $text = <$f>;
 	close $f;
+	return $text;
+}
+
+# How many system calls the processes of some servers make.
+sub syscalls
+{
+	my ($work_fn, @servers) = @_;
+	my ($total) = (traced($work_fn, [qw(-f -c)], map { $_->[0] } map { processes($_) } @servers) // '') =~ /^\s*100\.00\s+\S+\s+(?:\d+\s+)?(\d+)\s.*total$/m;
 	return $total;
+}
+
+# What the processes send that some servers have now, and so not those of clients that are still to come.
+sub bytes_sent
+{
+	my ($work_fn, @servers) = @_;
+	my $bytes;
+	$bytes += $_ for (traced($work_fn, [qw(-e trace=sendto -s 0)], map { $_->[0] } map { processes($_) } @servers) // '') =~ / = (\d+)$/mg;
+	return $bytes;
 }
 
 1;

@@ -31,7 +31,10 @@ sub medians
 	my %median = map { $_ => median(@{ $values->{$_} }) } keys %$values;
 	my @shown = map { defined $median{$_} ? sprintf($format, $median{$_}) : '' } @{ $self->{names} };
 	my @ratios = map { $median{plain} && defined $median{$_} ? sprintf('%.2f', $median{$_} / $median{plain}) : '' } grep { $_ ne 'plain' } @{ $self->{names} };
+	my $other = $median{ $self->{peer} // '' };
+	$wanted .= sprintf '; is %.2f', $median{pg_converge} / $other if $other && ($wanted // '') =~ / of \Q$self->{peer}\E$/;
 	push @{ $self->{rows} }, [ $figure, @shown, @ratios, $wanted // '' ];
+	$self->{ratios}{$figure} = \@ratios;
 	return;
 }
 
@@ -56,7 +59,28 @@ sub print_text
 	return;
 }
 
-# The same as a page for people, which stays the same but for its figures.
+# What a write costs, as a small table; of those lines that were measured.
+sub summary
+{
+	my ($self) = @_;
+	my @names = @{ $self->{names} };
+	my $text = join(' | ', '| compared with plain PostgreSQL', @names[ 1 .. $#names ]) . " |\n| --- |" . ' ---: |' x $#names . "\n";
+	for (
+		[ 'speed of single-row UPDATEs', qr/^single-row UPDATE, tps/ ],
+		[ 'the same where each commit waits for the disk', qr/^single-row UPDATE, fsync = on, tps/ ],
+		[ 'speed of single-row INSERTs', qr/^single-row INSERT, tps/ ],
+		[ 'speed of TPC-B', qr/^TPC-B, tps/ ],
+		[ 'CPU of two nodes for an UPDATE', qr/^single-row UPDATE, CPU/ ],
+		[ 'time of a large COPY', qr/^COPY of \d+ k narrow rows, s/ ],
+		[ 'time of a large DELETE', qr/^DELETE of/ ])
+	{
+		my ($words, $figure) = @$_;
+		$text .= join(' | ', "| $words", @{ $self->{ratios}{$_} }) . " |\n" for grep { /$figure/ } keys %{ $self->{ratios} };
+	}
+	return $text;
+}
+
+# The table as a page for people, which stays the same but for its figures.
 sub write_page
 {
 	my ($self, $file) = @_;
@@ -72,6 +96,11 @@ sub write_page
 	open my $f, '>', $file or die "$file: $!\n";
 	print $f <<"PAGE";
 # Results of `make bench`
+
+What a write costs:
+
+${\ $self->summary }
+## All figures
 
 Written by `make bench$peer BENCH=--results`; do not edit.
 

@@ -15,6 +15,7 @@ use warnings;
 use FindBin;
 use lib $FindBin::Bin;
 use Getopt::Long;
+use List::Util qw(sum);
 use Pair;
 use Relay;
 use Servers;
@@ -25,11 +26,12 @@ my ($quick, $rounds, $seconds, $only, $results, $peer);
 GetOptions('quick' => \$quick, 'rounds=i' => \$rounds, 'seconds=i' => \$seconds, 'only=s' => \$only,
 	'results=s' => \$results, 'peer=s' => \$peer) or exit 1;
 $rounds  ||= $quick ? 1 : 3;
-$seconds ||= $quick ? 3 : 5;
+$seconds ||= 3;
 my %only = map { $_ => 1 } split /,/, $only // '';
 my $copy_rows = $quick ? 200_000 : 1_000_000;
 my $large     = $quick ? 500_000 : 5_000_000;
-my $backlog   = $quick ? 40_000 : 400_000;
+my $bulk_rows = $quick ? 100_000 : 500_000;
+my $backlog   = $quick ? 40_000 : 200_000;
 my $samples   = $quick ? 200 : 500;
 my $idle_s    = $quick ? 10 : 30;
 $| = 1;
@@ -57,17 +59,31 @@ sub make_table
 }
 
 # --- throughput, CPU, WAL -----------------------------------------------------
-# Of one run on a server, and of what follows from it on the other: tps, CPU and WAL of a transaction.
+# Of one run on a server, and of what follows from it on the other: tps, and of a transaction CPU, the WAL here and that of both.
 sub run_load
 {
 	my ($pair, @args) = @_;
 	my $here = $pair ? $pair->here : 'plain';
 	my @servers = $pair ? ($here, $pair->there) : $here;
-	my ($cpu, $lsn) = (cpu(@servers), lsn($here));
+	my ($cpu, $lsn, $lsns) = (cpu(@servers), lsn($here), sum(map { lsn($_) } @servers));
 	my ($tps, $n) = pgbench($here, '-c', 2, '-T', $seconds, @args);
 	my $wal = lsn($here) - $lsn;
 	$pair->synced if $pair;
-	return { tps => $tps, cpu => (cpu(@servers) - $cpu) / $n * 1e6, wal => $wal / $n };
+	return { tps => $tps, cpu => (cpu(@servers) - $cpu) / $n * 1e6, wal => $wal / $n, all => (sum(map { lsn($_) } @servers) - $lsns) / $n };
+}
+
+# The WAL of both nodes and what they send to one another.  That is counted in a run of its own, for counting slows them.
+sub written_in_all
+{
+	my ($title, $wanted, $runs, @args) = @_;
+	my %bytes;
+	for my $pair (@pairs)
+	{
+		my $sent = bytes_sent(sub { pgbench($pair->here, '-c', 2, '-t', 2500, @args); $pair->synced }, $pair->here, $pair->there) // return;
+		$bytes{ $pair->name } = [ map { $_->{all} + $sent / 5000 } @{ $runs->{ $pair->name } } ];
+	}
+	$table->medians("$title, WAL of both nodes and what they send, bytes a transaction", '%.0f', \%bytes, $peer ? "<= $wanted of $peer" : '');
+	return;
 }
 
 sub throughput
@@ -84,6 +100,7 @@ sub throughput
 	{
 		$table->medians("$title, $names{$c}", '%.0f', { map { $_ => [ map { $_->{$c} } @{ $runs{$_} } ] } keys %runs }, $wanted->{$c});
 	}
+	written_in_all($title, $wanted->{all}, \%runs, @args) if $wanted->{all};
 	return;
 }
 
@@ -92,14 +109,14 @@ sub capture_alone
 {
 	my ($title, @args) = @_;
 	my %tps;
-	ctl('b', '-m', 'fast', 'stop');
+	ctl($_->there, '-m', 'fast', 'stop') for @pairs;
 	for my $round (1 .. $rounds)
 	{
-		push @{ $tps{$_} }, (pgbench($_ eq 'plain' ? 'plain' : 'a', '-c', 2, '-T', $seconds, @args))[0] for 'plain', 'pg_converge';
+		push @{ $tps{ $_ ? $_->name : 'plain' } }, (pgbench($_ ? $_->here : 'plain', '-c', 2, '-T', $seconds, @args))[0] for undef, @pairs;
 	}
-	ctl('b', 'start');
-	$ours->synced;
-	$table->medians("$title, the other node down, tps", '%.0f', \%tps, '');
+	ctl($_->there, 'start') for @pairs;
+	$_->synced for @pairs;
+	$table->medians("$title, the other node down, tps", '%.0f', \%tps, '>= 0.8');
 	return;
 }
 
@@ -135,7 +152,7 @@ if (wanted('update'))
 {
 	make_table('u', 'id int PRIMARY KEY, n int, filler text', "SELECT i, 0, $filler FROM generate_series(1, 100000) i");
 	my @load = ('-f', script('update', "\\set k random(1, 100000)\nUPDATE u SET n = n + 1 WHERE id = :k;\n"));
-	throughput('single-row UPDATE', { tps => '>= 0.8', cpu => '<= 1.8', wal => '<= 1.3' }, [qw(tps cpu wal)], @load);
+	throughput('single-row UPDATE', { tps => '>= 0.8', cpu => '<= 1.8', all => 1.2 }, [qw(tps cpu wal)], @load);
 	capture_alone('single-row UPDATE', @load);
 	count_syscalls('single-row UPDATE', @load);
 	set_fsync('on');
@@ -146,7 +163,7 @@ if (wanted('insert'))
 {
 	q1($_, 'CREATE SEQUENCE ins_seq CACHE 1000') for 'plain', map { $_->here } @pairs;
 	make_table('i', 'id int8 PRIMARY KEY, n int, filler text');
-	throughput('single-row INSERT', { tps => '>= 0.65', cpu => '<= 1.8', wal => '<= 1.4' }, [qw(tps cpu wal)],
+	throughput('single-row INSERT', { tps => '>= 0.65', cpu => '<= 1.8', all => 1.5 }, [qw(tps cpu wal)],
 		'-f', script('insert', "INSERT INTO i VALUES (nextval('ins_seq'), 1, '" . 'f' x 84 . "');\n"));
 }
 
@@ -189,7 +206,7 @@ if (wanted('tpcb'))
 		$other->replicate(@tables);
 	}
 	q1($_, 'VACUUM ANALYZE') for servers();
-	throughput('TPC-B', { tps => '', cpu => '<= 1.8', wal => '<= 1.6' }, [qw(tps cpu wal)], '-b', 'tpcb-like');
+	throughput('TPC-B', { tps => '', cpu => '<= 1.8', all => 1.3 }, [qw(tps cpu wal)], '-b', 'tpcb-like');
 	throughput('TPC-B, simple protocol', { tps => '>= 0.75' }, ['tps'], '-b', 'tpcb-like', '-M', 'simple');
 	both_sides();
 }
@@ -346,26 +363,34 @@ if (wanted('copy'))
 	my $k = $copy_rows / 1000;
 	$table->medians("COPY of $k k narrow rows, s", '%.2f', \%copy, '<= 2');
 	$table->medians("COPY of $k k narrow rows until the other node has them, s", '%.2f', \%arrived, $quick ? '' : '<= 4 s');
+}
 
-	# much at once, in one table: each statement on all servers in turn
-	for my $bulk (
-		[ 'UPDATE of %s k rows in one statement, s', '<= 3', 'UPDATE c1 SET n = n + 1' ],
-		[ 'TRUNCATE and COPY of %s k rows in one transaction, s', '<= 2.5', "BEGIN; TRUNCATE c1; COPY c1 FROM '$file'; COMMIT" ],
-		[ 'DELETE of %s k rows, s', '<= 3', 'DELETE FROM c1' ],
-		[ 'COPY of %s k rows that were deleted, s', '<= 2', "COPY c1 FROM '$file'" ],
-		[ 'TRUNCATE of %s k rows, s', '', 'TRUNCATE c1' ])
+# Much at once: each statement on all servers in turn, and in each round on a new table.
+if (wanted('bulk'))
+{
+	my $file = copy_file($bulk_rows);
+	my @statements = (
+		[ 'UPDATE of %s k rows in one statement, s', '<= 3', 'UPDATE %1$s SET n = n + 1' ],
+		[ 'TRUNCATE and COPY of %s k rows in one transaction, s', '<= 2.5', "BEGIN; TRUNCATE %1\$s; COPY %1\$s FROM '%2\$s'; COMMIT" ],
+		[ 'DELETE of %s k rows, s', '<= 3', 'DELETE FROM %1$s' ],
+		[ 'COPY of %s k rows that were deleted, s', '<= 2', "COPY %1\$s FROM '%2\$s'" ],
+		[ 'TRUNCATE of %s k rows, s', '', 'TRUNCATE %1$s' ]);
+	my %s;
+	for my $round (1 .. $rounds)
 	{
-		my ($title, $target, $sql) = @$bulk;
-		my %s;
-		for my $pair (undef, @pairs)
+		make_table("bulk$round", 'id int PRIMARY KEY, n int, t text', "SELECT i, i * 7 % 1000, 'row' FROM generate_series(1, $bulk_rows) i");
+		for my $statement (@statements)
 		{
-			my $start = time;
-			q1($pair ? $pair->here : 'plain', $sql);
-			$s{ $pair ? $pair->name : 'plain' } = [ time - $start ];
-			$pair->synced if $pair;
+			for my $pair (undef, @pairs)
+			{
+				my $start = time;
+				q1($pair ? $pair->here : 'plain', sprintf $statement->[2], "bulk$round", $file);
+				push @{ $s{$statement}{ $pair ? $pair->name : 'plain' } }, time - $start;
+				$pair->synced if $pair;
+			}
 		}
-		$table->medians(sprintf($title, $k), '%.2f', \%s, $target);
 	}
+	$table->medians(sprintf($_->[0], $bulk_rows / 1000), '%.2f', $s{$_}, $_->[1]) for @statements;
 }
 if (wanted('memory'))
 {
@@ -422,8 +447,7 @@ if (wanted('latency'))
 				push @{ $figure{$_}{ $pair->name } }, shift(@us) / 1000 for qw(p50 p95 p99);
 			}
 		}
-		my %target = (p50 => '0.5 ms', p95 => '1.5 ms', p99 => '3 ms');
-		$table->medians("idle latency, $title, ms: $_", '%.2f', $figure{$_}, $how eq 'server' ? "<= $target{$_}" : '') for qw(p50 p95 p99);
+		$table->medians("idle latency, $title, ms: $_", '%.2f', $figure{$_}, $peer ? "<= 1 of $peer" : '') for qw(p50 p95 p99);
 	}
 }
 if (wanted('idle'))
@@ -546,6 +570,20 @@ if (wanted('check'))
 	$table->medians("converge.check() with $tables tables, s", '%.2f', { pg_converge => \@s }, '<= 1');
 }
 
+# --- many tables -----------------------------------------------------------------
+if (wanted('tables'))
+{
+	my $each = sub { my ($sql) = @_; return "DO \$\$ BEGIN FOR i IN 1 .. 1000 LOOP EXECUTE format(\$q\$$sql\$q\$, i); COMMIT; END LOOP; END \$\$" };
+	q1($_, 'CREATE SCHEMA turns') for servers();
+	q1($_, $each->('CREATE TABLE turns.t%s (id int PRIMARY KEY, v int)')) for servers();
+	q1($_, "SELECT count(*) FROM converge.replicate_schema('turns')") for $ours->here, $ours->there;
+	q1($other->here, "SELECT pglogical.replication_set_add_all_tables('default', '{turns}')") if $other;
+	q1($_, $each->('INSERT INTO turns.t%s SELECT g, 0 FROM generate_series(1, 100) g')) for 'plain', map { $_->here } @pairs;
+	$_->synced for @pairs;
+	throughput('UPDATE of 1,000 tables in turn', { cpu => '<= 2' }, [qw(tps cpu)], '-M', 'simple',
+		'-f', script('tables', "\\set i random(1, 1000)\n\\set k random(1, 100)\nUPDATE turns.t:i SET v = v + 1 WHERE id = :k;\n"));
+}
+
 # --- many sessions ---------------------------------------------------------------
 
 # What more of them leave of the speed, where commits wait for the other node, and on a plain server.
@@ -555,16 +593,17 @@ if (wanted('sessions') && !$quick)
 	ctl($_, '-m', 'fast', '-o', "-c max_connections=${\ ($sessions[1] + 100) }", 'restart') for qw(plain a b);
 	make_table('many_sessions', 'id int PRIMARY KEY, n int, filler text', "SELECT i, 0, $filler FROM generate_series(1, 100000) i");
 	my $file = script('sessions', "\\set k random(1, 100000)\nUPDATE many_sessions SET n = n + 1 WHERE id = :k;\n");
-	my %left;
-	for my $server (qw(plain a))
+	my (%tps, %left);
+	for my $server ((qw(plain a)) x $rounds)
 	{
 		local $ENV{PGOPTIONS} = '-c client_min_messages=error -c converge.write_consistency=quorum';
-		my @tps = map { (pgbench($server, '-c', $_, '-t', 50_000 / $_, '-f', $file))[0] } @sessions;
-		note "$server, commits a second with @sessions sessions: ", join ' ', map { sprintf '%.0f', $_ } @tps;
-		push @{ $left{ $server eq 'plain' ? 'plain' : 'pg_converge' } }, $tps[1] / $tps[0];
+		my $name = $server eq 'plain' ? 'plain' : 'pg_converge';
+		push @{ $tps{$_}{$name} }, (pgbench($server, '-c', $_, '-t', 30_000 / $_, '-f', $file))[0] for @sessions;
+		push @{ $left{$name} }, $tps{ $sessions[1] }{$name}[-1] / $tps{ $sessions[0] }{$name}[-1];
 	}
 	$ours->synced;
-	$table->medians("commits at quorum with $sessions[1] sessions, of those with $sessions[0] (plain: without)", '%.2f', \%left, '>= 1');
+	$table->medians("commits at quorum with $_ sessions (plain: without), tps", '%.0f', $tps{$_}, '') for @sessions;
+	$table->medians("    $sessions[1] sessions, of $sessions[0]", '%.2f', \%left, '>= 1');
 }
 
 # --- row states in a column, and outside -------------------------------------

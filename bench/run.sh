@@ -5,7 +5,8 @@
 # medians of interleaved rounds; see bench.pl for what is measured and how.
 # No pass or fail.  Everything happens in a temporary folder.
 #
-# Names for --only: update insert tpcb state store large copy memory apply latency idle compare comparing join check sessions.
+# Names for --only: update insert tpcb state store large copy bulk memory apply latency idle compare comparing join check
+# tables sessions.
 # --results writes the table to bench/RESULTS.md too.  PEER=pglogical measures two
 # nodes with that extension beside ours; Debian's package is installed if it is missing.
 set -euo pipefail
@@ -33,6 +34,7 @@ for n in plain a b ${PEER:+p q}; do
 		checkpoint_timeout = '1h'
 		autovacuum_naptime = '10min'
 		synchronous_commit = on
+		max_locks_per_transaction = 256
 	CONF
 	case $n in
 		a | b) printf '%s\n' "shared_preload_libraries = 'pg_converge'" "converge.max_retry_interval = '500ms'" ;;
