@@ -7,6 +7,8 @@
  */
 #include "compat.h"
 
+#include "access/toast_compression.h"
+#include "access/toast_internals.h"
 #include "varlena.h"
 
 void
@@ -32,4 +34,19 @@ cvg_varlena_copy(CvgSlice content)
 	if (content.len > 0)
 		memcpy(VARDATA(v), content.data, content.len);
 	return PointerGetDatum(v);
+}
+
+Datum
+cvg_varlena_compress(Datum value)
+{
+#ifdef USE_LZ4
+	Datum		compressed = toast_compress_datum(value, TOAST_LZ4_COMPRESSION);
+
+	if (DatumGetPointer(compressed) != NULL)
+	{
+		pfree(DatumGetPointer(value));
+		return compressed;
+	}
+#endif
+	return value;
 }

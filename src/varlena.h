@@ -42,4 +42,10 @@ extern void cvg_varlena_begin(CvgBuf *buf);
 extern Datum cvg_varlena_finish(CvgBuf *buf);
 extern Datum cvg_varlena_copy(CvgSlice content);
 
+/*
+ * The value compressed, ready to be stored in a row; the original is freed.  It is returned as it is
+ * if that saves nothing, or if the server has no lz4: pglz would take more time than it saves.
+ */
+extern Datum cvg_varlena_compress(Datum value);
+
 #endif							/* CVG_VARLENA_H */

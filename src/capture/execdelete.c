@@ -29,6 +29,9 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
+/* Tombstones that are written together while the statement is still running. */
+#define WRITTEN_EARLY	(200 * CVG_PACK_ROWS)
+
 /* A scan that we stand in front of; lives as long as the query. */
 typedef struct WatchedScan
 {
@@ -94,6 +97,10 @@ capture_and_go_on(PlanState *node)
 
 		watched->captured = node->state->es_processed;
 		capture_deleted(watched->scan->ss_currentRelation, watched->scan->ss_ScanTupleSlot);
+
+		/* ordered ones gain nothing by waiting to be sorted; only a subtransaction could not free their memory */
+		if (cvg_waiting_in_order(WRITTEN_EARLY) && !IsSubTransaction())
+			cvg_tombstones_write();
 		MemoryContextSwitchTo(old);
 	}
 	return watched->next_row(node);

@@ -49,7 +49,8 @@ HeapTuple
 cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq,
 				   CvgStamp stamp, int64 spill, CvgSlice body)
 {
-	Datum		bytes = cvg_varlena_copy(body);
+	/* the parts of a large transaction hold many rows that are alike */
+	Datum		bytes = part > 0 && body.len < BLCKSZ ? cvg_varlena_compress(cvg_varlena_copy(body)) : cvg_varlena_copy(body);
 	HeapTuple	tuple = cvg_log_tuple_of(rel, origin, seq, part, prev_seq, stamp, spill, bytes);
 
 	pfree(DatumGetPointer(bytes));

@@ -46,8 +46,8 @@
 #define PACK_VERSION	1
 #define LAYERS			4
 
-/* Two packs fit a page. */
-#define PACK_BYTES		3980
+/* A pack fits a page even if it cannot be compressed. */
+#define PACK_BYTES		(BLCKSZ - 256)
 #define PACK_ROWS_MIN	4
 
 /* Packs that one call of the sweep looks at. */
@@ -111,6 +111,8 @@ static struct
 	Pack	   *at_hand;		/* has no rows if there is none */
 	int			next;			/* the row of it that is likely to be wanted next */
 	uint64		calm;			/* CvgShelfKey.calm when it was read */
+	PackName	written;		/* the last pack that this transaction wrote, */
+	int64		free_until;		/* and up to where its layer has nothing after it */
 }			own;
 
 /* Of the range of hashes in the pack that was read last. */
@@ -149,12 +151,16 @@ column(HeapTuple tuple, TupleDesc desc, AttrNumber attnum)
 static void
 open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 {
-	CvgSlice	body = cvg_datum_slice(column(tuple, desc, PACK_BODY));
+	Datum		stored = column(tuple, desc, PACK_BODY);
+	struct varlena *whole = PG_DETOAST_DATUM_PACKED(stored);
+	CvgSlice	body = cvg_varlena_slice(whole);
 	uint64		keyhash = (uint64) pack->first;
 	CvgReader	r;
 
 	cvg_reader_init(&r, cvg_slice(pack->body, body.len <= PACK_BYTES ? body.len : 0));
 	memcpy(pack->body, body.data, r.len);
+	if (PointerGetDatum(whole) != stored)
+		pfree(whole);
 	cvg_get_version(&r, PACK_VERSION);
 	for (pack->n = 0; pack->n < CVG_PACK_ROWS && cvg_reader_ok(&r) && !cvg_reader_at_end(&r); pack->n++)
 	{
@@ -371,6 +377,22 @@ forget_own(void *arg)
 	memset(&own, 0, sizeof(own));
 }
 
+static void
+begin_own(void)
+{
+	HASHCTL		control = {.keysize = sizeof(int64),.entrysize = sizeof(Known),.hcxt = TopTransactionContext};
+
+	if (own.packs != NULL)
+		return;
+	if (own.forget.func == NULL)
+	{
+		own.forget.func = forget_own;
+		MemoryContextRegisterResetCallback(TopTransactionContext, &own.forget);
+	}
+	own.at_hand = MemoryContextAllocZero(TopTransactionContext, sizeof(Pack));
+	own.packs = hash_create("pg_converge packs of tombstones", 16, &control, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
+}
+
 /* Keep a copy of a pack: its next keys are likely to be wanted, too. */
 static void
 take_in_hand(const Pack *pack)
@@ -378,15 +400,7 @@ take_in_hand(const Pack *pack)
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 	bool		found;
 
-	if (own.packs == NULL)
-	{
-		HASHCTL		control = {.keysize = sizeof(int64),.entrysize = sizeof(Known),.hcxt = TopTransactionContext};
-
-		own.forget.func = forget_own;
-		MemoryContextRegisterResetCallback(TopTransactionContext, &own.forget);
-		own.at_hand = palloc0(sizeof(Pack));
-		own.packs = hash_create("pg_converge packs of tombstones", 16, &control, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
-	}
+	begin_own();
 	*own.at_hand = *pack;
 	for (int i = 0; i < pack->n; i++)
 		own.at_hand->rows[i].bytes = own.at_hand->body + (pack->rows[i].bytes - pack->body);
@@ -473,6 +487,7 @@ cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId p
 	if (event != SUBXACT_EVENT_ABORT_SUB || own.at_hand == NULL)
 		return;
 	own.at_hand->n = 0;			/* it may have been written since */
+	own.written.relid = InvalidOid; /* and the lock may be gone */
 	while (own.undo != NIL && ((Undo *) llast(own.undo))->subid >= subid)
 	{
 		Undo	   *undo = llast(own.undo);
@@ -495,11 +510,12 @@ insert_row(const PackName *name, uint64 taken, int n, int64 first, CvgSlice body
 	bool		bits = body.len == 0;
 	Datum		values[PACK_COLUMNS] = {
 		ObjectIdGetDatum(name->relid), Int16GetDatum(name->layer), Int64GetDatum(name->last), Int64GetDatum(name->id),
-		Int64GetDatum((int64) taken), Int16GetDatum(n), Int64GetDatum(first), cvg_varlena_copy(body)
+		Int64GetDatum((int64) taken), Int16GetDatum(n), Int64GetDatum(first), cvg_varlena_compress(cvg_varlena_copy(body))
 	};
 	bool		nulls[PACK_COLUMNS] = {[PACK_TAKEN - 1] = !bits, [PACK_COUNT - 1] = bits, [PACK_FIRST - 1] = bits, [PACK_BODY - 1] = bits};
 
 	cvg_rows_add(CVG_T_TOMBSTONE_PACKS, values, nulls, PACK_COLUMNS);
+	pfree(DatumGetPointer(values[PACK_BODY - 1]));
 }
 
 void
@@ -516,22 +532,38 @@ cvg_packs_commit(void)
 	}
 }
 
-/* The first layer that has nothing in this range; LAYERS if there is none, or somebody else is writing packs. */
-static int
-free_layer(Oid relid, int64 first, int64 last)
+/* Give a new pack a layer that has nothing in its range.  False if there is none, or somebody else is writing packs. */
+static bool
+choose_layer(PackName *name, int64 first)
 {
 	CvgPackScan *s;
 	LOCKTAG		tag;
-	int			layer = 0;
 
-	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, CVG_LOCK_PACKS, relid, CVG_LOCK_CLASS);
+	if (own.written.relid == name->relid && first > own.written.last && name->last <= own.free_until)
+	{
+		name->layer = own.written.layer;
+		own.written = *name;
+		return true;
+	}
+	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, CVG_LOCK_PACKS, name->relid, CVG_LOCK_CLASS);
 	if (LockAcquire(&tag, ExclusiveLock, false, true) == LOCKACQUIRE_NOT_AVAIL ||
-		(s = cvg_packs_begin(relid, first, last, NULL)) == NULL)
-		return LAYERS;
-	while (next_in_layer(s) != NULL && ++layer < LAYERS)
-		enter_layer(s, layer, first);
+		(s = cvg_packs_begin(name->relid, first, PG_INT64_MAX, NULL)) == NULL)
+		return false;
+	for (name->layer = 0; name->layer < LAYERS; name->layer++)
+	{
+		bool		more;
+
+		enter_layer(s, name->layer, first);
+		more = next_in_layer(s) != NULL;
+		if (more && s->pack.first <= name->last)
+			continue;
+		begin_own();
+		own.written = *name;
+		own.free_until = more ? s->pack.first - 1 : PG_INT64_MAX;
+		break;
+	}
 	cvg_packs_end(s);
-	return layer;
+	return name->layer < LAYERS;
 }
 
 int
@@ -542,7 +574,6 @@ cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 	int			i;
 
 	cvg_buf_init(&body);
-	cvg_buf_grow(&body, PACK_BYTES);
 	cvg_put_u8(&body, PACK_VERSION);
 	for (i = 0; i < Min(n, CVG_PACK_ROWS) && rows[i]->relid == name.relid; i++)
 	{
@@ -562,7 +593,7 @@ cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 		cvg_put_bytes(&body, row->bytes, len);
 		name.last = row->keyhash;
 	}
-	*packed = i >= PACK_ROWS_MIN && (name.layer = free_layer(name.relid, rows[0]->keyhash, name.last)) < LAYERS;
+	*packed = i >= PACK_ROWS_MIN && choose_layer(&name, rows[0]->keyhash);
 	if (*packed)
 		insert_row(&name, 0, i, rows[0]->keyhash, cvg_buf_slice(&body));
 	cvg_buf_free(&body);

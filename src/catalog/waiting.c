@@ -31,6 +31,7 @@ static struct
 	MemoryContextCallback forget;
 	int			n;
 	int			nlive;			/* of these, not taken */
+	bool		unordered;		/* they did not come by table and hash */
 	int			max;
 	CvgBuried  *rows;
 	int			nlinked;		/* rows that are in the buckets: none until somebody searches */
@@ -165,9 +166,27 @@ copy(uint8 *to, CvgSlice from)
 		memcpy(to, from.data, from.len);
 }
 
+static int
+compare_places(const void *a, const void *b)
+{
+	const CvgBuried *x = *(CvgBuried *const *) a;
+	const CvgBuried *y = *(CvgBuried *const *) b;
+
+	if (x->relid != y->relid)
+		return x->relid < y->relid ? -1 : 1;
+	return x->keyhash == y->keyhash ? 0 : x->keyhash < y->keyhash ? -1 : 1;
+}
+
+bool
+cvg_waiting_in_order(int n)
+{
+	return waiting.n >= n && !waiting.unordered;
+}
+
 bool
 cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice image)
 {
+	CvgBuried  *row;
 	uint8	   *bytes;
 
 	if (waiting.mcxt == NULL)
@@ -182,7 +201,10 @@ cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice
 	copy(bytes, key);
 	copy(bytes + key.len, state);
 	copy(bytes + key.len + state.len, image);
-	waiting.rows[waiting.n++] = (CvgBuried) {keyhash, relid, 0, bytes, key.len, state.len, image.len};
+	row = &waiting.rows[waiting.n++];
+	*row = (CvgBuried) {keyhash, relid, 0, bytes, key.len, state.len, image.len};
+	if (waiting.n > 1 && compare_places(&(CvgBuried *) {row - 1}, &row) > 0)
+		waiting.unordered = true;
 	waiting.nlive++;
 	return true;
 }
@@ -240,22 +262,10 @@ cvg_waiting_take(int i)
 	return true;
 }
 
-static int
-compare_places(const void *a, const void *b)
-{
-	const CvgBuried *x = *(CvgBuried *const *) a;
-	const CvgBuried *y = *(CvgBuried *const *) b;
-
-	if (x->relid != y->relid)
-		return x->relid < y->relid ? -1 : 1;
-	return x->keyhash == y->keyhash ? 0 : x->keyhash < y->keyhash ? -1 : 1;
-}
-
 CvgBuried **
 cvg_waiting_all(int *n)
 {
 	CvgBuried **rows;
-	bool		sorted = true;
 
 	*n = 0;
 	if (waiting.nlive == 0)
@@ -263,13 +273,10 @@ cvg_waiting_all(int *n)
 	rows = MemoryContextAllocHuge(waiting.mcxt, sizeof(CvgBuried *) * waiting.n);
 	for (int i = 0; i < waiting.n; i++)
 	{
-		if (is_taken(&waiting.rows[i]))
-			continue;
-		rows[*n] = &waiting.rows[i];
-		sorted = sorted && (*n == 0 || compare_places(&rows[*n - 1], &rows[*n]) <= 0);
-		(*n)++;
+		if (!is_taken(&waiting.rows[i]))
+			rows[(*n)++] = &waiting.rows[i];
 	}
-	if (!sorted)
+	if (waiting.unordered)
 		qsort(rows, *n, sizeof(CvgBuried *), compare_places);
 	return rows;
 }

@@ -59,6 +59,9 @@ cvg_buried_image(const CvgBuried *row)
 
 extern bool cvg_waiting_any(void);
 
+/* Are there at least n, which came in the order of their hashes? */
+extern bool cvg_waiting_in_order(int n);
+
 /* False if there is no room: write all of them, or this one at once. */
 extern bool cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice image);
 

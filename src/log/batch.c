@@ -20,8 +20,6 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
-#include "access/toast_compression.h"
-#include "access/toast_internals.h"
 #include "catalog/log_tables.h"
 #include "catalog/versions.h"
 #include "log/batch.h"
@@ -33,12 +31,6 @@
 
 #define WAITING_ENTRIES	64
 #define WAITING_BYTES	(BLCKSZ - 2048)
-
-#ifdef USE_LZ4
-#define COMPRESSION		TOAST_LZ4_COMPRESSION
-#else
-#define COMPRESSION		TOAST_PGLZ_COMPRESSION
-#endif
 
 static struct
 {
@@ -66,8 +58,6 @@ form_row(int first)
 	int32		origin = waiting.origins[first];
 	CvgLogRow	last = {0};
 	CvgBuf		body;
-	Datum		plain;
-	Datum		compressed;
 	int			n = 0;
 
 	cvg_varlena_begin(&body);
@@ -88,10 +78,7 @@ form_row(int first)
 	}
 	if (n == 1)
 		return cvg_log_form_tuple(waiting.rel, origin, last.seq, 0, last.prev_seq, last.stamp, 0, last.body);
-	plain = cvg_varlena_finish(&body);
-	compressed = toast_compress_datum(plain, COMPRESSION);
-	return cvg_log_tuple_of(waiting.rel, origin, last.seq, 0, 0, last.stamp, -n,
-							DatumGetPointer(compressed) != NULL ? compressed : plain);
+	return cvg_log_tuple_of(waiting.rel, origin, last.seq, 0, 0, last.stamp, -n, cvg_varlena_compress(cvg_varlena_finish(&body)));
 }
 
 bool

@@ -99,6 +99,14 @@ $g->converged_ok('after that', 'words');
 $a->fails_ok("BEGIN; UPDATE converge.tombstone_packs SET body = substr(body, 1, 100) WHERE relid = 't'::regclass; " . fill(-100, -100, 'x'),
 	'XX001', qr/tombstone_packs" is damaged/, 'a pack that is cut short');
 
+# --- a long DELETE writes packs as it goes ---------------------------------------------------------------
+$before = $a->tombstones('t');
+$a->sql(fill(100001, 130000, 'many'));
+is($a->sql("BEGIN; DELETE FROM t WHERE id > 100000; SELECT sum(tombstones) > 25000 FROM converge.tombstone_packs WHERE relid = 't'::regclass AND first_hash > 100000; "
+	  . fill(110001, 130000, 'again') . '; COMMIT'), 't', 'they are there before the commit');
+is($a->tombstones('t') - $before, 10000, 'and the same transaction takes from them');
+$g->converged_ok('after that', 't');
+
 # --- a node that joins gets those that were not taken ---------------------------------------------------
 my $j = Converge->new_group(names => ['j'], topology => 'none', conf => "converge.tombstone_retention = '1d'\n")->node('j');
 $j->sql($tables);
