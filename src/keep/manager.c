@@ -373,15 +373,20 @@ configure_peers(Manager *m)
 	}
 }
 
-/* Load what peer_pause(), peer_resume() and forget_peer() have recorded. */
-static void
-read_orders(Manager *m)
+/* Load what peer_pause(), peer_resume() and forget_peer() have recorded.  False if that has changed meanwhile. */
+static bool
+try_read_orders(Manager *m)
 {
 	CvgDb	   *db = m->db;
 	bool		paused[CVG_MAX_PEERS] = {false};
 	ListCell   *lc;
+	uint32		pauses;
+	bool		current;
 	int			i;
 
+	LWLockAcquire(&db->lock, LW_SHARED);
+	pauses = db->pauses;
+	LWLockRelease(&db->lock);
 	cvg_sql_begin();
 	cvg_members_load(db);
 	foreach(lc, cvg_peer_state_paused())
@@ -395,9 +400,18 @@ read_orders(Manager *m)
 	cvg_sql_end();
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	current = pauses == db->pauses;
+	for (i = 0; current && i < CVG_MAX_PEERS; i++)
 		db->peers[i].paused = paused[i];
 	LWLockRelease(&db->lock);
+	return current;
+}
+
+static void
+read_orders(Manager *m)
+{
+	while (!try_read_orders(m))
+		CHECK_FOR_INTERRUPTS();
 }
 
 static void
