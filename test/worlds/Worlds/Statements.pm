@@ -108,7 +108,16 @@ sub merge
 	  . join(', ', map({ $key->{$_} } @{ $t->{key} }), $value) . ')';
 }
 
-# A row, or all of them; nothing is in the way of a unique value that grows.
+# New values for a unique column.  Each shift goes further than all before it together, so that no row gets the old value
+# of another one: whether that fails would depend on the order of the rows.
+sub shifted
+{
+	my ($self, $c) = @_;
+	my $n = $self->{shifts}++ % 16;
+	return $c->{kind} eq 'int' ? '%s + ' . 1000 * 2**$n : "%s || 'x" . ($n || '') . "'";
+}
+
+# A row, or all of them.
 sub update
 {
 	my ($self, $t, $side, $all) = @_;
@@ -120,7 +129,7 @@ sub update
 	for my $c (map { pick(@columns) } 1 .. pick(1, 1, 2))
 	{
 		my @expressions = @{ $KIND{ $c->{kind} }[2] };
-		@expressions = $all && $c->{kind} =~ /^(int|text)$/ ? $expressions[0] : () if $t->{unique}{ $c->{name} };
+		@expressions = $all && $c->{kind} =~ /^(int|text)$/ ? $self->shifted($c) : () if $t->{unique}{ $c->{name} };
 		next if $all && $t->{unique}{ $c->{name} } && !@expressions;
 		$set{ $c->{name} } = @expressions && ($all || chance(0.3)) ? sprintf(pick(@expressions), $c->{name}) : $self->value($t, $c, $side);
 	}
@@ -133,7 +142,7 @@ sub shift_unique
 {
 	my ($self, $t) = @_;
 	my $c = pick(grep { $t->{unique}{ $_->{name} } && $_->{kind} =~ /^(int|text)$/ && $_->{name} ne 'parent' } @{ $t->{columns} }) // return;
-	return "UPDATE $t->{name} SET $c->{name} = " . sprintf $KIND{ $c->{kind} }[2][0], $c->{name};
+	return "UPDATE $t->{name} SET $c->{name} = " . sprintf $self->shifted($c), $c->{name};
 }
 
 sub delete { my ($self, $t, $side) = @_; return "DELETE FROM $t->{name} WHERE " . $self->filter($t, $side) }
