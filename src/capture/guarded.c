@@ -66,17 +66,15 @@ is_noted(uint64 place)
 	return i < nnoted;
 }
 
-/* true: other rows may have come meanwhile. */
-static bool
+static void
 ask_for_noted(void)
 {
 	HASHCTL		ctl;
 	uint64		places[CVG_MAX_BIDS];
 	int			n = nnoted;
-	bool		rivals;
 
 	if (n == 0)
-		return false;
+		return;
 	/* after an error the transaction may go on from a savepoint, without these rows */
 	memcpy(places, noted, sizeof(uint64) * n);
 	nnoted = 0;
@@ -86,17 +84,16 @@ ask_for_noted(void)
 		ctl.hcxt = TopTransactionContext;
 		held = hash_create("pg_converge places", 64, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
 	}
-	rivals = cvg_places_take(cvg_db(), places, n);
+	cvg_places_take(cvg_db(), places, n);
 	for (int i = 0; i < n; i++)
 		(void) hash_search(held, &places[i], HASH_ENTER, NULL);
-	return rivals;
 }
 
 static void
 note(uint64 place)
 {
 	if (nnoted == CVG_MAX_BIDS)
-		(void) ask_for_noted();
+		ask_for_noted();
 	noted[nnoted++] = place;
 }
 
@@ -175,7 +172,7 @@ row_is_there(Relation relation, const CvgGuards *guards, const CvgGuarded *guard
 	if (cvg_on_conflict || news_in == now)
 		return true;
 	news_in = now;
-	cvg_places_await_news(cvg_db());
+	(void) cvg_places_await_news(cvg_db());
 	return index_has(relation, guards, guarded, slot);
 }
 
@@ -265,8 +262,8 @@ cvg_guard_before(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *new
 	if (nnoted > 0 && asked_in != now)
 	{
 		asked_in = now;
-		if (ask_for_noted())
-			note_holders(relation, guards, newslot);
+		ask_for_noted();
+		note_holders(relation, guards, newslot);	/* also without rivals: a row may have come before the answer */
 	}
 }
 
@@ -288,7 +285,7 @@ cvg_guard_after(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 		{
 			if (!is_noted(place))
 				note(place);
-			(void) ask_for_noted();
+			ask_for_noted();
 		}
 		/* once it is captured nobody asks again, unless the transaction gives it to another row */
 		if (held != NULL)

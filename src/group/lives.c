@@ -15,7 +15,9 @@
 
 #include "catalog/members.h"
 #include "core/gossip/membership.h"
+#include "core/gossip/stability.h"
 #include "core/gossip/wire.h"
+#include "group/join.h"
 #include "group/lives.h"
 #include "group/reports.h"
 #include "guc.h"
@@ -35,16 +37,37 @@ is_former(CvgDb *db, const char *replica_id)
 	return found;
 }
 
+/* An id that we have never heard from may be later than the one we know of its node.  Only that node can tell. */
+static bool
+may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
+{
+	const CvgOriginSlot *origin;
+	bool		unasked = false;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	origin = cvg_origin_slot_by_name(db, id);
+	if (origin == NULL || (origin->seq == 0 && origin->horizon == 0))
+	{
+		for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+			unasked |= cvg_member_counts(m) && m->heard.kick < kick && strcmp(m->node_name, db->node_name) != 0 &&
+				cvg_is_incarnation(id, cvg_slice_cstring(m->node_name));
+	}
+	LWLockRelease(&db->lock);
+	return unasked;
+}
+
 bool
-cvg_life_has_ended(CvgDb *db, const char *replica_id)
+cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
 {
 	CvgSlice	id = cvg_slice_cstring(replica_id);
 	int			nmembers;
-	CvgMember  *members = cvg_members_known(db, &nmembers);
-	CvgSlice	progress = cvg_progress_clock(db);
+	CvgMember  *members;
+	CvgSlice	progress;
 
-	if (is_former(db, replica_id))
+	if (is_former(db, replica_id) || !cvg_covers_members(db, kick) || may_be_new(db, id, kick))
 		return false;
+	members = cvg_members_known(db, &nmembers);
+	progress = cvg_progress_clock(db);
 	for (int i = 0; i < nmembers; i++)
 	{
 		const CvgReport *r = &members[i].report;

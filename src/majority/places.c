@@ -121,7 +121,7 @@ ask_about(Taking *t, Rival *rival)
 
 	if (!find_node(t->db, rival->bid.replica_id, question.voters[0]))
 	{
-		if (cvg_life_has_ended(t->db, rival->bid.replica_id))
+		if (cvg_life_has_ended(t->db, rival->bid.replica_id, cvg_places_await_news(t->db)))
 			rival->over_in = 0;
 		return;
 	}
@@ -285,11 +285,10 @@ start_bidding(CvgDb *db, CvgBidderSlot *slot, const uint64 *places, int n)
 	bids = true;
 }
 
-bool
+void
 cvg_places_take(CvgDb *db, const uint64 *places, int n)
 {
 	Taking	   *t = palloc0(sizeof(Taking));
-	bool		rivals = false;
 	bool		more;
 
 	(void) cvg_my_inflight();	/* make sure that searches for bidders reach our slot */
@@ -307,11 +306,9 @@ cvg_places_take(CvgDb *db, const uint64 *places, int n)
 		for (int i = 0; i < t->slot->nrivals; i++)
 			add_rival(t, &t->slot->rivals[i]);
 		more = t->slot->more;
-		rivals |= t->n > 0;
 		await_rivals(t);
 	} while (more);
 	pfree(t);
-	return rivals;
 }
 
 static void
@@ -362,7 +359,7 @@ cvg_places_answer(CvgDb *db, CvgStamp stamp, const CvgBid *asker, int64 *last_se
  * ----------------------------------------------------------------
  */
 
-void
+uint64
 cvg_places_await_news(CvgDb *db)
 {
 	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), Min(NEWS_MS, cvg_consistency_timeout_ms));
@@ -378,4 +375,5 @@ cvg_places_await_news(CvgDb *db)
 		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_MS), cvg_wait_event(CVG_WAIT_MAJORITY));
 	}
 	ConditionVariableCancelSleep();
+	return kick;
 }

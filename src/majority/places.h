@@ -17,15 +17,15 @@
 /*
  * Take up to CVG_MAX_BIDS places, or fail with 40001.  Afterwards this node has the rows of everyone who
  * may have held them, and nobody else gets them until this transaction has ended and its rows have
- * arrived.  Returns true if there were rivals, whose rows may have just arrived.
+ * arrived.
  */
-extern bool cvg_places_take(CvgDb *db, const uint64 *places, int n);
+extern void cvg_places_take(CvgDb *db, const uint64 *places, int n);
 
 /* Is the transaction of this bid over, and are its rows here, as far as its node has reported? */
 extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid);
 
-/* Wait briefly for the latest writes of the reachable nodes. */
-extern void cvg_places_await_news(CvgDb *db);
+/* Wait briefly for the latest writes of the reachable nodes.  Returns the kick that asked for them. */
+extern uint64 cvg_places_await_news(CvgDb *db);
 
 /* Call before cvg_xactlog_init(), so that a transaction releases its places after finishing its entry. */
 extern void cvg_places_init(void);

@@ -173,14 +173,35 @@ pass('until it is back');
 
 # --- restored, and new ------------------------------------------------------------------------------------
 # another file is what tells the node that it is a copy
-$london->server->stop;
-my $control = $london->server->data_dir . '/global/pg_control';
-copy($control, "$control.copy") and rename "$control.copy", $control or die $!;
-$london->start;
-ok($london->wait_for('SELECT replica_id FROM converge.node_info()', qr/^london~/), 'london has another life');
+sub new_life
+{
+	my $before = $london->sql('SELECT replica_id FROM converge.node_info()');
+	$london->server->stop;
+	my $control = $london->server->data_dir . '/global/pg_control';
+	copy($control, "$control.copy") and rename "$control.copy", $control or die $!;
+	$london->start;
+	return ok($london->wait_for("SELECT replica_id <> '$before' FROM converge.node_info()", 't'), 'london has another life');
+}
+new_life();
 $london->fails_ok("INSERT INTO users (name) VALUES ('leo')", '23505', qr/users_name/, 'in which it takes nothing that others have');
 $london->sql("INSERT INTO users (name) VALUES ('max')");
 $paris->fails_ok("INSERT INTO users (name) VALUES ('max')", '23505', qr/taken on node "london"/, 'but all else');
+
+$g->converged_ok('all know of that life', 'users');
+$g->pause;
+new_life();
+$london->sql("INSERT INTO users (name) VALUES ('mia')");
+$paris->fails_ok("$short INSERT INTO users (name) VALUES ('mia')", '40001', qr/nobody knows yet/, 'a life that nobody has heard of keeps what it takes');
+$g->resume;
+$paris->fails_ok("INSERT INTO users (name) VALUES ('mia')", '23505', qr/taken on node "london"/, 'and its rows come');
+
+$g->converged_ok('all know of that life, too', 'users');
+$g->pause;
+new_life();
+$london->sql("BEGIN; INSERT INTO users (name) VALUES ('moe'); ROLLBACK");
+new_life();
+$g->resume;
+is($paris->sql("INSERT INTO users (name) VALUES ('moe') RETURNING name"), 'moe', 'what a life that ended unheard of was taking is free');
 
 # --- ended -------------------------------------------------------------------------------------------------
 $tokyo->sql("SELECT converge.unique_here('users_name')");
