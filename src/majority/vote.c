@@ -212,7 +212,7 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 				 errmsg("invalid request for a vote"),
 				 errdetail("Reason: %s.", cvg_status_message(status))));
 	cvg_buf_init(&out);
-	if (is_for_voters(req.kind) && req.kind != CVG_VOTE_LIST)
+	if (is_for_voters(req.kind) && cvg_vote_may_write(&store, &req))
 		cvg_votes_lock();
 	self = cvg_voter_self(db);		/* read the clock after waiting for the lock */
 	if (req.kind == CVG_VOTE_DROP)

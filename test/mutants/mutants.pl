@@ -319,6 +319,8 @@ my @mutants = (
 		'ask->phase == CVG_ASK_LOOK ?', 'ask->phase == CVG_ASK_COLLECT ? 1 : ask->phase == CVG_ASK_LOOK ?', '100' ],
 	[ 'restored-voter-votes', 'a voter that was restored from a backup goes on', 'src/core/majority/vote.c',
 		'strcmp(req->voter, self->replica_id) != 0', 'false', '100' ],
+	[ 'listing-never-locks', 'a listing that makes a voter enter its set runs beside other requests', 'src/core/majority/vote.c',
+		'req->kind != CVG_VOTE_LIST || req->set >', 'req->kind != CVG_VOTE_LIST || 0 >', '100' ],
 	[ 'two-successors', 'voters that somebody has been agreed on are passed over', 'src/core/majority/ask.c',
 		'if (ask->promised.agreed.ballot.round > 0)', 'if (ask->promised.agreed.ballot.round > 0 && ask->wish != CVG_ASK_VOTERS)', '100' ],
 	[ 'fence-by-clock', 'the number of a lease is what a clock says', 'src/core/majority/ask.c',

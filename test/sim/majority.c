@@ -113,6 +113,13 @@ put(void *arg, const char *name, CvgSlice vote)
 	s->votes[i] = cvg_slice(copy, vote.len);
 }
 
+/* A server answers such requests side by side with others. */
+static void
+put_unlocked(void *arg, const char *name, CvgSlice vote)
+{
+	fail("%s writes \"%s\" without the voter's lock", ((Node *) arg)->id, name);
+}
+
 static void
 clear(void *arg)
 {
@@ -247,8 +254,11 @@ answer(Node *n, CvgSlice request)
 		values_answer(n, &req, &out);
 	else
 	{
-		CvgVoteWord word = cvg_vote(&self, &store, &req, &out);
+		CvgVoteWord word;
 
+		if (!cvg_vote_may_write(&store, &req))
+			store.put = put_unlocked;
+		word = cvg_vote(&self, &store, &req, &out);
 		if (word == CVG_VOTE_BEHIND || word == CVG_VOTE_OTHER_LIFE)
 			begin_ask(n, LEASES + 2, CVG_ASK_MEND);
 		n->disk = n->store;		/* flushed before the answer goes out */

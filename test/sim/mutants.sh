@@ -44,7 +44,10 @@ for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|blocks|links|pac
 	build "$program"
 	by=
 	# shellcheck disable=SC2046
-	out=$(first_failure $(tool sim "$name")) || by=$(sed -n 's/^\(seed [0-9]*\): /\1: /p' <<<"$out" | head -n 1)
+	if ! out=$(first_failure $(tool sim "$name")); then
+		by=$(sed -n 's/^\(seed [0-9]*\): /\1: /p' <<<"$out" | head -n 1)
+		by=${by:-${out%%$'\n'*}}	# a fixed history has no seed
+	fi
 	if [ -z "$by" ] && [ "$program" = sim ]; then
 		for test in test_receive test_pass test_links; do
 			build $test

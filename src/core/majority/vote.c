@@ -394,6 +394,13 @@ check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequ
 	return enter_set(self, store, asked) ? CVG_VOTE_YES : CVG_VOTE_BEHIND;
 }
 
+/* Even a listing writes if it is the first request to name a later set. */
+bool
+cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *req)
+{
+	return req->kind != CVG_VOTE_LIST || req->set > set_number(cvg_vote_value(store->get(store->arg, CVG_VOTE_SET)));
+}
+
 /* ----------------------------------------------------------------
  *		Answers
  * ----------------------------------------------------------------

@@ -162,6 +162,9 @@ extern void cvg_get_listed(CvgReader *r, CvgListed *item);
  */
 extern void cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store, CvgSlice progress);
 
+/* Requests that may write must be answered one at a time. */
+extern bool cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *req);
+
 /*
  * Answer a request other than DROP, RIVAL and GUARD.  Everything stored must be on disk before the answer
  * is sent.  After BEHIND or OTHER_LIFE, the caller should start a CVG_ASK_MEND question.
