@@ -8,9 +8,9 @@
 #ifndef CVG_CAPTURE_CAPTURE_INT_H
 #define CVG_CAPTURE_CAPTURE_INT_H
 
-#include "compat.h"
-
 #include "commands/trigger.h"
+#include "compat.h"
+#include "lib/ilist.h"
 #include "shmem.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
@@ -73,6 +73,20 @@ extern void cvg_captured_update(CvgDb *db, CvgRel *rel, CvgSlice old, TupleTable
 
 /* What the AFTER ROW trigger does for a deleted row that has its state in the column. */
 extern void cvg_capture_deleted(Relation relation, TupleTableSlot *slot);
+
+/* --- standin.c --- */
+
+/* The first member of the state of a function that stands in front of one of the executor's. */
+typedef struct CvgStandIn
+{
+	slist_node	link;
+	const void *node;
+	MemoryContextCallback forget;
+} CvgStandIn;
+
+/* A zeroed state of this size for a node of the executor; it lives as long as the query. */
+extern void *cvg_standin_make(EState *estate, const void *node, Size size);
+extern void *cvg_standin_find(const void *node);
 
 /* --- execstamp.c, execdelete.c --- */
 

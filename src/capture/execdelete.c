@@ -23,7 +23,6 @@
 #include "capture/capture_int.h"
 #include "catalog/pg_trigger.h"
 #include "executor/executor.h"
-#include "lib/ilist.h"
 #include "table/relcache.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
@@ -35,36 +34,10 @@
 /* A scan that we stand in front of; lives as long as the query. */
 typedef struct WatchedScan
 {
-	slist_node	node;
-	ScanState  *scan;
+	CvgStandIn	standin;
 	ExecProcNodeMtd next_row;	/* the scan's own function */
 	uint64		captured;
-	MemoryContextCallback forget;
 } WatchedScan;
-
-static slist_head scans = SLIST_STATIC_INIT(scans);
-
-static void
-forget_scan(void *arg)
-{
-	slist_delete(&scans, &((WatchedScan *) arg)->node);
-}
-
-static WatchedScan *
-find_scan(PlanState *node)
-{
-	slist_iter	iter;
-
-	slist_foreach(iter, &scans)
-	{
-		WatchedScan *watched = slist_container(WatchedScan, node, iter.cur);
-
-		if (&watched->scan->ps == node)
-			return watched;
-	}
-	elog(ERROR, "scan of a DELETE is not known");
-	return NULL;
-}
 
 static void
 capture_deleted(Relation relation, TupleTableSlot *scanned)
@@ -88,7 +61,8 @@ capture_deleted(Relation relation, TupleTableSlot *scanned)
 static TupleTableSlot *
 capture_and_go_on(PlanState *node)
 {
-	WatchedScan *watched = find_scan(node);
+	WatchedScan *watched = cvg_standin_find(node);
+	ScanState  *scan = (ScanState *) node;
 
 	if (watched->captured != node->state->es_processed)
 	{
@@ -96,7 +70,7 @@ capture_and_go_on(PlanState *node)
 		MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(node->state));
 
 		watched->captured = node->state->es_processed;
-		capture_deleted(watched->scan->ss_currentRelation, watched->scan->ss_ScanTupleSlot);
+		capture_deleted(scan->ss_currentRelation, scan->ss_ScanTupleSlot);
 
 		/* ordered ones gain nothing by waiting to be sorted; only a subtransaction could not free their memory */
 		if (cvg_waiting_in_order(WRITTEN_EARLY) && !IsSubTransaction())
@@ -124,7 +98,6 @@ void
 cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri)
 {
 	PlanState  *scan = outerPlanState(mtstate);
-	MemoryContext context = mtstate->ps.state->es_query_cxt;
 	WatchedScan *watched;
 	CvgRel	   *rel;
 
@@ -135,13 +108,8 @@ cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri)
 	if (!is_plain(mtstate, scan) || !cvg_is_only_trigger(rri, CVG_TRIGGER_CAPTURE, TRIGGER_TYPE_AFTER, TRIGGER_TYPE_DELETE) ||
 		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL || rel->state_attnum == 0)
 		return;
-	watched = MemoryContextAllocZero(context, sizeof(WatchedScan));
-	watched->scan = (ScanState *) scan;
+	watched = cvg_standin_make(mtstate->ps.state, scan, sizeof(WatchedScan));
 	watched->next_row = scan->ExecProcNodeReal;
-	watched->forget.func = forget_scan;
-	watched->forget.arg = watched;
-	slist_push_head(&scans, &watched->node);
-	MemoryContextRegisterResetCallback(context, &watched->forget);
 	ExecSetExecProcNode(scan, capture_and_go_on);
 	rri->ri_TrigDesc->trig_delete_after_row = false;
 }

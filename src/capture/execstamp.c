@@ -41,7 +41,6 @@
 #include "commands/trigger.h"
 #include "executor/executor.h"
 #include "init.h"
-#include "lib/ilist.h"
 #include "nodes/execnodes.h"
 #include "table/guarded.h"
 #include "table/relcache.h"
@@ -51,44 +50,18 @@
 /* One projection with our function in it; lives as long as the query. */
 typedef struct StampedProjection
 {
-	slist_node	node;
-	ExprState  *state;
+	CvgStandIn	standin;
 	ExprStateEvalFunc evaluate; /* what our function stands in front of */
 	Relation	rel;			/* the query's */
-	MemoryContextCallback forget;
 } StampedProjection;
 
-static slist_head projections = SLIST_STATIC_INIT(projections);
 static ExecutorStart_hook_type prev_executor_start = NULL;
-
-static void
-forget_projection(void *arg)
-{
-	slist_delete(&projections, &((StampedProjection *) arg)->node);
-}
-
-/* Few are open at a time, and the newest is asked for most often. */
-static StampedProjection *
-find_projection(ExprState *state)
-{
-	slist_iter	iter;
-
-	slist_foreach(iter, &projections)
-	{
-		StampedProjection *p = slist_container(StampedProjection, node, iter.cur);
-
-		if (p->state == state)
-			return p;
-	}
-	elog(ERROR, "projection of an UPDATE is not known");
-	return NULL;
-}
 
 /* Evaluate, then stamp the row that came out. */
 static Datum
 evaluate_and_stamp(ExprState *state, ExprContext *econtext, bool *isnull)
 {
-	StampedProjection *p = find_projection(state);
+	StampedProjection *p = cvg_standin_find(state);
 	TupleTableSlot *slot = state->resultslot;
 	Datum		result;
 
@@ -147,6 +120,7 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 {
 	EState	   *estate = mtstate->ps.state;
 	CvgRel	   *info;
+	ExprState  *state;
 	StampedProjection *p;
 	MemoryContext old;
 
@@ -164,15 +138,11 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 	}
 	old = MemoryContextSwitchTo(estate->es_query_cxt);
 	build_projection(mtstate, rri, which);
-	p = palloc0(sizeof(StampedProjection));
-	p->state = &rri->ri_projectNew->pi_state;
-	p->evaluate = p->state->evalfunc;
+	state = &rri->ri_projectNew->pi_state;
+	p = cvg_standin_make(estate, state, sizeof(StampedProjection));
+	p->evaluate = state->evalfunc;
 	p->rel = rri->ri_RelationDesc;
-	p->forget.func = forget_projection;
-	p->forget.arg = p;
-	slist_push_head(&projections, &p->node);
-	MemoryContextRegisterResetCallback(estate->es_query_cxt, &p->forget);
-	p->state->evalfunc = evaluate_and_stamp;
+	state->evalfunc = evaluate_and_stamp;
 	rri->ri_TrigDesc->trig_update_before_row = false;
 	MemoryContextSwitchTo(old);
 }
