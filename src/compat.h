@@ -705,6 +705,19 @@ cvg_replorigin_setup(ReplOriginId id)
 	cvg_replorigin_set(id);
 }
 
+/* 17: loops over a List that declare their own variable.  The outer loop runs once, only to declare it. */
+#include "nodes/pg_list.h"
+#if PG_VERSION_NUM < 170000
+#define CVG_FOREACH(type, var, list, value) \
+	for (type var = 0, *var##_once = (void *) 1; var##_once != NULL; var##_once = NULL) \
+		for (ForEachState var##_at = {(list), 0}; \
+			 var##_at.i < list_length(var##_at.l) && (var = value(list_nth_cell(var##_at.l, var##_at.i)), true); \
+			 var##_at.i++)
+#define foreach_ptr(type, var, list)	CVG_FOREACH(__typeof__(type *), var, list, lfirst)
+#define foreach_node(type, var, list)	foreach_ptr(type, var, list)
+#define foreach_oid(var, list)			CVG_FOREACH(Oid, var, list, lfirst_oid)
+#endif
+
 /* Heads a function callable from SQL: the only symbols that we export. */
 #define CVG_FUNCTION(name) \
 	extern PGDLLEXPORT Datum name(PG_FUNCTION_ARGS); \
