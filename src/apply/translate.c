@@ -35,7 +35,7 @@
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
-#include "past/fill.h"
+#include "past/first_value.h"
 #include "past/using.h"
 #include "table/invalid_value.h"
 #include "table/typeform.h"
@@ -423,7 +423,7 @@ find_fills(CvgTranslation *t, const CvgPastColumn *past, int npast)
 		if (!t->lacks[i] || (ours->columns[i].flags & CVG_COL_GENERATED))
 			continue;
 		t->filled[i] = cvg_fill_prepare(&t->fills[i], t->ours, i,
-										cvg_history_first(past, npast, t->ours->columns[i].attnum));
+										cvg_past_first(past, npast, t->ours->columns[i].attnum));
 		t->lacks[i] = !t->filled[i];
 	}
 }

@@ -22,7 +22,7 @@
 #include "capture/capture_int.h"
 #include "catalog/meta.h"
 #include "catalog/pg_class.h"
-#include "catalog/uncaptured.h"
+#include "catalog/replicated.h"
 #include "errors.h"
 #include "table/codec.h"
 #include "table/lookup.h"

@@ -32,7 +32,7 @@
 #include "capture/capture.h"
 #include "capture/uncaptured.h"
 #include "catalog/namespace.h"
-#include "catalog/uncaptured.h"
+#include "catalog/replicated.h"
 #include "commands/trigger.h"
 #include "log/xactlog.h"
 #include "nodes/parsenodes.h"

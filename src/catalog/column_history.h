@@ -14,9 +14,6 @@
 #include "core/gossip/columns.h"
 #include "nodes/pg_list.h"
 
-#define cvg_history_first	cvg_past_first
-#define cvg_history_last	cvg_past_last
-
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_history_has_columns(void);
 

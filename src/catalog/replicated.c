@@ -1,9 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * replicated.c
- *	  What is replicated, and how: converge.replicated, replicated_columns, replicated_schemas and placement.
+ *	  What is replicated, and how.
  *
- * Table owners have no privileges on these tables, so callers check permissions themselves.
+ * This file owns converge.replicated, replicated_columns, column_strategies, uncaptured,
+ * replicated_schemas and placement.  Table owners have no privileges on these tables, so callers check
+ * permissions themselves.
  *
  *-------------------------------------------------------------------------
  */
@@ -11,6 +13,7 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "access/xact.h"
 #include "catalog/keyindex.h"
 #include "catalog/namespace.h"
 #include "catalog/partition.h"
@@ -226,6 +229,124 @@ cvg_groups_replace(Oid relid, List *members)
 		cvg_rows_add(CVG_T_REPLICATED_COLUMNS, values, nulls, GROUP_NATTS);
 	}
 	CommandCounterIncrement();
+}
+
+/* ----------------------------------------------------------------
+ *		Strategies of columns
+ * ----------------------------------------------------------------
+ */
+
+enum
+{
+	STRATEGY_RELID = 1,
+	STRATEGY_ATTNAME,
+	STRATEGY_STRATEGY,
+	STRATEGY_REPLICA,
+	STRATEGY_STAMP,
+	STRATEGY_ATTNUM,
+	STRATEGY_NATTS = STRATEGY_ATTNUM
+};
+
+int
+cvg_column_strategies(Oid relid, CvgStrategyRow **list)
+{
+	int			n = 0;
+
+	*list = NULL;
+	cvg_foreach_row(rows, CVG_T_COLUMN_STRATEGIES, relid, AccessShareLock)
+	{
+		CvgStrategyRow *row;
+
+		*list = cvg_grow(*list, n, sizeof(CvgStrategyRow));
+		row = &(*list)[n++];
+		row->column = (const char *) cvg_rows_get_name(&rows, STRATEGY_ATTNAME).data;
+		row->attnum = DatumGetInt16(cvg_rows_get(&rows, STRATEGY_ATTNUM));
+		row->strategy = cvg_rows_get_text(&rows, STRATEGY_STRATEGY);
+		row->set_by = cvg_rows_get_text(&rows, STRATEGY_REPLICA);
+		row->set_at = DatumGetInt64(cvg_rows_get(&rows, STRATEGY_STAMP));
+	}
+	return n;
+}
+
+void
+cvg_strategies_delete(Oid relid, const char *column)
+{
+	cvg_foreach_row(rows, CVG_T_COLUMN_STRATEGIES, relid, RowExclusiveLock)
+	{
+		if (column == NULL ||
+			strcmp(NameStr(*DatumGetName(cvg_rows_get(&rows, STRATEGY_ATTNAME))), column) == 0)
+			cvg_rows_delete(&rows);
+	}
+	CommandCounterIncrement();
+}
+
+void
+cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row)
+{
+	Datum		values[STRATEGY_NATTS];
+	bool		nulls[STRATEGY_NATTS] = {false};
+
+	values[STRATEGY_RELID - 1] = ObjectIdGetDatum(relid);
+	values[STRATEGY_ATTNAME - 1] = cvg_name_datum(cvg_slice_cstring(row->column));
+	values[STRATEGY_STRATEGY - 1] = cvg_varlena_copy(row->strategy);
+	values[STRATEGY_REPLICA - 1] = cvg_varlena_copy(row->set_by);
+	values[STRATEGY_STAMP - 1] = Int64GetDatum(row->set_at);
+	values[STRATEGY_ATTNUM - 1] = Int16GetDatum(row->attnum);
+	cvg_rows_add(CVG_T_COLUMN_STRATEGIES, values, nulls, STRATEGY_NATTS);
+}
+
+/* ----------------------------------------------------------------
+ *		Tables that were written to while their triggers were disabled
+ * ----------------------------------------------------------------
+ */
+
+enum
+{
+	UNCAPTURED_RELID = 1,
+	UNCAPTURED_SINCE,
+	UNCAPTURED_COLUMNS = UNCAPTURED_SINCE
+};
+
+/* Does the table have a note?  With take, delete it.  There are few, so scan them all. */
+static bool
+find_note(Oid root, bool take)
+{
+	bool		found = false;
+
+	cvg_foreach_row(rows, CVG_T_UNCAPTURED, InvalidOid, RowExclusiveLock)
+	{
+		if (DatumGetObjectId(cvg_rows_get(&rows, UNCAPTURED_RELID)) != root)
+			continue;
+		found = true;
+		if (take)
+			cvg_rows_delete(&rows);
+	}
+	return found;
+}
+
+/*
+ * Two transactions may both note the same table.  We must not increment the command counter here, because
+ * the running statement already has its command id.
+ */
+void
+cvg_uncaptured_note(Oid root)
+{
+	Datum		values[UNCAPTURED_COLUMNS] = {ObjectIdGetDatum(root), TimestampTzGetDatum(GetCurrentTimestamp())};
+	bool		nulls[UNCAPTURED_COLUMNS] = {false};
+	Relation	notes;
+
+	/* not there before ALTER EXTENSION UPDATE */
+	if (!cvg_table_exists(CVG_T_UNCAPTURED) || find_note(root, false))
+		return;
+	notes = table_open(cvg_table_oid(CVG_T_UNCAPTURED), RowExclusiveLock);
+	cvg_meta_insert(notes, values, nulls, UNCAPTURED_COLUMNS);
+	table_close(notes, NoLock);
+}
+
+bool
+cvg_uncaptured_forget(Oid root)
+{
+	return find_note(root, true);
 }
 
 /* ----------------------------------------------------------------

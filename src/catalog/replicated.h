@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * replicated.h
- *	  What is replicated, and how: converge.replicated, replicated_columns, replicated_schemas and placement.
+ *	  What is replicated, and how.
  *
  *-------------------------------------------------------------------------
  */
@@ -70,6 +70,31 @@ typedef struct CvgGroupMember
 
 extern List *cvg_groups_read(Oid relid);
 extern void cvg_groups_replace(Oid relid, List *members);
+
+/* A column's strategy, and which node set it when. */
+typedef struct CvgStrategyRow
+{
+	const char *column;
+	AttrNumber	attnum;			/* tells a renamed column from a dropped one */
+	CvgSlice	strategy;
+	CvgSlice	set_by;
+	CvgStamp	set_at;
+} CvgStrategyRow;
+
+/* The strategies of a table, palloc'ed; returns their number. */
+extern int	cvg_column_strategies(Oid relid, CvgStrategyRow **rows);
+
+/* Delete the strategy of one column, or of all if column is NULL. */
+extern void cvg_strategies_delete(Oid relid, const char *column);
+
+/* The caller has deleted any previous strategy. */
+extern void cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row);
+
+/* Note that a root table was written to while its triggers were disabled (capture/uncaptured.c). */
+extern void cvg_uncaptured_note(Oid root);
+
+/* Delete the note; false if there was none.  The caller has locked out writers. */
+extern bool cvg_uncaptured_forget(Oid root);
 
 /* A schema whose future tables may be replicated (api/ddl/schema_tables.c). */
 typedef struct CvgSchemaNote

@@ -21,7 +21,6 @@
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "core/gossip/facts.h"
-#include "group/facts.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "log/attach.h"

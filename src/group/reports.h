@@ -12,6 +12,7 @@
 
 #include "core/gossip/facts.h"
 #include "core/gossip/membership.h"
+#include "peer/conn.h"
 #include "shmem.h"
 
 /*
@@ -85,5 +86,19 @@ extern bool cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable);
 
 /* All members with their latest reports; palloc'ed. */
 extern CvgMember *cvg_members_known(CvgDb *db, int *nmembers);
+
+/* What a receiver has asked over one connection; zero at its start. */
+typedef struct CvgAsked
+{
+	bool		has_versions;	/* the peer has the function, and it is prepared */
+	bool		has_facts;
+	TimestampTz versions_at;
+} CvgAsked;
+
+/*
+ * Ask a peer for the facts that are due (facts.c).  Call between requests, outside a transaction; scratch
+ * is reset.
+ */
+extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch);
 
 #endif							/* CVG_GROUP_REPORTS_H */

@@ -35,7 +35,6 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/attempt.h"
-#include "catalog/column_strategies.h"
 #include "catalog/dump.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"

@@ -23,4 +23,17 @@ extern RawStmt *cvg_command_parse(const char *text);
 extern int	cvg_command_enter(const CvgCommand *command);
 extern void cvg_command_leave_settings(int nest);
 
+typedef enum CvgLater
+{
+	CVG_LATER_NONE,				/* run it as it is */
+	CVG_LATER_CHANGED,			/* the statement was changed: the text does not count */
+	CVG_LATER_ALL				/* nothing is left to be done */
+} CvgLater;
+
+/*
+ * A command of another node is about to be run.  What a later one has decided, which was run here
+ * already, is taken out of it; columns that were renamed meanwhile are called as they are now.
+ */
+extern CvgLater cvg_later_look(const CvgCommand *command, RawStmt *raw);
+
 #endif							/* CVG_PAST_COMMAND_TEXT_H */

@@ -32,7 +32,6 @@
 #include "parser/parse_node.h"
 #include "parser/parse_type.h"
 #include "past/commands.h"
-#include "past/later.h"
 #include "table/relcache.h"
 #include "tcop/dest.h"
 #include "tcop/utility.h"

@@ -42,7 +42,7 @@
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "miscadmin.h"
-#include "past/fill.h"
+#include "past/first_value.h"
 #include "past/notes.h"
 #include "past/readded.h"
 #include "table/relcache.h"
@@ -68,7 +68,7 @@ typedef struct Reborn
 static bool
 was_dropped(const CvgPastColumn *past, int npast, AttrNumber attnum)
 {
-	const CvgPastColumn *last = cvg_history_last(past, npast, attnum);
+	const CvgPastColumn *last = cvg_past_last(past, npast, attnum);
 
 	return last != NULL && last->name.len == 0;
 }
@@ -110,7 +110,7 @@ note_lives(Oid relid, const char *column, int n)
 {
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(relid, &npast);
-	const CvgPastColumn *first = cvg_history_first(past, npast, get_attnum(relid, column));
+	const CvgPastColumn *first = cvg_past_first(past, npast, get_attnum(relid, column));
 	AttrNumber	attnum = MaxHeapAttributeNumber;
 	CvgPastColumn was;
 
@@ -315,7 +315,7 @@ cvg_readded_arrived(const CvgCommand *command)
 	cvg_former_end(said.relid, attnum, said.origin);
 	if (!said.had_former)
 		return;
-	readded.first = cvg_history_first(past, npast, attnum);
+	readded.first = cvg_past_first(past, npast, attnum);
 	column = get_attname(said.relid, attnum, false);
 	foreach(lc, find_all_inheritors(said.relid, ShareRowExclusiveLock, NULL))
 		take_back_in(lfirst_oid(lc), column, &readded);
@@ -373,7 +373,7 @@ refill_images(Oid relid, const char *column)
 		return;
 	past = cvg_history_columns(relid, &npast);
 	refill.column = &rel->desc->columns[i];
-	(void) cvg_fill_prepare(&refill.fill, rel, i, cvg_history_first(past, npast, rel->columns[i].attnum));
+	(void) cvg_fill_prepare(&refill.fill, rel, i, cvg_past_first(past, npast, rel->columns[i].attnum));
 	cvg_shelf_change_images(CVG_TOMBSTONES, relid, refill_image, &refill);
 	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &refill);
 }

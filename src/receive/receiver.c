@@ -30,7 +30,6 @@
 #include "core/gossip/peers.h"
 #include "core/gossip/receive.h"
 #include "core/gossip/wire.h"
-#include "group/facts.h"
 #include "group/join.h"
 #include "group/reports.h"
 #include "guc.h"

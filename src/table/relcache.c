@@ -21,7 +21,6 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/column_history.h"
-#include "catalog/column_strategies.h"
 #include "catalog/keyindex.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"

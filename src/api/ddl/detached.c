@@ -19,7 +19,6 @@
 #include "catalog/pg_class.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
-#include "catalog/uncaptured.h"
 #include "commands/trigger.h"
 #include "past/commands.h"
 #include "past/notes.h"

@@ -24,7 +24,6 @@
 #include "api/run.h"
 #include "api/table_check.h"
 #include "capture/capture.h"
-#include "catalog/column_strategies.h"
 #include "catalog/meta.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"

@@ -15,7 +15,6 @@
 #include "catalog/replicated.h"
 #include "catalog/shelves.h"
 #include "catalog/table_history.h"
-#include "catalog/uncaptured.h"
 #include "past/history.h"
 #include "utils/inval.h"
 
