@@ -23,23 +23,23 @@ static bool definitions_only = false;
 
 /* What two nodes make of the table's ids, and what does not travel. */
 static void
-warn_of_rows(Oid relid)
+warn_of_rows(List *tables)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql("SELECT column_name, finding, suggestion FROM converge.row_advice WHERE relid = $1 ORDER BY attnum",
-							"o", relid);
+	uint64		n = cvg_sql("SELECT column_name, finding, suggestion, relid::int8 FROM converge.row_advice "
+							"WHERE relid = ANY ($1) ORDER BY relid, attnum", "O", tables);
 
 	for (uint64 i = 0; i < n; i++)
 		ereport(WARNING,
 				(errmsg("column \"%s\" of table \"%s\" is not fit for several nodes",
-						cvg_sql_text(i, 1), get_rel_name(relid)),
+						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
 				 errdetail("In short: %s.", cvg_sql_text(i, 2)),
 				 errhint("%s", cvg_sql_text(i, 3))));
 	cvg_trusted_end(&caller);
 }
 
 void
-cvg_advise_rows(Oid relid)
+cvg_advise_rows(List *tables)
 {
 	/* not there before ALTER EXTENSION UPDATE */
 	if (!OidIsValid(get_relname_relid("row_advice", get_namespace_oid(CVG_SCHEMA, false))))
@@ -47,7 +47,7 @@ cvg_advise_rows(Oid relid)
 	definitions_only = true;
 	PG_TRY();
 	{
-		warn_of_rows(relid);
+		warn_of_rows(tables);
 	}
 	PG_FINALLY();
 	{
@@ -57,22 +57,28 @@ cvg_advise_rows(Oid relid)
 }
 
 void
-cvg_advise_table(Oid relid)
+cvg_advise_tables(List *tables)
 {
 	Oid			argtype = REGCLASSOID;
 	List	   *name = list_make2(makeString(CVG_SCHEMA), makeString("table_risks"));
+	List	   *with_column = NIL;
 	uint64		n;
-	uint64		i;
+	ListCell   *lc;
 
 	/* not there before ALTER EXTENSION UPDATE */
 	if (!OidIsValid(LookupFuncName(name, 1, &argtype, true)))
 		return;
+	foreach(lc, tables)
+	{
+		if (get_attnum(lfirst_oid(lc), CVG_STATE_COLUMN) != InvalidAttrNumber)
+			with_column = lappend_oid(with_column, lfirst_oid(lc));
+	}
 	SPI_connect();
-	n = cvg_sql("SELECT object, finding, instead FROM converge.table_risks($1)", "o", relid);
-	for (i = 0; i < n; i++)
+	n = cvg_sql("SELECT k.*, t::pg_catalog.int8 FROM pg_catalog.unnest($1) t, converge.table_risks(t) k ORDER BY t", "O", with_column);
+	for (uint64 i = 0; i < n; i++)
 		ereport(WARNING,
 				(errmsg("%s will not work with the replicated table \"%s\" as before",
-						cvg_sql_text(i, 1), get_rel_name(relid)),
+						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
 				 errdetail("In short: %s.", cvg_sql_text(i, 2)),
 				 errhint("Write instead: %s", cvg_sql_text(i, 3))));
 	SPI_finish();

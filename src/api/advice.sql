@@ -18,6 +18,8 @@ CREATE FUNCTION converge.table_risks("table" regclass)
     WHERE p.prosrc OPERATOR(pg_catalog.~*) pg_catalog.concat('insert\s+into[^;]*select\s+\*\s+from\s+("?[^\s."]+"?\.)?"?',
             pg_catalog.regexp_replace(c.relname, '([^[:alnum:]_])', '\\\1', 'g'), '"?(\s|;|$)')
         AND p.pronamespace OPERATOR(pg_catalog.<>) 'pg_catalog'::pg_catalog.regnamespace
+        -- spares most functions the expression above, which is compiled for each table
+        AND p.prosrc OPERATOR(pg_catalog.~*) 'select\s+\*\s+from'
     UNION ALL
     SELECT DISTINCT pg_catalog.format('view %s', r.ev_class::pg_catalog.regclass),
         'it shows the column "_converge"', 'DROP VIEW ...; CREATE VIEW ... AS SELECT columns FROM ...'

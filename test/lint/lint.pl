@@ -303,7 +303,7 @@ for my $path (files(qr/\.sql$/, 'src'), grep { !/--0\.1\.0\.sql$/ } files(qr/--.
 		$statement =~ s/(\bSET|,)(\s+\w+) = /$1$2 /g if $statement =~ /^UPDATE/;
 		$statement =~ s/OPERATOR\(pg_catalog\.[^)]+\)//g;
 		push @unqualified, "$path: function $1"
-		  while $statement =~ /(?<![\w.])(?!(?:AS|IN|ON|OR|AND|NOT|KEY|ANY|CASE|WHEN|THEN|ELSE|WITH|FROM|JOIN|WHERE|CHECK|UNIQUE|VALUES|SELECT|EXISTS|FILTER|OVER|LATERAL|COALESCE|GREATEST|LEAST|NULLIF|CAST|ARRAY|ROW|RANGE|LIST|BY|INHERITS|USING|INCLUDE)\b)([A-Za-z_]\w*)\s*\(/g;
+		  while $statement =~ /(?<![\w.])(?!(?:AS|IN|ON|OR|AND|NOT|KEY|ANY|CASE|WHEN|THEN|ELSE|WITH|FROM|JOIN|WHERE|CHECK|UNIQUE|VALUES|SELECT|EXISTS|FILTER|OVER|LATERAL|COALESCE|GREATEST|LEAST|NULLIF|CAST|ARRAY|ROW|RANGE|LIST|BY|INHERITS|USING|INCLUDE|MATERIALIZED)\b)([A-Za-z_]\w*)\s*\(/g;
 		next if $table;
 		push @unqualified, "$path: operator $1" while $statement =~ /\s([-+*\/<>=~!\@#%^&|]+)(?=\s)/g;
 	}

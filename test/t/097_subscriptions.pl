@@ -23,7 +23,8 @@ $a->wait_synced;
 is($b->sql('SELECT count(*) FROM item'), '0', 'and stay');
 is($a->sql("SELECT count(*) FROM converge.check() WHERE finding LIKE 'rows that subscription s writes%'"), '2', 'as check() says');
 $a->sql(q{SELECT converge.unreplicate('item')});
-like(($a->try(q{SELECT converge.replicate('item')}))[2], qr/WARNING:  rows that subscription "s" writes to table "(public\.)?item"/, 'replicate() says so, too');
+$said = ($a->try(q{SELECT converge.replicate('item')}))[2];
+is(scalar(() = $said =~ /WARNING:  rows that subscription "s" writes to table "(?:public\.)?item"/g), 1, 'replicate() says so, too, and once');
 $g->converged_ok('it sends the rows that are there', 'item');
 
 $a->sql(q{SELECT converge.capture_subscriptions(t) FROM unnest('{item,"\"Sale\""}'::regclass[]) t});

@@ -177,7 +177,7 @@ verify_relation(Oid relid)
 	{
 		verify_root(rel, &reg);
 		cvg_history_note(rel);
-		cvg_numbers_follow(relid, false);
+		cvg_numbers_follow(list_make1_oid(relid));
 	}
 	table_close(rel, NoLock);
 }
@@ -533,7 +533,7 @@ CVG_FUNCTION(ddl_end)
 		TouchedObject *object = lfirst(lc);
 
 		if (object->classid == RelationRelationId && get_rel_relkind(object->objid) == RELKIND_SEQUENCE)
-			cvg_numbers_follow(InvalidOid, false);
+			cvg_numbers_follow(NIL);
 		else if (object->classid == RelationRelationId && get_rel_relkind(object->objid) == RELKIND_COMPOSITE_TYPE)
 			cvg_note_definitions();
 		else if (object->classid == RelationRelationId)

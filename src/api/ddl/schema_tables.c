@@ -268,6 +268,7 @@ CVG_FUNCTION(replicate_schema)
 {
 	Oid			schema;
 	List	   *tables;
+	List	   *done = NIL;
 	struct CvgPasts *pasts;
 	ListCell   *lc;
 
@@ -290,10 +291,12 @@ CVG_FUNCTION(replicate_schema)
 		if (callback.arg == NULL)
 			continue;			/* dropped meanwhile */
 		error_context_stack = &callback;
-		cvg_replicate_table(lfirst_oid(lc), NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts);
+		if (cvg_replicate_table(lfirst_oid(lc), NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts))
+			done = lappend_oid(done, lfirst_oid(lc));
 		error_context_stack = callback.previous;
 		cvg_put_single(fcinfo, ObjectIdGetDatum(lfirst_oid(lc)));
 	}
+	cvg_replicate_finish(done);
 	return (Datum) 0;
 }
 

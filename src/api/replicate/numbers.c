@@ -1,27 +1,25 @@
 /*-------------------------------------------------------------------------
  *
  * numbers.c
- *	  Ids that two nodes never both give out: sequences of this node's own
- *	  numbers, next_id(), uuid7().
+ *	  Ids that no two nodes both give out: per-node sequence values, next_id() and uuid7().
  *
- * converge.own_sequences(2, 8) makes every sequence that a replicated table
- * takes values from give out 2, 10, 18, ...: increment 8, and a value that
- * leaves 2 over; and those of no column, which the application asks itself.
- * Nothing else is kept but the two numbers, so a sequence that was set to something
- * else is noticed by its value.  That is looked at after each statement that calls
- * setval(), as loading fixtures and resetting sequences do, after CREATE and ALTER
- * SEQUENCE, and when a table becomes replicated.  Wherever in a statement or function a
- * call of setval() is, the server says when the expression is made ready.
+ * converge.own_sequences(2, 8) makes sequences give out 2, 10, 18, ...: the increment is 8, and each value
+ * leaves a remainder of 2.  That applies to the sequences behind columns of replicated tables, and to those
+ * in the same schemas that belong to no column.
  *
- * The numbers are this node's by its name: a copy of the node that gets another
- * name has none until it is told.
+ * Only the two numbers are stored, so a sequence that was set to something else is recognized by its value.
+ * We check after each statement that calls setval(), as loading fixtures does, after CREATE and ALTER
+ * SEQUENCE, and when a table becomes replicated.  The object access hook reports calls of setval(), however
+ * deeply they are nested.
+ *
+ * The numbers are tied to the node's name: a copy of the node under another name has none until it is given
+ * some.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/xact.h"
-#include "api/advice.h"
 #include "api/ask_peers.h"
 #include "api/replicate/numbers.h"
 #include "api/run.h"
@@ -34,6 +32,7 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "shmem.h"
+#include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
@@ -55,25 +54,19 @@ static bool setval_ready = false;
  */
 
 /*
- * Sequences behind columns of replicated tables, and those of no column in the schemas of these
- * tables: of all, of one table, or one sequence.  A sequence that counts down is seen in a
- * mirror, where it counts up: hence the sign.
+ * The sequences behind columns of some tables, then those of no column in the schemas of these tables.  The values of
+ * a sequence that counts down are negated, so that all count up.
  */
 static const char sequences_query[] =
 "SELECT format('%I.%I', n.nspname, s.relname), abs(x.increment), sign(x.increment)::int8,"
 "       CASE WHEN x.increment > 0 THEN x.min ELSE -x.max END,"
 "       CASE WHEN x.increment > 0 THEN x.max ELSE -greatest(x.min, -9223372036854775807) END, x.certain,"
-"       quote_ident(tn.nspname) || '.' || quote_ident(t.relname), quote_ident(a.attname),"
-"       a.atttypid IN ('int2'::regtype, 'int4'::regtype, 'int8'::regtype)"
+"       x.relid::int8, x.attnum::int8"
 "  FROM (SELECT sequence, relid, attnum, increment, min, max, certain FROM converge.drawn_sequences"
-"         WHERE relid = ANY ($2)"
+"         WHERE relid = ANY ($1)"
 "        UNION ALL SELECT sequence, NULL, NULL, increment, min, max, false FROM converge.loose_sequences"
-"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($2))) x"
+"         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))) x"
 "  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
-"  LEFT JOIN pg_class t ON t.oid = x.relid LEFT JOIN pg_namespace tn ON tn.oid = t.relnamespace"
-"  LEFT JOIN pg_attribute a ON a.attrelid = x.relid AND a.attnum = x.attnum"
-" WHERE $1 = 0::oid OR x.relid = $1 OR s.oid = $1"
-"       OR x.relid IS NULL AND s.relnamespace = (SELECT relnamespace FROM pg_class WHERE oid = $1 AND relkind <> 'S')"
 " ORDER BY x.relid IS NULL, s.oid";
 
 typedef struct DrawnSequence
@@ -84,44 +77,47 @@ typedef struct DrawnSequence
 	int64		low;
 	int64		high;
 	bool		certain;		/* a column takes its values from it, not only by the name */
-	char	   *table;			/* NULL: the sequence is no column's */
-	char	   *column;
+	Oid			relid;			/* invalid if the sequence belongs to no column */
+	const char *column;			/* quoted */
 	bool		counts;			/* the column holds plain numbers */
 } DrawnSequence;
 
+/* The query may read whole catalogs, so run it once for all tables and never once for each. */
 static List *
-find_sequences(Oid relid, MemoryContext mcxt)
+find_sequences(List *tables)
 {
-	/* replicate_schema() asks for each of its tables, and must not go through all of them each time */
-	List	   *tables = OidIsValid(relid) && cvg_registration_find(relid, NULL) ? list_make1_oid(relid) : cvg_registered_tables();
-	uint64		n = cvg_sql(sequences_query, "oO", relid, tables);
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = cvg_sql(sequences_query, "O", tables);
 	List	   *result = NIL;
-	uint64		i;
 
-	for (i = 0; i < n; i++)
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
 	{
-		MemoryContext old = MemoryContextSwitchTo(mcxt);
-		DrawnSequence *seq = palloc0(sizeof(DrawnSequence));
+		DrawnSequence *seq = palloc0_object(DrawnSequence);
+		Oid			relid = (Oid) cvg_sql_int64(i, 7);
+		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 8);
+		char	   *column = get_attname(relid, attnum, true);
+		Oid			type = get_atttype(relid, attnum);
 
-		seq->name = pstrdup(cvg_sql_text(i, 1));
+		seq->name = cvg_sql_text(i, 1);
 		seq->step = cvg_sql_int64(i, 2);
 		seq->sign = cvg_sql_int64(i, 3);
 		seq->low = cvg_sql_int64(i, 4);
 		seq->high = cvg_sql_int64(i, 5);
 		seq->certain = cvg_sql_bool(i, 6);
-		if (cvg_sql_text(i, 7) != NULL && cvg_sql_text(i, 8) != NULL)
+		if (column != NULL)
 		{
-			seq->table = pstrdup(cvg_sql_text(i, 7));
-			seq->column = pstrdup(cvg_sql_text(i, 8));
-			seq->counts = cvg_sql_bool(i, 9);
+			seq->relid = relid;
+			seq->column = quote_identifier(column);
+			seq->counts = type == INT2OID || type == INT4OID || type == INT8OID;
 		}
 		result = lappend(result, seq);
-		MemoryContextSwitchTo(old);
 	}
+	cvg_trusted_end(&caller);
 	return result;
 }
 
-/* The first of this node's numbers that is not smaller. */
+/* The smallest of this node's numbers that is not less than the value. */
 static int64
 align(int64 value, CvgOwnNumbers own)
 {
@@ -154,15 +150,13 @@ warn_of_blocks(const DrawnSequence *seq, CvgOwnNumbers own)
 					 seq->certain ? "" : psprintf(", then ALTER SEQUENCE %s INCREMENT BY 1, and call converge.own_sequences() again", seq->name))));
 }
 
-/*
- * The largest value that was given out, as the sequence counts: by the column, or, where that does not
- * hold plain numbers, by what the peers say of their sequences.
- */
+/* The largest value given out so far.  The column tells, or, if it does not hold plain numbers, the peers do. */
 static int64
 largest_value(const DrawnSequence *seq, const char *peers)
 {
 	if (seq->counts)
-		(void) cvg_sql(psprintf("SELECT %s(%s)::int8 FROM %s", seq->sign > 0 ? "max" : "min", seq->column, seq->table), "");
+		(void) cvg_sql(psprintf("SELECT %s(%s)::int8 FROM %s", seq->sign > 0 ? "max" : "min", seq->column,
+								cvg_qualified_name(seq->relid)), "");
 	else if (peers != NULL)
 		(void) cvg_sql("SELECT $3 * max($3 * (p->'sequences'->>$2)::int8) FROM jsonb_array_elements($1::jsonb) p",
 					   "ssl", peers, seq->name, seq->sign);
@@ -172,9 +166,8 @@ largest_value(const DrawnSequence *seq, const char *peers)
 }
 
 /*
- * Make a sequence go on with this node's numbers.  adopt: it may not be ours
- * yet, and may be behind rows that came from other nodes: applications compare the
- * two when they start.
+ * Make a sequence continue with this node's numbers.  With adopt, it may still have another increment, and
+ * may be behind rows from other nodes, which some applications check when they start.
  */
 static void
 follow_sequence(const DrawnSequence *seq, CvgOwnNumbers own, bool adopt, const char *peers)
@@ -202,17 +195,14 @@ follow_sequence(const DrawnSequence *seq, CvgOwnNumbers own, bool adopt, const c
 		(void) cvg_sql("SELECT setval($1::regclass, $2, false)", "sl", seq->name, seq->sign * next);
 }
 
-/* What to do with the sequences of one table, or of all. */
 typedef struct SequenceWork
 {
-	Oid			relid;			/* or a sequence */
+	List	   *sequences;
 	CvgOwnNumbers own;
 	bool		adopt;
 	bool		assign;			/* the numbers are new */
-	const char *peers;			/* what they say of themselves, or NULL */
-	MemoryContext mcxt;
-	List	   *sequences;		/* what was found, in mcxt: those of no column last */
-	int			n;				/* how many of them there are */
+	const char *peers;			/* their facts, or NULL */
+	int			n;				/* result: how many sequences use our numbers */
 } SequenceWork;
 
 static void
@@ -225,9 +215,6 @@ do_sequences(void *arg)
 
 	if (work->assign)
 		cvg_own_numbers_write(work->own);
-	work->sequences = find_sequences(work->relid, work->mcxt);
-	if (work->own.number == 0)
-		return;
 	foreach(lc, work->sequences)
 	{
 		const DrawnSequence *seq = lfirst(lc);
@@ -243,80 +230,75 @@ do_sequences(void *arg)
 	}
 }
 
-/*
- * As do_sequences().  What the peers have given out of sequences that are new here, and whose column does not
- * tell, is asked first, before anything is locked.
- */
+/* Where no column tells how far a new sequence has got, ask the peers first, before any sequence is locked. */
 static void
-adopt_sequences(SequenceWork *work)
+adopt_sequences(SequenceWork *work, List *tables)
 {
-	SequenceWork found = {.relid = work->relid,.mcxt = work->mcxt};
 	bool		ask = false;
 	ListCell   *lc;
 
-	if (work->own.number != 0)
-		cvg_run_trusted(do_sequences, &found);
-	foreach(lc, found.sequences)
+	work->adopt = true;
+	work->sequences = find_sequences(tables);
+	foreach(lc, work->sequences)
 	{
 		const DrawnSequence *seq = lfirst(lc);
 
 		ask |= !seq->counts && seq->step != work->own.total;
 	}
 	if (ask)
+	{
 		work->peers = cvg_ask_about_peers("which numbers it has given out");
+		work->sequences = find_sequences(tables);	/* that may have taken long */
+	}
 	cvg_run_trusted(do_sequences, work);
 }
 
-static char *
-loose_names(List *sequences)
+void
+cvg_numbers_follow(List *tables)
 {
-	StringInfoData names;
+	SequenceWork work = {.own = cvg_own_numbers()};
+
+	if (work.own.number != 0)
+		adopt_sequences(&work, tables != NIL ? tables : cvg_registered_tables());
+}
+
+void
+cvg_numbers_advise(List *tables)
+{
+	List	   *sequences;
+	List	   *told = NIL;
+	StringInfoData loose;
 	ListCell   *lc;
 
-	initStringInfo(&names);
+	if (!cvg_own_numbers_exist() || cvg_own_numbers().number != 0)
+		return;
+	sequences = find_sequences(tables);
+	initStringInfo(&loose);
 	foreach(lc, sequences)
 	{
 		const DrawnSequence *seq = lfirst(lc);
 
-		if (seq->table == NULL)
-			appendStringInfo(&names, "%s%s", names.len > 0 ? ", " : "", seq->name);
+		if (!OidIsValid(seq->relid))
+			appendStringInfo(&loose, "%s%s", loose.len > 0 ? ", " : "", seq->name);
 	}
-	return names.len > 0 ? names.data : NULL;
-}
+	foreach(lc, sequences)
+	{
+		const DrawnSequence *seq = lfirst(lc);
 
-void
-cvg_numbers_follow(Oid relid, bool advise)
-{
-	SequenceWork work = {.relid = relid,.own = cvg_own_numbers(),.adopt = true,.mcxt = CurrentMemoryContext};
-	const DrawnSequence *first;
-	char	   *loose;
-
-	if (!cvg_own_numbers_exist() || (work.own.number == 0 && !advise))
-		return;
-	if (advise)
-		cvg_advise_rows(relid);
-	adopt_sequences(&work);
-	if (work.own.number != 0 || work.sequences == NIL)
-		return;
-	first = linitial(work.sequences);
-	if (first->table == NULL)
-		return;
-	loose = loose_names(work.sequences);
-	ereport(NOTICE,
-			(errmsg("column %s of table %s takes its values from a sequence, and other nodes may give out the same ones",
-					first->column, first->table),
-			 loose ? errdetail("So may those that the application asks itself: %s.", loose) : 0,
-			 errhint("Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, and so on.")));
+		if (!OidIsValid(seq->relid) || list_member_oid(told, seq->relid))
+			continue;
+		told = lappend_oid(told, seq->relid);
+		ereport(NOTICE,
+				(errmsg("column %s of table %s takes its values from a sequence, and other nodes may give out the same ones",
+						seq->column, cvg_qualified_name(seq->relid)),
+				 loose.len > 0 ? errdetail("So may those that the application asks itself: %s.", loose.data) : 0,
+				 errhint("Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, and so on.")));
+	}
 }
 
 CVG_FUNCTION(own_sequences)
 {
-	SequenceWork work = {
-		.own = {PG_GETARG_INT32(0), PG_GETARG_INT32(1)},
-		.adopt = true,
-		.assign = true,
-		.mcxt = CurrentMemoryContext
-	};
+	SequenceWork work = {.own = {PG_GETARG_INT32(0), PG_GETARG_INT32(1)},.assign = true};
 	CvgOwnNumbers former;
 
 	if (work.own.total < 1 || work.own.total > MAX_NUMBER ||
@@ -331,7 +313,7 @@ CVG_FUNCTION(own_sequences)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this database has no \"converge.node_name\"")));
 	former = cvg_own_numbers();
-	adopt_sequences(&work);
+	adopt_sequences(&work, cvg_registered_tables());
 	if (work.n > 0 && (former.number != work.own.number || former.total != work.own.total))
 		ereport(NOTICE,
 				(errmsg("ids will not be in the order in which rows arrive: a program that goes on after the last id it has seen misses rows of other nodes"),
@@ -357,12 +339,15 @@ numbers_object_access(ObjectAccessType access, Oid classid, Oid objectid, int su
 static void
 follow_setval(void)
 {
-	SequenceWork work = {.mcxt = CurrentMemoryContext};
+	SequenceWork work = {NIL};
 
 	setval_ready = false;		/* what follows runs statements, too */
 	work.own = cvg_own_numbers();
 	if (work.own.number != 0)
+	{
+		work.sequences = find_sequences(cvg_registered_tables());
 		cvg_run_trusted(do_sequences, &work);
+	}
 	setval_ready = false;
 }
 

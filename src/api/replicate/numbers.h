@@ -13,10 +13,10 @@
 extern void cvg_numbers_hook_init(void);
 extern void cvg_numbers_utility(CvgUtility *u);	/* from _PG_init */
 
-/*
- * A table has become replicated, or was changed: its sequences keep to this
- * node's numbers.  Where none are assigned, "advise" says what to do.
- */
-extern void cvg_numbers_follow(Oid relid, bool advise);
+/* Make the sequences of new or changed tables (NIL: of all) use this node's numbers, if it has any. */
+extern void cvg_numbers_follow(List *tables);
+
+/* If it has none, give a NOTICE for each of these tables, all of one schema, that uses a sequence. */
+extern void cvg_numbers_advise(List *tables);
 
 #endif							/* CVG_API_REPLICATE_NUMBERS_H */

@@ -64,14 +64,16 @@ CREATE VIEW converge.drawn_sequences AS
             -- a key without a default, and a sequence of no column that is named as if it was for it
             SELECT s.oid, t.oid, a.attnum, false FROM pg_catalog.pg_index i JOIN pg_catalog.pg_class t ON t.oid OPERATOR(pg_catalog.=) i.indrelid
                 JOIN pg_catalog.pg_attribute a ON a.attrelid OPERATOR(pg_catalog.=) t.oid AND a.attnum OPERATOR(pg_catalog.=) i.indkey[0]
-                JOIN pg_catalog.pg_class s ON s.relnamespace OPERATOR(pg_catalog.=) t.relnamespace AND s.relkind OPERATOR(pg_catalog.=) 'S'
-                    AND (s.relname IN ('hibernate_sequence', 'sequence_generator') OR s.relname OPERATOR(pg_catalog.~) 'seq'
-                        AND (pg_catalog.starts_with(s.relname::pg_catalog.text, pg_catalog.concat(t.relname, '_')) OR s.relname OPERATOR(pg_catalog.=) pg_catalog.concat('seq_', t.relname)::pg_catalog.name))
+                -- these are looked for once, not for each table
+                JOIN (WITH free AS MATERIALIZED (SELECT s.oid, s.relname, s.relnamespace FROM pg_catalog.pg_class s WHERE s.relkind OPERATOR(pg_catalog.=) 'S' AND s.relname OPERATOR(pg_catalog.~) 'seq'
+                        AND NOT EXISTS (SELECT FROM pg_catalog.pg_depend d WHERE d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.objid OPERATOR(pg_catalog.=) s.oid AND d.deptype IN ('a', 'i'))
+                        AND NOT EXISTS (SELECT FROM pg_catalog.pg_depend d WHERE d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.refobjid OPERATOR(pg_catalog.=) s.oid AND d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_attrdef'::pg_catalog.regclass))
+                    SELECT * FROM free) s ON s.relnamespace OPERATOR(pg_catalog.=) t.relnamespace
+                    AND (s.relname IN ('hibernate_sequence', 'sequence_generator')
+                        OR pg_catalog.starts_with(s.relname::pg_catalog.text, pg_catalog.concat(t.relname, '_')) OR s.relname OPERATOR(pg_catalog.=) pg_catalog.concat('seq_', t.relname)::pg_catalog.name)
                 WHERE i.indisprimary AND i.indnkeyatts OPERATOR(pg_catalog.=) 1 AND a.atttypid IN ('int4'::pg_catalog.regtype, 'int8'::pg_catalog.regtype)
                 AND NOT a.atthasdef AND a.attidentity OPERATOR(pg_catalog.=) ''
-                AND NOT EXISTS (SELECT FROM pg_catalog.pg_constraint c WHERE c.conrelid OPERATOR(pg_catalog.=) t.oid AND c.contype OPERATOR(pg_catalog.=) 'f' AND a.attnum OPERATOR(pg_catalog.=) ANY (c.conkey))
-                AND NOT EXISTS (SELECT FROM pg_catalog.pg_depend d WHERE d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.objid OPERATOR(pg_catalog.=) s.oid AND d.deptype IN ('a', 'i')
-                    OR d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.refobjid OPERATOR(pg_catalog.=) s.oid AND d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_attrdef'::pg_catalog.regclass)) y
+                AND NOT EXISTS (SELECT FROM pg_catalog.pg_constraint c WHERE c.conrelid OPERATOR(pg_catalog.=) t.oid AND c.contype OPERATOR(pg_catalog.=) 'f' AND a.attnum OPERATOR(pg_catalog.=) ANY (c.conkey))) y
         GROUP BY y.sequence, y.relid, y.attnum) x
     JOIN pg_catalog.pg_sequence q ON q.seqrelid OPERATOR(pg_catalog.=) x.sequence
     JOIN pg_catalog.pg_class s ON s.oid OPERATOR(pg_catalog.=) x.sequence

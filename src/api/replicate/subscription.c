@@ -84,7 +84,7 @@ cvg_subscriptions_adopt(Oid root, List *tree)
  */
 
 void
-cvg_warn_of_subscriptions(Oid relid)
+cvg_warn_of_subscriptions(List *tables)
 {
 	CvgTrusted	caller;
 	uint64		n;
@@ -94,7 +94,7 @@ cvg_warn_of_subscriptions(Oid relid)
 		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT \"table\", subscription FROM converge.subscribed_tables "
-				"WHERE NOT captured AND \"table\" IS NOT NULL AND ($1 = 0::oid OR \"table\" = $1)", "o", relid);
+				"WHERE NOT captured AND \"table\" IS NOT NULL AND ($1 = '{}' OR \"table\"::oid = ANY ($1))", "O", tables);
 	for (uint64 i = 0; i < n; i++)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -111,7 +111,7 @@ CVG_FUNCTION(ddl_subscription)
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("function converge.%s() can only be called as an event trigger", "ddl_subscription")));
-	cvg_warn_of_subscriptions(InvalidOid);
+	cvg_warn_of_subscriptions(NIL);
 	PG_RETURN_NULL();
 }
 

@@ -15,7 +15,7 @@
 /* New partitions of a table are captured as it is. */
 extern void cvg_subscriptions_adopt(Oid root, List *tree);
 
-/* A WARNING for each, or for this table only, if it is valid. */
-extern void cvg_warn_of_subscriptions(Oid relid);
+/* A WARNING for each subscription that writes to these tables (NIL: to any). */
+extern void cvg_warn_of_subscriptions(List *tables);
 
 #endif							/* CVG_API_REPLICATE_SUBSCRIPTION_H */

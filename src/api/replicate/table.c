@@ -435,11 +435,18 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const st
 	create_row_triggers(relid);
 	foreach(lc, tree)
 		create_truncate_trigger(lfirst_oid(lc));
-	cvg_numbers_follow(relid, true);
-	cvg_warn_of_subscriptions(relid);
-	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
-		cvg_advise_table(relid);
-	cvg_warn_of_subscriptions(relid);
+}
+
+void
+cvg_replicate_finish(List *tables)
+{
+	if (tables == NIL)
+		return;
+	cvg_advise_rows(tables);
+	cvg_numbers_follow(tables);
+	cvg_numbers_advise(tables);
+	cvg_warn_of_subscriptions(tables);
+	cvg_advise_tables(tables);
 }
 
 /* Where the states of a table are to be.  One without a key has no choice. */
@@ -488,7 +495,7 @@ check_empty(List *tree)
 	}
 }
 
-static void
+static bool
 replicate_like(const CvgPeerKey *peers, Oid relid, const char *key, CvgGranularity granularity,
 			   CvgOnDelete on_delete, const char *state, const struct CvgPasts *pasts)
 {
@@ -507,7 +514,7 @@ replicate_like(const CvgPeerKey *peers, Oid relid, const char *key, CvgGranulari
 	{
 		check_same_options(rel, &old, &reg, state);
 		relation_close(rel, NoLock);
-		return;
+		return false;
 	}
 	if (!OidIsValid(reg.key_index))
 		reg.key_index = cvg_other_key(rel, peers);
@@ -527,9 +534,10 @@ replicate_like(const CvgPeerKey *peers, Oid relid, const char *key, CvgGranulari
 		ereport(NOTICE,
 				(errmsg("table \"%s\" has its row states where they came with it", get_rel_name(relid)),
 				 errhint("Use converge.move_state().")));
+	return true;
 }
 
-void
+bool
 cvg_replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDelete on_delete,
 					const char *state, const struct CvgPasts *pasts)
 {
@@ -538,7 +546,7 @@ cvg_replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgO
 	(void) cvg_db();
 	if (key == NULL)
 		peers = cvg_ask_key(relid);
-	replicate_like(&peers, relid, key, granularity, on_delete, state, pasts);
+	return replicate_like(&peers, relid, key, granularity, on_delete, state, pasts);
 }
 
 void
@@ -549,7 +557,8 @@ cvg_replicate_new_table(Oid relid)
 	(void) cvg_db();
 	peers = cvg_ask_key(relid);
 	peers.has_rows = false;
-	replicate_like(&peers, relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, NULL);
+	if (replicate_like(&peers, relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, NULL))
+		cvg_replicate_finish(list_make1_oid(relid));
 }
 
 CVG_FUNCTION(replicate)
@@ -568,7 +577,8 @@ CVG_FUNCTION(replicate)
 	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), granularities);
 	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), delete_policies);
 	cvg_refuse_copies(list_make1_oid(relid));
-	cvg_replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid)));
+	if (cvg_replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid))))
+		cvg_replicate_finish(list_make1_oid(relid));
 	PG_RETURN_VOID();
 }
 

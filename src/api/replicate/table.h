@@ -28,11 +28,14 @@ extern void cvg_table_becomes_partition(Oid relid);
 
 /*
  * What converge.replicate() does; key NULL: the primary one, or else a unique index; state: where row states are
- * kept, NULL: as set; pasts: what the peers say of it (table_past.h), or NULL.
+ * kept, NULL: as set; pasts: what the peers say of it (table_past.h), or NULL.  False if it was replicated already.
  */
 struct CvgPasts;
-extern void cvg_replicate_table(Oid relid, const char *key, CvgGranularity granularity,
+extern bool cvg_replicate_table(Oid relid, const char *key, CvgGranularity granularity,
 								CvgOnDelete on_delete, const char *state, const struct CvgPasts *pasts);
+
+/* Then adjust sequences and give advice.  This reads whole catalogs, so do it once for all tables. */
+extern void cvg_replicate_finish(List *tables);
 
 /* Replicate a newly created table, whose rows cannot be a copy of another node's. */
 extern void cvg_replicate_new_table(Oid relid);
