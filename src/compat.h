@@ -204,7 +204,7 @@ cvg_prune_page(Relation rel, Buffer buffer, Size room)
 
 /*
  * 19: a scan of an index notes the page that it is in elsewhere.  Goes to that of the row
- * that was found, and prunes it if it has less room than that.  See table/pruning.h.
+ * that was found, and prunes it if it has less room than that.  See table/rowhints.h.
  */
 static inline void
 cvg_index_prune(IndexScanDesc scan, Size room)

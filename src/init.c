@@ -28,6 +28,7 @@
 #include "session/statement.h"
 #include "session/token.h"
 #include "shmem.h"
+#include "table/crdt_column.h"
 #include "table/gravefilter.h"
 
 /* 18: name and version of a module can be asked for. */

@@ -20,7 +20,6 @@ extern void cvg_load_utility(CvgUtility *u);
 
 extern void cvg_position_hook_init(void);
 extern void cvg_copied_init(void);
-extern void cvg_dot_source_init(void);
 extern void cvg_execstamp_init(void);
 extern void cvg_launcher_register(void);
 

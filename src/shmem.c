@@ -18,7 +18,6 @@
  */
 #include "compat.h"
 
-#include "core/base/hlc.h"
 #include "core/base/vclock.h"
 #include "core/gossip/progress.h"
 #include "guc.h"

@@ -50,7 +50,6 @@
 #include "table/as_owner.h"
 #include "table/lookup.h"
 #include "table/invalid_value.h"
-#include "table/pruning.h"
 #include "table/relcache.h"
 #include "table/rowhints.h"
 #include "utils/builtins.h"

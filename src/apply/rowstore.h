@@ -72,7 +72,7 @@ typedef struct CvgTarget
 	SnapshotData dirty;
 	IndexScanDesc scan;
 	ItemPointerData place;		/* of its entry in the index */
-	Size		row_length;		/* of the last row that was found, or a page's: see table/pruning.h */
+	Size		row_length;		/* of the last row that was found, or a page's: see table/rowhints.h */
 	int			nkeys;
 	ScanKeyData *keys;
 	ExprState **checks;

@@ -3,7 +3,7 @@
  * guards.h
  *	  converge.guards: the unique indexes that a majority guards.
  *
- * This is an ordinary replicated table.  It names tables as table/typename.h does.
+ * This is an ordinary replicated table.  It names tables as cvg_table_name() does.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,14 +1,21 @@
 /*-------------------------------------------------------------------------
  *
  * messages.c
- *	  Messages of an answer that are ready, in their order.
+ *	  The queue of messages that are ready to be sent to a peer.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+/* libpq.h would need the headers of GSSAPI and OpenSSL, for a structure that we do not look at. */
+#undef ENABLE_GSS
+#undef USE_OPENSSL
+#undef USE_SSL
+
 #include "catalog/descriptors.h"
+#include "libpq/libpq.h"
 #include "serve/serve.h"
+#include "tcop/tcopprot.h"
 #include "utils/hsearch.h"
 
 static bytea *
@@ -26,12 +33,7 @@ cvg_message_put(CvgMessages *m, const CvgBuf *buf)
 {
 	MemoryContext old = MemoryContextSwitchTo(m->mcxt);
 
-	if (m->n == m->max)
-	{
-		m->max = Max(m->max * 2, 16);
-		m->ready = m->ready == NULL ? palloc(sizeof(bytea *) * m->max) : repalloc(m->ready, sizeof(bytea *) * m->max);
-	}
-	m->ready[m->n++] = copy_message(buf->data, buf->len);
+	*CVG_PUSH(m->ready, m->n, m->max) = copy_message(buf->data, buf->len);
 	m->bytes += buf->len;
 	MemoryContextSwitchTo(old);
 }
@@ -75,4 +77,11 @@ cvg_message_take(CvgMessages *m)
 	message = copy_message(VARDATA(queued), VARSIZE(queued) - VARHDRSZ);
 	pfree(queued);
 	return message;
+}
+
+void
+cvg_output_flush(void)
+{
+	if (whereToSendOutput == DestRemote)
+		(void) pq_flush();		/* if it fails, the next interrupt ends the session */
 }

@@ -68,7 +68,6 @@
 #include "group/echoes.h"
 #include "log/attach.h"
 #include "log/changelog.h"
-#include "serve/output.h"
 #include "serve/request.h"
 #include "serve/serve.h"
 #include "serve/smart_stop.h"

@@ -89,4 +89,7 @@ extern void cvg_message_put_descriptor(CvgMessages *m, uint64 hash);
 /* The next one, moved to the caller's memory; NULL if there is none. */
 extern bytea *cvg_message_take(CvgMessages *m);
 
+/* Send the rows that a function has returned so far, without waiting for the statement to end. */
+extern void cvg_output_flush(void);
+
 #endif							/* CVG_SERVE_SERVE_H */

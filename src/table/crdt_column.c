@@ -35,6 +35,9 @@
 
 #include "core/crdt/bcounter.h"
 #include "errors.h"
+#include "log/attach.h"
+#include "log/xactlog.h"
+#include "shmem.h"
 #include "table/crdt_column.h"
 #include "table/earlier.h"
 #include "table/relrow.h"
@@ -42,6 +45,7 @@
 #include "types/document_value.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
+#include "utils/timestamp.h"
 
 const CvgCrdtOps *
 cvg_crdt_of_type(Oid type)
@@ -337,4 +341,49 @@ cvg_crdt_keep_columns(CvgRel *rel, TupleTableSlot *slot, CvgReplaced *out)
 		value = cvg_crdt_slot_value(col, slot);
 		replace(out, col, value, cvg_crdt_kept(value));
 	}
+}
+
+/* ----------------------------------------------------------------
+ *		Dots for updates of values
+ *
+ * Stamps have the same source as those of row writes, so the transaction's
+ * lower bound is published before the first one is drawn.
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * A value can contain a stamp ahead of our clock: it came by another way
+ * than replication, which has our clock follow.  Follow it here too, but no
+ * farther than a peer's: a literal must not drag the node into the future.
+ */
+static void
+follow_stamp(CvgDb *db, CvgStamp seen)
+{
+	if (seen > cvg_latest_stamp())
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("value was updated in the future"),
+				 errdetail("Its latest update is of %s, which is more than converge.max_clock_skew ahead of this node's clock.",
+						   timestamptz_to_str(seen)),
+				 errhint("Check the clocks of the nodes.")));
+	cvg_stamp_observe(db, seen);
+}
+
+static void
+draw_dots(CvgStamp after, int n, CvgDot *dot)
+{
+	CvgDb	   *db = cvg_db();
+
+	dot->replica = cvg_slice_cstring(db->replica_id);
+	dot->stamp = cvg_xactlog_stamps(db, n);
+	if (dot->stamp > after)
+		return;
+	follow_stamp(db, after);
+	dot->stamp = cvg_xactlog_stamps(db, n);
+}
+
+void
+cvg_dot_source_init(void)
+{
+	cvg_dot_source = draw_dots;
 }

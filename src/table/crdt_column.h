@@ -14,6 +14,9 @@
 #include "core/crdt/crdt.h"
 #include "table/relrow.h"
 
+/* Let updates of CRDT values draw their dots from this node's clock. */
+extern void cvg_dot_source_init(void);
+
 /* The operations of a column type, NULL if it is none of ours; a catalog lookup. */
 extern const CvgCrdtOps *cvg_crdt_of_type(Oid type);
 

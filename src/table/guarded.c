@@ -26,7 +26,7 @@
 #include "table/guarded.h"
 #include "table/relcache.h"
 #include "table/strategy_name.h"
-#include "table/typename.h"
+#include "table/typeform.h"
 #include "table/wanted.h"
 #include "utils/builtins.h"
 #include "utils/hsearch.h"

@@ -19,6 +19,7 @@
 #include "access/htup_details.h"
 #include "access/nbtree.h"
 #include "access/table.h"
+#include "access/transam.h"
 #include "access/xact.h"
 #include "catalog/column_history.h"
 #include "catalog/keyindex.h"
@@ -36,11 +37,9 @@
 #include "table/relcache.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
-#include "table/relsource.h"
 #include "table/states.h"
 #include "table/strategy_name.h"
 #include "table/typeform.h"
-#include "table/typename.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/hsearch.h"
@@ -65,6 +64,83 @@ static HTAB *rel_cache = NULL;
 static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
 static bool waits_for_members = false;	/* some table is described for an older release than ours */
 static uint64 changes_heard = 0;	/* of tables, schemas and types */
+
+/* A row of a system catalog that an entry was made of. */
+typedef struct CvgRelSource
+{
+	int			cacheid;
+	uint32		hash;			/* of its key in that cache */
+} CvgRelSource;
+
+static Oid
+type_namespace(Oid type)
+{
+	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
+	Oid			result;
+
+	if (!HeapTupleIsValid(tuple))
+		elog(ERROR, "cache lookup failed for type %u", type);
+	result = ((Form_pg_type) GETSTRUCT(tuple))->typnamespace;
+	ReleaseSysCache(tuple);
+	return result;
+}
+
+static void
+add_source(CvgRel *rel, int cacheid, Oid oid)
+{
+	CvgRelSource *source = &rel->sources[rel->nsources++];
+
+	source->cacheid = cacheid;
+	source->hash = GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid));
+}
+
+/*
+ * What the descriptor and the codecs say of schemas and types.  Built-in types
+ * do not change.  Of an array the element is named, and of a domain the type
+ * below it decides how values travel.
+ */
+static void
+note_sources(CvgRel *rel, Relation root)
+{
+	TupleDesc	tupdesc = RelationGetDescr(root);
+	int			i;
+
+	rel->sources = palloc(sizeof(CvgRelSource) * (1 + 6 * tupdesc->natts));
+	add_source(rel, NAMESPACEOID, RelationGetNamespace(root));
+	for (i = 0; i < tupdesc->natts; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
+		Oid			involved[3] = {att->atttypid};
+		int			j;
+
+		if (att->attisdropped)
+			continue;
+		involved[1] = get_element_type(att->atttypid);
+		involved[2] = getBaseType(att->atttypid);
+		for (j = 0; j < lengthof(involved); j++)
+		{
+			if (involved[j] < FirstUnpinnedObjectId || (j > 0 && involved[j] == involved[0]))
+				continue;
+			add_source(rel, TYPEOID, involved[j]);
+			add_source(rel, NAMESPACEOID, type_namespace(involved[j]));
+		}
+	}
+}
+
+/* Is the catalog row with this hash among the sources?  Hash 0 stands for all rows. */
+static bool
+is_made_of(const CvgRel *rel, int cacheid, uint32 hash)
+{
+	int			i;
+
+	for (i = 0; i < rel->nsources; i++)
+	{
+		if (rel->sources[i].cacheid == cacheid &&
+			(hash == 0 || rel->sources[i].hash == hash))
+			return true;
+	}
+	return false;
+}
 
 /* This is false for a moment, too, whenever a member turns up that has not said yet what it runs. */
 static bool
@@ -118,7 +194,7 @@ catalog_inval(Datum arg, int cacheid, uint32 hash)
 	hash_seq_init(&seq, rel_cache);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
-		if (entry->valid && info_of(entry) != NULL && cvg_rel_is_made_of(info_of(entry), cacheid, hash))
+		if (entry->valid && info_of(entry) != NULL && is_made_of(info_of(entry), cacheid, hash))
 			drop_entry(entry);
 	}
 }
@@ -443,7 +519,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg, MemoryConte
 
 	root = rootid == rel->relid ? relation : table_open(rootid, AccessShareLock);
 	rel->owner = root->rd_rel->relowner;
-	cvg_rel_note_sources(rel, root);
+	note_sources(rel, root);
 	desc = build_descriptor(root, reg);
 	if (root != relation)
 	{

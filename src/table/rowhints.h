@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "access/htup.h"
+#include "executor/tuptable.h"
 #include "storage/buf.h"
 #include "storage/itemptr.h"
 #include "utils/relcache.h"
@@ -39,7 +40,28 @@ extern int	cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerD
 extern Buffer cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room,
 							  HeapTuple tuple);
 
-/* It is there, and was not found by a hint. */
+/* Remember the place of something that no hint has led to. */
 extern void cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place);
+
+/*
+ * Call between index_getnext_tid() and index_fetch_heap(); row is the expected length of a row.
+ *
+ * An index scan prunes each page that it moves to, as soon as the page has one dead version and is
+ * as full as its fillfactor allows.  Where rows are updated all the time, that costs a fifth of
+ * applying an UPDATE.  So we move the scan to the page beforehand, and prune only if the next version
+ * has no room.
+ */
+static inline void
+cvg_prune_if_full(IndexScanDesc scan, Size row)
+{
+	cvg_index_prune(scan, 2 * MAXALIGN(row));
+}
+
+/* The length of a row that was fetched. */
+static inline Size
+cvg_fetched_length(TupleTableSlot *slot)
+{
+	return TTS_IS_BUFFERTUPLE(slot) ? ((HeapTupleTableSlot *) slot)->tuple->t_len : BLCKSZ;
+}
 
 #endif							/* CVG_TABLE_ROWHINTS_H */

@@ -47,7 +47,6 @@
 #include "commands/trigger.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
-#include "table/pruning.h"
 #include "table/rowhints.h"
 #include "table/states.h"
 #include "types/types.h"

@@ -19,14 +19,79 @@
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "core/gossip/columns.h"
+#include "lib/stringinfo.h"
 #include "table/typeform.h"
-#include "table/typename.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 #include "utils/typcache.h"
 #include "utils/varlena.h"
+
+/* ----------------------------------------------------------------
+ *		Names
+ *
+ * format_type() and quote_identifier() would not do: their output depends on
+ * the server's keywords and on quote_all_identifiers.
+ * ----------------------------------------------------------------
+ */
+
+/* An identifier, quoted if need be. */
+static void
+append_name(StringInfo out, const char *name)
+{
+	if (strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == strlen(name))
+		appendStringInfoString(out, name);
+	else
+	{
+		appendStringInfoChar(out, '"');
+		for (; *name != '\0'; name++)
+		{
+			if (*name == '"')
+				appendStringInfoChar(out, '"');
+			appendStringInfoChar(out, *name);
+		}
+		appendStringInfoChar(out, '"');
+	}
+}
+
+CvgSlice
+cvg_type_name(Oid type)
+{
+	StringInfoData out;
+	Oid			element = get_element_type(type);
+	HeapTuple	tuple;
+	Form_pg_type form;
+
+	tuple = SearchSysCache1(TYPEOID,
+							ObjectIdGetDatum(OidIsValid(element) ? element : type));
+	if (!HeapTupleIsValid(tuple))
+		elog(ERROR, "cache lookup failed for type %u", type);
+	form = (Form_pg_type) GETSTRUCT(tuple);
+	initStringInfo(&out);
+	if (form->typnamespace != PG_CATALOG_NAMESPACE)
+	{
+		append_name(&out, get_namespace_name(form->typnamespace));
+		appendStringInfoChar(&out, '.');
+	}
+	append_name(&out, NameStr(form->typname));
+	if (OidIsValid(element))
+		appendStringInfoString(&out, "[]");
+	ReleaseSysCache(tuple);
+	return cvg_slice(out.data, out.len);
+}
+
+char *
+cvg_table_name(const char *schema, const char *table)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	append_name(&out, schema);
+	appendStringInfoChar(&out, '.');
+	append_name(&out, table);
+	return out.data;
+}
 
 /* ----------------------------------------------------------------
  *		Forms
@@ -38,7 +103,7 @@ append_member(StringInfo out, Oid type, const char *name)
 {
 	int			number = cvg_member_number(type, name);
 
-	cvg_append_name(out, name);
+	append_name(out, name);
 	if (number > 1)
 		appendStringInfo(out, "=%d", number);
 }

@@ -3,7 +3,7 @@
  * typeform.h
  *	  What types are made of, and values of a type that was made otherwise.
  *
- * The form of a type is its name (typename.h), and
+ * The form of a type is its name, followed by
  *	 "=form"		for a domain, of the type below it,
  *	 "(a,b=2)"		for a composite type, its attributes in their order,
  *	 "{a=2}"		for an enum, labels that other values had before.
@@ -18,7 +18,11 @@
 
 #include "core/gossip/entry.h"
 
-/* palloc'ed. */
+/* Names as every node spells them, palloc'ed.  A type is qualified unless it is built in; a table always. */
+extern CvgSlice cvg_type_name(Oid type);
+extern char *cvg_table_name(const char *schema, const char *table);
+
+/* The form of a type; palloc'ed. */
 extern CvgSlice cvg_type_form(Oid type);
 
 /* The type that is called so here, or below a domain the type that the form names; 0 if there is none. */

@@ -24,13 +24,13 @@ use FindBin;
 # needed that is rare among all faults, options of the torture and of the simulator
 my @mutants = (
 	# --- the merge of row states
-	[ 'merge-smaller-dot', 'a unit takes the value of the smaller dot', 'src/core/row/rowstate_join.c',
+	[ 'merge-smaller-dot', 'a unit takes the value of the smaller dot', 'src/core/row/rowstate.c',
 		'cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A', 'cvg_row_dot_cmp(da, db) <= 0 ? CVG_SIDE_A', '003' ],
 	[ 'delete-lww-reversed', 'of equal or later deletes the row survives', 'src/core/row/rowstate_query.c',
 		'cvg_row_max_dot(&parts, offsetof(CvgRowReplica, d))) > 0;', 'cvg_row_max_dot(&parts, offsetof(CvgRowReplica, d))) != 0;', '003' ],
 	[ 'delete-wins-forgets-seen', 'delete_wins: one insert that saw some delete revives', 'src/core/row/rowstate_query.c',
 		'alive &= parts.replicas[i].d <= parts.replicas[i].e;', 'alive &= parts.replicas[i].d <= parts.replicas[i].e || parts.replicas[i].w > 0;', '003' ],
-	[ 'beaten-write-returns', 'delete_wins: what a delete has beaten goes into the row that was inserted after it', 'src/core/row/rowstate_join.c',
+	[ 'beaten-write-returns', 'delete_wins: what a delete has beaten goes into the row that was inserted after it', 'src/core/row/rowstate.c',
 		'if (!out->anew || a->nreplicas == 0 || b->nreplicas == 0)', 'if (out->nreplicas > 0)', '003' ],
 	[ 'update-wins-any-write', 'update_wins: a write that the delete saw brings the row back', 'src/core/row/rowstate_query.c',
 		'alive |= parts.replicas[i].w > parts.replicas[i].o;', 'alive |= parts.replicas[i].w >= parts.replicas[i].o;', '003' ],
@@ -65,9 +65,9 @@ my @mutants = (
 		"if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), copies,", "if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), 0,", '096_store_history' ],
 
 	# --- clocks
-	[ 'dot-reused', 'two writes within a microsecond have one stamp', 'src/core/base/hlc.h',
+	[ 'dot-reused', 'two writes within a microsecond have one stamp', 'src/core/base/base.h',
 		'now > last ? now : last + 1', 'now > last ? now : last', '003', '--faults clock_step,clock_drift' ],
-	[ 'clock-not-observed', 'a write is stamped below what its node has seen', 'src/core/base/hlc.h',
+	[ 'clock-not-observed', 'a write is stamped below what its node has seen', 'src/core/base/base.h',
 		'seen > last ? seen : last', 'last', '014', '--faults clock_step,clock_drift' ],
 	[ 'future-accepted', 'a clock that is an hour ahead is believed', 'src/core/base/causality.c',
 		'return stamp > limit;', 'return false;', '014', '--faults clock_hour' ],

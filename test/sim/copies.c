@@ -10,7 +10,6 @@
  */
 #include "seeds.h"
 
-#include "core/base/hlc.h"
 #include "core/gossip/copies.h"
 #include "course.h"
 

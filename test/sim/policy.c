@@ -4,7 +4,6 @@
  */
 #include "sim.h"
 
-#include "core/base/hlc.h"
 #include "core/gossip/horizon.h"
 #include "core/gossip/membership.h"
 

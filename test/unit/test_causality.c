@@ -3,7 +3,6 @@
  */
 #include "recode.h"
 #include "core/base/causality.h"
-#include "core/base/hlc.h"
 #include "core/gossip/horizon.h"
 #include "core/gossip/stability.h"
 

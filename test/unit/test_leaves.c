@@ -19,7 +19,6 @@
 #include "recode.h"
 #include "core/row/leaves.h"
 #include "core/row/rowcell.h"
-#include "core/row/rowstate_codec.h"
 
 #define NREPLICAS	3
 #define MAX_LOG		40

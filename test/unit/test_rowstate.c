@@ -8,7 +8,7 @@
  * on both.  CASES=n random cases, SEED=n.
  */
 #include "recode.h"
-#include "core/row/rowstate_codec.h"
+#include "core/row/rowstate_parts.h"
 
 #define NREPLICAS	20			/* more than fit the parser's own room */
 #define NUNITS		24

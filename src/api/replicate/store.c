@@ -37,7 +37,7 @@
 #include "log/xactlog.h"
 #include "session/wants.h"
 #include "table/relcache.h"
-#include "table/typename.h"
+#include "table/typeform.h"
 #include "types/types.h"
 #include "utils/builtins.h"
 #include "utils/hsearch.h"

@@ -31,10 +31,26 @@
 #define CVG_MAX_CLOCK		10000
 
 /*
- * Microseconds since 2000-01-01 of a hybrid logical clock; always > 0 in a
- * dot.  The same epoch and unit as timestamptz.
+ * A reading of a hybrid logical clock, with the epoch and unit of timestamptz;
+ * always > 0 in a dot.  Kulkarni et al. 2014 keep (physical, logical); one
+ * number suffices here: stamps are unique per replica, and a burst faster than
+ * 1/us runs ahead of the wall clock until the next pause.
  */
 typedef int64 CvgStamp;
+
+/* The next stamp: larger than last, and not behind now. */
+static inline CvgStamp
+cvg_hlc_next(CvgStamp last, CvgStamp now)
+{
+	return now > last ? now : last + 1;
+}
+
+/* The clock after it has seen a foreign stamp, which the caller has checked is not too far ahead. */
+static inline CvgStamp
+cvg_hlc_observe(CvgStamp last, CvgStamp seen)
+{
+	return seen > last ? seen : last;
+}
 
 /*
  * Outcome of a core function that can fail.  cvg_status_message() has the
@@ -77,6 +93,8 @@ typedef struct CvgDot
 	CvgSlice	replica;		/* empty in the null dot */
 	CvgStamp	stamp;			/* 0 in the null dot */
 } CvgDot;
+
+#define CVG_NO_DOT	((CvgDot) {{NULL, 0}, 0})
 
 /* Relation of two clocks. */
 typedef enum CvgOrder

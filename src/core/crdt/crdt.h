@@ -113,9 +113,6 @@ struct CvgDotSupply
 /* Made-up dots, for a value that is only going to be read. */
 extern CvgDotSupply cvg_dummy_dots(void);
 
-/* For an update that turns out to need no dot. */
-#define CVG_NO_DOT	((CvgDot) {{NULL, 0}, 0})
-
 static inline CvgDot
 cvg_next_dots(CvgDotSupply *supply, int n)
 {

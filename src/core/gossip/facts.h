@@ -51,7 +51,7 @@ cvg_clock_ours(const CvgClockOf *clock, int64 there)
 
 /*
  * How long before now something was written by the node of this clock.  A stamp can be later
- * than the clock, where the node had seen one of a faster clock: see core/base/hlc.h.  But
+ * than the clock, where the node had seen one of a faster clock: see cvg_hlc_observe().  But
  * nothing was written after it was sent.  sent, now: by our clock.
  */
 static inline int64

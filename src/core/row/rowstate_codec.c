@@ -50,7 +50,7 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "core/row/rowstate_codec.h"
+#include "core/row/rowstate.h"
 
 #include "common/int.h"
 #include "core/row/rowcell.h"

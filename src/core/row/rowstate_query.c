@@ -8,7 +8,6 @@
 #include "core/row/rowstate.h"
 
 #include "core/row/rowcell.h"
-#include "core/row/rowstate_codec.h"
 
 bool
 cvg_rowstate_ever_deleted(CvgSlice state)

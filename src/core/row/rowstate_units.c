@@ -15,7 +15,7 @@
  */
 #include "core/row/rowstate.h"
 
-#include "core/row/rowstate_codec.h"
+#include "core/row/rowstate_parts.h"
 
 /* Give a unit this dot, unless it has a later one. */
 static void

@@ -11,7 +11,6 @@
 #include "core/row/rowstate.h"
 
 #include "core/row/rowcell.h"
-#include "core/row/rowstate_codec.h"
 
 /* Index of the replica; a new one gets an entry without dots. */
 static int
