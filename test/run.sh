@@ -5,7 +5,7 @@
 # on LAWS (a million) random states each, without sanitizers.
 #
 # Each level prints "N passed, N failed"; the last line of all is their sum.
-# What failed leaves its logs and diffs in tmp_check/ of the tree.
+# What failed is named again at the end, and leaves its logs and diffs in tmp_check/ of the tree.
 #
 # TESTS="test/t/001*.pl" picks TAP files, JOBS=n runs so many at a time, LAG=test
 # or LAG=server has the test or the servers lag behind (test/perl/Pace.pm).
@@ -22,7 +22,7 @@ levels=${*:-lint build unit sim fuzz regress isolation tap outside worlds packag
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 cvg_work_begin
 
-total_passed=0 total_failed=0 summary=
+total_passed=0 total_failed=0 summary='' failures=''
 
 # level NAME COMMAND...: run, take the counts from the last line that has them
 level()
@@ -43,6 +43,10 @@ level()
 	if [ "$lines" -eq 0 ] && [ "$rc" -eq 0 ]; then
 		say "# $name said nothing of passed and failed"
 		f=1
+	fi
+	if [ "$f" -gt 0 ]; then
+		failures+=$({ grep -aE '^not ok|Wstat: |^# +(Failed test|at |got:|expected:)' "$out" || tail -n 3 "$out"; } |
+			awk -v name="$name" 'NR <= 8 { print "# " name ": " substr($0, 1, 200) }')$'\n'
 	fi
 	total_passed=$((total_passed + p))
 	total_failed=$((total_failed + f))
@@ -235,6 +239,6 @@ if [ $total_failed -gt 0 ]; then
 	say "# logs of this run: $CVG_ROOT/tmp_check"
 fi
 say ""
-printf '%s' "$summary"
+printf '%s' "$summary" "$failures"
 say "$total_passed passed, $total_failed failed"
 [ $total_failed -eq 0 ]
