@@ -114,4 +114,17 @@ $g->converged_ok('an update and a delete of a dead row', 'k');
 is($_->sql('SELECT v, w, (SELECT count(*) FROM converge.tombstones WHERE relid = \'k\'::regclass) FROM k'),
 	'2|1|0', 'the row is back at ' . $_->name . ', and not among the dead too') for $g->nodes;
 
+# --- commands that lock all tables of the extension ------------------------------------------
+# Apply holds some of them and waits for one that the session has.  The session would notice a deadlock first.
+$b->pause('c');
+$session = $b->server->background_psql('postgres', on_error_stop => 0);
+$pid = $session->query_safe('SELECT pg_backend_pid()');
+$session->query_safe("SET client_min_messages = warning; SET deadlock_timeout = '1ms'; BEGIN; LOCK converge.progress IN SHARE MODE");
+$a->sql("UPDATE t SET v = 'waits' WHERE id = 1");
+ok($b->wait_for("SELECT $pid = ANY (blocked_by) FROM converge.stat_peers WHERE name = 'a'"), 'apply waits for a table of the extension');
+is($session->query("DROP EXTENSION pg_converge CASCADE; SELECT 'dropped'; ROLLBACK"), 'dropped', 'DROP EXTENSION meets no deadlock');
+$session->quit;
+$b->resume('c');
+$g->converged_ok('and the node goes on if it is rolled back', 't');
+
 done_testing();

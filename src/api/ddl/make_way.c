@@ -3,15 +3,14 @@
  * make_way.c
  *	  Commands that our processes must make way for, or hear of.
  *
- * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE
- * DATABASE ... TEMPLATE need the database empty of sessions.  Before such a
- * command our processes of that database are sent away: manager_wanted is
- * cleared, the manager ends and takes its receivers along, and backends that
- * serve peers end at their next pull.  When the command is over, however it
- * ended, manager_wanted is set again and the launcher does the rest.  Of
- * those who may not issue the command nothing is done, so that nobody can
- * disturb a database that is not theirs.  If our processes do not go in time
- * the command goes on and reports what it always reports.
+ * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a database without
+ * sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after the other, and would deadlock with
+ * processes of ours that use them in another order.
+ *
+ * So before such a command we send our processes away: manager_wanted is cleared, the manager ends and takes its
+ * receivers along, and backends that serve peers end at their next pull.  However the command ends, manager_wanted
+ * is set again and the launcher does the rest.  Nothing is done for a role that may not give the command, so nobody
+ * can disturb another's database.  If our processes have not left in time, the command goes ahead anyway.
  *
  * CREATE EXTENSION, ALTER DATABASE/ROLE/SYSTEM SET of our settings: the
  * launcher, and the manager if there is one, are told, but at commit, for
@@ -49,7 +48,17 @@ static Oid	wake_database = InvalidOid; /* and its manager */
  * ----------------------------------------------------------------
  */
 
-/* The database that a command needs empty, InvalidOid if none. */
+/* Does the command drop or update this extension? */
+static bool
+changes_extension(Node *stmt)
+{
+	if (IsA(stmt, AlterExtensionStmt))
+		return strcmp(((AlterExtensionStmt *) stmt)->extname, "pg_converge") == 0;
+	return IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_EXTENSION &&
+		list_member(((DropStmt *) stmt)->objects, makeString("pg_converge"));
+}
+
+/* The database that our processes have to leave for a command, InvalidOid if none. */
 static Oid
 database_to_empty(Node *stmt)
 {
@@ -82,7 +91,7 @@ database_to_empty(Node *stmt)
 			}
 			break;
 		default:
-			break;
+			return changes_extension(stmt) && superuser() ? MyDatabaseId : InvalidOid;
 	}
 	return name != NULL ? get_database_oid(name, true) : InvalidOid;
 }
@@ -160,12 +169,6 @@ is_ours(const VariableSetStmt *set)
 	return set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0;
 }
 
-static bool
-drops_extension(const DropStmt *drop)
-{
-	return drop->removeType == OBJECT_EXTENSION;
-}
-
 /* Will the command change who takes part, or how?  Which database's manager? */
 static bool
 is_news(Node *stmt, Oid *dboid)
@@ -176,7 +179,7 @@ is_news(Node *stmt, Oid *dboid)
 		case T_CreateExtensionStmt:
 			return strcmp(((CreateExtensionStmt *) stmt)->extname, "pg_converge") == 0;
 		case T_DropStmt:
-			return drops_extension((DropStmt *) stmt);
+			return changes_extension(stmt);
 		case T_AlterDatabaseSetStmt:
 			*dboid = get_database_oid(((AlterDatabaseSetStmt *) stmt)->dbname, true);
 			return is_ours(((AlterDatabaseSetStmt *) stmt)->setstmt);
