@@ -755,7 +755,9 @@ cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text)
 	if (is_passing(sqlerrcode))
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (db->join.state == CVG_JOIN_COPYING)
+
+	/* a node that has just learned of a lost past tries again with its next replica id */
+	if (db->join.state == CVG_JOIN_COPYING && db->claimed_seq == 0)
 		strlcpy(db->join.error, text, CVG_ERROR_LEN);
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);

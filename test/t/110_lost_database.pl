@@ -13,17 +13,39 @@ $_->sql('INSERT INTO t VALUES (' . ord($_->name) . q{, 'first life')}) for $a, $
 $a->sql(q{INSERT INTO t VALUES (1, 'deleted later')});
 $g->converged_ok('a group', 't');
 
+sub make_anew
+{
+	my ($node, @peers) = @_;
+	$node->server->safe_psql('postgres', 'CREATE DATABASE shop');
+	$node->set('converge.node_name', $node->name);
+	$g->set_peers($node->name, @peers);
+	$node->sql('CREATE EXTENSION pg_converge');
+	$node->sql($define);
+	return;
+}
+
 $b->server->safe_psql('postgres', 'DROP DATABASE shop WITH (FORCE)');
 $a->sql(q{INSERT INTO t VALUES (2, 'meanwhile'); DELETE FROM t WHERE id = 1});
-$b->server->safe_psql('postgres', 'CREATE DATABASE shop');
-$b->set('converge.node_name', 'b');
-$g->set_peers('b', 'a', 'c');
-$b->sql('CREATE EXTENSION pg_converge');
-$b->sql($define);
+make_anew($b, qw(a c));
 is($b->sql(q{SELECT converge.join('a')}), 't', 'it joins under its name');
 $b->sql(q{INSERT INTO t VALUES (3, 'second life')});
 $g->converged_ok('and has all, its own former rows too', 't');
 is($b->sql(q{SELECT string_agg(id::text, ' ' ORDER BY id) FROM t}), '2 3 97 98 99', 'but what was deleted');
 ok($_->wait_for(q{SELECT count(*) FROM converge.check() WHERE level = 'fail'}, '0'), 'check() is content on ' . $_->name) for $a, $b, $c;
+
+# --- it hears of its former life only from the peer that it joins -------------------------------
+$_->pause('c') for $a, $b;
+$c->server->safe_psql('postgres', 'DROP DATABASE shop WITH (FORCE)');
+$_->server->stop for $a, $b;
+make_anew($c, qw(a b));
+$c->sql(q{SELECT converge.join('a', false)});
+$c->wait_for('SELECT state FROM converge.stat_join', 'copying');
+$a->start;
+ok($c->wait_for(q{SELECT state <> 'copying' FROM converge.stat_join}), 'the peer has answered');
+isnt($c->sql('SELECT state FROM converge.stat_join'), 'failed', 'the join goes on under a new replica id');
+$b->start;
+$_->resume('c') for $a, $b;
+ok($c->wait_for('SELECT state FROM converge.stat_join', 'done'), 'and ends');
+$g->converged_ok('with all rows', 't');
 
 done_testing();
