@@ -103,7 +103,7 @@ CVG_FUNCTION(statements)
 							 "AND s.query OPERATOR(pg_catalog.~*) '^\\W*(with|select|insert|update)\\M.*\\m(set|max|skip|pg_(try_)?advisory_(xact_)?lock)\\M'",
 							 quote_identifier(cvg_sql_text(0, 1))), "");
 	for (uint64 i = 0; i < n; i++)
-		cvg_put_single(fcinfo, CStringGetTextDatum(cvg_sql_text(i, 1)));
+		cvg_put_row(fcinfo, cvg_col_text(cvg_sql_text(i, 1)));
 	SPI_finish();
 	return (Datum) 0;
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * columns.c
- *	  What functions return, and columns that several statistics have.
+ *	  The rows that our SQL functions return.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,6 +9,7 @@
 
 #include <math.h>
 
+#include "access/htup_details.h"
 #include "api/columns.h"
 #include "catalog/pg_type.h"
 #include "funcapi.h"
@@ -17,30 +18,74 @@
 #include "utils/timestamp.h"
 #include "utils/tuplestore.h"
 
-void
-cvg_put_row(FunctionCallInfo fcinfo, Datum *values, bool *nulls)
-{
-	ReturnSetInfo *rsinfo = (ReturnSetInfo *) fcinfo->resultinfo;
+#define MAX_COLUMNS		32
 
-	tuplestore_putvalues(rsinfo->setResult, rsinfo->setDesc, values, nulls);
+static HeapTuple
+form_row(TupleDesc desc, const NullableDatum *columns, int n)
+{
+	Datum		values[MAX_COLUMNS];
+	bool		nulls[MAX_COLUMNS];
+
+	if (desc->natts > Min(n, MAX_COLUMNS))
+		elog(ERROR, "function is declared with %d columns, but returns %d", desc->natts, n);
+	for (int i = 0; i < desc->natts; i++)
+	{
+		values[i] = columns[i].value;
+		nulls[i] = columns[i].isnull;
+	}
+	return heap_form_tuple(desc, values, nulls);
 }
 
 void
-cvg_put_single(FunctionCallInfo fcinfo, Datum value)
+cvg_put_columns(FunctionCallInfo fcinfo, const NullableDatum *columns, int n)
 {
-	bool		isnull = false;
+	ReturnSetInfo *rsinfo = (ReturnSetInfo *) fcinfo->resultinfo;
+	HeapTuple	row = form_row(rsinfo->setDesc, columns, n);
 
-	cvg_put_row(fcinfo, &value, &isnull);
+	tuplestore_puttuple(rsinfo->setResult, row);
+	heap_freetuple(row);
 }
 
 Datum
-cvg_return_row(FunctionCallInfo fcinfo, Datum *values, bool *nulls)
+cvg_return_columns(FunctionCallInfo fcinfo, const NullableDatum *columns, int n)
 {
 	TupleDesc	desc;
 
 	if (get_call_result_type(fcinfo, NULL, &desc) != TYPEFUNC_COMPOSITE)
 		elog(ERROR, "return type must be a row type");
-	return HeapTupleGetDatum(heap_form_tuple(BlessTupleDesc(desc), values, nulls));
+	return HeapTupleGetDatum(form_row(BlessTupleDesc(desc), columns, n));
+}
+
+CvgDb *
+cvg_begin_stats(FunctionCallInfo fcinfo)
+{
+	cvg_require_preload();
+	InitMaterializedSRF(fcinfo, 0);
+	return cvg_db_find(MyDatabaseId);
+}
+
+NullableDatum
+cvg_col_pointer(Datum value)
+{
+	return cvg_col_if(value != (Datum) 0, value);
+}
+
+NullableDatum
+cvg_col_text(const char *value)
+{
+	return cvg_col_pointer(value != NULL && value[0] != '\0' ? CStringGetTextDatum(value) : (Datum) 0);
+}
+
+NullableDatum
+cvg_col_time(TimestampTz value)
+{
+	return cvg_col_if(value != 0, TimestampTzGetDatum(value));
+}
+
+NullableDatum
+cvg_col_ms(double us, int64 samples)
+{
+	return cvg_col_if(samples != 0, Float8GetDatum(rint(us) / 1000));
 }
 
 int64
@@ -53,40 +98,17 @@ cvg_interval_us(const Interval *interval)
 }
 
 void
-cvg_put_time(Datum *values, bool *nulls, int i, TimestampTz value)
-{
-	values[i] = TimestampTzGetDatum(value);
-	nulls[i] = value == 0;
-}
-
-double
-cvg_to_ms(double us)
-{
-	return rint(us) / 1000;
-}
-
-void
-cvg_put_quantiles(Datum *values, bool *nulls, int i, const CvgHistogram *h)
-{
-	values[i] = Float8GetDatum(cvg_to_ms((double) h->sum / Max(h->n, 1)));
-	values[i + 1] = Float8GetDatum(cvg_to_ms(cvg_histogram_quantile(h, 0.50)));
-	values[i + 2] = Float8GetDatum(cvg_to_ms(cvg_histogram_quantile(h, 0.95)));
-	values[i + 3] = Float8GetDatum(cvg_to_ms(cvg_histogram_quantile(h, 0.99)));
-	nulls[i] = nulls[i + 1] = nulls[i + 2] = nulls[i + 3] = h->n == 0;
-}
-
-void
 cvg_names_add(CvgNames *list, const char *name)
 {
 	strlcpy(list->names[list->n++], name, CVG_NAME_LEN);
 }
 
-Datum
-cvg_names_array(const CvgNames *list)
+NullableDatum
+cvg_col_names(const CvgNames *list)
 {
 	Datum		elems[CVG_MAX_MEMBERS + 1];
 
 	for (int i = 0; i < list->n; i++)
 		elems[i] = CStringGetTextDatum(list->names[i]);
-	return PointerGetDatum(construct_array(elems, list->n, TEXTOID, -1, false, TYPALIGN_INT));
+	return cvg_col(PointerGetDatum(construct_array(elems, list->n, TEXTOID, -1, false, TYPALIGN_INT)));
 }

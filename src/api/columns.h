@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * columns.h
- *	  What functions return, and columns that several statistics have.
+ *	  The rows that our SQL functions return.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,29 +12,50 @@
 
 #include "shmem.h"
 
-/* Add a row to the set that a function returns, after InitMaterializedSRF(); or one of one column. */
-extern void cvg_put_row(FunctionCallInfo fcinfo, Datum *values, bool *nulls);
-extern void cvg_put_single(FunctionCallInfo fcinfo, Datum value);
+/* Columns of a row to return. */
 
-/* The one row that a function returns. */
-extern Datum cvg_return_row(FunctionCallInfo fcinfo, Datum *values, bool *nulls);
+static inline NullableDatum
+cvg_col_if(bool known, Datum value)
+{
+	return (NullableDatum) {value, !known};
+}
 
-/* How long it is from now on, in microseconds. */
-extern int64 cvg_interval_us(const Interval *interval);
+#define cvg_col(value)		cvg_col_if(true, value)
+#define cvg_col_int8(value)	cvg_col(Int64GetDatum(value))
+#define cvg_col_bool(value)	cvg_col(BoolGetDatum(value))
 
-/* Column i is this time, NULL for 0. */
-extern void cvg_put_time(Datum *values, bool *nulls, int i, TimestampTz value);
+/* These are NULL for a zero argument: a null pointer, an empty string, a time that is not set. */
+extern NullableDatum cvg_col_pointer(Datum value);
+extern NullableDatum cvg_col_text(const char *value);
+extern NullableDatum cvg_col_time(TimestampTz value);
 
-/* Microseconds as milliseconds with three decimals. */
-extern double cvg_to_ms(double us);
+/* Microseconds as milliseconds with three decimals.  NULL if there are no samples: zero would look fast. */
+extern NullableDatum cvg_col_ms(double us, int64 samples);
+
+/* Four columns: the mean, and the 50th, 95th and 99th percentile. */
+#define cvg_col_quantiles(h) \
+	cvg_col_ms((double) (h)->sum / Max((h)->n, 1), (h)->n), \
+	cvg_col_ms(cvg_histogram_quantile(h, 0.50), (h)->n), \
+	cvg_col_ms(cvg_histogram_quantile(h, 0.95), (h)->n), \
+	cvg_col_ms(cvg_histogram_quantile(h, 0.99), (h)->n)
 
 /*
- * Four columns, from i on: the mean, and what 50, 95 and 99 of 100 took at most, in milliseconds.
- * NULL if nothing was measured: zero would say that it was fast.
+ * Add a row to a function's set, after InitMaterializedSRF(), or form its only row.  The arguments are the columns.
+ * Extra ones are ignored, since the function may be declared as in an older release.
  */
-extern void cvg_put_quantiles(Datum *values, bool *nulls, int i, const CvgHistogram *h);
+#define CVG_COLUMNS(...)	(NullableDatum[]) {__VA_ARGS__}, lengthof(((NullableDatum[]) {__VA_ARGS__}))
+#define cvg_put_row(fcinfo, ...)	cvg_put_columns(fcinfo, CVG_COLUMNS(__VA_ARGS__))
+#define cvg_return_row(fcinfo, ...)	cvg_return_columns(fcinfo, CVG_COLUMNS(__VA_ARGS__))
+extern void cvg_put_columns(FunctionCallInfo fcinfo, const NullableDatum *columns, int n);
+extern Datum cvg_return_columns(FunctionCallInfo fcinfo, const NullableDatum *columns, int n);
 
-/* Names of nodes; this one may be among them. */
+/* Begin a set of statistics.  Returns NULL if pg_converge does not run in this database. */
+extern CvgDb *cvg_begin_stats(FunctionCallInfo fcinfo);
+
+/* The length of an interval that starts now, in microseconds. */
+extern int64 cvg_interval_us(const Interval *interval);
+
+/* Names of nodes, possibly including this one. */
 typedef struct CvgNames
 {
 	int			n;
@@ -42,8 +63,6 @@ typedef struct CvgNames
 } CvgNames;
 
 extern void cvg_names_add(CvgNames *list, const char *name);
-
-/* As text[]. */
-extern Datum cvg_names_array(const CvgNames *list);
+extern NullableDatum cvg_col_names(const CvgNames *list);	/* text[] */
 
 #endif							/* CVG_API_COLUMNS_H */

@@ -1,16 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * differences.c
- *	  The rows of a table in which we and a peer differ.
+ *	  Finding the rows of a table that differ between this node and a peer.
  *
- * Sums lead to the rows that may differ (core/gossip/sums.h).  Most of these are
- * on their way, if there are writes; so each is looked up on both sides, and
- * clocks say whether something was lost (core/gossip/difference.h).  What they cannot say yet
- * is looked at again, for some seconds.
+ * Sums lead to the rows that may differ (core/gossip/sums.h).  While the table is being written, most of
+ * those differ only by changes in transit.  So each row is looked up on both sides, and its clocks say
+ * whether a write was lost (core/gossip/difference.h).  Undecided rows are retried for some seconds.
  *
- * A key that is quarantined and was used again is in two places until the next sweep of
- * quarantined rows.  So in a table that has such rows, a difference counts only if it lasts
- * longer than that.
+ * A quarantined key that was used again exists in two places until the next sweep of quarantined rows.  So
+ * in a table with such rows, a difference counts only if it lasts longer than that.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,11 +22,11 @@
 #include "core/gossip/sums.h"
 #include "core/gossip/tables.h"
 #include "guc.h"
+#include "lib/qunique.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "peer/conn.h"
 #include "portability/instr_time.h"
-#include "storage/latch.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
 #include "table/rowhash.h"
@@ -224,7 +222,6 @@ static void
 add_mark(Marks *marks, uint64 hash, CvgSlice key)
 {
 	MemoryContext old = MemoryContextSwitchTo(marks->mcxt);
-	uint8	   *copy = palloc(key.len);
 
 	if (marks->n == marks->size)
 	{
@@ -232,8 +229,7 @@ add_mark(Marks *marks, uint64 hash, CvgSlice key)
 		marks->marks = marks->marks == NULL ? palloc_extended(sizeof(Mark) * marks->size, MCXT_ALLOC_HUGE) :
 			repalloc_huge(marks->marks, sizeof(Mark) * marks->size);
 	}
-	memcpy(copy, key.data, key.len);
-	marks->marks[marks->n++] = (Mark) {hash, cvg_slice(copy, key.len)};
+	marks->marks[marks->n++] = (Mark) {hash, cvg_slice_copy(key)};
 	MemoryContextSwitchTo(old);
 }
 
@@ -283,7 +279,7 @@ get_rows(Compare *c, Marks *marks)
 	}
 }
 
-/* Keys of rows that are not the same on both sides; one that is on both comes twice. */
+/* Note the keys of rows that differ.  A key that exists on both sides is noted twice. */
 static void
 note_differing(Compare *c, Marks *here, Marks *there)
 {
@@ -325,23 +321,6 @@ look_at_leaves(Compare *c, int *leaves, int n)
 	MemoryContextDelete(mcxt);
 }
 
-/* Each key once. */
-static void
-sort_doubtful(Marks *marks)
-{
-	int64		n = 0;
-
-	if (marks->n == 0)
-		return;
-	qsort(marks->marks, marks->n, sizeof(Mark), compare_marks);
-	for (int64 i = 1; i < marks->n; i++)
-	{
-		if (!cvg_slice_eq(marks->marks[i].key, marks->marks[n].key))
-			marks->marks[++n] = marks->marks[i];
-	}
-	marks->n = n + 1;
-}
-
 static int
 compare_ints(const void *a, const void *b)
 {
@@ -366,11 +345,12 @@ find_doubtful(Compare *c)
 	step = (int) Max(Min((int64) CVG_SUM_LEAVES * ROWS_AT_ONCE / Max(sums->rows, 1), CVG_SUM_LEAVES), 1);
 	for (int i = 0; i < sums->nleaves; i += step)
 		look_at_leaves(c, sums->leaves + i, Min(step, sums->nleaves - i));
-	sort_doubtful(&c->doubtful);
+	qsort(c->doubtful.marks, c->doubtful.n, sizeof(Mark), compare_marks);
+	c->doubtful.n = qunique(c->doubtful.marks, c->doubtful.n, sizeof(Mark), compare_marks);
 }
 
 /* ----------------------------------------------------------------
- *		What there is of these keys
+ *		Looking up these keys on both sides
  * ----------------------------------------------------------------
  */
 
@@ -391,8 +371,7 @@ look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
 		cvg_row_lookup_with(c->out->info, marks[i].key, &side->rows[i], &side->beside[i]);
 		bytes += side->rows[i].image.len;
 	}
-	if (c->out->info->has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	side->stable = cvg_stable_clock(c->db);
 	return i;
 }
@@ -439,8 +418,8 @@ look_there(Compare *c, const Mark *marks, int n, Side *side)
  * ----------------------------------------------------------------
  */
 
-static const CvgDescriptor *
-descriptor_of(const CvgFetchAnswer *row)
+const CvgDescriptor *
+cvg_answer_descriptor(const CvgFetchAnswer *row)
 {
 	CvgDescriptor *desc = palloc(sizeof(CvgDescriptor));
 
@@ -465,8 +444,8 @@ contents_differ(const CvgFetchAnswer *a, const CvgFetchAnswer *b)
 
 	if (cvg_slice_eq(a->image, b->image))
 		return false;
-	x = descriptor_of(a);
-	y = descriptor_of(b);
+	x = cvg_answer_descriptor(a);
+	y = cvg_answer_descriptor(b);
 	one = palloc(sizeof(CvgImage));
 	other = palloc(sizeof(CvgImage));
 	if (x == NULL || y == NULL ||
@@ -510,7 +489,7 @@ sight_of(const Side *side, int i, bool vague)
 	return sight;
 }
 
-/* A difference in which the peer was first, as seen from here. */
+/* Swap the sides of a difference. */
 static CvgDifference
 turned(CvgDifference difference)
 {
@@ -540,8 +519,8 @@ judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool
 }
 
 /*
- * Look at *of rows, or fewer if they are large, and move those that are without a verdict to
- * the front.  *bytes: what they take.
+ * Look at *of rows, or fewer if they are large, and add their size to *bytes.  Moves the undecided ones to
+ * the front, and returns their number.
  */
 static int
 look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
@@ -601,7 +580,10 @@ look_at_keys(Compare *c)
 	marks->n = kept;
 }
 
-/* The node that has the row must be looked at last, or that proves nothing: so we look before the peer, and after it. */
+/*
+ * Only the node that was read last can prove that the other lacks a write, so we read here both before and
+ * after the peer.
+ */
 static void
 look_until_settled(Compare *c)
 {
@@ -612,10 +594,7 @@ look_until_settled(Compare *c)
 		look_at_keys(c);
 		if (c->doubtful.n == 0 || looks_for_longer_than(c, c->out->patience_ms))
 			break;
-		(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH, PAUSE_MS,
-						 cvg_wait_event(CVG_WAIT_SYNC));
-		ResetLatch(MyLatch);
-		CHECK_FOR_INTERRUPTS();
+		cvg_conns_wait(NULL, 0, PAUSE_MS, CVG_WAIT_SYNC);
 	}
 	if (c->doubtful.n > 0)
 		ereport(NOTICE,
@@ -627,7 +606,7 @@ look_until_settled(Compare *c)
 }
 
 /* ----------------------------------------------------------------
- *		The whole
+ *		Entry points
  * ----------------------------------------------------------------
  */
 
@@ -666,11 +645,14 @@ is_older(CvgDb *db, const char *peer)
 	return older;
 }
 
+/* A CvgConnFn. */
 static void
-compare_connected(Compare *c)
+compare_connected(CvgConn *conn, void *arg)
 {
+	Compare    *c = arg;
 	ListCell   *lc;
 
+	c->out->conn = conn;
 	if (!cvg_conn_has_function(c->out->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -700,15 +682,6 @@ cvg_compare(Oid relid, const char *peer, CvgComparison *out)
 	c.mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to compare", ALLOCSET_DEFAULT_SIZES);
 	out->peer = peer;
 	c.vague = is_older(c.db, peer);
-	out->conn = cvg_conn_open(peer, conninfo, "pg_converge compare()", ANSWER_MS);
-	PG_TRY();
-	{
-		compare_connected(&c);
-	}
-	PG_FINALLY();
-	{
-		cvg_conn_close(out->conn);
-	}
-	PG_END_TRY();
+	cvg_conn_use(peer, conninfo, "pg_converge compare()", ANSWER_MS, compare_connected, &c);
 	table_close(out->rel, NoLock);
 }

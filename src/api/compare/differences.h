@@ -48,6 +48,9 @@ typedef struct CvgComparison
 /* The bytes of a request about the table, whose names are filled in. */
 extern CvgSlice cvg_comparison_request(const CvgComparison *c, CvgSumsRequest *req);
 
+/* The descriptor that a row came with; NULL if there is no image or it cannot be read. */
+extern const CvgDescriptor *cvg_answer_descriptor(const CvgFetchAnswer *row);
+
 #define CVG_PATIENCE_MS		10000
 
 /* Compare a table with the peer of this name.  All from "keys" on is the caller's. */

@@ -53,7 +53,7 @@ show_image(Relation relation, CvgRel *rel, CvgSlice image)
 	return cvg_image_json(relation, rel, image, cvg_descriptor_lookup(cvg_get_u64(&reader)));
 }
 
-/* Of a table without a key, the row is looked at. */
+/* Does the key contain the wanted JSON?  In a table without a key, does the whole row? */
 static bool
 is_asked_for(Relation relation, CvgRel *rel, const CvgShelved *row, Datum wanted)
 {
@@ -90,12 +90,12 @@ discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 	cvg_xactlog_end();
 }
 
-/* What becomes of a row before it is discarded; shown is all of it. */
-typedef int64 (*EndRowFn) (Relation relation, Datum shown, void *arg);
+/* Called for a row, given as JSON, before it is discarded. */
+typedef int64 (*EndRowFn) (Relation relation, Datum shown, Datum arg);
 
 /* End the quarantined rows with this key.  Returns how many there are, or the sum of what fn returns. */
 static int64
-end_rows(Oid relid, Datum key, EndRowFn fn, void *arg)
+end_rows(Oid relid, Datum key, EndRowFn fn, Datum arg)
 {
 	Relation	relation = relation_open(relid, RowExclusiveLock);
 	CvgRel	   *rel = cvg_check_replicated(relation);
@@ -131,7 +131,7 @@ end_rows(Oid relid, Datum key, EndRowFn fn, void *arg)
 
 CVG_FUNCTION(discard)
 {
-	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), NULL, NULL));
+	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), NULL, (Datum) 0));
 }
 
 /* ----------------------------------------------------------------
@@ -173,11 +173,6 @@ static const char references_query[] =
 "         WHERE i.indrelid = $1 AND i.indisprimary AND i.indnkeyatts = 1) r"
 " GROUP BY r.name, r.child";
 
-typedef struct Unite
-{
-	Datum		columns;
-} Unite;
-
 /* Run a query with one or two arguments. */
 static uint64
 run(const char *query, Oid type1, Datum arg1, Oid type2, Datum arg2)
@@ -190,17 +185,10 @@ run(const char *query, Oid type1, Datum arg1, Oid type2, Datum arg2)
 	return SPI_processed;
 }
 
-static char *
-text_of(uint64 row)
-{
-	return SPI_getvalue(SPI_tuptable->vals[row], SPI_tuptable->tupdesc, 1);
-}
-
-/* An EndRowFn: how many rows refer to another one now. */
+/* An EndRowFn.  Returns how many referring rows were changed. */
 static int64
-unite_row(Relation relation, Datum shown, void *arg)
+unite_row(Relation relation, Datum shown, Datum columns)
 {
-	Unite	   *unite = arg;
 	const char *table = cvg_qualified_name(RelationGetRelid(relation));
 	char	   *rivals;
 	char	  **updates;
@@ -210,8 +198,8 @@ unite_row(Relation relation, Datum shown, void *arg)
 	int64		moved = 0;
 
 	SPI_connect();
-	(void) run(rivals_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), InvalidOid, (Datum) 0);
-	rivals = text_of(0);
+	(void) cvg_sql(rivals_query, "o", RelationGetRelid(relation));
+	rivals = cvg_sql_text(0, 1);
 	if (rivals == NULL ||
 		run(psprintf("SELECT pg_catalog.to_jsonb(w) FROM %s w, pg_catalog.jsonb_populate_record(NULL::%s, $1) q WHERE %s",
 					 table, table, rivals), JSONBOID, shown, InvalidOid, (Datum) 0) != 1)
@@ -221,10 +209,10 @@ unite_row(Relation relation, Datum shown, void *arg)
 						RelationGetRelationName(relation)),
 				 errhint("converge.discard() ends the quarantined row without uniting it with another.")));
 	winner = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
-	n = run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID, unite->columns);
+	n = run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID, columns);
 	updates = palloc(sizeof(char *) * (n + 1));
 	for (uint64 i = 0; i < n; i++)
-		updates[i] = text_of(i);
+		updates[i] = cvg_sql_text(i, 1);
 	for (uint64 i = 0; i < n; i++)
 		moved += run(updates[i], JSONBOID, shown, JSONBOID, winner);
 	SPI_finish();
@@ -233,9 +221,7 @@ unite_row(Relation relation, Datum shown, void *arg)
 
 CVG_FUNCTION(unite)
 {
-	Unite		unite = {PG_GETARG_DATUM(2)};
-
-	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), unite_row, &unite));
+	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), unite_row, PG_GETARG_DATUM(2)));
 }
 
 /* ----------------------------------------------------------------
@@ -322,23 +308,22 @@ show(FunctionCallInfo fcinfo, bool is_key)
 {
 	CvgSlice	bytes = PG_GETARG_CVG_SLICE(1);
 	Relation	relation = try_relation_open(PG_GETARG_OID(0), AccessShareLock);
-	CvgRel	   *rel = relation != NULL ? cvg_rel(relation) : NULL;
+	CvgRel	   *rel;
 	Datum		result = (Datum) 0;
-	CvgAsOwner	outer;
 
-	if (rel != NULL)
-		outer = cvg_as_owner_begin(rel->owner);
-	if (rel != NULL && is_key)
-		result = cvg_key_json(relation, rel, bytes);
-	else if (rel != NULL && bytes.len > sizeof(uint64))
-		result = show_image(relation, rel, bytes);
-	if (rel != NULL)
-		cvg_as_owner_end(&outer);
-	if (relation != NULL)
-		relation_close(relation, NoLock);
-	if (result == (Datum) 0)
+	if (relation == NULL)
 		PG_RETURN_NULL();
-	PG_RETURN_DATUM(result);
+	rel = cvg_rel(relation);
+	if (rel != NULL && (is_key || bytes.len > sizeof(uint64)))
+	{
+		CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+
+		result = is_key ? cvg_key_json(relation, rel, bytes) : show_image(relation, rel, bytes);
+		cvg_as_owner_end(&outer);
+	}
+	relation_close(relation, NoLock);
+	fcinfo->isnull = result == (Datum) 0;
+	return result;
 }
 
 CVG_FUNCTION(show_key)

@@ -1,20 +1,22 @@
 /*-------------------------------------------------------------------------
  *
  * orphans.c
- *	  Rows whose foreign key leads nowhere.
+ *	  Rows whose foreign key refers to no parent.
  *
- * A foreign key is checked where a statement runs.  While one node inserts a row, another
- * one may delete its parent, and a parent may be quarantined: then the
- * nodes agree, and have a row without a parent.
+ * A foreign key is checked only on the node where a statement runs.  While one node inserts a row, another
+ * may delete its parent, or the parent may be quarantined.  The nodes then agree, and all have a row without
+ * a parent.
  *
- * A table is read as its owner: casts of its values are run, to the type of the parent's key and
- * to json.  For converge.check() nothing of the rows is needed, and so anybody may ask; it waits
- * for no lock, and looks at small tables only, if their owners may read the parents.
+ * A table is read as its owner, because casts of its values are run, to the type of the parent's key and to
+ * json.  converge.check() reveals no rows, so anybody may call it.  It waits for no lock, and reads only
+ * small tables whose owners may read the parents.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include "access/relation.h"
+#include "api/columns.h"
 #include "api/run.h"
 #include "api/table_check.h"
 #include "catalog/attempt.h"
@@ -26,6 +28,7 @@
 #include "funcapi.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
+#include "table/as_owner.h"
 #include "utils/builtins.h"
 #include "utils/guc.h"
 #include "utils/lsyscache.h"
@@ -47,6 +50,7 @@ typedef struct ForeignKey
 	char	   *given;			/* c has a parent */
 	char	   *matches;		/* p is the parent of c */
 	char	   *parent_key;		/* arguments of jsonb_build_object() */
+	char	   *quarantined;	/* rows of the parent, as a JSON array */
 } ForeignKey;
 
 /* Foreign keys of one table, or of all if $1 is 0.  Temporal keys are left out: they use other operators. */
@@ -87,7 +91,7 @@ find_keys(Oid relid)
 	return result;
 }
 
-/* As the server looks for parents: not in tables that inherit. */
+/* Like the server's own checks, ignore tables that inherit. */
 static const char *
 from_table(Oid relid)
 {
@@ -102,24 +106,16 @@ orphans_of(const ForeignKey *key)
 					from_table(key->table), key->given, from_table(key->parent), key->matches);
 }
 
-/* Run work with SPI connected, as the table's owner, in a restricted operation. */
-static void
-run_as_owner(Oid relid, void (*work) (void *), void *arg)
+/* Become the owner of a table, and connect to SPI. */
+static CvgAsOwner
+begin_as_owner(Oid relid)
 {
 	Relation	rel = relation_open(relid, AccessShareLock);
-	Oid			user;
-	int			security;
-	int			nest = NewGUCNestLevel();
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
 
-	GetUserIdAndSecContext(&user, &security);
-	SetUserIdAndSecContext(rel->rd_rel->relowner,
-						   security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
-	SPI_connect();
-	work(arg);
-	SPI_finish();
-	AtEOXact_GUC(false, nest);
-	SetUserIdAndSecContext(user, security);
 	relation_close(rel, NoLock);
+	SPI_connect();
+	return outer;
 }
 
 /* ----------------------------------------------------------------
@@ -127,107 +123,79 @@ run_as_owner(Oid relid, void (*work) (void *), void *arg)
  * ----------------------------------------------------------------
  */
 
-typedef struct Question
-{
-	ReturnSetInfo *rsinfo;
-	Oid			relid;
-	List	   *keys;
-	char	   *row_key;		/* arguments of jsonb_build_object(), or NULL */
-	char	  **quarantined;	/* rows of the parent of each key, as a json array */
-} Question;
-
-/* What only we may read. */
-static void
-prepare(Question *q)
+/* The key of a table's row c, as an SQL expression of type jsonb. */
+static const char *
+row_key(Oid relid)
 {
 	CvgRegistration reg = {.key_index = InvalidOid};
-	CvgTrusted	caller;
-	ListCell   *lc;
+	char	   *columns;
 
-	(void) cvg_registration_find(q->relid, &reg);
-	q->keys = find_keys(q->relid);
-	q->quarantined = palloc0(sizeof(char *) * (list_length(q->keys) + 1));
-	caller = cvg_trusted_begin();
-	foreach(lc, q->keys)
-	{
-		q->quarantined[foreach_current_index(lc)] =
-			MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(((ForeignKey *) lfirst(lc))->parent));
-	}
-	cvg_trusted_end(&caller);
-	q->row_key = cvg_trusted_text("SELECT string_agg(format('%L, c.%I', a.attname, a.attname), ', ' ORDER BY u.i)"
-								  "  FROM pg_index x CROSS JOIN LATERAL unnest(x.indkey::int2[]) WITH ORDINALITY u(n, i)"
-								  "  JOIN pg_attribute a ON a.attrelid = x.indrelid AND a.attnum = u.n"
-								  " WHERE x.indrelid = $1 AND u.i <= x.indnkeyatts AND x.indexrelid = coalesce("
-								  "       nullif($2, 0::oid),"
-								  "       (SELECT indexrelid FROM pg_index WHERE indrelid = $1 AND indisprimary))",
-								  "oo", q->relid, reg.key_index);
+	(void) cvg_registration_find(relid, &reg);
+	columns = cvg_trusted_text("SELECT string_agg(format('%L, c.%I', a.attname, a.attname), ', ' ORDER BY u.i)"
+							   "  FROM pg_index x CROSS JOIN LATERAL unnest(x.indkey::int2[]) WITH ORDINALITY u(n, i)"
+							   "  JOIN pg_attribute a ON a.attrelid = x.indrelid AND a.attnum = u.n"
+							   " WHERE x.indrelid = $1 AND u.i <= x.indnkeyatts AND x.indexrelid = coalesce("
+							   "       nullif($2, 0::oid),"
+							   "       (SELECT indexrelid FROM pg_index WHERE indrelid = $1 AND indisprimary))",
+							   "oo", relid, reg.key_index);
+	return columns == NULL ? "NULL::pg_catalog.jsonb" : psprintf("pg_catalog.jsonb_build_object(%s)", columns);
 }
 
-/* The rows of one key: key, parent's key, and whether that one is quarantined. */
-static char *
-rows_query(const Question *q, const ForeignKey *key)
-{
-	return psprintf("SELECT %s, pg_catalog.jsonb_build_object(%s),"
-					" CASE WHEN EXISTS (SELECT FROM pg_catalog.jsonb_array_elements($1::pg_catalog.jsonb) q"
-					" WHERE q OPERATOR(pg_catalog.@>) pg_catalog.jsonb_build_object(%s))"
-					" THEN 'quarantined' ELSE 'missing' END %s",
-					q->row_key == NULL ? "NULL::pg_catalog.jsonb" :
-					psprintf("pg_catalog.jsonb_build_object(%s)", q->row_key),
-					key->parent_key, key->parent_key, orphans_of(key));
-}
-
+/* For each orphan of one foreign key: its key, its parent's key, and whether the parent is quarantined. */
 static void
-put_orphans(const Question *q, const ForeignKey *key, const char *quarantined)
+put_orphans(FunctionCallInfo fcinfo, const ForeignKey *key, const char *own_key)
 {
 	Oid			argtype = TEXTOID;
-	Datum		arg = CStringGetTextDatum(quarantined);
-	Portal		portal = SPI_cursor_open_with_args(NULL, rows_query(q, key), 1, &argtype, &arg, " ",
-												   true, 0);
+	Datum		arg = CStringGetTextDatum(key->quarantined);
+	Datum		name = DirectFunctionCall1(namein, CStringGetDatum(key->name));
+	char	   *query = psprintf("SELECT %s, pg_catalog.jsonb_build_object(%s),"
+								 " CASE WHEN EXISTS (SELECT FROM pg_catalog.jsonb_array_elements($1::pg_catalog.jsonb) q"
+								 " WHERE q OPERATOR(pg_catalog.@>) pg_catalog.jsonb_build_object(%s))"
+								 " THEN 'quarantined' ELSE 'missing' END %s",
+								 own_key, key->parent_key, key->parent_key, orphans_of(key));
+	Portal		portal = SPI_cursor_open_with_args(NULL, query, 1, &argtype, &arg, " ", true, 0);
 
-	for (;;)
+	do
 	{
-		uint64		i;
-
 		SPI_cursor_fetch(portal, true, FETCH_ROWS);
-		if (SPI_processed == 0)
-			break;
-		for (i = 0; i < SPI_processed; i++)
+		for (uint64 i = 0; i < SPI_processed; i++)
 		{
-			HeapTuple	tuple = SPI_tuptable->vals[i];
-			TupleDesc	desc = SPI_tuptable->tupdesc;
-			Datum		values[5];
-			bool		nulls[5] = {false};
+			NullableDatum row;
+			NullableDatum parent;
 
-			values[0] = DirectFunctionCall1(namein, CStringGetDatum(key->name));
-			values[1] = SPI_getbinval(tuple, desc, 1, &nulls[1]);
-			values[2] = ObjectIdGetDatum(key->parent);
-			values[3] = SPI_getbinval(tuple, desc, 2, &nulls[3]);
-			values[4] = CStringGetTextDatum(SPI_getvalue(tuple, desc, 3));
-			tuplestore_putvalues(q->rsinfo->setResult, q->rsinfo->setDesc, values, nulls);
+			row.value = SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 1, &row.isnull);
+			parent.value = SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 2, &parent.isnull);
+			cvg_put_row(fcinfo, cvg_col(name), row, cvg_col(ObjectIdGetDatum(key->parent)), parent, cvg_col_text(cvg_sql_text(i, 3)));
 		}
 		SPI_freetuptable(SPI_tuptable);
-	}
+	} while (SPI_processed > 0);
 	SPI_cursor_close(portal);
-}
-
-static void
-read_rows(void *arg)
-{
-	const Question *q = arg;
-	ListCell   *lc;
-
-	foreach(lc, q->keys)
-		put_orphans(q, lfirst(lc), q->quarantined[foreach_current_index(lc)]);
 }
 
 CVG_FUNCTION(orphans)
 {
-	Question	q = {.rsinfo = (ReturnSetInfo *) fcinfo->resultinfo,.relid = PG_GETARG_OID(0)};
+	Oid			relid = PG_GETARG_OID(0);
+	List	   *keys;
+	const char *own_key;
+	CvgTrusted	caller;
+	CvgAsOwner	outer;
 
-	cvg_check_owner(q.relid);
+	cvg_check_owner(relid);
 	InitMaterializedSRF(fcinfo, 0);
-	prepare(&q);
-	run_as_owner(q.relid, read_rows, &q);
+	keys = find_keys(relid);
+	own_key = row_key(relid);
+
+	/* the owner may not read the quarantine */
+	caller = cvg_trusted_begin();
+	foreach_ptr(ForeignKey, key, keys)
+		key->quarantined = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(key->parent));
+	cvg_trusted_end(&caller);
+
+	outer = begin_as_owner(relid);
+	foreach_ptr(ForeignKey, key, keys)
+		put_orphans(fcinfo, key, own_key);
+	SPI_finish();
+	cvg_as_owner_end(&outer);
 	return (Datum) 0;
 }
 
@@ -263,19 +231,16 @@ typedef struct Search
 	bool		found;
 } Search;
 
-static void
-look_at_rows(void *arg)
-{
-	Search	   *search = arg;
-
-	search->found = cvg_sql(psprintf("SELECT %s LIMIT 1", orphans_of(search->key)), "") > 0;
-}
-
 /* A CvgAttemptFn: the owner may have no right to read the parent, and casts may fail. */
 static void
 search_as_owner(void *arg)
 {
-	run_as_owner(((Search *) arg)->key->table, look_at_rows, arg);
+	Search	   *search = arg;
+	CvgAsOwner	outer = begin_as_owner(search->key->table);
+
+	search->found = cvg_sql(psprintf("SELECT %s LIMIT 1", orphans_of(search->key)), "") > 0;
+	SPI_finish();
+	cvg_as_owner_end(&outer);
 }
 
 /* Can we look without disturbing anybody, and is there something to report? */
@@ -297,7 +262,6 @@ has_orphans(const ForeignKey *key, int64 *pages_left)
 
 CVG_FUNCTION(tables_with_orphans)
 {
-	ReturnSetInfo *rsinfo = (ReturnSetInfo *) fcinfo->resultinfo;
 	List	   *keys = find_keys(InvalidOid);
 	int64		pages_left = ALL_PAGES;
 	int			nest;
@@ -305,16 +269,14 @@ CVG_FUNCTION(tables_with_orphans)
 
 	InitMaterializedSRF(fcinfo, 0);
 	nest = cvg_codec_enter();	/* not under the caller's search_path */
-	cvg_pin_setting(&nest, false, "row_security", "off");	/* an error, and no half of the rows */
+	cvg_pin_setting(&nest, false, "row_security", "off");	/* fail rather than see only some rows */
 	foreach(lc, keys)
 	{
 		ForeignKey *key = lfirst(lc);
-		Datum		values[3] = {ObjectIdGetDatum(key->table),
-		DirectFunctionCall1(namein, CStringGetDatum(key->name)), ObjectIdGetDatum(key->parent)};
-		bool		nulls[3] = {false};
 
 		if (has_orphans(key, &pages_left))
-			tuplestore_putvalues(rsinfo->setResult, rsinfo->setDesc, values, nulls);
+			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(key->table)), cvg_col(DirectFunctionCall1(namein, CStringGetDatum(key->name))),
+						cvg_col(ObjectIdGetDatum(key->parent)));
 	}
 	cvg_codec_leave(nest);
 	return (Datum) 0;

@@ -294,7 +294,7 @@ CVG_FUNCTION(replicate_schema)
 		if (cvg_replicate_table(lfirst_oid(lc), NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts))
 			done = lappend_oid(done, lfirst_oid(lc));
 		error_context_stack = callback.previous;
-		cvg_put_single(fcinfo, ObjectIdGetDatum(lfirst_oid(lc)));
+		cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(lfirst_oid(lc))));
 	}
 	cvg_replicate_finish(done);
 	return (Datum) 0;

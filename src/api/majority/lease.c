@@ -226,19 +226,14 @@ CVG_FUNCTION(leases)
 	for (int i = 0; i < found->nlisted; i++)
 	{
 		const CvgListed *item = &found->listed[i];
-		Datum		values[4];
-		bool		nulls[4] = {false};
 		Interval	left = {0};
 		CvgLease	lease;
 
 		if (cvg_lease_decode(item->agreed.value, &lease) != CVG_OK || cvg_lease_is_free(&lease, item->agreed.age, ""))
 			continue;
 		left.time = Max(lease.length - item->agreed.age, 0);
-		values[0] = CStringGetTextDatum(item->name + 1);
-		values[1] = CStringGetTextDatum(lease.holder.node_name);
-		values[2] = Int64GetDatum(lease.number);
-		values[3] = IntervalPGetDatum(&left);
-		cvg_put_row(fcinfo, values, nulls);
+		cvg_put_row(fcinfo, cvg_col_text(item->name + 1), cvg_col_text(lease.holder.node_name), cvg_col_int8(lease.number),
+					cvg_col(IntervalPGetDatum(&left)));
 	}
 	return (Datum) 0;
 }
@@ -315,6 +310,6 @@ CVG_FUNCTION(voters)
 
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	for (int i = 0; i < e->n; i++)
-		cvg_put_single(fcinfo, CStringGetTextDatum(e->electors[i].node_name));
+		cvg_put_row(fcinfo, cvg_col_text(e->electors[i].node_name));
 	return (Datum) 0;
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * unique.c
- *	  SQL functions for unique indexes that a majority guards.
+ *	  Who decides about unique values: a majority, with unique_everywhere(), or one node, with only_at().
  *
  *-------------------------------------------------------------------------
  */
@@ -13,13 +13,16 @@
 #include "catalog/versions.h"
 #include "commands/trigger.h"
 #include "errors.h"
+#include "guc.h"
 #include "log/attach.h"
 #include "majority/question.h"
 #include "majority/vote.h"
 #include "table/guarded.h"
 #include "table/tombstone.h"
 #include "utils/builtins.h"
+#include "utils/datum.h"
 #include "utils/lsyscache.h"
+#include "utils/rel.h"
 
 #define SET_UP_US	INT64CONST(20000000)
 
@@ -36,19 +39,6 @@ table_of(Oid index)
 	return relid;
 }
 
-/* The existing rows must already be unique. */
-static void
-check_rows(Oid relid)
-{
-	uint64		none = 0;
-
-	if (cvg_shelf_any_quarantined(relid, &none))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has quarantined rows", get_rel_name(relid)),
-				 errhint("See converge.quarantined_rows; solve these first.")));
-}
-
 CVG_FUNCTION(unique_everywhere)
 {
 	Oid			index = PG_GETARG_OID(0);
@@ -57,11 +47,17 @@ CVG_FUNCTION(unique_everywhere)
 	CvgQuestion question = {.wish = CVG_ASK_GUARD, .patience = SET_UP_US};
 	char	   *definition;
 	char	   *table;
+	uint64		none = 0;
 	CvgBuf		told;
 
 	cvg_check_owner(relid);
 	definition = cvg_guarded_check(index, &table);
-	check_rows(relid);
+	/* the existing rows must already be unique */
+	if (cvg_shelf_any_quarantined(relid, &none))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" has quarantined rows", get_rel_name(relid)),
+				 errhint("See converge.quarantined_rows; solve these first.")));
 	cvg_require_release(db, CVG_RELEASE_VOTES, "a majority cannot guard values");
 	cvg_buf_init(&told);
 	cvg_guard_put(table, get_rel_name(index), definition, &told);
@@ -107,4 +103,65 @@ CVG_FUNCTION(guards_changed)
 		cvg_report_not_trigger("guards_changed");
 	cvg_guards_changed();
 	return PointerGetDatum(NULL);
+}
+
+/* ----------------------------------------------------------------
+ *		A trigger that lets one node decide
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Does the row claim no new value in the trigger's columns?  An UPDATE may leave them unchanged, since
+ * applications like to set all columns, and an INSERT may leave them null.
+ */
+static bool
+takes_nothing(TriggerData *trigdata)
+{
+	const Trigger *trigger = trigdata->tg_trigger;
+	TupleDesc	desc = RelationGetDescr(trigdata->tg_relation);
+	bool		is_update = TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event);
+	int			i;
+
+	for (i = 0; i < trigger->tgnattr; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(desc, trigger->tgattr[i] - 1);
+		bool		was_null = true;
+		bool		is_null;
+		Datum		was = is_update ? heap_getattr(trigdata->tg_trigtuple, att->attnum, desc, &was_null) : 0;
+		Datum		is = heap_getattr(is_update ? trigdata->tg_newtuple : trigdata->tg_trigtuple,
+									  att->attnum, desc, &is_null);
+
+		if (!is_null && (was_null || !datum_image_eq(was, is, att->attbyval, att->attlen)))
+			return false;
+	}
+	return trigger->tgnattr > 0;
+}
+
+/*
+ * Two nodes can take the same unique or exclusive value at the same time.  If all such writes are made on
+ * one node, its own index sees them all.  The trigger restricts only sessions; changes from that node are
+ * applied as usual.
+ */
+CVG_FUNCTION(only_at)
+{
+	TriggerData *trigdata = (TriggerData *) fcinfo->context;
+	const char *node;
+
+	if (!CALLED_AS_TRIGGER(fcinfo) || !TRIGGER_FIRED_BEFORE(trigdata->tg_event) ||
+		!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event) || trigdata->tg_trigger->tgnargs != 1)
+		ereport(ERROR,
+				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
+				 errmsg("converge.only_at() can only be called as a trigger before each row, with the name of a node")));
+	node = trigdata->tg_trigger->tgargs[0];
+
+	/* a copy that is an ordinary database has no name */
+	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 && !takes_nothing(trigdata))
+		ereport(ERROR,
+				(errcode(ERRCODE_READ_ONLY_SQL_TRANSACTION),
+				 errmsg("this can be written on node \"%s\" only", node),
+				 errdetail("Trigger \"%s\" of table \"%s\" says so, and this is node \"%s\".",
+						   trigdata->tg_trigger->tgname, RelationGetRelationName(trigdata->tg_relation),
+						   cvg_node_name)));
+	return PointerGetDatum(TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ?
+						   trigdata->tg_newtuple : trigdata->tg_trigtuple);
 }

@@ -105,23 +105,16 @@ CVG_FUNCTION(stat_get_join)
 {
 	CvgDb	   *db = cvg_db();
 	CvgJoin		join;
-	Datum		values[5] = {0};
-	bool		nulls[5] = {false};
+	bool		any;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	join = db->join;
 	LWLockRelease(&db->lock);
-	if (join.peer[0] == '\0')
-		memset(nulls, true, sizeof(nulls));
-	else
-	{
-		values[0] = CStringGetTextDatum(join.peer);
-		values[1] = CStringGetTextDatum(join.error[0] != '\0' && join.state == CVG_JOIN_NONE ? "failed" :
-										state_names[join.state]);
-		values[2] = CStringGetTextDatum(join.table_name);
-		nulls[2] = join.table_name[0] == '\0';
-		values[3] = Int64GetDatum(join.rows);
-		values[4] = Int64GetDatum(join.bytes);
-	}
-	return cvg_return_row(fcinfo, values, nulls);
+	any = join.peer[0] != '\0';
+	return cvg_return_row(fcinfo,
+						  cvg_col_text(join.peer),
+						  cvg_col_text(!any ? NULL : join.error[0] != '\0' && join.state == CVG_JOIN_NONE ? "failed" : state_names[join.state]),
+						  cvg_col_text(any ? join.table_name : NULL),
+						  cvg_col_if(any, Int64GetDatum(join.rows)),
+						  cvg_col_if(any, Int64GetDatum(join.bytes)));
 }

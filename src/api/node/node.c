@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * node.c
- *	  SQL functions that describe this node and manage its peers.
+ *	  SQL functions that describe this node, manage its peers, and control access to it.
  *
  * What peer_pause() and peer_resume() write (catalog/members.h) takes effect in shared memory at commit.
  *
@@ -11,6 +11,7 @@
 
 #include "access/xact.h"
 #include "api/columns.h"
+#include "api/run.h"
 #include "catalog/members.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -21,29 +22,22 @@
 #include "shmem.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
+#include "utils/syscache.h"
 #include "utils/timestamp.h"
 #include "varlena.h"
-
-/* ----------------------------------------------------------------
- *		node_info
- * ----------------------------------------------------------------
- */
 
 CVG_FUNCTION(node_info)
 {
 	CvgDb	   *db = cvg_db();
-	Datum		values[8];
-	bool		nulls[8] = {false};
+	int64		seq = cvg_committed_seq(db);
+	Datum		progress = cvg_varlena_copy(cvg_progress_clock(db));
+	Datum		horizon = cvg_varlena_copy(cvg_horizon_clock(db, NULL));
+	Datum		stable = cvg_varlena_copy(cvg_stable_clock(db));
 
-	values[0] = CStringGetTextDatum(db->node_name);
-	values[1] = CStringGetTextDatum(db->replica_id);
-	values[2] = Int64GetDatum(cvg_committed_seq(db));
-	values[3] = cvg_varlena_copy(cvg_progress_clock(db));
-	values[4] = cvg_varlena_copy(cvg_horizon_clock(db, NULL));
-	values[5] = cvg_varlena_copy(cvg_stable_clock(db));
-	values[6] = TimestampTzGetDatum((TimestampTz) pg_atomic_read_u64(&db->hlc));
-	values[7] = CStringGetTextDatum(CVG_VERSION);
-	return cvg_return_row(fcinfo, values, nulls);
+	return cvg_return_row(fcinfo, cvg_col_text(db->node_name), cvg_col_text(db->replica_id), cvg_col_int8(seq),
+						  cvg_col(progress), cvg_col(horizon), cvg_col(stable),
+						  cvg_col(TimestampTzGetDatum((TimestampTz) pg_atomic_read_u64(&db->hlc))),
+						  cvg_col_text(CVG_VERSION));
 }
 
 /* ----------------------------------------------------------------
@@ -230,4 +224,96 @@ CVG_FUNCTION(revoke_peer)
 {
 	change_grants(NameStr(*PG_GETARG_NAME(0)), false);
 	PG_RETURN_VOID();
+}
+
+/* ----------------------------------------------------------------
+ *		Who controls schema converge
+ * ----------------------------------------------------------------
+ */
+
+/* What is wrong, and what to do about it. */
+static const char faults_query[] =
+"SELECT format('It belongs to role \"%s\", which is not a superuser.', r.rolname), 'Rename or drop the schema; CREATE EXTENSION makes it anew.'"
+"  FROM pg_namespace n JOIN pg_roles r ON r.oid = n.nspowner WHERE n.nspname = 'converge' AND NOT r.rolsuper"
+" UNION ALL"
+" SELECT format('%s may create objects in it.', coalesce('Role \"' || r.rolname || '\"', 'Everybody')), 'Use REVOKE CREATE ON SCHEMA converge.'"
+"  FROM pg_namespace n CROSS JOIN LATERAL aclexplode(n.nspacl) a LEFT JOIN pg_roles r ON r.oid = a.grantee"
+"  WHERE n.nspname = 'converge' AND a.privilege_type = 'CREATE' AND r.rolsuper IS NOT TRUE"
+" UNION ALL"
+" SELECT format('There is %s \"%s\" of role \"%s\" in it.', o.kind, o.name, r.rolname), 'Drop it, or move it to another schema.'"
+"  FROM (SELECT 'function', 'pg_proc'::regclass, oid, proname, pronamespace, proowner FROM pg_proc"
+"        UNION ALL SELECT 'operator', 'pg_operator'::regclass, oid, oprname, oprnamespace, oprowner FROM pg_operator"
+"        UNION ALL SELECT 'type', 'pg_type'::regclass, oid, typname, typnamespace, typowner FROM pg_type"
+"        UNION ALL SELECT 'relation', 'pg_class'::regclass, oid, relname, relnamespace, relowner FROM pg_class)"
+"       o (kind, catalog, oid, name, schema, owner) JOIN pg_roles r ON r.oid = o.owner"
+"  WHERE o.schema = (SELECT oid FROM pg_namespace WHERE nspname = 'converge') AND NOT r.rolsuper"
+"    AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = o.catalog AND d.objid = o.oid AND d.deptype = 'e')";
+
+/*
+ * For the install and update scripts.  CREATE EXTENSION reuses an existing schema converge, such as one
+ * restored from a dump.  Anyone who could create functions or operators in it could get them called with
+ * superuser privileges.  So the schema and its contents must belong to superusers, and nobody else may
+ * create objects there.
+ */
+CVG_FUNCTION(check_schema)
+{
+	CvgTrusted	caller;
+
+	/* warn now, since a missing preload would otherwise go unnoticed until a function needs it */
+	if (cvg_shared == NULL)
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("pg_converge was not loaded when the server started, so nothing can be replicated"),
+				 errhint("Add \"pg_converge\" to shared_preload_libraries and restart the server.")));
+	caller = cvg_trusted_begin();
+	if (cvg_sql(faults_query, "") > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("schema \"%s\" is not safe to use for extension \"pg_converge\"", "converge"),
+				 errdetail_internal("%s", cvg_sql_text(0, 1)),
+				 errhint("%s", cvg_sql_text(0, 2))));
+	cvg_trusted_end(&caller);
+	PG_RETURN_VOID();
+}
+
+/* ----------------------------------------------------------------
+ *		Logical replication from this node
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Publish the replicated tables for those who follow this node.  FOR ALL TABLES would include the change
+ * log, and the state of every row.
+ */
+CVG_FUNCTION(publish)
+{
+	char	   *name = NameStr(*PG_GETARG_NAME(0));
+	CvgTrusted	caller = cvg_trusted_begin();
+	char	   *tables;			/* as in a command */
+	char	   *left_out;
+	int64		n;
+
+	(void) cvg_sql("SELECT count(*) FILTER (WHERE has_identity), string_agg(name || columns, ', ' ORDER BY name) FILTER (WHERE has_identity),"
+				   " string_agg(name, ', ' ORDER BY name) FILTER (WHERE NOT has_identity) FROM converge.publishable", "");
+	MemoryContextSwitchTo(caller.mcxt);
+	n = cvg_sql_int64(0, 1);
+	tables = cvg_sql_text(0, 2);
+	left_out = cvg_sql_text(0, 3);
+	cvg_trusted_end(&caller);
+	if (n == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("there is no table to publish"),
+				 errhint("It must be replicated, and have a primary key or another replica identity.")));
+	if (SearchSysCacheExists1(PUBLICATIONNAME, CStringGetDatum(name)))
+		cvg_run_command("ALTER PUBLICATION %s SET TABLE %s", quote_identifier(name), tables);
+	else
+		cvg_run_command("CREATE PUBLICATION %s FOR TABLE %s WITH (publish_via_partition_root = true)",
+						quote_identifier(name), tables);
+	if (left_out != NULL)
+		ereport(NOTICE,
+				(errmsg("not published are %s", left_out),
+				 errdetail("They have no replica identity, and the server would refuse to update them."),
+				 errhint("See ALTER TABLE ... REPLICA IDENTITY.")));
+	PG_RETURN_INT32((int32) n);
 }

@@ -27,14 +27,10 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
-typedef struct SyncTarget
-{
-	int64		own_seq;		/* peers must have this of ours */
-	uint64		kick;			/* reports must be made after this */
-} SyncTarget;
-
 typedef struct SyncState
 {
+	int64		own_seq;		/* peers must have our commits up to this */
+	uint64		kick;			/* reports must be made after this */
 	int			reachable;
 	int			behind;
 	StringInfoData who;			/* for the error's detail */
@@ -46,15 +42,6 @@ typedef enum Touch
 	TOUCH_UNDECIDED,			/* connecting for the first time */
 	TOUCH_YES
 } Touch;
-
-/* What we have of a replica; the caller holds db->lock. */
-static int64
-progress_of(CvgDb *db, const char *replica_id)
-{
-	CvgOriginSlot *slot = cvg_origin_slot_by_name(db, cvg_slice_cstring(replica_id));
-
-	return slot ? slot->seq : 0;
-}
 
 /*
  * Is our link to a peer up?  A link that failed after the greeting counts: the peer is there, we lack some
@@ -80,11 +67,11 @@ note_behind(SyncState *state, const char *name, const char *what)
 
 /* Does this member have our changes, and do we have its changes? */
 static void
-look_at_member(CvgDb *db, const CvgMemberSlot *m, int own, const SyncTarget *target,
-			   SyncState *state)
+look_at_member(CvgDb *db, const CvgMemberSlot *m, int own, SyncState *state)
 {
 	Touch		touch = m->server_pid != 0 ? TOUCH_YES :
 		link_touch(cvg_peer_slot(db, m->node_name));
+	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 
 	if (touch == TOUCH_NONE)
 		return;
@@ -94,16 +81,16 @@ look_at_member(CvgDb *db, const CvgMemberSlot *m, int own, const SyncTarget *tar
 		return;
 	}
 	state->reachable++;
-	if (own >= 0 && m->progress[own] < target->own_seq)
+	if (own >= 0 && m->progress[own] < state->own_seq)
 		note_behind(state, m->node_name, "has not taken everything from here");
-	else if (progress_of(db, m->replica_id) < m->last_seq)
+	else if ((origin != NULL ? origin->seq : 0) < m->last_seq)
 		note_behind(state, m->node_name, "has more than is applied here");
-	else if (m->heard.kick < target->kick)
+	else if (m->heard.kick < state->kick)
 		note_behind(state, m->node_name, "has not answered yet");
 }
 
 static void
-look_around(CvgDb *db, const SyncTarget *target, SyncState *state)
+look_around(CvgDb *db, SyncState *state)
 {
 	int			own;
 	int			i;
@@ -117,7 +104,7 @@ look_around(CvgDb *db, const SyncTarget *target, SyncState *state)
 	for (i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		if (db->members[i].in_use)
-			look_at_member(db, &db->members[i], own, target, state);
+			look_at_member(db, &db->members[i], own, state);
 	}
 	LWLockRelease(&db->lock);
 }
@@ -158,16 +145,15 @@ static void
 wait_for_others(FunctionCallInfo fcinfo, CvgDb *db, int64 timeout_ms, SyncState *state)
 {
 	TimestampTz deadline = GetCurrentTimestamp() + timeout_ms * 1000;
-	SyncTarget	target;
 
-	target.own_seq = cvg_committed_seq(db);
-	target.kick = cvg_kick(db);
+	state->own_seq = cvg_committed_seq(db);
+	state->kick = cvg_kick(db);
 	ConditionVariablePrepareToSleep(&db->changed);
 	for (;;)
 	{
 		int64		left;
 
-		look_around(db, &target, state);
+		look_around(db, state);
 		if (state->behind == 0)
 			break;
 		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);

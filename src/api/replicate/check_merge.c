@@ -25,6 +25,7 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
+#include "catalog/sql.h"
 #include "executor/spi.h"
 #include "funcapi.h"
 #include "nodes/parsenodes.h"
@@ -228,15 +229,7 @@ CVG_FUNCTION(check_merge)
 	if (SPI_execute(sql, true, 0) != SPI_OK_SELECT)
 		elog(ERROR, "could not run the check of a merge function");
 	for (uint64 i = 0; i < SPI_processed; i++)
-	{
-		Datum		values[2];
-		bool		nulls[2] = {false, false};
-
-		for (int j = 0; j < 2; j++)
-			values[j] = CStringGetTextDatum(SPI_getvalue(SPI_tuptable->vals[i],
-														 SPI_tuptable->tupdesc, j + 1));
-		cvg_put_row(fcinfo, values, nulls);
-	}
+		cvg_put_row(fcinfo, cvg_col_text(cvg_sql_text(i, 1)), cvg_col_text(cvg_sql_text(i, 2)));
 	SPI_finish();
 	return (Datum) 0;
 }

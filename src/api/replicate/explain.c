@@ -20,6 +20,7 @@
 #include "catalog/sql.h"
 #include "executor/spi.h"
 #include "funcapi.h"
+#include "lib/qunique.h"
 #include "log/attach.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
@@ -73,7 +74,6 @@ find_row(Oid relid, Datum key)
 	char	   *sql;
 
 	found.rel = cvg_check_replicated(relation);
-	found.tupdesc = CreateTupleDescCopy(RelationGetDescr(relation));
 	relation_close(relation, NoLock);
 	sql = psprintf("SELECT t.*, converge.state(t.*) FROM %s AS t WHERE %s pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2",
 				   cvg_qualified_name(relid), key_condition(found.rel));
@@ -114,38 +114,34 @@ dot_text(CvgDot dot)
  * ----------------------------------------------------------------
  */
 
-/* Distinct dots of all values that are kept, ascending. */
-static CvgDot *
-kept_dots(FoundRow *row, int *n)
+static int
+compare_dots(const void *a, const void *b)
 {
-	CvgDot	   *dots = NULL;
+	const CvgDot *x = a;
+	const CvgDot *y = b;
+
+	return cvg_dot_cmp(x->stamp, x->replica, y->stamp, y->replica);
+}
+
+/* Distinct dots of all values that are kept, ascending.  Returns their number. */
+static int
+kept_dots(FoundRow *row, CvgDot **dots)
+{
+	int			n = 0;
 	int			max = 0;
 
-	*n = 0;
+	*dots = NULL;
 	for (int u = 0; u < row->rel->nunits; u++)
 	{
 		CvgCellView view;
 
 		if (!cvg_rowstate_cell(row->state, row->rel->units[u], &view) || view.npairs < 2)
 			continue;
-		max += view.npairs;
-		dots = dots == NULL ? palloc(sizeof(CvgDot) * max) : repalloc(dots, sizeof(CvgDot) * max);
 		for (int i = 0; i < view.npairs; i++)
-		{
-			int			at = 0;
-			int			c = 1;
-
-			while (at < *n && (c = cvg_dot_cmp(dots[at].stamp, dots[at].replica,
-											   view.dots[i].stamp, view.dots[i].replica)) < 0)
-				at++;
-			if (at < *n && c == 0)
-				continue;
-			memmove(&dots[at + 1], &dots[at], sizeof(CvgDot) * (*n - at));
-			dots[at] = view.dots[i];
-			(*n)++;
-		}
+			*CVG_PUSH(*dots, n, max) = view.dots[i];
 	}
-	return dots;
+	qsort(*dots, n, sizeof(CvgDot), compare_dots);
+	return (int) qunique(*dots, n, sizeof(CvgDot), compare_dots);
 }
 
 /* The row with one write's values in the columns that keep concurrent values. */
@@ -173,7 +169,7 @@ sibling_row(FoundRow *row, CvgDot dot, TupleDesc rowdesc)
 			continue;
 		for (int i = 0; i < view.npairs; i++)
 		{
-			if (cvg_dot_cmp(dot.stamp, dot.replica, view.dots[i].stamp, view.dots[i].replica) == 0)
+			if (compare_dots(&dot, &view.dots[i]) == 0)
 				values[col->attnum - 1] = cvg_unit_column(row->rel, c, view.values[i],
 														  &nulls[col->attnum - 1]);
 		}
@@ -184,13 +180,8 @@ sibling_row(FoundRow *row, CvgDot dot, TupleDesc rowdesc)
 static void
 put_sibling(FunctionCallInfo fcinfo, FoundRow *row, CvgDot dot, TupleDesc rowdesc)
 {
-	Datum		values[3];
-	bool		nulls[3] = {false, false, false};
-
-	values[0] = sibling_row(row, dot, rowdesc);
-	values[1] = cvg_varlena_copy(dot.replica);
-	values[2] = TimestampTzGetDatum(dot.stamp);
-	cvg_put_row(fcinfo, values, nulls);
+	cvg_put_row(fcinfo, cvg_col(sibling_row(row, dot, rowdesc)), cvg_col(cvg_varlena_copy(dot.replica)),
+				cvg_col(TimestampTzGetDatum(dot.stamp)));
 }
 
 CVG_FUNCTION(siblings)
@@ -210,7 +201,7 @@ CVG_FUNCTION(siblings)
 		return (Datum) 0;
 	nestlevel = cvg_codec_enter();
 	rowdesc = lookup_rowtype_tupdesc(type, -1);
-	dots = kept_dots(&row, &n);
+	n = kept_dots(&row, &dots);
 	for (int i = 0; i < n; i++)
 		put_sibling(fcinfo, &row, dots[i], rowdesc);
 	if (n == 0 && row.state.len > 0)
@@ -224,12 +215,6 @@ CVG_FUNCTION(siblings)
  *		explain_conflict()
  * ----------------------------------------------------------------
  */
-
-static void
-put_line(FunctionCallInfo fcinfo, const char *line)
-{
-	cvg_put_single(fcinfo, CStringGetTextDatum(line));
-}
 
 static const char *
 value_text(CvgRelColumn *col, Datum value, bool isnull)
@@ -347,7 +332,7 @@ explain_column(FunctionCallInfo fcinfo, FoundRow *row, int column)
 		explain_counts(row, column, &view, &out);
 	else
 		explain_values(row, column, &view, &out);
-	put_line(fcinfo, out.data);
+	cvg_put_row(fcinfo, cvg_col_text(out.data));
 }
 
 /* Add the row's entries in the conflict log, if the caller may see them in converge.conflicts. */
@@ -374,7 +359,7 @@ explain_log(FunctionCallInfo fcinfo, const CvgRel *rel, Datum key)
 	}
 	cvg_trusted_end(&caller);
 	for (uint64 i = 0; i < n; i++)	/* format times with the caller's settings */
-		put_line(fcinfo, psprintf("%s%s", DatumGetCString(DirectFunctionCall1(timestamptz_out, TimestampTzGetDatum(at[i]))), lines[i]));
+		cvg_put_row(fcinfo, cvg_col_text(psprintf("%s%s", DatumGetCString(DirectFunctionCall1(timestamptz_out, TimestampTzGetDatum(at[i]))), lines[i])));
 }
 
 CVG_FUNCTION(explain_conflict)
@@ -385,13 +370,13 @@ CVG_FUNCTION(explain_conflict)
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	row = find_row(PG_GETARG_OID(0), PG_GETARG_DATUM(1));
 	if (row.tuple == NULL)
-		put_line(fcinfo, "there is no such row here: it never came, was deleted, or is quarantined");
+		cvg_put_row(fcinfo, cvg_col_text("there is no such row here: it never came, was deleted, or is quarantined"));
 	else if (row.state.len > 0)
 	{
 		nestlevel = cvg_codec_enter();
-		put_line(fcinfo, psprintf("row: created by %s, last changed by %s",
-								  dot_text(cvg_rowstate_birth(row.state)),
-								  dot_text(cvg_rowstate_last_dot(row.state))));
+		cvg_put_row(fcinfo, cvg_col_text(psprintf("row: created by %s, last changed by %s",
+												  dot_text(cvg_rowstate_birth(row.state)),
+												  dot_text(cvg_rowstate_last_dot(row.state)))));
 		for (int i = 0; i < row.rel->desc->ncolumns; i++)
 			explain_column(fcinfo, &row, i);
 		cvg_codec_leave(nestlevel);

@@ -195,7 +195,6 @@ get_level(FunctionCallInfo fcinfo, int arg, int session_level)
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			 errmsg("invalid consistency level: \"%s\"", name),
 			 errhint("It is one of those of converge.write_consistency.")));
-	return CVG_LEVEL_ONE;		/* not reached */
 }
 
 /* copies is 0 if all nodes own all keys. */
@@ -384,7 +383,7 @@ CVG_FUNCTION(owners)
 	ring = cvg_ring(cvg_db());
 	n = cvg_ring_owners(ring, PG_GETARG_CVG_SLICE(0), copies, nodes);
 	for (int i = 0; i < n; i++)
-		cvg_put_single(fcinfo, cvg_varlena_copy(ring->nodes[nodes[i]].name));
+		cvg_put_row(fcinfo, cvg_col(cvg_varlena_copy(ring->nodes[nodes[i]].name)));
 	return (Datum) 0;
 }
 
@@ -397,11 +396,13 @@ CVG_FUNCTION(stat_get_ring)
 	for (int i = 0; i < ring->nnodes; i++)
 	{
 		const CvgRingNode *node = &ring->nodes[i];
-		Datum		values[5] = {cvg_varlena_copy(node->name), cvg_varlena_copy(node->datacenter), cvg_varlena_copy(node->rack),
-		Float8GetDatum(cvg_ring_share(ring, i)), Int32GetDatum(CVG_RING_POINTS)};
-		bool		nulls[5] = {false, node->datacenter.len == 0, node->rack.len == 0, false, false};
 
-		cvg_put_row(fcinfo, values, nulls);
+		cvg_put_row(fcinfo,
+					cvg_col(cvg_varlena_copy(node->name)),
+					cvg_col_text(cvg_slice_string(node->datacenter)),
+					cvg_col_text(cvg_slice_string(node->rack)),
+					cvg_col(Float8GetDatum(cvg_ring_share(ring, i))),
+					cvg_col(Int32GetDatum(CVG_RING_POINTS)));
 	}
 	return (Datum) 0;
 }

@@ -18,94 +18,58 @@
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
-#define STAT_COLUMNS	13
-#define STALENESS_COLUMNS	3
-#define ADAPTIVE_COLUMNS	5
-
-/* ----------------------------------------------------------------
- *		last_write()
- * ----------------------------------------------------------------
- */
-
-/* List the nodes that have and have not confirmed the session's last write. */
-static void
-list_voters(CvgDb *db, CvgNames *acknowledged, CvgNames *missing)
-{
-	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
-	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
-	int			n;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	n = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
-	for (int i = 0; i < n; i++)
-		cvg_names_add(voters[i].has ? acknowledged : missing,
-					  members[i] == NULL ? db->node_name : members[i]->node_name);
-	LWLockRelease(&db->lock);
-}
-
+/* The session's last write, and the nodes that have and have not confirmed it. */
 CVG_FUNCTION(last_write)
 {
 	CvgDb	   *db = cvg_db();
+	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
+	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
 	CvgNames	acknowledged = {0};
 	CvgNames	missing = {0};
-	Datum		values[5];
-	bool		nulls[5] = {false};
+	int			n;
 
 	if (cvg_last_write.origin == 0)
 		PG_RETURN_NULL();
-	list_voters(db, &acknowledged, &missing);
-	values[0] = Int64GetDatum(cvg_last_write.seq);
-	values[1] = CStringGetTextDatum(cvg_level_name(cvg_last_write.asked));
-	values[2] = BoolGetDatum(cvg_last_write_reached(db));
-	values[3] = cvg_names_array(&acknowledged);
-	values[4] = cvg_names_array(&missing);
-	return cvg_return_row(fcinfo, values, nulls);
-}
-
-/* ----------------------------------------------------------------
- *		stat_consistency
- * ----------------------------------------------------------------
- */
-
-static void
-put_level(FunctionCallInfo fcinfo, CvgLevel level, const CvgLevelStats *stats)
-{
-	Datum		values[STAT_COLUMNS];
-	bool		nulls[STAT_COLUMNS] = {false};
-
-	values[0] = CStringGetTextDatum(cvg_level_name(level));
-	values[1] = Int64GetDatum(stats->commits);
-	values[2] = Int64GetDatum(stats->statements);
-	values[3] = Int64GetDatum(stats->reached);
-	values[4] = Int64GetDatum(stats->timeouts);
-	cvg_put_quantiles(values, nulls, 5, &stats->waits);
-	values[9] = Int64GetDatum(stats->within_bound);
-	values[10] = Int64GetDatum(stats->waited_for_bound);
-	values[11] = Int64GetDatum(stats->beyond_bound);
-	values[12] = Float8GetDatum(cvg_to_ms((double) stats->staleness_us / Max(stats->staleness_known, 1)));
-	nulls[12] = stats->staleness_known == 0;
-	cvg_put_row(fcinfo, values, nulls);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	n = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
+	for (int i = 0; i < n; i++)
+		cvg_names_add(voters[i].has ? &acknowledged : &missing,
+					  members[i] == NULL ? db->node_name : members[i]->node_name);
+	LWLockRelease(&db->lock);
+	return cvg_return_row(fcinfo,
+						  cvg_col_int8(cvg_last_write.seq),
+						  cvg_col_text(cvg_level_name(cvg_last_write.asked)),
+						  cvg_col_bool(cvg_last_write_reached(db)),
+						  cvg_col_names(&acknowledged),
+						  cvg_col_names(&missing));
 }
 
 CVG_FUNCTION(stat_get_consistency)
 {
-	CvgDb	   *db;
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
 	CvgLevelStats levels[CVG_NUM_LEVELS];
-	int			i;
 
-	cvg_require_preload();
-	InitMaterializedSRF(fcinfo, 0);
-	db = cvg_db_find(MyDatabaseId);
 	if (db == NULL)
 		return (Datum) 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	memcpy(levels, cvg_figures(db)->levels, sizeof(levels));
 	LWLockRelease(&db->lock);
-	for (i = 0; i < CVG_NUM_LEVELS; i++)
+	for (int i = 0; i < CVG_NUM_LEVELS; i++)
 	{
-		if (levels[i].commits + levels[i].statements + levels[i].within_bound +
-			levels[i].waited_for_bound + levels[i].beyond_bound > 0)
-			put_level(fcinfo, i, &levels[i]);
+		const CvgLevelStats *s = &levels[i];
+
+		if (s->commits + s->statements + s->within_bound + s->waited_for_bound + s->beyond_bound > 0)
+			cvg_put_row(fcinfo,
+						cvg_col_text(cvg_level_name(i)),
+						cvg_col_int8(s->commits),
+						cvg_col_int8(s->statements),
+						cvg_col_int8(s->reached),
+						cvg_col_int8(s->timeouts),
+						cvg_col_quantiles(&s->waits),
+						cvg_col_int8(s->within_bound),
+						cvg_col_int8(s->waited_for_bound),
+						cvg_col_int8(s->beyond_bound),
+						cvg_col_ms((double) s->staleness_us / Max(s->staleness_known, 1), s->staleness_known));
 	}
 	return (Datum) 0;
 }
@@ -115,24 +79,17 @@ CVG_FUNCTION(adaptive_level)
 {
 	CvgDb	   *db = cvg_db();
 	CvgAdaptive now;
-	Datum		values[ADAPTIVE_COLUMNS];
-	bool		nulls[ADAPTIVE_COLUMNS] = {false};
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	now = db->adaptive;
 	LWLockRelease(&db->lock);
-	values[0] = CStringGetTextDatum(cvg_level_name(now.one ? CVG_LEVEL_ONE : CVG_LEVEL_QUORUM));
-	cvg_put_time(values, nulls, 1, now.changed_at);
-	values[2] = Int64GetDatum(now.changes[CVG_ADAPTIVE_FAILING]);
-	values[3] = Int64GetDatum(now.changes[CVG_ADAPTIVE_SLOW]);
-	values[4] = Int64GetDatum(now.changes[CVG_ADAPTIVE_BACK]);
-	return cvg_return_row(fcinfo, values, nulls);
+	return cvg_return_row(fcinfo,
+						  cvg_col_text(cvg_level_name(now.one ? CVG_LEVEL_ONE : CVG_LEVEL_QUORUM)),
+						  cvg_col_time(now.changed_at),
+						  cvg_col_int8(now.changes[CVG_ADAPTIVE_FAILING]),
+						  cvg_col_int8(now.changes[CVG_ADAPTIVE_SLOW]),
+						  cvg_col_int8(now.changes[CVG_ADAPTIVE_BACK]));
 }
-
-/* ----------------------------------------------------------------
- *		Who has what a session knows of
- * ----------------------------------------------------------------
- */
 
 static CvgSlice
 read_token(const char *text)
@@ -158,6 +115,7 @@ read_token(const char *text)
 	return cvg_buf_slice(&both);
 }
 
+/* The nodes that have everything that a session token stands for. */
 CVG_FUNCTION(nodes_with)
 {
 	CvgSlice	clock = read_token(text_to_cstring(PG_GETARG_TEXT_PP(0)));
@@ -178,14 +136,9 @@ CVG_FUNCTION(nodes_with)
 	}
 	LWLockRelease(&db->lock);
 	for (i = 0; i < having.n; i++)
-		cvg_put_single(fcinfo, CStringGetTextDatum(having.names[i]));
+		cvg_put_row(fcinfo, cvg_col_text(having.names[i]));
 	return (Datum) 0;
 }
-
-/* ----------------------------------------------------------------
- *		staleness()
- * ----------------------------------------------------------------
- */
 
 CVG_FUNCTION(staleness)
 {
@@ -196,8 +149,6 @@ CVG_FUNCTION(staleness)
 	for (i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
-		Datum		values[STALENESS_COLUMNS];
-		bool		nulls[STALENESS_COLUMNS] = {false};
 		char		name[CVG_NAME_LEN];
 		CvgOriginSlot *origin;
 		bool		counts;
@@ -212,13 +163,11 @@ CVG_FUNCTION(staleness)
 		if (origin != NULL)
 			lacking = Max(m->progress[origin - db->origins] - origin->seq, 0);
 		LWLockRelease(&db->lock);
-		if (!counts)
-			continue;
-		values[0] = CStringGetTextDatum(name);
-		values[1] = Float8GetDatum((double) age / USECS_PER_SEC);
-		values[2] = Int64GetDatum(lacking);
-		nulls[1] = nulls[2] = age < 0;
-		cvg_put_row(fcinfo, values, nulls);
+		if (counts)
+			cvg_put_row(fcinfo,
+						cvg_col_text(name),
+						cvg_col_if(age >= 0, Float8GetDatum((double) age / USECS_PER_SEC)),
+						cvg_col_if(age >= 0, Int64GetDatum(lacking)));
 	}
 	return (Datum) 0;
 }

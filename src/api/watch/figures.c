@@ -18,26 +18,17 @@
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
-#define STAT_CONVERGENCE_COLUMNS	8
-
 static void
 put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
 {
-	Datum		values[STAT_CONVERGENCE_COLUMNS];
-	bool		nulls[STAT_CONVERGENCE_COLUMNS] = {false};
 	Datum		buckets[CVG_HISTOGRAM_BUCKETS];
-	int			i;
+	ArrayType  *array;
 
-	values[0] = CStringGetTextDatum(name);
-	values[1] = Int64GetDatum(h->n);
-	cvg_put_quantiles(values, nulls, 2, h);
-	values[6] = Float8GetDatum(cvg_to_ms((double) h->max));
-	nulls[6] = h->n == 0;
-	for (i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
+	for (int i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
 		buckets[i] = Int64GetDatum(h->buckets[i]);
-	values[7] = PointerGetDatum(construct_array(buckets, CVG_HISTOGRAM_BUCKETS, INT8OID,
-												sizeof(int64), true, TYPALIGN_DOUBLE));
-	cvg_put_row(fcinfo, values, nulls);
+	array = construct_array(buckets, CVG_HISTOGRAM_BUCKETS, INT8OID, sizeof(int64), true, TYPALIGN_DOUBLE);
+	cvg_put_row(fcinfo, cvg_col(CStringGetTextDatum(name)), cvg_col_int8(h->n), cvg_col_quantiles(h),
+				cvg_col_ms((double) h->max, h->n), cvg_col(PointerGetDatum(array)));
 }
 
 /* Does a current member write under this replica id? */
@@ -56,14 +47,11 @@ is_written(const CvgMemberSlot *members, const char *replica_id)
 
 CVG_FUNCTION(stat_get_convergence)
 {
-	CvgDb	   *db;
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
 	CvgDb	   *now;
 	CvgFigures *figures;
 	int			i;
 
-	cvg_require_preload();
-	InitMaterializedSRF(fcinfo, 0);
-	db = cvg_db_find(MyDatabaseId);
 	if (db == NULL)
 		return (Datum) 0;
 	now = palloc(sizeof(CvgDb));

@@ -7,7 +7,7 @@
  * replication times, conflicts.  The page has no scripts and loads nothing.  Charts are WIDTH units wide,
  * to fit a phone, and scale with the page.
  *
- * All query results go through put_cell(), which escapes them.  The function sets its own search_path.
+ * All query results go through put_row(), which escapes them.  The function sets its own search_path.
  *
  *-------------------------------------------------------------------------
  */
@@ -100,16 +100,19 @@ put_text(StringInfo out, const char *text)
 	}
 }
 
-/* Append a value of the latest query (columns count from 1), escaped, between two pieces of HTML. */
+/* Append HTML, in which $1 to $9 stand for the columns of a row of the latest query.  They are escaped. */
 static void
-put_cell(StringInfo out, const char *before, uint64 row, int column, const char *after)
+put_row(StringInfo out, uint64 row, const char *html)
 {
-	char	   *value = cvg_sql_text(row, column);
+	for (const char *p = html; *p != '\0'; p++)
+	{
+		char	   *value;
 
-	appendStringInfoString(out, before);
-	if (value != NULL)
-		put_text(out, value);
-	appendStringInfoString(out, after);
+		if (*p != '$')
+			appendStringInfoChar(out, *p);
+		else if ((value = cvg_sql_text(row, *++p - '0')) != NULL)
+			put_text(out, value);
+	}
 }
 
 static void
@@ -118,19 +121,6 @@ put_slice(StringInfo out, const char *before, CvgSlice text, const char *after)
 	appendStringInfoString(out, before);
 	put_text(out, cvg_slice_string(text));
 	appendStringInfoString(out, after);
-}
-
-/* The latest query as rows of a table. */
-static void
-put_rows(StringInfo out, uint64 n, int columns)
-{
-	for (uint64 i = 0; i < n; i++)
-	{
-		appendStringInfoString(out, "<tr>");
-		for (int column = 1; column <= columns; column++)
-			put_cell(out, "<td>", i, column, "</td>");
-		appendStringInfoString(out, "</tr>\n");
-	}
 }
 
 static void
@@ -148,24 +138,14 @@ put_verdict(StringInfo out)
 {
 	uint64		n = cvg_sql("SELECT level, subject, finding, what_to_do FROM converge.check()", "");
 
-	for (uint64 i = 0; i < n; i++)
-	{
-		if (i == 0)
-		{
-			put_cell(out, "<h1 class=\"", i, 1, "\">");
-			put_cell(out, "", i, 3, "</h1>\n");
-			put_cell(out, "<p>", i, 4, "</p>\n");
-			continue;
-		}
-		if (i == 1)
-			appendStringInfoString(out, "<dl>\n");
-		put_cell(out, "<dt class=\"", i, 1, "\">");
-		put_cell(out, "", i, 2, "</dt>");
-		put_cell(out, "<dd>", i, 3, "<br>");
-		put_cell(out, "<span class=\"quiet\">", i, 4, "</span></dd>\n");
-	}
-	if (n > 1)
-		appendStringInfoString(out, "</dl>\n");
+	if (n > 0)
+		put_row(out, 0, "<h1 class=\"$1\">$3</h1>\n<p>$4</p>\n");
+	if (n < 2)
+		return;
+	appendStringInfoString(out, "<dl>\n");
+	for (uint64 i = 1; i < n; i++)
+		put_row(out, i, "<dt class=\"$1\">$2</dt><dd>$3<br><span class=\"quiet\">$4</span></dd>\n");
+	appendStringInfoString(out, "</dl>\n");
 }
 
 /* ---- Who is behind? ---- */
@@ -202,17 +182,13 @@ put_links(StringInfo out, const char *node)
 	{
 		int			y = 62 * (i + 1);
 
-		put_cell(out, "<path class=\"", i, 2, "\" ");
-		appendStringInfo(out, "d=\"M12 14V%dq0 12 12 12H42\"/><circle cx=\"46\" cy=\"%d\" r=\"5\" class=\"%s\"/>",
-						 y - 12, y, cvg_sql_text(i, 3));
-		appendStringInfo(out, "<text x=\"60\" y=\"%d\" font-weight=\"600\"", y + 5);
-		/* node names are ASCII */
-		appendStringInfoString(out, strlen(cvg_sql_text(i, 1)) > 36 ? " textLength=\"295\" lengthAdjust=\"spacingAndGlyphs\">" : ">");
-		put_cell(out, "", i, 1, "</text>");
-		appendStringInfo(out, "<text x=\"60\" y=\"%d\">", y + 21);
-		put_cell(out, "", i, 4, "</text>");
-		appendStringInfo(out, "<text x=\"60\" y=\"%d\" class=\"quiet\">", y + 36);
-		put_cell(out, "", i, 5, "</text>\n");
+		/* squeeze a long name; node names are ASCII */
+		const char *fit = strlen(cvg_sql_text(i, 1)) > 36 ? " textLength=\"295\" lengthAdjust=\"spacingAndGlyphs\"" : "";
+
+		put_row(out, i, psprintf("<path class=\"$2\" d=\"M12 14V%dq0 12 12 12H42\"/><circle cx=\"46\" cy=\"%d\" r=\"5\" class=\"$3\"/>"
+								 "<text x=\"60\" y=\"%d\" font-weight=\"600\"%s>$1</text>"
+								 "<text x=\"60\" y=\"%d\">$4</text><text x=\"60\" y=\"%d\" class=\"quiet\">$5</text>\n",
+								 y - 12, y, y + 5, fit, y + 21, y + 36));
 	}
 	appendStringInfoString(out, "<circle cx=\"12\" cy=\"14\" r=\"8\" class=\"good\"/><text x=\"28\" y=\"19\" font-weight=\"600\">");
 	put_text(out, node);
@@ -385,11 +361,12 @@ put_convergence(StringInfo out)
 	appendStringInfoString(out, "</svg>\n<table><tr><th>ms<th>50 %<th>95 %<th>99 %<th>longest</tr>\n");
 	n = cvg_sql("SELECT origin, round(p50_ms::numeric, 1), round(p95_ms::numeric, 1), round(p99_ms::numeric, 1), round(max_ms::numeric, 1)"
 				" FROM converge.stat_convergence WHERE entries > 0 ORDER BY origin = 'everywhere', 1", "");
-	put_rows(out, n, 5);
+	for (uint64 i = 0; i < n; i++)
+		put_row(out, i, "<tr><td>$1</td><td>$2</td><td>$3</td><td>$4</td><td>$5</td></tr>\n");
 	appendStringInfoString(out, "</table>\n</section>\n");
 }
 
-/* ---- What met? ---- */
+/* ---- Which tables have conflicts? ---- */
 
 static const char conflicts_query[] =
 	"WITH met AS MATERIALIZED (SELECT \"table\", least(floor(extract(epoch FROM now() - at) / 3600), 23)::int8 AS ago, count(*) AS n"
@@ -421,16 +398,14 @@ put_conflicts(StringInfo out)
 		{
 			place = cvg_sql_int64(i, 6);
 			/* a name that is too long ends below the number */
-			appendStringInfo(out, "<svg y=\"%d\" width=\"290\" height=\"20\"><text y=\"14\">", y);
-			put_cell(out, "", i, 1, "</text></svg>");
-			appendStringInfo(out, "<text x=\"%d\" y=\"%d\" text-anchor=\"end\" font-weight=\"600\">", WIDTH, y + 14);
-			put_cell(out, "", i, 4, "</text>");
-			appendStringInfo(out, "<rect y=\"%d\" width=\"%d\" height=\"16\" class=\"back\" opacity=\".5\"/>\n", y + 20, WIDTH);
+			put_row(out, i, psprintf("<svg y=\"%d\" width=\"290\" height=\"20\"><text y=\"14\">$1</text></svg>"
+									 "<text x=\"%d\" y=\"%d\" text-anchor=\"end\" font-weight=\"600\">$4</text>"
+									 "<rect y=\"%d\" width=\"%d\" height=\"16\" class=\"back\" opacity=\".5\"/>\n",
+									 y, WIDTH, y + 14, y + 20, WIDTH));
 		}
-		appendStringInfo(out, "<rect x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"16\" class=\"bad\" opacity=\"%.2f\"><title>",
-						 width * (HOURS - 1 - ago), y + 20, width - 1,
-						 0.25 + 0.75 * sqrt((double) cvg_sql_int64(i, 3) / cvg_sql_int64(i, 5)));
-		put_cell(out, "", i, 3, "</title></rect>\n");
+		put_row(out, i, psprintf("<rect x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"16\" class=\"bad\" opacity=\"%.2f\"><title>$3</title></rect>\n",
+								 width * (HOURS - 1 - ago), y + 20, width - 1,
+								 0.25 + 0.75 * sqrt((double) cvg_sql_int64(i, 3) / cvg_sql_int64(i, 5))));
 	}
 	appendStringInfo(out, "<g class=\"quiet\" font-size=\"11\"><text y=\"%d\">24 hours ago</text><text x=\"%d\" y=\"%d\" text-anchor=\"end\">now</text></g>\n",
 					 (int) (44 * place + 10), WIDTH, (int) (44 * place + 10));
@@ -446,7 +421,7 @@ put_log(StringInfo out)
 
 	begin_section(out, "What the log keeps for whom", 0);
 	(void) cvg_sql("SELECT format('It has %s of %s.', pg_size_pretty(log_bytes), pg_size_pretty(pg_size_bytes(current_setting('converge.max_log_size')))) FROM converge.stat_node", "");
-	put_cell(out, "<p class=\"quiet\">", 0, 1, "</p>\n");
+	put_row(out, 0, "<p class=\"quiet\">$1</p>\n");
 	n = cvg_sql("SELECT node_name, CASE kept_entries WHEN 0 THEN 'nothing' ELSE format('%s transactions, %s', kept_entries, pg_size_pretty(bytes)) END,"
 				" (360 * bytes / greatest(max(bytes) OVER (), 1))::int8, 'kept until ' || to_char(expires_at, 'Mon DD HH24:MI')"
 				" FROM converge.hints WHERE NOT forgotten ORDER BY bytes DESC, 1", "");
@@ -455,14 +430,11 @@ put_log(StringInfo out)
 	{
 		int			y = 52 * i;
 
-		appendStringInfo(out, "<svg y=\"%d\" width=\"165\" height=\"20\"><text y=\"14\" font-weight=\"600\">", y);
-		put_cell(out, "", i, 1, "</text></svg>");
-		appendStringInfo(out, "<text x=\"%d\" y=\"%d\" text-anchor=\"end\">", WIDTH, y + 14);
-		put_cell(out, "", i, 2, "</text>");
-		appendStringInfo(out, "<rect y=\"%d\" width=\"%d\" height=\"7\" class=\"back\"/><rect y=\"%d\" width=\"" INT64_FORMAT "\" height=\"7\" class=\"bad\"/>",
-						 y + 20, WIDTH, y + 20, cvg_sql_int64(i, 3));
-		appendStringInfo(out, "<text y=\"%d\" class=\"quiet\" font-size=\"11\">", y + 39);
-		put_cell(out, "", i, 4, "</text>\n");
+		put_row(out, i, psprintf("<svg y=\"%d\" width=\"165\" height=\"20\"><text y=\"14\" font-weight=\"600\">$1</text></svg>"
+								 "<text x=\"%d\" y=\"%d\" text-anchor=\"end\">$2</text>"
+								 "<rect y=\"%d\" width=\"%d\" height=\"7\" class=\"back\"/><rect y=\"%d\" width=\"$3\" height=\"7\" class=\"bad\"/>"
+								 "<text y=\"%d\" class=\"quiet\" font-size=\"11\">$4</text>\n",
+								 y, WIDTH, y + 14, y + 20, WIDTH, y + 20, y + 39));
 	}
 	appendStringInfoString(out, "</svg>\n</section>\n");
 }
@@ -483,13 +455,8 @@ put_differences(StringInfo out)
 	appendStringInfoString(out, n == 0 ? "<p class=\"quiet\">No table has been compared yet.</p>\n" :
 						   "<table><tr><th>table<th>differ<th>repaired<th>compared</tr>\n");
 	for (uint64 i = 0; i < n; i++)
-	{
-		put_cell(out, "<tr><td>", i, 1, "<br>");
-		put_cell(out, "<span class=\"quiet\">with ", i, 2, "</span></td>");
-		put_cell(out, cvg_sql_int64(i, 3) > 0 ? "<td class=\"lacks\">" : "<td>", i, 3, "</td>");
-		put_cell(out, "<td>", i, 4, "</td>");
-		put_cell(out, "<td>", i, 5, "</td></tr>\n");
-	}
+		put_row(out, i, psprintf("<tr><td>$1<br><span class=\"quiet\">with $2</span></td><td%s>$3</td><td>$4</td><td>$5</td></tr>\n",
+								 cvg_sql_int64(i, 3) > 0 ? " class=\"lacks\"" : ""));
 	appendStringInfoString(out, n == 0 ? "</section>\n" : "</table>\n</section>\n");
 }
 
@@ -545,7 +512,8 @@ put_ring(StringInfo out)
 	appendStringInfo(out, "<text y=\"%d\" class=\"quiet\" font-size=\"11\">keys by hash; coloured are those that a node answers for first</text>\n</svg>\n",
 					 46 * ring->nnodes + 6);
 	appendStringInfoString(out, "<table><tr><th>store<th>nodes for each key</tr>\n");
-	put_rows(out, n, 2);
+	for (uint64 i = 0; i < n; i++)
+		put_row(out, i, "<tr><td>$1</td><td>$2</td></tr>\n");
 	appendStringInfoString(out, "</table>\n</section>\n");
 }
 
@@ -559,11 +527,7 @@ CVG_FUNCTION(report)
 	SPI_connect();
 	(void) cvg_sql("SELECT node_name, to_char(now(), 'YYYY-MM-DD HH24:MI:SS TZ'), current_database(), version FROM converge.node_info()", "");
 	node = cvg_sql_text(0, 1);
-	put_cell(&out, "<title>", 0, 1, ", ");
-	put_cell(&out, "", 0, 2, "</title>\n");
-	put_cell(&out, "<body>\n<p class=\"quiet\">Node ", 0, 1, ", ");
-	put_cell(&out, "database ", 0, 3, ", ");
-	put_cell(&out, "", 0, 2, "</p>\n");
+	put_row(&out, 0, "<title>$1, $2</title>\n<body>\n<p class=\"quiet\">Node $1, database $3, $2</p>\n");
 	put_verdict(&out);
 	appendStringInfoString(&out, "<main>\n");
 	put_links(&out, node);

@@ -21,9 +21,6 @@
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
-#define STAT_PEERS_COLUMNS		18
-#define STAT_LINKS_COLUMNS		6
-
 static const char *const state_names[] = {
 	[CVG_PEER_OFF] = "off",
 	[CVG_PEER_CONNECTING] = "connecting",
@@ -84,156 +81,106 @@ copy_peer(CvgDb *db, int i, CvgPeerSlot *peer, PeerLag *lag)
 	return peer->in_use;
 }
 
-static void
-set_text(Datum *values, bool *nulls, int i, const char *value)
-{
-	nulls[i] = value[0] == '\0';
-	if (!nulls[i])
-		values[i] = CStringGetTextDatum(value);
-}
-
-/* A peer counts as paused only once its receiver has exited. */
-static CvgPeerState
-shown_state(const CvgPeerSlot *peer)
-{
-	return peer->paused && peer->pid == 0 ? CVG_PEER_PAUSED : peer->state;
-}
-
 /* A lower bound on the peer's transactions missing here; NULL if it is zero but we have no recent report. */
-static void
-set_lag(Datum *values, bool *nulls, int i, const PeerLag *lag)
+static NullableDatum
+lag_entries(const PeerLag *lag)
 {
 	int64		behind = Max(lag->last_seq - lag->applied, 0);
 
-	values[i] = Int64GetDatum(behind);
-	nulls[i] = lag->heard_at == 0 ||
-		(behind == 0 && !cvg_reported_lately(lag->heard_at));
+	return cvg_col_if(lag->heard_at != 0 && (behind > 0 || cvg_reported_lately(lag->heard_at)), Int64GetDatum(behind));
 }
 
 /*
  * Prefer the age measured on our own clock.  The fallback, the peer's horizon, depends on its clock and
  * stands still while rows are quarantined there.
  */
-static void
-set_lag_seconds(Datum *values, bool *nulls, int i, const PeerLag *lag)
+static NullableDatum
+lag_seconds(const PeerLag *lag)
 {
 	int64		age_us = lag->age_us >= 0 ? lag->age_us : Max(GetCurrentTimestamp() - lag->horizon, 0);
 
-	nulls[i] = lag->age_us < 0 && lag->horizon == 0;
-	values[i] = Float8GetDatum((double) age_us / USECS_PER_SEC);
+	return cvg_col_if(lag->age_us >= 0 || lag->horizon != 0, Float8GetDatum((double) age_us / USECS_PER_SEC));
 }
 
-/* Has the link recovered from its last error? */
-static bool
-is_over(const CvgPeerSlot *peer)
+/* NULL once the link has recovered. */
+static const char *
+last_error(const CvgPeerSlot *peer)
 {
-	return peer->state == CVG_PEER_STREAMING && !peer->waits &&
-		peer->last_contact > peer->last_error_at;
-}
-
-static void
-form_peer(const CvgPeerSlot *peer, const PeerLag *lag, Datum *values, bool *nulls)
-{
-	memset(nulls, 0, STAT_PEERS_COLUMNS * sizeof(bool));
-	values[0] = CStringGetTextDatum(peer->name);
-	values[1] = CStringGetTextDatum(state_names[shown_state(peer)]);
-	set_text(values, nulls, 2, peer->replica_id);
-	values[3] = Int32GetDatum(peer->pid);
-	nulls[3] = peer->pid == 0;
-	cvg_put_time(values, nulls, 4, peer->connected_at);
-	cvg_put_time(values, nulls, 5, peer->last_contact);
-	values[6] = Int64GetDatum(peer->entries);
-	values[7] = Int64GetDatum(peer->rows);
-	values[8] = Int64GetDatum(peer->bytes);
-	values[9] = Int64GetDatum(peer->transactions);
-	values[10] = Int64GetDatum(peer->conflicts);
-	values[11] = Int64GetDatum(peer->fetches);
-	values[12] = Int64GetDatum(peer->retries);
-	values[13] = Float8GetDatum(peer->apply_rate);
-	set_lag(values, nulls, 14, lag);
-	set_lag_seconds(values, nulls, 15, lag);
-	/* it may name hosts and roles of a setting that is for superusers only */
-	if (is_over(peer))
-		nulls[16] = true;
-	else if (peer->last_error[0] != '\0' &&
-			 !has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_STATS))
-		values[16] = CStringGetTextDatum("<insufficient privilege>");
-	else
-		set_text(values, nulls, 16, peer->last_error);
-	cvg_put_time(values, nulls, 17, peer->last_error_at);
+	if (peer->state == CVG_PEER_STREAMING && !peer->waits && peer->last_contact > peer->last_error_at)
+		return NULL;
+	/* it may name hosts and roles from a setting that only superusers can read */
+	if (peer->last_error[0] != '\0' && !has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_STATS))
+		return "<insufficient privilege>";
+	return peer->last_error;
 }
 
 CVG_FUNCTION(stat_get_peers)
 {
-	CvgDb	   *db;
-	int			i;
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
 
-	cvg_require_preload();
-	InitMaterializedSRF(fcinfo, 0);
-	db = cvg_db_find(MyDatabaseId);
-	for (i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
+	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
 	{
-		Datum		values[STAT_PEERS_COLUMNS];
-		bool		nulls[STAT_PEERS_COLUMNS];
 		CvgPeerSlot peer;
 		PeerLag		lag;
 
 		if (!copy_peer(db, i, &peer, &lag))
 			continue;
-		form_peer(&peer, &lag, values, nulls);
-		cvg_put_row(fcinfo, values, nulls);
+		/* a peer counts as paused only once its receiver has exited */
+		cvg_put_row(fcinfo,
+					cvg_col_text(peer.name),
+					cvg_col_text(state_names[peer.paused && peer.pid == 0 ? CVG_PEER_PAUSED : peer.state]),
+					cvg_col_text(peer.replica_id),
+					cvg_col_if(peer.pid != 0, Int32GetDatum(peer.pid)),
+					cvg_col_time(peer.connected_at),
+					cvg_col_time(peer.last_contact),
+					cvg_col_int8(peer.entries),
+					cvg_col_int8(peer.rows),
+					cvg_col_int8(peer.bytes),
+					cvg_col_int8(peer.transactions),
+					cvg_col_int8(peer.conflicts),
+					cvg_col_int8(peer.fetches),
+					cvg_col_int8(peer.retries),
+					cvg_col(Float8GetDatum(peer.apply_rate)),
+					lag_entries(&lag),
+					lag_seconds(&lag),
+					cvg_col_text(last_error(&peer)),
+					cvg_col_time(peer.last_error_at));
 	}
 	return (Datum) 0;
 }
 
-/* What is known of a peer as a member. */
-static void
-form_link(CvgDb *db, const CvgPeerSlot *peer, int64 own_seq, Datum *values, bool *nulls)
-{
-	CvgMemberSlot *m = cvg_member_slot(db, cvg_slice_cstring(peer->name));
-	int			own = cvg_own_slot(db);
-	int64		lacks = m == NULL || own < 0 ? 0 : Max(own_seq - m->progress[own], 0);
-
-	values[2] = Int64GetDatum(peer->errors);
-	values[5] = TimestampTzGetDatum(cvg_figures(db)->reset_at);
-	nulls[1] = m == NULL || m->clock_at == 0;
-	nulls[3] = m == NULL || m->received_at == 0 || (lacks == 0 && !cvg_reported_lately(m->received_at));
-	nulls[4] = m == NULL || own < 0 || m->horizon[own] == 0;
-	if (!nulls[1])
-		values[1] = Float8GetDatum((double) m->clock_ahead / USECS_PER_SEC);
-	if (!nulls[3])
-		values[3] = Int64GetDatum(lacks);
-	if (!nulls[4])
-		values[4] = TimestampTzGetDatum(m->horizon[own]);
-}
-
+/* What is known of each peer as a member. */
 CVG_FUNCTION(stat_get_links)
 {
-	CvgDb	   *db;
-	int64		own_seq;
-	int			i;
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	CvgMemberSlot *m = palloc_object(CvgMemberSlot);
 
-	cvg_require_preload();
-	InitMaterializedSRF(fcinfo, 0);
-	db = cvg_db_find(MyDatabaseId);
-	for (i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
+	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
 	{
-		Datum		values[STAT_LINKS_COLUMNS] = {0};
-		bool		nulls[STAT_LINKS_COLUMNS] = {false};
-		char		name[CVG_NAME_LEN];
-		bool		in_use;
+		int64		own_seq = cvg_committed_seq(db);
+		const CvgMemberSlot *slot;
+		CvgPeerSlot peer;
+		TimestampTz reset_at;
+		int			own;
+		int64		lacks;
 
-		own_seq = cvg_committed_seq(db);
 		LWLockAcquire(&db->lock, LW_SHARED);
-		in_use = db->peers[i].in_use;
-		strlcpy(name, db->peers[i].name, CVG_NAME_LEN);
-		if (in_use)
-			form_link(db, &db->peers[i], own_seq, values, nulls);
+		peer = db->peers[i];
+		slot = peer.in_use ? cvg_member_slot(db, cvg_slice_cstring(peer.name)) : NULL;
+		*m = slot != NULL ? *slot : (CvgMemberSlot) {0};
+		own = cvg_own_slot(db);
+		reset_at = cvg_figures(db)->reset_at;
 		LWLockRelease(&db->lock);
-		if (!in_use)
+		if (!peer.in_use)
 			continue;
-		values[0] = CStringGetTextDatum(name);
-		cvg_put_row(fcinfo, values, nulls);
+		lacks = own < 0 ? 0 : Max(own_seq - m->progress[own], 0);
+		cvg_put_row(fcinfo,
+					cvg_col_text(peer.name),
+					cvg_col_if(m->clock_at != 0, Float8GetDatum((double) m->clock_ahead / USECS_PER_SEC)),
+					cvg_col_int8(peer.errors),
+					cvg_col_if(m->received_at != 0 && (lacks > 0 || cvg_reported_lately(m->received_at)), Int64GetDatum(lacks)),
+					cvg_col_time(own < 0 ? 0 : m->horizon[own]),
+					cvg_col(TimestampTzGetDatum(reset_at)));
 	}
 	return (Datum) 0;
 }
@@ -242,9 +189,6 @@ CVG_FUNCTION(stat_get_links)
  *		What the log keeps for other nodes
  * ----------------------------------------------------------------
  */
-
-#define HINTS_COLUMNS	10
-#define MEMBERS_COLUMNS	7		/* the first ones, which 0.1.0 has */
 
 /* What the log keeps for a member.  That excludes entries already dropped, and is nothing for a removed node. */
 typedef struct Hint
@@ -292,47 +236,39 @@ get_hint(CvgDb *db, int i, Hint *hint)
 	return hint->member.in_use;
 }
 
+/* The sizes take time to compute, and the function of 0.1.0 has no column for them. */
 static void
-put_hints(FunctionCallInfo fcinfo, int ncolumns)
+put_hints(FunctionCallInfo fcinfo, bool sizes)
 {
-	Hint	   *hint = palloc(sizeof(Hint));
-	CvgDb	   *db;
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	Hint	   *hint = palloc_object(Hint);
 
-	cvg_require_preload();
-	InitMaterializedSRF(fcinfo, 0);
-	db = cvg_db_find(MyDatabaseId);
 	for (int i = 0; db != NULL && i < CVG_MAX_MEMBERS; i++)
 	{
-		Datum		values[HINTS_COLUMNS];
-		bool		nulls[HINTS_COLUMNS] = {false};
-
-		if (!get_hint(db, i, hint))
-			continue;
-		values[0] = CStringGetTextDatum(hint->member.node_name);
-		values[1] = CStringGetTextDatum(hint->member.replica_id);
-		values[2] = BoolGetDatum(hint->removed);
-		cvg_put_time(values, nulls, 3, hint->member.received_at);
-		cvg_put_time(values, nulls, 4, hint->member.pulled_at);
-		values[5] = Int64GetDatum(hint->kept);
-		cvg_put_time(values, nulls, 6, hint->horizon);
-		values[7] = Int64GetDatum(ncolumns < HINTS_COLUMNS || hint->kept == 0 ? 0 :
-								  cvg_ownlog_size_from(hint->origin, hint->first));
-		cvg_put_time(values, nulls, 8, hint->kept == 0 || hint->horizon == 0 ? 0 :
-					  hint->horizon + (int64) cvg_max_hint_age_s * USECS_PER_SEC);
-		values[9] = BoolGetDatum(hint->available);
-		cvg_put_row(fcinfo, values, nulls);
+		if (get_hint(db, i, hint))
+			cvg_put_row(fcinfo,
+						cvg_col_text(hint->member.node_name),
+						cvg_col(CStringGetTextDatum(hint->member.replica_id)),
+						cvg_col_bool(hint->removed),
+						cvg_col_time(hint->member.received_at),
+						cvg_col_time(hint->member.pulled_at),
+						cvg_col_int8(hint->kept),
+						cvg_col_time(hint->horizon),
+						cvg_col_int8(sizes && hint->kept > 0 ? cvg_ownlog_size_from(hint->origin, hint->first) : 0),
+						cvg_col_time(hint->kept == 0 || hint->horizon == 0 ? 0 :
+									 hint->horizon + (int64) cvg_max_hint_age_s * USECS_PER_SEC),
+						cvg_col_bool(hint->available));
 	}
-	pfree(hint);
 }
 
 CVG_FUNCTION(stat_get_members)
 {
-	put_hints(fcinfo, MEMBERS_COLUMNS);
+	put_hints(fcinfo, false);
 	return (Datum) 0;
 }
 
 CVG_FUNCTION(stat_get_hints)
 {
-	put_hints(fcinfo, HINTS_COLUMNS);
+	put_hints(fcinfo, true);
 	return (Datum) 0;
 }

@@ -113,9 +113,7 @@ ask(CvgDb *db, bool patient, Question *q)
 		q->ours[i] = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
 	LWLockRelease(&db->lock);
 	LWLockRelease(&db->commit_lock);
-	q->kick = 0;
-	if (patient)
-		q->kick = cvg_kick(db);
+	q->kick = patient ? cvg_kick(db) : 0;
 }
 
 /* Has each peer that answers been asked for facts since then? */
@@ -255,10 +253,7 @@ CVG_FUNCTION(sync_verdict)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	const char *words[3] = {"stalled", "pg_converge does not run in this database",
 	"Set converge.node_name for it, and see the server's log for messages of pg_converge."};
-	Datum		values[9];
-	bool		nulls[9] = {false};
 	Verdict    *v = palloc0(sizeof(Verdict));
-	int			i;
 
 	if (cvg_name_is_dumped())
 	{
@@ -270,20 +265,13 @@ CVG_FUNCTION(sync_verdict)
 		find_verdict(db, cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
 		put_in_words(v, words);
 	}
-	for (i = 0; i < 3; i++)
-	{
-		nulls[i] = words[i] == NULL;
-		if (!nulls[i])
-			values[i] = CStringGetTextDatum(words[i]);
-	}
-	values[3] = Int32GetDatum(v->members);
-	values[4] = cvg_names_array(&v->silent);
-	values[5] = cvg_names_array(v->stalled.n > 0 ? &v->stalled : &v->syncing);
-	values[6] = Int64GetDatum(v->here);
-	values[7] = Int64GetDatum(v->there);
-	nulls[6] = nulls[7] = v->heard_at == 0;
-	cvg_put_time(values, nulls, 8, v->heard_at);
-	return cvg_return_row(fcinfo, values, nulls);
+	return cvg_return_row(fcinfo, cvg_col_text(words[0]), cvg_col_text(words[1]), cvg_col_text(words[2]),
+						  cvg_col(Int32GetDatum(v->members)),
+						  cvg_col_names(&v->silent),
+						  cvg_col_names(v->stalled.n > 0 ? &v->stalled : &v->syncing),
+						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->here)),
+						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->there)),
+						  cvg_col_time(v->heard_at));
 }
 
 /* ----------------------------------------------------------------
