@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * advice.c
- *	  What replicate() says of the application around a table.
+ *	  Warnings about the application around a replicated table.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,19 +9,23 @@
 
 #include "api/advice.h"
 #include "api/columns.h"
+#include "catalog/dependency.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
+#include "catalog/pg_class.h"
 #include "catalog/sql.h"
+#include "commands/event_trigger.h"
+#include "commands/extension.h"
 #include "funcapi.h"
 #include "nodes/value.h"
 #include "parser/parse_func.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 
-/* Statements are many, and replicate() may have to look at hundreds of tables: it goes by the definitions. */
+/* There may be many statements and many tables, so replicate() judges by definitions alone. */
 static bool definitions_only = false;
 
-/* What two nodes make of the table's ids, and what does not travel. */
+/* Warn of ids that two nodes can both generate, and of data that is not replicated. */
 static void
 warn_of_rows(List *tables)
 {
@@ -63,15 +67,14 @@ cvg_advise_tables(List *tables)
 	List	   *name = list_make2(makeString(CVG_SCHEMA), makeString("table_risks"));
 	List	   *with_column = NIL;
 	uint64		n;
-	ListCell   *lc;
 
 	/* not there before ALTER EXTENSION UPDATE */
 	if (!OidIsValid(LookupFuncName(name, 1, &argtype, true)))
 		return;
-	foreach(lc, tables)
+	foreach_oid(relid, tables)
 	{
-		if (get_attnum(lfirst_oid(lc), CVG_STATE_COLUMN) != InvalidAttrNumber)
-			with_column = lappend_oid(with_column, lfirst_oid(lc));
+		if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
+			with_column = lappend_oid(with_column, relid);
 	}
 	SPI_connect();
 	n = cvg_sql("SELECT k.*, t::pg_catalog.int8 FROM pg_catalog.unnest($1) t, converge.table_risks(t) k ORDER BY t", "O", with_column);
@@ -84,7 +87,7 @@ cvg_advise_tables(List *tables)
 	SPI_finish();
 }
 
-/* What pg_stat_statements has seen of writes in this database; as who calls, who may see those of a few roles only. */
+/* The writes that pg_stat_statements has seen in this database, as far as the caller may see them. */
 CVG_FUNCTION(statements)
 {
 	uint64		n;
@@ -105,5 +108,73 @@ CVG_FUNCTION(statements)
 	for (uint64 i = 0; i < n; i++)
 		cvg_put_row(fcinfo, cvg_col_text(cvg_sql_text(i, 1)));
 	SPI_finish();
+	return (Datum) 0;
+}
+
+/* ----------------------------------------------------------------
+ *		Subscriptions, whose workers write as replicas and so bypass our triggers
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_warn_of_subscriptions(List *tables)
+{
+	CvgTrusted	caller;
+	uint64		n;
+
+	/* not there before ALTER EXTENSION UPDATE */
+	if (!OidIsValid(get_relname_relid("subscribed_tables", get_namespace_oid(CVG_SCHEMA, true))))
+		return;
+	caller = cvg_trusted_begin();
+	n = cvg_sql("SELECT \"table\", subscription FROM converge.subscribed_tables "
+				"WHERE NOT captured AND \"table\" IS NOT NULL AND ($1 = '{}' OR \"table\"::oid = ANY ($1))", "O", tables);
+	for (uint64 i = 0; i < n; i++)
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("rows that subscription \"%s\" writes to table \"%s\" do not reach other nodes",
+						cvg_sql_text(i, 2), cvg_sql_text(i, 1)),
+				 errdetail("The server applies them without the triggers that replicate the table."),
+				 errhint("Call converge.capture_subscriptions() for the table, unless each node has such a subscription; converge.repair() sends the rows that are there.")));
+	cvg_trusted_end(&caller);
+}
+
+CVG_FUNCTION(ddl_subscription)
+{
+	if (!CALLED_AS_EVENT_TRIGGER(fcinfo))
+		ereport(ERROR,
+				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
+				 errmsg("function converge.%s() can only be called as an event trigger", "ddl_subscription")));
+	cvg_warn_of_subscriptions(NIL);
+	PG_RETURN_NULL();
+}
+
+/* Is its table there, and really part of the extension? */
+static bool
+pglogical_exists(void)
+{
+	Oid			extension = get_extension_oid("pglogical", true);
+	Oid			relid = get_relname_relid("subscription", get_namespace_oid("pglogical", true));
+
+	return OidIsValid(extension) && OidIsValid(relid) &&
+		getExtensionOfObject(RelationRelationId, relid) == extension;
+}
+
+/* pglogical records only the tables whose rows it has copied.  The provider decides which others it writes to. */
+CVG_FUNCTION(pglogical_tables)
+{
+	ReturnSetInfo *rsinfo = (ReturnSetInfo *) fcinfo->resultinfo;
+	CvgTrusted	caller;
+	uint64		n;
+
+	InitMaterializedSRF(fcinfo, 0);
+	if (!pglogical_exists())
+		return (Datum) 0;
+	caller = cvg_trusted_begin();
+	n = cvg_sql("SELECT s.sub_name::text, c.oid FROM pglogical.subscription s "
+				"LEFT JOIN (pglogical.local_sync_status t JOIN pg_namespace n ON n.nspname = t.sync_nspname "
+				"JOIN pg_class c ON c.relnamespace = n.oid AND c.relname = t.sync_relname) ON t.sync_subid = s.sub_id", "");
+	for (uint64 i = 0; i < n; i++)
+		tuplestore_puttuple(rsinfo->setResult, SPI_tuptable->vals[i]);
+	cvg_trusted_end(&caller);
 	return (Datum) 0;
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * advice.h
- *	  What replicate() says of the application around a table.
+ *	  Warnings about the application around a replicated table.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,10 +12,13 @@
 
 #include "nodes/pg_list.h"
 
-/* A WARNING for each column whose values two nodes make alike, or that do not travel. */
+/* A WARNING for each column whose values may collide between nodes, or do not reach them. */
 extern void cvg_advise_rows(List *tables);
 
 /* A WARNING for each trigger, function and view that _converge breaks. */
 extern void cvg_advise_tables(List *tables);
+
+/* A WARNING for each subscription that writes to these tables (NIL: to any). */
+extern void cvg_warn_of_subscriptions(List *tables);
 
 #endif							/* CVG_API_ADVICE_H */

@@ -7,41 +7,21 @@
  */
 #include "compat.h"
 
+#include "access/xact.h"
 #include "api/run.h"
+#include "catalog/pg_inherits.h"
 #include "catalog/sql.h"
-#include "executor/spi.h"
 #include "lib/stringinfo.h"
 #include "utils/builtins.h"
+#include "utils/inval.h"
 #include "utils/lsyscache.h"
 
 bool		cvg_running_command = false;
 
-/* Run a command while our event triggers stand aside. */
-static void
-execute(const char *command)
-{
-	bool		outer = cvg_running_command;
-	int			rc = 0;
-
-	SPI_connect();
-	cvg_running_command = true;
-	PG_TRY();
-	{
-		rc = SPI_execute(command, false, 0);
-	}
-	PG_FINALLY();
-	{
-		cvg_running_command = outer;
-	}
-	PG_END_TRY();
-	if (rc < 0)
-		elog(ERROR, "could not run \"%s\": %s", command, SPI_result_code_string(rc));
-	SPI_finish();
-}
-
 void
 cvg_run_command(const char *format,...)
 {
+	bool		outer = cvg_running_command;
 	StringInfoData command;
 
 	initStringInfo(&command);
@@ -57,7 +37,18 @@ cvg_run_command(const char *format,...)
 			break;
 		enlargeStringInfo(&command, needed);
 	}
-	execute(command.data);
+	SPI_connect();
+	cvg_running_command = true;
+	PG_TRY();
+	{
+		(void) cvg_sql(command.data, "");
+	}
+	PG_FINALLY();
+	{
+		cvg_running_command = outer;
+	}
+	PG_END_TRY();
+	SPI_finish();
 	pfree(command.data);
 }
 
@@ -86,4 +77,12 @@ cvg_qualified_name(Oid relid)
 {
 	return quote_qualified_identifier(get_namespace_name(get_rel_namespace(relid)),
 									  get_rel_name(relid));
+}
+
+void
+cvg_invalidate_tree(Oid relid)
+{
+	foreach_oid(member, find_all_inheritors(relid, NoLock, NULL))
+		CacheInvalidateRelcacheByRelid(member);
+	CommandCounterIncrement();
 }

@@ -10,20 +10,17 @@
 
 #include "compat.h"
 
-/*
- * Run one utility or DML command as the current user.  While it runs the
- * event triggers of this extension stand aside.
- */
+/* Run one command as the current user.  Our event triggers do nothing while cvg_running_command is set. */
 extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
 extern bool cvg_running_command;
 
-/*
- * Run our own statements (catalog/sql.h) as the superuser, with names as the server
- * has them; our event triggers stand aside.
- */
+/* Call work inside cvg_trusted_begin() (catalog/sql.h), also without our event triggers. */
 extern void cvg_run_trusted(void (*work) (void *), void *arg);
 
 /* Schema-qualified, quoted name of a relation. */
 extern char *cvg_qualified_name(Oid relid);
+
+/* Make every backend look at the table and its partitions again. */
+extern void cvg_invalidate_tree(Oid relid);
 
 #endif							/* CVG_API_RUN_H */

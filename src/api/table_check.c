@@ -1,10 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * table_check.c
- *	  What a table must be like to be replicated, and to stay so.
+ *	  What a table must be like to be replicated, and to stay replicated.
  *
- * Each check raises an error that says what to do.  replicate() runs all of
- * them; the event triggers run those that DDL on a replicated table could
+ * replicate() runs all of these checks; the event triggers run those that DDL on a replicated table could
  * have broken.
  *
  *-------------------------------------------------------------------------
@@ -13,6 +12,7 @@
 
 #include "access/genam.h"
 #include "access/htup_details.h"
+#include "access/relation.h"
 #include "api/run.h"
 #include "api/table_check.h"
 #include "capture/capture.h"
@@ -26,6 +26,7 @@
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
 #include "errors.h"
+#include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
@@ -42,6 +43,19 @@ cvg_check_owner(Oid relid)
 	if (!cvg_class_ownercheck(relid, GetUserId()))
 		aclcheck_error(ACLCHECK_NOT_OWNER,
 					   get_relkind_objtype(get_rel_relkind(relid)), name);
+}
+
+Relation
+cvg_open_own_table(Oid relid, LOCKMODE lockmode)
+{
+	Relation	rel;
+
+	cvg_check_owner(relid);
+	rel = try_relation_open(relid, lockmode);
+	if (rel == NULL)
+		cvg_report_no_relation(relid);
+	cvg_check_owner(relid);		/* it may have changed while we waited */
+	return rel;
 }
 
 static void
@@ -71,12 +85,41 @@ cvg_check_registered(Oid relid, CvgRegistration *reg)
 }
 
 void
+cvg_refuse_change(Oid relid, const char *detail)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_IN_USE),
+			 errmsg("table \"%s\" is replicated", get_rel_name(relid)),
+			 errdetail("%s", detail),
+			 errhint("Use converge.unreplicate() first.")));
+}
+
+void
 cvg_check_argument(FunctionCallInfo fcinfo, int arg, const char *name)
 {
 	if (PG_ARGISNULL(arg))
 		ereport(ERROR,
 				(errcode(ERRCODE_NULL_VALUE_NOT_ALLOWED),
 				 errmsg("parameter \"%s\" must not be null", name)));
+}
+
+int
+cvg_parse_choice(const char *parameter, const char *value, const char *const *choices)
+{
+	StringInfoData list;
+
+	for (int i = 0; choices[i] != NULL; i++)
+	{
+		if (pg_strcasecmp(value, choices[i]) == 0)
+			return i;
+	}
+	initStringInfo(&list);
+	for (int i = 0; choices[i] != NULL; i++)
+		appendStringInfo(&list, "%s%s", i > 0 ? ", " : "", choices[i]);
+	ereport(ERROR,
+			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+			 errmsg("invalid value for parameter \"%s\": \"%s\"", parameter, value),
+			 errhint("Available values: %s.", list.data)));
 }
 
 Oid
@@ -178,9 +221,12 @@ check_inheritance(Relation rel)
 				 errhint("Use ALTER TABLE ... NO INHERIT, or declarative partitioning.")));
 }
 
-static void
-check_typed(Relation rel)
+void
+cvg_check_root(Relation rel)
 {
+	check_kind(rel);
+	check_schema(rel);
+	check_inheritance(rel);
 	if (OidIsValid(rel->rd_rel->reloftype))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -188,46 +234,6 @@ check_typed(Relation rel)
 						RelationGetRelationName(rel)),
 				 errdetail("Replication adds a column, which a table of a type cannot have."),
 				 errhint("Use ALTER TABLE ... NOT OF.")));
-}
-
-void
-cvg_check_root(Relation rel)
-{
-	check_kind(rel);
-	check_schema(rel);
-	check_inheritance(rel);
-	check_typed(rel);
-}
-
-static void
-check_persistence(Relation rel)
-{
-	if (rel->rd_rel->relpersistence == RELPERSISTENCE_TEMP)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate temporary table \"%s\"",
-						RelationGetRelationName(rel)),
-				 errhint("Only permanent tables can be replicated.")));
-	if (rel->rd_rel->relpersistence == RELPERSISTENCE_UNLOGGED)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate unlogged table \"%s\"",
-						RelationGetRelationName(rel)),
-				 errdetail("It would be empty after a crash, and the other nodes would not know."),
-				 errhint("Use ALTER TABLE ... SET LOGGED.")));
-}
-
-/* Changes are applied as the owner, whom forced policies would filter. */
-static void
-check_row_security(Relation rel)
-{
-	if (rel->rd_rel->relrowsecurity && rel->rd_rel->relforcerowsecurity)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate table \"%s\" with forced row-level security",
-						RelationGetRelationName(rel)),
-				 errdetail("Changes of other nodes are applied with the rights of the table's owner."),
-				 errhint("Use ALTER TABLE ... NO FORCE ROW LEVEL SECURITY.")));
 }
 
 static bool
@@ -267,8 +273,27 @@ cvg_check_member(Relation rel)
 	TriggerDesc *triggers = rel->trigdesc;
 
 	check_kind(rel);
-	check_persistence(rel);
-	check_row_security(rel);
+	if (rel->rd_rel->relpersistence == RELPERSISTENCE_TEMP)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate temporary table \"%s\"",
+						RelationGetRelationName(rel)),
+				 errhint("Only permanent tables can be replicated.")));
+	if (rel->rd_rel->relpersistence == RELPERSISTENCE_UNLOGGED)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate unlogged table \"%s\"",
+						RelationGetRelationName(rel)),
+				 errdetail("It would be empty after a crash, and the other nodes would not know."),
+				 errhint("Use ALTER TABLE ... SET LOGGED.")));
+	/* changes are applied as the owner, whom forced policies would filter */
+	if (rel->rd_rel->relrowsecurity && rel->rd_rel->relforcerowsecurity)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate table \"%s\" with forced row-level security",
+						RelationGetRelationName(rel)),
+				 errdetail("Changes of other nodes are applied with the rights of the table's owner."),
+				 errhint("Use ALTER TABLE ... NO FORCE ROW LEVEL SECURITY.")));
 	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
 	{
 		if (!is_own_trigger(&triggers->triggers[i]))
@@ -304,15 +329,17 @@ cvg_check_state_column(Relation rel)
 	return InvalidAttrNumber;
 }
 
-pg_noinline static void
-unfit_key(Relation rel, Relation index, const char *why)
+/* ERROR unless fault is NULL. */
+static void
+check_key(Relation rel, Relation index, const char *fault)
 {
-	ereport(ERROR,
-			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("index \"%s\" cannot be the key of table \"%s\"",
-					RelationGetRelationName(index), RelationGetRelationName(rel)),
-			 errdetail("%s", why),
-			 errhint("A key is a valid unique index, not deferrable, without predicate and expressions, on columns that are NOT NULL and not generated.")));
+	if (fault != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("index \"%s\" cannot be the key of table \"%s\"",
+						RelationGetRelationName(index), RelationGetRelationName(rel)),
+				 errdetail("%s", fault),
+				 errhint("A key is a valid unique index, not deferrable, without predicate and expressions, on columns that are NOT NULL and not generated.")));
 }
 
 /* Why a column cannot be in a key; NULL if it can. */
@@ -353,15 +380,6 @@ find_key_fault(Relation rel, Relation index)
 	return fault;
 }
 
-static void
-check_key(Relation rel, Relation index)
-{
-	const char *fault = find_key_fault(rel, index);
-
-	if (fault != NULL)
-		unfit_key(rel, index, fault);
-}
-
 void
 cvg_check_key_index(Relation rel, Oid indexoid)
 {
@@ -370,7 +388,7 @@ cvg_check_key_index(Relation rel, Oid indexoid)
 	if (cvg_is_birth_index(indexoid))
 		return;
 	index = index_open(indexoid, AccessShareLock);
-	check_key(rel, index);
+	check_key(rel, index, find_key_fault(rel, index));
 	index_close(index, AccessShareLock);
 }
 
@@ -406,18 +424,18 @@ cvg_choose_key(Relation rel, const char *index_name)
 	if (index->rd_index->indisunique && index->rd_index->indisexclusion)
 	{
 		if (index_name != NULL)
-			unfit_key(rel, index, "It is of a constraint WITHOUT OVERLAPS.");
+			check_key(rel, index, "It is of a constraint WITHOUT OVERLAPS.");
 		result = InvalidOid;
 	}
 	else
-		check_key(rel, index);
+		check_key(rel, index, find_key_fault(rel, index));
 	index_close(index, AccessShareLock);
 	return result;
 }
 
 /*
- * Of two unique indexes the one with fewer columns comes first, and then the one with the
- * column that the table has first: so all nodes take the same.
+ * So that all nodes choose the same index, prefer the replica identity, then fewer columns, then columns
+ * that come earlier in the table.
  */
 static bool
 comes_before(Relation index, Relation other)
@@ -440,18 +458,16 @@ comes_before(Relation index, Relation other)
 Oid
 cvg_unique_key(Relation rel, const char *columns)
 {
-	List	   *indexes = RelationGetIndexList(rel);
 	Relation	best = NULL;
 	Oid			result;
-	ListCell   *lc;
 
-	foreach(lc, indexes)
+	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
-		Relation	index = index_open(lfirst_oid(lc), AccessShareLock);
+		Relation	index = index_open(indexid, AccessShareLock);
 		Relation	worse = index;
 
 		if (!index->rd_index->indisexclusion && find_key_fault(rel, index) == NULL &&
-			(columns == NULL || strcmp(columns, cvg_key_names(lfirst_oid(lc))) == 0) &&
+			(columns == NULL || strcmp(columns, cvg_key_names(indexid)) == 0) &&
 			(best == NULL || comes_before(index, best)))
 		{
 			worse = best;
@@ -478,4 +494,42 @@ cvg_key_names(Oid indexid)
 						 quote_identifier(get_attname(index->rd_index->indrelid, index->rd_index->indkey.values[i], false)));
 	index_close(index, AccessShareLock);
 	return names.data;
+}
+
+Bitmapset *
+cvg_index_columns(Oid indexid)
+{
+	Bitmapset  *columns = NULL;
+	Relation	index;
+
+	if (!OidIsValid(indexid))
+		return NULL;
+	index = index_open(indexid, AccessShareLock);
+	for (int i = 0; i < index->rd_index->indnkeyatts; i++)
+	{
+		if (index->rd_index->indkey.values[i] > 0)
+			columns = bms_add_member(columns, index->rd_index->indkey.values[i]);
+	}
+	index_close(index, AccessShareLock);
+	return columns;
+}
+
+bool
+cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key)
+{
+	return !att->attisdropped && !att->attgenerated && !bms_is_member(att->attnum, key) &&
+		strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0 && cvg_crdt_of_type(att->atttypid) == NULL;
+}
+
+Trigger *
+cvg_find_trigger(Relation rel, const char *name)
+{
+	TriggerDesc *triggers = rel->trigdesc;
+
+	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
+	{
+		if (strcmp(triggers->triggers[i].tgname, name) == 0)
+			return &triggers->triggers[i];
+	}
+	return NULL;
 }

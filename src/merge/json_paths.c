@@ -27,25 +27,14 @@ typedef struct Leaves
 static void
 add_leaf(Leaves *to, const CvgBuf *path, bool empty, bool null, CvgSlice value)
 {
-	CvgLeaf    *leaf;
-	CvgBuf		copy;
-
-	cvg_buf_init(&copy);
-	cvg_put_bytes(&copy, path->data, path->len);
-	leaf = CVG_PUSH(to->leaves, to->n, to->max);
-	leaf->path = cvg_buf_slice(&copy);
-	leaf->empty = empty;
-	leaf->null = null;
-	leaf->value = value;
+	*CVG_PUSH(to->leaves, to->n, to->max) =
+		(CvgLeaf) {.path = cvg_slice_copy(cvg_buf_slice(path)),.empty = empty,.null = null,.value = value};
 }
 
-/* Text of a value; of SQL NULL there is none. */
 static CvgSlice
 value_text(Jsonb *value)
 {
-	char	   *text = JsonbToCString(NULL, &value->root, VARSIZE(value));
-
-	return cvg_slice_cstring(text);
+	return cvg_slice_cstring(JsonbToCString(NULL, &value->root, VARSIZE(value)));
 }
 
 /* Leaves of an object, below path. */
@@ -77,9 +66,8 @@ walk_object(Leaves *to, JsonbContainer *object, CvgBuf *path)
 		add_leaf(to, path, true, false, cvg_slice(NULL, 0));
 }
 
-/* In order; false: no object. */
-static bool
-get_leaves(const CvgJson *json, CvgLeaves *out)
+bool
+cvg_json_leaves(const CvgJson *json, CvgLeaves *out)
 {
 	Jsonb	   *jb = json->isnull ? NULL : DatumGetJsonbP(json->doc);
 	bool		object = jb != NULL && JB_ROOT_IS_OBJECT(jb);
@@ -98,12 +86,6 @@ get_leaves(const CvgJson *json, CvgLeaves *out)
 	return object;
 }
 
-void
-cvg_json_leaves(const CvgJson *json, CvgLeaves *out)
-{
-	(void) get_leaves(json, out);
-}
-
 CvgMark *
 cvg_json_marks(const CvgJson *old, const CvgJson *new, bool insert, int *n)
 {
@@ -112,7 +94,7 @@ cvg_json_marks(const CvgJson *old, const CvgJson *new, bool insert, int *n)
 	CvgMark    *marks;
 
 	/* from NULL, an object is written path by path, as from an empty one */
-	if ((old != NULL && !get_leaves(old, &a) && !old->isnull) || !get_leaves(new, &b))
+	if ((old != NULL && !cvg_json_leaves(old, &a) && !old->isnull) || !cvg_json_leaves(new, &b))
 		return NULL;
 	marks = cvg_leaves_changed(a.leaves, a.n, b.leaves, b.n, insert, n);
 	return *n > (insert ? CVG_JSON_MAX_MARKS : CVG_JSON_MAX_PATHS) ? NULL : marks;
@@ -196,12 +178,11 @@ print_document(const CvgLeaf *leaves, int n)
 {
 	StringInfoData out;
 	int			open = 0;
-	int			i;
 
 	initStringInfo(&out);
 	if (n == 0)
 		appendStringInfoString(&out, "{}");
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		/* the last key of the one before is a member, and no object */
 		int			depth = i == 0 ? 0 : common_keys(leaves[i - 1].path, leaves[i].path) + 1;

@@ -37,8 +37,8 @@ extern CvgMark *cvg_json_marks(const CvgJson *old, const CvgJson *new, bool inse
 /* The column's document in the image of a deleted row; false: it is not there. */
 extern bool cvg_json_in_image(CvgRel *rel, int column, CvgSlice image, CvgJson *out);
 
-/* The leaves of a document, in order, and back. */
-extern void cvg_json_leaves(const CvgJson *json, CvgLeaves *out);
+/* The leaves of a document, in order; false if it is not an object.  And the document of some leaves. */
+extern bool cvg_json_leaves(const CvgJson *json, CvgLeaves *out);
 extern CvgJson cvg_json_document(const CvgLeaves *leaves);
 
 #endif							/* CVG_MERGE_JSON_PATHS_H */

@@ -52,14 +52,19 @@ cvg_function_name(Oid function)
 									  get_func_name(function));
 }
 
-/* ERROR unless a function may be called to merge rows of a table; name is for messages. */
-static void
-check_function(CvgRel *rel, Oid function, const char *name)
+/* ERROR unless a function exists and may merge values of this type.  name and more_args are for messages. */
+static Oid
+check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char *more_args)
 {
-	AclResult	acl = cvg_function_aclcheck(function, rel->owner);
-
+	if (!OidIsValid(function) || get_func_rettype(function) != type ||
+		get_func_prokind(function) != PROKIND_FUNCTION || get_func_retset(function))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_FUNCTION),
+				 errmsg("there is no function %s(%s, %s%s) returning %s", name,
+						format_type_be(type), format_type_be(type), more_args, format_type_be(type)),
+				 errhint("Create it on every node first.")));
 	/* it is called without the executor, which would check this */
-	if (acl != ACLCHECK_OK)
+	if (cvg_function_aclcheck(function, rel->owner) != ACLCHECK_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("permission denied for function %s", name),
@@ -71,6 +76,7 @@ check_function(CvgRel *rel, Oid function, const char *name)
 				 errmsg("function %s is not immutable", name),
 				 errdetail("It must give the same result on every node."),
 				 errhint("Declare it IMMUTABLE if it is so.")));
+	return function;
 }
 
 /* Is there one over whole rows?  InvalidOid if not. */
@@ -86,9 +92,6 @@ find_row_function(CvgRel *rel, const char *name)
 Oid
 cvg_row_function(CvgRel *rel, const char *name)
 {
-	const char *type = format_type_be(get_rel_type_id(rel->rootid));
-	Oid			oid;
-
 	if (rel->desc->granularity != CVG_GRANULARITY_ROW)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -96,16 +99,7 @@ cvg_row_function(CvgRel *rel, const char *name)
 						get_rel_name(rel->rootid)),
 				 errdetail("Concurrent versions of a whole row are kept only of tables that are replicated by row."),
 				 errhint("Replicate it with granularity => 'row'.")));
-	oid = find_row_function(rel, name);
-	if (!OidIsValid(oid) || get_func_rettype(oid) != get_rel_type_id(rel->rootid) ||
-		get_func_prokind(oid) != PROKIND_FUNCTION || get_func_retset(oid))
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_FUNCTION),
-				 errmsg("there is no function %s(%s, %s, jsonb) returning %s", name, type, type,
-						type),
-				 errhint("Create it on every node first.")));
-	check_function(rel, oid, name);
-	return oid;
+	return check_function(rel, find_row_function(rel, name), get_rel_type_id(rel->rootid), name, ", jsonb");
 }
 
 /* A function that takes whole rows was given for a column. */
@@ -136,15 +130,7 @@ cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 
 	if (!OidIsValid(oid) && OidIsValid(find_row_function(rel, name)))
 		refuse_row_function(rel, name);
-	if (!OidIsValid(oid) || get_func_rettype(oid) != type ||
-		get_func_prokind(oid) != PROKIND_FUNCTION || get_func_retset(oid))
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_FUNCTION),
-				 errmsg("there is no function %s(%s, %s) returning %s", name,
-						format_type_be(type), format_type_be(type), format_type_be(type)),
-				 errhint("Create it on every node first.")));
-	check_function(rel, oid, name);
-	return oid;
+	return check_function(rel, oid, type, name, "");
 }
 
 /* --- whole rows ---------------------------------------------------------- */

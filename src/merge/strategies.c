@@ -29,9 +29,6 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
-#include "access/heapam.h"
-#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/attempt.h"
@@ -44,7 +41,6 @@
 #include "merge/strategies.h"
 #include "merge/strategy.h"
 #include "merge/strategy_check.h"
-#include "miscadmin.h"
 #include "storage/lmgr.h"
 #include "table/as_owner.h"
 #include "table/invalid_value.h"
@@ -53,22 +49,11 @@
 #include "table/restamp.h"
 #include "table/strategy_name.h"
 #include "table/tombstone.h"
-#include "utils/builtins.h"
-#include "utils/fmgroids.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-
-/* near: as cvg_descriptor_column_near() has it */
-static CvgColumn *
-find_column(CvgDescriptor *desc, CvgSlice name, int near)
-{
-	int			i = cvg_descriptor_column_near(desc, name, near);
-
-	return i < 0 ? NULL : &desc->columns[i];
-}
 
 static void
 write_row(Oid relid, const char *column, CvgSlice strategy, CvgSlice set_by, CvgStamp set_at)
@@ -84,10 +69,8 @@ write_row(Oid relid, const char *column, CvgSlice strategy, CvgSlice set_by, Cvg
 static void
 invalidate(List *tree)
 {
-	ListCell   *lc;
-
-	foreach(lc, tree)
-		CacheInvalidateRelcacheByRelid(lfirst_oid(lc));
+	foreach_oid(member, tree)
+		CacheInvalidateRelcacheByRelid(member);
 	CommandCounterIncrement();
 }
 
@@ -220,13 +203,11 @@ fold_relation(Relation rel, bool adopted)
 static void
 fold_tree(List *tree, bool adopted)
 {
-	ListCell   *lc;
-
 	/* users' functions need a snapshot, and a receiver has none yet */
 	PushActiveSnapshot(GetLatestSnapshot());
-	foreach(lc, tree)
+	foreach_oid(member, tree)
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(member, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 			fold_relation(rel, adopted);
@@ -258,7 +239,6 @@ cvg_strategy_set(Relation rel, List *columns, const char *strategy)
 	CvgDb	   *db = cvg_db();
 	const CvgDescriptor *desc = cvg_rel(rel)->desc;
 	CvgStamp	stamp = cvg_xactlog_stamp(db);
-	ListCell   *lc;
 
 	/* later than anything that is set now, whoever has set it */
 	for (int i = 0; i < desc->ncolumns; i++)
@@ -269,8 +249,8 @@ cvg_strategy_set(Relation rel, List *columns, const char *strategy)
 			stamp = cvg_xactlog_stamp(db);
 		}
 	}
-	foreach(lc, columns)
-		write_row(relid, lfirst(lc), cvg_slice_cstring(strategy),
+	foreach_ptr(char, column, columns)
+		write_row(relid, column, cvg_slice_cstring(strategy),
 				  cvg_slice_cstring(db->replica_id), stamp);
 	invalidate(tree);
 	fold_tree(tree, false);
@@ -319,14 +299,13 @@ cvg_strategies_follow(Relation root)
 
 /* Does a column of a table that is replicated again keep its strategy?  Tells the user. */
 static bool
-revives(const CvgRel *rel, const CvgStrategyRow *row, const char *table)
+revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 {
-	for (int i = 0; i < rel->desc->ncolumns; i++)
+	int			i = cvg_descriptor_column(rel->desc, cvg_slice_cstring(row->column));
+
+	if (i >= 0 && rel->columns[i].strategy != NULL && cvg_strategy_fits(rel, i))
 	{
-		if (!cvg_slice_eq(rel->desc->columns[i].name, cvg_slice_cstring(row->column)) ||
-			rel->columns[i].strategy == NULL || !cvg_strategy_fits(unconstify(CvgRel *, rel), i))
-			continue;
-		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW) /* as any column has */
+		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW) /* the default */
 			ereport(NOTICE,
 					(errmsg("column \"%s\" of table \"%s\" has strategy \"%.*s\" as before", row->column,
 							table, (int) row->strategy.len, (const char *) row->strategy.data)));
@@ -383,10 +362,14 @@ cvg_strategies_revive(Relation root)
 	invalidate(tree);
 }
 
-/* Is what a foreign column says newer than what ours has? */
+/* Does column i of another node's descriptor have a newer strategy than our column of that name? */
 static bool
-is_news(const CvgColumn *theirs, const CvgColumn *ours)
+is_news(const CvgDescriptor *their_desc, int i, const CvgDescriptor *our_desc)
 {
+	const CvgColumn *theirs = &their_desc->columns[i];
+	int			at = cvg_descriptor_column_near(our_desc, theirs->name, i);
+	const CvgColumn *ours = at < 0 ? NULL : &our_desc->columns[at];
+
 	if (ours == NULL || !(theirs->flags & CVG_COL_STRATEGY) || ours->keypos > 0 ||
 		(ours->flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
 		return false;
@@ -410,9 +393,7 @@ cvg_strategies_differ(const CvgDescriptor *theirs, CvgRel *ours)
 		return false;
 	for (int i = 0; i < theirs->ncolumns; i++)
 	{
-		if (is_news(&theirs->columns[i],
-					find_column(unconstify(CvgDescriptor *, ours->desc),
-								theirs->columns[i].name, i)))
+		if (is_news(theirs, i, ours->desc))
 			return true;
 	}
 	return false;
@@ -439,7 +420,7 @@ adopt_column(CvgRel *rel, const CvgColumn *col)
 	char	   *strategy = cvg_slice_string(col->strategy);
 
 	/* a strategy that does not fit the column stops the peer's stream until it does */
-	(void) cvg_strategy_parse_name(rel, strategy, get_atttype(relid, get_attnum(relid, name)), name);
+	(void) cvg_strategy_parse(strategy, get_atttype(relid, get_attnum(relid, name)), name);
 	if (col->set_at > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -472,7 +453,7 @@ cvg_strategies_adopt(CvgSlice bytes)
 	(void) cvg_descriptor_decode(rel->desc_bytes, &ours, NULL);
 	for (int i = 0; i < theirs.ncolumns; i++)
 	{
-		if (is_news(&theirs.columns[i], find_column(&ours, theirs.columns[i].name, i)))
+		if (is_news(&theirs, i, &ours))
 			adopt_column(cvg_rel_by_oid(relid), &theirs.columns[i]);
 	}
 	invalidate(tree);

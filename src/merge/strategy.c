@@ -19,11 +19,9 @@
 
 #include <math.h>
 
-#include "access/htup_details.h"
 #include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
 #include "common/int.h"
-#include "libpq/pqformat.h"
 #include "merge/json_paths.h"
 #include "merge/merge_function.h"
 #include "merge/strategy.h"
@@ -31,7 +29,6 @@
 #include "table/invalid_value.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
-#include "table/strategy_name.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"

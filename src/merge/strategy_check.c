@@ -15,14 +15,11 @@
 
 #include "access/table.h"
 #include "catalog/pg_inherits.h"
-#include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
-#include "merge/merge_function.h"
 #include "merge/strategy_check.h"
 #include "parser/parse_func.h"
 #include "table/relcache.h"
 #include "table/relrow.h"
-#include "table/strategy_name.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
@@ -38,7 +35,7 @@ cvg_strategy_unknown(const char *text)
 }
 
 CvgStrategy *
-cvg_strategy_parse_name(CvgRel *rel, const char *text, Oid type, const char *column)
+cvg_strategy_parse(const char *text, Oid type, const char *column)
 {
 	Oid			base = getBaseType(type);
 	CvgStrategy *s;
@@ -61,24 +58,12 @@ cvg_strategy_parse_name(CvgRel *rel, const char *text, Oid type, const char *col
 	return s;
 }
 
-CvgStrategy *
-cvg_strategy_parse(CvgRel *rel, const char *text, Oid type, const char *column)
-{
-	CvgStrategy *s = cvg_strategy_parse_name(rel, text, type, column);
-
-	if (s->kind == CVG_STRATEGY_FUNCTION)
-		(void) cvg_merge_function(rel, s->function, type);
-	if (s->kind == CVG_STRATEGY_ROW_FUNCTION)
-		(void) cvg_row_function(rel, s->function);
-	return s;
-}
-
 /* ----------------------------------------------------------------
  *		When the table changes
  * ----------------------------------------------------------------
  */
 
-/* As cvg_strategy_parse() has it, without errors. */
+/* Like cvg_strategy_parse(), but raises no errors, and looks for the function. */
 static bool
 fits_type(CvgRel *rel, CvgSlice text, Oid type)
 {
@@ -154,7 +139,6 @@ is_int(Oid type)
 	return type == INT2OID || type == INT4OID || type == INT8OID;
 }
 
-/* Can values that were encoded as one type be read as the other? */
 bool
 cvg_type_is_readable(Oid from, Oid to)
 {
@@ -182,30 +166,21 @@ keeps_nothing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return !view.counted;
 }
 
-static bool
-any_kept(Oid relid, int column)
-{
-	Relation	rel = table_open(relid, NoLock);
-	bool		found = rel->rd_rel->relkind == RELKIND_RELATION &&
-		!cvg_rel_each_row(cvg_rel(rel), rel, keeps_nothing, &column);
-
-	table_close(rel, NoLock);
-	return found;
-}
-
 /* Does any row, in any partition, keep values of the column? */
 static bool
 tree_keeps_values(Oid relid, int column)
 {
-	List	   *tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
-	ListCell   *lc;
+	bool		found = false;
 
-	foreach(lc, tree)
+	foreach_oid(member, find_all_inheritors(relid, AccessExclusiveLock, NULL))
 	{
-		if (any_kept(lfirst_oid(lc), column))
-			return true;
+		Relation	rel = table_open(member, NoLock);
+
+		if (!found && rel->rd_rel->relkind == RELKIND_RELATION)
+			found = !cvg_rel_each_row(cvg_rel(rel), rel, keeps_nothing, &column);
+		table_close(rel, NoLock);
 	}
-	return false;
+	return found;
 }
 
 void

@@ -13,18 +13,9 @@
 #include "table/relinfo.h"
 #include "table/strategy_name.h"
 
-/*
- * The strategy of that name for a column of that type; ERROR if there is none
- * such, or the function it names will not do.  column is for messages.
- */
-extern CvgStrategy *cvg_strategy_parse(CvgRel *rel, const char *text, Oid type,
-									   const char *column);
-
-/* Like cvg_strategy_parse(), but without looking up the function. */
-extern CvgStrategy *cvg_strategy_parse_name(CvgRel *rel, const char *text, Oid type,
-											const char *column);
-
-extern void cvg_strategy_unknown(const char *text);
+/* The strategy of that name for a column of that type, or an ERROR.  A function is not looked up. */
+extern CvgStrategy *cvg_strategy_parse(const char *text, Oid type, const char *column);
+pg_noreturn extern void cvg_strategy_unknown(const char *text);
 
 /* Do the columns that this one moves together with allow such a strategy? */
 extern bool cvg_strategy_fits_unit(CvgRel *rel, int column, CvgStrategyKind kind);

@@ -6,7 +6,7 @@ use Test::More;
 
 chomp(my $include = `$ENV{CVG_BIN}/pg_config --includedir-server`);
 my @tags = slurp_file("$include/tcop/cmdtaglist.h") =~ /^PG_CMDTAG\(\w+, "([^"]+)", true,/mg;
-my @known = slurp_file("$ENV{TESTDIR}/src/api/ddl/travel.c") =~ /^\t\{"([A-Z ]+)", \w+\}/mg;
+my @known = slurp_file("$ENV{TESTDIR}/src/api/ddl/commands.c") =~ /^\t\{"([A-Z ]+)", \w+\}/mg;
 my %known = map { $_ => 1 } @known;
 
 cmp_ok(scalar @tags, '>', 100, 'the server has a list of commands');

@@ -42,7 +42,6 @@
 #include "utils/rel.h"
 #include "utils/rls.h"
 #include "utils/snapmgr.h"
-#include "utils/tuplestore.h"
 #include "varlena.h"
 
 #define ANSWER_MS		600000	/* for the peer to log rows again */
@@ -75,7 +74,7 @@ static List *
 add_key(Repair *r, List *keys, CvgSlice key)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->mcxt);
-	CvgSlice   *copy = palloc(sizeof(CvgSlice));
+	CvgSlice   *copy = palloc_object(CvgSlice);
 
 	*copy = cvg_slice_copy(key);
 	keys = lappend(keys, copy);
@@ -87,7 +86,7 @@ static void
 add_write(Repair *r, const CvgDifferingRow *row, bool remove)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->mcxt);
-	Rewrite    *write = palloc(sizeof(Rewrite));
+	Rewrite    *write = palloc_object(Rewrite);
 
 	*write = (Rewrite) {cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), remove, row->here.by_hand};
 	r->write = lappend(r->write, write);
@@ -209,16 +208,11 @@ static int64
 repair_write(CvgRel *info, Repair *r)
 {
 	int64		rows = 0;
-	ListCell   *lc;
 
-	foreach(lc, r->say)
-		rows += cvg_relog_row(info, *(CvgSlice *) lfirst(lc));
-	foreach(lc, r->write)
-	{
-		const Rewrite *row = lfirst(lc);
-
+	foreach_ptr(CvgSlice, key, r->say)
+		rows += cvg_relog_row(info, *key);
+	foreach_ptr(Rewrite, row, r->write)
 		rows += row->remove ? remove_row(info, row) : cvg_write_anew(info, row->key, row->over);
-	}
 	return rows;
 }
 
@@ -227,14 +221,11 @@ static char *
 list_keys(List *keys)
 {
 	StringInfoData s;
-	ListCell   *lc;
 
 	initStringInfo(&s);
 	appendStringInfoChar(&s, '{');
-	foreach(lc, keys)
+	foreach_ptr(CvgSlice, key, keys)
 	{
-		const CvgSlice *key = lfirst(lc);
-
 		appendStringInfoString(&s, s.len > 1 ? ",\"\\\\x" : "\"\\\\x");
 		enlargeStringInfo(&s, 2 * key->len + 1);
 		s.len += hex_encode((const char *) key->data, key->len, s.data + s.len);

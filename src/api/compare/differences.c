@@ -18,14 +18,11 @@
 #include "api/compare/differences.h"
 #include "api/table_check.h"
 #include "catalog/node.h"
-#include "core/gossip/difference.h"
-#include "core/gossip/sums.h"
 #include "core/gossip/tables.h"
 #include "guc.h"
 #include "lib/qunique.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "peer/conn.h"
 #include "portability/instr_time.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
@@ -330,7 +327,7 @@ compare_ints(const void *a, const void *b)
 static void
 find_doubtful(Compare *c)
 {
-	Sums	   *sums = palloc0(sizeof(Sums));
+	Sums	   *sums = palloc0_object(Sums);
 	int			step;
 
 	get_totals(c, sums);
@@ -421,7 +418,7 @@ look_there(Compare *c, const Mark *marks, int n, Side *side)
 const CvgDescriptor *
 cvg_answer_descriptor(const CvgFetchAnswer *row)
 {
-	CvgDescriptor *desc = palloc(sizeof(CvgDescriptor));
+	CvgDescriptor *desc = palloc_object(CvgDescriptor);
 
 	return row->image.len > 0 && cvg_descriptor_decode(row->descriptor, desc, NULL) == CVG_OK ? desc : NULL;
 }
@@ -650,7 +647,6 @@ static void
 compare_connected(CvgConn *conn, void *arg)
 {
 	Compare    *c = arg;
-	ListCell   *lc;
 
 	c->out->conn = conn;
 	if (!cvg_conn_has_function(c->out->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
@@ -661,8 +657,8 @@ compare_connected(CvgConn *conn, void *arg)
 	cvg_conn_prepare(c->out->conn, "converge.digests", ANSWER_MS);
 	if (c->out->keys == NIL)
 		find_doubtful(c);
-	foreach(lc, c->out->keys)
-		add_mark(&c->doubtful, 0, *(CvgSlice *) lfirst(lc));
+	foreach_ptr(CvgSlice, key, c->out->keys)
+		add_mark(&c->doubtful, 0, *key);
 	look_until_settled(c);
 	if (c->out->finish != NULL)
 		c->out->finish(c->out);

@@ -29,7 +29,6 @@
 #include "catalog/reasons.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
-#include "executor/spi.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "table/as_owner.h"
@@ -103,7 +102,6 @@ end_rows(Oid relid, Datum key, EndRowFn fn, Datum arg)
 	int64		n = 0;
 	Snapshot	snapshot;
 	CvgShelfScan scan;
-	ListCell   *lc;
 
 	cvg_check_owner(relid);
 	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "rows cannot be discarded");
@@ -112,7 +110,7 @@ end_rows(Oid relid, Datum key, EndRowFn fn, Datum arg)
 	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
 	while (cvg_shelf_next(&scan))
 	{
-		CvgShelved *row = palloc(sizeof(CvgShelved));
+		CvgShelved *row = palloc_object(CvgShelved);
 
 		cvg_shelf_row(&scan, row);
 		if (is_asked_for(relation, rel, row, key))
@@ -120,10 +118,10 @@ end_rows(Oid relid, Datum key, EndRowFn fn, Datum arg)
 	}
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);
-	foreach(lc, rows)
+	foreach_ptr(CvgShelved, row, rows)
 	{
-		n += fn == NULL ? 1 : fn(relation, show_image(relation, rel, ((CvgShelved *) lfirst(lc))->image), arg);
-		discard_row(cvg_db(), rel, lfirst(lc));
+		n += fn == NULL ? 1 : fn(relation, show_image(relation, rel, row->image), arg);
+		discard_row(cvg_db(), rel, row);
 	}
 	relation_close(relation, NoLock);
 	return n;

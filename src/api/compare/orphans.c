@@ -30,11 +30,9 @@
 #include "storage/lmgr.h"
 #include "table/as_owner.h"
 #include "utils/builtins.h"
-#include "utils/guc.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/relcache.h"
-#include "utils/tuplestore.h"
 
 #define FETCH_ROWS	1000
 
@@ -265,15 +263,12 @@ CVG_FUNCTION(tables_with_orphans)
 	List	   *keys = find_keys(InvalidOid);
 	int64		pages_left = ALL_PAGES;
 	int			nest;
-	ListCell   *lc;
 
 	InitMaterializedSRF(fcinfo, 0);
 	nest = cvg_codec_enter();	/* not under the caller's search_path */
 	cvg_pin_setting(&nest, false, "row_security", "off");	/* fail rather than see only some rows */
-	foreach(lc, keys)
+	foreach_ptr(ForeignKey, key, keys)
 	{
-		ForeignKey *key = lfirst(lc);
-
 		if (has_orphans(key, &pages_left))
 			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(key->table)), cvg_col(DirectFunctionCall1(namein, CStringGetDatum(key->name))),
 						cvg_col(ObjectIdGetDatum(key->parent)));

@@ -23,6 +23,7 @@
 
 #include "access/tableam.h"
 #include "access/xact.h"
+#include "api/table_check.h"
 #include "catalog/index.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
@@ -32,7 +33,6 @@
 #include "nodes/parsenodes.h"
 #include "storage/lmgr.h"
 #include "utils/lsyscache.h"
-
 
 /* ----------------------------------------------------------------
  *		DROP INDEX
@@ -57,23 +57,17 @@ check_drop_index(Oid indexid, bool concurrent)
 	/* as the command locks it: nobody can make the index a key after this */
 	LockRelationOid(relid, ShareUpdateExclusiveLock);
 	if (OidIsValid(cvg_registration_by_key(indexid)))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("table \"%s\" is replicated", get_rel_name(relid)),
-				 errdetail("The index that identifies its rows is needed."),
-				 errhint("Use converge.unreplicate() first.")));
+		cvg_refuse_change(relid, "The index that identifies its rows is needed.");
 }
 
 static void
 check_drop(const DropStmt *drop)
 {
-	ListCell   *lc;
-
 	if (drop->removeType != OBJECT_INDEX || creating_extension || !cvg_extension_exists())
 		return;
-	foreach(lc, drop->objects)
+	foreach_ptr(List, names, drop->objects)
 	{
-		RangeVar   *name = makeRangeVarFromNameList(lfirst(lc));
+		RangeVar   *name = makeRangeVarFromNameList(names);
 		Oid			indexid = RangeVarGetRelid(name, NoLock, true);
 
 		if (OidIsValid(indexid))
@@ -106,11 +100,9 @@ check_cluster(RangeVar *table)
 static bool
 chooses_order(const AlterTableStmt *alter)
 {
-	ListCell   *lc;
-
-	foreach(lc, alter->cmds)
+	foreach_node(AlterTableCmd, cmd, alter->cmds)
 	{
-		if (lfirst_node(AlterTableCmd, lc)->subtype == AT_ClusterOn)
+		if (cmd->subtype == AT_ClusterOn)
 			return true;
 	}
 	return false;
@@ -121,15 +113,14 @@ static bool
 may_rewrite(Node *stmt)
 {
 	RangeVar   *table;
-	ListCell   *lc;
 
 	if (IsA(stmt, AlterTableStmt) || cvg_is_cluster(stmt, &table))
 		return true;
 	if (IsA(stmt, VacuumStmt))
 	{
-		foreach(lc, ((VacuumStmt *) stmt)->options)
+		foreach_node(DefElem, option, ((VacuumStmt *) stmt)->options)
 		{
-			if (strcmp(lfirst_node(DefElem, lc)->defname, "full") == 0)
+			if (strcmp(option->defname, "full") == 0)
 				return true;
 		}
 	}

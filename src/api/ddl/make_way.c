@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * make_way.c
- *	  Commands that our processes must make way for, or hear of.
+ *	  Commands for which our processes must leave a database, or which they must hear of.
  *
  * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a database without
  * sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after the other, and would deadlock with
@@ -12,13 +12,11 @@
  * is set again and the launcher does the rest.  Nothing is done for a role that may not give the command, so nobody
  * can disturb another's database.  If our processes have not left in time, the command goes ahead anyway.
  *
- * CREATE EXTENSION, ALTER DATABASE/ROLE/SYSTEM SET of our settings: the
- * launcher, and the manager if there is one, are told, but at commit, for
- * before it they would see nothing.  DROP EXTENSION: the manager is told, and
- * ends.  That is a matter of speed; the manager looks every few seconds too.
+ * After CREATE EXTENSION, and ALTER DATABASE or ROLE that changes our settings, we wake the launcher and the
+ * manager.  That happens at commit, since they would see nothing before.  After DROP EXTENSION the manager
+ * is woken and exits.  This only saves time: the manager also checks every few seconds.
  *
- * All of this works in databases without the extension: it needs shared
- * memory only.
+ * All of this needs only shared memory, so it works in databases without the extension.
  *
  *-------------------------------------------------------------------------
  */
@@ -63,7 +61,6 @@ static Oid
 database_to_empty(Node *stmt)
 {
 	const char *name = NULL;
-	ListCell   *lc;
 
 	switch (nodeTag(stmt))
 	{
@@ -75,17 +72,15 @@ database_to_empty(Node *stmt)
 				name = ((RenameStmt *) stmt)->subname;
 			break;
 		case T_AlterDatabaseStmt:
-			foreach(lc, ((AlterDatabaseStmt *) stmt)->options)
+			foreach_ptr(DefElem, option, ((AlterDatabaseStmt *) stmt)->options)
 			{
-				if (strcmp(((DefElem *) lfirst(lc))->defname, "tablespace") == 0)
+				if (strcmp(option->defname, "tablespace") == 0)
 					name = ((AlterDatabaseStmt *) stmt)->dbname;
 			}
 			break;
 		case T_CreatedbStmt:
-			foreach(lc, ((CreatedbStmt *) stmt)->options)
+			foreach_ptr(DefElem, option, ((CreatedbStmt *) stmt)->options)
 			{
-				DefElem    *option = (DefElem *) lfirst(lc);
-
 				if (strcmp(option->defname, "template") == 0 && option->arg != NULL)
 					name = defGetString(option);
 			}
@@ -100,13 +95,12 @@ static bool
 processes_left(CvgDb *db)
 {
 	bool		found;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	found = db->manager_pid != 0 || cvg_asker(db)->pid != 0;
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 		found |= db->peers[i].pid != 0;
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		found |= db->members[i].in_use && db->members[i].server_pid != 0;
 	LWLockRelease(&db->lock);
 	return found;

@@ -1,18 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * schema_tables.c
- *	  converge.replicate_schema(): the tables of a schema, those that come later
- *	  included.
+ *	  converge.replicate_schema(): replicate the tables of a schema, including future ones.
  *
- * Tables in which migration tools note what they have done stay out: with them a
- * node would believe that it is migrated as soon as another one is.  Where
- * converge.replicate_ddl is on it is, and they come along.  So do tables of extensions, whose
- * rows come with the extension and differ from release to release.  But what a peer replicates
- * already has to be replicated here, or its changes would wait for that.
+ * We leave out the tables in which migration tools record their work, or a node would consider itself
+ * migrated as soon as another one is.  With converge.replicate_ddl on that is true, and they are included.
+ * We also leave out the tables of extensions, whose rows come with the extension and differ between its
+ * releases.  But a table that a peer already replicates must be replicated here too, or its changes would
+ * wait for that.
  *
- * converge.replicated_schemas has the schemas whose future tables are replicated,
- * and the names that stay out there.  An event trigger (ddl.c) tells of each new
- * table; one that cannot be replicated is made all the same, with a WARNING.
+ * converge.replicated_schemas lists the schemas whose future tables are replicated, with the names to
+ * exclude.  An event trigger (ddl.c) reports each new table.  One that cannot be replicated is still
+ * created, with a WARNING.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,12 +21,11 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/twophase.h"
-#include "api/ask_peers.h"
 #include "api/columns.h"
-#include "api/ddl/schema_tables.h"
+#include "api/ddl/ddl.h"
+#include "api/replicate/ask_peers.h"
 #include "api/replicate/copies.h"
 #include "api/replicate/table.h"
-#include "api/replicate/table_past.h"
 #include "api/run.h"
 #include "catalog/attempt.h"
 #include "catalog/dependency.h"
@@ -40,14 +38,12 @@
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "guc.h"
-#include "miscadmin.h"
 #include "parser/scansup.h"
 #include "storage/lock.h"
 #include "utils/acl.h"
 #include "utils/array.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/syscache.h"
 
 /* ----------------------------------------------------------------
@@ -55,7 +51,7 @@
  * ----------------------------------------------------------------
  */
 
-/* What the peers say of themselves (*peers) is asked once, when it matters. */
+/* The peers' facts are fetched on first use, and kept in *peers. */
 static bool
 is_replicated_by_peer(Oid relid, char **peers)
 {
@@ -66,7 +62,7 @@ is_replicated_by_peer(Oid relid, char **peers)
 						   "ss", *peers, cvg_qualified_name(relid)) > 0;
 }
 
-/* A name that no table has means the one that SQL would take it for. */
+/* If no table has exactly this name, fold it as SQL would. */
 static char *
 resolve_name(const char *name, Oid schema)
 {
@@ -82,10 +78,9 @@ names_of_array(ArrayType *array)
 	Datum	   *elems;
 	bool	   *nulls;
 	int			n;
-	int			i;
 
 	deconstruct_array(array, NAMEOID, NAMEDATALEN, false, TYPALIGN_CHAR, &elems, &nulls, &n);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (nulls[i])
 			ereport(ERROR,
@@ -99,11 +94,9 @@ names_of_array(ArrayType *array)
 static bool
 is_excluded(List *exclude, Oid relid)
 {
-	ListCell   *lc;
-
-	foreach(lc, exclude)
+	foreach_ptr(char, name, exclude)
 	{
-		if (strcmp(resolve_name(lfirst(lc), get_rel_namespace(relid)), get_rel_name(relid)) == 0)
+		if (strcmp(resolve_name(name, get_rel_namespace(relid)), get_rel_name(relid)) == 0)
 			return true;
 	}
 	return false;
@@ -113,20 +106,18 @@ is_excluded(List *exclude, Oid relid)
 static void
 check_names(List *exclude, Oid schema)
 {
-	ListCell   *lc;
-
-	foreach(lc, exclude)
+	foreach_ptr(char, name, exclude)
 	{
-		if (!OidIsValid(get_relname_relid(resolve_name(lfirst(lc), schema), schema)))
+		if (!OidIsValid(get_relname_relid(resolve_name(name, schema), schema)))
 			ereport(ERROR,
 					(errcode(ERRCODE_UNDEFINED_TABLE),
 					 errmsg("schema \"%s\" has no table \"%s\"",
-							get_namespace_name(schema), (char *) lfirst(lc)),
+							get_namespace_name(schema), name),
 					 errhint("Parameter \"exclude\" takes names without their schema, as in '{audit,\"Old Orders\"}'.")));
 	}
 }
 
-/* Left out, with a word about it if that is not what was asked for. */
+/* Is the table to be left out?  Tells the user, unless it was excluded by name. */
 static bool
 stays_out(Oid relid, List *exclude, char **peers)
 {
@@ -175,7 +166,6 @@ schema_tables(Oid schema, List *exclude)
 	ScanKeyData key;
 	SysScanDesc scan;
 	HeapTuple	tuple;
-	ListCell   *lc;
 
 	ScanKeyInit(&key, Anum_pg_class_relnamespace, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(schema));
@@ -190,10 +180,10 @@ schema_tables(Oid schema, List *exclude)
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
 	list_sort(result, list_oid_cmp);	/* the same order of locks everywhere */
-	foreach(lc, result)
+	foreach_oid(relid, result)
 	{
-		if (get_rel_name(lfirst_oid(lc)) != NULL && !stays_out(lfirst_oid(lc), exclude, &peers))
-			wanted = lappend_oid(wanted, lfirst_oid(lc));
+		if (get_rel_name(relid) != NULL && !stays_out(relid, exclude, &peers))
+			wanted = lappend_oid(wanted, relid);
 	}
 	return wanted;
 }
@@ -205,18 +195,17 @@ schema_tables(Oid schema, List *exclude)
 #define LOCKS_PER_TABLE		11
 
 /*
- * Better now than after an hour.  The server has room for so many locks; as
- * many again as half of them, and a few more, may fit into memory that is left.
+ * Fail now rather than after an hour.  Beyond the locks that the server has room for, half as many again and
+ * a few more may fit into its spare memory.
  */
 static void
 check_lock_space(Oid schema, List *tables)
 {
 	int64		room = (int64) max_locks_per_xact * (MaxBackends + max_prepared_xacts);
 	int64		needed = 0;
-	ListCell   *lc;
 
-	foreach(lc, tables)
-		needed += LOCKS_PER_TABLE * list_length(find_all_inheritors(lfirst_oid(lc), NoLock, NULL));
+	foreach_oid(relid, tables)
+		needed += LOCKS_PER_TABLE * list_length(find_all_inheritors(relid, NoLock, NULL));
 	if (needed > room + room / 2 + 1000)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
@@ -269,8 +258,7 @@ CVG_FUNCTION(replicate_schema)
 	Oid			schema;
 	List	   *tables;
 	List	   *done = NIL;
-	struct CvgPasts *pasts;
-	ListCell   *lc;
+	CvgPasts   *pasts;
 
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	if (PG_ARGISNULL(0))
@@ -280,21 +268,21 @@ CVG_FUNCTION(replicate_schema)
 	check_lock_space(schema, tables);
 	cvg_refuse_copies(tables);
 	pasts = cvg_past_ask(tables);
-	foreach(lc, tables)
+	foreach_oid(relid, tables)
 	{
 		ErrorContextCallback callback = {
 			.previous = error_context_stack,
 			.callback = schema_error_context,
-			.arg = get_rel_name(lfirst_oid(lc))
+			.arg = get_rel_name(relid)
 		};
 
 		if (callback.arg == NULL)
 			continue;			/* dropped meanwhile */
 		error_context_stack = &callback;
-		if (cvg_replicate_table(lfirst_oid(lc), NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts))
-			done = lappend_oid(done, lfirst_oid(lc));
+		if (cvg_replicate_table(relid, pasts))
+			done = lappend_oid(done, relid);
 		error_context_stack = callback.previous;
-		cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(lfirst_oid(lc))));
+		cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(relid)));
 	}
 	cvg_replicate_finish(done);
 	return (Datum) 0;
@@ -308,7 +296,8 @@ CVG_FUNCTION(replicate_schema)
 static void
 replicate_new(void *arg)
 {
-	cvg_replicate_new_table(*(Oid *) arg);
+	if (cvg_replicate_table(*(Oid *) arg, NULL))
+		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
 }
 
 /* Replicate a table; on failure it stays as it is, and a WARNING says why. */
@@ -344,27 +333,16 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	note = cvg_schema_note(get_rel_namespace(relid));
 	if (!note.found || stays_out(relid, note.exclude, &peers))
 		return;
-	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
+	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber && dumped)
 	{
-		if (!dumped)
-		{
-			/* that of another table, of whose rows it speaks */
-			cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
-			try_to_replicate(relid);
-			return;
-		}
-
 		/* its rows and triggers are still to come */
 		ereport(NOTICE,
 				(errmsg("table \"%s\" comes from a dump and is not replicated yet", get_rel_name(relid)),
 				 errhint("Call converge.replicate() when it is restored.")));
 		return;
 	}
+	/* states that were copied from another table describe that table's rows */
+	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
+		cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
 	try_to_replicate(relid);
-}
-
-void
-cvg_schema_dropped(Oid schema)
-{
-	cvg_schema_note_delete(schema);
 }

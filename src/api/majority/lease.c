@@ -92,7 +92,7 @@ static const CvgAsk *
 look_at_leases(CvgDb *db)
 {
 	int64		give_up_at = cvg_boot_clock() + cvg_consistency_timeout_ms * INT64CONST(1000);
-	CvgAsk	   *ask = palloc0(sizeof(CvgAsk));
+	CvgAsk	   *ask = palloc0_object(CvgAsk);
 
 	cvg_all_members(db, &ask->members);
 	ask->wish = CVG_ASK_LIST;

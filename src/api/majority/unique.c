@@ -120,9 +120,8 @@ takes_nothing(TriggerData *trigdata)
 	const Trigger *trigger = trigdata->tg_trigger;
 	TupleDesc	desc = RelationGetDescr(trigdata->tg_relation);
 	bool		is_update = TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event);
-	int			i;
 
-	for (i = 0; i < trigger->tgnattr; i++)
+	for (int i = 0; i < trigger->tgnattr; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(desc, trigger->tgattr[i] - 1);
 		bool		was_null = true;

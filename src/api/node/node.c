@@ -122,18 +122,16 @@ static bool
 member_is_connected(CvgDb *db, const char *node_name)
 {
 	bool		connected = false;
-	int			i;
-	int			j;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 
 		if (!m->in_use || strcmp(m->node_name, node_name) != 0)
 			continue;
 		connected = connected || m->server_pid != 0;
-		for (j = 0; j < CVG_MAX_PEERS; j++)
+		for (int j = 0; j < CVG_MAX_PEERS; j++)
 			connected = connected ||
 				(db->peers[j].in_use && db->peers[j].state == CVG_PEER_STREAMING &&
 				 strcmp(db->peers[j].replica_id, m->replica_id) == 0);

@@ -93,7 +93,6 @@ static void
 look_around(CvgDb *db, SyncState *state)
 {
 	int			own;
-	int			i;
 
 	state->reachable = state->behind = 0;
 	resetStringInfo(&state->who);
@@ -101,7 +100,7 @@ look_around(CvgDb *db, SyncState *state)
 	enlargeStringInfo(&state->who, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 64));
 	LWLockAcquire(&db->lock, LW_SHARED);
 	own = cvg_own_slot(db);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		if (db->members[i].in_use)
 			look_at_member(db, &db->members[i], own, state);
@@ -116,10 +115,9 @@ report_unreachable(CvgDb *db)
 	char		names[CVG_MAX_PEERS][CVG_NAME_LEN];
 	bool		paused[CVG_MAX_PEERS];
 	int			n = 0;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		CvgPeerSlot *p = &db->peers[i];
 		CvgMemberSlot *m = cvg_member_slot(db, cvg_slice_cstring(p->name));
@@ -131,7 +129,7 @@ report_unreachable(CvgDb *db)
 		paused[n++] = p->paused || !cvg_exchange;
 	}
 	LWLockRelease(&db->lock);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (paused[i])
 			ereport(NOTICE, (errmsg("peer \"%s\" is paused", names[i])));

@@ -1,35 +1,29 @@
 /*-------------------------------------------------------------------------
  *
  * check_merge.c
- *	  converge.check_merge(): counter-examples to the laws that one would like a
- *	  merge function to obey.
+ *	  converge.check_merge(): counter-examples to the laws that a merge function should obey.
  *
- * It makes one query of the caller's and runs it with the caller's rights.  A
- * function over whole rows is called as it is for a conflict: with the same
- * key in both rows, without what is generated or merges by its type, and with
- * an info that says who has written what.  Each sample counts as written by
- * somebody else, later than those before it; three of them are tried in the
- * order of writes only, which is that of a conflict.  What is compared is what
- * would be taken of the result.
+ * We build one query around the caller's samples, and run it with the caller's rights.  A function over
+ * whole rows is called as in a conflict: both rows have the same key, generated and CRDT columns are null,
+ * and the third argument says who wrote what.  Each sample counts as written by another node, later than
+ * those before it.  Triples are tried only in the order of their writes, as in a conflict.  We compare only
+ * the columns that a merge would take from the result.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "access/relation.h"
 #include "api/columns.h"
 #include "api/run.h"
+#include "api/table_check.h"
 #include "catalog/keyindex.h"
-#include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
-#include "executor/spi.h"
 #include "funcapi.h"
 #include "nodes/parsenodes.h"
-#include "table/crdt_column.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -81,31 +75,13 @@ row_function_table(List *name)
 	return table;
 }
 
-static bool
-in_key(Oid relid, AttrNumber attnum)
-{
-	CvgRegistration reg;
-	Relation	rel = relation_open(relid, AccessShareLock);
-	Oid			index = cvg_registration_find(relid, &reg) ? reg.key_index :
-		cvg_primary_key(rel);
-	bool		result = false;
-
-	relation_close(rel, AccessShareLock);
-	if (OidIsValid(index))
-	{
-		rel = relation_open(index, AccessShareLock);
-		for (int i = 0; i < rel->rd_index->indnkeyatts; i++)
-			result |= rel->rd_index->indkey.values[i] == attnum;
-		relation_close(rel, AccessShareLock);
-	}
-	return result;
-}
-
 /* Names of the key's columns, and of all that a merge does not take, as literals of arrays. */
 static void
 list_columns(Oid relid, const char **key, const char **rest)
 {
 	Relation	rel = relation_open(relid, AccessShareLock);
+	CvgRegistration reg;
+	Bitmapset  *in_key = cvg_index_columns(cvg_registration_find(relid, &reg) ? reg.key_index : cvg_primary_key(rel));
 	StringInfoData k;
 	StringInfoData r;
 
@@ -116,13 +92,10 @@ list_columns(Oid relid, const char **key, const char **rest)
 		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), i);
 		const char *name = quote_literal_cstr(NameStr(att->attname));
 
-		if (att->attisdropped)
+		if (att->attisdropped || cvg_is_unit_column(att, in_key))
 			continue;
-		if (in_key(relid, att->attnum))
+		if (bms_is_member(att->attnum, in_key))
 			appendStringInfo(&k, "%s%s", k.len > 0 ? ", " : "", name);
-		else if (att->attgenerated == '\0' && cvg_crdt_of_type(att->atttypid) == NULL &&
-				 strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0)
-			continue;
 		appendStringInfo(&r, "%s%s", r.len > 0 ? ", " : "", name);
 	}
 	relation_close(rel, AccessShareLock);
@@ -130,7 +103,7 @@ list_columns(Oid relid, const char **key, const char **rest)
 	*rest = psprintf("ARRAY[%s]::pg_catalog.text[]", r.data);
 }
 
-/* A call of the function in SQL; of NULL the later row is kept. */
+/* A call of the function in SQL.  If it returns NULL, the later row is kept. */
 static char *
 row_call(const char *f, const char *table, const char *mine, const char *theirs,
 		 const char *mine_by, const char *theirs_by)
@@ -139,7 +112,7 @@ row_call(const char *f, const char *table, const char *mine, const char *theirs,
 					f, mine, theirs, mine_by, theirs_by, quote_literal_cstr(table), theirs);
 }
 
-/* What is taken of a row, or (keys) the key of it. */
+/* The part of a row that a merge takes, as jsonb. */
 static char *
 taken(const char *row, const char *rest)
 {
@@ -199,10 +172,7 @@ row_check(Oid relid, const char *f, const char *samples)
 	return sql.data;
 }
 
-/*
- * It becomes part of a query of ours, as a subquery: what is one by itself
- * cannot end the parentheses around it.
- */
+/* The text becomes a subquery.  If it is a valid query by itself, it cannot close the parentheses around it. */
 static void
 check_is_query(const char *samples)
 {

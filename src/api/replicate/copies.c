@@ -3,8 +3,8 @@
  * copies.c
  *	  Is a table that is to be replicated an old copy of what peers have?
  *
- * core/gossip/copies.h decides.  Here are its question to the peers, converge.holds(), which
- * answers it and the other questions of table/table_questions.h, and the digest of a table's rows.
+ * core/gossip/copies.h decides.  This file asks the peers for it, and takes over a peer's row states if it says
+ * so.  It also has converge.holds(), which answers this and the other questions in table/table_questions.h.
  *
  * Request: the kind of question; for CVG_ASK_ROWS_NOW a stamp; then the schema and name of each
  * table.  Answer: the kind of question, then what is said of each table; for CVG_ASK_ROWS_NOW then a
@@ -16,14 +16,15 @@
 
 #include "access/genam.h"
 #include "access/relation.h"
-#include "api/ask_peers.h"
+#include "access/table.h"
+#include "access/tableam.h"
+#include "api/replicate/ask_peers.h"
 #include "api/replicate/copies.h"
-#include "api/replicate/other_key.h"
 #include "api/replicate/place.h"
-#include "api/replicate/table_past.h"
 #include "api/run.h"
 #include "api/table_check.h"
 #include "capture/capture.h"
+#include "catalog/descriptors.h"
 #include "catalog/meta.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
@@ -32,17 +33,23 @@
 #include "catalog/table_history.h"
 #include "catalog/versions.h"
 #include "commands/trigger.h"
-#include "core/gossip/copies.h"
+#include "core/gossip/entry.h"
+#include "core/gossip/sums.h"
+#include "core/gossip/tables.h"
+#include "guc.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "miscadmin.h"
-#include "storage/latch.h"
+#include "peer/conn.h"
 #include "storage/lmgr.h"
 #include "table/as_owner.h"
+#include "table/relcache.h"
+#include "table/restamp.h"
 #include "table/states.h"
+#include "table/tombstone.h"
 #include "types/types.h"
-#include "utils/guc.h"
+#include "utils/datum.h"
 #include "utils/lsyscache.h"
+#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
@@ -57,17 +64,15 @@ static List *
 open_indexes(Oid relid)
 {
 	List	   *opened = NIL;
-	ListCell   *lc;
 
-	foreach(lc, find_all_inheritors(relid, AccessShareLock, NULL))
+	foreach_oid(member, find_all_inheritors(relid, AccessShareLock, NULL))
 	{
-		Relation	rel = relation_open(lfirst_oid(lc), NoLock);
+		Relation	rel = relation_open(member, NoLock);
 		CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
-		ListCell   *li;
 
-		foreach(li, RelationGetIndexList(rel))
+		foreach_oid(indexid, RelationGetIndexList(rel))
 		{
-			Relation	index = index_open(lfirst_oid(li), AccessShareLock);
+			Relation	index = index_open(indexid, AccessShareLock);
 
 			(void) RelationGetIndexExpressions(index);
 			(void) RelationGetIndexPredicate(index);
@@ -85,17 +90,16 @@ ask(const char *sql, Oid relid)
 {
 	List	   *indexes = open_indexes(relid);
 	char	   *answer = cvg_trusted_text(sql, "o", relid);
-	ListCell   *lc;
 
-	foreach(lc, indexes)
-		index_close(lfirst(lc), NoLock);
+	foreach_ptr(RelationData, index, indexes)
+		index_close(index, NoLock);
 	return answer;
 }
 
 static bool
-is_true(const char *sql, Oid relid)
+has_rows(Oid relid, const char *condition)
 {
-	return strcmp(ask(sql, relid), "t") == 0;
+	return strcmp(ask(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_qualified_name(relid), condition), relid), "t") == 0;
 }
 
 /*
@@ -135,13 +139,12 @@ static void
 await_writers(void *table)
 {
 	List	   *tags = NIL;
-	ListCell   *lc;
 
-	foreach(lc, find_all_inheritors(*(Oid *) table, NoLock, NULL))
+	foreach_oid(member, find_all_inheritors(*(Oid *) table, NoLock, NULL))
 	{
 		LOCKTAG    *tag = palloc0_object(LOCKTAG);
 
-		SET_LOCKTAG_RELATION(*tag, MyDatabaseId, lfirst_oid(lc));
+		SET_LOCKTAG_RELATION(*tag, MyDatabaseId, member);
 		tags = lappend(tags, tag);
 	}
 	WaitForLockersMultiple(tags, ShareLock, false);
@@ -158,15 +161,9 @@ has_tombstones(Oid relid)
 }
 
 static bool
-has_rows(Oid relid)
-{
-	return is_true(psprintf("SELECT EXISTS (SELECT FROM %s)", cvg_qualified_name(relid)), relid);
-}
-
-static bool
 has_had_rows(void *table)
 {
-	return has_rows(*(Oid *) table) || has_tombstones(*(Oid *) table);
+	return has_rows(*(Oid *) table, "true") || has_tombstones(*(Oid *) table);
 }
 
 static CvgSlice
@@ -275,12 +272,9 @@ CVG_FUNCTION(holds)
 bool
 cvg_has_new_rows(Oid relid)
 {
-	const char *where = get_attnum(relid, CVG_STATE_COLUMN) == InvalidAttrNumber ? "" :
-		" WHERE " CVG_STATE_COLUMN " IS NULL";
-
 	if (cvg_states_outside(relid, NULL))
 		return cvg_states_any_new(relid);
-	return is_true(psprintf("SELECT EXISTS (SELECT FROM %s%s)", cvg_qualified_name(relid), where), relid);
+	return has_rows(relid, cvg_has_states(relid) ? CVG_STATE_COLUMN " IS NULL" : "true");
 }
 
 /*
@@ -291,7 +285,7 @@ bool
 cvg_is_restored(Oid relid)
 {
 	return cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
-							 cvg_slice_cstring(get_rel_name(relid))) && has_rows(relid);
+							 cvg_slice_cstring(get_rel_name(relid))) && has_rows(relid, "true");
 }
 
 /* One call of replicate() or replicate_schema(). */
@@ -299,12 +293,18 @@ typedef struct Asking
 {
 	CvgCopies	copies;			/* first */
 	List	   *relids;
-	CvgPeerSpec *peers;
+	List	   *peers;
 } Asking;
 
 /* The latest one, in the memory of the transaction that drew asking_stamp. */
 static Asking *asking;
 static CvgStamp asking_stamp;
+
+static const char *
+peer_name(const Asking *a, int peer)
+{
+	return ((const CvgPeerSpec *) list_nth(a->peers, peer))->name;
+}
 
 /* A peer that cannot be asked is only worth a notice. */
 static CvgSlice
@@ -343,7 +343,7 @@ ask_peer(CvgCopies *c, int peer, CvgSlice *answers)
 		cvg_put_bytes(&buf, request.data + 1, request.len - 1);
 		request = cvg_buf_slice(&buf);
 	}
-	cvg_reader_init(&reader, try_to_ask(&a->peers[peer], request));
+	cvg_reader_init(&reader, try_to_ask(list_nth(a->peers, peer), request));
 	(void) cvg_get_u8(&reader);
 	for (int i = 0; i < c->ntables; i++)
 		answers[i] = cvg_get_slice(&reader, reader.len);
@@ -373,7 +373,7 @@ count_members(const char *name)
 static bool
 is_member(CvgCopies *c, int peer)
 {
-	return count_members(((Asking *) c)->peers[peer].name) > 0;
+	return count_members(peer_name((Asking *) c, peer)) > 0;
 }
 
 static CvgSlice
@@ -389,20 +389,15 @@ reserve_stamps(CvgCopies *c)
 	int64		n = 0;
 	TimestampTz passed;
 	long		ms;
-	ListCell   *lc;
 
-	foreach(lc, ((Asking *) c)->relids)
-		n += strtoll(ask(psprintf("SELECT pg_catalog.count(*) FROM %s", cvg_qualified_name(lfirst_oid(lc))),
-						 lfirst_oid(lc)), NULL, 10);
+	foreach_oid(relid, ((Asking *) c)->relids)
+		n += strtoll(ask(psprintf("SELECT pg_catalog.count(*) FROM %s", cvg_qualified_name(relid)),
+						 relid), NULL, 10);
 	n = Min(n, MAX_STAMPS) + 1;
 	cvg_reserve_first_stamps(n);
 	passed = GetCurrentTimestamp() + n;
 	while ((ms = TimestampDifferenceMilliseconds(GetCurrentTimestamp(), passed)) > 0)
-	{
-		(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH, ms, cvg_wait_event(CVG_WAIT_CONNECT));
-		ResetLatch(MyLatch);
-		CHECK_FOR_INTERRUPTS();
-	}
+		cvg_conns_wait(NULL, 0, ms, CVG_WAIT_CONNECT);
 	return cvg_all_run(cvg_db(), CVG_RELEASE(0, 3, 0), NULL) ? cvg_xactlog_stamp(cvg_db()) : 0;
 }
 
@@ -423,41 +418,33 @@ refuse_copy(Oid relid, const char *peer)
 			 errhint("Empty the table and replicate it then: its rows come from the peer. What only this node has can be kept in another table and inserted afterwards, with ON CONFLICT DO NOTHING.")));
 }
 
-static void
-ask_peers(List *relids, CvgPeerSpec *peers, int npeers)
-{
-	static const CvgCopiesOps ops = {reserve_stamps, ask_peer, is_member, own_digest};
-	Asking	   *a = palloc(sizeof(Asking));
-
-	*a = (Asking) {{&ops, count_members(NULL), npeers, list_length(relids)}, relids, peers};
-	if (!cvg_copies_ask(&a->copies))
-		refuse_copy(list_nth_oid(relids, a->copies.other_table), peers[a->copies.other_peer].name);
-	asking = a;
-	asking_stamp = a->copies.stamp;
-}
-
 void
 cvg_refuse_copies(List *relids)
 {
+	static const CvgCopiesOps ops = {reserve_stamps, ask_peer, is_member, own_digest};
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	List	   *peers = cvg_peers_to_ask();
 	List	   *filled = NIL;
-	int			npeers;
-	CvgPeerSpec *peers = cvg_peers_to_ask(&npeers);
-	ListCell   *lc;
 
 	asking_stamp = 0;
-	foreach(lc, relids)
+	foreach_oid(relid, relids)
 	{
-		if (npeers == 0 || get_rel_name(lfirst_oid(lc)) == NULL || cvg_registration_find(lfirst_oid(lc), NULL))
+		if (peers == NIL || get_rel_name(relid) == NULL || cvg_registration_find(relid, NULL))
 			continue;
-		cvg_check_owner(lfirst_oid(lc));
-		if (cvg_has_new_rows(lfirst_oid(lc)) || cvg_is_restored(lfirst_oid(lc)))
-			filled = lappend_oid(filled, lfirst_oid(lc));
+		cvg_check_owner(relid);
+		if (cvg_has_new_rows(relid) || cvg_is_restored(relid))
+			filled = lappend_oid(filled, relid);
 	}
 	if (filled != NIL)
-		ask_peers(filled, peers, npeers);
-	else
-		cvg_peers_free(peers, npeers);
+	{
+		Asking	   *a = palloc_object(Asking);
+
+		*a = (Asking) {{&ops, count_members(NULL), list_length(peers), list_length(filled)}, filled, peers};
+		if (!cvg_copies_ask(&a->copies))
+			refuse_copy(list_nth_oid(filled, a->copies.other_table), peer_name(a, a->copies.other_peer));
+		asking = a;
+		asking_stamp = a->copies.stamp;
+	}
 	MemoryContextSwitchTo(old);
 }
 
@@ -477,7 +464,212 @@ cvg_copied_from(Oid relid, CvgOnDelete policy)
 					 errdetail("It was a copy of a peer's table, and what has been written since would be lost."),
 					 errhint("Let nobody write to the table on this node until it is replicated.")));
 		if (fate == CVG_COPY_ADOPT)
-			return asking->peers[asking->copies.tables[i].peer].name;
+			return peer_name(asking, asking->copies.tables[i].peer);
 	}
 	return NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		Adopting the states of a peer
+ *
+ * Each row of a copy becomes what it now is at the peer, with its state, and rows that the peer has deleted
+ * since it was asked are deleted.  Nothing is logged.
+ * ----------------------------------------------------------------
+ */
+
+#define BATCH_ROWS	1000		/* asked for at once */
+#define BATCH_BYTES (8 * 1024 * 1024)
+#define ANSWER_MS	60000
+
+typedef struct Adopting
+{
+	List	   *tree;
+	CvgConn    *conn;
+	/* of one relation */
+	Relation	relation;
+	CvgRel	   *rel;
+	CvgRestamp *restamp;
+	int			n;
+	TupleTableSlot *slots[BATCH_ROWS];
+	CvgKey		keys[BATCH_ROWS];
+} Adopting;
+
+/* Collect the values that the peer has changed since we compared. */
+static void
+take_values(CvgRel *rel, TupleTableSlot *slot, const CvgFetchAnswer *row, CvgReplaced *replaced)
+{
+	CvgDescriptor theirs;
+	CvgImage	image;
+
+	if (cvg_descriptor_decode(row->descriptor, &theirs, NULL) != CVG_OK || cvg_image_decode(row->image, &image, NULL) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("a peer has sent a row of table \"%s\" that cannot be read", get_rel_name(rel->rootid))));
+	for (int i = 0; i < image.ncolumns; i++)
+	{
+		int			at = image.cols[i] < theirs.ncolumns ?
+			cvg_descriptor_column(rel->desc, theirs.columns[image.cols[i]].name) : -1;
+		bool		was_null;
+		bool		isnull;
+		Datum		was;
+		Datum		value;
+
+		if (at < 0 || rel->desc->columns[at].keypos > 0)
+			continue;
+		value = cvg_codec_get(&rel->columns[at].codec, image.values[i], &isnull);
+		was = slot_getattr(slot, rel->columns[at].attnum, &was_null);
+		if (was_null != isnull ||
+			(!isnull && !datum_image_eq(was, value, rel->columns[at].codec.typbyval, rel->columns[at].codec.typlen)))
+			cvg_replaced_add(replaced, rel->columns[at].attnum, value, isnull);
+	}
+}
+
+/* The peer has deleted the row.  If all nodes have forgotten that delete, no tombstone is left either. */
+static void
+take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgStateEntry entry;
+	CvgBuf		image;
+
+	simple_table_tuple_delete(a->relation, &slot->tts_tid, snapshot);
+	UnregisterSnapshot(snapshot);
+	if (a->rel->state_attnum == 0)
+	{
+		cvg_state_find(a->rel, key, NULL, &entry);
+		cvg_state_delete(&entry);
+	}
+	if (state.len == 0)
+		return;
+	cvg_xactlog_note_delete(cvg_db());
+	cvg_descriptor_store(a->rel->desc_bytes);
+	cvg_buf_init(&image);
+	cvg_rel_put_image(a->rel, slot, NULL, &image);
+	cvg_shelf_insert(CVG_TOMBSTONES, a->rel, key, state, cvg_buf_slice(&image), NULL, NULL);
+}
+
+static void
+adopt_row(Adopting *a, int i, const CvgFetchAnswer *row)
+{
+	CvgReplaced replaced;
+
+	if (row->state.len > 0)
+		cvg_stamp_observe(cvg_db(), cvg_rowstate_last_dot(row->state).stamp);
+	if (row->found != 1)
+	{
+		take_away(a, a->slots[i], &a->keys[i], row->state);
+		return;
+	}
+	cvg_replaced_init_all(&replaced, a->rel);
+	take_values(a->rel, a->slots[i], row, &replaced);
+	cvg_restamp_row(a->restamp, a->slots[i], row->state, &replaced);
+}
+
+/* The messages before and after the rows (core/gossip/sums.h) matter only for comparing. */
+static void
+adopt_batch(Adopting *a)
+{
+	const CvgDescriptor *desc = a->rel->desc;
+	CvgSumsRequest req = {.what = CVG_SUMS_KEYS,.n = a->n,.schema = desc->schema};
+	CvgSlice	message;
+	CvgBuf		buf;
+	int			i = 0;
+
+	if (a->n == 0)
+		return;
+	req.table = cvg_numbered_name(desc->table, desc->number);
+	req.keys = palloc(sizeof(CvgSlice) * a->n);
+	for (int k = 0; k < a->n; k++)
+		req.keys[k] = a->keys[k].bytes;
+	cvg_buf_init(&buf);
+	cvg_sums_request_encode(&req, &buf);
+	cvg_conn_send(a->conn, "converge.digests", cvg_buf_slice(&buf), ANSWER_MS);
+	(void) cvg_conn_recv(a->conn, ANSWER_MS, &message);
+	while (cvg_conn_recv(a->conn, ANSWER_MS, &message))
+	{
+		CvgSlice	descriptor = {NULL, 0};
+		CvgReader	r;
+
+		cvg_reader_init(&r, message);
+		while (i < a->n && cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+		{
+			CvgFetchAnswer row;
+
+			cvg_sums_get_row(&r, &descriptor, &row);
+			if (cvg_reader_ok(&r))
+				adopt_row(a, i++, &row);
+		}
+	}
+	if (i < a->n)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("a peer has not told all rows of table \"%s\"", get_rel_name(a->rel->rootid))));
+	a->n = 0;
+}
+
+static void
+adopt_relation(Adopting *a)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	TupleTableSlot *slot = table_slot_create(a->relation, NULL);
+	TableScanDesc scan = cvg_table_beginscan(a->relation, snapshot);
+	MemoryContext batch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to adopt", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext old = MemoryContextSwitchTo(batch);
+	bool		more = true;
+
+	while (more)
+	{
+		CHECK_FOR_INTERRUPTS();
+		more = table_scan_getnextslot(scan, ForwardScanDirection, slot);
+		if (more)
+		{
+			a->slots[a->n] = cvg_copy_row(a->relation, slot);
+			cvg_key_of_row(a->rel, a->slots[a->n], cvg_slice(NULL, 0), &a->keys[a->n]);
+			a->n++;
+		}
+		if (more && a->n < BATCH_ROWS && MemoryContextMemAllocated(batch, true) < BATCH_BYTES)
+			continue;
+		adopt_batch(a);
+		MemoryContextReset(batch);
+	}
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(batch);
+	table_endscan(scan);
+	ExecDropSingleTupleTableSlot(slot);
+	UnregisterSnapshot(snapshot);
+}
+
+/* A CvgConnFn. */
+static void
+adopt_tree(CvgConn *conn, void *arg)
+{
+	Adopting   *a = arg;
+
+	a->conn = conn;
+	cvg_conn_prepare(conn, "converge.digests", ANSWER_MS);
+	foreach_oid(member, a->tree)
+	{
+		int			nest;
+
+		a->relation = table_open(member, NoLock);
+		if (a->relation->rd_rel->relkind == RELKIND_RELATION)
+		{
+			a->rel = cvg_rel(a->relation);
+			a->restamp = cvg_restamp_begin(a->relation, a->rel->state_attnum, false);
+			nest = cvg_codec_enter();
+			adopt_relation(a);
+			cvg_codec_leave(nest);
+			cvg_restamp_end(a->restamp);
+		}
+		table_close(a->relation, NoLock);
+	}
+}
+
+void
+cvg_adopt_rows(List *tree, const char *peer)
+{
+	Adopting   *a = palloc0_object(Adopting);
+
+	a->tree = tree;
+	cvg_conn_use(peer, cvg_peer_conninfo(peer, false), "pg_converge replicate()", ANSWER_MS, adopt_tree, a);
 }

@@ -14,9 +14,9 @@
 #include "nodes/pg_list.h"
 
 /*
- * ERROR if one of these tables, which the current user must own, has rows without a
- * history and a peer that replicates it has had others.  Before the tables are locked:
- * the peer may be asking the same.
+ * ERROR if one of these tables, which the current user must own, has rows without a state, and a peer that
+ * replicates it has had other rows.  Call it before the tables are locked, because the peer may be asking us
+ * the same.
  */
 extern void cvg_refuse_copies(List *relids);
 
@@ -28,5 +28,8 @@ extern bool cvg_has_new_rows(Oid relid);
 
 /* Is it back with rows, after a replicated table of its name was dropped? */
 extern bool cvg_is_restored(Oid relid);
+
+/* Give all rows of a table and its partitions the states that they have at that peer.  Writers are locked out. */
+extern void cvg_adopt_rows(List *tree, const char *peer);
 
 #endif							/* CVG_API_REPLICATE_COPIES_H */

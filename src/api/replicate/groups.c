@@ -31,14 +31,13 @@
 #include "access/sysattr.h"
 #include "access/table.h"
 #include "api/replicate/groups.h"
+#include "api/table_check.h"
 #include "catalog/column_history.h"
-#include "catalog/meta.h"
 #include "catalog/pg_constraint.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
 #include "nodes/bitmapset.h"
 #include "optimizer/optimizer.h"
-#include "table/crdt_column.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -56,28 +55,15 @@ typedef struct Grouping
 	uint32	   *unit;			/* [attnum]: unit id of the column alone */
 } Grouping;
 
-static bool
-is_key_column(Relation index, AttrNumber attnum)
-{
-	for (int i = 0; i < index->rd_index->indnkeyatts; i++)
-	{
-		if (index->rd_index->indkey.values[i] == attnum)
-			return true;
-	}
-	return false;
-}
-
-/* key_index invalid: there is none yet, and no key columns */
+/* key_index is invalid if the table has no key yet. */
 static void
 init_grouping(Grouping *g, Relation rel, Oid key_index)
 {
 	TupleDesc	tupdesc = RelationGetDescr(rel);
-	Relation	index = NULL;
+	Bitmapset  *key = cvg_index_columns(key_index);
 	int			npast = 0;
 	CvgPastColumn *past = cvg_history_counts() ? cvg_history_columns(RelationGetRelid(rel), &npast) : NULL;
 
-	if (OidIsValid(key_index))
-		index = index_open(key_index, AccessShareLock);
 	g->rel = rel;
 	g->natts = tupdesc->natts;
 	g->movable = palloc0((g->natts + 1) * sizeof(bool));
@@ -88,15 +74,10 @@ init_grouping(Grouping *g, Relation rel, Oid key_index)
 		Form_pg_attribute att = TupleDescAttr(tupdesc, i - 1);
 
 		g->parent[i] = i;
-		g->movable[i] = !att->attisdropped && att->attgenerated == '\0' &&
-			strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0 &&
-			cvg_crdt_of_type(att->atttypid) == NULL &&
-			!(index != NULL && is_key_column(index, i));
+		g->movable[i] = cvg_is_unit_column(att, key);
 		if (g->movable[i])
 			g->unit[i] = cvg_past_unit(past, npast, i, cvg_slice_cstring(NameStr(att->attname)));
 	}
-	if (index != NULL)
-		index_close(index, AccessShareLock);
 }
 
 static int
@@ -107,54 +88,43 @@ find_set(Grouping *g, int attnum)
 	return attnum;
 }
 
-/* Add the columns of an expression; a whole-row reference means all of them. */
+/* Add a column of a table with natts columns; a whole-row reference means all of them. */
 static void
-add_expression(Grouping *g, Node *expr, Bitmapset **columns)
+add_column(Bitmapset **columns, AttrNumber attnum, int natts)
+{
+	if (attnum > 0)
+		*columns = bms_add_member(*columns, attnum);
+	else if (attnum == InvalidAttrNumber)
+		*columns = bms_add_range(*columns, 1, natts);
+}
+
+static void
+add_expression(Bitmapset **columns, Node *expr, int natts)
 {
 	Bitmapset  *vars = NULL;
 	int			member = -1;
 
 	pull_varattnos(expr, 1, &vars);
 	while ((member = bms_next_member(vars, member)) >= 0)
-	{
-		AttrNumber	attnum = member + FirstLowInvalidHeapAttributeNumber;
-
-		if (attnum > 0)
-			*columns = bms_add_member(*columns, attnum);
-		else if (attnum == InvalidAttrNumber)
-			*columns = bms_add_range(*columns, 1, g->natts);
-	}
-	bms_free(vars);
+		add_column(columns, member + FirstLowInvalidHeapAttributeNumber, natts);
 }
 
-/* Add what a generated column is computed from. */
-static void
-add_generation_inputs(Grouping *g, AttrNumber attnum, Bitmapset **columns)
-{
-	TupleConstr *constr = RelationGetDescr(g->rel)->constr;
-
-	for (int i = 0; constr != NULL && i < constr->num_defval; i++)
-	{
-		if (constr->defval[i].adnum == attnum)
-			add_expression(g, stringToNode(constr->defval[i].adbin), columns);
-	}
-}
-
-/* Make the movable ones of these columns, and their inputs, one set. */
+/* Put the movable ones of these columns into one set, along with what the generated ones are computed from. */
 static void
 join_columns(Grouping *g, Bitmapset *columns)
 {
+	TupleDesc	desc = RelationGetDescr(g->rel);
 	Bitmapset  *all = bms_copy(columns);
 	int			first = 0;
 	int			attnum = -1;
 
-	while ((attnum = bms_next_member(columns, attnum)) >= 0)
+	for (int i = 0; desc->constr != NULL && i < desc->constr->num_defval; i++)
 	{
-		if (TupleDescAttr(RelationGetDescr(g->rel), attnum - 1)->attgenerated)
-			add_generation_inputs(g, attnum, &all);
-	}
+		const AttrDefault *def = &desc->constr->defval[i];
 
-	attnum = -1;
+		if (bms_is_member(def->adnum, columns) && TupleDescAttr(desc, def->adnum - 1)->attgenerated)
+			add_expression(&all, stringToNode(def->adbin), g->natts);
+	}
 	while ((attnum = bms_next_member(all, attnum)) >= 0)
 	{
 		if (!g->movable[attnum])
@@ -184,12 +154,7 @@ constraint_columns(Grouping *g, Relation constraints, HeapTuple tuple)
 		return NULL;
 	attnums = (int16 *) ARR_DATA_PTR(array);
 	for (int i = 0; i < ARR_DIMS(array)[0]; i++)
-	{
-		if (attnums[i] > 0)
-			columns = bms_add_member(columns, attnums[i]);
-		else if (attnums[i] == InvalidAttrNumber)
-			columns = bms_add_range(columns, 1, g->natts);
-	}
+		add_column(&columns, attnums[i], g->natts);
 	return columns;
 }
 
@@ -220,7 +185,6 @@ static void
 add_partition_key(Grouping *g, Relation rel, Bitmapset **columns)
 {
 	PartitionKey key = RelationGetPartitionKey(rel);
-	Grouping	own = {.rel = rel,.natts = RelationGetDescr(rel)->natts};
 	Bitmapset  *here = NULL;
 	int			attnum = -1;
 
@@ -229,7 +193,7 @@ add_partition_key(Grouping *g, Relation rel, Bitmapset **columns)
 		if (key->partattrs[i] != 0)
 			here = bms_add_member(here, key->partattrs[i]);
 	}
-	add_expression(&own, (Node *) key->partexprs, &here);
+	add_expression(&here, (Node *) key->partexprs, RelationGetDescr(rel)->natts);
 
 	while ((attnum = bms_next_member(here, attnum)) >= 0)
 	{
@@ -245,16 +209,13 @@ add_partition_key(Grouping *g, Relation rel, Bitmapset **columns)
 static void
 join_partition_keys(Grouping *g)
 {
-	List	   *tree;
-	ListCell   *lc;
 	Bitmapset  *columns = NULL;
 
 	if (g->rel->rd_rel->relkind != RELKIND_PARTITIONED_TABLE)
 		return;
-	tree = find_all_inheritors(RelationGetRelid(g->rel), AccessShareLock, NULL);
-	foreach(lc, tree)
+	foreach_oid(member, find_all_inheritors(RelationGetRelid(g->rel), AccessShareLock, NULL))
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(member, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_PARTITIONED_TABLE)
 			add_partition_key(g, rel, &columns);

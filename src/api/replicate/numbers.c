@@ -19,8 +19,7 @@
  */
 #include "compat.h"
 
-#include "access/xact.h"
-#include "api/ask_peers.h"
+#include "api/replicate/ask_peers.h"
 #include "api/replicate/numbers.h"
 #include "api/run.h"
 #include "catalog/node.h"
@@ -211,13 +210,11 @@ do_sequences(void *arg)
 	SequenceWork *work = arg;
 	int32		former = cvg_own_numbers().total;
 	const char *before = "";
-	ListCell   *lc;
 
 	if (work->assign)
 		cvg_own_numbers_write(work->own);
-	foreach(lc, work->sequences)
+	foreach_ptr(DrawnSequence, seq, work->sequences)
 	{
-		const DrawnSequence *seq = lfirst(lc);
 		bool		blocks = may_have_blocks(seq, work->own, former);
 
 		if (blocks && work->assign)
@@ -235,16 +232,11 @@ static void
 adopt_sequences(SequenceWork *work, List *tables)
 {
 	bool		ask = false;
-	ListCell   *lc;
 
 	work->adopt = true;
 	work->sequences = find_sequences(tables);
-	foreach(lc, work->sequences)
-	{
-		const DrawnSequence *seq = lfirst(lc);
-
+	foreach_ptr(DrawnSequence, seq, work->sequences)
 		ask |= !seq->counts && seq->step != work->own.total;
-	}
 	if (ask)
 	{
 		work->peers = cvg_ask_about_peers("which numbers it has given out");
@@ -268,23 +260,18 @@ cvg_numbers_advise(List *tables)
 	List	   *sequences;
 	List	   *told = NIL;
 	StringInfoData loose;
-	ListCell   *lc;
 
 	if (!cvg_own_numbers_exist() || cvg_own_numbers().number != 0)
 		return;
 	sequences = find_sequences(tables);
 	initStringInfo(&loose);
-	foreach(lc, sequences)
+	foreach_ptr(DrawnSequence, seq, sequences)
 	{
-		const DrawnSequence *seq = lfirst(lc);
-
 		if (!OidIsValid(seq->relid))
 			appendStringInfo(&loose, "%s%s", loose.len > 0 ? ", " : "", seq->name);
 	}
-	foreach(lc, sequences)
+	foreach_ptr(DrawnSequence, seq, sequences)
 	{
-		const DrawnSequence *seq = lfirst(lc);
-
 		if (!OidIsValid(seq->relid) || list_member_oid(told, seq->relid))
 			continue;
 		told = lappend_oid(told, seq->relid);
@@ -355,13 +342,11 @@ follow_setval(void)
 static bool
 sets_sequence(const PlannedStmt *stmt)
 {
-	ListCell   *lc;
-
 	if (stmt->commandType != CMD_SELECT || stmt->planTree == NULL)
 		return false;
-	foreach(lc, stmt->planTree->targetlist)
+	foreach_ptr(TargetEntry, target, stmt->planTree->targetlist)
 	{
-		const FuncExpr *call = (const FuncExpr *) ((const TargetEntry *) lfirst(lc))->expr;
+		const FuncExpr *call = (const FuncExpr *) target->expr;
 
 		if (call != NULL && IsA(call, FuncExpr) && is_setval(call->funcid))
 			return true;
@@ -427,18 +412,17 @@ CVG_FUNCTION(next_id)
 CVG_FUNCTION(uuid7)
 {
 	static TimestampTz last = 0;
-	pg_uuid_t  *uuid = palloc(sizeof(pg_uuid_t));
+	pg_uuid_t  *uuid = palloc_object(pg_uuid_t);
 	TimestampTz now = GetCurrentTimestamp();
 	uint64		ms;
 	uint32		part;
-	int			i;
 
 	now = last = Max(now, last + 1);	/* in order within a session */
 	now += (POSTGRES_EPOCH_JDATE - UNIX_EPOCH_JDATE) * USECS_PER_DAY;
 	ms = (uint64) now / 1000;
 	part = (uint32) ((uint64) now % 1000 * 4096 / 1000);
 	cvg_strong_random(uuid->data + 8, UUID_LEN - 8);
-	for (i = 0; i < 6; i++)
+	for (int i = 0; i < 6; i++)
 		uuid->data[i] = (unsigned char) (ms >> (40 - 8 * i));
 	uuid->data[6] = 0x70 | part >> 8;
 	uuid->data[7] = part & 0xff;

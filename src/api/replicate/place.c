@@ -1,47 +1,49 @@
 /*-------------------------------------------------------------------------
  *
  * place.c
- *	  Where a table has the states of its rows: in a column, or outside.
+ *	  Where a table keeps the states of its rows, in a column or outside; move_state() and state().
  *
- * Each node decides for itself: states travel with changes, wherever they are kept.
+ * Each node decides this for itself: states travel with changes, wherever they are kept.
+ *
+ * A table that already has states comes from a dump of a replicated one.  They name writes of the dumped
+ * node and are kept, so that its rows and ours are recognized as the same; rows without one are stamped.
+ * The clock moves past them.  But states further in the future than converge.max_clock_skew are refused,
+ * since the owner of a table could otherwise use up the clock of all nodes.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include "access/relation.h"
 #include "access/table.h"
+#include "access/tableam.h"
+#include "access/xact.h"
 #include "api/replicate/place.h"
 #include "api/run.h"
+#include "api/table_check.h"
+#include "catalog/keyindex.h"
 #include "catalog/meta.h"
 #include "catalog/pg_class.h"
+#include "catalog/pg_inherits.h"
+#include "catalog/replicated.h"
+#include "catalog/sql.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "merge/strategy_check.h"
 #include "past/commands.h"
+#include "shmem.h"
 #include "storage/bufmgr.h"
+#include "table/lookup.h"
 #include "table/relcache.h"
+#include "table/relrow.h"
+#include "table/restamp.h"
 #include "table/states.h"
+#include "utils/acl.h"
+#include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
-
-int
-cvg_parse_choice(const char *parameter, const char *value, const char *const *choices)
-{
-	StringInfoData list;
-
-	for (int i = 0; choices[i] != NULL; i++)
-	{
-		if (pg_strcasecmp(value, choices[i]) == 0)
-			return i;
-	}
-	initStringInfo(&list);
-	for (int i = 0; choices[i] != NULL; i++)
-		appendStringInfo(&list, "%s%s", i > 0 ? ", " : "", choices[i]);
-	ereport(ERROR,
-			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-			 errmsg("invalid value for parameter \"%s\": \"%s\"", parameter, value),
-			 errhint("Available values: %s.", list.data)));
-}
+#include "utils/snapmgr.h"
+#include "varlena.h"
 
 CvgStatePlace
 cvg_parse_place(const char *name)
@@ -55,14 +57,16 @@ cvg_parse_place(const char *name)
 	return cvg_parse_choice("state", name, places);
 }
 
-bool
-cvg_has_states(Oid relid, CvgStatePlace *place)
+CvgStatePlace
+cvg_place_of(Oid relid)
 {
-	*place = CVG_STATES_OUTSIDE;
-	if (cvg_states_outside(relid, NULL))
-		return true;
-	*place = CVG_STATES_IN_COLUMN;
-	return get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber;
+	return cvg_states_outside(relid, NULL) ? CVG_STATES_OUTSIDE : CVG_STATES_IN_COLUMN;
+}
+
+bool
+cvg_has_states(Oid relid)
+{
+	return cvg_states_outside(relid, NULL) || get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber;
 }
 
 void
@@ -83,11 +87,11 @@ revoke_select(void *arg)
 }
 
 /*
- * Everybody may read the table as long as nothing is in it, for whoever dumps the
- * database does.  The keys of rows are not for everybody.
+ * Everybody may read converge.states while it is empty, because whoever dumps the database must.  Call this
+ * before its first entry: the keys of rows are not public.
  */
-void
-cvg_hide_keys(void)
+static void
+hide_keys(void)
 {
 	if (!cvg_states_exist())
 		ereport(ERROR,
@@ -131,33 +135,22 @@ cvg_put_first_state(CvgBuf *out)
 void
 cvg_keep_outside(List *tree)
 {
-	ListCell   *lc;
-
-	cvg_hide_keys();
-	foreach(lc, tree)
+	hide_keys();
+	foreach_oid(member, tree)
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(member, NoLock);
 		bool		filled = rel->rd_rel->relkind == RELKIND_RELATION &&
 			RelationGetNumberOfBlocks(rel) > 0 && !cvg_command_is_foreign();
 		CvgBuf		state;
 
 		table_close(rel, NoLock);
-		if (cvg_states_outside(lfirst_oid(lc), NULL))
+		if (cvg_states_outside(member, NULL))
 			continue;
 		cvg_buf_init(&state);
 		if (filled)
 			cvg_put_first_state(&state);
-		cvg_states_begin(lfirst_oid(lc), cvg_buf_slice(&state));
+		cvg_states_begin(member, cvg_buf_slice(&state));
 	}
-}
-
-void
-cvg_end_outside(List *tree)
-{
-	ListCell   *lc;
-
-	foreach(lc, tree)
-		cvg_states_end(lfirst_oid(lc));
 }
 
 void
@@ -176,4 +169,408 @@ cvg_check_key_type(Oid relid, const char *column, Oid type, bool converted)
 					column, get_rel_name(relid)),
 			 errdetail("They are found by the key."),
 			 errhint("Call converge.move_state('%s', 'column') first.", cvg_qualified_name(relid))));
+}
+
+/* ----------------------------------------------------------------
+ *		Giving rows their states
+ * ----------------------------------------------------------------
+ */
+
+/* Default of the state column while replicate() adds it. */
+CVG_FUNCTION(initial_state)
+{
+	CvgBuf		buf;
+
+	if (!cvg_running_command)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("converge.initial_state() is for the use of converge.replicate()")));
+	cvg_varlena_begin(&buf);
+	cvg_put_first_state(&buf);
+	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+}
+
+/* Advance the clock past a state that a row came with. */
+static void
+accept_state(CvgDb *db, Relation rel, Datum value, CvgStamp limit)
+{
+	struct varlena *state = PG_DETOAST_DATUM_PACKED(value);
+	CvgStamp	stamp = cvg_rowstate_last_dot(cvg_varlena_slice(state)).stamp;
+
+	if (stamp > limit)
+		ereport(ERROR,
+				(errcode(ERRCODE_DATETIME_VALUE_OUT_OF_RANGE),
+				 errmsg("table \"%s\" has row states from the future",
+						RelationGetRelationName(rel)),
+				 get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN) != InvalidAttrNumber ?
+				 errhint("Drop its column \"%s\", or set the clock of this server right.", CVG_STATE_COLUMN) :
+				 errhint("Call converge.unreplicate() to forget them, or set the clock of this server right.")));
+	cvg_stamp_observe(db, stamp);
+	if ((Pointer) state != DatumGetPointer(value))
+		pfree(state);
+}
+
+/*
+ * Take over the rows of one relation that already has a state column.  Rows without a state get one, except
+ * in another node's command, where that is left to capture/left_over.c.
+ */
+static void
+accept_rows(Relation rel)
+{
+	CvgDb	   *db = cvg_db();
+	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
+	CvgStamp	limit = cvg_latest_stamp();
+	CvgRestamp *restamp = cvg_restamp_begin(rel, attnum, false);
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	TupleTableSlot *slot = table_slot_create(rel, NULL);
+	TableScanDesc scan = cvg_table_beginscan(rel, snapshot);
+
+	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))
+	{
+		bool		isnull;
+		Datum		value = slot_getattr(slot, attnum, &isnull);
+		CvgBuf		fresh;
+
+		CHECK_FOR_INTERRUPTS();
+		if (!isnull)
+		{
+			accept_state(db, rel, value, limit);
+			continue;
+		}
+		if (cvg_command_is_foreign())
+			continue;
+		cvg_buf_init(&fresh);
+		cvg_put_first_state(&fresh);
+		cvg_restamp_row(restamp, slot, cvg_buf_slice(&fresh), NULL);
+		cvg_buf_free(&fresh);
+	}
+	table_endscan(scan);
+	ExecDropSingleTupleTableSlot(slot);
+	UnregisterSnapshot(snapshot);
+	cvg_restamp_end(restamp);
+}
+
+/* Accepting row states that are kept outside the table.  Rows without an entry share one state. */
+typedef struct Accepting
+{
+	Relation	rel;
+	CvgStamp	limit;
+} Accepting;
+
+static void
+accept_entry(Datum state, void *arg)
+{
+	const Accepting *accepting = arg;
+
+	accept_state(cvg_db(), accepting->rel, state, accepting->limit);
+}
+
+void
+cvg_accept_states(List *tree)
+{
+	foreach_oid(member, tree)
+	{
+		Relation	rel = table_open(member, NoLock);
+
+		if (cvg_states_outside(member, NULL))
+			cvg_states_each(member, accept_entry, &(Accepting) {rel, cvg_latest_stamp()});
+		else if (rel->rd_rel->relkind == RELKIND_RELATION)
+			accept_rows(rel);
+		table_close(rel, NoLock);
+	}
+	CommandCounterIncrement();
+}
+
+/* Add the state column if it is missing; if filled, with a first state for each row. */
+static void
+add_state_column(Oid relid, bool filled)
+{
+	char	   *name = cvg_qualified_name(relid);
+
+	if (get_attnum(relid, CVG_STATE_COLUMN) == InvalidAttrNumber)
+		cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name, CVG_STATE_COLUMN,
+						filled ? " DEFAULT converge.initial_state()" : "");
+
+	/* values are nearly unique and never searched for */
+	cvg_run_command("ALTER TABLE %s ALTER COLUMN %s DROP DEFAULT, ALTER COLUMN %s SET STORAGE MAIN, "
+					"ALTER COLUMN %s SET STATISTICS 0", name, CVG_STATE_COLUMN, CVG_STATE_COLUMN,
+					CVG_STATE_COLUMN);
+}
+
+void
+cvg_give_states(Oid relid, List *tree, CvgStatePlace place)
+{
+	if (cvg_has_states(relid))
+	{
+		cvg_accept_states(tree);
+		place = cvg_place_of(relid);
+	}
+	if (place == CVG_STATES_OUTSIDE)
+		cvg_keep_outside(tree);
+	else
+		add_state_column(relid, !cvg_command_is_foreign());
+}
+
+/* ----------------------------------------------------------------
+ *		move_state()
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * What depends on the state column.  Views are named instead of their rules; names follow the caller's
+ * search_path.
+ */
+static const char dependents_query[] =
+"SELECT pg_catalog.string_agg(DISTINCT CASE WHEN v.oid IS NULL THEN pg_catalog.pg_describe_object(d.classid, d.objid, d.objsubid)"
+" ELSE pg_catalog.pg_describe_object(d.refclassid, v.ev_class, 0) END, ', ') FROM pg_catalog.pg_depend d"
+" JOIN pg_catalog.pg_attribute a ON a.attrelid OPERATOR(pg_catalog.=) d.refobjid AND a.attnum OPERATOR(pg_catalog.=) d.refobjsubid"
+" LEFT JOIN pg_catalog.pg_rewrite v ON d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_rewrite'::pg_catalog.regclass AND v.oid OPERATOR(pg_catalog.=) d.objid"
+" WHERE d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.deptype OPERATOR(pg_catalog.=) 'n'"
+" AND d.refobjid OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid FROM pg_catalog.pg_partition_tree($1))"
+" AND a.attname OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
+
+void
+cvg_check_no_dependents(Relation rel, Oid key_index, const char *what)
+{
+	SPI_connect();
+	(void) cvg_sql(dependents_query, "oo", RelationGetRelid(rel), key_index);
+	if (cvg_sql_text(0, 1) != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
+				 errmsg("cannot %s table \"%s\" because other objects depend on its column \"%s\"", what,
+						RelationGetRelationName(rel), CVG_STATE_COLUMN),
+				 errdetail("These are: %s.", cvg_sql_text(0, 1)),
+				 errhint("Drop them, or define them without that column, and try again.")));
+	SPI_finish();
+}
+
+/* A CvgRowFn: copy the state from the column to converge.states. */
+static bool
+copy_out(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgStateEntry entry = {0};
+	CvgKey		key;
+
+	if (state.len == 0)
+		return true;
+	cvg_key_of_row(rel, slot, state, &key);
+	cvg_state_write(rel, &key, &entry, state);
+	return true;
+}
+
+/* A CvgRowFn: write the state into the column. */
+static bool
+copy_back(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	CvgSlice	state = cvg_rel_state(rel, slot);
+
+	if (state.len > 0)
+		cvg_restamp_row(arg, slot, state, NULL);
+	return true;
+}
+
+static void
+move_out(Oid relid, List *tree)
+{
+	hide_keys();
+	foreach_oid(member, tree)
+	{
+		Relation	rel = table_open(member, NoLock);
+		CvgRel	   *info = cvg_rel(rel);
+
+		cvg_states_begin(member, cvg_slice(NULL, 0));
+		if (rel->rd_rel->relkind == RELKIND_RELATION)
+			(void) cvg_rel_each_row(info, rel, copy_out, NULL);
+		table_close(rel, NoLock);
+	}
+	CommandCounterIncrement();
+	cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
+}
+
+static void
+move_back(Oid relid, List *tree)
+{
+	add_state_column(relid, false);
+	foreach_oid(member, tree)
+	{
+		Relation	rel = table_open(member, NoLock);
+
+		if (rel->rd_rel->relkind == RELKIND_RELATION)
+		{
+			AttrNumber	attnum = get_attnum(member, CVG_STATE_COLUMN);
+			CvgRestamp *restamp = cvg_restamp_begin(rel, attnum, false);
+
+			(void) cvg_rel_each_row(cvg_rel(rel), rel, copy_back, restamp);
+			cvg_restamp_end(restamp);
+		}
+		table_close(rel, NoLock);
+		cvg_states_end(member);
+	}
+}
+
+/*
+ * This keeps everybody else out of the table.  Moving out gives each row an entry in converge.states, and
+ * DROP COLUMN rewrites nothing.  Moving back writes each row anew.
+ */
+CVG_FUNCTION(move_state)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	CvgStatePlace to = cvg_parse_place(text_to_cstring(PG_GETARG_TEXT_PP(1)));
+	Relation	rel = cvg_open_own_table(relid, AccessExclusiveLock);
+	List	   *tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
+	CvgRegistration reg;
+
+	cvg_check_registered(relid, &reg);
+	if (cvg_place_of(relid) == to)
+	{
+		ereport(NOTICE,
+				(errmsg("the row states of table \"%s\" are there already, skipping",
+						RelationGetRelationName(rel))));
+		relation_close(rel, NoLock);
+		PG_RETURN_VOID();
+	}
+	if (to == CVG_STATES_OUTSIDE)
+	{
+		if (cvg_is_birth_index(reg.key_index))
+			cvg_refuse_outside(rel);
+		cvg_check_no_dependents(rel, InvalidOid, "move the row states out of");
+	}
+	relation_close(rel, NoLock);
+	if (to == CVG_STATES_OUTSIDE)
+		move_out(relid, tree);
+	else
+		move_back(relid, tree);
+	cvg_invalidate_tree(relid);
+	PG_RETURN_VOID();
+}
+
+/* ----------------------------------------------------------------
+ *		state()
+ * ----------------------------------------------------------------
+ */
+
+static TupleTableSlot *
+row_slot(Relation rel, HeapTupleHeader row)
+{
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(rel)),
+													&TTSOpsHeapTuple);
+	HeapTuple	tuple = palloc0(HEAPTUPLESIZE);
+
+	tuple->t_len = HeapTupleHeaderGetDatumLength(row);
+	tuple->t_data = row;
+	ItemPointerSetInvalid(&tuple->t_self);
+	return ExecStoreHeapTuple(tuple, slot, false);
+}
+
+/* A table that is not replicated may still have states from a dump.  This handles those kept outside. */
+static CvgRel *
+rel_with_states(Relation rel)
+{
+	CvgRel	   *info = cvg_rel(rel);
+
+	if (info == NULL && cvg_states_outside(RelationGetRelid(rel), NULL))
+		info = cvg_rel_restored(rel);
+	return info;
+}
+
+/* The state in the column of a table that is not replicated. */
+static CvgSlice
+restored_state(Relation rel, TupleTableSlot *slot)
+{
+	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
+	bool		isnull;
+	Datum		state;
+
+	if ((rel->rd_rel->relkind != RELKIND_RELATION && rel->rd_rel->relkind != RELKIND_PARTITIONED_TABLE) ||
+		attnum == InvalidAttrNumber ||
+		get_atttype(RelationGetRelid(rel), attnum) != cvg_row_state_oid())
+		(void) cvg_check_replicated(rel);	/* it is not: ERROR */
+	state = slot_getattr(slot, attnum, &isnull);
+	return isnull ? cvg_slice(NULL, 0) : cvg_datum_slice(state);
+}
+
+static bool
+find_in_leaf(Oid relid, const CvgKey *key, CvgSlice *state)
+{
+	Relation	leaf = table_open(relid, AccessShareLock);
+	Snapshot	snapshot = GetActiveSnapshot();
+	CvgRel	   *info = leaf->rd_rel->relkind == RELKIND_RELATION ? rel_with_states(leaf) : NULL;
+	bool		found = info != NULL && cvg_row_is_there(leaf, info, key, snapshot);
+	CvgStateEntry entry;
+
+	if (found)
+	{
+		cvg_rel_find_entry(info, key, snapshot, &entry);
+		*state = entry.state;
+	}
+	table_close(leaf, NoLock);
+	return found;
+}
+
+/* Queries mostly go through one partition after another, so try *last first. */
+static CvgSlice
+find_in_tree(CvgRel *root, const CvgKey *key, Oid *last)
+{
+	CvgSlice	state = {NULL, 0};
+
+	if (OidIsValid(*last) && find_in_leaf(*last, key, &state))
+		return state;
+	foreach_oid(member, find_all_inheritors(root->relid, AccessShareLock, NULL))
+	{
+		*last = member;
+		if (find_in_leaf(*last, key, &state))
+			return state;
+	}
+	*last = InvalidOid;
+	return state;
+}
+
+/* A user who may not read the table must not learn about its rows here. */
+static void
+check_select(Relation rel)
+{
+	Oid			relid = RelationGetRelid(rel);
+
+	if (pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
+		pg_attribute_aclcheck_all(relid, GetUserId(), ACL_SELECT, ACLMASK_ANY) != ACLCHECK_OK)
+		aclcheck_error(ACLCHECK_NO_PRIV, get_relkind_objtype(rel->rd_rel->relkind),
+					   RelationGetRelationName(rel));
+}
+
+static CvgSlice
+find_state(FunctionCallInfo fcinfo, Relation rel, TupleTableSlot *slot)
+{
+	CvgRel	   *info = rel_with_states(rel);
+	Oid		   *last = fcinfo->flinfo->fn_extra;
+	CvgKey		key;
+	int			nest;
+
+	if (info == NULL)
+		return restored_state(rel, slot);
+	if (info->state_attnum != 0)
+		return cvg_rel_state(info, slot);
+	check_select(rel);
+	if (last == NULL)
+		last = fcinfo->flinfo->fn_extra = MemoryContextAllocZero(fcinfo->flinfo->fn_mcxt, sizeof(Oid));
+	nest = info->has_text ? cvg_codec_enter() : 0;
+	cvg_key_of_row(info, slot, cvg_slice(NULL, 0), &key);
+	cvg_codec_leave(nest);
+	if (info->partitioned)
+		return find_in_tree(info, &key, last);
+	return cvg_rel_state_as_of(info, slot, GetActiveSnapshot());
+}
+
+CVG_FUNCTION(state)
+{
+	HeapTupleHeader row = PG_GETARG_HEAPTUPLEHEADER(0);
+	Oid			relid = cvg_table_of_row(HeapTupleHeaderGetTypeId(row),
+										 "Call it with the table's name or alias, as in SELECT converge.state(t) FROM my_table AS t.");
+	Relation	rel = relation_open(relid, AccessShareLock);
+	CvgSlice	state = find_state(fcinfo, rel, row_slot(rel, row));
+
+	relation_close(rel, NoLock);
+	if (state.len == 0)
+		PG_RETURN_NULL();
+	PG_RETURN_DATUM(cvg_varlena_copy(state));
 }

@@ -15,46 +15,35 @@
 #include "nodes/pg_list.h"
 #include "utils/relcache.h"
 
-/* ERROR for another text than the names of the two places. */
+/* "column" or "outside"; ERROR for anything else. */
 extern CvgStatePlace cvg_parse_place(const char *name);
 
-/* Has a table states already, replicated or not?  Then *place says where. */
-extern bool cvg_has_states(Oid relid, CvgStatePlace *place);
+/* Does a table, replicated or not, have states already?  And where? */
+extern bool cvg_has_states(Oid relid);
+extern CvgStatePlace cvg_place_of(Oid relid);
 
-/*
- * From here on in this transaction, so many rows that no node has stamped are as old as now: what
- * is written to them elsewhere meanwhile is later.
- */
+/* Draw stamps now for the next n rows that get a first state, so that writes elsewhere in the meantime are later. */
 extern void cvg_reserve_first_stamps(int n);
 
-/* The state of a row that no node has stamped: this one inserts it now. */
+/* Append the state of a row that no node has stamped, as if this node inserted it now. */
 extern void cvg_put_first_state(CvgBuf *out);
 
-/* Before the first entry: converge.states has keys of rows now, which are not for everybody. */
-extern void cvg_hide_keys(void);
+/* Give every row of a table and its partitions a state.  A table that has states keeps them where they are. */
+extern void cvg_give_states(Oid relid, List *tree, CvgStatePlace place);
 
-/*
- * Have the states of a table and its partitions outside.  Those that have some there
- * keep them; the rows of others get a first state, which is theirs together.
- */
+/* Accept the states that these relations came with. */
+extern void cvg_accept_states(List *tree);
+
+/* Keep the states of these relations outside.  In one that has none there yet, all rows share a first state. */
 extern void cvg_keep_outside(List *tree);
 
-/* They are not there any more. */
-extern void cvg_end_outside(List *tree);
-
-/*
- * Before ALTER COLUMN TYPE: states that are outside are found by the key, so it must be the
- * same value afterwards.  ERROR else.
- */
+/* Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not change. */
 extern void cvg_check_key_type(Oid relid, const char *column, Oid type, bool converted);
 
-/* ERROR: a table without a key has them in the column. */
-pg_noreturn extern void cvg_refuse_outside(Relation rel);
+/* ERROR if anything but key_index depends on the state column.  what completes "cannot ... table". */
+extern void cvg_check_no_dependents(Relation rel, Oid key_index, const char *what);
 
-/*
- * The place of a value among the choices, which end with NULL.  Upper or lower case does not
- * matter, as for settings.  ERROR for another value.
- */
-extern int	cvg_parse_choice(const char *parameter, const char *value, const char *const *choices);
+/* A table without a key cannot keep its states outside. */
+pg_noreturn extern void cvg_refuse_outside(Relation rel);
 
 #endif							/* CVG_API_REPLICATE_PLACE_H */

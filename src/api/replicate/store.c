@@ -442,10 +442,8 @@ follow_store(Oid relid)
 void
 cvg_stores_follow(void)
 {
-	ListCell   *lc;
-
 	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA || !cvg_placement_any())
 		return;
-	foreach(lc, cvg_registered_tables())
-		follow_store(lfirst_oid(lc));
+	foreach_oid(relid, cvg_registered_tables())
+		follow_store(relid);
 }

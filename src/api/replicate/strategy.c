@@ -10,10 +10,8 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/relation.h"
 #include "access/table.h"
-#include "api/replicate/table.h"
 #include "api/run.h"
 #include "api/table_check.h"
 #include "catalog/meta.h"
@@ -24,7 +22,6 @@
 #include "merge/strategies.h"
 #include "merge/strategy.h"
 #include "merge/strategy_check.h"
-#include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/relinfo.h"
 #include "table/strategy_name.h"
@@ -37,18 +34,6 @@
  * ----------------------------------------------------------------
  */
 
-static bool
-is_key_column(Oid key_index, AttrNumber attnum)
-{
-	Relation	index = index_open(key_index, AccessShareLock);
-	bool		result = false;
-
-	for (int i = 0; i < index->rd_index->indnkeyatts; i++)
-		result |= index->rd_index->indkey.values[i] == attnum;
-	index_close(index, AccessShareLock);
-	return result;
-}
-
 static void
 check_strategy_column(Oid relid, Oid key_index, const char *column)
 {
@@ -60,7 +45,7 @@ check_strategy_column(Oid relid, Oid key_index, const char *column)
 				 errmsg("column \"%s\" of table \"%s\" does not exist",
 						column, get_rel_name(relid))));
 	if (attnum < 0 || strcmp(column, CVG_STATE_COLUMN) == 0 ||
-		is_key_column(key_index, attnum) || get_attgenerated(relid, attnum) != '\0')
+		bms_is_member(attnum, cvg_index_columns(key_index)) || get_attgenerated(relid, attnum) != '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("column \"%s\" of table \"%s\" is not merged",
@@ -70,21 +55,17 @@ check_strategy_column(Oid relid, Oid key_index, const char *column)
 }
 
 /*
- * The strategy as it is kept, or an ERROR.  Columns that move with another one cannot be
- * folded one by one.
+ * The strategy in the form in which it is stored, or an ERROR.  Columns that move together cannot be folded
+ * one by one.
  */
 static const char *
 check_strategy(Relation rel, const char *column, const char *strategy)
 {
 	CvgRel	   *info = cvg_rel(rel);
 	CvgStrategy *s;
-	int			at = -1;
+	int			at = cvg_descriptor_column(info->desc, cvg_slice_cstring(column));
+	Oid			function = InvalidOid;
 
-	for (int i = 0; i < info->desc->ncolumns; i++)
-	{
-		if (cvg_slice_eq(info->desc->columns[i].name, cvg_slice_cstring(column)))
-			at = i;
-	}
 	Assert(at >= 0);
 	if (info->columns[at].crdt != NULL)
 		ereport(ERROR,
@@ -93,9 +74,14 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 						RelationGetRelationName(rel),
 						format_type_be(info->columns[at].codec.type)),
 				 errhint("Strategies are for columns of ordinary types.")));
-	s = cvg_strategy_parse(info, strategy, info->columns[at].codec.type, column);
-	if (s->kind == CVG_STRATEGY_ROW_FUNCTION)	/* how it is kept, not how it is set */
+	s = cvg_strategy_parse(strategy, info->columns[at].codec.type, column);
+	if (s->kind == CVG_STRATEGY_FUNCTION)
+		function = cvg_merge_function(info, s->function, info->columns[at].codec.type);
+	if (s->kind == CVG_STRATEGY_ROW_FUNCTION)	/* that is how it is stored, not how it is set */
+	{
+		(void) cvg_row_function(info, s->function);
 		cvg_strategy_unknown(strategy);
+	}
 	if (!cvg_strategy_fits_unit(info, at, s->kind))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -103,11 +89,7 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 						column, RelationGetRelationName(rel), strategy),
 				 errdetail("The table is replicated by row, or a CHECK, a foreign key or the partition key ties them."),
 				 errhint("Available are: lww, siblings.")));
-	if (s->kind == CVG_STRATEGY_FUNCTION)
-		return psprintf("function:%s",
-						cvg_function_name(cvg_merge_function(info, s->function,
-															 info->columns[at].codec.type)));
-	return strategy;
+	return OidIsValid(function) ? psprintf("function:%s", cvg_function_name(function)) : strategy;
 }
 
 CVG_FUNCTION(set_strategy)
@@ -126,7 +108,7 @@ CVG_FUNCTION(set_strategy)
 	PG_RETURN_VOID();
 }
 
-/* The strategy of each column for that of a table: a function is one over rows. */
+/* What each column stores for a strategy of the whole table, where a function takes whole rows. */
 static const char *
 table_strategy(Relation rel, const char *strategy)
 {
@@ -143,7 +125,7 @@ table_strategy(Relation rel, const char *strategy)
 	return strategy;
 }
 
-/* Of every column that can have one. */
+/* Set the strategy of every column that can have one. */
 CVG_FUNCTION(set_table_strategy)
 {
 	Oid			relid = PG_GETARG_OID(0);
@@ -151,20 +133,18 @@ CVG_FUNCTION(set_table_strategy)
 	Relation	rel = cvg_open_own_table(relid, ShareRowExclusiveLock);
 	TupleDesc	tupdesc = RelationGetDescr(rel);
 	List	   *columns = NIL;
+	Bitmapset  *key;
 	CvgRegistration reg;
 
 	cvg_check_registered(relid, &reg);
 	strategy = table_strategy(rel, strategy);
+	key = cvg_index_columns(reg.key_index);
 	for (int i = 0; i < tupdesc->natts; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
 
-		if (att->attisdropped || att->attgenerated ||
-			strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 ||
-			is_key_column(reg.key_index, att->attnum) ||
-			cvg_crdt_of_type(att->atttypid) != NULL)
-			continue;
-		columns = lappend(columns, pstrdup(NameStr(att->attname)));
+		if (cvg_is_unit_column(att, key))
+			columns = lappend(columns, pstrdup(NameStr(att->attname)));
 	}
 	if (columns != NIL)
 		cvg_strategy_set(rel, columns, strategy);
@@ -210,15 +190,10 @@ CVG_FUNCTION(reset_counter)
 	const char *column = NameStr(*PG_GETARG_NAME(1));
 	Relation	rel = table_open(relid, AccessShareLock);
 	CvgRel	   *info = cvg_rel(rel);
-	bool		counter = false;
+	int			at = info != NULL ? cvg_descriptor_column(info->desc, cvg_slice_cstring(column)) : -1;
+	bool		counter = at >= 0 && info->columns[at].strategy != NULL && info->columns[at].strategy->kind == CVG_STRATEGY_COUNTER;
 	uint64		rows;
 
-	for (int i = 0; info != NULL && i < info->desc->ncolumns; i++)
-	{
-		if (cvg_slice_eq(info->desc->columns[i].name, cvg_slice_cstring(column)))
-			counter = info->columns[i].strategy != NULL &&
-				info->columns[i].strategy->kind == CVG_STRATEGY_COUNTER;
-	}
 	table_close(rel, NoLock);
 	if (!counter)
 		ereport(ERROR,
@@ -234,7 +209,7 @@ CVG_FUNCTION(reset_counter)
 
 /* UPDATE t SET (all that is merged) = (the row's) WHERE key = the row's */
 static char *
-resolve_command(CvgRel *info, Relation rel)
+resolve_command(CvgRel *info)
 {
 	StringInfoData set;
 	StringInfoData where;
@@ -265,9 +240,8 @@ CVG_FUNCTION(resolve)
 	Oid			type = get_fn_expr_argtype(fcinfo->flinfo, 0);
 	Relation	rel = relation_open(cvg_table_of_row(type, NULL), RowExclusiveLock);
 	CvgRel	   *info = cvg_check_replicated(rel);
-	char	   *command;
+	char	   *command = resolve_command(info);
 
-	command = resolve_command(info, rel);
 	relation_close(rel, NoLock);
 	if (run_rewrite(CVG_REWRITE_RESOLVE, info->rootid, NULL, command, type,
 					PG_GETARG_DATUM(0)) == 0)

@@ -1,20 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * table.c
- *	  converge.replicate(), unreplicate().
+ *	  converge.replicate() and unreplicate(), and the triggers of a replicated table.
  *
- * replicate() holds AccessExclusiveLock on the table and its partitions from
- * before the first check to the end of the transaction: the state column is
- * added with a rewrite that stamps every row, the rows are logged as
- * inserts, and no write may come between that and the triggers.  DDL on the
- * table runs as the caller, who owns it; our own tables are written directly.
- *
- * A table that already has a state column comes from a dump of a replicated
- * one.  Its states name writes of the node that was dumped and are kept, so
- * that the same rows on that node and here are the same; rows without one are
- * stamped.  The clock moves past them; but states from further in the future
- * than converge.max_clock_skew are refused, since the owner of a table could
- * otherwise use up the clock of all nodes.
+ * replicate() locks the table and its partitions from before the first check to the end of the transaction.
+ * The state column is added with a rewrite that stamps every row (place.c), the rows are logged as inserts,
+ * and no write may come between that and the triggers.  DDL on the table runs as the caller, who owns it;
+ * our own tables are written directly.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,19 +14,13 @@
 
 #include "access/relation.h"
 #include "access/table.h"
-#include "access/tableam.h"
 #include "access/xact.h"
-#include "api/adopt.h"
 #include "api/advice.h"
 #include "api/replicate/copies.h"
 #include "api/replicate/groups.h"
 #include "api/replicate/numbers.h"
-#include "api/replicate/other_key.h"
 #include "api/replicate/place.h"
-#include "api/replicate/registry.h"
-#include "api/replicate/subscription.h"
 #include "api/replicate/table.h"
-#include "api/replicate/table_past.h"
 #include "api/run.h"
 #include "api/table_check.h"
 #include "capture/capture.h"
@@ -42,170 +28,24 @@
 #include "catalog/meta.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
+#include "catalog/reasons.h"
 #include "catalog/replicated.h"
-#include "catalog/sql.h"
+#include "catalog/shelves.h"
 #include "catalog/table_history.h"
 #include "commands/defrem.h"
 #include "commands/trigger.h"
-#include "errors.h"
-#include "funcapi.h"
 #include "log/attach.h"
 #include "merge/strategies.h"
 #include "past/commands.h"
 #include "past/history.h"
 #include "past/notes.h"
-#include "shmem.h"
+#include "storage/lmgr.h"
 #include "table/relcache.h"
-#include "table/restamp.h"
 #include "table/states.h"
-#include "types/types.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
-#include "utils/snapmgr.h"
-#include "utils/timestamp.h"
-
-/* Default of the state column while replicate() adds it. */
-CVG_FUNCTION(initial_state)
-{
-	CvgBuf		buf;
-
-	if (!cvg_running_command)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("converge.initial_state() is for the use of converge.replicate()")));
-	cvg_varlena_begin(&buf);
-	cvg_put_first_state(&buf);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
-}
-
-/* Let the clock pass a state that a row came with. */
-static void
-accept_state(CvgDb *db, Relation rel, Datum value, CvgStamp limit)
-{
-	struct varlena *state = PG_DETOAST_DATUM_PACKED(value);
-	CvgStamp	stamp = cvg_rowstate_last_dot(cvg_varlena_slice(state)).stamp;
-
-	if (stamp > limit)
-		ereport(ERROR,
-				(errcode(ERRCODE_DATETIME_VALUE_OUT_OF_RANGE),
-				 errmsg("table \"%s\" has row states from the future",
-						RelationGetRelationName(rel)),
-				 get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN) != InvalidAttrNumber ?
-				 errhint("Drop its column \"%s\", or set the clock of this server right.", CVG_STATE_COLUMN) :
-				 errhint("Call converge.unreplicate() to forget them, or set the clock of this server right.")));
-	cvg_stamp_observe(db, stamp);
-	if ((Pointer) state != DatumGetPointer(value))
-		pfree(state);
-}
-
-/*
- * Take over the rows of one relation that has a state column already: the
- * clock passes the states that are there, rows without one are stamped; not yet in a
- * command of another node (capture/left_over.c).
- */
-static void
-accept_rows(Relation rel)
-{
-	CvgDb	   *db = cvg_db();
-	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
-	CvgStamp	limit = cvg_latest_stamp();
-	CvgRestamp *restamp = cvg_restamp_begin(rel, attnum, false);
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	TupleTableSlot *slot = table_slot_create(rel, NULL);
-	TableScanDesc scan = cvg_table_beginscan(rel, snapshot);
-
-	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))
-	{
-		bool		isnull;
-		Datum		value = slot_getattr(slot, attnum, &isnull);
-		CvgBuf		fresh;
-
-		CHECK_FOR_INTERRUPTS();
-		if (!isnull)
-		{
-			accept_state(db, rel, value, limit);
-			continue;
-		}
-		if (cvg_command_is_foreign())
-			continue;
-		cvg_buf_init(&fresh);
-		cvg_put_first_state(&fresh);
-		cvg_restamp_row(restamp, slot, cvg_buf_slice(&fresh), NULL);
-		cvg_buf_free(&fresh);
-	}
-	table_endscan(scan);
-	ExecDropSingleTupleTableSlot(slot);
-	UnregisterSnapshot(snapshot);
-	cvg_restamp_end(restamp);
-}
-
-/* Accepting row states that are kept outside the table.  Rows without an entry share one state. */
-typedef struct Accepting
-{
-	Relation	rel;
-	CvgStamp	limit;
-} Accepting;
-
-static void
-accept_entry(Datum state, void *arg)
-{
-	const Accepting *accepting = arg;
-
-	accept_state(cvg_db(), accepting->rel, state, accepting->limit);
-}
-
-/* Accept the row states of a table and its partitions. */
-static void
-accept_tree(List *tree)
-{
-	ListCell   *lc;
-
-	foreach(lc, tree)
-	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
-
-		if (cvg_states_outside(lfirst_oid(lc), NULL))
-			cvg_states_each(lfirst_oid(lc), accept_entry, &(Accepting) {rel, cvg_latest_stamp()});
-		else if (rel->rd_rel->relkind == RELKIND_RELATION)
-			accept_rows(rel);
-		table_close(rel, NoLock);
-	}
-	CommandCounterIncrement();
-}
-
-void
-cvg_add_state_column(Oid relid, bool filled)
-{
-	char	   *name = cvg_qualified_name(relid);
-
-	if (get_attnum(relid, CVG_STATE_COLUMN) == InvalidAttrNumber)
-		cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name, CVG_STATE_COLUMN,
-						filled ? " DEFAULT converge.initial_state()" : "");
-
-	/* values are nearly unique and never searched for */
-	cvg_run_command("ALTER TABLE %s ALTER COLUMN %s DROP DEFAULT, ALTER COLUMN %s SET STORAGE MAIN, "
-					"ALTER COLUMN %s SET STATISTICS 0", name, CVG_STATE_COLUMN, CVG_STATE_COLUMN,
-					CVG_STATE_COLUMN);
-}
-
-/* Each row gets a state, or keeps the one that it has. */
-static void
-give_states(Oid relid, List *tree, CvgStatePlace place)
-{
-	CvgStatePlace is;
-
-	if (cvg_has_states(relid, &is))
-	{
-		accept_tree(tree);
-		place = is;
-	}
-	if (place == CVG_STATES_OUTSIDE)
-		cvg_keep_outside(tree);
-	else
-		cvg_add_state_column(relid, !cvg_command_is_foreign());
-}
 
 /* The index by which apply finds the rows of a table without a key.  One from a dump has it. */
 static Oid
@@ -225,7 +65,7 @@ ensure_birth_index(Oid relid)
 	return get_relname_relid(name, schema);
 }
 
-/* Row triggers of a partitioned table are cloned by the server, this is not. */
+/* The server clones row triggers to partitions, but not this one. */
 static void
 create_truncate_trigger(Oid relid)
 {
@@ -254,6 +94,37 @@ drop_trigger(Oid relid, const char *trigger)
 		cvg_run_command("DROP TRIGGER \"%s\" ON %s", trigger, cvg_qualified_name(relid));
 }
 
+static void
+set_triggers(List *tree, bool always)
+{
+	static const char *const own_triggers[] = {CVG_TRIGGER_STAMP, CVG_TRIGGER_CAPTURE, CVG_TRIGGER_TRUNCATE};
+
+	foreach_oid(member, tree)
+	{
+		for (int i = 0; i < lengthof(own_triggers); i++)
+			cvg_run_command("ALTER TABLE %s ENABLE %s TRIGGER \"%s\"", cvg_qualified_name(member),
+							always ? "ALWAYS" : "", own_triggers[i]);
+	}
+}
+
+/*
+ * The worker of a subscription, the server's or pglogical's, writes as a replica and runs no executor hooks.
+ * Its rows stay on this node without a clock, unless our triggers are set to ALWAYS.  Changes from our own
+ * nodes are still not captured, since apply never fires our triggers.  This is optional because, if every
+ * node subscribes to the same publisher, each of them would write every row.
+ */
+CVG_FUNCTION(capture_subscriptions)
+{
+	Oid			relid = PG_GETARG_OID(0);
+
+	cvg_check_owner(relid);
+	LockRelationOid(relid, ShareRowExclusiveLock);
+	cvg_check_owner(relid);		/* it may have changed while we waited */
+	cvg_check_registered(relid, NULL);
+	set_triggers(find_all_inheritors(relid, ShareRowExclusiveLock, NULL), PG_GETARG_BOOL(1));
+	PG_RETURN_VOID();
+}
+
 /* See capture/left_over.c. */
 static void
 capture_left_over(Oid relid)
@@ -269,13 +140,11 @@ capture_left_over(Oid relid)
 static void
 capture_rows(List *tree, bool attached)
 {
-	ListCell   *lc;
-
 	if (cvg_command_is_foreign())
 		cvg_command_leave(capture_left_over, linitial_oid(tree));
-	foreach(lc, tree)
+	foreach_oid(member, tree)
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(member, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 		{
@@ -290,21 +159,25 @@ void
 cvg_adopt_partition(Oid relid)
 {
 	List	   *tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
-	ListCell   *lc;
+	Relation	root = table_open(cvg_registered_root(relid), AccessShareLock);
+	const Trigger *capture = cvg_find_trigger(root, CVG_TRIGGER_CAPTURE);
+	bool		always = capture != NULL && capture->tgenabled == TRIGGER_FIRES_ALWAYS;
 
-	foreach(lc, tree)
+	table_close(root, NoLock);
+	foreach_oid(member, tree)
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(member, NoLock);
 
 		cvg_check_member(rel);
 		table_close(rel, NoLock);
-		create_truncate_trigger(lfirst_oid(lc));
+		create_truncate_trigger(member);
 	}
-	cvg_subscriptions_adopt(cvg_registered_root(relid), tree);
+	if (always)
+		set_triggers(tree, true);
 	if (cvg_states_outside(cvg_registered_root(relid), NULL))
 		cvg_keep_outside(tree);
 	cvg_invalidate_tree(relid);
-	accept_tree(tree);
+	cvg_accept_states(tree);
 	capture_rows(tree, true);
 }
 
@@ -326,29 +199,14 @@ static const char *const delete_policies[] = {
 	NULL
 };
 
-/* Lock a table for one of the functions here; the caller owns it. */
-Relation
-cvg_open_own_table(Oid relid, LOCKMODE lockmode)
-{
-	Relation	rel;
-
-	cvg_check_owner(relid);
-	rel = try_relation_open(relid, lockmode);
-	if (rel == NULL)
-		cvg_report_no_relation(relid);
-	cvg_check_owner(relid);		/* it may have changed while we waited */
-	return rel;
-}
-
 /* Already replicated: fine when nothing would change, else an error. */
 static void
 check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistration *wanted,
 				   const char *state)
 {
 	Oid			is_key = cvg_is_birth_index(is->key_index) ? InvalidOid : is->key_index;
-	CvgStatePlace place;
 
-	/* without a word about the key it is the one that was taken */
+	/* if no key is named, any will do */
 	if ((OidIsValid(wanted->key_index) && is_key != wanted->key_index) || is->on_delete != wanted->on_delete ||
 		is->granularity != wanted->granularity)
 		ereport(ERROR,
@@ -356,8 +214,7 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 				 errmsg("table \"%s\" is already replicated with other options",
 						RelationGetRelationName(rel)),
 				 errhint("Use converge.unreplicate() first, on every node.")));
-	(void) cvg_has_states(RelationGetRelid(rel), &place);
-	if (state != NULL && cvg_parse_place(state) != place)
+	if (state != NULL && cvg_parse_place(state) != cvg_place_of(RelationGetRelid(rel)))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
 				 errmsg("table \"%s\" is already replicated and has its row states elsewhere",
@@ -374,11 +231,10 @@ static List *
 check_tree(Oid relid, LOCKMODE lockmode)
 {
 	List	   *tree = find_all_inheritors(relid, lockmode, NULL);
-	ListCell   *lc;
 
-	foreach(lc, tree)
+	foreach_oid(member, tree)
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(member, NoLock);
 
 		cvg_check_member(rel);
 		(void) cvg_check_state_column(rel);
@@ -388,8 +244,8 @@ check_tree(Oid relid, LOCKMODE lockmode)
 }
 
 /*
- * While it was unreplicated here, or dropped, nothing waited for it, and its rows may have new
- * states, which know nothing of those elsewhere: the others say theirs again.
+ * While the table was dropped or not replicated here, no changes were kept for it, and its rows may have got
+ * new states that know nothing of those elsewhere.  So ask the other nodes to log their rows again.
  */
 static void
 catch_up(Oid relid)
@@ -403,16 +259,14 @@ catch_up(Oid relid)
 				 errhint("Call converge.repair() for this table and a peer.")));
 }
 
-/* From a checked table to a replicated one. */
+/* Make a table replicated, after all checks. */
 static void
-enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const struct CvgPasts *pasts)
+enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const CvgPasts *pasts)
 {
 	Relation	rel;
-	ListCell   *lc;
-	CvgStatePlace is;
-	const char *peer = !cvg_has_states(relid, &is) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
+	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
 
-	give_states(relid, tree, place);
+	cvg_give_states(relid, tree, place);
 	if (!OidIsValid(reg->key_index))
 		reg->key_index = ensure_birth_index(relid);
 
@@ -433,8 +287,8 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const st
 	else
 		capture_rows(tree, false);
 	create_row_triggers(relid);
-	foreach(lc, tree)
-		create_truncate_trigger(lfirst_oid(lc));
+	foreach_oid(member, tree)
+		create_truncate_trigger(member);
 }
 
 void
@@ -464,29 +318,13 @@ choose_place(Relation rel, const char *state, Oid key_index)
 	return CVG_STATES_IN_COLUMN;
 }
 
-/*
- * What replicate() locks a table against: a column that is added rewrites it, and else
- * only writers have to wait until its rows are logged.
- */
-static LOCKMODE
-needed_lock(Oid relid, const char *state)
-{
-	CvgStatePlace place;
-
-	if (!cvg_has_states(relid, &place))
-		place = state != NULL ? cvg_parse_place(state) : cvg_default_state;
-	return place == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
-}
-
-/* Another node brings rows, and without a key nobody knows which of them are here. */
+/* Another node will send rows, and without a key we could not tell which of them are here already. */
 static void
 check_empty(List *tree)
 {
-	ListCell   *lc;
-
-	foreach(lc, tree)
+	foreach_oid(member, tree)
 	{
-		if (get_rel_relkind(lfirst_oid(lc)) == RELKIND_RELATION && cvg_has_new_rows(lfirst_oid(lc)))
+		if (get_rel_relkind(member) == RELKIND_RELATION && cvg_has_new_rows(member))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("table \"%s\" has rows here and no key", get_rel_name(linitial_oid(tree))),
@@ -495,18 +333,25 @@ check_empty(List *tree)
 	}
 }
 
+/* key and state are NULL unless the user has named them.  For pasts and the result see cvg_replicate_table(). */
 static bool
-replicate_like(const CvgPeerKey *peers, Oid relid, const char *key, CvgGranularity granularity,
-			   CvgOnDelete on_delete, const char *state, const struct CvgPasts *pasts)
+replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDelete on_delete,
+				const char *state, const CvgPasts *pasts)
 {
-	LOCKMODE	lockmode = needed_lock(relid, state);
+	CvgPeerKey	peers = {0};
+	LOCKMODE	lockmode;
 	CvgStatePlace wanted;
-	CvgStatePlace place;
 	Relation	rel;
 	CvgRegistration reg = {.granularity = granularity,.on_delete = on_delete};
 	CvgRegistration old;
 	List	   *tree;
 
+	(void) cvg_db();
+	if (key == NULL)
+		peers = cvg_ask_key(relid);
+	wanted = cvg_has_states(relid) ? cvg_place_of(relid) : state != NULL ? cvg_parse_place(state) : cvg_default_state;
+	/* adding a column rewrites the table; otherwise only writers have to wait */
+	lockmode = wanted == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
 	rel = cvg_open_own_table(relid, lockmode);
 	cvg_check_root(rel);
 	reg.key_index = cvg_choose_key(rel, key);
@@ -517,7 +362,7 @@ replicate_like(const CvgPeerKey *peers, Oid relid, const char *key, CvgGranulari
 		return false;
 	}
 	if (!OidIsValid(reg.key_index))
-		reg.key_index = cvg_other_key(rel, peers);
+		reg.key_index = cvg_other_key(rel, &peers);
 	wanted = choose_place(rel, state, reg.key_index);
 	tree = check_tree(relid, lockmode);
 	if (granularity == CVG_GRANULARITY_COLUMN)
@@ -525,12 +370,13 @@ replicate_like(const CvgPeerKey *peers, Oid relid, const char *key, CvgGranulari
 	relation_close(rel, NoLock);
 	if (!OidIsValid(reg.key_index))
 	{
-		if (cvg_command_is_foreign() || peers->has_rows)
+		if (cvg_command_is_foreign() || (peers.has_rows && pasts != NULL))
 			check_empty(tree);
-		cvg_end_outside(tree);	/* it had a key when it was dumped */
+		foreach_oid(member, tree)
+			cvg_states_end(member); /* it had a key when it was dumped */
 	}
 	enrol(relid, tree, &reg, wanted, pasts);
-	if (state != NULL && cvg_has_states(relid, &place) && place != wanted)
+	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != wanted)
 		ereport(NOTICE,
 				(errmsg("table \"%s\" has its row states where they came with it", get_rel_name(relid)),
 				 errhint("Use converge.move_state().")));
@@ -538,27 +384,9 @@ replicate_like(const CvgPeerKey *peers, Oid relid, const char *key, CvgGranulari
 }
 
 bool
-cvg_replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDelete on_delete,
-					const char *state, const struct CvgPasts *pasts)
+cvg_replicate_table(Oid relid, const CvgPasts *pasts)
 {
-	CvgPeerKey	peers = {0};
-
-	(void) cvg_db();
-	if (key == NULL)
-		peers = cvg_ask_key(relid);
-	return replicate_like(&peers, relid, key, granularity, on_delete, state, pasts);
-}
-
-void
-cvg_replicate_new_table(Oid relid)
-{
-	CvgPeerKey	peers;
-
-	(void) cvg_db();
-	peers = cvg_ask_key(relid);
-	peers.has_rows = false;
-	if (replicate_like(&peers, relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, NULL))
-		cvg_replicate_finish(list_make1_oid(relid));
+	return replicate_table(relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts);
 }
 
 CVG_FUNCTION(replicate)
@@ -577,7 +405,7 @@ CVG_FUNCTION(replicate)
 	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), granularities);
 	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), delete_policies);
 	cvg_refuse_copies(list_make1_oid(relid));
-	if (cvg_replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid))))
+	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid))))
 		cvg_replicate_finish(list_make1_oid(relid));
 	PG_RETURN_VOID();
 }
@@ -587,31 +415,6 @@ CVG_FUNCTION(replicate)
  * ----------------------------------------------------------------
  */
 
-/* Views by their names, and not by their rules.  Names are as the caller has them. */
-static const char dependents_query[] =
-"SELECT pg_catalog.string_agg(DISTINCT CASE WHEN v.oid IS NULL THEN pg_catalog.pg_describe_object(d.classid, d.objid, d.objsubid)"
-" ELSE pg_catalog.pg_describe_object(d.refclassid, v.ev_class, 0) END, ', ') FROM pg_catalog.pg_depend d"
-" JOIN pg_catalog.pg_attribute a ON a.attrelid OPERATOR(pg_catalog.=) d.refobjid AND a.attnum OPERATOR(pg_catalog.=) d.refobjsubid"
-" LEFT JOIN pg_catalog.pg_rewrite v ON d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_rewrite'::pg_catalog.regclass AND v.oid OPERATOR(pg_catalog.=) d.objid"
-" WHERE d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.deptype OPERATOR(pg_catalog.=) 'n'"
-" AND d.refobjid OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid FROM pg_catalog.pg_partition_tree($1))"
-" AND a.attname OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
-
-void
-cvg_check_no_dependents(Relation rel, Oid key_index, const char *what)
-{
-	SPI_connect();
-	(void) cvg_sql(dependents_query, "oo", RelationGetRelid(rel), key_index);
-	if (cvg_sql_text(0, 1) != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
-				 errmsg("cannot %s table \"%s\" because other objects depend on its column \"%s\"", what,
-						RelationGetRelationName(rel), CVG_STATE_COLUMN),
-				 errdetail("These are: %s.", cvg_sql_text(0, 1)),
-				 errhint("Drop them, or define them without that column, and try again.")));
-	SPI_finish();
-}
-
 /* Does the table come from a dump?  That has our triggers, even if the row states were outside. */
 static bool
 is_from_dump(Oid relid)
@@ -620,18 +423,28 @@ is_from_dump(Oid relid)
 		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true));
 }
 
-/* All that replicate() has added, but for the column. */
+void
+cvg_registration_delete(Oid relid)
+{
+	cvg_history_end(relid);
+	cvg_shelves_forget(relid);
+	cvg_reasons_forget(relid);
+	cvg_registration_remove(relid);
+	(void) cvg_uncaptured_forget(relid);
+	cvg_quarantine_rules_forget(relid);
+	CommandCounterIncrement();
+}
+
+/* Remove all that replicate() has added, except the state column. */
 static void
 take_down(Oid relid, List *tree, const CvgRegistration *reg)
 {
-	ListCell   *lc;
-
 	if (reg != NULL)
 		cvg_registration_delete(relid);
 	drop_trigger(relid, CVG_TRIGGER_STAMP);
 	drop_trigger(relid, CVG_TRIGGER_CAPTURE);
-	foreach(lc, tree)
-		drop_trigger(lfirst_oid(lc), CVG_TRIGGER_TRUNCATE);
+	foreach_oid(member, tree)
+		drop_trigger(member, CVG_TRIGGER_TRUNCATE);
 	if (reg != NULL && cvg_is_birth_index(reg->key_index))
 		cvg_run_command("DROP INDEX %s", cvg_qualified_name(reg->key_index));
 }
@@ -668,7 +481,8 @@ CVG_FUNCTION(unreplicate)
 	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
 		cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid),
 						CVG_STATE_COLUMN);
-	cvg_end_outside(tree);
+	foreach_oid(member, tree)
+		cvg_states_end(member);
 	cvg_invalidate_tree(relid);
 	PG_RETURN_VOID();
 }

@@ -16,7 +16,6 @@
 #include "log/reach.h"
 #include "session/wants.h"
 #include "utils/builtins.h"
-#include "utils/timestamp.h"
 
 /* The session's last write, and the nodes that have and have not confirmed it. */
 CVG_FUNCTION(last_write)
@@ -121,13 +120,12 @@ CVG_FUNCTION(nodes_with)
 	CvgSlice	clock = read_token(text_to_cstring(PG_GETARG_TEXT_PP(0)));
 	CvgDb	   *db = cvg_db();
 	CvgNames	having = {0};
-	int			i;
 
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	if (cvg_clock_is_here(db, clock))
 		cvg_names_add(&having, db->node_name);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 
@@ -135,7 +133,7 @@ CVG_FUNCTION(nodes_with)
 			cvg_names_add(&having, m->node_name);
 	}
 	LWLockRelease(&db->lock);
-	for (i = 0; i < having.n; i++)
+	for (int i = 0; i < having.n; i++)
 		cvg_put_row(fcinfo, cvg_col_text(having.names[i]));
 	return (Datum) 0;
 }
@@ -143,10 +141,9 @@ CVG_FUNCTION(nodes_with)
 CVG_FUNCTION(staleness)
 {
 	CvgDb	   *db = cvg_db();
-	int			i;
 
 	InitMaterializedSRF(fcinfo, 0);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 		char		name[CVG_NAME_LEN];

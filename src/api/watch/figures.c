@@ -11,8 +11,6 @@
 
 #include "api/columns.h"
 #include "catalog/pg_type.h"
-#include "figures.h"
-#include "funcapi.h"
 #include "log/attach.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -35,9 +33,7 @@ put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
 static bool
 is_written(const CvgMemberSlot *members, const char *replica_id)
 {
-	int			i;
-
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		if (cvg_member_counts(&members[i]) && strcmp(members[i].replica_id, replica_id) == 0)
 			return true;
@@ -50,7 +46,6 @@ CVG_FUNCTION(stat_get_convergence)
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
 	CvgDb	   *now;
 	CvgFigures *figures;
-	int			i;
 
 	if (db == NULL)
 		return (Datum) 0;
@@ -60,7 +55,7 @@ CVG_FUNCTION(stat_get_convergence)
 	memcpy(now, db, sizeof(CvgDb));
 	memcpy(figures, cvg_figures(db), sizeof(CvgFigures));
 	LWLockRelease(&db->lock);
-	for (i = 0; i < now->norigins; i++)
+	for (int i = 0; i < now->norigins; i++)
 	{
 		if (figures->here[i].n > 0 || is_written(now->members, now->origins[i].replica_id))
 			put_histogram(fcinfo, now->origins[i].replica_id, &figures->here[i]);
@@ -74,11 +69,10 @@ CVG_FUNCTION(stat_get_convergence)
 CVG_FUNCTION(stat_reset)
 {
 	CvgDb	   *db = cvg_db();
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_figures_reset(db);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		CvgPeerSlot *p = &db->peers[i];
 
@@ -95,10 +89,9 @@ CVG_FUNCTION(staleness_probability)
 	CvgDb	   *db = cvg_db();
 	CvgFigures *f = cvg_figures(db);
 	CvgHistogram all = {0};
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 		cvg_histogram_join(&all, &f->here[i]);
 	LWLockRelease(&db->lock);
 	if (all.n == 0)

@@ -12,7 +12,6 @@
 #include "api/columns.h"
 #include "catalog/pg_authid.h"
 #include "core/gossip/wire.h"
-#include "funcapi.h"
 #include "log/ownlog.h"
 #include "reachable.h"
 #include "session/wants.h"

@@ -86,12 +86,11 @@ static void
 look_around(CvgDb *db, const Question *q, Verdict *v)
 {
 	TimestampTz now;
-	int			i;
 
 	memset(v, 0, sizeof(*v));
 	LWLockAcquire(&db->lock, LW_SHARED);
 	now = GetCurrentTimestamp();	/* under the lock, so it is later than all times there */
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 
@@ -104,12 +103,10 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 static void
 ask(CvgDb *db, bool patient, Question *q)
 {
-	int			i;
-
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	q->norigins = db->norigins;
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 		q->ours[i] = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
 	LWLockRelease(&db->lock);
 	LWLockRelease(&db->commit_lock);
@@ -121,10 +118,9 @@ static bool
 have_facts(CvgDb *db, TimestampTz since)
 {
 	bool		all = true;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		const CvgPeerSlot *p = &db->peers[i];
 
@@ -154,7 +150,7 @@ static void
 find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 {
 	TimestampTz deadline = GetCurrentTimestamp() + patience_us;
-	Question   *q = palloc(sizeof(Question));
+	Question   *q = palloc_object(Question);
 
 	ask(db, patience_us > 0, q);
 	ConditionVariablePrepareToSleep(&db->changed);
@@ -183,10 +179,9 @@ static char *
 list_names(const CvgNames *list)
 {
 	StringInfoData s;
-	int			i;
 
 	initStringInfo(&s);
-	for (i = 0; i < list->n; i++)
+	for (int i = 0; i < list->n; i++)
 		appendStringInfo(&s, "%s\"%s\"", i == 0 ? "" : i == list->n - 1 ? " and " : ", ",
 						 list->names[i]);
 	return s.data;
@@ -253,7 +248,7 @@ CVG_FUNCTION(sync_verdict)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	const char *words[3] = {"stalled", "pg_converge does not run in this database",
 	"Set converge.node_name for it, and see the server's log for messages of pg_converge."};
-	Verdict    *v = palloc0(sizeof(Verdict));
+	Verdict    *v = palloc0_object(Verdict);
 
 	if (cvg_name_is_dumped())
 	{

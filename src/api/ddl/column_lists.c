@@ -1,18 +1,17 @@
 /*-------------------------------------------------------------------------
  *
- * position.c
- *	  INSERT without a column list, into a table that has grown since it is
- *	  replicated.
+ * column_lists.c
+ *	  INSERT and COPY without a column list, on a table that has the column _converge.
  *
- * Columns that were added after replicate() stand behind _converge.  Values by
- * position then go one column too far to the left, and where one is null, or a
- * parameter without a type, nobody would notice.  A statement that gives
- * _converge a value is therefore refused, unless the value is a row state, as
- * in a dump or where whole rows are copied; that is ignored as ever.  DEFAULT is
- * no value: it is refused where no list says that it is meant for _converge.
+ * Columns that were added after replicate() come after _converge.  Values given by position then land one
+ * column too far to the left, and if one is null or an untyped parameter, nobody would notice.  So we refuse
+ * an INSERT that gives _converge a value, unless that is a row state, as in a dump or when whole rows are
+ * copied; such a state is ignored.  DEFAULT is refused unless a column list says that it is meant for
+ * _converge.  We check when the statement is analyzed, because later the server has filled in what was left
+ * out.
  *
- * Looked at when the statement is analyzed, since later the server has filled
- * in what was left out.
+ * Files and programs from before replicate() know nothing of _converge, so "COPY t FROM" and "COPY t TO"
+ * mean all columns but that one: a utility hook adds the list.  A list that names _converge gets it.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,8 +20,11 @@
 #include "access/table.h"
 #include "api/table_check.h"
 #include "catalog/meta.h"
+#include "catalog/namespace.h"
 #include "init.h"
 #include "nodes/nodeFuncs.h"
+#include "nodes/parsenodes.h"
+#include "nodes/value.h"
 #include "parser/analyze.h"
 #include "parser/parser.h"
 #include "parser/parsetree.h"
@@ -80,31 +82,29 @@ find_default(Node *node, void *arg)
 	return false;
 }
 
-/* Is it given by its place?  The analyzed statement does not say. */
+/* Is the DEFAULT given by position?  The analyzed statement does not say. */
 static bool
 is_default_by_place(const char *source, const SetToDefault *expr)
 {
 	Default		wanted = {expr->location, true};
-	ListCell   *lc;
 
-	foreach(lc, raw_parser(source, RAW_PARSE_DEFAULT))
+	foreach_node(RawStmt, raw, raw_parser(source, RAW_PARSE_DEFAULT))
 	{
-		if (find_default(statement_within(lfirst_node(RawStmt, lc)->stmt), &wanted))
+		if (find_default(statement_within(raw->stmt), &wanted))
 			return !wanted.listed;
 	}
 	return false;
 }
 
 /*
- * Is this a row state, and not what happened to stand at its place?  source: of the statement,
- * or NULL if it has a value for each column, ours included.
+ * Is this a row state, and not a value that happens to be in its position?  source is the text of the
+ * statement, or NULL if that has a value for every column, including ours.
  */
 static bool
 is_state(const Query *query, const Expr *expr, const char *source)
 {
 	const Var  *var = (const Var *) expr;
 	const RangeTblEntry *values;
-	ListCell   *lc;
 
 	if (IsA(expr, SetToDefault))
 		return source == NULL || !is_default_by_place(source, (const SetToDefault *) expr);
@@ -115,9 +115,9 @@ is_state(const Query *query, const Expr *expr, const char *source)
 	values = rt_fetch(var->varno, query->rtable);
 	if (values->rtekind != RTE_VALUES)
 		return true;
-	foreach(lc, values->values_lists)
+	foreach_node(List, row, values->values_lists)
 	{
-		if (!is_state(query, list_nth(lfirst_node(List, lc), var->varattno - 1), source))
+		if (!is_state(query, list_nth(row, var->varattno - 1), source))
 			return false;
 	}
 	return true;
@@ -129,10 +129,9 @@ column_list(Relation rel)
 {
 	TupleDesc	tupdesc = RelationGetDescr(rel);
 	StringInfoData list;
-	int			i;
 
 	initStringInfo(&list);
-	for (i = 0; i < tupdesc->natts; i++)
+	for (int i = 0; i < tupdesc->natts; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
 
@@ -173,9 +172,8 @@ static bool
 has_grown(Relation rel, AttrNumber state)
 {
 	TupleDesc	tupdesc = RelationGetDescr(rel);
-	int			i;
 
-	for (i = state; i < tupdesc->natts; i++)
+	for (int i = state; i < tupdesc->natts; i++)
 	{
 		if (!TupleDescAttr(tupdesc, i)->attisdropped)
 			return true;
@@ -196,13 +194,11 @@ check_insert(const Query *query, const List *targets, const char *source)
 {
 	Oid			relid = rt_fetch(query->resultRelation, query->rtable)->relid;
 	AttrNumber	state = get_attnum(relid, CVG_STATE_COLUMN);
-	ListCell   *lc;
 
 	if (state == InvalidAttrNumber)
 		return;
-	foreach(lc, targets)
+	foreach_node(TargetEntry, entry, targets)
 	{
-		const TargetEntry *entry = lfirst_node(TargetEntry, lc);
 		Relation	rel;
 		bool		grown;
 
@@ -221,20 +217,16 @@ check_insert(const Query *query, const List *targets, const char *source)
 static void
 check_query(const Query *query, const char *source)
 {
-	ListCell   *lc;
-
 	if (query->commandType == CMD_INSERT)
 		check_insert(query, query->targetList, source);
-	foreach(lc, query->mergeActionList)
+	foreach_node(MergeAction, action, query->mergeActionList)
 	{
-		const MergeAction *action = lfirst_node(MergeAction, lc);
-
 		if (action->commandType == CMD_INSERT)
 			check_insert(query, action->targetList, source);
 	}
-	foreach(lc, query->cteList)
+	foreach_node(CommonTableExpr, cte, query->cteList)
 	{
-		const Node *part = lfirst_node(CommonTableExpr, lc)->ctequery;
+		const Node *part = cte->ctequery;
 
 		if (IsA(part, Query))
 			check_query((const Query *) part, source);
@@ -254,4 +246,64 @@ cvg_position_hook_init(void)
 {
 	prev_post_parse_analyze = post_parse_analyze_hook;
 	post_parse_analyze_hook = position_post_parse_analyze;
+}
+
+/* ----------------------------------------------------------------
+ *		COPY
+ * ----------------------------------------------------------------
+ */
+
+/* All columns that COPY would take but _converge; NIL if it has none. */
+static List *
+columns_to_copy(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	TupleDesc	tupdesc = RelationGetDescr(rel);
+	List	   *columns = NIL;
+	bool		replicated = false;
+
+	for (int i = 0; i < tupdesc->natts; i++)
+	{
+		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
+
+		if (att->attisdropped || att->attgenerated)
+			continue;
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
+			att->atttypid == cvg_row_state_oid())
+			replicated = true;
+		else
+			columns = lappend(columns, makeString(pstrdup(NameStr(att->attname))));
+	}
+	table_close(rel, AccessShareLock);
+	return replicated ? columns : NIL;
+}
+
+/* The column list to add to a statement, NIL to leave it alone. */
+static List *
+missing_column_list(Node *stmt)
+{
+	CopyStmt   *copy = (CopyStmt *) stmt;
+	Oid			relid;
+
+	if (!IsA(stmt, CopyStmt) || copy->relation == NULL || copy->attlist != NIL ||
+		!OidIsValid(cvg_row_state_oid()))
+		return NIL;
+	relid = RangeVarGetRelid(copy->relation, AccessShareLock, true);
+	if (get_rel_relkind(relid) != RELKIND_RELATION && get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
+		return NIL;				/* if it is missing, COPY itself says so */
+	return columns_to_copy(relid);
+}
+
+void
+cvg_copy_utility(CvgUtility *u)
+{
+	List	   *columns = missing_column_list(u->statement->utilityStmt);
+
+	if (columns != NIL)
+	{
+		/* the tree may be cached, and is then read-only */
+		u->statement = copyObject(u->statement);
+		((CopyStmt *) u->statement->utilityStmt)->attlist = columns;
+	}
+	cvg_utility_go_on(u);
 }

@@ -1,17 +1,7 @@
 /*-------------------------------------------------------------------------
  *
- * default_partition.c
- *	  Event triggers that make room for a new partition in the default one.
- *
- * Nodes create their partitions one after the other, and what the first node writes to its new
- * partition lands in the default partition of the others.  There the server refuses to create the
- * partition, and deleting the rows that are in the way would delete them everywhere.  So they are taken
- * out before the command and put back after it, with their states and without a trace in the log.
- * If that is not possible, the command fails as it would without us.
- *
- * A detached partition may come back with a row that another node has written meanwhile, and that
- * has landed in the default partition.  One of the two is quarantined, as it would have been without a
- * default partition, and is merged with the other.
+ * partitions.c
+ *	  Partitions that are added to a replicated table, or leave it.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,8 +10,12 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
-#include "api/ddl/detached.h"
+#include "api/ddl/ddl.h"
+#include "api/replicate/copies.h"
+#include "api/replicate/table.h"
 #include "api/run.h"
+#include "api/table_check.h"
+#include "capture/capture.h"
 #include "catalog/attempt.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
@@ -29,14 +23,16 @@
 #include "catalog/pg_class.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
+#include "catalog/sql.h"
 #include "commands/event_trigger.h"
-#include "executor/spi.h"
+#include "commands/trigger.h"
 #include "log/xactlog.h"
-#include "miscadmin.h"
 #include "nodes/makefuncs.h"
 #include "nodes/parsenodes.h"
 #include "parser/parse_utilcmd.h"
 #include "partitioning/partbounds.h"
+#include "past/commands.h"
+#include "past/notes.h"
 #include "storage/lmgr.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
@@ -45,12 +41,185 @@
 #include "table/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
-#include "utils/guc.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/ruleutils.h"
 #include "utils/snapmgr.h"
+
+/* ----------------------------------------------------------------
+ *		Attaching and detaching
+ *
+ * The rows of a detached partition keep their states, so a row that is written meanwhile would look like the
+ * one that all nodes have.  A trigger therefore clears its state, as in a table from a dump
+ * (capture/restored.c), and it counts as a new write when the partition is attached again.  A deleted row
+ * leaves no trace, so we only note that there was one, and warn then.
+ * ----------------------------------------------------------------
+ */
+
+#define TRIGGER_WRITTEN	"~~converge_detached"	/* before ours, which is last */
+#define TRIGGER_DELETED	"~~converge_deleted"
+
+Oid
+cvg_partition_named(const AlterTableCmd *cmd)
+{
+	if (cmd->subtype != AT_AttachPartition && cmd->subtype != AT_DetachPartition && cmd->subtype != AT_DetachPartitionFinalize)
+		return InvalidOid;
+	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
+}
+
+static void
+watch(Oid relid)
+{
+	char	   *name = cvg_qualified_name(relid);
+
+	if (get_rel_relkind(relid) != RELKIND_RELATION)
+		return;
+	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
+					TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE", name);
+	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached()",
+					TRIGGER_DELETED, name);
+}
+
+static void
+end_watch(Oid relid, Oid parent)
+{
+	char	   *name = cvg_qualified_name(relid);
+
+	if (!OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true)))
+		return;
+	cvg_run_command("DROP TRIGGER \"%s\" ON %s", TRIGGER_WRITTEN, name);
+	cvg_run_command("DROP TRIGGER IF EXISTS \"%s\" ON %s", TRIGGER_DELETED, name);
+	if (cvg_uncaptured_forget(relid))
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("rows were deleted from table \"%s\" while it was detached", get_rel_name(relid)),
+				 errdetail("The other nodes still have them."),
+				 errhint("converge.repair(%s, peer) brings them back here, and a DELETE is for all nodes then.",
+						 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
+}
+
+/* Start or stop watching a partition that the command has detached or attached. */
+static void
+detached_follow(AlterTableStmt *stmt)
+{
+	Oid			parent = RangeVarGetRelid(stmt->relation, NoLock, true);
+	const AlterTableCmd *cmd = linitial_node(AlterTableCmd, stmt->cmds);
+	Oid			partition = cvg_partition_named(cmd);
+
+	if (!OidIsValid(parent) || !OidIsValid(partition) || !OidIsValid(cvg_registered_root(parent)))
+		return;
+	foreach_oid(member, find_all_inheritors(partition, NoLock, NULL))
+	{
+		if (cmd->subtype == AT_AttachPartition)
+			end_watch(member, parent);
+		else
+			watch(member);
+	}
+}
+
+/*
+ * The partition must keep its states where the parent does.  Explain that before the server complains of the
+ * column.
+ */
+void
+cvg_check_before_attach(Oid parent, Oid partition)
+{
+	bool		column = get_attnum(partition, CVG_STATE_COLUMN) != InvalidAttrNumber;
+	bool		outside;
+
+	if (!OidIsValid(cvg_registered_root(parent)))
+		return;
+	outside = cvg_states_outside(parent, NULL);
+	if (column != outside)
+	{
+		cvg_table_becomes_partition(partition);
+		return;
+	}
+	if (outside)
+		ereport(ERROR,
+				(errcode(ERRCODE_DATATYPE_MISMATCH),
+				 errmsg("table \"%s\" has a column \"%s\", and replicated table \"%s\" has its row states outside",
+						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
+				 errhint("Use converge.move_state() on the table if it is replicated, or else drop the column, and attach it then.")));
+	ereport(ERROR,
+			(errcode(ERRCODE_DATATYPE_MISMATCH),
+			 errmsg("table \"%s\" has no column \"%s\", which partitions of replicated table \"%s\" need",
+					get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
+			 errhint("Use ALTER TABLE %s ADD COLUMN %s converge.row_state, and attach it then.",
+					 cvg_qualified_name(partition), CVG_STATE_COLUMN)));
+}
+
+/* An attached partition brings rows along. */
+void
+cvg_partition_attached(Oid partition)
+{
+	bool		was_here = false;
+
+	if (cvg_registration_find(partition, NULL))
+		cvg_refuse_change(partition, "It cannot become a partition.");
+	if (!OidIsValid(cvg_registered_root(partition)))
+		return;
+	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
+		was_here |= OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true));
+
+	/* rows written meanwhile get new states that know nothing of those elsewhere, so the others log theirs again */
+	if (was_here && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
+		(void) cvg_note_replicated_again(partition);
+	cvg_adopt_partition(partition);
+}
+
+/*
+ * When a partition goes, the default partition takes more rows.  The server tells that partition,
+ * but not its own partitions, which keep their old constraint in the cache.  It checks that
+ * constraint only in tables with a trigger before INSERT, and we have added one.
+ */
+void
+cvg_widen_default_partitions(void)
+{
+	uint64		n;
+
+	SPI_connect();
+	n = cvg_sql("SELECT d.partrelid FROM pg_catalog.pg_partitioned_table p "
+				"JOIN pg_catalog.pg_partitioned_table d ON d.partrelid OPERATOR(pg_catalog.=) p.partdefid", "");
+	for (uint64 i = 0; i < n; i++)
+	{
+		if (OidIsValid(cvg_registered_root((Oid) cvg_sql_int64(i, 1))))
+			cvg_invalidate_tree((Oid) cvg_sql_int64(i, 1));
+	}
+	SPI_finish();
+}
+
+/* The server removes the row triggers that it had cloned; the one for TRUNCATE is ours to remove. */
+void
+cvg_partition_detached(Oid partition)
+{
+	if (OidIsValid(cvg_registered_root(partition)))
+		return;
+	foreach_oid(member, find_all_inheritors(partition, NoLock, NULL))
+	{
+		if (OidIsValid(get_trigger_oid(member, CVG_TRIGGER_TRUNCATE, true)))
+			cvg_run_command("DROP TRIGGER \"%s\" ON %s", CVG_TRIGGER_TRUNCATE,
+							cvg_qualified_name(member));
+	}
+	cvg_invalidate_tree(partition);
+	cvg_widen_default_partitions();
+}
+
+/* ----------------------------------------------------------------
+ *		Making room in the default partition
+ *
+ * Nodes create their partitions one after another, and what the first node writes to its new partition lands
+ * in the default partition of the others.  There the server refuses to create the partition, and deleting
+ * the rows that are in the way would delete them everywhere.  So we take them out before the command and put
+ * them back after it, with their states and without logging anything.  If that is not possible, the command
+ * fails as it would without us.
+ *
+ * A detached partition may come back with a row that another node has written meanwhile, and that has landed
+ * in the default partition.  One of the two is quarantined, as it would have been without a default
+ * partition, and is then merged with the other.
+ * ----------------------------------------------------------------
+ */
 
 /* Rows that were in the way, from the default partition or from one of its own partitions. */
 typedef struct Taken
@@ -88,11 +257,7 @@ end_making(XactEvent event, void *arg)
 				 errmsg("event trigger \"converge_partition_end\" did not fire")));
 }
 
-/* ----------------------------------------------------------------
- *		Statements that are not captured
- * ----------------------------------------------------------------
- */
-
+/* Call work with SPI connected, without capturing what it writes. */
 static void
 silently(void (*work) (Making *m), Making *m)
 {
@@ -116,12 +281,7 @@ silently(void (*work) (Making *m), Making *m)
 	AtEOXact_GUC(true, nest);
 }
 
-/* ----------------------------------------------------------------
- *		Before the command
- * ----------------------------------------------------------------
- */
-
-/* Which rows are to be in the partition, as SQL. */
+/* The partition's constraint, as SQL. */
 static char *
 describe_bound(Relation parent, PartitionBoundSpec *bound)
 {
@@ -182,14 +342,12 @@ take_from_leaf(Making *m, Oid leaf)
 static void
 take_out(Making *m)
 {
-	ListCell   *lc;
-
 	if (SPI_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual), false, 1) != SPI_OK_SELECT || SPI_processed == 0)
 		return;
-	foreach(lc, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
+	foreach_oid(member, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
 	{
-		if (get_rel_relkind(lfirst_oid(lc)) == RELKIND_RELATION)
-			take_from_leaf(m, lfirst_oid(lc));
+		if (get_rel_relkind(member) == RELKIND_RELATION)
+			take_from_leaf(m, member);
 	}
 }
 
@@ -266,7 +424,7 @@ CVG_FUNCTION(partition_start)
 }
 
 /* ----------------------------------------------------------------
- *		After the command
+ *		Putting the rows back
  * ----------------------------------------------------------------
  */
 
@@ -276,11 +434,10 @@ is_there(Making *m, const CvgKey *key)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	bool		found = false;
-	ListCell   *lc;
 
-	foreach(lc, find_all_inheritors(m->partition, NoLock, NULL))
+	foreach_oid(member, find_all_inheritors(m->partition, NoLock, NULL))
 	{
-		Relation	leaf = table_open(lfirst_oid(lc), AccessShareLock);
+		Relation	leaf = table_open(member, AccessShareLock);
 
 		found |= leaf->rd_rel->relkind == RELKIND_RELATION && cvg_rel(leaf) != NULL &&
 			cvg_row_is_there(leaf, cvg_rel(leaf), key, snapshot);
@@ -290,7 +447,7 @@ is_there(Making *m, const CvgKey *key)
 	return found;
 }
 
-/* Rows whose keys have come with the partition. */
+/* Quarantine the rows whose keys the attached partition also has. */
 static void
 quarantine_twins(Making *m, Taken *taken)
 {
@@ -344,13 +501,11 @@ put_back_taken(Making *m, Taken *taken)
 static void
 put_back(Making *m)
 {
-	ListCell   *lc;
-
-	foreach(lc, m->taken)
-		put_back_taken(m, lfirst(lc));
+	foreach_ptr(Taken, taken, m->taken)
+		put_back_taken(m, taken);
 }
 
-/* A CvgRowFn: states that are outside are known by partition and key. */
+/* A CvgRowFn.  States that are kept outside are found by partition and key. */
 static bool
 move_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
@@ -372,12 +527,9 @@ move_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 static void
 move_states(Oid partition, Oid other)
 {
-	List	   *tree = find_all_inheritors(partition, NoLock, NULL);
-	ListCell   *lc;
-
-	foreach(lc, tree)
+	foreach_oid(member, find_all_inheritors(partition, NoLock, NULL))
 	{
-		Relation	rel = table_open(lfirst_oid(lc), RowExclusiveLock);
+		Relation	rel = table_open(member, RowExclusiveLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION && cvg_rel(rel) != NULL)
 			(void) cvg_rel_each_row(cvg_rel(rel), rel, move_state, &other);
@@ -399,22 +551,19 @@ CVG_FUNCTION(partition_end)
 {
 	Making	   *m = making;
 	Node	   *stmt;
-	ListCell   *lc;
 
 	if (!CALLED_AS_EVENT_TRIGGER(fcinfo) || cvg_running_command || !cvg_extension_exists())
 		PG_RETURN_NULL();
 	stmt = ((EventTriggerData *) fcinfo->context)->parsetree;
 	if (stmt != NULL && IsA(stmt, AlterTableStmt))
-		cvg_detached_follow((AlterTableStmt *) stmt);
+		detached_follow((AlterTableStmt *) stmt);
 	if (m == NULL || stmt == NULL)
 		PG_RETURN_NULL();
 	making = NULL;
 	m->partition = find_partition(stmt);
 	silently(put_back, m);
-	foreach(lc, m->taken)
+	foreach_ptr(Taken, taken, m->taken)
 	{
-		Taken	   *taken = lfirst(lc);
-
 		if (cvg_states_outside(taken->leaf, NULL))
 			move_states(m->partition, taken->leaf);
 	}

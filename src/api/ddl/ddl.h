@@ -1,0 +1,25 @@
+/*-------------------------------------------------------------------------
+ *
+ * ddl.h
+ *	  What the event triggers in ddl.c call in the files beside it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_API_DDL_DDL_H
+#define CVG_API_DDL_DDL_H
+
+#include "compat.h"
+
+#include "nodes/parsenodes.h"
+
+/* partitions.c.  The first returns the partition that a subcommand attaches or detaches, or InvalidOid. */
+extern Oid	cvg_partition_named(const AlterTableCmd *cmd);
+extern void cvg_check_before_attach(Oid parent, Oid partition);
+extern void cvg_partition_attached(Oid partition);
+extern void cvg_partition_detached(Oid partition);
+extern void cvg_widen_default_partitions(void);
+
+/* schema_tables.c: replicate a new table, if its schema asks for that. */
+extern void cvg_schema_table_made(Oid relid, bool dumped);
+
+#endif							/* CVG_API_DDL_DDL_H */

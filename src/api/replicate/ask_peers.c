@@ -1,0 +1,356 @@
+/*-------------------------------------------------------------------------
+ *
+ * ask_peers.c
+ *	  What replicate() asks the peers, by converge.holds() and converge.facts().
+ *
+ * We ask before the tables are locked, because a peer may be asking us the same.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/genam.h"
+#include "access/relation.h"
+#include "access/sysattr.h"
+#include "api/replicate/ask_peers.h"
+#include "api/run.h"
+#include "api/table_check.h"
+#include "catalog/attempt.h"
+#include "catalog/column_history.h"
+#include "catalog/keyindex.h"
+#include "catalog/meta.h"
+#include "catalog/replicated.h"
+#include "catalog/table_history.h"
+#include "catalog/versions.h"
+#include "core/gossip/facts.h"
+#include "guc.h"
+#include "log/attach.h"
+#include "log/node_name.h"
+#include "optimizer/optimizer.h"
+#include "past/commands.h"
+#include "past/history.h"
+#include "past/readded.h"
+#include "peer/conn.h"
+#include "shmem.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+
+#define DIGEST_MS		600000	/* for the rows of all tables */
+
+List *
+cvg_peers_to_ask(void)
+{
+	CvgPeerSpec *peers;
+	List	   *result = NIL;
+	int			n;
+
+	if (!cvg_exchange || cvg_name_is_dumped())
+		return NIL;				/* these peers must not hear from us */
+	if (cvg_command_is_foreign())
+		return NIL;				/* what they have comes with the command */
+	n = cvg_peers_now(&peers);
+	for (int i = 0; i < n; i++)
+		result = lappend(result, &peers[i]);
+	return result;
+}
+
+CvgSlice
+cvg_table_question(uint8 what, List *relids)
+{
+	CvgBuf		buf;
+
+	cvg_buf_init(&buf);
+	cvg_put_u8(&buf, what);
+	foreach_oid(relid, relids)
+	{
+		cvg_put_slice(&buf, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))));
+		cvg_put_slice(&buf, cvg_numbered_name(cvg_slice_cstring(get_rel_name(relid)),
+											  cvg_history_counts() ? cvg_history_table_number(relid) : 1));
+	}
+	return cvg_buf_slice(&buf);
+}
+
+static CvgSlice
+ask(const CvgPeerSpec *peer, const char *function, CvgSlice request, ErrorData **error)
+{
+	CvgSlice	answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge replicate()", function, request, DIGEST_MS, error);
+
+	cvg_attempt_obey(*error);
+	return answer;
+}
+
+CvgSlice
+cvg_ask_about_tables(const CvgPeerSpec *peer, CvgSlice request, ErrorData **error)
+{
+	return ask(peer, "converge.holds", request, error);
+}
+
+char *
+cvg_ask_about_peers(const char *unknown)
+{
+	StringInfoData list;
+	CvgBuf		request;
+	CvgFacts	facts;
+	CvgError	err;
+	ErrorData  *error;
+
+	initStringInfo(&list);
+	cvg_buf_init(&request);
+	cvg_facts_request_encode(&request);
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
+	{
+		CvgSlice	answer = ask(peer, "converge.facts", cvg_buf_slice(&request), &error);
+
+		if (error != NULL)
+			ereport(NOTICE,
+					(errmsg("peer \"%s\" could not be asked %s", peer->name, unknown),
+					 errdetail_internal("%s", error->message)));
+		else if (answer.len > 0 && cvg_facts_decode(answer, &facts, &err) == CVG_OK)
+			appendStringInfo(&list, "%s%.*s", list.len > 0 ? "," : "", (int) facts.about.len, (const char *) facts.about.data);
+	}
+	return psprintf("[%s]", list.data);
+}
+
+/* ----------------------------------------------------------------
+ *		The key of a table without a primary key
+ *
+ * A unique index on NOT NULL columns identifies rows just as well, but all nodes must choose the same one.
+ * 0.2.0 chooses none, and a table that was replicated without a key stays that way.  So we ask the peers.
+ * They answer with one of these bytes, followed by the names of the key's columns.
+ * ----------------------------------------------------------------
+ */
+
+enum
+{
+	NOT_REPLICATED,
+	NO_KEY,
+	NO_KEY_NO_ROWS,
+	HAS_KEY
+};
+
+static bool
+lacks_primary_key(Oid relid)
+{
+	Relation	rel = try_relation_open(relid, AccessShareLock);
+	bool		result;
+
+	if (rel == NULL)
+		return false;
+	result = rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) &&
+		!cvg_registration_find(relid, NULL);
+	relation_close(rel, AccessShareLock);
+	return result;
+}
+
+static void
+read_key(CvgPeerKey *key, const char *peer, CvgSlice answer)
+{
+	CvgReader	r;
+	uint8		kind;
+	CvgSlice	columns;
+
+	cvg_reader_init(&r, answer);
+	if (cvg_get_u8(&r) != CVG_ASK_KEY)
+		return;
+	kind = cvg_get_u8(&r);
+	columns = cvg_get_slice(&r, answer.len);
+	if (cvg_reader_finish(&r, NULL) != CVG_OK)
+		return;
+	if (kind == HAS_KEY)
+		key->columns = pnstrdup((const char *) columns.data, columns.len);
+	else if (kind != NOT_REPLICATED)
+	{
+		key->keyless = pstrdup(peer);
+		key->has_rows |= kind == NO_KEY;
+	}
+}
+
+CvgPeerKey
+cvg_ask_key(Oid relid)
+{
+	CvgPeerKey	key = {0};
+	ErrorData  *error;
+
+	if (!lacks_primary_key(relid))
+		return key;
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
+		read_key(&key, peer->name, cvg_ask_about_tables(peer, cvg_table_question(CVG_ASK_KEY, list_make1_oid(relid)), &error));
+	return key;
+}
+
+void
+cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out)
+{
+	CvgRegistration reg;
+	const char *columns = "";
+
+	if (!OidIsValid(relid) || !cvg_registration_find(relid, &reg))
+		cvg_put_u8(out, NOT_REPLICATED);
+	else if (cvg_is_birth_index(reg.key_index))
+		cvg_put_u8(out, has_rows ? NO_KEY : NO_KEY_NO_ROWS);
+	else
+	{
+		cvg_put_u8(out, HAS_KEY);
+		columns = cvg_key_names(reg.key_index);
+	}
+	cvg_put_slice(out, cvg_slice_cstring(columns));
+}
+
+/* Was it replicated without a key where it was dumped?  Then it has an index on the births of its rows. */
+static bool
+was_keyless(Relation rel)
+{
+	AttrNumber	state = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
+	List	   *indexes = state != InvalidAttrNumber ? RelationGetIndexList(rel) : NIL;
+	Bitmapset  *columns = NULL;
+
+	foreach_oid(indexid, indexes)
+	{
+		Relation	index = index_open(indexid, AccessShareLock);
+
+		pull_varattnos((Node *) RelationGetIndexExpressions(index), 1, &columns);
+		index_close(index, AccessShareLock);
+	}
+	return bms_is_member(state - FirstLowInvalidHeapAttributeNumber, columns);
+}
+
+Oid
+cvg_other_key(Relation rel, const CvgPeerKey *peers)
+{
+	Oid			index = cvg_unique_key(rel, peers->columns);
+	char		laggard[CVG_NAME_LEN] = "";
+
+	if (!OidIsValid(index) || was_keyless(rel))
+		return InvalidOid;
+	if (peers->keyless == NULL && cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
+		return index;
+	ereport(NOTICE,
+			(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),
+			 peers->keyless != NULL ? errdetail("So it is on node \"%s\".", peers->keyless) :
+			 errdetail("Node \"%s\" runs a release that takes none but the primary key by itself.", laggard),
+			 errhint("Its unique index can be the key: converge.replicate(%s, key => %s), on all nodes, after converge.unreplicate() where the table is replicated.",
+					 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(rel))), quote_literal_cstr(get_rel_name(index)))));
+	return InvalidOid;
+}
+
+/* ----------------------------------------------------------------
+ *		A table's past on other nodes
+ *
+ * A node that does not join, but reads the change logs from their start, gets entries for definitions that
+ * its table never had: a column had another name then, or was dropped and its name reused.  So it asks the
+ * peers for their history of the table (past/history.c), and for who has which columns (past/readded.c).  A
+ * peer that cannot be asked is skipped, since it may be the next to be set up.  One that was unreachable
+ * just now is not even tried, since that could take long.
+ *
+ * The answer has these two parts for each table.  They are empty if the table is missing or has never
+ * changed.
+ * ----------------------------------------------------------------
+ */
+
+struct CvgPasts
+{
+	List	   *relids;
+	int			n;
+	CvgTableStory **stories;	/* by table, then by peer */
+};
+
+/* Has anything changed since it was replicated? */
+static bool
+has_past(Oid relid)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(relid, &npast);
+	CvgPastName *names;
+
+	for (int i = 1; i < npast; i++)
+	{
+		if (past[i].since != past[0].since)
+			return true;
+	}
+	return cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1;
+}
+
+void
+cvg_past_tell(Oid relid, CvgBuf *out)
+{
+	bool		any = OidIsValid(relid) && has_past(relid);
+
+	cvg_put_slice(out, any ? cvg_history_tell(relid) : cvg_slice(NULL, 0));
+	cvg_put_slice(out, any ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
+}
+
+static bool
+is_out_of_reach(const char *peer)
+{
+	CvgDb	   *db = cvg_db();
+	const CvgPeerSlot *slot;
+	bool		result;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	slot = cvg_peer_slot(db, peer);
+	result = slot != NULL && slot->failures > 0 && !slot->greeted;
+	LWLockRelease(&db->lock);
+	return result;
+}
+
+static void
+read_past(CvgPasts *pasts, const char *peer, CvgSlice answer)
+{
+	CvgReader	r;
+
+	cvg_reader_init(&r, answer);
+	if (cvg_get_u8(&r) != CVG_ASK_PAST)
+		return;
+	for (int i = 0; i < list_length(pasts->relids); i++)
+	{
+		CvgTableStory *story = &pasts->stories[i][pasts->n];
+
+		story->peer = pstrdup(peer);
+		story->history = cvg_get_slice(&r, answer.len);
+		story->readded = cvg_get_slice(&r, answer.len);
+	}
+	if (cvg_reader_finish(&r, NULL) == CVG_OK)
+		pasts->n++;
+}
+
+CvgPasts *
+cvg_past_ask(List *relids)
+{
+	CvgPasts   *pasts = palloc0_object(CvgPasts);
+	List	   *peers = cvg_peers_to_ask();
+	CvgSlice	request;
+	ErrorData  *error;
+	int			npast;
+
+	if (peers == NIL || cvg_db()->join.state != CVG_JOIN_NONE)
+		return pasts;			/* a joining node gets the history with the rows */
+	pasts->stories = palloc(sizeof(CvgTableStory *) * list_length(relids));
+	foreach_oid(relid, relids)
+	{
+		(void) cvg_history_columns(relid, &npast);
+		if (npast > 0 || get_rel_name(relid) == NULL)
+			continue;
+		pasts->stories[list_length(pasts->relids)] = palloc0(sizeof(CvgTableStory) * list_length(peers));
+		pasts->relids = lappend_oid(pasts->relids, relid);
+	}
+	request = cvg_table_question(CVG_ASK_PAST, pasts->relids);
+	foreach_ptr(CvgPeerSpec, peer, peers)
+	{
+		if (pasts->relids != NIL && !is_out_of_reach(peer->name))
+			read_past(pasts, peer->name, cvg_ask_about_tables(peer, request, &error));
+	}
+	return pasts;
+}
+
+void
+cvg_past_take(const CvgPasts *pasts, Oid relid)
+{
+	for (int i = 0; pasts != NULL && i < list_length(pasts->relids); i++)
+	{
+		if (list_nth_oid(pasts->relids, i) == relid && !cvg_history_hear(relid, pasts->stories[i], pasts->n))
+			ereport(ERROR,
+					(errcode(ERRCODE_PROTOCOL_VIOLATION),
+					 errmsg("a peer sent an invalid history of table \"%s\"", get_rel_name(relid))));
+	}
+}
