@@ -12,9 +12,9 @@
 #define CVG_TABLE_TABLE_QUESTIONS_H
 
 #define CVG_ASK_ROWS	1		/* which rows: api/replicate/copies.c */
-#define CVG_ASK_PAST	2		/* what it has been: api/replicate/table_past.c */
+#define CVG_ASK_PAST	2		/* what it has been: api/replicate/ask_peers.c */
 #define CVG_ASK_LIFE	3		/* is it replicated, and if not, since when?  since 0.3.0: api/replicate/copies.c */
-#define CVG_ASK_KEY		4		/* by what are its rows known?  since 0.3.0: api/replicate/other_key.c */
+#define CVG_ASK_KEY		4		/* by what are its rows known?  since 0.3.0: api/replicate/ask_peers.c */
 
 #define CVG_ASK_ROWS_NOW	5	/* which rows?  since 0.3.0: api/replicate/copies.c */
 
