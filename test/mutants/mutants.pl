@@ -172,7 +172,7 @@ my @mutants = (
 	[ 'report-out-of-band', 'a report counts before the writes that precede it are here', 'src/core/gossip/stability.c',
 		"if (progress(report->replica_id, arg) < report->last_seq)\n\t\treturn false;", '', '004', '--forget --faults pair_cut,oneway_cut,delay_jitter,node_cut' ],
 	[ 'retention-ignored', 'tombstones may go as soon as they can', 'src/core/gossip/stability.c',
-		'Max(Min(entries[n].value, limit), 0)', 'Max(entries[n].value, 0)', '004', '--faults restore,promote,node_cut' ],
+		'Max(Min(entry.value, limit), 0)', 'Max(entry.value, 0)', '004', '--faults restore,promote,node_cut' ],
 	[ 'stable-not-joined', 'what is stable at the origin of an entry is not learned', 'src/apply/apply_progress.c',
 		'adopt_stable(ap, stable, true);', 'return;', '027', '--forget --faults pair_cut,node_cut,kill_worker' ],
 	[ 'forgotten-at-once', 'a member that was removed stops counting before all know what it wrote', 'src/core/gossip/membership.c',

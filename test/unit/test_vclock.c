@@ -120,7 +120,7 @@ is_model(const CvgBuf *buf, const Model *m)
 	while (i < NIDS && m->v[i] == 0)
 		i++;
 	return i == NIDS && n == cvg_vclock_count(cvg_buf_slice(buf)) &&
-		cvg_reader_at_end(&it.reader);
+		it.next == it.end;
 }
 
 static bool

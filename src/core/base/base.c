@@ -13,54 +13,37 @@
 const char *
 cvg_status_message(CvgStatus status)
 {
-	switch (status)
-	{
-		case CVG_OK:
-			return "no error";
-		case CVG_E_TRUNCATED:
-			return "data ends too early";
-		case CVG_E_TRAILING:
-			return "unexpected data after the end";
-		case CVG_E_VERSION:
-			return "unknown format version";
-		case CVG_E_MALFORMED:
-			return "malformed data";
-		case CVG_E_NOT_CANONICAL:
-			return "data is not in canonical form";
-		case CVG_E_LIMIT:
-			return "a size limit is exceeded";
-		case CVG_E_OVERFLOW:
-			return "value out of range";
-		case CVG_E_BAD_ID:
-			return "invalid replica id";
-		case CVG_E_SYNTAX:
-			return "syntax error";
-		case CVG_E_DUPLICATE:
-			return "the same name appears twice";
-		case CVG_E_FORBIDDEN:
-			return "not allowed here";
-		case CVG_E_CHECKSUM:
-			return "checksum does not match";
-	}
-	return "unknown status";
+	static const char *const messages[] = {
+		[CVG_OK] = "no error",
+		[CVG_E_TRUNCATED] = "data ends too early",
+		[CVG_E_TRAILING] = "unexpected data after the end",
+		[CVG_E_VERSION] = "unknown format version",
+		[CVG_E_MALFORMED] = "malformed data",
+		[CVG_E_NOT_CANONICAL] = "data is not in canonical form",
+		[CVG_E_LIMIT] = "a size limit is exceeded",
+		[CVG_E_OVERFLOW] = "value out of range",
+		[CVG_E_BAD_ID] = "invalid replica id",
+		[CVG_E_SYNTAX] = "syntax error",
+		[CVG_E_DUPLICATE] = "the same name appears twice",
+		[CVG_E_FORBIDDEN] = "not allowed here",
+		[CVG_E_CHECKSUM] = "checksum does not match"
+	};
+
+	return (size_t) status < lengthof(messages) ? messages[status] : "unknown status";
 }
 
 /* Name of a relation between clocks, as vclock_compare() returns it. */
 const char *
 cvg_order_name(CvgOrder order)
 {
-	switch (order)
-	{
-		case CVG_EQUAL:
-			return "equal";
-		case CVG_BEFORE:
-			return "before";
-		case CVG_AFTER:
-			return "after";
-		case CVG_CONCURRENT:
-			return "concurrent";
-	}
-	return "unknown";
+	static const char *const names[] = {
+		[CVG_EQUAL] = "equal",
+		[CVG_BEFORE] = "before",
+		[CVG_AFTER] = "after",
+		[CVG_CONCURRENT] = "concurrent"
+	};
+
+	return (size_t) order < lengthof(names) ? names[order] : "unknown";
 }
 
 /*
@@ -72,11 +55,9 @@ cvg_order_name(CvgOrder order)
 bool
 cvg_replica_id_valid(CvgSlice id)
 {
-	size_t		i;
-
 	if (id.len < 1 || id.len > CVG_MAX_REPLICA_ID)
 		return false;
-	for (i = 0; i < id.len; i++)
+	for (size_t i = 0; i < id.len; i++)
 	{
 		uint8		c = id.data[i];
 
@@ -105,6 +86,24 @@ cvg_slice_copy(CvgSlice s)
 		memcpy(data, s.data, s.len);
 	data[s.len] = '\0';
 	return cvg_slice(data, s.len);
+}
+
+void
+cvg_id_copy(char *dst, CvgSlice id)
+{
+	size_t		len = Min(id.len, CVG_MAX_REPLICA_ID);
+
+	memcpy(dst, id.data, len);
+	dst[len] = '\0';
+}
+
+int
+cvg_uint32_cmp(const void *a, const void *b)
+{
+	uint32		x = *(const uint32 *) a;
+	uint32		y = *(const uint32 *) b;
+
+	return x < y ? -1 : x > y;
 }
 
 /* The capacity is not stored: it is the next power of two, and at least 4. */

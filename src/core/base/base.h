@@ -117,6 +117,12 @@ extern uint32 cvg_unit_id(CvgSlice name);
 /* A palloc'ed copy of the bytes, with a NUL after them. */
 extern CvgSlice cvg_slice_copy(CvgSlice s);
 
+/* Copy a replica id into a buffer of CVG_MAX_REPLICA_ID + 1 bytes, as a string. */
+extern void cvg_id_copy(char *dst, CvgSlice id);
+
+/* For qsort() and bsearch(). */
+extern int	cvg_uint32_cmp(const void *a, const void *b);
+
 /*
  * Make room for element n of a palloc'ed array that grows one element at a time; with
  * n = 0, allocate it.  Returns the array, which may have moved.
@@ -143,11 +149,7 @@ extern void *cvg_array_reserve(void *array, int used, int *max, uint64 more, siz
 static inline CvgSlice
 cvg_slice(const void *data, size_t len)
 {
-	CvgSlice	s;
-
-	s.data = (const uint8 *) data;
-	s.len = len;
-	return s;
+	return (CvgSlice) {(const uint8 *) data, len};
 }
 
 static inline CvgSlice
@@ -190,15 +192,33 @@ cvg_dot_cmp(CvgStamp astamp, CvgSlice aid, CvgStamp bstamp, CvgSlice bid)
 	return cvg_slice_cmp(aid, bid);
 }
 
+static inline int
+cvg_dots_cmp(CvgDot a, CvgDot b)
+{
+	return cvg_dot_cmp(a.stamp, a.replica, b.stamp, b.replica);
+}
+
+static inline CvgDot
+cvg_dot_later(CvgDot a, CvgDot b)
+{
+	return cvg_dots_cmp(a, b) >= 0 ? a : b;
+}
+
+/* The relation of two clocks, given whether each has something that the other lacks. */
+static inline CvgOrder
+cvg_order_of(bool a_more, bool b_more)
+{
+	if (a_more)
+		return b_more ? CVG_CONCURRENT : CVG_AFTER;
+	return b_more ? CVG_BEFORE : CVG_EQUAL;
+}
+
 /* Fill *err (may be NULL) and return the status, for "return cvg_fail(...)". */
 static inline CvgStatus
 cvg_fail(CvgError *err, CvgStatus status, size_t offset)
 {
 	if (err != NULL)
-	{
-		err->status = status;
-		err->offset = offset;
-	}
+		*err = (CvgError) {status, offset};
 	return status;
 }
 

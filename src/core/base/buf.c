@@ -66,18 +66,22 @@ cvg_buf_grow(CvgBuf *buf, size_t more)
 void
 cvg_put_varint(CvgBuf *buf, uint64 v)
 {
-	uint8	   *p;
+	cvg_buf_reserve(buf, CVG_MAX_VARINT_SIZE);
+	buf->len = cvg_store_varint(buf->data + buf->len, v) - buf->data;
+}
 
-	if (buf->len + 10 > buf->size)
-		cvg_buf_grow(buf, 10);
-	p = buf->data + buf->len;
-	while (v >= 0x80)
+void
+cvg_set_varint(CvgBuf *buf, size_t at, uint64 v)
+{
+	size_t		more = cvg_varint_size(v) - 1;
+
+	if (more > 0)
 	{
-		*p++ = (uint8) (v | 0x80);
-		v >>= 7;
+		cvg_buf_reserve(buf, more);
+		memmove(buf->data + at + 1 + more, buf->data + at + 1, buf->len - at - 1);
+		buf->len += more;
 	}
-	*p++ = (uint8) v;
-	buf->len = p - buf->data;
+	(void) cvg_store_varint(buf->data + at, v);
 }
 
 void
@@ -85,8 +89,7 @@ cvg_put_bytes(CvgBuf *buf, const void *data, size_t len)
 {
 	if (len == 0)
 		return;
-	if (buf->len + len > buf->size)
-		cvg_buf_grow(buf, len);
+	cvg_buf_reserve(buf, len);
 	memcpy(buf->data + buf->len, data, len);
 	buf->len += len;
 }
@@ -101,33 +104,27 @@ cvg_put_slice(CvgBuf *buf, CvgSlice s)
 void
 cvg_put_u32(CvgBuf *buf, uint32 v)
 {
-	uint8		b[4];
-
-	b[0] = (uint8) (v >> 24);
-	b[1] = (uint8) (v >> 16);
-	b[2] = (uint8) (v >> 8);
-	b[3] = (uint8) v;
-	cvg_put_bytes(buf, b, 4);
+	v = pg_hton32(v);
+	cvg_put_bytes(buf, &v, sizeof(v));
 }
 
 void
 cvg_put_u64(CvgBuf *buf, uint64 v)
 {
-	cvg_put_u32(buf, (uint32) (v >> 32));
-	cvg_put_u32(buf, (uint32) v);
+	v = pg_hton64(v);
+	cvg_put_bytes(buf, &v, sizeof(v));
 }
 
 uint32
 cvg_get_u32(CvgReader *r)
 {
-	const uint8 *p;
+	uint32		v;
 
-	if (!cvg_reader_need(r, 4))
+	if (!cvg_reader_need(r, sizeof(v)))
 		return 0;
-	p = r->data + r->pos;
-	r->pos += 4;
-	return ((uint32) p[0] << 24) | ((uint32) p[1] << 16) |
-		((uint32) p[2] << 8) | (uint32) p[3];
+	memcpy(&v, r->data + r->pos, sizeof(v));
+	r->pos += sizeof(v);
+	return pg_ntoh32(v);
 }
 
 uint64
@@ -139,8 +136,8 @@ cvg_get_u64(CvgReader *r)
 }
 
 /*
- * A varint that ends within eight bytes, as those of stamps do: its bits are moved
- * together by halves.  False if it is longer, or the input is.
+ * Fast path for a varint of up to eight bytes, such as a stamp: gather its bits from one word.
+ * Returns false if the varint is longer, or fewer than eight bytes are left.
  */
 static inline bool
 get_short_varint(CvgReader *r, uint64 *v)
@@ -170,44 +167,39 @@ get_short_varint(CvgReader *r, uint64 *v)
 	return true;
 }
 
-/* The reader stands behind the last byte looked at, also on failure. */
+/* The reader ends up past the last byte that was examined, even on failure. */
 uint64
 cvg_get_long_varint(CvgReader *r)
 {
 	uint64		v = 0;
-	int			shift;
 
 	if (r->status != CVG_OK || get_short_varint(r, &v))
 		return v;
-	for (shift = 0; r->pos < r->len; shift += 7)
+	for (int shift = 0; cvg_reader_need(r, 1); shift += 7)
 	{
 		uint8		b = r->data[r->pos++];
 
-		if (shift == 63 && b > 1)
-		{
-			r->status = CVG_E_MALFORMED;	/* beyond 64 bits */
-			return 0;
-		}
+		cvg_reader_fail_if(r, shift == 63 && b > 1, CVG_E_MALFORMED);	/* beyond 64 bits */
+		cvg_reader_fail_if(r, shift > 0 && b == 0, CVG_E_NOT_CANONICAL);	/* overlong */
 		v |= (uint64) (b & 0x7f) << shift;
 		if ((b & 0x80) == 0)
-		{
-			if (b == 0 && shift > 0)
-			{
-				r->status = CVG_E_NOT_CANONICAL;	/* overlong */
-				return 0;
-			}
-			return v;
-		}
+			break;
 	}
-	r->status = CVG_E_TRUNCATED;
-	return 0;
+	return cvg_reader_ok(r) ? v : 0;
+}
+
+int
+cvg_get_count(CvgReader *r, size_t min_size, int max)
+{
+	uint64		n = cvg_get_varint_max(r, (uint64) max);
+
+	return cvg_reader_need(r, n * min_size) ? (int) n : 0;
 }
 
 void
 cvg_get_version(CvgReader *r, uint8 version)
 {
-	if (cvg_get_u8(r) != version)
-		cvg_reader_fail(r, CVG_E_VERSION);
+	cvg_reader_fail_if(r, cvg_get_u8(r) != version, CVG_E_VERSION);
 }
 
 CvgSlice
@@ -223,9 +215,6 @@ cvg_get_replica_id(CvgReader *r)
 CvgStatus
 cvg_reader_finish(CvgReader *r, CvgError *err)
 {
-	if (r->status == CVG_OK && r->pos != r->len)
-		r->status = CVG_E_TRAILING;
-	if (r->status != CVG_OK)
-		return cvg_fail(err, r->status, r->pos);
-	return CVG_OK;
+	cvg_reader_fail_if(r, r->pos != r->len, CVG_E_TRAILING);
+	return cvg_reader_ok(r) ? CVG_OK : cvg_fail(err, r->status, r->pos);
 }

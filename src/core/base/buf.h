@@ -15,6 +15,8 @@
 
 #include "core/base/base.h"
 
+#define CVG_MAX_VARINT_SIZE	10
+
 /* Growable byte buffer; data is palloc'ed in the context current at init. */
 typedef struct CvgBuf
 {
@@ -39,6 +41,9 @@ extern void cvg_buf_grow(CvgBuf *buf, size_t more);
 extern void cvg_put_varint(CvgBuf *buf, uint64 v);
 extern void cvg_put_bytes(CvgBuf *buf, const void *data, size_t len);
 
+/* Replace the one-byte placeholder at an offset by a varint; what follows moves if that is longer. */
+extern void cvg_set_varint(CvgBuf *buf, size_t at, uint64 v);
+
 /* varint length, then the bytes */
 extern void cvg_put_slice(CvgBuf *buf, CvgSlice s);
 extern void cvg_put_u32(CvgBuf *buf, uint32 v);
@@ -47,7 +52,10 @@ extern void cvg_put_u64(CvgBuf *buf, uint64 v);
 extern uint32 cvg_get_u32(CvgReader *r);
 extern uint64 cvg_get_u64(CvgReader *r);
 
-/* The version byte of a message: another one than this sets CVG_E_VERSION. */
+/* A count of up to max elements, for which the remaining bytes must have room; 0 on failure. */
+extern int	cvg_get_count(CvgReader *r, size_t min_size, int max);
+
+/* The version byte of a message; any other version sets CVG_E_VERSION. */
 extern void cvg_get_version(CvgReader *r, uint8 version);
 
 /* A replica id: length-prefixed slice that passes cvg_replica_id_valid(). */
@@ -59,10 +67,7 @@ extern CvgStatus cvg_reader_finish(CvgReader *r, CvgError *err);
 static inline void
 cvg_reader_init(CvgReader *r, CvgSlice s)
 {
-	r->data = s.data;
-	r->len = s.len;
-	r->pos = 0;
-	r->status = CVG_OK;
+	*r = (CvgReader) {s.data, s.len, 0, CVG_OK};
 }
 
 /* What follows is inline, as large values are read with it entry by entry. */
@@ -95,12 +100,31 @@ cvg_reader_fail(CvgReader *r, CvgStatus status)
 		r->status = status;
 }
 
+static inline void
+cvg_reader_fail_if(CvgReader *r, bool wrong, CvgStatus status)
+{
+	if (unlikely(wrong))
+		cvg_reader_fail(r, status);
+}
+
+/* Validate the bytes that were just read.  On failure the reader is left at the offending byte. */
+static inline void
+cvg_reader_validate(CvgReader *r, CvgSlice bytes, CvgStatus (*validate) (CvgSlice, CvgError *))
+{
+	CvgError	err;
+
+	if (cvg_reader_ok(r) && validate(bytes, &err) != CVG_OK)
+	{
+		r->status = err.status;
+		r->pos = r->pos - bytes.len + err.offset;
+	}
+}
+
 /* Are there n more bytes?  If not, the reader fails. */
 static inline bool
 cvg_reader_need(CvgReader *r, size_t n)
 {
-	if (r->len - r->pos < n)
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
+	cvg_reader_fail_if(r, r->len - r->pos < n, CVG_E_TRUNCATED);
 	return r->status == CVG_OK;
 }
 
@@ -122,6 +146,13 @@ cvg_get_varint_max(CvgReader *r, uint64 max)
 	return 0;
 }
 
+/* A varint that must fit a non-negative int64. */
+static inline int64
+cvg_get_int64(CvgReader *r)
+{
+	return (int64) cvg_get_varint_max(r, PG_INT64_MAX);
+}
+
 /* len bytes in place; NULL data on failure. */
 static inline CvgSlice
 cvg_get_bytes(CvgReader *r, size_t len)
@@ -140,11 +171,37 @@ cvg_get_slice(CvgReader *r, size_t max)
 }
 
 static inline void
+cvg_buf_reserve(CvgBuf *buf, size_t more)
+{
+	if (unlikely(buf->len + more > buf->size))
+		cvg_buf_grow(buf, more);
+}
+
+static inline void
 cvg_put_u8(CvgBuf *buf, uint8 v)
 {
-	if (buf->len + 1 > buf->size)
-		cvg_buf_grow(buf, 1);
+	cvg_buf_reserve(buf, 1);
 	buf->data[buf->len++] = v;
+}
+
+/* Store a varint where space is already reserved; returns the byte after it. */
+static inline uint8 *
+cvg_store_varint(uint8 *p, uint64 v)
+{
+	for (; v >= 0x80; v >>= 7)
+		*p++ = (uint8) (v | 0x80);
+	*p++ = (uint8) v;
+	return p;
+}
+
+static inline size_t
+cvg_varint_size(uint64 v)
+{
+	size_t		n = 1;
+
+	for (; v >= 0x80; v >>= 7)
+		n++;
+	return n;
 }
 
 static inline CvgSlice

@@ -34,32 +34,6 @@ too_far_ahead(CvgStamp stamp, CvgStamp now, int64 max_skew)
 	return stamp > limit;
 }
 
-/*
- * First dependency that progress does not cover.  The chain speaks for the
- * entry's own origin, and our own writes are here by definition.
- */
-static bool
-dependency_missing(CvgSlice deps, CvgSlice origin, CvgSlice self,
-				   CvgProgressFn progress, void *arg, CvgClockEntry *missing)
-{
-	CvgClockIter it;
-	CvgClockEntry dep;
-
-	cvg_vclock_iter(&it, deps);
-	while (cvg_vclock_next(&it, &dep))
-	{
-		if (cvg_slice_eq(dep.id, self) || cvg_slice_eq(dep.id, origin))
-			continue;
-		if (progress(dep.id, arg) < dep.value)
-		{
-			if (missing != NULL)
-				*missing = dep;
-			return true;
-		}
-	}
-	return false;
-}
-
 CvgVerdict
 cvg_admit(CvgSlice origin, int64 seq, int64 prev_seq, CvgStamp stamp,
 		  CvgSlice deps, CvgSlice self, CvgProgressFn progress, void *arg,
@@ -75,7 +49,17 @@ cvg_admit(CvgSlice origin, int64 seq, int64 prev_seq, CvgStamp stamp,
 		return CVG_WAIT_GAP;
 	if (too_far_ahead(stamp, now, max_skew))
 		return CVG_WAIT_CLOCK;
-	if (dependency_missing(deps, origin, self, progress, arg, missing))
-		return CVG_WAIT_DEPS;
+	cvg_vclock_foreach(dep, deps)
+	{
+		/* the chain covers the entry's own origin, and our own writes are here by definition */
+		if (cvg_slice_eq(dep.id, self) || cvg_slice_eq(dep.id, origin))
+			continue;
+		if (progress(dep.id, arg) < dep.value)
+		{
+			if (missing != NULL)
+				*missing = dep;
+			return CVG_WAIT_DEPS;
+		}
+	}
 	return CVG_ADMIT;
 }

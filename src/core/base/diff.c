@@ -78,13 +78,11 @@ last_step(const Diff *diff, int d, int i, bool *insertion)
 static int
 distance(Diff *diff)
 {
-	int			d;
-	int			i;
 	bool		insertion;
 
-	for (d = 0; d <= CVG_DIFF_MAX_DISTANCE; d++)
+	for (int d = 0; d <= CVG_DIFF_MAX_DISTANCE; d++)
 	{
-		for (i = 0; i <= d; i++)
+		for (int i = 0; i <= d; i++)
 		{
 			int			x = d == 0 ? 0 : last_step(diff, d, i, &insertion);
 			int			y = x - (2 * i - d);
@@ -132,7 +130,6 @@ backtrack(const Diff *diff, int d, CvgDiff *script)
 {
 	int			i = (diff->na - diff->nb + d) / 2;
 	int			n = 0;
-	int			j;
 
 	for (; d > 0; d--)
 	{
@@ -144,7 +141,7 @@ backtrack(const Diff *diff, int d, CvgDiff *script)
 		if (!insertion)
 			i--;
 	}
-	for (j = 0; j < n / 2; j++)
+	for (int j = 0; j < n / 2; j++)
 	{
 		CvgDiff		swap = script[j];
 
@@ -161,7 +158,6 @@ cvg_diff(const uint32 *a, int na, const uint32 *b, int nb, CvgDiff **script)
 	int			equal = 0;
 	int			d = -1;
 	int			n;
-	int			i;
 
 	while (equal < Min(na, nb) && a[equal] == b[equal])
 		equal++;
@@ -192,7 +188,7 @@ cvg_diff(const uint32 *a, int na, const uint32 *b, int nb, CvgDiff **script)
 		(*script)->blen = diff.nb;
 		n = diff.na > 0 || diff.nb > 0;
 	}
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		(*script)[i].a += equal;
 		(*script)[i].b += equal;

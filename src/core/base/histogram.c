@@ -15,7 +15,7 @@ lower_end(const CvgHistogram *h, int i)
 {
 	double		end = i == 0 ? 0 : (double) (UINT64CONST(1) << i);
 
-	return end < (double) h->min ? (double) h->min : end;
+	return Max(end, (double) h->min);
 }
 
 static double
@@ -33,29 +33,24 @@ cvg_histogram_add(CvgHistogram *h, int64 us)
 {
 	int			i = us > 1 ? pg_leftmost_one_pos64((uint64) us) : 0;
 
-	if (us < 0)
-		us = 0;
+	us = Max(us, 0);
 	if (h->n == 0 || us < h->min)
 		h->min = us;
 	h->n++;
 	h->sum += us;
-	if (us > h->max)
-		h->max = us;
+	h->max = Max(h->max, us);
 	h->buckets[Min(i, CVG_HISTOGRAM_BUCKETS - 1)]++;
 }
 
 void
 cvg_histogram_join(CvgHistogram *h, const CvgHistogram *from)
 {
-	int			i;
-
 	if (from->n > 0 && (h->n == 0 || from->min < h->min))
 		h->min = from->min;
 	h->n += from->n;
 	h->sum += from->sum;
-	if (from->max > h->max)
-		h->max = from->max;
-	for (i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
+	h->max = Max(h->max, from->max);
+	for (int i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
 		h->buckets[i] += from->buckets[i];
 }
 
@@ -64,9 +59,8 @@ cvg_histogram_quantile(const CvgHistogram *h, double share)
 {
 	double		rank = share * (double) h->n;
 	double		below = 0;
-	int			i;
 
-	for (i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
+	for (int i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
 	{
 		double		here = (double) h->buckets[i];
 
@@ -81,11 +75,10 @@ double
 cvg_histogram_above(const CvgHistogram *h, double us)
 {
 	double		above = 0;
-	int			i;
 
 	if (h->n == 0 || us >= (double) h->max)
 		return 0;
-	for (i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
+	for (int i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
 	{
 		double		low = lower_end(h, i);
 		double		high = upper_end(h, i);

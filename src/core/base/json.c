@@ -36,10 +36,9 @@ void
 cvg_json_print_string(CvgBuf *out, CvgSlice text)
 {
 	static const char hex[] = "0123456789abcdef";
-	size_t		i;
 
 	cvg_put_u8(out, '"');
-	for (i = 0; i < text.len; i++)
+	for (size_t i = 0; i < text.len; i++)
 	{
 		uint8		c = text.data[i];
 		const char *e = c != '\0' ? strchr(escaped, c) : NULL;
@@ -79,7 +78,6 @@ scan_escape(CvgScanner *s)
 {
 	const char *e;
 	int			code = 0;
-	int			i;
 
 	if (s->p >= s->end)
 		return 0;
@@ -89,7 +87,7 @@ scan_escape(CvgScanner *s)
 	{
 		if (s->end - s->p < 5)
 			return 0;
-		for (i = 1; i < 5; i++)
+		for (int i = 1; i < 5; i++)
 		{
 			int			digit = cvg_hex_digit(s->p[i]);
 
@@ -149,16 +147,14 @@ static CvgStatus
 finish_members(CvgJsonMember *members, int n, const CvgBuf *names,
 			   size_t offset)
 {
-	int			i;
-
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		members[i].name.data = names->data + offset;
 		offset += members[i].name.len;
 	}
 	if (n > 1)
 		qsort(members, n, sizeof(CvgJsonMember), member_cmp);
-	for (i = 1; i < n; i++)
+	for (int i = 1; i < n; i++)
 	{
 		if (member_cmp(&members[i - 1], &members[i]) == 0)
 			return CVG_E_DUPLICATE;

@@ -15,10 +15,9 @@
 void
 cvg_scan_init(CvgScanner *s, CvgSlice text)
 {
-	s->start = s->p = (const char *) text.data;
-	s->end = s->start + text.len;
-	s->status = CVG_OK;
-	s->offset = 0;
+	const char *start = (const char *) text.data;
+
+	*s = (CvgScanner) {.start = start,.p = start,.end = start + text.len};
 }
 
 bool
@@ -154,9 +153,7 @@ cvg_scan_stamp(CvgScanner *s)
 CvgStamp
 cvg_scan_at_stamp(CvgScanner *s)
 {
-	if (!cvg_scan_expect(s, '@'))
-		return 0;
-	return cvg_scan_stamp(s);
+	return cvg_scan_expect(s, '@') ? cvg_scan_stamp(s) : 0;
 }
 
 CvgSlice

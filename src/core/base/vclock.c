@@ -20,16 +20,12 @@
 
 #include "core/base/scan.h"
 
-#define MAX_VARINT_BYTES	10
-
-/* Position in a clock: the entry there, and where its bytes are. */
+/* An iterator that stands at an entry, and knows where the entry's bytes are. */
 typedef struct Cursor
 {
 	CvgClockEntry entry;
 	const uint8 *start;			/* first byte of the entry */
-	const uint8 *next;			/* first byte after it */
-	const uint8 *end;
-	uint64		left;			/* entries after this one */
+	CvgClockIter rest;			/* the entries after it */
 	bool		valid;			/* false when past the last one */
 } Cursor;
 
@@ -38,9 +34,8 @@ static inline const uint8 *
 read_varint(const uint8 *p, const uint8 *end, uint64 *value)
 {
 	uint64		v = 0;
-	int			shift;
 
-	for (shift = 0; shift < 64 && p < end; shift += 7)
+	for (int shift = 0; shift < 64 && p < end; shift += 7)
 	{
 		uint8		b = *p++;
 
@@ -74,53 +69,57 @@ read_entry(const uint8 *p, const uint8 *end, CvgClockEntry *entry)
 	return p;
 }
 
-/*
- * First entry's position and the number of entries; a header that cannot be
- * right counts as the empty clock.
- */
-static inline const uint8 *
-read_header(CvgSlice clock, uint64 *count)
+/* A clock whose header cannot be right counts as empty. */
+inline CvgClockIter
+cvg_vclock_begin(CvgSlice clock)
 {
-	const uint8 *end = clock.data + clock.len;
-	const uint8 *p;
+	CvgClockIter it = {0};
 
-	*count = 0;
 	if (clock.len < 2 || clock.data[0] != CVG_VCLOCK_VERSION)
-		return end;
-	p = read_varint(clock.data + 1, end, count);
-	if (p == NULL || *count > CVG_MAX_CLOCK)
-	{
-		*count = 0;
-		return end;
-	}
-	return p;
+		return it;
+	it.end = clock.data + clock.len;
+	it.next = read_varint(clock.data + 1, it.end, &it.left);
+	if (it.left > CVG_MAX_CLOCK)
+		it.left = 0;
+	return it;
+}
+
+inline bool
+cvg_vclock_next(CvgClockIter *it, CvgClockEntry *entry)
+{
+	const uint8 *p = it->left > 0 ? read_entry(it->next, it->end, entry) : NULL;
+
+	if (p == NULL)
+		return false;
+	it->next = p;
+	it->left--;
+	return true;
 }
 
 static inline void
 cursor_next(Cursor *c)
 {
-	const uint8 *p = NULL;
-
-	c->start = c->next;
-	if (c->left > 0)
-		p = read_entry(c->start, c->end, &c->entry);
-	c->valid = p != NULL;
-	if (c->valid)
-	{
-		c->next = p;
-		c->left--;
-	}
+	c->start = c->rest.next;
+	c->valid = cvg_vclock_next(&c->rest, &c->entry);
 }
 
-static inline void
-cursor_init(Cursor *c, CvgSlice clock)
+static inline Cursor
+cursor_begin(CvgSlice clock)
 {
-	memset(c, 0, sizeof(*c));
-	if (clock.len == 0)
-		return;
-	c->end = clock.data + clock.len;
-	c->next = read_header(clock, &c->left);
-	cursor_next(c);
+	Cursor		c = {.rest = cvg_vclock_begin(clock)};
+
+	cursor_next(&c);
+	return c;
+}
+
+/* Advance the cursor that is at the smaller id, or both; cmp is how their ids compare. */
+static inline void
+cursors_next(Cursor *a, Cursor *b, int cmp)
+{
+	if (cmp <= 0)
+		cursor_next(a);
+	if (cmp >= 0)
+		cursor_next(b);
 }
 
 /* Which cursor is at the smaller id; one past the end counts as largest. */
@@ -132,49 +131,30 @@ cursor_cmp(const Cursor *a, const Cursor *b)
 	return cvg_slice_cmp(a->entry.id, b->entry.id);
 }
 
-static inline int
-varint_size(uint64 v)
-{
-	int			n = 1;
-
-	while (v >= 0x80)
-	{
-		v >>= 7;
-		n++;
-	}
-	return n;
-}
-
-/*
- * A clock being written.  The count is known last but stands first: room is
- * left for the largest possible one, and the entries move down when the real
- * one is shorter, which takes a clock near 128 or 16384 entries.
- */
+/* A clock being written.  Its count comes first but is known last. */
 typedef struct Writer
 {
 	CvgBuf	   *out;
 	size_t		start;			/* out->len before the clock */
-	int			reserved;		/* bytes left for the count */
 	uint64		count;
 } Writer;
 
-static void
-writer_init(Writer *w, CvgBuf *out, uint64 max_count, size_t bytes)
+/* bytes: room to reserve for the entries. */
+static Writer
+writer_begin(CvgBuf *out, size_t bytes)
 {
-	w->out = out;
-	w->start = out->len;
-	w->reserved = varint_size(max_count);
-	w->count = 0;
-	cvg_buf_grow(out, 1 + w->reserved + bytes);
-	cvg_put_u8(out, CVG_VCLOCK_VERSION);
-	out->len += w->reserved;
+	Writer		w = {out, out->len, 0};
+
+	cvg_buf_reserve(out, 2 + bytes);
+	cvg_vclock_empty(out);
+	return w;
 }
 
 /* The cursor's entry, unchanged. */
 static inline void
 writer_copy(Writer *w, const Cursor *c)
 {
-	cvg_put_bytes(w->out, c->start, c->next - c->start);
+	cvg_put_bytes(w->out, c->start, c->rest.next - c->start);
 	w->count++;
 }
 
@@ -184,8 +164,8 @@ writer_copy_rest(Writer *w, const Cursor *c)
 {
 	if (!c->valid)
 		return;
-	cvg_put_bytes(w->out, c->start, c->end - c->start);
-	w->count += c->left + 1;
+	cvg_put_bytes(w->out, c->start, c->rest.end - c->start);
+	w->count += c->rest.left + 1;
 }
 
 static inline void
@@ -200,31 +180,12 @@ writer_put(Writer *w, CvgSlice id, int64 value)
 static CvgStatus
 writer_finish(Writer *w)
 {
-	CvgBuf	   *out = w->out;
-	size_t		end = out->len;
-	size_t		body = w->start + 1 + w->reserved;
-	int			size = varint_size(w->count);
-
 	if (w->count > CVG_MAX_CLOCK)
 	{
-		out->len = w->start;
+		w->out->len = w->start;
 		return CVG_E_LIMIT;
 	}
-	out->len = w->start + 1;
-	if (size < w->reserved)
-	{
-		memmove(out->data + out->len + size, out->data + body, end - body);
-		end -= w->reserved - size;
-	}
-
-	/* not cvg_put_varint: it may want room that an exact fit does not have */
-	while (w->count >= 0x80)
-	{
-		out->data[out->len++] = (uint8) (w->count | 0x80);
-		w->count >>= 7;
-	}
-	out->data[out->len++] = (uint8) w->count;
-	out->len = end;
+	cvg_set_varint(w->out, w->start + 1, w->count);
 	return CVG_OK;
 }
 
@@ -239,7 +200,6 @@ cvg_vclock_validate(CvgSlice clock, CvgError *err)
 	CvgReader	r;
 	CvgSlice	previous = {NULL, 0};
 	uint64		count;
-	uint64		i;
 
 	if (clock.len == 0)
 		return CVG_OK;
@@ -250,7 +210,7 @@ cvg_vclock_validate(CvgSlice clock, CvgError *err)
 	if (!cvg_reader_ok(&r))
 		return cvg_fail(err, r.status, 1);
 
-	for (i = 0; i < count; i++)
+	for (uint64 i = 0; i < count; i++)
 	{
 		size_t		at = r.pos;
 		CvgSlice	id = cvg_get_replica_id(&r);
@@ -274,59 +234,22 @@ cvg_vclock_validate(CvgSlice clock, CvgError *err)
 	return cvg_reader_finish(&r, err);
 }
 
-void
-cvg_vclock_iter(CvgClockIter *it, CvgSlice clock)
-{
-	cvg_reader_init(&it->reader, clock);
-	it->left = 0;
-	if (clock.len > 0)
-		it->reader.pos = read_header(clock, &it->left) - clock.data;
-}
-
-bool
-cvg_vclock_next(CvgClockIter *it, CvgClockEntry *entry)
-{
-	CvgReader  *r = &it->reader;
-	const uint8 *p;
-
-	if (it->left == 0)
-		return false;
-	p = read_entry(r->data + r->pos, r->data + r->len, entry);
-	if (p == NULL)
-	{
-		it->left = 0;
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
-		return false;
-	}
-	r->pos = p - r->data;
-	it->left--;
-	return true;
-}
-
 /* Number of entries that the iterator gives, at most. */
 int
 cvg_vclock_count(CvgSlice clock)
 {
-	uint64		count = 0;
-
-	if (clock.len > 0)
-		(void) read_header(clock, &count);
-	return (int) count;
+	return (int) cvg_vclock_begin(clock).left;
 }
 
 int64
 cvg_vclock_get(CvgSlice clock, CvgSlice id)
 {
-	Cursor		c;
-
-	for (cursor_init(&c, clock); c.valid; cursor_next(&c))
+	cvg_vclock_foreach(entry, clock)
 	{
-		int			cmp = cvg_slice_cmp(c.entry.id, id);
+		int			cmp = cvg_slice_cmp(entry.id, id);
 
-		if (cmp == 0)
-			return c.entry.value;
-		if (cmp > 0)
-			break;
+		if (cmp >= 0)
+			return cmp == 0 ? entry.value : 0;
 	}
 	return 0;
 }
@@ -341,45 +264,32 @@ cvg_vclock_compare(CvgSlice a, CvgSlice b)
 
 	if (cvg_slice_eq(a, b))
 		return CVG_EQUAL;
-	cursor_init(&ca, a);
-	cursor_init(&cb, b);
+	ca = cursor_begin(a);
+	cb = cursor_begin(b);
 	while ((ca.valid || cb.valid) && !(a_ahead && b_ahead))
 	{
 		int			cmp = cursor_cmp(&ca, &cb);
 
-		if (cmp < 0 || (cmp == 0 && ca.entry.value > cb.entry.value))
-			a_ahead = true;
-		else if (cmp > 0 || ca.entry.value < cb.entry.value)
-			b_ahead = true;
-		if (cmp <= 0)
-			cursor_next(&ca);
-		if (cmp >= 0)
-			cursor_next(&cb);
+		a_ahead |= cmp < 0 || (cmp == 0 && ca.entry.value > cb.entry.value);
+		b_ahead |= cmp > 0 || (cmp == 0 && ca.entry.value < cb.entry.value);
+		cursors_next(&ca, &cb, cmp);
 	}
-	if (a_ahead && b_ahead)
-		return CVG_CONCURRENT;
-	if (a_ahead)
-		return CVG_AFTER;
-	return b_ahead ? CVG_BEFORE : CVG_EQUAL;
+	return cvg_order_of(a_ahead, b_ahead);
 }
 
 bool
 cvg_vclock_covered(CvgSlice a, CvgSlice b)
 {
-	Cursor		ca;
-	Cursor		cb;
+	Cursor		ca = cursor_begin(a);
+	Cursor		cb = cursor_begin(b);
 
-	cursor_init(&ca, a);
-	cursor_init(&cb, b);
 	while (ca.valid)
 	{
 		int			cmp = cursor_cmp(&ca, &cb);
 
 		if (cmp < 0 || (cmp == 0 && ca.entry.value > cb.entry.value))
 			return false;
-		if (cmp == 0)
-			cursor_next(&ca);
-		cursor_next(&cb);
+		cursors_next(&ca, &cb, cmp);
 	}
 	return true;
 }
@@ -387,12 +297,10 @@ cvg_vclock_covered(CvgSlice a, CvgSlice b)
 int
 cvg_vclock_cmp_total(CvgSlice a, CvgSlice b)
 {
-	Cursor		ca;
-	Cursor		cb;
+	Cursor		ca = cursor_begin(a);
+	Cursor		cb = cursor_begin(b);
 
-	cursor_init(&ca, a);
-	cursor_init(&cb, b);
-	while (ca.valid && cb.valid)
+	for (; ca.valid && cb.valid; cursors_next(&ca, &cb, 0))
 	{
 		int			cmp = cvg_slice_cmp(ca.entry.id, cb.entry.id);
 
@@ -400,8 +308,6 @@ cvg_vclock_cmp_total(CvgSlice a, CvgSlice b)
 			return cmp < 0 ? -1 : 1;
 		if (ca.entry.value != cb.entry.value)
 			return ca.entry.value < cb.entry.value ? -1 : 1;
-		cursor_next(&ca);
-		cursor_next(&cb);
 	}
 	return (ca.valid ? 1 : 0) - (cb.valid ? 1 : 0);
 }
@@ -417,26 +323,16 @@ cvg_vclock_empty(CvgBuf *out)
 CvgStatus
 cvg_vclock_join(CvgSlice a, CvgSlice b, CvgBuf *out)
 {
-	Cursor		ca;
-	Cursor		cb;
-	Writer		w;
+	Cursor		ca = cursor_begin(a);
+	Cursor		cb = cursor_begin(b);
+	Writer		w = writer_begin(out, a.len + b.len);
 
-	writer_init(&w, out, cvg_vclock_count(a) + cvg_vclock_count(b),
-				a.len + b.len);
-	cursor_init(&ca, a);
-	cursor_init(&cb, b);
 	while (ca.valid && cb.valid)
 	{
 		int			cmp = cvg_slice_cmp(ca.entry.id, cb.entry.id);
 
-		if (cmp < 0 || (cmp == 0 && ca.entry.value >= cb.entry.value))
-			writer_copy(&w, &ca);
-		else
-			writer_copy(&w, &cb);
-		if (cmp <= 0)
-			cursor_next(&ca);
-		if (cmp >= 0)
-			cursor_next(&cb);
+		writer_copy(&w, cmp < 0 || (cmp == 0 && ca.entry.value >= cb.entry.value) ? &ca : &cb);
+		cursors_next(&ca, &cb, cmp);
 	}
 	writer_copy_rest(&w, &ca);
 	writer_copy_rest(&w, &cb);
@@ -447,24 +343,17 @@ cvg_vclock_join(CvgSlice a, CvgSlice b, CvgBuf *out)
 CvgStatus
 cvg_vclock_meet(CvgSlice a, CvgSlice b, CvgBuf *out)
 {
-	Cursor		ca;
-	Cursor		cb;
-	Writer		w;
+	Cursor		ca = cursor_begin(a);
+	Cursor		cb = cursor_begin(b);
+	Writer		w = writer_begin(out, Min(a.len, b.len));
 
-	writer_init(&w, out, Min(cvg_vclock_count(a), cvg_vclock_count(b)),
-				Min(a.len, b.len));
-	cursor_init(&ca, a);
-	cursor_init(&cb, b);
 	while (ca.valid && cb.valid)
 	{
 		int			cmp = cvg_slice_cmp(ca.entry.id, cb.entry.id);
 
 		if (cmp == 0)
 			writer_copy(&w, ca.entry.value <= cb.entry.value ? &ca : &cb);
-		if (cmp <= 0)
-			cursor_next(&ca);
-		if (cmp >= 0)
-			cursor_next(&cb);
+		cursors_next(&ca, &cb, cmp);
 	}
 	return writer_finish(&w);
 }
@@ -484,14 +373,9 @@ cvg_vclock_set(CvgSlice a, CvgSlice id, int64 value, CvgBuf *out)
 	if (value < 0)
 		return CVG_E_OVERFLOW;
 
-	writer_init(&w, out, cvg_vclock_count(a) + 1,
-				a.len + 1 + id.len + MAX_VARINT_BYTES);
-	cursor_init(&c, a);
-	while (c.valid && cvg_slice_cmp(c.entry.id, id) < 0)
-	{
+	w = writer_begin(out, a.len + 1 + id.len + CVG_MAX_VARINT_SIZE);
+	for (c = cursor_begin(a); c.valid && cvg_slice_cmp(c.entry.id, id) < 0; cursor_next(&c))
 		writer_copy(&w, &c);
-		cursor_next(&c);
-	}
 	if (value > 0)
 		writer_put(&w, id, value);
 	if (c.valid && cvg_slice_eq(c.entry.id, id))
@@ -529,9 +413,8 @@ CvgStatus
 cvg_vclock_from_entries(CvgClockEntry *entries, int n, CvgBuf *out)
 {
 	Writer		w;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (!cvg_replica_id_valid(entries[i].id))
 			return CVG_E_BAD_ID;
@@ -540,14 +423,14 @@ cvg_vclock_from_entries(CvgClockEntry *entries, int n, CvgBuf *out)
 	}
 	if (n > 1)
 		qsort(entries, n, sizeof(CvgClockEntry), entry_cmp);
-	for (i = 1; i < n; i++)
+	for (int i = 1; i < n; i++)
 	{
 		if (cvg_slice_eq(entries[i - 1].id, entries[i].id))
 			return CVG_E_DUPLICATE;
 	}
 
-	writer_init(&w, out, n, 0);
-	for (i = 0; i < n; i++)
+	w = writer_begin(out, 0);
+	for (int i = 0; i < n; i++)
 	{
 		if (entries[i].value > 0)
 			writer_put(&w, entries[i].id, entries[i].value);
@@ -590,9 +473,8 @@ static const uint8 *
 find_duplicate(const CvgClockEntry *sorted, int n)
 {
 	const uint8 *at = NULL;
-	int			i;
 
-	for (i = 1; i < n; i++)
+	for (int i = 1; i < n; i++)
 	{
 		const uint8 *later = Max(sorted[i - 1].id.data, sorted[i].id.data);
 
@@ -633,18 +515,16 @@ cvg_vclock_parse(const char *text, CvgBuf *out, CvgError *err)
 void
 cvg_vclock_print(CvgSlice clock, CvgBuf *out)
 {
-	Cursor		c;
-	char		before = '{';
+	const char *separator = "";
 
-	for (cursor_init(&c, clock); c.valid; cursor_next(&c))
+	cvg_put_u8(out, '{');
+	cvg_vclock_foreach(entry, clock)
 	{
-		cvg_put_u8(out, before);
-		cvg_put_bytes(out, c.entry.id.data, c.entry.id.len);
+		cvg_print_string(out, separator);
+		cvg_print_slice(out, entry.id);
 		cvg_put_u8(out, ':');
-		cvg_print_int64(out, c.entry.value & PG_INT64_MAX);
-		before = ',';
+		cvg_print_int64(out, entry.value & PG_INT64_MAX);
+		separator = ",";
 	}
-	if (before == '{')
-		cvg_put_u8(out, '{');
 	cvg_put_u8(out, '}');
 }

@@ -37,14 +37,26 @@ typedef struct CvgClockEntry
 /* Iterator over entries in id order. */
 typedef struct CvgClockIter
 {
-	CvgReader	reader;
+	const uint8 *next;
+	const uint8 *end;
 	uint64		left;
 } CvgClockIter;
 
 extern CvgStatus cvg_vclock_validate(CvgSlice clock, CvgError *err);
-extern void cvg_vclock_iter(CvgClockIter *it, CvgSlice clock);
+extern CvgClockIter cvg_vclock_begin(CvgSlice clock);
 extern bool cvg_vclock_next(CvgClockIter *it, CvgClockEntry *entry);
 extern int	cvg_vclock_count(CvgSlice clock);
+
+static inline void
+cvg_vclock_iter(CvgClockIter *it, CvgSlice clock)
+{
+	*it = cvg_vclock_begin(clock);
+}
+
+/* Loop over the entries of a clock.  Declares the CvgClockEntry; the outer loop runs only once. */
+#define cvg_vclock_foreach(entry, clock) \
+	for (CvgClockIter entry##_it = cvg_vclock_begin(clock); entry##_it.left > 0; entry##_it.left = 0) \
+		for (CvgClockEntry entry; cvg_vclock_next(&entry##_it, &entry);)
 
 /* Value of one id, 0 when absent. */
 extern int64 cvg_vclock_get(CvgSlice clock, CvgSlice id);

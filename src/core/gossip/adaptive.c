@@ -34,9 +34,8 @@ static int
 count_above(const CvgAdaptive *a, int32 us)
 {
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < a->nwaits; i++)
+	for (int i = 0; i < a->nwaits; i++)
 		n += a->waits_us[i] < 0 || a->waits_us[i] > us;
 	return n;
 }

@@ -1,14 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * adaptive.h
- *	  Whether to go on waiting for other nodes.
+ *	  Deciding whether commits should go on waiting for other nodes.
  *
- * Level "adaptive" is quorum as long as that works: it becomes one when of
- * the last 200 waits one in ten failed, or more than one in a hundred took
- * above 100 ms.  Then one commit in fifty still waits, as a probe; it is quorum
- * again when fewer than one in a hundred failed and as few took above 20 ms.
- * No change follows another within ten seconds, and each begins a new count.
- * A share is judged once there are enough waits to know it.
+ * Level "adaptive" means quorum as long as that works.  It falls back to one when, of the last 200
+ * waits, one in ten failed or more than one in a hundred took over 100 ms.  One commit in fifty then
+ * still waits, as a probe.  It returns to quorum when fewer than one in a hundred fail, and as few take
+ * over 20 ms.  Changes are at least ten seconds apart, and each one restarts the count.  A share is
+ * judged only once there are enough waits to measure it.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,10 +38,10 @@ typedef struct CvgAdaptive
 	int64		changes[CVG_ADAPTIVE_CHANGES];	/* how often for which reason */
 } CvgAdaptive;
 
-/* Is the next commit to wait for a quorum? */
+/* Should the next commit wait for a quorum? */
 extern bool cvg_adaptive_waits(CvgAdaptive *a);
 
-/* One has waited. */
+/* Record a wait, and return the change of level that it causes, if any. */
 extern CvgAdaptiveChange cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now);
 
 #endif							/* CVG_CORE_GOSSIP_ADAPTIVE_H */

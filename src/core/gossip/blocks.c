@@ -7,15 +7,6 @@
  */
 #include "core/gossip/blocks.h"
 
-static void
-copy_id(char *dst, CvgSlice id)
-{
-	size_t		len = Min(id.len, CVG_MAX_REPLICA_ID);
-
-	memcpy(dst, id.data, len);
-	dst[len] = '\0';
-}
-
 CvgBlockKind
 cvg_blocks_add(CvgBlocks *blocks, const CvgEntryHeader *header, CvgVerdict verdict,
 			   const CvgClockEntry *missing, const CvgBlockRules *rules)
@@ -26,12 +17,12 @@ cvg_blocks_add(CvgBlocks *blocks, const CvgEntryHeader *header, CvgVerdict verdi
 		return CVG_BLOCK_QUIET;
 	b = &blocks->items[blocks->n++];
 	memset(b, 0, sizeof(*b));
-	copy_id(b->origin, header->origin);
+	cvg_id_copy(b->origin, header->origin);
 	b->seq = header->seq;
 	b->why = verdict;
 	if (verdict == CVG_WAIT_DEPS)
 	{
-		copy_id(b->missing, missing->id);
+		cvg_id_copy(b->missing, missing->id);
 		b->missing_seq = missing->value;
 		return CVG_BLOCK_QUIET;
 	}
@@ -49,9 +40,7 @@ cvg_blocks_add(CvgBlocks *blocks, const CvgEntryHeader *header, CvgVerdict verdi
 const CvgBlocked *
 cvg_blocks_find(const CvgBlocks *blocks, CvgSlice origin)
 {
-	int			i;
-
-	for (i = 0; i < blocks->n; i++)
+	for (int i = 0; i < blocks->n; i++)
 	{
 		if (cvg_slice_eq(cvg_slice_cstring(blocks->items[i].origin), origin))
 			return &blocks->items[i];
@@ -62,9 +51,7 @@ cvg_blocks_find(const CvgBlocks *blocks, CvgSlice origin)
 bool
 cvg_blocks_await(const CvgBlocks *blocks, CvgSlice origin)
 {
-	int			i;
-
-	for (i = 0; i < blocks->n; i++)
+	for (int i = 0; i < blocks->n; i++)
 	{
 		if (blocks->items[i].why == CVG_WAIT_DEPS &&
 			cvg_slice_eq(cvg_slice_cstring(blocks->items[i].missing), origin))
@@ -77,9 +64,8 @@ int
 cvg_blocks_awaiting(const CvgBlocks *blocks)
 {
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < blocks->n; i++)
+	for (int i = 0; i < blocks->n; i++)
 		n += blocks->items[i].why == CVG_WAIT_DEPS ? 1 : 0;
 	return n;
 }
@@ -97,9 +83,8 @@ cvg_blocks_lift(CvgBlocks *blocks, CvgProgressFn progress, void *arg, int64 now,
 {
 	int			before = cvg_blocks_awaiting(blocks);
 	int			kept = 0;
-	int			i;
 
-	for (i = 0; i < blocks->n; i++)
+	for (int i = 0; i < blocks->n; i++)
 	{
 		if (!is_gone(&blocks->items[i], progress, arg, now, max_skew))
 			blocks->items[kept++] = blocks->items[i];

@@ -4,20 +4,18 @@
  *	  Origins whose next entry has to wait: why, until when, and what that
  *	  means for the exchange.
  *
- * A receiver has one list for its peer.  While an origin is in it, none of
- * its entries is applied from this peer and none is asked for: without the
- * one that waits they are of no use.  All others go on.  What an origin waits
- * for decides when it is taken out again:
+ * A receiver keeps one list for its peer.  While an origin is on it, none of its
+ * entries is requested or applied from this peer, since they are useless without
+ * the one that waits.  Other origins go on.  An origin leaves the list
  *
- *	 a dependency	when it has been applied here, whoever brought it
- *	 the clock		when the entry is no longer too far ahead
- *	 a gap, though the entry was asked for ahead: it follows what was blocked
- *					in the answer before and dropped; at the next request,
- *					which asks for all that is not applied
- *	 a gap or a fork else
- *					after a while: this peer's log lacks something, which
- *					another may have.  The origin itself must have it all;
- *					if the peer is it, that is the end of the exchange
+ *	 * if it waits for a dependency: when that has been applied, whoever brought it;
+ *	 * if it waits for the clock: when the entry is no longer too far ahead;
+ *	 * if there is a gap in an answer that was requested ahead: at the next request,
+ *	   which asks for all that is not applied.  Such a gap follows entries that were
+ *	   blocked and dropped in the previous answer;
+ *	 * after any other gap, or a fork: after a while.  This peer's log lacks something
+ *	   that another peer may have.  The origin itself must have everything, so if
+ *	   the peer is the origin, the exchange ends.
  *
  *-------------------------------------------------------------------------
  */
@@ -27,7 +25,7 @@
 #include "core/base/causality.h"
 #include "core/gossip/wire.h"
 
-/* Beyond that, an origin is not noted, and tried with every answer. */
+/* Further origins are not recorded, and are retried with every answer. */
 #define CVG_MAX_BLOCKED	1024
 
 /* An origin whose next entry cannot be applied yet. */
@@ -50,10 +48,10 @@ typedef struct CvgBlocks
 /* What the caller knows when it blocks an origin; times in microseconds. */
 typedef struct CvgBlockRules
 {
-	CvgSlice	peer;			/* replica id of who sent the entry */
-	bool		ahead;			/* it was asked for before the answer before was applied */
+	CvgSlice	peer;			/* replica id of the sender */
+	bool		ahead;			/* requested before the previous answer was applied */
 	int64		now;
-	int64		broken_retry;	/* a broken history is asked for again so often */
+	int64		broken_retry;	/* interval between requests for a broken history */
 } CvgBlockRules;
 
 /* What the caller has to do about it. */
@@ -65,7 +63,7 @@ typedef enum CvgBlockKind
 	CVG_BLOCK_END				/* the peer cannot bring its own entries: end the exchange */
 } CvgBlockKind;
 
-/* The entry is not applied for this reason; missing: of CVG_WAIT_DEPS. */
+/* Block an entry's origin because of a verdict.  "missing" is needed for CVG_WAIT_DEPS. */
 extern CvgBlockKind cvg_blocks_add(CvgBlocks *blocks, const CvgEntryHeader *header,
 								   CvgVerdict verdict, const CvgClockEntry *missing,
 								   const CvgBlockRules *rules);
@@ -80,8 +78,8 @@ extern bool cvg_blocks_await(const CvgBlocks *blocks, CvgSlice origin);
 extern int	cvg_blocks_awaiting(const CvgBlocks *blocks);
 
 /*
- * Take out what need not wait any more; progress: committed here; max_skew: how far
- * ahead a clock may be now.  Returns whether a dependency has arrived.
+ * Remove the origins that need not wait any more.  progress is what is committed here, and max_skew how
+ * far ahead a clock may be.  Returns whether a dependency has arrived.
  */
 extern bool cvg_blocks_lift(CvgBlocks *blocks, CvgProgressFn progress, void *arg, int64 now,
 							int64 max_skew);

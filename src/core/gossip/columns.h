@@ -1,12 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * columns.h
- *	  Which column of a table another definition means.
+ *	  Matching the columns of another definition of a table to ours.
  *
- * Columns of one name have numbers: the first one that has it is number 1, another one that
- * takes the name later, because it is added or renamed, is 2.  A column whose values were computed
- * anew, as by ALTER COLUMN TYPE ... USING price * 100, is another one that goes on with the values
- * of the former.  Nodes that run the same commands on a table count the same.
+ * Columns of one name are numbered: the first to have the name is 1, and one that gets it later, by being
+ * added or renamed, is 2.  A column whose values were recomputed, as by ALTER COLUMN TYPE ... USING
+ * price * 100, counts as a new one that continues the old one's values.  Nodes that run the same commands
+ * on a table arrive at the same numbers.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,26 +38,25 @@ extern const CvgPastColumn *cvg_past_last(const CvgPastColumn *past, int npast, 
 /* When the table was first recorded; the end of time: never. */
 extern CvgStamp cvg_past_began(const CvgPastColumn *past, int npast);
 
-/* Which column of its name it was. */
+/* The number of a record's column among those of its name. */
 extern int	cvg_past_number(const CvgPastColumn *past, int npast, const CvgPastColumn *column);
 
 /*
- * The number of a column that has the name now: the one it had under that name, or if it never had the name, or
- * its values are computed anew, the next one.
+ * The number of a column that has the name now: the one that it had under that name before, or the next free
+ * one if it never had the name or its values are recomputed.
  */
 extern int	cvg_past_next_number(const CvgPastColumn *past, int npast, int attnum, CvgSlice name, bool anew);
 
 /*
- * The unit of a column that is in no group.  Columns of one name have different ones, so what a row state says
- * belongs to one column for ever; but those that were noted while nobody counted share one.
+ * The unit of a column that is in no group.  Columns of one name have different units, so a row state never
+ * confuses them, except that those recorded without numbers share one.
  */
 extern uint32 cvg_past_unit(const CvgPastColumn *past, int npast, int attnum, CvgSlice name);
 
 /*
- * Find the columns of another definition: then[i] is the record in which the i-th was this table's
- * column, or NULL if it never was.  If the table was at some moment what that definition says, they are
- * those of the latest such moment.  Else the nodes have changed it in another order, and each is known by its
- * name and number.
+ * Match the columns of another definition: then[i] is our record of its i-th column, or NULL if we never
+ * had it.  If our table ever had exactly that definition, the records are those of the latest such moment.
+ * Otherwise the nodes have changed it in different orders, and each column is matched by name and number.
  */
 extern void cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 						  const CvgPastColumn **then);
@@ -75,7 +74,7 @@ extern int	cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastCol
  */
 extern bool cvg_type_same(CvgSlice a, CvgSlice b);
 
-/* The name without what it is made of, and of a domain what it is made of. */
+/* A type's bare name, without what it is made of; and the base type of a domain. */
 extern CvgSlice cvg_type_bare(CvgSlice type_name);
 extern CvgSlice cvg_type_base(CvgSlice type_name);
 

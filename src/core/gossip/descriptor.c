@@ -21,27 +21,15 @@
 #define DESC_KNOWN_FLAGS	(CVG_DESC_KEYLESS | CVG_DESC_NUMBER)
 #define COL_KNOWN_FLAGS		(CVG_COL_GENERATED | CVG_COL_MERGED | CVG_COL_STRATEGY | CVG_COL_NUMBER)
 
-/* ----------
- * Hashes
- * ----------
- */
-
 uint64
 cvg_descriptor_hash(CvgSlice bytes)
 {
 	return XXH3_64bits(bytes.data, bytes.len);
 }
 
-/* ----------
- * Encoding
- * ----------
- */
-
 void
 cvg_descriptor_encode(const CvgDescriptor *desc, CvgBuf *out)
 {
-	int			i;
-
 	cvg_put_u8(out, CVG_DESCRIPTOR_VERSION);
 	cvg_put_u8(out, (uint8) desc->on_delete);
 	cvg_put_u8(out, (uint8) desc->granularity);
@@ -51,7 +39,7 @@ cvg_descriptor_encode(const CvgDescriptor *desc, CvgBuf *out)
 	if (desc->number > 1)
 		cvg_put_varint(out, (uint64) desc->number);
 	cvg_put_varint(out, (uint64) desc->ncolumns);
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
 		const CvgColumn *col = &desc->columns[i];
 
@@ -71,30 +59,22 @@ cvg_descriptor_encode(const CvgDescriptor *desc, CvgBuf *out)
 	}
 }
 
-/* ----------
- * Decoding
- * ----------
- */
-
 CvgSlice
 cvg_get_object_name(CvgReader *r)
 {
 	CvgSlice	name = cvg_get_slice(r, CVG_MAX_NAME);
 
-	if (cvg_reader_ok(r) &&
-		(name.len == 0 || memchr(name.data, '\0', name.len) != NULL))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, name.len == 0 || memchr(name.data, '\0', name.len) != NULL, CVG_E_MALFORMED);
 	return name;
 }
 
-/* Which one of its name it is: 1 where that is not written. */
+/* The number of a table or column (columns.h).  Number 1 is not written. */
 static int
 get_number(CvgReader *r, bool written)
 {
-	int			number = written && cvg_reader_ok(r) ? (int) cvg_get_varint_max(r, PG_INT16_MAX) : 1;
+	int			number = written ? (int) cvg_get_varint_max(r, PG_INT16_MAX) : 1;
 
-	if (written && cvg_reader_ok(r) && number < 2)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, written && number < 2, CVG_E_MALFORMED);
 	return number;
 }
 
@@ -110,14 +90,8 @@ get_head(CvgReader *r, CvgDescriptor *desc)
 	uint8		granularity = cvg_get_u8(r);
 
 	desc->flags = cvg_get_u8(r);
-	if (!cvg_reader_ok(r))
-		return;
-	if (version != CVG_DESCRIPTOR_VERSION ||
-		(desc->flags & ~DESC_KNOWN_FLAGS) != 0)
-		cvg_reader_fail(r, CVG_E_VERSION);
-	else if (on_delete > CVG_ON_DELETE_UPDATE_WINS ||
-			 granularity > CVG_GRANULARITY_ROW)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, version != CVG_DESCRIPTOR_VERSION || (desc->flags & ~DESC_KNOWN_FLAGS) != 0, CVG_E_VERSION);
+	cvg_reader_fail_if(r, on_delete > CVG_ON_DELETE_UPDATE_WINS || granularity > CVG_GRANULARITY_ROW, CVG_E_MALFORMED);
 	desc->on_delete = (CvgOnDelete) on_delete;
 	desc->granularity = (CvgGranularity) granularity;
 	desc->schema = cvg_get_object_name(r);
@@ -126,19 +100,9 @@ get_head(CvgReader *r, CvgDescriptor *desc)
 	desc->flags &= ~CVG_DESC_NUMBER;
 }
 
-static void
-get_strategy(CvgReader *r, CvgColumn *col)
-{
-	col->strategy = cvg_get_object_name(r);
-	col->set_by = cvg_get_replica_id(r);
-	col->set_at = (CvgStamp) cvg_get_varint_max(r, PG_INT64_MAX);
-	if (cvg_reader_ok(r) && (col->set_at == 0 || (col->flags & CVG_COL_MERGED)))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-}
-
 /*
- * One column.  A key column belongs to no unit, any other that travels to
- * one; where it does not travel the unit says nothing.
+ * One column.  A key column has no unit, and every other column that is sent has one.  The unit of a
+ * generated column, which is not sent, means nothing.
  */
 static void
 get_column(CvgReader *r, CvgColumn *col)
@@ -150,18 +114,18 @@ get_column(CvgReader *r, CvgColumn *col)
 	col->unit = cvg_get_u32(r);
 	col->keypos = (int) cvg_get_varint_max(r, CVG_MAX_KEY_COLUMNS);
 	col->flags = cvg_get_u8(r);
-	if (!cvg_reader_ok(r))
-		return;
 	generated = (col->flags & CVG_COL_GENERATED) != 0;
-	if ((col->flags & ~COL_KNOWN_FLAGS) != 0)
-		cvg_reader_fail(r, CVG_E_VERSION);
-	else if (col->keypos > 0 ? col->unit != 0 : (col->unit == 0 && !generated))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	else if ((col->flags & (CVG_COL_MERGED | CVG_COL_STRATEGY)) &&
-			 (col->keypos > 0 || generated))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	if ((col->flags & CVG_COL_STRATEGY) && cvg_reader_ok(r))
-		get_strategy(r, col);
+	cvg_reader_fail_if(r, (col->flags & ~COL_KNOWN_FLAGS) != 0, CVG_E_VERSION);
+	cvg_reader_fail_if(r, col->keypos > 0 ? col->unit != 0 : (col->unit == 0 && !generated), CVG_E_MALFORMED);
+	if (col->flags & (CVG_COL_MERGED | CVG_COL_STRATEGY))
+		cvg_reader_fail_if(r, col->keypos > 0 || generated, CVG_E_MALFORMED);
+	if (col->flags & CVG_COL_STRATEGY)
+	{
+		col->strategy = cvg_get_object_name(r);
+		col->set_by = cvg_get_replica_id(r);
+		col->set_at = cvg_get_int64(r);
+		cvg_reader_fail_if(r, col->set_at == 0 || (col->flags & CVG_COL_MERGED), CVG_E_MALFORMED);
+	}
 	col->number = get_number(r, (col->flags & CVG_COL_NUMBER) != 0);
 	col->flags &= ~CVG_COL_NUMBER;
 }
@@ -174,11 +138,10 @@ static CvgStatus
 find_key(CvgDescriptor *desc)
 {
 	int			max = 0;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_KEY_COLUMNS; i++)
+	for (int i = 0; i < CVG_MAX_KEY_COLUMNS; i++)
 		desc->keycols[i] = -1;
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
 		int			keypos = desc->columns[i].keypos;
 
@@ -196,54 +159,34 @@ find_key(CvgDescriptor *desc)
 	return CVG_OK;
 }
 
-static int
-name_cmp(const void *a, const void *b)
-{
-	return cvg_slice_cmp(*(const CvgSlice *) a, *(const CvgSlice *) b);
-}
-
 static bool
 names_unique(const CvgDescriptor *desc)
 {
 	CvgSlice   *names = palloc(sizeof(CvgSlice) * (desc->ncolumns + 1));
-	bool		unique = true;
-	int			i;
+	bool		unique;
 
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 		names[i] = desc->columns[i].name;
-	qsort(names, desc->ncolumns, sizeof(CvgSlice), name_cmp);
-	for (i = 1; i < desc->ncolumns && unique; i++)
-		unique = !cvg_slice_eq(names[i - 1], names[i]);
+	unique = cvg_slices_sort(names, desc->ncolumns) == desc->ncolumns;
 	pfree(names);
 	return unique;
 }
 
-/* The columns and the key; desc->columns is allocated once the count fits. */
+/* The columns and the key.  desc->columns is allocated even on failure. */
 static void
 get_columns(CvgReader *r, CvgDescriptor *desc)
 {
-	uint64		n = cvg_get_varint_max(r, CVG_MAX_COLUMNS);
-	CvgStatus	status;
-	uint64		i;
-
-	if (cvg_reader_ok(r) && n > (r->len - r->pos) / MIN_COLUMN_SIZE)
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
-	if (!cvg_reader_ok(r))
-		return;
-	desc->columns = palloc0(sizeof(CvgColumn) * (n + 1));
-	desc->ncolumns = (int) n;
-	for (i = 0; i < n && cvg_reader_ok(r); i++)
+	desc->ncolumns = cvg_get_count(r, MIN_COLUMN_SIZE, CVG_MAX_COLUMNS);
+	desc->columns = palloc0(sizeof(CvgColumn) * (desc->ncolumns + 1));
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
 		get_column(r, &desc->columns[i]);
 		desc->merges |= (desc->columns[i].flags & CVG_COL_MERGED) != 0;
 	}
-	if (!cvg_reader_ok(r))
-		return;
-	status = find_key(desc);
-	if (status == CVG_OK && !names_unique(desc))
-		status = CVG_E_DUPLICATE;
-	if (status != CVG_OK)
-		cvg_reader_fail(r, status);
+	if (cvg_reader_ok(r))
+		r->status = find_key(desc);
+	if (cvg_reader_ok(r) && !names_unique(desc))
+		r->status = CVG_E_DUPLICATE;
 }
 
 /*
@@ -263,7 +206,7 @@ cvg_descriptor_decode(CvgSlice bytes, CvgDescriptor *desc, CvgError *err)
 	status = cvg_reader_finish(&r, err);
 	if (status == CVG_OK)
 		desc->hash = cvg_descriptor_hash(bytes);
-	else if (desc->columns != NULL)
+	else
 	{
 		pfree(desc->columns);
 		desc->columns = NULL;

@@ -45,11 +45,8 @@ static Lack
 lacks(const CvgSight *sight, CvgSlice has, CvgSlice clock)
 {
 	Lack		result = LACKS_NOTHING;
-	CvgClockIter it;
-	CvgClockEntry entry;
 
-	cvg_vclock_iter(&it, clock);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, clock)
 	{
 		if (cvg_vclock_get(has, entry.id) >= entry.value)
 			continue;

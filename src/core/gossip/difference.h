@@ -1,25 +1,24 @@
 /*-------------------------------------------------------------------------
  *
  * difference.h
- *	  Do two nodes differ in a row, while everybody writes?
+ *	  Deciding whether two nodes differ in a row while writes go on.
  *
- * Each node says up to where it has applied every write, its horizon, and
- * then what it has of the row.  A write that one of them lacks is on its way
- * if the horizon does not cover it.  If it does, the write was applied there
- * and is not in the row: it was lost.
+ * Each node reports its horizon, up to which it has applied every write, and then
+ * what it has of the row.  If one of them lacks a write that its horizon does not
+ * cover, the write is on its way.  If the horizon covers it, the write was lost.
  *
- * A tombstone that either stable clock covers counts as absent.  Where one
- * node has the row, the other nothing, and the stable clock of that one covers the row, it was
- * deleted and forgotten, or lost: no clock can say.  That much is certain only if
- * the row was looked at last: a row that was read before it was deleted proves nothing.
+ * A tombstone that either stable clock covers counts as absent.  If one node has the
+ * row and the other has nothing, and the latter's stable clock covers the row, then it
+ * was either deleted and forgotten, or lost; no clock can tell which.  Even that holds
+ * only if the row was read last, since a row read before its delete proves nothing.
  *
- * A row can be written past the extension: then it has no clock.  Or it is there beside its
- * tombstone, which no write of ours leaves so: somebody has put it back.
+ * A row written behind the extension's back has no clock.  A row can also exist beside
+ * its tombstone, which none of our writes causes: somebody has put it back.
  *
- * Two rules say what is done about a difference.  A live row is somebody's write, however it
- * was made; and no repair undoes a delete.  So a row beside its tombstone is sent
- * to the others, a tombstone that one node has lost comes back, and if no node remembers
- * a delete any more, a person decides.
+ * Two rules govern repairs: a live row is somebody's write, however it was made, and no
+ * repair undoes a delete.  So a row beside its tombstone is sent to the others, a
+ * tombstone that one node has lost comes back, and if no node remembers a delete any
+ * more, a person decides.
  *
  *-------------------------------------------------------------------------
  */
@@ -62,14 +61,14 @@ typedef enum CvgKeep
 	CVG_KEEP_THERE
 } CvgKeep;
 
-/* What is done about a row in which we and a peer differ: bits; none: it takes a decision. */
-#define CVG_MEND_SAY		1	/* we say again what we have of it (table/relog.h), */
+/* Repairs for a row in which we differ from a peer, as bits.  None means that a person must decide. */
+#define CVG_MEND_SAY		1	/* we log what we have of it again (table/relog.h), */
 #define CVG_MEND_ASK		2	/* the peer does; */
 #define CVG_MEND_WRITE		4	/* our row is written anew, over what the peer has, */
 #define CVG_MEND_REMOVE		8	/* or deleted; */
 #define CVG_MEND_THERE		16	/* the peer has to do that */
 
-/* "Here" was the first. */
+/* "here" must have been the first argument of cvg_row_difference(). */
 extern int	cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *there, CvgKeep keep);
 
 #endif							/* CVG_CORE_GOSSIP_DIFFERENCE_H */

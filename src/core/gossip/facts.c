@@ -5,8 +5,6 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "core/base/base.h"
-
 #include "core/gossip/facts.h"
 
 #define FACTS_VERSION	1
@@ -49,13 +47,11 @@ cvg_facts_request_decode(CvgSlice bytes, CvgError *err)
 void
 cvg_facts_encode(const CvgFacts *facts, CvgBuf *out)
 {
-	int			i;
-
 	cvg_put_u8(out, FACTS_VERSION);
 	cvg_put_u64(out, (uint64) facts->received);
 	cvg_put_u64(out, (uint64) facts->sent);
 	cvg_put_varint(out, (uint64) facts->nclocks);
-	for (i = 0; i < facts->nclocks; i++)
+	for (int i = 0; i < facts->nclocks; i++)
 	{
 		cvg_put_slice(out, facts->clocks[i].node_name);
 		cvg_put_u64(out, (uint64) facts->clocks[i].ahead);
@@ -64,23 +60,14 @@ cvg_facts_encode(const CvgFacts *facts, CvgBuf *out)
 	cvg_put_slice(out, facts->about);
 }
 
-/* A time, or how far two are apart: sums of some of them do not overflow. */
+/* A time or a difference of times, small enough that sums of a few do not overflow. */
 static int64
 get_time(CvgReader *r)
 {
 	int64		value = (int64) cvg_get_u64(r);
 
-	if (cvg_reader_ok(r) && (value > MAX_APART || value < -MAX_APART))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, value > MAX_APART || value < -MAX_APART, CVG_E_MALFORMED);
 	return value;
-}
-
-static void
-get_clock(CvgReader *r, CvgClockOf *clock)
-{
-	clock->node_name = cvg_get_replica_id(r);
-	clock->ahead = get_time(r);
-	clock->error = (int64) cvg_get_varint_max(r, MAX_APART);
 }
 
 CvgStatus
@@ -88,7 +75,6 @@ cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err)
 {
 	CvgReader	r;
 	CvgStatus	status;
-	int			i;
 
 	memset(facts, 0, sizeof(*facts));
 	cvg_reader_init(&r, bytes);
@@ -96,10 +82,14 @@ cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err)
 	facts->received = get_time(&r);
 	facts->sent = get_time(&r);
 	facts->nclocks = (int) cvg_get_varint_max(&r, Min(MAX_CLOCKS, (r.len - r.pos) / MIN_CLOCK_SIZE));
-	if (cvg_reader_ok(&r) && facts->nclocks > 0)
+	if (facts->nclocks > 0)
 		facts->clocks = palloc0(sizeof(CvgClockOf) * facts->nclocks);
-	for (i = 0; i < facts->nclocks && cvg_reader_ok(&r); i++)
-		get_clock(&r, &facts->clocks[i]);
+	for (int i = 0; i < facts->nclocks; i++)
+	{
+		facts->clocks[i].node_name = cvg_get_replica_id(&r);
+		facts->clocks[i].ahead = get_time(&r);
+		facts->clocks[i].error = (int64) cvg_get_varint_max(&r, MAX_APART);
+	}
 	facts->about = cvg_get_slice(&r, MAX_ABOUT);
 	status = cvg_reader_finish(&r, err);
 	if (status != CVG_OK && facts->clocks != NULL)

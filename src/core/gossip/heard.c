@@ -91,9 +91,8 @@ cvg_marks_time(const CvgMarks *marks, CvgStamp heard)
 {
 	CvgStamp	latest = 0;
 	int64		at = 0;
-	int			i;
 
-	for (i = 0; i < CVG_MARKS; i++)
+	for (int i = 0; i < CVG_MARKS; i++)
 	{
 		if (marks->marks[i].stamp <= heard && marks->marks[i].stamp > latest)
 		{

@@ -1,19 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * heard.h
- *	  Has a member answered a question, and how old is what we have of it?
+ *	  Knowing whether a member has answered a question, and how old our copy of its data is.
  *
- * A member that is linked with us answers a kick with its next message.  Of the others we know
- * by echoes: in its reports a node says up to which report it has heard from those who want to
- * know, and what it has asked itself.  New questions and their answers are passed on at once.
+ * A member that is linked with us answers a kick with its next message.  The others answer by echoes: a
+ * node's reports say which report it has last heard from each node that wants to know, and what it has
+ * asked itself.  New questions and their answers are passed on at once.
  *
- * Echoes are in the horizon clock of a report, under the node's name behind a "~", with
- * which no replica id begins.  An older release takes them for origins that it does not
- * know, and leaves them out; then our horizon there says as much, but it stands still
- * while we have quarantined rows, or have never written.
+ * Echoes are entries in the horizon clock of a report, under "~" and the node's name; no replica id
+ * begins with "~".  An older release takes them for unknown origins and leaves them out.  Our horizon
+ * at such a node says as much, but it stands still while we have quarantined rows or have never written.
  *
- * Reports are numbered by stamps, and the clocks of others can push these ahead.  So times
- * come from marks, which say when a stamp was drawn.  All times are those of a clock that nobody sets.
+ * Reports are numbered by stamps, which other nodes' clocks can push ahead.  So times come from marks,
+ * which record when a stamp was drawn.  All times are by a clock that cannot be set.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,7 +34,7 @@ typedef struct CvgHeard
 	int64		fresh_at;		/* all that it had then is here */
 } CvgHeard;
 
-/* The id of its echoes; the buffer has room for a replica id and a NUL. */
+/* The id under which a node is echoed.  The buffer must have room for a replica id and a NUL. */
 extern CvgSlice cvg_echo_id(CvgSlice node_name, char *buffer);
 
 /* What a report's horizon clock says of stamps of this node, which has this replica id. */
@@ -95,7 +94,7 @@ typedef struct CvgMarks
 	}			marks[CVG_MARKS];
 } CvgMarks;
 
-/* A stamp was drawn at this time, or later; noted unless there is one of less than so long ago. */
+/* Record that a stamp was drawn at this time or later, unless the last mark is less than "gap" old. */
 extern void cvg_marks_add(CvgMarks *marks, CvgStamp stamp, int64 at, int64 gap);
 
 /* A report that echoes this stamp of ours was made after the returned time; 0: too long ago to say. */
@@ -117,7 +116,7 @@ typedef struct CvgReply
  */
 extern bool cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks, int64 here);
 
-/* How long ago was all here that the member had committed?  -1: never. */
+/* How long ago is the latest moment as of which we have all that the member committed?  -1: never. */
 extern int64 cvg_heard_age(const CvgHeard *heard, int64 here, int64 now);
 
 #endif							/* CVG_CORE_GOSSIP_HEARD_H */

@@ -1,21 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * horizon.h
- *	  What a node may promise of its own writes, from the transactions that
- *	  are in progress.
+ *	  What a node may promise about its own writes, given the transactions in progress.
  *
- * A transaction in progress has published a lower bound of its stamps, and at
- * its commit takes a seq.  Three things follow from a look at all of them:
+ * A running transaction has published a lower bound of its stamps, and takes a seq
+ * when it commits.  Three values follow from looking at all of them:
  *
- *	horizon	  every own write stamped at or below it is in an entry whose seq
- *			  has been taken: those without a seq hold it back.
- *	last seq  that of the last such entry.  A seq in flight may abort and then
- *			  never reaches anybody, so it is named only while it is in flight.
- *	watermark every entry up to it has committed or never will: those with a
- *			  seq hold it back.
+ *	horizon	  Every own write stamped at or below it is in an entry whose seq
+ *			  has been taken.  Transactions without a seq hold it back.
+ *	last seq  The seq of the last such entry.  A seq in flight may abort and never
+ *			  reach anybody, so it is named only while it is in flight.
+ *	watermark Every entry up to it has committed or never will.  Transactions
+ *			  with a seq hold it back.
  *
- * The caller reads the clock before it looks at the transactions, and looks
- * at all of them under the lock under which seqs are taken and ended.
+ * The caller reads the clock first, and then looks at all transactions under the
+ * lock that protects taking and ending seqs.
  *
  *-------------------------------------------------------------------------
  */
@@ -64,8 +63,8 @@ cvg_horizon_watermark(const CvgHorizon *h, int64 taken)
 }
 
 /*
- * What is told must hold after a crash, whatever the wall clock says then:
- * nothing above the ceiling, which is durable and below all stamps to come.
+ * A promise must hold after a crash, whatever the wall clock says then.  So it never exceeds the ceiling,
+ * which is durable and below all future stamps.
  */
 static inline void
 cvg_horizon_cap(CvgHorizon *h, CvgStamp ceiling)

@@ -25,11 +25,7 @@ cvg_is_other_life(CvgSlice replica_id, CvgSlice other)
 bool
 cvg_moved_is_known(const CvgBody *body, CvgStamp stamp, CvgHasEntryFn has, void *arg)
 {
-	CvgClockIter it;
-	CvgClockEntry former;
-
-	cvg_vclock_iter(&it, body->moved);
-	while (cvg_vclock_next(&it, &former))
+	cvg_vclock_foreach(former, body->moved)
 	{
 		if (has(former.id, former.value, stamp, arg))
 			return true;
@@ -47,11 +43,7 @@ cvg_former_is_done(const CvgFormerSelf *former, CvgStamp oldest, int64 certain)
 bool
 cvg_former_is_done_at(const CvgFormerSelf *former, CvgSlice latest, CvgSlice theirs, CvgSlice ours)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
-	cvg_vclock_iter(&it, theirs);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, theirs)
 	{
 		int64		here = cvg_vclock_get(ours, entry.id);
 

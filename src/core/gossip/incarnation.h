@@ -1,72 +1,63 @@
 /*-------------------------------------------------------------------------
  *
  * incarnation.h
- *	  What a node that goes on under a new replica id knows of its former self.
+ *	  What a node that continues under a new replica id knows of its former self.
  *
- * Its log may end in a way that the log of a living node never does.  Commit
- * records are not in the order of seqs: where the end of the WAL was lost (a
- * promoted standby, a restored backup) entry n + 1 can be here, and n with
- * some peer only.  Progress of n + 1 would say that n is here too, and it
- * would never come back.  Or the node was set back without noticing, and wrote
- * other entries under the numbers of those it had lost.
+ * Its log may end in a way that the log of a living node never does.  Commit records
+ * are not in the order of seqs, so where the end of the WAL was lost (a promoted standby,
+ * a restored backup), entry n + 1 can be here while only some peer has n.  Progress of
+ * n + 1 would claim that n is here too, and it would never come back.  Or the node was set
+ * back without noticing, and wrote other entries under the numbers of those it had lost.
  *
- * So the history of the former self ends at the last seq that is certain, and
- * what is here above it goes on as entries of the new incarnation, after it.
- * Peers that have these already merge them to nothing; what comes back from
- * them of the former self is merged to nothing where it is here.
+ * So the history of the former self ends at the last seq that is certain, and later
+ * entries continue as entries of the new incarnation.  On peers that already have them,
+ * merging them changes nothing; nor does it here when they come back from those peers.
  *
- * Certain is what a peer is known to have had of us ("confirmed"): an entry is
- * told only after all before it have ended and were flushed, and the note that
- * it was confirmed is later in the WAL than all of that.  A note that is
- * behind costs some entries more under the new id.  When a peer has shown that
- * it knows more of us than we do, only what was confirmed before this start is
- * certain: since then others may have confirmed what was written instead.  So it
- * is when a peer's last entry of ours is another one than we have under that
- * number: we were set back, and have written more since than was lost.  Then
- * nothing from that number on is certain either.
+ * An entry is certain once a peer is known to have had it ("confirmed").  An entry is sent
+ * only after all earlier ones have ended and been flushed, and the note of its confirmation
+ * comes later in the WAL than all of that.  If the note lags, a few more entries move to
+ * the new id.  Once a peer has shown that it knows more of us than we do, only what was
+ * confirmed before this start is certain, since others may have confirmed what was written
+ * instead.  The same holds if a peer's last entry of ours differs from the one we have under
+ * that number: we were set back, and have since written more than was lost.  Then nothing
+ * from that number on is certain either.
  *
- * It costs more when others depend on what has moved: the old entry must come
- * back from them first, and they may have cut it from their logs.  A note is
- * behind by about CVG_NOTE_LAG_US at most, and a log keeps what has come in for
- * one round but one turn (progress.h), which is longer.  So the entry is still
- * there for a standby that is promoted while it lags by less than the
- * difference.  Whoever comes later finds that the logs begin after what it
- * wants, as if it had been away too long, and has to join anew.  So it is, too,
- * when the node could not be reached by those who would have confirmed, and all
- * of them went round their logs meanwhile.
+ * It costs more if others depend on an entry that has moved: the old entry must first come
+ * back from them, and they may have cut it from their logs.  A note lags by about
+ * CVG_NOTE_LAG_US at most, and a log keeps entries for one round less one turn (progress.h),
+ * which is longer.  So the entry is still there for a standby that is promoted while it lags
+ * by less than the difference.  A node that comes later finds that the logs begin after what
+ * it needs, as if it had been away too long, and has to join again.  That also happens if
+ * the peers that would have confirmed could not reach the node, and all of their logs have
+ * gone round meanwhile.
  *
- * One loss is not seen: a whole machine is set back to a moment between two such
- * commits, and nobody has anything that came after both.  To its peers it looks
- * like one that has all that they have, and it lacks entry n.
+ * One loss goes unnoticed: a whole machine is set back to a moment between two such commits,
+ * and nobody has anything that came after both.  It seems to have all that its peers have,
+ * but it lacks entry n.
  *
- * What goes on under a new number may have been taken under the old one.  Were
- * it merged again, a row that all have deleted since, and whose tombstone
- * all have forgotten, would come back.  So such an entry names its former
- * numbers ("moved" in its body), and whoever has applied it under one of them
- * does nothing; the commit stamp tells it from another entry of the same
- * number.  The reverse is harmless.  A node that applies it under the new number first
- * has not reported any horizon of the former self that covers its writes, for
- * that takes progress of the former number; so nobody forgets a tombstone of
- * them before the old entry has come, too.  Only the node itself has, in its
- * former life: it looks for what comes back of that among what it has moved,
- * by seq and commit stamp, which entries keep.  When a past was lost without its
- * being noticed, the numbers since stand for other entries at the peers, and
- * are not named.
+ * An entry that continues under a new number may already have been applied under the old one.
+ * Merging it again could bring back a row that all nodes have since deleted and forgotten.  So
+ * such an entry names its former numbers ("moved" in its body), and a node that has applied it
+ * under one of them skips it; the commit stamp tells it from another entry with the same number.
+ * The reverse order is harmless.  A node that applies it under the new number first has not
+ * reported a horizon of the former self that covers its writes, since that takes progress of
+ * the former number; so nobody forgets their tombstones before the old entry has arrived too.
+ * Only the node itself has done so, in its former life.  It therefore looks for entries that
+ * come back among those it has moved, by seq and commit stamp, which moving keeps.  If a past
+ * was lost unnoticed, the numbers since then mean other entries at the peers, and are not named.
  *
- * A member that was removed may come back under a new id only without entries
- * that nobody else has: it wrote them without what was forgotten since.  They
- * do not show in its progress of its former self any more once they have
- * moved, so it tells up to which seq it brings what that self wrote ("past" in
- * the greeting); all there are, and unknown ones, if a past was lost.
+ * A removed member may come back under a new id only if it has no entries that nobody else has,
+ * since it wrote those without knowing what has been forgotten meanwhile.  Once they have moved,
+ * they no longer show in its progress of its former self.  So its greeting says up to which seq
+ * it brings what that self wrote ("past"); if a past was lost, that is all seqs, known or not.
  *
- * Taking an id back.  A node can know only so many replica ids.  When they become few,
- * a new incarnation takes one that the node had before, if nobody needs that any more:
- * the log has nothing of it, nothing is known of it for so long that a node that still has it
- * would have to join anew, and all members can be asked and say that they have as much
- * of it as we do.  Numbers go on after the last entry that all have, and stamps after all
- * that were told, so no dot and no seq means two things.  A restored backup may be older
- * than a life in which the id was taken back already; so members must not know of any
- * entry of ours, or of any origin, that we have never heard of.
+ * Reusing an id.  A node can know only so many replica ids.  When few are left, a new incarnation
+ * takes one that the node had before, provided that nobody needs it any more: the log has nothing
+ * of it, nothing has been heard of it for so long that a node still using it would have to join
+ * again, and all members can be asked and have as much of it as we do.  Seqs continue after the
+ * last entry that all have, and stamps after all that were published, so no dot and no seq means
+ * two things.  A restored backup may be older than a life in which the id was already reused, so
+ * members must not know of any entry of ours, or of any origin, that we have never heard of.
  *
  *-------------------------------------------------------------------------
  */
@@ -75,7 +66,7 @@
 
 #include "core/gossip/entry.h"
 
-/* After so long what peers have confirmed is noted. */
+/* What peers have confirmed is recorded after this long. */
 #define CVG_NOTE_LAG_US		INT64CONST(10000000)
 
 /*

@@ -27,14 +27,13 @@ int
 cvg_links_except(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice *except)
 {
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < links->n; i++)
+	for (int i = 0; i < links->n; i++)
 	{
 		if (brings_itself(links, i, blocks))
 			except[n++] = links->items[i].replica_id;
 	}
-	for (i = 0; i < blocks->n; i++)
+	for (int i = 0; i < blocks->n; i++)
 		except[n++] = cvg_slice_cstring(blocks->items[i].origin);
 	return n;
 }
@@ -42,9 +41,7 @@ cvg_links_except(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice *excep
 bool
 cvg_links_leave_out(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice origin)
 {
-	int			i;
-
-	for (i = 0; i < links->n; i++)
+	for (int i = 0; i < links->n; i++)
 	{
 		if (cvg_slice_eq(links->items[i].replica_id, origin) && brings_itself(links, i, blocks))
 			return true;
@@ -89,7 +86,7 @@ static void
 set_lack(CvgLack *found, CvgSlice origin, CvgSlice theirs, int64 here)
 {
 	memset(found, 0, sizeof(*found));
-	memcpy(found->origin, origin.data, Min(origin.len, CVG_MAX_REPLICA_ID));
+	cvg_id_copy(found->origin, origin);
 	found->here = here;
 	found->there = cvg_vclock_get(theirs, origin);
 	found->needed = here + 1;
@@ -100,9 +97,7 @@ static bool
 find_awaited(const CvgBlocks *blocks, CvgSlice theirs, CvgProgressFn progress, void *arg,
 			 CvgLack *found)
 {
-	int			i;
-
-	for (i = 0; i < blocks->n; i++)
+	for (int i = 0; i < blocks->n; i++)
 	{
 		const CvgBlocked *b = &blocks->items[i];
 		CvgSlice	missing = cvg_slice_cstring(b->missing);
@@ -127,11 +122,7 @@ static bool
 find_withheld(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice theirs, CvgSlice self,
 			  CvgProgressFn progress, void *arg, CvgLack *found)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
-	cvg_vclock_iter(&it, theirs);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, theirs)
 	{
 		int64		here;
 

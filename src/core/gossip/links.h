@@ -4,27 +4,24 @@
  *	  Which peer a node asks for which origin, and how it notices that
  *	  entries do not come.
  *
- * A node has a link to each of its peers.  An origin that has a link of its
- * own, and one that works, is asked of nobody else: else everything would come
- * as often as there are peers.  All other origins are asked of everybody, since
- * we do not know who has them.  Two exceptions.  An origin whose next entry has to
- * wait is not asked for (core/gossip/blocks.h).  And the origin that it waits for is
- * asked of the same peer, whatever its own link is like: a peer that has applied
- * the entry has what it depends on, while a link that works may bring nothing for
- * as long as it is called healthy.
+ * A node has a link to each of its peers.  An origin with a working link of its own
+ * is not requested from anybody else, or every entry would come once per peer.  All
+ * other origins are requested from every peer, since we do not know who has them.
+ * There are two exceptions.  An origin whose next entry has to wait is not requested
+ * (core/gossip/blocks.h).  The origin that it waits for is requested from the same
+ * peer, whatever the state of its own link: a peer that has applied the entry has
+ * its dependencies, while a link may bring nothing and still count as healthy.
  *
- * So an origin can be missed in two ways.  Its own link was the only one to
- * be asked, and fails: then the link is no longer healthy after a while, and
- * the others are asked.  Or nobody's log has its next entries any more: then
- * each peer says that it has them, is asked for them, and does not send them.
- * That is a CvgLack, and nothing mends it but a DBA.
+ * So an origin can be missed in two ways.  If its own link fails, the link stops
+ * counting as healthy after a while, and the other peers are asked.  If no log has
+ * its next entries any more, every peer says that it has them but does not send
+ * them.  That is a CvgLack, which only a DBA can mend.
  *
- * The next request may be sent before the answer at hand is applied, if the
- * peer has said that there is more.  Its position is what has been received,
- * so what is dropped of that answer comes only once a request without a
- * position follows.  That is at once where nothing more is to come; but a peer
- * that always has more would hide it for ever.  So nothing is asked for ahead
- * while an origin waits.
+ * If the peer says that it has more, the next request may go out before the current
+ * answer is applied.  Its position is what has been received, so entries dropped from
+ * that answer come again only after a request without a position.  A peer that
+ * always has more would postpone that for ever, so nothing is requested ahead while
+ * an origin waits.
  *
  *-------------------------------------------------------------------------
  */
@@ -85,7 +82,7 @@ extern void cvg_position_note(CvgPosition *position, const CvgEntryHeader *heade
 /* As the clock that a request has.  CVG_E_BAD_ID if a replica id is none. */
 extern CvgStatus cvg_position_clock(CvgPosition *position, CvgBuf *out);
 
-/* A request while an origin waits is not left with the peer for long. */
+/* While an origin waits, the peer holds a request for no longer than this. */
 #define CVG_BLOCKED_POLL_MS	100
 
 /* How long the peer may wait for news before it answers. */
@@ -111,11 +108,9 @@ typedef struct CvgLack
 } CvgLack;
 
 /*
- * Look at what is lacking after an answer to a request without a position,
- * with which the peer had nothing more to send.  theirs: its progress; self:
- * our replica id, whose entries are ours to begin with; progress: ours.  First
- * comes what an entry waits for, then anything else that the peer has.
- * Returns whether nothing of it has come for so long.
+ * Update *lack after a complete answer to a request without a position.  theirs is the peer's progress,
+ * and self our replica id, whose entries we never lack.  An origin that an entry waits for comes first,
+ * then any other that the peer has more of.  Returns whether none of it has come for "limit".
  */
 extern bool cvg_lack_look(CvgLack *lack, const CvgLinks *links, const CvgBlocks *blocks,
 						  CvgSlice theirs, CvgSlice self,

@@ -21,14 +21,10 @@ is_forgotten(const CvgMember *m)
 bool
 cvg_report_is_partial(const CvgReport *report, CvgKnownFn known, void *arg)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
 	/* whoever passed it on may have left out something already */
 	if (report->flags & CVG_REPORT_PARTIAL)
 		return true;
-	cvg_vclock_iter(&it, report->progress);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, report->progress)
 	{
 		if (!known(entry.id, arg))
 			return true;
@@ -47,17 +43,13 @@ cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
 					 CvgSlice progress, CvgSlice past, int64 have,
 					 CvgUnheardFn unheard, void *arg)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
 	if ((flags & CVG_REPORT_FORGOTTEN) == 0)
 		return CVG_WELCOME;
 	if (cvg_slice_eq(member_id, replica_id))
 		return CVG_REMOVED;
 	if (Max(cvg_vclock_get(progress, member_id), cvg_vclock_get(past, member_id)) > have)
 		return CVG_REMOVED_BEFORE;
-	cvg_vclock_iter(&it, progress);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, progress)
 	{
 		if (unheard(entry.id, entry.value, arg))
 			return CVG_REMOVED_OTHERS;
@@ -77,11 +69,7 @@ cvg_obituary(CvgSlice replica_id, uint8 flags, bool taking)
 static bool
 same_lives(CvgSlice a, CvgSlice b, CvgSlice node_name)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
-	cvg_vclock_iter(&it, a);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, a)
 	{
 		if (cvg_is_incarnation(entry.id, node_name) &&
 			cvg_vclock_get(b, entry.id) != entry.value)
@@ -96,14 +84,13 @@ cvg_member_settled(const CvgMember *dead, const CvgMember *members, int nmembers
 {
 	CvgSlice	name = dead->report.node_name;
 	uint64		sum = 0;
-	int			i;
 
 	if (dead->taking)
 		return false;
-	for (i = 0; i < nmembers; i++)
+	for (int i = 0; i < nmembers; i++)
 		sum += cvg_obituary(members[i].report.replica_id, members[i].report.flags,
 							members[i].taking);
-	for (i = 0; i < nmembers; i++)
+	for (int i = 0; i < nmembers; i++)
 	{
 		const CvgReport *r = &members[i].report;
 
@@ -129,9 +116,7 @@ clock_value(CvgSlice origin, void *arg)
 static bool
 is_of_member(CvgSlice origin, const CvgMember *members, int nmembers)
 {
-	int			i;
-
-	for (i = 0; i < nmembers; i++)
+	for (int i = 0; i < nmembers; i++)
 	{
 		if (cvg_is_incarnation(origin, members[i].report.node_name))
 			return true;
@@ -143,11 +128,7 @@ is_of_member(CvgSlice origin, const CvgMember *members, int nmembers)
 static bool
 has_stranger(CvgSlice progress, CvgSlice node_name, const CvgMember *members, int nmembers)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
-	cvg_vclock_iter(&it, progress);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, progress)
 	{
 		if (entry.value > 0 && !cvg_is_incarnation(entry.id, node_name) &&
 			!is_of_member(entry.id, members, nmembers))
@@ -163,11 +144,10 @@ cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_nam
 {
 	CvgReport  *reports = palloc(sizeof(CvgReport) * Max(nmembers, 1));
 	CvgStatus	status;
-	int			i;
 
 	if (has_stranger(progress, node_name, members, nmembers))
 		own_horizon = cvg_slice(NULL, 0);
-	for (i = 0; i < nmembers; i++)
+	for (int i = 0; i < nmembers; i++)
 	{
 		reports[i] = members[i].report;
 		if (is_forgotten(&members[i]) &&
@@ -197,9 +177,8 @@ int64
 cvg_members_acknowledged(const CvgMember *members, int nmembers, CvgSlice origin)
 {
 	int64		lowest = PG_INT64_MAX;
-	int			i;
 
-	for (i = 0; i < nmembers; i++)
+	for (int i = 0; i < nmembers; i++)
 	{
 		if (is_to_have(&members[i], origin))
 			lowest = Min(lowest, cvg_vclock_get(members[i].report.progress, origin));

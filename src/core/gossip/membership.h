@@ -1,12 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * membership.h
- *	  What a node decides from what it knows of the others: who may talk to
- *	  it, what a report is worth, when a forgotten member no longer counts,
- *	  up to where the log may be cut.
+ *	  What a node decides from what it knows of the others: who may talk to it,
+ *	  what a report is worth, when a forgotten member stops counting, and how far
+ *	  the log may be cut.
  *
- * A member is a node by name, with its latest report; group/reports.c says
- * who is one, and keeps them.
+ * A member is a node, known by its name, with its latest report.  group/reports.c
+ * decides who is a member, and stores them.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,16 +52,15 @@ extern CvgWelcome cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice
 										 CvgUnheardFn unheard, void *arg);
 
 /*
- * What a member adds to the sum of obituaries in our report: sums are equal
- * when the sets are.  An obituary is told from when nothing comes from that
- * node any more.
+ * A member's share of the sum of obituaries in our report; sums are equal when the sets are.  An obituary
+ * is included once nothing more comes from that node.
  */
 extern uint64 cvg_obituary(CvgSlice replica_id, uint8 flags, bool taking);
 
 /*
- * Does a forgotten member no longer count for the stable clock?  Nothing comes
- * from it any more, and all who remain know of the same obituaries and have as
- * much as we of what it wrote in all its lives; progress: ours.
+ * Has a forgotten member stopped counting for the stable clock?  It has once nothing more comes from it,
+ * and all remaining members know the same obituaries and have as much as we do of what it wrote in all its
+ * lives.  progress is ours.
  */
 extern bool cvg_member_settled(const CvgMember *dead, const CvgMember *members, int nmembers,
 							   CvgSlice progress);

@@ -39,9 +39,7 @@ find_next(CvgPass *p)
 static void
 settle(CvgPass *p, CvgUnitState state)
 {
-	int			i;
-
-	for (i = p->start; i < p->nunits && i <= p->at; i++)
+	for (int i = p->start; i < p->nunits && i <= p->at; i++)
 	{
 		if (p->units[i].state == CVG_UNIT_TRIED)
 			p->units[i].state = state;
@@ -55,15 +53,6 @@ large_unit(const CvgPass *p)
 	CvgUnit    *u = p->nunits > 0 ? &p->units[p->nunits - 1] : NULL;
 
 	return u != NULL && u->nparts > 0 && u->state == CVG_UNIT_NEW ? u : NULL;
-}
-
-/* The entry has to wait, and with it the rest of its origin. */
-static CvgBlockKind
-block(CvgPass *p, const CvgUnit *u, CvgVerdict verdict, const CvgClockEntry *missing, int64 now)
-{
-	CvgBlockRules rules = {p->rules.peer, p->ahead, now, p->rules.broken_retry};
-
-	return cvg_blocks_add(&p->blocks, &u->header, verdict, missing, &rules);
 }
 
 /* ----------------------------------------------------------------
@@ -149,20 +138,6 @@ begin_pass(CvgPass *p, int64 now)
  * ----------------------------------------------------------------
  */
 
-/* The large entry that comes without its parts: ask for them if it could be applied. */
-static void
-note_large(CvgPass *p, CvgVerdict verdict)
-{
-	CvgSlice	origin = p->units[p->at].header.origin;
-	size_t		len = Min(origin.len, CVG_MAX_REPLICA_ID);
-
-	if (verdict != CVG_ADMIT)
-		return;
-	memcpy(p->parts_origin, origin.data, len);
-	p->parts_origin[len] = '\0';
-	p->parts_seq = p->units[p->at].header.seq;
-}
-
 /* An entry was applied: has the transaction enough? */
 static bool
 add_entry(CvgPass *p, const CvgUnit *u, bool awaited)
@@ -183,12 +158,22 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 
 	Assert(p->step == CVG_PASS_TRY || p->step == CVG_PASS_LOOK);
 	if (verdict != CVG_ADMIT && verdict != CVG_COVERED && verdict != CVG_BUSY)
-		kind = block(p, u, verdict, missing, now);
+	{
+		/* the entry has to wait, and with it the rest of its origin */
+		CvgBlockRules rules = {p->rules.peer, p->ahead, now, p->rules.broken_retry};
+
+		kind = cvg_blocks_add(&p->blocks, &u->header, verdict, missing, &rules);
+	}
 	if (kind == CVG_BLOCK_END)
 		p->step = CVG_PASS_END;
 	else if (p->step == CVG_PASS_LOOK)
 	{
-		note_large(p, verdict);
+		/* a large entry came without its parts: ask for them if it could be applied */
+		if (verdict == CVG_ADMIT)
+		{
+			cvg_id_copy(p->parts_origin, u->header.origin);
+			p->parts_seq = u->header.seq;
+		}
 		await(p, now);
 	}
 	else if (p->large)
@@ -266,12 +251,8 @@ cvg_pass_done(CvgPass *p, int64 now)
 		case CVG_PASS_PARTS:
 			end_parts(p);
 			break;
-		case CVG_PASS_IDLE:
-		case CVG_PASS_TRY:
-		case CVG_PASS_LOOK:
-		case CVG_PASS_END:
+		default:
 			Assert(false);
-			break;
 	}
 }
 
@@ -358,9 +339,8 @@ CvgStatus
 cvg_pass_position(const CvgPass *p, CvgBuf *out)
 {
 	CvgPosition position = {0};
-	int			i;
 
-	for (i = 0; i < p->nunits; i++)
+	for (int i = 0; i < p->nunits; i++)
 	{
 		if (!p->units[i].is_descriptor)
 			cvg_position_note(&position, &p->units[i].header);

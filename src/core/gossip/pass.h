@@ -1,15 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * pass.h
- *	  From an answer of a peer to local transactions: what is tried when, in
- *	  which transaction, what waits, and what is tried again.
+ *	  From a peer's answer to local transactions: what is tried when and in which
+ *	  transaction, what waits, and what is retried.
  *
- * A state machine without tables, locks or clocks.  "step" says what is to be
- * done next; whoever drives it does that and tells what came of it.  The
- * server's receiver and the simulator's drive the same one.
+ * This is a state machine without tables, locks or clocks.  "step" says what to do
+ * next; the driver does it and reports the result.  The server's receiver and the
+ * simulator's drive the same machine.
  *
- * An answer holds units: descriptions of tables, and entries of several
- * origins, each origin's in their order.
+ * An answer holds units: table descriptors, and entries of several origins, each
+ * origin's in order.
  *
  *	 begin -> try .. try -> commit -> begin ..		a pass: once through what is left
  *	   ^         |            |
@@ -19,31 +19,27 @@
  *						|
  *						+--> idle					the answer is done with
  *
- * An entry that has to wait blocks the rest of its origin and nothing else
- * (blocks.h).  A transaction ends when it has enough in it, when somebody
- * waits for it, or before a unit that must not be tried with others in it:
- * what has been applied is committed first then.  One that fails for a reason
- * that may be gone the next time is repeated with less in it (pace.h); as if it
- * had never been, but that no quarantined row for a value is a failure twice.
+ * An entry that has to wait blocks the rest of its origin and nothing else (blocks.h).
+ * A transaction ends when it is large enough, when somebody waits for it, or before a
+ * unit that must not be tried together with others.  If it fails for a reason that may
+ * pass, it is repeated with less in it (pace.h), as if it had never run, except that a
+ * second failure for an invalid value is final.
  *
- * Large entries.  One that was spilled comes last, and without its parts.  It
- * is not applied: if it could be, its parts are asked for.  Then they come
- * after it, too many to be kept.  So all before it is brought to its end when the
- * first part comes in, a transaction for the entry is begun, and stays open
- * while parts are applied as they come ("parts").  What has gone cannot be
- * repeated: a failure there is the end of the exchange.
+ * Large entries.  A spilled entry comes last, and at first without its parts.  If it
+ * could be applied, its parts are requested.  They then follow it, and are too many to
+ * keep.  So when the first part comes in, everything before it is finished, and a
+ * transaction is begun that stays open while the parts are applied ("parts").  They
+ * cannot be read again, so a failure there ends the exchange.
  *
- * What can come between.  Other receivers commit at any time, entries of the
- * same origins among them.  So whether an entry may be applied is decided in the
- * transaction that does it (progress.h), and what has been decided here
- * (blocks) is only ever a reason not to try: it costs time, never an entry.
- * An origin that is another receiver's is waited for only while nothing of
- * ours is in the transaction (CVG_BUSY), so two receivers do not wait for one another.
+ * Concurrency.  Other receivers commit at any time, also entries of the same origins.
+ * So whether an entry may be applied is decided in the transaction that applies it
+ * (progress.h).  A block is only ever a reason not to try: it costs time, never an entry.
+ * We wait for an origin that another receiver holds only while our transaction is empty
+ * (CVG_BUSY), so two receivers never wait for each other.
  *
- * Crashes.  Nothing here survives one, and nothing needs to.  Before a commit
- * nothing has happened; after it progress, which is in the same transaction,
- * covers the entries.  Units that were not applied, whatever the reason, are
- * not covered, and come again with a later answer.
+ * Crashes.  Nothing here survives one, and nothing needs to.  Before a commit nothing has
+ * happened; after it, progress covers the entries, since it is in the same transaction.
+ * Units that were not applied are not covered, and come again with a later answer.
  *
  *-------------------------------------------------------------------------
  */
@@ -100,8 +96,8 @@ typedef struct CvgPassRules
 	CvgProgressFn progress;		/* what is committed here */
 	void	   *arg;
 	int64		max_skew;
-	int64		broken_retry;	/* a broken history is asked for again so often */
-	int64		batch_rows;		/* about so many in a transaction */
+	int64		broken_retry;	/* interval between requests for a broken history */
+	int64		batch_rows;		/* rows per transaction, roughly */
 } CvgPassRules;
 
 typedef struct CvgPass
@@ -154,7 +150,7 @@ extern void cvg_pass_reset(CvgPass *p, bool ahead);
 /* All units are in; now: wall clock, here and below. */
 extern void cvg_pass_start(CvgPass *p, int64 now);
 
-/* The parts of the last unit begin to come in.  False if they cannot be meant. */
+/* The parts of a large entry begin to come in.  False if it is not the last unit. */
 extern bool cvg_pass_start_parts(CvgPass *p, const CvgEntryHeader *header, int64 now);
 
 /*

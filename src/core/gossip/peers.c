@@ -16,178 +16,32 @@
  * byte.  Quotes and backslashes of values stay in the result, as libpq reads
  * them; of the double quotes round a conninfo nothing stays.
  *
- * No item may be empty, so that a comma too many is an error and not a peer
- * that nobody meant; only at the end, where lists are added to, one may stand.
+ * No item may be empty, so a stray comma is an error.  A trailing one is
+ * allowed, since that is where lists are added to.
  *
- * What was copied from a page or a chat may have characters that look like
- * spaces and quotes.  libpq takes them for part of a value, and a host is not
- * found; cvg_find_lookalike() finds them first.
+ * Text copied from a web page or a chat may contain characters that only look
+ * like spaces and quotes.  libpq would take them for part of a value and fail
+ * to find the host; cvg_find_lookalike() reports them first.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/gossip/peers.h"
 
-/* Cursor over the text; the terminating NUL stops every scan. */
-typedef struct Parser
+#include "core/base/scan.h"
+
+#define SPACES	" \t\n\v\f\r"
+
+/* The text ends with a NUL, so *s->p may always be read. */
+static bool
+at_item_end(const CvgScanner *s)
 {
-	const char *text;
-	size_t		pos;
-} Parser;
+	return *s->p == '\0' || *s->p == ',';
+}
 
 static bool
 is_space(char c)
 {
-	return c == ' ' || (c >= '\t' && c <= '\r');
-}
-
-static void
-skip_space(Parser *p)
-{
-	while (is_space(p->text[p->pos]))
-		p->pos++;
-}
-
-/* Step over a byte and, if it is a backslash, over what it escapes. */
-static void
-skip_escaped(Parser *p)
-{
-	if (p->text[p->pos] == '\\' && p->text[p->pos + 1] != '\0')
-		p->pos++;
-	p->pos++;
-}
-
-static char *
-copy_range(const char *text, size_t start, size_t end)
-{
-	char	   *copy = palloc(end - start + 1);
-
-	memcpy(copy, text + start, end - start);
-	copy[end - start] = '\0';
-	return copy;
-}
-
-static CvgStatus
-parse_name(Parser *p, char **name, CvgError *err)
-{
-	size_t		start = p->pos;
-	CvgSlice	id;
-
-	while (p->text[p->pos] != '\0' && p->text[p->pos] != '=' &&
-		   p->text[p->pos] != ',' && !is_space(p->text[p->pos]))
-		p->pos++;
-	if (p->pos == start)
-		return cvg_fail(err, CVG_E_SYNTAX, start);
-	id = cvg_slice(p->text + start, p->pos - start);
-	if (!cvg_replica_id_valid(id) || memchr(id.data, '~', id.len) != NULL)
-		return cvg_fail(err, CVG_E_BAD_ID, start);
-	*name = copy_range(p->text, start, p->pos);
-	return CVG_OK;
-}
-
-/* A whole conninfo in double quotes; white space at its ends is dropped. */
-static CvgStatus
-parse_double_quoted(Parser *p, char **conninfo, CvgError *err)
-{
-	size_t		open = p->pos++;
-	char	   *copy = palloc(strlen(p->text + open));
-	size_t		len = 0;
-
-	for (;;)
-	{
-		char		c = p->text[p->pos];
-
-		if (c == '\0')
-		{
-			pfree(copy);
-			return cvg_fail(err, CVG_E_SYNTAX, open);
-		}
-		p->pos++;
-		if (c == '"')
-		{
-			if (p->text[p->pos] != '"')
-				break;
-			p->pos++;
-		}
-		if (len > 0 || !is_space(c))
-			copy[len++] = c;
-	}
-	while (len > 0 && is_space(copy[len - 1]) &&
-		   !(len > 1 && copy[len - 2] == '\\'))
-		len--;
-	copy[len] = '\0';
-	if (len == 0)
-	{
-		pfree(copy);
-		return cvg_fail(err, CVG_E_SYNTAX, open);
-	}
-	*conninfo = copy;
-	return CVG_OK;
-}
-
-/* A URI: up to the comma, where nothing quotes anything. */
-static void
-scan_uri(Parser *p, size_t *end)
-{
-	while (p->text[p->pos] != '\0' && p->text[p->pos] != ',')
-	{
-		if (!is_space(p->text[p->pos]))
-			*end = p->pos + 1;
-		p->pos++;
-	}
-}
-
-/* One value; the reader stands behind the "=" and white space. */
-static CvgStatus
-scan_value(Parser *p, CvgError *err)
-{
-	size_t		start = p->pos;
-
-	if (p->text[p->pos] != '\'')
-	{
-		while (p->text[p->pos] != '\0' && p->text[p->pos] != ',' &&
-			   !is_space(p->text[p->pos]))
-			skip_escaped(p);
-		return CVG_OK;
-	}
-	p->pos++;
-	while (p->text[p->pos] != '\'')
-	{
-		if (p->text[p->pos] == '\0')
-			return cvg_fail(err, CVG_E_SYNTAX, start);
-		skip_escaped(p);
-	}
-	p->pos++;
-	return CVG_OK;
-}
-
-/*
- * keyword=value pairs up to a comma or the end.  What is no pair is passed
- * on as it is: libpq has the better error message.  *end is behind the last
- * token, which may be an escaped space.
- */
-static CvgStatus
-scan_pairs(Parser *p, size_t *end, CvgError *err)
-{
-	while (p->text[p->pos] != '\0' && p->text[p->pos] != ',')
-	{
-		bool		value = p->text[p->pos] == '=';
-
-		p->pos++;
-		*end = p->pos;
-		skip_space(p);
-		if (value)
-		{
-			size_t		start = p->pos;
-			CvgStatus	status = scan_value(p, err);
-
-			if (status != CVG_OK)
-				return status;
-			if (p->pos > start)
-				*end = p->pos;
-			skip_space(p);
-		}
-	}
-	return CVG_OK;
+	return c != '\0' && strchr(SPACES, c) != NULL;
 }
 
 static bool
@@ -196,136 +50,143 @@ has_prefix(const char *text, const char *prefix)
 	return strncmp(text, prefix, strlen(prefix)) == 0;
 }
 
-static CvgStatus
-parse_conninfo(Parser *p, char **conninfo, CvgError *err)
+/* Step over a byte and, if it is a backslash, over what it escapes. */
+static void
+skip_escaped(CvgScanner *s)
 {
-	size_t		start = p->pos;
-	size_t		end = start;
-	CvgStatus	status = CVG_OK;
+	s->p += s->p[0] == '\\' && s->p[1] != '\0' ? 2 : 1;
+}
 
-	if (p->text[start] == '"')
-		return parse_double_quoted(p, conninfo, err);
-	if (has_prefix(p->text + start, "postgresql://") ||
-		has_prefix(p->text + start, "postgres://"))
-		scan_uri(p, &end);
-	else
-		status = scan_pairs(p, &end, err);
-	if (status != CVG_OK)
-		return status;
+/* The scan_* functions that return a string return a palloc'ed one, even on failure. */
+static char *
+scan_name(CvgScanner *s)
+{
+	CvgSlice	name = cvg_slice(s->p, strcspn(s->p, "=," SPACES));
+
+	if (!cvg_replica_id_valid(name) || memchr(name.data, '~', name.len) != NULL)
+		(void) cvg_scan_fail(s, name.len == 0 ? CVG_E_SYNTAX : CVG_E_BAD_ID, s->p);
+	s->p += name.len;
+	return cvg_slice_string(name);
+}
+
+/* A whole conninfo in double quotes; white space at its ends is dropped. */
+static char *
+scan_double_quoted(CvgScanner *s)
+{
+	const char *open = s->p++;
+	char	   *copy = palloc(s->end - open);
+	size_t		len = 0;
+
+	for (; *s->p != '\0' && (*s->p != '"' || s->p[1] == '"'); s->p++)
+	{
+		if (*s->p == '"')
+			s->p++;
+		if (len > 0 || !is_space(*s->p))
+			copy[len++] = *s->p;
+	}
+	while (len > 0 && is_space(copy[len - 1]) && !(len > 1 && copy[len - 2] == '\\'))
+		len--;
+	copy[len] = '\0';
+	if (len == 0 || !cvg_scan_char(s, '"'))
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, open);
+	return copy;
+}
+
+/* The value of a pair, after its "=" and any white space. */
+static void
+skip_value(CvgScanner *s)
+{
+	const char *start = s->p;
+
+	if (!cvg_scan_char(s, '\''))
+	{
+		while (!at_item_end(s) && !is_space(*s->p))
+			skip_escaped(s);
+		return;
+	}
+	while (*s->p != '\'' && *s->p != '\0')
+		skip_escaped(s);
+	if (!cvg_scan_char(s, '\''))
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
+}
+
+/*
+ * A URI, in which nothing is quoted, or keyword=value pairs.  Anything that is not a pair is passed on
+ * as it is, since libpq has the better error message.
+ */
+static char *
+scan_unquoted(CvgScanner *s)
+{
+	const char *start = s->p;
+	const char *end = start;	/* past the last token, which may be an escaped space */
+	bool		uri = has_prefix(start, "postgresql://") || has_prefix(start, "postgres://");
+	bool		value = false;
+
+	for (; !at_item_end(s); (void) cvg_scan_spaces(s))
+	{
+		if (value)
+			skip_value(s);
+		else
+			s->p++;
+		end = s->p;
+		value = !value && !uri && end[-1] == '=';
+	}
 	if (end == start)
-		return cvg_fail(err, CVG_E_SYNTAX, start);
-	*conninfo = copy_range(p->text, start, end);
-	return CVG_OK;
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
+	return cvg_slice_string(cvg_slice(start, end - start));
 }
 
-/* One item; what it allocated stays in *peer even if it fails. */
-static CvgStatus
-parse_item(Parser *p, CvgPeerSpec *peer, CvgError *err)
+static CvgPeerSpec
+scan_item(CvgScanner *s)
 {
-	CvgStatus	status;
+	CvgPeerSpec peer;
 
-	skip_space(p);
-	status = parse_name(p, &peer->name, err);
-	if (status != CVG_OK)
-		return status;
-	skip_space(p);
-	if (p->text[p->pos] != '=')
-		return cvg_fail(err, CVG_E_SYNTAX, p->pos);
-	p->pos++;
-	skip_space(p);
-	status = parse_conninfo(p, &peer->conninfo, err);
-	if (status != CVG_OK)
-		return status;
-	skip_space(p);
-	if (p->text[p->pos] != ',' && p->text[p->pos] != '\0')
-		return cvg_fail(err, CVG_E_SYNTAX, p->pos);
-	return CVG_OK;
-}
-
-/* Is the last name one of those before it? */
-static bool
-last_is_duplicate(const CvgPeerSpec *peers, int n)
-{
-	int			i;
-
-	for (i = 0; i < n - 1; i++)
-	{
-		if (strcmp(peers[i].name, peers[n - 1].name) == 0)
-			return true;
-	}
-	return false;
-}
-
-/* Items up to the end of a text that is not blank. */
-static CvgStatus
-parse_items(Parser *p, CvgPeerSpec **peers, int *npeers, CvgError *err)
-{
-	int			size = 8;
-
-	*peers = palloc(sizeof(CvgPeerSpec) * size);
-	for (;;)
-	{
-		CvgPeerSpec *peer;
-		CvgStatus	status;
-		size_t		start;
-
-		if (*npeers == size)
-		{
-			size *= 2;
-			*peers = repalloc(*peers, sizeof(CvgPeerSpec) * size);
-		}
-		peer = &(*peers)[(*npeers)++];
-		peer->name = peer->conninfo = NULL;
-		skip_space(p);
-		start = p->pos;
-		status = parse_item(p, peer, err);
-		if (status != CVG_OK)
-			return status;
-		if (last_is_duplicate(*peers, *npeers))
-			return cvg_fail(err, CVG_E_DUPLICATE, start);
-		if (p->text[p->pos] == ',')
-			p->pos++;
-		skip_space(p);
-		if (p->text[p->pos] == '\0')
-			return CVG_OK;
-	}
+	peer.name = scan_name(s);
+	(void) cvg_scan_expect(s, '=');
+	peer.conninfo = *cvg_scan_spaces(s) == '"' ? scan_double_quoted(s) : scan_unquoted(s);
+	if (!cvg_scan_at_end(s))
+		(void) cvg_scan_expect(s, ',');
+	return peer;
 }
 
 CvgStatus
 cvg_peers_parse(const char *text, CvgPeerSpec **peers, int *npeers,
 				CvgError *err)
 {
-	Parser		p = {text, 0};
-	CvgStatus	status;
+	CvgPeerSpec *list = NULL;
+	int			n = 0;
+	CvgScanner	s;
 
-	*peers = NULL;
-	*npeers = 0;
-	skip_space(&p);
-	if (text[p.pos] == '\0')
-		return CVG_OK;
-	status = parse_items(&p, peers, npeers, err);
-	if (status != CVG_OK)
+	cvg_scan_init(&s, cvg_slice_cstring(text));
+	for (; cvg_scan_ok(&s) && !cvg_scan_at_end(&s); n++)
 	{
-		cvg_peers_free(*peers, *npeers);
-		*peers = NULL;
-		*npeers = 0;
+		const char *start = s.p;
+
+		list = cvg_grow(list, n, sizeof(CvgPeerSpec));
+		list[n] = scan_item(&s);
+		for (int i = 0; i < n; i++)
+		{
+			if (strcmp(list[i].name, list[n].name) == 0)
+				(void) cvg_scan_fail(&s, CVG_E_DUPLICATE, start);
+		}
 	}
-	return status;
+	*peers = cvg_scan_ok(&s) ? list : NULL;
+	*npeers = cvg_scan_ok(&s) ? n : 0;
+	if (cvg_scan_ok(&s))
+		return CVG_OK;
+	cvg_peers_free(list, n);
+	return cvg_fail(err, s.status, s.offset);
 }
 
 void
 cvg_peers_free(CvgPeerSpec *peers, int npeers)
 {
-	int			i;
-
 	if (peers == NULL)
 		return;
-	for (i = 0; i < npeers; i++)
+	for (int i = 0; i < npeers; i++)
 	{
-		if (peers[i].name != NULL)
-			pfree(peers[i].name);
-		if (peers[i].conninfo != NULL)
-			pfree(peers[i].conninfo);
+		pfree(peers[i].name);
+		pfree(peers[i].conninfo);
 	}
 	pfree(peers);
 }
@@ -360,11 +221,9 @@ static const struct
 const char *
 cvg_find_lookalike(const char *text, size_t *offset)
 {
-	size_t		i;
-	size_t		j;
 	bool		quoted = false;
 
-	for (i = 0; text[i] != '\0'; i++)
+	for (size_t i = 0; text[i] != '\0'; i++)
 	{
 		if (text[i] == '\\' && text[i + 1] != '\0')
 		{
@@ -373,7 +232,7 @@ cvg_find_lookalike(const char *text, size_t *offset)
 		}
 		if (text[i] == '\'')
 			quoted = !quoted;
-		for (j = 0; !quoted && j < lengthof(lookalikes); j++)
+		for (size_t j = 0; !quoted && j < lengthof(lookalikes); j++)
 		{
 			if (has_prefix(text + i, lookalikes[j].bytes))
 			{

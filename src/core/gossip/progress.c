@@ -73,9 +73,8 @@ cvg_log_may_go(const CvgHeld *held, int n, CvgStamp oldest, bool too_large)
 {
 	bool		acknowledged = true;
 	bool		old = true;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		acknowledged &= held[i].last <= held[i].acknowledged;
 		old &= held[i].stamp < oldest;

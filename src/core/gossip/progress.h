@@ -37,10 +37,7 @@ typedef struct CvgReached
 extern void cvg_reached_entry(CvgReached *r, const CvgEntryHeader *header,
 							  const CvgBody *body, CvgSlice self);
 
-/*
- * What a transaction came to, where others look: heartbeats may have moved the
- * horizon further meanwhile.
- */
+/* Publish what a transaction has reached.  Heartbeats may have moved the horizon further meanwhile. */
 extern void cvg_reached_publish(CvgReached *to, const CvgReached *from);
 
 /* An entry of our own comes back: known, or of a life that we do not remember. */
@@ -51,10 +48,9 @@ cvg_admit_own(int64 seq, int64 last_seq)
 }
 
 /*
- * An entry says what it depends on, and S.  Entries of an origin are applied in
- * order, so each says only what has moved since those before it.  Both clocks have
- * versions: moved is that with which one of their entries grew last, said the one up
- * to which committed entries have said everything, 0 if none has.
+ * An entry carries its dependencies and S.  Entries of an origin are applied in order, so each carries only
+ * what has changed since the earlier ones.  Both clocks have versions: "moved" is the version in which a
+ * clock entry last grew, and "said" the one up to which committed entries have carried everything, or 0.
  */
 static inline bool
 cvg_is_unsaid(uint64 moved, uint64 said)
@@ -136,10 +132,9 @@ typedef struct CvgHeld
 extern bool cvg_log_may_go(const CvgHeld *held, int n, CvgStamp oldest, bool too_large);
 
 /*
- * The log is a ring of segments: whatever is full or too large, the current one
- * is left for the next, which is emptied for that, no sooner than so long
- * after the last time.  So nothing goes that has come in less than one round
- * but one turn ago; core/gossip/incarnation.h says who relies on that.
+ * The log is a ring of segments.  However full or large it is, it moves on to the next segment, and empties
+ * that, at most this often.  So an entry stays for at least one round less one turn, which
+ * core/gossip/incarnation.h relies on.
  */
 #define CVG_LOG_TURN_US		INT64CONST(2000000)
 

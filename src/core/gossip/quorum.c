@@ -7,41 +7,32 @@
  */
 #include "core/gossip/quorum.h"
 
-/* Do more than half of those in a datacenter have it?  -1: of all. */
-static bool
-has_majority(const CvgVoter *voters, int nvoters, int datacenter)
-{
-	int			there = 0;
-	int			have = 0;
-	int			i;
+#define ANYWHERE	(-1)
 
-	for (i = 0; i < nvoters; i++)
-	{
-		if (datacenter != -1 && voters[i].datacenter != datacenter)
-			continue;
-		there++;
-		have += voters[i].has;
-	}
-	return have * 2 > there;
+/* Count the voters in a datacenter, or ANYWHERE: all of them, or only those that have what is asked about. */
+static int
+count_voters(const CvgVoter *voters, int nvoters, int datacenter, bool only_having)
+{
+	int			n = 0;
+
+	for (int i = 0; i < nvoters; i++)
+		n += (datacenter == ANYWHERE || voters[i].datacenter == datacenter) && (voters[i].has || !only_having);
+	return n;
 }
 
 static bool
-have_as_many(const CvgVoter *voters, int nvoters, int wanted)
+has_majority(const CvgVoter *voters, int nvoters, int datacenter)
 {
-	int			have = 0;
-	int			i;
+	int			there = count_voters(voters, nvoters, datacenter, false);
+	int			have = count_voters(voters, nvoters, datacenter, true);
 
-	for (i = 0; i < nvoters; i++)
-		have += voters[i].has;
-	return have >= wanted;
+	return have * 2 > there;
 }
 
 static bool
 each_has_majority(const CvgVoter *voters, int nvoters)
 {
-	int			i;
-
-	for (i = 0; i < nvoters; i++)
+	for (int i = 0; i < nvoters; i++)
 	{
 		if (!has_majority(voters, nvoters, voters[i].datacenter))
 			return false;
@@ -52,41 +43,30 @@ each_has_majority(const CvgVoter *voters, int nvoters)
 bool
 cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoters)
 {
+	int			have = count_voters(voters, nvoters, ANYWHERE, true);
+
 	switch (level)
 	{
 		case CVG_LEVEL_ANY:
 		case CVG_LEVEL_ONE:
 			return voters[0].has;
 		case CVG_LEVEL_TWO:
-			return have_as_many(voters, nvoters, 2);
+			return have >= 2;
 		case CVG_LEVEL_THREE:
-			return have_as_many(voters, nvoters, 3);
+			return have >= 3;
 		case CVG_LEVEL_QUORUM:
-			return has_majority(voters, nvoters, -1);
+			return has_majority(voters, nvoters, ANYWHERE);
 		case CVG_LEVEL_LOCAL_QUORUM:
 			return has_majority(voters, nvoters, voters[0].datacenter);
 		case CVG_LEVEL_EACH_QUORUM:
 			return each_has_majority(voters, nvoters);
 		case CVG_LEVEL_ALL:
-			return have_as_many(voters, nvoters, nvoters);
+			return have == nvoters;
 		case CVG_LEVEL_ADAPTIVE:
 		case CVG_NUM_LEVELS:
 			break;
 	}
 	Assert(false);
-	return false;
-}
-
-static bool
-has_anybody(const CvgVoter *voters, int nvoters, int datacenter)
-{
-	int			i;
-
-	for (i = 0; i < nvoters; i++)
-	{
-		if (voters[i].datacenter == datacenter)
-			return true;
-	}
 	return false;
 }
 
@@ -96,13 +76,13 @@ cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int da
 	if (level == CVG_LEVEL_ANY)
 		return true;
 	if (level == CVG_LEVEL_ONE)
-		return have_as_many(voters, nvoters, 1);
+		return count_voters(voters, nvoters, ANYWHERE, true) > 0;
 	if (level == CVG_LEVEL_LOCAL_QUORUM)
-		return has_majority(voters, nvoters, has_anybody(voters, nvoters, datacenter) ? datacenter : -1);
+		return has_majority(voters, nvoters, count_voters(voters, nvoters, datacenter, false) > 0 ? datacenter : ANYWHERE);
 	return cvg_level_reached(level, voters, nvoters);
 }
 
-/* Only those that ask for a number can ask for too many. */
+/* Only the levels that name a number can ask for too many nodes. */
 bool
 cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvoters)
 {
@@ -121,12 +101,10 @@ cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvoters)
 static size_t
 skip_spaces(const char *text, size_t at)
 {
-	while (text[at] != '\0' && strchr(" \t\r\n", text[at]) != NULL)
-		at++;
-	return at;
+	return at + strspn(text + at, " \t\r\n");
 }
 
-/* A name at *at, with or without quotes; *at is behind it and the spaces there. */
+/* Read a name, quoted or not, and advance *at past it and any spaces after it. */
 static CvgStatus
 read_name(const char *text, size_t *at, char *name)
 {
@@ -137,14 +115,11 @@ read_name(const char *text, size_t *at, char *name)
 	start += quote != '\0';
 	len = strcspn(text + start, quote == '"' ? "\"" : quote == '\'' ? "'" : "=:, \t\r\n\"'");
 	*at = start;
-	if (quote != '\0' && text[start + len] != quote)
+	if (len == 0 || (quote != '\0' && text[start + len] != quote))
 		return CVG_E_SYNTAX;
-	if (len == 0)
-		return CVG_E_SYNTAX;
-	if (len > CVG_MAX_REPLICA_ID || !cvg_replica_id_valid(cvg_slice(text + start, len)))
+	if (!cvg_replica_id_valid(cvg_slice(text + start, len)))
 		return CVG_E_BAD_ID;
-	memcpy(name, text + start, len);
-	name[len] = '\0';
+	cvg_id_copy(name, cvg_slice(text + start, len));
 	*at = skip_spaces(text, start + len + (quote != '\0'));
 	return CVG_OK;
 }
@@ -171,14 +146,13 @@ read_place(const char *text, size_t *at, CvgPlace *place)
 	return status;
 }
 
-/* A node by name; in another case, if that is allowed, only if there is none in this one. */
+/* Find a node by name.  With any_case, fall back on a name that differs only in case. */
 static const CvgPlace *
 find_place(const CvgTopology *topology, const char *node, bool any_case)
 {
 	const CvgPlace *alike = NULL;
-	int			i;
 
-	for (i = 0; i < topology->nplaces; i++)
+	for (int i = 0; i < topology->nplaces; i++)
 	{
 		if (strcmp(topology->places[i].node, node) == 0)
 			return &topology->places[i];

@@ -1,12 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * quorum.h
- *	  How many nodes a level of consistency asks for, and which.
+ *	  How many nodes a consistency level needs, and which.
  *
- * The voters are this node and all members that were not forgotten, whether
- * they are in touch or not: two nodes that do not hear one another must not
- * both be a majority.  Each is in a datacenter, by the list that an
- * administrator gives; those that it does not name are in one together.
+ * The voters are this node and all members that are not forgotten, whether in touch
+ * or not: two nodes that cannot hear each other must not both be a majority.  The
+ * administrator's list assigns them to datacenters; those that it omits share one.
  *
  * A read sees every confirmed commit if the nodes of their two levels overlap: quorum and quorum,
  * each_quorum and local_quorum (of any datacenter), or all and any other.
@@ -39,10 +38,10 @@ typedef struct CvgVoter
 	bool		has;			/* what is asked about */
 } CvgVoter;
 
-/* Do those that have it suffice? */
+/* Do the voters that have it reach the level? */
 extern bool cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoters);
 
-/* Would they if all had it? */
+/* Could the level be reached if all of them had it? */
 extern bool cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvoters);
 
 /*

@@ -3,10 +3,10 @@
  * ring.h
  *	  Which nodes answer for a key: consistent hashing.
  *
- * Each node has 150 points on a ring of 64-bit numbers, and a key has one.  The nodes
- * that follow it answer for it: first one of another datacenter than those before, where there is
- * one, then of another rack.  Nodes that know the same members and the same places have the same
- * ring, and one member more changes the answer for its share of the keys only.
+ * Each node has 150 points on a ring of 64-bit numbers, and a key has one.  The nodes that follow the
+ * key's point answer for it, preferring a datacenter, and then a rack, that is not chosen yet.  Nodes that
+ * know the same members and places have the same ring, and a new member changes the answer only for its
+ * share of the keys.
  *
  * All nodes keep all rows.  The ring says who must confirm and who is asked.
  *

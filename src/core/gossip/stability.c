@@ -40,15 +40,11 @@ cvg_report_supersedes(const CvgReport *report, CvgSlice replica_id,
 static bool
 report_counts(const CvgReport *report, CvgProgressFn progress, void *arg)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
 	if (progress(report->replica_id, arg) < report->last_seq)
 		return false;
 	if (report->flags & CVG_REPORT_PARTIAL)
 		return false;
-	cvg_vclock_iter(&it, report->progress);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, report->progress)
 	{
 		if (!cvg_slice_eq(entry.id, report->replica_id) &&
 			cvg_is_incarnation(entry.id, report->node_name) &&
@@ -58,31 +54,16 @@ report_counts(const CvgReport *report, CvgProgressFn progress, void *arg)
 	return true;
 }
 
-/* Append the clock; an empty slice as the empty clock that it stands for. */
-static void
-append_clock(CvgSlice clock, CvgBuf *out)
-{
-	if (clock.len == 0)
-		cvg_vclock_empty(out);
-	else
-		cvg_put_bytes(out, clock.data, clock.len);
-}
-
 /* Lower what is above the limit. */
 static CvgStatus
 cap_clock(CvgSlice clock, CvgStamp limit, CvgBuf *out)
 {
 	CvgClockEntry *entries = palloc(sizeof(CvgClockEntry) * Max(cvg_vclock_count(clock), 1));
-	CvgClockIter it;
 	CvgStatus	status;
 	int			n = 0;
 
-	cvg_vclock_iter(&it, clock);
-	while (cvg_vclock_next(&it, &entries[n]))
-	{
-		entries[n].value = Max(Min(entries[n].value, limit), 0);
-		n++;
-	}
+	cvg_vclock_foreach(entry, clock)
+		entries[n++] = (CvgClockEntry) {entry.id, Max(Min(entry.value, limit), 0)};
 	status = cvg_vclock_from_entries(entries, n, out);
 	pfree(entries);
 	return status;
@@ -97,12 +78,10 @@ lowest_horizon(CvgSlice own_horizon, const CvgReport *reports, int nreports,
 			   CvgStamp limit, CvgBuf *low)
 {
 	CvgBuf		next;
-	CvgStatus	status = CVG_OK;
-	int			i;
+	CvgStatus	status = cap_clock(own_horizon, limit, low);
 
 	cvg_buf_init(&next);
-	status = cap_clock(own_horizon, limit, low);
-	for (i = 0; i < nreports && status == CVG_OK; i++)
+	for (int i = 0; i < nreports && status == CVG_OK; i++)
 	{
 		CvgBuf		swap;
 
@@ -126,20 +105,15 @@ cvg_stable_advance(CvgSlice old_stable, CvgSlice own_horizon,
 				   CvgProgressFn progress, void *arg, CvgStamp limit,
 				   bool *grew, CvgBuf *out)
 {
-	size_t		start = out->len;
 	CvgStatus	status;
 	CvgBuf		low;
-	int			i;
 
 	*grew = false;
-	for (i = 0; i < nreports; i++)
+	for (int i = 0; i < nreports; i++)
 	{
 		if ((reports[i].flags & CVG_REPORT_FORGOTTEN) == 0 &&
 			!report_counts(&reports[i], progress, arg))
-		{
-			append_clock(old_stable, out);
-			return CVG_OK;
-		}
+			return cvg_vclock_join(old_stable, cvg_slice(NULL, 0), out);	/* unchanged */
 	}
 	cvg_buf_init(&low);
 	status = lowest_horizon(own_horizon, reports, nreports, limit, &low);
@@ -147,8 +121,6 @@ cvg_stable_advance(CvgSlice old_stable, CvgSlice own_horizon,
 		status = cvg_vclock_join(old_stable, cvg_buf_slice(&low), out);
 	if (status == CVG_OK)
 		*grew = !cvg_vclock_covered(cvg_buf_slice(&low), old_stable);
-	else
-		out->len = start;
 	cvg_buf_free(&low);
 	return status;
 }

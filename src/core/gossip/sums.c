@@ -63,26 +63,10 @@ cvg_sums_request_encode(const CvgSumsRequest *req, CvgBuf *out)
 	}
 }
 
-/* How many places there are to name; 0: none is named. */
-static int
-places_of(CvgSumsWhat what)
-{
-	switch (what)
-	{
-		case CVG_SUMS_LEAVES:
-			return CVG_SUM_GROUPS;
-		case CVG_SUMS_ROWS:
-			return CVG_SUM_LEAVES;
-		default:
-			return 0;
-	}
-}
-
+/* Ascending numbers of groups or leaves, all below max. */
 static void
-get_places(CvgReader *r, CvgSumsRequest *req)
+get_places(CvgReader *r, CvgSumsRequest *req, int max)
 {
-	int			max = places_of(req->what);
-
 	req->n = (int) cvg_get_varint_max(r, (uint64) max);
 	if (req->n == 0)
 		return;
@@ -90,8 +74,7 @@ get_places(CvgReader *r, CvgSumsRequest *req)
 	for (int i = 0; i < req->n; i++)
 	{
 		req->places[i] = (int) cvg_get_varint_max(r, (uint64) max - 1);
-		if (i > 0 && req->places[i] <= req->places[i - 1])
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, i > 0 && req->places[i] <= req->places[i - 1], CVG_E_NOT_CANONICAL);
 	}
 }
 
@@ -106,8 +89,7 @@ get_keys(CvgReader *r, CvgSumsRequest *req)
 	for (int i = 0; i < req->n; i++)
 	{
 		req->keys[i] = cvg_get_slice(r, CVG_MAX_BODY);
-		if (req->keys[i].len == 0)
-			cvg_reader_fail(r, CVG_E_MALFORMED);
+		cvg_reader_fail_if(r, req->keys[i].len == 0, CVG_E_MALFORMED);
 	}
 }
 
@@ -125,9 +107,13 @@ cvg_sums_request_decode(CvgSlice bytes, CvgSumsRequest *req, CvgError *err)
 	switch (req->what)
 	{
 		case CVG_SUMS_TOTAL:
+			get_places(&r, req, 0);
+			break;
 		case CVG_SUMS_LEAVES:
+			get_places(&r, req, CVG_SUM_GROUPS);
+			break;
 		case CVG_SUMS_ROWS:
-			get_places(&r, req);
+			get_places(&r, req, CVG_SUM_LEAVES);
 			break;
 		case CVG_SUMS_KEYS:
 			get_keys(&r, req);

@@ -7,19 +7,15 @@
  */
 #include "core/gossip/token.h"
 
-/* The clock between two places of the text. */
+/* Parse the clock between two offsets of the text. */
 static CvgStatus
 parse_clock(const char *text, size_t from, size_t to, CvgBuf *clock, CvgError *err)
 {
-	CvgBuf		part;
-	CvgStatus	status;
+	char	   *part = cvg_slice_string(cvg_slice(text + from, to - from));
 	CvgError	inner = {CVG_OK, 0};
+	CvgStatus	status = cvg_vclock_parse(part, clock, &inner);
 
-	cvg_buf_init(&part);
-	cvg_put_bytes(&part, text + from, to - from);
-	cvg_put_u8(&part, '\0');
-	status = cvg_vclock_parse((const char *) part.data, clock, &inner);
-	cvg_buf_free(&part);
+	pfree(part);
 	return status == CVG_OK ? CVG_OK : cvg_fail(err, status, from + inner.offset);
 }
 
@@ -81,11 +77,7 @@ cvg_token_seen(int64 published, int64 pending)
 bool
 cvg_clock_is_applied(CvgSlice clock, CvgProgressFn progress, void *arg)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
-	cvg_vclock_iter(&it, clock);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, clock)
 	{
 		if (progress(entry.id, arg) < entry.value)
 			return false;

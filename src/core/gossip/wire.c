@@ -35,9 +35,6 @@
  */
 #include "core/gossip/wire.h"
 
-#include "core/gossip/entry.h"
-#include "core/row/rowstate.h"
-
 #define FETCH_VERSION		1
 #define VERSIONS_VERSION	1
 #define FOLLOW_VERSION		1
@@ -80,36 +77,20 @@ static CvgSlice
 get_clock(CvgReader *r)
 {
 	CvgSlice	clock = cvg_get_slice(r, r->len);
-	CvgError	err;
 
-	if (!cvg_reader_ok(r))
-		return clock;
-	if (clock.len == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	else if (cvg_vclock_validate(clock, &err) != CVG_OK)
-	{
-		cvg_reader_fail(r, err.status);
-		r->pos = r->pos - clock.len + err.offset;
-	}
+	cvg_reader_fail_if(r, clock.len == 0, CVG_E_NOT_CANONICAL);
+	cvg_reader_validate(r, clock, cvg_vclock_validate);
 	return clock;
 }
 
-/* A count or number that fits a non-negative int64. */
-static int64
-get_int64(CvgReader *r)
+/* A byte that must be 0 or 1. */
+static bool
+get_bool(CvgReader *r)
 {
-	return (int64) cvg_get_varint_max(r, PG_INT64_MAX);
-}
+	uint8		b = cvg_get_u8(r);
 
-/* A count of elements that take at least "size" bytes each. */
-static int
-get_count(CvgReader *r, size_t size, int max)
-{
-	uint64		n = cvg_get_varint_max(r, (uint64) max);
-
-	if (cvg_reader_ok(r) && n > (r->len - r->pos) / size)
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
-	return cvg_reader_ok(r) ? (int) n : 0;
+	cvg_reader_fail_if(r, b > 1, CVG_E_MALFORMED);
+	return b != 0;
 }
 
 /* A node name is a replica id without the mark of an incarnation. */
@@ -128,13 +109,9 @@ static CvgSlice
 get_version_text(CvgReader *r)
 {
 	CvgSlice	text = cvg_get_slice(r, MAX_VERSION_TEXT);
-	size_t		i;
 
-	for (i = 0; i < text.len; i++)
-	{
-		if (text.data[i] < ' ' || text.data[i] > '~')
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-	}
+	for (size_t i = 0; i < text.len; i++)
+		cvg_reader_fail_if(r, text.data[i] < ' ' || text.data[i] > '~', CVG_E_MALFORMED);
 	return text;
 }
 
@@ -143,8 +120,7 @@ get_protocol(CvgReader *r)
 {
 	uint32		protocol = cvg_get_u32(r);
 
-	if (cvg_reader_ok(r) && protocol != CVG_PROTOCOL_VERSION)
-		cvg_reader_fail(r, CVG_E_VERSION);
+	cvg_reader_fail_if(r, protocol != CVG_PROTOCOL_VERSION, CVG_E_VERSION);
 	return protocol;
 }
 
@@ -172,51 +148,34 @@ cvg_report_decode(CvgReader *r, CvgReport *report)
 {
 	report->node_name = get_node_name(r);
 	report->replica_id = cvg_get_replica_id(r);
-	report->generation = get_int64(r);
-	report->last_seq = get_int64(r);
+	report->generation = cvg_get_int64(r);
+	report->last_seq = cvg_get_int64(r);
 	report->progress = get_clock(r);
 	report->horizon = get_clock(r);
 	report->obituaries = cvg_get_u64(r);
 	report->flags = cvg_get_u8(r);
-	if (cvg_reader_ok(r) && (report->flags & ~REPORT_KNOWN_FLAGS) != 0)
-		cvg_reader_fail(r, CVG_E_VERSION);
+	cvg_reader_fail_if(r, (report->flags & ~REPORT_KNOWN_FLAGS) != 0, CVG_E_VERSION);
 	return r->status;
 }
 
 static void
 put_reports(CvgBuf *out, const CvgReport *reports, int nreports)
 {
-	int			i;
-
 	cvg_put_varint(out, (uint64) nreports);
-	for (i = 0; i < nreports; i++)
+	for (int i = 0; i < nreports; i++)
 		cvg_report_encode(&reports[i], out);
 }
 
-/*
- * The reports that end a message.  On failure nothing stays allocated; the
- * result is NULL then, and when there are none.
- */
+/* The reports that end a message; palloc'ed even on failure, NULL if there are none. */
 static CvgReport *
 get_reports(CvgReader *r, int *nreports)
 {
-	int			n = get_count(r, MIN_REPORT_SIZE, CVG_MAX_REPORTS);
 	CvgReport  *reports;
-	int			i;
 
-	*nreports = 0;
-	if (n == 0)
-		return NULL;
-	reports = palloc0(sizeof(CvgReport) * n);
-	for (i = 0; i < n; i++)
-	{
-		if (cvg_report_decode(r, &reports[i]) != CVG_OK)
-		{
-			pfree(reports);
-			return NULL;
-		}
-	}
-	*nreports = n;
+	*nreports = cvg_get_count(r, MIN_REPORT_SIZE, CVG_MAX_REPORTS);
+	reports = *nreports > 0 ? palloc0(sizeof(CvgReport) * *nreports) : NULL;
+	for (int i = 0; i < *nreports; i++)
+		(void) cvg_report_decode(r, &reports[i]);
 	return reports;
 }
 
@@ -252,7 +211,7 @@ cvg_hello_decode(CvgSlice bytes, CvgHello *hello, CvgError *err)
 	hello->replica_id = cvg_get_replica_id(&r);
 	hello->boot_id = cvg_get_u64(&r);
 	hello->now = (CvgStamp) cvg_get_u64(&r);
-	hello->last_seq = get_int64(&r);
+	hello->last_seq = cvg_get_int64(&r);
 	hello->progress = get_clock(&r);
 	hello->past = get_clock(&r);
 	hello->version = get_version_text(&r);
@@ -267,8 +226,6 @@ cvg_hello_decode(CvgSlice bytes, CvgHello *hello, CvgError *err)
 void
 cvg_request_encode(const CvgRequest *req, CvgBuf *out)
 {
-	int			i;
-
 	Assert(req->max_bytes >= 0 && req->wait_ms >= 0 && req->anchor_stamp >= 0);
 	Assert(req->want != CVG_WANT_OWN || req->nexcept == 0);
 	cvg_put_u32(out, req->protocol);
@@ -276,7 +233,7 @@ cvg_request_encode(const CvgRequest *req, CvgBuf *out)
 	cvg_put_u64(out, req->boot_id);
 	cvg_put_u8(out, (uint8) req->want);
 	cvg_put_varint(out, (uint64) req->nexcept);
-	for (i = 0; i < req->nexcept; i++)
+	for (int i = 0; i < req->nexcept; i++)
 		cvg_put_slice(out, req->except[i]);
 	cvg_put_varint(out, (uint64) req->max_bytes);
 	cvg_put_varint(out, (uint64) req->wait_ms);
@@ -292,20 +249,13 @@ static void
 get_want(CvgReader *r, CvgRequest *req)
 {
 	uint8		want = cvg_get_u8(r);
-	int			n = get_count(r, MIN_ID_SIZE, CVG_MAX_CLOCK);
-	int			i;
 
-	if (cvg_reader_ok(r) &&
-		(want > CVG_WANT_EXCEPT || (want == CVG_WANT_OWN && n > 0)))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	if (!cvg_reader_ok(r))
-		return;
+	req->nexcept = cvg_get_count(r, MIN_ID_SIZE, CVG_MAX_CLOCK);
+	cvg_reader_fail_if(r, want > CVG_WANT_EXCEPT || (want == CVG_WANT_OWN && req->nexcept > 0), CVG_E_MALFORMED);
 	req->want = (CvgWant) want;
-	if (n == 0)
-		return;
-	req->except = palloc(sizeof(CvgSlice) * n);
-	req->nexcept = n;
-	for (i = 0; i < n; i++)
+	if (req->nexcept > 0)
+		req->except = palloc(sizeof(CvgSlice) * req->nexcept);
+	for (int i = 0; i < req->nexcept; i++)
 		req->except[i] = cvg_get_replica_id(r);
 }
 
@@ -322,12 +272,12 @@ cvg_request_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 	req->replica_id = cvg_get_replica_id(&r);
 	req->boot_id = cvg_get_u64(&r);
 	get_want(&r, req);
-	req->max_bytes = get_int64(&r);
+	req->max_bytes = cvg_get_int64(&r);
 	req->wait_ms = (int) cvg_get_varint_max(&r, PG_INT32_MAX);
 	req->progress = get_clock(&r);
 	req->position = get_clock(&r);
 	req->parts = get_clock(&r);
-	req->anchor_stamp = get_int64(&r);
+	req->anchor_stamp = cvg_get_int64(&r);
 	req->reports = get_reports(&r, &req->nreports);
 	status = cvg_reader_finish(&r, err);
 	if (status != CVG_OK)
@@ -360,7 +310,7 @@ cvg_follow_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 	if (cvg_reader_ok(&r))
 		return cvg_request_decode(cvg_slice(bytes.data + 1, bytes.len - 1), req, err);
 	memset(req, 0, sizeof(*req));
-	req->protocol = CVG_PROTOCOL_VERSION;	/* it is not that which is wrong */
+	req->protocol = CVG_PROTOCOL_VERSION;	/* so that the error does not blame the protocol */
 	return cvg_reader_finish(&r, err);
 }
 
@@ -386,17 +336,13 @@ cvg_head_decode(CvgSlice bytes, CvgHead *head, CvgError *err)
 	CvgReader	r;
 	CvgStatus	status;
 	uint8		tag;
-	uint8		more;
 
 	memset(head, 0, sizeof(*head));
 	cvg_reader_init(&r, bytes);
 	tag = cvg_get_u8(&r);
 	head->now = (CvgStamp) cvg_get_u64(&r);
-	more = cvg_get_u8(&r);
-	if (cvg_reader_ok(&r) &&
-		((tag != CVG_MESSAGE_HEAD && tag != CVG_MESSAGE_GOES_ON) || more > 1))
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
-	head->more = more != 0;
+	head->more = get_bool(&r);
+	cvg_reader_fail_if(&r, tag != CVG_MESSAGE_HEAD && tag != CVG_MESSAGE_GOES_ON, CVG_E_MALFORMED);
 	head->goes_on = tag == CVG_MESSAGE_GOES_ON;
 	head->progress = get_clock(&r);
 	head->reports = get_reports(&r, &head->nreports);
@@ -430,31 +376,25 @@ cvg_entry_header_decode(CvgReader *r, CvgEntryHeader *h)
 	size_t		start = r->pos;
 	uint32		seal = 0;
 	CvgSlice	bytes;
-	CvgError	err;
 	int64		step;
 
 	h->origin = cvg_get_replica_id(r);
-	h->seq = get_int64(r);
-	step = get_int64(r);
+	h->seq = cvg_get_int64(r);
+	step = cvg_get_int64(r);
 	h->prev_seq = h->seq - step;
-	h->stamp = get_int64(r);
+	h->stamp = cvg_get_int64(r);
 	(void) cvg_get_u32(r);
-	if (!cvg_reader_ok(r))
-		return r->status;
 	bytes = cvg_slice(r->data + start, r->pos - start);
-	if (step < 1 || step > h->seq || h->stamp < 1)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	else if (cvg_unseal(&bytes, &seal, &err) != CVG_OK)
-		cvg_reader_fail(r, err.status);
+	cvg_reader_fail_if(r, step < 1 || step > h->seq || h->stamp < 1, CVG_E_MALFORMED);
+	if (cvg_reader_ok(r))
+		r->status = cvg_unseal(&bytes, &seal, NULL);
 	return r->status;
 }
 
 bool
 cvg_entries_next(CvgReader *r, CvgEntryHeader *h, CvgSlice *body)
 {
-	if (cvg_reader_at_end(r))
-		return false;
-	if (cvg_entry_header_decode(r, h) != CVG_OK)
+	if (cvg_reader_at_end(r) || cvg_entry_header_decode(r, h) != CVG_OK)
 		return false;
 	*body = cvg_get_slice(r, CVG_MAX_BODY);
 	return cvg_reader_ok(r);
@@ -484,12 +424,11 @@ cvg_fetch_request_decode(CvgSlice bytes, CvgFetchRequest *req, CvgError *err)
 	req->schema = cvg_get_object_name(&r);
 	req->table = cvg_get_slice(&r, CVG_MAX_NAME);
 	req->key = cvg_get_slice(&r, CVG_MAX_BODY);
-	if (cvg_reader_ok(&r) && req->key.len == 0)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, req->key.len == 0, CVG_E_MALFORMED);
 	return cvg_reader_finish(&r, err);
 }
 
-/* Of an absent row there is nothing to say but that. */
+/* An absent row has no state, image or descriptor. */
 void
 cvg_fetch_answer_encode(const CvgFetchAnswer *ans, CvgBuf *out)
 {
@@ -509,28 +448,18 @@ CvgStatus
 cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, CvgError *err)
 {
 	CvgReader	r;
-	CvgError	state_err;
 
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FETCH_VERSION);
 	ans->found = cvg_get_u8(&r);
-	if (cvg_reader_ok(&r) && ans->found > FOUND_TOMBSTONE)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, ans->found > FOUND_TOMBSTONE, CVG_E_MALFORMED);
 	ans->state = cvg_get_slice(&r, CVG_MAX_BODY);
-	if (cvg_reader_ok(&r) &&
-		(ans->found == FOUND_ABSENT) != (ans->state.len == 0))
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
-	if (cvg_reader_ok(&r) && ans->state.len > 0 &&
-		cvg_rowstate_validate(ans->state, &state_err) != CVG_OK)
-	{
-		cvg_reader_fail(&r, state_err.status);
-		r.pos = r.pos - ans->state.len + state_err.offset;
-	}
+	cvg_reader_fail_if(&r, (ans->found == FOUND_ABSENT) != (ans->state.len == 0), CVG_E_MALFORMED);
+	if (ans->state.len > 0)
+		cvg_reader_validate(&r, ans->state, cvg_rowstate_validate);
 	ans->image = cvg_get_slice(&r, CVG_MAX_BODY);
 	ans->descriptor = cvg_get_slice(&r, CVG_MAX_BODY);
-	if (cvg_reader_ok(&r) && ans->found == FOUND_ABSENT &&
-		ans->image.len + ans->descriptor.len > 0)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, ans->found == FOUND_ABSENT && ans->image.len + ans->descriptor.len > 0, CVG_E_MALFORMED);
 	ans->stable = get_clock(&r);
 	return cvg_reader_finish(&r, err);
 }
@@ -544,9 +473,8 @@ int
 cvg_release_parse(const char *text)
 {
 	int			release = 0;
-	int			field;
 
-	for (field = 0; field < 3; field++)
+	for (int field = 0; field < 3; field++)
 	{
 		int			value = 0;
 		int			digits = 0;
@@ -564,11 +492,9 @@ cvg_release_parse(const char *text)
 void
 cvg_versions_encode(const CvgRuns *runs, int n, CvgBuf *out)
 {
-	int			i;
-
 	cvg_put_u8(out, VERSIONS_VERSION);
 	cvg_put_varint(out, (uint64) n);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		Assert(runs[i].release >= 0 && runs[i].stamp >= 0);
 		cvg_put_slice(out, runs[i].node_name);
@@ -583,25 +509,23 @@ cvg_versions_decode(CvgSlice bytes, CvgRuns **runs, int *n, CvgError *err)
 {
 	CvgReader	r;
 	CvgStatus	status;
-	int			i;
 
 	*runs = NULL;
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSIONS_VERSION);
-	*n = get_count(&r, MIN_RUNS_SIZE, CVG_MAX_REPORTS);
+	*n = cvg_get_count(&r, MIN_RUNS_SIZE, CVG_MAX_REPORTS);
 	if (*n > 0)
 		*runs = palloc0(sizeof(CvgRuns) * *n);
-	for (i = 0; i < *n; i++)
+	for (int i = 0; i < *n; i++)
 	{
 		(*runs)[i].node_name = get_node_name(&r);
 		(*runs)[i].release = (int) cvg_get_varint_max(&r, PG_INT32_MAX);
-		(*runs)[i].stamp = get_int64(&r);
+		(*runs)[i].stamp = cvg_get_int64(&r);
 	}
 	status = cvg_reader_finish(&r, err);
-	if (status != CVG_OK)
+	if (status != CVG_OK && *runs != NULL)
 	{
-		if (*runs != NULL)
-			pfree(*runs);
+		pfree(*runs);
 		*runs = NULL;
 		*n = 0;
 	}
@@ -625,23 +549,12 @@ CvgStatus
 cvg_join_request_decode(CvgSlice bytes, CvgJoinRequest *req, CvgError *err)
 {
 	CvgReader	r;
-	uint8		tables;
 
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, JOIN_VERSION);
-	tables = cvg_get_u8(&r);
-	if (cvg_reader_ok(&r) && tables > 1)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
-	req->tables = tables != 0;
-	req->last_seq = get_int64(&r);
+	req->tables = get_bool(&r);
+	req->last_seq = cvg_get_int64(&r);
 	return cvg_reader_finish(&r, err);
-}
-
-static void
-expect_letter(CvgReader *r, uint8 letter)
-{
-	if (cvg_get_u8(r) != letter && cvg_reader_ok(r))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
 }
 
 void
@@ -663,8 +576,8 @@ cvg_join_start_decode(CvgSlice bytes, CvgJoinStart *start, CvgError *err)
 	CvgReader	r;
 
 	cvg_reader_init(&r, bytes);
-	expect_letter(&r, CVG_MESSAGE_START);
-	start->last_seq = get_int64(&r);
+	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_MESSAGE_START, CVG_E_MALFORMED);
+	start->last_seq = cvg_get_int64(&r);
 	start->latest = (CvgStamp) cvg_get_u64(&r);
 	start->progress = get_clock(&r);
 	start->stamps = get_clock(&r);
@@ -693,7 +606,7 @@ cvg_join_table_decode(CvgSlice bytes, CvgJoinTable *table, CvgError *err)
 	CvgReader	r;
 
 	cvg_reader_init(&r, bytes);
-	expect_letter(&r, CVG_MESSAGE_TABLE);
+	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_MESSAGE_TABLE, CVG_E_MALFORMED);
 	table->schema = cvg_get_object_name(&r);
 	table->table = cvg_get_object_name(&r);
 	table->key_index = cvg_get_slice(&r, CVG_MAX_NAME);

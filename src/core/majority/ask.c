@@ -515,10 +515,7 @@ hear(CvgAsk *ask, int target, const CvgVoteAnswer *a)
 		case CVG_VOTE_BEHIND:
 			ask->nbehind++;
 			break;
-		case CVG_VOTE_REFUSED:
-		case CVG_VOTE_LATER:
-		case CVG_VOTE_OTHER_LIFE:
-		case CVG_VOTE_WAITS:
+		default:
 			break;
 	}
 }

@@ -20,7 +20,7 @@ void
 cvg_get_bid(CvgReader *r, CvgBid *bid)
 {
 	bid->place = cvg_get_u64(r);
-	bid->stamp = (CvgStamp) cvg_get_varint_max(r, PG_INT64_MAX);
+	bid->stamp = cvg_get_int64(r);
 	cvg_get_name(r, bid->replica_id, sizeof(bid->replica_id));
 }
 

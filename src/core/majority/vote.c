@@ -91,8 +91,7 @@ cvg_vote_request_decode(CvgSlice bytes, CvgVoteRequest *req)
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSION);
 	req->kind = (CvgVoteKind) cvg_get_u8(&r);
-	if (req->kind < CVG_VOTE_PREPARE || req->kind > CVG_VOTE_GUARD)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, req->kind < CVG_VOTE_PREPARE || req->kind > CVG_VOTE_GUARD, CVG_E_MALFORMED);
 	req->set = (int64) cvg_get_varint_max(&r, PG_INT64_MAX / 2);
 	cvg_get_name(&r, req->voter, sizeof(req->voter));
 	cvg_get_name(&r, req->asker, sizeof(req->asker));
@@ -123,8 +122,7 @@ cvg_vote_answer_decode(CvgSlice bytes, CvgVoteAnswer *answer)
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSION);
 	answer->word = (CvgVoteWord) cvg_get_u8(&r);
-	if (answer->word < CVG_VOTE_YES || answer->word > CVG_VOTE_WAITS)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, answer->word < CVG_VOTE_YES || answer->word > CVG_VOTE_WAITS, CVG_E_MALFORMED);
 	answer->promised = get_ballot(&r);
 	get_agreed(&r, name, &answer->agreed);
 	answer->list = cvg_get_slice(&r, MAX_VALUE);
@@ -134,9 +132,7 @@ cvg_vote_answer_decode(CvgSlice bytes, CvgVoteAnswer *answer)
 void
 cvg_vote_say(CvgVoteWord word, CvgBuf *out)
 {
-	CvgVote		none = {{0}};
-
-	put_answer(out, word, &none);
+	put_answer(out, word, &(CvgVote) {0});
 	cvg_put_slice(out, cvg_slice(NULL, 0));
 }
 
@@ -158,9 +154,7 @@ cvg_vote_say_bid(CvgBidWord word, int64 last_seq, CvgBuf *out)
 void
 cvg_vote_say_clock(CvgSlice clock, CvgBuf *out)
 {
-	CvgVote		none = {{0}};
-
-	put_answer(out, CVG_VOTE_YES, &none);
+	put_answer(out, CVG_VOTE_YES, &(CvgVote) {0});
 	cvg_put_slice(out, clock);
 }
 
@@ -308,27 +302,28 @@ expect_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteReq
 	return CVG_VOTE_YES;
 }
 
-/* Record bids, filling in replica_id where it is missing. */
-static void
-note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgBid **bids, int *n)
+/* Record bids, filling in replica_id where it is missing.  Returns how many there are in *bids. */
+static int
+note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgBid **bids)
 {
 	CvgReader	r;
+	int			n = 0;
 
 	*bids = NULL;
-	*n = 0;
 	cvg_reader_init(&r, list);
 	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
 	{
 		CvgBid	   *bid;
 
-		*bids = cvg_grow(*bids, *n, sizeof(CvgBid));
-		bid = &(*bids)[*n];
+		*bids = cvg_grow(*bids, n, sizeof(CvgBid));
+		bid = &(*bids)[n];
 		cvg_get_bid(&r, bid);
 		if (bid->replica_id[0] == '\0')
 			strlcpy(bid->replica_id, replica_id, sizeof(bid->replica_id));
-		*n += cvg_reader_ok(&r);
+		n += cvg_reader_ok(&r);
 	}
-	store->put_bids(store->arg, *bids, *n);
+	store->put_bids(store->arg, *bids, n);
+	return n;
 }
 
 /* Store one item of a new set's initial state. */
@@ -336,10 +331,9 @@ static void
 take_over(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgListed *item)
 {
 	CvgBid	   *bids;
-	int			n;
 
 	if (strcmp(item->name, CVG_VOTE_BIDS) == 0)
-		note_bids(store, item->agreed.value, "", &bids, &n);
+		note_bids(store, item->agreed.value, "", &bids);
 	else if (item->name[0] == CVG_VOTE_LEASE || strcmp(item->name, CVG_VOTE_SUCCESSOR) == 0 ||
 			 strcmp(item->name, CVG_VOTE_FORGOTTEN) == 0)
 		write_vote(self, store, item->name, item->promised, item->agreed);
@@ -463,7 +457,7 @@ answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRe
 
 	if (is_closed(self, store))
 		return CVG_VOTE_CLOSED;
-	note_bids(store, req->list, req->asker, &bids, &n);
+	n = note_bids(store, req->list, req->asker, &bids);
 	nothers = n > 0 ? store->get_bids(store->arg, bids, n, &others) : 0;
 	/* in this order: a bid that is not there was forgotten before */
 	read_vote(self, store, CVG_VOTE_FORGOTTEN, &forgotten);

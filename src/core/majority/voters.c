@@ -67,7 +67,7 @@ cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e)
 	CvgReader	r;
 
 	cvg_reader_init(&r, bytes);
-	e->number = (int64) cvg_get_varint_max(&r, PG_INT64_MAX);
+	e->number = cvg_get_int64(&r);
 	e->n = (int) cvg_get_varint_max(&r, CVG_MAX_ELECTORS);
 	for (int i = 0; i < e->n; i++)
 	{
