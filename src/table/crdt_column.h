@@ -48,7 +48,7 @@ extern void cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 extern void cvg_crdt_keep_columns(CvgRel *rel, TupleTableSlot *slot, CvgReplaced *out);
 
 /*
- * What a delete of the row undoes, for the state of the tombstone (cvg_rowstate_end()); and what that is for one
+ * What a delete of the row undoes, for the state of the tombstone (CvgLocalWrite.undone); and what that is for one
  * column, no bytes if there is nothing.
  */
 extern CvgSlice cvg_crdt_undone(CvgRel *rel, TupleTableSlot *slot);

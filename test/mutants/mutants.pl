@@ -52,9 +52,9 @@ my @mutants = (
 		'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) > 0;', 'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) != 0;', '021_strategies' ],
 
 	[ 'hidden-leaf-shown', 'jsonb_merge: what is within an object stays when the object was replaced by a value', 'src/core/row/leaves.c',
-		'return chosen == NULL || is_hidden(m, path, later(da, db)) ? NULL : chosen;', 'return chosen;', '021_strategies' ],
+		'return chosen == NULL || is_hidden(m, path, cvg_dot_later(da, db)) ? NULL : chosen;', 'return chosen;', '021_strategies' ],
 	[ 'gone-leaf-unmarked', 'jsonb_merge: when a leaf was removed is forgotten in a merge', 'src/core/row/leaves.c',
-		'dot_cmp(mark->dot, out->unit) != 0 : dot_cmp(mark->dot, out->whole) > 0)', 'dot_cmp(mark->dot, out->unit) != 0 : false)', '021_strategies' ],
+		'cvg_dots_cmp(mark->dot, out->unit) != 0 : cvg_dots_cmp(mark->dot, out->whole) > 0)', 'cvg_dots_cmp(mark->dot, out->unit) != 0 : false)', '021_strategies' ],
 
 	# --- keys and values
 	[ 'place-trusted', 'another row that is where a row was is taken for it', 'src/apply/rowstore.c',

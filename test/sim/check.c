@@ -8,6 +8,7 @@
  * node is compared with the oracle whenever it changes.
  */
 #include "sim.h"
+#include "../unit/cell.h"
 
 /* ---- sets ---- */
 

@@ -5,6 +5,7 @@
  * At the end somebody writes past the extension: what is done about it then.
  */
 #include "sim.h"
+#include "../unit/cell.h"
 
 #define COMPARE_EVERY	(15 * MS)
 

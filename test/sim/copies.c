@@ -10,6 +10,7 @@
  */
 #include "seeds.h"
 
+#include "../unit/cell.h"
 #include "core/gossip/copies.h"
 #include "course.h"
 

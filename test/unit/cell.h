@@ -1,5 +1,5 @@
 /*
- * cell.h: cells of row states whose values and amounts are numbers.
+ * cell.h: shorthands for writes to row states, and cells whose values and amounts are numbers.
  */
 #ifndef CVG_TEST_CELL_H
 #define CVG_TEST_CELL_H
@@ -7,6 +7,32 @@
 #include "postgres_fe.h"
 
 #include "core/row/rowstate.h"
+#include "core/row/rowstate_parts.h"
+
+/* Shorthands for cvg_rowstate_write_at(). */
+#define cvg_rowstate_insert_cells(old, replica, stamp, anew, c, nc, out) \
+	cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_INSERT, anew, NULL, 0, c, nc}, old, replica, stamp, out)
+#define cvg_rowstate_update_cells(old, replica, stamp, u, nu, c, nc, out) \
+	cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_UPDATE, false, u, nu, c, nc}, old, replica, stamp, out)
+#define cvg_rowstate_update(old, replica, stamp, u, nu, out) \
+	cvg_rowstate_update_cells(old, replica, stamp, u, nu, NULL, 0, out)
+#define cvg_rowstate_delete(old, replica, stamp, out) \
+	cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_DELETE}, old, replica, stamp, out)
+#define cvg_rowstate_end(old, replica, stamp, u, out) \
+	cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_DELETE, true, .undone = u}, old, replica, stamp, out)
+
+/* Was the row inserted anew? */
+static inline bool
+cvg_rowstate_anew(CvgSlice state)
+{
+	CvgRowParts parts;
+	bool		anew;
+
+	cvg_row_load_clock(state, &parts);
+	anew = parts.anew;
+	cvg_row_free(&parts);
+	return anew;
+}
 
 static inline CvgSlice
 number_slice(int64 n, uint8 *bytes)

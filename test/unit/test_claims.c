@@ -26,7 +26,7 @@ static CvgClaimQueue queue;
 static CvgClaim
 claim_of(int i)
 {
-	CvgClaim	claim = {{cvg_slice_cstring("r"), rows[i].stamp}, cvg_slice(&keys[i], 1)};
+	CvgClaim	claim = {{{cvg_slice_cstring("r"), rows[i].stamp}}, cvg_slice(&keys[i], 1)};
 
 	return claim;
 }
@@ -211,7 +211,7 @@ decide(const Claimant *all, int n)
 	{
 		int64		latest = Max(Max(all[i].since[0], all[i].since[1]), all[i].since[2]);
 
-		contenders[i] = (CvgContender) {{{cvg_slice_cstring("r"), latest}, cvg_slice(&all[i].key, 1)}, CVG_FATE_OPEN};
+		contenders[i] = (CvgContender) {{{{cvg_slice_cstring("r"), latest}}, cvg_slice(&all[i].key, 1)}, CVG_FATE_OPEN};
 	}
 	cvg_claims_decide(contenders, n, comes_first, unconstify(Claimant *, all));
 	for (int i = 0; i < n; i++)

@@ -7,7 +7,7 @@
  */
 #include "core/row/arrival.h"
 
-/* So often a row is looked for again before the peer is asked. */
+/* How often a row is searched for again before the peer is asked. */
 #define MAX_LOOKS	3
 
 /*
@@ -241,8 +241,8 @@ move_row(CvgArrival *a)
  */
 
 /*
- * A tombstone was said again, and we have forgotten it: what there is now was written
- * since.  What is stable is read after the row.
+ * Is the change a tombstone that was logged again after we had forgotten it?  Then whatever is here now was
+ * written since.  The stable clock must be read after the row.
  */
 static bool
 is_old_news(CvgArrival *a)
@@ -272,10 +272,10 @@ discard(CvgArrival *a)
 }
 
 /*
- * The looks for a live row and on the shelf are not one: a row that a local transaction moves in between is in
- * neither.  Nor are those for a row and for its state, where that is apart.  Then values only seem to be missing.
- * Fetched, the row would be ahead of the log, and local writes would travel without what they depend on; so look
- * again before that.
+ * The searches for a live row and on the shelves are separate, so a row that a local transaction moves in
+ * between is missed by both.  So are those for a row and for its state, if that is kept outside.  Values then
+ * only seem to be missing.  A fetched row would be ahead of the log, and local writes would travel without
+ * their dependencies, so search again first.
  */
 static bool
 may_have_moved(CvgArrival *a)

@@ -172,7 +172,7 @@ struct CvgArrival
 	CvgRowPlace place;
 	CvgFound	found;			/* if it is anywhere */
 	const void *table;			/* that it is in, or would be: a partition may be attached */
-	int			looks;			/* in vain, for where it is */
+	int			looks;			/* searches that have missed it */
 	bool		quarantined_taken;	/* what is merged was in the quarantine */
 	bool		fetched;
 	bool		dug_up;			/* a tombstone met the row that we inserted */
@@ -186,9 +186,9 @@ struct CvgArrival
 extern void cvg_change_apply(CvgArrival *a);
 
 /*
- * A key is in two places, since a local transaction has inserted it, and perhaps deleted it again: merge a row
- * that is quarantined with the live row or tombstone, or a tombstone with the live row, as two inserts of one key
- * are.  False when there is no other.  "shelved" was found in "place", and is the change itself.
+ * A key is in two places, because a local transaction has inserted it and perhaps deleted it again.  Merge
+ * the quarantined row into the live row or tombstone, or the tombstone into the live row, like two inserts of
+ * one key.  "shelved" was found in "place", and serves as the change.  False if there is no other row.
  */
 extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound *shelved);
 
@@ -196,13 +196,13 @@ extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound 
 extern void cvg_shelved_merge(CvgArrival *a, CvgRowPlace place);
 
 /*
- * From the table to the quarantine, and back: false when something has changed.  That is no write; the change is the
- * row itself.
+ * Move a row from the table to the quarantine, or back; false if something changed meanwhile.  This is not a
+ * write: the row itself serves as the change.
  */
 extern bool cvg_row_displace(CvgArrival *a, uint64 version);
 extern bool cvg_row_release(CvgArrival *a);
 
-/* Where is it? */
+/* Find the row, and set "place" and "found". */
 extern void cvg_row_locate(CvgArrival *a);
 
 #endif							/* CVG_CORE_ROW_ARRIVAL_H */

@@ -10,8 +10,8 @@
 #include <xxhash.h>
 
 /*
- * The unit which says that what a replica wrote to a unit came ahead of others so many times.  Each replica
- * has its own: of two who do so at once, only one has its value in the row.
+ * The pseudo-unit that records that a replica's write to a unit was put ahead of others this many times.
+ * Each replica has its own, since of two that do so at once only one ends up with its value in the row.
  */
 static uint32
 ahead_unit(uint32 unit, CvgSlice replica, int times)
@@ -39,26 +39,12 @@ cvg_claim_rank(CvgSlice state, const uint32 *units, int nunits)
 	CvgRank		rank = {{{NULL, 0}, 0}, 0};
 
 	for (int i = 0; i < nunits; i++)
-	{
-		CvgDot		dot = cvg_rowstate_unit_dot(state, units[i]);
-
-		if (cvg_dot_cmp(dot.stamp, dot.replica, rank.dot.stamp, rank.dot.replica) > 0)
-			rank.dot = dot;
-	}
+		rank.dot = cvg_dot_later(rank.dot, cvg_rowstate_unit_dot(state, units[i]));
 	if (nunits == 0)
 		rank.dot = cvg_rowstate_birth(state);
 	while (is_ahead(state, units, nunits, rank.dot, rank.ahead + 1))
 		rank.ahead++;
 	return rank;
-}
-
-static int
-compare_units(const void *a, const void *b)
-{
-	uint32		x = *(const uint32 *) a;
-	uint32		y = *(const uint32 *) b;
-
-	return x < y ? -1 : x > y;
 }
 
 CvgStatus
@@ -77,8 +63,9 @@ cvg_claim_go_ahead(CvgSlice state, CvgSlice replica, CvgStamp stamp, const uint3
 			written[n++] = ahead_unit(units[i], replica, times);
 		}
 	}
-	qsort(written, n, sizeof(uint32), compare_units);
-	return cvg_rowstate_update(state, replica, stamp, written, n, out);
+	qsort(written, n, sizeof(uint32), cvg_uint32_cmp);
+	return cvg_rowstate_write_at(&(CvgLocalWrite) {.op = CVG_OP_UPDATE,.units = written,.nunits = n},
+								 state, replica, stamp, out);
 }
 
 int
@@ -86,7 +73,7 @@ cvg_rank_cmp(const CvgRank *a, const CvgRank *b)
 {
 	if (a->ahead != b->ahead)
 		return a->ahead > b->ahead ? -1 : 1;
-	return cvg_dot_cmp(a->dot.stamp, a->dot.replica, b->dot.stamp, b->dot.replica);
+	return cvg_dots_cmp(a->dot, b->dot);
 }
 
 int

@@ -1,41 +1,38 @@
 /*-------------------------------------------------------------------------
  *
  * claims.h
- *	  Which of the rows that exclude each other are visible.
+ *	  Deciding which of the rows that exclude each other are visible.
  *
- * It must not depend on the order in which changes came, so it is a function
- * of the states of all rows, those quarantined included.
+ * The result must not depend on the order in which changes arrived, so it is a function
+ * of the states of all rows, including quarantined ones.
  *
- * A row claims a value in each unique constraint, and has done so since the
- * columns of that constraint were last written: the largest dot among their units.
- * Of two rows that want one value, the older claim comes first.  A row is
- * visible unless it fails a constraint of its own, or a visible row that comes first
- * is in its way.  So a later row takes nobody's place, and what a row writes to its other
- * columns does not cost it the values that it has.
+ * A row claims a value in each unique constraint.  The claim dates from the last write to
+ * that constraint's columns: the largest dot among their units.  Of two rows that want one
+ * value, the older claim comes first.  A row is visible unless it fails a constraint on its
+ * own, or a visible row that comes first is in its way.  So a later row displaces nobody,
+ * and writing a row's other columns does not cost it the values that it has.
  *
- * That is about rows that did not know of one another.  Who replaces a row that has a value, by DELETE
- * and INSERT, say, comes before those that waited for it (CvgRank).
+ * That is for rows that did not know of each other.  A row that replaces the holder of a
+ * value, say by DELETE and INSERT, comes before those that waited for it (CvgRank).
  *
- * Where rows stand in each other's way in a circle, each of them first in one
- * constraint and later in another, that says nothing.  Then the row comes first
- * whose latest claim is the earliest one of theirs, and the others follow
+ * Rows can be in each other's way in a circle, each first in one constraint and later in
+ * another.  Then the row whose latest claim is earliest comes first, and the rest follows
  * from that (cvg_claims_decide()).
  *
- * That latest claim is the *rank* of a row.  If all constraints have the same claims
- * (there is one, or rows are written as a whole), it alone orders the rows, and nobody has
+ * That latest claim is the row's *rank*.  If all constraints have the same claims (there is
+ * only one, or rows are written as a whole), rank alone orders the rows, and there is no need
  * to look at all of them.  Visible rows never exclude each other, since the constraints hold.
- * Then the visible ones are the right ones if each quarantined row has its reason: it
- * fails a constraint of its own, or a visible row of lower rank is in its way.  (Take
- * the first row that is not where it should be.  If it is visible, the row before it that
- * should be in its way is not; if it is quarantined, its reason is visible and should not
- * be.  Either is an earlier one.)  So it is enough to look at a row, in the order of ranks, when
- * it is quarantined, and when a visible row that has its value changes.
- * Otherwise all rows are decided at once that want each other's values, directly or by others.
+ * So the right rows are visible if each quarantined row has a reason: it fails a constraint on
+ * its own, or a visible row of lower rank is in its way.  (Take the first row that is in the
+ * wrong place.  If it is visible, an earlier row that should be in its way is not; if it is
+ * quarantined, its reason is visible and should not be.  Either is an earlier row in the wrong
+ * place.)  It is therefore enough to look at a row, in order of rank, when it is quarantined
+ * and when a visible row with its value changes.  In other cases, all rows that want each
+ * other's values, directly or indirectly, are decided together.
  *
- * 0.2.0 goes by rank in all cases, and so do all nodes while one of them runs it.
+ * 0.2.0 always goes by rank, and so do all nodes while one of them runs it.
  *
- * A row that is visible though it fails a constraint of its own (one that was
- * added NOT VALID) stays.
+ * A visible row that fails a constraint on its own (one added NOT VALID) stays.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,9 +42,9 @@
 #include "core/row/rowstate.h"
 
 /*
- * How old a claim is.  Who takes a value and knows of quarantined rows that want it comes before
- * them, however old they are: ahead is larger than theirs.  That is about the value alone, so
- * nothing is written to those rows, which others may be deleting.
+ * The age of a claim.  A row that takes a value while quarantined rows are known to want it comes before
+ * them, however old they are: its "ahead" is larger than theirs.  Nothing is written to those rows, which
+ * others may be deleting.
  */
 typedef struct CvgRank
 {
@@ -71,7 +68,7 @@ extern CvgStatus cvg_claim_go_ahead(CvgSlice state, CvgSlice replica, CvgStamp s
 
 extern int	cvg_rank_cmp(const CvgRank *a, const CvgRank *b);
 
-/* A row that waits for such a value: how far must whoever has just taken it be ahead? */
+/* How far ahead must a row that has just taken a value be, to come before one that waits for it? */
 static inline int
 cvg_claim_overtakes(const CvgRank *waiting, const CvgRank *own, int ahead)
 {

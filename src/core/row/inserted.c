@@ -1,13 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * inserted.c
- *	  A row was inserted here: what it does not know of its key goes into it.
+ *	  Reconciling a locally inserted row with what else exists under its key.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/row/inserted.h"
 
-/* If the row was written over a tombstone, that goes; if there is one that it does not know, it is written over it. */
+/* Remove the key's tombstone.  If the row does not know of it yet, write the row over it. */
 static void
 settle_tombstone(CvgInserted *i)
 {
@@ -35,7 +35,7 @@ cvg_inserted_settle(CvgInserted *i)
 
 	settle_tombstone(i);
 
-	/* who has quarantined it, or changes it there, goes on to merge the two; so it is left where it is */
+	/* leave the quarantined row where it is: whoever put it there, or changes it, merges the two */
 	if (!i->ops->find_quarantined(i) || !i->ops->is_there(i))
 		return CVG_OK;
 	cvg_buf_init(&both);

@@ -1,12 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * inserted.h
- *	  A row was inserted here: what it does not know of its key goes into it.
+ *	  Reconciling a locally inserted row with what else exists under its key.
  *
- * The key is ours by now, and so nobody else can write to it.  A delete may have been
- * under way when the insert looked for a tombstone, and a row of the key may be
- * quarantined, which is in no index of the table.  The new row is written over both,
- * for it is what the user has now, and to the other nodes they are one row.
+ * By now we hold the key, so nobody else can write to it.  But a delete may have been in
+ * progress when the insert looked for a tombstone, and a row with the key may be quarantined,
+ * where no index of the table shows it.  The new row is written over both, since it is what
+ * the user has now, and to the other nodes they are all one row.
  *
  *-------------------------------------------------------------------------
  */

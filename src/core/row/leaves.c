@@ -10,7 +10,6 @@
  */
 #include "core/row/leaves.h"
 
-
 int
 cvg_leaf_cmp(const void *a, const void *b)
 {
@@ -26,18 +25,6 @@ cvg_mark_cmp(const void *a, const void *b)
 	if (ma->id != mb->id)
 		return ma->id < mb->id ? -1 : 1;
 	return (int) ma->kind - (int) mb->kind;
-}
-
-static int
-dot_cmp(CvgDot a, CvgDot b)
-{
-	return cvg_dot_cmp(a.stamp, a.replica, b.stamp, b.replica);
-}
-
-static CvgDot
-later(CvgDot a, CvgDot b)
-{
-	return dot_cmp(a, b) >= 0 ? a : b;
 }
 
 /* The next longer path on the way to "path", from the empty one on; false at its end. */
@@ -69,17 +56,14 @@ is_below(CvgSlice path, CvgSlice top)
  * ----------------------------------------------------------------
  */
 
-/* While they are collected, as bytes: in any order, and some more than once. */
-static void
+/* Marks are collected in a buffer, unsorted and with duplicates.  Returns the new one. */
+static CvgMark *
 put_mark(CvgBuf *marks, CvgSlice path, CvgMarkKind kind, bool derived)
 {
-	CvgMark		mark;
+	CvgMark		mark = {.id = cvg_unit_id(path),.kind = kind,.derived = derived};
 
-	memset(&mark, 0, sizeof(mark));
-	mark.id = cvg_unit_id(path);
-	mark.kind = kind;
-	mark.derived = derived;
 	cvg_put_bytes(marks, &mark, sizeof(mark));
+	return (CvgMark *) (marks->data + marks->len) - 1;
 }
 
 /* A leaf that is new, or has another value, or (not added) is there no more. */
@@ -88,14 +72,9 @@ put_leaf_marks(CvgBuf *marks, const CvgLeaf *leaf, bool added, bool derived)
 {
 	CvgSlice	ancestor = {NULL, 0};
 
-	if (!leaf->empty)
-		put_mark(marks, leaf->path, CVG_MARK_VALUE, derived);
-	else
-	{
-		put_mark(marks, leaf->path, CVG_MARK_BELOW, derived);
-		if (added)
-			put_mark(marks, leaf->path, CVG_MARK_EMPTY, derived);
-	}
+	put_mark(marks, leaf->path, leaf->empty ? CVG_MARK_BELOW : CVG_MARK_VALUE, derived);
+	if (leaf->empty && added)
+		put_mark(marks, leaf->path, CVG_MARK_EMPTY, derived);
 	while (next_ancestor(leaf->path, &ancestor))
 		put_mark(marks, ancestor, CVG_MARK_BELOW, derived);
 }
@@ -104,29 +83,21 @@ put_leaf_marks(CvgBuf *marks, const CvgLeaf *leaf, bool added, bool derived)
 static void
 put_replaced_null(CvgBuf *marks, CvgLeaf leaf)
 {
-	CvgMark    *mark;
-
-	put_mark(marks, leaf.path, CVG_MARK_VALUE, false);
-	mark = (CvgMark *) (marks->data + marks->len) - 1;
-	mark->kept = true;
+	put_mark(marks, leaf.path, CVG_MARK_VALUE, false)->kept = true;
 	leaf.empty = true;
 	put_leaf_marks(marks, &leaf, false, false);
 }
 
-/* In order, each once; it is derived if any of its copies is, and written unless none is. */
+/* Sort the buffer's marks in place and merge duplicates: derived if any copy is, kept only if all are. */
 static CvgMark *
 take_marks(CvgBuf *buf, int *n)
 {
 	int			all = (int) (buf->len / sizeof(CvgMark));
-	CvgMark    *marks = palloc(sizeof(CvgMark) * (all + 1));
-	int			i;
+	CvgMark    *marks = (CvgMark *) buf->data;
 
-	if (all > 0)
-		memcpy(marks, buf->data, buf->len);
-	cvg_buf_free(buf);
 	qsort(marks, all, sizeof(CvgMark), cvg_mark_cmp);
 	*n = 0;
-	for (i = 0; i < all; i++)
+	for (int i = 0; i < all; i++)
 	{
 		if (*n > 0 && cvg_mark_cmp(&marks[*n - 1], &marks[i]) == 0)
 		{
@@ -171,16 +142,15 @@ int
 cvg_marks_prune(CvgMark *marks, int n, CvgDot whole)
 {
 	int			kept = 0;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
-		if (dot_cmp(marks[i].dot, whole) < 0)
+		if (cvg_dots_cmp(marks[i].dot, whole) < 0)
 			continue;
 		/* below(p) stands before empty(p) */
 		if (marks[i].kind == CVG_MARK_EMPTY && kept > 0 &&
 			marks[kept - 1].id == marks[i].id && marks[kept - 1].kind == CVG_MARK_BELOW &&
-			dot_cmp(marks[kept - 1].dot, marks[i].dot) > 0)
+			cvg_dots_cmp(marks[kept - 1].dot, marks[i].dot) > 0)
 			continue;
 		marks[kept++] = marks[i];
 	}
@@ -212,81 +182,69 @@ cvg_marks_write(const CvgMark *stored, int nstored, const CvgMark *written, int 
 	for (i = n = 0; i < all; i++)
 	{
 		/* what a whole write has set needs no mark */
-		if (!out[i].derived && !(out[i].kept && dot_cmp(out[i].dot, whole) == 0))
+		if (!out[i].derived && !(out[i].kept && cvg_dots_cmp(out[i].dot, whole) == 0))
 			out[n++] = out[i];
 	}
 	return n;
 }
 
-/* Larger dot of each mark; out has room for both. */
-static int
-join_marks(const CvgMark *a, int na, const CvgMark *b, int nb, CvgMark *out)
+/* Sorted marks. */
+typedef struct Marks
 {
-	int			n = 0;
+	int			n;
+	CvgMark    *marks;
+} Marks;
+
+/* The union of two sets of marks.  Where both have one, take a's if a_wins, else the later one. */
+static Marks
+join_marks(Marks a, Marks b, bool a_wins)
+{
+	Marks		out = {0, palloc(sizeof(CvgMark) * (a.n + b.n + 1))};
 	int			i = 0;
 	int			j = 0;
 
-	while (i < na || j < nb)
+	while (i < a.n || j < b.n)
 	{
-		int			c = i == na ? 1 : j == nb ? -1 : cvg_mark_cmp(&a[i], &b[j]);
-		bool		of_a = c == 0 ? dot_cmp(a[i].dot, b[j].dot) >= 0 : c < 0;
+		int			c = i == a.n ? 1 : j == b.n ? -1 : cvg_mark_cmp(&a.marks[i], &b.marks[j]);
+		bool		of_a = c == 0 ? a_wins || cvg_dots_cmp(a.marks[i].dot, b.marks[j].dot) >= 0 : c < 0;
 
-		out[n++] = of_a ? a[i] : b[j];
+		out.marks[out.n++] = of_a ? a.marks[i] : b.marks[j];
 		i += c <= 0;
 		j += c >= 0;
 	}
-	return n;
+	return out;
 }
 
 /* The marks that follow from a document, with the dot of its unit. */
-static CvgMark *
-derived_marks(const CvgLeaf *leaves, int n, CvgDot unit, int *nmarks)
+static Marks
+derived_marks(const CvgLeafSide *side)
 {
-	CvgMark    *marks = cvg_leaves_changed(NULL, 0, leaves, n, true, nmarks);
-	int			i;
+	Marks		out;
 
-	for (i = 0; i < *nmarks; i++)
+	out.marks = cvg_leaves_changed(NULL, 0, side->leaves, side->n, true, &out.n);
+	for (int i = 0; i < out.n; i++)
 	{
-		marks[i].dot = unit;
-		marks[i].derived = false;
+		out.marks[i].dot = side->unit;
+		out.marks[i].derived = false;
 	}
-	return marks;
+	return out;
 }
 
 /* All marks of a side: those that are stored, and those that follow from its document. */
-static CvgMark *
-all_marks(const CvgLeafSide *side, int *n)
+static Marks
+all_marks(const CvgLeafSide *side)
 {
-	int			nderived;
-	CvgMark    *derived = derived_marks(side->leaves, side->n, side->unit, &nderived);
-	CvgMark    *out = palloc(sizeof(CvgMark) * (nderived + side->nmarks + 1));
-	int			i = 0;
-	int			j = 0;
+	Marks		derived = derived_marks(side);
+	Marks		all = join_marks((Marks) {side->nmarks, side->marks}, derived, true);
 
-	*n = 0;
-	while (i < side->nmarks || j < nderived)
-	{
-		int			c = i == side->nmarks ? 1 : j == nderived ? -1 :
-			cvg_mark_cmp(&side->marks[i], &derived[j]);
-
-		out[(*n)++] = c <= 0 ? side->marks[i] : derived[j];
-		i += c <= 0;
-		j += c >= 0;
-	}
-	pfree(derived);
-	return out;
+	pfree(derived.marks);
+	return all;
 }
 
 /* ----------------------------------------------------------------
  *		Merging
  * ----------------------------------------------------------------
  */
-
-typedef struct Marks
-{
-	int			n;
-	CvgMark    *marks;
-} Marks;
 
 typedef struct Merger
 {
@@ -303,7 +261,7 @@ mark_dot(const Marks *marks, CvgSlice path, CvgMarkKind kind)
 	const CvgMark *found = marks->n == 0 ? NULL :
 		bsearch(&key, marks->marks, marks->n, sizeof(CvgMark), cvg_mark_cmp);
 
-	return found != NULL ? found->dot : (CvgDot) {{NULL, 0}, 0};
+	return found != NULL ? found->dot : CVG_NO_DOT;
 }
 
 /* Is what was written there with this dot hidden by later writes? */
@@ -312,12 +270,12 @@ is_hidden(const Merger *m, CvgSlice path, CvgDot dot)
 {
 	CvgSlice	ancestor = {NULL, 0};
 
-	if (dot_cmp(mark_dot(&m->joined, path, CVG_MARK_BELOW), dot) > 0)
+	if (cvg_dots_cmp(mark_dot(&m->joined, path, CVG_MARK_BELOW), dot) > 0)
 		return true;
 	while (next_ancestor(path, &ancestor))
 	{
 		if (ancestor.len > 0 &&
-			dot_cmp(mark_dot(&m->joined, ancestor, CVG_MARK_VALUE), dot) > 0)
+			cvg_dots_cmp(mark_dot(&m->joined, ancestor, CVG_MARK_VALUE), dot) > 0)
 			return true;
 	}
 	return false;
@@ -327,7 +285,7 @@ is_hidden(const Merger *m, CvgSlice path, CvgDot dot)
 static CvgDot
 leaf_dot(const Merger *m, int side, CvgSlice path)
 {
-	return later(m->side[side]->whole, mark_dot(&m->marks[side], path, CVG_MARK_VALUE));
+	return cvg_dot_later(m->side[side]->whole, mark_dot(&m->marks[side], path, CVG_MARK_VALUE));
 }
 
 /* The leaf there, from the side that wrote it later; either may be NULL, for none. */
@@ -337,10 +295,10 @@ choose_leaf(const Merger *m, const CvgLeaf *a, const CvgLeaf *b)
 	CvgSlice	path = a != NULL ? a->path : b->path;
 	CvgDot		da = leaf_dot(m, 0, path);
 	CvgDot		db = leaf_dot(m, 1, path);
-	int			c = dot_cmp(da, db);
+	int			c = cvg_dots_cmp(da, db);
 	const CvgLeaf *chosen = c > 0 ? a : c < 0 ? b : a != NULL ? a : b;
 
-	return chosen == NULL || is_hidden(m, path, later(da, db)) ? NULL : chosen;
+	return chosen == NULL || is_hidden(m, path, cvg_dot_later(da, db)) ? NULL : chosen;
 }
 
 /* Is there an object, even if it is empty, whatever is below it? */
@@ -350,8 +308,8 @@ is_object(const Merger *m, CvgSlice path)
 	CvgDot		dot = mark_dot(&m->joined, path, CVG_MARK_EMPTY);
 
 	return dot.stamp != 0 &&
-		dot_cmp(dot, later(m->side[0]->whole, m->side[1]->whole)) >= 0 &&
-		dot_cmp(mark_dot(&m->joined, path, CVG_MARK_VALUE), dot) <= 0 &&
+		cvg_dots_cmp(dot, cvg_dot_later(m->side[0]->whole, m->side[1]->whole)) >= 0 &&
+		cvg_dots_cmp(mark_dot(&m->joined, path, CVG_MARK_VALUE), dot) <= 0 &&
 		!is_hidden(m, path, dot);
 }
 
@@ -359,9 +317,7 @@ is_object(const Merger *m, CvgSlice path)
 static CvgLeaf *
 put_objects(const CvgLeafSide *side, CvgLeaf *out)
 {
-	int			i;
-
-	for (i = 0; i < side->n; i++)
+	for (int i = 0; i < side->n; i++)
 	{
 		CvgSlice	path = side->leaves[i].path;
 		CvgSlice	ancestor = {NULL, 0};
@@ -383,9 +339,8 @@ static int
 count_objects(const CvgLeafSide *side)
 {
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < side->n; i++)
+	for (int i = 0; i < side->n; i++)
 	{
 		CvgSlice	ancestor = {NULL, 0};
 
@@ -428,10 +383,9 @@ static int
 drop_inner_objects(CvgLeaf *leaves, int n)
 {
 	int			kept = 0;
-	int			i;
 
 	qsort(leaves, n, sizeof(CvgLeaf), cvg_leaf_cmp);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (i + 1 == n || !leaves[i].empty ||
 			(!is_below(leaves[i + 1].path, leaves[i].path) &&
@@ -462,46 +416,39 @@ merge_leaves(const Merger *m, CvgLeafSide *out)
 }
 
 /*
- * Which of the joined marks are stored: that do not follow from the merged
- * document.  One of the whole write's dot is only needed for what is in the
- * document, and what is not follows from that dot.
+ * Store those joined marks that do not follow from the merged document.  A mark with the dot of the
+ * whole write is needed only for what is in the document; the absence of the rest follows from that dot.
  */
 static void
 store_marks(const Merger *m, CvgLeafSide *out)
 {
-	int			nderived;
-	CvgMark    *derived = derived_marks(out->leaves, out->n, out->unit, &nderived);
-	int			i;
+	Marks		derived = derived_marks(out);
 	int			j = 0;
 
 	out->marks = palloc(sizeof(CvgMark) * (m->joined.n + 1));
 	out->nmarks = 0;
-	for (i = 0; i < m->joined.n; i++)
+	for (int i = 0; i < m->joined.n; i++)
 	{
 		const CvgMark *mark = &m->joined.marks[i];
 		bool		follows;
 
-		while (j < nderived && cvg_mark_cmp(&derived[j], mark) < 0)
+		while (j < derived.n && cvg_mark_cmp(&derived.marks[j], mark) < 0)
 			j++;
-		follows = j < nderived && cvg_mark_cmp(&derived[j], mark) == 0;
-		if (follows ? dot_cmp(mark->dot, out->unit) != 0 : dot_cmp(mark->dot, out->whole) > 0)
+		follows = j < derived.n && cvg_mark_cmp(&derived.marks[j], mark) == 0;
+		if (follows ? cvg_dots_cmp(mark->dot, out->unit) != 0 : cvg_dots_cmp(mark->dot, out->whole) > 0)
 			out->marks[out->nmarks++] = *mark;
 	}
-	pfree(derived);
+	pfree(derived.marks);
 }
 
 void
 cvg_leaves_merge(const CvgLeafSide *a, const CvgLeafSide *b, CvgLeafSide *out)
 {
-	Merger		m = {.side = {a, b}};
+	Merger		m = {.side = {a, b},.marks = {all_marks(a), all_marks(b)}};
 
-	m.marks[0].marks = all_marks(a, &m.marks[0].n);
-	m.marks[1].marks = all_marks(b, &m.marks[1].n);
-	m.joined.marks = palloc(sizeof(CvgMark) * (m.marks[0].n + m.marks[1].n + 1));
-	out->unit = later(a->unit, b->unit);
-	out->whole = later(a->whole, b->whole);
-	m.joined.n = join_marks(m.marks[0].marks, m.marks[0].n, m.marks[1].marks,
-							m.marks[1].n, m.joined.marks);
+	out->unit = cvg_dot_later(a->unit, b->unit);
+	out->whole = cvg_dot_later(a->whole, b->whole);
+	m.joined = join_marks(m.marks[0], m.marks[1], false);
 	m.joined.n = cvg_marks_prune(m.joined.marks, m.joined.n, out->whole);
 	merge_leaves(&m, out);
 	store_marks(&m, out);

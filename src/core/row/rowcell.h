@@ -67,7 +67,7 @@
 #include "core/row/leaves.h"
 #include "core/row/rowstate_parts.h"
 
-/* So many marks a document can have: more than all nodes of a group can make. */
+/* The most marks that a document can have: more than all nodes of a group can make. */
 #define CVG_MAX_MARKS	(1 << 17)
 
 typedef struct CvgCellPair
@@ -109,16 +109,6 @@ extern void cvg_cell_init(CvgCell *cell, int npairs, int nshares);
 extern void cvg_cell_free(CvgCell *cell);
 extern void cvg_cell_put(const CvgCell *cell, CvgBuf *out);
 
-/* Is there anything in it that has to be stored? */
-extern bool cvg_cell_needed(const CvgCell *cell);
-
-/* Is it a document that was written by paths? */
-static inline bool
-cvg_cell_has_paths(const CvgCell *cell)
-{
-	return cell->by_path || cell->nmarks > 0;
-}
-
 /* Forget the paths: the document was written as a whole. */
 extern void cvg_cell_drop_paths(CvgCell *cell);
 
@@ -141,14 +131,11 @@ typedef struct CvgCellSide
 /* Merge; out's arrays have room for what is in both. */
 extern void cvg_cell_merge(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out);
 
-/* Put a cell back, or take it away when nothing of it has to be stored. */
+/* Store a unit's cell, or remove it if nothing in it needs storing. */
 extern void cvg_row_store_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell);
 
-/* Take a unit's cell apart, with room for what a write can add. */
+/* Decode a unit's cell, with room for what a write can add.  A unit without one gives an empty cell. */
 extern void cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell);
-
-extern CvgDot cvg_row_public_dot(const CvgRowParts *parts, CvgRowDot dot);
-extern CvgDot cvg_row_unit_dot(const CvgRowParts *parts, uint32 unit);
 
 /* When a document was last written as a whole; none: never. */
 extern CvgDot cvg_row_whole_dot(const CvgRowParts *parts, uint32 unit, const CvgCell *cell);

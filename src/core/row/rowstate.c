@@ -12,11 +12,10 @@
  * nothing is decided by comparing the two clocks, so that even a corrupt
  * state leads to the same result on all nodes.
  *
- * Only births that began a row anew come before that: these are a chain, and what is
- * within one is joined as above, so that both together are a lattice again (the
- * lexicographic product).  A clock covers what was written after such a birth only
- * if the state has that birth, or a later one; so what is decided by clocks within
- * one birth is decided rightly.
+ * Births that began a row anew take precedence.  They are totally ordered, and
+ * states with the same one are joined as above, so the whole is still a lattice
+ * (the lexicographic product).  A clock covers a write made after such a birth only
+ * if the state has that birth or a later one, so clocks can be trusted within it.
  *
  * Whether a row is alive is computed from the merged clocks, never merged:
  * deciding it by comparing two row clocks is not associative (two deletes
@@ -26,8 +25,8 @@
  * in the documents, so that merging them needs these.  They are often not needed,
  * since a side all of whose writes to the document the other side's clock covers
  * has nothing to add; that is what is decided by a clock here, and holds for
- * states reached by writes and merges.  Where a document is needed and not to be
- * had, the caller hears of it (missing), and must get the row whole.
+ * states reached by writes and merges.  If a document is needed but not
+ * available, the caller is told (missing), and must fetch the whole row.
  *
  * An empty slice stands for "no row" in every function but validate: a merge
  * with it is the other side, it is not alive, its clock is empty.
@@ -40,9 +39,25 @@
 
 /* --- clocks, births and units --- */
 
-/* Join all clocks into out, and note in each side where its replicas went. */
+/* Make a side's dots comparable with the other's: indexes into the union. */
+static void
+renumber(CvgRowParts *side)
+{
+	if (side->nreplicas == 0)
+		return;
+	side->birth.replica = side->replicas[side->birth.replica].to;
+	for (int i = 0; i < side->nunits; i++)
+		side->units[i].dot.replica = side->replicas[side->units[i].dot.replica].to;
+	for (int i = 0; i < side->nended; i++)
+	{
+		side->ended[i].dot.replica = side->replicas[side->ended[i].dot.replica].to;
+		side->ended[i].birth.replica = side->replicas[side->ended[i].birth.replica].to;
+	}
+}
+
+/* Join all clocks into out.  From then on, the dots of both sides refer to the replicas of out. */
 static CvgOrder
-join_replicas(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
+join_clocks(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
 {
 	bool		a_more = false;
 	bool		b_more = false;
@@ -55,10 +70,8 @@ join_replicas(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
 		CvgRowReplica *ra = &a->replicas[i];
 		CvgRowReplica *rb = &b->replicas[j];
 		CvgRowReplica *to = &out->replicas[out->nreplicas];
-		int			c;
+		int			c = i == a->nreplicas ? 1 : j == b->nreplicas ? -1 : cvg_slice_cmp(ra->id, rb->id);
 
-		c = i == a->nreplicas ? 1 :
-			j == b->nreplicas ? -1 : cvg_slice_cmp(ra->id, rb->id);
 		*to = c <= 0 ? *ra : *rb;
 		if (c == 0)
 		{
@@ -73,58 +86,21 @@ join_replicas(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
 		a_more |= c < 0;
 		b_more |= c > 0;
 		if (c <= 0)
-		{
-			ra->to = out->nreplicas;
-			i++;
-		}
+			a->replicas[i++].to = out->nreplicas;
 		if (c >= 0)
-		{
-			rb->to = out->nreplicas;
-			j++;
-		}
+			b->replicas[j++].to = out->nreplicas;
 		out->nreplicas++;
 	}
 	out->deleted = a->deleted || b->deleted;
 	out->ends = a->ends || b->ends;
-	return cvg_row_order(a_more, b_more);
-}
-
-/* Make a side's dots comparable with the other's: indexes into the union. */
-static void
-renumber(CvgRowParts *side)
-{
-	int			i;
-
-	if (side->nreplicas == 0)
-		return;
-	side->birth.replica = side->replicas[side->birth.replica].to;
-	for (i = 0; i < side->nunits; i++)
-	{
-		CvgRowDot  *dot = &side->units[i].dot;
-
-		dot->replica = side->replicas[dot->replica].to;
-	}
-	for (i = 0; i < side->nended; i++)
-	{
-		CvgRowEnd  *end = &side->ended[i];
-
-		end->dot.replica = side->replicas[end->dot.replica].to;
-		end->birth.replica = side->replicas[end->birth.replica].to;
-	}
-}
-
-CvgOrder
-cvg_row_join_clocks(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
-{
-	CvgOrder	order = join_replicas(a, b, out);
-
 	renumber(a);
 	renumber(b);
-	return order;
+	return cvg_order_of(a_more, b_more);
 }
 
-CvgOrder
-cvg_row_choose_birth(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
+/* If the births of rows inserted anew differ, empty the earlier side: only its clocks count. */
+static CvgOrder
+choose_birth(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
 {
 	int			c;
 
@@ -138,8 +114,9 @@ cvg_row_choose_birth(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
 	return c > 0 ? CVG_AFTER : CVG_BEFORE;
 }
 
-void
-cvg_row_join_units(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out)
+/* The larger birth, and the larger dot of each unit where that is larger than the birth. */
+static void
+join_units(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out)
 {
 	int			i = 0;
 	int			j = 0;
@@ -149,38 +126,28 @@ cvg_row_join_units(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out)
 	cvg_row_reserve(out, 0, a->nunits + b->nunits);
 	while (i < a->nunits || j < b->nunits)
 	{
-		const CvgRowUnit *unit;
+		const CvgRowUnit *ua = &a->units[i];
+		const CvgRowUnit *ub = &b->units[j];
+		int			c = i == a->nunits ? 1 : j == b->nunits ? -1 : (ua->id > ub->id) - (ua->id < ub->id);
+		const CvgRowUnit *unit = c < 0 || (c == 0 && cvg_row_dot_cmp(ua->dot, ub->dot) >= 0) ? ua : ub;
 
-		if (j == b->nunits ||
-			(i < a->nunits && a->units[i].id < b->units[j].id))
-			unit = &a->units[i++];
-		else if (i == a->nunits || b->units[j].id < a->units[i].id)
-			unit = &b->units[j++];
-		else
-		{
-			unit = cvg_row_dot_cmp(a->units[i].dot, b->units[j].dot) >= 0 ?
-				&a->units[i] : &b->units[j];
-			i++;
-			j++;
-		}
+		i += c <= 0;
+		j += c >= 0;
 		if (cvg_row_dot_cmp(unit->dot, out->birth) > 0)
 			out->units[out->nunits++] = *unit;
 	}
 }
 
-void
-cvg_row_join_ended(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out, CvgRowMerge *merge)
+/* Join the deletes that ended a row, and tell the caller what they mean for a row that was born since. */
+static void
+join_ended(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out, CvgRowMerge *merge)
 {
-	CvgSlice   *undone;
 	int			i = 0;
 	int			j = 0;
 
-	merge->ended = (CvgDot) {{NULL, 0}, 0};
+	merge->ended = CVG_NO_DOT;
 	merge->nundone = 0;
 	merge->undone = NULL;
-	if (a->nended + b->nended == 0)
-		return;
-	undone = palloc(sizeof(CvgSlice) * (a->nended + b->nended));
 	while (i < a->nended || j < b->nended)
 	{
 		int			c = i == a->nended ? 1 : j == b->nended ? -1 :
@@ -188,43 +155,30 @@ cvg_row_join_ended(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out,
 		const CvgRowEnd *end = c <= 0 ? &a->ended[i] : &b->ended[j];
 
 		if (end->undone.len > 0 && cvg_row_dot_cmp(end->birth, out->birth) < 0)
-			undone[merge->nundone++] = end->undone;
+		{
+			merge->undone = cvg_grow(merge->undone, merge->nundone, sizeof(CvgSlice));
+			merge->undone[merge->nundone++] = end->undone;
+		}
 		if (cvg_row_dot_cmp(end->dot, out->birth) > 0)
 			cvg_row_add_end(out, *end);
 		else
-			merge->ended = (CvgDot) {out->replicas[end->dot.replica].id, end->dot.stamp};
+			merge->ended = cvg_row_public_dot(out, end->dot);
 		i += c <= 0;
 		j += c >= 0;
 	}
-	if (merge->nundone > 0)
-		merge->undone = undone;
-	else
-		pfree(undone);
 }
 
-/* Dot of a unit while walking ascending ids; *at moves along. */
-static CvgRowDot
-walk_unit(const CvgRowParts *side, int *at, uint32 id)
-{
-	while (*at < side->nunits && side->units[*at].id < id)
-		(*at)++;
-	if (*at < side->nunits && side->units[*at].id == id)
-		return side->units[*at].dot;
-	return side->birth;
-}
-
-void
-cvg_row_choose_sides(const CvgRowParts *a, const CvgRowParts *b,
-					 const uint32 *units, int nunits, CvgSide *sides)
+/* Whose value of each of these units is current? */
+static void
+choose_sides(const CvgRowParts *a, const CvgRowParts *b, const uint32 *units, int nunits, CvgSide *sides)
 {
 	int			i = 0;
 	int			j = 0;
-	int			k;
 
-	for (k = 0; k < nunits; k++)
+	for (int k = 0; k < nunits; k++)
 	{
-		CvgRowDot	da = walk_unit(a, &i, units[k]);
-		CvgRowDot	db = walk_unit(b, &j, units[k]);
+		CvgRowDot	da = cvg_row_walk_unit(a, &i, units[k]);
+		CvgRowDot	db = cvg_row_walk_unit(b, &j, units[k]);
 
 		sides[k] = cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A : CVG_SIDE_B;
 	}
@@ -232,23 +186,14 @@ cvg_row_choose_sides(const CvgRowParts *a, const CvgRowParts *b,
 
 /* --- cells --- */
 
-/* A unit's place in the caller's list, -1 if it is none of the caller's. */
+/* A unit's index in the caller's list, or -1. */
 static int
 listed_unit(const CvgRowMerge *merge, uint32 unit)
 {
-	int			low = 0;
-	int			high = merge->nunits;
+	const uint32 *found = merge->nunits == 0 ? NULL :
+		bsearch(&unit, merge->units, merge->nunits, sizeof(uint32), cvg_uint32_cmp);
 
-	while (low < high)
-	{
-		int			middle = (low + high) / 2;
-
-		if (merge->units[middle] < unit)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return low < merge->nunits && merge->units[low] == unit ? low : -1;
+	return found != NULL ? found - merge->units : -1;
 }
 
 /* What a unit amounts to on one side: its cell, or its value in the row. */
@@ -261,10 +206,7 @@ open_side(const CvgRowParts *parts, uint32 unit, CvgSide side, CvgCellSide *out)
 	out->clock = parts;
 	if (cell->npairs > 0)
 		return;
-	memset(&cell->pairs[0], 0, sizeof(CvgCellPair));
-	cell->pairs[0].dot = cvg_row_unit_dot(parts, unit);
-	cell->pairs[0].in_row = cell->nshares == 0;
-	cell->pairs[0].side = side;
+	cell->pairs[0] = (CvgCellPair) {.dot = cvg_row_unit_dot(parts, unit),.in_row = cell->nshares == 0,.side = side};
 	cell->npairs = parts->nreplicas > 0 ? 1 : 0;
 }
 
@@ -284,17 +226,15 @@ take_value(CvgRowMerge *merge, int at, CvgCellPair *pair)
 }
 
 /*
- * What of a merged cell is stored, and where the value is found: one value
- * that the unit's dot names stands in the row; any other is stored.
+ * Decide what to store of a merged cell, and where the unit's value comes from.  A single value with the
+ * unit's dot is kept in the row; any other is stored in the cell.
  */
 static void
 place_values(CvgRowMerge *merge, int at, CvgDot dot, CvgCell *cell)
 {
 	CvgCellPair *pair = &cell->pairs[0];
 	CvgSide		side = CVG_SIDE_FOLD;
-	bool		by_unit = cell->npairs == 1 &&
-		cvg_dot_cmp(pair->dot.stamp, pair->dot.replica, dot.stamp, dot.replica) == 0;
-	int			i;
+	bool		by_unit = cell->npairs == 1 && cvg_dots_cmp(pair->dot, dot) == 0;
 
 	if (by_unit && cell->nshares == 0)
 	{
@@ -303,7 +243,7 @@ place_values(CvgRowMerge *merge, int at, CvgDot dot, CvgCell *cell)
 			merge->values[at] = pair->value;
 		cell->npairs = 0;
 	}
-	for (i = 0; i < cell->npairs; i++)
+	for (int i = 0; i < cell->npairs; i++)
 		take_value(merge, at, &cell->pairs[i]);
 	if (by_unit && cell->nshares > 0 && pair->value.len == 0)
 		cell->npairs = 0;		/* counted on top of nothing */
@@ -311,7 +251,7 @@ place_values(CvgRowMerge *merge, int at, CvgDot dot, CvgCell *cell)
 		merge->sides[at] = side;
 }
 
-/* A document is as one side has it. */
+/* Take a document from one side, unchanged. */
 static void
 place_side(CvgRowParts *out, const CvgCell *from, uint32 unit, CvgRowMerge *merge,
 		   int at, CvgSide side)
@@ -328,12 +268,10 @@ place_side(CvgRowParts *out, const CvgCell *from, uint32 unit, CvgRowMerge *merg
 static bool
 is_within(const CvgCellSide *side, CvgDot unit, const CvgRowParts *clock)
 {
-	int			i;
-
 	if (!cvg_row_covers(clock, unit) ||
 		(side->cell.whole.stamp != 0 && !cvg_row_covers(clock, side->cell.whole)))
 		return false;
-	for (i = 0; i < side->cell.nmarks; i++)
+	for (int i = 0; i < side->cell.nmarks; i++)
 	{
 		if (!cvg_row_covers(clock, side->cell.marks[i].dot))
 			return false;
@@ -341,7 +279,7 @@ is_within(const CvgCellSide *side, CvgDot unit, const CvgRowParts *clock)
 	return true;
 }
 
-/* A side for leaves.c; false if its document is not to be had. */
+/* Prepare one side for cvg_leaves_merge(); false if its document is not available. */
 static bool
 open_document(const CvgCellSide *side, uint32 unit, CvgRowMerge *merge, int at,
 			  CvgSide which, CvgLeafSide *out)
@@ -378,16 +316,14 @@ merge_documents(const CvgCellSide *sa, const CvgCellSide *sb, uint32 unit,
 	if (sb != NULL)
 		known &= open_document(sb, unit, merge, at, CVG_SIDE_B, &b);
 	cvg_leaves_merge(sa != NULL ? &a : &ended, sb != NULL ? &b : &ended, &out);
-	if (sa != NULL && sb != NULL && cvg_dot_cmp(merge->ended.stamp, merge->ended.replica,
-												out.whole.stamp, out.whole.replica) > 0)
+	if (sa != NULL && sb != NULL && cvg_dots_cmp(merge->ended, out.whole) > 0)
 	{
 		a = out;
 		cvg_leaves_merge(&a, &ended, &out);
 		pfree(a.leaves);
 		pfree(a.marks);
 	}
-	cell->by_path = cvg_dot_cmp(out.whole.stamp, out.whole.replica,
-								out.unit.stamp, out.unit.replica) != 0;
+	cell->by_path = cvg_dots_cmp(out.whole, out.unit) != 0;
 	if (cell->by_path)
 		cell->whole = out.whole;
 	cell->marks = out.marks;
@@ -423,10 +359,9 @@ same_cells(const CvgCell *a, const CvgCell *b)
 }
 
 /*
- * A document with paths.  Where one side has nothing that the other has not
- * seen, it is as the other side has it; the document is needed of neither.
- * Damaged states only can each seem to contain the other, and differ.  A delete of an earlier row is as
- * good as a write of the whole that left nothing.
+ * Merge a document with paths.  If one side has seen all that the other has, its document is taken, and
+ * neither needs to be read.  Only damaged states can each seem to contain the other and yet differ.
+ * The delete of an earlier row counts as a whole write that left nothing.
  */
 static void
 merge_paths(CvgRowParts *out, const CvgCellSide *sa, const CvgCellSide *sb, uint32 unit,
@@ -443,8 +378,7 @@ merge_paths(CvgRowParts *out, const CvgCellSide *sa, const CvgCellSide *sb, uint
 		a_in_b = b_in_a = same_cells(&sa->cell, &sb->cell);
 	side = b_in_a ? sa : sb;
 	whole = cvg_row_whole_dot(side->clock, unit, &side->cell);
-	if ((a_in_b || b_in_a) &&
-		cvg_dot_cmp(merge->ended.stamp, merge->ended.replica, whole.stamp, whole.replica) <= 0)
+	if ((a_in_b || b_in_a) && cvg_dots_cmp(merge->ended, whole) <= 0)
 	{
 		place_side(out, &side->cell, unit, merge, at, b_in_a ? CVG_SIDE_A : CVG_SIDE_B);
 		return;
@@ -503,39 +437,31 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit,
 	cvg_cell_free(&sb.cell);
 }
 
-static void
-join_cells(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, CvgRowMerge *merge)
+/*
+ * Cells name replicas by id, and the dots in the caller's parts have been renumbered, so parse both
+ * states again.
+ */
+static CvgStatus
+merge_all_cells(CvgSlice state_a, CvgSlice state_b, CvgRowParts *out, CvgRowMerge *merge)
 {
+	CvgRowParts a;
+	CvgRowParts b;
 	int			i = 0;
 	int			j = 0;
 
-	while (i < a->ncells || j < b->ncells)
+	(void) cvg_row_load(state_a, &a);
+	(void) cvg_row_load(state_b, &b);
+	while (i < a.ncells || j < b.ncells)
 	{
-		uint32		unit = i == a->ncells ? b->cells[j].unit :
-			j == b->ncells ? a->cells[i].unit :
-			Min(a->cells[i].unit, b->cells[j].unit);
+		uint32		unit = i == a.ncells ? b.cells[j].unit :
+			j == b.ncells ? a.cells[i].unit : Min(a.cells[i].unit, b.cells[j].unit);
 
-		merge_cell(a, b, out, unit, merge);
-		i += i < a->ncells && a->cells[i].unit == unit;
-		j += j < b->ncells && b->cells[j].unit == unit;
+		merge_cell(&a, &b, out, unit, merge);
+		i += i < a.ncells && a.cells[i].unit == unit;
+		j += j < b.ncells && b.cells[j].unit == unit;
 	}
-}
-
-/*
- * The dots of a and b are renumbered by then, but cells name replicas by id:
- * the dots of their units are looked up in copies that are as parsed.
- */
-static CvgStatus
-merge_all_cells(CvgSlice a, CvgSlice b, CvgRowParts *out, CvgRowMerge *merge)
-{
-	CvgRowParts pa;
-	CvgRowParts pb;
-
-	(void) cvg_row_load(a, &pa);
-	(void) cvg_row_load(b, &pb);
-	join_cells(&pa, &pb, out, merge);
-	cvg_row_free(&pa);
-	cvg_row_free(&pb);
+	cvg_row_free(&a);
+	cvg_row_free(&b);
 	return out->ncells > CVG_MAX_UNITS || merge->too_many ? CVG_E_LIMIT : CVG_OK;
 }
 
@@ -546,13 +472,11 @@ cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out
 	CvgRowParts pb;
 	CvgRowParts merged;
 	CvgSlice	none = {NULL, 0};
-	CvgStatus	status;
+	CvgStatus	status = cvg_row_load(a, &pa);
 	bool		cells;
 
-	status = cvg_row_load(a, &pa);
-	if (status != CVG_OK)
-		return status;
-	status = cvg_row_load(b, &pb);
+	if (status == CVG_OK)
+		status = cvg_row_load(b, &pb);
 	if (status != CVG_OK)
 	{
 		cvg_row_free(&pa);
@@ -561,11 +485,11 @@ cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out
 	cvg_row_init(&merged);
 	cells = pa.ncells > 0 || pb.ncells > 0;
 	merge->too_many = false;
-	merge->order = cvg_row_join_clocks(&pa, &pb, &merged);
-	merge->births = cvg_row_choose_birth(&pa, &pb, &merged);
-	cvg_row_join_units(&pa, &pb, &merged);
-	cvg_row_join_ended(&pa, &pb, &merged, merge);
-	cvg_row_choose_sides(&pa, &pb, merge->units, merge->nunits, merge->sides);
+	merge->order = join_clocks(&pa, &pb, &merged);
+	merge->births = choose_birth(&pa, &pb, &merged);
+	join_units(&pa, &pb, &merged);
+	join_ended(&pa, &pb, &merged, merge);
+	choose_sides(&pa, &pb, merge->units, merge->nunits, merge->sides);
 	if (cells)
 		status = merge_all_cells(merge->births == CVG_BEFORE ? none : a,
 								 merge->births == CVG_AFTER ? none : b, &merged, merge);

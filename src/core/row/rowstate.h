@@ -67,32 +67,6 @@ typedef enum CvgOp
 extern CvgStatus cvg_rowstate_validate(CvgSlice state, CvgError *err);
 
 /*
- * Local writes.  "old" is the state before (for insert: of the tombstone, or
- * empty).  stamp must be larger than every stamp in old: the hybrid clock
- * sees to it; CVG_E_FORBIDDEN otherwise.  Each appends a state to out.
- *
- * anew: what has not seen the insert is lost, if the row was ever deleted; so it is with
- * all later inserts of that row.  0.1.0 cannot read such a state.
- */
-extern CvgStatus cvg_rowstate_insert(CvgSlice old, CvgSlice replica,
-									 CvgStamp stamp, bool anew, CvgBuf *out);
-extern CvgStatus cvg_rowstate_update(CvgSlice old, CvgSlice replica,
-									 CvgStamp stamp, const uint32 *units,
-									 int nunits, CvgBuf *out);
-extern CvgStatus cvg_rowstate_delete(CvgSlice old, CvgSlice replica,
-									 CvgStamp stamp, CvgBuf *out);
-
-/*
- * A delete that ends what it has seen.  An insert of the key that has not seen it begins another row
- * then: of the cells of a unit (below) that one shows nothing which a delete has seen.  An update that has
- * not seen it brings the row back with all it had.  0.2.0 cannot read such a state.
- *
- * undone: what is to be merged into the row's values that merge by their type when another row begins, so
- * that what the delete has seen of them counts no more; opaque, and may be empty.
- */
-extern CvgStatus cvg_rowstate_end(CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgSlice undone, CvgBuf *out);
-
-/*
  * Merge.  Appends the merged state to out.  For each of the nunits unit ids
  * of the table (ascending), sides[i] says whose value is current.
  * *order (may be NULL) receives the relation of the two row clocks.
@@ -127,19 +101,16 @@ typedef struct CvgCellWrite
 	int			nmarks;
 } CvgCellWrite;
 
-extern CvgStatus cvg_rowstate_insert_cells(CvgSlice old, CvgSlice replica,
-										   CvgStamp stamp, bool anew,
-										   const CvgCellWrite *cells, int ncells,
-										   CvgBuf *out);
-extern CvgStatus cvg_rowstate_update_cells(CvgSlice old, CvgSlice replica,
-										   CvgStamp stamp, const uint32 *units,
-										   int nunits, const CvgCellWrite *cells,
-										   int ncells, CvgBuf *out);
-
 /*
- * A write that a replica makes here and now.  marked: an insert that begins "anew", or a delete that
- * "ends" what it has seen.  Its stamp has to be larger than all in the old state; should that
- * have come by another way than the log, the clock sees it now.
+ * A write by a replica.  "marked" means:
+ *	 insert	It begins the row *anew*: if the row was ever deleted, whatever has not seen this insert is
+ *			lost, and so it is with all later inserts of the row.  0.1.0 cannot read such a state.
+ *	 delete	It *ends* what it has seen.  An insert of the key that has not seen it then begins another row,
+ *			whose cells show nothing that a delete has seen.  An update that has not seen it brings the row
+ *			back with all it had.  0.2.0 cannot read such a state.
+ *
+ * "undone" is merged into the row's values that merge by their type when another row begins, to cancel
+ * what the delete has seen of them.  It is opaque, and may be empty.
  */
 typedef struct CvgLocalWrite
 {
@@ -149,8 +120,18 @@ typedef struct CvgLocalWrite
 	int			nunits;
 	const CvgCellWrite *cells;	/* not of a delete */
 	int			ncells;
-	CvgSlice	undone;			/* by a delete */
+	CvgSlice	undone;			/* of a marked delete */
 } CvgLocalWrite;
+
+/*
+ * Append the state after a write.  "old" is the state before it: for an insert, that of the tombstone, or
+ * empty.  The stamp must be larger than every stamp in old; CVG_E_FORBIDDEN otherwise.
+ */
+extern CvgStatus cvg_rowstate_write_at(const CvgLocalWrite *write, CvgSlice old, CvgSlice replica,
+									   CvgStamp stamp, CvgBuf *out);
+
+/* Shorthand for an insert without cells. */
+extern CvgStatus cvg_rowstate_insert(CvgSlice old, CvgSlice replica, CvgStamp stamp, bool anew, CvgBuf *out);
 
 typedef struct CvgStamper
 {
@@ -160,11 +141,12 @@ typedef struct CvgStamper
 	void	   *arg;
 } CvgStamper;
 
+/* Write with a new stamp.  If the old state is ahead because it did not come through the log, the clock catches up. */
 extern CvgStatus cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, const CvgStamper *stamper, CvgBuf *out);
 
 /*
- * Has a state all that another one says?  Its dot alone does not tell: a write covers all
- * earlier ones of its replica, but need not have seen a delete that was under way.
+ * Does a state contain everything that another one does?  Its dot alone cannot tell: a write covers all
+ * earlier ones of its replica, but need not have seen a concurrent delete.
  */
 extern bool cvg_rowstate_knows(CvgSlice state, CvgSlice other);
 
@@ -195,7 +177,7 @@ typedef struct CvgRowMerge
 	CvgOrder	births;			/* unless equal, all values are those of the later one */
 	bool		too_many;		/* marks of a document */
 	CvgDot		ended;			/* the latest delete that the row was born after, if a side did not know */
-	int			nundone;		/* see cvg_rowstate_end() */
+	int			nundone;		/* see CvgLocalWrite */
 	CvgSlice   *undone;			/* palloc'ed */
 } CvgRowMerge;
 
@@ -238,9 +220,6 @@ extern CvgCellView *cvg_rowstate_cells(CvgSlice state, const uint32 *units, int 
 extern CvgOrder cvg_rowstate_compare(CvgSlice a, CvgSlice b);
 extern bool cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy);
 extern bool cvg_rowstate_ever_deleted(CvgSlice state);
-
-/* Was it inserted anew? */
-extern bool cvg_rowstate_anew(CvgSlice state);
 
 /* The row clock, appended as a vclock. */
 extern void cvg_rowstate_clock(CvgSlice state, CvgBuf *out);

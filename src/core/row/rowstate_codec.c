@@ -73,21 +73,13 @@
 #define MIN_CELL_BYTES		6
 #define MIN_END_BYTES		3
 
-/* base + a zigzag varint, which must be a stamp. */
+/* A stamp, written as its signed difference from base. */
 static inline CvgStamp
 get_stamp(CvgReader *r, CvgStamp base)
 {
-	uint64		raw = cvg_get_varint(r);
 	int64		stamp;
 
-	if (!cvg_reader_ok(r))
-		return 0;
-	if (pg_add_s64_overflow(base, (int64) (raw >> 1) ^ -(int64) (raw & 1),
-							&stamp) || stamp < 1)
-	{
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-		return 0;
-	}
+	cvg_reader_fail_if(r, pg_add_s64_overflow(base, cvg_get_signed(r), &stamp) || stamp < 1, CVG_E_MALFORMED);
 	return stamp;
 }
 
@@ -96,18 +88,17 @@ get_dot(CvgReader *r, const CvgRowParts *parts)
 {
 	uint64		ref = cvg_get_varint(r);
 	CvgRowDot	dot = {0, 0};
-	uint64		below = 0;
 
-	if (cvg_reader_ok(r) && ref >= (uint64) parts->nreplicas * 2)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, ref >= (uint64) parts->nreplicas * 2, CVG_E_MALFORMED);
 	if (!cvg_reader_ok(r))
 		return dot;
 	dot.replica = (int) (ref >> 1);
 	dot.stamp = parts->replicas[dot.replica].vc;
 	if (ref & 1)
 	{
-		below = cvg_get_varint(r);
-		if (cvg_reader_ok(r) && below == 0)
+		uint64		below = cvg_get_varint(r);
+
+		if (below == 0)
 			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
 		else if (below >= (uint64) dot.stamp)
 			cvg_reader_fail(r, CVG_E_MALFORMED);
@@ -117,7 +108,7 @@ get_dot(CvgReader *r, const CvgRowParts *parts)
 	return dot;
 }
 
-/* How many replicas and units there are, and that they can be. */
+/* The numbers of replicas and units, for which the remaining bytes must have room. */
 static void
 get_shape(CvgReader *r, int *nreplicas, int *nunits)
 {
@@ -126,15 +117,13 @@ get_shape(CvgReader *r, int *nreplicas, int *nunits)
 
 	if ((shape & 7) == SHAPE_REPLICAS)
 		n += cvg_get_varint_max(r, CVG_MAX_CLOCK - n);
-	if (cvg_reader_ok(r) && n * MIN_REPLICA_BYTES + (shape >> 3) * MIN_UNIT_BYTES >
-		r->len - r->pos)
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
+	(void) cvg_reader_need(r, n * MIN_REPLICA_BYTES + (shape >> 3) * MIN_UNIT_BYTES);
 	*nreplicas = cvg_reader_ok(r) ? (int) n : 0;
 	*nunits = cvg_reader_ok(r) ? (int) (shape >> 3) : 0;
 }
 
 /* Step over a varint. */
-static void
+static inline void
 skip_varint(CvgReader *r)
 {
 	size_t		pos = r->pos;
@@ -144,8 +133,7 @@ skip_varint(CvgReader *r)
 	while (pos < r->len && (r->data[pos] & 0x80))
 		pos++;
 	r->pos = Min(pos + 1, r->len);
-	if (pos >= r->len)
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
+	cvg_reader_fail_if(r, pos >= r->len, CVG_E_TRUNCATED);
 }
 
 /*
@@ -157,18 +145,16 @@ find_birth(CvgReader *r, int nreplicas, int nunits)
 {
 	size_t		start = r->pos;
 	CvgStamp	birth;
-	int			i;
 
-	for (i = 0; i < nreplicas + (nreplicas > 1 ? 1 : 0); i++)
+	for (int i = 0; i < nreplicas + (nreplicas > 1 ? 1 : 0); i++)
 		skip_varint(r);
-	for (i = 0; i < nunits; i++)
+	for (int i = 0; i < nunits; i++)
 	{
 		if (cvg_get_varint(r) & 1)
 			skip_varint(r);
 	}
-	birth = (CvgStamp) cvg_get_varint_max(r, PG_INT64_MAX);
-	if (cvg_reader_ok(r) && birth == 0)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	birth = cvg_get_int64(r);
+	cvg_reader_fail_if(r, birth == 0, CVG_E_MALFORMED);
 	if (cvg_reader_ok(r))
 		r->pos = start;
 	return birth;
@@ -177,10 +163,8 @@ find_birth(CvgReader *r, int nreplicas, int nunits)
 static void
 get_replica_stamps(CvgReader *r, CvgRowParts *parts, int n)
 {
-	int			i;
-
 	cvg_row_reserve(parts, n, 0);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgRowReplica *rep = &parts->replicas[i];
 
@@ -190,24 +174,17 @@ get_replica_stamps(CvgReader *r, CvgRowParts *parts, int n)
 	parts->nreplicas = n;
 	if (n > 1)
 		parts->birth.replica = (int) cvg_get_varint_max(r, n - 1);
-	if (cvg_reader_ok(r) &&
-		parts->birth.stamp > parts->replicas[parts->birth.replica].vc)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, parts->birth.stamp > parts->replicas[parts->birth.replica].vc, CVG_E_MALFORMED);
 }
 
 static void
 get_unit_dots(CvgReader *r, CvgRowParts *parts, int n)
 {
-	int			i;
-
 	cvg_row_reserve(parts, 0, n);
-	for (i = 0; i < n && cvg_reader_ok(r); i++)
+	for (int i = 0; i < n && cvg_reader_ok(r); i++)
 	{
-		CvgRowUnit *unit = &parts->units[i];
-
-		unit->dot = get_dot(r, parts);
-		if (cvg_reader_ok(r) && cvg_row_dot_cmp(unit->dot, parts->birth) <= 0)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		parts->units[i].dot = get_dot(r, parts);
+		cvg_reader_fail_if(r, cvg_row_dot_cmp(parts->units[i].dot, parts->birth) <= 0, CVG_E_NOT_CANONICAL);
 	}
 	parts->nunits = n;
 }
@@ -216,56 +193,45 @@ static void
 get_ids(CvgReader *r, CvgRowParts *parts)
 {
 	uint32		prev = 0;
-	int			i;
 
-	for (i = 0; i < parts->nunits && cvg_reader_ok(r); i++)
+	for (int i = 0; i < parts->nunits && cvg_reader_ok(r); i++)
 	{
 		parts->units[i].id = cvg_get_u32(r);
-		if (cvg_reader_ok(r) && parts->units[i].id <= prev)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, parts->units[i].id <= prev, CVG_E_NOT_CANONICAL);
 		prev = parts->units[i].id;
 	}
-	for (i = 0; i < parts->nreplicas && cvg_reader_ok(r); i++)
+	for (int i = 0; i < parts->nreplicas && cvg_reader_ok(r); i++)
 	{
 		CvgRowReplica *rep = &parts->replicas[i];
 
 		rep->id = cvg_get_replica_id(r);
-		if (cvg_reader_ok(r) && i > 0 && cvg_slice_cmp(rep[-1].id, rep->id) >= 0)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, i > 0 && cvg_slice_cmp(rep[-1].id, rep->id) >= 0, CVG_E_NOT_CANONICAL);
 	}
 }
 
-/* All but the clocks of a deleted row; nothing to free on failure. */
+/* Everything up to the clocks of a deleted row.  On failure the parts are empty. */
 static void
-get_head(CvgReader *r, CvgRowParts *parts, bool *cells)
+get_head(CvgReader *r, CvgRowParts *parts)
 {
 	uint8		head = cvg_get_u8(r);
 	int			nreplicas;
 	int			nunits;
 
-	if (cvg_reader_ok(r) && (head >> VERSION_SHIFT != CVG_ROWSTATE_VERSION ||
-							 (head & FLAGS_MASK & ~FLAGS_KNOWN) != 0))
+	if (head >> VERSION_SHIFT != CVG_ROWSTATE_VERSION || (head & FLAGS_MASK & ~FLAGS_KNOWN) != 0)
 		cvg_reader_fail(r, CVG_E_VERSION);
 	get_shape(r, &nreplicas, &nunits);
-	if (!cvg_reader_ok(r))
-		return;
 	parts->deleted = (head & FLAG_DELETED) != 0;
 	parts->anew = (head & FLAG_ANEW) != 0;
 	parts->ends = (head & FLAG_ENDS) != 0;
-	if ((parts->anew || parts->ends) && !parts->deleted)
-	{
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-		return;
-	}
-	*cells = (head & FLAG_CELLS) != 0;
+	cvg_reader_fail_if(r, (parts->anew || parts->ends) && !parts->deleted, CVG_E_NOT_CANONICAL);
 	parts->birth.stamp = find_birth(r, nreplicas, nunits);
 	if (cvg_reader_ok(r))
+	{
 		get_replica_stamps(r, parts, nreplicas);
-	if (cvg_reader_ok(r))
 		get_unit_dots(r, parts, nunits);
-	skip_varint(r);				/* the birth */
-	if (cvg_reader_ok(r))
+		skip_varint(r);			/* the birth */
 		get_ids(r, parts);
+	}
 	if (!cvg_reader_ok(r))
 		cvg_row_free(parts);
 }
@@ -276,14 +242,12 @@ get_clock(CvgReader *r, CvgRowParts *parts, size_t field)
 {
 	int			n = (int) cvg_get_varint_max(r, parts->nreplicas);
 	int			prev = -1;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgRowDot	dot = get_dot(r, parts);
 
-		if (cvg_reader_ok(r) && dot.replica <= prev)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, dot.replica <= prev, CVG_E_NOT_CANONICAL);
 		if (!cvg_reader_ok(r))
 			return 0;
 		prev = dot.replica;
@@ -295,13 +259,10 @@ get_clock(CvgReader *r, CvgRowParts *parts, size_t field)
 static void
 get_deleted(CvgReader *r, CvgRowParts *parts)
 {
-	int			i;
-
-	for (i = 0; i < parts->nreplicas; i++)
+	for (int i = 0; i < parts->nreplicas; i++)
 		parts->replicas[i].w = 0;
 	get_clock(r, parts, offsetof(CvgRowReplica, w));
-	if (get_clock(r, parts, offsetof(CvgRowReplica, d)) == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, get_clock(r, parts, offsetof(CvgRowReplica, d)) == 0, CVG_E_NOT_CANONICAL);
 	get_clock(r, parts, offsetof(CvgRowReplica, o));
 	get_clock(r, parts, offsetof(CvgRowReplica, e));
 }
@@ -336,9 +297,7 @@ get_ended(CvgReader *r, CvgRowParts *parts)
 static bool
 parts_consistent(const CvgRowParts *parts)
 {
-	int			i;
-
-	for (i = 0; i < parts->nreplicas; i++)
+	for (int i = 0; i < parts->nreplicas; i++)
 	{
 		const CvgRowReplica *rep = &parts->replicas[i];
 
@@ -347,7 +306,7 @@ parts_consistent(const CvgRowParts *parts)
 	}
 	if (parts->birth.stamp > parts->replicas[parts->birth.replica].w)
 		return false;
-	for (i = 0; i < parts->nunits; i++)
+	for (int i = 0; i < parts->nunits; i++)
 	{
 		const CvgRowDot *dot = &parts->units[i].dot;
 
@@ -361,21 +320,19 @@ parts_consistent(const CvgRowParts *parts)
 static bool
 cell_covered(const CvgRowParts *parts, const CvgCell *cell)
 {
-	int			i;
-
-	for (i = 0; i < cell->npairs; i++)
+	for (int i = 0; i < cell->npairs; i++)
 	{
 		if (!cvg_row_covers(parts, cell->pairs[i].dot))
 			return false;
 	}
-	for (i = 0; i < cell->nshares; i++)
+	for (int i = 0; i < cell->nshares; i++)
 	{
 		CvgDot		latest = {cell->shares[i].id, Max(cell->shares[i].last, cell->shares[i].fc)};
 
 		if (!cvg_row_covers(parts, latest))
 			return false;
 	}
-	for (i = 0; i < cell->nmarks; i++)
+	for (int i = 0; i < cell->nmarks; i++)
 	{
 		if (!cvg_row_covers(parts, cell->marks[i].dot))
 			return false;
@@ -393,14 +350,10 @@ get_cell(CvgReader *r, CvgRowParts *parts)
 	to->owned = NULL;
 	to->unit = cvg_get_u32(r);
 	to->body = cvg_get_slice(r, r->len);
+	parts->ncells++;
+	cvg_reader_fail_if(r, to->unit == 0 || (parts->ncells > 1 && to[-1].unit >= to->unit), CVG_E_NOT_CANONICAL);
 	if (!cvg_reader_ok(r))
 		return;
-	parts->ncells++;
-	if (to->unit == 0 || (parts->ncells > 1 && to[-1].unit >= to->unit))
-	{
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-		return;
-	}
 	cvg_reader_init(&body, to->body);
 	cvg_cell_get(&body, &cell, 0);
 	if (cvg_reader_ok(&body) && !cell_covered(parts, &cell))
@@ -416,17 +369,13 @@ get_cell(CvgReader *r, CvgRowParts *parts)
 static void
 get_cells(CvgReader *r, CvgRowParts *parts)
 {
-	int			n = (int) cvg_get_varint_max(r, CVG_MAX_UNITS);
-	int			i;
+	int			n = cvg_get_count(r, MIN_CELL_BYTES, CVG_MAX_UNITS);
 
-	if (cvg_reader_ok(r) && n == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	if (cvg_reader_ok(r) && n > (r->len - r->pos) / MIN_CELL_BYTES)
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
+	cvg_reader_fail_if(r, n == 0, CVG_E_NOT_CANONICAL);
 	if (!cvg_reader_ok(r))
 		return;
 	parts->cells = palloc(sizeof(CvgRowCell) * n);
-	for (i = 0; i < n && cvg_reader_ok(r); i++)
+	for (int i = 0; i < n && cvg_reader_ok(r); i++)
 		get_cell(r, parts);
 }
 
@@ -435,11 +384,10 @@ cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err)
 {
 	CvgReader	r;
 	CvgStatus	status;
-	bool		cells = false;
 
 	cvg_row_init(parts);
 	cvg_reader_init(&r, bytes);
-	get_head(&r, parts, &cells);
+	get_head(&r, parts);
 	if (cvg_reader_ok(&r) && parts->deleted)
 	{
 		get_deleted(&r, parts);
@@ -448,7 +396,7 @@ cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err)
 	}
 	if (cvg_reader_ok(&r) && parts->ends)
 		get_ended(&r, parts);
-	if (cvg_reader_ok(&r) && cells)
+	if (cvg_reader_ok(&r) && cvg_rowstate_has_cells(bytes))
 		get_cells(&r, parts);
 	status = cvg_reader_finish(&r, err);
 	if (status != CVG_OK)
@@ -456,7 +404,6 @@ cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err)
 	return status;
 }
 
-/* Parse, with the empty slice as the state without any dot. */
 CvgStatus
 cvg_row_load(CvgSlice state, CvgRowParts *parts)
 {
@@ -468,45 +415,37 @@ cvg_row_load(CvgSlice state, CvgRowParts *parts)
 	return cvg_row_parse(state, parts, NULL);
 }
 
-bool
+void
 cvg_row_load_clock(CvgSlice state, CvgRowParts *parts)
 {
 	CvgReader	r;
-	bool		cells;
 
 	cvg_row_init(parts);
-	if (state.len == 0)
-		return false;
 	cvg_reader_init(&r, state);
-	get_head(&r, parts, &cells);
-	return cvg_reader_ok(&r);
+	if (state.len > 0)
+		get_head(&r, parts);
 }
 
-/* Was the row ever deleted?  By the flag alone. */
+CvgStatus
+cvg_rowstate_validate(CvgSlice state, CvgError *err)
+{
+	CvgRowParts parts;
+	CvgStatus	status = cvg_row_parse(state, &parts, err);
+
+	cvg_row_free(&parts);
+	return status;
+}
+
 bool
-cvg_row_flag_deleted(CvgSlice state)
+cvg_rowstate_ever_deleted(CvgSlice state)
 {
 	return state.len > 0 && (state.data[0] & FLAG_DELETED) != 0;
 }
 
 bool
-cvg_row_flag_cells(CvgSlice state)
+cvg_rowstate_has_cells(CvgSlice state)
 {
 	return state.len > 0 && (state.data[0] & FLAG_CELLS) != 0;
-}
-
-bool
-cvg_row_flag_anew(CvgSlice state)
-{
-	return state.len > 0 && (state.data[0] & FLAG_ANEW) != 0;
-}
-
-static void
-put_stamp(CvgBuf *out, CvgStamp base, CvgStamp stamp)
-{
-	int64		diff = stamp - base;	/* both positive: no overflow */
-
-	cvg_put_varint(out, ((uint64) diff << 1) ^ (uint64) (diff < 0 ? -1 : 0));
 }
 
 static inline void
@@ -524,12 +463,11 @@ static inline void
 put_clock(CvgBuf *out, const CvgRowParts *parts, size_t field)
 {
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < parts->nreplicas; i++)
+	for (int i = 0; i < parts->nreplicas; i++)
 		n += cvg_row_clock_entry(&parts->replicas[i], field) != 0;
 	cvg_put_varint(out, (uint64) n);
-	for (i = 0; i < parts->nreplicas; i++)
+	for (int i = 0; i < parts->nreplicas; i++)
 	{
 		CvgStamp	stamp = cvg_row_clock_entry(&parts->replicas[i], field);
 
@@ -543,7 +481,6 @@ void
 cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 {
 	int			n = parts->nreplicas;
-	int			i;
 
 	Assert(n > 0);
 	cvg_put_u8(out, CVG_ROWSTATE_VERSION << VERSION_SHIFT |
@@ -554,16 +491,16 @@ cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 	cvg_put_varint(out, (uint64) parts->nunits * 8 + Min(n - 1, SHAPE_REPLICAS));
 	if (n > SHAPE_REPLICAS)
 		cvg_put_varint(out, (uint64) (n - SHAPE_REPLICAS - 1));
-	for (i = 0; i < n; i++)
-		put_stamp(out, parts->birth.stamp, parts->replicas[i].vc);
+	for (int i = 0; i < n; i++)
+		cvg_put_signed(out, parts->replicas[i].vc - parts->birth.stamp);	/* both are positive */
 	if (n > 1)
 		cvg_put_varint(out, (uint64) parts->birth.replica);
-	for (i = 0; i < parts->nunits; i++)
+	for (int i = 0; i < parts->nunits; i++)
 		put_dot(out, parts, parts->units[i].dot.replica, parts->units[i].dot.stamp);
 	cvg_put_varint(out, (uint64) parts->birth.stamp);
-	for (i = 0; i < parts->nunits; i++)
+	for (int i = 0; i < parts->nunits; i++)
 		cvg_put_u32(out, parts->units[i].id);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 		cvg_put_slice(out, parts->replicas[i].id);
 	if (parts->deleted)
 	{
@@ -574,7 +511,7 @@ cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 	}
 	if (parts->ends)
 		cvg_put_varint(out, (uint64) parts->nended);
-	for (i = 0; i < parts->nended; i++)
+	for (int i = 0; i < parts->nended; i++)
 	{
 		const CvgRowEnd *end = &parts->ended[i];
 
@@ -585,7 +522,7 @@ cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 	if (parts->ncells > 0)
 	{
 		cvg_put_varint(out, (uint64) parts->ncells);
-		for (i = 0; i < parts->ncells; i++)
+		for (int i = 0; i < parts->ncells; i++)
 		{
 			cvg_put_u32(out, parts->cells[i].unit);
 			cvg_put_slice(out, parts->cells[i].body);

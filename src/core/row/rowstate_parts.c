@@ -27,17 +27,15 @@ cvg_row_init(CvgRowParts *parts)
 	parts->units = parts->inline_units;
 }
 
-/* Also of parts that were being read from bytes in disorder. */
+/* Also safe for parts whose parsing failed halfway.  They are empty afterwards. */
 void
 cvg_row_free(CvgRowParts *parts)
 {
-	int			i;
-
 	if (parts->replicas != parts->inline_replicas)
 		pfree(parts->replicas);
 	if (parts->units != parts->inline_units)
 		pfree(parts->units);
-	for (i = 0; i < parts->ncells; i++)
+	for (int i = 0; i < parts->ncells; i++)
 	{
 		if (parts->cells[i].owned != NULL)
 			pfree(parts->cells[i].owned);
@@ -49,19 +47,79 @@ cvg_row_free(CvgRowParts *parts)
 	cvg_row_init(parts);
 }
 
-int
-cvg_row_find_cell(const CvgRowParts *parts, uint32 unit, bool *found)
+/* Move an array to the heap, or to a larger place there. */
+static void *
+widen(void *array, void *inline_array, size_t used, size_t size)
+{
+	return array == inline_array ? memcpy(palloc(size), array, used) : repalloc(array, size);
+}
+
+void
+cvg_row_reserve(CvgRowParts *parts, int nreplicas, int nunits)
+{
+	if (nreplicas > parts->max_replicas)
+	{
+		parts->replicas = widen(parts->replicas, parts->inline_replicas,
+								sizeof(CvgRowReplica) * parts->nreplicas, sizeof(CvgRowReplica) * nreplicas);
+		parts->max_replicas = nreplicas;
+	}
+	if (nunits > parts->max_units)
+	{
+		parts->units = widen(parts->units, parts->inline_units,
+							 sizeof(CvgRowUnit) * parts->nunits, sizeof(CvgRowUnit) * nunits);
+		parts->max_units = nunits;
+	}
+}
+
+/* repalloc() for an array that may be NULL. */
+static void *
+resize(void *array, size_t size)
+{
+	return array == NULL ? palloc(size) : repalloc(array, size);
+}
+
+/* The index of a unit's cell, or where it belongs. */
+static int
+cell_index(const CvgRowParts *parts, uint32 unit)
 {
 	int			at = 0;
 
 	while (at < parts->ncells && parts->cells[at].unit < unit)
 		at++;
-	*found = at < parts->ncells && parts->cells[at].unit == unit;
 	return at;
 }
 
-int
-cvg_row_find_unit(const CvgRowParts *parts, uint32 id, bool *found)
+const CvgRowCell *
+cvg_row_cell(const CvgRowParts *parts, uint32 unit)
+{
+	int			at = cell_index(parts, unit);
+
+	return at < parts->ncells && parts->cells[at].unit == unit ? &parts->cells[at] : NULL;
+}
+
+void
+cvg_row_set_cell(CvgRowParts *parts, uint32 unit, CvgBuf *body)
+{
+	int			at = cell_index(parts, unit);
+	bool		found = at < parts->ncells && parts->cells[at].unit == unit;
+
+	if (found && parts->cells[at].owned != NULL)
+		pfree(parts->cells[at].owned);
+	if (found && body == NULL)
+		memmove(&parts->cells[at], &parts->cells[at + 1], sizeof(CvgRowCell) * (--parts->ncells - at));
+	if (body == NULL)
+		return;
+	if (!found)
+	{
+		parts->cells = resize(parts->cells, sizeof(CvgRowCell) * (parts->ncells + 1));
+		memmove(&parts->cells[at + 1], &parts->cells[at], sizeof(CvgRowCell) * (parts->ncells++ - at));
+	}
+	parts->cells[at] = (CvgRowCell) {unit, cvg_buf_slice(body), body->data};
+}
+
+/* The index of a unit, or where it belongs. */
+static inline int
+unit_index(const CvgRowParts *parts, uint32 id)
 {
 	int			low = 0;
 	int			high = parts->nunits;
@@ -75,134 +133,91 @@ cvg_row_find_unit(const CvgRowParts *parts, uint32 id, bool *found)
 		else
 			high = mid;
 	}
-	*found = low < parts->nunits && parts->units[low].id == id;
 	return low;
+}
+
+CvgRowUnit *
+cvg_row_unit(const CvgRowParts *parts, uint32 id)
+{
+	int			at = unit_index(parts, id);
+
+	return at < parts->nunits && parts->units[at].id == id ? &parts->units[at] : NULL;
+}
+
+CvgRowUnit *
+cvg_row_enter_unit(CvgRowParts *parts, uint32 id, int room)
+{
+	int			at = unit_index(parts, id);
+
+	if (at == parts->nunits || parts->units[at].id != id)
+	{
+		cvg_row_reserve(parts, 0, parts->nunits + room);
+		memmove(&parts->units[at + 1], &parts->units[at], sizeof(CvgRowUnit) * (parts->nunits++ - at));
+		parts->units[at] = (CvgRowUnit) {.id = id};
+	}
+	return &parts->units[at];
+}
+
+const CvgRowReplica *
+cvg_row_replica(const CvgRowParts *parts, CvgSlice id)
+{
+	for (int i = 0; i < parts->nreplicas; i++)
+	{
+		if (cvg_slice_eq(parts->replicas[i].id, id))
+			return &parts->replicas[i];
+	}
+	return NULL;
 }
 
 bool
 cvg_row_covers(const CvgRowParts *parts, CvgDot dot)
 {
-	int			i;
+	const CvgRowReplica *rep = cvg_row_replica(parts, dot.replica);
 
-	for (i = 0; i < parts->nreplicas; i++)
-	{
-		if (cvg_slice_eq(parts->replicas[i].id, dot.replica))
-			return dot.stamp <= parts->replicas[i].vc;
-	}
-	return false;
+	return rep != NULL && dot.stamp <= rep->vc;
 }
 
 bool
 cvg_row_is_over(const CvgRowParts *parts, CvgDot dot)
 {
-	int			i;
+	const CvgRowReplica *rep = parts->ends ? cvg_row_replica(parts, dot.replica) : NULL;
 
-	if (!parts->ends || parts->birth.stamp <= parts->replicas[parts->birth.replica].o)
-		return false;
-	for (i = 0; i < parts->nreplicas; i++)
-	{
-		if (cvg_slice_eq(parts->replicas[i].id, dot.replica))
-			return dot.stamp <= parts->replicas[i].o;
-	}
-	return false;
+	return rep != NULL && dot.stamp <= rep->o && parts->birth.stamp > parts->replicas[parts->birth.replica].o;
 }
 
 void
 cvg_row_add_end(CvgRowParts *parts, CvgRowEnd end)
 {
-	CvgRowEnd  *ended = palloc(sizeof(CvgRowEnd) * (parts->nended + 1));
-
-	if (parts->nended > 0)
-		memcpy(ended, parts->ended, sizeof(CvgRowEnd) * parts->nended);
-	if (parts->ended != NULL)
-		pfree(parts->ended);
-	ended[parts->nended++] = end;
-	parts->ended = ended;
+	parts->ended = resize(parts->ended, sizeof(CvgRowEnd) * (parts->nended + 1));
+	parts->ended[parts->nended++] = end;
 }
 
-void
-cvg_row_set_cell(CvgRowParts *parts, uint32 unit, CvgBuf *body)
+CvgDot
+cvg_row_public_dot(const CvgRowParts *parts, CvgRowDot dot)
 {
-	bool		found;
-	int			at = cvg_row_find_cell(parts, unit, &found);
-	CvgRowCell *cells;
-
-	if (found)
-	{
-		if (parts->cells[at].owned != NULL)
-			pfree(parts->cells[at].owned);
-		if (body == NULL)
-		{
-			parts->ncells--;
-			memmove(&parts->cells[at], &parts->cells[at + 1],
-					sizeof(CvgRowCell) * (parts->ncells - at));
-		}
-	}
-	else if (body != NULL)
-	{
-		cells = palloc(sizeof(CvgRowCell) * (parts->ncells + 1));
-		if (at > 0)
-			memcpy(cells, parts->cells, sizeof(CvgRowCell) * at);
-		if (at < parts->ncells)
-			memcpy(&cells[at + 1], &parts->cells[at],
-				   sizeof(CvgRowCell) * (parts->ncells - at));
-		if (parts->cells != NULL)
-			pfree(parts->cells);
-		parts->cells = cells;
-		parts->ncells++;
-	}
-	if (body != NULL)
-	{
-		parts->cells[at].unit = unit;
-		parts->cells[at].body = cvg_buf_slice(body);
-		parts->cells[at].owned = body->data;
-	}
+	return dot.stamp != 0 ? (CvgDot) {parts->replicas[dot.replica].id, dot.stamp} : CVG_NO_DOT;
 }
 
-/* Room for so many replicas and units in all; keeps what is there. */
-void
-cvg_row_reserve(CvgRowParts *parts, int nreplicas, int nunits)
+CvgDot
+cvg_row_unit_dot(const CvgRowParts *parts, uint32 unit)
 {
-	if (nreplicas > parts->max_replicas)
-	{
-		CvgRowReplica *wide = palloc(sizeof(CvgRowReplica) * nreplicas);
+	const CvgRowUnit *own = cvg_row_unit(parts, unit);
 
-		memcpy(wide, parts->replicas,
-			   sizeof(CvgRowReplica) * parts->nreplicas);
-		if (parts->replicas != parts->inline_replicas)
-			pfree(parts->replicas);
-		parts->replicas = wide;
-		parts->max_replicas = nreplicas;
-	}
-	if (nunits > parts->max_units)
-	{
-		CvgRowUnit *wide = palloc(sizeof(CvgRowUnit) * nunits);
-
-		memcpy(wide, parts->units, sizeof(CvgRowUnit) * parts->nunits);
-		if (parts->units != parts->inline_units)
-			pfree(parts->units);
-		parts->units = wide;
-		parts->max_units = nunits;
-	}
+	return cvg_row_public_dot(parts, own != NULL ? own->dot : parts->birth);
 }
 
-/* Largest dot of one clock; "field" is its offset in CvgRowReplica. */
 CvgRowDot
 cvg_row_max_dot(const CvgRowParts *parts, size_t field)
 {
 	CvgRowDot	max = {0, 0};
-	int			i;
 
-	for (i = 0; i < parts->nreplicas; i++)
+	for (int i = 0; i < parts->nreplicas; i++)
 	{
 		CvgStamp	stamp = cvg_row_clock_entry(&parts->replicas[i], field);
 
 		/* ids ascend: of equal stamps the last one is the largest dot */
 		if (stamp != 0 && stamp >= max.stamp)
-		{
-			max.stamp = stamp;
-			max.replica = i;
-		}
+			max = (CvgRowDot) {stamp, i};
 	}
 	return max;
 }

@@ -81,64 +81,50 @@ typedef struct CvgRowParts
 extern void cvg_row_init(CvgRowParts *parts);
 extern void cvg_row_free(CvgRowParts *parts);
 
-/* Index of a unit's cell, or where it belongs. */
-extern int	cvg_row_find_cell(const CvgRowParts *parts, uint32 unit, bool *found);
+/* Make room for this many replicas and units in total, keeping what is there. */
+extern void cvg_row_reserve(CvgRowParts *parts, int nreplicas, int nunits);
 
-/* Index of a unit with a dot of its own, or where it belongs. */
-extern int	cvg_row_find_unit(const CvgRowParts *parts, uint32 unit, bool *found);
+/* A unit's cell; its entry, if it has a dot of its own; a replica's entry.  NULL if there is none. */
+extern const CvgRowCell *cvg_row_cell(const CvgRowParts *parts, uint32 unit);
+extern CvgRowUnit *cvg_row_unit(const CvgRowParts *parts, uint32 id);
+extern const CvgRowReplica *cvg_row_replica(const CvgRowParts *parts, CvgSlice id);
+
+/* A unit's entry, added with the null dot if it is new.  room: how many may be added, this one included. */
+extern CvgRowUnit *cvg_row_enter_unit(CvgRowParts *parts, uint32 id, int room);
+
+/* Give a unit a cell, which takes over the memory of the body; NULL removes the cell. */
+extern void cvg_row_set_cell(CvgRowParts *parts, uint32 unit, CvgBuf *body);
+
+/* Append a delete that ends the row; its dot must be larger than the others. */
+extern void cvg_row_add_end(CvgRowParts *parts, CvgRowEnd end);
 
 /* Does the row clock cover a dot? */
 extern bool cvg_row_covers(const CvgRowParts *parts, CvgDot dot);
 
-/*
- * Is it over for what was written with a dot: a delete has seen it, and the row lives by an
- * insert that no delete has seen?
- */
+/* Is a write "over": a delete has seen it, and the row now lives by an insert that no delete has seen? */
 extern bool cvg_row_is_over(const CvgRowParts *parts, CvgDot dot);
 
-/* Add what a delete ends, whose dot is larger than all others. */
-extern void cvg_row_add_end(CvgRowParts *parts, CvgRowEnd end);
-
-/* Put a cell with this body, whose memory becomes the parts'; NULL takes it away. */
-extern void cvg_row_set_cell(CvgRowParts *parts, uint32 unit, CvgBuf *body);
-extern void cvg_row_reserve(CvgRowParts *parts, int nreplicas, int nunits);
-
+/* The largest dot of one clock; "field" is its offset in CvgRowReplica. */
 extern CvgRowDot cvg_row_max_dot(const CvgRowParts *parts, size_t field);
 
-/*
- * Merging, in this order (rowstate_join.c): all clocks, to which the dots of both sides
- * refer from then on; births; units.  Where the births of rows inserted anew differ, the
- * earlier side is emptied: it has nothing to add to the other but its clocks.
- */
-extern CvgOrder cvg_row_join_clocks(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out);
-extern CvgOrder cvg_row_choose_birth(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out);
+/* A dot with its replica id in place of the index; a unit's dot in that form. */
+extern CvgDot cvg_row_public_dot(const CvgRowParts *parts, CvgRowDot dot);
+extern CvgDot cvg_row_unit_dot(const CvgRowParts *parts, uint32 unit);
 
-/* Larger birth; larger dot per unit, where that is larger than the birth. */
-extern void cvg_row_join_units(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out);
-
-/* Deletes that ended a row, and what of them is news to one that was born since. */
-struct CvgRowMerge;
-extern void cvg_row_join_ended(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out,
-							   struct CvgRowMerge *merge);
-
-/* Whose value of each of these units is current? */
-extern void cvg_row_choose_sides(const CvgRowParts *a, const CvgRowParts *b,
-								 const uint32 *units, int nunits, CvgSide *sides);
+/* A unit's dot, for callers that ask in ascending order of id; *at starts at 0. */
+static inline CvgRowDot
+cvg_row_walk_unit(const CvgRowParts *parts, int *at, uint32 id)
+{
+	while (*at < parts->nunits && parts->units[*at].id < id)
+		(*at)++;
+	return *at < parts->nunits && parts->units[*at].id == id ? parts->units[*at].dot : parts->birth;
+}
 
 /* One of the clocks of a replica, by offsetof(CvgRowReplica, ...). */
 static inline CvgStamp
 cvg_row_clock_entry(const CvgRowReplica *rep, size_t field)
 {
 	return *(const CvgStamp *) ((const char *) rep + field);
-}
-
-/* Relation of two clocks of which each may have something the other lacks. */
-static inline CvgOrder
-cvg_row_order(bool a_more, bool b_more)
-{
-	if (a_more)
-		return b_more ? CVG_CONCURRENT : CVG_AFTER;
-	return b_more ? CVG_BEFORE : CVG_EQUAL;
 }
 
 static inline int
@@ -153,18 +139,15 @@ cvg_row_dot_cmp(CvgRowDot a, CvgRowDot b)
 
 #define CVG_ROWSTATE_VERSION	1
 
-/* All of it, checked; nothing to free on failure. */
-extern CvgStatus cvg_row_parse(CvgSlice bytes, CvgRowParts *parts,
-							   CvgError *err);
+/* Parse and check a state.  On failure the parts are empty, and there is nothing to free. */
+extern CvgStatus cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err);
 
-/* Parse a state.  An empty slice means "no row", and gives parts without a dot. */
+/* Like cvg_row_parse(), but an empty slice means "no row" and gives empty parts. */
 extern CvgStatus cvg_row_load(CvgSlice state, CvgRowParts *parts);
 
-/* Flag and row clock only; false, with no replicas, if empty or garbage. */
-extern bool cvg_row_load_clock(CvgSlice state, CvgRowParts *parts);
-extern bool cvg_row_flag_deleted(CvgSlice state);
-extern bool cvg_row_flag_cells(CvgSlice state);
-extern bool cvg_row_flag_anew(CvgSlice state);
+/* Load only the flags, the row clock, the birth and the units.  An empty or invalid state gives no replicas. */
+extern void cvg_row_load_clock(CvgSlice state, CvgRowParts *parts);
+
 extern void cvg_row_encode(const CvgRowParts *parts, CvgBuf *out);
 
 #endif							/* CVG_CORE_ROW_ROWSTATE_PARTS_H */

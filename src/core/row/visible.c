@@ -13,14 +13,8 @@
 void
 cvg_visible_add(CvgVisible *v, const CvgClaim *claim, CvgContestant row)
 {
-	if (v->n == v->size)
-	{
-		v->size = Max(v->size * 2, 8);
-		v->contenders = v->n == 0 ? palloc(v->size * sizeof(CvgContender)) :
-			repalloc(v->contenders, v->size * sizeof(CvgContender));
-		v->rows = v->n == 0 ? palloc(v->size * sizeof(CvgContestant)) :
-			repalloc(v->rows, v->size * sizeof(CvgContestant));
-	}
+	v->contenders = cvg_grow(v->contenders, v->n, sizeof(CvgContender));
+	v->rows = cvg_grow(v->rows, v->n, sizeof(CvgContestant));
 	v->contenders[v->n] = (CvgContender) {*claim, CVG_FATE_OPEN};
 	v->rows[v->n++] = row;
 }
@@ -28,12 +22,13 @@ cvg_visible_add(CvgVisible *v, const CvgClaim *claim, CvgContestant row)
 static void
 end_contest(CvgVisible *v)
 {
-	if (v->size > 0)
+	if (v->rows != NULL)
 	{
 		pfree(v->contenders);
 		pfree(v->rows);
 	}
-	v->n = v->size = 0;
+	v->rows = NULL;
+	v->n = 0;
 }
 
 /* A CvgComesFirstFn. */
@@ -56,7 +51,7 @@ comes_first(int a, int b, void *arg)
 	return false;
 }
 
-/* One that would come in and cannot be written is in nobody's way.  False if there was one. */
+/* Drop rows that would become visible but cannot be written, so that they block nobody.  False if there were any. */
 static bool
 all_writable(CvgVisible *v)
 {
@@ -85,7 +80,7 @@ decide(CvgVisible *v)
 	} while (!all_writable(v));
 }
 
-/* First those go that are in somebody's way. */
+/* Quarantine the losers first, to make room for the winners. */
 static bool
 move_rows(CvgVisible *v)
 {

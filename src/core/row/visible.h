@@ -1,18 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * visible.h
- *	  Which rows are visible: looked at before a transaction commits that
- *	  may have changed it.
+ *	  Deciding which rows are visible, before a transaction that may have changed it commits.
  *
- * claims.h says who comes first.  Here rows are gathered that want each other's
- * values, directly or by way of others, and those that are not where they belong
- * are moved.  What a row wants is noted before visible rows are looked for, and who
- * changes a visible row does that first and then asks who wants what it had: so one
- * of them sees the other.
+ * claims.h says which row comes first.  This file gathers the rows that want each other's
+ * values, directly or indirectly, and moves those that are in the wrong place.  A quarantined
+ * row records what it wants before it looks for visible rows, and a writer changes a visible
+ * row before it asks who wants its old values, so one of them sees the other.
  *
- * Concurrency.  The transaction holds the lock on quarantined rows of the table.  Local
- * writers are not held up: what they do between our look and our write makes us look
- * again, or fails the transaction, which is then retried.
+ * Concurrency.  The transaction holds the lock on the table's quarantined rows.  Local writers
+ * are not held up: if they change a row between our look and our write, we look again, or the
+ * transaction fails and is retried.
  *
  *-------------------------------------------------------------------------
  */
@@ -67,13 +65,12 @@ struct CvgVisible
 {
 	const CvgVisibleOps *ops;
 	CvgClaimQueue queue;
-	int			attempts;		/* in vain */
+	int			attempts;		/* failed ones in a row */
 
 	/* the contest that a row is in */
 	bool		by_column;		/* claims of one row can differ in age */
 	int			nconstraints;
 	int			n;
-	int			size;
 	CvgContender *contenders;
 	CvgContestant *rows;
 };
