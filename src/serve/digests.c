@@ -80,7 +80,7 @@ sum_rows(Relation rel)
 	summed = RelationGetRelid(rel);
 }
 
-/* The buffer has another context than the rows. */
+/* A CvgRowHashFn.  The buffer must outlive the row's memory context. */
 static void
 send_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
@@ -142,8 +142,7 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 			MemoryContextReset(row_mcxt);
 		}
 	}
-	if (rel->has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	cvg_put_slice(&answer->buf, cvg_stable_clock(db));
 	send_message(answer);
 }
@@ -153,21 +152,21 @@ send_sums(Answer *answer, Relation rel, const CvgSumsRequest *req)
 {
 	if (req->what == CVG_SUMS_TOTAL || summed != RelationGetRelid(rel))
 		sum_rows(rel);
-	switch (req->what)
+	if (req->what == CVG_SUMS_LEAVES)
 	{
-		case CVG_SUMS_LEAVES:
-			for (int i = 0; i < req->n; i++)
-			{
-				for (int k = 0; k < CVG_SUM_SPREAD; k++)
-					cvg_put_u64(&answer->buf, sums->leaves[req->places[i] * CVG_SUM_SPREAD + k]);
-			}
-			break;
-		default:
-			cvg_put_u64(&answer->buf, cvg_sums_total(sums));
-			cvg_put_varint(&answer->buf, (uint64) sums->rows);
-			cvg_put_u64(&answer->buf, cvg_columns_hash(rel));
-			for (int i = 0; i < CVG_SUM_GROUPS; i++)
-				cvg_put_u8(&answer->buf, (uint8) cvg_sums_group(sums, i));
+		for (int i = 0; i < req->n; i++)
+		{
+			for (int k = 0; k < CVG_SUM_SPREAD; k++)
+				cvg_put_u64(&answer->buf, sums->leaves[req->places[i] * CVG_SUM_SPREAD + k]);
+		}
+	}
+	else
+	{
+		cvg_put_u64(&answer->buf, cvg_sums_total(sums));
+		cvg_put_varint(&answer->buf, (uint64) sums->rows);
+		cvg_put_u64(&answer->buf, cvg_columns_hash(rel));
+		for (int i = 0; i < CVG_SUM_GROUPS; i++)
+			cvg_put_u8(&answer->buf, (uint8) cvg_sums_group(sums, i));
 	}
 	send_message(answer);
 }
@@ -184,7 +183,7 @@ get_request(FunctionCallInfo fcinfo, const char *function, CvgSumsRequest *req)
 		cvg_report_bad_request("request about rows of a table", err.status, CVG_PROTOCOL_VERSION);
 }
 
-/* Answer: varint, how many rows were said again. */
+/* The answer is a varint: how many rows were logged again. */
 CVG_FUNCTION(again)
 {
 	int			nest = cvg_limit_lock_waits();
@@ -242,7 +241,7 @@ CVG_FUNCTION(converge_fetch)
 	CvgBuf		out;
 	CvgRel	   *root;
 	int			limit = cvg_limit_lock_waits();
-	int			nest = 0;
+	int			nest;
 
 	cvg_smart_stop_mark();
 	if (cvg_fetch_request_decode(cvg_datum_slice(PG_GETARG_DATUM(0)), &req, &err) != CVG_OK)
@@ -250,12 +249,9 @@ CVG_FUNCTION(converge_fetch)
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("invalid request for a row: %s", cvg_status_message(err.status))));
 	root = cvg_rel_by_oid(cvg_replicated_table(req.schema, req.table));
-	if (root->has_text)
-		nest = cvg_codec_enter();
+	nest = root->has_text ? cvg_codec_enter() : 0;
 	cvg_row_lookup(root, req.key, &answer);
-	if (root->has_text)
-		cvg_codec_leave(nest);
-
+	cvg_codec_leave(nest);
 	AtEOXact_GUC(true, limit);
 	if (answer.state.len == 0)
 		answer.found = 0;		/* written while triggers were off: it says nothing to others */

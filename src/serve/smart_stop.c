@@ -1,16 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * smart_stop.c
- *	  A smart shutdown of the server does not wait for peers.
+ *	  Keeping a smart shutdown of the server from waiting for peers.
  *
- * It waits until all clients have gone by themselves, and takes no new ones.
- * For the server a peer's session is a client's, and one that never goes.  So we
- * end these sessions, but last: what the other clients still commit reaches
- * the peers as long as there is a client.  The peers come back when the server
- * is up again, as after any other shutdown.
+ * A smart shutdown accepts no new clients, and waits until the others have
+ * disconnected.  To the server a peer's session is a client that never does.  So we
+ * end these sessions, but last: whatever other clients still commit reaches the
+ * peers.  The peers reconnect when the server is back, as after any shutdown.
  *
- * No process but the postmaster knows of a smart shutdown.  It notes it in the
- * file postmaster.pid, for pg_ctl; there we look.
+ * Only the postmaster knows of a smart shutdown.  It notes it in postmaster.pid
+ * for pg_ctl, and that is where we look.
  *
  * A session counts as a peer's from its first call of the protocol until it
  * ends a transaction without one: a pooler may have given it to somebody else.
@@ -75,11 +74,10 @@ server_is_stopping(void)
 	char		line[MAXPGPATH];
 	FILE	   *file = fopen(LOCK_FILE, "r");
 	bool		stopping = false;
-	int			i;
 
 	if (file == NULL)
 		return false;
-	for (i = 1; fgets(line, sizeof(line), file) != NULL; i++)
+	for (int i = 1; fgets(line, sizeof(line), file) != NULL; i++)
 	{
 		if (i == LOCK_FILE_LINE_PM_STATUS)
 			stopping = strncmp(line, PM_STATUS_STOPPING, strlen(PM_STATUS_STOPPING)) == 0;
@@ -91,9 +89,7 @@ server_is_stopping(void)
 static bool
 serves_peer(int pid)
 {
-	int			i;
-
-	for (i = 0; i < cvg_inflight_used(); i++)
+	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
 		if (cvg_shared->inflight[i].peer_pid == pid)
 			return true;
@@ -101,7 +97,7 @@ serves_peer(int pid)
 	return false;
 }
 
-/* One that pulls ends by itself. */
+/* Is it a session that pulls?  Those end by themselves. */
 static bool
 pulls(const CvgDb *db, int pid)
 {
@@ -135,9 +131,8 @@ only_peers(void)
 	int			n = pgstat_fetch_stat_numbackends();
 	int		   *pids = palloc0(sizeof(int) * (n + 1));
 	int			npids = 0;
-	int			i;
 
-	for (i = 1; i <= n; i++)
+	for (int i = 1; i <= n; i++)
 	{
 		PgBackendStatus *entry = cvg_backend_status(i);
 

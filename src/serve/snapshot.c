@@ -42,7 +42,6 @@
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/tombstone.h"
-#include "utils/builtins.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
@@ -100,10 +99,29 @@ typedef struct Copy
 	Tail		tails[CVG_MAX_ORIGINS];
 } Copy;
 
-/* ----------------------------------------------------------------
- *		Which tables there are
- * ----------------------------------------------------------------
- */
+static void
+begin_message(CvgBuf *buf, CvgMessage letter)
+{
+	cvg_buf_init(buf);
+	cvg_put_u8(buf, letter);
+}
+
+static void
+queue_message(Copy *copy, CvgBuf *buf)
+{
+	cvg_message_put(&copy->ready, buf);
+	cvg_buf_free(buf);
+}
+
+static void
+queue_table(Copy *copy, const CvgJoinTable *table)
+{
+	CvgBuf		buf;
+
+	cvg_buf_init(&buf);
+	cvg_join_table_encode(table, &buf);
+	queue_message(copy, &buf);
+}
 
 /* Replicated tables; with a message about each, if that was asked for. */
 static void
@@ -117,7 +135,6 @@ list_tables(Copy *copy, bool describe)
 	{
 		CvgJoinTable table = {0};
 		MemoryContext old = MemoryContextSwitchTo(copy->mcxt);
-		CvgBuf		buf;
 
 		copy->tables = lappend_oid(copy->tables, named[i].relid);
 		MemoryContextSwitchTo(old);
@@ -131,10 +148,7 @@ list_tables(Copy *copy, bool describe)
 			table.key_index = cvg_slice_cstring(named[i].key_index);
 		table.history = cvg_history_tell(llast_oid(copy->tables));
 		table.readded = cvg_readded_tell(llast_oid(copy->tables));
-		cvg_buf_init(&buf);
-		cvg_join_table_encode(&table, &buf);
-		cvg_message_put(&copy->ready, &buf);
-		cvg_buf_free(&buf);
+		queue_table(copy, &table);
 	}
 	cvg_trusted_end(&caller);
 }
@@ -149,13 +163,12 @@ static int64
 last_entry(Copy *copy, int64 watermark, int64 floor, int64 *last_seq, CvgStamp *stamp)
 {
 	int32		origin = copy->db->origin;
-	int64		step = 64;
 	int64		found = 0;
 
 	*last_seq = cvg_log_last(origin, copy->snapshot, stamp);
 	if (*last_seq <= watermark)
 		return *last_seq;
-	while (found == 0 && watermark - step / 2 > floor)
+	for (int64 step = 64; found == 0 && watermark - step / 2 > floor; step *= 16)
 	{
 		CvgLogScan *scan = cvg_log_scan_begin(origin, Max(watermark - step, floor) + 1,
 											  watermark, copy->snapshot);
@@ -167,7 +180,6 @@ last_entry(Copy *copy, int64 watermark, int64 floor, int64 *last_seq, CvgStamp *
 			*stamp = row.stamp;
 		}
 		cvg_log_scan_end(scan);
-		step *= 16;
 	}
 	if (found == 0)
 		*stamp = 0;
@@ -302,8 +314,7 @@ put_row(CvgBuf *out, CvgSlice state, CvgSlice key, CvgSlice image)
 static void
 begin_rows(CvgBuf *out, uint64 hash)
 {
-	cvg_buf_init(out);
-	cvg_put_u8(out, CVG_MESSAGE_ROWS);
+	begin_message(out, CVG_MESSAGE_ROWS);
 	cvg_put_u64(out, hash);
 }
 
@@ -316,14 +327,13 @@ end_rows(Copy *copy, CvgBuf *out)
 }
 
 /*
- * Lock a table, and say what it has been: it may have changed since the tables were
- * listed, and columns of one name may be others now.
+ * Lock a table and send its history again: it may have changed since the tables were listed, and a column
+ * name may mean another column now.
  */
 static void
 begin_table(Copy *copy, Oid relid)
 {
 	CvgJoinTable table = {0};
-	CvgBuf		buf;
 
 	LockRelationOid(relid, AccessShareLock);
 	if (get_rel_name(relid) == NULL)
@@ -331,10 +341,7 @@ begin_table(Copy *copy, Oid relid)
 	table.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
 	table.table = cvg_slice_cstring(get_rel_name(relid));
 	table.history = cvg_history_tell(relid);
-	cvg_buf_init(&buf);
-	cvg_join_table_encode(&table, &buf);
-	cvg_message_put(&copy->ready, &buf);
-	cvg_buf_free(&buf);
+	queue_table(copy, &table);
 }
 
 /* The next relation that has rows; false at the end of all tables. */
@@ -532,13 +539,11 @@ queue_parts(Copy *copy, const CvgEntryHeader *header, const Tail *tail, const Cv
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, row->seq),
 					 errdetail("The log was cut while the entry was being sent.")));
-		cvg_buf_init(&buf);
-		cvg_put_u8(&buf, CVG_MESSAGE_PART);
+		begin_message(&buf, CVG_MESSAGE_PART);
 		cvg_entry_header_encode(header, &buf);
 		cvg_put_varint(&buf, (uint64) part);
 		cvg_put_bytes(&buf, bytes.data, bytes.len);
-		cvg_message_put(&copy->ready, &buf);
-		cvg_buf_free(&buf);
+		queue_message(copy, &buf);
 	}
 }
 
@@ -560,12 +565,10 @@ queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 				 errdetail("Reason: %s.", cvg_status_message(err.status))));
 	for (int i = 0; i < body.ndescriptors; i++)
 		cvg_message_put_descriptor(&copy->ready, cvg_body_hash(&body, i));
-	cvg_buf_init(&buf);
-	cvg_put_u8(&buf, CVG_MESSAGE_ENTRIES);
+	begin_message(&buf, CVG_MESSAGE_ENTRIES);
 	cvg_entry_header_encode(&header, &buf);
 	cvg_put_slice(&buf, row->body);
-	cvg_message_put(&copy->ready, &buf);
-	cvg_buf_free(&buf);
+	queue_message(copy, &buf);
 	queue_parts(copy, &header, tail, row, body.nparts);
 	tail->after = row->seq;
 }
@@ -604,20 +607,17 @@ queue_log(Copy *copy)
  * ----------------------------------------------------------------
  */
 
-/* What only the asker has must not be lost when it takes our rows. */
+/* Wait until we have the asker's own entries, which would be lost when it takes our rows. */
 static void
 await_entries(CvgDb *db, int64 last_seq)
 {
 	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), ENTRIES_MS);
 	CvgSlice	asker = cvg_slice_cstring(cvg_serving.replica_id);
+	int64		seq;
 
 	ConditionVariablePrepareToSleep(&db->changed);
-	for (;;)
+	while ((seq = cvg_intake_progress(asker, db)) < last_seq)
 	{
-		int64		seq = cvg_intake_progress(asker, db);
-
-		if (seq >= last_seq)
-			break;
 		if (GetCurrentTimestamp() >= deadline)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -658,7 +658,7 @@ queue_start(Copy *copy)
 	cvg_handover_begin(&ops, copy, &copy->start);
 	cvg_buf_init(&buf);
 	cvg_join_start_encode(&copy->start, &buf);
-	cvg_message_put(&copy->ready, &buf);
+	queue_message(copy, &buf);
 }
 
 static Copy *
@@ -667,13 +667,12 @@ begin_copy(FuncCallContext *funcctx, bytea *arg)
 	Copy	   *copy = palloc0(sizeof(Copy));
 	CvgDb	   *db = cvg_db();
 	CvgJoinRequest req;
-	CvgError	err;
-	HASHCTL		ctl = {0};
+	HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(uint64),.hcxt = funcctx->multi_call_memory_ctx};
 	CvgStatus	status;
 
 	cvg_check_peer("snapshot");
 	cvg_smart_stop_mark();
-	status = cvg_join_request_decode(cvg_slice(VARDATA_ANY(arg), VARSIZE_ANY_EXHDR(arg)), &req, &err);
+	status = cvg_join_request_decode(cvg_slice(VARDATA_ANY(arg), VARSIZE_ANY_EXHDR(arg)), &req, NULL);
 	if (status != CVG_OK)
 		cvg_report_bad_request("request for all rows", status, CVG_PROTOCOL_VERSION);
 	if (!cvg_serving.greeted)
@@ -684,8 +683,6 @@ begin_copy(FuncCallContext *funcctx, bytea *arg)
 	copy->db = db;
 	copy->mcxt = copy->ready.mcxt = funcctx->multi_call_memory_ctx;
 	copy->row_mcxt = AllocSetContextCreate(copy->mcxt, "pg_converge row to send", ALLOCSET_DEFAULT_SIZES);
-	ctl.keysize = ctl.entrysize = sizeof(uint64);
-	ctl.hcxt = copy->mcxt;
 	copy->ready.descriptors = hash_create("pg_converge descriptors of a snapshot", 64, &ctl,
 										  HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
 	if (req.tables)
@@ -705,10 +702,9 @@ queue_end(Copy *copy)
 {
 	CvgBuf		buf;
 
-	cvg_buf_init(&buf);
-	cvg_put_u8(&buf, CVG_MESSAGE_END);
+	begin_message(&buf, CVG_MESSAGE_END);
 	cvg_put_varint(&buf, copy->messages);
-	cvg_message_put(&copy->ready, &buf);
+	queue_message(copy, &buf);
 	UnregisterSnapshot(copy->snapshot);
 }
 

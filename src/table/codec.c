@@ -31,7 +31,6 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "access/transam.h"
 #include "catalog/labels.h"
 #include "catalog/namespace.h"
@@ -43,7 +42,6 @@
 #include "table/codec.h"
 #include "table/typeform.h"
 #include "types/types.h"
-#include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/bytea.h"
 #include "utils/date.h"
@@ -127,197 +125,86 @@ fast_format(Oid type)
 }
 
 /* Built-in types whose send format has neither characters nor OIDs. */
+static const Oid neutral_types[] = {
+	BOOLOID, INT2OID, INT4OID, INT8OID, FLOAT4OID, FLOAT8OID, NUMERICOID, CASHOID,
+	OIDOID, XIDOID, XID8OID, CIDOID, TIDOID, PG_LSNOID,
+	BYTEAOID, CHAROID, BITOID, VARBITOID, UUIDOID,
+	DATEOID, TIMEOID, TIMETZOID, TIMESTAMPOID, TIMESTAMPTZOID, INTERVALOID,
+	INETOID, CIDROID, MACADDROID, MACADDR8OID,
+	POINTOID, LSEGOID, PATHOID, BOXOID, POLYGONOID, LINEOID, CIRCLEOID,
+	InvalidOid
+};
+
+/* Built-in types whose send format we cannot use. */
+static const Oid text_types[] = {
+	/* the value is the OID of something in this database */
+	REGPROCOID, REGPROCEDUREOID, REGOPEROID, REGOPERATOROID, REGCLASSOID, REGCOLLATIONOID,
+	REGTYPEOID, REGROLEOID, REGNAMESPACEOID, REGCONFIGOID, REGDICTIONARYOID,
+	/* tsqueryrecv() lays the operands out in another order */
+	TSQUERYOID,
+	InvalidOid
+};
+
 static bool
-is_neutral(Oid type)
+is_among(Oid type, const Oid *types)
 {
-	switch (type)
-	{
-		case BOOLOID:
-		case INT2OID:
-		case INT4OID:
-		case INT8OID:
-		case FLOAT4OID:
-		case FLOAT8OID:
-		case NUMERICOID:
-		case CASHOID:
-		case OIDOID:
-		case XIDOID:
-		case XID8OID:
-		case CIDOID:
-		case TIDOID:
-		case PG_LSNOID:
-		case BYTEAOID:
-		case CHAROID:
-		case BITOID:
-		case VARBITOID:
-		case UUIDOID:
-		case DATEOID:
-		case TIMEOID:
-		case TIMETZOID:
-		case TIMESTAMPOID:
-		case TIMESTAMPTZOID:
-		case INTERVALOID:
-		case INETOID:
-		case CIDROID:
-		case MACADDROID:
-		case MACADDR8OID:
-		case POINTOID:
-		case LSEGOID:
-		case PATHOID:
-		case BOXOID:
-		case POLYGONOID:
-		case LINEOID:
-		case CIRCLEOID:
-			return true;
-		default:
-			return false;
-	}
-}
-
-/* Types whose value is the OID of something in this database. */
-static bool
-is_object_reference(Oid type)
-{
-	switch (type)
-	{
-		case REGPROCOID:
-		case REGPROCEDUREOID:
-		case REGOPEROID:
-		case REGOPERATOROID:
-		case REGCLASSOID:
-		case REGCOLLATIONOID:
-		case REGTYPEOID:
-		case REGROLEOID:
-		case REGNAMESPACEOID:
-		case REGCONFIGOID:
-		case REGDICTIONARYOID:
-			return true;
-		default:
-			return false;
-	}
-}
-
-static Travel travel_of(Oid type);
-
-/*
- * Built-in types whose send and receive do not bring the same value back:
- * tsqueryrecv() lays the operands out in another order.
- */
-static bool
-is_changed_by_receive(Oid type)
-{
-	return type == TSQUERYOID;
-}
-
-/*
- * What contains an element travels like it, if the element is built in: the
- * binary form of an array names its element type by OID.
- */
-static Travel
-travel_of_container(Oid element)
-{
-	if (element >= FirstGenbkiObjectId || element == XMLOID)
-		return TRAVEL_TEXT;
-	return travel_of(element);
-}
-
-static Travel
-travel_of_base(Oid type, Form_pg_type form)
-{
-	Oid			element = get_element_type(type);
-
-	if (OidIsValid(element))
-		return travel_of_container(element);
-	if (is_object_reference(type) || is_changed_by_receive(type) ||
-		!OidIsValid(form->typsend) || !OidIsValid(form->typreceive))
-		return TRAVEL_TEXT;
-	return is_neutral(type) ? TRAVEL_NEUTRAL : TRAVEL_BINARY;
+	while (OidIsValid(*types) && *types != type)
+		types++;
+	return OidIsValid(*types);
 }
 
 static Travel
 travel_of(Oid type)
 {
-	HeapTuple	tuple;
-	Form_pg_type form;
-	Travel		travel = TRAVEL_TEXT;
+	FormData_pg_type row = cvg_type_row(type);
+	Oid			element = row.typtype == TYPTYPE_RANGE ? get_range_subtype(type) : get_element_type(type);
 
-	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
-	if (!HeapTupleIsValid(tuple))
-		elog(ERROR, "cache lookup failed for type %u", type);
-	form = (Form_pg_type) GETSTRUCT(tuple);
+	if (row.typtype == TYPTYPE_ENUM)
+		return TRAVEL_BINARY;	/* the label */
+	if (row.typtype == TYPTYPE_MULTIRANGE)
+		return travel_of(get_multirange_range(type));
+	if (row.typtype != TYPTYPE_BASE && row.typtype != TYPTYPE_RANGE)
+		return TRAVEL_TEXT;		/* composite types, and domains in ranges */
 
-	switch (form->typtype)
-	{
-		case TYPTYPE_BASE:
-			travel = travel_of_base(type, form);
-			break;
-		case TYPTYPE_ENUM:
-			travel = TRAVEL_BINARY; /* the label */
-			break;
-		case TYPTYPE_RANGE:
-			travel = travel_of_container(get_range_subtype(type));
-			break;
-		case TYPTYPE_MULTIRANGE:
-			travel = travel_of(get_multirange_range(type));
-			break;
-		default:				/* composite types, and domains in ranges */
-			break;
-	}
-	ReleaseSysCache(tuple);
-	return travel;
-}
-
-/* Choose between inlined, binary and text; needs the functions looked up. */
-static void
-choose_format(CvgCodec *codec, Travel travel)
-{
-	codec->text = travel == TRAVEL_TEXT;
-	codec->fast = fast_format(codec->base);
-
-	if (codec->fast != FAST_NONE || codec->text)
-		return;
-	if (travel == TRAVEL_NEUTRAL)
-		codec->fast = FAST_NEUTRAL;
-
-	/* citext, refcursor and others borrow the functions of text */
-	else if (codec->typlen == -1 && codec->out.fn_addr == textsend &&
-			 codec->in_binary.fn_addr == textrecv)
-		codec->fast = FAST_TEXT;
+	/* a container travels like its element if that is built in, since an array's binary form has its OID */
+	if (OidIsValid(element))
+		return element >= FirstGenbkiObjectId || element == XMLOID ? TRAVEL_TEXT : travel_of(element);
+	if (is_among(type, text_types) || !OidIsValid(row.typsend) || !OidIsValid(row.typreceive))
+		return TRAVEL_TEXT;
+	return is_among(type, neutral_types) ? TRAVEL_NEUTRAL : TRAVEL_BINARY;
 }
 
 void
 cvg_codec_init(CvgCodec *codec, Oid type, int32 typmod, MemoryContext mcxt)
 {
-	HeapTuple	tuple;
-	Form_pg_type form;
-	Travel		travel;
+	Oid			base = getBaseTypeAndTypmod(type, &typmod);
+	FormData_pg_type row = cvg_type_row(base);
+	Travel		travel = travel_of(base);
+	Oid			input;
 
-	memset(codec, 0, sizeof(*codec));
-	codec->type = type;
-	codec->typmod = typmod;
-	codec->base = getBaseTypeAndTypmod(type, &codec->typmod);
-	codec->mcxt = mcxt;
-
-	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(codec->base));
-	if (!HeapTupleIsValid(tuple))
-		elog(ERROR, "cache lookup failed for type %u", codec->base);
-	form = (Form_pg_type) GETSTRUCT(tuple);
-	codec->typlen = form->typlen;
-	codec->typbyval = form->typbyval;
-	codec->typtype = form->typtype;
-	codec->ioparam = getTypeIOParam(tuple);
-
-	travel = travel_of(codec->base);
-	fmgr_info_cxt(form->typinput, &codec->in_text, mcxt);
-	if (travel == TRAVEL_TEXT)
-		fmgr_info_cxt(form->typoutput, &codec->out, mcxt);
-	else
-	{
-		fmgr_info_cxt(form->typsend, &codec->out, mcxt);
-		fmgr_info_cxt(form->typreceive, &codec->in_binary, mcxt);
-	}
-	choose_format(codec, travel);
-	ReleaseSysCache(tuple);
+	*codec = (CvgCodec) {
+		.type = type,
+		.base = base,
+		.typmod = typmod,
+		.typlen = row.typlen,
+		.typbyval = row.typbyval,
+		.typtype = row.typtype,
+		.text = travel == TRAVEL_TEXT,
+		.fast = fast_format(base),
+		.mcxt = mcxt
+	};
+	getTypeInputInfo(base, &input, &codec->ioparam);
+	fmgr_info_cxt(input, &codec->in_text, mcxt);
+	fmgr_info_cxt(codec->text ? row.typoutput : row.typsend, &codec->out, mcxt);
+	if (codec->text)
+		return;
+	fmgr_info_cxt(row.typreceive, &codec->in_binary, mcxt);
+	if (codec->fast != FAST_NONE)
+		return;
+	if (travel == TRAVEL_NEUTRAL)
+		codec->fast = FAST_NEUTRAL;
+	else if (row.typlen == -1 && codec->out.fn_addr == textsend && codec->in_binary.fn_addr == textrecv)
+		codec->fast = FAST_TEXT;	/* citext, refcursor and others borrow the functions of text */
 }
 
 /*
@@ -390,10 +277,8 @@ pin_client_encoding(CvgCodec *codec)
 {
 	int			nestlevel = 0;
 
-	cvg_pin_setting(&nestlevel,
-				codec->fast == FAST_NEUTRAL ||
-				pg_get_client_encoding() == PG_UTF8,
-				"client_encoding", "UTF8");
+	cvg_pin_setting(&nestlevel, codec->fast == FAST_NEUTRAL || pg_get_client_encoding() == PG_UTF8,
+					"client_encoding", "UTF8");
 	return nestlevel;
 }
 
@@ -472,11 +357,7 @@ cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out)
 			put_sent(codec, value, out);
 			break;
 		case FAST_BOOL:
-			{
-				uint8		b = DatumGetBool(value) ? 1 : 0;
-
-				cvg_put_value(out, CVG_VALUE_BINARY, &b, 1);
-			}
+			cvg_put_value(out, CVG_VALUE_BINARY, DatumGetBool(value) ? "\1" : "\0", 1);
 			break;
 		case FAST_INT2:
 			put_uint16(out, (uint16) DatumGetInt16(value));
@@ -627,13 +508,20 @@ get_uuid(CvgCodec *codec, CvgSlice bytes)
 	return UUIDPGetDatum(uuid);
 }
 
-static Datum
-make_varlena(const char *data, size_t len)
+/* ERROR unless a value and the bytes that it needs besides fit one allocation. */
+static inline void
+check_size(size_t len, size_t overhead)
 {
-	if (len > MaxAllocSize - VARHDRSZ)
+	if (len > MaxAllocSize - overhead)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("value of %zu bytes is too long", len)));
+}
+
+static Datum
+make_varlena(const char *data, size_t len)
+{
+	check_size(len, VARHDRSZ);
 	return cvg_varlena_copy(cvg_slice(data, len));
 }
 
@@ -664,17 +552,15 @@ get_characters(CvgCodec *codec, CvgSlice bytes)
 static char *
 terminated_copy(CvgSlice bytes)
 {
-	char	   *copy;
+	check_size(bytes.len, 1);
+	return cvg_slice_string(bytes);
+}
 
-	if (bytes.len >= MaxAllocSize)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("value of %zu bytes is too long", bytes.len)));
-	copy = palloc(bytes.len + 1);
-	if (bytes.len > 0)
-		memcpy(copy, bytes.data, bytes.len);
-	copy[bytes.len] = '\0';
-	return copy;
+/* The characters of a value, as a string in the database's encoding. */
+static const char *
+get_string(CvgSlice bytes)
+{
+	return from_wire(terminated_copy(bytes), &bytes.len);
 }
 
 /*
@@ -697,16 +583,10 @@ typmod_to_receive(CvgCodec *codec, CvgSlice bytes)
 static Datum
 get_received(CvgCodec *codec, CvgSlice bytes)
 {
-	StringInfoData buf;
-	int			nestlevel;
+	StringInfoData buf = {.data = terminated_copy(bytes),.len = bytes.len,.maxlen = bytes.len + 1};
+	int			nestlevel = pin_client_encoding(codec);
 	Datum		value;
 
-	buf.data = terminated_copy(bytes);
-	buf.len = bytes.len;
-	buf.maxlen = bytes.len + 1;
-	buf.cursor = 0;
-
-	nestlevel = pin_client_encoding(codec);
 	value = ReceiveFunctionCall(&codec->in_binary, &buf, codec->ioparam,
 								typmod_to_receive(codec, bytes));
 	cvg_codec_leave(nestlevel);
@@ -718,8 +598,7 @@ get_received(CvgCodec *codec, CvgSlice bytes)
 static Datum
 get_text(CvgCodec *codec, CvgSlice bytes)
 {
-	size_t		len = bytes.len;
-	const char *str = from_wire(terminated_copy(bytes), &len);
+	const char *str = get_string(bytes);
 
 	if (codec->typtype == TYPTYPE_COMPOSITE)
 		str = cvg_present_composite(codec->base, str);
@@ -727,17 +606,20 @@ get_text(CvgCodec *codec, CvgSlice bytes)
 							 codec->ioparam, codec->typmod);
 }
 
-/* The enum's input function knows only the labels of today. */
+static bool
+has_label(const CvgCodec *codec, const char *label)
+{
+	return SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(codec->base), CStringGetDatum(label));
+}
+
+/* The enum's receive function knows only the present labels. */
 static Datum
 get_label(CvgCodec *codec, CvgSlice bytes)
 {
-	size_t		len = bytes.len;
-	const char *label = from_wire(terminated_copy(bytes), &len);
-	Oid			value = InvalidOid;
+	const char *label = get_string(bytes);
+	Oid			former = has_label(codec, label) ? InvalidOid : cvg_former_label(codec->base, label);
 
-	if (!SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(codec->base), CStringGetDatum(label)))
-		value = cvg_former_label(codec->base, label);
-	return OidIsValid(value) ? ObjectIdGetDatum(value) : get_received(codec, bytes);
+	return OidIsValid(former) ? ObjectIdGetDatum(former) : get_received(codec, bytes);
 }
 
 static Datum
@@ -801,23 +683,15 @@ cvg_codec_as_text(CvgCodec *codec, CvgValue value)
 	getTypeOutputInfo(codec->base, &out, &varlena);
 	str = OidOutputFunctionCall(out, cvg_codec_get(codec, value, &isnull));
 	len = strlen(str);
-	value.kind = CVG_VALUE_TEXT;
-	value.bytes.data = (const uint8 *) to_wire(str, &len);
-	value.bytes.len = len;
-	return value;
+	str = to_wire(str, &len);
+	return (CvgValue) {CVG_VALUE_TEXT, cvg_slice(str, len)};
 }
 
 bool
 cvg_codec_is_lost(CvgCodec *codec, CvgValue value)
 {
-	size_t		len = value.bytes.len;
-	const char *label;
-
-	if (value.kind != CVG_VALUE_BINARY || !type_is_enum(codec->base))
-		return false;
-	label = from_wire((const char *) value.bytes.data, &len);
-	return !SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(codec->base),
-								  CStringGetDatum(pnstrdup(label, len)));
+	return value.kind == CVG_VALUE_BINARY && codec->typtype == TYPTYPE_ENUM &&
+		!has_label(codec, get_string(value.bytes));
 }
 
 Datum
@@ -826,22 +700,13 @@ cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull)
 	Datum		result = (Datum) 0;
 
 	*isnull = value.kind == CVG_VALUE_NULL;
-	switch (value.kind)
-	{
-		case CVG_VALUE_NULL:
-			break;
-		case CVG_VALUE_TEXT:
-			result = get_text(codec, value.bytes);
-			break;
-		case CVG_VALUE_BINARY:
-			if (codec->text)
-				ereport(ERROR,
-						(errcode(ERRCODE_PROTOCOL_VIOLATION),
-						 errmsg("value of type %s came in binary form, which is not portable",
-								format_type_be(codec->type))));
-			result = get_binary(codec, value.bytes);
-			break;
-	}
+	if (value.kind == CVG_VALUE_BINARY && codec->text)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("value of type %s came in binary form, which is not portable",
+						format_type_be(codec->type))));
+	if (!*isnull)
+		result = value.kind == CVG_VALUE_TEXT ? get_text(codec, value.bytes) : get_binary(codec, value.bytes);
 
 	/* The domain may be stricter here than where the value was written. */
 	if (codec->type != codec->base)

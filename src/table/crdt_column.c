@@ -43,7 +43,6 @@
 #include "table/relrow.h"
 #include "types/crdt_type.h"
 #include "types/document_value.h"
-#include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 

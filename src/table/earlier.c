@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * earlier.c
- *	  Finding a column in what was stored under an earlier definition of its table.
+ *	  Following columns and units from earlier definitions of a table to the present one.
  *
- * Tombstones and quarantined rows outlive migrations.  The name that a column has in them may
- * belong to another column by now, so it is followed through the history of the table.
+ * Tombstones, quarantined rows and row states outlive migrations.  The name that a column has in them
+ * may belong to another column by now, so it is followed through the history of the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -92,27 +92,21 @@ static uint32
 present_unit(const CvgRel *rel, AttrNumber attnum)
 {
 	char	   *name = get_attname(rel->rootid, attnum, true);
-	int			i;
+	int			i = name != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(name)) : -1;
 
-	for (i = 0; name != NULL && i < rel->desc->ncolumns; i++)
-	{
-		if (cvg_slice_eq(rel->desc->columns[i].name, cvg_slice_cstring(name)))
-			return rel->desc->columns[i].unit;
-	}
-	return 0;
+	return i >= 0 ? rel->desc->columns[i].unit : 0;
 }
 
 /*
- * Since when a unit is what it is: 0 if no column is in it now.  What was
- * written to it before that was written to another column of its name.
+ * Since when the unit has had its present column; 0 if it has none.  Earlier writes to it belong to
+ * another column of the same name.
  */
 static CvgStamp
 unit_since(const CvgRel *rel, uint32 unit, const CvgPastColumn *past, int npast)
 {
 	CvgStamp	since = 0;
-	int			i;
 
-	for (i = 0; i < npast; i++)
+	for (int i = 0; i < npast; i++)
 	{
 		if (past[i].unit == unit && present_unit(rel, past[i].attnum) == unit &&
 			(since == 0 || past[i].since < since))
@@ -125,9 +119,7 @@ unit_since(const CvgRel *rel, uint32 unit, const CvgPastColumn *past, int npast)
 static bool
 has_move(const CvgUnitMove *moves, int n, CvgUnitMove move)
 {
-	int			i;
-
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (moves[i].from == move.from && moves[i].to == move.to)
 			return true;
@@ -144,10 +136,9 @@ static int
 drop_circles(CvgUnitMove *moves, int n)
 {
 	int			kept = 0;
-	int			i;
 	int			j;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		for (j = 0; j < n; j++)
 		{
@@ -172,10 +163,9 @@ cvg_history_moves(const CvgRel *rel, int *n)
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(rel->rootid, &npast);
 	CvgUnitMove *moves = npast > 0 ? palloc(sizeof(CvgUnitMove) * npast) : NULL;
-	int			i;
 
 	*n = 0;
-	for (i = 0; i < npast; i++)
+	for (int i = 0; i < npast; i++)
 	{
 		CvgUnitMove move = {past[i].unit, present_unit(rel, past[i].attnum), 0};
 

@@ -1,17 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * guarded.c
- *	  Indexes whose values one row at a time has, on all nodes.
+ *	  Guarded indexes: each value belongs to one row at a time, across all nodes.
  *
- * What a backend knows is dropped when the table, or converge.guards, is said to have changed.  Its memory is kept until
- * the transaction ends: somebody up the call chain may still use it.
+ * A backend's cache is dropped when the table or converge.guards is invalidated.  Its memory is kept
+ * until the transaction ends, since a caller may still use it.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/genam.h"
-#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/codec_settings.h"
@@ -19,7 +18,6 @@
 #include "catalog/index.h"
 #include "catalog/namespace.h"
 #include "catalog/partition.h"
-#include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "executor/executor.h"
@@ -64,7 +62,7 @@ definition_of(Relation index)
 	char	   *def;
 	char	   *using_at;
 
-	/* functions that are no built-in ones have their schema then */
+	/* so that functions which are not built in are qualified */
 	cvg_pin_setting(&nest, false, "search_path", "");
 	def = TextDatumGetCString(DirectFunctionCall1(pg_get_indexdef, ObjectIdGetDatum(RelationGetRelid(index))));
 	cvg_codec_leave(nest);
@@ -80,7 +78,7 @@ definition_of(Relation index)
 	return out.data;
 }
 
-/* Has a value a hash, and an equal one the same on all nodes? */
+/* Can the column's values be hashed so that equal ones have the same hash on all nodes? */
 static bool
 hashes_alike(Relation index, const IndexInfo *info, int column)
 {
@@ -89,14 +87,14 @@ hashes_alike(Relation index, const IndexInfo *info, int column)
 	Oid			type = getBaseType(TupleDescAttr(RelationGetDescr(index), column)->atttypid);
 	Oid			collation = index->rd_indcollation[column];
 
-	/* labels of an enum have other numbers elsewhere, and what is made of others may have some */
+	/* enum labels have other OIDs on other nodes, and types made of other types may contain them */
 	if (get_typtype(type) != TYPTYPE_BASE || OidIsValid(get_element_type(type)) ||
 		info->ii_UniqueOps[column] != entry->eq_opr || !OidIsValid(entry->hash_extended_proc))
 		return false;
 	return !OidIsValid(collation) || get_collation_isdeterministic(collation);
 }
 
-/* All columns of it move together, by the latest write; ERROR if not. */
+/* ERROR unless all columns of the index are in one unit, and the latest write wins. */
 static void
 check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 {
@@ -227,11 +225,9 @@ static Oid
 find_index(Relation relation, Oid rootid, const char *name)
 {
 	Oid			found = InvalidOid;
-	ListCell   *lc;
 
-	foreach(lc, RelationGetIndexList(relation))
+	foreach_oid(index, RelationGetIndexList(relation))
 	{
-		Oid			index = lfirst_oid(lc);
 		Oid			top = get_rel_relispartition(index) ? llast_oid(get_partition_ancestors(index)) : index;
 
 		if (strcmp(get_rel_name(top), name) == 0 && IndexGetRelation(top, false) == rootid)
@@ -275,15 +271,14 @@ build_guards(Relation relation, const CvgRel *rel, MemoryContext mcxt)
 	List	   *rows = cvg_guard_rows(table);
 	MemoryContext old;
 	CvgGuards  *guards;
-	ListCell   *lc;
 
 	if (rows == NIL)
 		return NULL;
 	old = MemoryContextSwitchTo(mcxt);
 	guards = palloc0(sizeof(CvgGuards));
 	guards->indexes = palloc0(sizeof(CvgGuarded) * list_length(rows));
-	foreach(lc, rows)
-		fill_in(guards, relation, rel, table, lfirst(lc));
+	foreach_ptr(CvgGuardRow, row, rows)
+		fill_in(guards, relation, rel, table, row);
 	guards->estate = CreateExecutorState();
 	MemoryContextSwitchTo(old);
 	return guards;
@@ -297,7 +292,6 @@ cvg_guards_of(Relation relation)
 	CvgGuards  *guards = NULL;
 	const CvgRel *rel;
 	uint64		before;
-	bool		found;
 
 	if (cache != NULL && (entry = hash_search(cache, &relid, HASH_FIND, NULL)) != NULL)
 		return entry->guards;
@@ -307,7 +301,7 @@ cvg_guards_of(Relation relation)
 	table_oid = cvg_guards_oid();
 	if (!cvg_guards_exist())
 	{
-		/* before ALTER EXTENSION UPDATE there is nobody who would tell */
+		/* before ALTER EXTENSION UPDATE there is no table whose invalidation would tell us */
 		cvg_guards_none = before == changes && OidIsValid(table_oid);
 		return NULL;
 	}
@@ -317,7 +311,7 @@ cvg_guards_of(Relation relation)
 	/* changed while we looked?  Good enough for now, but not to keep. */
 	if (before == changes)
 	{
-		entry = hash_search(cache, &relid, HASH_ENTER, &found);
+		entry = hash_search(cache, &relid, HASH_ENTER, NULL);
 		entry->guards = guards;
 	}
 	return guards;
@@ -326,15 +320,12 @@ cvg_guards_of(Relation relation)
 void
 cvg_guards_verify(const char *renamed)
 {
-	ListCell   *lc;
-
 	if (cvg_guards_none)
 		return;
-	/* who renames an index changes nothing of the table */
+	/* renaming an index does not invalidate its table */
 	forget_all();
-	foreach(lc, cvg_guards_exist() ? cvg_guard_rows(NULL) : NIL)
+	foreach_ptr(CvgGuardRow, row, cvg_guards_exist() ? cvg_guard_rows(NULL) : NIL)
 	{
-		const CvgGuardRow *row = lfirst(lc);
 		RangeVar   *name = makeRangeVarFromNameList(cvg_name_list(row->table));
 		Oid			relid = RangeVarGetRelid(name, AccessShareLock, true);
 		Relation	relation;

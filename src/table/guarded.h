@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * guarded.h
- *	  Indexes whose values one row at a time has, on all nodes.
+ *	  Guarded indexes: each value belongs to one row at a time, across all nodes.
  *
- * A value is known to voters by a hash of it and of the names of table and index: its place.  All nodes have to
- * come to the same hash.  So an index is guarded by its definition, too, and not used for this once it has another.
+ * Voters know a value by its *place*: a hash of the value and of the names of its table and index.  All
+ * nodes must compute the same hash, so the guard also records the definition of the index, and an index
+ * whose definition has changed is not used for it.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,16 +30,15 @@ typedef struct CvgGuards
 	int			n;
 	CvgGuarded *indexes;
 	EState	   *estate;			/* for values; its memory per tuple is the caller's to reset */
-	MemoryContext mcxt;			/* private */
 } CvgGuards;
 
 /* No index in this database is guarded, as far as this backend has heard. */
 extern bool cvg_guards_none;
 
-/* Those of a relation that the caller has locked; NULL: none.  Good to the end of the transaction. */
+/* The guarded indexes of a locked relation, or NULL.  Valid until the end of the transaction. */
 extern const CvgGuards *cvg_guards_of(Relation relation);
 
-/* What a row has in such an index; false: nothing that excludes others. */
+/* The place of a row's value in a guarded index; false if the row excludes no others. */
 extern bool cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot, uint64 *place);
 
 /* ERROR unless the values of this index can be guarded; its definition, and the name of its table, palloc'ed. */
@@ -50,7 +50,7 @@ extern char *cvg_guarded_check(Oid index, char **table);
  */
 extern void cvg_guards_verify(const char *renamed);
 
-/* Some guards have changed: all sessions hear of it when this transaction has committed. */
+/* Tell all sessions, at commit, that some guards have changed. */
 extern void cvg_guards_changed(void);
 
 #endif							/* CVG_TABLE_GUARDED_H */

@@ -1,19 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * invalid_value.h
- *	  Values that a column cannot have here: too long for it, out of its range,
- *	  refused by its domain, of a former type and not to be converted, or not to be
- *	  merged by the function that is to do it.
+ *	  Values that a column cannot have here: too long, out of range, refused by a
+ *	  domain, of a former type and not convertible, or rejected by a merge function.
  *
- * A row with such a value is quarantined, and looked at again like all of those.
- * To find out costs a subtransaction for each value, so it is done only where
- * invalid values are allowed: when a transaction is tried again that has failed for a
- * value, and by who looks at quarantined rows.  Elsewhere an invalid value is an ERROR.
- * The same goes for a row that no partition takes, and one whose values do not go together: it
- * does not fit a page, or an expression of the table fails for it (rowstore.h).
+ * A row with such a value is quarantined, and rechecked like any other.  Finding out costs a
+ * subtransaction per value, so it is done only where invalid values are allowed: when retrying
+ * a transaction that failed because of a value, and when examining quarantined rows.  Elsewhere
+ * an invalid value is an ERROR.  The same goes for a row that no partition takes, that does not
+ * fit a page, or for which an expression of the table fails (rowstore.h).
  *
- * The row to write has NULL in place of the value.  The image that is kept of it
- * has the value as it came.
+ * The row to write has NULL in place of the value.  Its stored image has the value as it came.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,8 +40,8 @@ extern bool cvg_invalid_allowed;
 extern bool cvg_invalid_error(int sqlerrcode);
 
 /*
- * What a function of the user raises is about the row that it merges, whatever the
- * code is; unless it is about the server, and will not come again.
+ * Is the error about the server, and so transient?  Any other error of a user's merge function is blamed on
+ * the row, whatever its code.
  */
 extern bool cvg_invalid_is_not(int sqlerrcode);
 

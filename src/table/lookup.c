@@ -29,9 +29,7 @@
 void
 cvg_key_scan_init(Relation index, int nkeys, ScanKeyData *keys)
 {
-	int			i;
-
-	for (i = 0; i < nkeys; i++)
+	for (int i = 0; i < nkeys; i++)
 	{
 		Oid			intype = index->rd_opcintype[i];
 		Oid			op = get_opfamily_member(index->rd_opfamily[i], intype, intype,
@@ -62,10 +60,9 @@ read_row(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot, Tuple
 	Relation	index = index_open(info->key_index, AccessShareLock);
 	IndexScanDesc scan;
 	bool		found;
-	int			i;
 
 	cvg_key_scan_init(index, nkeys, scankeys);
-	for (i = 0; i < nkeys; i++)
+	for (int i = 0; i < nkeys; i++)
 		scankeys[i].sk_argument = keyless ? cvg_birth_datum(key->bytes) : key->values[i];
 	scan = cvg_index_beginscan(rel, index, snapshot, NULL, nkeys, 0);
 	index_rescan(scan, scankeys, nkeys, NULL, 0);
@@ -85,7 +82,7 @@ cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Snapshot snapsh
 	return found;
 }
 
-/* In one leaf; fills the answer. */
+/* Look in one plain table or leaf, and fill in the answer.  True if it has the row, with a state. */
 static bool
 fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer *answer)
 {
@@ -94,22 +91,18 @@ fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer 
 	TupleTableSlot *slot;
 	bool		found = false;
 
-	if (info != NULL && rel->rd_rel->relkind == RELKIND_RELATION)
+	if (info != NULL)
 	{
 		slot = table_slot_create(rel, NULL);
 		found = read_row(rel, info, key, snapshot, slot);
 		if (found)
 		{
-			CvgSlice	state = cvg_rel_state_as_of(info, slot, snapshot);
-			CvgBuf		copy;
 			CvgBuf		image;
 
-			cvg_buf_init(&copy);
-			cvg_put_bytes(&copy, state.data, state.len);
+			answer->found = 1;
+			answer->state = cvg_slice_copy(cvg_rel_state_as_of(info, slot, snapshot));
 			cvg_buf_init(&image);
 			cvg_rel_put_image(info, slot, NULL, &image);
-			answer->found = 1;
-			answer->state = cvg_buf_slice(&copy);
 			answer->image = cvg_buf_slice(&image);
 			answer->descriptor = info->desc_bytes;
 		}
@@ -122,13 +115,9 @@ fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer 
 static void
 fetch_live(CvgRel *root, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer *answer)
 {
-	List	   *leaves = find_all_inheritors(root->relid, AccessShareLock, NULL);
-	ListCell   *lc;
-
-	foreach(lc, leaves)
+	foreach_oid(relid, find_all_inheritors(root->relid, AccessShareLock, NULL))
 	{
-		if (get_rel_relkind(lfirst_oid(lc)) == RELKIND_RELATION &&
-			fetch_from_leaf(lfirst_oid(lc), key, snapshot, answer))
+		if (get_rel_relkind(relid) == RELKIND_RELATION && fetch_from_leaf(relid, key, snapshot, answer))
 			return;
 	}
 }
@@ -154,7 +143,7 @@ fetch_shelved(CvgShelf shelf, CvgRel *root, const CvgKey *key,
 	return true;
 }
 
-/* Of a key that is not in the table.  False if there is neither a tombstone nor a quarantined row. */
+/* Look for a tombstone or a quarantined row; false if there is neither. */
 static bool
 fetch_elsewhere(CvgRel *root, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer *answer)
 {
@@ -210,12 +199,12 @@ cvg_row_lookup(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer)
 		*answer = beside;
 }
 
-/* In one leaf. */
+/* Lock the row if it is in this plain table or leaf. */
 static bool
 lock_in_leaf(Oid relid, const CvgKey *key, CvgLockedRowFn fn, void *arg)
 {
 	Relation	rel = table_open(relid, RowExclusiveLock);
-	CvgRel	   *info = rel->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(rel) : NULL;
+	CvgRel	   *info = cvg_rel(rel);
 	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	TM_FailureData failure;
@@ -243,15 +232,13 @@ cvg_row_lock(CvgRel *root, CvgSlice bytes, CvgLockedRowFn fn, void *arg)
 	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
 	CvgKey		key = {.bytes = bytes};
 	bool		unreadable = !(root->desc->flags & CVG_DESC_KEYLESS) && cvg_rel_try_key(root, bytes, key.values) != NULL;
-	ListCell   *lc;
 
 	cvg_as_owner_end(&outer);
 	if (unreadable)
 		return false;
-	foreach(lc, find_all_inheritors(root->relid, AccessShareLock, NULL))
+	foreach_oid(relid, find_all_inheritors(root->relid, AccessShareLock, NULL))
 	{
-		if (get_rel_relkind(lfirst_oid(lc)) == RELKIND_RELATION &&
-			lock_in_leaf(lfirst_oid(lc), &key, fn, arg))
+		if (get_rel_relkind(relid) == RELKIND_RELATION && lock_in_leaf(relid, &key, fn, arg))
 			return true;
 	}
 	return false;

@@ -3,21 +3,19 @@
  * relcache.c
  *	  Per-backend cache of replicated tables.
  *
- * An entry is built from the catalogs on first use and dropped by relcache
- * invalidation of the table, or of the root if it is a partition.  Names of
- * schemas and types are in it too, and whoever changes those touches no table
- * and waits for no lock on one: an entry notes which rows of pg_namespace and
- * pg_type it was made of, and goes when one of them changes.  A dropped entry's
- * memory is kept until the transaction ends: somebody up the call chain may
- * still hold it, and what it says was true when it was looked up.
+ * An entry is built from the catalogs on first use, and dropped by relcache
+ * invalidation of the table or, for a partition, of its root.  It also contains
+ * names of schemas and types, which can change without any lock on the table; so
+ * it records which rows of pg_namespace and pg_type it was built from, and is
+ * dropped when one of them changes.  A dropped entry's memory is kept until the
+ * transaction ends: a caller may still hold it, and what it says was true when
+ * it was looked up.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/genam.h"
-#include "access/htup_details.h"
-#include "access/nbtree.h"
 #include "access/table.h"
 #include "access/transam.h"
 #include "access/xact.h"
@@ -26,13 +24,10 @@
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/partition.h"
-#include "catalog/pg_namespace.h"
-#include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/table_history.h"
 #include "catalog/versions.h"
-#include "common/hashfn.h"
-#include "storage/lmgr.h"
+#include "lib/qunique.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/relkey.h"
@@ -40,8 +35,6 @@
 #include "table/states.h"
 #include "table/strategy_name.h"
 #include "table/typeform.h"
-#include "utils/builtins.h"
-#include "utils/fmgroids.h"
 #include "utils/hsearch.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
@@ -49,13 +42,11 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
-#include "utils/typcache.h"
 
 typedef struct RelEntry
 {
 	Oid			relid;			/* hash key */
 	Oid			rootid;			/* for invalidation; relid if not a partition */
-	bool		valid;
 	CvgRel	   *rel;			/* NULL: not replicated */
 	CvgRel	   *restored;		/* then, if somebody asked, as from a dump */
 } RelEntry;
@@ -72,57 +63,38 @@ typedef struct CvgRelSource
 	uint32		hash;			/* of its key in that cache */
 } CvgRelSource;
 
-static Oid
-type_namespace(Oid type)
-{
-	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
-	Oid			result;
-
-	if (!HeapTupleIsValid(tuple))
-		elog(ERROR, "cache lookup failed for type %u", type);
-	result = ((Form_pg_type) GETSTRUCT(tuple))->typnamespace;
-	ReleaseSysCache(tuple);
-	return result;
-}
-
 static void
 add_source(CvgRel *rel, int cacheid, Oid oid)
 {
-	CvgRelSource *source = &rel->sources[rel->nsources++];
-
-	source->cacheid = cacheid;
-	source->hash = GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid));
+	rel->sources[rel->nsources++] = (CvgRelSource) {cacheid, GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid))};
 }
 
 /*
- * What the descriptor and the codecs say of schemas and types.  Built-in types
- * do not change.  Of an array the element is named, and of a domain the type
- * below it decides how values travel.
+ * Record the schemas and types that the descriptor and the codecs depend on.  Built-in types do not
+ * change.  An array is named after its element, and a domain travels like its base type.
  */
 static void
 note_sources(CvgRel *rel, Relation root)
 {
 	TupleDesc	tupdesc = RelationGetDescr(root);
-	int			i;
 
 	rel->sources = palloc(sizeof(CvgRelSource) * (1 + 6 * tupdesc->natts));
 	add_source(rel, NAMESPACEOID, RelationGetNamespace(root));
-	for (i = 0; i < tupdesc->natts; i++)
+	for (int i = 0; i < tupdesc->natts; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
 		Oid			involved[3] = {att->atttypid};
-		int			j;
 
 		if (att->attisdropped)
 			continue;
 		involved[1] = get_element_type(att->atttypid);
 		involved[2] = getBaseType(att->atttypid);
-		for (j = 0; j < lengthof(involved); j++)
+		for (int j = 0; j < lengthof(involved); j++)
 		{
 			if (involved[j] < FirstUnpinnedObjectId || (j > 0 && involved[j] == involved[0]))
 				continue;
 			add_source(rel, TYPEOID, involved[j]);
-			add_source(rel, NAMESPACEOID, type_namespace(involved[j]));
+			add_source(rel, NAMESPACEOID, cvg_type_row(involved[j]).typnamespace);
 		}
 	}
 }
@@ -131,9 +103,7 @@ note_sources(CvgRel *rel, Relation root)
 static bool
 is_made_of(const CvgRel *rel, int cacheid, uint32 hash)
 {
-	int			i;
-
-	for (i = 0; i < rel->nsources; i++)
+	for (int i = 0; i < rel->nsources; i++)
 	{
 		if (rel->sources[i].cacheid == cacheid &&
 			(hash == 0 || rel->sources[i].hash == hash))
@@ -142,7 +112,7 @@ is_made_of(const CvgRel *rel, int cacheid, uint32 hash)
 	return false;
 }
 
-/* This is false for a moment, too, whenever a member turns up that has not said yet what it runs. */
+/* Also false for a moment whenever a member appears that has not yet said which release it runs. */
 static bool
 members_read_numbers(void)
 {
@@ -160,10 +130,9 @@ info_of(const RelEntry *entry)
 static void
 drop_entry(RelEntry *entry)
 {
-	entry->valid = false;
 	if (info_of(entry) != NULL)
 		MemoryContextSetParent(info_of(entry)->mcxt, stale_contexts);
-	entry->rel = entry->restored = NULL;
+	(void) hash_search(rel_cache, &entry->relid, HASH_REMOVE, NULL);
 }
 
 static void
@@ -176,9 +145,8 @@ rel_inval(Datum arg, Oid relid)
 	hash_seq_init(&seq, rel_cache);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
-		if (entry->valid &&
-			(!OidIsValid(relid) || entry->relid == relid || entry->rootid == relid ||
-			 (info_of(entry) != NULL && info_of(entry)->key_index == relid)))
+		if (!OidIsValid(relid) || entry->relid == relid || entry->rootid == relid ||
+			(info_of(entry) != NULL && info_of(entry)->key_index == relid))
 			drop_entry(entry);
 	}
 }
@@ -194,7 +162,7 @@ catalog_inval(Datum arg, int cacheid, uint32 hash)
 	hash_seq_init(&seq, rel_cache);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
-		if (entry->valid && info_of(entry) != NULL && is_made_of(info_of(entry), cacheid, hash))
+		if (info_of(entry) != NULL && is_made_of(info_of(entry), cacheid, hash))
 			drop_entry(entry);
 	}
 }
@@ -232,15 +200,19 @@ init_cache(void)
  * ----------------------------------------------------------------
  */
 
+/* The descriptor's column for an attribute, or -1. */
+static int
+column_of(const CvgDescriptor *desc, Form_pg_attribute att)
+{
+	return cvg_descriptor_column(desc, cvg_slice_cstring(NameStr(att->attname)));
+}
+
 /* Replace the units of columns that move as a group. */
 static void
 read_groups(Oid relid, CvgDescriptor *desc)
 {
-	ListCell   *lc;
-
-	foreach(lc, cvg_groups_read(relid))
+	foreach_ptr(CvgGroupMember, member, cvg_groups_read(relid))
 	{
-		CvgGroupMember *member = lfirst(lc);
 		int			i = cvg_descriptor_column(desc, cvg_slice_cstring(NameStr(member->attname)));
 
 		if (i >= 0 && desc->columns[i].keypos == 0 &&
@@ -275,31 +247,24 @@ static void
 set_key_columns(CvgDescriptor *desc, Oid key_index, Relation root)
 {
 	Relation	index = index_open(key_index, AccessShareLock);
-	int			n = index->rd_index->indnkeyatts;
-	int			i;
-	int			j;
 
-	for (i = 0; i < n; i++)
+	desc->nkeys = index->rd_index->indnkeyatts;
+	for (int i = 0; i < desc->nkeys; i++)
 	{
 		AttrNumber	att = index->rd_index->indkey.values[i];
-		CvgSlice	name;
+		int			j;
 
 		if (att <= 0)
 			elog(ERROR, "key index of \"%s\" is not on plain columns",
 				 RelationGetRelationName(root));
-		name = cvg_slice_cstring(NameStr(TupleDescAttr(RelationGetDescr(root), att - 1)->attname));
-		for (j = 0; j < desc->ncolumns; j++)
-		{
-			if (cvg_slice_eq(desc->columns[j].name, name))
-			{
-				desc->columns[j].keypos = i + 1;
-				desc->columns[j].unit = 0;
-				desc->columns[j].flags &= ~CVG_COL_MERGED;
-				desc->keycols[i] = j;
-			}
-		}
+		j = column_of(desc, TupleDescAttr(RelationGetDescr(root), att - 1));
+		if (j < 0)
+			continue;
+		desc->columns[j].keypos = i + 1;
+		desc->columns[j].unit = 0;
+		desc->columns[j].flags &= ~CVG_COL_MERGED;
+		desc->keycols[i] = j;
 	}
-	desc->nkeys = n;
 	index_close(index, AccessShareLock);
 }
 
@@ -313,7 +278,6 @@ build_descriptor(Relation root, const CvgRegistration *reg)
 	bool		counts = members && cvg_history_counts();
 	int			npast = 0;
 	CvgPastColumn *past = counts ? cvg_history_columns(RelationGetRelid(root), &npast) : NULL;
-	int			i;
 
 	waits_for_members |= !members;
 	desc->on_delete = reg->on_delete;
@@ -322,7 +286,7 @@ build_descriptor(Relation root, const CvgRegistration *reg)
 	desc->table = cvg_slice_cstring(pstrdup(RelationGetRelationName(root)));
 	desc->number = counts ? cvg_history_table_number(RelationGetRelid(root)) : 1;
 	desc->columns = palloc0(sizeof(CvgColumn) * Max(tupdesc->natts, 1));
-	for (i = 0; i < tupdesc->natts; i++)
+	for (int i = 0; i < tupdesc->natts; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
 		CvgColumn  *col = &desc->columns[desc->ncolumns];
@@ -349,18 +313,9 @@ build_descriptor(Relation root, const CvgRegistration *reg)
 	if (desc->granularity == CVG_GRANULARITY_COLUMN)
 		read_groups(RelationGetRelid(root), desc);
 	read_strategies(RelationGetRelid(root), desc);
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 		desc->merges |= (desc->columns[i].flags & CVG_COL_MERGED) != 0;
 	return desc;
-}
-
-static int
-compare_u32(const void *a, const void *b)
-{
-	uint32		x = *(const uint32 *) a;
-	uint32		y = *(const uint32 *) b;
-
-	return x < y ? -1 : x > y;
 }
 
 static bool
@@ -410,29 +365,20 @@ set_units(CvgRel *rel)
 {
 	const CvgDescriptor *desc = rel->desc;
 	int			n = 0;
-	int			i;
-	int			j;
 
 	rel->units = palloc(sizeof(uint32) * Max(desc->ncolumns, 1));
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
 		if (in_unit(&desc->columns[i]))
 			rel->units[n++] = desc->columns[i].unit;
 	}
-	qsort(rel->units, n, sizeof(uint32), compare_u32);
-	for (i = 0, j = 0; i < n; i++)
+	qsort(rel->units, n, sizeof(uint32), cvg_uint32_cmp);
+	rel->nunits = qunique(rel->units, n, sizeof(uint32), cvg_uint32_cmp);
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
-		if (j == 0 || rel->units[j - 1] != rel->units[i])
-			rel->units[j++] = rel->units[i];
-	}
-	rel->nunits = j;
-	for (i = 0; i < desc->ncolumns; i++)
-	{
-		uint32	   *found = NULL;
+		uint32	   *found = !in_unit(&desc->columns[i]) ? NULL :
+			bsearch(&desc->columns[i].unit, rel->units, rel->nunits, sizeof(uint32), cvg_uint32_cmp);
 
-		if (in_unit(&desc->columns[i]))
-			found = bsearch(&desc->columns[i].unit, rel->units, rel->nunits,
-							sizeof(uint32), compare_u32);
 		rel->columns[i].unit = found ? found - rel->units : -1;
 	}
 	set_members(rel);
@@ -443,40 +389,27 @@ static void
 map_columns(CvgRel *rel, Relation relation)
 {
 	TupleDesc	tupdesc = RelationGetDescr(relation);
-	int			i;
-	int			j;
 
 	rel->columns = palloc0(sizeof(CvgRelColumn) * Max(rel->desc->ncolumns, 1));
-	for (i = 0; i < tupdesc->natts; i++)
+	for (int i = 0; i < tupdesc->natts; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
-		CvgSlice	name = cvg_slice_cstring(NameStr(att->attname));
+		int			j = column_of(rel->desc, att);
+		CvgRelColumn *col;
 
-		if (att->attisdropped)
-			continue;
-		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
-			att->atttypid == cvg_row_state_oid())
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 && att->atttypid == cvg_row_state_oid())
 			rel->state_attnum = i + 1;
-		for (j = 0; j < rel->desc->ncolumns; j++)
-		{
-			if (cvg_slice_eq(rel->desc->columns[j].name, name))
-			{
-				rel->columns[j].attnum = i + 1;
-				cvg_codec_init(&rel->columns[j].codec, att->atttypid,
-							   att->atttypmod, rel->mcxt);
-				if (rel->desc->columns[j].flags & CVG_COL_STRATEGY)
-				{
-					rel->columns[j].strategy =
-						cvg_strategy_known(rel->desc->columns[j].strategy,
-										   rel->columns[j].codec.base, rel->mcxt);
-					rel->has_strategies = true;
-				}
-				if (rel->desc->columns[j].flags & CVG_COL_MERGED)
-					rel->columns[j].crdt = cvg_crdt_of_type(att->atttypid);
-				if (rel->columns[j].codec.text)
-					rel->has_text = true;
-			}
-		}
+		if (att->attisdropped || j < 0)
+			continue;
+		col = &rel->columns[j];
+		col->attnum = i + 1;
+		cvg_codec_init(&col->codec, att->atttypid, att->atttypmod, rel->mcxt);
+		if (rel->desc->columns[j].flags & CVG_COL_STRATEGY)
+			col->strategy = cvg_strategy_known(rel->desc->columns[j].strategy, col->codec.base, rel->mcxt);
+		if (rel->desc->columns[j].flags & CVG_COL_MERGED)
+			col->crdt = cvg_crdt_of_type(att->atttypid);
+		rel->has_strategies |= col->strategy != NULL;
+		rel->has_text |= col->codec.text;
 	}
 	if (cvg_states_outside(rel->relid, &rel->first_state))
 		rel->state_attnum = 0;
@@ -548,7 +481,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg, MemoryConte
 	return rel;
 }
 
-/* NULL: not replicated, and nothing is known of it. */
+/* Build an entry and cache it.  Without a rootid the relation is not replicated, and the result is NULL. */
 static CvgRel *
 add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored)
 {
@@ -556,7 +489,6 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 	uint64		changes = changes_heard;
 	CvgRel	   *rel = NULL;
 	RelEntry   *entry;
-	bool		found;
 
 	if (OidIsValid(rootid))
 	{
@@ -574,13 +506,13 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 			return rel;
 		MemoryContextSetParent(mcxt, CacheMemoryContext);
 	}
-	entry = hash_search(rel_cache, &relid, HASH_ENTER, &found);
-	if (found && entry->valid)
+	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	if (entry != NULL)
 		drop_entry(entry);
+	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
 	entry->rootid = OidIsValid(rootid) ? rootid : relid;
 	entry->rel = restored ? NULL : rel;
 	entry->restored = restored ? rel : NULL;
-	entry->valid = true;
 	return rel;
 }
 
@@ -598,7 +530,7 @@ cvg_rel(Relation relation)
 		rel_inval((Datum) 0, InvalidOid);
 	}
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
-	if (likely(entry != NULL && entry->valid))
+	if (likely(entry != NULL))
 		return entry->rel;
 
 	if (!cvg_extension_exists())
@@ -617,7 +549,7 @@ cvg_rel_restored(Relation relation)
 
 	Assert(cvg_rel(relation) == NULL);
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
-	if (entry != NULL && entry->valid && entry->restored != NULL)
+	if (entry != NULL && entry->restored != NULL)
 		return entry->restored;
 	root = table_open(rootid, AccessShareLock);
 	reg.key_index = cvg_primary_key(root);
@@ -634,7 +566,7 @@ cvg_rel_named(CvgSlice schema, CvgSlice table)
 
 	init_cache();
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
-	if (entry != NULL && entry->valid && entry->rel != NULL && entry->rel->rootid == relid)
+	if (entry != NULL && entry->rel != NULL && entry->rel->rootid == relid)
 		return relid;
 	return cvg_replicated_oid(schema, table);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * relog.c
- *	  Say a row again, for nodes that have lost it.
+ *	  Logging a row again, for nodes that have lost it.
  *
  *-------------------------------------------------------------------------
  */
@@ -49,7 +49,7 @@ log_live_row(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 	*said = true;
 }
 
-/* Who takes it from there has the lock, and ends before we look. */
+/* A transaction that takes a row out of the quarantine holds this lock, so it ends before we look. */
 static bool
 log_shelved_row(CvgRel *root, CvgSlice key)
 {
@@ -76,8 +76,7 @@ cvg_relog_row(CvgRel *root, CvgSlice key)
 	(void) cvg_xactlog_stamp(cvg_db());
 	if (!cvg_row_lock(root, key, log_live_row, &said))
 		said = log_shelved_row(root, key);
-	if (root->has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	return said;
 }
 
@@ -115,12 +114,11 @@ cvg_relog_table(Oid rootid)
 	List	   *tree = find_all_inheritors(rootid, AccessShareLock, NULL);
 	int			nest = cvg_codec_enter();
 	bool		said;
-	ListCell   *lc;
 
 	(void) cvg_xactlog_stamp(cvg_db());
-	foreach(lc, tree)
+	foreach_oid(relid, tree)
 	{
-		Relation	leaf = table_open(lfirst_oid(lc), NoLock);
+		Relation	leaf = table_open(relid, NoLock);
 		CvgRel	   *info = cvg_rel(leaf);
 
 		if (info != NULL && leaf->rd_rel->relkind == RELKIND_RELATION)

@@ -1,17 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * relog.h
- *	  Say a row again, for nodes that have lost it.
+ *	  Logging a row again, for nodes that have lost it.
  *
- * It goes into the log as an insert with its present state and no new dot.  For who has
- * all that is in the state it is nothing; and it depends on all that is applied here, so it
- * cannot come too early.  Rules, each a mutation of the simulator (test/sim/relog.c):
+ * The row is logged as an insert with its present state and no new dot.  On a node that already has
+ * all of that state it does nothing, and it depends on everything applied here, so it cannot arrive
+ * too early.  The simulator has a mutation for each of two rules (test/sim/relog.c):
  *
- *	* A stamp of ours is published first, which holds our horizon back.  Then the row is locked, and
- *	  then read.  Else it could be deleted meanwhile, the delete be forgotten by all, and the
- *	  row come back.
- *	* A tombstone that is said again is passed over where it has been forgotten.  Older
- *	  releases do not know that, so none is said before all run this one.
+ *	* We publish a stamp first, which holds our horizon back, then lock the row, and then read it.
+ *	  Otherwise it could be deleted meanwhile, all nodes could forget the delete, and the row
+ *	  would come back.
+ *	* A tombstone that is logged again is skipped where it has been forgotten.  Older releases do
+ *	  not skip it, so none is logged until all nodes run this one.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,8 +23,8 @@
 #include "table/relinfo.h"
 
 /*
- * The row of a key: live, quarantined or deleted.  False if there is nothing to say: no row, or
- * one that was written while triggers were off.
+ * Log the row of a key, whether live, quarantined or deleted.  False if there is no row, or it was
+ * written while triggers were off.
  */
 extern bool cvg_relog_row(CvgRel *root, CvgSlice key);
 

@@ -23,7 +23,7 @@
 #include "utils/rel.h"
 #include "utils/timestamp.h"
 
-/* A scan looks so often whether somebody waits for the table. */
+/* How often a scan checks whether somebody is waiting for the table. */
 #define LOOK_MS		1000
 #define LOOK_ROWS	1024
 
@@ -44,11 +44,10 @@ static int *
 columns_by_name(const CvgDescriptor *desc, int *n)
 {
 	int		   *order = palloc(sizeof(int) * Max(desc->ncolumns, 1));
-	int			i;
 	int			j;
 
 	*n = 0;
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
 		if (desc->columns[i].flags & CVG_COL_GENERATED)
 			continue;
@@ -61,7 +60,7 @@ columns_by_name(const CvgDescriptor *desc, int *n)
 	return order;
 }
 
-/* The value at the end of the buffer has its attributes by their names. */
+/* Rewrite the value at the end of the buffer with its attributes sorted by name. */
 static void
 order_value(CvgBuf *out, size_t start, CvgSlice form)
 {
@@ -85,7 +84,6 @@ put_row(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot, const int *order, 
 	CvgSlice	state = cvg_rel_state_as_of(rel, slot, snapshot);
 	CvgBuf		key;
 	CvgBuf		part;
-	int			i;
 
 	cvg_buf_init(&key);
 	if (rel->desc->flags & CVG_DESC_KEYLESS)
@@ -96,7 +94,7 @@ put_row(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot, const int *order, 
 	cvg_buf_init(&part);
 	cvg_rowstate_clock(state, &part);
 	cvg_put_slice(out, cvg_buf_slice(&part));
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgRelColumn *col = &rel->columns[order[i]];
 		bool		isnull;
@@ -110,10 +108,13 @@ put_row(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot, const int *order, 
 	return cvg_buf_slice(&key);
 }
 
-/* Only ALTER TABLE and its like have to wait for somebody who reads. */
+/* ERROR if a command waits for the table.  Only ALTER TABLE and the like have to wait for a reader. */
 static void
-look_for_waiting(const Hashing *h)
+give_way(Hashing *h)
 {
+	if (!h->gives_way || ++h->rows % LOOK_ROWS != 0 || !cvg_has_passed(h->looked_at, GetCurrentTimestamp(), LOOK_MS))
+		return;
+	h->looked_at = GetCurrentTimestamp();
 	if (cvg_trusted_sql("SELECT FROM pg_catalog.pg_locks l, pg_catalog.pg_partition_tree($1::pg_catalog.regclass) t "
 						"WHERE l.locktype OPERATOR(pg_catalog.=) 'relation' AND NOT l.granted "
 						"AND l.mode OPERATOR(pg_catalog.=) 'AccessExclusiveLock' "
@@ -126,20 +127,6 @@ look_for_waiting(const Hashing *h)
 				 errmsg("the comparison of table \"%s\" gives way to a command that waits for the table",
 						RelationGetRelationName(h->root)),
 				 errhint("Compare again when it is done.")));
-}
-
-static void
-give_way(Hashing *h)
-{
-	TimestampTz now;
-
-	if (!h->gives_way || ++h->rows % LOOK_ROWS != 0)
-		return;
-	now = GetCurrentTimestamp();
-	if (!cvg_has_passed(h->looked_at, now, LOOK_MS))
-		return;
-	h->looked_at = now;
-	look_for_waiting(h);
 }
 
 static void
@@ -175,22 +162,19 @@ cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 	Hashing		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, NULL, fn, arg};
 	List	   *relids = find_all_inheritors(RelationGetRelid(root), AccessShareLock, NULL);
 	CvgAsOwner	outer = cvg_as_owner_begin(root->rd_rel->relowner);
-	bool		has_text = cvg_rel(root)->has_text;
-	int			nest = has_text ? cvg_codec_enter() : 0;
-	ListCell   *lc;
+	int			nest = cvg_rel(root)->has_text ? cvg_codec_enter() : 0;
 
 	h.row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row to hash",
 										  ALLOCSET_DEFAULT_SIZES);
-	foreach(lc, relids)
+	foreach_oid(relid, relids)
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(relid, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 			hash_leaf(rel, &h);
 		table_close(rel, NoLock);
 	}
-	if (has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);
 	MemoryContextDelete(h.row_mcxt);
 }

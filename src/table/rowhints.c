@@ -1,34 +1,32 @@
 /*-------------------------------------------------------------------------
  *
  * rowhints.c
- *	  Where rows, and their entries in converge.states, were when they were last seen.
+ *	  Remembering where rows, and their entries in converge.states, were last seen.
  *
- * Apply looks for the row of each change, and each write to a row whose state is kept
- * outside looks for its entry.  A search in the index costs more than all else that is
- * done with it: it touches a dozen places in memory that nobody has touched for a while,
- * and in a table larger than memory it reads a page as well.
+ * Apply looks up the row of each change, and each write to a row whose state is kept
+ * outside looks up its entry.  The index search costs more than everything else: it
+ * touches a dozen cold places in memory and, in a table larger than memory, reads a page.
  *
- * Runs.  Rows are mostly inserted in the order of their keys, and then those of
- * neighbouring keys follow one another on a page, as do their entries.  So one hint serves
- * a run of keys, for tables of millions of rows.  Where that is not so, as at the
- * end of a page or where several sessions insert, a key gets a hint of its own too.
+ * Runs.  Rows are mostly inserted in key order, so neighbouring keys follow one another on a
+ * page, as do their entries.  One hint therefore serves a run of keys, which is enough for
+ * millions of rows.  Where the pattern breaks, as at the end of a page or when several
+ * sessions insert, a key also gets a hint of its own.
  *
- * A hint is only that: it says which line pointer the index had for the key.  Meanwhile
- *	 - the row may have moved to another page: the chain of its versions ends with a dead one;
+ * A hint says only which line pointer the index had for the key.  Without our being told,
+ *	 - the row may have moved to another page, so that its chain ends with a dead version;
  *	 - VACUUM may have given the line pointer to another row, or to a version in the
- *	   midst of a chain, which is no place to begin at;
- *	 - the table may have been cut off there, or have got another file: a block that
- *	   does not exist must not be read, and one that does may have anything on it.  Whoever
- *	   looks has a lock on the table, so neither can happen meanwhile;
- *	 - who wrote the row may have failed, in a subtransaction too, or not be through yet.
- * Nobody tells us.  So the chain is searched by the same function and for the same snapshot
- * as after a search in the index, and what it shows must have the key.  That is the
- * row which the index would have led to, for there are never two that are visible.  If there is
- * none the index is asked.
+ *	   middle of a chain, where no search can start;
+ *	 - the table may have been truncated or rewritten: a block that does not exist must not
+ *	   be read, and one that does may hold anything.  The caller's lock on the table keeps
+ *	   that from happening during the lookup;
+ *	 - the row's writer may have aborted, perhaps in a subtransaction, or still be running.
+ * So the chain is searched with the same function and snapshot as after an index search, and
+ * the version found must have the key.  It is then the row that the index would have led to,
+ * since two are never visible at once.  If there is none, we ask the index.
  *
- * Concurrency.  A hint is one word, read and written as such.
+ * Concurrency.  A hint is one word, read and written atomically.
  *
- * Crash: shared memory begins anew, without hints.
+ * Crash.  Shared memory starts again without hints.
  *
  *-------------------------------------------------------------------------
  */
@@ -110,7 +108,7 @@ cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places
 	return n;
 }
 
-/* Nobody can cut the table off while we have a lock on it, so what is known is enough mostly. */
+/* Our lock keeps the table from being truncated, so the cached size is usually enough. */
 static bool
 has_block(Relation rel, BlockNumber block)
 {
@@ -149,7 +147,7 @@ write_hint(pg_atomic_uint64 *word, uint32 mark, int64 keyhash, const ItemPointer
 	pg_atomic_write_u64(word, (uint64) ItemPointerGetBlockNumber(place) << 32 | low);
 }
 
-/* A run goes by its first key: where one of the others has moved to concerns only that. */
+/* A run's hint follows its first key.  If another of its keys has moved, that key gets its own hint. */
 void
 cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place)
 {

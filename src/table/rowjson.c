@@ -47,7 +47,7 @@ read_columns(void *arg)
 	}
 }
 
-/* One by one, as some column cannot have its value. */
+/* Read the columns one by one, since at least one of them has an invalid value. */
 static void
 read_with_invalid(Reading *r)
 {
@@ -62,9 +62,8 @@ read_with_invalid(Reading *r)
 		r->from = i;
 		r->until = i + 1;
 		if (cvg_invalid_attempt(read_columns, r) != NULL)
-			r->members = cvg_json_add_text(r->members, pnstrdup((const char *) name.data, name.len),
-										   value.kind != CVG_VALUE_TEXT ? NULL :
-										   pnstrdup((const char *) value.bytes.data, value.bytes.len));
+			r->members = cvg_json_add_text(r->members, cvg_slice_string(name),
+										   value.kind == CVG_VALUE_TEXT ? cvg_slice_string(value.bytes) : NULL);
 	}
 }
 
@@ -100,8 +99,7 @@ cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescript
 	nest = rel->has_text ? cvg_codec_enter() : 0;
 	if (cvg_invalid_attempt(read_columns, &r) != NULL)
 		read_with_invalid(&r);
-	if (rel->has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	return make_object(rel, r.members);
 }
 
@@ -117,8 +115,7 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 		return (Datum) 0;
 	nest = rel->has_text ? cvg_codec_enter() : 0;
 	odd = cvg_rel_try_key(rel, key, values) != NULL;
-	if (rel->has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	for (int i = 0; i < rel->desc->nkeys && !odd; i++)
 		members = cvg_json_add(members, TupleDescAttr(RelationGetDescr(relation),
 													  rel->columns[rel->desc->keycols[i]].attnum - 1),

@@ -1,34 +1,32 @@
 /*-------------------------------------------------------------------------
  *
  * states.c
- *	  Row states that are kept beside their table: converge.states.
+ *	  Row states that are kept outside their table, in converge.states.
  *
  * A table need not have the column _converge.  Then each of its rows has an entry
- * here, found by relation and key as a tombstone is; partitions have their own.
- * The entry with the empty key says that the relation's states are here, and which
- * one all rows without an entry have: that of those that were there when the table
+ * here, found by relation and key like a tombstone; partitions have their own.
+ * The entry with the empty key marks the relation as keeping its states here.  It
+ * holds the state of all rows without an entry: those that existed when the table
  * was replicated.
  *
- * Concurrency.  Who writes an entry has written the row, or holds its lock, in the same
- * transaction: so entries need no locks of their own, and a find sees the latest one
- * with a snapshot that knows of no time.  Who only reads a row and its entry may get the
- * entry of a later version; it notices when it writes, for the row is not the one it
- * has read.  Whoever wants both of one time says of which.
+ * Concurrency.  A transaction that writes an entry has written or locked the row,
+ * so entries need no locks of their own, and SnapshotSelf finds the latest one.  A
+ * transaction that has only read a row may get the entry of a later version; it
+ * notices when it writes, because the row has changed.  Callers that need both as
+ * of one moment pass a snapshot.
  *
- * An entry is updated in place, as the server can do it where no indexed column
- * changes and the page has room.
+ * Updates of an entry are HOT where the page has room, since no indexed column
+ * changes.  The place of an entry is usually remembered (rowhints.c).
  *
- * Where an entry was is mostly remembered (rowhints.c).
+ * Leftovers.  Entries of a relation without the empty key belong to nobody, and the
+ * manager deletes them gradually, so dropping a large table is quick.
  *
- * Left over.  Entries of a relation without the one that has the empty key belong to
- * nobody, and the manager deletes them by and by: so a large table is dropped at once.
+ * Dumps.  pg_dump includes this table, with relations by name.  Loaded rows pass a
+ * trigger, which our own writes bypass.  It discards entries for a table that is
+ * replicated, whose rows have their states, and for one that was left out.  Key hashes
+ * are recomputed when the table is written or replicated, since only then is its key known.
  *
- * Dumps.  pg_dump takes the table along, with the names of relations.  What is loaded
- * into it passes a trigger, which our own writes do not: nothing is taken for a table that
- * is replicated, whose rows have their states, nor for one that was left out.  The hashes of keys are
- * computed anew when the table is written, or replicated: only then it is known which columns are its key.
- *
- * Crash.  Entries are rows of the transaction that writes the table.
+ * Crash.  Entries are written by the transaction that writes the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -110,7 +108,7 @@ take_entry(const Wanted *wanted, HeapTuple tuple, TupleDesc desc, CvgStateEntry 
 	return true;
 }
 
-/* As by the index; see rowhints.c. */
+/* Look at a hinted place, as the index would; see rowhints.c. */
 static bool
 find_at(Relation states, const Wanted *wanted, ItemPointerData place, CvgStateEntry *entry)
 {
@@ -224,14 +222,6 @@ put_entry(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, ItemPointer ti
 	table_close(states, NoLock);
 }
 
-/* A command cannot write to what it has written itself: then a new one begins. */
-static void
-begin_write(const CvgStateEntry *entry)
-{
-	if (entry->ours)
-		CommandCounterIncrement();
-}
-
 static TM_Result
 delete_entry(CvgStateEntry *entry)
 {
@@ -239,7 +229,8 @@ delete_entry(CvgStateEntry *entry)
 	TM_FailureData tmfd;
 	TM_Result	result;
 
-	begin_write(entry);
+	if (entry->ours)
+		CommandCounterIncrement();	/* a command cannot change what it has written itself */
 	result = cvg_heap_delete(states, &entry->tid, GetCurrentCommandId(true), &tmfd);
 	table_close(states, NoLock);
 	ItemPointerSetInvalid(&entry->tid);
@@ -285,7 +276,7 @@ cvg_states_begin(Oid relid, CvgSlice first)
 	CommandCounterIncrement();
 }
 
-/* Writes to a table from a dump that nobody replicates end them, too: several may at a time. */
+/* A write to a restored table that is not replicated also calls this, and several may do so at once. */
 void
 cvg_states_end(Oid relid)
 {
@@ -333,7 +324,7 @@ write_hash(const CvgRows *rows, int64 hash)
 						  heap_modify_tuple_by_cols(rows->tuple, RelationGetDescr(rows->rel), 1, &column, &value, &isnull));
 }
 
-/* Does the first entry have the hash of its key?  mend: all get theirs. */
+/* Does the first entry have the right hash for its key?  With "mend", correct all entries. */
 static bool
 look_at_hashes(CvgRel *rel, bool mend)
 {
@@ -422,7 +413,7 @@ cvg_states_any_new(Oid relid)
 	"NOT (EXISTS (SELECT FROM pg_class c WHERE c.oid = " relid ") AND EXISTS (SELECT FROM converge.states d" \
 	" WHERE d.relid::oid = " relid " AND d.keyhash = int8 '-9223372036854775808' AND d.key = ''))"
 
-/* They may begin to just now, so the DELETE looks for itself. */
+/* A relation may start keeping its states here at any moment, so the DELETE checks again. */
 void
 cvg_states_drop_left(int max)
 {
@@ -447,7 +438,7 @@ cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry 
 	Wanted		wanted = {rel->relid, cvg_key_hash(rel, key), rel, key};
 	bool		reads = snapshot != NULL || XactReadOnly;
 
-	/* who looks at what is there now writes to it mostly, and would take the other lock then */
+	/* a caller without a snapshot usually writes next, so take the writer's lock at once */
 	if (!find_entry(&wanted, snapshot, reads ? AccessShareLock : RowExclusiveLock, entry))
 		entry->state = rel->first_state;
 }
@@ -455,7 +446,8 @@ cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry 
 void
 cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state)
 {
-	begin_write(entry);
+	if (entry->ours)
+		CommandCounterIncrement();	/* as in delete_entry() */
 	put_entry(rel->relid, cvg_key_hash(rel, key), key->bytes, state, &entry->tid);
 	entry->state = state;
 	entry->ours = true;

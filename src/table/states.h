@@ -29,8 +29,8 @@ typedef struct CvgStateEntry
 extern bool cvg_states_outside(Oid relid, CvgSlice *first);
 
 /*
- * From now on they are, or are not any more.  The caller keeps writers out, and has
- * the relation's cache entries dropped.
+ * Start or stop keeping them here.  The caller keeps writers out, and invalidates the relation's cache
+ * entries.
  */
 extern void cvg_states_begin(Oid relid, CvgSlice first);
 extern void cvg_states_end(Oid relid);
@@ -43,9 +43,9 @@ typedef void (*CvgStateFn) (Datum state, void *arg);
 extern void cvg_states_each(Oid relid, CvgStateFn fn, void *arg);
 
 /*
- * The entries came with a dump: their hashes are those of another database, where the labels of an
- * enum, for one, have other numbers.  Before the first entry is looked for; all: whatever the
- * first of them is like.
+ * Recompute the key hashes of entries that came with a dump: they are from another database, where enum
+ * labels, for example, have other OIDs.  Call before the first lookup.  Unless "all" is set, nothing is
+ * done if the first entry's hash is right.
  */
 extern void cvg_states_hash_again(CvgRel *rel, bool all);
 
@@ -56,7 +56,7 @@ extern bool cvg_states_any_new(Oid relid);
 extern bool cvg_states_exist(void);
 extern bool cvg_states_public(void);
 
-/* As the superuser, with SPI connected: from now on not everybody may. */
+/* Revoke that right.  Call as the superuser, with SPI connected. */
 extern void cvg_states_hide(void);
 
 /* As the superuser, with SPI connected: drop the local states, before rows arrive from another node with theirs. */
@@ -74,8 +74,8 @@ extern void cvg_states_drop_left(int max);
 extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry);
 
 /*
- * The row is ours to write: inserted or updated by this transaction, or locked.
- * entry: as it was found since.  It is good for another write afterwards.
+ * This transaction must have inserted, updated or locked the row, and found the entry since.  The entry
+ * can be used for another write afterwards.
  */
 extern void cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state);
 extern void cvg_state_delete(CvgStateEntry *entry);

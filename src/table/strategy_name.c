@@ -10,36 +10,41 @@
 #include "catalog/pg_type.h"
 #include "table/strategy_name.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
 
-#define FUNCTION_PREFIX "function:"
-#define ROW_FUNCTION_PREFIX "row_function:"
-
-static const struct
-{
-	const char *name;
-	CvgStrategyKind kind;
-}			strategy_names[] =
-{
-	{"lww", CVG_STRATEGY_LWW},
-	{"counter", CVG_STRATEGY_COUNTER},
-	{"max", CVG_STRATEGY_MAX},
-	{"min", CVG_STRATEGY_MIN},
-	{"union", CVG_STRATEGY_UNION},
-	{"jsonb_merge", CVG_STRATEGY_JSONB_MERGE},
-	{"siblings", CVG_STRATEGY_SIBLINGS}
+/* A name that ends in a colon is followed by the name of a function. */
+static const char *const strategy_names[] = {
+	[CVG_STRATEGY_LWW] = "lww",
+	[CVG_STRATEGY_COUNTER] = "counter",
+	[CVG_STRATEGY_MAX] = "max",
+	[CVG_STRATEGY_MIN] = "min",
+	[CVG_STRATEGY_UNION] = "union",
+	[CVG_STRATEGY_JSONB_MERGE] = "jsonb_merge",
+	[CVG_STRATEGY_FUNCTION] = "function:",
+	[CVG_STRATEGY_ROW_FUNCTION] = "row_function:",
+	[CVG_STRATEGY_SIBLINGS] = "siblings"
 };
+
+/* Fill in the strategy that a text names, if there is one. */
+static bool
+parse_strategy(const char *text, CvgStrategy *s)
+{
+	for (int kind = 0; kind < lengthof(strategy_names); kind++)
+	{
+		size_t		len = strlen(strategy_names[kind]);
+		bool		function = strategy_names[kind][len - 1] == ':';
+
+		if (strncmp(text, strategy_names[kind], len) != 0 || (!function && text[len] != '\0'))
+			continue;
+		*s = (CvgStrategy) {kind, function ? text + len : NULL};
+		return true;
+	}
+	return false;
+}
 
 bool
 cvg_strategy_is_name(const char *text)
 {
-	for (int i = 0; i < lengthof(strategy_names); i++)
-	{
-		if (strcmp(text, strategy_names[i].name) == 0)
-			return true;
-	}
-	return strncmp(text, FUNCTION_PREFIX, strlen(FUNCTION_PREFIX)) == 0 ||
-		strncmp(text, ROW_FUNCTION_PREFIX, strlen(ROW_FUNCTION_PREFIX)) == 0;
+	return parse_strategy(text, &(CvgStrategy) {0});
 }
 
 bool
@@ -53,25 +58,9 @@ CvgStrategy *
 cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt)
 {
 	CvgStrategy *s = MemoryContextAllocZero(mcxt, sizeof(CvgStrategy));
-	char	   *name = MemoryContextAlloc(mcxt, text.len + 1);
+	char	   *name = MemoryContextAllocZero(mcxt, text.len + 1);
 
-	memcpy(name, text.data, text.len);
-	name[text.len] = '\0';
-	for (int i = 0; i < lengthof(strategy_names); i++)
-	{
-		if (strcmp(name, strategy_names[i].name) == 0)
-			s->kind = strategy_names[i].kind;
-	}
-	if (strncmp(name, FUNCTION_PREFIX, strlen(FUNCTION_PREFIX)) == 0)
-	{
-		s->kind = CVG_STRATEGY_FUNCTION;
-		s->function = name + strlen(FUNCTION_PREFIX);
-	}
-	if (strncmp(name, ROW_FUNCTION_PREFIX, strlen(ROW_FUNCTION_PREFIX)) == 0)
-	{
-		s->kind = CVG_STRATEGY_ROW_FUNCTION;
-		s->function = name + strlen(ROW_FUNCTION_PREFIX);
-	}
+	(void) parse_strategy(memcpy(name, text.data, text.len), s);
 	if ((s->kind == CVG_STRATEGY_COUNTER && !cvg_is_countable(type)) ||
 		(s->kind == CVG_STRATEGY_JSONB_MERGE && type != JSONBOID) ||
 		(s->kind == CVG_STRATEGY_UNION && !OidIsValid(get_element_type(type))))

@@ -31,13 +31,13 @@ typedef struct CvgStrategy
 	const char *function;		/* its name, as given */
 } CvgStrategy;
 
-/* Is it the name of one, whatever it is for? */
+/* Does the text name a strategy, for any type? */
 extern bool cvg_strategy_is_name(const char *text);
 
-/* The strategy of that name for a column of that type; what cannot be is lww. */
+/* The named strategy for a column of that type; lww if the name is unknown or does not suit the type. */
 extern CvgStrategy *cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt);
 
-/* Has the type a strategy that counts? */
+/* Can the counter strategy be used with this type? */
 extern bool cvg_is_countable(Oid type);
 
 static inline bool

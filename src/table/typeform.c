@@ -1,11 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * typeform.c
- *	  What types are made of, and values of a type that was made otherwise.
+ *	  Names and forms of types, and conversion of values between forms.
  *
- * Values of composite types and of enums name no members, or name them as they were called when the
- * value was written.  So descriptions of tables have the forms of such types (typeform.h), and a value
- * of another form is read by the names and numbers of the members (catalog/labels.h).
+ * A value of a composite type or an enum either does not name its members, or names them as they were
+ * called when it was written.  So table descriptors contain the forms of such types (typeform.h), and a
+ * value of another form is read by the names and numbers of its members (catalog/labels.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -23,6 +23,7 @@
 #include "table/typeform.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 #include "utils/typcache.h"
@@ -41,43 +42,49 @@ static void
 append_name(StringInfo out, const char *name)
 {
 	if (strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == strlen(name))
-		appendStringInfoString(out, name);
-	else
 	{
-		appendStringInfoChar(out, '"');
-		for (; *name != '\0'; name++)
-		{
-			if (*name == '"')
-				appendStringInfoChar(out, '"');
-			appendStringInfoChar(out, *name);
-		}
-		appendStringInfoChar(out, '"');
+		appendStringInfoString(out, name);
+		return;
 	}
+	appendStringInfoChar(out, '"');
+	for (; *name != '\0'; name++)
+	{
+		if (*name == '"')
+			appendStringInfoChar(out, '"');
+		appendStringInfoChar(out, *name);
+	}
+	appendStringInfoChar(out, '"');
+}
+
+FormData_pg_type
+cvg_type_row(Oid type)
+{
+	HeapTuple	tuple = SearchSysCache1(TYPEOID, ObjectIdGetDatum(type));
+	FormData_pg_type row;
+
+	if (!HeapTupleIsValid(tuple))
+		elog(ERROR, "cache lookup failed for type %u", type);
+	row = *(Form_pg_type) GETSTRUCT(tuple);
+	ReleaseSysCache(tuple);
+	return row;
 }
 
 CvgSlice
 cvg_type_name(Oid type)
 {
-	StringInfoData out;
 	Oid			element = get_element_type(type);
-	HeapTuple	tuple;
-	Form_pg_type form;
+	FormData_pg_type row = cvg_type_row(OidIsValid(element) ? element : type);
+	StringInfoData out;
 
-	tuple = SearchSysCache1(TYPEOID,
-							ObjectIdGetDatum(OidIsValid(element) ? element : type));
-	if (!HeapTupleIsValid(tuple))
-		elog(ERROR, "cache lookup failed for type %u", type);
-	form = (Form_pg_type) GETSTRUCT(tuple);
 	initStringInfo(&out);
-	if (form->typnamespace != PG_CATALOG_NAMESPACE)
+	if (row.typnamespace != PG_CATALOG_NAMESPACE)
 	{
-		append_name(&out, get_namespace_name(form->typnamespace));
+		append_name(&out, get_namespace_name(row.typnamespace));
 		appendStringInfoChar(&out, '.');
 	}
-	append_name(&out, NameStr(form->typname));
+	append_name(&out, NameStr(row.typname));
 	if (OidIsValid(element))
 		appendStringInfoString(&out, "[]");
-	ReleaseSysCache(tuple);
 	return cvg_slice(out.data, out.len);
 }
 
@@ -130,15 +137,14 @@ static void
 append_labels(StringInfo out, Oid type)
 {
 	char		separator = '{';
-	ListCell   *lc;
 
-	foreach(lc, cvg_former_names(type))
+	foreach_ptr(char, label, cvg_former_names(type))
 	{
-		if (!SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(type), CStringGetDatum(lfirst(lc))) ||
-			cvg_member_number(type, lfirst(lc)) == 1)
+		if (!SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(type), CStringGetDatum(label)) ||
+			cvg_member_number(type, label) == 1)
 			continue;
 		appendStringInfoChar(out, separator);
-		append_member(out, type, lfirst(lc));
+		append_member(out, type, label);
 		separator = ',';
 	}
 	if (separator == ',')
@@ -247,18 +253,13 @@ cvg_form_is_other(Oid whole, CvgSlice form, bool *known)
 	Oid			type = type_with_members(whole);
 	CvgSlice	here = cvg_type_form(whole);
 	CvgSlice	there = cvg_type_base(form);
-	ListCell   *lc;
 
 	*known = true;
 	if ((get_typtype(type) != TYPTYPE_COMPOSITE && get_typtype(type) != TYPTYPE_ENUM) ||
 		cvg_type_same(here, there) || !cvg_slice_eq(cvg_type_bare(here), cvg_type_bare(there)))
 		return false;
-	foreach(lc, read_members(there))
-	{
-		const Member *member = lfirst(lc);
-
+	foreach_ptr(Member, member, read_members(there))
 		*known &= cvg_member_named(type, member->name, member->number) != NULL;
-	}
 	return true;
 }
 
@@ -370,12 +371,9 @@ translate_label(Oid type, List *members, const char *label)
 {
 	int			number = 1;
 	const char *present;
-	ListCell   *lc;
 
-	foreach(lc, members)
+	foreach_ptr(Member, member, members)
 	{
-		const Member *member = lfirst(lc);
-
 		if (strcmp(member->name, label) == 0)
 			number = member->number;
 	}
@@ -397,16 +395,11 @@ typedef char *(*TextFn) (Oid type, List *members, const char *text);
 static char *
 translate_array(Oid type, List *members, char *literal, TextFn fn)
 {
-	Oid			function;
-	Oid			param;
-	bool		varlena;
-	ArrayType  *array;
+	ArrayType  *array = DatumGetArrayTypeP(OidInputFunctionCall(F_ARRAY_IN, literal, TEXTOID, -1));
 	Datum	   *elements;
 	bool	   *nulls;
 	int			n;
 
-	getTypeInputInfo(TEXTARRAYOID, &function, &param);
-	array = DatumGetArrayTypeP(OidInputFunctionCall(function, literal, param, -1));
 	deconstruct_array(array, TEXTOID, -1, false, TYPALIGN_INT, &elements, &nulls, &n);
 	for (int i = 0; i < n; i++)
 	{
@@ -415,8 +408,7 @@ translate_array(Oid type, List *members, char *literal, TextFn fn)
 	}
 	array = construct_md_array(elements, nulls, ARR_NDIM(array), ARR_DIMS(array), ARR_LBOUND(array),
 							   TEXTOID, -1, false, TYPALIGN_INT);
-	getTypeOutputInfo(TEXTARRAYOID, &function, &varlena);
-	return OidOutputFunctionCall(function, PointerGetDatum(array));
+	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(array));
 }
 
 static CvgValue
@@ -469,8 +461,8 @@ order_row(Oid type, List *members, const char *literal)
 	members = list_copy(members);
 	list_sort(members, compare_members);
 	initStringInfo(&out);
-	foreach(lc, members)
-		appendStringInfo(&out, "%s,", ((Member *) lfirst(lc))->field);
+	foreach_ptr(Member, member, members)
+		appendStringInfo(&out, "%s,", member->field);
 	return out.data;
 }
 
@@ -497,7 +489,6 @@ cvg_form_order(CvgSlice form)
 {
 	List	   *members;
 	StringInfoData out;
-	ListCell   *lc;
 	bool		array;
 
 	if (!has_order(form, &array))
@@ -506,7 +497,7 @@ cvg_form_order(CvgSlice form)
 	initStringInfo(&out);
 	appendBinaryStringInfo(&out, (const char *) form.data, cvg_type_bare(form).len);
 	list_sort(members, compare_members);
-	foreach(lc, members)
-		appendStringInfo(&out, ",%s=%d", ((Member *) lfirst(lc))->name, ((Member *) lfirst(lc))->number);
+	foreach_ptr(Member, member, members)
+		appendStringInfo(&out, ",%s=%d", member->name, member->number);
 	return cvg_slice(out.data, out.len);
 }

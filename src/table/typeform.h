@@ -16,38 +16,39 @@
 
 #include "compat.h"
 
+#include "catalog/pg_type.h"
 #include "core/gossip/entry.h"
 
 /* Names as every node spells them, palloc'ed.  A type is qualified unless it is built in; a table always. */
 extern CvgSlice cvg_type_name(Oid type);
 extern char *cvg_table_name(const char *schema, const char *table);
 
+/* A copy of the fixed part of a type's row in pg_type. */
+extern FormData_pg_type cvg_type_row(Oid type);
+
 /* The form of a type; palloc'ed. */
 extern CvgSlice cvg_type_form(Oid type);
 
-/* The type that is called so here, or below a domain the type that the form names; 0 if there is none. */
+/* The local type that a form names, or for a domain its base type; 0 if there is none. */
 extern Oid	cvg_type_of_form(CvgSlice form);
 
 /*
- * Is it another form of this type, which is no domain, but an array perhaps?  Then values are read by the
- * names of its members, once all of them have been members here: *known.
+ * Is this a different form of the type, which may be an array but not a domain?  Then values are read by
+ * the names of its members.  *known says whether all of those have been members here.
  */
 extern bool cvg_form_is_other(Oid type, CvgSlice form, bool *known);
 
-/* A value of another form as one of today's. */
+/* Convert a value of another form to the present one. */
 extern CvgValue cvg_form_translate(Oid type, CvgSlice form, CvgValue value);
 
 /*
- * Nodes may have attributes in different orders.  For comparing: a form, and a value, with the attributes in
- * the order of their names.
+ * For comparing nodes whose attributes are in different orders: a form, or a value, with the attributes
+ * sorted by name.
  */
 extern CvgSlice cvg_form_order(CvgSlice form);
 extern CvgValue cvg_form_order_value(CvgSlice form, CvgValue value);
 
-/*
- * A row literal of a composite type from before 0.3.0, which may have been written before attributes
- * were added, as one of the present type; palloc'ed if it is another.
- */
+/* Pad a row literal from before 0.3.0 for attributes that were added since; palloc'ed if it changes. */
 extern const char *cvg_present_composite(Oid type, const char *literal);
 
 #endif							/* CVG_TABLE_TYPEFORM_H */
