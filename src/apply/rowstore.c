@@ -58,6 +58,7 @@
 #include "utils/rel.h"
 #include "utils/rls.h"
 #include "utils/snapmgr.h"
+#include "varlena.h"
 
 void		(*cvg_before_row_wait) (void) = NULL;
 
@@ -669,7 +670,7 @@ cvg_row_find(CvgTarget *target, const CvgKey *key)
 CvgTarget *
 cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 {
-	Datum		value = cvg_birth_datum(birth);
+	Datum		value = cvg_varlena_copy(birth);
 	ListCell   *lc;
 
 	foreach(lc, cvg_store_targets(store))

@@ -44,12 +44,6 @@ cvg_key_scan_init(Relation index, int nkeys, ScanKeyData *keys)
 	}
 }
 
-Datum
-cvg_birth_datum(CvgSlice birth)
-{
-	return cvg_varlena_copy(birth);
-}
-
 /* The row of a key in a plain table or leaf, as the snapshot has it. */
 static bool
 read_row(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot, TupleTableSlot *slot)
@@ -63,7 +57,7 @@ read_row(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot, Tuple
 
 	cvg_key_scan_init(index, nkeys, scankeys);
 	for (int i = 0; i < nkeys; i++)
-		scankeys[i].sk_argument = keyless ? cvg_birth_datum(key->bytes) : key->values[i];
+		scankeys[i].sk_argument = keyless ? cvg_varlena_copy(key->bytes) : key->values[i];
 	scan = cvg_index_beginscan(rel, index, snapshot, NULL, nkeys, 0);
 	index_rescan(scan, scankeys, nkeys, NULL, 0);
 	found = index_getnext_slot(scan, ForwardScanDirection, slot);

@@ -49,7 +49,4 @@ extern bool cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Sna
 /* Scan keys of a key index, without arguments; equality is the index's own. */
 extern void cvg_key_scan_init(Relation index, int nkeys, ScanKeyData *keys);
 
-/* The birth of a row as its index has it. */
-extern Datum cvg_birth_datum(CvgSlice birth);
-
 #endif							/* CVG_TABLE_LOOKUP_H */

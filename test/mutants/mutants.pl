@@ -280,7 +280,7 @@ my @mutants = (
 
 	# --- definitions that change
 	[ 'column-by-name', 'a column that takes the name of an earlier one is taken for that', 'src/core/gossip/columns.c',
-		'cvg_past_number(past, npast, own) : last + 1;', 'cvg_past_number(past, npast, own) : 1;', '066', '', '-n 2000' ],
+		'past_number(past, npast, own) : last + 1;', 'past_number(past, npast, own) : 1;', '066', '', '-n 2000' ],
 	[ 'column-not-found', 'columns are not found when nodes were migrated in another order', 'src/core/gossip/columns.c',
 		"if (!equal)\n", "if (false)\n", '066', '', '-n 2000' ],
 	[ 'using-left-out', 'a value from before ALTER COLUMN TYPE ... USING stays what it was', 'src/core/gossip/columns.c',

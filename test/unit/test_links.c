@@ -5,6 +5,7 @@
 #include "recode.h"
 #include "core/gossip/links.h"
 #include "core/gossip/pace.h"
+#include "core/gossip/pass.h"
 
 #define NOW		INT64CONST(1000000)
 #define HEALTHY	INT64CONST(1000)
@@ -271,7 +272,9 @@ test_ahead(void)
 {
 	CvgBlocks	none = {0};
 	CvgBlocks	one = {0};
-	CvgPosition position = {0};
+	static CvgUnit units[CVG_MAX_BLOCKED + 1];
+	static char names[CVG_MAX_BLOCKED + 1][16];
+	static CvgPass pass = {.units = units};
 	CvgBuf		buf;
 	int			i;
 
@@ -285,24 +288,20 @@ test_ahead(void)
 	CHECK(cvg_request_wait_ms(&one, 20) == 20);
 
 	for (i = 0; i < 6; i++)
-	{
-		CvgEntryHeader h = entry_of(id_of(2 - i % 3), 10 + i);
-
-		cvg_position_note(&position, &h);
-	}
+		units[pass.nunits++].header = entry_of(id_of(2 - i % 3), 10 + i);
 	cvg_buf_init(&buf);
-	CHECK(cvg_position_clock(&position, &buf) == CVG_OK);
+	CHECK(cvg_pass_position(&pass, &buf) == CVG_OK);
 	CHECK(cvg_vclock_count(cvg_buf_slice(&buf)) == 3 && cvg_vclock_get(cvg_buf_slice(&buf), id_of(0)) == 15 &&
 		  cvg_vclock_get(cvg_buf_slice(&buf), id_of(2)) == 13, "the last of each origin");
-	cvg_buf_free(&buf);
-	position.n = 0;
-	for (i = 0; i < CVG_MAX_BLOCKED + 1; i++)
+	for (pass.nunits = 0; pass.nunits < lengthof(units); pass.nunits++)
 	{
-		CvgEntryHeader h = entry_of(cvg_slice("0123456789012345678901234567890123456789012345678901234567890123456789", i + 1), 1);
-
-		cvg_position_note(&position, &h);
+		snprintf(names[pass.nunits], sizeof(names[0]), "n%d", pass.nunits);
+		units[pass.nunits].header = entry_of(cvg_slice_cstring(names[pass.nunits]), 1);
 	}
-	CHECK(position.n == CVG_MAX_BLOCKED, "others come again");
+	cvg_buf_reset(&buf);
+	CHECK(cvg_pass_position(&pass, &buf) == CVG_OK && cvg_vclock_count(cvg_buf_slice(&buf)) == CVG_MAX_BLOCKED,
+		  "others come again");
+	cvg_buf_free(&buf);
 }
 
 /* ---- what does not come ---- */

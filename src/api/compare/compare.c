@@ -342,7 +342,7 @@ put_finding(CvgComparison *c, const CvgDifferingRow *row)
 	bool		mended = repair_sort(&f->repair, row);
 
 	foreach_ptr(char, kind, kinds(row->difference))
-		cvg_put_row(f->fcinfo, cvg_col(cvg_birth_datum(row->key)), cvg_col_text(kind),
+		cvg_put_row(f->fcinfo, cvg_col(cvg_varlena_copy(row->key)), cvg_col_text(kind),
 					clock_column(row->row_here), clock_column(row->row_there), cvg_col_bool(mended));
 }
 

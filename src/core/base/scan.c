@@ -9,9 +9,6 @@
 
 #include "common/int.h"
 
-/* Longest text of an int64, sign included. */
-#define MAX_INT64_CHARS		20
-
 void
 cvg_scan_init(CvgScanner *s, CvgSlice text)
 {
@@ -303,18 +300,7 @@ cvg_print_slice(CvgBuf *out, CvgSlice s)
 void
 cvg_print_int64(CvgBuf *out, int64 value)
 {
-	char		digits[MAX_INT64_CHARS];
-	int			i = MAX_INT64_CHARS;
-	uint64		v = value < 0 ? (uint64) 0 - (uint64) value : (uint64) value;
-
-	do
-	{
-		digits[--i] = (char) ('0' + v % 10);
-		v /= 10;
-	} while (v > 0);
-	if (value < 0)
-		digits[--i] = '-';
-	cvg_put_bytes(out, digits + i, MAX_INT64_CHARS - i);
+	cvg_print_int128(out, value);
 }
 
 void
@@ -322,13 +308,13 @@ cvg_print_int128(CvgBuf *out, int128 value)
 {
 	char		digits[40];
 	int			i = sizeof(digits);
-	uint128		v = value < 0 ? (uint128) 0 - (uint128) value : (uint128) value;
+	uint128		wide = value < 0 ? (uint128) 0 - (uint128) value : (uint128) value;
 
-	do
-	{
-		digits[--i] = (char) ('0' + (int) (v % 10));
-		v /= 10;
-	} while (v > 0);
+	/* 128-bit division is slow, so switch to 64 bits as soon as the rest fits */
+	for (; wide > PG_UINT64_MAX; wide /= 10)
+		digits[--i] = (char) ('0' + (int) (wide % 10));
+	for (uint64 v = (uint64) wide; v > 0 || i == sizeof(digits); v /= 10)
+		digits[--i] = (char) ('0' + v % 10);
 	if (value < 0)
 		digits[--i] = '-';
 	cvg_put_bytes(out, digits + i, sizeof(digits) - i);

@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * columns.c
- *	  Which column of a table another definition means.
+ *	  Matching the columns of another definition of a table to ours.
  *
- * Records with number 0 are from before 0.3.0, or from a group with such members.  Descriptions of that
- * time have no numbers either, so an old record answers to number 1 too, which is never written.
+ * Records with number 0 are from before 0.3.0, or from a group with such members.  Descriptors of that
+ * time have no numbers either, so such a record also matches number 1, which is never written.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,17 +14,25 @@
 /* Numbers that no column of a table can have: it was gone when the table was made from a dump. */
 #define IS_GONE(attnum)		((attnum) > 1600)
 
-const CvgPastColumn *
-cvg_past_first(const CvgPastColumn *past, int npast, int attnum)
+/* A column's first record with this name, or with any name if that is NULL. */
+static const CvgPastColumn *
+first_named(const CvgPastColumn *past, int npast, int attnum, const CvgSlice *name)
 {
 	const CvgPastColumn *first = NULL;
 
 	for (int i = 0; i < npast; i++)
 	{
-		if (past[i].attnum == attnum && (first == NULL || past[i].since < first->since))
+		if (past[i].attnum == attnum && (name == NULL || cvg_slice_eq(past[i].name, *name)) &&
+			(first == NULL || past[i].since < first->since))
 			first = &past[i];
 	}
 	return first;
+}
+
+const CvgPastColumn *
+cvg_past_first(const CvgPastColumn *past, int npast, int attnum)
+{
+	return first_named(past, npast, attnum, NULL);
 }
 
 const CvgPastColumn *
@@ -55,21 +63,6 @@ cvg_past_began(const CvgPastColumn *past, int npast)
  * ----------------------------------------------------------------
  */
 
-/* The first record in which a column has the name. */
-static const CvgPastColumn *
-first_named(const CvgPastColumn *past, int npast, int attnum, CvgSlice name)
-{
-	const CvgPastColumn *first = NULL;
-
-	for (int i = 0; i < npast; i++)
-	{
-		if (past[i].attnum == attnum && cvg_slice_eq(past[i].name, name) &&
-			(first == NULL || past[i].since < first->since))
-			first = &past[i];
-	}
-	return first;
-}
-
 static bool
 is_before(const CvgPastColumn *a, const CvgPastColumn *b)
 {
@@ -80,19 +73,20 @@ is_before(const CvgPastColumn *a, const CvgPastColumn *b)
 	return a->attnum < b->attnum;
 }
 
-int
-cvg_past_number(const CvgPastColumn *past, int npast, const CvgPastColumn *column)
+/* The number of a record's column among those of its name. */
+static int
+past_number(const CvgPastColumn *past, int npast, const CvgPastColumn *column)
 {
 	const CvgPastColumn *first;
 	int			number = 1;
 
 	if (column->number > 0)
 		return column->number;
-	first = first_named(past, npast, column->attnum, column->name);
+	first = first_named(past, npast, column->attnum, &column->name);
 	for (int i = 0; i < npast; i++)
 	{
 		if (past[i].attnum != column->attnum && cvg_slice_eq(past[i].name, column->name) &&
-			&past[i] == first_named(past, npast, past[i].attnum, column->name) && is_before(&past[i], first))
+			&past[i] == first_named(past, npast, past[i].attnum, &column->name) && is_before(&past[i], first))
 			number++;
 	}
 	return number;
@@ -110,7 +104,7 @@ cvg_past_next_number(const CvgPastColumn *past, int npast, int attnum, CvgSlice 
 
 		if (!cvg_slice_eq(past[i].name, name))
 			continue;
-		number = cvg_past_number(past, npast, &past[i]);
+		number = past_number(past, npast, &past[i]);
 		last = number > last ? number : last;
 		if (past[i].attnum == attnum && (own == NULL || own->since < past[i].since))
 			own = &past[i];
@@ -118,7 +112,7 @@ cvg_past_next_number(const CvgPastColumn *past, int npast, int attnum, CvgSlice 
 	/* its values may have been computed anew while it was called otherwise */
 	for (int i = 0; i < npast && own != NULL; i++)
 		anew |= past[i].attnum == attnum && past[i].derived != NULL && past[i].since > own->since;
-	return own != NULL && !anew ? cvg_past_number(past, npast, own) : last + 1;
+	return own != NULL && !anew ? past_number(past, npast, own) : last + 1;
 }
 
 uint32
@@ -205,7 +199,7 @@ prepare(Past *p, const CvgPastColumn *past, int npast)
 	p->valid = palloc(sizeof(CvgPastColumn *) * (npast + 1));
 	for (int i = 0; i < npast; i++)
 	{
-		p->number[i] = cvg_past_number(past, npast, &past[i]);
+		p->number[i] = past_number(past, npast, &past[i]);
 		for (p->same[i] = 0; past[p->same[i]].attnum != past[i].attnum;)
 			p->same[i]++;
 	}

@@ -25,7 +25,7 @@ typedef struct CvgPastColumn
 	CvgSlice	name;			/* empty: it was dropped */
 	CvgSlice	type_name;
 	uint32		unit;			/* 0: in the key */
-	int			number;			/* 0: noted while nobody counted, see cvg_past_number() */
+	int			number;			/* 0: recorded before columns had numbers */
 	CvgStamp	since;			/* of this node */
 	CvgSlice	fill;			/* what the rows there were got, as in a change; empty: not known */
 	char	   *derived;		/* or how each of them got its own; or NULL */
@@ -37,9 +37,6 @@ extern const CvgPastColumn *cvg_past_last(const CvgPastColumn *past, int npast, 
 
 /* When the table was first recorded; the end of time: never. */
 extern CvgStamp cvg_past_began(const CvgPastColumn *past, int npast);
-
-/* The number of a record's column among those of its name. */
-extern int	cvg_past_number(const CvgPastColumn *past, int npast, const CvgPastColumn *column);
 
 /*
  * The number of a column that has the name now: the one that it had under that name before, or the next free

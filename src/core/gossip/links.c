@@ -50,34 +50,6 @@ cvg_links_leave_out(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice ori
 }
 
 /* ----------------------------------------------------------------
- *		The request ahead
- * ----------------------------------------------------------------
- */
-
-void
-cvg_position_note(CvgPosition *position, const CvgEntryHeader *header)
-{
-	int			i;
-
-	for (i = 0; i < position->n; i++)
-	{
-		if (cvg_slice_eq(position->entries[i].id, header->origin))
-			break;
-	}
-	if (i == CVG_MAX_BLOCKED)
-		return;					/* it will come again */
-	position->entries[i].id = header->origin;
-	position->entries[i].value = header->seq;
-	position->n = Max(position->n, i + 1);
-}
-
-CvgStatus
-cvg_position_clock(CvgPosition *position, CvgBuf *out)
-{
-	return cvg_vclock_from_entries(position->entries, position->n, out);
-}
-
-/* ----------------------------------------------------------------
  *		What does not come
  * ----------------------------------------------------------------
  */

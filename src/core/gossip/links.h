@@ -69,19 +69,6 @@ cvg_may_ask_ahead(const CvgBlocks *blocks, bool more, int nentries, bool ends_la
 	return more && nentries > 0 && blocks->n == 0 && !ends_large;
 }
 
-/* What has been received, by origin. */
-typedef struct CvgPosition
-{
-	int			n;
-	CvgClockEntry entries[CVG_MAX_BLOCKED];
-} CvgPosition;
-
-/* An entry has been received; each origin's come in their order. */
-extern void cvg_position_note(CvgPosition *position, const CvgEntryHeader *header);
-
-/* As the clock that a request has.  CVG_E_BAD_ID if a replica id is none. */
-extern CvgStatus cvg_position_clock(CvgPosition *position, CvgBuf *out);
-
 /* While an origin waits, the peer holds a request for no longer than this. */
 #define CVG_BLOCKED_POLL_MS	100
 

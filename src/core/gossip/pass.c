@@ -335,15 +335,26 @@ cvg_pass_may_ask_ahead(const CvgPass *p, bool more)
 	return cvg_may_ask_ahead(&p->blocks, more, p->nunits, large_unit(p) != NULL);
 }
 
+/* Each origin's entries come in order, so its last one counts. */
 CvgStatus
 cvg_pass_position(const CvgPass *p, CvgBuf *out)
 {
-	CvgPosition position = {0};
+	CvgClockEntry last[CVG_MAX_BLOCKED];
+	int			n = 0;
 
-	for (int i = 0; i < p->nunits; i++)
+	for (int k = 0; k < p->nunits; k++)
 	{
-		if (!p->units[i].is_descriptor)
-			cvg_position_note(&position, &p->units[i].header);
+		const CvgUnit *u = &p->units[k];
+		int			i = 0;
+
+		if (u->is_descriptor)
+			continue;
+		while (i < n && !cvg_slice_eq(last[i].id, u->header.origin))
+			i++;
+		if (i == CVG_MAX_BLOCKED)
+			continue;			/* it will come again */
+		last[i] = (CvgClockEntry) {u->header.origin, u->header.seq};
+		n = Max(n, i + 1);
 	}
-	return cvg_position_clock(&position, out);
+	return cvg_vclock_from_entries(last, n, out);
 }
