@@ -14,7 +14,6 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_class.h"
 #include "catalog/sql.h"
-#include "commands/event_trigger.h"
 #include "commands/extension.h"
 #include "funcapi.h"
 #include "nodes/value.h"
@@ -136,16 +135,6 @@ cvg_warn_of_subscriptions(List *tables)
 				 errdetail("The server applies them without the triggers that replicate the table."),
 				 errhint("Call converge.capture_subscriptions() for the table, unless each node has such a subscription; converge.repair() sends the rows that are there.")));
 	cvg_trusted_end(&caller);
-}
-
-CVG_FUNCTION(ddl_subscription)
-{
-	if (!CALLED_AS_EVENT_TRIGGER(fcinfo))
-		ereport(ERROR,
-				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("function converge.%s() can only be called as an event trigger", "ddl_subscription")));
-	cvg_warn_of_subscriptions(NIL);
-	PG_RETURN_NULL();
 }
 
 /* Is its table there, and really part of the extension? */

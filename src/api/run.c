@@ -11,6 +11,7 @@
 #include "api/run.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/sql.h"
+#include "commands/trigger.h"
 #include "lib/stringinfo.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
@@ -85,4 +86,11 @@ cvg_invalidate_tree(Oid relid)
 	foreach_oid(member, find_all_inheritors(relid, NoLock, NULL))
 		CacheInvalidateRelcacheByRelid(member);
 	CommandCounterIncrement();
+}
+
+void
+cvg_drop_trigger(Oid relid, const char *trigger)
+{
+	if (OidIsValid(get_trigger_oid(relid, trigger, true)))
+		cvg_run_command("DROP TRIGGER \"%s\" ON %s", trigger, cvg_qualified_name(relid));
 }

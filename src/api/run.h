@@ -17,6 +17,9 @@ extern bool cvg_running_command;
 /* Call work inside cvg_trusted_begin() (catalog/sql.h), also without our event triggers. */
 extern void cvg_run_trusted(void (*work) (void *), void *arg);
 
+/* Drop a trigger that way, if it exists. */
+extern void cvg_drop_trigger(Oid relid, const char *trigger);
+
 /* Schema-qualified, quoted name of a relation. */
 extern char *cvg_qualified_name(Oid relid);
 

@@ -35,7 +35,7 @@
 #include "utils/snapmgr.h"
 #include "wait_event.h"
 
-/* The first release that tells of a tombstone beside a row that somebody has put back. */
+/* The first release that also reports the tombstone of a row that was put back by hand. */
 #define RELEASE_BESIDE	CVG_RELEASE(0, 3, 0)
 
 #define ANSWER_MS		10000
@@ -66,7 +66,7 @@ typedef struct Compare
 	CvgComparison *out;
 	CvgDb	   *db;
 	MemoryContext mcxt;			/* of what is being looked at */
-	instr_time	started;		/* to look at the present rows; no wall clock, which may be set meanwhile */
+	instr_time	started;		/* of the lookups; a wall clock might be set meanwhile */
 	Marks		doubtful;
 	int			step;			/* so many keys are looked at at once */
 	bool		vague;			/* the peer runs an older release: core/gossip/difference.h */
@@ -117,7 +117,7 @@ check_reader(Compare *c, const CvgReader *r)
 				 errdetail("Reason: %s.", cvg_status_message(r->status))));
 }
 
-/* The next message; false, and an empty one, after the last. */
+/* Read the next message.  After the last, returns false and an empty reader. */
 static bool
 get_message(Compare *c, CvgReader *r)
 {
@@ -150,11 +150,11 @@ add_to_sums(CvgSlice key, XXH128_hash_t hash, void *arg)
 	cvg_sums_add(arg, key, hash.low64);
 }
 
-/* What is known of the sums of both sides. */
+/* Our sums, and what we have learned of the peer's. */
 typedef struct Sums
 {
 	CvgSums		here;
-	uint64		missing;		/* total there less total here, but for leaves that are known */
+	uint64		missing;		/* the difference of the totals that known leaves do not explain */
 	int64		rows;			/* of the larger side */
 	bool		asked[CVG_SUM_GROUPS];
 	int			nleaves;

@@ -16,7 +16,7 @@
 #include "table/relinfo.h"
 #include "utils/relcache.h"
 
-/* A row in which we and a peer differ; the first is here. */
+/* A row that differs between us and a peer.  In "difference", this node is the first. */
 typedef struct CvgDifferingRow
 {
 	CvgSlice	key;
@@ -37,15 +37,15 @@ typedef struct CvgComparison
 	bool		gives_way;		/* to commands that wait for the table */
 	int			patience_ms;	/* how long to wait for changes on their way */
 
-	/* A difference; what is given lives as long as the call. */
+	/* Called for each difference.  The row is valid only during the call. */
 	void		(*found) (struct CvgComparison *c, const CvgDifferingRow *row);
-	/* What there is of a row, each time that it is looked at; or NULL. */
+	/* Called each time a row is looked up on both sides; may be NULL. */
 	void		(*looked) (struct CvgComparison *c, const CvgFetchAnswer *here, const CvgFetchAnswer *there);
 	void		(*finish) (struct CvgComparison *c);	/* all have been found; or NULL */
 	void	   *arg;
 } CvgComparison;
 
-/* The bytes of a request about the table, whose names are filled in. */
+/* Fill in the table's name, and encode the request. */
 extern CvgSlice cvg_comparison_request(const CvgComparison *c, CvgSumsRequest *req);
 
 /* The descriptor that a row came with; NULL if there is no image or it cannot be read. */
@@ -53,7 +53,7 @@ extern const CvgDescriptor *cvg_answer_descriptor(const CvgFetchAnswer *row);
 
 #define CVG_PATIENCE_MS		10000
 
-/* Compare a table with the peer of this name.  All from "keys" on is the caller's. */
+/* Compare a table with the peer of this name.  The caller fills in the fields from "keys" on. */
 extern void cvg_compare(Oid relid, const char *peer, CvgComparison *c);
 
 /* Open a replicated table to compare it; ERROR if the user or the transaction may not. */

@@ -138,8 +138,8 @@ CVG_FUNCTION(discard)
  */
 
 /*
- * When do a visible row w and a quarantined one q have the same value in some unique index?  Columns are
- * compared as such, so that the index serves.
+ * Builds the condition that a visible row w and a quarantined row q have the same value in some unique
+ * index.  Plain columns are compared directly, so that the index can be used.
  */
 static const char rivals_query[] =
 "SELECT pg_catalog.string_agg(CASE WHEN i.indexprs IS NULL AND i.indpred IS NULL THEN"
@@ -151,7 +151,7 @@ static const char rivals_query[] =
 "      FROM pg_catalog.generate_series(1, i.indnkeyatts) n) END, ' OR ')"
 "  FROM pg_catalog.pg_index i WHERE i.indrelid = $1 AND i.indisunique AND NOT i.indisprimary";
 
-/* Statements that let what refers to q refer to w: by foreign keys, and by the columns that were named. */
+/* Builds the UPDATEs that redirect references from q to w, for foreign keys and for the columns that were named. */
 static const char references_query[] =
 "SELECT pg_catalog.format('UPDATE %s c SET (%s) = (SELECT %s FROM pg_catalog.jsonb_populate_record(NULL::%s, $2) w)"
 " FROM pg_catalog.jsonb_populate_record(NULL::%4$s, $1) q WHERE %s', r.child::pg_catalog.regclass,"
@@ -270,7 +270,7 @@ end_row(void *arg)
 		(void) cvg_sql("SELECT converge.discard($1, $2::jsonb)", "os", row->relid, row->key);
 }
 
-/* How many rows have ended; for the manager. */
+/* Apply the rules, for the manager.  Returns how many rows have ended. */
 CVG_FUNCTION(end_quarantined)
 {
 	CvgTrusted	caller = cvg_trusted_begin();

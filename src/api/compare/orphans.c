@@ -214,7 +214,7 @@ pages_of(Oid relid)
 	rel = RelationIdGetRelation(relid);
 	if (!RelationIsValid(rel))
 		return -1;
-	/* of a partitioned table the server knows the size as of the last ANALYZE */
+	/* the size of a partitioned table is known only as of the last ANALYZE, so assume it is large */
 	if (RELKIND_HAS_STORAGE(rel->rd_rel->relkind))
 		pages = RelationGetNumberOfBlocks(rel);
 	else

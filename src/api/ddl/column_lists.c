@@ -34,14 +34,14 @@
 
 static post_parse_analyze_hook_type prev_post_parse_analyze = NULL;
 
-/* A DEFAULT in the source text, and whether the columns that it is one of are listed. */
+/* A DEFAULT in the source text, and whether its INSERT has a column list. */
 typedef struct Default
 {
 	int			location;
 	bool		listed;
 } Default;
 
-/* Of utility statements, the part that the server can walk through. */
+/* The statement itself, or the one inside PREPARE or EXPLAIN; NULL if the tree walker cannot handle it. */
 static Node *
 statement_within(Node *stmt)
 {
@@ -167,7 +167,7 @@ is_whole(Relation rel, const List *targets)
 	return list_length(targets) == n;
 }
 
-/* Does a column of the user stand behind ours? */
+/* Does one of the user's columns come after ours? */
 static bool
 has_grown(Relation rel, AttrNumber state)
 {

@@ -466,7 +466,7 @@ travels(Node *stmt, const char **why_not)
  * ----------------------------------------------------------------
  */
 
-/* Is it somebody's own command, and not part of another one? */
+/* Is it a user's own command, and not part of another one? */
 static bool
 is_plain(ProcessUtilityContext context)
 {
@@ -476,7 +476,7 @@ is_plain(ProcessUtilityContext context)
 		cvg_node_name[0] != '\0' && cvg_extension_exists();
 }
 
-/* The statement's own part of what was sent to the server. */
+/* This statement's part of the query string. */
 static char *
 own_text(const CvgUtility *u)
 {

@@ -22,6 +22,7 @@
 #include "access/relation.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "api/advice.h"
 #include "api/ddl/ddl.h"
 #include "api/replicate/groups.h"
 #include "api/replicate/numbers.h"
@@ -431,10 +432,7 @@ CVG_FUNCTION(ddl_end)
  * ----------------------------------------------------------------
  */
 
-/*
- * What a dropped object was part of: the table to be looked at again, or
- * InvalidOid.  A dropped table is forgotten here.
- */
+/* Forget a dropped table.  For a dropped part of a table, return that table, to be verified again. */
 static Oid
 examine_dropped(const TouchedObject *object)
 {
@@ -482,5 +480,17 @@ CVG_FUNCTION(ddl_drop)
 			verify_relation(relid);
 	}
 	cvg_guards_verify(NULL);
+	PG_RETURN_NULL();
+}
+
+/* ----------------------------------------------------------------
+ *		CREATE and ALTER SUBSCRIPTION
+ * ----------------------------------------------------------------
+ */
+
+CVG_FUNCTION(ddl_subscription)
+{
+	(void) event_command(fcinfo, "ddl_subscription");
+	cvg_warn_of_subscriptions(NIL);
 	PG_RETURN_NULL();
 }

@@ -1,21 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * guard.c
- *	  Commands that would damage our tables, or the keys of replicated ones.
+ *	  Refusing commands that would damage our tables, or the keys of replicated ones.
  *
- * Most DDL is checked by event triggers after it has run, and rolled back if
- * need be (ddl.c).  Here is what cannot be rolled back, or what no event
- * trigger hears of:
+ * Event triggers check most DDL after it has run, and roll it back if need be (ddl.c).  This file has what
+ * cannot be rolled back, or fires no event trigger.
  *
- * DROP INDEX CONCURRENTLY commits that the index is dead before any trigger
- * fires.  So it is refused before it begins, for indexes that rows of
- * replicated tables are found by.  The same goes for the indexes of our own
- * tables, however they are to be dropped.
+ * DROP INDEX CONCURRENTLY commits the index as dead before any trigger fires.  So we refuse it up front for
+ * the key of a replicated table.  We also refuse any DROP INDEX on our own tables.
  *
- * VACUUM FULL, and an ALTER TABLE that rewrites the table, copy it row by row
- * with a scan that may begin in the middle, where another one is.  The tables
- * of our own log are in order (ownlog.c) and must stay so, so scans begin at
- * the beginning meanwhile.  CLUSTER would sort them by something else.
+ * The tables of our own log are in commit order (ownlog.c) and must stay so.  VACUUM FULL and a rewriting
+ * ALTER TABLE copy a table with a scan that may start in the middle, to join another scan, so we turn
+ * synchronized scans off for them.  CLUSTER would sort the rows by something else, and is refused.
  *
  *-------------------------------------------------------------------------
  */
@@ -54,7 +50,7 @@ check_drop_index(Oid indexid, bool concurrent)
 	if (!concurrent)
 		return;
 
-	/* as the command locks it: nobody can make the index a key after this */
+	/* the command's own lock; after this, nobody can make the index a key */
 	LockRelationOid(relid, ShareUpdateExclusiveLock);
 	if (OidIsValid(cvg_registration_by_key(indexid)))
 		cvg_refuse_change(relid, "The index that identifies its rows is needed.");

@@ -84,12 +84,10 @@ watch(Oid relid)
 static void
 end_watch(Oid relid, Oid parent)
 {
-	char	   *name = cvg_qualified_name(relid);
-
 	if (!OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true)))
 		return;
-	cvg_run_command("DROP TRIGGER \"%s\" ON %s", TRIGGER_WRITTEN, name);
-	cvg_run_command("DROP TRIGGER IF EXISTS \"%s\" ON %s", TRIGGER_DELETED, name);
+	cvg_drop_trigger(relid, TRIGGER_WRITTEN);
+	cvg_drop_trigger(relid, TRIGGER_DELETED);
 	if (cvg_uncaptured_forget(relid))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -197,11 +195,7 @@ cvg_partition_detached(Oid partition)
 	if (OidIsValid(cvg_registered_root(partition)))
 		return;
 	foreach_oid(member, find_all_inheritors(partition, NoLock, NULL))
-	{
-		if (OidIsValid(get_trigger_oid(member, CVG_TRIGGER_TRUNCATE, true)))
-			cvg_run_command("DROP TRIGGER \"%s\" ON %s", CVG_TRIGGER_TRUNCATE,
-							cvg_qualified_name(member));
-	}
+		cvg_drop_trigger(member, CVG_TRIGGER_TRUNCATE);
 	cvg_invalidate_tree(partition);
 	cvg_widen_default_partitions();
 }
@@ -235,7 +229,7 @@ typedef struct Making
 	Oid			parent;
 	Oid			other;			/* the default partition */
 	PartitionBoundSpec *bound;
-	char	   *qual;			/* that the rows of the new partition meet */
+	char	   *qual;			/* the new partition's constraint */
 	char	   *columns;		/* that an INSERT can name */
 	Oid			partition;		/* known after the command */
 	bool		attached;		/* with rows of its own */
@@ -365,7 +359,7 @@ make_room(void *arg)
 	silently(take_out, m);
 }
 
-/* The replicated table that a command makes a partition of, with its bound; InvalidOid: none. */
+/* If the command adds a partition to a replicated table, return that table, and the bound in *bound. */
 static Oid
 find_parent(Node *stmt, PartitionBoundSpec **bound)
 {
@@ -524,19 +518,6 @@ move_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-static void
-move_states(Oid partition, Oid other)
-{
-	foreach_oid(member, find_all_inheritors(partition, NoLock, NULL))
-	{
-		Relation	rel = table_open(member, RowExclusiveLock);
-
-		if (rel->rd_rel->relkind == RELKIND_RELATION && cvg_rel(rel) != NULL)
-			(void) cvg_rel_each_row(cvg_rel(rel), rel, move_state, &other);
-		table_close(rel, NoLock);
-	}
-}
-
 /* The partition that a command has made or attached. */
 static Oid
 find_partition(Node *stmt)
@@ -564,8 +545,16 @@ CVG_FUNCTION(partition_end)
 	silently(put_back, m);
 	foreach_ptr(Taken, taken, m->taken)
 	{
-		if (cvg_states_outside(taken->leaf, NULL))
-			move_states(m->partition, taken->leaf);
+		if (!cvg_states_outside(taken->leaf, NULL))
+			continue;
+		foreach_oid(member, find_all_inheritors(m->partition, NoLock, NULL))
+		{
+			Relation	rel = table_open(member, RowExclusiveLock);
+
+			if (rel->rd_rel->relkind == RELKIND_RELATION && cvg_rel(rel) != NULL)
+				(void) cvg_rel_each_row(cvg_rel(rel), rel, move_state, &taken->leaf);
+			table_close(rel, NoLock);
+		}
 	}
 	PG_RETURN_NULL();
 }

@@ -102,7 +102,7 @@ is_excluded(List *exclude, Oid relid)
 	return false;
 }
 
-/* With a mistyped name the table would be replicated. */
+/* A mistyped name must not let the table be replicated. */
 static void
 check_names(List *exclude, Oid schema)
 {
@@ -226,8 +226,8 @@ schema_error_context(void *arg)
 }
 
 /*
- * The names that stay out, by the call or else by what is recorded.  "future"
- * decides about tables that come later; NULL leaves that as it is.
+ * The names to exclude: those of the call, or else the recorded ones.  Also records whether future tables
+ * are replicated, unless "future" is NULL.
  */
 static List *
 excluded_names(FunctionCallInfo fcinfo, Oid schema)

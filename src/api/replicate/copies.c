@@ -84,7 +84,7 @@ open_indexes(Oid relid)
 	return opened;
 }
 
-/* What a query about a table ($1) says, as text. */
+/* Run a query about a table ($1) as the superuser, and return its value as text. */
 static char *
 ask(const char *sql, Oid relid)
 {
@@ -352,7 +352,7 @@ ask_peer(CvgCopies *c, int peer, CvgSlice *answers)
 	return cvg_reader_ok(&reader);
 }
 
-/* How many members there are; with a name, whether that one has reported. */
+/* Count the members; with a name, only that one, and only if it has reported. */
 static int
 count_members(const char *name)
 {
@@ -382,7 +382,10 @@ own_digest(CvgCopies *c, int table)
 	return cvg_slice_cstring(digest_rows(list_nth_oid(((Asking *) c)->relids, table)));
 }
 
-/* Each row takes a microsecond.  We wait until these have passed, so the peer's clock is not pushed ahead. */
+/*
+ * Each row takes a stamp of one microsecond.  We wait until they have passed, so that the peer's clock is
+ * not pushed ahead.
+ */
 static CvgStamp
 reserve_stamps(CvgCopies *c)
 {

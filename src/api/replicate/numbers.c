@@ -44,7 +44,7 @@
 static ExecutorEnd_hook_type prev_executor_end = NULL;
 static object_access_hook_type prev_object_access = NULL;
 
-/* An expression that calls setval() was made ready since we looked at the sequences. */
+/* An expression that calls setval() was initialized since we last checked the sequences. */
 static bool setval_ready = false;
 
 /* ----------------------------------------------------------------
@@ -128,8 +128,8 @@ align(int64 value, CvgOwnNumbers own)
 }
 
 /*
- * Applications take blocks of ids from a sequence with another step, as Hibernate does:
- * with ours they give out some of them twice.
+ * A sequence with another increment may hand out blocks of ids, as Hibernate's do.  With our increment the
+ * application would use some ids twice.
  */
 static bool
 may_have_blocks(const DrawnSequence *seq, CvgOwnNumbers own, int32 former)
@@ -184,7 +184,7 @@ follow_sequence(const DrawnSequence *seq, CvgOwnNumbers own, bool adopt, const c
 	called = cvg_sql_bool(0, 2);
 	largest = adopt ? largest_value(seq, peers) : seq->low - 1;
 	next = align(Max(called ? last + 1 : last, Max(largest + 1, seq->low)), own);
-	/* where it would go on by itself there is nothing to do */
+	/* nothing to do if that is its next value anyway */
 	if (next == (called ? last + own.total : last) && largest <= last)
 		return;
 	if (next > seq->high)
@@ -338,7 +338,10 @@ follow_setval(void)
 	setval_ready = false;
 }
 
-/* Does a statement return what setval() does?  Then statements in its arguments have ended before. */
+/*
+ * Is setval() in the statement's select list?  Then statements in its arguments may already have cleared
+ * setval_ready.
+ */
 static bool
 sets_sequence(const PlannedStmt *stmt)
 {
@@ -368,7 +371,7 @@ numbers_executor_end(QueryDesc *queryDesc)
 		follow_setval();
 }
 
-/* A block of code may call it without any statement. */
+/* A DO block or a procedure can call setval() without running any statement. */
 void
 cvg_numbers_utility(CvgUtility *u)
 {

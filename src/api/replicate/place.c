@@ -102,7 +102,7 @@ hide_keys(void)
 		cvg_run_trusted(revoke_select, NULL);
 }
 
-/* Stamps of this transaction that are still to be used; those of an earlier one are not. */
+/* Reserved stamps that are still unused.  They are valid only in the transaction that drew them. */
 static CvgStamp next_first_stamp;
 static int64 first_stamps;
 

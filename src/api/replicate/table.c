@@ -39,7 +39,6 @@
 #include "past/commands.h"
 #include "past/history.h"
 #include "past/notes.h"
-#include "storage/lmgr.h"
 #include "table/relcache.h"
 #include "table/states.h"
 #include "utils/array.h"
@@ -47,7 +46,7 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
-/* The index by which apply finds the rows of a table without a key.  One from a dump has it. */
+/* The index by which apply finds the rows of a table without a key.  A table from a dump already has it. */
 static Oid
 ensure_birth_index(Oid relid)
 {
@@ -75,26 +74,6 @@ create_truncate_trigger(Oid relid)
 }
 
 static void
-create_row_triggers(Oid relid)
-{
-	char	   *name = cvg_qualified_name(relid);
-
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE INSERT OR UPDATE OR DELETE ON %s "
-					"FOR EACH ROW EXECUTE FUNCTION converge.stamp()",
-					CVG_TRIGGER_STAMP, name);
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
-					"FOR EACH ROW EXECUTE FUNCTION converge.capture()",
-					CVG_TRIGGER_CAPTURE, name);
-}
-
-static void
-drop_trigger(Oid relid, const char *trigger)
-{
-	if (OidIsValid(get_trigger_oid(relid, trigger, true)))
-		cvg_run_command("DROP TRIGGER \"%s\" ON %s", trigger, cvg_qualified_name(relid));
-}
-
-static void
 set_triggers(List *tree, bool always)
 {
 	static const char *const own_triggers[] = {CVG_TRIGGER_STAMP, CVG_TRIGGER_CAPTURE, CVG_TRIGGER_TRUNCATE};
@@ -117,9 +96,7 @@ CVG_FUNCTION(capture_subscriptions)
 {
 	Oid			relid = PG_GETARG_OID(0);
 
-	cvg_check_owner(relid);
-	LockRelationOid(relid, ShareRowExclusiveLock);
-	cvg_check_owner(relid);		/* it may have changed while we waited */
+	relation_close(cvg_open_own_table(relid, ShareRowExclusiveLock), NoLock);
 	cvg_check_registered(relid, NULL);
 	set_triggers(find_all_inheritors(relid, ShareRowExclusiveLock, NULL), PG_GETARG_BOOL(1));
 	PG_RETURN_VOID();
@@ -286,7 +263,10 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 		cvg_adopt_rows(tree, peer);
 	else
 		capture_rows(tree, false);
-	create_row_triggers(relid);
+	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE INSERT OR UPDATE OR DELETE ON %s "
+					"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", CVG_TRIGGER_STAMP, cvg_qualified_name(relid));
+	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
+					"FOR EACH ROW EXECUTE FUNCTION converge.capture()", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid));
 	foreach_oid(member, tree)
 		create_truncate_trigger(member);
 }
@@ -303,7 +283,7 @@ cvg_replicate_finish(List *tables)
 	cvg_advise_tables(tables);
 }
 
-/* Where the states of a table are to be.  One without a key has no choice. */
+/* Where to keep the states of a table.  A table without a key has no choice. */
 static CvgStatePlace
 choose_place(Relation rel, const char *state, Oid key_index)
 {
@@ -441,10 +421,10 @@ take_down(Oid relid, List *tree, const CvgRegistration *reg)
 {
 	if (reg != NULL)
 		cvg_registration_delete(relid);
-	drop_trigger(relid, CVG_TRIGGER_STAMP);
-	drop_trigger(relid, CVG_TRIGGER_CAPTURE);
+	cvg_drop_trigger(relid, CVG_TRIGGER_STAMP);
+	cvg_drop_trigger(relid, CVG_TRIGGER_CAPTURE);
 	foreach_oid(member, tree)
-		drop_trigger(member, CVG_TRIGGER_TRUNCATE);
+		cvg_drop_trigger(member, CVG_TRIGGER_TRUNCATE);
 	if (reg != NULL && cvg_is_birth_index(reg->key_index))
 		cvg_run_command("DROP INDEX %s", cvg_qualified_name(reg->key_index));
 }

@@ -15,7 +15,7 @@
 
 /*
  * A table is about to be attached to a replicated one.  If it is replicated itself,
- * it goes on as a part of that, with its rows' states.
+ * it ceases to be a table of its own, but its rows keep their states.
  */
 extern void cvg_table_becomes_partition(Oid relid);
 
