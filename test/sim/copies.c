@@ -295,7 +295,7 @@ log_rows(Node *node)
 	commit(node);
 }
 
-/* As api/adopt.c: each row becomes what it is at the peer by now. */
+/* As api/replicate/copies.c: each row becomes what it is at the peer by now. */
 static void
 adopt_rows(Node *node, const Node *peer)
 {
