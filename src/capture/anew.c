@@ -23,24 +23,18 @@
 #include "table/lookup.h"
 #include "table/restamp.h"
 
-typedef struct Anew
-{
-	CvgDb	   *db;
-	CvgSlice	over;
-} Anew;
-
 /* The tombstones of the key go into the row; image is that of the last one. */
 static CvgSlice
-take_tombstones(CvgDb *db, CvgRel *rel, const CvgKey *key, CvgSlice *image)
+take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice *image)
 {
 	CvgSlice	state = {NULL, 0};
 	CvgShelved	grave;
 
-	while (cvg_find_tombstone(db, rel, key, &grave))
+	while (cvg_find_tombstone(w, key, &grave))
 	{
-		state = cvg_join_states(rel, state, grave.state);
+		state = cvg_join_states(w->rel, state, grave.state);
 		*image = grave.image;
-		if (rel->desc->flags & CVG_DESC_KEYLESS)
+		if (w->rel->desc->flags & CVG_DESC_KEYLESS)
 			break;				/* it stays with the former birth */
 		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
 	}
@@ -48,14 +42,14 @@ take_tombstones(CvgDb *db, CvgRel *rel, const CvgKey *key, CvgSlice *image)
 }
 
 static void
-write_all_units(CvgDb *db, CvgRel *rel, CvgSlice old, TupleTableSlot *slot, CvgBuf *out, CvgReplaced *replaced)
+write_all_units(const CvgWriter *w, CvgSlice *state, TupleTableSlot *slot, CvgReplaced *replaced)
 {
 	CvgRewriting outer = cvg_rewriting;
 
-	cvg_rewriting = (CvgRewriting) {CVG_REWRITE_ALL, rel->rootid, NULL};
+	cvg_rewriting = (CvgRewriting) {CVG_REWRITE_ALL, w->rel->rootid, NULL};
 	PG_TRY();
 	{
-		cvg_write_update(db, rel, old, slot, slot, slot, out, replaced);
+		*state = cvg_write_update(w, *state, slot, slot, slot, replaced);
 	}
 	PG_FINALLY();
 	{
@@ -64,36 +58,33 @@ write_all_units(CvgDb *db, CvgRel *rel, CvgSlice old, TupleTableSlot *slot, CvgB
 	PG_END_TRY();
 }
 
-/* A CvgLockedRowFn. */
+/* A CvgLockedRowFn; arg is the state at the peer. */
 static void
 write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	const Anew *anew = arg;
+	CvgWriter	w = {cvg_db(), leaf, rel};
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgSlice	image = {NULL, 0};
 	CvgSlice	dead;
 	CvgReplaced replaced;
 	CvgRestamp *restamp;
 	CvgKey		key;
-	CvgBuf		fresh;
 	bool		rewritten;
 
 	cvg_key_of_row(rel, slot, state, &key);
-	dead = take_tombstones(anew->db, rel, &key, &image);
-	state = cvg_join_states(rel, cvg_join_states(rel, state, dead), anew->over);
-	cvg_buf_init(&fresh);
+	dead = take_tombstones(&w, &key, &image);
+	state = cvg_join_states(rel, cvg_join_states(rel, state, dead), *(CvgSlice *) arg);
 	cvg_replaced_init(&replaced, rel);
 	if (state.len > 0 && dead.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))
-		write_all_units(anew->db, rel, state, slot, &fresh, &replaced);
+		write_all_units(&w, &state, slot, &replaced);
 	else
 	{
 		if (rel->desc->flags & CVG_DESC_KEYLESS)
 			state = cvg_slice(NULL, 0);
 		if (rel->desc->merges)
 			cvg_crdt_insert_columns(rel, slot, image, false, &replaced);
-		cvg_write_insert(anew->db, rel, state, image, slot, &fresh, &replaced);
+		state = cvg_write_insert(&w, state, image, slot, &replaced);
 	}
-	state = cvg_buf_slice(&fresh);
 	rewritten = rel->state_attnum != 0 || replaced.n > 0;
 	restamp = cvg_restamp_begin(leaf, rel->state_attnum, false);
 	cvg_restamp_row(restamp, slot, state, &replaced);
@@ -101,21 +92,18 @@ write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
 		slot = cvg_restamp_end_with(restamp);
 	else
 		cvg_restamp_end(restamp);
-	cvg_key_of_row(rel, slot, state, &key);
-	cvg_captured_insert(rel, slot, state, &key);
+	cvg_log_inserted(&w, slot, state);
 }
 
 bool
 cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
 {
-	Anew		anew = {cvg_db(), over};
-	int			nest = root->has_text ? cvg_codec_enter() : 0;
+	int			nest = cvg_rel_codec_enter(root);
 	bool		written;
 
 	/* as table/relog.h has it: a stamp, then the lock */
-	(void) cvg_xactlog_stamp(anew.db);
-	written = cvg_row_lock(root, key, write_row, &anew);
-	if (root->has_text)
-		cvg_codec_leave(nest);
+	(void) cvg_xactlog_stamp(cvg_db());
+	written = cvg_row_lock(root, key, write_row, &over);
+	cvg_codec_leave(nest);
 	return written;
 }

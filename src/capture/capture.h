@@ -43,11 +43,8 @@ cvg_trigger_fires(const Trigger *trigger)
  */
 extern void cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
 
-/*
- * What the trigger does once a row is inserted: in the table and its indexes.  Types with
- * text need cvg_codec_enter() around it.
- */
-extern void cvg_capture_inserted(Relation relation, TupleTableSlot *slot);
+/* What the AFTER ROW trigger does.  oldslot is NULL for an insert, and newslot for a delete. */
+extern void cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
 
 /*
  * Log every row of a table as an insert.  attached: as a partition, whose rows may

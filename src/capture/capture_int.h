@@ -8,71 +8,89 @@
 #ifndef CVG_CAPTURE_CAPTURE_INT_H
 #define CVG_CAPTURE_CAPTURE_INT_H
 
-#include "commands/trigger.h"
 #include "compat.h"
+
+#include "commands/trigger.h"
 #include "lib/ilist.h"
 #include "shmem.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/tombstone.h"
 
-/* --- capture.c: states --- */
+/* A table that this transaction writes to. */
+typedef struct CvgWriter
+{
+	CvgDb	   *db;
+	Relation	relation;
+	CvgRel	   *rel;
+} CvgWriter;
 
-/* The table that a trigger was called for; NULL: one from a dump, in a database that is no node. */
+static inline CvgSlice
+cvg_writer_id(const CvgWriter *w)
+{
+	return cvg_slice_cstring(w->db->replica_id);
+}
+
+/* cvg_codec_enter(), if the table has columns that travel as text. */
+static inline int
+cvg_rel_codec_enter(const CvgRel *rel)
+{
+	return rel->has_text ? cvg_codec_enter() : 0;
+}
+
+/* --- write.c --- */
+
+/* The table that a trigger was called for, or NULL if it is from a dump and the database is no node. */
 extern CvgRel *cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function);
+extern bool cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot);
 
-/* A core function refused our own row's state: its bytes are damaged. */
+/* Report a row's state as damaged unless the status is CVG_OK. */
 extern void cvg_check_state(CvgStatus status, CvgRel *rel);
 
-/*
- * The state of a row that is inserted, over that of a deleted one, whose image goes with
- * it; or updated.  A fresh stamp is drawn.  replaced: columns that come out with other
- * values than the row has; of an updated one that is in shown, its current version.
- */
-extern void cvg_write_insert(CvgDb *db, CvgRel *rel, CvgSlice old, CvgSlice image,
-							 TupleTableSlot *slot, CvgBuf *out, CvgReplaced *replaced);
-extern void cvg_write_update(CvgDb *db, CvgRel *rel, CvgSlice old, TupleTableSlot *oldslot,
-							 TupleTableSlot *newslot, TupleTableSlot *shown, CvgBuf *out,
-							 CvgReplaced *replaced);
-
-/* Both in one; either may be empty. */
+/* Merge two states, either of which may be empty. */
 extern CvgSlice cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b);
 
 /*
- * A row that this transaction has written gets another state and other values.  *slot becomes its
- * new version.  An empty state leaves one that is outside as it is.
+ * The state, with a fresh stamp, of a row that is updated, or inserted over the state and image of a deleted one.
+ * Columns that count may need other values than the row has (in "shown", its current version): they are added to
+ * "replaced".
  */
-extern void cvg_write_again(Relation relation, CvgRel *rel, CvgSlice state, CvgReplaced *replaced,
-							TupleTableSlot **slot);
+extern CvgSlice cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot,
+								 CvgReplaced *replaced);
+extern CvgSlice cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+								 TupleTableSlot *shown, CvgReplaced *replaced);
 
-/* --- capture.c: what is known of a key --- */
-
-extern bool cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot);
-
-/* The tombstone of a key that still counts; one that does not is dropped. */
-extern bool cvg_find_tombstone(CvgDb *db, CvgRel *rel, const CvgKey *key, CvgShelved *out);
-extern bool cvg_find_quarantined(CvgDb *db, CvgRel *rel, const CvgKey *key, CvgShelved *out);
-
-/* --- capture.c: the log --- */
+/* Replace values in memory only: in a slot that has nothing but values, or in a copy of any slot. */
+extern void cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced);
+extern TupleTableSlot *cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *replaced);
 
 /*
- * A row goes: its tombstone, and a DELETE.  old_state is what it had.  Or the tombstone
- * alone, whose state is returned.
+ * Update a row that this transaction has written; *slot becomes its new version.  An empty state leaves one that
+ * is outside as it is.
  */
-extern void cvg_bury(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot, CvgSlice old_state);
-extern CvgSlice cvg_entomb(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot,
-						   CvgSlice old_state, const CvgKey *key);
-extern void cvg_captured_insert(CvgRel *rel, TupleTableSlot *slot, CvgSlice state, const CvgKey *key);
+extern void cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced, TupleTableSlot **slot);
+
+extern void cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
 /*
- * written: the state after this write, and so the units that it wrote; state: what the row has
- * by now.  oldslot is NULL if nothing is known of the row.
+ * "written" is the state after this write, which tells the units that it wrote, and "state" is what the row has
+ * by now.  oldslot is NULL if the earlier values are not known.
  */
-extern void cvg_captured_update(CvgDb *db, CvgRel *rel, CvgSlice old, TupleTableSlot *oldslot,
-								TupleTableSlot *slot, CvgSlice written, CvgSlice state);
+extern void cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *slot,
+							CvgSlice written, CvgSlice state);
 
-/* What the AFTER ROW trigger does for a deleted row that has its state in the column. */
-extern void cvg_capture_deleted(Relation relation, TupleTableSlot *slot);
+/* Tombstones that are forgotten do not count, and are deleted when they are found. */
+extern bool cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave);
+extern bool cvg_find_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *out);
+
+/* A quarantined row of this key, or any shelved row under its unreadable form (relkey.h). */
+extern bool cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out);
+
+/* Make the tombstone of a row that had the state "old", and return its state. */
+extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey *key);
+
+/* Make the tombstone and log the delete, unless the row had no state. */
+extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
 
 /* --- standin.c --- */
 
@@ -101,30 +119,20 @@ extern void cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri);
 /* Has this transaction updated or deleted this version of a row? */
 extern bool cvg_is_replaced_here(TupleTableSlot *slot);
 
-/*
- * A row was written.  *slot becomes its last version under its key; false if that was deleted,
- * or given another key.
- */
-extern bool cvg_find_current(Relation relation, CvgRel *rel, TupleTableSlot **slot);
+/* Follow *slot to the row's last version under its key.  Returns false if that was deleted or got another key. */
+extern bool cvg_find_current(const CvgWriter *w, TupleTableSlot **slot);
 
-/* A row with other values, in memory only. */
-extern TupleTableSlot *cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *replaced);
+/* Capture a write to such a row; "last" is that version.  oldslot is NULL for an insert. */
+extern void cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *last);
 
-/* If it was: what the event of this write, an insert if there is no oldslot, still has to say. */
-extern void cvg_captured_late(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *oldslot,
-							  TupleTableSlot *newslot, TupleTableSlot *last);
+/* --- outside.c; oldslot is NULL for an insert --- */
 
-/* --- outside.c --- */
+/* Before a row is written, its columns that merge by their type get their values. */
+extern void cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgReplaced *replaced);
 
-/*
- * Before a row is written: the values of columns that merge by their type.  oldslot is NULL
- * if it is inserted.
- */
-extern void cvg_outside_stamp(CvgDb *db, CvgRel *rel, TupleTableSlot *oldslot,
-							 TupleTableSlot *newslot, CvgReplaced *replaced);
-
-/* After: all else. */
-extern void cvg_outside_capture(CvgDb *db, CvgRel *rel, TriggerData *trigdata);
+/* Capture a write and return the row's state.  *last is the row's current version, before and after. */
+extern CvgSlice cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot **last);
+extern void cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot);
 
 /* --- restored.c --- */
 
@@ -134,7 +142,10 @@ extern void cvg_restored_written(TriggerData *trigdata);
 
 /* --- overtake.c --- */
 
-/* A row was written and captured with this state: put it ahead of quarantined rows that want its values. */
-extern void cvg_overtake(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot, CvgSlice state);
+/* Put a row that was just captured with this state ahead of quarantined rows that want its values. */
+extern void cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
+
+/* Collect the ids of the units that have one of these attributes, in ascending order, and return their number. */
+extern int	cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units);
 
 #endif							/* CVG_CAPTURE_CAPTURE_INT_H */

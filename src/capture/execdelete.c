@@ -53,7 +53,7 @@ capture_deleted(Relation relation, TupleTableSlot *scanned)
 		if (ItemPointerEquals(&tid, &slot->tts_tid) || !table_tuple_fetch_row_version(relation, &tid, SnapshotAny, slot))
 			elog(ERROR, "deleted row of table \"%s\" was not found", RelationGetRelationName(relation));
 	}
-	cvg_capture_deleted(relation, slot);
+	cvg_capture(relation, slot, NULL);
 	if (slot != scanned)
 		ExecDropSingleTupleTableSlot(slot);
 }

@@ -10,6 +10,7 @@
  */
 #include "compat.h"
 
+#include "capture/capture_int.h"
 #include "capture/holder.h"
 #include "core/row/claims.h"
 #include "executor/executor.h"
@@ -27,20 +28,14 @@ void
 cvg_holder_note(CvgRel *rel, const CvgGuarded *guarded, TupleTableSlot *slot)
 {
 	uint32		units[CVG_MAX_UNITS];
-	int			n = 0;
 	CvgRank		rank;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 
 	holder[0] = '\0';
 	if (state.len == 0)
 		return;					/* it was written while triggers were off */
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		if (rel->columns[i].unit >= 0 &&
-			bms_is_member(rel->columns[i].attnum - FirstLowInvalidHeapAttributeNumber, guarded->attrs))
-			units[n++] = rel->units[rel->columns[i].unit];
-	}
-	rank = cvg_claim_rank(state, units, n);
+	rank = cvg_claim_rank(state, units, cvg_units_of(rel, guarded->attrs, units));
+
 	/* a node has one name in all its lives */
 	strlcpy(holder, pnstrdup((const char *) rank.dot.replica.data, rank.dot.replica.len), CVG_NAME_LEN);
 	holder[strcspn(holder, "~")] = '\0';

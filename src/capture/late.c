@@ -45,7 +45,7 @@ cvg_is_replaced_here(TupleTableSlot *slot)
 }
 
 bool
-cvg_find_current(Relation relation, CvgRel *rel, TupleTableSlot **slot)
+cvg_find_current(const CvgWriter *w, TupleTableSlot **slot)
 {
 	TupleTableSlot *next = NULL;
 	HeapTupleHeader header;
@@ -57,11 +57,11 @@ cvg_find_current(Relation relation, CvgRel *rel, TupleTableSlot **slot)
 		if (HeapTupleHeaderIndicatesMovedPartitions(header) || ItemPointerEquals(&tid, &(*slot)->tts_tid))
 			break;				/* deleted */
 		if (next == NULL)
-			next = table_slot_create(relation, NULL);
-		if (!table_tuple_fetch_row_version(relation, &tid, SnapshotAny, next) ||
-			cvg_key_changed(rel, *slot, next))
+			next = table_slot_create(w->relation, NULL);
+		if (!table_tuple_fetch_row_version(w->relation, &tid, SnapshotAny, next) ||
+			cvg_key_changed(w->rel, *slot, next))
 			break;
-		*slot = cvg_copy_row(relation, next);
+		*slot = cvg_copy_row(w->relation, next);
 	}
 	if (next != NULL)
 		ExecDropSingleTupleTableSlot(next);
@@ -81,44 +81,24 @@ find_own_tombstone(CvgRel *rel, const CvgKey *key, TupleTableSlot *slot, CvgShel
 	return cvg_slice_eq(cvg_buf_slice(&image), grave->image);
 }
 
-TupleTableSlot *
-cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *replaced)
-{
-	TupleTableSlot *copy = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(relation)),
-													&TTSOpsVirtual);
-
-	ExecCopySlot(copy, slot);
-	for (int i = 0; i < replaced->n; i++)
-	{
-		copy->tts_values[replaced->attnums[i] - 1] = replaced->values[i];
-		copy->tts_isnull[replaced->attnums[i] - 1] = replaced->nulls[i];
-	}
-	return copy;
-}
-
 void
-cvg_captured_late(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *oldslot,
-				  TupleTableSlot *newslot, TupleTableSlot *last)
+cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *last)
 {
 	CvgReplaced replaced;
 	CvgShelved	grave;
 	CvgKey		key;
-	CvgBuf		state;
+	CvgSlice	state;
 
 	/* nobody else can write to a row without a key that nobody has heard of */
-	if (oldslot == NULL && (rel->desc->flags & CVG_DESC_KEYLESS) != 0)
+	if (oldslot == NULL && (w->rel->desc->flags & CVG_DESC_KEYLESS) != 0)
 		return;
-	cvg_key_of_row(rel, last, cvg_rel_state(rel, last), &key);
-	if (!find_own_tombstone(rel, &key, last, &grave))
+	cvg_key_of_row(w->rel, last, cvg_rel_state(w->rel, last), &key);
+	if (!find_own_tombstone(w->rel, &key, last, &grave))
 		return;
-	cvg_buf_init(&state);
-	cvg_replaced_init(&replaced, rel);
-	if (oldslot == NULL)
-		cvg_write_insert(db, rel, grave.state, grave.image, last, &state, &replaced);
-	else
-		cvg_write_update(db, rel, grave.state, oldslot, newslot, last, &state, &replaced);
-	last = cvg_with_values(relation, last, &replaced);
+	cvg_replaced_init(&replaced, w->rel);
+	state = oldslot == NULL ? cvg_write_insert(w, grave.state, grave.image, last, &replaced) :
+		cvg_write_update(w, grave.state, oldslot, newslot, last, &replaced);
+	last = cvg_with_values(w->relation, last, &replaced);
 	(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
-	cvg_captured_update(db, rel, grave.state, oldslot, last, cvg_buf_slice(&state),
-						cvg_entomb(db, relation, rel, last, cvg_buf_slice(&state), &key));
+	cvg_log_updated(w, grave.state, oldslot, last, state, cvg_entomb(w, last, state, &key));
 }

@@ -18,6 +18,7 @@
 #include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "catalog/pg_inherits.h"
+#include "log/attach.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/restamp.h"
@@ -26,6 +27,7 @@
 
 typedef struct LeftOver
 {
+	CvgWriter	w;
 	CvgRestamp *restamp;
 	CvgSlice	state;			/* that they all get */
 	bool		any;
@@ -50,20 +52,16 @@ static bool
 capture_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	const LeftOver *l = arg;
-	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgKey		key;
 
-	if (!cvg_slice_eq(state, l->state))
-		return true;
-	cvg_key_of_row(rel, slot, state, &key);
-	cvg_captured_insert(rel, slot, state, &key);
+	if (cvg_slice_eq(cvg_rel_state(rel, slot), l->state))
+		cvg_log_inserted(&l->w, slot, l->state);
 	return true;
 }
 
 static void
 capture_relation(Relation relation, CvgRel *rel, CvgSlice state)
 {
-	LeftOver	l = {cvg_restamp_begin(relation, rel->state_attnum, false), state, false};
+	LeftOver	l = {{cvg_db(), relation, rel}, cvg_restamp_begin(relation, rel->state_attnum, false), state, false};
 
 	(void) cvg_rel_each_row(rel, relation, begin_row, &l);
 	cvg_restamp_end(l.restamp);
@@ -76,11 +74,10 @@ void
 cvg_capture_left_over(Oid relid, CvgSlice state)
 {
 	List	   *tree = get_rel_name(relid) != NULL ? find_all_inheritors(relid, AccessShareLock, NULL) : NIL;
-	ListCell   *lc;
 
-	foreach(lc, tree)
+	foreach_oid(member, tree)
 	{
-		Relation	relation = table_open(lfirst_oid(lc), RowExclusiveLock);
+		Relation	relation = table_open(member, RowExclusiveLock);
 		CvgRel	   *rel = cvg_rel(relation);
 
 		/* a later command may have ended it */

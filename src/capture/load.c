@@ -28,6 +28,7 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "capture/capture.h"
+#include "capture/capture_int.h"
 #include "catalog/pg_trigger.h"
 #include "commands/copy.h"
 #include "commands/copyfrom_internal.h"
@@ -276,19 +277,18 @@ index_row(Load *load, TupleTableSlot *slot)
 static void
 capture_rows(Load *load)
 {
-	int			nestlevel = load->info->has_text ? cvg_codec_enter() : 0;
+	int			nestlevel = cvg_rel_codec_enter(load->info);
 
 	for (int i = 0; i < load->n; i++)
 	{
 		MemoryContext old = MemoryContextSwitchTo(load->row_mcxt);
 
 		load->input->cur_lineno = load->lines[i];
-		cvg_capture_inserted(load->rel, load->slots[i]);
+		cvg_capture(load->rel, NULL, load->slots[i]);
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(load->row_mcxt);
 	}
-	if (load->info->has_text)
-		cvg_codec_leave(nestlevel);
+	cvg_codec_leave(nestlevel);
 }
 
 static void

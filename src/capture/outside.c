@@ -35,14 +35,6 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-/* Where something was written. */
-typedef struct Event
-{
-	CvgDb	   *db;
-	Relation	relation;
-	CvgRel	   *rel;
-} Event;
-
 static bool
 is_written_here(TupleTableSlot *slot)
 {
@@ -51,46 +43,46 @@ is_written_here(TupleTableSlot *slot)
 
 /* Columns come out with other values: the row is written once more. */
 static void
-replace_values(const Event *e, CvgReplaced *replaced, TupleTableSlot **slot)
+replace_values(const CvgWriter *w, CvgReplaced *replaced, TupleTableSlot **slot)
 {
 	if (replaced->n > 0)
-		cvg_write_again(e->relation, e->rel, cvg_slice(NULL, 0), replaced, slot);
+		cvg_write_again(w, cvg_slice(NULL, 0), replaced, slot);
 }
 
 /* Columns that merge by their type go on from those of a row that was there before. */
 static void
-take_values(const Event *e, CvgSlice image, TupleTableSlot **slot)
+take_values(const CvgWriter *w, CvgSlice image, TupleTableSlot **slot)
 {
 	CvgReplaced replaced;
 
-	if (!e->rel->desc->merges || image.len == 0)
+	if (!w->rel->desc->merges || image.len == 0)
 		return;
-	cvg_replaced_init(&replaced, e->rel);
-	cvg_crdt_insert_columns(e->rel, *slot, image, true, &replaced);
-	replace_values(e, &replaced, slot);
+	cvg_replaced_init(&replaced, w->rel);
+	cvg_crdt_insert_columns(w->rel, *slot, image, true, &replaced);
+	replace_values(w, &replaced, slot);
 }
 
 /* What merges by its type becomes such as rows have, where no trigger of ours has seen to it. */
 static void
-keep_values(const Event *e, TupleTableSlot **slot)
+keep_values(const CvgWriter *w, TupleTableSlot **slot)
 {
 	CvgReplaced replaced;
 
-	if (!e->rel->desc->merges)
+	if (!w->rel->desc->merges)
 		return;
-	cvg_replaced_init(&replaced, e->rel);
-	cvg_crdt_keep_columns(e->rel, *slot, &replaced);
-	replace_values(e, &replaced, slot);
+	cvg_replaced_init(&replaced, w->rel);
+	cvg_crdt_keep_columns(w->rel, *slot, &replaced);
+	replace_values(w, &replaced, slot);
 }
 
 /* Take the tombstone of a key away.  *seen: the row's values were made with it in view. */
 static bool
-take_tombstone(const Event *e, const CvgKey *key, CvgShelved *grave, bool *seen)
+take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *seen)
 {
 	for (;;)
 	{
-		*seen = e->rel->desc->merges && cvg_tombstone_recall(e->rel, key, grave);
-		if (!*seen && !cvg_find_tombstone(e->db, e->rel, key, grave))
+		*seen = w->rel->desc->merges && cvg_tombstone_recall(w->rel, key, grave);
+		if (!*seen && !cvg_find_tombstone(w, key, grave))
 			return false;
 		if (cvg_shelf_delete(CVG_TOMBSTONES, &grave->tid))
 			return true;
@@ -102,8 +94,8 @@ take_tombstone(const Event *e, const CvgKey *key, CvgShelved *grave, bool *seen)
  * row, which stays for those who quarantined it, or an entry whose row went without our
  * hearing of it.
  */
-static void
-row_begins(const Event *e, TupleTableSlot *slot)
+static CvgSlice
+row_begins(const CvgWriter *w, TupleTableSlot **slot)
 {
 	CvgStateEntry entry;
 	CvgShelved	other;
@@ -111,142 +103,103 @@ row_begins(const Event *e, TupleTableSlot *slot)
 	CvgSlice	image = {NULL, 0};
 	CvgReplaced replaced;
 	CvgKey		key;
-	CvgBuf		state;
+	CvgSlice	state;
 	bool		seen;
 
-	cvg_key_of_row(e->rel, slot, old, &key);
-	cvg_rel_find_entry(e->rel, &key, NULL, &entry);
+	cvg_key_of_row(w->rel, *slot, old, &key);
+	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
 	if (ItemPointerIsValid(&entry.tid))
 		old = entry.state;
-	if (take_tombstone(e, &key, &other, &seen))
+	if (take_tombstone(w, &key, &other, &seen))
 	{
-		old = cvg_join_states(e->rel, old, other.state);
+		old = cvg_join_states(w->rel, old, other.state);
 		image = other.image;
 		if (!seen)
-			take_values(e, image, &slot);
+			take_values(w, image, slot);
 	}
-	if (cvg_shelf_any_quarantined(e->rel->rootid, &e->rel->none_quarantined) &&
-		cvg_find_quarantined(e->db, e->rel, &key, &other))
+	if (cvg_find_quarantined(w, &key, &other))
 	{
-		old = cvg_join_states(e->rel, old, other.state);
+		old = cvg_join_states(w->rel, old, other.state);
 		image = other.image;
-		take_values(e, image, &slot);
+		take_values(w, image, slot);
 	}
-	cvg_buf_init(&state);
-	cvg_replaced_init(&replaced, e->rel);
-	cvg_write_insert(e->db, e->rel, old, image, slot, &state, &replaced);
-	replace_values(e, &replaced, &slot);
-	cvg_state_write(e->rel, &key, &entry, cvg_buf_slice(&state));
-	cvg_captured_insert(e->rel, slot, cvg_buf_slice(&state), &key);
-	cvg_overtake(e->db, e->relation, e->rel, slot, cvg_buf_slice(&state));
+	cvg_replaced_init(&replaced, w->rel);
+	state = cvg_write_insert(w, old, image, *slot, &replaced);
+	replace_values(w, &replaced, slot);
+	cvg_state_write(w->rel, &key, &entry, state);
+	cvg_log_inserted(w, *slot, state);
+	return state;
 }
 
 /* Nothing was captured of this row since it came to be. */
 static bool
-is_new(const Event *e, TupleTableSlot *oldslot, const CvgKey *key, const CvgStateEntry *entry)
+is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const CvgStateEntry *entry)
 {
 	CvgShelved	grave;
 
 	return entry->state.len == 0 ||
 		(!ItemPointerIsValid(&entry->tid) &&
-		 (is_written_here(oldslot) || cvg_find_tombstone(e->db, e->rel, key, &grave)));
+		 (is_written_here(oldslot) || cvg_find_tombstone(w, key, &grave)));
 }
 
-static void
-row_ends(const Event *e, TupleTableSlot *slot)
+void
+cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 {
 	CvgStateEntry entry;
 	CvgShelved	grave;
 	CvgKey		key;
 
-	cvg_key_of_row(e->rel, slot, cvg_slice(NULL, 0), &key);
-	cvg_rel_find_entry(e->rel, &key, NULL, &entry);
+	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), &key);
+	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
 	if (entry.state.len == 0 ||
-		(!ItemPointerIsValid(&entry.tid) && cvg_find_tombstone(e->db, e->rel, &key, &grave)) ||
-		(entry.ours && cvg_row_is_there(e->relation, e->rel, &key, SnapshotSelf)))
+		(!ItemPointerIsValid(&entry.tid) && cvg_find_tombstone(w, &key, &grave)) ||
+		(entry.ours && cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf)))
 		return;
 	cvg_state_delete(&entry);
-	cvg_bury(e->db, e->relation, e->rel, slot, entry.state);
+	cvg_bury(w, slot, entry.state);
 }
 
-static void
-row_changes(const Event *e, TupleTableSlot *oldslot, TupleTableSlot *newslot)
+CvgSlice
+cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot **last)
 {
-	TupleTableSlot *slot = newslot;
 	CvgStateEntry entry;
 	CvgReplaced replaced;
-	CvgSlice	old;
 	CvgKey		key;
-	CvgBuf		state;
+	CvgSlice	old;
+	CvgSlice	state;
 
-	if (!cvg_find_current(e->relation, e->rel, &slot))
-	{
-		cvg_captured_late(e->db, e->relation, e->rel, oldslot, newslot, slot);
-		return;
-	}
-	cvg_key_of_row(e->rel, slot, cvg_slice(NULL, 0), &key);
-	cvg_rel_find_entry(e->rel, &key, NULL, &entry);
+	if (oldslot == NULL)
+		return row_begins(w, last);
+	cvg_key_of_row(w->rel, *last, cvg_slice(NULL, 0), &key);
+	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
 	if (!ItemPointerIsValid(&entry.tid))
-		keep_values(e, &slot);
-	if (is_new(e, oldslot, &key, &entry))
-	{
-		row_begins(e, slot);
-		return;
-	}
+		keep_values(w, last);
+	if (is_new(w, oldslot, &key, &entry))
+		return row_begins(w, last);
 	old = entry.state;
-	cvg_buf_init(&state);
-	cvg_replaced_init(&replaced, e->rel);
-	cvg_write_update(e->db, e->rel, old, oldslot, newslot, slot, &state, &replaced);
-	replace_values(e, &replaced, &slot);
-	cvg_state_write(e->rel, &key, &entry, cvg_buf_slice(&state));
-	cvg_captured_update(e->db, e->rel, old, oldslot, slot, cvg_buf_slice(&state), cvg_buf_slice(&state));
-	cvg_overtake(e->db, e->relation, e->rel, slot, cvg_buf_slice(&state));
+	cvg_replaced_init(&replaced, w->rel);
+	state = cvg_write_update(w, old, oldslot, newslot, *last, &replaced);
+	replace_values(w, &replaced, last);
+	cvg_state_write(w->rel, &key, &entry, state);
+	cvg_log_updated(w, old, oldslot, *last, state, state);
+	return state;
 }
 
 void
-cvg_outside_capture(CvgDb *db, CvgRel *rel, TriggerData *trigdata)
+cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgReplaced *replaced)
 {
-	Event		e = {db, trigdata->tg_relation, rel};
-	TupleTableSlot *slot = trigdata->tg_trigslot;
-
-	if (TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) &&
-		!cvg_key_changed(rel, slot, trigdata->tg_newslot))
-	{
-		row_changes(&e, slot, trigdata->tg_newslot);
-		return;
-	}
-	if (!TRIGGER_FIRED_BY_INSERT(trigdata->tg_event))
-		row_ends(&e, slot);
-	if (TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event))
-		slot = trigdata->tg_newslot;
-	if (TRIGGER_FIRED_BY_DELETE(trigdata->tg_event))
-		return;
-	if (cvg_find_current(e.relation, rel, &slot))
-		row_begins(&e, slot);
-	else
-		cvg_captured_late(db, e.relation, rel, NULL, slot, slot);
-}
-
-/* ----------------------------------------------------------------
- *		Before a row is written
- * ----------------------------------------------------------------
- */
-
-void
-cvg_outside_stamp(CvgDb *db, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot,
-				 CvgReplaced *replaced)
-{
+	CvgRel	   *rel = w->rel;
 	CvgSlice	image = {NULL, 0};
 	CvgShelved	grave;
 	CvgKey		key;
 
-	if (oldslot != NULL && !cvg_key_changed(rel, oldslot, newslot))
+	if (oldslot != NULL)
 	{
 		cvg_crdt_update_columns(rel, oldslot, newslot, false, replaced);
 		return;
 	}
 	cvg_key_of_row(rel, newslot, image, &key);
-	if (cvg_find_tombstone(db, rel, &key, &grave))
+	if (cvg_find_tombstone(w, &key, &grave))
 	{
 		cvg_tombstone_remember(rel, &key, &grave.tid);
 		image = grave.image;

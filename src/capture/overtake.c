@@ -43,26 +43,25 @@ typedef struct Taken
 	int			ahead;			/* how far it has to be */
 } Taken;
 
-static void
-find_units(Taken *taken)
+int
+cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units)
 {
-	CvgRel	   *rel = taken->rel;
-	Bitmapset  *attrs = cvg_index_attrs(taken->info);
 	bool		depends[CVG_MAX_UNITS] = {false};
+	int			n = 0;
 
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
-		CvgRelColumn *col = &rel->columns[i];
+		const CvgRelColumn *col = &rel->columns[i];
 
 		if (col->unit >= 0 && bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber, attrs))
 			depends[col->unit] = true;
 	}
-	taken->nunits = 0;
 	for (int i = 0; i < rel->nunits; i++)
 	{
 		if (depends[i])
-			taken->units[taken->nunits++] = rel->units[i];
+			units[n++] = rel->units[i];
 	}
+	return n;
 }
 
 /* Does a quarantined row want the same?  One of another definition does, by its hash. */
@@ -117,7 +116,7 @@ look_at_waiting(int64 keyhash, void *arg)
 static bool
 has_to_overtake(Taken *taken, CvgSlice state, TupleTableSlot *slot)
 {
-	find_units(taken);
+	taken->nunits = cvg_units_of(taken->rel, cvg_index_attrs(taken->info), taken->units);
 	taken->rank = cvg_claim_rank(state, taken->units, taken->nunits);
 	taken->ahead = 0;
 
@@ -132,19 +131,18 @@ has_to_overtake(Taken *taken, CvgSlice state, TupleTableSlot *slot)
 
 /* Write the state, and log it. */
 static void
-go_ahead(CvgDb *db, Relation relation, const Taken *taken, TupleTableSlot **slot, CvgSlice *state)
+go_ahead(const CvgWriter *w, const Taken *taken, TupleTableSlot **slot, CvgSlice *state)
 {
 	CvgRel	   *rel = taken->rel;
-	CvgSlice	self = cvg_slice_cstring(db->replica_id);
 	CvgSlice	old = *state;
 	CvgBuf		fresh;
 
 	cvg_buf_init(&fresh);
-	if (cvg_claim_go_ahead(old, self, cvg_xactlog_stamp(db), taken->units, taken->nunits, taken->ahead, &fresh) != CVG_OK)
+	if (cvg_claim_go_ahead(old, cvg_writer_id(w), cvg_xactlog_stamp(w->db), taken->units, taken->nunits, taken->ahead, &fresh) != CVG_OK)
 		return;					/* so many units that the state has no room */
 	*state = cvg_buf_slice(&fresh);
 	if (rel->state_attnum != 0)
-		cvg_write_again(relation, rel, *state, NULL, slot);
+		cvg_write_again(w, *state, NULL, slot);
 	else
 	{
 		CvgStateEntry entry;
@@ -154,37 +152,34 @@ go_ahead(CvgDb *db, Relation relation, const Taken *taken, TupleTableSlot **slot
 		cvg_rel_find_entry(rel, &key, NULL, &entry);
 		cvg_state_write(rel, &key, &entry, *state);
 	}
-	cvg_captured_update(db, rel, old, *slot, *slot, *state, *state);
+	cvg_log_updated(w, old, *slot, *slot, *state, *state);
 }
 
 void
-cvg_overtake(CvgDb *db, Relation relation, CvgRel *rel, TupleTableSlot *slot, CvgSlice state)
+cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
+	CvgRel	   *rel = w->rel;
 	Taken		taken;			/* large: not cleared for each row */
-	List	   *indexes;
-	ListCell   *lc;
 
 	if (!cvg_shelf_any_quarantined(rel->rootid, &rel->none_quarantined) || !cvg_reasons_exist() ||
-		!cvg_all_run(db, CVG_RELEASE_CLAIMS, NULL))
+		!cvg_all_run(w->db, CVG_RELEASE_CLAIMS, NULL))
 		return;
 	taken.rel = rel;
 	taken.estate = CreateExecutorState();
-	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual);
-	indexes = RelationGetIndexList(relation);
-	foreach(lc, indexes)
+	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
+	foreach_oid(index, RelationGetIndexList(w->relation))
 	{
-		taken.index = index_open(lfirst_oid(lc), AccessShareLock);
+		taken.index = index_open(index, AccessShareLock);
 		taken.info = BuildIndexInfo(taken.index);
 		if (RelationGetRelid(taken.index) != rel->key_index && cvg_index_excludes(taken.info))
 		{
 			if (taken.info->ii_ExclusionOps == NULL)
 				BuildSpeculativeIndexInfo(taken.index, taken.info);
 			if (has_to_overtake(&taken, state, slot))
-				go_ahead(db, relation, &taken, &slot, &state);
+				go_ahead(w, &taken, &slot, &state);
 		}
 		index_close(taken.index, NoLock);
 	}
-	list_free(indexes);
 	ExecDropSingleTupleTableSlot(taken.other);
 	FreeExecutorState(taken.estate);
 }

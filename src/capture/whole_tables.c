@@ -23,22 +23,29 @@
 #include "table/tombstone.h"
 #include "utils/rel.h"
 
+typedef struct Existing
+{
+	CvgWriter	w;
+	bool		attached;
+} Existing;
+
 /*
  * A row of an attached partition was deleted by another node while there was no
  * partition for it.  Who looks at quarantined rows merges it with its tombstone.
  */
 static void
-quarantine_if_buried(Relation relation, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
-					 CvgSlice state)
+quarantine_if_buried(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
-	CvgDb	   *db = cvg_db();
+	CvgRel	   *rel = w->rel;
 	CvgShelved	grave;
+	CvgKey		key;
 
-	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave) ||
-		cvg_tombstone_forgotten(db, rel->rootid, cvg_key_hash(rel, key), grave.state) ||
+	cvg_key_of_row(rel, slot, state, &key);
+	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
+		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state) ||
 		cvg_rowstate_compare(grave.state, state) == CVG_BEFORE)
 		return;
-	cvg_quarantine_row(relation, rel, slot, key, state, "partition", "deleted while its partition was detached");
+	cvg_quarantine_row(w->relation, rel, slot, &key, state, "partition", "deleted while its partition was detached");
 }
 
 /* A row that is new to all nodes, though it was written before this one replicated it. */
@@ -65,18 +72,17 @@ begin_state(CvgRel *rel, TupleTableSlot *slot)
 static bool
 capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
+	const Existing *existing = arg;
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgKey		key;
 
 	if (state.len == 0 && cvg_command_is_foreign())
 		return true;			/* see left_over.c */
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
-	cvg_key_of_row(rel, slot, state, &key);
-	cvg_captured_insert(rel, slot, state, &key);
-	if (arg != NULL)
-		quarantine_if_buried(arg, rel, slot, &key, state);
+	cvg_log_inserted(&existing->w, slot, state);
+	if (existing->attached)
+		quarantine_if_buried(&existing->w, slot, state);
 	return true;
 }
 
@@ -111,16 +117,13 @@ cvg_capture_table(Relation relation, bool attached)
 
 	/* takes part in the log, even if none of the rows needed a stamp */
 	(void) cvg_xactlog_stamp(cvg_db());
-	(void) cvg_rel_each_row(rel, relation, capture_existing, attached ? relation : NULL);
+	(void) cvg_rel_each_row(rel, relation, capture_existing, &(Existing) {{cvg_db(), relation, rel}, attached});
 }
 
 static bool
 capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	CvgSlice	state = cvg_rel_state(rel, slot);
-
-	if (state.len > 0)
-		cvg_bury(cvg_db(), arg, rel, slot, state);
+	cvg_bury(arg, slot, cvg_rel_state(rel, slot));
 	return true;
 }
 
@@ -139,7 +142,7 @@ CVG_FUNCTION(capture_truncate)
 		cvg_states_clear(RelationGetRelid(trigdata->tg_relation));
 	else if (!cvg_applying && trigdata->tg_relation->rd_rel->relkind == RELKIND_RELATION)
 	{
-		(void) cvg_rel_each_row(rel, trigdata->tg_relation, capture_truncated, trigdata->tg_relation);
+		(void) cvg_rel_each_row(rel, trigdata->tg_relation, capture_truncated, &(CvgWriter) {cvg_db(), trigdata->tg_relation, rel});
 		if (rel->state_attnum == 0)
 			cvg_states_clear(rel->relid);
 	}

@@ -46,8 +46,8 @@ my @mutants = (
 		'return !it->more && !cvg_mark_is_dead(dead, &p->names, &it->mark);', 'return !it->more;', '021_sets' ],
 	[ 'delta-without-base', 'a delta is merged into a value that lacks what it builds on', 'src/core/row/arrival.h',
 		'return cvg_rowstate_has_base(here', 'return true || cvg_rowstate_has_base(here', '020' ],
-	[ 'reinsert-loses-value', 'a row inserted again does not go on from the values of the deleted one', 'src/capture/capture.c',
-		'cvg_crdt_insert_columns(rel, slot, image, false, replaced);', 'cvg_crdt_insert_columns(rel, slot, cvg_slice(NULL, 0), false, replaced);', '020' ],
+	[ 'reinsert-loses-value', 'a row inserted again does not go on from the values of the deleted one', 'src/capture/stamp.c',
+		'cvg_crdt_insert_columns(w->rel, slot, grave.image, false, replaced);', 'cvg_crdt_insert_columns(w->rel, slot, cvg_slice(NULL, 0), false, replaced);', '020' ],
 	[ 'strategy-any-news', 'an older setting of a strategy replaces a newer one', 'src/merge/strategies.c',
 		'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) > 0;', 'cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) != 0;', '021_strategies' ],
 
@@ -153,10 +153,10 @@ my @mutants = (
 		'i < CVG_LOG_SEGMENTS && old.nspills > 0', 'false', '034', '--faults restore,promote' ],
 
 	# --- deleted rows, and when they are forgotten
-	[ 'tombstone-dropped', 'every tombstone counts as forgotten', 'src/capture/capture.c',
-		'if (!cvg_tombstone_forgotten(db, rel->rootid, cvg_key_hash(rel, key), out->state))', 'if (out->state.len == 0)', '004' ],
+	[ 'tombstone-dropped', 'every tombstone counts as forgotten', 'src/capture/write.c',
+		'if (!cvg_tombstone_forgotten(w->db, w->rel->rootid, cvg_key_hash(w->rel, key), grave->state))', 'if (grave->state.len == 0)', '004' ],
 	[ 'insert-looks-once', 'an insert that had to wait does not look for a tombstone again', 'src/capture/capture.c',
-		'if (!*known && !cvg_find_tombstone(in->db, in->rel, in->key, &in->found))', 'if (!*known)', '003', '--faults stop_worker,pair_cut,delay_jitter' ],
+		'if (!*known && !cvg_find_tombstone(in->w, &in->key, &in->found))', 'if (!*known)', '003', '--faults stop_worker,pair_cut,delay_jitter' ],
 	[ 'later-dot-knows', 'a new row counts as written over every delete of an earlier stamp', 'src/core/row/inserted.c',
 		'known = known || cvg_rowstate_knows(i->state, i->found);', 'known = true;', '075' ],
 	[ 'buried-not-seen', 'a row that comes back while it is deleted elsewhere is not looked for among the dead once more', 'src/core/row/arrival.c',
