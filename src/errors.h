@@ -32,6 +32,9 @@
 /* A warning: committed, but not on as many nodes as the session asked for. */
 #define CVG_ERRCODE_NOT_REACHED	MAKE_SQLSTATE('0', '1', 'C', '0', '1')
 
+/* The two arguments of a "%.*s" that prints a CvgSlice. */
+#define CVG_SLICE_ARGS(s)	(int) (s).len, (const char *) (s).data
+
 /* SQLSTATE for a core status that came from text or bytes a user gave. */
 extern int	cvg_errcode_input(CvgStatus status);
 

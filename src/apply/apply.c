@@ -19,6 +19,7 @@
 #include "catalog/descriptors.h"
 #include "catalog/origins.h"
 #include "core/gossip/incarnation.h"
+#include "errors.h"
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
@@ -31,7 +32,6 @@
 
 #include "apply/apply.h"
 #include "apply/apply_int.h"
-#include "apply/marked.h"
 #include "apply/translate.h"
 
 /* Applying as many rows again takes less than a wait with a look for a deadlock. */
@@ -81,15 +81,23 @@ give_way(void)
  * ----------------------------------------------------------------
  */
 
-static void
-set_override(const char *name, const char *value)
-{
-	SetConfigOption(name, value, PGC_SUSET, PGC_S_OVERRIDE);
-}
-
 void
 cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *peer)
 {
+	/* what cvg_codec_enter() wants, so that it has nothing to do */
+	static const char *const settings[][2] = {
+		{"search_path", "pg_catalog, pg_temp"},
+		{"datestyle", "ISO"},
+		{"intervalstyle", "postgres"},
+		{"extra_float_digits", "1"},
+		{"bytea_output", "hex"},
+		{"quote_all_identifiers", "off"},
+		{"array_nulls", "on"},
+		{"xmloption", "content"},
+		{"lc_monetary", "C"},
+		{"timezone", "UTC"},
+		{"client_encoding", "UTF8"},
+	};
 	static bool done = false;
 
 	cvg_before_row_wait = give_way;
@@ -100,19 +108,8 @@ cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *p
 	if (done)
 		return;
 	done = true;
-
-	/* as cvg_codec_enter() wants it, so that it has nothing to do */
-	set_override("search_path", "pg_catalog, pg_temp");
-	set_override("datestyle", "ISO");
-	set_override("intervalstyle", "postgres");
-	set_override("extra_float_digits", "1");
-	set_override("bytea_output", "hex");
-	set_override("quote_all_identifiers", "off");
-	set_override("array_nulls", "on");
-	set_override("xmloption", "content");
-	set_override("lc_monetary", "C");
-	set_override("timezone", "UTC");
-	set_override("client_encoding", "UTF8");
+	for (int i = 0; i < lengthof(settings); i++)
+		SetConfigOption(settings[i][0], settings[i][1], PGC_SUSET, PGC_S_OVERRIDE);
 }
 
 /* ----------------------------------------------------------------
@@ -169,9 +166,8 @@ look_up_descriptors(CvgApply *ap)
 }
 
 /*
- * The entry's own stamp is the largest in it; admission has looked at that.
- * Were others believed that are in the future, they would win for ever, and
- * who writes to such a row would have to go beyond them.
+ * The entry's own stamp is the largest in it, and admission has checked that one.  A row
+ * stamped in the future would win for ever, and later writers would have to exceed its stamp.
  */
 static void
 check_stamps(CvgApply *ap)
@@ -270,9 +266,7 @@ apply_changes(CvgApply *ap, CvgSlice bytes)
 static void
 begin_context(ErrorContextCallback *callback)
 {
-	callback->callback = cvg_apply_error_context;
-	callback->arg = &apply;
-	callback->previous = error_context_stack;
+	*callback = (ErrorContextCallback) {.previous = error_context_stack,.callback = cvg_apply_error_context,.arg = &apply};
 	error_context_stack = callback;
 }
 
@@ -280,9 +274,6 @@ begin_context(ErrorContextCallback *callback)
 static void
 finish_entry(CvgApply *ap)
 {
-	CvgApplyOrigin *origin = NULL;
-	int			i;
-
 	if (ap->changes_done != ap->body.nchanges || ap->rest.len > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
@@ -292,26 +283,9 @@ finish_entry(CvgApply *ap)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("the parts of a peer's entry are those of another one")));
-	for (i = 0; i < ap->norigins && origin == NULL; i++)
-	{
-		if (cvg_slice_eq(ap->origins[i].replica_id, ap->header.origin))
-			origin = &ap->origins[i];
-	}
-	cvg_reached_entry(&origin->reached, &ap->header, &ap->body,
-					  cvg_slice_cstring(ap->db->replica_id));
+	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body, cvg_slice_cstring(ap->db->replica_id));
 	ap->counts.entries++;
 	ap->incomplete = false;
-}
-
-/* A copy that lives as long as the transaction: parts come later. */
-static CvgSlice
-keep_bytes(CvgApply *ap, CvgSlice bytes)
-{
-	uint8	   *copy = MemoryContextAlloc(ap->xact_mcxt, Max(bytes.len, 1));
-
-	if (bytes.len > 0)
-		memcpy(copy, bytes.data, bytes.len);
-	return cvg_slice(copy, bytes.len);
 }
 
 static void
@@ -326,7 +300,7 @@ decode_body(const CvgEntryHeader *header, CvgSlice bytes, CvgBody *body)
 				 errdetail("The error is at byte %zu.", err.offset)));
 }
 
-/* What is not in the log any more, all have acknowledged. */
+/* Was this entry applied here?  Entries that have left the log were acknowledged by all. */
 static bool
 has_entry(CvgSlice origin, int64 seq, CvgStamp stamp, void *arg)
 {
@@ -349,7 +323,7 @@ has_entry(CvgSlice origin, int64 seq, CvgStamp stamp, void *arg)
 	return cvg_log_find(id, seq, &here) ? here == stamp : seq <= floor;
 }
 
-/* Is it one of a former self of ours that goes on under another number? */
+/* Is it an entry of one of our former replica ids that we have moved to a later one? */
 static bool
 came_back(CvgDb *db, const CvgEntryHeader *header)
 {
@@ -376,14 +350,14 @@ came_back(CvgDb *db, const CvgEntryHeader *header)
 }
 
 static void
-apply_admitted(CvgApply *ap, CvgApplyOrigin *origin, CvgSlice bytes)
+apply_admitted(CvgApply *ap, CvgSlice bytes)
 {
 	cvg_stamp_observe(ap->db, ap->header.stamp);
 	/* our clock may have been set back since the entry was admitted */
 	ap->latest = Max(ap->header.stamp, cvg_latest_stamp());
 	cvg_check_stable(ap->body.stable, ap->latest);
 	cvg_progress_join_stable(ap, ap->body.stable);
-	cvg_log_add(ap->db, origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp, bytes);
+	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp, bytes);
 	look_up_descriptors(ap);
 	ap->known = came_back(ap->db, &ap->header) ||
 		cvg_moved_is_known(&ap->body, ap->header.stamp, has_entry, ap->db);
@@ -395,8 +369,8 @@ apply_admitted(CvgApply *ap, CvgApplyOrigin *origin, CvgSlice bytes)
 	{
 		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 
-		ap->header.origin = origin->replica_id;
-		decode_body(&ap->header, keep_bytes(ap, bytes), &ap->body);
+		ap->header.origin = ap->origin->replica_id;
+		decode_body(&ap->header, cvg_slice_copy(bytes), &ap->body);
 		cvg_buf_init(&ap->rest);
 		ap->incomplete = true;
 		MemoryContextSwitchTo(old);
@@ -415,7 +389,6 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 {
 	CvgApply   *ap = &apply;
 	ErrorContextCallback callback;
-	CvgApplyOrigin *origin;
 	CvgVerdict	verdict;
 
 	if (ap->incomplete)
@@ -425,13 +398,12 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 	ap->header = *header;
 	begin_context(&callback);
 	decode_body(header, body, &ap->body);
-	verdict = cvg_marked_otherwise(header->origin) ? CVG_BUSY :
-		cvg_progress_admit(ap, header, &ap->body, missing, &origin);
+	verdict = cvg_marked_otherwise(header->origin) ? CVG_BUSY : cvg_progress_admit(ap, missing);
 	if (verdict == CVG_ADMIT)
 	{
 		cvg_mark(header->origin);
 		PushActiveSnapshot(GetTransactionSnapshot());
-		apply_admitted(ap, origin, body);
+		apply_admitted(ap, body);
 		PopActiveSnapshot();
 	}
 	error_context_stack = callback.previous;
@@ -464,8 +436,7 @@ cvg_apply_part(int part, CvgSlice bytes)
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("part %d of a peer's entry came out of order", part)));
 	PushActiveSnapshot(GetTransactionSnapshot());
-	cvg_log_insert(ap->db, cvg_origin_id(ap->db, ap->header.origin), ap->header.seq, part,
-				   ap->header.prev_seq, ap->header.stamp, 0, bytes);
+	cvg_apply_log_only(&ap->header, part, bytes);
 	if (cvg_unseal(&bytes, &ap->parts_seal, &err) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
@@ -497,8 +468,8 @@ cvg_apply_part(int part, CvgSlice bytes)
  */
 
 /*
- * They have no origin: a row is known here when all writes in its state are, and not
- * when the latest one of the peer is.
+ * Rows of a snapshot have no origin.  Such a row is known here when all the writes in its
+ * state are, not just the peer's latest.
  */
 int64
 cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
@@ -559,8 +530,7 @@ cvg_apply_commit(void)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("peer did not send all parts of entry " INT64_FORMAT " of origin \"%.*s\"",
-						ap->header.seq, (int) ap->header.origin.len,
-						(const char *) ap->header.origin.data)));
+						ap->header.seq, CVG_SLICE_ARGS(ap->header.origin))));
 	ap->committing = true;
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_finish_commands(ap);

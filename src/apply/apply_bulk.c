@@ -29,6 +29,7 @@
 #include "utils/snapmgr.h"
 
 #include "apply/apply_int.h"
+#include "varlena.h"
 
 /* Entries with fewer changes are not worth it. */
 #define MIN_CHANGES		32
@@ -76,25 +77,6 @@ is_eligible(CvgApply *ap, CvgMap *map, const CvgChange *change)
 		cvg_rowstate_alive(change->state, map->store->info->desc->on_delete);
 }
 
-/* The target of an insert; also its key. */
-static CvgTarget *
-route(CvgMap *map, const CvgChange *change, CvgKey *key)
-{
-	if (map->store->plain == NULL || !bulk.shelf_empty)
-		cvg_key_of_bytes(map->store->info, change->key, key);
-	return cvg_store_route_key(map->store, key->values);
-}
-
-static void
-open_batch(CvgApply *ap, CvgMap *map, CvgTarget *target)
-{
-	if (bulk.target != target)
-		bulk.nslots = 0;
-	bulk.target = target;
-	bulk.map = map;
-	bulk.bytes = 0;
-}
-
 /* A slot for the next row. */
 static TupleTableSlot *
 next_slot(void)
@@ -120,27 +102,11 @@ static void
 fill_slot(CvgMap *map, CvgTarget *target, const CvgChange *change, TupleTableSlot *slot)
 {
 	CvgRel	   *rel = target->info;
-	int			natts = slot->tts_tupleDescriptor->natts;
-	bytea	   *state = palloc(VARHDRSZ + change->state.len);
 	int			i;
 
-	SET_VARSIZE(state, VARHDRSZ + change->state.len);
-	memcpy(VARDATA(state), change->state.data, change->state.len);
-	ExecClearTuple(slot);
-	memset(slot->tts_isnull, true, natts * sizeof(bool));
-	memset(slot->tts_values, 0, natts * sizeof(Datum));
+	ExecStoreAllNullTuple(slot);
 	for (i = 0; !map->complete && i < rel->desc->ncolumns; i++)
-	{
-		int			att = rel->columns[i].attnum;
-
-		if (!(rel->desc->columns[i].flags & CVG_COL_GENERATED))
-		{
-			slot->tts_values[att - 1] = cvg_row_default(target, att, &slot->tts_isnull[att - 1]);
-			slot->tts_values[att - 1] = cvg_first_value(rel, i, change->state,
-														slot->tts_values[att - 1],
-														slot->tts_isnull[att - 1]);
-		}
-	}
+		cvg_row_set_default(target, slot, i, change->state);
 	for (i = 0; i < change->ncolumns; i++)
 	{
 		CvgRelColumn *col = &rel->columns[map->local[change->cols[i]]];
@@ -148,8 +114,7 @@ fill_slot(CvgMap *map, CvgTarget *target, const CvgChange *change, TupleTableSlo
 		slot->tts_values[col->attnum - 1] =
 			cvg_codec_get(&col->codec, change->values[i], &slot->tts_isnull[col->attnum - 1]);
 	}
-	cvg_rel_set_state(rel, slot, PointerGetDatum(state));
-	ExecStoreVirtualTuple(slot);
+	cvg_rel_set_state(rel, slot, cvg_varlena_copy(change->state));
 }
 
 /* Apply the batch's changes one by one. */
@@ -231,7 +196,7 @@ cvg_bulk_close(CvgApply *ap)
 	bulk.nslots = 0;
 }
 
-/* With the row's values in the batch's memory. */
+/* Called in the batch's memory context.  False if the row does not belong in this batch. */
 static bool
 add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 {
@@ -244,7 +209,9 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 		bulk.deleters = cvg_progress_deleters(ap);
 		bulk.shelf_empty = cvg_tombstones_none();
 	}
-	target = route(map, change, &key);
+	if (map->store->plain == NULL || !bulk.shelf_empty)
+		cvg_key_of_bytes(map->store->info, change->key, &key);
+	target = cvg_store_route_key(map->store, key.values);
 	if (bulk.n > 0 && (target != bulk.target || map != bulk.map))
 		return false;
 	if (bulk.n == 0)
@@ -254,7 +221,11 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 			ap->bulk_off = true;
 			return false;
 		}
-		open_batch(ap, map, target);
+		if (bulk.target != target)
+			bulk.nslots = 0;
+		bulk.target = target;
+		bulk.map = map;
+		bulk.bytes = 0;
 	}
 	if (!bulk.shelf_empty &&
 		cvg_shelf_find(CVG_TOMBSTONES, map->store->info, &key, NULL, &grave))
@@ -271,7 +242,7 @@ cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 {
 	MemoryContext old;
 	bool		taken;
-	int			nest = 0;
+	int			nest;
 
 	if (!is_eligible(ap, map, change))
 	{
@@ -280,11 +251,9 @@ cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	}
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(bulk.mcxt);
-	if (map->store->info->has_text)
-		nest = cvg_codec_enter();
+	nest = map->store->info->has_text ? cvg_codec_enter() : 0;
 	taken = add_row(ap, map, change, bytes);
-	if (map->store->info->has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);
 
 	/* a change that goes another way must find the rows before it */

@@ -95,7 +95,6 @@ void
 cvg_apply_finish_commands(CvgApply *ap)
 {
 	List	   *tables;
-	ListCell   *lc;
 
 	if (!ap->alone)
 		return;
@@ -104,8 +103,8 @@ cvg_apply_finish_commands(CvgApply *ap)
 	tables = cvg_command_finish();
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
-	foreach(lc, tables)
-		cvg_quarantine_wake_all(lfirst_oid(lc));
+	foreach_oid(relid, tables)
+		cvg_quarantine_wake_all(relid);
 }
 
 void
@@ -121,12 +120,11 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 				 errmsg("a command of another node is run in a transaction of its own")));
 	cvg_bulk_close(ap);
 	cvg_apply_context(change, map);
-	id = MemoryContextStrdup(ap->xact_mcxt,
-							 pnstrdup((const char *) change->keys[0].bytes.data, change->keys[0].bytes.len));
+	id = MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(change->keys[0].bytes));
 	cvg_apply_change(ap, map, change);
 	cvg_apply_context(NULL, NULL);
 	close_tables(ap);
-	cvg_log_flush();			/* as they are, the log's must not be open either */
+	cvg_log_flush();			/* the log's tables must be closed, too */
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 

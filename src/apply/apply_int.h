@@ -1,9 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * apply_int.h
- *	  What the parts of apply share: apply.c (entries and the transaction),
- *	  apply_progress.c (origins, progress, the stable clock), apply_map.c
- *	  (tables here and there), apply_row.c (one change), quarantine.c.
+ *	  What the files of this folder share.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,6 +14,8 @@
 #include "apply/rowstore.h"
 #include "core/gossip/entry.h"
 #include "core/gossip/progress.h"
+#include "core/row/claims.h"
+#include "table/as_owner.h"
 #include "table/tombstone.h"
 
 /* An origin of which this transaction has applied something. */
@@ -33,8 +33,8 @@ typedef struct CvgApplyOrigin
  */
 typedef struct CvgMap
 {
-	uint64		hash;
-	bool		strict;
+	uint64		hash;			/* of theirs */
+	bool		strict;			/* for changes: any difference is an ERROR */
 	CvgSlice	writer;			/* for what this replica has written alone; empty: for all */
 	bool		once;			/* for one row that was fetched from it */
 	const CvgDescriptor *desc;	/* the foreign one; ours if there is a translation */
@@ -74,6 +74,7 @@ typedef struct CvgApply
 	/* the entry being applied */
 	CvgEntryHeader header;
 	CvgBody		body;
+	CvgApplyOrigin *origin;
 	CvgMap	  **entry_maps;		/* by descriptor index; made when first needed */
 	const CvgDescriptor **descs;
 	uint64		changes_done;
@@ -91,9 +92,7 @@ typedef struct CvgApply
 
 	/* the table whose owner we are at the moment */
 	CvgStore   *owner_of;
-	Oid			saved_user;
-	int			saved_sec;
-	int			saved_nest;
+	CvgAsOwner	outer;
 } CvgApply;
 
 /* --- context.c --- */
@@ -112,13 +111,19 @@ extern void cvg_owner_resume(CvgApply *ap);
 extern void cvg_apply_context(const CvgChange *change, CvgMap *map);
 extern void cvg_apply_error_context(void *ap);
 
+/* --- marked.c --- */
+
+/* Is the open transaction marked as another node's?  Then it must be committed first. */
+extern bool cvg_marked_otherwise(CvgSlice replica_id);
+
+/* Call before an entry of this origin is applied. */
+extern void cvg_mark(CvgSlice replica_id);
+
 /* --- apply_progress.c --- */
 extern void cvg_progress_begin(CvgApply *ap);
 
-/* The decision, and on CVG_ADMIT the origin's lock and its place in *origin. */
-extern CvgVerdict cvg_progress_admit(CvgApply *ap, const CvgEntryHeader *header,
-									 const CvgBody *body, CvgClockEntry *missing,
-									 CvgApplyOrigin **origin);
+/* Decide about the current entry.  On CVG_ADMIT its origin is locked, and ap->origin is set. */
+extern CvgVerdict cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing);
 extern CvgVerdict cvg_progress_look(CvgApply *ap, const CvgEntryHeader *header,
 									const CvgBody *body, CvgClockEntry *missing);
 extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable);
@@ -216,17 +221,16 @@ extern void cvg_bulk_close(CvgApply *ap);
 
 /* --- quarantine.c --- */
 extern bool cvg_quarantine_any(CvgStore *store);
-extern void cvg_quarantine_lock(CvgStore *store);
 
 /* Quarantine target->fresh; the caller has removed it from the table. */
 extern void cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice state,
 							   const CvgViolation *violation);
 
 /*
- * A visible row has been changed or taken away: whoever is quarantined for it is
- * looked at before the commit.  Only after the write.
+ * Call after writing a visible row: quarantined rows that want its old or new values are looked at
+ * before the commit.  before and after are its states, NULL where there is no row.
  */
-extern void cvg_quarantine_wake(CvgTarget *target, const CvgKey *key);
+extern void cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgSlice *before, const CvgSlice *after);
 
 /* Any row of a table may have been changed, or of the one that it is a partition of. */
 extern void cvg_quarantine_wake_all(Oid relid);
@@ -237,16 +241,31 @@ extern void cvg_quarantine_wake_all(Oid relid);
  */
 extern void cvg_quarantine_note_key(CvgStore *store, const CvgKey *key);
 
-/* Did an update, from found to fresh, change what the row claims, or since when? */
-extern bool cvg_quarantine_claim_moved(CvgTarget *target, CvgSlice before, CvgSlice after);
-
 /*
  * Look at the next rows of a table before the commit, at most max after the one whose key has this
  * hash, which becomes that of the last of them.  False when there are no more.
  */
 extern bool cvg_quarantine_note_rows(CvgStore *store, int max, int64 *last);
 
-/* Before commit: visible sets of tables that need it. */
+/* Scan a table's quarantined rows within a range of key hashes; own changes included. */
+typedef struct CvgQuarantinedScan
+{
+	Snapshot	snapshot;
+	CvgShelfScan rows;
+} CvgQuarantinedScan;
+
+extern void cvg_quarantined_begin(CvgQuarantinedScan *s, Oid relid, int64 first, int64 last);
+extern void cvg_quarantined_end(CvgQuarantinedScan *s);
+
+/* --- contest.c --- */
+
+/* Since when a row has had what it claims in one constraint of the target; with -1, its rank. */
+extern CvgRank cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state);
+
+/* Call fn for the quarantined rows that want what a row has. */
+extern void cvg_wanting_each(CvgTarget *target, TupleTableSlot *slot, void (*fn) (int64 keyhash, void *arg), void *arg);
+
+/* Before the commit: decide which of the noted rows are visible. */
 extern void cvg_quarantine_recheck(CvgApply *ap);
 
 #endif							/* CVG_APPLY_APPLY_INT_H */

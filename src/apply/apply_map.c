@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * apply_map.c
- *	  Which column here is which column there.
+ *	  Matching the columns of an origin's table with those of ours.
  *
  * Columns are matched by name.  What decides the outcome of a merge must be
  * the same on both sides: key, types, units, policies.  Where columns differ,
@@ -23,12 +23,11 @@
 #include "catalog/namespace.h"
 #include "catalog/replicated.h"
 #include "catalog/table_history.h"
+#include "errors.h"
 #include "merge/strategies.h"
 #include "past/readded.h"
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
-
-#define SLICE_ARGS(s)	(int) (s).len, (const char *) (s).data
 
 pg_noinline static void
 raise_not_replicated(const CvgDescriptor *theirs)
@@ -37,13 +36,13 @@ raise_not_replicated(const CvgDescriptor *theirs)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
 				 errmsg("table \"%.*s.%.*s\" is another one at the origin",
-						SLICE_ARGS(theirs->schema), SLICE_ARGS(theirs->table)),
+						CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
 				 errdetail("There or here it got its name while another one that had been called so was kept under a new name."),
 				 errhint("Run the same commands on this node, and call converge.replicate() on both tables.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_UNDEFINED_TABLE),
 			 errmsg("table \"%.*s.%.*s\" is not replicated here",
-					SLICE_ARGS(theirs->schema), SLICE_ARGS(theirs->table)),
+					CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
 			 errhint("Create the table if it does not exist, and call converge.replicate() on it. If it is not meant to be replicated, call converge.unreplicate() where it is.")));
 }
 
@@ -53,46 +52,19 @@ raise_setting_differs(const CvgDescriptor *theirs, const char *what, const char 
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
 			 errmsg("%s of table \"%.*s.%.*s\" differs between this node and the origin",
-					what, SLICE_ARGS(theirs->schema), SLICE_ARGS(theirs->table)),
+					what, CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
 			 errhint("%s", hint)));
 }
 
-pg_noinline static void
-raise_column_missing(const CvgDescriptor *theirs, const CvgColumn *col)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_UNDEFINED_COLUMN),
-			 errmsg("table \"%.*s.%.*s\" has no column \"%.*s\" here",
-					SLICE_ARGS(theirs->schema), SLICE_ARGS(theirs->table),
-					SLICE_ARGS(col->name)),
-			 errdetail("The origin has it with type %.*s.", SLICE_ARGS(col->type_name)),
-			 errhint("Add the column to the table on this node.")));
-}
-
-pg_noinline static void
-raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
-					 const char *what, CvgSlice here, CvgSlice there)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
-			 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" differs between this node and the origin",
-					SLICE_ARGS(col->name), SLICE_ARGS(theirs->schema),
-					SLICE_ARGS(theirs->table)),
-			 errdetail("Its %s is %.*s here and %.*s at the origin.", what,
-					   SLICE_ARGS(here), SLICE_ARGS(there)),
-			 errhint("Make the table definitions equal.")));
-}
-
-/* Same key columns in the same order? */
+/* ERROR unless the key has the same columns in the same order. */
 static void
-check_key(const CvgDescriptor *ours, const CvgDescriptor *theirs)
+check_key(const CvgDescriptor *ours, const CvgDescriptor *theirs, const CvgTranslation *translation)
 {
 	bool		same = ours->nkeys == theirs->nkeys;
-	int			i;
 
-	for (i = 0; same && i < ours->nkeys; i++)
-		same = cvg_slice_eq(ours->columns[ours->keycols[i]].name,
-							theirs->columns[theirs->keycols[i]].name);
+	for (int i = 0; same && i < ours->nkeys; i++)
+		same = translation != NULL ? cvg_translated_column(translation, theirs->keycols[i]) == ours->keycols[i] :
+			cvg_slice_eq(ours->columns[ours->keycols[i]].name, theirs->columns[theirs->keycols[i]].name);
 	if (!same)
 		raise_setting_differs(theirs, "the key",
 							  "Give both tables the same primary key columns in the same order, or name the same key index in converge.replicate().");
@@ -122,62 +94,55 @@ check_strategies(CvgRel *rel, const CvgDescriptor *theirs)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("strategies of table \"%.*s.%.*s\" were set while it was not replicated here",
-						SLICE_ARGS(theirs->schema), SLICE_ARGS(theirs->table)),
+						CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
 				 errdetail("They are adopted when the peer is connected to again, which happens by itself.")));
 }
 
-/* Do two columns of one name mean the same? */
+/* Do two columns of one name mean the same?  If strict, a difference is an ERROR. */
 static bool
-columns_agree(const CvgDescriptor *theirs, const CvgColumn *ours,
-			  const CvgColumn *col, bool strict)
+columns_agree(const CvgDescriptor *theirs, const CvgColumn *ours, const CvgColumn *col, bool strict)
 {
 	bool		generated = (ours->flags & CVG_COL_GENERATED) != 0;
+	bool		same_type = cvg_slice_eq(ours->type_name, col->type_name);
+	bool		same_kind = generated == ((col->flags & CVG_COL_GENERATED) != 0);
 
-	if (!cvg_slice_eq(ours->type_name, col->type_name))
-	{
-		if (strict)
-			raise_column_differs(theirs, col, "type", ours->type_name, col->type_name);
+	if (same_type && same_kind && ours->unit == col->unit)
+		return true;
+	if (!strict)
 		return false;
-	}
-	if ((ours->flags ^ col->flags) & CVG_COL_GENERATED)
-	{
-		if (strict)
-			raise_column_differs(theirs, col, "kind",
-								 cvg_slice_cstring(generated ? "generated" : "plain"),
+	if (!same_type)
+		cvg_raise_column_differs(theirs, col, "type", ours->type_name, col->type_name);
+	if (!same_kind)
+		cvg_raise_column_differs(theirs, col, "kind", cvg_slice_cstring(generated ? "generated" : "plain"),
 								 cvg_slice_cstring(generated ? "plain" : "generated"));
-		return false;
-	}
-	if (ours->unit != col->unit)
-	{
-		if (strict)
-			raise_column_differs(theirs, col, "column group",
-								 cvg_slice_cstring("another"), cvg_slice_cstring("another"));
-		return false;
-	}
-	return true;
+	cvg_raise_column_differs(theirs, col, "column group", cvg_slice_cstring("another"), cvg_slice_cstring("another"));
+}
+
+static CvgMap *
+new_map(CvgApply *ap, const CvgDescriptor *theirs, bool strict)
+{
+	CvgMap	   *map = MemoryContextAlloc(ap->xact_mcxt, sizeof(CvgMap));
+
+	*map = (CvgMap) {.hash = theirs->hash,.strict = strict,.desc = theirs,.theirs = theirs,.next = ap->maps};
+	ap->maps = map;
+	return map;
 }
 
 static CvgMap *
 make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict)
 {
-	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
-	CvgMap	   *map = palloc0(sizeof(CvgMap));
+	CvgMap	   *map = new_map(ap, theirs, strict);
 	CvgRel	   *rel = store->info;
 	bool		same = rel->desc->hash == theirs->hash;
 	int			matched = 0;
 	int			i;
 
-	map->hash = theirs->hash;
-	map->strict = strict;
-	map->desc = map->theirs = theirs;
 	map->store = store;
 	map->local = palloc(sizeof(int) * Max(theirs->ncolumns, 1));
 	map->has_unit = palloc0(sizeof(bool) * Max(rel->nunits, 1));
-	MemoryContextSwitchTo(old);
-
 	if (strict && !same)
 	{
-		check_key(rel->desc, theirs);
+		check_key(rel->desc, theirs, NULL);
 		check_options(rel->desc, theirs);
 		check_strategies(rel, theirs);
 	}
@@ -186,7 +151,7 @@ make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict
 		int			at = same ? i : cvg_descriptor_column_near(rel->desc, theirs->columns[i].name, i);
 
 		if (at < 0 && strict)
-			raise_column_missing(theirs, &theirs->columns[i]);
+			cvg_raise_column_missing(theirs, &theirs->columns[i]);
 		if (at >= 0 && !same && !columns_agree(theirs, &rel->desc->columns[at],
 											   &theirs->columns[i], strict))
 			at = -1;
@@ -197,8 +162,6 @@ make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict
 			matched++;
 	}
 	map->complete = matched == rel->desc->ncolumns;
-	map->next = ap->maps;
-	ap->maps = map;
 	return map;
 }
 
@@ -214,6 +177,11 @@ make_translated(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store,
 	CvgMap	   *map = make_map(ap, rel->desc, store, false);
 	int			i;
 
+	if (strict)
+	{
+		check_options(rel->desc, theirs);
+		check_key(rel->desc, theirs, translation);
+	}
 	map->hash = theirs->hash;
 	map->strict = strict;
 	map->theirs = theirs;
@@ -237,25 +205,9 @@ make_translated(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store,
  * ----------------------------------------------------------------
  */
 
-/* The translation that is needed, if any; NULL if there is no history. */
-static CvgTranslation *
-find_translation(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, const Bitmapset *foreign,
-				 bool strict)
-{
-	MemoryContext old;
-	CvgTranslation *result;
-
-	if (foreign == NULL && cvg_same_definition(store->info->desc, theirs))
-		return NULL;
-	old = MemoryContextSwitchTo(ap->xact_mcxt);
-	result = cvg_translation(store, theirs, foreign, strict);
-	MemoryContextSwitchTo(old);
-	return result;
-}
-
 /*
- * A map for what a replica has written in its entry seq.  Columns of one description may be
- * others for others (past/readded.c): then the map is for this replica alone.
+ * Make a map for what a replica has written in its entry seq.  If one description means different
+ * columns to different replicas (past/readded.c), the map is for this replica alone.
  */
 static CvgMap *
 find_map(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, CvgSlice writer, int64 seq, bool strict)
@@ -263,23 +215,14 @@ find_map(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, CvgSlice writ
 	CvgRel	   *rel = store->info;
 	Bitmapset  *foreign = NULL;
 	bool		differs = rel->has_former && cvg_readded_foreign(rel->rootid, writer, seq, &foreign);
-	CvgTranslation *translation = find_translation(ap, desc, store, foreign, strict);
+	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
+	CvgTranslation *translation = cvg_translation(store, desc, foreign, strict);
 	CvgMap	   *map;
 
-	if (translation == NULL)
-		map = make_map(ap, desc, store, strict);
-	else
-	{
-		if (strict)
-		{
-			check_options(rel->desc, desc);
-			cvg_translation_check_key(translation);
-		}
-		map = make_translated(ap, desc, store, translation, strict);
-	}
+	map = translation != NULL ? make_translated(ap, desc, store, translation, strict) : make_map(ap, desc, store, strict);
 	if (differs)
-		map->writer = cvg_slice(memcpy(MemoryContextAlloc(ap->xact_mcxt, writer.len), writer.data, writer.len),
-								writer.len);
+		map->writer = cvg_slice_copy(writer);
+	MemoryContextSwitchTo(old);
 	return map;
 }
 
@@ -287,20 +230,6 @@ static bool
 is_for(const CvgMap *map, CvgSlice writer)
 {
 	return !map->once && (map->writer.len == 0 || cvg_slice_eq(map->writer, writer));
-}
-
-static CvgMap *
-make_gone(CvgApply *ap, const CvgDescriptor *theirs, Oid relid)
-{
-	CvgMap	   *map = MemoryContextAllocZero(ap->xact_mcxt, sizeof(CvgMap));
-
-	map->hash = theirs->hash;
-	map->strict = true;
-	map->desc = map->theirs = theirs;
-	map->gone = relid;
-	map->next = ap->maps;
-	ap->maps = map;
-	return map;
 }
 
 /*
@@ -311,10 +240,8 @@ make_gone(CvgApply *ap, const CvgDescriptor *theirs, Oid relid)
 static bool
 is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
 {
-	char	   *schema = pnstrdup((const char *) theirs->schema.data, theirs->schema.len);
-	char	   *table = pnstrdup((const char *) theirs->table.data, theirs->table.len);
-	Oid			nsp = get_namespace_oid(schema, true);
-	Oid			here = OidIsValid(nsp) ? get_relname_relid(table, nsp) : InvalidOid;
+	Oid			nsp = get_namespace_oid(cvg_slice_string(theirs->schema), true);
+	Oid			here = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(theirs->table), nsp) : InvalidOid;
 
 	return !OidIsValid(here) || here == past->relid || cvg_registration_find(here, NULL);
 }
@@ -337,9 +264,7 @@ await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)
 void
 cvg_maps_note_passed(CvgApply *ap)
 {
-	CvgMap	   *map;
-
-	for (map = ap->maps; map != NULL; map = map->next)
+	for (CvgMap *map = ap->maps; map != NULL; map = map->next)
 	{
 		if (map->passed > 0)
 			cvg_history_passed(map->gone, map->passed);
@@ -372,7 +297,11 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 		if (!known || (!past.replicated && !is_gone(desc, &past)))
 			await_table(ap, desc, &past);
 		if (!past.replicated)
-			return make_gone(ap, desc, past.relid);
+		{
+			map = new_map(ap, desc, true);
+			map->gone = past.relid;
+			return map;
+		}
 		relid = past.relid;
 	}
 	cvg_check_order(relid);

@@ -25,31 +25,22 @@
 #include "utils/memutils.h"
 
 #include "apply/apply_values.h"
+#include "varlena.h"
 
-/* Units of a shelved row whose values its image lacks. */
+/* Read the image of a shelved row, and note the units whose values it lacks. */
 static void
-note_local_gaps(RowWork *w)
+read_local_image(RowWork *w)
 {
-	CvgRel	   *rel = w->map->store->info;
-	bool	   *carried;
-	int			i;
+	const CvgShelved *row;
 
-	w->local_image = NULL;
-	w->local_map = NULL;
+	w->local = (RowInput) {0};
 	if (w->at.place != CVG_ROW_TOMBSTONE && w->at.place != CVG_ROW_QUARANTINED)
 		return;
-	w->local_image = cvg_values_open_image(w->ap, w->map->store, w->shelved[w->at.place].state, w->shelved[w->at.place].image,
-										   false, &w->local_map);
-	if (w->local_image == NULL)
+	row = &w->shelved[w->at.place];
+	w->local = cvg_values_of_image(w->ap, w->map->store, row->state, row->image, false);
+	for (int i = 0; i < w->rel->nunits; i++)
 	{
-		for (i = 0; i < rel->nunits; i++)
-			w->source[i] = FROM_NOWHERE;
-		return;
-	}
-	carried = cvg_values_units_carried(w->local_map, w->local_image->ncolumns, w->local_image->cols);
-	for (i = 0; i < rel->nunits; i++)
-	{
-		if (w->local_map->has_unit[i] && !carried[i])
+		if (w->local.map == NULL || (w->local.map->has_unit[i] && !w->local.carries[i]))
 			w->source[i] = FROM_NOWHERE;
 	}
 }
@@ -71,48 +62,39 @@ merged_column(RowWork *w, CvgMap *map, int col)
 {
 	int			at = map->local[col];
 
-	return at >= 0 && w->map->store->info->columns[at].crdt != NULL ? at : -1;
+	return at >= 0 && w->rel->columns[at].crdt != NULL ? at : -1;
 }
 
 /* A value that came as bytes; checked, as it may have come from anywhere. */
 static CvgCrdtValue
 wire_value(RowWork *w, int at, CvgValue value)
 {
-	CvgRel	   *rel = w->map->store->info;
 	bool		isnull;
-	Datum		datum;
-	struct varlena *v;
 
 	if (value.kind == CVG_VALUE_NULL)
 		return cvg_slice(NULL, 0);
-	datum = cvg_codec_get(&rel->columns[at].codec, value, &isnull);
-	v = (struct varlena *) DatumGetPointer(datum);
-	return cvg_slice(VARDATA_ANY(v), VARSIZE_ANY_EXHDR(v));
+	return cvg_varlena_slice((struct varlena *) DatumGetPointer(cvg_codec_get(&w->rel->columns[at].codec, value, &isnull)));
 }
 
 /* Values of an image or insert, by our columns; not known where it has none. */
 static void
-whole_values(RowWork *w, CvgMap *map, int ncolumns, const int *cols,
-			 const CvgValue *values, RowMerged *out)
+whole_values(RowWork *w, const RowInput *in, RowMerged *out)
 {
-	CvgRel	   *rel = w->map->store->info;
-	int			i;
-
-	/* a column that is not there has the bottom value there */
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	/* a column that their table lacks has the bottom value there */
+	for (int i = 0; i < w->rel->desc->ncolumns; i++)
 		out[i].known = true;
-	for (i = 0; i < map->desc->ncolumns; i++)
+	for (int i = 0; i < in->map->desc->ncolumns; i++)
 	{
-		if (merged_column(w, map, i) >= 0)
-			out[map->local[i]].known = false;
+		if (merged_column(w, in->map, i) >= 0)
+			out[in->map->local[i]].known = false;
 	}
-	for (i = 0; i < ncolumns; i++)
+	for (int i = 0; i < in->ncolumns; i++)
 	{
-		int			at = merged_column(w, map, cols[i]);
+		int			at = merged_column(w, in->map, in->cols[i]);
 
 		if (at < 0)
 			continue;
-		out[at].value = wire_value(w, at, values[i]);
+		out[at].value = wire_value(w, at, in->values[i]);
 		out[at].known = true;
 	}
 }
@@ -121,26 +103,24 @@ whole_values(RowWork *w, CvgMap *map, int ncolumns, const int *cols,
 static void
 begin_merged(RowWork *w)
 {
-	CvgRel	   *rel = w->map->store->info;
 	/* nobody has heard of what it holds: the values that come take its place */
 	bool		unknown = w->at.place == CVG_ROW_LIVE && w->at.found.state.len == 0;
-	int			n = rel->desc->ncolumns;
+	int			n = w->rel->desc->ncolumns;
 	int			i;
 
 	w->merged = NULL;
 	w->merged_unknown = false;
-	if (!rel->desc->merges)
+	if (!w->rel->desc->merges)
 		return;
 	w->merged = palloc0(n * sizeof(RowMerged));
 	for (i = 0; i < n; i++)
 	{
 		w->merged[i].known = w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_ABSENT;
-		w->merged[i].in_row = w->at.place == CVG_ROW_LIVE && !unknown && rel->columns[i].crdt != NULL;
+		w->merged[i].in_row = w->at.place == CVG_ROW_LIVE && !unknown && w->rel->columns[i].crdt != NULL;
 		w->merged[i].changed = unknown;
 	}
-	if (w->local_image != NULL)
-		whole_values(w, w->local_map, w->local_image->ncolumns, w->local_image->cols,
-					 w->local_image->values, w->merged);
+	if (w->local.map != NULL)
+		whole_values(w, &w->local, w->merged);
 }
 
 /* A column that something is folded into: its value is read now, it may be large. */
@@ -167,17 +147,16 @@ set_merged(RowMerged *m, CvgCrdtValue value)
 static void
 fold_whole(RowWork *w, RowInput *in, CvgOrder order)
 {
-	CvgRel	   *rel = w->map->store->info;
-	RowMerged  *theirs = palloc0(rel->desc->ncolumns * sizeof(RowMerged));
+	RowMerged  *theirs = palloc0(w->rel->desc->ncolumns * sizeof(RowMerged));
 	int			i;
 
-	whole_values(w, in->map, in->ncolumns, in->cols, in->values, theirs);
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	whole_values(w, in, theirs);
+	for (i = 0; i < w->rel->desc->ncolumns; i++)
 	{
 		CvgFolding	folding;
 		RowMerged  *m;
 
-		if (rel->columns[i].crdt == NULL)
+		if (w->rel->columns[i].crdt == NULL)
 			continue;
 		m = open_merged(w, i);
 		folding = cvg_fold_whole(m->known, theirs[i].known, order);
@@ -187,29 +166,14 @@ fold_whole(RowWork *w, RowInput *in, CvgOrder order)
 	}
 }
 
-/* The row was inserted anew: nothing that it had counts. */
-static void
-begin_anew(RowWork *w)
-{
-	CvgRel	   *rel = w->map->store->info;
-	int			i;
-
-	for (i = 0; i < rel->desc->ncolumns; i++)
-	{
-		if (rel->columns[i].crdt != NULL)
-			w->merged[i] = (RowMerged) {.changed = true};
-	}
-}
-
 /* Fold the deltas of a change; before: the row's state so far. */
 static void
 fold_deltas(RowWork *w, RowInput *in, CvgSlice before, CvgOrder order)
 {
-	CvgRel	   *rel = w->map->store->info;
 	CvgFolding	folding = cvg_fold_delta(before, in->state, w->ap->header.origin, w->change->back, order);
 	int			i;
 
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	for (i = 0; i < w->rel->desc->ncolumns; i++)
 		w->merged[i].known &= folding != CVG_FOLD_UNKNOWN;
 	for (i = 0; i < in->ncolumns && folding == CVG_FOLD_MERGE; i++)
 	{
@@ -227,17 +191,16 @@ fold_deltas(RowWork *w, RowInput *in, CvgSlice before, CvgOrder order)
 static void
 fold_undone(RowWork *w, const CvgRowMerge *merge)
 {
-	CvgRel	   *rel = w->map->store->info;
 	int			i;
 	int			k;
 
-	for (i = 0; i < rel->desc->ncolumns && merge->nundone > 0; i++)
+	for (i = 0; i < w->rel->desc->ncolumns && merge->nundone > 0; i++)
 	{
-		if (rel->columns[i].crdt == NULL || !w->merged[i].known)
+		if (w->rel->columns[i].crdt == NULL || !w->merged[i].known)
 			continue;
 		for (k = 0; k < merge->nundone; k++)
 		{
-			CvgCrdtValue undone = cvg_crdt_undone_of(rel, i, merge->undone[k]);
+			CvgCrdtValue undone = cvg_crdt_undone_of(w->rel, i, merge->undone[k]);
 			RowMerged  *m = open_merged(w, i);
 
 			if (undone.len > 0)
@@ -255,7 +218,12 @@ fold_merged(RowWork *w, RowInput *in, CvgSlice before, const CvgRowMerge *merge)
 		return;
 	if (merge->births == CVG_BEFORE)
 	{
-		begin_anew(w);
+		/* the row was inserted anew: nothing that it had counts */
+		for (int i = 0; i < w->rel->desc->ncolumns; i++)
+		{
+			if (w->rel->columns[i].crdt != NULL)
+				w->merged[i] = (RowMerged) {.changed = true};
+		}
 		order = CVG_BEFORE;
 	}
 	if (in->whole)
@@ -268,12 +236,11 @@ fold_merged(RowWork *w, RowInput *in, CvgSlice before, const CvgRowMerge *merge)
 static void
 end_merged(RowWork *w)
 {
-	CvgRel	   *rel = w->map->store->info;
 	int			i;
 
-	for (i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
+	for (i = 0; w->merged != NULL && i < w->rel->desc->ncolumns; i++)
 	{
-		if (rel->columns[i].crdt == NULL)
+		if (w->rel->columns[i].crdt == NULL)
 			continue;
 		w->merged_unknown |= !w->merged[i].known;
 		w->any_remote |= w->merged[i].changed;
@@ -292,22 +259,21 @@ end_merged(RowWork *w)
 
 /* Bytes of a unit in an image or change; false if it is not there. */
 static bool
-value_in_columns(RowWork *w, CvgMap *map, int unit, int ncolumns, const int *cols,
-				 const CvgValue *values, CvgSlice *out)
+value_in_columns(RowWork *w, const RowInput *in, int unit, CvgSlice *out)
 {
-	CvgRel	   *rel = w->map->store->info;
+	CvgRel	   *rel = w->rel;
 	CvgValue   *mine = palloc(sizeof(CvgValue) * rel->desc->ncolumns);
 	bool	   *known = palloc0(sizeof(bool) * rel->desc->ncolumns);
 	bool		any = false;
 	int			i;
 
-	for (i = 0; i < ncolumns; i++)
+	for (i = 0; i < in->ncolumns; i++)
 	{
-		int			at = map->local[cols[i]];
+		int			at = in->map->local[in->cols[i]];
 
 		if (at < 0 || rel->columns[at].unit != unit)
 			continue;
-		mine[at] = values[i];
+		mine[at] = in->values[i];
 		known[at] = any = true;
 	}
 	*out = any ? cvg_unit_value_of(rel, unit, mine, known) : cvg_slice(NULL, 0);
@@ -320,7 +286,6 @@ unit_value(void *arg, CvgSide side, int unit, CvgSlice *out)
 {
 	RowWork    *w = arg;
 	int			source = side == CVG_SIDE_B ? w->merging : w->source[unit];
-	RowInput   *in;
 
 	if (source == FROM_STATE)
 	{
@@ -332,13 +297,7 @@ unit_value(void *arg, CvgSide side, int unit, CvgSlice *out)
 		*out = cvg_unit_value(w->target->info, unit, w->target->found);
 		return true;
 	}
-	if (source == FROM_LOCAL && w->local_image != NULL)
-		return value_in_columns(w, w->local_map, unit, w->local_image->ncolumns,
-								w->local_image->cols, w->local_image->values, out);
-	if (source < 0)
-		return false;
-	in = &w->inputs[source];
-	return value_in_columns(w, in->map, unit, in->ncolumns, in->cols, in->values, out);
+	return source >= FROM_LOCAL && value_in_columns(w, cvg_values_input(w, source), unit, out);
 }
 
 /* The column that is all of a unit, and a document; -1: there is none such. */
@@ -364,14 +323,13 @@ static bool
 unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 {
 	RowWork    *w = arg;
-	CvgRel	   *rel = w->map->store->info;
-	int			column = document_column(rel, unit);
+	int			column = document_column(w->rel, unit);
 	CvgSlice	value;
 	CvgJson		json;
 
 	if (column < 0 || !unit_value(w, side, unit, &value))
 		return false;
-	json.doc = cvg_unit_column(rel, column, value, &json.isnull);
+	json.doc = cvg_unit_column(w->rel, column, value, &json.isnull);
 	cvg_json_leaves(&json, out);
 	return true;
 }
@@ -380,12 +338,11 @@ unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 static void
 keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
 {
-	CvgRel	   *rel = w->map->store->info;
 	CvgJson		json = cvg_json_document(leaves);
 	CvgBuf		out;
 
 	cvg_buf_init(&out);
-	cvg_codec_put(&rel->columns[document_column(rel, unit)].codec, json.doc, json.isnull, &out);
+	cvg_codec_put(&w->rel->columns[document_column(w->rel, unit)].codec, json.doc, json.isnull, &out);
 	w->source[unit] = FROM_STATE;
 	w->kept[unit] = cvg_buf_slice(&out);
 	w->paths_merged = true;
@@ -395,11 +352,10 @@ keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
 static void
 note_sources(RowWork *w, int number, const CvgRowMerge *merge)
 {
-	CvgRel	   *rel = w->map->store->info;
 	RowInput   *in = &w->inputs[number];
 	int			i;
 
-	for (i = 0; i < rel->nunits; i++)
+	for (i = 0; i < w->rel->nunits; i++)
 	{
 		switch (w->sides[i])
 		{
@@ -430,40 +386,19 @@ note_sources(RowWork *w, int number, const CvgRowMerge *merge)
 static const Datum *
 merged_key(RowWork *w)
 {
-	CvgRel	   *rel = w->map->store->info;
-	Datum	   *keys = palloc(sizeof(Datum) * Max(rel->desc->nkeys, 1));
-	int			ncolumns = 0;
-	const int  *cols = NULL;
-	const CvgValue *values = NULL;
-	CvgMap	   *map = NULL;
-	int			i;
-	int			k;
+	const CvgDescriptor *desc = w->rel->desc;
+	const RowInput *in = cvg_values_input(w, w->key_from);
+	Datum	   *keys = palloc(sizeof(Datum) * Max(desc->nkeys, 1));
 
-	memcpy(keys, w->key.values, sizeof(Datum) * rel->desc->nkeys);
-	if (w->key_from >= 0)
-	{
-		RowInput   *in = &w->inputs[w->key_from];
-
-		ncolumns = in->ncolumns;
-		cols = in->cols;
-		values = in->values;
-		map = in->map;
-	}
-	else if (w->at.place == CVG_ROW_LIVE)
+	memcpy(keys, w->key.values, sizeof(Datum) * desc->nkeys);
+	if (w->key_from == FROM_LOCAL && w->at.place == CVG_ROW_LIVE)
 		cvg_rel_key_values(w->target->info, w->target->found, keys);
-	else if (w->local_image != NULL)
+	for (int i = 0; i < in->ncolumns; i++)
 	{
-		ncolumns = w->local_image->ncolumns;
-		cols = w->local_image->cols;
-		values = w->local_image->values;
-		map = w->local_map;
-	}
-	for (i = 0; i < ncolumns; i++)
-	{
-		for (k = 0; k < rel->desc->nkeys; k++)
+		for (int k = 0; k < desc->nkeys; k++)
 		{
-			if (map->local[cols[i]] == rel->desc->keycols[k])
-				keys[k] = cvg_rel_key_datum(rel, k, values[i]);
+			if (in->map->local[in->cols[i]] == desc->keycols[k])
+				keys[k] = cvg_rel_key_datum(w->rel, k, in->values[i]);
 		}
 	}
 	return keys;
@@ -473,16 +408,10 @@ merged_key(RowWork *w)
 static void
 show_units(RowWork *w)
 {
-	CvgRel	   *rel = w->map->store->info;
+	CvgRel	   *rel = w->rel;
 	CvgFold		fold = {.rel = rel,.state = w->state};
 	int			i;
 
-	w->any_shown = false;
-	w->shown = NULL;
-	for (i = 0; i < rel->nunits; i++)
-		w->any_shown |= w->source[i] == FROM_STATE || w->source[i] == FROM_FOLD;
-	if (!w->any_shown)
-		return;
 	w->any_remote = true;
 	if (w->unreadable == NULL)
 		fold.keys = merged_key(w);
@@ -504,19 +433,19 @@ show_units(RowWork *w)
 	}
 }
 
-/* Fold one input into *state. */
+/* Fold one input into w->state. */
 static void
-merge_input(RowWork *w, int number, CvgSlice *state)
+merge_input(RowWork *w, int number)
 {
-	CvgRel	   *rel = w->map->store->info;
 	RowInput   *in = &w->inputs[number];
+	CvgSlice	before = w->state;
 	CvgBuf		out;
 	static CvgSlice values[CVG_MAX_UNITS];
 	static bool missing[CVG_MAX_UNITS];
 	static CvgLeaves documents[CVG_MAX_UNITS];
 	CvgRowMerge merge = {
-		.units = rel->units,
-		.nunits = rel->nunits,
+		.units = w->rel->units,
+		.nunits = w->rel->nunits,
 		.sides = w->sides,
 		.values = values,
 		.missing = missing,
@@ -526,56 +455,54 @@ merge_input(RowWork *w, int number, CvgSlice *state)
 		.arg = w,
 	};
 
-	memset(missing, false, rel->nunits);
+	memset(missing, false, w->rel->nunits);
 	w->merging = number;
-	cvg_buf_init(&out);
-	out.len = VARHDRSZ;
-	if (cvg_rowstate_merge_cells(*state, in->state, &merge, &out) != CVG_OK)
+	cvg_varlena_begin(&out);
+	if (cvg_rowstate_merge_cells(before, in->state, &merge, &out) != CVG_OK)
 		cvg_report_damaged_state();
+	w->state_datum = cvg_varlena_finish(&out);
+	w->state = cvg_slice(out.data + VARHDRSZ, out.len - VARHDRSZ);
 	w->order = merge.order;
 	note_sources(w, number, &merge);
-	fold_merged(w, in, *state, &merge);
+	fold_merged(w, in, before, &merge);
 	if (in->has_keys)
 	{
-		CvgDot		before = cvg_rowstate_birth(*state);
-		CvgDot		after = cvg_rowstate_birth(cvg_slice(out.data + VARHDRSZ, out.len - VARHDRSZ));
+		CvgDot		old = cvg_rowstate_birth(before);
+		CvgDot		new = cvg_rowstate_birth(w->state);
 
-		if (cvg_dot_cmp(after.stamp, after.replica, before.stamp, before.replica) != 0)
+		if (cvg_dot_cmp(new.stamp, new.replica, old.stamp, old.replica) != 0)
 			w->key_from = number;
 	}
-	SET_VARSIZE(out.data, out.len);
-	w->state_datum = PointerGetDatum(out.data);
-	w->state = cvg_slice(out.data + VARHDRSZ, out.len - VARHDRSZ);
-	*state = w->state;
 }
 
 void
 cvg_values_merge(RowWork *w)
 {
-	CvgRel	   *rel = w->map->store->info;
-	CvgSlice	state = w->at.found.state;
+	bool		from_state = false;
 	int			i;
 
-	for (i = 0; i < rel->nunits; i++)
+	for (i = 0; i < w->rel->nunits; i++)
 		w->source[i] = FROM_LOCAL;
+	w->state = w->at.found.state;
 	w->key_from = FROM_LOCAL;
 	w->paths_merged = false;
 	w->invalid = NULL;
-	note_local_gaps(w);
+	read_local_image(w);
 	begin_merged(w);
 	for (i = 0; i < w->ninputs; i++)
-		merge_input(w, i, &state);
+		merge_input(w, i);
 
-	w->at.alive = cvg_rowstate_alive(state, rel->desc->on_delete);
+	w->at.alive = cvg_rowstate_alive(w->state, w->rel->desc->on_delete);
 	w->incomplete = false;
 	w->any_remote = w->key_from != FROM_LOCAL;
-	w->any_shown = false;
-	for (i = 0; i < rel->nunits; i++)
+	w->shown = NULL;
+	for (i = 0; i < w->rel->nunits; i++)
 	{
 		w->incomplete |= w->source[i] == FROM_NOWHERE;
 		w->any_remote |= w->source[i] >= 0;
+		from_state |= w->source[i] == FROM_STATE || w->source[i] == FROM_FOLD;
 	}
 	end_merged(w);
-	if (!w->incomplete)
+	if (from_state && !w->incomplete)
 		show_units(w);
 }

@@ -66,9 +66,9 @@ is_wanted(CvgDb *db, uint64 moved)
 }
 
 /*
- * What an entry may depend on grows: it is to say so.  The version is moved when the
- * lock is gone, perhaps by others first; who has read a later one sees this slot as it
- * is then.
+ * Note that an origin's progress grows, so that the next own entry names it as a dependency.  The
+ * version is bumped after the lock is released, perhaps by others first; whoever reads a later
+ * version sees this slot as it is then.
  */
 static void
 note_growth(CvgDb *db, CvgOriginSlot *slot, int64 seq)
@@ -166,19 +166,10 @@ progress_xact_callback(XactEvent event, void *arg)
 	ap->deleter = false;
 }
 
-static void
-register_callback(void)
-{
-	static bool done = false;
-
-	if (!done)
-		RegisterXactCallback(progress_xact_callback, NULL);
-	done = true;
-}
-
 void
 cvg_progress_begin(CvgApply *ap)
 {
+	static bool registered = false;
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 
 	ap->norigins = 0;
@@ -189,7 +180,9 @@ cvg_progress_begin(CvgApply *ap)
 	ap->stable_version = pg_atomic_read_u64(&ap->db->stable_version);
 	ap->stable.clock = cvg_stable_clock(ap->db);
 	MemoryContextSwitchTo(old);
-	register_callback();
+	if (!registered)
+		RegisterXactCallback(progress_xact_callback, NULL);
+	registered = true;
 	publishing = ap;
 }
 
@@ -227,25 +220,27 @@ cvg_progress_delete_possible(CvgApply *ap, uint64 seen)
  * ----------------------------------------------------------------
  */
 
+static CvgApplyOrigin *
+find_origin(CvgApply *ap, CvgSlice replica_id)
+{
+	int			i;
+
+	for (i = 0; i < ap->norigins; i++)
+	{
+		if (cvg_slice_eq(ap->origins[i].replica_id, replica_id))
+			return &ap->origins[i];
+	}
+	return NULL;
+}
+
 /* Progress as this transaction has it: a CvgProgressFn. */
 static int64
 progress_of(CvgSlice origin, void *arg)
 {
 	CvgApply   *ap = arg;
-	CvgOriginSlot *slot;
-	int64		seq;
-	int			i;
+	const CvgApplyOrigin *applied = find_origin(ap, origin);
 
-	for (i = 0; i < ap->norigins; i++)
-	{
-		if (cvg_slice_eq(ap->origins[i].replica_id, origin))
-			return ap->origins[i].reached.seq;
-	}
-	LWLockAcquire(&ap->db->lock, LW_SHARED);
-	slot = cvg_origin_slot_by_name(ap->db, origin);
-	seq = slot ? slot->seq : 0;
-	LWLockRelease(&ap->db->lock);
-	return seq;
+	return applied != NULL ? applied->reached.seq : cvg_intake_progress(origin, ap->db);
 }
 
 static int64
@@ -258,19 +253,6 @@ last_own(void *arg)
 	last = ap->db->last_seq;
 	LWLockRelease(&ap->db->commit_lock);
 	return last;
-}
-
-static CvgApplyOrigin *
-find_origin(CvgApply *ap, CvgSlice replica_id)
-{
-	int			i;
-
-	for (i = 0; i < ap->norigins; i++)
-	{
-		if (cvg_slice_eq(ap->origins[i].replica_id, replica_id))
-			return &ap->origins[i];
-	}
-	return NULL;
 }
 
 /* Lock an origin and make its place, which counts once an entry is admitted. */
@@ -293,12 +275,9 @@ lock_origin(CvgSlice replica_id, bool wait, void *arg)
 	name = MemoryContextAlloc(ap->xact_mcxt, replica_id.len);
 	memcpy(name, replica_id.data, replica_id.len);
 	origin = &ap->origins[ap->norigins];
-	origin->id = id;
-	origin->replica_id = cvg_slice(name, replica_id.len);
+	*origin = (CvgApplyOrigin) {id, cvg_slice(name, replica_id.len)};
 	LWLockAcquire(&ap->db->lock, LW_SHARED);
 	slot = cvg_origin_slot(ap->db, id);
-	memset(&origin->reached, 0, sizeof(CvgReached));
-	origin->floor = 0;
 	if (slot != NULL)
 		origin->reached = (CvgReached) {slot->seq, slot->stamp, slot->horizon, 0};
 	LWLockRelease(&ap->db->lock);
@@ -333,19 +312,18 @@ refresh_stable(void *arg)
 static CvgAdmission
 admission(CvgApply *ap, const CvgApplyOrigin *origin)
 {
-	CvgAdmission a = {0};
-
-	a.self = cvg_slice_cstring(ap->db->replica_id);
-	a.now = GetCurrentTimestamp();
-	a.max_skew = cvg_max_clock_skew_ms * INT64CONST(1000);
-	a.holds = origin != NULL;
-	a.has_locks = ap->locked;
-	a.progress = progress_of;
-	a.last_own = last_own;
-	a.lock = lock_origin;
-	a.refresh = refresh_stable;
-	a.arg = ap;
-	return a;
+	return (CvgAdmission) {
+		.self = cvg_slice_cstring(ap->db->replica_id),
+		.now = GetCurrentTimestamp(),
+		.max_skew = cvg_max_clock_skew_ms * INT64CONST(1000),
+		.holds = origin != NULL,
+		.has_locks = ap->locked,
+		.progress = progress_of,
+		.last_own = last_own,
+		.lock = lock_origin,
+		.refresh = refresh_stable,
+		.arg = ap,
+	};
 }
 
 CvgVerdict
@@ -358,22 +336,18 @@ cvg_progress_look(CvgApply *ap, const CvgEntryHeader *header, const CvgBody *bod
 }
 
 CvgVerdict
-cvg_progress_admit(CvgApply *ap, const CvgEntryHeader *header, const CvgBody *body,
-				   CvgClockEntry *missing, CvgApplyOrigin **result)
+cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing)
 {
-	CvgApplyOrigin *origin = find_origin(ap, header->origin);
+	CvgApplyOrigin *origin = find_origin(ap, ap->header.origin);
 	CvgAdmission a = admission(ap, origin);
-	CvgVerdict	verdict = cvg_admission_decide(&a, header, body->deps, missing);
+	CvgVerdict	verdict = cvg_admission_decide(&a, &ap->header, ap->body.deps, missing);
 
-	if (verdict != CVG_ADMIT)
-		return verdict;
-	if (origin == NULL)
-		origin = &ap->origins[ap->norigins++];
-	*result = origin;
-	return CVG_ADMIT;
+	if (verdict == CVG_ADMIT)
+		ap->origin = origin != NULL ? origin : &ap->origins[ap->norigins++];
+	return verdict;
 }
 
-/* It never goes back, here or at those who get it from us. */
+/* The stable clock never goes back, here or at the nodes that get it from us. */
 void
 cvg_check_stable(CvgSlice stable, CvgStamp latest)
 {
@@ -391,7 +365,7 @@ cvg_check_stable(CvgSlice stable, CvgStamp latest)
 					 errmsg("stable clock from a peer is in the future"),
 					 errdetail("It is %s for replica id \"%.*s\", further ahead than converge.max_clock_skew allows.",
 							   timestamptz_to_str(entry.value),
-							   (int) entry.id.len, (const char *) entry.id.data)));
+							   CVG_SLICE_ARGS(entry.id))));
 	}
 }
 
@@ -418,13 +392,13 @@ cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reac
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
 				 errmsg("entries of replica id \"%.*s\" are being applied at the same time",
-						(int) replica_id.len, (const char *) replica_id.data)));
+						CVG_SLICE_ARGS(replica_id))));
 	if (origin->reached.seq > reached->seq)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("the peer does not have all entries that this node has"),
 				 errdetail("Of replica id \"%.*s\" it has those up to " INT64_FORMAT ", and this node up to " INT64_FORMAT ".",
-						   (int) replica_id.len, (const char *) replica_id.data,
+						   CVG_SLICE_ARGS(replica_id),
 						   reached->seq, origin->reached.seq)));
 	origin->reached = *reached;
 	origin->floor = floor;
@@ -453,12 +427,12 @@ cvg_progress_write(CvgApply *ap)
 	LWLockAcquire(&ap->db->lock, LW_EXCLUSIVE);
 	for (i = 0; i < ap->norigins; i++)
 	{
-		CvgOriginSlot *slot_in = cvg_origin_slot(ap->db, ap->origins[i].id);
+		CvgOriginSlot *slot = cvg_origin_slot(ap->db, ap->origins[i].id);
 
-		if (slot_in == NULL)
+		if (slot == NULL)
 			continue;
-		note_growth(ap->db, slot_in, ap->origins[i].reached.seq);
-		slot_in->pending_seq = ap->origins[i].reached.seq;
+		note_growth(ap->db, slot, ap->origins[i].reached.seq);
+		slot->pending_seq = ap->origins[i].reached.seq;
 	}
 	ap->pending_set = true;
 	LWLockRelease(&ap->db->lock);

@@ -3,7 +3,7 @@
  * apply_row.c
  *	  One change to one row.
  *
- * core/row/arrival.c knows what becomes of it; here is what it asks of the server.
+ * core/row/arrival.c decides what becomes of the row; these are its callbacks into the server.
  *
  * Values.  A change carries the units that it wrote.  If the merge takes
  * another unit from it, the base of the change is missing here, and the whole
@@ -29,7 +29,6 @@
 
 #include "apply/apply_int.h"
 #include "apply/apply_values.h"
-#include "apply/contest.h"
 #include "apply/translate.h"
 #include "guc.h"
 
@@ -49,7 +48,7 @@ shelf_of(CvgRowPlace place)
 static bool
 find_shelved(RowWork *w, CvgRowPlace place, const CvgKey *key)
 {
-	return cvg_shelf_find(shelf_of(place), w->map->store->info, key, NULL, &w->shelved[place]);
+	return cvg_shelf_find(shelf_of(place), w->rel, key, NULL, &w->shelved[place]);
 }
 
 static bool
@@ -69,9 +68,7 @@ add(CvgArrival *a, CvgRowPlace place)
 	cvg_values_add_image(w, w->shelved[place].state, w->shelved[place].image, false);
 }
 
-/*
- * What came for the key while there was no value of it here goes into the row, too.
- */
+/* Changes that arrived while this node could not read the key go into the row, too. */
 static void
 take_unreadable(RowWork *w)
 {
@@ -82,7 +79,7 @@ take_unreadable(RowWork *w)
 		return;
 	w->unreadable_taken = true;
 	key.bytes = cvg_rel_unreadable_key(store->info, w->change->key);
-	cvg_quarantine_lock(store);
+	cvg_shelf_lock_quarantined(store->relid);
 	for (CvgRowPlace place = CVG_ROW_TOMBSTONE; place <= CVG_ROW_QUARANTINED; place++)
 	{
 		if (!find_shelved(w, place, &key) || !take_shelved(w, place) ||
@@ -133,7 +130,7 @@ find(CvgArrival *a, CvgRowPlace place, CvgFound *out)
 	if (place == CVG_ROW_QUARANTINED && !cvg_quarantine_any(w->map->store))
 		return false;
 	if (place == CVG_ROW_QUARANTINED)
-		cvg_quarantine_lock(w->map->store);
+		cvg_shelf_lock_quarantined(w->map->store->relid);
 	if (!find_shelved(w, place, &w->key))
 		return false;
 	*out = (CvgFound) {w->shelved[place].state, cvg_row_version(&w->shelved[place].tid)};
@@ -152,7 +149,7 @@ take(CvgArrival *a, CvgRowPlace place, const CvgFound *row)
 static void
 lock_quarantine(CvgArrival *a)
 {
-	cvg_quarantine_lock(work_of(a)->map->store);
+	cvg_shelf_lock_quarantined(work_of(a)->map->store->relid);
 }
 
 static void
@@ -190,36 +187,6 @@ stable(CvgArrival *a)
 	return cvg_stable_clock(work_of(a)->ap->db);
 }
 
-/*
- * The peer may have forgotten a tombstone of the row that we still have, and
- * its answer is then without it, for good: we must forget it too, or the row
- * would have another clock here.  The peer had everything that was concurrent
- * to the tombstone when it forgot it, so all of that is in the answer.  S as
- * such must come by the log, and stays.
- */
-static void
-adopt_stable(RowWork *w, CvgSlice stable)
-{
-	CvgBuf		joined;
-
-	cvg_buf_init(&joined);
-	if (cvg_vclock_join(w->at.stable, stable, &joined) != CVG_OK)
-		cvg_report_stable_too_large();
-	w->at.stable = cvg_buf_slice(&joined);
-}
-
-/* The state of a row from the peer, whose table may have another definition. */
-static CvgSlice
-present_state(RowWork *w, const CvgFetchAnswer *answer)
-{
-	CvgMap	   *map;
-
-	(void) cvg_values_open_image(w->ap, w->map->store, answer->state, answer->image, true, &map);
-	if (map == NULL || map->translation == NULL)
-		return answer->state;
-	return cvg_translate_state(map->translation, answer->state);
-}
-
 /* Ask the peer for the whole row; false when it has none. */
 static bool
 fetch(CvgArrival *a)
@@ -234,6 +201,8 @@ fetch(CvgArrival *a)
 	CvgDot		last;
 	CvgError	err;
 	CvgSlice	bytes;
+	CvgMap	   *map;
+	CvgBuf		joined;
 
 	ap->counts.fetches++;
 	cvg_owner_pause(ap);
@@ -249,7 +218,11 @@ fetch(CvgArrival *a)
 	cvg_owner_resume(ap);
 	if (answer.found == 0)
 		return false;
-	answer.state = present_state(w, &answer);
+
+	/* the peer's table may have another definition */
+	map = cvg_values_of_image(ap, w->map->store, answer.state, answer.image, true).map;
+	if (map != NULL && map->translation != NULL)
+		answer.state = cvg_translate_state(map->translation, answer.state);
 
 	last = cvg_rowstate_last_dot(answer.state);
 	if (last.stamp > cvg_latest_stamp())
@@ -260,7 +233,18 @@ fetch(CvgArrival *a)
 				 errhint("Correct the clocks; the row is asked for again.")));
 	cvg_check_stable(answer.stable, cvg_latest_stamp());
 	cvg_stamp_observe(ap->db, last.stamp);
-	adopt_stable(w, answer.stable);
+
+	/*
+	 * The peer may have forgotten a tombstone of the row that we still have, and
+	 * its answer is then without it, for good: we must forget it too, or the row
+	 * would have another clock here.  The peer had everything that was concurrent
+	 * to the tombstone when it forgot it, so all of that is in the answer.  This
+	 * holds for this row only; our own S grows only through the log.
+	 */
+	cvg_buf_init(&joined);
+	if (cvg_vclock_join(w->at.stable, answer.stable, &joined) != CVG_OK)
+		cvg_report_stable_too_large();
+	w->at.stable = cvg_buf_slice(&joined);
 	cvg_values_add_image(w, answer.state, answer.image, true);
 	return true;
 }
@@ -312,11 +296,11 @@ conflict_decision(RowWork *w)
 		return CVG_CD_KEEP_LOCAL;
 	if (w->at.place == CVG_ROW_ABSENT || w->at.place == CVG_ROW_TOMBSTONE)
 		return CVG_CD_APPLY_REMOTE;
-	for (i = 0; i < w->map->store->info->nunits; i++)
+	for (i = 0; i < w->rel->nunits; i++)
 	{
 		if (w->source[i] == w->ninputs - 1)
 			remote = true;
-		else if (w->inputs[w->ninputs - 1].carries[i])
+		else if (change->carries[i])
 			local = true;		/* the change wrote it, and was not taken */
 		if (w->source[i] == FROM_FOLD && w->order == CVG_CONCURRENT)
 			return CVG_CD_MERGE;
@@ -325,7 +309,7 @@ conflict_decision(RowWork *w)
 	{
 		int			at = change->map->local[change->cols[i]];
 
-		if (at >= 0 && w->map->store->info->columns[at].crdt != NULL)
+		if (at >= 0 && w->rel->columns[at].crdt != NULL)
 			return CVG_CD_MERGE;
 	}
 	if ((remote && local) || w->paths_merged)
@@ -377,8 +361,7 @@ keep(CvgArrival *a)
 	w->target->invalid = NULL;
 	w->violation = (CvgViolation) {0};
 	if (w->target->nrivals > 0)
-		w->violation.constraint =
-			RelationGetRelationName(w->target->rri->ri_IndexRelationDescs[w->target->rivals[0]]);
+		w->violation.constraint = RelationGetRelationName(w->target->rivals[0].index);
 }
 
 static CvgWrite
@@ -417,9 +400,9 @@ bury(CvgArrival *a)
 
 	/* without the lock of a live row, others must see the tombstone at once */
 	if (a->place == CVG_ROW_LIVE)
-		cvg_tombstone_insert(w->map->store->info, &w->key, w->state, image, (int64) w->ap->body.nchanges);
+		cvg_tombstone_insert(w->rel, &w->key, w->state, image, (int64) w->ap->body.nchanges);
 	else
-		cvg_shelf_insert(CVG_TOMBSTONES, w->map->store->info, &w->key, w->state, image, NULL, NULL);
+		cvg_shelf_insert(CVG_TOMBSTONES, w->rel, &w->key, w->state, image, NULL, NULL);
 }
 
 /* The merged row is in target->fresh, unless it was quarantined before. */
@@ -447,17 +430,9 @@ static void
 wake(CvgArrival *a, bool had, bool has)
 {
 	RowWork    *w = work_of(a);
-	CvgTarget  *target = w->target;
 
-	if (target->nrivals == 0 || !cvg_quarantine_any(w->map->store) ||
-		(had && has && !cvg_quarantine_claim_moved(target, a->found.state, w->state)))
-		return;
-	if (had)
-		cvg_quarantine_wake_wanting(target, target->found);
-	if (had && !has)
-		cvg_quarantine_wake(target, &w->key);
-	if (has)
-		cvg_quarantine_wake_wanting(target, target->fresh);
+	if (w->target->nrivals > 0)
+		cvg_quarantine_wake(w->target, &w->key, had ? &a->found.state : NULL, has ? &w->state : NULL);
 }
 
 static void
@@ -481,7 +456,7 @@ buried_since(CvgArrival *a)
 static bool
 buried_twice(CvgArrival *a)
 {
-	return cvg_tombstone_of_others(work_of(a)->map->store->info, &work_of(a)->key);
+	return cvg_tombstone_of_others(work_of(a)->rel, &work_of(a)->key);
 }
 
 static const CvgArrivalOps ops = {
@@ -512,7 +487,56 @@ static const CvgArrivalOps ops = {
  * ----------------------------------------------------------------
  */
 
-/* Work on a row by a change that writes nothing: what is to go in was shelved. */
+static void
+begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
+{
+	RowInput   *in = &w->inputs[0];
+
+	w->ap = ap;
+	w->map = map;
+	w->rel = map->store->info;
+	w->change = change;
+	w->keyless = (w->rel->desc->flags & CVG_DESC_KEYLESS) != 0;
+	w->at = (CvgArrival) {
+		.ops = &ops,
+		.is_insert = change->op == CVG_OP_INSERT,
+		.is_delete = change->op == CVG_OP_DELETE,
+		.change = change->state,
+		.origin = ap->header.origin,
+		.dot = cvg_rowstate_latest(change->state, ap->header.origin),
+		.policy = w->rel->desc->on_delete,
+		.stable = ap->stable.clock,
+	};
+	w->unreadable = NULL;
+	w->unreadable_taken = false;
+	w->target = NULL;
+	w->key.bytes = change->key;
+	if (w->keyless)
+	{
+		CvgBuf		birth;
+
+		cvg_buf_init(&birth);
+		cvg_rowstate_birth_bytes(change->state, &birth);
+		w->key.bytes = cvg_buf_slice(&birth);
+	}
+	else if (cvg_invalid_allowed)
+		w->unreadable = cvg_rel_try_key(w->rel, change->key, w->key.values);
+	else
+		cvg_rel_decode_key(w->rel, change->key, w->key.values);
+	if (w->unreadable != NULL)
+		w->key.bytes = cvg_rel_unreadable_key(w->rel, change->key);
+
+	in->state = change->state;
+	in->map = map;
+	in->ncolumns = change->ncolumns;
+	in->cols = change->cols;
+	in->values = change->values;
+	cvg_values_note_carried(in);
+	in->has_keys = in->whole = change->op == CVG_OP_INSERT;
+	w->ninputs = 1;
+}
+
+/* Begin work on a shelved row, with a change that writes nothing. */
 static RowWork *
 begin_shelved(CvgApply *ap, CvgStore *store, CvgRowPlace place, const CvgShelved *row, CvgSlice key)
 {
@@ -522,8 +546,7 @@ begin_shelved(CvgApply *ap, CvgStore *store, CvgRowPlace place, const CvgShelved
 	change->op = CVG_OP_UPDATE;
 	change->state = row->state;
 	change->key = key;
-	cvg_values_begin(w, ap, cvg_map_loose(ap, store->info->desc, store, false), change);
-	w->at.ops = &ops;
+	begin_work(w, ap, cvg_map_loose(ap, store->info->desc, store, false), change);
 	w->shelved[place] = *row;
 	return w;
 }
@@ -549,8 +572,8 @@ cvg_row_merge_shelved(CvgApply *ap, CvgStore *store, CvgShelf shelf, CvgShelved 
 }
 
 /*
- * There is a value of the row's key now, or none any more.  It goes into whatever
- * has come for its key, or stays quarantined under the other form of it.
+ * The row's key has become readable, or unreadable.  The row is merged into whatever has
+ * arrived for that key, or stays quarantined under the key's other form.
  */
 static void
 change_key(CvgApply *ap, CvgStore *store, CvgShelved *row, CvgSlice key)
@@ -596,17 +619,14 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	static RowWork work;		/* large, and one at a time */
 	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
 	RowWork    *w = &work;
-	int			nest = 0;
+	int			nest;
 
 	cvg_owner_enter(ap, map->store);
 	/* a value that does not fit may be text, whatever the column's type is */
-	if (map->store->info->has_text || cvg_invalid_allowed)
-		nest = cvg_codec_enter();
-	cvg_values_begin(w, ap, map, change);
-	w->at.ops = &ops;
+	nest = map->store->info->has_text || cvg_invalid_allowed ? cvg_codec_enter() : 0;
+	begin_work(w, ap, map, change);
 	cvg_change_apply(&w->at);
-	if (map->store->info->has_text || cvg_invalid_allowed)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 	ap->counts.rows++;
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(ap->row_mcxt);

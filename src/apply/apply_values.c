@@ -19,88 +19,34 @@
 #include "utils/rel.h"
 
 #include "apply/apply_values.h"
-#include "apply/contest.h"
 #include "apply/translate.h"
-
-#define ATTR_BIT(attnum)	((attnum) - FirstLowInvalidHeapAttributeNumber)
-
-/* Which units do these columns carry? */
-bool *
-cvg_values_units_carried(CvgMap *map, int ncolumns, const int *cols)
-{
-	CvgRel	   *rel = map->store->info;
-	bool	   *carries = palloc0(sizeof(bool) * Max(rel->nunits, 1));
-	int			i;
-
-	for (i = 0; i < ncolumns; i++)
-	{
-		int			at = map->local[cols[i]];
-
-		if (at >= 0 && rel->columns[at].unit >= 0)
-			carries[rel->columns[at].unit] = true;
-	}
-	return carries;
-}
+#include "varlena.h"
 
 void
-cvg_values_begin(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
+cvg_values_note_carried(RowInput *in)
 {
-	RowInput   *in = &w->inputs[0];
+	CvgRel	   *rel = in->map->store->info;
 
-	w->ap = ap;
-	w->map = map;
-	w->change = change;
-	w->keyless = (map->store->info->desc->flags & CVG_DESC_KEYLESS) != 0;
-	w->at = (CvgArrival) {
-		.is_insert = change->op == CVG_OP_INSERT,
-		.is_delete = change->op == CVG_OP_DELETE,
-		.change = change->state,
-		.origin = ap->header.origin,
-		.dot = cvg_rowstate_latest(change->state, ap->header.origin),
-		.policy = map->store->info->desc->on_delete,
-		.stable = ap->stable.clock,
-	};
-	w->unreadable = NULL;
-	w->unreadable_taken = false;
-	w->target = NULL;
-	w->key.bytes = change->key;
-	if (w->keyless)
+	in->carries = palloc0(sizeof(bool) * Max(rel->nunits, 1));
+	for (int i = 0; i < in->ncolumns; i++)
 	{
-		CvgBuf		birth;
+		int			at = in->map->local[in->cols[i]];
 
-		cvg_buf_init(&birth);
-		cvg_rowstate_birth_bytes(change->state, &birth);
-		w->key.bytes = cvg_buf_slice(&birth);
+		if (at >= 0 && rel->columns[at].unit >= 0)
+			in->carries[rel->columns[at].unit] = true;
 	}
-	else if (cvg_invalid_allowed)
-		w->unreadable = cvg_rel_try_key(map->store->info, change->key, w->key.values);
-	else
-		cvg_rel_decode_key(map->store->info, change->key, w->key.values);
-	if (w->unreadable != NULL)
-		w->key.bytes = cvg_rel_unreadable_key(map->store->info, change->key);
-
-	in->state = change->state;
-	in->map = map;
-	in->ncolumns = change->ncolumns;
-	in->cols = change->cols;
-	in->values = change->values;
-	in->carries = cvg_values_units_carried(map, change->ncolumns, change->cols);
-	in->has_keys = change->op == CVG_OP_INSERT;
-	in->whole = change->op == CVG_OP_INSERT;
-	w->ninputs = 1;
 }
 
-CvgImage *
-cvg_values_open_image(CvgApply *ap, CvgStore *store, CvgSlice state, CvgSlice bytes,
-					  bool fetched, CvgMap **map)
+RowInput
+cvg_values_of_image(CvgApply *ap, CvgStore *store, CvgSlice state, CvgSlice bytes, bool fetched)
 {
+	RowInput	in = {.state = state,.has_keys = bytes.len > 0,.whole = true};
 	CvgImage   *image;
 	const CvgDescriptor *desc;
 	int			i;
 
-	*map = NULL;
 	if (bytes.len == 0)
-		return NULL;
+		return in;
 	image = palloc(sizeof(CvgImage));
 	if (cvg_image_decode(bytes, image, NULL) != CVG_OK)
 		ereport(ERROR,
@@ -119,10 +65,14 @@ cvg_values_open_image(CvgApply *ap, CvgStore *store, CvgSlice state, CvgSlice by
 					(errcode(ERRCODE_DATA_CORRUPTED),
 					 errmsg("stored row image does not fit its table description")));
 	}
-	*map = cvg_map_loose(ap, desc, store, fetched);
-	if ((*map)->translation != NULL)
-		cvg_translate_image((*map)->translation, state, image);
-	return image;
+	in.map = cvg_map_loose(ap, desc, store, fetched);
+	if (in.map->translation != NULL)
+		cvg_translate_image(in.map->translation, state, image);
+	in.ncolumns = image->ncolumns;
+	in.cols = image->cols;
+	in.values = image->values;
+	cvg_values_note_carried(&in);
+	return in;
 }
 
 void
@@ -130,26 +80,17 @@ cvg_values_add_image(RowWork *w, CvgSlice state, CvgSlice bytes, bool fetched)
 {
 	RowInput	change = w->inputs[w->ninputs - 1];
 	RowInput   *in = &w->inputs[w->ninputs - 1];
-	CvgImage   *image;
 
 	if (w->ninputs >= MAX_INPUTS)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("row is being changed by too many transactions at once")));
-	in->state = state;
-	in->ncolumns = 0;
-	image = cvg_values_open_image(w->ap, w->map->store, state, bytes, fetched, &in->map);
-	if (image != NULL)
+	*in = cvg_values_of_image(w->ap, w->map->store, state, bytes, fetched);
+	if (in->map == NULL)
 	{
-		in->ncolumns = image->ncolumns;
-		in->cols = image->cols;
-		in->values = image->values;
-	}
-	else
 		in->map = w->map;
-	in->carries = cvg_values_units_carried(in->map, in->ncolumns, in->cols);
-	in->has_keys = image != NULL;
-	in->whole = true;
+		cvg_values_note_carried(in);
+	}
 	w->inputs[w->ninputs++] = change;
 }
 
@@ -158,48 +99,31 @@ cvg_values_add_image(RowWork *w, CvgSlice state, CvgSlice bytes, bool fetched)
  * ----------------------------------------------------------------
  */
 
-/* Put in the values of columns that merge by their type or come from the state. */
-static void
-fill_merged(RowWork *w, CvgRel *rel, TupleTableSlot *fresh)
+/* Change a column of the live row. */
+static inline void
+set_fresh(RowWork *w, int at, Datum value, bool isnull)
 {
-	int			i;
+	CvgTarget  *target = w->target;
+	AttrNumber	attnum = target->info->columns[at].attnum;
 
-	for (i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
-	{
-		CvgRelColumn *col = &rel->columns[i];
-
-		if (col->crdt == NULL || !w->merged[i].changed)
-			continue;
-		fresh->tts_values[col->attnum - 1] =
-			cvg_crdt_datum(w->merged[i].value, &fresh->tts_isnull[col->attnum - 1]);
-		if (w->target->rri->ri_TrigDesc != NULL)
-			w->changed = bms_add_member(w->changed, ATTR_BIT(col->attnum));
-	}
-	for (i = 0; w->any_shown && i < rel->desc->ncolumns; i++)
-	{
-		CvgRelColumn *col = &rel->columns[i];
-
-		if (!w->shown[i].set)
-			continue;
-		fresh->tts_values[col->attnum - 1] = w->shown[i].value;
-		fresh->tts_isnull[col->attnum - 1] = w->shown[i].isnull;
-		if (w->target->rri->ri_TrigDesc != NULL)
-			w->changed = bms_add_member(w->changed, ATTR_BIT(col->attnum));
-	}
+	target->fresh->tts_values[attnum - 1] = value;
+	target->fresh->tts_isnull[attnum - 1] = isnull;
+	if (target->rri->ri_TrigDesc != NULL)
+		w->changed = bms_add_member(w->changed, attnum - FirstLowInvalidHeapAttributeNumber);
 }
 
 /* Does this input supply column "at" of ours? */
 static inline bool
 supplies(RowWork *w, int number, int at)
 {
-	int			unit = w->map->store->info->columns[at].unit;
+	int			unit = w->rel->columns[at].unit;
 
 	if (unit >= 0)
 		return w->source[unit] == number;
-	if (w->map->store->info->columns[at].crdt != NULL)
+	if (w->rel->columns[at].crdt != NULL)
 		return false;
 	return w->key_from == number &&
-		w->map->store->info->desc->columns[at].keypos > 0;
+		w->rel->desc->columns[at].keypos > 0;
 }
 
 void
@@ -209,6 +133,8 @@ cvg_values_fill_live(RowWork *w)
 	CvgRel	   *rel = target->info;
 	TupleTableSlot *fresh = target->fresh;
 	int			natts = fresh->tts_tupleDescriptor->natts;
+	Datum		value;
+	bool		isnull;
 	int			i;
 	int			j;
 
@@ -224,18 +150,25 @@ cvg_values_fill_live(RowWork *w)
 		for (j = 0; j < in->ncolumns; j++)
 		{
 			int			at = in->map->local[in->cols[j]];
-			CvgRelColumn *col;
 
 			if (at < 0 || !supplies(w, i, at))
 				continue;
-			col = &rel->columns[at];
-			fresh->tts_values[col->attnum - 1] =
-				cvg_invalid_get(&w->invalid, rel, at, in->values[j], &fresh->tts_isnull[col->attnum - 1]);
-			if (target->rri->ri_TrigDesc != NULL)
-				w->changed = bms_add_member(w->changed, ATTR_BIT(col->attnum));
+			value = cvg_invalid_get(&w->invalid, rel, at, in->values[j], &isnull);
+			set_fresh(w, at, value, isnull);
 		}
 	}
-	fill_merged(w, rel, fresh);
+	for (i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
+	{
+		if (rel->columns[i].crdt == NULL || !w->merged[i].changed)
+			continue;
+		value = cvg_crdt_datum(w->merged[i].value, &isnull);
+		set_fresh(w, i, value, isnull);
+	}
+	for (i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
+	{
+		if (w->shown[i].set)
+			set_fresh(w, i, w->shown[i].value, w->shown[i].isnull);
+	}
 	cvg_row_set_state(target, w->state_datum);
 	ExecStoreVirtualTuple(fresh);
 	target->invalid = w->invalid;
@@ -267,48 +200,40 @@ contents_set(RowContents *c, CvgRel *rel, int at, CvgValue value)
 	c->known[at] = true;
 }
 
-/* Has anything that a row is made of column "at" of ours? */
+/* Does the table of any input, or of the local image, have our column "at"? */
 static bool
 is_anywhere(RowWork *w, int at)
 {
-	const CvgMap *map = w->local_image != NULL ? w->local_map : NULL;
-	int			i = 0;
-
-	for (;; map = w->inputs[i++].map)
+	for (int i = FROM_LOCAL; i < w->ninputs; i++)
 	{
+		const CvgMap *map = cvg_values_input(w, i)->map;
+
 		for (int j = 0; map != NULL && j < map->desc->ncolumns; j++)
 		{
 			if (map->local[j] == at)
 				return true;
 		}
-		if (i == w->ninputs)
-			return false;
 	}
-}
-
-static void
-collect_odd_key(RowWork *w, RowContents *c)
-{
-	CvgRel	   *rel = w->map->store->info;
-	CvgReader	r;
-	int			i;
-
-	cvg_reader_init(&r, cvg_rel_unreadable_key_values(w->key.bytes));
-	for (i = 0; i < rel->desc->nkeys; i++)
-		contents_set(c, rel, rel->desc->keycols[i], cvg_get_value(&r));
+	return false;
 }
 
 /* Everything known of a row that is not live. */
 static void
 collect_contents(RowWork *w, RowContents *c)
 {
-	CvgRel	   *rel = w->map->store->info;
+	CvgRel	   *rel = w->rel;
 	int			i;
 	int			j;
 
 	contents_init(c, rel->desc->ncolumns, &w->invalid);
 	if (w->unreadable != NULL)
-		collect_odd_key(w, c);
+	{
+		CvgReader	r;
+
+		cvg_reader_init(&r, cvg_rel_unreadable_key_values(w->key.bytes));
+		for (i = 0; i < rel->desc->nkeys; i++)
+			contents_set(c, rel, rel->desc->keycols[i], cvg_get_value(&r));
+	}
 	for (i = 0; w->unreadable == NULL && i < rel->desc->nkeys; i++)
 	{
 		int			at = rel->desc->keycols[i];
@@ -317,16 +242,9 @@ collect_contents(RowWork *w, RowContents *c)
 		c->nulls[at] = false;
 		c->known[at] = true;
 	}
-	for (j = 0; w->local_image != NULL && j < w->local_image->ncolumns; j++)
+	for (i = FROM_LOCAL; i < w->ninputs; i++)
 	{
-		int			at = w->local_map->local[w->local_image->cols[j]];
-
-		if (at >= 0 && supplies(w, FROM_LOCAL, at))
-			contents_set(c, rel, at, w->local_image->values[j]);
-	}
-	for (i = 0; i < w->ninputs; i++)
-	{
-		RowInput   *in = &w->inputs[i];
+		RowInput   *in = cvg_values_input(w, i);
 
 		for (j = 0; j < in->ncolumns; j++)
 		{
@@ -344,7 +262,7 @@ collect_contents(RowWork *w, RowContents *c)
 		c->values[i] = cvg_crdt_datum(w->merged[i].value, &c->nulls[i]);
 		c->known[i] = true;
 	}
-	for (i = 0; w->any_shown && i < rel->desc->ncolumns; i++)
+	for (i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
 	{
 		if (!w->shown[i].set)
 			continue;
@@ -354,7 +272,7 @@ collect_contents(RowWork *w, RowContents *c)
 	}
 
 	/* the key that it was looked for by is not always one that the column can have */
-	for (i = 0; w->unreadable == NULL && w->key_from == FROM_LOCAL && w->local_image == NULL &&
+	for (i = 0; w->unreadable == NULL && w->key_from == FROM_LOCAL && w->local.map == NULL &&
 		 i < rel->desc->nkeys; i++)
 	{
 		int			at = rel->desc->keycols[i];
@@ -363,44 +281,24 @@ collect_contents(RowWork *w, RowContents *c)
 	}
 }
 
-static CvgSlice
-state_slice(Datum state)
-{
-	return cvg_slice(VARDATA_ANY(DatumGetPointer(state)),
-					 VARSIZE_ANY_EXHDR(DatumGetPointer(state)));
-}
-
-/* Lay contents out in the target's fresh slot; what is not known by default. */
+/* Lay contents out in the target's fresh slot; columns that are not known get their defaults. */
 static void
 store_contents(CvgTarget *target, RowContents *c, Datum state)
 {
 	CvgRel	   *rel = target->info;
-	TupleTableSlot *fresh = target->fresh;
-	int			natts = fresh->tts_tupleDescriptor->natts;
-	int			i;
+	TupleTableSlot *fresh = ExecStoreAllNullTuple(target->fresh);
 
-	ExecClearTuple(fresh);
-	memset(fresh->tts_values, 0, natts * sizeof(Datum));
-	memset(fresh->tts_isnull, true, natts * sizeof(bool));
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	cvg_row_set_state(target, state);
+	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
-		int			att = rel->columns[i].attnum - 1;
-
 		if (c->known[i])
 		{
-			fresh->tts_values[att] = c->values[i];
-			fresh->tts_isnull[att] = c->nulls[i];
+			fresh->tts_values[rel->columns[i].attnum - 1] = c->values[i];
+			fresh->tts_isnull[rel->columns[i].attnum - 1] = c->nulls[i];
 		}
-		else if (!(rel->desc->columns[i].flags & CVG_COL_GENERATED))
-		{
-			fresh->tts_values[att] = cvg_row_default(target, att + 1, &fresh->tts_isnull[att]);
-			fresh->tts_values[att] = cvg_first_value(rel, i, state_slice(state),
-													 fresh->tts_values[att],
-													 fresh->tts_isnull[att]);
-		}
+		else
+			cvg_row_set_default(target, fresh, i, target->state);
 	}
-	cvg_row_set_state(target, state);
-	ExecStoreVirtualTuple(fresh);
 	target->invalid = *c->invalid;
 }
 
@@ -415,17 +313,20 @@ cvg_values_fill_absent(RowWork *w)
 	store_contents(w->target, &c, w->state_datum);
 }
 
-/* A column whose kept values are read, and those of the others in its unit. */
-typedef struct Kept
+/* A column whose values are merged, and what came of it. */
+typedef struct Folding
 {
 	CvgFold    *fold;
 	int			column;
-} Kept;
+	Datum		value;
+	bool		isnull;
+} Folding;
 
+/* Read the kept values of all columns in the unit.  After an error, kept->column is the one to blame. */
 static void
 read_kept(void *arg)
 {
-	Kept	   *kept = arg;
+	Folding    *kept = arg;
 	CvgRel	   *rel = kept->fold->rel;
 	int			unit = rel->columns[kept->column].unit;
 	int			m;
@@ -436,15 +337,6 @@ read_kept(void *arg)
 		cvg_strategy_read_kept(kept->fold, kept->column);
 	}
 }
-
-/* A column whose values are merged, and what came of it. */
-typedef struct Folding
-{
-	CvgFold    *fold;
-	int			column;
-	Datum		value;
-	bool		isnull;
-} Folding;
 
 static void
 fold_column(void *arg)
@@ -480,7 +372,7 @@ Datum
 cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *isnull)
 {
 	static const CvgValue unknown = {CVG_VALUE_NULL, {NULL, 0}};
-	Kept		kept = {fold, at};
+	Folding		kept = {fold, at};
 	Folding		folding = {fold, at};
 	const ErrorData *error = NULL;
 
@@ -524,38 +416,31 @@ cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state,
 				   CvgSlice bytes, CvgTarget **target)
 {
 	CvgRel	   *rel = store->info;
-	CvgMap	   *map;
-	CvgImage   *image = cvg_values_open_image(ap, store, state, bytes, false, &map);
+	RowInput	in = cvg_values_of_image(ap, store, state, bytes, false);
 	RowContents c;
 	CvgInvalid  *invalid = NULL;
 	Datum		keys[CVG_MAX_KEY_COLUMNS];
 	CvgFold		fold = {.rel = rel,.keys = keys};
-	CvgBuf		buf;
 	int			i;
 
-	if (image == NULL)
+	if (in.map == NULL)
 		return false;
 	state = fold.state = cvg_rel_present_state(rel, state);
 	contents_init(&c, rel->desc->ncolumns, &invalid);
 	if (rel->desc->nkeys > 0)
 		cvg_rel_decode_key(rel, key, keys);
-	for (i = 0; i < image->ncolumns; i++)
+	for (i = 0; i < in.ncolumns; i++)
 	{
-		int			at = map->local[image->cols[i]];
+		int			at = in.map->local[in.cols[i]];
 
 		if (at >= 0)
-			contents_show(&c, &fold, at, image->values[i]);
+			contents_show(&c, &fold, at, in.values[i]);
 	}
 	if (rel->desc->nkeys > 0)
 		*target = cvg_store_route_key(store, keys);
 	else
 		*target = cvg_store_route_row(store, c.values, c.nulls);
-
-	cvg_buf_init(&buf);
-	buf.len = VARHDRSZ;
-	cvg_put_bytes(&buf, state.data, state.len);
-	SET_VARSIZE(buf.data, buf.len);
-	store_contents(*target, &c, PointerGetDatum(buf.data));
+	store_contents(*target, &c, cvg_varlena_copy(state));
 	return true;
 }
 
@@ -577,50 +462,28 @@ in_image(RowWork *w, CvgRel *rel, int at)
 	return unit < 0 || w->source[unit] != FROM_NOWHERE;
 }
 
+/* The image of a live row in a slot, or else of contents. */
 static CvgSlice
-image_of_slot(RowWork *w, TupleTableSlot *slot)
+make_image(RowWork *w, TupleTableSlot *slot, const RowContents *c)
 {
-	CvgRel	   *rel = w->target->info;
+	CvgRel	   *rel = slot != NULL ? w->target->info : w->rel;
 	CvgBuf		out;
 	int			n = 0;
-	int			i;
 
 	cvg_buf_init(&out);
-	for (i = 0; i < rel->desc->ncolumns; i++)
-		n += in_image(w, rel, i);
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+		n += (slot != NULL || c->known[i]) && in_image(w, rel, i);
 	cvg_image_start(&out, rel->desc->hash, n);
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
-		bool		isnull;
+		bool		isnull = slot == NULL && c->nulls[i];
 		Datum		value;
 
-		if (!in_image(w, rel, i))
+		if ((slot == NULL && !c->known[i]) || !in_image(w, rel, i))
 			continue;
-		value = slot_getattr(slot, rel->columns[i].attnum, &isnull);
+		value = slot != NULL ? slot_getattr(slot, rel->columns[i].attnum, &isnull) : c->values[i];
 		cvg_put_varint(&out, i);
 		cvg_codec_put(&rel->columns[i].codec, value, isnull, &out);
-	}
-	return cvg_buf_slice(&out);
-}
-
-static CvgSlice
-image_of_contents(RowWork *w, RowContents *c)
-{
-	CvgRel	   *rel = w->map->store->info;
-	CvgBuf		out;
-	int			n = 0;
-	int			i;
-
-	cvg_buf_init(&out);
-	for (i = 0; i < rel->desc->ncolumns; i++)
-		n += c->known[i] && in_image(w, rel, i);
-	cvg_image_start(&out, rel->desc->hash, n);
-	for (i = 0; i < rel->desc->ncolumns; i++)
-	{
-		if (!c->known[i] || !in_image(w, rel, i))
-			continue;
-		cvg_put_varint(&out, i);
-		cvg_codec_put(&rel->columns[i].codec, c->values[i], c->nulls[i], &out);
 	}
 	return cvg_buf_slice(&out);
 }
@@ -635,17 +498,17 @@ cvg_values_dead_image(RowWork *w)
 	{
 		cvg_descriptor_store(w->target->info->desc_bytes);
 		if (!w->any_remote)
-			return image_of_slot(w, w->target->found);
+			return make_image(w, w->target->found, NULL);
 		cvg_values_fill_live(w);
-		return image_of_slot(w, w->target->fresh);
+		return make_image(w, w->target->fresh, NULL);
 	}
 	if (w->at.place == CVG_ROW_ABSENT && !w->any_remote)
 		return cvg_slice(NULL, 0);
 	if (!w->any_remote && !w->incomplete)
 		return w->shelved[w->at.place].image;
-	cvg_descriptor_store(w->map->store->info->desc_bytes);
+	cvg_descriptor_store(w->rel->desc_bytes);
 	collect_contents(w, &c);
-	return image_of_contents(w, &c);
+	return make_image(w, NULL, &c);
 }
 
 /* ----------------------------------------------------------------
@@ -653,120 +516,71 @@ cvg_values_dead_image(RowWork *w)
  * ----------------------------------------------------------------
  */
 
-/* The columns that the change carries, in the scratch slot. */
-static TupleTableSlot *
-remote_slot(RowWork *w, bool *include)
+/* Put the valid values of an input into a slot, and mark them in "include". */
+static void
+put_input(CvgRel *rel, const RowInput *in, TupleTableSlot *slot, bool *include)
 {
-	CvgRel	   *rel = w->target->info;
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(w->target->rel),
-													&TTSOpsVirtual);
-	RowInput   *in = &w->inputs[w->ninputs - 1];
-	int			natts = slot->tts_tupleDescriptor->natts;
-	CvgInvalid  *invalid = NULL;
-	int			i;
+	CvgInvalid *invalid = NULL;
 
-	memset(slot->tts_values, 0, natts * sizeof(Datum));
-	memset(slot->tts_isnull, true, natts * sizeof(bool));
-	memset(include, false, natts * sizeof(bool));
-	for (i = 0; w->unreadable == NULL && i < rel->desc->nkeys; i++)
-	{
-		int			att = rel->columns[rel->desc->keycols[i]].attnum - 1;
-
-		slot->tts_values[att] = w->key.values[i];
-		slot->tts_isnull[att] = false;
-		include[att] = true;
-	}
-	for (i = 0; i < in->ncolumns; i++)
+	for (int i = 0; i < in->ncolumns; i++)
 	{
 		int			at = in->map->local[in->cols[i]];
-		int			att = rel->columns[at].attnum - 1;
 		bool		isnull;
 		Datum		value;
 
-		if (rel->desc->columns[at].flags & CVG_COL_GENERATED)
+		if (at < 0 || (rel->desc->columns[at].flags & CVG_COL_GENERATED))
 			continue;
 		value = cvg_invalid_get(&invalid, rel, at, in->values[i], &isnull);
 		if (cvg_invalid_of(invalid, at) != NULL)
-			continue;			/* a key column has its value by now */
-		slot->tts_values[att] = value;
-		slot->tts_isnull[att] = isnull;
-		include[att] = true;
+			continue;			/* a key column keeps the value that it has in the slot */
+		slot->tts_values[rel->columns[at].attnum - 1] = value;
+		slot->tts_isnull[rel->columns[at].attnum - 1] = isnull;
+		include[rel->columns[at].attnum - 1] = true;
 	}
-	ExecStoreVirtualTuple(slot);
-	return slot;
-}
-
-/* What the row was here, in a slot; NULL when it was absent. */
-static TupleTableSlot *
-local_slot(RowWork *w, bool *include)
-{
-	CvgRel	   *rel = w->target->info;
-	CvgInvalid  *invalid = NULL;
-	TupleTableSlot *slot;
-	int			natts = RelationGetDescr(w->target->rel)->natts;
-	int			i;
-
-	memset(include, false, natts * sizeof(bool));
-	if (w->at.place == CVG_ROW_LIVE)
-	{
-		for (i = 0; i < rel->desc->ncolumns; i++)
-			include[rel->columns[i].attnum - 1] = true;
-		return w->target->found;
-	}
-	if (w->local_image == NULL)
-		return NULL;
-	slot = MakeSingleTupleTableSlot(RelationGetDescr(w->target->rel), &TTSOpsVirtual);
-	memset(slot->tts_values, 0, natts * sizeof(Datum));
-	memset(slot->tts_isnull, true, natts * sizeof(bool));
-	for (i = 0; i < w->local_image->ncolumns; i++)
-	{
-		int			at = w->local_map->local[w->local_image->cols[i]];
-		CvgRelColumn *col;
-
-		if (at < 0)
-			continue;
-		col = &rel->columns[at];
-		slot->tts_values[col->attnum - 1] =
-			cvg_invalid_get(&invalid, rel, at, w->local_image->values[i],
-						   &slot->tts_isnull[col->attnum - 1]);
-		include[col->attnum - 1] = cvg_invalid_of(invalid, at) == NULL;
-	}
-	ExecStoreVirtualTuple(slot);
-	return slot;
 }
 
 void
 cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision)
 {
 	CvgRel	   *rel = w->target->info;
-	int			natts = RelationGetDescr(w->target->rel)->natts;
-	bool	   *include = palloc(sizeof(bool) * natts);
-	CvgConflict conflict = {0};
-	TupleTableSlot *slot;
-	int			i;
+	TupleDesc	desc = RelationGetDescr(w->target->rel);
+	TupleTableSlot *slot = ExecStoreAllNullTuple(MakeSingleTupleTableSlot(desc, &TTSOpsVirtual));
+	bool	   *in_key = palloc0(sizeof(bool) * desc->natts);
+	bool	   *in_remote = palloc0(sizeof(bool) * desc->natts);
+	bool	   *in_local = palloc0(sizeof(bool) * desc->natts);
+	CvgConflict conflict = {.relid = rel->rootid,.type = type,.decision = decision,.local_state = w->at.found.state};
 
-	conflict.relid = rel->rootid;
-	conflict.type = type;
-	conflict.decision = decision;
-	conflict.origin = w->ap->header.origin;
-	conflict.local_state = w->at.found.state;
-	slot = remote_slot(w, include);
-	if (w->as_it_is)
-		conflict.origin = cvg_claimed_since(w->target, -1, w->state).dot.replica;
-	else
+	for (int i = 0; i < rel->desc->nkeys; i++)
+	{
+		int			att = rel->columns[rel->desc->keycols[i]].attnum - 1;
+
+		in_key[att] = true;
+		if (w->unreadable != NULL)
+			continue;
+		slot->tts_values[att] = w->key.values[i];
+		slot->tts_isnull[att] = false;
+		in_remote[att] = true;
+	}
+	put_input(rel, &w->inputs[w->ninputs - 1], slot, in_remote);
+	conflict.origin = w->as_it_is ? cvg_claimed_since(w->target, -1, w->state).dot.replica : w->ap->header.origin;
+	if (!w->as_it_is)
 		conflict.remote_state = w->change->state;
 	if (!w->as_it_is && w->change->op != CVG_OP_DELETE)
-		conflict.remote_row = cvg_conflict_row(w->target->rel, slot, include);
-	memset(include, false, natts * sizeof(bool));
-	for (i = 0; i < rel->desc->nkeys; i++)
-		include[rel->columns[rel->desc->keycols[i]].attnum - 1] = true;
-	conflict.key = cvg_conflict_row(w->target->rel, slot, include);
+		conflict.remote_row = cvg_conflict_row(w->target->rel, slot, in_remote);
+	conflict.key = cvg_conflict_row(w->target->rel, slot, in_key);
+
+	if (w->at.place == CVG_ROW_LIVE)
+	{
+		for (int i = 0; i < rel->desc->ncolumns; i++)
+			in_local[rel->columns[i].attnum - 1] = true;
+		conflict.local_row = cvg_conflict_row(w->target->rel, w->target->found, in_local);
+	}
+	else if (w->local.map != NULL)
+	{
+		put_input(rel, &w->local, ExecStoreAllNullTuple(slot), in_local);
+		conflict.local_row = cvg_conflict_row(w->target->rel, slot, in_local);
+	}
 	ExecDropSingleTupleTableSlot(slot);
-	slot = local_slot(w, include);
-	if (slot != NULL)
-		conflict.local_row = cvg_conflict_row(w->target->rel, slot, include);
-	if (slot != NULL && slot != w->target->found)
-		ExecDropSingleTupleTableSlot(slot);
 
 	cvg_owner_pause(w->ap);
 	cvg_conflict_log(&conflict);

@@ -63,6 +63,7 @@ typedef struct RowWork
 	CvgArrival	at;				/* first */
 	CvgApply   *ap;
 	CvgMap	   *map;
+	CvgRel	   *rel;			/* the root table */
 	const CvgChange *change;
 	bool		keyless;
 	CvgKey		key;
@@ -79,6 +80,7 @@ typedef struct RowWork
 	/* what goes in: whole rows first, the change last */
 	int			ninputs;
 	RowInput	inputs[MAX_INPUTS];
+	RowInput	local;			/* the image of a row that is not live; no map if there is none */
 	uint64		deleters;		/* before we looked */
 
 	/* what comes out */
@@ -96,26 +98,25 @@ typedef struct RowWork
 	bool		paths_merged;	/* some unit is a document made of both sides' */
 	RowMerged  *merged;			/* by our columns; NULL if none merges by type */
 	bool		merged_unknown; /* the value of some such column is not known */
-	bool		any_shown;		/* some unit is FROM_STATE or FROM_FOLD */
-	RowShown   *shown;			/* by our columns, if any_shown */
+	RowShown   *shown;			/* by our columns; NULL unless a unit is FROM_STATE or FROM_FOLD */
 	CvgInvalid  *invalid;		/* values that the row has, and its columns cannot have */
-
-	/* contents of a row that is not live, by our descriptor's columns */
-	CvgImage   *local_image;
-	CvgMap	   *local_map;
 } RowWork;
 
-extern void cvg_values_begin(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change);
+/* An input by its number, or the local image for FROM_LOCAL. */
+static inline RowInput *
+cvg_values_input(RowWork *w, int number)
+{
+	return number == FROM_LOCAL ? &w->local : &w->inputs[number];
+}
 
 /* A further input: a whole row (or tombstone) from elsewhere; fetched: from the peer. */
 extern void cvg_values_add_image(RowWork *w, CvgSlice state, CvgSlice image, bool fetched);
 
-/* Decode the image of a row with this state and find its map; NULL when it is empty. */
-extern CvgImage *cvg_values_open_image(CvgApply *ap, CvgStore *store, CvgSlice state,
-									   CvgSlice bytes, bool fetched, CvgMap **map);
+/* Decode the image of a row with this state.  An empty one has no map and no columns. */
+extern RowInput cvg_values_of_image(CvgApply *ap, CvgStore *store, CvgSlice state, CvgSlice bytes, bool fetched);
 
-/* Which units do these columns carry? */
-extern bool *cvg_values_units_carried(CvgMap *map, int ncolumns, const int *cols);
+/* Set in->carries from its columns. */
+extern void cvg_values_note_carried(RowInput *in);
 
 /* Fold all inputs into the local state; apply_merge.c. */
 extern void cvg_values_merge(RowWork *w);

@@ -1,27 +1,75 @@
 /*-------------------------------------------------------------------------
  *
  * contest.c
- *	  Rows that want each other's values.
+ *	  Deciding which of the rows that want each other's unique values are visible.
  *
- * Visible ones are found by the indexes of the table, quarantined ones by the hashes of what
- * they want (catalog/reasons.h).
+ * core/row/visible.h has the rule; this file finds the rows and the ages of their claims for it.  Visible
+ * rows are found by the table's indexes, quarantined ones by the hashes of what they want
+ * (catalog/reasons.h).  quarantine.c notes which rows to look at, and explains the locking.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
-#include "apply/contest.h"
+#include "apply/apply_int.h"
 #include "catalog/reasons.h"
 #include "catalog/versions.h"
+#include "core/row/visible.h"
 #include "executor/executor.h"
+#include "lib/qunique.h"
 #include "nodes/nodeFuncs.h"
+#include "table/invalid_value.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/wanted.h"
 #include "utils/datum.h"
+#include "utils/hsearch.h"
 #include "utils/lsyscache.h"
+#include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
+
+/* So many rows are put in order at a time. */
+#define QUEUE_ROWS		10000
+
+/* Hashes of keys. */
+typedef struct Hashes
+{
+	int			n;
+	int			size;
+	int64	   *hashes;
+} Hashes;
+
+/* The work on one table, and the contest that is being decided. */
+typedef struct Contest
+{
+	CvgVisible	visible;		/* first; its rows are Claimant */
+	CvgApply   *ap;
+	CvgStore   *store;
+	MemoryContext mcxt;			/* of the queue and its claims */
+	int			noted;			/* rows below this place in store->recheck come later */
+	HTAB	   *decided;		/* hashes of keys of rows that were decided with others */
+	CvgTarget  *target;			/* of all rows of the contest */
+	Hashes		seen;			/* quarantined rows that were looked at for it */
+} Contest;
+
+/* What a row has in one constraint, or wants. */
+typedef struct Claimed
+{
+	bool		there;
+	CvgClaim	claim;
+	Datum		values[INDEX_MAX_KEYS];
+	bool		nulls[INDEX_MAX_KEYS];
+} Claimed;
+
+/* A row of a contest, as it is now. */
+typedef struct Claimant
+{
+	CvgSlice	key;
+	CvgSlice	state;
+	HeapTuple	tuple;
+	Claimed    *claimed;		/* by constraint; NULL unless claims differ in age */
+} Claimant;
 
 /* ----------------------------------------------------------------
  *		Ages of claims
@@ -41,7 +89,7 @@ claimed_units(const CvgTarget *target, int rival, uint32 *units)
 
 		for (int i = 0; i < target->nrivals && rel->columns[j].unit >= 0; i++)
 			claims |= (rival < 0 || rival == i) &&
-				bms_is_member(rel->columns[j].attnum - FirstLowInvalidHeapAttributeNumber, target->rival_attrs[i]);
+				bms_is_member(rel->columns[j].attnum - FirstLowInvalidHeapAttributeNumber, target->rivals[i].attrs);
 		if (claims && n < CVG_MAX_UNITS)
 			units[n++] = rel->desc->columns[j].unit;
 	}
@@ -79,33 +127,26 @@ differ_in_age(CvgDb *db, const CvgTarget *target)
  * ----------------------------------------------------------------
  */
 
-void
-cvg_quarantined_begin(CvgQuarantinedScan *s, Oid relid, int64 first, int64 last)
+static int64
+hash_of_key(const Contest *c, CvgSlice bytes)
 {
-	s->snapshot = RegisterSnapshot(GetLatestSnapshot());
-	s->snapshot->curcid = InvalidCommandId;
-	cvg_shelf_begin(&s->rows, CVG_QUARANTINE, relid, first, last, s->snapshot);
-}
+	CvgKey		key;
 
-void
-cvg_quarantined_end(CvgQuarantinedScan *s)
-{
-	cvg_shelf_end(&s->rows);
-	UnregisterSnapshot(s->snapshot);
+	cvg_key_of_bytes(c->store->info, bytes, &key);
+	return cvg_key_hash(c->store->info, &key);
 }
 
 /* Hash of what a slot has in a constraint; false if it has nothing there. */
 static bool
 wanted_hash(CvgTarget *target, int rival, TupleTableSlot *slot, int64 *hash)
 {
-	int			place = target->rivals[rival];
-	IndexInfo  *info = target->rri->ri_IndexRelationInfo[place];
+	const CvgRival *r = &target->rivals[rival];
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 
-	if (!cvg_wanted_values(info, slot, target->estate, values, nulls))
+	if (!cvg_wanted_values(r->info, slot, target->estate, values, nulls))
 		return false;
-	*hash = cvg_wanted_hash(target->rri->ri_IndexRelationDescs[place], info, values, nulls);
+	*hash = cvg_wanted_hash(r->index, r->info, values, nulls);
 	return true;
 }
 
@@ -121,9 +162,9 @@ cvg_wanting_each(CvgTarget *target, TupleTableSlot *slot, void (*fn) (int64 keyh
 	}
 }
 
-/* Who asks for one of its values from now on finds it. */
+/* Record what a quarantined row wants, so that writers of those values find it. */
 static void
-note_wants(CvgContest *c, CvgSlice key)
+note_wants(Contest *c, CvgSlice key)
 {
 	CvgStore   *store = c->store;
 	CvgKey		k;
@@ -163,15 +204,15 @@ keep_expressions(const IndexInfo *info, Datum *values, const bool *nulls)
 }
 
 /* What a row claims in each constraint. */
-static CvgClaimed *
-claims_of(const CvgContest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot)
+static Claimed *
+claims_of(const Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot)
 {
 	CvgTarget  *target = c->target;
-	CvgClaimed *claimed = palloc(sizeof(CvgClaimed) * Max(target->nrivals, 1));
+	Claimed    *claimed = palloc(sizeof(Claimed) * Max(target->nrivals, 1));
 
 	for (int i = 0; i < target->nrivals; i++)
 	{
-		IndexInfo  *info = target->rri->ri_IndexRelationInfo[target->rivals[i]];
+		IndexInfo  *info = target->rivals[i].info;
 
 		claimed[i].there = cvg_wanted_values(info, slot, target->estate, claimed[i].values, claimed[i].nulls);
 		if (claimed[i].there)
@@ -181,11 +222,11 @@ claims_of(const CvgContest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slo
 	return claimed;
 }
 
-/* tid: of a visible one. */
+/* Add a row to the contest; tid is NULL unless it is visible. */
 static void
-add_row(CvgContest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const ItemPointerData *tid)
+add_row(Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const ItemPointerData *tid)
 {
-	CvgClaimant *row = palloc(sizeof(CvgClaimant));
+	Claimant   *row = palloc(sizeof(Claimant));
 	CvgClaim	claim = {cvg_claimed_since(c->target, -1, state), key};
 
 	row->key = key;
@@ -205,9 +246,8 @@ add_row(CvgContest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const
 static void
 add_visible(CvgTarget *target, TupleTableSlot *slot, void *arg)
 {
-	CvgContest *c = arg;
+	Contest    *c = arg;
 	CvgSlice	state;
-	CvgBuf		copy;
 	CvgKey		key;
 
 	for (int i = 0; i < c->visible.n; i++)
@@ -215,17 +255,14 @@ add_visible(CvgTarget *target, TupleTableSlot *slot, void *arg)
 		if (c->visible.rows[i].visible && c->visible.rows[i].version == cvg_row_version(&slot->tts_tid))
 			return;
 	}
-	state = cvg_rel_state(target->info, slot);
-	cvg_buf_init(&copy);
-	cvg_put_bytes(&copy, state.data, state.len);
-	state = cvg_buf_slice(&copy);
+	state = cvg_slice_copy(cvg_rel_state(target->info, slot));
 	cvg_key_of_row(target->info, slot, state, &key);
 	add_row(c, key.bytes, state, slot, &slot->tts_tid);
 }
 
 /* Add a quarantined row that may want the same as another; false if it was merged with one of its key. */
 static bool
-add_quarantined(CvgContest *c, CvgShelved *row)
+add_quarantined(Contest *c, CvgShelved *row)
 {
 	CvgStore   *store = c->store;
 	CvgTarget  *target = NULL;
@@ -241,48 +278,29 @@ add_quarantined(CvgContest *c, CvgShelved *row)
 	return true;
 }
 
-/* Is it the first look at the quarantined rows of this hash? */
-static bool
-is_unseen(CvgContest *c, int64 keyhash)
-{
-	for (int i = 0; i < c->nseen; i++)
-	{
-		if (c->seen[i] == keyhash)
-			return false;
-	}
-	if (c->nseen == c->seen_size)
-	{
-		c->seen_size *= 2;
-		c->seen = repalloc_huge(c->seen, c->seen_size * sizeof(int64));
-	}
-	c->seen[c->nseen++] = keyhash;
-	return true;
-}
-
-/* Hashes of keys. */
-typedef struct Hashes
-{
-	int			n;
-	int			size;
-	int64	   *keyhashes;
-} Hashes;
-
 static void
 add_hash(int64 keyhash, void *arg)
 {
-	Hashes	   *wanting = arg;
+	Hashes	   *h = arg;
 
-	if (wanting->n == wanting->size)
+	*CVG_PUSH(h->hashes, h->n, h->size) = keyhash;
+}
+
+/* Is it the first look at the quarantined rows of this hash? */
+static bool
+is_unseen(Contest *c, int64 keyhash)
+{
+	for (int i = 0; i < c->seen.n; i++)
 	{
-		wanting->size = Max(wanting->size * 2, 8);
-		wanting->keyhashes = wanting->n == 0 ? palloc(wanting->size * sizeof(int64)) :
-			repalloc_huge(wanting->keyhashes, wanting->size * sizeof(int64));
+		if (c->seen.hashes[i] == keyhash)
+			return false;
 	}
-	wanting->keyhashes[wanting->n++] = keyhash;
+	add_hash(keyhash, &c->seen);
+	return true;
 }
 
 static bool
-add_wanting(CvgContest *c, int64 keyhash)
+add_wanting(Contest *c, int64 keyhash)
 {
 	CvgQuarantinedScan s;
 	bool		as_they_were = true;
@@ -299,11 +317,11 @@ add_wanting(CvgContest *c, int64 keyhash)
 	return as_they_were;
 }
 
-bool
-cvg_contest_add_neighbours(CvgVisible *v, int at)
+static bool
+add_neighbours(CvgVisible *v, int at)
 {
-	CvgContest *c = (CvgContest *) v;
-	const CvgClaimant *row = v->rows[at].row;
+	Contest    *c = (Contest *) v;
+	const Claimant *row = v->rows[at].row;
 	Hashes		wanting = {0};
 
 	ExecForceStoreHeapTuple(row->tuple, c->target->fresh, false);
@@ -317,55 +335,277 @@ cvg_contest_add_neighbours(CvgVisible *v, int at)
 		cvg_wanting_each(c->target, c->target->fresh, add_hash, &wanting);
 	for (int i = 0; i < wanting.n; i++)
 	{
-		if (is_unseen(c, wanting.keyhashes[i]) && !add_wanting(c, wanting.keyhashes[i]))
+		if (is_unseen(c, wanting.hashes[i]) && !add_wanting(c, wanting.hashes[i]))
+		{
+			c->decided = NULL;
 			return false;
+		}
 	}
 	return true;
 }
 
-/* ----------------------------------------------------------------
- *		The contest
- * ----------------------------------------------------------------
- */
-
-void
-cvg_contest_begin(CvgContest *c, CvgTarget *target, const CvgShelved *row)
+static const CvgClaim *
+claim_of(CvgVisible *v, int at, int constraint)
 {
-	CvgKey		key;
-
-	c->target = target;
-	c->visible.by_column = differ_in_age(c->ap->db, target);
-	c->visible.nconstraints = target->nrivals;
-	c->seen = palloc(sizeof(int64) * (c->seen_size = 8));
-	c->nseen = 0;
-	cvg_key_of_bytes(c->store->info, row->key, &key);
-	(void) is_unseen(c, cvg_key_hash(c->store->info, &key));
-	add_row(c, row->key, cvg_rel_present_state(c->store->info, row->state), target->fresh, NULL);
-}
-
-const CvgClaim *
-cvg_contest_claim(CvgVisible *v, int at, int constraint)
-{
-	const CvgClaimed *claimed = &((const CvgClaimant *) v->rows[at].row)->claimed[constraint];
+	const Claimed *claimed = &((const Claimant *) v->rows[at].row)->claimed[constraint];
 
 	return claimed->there ? &claimed->claim : NULL;
 }
 
-bool
-cvg_contest_same(CvgVisible *v, int constraint, int a, int b)
+static bool
+want_same(CvgVisible *v, int constraint, int a, int b)
 {
-	const CvgClaimed *x = &((const CvgClaimant *) v->rows[a].row)->claimed[constraint];
-	const CvgClaimed *y = &((const CvgClaimant *) v->rows[b].row)->claimed[constraint];
+	const CvgRival *rival = &((Contest *) v)->target->rivals[constraint];
+	const Claimed *x = &((const Claimant *) v->rows[a].row)->claimed[constraint];
+	const Claimed *y = &((const Claimant *) v->rows[b].row)->claimed[constraint];
 
-	return cvg_rival_values_conflict(((CvgContest *) v)->target, constraint, x->values, x->nulls, y->values, y->nulls);
+	return cvg_wanted_conflict(rival->index, rival->info, x->values, x->nulls, y->values, y->nulls);
 }
 
-bool
-cvg_contest_is_writable(CvgVisible *v, int at)
+static bool
+is_writable(CvgVisible *v, int at)
 {
-	CvgTarget  *target = ((CvgContest *) v)->target;
+	CvgTarget  *target = ((Contest *) v)->target;
 	CvgViolation violation;
 
-	ExecForceStoreHeapTuple(((const CvgClaimant *) v->rows[at].row)->tuple, target->fresh, false);
+	ExecForceStoreHeapTuple(((const Claimant *) v->rows[at].row)->tuple, target->fresh, false);
 	return cvg_row_complete(target, true, &violation);
+}
+
+/* Put a quarantined row into the queue. */
+static void
+queue_row(Contest *c, CvgShelved *quarantined)
+{
+	CvgTarget  *target = c->store->plain;
+	CvgClaim	claim;
+	MemoryContext old;
+
+	if (!cvg_row_settle_key(c->ap, c->store, quarantined))
+		return;
+	if (target == NULL &&
+		!cvg_row_from_image(c->ap, c->store, quarantined->key, quarantined->state, quarantined->image, &target))
+		return;
+	claim.rank = cvg_claimed_since(target, -1, cvg_rel_present_state(c->store->info, quarantined->state));
+	old = MemoryContextSwitchTo(c->mcxt);
+	claim.rank.dot.replica = cvg_slice_copy(claim.rank.dot.replica);
+	claim.key = cvg_slice_copy(quarantined->key);
+	cvg_claims_put(&c->visible.queue, &claim);
+	MemoryContextSwitchTo(old);
+}
+
+static bool
+is_decided(Contest *c, int64 keyhash)
+{
+	return c->decided != NULL && hash_search(c->decided, &keyhash, HASH_FIND, NULL) != NULL;
+}
+
+/* Move what is noted into the queue. */
+static void
+queue_noted(Contest *c)
+{
+	while (c->store->nrecheck > c->noted)
+	{
+		int64		keyhash = c->store->recheck[--c->store->nrecheck];
+		CvgQuarantinedScan s;
+
+		if (is_decided(c, keyhash))
+			continue;
+		cvg_quarantined_begin(&s, c->store->relid, keyhash, keyhash);
+		while (cvg_shelf_next(&s.rows))
+		{
+			CvgShelved	quarantined;
+
+			cvg_shelf_row(&s.rows, &quarantined);
+			queue_row(c, &quarantined);
+		}
+		cvg_quarantined_end(&s);
+	}
+}
+
+/* ----------------------------------------------------------------
+ *		Deciding
+ * ----------------------------------------------------------------
+ */
+
+static void
+queue_later(CvgVisible *v)
+{
+	CHECK_FOR_INTERRUPTS();
+	queue_noted((Contest *) v);
+	MemoryContextReset(((Contest *) v)->ap->row_mcxt);
+}
+
+/*
+ * Quarantined rows that were decided with others need not be looked at, until one of them is merged
+ * with another.  Those that were displaced do: what they want is not noted yet.
+ */
+static void
+note_decided(CvgVisible *v)
+{
+	Contest    *c = (Contest *) v;
+
+	if (c->decided == NULL)
+	{
+		HASHCTL		ctl = {.keysize = sizeof(int64),.entrysize = sizeof(int64),.hcxt = c->mcxt};
+
+		c->decided = hash_create("pg_converge decided rows", 256, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
+	}
+	for (int i = 0; i < v->n; i++)
+	{
+		int64		keyhash;
+
+		if (v->rows[i].visible)
+			continue;
+		keyhash = hash_of_key(c, v->contenders[i].claim.key);
+		(void) hash_search(c->decided, &keyhash, HASH_ENTER, NULL);
+	}
+}
+
+static bool
+begin(CvgVisible *v, CvgSlice bytes)
+{
+	Contest    *c = (Contest *) v;
+	CvgStore   *store = c->store;
+	CvgTarget  *target;
+	CvgShelved	row;
+	CvgViolation violation;
+	CvgKey		key;
+	int64		keyhash;
+
+	cvg_key_of_bytes(store->info, bytes, &key);
+	keyhash = cvg_key_hash(store->info, &key);
+	if (is_decided(c, keyhash) || !cvg_shelf_find(CVG_QUARANTINE, store->info, &key, NULL, &row))
+		return false;
+	if (cvg_row_merge_shelved(c->ap, store, CVG_QUARANTINE, &row))
+	{
+		c->decided = NULL;
+		return false;			/* a local transaction had used the key again, or attached a partition */
+	}
+	ResetPerTupleExprContext(store->estate);
+	if (!cvg_row_from_image(c->ap, store, bytes, row.state, row.image, &target) ||
+		!cvg_row_complete(target, false, &violation) ||
+		cvg_row_failed_check(target, target->fresh) != NULL || target->invalid != NULL)
+		return false;
+	c->target = target;
+	v->by_column = differ_in_age(c->ap->db, target);
+	v->nconstraints = target->nrivals;
+	c->seen = (Hashes) {0};
+	add_hash(keyhash, &c->seen);
+	add_row(c, row.key, cvg_rel_present_state(store->info, row.state), target->fresh, NULL);
+	return true;
+}
+
+static bool
+displace(CvgVisible *v, int at)
+{
+	Contest    *c = (Contest *) v;
+	const Claimant *row = v->rows[at].row;
+
+	return cvg_row_move(c->ap, c->store, row->key, row->state, &v->rows[at].version);
+}
+
+static bool
+release(CvgVisible *v, int at)
+{
+	Contest    *c = (Contest *) v;
+	const Claimant *row = v->rows[at].row;
+
+	return cvg_row_move(c->ap, c->store, row->key, row->state, NULL);
+}
+
+static const CvgVisibleOps ops = {
+	.queue_noted = queue_later,
+	.begin = begin,
+	.add_neighbours = add_neighbours,
+	.claim = claim_of,
+	.same = want_same,
+	.is_writable = is_writable,
+	.displace = displace,
+	.release = release,
+	.decided = note_decided,
+};
+
+static void
+look_at_queue(Contest *c)
+{
+	if (!cvg_visible_decide(&c->visible))
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("could not decide which rows of table \"%s\" are visible due to concurrent writes",
+						RelationGetRelationName(c->store->rel))));
+	MemoryContextReset(c->mcxt);
+	memset(&c->visible.queue, 0, sizeof(c->visible.queue));
+	c->decided = NULL;
+}
+
+static int
+compare_hash(const void *a, const void *b)
+{
+	int64		x = *(const int64 *) a;
+	int64		y = *(const int64 *) b;
+
+	return x < y ? -1 : x > y;
+}
+
+/* Look at all rows that are noted, and at those that this concerns. */
+static void
+look_at_noted(Contest *c)
+{
+	CvgStore   *store = c->store;
+	int64		last = PG_INT64_MIN;
+	int			n;
+
+	if (store->recheck_all)
+		(void) cvg_quarantine_note_rows(store, INT_MAX, &last);
+	store->recheck_all = false;
+	qsort(store->recheck, store->nrecheck, sizeof(int64), compare_hash);
+	store->nrecheck = n = (int) qunique(store->recheck, store->nrecheck, sizeof(int64), compare_hash);
+	while (n > 0)
+	{
+		n = Max(n - QUEUE_ROWS, 0);
+		c->noted = n;
+		queue_noted(c);
+		look_at_queue(c);
+	}
+}
+
+/* The visible set of one table, as far as this transaction may have changed it. */
+static void
+recheck_store(CvgApply *ap, CvgStore *store)
+{
+	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
+	Contest    *c = MemoryContextAllocZero(ap->xact_mcxt, sizeof(Contest));
+	int			nest;
+
+	c->visible.ops = &ops;
+	c->ap = ap;
+	c->store = store;
+	c->mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge quarantined rows",
+									 ALLOCSET_DEFAULT_SIZES);
+	cvg_shelf_lock_quarantined(store->relid);
+	cvg_owner_enter(ap, store);
+	/* a value that does not fit may be text, whatever the column's type is */
+	nest = store->info->has_text || cvg_invalid_allowed ? cvg_codec_enter() : 0;
+	while (store->nrecheck > 0 || store->recheck_all)
+		look_at_noted(c);
+	cvg_codec_leave(nest);
+	cvg_owner_leave(ap);
+	MemoryContextDelete(c->mcxt);
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(ap->row_mcxt);
+}
+
+void
+cvg_quarantine_recheck(CvgApply *ap)
+{
+	/* whatever is reported now is our own doing */
+	ap->header.origin = cvg_slice_cstring(ap->db->replica_id);
+	for (CvgStore *store = cvg_stores_first(); store != NULL; store = store->next)
+	{
+		if ((store->nrecheck == 0 && !store->recheck_all) || !cvg_quarantine_any(store))
+			continue;
+		PushActiveSnapshot(GetTransactionSnapshot());
+		recheck_store(ap, store);
+		PopActiveSnapshot();
+	}
 }

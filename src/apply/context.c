@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * context.c
- *	  As whom a change is applied, and what an error says of it.
+ *	  The role that a change is applied as, and the error context.
  *
  * Rights.  Whatever may run code of users (input functions of domains,
  * defaults, CHECKs, triggers) runs as the owner of the table, in a security-
@@ -14,9 +14,9 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
-#include "apply/firing.h"
 #include "catalog/pg_type.h"
 #include "commands/trigger.h"
+#include "errors.h"
 #include "lib/stringinfo.h"
 #include "miscadmin.h"
 #include "past/commands.h"
@@ -44,13 +44,8 @@ append_key_value(StringInfo out, const CvgValue *value, Oid type)
 
 	if (value->kind == CVG_VALUE_TEXT || type == TEXTOID || type == VARCHAROID ||
 		type == BPCHAROID)
-	{
 		appendBinaryStringInfo(out, (const char *) p, Min(len, KEY_TEXT_LEN));
-		return;
-	}
-	if (type == INT2OID && len == 2)
-		appendStringInfo(out, "%d", (int16) ((p[0] << 8) | p[1]));
-	else if ((type == INT4OID || type == INT8OID) && (len == 4 || len == 8))
+	else if ((type == INT2OID && len == 2) || ((type == INT4OID || type == INT8OID) && (len == 4 || len == 8)))
 	{
 		int64		v = (int8) p[0];
 
@@ -83,21 +78,6 @@ key_text(const CvgChange *change, CvgRel *rel)
 	return out.data;
 }
 
-static const char *
-op_name(CvgOp op)
-{
-	switch (op)
-	{
-		case CVG_OP_INSERT:
-			return "INSERT";
-		case CVG_OP_UPDATE:
-			return "UPDATE";
-		case CVG_OP_DELETE:
-			return "DELETE";
-	}
-	return "change";
-}
-
 /* Is something missing here that a command may have been to make? */
 static bool
 needs_definition(int sqlerrcode)
@@ -110,7 +90,7 @@ void
 cvg_apply_error_context(void *arg)
 {
 	CvgApply   *ap = arg;
-	const CvgDescriptor *desc;
+	const CvgDescriptor *desc = context_map != NULL ? context_map->desc : NULL;
 
 	if (cvg_command_failure() != NULL && needs_definition(geterrcode()))
 		errdetail("A command that came before it has failed here: %s", cvg_command_failure());
@@ -120,33 +100,17 @@ cvg_apply_error_context(void *arg)
 		cvg_firing_explain();
 	if (ap->joining)
 	{
-		if (context_map != NULL)
-			errcontext("taking over the rows of table \"%.*s.%.*s\"",
-					   (int) context_map->desc->schema.len, (const char *) context_map->desc->schema.data,
-					   (int) context_map->desc->table.len, (const char *) context_map->desc->table.data);
-		return;
+		if (desc != NULL)
+			errcontext("taking over the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
 	}
-	if (context_change == NULL || context_map == NULL)
-	{
-		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\"",
-				   ap->header.seq, (int) ap->header.origin.len,
-				   (const char *) ap->header.origin.data);
-		return;
-	}
-	desc = context_map->desc;
-	if (desc->flags & CVG_DESC_KEYLESS)
-		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\": %s of table \"%.*s.%.*s\"",
-				   ap->header.seq, (int) ap->header.origin.len,
-				   (const char *) ap->header.origin.data, op_name(context_change->op),
-				   (int) desc->schema.len, (const char *) desc->schema.data,
-				   (int) desc->table.len, (const char *) desc->table.data);
+	else if (context_change == NULL || desc == NULL)
+		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\"", ap->header.seq, CVG_SLICE_ARGS(ap->header.origin));
 	else
-		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\": %s of table \"%.*s.%.*s\", key (%s)",
-				   ap->header.seq, (int) ap->header.origin.len,
-				   (const char *) ap->header.origin.data, op_name(context_change->op),
-				   (int) desc->schema.len, (const char *) desc->schema.data,
-				   (int) desc->table.len, (const char *) desc->table.data,
-				   key_text(context_change, context_map->store->info));
+		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\": %s of table \"%.*s.%.*s\"%s",
+				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),
+				   context_change->op == CVG_OP_INSERT ? "INSERT" : context_change->op == CVG_OP_UPDATE ? "UPDATE" : "DELETE",
+				   CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table),
+				   (desc->flags & CVG_DESC_KEYLESS) ? "" : psprintf(", key (%s)", key_text(context_change, context_map->store->info)));
 }
 
 void
@@ -162,24 +126,14 @@ cvg_apply_context(const CvgChange *change, CvgMap *map)
  * ----------------------------------------------------------------
  */
 
-static void
-become_owner(CvgApply *ap)
-{
-	SetUserIdAndSecContext(ap->owner_of->info->owner,
-						   ap->saved_sec | SECURITY_LOCAL_USERID_CHANGE |
-						   SECURITY_RESTRICTED_OPERATION);
-}
-
 void
 cvg_owner_enter(CvgApply *ap, CvgStore *store)
 {
 	if (ap->owner_of == store)
 		return;
 	cvg_owner_leave(ap);
-	GetUserIdAndSecContext(&ap->saved_user, &ap->saved_sec);
 	ap->owner_of = store;
-	become_owner(ap);
-	ap->saved_nest = NewGUCNestLevel();
+	ap->outer = cvg_as_owner_begin(store->info->owner);
 	AfterTriggerBeginQuery();
 }
 
@@ -191,19 +145,19 @@ cvg_owner_leave(CvgApply *ap)
 	context_triggers = true;
 	AfterTriggerEndQuery(ap->owner_of->estate);
 	context_triggers = false;
-	AtEOXact_GUC(false, ap->saved_nest);
-	SetUserIdAndSecContext(ap->saved_user, ap->saved_sec);
+	cvg_as_owner_end(&ap->outer);
 	ap->owner_of = NULL;
 }
 
 void
 cvg_owner_pause(CvgApply *ap)
 {
-	SetUserIdAndSecContext(ap->saved_user, ap->saved_sec);
+	SetUserIdAndSecContext(ap->outer.user, ap->outer.security);
 }
 
 void
 cvg_owner_resume(CvgApply *ap)
 {
-	become_owner(ap);
+	SetUserIdAndSecContext(ap->owner_of->info->owner,
+						   ap->outer.security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
 }

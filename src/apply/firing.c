@@ -1,18 +1,18 @@
 /*-------------------------------------------------------------------------
  *
  * firing.c
- *	  What an error says of users' triggers that fire for replicated changes.
+ *	  Explaining errors in users' triggers that fire for replicated changes.
  *
- * Where a statement fires a trigger the session's search_path finds the tables that its function names
- * without their schemas.  A receiver has no such path, nor may it have: the function runs with the rights
- * of the table's owner, and whoever may create objects in a schema could give it others.  What an error
- * needs is read beforehand, for no catalog can be read while it is raised.
+ * When a statement fires a trigger, the session's search_path resolves the unqualified names in its
+ * function.  A receiver has no such path and must not have one: the function runs with the rights of the
+ * table's owner, and anybody who can create objects in a schema could make it use theirs.  What the
+ * explanation needs is read beforehand, because no catalog can be read while an error is raised.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
-#include "apply/firing.h"
+#include "apply/rowstore.h"
 #include "catalog/pg_proc.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -42,23 +42,20 @@ static bool
 has_search_path(Oid function)
 {
 	HeapTuple	tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(function));
-	bool		isnull = true;
+	bool		isnull;
 	bool		found = false;
-	Datum		config = (Datum) 0;
+	Datum		config;
+	Datum	   *settings;
+	int			n = 0;
 
-	if (HeapTupleIsValid(tuple))
-		config = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_proconfig, &isnull);
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	config = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_proconfig, &isnull);
 	if (!isnull)
-	{
-		Datum	   *settings;
-		int			n;
-
 		deconstruct_array(DatumGetArrayTypeP(config), TEXTOID, -1, false, TYPALIGN_INT, &settings, NULL, &n);
-		for (int i = 0; i < n; i++)
-			found |= strncmp(TextDatumGetCString(settings[i]), "search_path=", strlen("search_path=")) == 0;
-	}
-	if (HeapTupleIsValid(tuple))
-		ReleaseSysCache(tuple);
+	for (int i = 0; i < n; i++)
+		found |= strncmp(TextDatumGetCString(settings[i]), "search_path=", strlen("search_path=")) == 0;
+	ReleaseSysCache(tuple);
 	return found;
 }
 

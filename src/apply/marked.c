@@ -1,21 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * marked.c
- *	  Transactions that say who wrote them: converge.mark_origins.
+ *	  Marking applied transactions with the node that wrote them: converge.mark_origins.
  *
- * Whoever decodes the WAL of this node sees what others have written as if it had
- * been written here.  With a replication origin of the server, which has the name of the
- * node, the two can be told apart.  An origin is a process's own for as long as it is set;
- * admission has given us that of the entry until the transaction ends, and only a former
- * replica id of the same node can be in another receiver's hands.  Then the server raises
- * an error, and the transaction is repeated (receive/intake.c).
+ * Logical decoding of this node's WAL shows other nodes' writes as if they were local.  A replication
+ * origin named after the node tells them apart.  Only one process at a time can have an origin set.
+ * Admission gives us the entry's replica id until the transaction ends, so another receiver can hold
+ * the origin only for a former replica id of the same node.  Then the server raises an error, and the
+ * transaction is repeated (receive/intake.c).
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/xact.h"
-#include "apply/marked.h"
+#include "apply/apply_int.h"
 #include "guc.h"
 
 /* The node whose mark the open transaction has, or "". */

@@ -1,12 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * order.c
- *	  Are rows still found by the indexes of their table?
+ *	  Checking that a table's indexes still find its rows.
  *
- * Text is sorted as the system's library says, and an upgrade of the system may change that: a row
- * is there then, and its key is not found.  It would be taken for one that is missing, and
- * be brought in a second time.  The version that the server records of a collation may be the same, and
- * so each process looks itself, once for each table: it takes rows from some blocks, and looks for them.
+ * The system's library decides how text is sorted, and an upgrade may change that.  A row that its
+ * index no longer finds would look missing, and be inserted a second time.  The collation version
+ * that the server records may not change, so each process checks for itself, once per table: it reads
+ * the rows of some blocks and looks them up.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,7 +41,7 @@ typedef struct Suspect
 	TupleTableSlot *slot;
 } Suspect;
 
-/* One whose answers matter here, and that sorts text by more than its bytes. */
+/* Is it a unique index that sorts text by more than its bytes? */
 static bool
 is_suspect(Relation index)
 {
@@ -65,13 +65,11 @@ is_suspect(Relation index)
 static List *
 open_suspects(Relation rel, Snapshot snapshot)
 {
-	List	   *indexes = RelationGetIndexList(rel);
 	List	   *suspects = NIL;
-	ListCell   *lc;
 
-	foreach(lc, indexes)
+	foreach_oid(oid, RelationGetIndexList(rel))
 	{
-		Relation	index = index_open(lfirst_oid(lc), AccessShareLock);
+		Relation	index = index_open(oid, AccessShareLock);
 		Suspect    *s;
 
 		if (!is_suspect(index))
@@ -88,21 +86,6 @@ open_suspects(Relation rel, Snapshot snapshot)
 		suspects = lappend(suspects, s);
 	}
 	return suspects;
-}
-
-static void
-close_suspects(List *suspects)
-{
-	ListCell   *lc;
-
-	foreach(lc, suspects)
-	{
-		Suspect    *s = lfirst(lc);
-
-		index_endscan(s->scan);
-		ExecDropSingleTupleTableSlot(s->slot);
-		index_close(s->index, AccessShareLock);
-	}
 }
 
 static bool
@@ -125,17 +108,6 @@ finds(Suspect *s, TupleTableSlot *row)
 	return false;
 }
 
-pg_noinline static void
-raise_not_found(Relation rel, Relation index)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_INDEX_CORRUPTED),
-			 errmsg("rows of table \"%s\" are not found by its index \"%s\"",
-					RelationGetRelationName(rel), RelationGetRelationName(index)),
-			 errdetail("Text is sorted in another way than when the index was made, as after an upgrade of the system."),
-			 errhint("Use REINDEX DATABASE, or REINDEX TABLE for each table with an index on text. Changes of other nodes wait for it.")));
-}
-
 /* All rows of a few blocks from this one on. */
 static void
 check_blocks(Relation rel, List *suspects, Snapshot snapshot, BlockNumber first, BlockNumber last)
@@ -144,7 +116,6 @@ check_blocks(Relation rel, List *suspects, Snapshot snapshot, BlockNumber first,
 	ItemPointerData from;
 	ItemPointerData to;
 	TableScanDesc scan;
-	ListCell   *lc;
 
 	ItemPointerSet(&from, first, FirstOffsetNumber);
 	ItemPointerSet(&to, last, MaxOffsetNumber);
@@ -152,19 +123,26 @@ check_blocks(Relation rel, List *suspects, Snapshot snapshot, BlockNumber first,
 	while (table_scan_getnextslot_tidrange(scan, ForwardScanDirection, row))
 	{
 		CHECK_FOR_INTERRUPTS();
-		foreach(lc, suspects)
+		foreach_ptr(Suspect, s, suspects)
 		{
-			if (!finds(lfirst(lc), row))
-				raise_not_found(rel, ((Suspect *) lfirst(lc))->index);
+			if (!finds(s, row))
+				ereport(ERROR,
+						(errcode(ERRCODE_INDEX_CORRUPTED),
+						 errmsg("rows of table \"%s\" are not found by its index \"%s\"",
+								RelationGetRelationName(rel), RelationGetRelationName(s->index)),
+						 errdetail("Text is sorted in another way than when the index was made, as after an upgrade of the system."),
+						 errhint("Use REINDEX DATABASE, or REINDEX TABLE for each table with an index on text. Changes of other nodes wait for it.")));
 		}
 	}
 	table_endscan(scan);
 	ExecDropSingleTupleTableSlot(row);
 }
 
+/* As the owner, because comparing values may run the owner's functions. */
 static void
 check_relation(Relation rel)
 {
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	List	   *suspects = open_suspects(rel, snapshot);
 	BlockNumber nblocks = suspects != NIL ? RelationGetNumberOfBlocks(rel) : 0;
@@ -177,24 +155,14 @@ check_relation(Relation rel)
 
 		check_blocks(rel, suspects, snapshot, block, block);
 	}
-	close_suspects(suspects);
+	foreach_ptr(Suspect, s, suspects)
+	{
+		index_endscan(s->scan);
+		ExecDropSingleTupleTableSlot(s->slot);
+		index_close(s->index, AccessShareLock);
+	}
 	UnregisterSnapshot(snapshot);
-}
-
-/* Comparing values may run functions of the owner's. */
-static void
-check_as_owner(Relation rel)
-{
-	Oid			user;
-	int			sec;
-	int			nest;
-
-	GetUserIdAndSecContext(&user, &sec);
-	SetUserIdAndSecContext(rel->rd_rel->relowner, sec | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
-	nest = NewGUCNestLevel();
-	check_relation(rel);
-	AtEOXact_GUC(false, nest);
-	SetUserIdAndSecContext(user, sec);
+	cvg_as_owner_end(&outer);
 }
 
 void
@@ -202,18 +170,15 @@ cvg_check_order(Oid rootid)
 {
 	static List *checked = NIL;
 	MemoryContext old;
-	List	   *tree;
-	ListCell   *lc;
 
 	if (list_member_oid(checked, rootid))
 		return;
-	tree = find_all_inheritors(rootid, AccessShareLock, NULL);
-	foreach(lc, tree)
+	foreach_oid(oid, find_all_inheritors(rootid, AccessShareLock, NULL))
 	{
-		Relation	rel = table_open(lfirst_oid(lc), NoLock);
+		Relation	rel = table_open(oid, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
-			check_as_owner(rel);
+			check_relation(rel);
 		table_close(rel, NoLock);
 	}
 	old = MemoryContextSwitchTo(TopMemoryContext);

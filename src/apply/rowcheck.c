@@ -4,8 +4,8 @@
  *	  Constraints of a row other than its key: CHECKs, and rows that are in
  *	  its way ("rivals") in other unique indexes and exclusion constraints.
  *
- * All of it looks and nothing raises an error: what violates is quarantined by
- * the caller.  Rivals are looked for with a dirty snapshot, waiting for
+ * A violation is no error here: the caller quarantines the row.
+ * Rivals are looked for with a dirty snapshot, waiting for
  * writers in progress; one that appears afterwards is the business of the
  * index itself (rowstore.c).  Constraints that are deferrable count as
  * immediate: between two applied transactions nothing may be violated.
@@ -61,8 +61,7 @@ cvg_rowcheck_init(CvgTarget *target)
 	int			i;
 
 	init_checks(target);
-	target->rivals = palloc(sizeof(int) * Max(rri->ri_NumIndices, 1));
-	target->rival_attrs = palloc(sizeof(Bitmapset *) * Max(rri->ri_NumIndices, 1));
+	target->rivals = palloc(sizeof(CvgRival) * Max(rri->ri_NumIndices, 1));
 	for (i = 0; i < rri->ri_NumIndices; i++)
 	{
 		Relation	index = rri->ri_IndexRelationDescs[i];
@@ -70,9 +69,7 @@ cvg_rowcheck_init(CvgTarget *target)
 
 		if (RelationGetRelid(index) == target->info->key_index || !cvg_index_excludes(info))
 			continue;
-		target->rivals[target->nrivals] = i;
-		target->rival_attrs[target->nrivals] = cvg_index_attrs(info);
-		target->nrivals++;
+		target->rivals[target->nrivals++] = (CvgRival) {index, info, cvg_index_attrs(info)};
 		target->has_checks |= cvg_index_without_overlaps(info);
 	}
 }
@@ -140,9 +137,10 @@ cvg_row_failed_check(CvgTarget *target, TupleTableSlot *slot)
 	}
 	for (i = 0; i < target->nrivals; i++)
 	{
-		if (cvg_index_without_overlaps(target->rri->ri_IndexRelationInfo[target->rivals[i]]) &&
-			has_empty_range(target, target->rri->ri_IndexRelationInfo[target->rivals[i]], slot))
-			return RelationGetRelationName(target->rri->ri_IndexRelationDescs[target->rivals[i]]);
+		const CvgRival *rival = &target->rivals[i];
+
+		if (cvg_index_without_overlaps(rival->info) && has_empty_range(target, rival->info, slot))
+			return RelationGetRelationName(rival->index);
 	}
 	return NULL;
 }
@@ -152,134 +150,67 @@ cvg_row_failed_check(CvgTarget *target, TupleTableSlot *slot)
  * ----------------------------------------------------------------
  */
 
-static uint16
-rival_strategy(IndexInfo *info, int column)
-{
-	return info->ii_ExclusionOps ? info->ii_ExclusionStrats[column] :
-		info->ii_UniqueStrats[column];
-}
-
-static Oid
-rival_proc(IndexInfo *info, int column)
-{
-	return info->ii_ExclusionOps ? info->ii_ExclusionProcs[column] :
-		info->ii_UniqueProcs[column];
-}
-
-/* Index values of a slot, in the per-tuple context.  False: it cannot have rivals in this index. */
+/* After a lossy index scan: does the row in target->other really conflict? */
 static bool
-form_index_values(CvgTarget *target, int rival, TupleTableSlot *slot,
-				  Datum *values, bool *nulls)
-{
-	return cvg_wanted_values(target->rri->ri_IndexRelationInfo[target->rivals[rival]], slot, target->estate,
-							 values, nulls);
-}
-
-bool
-cvg_rival_values_conflict(CvgTarget *target, int rival, const Datum *a, const bool *anull,
-						  const Datum *b, const bool *bnull)
-{
-	int			place = target->rivals[rival];
-
-	return cvg_wanted_conflict(target->rri->ri_IndexRelationDescs[place], target->rri->ri_IndexRelationInfo[place],
-							   a, anull, b, bnull);
-}
-
-/* An index whose scan is lossy: does the row found really conflict? */
-static bool
-rival_is_real(CvgTarget *target, int rival, Datum *values, bool *nulls)
+rival_is_real(CvgTarget *target, const CvgRival *rival, Datum *values, bool *nulls)
 {
 	Datum		others[INDEX_MAX_KEYS];
 	bool		other_nulls[INDEX_MAX_KEYS];
 
-	if (!form_index_values(target, rival, target->other, others, other_nulls))
-		return false;
-	return cvg_rival_values_conflict(target, rival, others, other_nulls, values, nulls);
-}
-
-static void
-init_scan_keys(CvgTarget *target, int rival, Datum *values, bool *nulls, ScanKeyData *keys)
-{
-	int			place = target->rivals[rival];
-	IndexInfo  *info = target->rri->ri_IndexRelationInfo[place];
-	Relation	index = target->rri->ri_IndexRelationDescs[place];
-	int			i;
-
-	for (i = 0; i < info->ii_NumIndexKeyAttrs; i++)
-		ScanKeyEntryInitialize(&keys[i],
-							   nulls[i] ? SK_ISNULL | SK_SEARCHNULL : 0,
-							   i + 1, rival_strategy(info, i), InvalidOid,
-							   index->rd_indcollation[i], rival_proc(info, i),
-							   values[i]);
+	return cvg_wanted_values(rival->info, target->other, target->estate, others, other_nulls) &&
+		cvg_wanted_conflict(rival->index, rival->info, others, other_nulls, values, nulls);
 }
 
 /*
- * Next rival in a scan, in target->other; waits for those in progress.
- * *restart: something ended while we waited, begin the scan again.
+ * Find the rows that are in a slot's way in one index.  Without fn, the first is enough.  After
+ * waiting for a writer in progress the scan starts over, so fn may see a row more than once.
  */
 static bool
-next_rival(CvgTarget *target, int rival, IndexScanDesc scan, SnapshotData *dirty,
-		   ItemPointer self, Datum *values, bool *nulls, bool *restart)
-{
-	*restart = false;
-	while (index_getnext_slot(scan, ForwardScanDirection, target->other))
-	{
-		TransactionId wait;
-
-		CHECK_FOR_INTERRUPTS();
-		if (self != NULL && ItemPointerEquals(self, &target->other->tts_tid))
-			continue;
-		if (scan->xs_recheck && !rival_is_real(target, rival, values, nulls))
-			continue;
-		wait = TransactionIdIsValid(dirty->xmin) ? dirty->xmin : dirty->xmax;
-		if (!TransactionIdIsValid(wait))
-			return true;
-		if (dirty->speculativeToken != 0)
-			SpeculativeInsertionWait(dirty->xmin, dirty->speculativeToken);
-		else
-			XactLockTableWait(wait, target->rel, &target->other->tts_tid,
-							  XLTW_RecheckExclusionConstr);
-		*restart = true;
-		return false;
-	}
-	return false;
-}
-
-/*
- * Rivals of a slot in one index.  Without fn, the first is enough.  Calls may
- * repeat when the scan had to wait.
- */
-static bool
-probe_rivals(CvgTarget *target, int rival, TupleTableSlot *slot, ItemPointer self,
+probe_rivals(CvgTarget *target, const CvgRival *rival, TupleTableSlot *slot, ItemPointer self,
 			 CvgRivalFn fn, void *arg)
 {
-	int			place = target->rivals[rival];
-	Relation	index = target->rri->ri_IndexRelationDescs[place];
-	int			nkeys = target->rri->ri_IndexRelationInfo[place]->ii_NumIndexKeyAttrs;
+	IndexInfo  *info = rival->info;
+	int			nkeys = info->ii_NumIndexKeyAttrs;
+	uint16	   *strategies = info->ii_ExclusionOps ? info->ii_ExclusionStrats : info->ii_UniqueStrats;
+	Oid		   *procs = info->ii_ExclusionOps ? info->ii_ExclusionProcs : info->ii_UniqueProcs;
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 	ScanKeyData keys[INDEX_MAX_KEYS];
 	SnapshotData dirty;
 	IndexScanDesc scan;
 	bool		found = false;
-	bool		restart;
 
-	if (!form_index_values(target, rival, slot, values, nulls))
+	if (!cvg_wanted_values(info, slot, target->estate, values, nulls))
 		return false;
-	init_scan_keys(target, rival, values, nulls, keys);
+	for (int i = 0; i < nkeys; i++)
+		ScanKeyEntryInitialize(&keys[i], nulls[i] ? SK_ISNULL | SK_SEARCHNULL : 0, i + 1, strategies[i],
+							   InvalidOid, rival->index->rd_indcollation[i], procs[i], values[i]);
 	InitDirtySnapshot(dirty);
-	scan = cvg_index_beginscan(target->rel, index, &dirty, NULL, nkeys, 0);
-	do
+	scan = cvg_index_beginscan(target->rel, rival->index, &dirty, NULL, nkeys, 0);
+	index_rescan(scan, keys, nkeys, NULL, 0);
+	while (index_getnext_slot(scan, ForwardScanDirection, target->other))
 	{
-		index_rescan(scan, keys, nkeys, NULL, 0);
-		while (next_rival(target, rival, scan, &dirty, self, values, nulls, &restart))
+		TransactionId wait;
+
+		CHECK_FOR_INTERRUPTS();
+		if ((self != NULL && ItemPointerEquals(self, &target->other->tts_tid)) ||
+			(scan->xs_recheck && !rival_is_real(target, rival, values, nulls)))
+			continue;
+		wait = TransactionIdIsValid(dirty.xmin) ? dirty.xmin : dirty.xmax;
+		if (TransactionIdIsValid(wait))
 		{
-			found = true;
-			if (fn == NULL)
-				break;
-			fn(target, target->other, arg);
+			if (dirty.speculativeToken != 0)
+				SpeculativeInsertionWait(dirty.xmin, dirty.speculativeToken);
+			else
+				XactLockTableWait(wait, target->rel, &target->other->tts_tid, XLTW_RecheckExclusionConstr);
+			index_rescan(scan, keys, nkeys, NULL, 0);
+			continue;
 		}
-	} while (restart);
+		found = true;
+		if (fn == NULL)
+			break;
+		fn(target, target->other, arg);
+	}
 	index_endscan(scan);
 	return found;
 }
@@ -318,7 +249,7 @@ cvg_row_rival_attrs_changed(CvgTarget *target)
 
 	for (i = 0; i < target->nrivals; i++)
 	{
-		if (any_changed(target, target->found, target->rival_attrs[i]))
+		if (any_changed(target, target->found, target->rivals[i].attrs))
 			return true;
 	}
 	return false;
@@ -369,7 +300,7 @@ try_row(void *arg)
 	if (cvg_row_failed_check(target, target->fresh) != NULL)
 		return;
 	for (int i = 0; i < target->nrivals; i++)
-		(void) form_index_values(target, i, target->fresh, values, nulls);
+		(void) cvg_wanted_values(target->rivals[i].info, target->fresh, target->estate, values, nulls);
 	if (trial->write)
 		write_row(target);
 }
@@ -405,13 +336,12 @@ cvg_row_violates(CvgTarget *target, TupleTableSlot *self, CvgViolation *violatio
 		return true;
 	for (i = 0; i < target->nrivals; i++)
 	{
-		if (self != NULL && !any_changed(target, self, target->rival_attrs[i]))
+		if (self != NULL && !any_changed(target, self, target->rivals[i].attrs))
 			continue;
-		if (!probe_rivals(target, i, target->fresh, self ? &self->tts_tid : NULL, NULL, NULL))
+		if (!probe_rivals(target, &target->rivals[i], target->fresh, self ? &self->tts_tid : NULL, NULL, NULL))
 			continue;
 		if (violation->constraint == NULL)
-			violation->constraint =
-				RelationGetRelationName(target->rri->ri_IndexRelationDescs[target->rivals[i]]);
+			violation->constraint = RelationGetRelationName(target->rivals[i].index);
 		violation->nindexes++;
 	}
 	return violation->nindexes > 0;
@@ -422,10 +352,8 @@ cvg_row_takes_value(CvgTarget *target, TupleTableSlot *self, List *indexes)
 {
 	for (int i = 0; indexes != NIL && i < target->nrivals; i++)
 	{
-		Relation	index = target->rri->ri_IndexRelationDescs[target->rivals[i]];
-
-		if (list_member_oid(indexes, RelationGetRelid(index)) &&
-			any_changed(target, self, target->rival_attrs[i]))
+		if (list_member_oid(indexes, RelationGetRelid(target->rivals[i].index)) &&
+			any_changed(target, self, target->rivals[i].attrs))
 			return true;
 	}
 	return false;
@@ -437,5 +365,5 @@ cvg_row_rivals(CvgTarget *target, TupleTableSlot *slot, CvgRivalFn fn, void *arg
 	int			i;
 
 	for (i = 0; i < target->nrivals; i++)
-		(void) probe_rivals(target, i, slot, NULL, fn, arg);
+		(void) probe_rivals(target, &target->rivals[i], slot, NULL, fn, arg);
 }

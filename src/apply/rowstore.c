@@ -31,7 +31,6 @@
 #include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
-#include "apply/firing.h"
 #include "apply/rowstore.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
@@ -155,7 +154,7 @@ open_key_index(CvgTarget *target)
 						RelationGetRelationName(target->rel)),
 				 errhint("Call converge.unreplicate() and converge.replicate() on the table.")));
 
-	target->nkeys = target->keyless ? 1 : target->info->desc->nkeys;
+	target->nkeys = (target->info->desc->flags & CVG_DESC_KEYLESS) ? 1 : target->info->desc->nkeys;
 	target->keys = palloc0(sizeof(ScanKeyData) * target->nkeys);
 	cvg_key_scan_init(index, target->nkeys, target->keys);
 	InitDirtySnapshot(target->dirty);
@@ -163,10 +162,26 @@ open_key_index(CvgTarget *target)
 	target->row_length = BLCKSZ;
 }
 
+/* What every target has, even "nowhere". */
+static CvgTarget *
+make_target(CvgStore *store, Relation rel)
+{
+	CvgTarget  *target = palloc0(sizeof(CvgTarget));
+
+	target->store = store;
+	target->rel = rel;
+	target->estate = store->estate;
+	target->rri = makeNode(ResultRelInfo);
+	InitResultRelInfo(target->rri, rel, 1, NULL, 0);
+	target->found = table_slot_create(rel, &store->estate->es_tupleTable);
+	target->fresh = ExecInitExtraTupleSlot(store->estate, RelationGetDescr(rel), &TTSOpsVirtual);
+	return target;
+}
+
 static CvgTarget *
 open_target(CvgStore *store, Relation rel)
 {
-	CvgTarget  *target = palloc0(sizeof(CvgTarget));
+	CvgTarget  *target;
 	TupleConstr *constr = RelationGetDescr(rel)->constr;
 
 	if (rel->rd_rel->relkind != RELKIND_RELATION)
@@ -174,28 +189,19 @@ open_target(CvgStore *store, Relation rel)
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("cannot apply changes to \"%s\": it is not a table",
 						RelationGetRelationName(rel))));
-	target->store = store;
-	target->rel = rel;
-	target->estate = store->estate;
+	target = make_target(store, rel);
 	target->info = cvg_rel(rel);
 	if (target->info == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" is not replicated", RelationGetRelationName(rel))));
-	target->keyless = (target->info->desc->flags & CVG_DESC_KEYLESS) != 0;
 	target->has_generated = constr != NULL && constr->has_generated_stored;
 	target->has_not_null = constr != NULL && constr->has_not_null;
-
-	target->rri = makeNode(ResultRelInfo);
-	InitResultRelInfo(target->rri, rel, 1, NULL, 0);
 	store->estate->es_opened_result_relations =
 		lappend(store->estate->es_opened_result_relations, target->rri);
 	filter_triggers(target);
 	ExecOpenIndices(target->rri, true);
-	target->found = table_slot_create(rel, &store->estate->es_tupleTable);
 	target->other = table_slot_create(rel, &store->estate->es_tupleTable);
-	target->fresh = ExecInitExtraTupleSlot(store->estate, RelationGetDescr(rel),
-										   &TTSOpsVirtual);
 	open_key_index(target);
 	cvg_rowcheck_init(target);
 	store->targets = lappend(store->targets, target);
@@ -210,7 +216,6 @@ open_routing(CvgStore *store)
 
 	store->root_rri = makeNode(ResultRelInfo);
 	InitResultRelInfo(store->root_rri, store->rel, 1, NULL, 0);
-	mtstate->ps.plan = NULL;
 	mtstate->ps.state = store->estate;
 	mtstate->operation = CMD_INSERT;
 	mtstate->resultRelInfo = store->root_rri;
@@ -237,10 +242,8 @@ make_store(Oid relid)
 				 errmsg("table with OID %u is no longer replicated", relid)));
 	check_row_security(rel);
 	if (!registered)
-	{
 		RegisterXactCallback(rowstore_xact_callback, NULL);
-		registered = true;
-	}
+	registered = true;
 
 	outer = cvg_as_owner_begin(info->owner);
 	mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge open table",
@@ -299,13 +302,10 @@ cvg_stores_close(void)
 	while (open_stores != NULL)
 	{
 		CvgStore   *store = open_stores;
-		ListCell   *lc;
 
 		open_stores = store->next;
-		foreach(lc, store->targets)
+		foreach_ptr(CvgTarget, target, store->targets)
 		{
-			CvgTarget  *target = lfirst(lc);
-
 			index_endscan(target->scan);
 			ExecCloseIndices(target->rri);
 			if (target->rel != store->rel)
@@ -325,27 +325,19 @@ cvg_stores_close(void)
 static CvgTarget *
 leaf_target(CvgStore *store, Oid relid)
 {
-	ListCell   *lc;
 	MemoryContext old;
-	CvgTarget  *target;
 
-	if (store->last_target != NULL &&
-		RelationGetRelid(store->last_target->rel) == relid)
+	if (store->last_target != NULL && RelationGetRelid(store->last_target->rel) == relid)
 		return store->last_target;
-	foreach(lc, store->targets)
+	foreach_ptr(CvgTarget, target, store->targets)
 	{
-		target = lfirst(lc);
 		if (RelationGetRelid(target->rel) == relid)
-		{
-			store->last_target = target;
-			return target;
-		}
+			return store->last_target = target;
 	}
 	old = MemoryContextSwitchTo(store->mcxt);
-	target = open_target(store, table_open(relid, RowExclusiveLock));
+	store->last_target = open_target(store, table_open(relid, RowExclusiveLock));
 	MemoryContextSwitchTo(old);
-	store->last_target = target;
-	return target;
+	return store->last_target;
 }
 
 CvgTarget *
@@ -354,21 +346,11 @@ cvg_store_nowhere(CvgStore *store, const char *why)
 	if (store->nowhere == NULL)
 	{
 		MemoryContext old = MemoryContextSwitchTo(store->mcxt);
-		CvgTarget  *target = palloc0(sizeof(CvgTarget));
 
-		target->store = store;
-		target->rel = store->rel;
-		target->info = store->info;
-		target->estate = store->estate;
-		target->keyless = (store->info->desc->flags & CVG_DESC_KEYLESS) != 0;
-		target->rri = makeNode(ResultRelInfo);
-		InitResultRelInfo(target->rri, store->rel, 1, NULL, 0);
-		target->rri->ri_TrigDesc = NULL;
-		target->found = table_slot_create(store->rel, &store->estate->es_tupleTable);
-		target->fresh = ExecInitExtraTupleSlot(store->estate, RelationGetDescr(store->rel),
-											   &TTSOpsVirtual);
-		target->has_checks = true;
-		store->nowhere = target;
+		store->nowhere = make_target(store, store->rel);
+		store->nowhere->info = store->info;
+		store->nowhere->rri->ri_TrigDesc = NULL;
+		store->nowhere->has_checks = true;
 		MemoryContextSwitchTo(old);
 	}
 	store->nowhere->no_partition = why;
@@ -415,7 +397,6 @@ route_root_slot(CvgStore *store)
 	MemoryContext old;
 	ResultRelInfo *leaf;
 
-	ExecStoreVirtualTuple(store->root_slot);
 	if (cvg_invalid_allowed)
 		return route_or_nowhere(store);
 	old = MemoryContextSwitchTo(GetPerTupleMemoryContext(store->estate));
@@ -423,17 +404,6 @@ route_root_slot(CvgStore *store)
 							 store->root_slot, store->estate);
 	MemoryContextSwitchTo(old);
 	return leaf_target(store, RelationGetRelid(leaf->ri_RelationDesc));
-}
-
-static void
-clear_root_slot(CvgStore *store)
-{
-	TupleTableSlot *slot = store->root_slot;
-
-	ResetPerTupleExprContext(store->estate);
-	ExecClearTuple(slot);
-	memset(slot->tts_isnull, true, slot->tts_tupleDescriptor->natts);
-	memset(slot->tts_values, 0, slot->tts_tupleDescriptor->natts * sizeof(Datum));
 }
 
 CvgTarget *
@@ -444,7 +414,8 @@ cvg_store_route_key(CvgStore *store, Datum *keys)
 
 	if (store->plain != NULL)
 		return store->plain;
-	clear_root_slot(store);
+	ResetPerTupleExprContext(store->estate);
+	ExecStoreAllNullTuple(store->root_slot);
 	for (i = 0; i < desc->nkeys; i++)
 	{
 		AttrNumber	att = store->info->columns[desc->keycols[i]].attnum;
@@ -462,7 +433,8 @@ cvg_store_route_row(CvgStore *store, Datum *values, bool *nulls)
 
 	if (store->plain != NULL)
 		return store->plain;
-	clear_root_slot(store);
+	ResetPerTupleExprContext(store->estate);
+	ExecStoreAllNullTuple(store->root_slot);
 	for (i = 0; i < store->info->desc->ncolumns; i++)
 	{
 		AttrNumber	att = store->info->columns[i].attnum;
@@ -473,19 +445,19 @@ cvg_store_route_row(CvgStore *store, Datum *values, bool *nulls)
 	return route_root_slot(store);
 }
 
-List *
-cvg_store_targets(CvgStore *store)
+/* All leaf targets, opened. */
+static List *
+all_targets(CvgStore *store)
 {
 	List	   *children;
-	ListCell   *lc;
 
 	if (store->plain != NULL)
 		return store->targets;
 	children = find_all_inheritors(store->relid, RowExclusiveLock, NULL);
-	foreach(lc, children)
+	foreach_oid(relid, children)
 	{
-		if (get_rel_relkind(lfirst_oid(lc)) != RELKIND_PARTITIONED_TABLE)
-			(void) leaf_target(store, lfirst_oid(lc));
+		if (get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
+			(void) leaf_target(store, relid);
 	}
 	list_free(children);
 	return store->targets;
@@ -671,12 +643,9 @@ CvgTarget *
 cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 {
 	Datum		value = cvg_varlena_copy(birth);
-	ListCell   *lc;
 
-	foreach(lc, cvg_store_targets(store))
+	foreach_ptr(CvgTarget, target, all_targets(store))
 	{
-		CvgTarget  *target = lfirst(lc);
-
 		target->keys[0].sk_argument = value;
 		if (find_row(target))
 			return target;

@@ -24,6 +24,7 @@
 #include "table/relinfo.h"
 #include "table/relkey.h"
 #include "table/states.h"
+#include "utils/reltrigger.h"
 #include "utils/snapshot.h"
 
 typedef struct CvgStore CvgStore;
@@ -34,10 +35,18 @@ typedef struct CvgStore CvgStore;
 #define CVG_FIRES_BEFORE_INSERT 2
 #define CVG_FIRES_AFTER			3
 
+/* A unique index or exclusion constraint other than the key. */
+typedef struct CvgRival
+{
+	Relation	index;
+	IndexInfo  *info;
+	Bitmapset  *attrs;			/* columns it depends on */
+} CvgRival;
+
 /*
- * A plain table or a leaf partition, open for writing.  Or nowhere: the target of
- * rows that no partition takes, or whose key is unreadable (relkey.h).  It has no rows and no indexes, and whatever is
- * inserted violates something.
+ * A plain table or a leaf partition, open for writing.  A special target, "nowhere", takes the rows
+ * that fit no partition or whose key is unreadable (relkey.h).  It has no rows and no indexes, and
+ * every insert into it is a violation.
  */
 typedef struct CvgTarget
 {
@@ -59,12 +68,10 @@ typedef struct CvgTarget
 
 	/* other than the key: see rowcheck.c */
 	bool		has_checks;
-	int			nrivals;		/* unique and exclusion indexes, key excluded */
-	int		   *rivals;			/* their places in rri */
-	Bitmapset **rival_attrs;	/* columns each depends on */
+	int			nrivals;
+	CvgRival   *rivals;
 
 	/* private to rowstore.c and rowcheck.c */
-	bool		keyless;
 	bool		has_generated;
 	bool		has_not_null;
 	bool		fires[4];		/* row triggers of the user: CVG_FIRES_* */
@@ -140,9 +147,6 @@ extern CvgTarget *cvg_store_nowhere(CvgStore *store, const char *why);
  */
 extern CvgTarget *cvg_store_route_row(CvgStore *store, Datum *values, bool *nulls);
 
-/* All leaf targets, opened. */
-extern List *cvg_store_targets(CvgStore *store);
-
 /* Called before a find waits for another transaction; may raise an error. */
 extern void (*cvg_before_row_wait) (void);
 
@@ -183,8 +187,16 @@ extern void cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 extern void cvg_rows_write_states(CvgTarget *target, TupleTableSlot **slots,
 								  const CvgSlice *states, int n);
 
-/* Default value of a column. */
-extern Datum cvg_row_default(CvgTarget *target, AttrNumber attnum, bool *isnull);
+/* Give a column that nobody sent a value for its default, or its first value (past/first_value.h). */
+extern void cvg_row_set_default(CvgTarget *target, TupleTableSlot *slot, int column, CvgSlice state);
+
+/* --- firing.c --- */
+
+/* Note that a user's trigger may fire before this transaction ends. */
+extern void cvg_firing_note(Relation rel, const Trigger *trigger);
+
+/* For an error context callback: explain an error that may come from such a trigger. */
+extern void cvg_firing_explain(void);
 
 /* --- rowcheck.c: constraints other than the key --- */
 
@@ -207,10 +219,6 @@ extern bool cvg_row_complete(CvgTarget *target, bool write, CvgViolation *violat
  */
 extern bool cvg_row_violates(CvgTarget *target, TupleTableSlot *self,
 							 CvgViolation *violation);
-
-/* Do what two rows have in a rival index (table/wanted.h) exclude each other? */
-extern bool cvg_rival_values_conflict(CvgTarget *target, int rival, const Datum *a, const bool *anull,
-									  const Datum *b, const bool *bnull);
 
 /* Does fresh have in one of these indexes another value than self had? */
 extern bool cvg_row_takes_value(CvgTarget *target, TupleTableSlot *self, List *indexes);

@@ -31,6 +31,7 @@
 #include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
 #include "optimizer/optimizer.h"
+#include "past/first_value.h"
 #include "rewrite/rewriteHandler.h"
 #include "storage/lmgr.h"
 #include "table/relkey.h"
@@ -38,6 +39,7 @@
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
+#include "varlena.h"
 
 /* What insert, update and delete begin with. */
 static void
@@ -45,20 +47,6 @@ begin_write(CvgTarget *target)
 {
 	ResetPerTupleExprContext(target->estate);
 	target->estate->es_output_cid = GetCurrentCommandId(true);
-}
-
-/* Lock the version found, for triggers that see it. */
-static bool
-lock_found(CvgTarget *target)
-{
-	TM_FailureData tmfd;
-	TM_Result	result;
-
-	result = table_tuple_lock(target->rel, &target->found->tts_tid, GetActiveSnapshot(),
-							  target->other, GetCurrentCommandId(true), LockTupleExclusive,
-							  LockWaitBlock, 0, &tmfd);
-	ExecClearTuple(target->other);
-	return result == TM_Ok;
 }
 
 /* ----------------------------------------------------------------
@@ -90,8 +78,7 @@ void
 cvg_row_set_state(CvgTarget *target, Datum state)
 {
 	cvg_rel_set_state(target->info, target->fresh, state);
-	target->state = cvg_slice(VARDATA_ANY(DatumGetPointer(state)),
-							  VARSIZE_ANY_EXHDR(DatumGetPointer(state)));
+	target->state = cvg_varlena_slice((struct varlena *) DatumGetPointer(state));
 }
 
 /* The row in fresh is in the table now, in place of the one in old if there was one. */
@@ -107,7 +94,7 @@ write_state(CvgTarget *target, TupleTableSlot *old)
 	target->looked_up = false;
 }
 
-/* The row in found is not. */
+/* The row in found has been deleted. */
 static void
 delete_state(CvgTarget *target)
 {
@@ -136,8 +123,7 @@ cvg_rows_write_states(CvgTarget *target, TupleTableSlot **slots, const CvgSlice 
 		cvg_state_find(rel, &key, NULL, &entry);
 		cvg_state_write(rel, &key, &entry, states[i]);
 	}
-	if (rel->has_text)
-		cvg_codec_leave(nest);
+	cvg_codec_leave(nest);
 }
 
 /* ----------------------------------------------------------------
@@ -165,38 +151,34 @@ raise_rival_appeared(CvgTarget *target)
 					RelationGetRelationName(target->rel))));
 }
 
-pg_noinline static void
-raise_self_modified(CvgTarget *target)
+/* Make the index entries of a new row; false if another row is in the way. */
+static bool
+index_new_row(CvgTarget *target, TupleTableSlot *slot)
 {
-	ereport(ERROR,
-			(errcode(ERRCODE_TRIGGERED_DATA_CHANGE_VIOLATION),
-			 errmsg("row of table \"%s\" was modified by a trigger that its replicated change fired",
-					RelationGetRelationName(target->rel))));
+	bool		conflict = false;
+
+	return cvg_insert_index_tuples(target->rri, slot, target->estate, false, true, &conflict, NIL, false) == NIL && !conflict;
 }
 
 /* false when the key, or another unique value, is there already */
 static bool
-insert_speculatively(CvgTarget *target, List **recheck)
+insert_speculatively(CvgTarget *target)
 {
 	TransactionId xid = GetCurrentTransactionId();
 	uint32		token = SpeculativeInsertionLockAcquire(xid);
-	bool		conflict = false;
+	bool		inserted;
 
 	table_tuple_insert_speculative(target->rel, target->fresh,
 								   target->estate->es_output_cid, 0, NULL, token);
-	*recheck = cvg_insert_index_tuples(target->rri, target->fresh, target->estate,
-									   false, true, &conflict, NIL, false);
-	conflict |= *recheck != NIL;
-	table_tuple_complete_speculative(target->rel, target->fresh, token, !conflict);
+	inserted = index_new_row(target, target->fresh);
+	table_tuple_complete_speculative(target->rel, target->fresh, token, inserted);
 	SpeculativeInsertionLockRelease(xid);
-	return !conflict;
+	return inserted;
 }
 
 CvgWrite
 cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 {
-	List	   *recheck = NIL;
-
 	begin_write(target);
 	if (target->fires[CVG_FIRES_BEFORE_INSERT] &&
 		!ExecBRInsertTriggers(target->estate, target->rri, target->fresh))
@@ -204,26 +186,20 @@ cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 	if (!complete_row(target, NULL, violation))
 		return CVG_WRITE_VIOLATES;
 
-	if (target->has_unique)
-	{
-		if (!insert_speculatively(target, &recheck))
-		{
-			CommandCounterIncrement();
-			return CVG_WRITE_RETRY;
-		}
-	}
-	else
+	if (!target->has_unique)
 	{
 		table_tuple_insert(target->rel, target->fresh, target->estate->es_output_cid, 0, NULL);
-		recheck = cvg_insert_index_tuples(target->rri, target->fresh, target->estate,
-										  false, false, NULL, NIL, false);
-		if (recheck != NIL)
+		if (cvg_insert_index_tuples(target->rri, target->fresh, target->estate, false, false, NULL, NIL, false) != NIL)
 			raise_rival_appeared(target);
+	}
+	else if (!insert_speculatively(target))
+	{
+		CommandCounterIncrement();
+		return CVG_WRITE_RETRY;
 	}
 	write_state(target, NULL);
 	if (target->fires[CVG_FIRES_AFTER])
-		ExecARInsertTriggers(target->estate, target->rri, target->fresh, recheck, NULL);
-	list_free(recheck);
+		ExecARInsertTriggers(target->estate, target->rri, target->fresh, NIL, NULL);
 	CommandCounterIncrement();
 	return CVG_WRITE_OK;
 }
@@ -255,26 +231,6 @@ cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 	CommandCounterIncrement();
 }
 
-/* Index entries of rows just inserted; false at the first conflict. */
-static bool
-index_rows(CvgTarget *target, TupleTableSlot **slots, int n)
-{
-	int			i;
-
-	for (i = 0; i < n; i++)
-	{
-		bool		conflict = false;
-		List	   *recheck;
-
-		ResetPerTupleExprContext(target->estate);
-		recheck = cvg_insert_index_tuples(target->rri, slots[i], target->estate,
-										  false, true, &conflict, NIL, false);
-		if (conflict || recheck != NIL)
-			return false;
-	}
-	return true;
-}
-
 bool
 cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n)
 {
@@ -289,10 +245,14 @@ cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n)
 			return false;
 	}
 	table_multi_insert(target->rel, slots, n, target->estate->es_output_cid, 0, NULL);
-	if (!index_rows(target, slots, n))
+	for (i = 0; i < n; i++)
 	{
-		cvg_rows_take_back(target, slots, n);
-		return false;
+		ResetPerTupleExprContext(target->estate);
+		if (!index_new_row(target, slots[i]))
+		{
+			cvg_rows_take_back(target, slots, n);
+			return false;
+		}
 	}
 	CommandCounterIncrement();
 	return true;
@@ -302,35 +262,36 @@ cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n)
 static CvgWrite
 write_result(CvgTarget *target, TM_Result result)
 {
-	switch (result)
-	{
-		case TM_Ok:
-			return CVG_WRITE_OK;
-		case TM_Updated:
-		case TM_Deleted:
-			return CVG_WRITE_RETRY;
-		case TM_SelfModified:
-			raise_self_modified(target);
-			break;
-		default:
-			elog(ERROR, "unexpected result %d of writing a row", (int) result);
-	}
-	return CVG_WRITE_RETRY;		/* keep compiler quiet */
+	if (result == TM_SelfModified)
+		ereport(ERROR,
+				(errcode(ERRCODE_TRIGGERED_DATA_CHANGE_VIOLATION),
+				 errmsg("row of table \"%s\" was modified by a trigger that its replicated change fired",
+						RelationGetRelationName(target->rel))));
+	if (result != TM_Ok && result != TM_Updated && result != TM_Deleted)
+		elog(ERROR, "unexpected result %d of writing a row", (int) result);
+	return result == TM_Ok ? CVG_WRITE_OK : CVG_WRITE_RETRY;
 }
 
-/* Before-update triggers of the user: OK, RETRY or SKIPPED. */
+/* Lock the row that was found, and fire the user's BEFORE triggers on it: OK, RETRY or SKIPPED. */
 static CvgWrite
-fire_before_update(CvgTarget *target)
+fire_before(CvgTarget *target, CmdType command)
 {
+	ItemPointerData tid = target->found->tts_tid;
+	TM_FailureData tmfd;
+	TM_Result	locked;
 	EPQState	epq;
 	bool		go_on;
 
-	if (!lock_found(target))
+	locked = table_tuple_lock(target->rel, &tid, GetActiveSnapshot(), target->other, GetCurrentCommandId(true),
+							  LockTupleExclusive, LockWaitBlock, 0, &tmfd);
+	ExecClearTuple(target->other);
+	if (locked != TM_Ok)
 		return CVG_WRITE_RETRY;
 	cvg_eval_plan_qual_init(&epq, target->estate, NULL, NIL, -1, NIL);
-	go_on = cvg_br_update_triggers(target->estate, &epq, target->rri,
-								   &target->found->tts_tid, NULL, target->fresh,
-								   NULL, NULL, false);
+	if (command == CMD_UPDATE)
+		go_on = cvg_br_update_triggers(target->estate, &epq, target->rri, &tid, NULL, target->fresh, NULL, NULL, false);
+	else
+		go_on = cvg_br_delete_triggers(target->estate, &epq, target->rri, &tid, NULL, NULL, NULL, NULL, false);
 	EvalPlanQualEnd(&epq);
 	return go_on ? CVG_WRITE_OK : CVG_WRITE_SKIPPED;
 }
@@ -348,12 +309,8 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 	begin_write(target);
 	if (target->rri->ri_TrigDesc != NULL)
 		cvg_set_updated_cols(target->estate, changed);
-	if (target->fires[CVG_FIRES_BEFORE_UPDATE])
-	{
-		result = fire_before_update(target);
-		if (result != CVG_WRITE_OK)
-			return result;
-	}
+	if (target->fires[CVG_FIRES_BEFORE_UPDATE] && (result = fire_before(target, CMD_UPDATE)) != CVG_WRITE_OK)
+		return result;
 	if (!complete_row(target, target->found, violation))
 		return CVG_WRITE_VIOLATES;
 
@@ -391,20 +348,8 @@ cvg_row_delete(CvgTarget *target)
 	CvgWrite	result;
 
 	begin_write(target);
-	if (target->fires[CVG_FIRES_BEFORE_DELETE])
-	{
-		EPQState	epq;
-		bool		go_on;
-
-		if (!lock_found(target))
-			return CVG_WRITE_RETRY;
-		cvg_eval_plan_qual_init(&epq, target->estate, NULL, NIL, -1, NIL);
-		go_on = cvg_br_delete_triggers(target->estate, &epq, target->rri, &tid, NULL,
-									   NULL, NULL, NULL, false);
-		EvalPlanQualEnd(&epq);
-		if (!go_on)
-			return CVG_WRITE_SKIPPED;
-	}
+	if (target->fires[CVG_FIRES_BEFORE_DELETE] && (result = fire_before(target, CMD_DELETE)) != CVG_WRITE_OK)
+		return result;
 	result = write_result(target,
 						  cvg_table_tuple_delete(target->rel, &tid, target->estate->es_output_cid,
 												 GetActiveSnapshot(), &tmfd));
@@ -417,28 +362,28 @@ cvg_row_delete(CvgTarget *target)
 	return CVG_WRITE_OK;
 }
 
-Datum
-cvg_row_default(CvgTarget *target, AttrNumber attnum, bool *isnull)
+void
+cvg_row_set_default(CvgTarget *target, TupleTableSlot *slot, int column, CvgSlice state)
 {
-	TupleDesc	desc = RelationGetDescr(target->rel);
+	int			att = target->info->columns[column].attnum - 1;
+	Datum		value = (Datum) 0;
 
+	if (target->info->desc->columns[column].flags & CVG_COL_GENERATED)
+		return;
 	if (target->defaults == NULL)
 		target->defaults = MemoryContextAllocZero(target->store->mcxt,
-												  desc->natts * sizeof(ExprState *));
-	if (target->defaults[attnum - 1] == NULL)
+												  RelationGetDescr(target->rel)->natts * sizeof(ExprState *));
+	if (target->defaults[att] == NULL)
 	{
 		MemoryContext old = MemoryContextSwitchTo(target->store->mcxt);
-		Expr	   *expr = (Expr *) build_column_default(target->rel, attnum);
+		Expr	   *expr = (Expr *) build_column_default(target->rel, att + 1);
 
-		if (expr == NULL)
-		{
-			MemoryContextSwitchTo(old);
-			*isnull = true;
-			return (Datum) 0;
-		}
-		target->defaults[attnum - 1] = ExecInitExpr(expression_planner(expr), NULL);
+		if (expr != NULL)
+			target->defaults[att] = ExecInitExpr(expression_planner(expr), NULL);
 		MemoryContextSwitchTo(old);
 	}
-	return ExecEvalExpr(target->defaults[attnum - 1],
-						GetPerTupleExprContext(target->estate), isnull);
+	slot->tts_isnull[att] = true;
+	if (target->defaults[att] != NULL)
+		value = ExecEvalExpr(target->defaults[att], GetPerTupleExprContext(target->estate), &slot->tts_isnull[att]);
+	slot->tts_values[att] = cvg_first_value(target->info, column, state, value, slot->tts_isnull[att]);
 }

@@ -113,7 +113,7 @@ sweep_table(Oid relid)
 			more = cvg_quarantine_note_rows(store, SWEEP_ROWS, &sweep.keyhash);
 			if (!more && cvg_reasons_exist())
 			{
-				cvg_quarantine_lock(store);
+				cvg_shelf_lock_quarantined(store->relid);
 				cvg_reasons_purge(relid);
 			}
 		}

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * translate.c
- *	  Reading with the definition of its time what comes from nodes that are
- *	  migrated sooner or later than this one.
+ *	  Translating changes from nodes that are migrated sooner or later than this one.
  *
  * An entry refers to the definition that its table had where and when it was
  * written.  If that is not the present one here, the columns are looked for in
@@ -71,7 +70,7 @@ struct CvgTranslation
 	bool	   *filled;			/* if that is known */
 	int			nmoves;
 	CvgUnitMove *moves;
-	int			ncell_moves;	/* the same for states with values that merge */
+	int			ncell_moves;	/* moves for states with values that merge */
 	CvgUnitMove *cell_moves;
 };
 
@@ -88,31 +87,22 @@ same_column(const CvgColumn *a, const CvgColumn *b)
 		((a->flags ^ b->flags) & (CVG_COL_GENERATED | CVG_COL_MERGED)) == 0;
 }
 
-/* In any order: partitions and nodes may have theirs. */
-bool
-cvg_same_definition(const CvgDescriptor *ours, const CvgDescriptor *theirs)
+/* Does the other definition have exactly our columns?  Partitions and nodes may order them differently. */
+static bool
+same_definition(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 {
-	int			i;
-	int			j;
+	bool		same = ours->ncolumns == theirs->ncolumns;
 
 	if (ours->hash == theirs->hash)
 		return true;
-	if (ours->ncolumns != theirs->ncolumns)
-		return false;
-	for (i = 0; i < theirs->ncolumns; i++)
+	for (int i = 0; same && i < theirs->ncolumns; i++)
 	{
-		/* they are at the same place, as a rule */
-		if (same_column(&ours->columns[i], &theirs->columns[i]))
-			continue;
-		for (j = 0; j < ours->ncolumns; j++)
-		{
-			if (same_column(&ours->columns[j], &theirs->columns[i]))
-				break;
-		}
-		if (j == ours->ncolumns)
-			return false;
+		/* as a rule it is at the same place */
+		same = same_column(&ours->columns[i], &theirs->columns[i]);
+		for (int j = 0; !same && j < ours->ncolumns; j++)
+			same = same_column(&ours->columns[j], &theirs->columns[i]);
 	}
-	return true;
+	return same;
 }
 
 /* Column of ours by its number in the table; -1 when it is dropped. */
@@ -129,6 +119,31 @@ present_column(const CvgRel *ours, AttrNumber attnum)
 	return -1;
 }
 
+void
+cvg_raise_column_missing(const CvgDescriptor *theirs, const CvgColumn *col)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_UNDEFINED_COLUMN),
+			 errmsg("table \"%.*s.%.*s\" has no column \"%.*s\" here",
+					CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table),
+					CVG_SLICE_ARGS(col->name)),
+			 errdetail("The origin has it with type %.*s.", CVG_SLICE_ARGS(col->type_name)),
+			 errhint("Add the column to the table on this node.")));
+}
+
+void
+cvg_raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
+						 const char *what, CvgSlice here, CvgSlice there)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
+			 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" differs between this node and the origin",
+					CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
+			 errdetail("Its %s is %.*s here and %.*s at the origin.", what,
+					   CVG_SLICE_ARGS(here), CVG_SLICE_ARGS(there)),
+			 errhint("Make the table definitions equal.")));
+}
+
 pg_noinline static void
 raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
 {
@@ -136,20 +151,10 @@ raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
 				 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" is another one at the origin",
-						(int) col->name.len, (const char *) col->name.data,
-						(int) theirs->schema.len, (const char *) theirs->schema.data,
-						(int) theirs->table.len, (const char *) theirs->table.data),
+						CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
 				 errdetail("It was added, or got its name or its values, after another one had been called so."),
 				 errhint("Run the same ALTER TABLE on this node.")));
-	ereport(ERROR,
-			(errcode(ERRCODE_UNDEFINED_COLUMN),
-			 errmsg("table \"%.*s.%.*s\" has no column \"%.*s\" here",
-					(int) theirs->schema.len, (const char *) theirs->schema.data,
-					(int) theirs->table.len, (const char *) theirs->table.data,
-					(int) col->name.len, (const char *) col->name.data),
-			 errdetail("The origin has it with type %.*s.",
-					   (int) col->type_name.len, (const char *) col->type_name.data),
-			 errhint("Add the column to the table on this node.")));
+	cvg_raise_column_missing(theirs, col);
 }
 
 /* ----------------------------------------------------------------
@@ -157,7 +162,7 @@ raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
  * ----------------------------------------------------------------
  */
 
-/* Was it ever the column's? */
+/* Did the column ever have this type? */
 static bool
 had_type(const CvgPastColumn *past, int npast, AttrNumber attnum, CvgSlice type_name)
 {
@@ -169,21 +174,6 @@ had_type(const CvgPastColumn *past, int npast, AttrNumber attnum, CvgSlice type_
 			return true;
 	}
 	return false;
-}
-
-pg_noinline static void
-raise_type_differs(const CvgDescriptor *theirs, const CvgColumn *here, const CvgColumn *there)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
-			 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" differs between this node and the origin",
-					(int) there->name.len, (const char *) there->name.data,
-					(int) theirs->schema.len, (const char *) theirs->schema.data,
-					(int) theirs->table.len, (const char *) theirs->table.data),
-			 errdetail("Its type is %.*s here and %.*s at the origin.",
-					   (int) here->type_name.len, (const char *) here->type_name.data,
-					   (int) there->type_name.len, (const char *) there->type_name.data),
-			 errhint("Make the table definitions equal.")));
 }
 
 /* By the cast that there is, or else by its text.  A value that is too long is an error, and is not cut. */
@@ -232,7 +222,7 @@ make_retype(CvgStore *store, CvgTranslation *t, int i, const CvgPastColumn *then
 	bool		reached = false;	/* the type that the origin has */
 
 	if (!OidIsValid(type))
-		raise_type_differs(t->theirs, here, there);
+		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
 	value->typeId = type;
 	value->typeMod = -1;
 	value->collation = get_typcollation(type);
@@ -250,19 +240,10 @@ make_retype(CvgStore *store, CvgTranslation *t, int i, const CvgPastColumn *then
 	if (cast != NULL)
 		cast = convert_to(cast, codec->type, codec->typmod);
 	if (cast == NULL)
-		raise_type_differs(t->theirs, here, there);
+		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
 	retype->cast = ExecInitExpr(expression_planner((Expr *) cast), NULL);
 	retype->econtext = GetPerTupleExprContext(store->estate);
-	return retype;
-}
-
-static Retype *
-make_form_retype(CvgSlice form)
-{
-	Retype	   *retype = palloc0(sizeof(Retype));
-
-	retype->form = form;
 	return retype;
 }
 
@@ -369,7 +350,8 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
 		return true;
 	if (nsteps == 0 && cvg_form_is_other(column->codec.base, there->type_name, &known))
 	{
-		t->retype[i] = make_form_retype(there->type_name);
+		t->retype[i] = palloc0(sizeof(Retype));
+		t->retype[i]->form = there->type_name;
 		return known;
 	}
 	if (!had_type(past, npast, then->attnum, there->type_name) &&
@@ -400,13 +382,15 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 		if (t->to[i] < 0)
 			continue;
 		here = &t->ours->desc->columns[t->to[i]];
-		t->lacks[t->to[i]] = false;
-		/* generated on one side: its values are nobody's to send */
-		if (!((here->flags ^ there->flags) & CVG_COL_GENERATED) &&
-			find_retype(t, store, i, then[i], past, npast))
-			continue;
-		if (strict && !((here->flags ^ there->flags) & CVG_COL_GENERATED))
-			raise_type_differs(t->theirs, here, there);
+		/* nobody sends values of a column that is generated on one side */
+		if (((here->flags ^ there->flags) & CVG_COL_GENERATED) == 0)
+		{
+			t->lacks[t->to[i]] = !find_retype(t, store, i, then[i], past, npast);
+			if (!t->lacks[t->to[i]])
+				continue;
+			if (strict)
+				cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
+		}
 		t->lacks[t->to[i]] = true;
 		t->to[i] = -1;
 	}
@@ -515,6 +499,8 @@ cvg_translation(CvgStore *store, const CvgDescriptor *theirs, const Bitmapset *f
 	int			ncolumns = store->info->desc->ncolumns;
 	int			npast;
 
+	if (foreign == NULL && same_definition(store->info->desc, theirs))
+		return NULL;
 	past = cvg_history_columns(store->info->rootid, &npast);
 	if (npast == 0)
 		return NULL;
@@ -534,23 +520,10 @@ cvg_translation(CvgStore *store, const CvgDescriptor *theirs, const Bitmapset *f
 	return t;
 }
 
-void
-cvg_translation_check_key(const CvgTranslation *t)
+int
+cvg_translated_column(const CvgTranslation *t, int column)
 {
-	const CvgDescriptor *ours = t->ours->desc;
-	const CvgDescriptor *theirs = t->theirs;
-	bool		same = ours->nkeys == theirs->nkeys;
-	int			i;
-
-	for (i = 0; same && i < ours->nkeys; i++)
-		same = t->to[theirs->keycols[i]] == ours->keycols[i];
-	if (!same)
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
-				 errmsg("the key of table \"%.*s.%.*s\" differs between this node and the origin",
-						(int) theirs->schema.len, (const char *) theirs->schema.data,
-						(int) theirs->table.len, (const char *) theirs->table.data),
-				 errhint("Give both tables the same primary key columns in the same order, or name the same key index in converge.replicate().")));
+	return t->to[column];
 }
 
 bool
@@ -672,7 +645,7 @@ cvg_translate_image(CvgTranslation *t, CvgSlice state, CvgImage *image)
 {
 	CvgImage   *old = palloc(sizeof(CvgImage));
 
-	memcpy(old, image, sizeof(CvgImage));
+	*old = *image;
 	image->hash = t->ours->desc->hash;
 	image->ncolumns = translate_columns(t, state, image_key(t, old), old->ncolumns, old->cols, old->values,
 										image->cols, image->values);

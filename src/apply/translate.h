@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * translate.h
- *	  Changes and rows of another definition of a table, as ones of today's.
+ *	  Translating changes and rows from another definition of a table to the present one.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,21 +14,17 @@
 
 typedef struct CvgTranslation CvgTranslation;
 
-/* Are a foreign descriptor's columns ours, all of them, as they are now? */
-extern bool cvg_same_definition(const CvgDescriptor *ours, const CvgDescriptor *theirs);
-
 /*
- * How to read what was written with a definition that differs from ours, by what
- * is recorded of this table; NULL if nothing is.  Lives in the current
- * context.  What this table never had is ahead of this node: if strict, an
- * ERROR, and passed over otherwise.  foreign: numbers of columns that are other ones there, by
- * whatever name.
+ * How to read what was written with a definition that differs from ours, in the current context.
+ * NULL if it does not differ, or no history of the table is recorded.  What this table never had
+ * is ahead of this node: an ERROR if strict, and passed over otherwise.  foreign: attribute numbers
+ * of columns that are different ones there, whatever their names.
  */
 extern CvgTranslation *cvg_translation(CvgStore *store, const CvgDescriptor *theirs,
 									   const Bitmapset *foreign, bool strict);
 
-/* ERROR unless both definitions name rows by the same columns. */
-extern void cvg_translation_check_key(const CvgTranslation *t);
+/* Our column for one of theirs; negative if there is none. */
+extern int	cvg_translated_column(const CvgTranslation *t, int column);
 
 /* Columns of ours about which the other definition says nothing. */
 extern bool cvg_translation_lacks(const CvgTranslation *t, int column);
@@ -42,5 +38,10 @@ extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, Cvg
 /* Translate a row's state, or its image, to our own definition. */
 extern CvgSlice cvg_translate_state(const CvgTranslation *t, CvgSlice state);
 extern void cvg_translate_image(CvgTranslation *t, CvgSlice state, CvgImage *image);
+
+/* Errors about a column of the origin's table; "what" is the property that differs. */
+pg_noreturn extern void cvg_raise_column_missing(const CvgDescriptor *theirs, const CvgColumn *col);
+pg_noreturn extern void cvg_raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
+												 const char *what, CvgSlice here, CvgSlice there);
 
 #endif							/* CVG_APPLY_TRANSLATE_H */

@@ -22,6 +22,7 @@
 #include "catalog/progress.h"
 #include "core/base/backoff.h"
 #include "core/gossip/wire.h"
+#include "errors.h"
 #include "guc.h"
 #include "levels.h"
 #include "lib/stringinfo.h"
@@ -371,8 +372,7 @@ list_lacking(Wait *w, StringInfo list)
 		LWLockRelease(&w->db->lock);
 		if (here < entry.value)
 			appendStringInfo(list, "%sof \"%.*s\" those after " INT64_FORMAT " up to " INT64_FORMAT,
-							 list->len > 0 ? ", " : "", (int) entry.id.len,
-							 (const char *) entry.id.data, here, entry.value);
+							 list->len > 0 ? ", " : "", CVG_SLICE_ARGS(entry.id), here, entry.value);
 	}
 }
 
