@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * figures.c
- *	  How long changes take.
+ *	  Measuring how long changes take to arrive.
  *
  *-------------------------------------------------------------------------
  */
@@ -70,16 +70,6 @@ end_watch(CvgDb *db, TimestampTz now)
  * ----------------------------------------------------------------
  */
 
-/*
- * What is committed here of the i-th origin.  The own seq is read without commit_lock: it
- * only grows, and one that is a moment old does no harm here.
- */
-static int64
-have_now(CvgDb *db, int i)
-{
-	return db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
-}
-
 CvgGap
 cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 {
@@ -88,7 +78,8 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 
 	for (i = 0; i < db->norigins; i++)
 	{
-		int64		here = have_now(db, i);
+		/* the own seq is read without commit_lock: it only grows, and may be a moment old */
+		int64		here = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
 		int64		there = member->progress[i];
 
 		/* its own entries: those that it has just announced, too */
@@ -105,24 +96,18 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 	return gap;
 }
 
-/* Does anything move?  See api/watch/verdict.c. */
-static void
-note_movement(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
+void
+cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 {
 	CvgGap		gap = cvg_figures_gap(db, member, NULL);
 
+	/* does anything move?  See api/watch/verdict.c */
 	if (gap.there == 0 || gap.sum_there > member->taken)
 		member->took_at = now;
 	if (gap.here == 0 || gap.sum_here > member->given)
 		member->gave_at = now;
 	member->taken = gap.sum_there;
 	member->given = gap.sum_here;
-}
-
-void
-cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
-{
-	note_movement(db, member, now);
 	end_watch(db, now);
 }
 

@@ -1,17 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * figures.h
- *	  How long changes take: measured where a lock is held anyway.
+ *	  Measuring how long changes take to arrive, at places that hold a lock anyway.
  *
- * Here.  Who applies an entry knows its commit stamp.  Its age when it is
- * committed here, by the clock of the node that wrote it, is counted.  How far
- * that clock is from ours was found out by the links.  A stamp can be later than
- * that clock, where the node had seen a write of a faster one: then the entry is as old as the
- * answer in which it came.
+ * Here.  When an entry is committed here we count its age by the clock of the node that wrote it;
+ * the links have measured how far that clock is from ours.  A stamp can be ahead of its node's clock,
+ * if the node had seen a write from a faster one.  Then the entry counts as old as the answer that
+ * brought it.
  *
- * Everywhere.  One own entry at a time is watched, from its commit until the last
- * member has reported it: a commit pays the look whether one is.  The way back of the
- * report is in it.  While a member is away nothing is counted, and then what it took.
+ * Everywhere.  One own entry at a time is watched, from its commit until the last member has
+ * reported it, including the report's way back.  Other commits only check that one is being watched.
+ * While a member is away nothing is counted; its absence counts when it returns.
  *
  *-------------------------------------------------------------------------
  */

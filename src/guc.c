@@ -34,7 +34,6 @@
 #define MAX_PULL_SIZE_KB	(64 * 1024)
 
 char	   *cvg_node_name = NULL;
-char	   *cvg_peers = NULL;
 bool		cvg_exchange = true;
 bool		cvg_ready = true;
 bool		cvg_mark_origins = false;
@@ -61,6 +60,8 @@ double		cvg_read_repair_chance = 0.1;
 int			cvg_accept_ddl = CVG_ACCEPT_OFF;
 bool		cvg_replicate_ddl = false;
 int			cvg_default_state = CVG_STATES_IN_COLUMN;
+
+static char *peers_text = NULL;
 
 static bool
 check_node_name(char **newval, void **extra, GucSource source)
@@ -107,21 +108,6 @@ check_conninfo(const CvgPeerSpec *peer)
 	return false;
 }
 
-/* Are spaces and quotes what they look like?  libpq would not say. */
-static bool
-check_characters(const char *list)
-{
-	size_t		offset;
-	const char *what = cvg_find_lookalike(list, &offset);
-
-	if (what == NULL)
-		return true;
-	GUC_check_errmsg("invalid list in converge.peers");
-	GUC_check_errdetail("At byte %zu: %s.", offset + 1, what);
-	GUC_check_errhint("It looks like an ordinary character and is none, as in text copied from a page; type it anew.");
-	return false;
-}
-
 /* The check hook has seen it, so it parses. */
 int
 cvg_peers_now(CvgPeerSpec **peers)
@@ -130,8 +116,8 @@ cvg_peers_now(CvgPeerSpec **peers)
 	CvgError	err;
 
 	*peers = NULL;
-	if (cvg_peers != NULL)
-		(void) cvg_peers_parse(cvg_peers, peers, &n, &err);
+	if (peers_text != NULL)
+		(void) cvg_peers_parse(peers_text, peers, &n, &err);
 	return n;
 }
 
@@ -161,14 +147,23 @@ check_peers(char **newval, void **extra, GucSource source)
 {
 	CvgPeerSpec *peers;
 	CvgError	err;
+	const char *lookalike;
 	int			npeers;
 	bool		ok = true;
 	int			i;
 
 	if (*newval == NULL || (*newval)[0] == '\0')
 		return true;
-	if (!check_characters(*newval))
+
+	/* are spaces and quotes what they look like?  libpq would not say */
+	lookalike = cvg_find_lookalike(*newval, &err.offset);
+	if (lookalike != NULL)
+	{
+		GUC_check_errmsg("invalid list in converge.peers");
+		GUC_check_errdetail("At byte %zu: %s.", err.offset + 1, lookalike);
+		GUC_check_errhint("It looks like an ordinary character and is none, as in text copied from a page; type it anew.");
 		return false;
+	}
 	if (cvg_peers_parse(*newval, &peers, &npeers, &err) != CVG_OK)
 	{
 		GUC_check_errmsg("invalid list in converge.peers");
@@ -199,14 +194,6 @@ check_peers(char **newval, void **extra, GucSource source)
 	return ok;
 }
 
-static void
-define_int(const char *name, const char *what, const char *more, int *var,
-		   int min, int max, int flags)
-{
-	DefineCustomIntVariable(name, what, more, var, *var, min, max, PGC_SUSET,
-							flags, NULL, NULL, NULL);
-}
-
 /* As in LISTEN: folded to lower case unless quoted. */
 static bool
 check_channels(char **newval, void **extra, GucSource source)
@@ -223,6 +210,20 @@ check_channels(char **newval, void **extra, GucSource source)
 }
 
 static void
+define_int(const char *name, const char *what, const char *more, int *var,
+		   int min, int max, int flags)
+{
+	DefineCustomIntVariable(name, what, more, var, *var, min, max, PGC_SUSET,
+							flags, NULL, NULL, NULL);
+}
+
+static void
+define_bool(const char *name, const char *what, const char *more, bool *var, GucContext context)
+{
+	DefineCustomBoolVariable(name, what, more, var, *var, context, 0, NULL, NULL, NULL);
+}
+
+static void
 define_exchange(void)
 {
 	define_int("converge.connect_timeout",
@@ -231,13 +232,11 @@ define_exchange(void)
 	DefineCustomStringVariable("converge.node_database",
 							   "Set by the node: which database has the node name.",
 							   "A copy made with pg_dump --create, which has it too, does not take part under that name.",
-							   &cvg_node_database, "", PGC_SUSET, GUC_NOT_IN_SAMPLE,
-							   NULL, NULL, NULL);
-	DefineCustomBoolVariable("converge.exchange",
-							 "Exchanges changes with other nodes.",
-							 "Off: every database of this server goes on by itself, as a copy to test something should.",
-							 &cvg_exchange, true, PGC_SIGHUP, 0,
-							 NULL, NULL, NULL);
+							   &cvg_node_database, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, NULL, NULL, NULL);
+	define_bool("converge.exchange",
+				"Exchanges changes with other nodes.",
+				"Off: every database of this server goes on by itself, as a copy to test something should.",
+				&cvg_exchange, PGC_SIGHUP);
 	define_int("converge.heartbeat_interval",
 			   "How long a peer with nothing new waits before it answers.",
 			   "Bounds how stale an idle node's view of the others can be.",
@@ -251,26 +250,23 @@ define_exchange(void)
 	DefineCustomStringVariable("converge.node_name",
 							   "Name of this database among its peers.",
 							   "Empty: this database does not take part.",
-							   &cvg_node_name, "", PGC_SUSET, 0,
-							   check_node_name, NULL, NULL);
+							   &cvg_node_name, "", PGC_SUSET, 0, check_node_name, NULL, NULL);
 	DefineCustomStringVariable("converge.notify_channels",
 							   "Channels on which NOTIFY is heard on all nodes.",
 							   "It comes after what its transaction has written.",
-							   &cvg_notify_channels, "", PGC_SUSET, GUC_LIST_INPUT,
-							   check_channels, NULL, NULL);
+							   &cvg_notify_channels, "", PGC_SUSET, GUC_LIST_INPUT, check_channels, NULL, NULL);
 	DefineCustomStringVariable("converge.peers",
 							   "The other nodes: name=conninfo, name=conninfo, ...",
 							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
-							   &cvg_peers, "", PGC_SUSET,
-							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE,
-							   check_peers, NULL, NULL);
+							   &peers_text, "", PGC_SUSET,
+							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
 	define_int("converge.pull_size",
 			   "How much to ask of a peer at a time.", NULL,
 			   &cvg_pull_size_kb, 16, MAX_PULL_SIZE_KB, GUC_UNIT_KB);
-	DefineCustomBoolVariable("converge.ready",
-							 "Whether converge.ready() may tell load balancers to use this node.",
-							 "Off: before maintenance. Everything else goes on.",
-							 &cvg_ready, true, PGC_SUSET, 0, NULL, NULL, NULL);
+	define_bool("converge.ready",
+				"Whether converge.ready() may tell load balancers to use this node.",
+				"Off: before maintenance. Everything else goes on.",
+				&cvg_ready, PGC_SUSET);
 }
 
 static void
@@ -289,14 +285,12 @@ define_apply(void)
 	define_int("converge.conflict_retention",
 			   "How long a conflict stays in the log of conflicts.", NULL,
 			   &cvg_conflict_retention_s, 0, INT_MAX, GUC_UNIT_S);
-	DefineCustomBoolVariable("converge.log_conflicts",
-							 "Records conflicts in converge.conflicts.", NULL,
-							 &cvg_log_conflicts, true, PGC_SUSET, 0,
-							 NULL, NULL, NULL);
-	DefineCustomBoolVariable("converge.mark_origins",
-							 "Gives transactions of other nodes a replication origin with the name of the node.",
-							 "For those who decode the WAL of this node.",
-							 &cvg_mark_origins, false, PGC_SUSET, 0, NULL, NULL, NULL);
+	define_bool("converge.log_conflicts",
+				"Records conflicts in converge.conflicts.", NULL, &cvg_log_conflicts, PGC_SUSET);
+	define_bool("converge.mark_origins",
+				"Gives transactions of other nodes a replication origin with the name of the node.",
+				"For those who decode the WAL of this node.",
+				&cvg_mark_origins, PGC_SUSET);
 	define_int("converge.tombstone_retention",
 			   "How long a deleted row is remembered at least.",
 			   "It is forgotten when it is older and no concurrent write can still reach it. -1 remembers it for ever.",
@@ -320,10 +314,10 @@ define_log(void)
 static void
 define_comparison(void)
 {
-	DefineCustomBoolVariable("converge.auto_repair",
-							 "Repairs rows that a comparison finds to be lost on a node.",
-							 "Only where clocks prove it; the rest waits in converge.differences.",
-							 &cvg_auto_repair, true, PGC_SUSET, 0, NULL, NULL, NULL);
+	define_bool("converge.auto_repair",
+				"Repairs rows that a comparison finds to be lost on a node.",
+				"Only where clocks prove it; the rest waits in converge.differences.",
+				&cvg_auto_repair, PGC_SUSET);
 	define_int("converge.compare_interval",
 			   "How often each table is compared with that of a peer.",
 			   "0 means never.",
@@ -338,7 +332,7 @@ define_comparison(void)
 }
 
 static void
-define_commands(void)
+define_tables(void)
 {
 	static const struct config_enum_entry accept[] = {
 		{"off", CVG_ACCEPT_OFF, false},
@@ -346,39 +340,30 @@ define_commands(void)
 		{"all", CVG_ACCEPT_ALL, false},
 		{NULL, 0, false}
 	};
-
-	DefineCustomEnumVariable("converge.accept_ddl",
-							 "Which commands of other nodes are run here.",
-							 "\"tables\": ALTER TABLE, CREATE INDEX, DROP INDEX on replicated tables, as their owner; \"all\": any, as the role that issued it. Never as a superuser.",
-							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0,
-							 NULL, NULL, NULL);
-	DefineCustomBoolVariable("converge.replicate_ddl",
-							 "Sends definitions of tables, indexes, types and sequences to the other nodes.",
-							 "They are run where converge.accept_ddl is \"all\".",
-							 &cvg_replicate_ddl, false, PGC_SUSET, 0, NULL, NULL, NULL);
-}
-
-static void
-define_tables(void)
-{
 	static const struct config_enum_entry places[] = {
 		{"column", CVG_STATES_IN_COLUMN, false},
 		{"outside", CVG_STATES_OUTSIDE, false},
 		{NULL, 0, false}
 	};
 
+	DefineCustomEnumVariable("converge.accept_ddl",
+							 "Which commands of other nodes are run here.",
+							 "\"tables\": ALTER TABLE, CREATE INDEX, DROP INDEX on replicated tables, as their owner; \"all\": any, as the role that issued it. Never as a superuser.",
+							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0, NULL, NULL, NULL);
+	define_bool("converge.replicate_ddl",
+				"Sends definitions of tables, indexes, types and sequences to the other nodes.",
+				"They are run where converge.accept_ddl is \"all\".",
+				&cvg_replicate_ddl, PGC_SUSET);
 	DefineCustomEnumVariable("converge.default_state",
 							 "Where converge.replicate() keeps the states of a table's rows.",
 							 "\"column\": in a column of the table; \"outside\": in converge.states, and the table stays as it is.",
-							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0,
-							 NULL, NULL, NULL);
+							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
 }
 
 void
 cvg_guc_init(void)
 {
 	define_apply();
-	define_commands();
 	define_comparison();
 	define_exchange();
 	define_log();

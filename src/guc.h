@@ -13,7 +13,6 @@
 #include "core/gossip/peers.h"
 
 extern char *cvg_node_name;
-extern char *cvg_peers;
 extern bool cvg_exchange;
 extern bool cvg_ready;
 extern bool cvg_mark_origins;

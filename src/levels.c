@@ -1,11 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * levels.c
- *	  How much consistency a session wants: its settings.
+ *	  The settings for how much consistency a session wants.
  *
- * Anybody may set them, but for the topology: quorums of different nodes meet
- * only if all have the same list.  What is read from a text is read twice, to
- * check it and to keep it, so that no memory has to be handed on between.
+ * Anybody may set them, except for the topology: quorums of different nodes overlap only if all
+ * have the same list.  Lists are parsed twice, by the check hook and by the assign hook, so that no
+ * memory has to be passed between the two.
  *
  *-------------------------------------------------------------------------
  */
@@ -173,9 +173,16 @@ assign_topology(const char *newval, void *extra)
  * ----------------------------------------------------------------
  */
 
-static void
-define_levels(void)
+void
+cvg_levels_init(void)
 {
+	static const struct config_enum_entry actions[] = {
+		{"wait", CVG_STALENESS_WAIT, false},
+		{"error", CVG_STALENESS_ERROR, false},
+		{"warn", CVG_STALENESS_WARN, false},
+		{NULL, 0, false}
+	};
+
 	DefineCustomEnumVariable("converge.write_consistency",
 							 "How many nodes have a transaction when its COMMIT returns.",
 							 "Applied and flushed. \"any\" and \"one\": this node.",
@@ -196,18 +203,6 @@ define_levels(void)
 							   "One list for all nodes. Those that it does not name are in one datacenter together.",
 							   &topology_text, "", PGC_SUSET, GUC_LIST_INPUT,
 							   check_topology, assign_topology, NULL);
-}
-
-static void
-define_session(void)
-{
-	static const struct config_enum_entry actions[] = {
-		{"wait", CVG_STALENESS_WAIT, false},
-		{"error", CVG_STALENESS_ERROR, false},
-		{"warn", CVG_STALENESS_WARN, false},
-		{NULL, 0, false}
-	};
-
 	DefineCustomStringVariable("converge.session_guarantees",
 							   "What a session can rely on when it goes from node to node.",
 							   "A list of read_your_writes, monotonic_reads, monotonic_writes and writes_follow_reads; \"causal\" is all of them.",
@@ -223,11 +218,4 @@ define_session(void)
 							 NULL,
 							 &cvg_staleness_action, CVG_STALENESS_WAIT, actions, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
-}
-
-void
-cvg_levels_init(void)
-{
-	define_levels();
-	define_session();
 }

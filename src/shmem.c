@@ -34,40 +34,20 @@ CvgBidderSlot *cvg_bidders = NULL;
 /* So long after a loud question our reports ask all for echoes: each link has brought one by then. */
 #define LOUD_MS	1000
 
+#define SHARED_SIZE		add_size(offsetof(CvgShared, inflight), mul_size(MaxBackends, sizeof(CvgInflight)))
+#define GRAVES_SIZE		mul_size(CVG_MAX_DATABASES, sizeof(CvgGraves))
+#define HINTS_SIZE		mul_size(CVG_ROW_HINTS, sizeof(pg_atomic_uint64))
+#define BIDDERS_SIZE	mul_size(MaxBackends, sizeof(CvgBidderSlot))
+
 static shmem_request_hook_type prev_shmem_request_hook = NULL;
 static shmem_startup_hook_type prev_shmem_startup_hook = NULL;
-
-static Size
-shmem_size(void)
-{
-	return add_size(offsetof(CvgShared, inflight),
-					mul_size(MaxBackends, sizeof(CvgInflight)));
-}
-
-static Size
-graves_size(void)
-{
-	return mul_size(CVG_MAX_DATABASES, sizeof(CvgGraves));
-}
-
-static Size
-hints_size(void)
-{
-	return mul_size(CVG_ROW_HINTS, sizeof(pg_atomic_uint64));
-}
-
-static Size
-bidders_size(void)
-{
-	return mul_size(MaxBackends, sizeof(CvgBidderSlot));
-}
 
 static void
 shmem_request(void)
 {
 	if (prev_shmem_request_hook)
 		prev_shmem_request_hook();
-	RequestAddinShmemSpace(add_size(add_size(shmem_size(), bidders_size()), add_size(graves_size(), hints_size())));
+	RequestAddinShmemSpace(add_size(add_size(SHARED_SIZE, BIDDERS_SIZE), add_size(GRAVES_SIZE, HINTS_SIZE)));
 	RequestNamedLWLockTranche("pg_converge", 1);
 }
 
@@ -141,7 +121,7 @@ shmem_startup(void)
 	cvg_row_hints = NULL;
 	cvg_bidders = NULL;
 	LWLockAcquire(AddinShmemInitLock, LW_EXCLUSIVE);
-	cvg_shared = ShmemInitStruct("pg_converge", shmem_size(), &found);
+	cvg_shared = ShmemInitStruct("pg_converge", SHARED_SIZE, &found);
 	if (!found)
 	{
 		int			tranche = GetNamedLWLockTranche("pg_converge")->lock.tranche;
@@ -163,21 +143,18 @@ shmem_startup(void)
 			pg_atomic_init_u64(&cvg_shared->inflight[i].wait_seq, 0);
 		}
 	}
-	cvg_graves = ShmemInitStruct("pg_converge tombstone filters", graves_size(), &found);
-	if (!found)
+	cvg_graves = ShmemInitStruct("pg_converge tombstone filters", GRAVES_SIZE, &found);
+	for (i = 0; !found && i < CVG_MAX_DATABASES; i++)
 	{
-		/* who makes a filter unsets the bits */
-		for (i = 0; i < CVG_MAX_DATABASES; i++)
-		{
-			pg_atomic_init_u32(&cvg_graves[i].version, 0);
-			pg_atomic_init_u32(&cvg_graves[i].vain, 0);
-			cvg_graves[i].rows = 0;
-		}
+		/* the bits are cleared when a filter is made */
+		pg_atomic_init_u32(&cvg_graves[i].version, 0);
+		pg_atomic_init_u32(&cvg_graves[i].vain, 0);
+		cvg_graves[i].rows = 0;
 	}
-	cvg_row_hints = ShmemInitStruct("pg_converge hints", hints_size(), &found);
+	cvg_row_hints = ShmemInitStruct("pg_converge hints", HINTS_SIZE, &found);
 	for (i = 0; !found && i < (int) CVG_ROW_HINTS; i++)
 		pg_atomic_init_u64(&cvg_row_hints[i], 0);
-	cvg_bidders = ShmemInitStruct("pg_converge bidders", bidders_size(), &found);
+	cvg_bidders = ShmemInitStruct("pg_converge bidders", BIDDERS_SIZE, &found);
 	for (i = 0; !found && i < MaxBackends; i++)
 		cvg_bidders[i].bidder.stamp = 0;
 	LWLockRelease(AddinShmemInitLock);
@@ -202,20 +179,27 @@ cvg_require_preload(void)
 				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
 }
 
+/* Under CvgShared.lock.  InvalidOid finds a free slot. */
+static CvgDb *
+slot_of(Oid dboid)
+{
+	for (int i = 0; i < CVG_MAX_DATABASES; i++)
+	{
+		if (cvg_shared->db[i].dboid == dboid)
+			return &cvg_shared->db[i];
+	}
+	return NULL;
+}
+
 CvgDb *
 cvg_db_find(Oid dboid)
 {
-	CvgDb	   *result = NULL;
-	int			i;
+	CvgDb	   *result;
 
 	if (cvg_shared == NULL)
 		return NULL;
 	LWLockAcquire(&cvg_shared->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_DATABASES && result == NULL; i++)
-	{
-		if (cvg_shared->db[i].dboid == dboid)
-			result = &cvg_shared->db[i];
-	}
+	result = slot_of(dboid);
 	LWLockRelease(&cvg_shared->lock);
 	return result;
 }
@@ -279,22 +263,12 @@ reset_db(CvgDb *db)
 CvgDb *
 cvg_db_acquire(Oid dboid)
 {
-	CvgDb	   *result = NULL;
-	int			i;
+	CvgDb	   *result;
 
 	cvg_require_preload();
 	LWLockAcquire(&cvg_shared->lock, LW_EXCLUSIVE);
-	for (i = 0; i < CVG_MAX_DATABASES; i++)
-	{
-		if (cvg_shared->db[i].dboid == dboid)
-		{
-			result = &cvg_shared->db[i];
-			break;
-		}
-		if (result == NULL && !OidIsValid(cvg_shared->db[i].dboid))
-			result = &cvg_shared->db[i];
-	}
-	if (result != NULL && result->dboid != dboid)
+	result = slot_of(dboid);
+	if (result == NULL && (result = slot_of(InvalidOid)) != NULL)
 	{
 		reset_db(result);
 		result->dboid = dboid;
@@ -312,16 +286,14 @@ cvg_db_acquire(Oid dboid)
 void
 cvg_db_release(Oid dboid)
 {
-	int			i;
+	CvgDb	   *db;
 
 	LWLockAcquire(&cvg_shared->lock, LW_EXCLUSIVE);
-	for (i = 0; i < CVG_MAX_DATABASES; i++)
+	db = slot_of(dboid);
+	if (db != NULL)
 	{
-		if (cvg_shared->db[i].dboid == dboid)
-		{
-			reset_db(&cvg_shared->db[i]);
-			cvg_shared->db[i].dboid = InvalidOid;
-		}
+		reset_db(db);
+		db->dboid = InvalidOid;
 	}
 	LWLockRelease(&cvg_shared->lock);
 }
@@ -471,8 +443,7 @@ cvg_origin_slot_by_name(CvgDb *db, CvgSlice replica_id)
 		pid_t		owner = db->origins[i].uncommitted;
 
 		if ((owner == 0 || owner == MyProcPid) &&
-			strlen(db->origins[i].replica_id) == replica_id.len &&
-			memcmp(db->origins[i].replica_id, replica_id.data, replica_id.len) == 0)
+			cvg_slice_eq(cvg_slice_cstring(db->origins[i].replica_id), replica_id))
 			return &db->origins[i];
 	}
 	return NULL;
@@ -481,14 +452,9 @@ cvg_origin_slot_by_name(CvgDb *db, CvgSlice replica_id)
 int
 cvg_own_slot(CvgDb *db)
 {
-	int			i;
+	const CvgOriginSlot *own = cvg_origin_slot(db, db->origin);
 
-	for (i = 0; i < db->norigins; i++)
-	{
-		if (db->origins[i].id == db->origin)
-			return i;
-	}
-	return -1;
+	return own != NULL ? (int) (own - db->origins) : -1;
 }
 
 CvgMemberSlot *
@@ -516,11 +482,30 @@ cvg_make_clock(CvgClockEntry *entries, int n)
 	return cvg_buf_slice(&out);
 }
 
-/* A slot's id, copied: the slot may be reused once the lock is gone. */
-static CvgSlice
-slot_id(const CvgOriginSlot *slot)
+/* Copy the origin slots, and S if it is asked for, so that a clock can be made without the lock. */
+static int
+copy_origins(CvgDb *db, CvgOriginSlot *slots, CvgStamp *stable)
 {
-	return cvg_slice_cstring(pstrdup(slot->replica_id));
+	int			n;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	n = db->norigins;
+	memcpy(slots, db->origins, n * sizeof(CvgOriginSlot));
+	if (stable != NULL)
+		memcpy(stable, db->stable, n * sizeof(CvgStamp));
+	LWLockRelease(&db->lock);
+	return n;
+}
+
+int64
+cvg_last_seq(CvgDb *db)
+{
+	int64		seq;
+
+	LWLockAcquire(&db->commit_lock, LW_SHARED);
+	seq = db->last_seq;
+	LWLockRelease(&db->commit_lock);
+	return seq;
 }
 
 int64
@@ -549,23 +534,12 @@ CvgSlice
 cvg_progress_clock(CvgDb *db)
 {
 	CvgClockEntry entries[CVG_MAX_ORIGINS];
-	int64		own = cvg_committed_seq(db);
-	int			n = 0;
-	int			i;
 	CvgOriginSlot slots[CVG_MAX_ORIGINS];
-	int			norigins;
+	int64		own = cvg_committed_seq(db);
+	int			n = copy_origins(db, slots, NULL);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	norigins = db->norigins;
-	memcpy(slots, db->origins, norigins * sizeof(CvgOriginSlot));
-	LWLockRelease(&db->lock);
-
-	for (i = 0; i < norigins; i++)
-	{
-		entries[n].id = slot_id(&slots[i]);
-		entries[n].value = slots[i].id == db->origin ? own : slots[i].seq;
-		n++;
-	}
+	for (int i = 0; i < n; i++)
+		entries[i] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), slots[i].id == db->origin ? own : slots[i].seq};
 	return cvg_make_clock(entries, n);
 }
 
@@ -592,10 +566,7 @@ make_horizon(CvgDb *db, const CvgOriginSlot *slots, int norigins, CvgStamp own)
 	CvgClockEntry entries[CVG_MAX_ORIGINS];
 
 	for (int i = 0; i < norigins; i++)
-	{
-		entries[i].id = slot_id(&slots[i]);
-		entries[i].value = slots[i].id == db->origin ? own : slots[i].horizon;
-	}
+		entries[i] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), slots[i].id == db->origin ? own : slots[i].horizon};
 	return cvg_make_clock(entries, norigins);
 }
 
@@ -612,10 +583,7 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 	 * that did not see what these horizons cover had its row before that was
 	 * applied, so it has its seq by now, and last_seq must not be older.
 	 */
-	LWLockAcquire(&db->lock, LW_SHARED);
-	norigins = db->norigins;
-	memcpy(slots, db->origins, norigins * sizeof(CvgOriginSlot));
-	LWLockRelease(&db->lock);
+	norigins = copy_origins(db, slots, NULL);
 
 	/*
 	 * Without a write the clock does not move: bring it to now, so that an
@@ -637,12 +605,8 @@ cvg_visible_clock(CvgDb *db)
 {
 	CvgOriginSlot slots[CVG_MAX_ORIGINS];
 	CvgHorizon	own;
-	int			norigins;
+	int			norigins = copy_origins(db, slots, NULL);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	norigins = db->norigins;
-	memcpy(slots, db->origins, norigins * sizeof(CvgOriginSlot));
-	LWLockRelease(&db->lock);
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	cvg_horizon_inflight(db, true, &own);
 	LWLockRelease(&db->commit_lock);
@@ -653,18 +617,15 @@ CvgSlice
 cvg_past_clock(CvgDb *db)
 {
 	CvgClockEntry entries[CVG_MAX_ORIGINS];
+	CvgOriginSlot slots[CVG_MAX_ORIGINS];
+	int			norigins = copy_origins(db, slots, NULL);
 	int			n = 0;
-	int			i;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < norigins; i++)
 	{
-		if (db->origins[i].moved_seq == 0)
-			continue;
-		entries[n].id = slot_id(&db->origins[i]);
-		entries[n++].value = db->origins[i].moved_seq;
+		if (slots[i].moved_seq != 0)
+			entries[n++] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), slots[i].moved_seq};
 	}
-	LWLockRelease(&db->lock);
 	return cvg_make_clock(entries, n);
 }
 
@@ -674,21 +635,13 @@ cvg_stable_news(CvgDb *db, uint64 said)
 	CvgClockEntry entries[CVG_MAX_ORIGINS];
 	CvgOriginSlot slots[CVG_MAX_ORIGINS];
 	CvgStamp	stable[CVG_MAX_ORIGINS];
-	int			norigins;
+	int			norigins = copy_origins(db, slots, stable);
 	int			n = 0;
-	int			i;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	norigins = db->norigins;
-	memcpy(slots, db->origins, norigins * sizeof(CvgOriginSlot));
-	memcpy(stable, db->stable, norigins * sizeof(CvgStamp));
-	LWLockRelease(&db->lock);
-	for (i = 0; i < norigins; i++)
+	for (int i = 0; i < norigins; i++)
 	{
-		if (!cvg_is_unsaid(slots[i].stable_version, said))
-			continue;
-		entries[n].id = slot_id(&slots[i]);
-		entries[n++].value = stable[i];
+		if (cvg_is_unsaid(slots[i].stable_version, said))
+			entries[n++] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), stable[i]};
 	}
 	return cvg_make_clock(entries, n);
 }
@@ -735,14 +688,12 @@ cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice key)
 bool
 cvg_read_repair_take(CvgDb *db, CvgReadRepair *out)
 {
-	bool		taken = false;
+	bool		taken;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (db->nread_repairs > 0)
-	{
+	taken = db->nread_repairs > 0;
+	if (taken)
 		*out = db->read_repairs[--db->nread_repairs];
-		taken = true;
-	}
 	LWLockRelease(&db->lock);
 	return taken;
 }

@@ -227,7 +227,7 @@ typedef struct CvgFigures
 	CvgHistogram here[CVG_MAX_ORIGINS]; /* from commit there to commit here; indexed like CvgDb.origins */
 } CvgFigures;
 
-/* A row that was read, and is to be compared with that of a peer: log/read_repair.c. */
+/* A row that was read, and is to be compared with that of a peer: keep/comparer.c. */
 #define CVG_READ_REPAIRS	64
 #define CVG_READ_KEY_LEN	128
 
@@ -585,7 +585,8 @@ extern CvgOriginSlot *cvg_origin_slot_by_name(CvgDb *db, CvgSlice replica_id);
 /* Index of the own origin's slot, -1 if there is none yet. */
 extern int	cvg_own_slot(CvgDb *db);
 
-/* The last own entry that has committed. */
+/* The last own seq that was taken, and the last that has committed. */
+extern int64 cvg_last_seq(CvgDb *db);
 extern int64 cvg_committed_seq(CvgDb *db);
 
 /* Slot of a peer, or of a member; the caller holds db->lock.  NULL if there is none. */

@@ -10,10 +10,10 @@
  */
 #include "compat.h"
 
+#include "utils/wait_event.h"
 #include "wait_event.h"
 
 #ifdef CVG_NAMED_WAIT_EVENTS
-#include "utils/wait_event.h"
 
 static const char *const names[] = {
 	[CVG_WAIT_LAUNCHER_MAIN] = "ConvergeLauncherMain",
@@ -43,7 +43,6 @@ cvg_wait_event(CvgWaitEvent event)
 }
 
 #else
-#include "utils/wait_event.h"
 
 uint32
 cvg_wait_event(CvgWaitEvent event)

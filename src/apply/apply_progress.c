@@ -246,13 +246,7 @@ progress_of(CvgSlice origin, void *arg)
 static int64
 last_own(void *arg)
 {
-	CvgApply   *ap = arg;
-	int64		last;
-
-	LWLockAcquire(&ap->db->commit_lock, LW_SHARED);
-	last = ap->db->last_seq;
-	LWLockRelease(&ap->db->commit_lock);
-	return last;
+	return cvg_last_seq(((CvgApply *) arg)->db);
 }
 
 /* Lock an origin and make its place, which counts once an entry is admitted. */

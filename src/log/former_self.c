@@ -1,16 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * former_self.c
- *	  A replica id that this node had before, taken back for its next life.
+ *	  Reusing one of this node's former replica ids.
  *
- * A database knows a limited number of replica ids, and each restore and each promotion
- * takes one.  When half of them are in use, a node looks among those that it had for one
- * that nobody needs any more; core/gossip/incarnation.h says which that is.  Before that a new
- * one costs nothing, and does not depend on who can be reached.
+ * A database can know only so many replica ids, and each restore and promotion uses one up.  Once half
+ * of them are taken, a node looks among its former ids for one that nobody needs any more
+ * (core/gossip/incarnation.h has the rule).  Until then a new id costs nothing, and does not depend on
+ * who can be reached.
  *
- * Two lives of a node that begin at the same time, as when a copy is started beside it,
- * must not take the same one: each looks at them in an order of its own, and whoever
- * comes second is refused by the members that know the first.
+ * Two incarnations that start at the same time, as when a copy runs beside the node, must not take
+ * the same id.  Each starts its search at a random place, and the members that know the first refuse
+ * the second.
  *
  *-------------------------------------------------------------------------
  */
@@ -50,8 +50,8 @@ first_that_moves(const CvgPast *past)
 }
 
 /*
- * Whoever was there after that may only be away, or be restored, and still mean
- * by its id what it did.  0: at any time.
+ * A node that was heard from after this time may just be away, or be restored from a backup, and
+ * still use the id in its old meaning.  0: that can happen after any time.
  */
 static CvgStamp
 oldest_that_counts(void)

@@ -77,7 +77,6 @@
 #include "guc.h"
 #include "log/changelog.h"
 #include "log/identity.h"
-#include "log/past.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
@@ -136,18 +135,24 @@ get_fingerprint(CvgNodePlace *where)
 	where->file_id = (int64) st.st_ino;
 }
 
-/* Does the row speak of this server, database and name? */
-static bool
-node_fits(const CvgNodeRow *node)
+/* Why does the row not describe this server, database and name?  NULL if it does. */
+static const char *
+misfit(const CvgNodeRow *node)
 {
 	CvgNodePlace here;
 
 	get_fingerprint(&here);
-	return node->where.system_identifier == here.system_identifier &&
-		node->where.timeline == here.timeline &&
-		node->where.database_oid == here.database_oid &&
-		node->where.file_id == here.file_id &&
-		strcmp(node->node_name, cvg_node_name) == 0;
+	if (node->where.system_identifier != here.system_identifier)
+		return "the database cluster is another one";
+	if (node->where.database_oid != here.database_oid)
+		return "the database is a copy";
+	if (node->where.timeline != here.timeline)
+		return "the timeline is another one";
+	if (node->where.file_id != here.file_id)
+		return "the data directory was copied or restored";
+	if (strcmp(node->node_name, cvg_node_name) != 0)
+		return "converge.node_name was changed";
+	return NULL;
 }
 
 static CvgOriginSlot *
@@ -163,13 +168,16 @@ find_loaded(Loaded *l, int32 id)
 	return NULL;
 }
 
+/* The origins and their progress; l->node has been read. */
 static void
-read_progress(Snapshot snapshot, Loaded *l)
+read_origins(Snapshot snapshot, Loaded *l)
 {
 	CvgProgressRow *rows;
-	int			n = cvg_progress_read(snapshot, &rows);
+	int			n;
 	int			i;
 
+	l->norigins = cvg_origins_read(snapshot, l->origins);
+	n = cvg_progress_read(snapshot, &rows);
 	l->confirmed_seq = l->node.confirmed_seq;
 	for (i = 0; i < n; i++)
 	{
@@ -233,11 +241,10 @@ read_all(Loaded *l)
 	CvgStamp	last_stamp = 0;
 
 	l->node_table = cvg_node_table();
-	fits = cvg_node_read(snapshot, &l->node) && node_fits(&l->node);
+	fits = cvg_node_read(snapshot, &l->node) && misfit(&l->node) == NULL;
 	if (fits)
 	{
-		l->norigins = cvg_origins_read(snapshot, l->origins);
-		read_progress(snapshot, l);
+		read_origins(snapshot, l);
 		own = find_loaded(l, l->node.origin);
 		if (own == NULL)
 			ereport(ERROR,
@@ -257,34 +264,24 @@ read_all(Loaded *l)
  * ----------------------------------------------------------------
  */
 
-/*
- * Put an origin's slot where it belongs: where it is, if shared memory has
- * it (indexes must stay good), else at the end.  Under both locks.
- */
+/* Put the origins into shared memory.  One that is there keeps its index.  Under db->lock. */
 static void
-publish_origin(CvgDb *db, const CvgOriginSlot *origin)
+publish_origins(CvgDb *db, const Loaded *l)
 {
-	CvgOriginSlot *slot = cvg_origin_slot(db, origin->id);
-
-	/* one that was taken back has another number */
-	if (slot == NULL)
-		slot = cvg_origin_slot_by_name(db, cvg_slice_cstring(origin->replica_id));
-	if (slot == NULL)
+	for (int i = 0; i < l->norigins; i++)
 	{
-		Assert(db->norigins < CVG_MAX_ORIGINS);
-		slot = &db->origins[db->norigins++];
+		CvgOriginSlot *slot = cvg_origin_slot(db, l->origins[i].id);
+
+		/* one that was taken back has another number */
+		if (slot == NULL)
+			slot = cvg_origin_slot_by_name(db, cvg_slice_cstring(l->origins[i].replica_id));
+		if (slot == NULL)
+		{
+			Assert(db->norigins < CVG_MAX_ORIGINS);
+			slot = &db->origins[db->norigins++];
+		}
+		*slot = l->origins[i];
 	}
-	*slot = *origin;
-}
-
-static void
-publish_stable(CvgDb *db, CvgSlice stable)
-{
-	int			i;
-
-	for (i = 0; i < db->norigins; i++)
-		db->stable[i] = cvg_vclock_get(stable,
-									   cvg_slice_cstring(db->origins[i].replica_id));
 }
 
 /* Returns whether the database is ready now, by us or by somebody else. */
@@ -298,9 +295,9 @@ publish(CvgDb *db, const Loaded *l)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (!db->ready && !db->renewing && db->dboid == MyDatabaseId)
 	{
-		for (i = 0; i < l->norigins; i++)
-			publish_origin(db, &l->origins[i]);
-		publish_stable(db, l->node.stable);
+		publish_origins(db, l);
+		for (i = 0; i < db->norigins; i++)
+			db->stable[i] = cvg_vclock_get(l->node.stable, cvg_slice_cstring(db->origins[i].replica_id));
 		strlcpy(db->replica_id, l->node.replica_id, CVG_NAME_LEN);
 		strlcpy(db->node_name, l->node.node_name, CVG_NAME_LEN);
 		db->origin = l->node.origin;
@@ -338,13 +335,14 @@ cvg_db_is_current(CvgDb *db)
 		db->node_table == cvg_node_table();
 }
 
+/* Is the database ready, and under the name that it has now? */
 static bool
-ready_under(CvgDb *db, const char *node_name)
+is_loaded(CvgDb *db)
 {
 	bool		ready;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	ready = db->ready && strcmp(db->node_name, node_name) == 0;
+	ready = db->ready && strcmp(db->node_name, cvg_node_name) == 0;
 	LWLockRelease(&db->lock);
 	return ready && cvg_db_is_current(db);
 }
@@ -362,7 +360,7 @@ cvg_identity_load(CvgDb *db)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge is not active during recovery"),
 				 errhint("A standby starts to take part when it is promoted.")));
-	if (ready_under(db, cvg_node_name))
+	if (is_loaded(db))
 		return true;
 	if (db->renewing)
 		return false;
@@ -376,32 +374,13 @@ cvg_identity_load(CvgDb *db)
 	result = read_all(l) && publish(db, l);
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(mcxt);
-	return result && ready_under(db, cvg_node_name);
+	return result && is_loaded(db);
 }
 
 /* ----------------------------------------------------------------
  *		A new incarnation
  * ----------------------------------------------------------------
  */
-
-static void
-begin_renewal(CvgDb *db)
-{
-	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->renewing = true;
-	db->ready = false;
-	LWLockRelease(&db->lock);
-	LWLockRelease(&db->commit_lock);
-}
-
-static void
-end_renewal(CvgDb *db)
-{
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->renewing = false;
-	LWLockRelease(&db->lock);
-}
 
 static bool
 seqs_in_flight(CvgDb *db)
@@ -422,23 +401,11 @@ seqs_in_flight(CvgDb *db)
 	return found;
 }
 
-/* Commits that have their seq end by themselves; no new one gets one. */
-static void
-await_seqs_in_flight(CvgDb *db)
-{
-	ConditionVariablePrepareToSleep(&db->news);
-	while (seqs_in_flight(db))
-		ConditionVariableTimedSleep(&db->news, 1000,
-									cvg_wait_event(CVG_WAIT_MANAGER_MAIN));
-	ConditionVariableCancelSleep();
-}
-
 /* node_name, or node_name~xxxx when that has been somebody's id. */
 static void
 choose_replica_id(Loaded *l, char *id)
 {
 	static const char alphabet[] = "abcdefghijklmnopqrstuvwxyz234567";
-	bool		taken;
 	int			i;
 
 	strlcpy(id, cvg_node_name, CVG_NAME_LEN);
@@ -446,8 +413,8 @@ choose_replica_id(Loaded *l, char *id)
 	{
 		uint8		random[SUFFIX_LEN];
 		size_t		len = strlen(cvg_node_name);
+		bool		taken = false;
 
-		taken = false;
 		for (i = 0; i < l->norigins && !taken; i++)
 			taken = strcmp(l->origins[i].replica_id, id) == 0;
 		if (!taken)
@@ -458,27 +425,6 @@ choose_replica_id(Loaded *l, char *id)
 			id[len + 1 + i] = alphabet[random[i] % 32];
 		id[len + 1 + SUFFIX_LEN] = '\0';
 	}
-}
-
-static const char *
-renewal_reason(const CvgNodeRow *node, bool have_node)
-{
-	CvgNodePlace here;
-
-	if (!have_node)
-		return "first start";
-	get_fingerprint(&here);
-	if (node->where.system_identifier != here.system_identifier)
-		return "the database cluster is another one";
-	if (node->where.database_oid != here.database_oid)
-		return "the database is a copy";
-	if (node->where.timeline != here.timeline)
-		return "the timeline is another one";
-	if (node->where.file_id != here.file_id)
-		return "the data directory was copied or restored";
-	if (strcmp(node->node_name, cvg_node_name) != 0)
-		return "converge.node_name was changed";
-	return "the identity does not fit";
 }
 
 /* Write the new identity.  The caller commits. */
@@ -493,18 +439,6 @@ write_identity(Loaded *l, bool have_node, const char *id, int32 origin)
 	row.stamp_ceiling = Max(highest_stamp(l, 0), GetCurrentTimestamp());
 	cvg_progress_add(origin);
 	cvg_node_write(&row, have_node);
-}
-
-/* Shared memory must know the origins before one is added. */
-static void
-publish_origins(CvgDb *db, Loaded *l)
-{
-	int			i;
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < l->norigins; i++)
-		publish_origin(db, &l->origins[i]);
-	LWLockRelease(&db->lock);
 }
 
 /* The next id, and its origin: a former one that nobody needs, or one that never was. */
@@ -537,11 +471,10 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	l = palloc0(sizeof(Loaded));
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	have_node = cvg_node_read(snapshot, &l->node);
-	l->norigins = cvg_origins_read(snapshot, l->origins);
-	read_progress(snapshot, l);
+	read_origins(snapshot, l);
 	UnregisterSnapshot(snapshot);
 	if (reason == NULL)
-		reason = renewal_reason(&l->node, have_node);
+		reason = have_node ? misfit(&l->node) : "first start";
 
 	if (have_node)
 	{
@@ -553,7 +486,11 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 		if (past->claimed_seq == 0)
 			past->confirmed_seq = l->confirmed_seq;
 	}
+
+	/* shared memory must know the origins before one is added */
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	publish_origins(db, l);
+	LWLockRelease(&db->lock);
 	origin = next_identity(db, l, past, ask, id);
 	CommandCounterIncrement();
 	if (have_node)
@@ -566,7 +503,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	ereport(LOG,
 			(errmsg("pg_converge: node \"%s\" goes on with replica id \"%s\"",
 					cvg_node_name, id),
-			 errdetail("Reason: %s.", reason),
+			 errdetail("Reason: %s.", reason != NULL ? reason : "the identity does not fit"),
 			 have_node && strcmp(l->node.node_name, cvg_node_name) != 0 ?
 			 errhint("To the others \"%s\" is a node that is away. If this is what became of it, call converge.forget_peer('%s') on one of them.",
 					 l->node.node_name, l->node.node_name) : 0));
@@ -584,15 +521,26 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	past.claimed_seq = db->ready ? db->claimed_seq : 0;
 	LWLockRelease(&db->lock);
 
-	begin_renewal(db);
+	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	db->renewing = true;
+	db->ready = false;
+	LWLockRelease(&db->lock);
+	LWLockRelease(&db->commit_lock);
 	PG_TRY();
 	{
-		await_seqs_in_flight(db);
+		/* commits that have their seq end by themselves; no new one gets one */
+		ConditionVariablePrepareToSleep(&db->news);
+		while (seqs_in_flight(db))
+			ConditionVariableTimedSleep(&db->news, 1000, cvg_wait_event(CVG_WAIT_MANAGER_MAIN));
+		ConditionVariableCancelSleep();
 		renew(db, &past, reason, ask);
 	}
 	PG_FINALLY();
 	{
-		end_renewal(db);
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		db->renewing = false;
+		LWLockRelease(&db->lock);
 	}
 	PG_END_TRY();
 
@@ -602,19 +550,15 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	CommitTransactionCommand();
 }
 
-/* By how much: farther when nothing was written since it was moved last. */
+/* How far to move the ceiling: farther when nothing was written since the last move. */
 static int64
 ceiling_lead_us(CvgDb *db)
 {
 	static int64 seq_before = 0;
 	int64		limit = (int64) cvg_max_clock_skew_ms * 1000 / CEILING_SKEW_PART;
-	int64		seq;
-	bool		idle;
+	int64		seq = cvg_last_seq(db);
+	bool		idle = seq == seq_before;
 
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	seq = db->last_seq;
-	LWLockRelease(&db->commit_lock);
-	idle = seq == seq_before;
 	seq_before = seq;
 	return idle ? Max(Min(CEILING_LEAD_IDLE_US, limit), CEILING_LEAD_US) : CEILING_LEAD_US;
 }
@@ -644,12 +588,9 @@ cvg_identity_extend_ceiling(CvgDb *db)
 bool
 cvg_note_claim(CvgDb *db, CvgSlice progress, int64 *claimed)
 {
-	int64		last_seq;
+	int64		last_seq = cvg_last_seq(db);
 	bool		result = false;
 
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	last_seq = db->last_seq;
-	LWLockRelease(&db->commit_lock);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->ready)
 	{

@@ -1,13 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * node_name.c
- *	  Whose name converge.node_name is.
+ *	  Noticing that converge.node_name came with a dump of another database.
  *
- * pg_dump --create takes the settings of the database along, so the copy would
- * go on as the node that it is a copy of, and connect to its peers as soon as the
- * extension is there.  So the node notes in one more setting whose its name is.
- * Copies of the files have the row of converge.node, and are another matter
- * (identity.c).
+ * pg_dump --create copies the settings of the database, so the copy would act as the original
+ * node, and connect to its peers as soon as the extension is there.  The node therefore records in
+ * another setting which database the name belongs to.  Copies of the files include the row of
+ * converge.node, and identity.c deals with those.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * node_name.h
- *	  Whose name converge.node_name is.
+ *	  Noticing that converge.node_name came with a dump of another database.
  *
  *-------------------------------------------------------------------------
  */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * owners.c
- *	  Which of the members answer for a key.
+ *	  The members that own a key.
  *
  * The ring is made of this node and all members that were not removed, whether they
  * are there or not, and of converge.topology.  A backend keeps it until one of them changes.

@@ -32,13 +32,13 @@
 #include "catalog/progress.h"
 #include "core/gossip/incarnation.h"
 #include "log/changelog.h"
-#include "log/past.h"
+#include "log/former_self.h"
 #include "utils/fmgroids.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-/* Up to where all writes of the former self are in this entry and before. */
+/* The stamp up to which all writes of the former self are in this entry or earlier ones. */
 static CvgStamp
 horizon_at(const CvgPast *past, int64 seq)
 {
@@ -60,7 +60,7 @@ horizon_at(const CvgPast *past, int64 seq)
 	return horizon;
 }
 
-/* "kept" is for the first that moves: it comes after the last that does not. */
+/* kept: for the first entry that moves, the last one that stays; it is to depend on that. */
 static void
 move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 {
@@ -154,14 +154,7 @@ delete_entry(OldRows *old, HeapTuple tuple, int64 seq)
 	if (spill < 0)
 		keep_certain(old, tuple);
 	else if (spill > 0)
-	{
-		if (old->nspills == old->max_spills)
-		{
-			old->max_spills *= 2;
-			old->spills = repalloc(old->spills, sizeof(int64) * old->max_spills);
-		}
-		old->spills[old->nspills++] = -spill;
-	}
+		*CVG_PUSH(old->spills, old->nspills, old->max_spills) = -spill;
 	delete_row(old, tuple);
 }
 
@@ -200,17 +193,15 @@ clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 	OldRows		old = {past, certain, before};
 	int			i;
 
-	old.max_spills = 64;
-	old.spills = palloc(sizeof(int64) * old.max_spills);
 	for (i = 0; i < CVG_LOG_SEGMENTS; i++)
 	{
 		each_old_row(&old, i, false, delete_entry);
 		each_old_row(&old, i, true, delete_entry);
 	}
-	qsort(old.spills, old.nspills, sizeof(int64), compare_int64);
+	if (old.nspills > 0)
+		qsort(old.spills, old.nspills, sizeof(int64), compare_int64);
 	for (i = 0; i < CVG_LOG_SEGMENTS && old.nspills > 0; i++)
 		each_old_row(&old, i, false, move_part);
-	pfree(old.spills);
 	CommandCounterIncrement();
 }
 
@@ -252,17 +243,6 @@ move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 	cvg_origin_note_moved(past->origin, cvg_past_brought(last, past->claimed_seq != 0));
 }
 
-/* The former self becomes an origin like any other. */
-static void
-retire_origin(const CvgPast *past)
-{
-	CvgStamp	stamp;
-	int64		seq = cvg_log_last_now(past->origin, &stamp);
-
-	cvg_progress_retire(past->origin, seq, stamp,
-						seq > 0 ? horizon_at(past, seq) : (CvgStamp) 0);
-}
-
 void
 cvg_past_divide(const CvgPast *past, int segment)
 {
@@ -279,5 +259,8 @@ cvg_past_divide(const CvgPast *past, int segment)
 						past->boot_seq + 1, past->confirmed_seq, past->replica_id),
 				 errdetail("This node was set back without noticing it, and wrote before a peer that knew its later entries told it."),
 				 errhint("Compare the tables of all nodes with converge.digest().")));
-	retire_origin(past);
+
+	/* the former self becomes an origin like any other */
+	last = cvg_log_last_now(past->origin, &stamp);
+	cvg_progress_retire(past->origin, last, stamp, last > 0 ? horizon_at(past, last) : (CvgStamp) 0);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * reach.c
- *	  Who has a transaction when its COMMIT returns.
+ *	  Making COMMIT wait until enough nodes have the transaction.
  *
  * With converge.write_consistency above "one", COMMIT returns when as many
  * nodes as that says have applied and flushed the transaction, or after
@@ -17,9 +17,9 @@
  * interrupt ourselves, use no condition variable, which would end the process
  * when the postmaster dies, and allocate nothing.
  *
- * Members acknowledge by what they ask us for next.  Who takes that in sets the
- * latch of those whose entry it covers (cvg_reach_tell()), and each looks at all
- * members for itself.
+ * A member acknowledges entries by asking for later ones.  The backend that serves it sets the
+ * latches of the sessions whose entries that covers (cvg_reach_tell()), and each of them
+ * counts the members for itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -196,15 +196,6 @@ cvg_reach_undone(int64 changes)
 		put.highest = Max(put.highest, put.puts[i].level);
 }
 
-/* Are they all of the transaction's changes? */
-static bool
-are_all(int64 changes)
-{
-	for (int i = 0; i < put.n; i++)
-		changes -= put.puts[i].until - put.puts[i].from;
-	return changes <= 0;
-}
-
 /* ----------------------------------------------------------------
  *		After the commit.  Nothing here may fail.
  * ----------------------------------------------------------------
@@ -213,13 +204,17 @@ are_all(int64 changes)
 void
 cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 {
+	last.nputs = Min(put.n, MAX_PUTS);
+	for (int i = 0; i < last.nputs; i++)
+	{
+		last.puts[i] = put.puts[i];
+		changes -= put.puts[i].until - put.puts[i].from;
+	}
 	last.rest = cvg_write_level;
 	if (put.n > MAX_PUTS)
 		last.rest = Max(last.rest, put.highest);
-	else if (put.n > 0 && are_all(changes))
-		last.rest = CVG_LEVEL_ANY;
-	last.nputs = Min(put.n, MAX_PUTS);
-	memcpy(last.puts, put.puts, sizeof(Put) * last.nputs);
+	else if (put.n > 0 && changes <= 0)
+		last.rest = CVG_LEVEL_ANY;	/* there are no other changes */
 	cvg_last_write = (CvgLastWrite) {origin, seq, put.n > 0 ? Max(last.rest, put.highest) : last.rest};
 	due = last.rest > CVG_LEVEL_ONE || (put.n > 0 && put.highest > CVG_LEVEL_ANY) ? db : NULL;
 }
@@ -365,19 +360,6 @@ warn(CvgDb *db, Outcome outcome)
 }
 
 static void
-warn_of_change(CvgAdaptiveChange change)
-{
-	if (change == CVG_ADAPTIVE_BACK)
-		ereport(LOG, (errmsg("consistency level \"adaptive\" is \"quorum\" again")));
-	else if (change != CVG_ADAPTIVE_STAYS)
-		ereport(LOG,
-				(errmsg("consistency level \"adaptive\" is \"one\" until other nodes answer as they did"),
-				 change == CVG_ADAPTIVE_FAILING ?
-				 errdetail("One wait in ten, or more, did not reach a quorum.") :
-				 errdetail("More than one wait in a hundred took above 100 ms.")));
-}
-
-static void
 count_use(CvgLevelStats *stats, bool commit)
 {
 	if (commit)
@@ -402,7 +384,14 @@ cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us)
 	if (asked == CVG_LEVEL_ADAPTIVE)
 		change = cvg_adaptive_add(&db->adaptive, us, !reached, GetCurrentTimestamp());
 	LWLockRelease(&db->lock);
-	warn_of_change(change);
+	if (change == CVG_ADAPTIVE_BACK)
+		ereport(LOG, (errmsg("consistency level \"adaptive\" is \"quorum\" again")));
+	else if (change != CVG_ADAPTIVE_STAYS)
+		ereport(LOG,
+				(errmsg("consistency level \"adaptive\" is \"one\" until other nodes answer as they did"),
+				 change == CVG_ADAPTIVE_FAILING ?
+				 errdetail("One wait in ten, or more, did not reach a quorum.") :
+				 errdetail("More than one wait in a hundred took above 100 ms.")));
 }
 
 CvgLevel

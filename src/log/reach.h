@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * reach.h
- *	  Who has a transaction when its COMMIT returns.
+ *	  Making COMMIT wait until enough nodes have the transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,9 +46,8 @@ extern void cvg_reach_undone(int64 changes);
 /* ---- for others ---- */
 
 /*
- * Those of this transaction's changes that came when there were from, and until there were
- * until, are to reach a level among the nodes that answer for their key.  The session's level
- * is for all other changes.
+ * The transaction's changes after the first "from", up to "until", are to reach a level among the
+ * owners of their key.  The session's level applies to all other changes.
  */
 extern void cvg_reach_put(CvgDb *db, CvgLevel level, const CvgOwners *owners, int64 from,
 						  int64 until);

@@ -48,6 +48,7 @@
 #include "session/wants.h"
 #include "table/relcache.h"
 #include "tcop/pquery.h"
+#include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/memutils.h"
 #include "utils/portal.h"
@@ -77,18 +78,10 @@ static Snapshot outer_snapshots[MAX_LEVELS];
  * ----------------------------------------------------------------
  */
 
-static int
-compare_hashes(const void *a, const void *b)
-{
-	uint32		x = *(const uint32 *) a;
-	uint32		y = *(const uint32 *) b;
-
-	return x < y ? -1 : x > y;
-}
-
 /* Plans name functions by hash; these are ours, sorted.  Good for one CREATE EXTENSION. */
 static uint32 *own_functions = NULL;
 static int	n_own_functions = 0;
+static int	max_own_functions = 0;
 
 static void
 read_own_functions(void)
@@ -97,29 +90,26 @@ read_own_functions(void)
 	ScanKeyData key[2];
 	SysScanDesc scan;
 	HeapTuple	tuple;
-	int			room = 1024;
 
 	ScanKeyInit(&key[0], Anum_pg_depend_refclassid, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(ExtensionRelationId));
 	ScanKeyInit(&key[1], Anum_pg_depend_refobjid, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(get_extension_oid("pg_converge", true)));
 	scan = systable_beginscan(rel, DependReferenceIndexId, true, NULL, 2, key);
-	if (own_functions == NULL)
-		own_functions = MemoryContextAlloc(TopMemoryContext, sizeof(uint32) * room);
 	n_own_functions = 0;
 	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
 	{
 		Form_pg_depend form = (Form_pg_depend) GETSTRUCT(tuple);
+		MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
-		if (form->classid != ProcedureRelationId || form->deptype != DEPENDENCY_EXTENSION)
-			continue;
-		if (n_own_functions > 0 && n_own_functions % room == 0)
-			own_functions = repalloc(own_functions, sizeof(uint32) * (n_own_functions + room));
-		own_functions[n_own_functions++] = GetSysCacheHashValue1(PROCOID, ObjectIdGetDatum(form->objid));
+		if (form->classid == ProcedureRelationId && form->deptype == DEPENDENCY_EXTENSION)
+			*CVG_PUSH(own_functions, n_own_functions, max_own_functions) =
+				GetSysCacheHashValue1(PROCOID, ObjectIdGetDatum(form->objid));
+		MemoryContextSwitchTo(old);
 	}
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
-	qsort(own_functions, n_own_functions, sizeof(uint32), compare_hashes);
+	qsort(own_functions, n_own_functions, sizeof(uint32), oid_cmp);
 }
 
 static bool
@@ -132,7 +122,7 @@ is_own_function(CvgDb *db, uint32 hash)
 		read_own_functions();
 		as_of = db->node_table;
 	}
-	return bsearch(&hash, own_functions, n_own_functions, sizeof(uint32), compare_hashes) != NULL;
+	return bsearch(&hash, own_functions, n_own_functions, sizeof(uint32), oid_cmp) != NULL;
 }
 
 /* The statement that reads the table holds this lock already. */
@@ -154,11 +144,9 @@ is_replicated(Oid relid)
 static bool
 reads_table(const PlannedStmt *stmt)
 {
-	ListCell   *lc;
-
-	foreach(lc, stmt->relationOids)
+	foreach_oid(relid, stmt->relationOids)
 	{
-		if (is_replicated(lfirst_oid(lc)))
+		if (is_replicated(relid))
 			return true;
 	}
 	return false;
@@ -167,12 +155,8 @@ reads_table(const PlannedStmt *stmt)
 static bool
 calls_users_function(CvgDb *db, const PlannedStmt *stmt)
 {
-	ListCell   *lc;
-
-	foreach(lc, stmt->invalItems)
+	foreach_node(PlanInvalItem, item, stmt->invalItems)
 	{
-		const PlanInvalItem *item = lfirst(lc);
-
 		if (item->cacheId == PROCOID && !is_own_function(db, item->hashValue))
 			return true;
 	}
@@ -218,14 +202,6 @@ renew_active_snapshot(void)
 		PushActiveSnapshot(GetTransactionSnapshot());
 	}
 	GetActiveSnapshot()->speculativeToken = FRESH;
-}
-
-static void
-renew_snapshot(QueryDesc *query)
-{
-	UnregisterSnapshot(query->snapshot);
-	renew_active_snapshot();
-	query->snapshot = RegisterSnapshot(GetActiveSnapshot());
 }
 
 static bool
@@ -318,7 +294,9 @@ before_statement(QueryDesc *query)
 	else
 	{
 		await(db, true, writes, InvalidSnapshot);
-		renew_snapshot(query);
+		UnregisterSnapshot(query->snapshot);
+		renew_active_snapshot();
+		query->snapshot = RegisterSnapshot(GetActiveSnapshot());
 	}
 }
 
@@ -403,15 +381,25 @@ session_executor_finish(QueryDesc *query)
  */
 
 static bool
-is_about(RangeVar *table)
+names_replicated(RangeVar *table)
 {
 	return table != NULL && is_replicated(RangeVarGetRelid(table, NoLock, true));
 }
 
 static void
-before_copy(CvgDb *db, const CopyStmt *copy)
+before_command(Node *stmt)
 {
-	if (copy->is_from)
+	bool		concerned = IsA(stmt, CopyStmt) && names_replicated(((CopyStmt *) stmt)->relation);
+	CvgDb	   *db;
+
+	if (IsA(stmt, TruncateStmt))
+	{
+		foreach_node(RangeVar, table, ((TruncateStmt *) stmt)->relations)
+			concerned |= names_replicated(table);
+	}
+	if (!concerned || (db = current_node(true)) == NULL)
+		return;
+	if (IsA(stmt, TruncateStmt) || ((CopyStmt *) stmt)->is_from)
 		await(db, false, true, InvalidSnapshot);
 	else if (has_waited(GetActiveSnapshot()))
 		return;
@@ -425,28 +413,6 @@ before_copy(CvgDb *db, const CopyStmt *copy)
 		await(db, true, false, InvalidSnapshot);
 		renew_active_snapshot();
 	}
-}
-
-static void
-before_command(Node *stmt)
-{
-	bool		concerned = false;
-	CvgDb	   *db;
-	ListCell   *lc;
-
-	if (IsA(stmt, CopyStmt))
-		concerned = is_about(((CopyStmt *) stmt)->relation);
-	else if (IsA(stmt, TruncateStmt))
-	{
-		foreach(lc, ((TruncateStmt *) stmt)->relations)
-			concerned |= is_about(lfirst(lc));
-	}
-	if (!concerned || (db = current_node(true)) == NULL)
-		return;
-	if (IsA(stmt, CopyStmt))
-		before_copy(db, (CopyStmt *) stmt);
-	else
-		await(db, false, true, InvalidSnapshot);
 }
 
 /* Does the command begin a transaction, or make it use one snapshot throughout? */

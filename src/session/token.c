@@ -33,22 +33,29 @@ static char *token_text = NULL;	/* as it was set */
 static CvgBuf wrote;
 static CvgBuf seen;
 
-static bool using = false;		/* this transaction has to do with it */
+static bool using = false;		/* this transaction uses the token */
 static bool changing = false;	/* we set the setting ourselves */
 static bool moved = false;		/* there may be more to add */
 static CvgLastWrite before;		/* the session's latest write when the setting was set */
 
-/* Empty slices are the empty clock. */
-static void
-keep(CvgBuf *buf, CvgSlice value)
+/* Empty a buffer that lives as long as the session; it grows in its own context. */
+static CvgBuf *
+emptied(CvgBuf *buf)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
 	if (buf->data == NULL)
 		cvg_buf_init(buf);
-	cvg_buf_reset(buf);
-	cvg_put_bytes(buf, value.data, value.len);
 	MemoryContextSwitchTo(old);
+	cvg_buf_reset(buf);
+	return buf;
+}
+
+/* Empty slices are the empty clock. */
+static void
+keep(CvgBuf *buf, CvgSlice value)
+{
+	cvg_put_bytes(emptied(buf), value.data, value.len);
 }
 
 /* ----------------------------------------------------------------
@@ -191,24 +198,18 @@ show_token(void)
 {
 	static CvgBuf text;
 	CvgDb	   *db = moved ? cvg_db_find(MyDatabaseId) : NULL;
-	MemoryContext old;
 
 	if (db != NULL && db->ready)
 		catch_up(db);
 	moved = false;
-	old = MemoryContextSwitchTo(TopMemoryContext);
-	if (text.data == NULL)
-		cvg_buf_init(&text);
-	cvg_buf_reset(&text);
-	cvg_token_print(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), &text);
+	cvg_token_print(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), emptied(&text));
 	cvg_put_u8(&text, '\0');
-	MemoryContextSwitchTo(old);
 	return (const char *) text.data;
 }
 
 /* The server tells the client when it is ready for the next query. */
 static void
-have_it_told(void)
+report_to_client(void)
 {
 	changing = true;
 	PG_TRY();
@@ -232,7 +233,7 @@ token_xact_callback(XactEvent event, void *arg)
 	if (!using)
 		return;
 	if (event == XACT_EVENT_PRE_COMMIT)
-		have_it_told();
+		report_to_client();
 	else if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
 	{
 		moved = true;
@@ -245,7 +246,7 @@ cvg_token_use(void)
 {
 	if (using || cvg_guarantees == 0)
 		return;
-	have_it_told();
+	report_to_client();
 	using = moved = true;
 }
 
@@ -253,16 +254,10 @@ CvgSlice
 cvg_session_needs(bool reads, bool writes)
 {
 	static CvgBuf needs;
-	MemoryContext old;
 
 	if (cvg_guarantees == 0)
 		return cvg_slice(NULL, 0);
-	old = MemoryContextSwitchTo(TopMemoryContext);
-	if (needs.data == NULL)
-		cvg_buf_init(&needs);
-	cvg_buf_reset(&needs);
-	(void) cvg_token_needs(cvg_guarantees, reads, writes, cvg_buf_slice(&wrote), cvg_buf_slice(&seen), &needs);
-	MemoryContextSwitchTo(old);
+	(void) cvg_token_needs(cvg_guarantees, reads, writes, cvg_buf_slice(&wrote), cvg_buf_slice(&seen), emptied(&needs));
 	return cvg_buf_slice(&needs);
 }
 

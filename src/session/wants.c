@@ -93,23 +93,14 @@ read_applied(CvgDb *db, Applied *applied, bool fixed)
 	}
 }
 
-/* The index of a replica id in arrays by origin; -1 if it is unknown. */
-static int
-index_of(CvgDb *db, CvgSlice replica_id)
-{
-	CvgOriginSlot *slot = cvg_origin_slot_by_name(db, replica_id);
-
-	return slot != NULL ? (int) (slot - db->origins) : -1;
-}
-
 /* A CvgProgressFn. */
 static int64
 applied_of(CvgSlice replica_id, void *arg)
 {
 	const Applied *applied = arg;
-	int			i = index_of(applied->db, replica_id);
+	const CvgOriginSlot *slot = cvg_origin_slot_by_name(applied->db, replica_id);
 
-	return i >= 0 ? applied->seq[i] : 0;
+	return slot != NULL ? applied->seq[slot - applied->db->origins] : 0;
 }
 
 bool
@@ -256,68 +247,35 @@ read_fixed(Wait *w, Snapshot snapshot)
 	pfree(rows);
 }
 
-/* ----------------------------------------------------------------
- *		Does apply wait for us?
- * ----------------------------------------------------------------
- */
-
-static bool
-add_waiter(int *pids, int *n, int pid)
-{
-	int			i;
-
-	for (i = 0; i < *n; i++)
-	{
-		if (pids[i] == pid)
-			return false;
-	}
-	if (*n < MAX_WAITERS)
-		pids[(*n)++] = pid;
-	return pid == MyProcPid;
-}
-
-/* The receivers that wait for a lock now.  A wait that ends meanwhile does no harm. */
-static int
-waiting_receivers(CvgDb *db, int *pids)
-{
-	int			all[CVG_MAX_PEERS];
-	int			n = 0;
-	int			i;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
-		all[i] = db->peers[i].in_use ? db->peers[i].pid : 0;
-	LWLockRelease(&db->lock);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		PGPROC	   *proc = all[i] != 0 ? BackendPidGetProc(all[i]) : NULL;
-
-		if (proc != NULL && proc->waitLock != NULL)
-			(void) add_waiter(pids, &n, all[i]);
-	}
-	return n;
-}
-
-/* Go from the receivers to whom they wait for, and on. */
+/* Follow the receivers that wait for a lock to their blockers, and on.  A wait that ends meanwhile does no harm. */
 static bool
 apply_waits_for_us(CvgDb *db)
 {
-	int			pids[MAX_WAITERS];
-	int			n = waiting_receivers(db, pids);
-	int			i;
-	int			k;
+	int			receivers[CVG_MAX_PEERS];
+	List	   *pids = NIL;
 
-	for (i = 0; i < n; i++)
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		receivers[i] = db->peers[i].in_use ? db->peers[i].pid : 0;
+	LWLockRelease(&db->lock);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		ArrayType  *blockers = DatumGetArrayTypeP(DirectFunctionCall1(pg_blocking_pids,
-																	 Int32GetDatum(pids[i])));
+		PGPROC	   *proc = receivers[i] != 0 ? BackendPidGetProc(receivers[i]) : NULL;
+
+		if (proc != NULL && proc->waitLock != NULL)
+			pids = list_append_unique_int(pids, receivers[i]);
+	}
+	for (int i = 0; i < Min(list_length(pids), MAX_WAITERS); i++)
+	{
+		ArrayType  *blockers = DatumGetArrayTypeP(DirectFunctionCall1(pg_blocking_pids, Int32GetDatum(list_nth_int(pids, i))));
 		int32	   *items = (int32 *) ARR_DATA_PTR(blockers);
 		int			nitems = ArrayGetNItems(ARR_NDIM(blockers), ARR_DIMS(blockers));
 
-		for (k = 0; k < nitems; k++)
+		for (int k = 0; k < nitems; k++)
 		{
-			if (add_waiter(pids, &n, items[k]))
+			if (items[k] == MyProcPid && !list_member_int(pids, MyProcPid))
 				return true;
+			pids = list_append_unique_int(pids, items[k]);
 		}
 	}
 	return false;
@@ -328,40 +286,44 @@ apply_waits_for_us(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* Room for everything: no allocation under the lock. */
-static void
-start_list(StringInfo list)
+/* Say of each member that we have not caught up with why that is, or else how stale its data is. */
+static char *
+list_unseen(Wait *w, bool staleness)
 {
-	initStringInfo(list);
-	enlargeStringInfo(list, (CVG_MAX_MEMBERS + 1) * (CVG_NAME_LEN + 64));
-}
+	StringInfoData list;
 
-static void
-list_unseen(Wait *w, StringInfo list)
-{
-	int			i;
-
-	start_list(list);
+	/* room for everything: no allocation under the lock */
+	initStringInfo(&list);
+	enlargeStringInfo(&list, (CVG_MAX_MEMBERS + 1) * (CVG_NAME_LEN + 64));
 	LWLockAcquire(&w->db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		const CvgMemberSlot *m = &w->db->members[i];
+		const char *comma = list.len > 0 ? ", " : "";
+		int64		age;
 
 		if (!cvg_member_counts(m) || is_seen(w->db, m, w))
 			continue;
-		appendStringInfo(list, "%s\"%s\" %s", list->len > 0 ? ", " : "", m->node_name,
-						 has_answered(w->db, m, w) ? "has more than can be seen here" : "has not answered");
+		if (!staleness)
+			appendStringInfo(&list, "%s\"%s\" %s", comma, m->node_name,
+							 has_answered(w->db, m, w) ? "has more than can be seen here" : "has not answered");
+		else if ((age = staleness_of(&w->applied, m)) < 0)
+			appendStringInfo(&list, "%snothing is known of \"%s\"", comma, m->node_name);
+		else if (age > w->wants->max_staleness_ms * INT64CONST(1000))
+			appendStringInfo(&list, "%sthat of \"%s\" is %.3f s old", comma, m->node_name, (double) age / USECS_PER_SEC);
 	}
 	LWLockRelease(&w->db->lock);
+	return list.data;
 }
 
-static void
-list_lacking(Wait *w, StringInfo list)
+static char *
+list_lacking(Wait *w)
 {
+	StringInfoData list;
 	CvgClockIter it;
 	CvgClockEntry entry;
 
-	initStringInfo(list);
+	initStringInfo(&list);
 	cvg_vclock_iter(&it, w->wants->clock);
 	while (cvg_vclock_next(&it, &entry))
 	{
@@ -371,73 +333,40 @@ list_lacking(Wait *w, StringInfo list)
 		here = applied_of(entry.id, &w->applied);
 		LWLockRelease(&w->db->lock);
 		if (here < entry.value)
-			appendStringInfo(list, "%sof \"%.*s\" those after " INT64_FORMAT " up to " INT64_FORMAT,
-							 list->len > 0 ? ", " : "", CVG_SLICE_ARGS(entry.id), here, entry.value);
+			appendStringInfo(&list, "%sof \"%.*s\" those after " INT64_FORMAT " up to " INT64_FORMAT,
+							 list.len > 0 ? ", " : "", CVG_SLICE_ARGS(entry.id), here, entry.value);
 	}
-}
-
-static void
-list_stale(Wait *w, StringInfo list)
-{
-	int			i;
-
-	start_list(list);
-	LWLockAcquire(&w->db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		const CvgMemberSlot *m = &w->db->members[i];
-		int64		age;
-
-		if (!cvg_member_counts(m) || is_seen(w->db, m, w))
-			continue;
-		age = staleness_of(&w->applied, m);
-		if (age < 0)
-			appendStringInfo(list, "%snothing is known of \"%s\"", list->len > 0 ? ", " : "", m->node_name);
-		else if (age > w->wants->max_staleness_ms * INT64CONST(1000))
-			appendStringInfo(list, "%sthat of \"%s\" is %.3f s old", list->len > 0 ? ", " : "",
-							 m->node_name, (double) age / USECS_PER_SEC);
-	}
-	LWLockRelease(&w->db->lock);
+	return list.data;
 }
 
 static void
 report_stale(Wait *w, int elevel)
 {
-	StringInfoData list;
-
-	list_stale(w, &list);
 	ereport(elevel,
 			(errcode(elevel == ERROR ? ERRCODE_T_R_SERIALIZATION_FAILURE : ERRCODE_WARNING),
 			 errmsg("what is here of other nodes is older than converge.max_staleness"),
-			 errdetail("Of the data of other nodes, %s.", list.data)));
+			 errdetail("Of the data of other nodes, %s.", list_unseen(w, true))));
 }
 
 static void
 report_lack(Wait *w)
 {
-	StringInfoData list;
 	const char *when = w->fixed ? "in the snapshot of this statement" :
 		psprintf("within %d ms", cvg_consistency_timeout_ms);
 
 	if (!w->clock)
-	{
-		list_lacking(w, &list);
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("what this session has written or seen on other nodes is not all here %s", when),
-				 errdetail("Entries are lacking: %s.", list.data),
+				 errdetail("Entries are lacking: %s.", list_lacking(w)),
 				 errhint("Retry, or go on at a node that converge.nodes_with() names.")));
-	}
 	if (!w->level)
-	{
-		list_unseen(w, &list);
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("consistency level \"%s\" was not reached %s",
 						cvg_level_name(w->wants->level), when),
-				 errdetail("Of the other nodes, %s.", list.data),
+				 errdetail("Of the other nodes, %s.", list_unseen(w, false)),
 				 w->fixed ? errhint("Retry; BEGIN waits before the snapshot is taken.") : 0));
-	}
 	report_stale(w, ERROR);
 }
 
@@ -446,13 +375,15 @@ report_lack(Wait *w)
  * ----------------------------------------------------------------
  */
 
-/* Nothing is to be gained by waiting longer. */
+/* ERROR if we lack entries that waiting cannot bring. */
 static void
 check_hopeless(Wait *w)
 {
-	if (w->fixed && (!w->clock || (w->answered && !w->level)))
+	if (w->clock && (w->level || !w->answered))
+		return;
+	if (w->fixed)
 		report_lack(w);
-	if (!w->fixed && (!w->clock || (w->answered && !w->level)) && apply_waits_for_us(w->db))
+	if (apply_waits_for_us(w->db))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("changes that this statement is to see wait for a lock of its own transaction"),

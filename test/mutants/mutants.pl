@@ -135,7 +135,7 @@ my @mutants = (
 	[ 'seq-reused', 'after a restart the last seq is given out again', 'src/log/identity.c',
 		'l->last_seq = Max(l->last_seq, own->floor);', 'l->last_seq = Max(l->last_seq - 1, own->floor);', '025', '--faults kill_postmaster,restart' ],
 	[ 'incarnation-kept', 'a restored backup goes on with its old replica id', 'src/log/identity.c',
-		'node->where.file_id == here.file_id &&', '', '010', '--faults restore,promote' ],
+		'if (node->where.file_id != here.file_id)', 'if (false)', '010', '--faults restore,promote' ],
 	[ 'old-incarnation-unserved', 'entries of an earlier incarnation have no predecessor', 'src/serve/pull.c',
 		'range->own || row->prev_seq == 0)', 'range->own)', '010', '--faults restore,promote' ],
 
@@ -225,7 +225,7 @@ my @mutants = (
 	[ 'old-answer-counts', 'a statement that asks a quorum takes what the nodes had said before', 'src/core/gossip/heard.c',
 		'return heard->kick >= poll.kick ||', 'return true ||', '091', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'snapshot-kept', 'a statement that has waited goes on with its snapshot from before', 'src/session/statement.c',
-		"InvalidSnapshot);\n\t\trenew_snapshot(query);", "InvalidSnapshot);\n\t\tif (false)\n\t\t\trenew_snapshot(query);", '091', '--faults pair_cut,node_cut,delay_jitter' ],
+		"UnregisterSnapshot(query->snapshot);\n\t\trenew_active_snapshot();", "UnregisterSnapshot(query->snapshot);", '091', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'seen-left-behind', 'of a token only what the session has written counts on the next node', 'src/session/token.c',
 		'keep(&seen, cvg_buf_slice(&clocks[1]));', 'keep(&seen, cvg_slice(NULL, 0));', '091', '--faults pair_cut,node_cut,delay_jitter' ],
 
