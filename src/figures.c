@@ -31,9 +31,8 @@ is_everywhere(CvgDb *db, int64 seq)
 {
 	int			own = cvg_own_slot(db);
 	bool		any = false;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_MEMBERS && own >= 0; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS && own >= 0; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 
@@ -74,9 +73,8 @@ CvgGap
 cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 {
 	CvgGap		gap = {0};
-	int			i;
 
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 	{
 		/* the own seq is read without commit_lock: it only grows, and may be a moment old */
 		int64		here = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
@@ -120,9 +118,7 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 static const CvgMemberSlot *
 member_of(CvgDb *db, CvgSlice origin)
 {
-	int			i;
-
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		if (db->members[i].in_use &&
 			cvg_slice_eq(cvg_slice_cstring(db->members[i].replica_id), origin))

@@ -150,7 +150,6 @@ check_peers(char **newval, void **extra, GucSource source)
 	const char *lookalike;
 	int			npeers;
 	bool		ok = true;
-	int			i;
 
 	if (*newval == NULL || (*newval)[0] == '\0')
 		return true;
@@ -179,7 +178,7 @@ check_peers(char **newval, void **extra, GucSource source)
 		GUC_check_errdetail("There are %d, and at most %d can be.", npeers, CVG_MAX_PEERS);
 		ok = false;
 	}
-	for (i = 0; i < npeers && ok; i++)
+	for (int i = 0; i < npeers && ok; i++)
 	{
 		if (strlen(peers[i].name) > MAX_NODE_NAME)
 		{

@@ -111,7 +111,6 @@ static void
 shmem_startup(void)
 {
 	bool		found;
-	int			i;
 
 	if (prev_shmem_startup_hook)
 		prev_shmem_startup_hook();
@@ -128,7 +127,7 @@ shmem_startup(void)
 
 		memset(cvg_shared, 0, offsetof(CvgShared, db));
 		LWLockInitialize(&cvg_shared->lock, tranche);
-		for (i = 0; i < CVG_MAX_DATABASES; i++)
+		for (int i = 0; i < CVG_MAX_DATABASES; i++)
 		{
 			init_db(&cvg_shared->db[i], tranche);
 			memset(&cvg_shared->figures[i], 0, offsetof(CvgFigures, here));
@@ -137,14 +136,14 @@ shmem_startup(void)
 		init_majority(&cvg_shared->majority, tranche);
 		pg_atomic_init_u32(&cvg_shared->inflight_used, 0);
 		memset(cvg_shared->inflight, 0, sizeof(CvgInflight) * MaxBackends);
-		for (i = 0; i < MaxBackends; i++)
+		for (int i = 0; i < MaxBackends; i++)
 		{
 			pg_atomic_init_u64(&cvg_shared->inflight[i].first_stamp, 0);
 			pg_atomic_init_u64(&cvg_shared->inflight[i].wait_seq, 0);
 		}
 	}
 	cvg_graves = ShmemInitStruct("pg_converge tombstone filters", GRAVES_SIZE, &found);
-	for (i = 0; !found && i < CVG_MAX_DATABASES; i++)
+	for (int i = 0; !found && i < CVG_MAX_DATABASES; i++)
 	{
 		/* the bits are cleared when a filter is made */
 		pg_atomic_init_u32(&cvg_graves[i].version, 0);
@@ -152,10 +151,10 @@ shmem_startup(void)
 		cvg_graves[i].rows = 0;
 	}
 	cvg_row_hints = ShmemInitStruct("pg_converge hints", HINTS_SIZE, &found);
-	for (i = 0; !found && i < (int) CVG_ROW_HINTS; i++)
+	for (int i = 0; !found && i < (int) CVG_ROW_HINTS; i++)
 		pg_atomic_init_u64(&cvg_row_hints[i], 0);
 	cvg_bidders = ShmemInitStruct("pg_converge bidders", BIDDERS_SIZE, &found);
-	for (i = 0; !found && i < MaxBackends; i++)
+	for (int i = 0; !found && i < MaxBackends; i++)
 		cvg_bidders[i].bidder.stamp = 0;
 	LWLockRelease(AddinShmemInitLock);
 }
@@ -423,9 +422,7 @@ cvg_latest_stamp(void)
 CvgOriginSlot *
 cvg_origin_slot(CvgDb *db, int32 id)
 {
-	int			i;
-
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 	{
 		if (db->origins[i].id == id)
 			return &db->origins[i];
@@ -436,9 +433,7 @@ cvg_origin_slot(CvgDb *db, int32 id)
 CvgOriginSlot *
 cvg_origin_slot_by_name(CvgDb *db, CvgSlice replica_id)
 {
-	int			i;
-
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 	{
 		pid_t		owner = db->origins[i].uncommitted;
 
@@ -460,9 +455,7 @@ cvg_own_slot(CvgDb *db)
 CvgMemberSlot *
 cvg_member_slot(CvgDb *db, CvgSlice node_name)
 {
-	int			i;
-
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		if (db->members[i].in_use &&
 			cvg_slice_eq(cvg_slice_cstring(db->members[i].node_name), node_name))

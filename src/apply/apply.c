@@ -148,11 +148,10 @@ static void
 look_up_descriptors(CvgApply *ap)
 {
 	int			n = Max(ap->body.ndescriptors, 1);
-	int			i;
 
 	ap->descs = MemoryContextAlloc(ap->xact_mcxt, sizeof(CvgDescriptor *) * n);
 	ap->entry_maps = MemoryContextAllocZero(ap->xact_mcxt, sizeof(CvgMap *) * n);
-	for (i = 0; i < ap->body.ndescriptors; i++)
+	for (int i = 0; i < ap->body.ndescriptors; i++)
 	{
 		uint64		hash = cvg_body_hash(&ap->body, i);
 
@@ -332,11 +331,10 @@ came_back(CvgDb *db, const CvgEntryHeader *header)
 	CvgStamp	stamp;
 	bool		found = false;
 	int			n = 0;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	former = cvg_origin_slot_by_name(db, header->origin);
-	for (i = 0; former != NULL && header->seq <= former->moved_seq && i < db->norigins; i++)
+	for (int i = 0; former != NULL && header->seq <= former->moved_seq && i < db->norigins; i++)
 	{
 		CvgOriginSlot *slot = &db->origins[i];
 
@@ -344,7 +342,7 @@ came_back(CvgDb *db, const CvgEntryHeader *header)
 			ids[n++] = slot->id;
 	}
 	LWLockRelease(&db->lock);
-	for (i = 0; i < n && !found; i++)
+	for (int i = 0; i < n && !found; i++)
 		found = cvg_log_find(ids[i], header->seq, &stamp) && stamp == header->stamp;
 	return found;
 }

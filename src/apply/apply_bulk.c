@@ -102,12 +102,11 @@ static void
 fill_slot(CvgMap *map, CvgTarget *target, const CvgChange *change, TupleTableSlot *slot)
 {
 	CvgRel	   *rel = target->info;
-	int			i;
 
 	ExecStoreAllNullTuple(slot);
-	for (i = 0; !map->complete && i < rel->desc->ncolumns; i++)
+	for (int i = 0; !map->complete && i < rel->desc->ncolumns; i++)
 		cvg_row_set_default(target, slot, i, change->state);
-	for (i = 0; i < change->ncolumns; i++)
+	for (int i = 0; i < change->ncolumns; i++)
 	{
 		CvgRelColumn *col = &rel->columns[map->local[change->cols[i]]];
 
@@ -122,10 +121,9 @@ static void
 apply_singly(CvgApply *ap, int n)
 {
 	static CvgChange again;		/* large */
-	int			i;
 
 	ap->bulk_off = true;
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgReader	reader;
 
@@ -142,11 +140,10 @@ static bool
 any_buried(CvgApply *ap, int n)
 {
 	CvgRel	   *rel = bulk.target->info;
-	int			i;
 
 	if (!cvg_progress_delete_possible(ap, bulk.deleters))
 		return false;
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgShelved	grave;
 		CvgKey		key;

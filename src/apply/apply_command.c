@@ -62,9 +62,7 @@ close_tables(CvgApply *ap)
 static void
 adopt_strategies(CvgApply *ap)
 {
-	int			i;
-
-	for (i = 0; i < ap->body.ndescriptors; i++)
+	for (int i = 0; i < ap->body.ndescriptors; i++)
 	{
 		CvgSlice	bytes = cvg_descriptor_bytes(ap->descs[i]->hash);
 

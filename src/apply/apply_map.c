@@ -135,7 +135,6 @@ make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict
 	CvgRel	   *rel = store->info;
 	bool		same = rel->desc->hash == theirs->hash;
 	int			matched = 0;
-	int			i;
 
 	map->store = store;
 	map->local = palloc(sizeof(int) * Max(theirs->ncolumns, 1));
@@ -146,7 +145,7 @@ make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict
 		check_options(rel->desc, theirs);
 		check_strategies(rel, theirs);
 	}
-	for (i = 0; i < theirs->ncolumns; i++)
+	for (int i = 0; i < theirs->ncolumns; i++)
 	{
 		int			at = same ? i : cvg_descriptor_column_near(rel->desc, theirs->columns[i].name, i);
 
@@ -175,7 +174,6 @@ make_translated(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store,
 {
 	CvgRel	   *rel = store->info;
 	CvgMap	   *map = make_map(ap, rel->desc, store, false);
-	int			i;
 
 	if (strict)
 	{
@@ -187,7 +185,7 @@ make_translated(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store,
 	map->theirs = theirs;
 	map->translation = translation;
 	memset(map->has_unit, false, rel->nunits);
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		if (cvg_translation_lacks(translation, i))
 		{

@@ -106,14 +106,13 @@ begin_merged(RowWork *w)
 	/* nobody has heard of what it holds: the values that come take its place */
 	bool		unknown = w->at.place == CVG_ROW_LIVE && w->at.found.state.len == 0;
 	int			n = w->rel->desc->ncolumns;
-	int			i;
 
 	w->merged = NULL;
 	w->merged_unknown = false;
 	if (!w->rel->desc->merges)
 		return;
 	w->merged = palloc0(n * sizeof(RowMerged));
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		w->merged[i].known = w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_ABSENT;
 		w->merged[i].in_row = w->at.place == CVG_ROW_LIVE && !unknown && w->rel->columns[i].crdt != NULL;
@@ -148,10 +147,9 @@ static void
 fold_whole(RowWork *w, RowInput *in, CvgOrder order)
 {
 	RowMerged  *theirs = palloc0(w->rel->desc->ncolumns * sizeof(RowMerged));
-	int			i;
 
 	whole_values(w, in, theirs);
-	for (i = 0; i < w->rel->desc->ncolumns; i++)
+	for (int i = 0; i < w->rel->desc->ncolumns; i++)
 	{
 		CvgFolding	folding;
 		RowMerged  *m;
@@ -171,11 +169,10 @@ static void
 fold_deltas(RowWork *w, RowInput *in, CvgSlice before, CvgOrder order)
 {
 	CvgFolding	folding = cvg_fold_delta(before, in->state, w->ap->header.origin, w->change->back, order);
-	int			i;
 
-	for (i = 0; i < w->rel->desc->ncolumns; i++)
+	for (int i = 0; i < w->rel->desc->ncolumns; i++)
 		w->merged[i].known &= folding != CVG_FOLD_UNKNOWN;
-	for (i = 0; i < in->ncolumns && folding == CVG_FOLD_MERGE; i++)
+	for (int i = 0; i < in->ncolumns && folding == CVG_FOLD_MERGE; i++)
 	{
 		int			at = merged_column(w, in->map, in->cols[i]);
 		RowMerged  *m;
@@ -191,14 +188,11 @@ fold_deltas(RowWork *w, RowInput *in, CvgSlice before, CvgOrder order)
 static void
 fold_undone(RowWork *w, const CvgRowMerge *merge)
 {
-	int			i;
-	int			k;
-
-	for (i = 0; i < w->rel->desc->ncolumns && merge->nundone > 0; i++)
+	for (int i = 0; i < w->rel->desc->ncolumns && merge->nundone > 0; i++)
 	{
 		if (w->rel->columns[i].crdt == NULL || !w->merged[i].known)
 			continue;
-		for (k = 0; k < merge->nundone; k++)
+		for (int k = 0; k < merge->nundone; k++)
 		{
 			CvgCrdtValue undone = cvg_crdt_undone_of(w->rel, i, merge->undone[k]);
 			RowMerged  *m = open_merged(w, i);
@@ -236,9 +230,7 @@ fold_merged(RowWork *w, RowInput *in, CvgSlice before, const CvgRowMerge *merge)
 static void
 end_merged(RowWork *w)
 {
-	int			i;
-
-	for (i = 0; w->merged != NULL && i < w->rel->desc->ncolumns; i++)
+	for (int i = 0; w->merged != NULL && i < w->rel->desc->ncolumns; i++)
 	{
 		if (w->rel->columns[i].crdt == NULL)
 			continue;
@@ -265,9 +257,8 @@ value_in_columns(RowWork *w, const RowInput *in, int unit, CvgSlice *out)
 	CvgValue   *mine = palloc(sizeof(CvgValue) * rel->desc->ncolumns);
 	bool	   *known = palloc0(sizeof(bool) * rel->desc->ncolumns);
 	bool		any = false;
-	int			i;
 
-	for (i = 0; i < in->ncolumns; i++)
+	for (int i = 0; i < in->ncolumns; i++)
 	{
 		int			at = in->map->local[in->cols[i]];
 
@@ -305,9 +296,8 @@ static int
 document_column(CvgRel *rel, int unit)
 {
 	int			column = -1;
-	int			i;
 
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		if (rel->columns[i].unit != unit)
 			continue;
@@ -353,9 +343,8 @@ static void
 note_sources(RowWork *w, int number, const CvgRowMerge *merge)
 {
 	RowInput   *in = &w->inputs[number];
-	int			i;
 
-	for (i = 0; i < w->rel->nunits; i++)
+	for (int i = 0; i < w->rel->nunits; i++)
 	{
 		switch (w->sides[i])
 		{
@@ -410,13 +399,12 @@ show_units(RowWork *w)
 {
 	CvgRel	   *rel = w->rel;
 	CvgFold		fold = {.rel = rel,.state = w->state};
-	int			i;
 
 	w->any_remote = true;
 	if (w->unreadable == NULL)
 		fold.keys = merged_key(w);
 	w->shown = palloc0(sizeof(RowShown) * rel->desc->ncolumns);
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		int			unit = rel->columns[i].unit;
 		RowShown   *shown = &w->shown[i];
@@ -479,9 +467,8 @@ void
 cvg_values_merge(RowWork *w)
 {
 	bool		from_state = false;
-	int			i;
 
-	for (i = 0; i < w->rel->nunits; i++)
+	for (int i = 0; i < w->rel->nunits; i++)
 		w->source[i] = FROM_LOCAL;
 	w->state = w->at.found.state;
 	w->key_from = FROM_LOCAL;
@@ -489,14 +476,14 @@ cvg_values_merge(RowWork *w)
 	w->invalid = NULL;
 	read_local_image(w);
 	begin_merged(w);
-	for (i = 0; i < w->ninputs; i++)
+	for (int i = 0; i < w->ninputs; i++)
 		merge_input(w, i);
 
 	w->at.alive = cvg_rowstate_alive(w->state, w->rel->desc->on_delete);
 	w->incomplete = false;
 	w->any_remote = w->key_from != FROM_LOCAL;
 	w->shown = NULL;
-	for (i = 0; i < w->rel->nunits; i++)
+	for (int i = 0; i < w->rel->nunits; i++)
 	{
 		w->incomplete |= w->source[i] == FROM_NOWHERE;
 		w->any_remote |= w->source[i] >= 0;

@@ -58,9 +58,8 @@ static bool
 is_wanted(CvgDb *db, uint64 moved)
 {
 	uint64		wants = 0;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		wants |= db->wants[i];
 	return (wants & moved) != 0;
 }
@@ -85,10 +84,9 @@ publish_commit(CvgApply *ap)
 	bool		wanted;
 	CvgClockIter it;
 	CvgClockEntry entry;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < ap->norigins; i++)
+	for (int i = 0; i < ap->norigins; i++)
 	{
 		CvgApplyOrigin *origin = &ap->origins[i];
 		CvgOriginSlot *slot = cvg_origin_slot(db, origin->id);
@@ -131,12 +129,11 @@ static void
 publish_abort(CvgApply *ap)
 {
 	CvgDb	   *db = ap->db;
-	int			i;
 
 	if (!ap->pending_set)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < ap->norigins; i++)
+	for (int i = 0; i < ap->norigins; i++)
 	{
 		CvgOriginSlot *slot = cvg_origin_slot(db, ap->origins[i].id);
 
@@ -223,9 +220,7 @@ cvg_progress_delete_possible(CvgApply *ap, uint64 seen)
 static CvgApplyOrigin *
 find_origin(CvgApply *ap, CvgSlice replica_id)
 {
-	int			i;
-
-	for (i = 0; i < ap->norigins; i++)
+	for (int i = 0; i < ap->norigins; i++)
 	{
 		if (cvg_slice_eq(ap->origins[i].replica_id, replica_id))
 			return &ap->origins[i];
@@ -403,7 +398,6 @@ void
 cvg_progress_write(CvgApply *ap)
 {
 	CvgProgressTable table;
-	int			i;
 
 	if (ap->norigins == 0)
 		return;
@@ -412,14 +406,14 @@ cvg_progress_write(CvgApply *ap)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("extension \"pg_converge\" was created anew meanwhile")));
-	for (i = 0; i < ap->norigins; i++)
+	for (int i = 0; i < ap->norigins; i++)
 		cvg_progress_put(&table, ap->origins[i].id, &ap->origins[i].reached, ap->origins[i].floor);
 	cvg_progress_close(&table);
 	if (ap->stable.grew)
 		cvg_node_join_stable(ap->stable.clock);
 
 	LWLockAcquire(&ap->db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < ap->norigins; i++)
+	for (int i = 0; i < ap->norigins; i++)
 	{
 		CvgOriginSlot *slot = cvg_origin_slot(ap->db, ap->origins[i].id);
 

@@ -172,10 +172,9 @@ has_other_lives(CvgArrival *a)
 {
 	CvgDb	   *db = work_of(a)->ap->db;
 	bool		found = false;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < db->norigins && !found; i++)
+	for (int i = 0; i < db->norigins && !found; i++)
 		found = cvg_is_other_life(cvg_slice_cstring(db->origins[i].replica_id), a->origin);
 	LWLockRelease(&db->lock);
 	return found;
@@ -288,7 +287,6 @@ conflict_decision(RowWork *w)
 	bool		local = false;
 	bool		remote = false;
 	RowInput   *change = &w->inputs[w->ninputs - 1];
-	int			i;
 
 	if (w->change->op == CVG_OP_DELETE)
 		return w->at.alive ? CVG_CD_KEEP_LOCAL : CVG_CD_APPLY_REMOTE;
@@ -296,7 +294,7 @@ conflict_decision(RowWork *w)
 		return CVG_CD_KEEP_LOCAL;
 	if (w->at.place == CVG_ROW_ABSENT || w->at.place == CVG_ROW_TOMBSTONE)
 		return CVG_CD_APPLY_REMOTE;
-	for (i = 0; i < w->rel->nunits; i++)
+	for (int i = 0; i < w->rel->nunits; i++)
 	{
 		if (w->source[i] == w->ninputs - 1)
 			remote = true;
@@ -305,7 +303,7 @@ conflict_decision(RowWork *w)
 		if (w->source[i] == FROM_FOLD && w->order == CVG_CONCURRENT)
 			return CVG_CD_MERGE;
 	}
-	for (i = 0; w->merged != NULL && i < change->ncolumns; i++)
+	for (int i = 0; w->merged != NULL && i < change->ncolumns; i++)
 	{
 		int			at = change->map->local[change->cols[i]];
 

@@ -43,7 +43,6 @@ cvg_values_of_image(CvgApply *ap, CvgStore *store, CvgSlice state, CvgSlice byte
 	RowInput	in = {.state = state,.has_keys = bytes.len > 0,.whole = true};
 	CvgImage   *image;
 	const CvgDescriptor *desc;
-	int			i;
 
 	if (bytes.len == 0)
 		return in;
@@ -58,7 +57,7 @@ cvg_values_of_image(CvgApply *ap, CvgStore *store, CvgSlice state, CvgSlice byte
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("stored row image refers to table description %016llx, which is not known",
 						(unsigned long long) image->hash)));
-	for (i = 0; i < image->ncolumns; i++)
+	for (int i = 0; i < image->ncolumns; i++)
 	{
 		if (image->cols[i] >= desc->ncolumns)
 			ereport(ERROR,
@@ -135,19 +134,17 @@ cvg_values_fill_live(RowWork *w)
 	int			natts = fresh->tts_tupleDescriptor->natts;
 	Datum		value;
 	bool		isnull;
-	int			i;
-	int			j;
 
 	slot_getallattrs(target->found);
 	ExecClearTuple(fresh);
 	memcpy(fresh->tts_values, target->found->tts_values, natts * sizeof(Datum));
 	memcpy(fresh->tts_isnull, target->found->tts_isnull, natts * sizeof(bool));
 	w->changed = NULL;
-	for (i = 0; i < w->ninputs; i++)
+	for (int i = 0; i < w->ninputs; i++)
 	{
 		RowInput   *in = &w->inputs[i];
 
-		for (j = 0; j < in->ncolumns; j++)
+		for (int j = 0; j < in->ncolumns; j++)
 		{
 			int			at = in->map->local[in->cols[j]];
 
@@ -157,14 +154,14 @@ cvg_values_fill_live(RowWork *w)
 			set_fresh(w, at, value, isnull);
 		}
 	}
-	for (i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
+	for (int i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
 	{
 		if (rel->columns[i].crdt == NULL || !w->merged[i].changed)
 			continue;
 		value = cvg_crdt_datum(w->merged[i].value, &isnull);
 		set_fresh(w, i, value, isnull);
 	}
-	for (i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
+	for (int i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
 	{
 		if (w->shown[i].set)
 			set_fresh(w, i, w->shown[i].value, w->shown[i].isnull);
@@ -222,8 +219,6 @@ static void
 collect_contents(RowWork *w, RowContents *c)
 {
 	CvgRel	   *rel = w->rel;
-	int			i;
-	int			j;
 
 	contents_init(c, rel->desc->ncolumns, &w->invalid);
 	if (w->unreadable != NULL)
@@ -231,10 +226,10 @@ collect_contents(RowWork *w, RowContents *c)
 		CvgReader	r;
 
 		cvg_reader_init(&r, cvg_rel_unreadable_key_values(w->key.bytes));
-		for (i = 0; i < rel->desc->nkeys; i++)
+		for (int i = 0; i < rel->desc->nkeys; i++)
 			contents_set(c, rel, rel->desc->keycols[i], cvg_get_value(&r));
 	}
-	for (i = 0; w->unreadable == NULL && i < rel->desc->nkeys; i++)
+	for (int i = 0; w->unreadable == NULL && i < rel->desc->nkeys; i++)
 	{
 		int			at = rel->desc->keycols[i];
 
@@ -242,11 +237,11 @@ collect_contents(RowWork *w, RowContents *c)
 		c->nulls[at] = false;
 		c->known[at] = true;
 	}
-	for (i = FROM_LOCAL; i < w->ninputs; i++)
+	for (int i = FROM_LOCAL; i < w->ninputs; i++)
 	{
 		RowInput   *in = cvg_values_input(w, i);
 
-		for (j = 0; j < in->ncolumns; j++)
+		for (int j = 0; j < in->ncolumns; j++)
 		{
 			int			at = in->map->local[in->cols[j]];
 
@@ -254,7 +249,7 @@ collect_contents(RowWork *w, RowContents *c)
 				contents_set(c, rel, at, in->values[j]);
 		}
 	}
-	for (i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
+	for (int i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
 	{
 		if (rel->columns[i].crdt == NULL || !w->merged[i].known ||
 			(w->merged[i].value.len == 0 && !is_anywhere(w, i)))
@@ -262,7 +257,7 @@ collect_contents(RowWork *w, RowContents *c)
 		c->values[i] = cvg_crdt_datum(w->merged[i].value, &c->nulls[i]);
 		c->known[i] = true;
 	}
-	for (i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
+	for (int i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
 	{
 		if (!w->shown[i].set)
 			continue;
@@ -272,7 +267,7 @@ collect_contents(RowWork *w, RowContents *c)
 	}
 
 	/* the key that it was looked for by is not always one that the column can have */
-	for (i = 0; w->unreadable == NULL && w->key_from == FROM_LOCAL && w->local.map == NULL &&
+	for (int i = 0; w->unreadable == NULL && w->key_from == FROM_LOCAL && w->local.map == NULL &&
 		 i < rel->desc->nkeys; i++)
 	{
 		int			at = rel->desc->keycols[i];
@@ -329,9 +324,8 @@ read_kept(void *arg)
 	Folding    *kept = arg;
 	CvgRel	   *rel = kept->fold->rel;
 	int			unit = rel->columns[kept->column].unit;
-	int			m;
 
-	for (m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
+	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
 	{
 		kept->column = rel->members[m];
 		cvg_strategy_read_kept(kept->fold, kept->column);
@@ -421,7 +415,6 @@ cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state,
 	CvgInvalid  *invalid = NULL;
 	Datum		keys[CVG_MAX_KEY_COLUMNS];
 	CvgFold		fold = {.rel = rel,.keys = keys};
-	int			i;
 
 	if (in.map == NULL)
 		return false;
@@ -429,7 +422,7 @@ cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state,
 	contents_init(&c, rel->desc->ncolumns, &invalid);
 	if (rel->desc->nkeys > 0)
 		cvg_rel_decode_key(rel, key, keys);
-	for (i = 0; i < in.ncolumns; i++)
+	for (int i = 0; i < in.ncolumns; i++)
 	{
 		int			at = in.map->local[in.cols[i]];
 

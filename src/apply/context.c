@@ -40,7 +40,6 @@ append_key_value(StringInfo out, const CvgValue *value, Oid type)
 {
 	const uint8 *p = value->bytes.data;
 	size_t		len = value->bytes.len;
-	size_t		i;
 
 	if (value->kind == CVG_VALUE_TEXT || type == TEXTOID || type == VARCHAROID ||
 		type == BPCHAROID)
@@ -49,14 +48,14 @@ append_key_value(StringInfo out, const CvgValue *value, Oid type)
 	{
 		int64		v = (int8) p[0];
 
-		for (i = 1; i < len; i++)
+		for (size_t i = 1; i < len; i++)
 			v = (int64) (((uint64) v << 8) | p[i]);
 		appendStringInfo(out, INT64_FORMAT, v);
 	}
 	else
 	{
 		appendStringInfoString(out, "\\x");
-		for (i = 0; i < len && i < KEY_TEXT_LEN; i++)
+		for (size_t i = 0; i < len && i < KEY_TEXT_LEN; i++)
 			appendStringInfo(out, "%02x", p[i]);
 	}
 }
@@ -65,10 +64,9 @@ static char *
 key_text(const CvgChange *change, CvgRel *rel)
 {
 	StringInfoData out;
-	int			i;
 
 	initStringInfo(&out);
-	for (i = 0; i < change->nkeys; i++)
+	for (int i = 0; i < change->nkeys; i++)
 	{
 		if (i > 0)
 			appendStringInfoString(&out, ", ");

@@ -38,12 +38,11 @@ static void
 init_checks(CvgTarget *target)
 {
 	TupleConstr *constr = RelationGetDescr(target->rel)->constr;
-	int			i;
 
 	if (constr == NULL || constr->num_check == 0)
 		return;
 	target->checks = palloc0(sizeof(ExprState *) * constr->num_check);
-	for (i = 0; i < constr->num_check; i++)
+	for (int i = 0; i < constr->num_check; i++)
 	{
 		Expr	   *expr = cvg_check_expression(target->rel, &constr->check[i]);
 
@@ -58,11 +57,10 @@ void
 cvg_rowcheck_init(CvgTarget *target)
 {
 	ResultRelInfo *rri = target->rri;
-	int			i;
 
 	init_checks(target);
 	target->rivals = palloc(sizeof(CvgRival) * Max(rri->ri_NumIndices, 1));
-	for (i = 0; i < rri->ri_NumIndices; i++)
+	for (int i = 0; i < rri->ri_NumIndices; i++)
 	{
 		Relation	index = rri->ri_IndexRelationDescs[i];
 		IndexInfo  *info = rri->ri_IndexRelationInfo[i];
@@ -87,10 +85,9 @@ static const char *
 failed_not_null(CvgTarget *target, TupleTableSlot *slot)
 {
 	TupleDesc	desc = RelationGetDescr(target->rel);
-	int			i;
 
 	slot_getallattrs(slot);
-	for (i = 0; i < desc->natts; i++)
+	for (int i = 0; i < desc->natts; i++)
 	{
 		Form_pg_attribute att = TupleDescAttr(desc, i);
 
@@ -123,19 +120,18 @@ cvg_row_failed_check(CvgTarget *target, TupleTableSlot *slot)
 	TupleConstr *constr = RelationGetDescr(target->rel)->constr;
 	ExprContext *econtext = GetPerTupleExprContext(target->estate);
 	const char *not_null = target->has_not_null ? failed_not_null(target, slot) : NULL;
-	int			i;
 
 	if (not_null != NULL || !target->has_checks)
 		return not_null;
 	if (target->no_partition != NULL)
 		return target->no_partition;
 	econtext->ecxt_scantuple = slot;
-	for (i = 0; target->checks != NULL && i < constr->num_check; i++)
+	for (int i = 0; target->checks != NULL && i < constr->num_check; i++)
 	{
 		if (target->checks[i] != NULL && !ExecCheck(target->checks[i], econtext))
 			return constr->check[i].ccname;
 	}
-	for (i = 0; i < target->nrivals; i++)
+	for (int i = 0; i < target->nrivals; i++)
 	{
 		const CvgRival *rival = &target->rivals[i];
 
@@ -245,9 +241,7 @@ any_changed(CvgTarget *target, TupleTableSlot *self, Bitmapset *attrs)
 bool
 cvg_row_rival_attrs_changed(CvgTarget *target)
 {
-	int			i;
-
-	for (i = 0; i < target->nrivals; i++)
+	for (int i = 0; i < target->nrivals; i++)
 	{
 		if (any_changed(target, target->found, target->rivals[i].attrs))
 			return true;
@@ -326,15 +320,13 @@ cvg_row_complete(CvgTarget *target, bool write, CvgViolation *violation)
 bool
 cvg_row_violates(CvgTarget *target, TupleTableSlot *self, CvgViolation *violation)
 {
-	int			i;
-
 	*violation = (CvgViolation) {0};
 	violation->constraint = target->invalid != NULL ? target->invalid->reason :
 		cvg_row_failed_check(target, target->fresh);
 	violation->check = violation->constraint != NULL;
 	if (violation->check)
 		return true;
-	for (i = 0; i < target->nrivals; i++)
+	for (int i = 0; i < target->nrivals; i++)
 	{
 		if (self != NULL && !any_changed(target, self, target->rivals[i].attrs))
 			continue;
@@ -362,8 +354,6 @@ cvg_row_takes_value(CvgTarget *target, TupleTableSlot *self, List *indexes)
 void
 cvg_row_rivals(CvgTarget *target, TupleTableSlot *slot, CvgRivalFn fn, void *arg)
 {
-	int			i;
-
-	for (i = 0; i < target->nrivals; i++)
+	for (int i = 0; i < target->nrivals; i++)
 		(void) probe_rivals(target, &target->rivals[i], slot, NULL, fn, arg);
 }

@@ -98,11 +98,10 @@ filter_triggers(CvgTarget *target)
 	TriggerDesc *desc = target->rri->ri_TrigDesc;
 	Oid			own = get_namespace_oid(CVG_SCHEMA, true);
 	bool		any = false;
-	int			i;
 
 	if (desc == NULL)
 		return;
-	for (i = 0; i < desc->numtriggers; i++)
+	for (int i = 0; i < desc->numtriggers; i++)
 	{
 		Trigger    *trigger = &desc->triggers[i];
 
@@ -138,9 +137,8 @@ open_key_index(CvgTarget *target)
 {
 	ResultRelInfo *rri = target->rri;
 	Relation	index = NULL;
-	int			i;
 
-	for (i = 0; i < rri->ri_NumIndices; i++)
+	for (int i = 0; i < rri->ri_NumIndices; i++)
 	{
 		if (RelationGetRelid(rri->ri_IndexRelationDescs[i]) == target->info->key_index)
 			index = rri->ri_IndexRelationDescs[i];
@@ -410,13 +408,12 @@ CvgTarget *
 cvg_store_route_key(CvgStore *store, Datum *keys)
 {
 	const CvgDescriptor *desc = store->info->desc;
-	int			i;
 
 	if (store->plain != NULL)
 		return store->plain;
 	ResetPerTupleExprContext(store->estate);
 	ExecStoreAllNullTuple(store->root_slot);
-	for (i = 0; i < desc->nkeys; i++)
+	for (int i = 0; i < desc->nkeys; i++)
 	{
 		AttrNumber	att = store->info->columns[desc->keycols[i]].attnum;
 
@@ -429,13 +426,11 @@ cvg_store_route_key(CvgStore *store, Datum *keys)
 CvgTarget *
 cvg_store_route_row(CvgStore *store, Datum *values, bool *nulls)
 {
-	int			i;
-
 	if (store->plain != NULL)
 		return store->plain;
 	ResetPerTupleExprContext(store->estate);
 	ExecStoreAllNullTuple(store->root_slot);
-	for (i = 0; i < store->info->desc->ncolumns; i++)
+	for (int i = 0; i < store->info->desc->ncolumns; i++)
 	{
 		AttrNumber	att = store->info->columns[i].attnum;
 

@@ -112,9 +112,8 @@ cvg_rows_write_states(CvgTarget *target, TupleTableSlot **slots, const CvgSlice 
 {
 	CvgRel	   *rel = target->info;
 	int			nest = rel->has_text ? cvg_codec_enter() : 0;
-	int			i;
 
-	for (i = 0; rel->state_attnum == 0 && i < n; i++)
+	for (int i = 0; rel->state_attnum == 0 && i < n; i++)
 	{
 		CvgStateEntry entry;
 		CvgKey		key;
@@ -213,11 +212,9 @@ cvg_target_takes_bulk(CvgTarget *target)
 void
 cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 {
-	int			i;
-
 	CommandCounterIncrement();
 	begin_write(target);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		TM_FailureData tmfd;
 		TM_Result	result;
@@ -234,10 +231,8 @@ cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 bool
 cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n)
 {
-	int			i;
-
 	begin_write(target);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		ResetPerTupleExprContext(target->estate);
 		cvg_row_generate(target, slots[i]);
@@ -245,7 +240,7 @@ cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n)
 			return false;
 	}
 	table_multi_insert(target->rel, slots, n, target->estate->es_output_cid, 0, NULL);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		ResetPerTupleExprContext(target->estate);
 		if (!index_new_row(target, slots[i]))

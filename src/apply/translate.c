@@ -109,9 +109,7 @@ same_definition(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 static int
 present_column(const CvgRel *ours, AttrNumber attnum)
 {
-	int			i;
-
-	for (i = 0; i < ours->desc->ncolumns; i++)
+	for (int i = 0; i < ours->desc->ncolumns; i++)
 	{
 		if (ours->columns[i].attnum == attnum)
 			return i;
@@ -166,9 +164,7 @@ raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
 static bool
 had_type(const CvgPastColumn *past, int npast, AttrNumber attnum, CvgSlice type_name)
 {
-	int			i;
-
-	for (i = 0; i < npast; i++)
+	for (int i = 0; i < npast; i++)
 	{
 		if (past[i].attnum == attnum && cvg_type_same(past[i].type_name, type_name))
 			return true;
@@ -400,9 +396,8 @@ static void
 find_fills(CvgTranslation *t, const CvgPastColumn *past, int npast)
 {
 	const CvgDescriptor *ours = t->ours->desc;
-	int			i;
 
-	for (i = 0; i < ours->ncolumns; i++)
+	for (int i = 0; i < ours->ncolumns; i++)
 	{
 		if (!t->lacks[i] || (ours->columns[i].flags & CVG_COL_GENERATED))
 			continue;
@@ -415,9 +410,7 @@ find_fills(CvgTranslation *t, const CvgPastColumn *past, int npast)
 static bool
 is_present_unit(const CvgRel *rel, uint32 unit)
 {
-	int			i;
-
-	for (i = 0; i < rel->nunits; i++)
+	for (int i = 0; i < rel->nunits; i++)
 	{
 		if (rel->units[i] == unit)
 			return true;
@@ -430,11 +423,10 @@ static void
 find_moves(CvgTranslation *t)
 {
 	bool		any = false;
-	int			i;
 	int			j;
 
 	t->moves = palloc(sizeof(CvgUnitMove) * Max(t->theirs->ncolumns, 1));
-	for (i = 0; i < t->theirs->ncolumns; i++)
+	for (int i = 0; i < t->theirs->ncolumns; i++)
 	{
 		const CvgColumn *there = &t->theirs->columns[i];
 		CvgUnitMove move = {there->unit, 0, 0};
@@ -562,16 +554,15 @@ translate_columns(CvgTranslation *t, CvgSlice state, CvgSlice key, int n, const 
 				  int *to_cols, CvgValue *to_values)
 {
 	int			result = 0;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (t->to[cols[i]] < 0)
 			continue;
 		to_cols[result] = t->to[cols[i]];
 		to_values[result++] = convert(t, cols[i], values[i]);
 	}
-	for (i = 0; state.len > 0 && i < t->ours->desc->ncolumns; i++)
+	for (int i = 0; state.len > 0 && i < t->ours->desc->ncolumns; i++)
 	{
 		if (!t->filled[i])
 			continue;
@@ -587,12 +578,11 @@ translate_key(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 {
 	CvgBuf		key;
 	bool		same = true;
-	int			i;
 
 	out->nkeys = change->nkeys;
 	out->key = change->key;
 	cvg_buf_init(&key);
-	for (i = 0; i < change->nkeys; i++)
+	for (int i = 0; i < change->nkeys; i++)
 	{
 		int			column = t->theirs->keycols[i];
 

@@ -158,9 +158,7 @@ misfit(const CvgNodeRow *node)
 static CvgOriginSlot *
 find_loaded(Loaded *l, int32 id)
 {
-	int			i;
-
-	for (i = 0; i < l->norigins; i++)
+	for (int i = 0; i < l->norigins; i++)
 	{
 		if (l->origins[i].id == id)
 			return &l->origins[i];
@@ -174,12 +172,11 @@ read_origins(Snapshot snapshot, Loaded *l)
 {
 	CvgProgressRow *rows;
 	int			n;
-	int			i;
 
 	l->norigins = cvg_origins_read(snapshot, l->origins);
 	n = cvg_progress_read(snapshot, &rows);
 	l->confirmed_seq = l->node.confirmed_seq;
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgOriginSlot *slot = find_loaded(l, rows[i].origin);
 
@@ -200,9 +197,8 @@ highest_stamp(Loaded *l, CvgStamp last_own)
 	CvgStamp	highest = Max(l->node.stamp_ceiling, last_own);
 	CvgClockIter it;
 	CvgClockEntry entry;
-	int			i;
 
-	for (i = 0; i < l->norigins; i++)
+	for (int i = 0; i < l->norigins; i++)
 	{
 		highest = Max(highest, l->origins[i].stamp);
 		highest = Max(highest, l->origins[i].horizon);
@@ -289,14 +285,13 @@ static bool
 publish(CvgDb *db, const Loaded *l)
 {
 	bool		ready;
-	int			i;
 
 	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (!db->ready && !db->renewing && db->dboid == MyDatabaseId)
 	{
 		publish_origins(db, l);
-		for (i = 0; i < db->norigins; i++)
+		for (int i = 0; i < db->norigins; i++)
 			db->stable[i] = cvg_vclock_get(l->node.stable, cvg_slice_cstring(db->origins[i].replica_id));
 		strlcpy(db->replica_id, l->node.replica_id, CVG_NAME_LEN);
 		strlcpy(db->node_name, l->node.node_name, CVG_NAME_LEN);
@@ -387,10 +382,9 @@ seqs_in_flight(CvgDb *db)
 {
 	int			dbno = db - cvg_shared->db;
 	bool		found = false;
-	int			i;
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	for (i = 0; i < cvg_inflight_used() && !found; i++)
+	for (int i = 0; i < cvg_inflight_used() && !found; i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
 
@@ -406,7 +400,6 @@ static void
 choose_replica_id(Loaded *l, char *id)
 {
 	static const char alphabet[] = "abcdefghijklmnopqrstuvwxyz234567";
-	int			i;
 
 	strlcpy(id, cvg_node_name, CVG_NAME_LEN);
 	for (;;)
@@ -415,13 +408,13 @@ choose_replica_id(Loaded *l, char *id)
 		size_t		len = strlen(cvg_node_name);
 		bool		taken = false;
 
-		for (i = 0; i < l->norigins && !taken; i++)
+		for (int i = 0; i < l->norigins && !taken; i++)
 			taken = strcmp(l->origins[i].replica_id, id) == 0;
 		if (!taken)
 			return;
 		cvg_strong_random(random, sizeof(random));
 		id[len] = '~';
-		for (i = 0; i < SUFFIX_LEN; i++)
+		for (int i = 0; i < SUFFIX_LEN; i++)
 			id[len + 1 + i] = alphabet[random[i] % 32];
 		id[len + 1 + SUFFIX_LEN] = '\0';
 	}

@@ -191,16 +191,15 @@ static void
 clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 {
 	OldRows		old = {past, certain, before};
-	int			i;
 
-	for (i = 0; i < CVG_LOG_SEGMENTS; i++)
+	for (int i = 0; i < CVG_LOG_SEGMENTS; i++)
 	{
 		each_old_row(&old, i, false, delete_entry);
 		each_old_row(&old, i, true, delete_entry);
 	}
 	if (old.nspills > 0)
 		qsort(old.spills, old.nspills, sizeof(int64), compare_int64);
-	for (i = 0; i < CVG_LOG_SEGMENTS && old.nspills > 0; i++)
+	for (int i = 0; i < CVG_LOG_SEGMENTS && old.nspills > 0; i++)
 		each_old_row(&old, i, false, move_part);
 	CommandCounterIncrement();
 }

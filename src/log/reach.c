@@ -91,12 +91,11 @@ cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 		   const CvgMemberSlot **members)
 {
 	int			n = 0;
-	int			i;
 
 	if (members != NULL)
 		members[n] = NULL;
 	voters[n++] = (CvgVoter) {cvg_topology_datacenter(&cvg_topology, db->node_name), true};
-	for (i = 0; i < db->nmembers; i++)	/* each is on a page of its own */
+	for (int i = 0; i < db->nmembers; i++)	/* each is on a page of its own */
 	{
 		const CvgMemberSlot *m = &db->members[i];
 
@@ -223,11 +222,10 @@ void
 cvg_reach_tell(CvgDb *db, int64 progress)
 {
 	int			dbno = db - cvg_shared->db;
-	int			i;
 
 	if (pg_atomic_read_u32(&db->waiting) == 0)
 		return;
-	for (i = 0; i < cvg_inflight_used(); i++)
+	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
 		int64		seq = (int64) pg_atomic_read_u64(&slot->wait_seq);
@@ -323,12 +321,11 @@ list_names(CvgDb *db, bool have, char *names)
 	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
 	int			nvoters;
 	size_t		len = 0;
-	int			i;
 
 	names[0] = '\0';
 	LWLockAcquire(&db->lock, LW_SHARED);
 	nvoters = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
-	for (i = 0; i < nvoters && len < NAMES_LEN; i++)
+	for (int i = 0; i < nvoters && len < NAMES_LEN; i++)
 	{
 		if (voters[i].has == have)
 			len += snprintf(names + len, NAMES_LEN - len, "%s\"%s\"", len > 0 ? ", " : "",

@@ -122,7 +122,7 @@ is_own_function(CvgDb *db, uint32 hash)
 		read_own_functions();
 		as_of = db->node_table;
 	}
-	return bsearch(&hash, own_functions, n_own_functions, sizeof(uint32), oid_cmp) != NULL;
+	return n_own_functions > 0 && bsearch(&hash, own_functions, n_own_functions, sizeof(uint32), oid_cmp) != NULL;
 }
 
 /* The statement that reads the table holds this lock already. */

@@ -77,11 +77,10 @@ last_visible(CvgDb *db)
 	int			dbno = db - cvg_shared->db;
 	int64		last;
 	int			n = 0;
-	int			i;
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	last = db->last_committed_seq;
-	for (i = 0; i < cvg_inflight_used(); i++)
+	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
 
@@ -89,7 +88,7 @@ last_visible(CvgDb *db)
 			ended[n++] = (Ended) {slot->seq, slot->xid};
 	}
 	LWLockRelease(&db->commit_lock);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (ended[i].seq > last && !TransactionIdIsInProgress(ended[i].xid) &&
 			TransactionIdDidCommit(ended[i].xid))
@@ -123,11 +122,10 @@ catch_up(CvgDb *db)
 	int64		own = last_visible(db);
 	int			written = -1;
 	int			n;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	n = db->norigins;
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgOriginSlot *slot = &db->origins[i];
 

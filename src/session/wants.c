@@ -80,10 +80,9 @@ typedef struct Wait
 static void
 read_applied(CvgDb *db, Applied *applied, bool fixed)
 {
-	int			i;
 
 	applied->db = db;
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 	{
 		const CvgOriginSlot *origin = &db->origins[i];
 
@@ -163,9 +162,8 @@ worst_staleness(Wait *w)
 {
 	CvgDb	   *db = w->db;
 	int64		worst = 0;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_MEMBERS && worst >= 0; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS && worst >= 0; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 		int64		age;
@@ -231,11 +229,10 @@ read_fixed(Wait *w, Snapshot snapshot)
 {
 	CvgProgressRow *rows;
 	int			n = cvg_progress_read(snapshot, &rows);
-	int			i;
 
 	LWLockAcquire(&w->db->lock, LW_SHARED);
 	memset(w->applied.seq, 0, sizeof(w->applied.seq));
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgOriginSlot *slot = cvg_origin_slot(w->db, rows[i].origin);
 
