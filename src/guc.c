@@ -30,7 +30,7 @@
 /* An incarnation's replica id is the name, '~' and four characters. */
 #define MAX_NODE_NAME	56
 
-/* How much of a setting that is kept in memory may be asked for. */
+/* The answer to a pull is kept in memory. */
 #define MAX_PULL_SIZE_KB	(64 * 1024)
 
 char	   *cvg_node_name = NULL;

@@ -20,6 +20,7 @@
 
 #include "core/base/vclock.h"
 #include "core/gossip/progress.h"
+#include "errors.h"
 #include "guc.h"
 #include "shmem.h"
 #include "storage/ipc.h"
@@ -31,7 +32,10 @@ CvgGraves  *cvg_graves = NULL;
 pg_atomic_uint64 *cvg_row_hints = NULL;
 CvgBidderSlot *cvg_bidders = NULL;
 
-/* So long after a loud question our reports ask all for echoes: each link has brought one by then. */
+/*
+ * After a loud question our reports ask everybody for echoes for this long; by then each link has
+ * carried one.
+ */
 #define LOUD_MS	1000
 
 #define SHARED_SIZE		add_size(offsetof(CvgShared, inflight), mul_size(MaxBackends, sizeof(CvgInflight)))
@@ -92,10 +96,7 @@ init_majority(CvgMajority *m, int tranche)
 	LWLockInitialize(&m->lock, tranche);
 	ConditionVariableInit(&m->answered);
 	m->started_at = cvg_boot_clock();
-	if (!pg_strong_random(&m->start, sizeof(m->start)))
-		ereport(FATAL,
-				(errcode(ERRCODE_INTERNAL_ERROR),
-				 errmsg("could not generate random values")));
+	cvg_strong_random(&m->start, sizeof(m->start));
 }
 
 void

@@ -146,7 +146,7 @@ typedef struct CvgMemberSlot
 	CvgStamp	horizon[CVG_MAX_ORIGINS];
 } CvgMemberSlot;
 
-/* All but its clocks is copied, and of those what has an origin. */
+/* Copy a member, but of its clocks only the entries in use. */
 static inline void
 cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, int norigins)
 {
@@ -155,7 +155,7 @@ cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, int norigins)
 	memcpy(to->horizon, from->horizon, norigins * sizeof(CvgStamp));
 }
 
-/* A member that others count with: one that was not removed with forget_peer(). */
+/* Does the member count?  Not after it was removed with forget_peer(). */
 static inline bool
 cvg_member_counts(const CvgMemberSlot *m)
 {
@@ -299,9 +299,9 @@ typedef struct CvgDb
 	pg_atomic_uint64 deleters;
 
 	/*
-	 * Are there quarantined rows?  quarantined is another number with every row that is quarantined, from before the
-	 * commit that does so on, and never 0.  none_quarantined is its value when the
-	 * manager has found none left; not so after a start, until it has looked.
+	 * Are there quarantined rows?  quarantined changes with every row that is quarantined, before
+	 * that commits, and is never 0.  none_quarantined is the value it had when the manager last
+	 * found none; after a start they differ until the manager has looked.
 	 */
 	pg_atomic_uint64 quarantined;
 	pg_atomic_uint64 none_quarantined;
@@ -347,8 +347,8 @@ typedef struct CvgDb
 } CvgDb;
 
 /*
- * The bit of origins[i].  Later ones share the last, which whoever pulls wants
- * always: too much is told then, and nothing too little.
+ * The bit of origins[i].  Later origins share the last bit, which every puller always wants, so a
+ * puller may be woken needlessly but misses nothing.
  */
 #define CVG_OWN_BITS	63
 
@@ -387,7 +387,7 @@ typedef enum CvgQuestionState
 	CVG_QUESTION_GIVEN_UP		/* by the session: who has taken it up frees it */
 } CvgQuestionState;
 
-/* What a session has the process ask that speaks with the voters: majority/question.h. */
+/* A question that a session hands to the process that talks to the voters: majority/question.h. */
 typedef struct CvgQuestion
 {
 	CvgQuestionState state;
@@ -490,7 +490,7 @@ extern CvgGraves *cvg_graves;	/* likewise */
 extern pg_atomic_uint64 *cvg_row_hints;	/* likewise */
 extern CvgBidderSlot *cvg_bidders;	/* likewise; by CVG_MY_SLOT() */
 
-/* Until the manager has made it anew the filter knows nothing. */
+/* Stop using the filter until the manager has rebuilt it. */
 extern void cvg_graves_distrust(CvgGraves *graves);
 
 extern void cvg_shmem_init(void);	/* from _PG_init: installs the hooks */
@@ -517,7 +517,7 @@ cvg_asker(const CvgDb *db)
 	return &cvg_shared->majority.askers[db - cvg_shared->db];
 }
 
-/* Begin anew.  The caller has CvgDb.lock, or is alone. */
+/* Reset the statistics.  The caller holds CvgDb.lock, or is alone. */
 extern void cvg_figures_reset(CvgDb *db);
 
 /* Wake the launcher: a database may have something for it. */
@@ -525,8 +525,8 @@ extern void cvg_wake_launcher(void);
 extern void cvg_wake_manager(CvgDb *db);
 
 /*
- * Have all who pull from here answered at once; the requests that follow
- * bring reports younger than the number that is returned.  Never an error.
+ * Answer all who pull from here at once.  Their next requests bring reports that are newer than
+ * the number returned.  Never an error.
  */
 extern uint64 cvg_kick(CvgDb *db);
 
@@ -539,10 +539,7 @@ extern uint64 cvg_ask(CvgDb *db, CvgStamp *asked);
 /* Like cvg_ask(), but the peers we pull from also answer at once, which frees our receivers for other work. */
 extern uint64 cvg_ask_loudly(CvgDb *db);
 
-/*
- * Microseconds of a clock that nobody sets and that goes on while the machine sleeps.  It begins anew when the
- * machine does.
- */
+/* Microseconds since the machine booted, by a clock that cannot be set and keeps running during sleep. */
 extern int64 cvg_boot_clock(void);
 
 /* Wake everybody who waits for something of this database. */
@@ -552,8 +549,8 @@ extern void cvg_tell_all(CvgDb *db);
 extern CvgInflight *cvg_my_inflight(void);
 
 /*
- * How many of them there are to look at: as many as there were sessions at a time,
- * for each commit does so, and max_connections may be large.
+ * How many in-flight slots have ever been used.  Each commit scans them, and max_connections may
+ * be much larger.
  */
 static inline int
 cvg_inflight_used(void)
@@ -611,24 +608,28 @@ extern CvgSlice cvg_progress_clock(CvgDb *db);	/* with own last committed seq */
 extern CvgSlice cvg_horizon_clock(CvgDb *db, int64 *own_last_seq);
 extern CvgSlice cvg_stable_clock(CvgDb *db);
 
-/* What of it has grown since this version; see cvg_is_unsaid(). */
+/* The entries of S that have grown since this version; see cvg_is_unsaid(). */
 extern CvgSlice cvg_stable_news(CvgDb *db, uint64 said);
 
-/* An entry of S may have grown: has it?  Under db->lock, and then stable_version is next. */
+/*
+ * Raise an entry of S; false if it is that high already.  The caller holds db->lock, and bumps
+ * stable_version afterwards.
+ */
 extern bool cvg_stable_raise(CvgDb *db, int slot, CvgStamp value);
 
 /*
- * Of each origin: what was stamped up to this is in the tables, for who looks
- * from now on, or never will be.  Not to be told as a horizon: it does not say in which entries.
+ * For each origin, a stamp up to which every write is visible from now on, or never will be.  Must
+ * not be sent as a horizon, because it does not say which entries hold those writes.
  */
 extern CvgSlice cvg_visible_clock(CvgDb *db);
 
-/* What we bring along of our former selves (core/gossip/incarnation.h). */
+/* How far entries of our former replica ids were moved to later ones (core/gossip/incarnation.h). */
 extern CvgSlice cvg_past_clock(CvgDb *db);
 
 /*
- * Rows that were read, and are compared with those of a peer afterwards.  The reader never waits: it leaves the key in
- * one of a few places, from where keep/comparer.c takes it.  If none is free, or the key is long, nothing is compared.
+ * Have a row that was read compared with that of a peer.  The reader never waits: it leaves the
+ * key in one of a few slots, for keep/comparer.c.  If none is free, or the key is long, nothing is
+ * compared.
  */
 extern void cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice key);
 

@@ -23,7 +23,6 @@
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
-#include "port/pg_bswap.h"
 #include "storage/lock.h"
 #include "utils/guc.h"
 #include "utils/memutils.h"
@@ -34,7 +33,7 @@
 #include "apply/apply_int.h"
 #include "apply/translate.h"
 
-/* Applying as many rows again takes less than a wait with a look for a deadlock. */
+/* Applying this many rows again is cheaper than a wait with a deadlock check. */
 #define CHEAP_ROWS		100
 
 static CvgApply apply;
@@ -59,16 +58,15 @@ cvg_apply_is_awaited(void)
 }
 
 /*
- * An entry has to wait for a row of a local transaction, and entries before
- * it are complete.  If somebody waits for those, perhaps the very one who has
- * the row, or will in a moment (where many write a few rows, waits in one
- * direction soon meet waits in the other), it is better to commit them first.
- * That costs applying them again.
+ * An entry is about to wait for a row of a local transaction.  If the entries before it are
+ * complete and somebody waits for them, or soon may, it is better to commit them first, at the
+ * cost of applying them again.  The waiter may be the very transaction that has the row: where
+ * many write a few rows, waits in one direction soon meet waits in the other.
  */
 static void
 give_way(void)
 {
-	/* before the commit the last one is complete too, and has nobody to go with */
+	/* at the commit the current entry is counted already */
 	if (apply.counts.entries > (apply.committing ? 1 : 0) &&
 		(apply.counts.rows <= CHEAP_ROWS || cvg_apply_is_awaited()))
 		ereport(ERROR,

@@ -27,7 +27,7 @@
 #include "core/gossip/wire.h"
 #include "shmem.h"
 
-/* Once per process, after connecting to the database.  peer: its replica id, as it is by then. */
+/* Call after connecting to the database.  peer points to its replica id, which may be filled in later. */
 extern void cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *peer);
 
 extern void cvg_apply_begin(void);
@@ -40,21 +40,21 @@ extern void cvg_apply_begin(void);
 extern CvgVerdict cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body,
 								  CvgClockEntry *missing);
 
-/* The decision alone, outside of a transaction; it may be another later. */
+/* Decide without applying, outside a transaction.  The decision may differ later. */
 extern CvgVerdict cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body,
 								 CvgClockEntry *missing);
 extern void cvg_apply_part(int part, CvgSlice bytes);
 
 /*
- * Is the open transaction to end now?  Somebody waits for that, as for a row that
- * it has written, or it has run a command.
+ * Should the open transaction commit now?  True if somebody waits for it, say for a row that it
+ * has written, or if it has run a command.
  */
 extern bool cvg_apply_is_awaited(void);
 
 /*
- * For a node that joins, instead of entries: rows as a peer's snapshot has them, described by
- * one descriptor; an entry or part for the log alone; and how far an origin is in
- * these rows.  Returns how many rows there have been.
+ * What a joining node applies instead of entries: rows of a peer's snapshot, all of one descriptor
+ * (returns the number of rows so far); an entry or part for the log only; how far those rows
+ * include an origin; and the stable clock.
  */
 extern int64 cvg_apply_rows(uint64 descriptor, CvgSlice inserts);
 extern void cvg_apply_log_only(const CvgEntryHeader *header, int part, CvgSlice bytes);

@@ -19,7 +19,6 @@
 #include "compat.h"
 
 #include "executor/executor.h"
-#include "past/first_value.h"
 #include "table/invalid_value.h"
 #include "table/relkey.h"
 #include "table/relrow.h"

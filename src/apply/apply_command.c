@@ -1,8 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * apply_command.c
- *	  A row of converge.commands comes in: the command is run between the
- *	  changes before it and those after it, which may need what it makes.
+ *	  Running a command that arrives as a row of converge.commands.  It runs between
+ *	  the changes before it and those after it, which may need what it creates.
  *
  * The command, its row, what came of it and the progress of the entry are one
  * local transaction, of no other entry: so it is run once, whatever crashes, and
@@ -29,7 +29,6 @@
 #include "past/commands.h"
 #include "past/notes.h"
 #include "past/readded.h"
-#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 
 bool

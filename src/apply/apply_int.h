@@ -100,10 +100,10 @@ typedef struct CvgApply
 /* Work as the owner of a table, security-restricted, its triggers queued. */
 extern void cvg_owner_enter(CvgApply *ap, CvgStore *store);
 
-/* Fire what is queued, and be ourselves again.  No-op when we are. */
+/* Fire the queued triggers and return to our own role.  Does nothing if we have it already. */
 extern void cvg_owner_leave(CvgApply *ap);
 
-/* Ourselves for a moment, with the queue left as it is, and back. */
+/* Switch to our own role and back, leaving the queue as it is. */
 extern void cvg_owner_pause(CvgApply *ap);
 extern void cvg_owner_resume(CvgApply *ap);
 
@@ -132,7 +132,7 @@ extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable);
 extern void cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reached,
 								   int64 floor);
 
-/* ERROR if a stable clock of a peer says more than the latest stamp that is to be believed. */
+/* ERROR if an entry of a peer's stable clock is later than "latest". */
 extern void cvg_check_stable(CvgSlice stable, CvgStamp latest);
 
 /* Before the commit: rows of progress and node, and pending_seq. */
@@ -142,8 +142,8 @@ extern void cvg_progress_write(CvgApply *ap);
 extern void cvg_progress_note_delete(CvgApply *ap);
 
 /*
- * Read before looking for a tombstone; later: may another transaction have
- * buried something since?  See CvgDb.deleters.
+ * Call the first before looking for a tombstone.  The second then says whether another transaction
+ * may have written one since.  See CvgDb.deleters.
  */
 extern uint64 cvg_progress_deleters(CvgApply *ap);
 extern bool cvg_progress_delete_possible(CvgApply *ap, uint64 seen);
@@ -151,9 +151,9 @@ extern bool cvg_progress_delete_possible(CvgApply *ap, uint64 seen);
 /* --- apply_map.c --- */
 
 /*
- * The map for a descriptor, made once per transaction.  Strict, for changes: ERROR about
- * the first difference.  Otherwise columns that differ are left out; fetched: it is
- * of a row of the peer, and not of one that is kept here.
+ * The map for a descriptor, made once per transaction.  cvg_map() is for changes, and raises an
+ * ERROR about the first difference.  A loose map leaves out the columns that differ; fetched: it
+ * is for a row from the peer, not for one that is stored here.
  */
 extern CvgMap *cvg_map(CvgApply *ap, const CvgDescriptor *desc);
 extern CvgMap *cvg_map_loose(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, bool fetched);
@@ -179,11 +179,12 @@ cvg_row_version(const ItemPointerData *tid)
 /* Quarantine this version of a visible row, or (NULL) make a quarantined one visible; false if it has changed. */
 extern bool cvg_row_move(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state, const uint64 *version);
 
+/* Merge a shelved row with whatever else exists under its key; false if there is nothing. */
 extern bool cvg_row_merge_shelved(CvgApply *ap, CvgStore *store, CvgShelf shelf, CvgShelved *row);
 
 /*
- * Before a quarantined row is looked at: can its key be read, or not, as when it was
- * put there?  If not so, it gets another place.  False: there is nothing to look at.
+ * Call before looking at a quarantined row.  If its key has become readable or unreadable since it
+ * was stored, the row is moved.  False: there is nothing to look at.
  */
 extern bool cvg_row_settle_key(CvgApply *ap, CvgStore *store, CvgShelved *row);
 
@@ -232,18 +233,18 @@ extern void cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice st
  */
 extern void cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgSlice *before, const CvgSlice *after);
 
-/* Any row of a table may have been changed, or of the one that it is a partition of. */
+/* Any row of this table may have changed: look at all quarantined rows of its root. */
 extern void cvg_quarantine_wake_all(Oid relid);
 
 /*
- * A key that was nowhere has a row or tombstone.  If another transaction has
- * quarantined a row of it meanwhile, the two become one before the commit.
+ * A key that was absent now has a row or tombstone.  If another transaction has quarantined a row
+ * with that key meanwhile, the two are merged before the commit.
  */
 extern void cvg_quarantine_note_key(CvgStore *store, const CvgKey *key);
 
 /*
- * Look at the next rows of a table before the commit, at most max after the one whose key has this
- * hash, which becomes that of the last of them.  False when there are no more.
+ * Note up to max quarantined rows, to be looked at before the commit.  Starts after the key hash
+ * *last, and advances it.  False when there are no more.
  */
 extern bool cvg_quarantine_note_rows(CvgStore *store, int max, int64 *last);
 

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * apply_map.c
- *	  Matching the columns of an origin's table with those of ours.
+ *	  Matching the columns of an origin's table with ours.
  *
  * Columns are matched by name.  What decides the outcome of a merge must be
  * the same on both sides: key, types, units, policies.  Where columns differ,
@@ -84,8 +84,8 @@ check_options(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 }
 
 /*
- * A descriptor with news was passed by while the table was not replicated here.
- * The error ends the connection; the next one begins with the descriptor.
+ * A descriptor with new strategies was ignored while the table was not replicated here.  The error
+ * ends the connection, and the next one starts with that descriptor.
  */
 static void
 check_strategies(CvgRel *rel, const CvgDescriptor *theirs)
@@ -128,6 +128,7 @@ new_map(CvgApply *ap, const CvgDescriptor *theirs, bool strict)
 	return map;
 }
 
+/* Called in the transaction's memory context. */
 static CvgMap *
 make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict)
 {
@@ -231,9 +232,8 @@ is_for(const CvgMap *map, CvgSlice writer)
 }
 
 /*
- * What was written to a table that is dropped or unreplicated here is passed
- * over, as this node has passed it by; one of that name that was made since is
- * another table, which is to be replicated.
+ * Changes to a table that was dropped or unreplicated here are passed over.  A table of that name
+ * that was created since is a different one, and has yet to be replicated.
  */
 static bool
 is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
@@ -245,8 +245,9 @@ is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
 }
 
 /*
- * A table that this node is still to replicate: its changes wait, unless the others have
- * given it up meanwhile.  If it is replicated here one day, they say all rows again (past/notes.h).
+ * Changes to a table that this node has yet to replicate wait, unless the others have stopped
+ * replicating it meanwhile.  If it is replicated here later, they send all its rows again
+ * (past/notes.h).
  */
 static void
 await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)

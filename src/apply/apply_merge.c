@@ -22,7 +22,6 @@
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
 #include "table/relkey.h"
-#include "utils/memutils.h"
 
 #include "apply/apply_values.h"
 #include "varlena.h"
@@ -291,7 +290,7 @@ unit_value(void *arg, CvgSide side, int unit, CvgSlice *out)
 	return source >= FROM_LOCAL && value_in_columns(w, cvg_values_input(w, source), unit, out);
 }
 
-/* The column that is all of a unit, and a document; -1: there is none such. */
+/* The column of a unit that consists of one jsonb column; -1 for other units. */
 static int
 document_column(CvgRel *rel, int unit)
 {

@@ -20,10 +20,7 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
-#include "access/heapam.h"
 #include "access/htup_details.h"
-#include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "access/xlog.h"
@@ -34,12 +31,8 @@
 #include "core/gossip/progress.h"
 #include "errors.h"
 #include "log/identity.h"
-#include "storage/lmgr.h"
 #include "storage/lock.h"
-#include "utils/fmgroids.h"
-#include "utils/memutils.h"
 #include "utils/rel.h"
-#include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
 #include "apply/apply_int.h"
@@ -285,7 +278,7 @@ adopt_stable(CvgApply *ap, CvgSlice stable, bool from_entry)
 	MemoryContextSwitchTo(old);
 }
 
-/* What others have published since we looked; it is in their transactions. */
+/* Take in what others have published since we looked.  Their transactions have stored it. */
 static void
 refresh_stable(void *arg)
 {

@@ -21,7 +21,6 @@
 #include "core/gossip/tables.h"
 #include "errors.h"
 #include "table/relkey.h"
-#include "table/relrow.h"
 #include "table/tombstone.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"

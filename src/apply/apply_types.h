@@ -20,8 +20,8 @@
 typedef CvgSlice (*CvgFetchFn) (const CvgFetchRequest *req, void *arg);
 
 /*
- * Since when is a table, which is not known here, not replicated at the peer any more?  0 if it
- * is, there or elsewhere, or nobody can say.
+ * For a table that is unknown here: when did the peer stop replicating it?  0 if it is still
+ * replicated, there or elsewhere, or if nobody knows.
  */
 typedef CvgStamp (*CvgGivenUpFn) (CvgSlice schema, CvgSlice table, void *arg);
 

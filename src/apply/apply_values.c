@@ -12,10 +12,8 @@
 #include "catalog/descriptors.h"
 #include "executor/executor.h"
 #include "merge/strategy.h"
-#include "past/first_value.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
-#include "utils/memutils.h"
 #include "utils/rel.h"
 
 #include "apply/apply_values.h"

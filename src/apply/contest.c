@@ -105,7 +105,7 @@ cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state)
 	return cvg_claim_rank(state, units, n);
 }
 
-/* Do constraints of the target have claims of different ages, and do all members go by that? */
+/* Can the claims of one row differ in age between constraints, and do all members take that into account? */
 static bool
 differ_in_age(CvgDb *db, const CvgTarget *target)
 {

@@ -20,7 +20,6 @@
 #include "lib/stringinfo.h"
 #include "miscadmin.h"
 #include "past/commands.h"
-#include "utils/guc.h"
 
 /* As much of a key is shown in an error. */
 #define KEY_TEXT_LEN	200

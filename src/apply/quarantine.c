@@ -28,26 +28,19 @@
 #include "compat.h"
 
 #include "access/htup_details.h"
-#include "access/table.h"
-#include "access/xact.h"
-#include "catalog/conflictlog.h"
 #include "catalog/descriptors.h"
 #include "catalog/reasons.h"
 #include "catalog/replicated.h"
 #include "core/row/claims.h"
 #include "executor/executor.h"
 #include "log/attach.h"
-#include "table/invalid_value.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/tombstone.h"
-#include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-#include "apply/apply.h"
 #include "apply/apply_int.h"
-#include "guc.h"
 
 bool
 cvg_quarantine_any(CvgStore *store)

@@ -22,13 +22,10 @@
 #include "executor/nodeModifyTable.h"
 #include "nodes/bitmapset.h"
 #include "nodes/nodeFuncs.h"
-#include "optimizer/optimizer.h"
 #include "storage/lmgr.h"
 #include "table/invalid_value.h"
 #include "table/wanted.h"
-#include "utils/datum.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
 #include "utils/multirangetypes.h"
 #include "utils/rangetypes.h"
 #include "utils/rel.h"
@@ -78,8 +75,8 @@ cvg_rowcheck_init(CvgTarget *target)
  */
 
 /*
- * A column that may not be null here may be so at the origin still, or missing
- * there.  The name is the one that such a constraint has where it has one.
+ * A column that is NOT NULL here may still be nullable at the origin, or missing there.  Returns
+ * the name that such a constraint has in versions that name it.
  */
 static const char *
 failed_not_null(CvgTarget *target, TupleTableSlot *slot)
@@ -268,7 +265,7 @@ cvg_row_generate(CvgTarget *target, TupleTableSlot *slot)
 		ExecComputeStoredGenerated(target->rri, target->estate, slot, CMD_INSERT);
 }
 
-/* As if there were no other rows.  Indexes may keep something open, so these are not the target's. */
+/* Write the row as if there were no others.  Indexes may keep state open, so we do not use the target's. */
 static void
 write_row(CvgTarget *target)
 {

@@ -113,7 +113,7 @@ struct CvgStore
 	CvgTarget  *nowhere;		/* once it was needed; not among the targets */
 };
 
-/* What a row must not be visible for. */
+/* Why a row cannot be visible. */
 typedef struct CvgViolation
 {
 	const char *constraint;		/* name of CHECK, or of the first index in the way; or what is wrong with a value */
@@ -138,7 +138,7 @@ extern CvgStore *cvg_stores_first(void);
  */
 extern CvgTarget *cvg_store_route_key(CvgStore *store, Datum *keys);
 
-/* Nowhere; why says what its rows are there for. */
+/* The target "nowhere"; why is the reason that its rows are quarantined with. */
 extern CvgTarget *cvg_store_nowhere(CvgStore *store, const char *why);
 
 /*
@@ -160,7 +160,7 @@ extern bool cvg_row_find(CvgTarget *target, const CvgKey *key);
 /* Find the live row with this birth in a table without a key; returns its target, or NULL. */
 extern CvgTarget *cvg_row_find_birth(CvgStore *store, CvgSlice birth);
 
-/* The state of target->found; give target->fresh, whose values are there, its own. */
+/* Get the state of target->found; set that of target->fresh. */
 extern CvgSlice cvg_row_state(CvgTarget *target);
 extern void cvg_row_set_state(CvgTarget *target, Datum state);
 
@@ -220,10 +220,10 @@ extern bool cvg_row_complete(CvgTarget *target, bool write, CvgViolation *violat
 extern bool cvg_row_violates(CvgTarget *target, TupleTableSlot *self,
 							 CvgViolation *violation);
 
-/* Does fresh have in one of these indexes another value than self had? */
+/* Does fresh have a different value than self in one of these indexes? */
 extern bool cvg_row_takes_value(CvgTarget *target, TupleTableSlot *self, List *indexes);
 
-/* Has fresh another value than found in a column that such an index depends on? */
+/* Do fresh and found differ in a column that a rival index depends on? */
 extern bool cvg_row_rival_attrs_changed(CvgTarget *target);
 
 /* The CHECKs alone; name of the first that fails, or NULL. */

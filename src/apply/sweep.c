@@ -3,9 +3,8 @@
  * sweep.c
  *	  The manager looks again at quarantined rows.
  *
- * Local writes do not look for rows that they set free, and what is allowed may change
- * with a definition.  So the manager goes through all quarantined rows after there were
- * any such, and now and then.
+ * Local writes do not look for the rows that they set free, and DDL may change what is allowed.
+ * So the manager goes through all quarantined rows after either has happened, and now and then.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,19 +24,18 @@
 #include "table/wanted.h"
 #include "utils/guc.h"
 #include "utils/inval.h"
-#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
 
-/* So long the manager waits for a lock. */
+/* How long the manager waits for a lock. */
 #define SWEEP_LOCK_TIMEOUT	"500ms"
 
 /* Rows that the manager looks at in a transaction, and for how long it goes on. */
 #define SWEEP_ROWS		1000
 #define SWEEP_BUDGET_MS	300
 
-/* It goes through all of them so often, whatever has been written. */
+/* How often it goes through all rows even if nothing was written. */
 #define SWEEP_INTERVAL_MS	(10 * 60 * 1000)
 
 /* Where the manager is in the quarantined rows; a pass may take several calls. */
@@ -62,7 +60,7 @@ table_changed(Datum arg, Oid relid)
 		sweep.defined = false;
 }
 
-/* So may what a domain allows, the labels of an enum, or what a function makes of a row. */
+/* A domain, the labels of an enum, or a function may have changed. */
 static void
 object_changed(Datum arg, int cacheid, uint32 hash)
 {
@@ -85,10 +83,10 @@ next_table_with_quarantine(Oid after)
 }
 
 /*
- * The next rows of a table in a transaction of its own.  An error (a trigger of
- * the user) must not end the manager: it is logged, and the table's turn comes
- * again.  So it does when somebody is in the way, for the manager has other
- * things to do.  False when the table is done.
+ * Look at the next rows of a table, in a transaction of its own; false when the table is done.  An
+ * error, say in a user's trigger, must not end the manager: it is logged, and the table is tried
+ * again in the next pass.  So is a table whose lock we cannot get soon, because the manager has
+ * other work.
  */
 static bool
 sweep_table(Oid relid)

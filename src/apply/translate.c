@@ -25,12 +25,9 @@
 #include "compat.h"
 
 #include "catalog/column_history.h"
-#include "catalog/namespace.h"
-#include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
 #include "errors.h"
 #include "executor/executor.h"
-#include "nodes/makefuncs.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
@@ -38,14 +35,11 @@
 #include "past/using.h"
 #include "table/invalid_value.h"
 #include "table/typeform.h"
-#include "utils/builtins.h"
 #include "utils/lsyscache.h"
-#include "utils/syscache.h"
-#include "utils/varlena.h"
 
 #include "apply/translate.h"
 
-/* Of a column there: it is dropped here, and another one has its name. */
+/* In CvgTranslation.to: their column is dropped here, and another one has its name. */
 #define FOREIGN		(-2)
 
 /* How values of a former type become values of the present one. */
@@ -314,9 +308,9 @@ is_integer(Oid type)
 }
 
 /*
- * Converting what any value can be converted to takes no history.  Nor does an
- * integer: it stays what it is, or is too large.  So nobody waits for int to become
- * bigint everywhere.
+ * A conversion that works for every value needs no history.  Nor does one between integers, which
+ * keep their value or are too large.  So nobody has to wait until int has become bigint
+ * everywhere.
  */
 static bool
 is_convertible(CvgSlice type_name, Oid type)

@@ -76,7 +76,7 @@ wait_until_ready(CvgDb *db)
 	cvg_wake_launcher();
 	while (!cvg_db_is_current(db) && left > 0 && !db->out_of_ids)
 	{
-		/* who holds the slot of an extension that is gone looks, and lets go */
+		/* if the slot is that of a dropped extension, have its manager notice and release it */
 		if (db->ready)
 			cvg_wake_manager(db);
 		ConditionVariablePrepareToSleep(&db->changed);

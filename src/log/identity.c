@@ -308,7 +308,7 @@ publish(CvgDb *db, const Loaded *l)
 		cvg_stamp_observe(db, l->hlc + l->boot_id % START_SPREAD_US);
 		/* whatever the log says of these may be of another incarnation */
 		db->deps_logged = db->stable_logged = 0;
-		/* whoever may write now must see that it may not */
+		/* sessions that see "ready" must also see that they may not write */
 		if (db->join.state == CVG_JOIN_NONE && l->join.state != CVG_JOIN_NONE)
 			db->join = l->join;
 		pg_atomic_fetch_add_u64(&db->progress_version, 1);

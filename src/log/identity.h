@@ -30,8 +30,8 @@ extern void cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn as
 extern void cvg_identity_extend_ceiling(CvgDb *db);
 
 /*
- * Is the slot of the extension that is installed now?  Not so for a moment
- * after it was dropped and created again: what the slot says is in no table.
+ * Does the slot belong to the extension as it is installed now?  It does not for a moment after
+ * the extension was dropped and created again.
  */
 extern bool cvg_db_is_current(CvgDb *db);
 
@@ -41,7 +41,7 @@ extern bool cvg_db_is_current(CvgDb *db);
  */
 extern bool cvg_note_claim(CvgDb *db, CvgSlice progress, int64 *claimed);
 
-/* What of an origin is committed here: a CvgProgressFn; db is a CvgDb. */
+/* The last seq of an origin that is committed here.  A CvgProgressFn; db is a CvgDb. */
 extern int64 cvg_intake_progress(CvgSlice origin, void *db);
 
 #endif							/* CVG_LOG_IDENTITY_H */

@@ -25,7 +25,6 @@
  */
 #include "compat.h"
 
-#include "access/xact.h"
 #include "core/base/backoff.h"
 #include "errors.h"
 #include "levels.h"
@@ -293,7 +292,7 @@ wait_for_members(CvgDb *db, CvgLevel level, TimestampTz deadline)
 	}
 }
 
-/* Be seen by those who can wake us, and hurry those who pause. */
+/* Wait in a way that lets others wake us, and tell processes that pause to hurry. */
 static Outcome
 wait_visibly(CvgDb *db, CvgLevel level, TimestampTz deadline)
 {
@@ -306,14 +305,14 @@ wait_visibly(CvgDb *db, CvgLevel level, TimestampTz deadline)
 	pg_atomic_write_u64(&slot->wait_seq, (uint64) cvg_last_write.seq);
 	pg_atomic_fetch_add_u32(&db->waiting, 1);
 	ConditionVariableBroadcast(&db->hurry);
-	ConditionVariableBroadcast(&db->news);	/* who goes on after an answer ends that */
+	ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
 	outcome = wait_for_members(db, level, deadline);
 	pg_atomic_fetch_sub_u32(&db->waiting, 1);
 	pg_atomic_write_u64(&slot->wait_seq, 0);
 	return outcome;
 }
 
-/* Names of those that have it, or have not, on the stack of the caller. */
+/* List the nodes that have the commit, or those that do not, in the caller's buffer. */
 static void
 list_names(CvgDb *db, bool have, char *names)
 {

@@ -71,8 +71,8 @@ extern int	cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters
 					   const CvgMemberSlot **members);
 
 /*
- * What a session that asked for this level is to wait for now; other than asked only for
- * "adaptive".  And what came of a wait: it is counted, and adaptive learns from it.
+ * The level to wait for now; it differs from the one asked for only with "adaptive".  The second
+ * function counts the outcome of a wait, from which "adaptive" learns.
  */
 extern CvgLevel cvg_level_now(CvgDb *db, CvgLevel asked, bool commit);
 extern void cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us);

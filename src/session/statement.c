@@ -25,7 +25,6 @@
 
 #include "access/genam.h"
 #include "access/htup_details.h"
-#include "access/parallel.h"
 #include "access/relation.h"
 #include "access/table.h"
 #include "access/xact.h"
@@ -168,7 +167,7 @@ calls_users_function(CvgDb *db, const PlannedStmt *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Does somebody else use the snapshot of a statement that is about to begin? */
+/* Does a caller share the snapshot of the statement that is about to begin? */
 static bool
 is_callers(const QueryDesc *query)
 {

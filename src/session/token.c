@@ -170,7 +170,7 @@ check_token(char **newval, void **extra, GucSource source)
 	return false;
 }
 
-/* At the end of a transaction the setting goes back, and the session does not. */
+/* A transaction's end may restore the setting, but that does not change what the session has seen. */
 static void
 assign_token(const char *newval, void *extra)
 {

@@ -21,9 +21,7 @@
 
 #include "catalog/progress.h"
 #include "core/base/backoff.h"
-#include "core/gossip/wire.h"
 #include "errors.h"
-#include "guc.h"
 #include "levels.h"
 #include "lib/stringinfo.h"
 #include "log/attach.h"
@@ -33,7 +31,6 @@
 #include "storage/proc.h"
 #include "storage/procarray.h"
 #include "utils/array.h"
-#include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
