@@ -28,8 +28,8 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-/* Tombstones that are written together while the statement is still running. */
-#define WRITTEN_EARLY	(200 * CVG_PACK_ROWS)
+/* Tombstones that are written together while the statement runs: enough to be packed, few enough to stay in the CPU's cache. */
+#define WRITTEN_EARLY	(16 * CVG_PACK_ROWS)
 
 /* A scan that we stand in front of; lives as long as the query. */
 typedef struct WatchedScan

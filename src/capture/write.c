@@ -343,7 +343,8 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 bool
 cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave)
 {
-	if (!cvg_tombstone_forgotten(w->db, w->rel->rootid, cvg_key_hash(w->rel, key), grave->state))
+	if (cvg_tombstone_waits(&grave->tid) ||
+		!cvg_tombstone_forgotten(w->db, w->rel->rootid, cvg_key_hash(w->rel, key), grave->state))
 		return true;
 	cvg_shelf_delete(CVG_TOMBSTONES, &grave->tid);
 	return false;
@@ -382,7 +383,7 @@ take_graves(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSl
 	CvgShelved	grave;
 	CvgReplaced replaced;
 
-	if ((rel->desc->flags & CVG_DESC_KEYLESS) || !cvg_xactlog_is_own(cvg_rowstate_birth(*state).stamp) ||
+	if ((rel->desc->flags & CVG_DESC_KEYLESS) || !cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
 		!(cvg_rowstate_ever_deleted(*state) || cvg_xactlog_delete_possible(w->db)))
 		return;
 	while (cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))

@@ -111,6 +111,12 @@ get_packed(const CvgPacked *packed, CvgShelved *out)
 }
 
 bool
+cvg_tombstone_waits(ItemPointer tid)
+{
+	return ItemPointerGetOffsetNumberNoCheck(tid) == WAITING_OFFSET;
+}
+
+bool
 cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain)
 {
 	int			i = cvg_waiting_find(key);
@@ -421,7 +427,7 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
 	TM_FailureData tmfd;
 	TM_Result	result;
 
-	if (ItemPointerGetOffsetNumberNoCheck(tid) == WAITING_OFFSET)
+	if (cvg_tombstone_waits(tid))
 		return cvg_waiting_take(ItemPointerGetBlockNumberNoCheck(tid));
 	if (ItemPointerGetOffsetNumberNoCheck(tid) >= PACKED_OFFSET)
 		return cvg_packed_take(ItemPointerGetBlockNumberNoCheck(tid), ItemPointerGetOffsetNumberNoCheck(tid) - PACKED_OFFSET);

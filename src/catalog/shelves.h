@@ -62,6 +62,9 @@ extern void cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key
  */
 extern bool cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain);
 
+/* Is it one of this transaction that has not been written yet? */
+extern bool cvg_tombstone_waits(ItemPointer tid);
+
 /* Write the tombstones that wait now, and not just before the commit. */
 extern void cvg_tombstones_write(void);
 

@@ -154,7 +154,7 @@ my @mutants = (
 
 	# --- deleted rows, and when they are forgotten
 	[ 'tombstone-dropped', 'every tombstone counts as forgotten', 'src/capture/write.c',
-		'if (!cvg_tombstone_forgotten(w->db, w->rel->rootid, cvg_key_hash(w->rel, key), grave->state))', 'if (grave->state.len == 0)', '004' ],
+		'!cvg_tombstone_forgotten(w->db, w->rel->rootid, cvg_key_hash(w->rel, key), grave->state))', 'grave->state.len == 0)', '004' ],
 	[ 'insert-looks-once', 'an insert that had to wait does not look for a tombstone again', 'src/capture/capture.c',
 		'if (!*known && !cvg_find_tombstone(in->w, &in->key, &in->found))', 'if (!*known)', '003', '--faults stop_worker,pair_cut,delay_jitter' ],
 	[ 'later-dot-knows', 'a new row counts as written over every delete of an earlier stamp', 'src/core/row/inserted.c',

@@ -306,6 +306,7 @@ check_queries(CvgSlice state, const Model *m)
 	CHECK(cvg_rowstate_anew(state) == m->anew, "anew");
 	CHECK(public_dot_is(cvg_rowstate_last_dot(state), largest(m->vc)), "last dot");
 	CHECK(public_dot_is(cvg_rowstate_birth(state), m->birth), "birth");
+	CHECK(cvg_rowstate_born_at(state) == cvg_rowstate_birth(state).stamp, "stamp of the birth");
 	i = unit_below(NUNITS);
 	CHECK(public_dot_is(cvg_rowstate_unit_dot(state, units[i]), m->unit[i]), "unit dot");
 	if (m->exists)

@@ -64,7 +64,7 @@ cvg_buf_grow(CvgBuf *buf, size_t more)
 }
 
 void
-cvg_put_varint(CvgBuf *buf, uint64 v)
+cvg_put_long_varint(CvgBuf *buf, uint64 v)
 {
 	cvg_buf_reserve(buf, CVG_MAX_VARINT_SIZE);
 	buf->len = cvg_store_varint(buf->data + buf->len, v) - buf->data;
@@ -82,16 +82,6 @@ cvg_set_varint(CvgBuf *buf, size_t at, uint64 v)
 		buf->len += more;
 	}
 	(void) cvg_store_varint(buf->data + at, v);
-}
-
-void
-cvg_put_bytes(CvgBuf *buf, const void *data, size_t len)
-{
-	if (len == 0)
-		return;
-	cvg_buf_reserve(buf, len);
-	memcpy(buf->data + buf->len, data, len);
-	buf->len += len;
 }
 
 void

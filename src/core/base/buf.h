@@ -38,8 +38,7 @@ extern void cvg_buf_init(CvgBuf *buf);
 extern void cvg_buf_reset(CvgBuf *buf);
 extern void cvg_buf_free(CvgBuf *buf);
 extern void cvg_buf_grow(CvgBuf *buf, size_t more);
-extern void cvg_put_varint(CvgBuf *buf, uint64 v);
-extern void cvg_put_bytes(CvgBuf *buf, const void *data, size_t len);
+extern void cvg_put_long_varint(CvgBuf *buf, uint64 v);
 
 /* Replace the one-byte placeholder at an offset by a varint; what follows moves if that is longer. */
 extern void cvg_set_varint(CvgBuf *buf, size_t at, uint64 v);
@@ -182,6 +181,25 @@ cvg_put_u8(CvgBuf *buf, uint8 v)
 {
 	cvg_buf_reserve(buf, 1);
 	buf->data[buf->len++] = v;
+}
+
+static inline void
+cvg_put_varint(CvgBuf *buf, uint64 v)
+{
+	if (likely(v < 0x80 && buf->len < buf->size))
+		buf->data[buf->len++] = (uint8) v;
+	else
+		cvg_put_long_varint(buf, v);
+}
+
+static inline void
+cvg_put_bytes(CvgBuf *buf, const void *data, size_t len)
+{
+	if (len == 0)
+		return;
+	cvg_buf_reserve(buf, len);
+	memcpy(buf->data + buf->len, data, len);
+	buf->len += len;
 }
 
 /* Store a varint where space is already reserved; returns the byte after it. */

@@ -249,6 +249,9 @@ extern bool cvg_rowstate_covered(CvgSlice state, CvgSlice clock);
 extern CvgDot cvg_rowstate_last_dot(CvgSlice state);
 extern CvgDot cvg_rowstate_birth(CvgSlice state);
 
+/* Only the stamp of the birth, which is quicker to find. */
+extern CvgStamp cvg_rowstate_born_at(CvgSlice state);
+
 /* Dot of a unit: its own or the birth. */
 extern CvgDot cvg_rowstate_unit_dot(CvgSlice state, uint32 unit);
 

@@ -83,7 +83,7 @@ get_stamp(CvgReader *r, CvgStamp base)
 	return stamp;
 }
 
-static inline CvgRowDot
+static pg_attribute_always_inline CvgRowDot
 get_dot(CvgReader *r, const CvgRowParts *parts)
 {
 	uint64		ref = cvg_get_varint(r);
@@ -109,7 +109,7 @@ get_dot(CvgReader *r, const CvgRowParts *parts)
 }
 
 /* The numbers of replicas and units, for which the remaining bytes must have room. */
-static void
+static inline void
 get_shape(CvgReader *r, int *nreplicas, int *nunits)
 {
 	uint64		shape = cvg_get_varint_max(r, CVG_MAX_UNITS * 8 + SHAPE_REPLICAS);
@@ -136,14 +136,10 @@ skip_varint(CvgReader *r)
 	cvg_reader_fail_if(r, pos >= r->len, CVG_E_TRUNCATED);
 }
 
-/*
- * What comes before the birth's stamp is relative to it, directly or through
- * the stamps of the replicas: find the birth first, then go back.
- */
-static CvgStamp
-find_birth(CvgReader *r, int nreplicas, int nunits)
+/* What comes before the birth's stamp is relative to it, so that is read first. */
+static inline CvgStamp
+skip_to_birth(CvgReader *r, int nreplicas, int nunits)
 {
-	size_t		start = r->pos;
 	CvgStamp	birth;
 
 	for (int i = 0; i < nreplicas + (nreplicas > 1 ? 1 : 0); i++)
@@ -155,15 +151,12 @@ find_birth(CvgReader *r, int nreplicas, int nunits)
 	}
 	birth = cvg_get_int64(r);
 	cvg_reader_fail_if(r, birth == 0, CVG_E_MALFORMED);
-	if (cvg_reader_ok(r))
-		r->pos = start;
 	return birth;
 }
 
 static void
 get_replica_stamps(CvgReader *r, CvgRowParts *parts, int n)
 {
-	cvg_row_reserve(parts, n, 0);
 	for (int i = 0; i < n; i++)
 	{
 		CvgRowReplica *rep = &parts->replicas[i];
@@ -180,7 +173,6 @@ get_replica_stamps(CvgReader *r, CvgRowParts *parts, int n)
 static void
 get_unit_dots(CvgReader *r, CvgRowParts *parts, int n)
 {
-	cvg_row_reserve(parts, 0, n);
 	for (int i = 0; i < n && cvg_reader_ok(r); i++)
 	{
 		parts->units[i].dot = get_dot(r, parts);
@@ -216,6 +208,7 @@ get_head(CvgReader *r, CvgRowParts *parts)
 	uint8		head = cvg_get_u8(r);
 	int			nreplicas;
 	int			nunits;
+	size_t		start;
 
 	if (head >> VERSION_SHIFT != CVG_ROWSTATE_VERSION || (head & FLAGS_MASK & ~FLAGS_KNOWN) != 0)
 		cvg_reader_fail(r, CVG_E_VERSION);
@@ -224,12 +217,19 @@ get_head(CvgReader *r, CvgRowParts *parts)
 	parts->anew = (head & FLAG_ANEW) != 0;
 	parts->ends = (head & FLAG_ENDS) != 0;
 	cvg_reader_fail_if(r, (parts->anew || parts->ends) && !parts->deleted, CVG_E_NOT_CANONICAL);
-	parts->birth.stamp = find_birth(r, nreplicas, nunits);
+	start = r->pos;
+	parts->birth.stamp = skip_to_birth(r, nreplicas, nunits);
 	if (cvg_reader_ok(r))
 	{
+		size_t		ids = r->pos;
+
+		if (unlikely(nreplicas > parts->max_replicas || nunits > parts->max_units))
+			cvg_row_reserve(parts, nreplicas, nunits);
+		r->pos = start;
 		get_replica_stamps(r, parts, nreplicas);
 		get_unit_dots(r, parts, nunits);
-		skip_varint(r);			/* the birth */
+		if (cvg_reader_ok(r))
+			r->pos = ids;
 		get_ids(r, parts);
 	}
 	if (!cvg_reader_ok(r))
@@ -237,7 +237,7 @@ get_head(CvgReader *r, CvgRowParts *parts)
 }
 
 /* One of w, d, o, e; "field" is its offset in CvgRowReplica. */
-static inline int
+static pg_attribute_always_inline int
 get_clock(CvgReader *r, CvgRowParts *parts, size_t field)
 {
 	int			n = (int) cvg_get_varint_max(r, parts->nreplicas);
@@ -436,6 +436,19 @@ cvg_rowstate_validate(CvgSlice state, CvgError *err)
 	return status;
 }
 
+CvgStamp
+cvg_rowstate_born_at(CvgSlice state)
+{
+	CvgReader	r;
+	int			nreplicas;
+	int			nunits;
+
+	cvg_reader_init(&r, state);
+	(void) cvg_get_u8(&r);
+	get_shape(&r, &nreplicas, &nunits);
+	return skip_to_birth(&r, nreplicas, nunits);
+}
+
 bool
 cvg_rowstate_ever_deleted(CvgSlice state)
 {
@@ -459,7 +472,7 @@ put_dot(CvgBuf *out, const CvgRowParts *parts, int replica, CvgStamp stamp)
 		cvg_put_varint(out, (uint64) (latest - stamp));
 }
 
-static inline void
+static pg_attribute_always_inline void
 put_clock(CvgBuf *out, const CvgRowParts *parts, size_t field)
 {
 	int			n = 0;
