@@ -106,32 +106,38 @@ advance(TableScan *table, int64 from, int64 until)
 }
 
 static void
-open_table(CvgLogScan *scan, int segment, bool own, int32 origin, int64 from_seq,
-		   int64 until_seq, Snapshot snapshot)
+add_table(CvgLogScan *scan, TableScan table, int64 from_seq)
 {
-	TableScan  *table = &scan->tables[scan->ntables];
-	Relation	heap = cvg_log_open(segment, own, AccessShareLock);
+	scan->tables[scan->ntables] = table;
+	advance(&scan->tables[scan->ntables++], from_seq, scan->until);
+}
+
+static void
+open_own(CvgLogScan *scan, CvgDb *db, int segment, int32 origin, int64 from_seq, Snapshot snapshot)
+{
+	TableScan	table = {cvg_log_open(segment, true, AccessShareLock)};
+
+	table.own = cvg_ownlog_scan_begin(db, table.heap, origin, from_seq, scan->until, snapshot);
+	add_table(scan, table, from_seq);
+}
+
+static void
+open_indexed(CvgLogScan *scan, int segment, int32 origin, int64 from_seq, Snapshot snapshot)
+{
+	TableScan	table = {cvg_log_open(segment, false, AccessShareLock)};
 	ScanKeyData keys[3];
 
-	if (RelationGetNumberOfBlocks(heap) == 0)
+	if (RelationGetNumberOfBlocks(table.heap) == 0)
 	{
-		table_close(heap, AccessShareLock);
+		table_close(table.heap, AccessShareLock);
 		return;
 	}
-	memset(table, 0, sizeof(TableScan));
-	table->heap = heap;
-	if (own)
-		table->own = cvg_ownlog_scan_begin(heap, origin, from_seq, until_seq, snapshot);
-	else
-	{
-		ScanKeyInit(&keys[0], CVG_LOG_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
-		ScanKeyInit(&keys[1], CVG_LOG_SEQ, BTGreaterEqualStrategyNumber, F_INT8GE, Int64GetDatum(from_seq));
-		ScanKeyInit(&keys[2], CVG_LOG_PART, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(0));
-		table->index = index_open(cvg_log_index(segment), AccessShareLock);
-		table->scan = systable_beginscan_ordered(heap, table->index, snapshot, 3, keys);
-	}
-	advance(table, from_seq, until_seq);
-	scan->ntables++;
+	ScanKeyInit(&keys[0], CVG_LOG_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
+	ScanKeyInit(&keys[1], CVG_LOG_SEQ, BTGreaterEqualStrategyNumber, F_INT8GE, Int64GetDatum(from_seq));
+	ScanKeyInit(&keys[2], CVG_LOG_PART, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(0));
+	table.index = index_open(cvg_log_index(segment), AccessShareLock);
+	table.scan = systable_beginscan_ordered(table.heap, table.index, snapshot, 3, keys);
+	add_table(scan, table, from_seq);
 }
 
 static void
@@ -146,13 +152,6 @@ close_table(TableScan *table)
 		index_close(table->index, AccessShareLock);
 	}
 	table_close(table->heap, AccessShareLock);
-}
-
-static void
-open_segment(CvgLogScan *scan, int segment, int32 origin, int64 from_seq, Snapshot snapshot)
-{
-	open_table(scan, segment, false, origin, from_seq, scan->until, snapshot);
-	open_table(scan, segment, true, origin, from_seq, scan->until, snapshot);
 }
 
 static CvgLogScan *
@@ -170,10 +169,12 @@ CvgLogScan *
 cvg_log_scan_begin(int32 origin, int64 from_seq, int64 until_seq, Snapshot snapshot)
 {
 	CvgLogScan *scan = new_scan(until_seq);
-	int			i;
 
-	for (i = 0; i < CVG_LOG_SEGMENTS; i++)
-		open_segment(scan, i, origin, from_seq, snapshot);
+	for (int i = 0; i < CVG_LOG_SEGMENTS; i++)
+	{
+		open_indexed(scan, i, origin, from_seq, snapshot);
+		open_own(scan, NULL, i, origin, from_seq, snapshot);
+	}
 	return scan;
 }
 
@@ -187,7 +188,8 @@ cvg_log_scan_begin_own(CvgDb *db, int32 origin, int64 from_seq, int64 until_seq,
 	if (segment < 0)
 		return cvg_log_scan_begin(origin, from_seq, until_seq, snapshot);
 	scan = new_scan(until_seq);
-	open_segment(scan, segment, origin, from_seq, snapshot);
+	open_indexed(scan, segment, origin, from_seq, snapshot);	/* the update to 0.2.0 may have moved them there */
+	open_own(scan, db, segment, origin, from_seq, snapshot);
 	return scan;
 }
 

@@ -455,7 +455,7 @@ collect_all(CvgOwnScan *scan)
 
 /* Entries from_seq to until_seq of an origin, from the block where "start" is. */
 static CvgOwnScan *
-begin_scan(Relation rel, int32 origin, int64 start, int64 from_seq, int64 until_seq,
+begin_scan(Relation rel, BlockNumber nblocks, int32 origin, int64 start, int64 from_seq, int64 until_seq,
 		   Snapshot snapshot)
 {
 	CvgOwnScan *scan = palloc0(sizeof(CvgOwnScan));
@@ -466,7 +466,7 @@ begin_scan(Relation rel, int32 origin, int64 start, int64 from_seq, int64 until_
 	scan->origin = origin;
 	scan->from = from_seq;
 	scan->until = until_seq;
-	scan->nblocks = RelationGetNumberOfBlocks(rel);
+	scan->nblocks = nblocks;
 	if (scan->nblocks == 0)
 		return scan;
 	scan->items = palloc(sizeof(OwnItem) * MaxHeapTuplesPerPage);
@@ -480,10 +480,19 @@ begin_scan(Relation rel, int32 origin, int64 start, int64 from_seq, int64 until_
 }
 
 CvgOwnScan *
-cvg_ownlog_scan_begin(Relation rel, int32 origin, int64 from_seq, int64 until_seq,
-					  Snapshot snapshot)
+cvg_ownlog_scan_begin(CvgDb *db, Relation rel, int32 origin, int64 from_seq, int64 until_seq, Snapshot snapshot)
 {
-	return begin_scan(rel, origin, from_seq, from_seq, until_seq, snapshot);
+	BlockNumber nblocks = RelationGetNumberOfBlocks(rel);
+
+	/* blocks that were added ahead are still empty */
+	if (db != NULL)
+	{
+		LWLockAcquire(&db->commit_lock, LW_SHARED);
+		if (db->own_file == CVG_FILE_NUMBER(rel))
+			nblocks = Min(nblocks, db->own_block + 1);
+		LWLockRelease(&db->commit_lock);
+	}
+	return begin_scan(rel, nblocks, origin, from_seq, from_seq, until_seq, snapshot);
 }
 
 HeapTuple
@@ -520,7 +529,7 @@ HeapTuple
 cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot, int64 *seq)
 {
 	/* the search for the largest key ends in the block that has the last entry */
-	CvgOwnScan *scan = begin_scan(rel, origin, PG_INT64_MAX, 1, PG_INT64_MAX, snapshot);
+	CvgOwnScan *scan = begin_scan(rel, RelationGetNumberOfBlocks(rel), origin, PG_INT64_MAX, 1, PG_INT64_MAX, snapshot);
 	HeapTuple	last = NULL;
 	HeapTuple	tuple;
 
@@ -544,7 +553,7 @@ cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot, int64 *seq)
 static int64
 size_from(Relation rel, int32 origin, int64 from_seq, Snapshot snapshot)
 {
-	CvgOwnScan *scan = cvg_ownlog_scan_begin(rel, origin, from_seq, PG_INT64_MAX, snapshot);
+	CvgOwnScan *scan = cvg_ownlog_scan_begin(NULL, rel, origin, from_seq, PG_INT64_MAX, snapshot);
 	BlockNumber nblocks = scan->nblocks;
 	int64		seq;
 	int64		size = 0;

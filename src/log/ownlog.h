@@ -49,11 +49,11 @@ extern int	cvg_ownlog_segment(CvgDb *db, int32 origin, int64 from_seq);
 /*
  * Entries of an origin in one segment, ascending by seq, from_seq to
  * until_seq, as a snapshot sees them.  Next returns a tuple in the current
- * memory context, or NULL at the end.
+ * memory context, or NULL at the end.  With db, which may be NULL, the end of the current segment is found sooner.
  */
 typedef struct CvgOwnScan CvgOwnScan;
 
-extern CvgOwnScan *cvg_ownlog_scan_begin(Relation rel, int32 origin, int64 from_seq,
+extern CvgOwnScan *cvg_ownlog_scan_begin(CvgDb *db, Relation rel, int32 origin, int64 from_seq,
 										 int64 until_seq, Snapshot snapshot);
 extern HeapTuple cvg_ownlog_scan_next(CvgOwnScan *scan, int64 *seq);
 extern void cvg_ownlog_scan_end(CvgOwnScan *scan);
