@@ -566,6 +566,12 @@ choose_layer(PackName *name, int64 first)
 	return name->layer < LAYERS;
 }
 
+bool
+cvg_packs_begun(Oid relid)
+{
+	return own.written.relid == relid;
+}
+
 int
 cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 {

@@ -34,6 +34,9 @@ typedef struct CvgPacked
  */
 extern int	cvg_pack_write(CvgBuried **rows, int n, bool *packed);
 
+/* Was the last pack that this transaction wrote one of this table? */
+extern bool cvg_packs_begun(Oid relid);
+
 /* Find the tombstone of a key.  Without a snapshot, what is committed now and our own.  Never waits. */
 extern bool cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out);
 

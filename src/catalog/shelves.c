@@ -86,7 +86,7 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
 #define WAITING_OFFSET		(SpecTokenOffsetNumber - 2)
 #define PACKED_OFFSET		(WAITING_OFFSET - CVG_PACK_ROWS)
 
-/* Fewer are written one by one: a table has only so much room for packs. */
+/* Fewer are written one by one, unless they follow a pack: a table has only so much room for packs. */
 #define WORTH_PACKING		1000
 
 #define WRITTEN_AT_ONCE		500
@@ -196,7 +196,7 @@ cvg_tombstones_write(void)
 	for (int i = 0; i < n;)
 	{
 		CHECK_FOR_INTERRUPTS();
-		i += write_some(rel, rows + i, n - i, n >= WORTH_PACKING);
+		i += write_some(rel, rows + i, n - i, n >= WORTH_PACKING || cvg_packs_begun(rows[i]->relid));
 		MemoryContextReset(context);
 	}
 	MemoryContextSwitchTo(old);
