@@ -29,8 +29,7 @@ enum
 	COLUMN_SINCE,
 	COLUMN_FILL,
 	COLUMN_DERIVED,
-	COLUMN_NUMBER,				/* since 0.3.0 */
-	COLUMN_NATTS = COLUMN_NUMBER
+	COLUMN_NUMBER				/* since 0.3.0 */
 };
 
 static CvgPastColumn
@@ -71,6 +70,24 @@ cvg_history_columns(Oid rootid, int *n)
 	return columns;
 }
 
+CvgStamp
+cvg_history_began(Oid rootid)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
+
+	return cvg_past_began(past, npast);
+}
+
+const CvgPastColumn *
+cvg_history_first(Oid rootid, AttrNumber attnum)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
+
+	return cvg_past_first(past, npast, attnum);
+}
+
 void
 cvg_history_forget_columns(Oid rootid)
 {
@@ -80,21 +97,13 @@ cvg_history_forget_columns(Oid rootid)
 void
 cvg_history_add_column(Oid rootid, const CvgPastColumn *column)
 {
-	Datum		values[COLUMN_NATTS];
-	bool		nulls[COLUMN_NATTS] = {false};
+	Datum		fill = column->fill.len > 0 ? cvg_varlena_copy(column->fill) : (Datum) 0;
+	Datum		derived = column->derived != NULL ? CStringGetTextDatum(column->derived) : (Datum) 0;
 
-	values[COLUMN_RELID - 1] = ObjectIdGetDatum(rootid);
-	values[COLUMN_ATTNUM - 1] = Int16GetDatum(column->attnum);
-	values[COLUMN_ATTNAME - 1] = cvg_name_datum(column->name);
-	values[COLUMN_TYPE_NAME - 1] = cvg_varlena_copy(column->type_name);
-	values[COLUMN_UNIT - 1] = Int64GetDatum(column->unit);
-	values[COLUMN_SINCE - 1] = Int64GetDatum(column->since);
-	values[COLUMN_FILL - 1] = cvg_varlena_copy(column->fill);
-	nulls[COLUMN_FILL - 1] = column->fill.len == 0;
-	values[COLUMN_DERIVED - 1] = column->derived != NULL ? CStringGetTextDatum(column->derived) : (Datum) 0;
-	nulls[COLUMN_DERIVED - 1] = column->derived == NULL;
-	values[COLUMN_NUMBER - 1] = Int32GetDatum(column->number);
-	cvg_rows_add(CVG_T_COLUMN_HISTORY, values, nulls, COLUMN_NATTS);
+	cvg_rows_add(CVG_T_COLUMN_HISTORY,
+				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(column->attnum), cvg_name_datum(column->name),
+						 cvg_varlena_copy(column->type_name), Int64GetDatum(column->unit), Int64GetDatum(column->since),
+						 fill, derived, Int32GetDatum(column->number)));
 }
 
 bool
@@ -105,24 +114,15 @@ cvg_history_counts(void)
 	return db != NULL && cvg_history_has_columns() && cvg_all_run(db, CVG_RELEASE_NUMBERS, NULL);
 }
 
-int
-cvg_history_number(Oid rootid, const char *column)
-{
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
-
-	return cvg_past_next_number(past, npast, get_attnum(rootid, column), cvg_slice_cstring(column), false);
-}
-
 void
-cvg_history_set_number(Oid rootid, const char *column, int number)
+cvg_history_raise_number(Oid rootid, const char *column, int number)
 {
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
 	const CvgPastColumn *last = cvg_past_last(past, npast, get_attnum(rootid, column));
 	CvgPastColumn numbered;
 
-	if (last == NULL)
+	if (last == NULL || number <= cvg_past_next_number(past, npast, last->attnum, cvg_slice_cstring(column), false))
 		return;
 	numbered = *last;
 	numbered.since++;
@@ -144,22 +144,15 @@ enum
 	FORMER_ATTNUM,
 	FORMER_REPLICA,
 	FORMER_SINCE,
-	FORMER_RENEWED,
-	FORMER_NATTS = FORMER_RENEWED
+	FORMER_RENEWED
 };
 
 void
 cvg_former_add(Oid rootid, const CvgFormer *former)
 {
-	Datum		values[FORMER_NATTS];
-	bool		nulls[FORMER_NATTS] = {false};
-
-	values[FORMER_RELID - 1] = ObjectIdGetDatum(rootid);
-	values[FORMER_ATTNUM - 1] = Int16GetDatum(former->attnum);
-	values[FORMER_REPLICA - 1] = cvg_varlena_copy(former->replica);
-	values[FORMER_SINCE - 1] = Int64GetDatum(former->since);
-	values[FORMER_RENEWED - 1] = BoolGetDatum(former->renewed);
-	cvg_rows_add(CVG_T_FORMER_COLUMNS, values, nulls, FORMER_NATTS);
+	cvg_rows_add(CVG_T_FORMER_COLUMNS,
+				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(former->attnum), cvg_varlena_copy(former->replica),
+						 Int64GetDatum(former->since), BoolGetDatum(former->renewed)));
 	CacheInvalidateRelcacheByRelid(rootid);
 }
 
@@ -179,22 +172,6 @@ cvg_former_end(Oid rootid, AttrNumber attnum, CvgSlice replica)
 	}
 	if (deleted && SearchSysCacheExists1(RELOID, ObjectIdGetDatum(rootid)))
 		CacheInvalidateRelcacheByRelid(rootid);
-}
-
-void
-cvg_former_renew(Oid rootid, AttrNumber attnum, CvgSlice replica)
-{
-	CvgFormer	renewed = {attnum, replica,.renewed = true};
-
-	cvg_foreach_row(rows, CVG_T_FORMER_COLUMNS, rootid, RowExclusiveLock)
-	{
-		if (DatumGetInt16(cvg_rows_get(&rows, FORMER_ATTNUM)) != attnum ||
-			!cvg_slice_eq(cvg_rows_get_text(&rows, FORMER_REPLICA), replica))
-			continue;
-		renewed.since = DatumGetInt64(cvg_rows_get(&rows, FORMER_SINCE));
-		cvg_rows_delete(&rows);
-	}
-	cvg_former_add(rootid, &renewed);
 }
 
 bool

@@ -20,12 +20,18 @@ extern bool cvg_history_has_columns(void);
 /* The history of a table's columns, in the current context. */
 extern CvgPastColumn *cvg_history_columns(Oid rootid, int *n);
 
+/* When that history begins; the oldest record of one column, or NULL. */
+extern CvgStamp cvg_history_began(Oid rootid);
+extern const CvgPastColumn *cvg_history_first(Oid rootid, AttrNumber attnum);
+
 /* Are columns numbered here?  Only once all members can read the numbers (core/gossip/columns.h). */
 extern bool cvg_history_counts(void);
 
-/* A column's number among those that had its name; the setter adopts it from a node that has had the table longer. */
-extern int	cvg_history_number(Oid rootid, const char *column);
-extern void cvg_history_set_number(Oid rootid, const char *column, int number);
+/*
+ * Adopt a column's number among those that had its name from a node that has had the table longer, if it
+ * is higher.
+ */
+extern void cvg_history_raise_number(Oid rootid, const char *column, int number);
 
 /* Delete a table's history; add one record. */
 extern void cvg_history_forget_columns(Oid rootid);
@@ -47,9 +53,6 @@ extern void cvg_former_add(Oid rootid, const CvgFormer *former);
 
 /* Delete a replica's record.  An empty replica means all replicas, and attnum 0 all columns. */
 extern void cvg_former_end(Oid rootid, AttrNumber attnum, CvgSlice replica);
-
-/* Record that the replica now has the new column. */
-extern void cvg_former_renew(Oid rootid, AttrNumber attnum, CvgSlice replica);
 
 /* Does the table have any such record? */
 extern bool cvg_former_any(Oid rootid);

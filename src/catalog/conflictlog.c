@@ -41,24 +41,6 @@ static const char *const decision_names[] = {
 	[CVG_CD_SET_ASIDE] = "set_aside"
 };
 
-enum
-{
-	CONFLICT_ID = 1,
-	CONFLICT_AT,
-	CONFLICT_RELID,
-	CONFLICT_SCHEMA_NAME,
-	CONFLICT_TABLE_NAME,
-	CONFLICT_TYPE,
-	CONFLICT_DECISION,
-	CONFLICT_KEY,
-	CONFLICT_LOCAL_ROW,
-	CONFLICT_REMOTE_ROW,
-	CONFLICT_LOCAL_CLOCK,
-	CONFLICT_REMOTE_CLOCK,
-	CONFLICT_ORIGIN,
-	CONFLICT_COLUMNS = CONFLICT_ORIGIN
-};
-
 Datum
 cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
 {
@@ -88,13 +70,6 @@ cvg_state_clock(CvgSlice state, bool *isnull)
 	return cvg_varlena_finish(&buf);
 }
 
-static Datum
-optional(Datum value, bool *isnull)
-{
-	*isnull = value == (Datum) 0;
-	return value;
-}
-
 /* Next value of the column id; its sequence is looked up once. */
 static Datum
 next_id(Relation rel)
@@ -114,23 +89,21 @@ void
 cvg_conflict_log(const CvgConflict *conflict)
 {
 	Relation	rel = table_open(cvg_table_oid(CVG_T_CONFLICT_LOG), RowExclusiveLock);
-	Datum		values[CONFLICT_COLUMNS];
-	bool		nulls[CONFLICT_COLUMNS] = {false};
+	bool		isnull;
 
-	values[CONFLICT_ID - 1] = next_id(rel);
-	values[CONFLICT_AT - 1] = TimestampTzGetDatum(GetCurrentTimestamp());
-	values[CONFLICT_RELID - 1] = ObjectIdGetDatum(conflict->relid);
-	values[CONFLICT_SCHEMA_NAME - 1] = CStringGetTextDatum(get_namespace_name(get_rel_namespace(conflict->relid)));
-	values[CONFLICT_TABLE_NAME - 1] = CStringGetTextDatum(get_rel_name(conflict->relid));
-	values[CONFLICT_TYPE - 1] = CStringGetTextDatum(type_names[conflict->type]);
-	values[CONFLICT_DECISION - 1] = CStringGetTextDatum(decision_names[conflict->decision]);
-	values[CONFLICT_KEY - 1] = optional(conflict->key, &nulls[CONFLICT_KEY - 1]);
-	values[CONFLICT_LOCAL_ROW - 1] = optional(conflict->local_row, &nulls[CONFLICT_LOCAL_ROW - 1]);
-	values[CONFLICT_REMOTE_ROW - 1] = optional(conflict->remote_row, &nulls[CONFLICT_REMOTE_ROW - 1]);
-	values[CONFLICT_LOCAL_CLOCK - 1] = cvg_state_clock(conflict->local_state, &nulls[CONFLICT_LOCAL_CLOCK - 1]);
-	values[CONFLICT_REMOTE_CLOCK - 1] = cvg_state_clock(conflict->remote_state, &nulls[CONFLICT_REMOTE_CLOCK - 1]);
-	values[CONFLICT_ORIGIN - 1] = cvg_varlena_copy(conflict->origin);
-	cvg_meta_insert(rel, values, nulls, CONFLICT_COLUMNS);
+	cvg_meta_insert(rel, CVG_ROW(next_id(rel),
+								 TimestampTzGetDatum(GetCurrentTimestamp()),
+								 ObjectIdGetDatum(conflict->relid),
+								 CStringGetTextDatum(get_namespace_name(get_rel_namespace(conflict->relid))),
+								 CStringGetTextDatum(get_rel_name(conflict->relid)),
+								 CStringGetTextDatum(type_names[conflict->type]),
+								 CStringGetTextDatum(decision_names[conflict->decision]),
+								 conflict->key,
+								 conflict->local_row,
+								 conflict->remote_row,
+								 cvg_state_clock(conflict->local_state, &isnull),
+								 cvg_state_clock(conflict->remote_state, &isnull),
+								 cvg_varlena_copy(conflict->origin)));
 	table_close(rel, NoLock);
 }
 

@@ -3,9 +3,8 @@
  * descriptors.c
  *	  converge.descriptors: table descriptions that log entries refer to.
  *
- * The cache may know a descriptor that a rolled-back
- * transaction had stored; "stored" says whether the table has it too.  Two
- * transactions may both insert the same one: the index is not unique, and a
+ * The cache may know a descriptor that a rolled-back transaction had stored; "stored" says whether the
+ * table has it too.  Two transactions may both insert the same one: the index is not unique, and a
  * duplicate is harmless.
  *
  *-------------------------------------------------------------------------
@@ -24,8 +23,7 @@
 enum
 {
 	DESCRIPTOR_HASH = 1,
-	DESCRIPTOR_BODY,
-	DESCRIPTOR_COLUMNS = DESCRIPTOR_BODY
+	DESCRIPTOR_BODY
 };
 
 typedef struct DescriptorEntry
@@ -157,10 +155,7 @@ find_descriptor(uint64 hash)
 						(unsigned long long) hash)));
 	MemoryContextSwitchTo(old);
 	entry = hash_search(descriptors, &hash, HASH_ENTER, NULL);
-	entry->desc = desc;
-	entry->bytes = bytes;
-	entry->stored = true;
-	entry->in_xact = false;
+	*entry = (DescriptorEntry) {hash, desc, bytes,.stored = true};
 	return entry;
 }
 
@@ -187,8 +182,6 @@ cvg_descriptor_store(CvgSlice bytes)
 	DescriptorEntry *entry = find_descriptor(hash);
 	CvgDescriptor check;
 	CvgError	err;
-	Datum		values[DESCRIPTOR_COLUMNS] = {Int64GetDatum((int64) hash)};
-	bool		nulls[DESCRIPTOR_COLUMNS] = {false};
 
 	if (entry != NULL && entry->stored)
 		return;
@@ -198,8 +191,7 @@ cvg_descriptor_store(CvgSlice bytes)
 				 errmsg("invalid table description: %s", cvg_status_message(err.status)),
 				 errdetail("The error is at byte %zu.", err.offset)));
 
-	values[DESCRIPTOR_BODY - 1] = cvg_varlena_copy(bytes);
-	cvg_rows_add(CVG_T_DESCRIPTORS, values, nulls, DESCRIPTOR_COLUMNS);
+	cvg_rows_add(CVG_T_DESCRIPTORS, CVG_ROW(Int64GetDatum((int64) hash), cvg_varlena_copy(bytes)));
 
 	entry = find_descriptor(hash);
 	if (entry == NULL)

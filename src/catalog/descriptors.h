@@ -13,9 +13,8 @@
 #include "core/gossip/entry.h"
 
 /*
- * Lookup returns a decoded descriptor that lives as long as
- * the backend, or NULL when this node has not seen the hash.  Store is a
- * no-op when it is known; ERROR 08P01 when the bytes do not decode.
+ * Lookup returns a decoded descriptor that lives as long as the backend, or NULL if this node has not seen
+ * the hash.  Store does nothing if it is known; ERROR 08P01 if the bytes do not decode.
  */
 extern const CvgDescriptor *cvg_descriptor_lookup(uint64 hash);
 extern CvgSlice cvg_descriptor_bytes(uint64 hash);

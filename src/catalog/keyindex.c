@@ -11,11 +11,12 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "catalog/keyindex.h"
+#include "compat.h"
 
 #include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "catalog/keyindex.h"
 #include "catalog/meta.h"
 #include "catalog/pg_index.h"
 #include "catalog/pg_type.h"

@@ -57,27 +57,14 @@ read_formers(Oid type)
 static void
 member_renamed(Oid type, const char *from, const char *to)
 {
-	List	   *formers = read_formers(type);
-	Former	   *last = palloc(sizeof(Former));
-	ListCell   *lc;
+	Former		last = {pstrdup(from), pstrdup(to)};
 	CvgBuf		out;
 
-	foreach(lc, formers)
-	{
-		Former	   *former = lfirst(lc);
-
-		if (strcmp(former->present, from) == 0)
-			former->present = pstrdup(to);
-	}
-	last->name = pstrdup(from);
-	last->present = pstrdup(to);
 	cvg_buf_init(&out);
-	foreach(lc, lappend(formers, last))
+	foreach_ptr(Former, former, lappend(read_formers(type), &last))
 	{
-		const Former *former = lfirst(lc);
-
 		cvg_put_slice(&out, cvg_slice_cstring(former->name));
-		cvg_put_slice(&out, cvg_slice_cstring(former->present));
+		cvg_put_slice(&out, cvg_slice_cstring(strcmp(former->present, from) == 0 ? to : former->present));
 	}
 	cvg_dump_label_history(TypeRelationId, type, cvg_buf_slice(&out));
 }
@@ -121,19 +108,6 @@ has_member(Oid type, const char *name)
 	return get_attnum(get_typ_typrelid(type), name) != InvalidAttrNumber;
 }
 
-static bool
-has_string(List *strings, const char *wanted)
-{
-	ListCell   *lc;
-
-	foreach(lc, strings)
-	{
-		if (strcmp(lfirst(lc), wanted) == 0)
-			return true;
-	}
-	return false;
-}
-
 const char *
 cvg_member_named(Oid type, const char *name, int n)
 {
@@ -147,13 +121,13 @@ cvg_member_named(Oid type, const char *name, int n)
 		if (strcmp(former->name, name) != 0)
 			continue;
 		/* a member that had the name twice counts once */
-		if (former->present[0] != '\0' && has_string(seen, former->present))
+		if (former->present[0] != '\0' && list_member(seen, makeString(former->present)))
 			continue;
 		if (--n == 0)
 			return former->present;
-		seen = lappend(seen, former->present);
+		seen = lappend(seen, makeString(former->present));
 	}
-	return n == 1 && !has_string(seen, name) && has_member(type, name) ? name : NULL;
+	return n == 1 && !list_member(seen, makeString(pstrdup(name))) && has_member(type, name) ? name : NULL;
 }
 
 int
@@ -176,16 +150,13 @@ compare_names(const ListCell *a, const ListCell *b)
 List *
 cvg_former_names(Oid type)
 {
+	List	   *names = NIL;
 	List	   *result = NIL;
-	ListCell   *lc;
 
-	foreach(lc, read_formers(type))
-	{
-		char	   *name = ((Former *) lfirst(lc))->name;
-
-		if (!has_string(result, name))
-			result = lappend(result, name);
-	}
+	foreach_ptr(Former, former, read_formers(type))
+		names = list_append_unique(names, makeString(former->name));
+	foreach_node(String, name, names)
+		result = lappend(result, strVal(name));
 	list_sort(result, compare_names);
 	return result;
 }
@@ -195,17 +166,10 @@ cvg_former_label(Oid type, const char *label)
 {
 	const char *present = NULL;
 	const char *member;
-	HeapTuple	tuple;
-	Oid			value;
 
 	for (int n = 1; (member = cvg_member_named(type, label, n)) != NULL; n++)
 		present = member;
 	if (present == NULL)
 		return InvalidOid;
-	tuple = SearchSysCache2(ENUMTYPOIDNAME, ObjectIdGetDatum(type), CStringGetDatum(present));
-	if (!HeapTupleIsValid(tuple))
-		return InvalidOid;
-	value = ((Form_pg_enum) GETSTRUCT(tuple))->oid;
-	ReleaseSysCache(tuple);
-	return value;
+	return GetSysCacheOid2(ENUMTYPOIDNAME, Anum_pg_enum_oid, ObjectIdGetDatum(type), CStringGetDatum(present));
 }

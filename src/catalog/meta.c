@@ -87,14 +87,13 @@ static const char *const table_names[] = {
 
 StaticAssertDecl(lengthof(table_names) == CVG_NUM_TABLES, "a name per table");
 
-/* The most columns that cvg_meta_update() is called with. */
+/* The most columns that cvg_meta_update() is called with, or that CVG_ROW() lists. */
 #define MAX_COLUMNS	16
 
 static Oid	table_oids[CVG_NUM_TABLES];
 static Oid	index_oids[CVG_NUM_TABLES];
 static uint64 invalidations = 0;	/* how often the OIDs were forgotten */
 static Oid	row_state_oid = InvalidOid;
-static bool callbacks_registered = false;
 
 /* Something about one of our tables changed: forget all OIDs. */
 static void
@@ -115,24 +114,22 @@ meta_inval(Datum arg, Oid relid)
 	}
 }
 
-static void
-register_callbacks(void)
+/* The OID of our schema, or InvalidOid.  From now on we follow invalidations. */
+static Oid
+lookup_schema(void)
 {
-	if (callbacks_registered)
-		return;
-	CacheRegisterRelcacheCallback(meta_inval, (Datum) 0);
-	callbacks_registered = true;
+	static bool registered = false;
+
+	if (!registered)
+		CacheRegisterRelcacheCallback(meta_inval, (Datum) 0);
+	registered = true;
+	return get_namespace_oid(CVG_SCHEMA, true);
 }
 
 static Oid
 lookup_table(CvgTable table)
 {
-	Oid			schema = get_namespace_oid(CVG_SCHEMA, true);
-
-	register_callbacks();
-	if (!OidIsValid(schema))
-		return InvalidOid;
-	return get_relname_relid(table_names[table], schema);
+	return get_relname_relid(table_names[table], lookup_schema());
 }
 
 bool
@@ -222,24 +219,20 @@ static Oid
 find_index(CvgTable table)
 {
 	Relation	rel = table_open(cvg_table_oid(table), AccessShareLock);
-	List	   *list = RelationGetIndexList(rel);
-	Oid			result = InvalidOid;
-	ListCell   *lc;
 
-	foreach(lc, list)
+	foreach_oid(index, RelationGetIndexList(rel))
 	{
-		if (!OidIsValid(result) && index_serves(lfirst_oid(lc), searched_columns(table)))
-			result = lfirst_oid(lc);
+		if (index_serves(index, searched_columns(table)))
+		{
+			table_close(rel, AccessShareLock);
+			return index;
+		}
 	}
-	if (!OidIsValid(result))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s.%s\" has lost its index", CVG_SCHEMA, table_names[table]),
-				 errhint("Use REINDEX TABLE %s.%s; if the index was dropped, create it again as in a new database with the extension.",
-						 CVG_SCHEMA, table_names[table])));
-	list_free(list);
-	table_close(rel, AccessShareLock);
-	return result;
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("table \"%s.%s\" has lost its index", CVG_SCHEMA, table_names[table]),
+			 errhint("Use REINDEX TABLE %s.%s; if the index was dropped, create it again as in a new database with the extension.",
+					 CVG_SCHEMA, table_names[table])));
 }
 
 Oid
@@ -287,15 +280,8 @@ Oid
 cvg_row_state_oid(void)
 {
 	if (!OidIsValid(row_state_oid))
-	{
-		Oid			schema = get_namespace_oid(CVG_SCHEMA, true);
-
-		register_callbacks();
-		if (OidIsValid(schema))
-			row_state_oid = GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid,
-											CStringGetDatum("row_state"),
-											ObjectIdGetDatum(schema));
-	}
+		row_state_oid = GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid, CStringGetDatum("row_state"),
+										ObjectIdGetDatum(lookup_schema()));
 	return row_state_oid;
 }
 
@@ -453,8 +439,13 @@ cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n)
 void
 cvg_meta_insert(Relation rel, Datum *values, bool *nulls, int ncolumns)
 {
-	HeapTuple	tuple = cvg_meta_form_tuple(rel, values, nulls, ncolumns);
+	bool		missing[MAX_COLUMNS];
+	HeapTuple	tuple;
 
+	Assert(nulls != NULL || ncolumns <= MAX_COLUMNS);
+	for (int i = 0; nulls == NULL && i < ncolumns; i++)
+		missing[i] = values[i] == (Datum) 0 && !TupleDescAttr(RelationGetDescr(rel), i)->attbyval;
+	tuple = cvg_meta_form_tuple(rel, values, nulls != NULL ? nulls : missing, ncolumns);
 	cvg_meta_insert_tuple(rel, tuple);
 	heap_freetuple(tuple);
 }

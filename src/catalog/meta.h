@@ -105,6 +105,12 @@ extern void cvg_meta_insert_tuples(Relation rel, HeapTuple *tuples, int n);	/* a
 extern void cvg_meta_index_tuple(Relation rel, HeapTuple tuple);
 extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple);
 
+/*
+ * The arguments values, nulls and ncolumns for a new row, from its Datums in the order of the columns.  A
+ * null pointer makes its column null.
+ */
+#define CVG_ROW(...)	(Datum[]) {__VA_ARGS__}, NULL, lengthof(((Datum[]) {__VA_ARGS__}))
+
 /* Update a row, preserving the columns that this library does not know. */
 extern void cvg_meta_update(Relation rel, HeapTuple tuple, Datum *values, bool *nulls, int ncolumns);
 

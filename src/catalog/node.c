@@ -36,43 +36,33 @@ enum
 	NODE_LOG_SEGMENT,
 	NODE_STABLE,
 	NODE_SINCE,
-	NODE_CONFIRMED_SEQ,
-	NODE_COLUMNS = NODE_CONFIRMED_SEQ
+	NODE_CONFIRMED_SEQ
 };
-
-static void
-read_row(Relation rel, HeapTuple tuple, CvgNodeRow *row)
-{
-	Datum		values[NODE_COLUMNS];
-	bool		nulls[NODE_COLUMNS];
-
-	cvg_meta_deform_tuple(rel, tuple, values, nulls, NODE_COLUMNS);
-	strlcpy(row->replica_id, TextDatumGetCString(values[NODE_REPLICA_ID - 1]), CVG_NAME_LEN);
-	strlcpy(row->node_name, TextDatumGetCString(values[NODE_NODE_NAME - 1]), CVG_NAME_LEN);
-	row->origin = DatumGetInt32(values[NODE_ORIGIN - 1]);
-	row->where.system_identifier = DatumGetInt64(values[NODE_SYSTEM_IDENTIFIER - 1]);
-	row->where.timeline = DatumGetInt32(values[NODE_TIMELINE - 1]);
-	row->where.database_oid = DatumGetObjectId(values[NODE_DATABASE_OID - 1]);
-	row->where.file_id = DatumGetInt64(values[NODE_FILE_ID - 1]);
-	row->stamp_ceiling = DatumGetInt64(values[NODE_STAMP_CEILING - 1]);
-	row->log_segment = DatumGetInt32(values[NODE_LOG_SEGMENT - 1]);
-	row->stable = cvg_datum_slice_copy(values[NODE_STABLE - 1]);
-	row->confirmed_seq = DatumGetInt64(values[NODE_CONFIRMED_SEQ - 1]);
-}
 
 /* row may be NULL, to test for existence. */
 bool
 cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 {
-	Relation	rel = table_open(cvg_table_oid(CVG_T_NODE), AccessShareLock);
-	SysScanDesc scan = systable_beginscan(rel, InvalidOid, false, snapshot, 0, NULL);
-	HeapTuple	tuple = systable_getnext(scan);
-	bool		found = HeapTupleIsValid(tuple);
+	CvgRows		rows;
+	bool		found;
 
+	cvg_rows_read(&rows, CVG_T_NODE, snapshot);
+	found = cvg_rows_next(&rows);
 	if (found && row != NULL)
-		read_row(rel, tuple, row);
-	systable_endscan(scan);
-	table_close(rel, AccessShareLock);
+	{
+		strlcpy(row->replica_id, TextDatumGetCString(cvg_rows_get(&rows, NODE_REPLICA_ID)), CVG_NAME_LEN);
+		strlcpy(row->node_name, TextDatumGetCString(cvg_rows_get(&rows, NODE_NODE_NAME)), CVG_NAME_LEN);
+		row->origin = DatumGetInt32(cvg_rows_get(&rows, NODE_ORIGIN));
+		row->where.system_identifier = DatumGetInt64(cvg_rows_get(&rows, NODE_SYSTEM_IDENTIFIER));
+		row->where.timeline = DatumGetInt32(cvg_rows_get(&rows, NODE_TIMELINE));
+		row->where.database_oid = DatumGetObjectId(cvg_rows_get(&rows, NODE_DATABASE_OID));
+		row->where.file_id = DatumGetInt64(cvg_rows_get(&rows, NODE_FILE_ID));
+		row->stamp_ceiling = DatumGetInt64(cvg_rows_get(&rows, NODE_STAMP_CEILING));
+		row->log_segment = DatumGetInt32(cvg_rows_get(&rows, NODE_LOG_SEGMENT));
+		row->stable = cvg_datum_slice_copy(cvg_rows_get(&rows, NODE_STABLE));
+		row->confirmed_seq = DatumGetInt64(cvg_rows_get(&rows, NODE_CONFIRMED_SEQ));
+	}
+	cvg_rows_end(&rows);
 	return found;
 }
 

@@ -15,9 +15,9 @@
 #include "access/genam.h"
 #include "access/table.h"
 #include "access/xact.h"
-#include "catalog/meta.h"
 #include "catalog/origins.h"
 #include "catalog/progress.h"
+#include "catalog/rows.h"
 #include "catalog/sql.h"
 #include "miscadmin.h"
 #include "utils/builtins.h"
@@ -29,8 +29,7 @@ enum
 {
 	ORIGIN_ID = 1,
 	ORIGIN_REPLICA_ID,
-	ORIGIN_MOVED_SEQ,
-	ORIGIN_COLUMNS = ORIGIN_MOVED_SEQ
+	ORIGIN_MOVED_SEQ
 };
 
 static CvgDb *new_origins_db = NULL;	/* set while we have uncommitted slots there */
@@ -38,40 +37,34 @@ static CvgDb *new_origins_db = NULL;	/* set while we have uncommitted slots ther
 int
 cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots)
 {
-	Relation	rel = table_open(cvg_table_oid(CVG_T_ORIGINS), AccessShareLock);
-	SysScanDesc scan = systable_beginscan(rel, InvalidOid, false, snapshot, 0, NULL);
-	HeapTuple	tuple;
-	int			n = 0;
+	CvgRows		rows;
+	int			n;
 
-	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	cvg_rows_read(&rows, CVG_T_ORIGINS, snapshot);
+	for (n = 0; cvg_rows_next(&rows); n++)
 	{
-		CvgOriginSlot *slot;
-		Datum		values[ORIGIN_COLUMNS];
-		bool		nulls[ORIGIN_COLUMNS];
-
 		if (n >= CVG_MAX_ORIGINS)
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
 					 errmsg("converge.origins has more than %d rows", CVG_MAX_ORIGINS)));
-		cvg_meta_deform_tuple(rel, tuple, values, nulls, ORIGIN_COLUMNS);
-		slot = &slots[n++];
-		memset(slot, 0, sizeof(CvgOriginSlot));
-		slot->id = DatumGetInt32(values[ORIGIN_ID - 1]);
-		strlcpy(slot->replica_id, TextDatumGetCString(values[ORIGIN_REPLICA_ID - 1]), CVG_NAME_LEN);
-		slot->moved_seq = DatumGetInt64(values[ORIGIN_MOVED_SEQ - 1]);
+		memset(&slots[n], 0, sizeof(CvgOriginSlot));
+		slots[n].id = DatumGetInt32(cvg_rows_get(&rows, ORIGIN_ID));
+		strlcpy(slots[n].replica_id, TextDatumGetCString(cvg_rows_get(&rows, ORIGIN_REPLICA_ID)), CVG_NAME_LEN);
+		slots[n].moved_seq = DatumGetInt64(cvg_rows_get(&rows, ORIGIN_MOVED_SEQ));
 	}
-	systable_endscan(scan);
-	table_close(rel, AccessShareLock);
+	cvg_rows_end(&rows);
 	return n;
 }
 
 /* Keep or drop the slots of the origins that this transaction inserted. */
 static void
-finish_new_origins(bool commit)
+finish_new_origins(XactEvent event, void *arg)
 {
 	CvgDb	   *db = new_origins_db;
 	int			i;
 
+	if (db == NULL || (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT))
+		return;
 	new_origins_db = NULL;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (i = db->norigins - 1; i >= 0; i--)
@@ -79,7 +72,7 @@ finish_new_origins(bool commit)
 		if (db->origins[i].uncommitted != MyProcPid)
 			continue;
 		db->origins[i].uncommitted = 0;
-		if (!commit)
+		if (event == XACT_EVENT_ABORT)
 		{
 			/* the table lock made us the only one to append: these are last */
 			memset(&db->origins[i], 0, sizeof(CvgOriginSlot));
@@ -87,23 +80,6 @@ finish_new_origins(bool commit)
 		}
 	}
 	LWLockRelease(&db->lock);
-}
-
-static void
-origins_xact_callback(XactEvent event, void *arg)
-{
-	if (new_origins_db != NULL && (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT))
-		finish_new_origins(event == XACT_EVENT_COMMIT);
-}
-
-static void
-register_callback(void)
-{
-	static bool registered = false;
-
-	if (!registered)
-		RegisterXactCallback(origins_xact_callback, NULL);
-	registered = true;
 }
 
 static void
@@ -211,15 +187,16 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 int32
 cvg_origin_id(CvgDb *db, CvgSlice replica_id)
 {
+	static bool registered = false;
 	int32		id = find_origin(db, replica_id);
 	Relation	rel;
-	Datum		values[ORIGIN_COLUMNS];
-	bool		nulls[ORIGIN_COLUMNS] = {false};
 
 	if (id != 0)
 		return id;
 
-	register_callback();
+	if (!registered)
+		RegisterXactCallback(finish_new_origins, NULL);
+	registered = true;
 	Assert(replica_id.len < CVG_NAME_LEN);
 	rel = table_open(cvg_table_oid(CVG_T_ORIGINS), ShareRowExclusiveLock);
 	id = find_origin(db, replica_id);
@@ -227,11 +204,7 @@ cvg_origin_id(CvgDb *db, CvgSlice replica_id)
 	{
 		id = append_origin(db, replica_id);
 		check_ids_left(db, id);
-		values[ORIGIN_ID - 1] = Int32GetDatum(id);
-		values[ORIGIN_REPLICA_ID - 1] =
-			cvg_varlena_copy(replica_id);
-		values[ORIGIN_MOVED_SEQ - 1] = Int64GetDatum(0);
-		cvg_meta_insert(rel, values, nulls, ORIGIN_COLUMNS);
+		cvg_meta_insert(rel, CVG_ROW(Int32GetDatum(id), cvg_varlena_copy(replica_id), Int64GetDatum(0)));
 	}
 	table_close(rel, NoLock);
 	return id;

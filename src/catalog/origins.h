@@ -17,9 +17,8 @@
 extern int	cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots);
 
 /*
- * origins.id of a replica id, made when new (inside the caller's
- * transaction; the shared slot is made too).  ERROR 54000 when
- * CVG_MAX_ORIGINS are in use.
+ * The number of a replica id.  A new one gets its row, in the caller's transaction, and its shared slot.
+ * ERROR 54000 if CVG_MAX_ORIGINS are in use.
  */
 extern int32 cvg_origin_id(CvgDb *db, CvgSlice replica_id);
 pg_noreturn extern void cvg_report_out_of_ids(void);

@@ -10,8 +10,8 @@
 #include "access/genam.h"
 #include "access/table.h"
 #include "access/tableam.h"
-#include "catalog/meta.h"
 #include "catalog/progress.h"
+#include "catalog/rows.h"
 #include "catalog/sql.h"
 #include "utils/fmgroids.h"
 
@@ -27,37 +27,33 @@ enum
 	PROGRESS_COLUMNS = PROGRESS_OWN_SEQ
 };
 
-static void
-read_row(Relation rel, HeapTuple tuple, CvgProgressRow *row)
+static CvgProgressRow
+read_row(const CvgRows *rows)
 {
-	Datum		values[PROGRESS_COLUMNS];
-	bool		nulls[PROGRESS_COLUMNS];
-
-	cvg_meta_deform_tuple(rel, tuple, values, nulls, PROGRESS_COLUMNS);
-	row->origin = DatumGetInt32(values[PROGRESS_ORIGIN - 1]);
-	row->reached.seq = DatumGetInt64(values[PROGRESS_SEQ - 1]);
-	row->reached.stamp = DatumGetInt64(values[PROGRESS_STAMP - 1]);
-	row->reached.horizon = DatumGetInt64(values[PROGRESS_HORIZON - 1]);
-	row->reached.own_seq = DatumGetInt64(values[PROGRESS_OWN_SEQ - 1]);
-	row->floor = DatumGetInt64(values[PROGRESS_FLOOR - 1]);
+	return (CvgProgressRow) {
+		.origin = DatumGetInt32(cvg_rows_get(rows, PROGRESS_ORIGIN)),
+		.reached.seq = DatumGetInt64(cvg_rows_get(rows, PROGRESS_SEQ)),
+		.reached.stamp = DatumGetInt64(cvg_rows_get(rows, PROGRESS_STAMP)),
+		.reached.horizon = DatumGetInt64(cvg_rows_get(rows, PROGRESS_HORIZON)),
+		.reached.own_seq = DatumGetInt64(cvg_rows_get(rows, PROGRESS_OWN_SEQ)),
+		.floor = DatumGetInt64(cvg_rows_get(rows, PROGRESS_FLOOR))
+	};
 }
 
 int
 cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows)
 {
-	Relation	rel = table_open(cvg_table_oid(CVG_T_PROGRESS), AccessShareLock);
-	SysScanDesc scan = systable_beginscan(rel, InvalidOid, false, snapshot, 0, NULL);
-	HeapTuple	tuple;
+	CvgRows		scan;
 	int			n = 0;
 
+	cvg_rows_read(&scan, CVG_T_PROGRESS, snapshot);
 	*rows = cvg_grow(NULL, 0, sizeof(CvgProgressRow));
-	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	while (cvg_rows_next(&scan))
 	{
-		read_row(rel, tuple, &(*rows)[n++]);
+		(*rows)[n++] = read_row(&scan);
 		*rows = cvg_grow(*rows, n, sizeof(CvgProgressRow));
 	}
-	systable_endscan(scan);
-	table_close(rel, AccessShareLock);
+	cvg_rows_end(&scan);
 	return n;
 }
 
@@ -88,7 +84,7 @@ cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *reached, int
 	ScanKeyInit(&key, PROGRESS_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
 	tuple = cvg_meta_lock_row(rel, cvg_index_oid(CVG_T_PROGRESS), &key, table->slot);
 	if (tuple != NULL)
-		read_row(rel, tuple, &row);
+		row = read_row(&(CvgRows) {.rel = rel,.tuple = tuple});
 	cvg_reached_publish(&row.reached, reached);
 	values[PROGRESS_ORIGIN - 1] = Int32GetDatum(origin);
 	values[PROGRESS_SEQ - 1] = Int64GetDatum(row.reached.seq);

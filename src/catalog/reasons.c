@@ -27,49 +27,20 @@ enum
 {
 	REASON_RELID = 1,
 	REASON_KEYHASH,
-	REASON_QUARANTINED,
-	REASON_COLUMNS = REASON_QUARANTINED
+	REASON_QUARANTINED
 };
 
-typedef struct ReasonScan
-{
-	Relation	rel;
-	SnapshotData dirty;
-	SysScanDesc scan;
-} ReasonScan;
-
+/* Scan the entries of a table, or only those for one value.  The snapshot must outlive the scan. */
 static void
-begin_reasons(ReasonScan *s, Oid relid, int64 *keyhash, LOCKMODE lockmode)
+begin_reasons(CvgRows *rows, Snapshot dirty, Oid relid, int64 *keyhash, LOCKMODE lockmode)
 {
 	ScanKeyData keys[2];
 
 	ScanKeyInit(&keys[0], REASON_RELID, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
 	if (keyhash != NULL)
-		ScanKeyInit(&keys[1], REASON_KEYHASH, BTEqualStrategyNumber, F_INT8EQ,
-					Int64GetDatum(*keyhash));
-	s->rel = table_open(cvg_table_oid(CVG_T_REASONS), lockmode);
-	InitDirtySnapshot(s->dirty);
-	s->scan = systable_beginscan(s->rel, cvg_index_oid(CVG_T_REASONS), true, &s->dirty,
-								 keyhash != NULL ? 2 : 1, keys);
-}
-
-static bool
-next_reason(ReasonScan *s, HeapTuple *tuple, int64 *quarantined)
-{
-	bool		isnull;
-
-	*tuple = systable_getnext(s->scan);
-	if (!HeapTupleIsValid(*tuple))
-		return false;
-	*quarantined = DatumGetInt64(heap_getattr(*tuple, REASON_QUARANTINED, RelationGetDescr(s->rel), &isnull));
-	return true;
-}
-
-static void
-end_reasons(ReasonScan *s)
-{
-	systable_endscan(s->scan);
-	table_close(s->rel, NoLock);
+		ScanKeyInit(&keys[1], REASON_KEYHASH, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(*keyhash));
+	InitDirtySnapshot(*dirty);
+	cvg_rows_scan(rows, CVG_T_REASONS, dirty, keyhash != NULL ? 2 : 1, keys, lockmode);
 }
 
 bool
@@ -81,38 +52,28 @@ cvg_reasons_exist(void)
 void
 cvg_reason_each(Oid relid, int64 keyhash, CvgReasonFn fn, void *arg)
 {
-	ReasonScan	s;
-	HeapTuple	tuple;
-	int64		quarantined;
+	SnapshotData dirty;
+	CvgRows		rows;
 
-	begin_reasons(&s, relid, &keyhash, AccessShareLock);
-	while (next_reason(&s, &tuple, &quarantined))
-		fn(quarantined, arg);
-	end_reasons(&s);
+	begin_reasons(&rows, &dirty, relid, &keyhash, AccessShareLock);
+	while (cvg_rows_next(&rows))
+		fn(DatumGetInt64(cvg_rows_get(&rows, REASON_QUARANTINED)), arg);
+	cvg_rows_end(&rows);
 }
 
 bool
 cvg_reason_add(Oid relid, int64 keyhash, int64 quarantined)
 {
-	Datum		values[REASON_COLUMNS];
-	bool		nulls[REASON_COLUMNS] = {0};
 	bool		there = false;
-	ReasonScan	s;
-	HeapTuple	tuple;
-	int64		other;
+	SnapshotData dirty;
+	CvgRows		rows;
 
-	begin_reasons(&s, relid, &keyhash, RowExclusiveLock);
-	while (!there && next_reason(&s, &tuple, &other))
-		there = other == quarantined;
+	begin_reasons(&rows, &dirty, relid, &keyhash, RowExclusiveLock);
+	while (!there && cvg_rows_next(&rows))
+		there = DatumGetInt64(cvg_rows_get(&rows, REASON_QUARANTINED)) == quarantined;
+	cvg_rows_end(&rows);
 	if (!there)
-	{
-		values[REASON_RELID - 1] = ObjectIdGetDatum(relid);
-		values[REASON_KEYHASH - 1] = Int64GetDatum(keyhash);
-		values[REASON_QUARANTINED - 1] = Int64GetDatum(quarantined);
-		cvg_meta_insert(s.rel, values, nulls, REASON_COLUMNS);
-		CommandCounterIncrement();
-	}
-	end_reasons(&s);
+		cvg_rows_add(CVG_T_REASONS, CVG_ROW(ObjectIdGetDatum(relid), Int64GetDatum(keyhash), Int64GetDatum(quarantined)));
 	return !there;
 }
 
@@ -120,21 +81,20 @@ void
 cvg_reasons_purge(Oid relid)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	ReasonScan	s;
-	HeapTuple	tuple;
-	int64		quarantined;
+	SnapshotData dirty;
+	CvgRows		rows;
 
 	snapshot->curcid = InvalidCommandId;	/* all of our own commands */
-	begin_reasons(&s, relid, NULL, RowExclusiveLock);
-	while (next_reason(&s, &tuple, &quarantined))
+	begin_reasons(&rows, &dirty, relid, NULL, RowExclusiveLock);
+	while (cvg_rows_next(&rows))
 	{
-		TM_FailureData failure;
+		int64		quarantined = DatumGetInt64(cvg_rows_get(&rows, REASON_QUARANTINED));
 
 		CHECK_FOR_INTERRUPTS();
 		if (!cvg_shelf_has(CVG_QUARANTINE, relid, quarantined, quarantined, snapshot))
-			(void) cvg_heap_delete(s.rel, &tuple->t_self, GetCurrentCommandId(true), &failure);
+			cvg_rows_delete(&rows);
 	}
-	end_reasons(&s);
+	cvg_rows_end(&rows);
 	UnregisterSnapshot(snapshot);
 	CommandCounterIncrement();
 }

@@ -35,8 +35,7 @@ enum
 	REPLICATED_ON_DELETE,
 	REPLICATED_GRANULARITY,
 	REPLICATED_SINCE,
-	REPLICATED_KEY_COLUMNS,
-	REPLICATED_NATTS = REPLICATED_KEY_COLUMNS
+	REPLICATED_KEY_COLUMNS
 };
 
 /* Columns of converge.replicated_columns. */
@@ -44,8 +43,7 @@ enum
 {
 	GROUP_RELID = 1,
 	GROUP_ATTNAME,
-	GROUP_UNIT,
-	GROUP_NATTS = GROUP_UNIT
+	GROUP_UNIT
 };
 
 bool
@@ -73,27 +71,28 @@ cvg_registration_find(Oid relid, CvgRegistration *reg)
 Oid
 cvg_registration_of(Oid relid, CvgRegistration *reg)
 {
-	List	   *ancestors;
-	ListCell   *lc;
-
 	if (cvg_registration_find(relid, reg))
 		return relid;
 	if (!get_rel_relispartition(relid))
 		return InvalidOid;
-	ancestors = get_partition_ancestors(relid);
-	foreach(lc, ancestors)
+	foreach_oid(ancestor, get_partition_ancestors(relid))
 	{
-		if (cvg_registration_find(lfirst_oid(lc), reg))
-			return lfirst_oid(lc);
+		if (cvg_registration_find(ancestor, reg))
+			return ancestor;
 	}
 	return InvalidOid;
 }
 
 Oid
+cvg_relation_named(const char *schema, const char *name)
+{
+	return get_relname_relid(name, get_namespace_oid(schema, true));
+}
+
+Oid
 cvg_replicated_oid(CvgSlice schema, CvgSlice table)
 {
-	Oid			nsp = get_namespace_oid(cvg_slice_string(schema), true);
-	Oid			relid = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(table), nsp) : InvalidOid;
+	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
 
 	return OidIsValid(relid) && cvg_registration_find(relid, NULL) ? relid : InvalidOid;
 }
@@ -124,16 +123,10 @@ cvg_registered_tables(void)
 void
 cvg_registration_insert(Oid relid, const CvgRegistration *reg)
 {
-	Datum		values[REPLICATED_NATTS];
-	bool		nulls[REPLICATED_NATTS] = {false};
-
-	values[REPLICATED_RELID - 1] = ObjectIdGetDatum(relid);
-	values[REPLICATED_KEY_INDEX - 1] = ObjectIdGetDatum(reg->key_index);
-	values[REPLICATED_ON_DELETE - 1] = Int16GetDatum(reg->on_delete);
-	values[REPLICATED_GRANULARITY - 1] = Int16GetDatum(reg->granularity);
-	values[REPLICATED_SINCE - 1] = TimestampTzGetDatum(GetCurrentTransactionStartTimestamp());
-	values[REPLICATED_KEY_COLUMNS - 1] = PointerGetDatum(cvg_key_columns(reg->key_index));
-	cvg_rows_add(CVG_T_REPLICATED, values, nulls, REPLICATED_NATTS);
+	cvg_rows_add(CVG_T_REPLICATED,
+				 CVG_ROW(ObjectIdGetDatum(relid), ObjectIdGetDatum(reg->key_index), Int16GetDatum(reg->on_delete),
+						 Int16GetDatum(reg->granularity), TimestampTzGetDatum(GetCurrentTransactionStartTimestamp()),
+						 PointerGetDatum(cvg_key_columns(reg->key_index))));
 }
 
 void
@@ -146,20 +139,11 @@ cvg_registration_remove(Oid relid)
 void
 cvg_registrations_follow_keys(void)
 {
-	SPITupleTable *rows;
-	bool		isnull;
-	uint64		n;
-	uint64		i;
-
-	n = cvg_sql("SELECT relid, key_index, key_columns FROM converge.replicated r WHERE NOT EXISTS "
-				"(SELECT FROM pg_catalog.pg_index x WHERE x.indexrelid = r.key_index AND x.indisvalid)", "");
-	rows = SPI_tuptable;
-	for (i = 0; i < n; i++)
+	cvg_foreach_row(rows, CVG_T_REPLICATED, InvalidOid, AccessShareLock)
 	{
-		HeapTuple	row = rows->vals[i];
-		Oid			relid = DatumGetObjectId(SPI_getbinval(row, rows->tupdesc, 1, &isnull));
-		Oid			recorded = DatumGetObjectId(SPI_getbinval(row, rows->tupdesc, 2, &isnull));
-		ArrayType  *columns = DatumGetArrayTypeP(SPI_getbinval(row, rows->tupdesc, 3, &isnull));
+		Oid			relid = DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_RELID));
+		Oid			recorded = DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_KEY_INDEX));
+		ArrayType  *columns = DatumGetArrayTypeP(cvg_rows_get(&rows, REPLICATED_KEY_COLUMNS));
 		Oid			now = cvg_key_index_now(relid, recorded, columns);
 
 		if (now != recorded)
@@ -214,20 +198,10 @@ cvg_groups_read(Oid relid)
 void
 cvg_groups_replace(Oid relid, List *members)
 {
-	ListCell   *lc;
-
 	cvg_rows_delete_all(CVG_T_REPLICATED_COLUMNS, relid);
-	foreach(lc, members)
-	{
-		CvgGroupMember *member = lfirst(lc);
-		Datum		values[GROUP_NATTS];
-		bool		nulls[GROUP_NATTS] = {false};
-
-		values[GROUP_RELID - 1] = ObjectIdGetDatum(relid);
-		values[GROUP_ATTNAME - 1] = NameGetDatum(&member->attname);
-		values[GROUP_UNIT - 1] = Int64GetDatum((int64) member->unit);
-		cvg_rows_add(CVG_T_REPLICATED_COLUMNS, values, nulls, GROUP_NATTS);
-	}
+	foreach_ptr(CvgGroupMember, member, members)
+		cvg_rows_add(CVG_T_REPLICATED_COLUMNS,
+					 CVG_ROW(ObjectIdGetDatum(relid), NameGetDatum(&member->attname), Int64GetDatum((int64) member->unit)));
 	CommandCounterIncrement();
 }
 
@@ -243,8 +217,7 @@ enum
 	STRATEGY_STRATEGY,
 	STRATEGY_REPLICA,
 	STRATEGY_STAMP,
-	STRATEGY_ATTNUM,
-	STRATEGY_NATTS = STRATEGY_ATTNUM
+	STRATEGY_ATTNUM
 };
 
 int
@@ -283,16 +256,9 @@ cvg_strategies_delete(Oid relid, const char *column)
 void
 cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row)
 {
-	Datum		values[STRATEGY_NATTS];
-	bool		nulls[STRATEGY_NATTS] = {false};
-
-	values[STRATEGY_RELID - 1] = ObjectIdGetDatum(relid);
-	values[STRATEGY_ATTNAME - 1] = cvg_name_datum(cvg_slice_cstring(row->column));
-	values[STRATEGY_STRATEGY - 1] = cvg_varlena_copy(row->strategy);
-	values[STRATEGY_REPLICA - 1] = cvg_varlena_copy(row->set_by);
-	values[STRATEGY_STAMP - 1] = Int64GetDatum(row->set_at);
-	values[STRATEGY_ATTNUM - 1] = Int16GetDatum(row->attnum);
-	cvg_rows_add(CVG_T_COLUMN_STRATEGIES, values, nulls, STRATEGY_NATTS);
+	cvg_rows_add(CVG_T_COLUMN_STRATEGIES,
+				 CVG_ROW(ObjectIdGetDatum(relid), cvg_name_datum(cvg_slice_cstring(row->column)), cvg_varlena_copy(row->strategy),
+						 cvg_varlena_copy(row->set_by), Int64GetDatum(row->set_at), Int16GetDatum(row->attnum)));
 }
 
 /* ----------------------------------------------------------------
@@ -303,8 +269,7 @@ cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row)
 enum
 {
 	UNCAPTURED_RELID = 1,
-	UNCAPTURED_SINCE,
-	UNCAPTURED_COLUMNS = UNCAPTURED_SINCE
+	UNCAPTURED_SINCE
 };
 
 /* Does the table have a note?  With take, delete it.  There are few, so scan them all. */
@@ -331,15 +296,13 @@ find_note(Oid root, bool take)
 void
 cvg_uncaptured_note(Oid root)
 {
-	Datum		values[UNCAPTURED_COLUMNS] = {ObjectIdGetDatum(root), TimestampTzGetDatum(GetCurrentTimestamp())};
-	bool		nulls[UNCAPTURED_COLUMNS] = {false};
 	Relation	notes;
 
 	/* not there before ALTER EXTENSION UPDATE */
 	if (!cvg_table_exists(CVG_T_UNCAPTURED) || find_note(root, false))
 		return;
 	notes = table_open(cvg_table_oid(CVG_T_UNCAPTURED), RowExclusiveLock);
-	cvg_meta_insert(notes, values, nulls, UNCAPTURED_COLUMNS);
+	cvg_meta_insert(notes, CVG_ROW(ObjectIdGetDatum(root), TimestampTzGetDatum(GetCurrentTimestamp())));
 	table_close(notes, NoLock);
 }
 

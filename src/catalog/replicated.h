@@ -32,6 +32,9 @@ cvg_registered_root(Oid relid)
 	return cvg_registration_of(relid, NULL);
 }
 
+/* OID of any relation by name, without a lock or a permission check; InvalidOid if there is none. */
+extern Oid	cvg_relation_named(const char *schema, const char *name);
+
 /* OID of a replicated root by name, InvalidOid when there is none. */
 extern Oid	cvg_replicated_oid(CvgSlice schema, CvgSlice table);
 

@@ -17,14 +17,32 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
+static void
+begin_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys)
+{
+	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0, snapshot, nkeys, keys);
+}
+
+void
+cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode)
+{
+	*rows = (CvgRows) {table_open(cvg_table_oid(table), lockmode)};
+	begin_scan(rows, table, snapshot, nkeys, keys);
+}
+
+void
+cvg_rows_read(CvgRows *rows, CvgTable table, Snapshot snapshot)
+{
+	cvg_rows_scan(rows, table, snapshot, 0, NULL, AccessShareLock);
+	rows->unlock = AccessShareLock;
+}
+
 void
 cvg_rows_search(CvgRows *rows, CvgTable table, ScanKey key, LOCKMODE lockmode)
 {
-	rows->rel = table_open(cvg_table_oid(table), lockmode);
+	*rows = (CvgRows) {table_open(cvg_table_oid(table), lockmode)};
 	rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
-	rows->scan = systable_beginscan(rows->rel, key != NULL ? cvg_index_oid(table) : InvalidOid,
-									key != NULL, rows->snapshot, key != NULL ? 1 : 0, key);
-	rows->tuple = NULL;
+	begin_scan(rows, table, rows->snapshot, key != NULL ? 1 : 0, key);
 }
 
 void
@@ -48,7 +66,7 @@ cvg_rows_end(CvgRows *rows)
 {
 	systable_endscan(rows->scan);
 	UnregisterSnapshot(rows->snapshot);
-	table_close(rows->rel, NoLock);
+	table_close(rows->rel, rows->unlock);
 }
 
 bool

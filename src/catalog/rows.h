@@ -14,14 +14,21 @@
 #include "catalog/meta.h"
 #include "core/base/base.h"
 
-/* A scan with the latest snapshot.  The table stays locked until the transaction ends. */
+/* A scan.  Unless noted otherwise, it uses the latest snapshot, and its lock lasts until the transaction ends. */
 typedef struct CvgRows
 {
 	Relation	rel;
-	Snapshot	snapshot;
+	LOCKMODE	unlock;			/* the lock to release at its end */
+	Snapshot	snapshot;		/* NULL if the caller has provided one */
 	SysScanDesc scan;
 	HeapTuple	tuple;			/* the current row */
 } CvgRows;
+
+/* Scan the rows that match keys on the first index columns, or all rows if nkeys is 0, with the caller's snapshot. */
+extern void cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode);
+
+/* Scan all rows that a snapshot sees, and unlock the table afterwards. */
+extern void cvg_rows_read(CvgRows *rows, CvgTable table, Snapshot snapshot);
 
 /* Scan the rows that match a key on the first index column, or all rows if key is NULL. */
 extern void cvg_rows_search(CvgRows *rows, CvgTable table, ScanKey key, LOCKMODE lockmode);

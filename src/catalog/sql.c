@@ -165,7 +165,7 @@ cvg_trusted_text(const char *query, const char *types,...)
 	va_list		ap;
 
 	va_start(ap, types);
-	if (run(query, types, &ap) > 0)
+	if (run(query, types, &ap) > 0 && SPI_tuptable != NULL)
 		text = cvg_sql_text(0, 1);
 	va_end(ap);
 	if (text != NULL)

@@ -45,7 +45,7 @@ typedef struct CvgTrusted
 extern CvgTrusted cvg_trusted_begin(void);
 extern void cvg_trusted_end(const CvgTrusted *caller);
 
-/* Run one statement that way.  They return the row count, or the first column of the first row. */
+/* Run one statement that way.  They return the row count, or the first column of the first row (NULL if there is none). */
 extern uint64 cvg_trusted_sql(const char *query, const char *types,...);
 extern char *cvg_trusted_text(const char *query, const char *types,...);
 

@@ -34,57 +34,28 @@ enum
 	TABLE_SINCE,
 	TABLE_GONE,
 	TABLE_PASSED,
-	TABLE_NUMBER,				/* since 0.3.0 */
-	TABLE_NATTS = TABLE_NUMBER
+	TABLE_NUMBER				/* since 0.3.0 */
 };
 
-/* ----------------------------------------------------------------
- *		Names of dropped tables
- * ----------------------------------------------------------------
+#define GONE_NAME	"schema_name = $1::name AND table_name = $2::name"
+
+/*
+ * Run a statement on converge.gone_tables, with a name as $1 and $2 and a stamp as $3.  Returns the first
+ * value of its result, or NULL.  The table is missing before ALTER EXTENSION UPDATE.
  */
-
-/* Record that the table with this name was dropped. */
-static void
-note_gone(CvgSlice schema, CvgSlice table, CvgStamp since)
+static char *
+gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
 {
-	if (cvg_table_exists(CVG_T_GONE_TABLES))
-		(void) cvg_trusted_sql("INSERT INTO converge.gone_tables VALUES ($1, $2, $3) "
-							   "ON CONFLICT (schema_name, table_name) DO UPDATE SET gone = excluded.gone",
-							   "ssl", cvg_slice_string(schema), cvg_slice_string(table), since);
-}
-
-static void
-forget_gone(CvgSlice schema, CvgSlice table)
-{
-	if (cvg_table_exists(CVG_T_GONE_TABLES))
-		(void) cvg_trusted_sql("DELETE FROM converge.gone_tables WHERE schema_name = $1::name AND table_name = $2::name",
-							   "ss", cvg_slice_string(schema), cvg_slice_string(table));
-}
-
-/* When it was dropped; 0 if it was not, or if a table has the name again. */
-static CvgStamp
-gone_since(CvgSlice schema, CvgSlice table)
-{
-	char	   *since = !cvg_table_exists(CVG_T_GONE_TABLES) ? NULL :
-		cvg_trusted_text("SELECT gone FROM converge.gone_tables WHERE schema_name = $1::name AND table_name = $2::name "
-						 "AND pg_catalog.to_regclass(pg_catalog.format('%I.%I', $1, $2)) IS NULL",
-						 "ss", cvg_slice_string(schema), cvg_slice_string(table));
-
-	return since != NULL ? strtoll(since, NULL, 10) : 0;
+	if (!cvg_table_exists(CVG_T_GONE_TABLES))
+		return NULL;
+	return cvg_trusted_text(query, "ssl", cvg_slice_string(schema), cvg_slice_string(table), stamp);
 }
 
 bool
 cvg_gone_was_here(CvgSlice schema, CvgSlice table)
 {
-	return cvg_table_exists(CVG_T_GONE_TABLES) &&
-		cvg_trusted_sql("SELECT FROM converge.gone_tables WHERE schema_name = $1::name AND table_name = $2::name",
-						"ss", cvg_slice_string(schema), cvg_slice_string(table)) > 0;
+	return gone_sql("SELECT true FROM converge.gone_tables WHERE " GONE_NAME, schema, table, 0) != NULL;
 }
-
-/* ----------------------------------------------------------------
- *		Names of replicated tables
- * ----------------------------------------------------------------
- */
 
 CvgStamp
 cvg_history_now(void)
@@ -131,22 +102,6 @@ cvg_history_names(Oid rootid, CvgPastName **names)
 	return read_names(rootid, cvg_slice(NULL, 0), cvg_slice(NULL, 0), names);
 }
 
-static void
-add_name(Oid rootid, const CvgPastName *name, CvgStamp gone)
-{
-	Datum		values[TABLE_NATTS];
-	bool		nulls[TABLE_NATTS] = {false};
-
-	values[TABLE_RELID - 1] = ObjectIdGetDatum(rootid);
-	values[TABLE_SCHEMA_NAME - 1] = cvg_name_datum(name->schema);
-	values[TABLE_TABLE_NAME - 1] = cvg_name_datum(name->table);
-	values[TABLE_SINCE - 1] = Int64GetDatum(name->since);
-	values[TABLE_GONE - 1] = Int64GetDatum(gone);
-	values[TABLE_PASSED - 1] = Int64GetDatum(0);
-	values[TABLE_NUMBER - 1] = Int32GetDatum(name->number);
-	cvg_rows_add(CVG_T_TABLE_HISTORY, values, nulls, TABLE_NATTS);
-}
-
 void
 cvg_history_forget_names(Oid rootid)
 {
@@ -156,7 +111,9 @@ cvg_history_forget_names(Oid rootid)
 void
 cvg_history_add_name(Oid rootid, const CvgPastName *name)
 {
-	add_name(rootid, name, 0);
+	cvg_rows_add(CVG_T_TABLE_HISTORY,
+				 CVG_ROW(ObjectIdGetDatum(rootid), cvg_name_datum(name->schema), cvg_name_datum(name->table),
+						 Int64GetDatum(name->since), Int64GetDatum(name->gone), Int64GetDatum(0), Int32GetDatum(name->number)));
 }
 
 bool
@@ -174,7 +131,7 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 		noted |= has_name(&rows, name->schema, name->table);
 	}
 	CommandCounterIncrement();
-	forget_gone(name->schema, name->table);
+	(void) gone_sql("DELETE FROM converge.gone_tables WHERE " GONE_NAME, name->schema, name->table, 0);
 	if (noted)
 		return false;
 	n = read_names(InvalidOid, name->schema, name->table, &names);
@@ -236,7 +193,9 @@ cvg_history_end(Oid rootid)
 	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock)
 	{
 		cvg_rows_set(&rows, TABLE_GONE, Int64GetDatum(stamp));
-		note_gone(cvg_rows_get_name(&rows, TABLE_SCHEMA_NAME), cvg_rows_get_name(&rows, TABLE_TABLE_NAME), stamp);
+		(void) gone_sql("INSERT INTO converge.gone_tables VALUES ($1, $2, $3) "
+						"ON CONFLICT (schema_name, table_name) DO UPDATE SET gone = excluded.gone",
+						cvg_rows_get_name(&rows, TABLE_SCHEMA_NAME), cvg_rows_get_name(&rows, TABLE_TABLE_NAME), stamp);
 	}
 	CommandCounterIncrement();
 }
@@ -295,8 +254,7 @@ cvg_history_left(Oid rootid, int64 *missed)
 static Oid
 find_or_make_oid(CvgSlice schema, CvgSlice table)
 {
-	Oid			nsp = get_namespace_oid(cvg_slice_string(schema), true);
-	Oid			relid = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(table), nsp) : InvalidOid;
+	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
 	Relation	rel;
 
 	if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))
@@ -310,20 +268,20 @@ find_or_make_oid(CvgSlice schema, CvgSlice table)
 void
 cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTable *past)
 {
-	CvgPastName name = {.schema = schema,.table = table,.since = since};
+	CvgPastName name = {.schema = schema,.table = table,.since = since,.gone = since};
 
 	name.number = cvg_name_number(&name.table);
-	past->relid = find_or_make_oid(schema, table);
-	past->gone = since;
-	past->replicated = false;
-	add_name(past->relid, &name, since);
+	*past = (CvgPastTable) {.relid = find_or_make_oid(schema, table),.gone = since};
+	cvg_history_add_name(past->relid, &name);
 }
 
-/* Adopt a table that had been dropped before the dump that this database was restored from. */
+/* Adopt a table that had been dropped before the dump that this database was restored from, unless its name is in use. */
 static bool
 adopt_gone(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 {
-	CvgStamp	since = gone_since(schema, table);
+	char	   *gone = gone_sql("SELECT gone FROM converge.gone_tables WHERE " GONE_NAME
+								" AND pg_catalog.to_regclass(pg_catalog.format('%I.%I', $1, $2)) IS NULL", schema, table, 0);
+	CvgStamp	since = gone != NULL ? strtoll(gone, NULL, 10) : 0;
 
 	if (since != 0)
 		cvg_history_pass_over(schema, table, since, past);

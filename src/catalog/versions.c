@@ -186,22 +186,16 @@ void
 cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 {
 	CvgStamp	latest = cvg_latest_stamp();
-	int			i;
-	int			j;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
-		for (j = 0; j < CVG_MAX_MEMBERS; j++)
-		{
-			CvgMemberSlot *slot = &db->members[j];
+		CvgMemberSlot *slot = cvg_member_slot(db, runs[i].node_name);
 
-			if (!slot->in_use || runs[i].stamp <= slot->release_at || runs[i].stamp > latest ||
-				!cvg_slice_eq(cvg_slice_cstring(slot->node_name), runs[i].node_name))
-				continue;
-			slot->release = runs[i].release;
-			slot->release_at = runs[i].stamp;
-		}
+		if (slot == NULL || runs[i].stamp <= slot->release_at || runs[i].stamp > latest)
+			continue;
+		slot->release = runs[i].release;
+		slot->release_at = runs[i].stamp;
 	}
 	LWLockRelease(&db->lock);
 }
@@ -214,22 +208,15 @@ cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 void
 cvg_versions_load(CvgDb *db)
 {
-	CvgRuns    *runs;
-	uint64		n;
-	uint64		i;
+	uint64		n = !cvg_table_exists(CVG_T_MEMBER_VERSIONS) ? 0 :
+		cvg_sql("SELECT node_name, release::int8, heard_at FROM converge.member_versions", "");
 
-	if (!cvg_table_exists(CVG_T_MEMBER_VERSIONS))
-		return;
-	n = cvg_sql("SELECT node_name, release::int8, heard_at FROM converge.member_versions", "");
-	runs = palloc(sizeof(CvgRuns) * Max(n, 1));
-	for (i = 0; i < n; i++)
+	for (uint64 i = 0; i < n; i++)
 	{
-		runs[i].node_name = cvg_slice_cstring(cvg_sql_text(i, 1));
-		runs[i].release = (int) cvg_sql_int64(i, 2);
-		runs[i].stamp = cvg_sql_int64(i, 3);
+		CvgRuns		runs = {cvg_slice_cstring(cvg_sql_text(i, 1)),.release = (int) cvg_sql_int64(i, 2),.stamp = cvg_sql_int64(i, 3)};
+
+		cvg_versions_absorb(db, &runs, 1);
 	}
-	cvg_versions_absorb(db, runs, (int) n);
-	pfree(runs);
 }
 
 void
@@ -260,6 +247,16 @@ cvg_check_peer(const char *function)
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("permission denied for function %s", function),
 				 errhint("It is for peers: converge.grant_peer() lets a role connect as one.")));
+}
+
+void
+cvg_check_request(CvgStatus status, const char *what)
+{
+	if (status != CVG_OK)
+		ereport(ERROR,
+				(errcode(status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED : ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("invalid %s", what),
+				 errdetail("Reason: %s.", cvg_status_message(status))));
 }
 
 int

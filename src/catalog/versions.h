@@ -49,6 +49,9 @@ extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
  */
 extern void cvg_check_peer(const char *function);
 
+/* ERROR if a peer's request could not be decoded; "what" names it. */
+extern void cvg_check_request(CvgStatus status, const char *what);
+
 /*
  * Limit lock waits in a function that a peer calls: the peer may hold locks itself, and our users would
  * queue behind it.  Undo with AtEOXact_GUC(true, result).

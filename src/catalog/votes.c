@@ -86,8 +86,7 @@ enum
 {
 	BIDS_PLACE = 1,
 	BIDS_STAMP,
-	BIDS_REPLICA_ID,
-	BIDS_NCOLUMNS = BIDS_REPLICA_ID
+	BIDS_REPLICA_ID
 };
 
 /* Append the bids for a place to an array of n; returns its new length. */
@@ -117,15 +116,10 @@ put_bids(void *arg, const CvgBid *bids, int n)
 	{
 		CvgBid	   *found = NULL;
 		int			nfound = find_bids(bids[i].place, &found, 0);
-		Datum		values[BIDS_NCOLUMNS];
-		bool		nulls[BIDS_NCOLUMNS] = {false};
 
-		if (cvg_bids_have(found, nfound, &bids[i]))
-			continue;
-		values[BIDS_PLACE - 1] = Int64GetDatum((int64) bids[i].place);
-		values[BIDS_STAMP - 1] = Int64GetDatum(bids[i].stamp);
-		values[BIDS_REPLICA_ID - 1] = CStringGetTextDatum(bids[i].replica_id);
-		cvg_rows_add(CVG_T_BIDS, values, nulls, BIDS_NCOLUMNS);
+		if (!cvg_bids_have(found, nfound, &bids[i]))
+			cvg_rows_add(CVG_T_BIDS, CVG_ROW(Int64GetDatum((int64) bids[i].place), Int64GetDatum(bids[i].stamp),
+											 CStringGetTextDatum(bids[i].replica_id)));
 	}
 }
 

@@ -1,16 +1,15 @@
 /*-------------------------------------------------------------------------
  *
  * beside.c
- *	  What a node that joins needs of a peer beside replicated rows.
+ *	  What a joining node needs from its peer besides replicated rows.
  *
- * It needs the schemas whose future tables are replicated.  Otherwise it would lack the next
- * table, and stop at that table's first row.  And it needs the tables in which migration tools
- * note what they have done.  Each node has its own, but a new node's definitions come from a
- * dump, and an application that finds no notes takes the database for new.  Notes that are here
- * already stay.
+ * It needs the list of schemas whose future tables are replicated.  Otherwise it would lack the next such
+ * table, and stop at its first row.  It also needs the bookkeeping tables of migration tools.  These are
+ * local to each node, but a new node's definitions come from a dump, and an application that finds the
+ * tables empty takes the database for a new one.  Tables that already have rows are left alone.
  *
- * Request of converge.beside(): a byte 1.  Answer: a byte 1; schemas, each with the names that stay out;
- * tables, each with its rows in JSON.
+ * The request of converge.beside() is the byte 1.  The answer is the byte 1; the schemas, each with its
+ * excluded names; and the tables, each with its rows in JSON.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,7 +29,7 @@
 
 #define FORMAT		1
 
-/* Queries about a table of a user, as its owner. */
+/* A user's table, opened for queries that run as its owner. */
 typedef struct UsersTable
 {
 	char	   *name;			/* quoted */
@@ -70,18 +69,16 @@ static void
 put_schemas(CvgBuf *out)
 {
 	List	   *schemas = cvg_schemas_noted();
-	ListCell   *lc;
-	ListCell   *name;
 
 	cvg_put_varint(out, list_length(schemas));
-	foreach(lc, schemas)
+	foreach_ptr(char, schema, schemas)
 	{
-		CvgSchemaNote note = cvg_schema_note(get_namespace_oid(lfirst(lc), false));
+		CvgSchemaNote note = cvg_schema_note(get_namespace_oid(schema, false));
 
-		put_text(out, lfirst(lc));
+		put_text(out, schema);
 		cvg_put_varint(out, list_length(note.exclude));
-		foreach(name, note.exclude)
-			put_text(out, lfirst(name));
+		foreach_ptr(char, name, note.exclude)
+			put_text(out, name);
 	}
 }
 
@@ -90,16 +87,14 @@ migration_tables(void)
 {
 	uint64		n = cvg_sql("SELECT oid FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p'"
 							" AND NOT relispartition AND oid >= 16384", "");
-	List	   *all = NIL;
 	List	   *result = NIL;
-	ListCell   *lc;
 
 	for (uint64 i = 0; i < n; i++)
-		all = lappend_oid(all, (Oid) cvg_sql_int64(i, 1));
-	foreach(lc, all)
 	{
-		if (cvg_is_migration_table(lfirst_oid(lc)) && !cvg_registration_find(lfirst_oid(lc), NULL))
-			result = lappend_oid(result, lfirst_oid(lc));
+		Oid			relid = (Oid) cvg_sql_int64(i, 1);
+
+		if (cvg_is_migration_table(relid) && !cvg_registration_find(relid, NULL))
+			result = lappend_oid(result, relid);
 	}
 	return result;
 }
@@ -141,7 +136,7 @@ CVG_FUNCTION(beside)
 }
 
 /* ----------------------------------------------------------------
- *		Who joins
+ *		The joining side
  * ----------------------------------------------------------------
  */
 
@@ -150,18 +145,15 @@ cvg_beside_ask(CvgConn *conn, int timeout_ms)
 {
 	static const char request[] = {FORMAT};
 
-	if (!cvg_conn_has_function(conn, "converge.beside(bytea)", timeout_ms))
+	if (!cvg_conn_try_prepare(conn, "converge.beside", timeout_ms))
 		return cvg_slice(NULL, 0);
-	cvg_conn_prepare(conn, "converge.beside", timeout_ms);
 	return cvg_conn_call(conn, "converge.beside", cvg_slice(request, sizeof(request)), timeout_ms);
 }
 
 static char *
 get_text(CvgReader *r)
 {
-	CvgSlice	text = cvg_get_slice(r, r->len);
-
-	return pnstrdup((const char *) text.data, text.len);
+	return cvg_slice_string(cvg_get_slice(r, r->len));
 }
 
 static void
@@ -238,13 +230,11 @@ take_table(CvgReader *r, const char *peer)
 	char	   *schema = get_text(r);
 	char	   *table = get_text(r);
 	char	   *rows = get_text(r);
-	Oid			namespace;
 	Oid			relid;
 
 	if (!cvg_reader_ok(r) || rows[0] == '\0')
 		return;
-	namespace = get_namespace_oid(schema, true);
-	relid = OidIsValid(namespace) ? get_relname_relid(table, namespace) : InvalidOid;
+	relid = cvg_relation_named(schema, table);
 	if (!OidIsValid(relid) || get_rel_relkind(relid) != RELKIND_RELATION)
 		ereport(WARNING,
 				(errmsg("table \"%s\" does not exist here, where peer \"%s\" notes which migrations it has had",
@@ -263,8 +253,7 @@ cvg_beside_take(const char *peer, CvgSlice answer)
 	if (answer.len == 0)
 		return;
 	cvg_reader_init(&r, answer);
-	if (cvg_get_u8(&r) != FORMAT)
-		cvg_reader_fail(&r, CVG_E_VERSION);
+	cvg_get_version(&r, FORMAT);
 	n = cvg_get_varint_max(&r, answer.len);
 	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)
 		take_schema(&r);

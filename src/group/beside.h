@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * beside.h
- *	  What a node that joins needs of a peer beside replicated rows.
+ *	  What a joining node needs from its peer besides replicated rows.
  *
  *-------------------------------------------------------------------------
  */
@@ -12,10 +12,10 @@
 
 #include "peer/conn.h"
 
-/* Ask for it; palloc'ed, and of no length if the peer runs an older release. */
+/* Request it.  The answer is palloc'ed, and empty if the peer runs an older release. */
 extern CvgSlice cvg_beside_ask(CvgConn *conn, int timeout_ms);
 
-/* Take it over, in the transaction of the rows and with SPI connected. */
+/* Store it, in the transaction that copies the rows, with SPI connected. */
 extern void cvg_beside_take(const char *peer, CvgSlice answer);
 
 #endif							/* CVG_GROUP_BESIDE_H */

@@ -1,15 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * facts.c
- *	  What a receiver asks its peer now and then: who runs which release, and the peer's tables, peers and clock.
+ *	  What a receiver periodically asks its peer: who runs which release, and the peer's tables, peers and
+ *	  clock.
  *
- * converge.versions() and converge.facts() are calls of their own, because the messages of 0.1.0
- * have no room for more; a peer of 0.1.0 has neither.  Releases are kept by catalog/versions.c.
- * Facts are kept in converge.peer_facts, where converge.check() compares them with what is
- * here; clocks are kept in the slots of the members.
+ * converge.versions() and converge.facts() are separate calls because the messages of 0.1.0 have no room
+ * for more; a peer of 0.1.0 has neither.  Releases are kept by catalog/versions.c.  Facts go to
+ * converge.peer_facts, where converge.check() compares them with ours, and clocks go to the members'
+ * slots.
  *
- * An error ends the link like any other.  So the time of asking for facts is noted first, in shared
- * memory: the next receiver gets on with the changes, and asks when it is time again.
+ * An error ends the link like any other.  So the time of a request for facts is first noted in shared
+ * memory: the next receiver gets on with the changes, and asks again when that is due.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,7 +32,7 @@
 
 #define ANSWER_MS	10000
 
-/* A peer is asked every so many heartbeats; when somebody wants to know, at once, but with this gap. */
+/* A peer is asked once in so many heartbeats, or on demand, but no sooner than this gap. */
 #define IDLE_HEARTBEATS 60
 #define WANTED_GAP_MS	50
 
@@ -49,18 +50,6 @@ is_due(CvgDb *db, CvgPeerSlot *peer, TimestampTz now)
 						  wanted ? WANTED_GAP_MS : cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS);
 }
 
-/* Older releases lack the function. */
-static bool
-can_call(CvgConn *conn, const char *function, bool *prepared)
-{
-	if (!*prepared && cvg_conn_has_function(conn, psprintf("%s(pg_catalog.bytea)", function), ANSWER_MS))
-	{
-		cvg_conn_prepare(conn, function, ANSWER_MS);
-		*prepared = true;
-	}
-	return *prepared;
-}
-
 static CvgSlice
 own_knowledge(CvgDb *db)
 {
@@ -76,7 +65,7 @@ own_knowledge(CvgDb *db)
 	return known;
 }
 
-/* With every heartbeat while some node runs an older release or an unknown one. */
+/* Ask at every heartbeat while some node runs an older or unknown release. */
 static void
 ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 {
@@ -84,37 +73,20 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	bool		complete = cvg_members_run(db, cvg_release_parse(CVG_VERSION), NULL);
 	CvgRuns		old = {cvg_slice_cstring(peer_name)};
 	CvgRuns    *runs = &old;
-	CvgError	err;
 	int			n = 1;
 
 	if (!cvg_has_passed(asked->versions_at, now, cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
 		return;
 	asked->versions_at = now;
 	old.stamp = cvg_stamp_draw(db);
-	if (can_call(conn, "converge.versions", &asked->has_versions) &&
-		cvg_versions_decode(cvg_conn_call(conn, "converge.versions", own_knowledge(db), ANSWER_MS), &runs, &n, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid list of versions", peer_name),
-				 errdetail("Reason: %s.", cvg_status_message(err.status))));
-	cvg_versions_absorb(db, runs, n);
-}
-
-static void
-take_clocks(CvgDb *db, const char *peer_name, const CvgFacts *facts, CvgClockOf there)
-{
-	int			i;
-
-	there.node_name = cvg_slice_cstring(peer_name);
-	cvg_member_note_clock(db, &there);
-	for (i = 0; i < facts->nclocks; i++)
+	asked->has_versions = asked->has_versions || cvg_conn_try_prepare(conn, "converge.versions", ANSWER_MS);
+	if (asked->has_versions)
 	{
-		CvgClockOf	other = facts->clocks[i];
+		CvgSlice	answer = cvg_conn_call(conn, "converge.versions", own_knowledge(db), ANSWER_MS);
 
-		other.ahead += there.ahead;
-		other.error += there.error;
-		cvg_member_note_clock(db, &other);
+		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name, "list of versions");
 	}
+	cvg_versions_absorb(db, runs, n);
 }
 
 static void
@@ -140,23 +112,27 @@ static void
 ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 {
 	CvgFacts	facts;
-	CvgError	err;
 	CvgBuf		request;
 	TimestampTz asked_at;
 	CvgSlice	answer;
 	TimestampTz heard_at;
+	CvgClockOf	there;
 
 	cvg_buf_init(&request);
 	cvg_facts_request_encode(&request);
 	asked_at = GetCurrentTimestamp();
 	answer = cvg_conn_call(conn, "converge.facts", cvg_buf_slice(&request), ANSWER_MS);
 	heard_at = GetCurrentTimestamp();
-	if (cvg_facts_decode(answer, &facts, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", peer_name),
-				 errdetail("Reason: %s.", cvg_status_message(err.status))));
-	take_clocks(db, peer_name, &facts, cvg_facts_clock(&facts, asked_at, heard_at));
+	cvg_check_message(cvg_facts_decode(answer, &facts, NULL), peer_name, "answer");
+	there = cvg_facts_clock(&facts, asked_at, heard_at);
+	there.node_name = cvg_slice_cstring(peer_name);
+	cvg_member_note_clock(db, &there);
+	for (int i = 0; i < facts.nclocks; i++)
+	{
+		facts.clocks[i].ahead += there.ahead;
+		facts.clocks[i].error += there.error;
+		cvg_member_note_clock(db, &facts.clocks[i]);
+	}
 	keep(peer_name, facts.about);
 }
 
@@ -172,7 +148,8 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		peer->facts_at = now;
 		LWLockRelease(&db->lock);
-		if (can_call(conn, "converge.facts", &asked->has_facts))
+		asked->has_facts = asked->has_facts || cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
+		if (asked->has_facts)
 			ask_facts(conn, db, pstrdup(peer->name));
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		peer->facts_heard = now;
@@ -188,12 +165,11 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
  * ----------------------------------------------------------------
  */
 
-/* The clocks of the others as we have found them; they may have drifted since. */
+/* The other members' clocks as we measured them, allowing for drift since then. */
 static CvgClockOf *
 known_clocks(CvgDb *db, TimestampTz now, int *n)
 {
 	CvgClockOf *clocks = palloc(sizeof(CvgClockOf) * CVG_MAX_MEMBERS);
-	char	   *names = palloc(CVG_NAME_LEN * CVG_MAX_MEMBERS);
 	int			i;
 
 	*n = 0;
@@ -201,12 +177,10 @@ known_clocks(CvgDb *db, TimestampTz now, int *n)
 	for (i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
-		char	   *name = names + *n * CVG_NAME_LEN;
 
 		if (!cvg_member_counts(m) || m->clock_at == 0)
 			continue;
-		strlcpy(name, m->node_name, CVG_NAME_LEN);
-		clocks[*n].node_name = cvg_slice_cstring(name);
+		clocks[*n].node_name = cvg_slice_cstring(pstrdup(m->node_name));
 		clocks[*n].ahead = m->clock_ahead;
 		clocks[(*n)++].error = m->clock_error + Max(now - m->clock_at, 0) / CVG_CLOCK_DRIFT;
 	}
@@ -219,17 +193,11 @@ CVG_FUNCTION(facts)
 	CvgDb	   *db = cvg_db();
 	CvgFacts	facts = {.received = GetCurrentTimestamp()};
 	CvgTrusted	caller;
-	CvgError	err;
 	CvgBuf		buf;
 	int			nest;
 
 	cvg_check_peer("facts");
-	if (cvg_facts_request_decode(PG_GETARG_CVG_SLICE(0), &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(err.status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED :
-						 ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("invalid request for facts"),
-				 errdetail("Reason: %s.", cvg_status_message(err.status))));
+	cvg_check_request(cvg_facts_request_decode(PG_GETARG_CVG_SLICE(0), NULL), "request for facts");
 	nest = cvg_limit_lock_waits();
 	caller = cvg_trusted_begin();
 	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) pg_catalog.jsonb_build_object('definitions', $1::pg_catalog.jsonb))::pg_catalog.text "
@@ -248,18 +216,10 @@ CVG_FUNCTION(versions)
 {
 	CvgDb	   *db = cvg_db();
 	CvgRuns    *runs;
-	CvgError	err;
-	CvgSlice	known;
 	int			n;
 
 	cvg_check_peer("versions");
-	if (cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(err.status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED :
-						 ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("invalid list of versions"),
-				 errdetail("Reason: %s.", cvg_status_message(err.status))));
+	cvg_check_request(cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, NULL), "list of versions");
 	cvg_versions_absorb(db, runs, n);
-	known = cvg_versions_known(db);
-	PG_RETURN_DATUM(cvg_varlena_copy(known));
+	PG_RETURN_DATUM(cvg_varlena_copy(cvg_versions_known(db)));
 }

@@ -3,18 +3,17 @@
  * formers.c
  *	  What is kept for former incarnations of other nodes.
  *
- * A node that comes under a new replica id may be the same one, restored or
- * promoted, and its former self is gone for ever.  Or it is a copy that somebody
- * has started to try something while the original is down for an hour.  Nobody can
- * tell the two apart.  So the log keeps for the former self what it would have
- * kept had no copy come: as long, and as much, as converge.max_hint_age and
- * converge.max_log_size allow.  When it is back, it is the member again.
+ * A node that appears under a new replica id may be the same node, restored or promoted, whose former self
+ * is gone for good.  Or it may be a copy that somebody started for an experiment while the original is
+ * down for an hour.  Nobody can tell which.  So the log keeps for the former self what it would have kept
+ * without the copy, within converge.max_hint_age and converge.max_log_size.  If it returns, it is the
+ * member again.
  *
- * Only the log is kept.  The stable clock goes on without the former self:
- * converge.tombstone_retention is for those who come back from the past.
+ * Only the log is kept.  The stable clock advances without the former self; converge.tombstone_retention
+ * protects nodes that return from the past.
  *
- * They are kept in shared memory, and in a table that survives a restart.  An installation of
- * 0.1.0 lacks that table until ALTER EXTENSION UPDATE.
+ * Former ids are kept in shared memory, and in a table that survives a restart.  An installation of 0.1.0
+ * lacks that table until ALTER EXTENSION UPDATE.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,6 +28,20 @@
 #include "guc.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
+
+CvgSlice
+cvg_clock_by_origin(const CvgDb *db, const int64 *values)
+{
+	CvgClockEntry entries[CVG_MAX_ORIGINS];
+	CvgBuf		out;
+
+	for (int i = 0; i < db->norigins; i++)
+		entries[i] = (CvgClockEntry) {cvg_slice_cstring(db->origins[i].replica_id), values[i]};
+	cvg_buf_init(&out);
+	if (cvg_vclock_from_entries(entries, db->norigins, &out) != CVG_OK)
+		cvg_vclock_empty(&out);
+	return cvg_buf_slice(&out);
+}
 
 static bool
 is_used(const CvgFormerSlot *slot)
@@ -65,7 +78,7 @@ vacate_slot(CvgDb *db)
 	return oldest;
 }
 
-/* A slot that nobody has reported for has the name of the node for its replica id. */
+/* Until a member is reported, its slot has the node's name in place of a replica id. */
 static bool
 has_existed(CvgDb *db, const CvgMemberSlot *member)
 {
@@ -115,7 +128,7 @@ cvg_formers_acknowledged(CvgDb *db, int origin)
  * ----------------------------------------------------------------
  */
 
-/* Take in a row; what has been heard of since the start is newer. */
+/* Load a row, unless we have heard something newer since startup. */
 static void
 load_former(CvgDb *db, const CvgFormerRow *row)
 {
@@ -158,66 +171,37 @@ is_removed(CvgDb *db, const CvgFormerSlot *slot)
 	return member != NULL && (member->flags & CVG_REPORT_FORGOTTEN) != 0;
 }
 
-/* Drop those that the log keeps nothing for any more, and copy the rest. */
-static CvgFormerSlot *
-copy_formers(CvgDb *db, CvgOriginSlot *origins, int *norigins)
-{
-	CvgFormerSlot *copy = palloc(sizeof(db->formers));
-	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
-	int			i;
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < CVG_MAX_FORMERS; i++)
-	{
-		if (db->formers[i].since < oldest || is_removed(db, &db->formers[i]))
-			memset(&db->formers[i], 0, sizeof(CvgFormerSlot));
-	}
-	memcpy(copy, db->formers, sizeof(db->formers));
-	*norigins = db->norigins;
-	memcpy(origins, db->origins, db->norigins * sizeof(CvgOriginSlot));
-	LWLockRelease(&db->lock);
-	return copy;
-}
-
+/* The caller holds db->lock. */
 static CvgFormerRow
-make_row(const CvgFormerSlot *slot, const CvgOriginSlot *origins, int norigins)
+make_row(CvgDb *db, const CvgFormerSlot *slot)
 {
-	CvgClockEntry *entries = palloc(sizeof(CvgClockEntry) * Max(norigins, 1));
-
-	for (int i = 0; i < norigins; i++)
-	{
-		entries[i].id = cvg_slice_cstring(origins[i].replica_id);
-		entries[i].value = slot->progress[i];
-	}
-	return (CvgFormerRow) {slot->replica_id, slot->node_name, cvg_make_clock(entries, norigins), slot->since};
+	return (CvgFormerRow) {pstrdup(slot->replica_id), pstrdup(slot->node_name), cvg_clock_by_origin(db, slot->progress), slot->since};
 }
 
 void
 cvg_formers_save(CvgDb *db)
 {
 	static uint64 saved = 0;
-	CvgOriginSlot *origins = palloc(sizeof(CvgOriginSlot) * CVG_MAX_ORIGINS);
-	int			norigins;
-	CvgFormerSlot *formers = copy_formers(db, origins, &norigins);
+	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
 	CvgFormerRow rows[CVG_MAX_FORMERS];
 	uint64		now = 1;
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_FORMERS; i++)
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (CvgFormerSlot *slot = db->formers; slot < db->formers + CVG_MAX_FORMERS; slot++)
 	{
-		if (is_used(&formers[i]))
-			now = hash_combine64(now, hash_bytes_extended((unsigned char *) &formers[i],
-														  offsetof(CvgFormerSlot, progress), 0));
+		/* the log keeps nothing for these any more */
+		if (slot->since < oldest || is_removed(db, slot))
+			memset(slot, 0, sizeof(CvgFormerSlot));
+		if (!is_used(slot))
+			continue;
+		now = hash_combine64(now, hash_bytes_extended((unsigned char *) slot, offsetof(CvgFormerSlot, progress), 0));
+		rows[n++] = make_row(db, slot);
 	}
+	LWLockRelease(&db->lock);
 	if (now == saved)
 		return;
 	cvg_sql_begin();
-	for (i = 0; i < CVG_MAX_FORMERS; i++)
-	{
-		if (is_used(&formers[i]))
-			rows[n++] = make_row(&formers[i], origins, norigins);
-	}
 	cvg_former_rows_write(rows, n);
 	cvg_sql_end();
 	saved = now;

@@ -19,16 +19,19 @@
 extern void cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later);
 
 /*
- * Smallest seq of an origin, by its index, that every former incarnation has, but
- * for the origin itself; PG_INT64_MAX if there is none.
+ * The highest seq of an origin, given by its index, that all former incarnations other than itself have;
+ * PG_INT64_MAX if there are none.
  */
 extern int64 cvg_formers_acknowledged(CvgDb *db, int origin);
 
 /*
- * For the manager: read them at its start, and save what has changed, leaving out those
- * for which the log keeps nothing any more.  These start their own transactions.
+ * For the manager: load them at startup, and save changes, dropping those that have expired.  These start
+ * their own transactions.
  */
 extern void cvg_formers_load(CvgDb *db);
 extern void cvg_formers_save(CvgDb *db);
+
+/* A clock from an array that is indexed like db->origins; palloc'ed.  Under db->lock, or of a copy. */
+extern CvgSlice cvg_clock_by_origin(const CvgDb *db, const int64 *values);
 
 #endif							/* CVG_GROUP_FORMERS_H */

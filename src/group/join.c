@@ -1,27 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * join.c
- *	  This node takes over all replicated rows of a peer: converge.join().
+ *	  Joining a group by copying all replicated rows of a peer: converge.join().
  *
- * Once the logs of a group have turned, a new node, or one that was away for too
- * long, gets nothing from them.  So it takes one snapshot of a peer (snapshot.c), as
- * it would apply one very long entry: rows, progress, S and the end of the log, in
- * one local transaction.  After that it is a node like any other.
+ * Once a group's logs have been recycled, a new node, or one that was away too long, cannot catch up from
+ * them.  So it takes a snapshot of a peer (serve/snapshot.c) and applies it like one very long entry:
+ * rows, progress, the stable clock and the tail of the log, in one local transaction.  After that it is a
+ * node like any other.
  *
- * Steps, each made by the manager when the one before is done:
- *	 fencing	 transactions that have written here end, new ones are refused, and
- *				 the receivers end, so nothing else moves progress;
- *	 copying	 the receiver for that peer runs alone.  It replicates the tables that the peer
- *				 replicates, empties the tables and fills them;
- *	 catching up all receivers run, and nothing may be written here until
- *				 core/gossip/newcomer.h allows it.
+ * The manager starts each step when the previous one is done:
+ *	fencing		 Transactions that have written here end, new ones are refused, and the receivers exit, so
+ *				 that nothing else advances progress.
+ *	copying		 Only the receiver for that peer runs.  It replicates the tables that the peer replicates,
+ *				 empties them and fills them.
+ *	catching up	 All receivers run, but nothing may be written here until core/gossip/newcomer.h allows it.
  *
- * What this node alone has is not lost: the peer answers only when it has all our
- * entries, and its progress must cover ours.
+ * Nothing that only this node has is lost: the peer answers only when it has all our entries, and its
+ * progress must cover ours.
  *
- * Crash.  The catalog (catalog/node.h) says that a join is under way, and is read with the identity of the
- * node, without which nobody writes (log/identity.c).  Copying and the step after it are one transaction: what
- * was copied before a crash is rolled back, and comes again.
+ * A join in progress is recorded in the catalog (catalog/node.h).  After a crash, that record is read with
+ * the node's identity, without which nobody writes (log/identity.c).  Copying and the step to catching up
+ * are one transaction, so a partial copy is rolled back and starts over.
  *
  *-------------------------------------------------------------------------
  */
@@ -140,8 +139,6 @@ static void
 look_at_copy(CvgDb *db)
 {
 	char		error[CVG_ERROR_LEN];
-	char		replica_id[CVG_NAME_LEN] = "";
-	int64		last_seq = 0;
 	CvgJoining	joining;
 	bool		copied;
 
@@ -157,17 +154,14 @@ look_at_copy(CvgDb *db)
 	copied = cvg_joining_read(&joining) && joining.copied;
 	if (copied)
 	{
-		last_seq = joining.last_seq;
-		strlcpy(replica_id, joining.replica_id, CVG_NAME_LEN);
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		db->join.last_seq = joining.last_seq;
+		strlcpy(db->join.replica_id, joining.replica_id, CVG_NAME_LEN);
+		LWLockRelease(&db->lock);
 	}
 	cvg_sql_end();
-	if (!copied)
-		return;
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->join.last_seq = last_seq;
-	strlcpy(db->join.replica_id, replica_id, CVG_NAME_LEN);
-	LWLockRelease(&db->lock);
-	set_state(db, CVG_JOIN_CATCHING_UP);
+	if (copied)
+		set_state(db, CVG_JOIN_CATCHING_UP);
 }
 
 /* Under db->lock. */
@@ -324,15 +318,6 @@ cvg_join_is_due(CvgDb *db, const char *peer)
 }
 
 static void
-report_bad_message(const char *peer, const char *what, CvgStatus status)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_PROTOCOL_VIOLATION),
-			 errmsg("peer \"%s\" sent an invalid %s", peer, what),
-			 errdetail("Reason: %s.", cvg_status_message(status))));
-}
-
-static void
 ask(CvgConn *conn, bool tables, int64 last_seq)
 {
 	CvgJoinRequest req = {tables, last_seq};
@@ -353,7 +338,7 @@ check_end(const char *peer, CvgSlice message, uint64 messages)
 	cvg_reader_init(&r, message);
 	(void) cvg_get_u8(&r);
 	if (cvg_get_varint(&r) != messages || cvg_reader_finish(&r, NULL) != CVG_OK)
-		report_bad_message(peer, "end of its rows", CVG_E_TRUNCATED);
+		cvg_check_message(CVG_E_TRUNCATED, peer, "end of its rows");
 }
 
 /* Replicate a table as the peer does; its name goes to missing if it is not here. */
@@ -366,8 +351,6 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 	char	   *table = pnstrdup((const char *) t->table.data, t->table.len);
 	char	   *key = t->key_index.len > 0 ? pnstrdup((const char *) t->key_index.data, t->key_index.len) : NULL;
 	char	   *name = quote_qualified_identifier(schema, table);
-	CvgPastColumn *past;
-	int			npast;
 	Oid			relid;
 	bool		fresh;
 
@@ -386,10 +369,9 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 					   name, key, granularities[t->granularity], policies[t->on_delete]);
 	relid = cvg_replicated_oid(t->schema, t->table);
 	if (fresh && !cvg_history_told(relid, t->history))
-		report_bad_message(peer, "history of a table", CVG_E_MALFORMED);
-	past = cvg_history_columns(relid, &npast);
+		cvg_check_message(CVG_E_MALFORMED, peer, "history of a table");
 	if (cvg_history_counts())
-		cvg_history_take_numbers(relid, cvg_past_began(past, npast), t->history);
+		cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
 	else
 		cvg_readded_told(relid, peer, replica_id, t->readded);
 }
@@ -425,7 +407,6 @@ get_tables(CvgConn *conn, const char *peer)
 	while (cvg_conn_recv(conn, ANSWER_MS, &message))
 	{
 		CvgJoinTable *table = palloc(sizeof(CvgJoinTable));
-		CvgError	err;
 
 		if (message.len > 0 && message.data[0] == CVG_MESSAGE_END)
 		{
@@ -433,12 +414,11 @@ get_tables(CvgConn *conn, const char *peer)
 			ended = true;
 			continue;
 		}
-		if (cvg_join_table_decode(message, table, &err) != CVG_OK)
-			report_bad_message(peer, "list of tables", err.status);
+		cvg_check_message(cvg_join_table_decode(message, table, NULL), peer, "list of tables");
 		tables = lappend(tables, table);
 	}
 	if (!ended)
-		report_bad_message(peer, "list of tables", CVG_E_TRUNCATED);
+		cvg_check_message(CVG_E_TRUNCATED, peer, "list of tables");
 	return tables;
 }
 
@@ -462,7 +442,7 @@ typedef struct Taking
 	int64		rows;
 } Taking;
 
-/* The peer has all rows that are here, so they come back with its own. */
+/* The peer has all our rows, so they come back with its own. */
 static void
 empty_tables(void)
 {
@@ -485,30 +465,14 @@ empty_tables(void)
 	cvg_trusted_end(&caller);
 }
 
-/* In the transaction of the rows: they are here, and their commands have been run. */
-static void
-note_copied(const Taking *t)
-{
-	CvgTrusted	caller = cvg_trusted_begin();
-
-	cvg_joining_copied(t->replica_id, t->start.last_seq);
-	cvg_commands_note_all();
-	cvg_beside_take(t->peer, t->beside);
-	cvg_trusted_end(&caller);
-}
-
 static void
 take_start(Taking *t, CvgSlice message)
 {
-	CvgError	err;
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	CvgBuf		copy;
+	CvgSlice	copy = cvg_slice_copy(message);
 
-	cvg_buf_init(&copy);
-	cvg_put_bytes(&copy, message.data, message.len);
 	MemoryContextSwitchTo(old);
-	if (cvg_join_start_decode(cvg_buf_slice(&copy), &t->start, &err) != CVG_OK)
-		report_bad_message(t->peer, "start of its rows", err.status);
+	cvg_check_message(cvg_join_start_decode(copy, &t->start, NULL), t->peer, "start of its rows");
 	if (t->start.latest > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -523,10 +487,8 @@ take_descriptor(Taking *t, CvgReader *r)
 {
 	CvgSlice	bytes = cvg_get_bytes(r, r->len - r->pos);
 	uint32		seal = 0;
-	CvgError	err;
 
-	if (cvg_unseal(&bytes, &seal, &err) != CVG_OK)
-		report_bad_message(t->peer, "table description", err.status);
+	cvg_check_message(cvg_unseal(&bytes, &seal, NULL), t->peer, "table description");
 	cvg_descriptor_store(bytes);
 	if (cvg_strategies_news(bytes))
 		cvg_strategies_adopt(bytes);
@@ -576,8 +538,7 @@ take_log(Taking *t, CvgReader *r, bool part)
 				cvg_apply_log_only(&header, 0, bytes);
 		}
 	}
-	if (!cvg_reader_ok(r))
-		report_bad_message(t->peer, "entry", r->status);
+	cvg_check_message(r->status, t->peer, "entry");
 }
 
 /* Rows of a table follow, which must be the one that was listed. */
@@ -585,11 +546,9 @@ static void
 take_table(Taking *t, CvgSlice message)
 {
 	CvgJoinTable table;
-	CvgError	err;
 	ListCell   *lc;
 
-	if (cvg_join_table_decode(message, &table, &err) != CVG_OK)
-		report_bad_message(t->peer, "table", err.status);
+	cvg_check_message(cvg_join_table_decode(message, &table, NULL), t->peer, "table");
 	foreach(lc, t->tables)
 	{
 		const CvgJoinTable *listed = lfirst(lc);
@@ -614,7 +573,7 @@ take_message(Taking *t, CvgSlice message)
 	cvg_reader_init(&r, message);
 	letter = cvg_get_u8(&r);
 	if (t->ended || (letter == CVG_MESSAGE_START) != (t->messages == 0))
-		report_bad_message(t->peer, "message", CVG_E_MALFORMED);
+		cvg_check_message(CVG_E_MALFORMED, t->peer, "message");
 	switch (letter)
 	{
 		case CVG_MESSAGE_START:
@@ -638,7 +597,7 @@ take_message(Taking *t, CvgSlice message)
 			t->ended = true;
 			break;
 		default:
-			report_bad_message(t->peer, "message", CVG_E_MALFORMED);
+			cvg_check_message(CVG_E_MALFORMED, t->peer, "message");
 	}
 	t->messages++;
 }
@@ -681,6 +640,7 @@ static void
 take_all(Taking *t, CvgConn *conn)
 {
 	CvgSlice	message;
+	CvgTrusted	caller;
 
 	LWLockAcquire(&t->db->lock, LW_EXCLUSIVE);
 	t->db->join.rows = t->db->join.bytes = 0;
@@ -697,9 +657,15 @@ take_all(Taking *t, CvgConn *conn)
 		MemoryContextReset(t->mcxt);
 	}
 	if (!t->ended)
-		report_bad_message(t->peer, "end of its rows", CVG_E_TRUNCATED);
+		cvg_check_message(CVG_E_TRUNCATED, t->peer, "end of its rows");
 	take_progress(t);
-	note_copied(t);
+
+	/* record in the same transaction that the rows are here, and that their commands have run */
+	caller = cvg_trusted_begin();
+	cvg_joining_copied(t->replica_id, t->start.last_seq);
+	cvg_commands_note_all();
+	cvg_beside_take(t->peer, t->beside);
+	cvg_trusted_end(&caller);
 	(void) cvg_apply_commit();
 }
 
@@ -714,14 +680,13 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 	db->join.greeted_at = GetCurrentTimestamp();
 	LWLockRelease(&db->lock);
 
-	if (!cvg_conn_has_function(conn, "converge.snapshot(bytea)", ANSWER_MS))
+	if (!cvg_conn_try_prepare(conn, "converge.snapshot", ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs an older release, whose rows cannot be taken over", peer),
 				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there; or join another peer.")));
 	t.mcxt = AllocSetContextCreate(all, "pg_converge rows of a peer", ALLOCSET_DEFAULT_SIZES);
 	MemoryContextSwitchTo(all);
-	cvg_conn_prepare(conn, "converge.snapshot", ANSWER_MS);
 	t.tables = get_tables(conn, peer);
 	prepare_tables(peer, replica_id, t.tables);
 	t.beside = cvg_beside_ask(conn, ANSWER_MS);
@@ -733,7 +698,7 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 	cvg_wake_manager(db);
 }
 
-/* Errors that go away by themselves: of connections, locks, a server that stops. */
+/* Is the error transient, such as a lost connection, a lock conflict or a shutdown? */
 static bool
 is_passing(int sqlerrcode)
 {

@@ -115,7 +115,7 @@ agrees(const CvgFormerQuestion *question, const char *peer, CvgSlice answer)
 		cvg_former_is_done_at(&question->former, question->latest, hello.progress, question->progress);
 }
 
-/* Are all members among the peers, except those that were removed? */
+/* Are all members among our peers, apart from removed ones? */
 static bool
 know_all(const CvgPeerSpec *peers, int npeers)
 {

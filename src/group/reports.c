@@ -3,40 +3,34 @@
  * reports.c
  *	  What we know of the other nodes.
  *
- * A member is a node, known by its name.  It becomes one when it says hello or
- * another member reports it, and stays one, through all its incarnations, until
- * forget_peer().  Members are what the stable clock
- * and the cutting of the log wait for.  Their latest reports live in shared
- * memory only; after a restart a member without a report holds everything
- * back until it is heard of, which errs on the safe side.
+ * A member is a node, identified by name.  It becomes one when it greets us or another member reports it,
+ * and remains one through all its incarnations until forget_peer().  The stable clock and the recycling of
+ * the log wait for members.  Their latest reports live only in shared memory; after a restart, a member
+ * without a report holds everything back until we hear of it, which errs on the safe side.
  *
- * A peer is expected: it counts here before it has ever answered, so that the log is
- * kept for it.  No other node hears of it, and it is gone when it is no longer
- * configured: its name may have been typed wrong.
+ * A configured peer is "expected": it counts here before it has ever answered, so that the log is kept for
+ * it. No other node hears of it, and it is dropped when it is no longer configured, since its name may be
+ * a typo.
  *
- * A crash must not lose a member that has been taken into account, so
- * the manager saves new members before it advances the stable clock
- * (janitor.c calls in that order, with members that come in between counted
- * only in the next round, as they hold everything back anyway).
+ * A crash must not lose a member that was taken into account, so the manager saves new members before it
+ * advances the stable clock (janitor.c).  Members that appear in between count only in the next round;
+ * they hold everything back anyway.
  *
- * Forgetting.  A forgotten member's obituary is a report that all members
- * pass on; nobody exchanges entries with it any more, but its entries that
- * anybody has are spread like any others.  It stops counting for the log at
- * once.  For the stable clock it goes on counting, with its last report,
- * until all others know of the same obituaries and have the same of its
- * entries as we do: until then a write of it may still be on its way that is
- * concurrent to what would be forgotten.  Which obituaries a member knows is
- * told as a sum of hashes, which is equal when the sets are.  It is told from
- * when nothing comes from that node any more: our own receiver may have a
- * connection to it that others do not have, and ends with the next response.
- * So what a report says of obituaries is read before its progress is.
+ * A removed member's obituary is a report that all members pass on.  Nobody exchanges entries with it any
+ * more, but those of its entries that anybody has spread like any others.  It stops counting for the log
+ * at once. For the stable clock it goes on counting, with its last report, until all others know the same
+ * obituaries and have the same entries of it as we do.  Until then, one of its writes may still be in
+ * transit, concurrent with something that would be forgotten.
  *
- * Coming back.  The forgotten one is turned away, and so is a later
- * incarnation that brings entries of the forgotten one which nobody else has:
- * they were written without knowing of what has been forgotten since.  That also
- * goes for entries of another forgotten one: the two may have gone on together.
- * Without such entries it is somebody new.  Nothing is lost: what it has
- * stays where it is.
+ * A member reports the obituaries it knows as a sum of hashes, so equal sets have equal sums.  It includes
+ * one only when nothing more can come from that node: our receiver may have a connection to it that others
+ * lack, which ends with the next response.  That is why a report's obituaries are read before its
+ * progress.
+ *
+ * A removed node that returns is turned away.  So is a later incarnation that brings entries of the
+ * removed one which nobody else has, because they were written without knowledge of what has since been
+ * forgotten.  That includes entries of another removed node, since the two may have carried on together.
+ * Without such entries it counts as a new node.  Nothing is lost: its data stays where it is.
  *
  *-------------------------------------------------------------------------
  */
@@ -75,7 +69,7 @@ set_name(char *dst, CvgSlice name)
 	dst[name.len] = '\0';
 }
 
-/* Slot of a node, made if need be; NULL when all are taken.  expected: only as a peer. */
+/* Find or create a node's slot; NULL if all are taken.  expected: it is only known as a configured peer. */
 static CvgMemberSlot *
 make_slot(CvgDb *db, CvgSlice node_name, bool expected)
 {
@@ -119,7 +113,7 @@ is_known(CvgSlice origin, void *arg)
 	return cvg_origin_slot_by_name((CvgDb *) arg, origin) != NULL;
 }
 
-/* Clocks in a slot have room for the origins that are known here, only. */
+/* A slot's clocks only have room for the origins that are known here. */
 static void
 copy_clocks(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report)
 {
@@ -151,7 +145,7 @@ advance_horizon(CvgDb *db, const CvgReport *report)
 		origin->horizon = horizon;
 }
 
-/* What we have of an origin; under db->lock. */
+/* The last entry of an origin that is applied here; under db->lock. */
 static int64
 progress_of(CvgDb *db, CvgSlice origin)
 {
@@ -330,23 +324,16 @@ cvg_member_keep_past(CvgSlice *kept, CvgSlice past)
  * ----------------------------------------------------------------
  */
 
-static uint64
-hash_name(const char *name)
-{
-	return DatumGetUInt64(hash_any_extended((const unsigned char *) name,
-											(int) strlen(name), 0));
-}
-
 /* May our receiver still apply what comes from the node?  Under db->lock. */
 static bool
 takes_from(CvgDb *db, const CvgMemberSlot *slot)
 {
-	bool		found = false;
-	int			i;
-
-	for (i = 0; i < CVG_MAX_PEERS && !found; i++)
-		found = db->peers[i].admitted && strcmp(db->peers[i].name, slot->node_name) == 0;
-	return found;
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		if (db->peers[i].admitted && strcmp(db->peers[i].name, slot->node_name) == 0)
+			return true;
+	}
+	return false;
 }
 
 /* The obituaries that we know and act on; under db->lock. */
@@ -367,8 +354,9 @@ obituary_sum(CvgDb *db)
 	return sum;
 }
 
-void
-cvg_member_own_report(CvgDb *db, CvgReport *report)
+/* Our own report, palloc'ed.  Flushes WAL, so that what it reports is durable. */
+static void
+own_report(CvgDb *db, CvgReport *report)
 {
 	int64		at = cvg_boot_clock();
 	CvgEchoes	echoes;
@@ -422,30 +410,11 @@ cvg_member_own_greeting(CvgDb *db)
 {
 	CvgReport	self;
 
-	cvg_member_own_report(db, &self);
+	own_report(db, &self);
 	return cvg_member_greeting(&self, db->boot_id, cvg_past_clock(db));
 }
 
-/* Clock of one value per origin; palloc'ed. */
-static CvgSlice
-clock_of(CvgDb *db, const int64 *values)
-{
-	CvgClockEntry entries[CVG_MAX_ORIGINS];
-	CvgBuf		out;
-	int			i;
-
-	for (i = 0; i < db->norigins; i++)
-	{
-		entries[i].id = cvg_slice_cstring(db->origins[i].replica_id);
-		entries[i].value = values[i];
-	}
-	cvg_buf_init(&out);
-	if (cvg_vclock_from_entries(entries, db->norigins, &out) != CVG_OK)
-		cvg_vclock_empty(&out);
-	return cvg_buf_slice(&out);
-}
-
-/* A member's report as we have it; under db->lock, out of reserved memory. */
+/* A member's report, from a copy of its slot. */
 static void
 report_of(CvgDb *db, const CvgMemberSlot *slot, CvgReport *report)
 {
@@ -453,8 +422,8 @@ report_of(CvgDb *db, const CvgMemberSlot *slot, CvgReport *report)
 	report->replica_id = cvg_slice_cstring(pstrdup(slot->replica_id));
 	report->generation = slot->generation;
 	report->last_seq = slot->last_seq;
-	report->progress = clock_of(db, slot->progress);
-	report->horizon = clock_of(db, slot->horizon);
+	report->progress = cvg_clock_by_origin(db, slot->progress);
+	report->horizon = cvg_clock_by_origin(db, slot->horizon);
 	report->obituaries = slot->obituaries;
 	report->flags = slot->flags;
 }
@@ -465,8 +434,8 @@ report_of(CvgDb *db, const CvgMemberSlot *slot, CvgReport *report)
 StaticAssertDecl(CVG_MAX_MEMBERS <= 64, "one bit each");
 
 /*
- * A private copy of what is asked of these members, and what their clocks need, so that
- * nothing that may fail is done under the lock.  The rest is large, and is not set.
+ * A private copy of these members and of the origins, so that nothing that may fail is done under the
+ * lock. The rest of the struct is large, and is left unset.
  */
 static CvgDb *
 copy_members(CvgDb *db, uint64 members)
@@ -495,7 +464,7 @@ copy_members(CvgDb *db, uint64 members)
 	return copy;
 }
 
-/* To be read before the reports that it is about. */
+/* Read this before the reports that it is about. */
 static uint64
 told_to(CvgDb *db, const char *node_name)
 {
@@ -540,7 +509,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 	int			n = 1;
 	int			i;
 
-	cvg_member_own_report(db, &reports[0]);
+	own_report(db, &reports[0]);
 	*nreports = n;
 	if (!cvg_has_passed(passed->at, now, PASS_ON_MS) && told == passed->told)
 		return reports;
@@ -603,24 +572,14 @@ load_member(CvgDb *db, const CvgMemberRow *row)
 	LWLockRelease(&db->lock);
 }
 
-/* Those that were expected and are no peers any more. */
+/* Drop the expected members that are no longer configured as peers. */
 static void
 drop_unexpected(CvgDb *db)
 {
-	int			i;
-	int			k;
-
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (CvgMemberSlot *slot = db->members; slot < db->members + CVG_MAX_MEMBERS; slot++)
 	{
-		CvgMemberSlot *slot = &db->members[i];
-		bool		is_peer = false;
-
-		if (!slot->in_use || !slot->expected)
-			continue;
-		for (k = 0; k < CVG_MAX_PEERS && !is_peer; k++)
-			is_peer = db->peers[k].in_use && strcmp(db->peers[k].name, slot->node_name) == 0;
-		if (is_peer)
+		if (!slot->in_use || !slot->expected || cvg_peer_slot(db, slot->node_name) != NULL)
 			continue;
 		memset(slot, 0, sizeof(CvgMemberSlot));
 		pg_atomic_fetch_add_u64(&db->members_version, 1);
@@ -653,8 +612,8 @@ cvg_members_hash(CvgDb *db)
 
 		if (!slot->in_use || slot->expected)
 			continue;
-		hash = hash_combine64(hash, hash_name(slot->node_name));
-		hash = hash_combine64(hash, hash_name(slot->replica_id) + is_forgotten(slot));
+		hash = hash_combine64(hash, cvg_hash_string(slot->node_name));
+		hash = hash_combine64(hash, cvg_hash_string(slot->replica_id) + is_forgotten(slot));
 		hash = hash_combine64(hash, slot->release);
 	}
 	LWLockRelease(&db->lock);

@@ -10,24 +10,22 @@
 
 #include "compat.h"
 
+#include "common/hashfn.h"
 #include "core/gossip/facts.h"
 #include "core/gossip/membership.h"
 #include "peer/conn.h"
 #include "shmem.h"
 
 /*
- * Take in a report, from its node or passed on.  fresh_kick is the value of
- * db->kick that the report is known to be younger than, 0 if unknown; sent_at is
- * when we sent what it answers, 0 if it was passed on.
+ * Take in a report, direct or passed on.  fresh_kick is a value of db->kick that the report is known to be
+ * younger than, or 0.  sent_at is when we sent the message that it answers, or 0 if it was passed on.
  */
 extern void cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick,
 							  int64 sent_at);
 
 /*
- * A node is talking to us: it is a member from now on.  ERROR if it was
- * forgotten.  progress is what it has, past what it brings along of its former
- * selves, as it greeted; link is the slot of our receiver for
- * it, which may apply what comes from then on, or NULL.
+ * Make a node that greets us a member; ERROR if it was removed.  progress and past come from its greeting.
+ * link, unless NULL, is the slot of our receiver for it, which may apply its changes from now on.
  */
 extern void cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 							 CvgSlice progress, CvgSlice past, CvgPeerSlot *link);
@@ -39,19 +37,13 @@ extern void cvg_member_keep_past(CvgSlice *kept, CvgSlice past);
 extern void cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock);
 
 /*
- * Our own report, in palloc'ed memory; flushes what it tells, so that it is
- * durable.
- */
-extern void cvg_member_own_report(CvgDb *db, CvgReport *report);
-
-/*
  * The request to converge.hello() or its answer, palloc'ed: with our own report, or
  * with only what is given here.  past: as in CvgHello.
  */
 extern CvgSlice cvg_member_own_greeting(CvgDb *db);
 extern CvgSlice cvg_member_greeting(const CvgReport *self, uint64 boot_id, CvgSlice past);
 
-/* What of others has been passed on over one connection; zero at its start. */
+/* Which reports of other members were passed on over one connection; zero at its start. */
 typedef struct CvgPassedOn
 {
 	TimestampTz at;
@@ -60,17 +52,24 @@ typedef struct CvgPassedOn
 } CvgPassedOn;
 
 /*
- * Reports to send to a node: our own first, then, but not with every message, those of
- * others that are newer than what was passed on; palloc'ed.
+ * The reports to send to a node, palloc'ed.  Ours comes first.  From time to time it is followed by those
+ * of other members that were not passed on yet.
  */
 extern CvgReport *cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports);
 
 /*
- * Manager, in a transaction: slots from converge.members, where forget_peer()
- * leaves its mark, and rows for what is new.
+ * For the manager, in a transaction: load converge.members, where forget_peer() leaves its mark, and save
+ * what is new.
  */
 extern void cvg_members_load(CvgDb *db);
 extern void cvg_members_save(CvgDb *db);
+
+/* For noticing changes within a process; not for anything stored or sent. */
+static inline uint64
+cvg_hash_string(const char *s)
+{
+	return hash_bytes_extended((const unsigned char *) s, (int) strlen(s), 0);
+}
 
 /* Changes when there is something to save. */
 extern uint64 cvg_members_hash(CvgDb *db);
@@ -78,10 +77,7 @@ extern uint64 cvg_members_hash(CvgDb *db);
 /* Manager: make a configured peer a member before it was ever heard of. */
 extern void cvg_member_expect(CvgDb *db, const char *node_name);
 
-/*
- * The stable clock that the reports prove, joined into what is known;
- * returns whether it grew.  palloc'ed.
- */
+/* Merge the stable clock that the reports prove with the known one, palloc'ed.  Returns whether it grew. */
 extern bool cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable);
 
 /* All members with their latest reports; palloc'ed. */

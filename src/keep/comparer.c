@@ -76,17 +76,6 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 	return name[0] != '\0';
 }
 
-static bool
-is_due(void)
-{
-	bool		due;
-
-	cvg_sql_begin();
-	due = cvg_comparison_is_due(cvg_compare_interval_s);
-	cvg_sql_end();
-	return due;
-}
-
 static void
 start_worker(CvgDb *db)
 {
@@ -108,6 +97,7 @@ cvg_comparer_tend(CvgDb *db)
 	TimestampTz now = GetCurrentTimestamp();
 	char		peer[CVG_NAME_LEN] = "";
 	pid_t		pid;
+	bool		due;
 
 	if (worker != NULL && GetBackgroundWorkerPid(worker, &pid) == BGWH_STOPPED)
 	{
@@ -123,7 +113,10 @@ cvg_comparer_tend(CvgDb *db)
 			 choose_peer(db, NULL, peer))
 	{
 		looked_at = now;
-		if (is_due())
+		cvg_sql_begin();
+		due = cvg_comparison_is_due(cvg_compare_interval_s);
+		cvg_sql_end();
+		if (due)
 			start_worker(db);
 	}
 }
@@ -161,20 +154,6 @@ choose_job(CvgDb *db, Job *job)
 	return found;
 }
 
-static void
-tell(const Job *job, int64 rows, int64 known)
-{
-	if (rows == 0)
-		return;
-	ereport(WARNING,
-			(errmsg_plural("table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " row",
-						   "table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " rows",
-						   (unsigned long) rows, job->table, job->peer, rows),
-			 cvg_auto_repair && known > 0 ?
-			 errdetail("In " INT64_FORMAT " of them clocks prove what was lost; these are repaired.", known) : 0,
-			 errhint("See converge.differences and converge.repair().")));
-}
-
 /* Returns how many rows can be repaired at once. */
 static int64
 compare_table(const Job *job)
@@ -188,20 +167,15 @@ compare_table(const Job *job)
 	cvg_comparison_done(job->relid, job->peer, found.rows, GetCurrentTimestamp() - started_at,
 						cvg_auto_repair && found.known > CVG_MAX_FINDINGS);
 	cvg_sql_end();
-	tell(job, found.rows, found.known);
+	if (found.rows > 0)
+		ereport(WARNING,
+				(errmsg_plural("table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " row",
+							   "table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " rows",
+							   (unsigned long) found.rows, job->table, job->peer, found.rows),
+				 cvg_auto_repair && found.known > 0 ?
+				 errdetail("In " INT64_FORMAT " of them clocks prove what was lost; these are repaired.", found.known) : 0,
+				 errhint("See converge.differences and converge.repair().")));
 	return found.known;
-}
-
-/* Repair one batch of findings; false if there were none. */
-static bool
-repair_batch(const Job *job, int batch)
-{
-	bool		more;
-
-	cvg_sql_begin();
-	more = cvg_comparison_repair(job->relid, job->peer, batch);
-	cvg_sql_end();
-	return more;
 }
 
 static void
@@ -210,10 +184,16 @@ do_job(void *arg)
 	const Job  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
 
-	if (compare_table(job) == 0 || !cvg_auto_repair)
-		return;
-	while (repair_batch(job, batch))
-		(void) cvg_worker_wait(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
+	bool		more = compare_table(job) > 0 && cvg_auto_repair;
+
+	while (more)
+	{
+		cvg_sql_begin();
+		more = cvg_comparison_repair(job->relid, job->peer, batch);
+		cvg_sql_end();
+		if (more)
+			(void) cvg_worker_wait(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
+	}
 }
 
 /* Compare a row that store_get() has read. */

@@ -1,36 +1,30 @@
 /*-------------------------------------------------------------------------
  *
  * janitor.c
- *	  The manager's housekeeping: members, stable clock, tombstones, log,
- *	  conflicts, quarantine.
+ *	  The manager's housekeeping: members, stable clock, tombstones, log, conflicts, quarantine.
  *
- * Every task is a transaction of its own and can be cut off by a crash
- * anywhere.  A task that fails is logged and tried again later, with
- * back-off; this is the one place where the manager goes on after an error,
+ * Every task is its own transaction, and may be cut off by a crash at any point.  A task that fails is
+ * logged and retried with backoff.  This is the only place where the manager continues after an error,
  * because a bad row in one table must not end the exchange with all peers.
  *
- * The log is a ring of segments.  The current one is left for the next when
- * it has grown over converge.log_segment_size, and the next may be emptied:
- * all members have acknowledged what is in it, or it is all older than
- * converge.max_hint_age, or the log is larger than converge.max_log_size.
- * Otherwise the current one grows on, and so it does for a while after each
- * change, and after the start of the manager (cvg_log_may_turn()).
- *	 - Nobody writes to the segment that is emptied, for it was left seven
- *	   changes ago; a straggler who read the segment's number then and
- *	   inserts now is waited for by our lock, and what it inserted is looked
- *	   at under the lock.  Nobody waits for us long: lock_timeout.
- *	 - A spilled own transaction has its parts in the segment that was current
- *	   when it committed; its entry may be in the next one, after a change in
- *	   between.  The entry decides for the parts.
- *	 - Readers must not take what is gone for what never was.  The floors in
- *	   shared memory are raised before TRUNCATE, and readers look at the floor
- *	   after they have read.  If the truncation fails, floors stay raised in
- *	   memory until the next start: that only refuses what is still there.
- *	 - Floors and TRUNCATE are one transaction.
+ * The log is a ring of segments.  We move on when the current one exceeds converge.log_segment_size and
+ * the next may be emptied: all members have acknowledged its contents, or they are older than
+ * converge.max_hint_age, or the log exceeds converge.max_log_size.  Otherwise the current one keeps
+ * growing, as it also does for a while after each switch and after the manager starts
+ * (cvg_log_may_turn()).
+ *	- Nobody should be writing to the segment being emptied, which was left seven switches ago.  Our lock
+ *	  waits for a straggler, and we look at the contents again under it.  lock_timeout keeps others from
+ *	  queueing behind us for long.
+ *	- A spilled transaction of ours has its parts in the segment that was current at its commit, but its
+ *	  entry may be in the next one.  The entry decides when the parts may go.
+ *	- Readers must not mistake removed entries for ones that never existed.  So the floors in shared memory
+ *	  are raised before TRUNCATE, and readers check the floor after reading.  If truncation fails, they stay
+ *	  raised until the next start, which merely refuses entries that are still there.
+ *	- The stored floors and TRUNCATE are one transaction.
  *
- * The stable clock is committed before it is published, but asynchronously:
- * what relies on it comes later in the WAL, so it cannot survive a crash that
- * the clock does not.  New members are saved before it is computed.
+ * The stable clock is committed before it is published, but asynchronously.  Whatever relies on it comes
+ * later in the WAL, and so cannot survive a crash that the clock does not.  New members are saved before
+ * it is computed.
  *
  *-------------------------------------------------------------------------
  */
@@ -74,8 +68,8 @@
 #define CONFLICT_BUDGET_MS	1000
 
 /*
- * The stable clock moves as time goes by.  It is advanced, which is a commit,
- * so often within the time that tombstones are kept, and at least so often.
+ * The stable clock moves with time.  Advancing it takes a commit, so we do that this many times per
+ * tombstone retention, and at least at this interval.
  */
 #define STABLE_STEPS		100
 #define STABLE_INTERVAL_MAX_S	60
@@ -97,7 +91,7 @@ typedef struct Task
 	int			failures;
 } Task;
 
-/* Where the sweep over tombstones stands. */
+/* Position of the sweep over tombstones. */
 static struct
 {
 	uint64		version;		/* of the stable clock that it is about */
@@ -126,7 +120,7 @@ save_members(CvgDb *db)
 	saved = now;
 }
 
-/* Join into the slots; they may have grown meanwhile by what entries said. */
+/* Merge the clock into the slots, which applied entries may have advanced meanwhile. */
 static void
 publish_stable(CvgDb *db, CvgSlice stable)
 {
@@ -141,7 +135,7 @@ publish_stable(CvgDb *db, CvgSlice stable)
 
 		grew |= cvg_stable_raise(db, i, value);
 	}
-	/* before the lock goes: who decides by the new S must say it in its entry */
+	/* before unlocking: a writer that relies on the new clock must announce it in its entry */
 	if (grew)
 		pg_atomic_fetch_add_u64(&db->stable_version, 1);
 	LWLockRelease(&db->lock);
@@ -163,7 +157,7 @@ advance_stable(CvgDb *db)
 		return;
 	advanced_at = now;
 	limit = now - (int64) cvg_tombstone_retention_s * USECS_PER_SEC;
-	/* it may also have grown by what entries said */
+	/* applied entries may also have advanced it */
 	if (!cvg_members_stable(db, limit, &stable) && version == saved_version)
 		return;
 	cvg_sql_begin();
@@ -197,9 +191,8 @@ drop_pack_batch(CvgDb *db)
 }
 
 /*
- * One batch from where the last one stopped; returns how many were dropped.
- * Rows that share their key hash with the last row of a batch may be missed;
- * the next sweep has them.
+ * Process the next batch, and return how many were dropped.  Rows with the same key hash as a batch's last
+ * row may be missed until the next sweep.
  */
 static int
 drop_tombstone_batch(CvgDb *db)
@@ -229,8 +222,8 @@ drop_tombstone_batch(CvgDb *db)
 }
 
 /*
- * Go on with the sweep: one batch, and more for a while as long as that is
- * worth it.  A sweep ends and another begins when the stable clock has grown.
+ * Continue the sweep with one batch, and with more for a while if that pays.  After it ends, another
+ * begins when the stable clock has grown.
  */
 static void
 drop_tombstones(CvgDb *db)
@@ -255,17 +248,6 @@ drop_tombstones(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-static int64
-log_size(void)
-{
-	int64		total = 0;
-	int			i;
-
-	for (i = 0; i < CVG_LOG_SEGMENTS; i++)
-		total += cvg_log_segment_size(i);
-	return total;
-}
-
 /* What a segment holds of one origin. */
 typedef struct Held
 {
@@ -274,55 +256,38 @@ typedef struct Held
 	CvgHeld		held;
 } Held;
 
-/* Own entries elsewhere may have their parts in this segment. */
-static void
-look_at_parts(int segment, int32 own, CvgHeld *held)
-{
-	CvgStamp	stamp;
-	int64		last = cvg_log_last_with_parts(segment, own, &stamp);
-
-	if (last > held->last)
-	{
-		held->last = last;
-		held->stamp = stamp;
-	}
-}
-
-/* Fill held[] for all origins that a segment has anything of. */
+/* Fill held[] for each origin that has anything in a segment, and return their number. */
 static int
 look_at_segment(CvgDb *db, int segment, Held *held)
 {
 	int			norigins;
 	int32		ids[CVG_MAX_ORIGINS];
-	Snapshot	snapshot;
 	int			n = 0;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	norigins = db->norigins;
-	for (i = 0; i < norigins; i++)
+	for (int i = 0; i < norigins; i++)
 		ids[i] = db->origins[i].id;
 	LWLockRelease(&db->lock);
 
-	for (i = 0; i < norigins; i++)
+	for (int i = 0; i < norigins; i++)
 	{
-		Held	   *h = &held[n];
+		Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+		CvgHeld		entries = {0};
+		CvgHeld		parts = {0};
 
-		memset(h, 0, sizeof(Held));
-		h->index = i;
-		h->origin = ids[i];
-		snapshot = RegisterSnapshot(GetLatestSnapshot());
-		h->held.last = cvg_log_segment_last(segment, ids[i], snapshot, &h->held.stamp);
+		entries.last = cvg_log_segment_last(segment, ids[i], snapshot, &entries.stamp);
 		UnregisterSnapshot(snapshot);
+		/* our own entries elsewhere may have their parts in this segment */
 		if (ids[i] == db->origin)
-			look_at_parts(segment, ids[i], &h->held);
-		if (h->held.last > 0)
-			n++;
+			parts.last = cvg_log_last_with_parts(segment, ids[i], &parts.stamp);
+		if (entries.last > 0 || parts.last > 0)
+			held[n++] = (Held) {i, ids[i], parts.last > entries.last ? parts : entries};
 	}
 	return n;
 }
 
-/* Has everybody what the segment holds, or must it go all the same? */
+/* Do all members have what the segment holds, or must it go anyway? */
 static bool
 may_empty(CvgDb *db, const Held *held, int n, bool too_large)
 {
@@ -360,7 +325,7 @@ raise_floors(CvgDb *db, const Held *held, int n)
 		cvg_progress_raise_floor(held[i].origin, held[i].held.last);
 }
 
-/* Names of the members that have not taken all that is held; "" if all have. */
+/* List the members that lack some of what is held; "" if there are none. */
 static void
 name_laggards(CvgDb *db, const Held *held, int n, char *names, size_t size)
 {
@@ -383,26 +348,16 @@ name_laggards(CvgDb *db, const Held *held, int n, char *names, size_t size)
 	}
 }
 
-static void
-tell_laggards(const char *names, bool too_large)
-{
-	if (names[0] != '\0')
-		ereport(WARNING,
-				(errmsg("changes were dropped from the log that some nodes have not fetched: %s", names),
-				 too_large ?
-				 errdetail("The log is larger than converge.max_log_size (%d MB).", cvg_max_log_size_mb) :
-				 errdetail("They are older than converge.max_hint_age (%d s).", cvg_max_hint_age_s),
-				 errhint("A node that cannot get them from others either has to call converge.join() when it is back. "
-						 "If it is gone for good, call converge.forget_peer().")));
-}
-
-/* Empty a segment under its lock, if it still may be; who has not taken all of it. */
+/* Empty a segment if that is allowed, and name the members that lack some of it. */
 static bool
 empty_segment(CvgDb *db, int segment, bool too_large, char *laggards, size_t size)
 {
 	Held	   *held = palloc(sizeof(Held) * CVG_MAX_ORIGINS);
-	int			n;
+	int			n = look_at_segment(db, segment, held);
 
+	/* look without the lock first, so as not to block readers in vain */
+	if (!may_empty(db, held, n, too_large))
+		return false;
 	cvg_sql("SET LOCAL lock_timeout = '" SEGMENT_LOCK_TIMEOUT "'", "");
 	cvg_log_segment_lock(segment);
 	n = look_at_segment(db, segment, held);
@@ -414,48 +369,43 @@ empty_segment(CvgDb *db, int segment, bool too_large, char *laggards, size_t siz
 	return true;
 }
 
-/*
- * Go on in the next segment when it is time.  First a look without the lock,
- * so that readers are not bothered in vain.
- */
+/* Switch to the next segment when it is time. */
 static void
 rotate_log(CvgDb *db)
 {
 	static TimestampTz turned_at = 0;
 	int			current = db->log_segment;
 	int			next = (current + 1) % CVG_LOG_SEGMENTS;
-	bool		too_large = false;
-	bool		ready = true;
+	int64		size = 0;
+	bool		too_large;
+	bool		ready;
 	char		laggards[CVG_ERROR_LEN] = "";
 
 	if (!cvg_log_may_turn(&turned_at, GetCurrentTimestamp(), CVG_LOG_TURN_US))
 		return;
 	cvg_sql_begin();
-	if (cvg_log_segment_size(current) >= (int64) cvg_log_segment_size_mb * 1024 * 1024)
-	{
-		too_large = log_size() > (int64) cvg_max_log_size_mb * 1024 * 1024;
-		if (!cvg_log_segment_is_empty(next))
-		{
-			Held	   *held = palloc(sizeof(Held) * CVG_MAX_ORIGINS);
-			int			n = look_at_segment(db, next, held);
-
-			ready = may_empty(db, held, n, too_large) &&
-				empty_segment(db, next, too_large, laggards, sizeof(laggards));
-		}
-		if (ready)
-			cvg_node_write_segment(next);
-	}
-	else
-		ready = false;
-	cvg_sql_end();
+	ready = cvg_log_segment_size(current) >= (int64) cvg_log_segment_size_mb * 1024 * 1024;
+	for (int i = 0; ready && i < CVG_LOG_SEGMENTS; i++)
+		size += cvg_log_segment_size(i);
+	too_large = size > (int64) cvg_max_log_size_mb * 1024 * 1024;
+	ready = ready && (cvg_log_segment_is_empty(next) || empty_segment(db, next, too_large, laggards, sizeof(laggards)));
 	if (ready)
-	{
-		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		db->log_segment = next;
-		LWLockRelease(&db->lock);
-		turned_at = GetCurrentTimestamp();
-		tell_laggards(laggards, too_large);
-	}
+		cvg_node_write_segment(next);
+	cvg_sql_end();
+	if (!ready)
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	db->log_segment = next;
+	LWLockRelease(&db->lock);
+	turned_at = GetCurrentTimestamp();
+	if (laggards[0] != '\0')
+		ereport(WARNING,
+				(errmsg("changes were dropped from the log that some nodes have not fetched: %s", laggards),
+				 too_large ?
+				 errdetail("The log is larger than converge.max_log_size (%d MB).", cvg_max_log_size_mb) :
+				 errdetail("They are older than converge.max_hint_age (%d s).", cvg_max_hint_age_s),
+				 errhint("A node that cannot get them from others either has to call converge.join() when it is back. "
+						 "If it is gone for good, call converge.forget_peer().")));
 }
 
 /* ----------------------------------------------------------------
@@ -463,26 +413,21 @@ rotate_log(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* One batch of those that are too old or too many; false if it was the last. */
-static bool
-trim_conflict_batch(void)
-{
-	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_conflict_retention_s * USECS_PER_SEC;
-	bool		more;
-
-	cvg_sql_begin();
-	more = cvg_conflicts_trim(oldest, cvg_conflict_limit, CONFLICT_BATCH);
-	cvg_sql_end();
-	return more;
-}
-
+/* Delete conflicts that are too old or too many, in batches. */
 static void
 trim_conflicts(CvgDb *db)
 {
 	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), CONFLICT_BUDGET_MS);
+	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_conflict_retention_s * USECS_PER_SEC;
+	bool		more;
 
-	while (trim_conflict_batch() && GetCurrentTimestamp() < enough)
+	do
+	{
 		CHECK_FOR_INTERRUPTS();
+		cvg_sql_begin();
+		more = cvg_conflicts_trim(oldest, cvg_conflict_limit, CONFLICT_BATCH);
+		cvg_sql_end();
+	} while (more && GetCurrentTimestamp() < enough);
 }
 
 /* Record the indexes that took the place of key indexes; see keyindex.c. */
@@ -500,7 +445,7 @@ sweep_quarantine(CvgDb *db)
 	cvg_quarantine_sweep();		/* makes its own transactions */
 }
 
-/* Their owners have said which (api/compare/quarantine_rules.c). */
+/* End quarantined rows by the rules that the tables' owners have set (api/compare/discard.c). */
 static void
 end_quarantined(CvgDb *db)
 {
@@ -529,7 +474,7 @@ look_for_quarantine(CvgDb *db)
 		pg_atomic_write_u64(&db->none_quarantined, quarantined);
 }
 
-/* Row states of tables that do not keep them outside any more: some of one table each time. */
+/* Delete a batch of the states of one table that no longer keeps them outside. */
 static void
 drop_row_states(CvgDb *db)
 {
@@ -538,7 +483,7 @@ drop_row_states(CvgDb *db)
 	cvg_sql_end();
 }
 
-/* All members can read it by now: sessions describe tables anew, with numbers (core/gossip/columns.h). */
+/* Once all members can read numbers, make sessions describe their tables again (core/gossip/columns.h). */
 static void
 begin_to_count(CvgDb *db)
 {

@@ -106,18 +106,6 @@ may_take_part(Form_pg_database form)
 }
 
 static void
-see_database(Launcher *l, Form_pg_database form)
-{
-	bool		found;
-	Watched    *w = hash_search(l->databases, &form->oid, HASH_ENTER, &found);
-
-	if (!found)
-		*w = (Watched) {.dboid = form->oid,.probe_due = true};
-	w->seen = true;
-	strlcpy(w->name, NameStr(form->datname), NAMEDATALEN);
-}
-
-static void
 list_databases(Launcher *l)
 {
 	HASH_SEQ_STATUS seq;
@@ -138,9 +126,15 @@ list_databases(Launcher *l)
 	while (HeapTupleIsValid(tuple = heap_getnext(scan, ForwardScanDirection)))
 	{
 		Form_pg_database form = (Form_pg_database) GETSTRUCT(tuple);
+		bool		found;
 
-		if (may_take_part(form))
-			see_database(l, form);
+		if (!may_take_part(form))
+			continue;
+		w = hash_search(l->databases, &form->oid, HASH_ENTER, &found);
+		if (!found)
+			*w = (Watched) {.dboid = form->oid,.probe_due = true};
+		w->seen = true;
+		strlcpy(w->name, NameStr(form->datname), NAMEDATALEN);
 	}
 	table_endscan(scan);
 	table_close(rel, AccessShareLock);
@@ -224,30 +218,35 @@ manager_ended(Watched *w, TimestampTz now)
 																 pg_prng_uint32(&pg_global_prng_state)));
 }
 
-/* Is a manager running in this slot, and is one allowed to? */
-static void
-look_at_slot(CvgDb *db, bool *running, bool *wanted)
+/* Is a manager running in this slot, and is one allowed to?  db may be NULL. */
+static bool
+has_manager(CvgDb *db, bool *wanted)
 {
+	bool		running;
+
+	*wanted = true;
+	if (db == NULL)
+		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	*running = db->manager_pid != 0;
+	running = db->manager_pid != 0;
 	*wanted = db->manager_wanted;
 	LWLockRelease(&db->lock);
+	return running;
 }
 
 static void
 tend_database(Launcher *l, Watched *w, TimestampTz now)
 {
 	CvgDb	   *db;
-	bool		running = false;
-	bool		wanted = true;
+	bool		running;
+	bool		wanted;
 	pid_t		pid;
 
 	if (w->handle != NULL &&
 		GetBackgroundWorkerPid(w->handle, &pid) == BGWH_STOPPED)
 		manager_ended(w, now);
 	db = cvg_db_find(w->dboid);
-	if (db != NULL)
-		look_at_slot(db, &running, &wanted);
+	running = has_manager(db, &wanted);
 	if (running)
 		w->probe_due = false;
 	if (w->handle != NULL)
@@ -269,12 +268,9 @@ static void
 forget_database(Launcher *l, Watched *w)
 {
 	CvgDb	   *db = cvg_db_find(w->dboid);
-	bool		running = false;
 	bool		wanted;
 
-	if (db != NULL)
-		look_at_slot(db, &running, &wanted);
-	if (running)
+	if (has_manager(db, &wanted))
 		return;
 	if (db != NULL)
 		cvg_db_release(w->dboid);
@@ -332,21 +328,6 @@ launcher_round(Launcher *l, bool reloaded)
 	}
 }
 
-static Launcher *
-make_launcher(void)
-{
-	Launcher   *l = MemoryContextAllocZero(TopMemoryContext, sizeof(Launcher));
-	HASHCTL		ctl = {0};
-
-	ctl.keysize = sizeof(Oid);
-	ctl.entrysize = sizeof(Watched);
-	l->databases = hash_create("pg_converge databases", 32, &ctl,
-							   HASH_ELEM | HASH_BLOBS);
-	l->round = AllocSetContextCreate(TopMemoryContext, "pg_converge launcher round",
-									 ALLOCSET_DEFAULT_SIZES);
-	return l;
-}
-
 /* Sleep until there is something to do. */
 static void
 rest(Launcher *l)
@@ -365,7 +346,8 @@ rest(Launcher *l)
 void
 cvg_launcher_main(Datum arg)
 {
-	Launcher   *l;
+	HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(Watched)};
+	Launcher	l = {0};
 	bool		reloaded = false;
 
 	cvg_worker_start(InvalidOid);
@@ -374,14 +356,15 @@ cvg_launcher_main(Datum arg)
 	cvg_shared->launcher_pid = MyProcPid;
 	cvg_shared->launcher_latch = MyLatch;
 	LWLockRelease(&cvg_shared->lock);
-	l = make_launcher();
+	l.databases = hash_create("pg_converge databases", 32, &ctl, HASH_ELEM | HASH_BLOBS);
+	l.round = AllocSetContextCreate(TopMemoryContext, "pg_converge launcher round", ALLOCSET_DEFAULT_SIZES);
 
 	for (;;)
 	{
-		MemoryContextSwitchTo(l->round);
-		launcher_round(l, reloaded);
+		MemoryContextSwitchTo(l.round);
+		launcher_round(&l, reloaded);
 		pgstat_report_stat(true);
-		rest(l);
+		rest(&l);
 		reloaded = cvg_worker_reload();
 	}
 }

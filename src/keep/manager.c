@@ -74,7 +74,6 @@ typedef struct Manager
 	Oid			dboid;
 	uint64		settings;		/* hash of ours in pg_db_role_setting */
 	TimestampTz checked_at;
-	bool		fresh;			/* peers are configured for the first time */
 	bool		woken;			/* since checked_at */
 	bool		name_noted;		/* converge.node_database is set */
 	TimestampTz wake_at;		/* when there is work next */
@@ -87,12 +86,6 @@ static Manager manager;			/* for the exit callback too */
  *		Settings
  * ----------------------------------------------------------------
  */
-
-static uint64
-hash_string(const char *s)
-{
-	return DatumGetUInt64(hash_any_extended((const unsigned char *) s, (int) strlen(s), 0));
-}
 
 /* Hash of our settings in one row of pg_db_role_setting. */
 static uint64
@@ -116,7 +109,7 @@ hash_settings(Relation rel, HeapTuple tuple)
 
 		if (pg_strncasecmp(setting, "converge.", 9) == 0 &&
 			pg_strncasecmp(setting, "converge.node_database=", 23) != 0)
-			hash += hash_string(setting);
+			hash += cvg_hash_string(setting);
 	}
 	return hash;
 }
@@ -303,31 +296,25 @@ end_for_good(Manager *m)
 static int
 peer_index(CvgDb *db, const char *name)
 {
-	int			vacant = -1;
-	int			i;
+	CvgPeerSlot *slot = cvg_peer_slot(db, name);
 
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; slot == NULL && i < CVG_MAX_PEERS; i++)
 	{
-		if (db->peers[i].in_use && strcmp(db->peers[i].name, name) == 0)
-			return i;
-		if (vacant < 0 && !db->peers[i].in_use && db->peers[i].pid == 0)
-			vacant = i;
+		if (db->peers[i].in_use || db->peers[i].pid != 0)
+			continue;
+		slot = &db->peers[i];
+		*slot = (CvgPeerSlot) {.in_use = true};
+		strlcpy(slot->name, name, CVG_NAME_LEN);
 	}
-	if (vacant >= 0)
-	{
-		memset(&db->peers[vacant], 0, sizeof(CvgPeerSlot));
-		db->peers[vacant].in_use = true;
-		strlcpy(db->peers[vacant].name, name, CVG_NAME_LEN);
-	}
-	return vacant;
+	return slot != NULL ? slot - db->peers : -1;
 }
 
-/* One entry of converge.peers. */
+/* Apply one entry of converge.peers.  When the manager starts, every entry counts as changed. */
 static void
-configure_peer(Manager *m, const CvgPeerSpec *spec)
+configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 {
 	CvgDb	   *db = m->db;
-	uint64		hash = hash_string(spec->conninfo);
+	uint64		hash = cvg_hash_string(spec->conninfo);
 	bool		changed = false;
 	int			i;
 
@@ -337,7 +324,7 @@ configure_peer(Manager *m, const CvgPeerSpec *spec)
 	i = peer_index(db, spec->name);
 	if (i >= 0)
 	{
-		changed = db->peers[i].conninfo_hash != hash || m->fresh;
+		changed = db->peers[i].conninfo_hash != hash || starting;
 		db->peers[i].conninfo_hash = hash;
 		if (changed)
 		{
@@ -355,7 +342,7 @@ configure_peer(Manager *m, const CvgPeerSpec *spec)
 }
 
 static void
-configure_peers(Manager *m)
+configure_peers(Manager *m, bool starting)
 {
 	CvgPeerSpec *specs;
 	int			nspecs = cvg_peers_now(&specs);
@@ -364,7 +351,7 @@ configure_peers(Manager *m)
 	for (i = 0; i < CVG_MAX_PEERS; i++)
 		m->receivers[i].configured = false;
 	for (i = 0; i < nspecs; i++)
-		configure_peer(m, &specs[i]);
+		configure_peer(m, &specs[i], starting);
 	cvg_peers_free(specs, nspecs);
 	for (i = 0; i < CVG_MAX_PEERS; i++)
 	{
@@ -373,45 +360,36 @@ configure_peers(Manager *m)
 	}
 }
 
-/* Load what peer_pause(), peer_resume() and forget_peer() have recorded.  False if that has changed meanwhile. */
-static bool
-try_read_orders(Manager *m)
-{
-	CvgDb	   *db = m->db;
-	bool		paused[CVG_MAX_PEERS] = {false};
-	ListCell   *lc;
-	uint32		pauses;
-	bool		current;
-	int			i;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	pauses = db->pauses;
-	LWLockRelease(&db->lock);
-	cvg_sql_begin();
-	cvg_members_load(db);
-	foreach(lc, cvg_peer_state_paused())
-	{
-		for (i = 0; i < CVG_MAX_PEERS; i++)
-		{
-			if (strcmp(db->peers[i].name, lfirst(lc)) == 0)
-				paused[i] = true;
-		}
-	}
-	cvg_sql_end();
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	current = pauses == db->pauses;
-	for (i = 0; current && i < CVG_MAX_PEERS; i++)
-		db->peers[i].paused = paused[i];
-	LWLockRelease(&db->lock);
-	return current;
-}
-
+/* Load what peer_pause(), peer_resume() and forget_peer() have recorded; start over if a pause changes meanwhile. */
 static void
-read_orders(Manager *m)
+read_orders(CvgDb *db)
 {
-	while (!try_read_orders(m))
+	bool		current = false;
+
+	while (!current)
+	{
+		bool		paused[CVG_MAX_PEERS] = {false};
+		uint32		pauses;
+
 		CHECK_FOR_INTERRUPTS();
+		LWLockAcquire(&db->lock, LW_SHARED);
+		pauses = db->pauses;
+		LWLockRelease(&db->lock);
+		cvg_sql_begin();
+		cvg_members_load(db);
+		foreach_ptr(char, name, cvg_peer_state_paused())
+		{
+			for (int i = 0; i < CVG_MAX_PEERS; i++)
+				paused[i] |= strcmp(db->peers[i].name, name) == 0;
+		}
+		cvg_sql_end();
+
+		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+		current = pauses == db->pauses;
+		for (int i = 0; current && i < CVG_MAX_PEERS; i++)
+			db->peers[i].paused = paused[i];
+		LWLockRelease(&db->lock);
+	}
 }
 
 static void
@@ -544,7 +522,7 @@ check_foundations(Manager *m)
 		end_for_good(m);
 	if (changed)
 		end_for_restart(m, "settings were changed");
-	read_orders(m);
+	read_orders(m->db);
 	m->name_noted = m->name_noted || cvg_name_note();
 }
 
@@ -565,20 +543,14 @@ check_claims(Manager *m)
 }
 
 static void
-reload(Manager *m)
-{
-	if (!has_node_name() || strcmp(cvg_node_name, m->db->node_name) != 0)
-		end_for_restart(m, "converge.node_name was changed");
-	configure_peers(m);
-}
-
-static void
 turn(Manager *m, bool reloaded)
 {
 	bool		wanted;
 
+	if (reloaded && (!has_node_name() || strcmp(cvg_node_name, m->db->node_name) != 0))
+		end_for_restart(m, "converge.node_name was changed");
 	if (reloaded)
-		reload(m);
+		configure_peers(m, false);
 	LWLockAcquire(&m->db->lock, LW_SHARED);
 	wanted = m->db->manager_wanted;
 	LWLockRelease(&m->db->lock);
@@ -646,10 +618,8 @@ make_ready(Manager *m)
 	if (!fits)
 		cvg_identity_renew(m->db, NULL, cvg_members_let_take_back);
 	cvg_identity_extend_ceiling(m->db);
-	m->fresh = true;
-	configure_peers(m);
-	m->fresh = false;
-	read_orders(m);
+	configure_peers(m, true);
+	read_orders(m->db);
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
 	m->db->members_read = true;
 	LWLockRelease(&m->db->lock);
@@ -682,14 +652,11 @@ cvg_manager_main(Datum arg)
 
 	for (;;)
 	{
-		TimestampTz now = GetCurrentTimestamp();
-
-		m->wake_at = TimestampTzPlusMilliseconds(now, TURN_MS);
+		m->wake_at = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TURN_MS);
 		turn(m, reloaded);
 		Assert(CurrentMemoryContext == TopMemoryContext);
 		pgstat_report_stat(false);
-		now = GetCurrentTimestamp();
-		m->woken |= cvg_worker_wait(Max(TimestampDifferenceMilliseconds(now, m->wake_at), 1),
+		m->woken |= cvg_worker_wait(Max(TimestampDifferenceMilliseconds(GetCurrentTimestamp(), m->wake_at), 1),
 									CVG_WAIT_MANAGER_MAIN);
 		reloaded = cvg_worker_reload();
 	}

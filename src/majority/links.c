@@ -113,11 +113,10 @@ open_link(void *arg)
 				 errmsg("node \"%s\" is not in converge.peers", link->node_name)));
 	link->conn = cvg_conn_open(link->node_name, conninfo, "pg_converge asker", OPEN_MS);
 	pfree(conninfo);
-	if (!cvg_conn_has_function(link->conn, "converge.vote(pg_catalog.bytea)", OPEN_MS))
+	if (!cvg_conn_try_prepare(link->conn, "converge.vote", OPEN_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs an older version of pg_converge", link->node_name)));
-	cvg_conn_prepare(link->conn, "converge.vote", OPEN_MS);
 }
 
 static bool

@@ -12,8 +12,8 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
-#include "group/lives.h"
 #include "group/join.h"
+#include "group/lives.h"
 #include "levels.h"
 #include "log/xactlog.h"
 #include "majority/places.h"

@@ -41,34 +41,25 @@ cvg_all_members(CvgDb *db, CvgElectorate *members)
 	LWLockRelease(&db->lock);
 }
 
-/* Wake the asker if it runs.  Otherwise, return whether it is our turn to start it. */
-static bool
-is_to_start(CvgDb *db)
-{
-	CvgAsker   *asker = cvg_asker(db);
-	int64		now = cvg_boot_clock();
-	bool		start = false;
-
-	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
-	if (asker->pid != 0)
-		SetLatch(asker->latch);
-	else if (asker->started_at == 0 || now - asker->started_at > START_US)
-	{
-		start = true;
-		asker->started_at = now;
-	}
-	LWLockRelease(&cvg_shared->majority.lock);
-	return start;
-}
-
 /* Wake or start the asker; false if no worker slot is free. */
 static bool
 wake_asker(CvgDb *db)
 {
-	if (!is_to_start(db) || cvg_worker_launch("cvg_asker_main", "asker", db->node_name, MyDatabaseId, NULL, NULL))
+	CvgAsker   *asker = cvg_asker(db);
+	int64		now = cvg_boot_clock();
+	bool		start;
+
+	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
+	start = asker->pid == 0 && (asker->started_at == 0 || now - asker->started_at > START_US);
+	if (start)
+		asker->started_at = now;
+	else if (asker->pid != 0)
+		SetLatch(asker->latch);
+	LWLockRelease(&cvg_shared->majority.lock);
+	if (!start || cvg_worker_launch("cvg_asker_main", "asker", db->node_name, MyDatabaseId, NULL, NULL))
 		return true;
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
-	cvg_asker(db)->started_at = 0;
+	asker->started_at = 0;
 	LWLockRelease(&cvg_shared->majority.lock);
 	return false;
 }

@@ -26,8 +26,9 @@
 #include "utils/timestamp.h"
 #include "varlena.h"
 
-CvgVoterSelf
-cvg_voter_self(CvgDb *db)
+/* This node's current identity as a voter; palloc'ed. */
+static CvgVoterSelf
+voter_self(CvgDb *db)
 {
 	const CvgMajority *m = &cvg_shared->majority;
 	char	   *replica_id = palloc(CVG_NAME_LEN);
@@ -123,7 +124,6 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	char	   *index;
 	char	   *definition;
 	CvgClockEntry last;
-	CvgBuf		clock;
 	bool		behind;
 
 	cvg_reader_init(&r, req->value);
@@ -149,10 +149,7 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id), db->last_committed_seq};
 	LWLockRelease(&db->commit_lock);
-	cvg_buf_init(&clock);
-	if (cvg_vclock_from_entries(&last, 1, &clock) != CVG_OK)
-		elog(ERROR, "invalid replica id");
-	cvg_vote_say_clock(cvg_buf_slice(&clock), out);
+	cvg_vote_say_clock(cvg_make_clock(&last, 1), out);
 }
 
 /* ----------------------------------------------------------------
@@ -204,17 +201,12 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	CvgVoterSelf self;
 	CvgVoteRequest req;
 	CvgBuf		out;
-	CvgStatus	status = cvg_vote_request_decode(request, &req);
 
-	if (status != CVG_OK)
-		ereport(ERROR,
-				(errcode(status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED : ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("invalid request for a vote"),
-				 errdetail("Reason: %s.", cvg_status_message(status))));
+	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
 	cvg_buf_init(&out);
 	if (is_for_voters(req.kind) && cvg_vote_may_write(&store, &req))
 		cvg_votes_lock();
-	self = cvg_voter_self(db);		/* read the clock after waiting for the lock */
+	self = voter_self(db);		/* read the clock after waiting for the lock */
 	if (req.kind == CVG_VOTE_DROP)
 		drop_lease(&self, &req, &out);
 	else if (req.kind == CVG_VOTE_RIVAL)
@@ -338,7 +330,7 @@ cvg_bids_tend(CvgDb *db)
 		if (n > 0)
 		{
 			cvg_votes_lock();
-			self = cvg_voter_self(db);
+			self = voter_self(db);
 			cvg_vote_forget(&self, &store, mark.entries);
 		}
 		cvg_sql_end();

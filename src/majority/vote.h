@@ -13,9 +13,6 @@
 #include "core/majority/vote.h"
 #include "shmem.h"
 
-/* This node's current identity as a voter; palloc'ed. */
-extern CvgVoterSelf cvg_voter_self(CvgDb *db);
-
 /* Is that node a voter, as far as we know?  This node need not be one. */
 extern bool cvg_is_voter(const char *node_name);
 

@@ -35,7 +35,7 @@ static const char *const setting_names[] = {
 
 StaticAssertDecl(lengthof(setting_names) == CVG_COMMAND_SETTINGS, "a place for each setting");
 
-/* The schemas in which names are looked up now: "$user" is another one elsewhere. */
+/* The effective search path, because "$user" means something else on another node. */
 static char *
 present_path(void)
 {
@@ -65,7 +65,7 @@ cvg_command_settings(char **settings)
 							   GetConfigOption(setting_names[i], false, false));
 }
 
-/* Does it make a table of what a query finds? */
+/* Does the statement create a table from a query's rows? */
 static bool
 copies_rows(Node *stmt)
 {
@@ -98,7 +98,7 @@ why_not(Node *stmt)
 	}
 }
 
-/* Positions in an error are of the command, and not of the statement that it is in. */
+/* Make error positions refer to the command, rather than to the statement that contains it. */
 static void
 parse_error_context(void *arg)
 {
@@ -143,37 +143,22 @@ set_option(const char *name, const char *value)
 	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE, true, 0, false);
 }
 
-/* Those that we know, and no others that a peer might like to set. */
-static void
-take_settings(const CvgCommand *command)
-{
-	int			i;
-
-	for (i = 0; i < CVG_COMMAND_SETTINGS; i++)
-	{
-		size_t		len = strlen(setting_names[i]);
-
-		if (strncmp(command->settings[i], setting_names[i], len) == 0 &&
-			command->settings[i][len] == '=')
-			set_option(setting_names[i], command->settings[i] + len + 1);
-	}
-	set_option("session_replication_role", "origin");
-	set_option("lock_timeout", LOCK_TIMEOUT);
-}
-
+/* Only the settings that we know are adopted, whatever else a peer may send. */
 int
 cvg_command_enter(const CvgCommand *command)
 {
 	int			nest = NewGUCNestLevel();
 
-	take_settings(command);
-	return nest;
-}
+	for (int i = 0; i < CVG_COMMAND_SETTINGS; i++)
+	{
+		size_t		len = strlen(setting_names[i]);
 
-void
-cvg_command_leave_settings(int nest)
-{
-	AtEOXact_GUC(false, nest);
+		if (strncmp(command->settings[i], setting_names[i], len) == 0 && command->settings[i][len] == '=')
+			set_option(setting_names[i], command->settings[i] + len + 1);
+	}
+	set_option("session_replication_role", "origin");
+	set_option("lock_timeout", LOCK_TIMEOUT);
+	return nest;
 }
 
 /* ----------------------------------------------------------------
@@ -189,7 +174,7 @@ stamp_of(const CvgCommand *command)
 	return colon != NULL ? strtoll(colon + 1, NULL, 10) : 0;
 }
 
-/* The column that has the name, or had it last and lives on; 0 if there is none. */
+/* The column with this name, or else the last one that had it if that still exists; otherwise 0. */
 static AttrNumber
 column_named(Oid relid, const char *name)
 {
@@ -209,12 +194,7 @@ column_named(Oid relid, const char *name)
 	return last != NULL && get_attname(relid, last->attnum, true) != NULL ? last->attnum : InvalidAttrNumber;
 }
 
-/* ----------------------------------------------------------------
- *		What a command sets
- * ----------------------------------------------------------------
- */
-
-/* One that a later one replaces, in words; NULL: others do not compete with it. */
+/* A key for what an ALTER TABLE subcommand sets, or NULL if commands do not compete for it. */
 static char *
 altered(Oid relid, const AlterTableCmd *cmd)
 {
@@ -244,6 +224,7 @@ altered(Oid relid, const AlterTableCmd *cmd)
 	return cmd->name != NULL ? psprintf("%s of %u.%d", what, relid, column_named(relid, cmd->name)) : NULL;
 }
 
+/* A key for what a whole statement replaces, or NULL. */
 static char *
 replaced(Node *stmt)
 {
@@ -277,42 +258,35 @@ replaced(Node *stmt)
 	return key.data;
 }
 
+/* Append the keys (String) of all that a statement sets. */
 static List *
 add_sets(List *sets, Node *stmt)
 {
 	char	   *set = replaced(stmt);
-	ListCell   *lc;
 
 	if (set != NULL)
-		sets = lappend(sets, set);
+		sets = lappend(sets, makeString(set));
 	if (IsA(stmt, AlterTableStmt))
 	{
 		Oid			relid = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
 
-		foreach(lc, ((AlterTableStmt *) stmt)->cmds)
+		foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
 		{
-			set = altered(relid, lfirst_node(AlterTableCmd, lc));
+			set = altered(relid, cmd);
 			if (set != NULL)
-				sets = lappend(sets, set);
+				sets = lappend(sets, makeString(set));
 		}
 	}
 	return sets;
 }
 
 static bool
-has_set(List *sets, const char *set)
+has_set(List *sets, char *set)
 {
-	ListCell   *lc;
-
-	foreach(lc, sets)
-	{
-		if (set != NULL && strcmp(lfirst(lc), set) == 0)
-			return true;
-	}
-	return false;
+	return set != NULL && list_member(sets, makeString(set));
 }
 
-/* What later commands have set that were run here. */
+/* The keys of all that was set by later commands that have run here. */
 static List *
 later_sets(const CvgCommand *command)
 {
@@ -325,17 +299,12 @@ later_sets(const CvgCommand *command)
 		int			nest = cvg_command_enter(later);
 
 		sets = add_sets(sets, cvg_command_parse(later->text)->stmt);
-		cvg_command_leave_settings(nest);
+		AtEOXact_GUC(false, nest);
 	}
 	return sets;
 }
 
-/* ----------------------------------------------------------------
- *		Taking it out
- * ----------------------------------------------------------------
- */
-
-/* Call a column as it is called by now; true if that is another name. */
+/* Replace a column's name with its current one; true if that differs. */
 static bool
 follow_name(Oid relid, char **name)
 {

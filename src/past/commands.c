@@ -1,15 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * commands.c
- *	  Commands that travel: what they are, and whose rights they have here.
+ *	  Running replicated commands, and choosing the role they run as.
  *
- * A command is text of another node, and that node may be hostile.  It never
- * runs as a superuser, and always security-restricted, with settings rolled back
- * after it.  Where converge.accept_ddl is "tables" it is one that alters a table
- * replicated here, or makes or drops an index of one, and runs as the table's
- * owner; where it is "all" it is any, and runs as the role that has the name
- * of who issued it.  If that is a superuser here, what "tables" allows still runs, as
- * the owner.
+ * A command is text from another node, which may be hostile.  It never runs as a superuser, it is always
+ * security-restricted, and its settings are rolled back afterwards.  If converge.accept_ddl is "tables",
+ * it may only alter a table that is replicated here, or create or drop an index on one, and it runs as the
+ * table's owner.  With "all" it may be anything, and runs as the role with the issuer's name.  If that is
+ * a superuser here, whatever "tables" allows still runs, as the owner.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,6 +30,7 @@
 #include "parser/parse_node.h"
 #include "parser/parse_type.h"
 #include "past/commands.h"
+#include "table/as_owner.h"
 #include "table/relcache.h"
 #include "tcop/dest.h"
 #include "tcop/utility.h"
@@ -49,7 +48,7 @@ bool		cvg_command_running = false;
  * ----------------------------------------------------------------
  */
 
-/* Table of a DROP INDEX, if it is one table. */
+/* The table of a DROP INDEX, if all its indexes belong to the same one. */
 static Oid
 dropped_index_table(const DropStmt *drop)
 {
@@ -68,8 +67,9 @@ dropped_index_table(const DropStmt *drop)
 	return result;
 }
 
-Oid
-cvg_command_table(Node *stmt)
+/* The table that a command alters, or whose index or policy it concerns; otherwise InvalidOid. */
+static Oid
+command_table(Node *stmt)
 {
 	RangeVar   *table = NULL;
 
@@ -125,7 +125,7 @@ cvg_command_needs_superuser(Node *stmt)
 
 	if (!superuser())
 		return false;
-	owner = owner_of(cvg_command_table(stmt));
+	owner = owner_of(command_table(stmt));
 	return !OidIsValid(owner) || superuser_arg(owner);
 }
 
@@ -155,7 +155,7 @@ cvg_command_is_concurrent(Node *stmt)
 	return concurrent != NULL && *concurrent;
 }
 
-/* Run the statement instead of the text, and without CONCURRENTLY, which cannot be run inside of a transaction. */
+/* Run the parsed statement instead of the text, without CONCURRENTLY, which cannot run in a transaction. */
 static void
 execute_plainly(const char *text, RawStmt *raw)
 {
@@ -217,7 +217,7 @@ cvg_command_execute(const char *text, RawStmt *raw)
  * ----------------------------------------------------------------
  */
 
-/* Is it a replicated table of users?  The command locks it anew. */
+/* Is it a user's replicated table?  The command will lock it again. */
 static bool
 is_replicated(Oid table)
 {
@@ -231,7 +231,7 @@ is_replicated(Oid table)
 	return result;
 }
 
-/* The owner of a table, if who issued the command may alter it. */
+/* The owner of a table; ERROR unless the command's issuer may alter it. */
 static Oid
 table_owner(const CvgCommand *command, Oid table)
 {
@@ -263,7 +263,7 @@ choose_role(const CvgCommand *command, Node *stmt, int accept)
 
 	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) && !superuser_arg(role))
 		return role;
-	table = cvg_command_table(stmt);
+	table = command_table(stmt);
 	if (is_replicated(table))
 		return table_owner(command, table);
 	if (accept != CVG_ACCEPT_ALL)
@@ -283,49 +283,50 @@ choose_role(const CvgCommand *command, Node *stmt, int accept)
 			 errhint("Use SET ROLE before converge.execute_ddl().")));
 }
 
-/* Do something with a command as who it runs as. */
-static void
-with_rights(const CvgCommand *command, int accept,
-			void (*work) (const CvgCommand *command, RawStmt *raw, void *arg), void *arg)
+/* A command whose settings and role are in effect. */
+typedef struct Entered
 {
-	int			nest = cvg_command_enter(command);
+	int			nest;
 	RawStmt    *raw;
-	Oid			role;
-	Oid			user;
-	int			security;
+	CvgAsOwner	outer;
+} Entered;
 
-	raw = cvg_command_parse(command->text);
-	role = choose_role(command, raw->stmt, accept);
-	GetUserIdAndSecContext(&user, &security);
-	SetUserIdAndSecContext(role, security | SECURITY_LOCAL_USERID_CHANGE |
-						   SECURITY_RESTRICTED_OPERATION);
-	work(command, raw, arg);
-	SetUserIdAndSecContext(user, security);
-	cvg_command_leave_settings(nest);
+static Entered
+enter(const CvgCommand *command, int accept)
+{
+	Entered		entered = {cvg_command_enter(command)};
+
+	entered.raw = cvg_command_parse(command->text);
+	entered.outer = cvg_as_owner_begin(choose_role(command, entered.raw->stmt, accept));
+	return entered;
 }
 
 static void
-execute(const CvgCommand *command, RawStmt *raw, void *arg)
+leave(const Entered *entered)
 {
-	cvg_command_execute(command->text, raw);
+	cvg_as_owner_end(&entered->outer);
+	AtEOXact_GUC(false, entered->nest);
 }
 
 void
 cvg_command_run(const CvgCommand *command, int accept)
 {
-	with_rights(command, accept, execute, NULL);
+	Entered		entered = enter(command, accept);
+
+	cvg_command_execute(command->text, entered.raw);
+	leave(&entered);
 }
 
 /* ----------------------------------------------------------------
- *		Is what a command would make the same as what is there?
+ *		Comparing a command with what exists
  *
- * Two nodes may add one column at the same time.  Each then has the other's
- * command fail; if the columns are alike that does no harm, and else somebody
- * has to decide.  Compared is what rows depend on: type, NOT NULL, default.
+ * Two nodes may add the same column concurrently, and then each one's command fails on the other.  That is
+ * harmless if the columns are alike; otherwise somebody has to decide.  We compare what rows depend on:
+ * type, NOT NULL and default.
  * ----------------------------------------------------------------
  */
 
-/* serial is no type: an integer with a sequence of its own. */
+/* serial is not a type, but an integer with its own sequence. */
 static Oid
 serial_type(const TypeName *name)
 {
@@ -359,7 +360,7 @@ find_constraint(const ColumnDef *def, ConstrType type)
 	return NULL;
 }
 
-/* The default of a column as the catalog has it, NULL if there is none. */
+/* A column's default from the catalog, or NULL. */
 static Node *
 present_default(Relation rel, AttrNumber attnum)
 {
@@ -387,7 +388,7 @@ same_default(Relation rel, Form_pg_attribute att, const ColumnDef *def)
 								   att->atttypmod, NameStr(att->attname), '\0'));
 }
 
-/* Its columns are NOT NULL, whether the command says so or not. */
+/* Primary key columns are NOT NULL, whether the command says so or not. */
 static bool
 in_primary_key(Relation rel, AttrNumber attnum)
 {
@@ -426,9 +427,8 @@ column_difference(Relation rel, const ColumnDef *def)
 }
 
 /*
- * Do the columns of ALTER TABLE ADD COLUMN or CREATE TABLE agree with those of the
- * same names that are there?  In words, palloc'ed; NULL of other commands.  ERROR if
- * the command makes no sense here.
+ * Describe whether the columns of an ALTER TABLE ADD COLUMN or CREATE TABLE agree with the existing ones
+ * of the same names.  NULL for other commands; ERROR if the command makes no sense here.
  */
 static char *
 compare_definitions(Node *stmt)
@@ -461,24 +461,14 @@ compare_definitions(Node *stmt)
  * ----------------------------------------------------------------
  */
 
-/* Unless a later one has done it already. */
-static void
-execute_arrived(const CvgCommand *command, RawStmt *raw, void *arg)
-{
-	CvgLater	later = cvg_later_look(command, raw);
-
-	if (later != CVG_LATER_ALL)
-		execute_changed(command->text, raw, later == CVG_LATER_CHANGED);
-}
-
-/* What commands have left to be done for a table. */
+/* Work on a table that a command has deferred. */
 typedef struct Left
 {
 	void		(*work) (Oid relid);
 	Oid			relid;
 } Left;
 
-/* In memory of the transaction. */
+/* These live in the transaction's memory. */
 static List *left = NIL;
 static const char *failure = NULL;
 
@@ -489,7 +479,7 @@ forget(void *arg)
 	failure = NULL;
 }
 
-/* The memory for them; they are forgotten with it. */
+/* That memory, after arranging to forget them when it is reset. */
 static MemoryContext
 transaction_memory(void)
 {
@@ -546,43 +536,37 @@ cvg_command_failure(void)
 	return failure;
 }
 
-/* arg: char **, in a context that outlives a subtransaction. */
-static void
-compare(const CvgCommand *command, RawStmt *raw, void *arg)
-{
-	*(char **) arg = compare_definitions(raw->stmt);
-}
-
 typedef struct Attempt
 {
 	const CvgCommand *command;
-	void		(*work) (const CvgCommand *command, RawStmt *raw, void *arg);
-	void	   *arg;
+	char	   *compared;		/* result of compare() */
 } Attempt;
 
+/* A CvgAttemptFn: run whatever later commands have left of this one. */
 static void
-attempt_with_rights(void *arg)
+execute_arrived(void *arg)
+{
+	const CvgCommand *command = ((Attempt *) arg)->command;
+	Entered		entered = enter(command, cvg_accept_ddl);
+	CvgLater	later = cvg_later_look(command, entered.raw);
+
+	if (later != CVG_LATER_ALL)
+		execute_changed(command->text, entered.raw, later == CVG_LATER_CHANGED);
+	leave(&entered);
+}
+
+/* A CvgAttemptFn. */
+static void
+compare(void *arg)
 {
 	Attempt    *attempt = arg;
+	Entered		entered = enter(attempt->command, cvg_accept_ddl);
 
-	with_rights(attempt->command, cvg_accept_ddl, attempt->work, attempt->arg);
+	attempt->compared = compare_definitions(entered.raw->stmt);
+	leave(&entered);
 }
 
-/* In a subtransaction; what it failed with, palloc'ed, or NULL. */
-static ErrorData *
-try_with_rights(const CvgCommand *command,
-				void (*work) (const CvgCommand *command, RawStmt *raw, void *arg), void *arg)
-{
-	Attempt		attempt = {command, work, arg};
-	int			nleft = list_length(left);
-	ErrorData  *error = cvg_attempt(attempt_with_rights, &attempt);
-
-	if (error != NULL)
-		left = list_truncate(left, nleft);
-	return error;
-}
-
-/* Somebody was in the way, or a disk is full; nothing is wrong with the command. */
+/* Is the error transient, such as a lock conflict or a full disk? */
 static bool
 is_passing(const ErrorData *error)
 {
@@ -592,38 +576,35 @@ is_passing(const ErrorData *error)
 		category == ERRCODE_SYSTEM_ERROR || error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE;
 }
 
-/*
- * What is recorded of a failure.  Where something is there already that another
- * node has made at the same time, the two may differ.
- */
+/* The text to record for a failure.  If the object already exists, say whether its definition differs. */
 static char *
-describe(const CvgCommand *command, const ErrorData *error)
+describe(Attempt *attempt, const ErrorData *error)
 {
-	char	   *compared = NULL;
-	char	   *text = psprintf("%s%s%s", error->message, error->detail != NULL ? ": " : "",
-								error->detail != NULL ? error->detail : "");
+	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) : error->message;
 
 	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN && error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
 		return text;
-	if (try_with_rights(command, compare, &compared) != NULL || compared == NULL)
+	if (cvg_attempt(compare, attempt) != NULL || attempt->compared == NULL)
 		return text;
-	return psprintf("%s; %s", text, compared);
+	return psprintf("%s; %s", text, attempt->compared);
 }
 
 void
 cvg_command_arrived(const CvgCommand *command)
 {
+	Attempt		attempt = {command};
+	int			nleft = list_length(left);
+	const char *text = NULL;
 	ErrorData  *error;
-	char	   *text;
 
 	if (cvg_accept_ddl == CVG_ACCEPT_OFF)
-		text = pstrdup("it was not run: converge.accept_ddl is off");
-	else
+		text = "it was not run: converge.accept_ddl is off";
+	else if ((error = cvg_attempt(execute_arrived, &attempt)) != NULL)
 	{
-		error = try_with_rights(command, execute_arrived, NULL);
-		if (error != NULL && is_passing(error))
+		left = list_truncate(left, nleft);
+		if (is_passing(error))
 			ThrowErrorData(error);
-		text = error != NULL ? describe(command, error) : NULL;
+		text = describe(&attempt, error);
 	}
 	cvg_command_note(command->id, text);
 	if (text == NULL)

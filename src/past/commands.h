@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * commands.h
- *	  Commands that travel (catalog/commands.h): what they are, and running them.
+ *	  Running replicated commands (catalog/commands.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -13,43 +13,40 @@
 #include "nodes/parsenodes.h"
 #include "past/command_text.h"
 
-/* The table that it alters, or whose index it makes or drops; else InvalidOid. */
-extern Oid	cvg_command_table(Node *stmt);
-
-/* We are a superuser, and no other role could run it elsewhere. */
+/* Are we a superuser, and could no other role run the command on other nodes? */
 extern bool cvg_command_needs_superuser(Node *stmt);
 
 /* Does it say CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
 
-/* Is a command being run that was sent, or has come?  What is in it does not travel by itself. */
+/* Is a replicated command running, ours or another node's?  Commands nested in it are not sent separately. */
 extern bool cvg_command_running;
 
-/* Run it as who we are, in this transaction; CONCURRENTLY means nothing there. */
+/* Run it as the current role, in this transaction; CONCURRENTLY is ignored. */
 extern void cvg_command_execute(const char *text, RawStmt *raw);
 
 /*
- * Run a command of another node with the rights that it may have here; accept is
- * a value of converge.accept_ddl.  ERROR if that does not allow it.
+ * Run another node's command with the privileges that it may have here.  accept is a value of
+ * converge.accept_ddl; ERROR if that does not allow the command.
  */
 extern void cvg_command_run(const CvgCommand *command, int accept);
 
 /*
- * It has come from another node: run it as converge.accept_ddl says, and record what
- * came of it.  ERROR if it has to be tried again.
+ * Run a command that has just arrived, as converge.accept_ddl says, and record the result.  ERROR if it
+ * should be retried.
  */
 extern void cvg_command_arrived(const CvgCommand *command);
 
-/* Is it a command of another node that is being run? */
+/* Is another node's command running? */
 extern bool cvg_command_is_foreign(void);
 
-/* Such a command has something to do with a table after the rest of its entry. */
+/* For such a command: defer some work on a table until the rest of its entry is applied. */
 extern void cvg_command_leave(void (*work) (Oid relid), Oid relid);
 
-/* Do it; the tables. */
+/* Do the deferred work, and return the OIDs of its tables. */
 extern List *cvg_command_finish(void);
 
-/* What the latest command that failed in this transaction failed with, or NULL. */
+/* The error of the last command that failed in this transaction, or NULL. */
 extern const char *cvg_command_failure(void);
 
 #endif							/* CVG_PAST_COMMANDS_H */

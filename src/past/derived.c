@@ -1,16 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * derived.c
- *	  Defaults that give each row another value, the same on every node.
+ *	  Defaults that give each row its own value, the same on every node.
  *
- * Each node adds a column for itself, at another time: now() and
- * gen_random_uuid() would give the rows that are there other values everywhere.
- * So these rows get what they would have if the column had been there when they
- * were inserted: now() is the time of a row's birth, and what is made by chance
- * is a hash of the birth, the key and the column's name.  All nodes know these.  A row
- * that comes later from a node without the column gets its value in the same way;
- * so the default is kept as SQL in converge.column_history, for a migration may
- * drop it again at once.
+ * Each node adds a column separately, at a different time, so now() and gen_random_uuid() would give the
+ * existing rows different values everywhere.  Instead, these rows get what they would have got if the
+ * column had existed when they were inserted: now() is the time of the row's birth, and random values are
+ * a hash of the birth, the key and the column's name, which all nodes know.  A row that arrives later from
+ * a node without the column gets its value in the same way.  The default is kept as SQL in
+ * converge.column_history, because a migration may drop it again at once.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,12 +37,12 @@
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
 
-/* since 17 there are others of this name */
+/* since 17, random() is overloaded */
 #ifndef F_RANDOM
 #define F_RANDOM	F_RANDOM_
 #endif
 
-/* What stands for a call of a function whose result differs between nodes. */
+/* What replaces a call of a function whose result differs between nodes. */
 typedef enum Source
 {
 	FROM_TIME,
@@ -60,7 +58,6 @@ struct CvgDerived
 	CvgSlice	name;
 	int			nsources;
 	Source		sources[MAX_SOURCES];
-	Oid			types[MAX_SOURCES];
 	ParamListInfo params;		/* by source */
 	ExprContext *econtext;
 	ExprState  *expr;
@@ -107,7 +104,7 @@ add_source(CvgDerived *derived, Source source, Oid type)
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("default of column \"%.*s\" has more than %d calls of volatile functions",
 						(int) derived->name.len, (const char *) derived->name.data, MAX_SOURCES)));
-	derived->types[derived->nsources] = type;
+	derived->params->params[derived->nsources] = (ParamExternData) {.pflags = PARAM_FLAG_CONST,.ptype = type};
 	derived->sources[derived->nsources++] = source;
 	param->paramkind = PARAM_EXTERN;
 	param->paramid = derived->nsources;
@@ -138,7 +135,7 @@ replace_function(CvgDerived *derived, FuncExpr *call)
 	}
 }
 
-/* CURRENT_DATE and the like, by a cast of the time. */
+/* CURRENT_DATE and the like become a cast of the time. */
 static Node *
 replace_value(CvgDerived *derived, SQLValueFunction *value)
 {
@@ -164,9 +161,10 @@ replace_sources(Node *node, void *derived)
 }
 
 /*
- * With the same settings, does a function give the same on every node?  Stable ones of the server that
- * take a date, a time or a value of any type convert it, by settings that are ours here.  Others, and all
- * that users wrote, may ask the session, the transaction or the server.
+ * Might a function give different results on different nodes, given the same settings?  Built-in stable
+ * functions that take a date, a time or a value of any type merely convert it, using settings that we pin.
+ * Other stable functions, and all those of users, may depend on the session, the transaction or the
+ * server.
  */
 static bool
 differs_by_node(Oid function, void *context)
@@ -216,13 +214,6 @@ cvg_derived_parse(const char *text)
 	return linitial_node(ResTarget, castNode(SelectStmt, raw->stmt)->targetList)->val;
 }
 
-static Node *
-parse_default(const char *text, CvgSlice name, const CvgCodec *codec)
-{
-	return cookDefault(make_parsestate(NULL), cvg_derived_parse(text), codec->type, codec->typmod,
-					   pnstrdup((const char *) name.data, name.len), '\0');
-}
-
 CvgDerived *
 cvg_derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool missing_ok)
 {
@@ -231,20 +222,22 @@ cvg_derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool
 	Node	   *expr;
 
 	derived->name = name;
-	expr = replace_sources(parse_default(text, name, codec), derived);
-	if (cvg_derived_differs(expr) && missing_ok)
+	derived->params = makeParamList(MAX_SOURCES);
+	expr = cookDefault(make_parsestate(NULL), cvg_derived_parse(text), codec->type, codec->typmod, cvg_slice_string(name), '\0');
+	expr = replace_sources(expr, derived);
+	derived->params->numParams = derived->nsources;
+	if (cvg_derived_differs(expr))
 	{
+		if (!missing_ok)
+			ereport(ERROR,
+					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+					 errmsg("the default of column \"%.*s\" would give each node other values for the rows that are there",
+							(int) name.len, (const char *) name.data),
+					 errdetail("Its expression is %s.", text),
+					 errhint("Add the column without a default on every node, fill it by an UPDATE on one of them, and set the default then.")));
 		cvg_codec_leave(nest);
 		return NULL;
 	}
-	if (cvg_derived_differs(expr))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("the default of column \"%.*s\" would give each node other values for the rows that are there",
-						(int) name.len, (const char *) name.data),
-				 errdetail("Its expression is %s.", text),
-				 errhint("Add the column without a default on every node, fill it by an UPDATE on one of them, and set the default then.")));
-	derived->params = makeParamList(derived->nsources);
 	derived->econtext = CreateStandaloneExprContext();
 	derived->econtext->ecxt_param_list_info = derived->params;
 	derived->expr = ExecInitExprWithParams(expression_planner((Expr *) expr), derived->params);
@@ -304,7 +297,7 @@ make_source(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
 Datum
 cvg_derived_value(CvgDerived *derived, CvgSlice state, CvgSlice key, bool *isnull)
 {
-	int			nest = cvg_codec_enter();	/* a date is one of UTC */
+	int			nest = cvg_codec_enter();	/* dates are in UTC */
 	CvgBuf		row;
 	Datum		result;
 
@@ -312,15 +305,7 @@ cvg_derived_value(CvgDerived *derived, CvgSlice state, CvgSlice key, bool *isnul
 	cvg_rowstate_birth_bytes(state, &row);
 	cvg_put_bytes(&row, key.data, key.len);
 	for (int i = 0; i < derived->nsources; i++)
-	{
-		ParamExternData *param = &derived->params->params[i];
-
-		param->value = make_source(derived, i, cvg_buf_slice(&row),
-								   cvg_rowstate_birth(state).stamp);
-		param->ptype = derived->types[i];
-		param->isnull = false;
-		param->pflags = PARAM_FLAG_CONST;
-	}
+		derived->params->params[i].value = make_source(derived, i, cvg_buf_slice(&row), cvg_rowstate_birth(state).stamp);
 	result = ExecEvalExpr(derived->expr, derived->econtext, isnull);
 	cvg_codec_leave(nest);
 	return result;

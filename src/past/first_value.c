@@ -1,22 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * first_value.c
- *	  What a row has in a column that merges and that nobody has written yet.
+ *	  The values that existing rows get in a column that is added, or whose type changes.
  *
- * DDL is not replicated: each node adds a column, or gives it another type, for
- * itself.  What the server then computes for the rows that are there, from a
- * default or by a USING, has dots of the node that computes it, and so the nodes
- * would have different values for ever, whose merge counts them all.  Hence such
- * a value is made anew from what it reads as, with dots that are the same on all nodes:
- * they belong to the replica that inserted the row, and their stamps are a hash
- * of the row's birth and the column's name, which is below all stamps that a clock
- * gives.  So no two rows or columns share a dot, whoever updates the value has a
- * larger one, and the rights of a bounded counter are with one node.
+ * Each node adds a column, or changes its type, separately.  If the column merges, the values that the
+ * server computes from a default or a USING clause carry dots of the computing node.  The nodes would then
+ * differ for good, and a merge would count all their values.  So such a value is rebuilt from its plain
+ * reading, with dots that are the same on all nodes.  They belong to the replica that inserted the row,
+ * and their stamps are a hash of the row's birth and the column's name, below any stamp that a clock
+ * gives.  Thus no two rows or columns share a dot, every update has a larger one, and the rights of a
+ * bounded counter are with one node.
  *
- * A row that comes from a node without the column takes the default in the same
- * way, and the other node will find the same value when it adds the column.
+ * A row from a node without the column takes the default in the same way, and that node will compute the
+ * same value when it adds the column.
  *
- * Values with such dots are ordinary ones to every version of the extension.
+ * To every version of the extension, values with such dots are ordinary values.
  *
  *-------------------------------------------------------------------------
  */
@@ -55,7 +53,7 @@ next_dots(CvgDotSupply *supply, int n)
 	return dot;
 }
 
-/* A value like this one that nothing was done to: only a bound is not a number. */
+/* The initial value of this type.  Only the bound of a bounded counter is carried over. */
 static void
 put_start(const CvgCrdtOps *ops, CvgCrdtValue value, CvgBuf *out)
 {
@@ -65,35 +63,32 @@ put_start(const CvgCrdtOps *ops, CvgCrdtValue value, CvgBuf *out)
 		cvg_crdt_bottom(ops, out);
 }
 
-static CvgCrdtValue
-first_value(const CvgCrdtOps *ops, CvgSlice column, CvgDot birth, CvgCrdtValue value)
+Datum
+cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
 {
-	uint64		hash = XXH64(column.data, column.len, (uint64) birth.stamp);
-	CvgDotSupply dots = {next_dots, (CvgStamp) (hash >> (64 - STAMP_BITS)), &birth.replica};
+	const CvgCrdtOps *ops = rel->columns[i].crdt;
+	CvgSlice	column = rel->desc->columns[i].name;
+	CvgDotSupply dots = {next_dots};
+	CvgCrdtValue value;
+	CvgDot		birth;
 	CvgBuf		start;
 	CvgBuf		out;
 
-	/* one with a history of its own is a literal, the same everywhere */
+	if (isnull || ops == NULL)
+		return datum;
+	value = cvg_datum_slice(datum);
+	birth = cvg_rowstate_birth(state);
+	/* a value with its own history is a literal, and the same everywhere */
 	if (value.len == 0 || !cvg_crdt_is_made(value) || birth.replica.len == 0)
-		return value;
+		return cvg_crdt_datum(value, &isnull);
+	dots.after = (CvgStamp) (XXH64(column.data, column.len, (uint64) birth.stamp) >> (64 - STAMP_BITS));
+	dots.arg = &birth.replica;
 	cvg_buf_init(&start);
 	cvg_buf_init(&out);
 	put_start(ops, value, &start);
 	if (cvg_crdt_assign(cvg_buf_slice(&start), value, true, &dots, &out) != CVG_OK)
 		elog(ERROR, "value of type %s cannot be made anew", ops->name);
-	return cvg_buf_slice(&out);
-}
-
-Datum
-cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum value, bool isnull)
-{
-	const CvgCrdtOps *ops = rel->columns[i].crdt;
-
-	if (isnull || ops == NULL)
-		return value;
-	return cvg_crdt_datum(first_value(ops, rel->desc->columns[i].name,
-									  cvg_rowstate_birth(state), cvg_datum_slice(value)),
-						  &isnull);
+	return cvg_crdt_datum(cvg_buf_slice(&out), &isnull);
 }
 
 bool
@@ -102,9 +97,7 @@ cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *fi
 	const CvgColumn *present = &rel->desc->columns[column];
 	CvgReader	reader;
 
-	memset(fill, 0, sizeof(CvgFill));
-	fill->rel = rel;
-	fill->column = column;
+	*fill = (CvgFill) {rel, column};
 	if (first == NULL || !cvg_slice_eq(first->type_name, present->type_name))
 		return false;
 	if (first->derived != NULL)
@@ -187,7 +180,7 @@ settle_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-/* Put another value in place of the one that the server has for all rows without any. */
+/* Replace the value that the server keeps for all rows that were written without the column. */
 static void
 set_missing(Relation relation, AttrNumber attnum, Datum value)
 {
@@ -209,8 +202,8 @@ set_missing(Relation relation, AttrNumber attnum, Datum value)
 }
 
 /*
- * Do rows have to be written for the values of a merging column?  Where the server did not
- * write them, it has one value for all; an empty one is the same for all rows.
+ * Must the rows be written to give them their values of a merging column?  If the server did not rewrite
+ * them, it has one value for all, which will do if it is empty.
  */
 static bool
 must_write(Relation relation, const CvgRelColumn *col)
@@ -241,16 +234,6 @@ is_there(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return false;
 }
 
-static void
-note_derived(Relation relation, const char *column, const char *text)
-{
-	ereport(NOTICE,
-			(errmsg("existing rows of table \"%s\" get values of column \"%s\" that are derived from when and where each was inserted",
-					RelationGetRelationName(relation), column),
-			 errdetail("So they are equal on all nodes, and no secrets: anyone who can read the rows can compute them. The default is %s.",
-					   text)));
-}
-
 /* text: the default, if each row derives its value; else NULL. */
 static void
 settle_relation(Oid relid, const char *column, const char *text)
@@ -263,7 +246,11 @@ settle_relation(Oid relid, const char *column, const char *text)
 	{
 		settling.derived = cvg_derived_prepare(text, cvg_slice_cstring(column),
 											   &rel->columns[settling.column].codec, false);
-		note_derived(relation, column, text);
+		ereport(NOTICE,
+				(errmsg("existing rows of table \"%s\" get values of column \"%s\" that are derived from when and where each was inserted",
+						RelationGetRelationName(relation), column),
+				 errdetail("So they are equal on all nodes, and no secrets: anyone who can read the rows can compute them. The default is %s.",
+						   text)));
 	}
 	if (settling.derived != NULL ||
 		(settling.column >= 0 && rel->columns[settling.column].crdt != NULL &&
@@ -294,22 +281,6 @@ settle_column(Oid relid, const char *column, bool added)
 		settle_relation(lfirst_oid(lc), column, text);
 }
 
-/* ADD COLUMN IF NOT EXISTS does nothing to one that is there. */
-static bool
-was_there(Oid relid, const char *column)
-{
-	AttrNumber	attnum = get_attnum(relid, column);
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(relid, &npast);
-
-	for (int i = 0; i < npast; i++)
-	{
-		if (past[i].attnum == attnum)
-			return true;
-	}
-	return false;
-}
-
 List *
 cvg_first_values_wanted(const AlterTableStmt *stmt)
 {
@@ -324,9 +295,10 @@ cvg_first_values_wanted(const AlterTableStmt *stmt)
 	{
 		AlterTableCmd *cmd = lfirst_node(AlterTableCmd, lc);
 
+		/* ADD COLUMN IF NOT EXISTS does nothing to an existing column */
 		if (cmd->subtype == AT_AlterColumnType ||
 			(cmd->subtype == AT_AddColumn &&
-			 !(cmd->missing_ok && was_there(relid, castNode(ColumnDef, cmd->def)->colname))))
+			 !(cmd->missing_ok && cvg_history_first(relid, get_attnum(relid, castNode(ColumnDef, cmd->def)->colname)) != NULL)))
 			result = lappend(result, cmd);
 	}
 	return result;

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * first_value.h
- *	  What a row has in a column that merges and that nobody has written yet.
+ *	  The values that existing rows get in a column that is added, or whose type changes.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,36 +14,29 @@
 #include "nodes/parsenodes.h"
 #include "table/relinfo.h"
 
-/*
- * The value of column i of a row with this state, from its default; the same on
- * every node.
- */
+/* Turn a default into the value of column i for the row with this state.  The result is the same on every node. */
 extern Datum cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum value, bool isnull);
 
 /*
- * After an ALTER TABLE: which of its commands make values that are not the same on
- * all nodes yet?  To be asked before the table's history is noted, and to be done
- * after that.
+ * After ALTER TABLE, find the subcommands whose values are not yet the same on all nodes, and fix those
+ * values.  Call the first before the table's history is recorded, and the second afterwards.
  */
 extern List *cvg_first_values_wanted(const AlterTableStmt *stmt);
 extern void cvg_first_values_give(const AlterTableStmt *stmt, List *wanted);
 
-/*
- * What a row that was there got when a column was added, ready for any number of
- * them.  first: what is recorded first of the column.  False: it is not known, or
- * was of another type.
- */
+/* What existing rows got when a column was added. */
 typedef struct CvgFill
 {
 	CvgRel	   *rel;
 	int			column;			/* of the table's description */
-	struct CvgDerived *derived; /* each row has its own; or NULL */
+	struct CvgDerived *derived; /* if each row has its own value; else NULL */
 	CvgValue	value;
 } CvgFill;
 
+/* Prepare from the column's oldest record.  False if the value is unknown, or was of another type. */
 extern bool cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first);
 
-/* That of the row with this state and key, in the current context. */
+/* The value for the row with this state and key, in the current context. */
 extern CvgValue cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key);
 
 #endif							/* CVG_PAST_FIRST_VALUE_H */

@@ -1,26 +1,23 @@
 /*-------------------------------------------------------------------------
  *
  * history.c
- *	  What the definitions of replicated tables have been.
+ *	  The history of the definitions of replicated tables.
  *
- * An entry keeps the definition of its table from the time and place of its
- * writing, and may arrive after the table was changed here: the nodes are
- * migrated one after the other.  What a name meant then is read here.  A column
- * is known by its number, which a table never gives to another one, a table by
- * its OID; both are this node's own.
+ * An entry carries its table's definition from the time and place of writing.  Nodes are migrated one
+ * after another, so it may arrive after the table has changed here.  The history tells what a name meant
+ * back then.  It identifies a column by its number, which a table never reuses, and a table by its OID;
+ * both are local to this node.
  *
- * Whoever changes a table's definition notes the result, under the lock of that
- * command.  The first note is made by replicate(), or by the update from a
- * version without this history.  Rows stay when a table is gone: an entry that
- * was written to it may be on its way for as long as any node is away.
+ * Whoever changes a table's definition records the result, under that command's lock.  The first record is
+ * made by replicate(), or by the update from a version without a history.  Records outlive their table,
+ * because an entry for it may be in transit for as long as any node is away.
  *
- * A column that is added to a table with rows gives them a value, and so must
- * rows get it that come from a node which does not have the column yet: "fill"
- * keeps it, for the server forgets it when the table is written anew.  Where each
- * row got its own value, "derived" has the default.
+ * Adding a column gives the existing rows a value, and rows from a node that lacks the column must get it
+ * too.  "fill" keeps that value, because the server forgets it when it rewrites the table.  If each row
+ * got its own value, "derived" keeps the default.
  *
- * A database that is made from a dump gets the history of its tables with it: columns
- * that were gone by then have numbers here that no column can have.
+ * A database restored from a dump gets the history of its tables with it.  Columns that were already
+ * dropped by then get numbers that no real column can have.
  *
  *-------------------------------------------------------------------------
  */
@@ -71,9 +68,9 @@ evaluate_default(Relation root, AttrNumber attnum, bool *isnull)
 }
 
 /*
- * What the rows of a table got when the column was added, as in a change.  The server
- * keeps it unless it wrote the table anew, which another column of the same command may
- * have been the cause of; nor is it kept of a partitioned table.
+ * The value that existing rows got when the column was added, encoded as in a change.  The server keeps
+ * it, except for partitioned tables and after a rewrite, which another column in the same command may have
+ * caused.
  */
 static CvgSlice
 get_fill(Relation root, CvgRelColumn *column, bool added)
@@ -101,7 +98,7 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 	return cvg_buf_slice(&buf);
 }
 
-/* Columns that have changed, or are new. */
+/* Record new and changed columns. */
 static void
 note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *past, int npast)
 {
@@ -135,7 +132,7 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 	cvg_codec_leave(nest);
 }
 
-/* Columns that are gone: a name may come back for another one. */
+/* Record dropped columns, whose names may be reused. */
 static void
 note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast)
 {
@@ -153,15 +150,10 @@ note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast
 }
 
 /* ----------------------------------------------------------------
- *		Tables
- * ----------------------------------------------------------------
- */
-
-/* ----------------------------------------------------------------
- *		Dumps
+ *		Encoded histories
  *
- * The names of the table, each with a 1 before it, or a 3 if its number follows, and a 0, or a 2 if columns
- * have numbers; then, to the end, what is recorded of the columns, each with the name that it has at last.
+ * First come the table's names, each preceded by 1, or by 3 if its number follows.  Then comes 0, or 2 if
+ * columns have numbers.  The rest are the records of the columns, each with the column's latest name.
  * ----------------------------------------------------------------
  */
 
@@ -208,16 +200,16 @@ cvg_history_tell(Oid relid)
 	return cvg_buf_slice(&out);
 }
 
-/* A history that is being read, of the table that this one was made from. */
+/* State for reading the history of the table that this one was made from. */
 typedef struct Original
 {
 	Relation	root;			/* NULL: defaults are those of the original */
-	AttrNumber	numbers[PG_INT16_MAX + 1];	/* what its columns are here; 0: not known yet */
+	AttrNumber	numbers[PG_INT16_MAX + 1];	/* its columns' numbers here; 0: not known yet */
 	AttrNumber	last_gone;
 	bool		counted;		/* its columns have numbers */
 } Original;
 
-/* What a peer says that rows got is looked at like any value of its. */
+/* A fill from a peer is validated like any other value that it sends. */
 static bool
 is_valid_fill(Relation root, const CvgPastColumn *past)
 {
@@ -240,7 +232,7 @@ is_valid_fill(Relation root, const CvgPastColumn *past)
 	return cvg_reader_finish(&r, NULL) == CVG_OK;
 }
 
-/* One record of a column, with the number that it has there; now: how it is called at last. */
+/* Decode a column's record, which has the original's attribute number; *now is set to its latest name. */
 static bool
 get_past_column(CvgReader *r, bool counted, CvgSlice *now, CvgPastColumn *column)
 {
@@ -275,14 +267,13 @@ read_past_column(Oid relid, CvgReader *r, Original *original)
 	derived = column.derived;
 	column.derived = NULL;
 	is_first = original->numbers[there] == 0;
-	if (original->numbers[there] == 0 && original->last_gone == PG_INT16_MAX)
+	if (is_first && original->last_gone == PG_INT16_MAX)
 	{
 		cvg_reader_fail(r, CVG_E_LIMIT);
 		return;
 	}
-	if (original->numbers[there] == 0)
-		original->numbers[there] = now.len > 0 ?
-			get_attnum(relid, pnstrdup((const char *) now.data, now.len)) : ++original->last_gone;
+	if (is_first)
+		original->numbers[there] = now.len > 0 ? get_attnum(relid, cvg_slice_string(now)) : ++original->last_gone;
 	if (original->numbers[there] == 0)
 		return;					/* the dump was changed: the column is still to come */
 	column.attnum = original->numbers[there];
@@ -300,7 +291,7 @@ read_past_column(Oid relid, CvgReader *r, Original *original)
 	cvg_history_add_column(relid, &column);
 }
 
-/* False after the last name: *more is what stands there. */
+/* Decode a table's name.  After the last one, returns false and sets *more to the marker that follows. */
 static bool
 get_past_name(CvgReader *r, CvgPastName *name, uint64 *more)
 {
@@ -315,7 +306,7 @@ get_past_name(CvgReader *r, CvgPastName *name, uint64 *more)
 	return cvg_reader_ok(r);
 }
 
-/* Which table of the name that it has here such a history is of. */
+/* The number that an encoded history gives to the table's current name. */
 static int
 told_number(Oid relid, CvgSlice bytes)
 {
@@ -353,7 +344,7 @@ read_history(Oid relid, Relation root, CvgSlice bytes)
 	return cvg_reader_ok(&r);
 }
 
-/* Columns may have other numbers, and so other units, by what was read. */
+/* The history that was read may have changed the columns' numbers, and so their units. */
 static void
 describe_anew(Relation root)
 {
@@ -361,7 +352,7 @@ describe_anew(Relation root)
 	CommandCounterIncrement();
 }
 
-/* A table of which nothing is recorded here. */
+/* For a table without a history here, read the one that a dump has brought. */
 static void
 read_label(Relation root)
 {
@@ -376,27 +367,10 @@ read_label(Relation root)
 	describe_anew(root);
 }
 
-/* Another column has taken the name of one that lives on, or was dropped, since now. */
-static void
-follow_renamed(Relation root, CvgRel *rel, CvgStamp since)
-{
-	int			n;
-	int			taken = 0;
-	CvgUnitMove *moves = cvg_history_moves(rel, &n);
-
-	for (int i = 0; i < n; i++)
-	{
-		if (moves[i].before == since)
-			moves[taken++] = moves[i];
-	}
-	if (taken > 0)
-		cvg_states_follow(root, moves, taken);
-}
-
 void
 cvg_history_note(Relation root)
 {
-	CvgPastName name;
+	CvgPastName name = {0};
 	CvgPastColumn *past;
 	CvgRel	   *rel;
 	int			npast;
@@ -424,8 +398,8 @@ cvg_history_note(Relation root)
 	(void) cvg_history_columns(rel->rootid, &n);
 	if ((npast > 0 && (n > npast || renamed)) || (renamed && cvg_history_table_number(rel->rootid) > 1))
 		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_tell(rel->rootid));
-	follow_renamed(root, rel, name.since);
-	/* what former units mean may be new: relcache.c */
+	cvg_states_follow(root, rel, name.since);
+	/* the meaning of former units may have changed: relcache.c */
 	CacheInvalidateRelcache(root);
 }
 
@@ -452,7 +426,6 @@ cvg_history_told(Oid relid, CvgSlice bytes)
 	return ok;
 }
 
-/* Which columns of their names are those of a table that a peer has had for longer. */
 void
 cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 {
@@ -471,23 +444,17 @@ cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 	for (int i = 0; i < npast; i++)
 	{
 		const char *column = pnstrdup((const char *) now[i].data, now[i].len);
-		int			number;
 
 		/* each column once */
-		if (now[i].len == 0 || cvg_past_first(past, npast, past[i].attnum) != &past[i] || get_attnum(relid, column) == 0)
-			continue;
-		number = cvg_past_next_number(past, npast, past[i].attnum, now[i], false);
-		if (number > cvg_history_number(relid, column) && began > past[i].since)
-			cvg_history_set_number(relid, column, number);
+		if (now[i].len > 0 && cvg_past_first(past, npast, past[i].attnum) == &past[i] && began > past[i].since)
+			cvg_history_raise_number(relid, column, cvg_past_next_number(past, npast, past[i].attnum, now[i], false));
 	}
 }
 
 bool
 cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard)
 {
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(relid, &npast);
-	CvgStamp	began = cvg_past_began(past, npast);
+	CvgStamp	began = cvg_history_began(relid);
 	CvgTableStory *stories = palloc(sizeof(CvgTableStory) * Max(nheard, 1));
 	const CvgTableStory *longest = NULL;
 	int			number = cvg_history_table_number(relid);
@@ -499,7 +466,7 @@ cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard)
 		cvg_history_set_table_number(relid, number);
 	for (int i = 0; i < nheard; i++)
 	{
-		/* a table that is to be renamed there has another story */
+		/* a table that has yet to be renamed there is a different one */
 		if (heard[i].history.len == 0 || told_number(relid, heard[i].history) < number)
 			continue;
 		stories[n++] = heard[i];

@@ -1,9 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * history.h
- *	  What the replicated tables of this node were: names and types that their
- *	  columns have had, names of tables that were renamed, moved, dropped or
- *	  unreplicated.
+ *	  The history of replicated tables: former names and types of their columns, and tables that were renamed,
+ *	  moved, dropped or unreplicated.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,28 +15,27 @@
 #include "past/readded.h"
 #include "utils/relcache.h"
 
-/* Record the present definition, if it is not. */
+/* Record the current definition, unless it is recorded already. */
 extern void cvg_history_note(Relation root);
 
-/* All that is recorded of a table, for a dump or for a node that joins. */
+/* Encode a table's history, for a dump or a joining node. */
 extern CvgSlice cvg_history_tell(Oid relid);
 
 /*
- * A table that was not replicated here until now gets the history of the peer whose rows it
- * takes over, unless a dump has brought one.  No expression of the peer is taken: defaults are ours.
- * False: the bytes are damaged.
+ * Give a newly replicated table the history of the peer whose rows it copies, unless a dump has brought
+ * one. Defaults are taken from our own table, never from the peer.  False if the bytes are damaged.
  */
 extern bool cvg_history_told(Oid relid, CvgSlice bytes);
 
 /*
- * A table that is here already may have a shorter past than that of the peer: its columns are told apart as there, if it
- * began to be recorded after them.
+ * Our table may have a shorter history than the peer's.  Adopt the peer's numbers for the columns that it
+ * added before "began", the start of ours.
  */
 extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
 
 /*
- * A table that has just been replicated here, and of which this node will read the logs, gets the longest of the
- * histories that peers have of it.  False: that is damaged.
+ * Give a newly replicated table, whose rows will come from the logs, the longest history that any peer
+ * has. False if that is damaged.
  */
 extern bool cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard);
 

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * notes.c
- *	  What nodes tell one another of their tables.
+ *	  Notes that nodes send each other about their tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,8 +23,17 @@
 #define REPLICATED_AGAIN	"-- replicated again: "
 
 void
-cvg_note_write(const CvgCommand *command)
+cvg_note_write(Oid relid, const char *what, char *fact2, char *fact3, char *fact4)
 {
+	CvgDb	   *db = cvg_db();
+	char	   *schema = get_namespace_name(get_rel_namespace(relid));
+	char	   *table = get_rel_name(relid);
+	CvgCommand	command = {
+		.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db)),
+		.text = psprintf("%s%s", what, quote_qualified_identifier(schema, table)),
+		.role = GetUserNameFromId(GetUserId(), false),
+		.settings = {psprintf("schema=%s", schema), psprintf("table=%s", table), fact2, fact3, fact4, ""}
+	};
 	bool		joining = cvg_writes_while_joining;
 	bool		applying = cvg_applying;
 
@@ -32,8 +41,8 @@ cvg_note_write(const CvgCommand *command)
 	cvg_applying = false;
 	PG_TRY();
 	{
-		cvg_command_write(command);
-		cvg_command_note(command->id, NULL);
+		cvg_command_write(&command);
+		cvg_command_note(command.id, NULL);
 	}
 	PG_FINALLY();
 	{
@@ -54,21 +63,12 @@ cvg_note_setting(const CvgCommand *command, int i)
 bool
 cvg_note_replicated_again(Oid relid)
 {
-	CvgDb	   *db = cvg_db();
-	char	   *schema = get_namespace_name(get_rel_namespace(relid));
-	char	   *table = get_rel_name(relid);
 	Oid			root = cvg_registered_root(relid);
-	CvgCommand	command = {
-		.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db)),
-		.text = psprintf(REPLICATED_AGAIN "%s", quote_qualified_identifier(schema, table)),
-		.role = GetUserNameFromId(GetUserId(), false),
-		.settings = {psprintf("schema=%s", schema), psprintf("table=%s", table),
-			psprintf("root_schema=%s", get_namespace_name(get_rel_namespace(root))), psprintf("root=%s", get_rel_name(root)), "", ""}
-	};
 
-	if (!cvg_all_run(db, CVG_RELEASE_NOTES, NULL) || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, NULL) || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		return false;
-	cvg_note_write(&command);
+	cvg_note_write(relid, REPLICATED_AGAIN, psprintf("root_schema=%s", get_namespace_name(get_rel_namespace(root))),
+				   psprintf("root=%s", get_rel_name(root)), "");
 	return true;
 }
 
@@ -82,13 +82,12 @@ cvg_is_replicated_again(const CvgCommand *command)
 static Oid
 replicated_by_name(const CvgCommand *command, int i)
 {
-	Oid			schema = get_namespace_oid(cvg_note_setting(command, i), true);
-	Oid			relid = OidIsValid(schema) ? get_relname_relid(cvg_note_setting(command, i + 1), schema) : InvalidOid;
+	Oid			relid = cvg_relation_named(cvg_note_setting(command, i), cvg_note_setting(command, i + 1));
 
 	return OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) ? relid : InvalidOid;
 }
 
-/* The rows are said at the end of the entry: what it brings is in them then. */
+/* The rows are sent after the rest of the entry is applied, so that they include it. */
 void
 cvg_replicated_again_arrived(const CvgCommand *command)
 {

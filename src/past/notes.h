@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * notes.h
- *	  What nodes tell one another of their tables: rows of converge.commands that
- *	  are no commands, and come in their place among the changes.
+ *	  Notes that nodes send each other about their tables.
  *
- * The text is a comment, for people; the settings have the facts.
+ * A note is a row of converge.commands that is not a command, so it arrives in order with the changes.
+ * Its text is a comment for people, and its settings hold the facts.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,21 +15,24 @@
 
 #include "past/commands.h"
 
-/* A row of this node's own, also while it joins or applies a command of another one. */
-extern void cvg_note_write(const CvgCommand *command);
+/*
+ * Write a note, even while joining or applying another node's command.  Its text is "what" and the table's
+ * name; its settings are the schema, the table, and three more facts, each "name=value" or "".
+ */
+extern void cvg_note_write(Oid relid, const char *what, char *fact2, char *fact3, char *fact4);
 
 /* The i-th setting of a note, without its name. */
 extern const char *cvg_note_setting(const CvgCommand *command, int i);
 
 /*
- * A table that was unreplicated here is replicated again, or a partition is back that was written to on its
- * own.  What the others wrote to it meanwhile was passed over, and its rows have new states here, which know
- * nothing of theirs.  So all are asked to say their rows of it again (table/relog.h); who has no such partition
- * says those of the table.  False: not while there are older members.
+ * Announce that an unreplicated table is replicated again, or that a partition is back after being written
+ * to separately.  Other nodes' writes to it were skipped meanwhile, and its rows have new states here that
+ * know nothing of theirs.  So all nodes are asked to send their rows again (table/relog.h); a node without
+ * that partition sends the whole table.  Returns false, and does nothing, while there are older members.
  */
 extern bool cvg_note_replicated_again(Oid relid);
 
-/* Does the row tell of that?  Then do so. */
+/* Recognize such a note, and act on it. */
 extern bool cvg_is_replicated_again(const CvgCommand *command);
 extern void cvg_replicated_again_arrived(const CvgCommand *command);
 

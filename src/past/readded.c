@@ -1,33 +1,34 @@
 /*-------------------------------------------------------------------------
  *
  * readded.c
- *	  Columns that were dropped and added again under their name, in a group with members of 0.2.0.
+ *	  Columns that were dropped and added again under the same name, in a group with members of 0.2.0.
  *
- * All of this can go when no node is updated from 0.2.0 any more, together with converge.former_columns
- * (catalog/former_columns.c), what asks for cvg_history_counts(), and the field "readded" of what a node is told.  Since
- * 0.3.0 descriptions say which column of its name one is: core/gossip/columns.h.
+ * Since 0.3.0, descriptors number the columns that share a name (core/gossip/columns.h).  Once no node is
+ * updated from 0.2.0 any more, this file can go, along with converge.former_columns, the checks of
+ * cvg_history_counts(), and the field "readded" in messages.
  *
- * Those of 0.2.0 do not say when a column was added.  So what a node wrote to its old column looks to the others like
- * a value of the new one, if they are migrated already.  So a node that adds a column again says so in its stream, by a
- * row of converge.commands (past/notes.h) in the transaction that does it.  Others that have not done the same wait
- * there, since what comes next is meant for a column that they do not have.  "lives" counts the columns that ever had the
- * name: it is the same wherever the same migrations were run.
+ * Descriptors of 0.2.0 do not say when a column was added, so to a migrated node, a write to the old
+ * column looks like one to the new.  A node that adds a column again therefore announces that in a note
+ * (past/notes.h), in the same transaction.  Nodes that have not done the same wait there, because what
+ * follows is meant for a column that they lack.  "lives" counts the columns that ever had the name, which
+ * is the same wherever the same migrations have run.
  *
- * The node also notes that all members may have the former column.  What these write to it is passed over until they say
- * that they have the new one.  One that could not say so, since somebody ran an older release then, is known to have it
- * once it had applied the entry in which this node said so.
+ * The node also records that all members may still have the former column, and skips their writes to it
+ * until they announce the new one.  A member may have been unable to announce it, because some node ran an
+ * older release then.  It counts as having the column once it has applied our own announcement.
  *
- * A node that joins takes over rows, and the entries in which others said that are behind it then.  So the peer tells how
- * often it has done that, and who still has the former column.  The rows must belong to the columns that are here: both
- * must have been migrated equally often, or the younger table was made later.  Told are the stamp since which the table has
- * been replicated and, for each such column, its name, the stamp at which it was added, how many columns have had the
- * name, the replica ids of those who have a former one, and of those who have said that they have this one.
+ * A joining node copies rows and never sees the earlier announcements.  So the peer tells it how often
+ * each column was added, and who still has the former one.  The rows must belong to our columns: either
+ * both nodes were migrated equally often, or the younger table was created after the migration.  The
+ * message has the stamp since which the table has been replicated and, for each such column: its name, the
+ * stamp at which it was added, its lives, the replica ids that have a former one, and those that have
+ * announced this one.
  *
- * A node that reads the change logs instead gets what was written to the former column before it gets the entry that
- * says so.  It asks all peers when it replicates the table, and passes over what each replica has written until that entry of
- * it comes.  If none could be asked, it gives the rows that another node wrote before what ADD COLUMN gave them when
- * that one says that it has the column.  It leaves alone rows that somebody has written since, and values that merge, by type
- * or strategy: they do not say who has written what.
+ * A node that reads the logs instead gets the writes to the former column before the announcement.  It
+ * asks all peers when it replicates the table, and skips each replica's writes until that replica's
+ * announcement arrives.  If no peer could be asked, then at a node's announcement it resets the rows that
+ * this node wrote earlier to what ADD COLUMN gave them.  It leaves alone rows that were written since, and
+ * values that merge by type or strategy, which do not say who wrote what.
  *
  *-------------------------------------------------------------------------
  */
@@ -54,7 +55,10 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
-/* One column of one relation, and whose writes are taken back. */
+/* The text of such a note starts with this. */
+#define READDED		"-- another column: "
+
+/* One column of one relation, and whose writes to it are undone. */
 typedef struct Reborn
 {
 	CvgSlice	origin;
@@ -104,7 +108,7 @@ count_lives(Oid relid, const char *column)
 	return 0;
 }
 
-/* The column is the n-th of its name, as others count: the table here was made with it. */
+/* Record that a column, which our table was created with, is the n-th with its name as other nodes count. */
 static void
 note_lives(Oid relid, const char *column, int n)
 {
@@ -129,8 +133,8 @@ note_lives(Oid relid, const char *column, int n)
 }
 
 /*
- * The number of the column that had the name as the n-th.  Those that were gone when the table
- * was made from another one have numbers that no column can have (history.c), and come first.
+ * The attribute number of the n-th column with a name.  Columns that were already dropped when the table
+ * was made from another have numbers that no real column can have (history.c), and come first.
  */
 static AttrNumber
 column_of_life(Bitmapset *named, int n)
@@ -149,33 +153,21 @@ column_of_life(Bitmapset *named, int n)
 bool
 cvg_is_readded(const CvgCommand *command)
 {
-	return strncmp(command->text, CVG_READDED, strlen(CVG_READDED)) == 0;
+	return strncmp(command->text, READDED, strlen(READDED)) == 0;
 }
 
 /*
- * Say so of a column here, and of how many that had its name it is the last.  Returns a stamp that
- * others cover only when they have the entry in which this is said.
- * had_former: this node had the one before, and may have written to it.
+ * Announce that a column is the latest of "lives" with its name; had_former means that we may have written
+ * to the previous one.  Returns a stamp that other nodes cover only once they have the announcement.
  */
 static CvgStamp
 say(Oid relid, const char *column, int lives, bool had_former)
 {
-	CvgDb	   *db = cvg_db();
-	CvgStamp	stamp = cvg_stamp_draw(db);
-	char	   *schema = get_namespace_name(get_rel_namespace(relid));
-	char	   *table = get_rel_name(relid);
-	CvgCommand	command = {
-		.id = psprintf("%s:" INT64_FORMAT, db->replica_id, stamp),
-		.text = psprintf(CVG_READDED "%s of table %s", quote_identifier(column), quote_qualified_identifier(schema, table)),
-		.role = GetUserNameFromId(GetUserId(), false),
-		.settings = {psprintf("schema=%s", schema), psprintf("table=%s", table), psprintf("column=%s", column),
-		psprintf("lives=%d", lives), pstrdup(had_former ? "former=written" : "former=none"), pstrdup("")}
-	};
+	cvg_note_write(relid, psprintf(READDED "%s of table ", quote_identifier(column)), psprintf("column=%s", column),
+				   psprintf("lives=%d", lives), had_former ? "former=written" : "former=none");
 
-	cvg_note_write(&command);
-
-	/* our horizon stays below the first stamp of the row, which may be behind that of the name */
-	return cvg_stamp_draw(db);
+	/* our horizon stays below the note's first stamp, which may be later than the one in its id */
+	return cvg_stamp_draw(cvg_db());
 }
 
 static bool
@@ -233,7 +225,7 @@ take_back_in(Oid relid, const char *column, Reborn *readded)
 	table_close(relation, NoLock);
 }
 
-/* What a row of converge.commands says. */
+/* A decoded announcement. */
 typedef struct Said
 {
 	CvgSlice	origin;
@@ -262,7 +254,7 @@ read_said(const CvgCommand *command)
 	return said;
 }
 
-/* Replica ids (char *) of those who have said so, as far as it has come here. */
+/* The replica ids (String) whose announcements of this column have arrived here. */
 static List *
 sayers_of(Oid relid, AttrNumber attnum, int lives)
 {
@@ -271,13 +263,13 @@ sayers_of(Oid relid, AttrNumber attnum, int lives)
 	CvgPastColumn *past = cvg_history_columns(relid, &npast);
 	ListCell   *lc;
 
-	foreach(lc, cvg_commands_like(CVG_READDED))
+	foreach(lc, cvg_commands_like(READDED))
 	{
 		Said		said = read_said(lfirst(lc));
 
 		if (said.relid == relid && said.lives == lives &&
 			column_of_life(columns_named(past, npast, said.column), lives) == attnum)
-			result = lappend(result, pnstrdup((const char *) said.origin.data, said.origin.len));
+			result = lappend(result, makeString(cvg_slice_string(said.origin)));
 	}
 	return result;
 }
@@ -296,7 +288,7 @@ cvg_readded_arrived(const CvgCommand *command)
 
 	if (said.lives < 1)
 		return;
-	/* a table that is younger was made with the column */
+	/* a younger table was created with the column */
 	if (cvg_past_began(past, npast) >= said.since)
 	{
 		if (OidIsValid(said.relid))
@@ -332,7 +324,7 @@ typedef struct Refill
 	CvgFill		fill;
 } Refill;
 
-/* The former column has the same name and type in a kept image: give the row a value of the new one. */
+/* In a kept image, replace the value of the former column, which has the same name and type, with a fill. */
 static bool
 refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 {
@@ -359,26 +351,23 @@ refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 	return true;
 }
 
-/* Rows that are deleted or quarantined have no value of its namesake any more. */
+/* Deleted and quarantined rows lose their values of the former column. */
 static void
 refill_images(Oid relid, const char *column)
 {
 	CvgRel	   *rel = cvg_rel_by_oid(relid);
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
-	CvgPastColumn *past;
-	int			npast;
 	Refill		refill;
 
 	if (i < 0)
 		return;
-	past = cvg_history_columns(relid, &npast);
 	refill.column = &rel->desc->columns[i];
-	(void) cvg_fill_prepare(&refill.fill, rel, i, cvg_past_first(past, npast, rel->columns[i].attnum));
+	(void) cvg_fill_prepare(&refill.fill, rel, i, cvg_history_first(relid, rel->columns[i].attnum));
 	cvg_shelf_change_images(CVG_TOMBSTONES, relid, refill_image, &refill);
 	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &refill);
 }
 
-/* What others write to theirs is passed over until they have done the same. */
+/* Skip other members' writes to the column until they have added it again too. */
 static void
 note_members(Oid relid, const char *column, CvgStamp stamp)
 {
@@ -408,7 +397,7 @@ cvg_readded_added(Oid relid, const char *column)
 	if (lives == 0)
 		return;
 	refill_images(relid, column);
-	/* not while there are members of 0.1.0, which would stop at it: then old values come back */
+	/* members of 0.1.0 would stop at the note; with them, old values come back */
 	if (SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA && cvg_all_run(cvg_db(), CVG_RELEASE_COMMANDS, NULL))
 		note_members(relid, column, say(relid, column, lives, true));
 }
@@ -418,12 +407,11 @@ static bool
 had_applied(CvgDb *db, CvgSlice replica, CvgStamp stamp, int64 seq)
 {
 	bool		result = false;
-	int			self = 0;
+	int			self;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	while (self < db->norigins && db->origins[self].id != db->origin)
-		self++;
-	for (int i = 0; i < CVG_MAX_MEMBERS && self < db->norigins && !result; i++)
+	self = cvg_own_slot(db);
+	for (int i = 0; i < CVG_MAX_MEMBERS && self >= 0 && !result; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 
@@ -460,47 +448,41 @@ cvg_readded_foreign(Oid relid, CvgSlice replica, int64 seq, Bitmapset **columns)
  * ----------------------------------------------------------------
  */
 
+static void
+put_replica_ids(CvgBuf *out, List *ids)
+{
+	cvg_put_varint(out, (uint64) list_length(ids));
+	foreach_node(String, id, ids)
+		cvg_put_slice(out, cvg_slice_cstring(strVal(id)));
+}
+
 CvgSlice
 cvg_readded_tell(Oid relid)
 {
 	CvgRel	   *rel = cvg_rel_by_oid(relid);
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(relid, &npast);
 	CvgBuf		out;
 
 	cvg_buf_init(&out);
-	cvg_put_u64(&out, (uint64) cvg_past_began(past, npast));
+	cvg_put_u64(&out, (uint64) cvg_history_began(relid));
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{
 		CvgSlice	name = rel->desc->columns[i].name;
 		AttrNumber	attnum = rel->columns[i].attnum;
-		int			lives = count_lives(relid, pnstrdup((const char *) name.data, name.len));
-		List	   *sayers;
-		CvgBuf		replicas;
-		int			nreplicas = 0;
-		ListCell   *lc;
+		int			lives = count_lives(relid, cvg_slice_string(name));
+		List	   *formers = NIL;
 
 		if (lives == 0)
 			continue;
-		sayers = sayers_of(relid, attnum, lives);
-		cvg_buf_init(&replicas);
-		foreach(lc, cvg_formers(relid))
+		foreach_ptr(CvgFormer, former, cvg_formers(relid))
 		{
-			const CvgFormer *former = lfirst(lc);
-
-			if (former->attnum != attnum)
-				continue;
-			cvg_put_slice(&replicas, former->replica);
-			nreplicas++;
+			if (former->attnum == attnum)
+				formers = lappend(formers, makeString(cvg_slice_string(former->replica)));
 		}
 		cvg_put_slice(&out, name);
-		cvg_put_u64(&out, (uint64) cvg_past_first(past, npast, attnum)->since);
+		cvg_put_u64(&out, (uint64) cvg_history_first(relid, attnum)->since);
 		cvg_put_varint(&out, (uint64) lives);
-		cvg_put_varint(&out, (uint64) nreplicas);
-		cvg_put_bytes(&out, replicas.data, replicas.len);
-		cvg_put_varint(&out, (uint64) list_length(sayers));
-		foreach(lc, sayers)
-			cvg_put_slice(&out, cvg_slice_cstring(lfirst(lc)));
+		put_replica_ids(&out, formers);
+		put_replica_ids(&out, sayers_of(relid, attnum, lives));
 	}
 	return cvg_buf_slice(&out);
 }
@@ -520,38 +502,29 @@ typedef struct Told
 	CvgStamp	began;			/* when the table there was replicated */
 	CvgStamp	since;			/* when the column was added there, if it was dropped before */
 	int			lives;			/* 1: it was not */
-	CvgReader	formers;		/* replica ids */
-	CvgReader	sayers;
+	List	   *formers;		/* replica ids (String) that have a former column */
+	List	   *sayers;			/* those that have announced this one */
 } Told;
 
-pg_noinline static void
-raise_damaged(const char *peer)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_PROTOCOL_VIOLATION),
-			 errmsg("peer \"%s\" sent an invalid list of tables", peer)));
-}
-
-static CvgSlice
+static List *
 get_replica_ids(CvgReader *r)
 {
 	int			n = (int) cvg_get_varint_max(r, PG_INT16_MAX);
-	size_t		start = r->pos;
+	List	   *ids = NIL;
 
 	while (n-- > 0 && cvg_reader_ok(r))
-		(void) cvg_get_replica_id(r);
-	return cvg_slice(r->data + start, r->pos - start);
+		ids = lappend(ids, makeString(cvg_slice_string(cvg_get_replica_id(r))));
+	return ids;
 }
 
-/* Find the column in all that is told. */
+/* Fill in what a peer's message says about the column. */
 static void
 find_told(Told *t, CvgSlice told)
 {
 	CvgReader	r;
 
 	t->lives = 1;
-	cvg_reader_init(&t->formers, cvg_slice(NULL, 0));
-	cvg_reader_init(&t->sayers, cvg_slice(NULL, 0));
+	t->formers = t->sayers = NIL;
 	cvg_reader_init(&r, told);
 	t->began = (CvgStamp) cvg_get_u64(&r);
 	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
@@ -559,50 +532,35 @@ find_told(Told *t, CvgSlice told)
 		CvgSlice	name = cvg_get_slice(&r, NAMEDATALEN - 1);
 		CvgStamp	since = (CvgStamp) cvg_get_u64(&r);
 		int			lives = (int) cvg_get_varint_max(&r, PG_INT16_MAX);
-		CvgSlice	formers = get_replica_ids(&r);
-		CvgSlice	sayers = get_replica_ids(&r);
+		List	   *formers = get_replica_ids(&r);
+		List	   *sayers = get_replica_ids(&r);
 
 		if (!cvg_reader_ok(&r) || !cvg_slice_eq(name, cvg_slice_cstring(t->column)))
 			continue;
 		t->since = since;
 		t->lives = Max(lives, 1);
-		cvg_reader_init(&t->formers, formers);
-		cvg_reader_init(&t->sayers, sayers);
+		t->formers = formers;
+		t->sayers = sayers;
 	}
 	if (!cvg_reader_ok(&r))
-		raise_damaged(t->peer);
-}
-
-/* Was the table made here when the column had been added there? */
-static bool
-is_younger(const Told *t)
-{
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(t->relid, &npast);
-
-	return cvg_past_began(past, npast) > t->since;
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an invalid list of tables", t->peer)));
 }
 
 /*
- * The column was added again here, and the peer says nothing of it.  That is well if its table
- * was made later than the column, or if we know that it has the former one: then its values are
- * passed over.
+ * The column was added again here, but not at the peer.  That is fine if the peer's table is younger than
+ * our column, or if we know that it has the former one, so that its values are skipped.
  */
 static bool
 may_lag(const Told *t, const char *replica_id)
 {
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(t->relid, &npast);
-	ListCell   *lc;
-
-	foreach(lc, cvg_formers(t->relid))
+	foreach_ptr(CvgFormer, former, cvg_formers(t->relid))
 	{
-		const CvgFormer *former = lfirst(lc);
-
 		if (former->attnum == t->attnum && cvg_slice_eq(former->replica, cvg_slice_cstring(replica_id)))
 			return true;
 	}
-	return cvg_past_first(past, npast, t->attnum)->since < t->began;
+	return cvg_history_first(t->relid, t->attnum)->since < t->began;
 }
 
 pg_noinline static void
@@ -618,7 +576,7 @@ raise_differs(const Told *t, bool here)
 			 errhint("Do the same on this node, and call converge.join() again.")));
 }
 
-/* We have the column that the peer has: so that the others know it when their turn comes. */
+/* Announce that we have the peer's column, so that other nodes know it when they are migrated. */
 static CvgStamp
 say_told(const Told *t)
 {
@@ -636,10 +594,10 @@ static void
 take_column(Told *t, const char *replica_id)
 {
 	int			lives = Max(count_lives(t->relid, t->column), 1);
-	CvgSlice	self = cvg_slice_cstring(cvg_db()->replica_id);
 	CvgStamp	said;
 
-	if (lives < t->lives && !is_younger(t))
+	/* a table that is younger than the peer's column was created with it */
+	if (lives < t->lives && cvg_history_began(t->relid) <= t->since)
 		raise_differs(t, false);
 	if (lives > t->lives)
 	{
@@ -649,16 +607,14 @@ take_column(Told *t, const char *replica_id)
 	}
 	note_lives(t->relid, t->column, t->lives);
 	cvg_former_end(t->relid, t->attnum, cvg_slice(NULL, 0));
-	if (cvg_reader_at_end(&t->formers))
+	if (t->formers == NIL)
 		return;
-	/* they will think the same of us */
+	/* they will assume that we have the former column too */
 	said = say_told(t);
-	while (!cvg_reader_at_end(&t->formers))
+	foreach_node(String, id, t->formers)
 	{
-		CvgSlice	former = cvg_get_replica_id(&t->formers);
-
-		if (!cvg_slice_eq(former, self))
-			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, former, said});
+		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
+			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said});
 	}
 }
 
@@ -669,8 +625,7 @@ cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice t
 
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{
-		CvgSlice	name = rel->desc->columns[i].name;
-		Told		t = {peer, relid, rel->columns[i].attnum, pnstrdup((const char *) name.data, name.len)};
+		Told		t = {peer, relid, rel->columns[i].attnum, cvg_slice_string(rel->desc->columns[i].name)};
 
 		find_told(&t, told);
 		take_column(&t, replica_id);
@@ -682,55 +637,22 @@ cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice t
  * ----------------------------------------------------------------
  */
 
-static bool
-has_id(List *ids, const char *id)
-{
-	ListCell   *lc;
-
-	foreach(lc, ids)
-	{
-		if (strcmp(lfirst(lc), id) == 0)
-			return true;
-	}
-	return false;
-}
-
-static List *
-add_ids(List *ids, CvgReader r)
-{
-	while (!cvg_reader_at_end(&r))
-	{
-		CvgSlice	id = cvg_get_replica_id(&r);
-		char	   *string = pnstrdup((const char *) id.data, id.len);
-
-		if (!has_id(ids, string))
-			ids = lappend(ids, string);
-	}
-	return ids;
-}
-
-/* Whoever has said it has the new column by now; what it wrote before that is still to come. */
+/* Those who have announced the new column have it by now, but their earlier writes are still to come. */
 static void
 note_formers(const Told *t, List *formers, List *sayers)
 {
-	List	   *known = sayers_of(t->relid, t->attnum, t->lives);
 	CvgStamp	said = 0;
-	ListCell   *lc;
 
-	foreach(lc, formers)
+	/* nothing older can come from those whose announcement is already here */
+	foreach_node(String, id, list_difference(formers, sayers_of(t->relid, t->attnum, t->lives)))
 	{
-		const char *id = lfirst(lc);
-
-		if (has_id(known, id))
-			continue;			/* this is behind us */
 		if (said == 0)
 			said = say_told(t);
-		if (strcmp(id, cvg_db()->replica_id) != 0)
-			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, cvg_slice_cstring(id), said, has_id(sayers, id)});
+		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
+			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said, list_member(sayers, id)});
 	}
 }
 
-/* began: when the table was replicated here, or there if it is from a dump. */
 static void
 hear_column(Told *t, CvgStamp began, const CvgTableStory *stories, int n)
 {
@@ -755,10 +677,10 @@ hear_column(Told *t, CvgStamp began, const CvgTableStory *stories, int n)
 			formers = sayers = NIL;
 		}
 		since = Min(since, t->since);
-		sayers = add_ids(sayers, t->sayers);
-		formers = add_ids(add_ids(formers, t->formers), t->sayers);
+		sayers = list_concat_unique(sayers, t->sayers);
+		formers = list_concat_unique(list_concat_unique(formers, t->formers), t->sayers);
 	}
-	/* one with an earlier column waits until it is migrated */
+	/* a node with an earlier column waits until it is migrated */
 	if (lives == 1 || own > lives || (own < lives && began <= since))
 		return;
 	t->lives = lives;
@@ -773,12 +695,7 @@ cvg_readded_hear(Oid relid, CvgStamp began, const CvgTableStory *stories, int n)
 
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{
-		CvgSlice	name = rel->desc->columns[i].name;
-		Told		t = {
-			.relid = relid,
-			.attnum = rel->columns[i].attnum,
-			.column = pnstrdup((const char *) name.data, name.len)
-		};
+		Told		t = {NULL, relid, rel->columns[i].attnum, cvg_slice_string(rel->desc->columns[i].name)};
 
 		hear_column(&t, began, stories, n);
 	}
@@ -805,7 +722,8 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 		find_told(&t, told);
 		if (t.lives < count_lives(relid, t.column))
 			continue;
-		cvg_former_renew(relid, former->attnum, replica);
+		cvg_former_end(relid, former->attnum, replica);
+		cvg_former_add(relid, &(CvgFormer) {former->attnum, replica, former->since,.renewed = true});
 		any = true;
 	}
 	if (any)
@@ -816,10 +734,10 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 /* ----------------------------------------------------------------
  *		Row states
  *
- * A state names a column's unit by the name, which two columns of one name share here.  After a RENAME that can be read
- * with the table's history for as long as nobody else has the name.  When another column takes it, writes to the two cannot be
- * told apart by their time: other nodes, which were migrated earlier, have written to the new one before it was here.  So
- * the rows that are there are brought up to date at that moment.
+ * Without numbers, a state identifies a column's unit by its name.  After a RENAME, the table's history can
+ * resolve that until another column takes the name.  From then on, writes to the two cannot be told apart
+ * by time, because nodes that were migrated earlier wrote to the new column before it existed here.  So the
+ * existing rows are updated at that moment.
  * ----------------------------------------------------------------
  */
 
@@ -827,7 +745,7 @@ typedef struct Following
 {
 	const CvgUnitMove *moves;
 	int			n;
-	int			nrenamed;		/* the first of them, of columns that live on */
+	int			nrenamed;		/* the first ones are of columns that still exist */
 	CvgRestamp *restamp;
 } Following;
 
@@ -839,7 +757,7 @@ follow_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	CvgSlice	moved;
 	int			n = following->nrenamed;
 
-	/* what a strategy has kept of a dropped column must go, its dot does no harm */
+	/* a dropped column's cells must go; its dot is harmless */
 	if (state.len > 0 && cvg_rowstate_has_cells(state))
 		n = following->n;
 	moved = cvg_rel_move_units(rel, state, following->moves, n);
@@ -849,20 +767,27 @@ follow_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 }
 
 void
-cvg_states_follow(Relation root, CvgUnitMove *moves, int n)
+cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
 {
-	Following	following = {moves, n, 0, NULL};
+	int			n;
+	CvgUnitMove *moves = cvg_history_moves(root_rel, &n);
+	Following	following = {moves};
 	ListCell   *lc;
 
 	for (int i = 0; i < n; i++)
 	{
 		CvgUnitMove move = moves[i];
 
+		if (move.before != since)
+			continue;
+		moves[following.n++] = move;
 		if (move.to == 0)
 			continue;
-		moves[i] = moves[following.nrenamed];
+		moves[following.n - 1] = moves[following.nrenamed];
 		moves[following.nrenamed++] = move;
 	}
+	if (following.n == 0)
+		return;
 	foreach(lc, find_all_inheritors(RelationGetRelid(root), NoLock, NULL))
 	{
 		Relation	relation = table_open(lfirst_oid(lc), NoLock);

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * readded.h
- *	  Columns that were dropped and added again under their name, in a group with members of 0.2.0.
+ *	  Columns that were dropped and added again under the same name, in a group with members of 0.2.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,35 +17,32 @@
 #include "table/relinfo.h"
 #include "utils/relcache.h"
 
-/* The first words of such a "command". */
-#define CVG_READDED		"-- another column: "
-
-/* Does the row of converge.commands tell of one? */
+/* Is this row of converge.commands a note about such a column? */
 extern bool cvg_is_readded(const CvgCommand *command);
 
-/* Another node has added a column again: take back what was written to its old one. */
+/* Another node has added a column again: undo what it wrote to its old one. */
 extern void cvg_readded_arrived(const CvgCommand *command);
 
 /* A column was added here, perhaps again: tell the others. */
 extern void cvg_readded_added(Oid relid, const char *column);
 
 /*
- * *columns: numbers of those that are not the ones to which a replica has written in its entry
- * seq, though the names are the same.  False: so it is with no column and no replica.
- * CVG_PRESENT instead of a seq: that are not those which the rows have there by now.
+ * Set *columns to those whose namesakes, rather than themselves, a replica wrote to in its entry seq.
+ * With CVG_PRESENT instead of a seq, go by the columns that it has now.  False if the table has no such
+ * column for any replica.
  */
 #define CVG_PRESENT		PG_INT64_MAX
 extern bool cvg_readded_foreign(Oid relid, CvgSlice replica, int64 seq, Bitmapset **columns);
 
-/* What this node knows of a table. */
+/* Encode what this node knows about a table. */
 extern CvgSlice cvg_readded_tell(Oid relid);
 
-/* Take over what a peer knows, before its rows come.  ERROR if columns of one name are different ones. */
+/* Adopt what a peer knows, before its rows arrive.  ERROR if columns with the same name are different ones. */
 extern void cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice told);
 
 /*
- * What a peer says of a table that is here, of which it sends rows as they are there now.  False:
- * as far as we know, they have the same columns as before.
+ * Note what a peer reports about a table when it sends its current rows.  False if, as far as we know,
+ * they have the same columns as before.
  */
 extern bool cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told);
 
@@ -60,7 +57,7 @@ typedef struct CvgTableStory
 /* began: when the table was replicated here, or there if it is from a dump. */
 extern void cvg_readded_hear(Oid relid, CvgStamp began, const CvgTableStory *stories, int n);
 
-/* Row states follow columns whose names others have taken; the caller's lock keeps others out. */
-extern void cvg_states_follow(Relation root, CvgUnitMove *moves, int n);
+/* Update row states for columns whose names others took at "since".  The caller's lock keeps writers out. */
+extern void cvg_states_follow(Relation root, CvgRel *rel, CvgStamp since);
 
 #endif							/* CVG_PAST_READDED_H */

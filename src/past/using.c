@@ -1,12 +1,12 @@
 /*-------------------------------------------------------------------------
  *
  * using.c
- *	  How ALTER COLUMN TYPE made new values of old ones.
+ *	  How ALTER COLUMN TYPE turned old values into new ones.
  *
- * Nodes are migrated one after the other, and a value from one that still has the old type must
- * become what the command makes of it there.  A single cast needs no record, unless it depends on
- * settings such as the time zone.  Anything else is kept in converge.column_history, in lines:
- * the old type, three settings of the session, and the expression, in which $1 is the old value.
+ * Nodes are migrated one after another.  A value from a node that still has the old type must be converted
+ * just as the command will convert it there.  A single cast needs no record, unless it depends on settings
+ * such as the time zone.  Anything else is kept in converge.column_history, as lines of text: the old
+ * type, three settings of the session, and the expression, in which $1 is the old value.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,7 +39,7 @@
 
 static const char *const setting_names[] = {"TimeZone", "DateStyle", "IntervalStyle"};
 
-/* Of the command at hand. */
+/* A conversion in the current command. */
 typedef struct Using
 {
 	AttrNumber	attnum;
@@ -144,7 +144,7 @@ replace_column(Node *node, void *context)
 	return (Node *) param;
 }
 
-/* What the column becomes, before it is converted to the new type. */
+/* The USING expression, before it is cast to the new type. */
 static Node *
 analyze_using(Relation rel, AttrNumber attnum, const ColumnDef *def, ParseState *pstate)
 {
@@ -188,58 +188,62 @@ make_text(Relation rel, AttrNumber attnum, Node *expr)
 	return text.data;
 }
 
-void
-cvg_using_look(Oid relid, const AlterTableCmd *cmd)
+static void
+look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 {
 	const ColumnDef *def = castNode(ColumnDef, cmd->def);
-	Relation	rel = table_open(relid, NoLock);
-	AttrNumber	attnum = get_attnum(relid, cmd->name);
 	ParseState *pstate = make_parsestate(NULL);
-	Node	   *expr = attnum > 0 ? analyze_using(rel, attnum, def, pstate) : NULL;
-	Node	   *converted = NULL;
+	Node	   *expr = analyze_using(rel, attnum, def, pstate);
+	Node	   *converted;
 	MemoryContext old;
 	Using	   *item;
 	int32		typmod;
-	Oid			type = InvalidOid;
-	int			casts = 0;
+	Oid			type;
+	int			casts;
 
-	if (expr != NULL)
-	{
-		typenameTypeIdAndMod(pstate, def->typeName, &type, &typmod);
-		converted = coerce_to_target_type(pstate, expr, exprType(expr), type, typmod, COERCION_ASSIGNMENT,
-										  COERCE_IMPLICIT_CAST, -1);
-	}
-	if (converted != NULL)
-		casts = count_casts(converted);
-	if (converted != NULL && !cvg_members_run(cvg_db(), PG_INT32_MAX, NULL))
+	typenameTypeIdAndMod(pstate, def->typeName, &type, &typmod);
+	converted = coerce_to_target_type(pstate, expr, exprType(expr), type, typmod, COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
+	if (converted == NULL)
+		return;
+	casts = count_casts(converted);
+	if (!cvg_members_run(cvg_db(), PG_INT32_MAX, NULL))
 	{
 		if (uses_others(expr, attnum))
 			refuse_using(rel, cmd->name, "It would be computed of other columns, and nodes that are not migrated yet send changes without them.");
 		if (casts < 0 && cvg_derived_differs(expr))
 			refuse_using(rel, cmd->name, "The expression depends on the node, the session or the time.");
 	}
-	if (converted != NULL && (casts < 0 || casts > 1 || contain_mutable_functions(converted)) && !uses_others(expr, attnum))
-	{
-		if (using_mcxt == NULL)
-			using_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING", ALLOCSET_SMALL_SIZES);
-		old = MemoryContextSwitchTo(using_mcxt);
-		item = palloc(sizeof(Using));
-		item->attnum = attnum;
-		/* casts that end at the same type have changed values, and nothing else would tell */
-		item->anew = casts < 0 || (casts > 1 && type == get_atttype(relid, attnum));
-		item->text = make_text(rel, attnum, expr);
-		usings = lappend(usings, item);
-		MemoryContextSwitchTo(old);
-	}
+	if (((casts == 0 || casts == 1) && !contain_mutable_functions(converted)) || uses_others(expr, attnum))
+		return;
+	if (using_mcxt == NULL)
+		using_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING", ALLOCSET_SMALL_SIZES);
+	old = MemoryContextSwitchTo(using_mcxt);
+	item = palloc(sizeof(Using));
+	item->attnum = attnum;
+	/* casts that end at the original type may change values, and nothing else would show it */
+	item->anew = casts < 0 || (casts > 1 && type == get_atttype(RelationGetRelid(rel), attnum));
+	item->text = make_text(rel, attnum, expr);
+	usings = lappend(usings, item);
+	MemoryContextSwitchTo(old);
+}
+
+void
+cvg_using_look(Oid relid, const AlterTableCmd *cmd)
+{
+	Relation	rel = table_open(relid, NoLock);
+	AttrNumber	attnum = get_attnum(relid, cmd->name);
+
+	if (attnum > 0)
+		look_at_column(rel, attnum, cmd);
 	table_close(rel, NoLock);
 }
 
 /* ----------------------------------------------------------------
- *		Doing the same
+ *		Repeating a conversion
  * ----------------------------------------------------------------
  */
 
-/* The text after so many lines. */
+/* Skip n lines. */
 static const char *
 after_lines(const char *text, int n)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * using.h
- *	  How ALTER COLUMN TYPE made new values of old ones.
+ *	  How ALTER COLUMN TYPE turned old values into new ones.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,31 +13,34 @@
 #include "catalog/column_history.h"
 #include "nodes/parsenodes.h"
 
-/* Forget what was looked at for a command that has failed. */
+/* Forget the expressions noted for the previous command, which may have failed. */
 extern void cvg_using_forget(void);
 
 /*
- * A column of a replicated table is about to get another type.  ERROR if values that come from nodes
- * which still have the old one could not get the same.
+ * Call before a column of a replicated table changes its type.  ERROR if values from nodes that still have
+ * the old type could not be converted in the same way.
  */
 extern void cvg_using_look(Oid relid, const AlterTableCmd *cmd);
 
 /*
- * What the command at hand does to values of a column, as it is recorded; NULL: no more than any
- * conversion to the type.  *anew: it computes others, so it is another column from now on.
+ * The text to record for the current command's conversion of a column; NULL if it is a plain cast.  *anew
+ * is set if it computes different values, so that the column counts as a new one.
  */
 extern char *cvg_using_text(AttrNumber attnum, bool *anew);
 
-/* What a peer has recorded.  If it calls other than functions of the server that only compute, it can not be applied. */
+/*
+ * Vet a text that a peer has recorded.  If it calls anything but pure built-in functions, the result
+ * cannot be applied.
+ */
 extern char *cvg_using_of_peer(const char *text);
 
 /*
- * Put a recorded expression after another one; NULL if that is not possible.  *settings: those that it was run with, for
- * cvg_using_enter().
+ * Apply a recorded expression to the result of another; NULL if that is impossible.  *settings is set to
+ * those it ran with, for cvg_using_enter().
  */
 extern Node *cvg_using_apply(const CvgPastColumn *step, Node *value, const char **settings);
 
-/* The time zone and the like of that session; what it returns is for cvg_codec_leave(). */
+/* Adopt that session's time zone and styles.  Undo with cvg_codec_leave(result). */
 extern int	cvg_using_enter(const char *settings);
 
 #endif							/* CVG_PAST_USING_H */

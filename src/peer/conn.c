@@ -170,22 +170,22 @@ report_invalid_answer(CvgConn *conn, const char *detail)
 			 detail != NULL ? errdetail_internal("%s", detail) : 0));
 }
 
+void
+cvg_check_message(CvgStatus status, const char *peer, const char *what)
+{
+	if (status != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("peer \"%s\" sent an invalid %s", peer, what),
+				 errdetail("Reason: %s.", cvg_status_message(status))));
+}
+
 static char *
 result_field(const PGresult *res, int code)
 {
 	const char *field = PQresultErrorField(res, code);
 
 	return field != NULL ? pstrdup(field) : NULL;
-}
-
-/* A hint for an error that has none.  We only call our own functions, so a privilege error is about those. */
-static char *
-hint_at(CvgConn *conn, int code)
-{
-	if (code != ERRCODE_INSUFFICIENT_PRIVILEGE)
-		return NULL;
-	return psprintf("On the peer, a superuser lets this role connect: SELECT converge.grant_peer('%s');",
-					PQuser(conn->pg));
 }
 
 /* An error that the peer's server reported.  Frees the result. */
@@ -209,8 +209,9 @@ report_remote_error(CvgConn *conn, PGresult *res)
 	if (sqlstate != NULL && strlen(sqlstate) == 5)
 		code = MAKE_SQLSTATE(sqlstate[0], sqlstate[1], sqlstate[2],
 							 sqlstate[3], sqlstate[4]);
-	if (hint == NULL)
-		hint = hint_at(conn, code);
+	/* we only call our own functions, so a privilege error is about those */
+	if (hint == NULL && code == ERRCODE_INSUFFICIENT_PRIVILEGE)
+		hint = psprintf("On the peer, a superuser lets this role connect: SELECT converge.grant_peer('%s');", PQuser(conn->pg));
 	ereport(ERROR,
 			(errcode(code),
 			 errmsg("peer \"%s\": %s", conn->name, primary),
@@ -254,37 +255,29 @@ poll_connection(PGconn *pg, TimestampTz deadline, int timeout_ms)
 	return true;
 }
 
-/*
- * Make the resolver try each name server once, so that a lookup takes about as long as the connection
- * timeout.  An existing RES_OPTIONS is left alone.
- */
-static void
-bound_resolver(int timeout_ms)
+/* The value of a connection option, palloc'ed; NULL if it is not set. */
+static char *
+get_option(PGconn *pg, const char *keyword)
 {
-	char		options[64];
+	PQconninfoOption *options = PQconninfo(pg);
+	char	   *value = NULL;
 
-	snprintf(options, sizeof(options), "timeout:%d attempts:1",
-			 Max(timeout_ms / 2000, 1));
-	(void) setenv("RES_OPTIONS", options, 0);
+	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)
+	{
+		if (strcmp(opt->keyword, keyword) == 0 && opt->val != NULL)
+			value = pstrdup(opt->val);
+	}
+	PQconninfoFree(options);
+	return value;
 }
 
 /* Explain why libpq found no password, which it only prints to stderr.  NULL if none was needed. */
 static char *
 explain_no_password(PGconn *pg)
 {
-	PQconninfoOption *options;
-	PQconninfoOption *opt;
+	char	   *file = PQconnectionNeedsPassword(pg) ? get_option(pg, "passfile") : NULL;
 	struct stat st;
-	char	   *file = NULL;
 
-	if (!PQconnectionNeedsPassword(pg) || (options = PQconninfo(pg)) == NULL)
-		return NULL;
-	for (opt = options; opt->keyword != NULL; opt++)
-	{
-		if (strcmp(opt->keyword, "passfile") == 0 && opt->val != NULL)
-			file = pstrdup(opt->val);
-	}
-	PQconninfoFree(options);
 	if (file == NULL)
 		return NULL;
 	if (stat(file, &st) != 0)
@@ -298,18 +291,22 @@ explain_no_password(PGconn *pg)
 	return psprintf("Password file \"%s\" has no line for this host, port, database and user.", file);
 }
 
-pg_noinline static void
-report_not_connected(CvgConn *conn, const CvgHosts *hosts, bool in_time, int timeout_ms)
+pg_noreturn static void
+report_not_connected(const char *name, const char *detail)
 {
-	char	   *message = cvg_name_hosts(hosts, pchomp(PQerrorMessage(conn->pg)));
-	char	   *why = explain_no_password(conn->pg);
-
 	ereport(ERROR,
 			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-			 errmsg("could not connect to peer \"%s\"", conn->name),
-			 !in_time ? errdetail("There was no answer within %d ms.", timeout_ms) :
-			 errdetail_internal("%s%s%s", message, why != NULL ? "\n" : "",
-								why != NULL ? why : "")));
+			 errmsg("could not connect to peer \"%s\"", name),
+			 errdetail_internal("%s", detail)));
+}
+
+static char *
+explain_failure(PGconn *pg, const CvgHosts *hosts)
+{
+	char	   *message = cvg_name_hosts(hosts, pchomp(PQerrorMessage(pg)));
+	char	   *why = explain_no_password(pg);
+
+	return why != NULL ? psprintf("%s\n%s", message, why) : message;
 }
 
 /*
@@ -323,22 +320,8 @@ get_hosts(const char *conninfo, CvgHosts *hosts)
 	const char *const keywords[] = {"dbname", "password", "target_session_attrs", NULL};
 	const char *const values[] = {conninfo, "none", "none", NULL};
 	PGconn	   *pg = PQconnectStartParams(keywords, values, 1);
-	PQconninfoOption *options = PQconninfo(pg);
-	PQconninfoOption *opt;
 
-	memset(hosts, 0, sizeof(*hosts));
-	for (opt = options; opt != NULL && opt->keyword != NULL; opt++)
-	{
-		char	   *value = opt->val != NULL ? pstrdup(opt->val) : NULL;
-
-		if (strcmp(opt->keyword, "host") == 0)
-			hosts->host = value;
-		else if (strcmp(opt->keyword, "hostaddr") == 0)
-			hosts->hostaddr = value;
-		else if (strcmp(opt->keyword, "port") == 0)
-			hosts->port = value;
-	}
-	PQconninfoFree(options);
+	*hosts = (CvgHosts) {get_option(pg, "host"), get_option(pg, "hostaddr"), get_option(pg, "port")};
 	PQfinish(pg);
 }
 
@@ -347,13 +330,12 @@ find_hosts(const char *name, const char *conninfo, int timeout_ms, CvgHosts *hos
 {
 	char	   *problem;
 
+	/* try each name server once, so that a lookup takes about as long as the timeout; keep an existing setting */
+	(void) setenv("RES_OPTIONS", psprintf("timeout:%d attempts:1", Max(timeout_ms / 2000, 1)), 0);
 	get_hosts(conninfo, hosts);
 	problem = cvg_lookup_hosts(hosts, timeout_ms);
 	if (problem != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-				 errmsg("could not connect to peer \"%s\"", name),
-				 errdetail_internal("%s", problem)));
+		report_not_connected(name, problem);
 }
 
 /* Later keywords win: our defaults come before the conninfo, and our requirements after it. */
@@ -443,9 +425,6 @@ cvg_conn_open(const char *name, const char *conninfo,
 	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), timeout_ms);
 	CvgConn    *conn;
 	CvgHosts	hosts;
-	bool		in_time;
-
-	bound_resolver(timeout_ms);
 	find_hosts(name, conninfo, timeout_ms, &hosts);
 	conn = MemoryContextAllocZero(TopMemoryContext, sizeof(CvgConn));
 	conn->name = MemoryContextStrdup(TopMemoryContext, name);
@@ -459,10 +438,10 @@ cvg_conn_open(const char *name, const char *conninfo,
 					(errcode(ERRCODE_OUT_OF_MEMORY),
 					 errmsg("out of memory")));
 		}
-		in_time = PQstatus(conn->pg) == CONNECTION_BAD ||
-			poll_connection(conn->pg, deadline, timeout_ms);
+		if (PQstatus(conn->pg) != CONNECTION_BAD && !poll_connection(conn->pg, deadline, timeout_ms))
+			report_not_connected(name, psprintf("There was no answer within %d ms.", timeout_ms));
 		if (PQstatus(conn->pg) != CONNECTION_OK)
-			report_not_connected(conn, &hosts, in_time, timeout_ms);
+			report_not_connected(name, explain_failure(conn->pg, &hosts));
 		PQsetNoticeProcessor(conn->pg, receive_notice, conn);
 		if (PQsetnonblocking(conn->pg, 1) != 0)
 			report_connection_error(conn);
@@ -651,6 +630,15 @@ cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms)
 	pfree(query);
 }
 
+bool
+cvg_conn_try_prepare(CvgConn *conn, const char *function, int timeout_ms)
+{
+	if (!cvg_conn_has_function(conn, psprintf("%s(pg_catalog.bytea)", function), timeout_ms))
+		return false;
+	cvg_conn_prepare(conn, function, timeout_ms);
+	return true;
+}
+
 /* Send the call, as a prepared statement unless we are behind a pooler. */
 static void
 send_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
@@ -835,10 +823,8 @@ ask(CvgConn *conn, void *arg)
 {
 	Asked	   *asked = arg;
 
-	if (!cvg_conn_has_function(conn, psprintf("%s(pg_catalog.bytea)", asked->function), CONNECT_MS))
-		return;
-	cvg_conn_prepare(conn, asked->function, CONNECT_MS);
-	asked->answer = cvg_conn_call(conn, asked->function, asked->request, asked->answer_ms);
+	if (cvg_conn_try_prepare(conn, asked->function, CONNECT_MS))
+		asked->answer = cvg_conn_call(conn, asked->function, asked->request, asked->answer_ms);
 }
 
 /* A CvgAttemptFn. */

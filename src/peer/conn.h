@@ -58,6 +58,12 @@ extern bool cvg_conn_has_function(CvgConn *conn, const char *signature, int time
 /* Prepare "SELECT function($1)", a function from bytea to bytea. */
 extern void cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms);
 
+/* Prepare it if the peer has it, which older releases may not. */
+extern bool cvg_conn_try_prepare(CvgConn *conn, const char *function, int timeout_ms);
+
+/* ERROR if a message from a peer could not be decoded; "what" names it. */
+extern void cvg_check_message(CvgStatus status, const char *peer, const char *what);
+
 /*
  * Call a prepared function: send the call, then get row by row; the row is
  * palloc'ed in the current context.  Returns false at the end of the rows.

@@ -3,9 +3,9 @@
  * worker_main.c
  *	  What our background processes have in common.
  *
- * SIGTERM is die(): it takes effect at the next CHECK_FOR_INTERRUPTS, in any
- * wait.  SIGHUP reloads at the next turn of the main loop.  No worker is ever
- * restarted by the postmaster except the launcher: a database may be gone.
+ * SIGTERM calls die(), which takes effect at the next CHECK_FOR_INTERRUPTS, in any wait.  SIGHUP reloads
+ * at the next turn of the main loop.  The postmaster restarts only the launcher, because the other
+ * workers' databases may be gone.
  *
  *-------------------------------------------------------------------------
  */
