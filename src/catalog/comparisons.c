@@ -11,6 +11,10 @@
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
+#include "utils/timestamp.h"
+
+/* The most findings kept from one comparison. */
+#define MAX_FINDINGS	10000
 
 /* After a failure, the table is due again after this fraction of the interval. */
 #define RETRY_PART		24
@@ -48,23 +52,23 @@ cvg_comparison_next(int interval_s, CvgDueTable *due)
 }
 
 CvgCompared
-cvg_comparison_make(Oid relid, const char *peer)
+cvg_comparison_make(Oid relid, const char *peer, bool repair)
 {
+	TimestampTz started_at = GetCurrentTimestamp();
+	CvgCompared found;
+
 	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid, peer);
 	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, $2, NULL, false)), "
 			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, there_clock, tried) "
-			"SELECT $1, $2, key, kind, here_clock, there_clock, NOT mended FROM f LIMIT " CppAsString2(CVG_MAX_FINDINGS) ") "
+			"SELECT $1, $2, key, kind, here_clock, there_clock, NOT mended FROM f LIMIT " CppAsString2(MAX_FINDINGS) ") "
 			"SELECT pg_catalog.count(*), pg_catalog.count(*) FILTER (WHERE mended) FROM f",
 			"os", relid, peer);
-	return (CvgCompared) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
-}
-
-void
-cvg_comparison_done(Oid relid, const char *peer, int64 rows, int64 us, bool again)
-{
+	found = (CvgCompared) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
 	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = NULL, last_error = NULL, differences = $3, "
 			"seconds = $4 / 1e6, compared_at = CASE WHEN $5 THEN compared_at ELSE pg_catalog.now() END "
-			"WHERE relid = $1", "osllb", relid, peer, rows, us, again);
+			"WHERE relid = $1", "osllb", relid, peer, found.rows, GetCurrentTimestamp() - started_at,
+			repair && found.known > MAX_FINDINGS);
+	return found;
 }
 
 void

@@ -13,9 +13,6 @@
 
 #include "compat.h"
 
-/* The most findings kept from one comparison. */
-#define CVG_MAX_FINDINGS	10000
-
 /* Bring the list of tables up to date, and return whether any is due. */
 extern bool cvg_comparison_is_due(int interval_s);
 
@@ -28,16 +25,15 @@ typedef struct CvgDueTable
 } CvgDueTable;
 extern bool cvg_comparison_next(int interval_s, CvgDueTable *due);
 
-/* Compare a table and record the differences. */
+/* Compare a table, and record the differences and the outcome.  With repair, findings that did not fit keep it due. */
 typedef struct CvgCompared
 {
 	int64		rows;			/* that differ */
 	int64		known;			/* how many of them can be repaired automatically */
 } CvgCompared;
-extern CvgCompared cvg_comparison_make(Oid relid, const char *peer);
+extern CvgCompared cvg_comparison_make(Oid relid, const char *peer, bool repair);
 
-/* Record the outcome.  With again, findings were left out, so the table stays due. */
-extern void cvg_comparison_done(Oid relid, const char *peer, int64 rows, int64 us, bool again);
+/* Record that this has failed. */
 extern void cvg_comparison_failed(Oid relid, const char *peer, const char *message);
 
 /* Repair up to max recorded rows; false if there were none. */

@@ -46,10 +46,9 @@ cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
 {
 	TupleDesc	desc = RelationGetDescr(rel);
 	List	   *args = NIL;
-	int			i;
 
 	slot_getallattrs(slot);
-	for (i = 0; i < desc->natts; i++)
+	for (int i = 0; i < desc->natts; i++)
 	{
 		if (include[i])
 			args = cvg_json_add(args, TupleDescAttr(desc, i), slot->tts_values[i], slot->tts_isnull[i]);

@@ -40,8 +40,9 @@ static Oid	descriptors_table = InvalidOid; /* the table that "stored" refers to 
 static MemoryContext descriptors_context = NULL;
 static bool stored_in_xact = false;
 
+/* Settle the entries that this transaction has stored.  With "all", the table is empty, whoever stored them. */
 static void
-forget_stored(bool commit)
+forget_stored(bool commit, bool all)
 {
 	HASH_SEQ_STATUS seq;
 	DescriptorEntry *entry;
@@ -50,7 +51,7 @@ forget_stored(bool commit)
 	hash_seq_init(&seq, descriptors);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
-		if (entry->in_xact && !commit)
+		if (all || (entry->in_xact && !commit))
 			entry->stored = false;
 		entry->in_xact = false;
 	}
@@ -60,7 +61,7 @@ static void
 descriptors_xact_callback(XactEvent event, void *arg)
 {
 	if (stored_in_xact && (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT))
-		forget_stored(event == XACT_EVENT_COMMIT);
+		forget_stored(event == XACT_EVENT_COMMIT, false);
 }
 
 static void
@@ -69,23 +70,7 @@ descriptors_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
 {
 	/* we do not know which subtransaction stored them, so store them again when needed */
 	if (event == SUBXACT_EVENT_ABORT_SUB && stored_in_xact)
-		forget_stored(false);
-}
-
-/* If the extension was dropped and recreated, nothing is stored any more. */
-static void
-follow_descriptors_table(void)
-{
-	HASH_SEQ_STATUS seq;
-	DescriptorEntry *entry;
-	Oid			table = cvg_table_oid(CVG_T_DESCRIPTORS);
-
-	if (table == descriptors_table)
-		return;
-	hash_seq_init(&seq, descriptors);
-	while ((entry = hash_seq_search(&seq)) != NULL)
-		entry->stored = entry->in_xact = false;
-	descriptors_table = table;
+		forget_stored(false, false);
 }
 
 static void
@@ -132,13 +117,17 @@ read_descriptor(uint64 hash)
 static DescriptorEntry *
 find_descriptor(uint64 hash)
 {
+	Oid			table = cvg_table_oid(CVG_T_DESCRIPTORS);
 	DescriptorEntry *entry;
 	CvgDescriptor *desc;
 	CvgSlice	bytes;
 	MemoryContext old;
 
 	init_descriptors();
-	follow_descriptors_table();
+	/* if the extension was dropped and recreated, nothing is stored any more */
+	if (table != descriptors_table)
+		forget_stored(false, true);
+	descriptors_table = table;
 	entry = hash_search(descriptors, &hash, HASH_FIND, NULL);
 	if (entry != NULL)
 		return entry;

@@ -116,35 +116,17 @@ forget_labels(void)
 	table_close(rel, RowExclusiveLock);
 }
 
-/* Run a command that may drop the extension, and remove our labels if it did. */
-static void
-watch_drop(CvgUtility *u)
-{
-	bool		was_there = IsTransactionState() && cvg_extension_exists();
-
-	cvg_utility_go_on(u);
-	if (!was_there)
-		return;
-	CommandCounterIncrement();
-	if (!cvg_extension_exists())
-		forget_labels();
-}
-
 /*
  * SECURITY LABEL without FOR only works while there is a single provider.  To stay out of other providers'
- * way, we register only when a command names us, as dumps do.
+ * way, we register only when a command names us, as dumps do.  Our labels go when the extension is dropped.
  */
 void
 cvg_dump_utility(CvgUtility *u)
 {
 	static bool registered = false;
 	Node	   *stmt = u->statement->utilityStmt;
+	bool		may_drop_us = (IsA(stmt, DropStmt) || IsA(stmt, DropOwnedStmt)) && IsTransactionState() && cvg_extension_exists();
 
-	if (IsA(stmt, DropStmt) || IsA(stmt, DropOwnedStmt))
-	{
-		watch_drop(u);
-		return;
-	}
 	if (IsA(stmt, SecLabelStmt) && ((SecLabelStmt *) stmt)->provider != NULL &&
 		strcmp(((SecLabelStmt *) stmt)->provider, PROVIDER) == 0 && !registered)
 	{
@@ -152,6 +134,11 @@ cvg_dump_utility(CvgUtility *u)
 		registered = true;
 	}
 	cvg_utility_go_on(u);
+	if (!may_drop_us)
+		return;
+	CommandCounterIncrement();
+	if (!cvg_extension_exists())
+		forget_labels();
 }
 
 void

@@ -49,14 +49,12 @@ bool
 cvg_guard_find(const char *index, CvgGuardRow *row, Oid *relid)
 {
 	RangeVar   *wanted = makeRangeVarFromNameList(cvg_name_list(index));
-	ListCell   *lc;
 
-	foreach(lc, cvg_guard_rows(NULL))
+	foreach_ptr(CvgGuardRow, guard, cvg_guard_rows(NULL))
 	{
-		RangeVar   *table;
+		RangeVar   *table = makeRangeVarFromNameList(cvg_name_list(guard->table));
 
-		*row = *(CvgGuardRow *) lfirst(lc);
-		table = makeRangeVarFromNameList(cvg_name_list(row->table));
+		*row = *guard;
 		if (strcmp(row->index, wanted->relname) == 0 &&
 			(wanted->schemaname == NULL || strcmp(wanted->schemaname, table->schemaname) == 0))
 		{

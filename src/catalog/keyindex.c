@@ -32,9 +32,8 @@ cvg_key_columns(Oid indexid)
 	int			n = index->rd_index->indnkeyatts;
 	Datum	   *values = palloc(sizeof(Datum) * n);
 	ArrayType  *result;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 		values[i] = Int16GetDatum(index->rd_index->indkey.values[i]);
 	result = construct_array(values, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT);
 	index_close(index, AccessShareLock);
@@ -92,12 +91,11 @@ static bool
 can_replace(Relation index, const int16 *columns, int n)
 {
 	Form_pg_index form = index->rd_index;
-	int			i;
 
 	if (!form->indisvalid || form->indnkeyatts != n ||
 		!heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL))
 		return false;
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (form->indkey.values[i] != columns[i])
 			return false;
@@ -113,7 +111,6 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 	Oid			result = recorded;
 	Relation	rel;
 	List	   *indexes;
-	ListCell   *lc;
 
 	if (is_valid_index(recorded))
 		return recorded;
@@ -121,12 +118,12 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 	if (rel == NULL)
 		return recorded;
 	indexes = RelationGetIndexList(rel);
-	foreach(lc, indexes)
+	foreach_oid(indexid, indexes)
 	{
-		Relation	index = index_open(lfirst_oid(lc), AccessShareLock);
+		Relation	index = index_open(indexid, AccessShareLock);
 
 		if (can_replace(index, (int16 *) ARR_DATA_PTR(columns), ARR_DIMS(columns)[0]))
-			result = lfirst_oid(lc);
+			result = indexid;
 		index_close(index, AccessShareLock);
 	}
 	list_free(indexes);
@@ -139,15 +136,14 @@ Oid
 cvg_primary_key(Relation rel)
 {
 	List	   *indexes = RelationGetIndexList(rel);
-	ListCell   *lc;
 	Oid			result = InvalidOid;
 
-	foreach(lc, indexes)
+	foreach_oid(indexid, indexes)
 	{
-		Relation	index = index_open(lfirst_oid(lc), AccessShareLock);
+		Relation	index = index_open(indexid, AccessShareLock);
 
 		if (index->rd_index->indisprimary)
-			result = lfirst_oid(lc);
+			result = indexid;
 		index_close(index, AccessShareLock);
 	}
 	list_free(indexes);

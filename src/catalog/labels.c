@@ -72,8 +72,6 @@ member_renamed(Oid type, const char *from, const char *to)
 void
 cvg_labels_note(Node *stmt)
 {
-	ListCell   *lc;
-
 	if (IsA(stmt, AlterEnumStmt) && ((AlterEnumStmt *) stmt)->oldVal != NULL)
 	{
 		const AlterEnumStmt *altered = (AlterEnumStmt *) stmt;
@@ -90,10 +88,8 @@ cvg_labels_note(Node *stmt)
 	{
 		const AlterTableStmt *altered = (AlterTableStmt *) stmt;
 
-		foreach(lc, altered->cmds)
+		foreach_node(AlterTableCmd, cmd, altered->cmds)
 		{
-			const AlterTableCmd *cmd = lfirst_node(AlterTableCmd, lc);
-
 			if (cmd->subtype == AT_DropColumn)
 				member_renamed(get_rel_type_id(RangeVarGetRelid(altered->relation, NoLock, false)), cmd->name, "");
 		}
@@ -112,12 +108,9 @@ const char *
 cvg_member_named(Oid type, const char *name, int n)
 {
 	List	   *seen = NIL;
-	ListCell   *lc;
 
-	foreach(lc, read_formers(type))
+	foreach_ptr(Former, former, read_formers(type))
 	{
-		const Former *former = lfirst(lc);
-
 		if (strcmp(former->name, name) != 0)
 			continue;
 		/* a member that had the name twice counts once */

@@ -87,7 +87,7 @@ static const char *const table_names[] = {
 
 StaticAssertDecl(lengthof(table_names) == CVG_NUM_TABLES, "a name per table");
 
-/* The most columns that cvg_meta_update() is called with, or that CVG_ROW() lists. */
+/* The most columns that CVG_ROW() lists. */
 #define MAX_COLUMNS	16
 
 static Oid	table_oids[CVG_NUM_TABLES];
@@ -99,9 +99,7 @@ static Oid	row_state_oid = InvalidOid;
 static void
 meta_inval(Datum arg, Oid relid)
 {
-	int			i;
-
-	for (i = 0; i < CVG_NUM_TABLES; i++)
+	for (int i = 0; i < CVG_NUM_TABLES; i++)
 	{
 		if (!OidIsValid(relid) || table_oids[i] == relid || index_oids[i] == relid)
 		{
@@ -207,9 +205,8 @@ index_serves(Oid indexid, const AttrNumber *columns)
 	Relation	index = index_open(indexid, AccessShareLock);
 	Form_pg_index form = index->rd_index;
 	bool		serves = form->indisvalid && index->rd_rel->relam == BTREE_AM_OID && is_plain_index(index);
-	int			i;
 
-	for (i = 0; serves && columns[i] != 0; i++)
+	for (int i = 0; serves && columns[i] != 0; i++)
 		serves = i < form->indnkeyatts && form->indkey.values[i] == columns[i];
 	index_close(index, AccessShareLock);
 	return serves;
@@ -253,9 +250,7 @@ cvg_index_oid(CvgTable table)
 bool
 cvg_index_is_own(Oid relid, Oid indexid)
 {
-	int			i;
-
-	for (i = 0; i < CVG_T_OWN_0; i++)
+	for (int i = 0; i < CVG_T_OWN_0; i++)
 	{
 		if (relid == lookup_table(i))
 			return indexid == cvg_index_oid(i);
@@ -266,9 +261,7 @@ cvg_index_is_own(Oid relid, Oid indexid)
 bool
 cvg_table_is_own_log(Oid relid)
 {
-	int			i;
-
-	for (i = CVG_T_OWN_0; i < CVG_NUM_TABLES; i++)
+	for (int i = CVG_T_OWN_0; i < CVG_NUM_TABLES; i++)
 	{
 		if (relid == lookup_table(i))
 			return true;
@@ -307,9 +300,7 @@ cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns)
 void
 cvg_meta_deform_tuple(Relation rel, HeapTuple tuple, Datum *values, bool *nulls, int ncolumns)
 {
-	int			i;
-
-	for (i = 0; i < ncolumns; i++)
+	for (int i = 0; i < ncolumns; i++)
 		values[i] = heap_getattr(tuple, i + 1, RelationGetDescr(rel), &nulls[i]);
 }
 
@@ -329,9 +320,8 @@ insert_plain_entry(Relation rel, Relation index, HeapTuple tuple)
 	static IndexInfo info = {.type = T_IndexInfo};
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
-	int			i;
 
-	for (i = 0; i < index->rd_index->indnatts; i++)
+	for (int i = 0; i < index->rd_index->indnatts; i++)
 		values[i] = heap_getattr(tuple, index->rd_index->indkey.values[i],
 								 RelationGetDescr(rel), &nulls[i]);
 	insert_entry(rel, index, tuple, values, nulls, &info);
@@ -364,11 +354,10 @@ static void
 insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizing)
 {
 	List	   *indexes = RelationGetIndexList(rel);
-	ListCell   *lc;
 
-	foreach(lc, indexes)
+	foreach_oid(indexid, indexes)
 	{
-		Relation	index = index_open(lfirst_oid(lc), RowExclusiveLock);
+		Relation	index = index_open(indexid, RowExclusiveLock);
 
 		if (index->rd_index->indisready && (!only_summarizing || cvg_index_summarizes(index)))
 		{
@@ -457,20 +446,6 @@ cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple)
 
 	if (update_indexes != TU_None)
 		insert_index_entries(rel, &tuple, 1, update_indexes == TU_Summarizing);
-}
-
-void
-cvg_meta_update(Relation rel, HeapTuple tuple, Datum *values, bool *nulls, int ncolumns)
-{
-	int			columns[MAX_COLUMNS];
-	int			i;
-
-	Assert(ncolumns <= MAX_COLUMNS);
-	for (i = 0; i < ncolumns; i++)
-		columns[i] = i + 1;
-	cvg_meta_update_tuple(rel, &tuple->t_self,
-						  heap_modify_tuple_by_cols(tuple, RelationGetDescr(rel), ncolumns, columns,
-													values, nulls));
 }
 
 HeapTuple

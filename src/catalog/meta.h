@@ -111,9 +111,6 @@ extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple
  */
 #define CVG_ROW(...)	(Datum[]) {__VA_ARGS__}, NULL, lengthof(((Datum[]) {__VA_ARGS__}))
 
-/* Update a row, preserving the columns that this library does not know. */
-extern void cvg_meta_update(Relation rel, HeapTuple tuple, Datum *values, bool *nulls, int ncolumns);
-
 /*
  * Lock and return the latest version of a row, or NULL if there is none.  With a NULL key, the table has
  * only one row.  The result is stored in slot, which must match the table.

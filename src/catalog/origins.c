@@ -61,13 +61,12 @@ static void
 finish_new_origins(XactEvent event, void *arg)
 {
 	CvgDb	   *db = new_origins_db;
-	int			i;
 
 	if (db == NULL || (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT))
 		return;
 	new_origins_db = NULL;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = db->norigins - 1; i >= 0; i--)
+	for (int i = db->norigins - 1; i >= 0; i--)
 	{
 		if (db->origins[i].uncommitted != MyProcPid)
 			continue;
@@ -156,7 +155,6 @@ static int32
 append_origin(CvgDb *db, CvgSlice replica_id)
 {
 	int32		id = 0;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->norigins < CVG_MAX_ORIGINS)
@@ -170,12 +168,12 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		memcpy(slot->replica_id, replica_id.data, replica_id.len);
 		/* the slot may have been used by an insert that was rolled back */
 		db->stable[db->norigins] = 0;
-		for (i = 0; i < CVG_MAX_MEMBERS; i++)
+		for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		{
 			db->members[i].progress[db->norigins] = 0;
 			db->members[i].horizon[db->norigins] = 0;
 		}
-		for (i = 0; i < CVG_MAX_FORMERS; i++)
+		for (int i = 0; i < CVG_MAX_FORMERS; i++)
 			db->formers[i].progress[db->norigins] = 0;
 		db->norigins++;
 		new_origins_db = db;

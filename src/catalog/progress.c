@@ -8,6 +8,7 @@
 #include "compat.h"
 
 #include "access/genam.h"
+#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/tableam.h"
 #include "catalog/progress.h"
@@ -74,6 +75,7 @@ cvg_progress_close(CvgProgressTable *table)
 void
 cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *reached, int64 floor)
 {
+	int			columns[] = {PROGRESS_ORIGIN, PROGRESS_SEQ, PROGRESS_STAMP, PROGRESS_HORIZON, PROGRESS_FLOOR, PROGRESS_OWN_SEQ};
 	Relation	rel = table->rel;
 	Datum		values[PROGRESS_COLUMNS];
 	bool		nulls[PROGRESS_COLUMNS] = {false};
@@ -94,8 +96,9 @@ cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *reached, int
 	values[PROGRESS_OWN_SEQ - 1] = Int64GetDatum(row.reached.own_seq);
 	if (tuple == NULL)
 		cvg_meta_insert(rel, values, nulls, PROGRESS_COLUMNS);
-	else
-		cvg_meta_update(rel, tuple, values, nulls, PROGRESS_COLUMNS);
+	else						/* preserve any columns that this library does not know */
+		cvg_meta_update_tuple(rel, &tuple->t_self,
+							  heap_modify_tuple_by_cols(tuple, RelationGetDescr(rel), PROGRESS_COLUMNS, columns, values, nulls));
 	*reached = row.reached;
 	ExecClearTuple(table->slot);
 }

@@ -158,14 +158,11 @@ cvg_registrations_named(uint64 *n)
 	List	   *tables = cvg_registered_tables();
 	CvgNamedRegistration *named = palloc(sizeof(CvgNamedRegistration) * (list_length(tables) + 1));
 	CvgRegistration reg;
-	ListCell   *lc;
 
 	*n = 0;
 	list_sort(tables, list_oid_cmp);
-	foreach(lc, tables)
+	foreach_oid(relid, tables)
 	{
-		Oid			relid = lfirst_oid(lc);
-
 		if (cvg_registration_find(relid, &reg) && get_rel_name(relid) != NULL)
 			named[(*n)++] = (CvgNamedRegistration) {
 			.relid = relid,
@@ -358,13 +355,12 @@ void
 cvg_schema_note_write(Oid schema, List *exclude)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	ListCell   *lc;
 
 	(void) cvg_sql("INSERT INTO converge.replicated_schemas VALUES ($1, '{}')"
 				   " ON CONFLICT (schema) DO UPDATE SET exclude = '{}'", "o", schema);
-	foreach(lc, exclude)
+	foreach_ptr(char, name, exclude)
 		(void) cvg_sql("UPDATE converge.replicated_schemas SET exclude = exclude || $2::name WHERE schema = $1",
-					   "os", schema, (char *) lfirst(lc));
+					   "os", schema, (char *) name);
 	cvg_trusted_end(&caller);
 }
 

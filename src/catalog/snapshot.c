@@ -34,13 +34,12 @@ plan_is_call(const PlannedStmt *stmt, Oid function)
 {
 	List	   *targets = stmt->planTree->targetlist;
 	Expr	   *expr;
-	ListCell   *lc;
 
 	if (stmt->commandType != CMD_SELECT || stmt->subplans != NIL || list_length(targets) != 1)
 		return false;
-	foreach(lc, stmt->rtable)
+	foreach_node(RangeTblEntry, rte, stmt->rtable)
 	{
-		if (lfirst_node(RangeTblEntry, lc)->rtekind != RTE_RESULT)
+		if (rte->rtekind != RTE_RESULT)
 			return false;
 	}
 	expr = linitial_node(TargetEntry, targets)->expr;

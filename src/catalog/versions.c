@@ -92,10 +92,9 @@ bool
 cvg_members_run(CvgDb *db, int release, char *laggard)
 {
 	bool		found = false;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS && !found; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS && !found; i++)
 	{
 		CvgMemberSlot *slot = &db->members[i];
 
@@ -136,48 +135,34 @@ cvg_require_release(CvgDb *db, int release, const char *what)
  * ----------------------------------------------------------------
  */
 
-/* Releases copied out of shared memory: element 0 is for this node, the rest are members. */
-typedef struct Known
+/* Copy the known releases into CVG_MAX_MEMBERS + 1 elements, and return their number.  The first names this node. */
+static int
+copy_known(CvgDb *db, CvgRuns *runs)
 {
-	int			n;
-	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
-	char		names[CVG_MAX_MEMBERS + 1][CVG_NAME_LEN];
-} Known;
+	int			n = 1;
 
-static void
-add_known(Known *known, const char *node_name, int release, CvgStamp stamp)
-{
-	char	   *name = known->names[known->n];
-
-	strlcpy(name, node_name, CVG_NAME_LEN);
-	known->runs[known->n++] = (CvgRuns) {.node_name = cvg_slice_cstring(name),.release = release,.stamp = stamp};
-}
-
-static void
-copy_known(CvgDb *db, Known *known)
-{
-	known->n = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	add_known(known, db->node_name, 0, 0);
+	runs[0] = (CvgRuns) {cvg_slice_cstring(pstrdup(db->node_name))};
 	for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
 	{
 		if (m->in_use && m->release_at != 0)
-			add_known(known, m->node_name, m->release, m->release_at);
+			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),.release = m->release,.stamp = m->release_at};
 	}
 	LWLockRelease(&db->lock);
+	return n;
 }
 
 CvgSlice
 cvg_versions_known(CvgDb *db)
 {
-	Known		known;
+	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
+	int			n = copy_known(db, runs);
 	CvgBuf		out;
 
-	copy_known(db, &known);
-	known.runs[0].release = own_release();
-	known.runs[0].stamp = cvg_stamp_draw(db);
+	runs[0].release = own_release();
+	runs[0].stamp = cvg_stamp_draw(db);
 	cvg_buf_init(&out);
-	cvg_versions_encode(known.runs, known.n, &out);
+	cvg_versions_encode(runs, n, &out);
 	return cvg_buf_slice(&out);
 }
 
@@ -222,17 +207,15 @@ cvg_versions_load(CvgDb *db)
 void
 cvg_versions_save(CvgDb *db)
 {
-	Known		known;
+	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
+	int			n = cvg_table_exists(CVG_T_MEMBER_VERSIONS) ? copy_known(db, runs) : 0;
 
-	if (!cvg_table_exists(CVG_T_MEMBER_VERSIONS))
-		return;
-	copy_known(db, &known);
-	for (int i = 1; i < known.n; i++)
+	for (int i = 1; i < n; i++)
 		(void) cvg_sql("INSERT INTO converge.member_versions AS m (node_name, release, heard_at) "
 					   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
 					   "release = excluded.release, heard_at = excluded.heard_at "
-					   "WHERE m.release <> excluded.release", "sil", known.names[i],
-					   known.runs[i].release, known.runs[i].stamp);
+					   "WHERE m.release <> excluded.release", "sil", cvg_slice_string(runs[i].node_name),
+					   runs[i].release, runs[i].stamp);
 }
 
 /* A role that may call converge.hello() may call the rest of the protocol. */

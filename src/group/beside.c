@@ -103,15 +103,14 @@ static void
 put_tables(CvgBuf *out)
 {
 	List	   *tables = migration_tables();
-	ListCell   *lc;
 
 	cvg_put_varint(out, list_length(tables));
-	foreach(lc, tables)
+	foreach_oid(relid, tables)
 	{
-		UsersTable	t = open_table(lfirst_oid(lc), AccessShareLock);
+		UsersTable	t = open_table(relid, AccessShareLock);
 
-		put_text(out, get_namespace_name(get_rel_namespace(lfirst_oid(lc))));
-		put_text(out, get_rel_name(lfirst_oid(lc)));
+		put_text(out, get_namespace_name(get_rel_namespace(relid)));
+		put_text(out, get_rel_name(relid));
 		(void) cvg_sql(psprintf("SELECT pg_catalog.json_agg(\"~row\") FROM ONLY %s \"~row\"", t.name), "");
 		put_text(out, cvg_sql_text(0, 1));
 		close_table(&t);

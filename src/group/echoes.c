@@ -33,12 +33,11 @@ void
 cvg_echoes_own(CvgDb *db, CvgStamp generation, int64 at, CvgEchoes *echoes)
 {
 	bool		wants;
-	int			i;
 
 	echoes->n = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	wants = db->asking.loud_until > at;
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 
@@ -62,10 +61,8 @@ cvg_echoes_own(CvgDb *db, CvgStamp generation, int64 at, CvgEchoes *echoes)
 void
 cvg_echoes_of(const CvgDb *db, const CvgMemberSlot *member, CvgEchoes *echoes)
 {
-	int			i;
-
 	echoes->n = 0;
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		add_echo(echoes, db->members[i].node_name, member->echoes[i]);
 }
 

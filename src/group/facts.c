@@ -99,7 +99,7 @@ static void
 keep(const char *peer_name, CvgSlice about)
 {
 	ErrorContextCallback callback = {error_context_stack, facts_error_context, (void *) peer_name};
-	char	   *text = pnstrdup((const char *) about.data, about.len);
+	char	   *text = cvg_slice_string(about);
 
 	error_context_stack = &callback;
 	cvg_sql_begin();
@@ -170,11 +170,10 @@ static CvgClockOf *
 known_clocks(CvgDb *db, TimestampTz now, int *n)
 {
 	CvgClockOf *clocks = palloc(sizeof(CvgClockOf) * CVG_MAX_MEMBERS);
-	int			i;
 
 	*n = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 

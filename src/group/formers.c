@@ -52,9 +52,7 @@ is_used(const CvgFormerSlot *slot)
 static CvgFormerSlot *
 find_former(CvgDb *db, CvgSlice replica_id)
 {
-	int			i;
-
-	for (i = 0; i < CVG_MAX_FORMERS; i++)
+	for (int i = 0; i < CVG_MAX_FORMERS; i++)
 	{
 		if (cvg_slice_eq(replica_id, cvg_slice_cstring(db->formers[i].replica_id)))
 			return &db->formers[i];
@@ -67,9 +65,8 @@ static CvgFormerSlot *
 vacate_slot(CvgDb *db)
 {
 	CvgFormerSlot *oldest = &db->formers[0];
-	int			i;
 
-	for (i = 0; i < CVG_MAX_FORMERS && is_used(oldest); i++)
+	for (int i = 0; i < CVG_MAX_FORMERS && is_used(oldest); i++)
 	{
 		if (!is_used(&db->formers[i]) || db->formers[i].since < oldest->since)
 			oldest = &db->formers[i];
@@ -109,10 +106,9 @@ int64
 cvg_formers_acknowledged(CvgDb *db, int origin)
 {
 	int64		lowest = PG_INT64_MAX;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_FORMERS; i++)
+	for (int i = 0; i < CVG_MAX_FORMERS; i++)
 	{
 		CvgFormerSlot *slot = &db->formers[i];
 
@@ -133,7 +129,6 @@ static void
 load_former(CvgDb *db, const CvgFormerRow *row)
 {
 	CvgFormerSlot *slot;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	slot = find_former(db, cvg_slice_cstring(row->replica_id));
@@ -143,7 +138,7 @@ load_former(CvgDb *db, const CvgFormerRow *row)
 		strlcpy(slot->replica_id, row->replica_id, CVG_NAME_LEN);
 		strlcpy(slot->node_name, row->node_name, CVG_NAME_LEN);
 		slot->since = row->since;
-		for (i = 0; i < db->norigins; i++)
+		for (int i = 0; i < db->norigins; i++)
 			slot->progress[i] = cvg_vclock_get(row->progress, cvg_slice_cstring(db->origins[i].replica_id));
 	}
 	LWLockRelease(&db->lock);

@@ -347,9 +347,9 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 {
 	static const char *const granularities[] = {"column", "row"};
 	static const char *const policies[] = {"lww", "delete_wins", "update_wins"};
-	char	   *schema = pnstrdup((const char *) t->schema.data, t->schema.len);
-	char	   *table = pnstrdup((const char *) t->table.data, t->table.len);
-	char	   *key = t->key_index.len > 0 ? pnstrdup((const char *) t->key_index.data, t->key_index.len) : NULL;
+	char	   *schema = cvg_slice_string(t->schema);
+	char	   *table = cvg_slice_string(t->table);
+	char	   *key = t->key_index.len > 0 ? cvg_slice_string(t->key_index) : NULL;
 	char	   *name = quote_qualified_identifier(schema, table);
 	Oid			relid;
 	bool		fresh;
@@ -380,13 +380,12 @@ static void
 prepare_tables(const char *peer, const char *replica_id, List *tables)
 {
 	StringInfoData missing;
-	ListCell   *lc;
 
 	cvg_writes_while_joining = true;
 	cvg_sql_begin();
 	initStringInfo(&missing);
-	foreach(lc, tables)
-		prepare_table(peer, replica_id, lfirst(lc), &missing);
+	foreach_ptr(CvgJoinTable, table, tables)
+		prepare_table(peer, replica_id, table, &missing);
 	if (missing.len > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
@@ -448,16 +447,15 @@ empty_tables(void)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	List	   *relids = NIL;
-	ListCell   *lc;
 
-	foreach(lc, cvg_registered_tables())
-		relids = list_concat(relids, find_all_inheritors(lfirst_oid(lc), NoLock, NULL));
+	foreach_oid(root, cvg_registered_tables())
+		relids = list_concat(relids, find_all_inheritors(root, NoLock, NULL));
 	list_sort(relids, list_oid_cmp);
 	list_deduplicate_oid(relids);
-	foreach(lc, relids)
+	foreach_oid(relid, relids)
 	{
-		if (get_rel_relkind(lfirst_oid(lc)) == RELKIND_RELATION)
-			cvg_truncate(lfirst_oid(lc));
+		if (get_rel_relkind(relid) == RELKIND_RELATION)
+			cvg_truncate(relid);
 	}
 	cvg_shelves_truncate();
 	cvg_reasons_clear();
@@ -546,13 +544,10 @@ static void
 take_table(Taking *t, CvgSlice message)
 {
 	CvgJoinTable table;
-	ListCell   *lc;
 
 	cvg_check_message(cvg_join_table_decode(message, &table, NULL), t->peer, "table");
-	foreach(lc, t->tables)
+	foreach_ptr(CvgJoinTable, listed, t->tables)
 	{
-		const CvgJoinTable *listed = lfirst(lc);
-
 		if (cvg_slice_eq(listed->schema, table.schema) && cvg_slice_eq(listed->table, table.table) &&
 			cvg_slice_eq(listed->history, table.history))
 			return;

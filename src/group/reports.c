@@ -74,9 +74,8 @@ static CvgMemberSlot *
 make_slot(CvgDb *db, CvgSlice node_name, bool expected)
 {
 	CvgMemberSlot *slot = cvg_member_slot(db, node_name);
-	int			i;
 
-	for (i = 0; i < CVG_MAX_MEMBERS && slot == NULL; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS && slot == NULL; i++)
 	{
 		if (!db->members[i].in_use)
 		{
@@ -117,9 +116,7 @@ is_known(CvgSlice origin, void *arg)
 static void
 copy_clocks(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report)
 {
-	int			i;
-
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 	{
 		CvgSlice	id = cvg_slice_cstring(db->origins[i].replica_id);
 
@@ -223,11 +220,10 @@ is_unheard(CvgSlice origin, int64 seq, void *arg)
 {
 	Newcomer   *newcomer = arg;
 	CvgDb	   *db = newcomer->db;
-	int			i;
 
 	if (progress_of(db, origin) >= seq)
 		return false;
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &db->members[i];
 
@@ -341,9 +337,8 @@ static uint64
 obituary_sum(CvgDb *db)
 {
 	uint64		sum = 0;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &db->members[i];
 
@@ -441,17 +436,16 @@ static CvgDb *
 copy_members(CvgDb *db, uint64 members)
 {
 	CvgDb	   *copy = palloc(sizeof(CvgDb));
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	copy->norigins = db->norigins;
 	memcpy(copy->origins, db->origins, sizeof(CvgOriginSlot) * db->norigins);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		copy->peers[i].admitted = db->peers[i].admitted;
 		strlcpy(copy->peers[i].name, db->peers[i].name, CVG_NAME_LEN);
 	}
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		copy->members[i].in_use = db->members[i].in_use && (members >> i & 1) != 0;
 		if (copy->members[i].in_use)
@@ -481,10 +475,9 @@ static uint64
 find_news(CvgDb *db, const char *to, const CvgPassedOn *passed)
 {
 	uint64		news = 0;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		const CvgMemberSlot *slot = &db->members[i];
 
@@ -507,7 +500,6 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 	uint64		news;
 	CvgDb	   *copy;
 	int			n = 1;
-	int			i;
 
 	own_report(db, &reports[0]);
 	*nreports = n;
@@ -519,7 +511,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 	if (news == 0)
 		return reports;
 	copy = copy_members(db, news);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &copy->members[i];
 
@@ -603,10 +595,9 @@ uint64
 cvg_members_hash(CvgDb *db)
 {
 	uint64		hash = 1;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &db->members[i];
 
@@ -624,9 +615,8 @@ void
 cvg_members_save(CvgDb *db)
 {
 	CvgDb	   *copy = copy_members(db, ALL_MEMBERS);
-	int			i;
 
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &copy->members[i];
 
@@ -657,9 +647,8 @@ cvg_members_known(CvgDb *db, int *nmembers)
 	CvgMember  *members = palloc0(sizeof(CvgMember) * CVG_MAX_MEMBERS);
 	CvgDb	   *copy = copy_members(db, ALL_MEMBERS);
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &copy->members[i];
 

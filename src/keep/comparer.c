@@ -158,14 +158,10 @@ choose_job(CvgDb *db, Job *job)
 static int64
 compare_table(const Job *job)
 {
-	TimestampTz started_at = GetCurrentTimestamp();
 	CvgCompared found;
 
 	cvg_sql_begin();
-	found = cvg_comparison_make(job->relid, job->peer);
-	/* if findings were left out, compare again soon */
-	cvg_comparison_done(job->relid, job->peer, found.rows, GetCurrentTimestamp() - started_at,
-						cvg_auto_repair && found.known > CVG_MAX_FINDINGS);
+	found = cvg_comparison_make(job->relid, job->peer, cvg_auto_repair);
 	cvg_sql_end();
 	if (found.rows > 0)
 		ereport(WARNING,
@@ -183,7 +179,6 @@ do_job(void *arg)
 {
 	const Job  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
-
 	bool		more = compare_table(job) > 0 && cvg_auto_repair;
 
 	while (more)

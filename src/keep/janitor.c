@@ -125,10 +125,9 @@ static void
 publish_stable(CvgDb *db, CvgSlice stable)
 {
 	bool		grew = false;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 	{
 		CvgStamp	value = cvg_vclock_get(stable,
 										   cvg_slice_cstring(db->origins[i].replica_id));
@@ -295,9 +294,8 @@ may_empty(CvgDb *db, const Held *held, int n, bool too_large)
 	CvgHeld    *parts = palloc(sizeof(CvgHeld) * Max(n, 1));
 	int			nmembers;
 	CvgMember  *members = cvg_members_known(db, &nmembers);
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgSlice	id = cvg_slice_cstring(db->origins[held[i].index].replica_id);
 
@@ -311,17 +309,15 @@ may_empty(CvgDb *db, const Held *held, int n, bool too_large)
 static void
 raise_floors(CvgDb *db, const Held *held, int n)
 {
-	int			i;
-
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgOriginSlot *slot = &db->origins[held[i].index];
 
 		slot->floor = Max(slot->floor, held[i].held.last);
 	}
 	LWLockRelease(&db->lock);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 		cvg_progress_raise_floor(held[i].origin, held[i].held.last);
 }
 
@@ -563,9 +559,8 @@ cvg_janitor_run(CvgDb *db)
 {
 	MemoryContext mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge janitor",
 											   ALLOCSET_DEFAULT_SIZES);
-	int			i;
 
-	for (i = 0; i < lengthof(tasks); i++)
+	for (int i = 0; i < lengthof(tasks); i++)
 	{
 		CHECK_FOR_INTERRUPTS();
 		if (GetCurrentTimestamp() >= tasks[i].due)

@@ -88,12 +88,11 @@ static void
 add_payload(const char *name, const char *payload)
 {
 	Channel    *channel = NULL;
-	ListCell   *lc;
 
-	foreach(lc, heard)
+	foreach_ptr(Channel, known, heard)
 	{
-		if (strcmp(((Channel *) lfirst(lc))->name, name) == 0)
-			channel = lfirst(lc);
+		if (strcmp(known->name, name) == 0)
+			channel = known;
 	}
 	if (channel == NULL)
 	{
@@ -149,15 +148,14 @@ cvg_listener_start(void)
 {
 	char	   *names = pstrdup(cvg_notify_channels);
 	List	   *channels;
-	ListCell   *lc;
 
 	/* the check hook has validated the list */
 	if (!SplitIdentifierString(names, ',', &channels) || channels == NIL)
 		return;
 	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices", ALLOCSET_SMALL_SIZES);
 	StartTransactionCommand();
-	foreach(lc, channels)
-		Async_Listen(lfirst(lc));
+	foreach_ptr(char, channel, channels)
+		Async_Listen(channel);
 	CommitTransactionCommand();
 	MemoryContextSwitchTo(TopMemoryContext);
 }
@@ -166,11 +164,10 @@ static void
 send_notices(const char *node_name, const Channel *channel)
 {
 	Datum	   *texts = palloc_array(Datum, list_length(channel->payloads));
-	ListCell   *lc;
 	int			n = 0;
 
-	foreach(lc, channel->payloads)
-		texts[n++] = CStringGetTextDatum(lfirst(lc));
+	foreach_ptr(char, payload, channel->payloads)
+		texts[n++] = CStringGetTextDatum(payload);
 	(void) cvg_sql("INSERT INTO converge.notices AS n (node_name, channel, payloads, sent_at) "
 				   "VALUES ($1, $2, $3::pg_catalog.text[], clock_timestamp()) ON CONFLICT (node_name, channel) DO UPDATE "
 				   "SET payloads = excluded.payloads, sent_at = excluded.sent_at", "sss", node_name, channel->name,
@@ -180,7 +177,6 @@ send_notices(const char *node_name, const Channel *channel)
 void
 cvg_listener_run(CvgDb *db)
 {
-	ListCell   *lc;
 
 	if (heard_mcxt == NULL)
 		return;
@@ -193,8 +189,8 @@ cvg_listener_run(CvgDb *db)
 		cvg_sql_begin();
 		if (cvg_all_run(db, CVG_RELEASE_NOTICES, NULL))
 		{
-			foreach(lc, heard)
-				send_notices(db->node_name, lfirst(lc));
+			foreach_ptr(Channel, channel, heard)
+				send_notices(db->node_name, channel);
 		}
 		cvg_sql_end();
 	}

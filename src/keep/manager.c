@@ -97,13 +97,12 @@ hash_settings(Relation rel, HeapTuple tuple)
 									 RelationGetDescr(rel), &isnull);
 	Datum	   *elems;
 	int			nelems;
-	int			i;
 
 	if (isnull)
 		return 0;
 	deconstruct_array(DatumGetArrayTypeP(value), TEXTOID, -1, false, TYPALIGN_INT,
 					  &elems, NULL, &nelems);
-	for (i = 0; i < nelems; i++)
+	for (int i = 0; i < nelems; i++)
 	{
 		char	   *setting = TextDatumGetCString(elems[i]);
 
@@ -121,9 +120,8 @@ look_at_settings(Relation rel, Snapshot snapshot)
 	Oid			databases[2] = {MyDatabaseId, InvalidOid};
 	Oid			roles[2] = {GetSessionUserId(), InvalidOid};
 	uint64		hash = 0;
-	int			i;
 
-	for (i = 0; i < 4; i++)
+	for (int i = 0; i < 4; i++)
 	{
 		ScanKeyData keys[2];
 		SysScanDesc scan;
@@ -207,9 +205,8 @@ static void
 manager_exit(int code, Datum arg)
 {
 	Manager    *m = &manager;
-	int			i;
 
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 		stop_receiver(m, i);
 	cvg_comparer_stop();
 
@@ -346,14 +343,13 @@ configure_peers(Manager *m, bool starting)
 {
 	CvgPeerSpec *specs;
 	int			nspecs = cvg_peers_now(&specs);
-	int			i;
 
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 		m->receivers[i].configured = false;
-	for (i = 0; i < nspecs; i++)
+	for (int i = 0; i < nspecs; i++)
 		configure_peer(m, &specs[i], starting);
 	cvg_peers_free(specs, nspecs);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		if (!m->receivers[i].configured)
 			stop_receiver(m, i);
@@ -485,9 +481,8 @@ static void
 tend_peers(Manager *m)
 {
 	TimestampTz now = GetCurrentTimestamp();
-	int			i;
 
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		reap_receiver(m, i, now);
 		tend_peer(m, i, now);

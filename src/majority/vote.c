@@ -103,12 +103,8 @@ check_index(const char *table, const char *index, const char *definition)
 static bool
 is_noted(const char *table, const char *index, const char *definition)
 {
-	ListCell   *lc;
-
-	foreach(lc, cvg_guard_rows(table))
+	foreach_ptr(CvgGuardRow, row, cvg_guard_rows(table))
 	{
-		const CvgGuardRow *row = lfirst(lc);
-
 		if (strcmp(row->index, index) == 0 && strcmp(row->definition, definition) == 0)
 			return true;
 	}

@@ -41,14 +41,13 @@ present_path(void)
 {
 	List	   *schemas = fetch_search_path(false);
 	StringInfoData path;
-	ListCell   *lc;
 
 	initStringInfo(&path);
-	foreach(lc, schemas)
+	foreach_oid(schema, schemas)
 	{
-		char	   *name = get_namespace_name(lfirst_oid(lc));
+		char	   *name = get_namespace_name(schema);
 
-		if (name != NULL && !isAnyTempNamespace(lfirst_oid(lc)))
+		if (name != NULL && !isAnyTempNamespace(schema))
 			appendStringInfo(&path, "%s%s", path.len > 0 ? ", " : "", quote_identifier(name));
 	}
 	return path.data;
@@ -57,10 +56,8 @@ present_path(void)
 void
 cvg_command_settings(char **settings)
 {
-	int			i;
-
 	settings[0] = psprintf("%s=%s", setting_names[0], present_path());
-	for (i = 1; i < CVG_COMMAND_SETTINGS; i++)
+	for (int i = 1; i < CVG_COMMAND_SETTINGS; i++)
 		settings[i] = psprintf("%s=%s", setting_names[i],
 							   GetConfigOption(setting_names[i], false, false));
 }
@@ -229,7 +226,6 @@ static char *
 replaced(Node *stmt)
 {
 	StringInfoData key;
-	ListCell   *lc;
 
 	if (IsA(stmt, RenameStmt))
 	{
@@ -248,10 +244,8 @@ replaced(Node *stmt)
 		return NULL;
 	initStringInfo(&key);
 	appendStringInfo(&key, "function %s", NameListToString(((CreateFunctionStmt *) stmt)->funcname));
-	foreach(lc, ((CreateFunctionStmt *) stmt)->parameters)
+	foreach_node(FunctionParameter, param, ((CreateFunctionStmt *) stmt)->parameters)
 	{
-		const FunctionParameter *param = lfirst_node(FunctionParameter, lc);
-
 		if (param->mode != FUNC_PARAM_OUT && param->mode != FUNC_PARAM_TABLE)
 			appendStringInfo(&key, ",%u", LookupTypeNameOid(NULL, param->argType, true));
 	}
@@ -291,11 +285,9 @@ static List *
 later_sets(const CvgCommand *command)
 {
 	List	   *sets = NIL;
-	ListCell   *lc;
 
-	foreach(lc, cvg_commands_after(stamp_of(command)))
+	foreach_ptr(CvgCommand, later, cvg_commands_after(stamp_of(command)))
 	{
-		const CvgCommand *later = lfirst(lc);
 		int			nest = cvg_command_enter(later);
 
 		sets = add_sets(sets, cvg_command_parse(later->text)->stmt);
@@ -323,11 +315,9 @@ look_at_table(AlterTableStmt *stmt, List *sets)
 	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
 	List	   *kept = NIL;
 	bool		changed = false;
-	ListCell   *lc;
 
-	foreach(lc, stmt->cmds)
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
 	{
-		AlterTableCmd *cmd = lfirst_node(AlterTableCmd, lc);
 		char	   *set = altered(relid, cmd);
 
 		if (has_set(sets, set))

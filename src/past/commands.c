@@ -53,11 +53,10 @@ static Oid
 dropped_index_table(const DropStmt *drop)
 {
 	Oid			result = InvalidOid;
-	ListCell   *lc;
 
-	foreach(lc, drop->objects)
+	foreach_ptr(List, name, drop->objects)
 	{
-		Oid			index = RangeVarGetRelid(makeRangeVarFromNameList(lfirst(lc)), NoLock, true);
+		Oid			index = RangeVarGetRelid(makeRangeVarFromNameList(name), NoLock, true);
 		Oid			table = OidIsValid(index) ? IndexGetRelation(index, true) : InvalidOid;
 
 		if (!OidIsValid(table) || (OidIsValid(result) && table != result))
@@ -350,12 +349,11 @@ serial_type(const TypeName *name)
 static Constraint *
 find_constraint(const ColumnDef *def, ConstrType type)
 {
-	ListCell   *lc;
 
-	foreach(lc, def->constraints)
+	foreach_node(Constraint, constraint, def->constraints)
 	{
-		if (lfirst_node(Constraint, lc)->contype == type)
-			return lfirst_node(Constraint, lc);
+		if (constraint->contype == type)
+			return constraint;
 	}
 	return NULL;
 }
@@ -436,17 +434,14 @@ compare_definitions(Node *stmt)
 	Relation	rel;
 	List	   *parts;
 	char	   *difference = NULL;
-	ListCell   *lc;
 
 	if (!IsA(stmt, CreateStmt) && !IsA(stmt, AlterTableStmt))
 		return NULL;
 	parts = IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->tableElts : ((AlterTableStmt *) stmt)->cmds;
 	rel = table_openrv(IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation :
 					   ((AlterTableStmt *) stmt)->relation, AccessShareLock);
-	foreach(lc, parts)
+	foreach_ptr(Node, part, parts)
 	{
-		Node	   *part = lfirst(lc);
-
 		if (IsA(part, AlterTableCmd))
 			part = ((AlterTableCmd *) part)->subtype == AT_AddColumn ? ((AlterTableCmd *) part)->def : NULL;
 		if (part != NULL && IsA(part, ColumnDef) && difference == NULL)
@@ -517,13 +512,10 @@ cvg_command_finish(void)
 {
 	List	   *done = left;
 	List	   *tables = NIL;
-	ListCell   *lc;
 
 	left = NIL;
-	foreach(lc, done)
+	foreach_ptr(Left, item, done)
 	{
-		const Left *item = lfirst(lc);
-
 		item->work(item->relid);
 		tables = lappend_oid(tables, item->relid);
 	}

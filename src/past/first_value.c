@@ -270,15 +270,14 @@ settle_column(Oid relid, const char *column, bool added)
 	CvgRel	   *rel = cvg_rel(root);
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
 	char	   *text = NULL;
-	ListCell   *lc;
 
 	if (added && i >= 0 && rel->columns[i].crdt == NULL)
 		text = cvg_derived_text(root, rel->columns[i].attnum);
 	table_close(root, NoLock);
 	if (i < 0)
 		return;
-	foreach(lc, find_all_inheritors(relid, NoLock, NULL))
-		settle_relation(lfirst_oid(lc), column, text);
+	foreach_oid(child, find_all_inheritors(relid, NoLock, NULL))
+		settle_relation(child, column, text);
 }
 
 List *
@@ -286,15 +285,12 @@ cvg_first_values_wanted(const AlterTableStmt *stmt)
 {
 	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
 	List	   *result = NIL;
-	ListCell   *lc;
 
 	/* ALTER TYPE of a composite type is the same statement */
 	if (stmt->objtype != OBJECT_TABLE || !OidIsValid(relid))
 		return NIL;
-	foreach(lc, stmt->cmds)
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
 	{
-		AlterTableCmd *cmd = lfirst_node(AlterTableCmd, lc);
-
 		/* ADD COLUMN IF NOT EXISTS does nothing to an existing column */
 		if (cmd->subtype == AT_AlterColumnType ||
 			(cmd->subtype == AT_AddColumn &&
@@ -308,11 +304,9 @@ void
 cvg_first_values_give(const AlterTableStmt *stmt, List *wanted)
 {
 	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
-	ListCell   *lc;
 
-	foreach(lc, wanted)
+	foreach_node(AlterTableCmd, cmd, wanted)
 	{
-		AlterTableCmd *cmd = lfirst_node(AlterTableCmd, lc);
 		bool		added = cmd->subtype == AT_AddColumn;
 
 		settle_column(relid, added ? castNode(ColumnDef, cmd->def)->colname : cmd->name, added);

@@ -104,9 +104,8 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 {
 	int			nest = cvg_codec_enter();
 	bool		counts = cvg_history_counts();
-	int			i;
 
-	for (i = 0; i < rel->desc->ncolumns; i++)
+	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		const CvgColumn *column = &rel->desc->columns[i];
 		AttrNumber	attnum = rel->columns[i].attnum;
@@ -137,9 +136,8 @@ static void
 note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast)
 {
 	TupleDesc	tupdesc = RelationGetDescr(root);
-	int			i;
 
-	for (i = 0; i < tupdesc->natts; i++)
+	for (int i = 0; i < tupdesc->natts; i++)
 	{
 		const CvgPastColumn *last = cvg_past_last(past, npast, i + 1);
 		CvgPastColumn gone = {.attnum = i + 1,.since = since};
@@ -247,7 +245,7 @@ get_past_column(CvgReader *r, bool counted, CvgSlice *now, CvgPastColumn *column
 	column->since = (CvgStamp) cvg_get_u64(r);
 	column->fill = cvg_get_slice(r, MaxAllocSize / 2);
 	derived = cvg_get_slice(r, MaxAllocSize / 2);
-	column->derived = derived.len > 0 ? pnstrdup((const char *) derived.data, derived.len) : NULL;
+	column->derived = derived.len > 0 ? cvg_slice_string(derived) : NULL;
 	column->number = counted ? (int) cvg_get_varint_max(r, PG_INT16_MAX) : 0;
 	return cvg_reader_ok(r);
 }
@@ -443,7 +441,7 @@ cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 		npast++;
 	for (int i = 0; i < npast; i++)
 	{
-		const char *column = pnstrdup((const char *) now[i].data, now[i].len);
+		const char *column = cvg_slice_string(now[i]);
 
 		/* each column once */
 		if (now[i].len > 0 && cvg_past_first(past, npast, past[i].attnum) == &past[i] && began > past[i].since)

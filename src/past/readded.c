@@ -261,11 +261,10 @@ sayers_of(Oid relid, AttrNumber attnum, int lives)
 	List	   *result = NIL;
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(relid, &npast);
-	ListCell   *lc;
 
-	foreach(lc, cvg_commands_like(READDED))
+	foreach_ptr(CvgCommand, note, cvg_commands_like(READDED))
 	{
-		Said		said = read_said(lfirst(lc));
+		Said		said = read_said(note);
 
 		if (said.relid == relid && said.lives == lives &&
 			column_of_life(columns_named(past, npast, said.column), lives) == attnum)
@@ -284,7 +283,6 @@ cvg_readded_arrived(const CvgCommand *command)
 	Reborn		readded = {.origin = said.origin,.since = said.since};
 	AttrNumber	attnum;
 	const char *column;
-	ListCell   *lc;
 
 	if (said.lives < 1)
 		return;
@@ -309,8 +307,8 @@ cvg_readded_arrived(const CvgCommand *command)
 		return;
 	readded.first = cvg_past_first(past, npast, attnum);
 	column = get_attname(said.relid, attnum, false);
-	foreach(lc, find_all_inheritors(said.relid, ShareRowExclusiveLock, NULL))
-		take_back_in(lfirst_oid(lc), column, &readded);
+	foreach_oid(child, find_all_inheritors(said.relid, ShareRowExclusiveLock, NULL))
+		take_back_in(child, column, &readded);
 }
 
 /* ----------------------------------------------------------------
@@ -374,7 +372,6 @@ note_members(Oid relid, const char *column, CvgStamp stamp)
 	CvgDb	   *db = cvg_db();
 	AttrNumber	attnum = get_attnum(relid, column);
 	List	   *members = NIL;
-	ListCell   *lc;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
@@ -385,8 +382,8 @@ note_members(Oid relid, const char *column, CvgStamp stamp)
 			members = lappend(members, pstrdup(m->replica_id));
 	}
 	LWLockRelease(&db->lock);
-	foreach(lc, members)
-		cvg_former_add(relid, &(CvgFormer) {attnum, cvg_slice_cstring(lfirst(lc)), stamp});
+	foreach_ptr(char, member, members)
+		cvg_former_add(relid, &(CvgFormer) {attnum, cvg_slice_cstring(member), stamp});
 }
 
 void
@@ -426,13 +423,10 @@ bool
 cvg_readded_foreign(Oid relid, CvgSlice replica, int64 seq, Bitmapset **columns)
 {
 	List	   *formers = cvg_formers(relid);
-	ListCell   *lc;
 
 	*columns = NULL;
-	foreach(lc, formers)
+	foreach_ptr(CvgFormer, former, formers)
 	{
-		const CvgFormer *former = lfirst(lc);
-
 		if (!cvg_slice_eq(former->replica, replica) || (seq == CVG_PRESENT && former->renewed))
 			continue;
 		if (!had_applied(cvg_db(), replica, former->since, seq))
@@ -710,11 +704,9 @@ bool
 cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 {
 	bool		any = false;
-	ListCell   *lc;
 
-	foreach(lc, told.len > 0 ? cvg_formers(relid) : NIL)
+	foreach_ptr(CvgFormer, former, told.len > 0 ? cvg_formers(relid) : NIL)
 	{
-		const CvgFormer *former = lfirst(lc);
 		Told		t = {.peer = peer,.relid = relid,.column = get_attname(relid, former->attnum, true)};
 
 		if (former->renewed || !cvg_slice_eq(former->replica, replica) || t.column == NULL)
@@ -772,7 +764,6 @@ cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
 	int			n;
 	CvgUnitMove *moves = cvg_history_moves(root_rel, &n);
 	Following	following = {moves};
-	ListCell   *lc;
 
 	for (int i = 0; i < n; i++)
 	{
@@ -788,9 +779,9 @@ cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
 	}
 	if (following.n == 0)
 		return;
-	foreach(lc, find_all_inheritors(RelationGetRelid(root), NoLock, NULL))
+	foreach_oid(child, find_all_inheritors(RelationGetRelid(root), NoLock, NULL))
 	{
-		Relation	relation = table_open(lfirst_oid(lc), NoLock);
+		Relation	relation = table_open(child, NoLock);
 		CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;
 
 		if (rel != NULL)

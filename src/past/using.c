@@ -61,13 +61,9 @@ cvg_using_forget(void)
 char *
 cvg_using_text(AttrNumber attnum, bool *anew)
 {
-	ListCell   *lc;
-
 	*anew = false;
-	foreach(lc, usings)
+	foreach_ptr(Using, item, usings)
 	{
-		const Using *item = lfirst(lc);
-
 		if (item->attnum == attnum)
 		{
 			*anew = item->anew;

@@ -383,9 +383,8 @@ append_settings(CvgConn *conn, StringInfo sql, const char *set, int from)
 {
 	const char *is_superuser = PQparameterStatus(conn->pg, "is_superuser");
 	bool		superuser = is_superuser != NULL && strcmp(is_superuser, "on") == 0;
-	int			i;
 
-	for (i = from; i < lengthof(session_settings); i++)
+	for (int i = from; i < lengthof(session_settings); i++)
 	{
 		if (PQserverVersion(conn->pg) >= session_settings[i].since &&
 			(superuser || !session_settings[i].superuser))

@@ -262,14 +262,13 @@ cvg_lookup_hosts(CvgHosts *hosts, int timeout_ms)
 	int			nnames = 0;
 	char	   *problem = NULL;
 	Lists		lists = {0};
-	int			i;
 
 	if ((naddresses > 0 && naddresses != n) || (nports > 1 && nports != n))
 		return NULL;			/* libpq will report the mismatch */
 	initStringInfo(&lists.host);
 	initStringInfo(&lists.hostaddr);
 	initStringInfo(&lists.port);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		char	   *host = list_item(hosts->host, i);
 		char	   *address = list_item(hosts->hostaddr, i);
@@ -313,9 +312,8 @@ char *
 cvg_name_hosts(const CvgHosts *hosts, const char *message)
 {
 	char	   *result = pstrdup(message);
-	int			i;
 
-	for (i = 0; i < count_items(hosts->hostaddr); i++)
+	for (int i = 0; i < count_items(hosts->hostaddr); i++)
 	{
 		char	   *host = list_item(hosts->host, i);
 		char	   *address = list_item(hosts->hostaddr, i);

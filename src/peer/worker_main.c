@@ -103,15 +103,13 @@ static const struct
 static void
 pin_settings(void)
 {
-	int			i;
-
 	if (GetSessionUserId() != GetAuthenticatedUserId())
 	{
 		StartTransactionCommand();
 		cvg_worker_set("session_authorization", GetUserNameFromId(GetAuthenticatedUserId(), false));
 		CommitTransactionCommand();
 	}
-	for (i = 0; i < lengthof(pinned); i++)
+	for (int i = 0; i < lengthof(pinned); i++)
 	{
 		if (GetConfigOption(pinned[i].name, true, false) != NULL)
 			cvg_worker_set(pinned[i].name, pinned[i].value);
