@@ -9,7 +9,6 @@
 
 #include "access/xact.h"
 #include "catalog/attempt.h"
-#include "miscadmin.h"
 #include "utils/resowner.h"
 #include "utils/timeout.h"
 

@@ -13,12 +13,10 @@
 
 #include "catalog/codec_settings.h"
 #include "catalog/namespace.h"
-#include "miscadmin.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/bytea.h"
 #include "utils/float.h"
-#include "utils/guc.h"
 #include "utils/xml.h"
 
 /* Declared in utils/pg_locale.h, which would require ICU's headers. */

@@ -12,7 +12,6 @@
 #include "catalog/column_history.h"
 #include "catalog/rows.h"
 #include "catalog/versions.h"
-#include "miscadmin.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"

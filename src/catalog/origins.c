@@ -12,14 +12,12 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/origins.h"
 #include "catalog/progress.h"
 #include "catalog/rows.h"
 #include "catalog/sql.h"
-#include "miscadmin.h"
 #include "utils/builtins.h"
 #include "utils/rel.h"
 #include "varlena.h"

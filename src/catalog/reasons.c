@@ -10,9 +10,7 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/htup_details.h"
-#include "access/table.h"
 #include "access/xact.h"
 #include "catalog/meta.h"
 #include "catalog/reasons.h"

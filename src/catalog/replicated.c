@@ -21,7 +21,6 @@
 #include "catalog/rows.h"
 #include "catalog/sql.h"
 #include "utils/array.h"
-#include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/timestamp.h"

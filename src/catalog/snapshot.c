@@ -22,7 +22,6 @@
 #include "access/xact.h"
 #include "catalog/snapshot.h"
 #include "executor/execdesc.h"
-#include "nodes/execnodes.h"
 #include "tcop/pquery.h"
 #include "utils/portal.h"
 #include "utils/resowner.h"

@@ -11,7 +11,6 @@
 #include "catalog/rows.h"
 #include "catalog/sql.h"
 #include "catalog/votes.h"
-#include "miscadmin.h"
 #include "storage/lock.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"

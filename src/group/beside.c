@@ -22,10 +22,10 @@
 #include "core/base/buf.h"
 #include "group/beside.h"
 #include "table/as_owner.h"
-#include "types/types.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
+#include "varlena.h"
 
 #define FORMAT		1
 

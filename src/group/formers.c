@@ -26,7 +26,6 @@
 #include "core/gossip/wire.h"
 #include "group/formers.h"
 #include "guc.h"
-#include "utils/memutils.h"
 #include "utils/timestamp.h"
 
 CvgSlice

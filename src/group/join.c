@@ -26,7 +26,6 @@
  */
 #include "compat.h"
 
-#include "access/xact.h"
 #include "apply/apply.h"
 #include "catalog/attempt.h"
 #include "catalog/column_history.h"

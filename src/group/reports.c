@@ -39,7 +39,6 @@
 #include "access/xlog.h"
 #include "catalog/members.h"
 #include "catalog/versions.h"
-#include "common/hashfn.h"
 #include "core/base/backoff.h"
 #include "errors.h"
 #include "figures.h"

@@ -8,7 +8,6 @@
 #include "compat.h"
 
 #include "majority/own_leases.h"
-#include "miscadmin.h"
 #include "shmem.h"
 
 /* After this long, no request for an expired or revoked lease can still be in progress. */

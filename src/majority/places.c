@@ -18,7 +18,6 @@
 #include "log/xactlog.h"
 #include "majority/places.h"
 #include "majority/question.h"
-#include "miscadmin.h"
 #include "session/wants.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"

@@ -11,7 +11,6 @@
 #include "levels.h"
 #include "log/attach.h"
 #include "majority/question.h"
-#include "miscadmin.h"
 #include "peer/worker_main.h"
 #include "storage/ipc.h"
 #include "utils/timestamp.h"

@@ -21,7 +21,6 @@
 #include "serve/smart_stop.h"
 #include "session/wants.h"
 #include "table/guarded.h"
-#include "utils/guc.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 #include "varlena.h"

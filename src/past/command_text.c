@@ -22,7 +22,6 @@
 #include "past/command_text.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
-#include "utils/guc.h"
 #include "utils/lsyscache.h"
 
 /* How long users may have to wait behind a command that waits for a lock. */

@@ -35,11 +35,11 @@
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
-#include "types/types.h"
 #include "utils/array.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/syscache.h"
+#include "varlena.h"
 
 /* Stamps below this one are of 2004 and before. */
 #define STAMP_BITS	47

@@ -7,17 +7,14 @@
  */
 #include "compat.h"
 
-#include "catalog/namespace.h"
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "miscadmin.h"
 #include "past/notes.h"
 #include "storage/lmgr.h"
 #include "table/relog.h"
 #include "utils/builtins.h"
-#include "utils/guc.h"
 #include "utils/lsyscache.h"
 
 #define REPLICATED_AGAIN	"-- replicated again: "

@@ -40,7 +40,6 @@
 #include "storage/latch.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /*
  * Settings for our session at the peer, so that nothing set for the database or role there changes our

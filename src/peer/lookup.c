@@ -25,7 +25,6 @@
 #include "core/base/backoff.h"
 #include "lib/stringinfo.h"
 #include "libpq/pqcomm.h"
-#include "miscadmin.h"
 #include "peer/lookup.h"
 #include "port/atomics.h"
 #include "storage/fd.h"

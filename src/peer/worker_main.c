@@ -13,13 +13,11 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
-#include "miscadmin.h"
 #include "peer/worker_main.h"
 #include "postmaster/interrupt.h"
 #include "storage/latch.h"
 #include "storage/proc.h"
 #include "tcop/tcopprot.h"
-#include "utils/guc.h"
 #include "utils/memutils.h"
 #include "utils/timeout.h"
 #include "utils/timestamp.h"
