@@ -29,6 +29,9 @@ sub rename_node
 know($_, 1000, 766) for $a, $b;
 $_->server->restart for $a, $b;
 $_->wait_ready for $a, $b;
+
+# The entry after the stable clock has grown names all that it has grown for.
+ok($_->wait_for(q{SELECT stable::text LIKE '%b~1766%' FROM converge.node}), 'the stable clock covers them on ' . $_->name) for $a, $b;
 for my $i (1 .. 3)
 {
 	$b->sql("INSERT INTO t VALUES ($i * 2)");
