@@ -316,7 +316,7 @@ told_number(Oid relid, CvgSlice bytes)
 	{
 		if (cvg_slice_eq(name.table, cvg_slice_cstring(get_rel_name(relid))) &&
 			cvg_slice_eq(name.schema, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)))))
-			number = name.number;
+			number = Max(name.number, 1);	/* it is 0 while tables are not numbered here */
 	}
 	return number;
 }

@@ -47,4 +47,13 @@ $b->sql("SELECT converge.replicate('t'); UPDATE t SET v = v + 10 WHERE id < 3");
 $g->converged_ok('the table is restored', 't');
 is($a->sql('SELECT count(*), min(v), max(v), min(w) FROM t'), '8|3|12|100', 'and its columns are still two');
 
+# --- a node learns a table's history from its peers even while it does not know what all of them run ---
+$b->set('converge.peers', 'a=' . $g->conninfo('b', 'a') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());
+ok($b->wait_for(q{SELECT NOT converge.all_run('0.3.0')}), 'a peer has never answered');
+$a->sql("CREATE TABLE late (id int PRIMARY KEY, name text); SELECT converge.replicate('late')");
+$a->sql("INSERT INTO late VALUES (1, 'before')");
+$a->sql("ALTER TABLE late RENAME name TO title; INSERT INTO late VALUES (2, 'after')");
+$b->sql("CREATE TABLE late (id int PRIMARY KEY, title text); SELECT converge.replicate('late')");
+ok($b->wait_for('SELECT id, title FROM late ORDER BY id', "1|before\n2|after"), 'a late table gets rows from before a column was renamed');
+
 done_testing();
