@@ -6,10 +6,11 @@ package Servers;
 use strict;
 use warnings;
 use Exporter 'import';
+use List::Util qw(max min);
 use Time::HiRes qw(time);
 
 our @EXPORT = qw($bin $work %port %database q1 ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
-  conninfo syscalls bytes_sent);
+  steady_tps conninfo syscalls bytes_sent);
 
 our ($bin, $work) = @ENV{qw(CVG_BIN CVG_WORK)};
 our %port = (plain => 1, a => 2, b => 3, p => 4, q => 5);
@@ -128,6 +129,24 @@ sub finish_pgbench
 	my ($n) = $out =~ /actually processed: (\d+)/;
 	die "pgbench: $out" unless defined $n;
 	return ($tps, $n);
+}
+
+# Transactions a second while all sessions are at work: from when the last one has warmed its caches with a few of
+# them until the first one ends.
+sub steady_tps
+{
+	my ($server, $sessions, $each, @args) = @_;
+	pgbench($server, '-c', $sessions, '-t', $each, '--log', "--log-prefix=$work/steady", @args);
+	my ($file) = glob "$work/steady.*";
+	open my $log, '<', $file or die "$file: $!\n";
+	my @lines = map { [ split ' ' ] } <$log>;
+	close $log;
+	unlink $file;
+	my $at = sub { my ($line) = @_; return $line->[4] + $line->[5] / 1e6 };
+	my $from = max(map { $at->($_) } grep { $_->[1] == 3 } @lines);
+	my $until = min(map { $at->($_) } grep { $_->[1] == $each } @lines);
+	die "the sessions were never all at work\n" if $until <= $from;
+	return (grep { $at->($_) > $from && $at->($_) <= $until } @lines) / ($until - $from);
 }
 
 # What strace says of processes while work is done; undef without strace.

@@ -586,7 +586,7 @@ if (wanted('tables'))
 
 # --- many sessions ---------------------------------------------------------------
 
-# What more of them leave of the speed, where commits wait for the other node, and on a plain server.
+# How much speed is left with more of them, where commits wait for the other node, and on a plain server.
 if (wanted('sessions') && !$quick)
 {
 	my @sessions = (100, 1000);
@@ -598,7 +598,7 @@ if (wanted('sessions') && !$quick)
 	{
 		local $ENV{PGOPTIONS} = '-c client_min_messages=error -c converge.write_consistency=quorum';
 		my $name = $server eq 'plain' ? 'plain' : 'pg_converge';
-		push @{ $tps{$_}{$name} }, (pgbench($server, '-c', $_, '-t', 30_000 / $_, '-f', $file))[0] for @sessions;
+		push @{ $tps{$_}{$name} }, steady_tps($server, $_, 50_000 / $_, '-f', $file) for @sessions;
 		push @{ $left{$name} }, $tps{ $sessions[1] }{$name}[-1] / $tps{ $sessions[0] }{$name}[-1];
 	}
 	$ours->synced;
