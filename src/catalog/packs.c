@@ -172,7 +172,7 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 		row->key_len = (uint16) cvg_get_varint(&r);
 		row->state_len = (uint16) cvg_get_varint(&r);
 		row->image_len = (uint16) cvg_get_varint(&r);
-		row->bytes = cvg_get_bytes(&r, row->key_len + row->state_len + row->image_len).data;
+		row->bytes = cvg_get_bytes(&r, cvg_buried_size(row)).data;
 	}
 	if (pack->n != DatumGetInt16(column(tuple, desc, PACK_COUNT)))
 		cvg_reader_fail(&r, CVG_E_TRUNCATED);
@@ -584,7 +584,7 @@ cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 	for (i = 0; i < Min(n, CVG_PACK_ROWS) && rows[i]->relid == name.relid; i++)
 	{
 		const CvgBuried *row = rows[i];
-		Size		len = (Size) row->key_len + row->state_len + row->image_len;
+		Size		len = cvg_buried_size(row);
 		Size		before = body.len;
 
 		cvg_put_varint(&body, (uint64) row->keyhash - (uint64) name.last);

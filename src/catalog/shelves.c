@@ -96,7 +96,7 @@ static CvgBuriedFn tell_written;
 static void
 get_buried(const CvgBuried *row, BlockNumber number, OffsetNumber offset, CvgShelved *out)
 {
-	Size		len = (Size) row->key_len + row->state_len + row->image_len;
+	Size		len = cvg_buried_size(row);
 	CvgBuried	copy = *row;
 
 	copy.bytes = memcpy(palloc(len), row->bytes, len);

@@ -39,6 +39,12 @@ typedef struct CvgBuried
 	uint32		image_len;
 } CvgBuried;
 
+static inline Size
+cvg_buried_size(const CvgBuried *row)
+{
+	return (Size) row->key_len + row->state_len + row->image_len;
+}
+
 static inline CvgSlice
 cvg_buried_key(const CvgBuried *row)
 {

@@ -26,9 +26,8 @@
  * recovery restores rows and entry together.  Parts without an entry are
  * never looked at and go with their segment.
  *
- * Of dependencies and the stable clock that goes into the entry which no
- * committed entry has said: *_logged are versions known to be in a
- * committed entry.  We read them before our seq is taken, so that entry has a
+ * An entry carries only those dependencies and parts of the stable clock that no committed entry has carried
+ * yet; *_logged are the versions known to be in one.  We read them before taking our seq, so that entry has a
  * smaller seq than ours and is applied before ours everywhere.
  *
  *-------------------------------------------------------------------------
@@ -215,12 +214,6 @@ cvg_xactlog_calm(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-static int64
-total_bytes(void)
-{
-	return xl.file_bytes + (int64) xl.tail.len;
-}
-
 static void
 start_buffer(void)
 {
@@ -231,32 +224,24 @@ start_buffer(void)
 									ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(xl.mcxt);
 	cvg_buf_init(&xl.tail);
-	xl.max_descriptors = 8;
-	xl.descriptors = palloc(sizeof(XactDescriptor) * xl.max_descriptors);
-	xl.max_marks = 8;
-	xl.marks = palloc(sizeof(SubxactMark) * xl.max_marks);
 	MemoryContextSwitchTo(old);
 }
 
-/* Remember where this subtransaction began, at its first change. */
+/* Before each change: start the buffer, and remember where a subtransaction began. */
 static void
-mark_subxact(void)
+prepare_change(void)
 {
 	SubTransactionId subid = GetCurrentSubTransactionId();
+	MemoryContext old;
 
-	if (subid == TopSubTransactionId ||
-		(xl.nmarks > 0 && xl.marks[xl.nmarks - 1].subid >= subid))
+	Assert(xl.db != NULL);
+	if (xl.mcxt == NULL)
+		start_buffer();
+	if (subid == TopSubTransactionId || (xl.nmarks > 0 && xl.marks[xl.nmarks - 1].subid >= subid))
 		return;
-	if (xl.nmarks == xl.max_marks)
-	{
-		xl.max_marks *= 2;
-		xl.marks = repalloc(xl.marks, sizeof(SubxactMark) * xl.max_marks);
-	}
-	xl.marks[xl.nmarks].subid = subid;
-	xl.marks[xl.nmarks].bytes = total_bytes();
-	xl.marks[xl.nmarks].nchanges = xl.nchanges;
-	xl.marks[xl.nmarks].announced = xl.announced;
-	xl.nmarks++;
+	old = MemoryContextSwitchTo(xl.mcxt);
+	*CVG_PUSH(xl.marks, xl.nmarks, xl.max_marks) = (SubxactMark) {subid, xl.file_bytes + xl.tail.len, xl.nchanges, xl.announced};
+	MemoryContextSwitchTo(old);
 }
 
 /* Index of a table's descriptor in this transaction. */
@@ -264,7 +249,6 @@ static int
 descriptor_index(uint64 hash, CvgSlice bytes)
 {
 	MemoryContext old;
-	uint8	   *copy;
 	int			i;
 
 	for (i = xl.ndescriptors - 1; i >= 0; i--)
@@ -278,26 +262,25 @@ descriptor_index(uint64 hash, CvgSlice bytes)
 				 errmsg("transaction changes more than %d replicated tables",
 						CVG_MAX_DESCRIPTORS)));
 	old = MemoryContextSwitchTo(xl.mcxt);
-	if (xl.ndescriptors == xl.max_descriptors)
-	{
-		xl.max_descriptors *= 2;
-		xl.descriptors = repalloc(xl.descriptors,
-								  sizeof(XactDescriptor) * xl.max_descriptors);
-	}
-	copy = palloc(bytes.len);
-	memcpy(copy, bytes.data, bytes.len);
-	xl.descriptors[xl.ndescriptors].hash = hash;
-	xl.descriptors[xl.ndescriptors].bytes = cvg_slice(copy, bytes.len);
+	bytes = cvg_slice_copy(bytes);
+	*CVG_PUSH(xl.descriptors, xl.ndescriptors, xl.max_descriptors) = (XactDescriptor) {hash, bytes};
 	MemoryContextSwitchTo(old);
-	return xl.ndescriptors++;
+	return xl.ndescriptors - 1;
+}
+
+static void
+seek(int64 position)
+{
+	if (BufFileSeek(xl.file, 0, position, SEEK_SET) != 0)
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not seek in temporary file of captured changes: %m")));
 }
 
 /*
- * Move the tail to the file.  It belongs to the whole transaction, since a
- * subtransaction must not close it: an abort closes it with all else that
- * the transaction has.  Not we, for closing writes what is still in memory,
- * and an error in the middle of an abort (the disk is full, which may be why)
- * brings the server down.
+ * Move the tail to the file.  The file belongs to the top transaction, whose abort closes it.  We must not close
+ * it during an abort ourselves: closing writes what is still buffered, and an error at that point, such as a full
+ * disk, would bring the server down.
  */
 static void
 spill(void)
@@ -312,11 +295,7 @@ spill(void)
 		CurrentResourceOwner = oldowner;
 		MemoryContextSwitchTo(old);
 	}
-	/* after a subtransaction's abort the position is not the file's end */
-	if (BufFileSeek(xl.file, 0, xl.file_bytes, SEEK_SET) != 0)
-		ereport(ERROR,
-				(errcode_for_file_access(),
-				 errmsg("could not seek in temporary file of captured changes: %m")));
+	seek(xl.file_bytes);		/* a subtransaction's abort may have moved the end */
 	BufFileWrite(xl.file, xl.tail.data, xl.tail.len);
 	xl.file_bytes += xl.tail.len;
 	if (xl.tail.size > 4 * CVG_SPILL_BYTES)
@@ -334,10 +313,7 @@ spill(void)
 CvgBuf *
 cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state)
 {
-	Assert(xl.db != NULL);
-	if (xl.mcxt == NULL)
-		start_buffer();
-	mark_subxact();
+	prepare_change();
 	xl.change_start = cvg_change_start(&xl.tail, op, descriptor_index(hash, descriptor), state);
 	return &xl.tail;
 }
@@ -346,10 +322,7 @@ cvg_xactlog_begin(uint64 hash, CvgSlice descriptor, CvgOp op, CvgSlice state)
 void
 cvg_xactlog_announce(uint64 hash, CvgSlice descriptor)
 {
-	Assert(xl.db != NULL);
-	if (xl.mcxt == NULL)
-		start_buffer();
-	mark_subxact();
+	prepare_change();
 	(void) descriptor_index(hash, descriptor);
 	xl.announced = true;
 }
@@ -367,15 +340,6 @@ cvg_xactlog_end(void)
  *		Commit
  * ----------------------------------------------------------------
  */
-
-static void
-store_descriptors(void)
-{
-	int			i;
-
-	for (i = 0; i < xl.ndescriptors; i++)
-		cvg_descriptor_store(xl.descriptors[i].bytes);
-}
 
 /* Fill buf with at least "need" bytes if the file has them. */
 static void
@@ -429,10 +393,7 @@ insert_parts(int64 spill_key, uint32 *seal)
 	if (xl.tail.len > 0)
 		spill();
 	left = xl.file_bytes;
-	if (BufFileSeek(xl.file, 0, 0, SEEK_SET) != 0)
-		ereport(ERROR,
-				(errcode_for_file_access(),
-				 errmsg("could not seek in temporary file of captured changes: %m")));
+	seek(0);
 	cvg_buf_init(&buf);
 	cvg_buf_init(&sealed);
 	*seal = 0;
@@ -466,20 +427,7 @@ insert_parts(int64 spill_key, uint32 *seal)
 	return part;
 }
 
-/* Own stamps at or below this are in this entry or an earlier one: those with a seq have a smaller one. */
-static CvgStamp
-entry_horizon(CvgDb *db)
-{
-	CvgHorizon	horizon;
-
-	cvg_horizon_inflight(db, false, &horizon);
-	return horizon.stamp;
-}
-
-/*
- * What this transaction may depend on, and no entry before it: everything applied here
- * since that version.
- */
+/* Everything that was applied here since a version: the transaction may depend on it. */
 static CvgSlice
 dependencies(CvgDb *db, uint64 said)
 {
@@ -505,10 +453,8 @@ dependencies(CvgDb *db, uint64 said)
 }
 
 /*
- * Say what of dependencies and the stable clock no committed entry has said.
- * That is looked at without commit_lock: *_logged only grow, and an entry that
- * made them grow has a smaller seq than we shall get.  The versions are read
- * before the clocks.
+ * Add what is new of the dependencies and the stable clock; see the head of this file.  No lock is needed, because
+ * *_logged only grow.  The versions must be read before the clocks.
  */
 static void
 add_clocks(CvgDb *db, CvgBody *body)
@@ -540,6 +486,7 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 {
 	CvgInflight *slot = cvg_my_inflight();
 	TransactionId xid = GetTopTransactionId();
+	CvgHorizon	horizon;
 	int64		lag;
 
 	for (;;)
@@ -556,9 +503,11 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 		}
 		slot->seq = db->last_seq + 1;
 		slot->xid = xid;
-		lag = -entry_horizon(db);
+
+		/* own stamps up to the horizon are in this entry or an earlier one */
+		cvg_horizon_inflight(db, false, &horizon);
 		header->stamp = cvg_stamp_draw(db);
-		lag += header->stamp;
+		lag = header->stamp - horizon.stamp;
 		if (cvg_ownlog_reserve(db, place, cvg_sealed_body_size(body, lag), spilled))
 			break;
 		slot->seq = 0;
@@ -574,7 +523,7 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 	cvg_body_seal(body, header);
 }
 
-/* While an error does no harm yet; the file may hold what was rolled back. */
+/* Close the file before the commit, while an error is still harmless. */
 static void
 close_file(void)
 {
@@ -600,7 +549,8 @@ log_transaction(void)
 
 	/* the session may have changed its mind */
 	cvg_reach_check(db);
-	store_descriptors();
+	for (i = 0; i < xl.ndescriptors; i++)
+		cvg_descriptor_store(xl.descriptors[i].bytes);
 	body.nchanges = xl.nchanges;
 	if (xl.file != NULL)
 	{
@@ -620,7 +570,7 @@ log_transaction(void)
 	cvg_buf_init(&bytes);
 	cvg_body_encode(&body, hashes, &bytes);
 
-	/* whatever can wait or fail cheaply has; from here it is short */
+	/* the watermark waits from here to the commit, so everything slow is done before */
 	take_seq(db, &bytes, spill_key != 0, &place, &header);
 	cvg_ownlog_insert(db, &place, header.seq, header.stamp, spill_key, cvg_buf_slice(&bytes));
 	cvg_ownlog_close(&place);

@@ -4,54 +4,38 @@
  *	  converge.pull() and follow(): a peer acknowledges, and gets what it does
  *	  not have.
  *
- * A set-returning function that makes its rows one by one, so that a
- * response of any size is never held in memory; each row is made from a scan
- * of its own with a fresh snapshot, so that no snapshot, lock or scan lives
- * between two rows (a slow reader must not hold back anything).  That of the
- * statement is given back as well, whenever we wait or hand out a row.
+ * Rows are made one by one, so a response is never held in memory as a whole.  Each row comes from a scan of its
+ * own with a fresh snapshot, and the statement's snapshot is given back whenever we wait or return a row.  So a
+ * slow reader holds back nothing.
  *
- * What may be sent.
- *	 Own entries: up to the watermark, which is read, and flushed, before the
- *	 snapshot is taken; everything at or below it has then ended visibly.
- *	 Others' entries: up to the committed progress of their origin, after a
- *	 flush of the local commits that brought them (we commit them
- *	 asynchronously, and must not have given away what we may lose: our own
- *	 later entries would depend on it).
+ * What may be sent.  Our own entries go up to the watermark, which is read and flushed before the snapshot is
+ * taken.  Entries of other origins go up to their committed progress here, after those commits are flushed: apply
+ * commits asynchronously, and we must not hand out what a crash could take from us.
  *
- * prev_seq of an own entry is the one sent before it, or what the requester
- * has, which is an entry of our history (request.c).  Entries that we wrote as an earlier incarnation have none stored either (0),
- * and are served in the same way.
+ * Our own entries have no stored prev_seq, including those of earlier incarnations.  It is the entry sent before,
+ * or the requester's position, which request.c has found in our history.
  *
- * Entries of several origins are sent in the order of their stamps, which is
- * one that causes come first in.  Sent origin by origin, they would make the
- * requester wait at the first entry whose dependency is behind all others of
- * its origin, perhaps in another response.
+ * Entries of several origins are sent in the order of their stamps, so causes come before their effects.  Sent
+ * origin by origin, an entry could depend on one that comes only with a later response.
  *
- * The log may be cut while we read.  The janitor raises the floor before it
- * truncates, and we look at the floor after each scan: what a scan found is
- * complete if it began above the floor.  An own entry below the floor is an
- * error for the requester; of other origins we just have no more, and the
- * requester sees from our progress that something is withheld.
+ * The log may be cut while we read.  The janitor raises the floor before it truncates, and we check the floor
+ * after each scan: a scan that began above it is complete.  Asking for an own entry below the floor is an error.
+ * For other origins we just stop, and the requester sees from our progress that something is missing.
  *
- * Waiting.  With nothing to send we sleep on db->news, holding no lock, and
- * return an empty response when the requester's time is over, or at once
- * when somebody has kicked since our last response.  What is applied here
- * wakes only those whose peer asks us for it (CvgDb.wants): in a mesh that is
- * nobody, and a commit costs as much as there are nodes, not their square.
+ * Waiting.  With nothing to send we sleep on db->news, holding no lock.  An empty response goes out when the
+ * requester's time is up, or at once after a kick.  Applying an entry wakes only the backends whose peer asks us
+ * for that origin (CvgDb.wants).  In a full mesh none does, so a commit costs in proportion to the number of
+ * nodes and not to its square.
  *
- * Going on.  A request, with its flush and all that is looked at and reported for it, costs
- * more than an answer.  So while entries come one after the other, follow() is one answer
- * after the other: each ends with a head, and the requester applies it while we wait for more.
- * It acknowledges when we end that: soon (core/gossip/pace.h), and at once when there has been
- * a kick or a commit waits for others to have it (CvgDb.waiting).  What we have sent counts as
- * a position.  If this node gets another replica id, the requester has to look
- * at that first: it hears of it with the head of that answer, which is the last.
+ * Following.  A request costs more than an answer, because of its flush and its reports.  So under steady load
+ * follow() gives several answers to one request.  Each ends with a head, and the requester applies it while we
+ * wait for more.  It acknowledges when we end the series: soon (core/gossip/pace.h), and at once after a kick or
+ * when a commit waits for other nodes (CvgDb.waiting).  The series also ends if this node gets another replica id,
+ * which the requester has to check first.
  *
- * Pacing.  An answer and its application cost as much as some ten transactions
- * do.  While entries come one after the other, answers are some milliseconds apart, and
- * what has committed meanwhile goes into one; who commits then need not wake us
- * either.  The first entry after a pause goes out at once, and so do what has piled up,
- * and all entries while a commit waits for others to have it.
+ * Pacing.  Sending and applying an answer costs as much as ten transactions.  So under steady load answers are a
+ * few milliseconds apart, and committing sessions need not wake us.  There is no delay for the first entry after a
+ * pause, for a backlog, or while a commit waits for other nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -153,10 +137,7 @@ is_excepted(const CvgRequest *req, CvgSlice id)
 	return false;
 }
 
-/*
- * Which origins are to be sent.  Looked at once per request: the rest of a
- * wait then costs little, however many nodes there are.
- */
+/* Find the origins to send.  Doing this once per request keeps the wait cheap, however many nodes there are. */
 static void
 list_wanted(Response *rs)
 {
@@ -464,10 +445,7 @@ queue_part(Response *rs)
 	}
 }
 
-/*
- * Does somebody wait for what the requester says next, or for what we can tell it?  have: it has got
- * something.
- */
+/* Is somebody waiting for the requester's next report, or for ours?  "have" says that it has been sent something. */
 static bool
 is_urgent(CvgDb *db, bool have)
 {
@@ -476,7 +454,7 @@ is_urgent(CvgDb *db, bool have)
 		(have && pg_atomic_read_u32(&db->waiting) != 0);
 }
 
-/* Is this not the last answer to the request? */
+/* May another answer to this request follow? */
 static bool
 may_go_on(Response *rs, TimestampTz now)
 {

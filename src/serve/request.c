@@ -3,9 +3,8 @@
  * request.c
  *	  What a peer says when it asks for entries: who it is, and what it has.
  *
- * Its last entry of ours must be in our history: else one of us was set back to an
- * older state.  It is looked up, with its stamp, unless it is the last one of an answer
- * on this connection.
+ * The last entry that it has of ours must be in our history, or one of us was restored from an older state.  We
+ * look that entry up and compare its stamp, unless we have just sent it on this connection.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,20 +3,15 @@
  * serve.c
  *	  converge.hello(): a peer introduces itself.  Who may talk to us.
  *
- * The backend of a peer's connection keeps, in its own memory, who it
- * serves; hello() comes first and starts afresh.  In the member's slot stand
- * our pid and the peer's boot id for as long as the backend lives, which is
- * how a second node with the same replica id is noticed: two nodes that
- * differ in boot id cannot both be alive.  A peer that was restarted has
- * another boot id too, so the older connection only counts while it was used
- * in the last few seconds.
+ * Each connection starts with hello(), and its backend remembers whom it serves.  For as long as it lives, its pid
+ * and the peer's boot id are in the member's slot.  That is how a second node with the same replica id is noticed:
+ * it has another boot id.  So has a peer that was restarted, and so the older connection counts only if it was
+ * used in the last few seconds.
  *
- * A peer that has entries of ours which we do not have knows our future: this
- * database was restored from an older state.  We refuse it and have the
- * manager make a new incarnation; the peer finds the same and refuses us.
- * Until then nobody is served: a peer that does not know our future would take
- * what we write now for it.  We may have written more since than was lost: then
- * its last entry of ours tells, which is another one than we have under that number (pull.c).
+ * If a peer has entries of ours that we lack, this database was restored from an older state.  We refuse the peer
+ * and have the manager start a new incarnation; the peer sees the same and refuses us.  Until then nobody is
+ * served, since a peer that never had the lost entries would take our new ones for them.  If we have already
+ * written more entries than were lost, the peer's last one differs from ours of that number (request.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -64,7 +59,6 @@ cvg_report_bad_request(const char *what, CvgStatus status, uint32 protocol)
 			 errdetail("Reason: %s.", cvg_status_message(status))));
 }
 
-/* What of a database decides whether it serves peers. */
 static void
 look_at_manager(CvgDb *db, bool *wanted, bool *running)
 {
@@ -262,9 +256,8 @@ warn_of_clock(const CvgHello *hello)
 }
 
 /*
- * A peer that greets us can most likely be reached again: who waits to try is to do so
- * now, and so is who is trying in vain at this moment.  If our receiver had reached it and
- * failed all the same, it goes on waiting.
+ * A peer that greets us can probably be reached again, so our receiver for it need not wait any longer to
+ * reconnect, unless it had connected and failed for another reason.
  */
 static void
 end_pause(CvgDb *db, CvgSlice node_name)
@@ -319,20 +312,12 @@ begin_serving(CvgDb *db, const CvgHello *hello)
 	s->greeted = slot != NULL;
 }
 
-static CvgSlice
-hello_argument(FunctionCallInfo fcinfo)
-{
-	bytea	   *arg = PG_GETARG_BYTEA_PP(0);
-
-	return cvg_slice(VARDATA_ANY(arg), VARSIZE_ANY_EXHDR(arg));
-}
-
 CVG_FUNCTION(hello)
 {
 	CvgDb	   *db = cvg_db();
 	CvgHello	hello;
 	CvgError	err;
-	CvgStatus	status = cvg_hello_decode(hello_argument(fcinfo), &hello, &err);
+	CvgStatus	status = cvg_hello_decode(cvg_datum_slice(PG_GETARG_DATUM(0)), &hello, &err);
 
 	if (status != CVG_OK)
 		cvg_report_bad_request("greeting", status, hello.protocol);
