@@ -33,7 +33,8 @@ cvg_message_put(CvgMessages *m, const CvgBuf *buf)
 {
 	MemoryContext old = MemoryContextSwitchTo(m->mcxt);
 
-	*CVG_PUSH(m->ready, m->n, m->max) = copy_message(buf->data, buf->len);
+	m->ready = cvg_array_reserve(m->ready, m->n, &m->max, 1, sizeof(bytea *));
+	m->ready[m->n++] = copy_message(buf->data, buf->len);
 	m->bytes += buf->len;
 	MemoryContextSwitchTo(old);
 }
