@@ -570,7 +570,7 @@ look_at_keys(Compare *c)
 		left = look_at_some(c, marks->marks + from, &n, &bytes);
 		memmove(marks->marks + kept, marks->marks + from, sizeof(Mark) * left);
 		kept += left;
-		c->step = (int) Min(Max(BYTES_AT_ONCE / (bytes / n + 1), 1), Min(c->step * 8, KEYS_AT_ONCE));
+		c->step = (int) Min(Max(BYTES_AT_ONCE / (bytes / Max(n, 1) + 1), 1), Min(c->step * 8, KEYS_AT_ONCE));
 		MemoryContextSwitchTo(old);
 		MemoryContextReset(c->mcxt);
 	}
