@@ -457,22 +457,22 @@ in_image(RowWork *w, CvgRel *rel, int at)
 static CvgSlice
 make_image(RowWork *w, TupleTableSlot *slot, const RowContents *c)
 {
-	CvgRel	   *rel = slot != NULL ? w->target->info : w->rel;
+	CvgRel	   *rel = c == NULL ? w->target->info : w->rel;
 	CvgBuf		out;
 	int			n = 0;
 
 	cvg_buf_init(&out);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
-		n += (slot != NULL || c->known[i]) && in_image(w, rel, i);
+		n += (c == NULL || c->known[i]) && in_image(w, rel, i);
 	cvg_image_start(&out, rel->desc->hash, n);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
-		bool		isnull = slot == NULL && c->nulls[i];
+		bool		isnull = c != NULL && c->nulls[i];
 		Datum		value;
 
-		if ((slot == NULL && !c->known[i]) || !in_image(w, rel, i))
+		if ((c != NULL && !c->known[i]) || !in_image(w, rel, i))
 			continue;
-		value = slot != NULL ? slot_getattr(slot, rel->columns[i].attnum, &isnull) : c->values[i];
+		value = c == NULL ? slot_getattr(slot, rel->columns[i].attnum, &isnull) : c->values[i];
 		cvg_put_varint(&out, i);
 		cvg_codec_put(&rel->columns[i].codec, value, isnull, &out);
 	}
