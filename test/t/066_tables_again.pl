@@ -58,6 +58,9 @@ for my $options ([], ['--no-security-labels'])
 	$late->set('converge.node_name', $name);
 	$late->set('converge.peers', 'a=' . $a->connstr =~ s/'//gr);
 	$late->wait_ready;
+
+	# A peer tells the numbers of its tables only once it knows that the new member can read them.
+	ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), "$name and a know what both run, says " . $_->name) for $late, $a;
 	$late->sql("SELECT converge.replicate('ord'), converge.replicate('ord_old'), converge.replicate('older')");
 	ok($late->wait_for("SELECT (SELECT string_agg(id || v, ' ' ORDER BY id) FROM ord), (SELECT string_agg(id || v, ' ' ORDER BY id) FROM older), "
 			. "(SELECT string_agg(id || v, ' ' ORDER BY id) FROM ord_old)", '1OLD 2OLDER 4OLD|1old 2older 4old|1new 3new 4new'),
