@@ -148,7 +148,7 @@ verify_relation(Oid relid)
 	{
 		verify_root(rel, &reg);
 		cvg_history_note(rel);
-		cvg_numbers_follow(list_make1_oid(relid));
+		cvg_numbers_follow(list_make1_oid(relid), InvalidOid);
 	}
 	table_close(rel, NoLock);
 }
@@ -400,7 +400,7 @@ CVG_FUNCTION(ddl_end)
 	foreach_ptr(TouchedObject, object, objects)
 	{
 		if (object->classid == RelationRelationId && get_rel_relkind(object->objid) == RELKIND_SEQUENCE)
-			cvg_numbers_follow(NIL);
+			cvg_numbers_follow(NIL, object->objid);
 		else if (object->classid == RelationRelationId && get_rel_relkind(object->objid) == RELKIND_COMPOSITE_TYPE)
 			note_all_definitions();
 		else if (object->classid == RelationRelationId)

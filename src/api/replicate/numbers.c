@@ -66,7 +66,7 @@ static const char sequences_query[] =
 "        UNION ALL SELECT sequence, NULL, NULL, increment, min, max, false FROM converge.loose_sequences"
 "         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))) x"
 "  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
-" ORDER BY x.relid IS NULL, s.oid";
+" WHERE $2 IN (0::oid, x.sequence) ORDER BY x.relid IS NULL, s.oid";
 
 typedef struct DrawnSequence
 {
@@ -81,12 +81,12 @@ typedef struct DrawnSequence
 	bool		counts;			/* the column holds plain numbers */
 } DrawnSequence;
 
-/* The query may read whole catalogs, so run it once for all tables and never once for each. */
+/* The query may read whole catalogs, so run it once for all tables and never once for each.  "only" may name a sequence. */
 static List *
-find_sequences(List *tables)
+find_sequences(List *tables, Oid only)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql(sequences_query, "O", tables);
+	uint64		n = cvg_sql(sequences_query, "Oo", tables, only);
 	List	   *result = NIL;
 
 	MemoryContextSwitchTo(caller.mcxt);
@@ -198,6 +198,7 @@ typedef struct SequenceWork
 {
 	List	   *sequences;
 	CvgOwnNumbers own;
+	Oid			only;			/* one of them, or InvalidOid */
 	bool		adopt;
 	bool		assign;			/* the numbers are new */
 	const char *peers;			/* their facts, or NULL */
@@ -234,21 +235,21 @@ adopt_sequences(SequenceWork *work, List *tables)
 	bool		ask = false;
 
 	work->adopt = true;
-	work->sequences = find_sequences(tables);
+	work->sequences = find_sequences(tables, work->only);
 	foreach_ptr(DrawnSequence, seq, work->sequences)
 		ask |= !seq->counts && seq->step != work->own.total;
 	if (ask)
 	{
 		work->peers = cvg_ask_about_peers("which numbers it has given out");
-		work->sequences = find_sequences(tables);	/* that may have taken long */
+		work->sequences = find_sequences(tables, work->only);	/* that may have taken long */
 	}
 	cvg_run_trusted(do_sequences, work);
 }
 
 void
-cvg_numbers_follow(List *tables)
+cvg_numbers_follow(List *tables, Oid only)
 {
-	SequenceWork work = {.own = cvg_own_numbers()};
+	SequenceWork work = {.own = cvg_own_numbers(),.only = only};
 
 	if (work.own.number != 0)
 		adopt_sequences(&work, tables != NIL ? tables : cvg_registered_tables());
@@ -263,7 +264,7 @@ cvg_numbers_advise(List *tables)
 
 	if (!cvg_own_numbers_exist() || cvg_own_numbers().number != 0)
 		return;
-	sequences = find_sequences(tables);
+	sequences = find_sequences(tables, InvalidOid);
 	initStringInfo(&loose);
 	foreach_ptr(DrawnSequence, seq, sequences)
 	{
@@ -332,7 +333,7 @@ follow_setval(void)
 	work.own = cvg_own_numbers();
 	if (work.own.number != 0)
 	{
-		work.sequences = find_sequences(cvg_registered_tables());
+		work.sequences = find_sequences(cvg_registered_tables(), InvalidOid);
 		cvg_run_trusted(do_sequences, &work);
 	}
 	setval_ready = false;
