@@ -20,6 +20,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/meta.h"
+#include "catalog/node.h"
 #include "catalog/pg_extension.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
@@ -32,7 +33,7 @@
 
 /* The version of the SQL objects, palloc'ed; NULL if there are none. */
 static char *
-installed_version(void)
+installed_version(bool *committed)
 {
 	Relation	rel = table_open(ExtensionRelationId, AccessShareLock);
 	char	   *result = NULL;
@@ -51,39 +52,31 @@ installed_version(void)
 										   RelationGetDescr(rel), &isnull);
 
 		result = TextDatumGetCString(version);
+		*committed = !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
 	}
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
 	return result;
 }
 
-/* Has this transaction found that the SQL objects are those of the library?  Apply asks for each table. */
-static bool is_up_to_date = false;
-
-static void
-forget_up_to_date(void *arg)
-{
-	is_up_to_date = false;
-}
-
 /* The older of the library and its SQL objects.  Needs a transaction. */
 static int
 own_release(void)
 {
-	static MemoryContextCallback forget = {forget_up_to_date};
+	/* SQL objects never go back, unless the extension is created anew, with other tables */
+	static Oid	up_to_date = InvalidOid;
 	int			library = cvg_release_parse(CVG_VERSION);
+	Oid			node_table = cvg_extension_exists() ? cvg_node_table() : InvalidOid;
+	bool		committed = false;
 	char	   *installed;
 	int			release;
 
-	if (is_up_to_date)
+	if (OidIsValid(node_table) && node_table == up_to_date)
 		return library;
-	installed = installed_version();
+	installed = installed_version(&committed);
 	release = installed == NULL ? 0 : Max(Min(library, cvg_release_parse(installed)), 0);
-
-	/* a subtransaction may have made the update, and roll it back */
-	is_up_to_date = release == library && !IsSubTransaction();
-	if (is_up_to_date)
-		MemoryContextRegisterResetCallback(TopTransactionContext, &forget);
+	if (release == library && committed)
+		up_to_date = node_table;
 	return release;
 }
 
