@@ -160,12 +160,12 @@ report_no_extension(CvgConn *conn)
 			 errhint("Use CREATE EXTENSION pg_converge there; all else happens by itself.")));
 }
 
-pg_noreturn static void
-report_invalid_answer(CvgConn *conn, const char *detail)
+void
+cvg_report_bad_answer(const char *peer, const char *detail)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_PROTOCOL_VIOLATION),
-			 errmsg("peer \"%s\" sent an invalid answer", conn->name),
+			 errmsg("peer \"%s\" sent an invalid answer", peer),
 			 detail != NULL ? errdetail_internal("%s", detail) : 0));
 }
 
@@ -572,7 +572,7 @@ await_input(CvgConn *conn, int timeout_ms)
 	if (PQisBusy(conn->pg))
 		check_pace(conn, timeout_ms);
 	if (conn->notices > MAX_NOTICES)
-		report_invalid_answer(conn, psprintf("There are more than %d notices in it.", MAX_NOTICES));
+		cvg_report_bad_answer(conn->name, psprintf("There are more than %d notices in it.", MAX_NOTICES));
 }
 
 /* Flush a query that libpq has queued, and get ready for its answer. */
@@ -706,7 +706,7 @@ take_value(CvgConn *conn, PGresult *res)
 		memcpy(copy, PQgetvalue(res, 0, 0), len);
 	PQclear(res);
 	if (!valid)
-		report_invalid_answer(conn, NULL);
+		cvg_report_bad_answer(conn->name, NULL);
 	if (copy == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_OUT_OF_MEMORY),
@@ -793,7 +793,7 @@ cvg_conn_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 	cvg_conn_send(conn, function, arg, timeout_ms);
 	if (!cvg_conn_recv(conn, timeout_ms, &row) ||
 		cvg_conn_recv(conn, timeout_ms, &extra))
-		report_invalid_answer(conn, NULL);
+		cvg_report_bad_answer(conn->name, NULL);
 	return row;
 }
 

@@ -61,6 +61,9 @@ extern void cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms
 /* Prepare it if the peer has it, which older releases may not. */
 extern bool cvg_conn_try_prepare(CvgConn *conn, const char *function, int timeout_ms);
 
+/* The detail may be NULL. */
+pg_noreturn extern void cvg_report_bad_answer(const char *peer, const char *detail);
+
 /* ERROR if a message from a peer could not be decoded; "what" names it. */
 extern void cvg_check_message(CvgStatus status, const char *peer, const char *what);
 

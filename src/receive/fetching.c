@@ -21,7 +21,6 @@
 #include "receive/fetching.h"
 #include "table/relcache.h"
 #include "table/relinfo.h"
-#include "table/table_questions.h"
 
 #define ANSWER_MS	10000
 #define LIFE_MS		3000

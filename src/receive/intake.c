@@ -3,23 +3,20 @@
  * intake.c
  *	  From the messages of one response to local transactions.
  *
- * What is applied when, and in which local transaction, core/gossip/pass.h says; here
- * it is done, and what came of it is told.
+ * core/gossip/pass.h decides what is applied when, and in which local transaction; this file does it and reports
+ * the outcome.
  *
- * Retries.  A transaction that ends in a deadlock, a serialization failure or
- * a lock timeout may be repeated here.  We always are the one to give way: a wait
- * for a lock looks for a deadlock much more often than a user's backend does.
- * So may one that fails for a value that a column here cannot have: the
- * row is quarantined then (table/invalid_value.h).  Any other error is the caller's.
+ * Retries.  A transaction that ends in a deadlock, a serialization failure or a lock timeout is retried here.  We
+ * are always the one to give way, because we check for deadlocks much more often than a user's backend.  A
+ * transaction that fails on a value that a column cannot hold is retried too, and the row is then quarantined
+ * (table/invalid_value.h).  Any other error goes to the caller.
  *
- * Rows that many write.  Users wait for the rows of our open transaction, and
- * it waits for theirs.  So it ends after the entry at hand when somebody waits
- * for it, and does not wait itself with complete entries in it (give_way() in
- * apply.c): both sides then hold what they hold for one transaction's time.
+ * Contended rows.  Users wait for the rows of our open transaction, and it waits for theirs.  So it ends after the
+ * current entry when somebody is waiting for it, and does not itself wait while it holds complete entries
+ * (give_way() in apply.c).  Neither side then holds a row for longer than one transaction takes.
  *
- * A large entry is never held in memory: its parts go to apply as they come
- * in, in a transaction that is open meanwhile.  Its errors are all the caller's, who
- * tells us after a restart if it was a value.
+ * A large entry is never held in memory: its parts are applied as they arrive, in one open transaction.  All of its
+ * errors go to the caller, who tells us after the restart whether a value was the cause.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,6 +34,7 @@
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
 #include "merge/strategies.h"
+#include "peer/conn.h"
 #include "peer/worker_main.h"
 #include "receive/intake.h"
 #include "storage/condition_variable.h"
@@ -44,7 +42,7 @@
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
-/* A transaction that fails again and again is told of each time that it has failed so often. */
+/* A warning is given after every so many retries of a transaction. */
 #define TELL_RETRIES		16
 
 /* An origin with a broken history is asked for again so often. */
@@ -332,7 +330,7 @@ end_transaction(CvgIntake *it, const CvgApplyCounts *counts)
 static CvgFailure
 why_failed(CvgIntake *it, int sqlerrcode)
 {
-	if (it->is_fetching(it->arg))
+	if (it->fetching)
 		return CVG_FAIL_ERROR;
 	if (cvg_invalid_error(sqlerrcode))
 		return CVG_FAIL_VALUE;
@@ -344,7 +342,7 @@ why_failed(CvgIntake *it, int sqlerrcode)
 	return CVG_FAIL_ERROR;
 }
 
-/* In the end a transaction that is repeated goes through, or somebody has to know. */
+/* Warn of a transaction that keeps failing. */
 static void
 report_retries(CvgIntake *it, const char *error)
 {
@@ -490,16 +488,6 @@ run_pass(CvgIntake *it)
 }
 
 void
-cvg_intake_check(CvgIntake *it)
-{
-	if (it->pass->step == CVG_PASS_PARTS)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", it->peer_name),
-				 errdetail("Parts of a large transaction are missing.")));
-}
-
-void
 cvg_intake_apply(CvgIntake *it)
 {
 	run_pass(it);
@@ -510,15 +498,6 @@ cvg_intake_apply(CvgIntake *it)
  *		Taking in messages
  * ----------------------------------------------------------------
  */
-
-static void
-report_bad_message(CvgIntake *it, const char *what, CvgStatus status)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_PROTOCOL_VIOLATION),
-			 errmsg("peer \"%s\" sent an invalid %s", it->peer_name, what),
-			 errdetail("Reason: %s.", cvg_status_message(status))));
-}
 
 static CvgUnit *
 new_unit(CvgIntake *it)
@@ -550,12 +529,10 @@ add_descriptor(CvgIntake *it, CvgReader *r)
 {
 	CvgUnit    *u = new_unit(it);
 	uint32		seal = 0;
-	CvgError	err;
 
 	u->is_descriptor = true;
 	u->bytes = cvg_get_bytes(r, r->len - r->pos);
-	if (cvg_unseal(&u->bytes, &seal, &err) != CVG_OK)
-		report_bad_message(it, "table description", err.status);
+	cvg_check_message(cvg_unseal(&u->bytes, &seal, NULL), it->peer_name, "table description");
 }
 
 static void
@@ -568,42 +545,38 @@ add_entries(CvgIntake *it, CvgReader *r)
 	{
 		CvgUnit    *u = new_unit(it);
 		CvgBody		body;
-		CvgError	err;
 
-		if (cvg_sealed_body_decode(&header, bytes, &body, &err) != CVG_OK)
-			report_bad_message(it, "entry", err.status);
+		cvg_check_message(cvg_sealed_body_decode(&header, bytes, &body, NULL), it->peer_name, "entry");
 		u->header = header;
 		u->bytes = bytes;
 		u->nchanges = (int64) body.nchanges;
 		u->nparts = body.nparts;
 	}
-	if (!cvg_reader_ok(r))
-		report_bad_message(it, "entry", r->status);
+	cvg_check_message(r->status, it->peer_name, "entry");
 }
 
 static void
 add_part(CvgIntake *it, CvgReader *r)
 {
 	CvgPass    *p = it->pass;
+	const char *what = "part of a transaction";
 	CvgEntryHeader header;
 	int			part;
 	CvgSlice	bytes;
 
-	if (cvg_entry_header_decode(r, &header) != CVG_OK)
-		report_bad_message(it, "part of a transaction", r->status);
+	(void) cvg_entry_header_decode(r, &header);
 	part = (int) cvg_get_varint_max(r, PG_INT32_MAX);
 	bytes = cvg_get_bytes(r, r->len - r->pos);
-	if (!cvg_reader_ok(r))
-		report_bad_message(it, "part of a transaction", r->status);
+	cvg_check_message(r->status, it->peer_name, what);
 	if (p->step != CVG_PASS_PARTS)
 	{
 		if (!cvg_pass_start_parts(p, &header, GetCurrentTimestamp()))
-			report_bad_message(it, "part of a transaction", CVG_E_MALFORMED);
+			cvg_check_message(CVG_E_MALFORMED, it->peer_name, what);
 		run_pass(it);
 		it->next_part = 1;
 	}
 	if (header.seq != p->units[p->at].header.seq || part != it->next_part)
-		report_bad_message(it, "part of a transaction", CVG_E_MALFORMED);
+		cvg_check_message(CVG_E_MALFORMED, it->peer_name, what);
 	if (!p->skip)
 		cvg_apply_part(part, bytes);
 	it->next_part++;
@@ -633,7 +606,7 @@ cvg_intake_add(CvgIntake *it, CvgSlice message)
 			add_part(it, &r);
 			break;
 		default:
-			report_bad_message(it, "message", CVG_E_MALFORMED);
+			cvg_check_message(CVG_E_MALFORMED, it->peer_name, "message");
 	}
 }
 
@@ -652,7 +625,7 @@ cvg_intake_position(CvgIntake *it)
 
 	cvg_buf_init(&out);
 	if (cvg_pass_position(it->pass, &out) != CVG_OK)
-		report_bad_message(it, "answer", CVG_E_MALFORMED);
+		cvg_check_message(CVG_E_MALFORMED, it->peer_name, "answer");
 	return cvg_buf_slice(&out);
 }
 

@@ -30,8 +30,7 @@ typedef struct CvgIntake
 	int		   *applied;		/* ... which; room for max_units */
 	int			next_part;		/* of a large entry whose parts come in */
 	TimestampTz clock_warned_at;
-	bool		(*is_fetching) (void *arg);	/* is apply asking the peer for a row? */
-	void	   *arg;
+	bool		fetching;		/* apply is asking the peer for a row: an error is the peer's, and not retried */
 } CvgIntake;
 
 extern void cvg_intake_init(CvgIntake *it, CvgPass *pass, CvgDb *db, int peer,
@@ -48,9 +47,6 @@ extern MemoryContext cvg_intake_context(CvgIntake *it);
 
 /* Take in a message that is not the head; parts are applied at once. */
 extern void cvg_intake_add(CvgIntake *it, CvgSlice message);
-
-/* All messages are in: is the response whole? */
-extern void cvg_intake_check(CvgIntake *it);
 
 /* Apply all that can be. */
 extern void cvg_intake_apply(CvgIntake *it);

@@ -3,20 +3,16 @@
  * receiver.c
  *	  The process that gets a peer's entries and applies them.
  *
- * What is asked for, applied and asked again when, core/gossip/receive.h says; here it
- * is done, and what came of it is told.
+ * core/gossip/receive.h decides what to do next; this file does it and reports the outcome.
  *
- * Durability.  Commits here are asynchronous.  Every report, and the progress
- * in a request is one, is preceded by a flush of all commits it speaks of
- * (cvg_member_own_report).  A crash before loses commits that nobody was
- * told of; they come again.
+ * Durability.  Commits here are asynchronous.  Before every report, including the progress in a request, we flush
+ * all the commits that it covers (cvg_member_own_report).  So a crash loses only commits that nobody was told of,
+ * and those are sent again.
  *
- * Errors.  All but those that intake.c repeats end the process: noted in
- * the peer's slot, logged, and the manager starts another after a pause that
- * grows with failures in a row.  So nothing has to be cleaned up by hand,
- * and a leak ends too.  A response that was applied to the end ends the row
- * of failures.  The peer's slot is ours from when we enter our pid until we
- * clear it at exit.
+ * Errors.  Any error that intake.c does not retry ends the process.  It is noted in the peer's slot and logged, and
+ * the manager starts another process after a pause that grows with each failure in a row.  So nothing needs to be
+ * cleaned up.  Applying a whole response resets the count of failures.  We own the peer's slot from when we enter
+ * our pid until we clear it at exit.
  *
  *-------------------------------------------------------------------------
  */
@@ -77,7 +73,6 @@ typedef struct Receiver
 	CvgConn    *conn;
 	CvgAsked	asked_about;
 	CvgConn    *fetch;			/* second connection, once it is needed */
-	bool		fetching;		/* a call on it was begun */
 	bool		failed;			/* the last exchange ended with an error */
 	CvgReceive	loop;			/* what is next */
 	bool		follows;		/* the peer has converge.follow() */
@@ -102,10 +97,7 @@ static emit_log_hook_type next_log_hook = NULL;
  * ----------------------------------------------------------------
  */
 
-/*
- * Is the slot still this peer's, and somebody there who started us?  The
- * caller has CvgDb.lock.
- */
+/* Is the slot still this peer's, and the manager running?  The caller holds CvgDb.lock. */
 static bool
 slot_wants(Receiver *r)
 {
@@ -186,10 +178,7 @@ take_slot(Receiver *r)
 	return taken;
 }
 
-/*
- * That the peer answers, and what it has, is known before any of it is applied here,
- * which may take long or fail.
- */
+/* Show that the peer has answered, and how far it is, before applying, which may take long or fail. */
 static void
 note_head(Receiver *r)
 {
@@ -229,11 +218,7 @@ note_failure(Receiver *r, ErrorData *edata)
 	return news;
 }
 
-/*
- * What ends the process at once, as a timeout of the server or
- * pg_terminate_backend() does, cannot be caught; this sees it pass by, and
- * receiver_exit() notes it.
- */
+/* A FATAL error, as from pg_terminate_backend(), cannot be caught.  Keep its text for receiver_exit(). */
 static void
 see_fatal(ErrorData *edata)
 {
@@ -289,9 +274,8 @@ open_connection(Receiver *r, int timeout_ms)
 }
 
 /*
- * A server that many connect to at once takes them in turn.  Who gives up and
- * comes again is the last in turn, and has made the queue longer.  So after
- * failures we have more patience, by as much as we would pause at most.
+ * A busy server accepts connections in turn, and a client that gives up and retries only makes the queue longer.
+ * So after failures we wait longer, by at most converge.max_retry_interval.
  */
 static int
 patience(Receiver *r)
@@ -481,14 +465,14 @@ fetch_row(const CvgFetchRequest *req, void *arg)
 	Receiver   *r = arg;
 	CvgSlice	answer;
 
-	r->fetching = true;
+	r->intake.fetching = true;
 	if (r->fetch == NULL)
 	{
 		r->fetch = open_connection(r, cvg_connect_timeout_s * 1000);
 		cvg_fetching_begin(r->fetch);
 	}
 	answer = cvg_fetch_row(r->fetch, r->name, r->replica_id, req);
-	r->fetching = false;
+	r->intake.fetching = false;
 	return answer;
 }
 
@@ -499,16 +483,6 @@ given_up(CvgSlice schema, CvgSlice table, void *arg)
 	const Receiver *r = arg;
 
 	return cvg_given_up(r->db, r->name, schema, table);
-}
-
-/*
- * Was it the peer that failed?  Its error may have the code of one of ours that
- * is tried again at once.
- */
-static bool
-is_fetching(void *arg)
-{
-	return ((Receiver *) arg)->fetching;
 }
 
 /* ----------------------------------------------------------------
@@ -579,18 +553,6 @@ send_request(Receiver *r)
  * ----------------------------------------------------------------
  */
 
-static void
-decode_head(Receiver *r, CvgSlice bytes)
-{
-	CvgError	err;
-
-	if (cvg_head_decode(bytes, &r->head, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", r->name),
-				 errdetail("Reason: %s.", cvg_status_message(err.status))));
-}
-
 /* It may have got another replica id, or been forgotten, since it greeted. */
 static void
 check_peer(Receiver *r)
@@ -606,77 +568,48 @@ check_peer(Receiver *r)
 					 r->head.progress, r->past, NULL);
 }
 
-/*
- * What is kept of a response until it is applied: a peer that goes on and on must
- * not fill our memory.  Parts of spilled entries are not kept.
- */
-static void
-check_length(Receiver *r, int64 kept)
-{
-	if (kept > ((int64) cvg_pull_size_kb * 2 + RESPONSE_SLACK_KB) * 1024)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", r->name),
-				 errdetail("It is much longer than the %d kB that were asked for.",
-						   cvg_pull_size_kb)));
-}
-
-/* A peer that does not end its answers would never hear how far we are. */
-static void
-check_goes_on(Receiver *r, int timeout_ms)
-{
-	if (!r->follows ||
-		cvg_boot_clock() - r->sent_at > timeout_ms * INT64CONST(1000))
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid answer", r->name),
-				 errdetail("It goes on for longer than it was asked for.")));
-}
-
-/* Read a response to its head; spilled entries are applied on the way. */
+/* Read a response up to its head.  Spilled entries are applied on the way. */
 static void
 receive_response(Receiver *r)
 {
 	int			timeout_ms = answer_timeout(cvg_heartbeat_interval_ms);
 	bool		have_head = false;
 	int64		kept = 0;
+	CvgSlice	row;
 
 	r->heard_kick = r->kick;
 	r->heard_sent_at = r->sent_at;
 	cvg_intake_reset(&r->intake);
-	for (;;)
+	while (!have_head || !r->head.goes_on)
 	{
-		CvgSlice	row;
-
 		MemoryContextSwitchTo(cvg_intake_context(&r->intake));
 		if (!cvg_conn_recv(r->conn, timeout_ms, &row))
 			break;
 		if (have_head || row.len == 0)
-			ereport(ERROR,
-					(errcode(ERRCODE_PROTOCOL_VIOLATION),
-					 errmsg("peer \"%s\" sent an invalid answer", r->name)));
-		if (row.data[0] == CVG_MESSAGE_HEAD || row.data[0] == CVG_MESSAGE_GOES_ON)
+			cvg_report_bad_answer(r->name, NULL);
+		have_head = row.data[0] == CVG_MESSAGE_HEAD || row.data[0] == CVG_MESSAGE_GOES_ON;
+		if (have_head)
 		{
-			decode_head(r, row);
-			have_head = true;
-			if (r->head.goes_on)
-			{
-				check_goes_on(r, timeout_ms);
-				break;
-			}
+			cvg_check_message(cvg_head_decode(row, &r->head, NULL), r->name, "answer");
+			continue;
 		}
-		else
-		{
-			kept += row.data[0] == CVG_MESSAGE_PART ? 0 : row.len;
-			check_length(r, kept);
-			cvg_intake_add(&r->intake, row);
-		}
+
+		/* a peer must not fill our memory; parts are not kept */
+		kept += row.data[0] == CVG_MESSAGE_PART ? 0 : row.len;
+		if (kept > ((int64) cvg_pull_size_kb * 2 + RESPONSE_SLACK_KB) * 1024)
+			cvg_report_bad_answer(r->name, psprintf("It is much longer than the %d kB that were asked for.", cvg_pull_size_kb));
+		cvg_intake_add(&r->intake, row);
 	}
 	if (!have_head)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("peer \"%s\" sent an incomplete answer", r->name)));
-	cvg_intake_check(&r->intake);
+
+	/* a peer that never ends its answers would never hear how far we are */
+	if (r->head.goes_on && (!r->follows || cvg_boot_clock() - r->sent_at > timeout_ms * INT64CONST(1000)))
+		cvg_report_bad_answer(r->name, "It goes on for longer than it was asked for.");
+	if (r->loop.pass.step == CVG_PASS_PARTS)
+		cvg_report_bad_answer(r->name, "Parts of a large transaction are missing.");
 	r->intake.sent_at = r->head.now;
 	MemoryContextSwitchTo(r->intake.mcxt);
 	cvg_receive_answered(&r->loop, r->head.more, r->head.goes_on);
@@ -747,8 +680,6 @@ greet(Receiver *r)
 {
 	connect_to_peer(r);
 	cvg_intake_init(&r->intake, &r->loop.pass, r->db, r->index, r->name, r->replica_id);
-	r->intake.is_fetching = is_fetching;
-	r->intake.arg = r;
 	cvg_apply_init(fetch_row, given_up, r, r->replica_id);
 }
 

@@ -12,8 +12,8 @@
 
 #include "core/base/buf.h"
 #include "core/gossip/peers.h"
+#include "core/gossip/wire.h"
 #include "nodes/pg_list.h"
-#include "table/table_questions.h"
 #include "utils/relcache.h"
 
 /* The configured peers (CvgPeerSpec *), or NIL if we must not contact them now. */

@@ -4,7 +4,7 @@
  *	  Is a table that is to be replicated an old copy of what peers have?
  *
  * core/gossip/copies.h decides.  This file asks the peers for it, and takes over a peer's row states if it says
- * so.  It also has converge.holds(), which answers this and the other questions in table/table_questions.h.
+ * so.  It also has converge.holds(), which answers this and the other questions in core/gossip/wire.h.
  *
  * Request: the kind of question; for CVG_ASK_ROWS_NOW a stamp; then the schema and name of each
  * table.  Answer: the kind of question, then what is said of each table; for CVG_ASK_ROWS_NOW then a

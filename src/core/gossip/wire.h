@@ -249,4 +249,18 @@ extern CvgStatus cvg_fetch_request_decode(CvgSlice bytes, CvgFetchRequest *req, 
 extern void cvg_fetch_answer_encode(const CvgFetchAnswer *ans, CvgBuf *out);
 extern CvgStatus cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, CvgError *err);
 
+/*
+ * Questions to converge.holds(): the first byte of a request and of its answer.  The request goes on with the schema
+ * and name of each table, and the answer with what there is to say of each.  The last three are new in 0.3.0.
+ */
+#define CVG_ASK_ROWS		1	/* which rows does it have? */
+#define CVG_ASK_PAST		2	/* what has it been? */
+#define CVG_ASK_LIFE		3	/* is it replicated, and if not, since when? */
+#define CVG_ASK_KEY			4	/* what identifies its rows? */
+#define CVG_ASK_ROWS_NOW	5	/* as the first, but with a stamp first: later writes there get later ones */
+
+/* Answers to CVG_ASK_LIFE: a stamp, or one of these. */
+#define CVG_LIFE_UNKNOWN	INT64CONST(0)
+#define CVG_LIFE_REPLICATED	PG_INT64_MAX
+
 #endif							/* CVG_CORE_GOSSIP_WIRE_H */
