@@ -403,7 +403,7 @@ typedef struct CvgQuestion
 	int			session;		/* whose cvg_bidders: what it bids for */
 	CvgBid		rival;			/* that it asks about */
 	int			index_len;
-	uint8		index[CVG_GUARD_LEN];	/* to be guarded: majority/guard.h */
+	uint8		index[CVG_GUARD_LEN];	/* to be guarded: majority/places.h */
 	/* the answer */
 	int			result;			/* CvgAskResult; 0: there was no majority */
 	CvgLease	lease;

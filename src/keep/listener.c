@@ -15,7 +15,7 @@
  */
 #include "compat.h"
 
-/* as in serve/output.c */
+/* as in serve/messages.c */
 #undef ENABLE_GSS
 #undef USE_OPENSSL
 #undef USE_SSL

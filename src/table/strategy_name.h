@@ -21,7 +21,7 @@ typedef enum CvgStrategyKind
 	CVG_STRATEGY_UNION,
 	CVG_STRATEGY_JSONB_MERGE,
 	CVG_STRATEGY_FUNCTION,
-	CVG_STRATEGY_ROW_FUNCTION,	/* over all columns of the unit: row_function.h */
+	CVG_STRATEGY_ROW_FUNCTION,	/* over all columns of the unit: merge/merge_function.c */
 	CVG_STRATEGY_SIBLINGS
 } CvgStrategyKind;
 

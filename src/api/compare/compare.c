@@ -6,7 +6,7 @@
  *
  * differences.c finds the rows, and core/gossip/difference.h decides what is done about each.  If the clocks
  * prove that a write was lost, the node that has it logs the row again for all nodes (table/relog.h).
- * Otherwise one version is written anew (capture/anew.h) or deleted, and only on this node, because a peer
+ * Otherwise one version is written anew (capture/anew.c) or deleted, and only on this node, because a peer
  * lets us do no more than read.
  *
  *-------------------------------------------------------------------------
