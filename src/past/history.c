@@ -149,7 +149,8 @@ note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast
  *		Encoded histories
  *
  * First come the table's names, each preceded by 1, or by 3 if its number follows.  Then comes 0, or 2 if
- * columns have numbers.  The rest are the records of the columns, each with the column's latest name.
+ * columns have numbers.  Numbers are told even while a member may be too old to read them: they exist only
+ * where all members have run 0.3.0, and without them entries would go to the wrong table or column.  The rest are the records of the columns, each with the column's latest name.
  * ----------------------------------------------------------------
  */
 
@@ -166,7 +167,7 @@ cvg_history_tell(Oid relid)
 	cvg_buf_init(&out);
 	for (int i = 0; i < nnames; i++)
 	{
-		bool		numbered = cvg_history_counts() && abs(names[i].number) > 1;
+		bool		numbered = abs(names[i].number) > 1;
 
 		cvg_put_varint(&out, numbered ? 3 : 1);
 		cvg_put_slice(&out, names[i].schema);

@@ -46,6 +46,9 @@ $_->sql($migration) for $a, $b;
 $g->converged_ok('its rows are no old copy of those of the former', 'ord', 'ord_old', 'older');
 
 # --- a node that reads the logs from their beginning: it knows of the past by a dump, or has to ask
+# A member that has never answered may be old, but the numbers that tables have are told all the same.
+$a->set('converge.peers', 'b=' . $g->conninfo('a', 'b') . ', absent=host=' . PostgreSQL::Test::Utils::tempdir_short());
+ok($a->wait_for(q{SELECT converge.all_run('0.3.0')}, 'f'), 'nothing is known of one member');
 for my $options ([], ['--no-security-labels'])
 {
 	my $name = 'late' . @$options;
@@ -58,9 +61,6 @@ for my $options ([], ['--no-security-labels'])
 	$late->set('converge.node_name', $name);
 	$late->set('converge.peers', 'a=' . $a->connstr =~ s/'//gr);
 	$late->wait_ready;
-
-	# A peer tells the numbers of its tables only once it knows that the new member can read them.
-	ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), "$name and a know what both run, says " . $_->name) for $late, $a;
 	$late->sql("SELECT converge.replicate('ord'), converge.replicate('ord_old'), converge.replicate('older')");
 	ok($late->wait_for("SELECT (SELECT string_agg(id || v, ' ' ORDER BY id) FROM ord), (SELECT string_agg(id || v, ' ' ORDER BY id) FROM older), "
 			. "(SELECT string_agg(id || v, ' ' ORDER BY id) FROM ord_old)", '1OLD 2OLDER 4OLD|1old 2older 4old|1new 3new 4new'),
