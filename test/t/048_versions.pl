@@ -41,4 +41,32 @@ $a->fails_ok(q{SET ROLE app; SELECT converge.versions('\x0100')}, '42501', qr/pe
 $a->fails_ok(q{SELECT converge.versions('\x0200')}, '0A000', qr/invalid list of versions/, 'a later form is refused');
 $a->fails_ok(q{SELECT converge.versions('\x0105')}, '08P01', qr/invalid list of versions/, 'and a damaged one');
 
+# --- the functions of the last release, between the restart and the update --------------------------
+my $before = Converge->new_group(names => [qw(x y)]);
+my ($x, $y) = $before->nodes;
+$before->all(q{DROP EXTENSION pg_converge CASCADE; CREATE EXTENSION pg_converge VERSION '0.2.0'});
+$_->wait_ready for $x, $y;
+$before->all('CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more; CREATE TABLE more.u (id serial PRIMARY KEY)');
+like(($x->try(q{SELECT converge.replicate('t')}))[2], qr/^[^\n]*NOTICE:  column id of table public.t takes its values from a sequence/, 'replicate() gives its advice');
+$y->sql(q{SELECT converge.replicate('t')});
+$x->sql('SELECT converge.own_sequences(1, 2)');
+$y->sql('SELECT converge.own_sequences(2, 2)');
+$before->all(q{SELECT converge.replicate_schema('more'); SELECT converge.set_strategy('t', 'n', 'counter')});
+$_->sql(q{INSERT INTO t (v) VALUES ('v'); INSERT INTO more.u DEFAULT VALUES}) for $x, $y;
+$before->all('ALTER TABLE t ADD COLUMN w int DEFAULT 1; CREATE SEQUENCE s OWNED BY t.w; ALTER TABLE t DROP COLUMN w; ALTER TABLE t RENAME v TO renamed');
+$x->sql('UPDATE t SET n = n + 1; INSERT INTO more.u SELECT generate_series(100, 2000); DELETE FROM more.u WHERE id >= 100');
+ok($y->wait_for(q{SELECT string_agg(id::text, ' ' ORDER BY id) FROM more.u}, '1 2'), 'sequences give out ids of their own');
+ok($_->wait_for('SELECT count(*) FROM t', '2'), 'rows travel to ' . $_->name) for $x, $y;
+for (q{converge.check()}, q{converge.advise('t')}, q{converge.compare('t', 'y')}, q{converge.repair('t', 'y')}, q{converge.report()},
+	q{converge.move_state('t', 'outside')}, q{converge.wait_for_sync()}, q{converge.join('y')}, q{converge.unreplicate('t')})
+{
+	my ($status, undef, $error) = $x->try("SELECT count(*) FROM $_");
+	is($status, 0, "$_ works") or diag $error;
+}
+for my $view (split /\n/, $x->sql(q{SELECT oid::regclass FROM pg_class WHERE relnamespace = 'converge'::regnamespace AND relkind = 'v'}))
+{
+	my ($status, undef, $error) = $x->try("SELECT * FROM $view");
+	is($status, 0, "$view can be read") or diag $error;
+}
+
 done_testing();

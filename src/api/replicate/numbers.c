@@ -22,6 +22,8 @@
 #include "api/replicate/ask_peers.h"
 #include "api/replicate/numbers.h"
 #include "api/run.h"
+#include "catalog/meta.h"
+#include "catalog/namespace.h"
 #include "catalog/node.h"
 #include "catalog/objectaccess.h"
 #include "catalog/replicated.h"
@@ -68,6 +70,13 @@ static const char sequences_query[] =
 "  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
 " WHERE $2 IN (0::oid, x.sequence) ORDER BY x.relid IS NULL, s.oid";
 
+/* Until ALTER EXTENSION UPDATE, the views of 0.2.0 know only sequences of columns, and only those that count up. */
+static const char sequences_query_0_2[] =
+"SELECT format('%I.%I', n.nspname, s.relname), x.increment, 1::int8, x.min, q.seqmax, true, x.relid::int8, x.attnum::int8"
+"  FROM converge.drawn_sequences x JOIN pg_sequence q ON q.seqrelid = x.sequence"
+"  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
+" WHERE x.relid = ANY ($1) AND $2 IN (0::oid, x.sequence) ORDER BY s.oid";
+
 typedef struct DrawnSequence
 {
 	char	   *name;
@@ -86,7 +95,8 @@ static List *
 find_sequences(List *tables, Oid only)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql(sequences_query, "Oo", tables, only);
+	bool		updated = OidIsValid(get_relname_relid("loose_sequences", get_namespace_oid(CVG_SCHEMA, false)));
+	uint64		n = cvg_sql(updated ? sequences_query : sequences_query_0_2, "Oo", tables, only);
 	List	   *result = NIL;
 
 	MemoryContextSwitchTo(caller.mcxt);
