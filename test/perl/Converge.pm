@@ -12,7 +12,7 @@
 # { node => [nodes it pulls from] }), dbname, conf (text for postgresql.conf of
 # every node), proxied (links go through proxy.pl, and cut, hang, heal, reset,
 # delay, truncate, garble work), one_server (all nodes are databases of one
-# server), installs ({ node => installation of PostgreSQL }).
+# server), installs ({ node => installation of PostgreSQL }), version (of the SQL objects).
 #
 # STATE=outside in the environment: tables have their row states outside.
 package Converge;
@@ -95,7 +95,7 @@ sub new_group
 	{
 		$node->set('converge.node_name', $node->name);
 		$self->set_peers($node->name, @{ $self->{links}{ $node->name } });
-		$node->sql('CREATE EXTENSION pg_converge');
+		$node->sql('CREATE EXTENSION pg_converge' . ($opt{version} ? " VERSION '$opt{version}'" : ''));
 	}
 	$_->wait_ready for $self->nodes;
 	return $self;

@@ -42,10 +42,8 @@ $a->fails_ok(q{SELECT converge.versions('\x0200')}, '0A000', qr/invalid list of 
 $a->fails_ok(q{SELECT converge.versions('\x0105')}, '08P01', qr/invalid list of versions/, 'and a damaged one');
 
 # --- the functions of the last release, between the restart and the update --------------------------
-my $before = Converge->new_group(names => [qw(x y)]);
+my $before = Converge->new_group(names => [qw(x y)], version => '0.2.0');
 my ($x, $y) = $before->nodes;
-$before->all(q{DROP EXTENSION pg_converge CASCADE; CREATE EXTENSION pg_converge VERSION '0.2.0'});
-$_->wait_ready for $x, $y;
 $before->all('CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more; CREATE TABLE more.u (id serial PRIMARY KEY)');
 like(($x->try(q{SELECT converge.replicate('t')}))[2], qr/^[^\n]*NOTICE:  column id of table public.t takes its values from a sequence/, 'replicate() gives its advice');
 $y->sql(q{SELECT converge.replicate('t')});
