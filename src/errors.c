@@ -63,6 +63,23 @@ cvg_report_no_relation(Oid relid)
 }
 
 void
+cvg_report_not_replicated(const char *table, const char *hint)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("table \"%s\" is not replicated", table),
+			 hint != NULL ? errhint("%s", hint) : 0));
+}
+
+void
+cvg_end_peer_session(void)
+{
+	ereport(FATAL,
+			(errcode(ERRCODE_ADMIN_SHUTDOWN),
+			 errmsg("terminating connection of a peer because a command needs the database alone")));
+}
+
+void
 cvg_report_stable_too_large(void)
 {
 	ereport(ERROR,

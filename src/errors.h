@@ -44,6 +44,8 @@ extern void cvg_strong_random(void *buf, size_t len);
 /* Errors that several files raise.  function is a name in schema converge. */
 pg_noreturn extern void cvg_report_not_trigger(const char *function);
 pg_noreturn extern void cvg_report_no_relation(Oid relid);
+pg_noreturn extern void cvg_report_not_replicated(const char *table, const char *hint);
+pg_noreturn extern void cvg_end_peer_session(void);
 pg_noreturn extern void cvg_report_stable_too_large(void);
 pg_noreturn extern void cvg_report_damaged_state(void);
 

@@ -58,22 +58,13 @@ cvg_open_own_table(Oid relid, LOCKMODE lockmode)
 	return rel;
 }
 
-static void
-refuse_unreplicated(const char *table)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s\" is not replicated", table),
-			 errhint("Use converge.replicate() first.")));
-}
-
 CvgRel *
 cvg_check_replicated(Relation rel)
 {
 	CvgRel	   *info = cvg_rel(rel);
 
 	if (info == NULL)
-		refuse_unreplicated(RelationGetRelationName(rel));
+		cvg_report_not_replicated(RelationGetRelationName(rel), "Use converge.replicate() first.");
 	return info;
 }
 
@@ -81,7 +72,7 @@ void
 cvg_check_registered(Oid relid, CvgRegistration *reg)
 {
 	if (!cvg_registration_find(relid, reg))
-		refuse_unreplicated(get_rel_name(relid));
+		cvg_report_not_replicated(get_rel_name(relid), "Use converge.replicate() first.");
 }
 
 void

@@ -35,6 +35,7 @@
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
+#include "errors.h"
 #include "executor/execPartition.h"
 #include "executor/executor.h"
 #include "storage/bufmgr.h"
@@ -182,9 +183,7 @@ open_target(CvgStore *store, Relation rel)
 	target = make_target(store, rel);
 	target->info = cvg_rel(rel);
 	if (target->info == NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" is not replicated", RelationGetRelationName(rel))));
+		cvg_report_not_replicated(RelationGetRelationName(rel), NULL);
 	target->has_generated = constr != NULL && constr->has_generated_stored;
 	target->has_not_null = constr != NULL && constr->has_not_null;
 	store->estate->es_opened_result_relations =

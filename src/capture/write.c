@@ -38,11 +38,8 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 		cvg_report_not_trigger(function);
 	rel = cvg_rel(trigdata->tg_relation);
 	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" is not replicated",
-						RelationGetRelationName(trigdata->tg_relation)),
-				 errhint("It comes from a dump: call converge.replicate(), or converge.unreplicate() to make it an ordinary table.")));
+		cvg_report_not_replicated(RelationGetRelationName(trigdata->tg_relation),
+								  "It comes from a dump: call converge.replicate(), or converge.unreplicate() to make it an ordinary table.");
 	return rel;
 }
 

@@ -12,6 +12,7 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "catalog/votes.h"
+#include "errors.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "majority/own_leases.h"
@@ -229,9 +230,7 @@ CVG_FUNCTION(vote)
 	cvg_check_peer("vote");
 	cvg_smart_stop_mark();
 	if (!db->manager_wanted)
-		ereport(FATAL,
-				(errcode(ERRCODE_ADMIN_SHUTDOWN),
-				 errmsg("terminating connection of a peer because a command needs the database alone")));
+		cvg_end_peer_session();
 	/* flush at commit whatever the database's setting, so that the answer is durable */
 	(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION, GUC_ACTION_LOCAL,
 							 true, 0, false);

@@ -13,7 +13,9 @@
 #undef USE_SSL
 
 #include "catalog/descriptors.h"
+#include "errors.h"
 #include "libpq/libpq.h"
+#include "log/changelog.h"
 #include "serve/serve.h"
 #include "tcop/tcopprot.h"
 #include "utils/hsearch.h"
@@ -61,6 +63,43 @@ cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
 	cvg_seal(&buf, 1, &seal);
 	cvg_message_put(m, &buf);
 	cvg_buf_free(&buf);
+}
+
+int64
+cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, CvgBuf *out)
+{
+	CvgBody		body;
+	CvgStatus	status = cvg_sealed_body_decode(header, sealed, &body, NULL);
+
+	if (status != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("entry " INT64_FORMAT " of replica id \"%.*s\" in the log is damaged",
+						header->seq, CVG_SLICE_ARGS(header->origin)),
+				 errdetail("Reason: %s.", cvg_status_message(status))));
+	for (int i = 0; i < body.ndescriptors; i++)
+		cvg_message_put_descriptor(m, cvg_body_hash(&body, i));
+	cvg_entry_header_encode(header, out);
+	cvg_put_slice(out, sealed);
+	return body.nparts;
+}
+
+void
+cvg_message_of_part(const CvgEntryHeader *header, int32 origin, int64 spill_key, int part, Snapshot snapshot, CvgBuf *out)
+{
+	CvgSlice	bytes;
+
+	if (!cvg_log_read_part(origin, spill_key, part, snapshot, &bytes))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, header->seq),
+				 errdetail("The log was cut while the entry was being sent.")));
+	cvg_buf_init(out);
+	cvg_put_u8(out, CVG_MESSAGE_PART);
+	cvg_entry_header_encode(header, out);
+	cvg_put_varint(out, (uint64) part);
+	cvg_put_bytes(out, bytes.data, bytes.len);
+	pfree((char *) bytes.data - VARHDRSZ);
 }
 
 bytea *

@@ -320,29 +320,19 @@ static bool
 add_entry(Response *rs, Range *range, const CvgLogRow *row, CvgBuf *out)
 {
 	CvgEntryHeader header = cvg_log_header(row, range->replica_id);
-	CvgBody		body;
-	CvgError	err;
+	int64		nparts;
 
 	if (range->own || row->prev_seq == 0)
 		header.prev_seq = range->prev;
-	if (cvg_sealed_body_decode(&header, row->body, &body, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" in the log is damaged",
-						row->seq, range->replica_id),
-				 errdetail("Reason: %s.", cvg_status_message(err.status))));
-	for (int i = 0; i < body.ndescriptors; i++)
-		cvg_message_put_descriptor(&rs->messages, cvg_body_hash(&body, i));
-	cvg_entry_header_encode(&header, out);
-	cvg_put_slice(out, row->body);
+	nparts = cvg_message_add_entry(&rs->messages, &header, row->body, out);
 	range->prev = rs->sent[range->index] = row->seq;
 	range->next = row->seq + 1;
 	range->stamp = row->stamp + 1;
 	if (range->own)
 		rs->last_own = (CvgSent) {range->origin, row->seq, row->stamp};
-	if (body.nparts > 0)
-		begin_parts(rs, range, &header, row, body.nparts);
-	return out->len < MESSAGE_BYTES && body.nparts == 0;
+	if (nparts > 0)
+		begin_parts(rs, range, &header, row, nparts);
+	return out->len < MESSAGE_BYTES && nparts == 0;
 }
 
 /*
@@ -417,26 +407,12 @@ static void
 queue_part(Response *rs)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	CvgSlice	bytes;
 	CvgBuf		buf;
-	bool		found = cvg_log_read_part(rs->spilled_origin, rs->spill_key,
-										  (int) rs->next_part, snapshot, &bytes);
 
+	cvg_message_of_part(&rs->spilled, rs->spilled_origin, rs->spill_key, (int) rs->next_part, snapshot, &buf);
 	UnregisterSnapshot(snapshot);
-	if (!found)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("part " INT64_FORMAT " of entry " INT64_FORMAT " is not in the log",
-						rs->next_part, rs->spilled.seq),
-				 errdetail("The log was cut while the entry was being sent.")));
-	cvg_buf_init(&buf);
-	cvg_put_u8(&buf, CVG_MESSAGE_PART);
-	cvg_entry_header_encode(&rs->spilled, &buf);
-	cvg_put_varint(&buf, (uint64) rs->next_part);
-	cvg_put_bytes(&buf, bytes.data, bytes.len);
 	cvg_message_put(&rs->messages, &buf);
 	cvg_buf_free(&buf);
-	pfree((char *) bytes.data - VARHDRSZ);
 	if (rs->next_part++ >= rs->nparts)
 	{
 		rs->nparts = 0;

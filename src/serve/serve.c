@@ -19,6 +19,7 @@
 
 #include "core/base/backoff.h"
 #include "core/gossip/incarnation.h"
+#include "errors.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
@@ -104,9 +105,7 @@ cvg_check_serving(CvgDb *db, bool await)
 
 	/* DROP DATABASE and its like wait for this session to go */
 	if (!wanted)
-		ereport(FATAL,
-				(errcode(ERRCODE_ADMIN_SHUTDOWN),
-				 errmsg("terminating connection of a peer because a command needs the database alone")));
+		cvg_end_peer_session();
 	if (await && !running)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -210,7 +209,7 @@ check_duplicate(CvgDb *db, const CvgHello *hello)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("replica id \"%.*s\" is in use by %s",
-					(int) hello->replica_id.len, (const char *) hello->replica_id.data,
+					CVG_SLICE_ARGS(hello->replica_id),
 					self ? "this node" : "another node"),
 			 errhint("Give each node its own converge.node_name.")));
 }
@@ -249,7 +248,7 @@ warn_of_clock(const CvgHello *hello)
 		return;
 	ereport(LOG,
 			(errmsg("the clock of node \"%.*s\" is %.3f s %s ours",
-					(int) hello->node_name.len, (const char *) hello->node_name.data,
+					CVG_SLICE_ARGS(hello->node_name),
 					(double) Max(skew_us, -skew_us) / USECS_PER_SEC,
 					skew_us > 0 ? "ahead of" : "behind"),
 			 errhint("Check the clocks of both servers; see converge.max_clock_skew.")));

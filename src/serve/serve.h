@@ -13,6 +13,7 @@
 #include "core/gossip/wire.h"
 #include "group/reports.h"
 #include "shmem.h"
+#include "utils/snapshot.h"
 
 /* An entry of ours. */
 typedef struct CvgSent
@@ -85,6 +86,13 @@ extern void cvg_message_put(CvgMessages *m, const CvgBuf *buf);
 
 /* What comes next refers to the description of a table: it goes first, once. */
 extern void cvg_message_put_descriptor(CvgMessages *m, uint64 hash);
+
+/* Check an entry of the log, queue its descriptors, and append it to a message.  Returns how many parts it has. */
+extern int64 cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, CvgBuf *out);
+
+/* Read a part of an entry from the log, and make a message of it. */
+extern void cvg_message_of_part(const CvgEntryHeader *header, int32 origin, int64 spill_key, int part, Snapshot snapshot,
+								CvgBuf *out);
 
 /* The next one, moved to the caller's memory; NULL if there is none. */
 extern bytea *cvg_message_take(CvgMessages *m);

@@ -527,49 +527,22 @@ queue_shelved(Copy *copy, CvgShelf shelf)
  */
 
 static void
-queue_parts(Copy *copy, const CvgEntryHeader *header, const Tail *tail, const CvgLogRow *row, int64 nparts)
-{
-	for (int part = 1; part <= nparts; part++)
-	{
-		CvgSlice	bytes;
-		CvgBuf		buf;
-
-		if (!cvg_log_read_part(tail->origin, row->spill_key, part, copy->snapshot, &bytes))
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, row->seq),
-					 errdetail("The log was cut while the entry was being sent.")));
-		begin_message(&buf, CVG_MESSAGE_PART);
-		cvg_entry_header_encode(header, &buf);
-		cvg_put_varint(&buf, (uint64) part);
-		cvg_put_bytes(&buf, bytes.data, bytes.len);
-		queue_message(copy, &buf);
-	}
-}
-
-static void
 queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 {
 	CvgEntryHeader header = cvg_log_header(row, tail->replica_id);
-	CvgBody		body;
-	CvgError	err;
+	int64		nparts;
 	CvgBuf		buf;
 
 	if (row->prev_seq == 0)
 		header.prev_seq = tail->after;
-	if (cvg_sealed_body_decode(&header, row->body, &body, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" in the log is damaged",
-						row->seq, tail->replica_id),
-				 errdetail("Reason: %s.", cvg_status_message(err.status))));
-	for (int i = 0; i < body.ndescriptors; i++)
-		cvg_message_put_descriptor(&copy->ready, cvg_body_hash(&body, i));
 	begin_message(&buf, CVG_MESSAGE_ENTRIES);
-	cvg_entry_header_encode(&header, &buf);
-	cvg_put_slice(&buf, row->body);
+	nparts = cvg_message_add_entry(&copy->ready, &header, row->body, &buf);
 	queue_message(copy, &buf);
-	queue_parts(copy, &header, tail, row, body.nparts);
+	for (int part = 1; part <= nparts; part++)
+	{
+		cvg_message_of_part(&header, tail->origin, row->spill_key, part, copy->snapshot, &buf);
+		queue_message(copy, &buf);
+	}
 	tail->after = row->seq;
 }
 

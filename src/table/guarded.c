@@ -20,6 +20,7 @@
 #include "catalog/partition.h"
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
+#include "errors.h"
 #include "executor/executor.h"
 #include "table/guarded.h"
 #include "table/relcache.h"
@@ -72,7 +73,7 @@ definition_of(Relation index)
 	{
 		CvgSlice	type = cvg_type_name(getBaseType(TupleDescAttr(RelationGetDescr(index), i)->atttypid));
 
-		appendStringInfo(&out, "%.*s ", (int) type.len, (const char *) type.data);
+		appendStringInfo(&out, "%.*s ", CVG_SLICE_ARGS(type));
 	}
 	appendStringInfoString(&out, using_at != NULL ? using_at + 1 : def);
 	return out.data;
@@ -128,10 +129,7 @@ static void
 check_table(CvgRel *rel, Relation table)
 {
 	if (rel == NULL || rel->rootid != RelationGetRelid(table))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" is not replicated", RelationGetRelationName(table)),
-				 errhint("Call converge.replicate() on every node.")));
+		cvg_report_not_replicated(RelationGetRelationName(table), "Call converge.replicate() on every node.");
 	if (rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS || rel->desc->granularity != CVG_GRANULARITY_COLUMN)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -19,6 +19,7 @@
 #include "api/table_check.h"
 #include "catalog/node.h"
 #include "core/gossip/tables.h"
+#include "errors.h"
 #include "guc.h"
 #include "lib/qunique.h"
 #include "log/attach.h"
@@ -617,11 +618,8 @@ cvg_open_to_compare(Oid relid)
 	rel = table_open(relid, AccessShareLock);
 	info = cvg_rel(rel);
 	if (info == NULL || info->rootid != relid)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" is not replicated", RelationGetRelationName(rel)),
-				 errhint(info == NULL ? "See converge.replicate()." :
-						 "It is a partition: compare the table that was replicated.")));
+		cvg_report_not_replicated(RelationGetRelationName(rel),
+								  info == NULL ? "See converge.replicate()." : "It is a partition: compare the table that was replicated.");
 	if (cvg_xactlog_has(info->desc->hash))
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),

@@ -34,6 +34,7 @@
 #include "catalog/table_history.h"
 #include "commands/defrem.h"
 #include "commands/trigger.h"
+#include "errors.h"
 #include "log/attach.h"
 #include "merge/strategies.h"
 #include "past/commands.h"
@@ -450,9 +451,7 @@ CVG_FUNCTION(unreplicate)
 	List	   *tree;
 
 	if (!registered && !is_from_dump(relid))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" is not replicated", RelationGetRelationName(rel))));
+		cvg_report_not_replicated(RelationGetRelationName(rel), NULL);
 	tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
 	cvg_check_no_dependents(rel, reg.key_index, "unreplicate");
 	relation_close(rel, NoLock);
