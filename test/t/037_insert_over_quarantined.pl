@@ -95,12 +95,12 @@ quarantined_on_b(45);
 $b->sql(<<'SQL');
 CREATE FUNCTION hold() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS $$
 BEGIN
-	IF NEW.id = 45 AND NEW.u = 'nine' THEN
+	IF NEW.id = 45 AND NEW.u = 'nine' OR NEW.v = 'held up' THEN
 		PERFORM pg_advisory_xact_lock_shared(1);
 	END IF;
 	RETURN NEW;
 END $$;
-CREATE TRIGGER hold BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION hold();
+CREATE TRIGGER hold BEFORE INSERT OR UPDATE ON t FOR EACH ROW EXECUTE FUNCTION hold();
 ALTER TABLE t ENABLE ALWAYS TRIGGER hold;
 SQL
 $session->query_safe('SELECT pg_advisory_lock(1)');
@@ -130,7 +130,9 @@ rows_ok(50, '50|ten|by a|1', 'when it ends, the delete counts');
 $b->sql("ALTER TABLE t ADD CHECK (v <> 'bad')");
 $a->sql("INSERT INTO t VALUES (61, 'twelve', 'bad', 1)");
 ok($b->wait_for('SELECT count(*) FROM converge.quarantine', '1'), 'row 61 is quarantined on b');
-$session->query_safe('BEGIN; SELECT FROM t WHERE id = 10 FOR UPDATE');
+
+# held by the trigger: apply would soon stop waiting for a row, and let the insert pass
+$session->query_safe('BEGIN; SELECT pg_advisory_xact_lock(1)');
 $a->sql("BEGIN; UPDATE t SET u = 'thirteen' WHERE id = 61; UPDATE t SET v = 'held up' WHERE id = 10; COMMIT");
 ok($b->wait_for("SELECT $pid = ANY (blocked_by) FROM converge.stat_peers WHERE name = 'a'"), 'a change of it is not committed');
 my $insert = IPC::Run::start([ 'psql', '-X', '-q', '-d', $b->connstr, '-v', 'ON_ERROR_STOP=1', '-c', "INSERT INTO t VALUES (61, 'fourteen', 'good', 7)" ], '<', \undef);
