@@ -59,24 +59,22 @@ installed_version(bool *committed)
 	return result;
 }
 
+/*
+ * converge.node, once the SQL objects are known to be up to date.  They stay so, unless the extension is
+ * created anew, with other tables.
+ */
+static Oid	up_to_date = InvalidOid;
+
 /* The older of the library and its SQL objects.  Needs a transaction. */
 static int
 own_release(void)
 {
-	/* SQL objects never go back, unless the extension is created anew, with other tables */
-	static Oid	up_to_date = InvalidOid;
 	int			library = cvg_release_parse(CVG_VERSION);
-	Oid			node_table = cvg_extension_exists() ? cvg_node_table() : InvalidOid;
 	bool		committed = false;
-	char	   *installed;
-	int			release;
+	char	   *installed = installed_version(&committed);
+	int			release = installed == NULL ? 0 : Max(Min(library, cvg_release_parse(installed)), 0);
 
-	if (OidIsValid(node_table) && node_table == up_to_date)
-		return library;
-	installed = installed_version(&committed);
-	release = installed == NULL ? 0 : Max(Min(library, cvg_release_parse(installed)), 0);
-	if (release == library && committed)
-		up_to_date = node_table;
+	up_to_date = release == library && committed && cvg_extension_exists() ? cvg_node_table() : InvalidOid;
 	return release;
 }
 
@@ -101,7 +99,9 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 bool
 cvg_all_run(CvgDb *db, int release, char *laggard)
 {
-	if (own_release() >= release)
+	bool		known = cvg_extension_exists() && cvg_node_table() == up_to_date;
+
+	if ((known ? cvg_release_parse(CVG_VERSION) : own_release()) >= release)
 		return cvg_members_run(db, release, laggard);
 	if (laggard != NULL)
 		strlcpy(laggard, db->node_name, CVG_NAME_LEN);
