@@ -115,7 +115,6 @@ enter_failure(Receiver *r, const char *text, bool invalid)
 	strlcpy(r->slot->last_error, text, CVG_ERROR_LEN);
 	r->slot->last_error_at = now;
 	r->slot->state = CVG_PEER_FAILED;
-	r->slot->greeted = r->replica_id[0] != '\0';
 	r->slot->failures++;
 	r->slot->errors++;
 	r->slot->invalid = invalid;
@@ -135,6 +134,7 @@ receiver_exit(int code, Datum arg)
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
 	if (r->slot->pid == MyProcPid)
 	{
+		/* "greeted" stays: being ended from outside says nothing of whether the peer can be reached */
 		if (ended_by[0] != '\0' && !r->slot->stopping && slot_wants(r))
 			enter_failure(r, ended_by, false);
 		r->slot->pid = 0;
@@ -214,6 +214,7 @@ note_failure(Receiver *r, ErrorData *edata)
 	news = strcmp(r->slot->last_error, text) != 0 ||
 		r->slot->failures % LOG_EVERY == 0;
 	enter_failure(r, text, cvg_invalid_error(edata->sqlerrcode));
+	r->slot->greeted = r->replica_id[0] != '\0';
 	LWLockRelease(&r->db->lock);
 	return news;
 }

@@ -264,7 +264,11 @@ sub sync
 	for my $name ($self->nodes, $self->nodes)
 	{
 		my $db = $self->{db}{$name};
-		my ($ok) = $db->selectrow_array("SELECT converge.wait_for_sync('$self->{patience}s')");
+		my $deadline = time + $self->{patience};
+		my ($ok, $pause);
+
+		# false: no peer can be reached, as for a moment after a restart
+		Pace::rest($pause) while defined($ok = $db->selectrow_array("SELECT converge.wait_for_sync('$self->{patience}s')")) && !$ok && time < $deadline;
 		next if $ok;
 		my $why = $db->errstr // '';
 		return "not in sync: $name: $why; " . join '; ', map { "$_: " . join ' ', $self->column($_, "SELECT concat_ws(' ', state, last_error) FROM converge.stat_peers") } $self->nodes;
