@@ -77,10 +77,16 @@ is($b->sql('SELECT count(*) FROM pg_replication_origin'), '0', 'there are none w
 # --- NOTIFY ----------------------------------------------------------------------------------------
 $g->all('CREATE TABLE rights (who text PRIMARY KEY, may_write bool)');
 $g->replicate('rights');
-$_->set('converge.notify_channels', 'rights_changed, "Other"') for $a, $b, $c;
+$_->set('converge.notify_channels', 'rights_changed, "Other", probe') for $a, $b, $c;
 $a->fails_ok(q{SET converge.notify_channels = 'a b'}, '22023', qr/invalid value for parameter/, 'channels are a list of names');
 $_->wait_ready for $a, $b, $c;
 ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), $_->name . ' knows that all can read it') for $a, $b, $c;
+
+# A manager listens only once it has restarted with the setting.
+for my $node ($a, $b, $c)
+{
+	ok($node->wait_for("NOTIFY probe; SELECT count(*) FROM converge.notices WHERE node_name = '" . $node->name . "'", '1'), $node->name . ' listens');
+}
 $a->sql("INSERT INTO rights VALUES ('bob', true)");
 my %listener = map { $_->name => $_->server->background_psql('postgres') } $a, $b, $c;
 $_->query_safe('LISTEN rights_changed; LISTEN "Other"; LISTEN not_named') for values %listener;
