@@ -6,7 +6,8 @@ use Converge;
 use PostgreSQL::Test::Utils qw(command_ok);
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+our $release;    # of the SQL objects, if they are old ones
+my $g = Converge->new_group(version => $release, names => [qw(a b)]);
 my ($a, $b) = $g->nodes;
 my @tables = qw(t u);
 
@@ -15,14 +16,15 @@ $g->all('CREATE TABLE u0 PARTITION OF u FOR VALUES WITH (MODULUS 2, REMAINDER 0)
 $g->replicate(@tables);
 $a->sql("INSERT INTO $_ SELECT i, 'first', 1 FROM generate_series(1, 6) i") for @tables;
 $g->converged_ok('before the migration', @tables);
-ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}), 'all can be told, says ' . $_->name) for $a, $b;
+ok($_->wait_for("SELECT converge.all_run('" . ($release // '0.3.0') . "')"), 'all can be told, says ' . $_->name) for $a, $b;
 
 my $migration = q{ALTER TABLE t DROP c; ALTER TABLE t ADD c text DEFAULT 'new'; ALTER TABLE u DROP c, ADD c text};
 $a->sql($migration);
 $b->sql("UPDATE $_ SET c = 'old' WHERE id < 5; INSERT INTO $_ (id, c) VALUES (7, 'old')") for @tables;
 ok($a->wait_for('SELECT count(*) FROM u WHERE id = 7', '1'), 'the node that was migrated first takes what the other writes');
 $a->sql("UPDATE $_ SET c = 'a' WHERE id = 2; INSERT INTO $_ (id, c) VALUES (8, 'a')") for @tables;
-ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/column "c" of table "public.t" is another one at the origin/),
+ok($b->wait_for('SELECT last_error FROM converge.stat_peers',
+		$release ? qr/column "c" of table "t" was dropped and added again at the origin/ : qr/column "c" of table "public.t" is another one at the origin/),
 	'values of the new column wait for it');
 $b->sql($migration);
 $b->sql("UPDATE $_ SET c = 'b' WHERE id = 3") for @tables;
@@ -36,6 +38,13 @@ for my $n ($a, $b)
 # --- a column that takes the name of a renamed one is not an old one again -------------------
 $g->all('ALTER TABLE t RENAME v TO w; ALTER TABLE t ADD v int');
 is($a->sql("SELECT count(*) FROM converge.commands WHERE command LIKE '%another column: v %'"), '0', 'a renamed column lives on');
+
+# The rest is about columns that have numbers.
+if ($release)
+{
+	done_testing();
+	exit;
+}
 
 # --- rows that a restored table is replicated with are of its present columns -----------------------
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/t';

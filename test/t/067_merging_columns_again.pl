@@ -5,7 +5,8 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)]);
+our $release;    # of the SQL objects, if they are old ones
+my $g = Converge->new_group(version => $release, names => [qw(a b c)]);
 my ($a, $b, $c) = $g->nodes;
 my $columns = "n converge.pncounter DEFAULT 0, s converge.gset DEFAULT '{}', m converge.orset DEFAULT '{}', k int DEFAULT 0";
 
@@ -128,6 +129,8 @@ my $dump = PostgreSQL::Test::Utils::tempdir() . '/met.sql';
 $a->server->command_ok([ 'pg_dump', '--schema-only', '-t', 'met', '-f', $dump, '-d', $a->connstr ], 'the third gets one from a dump');
 $c->server->command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $dump, '-d', $c->connstr ], '... that is loaded');
 $c->sql((split /; /, $define)[1]);
+$c->fails_ok("SELECT converge.join('b')", '55000', qr/column "n" of table "met" was dropped and added again here, and not at peer "b"/,
+	'a node that has not been migrated has other rows') if $release;
 is($c->sql("SELECT converge.join('a')"), 't', 'it joins a node that has been migrated');
 $b->sql("UPDATE $_ SET n = n + 5, v = 'b' WHERE id = 1; INSERT INTO $_ VALUES (3, 5, 'b')") for @met;
 for my $n ($a, $c)
@@ -153,7 +156,8 @@ $c->sql($define);
 $c->sql("SELECT converge.join('b', false)");
 ok($c->wait_for('SELECT n::bigint, v FROM turn', '10|old'), 'a node joins one that has not been migrated');
 $b->resume('a');
-ok($_->wait_for('SELECT last_error FROM converge.stat_peers', qr/column "n" of table "public.turn" is another one at the origin/), 'so it is the turn of ' . $_->name) for $b, $c;
+my $waits = $release ? qr/column "n" of table "turn" was dropped and added again/ : qr/column "n" of table "public.turn" is another one at the origin/;
+ok($_->wait_for('SELECT last_error FROM converge.stat_peers', $waits), 'so it is the turn of ' . $_->name) for $b, $c;
 $_->sql($again) for $b, $c;
 $g->converged_ok('then all are equal', 'turn');
 is($c->sql('SELECT n::bigint, v FROM turn'), '1|x', 'and nothing old is left');
