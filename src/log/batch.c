@@ -116,15 +116,13 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
 		waiting.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge entries to write", ALLOCSET_DEFAULT_SIZES);
 		waiting.forget.func = forget_waiting;
 		MemoryContextRegisterResetCallback(TopTransactionContext, &waiting.forget);
+		waiting.batches = cvg_all_run(db, CVG_RELEASE(0, 3, 0), NULL);
 	}
 	if (waiting.n == 0)
 	{
 		waiting.rel = cvg_log_open(db->log_segment, false, RowExclusiveLock);
 		waiting.bytes = 0;
-		waiting.batches = false;
 	}
-	else if (waiting.n == 1)
-		waiting.batches = cvg_all_run(db, CVG_RELEASE(0, 3, 0), NULL);
 	entry = &waiting.entries[waiting.n];
 	*entry = (CvgLogRow) {seq, prev_seq, stamp, seq, body};
 	waiting.origins[waiting.n++] = origin;
