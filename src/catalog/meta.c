@@ -296,13 +296,6 @@ cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns)
 	return tuple;
 }
 
-void
-cvg_meta_deform_tuple(Relation rel, HeapTuple tuple, Datum *values, bool *nulls, int ncolumns)
-{
-	for (int i = 0; i < ncolumns; i++)
-		values[i] = heap_getattr(tuple, i + 1, RelationGetDescr(rel), &nulls[i]);
-}
-
 static void
 insert_entry(Relation rel, Relation index, HeapTuple tuple, Datum *values, bool *nulls,
 			 IndexInfo *info)

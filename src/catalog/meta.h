@@ -87,10 +87,8 @@ extern bool cvg_table_is_own_log(Oid relid);
 /* The type converge.row_state. */
 extern Oid	cvg_row_state_oid(void);
 
-/* Form and deform rows using the first ncolumns columns, which this library knows.  The table may have more. */
+/* Form a row from the first ncolumns columns, which this library knows.  The table may have more. */
 extern HeapTuple cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns);
-extern void cvg_meta_deform_tuple(Relation rel, HeapTuple tuple, Datum *values, bool *nulls,
-								  int ncolumns);
 
 /*
  * Insert or replace one row of one of our tables, index entries included.
