@@ -247,7 +247,7 @@ cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	}
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(bulk.mcxt);
-	nest = map->store->info->has_text ? cvg_codec_enter() : 0;
+	nest = cvg_rel_codec_enter(map->store->info);
 	taken = add_row(ap, map, change, bytes);
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);

@@ -109,7 +109,7 @@ void
 cvg_rows_write_states(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n)
 {
 	CvgRel	   *rel = target->info;
-	int			nest = rel->has_text ? cvg_codec_enter() : 0;
+	int			nest = cvg_rel_codec_enter(rel);
 
 	for (int i = 0; rel->state_attnum == 0 && i < n; i++)
 	{

@@ -31,13 +31,6 @@ cvg_writer_id(const CvgWriter *w)
 	return cvg_slice_cstring(w->db->replica_id);
 }
 
-/* cvg_codec_enter(), if the table has columns that travel as text. */
-static inline int
-cvg_rel_codec_enter(const CvgRel *rel)
-{
-	return rel->has_text ? cvg_codec_enter() : 0;
-}
-
 /* --- write.c --- */
 
 /* The table that a trigger was called for, or NULL if it is from a dump and the database is no node. */

@@ -28,7 +28,6 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "capture/capture.h"
-#include "capture/capture_int.h"
 #include "catalog/pg_trigger.h"
 #include "commands/copy.h"
 #include "commands/copyfrom_internal.h"

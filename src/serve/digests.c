@@ -116,7 +116,7 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 	CvgDb	   *db = cvg_db();
 	CvgSlice	descriptor = {NULL, 0};
 	uint64		none = 0;
-	int			nest = rel->has_text ? cvg_codec_enter() : 0;
+	int			nest = cvg_rel_codec_enter(rel);
 	MemoryContext row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row to compare",
 												   ALLOCSET_DEFAULT_SIZES);
 
@@ -249,7 +249,7 @@ CVG_FUNCTION(converge_fetch)
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("invalid request for a row: %s", cvg_status_message(err.status))));
 	root = cvg_rel_by_oid(cvg_replicated_table(req.schema, req.table));
-	nest = root->has_text ? cvg_codec_enter() : 0;
+	nest = cvg_rel_codec_enter(root);
 	cvg_row_lookup(root, req.key, &answer);
 	cvg_codec_leave(nest);
 	AtEOXact_GUC(true, limit);

@@ -61,4 +61,11 @@ typedef struct CvgRel
 	MemoryContext mcxt;			/* private */
 } CvgRel;
 
+/* cvg_codec_enter(), if the table has columns that travel as text. */
+static inline int
+cvg_rel_codec_enter(const CvgRel *rel)
+{
+	return rel->has_text ? cvg_codec_enter() : 0;
+}
+
 #endif							/* CVG_TABLE_RELINFO_H */

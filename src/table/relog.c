@@ -70,7 +70,7 @@ log_shelved_row(CvgRel *root, CvgSlice key)
 bool
 cvg_relog_row(CvgRel *root, CvgSlice key)
 {
-	int			nest = root->has_text ? cvg_codec_enter() : 0;
+	int			nest = cvg_rel_codec_enter(root);
 	bool		said = false;
 
 	(void) cvg_xactlog_stamp(cvg_db());

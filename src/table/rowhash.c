@@ -162,7 +162,7 @@ cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 	Hashing		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, NULL, fn, arg};
 	List	   *relids = find_all_inheritors(RelationGetRelid(root), AccessShareLock, NULL);
 	CvgAsOwner	outer = cvg_as_owner_begin(root->rd_rel->relowner);
-	int			nest = cvg_rel(root)->has_text ? cvg_codec_enter() : 0;
+	int			nest = cvg_rel_codec_enter(cvg_rel(root));
 
 	h.row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row to hash",
 										  ALLOCSET_DEFAULT_SIZES);

@@ -96,7 +96,7 @@ cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescript
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("a row of table \"%s\" does not fit its description", RelationGetRelationName(relation))));
 	r.until = image->ncolumns;
-	nest = rel->has_text ? cvg_codec_enter() : 0;
+	nest = cvg_rel_codec_enter(rel);
 	if (cvg_invalid_attempt(read_columns, &r) != NULL)
 		read_with_invalid(&r);
 	cvg_codec_leave(nest);
@@ -113,7 +113,7 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 
 	if (rel->desc->flags & CVG_DESC_KEYLESS)
 		return (Datum) 0;
-	nest = rel->has_text ? cvg_codec_enter() : 0;
+	nest = cvg_rel_codec_enter(rel);
 	odd = cvg_rel_try_key(rel, key, values) != NULL;
 	cvg_codec_leave(nest);
 	for (int i = 0; i < rel->desc->nkeys && !odd; i++)

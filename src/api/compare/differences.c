@@ -358,7 +358,7 @@ look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
 {
 	Size		bytes = 0;
 	int			i = 0;
-	int			nest = c->out->info->has_text ? cvg_codec_enter() : 0;
+	int			nest = cvg_rel_codec_enter(c->out->info);
 
 	side->unsettled = cvg_shelf_any_quarantined(c->out->info->rootid, &c->out->info->none_quarantined);
 	side->horizon = cvg_visible_clock(c->db);

@@ -553,7 +553,7 @@ find_state(FunctionCallInfo fcinfo, Relation rel, TupleTableSlot *slot)
 	check_select(rel);
 	if (last == NULL)
 		last = fcinfo->flinfo->fn_extra = MemoryContextAllocZero(fcinfo->flinfo->fn_mcxt, sizeof(Oid));
-	nest = info->has_text ? cvg_codec_enter() : 0;
+	nest = cvg_rel_codec_enter(info);
 	cvg_key_of_row(info, slot, cvg_slice(NULL, 0), &key);
 	cvg_codec_leave(nest);
 	if (info->partitioned)
