@@ -135,6 +135,7 @@ shmem_startup(void)
 			pg_atomic_init_u64(&cvg_shared->figures[i].probe_seq, 0);
 		}
 		init_majority(&cvg_shared->majority, tranche);
+		pg_atomic_init_u64(&cvg_shared->packers, 0);
 		pg_atomic_init_u32(&cvg_shared->inflight_used, 0);
 		memset(cvg_shared->inflight, 0, sizeof(CvgInflight) * MaxBackends);
 		for (int i = 0; i < MaxBackends; i++)

@@ -464,6 +464,7 @@ typedef struct CvgShared
 	CvgDb		db[CVG_MAX_DATABASES];
 	CvgFigures	figures[CVG_MAX_DATABASES]; /* apart, for a CvgDb is copied often */
 	CvgMajority majority;
+	pg_atomic_uint64 packers;	/* commits of packs (catalog/packs.c), counted as in CvgDb.deleters */
 	pg_atomic_uint32 inflight_used; /* nobody has ever had one of the later slots */
 	CvgInflight inflight[FLEXIBLE_ARRAY_MEMBER];
 } CvgShared;

@@ -22,6 +22,10 @@
  * Searches use SnapshotSelf, for an MVCC snapshot would make serializable transactions fail over unrelated keys.
  * In the index the rows of bits come before their pack, so a pack that is dropped meanwhile is never seen without them.
  *
+ * Gaps.  Dropped packs stay in the index until VACUUM, and each search would walk past all of them to the next pack.
+ * So a transaction remembers one such gap in each layer, for as long as no pack can have appeared in it: another
+ * writer is counted in CvgShared.packers from before its commit until after it.
+ *
  * Crash: packs and bits are ordinary rows of the transaction that deletes or inserts.
  *
  *-------------------------------------------------------------------------
@@ -36,6 +40,7 @@
 #include "catalog/rows.h"
 #include "common/pg_prng.h"
 #include "miscadmin.h"
+#include "shmem.h"
 #include "storage/lmgr.h"
 #include "utils/fmgroids.h"
 #include "utils/memutils.h"
@@ -102,6 +107,15 @@ typedef struct Undo
 	uint64		bits;
 } Undo;
 
+/* No pack of a layer ends at or after "from" and before "until". */
+typedef struct Gap
+{
+	Oid			relid;
+	int64		from;
+	int64		until;
+	uint64		packers;		/* CvgShared.packers before it was found */
+} Gap;
+
 static struct
 {
 	HTAB	   *packs;			/* of Known; all of this is in TopTransactionContext */
@@ -113,6 +127,9 @@ static struct
 	uint64		calm;			/* CvgShelfKey.calm when it was read */
 	PackName	written;		/* the last pack that this transaction wrote, */
 	int64		free_until;		/* and up to where its layer has nothing after it */
+	bool		wrote;			/* any pack */
+	bool		counted;		/* in CvgShared.packers */
+	Gap			gaps[LAYERS];
 }			own;
 
 /* Of the range of hashes in the pack that was read last. */
@@ -129,6 +146,7 @@ struct CvgPackScan
 	int64		first;
 	int64		last;
 	int64		until;			/* where the index scan ends for now */
+	Gap			gap;			/* since the layer was entered; no table if gaps are not used */
 	List	   *passed;			/* copies of the rows that were read, for the sweep */
 	bool		keeps_passed;
 	int			next;			/* row of the pack */
@@ -210,10 +228,40 @@ cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgBuriedFn fn, void *arg)
 }
 
 static void
+forget_own(void *arg)
+{
+	if (own.counted)
+		pg_atomic_fetch_add_u64(&cvg_shared->packers, (UINT64CONST(1) << 32) - 1);
+	memset(&own, 0, sizeof(own));
+}
+
+static void
+forget_at_end(void)
+{
+	if (own.forget.func != NULL)
+		return;
+	own.forget.func = forget_own;
+	MemoryContextRegisterResetCallback(TopTransactionContext, &own.forget);
+}
+
+/* Scan a range of the layer, or its part before or after a known gap. */
+static void
 scan_index(CvgPackScan *s, int64 from, int64 until)
 {
+	const Gap  *gap = &own.gaps[s->layer];
 	ScanKeyData keys[4];
 
+	if (OidIsValid(gap->relid) && gap->relid == s->gap.relid && gap->packers == s->gap.packers && from < gap->until)
+	{
+		if (from < gap->from)
+			until = Min(until, gap->from - 1);
+		else
+		{
+			s->gap.from = Min(s->gap.from, gap->from);
+			from = gap->until;
+			until = Max(until, from);
+		}
+	}
 	ScanKeyInit(&keys[0], PACK_RELID, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(s->relid));
 	ScanKeyInit(&keys[1], PACK_LAYER, BTEqualStrategyNumber, F_INT2EQ, Int16GetDatum(s->layer));
 	ScanKeyInit(&keys[2], PACK_LAST, BTGreaterEqualStrategyNumber, F_INT8GE, Int64GetDatum(from));
@@ -233,6 +281,15 @@ enter_layer(CvgPackScan *s, int layer, int64 keyhash)
 
 	s->layer = layer;
 	s->next = s->pack.n = 0;
+	s->gap = (Gap) {InvalidOid, keyhash};
+	if (s->scan->xs_snapshot == SnapshotSelf && cvg_shared != NULL)
+	{
+		pg_memory_barrier();
+		s->gap.packers = pg_atomic_read_u64(&cvg_shared->packers);
+		pg_memory_barrier();
+		if ((uint32) s->gap.packers == 0)
+			s->gap.relid = s->relid;
+	}
 	scan_index(s, keyhash, OidIsValid(s->relid) && usual_width < room / 2 ? (int64) (keyhash + 2 * usual_width) : PG_INT64_MAX);
 }
 
@@ -290,6 +347,19 @@ cvg_packs_end(CvgPackScan *s)
 	pfree(s);
 }
 
+/* The first pack since the layer was entered ends here.  Remember the gap if the scan had to go far. */
+static void
+end_gap(CvgPackScan *s, int64 until)
+{
+	if (OidIsValid(s->gap.relid) && s->until == PG_INT64_MAX)
+	{
+		forget_at_end();
+		s->gap.until = until;
+		own.gaps[s->layer] = s->gap;
+	}
+	s->gap.relid = InvalidOid;
+}
+
 /* The next pack of the layer, with its bits but not yet its rows; NULL if none is left in the range. */
 static HeapTuple
 next_in_layer(CvgPackScan *s)
@@ -312,11 +382,13 @@ next_in_layer(CvgPackScan *s)
 			s->passed = lappend(s->passed, heap_copytuple(tuple));
 		if (is_pack)
 		{
+			end_gap(s, pack->name.last);
 			usual_width = (uint64) pack->name.last - (uint64) pack->first;
 			return pack->first <= s->last ? tuple : NULL;
 		}
 		pack->taken |= (uint64) DatumGetInt64(column(tuple, desc, PACK_TAKEN));
 	}
+	end_gap(s, PG_INT64_MAX);
 	return NULL;
 }
 
@@ -372,23 +444,13 @@ cvg_packs_next(CvgPackScan *s, CvgPacked *out)
  */
 
 static void
-forget_own(void *arg)
-{
-	memset(&own, 0, sizeof(own));
-}
-
-static void
 begin_own(void)
 {
 	HASHCTL		control = {.keysize = sizeof(int64),.entrysize = sizeof(Known),.hcxt = TopTransactionContext};
 
 	if (own.packs != NULL)
 		return;
-	if (own.forget.func == NULL)
-	{
-		own.forget.func = forget_own;
-		MemoryContextRegisterResetCallback(TopTransactionContext, &own.forget);
-	}
+	forget_at_end();
 	own.at_hand = MemoryContextAllocZero(TopTransactionContext, sizeof(Pack));
 	own.packs = hash_create("pg_converge packs of tombstones", 16, &control, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
 }
@@ -484,7 +546,10 @@ cvg_packed_take(uint32 number, int index)
 void
 cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
 {
-	if (event != SUBXACT_EVENT_ABORT_SUB || own.at_hand == NULL)
+	if (event != SUBXACT_EVENT_ABORT_SUB)
+		return;
+	memset(own.gaps, 0, sizeof(own.gaps));	/* packs that it deleted are back */
+	if (own.at_hand == NULL)
 		return;
 	own.at_hand->n = 0;			/* it may have been written since */
 	own.written.relid = InvalidOid; /* and the lock may be gone */
@@ -523,6 +588,11 @@ cvg_packs_commit(void)
 {
 	ListCell   *lc;
 
+	if (own.wrote)
+	{
+		pg_atomic_fetch_add_u64(&cvg_shared->packers, 1);
+		own.counted = true;
+	}
 	foreach(lc, own.numbered)
 	{
 		const Known *pack = lfirst(lc);
@@ -601,7 +671,11 @@ cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 	}
 	*packed = i >= PACK_ROWS_MIN && choose_layer(&name, rows[0]->keyhash);
 	if (*packed)
+	{
 		insert_row(&name, 0, i, rows[0]->keyhash, cvg_buf_slice(&body));
+		own.wrote = true;
+		own.gaps[name.layer].relid = InvalidOid;
+	}
 	cvg_buf_free(&body);
 	return Max(i, 1);
 }

@@ -107,6 +107,28 @@ is($a->sql("BEGIN; DELETE FROM t WHERE id > 100000; SELECT sum(tombstones) > 250
 is($a->tombstones('t') - $before, 10000, 'and the same transaction takes from them');
 $g->converged_ok('after that', 't');
 
+# --- dropped packs are still in the index, and a transaction walks past them only once -----------------
+$g->all('CREATE TABLE swept (id int PRIMARY KEY)');
+$g->replicate('swept');
+$a->sql('INSERT INTO swept SELECT generate_series(0, 6500); DELETE FROM swept WHERE id = 0');
+$one = $a->server->background_psql('postgres');
+$one->query_safe('BEGIN; INSERT INTO swept VALUES (0)');
+$a->sql('DELETE FROM swept');
+$one->query_safe('INSERT INTO swept SELECT generate_series(1001, 1100); COMMIT');
+is(knowing($a, 'swept'), 101, 'packs are found that came after a transaction had found none');
+$one->quit;
+my $drop = "SAVEPOINT s; DELETE FROM converge.tombstone_packs WHERE relid = 'swept'::regclass";
+for my $order ('i', '-i', 'md5(i::text)')
+{
+	my $passed = "SELECT pg_stat_get_xact_tuples_returned('converge.tombstone_packs_idx'::regclass)";
+	my ($from, $to) = split /\n/, $a->sql("BEGIN; $drop; $passed; INSERT INTO swept SELECT i FROM generate_series(2001, 6000) i ORDER BY $order; $passed; ROLLBACK");
+	cmp_ok($to - $from, '<', 4000, "fewer index entries are read than keys, in the order of $order");
+}
+$a->sql("BEGIN; $drop; INSERT INTO swept VALUES (2001); ROLLBACK TO s; INSERT INTO swept SELECT generate_series(3001, 3100); COMMIT");
+is(knowing($a, 'swept'), 201, 'and so are packs that a rollback has brought back');
+$g->converged_ok('after that', 'swept');
+$g->all('DROP TABLE swept');
+
 # --- a node that joins gets those that were not taken ---------------------------------------------------
 my $j = Converge->new_group(names => ['j'], topology => 'none', conf => "converge.tombstone_retention = '1d'\n")->node('j');
 $j->sql($tables);
