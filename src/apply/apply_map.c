@@ -19,10 +19,9 @@
 
 #include "apply/apply_int.h"
 #include "apply/translate.h"
-#include "catalog/column_history.h"
+#include "catalog/history.h"
 #include "catalog/namespace.h"
 #include "catalog/replicated.h"
-#include "catalog/table_history.h"
 #include "errors.h"
 #include "merge/strategies.h"
 #include "past/readded.h"

@@ -27,7 +27,6 @@
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
-#include "catalog/progress.h"
 #include "core/gossip/progress.h"
 #include "errors.h"
 #include "log/identity.h"

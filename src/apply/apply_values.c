@@ -14,6 +14,7 @@
 #include "merge/strategy.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
+#include "table/rowjson.h"
 #include "utils/rel.h"
 
 #include "apply/apply_values.h"

@@ -24,7 +24,7 @@
  */
 #include "compat.h"
 
-#include "catalog/column_history.h"
+#include "catalog/history.h"
 #include "catalog/pg_type.h"
 #include "errors.h"
 #include "executor/executor.h"

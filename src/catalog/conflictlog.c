@@ -12,7 +12,6 @@
 
 #include "access/table.h"
 #include "catalog/conflictlog.h"
-#include "catalog/json_object.h"
 #include "catalog/meta.h"
 #include "catalog/sql.h"
 #include "commands/sequence.h"
@@ -40,21 +39,6 @@ static const char *const decision_names[] = {
 	[CVG_CD_MERGE] = "merge",
 	[CVG_CD_SET_ASIDE] = "set_aside"
 };
-
-Datum
-cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
-{
-	TupleDesc	desc = RelationGetDescr(rel);
-	List	   *args = NIL;
-
-	slot_getallattrs(slot);
-	for (int i = 0; i < desc->natts; i++)
-	{
-		if (include[i])
-			args = cvg_json_add(args, TupleDescAttr(desc, i), slot->tts_values[i], slot->tts_isnull[i]);
-	}
-	return args != NIL ? cvg_json_object(args) : (Datum) 0;
-}
 
 Datum
 cvg_state_clock(CvgSlice state, bool *isnull)

@@ -11,8 +11,6 @@
 #include "compat.h"
 
 #include "core/base/base.h"
-#include "executor/tuptable.h"
-#include "utils/relcache.h"
 
 /* What met what.  Where the server has such a conflict, this is its name there. */
 typedef enum CvgConflictType
@@ -48,12 +46,6 @@ typedef struct CvgConflict
 	CvgSlice	local_state;	/* empty: no row was here */
 	CvgSlice	remote_state;
 } CvgConflict;
-
-/*
- * Some columns of a row as jsonb, in the current context; 0 if none are
- * included.  Runs the column types' casts: call as the table's owner.
- */
-extern Datum cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include);
 
 /* The row clock of a state as a converge.vclock; NULL if there is no state. */
 extern Datum cvg_state_clock(CvgSlice state, bool *isnull);

@@ -13,7 +13,7 @@
 
 #include "access/xact.h"
 #include "catalog/descriptors.h"
-#include "catalog/rows.h"
+#include "catalog/meta.h"
 #include "utils/fmgroids.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"

@@ -9,8 +9,8 @@
 
 #include "access/table.h"
 #include "access/tableam.h"
+#include "catalog/meta.h"
 #include "catalog/node.h"
-#include "catalog/rows.h"
 #include "catalog/sql.h"
 #include "core/base/vclock.h"
 #include "errors.h"

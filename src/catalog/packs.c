@@ -37,7 +37,6 @@
 #include "access/tableam.h"
 #include "catalog/meta.h"
 #include "catalog/packs.h"
-#include "catalog/rows.h"
 #include "common/pg_prng.h"
 #include "miscadmin.h"
 #include "shmem.h"

@@ -14,7 +14,6 @@
 #include "access/xact.h"
 #include "catalog/meta.h"
 #include "catalog/reasons.h"
-#include "catalog/rows.h"
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
 #include "utils/fmgroids.h"

@@ -41,7 +41,6 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/meta.h"
-#include "catalog/rows.h"
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
 #include "executor/tuptable.h"

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * sql.h
- *	  Running our own SQL statements through SPI, where speed does not matter.
+ *	  Running our own code under known settings, and our own SQL statements through SPI.
  *
  * SPI checks permissions and resolves names, so callers must run as a superuser with a safe search_path:
  * in one of our workers, or inside cvg_trusted_begin().
@@ -15,6 +15,16 @@
 
 #include "core/base/base.h"
 #include "executor/spi.h"
+
+/*
+ * Pin these settings, and restore them, around code that converts values to or from text.  This is cheap
+ * if they already have the right values.
+ */
+extern int	cvg_codec_enter(void);
+extern void cvg_codec_leave(int nestlevel);
+
+/* Pin another setting unless it is already right.  Opens the nest level if it is still 0. */
+extern void cvg_pin_setting(int *nestlevel, bool already, const char *name, const char *value);
 
 /* Start a transaction with a snapshot and connect to SPI; cvg_sql_end() commits it. */
 extern void cvg_sql_begin(void);

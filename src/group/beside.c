@@ -21,7 +21,7 @@
 #include "catalog/versions.h"
 #include "core/base/buf.h"
 #include "group/beside.h"
-#include "table/as_owner.h"
+#include "table/relinfo.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"

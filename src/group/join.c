@@ -28,9 +28,9 @@
 
 #include "apply/apply.h"
 #include "catalog/attempt.h"
-#include "catalog/column_history.h"
 #include "catalog/commands.h"
 #include "catalog/descriptors.h"
+#include "catalog/history.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"

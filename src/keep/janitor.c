@@ -33,16 +33,15 @@
 #include "access/xact.h"
 #include "apply/apply.h"
 #include "catalog/attempt.h"
-#include "catalog/column_history.h"
 #include "catalog/conflictlog.h"
+#include "catalog/history.h"
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
-#include "catalog/progress.h"
+#include "catalog/origins.h"
 #include "catalog/reasons.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
-#include "catalog/table_history.h"
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "core/gossip/incarnation.h"
@@ -426,7 +425,7 @@ trim_conflicts(CvgDb *db)
 	} while (more && GetCurrentTimestamp() < enough);
 }
 
-/* Record the indexes that took the place of key indexes; see keyindex.c. */
+/* Record the indexes that took the place of key indexes; see catalog/replicated.c. */
 static void
 note_key_indexes(CvgDb *db)
 {

@@ -41,7 +41,6 @@
 #include "guc.h"
 #include "keep/keep.h"
 #include "log/identity.h"
-#include "log/node_name.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "storage/ipc.h"

@@ -19,7 +19,6 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
-#include "log/node_name.h"
 #include "miscadmin.h"
 #include "storage/condition_variable.h"
 #include "utils/syscache.h"

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * former_self.c
- *	  Reusing one of this node's former replica ids.
+ *	  This node's former replica ids: reusing an old one, and what a new one takes over.
  *
  * A database can know only so many replica ids, and each restore and promotion uses one up.  Once half
  * of them are taken, a node looks among its former ids for one that nobody needs any more
@@ -16,12 +16,24 @@
  */
 #include "compat.h"
 
+#include "access/genam.h"
+#include "access/htup_details.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "catalog/log_tables.h"
+#include "catalog/meta.h"
+#include "catalog/origins.h"
 #include "common/pg_prng.h"
 #include "core/base/vclock.h"
+#include "core/gossip/incarnation.h"
 #include "core/gossip/stability.h"
 #include "guc.h"
 #include "log/changelog.h"
 #include "log/former_self.h"
+#include "utils/fmgroids.h"
+#include "utils/memutils.h"
+#include "utils/rel.h"
+#include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
 #define IDS_ARE_FEW(n)	((n) > CVG_MAX_ORIGINS / 2)
@@ -110,4 +122,249 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 		return ask(&question) ? o : NULL;
 	}
 	return NULL;
+}
+
+/* ----------------------------------------------------------------
+ *		Taking over the log of the former incarnation
+ *
+ * Which entries keep their number and which go on under a new one is said in
+ * core/gossip/incarnation.h.  All of it happens in the transaction that makes the
+ * new incarnation (identity.c), before anybody can read or write the log.
+ *
+ * Everything that no peer has had yet moves, and that may be a large log, so
+ * entries are rewritten one at a time, and memory is bounded by the largest.
+ * The parts of spilled entries stay where they are and change their origin
+ * only.  Entries that move go to the table with an index: in the other one
+ * they would be out of order.
+ *
+ * Rows of the log are deleted by heap functions.  The server refuses an UPDATE or
+ * DELETE of a table that has no replica identity and is in a publication, and one
+ * FOR ALL TABLES has ours, too.
+ * ----------------------------------------------------------------
+ */
+
+/* The stamp up to which all writes of the former self are in this entry or earlier ones. */
+static CvgStamp
+horizon_at(const CvgPast *past, int64 seq)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgLogScan *scan = cvg_log_scan_begin(past->origin, seq, seq, snapshot);
+	CvgLogRow	row;
+	CvgBody		body;
+	CvgStamp	horizon = 0;
+
+	if (cvg_log_scan_next(scan, &row))
+	{
+		CvgEntryHeader header = cvg_log_header(&row, past->replica_id);
+
+		if (cvg_sealed_body_decode(&header, row.body, &body, NULL) == CVG_OK)
+			horizon = cvg_body_horizon(&body, row.stamp);
+	}
+	cvg_log_scan_end(scan);
+	UnregisterSnapshot(snapshot);
+	return horizon;
+}
+
+/* kept: for the first entry that moves, the last one that stays; it is to depend on that. */
+static void
+move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
+{
+	CvgEntryHeader header = cvg_log_header(row, past->replica_id);
+	CvgBuf		body;
+	HeapTuple	tuple;
+
+	cvg_buf_init(&body);
+	if (cvg_sealed_body_move(&header, row->body, cvg_slice_cstring(past->later_id),
+							 past->claimed_seq == 0, kept, &body) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_DATA_CORRUPTED),
+				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" in the log is damaged",
+						row->seq, past->replica_id)));
+	tuple = cvg_log_form_tuple(rel, past->later, row->seq, 0, row->prev_seq, row->stamp,
+							   row->spill_key < 0 ? -row->spill_key : 0, cvg_buf_slice(&body));
+	cvg_meta_insert_tuple(rel, tuple);
+}
+
+/* Rows of the former self, one after the other, in one table of the log. */
+typedef struct OldRows
+{
+	const CvgPast *past;
+	int64		certain;		/* entries up to here stay */
+	Snapshot	before;			/* as it was before anything moved */
+	Relation	rel;
+	int64	   *spills;			/* where the parts of those are that do not stay */
+	int			nspills;
+	int			max_spills;
+} OldRows;
+
+typedef void (*OldRowFn) (OldRows *old, HeapTuple tuple, int64 seq);
+
+static void
+each_old_row(OldRows *old, int segment, bool own, OldRowFn fn)
+{
+	SysScanDesc scan;
+	ScanKeyData key;
+	HeapTuple	tuple;
+
+	old->rel = cvg_log_open(segment, own, RowExclusiveLock);
+	ScanKeyInit(&key, CVG_LOG_ORIGIN, BTEqualStrategyNumber, F_INT4EQ,
+				Int32GetDatum(old->past->origin));
+	scan = systable_beginscan(old->rel, own ? InvalidOid : cvg_log_index(segment), !own,
+							  old->before, 1, &key);
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
+	{
+		CHECK_FOR_INTERRUPTS();
+		fn(old, tuple, cvg_log_number(old->rel, tuple, CVG_LOG_SEQ));
+	}
+	systable_endscan(scan);
+	table_close(old->rel, NoLock);
+}
+
+/* Nobody else writes to the log during a renewal. */
+static void
+delete_row(OldRows *old, HeapTuple tuple)
+{
+	TM_FailureData failure;
+
+	if (cvg_heap_delete(old->rel, &tuple->t_self, GetCurrentCommandId(true), &failure) != TM_Ok)
+		elog(ERROR, "a row of table \"%s\" was changed while the node got a new replica id",
+			 RelationGetRelationName(old->rel));
+}
+
+/* Those of a batch that stay get rows of their own. */
+static void
+keep_certain(OldRows *old, HeapTuple tuple)
+{
+	CvgBatchReader batch;
+
+	cvg_batch_open(&batch, old->rel, tuple);
+	while (cvg_batch_next(&batch) && batch.entry.seq <= old->certain)
+	{
+		const CvgLogRow *row = cvg_batch_entry(&batch);
+
+		cvg_meta_insert_tuple(old->rel, cvg_log_form_tuple(old->rel, old->past->origin, row->seq, 0, row->prev_seq,
+														   row->stamp, 0, row->body));
+	}
+	cvg_batch_close(&batch);
+}
+
+static void
+delete_entry(OldRows *old, HeapTuple tuple, int64 seq)
+{
+	int64		spill;
+
+	if (seq <= old->certain)
+		return;
+	spill = cvg_log_number(old->rel, tuple, CVG_LOG_SPILL);
+	if (spill < 0)
+		keep_certain(old, tuple);
+	else if (spill > 0)
+		*CVG_PUSH(old->spills, old->nspills, old->max_spills) = -spill;
+	delete_row(old, tuple);
+}
+
+static int
+compare_int64(const void *a, const void *b)
+{
+	int64		x = *(const int64 *) a;
+	int64		y = *(const int64 *) b;
+
+	return x < y ? -1 : x > y;
+}
+
+/* A part of a spilled entry that moves gets another origin. */
+static void
+move_part(OldRows *old, HeapTuple tuple, int64 seq)
+{
+	Datum		values[CVG_LOG_COLUMNS] = {0};
+	bool		nulls[CVG_LOG_COLUMNS] = {false};
+	bool		replace[CVG_LOG_COLUMNS] = {false};
+	HeapTuple	moved;
+
+	if (seq >= 0 || bsearch(&seq, old->spills, old->nspills, sizeof(int64), compare_int64) == NULL)
+		return;
+	values[CVG_LOG_ORIGIN - 1] = Int32GetDatum(old->past->later);
+	replace[CVG_LOG_ORIGIN - 1] = true;
+	moved = heap_modify_tuple(tuple, RelationGetDescr(old->rel), values, nulls, replace);
+	cvg_meta_insert_tuple(old->rel, moved);
+	heap_freetuple(moved);
+	delete_row(old, tuple);
+}
+
+/* Take out of the log what does not stay, and give its parts to the later self. */
+static void
+clear_entries(const CvgPast *past, int64 certain, Snapshot before)
+{
+	OldRows		old = {past, certain, before};
+
+	for (int i = 0; i < CVG_LOG_SEGMENTS; i++)
+	{
+		each_old_row(&old, i, false, delete_entry);
+		each_old_row(&old, i, true, delete_entry);
+	}
+	if (old.nspills > 0)
+		qsort(old.spills, old.nspills, sizeof(int64), compare_int64);
+	for (int i = 0; i < CVG_LOG_SEGMENTS && old.nspills > 0; i++)
+		each_old_row(&old, i, false, move_part);
+	CommandCounterIncrement();
+}
+
+/*
+ * The entries are read as they were before they are deleted, and then the
+ * last one that stays is known: certain may be a seq without an entry.
+ */
+static void
+move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
+{
+	MemoryContext one = AllocSetContextCreate(CurrentMemoryContext, "pg_converge entry",
+											  ALLOCSET_DEFAULT_SIZES);
+	Snapshot	before = RegisterSnapshot(GetLatestSnapshot());
+	Relation	rel;
+	CvgLogScan *scan;
+	CvgLogRow	row;
+	CvgStamp	stamp;
+	int64		kept;
+
+	clear_entries(past, certain, before);
+	kept = Max(cvg_log_last_now(past->origin, &stamp), past->floor);
+
+	rel = cvg_log_open(segment, false, RowExclusiveLock);
+	scan = cvg_log_scan_begin(past->origin, certain + 1, last, before);
+	while (cvg_log_scan_next(scan, &row))
+	{
+		MemoryContext old = MemoryContextSwitchTo(one);
+
+		CHECK_FOR_INTERRUPTS();
+		move_entry(past, &row, kept, rel);
+		kept = 0;
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(one);
+	}
+	cvg_log_scan_end(scan);
+	table_close(rel, NoLock);
+	UnregisterSnapshot(before);
+	MemoryContextDelete(one);
+	cvg_origin_note_moved(past->origin, cvg_past_brought(last, past->claimed_seq != 0));
+}
+
+void
+cvg_past_divide(const CvgPast *past, int segment)
+{
+	CvgStamp	stamp;
+	int64		last = cvg_log_last_now(past->origin, &stamp);
+	int64		certain = cvg_past_keeps(past);
+
+	if (certain < last)
+		move_entries(past, certain, last, segment);
+	if (past->claimed_seq != 0 && past->confirmed_seq > past->boot_seq)
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("entries " INT64_FORMAT " to " INT64_FORMAT " of replica id \"%s\" were given to a peer in two versions",
+						past->boot_seq + 1, past->confirmed_seq, past->replica_id),
+				 errdetail("This node was set back without noticing it, and wrote before a peer that knew its later entries told it."),
+				 errhint("Compare the tables of all nodes with converge.digest().")));
+
+	/* the former self becomes an origin like any other */
+	last = cvg_log_last_now(past->origin, &stamp);
+	cvg_progress_retire(past->origin, last, stamp, last > 0 ? horizon_at(past, last) : (CvgStamp) 0);
 }

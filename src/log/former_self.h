@@ -34,7 +34,7 @@ cvg_past_keeps(const CvgPast *past)
 }
 
 /*
- * past.c: entries after what is certain become those of the later incarnation, in this
+ * Entries after what is certain become those of the later incarnation, in this
  * segment of the log; the former origin becomes one like any other.
  */
 extern void cvg_past_divide(const CvgPast *past, int segment);

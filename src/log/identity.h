@@ -44,4 +44,17 @@ extern bool cvg_note_claim(CvgDb *db, CvgSlice progress, int64 *claimed);
 /* The last seq of an origin that is committed here.  A CvgProgressFn; db is a CvgDb. */
 extern int64 cvg_intake_progress(CvgSlice origin, void *db);
 
+/*
+ * Is the node name that of another database, of which this one was made with
+ * pg_dump --create?  Then it does not take part.  In a transaction.
+ */
+extern bool cvg_name_is_dumped(void);
+
+/* What to say then, and what can be done. */
+extern const char *cvg_name_dumped_detail(void);
+extern const char *cvg_name_dumped_hint(void);
+
+/* Manager: note that the node name is this database's; false: try again. */
+extern bool cvg_name_note(void);
+
 #endif							/* CVG_LOG_IDENTITY_H */

@@ -7,7 +7,6 @@
  */
 #include "compat.h"
 
-#include "catalog/guards.h"
 #include "catalog/namespace.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"

@@ -12,7 +12,7 @@
 
 #include "core/gossip/entry.h"
 #include "merge/json_paths.h"
-#include "table/earlier.h"
+#include "table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 #include "utils/jsonb.h"

@@ -19,8 +19,8 @@
 #include "compat.h"
 
 #include "core/row/rowstate.h"
+#include "table/relcache.h"
 #include "table/relinfo.h"
-#include "table/strategy_name.h"
 
 /* The strategy of a unit: what was set last for one of its columns; NULL if none. */
 extern const CvgStrategy *cvg_unit_strategy(CvgRel *rel, int unit);

@@ -10,8 +10,8 @@
 
 #include "compat.h"
 
+#include "table/relcache.h"
 #include "table/relinfo.h"
-#include "table/strategy_name.h"
 
 /* The strategy of that name for a column of that type, or an ERROR.  A function is not looked up. */
 extern CvgStrategy *cvg_strategy_parse(const char *text, Oid type, const char *column);

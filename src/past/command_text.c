@@ -16,7 +16,7 @@
  */
 #include "compat.h"
 
-#include "catalog/column_history.h"
+#include "catalog/history.h"
 #include "catalog/namespace.h"
 #include "parser/parse_type.h"
 #include "past/command_text.h"

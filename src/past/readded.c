@@ -36,11 +36,10 @@
 
 #include "access/table.h"
 #include "access/xact.h"
-#include "catalog/column_history.h"
 #include "catalog/descriptors.h"
+#include "catalog/history.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/shelves.h"
-#include "catalog/table_history.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "past/first_value.h"

@@ -10,7 +10,7 @@
 
 #include "compat.h"
 
-#include "catalog/column_history.h"
+#include "catalog/history.h"
 #include "nodes/parsenodes.h"
 
 /* Forget the expressions noted for the previous command, which may have failed. */

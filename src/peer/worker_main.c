@@ -73,7 +73,7 @@ cvg_worker_launch(const char *function, const char *kind, const char *subject, O
 /*
  * Settings that postgresql.conf, ALTER DATABASE or ALTER ROLE could use to change our role, the meaning of
  * our statements and of users' constraints, or how long we may wait.  Settings that affect the text form
- * of values are pinned by catalog/codec_settings.c.
+ * of values are pinned by catalog/sql.c.
  */
 static const struct
 {

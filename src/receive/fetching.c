@@ -12,7 +12,7 @@
  */
 #include "compat.h"
 
-#include "catalog/table_history.h"
+#include "catalog/history.h"
 #include "core/base/buf.h"
 #include "core/gossip/peers.h"
 #include "guc.h"

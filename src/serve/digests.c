@@ -18,8 +18,8 @@
 #include "compat.h"
 
 #include "access/table.h"
+#include "catalog/history.h"
 #include "catalog/node.h"
-#include "catalog/table_history.h"
 #include "catalog/versions.h"
 #include "core/gossip/sums.h"
 #include "core/gossip/wire.h"

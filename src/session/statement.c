@@ -40,7 +40,7 @@
 #include "guc.h"
 #include "levels.h"
 #include "log/attach.h"
-#include "log/node_name.h"
+#include "log/identity.h"
 #include "log/reach.h"
 #include "session/statement.h"
 #include "session/token.h"

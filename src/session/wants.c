@@ -19,7 +19,7 @@
  */
 #include "compat.h"
 
-#include "catalog/progress.h"
+#include "catalog/origins.h"
 #include "core/base/backoff.h"
 #include "errors.h"
 #include "levels.h"

@@ -12,7 +12,7 @@
 
 #include "core/base/vclock.h"
 #include "core/gossip/quorum.h"
-#include "log/owners.h"
+#include "log/reach.h"
 #include "shmem.h"
 #include "utils/snapshot.h"
 

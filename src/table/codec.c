@@ -32,7 +32,6 @@
 #include "compat.h"
 
 #include "access/transam.h"
-#include "catalog/labels.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "datatype/timestamp.h"

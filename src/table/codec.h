@@ -16,7 +16,7 @@
 
 #include "compat.h"
 
-#include "catalog/codec_settings.h"
+#include "catalog/sql.h"
 #include "core/gossip/entry.h"
 #include "executor/tuptable.h"
 

@@ -19,13 +19,12 @@
 #include "access/table.h"
 #include "access/transam.h"
 #include "access/xact.h"
-#include "catalog/column_history.h"
-#include "catalog/keyindex.h"
+#include "catalog/history.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/partition.h"
+#include "catalog/pg_type.h"
 #include "catalog/replicated.h"
-#include "catalog/table_history.h"
 #include "catalog/versions.h"
 #include "lib/qunique.h"
 #include "table/crdt_column.h"
@@ -33,7 +32,6 @@
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/states.h"
-#include "table/strategy_name.h"
 #include "table/typeform.h"
 #include "utils/hsearch.h"
 #include "utils/inval.h"
@@ -579,4 +577,66 @@ cvg_rel_by_oid(Oid relid)
 
 	table_close(relation, NoLock);
 	return rel;
+}
+
+/* ----------------------------------------------------------------
+ *		Strategies by name
+ * ----------------------------------------------------------------
+ */
+
+/* A name that ends in a colon is followed by the name of a function. */
+static const char *const strategy_names[] = {
+	[CVG_STRATEGY_LWW] = "lww",
+	[CVG_STRATEGY_COUNTER] = "counter",
+	[CVG_STRATEGY_MAX] = "max",
+	[CVG_STRATEGY_MIN] = "min",
+	[CVG_STRATEGY_UNION] = "union",
+	[CVG_STRATEGY_JSONB_MERGE] = "jsonb_merge",
+	[CVG_STRATEGY_FUNCTION] = "function:",
+	[CVG_STRATEGY_ROW_FUNCTION] = "row_function:",
+	[CVG_STRATEGY_SIBLINGS] = "siblings"
+};
+
+/* Fill in the strategy that a text names, if there is one. */
+static bool
+parse_strategy(const char *text, CvgStrategy *s)
+{
+	for (int kind = 0; kind < lengthof(strategy_names); kind++)
+	{
+		size_t		len = strlen(strategy_names[kind]);
+		bool		function = strategy_names[kind][len - 1] == ':';
+
+		if (strncmp(text, strategy_names[kind], len) != 0 || (!function && text[len] != '\0'))
+			continue;
+		*s = (CvgStrategy) {kind, function ? text + len : NULL};
+		return true;
+	}
+	return false;
+}
+
+bool
+cvg_strategy_is_name(const char *text)
+{
+	return parse_strategy(text, &(CvgStrategy) {0});
+}
+
+bool
+cvg_is_countable(Oid type)
+{
+	return type == INT2OID || type == INT4OID || type == INT8OID ||
+		type == NUMERICOID || type == FLOAT8OID;
+}
+
+CvgStrategy *
+cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt)
+{
+	CvgStrategy *s = MemoryContextAllocZero(mcxt, sizeof(CvgStrategy));
+	char	   *name = MemoryContextAllocZero(mcxt, text.len + 1);
+
+	(void) parse_strategy(memcpy(name, text.data, text.len), s);
+	if ((s->kind == CVG_STRATEGY_COUNTER && !cvg_is_countable(type)) ||
+		(s->kind == CVG_STRATEGY_JSONB_MERGE && type != JSONBOID) ||
+		(s->kind == CVG_STRATEGY_UNION && !OidIsValid(get_element_type(type))))
+		s->kind = CVG_STRATEGY_LWW;
+	return s;
 }

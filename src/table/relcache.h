@@ -31,4 +31,13 @@ extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
  */
 extern CvgRel *cvg_rel_restored(Relation rel);
 
+/* Does the text name a strategy, for any type? */
+extern bool cvg_strategy_is_name(const char *text);
+
+/* The named strategy for a column of that type; lww if the name is unknown or does not suit the type. */
+extern CvgStrategy *cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt);
+
+/* Can the counter strategy be used with this type? */
+extern bool cvg_is_countable(Oid type);
+
 #endif							/* CVG_TABLE_RELCACHE_H */

@@ -11,10 +11,39 @@
 #include "compat.h"
 
 #include "access/attnum.h"
+#include "core/base/base.h"
 #include "core/gossip/entry.h"
-#include "table/codec.h"
 #include "executor/tuptable.h"
+#include "miscadmin.h"
+#include "table/codec.h"
+#include "utils/guc.h"
 #include "utils/relcache.h"
+
+typedef enum CvgStrategyKind
+{
+	CVG_STRATEGY_LWW,
+	CVG_STRATEGY_COUNTER,
+	CVG_STRATEGY_MAX,
+	CVG_STRATEGY_MIN,
+	CVG_STRATEGY_UNION,
+	CVG_STRATEGY_JSONB_MERGE,
+	CVG_STRATEGY_FUNCTION,
+	CVG_STRATEGY_ROW_FUNCTION,	/* over all columns of the unit: merge/merge_function.c */
+	CVG_STRATEGY_SIBLINGS
+} CvgStrategyKind;
+
+typedef struct CvgStrategy
+{
+	CvgStrategyKind kind;
+	const char *function;		/* its name, as given */
+} CvgStrategy;
+
+static inline bool
+cvg_strategy_keeps_values(const CvgStrategy *s)
+{
+	return s != NULL && s->kind != CVG_STRATEGY_LWW && s->kind != CVG_STRATEGY_COUNTER &&
+		s->kind != CVG_STRATEGY_JSONB_MERGE;
+}
 
 typedef struct CvgRelColumn
 {
@@ -66,6 +95,41 @@ static inline int
 cvg_rel_codec_enter(const CvgRel *rel)
 {
 	return rel->has_text ? cvg_codec_enter() : 0;
+}
+
+/* ----------------------------------------------------------------
+ *		Working with the rights of a table's owner
+ *
+ * Reading or writing a row can run code of the table's owner: CHECKs of domains, expressions and
+ * predicates of indexes.  It must not run with more rights than he has, and not leave anything behind that
+ * runs later with others, so this is a security-restricted operation, as it is in VACUUM.
+ * ----------------------------------------------------------------
+ */
+
+typedef struct CvgAsOwner
+{
+	Oid			user;
+	int			security;
+	int			nest;
+} CvgAsOwner;
+
+/* An error in between needs no end: the transaction's end puts the user back. */
+static inline CvgAsOwner
+cvg_as_owner_begin(Oid owner)
+{
+	CvgAsOwner	outer;
+
+	GetUserIdAndSecContext(&outer.user, &outer.security);
+	SetUserIdAndSecContext(owner, outer.security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
+	outer.nest = NewGUCNestLevel();
+	return outer;
+}
+
+static inline void
+cvg_as_owner_end(const CvgAsOwner *outer)
+{
+	AtEOXact_GUC(false, outer->nest);
+	SetUserIdAndSecContext(outer->user, outer->security);
 }
 
 #endif							/* CVG_TABLE_RELINFO_H */

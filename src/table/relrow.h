@@ -10,6 +10,7 @@
 
 #include "compat.h"
 
+#include "core/gossip/entry.h"
 #include "core/row/rowstate.h"
 #include "table/relinfo.h"
 #include "table/states.h"
@@ -83,5 +84,14 @@ extern void cvg_truncate(Oid relid);
  * Those with "before" come last, since rows in the table do not need them.
  */
 extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, int *n);
+
+/*
+ * The value that an image has for a present column, whatever the column was called when the
+ * image was made.  NULL if it has none, or one of another type.
+ */
+extern const CvgValue *cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image);
+
+/* Is this the unit of the column, or one that it had under an earlier name? */
+extern bool cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit);
 
 #endif							/* CVG_TABLE_RELROW_H */

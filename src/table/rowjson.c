@@ -1,18 +1,67 @@
 /*-------------------------------------------------------------------------
  *
  * rowjson.c
- *	  Rows that are in no table, for people to read.
+ *	  Rows and keys as jsonb, for people to read.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
-#include "catalog/json_object.h"
-#include "table/as_owner.h"
+#include "catalog/pg_collation.h"
+#include "catalog/pg_type.h"
+#include "nodes/makefuncs.h"
 #include "table/invalid_value.h"
+#include "table/relinfo.h"
 #include "table/relkey.h"
 #include "table/rowjson.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/rel.h"
+
+static Const *
+make_text(const char *value)
+{
+	return makeConst(TEXTOID, -1, DEFAULT_COLLATION_OID, -1,
+					 value != NULL ? CStringGetTextDatum(value) : (Datum) 0, value == NULL, false);
+}
+
+static List *
+json_add(List *members, Form_pg_attribute att, Datum value, bool isnull)
+{
+	Const	   *content = makeConst(att->atttypid, att->atttypmod, att->attcollation,
+									att->attlen, value, isnull, att->attbyval);
+
+	return lappend(lappend(members, make_text(NameStr(att->attname))), content);
+}
+
+static List *
+json_add_text(List *members, const char *name, const char *value)
+{
+	return lappend(lappend(members, make_text(name)), make_text(value));
+}
+
+/* jsonb_build_object(...) takes the types of its arguments from the call's expression. */
+static Datum
+build_object(List *members)
+{
+	int			n = list_length(members);
+	FunctionCallInfo fcinfo = palloc(SizeForFunctionCallInfo(n));
+	FmgrInfo	flinfo;
+
+	fmgr_info(F_JSONB_BUILD_OBJECT_ANY, &flinfo);
+	fmgr_info_set_expr((Node *) makeFuncExpr(F_JSONB_BUILD_OBJECT_ANY, JSONBOID, members,
+											 InvalidOid, InvalidOid, COERCE_EXPLICIT_CALL),
+					   &flinfo);
+	InitFunctionCallInfoData(*fcinfo, &flinfo, n, InvalidOid, NULL, NULL);
+	for (int i = 0; i < n; i++)
+	{
+		Const	   *member = list_nth(members, i);
+
+		fcinfo->args[i].value = member->constvalue;
+		fcinfo->args[i].isnull = member->constisnull;
+	}
+	return FunctionCallInvoke(fcinfo);
+}
 
 typedef struct Reading
 {
@@ -42,7 +91,7 @@ read_columns(void *arg)
 			continue;
 		col = &r->rel->columns[column];
 		value = cvg_codec_get(&col->codec, r->image->values[i], &isnull);
-		r->members = cvg_json_add(r->members, TupleDescAttr(RelationGetDescr(r->relation), col->attnum - 1),
+		r->members = json_add(r->members, TupleDescAttr(RelationGetDescr(r->relation), col->attnum - 1),
 								  value, isnull);
 	}
 }
@@ -62,7 +111,7 @@ read_with_invalid(Reading *r)
 		r->from = i;
 		r->until = i + 1;
 		if (cvg_invalid_attempt(read_columns, r) != NULL)
-			r->members = cvg_json_add_text(r->members, cvg_slice_string(name),
+			r->members = json_add_text(r->members, cvg_slice_string(name),
 										   value.kind == CVG_VALUE_TEXT ? cvg_slice_string(value.bytes) : NULL);
 	}
 }
@@ -76,7 +125,7 @@ make_object(const CvgRel *rel, List *members)
 	if (members == NIL)
 		return (Datum) 0;
 	outer = cvg_as_owner_begin(rel->owner);
-	result = cvg_json_object(members);
+	result = build_object(members);
 	cvg_as_owner_end(&outer);
 	return result;
 }
@@ -117,8 +166,23 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 	odd = cvg_rel_try_key(rel, key, values) != NULL;
 	cvg_codec_leave(nest);
 	for (int i = 0; i < rel->desc->nkeys && !odd; i++)
-		members = cvg_json_add(members, TupleDescAttr(RelationGetDescr(relation),
+		members = json_add(members, TupleDescAttr(RelationGetDescr(relation),
 													  rel->columns[rel->desc->keycols[i]].attnum - 1),
 							   values[i], false);
 	return make_object(rel, members);
+}
+
+Datum
+cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
+{
+	TupleDesc	desc = RelationGetDescr(rel);
+	List	   *args = NIL;
+
+	slot_getallattrs(slot);
+	for (int i = 0; i < desc->natts; i++)
+	{
+		if (include[i])
+			args = json_add(args, TupleDescAttr(desc, i), slot->tts_values[i], slot->tts_isnull[i]);
+	}
+	return args != NIL ? build_object(args) : (Datum) 0;
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * rowjson.h
- *	  Rows that are in no table, for people to read.
+ *	  Rows and keys as jsonb, for people to read.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,8 +10,16 @@
 
 #include "compat.h"
 
+#include "catalog/pg_attribute.h"
+#include "nodes/pg_list.h"
 #include "table/relinfo.h"
 #include "utils/relcache.h"
+
+/*
+ * Some columns of a row as jsonb, in the current context; 0 if none are
+ * included.  Runs the column types' casts: call as the table's owner.
+ */
+extern Datum cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include);
 
 /*
  * The columns of an image that the table has, as jsonb; 0 if nothing is known of the row.

@@ -147,9 +147,9 @@ my @mutants = (
 		'cvg_note_fork(db, origin, progress);', '', '047', '--faults restore,promote' ],
 	[ 'moved-unknown', 'an entry that is here under its former number is applied again', 'src/core/gossip/incarnation.c',
 		'if (has(former.id, former.value, stamp, arg))', 'if (false)', '034', '--faults restore,promote' ],
-	[ 'moved-unnamed', 'an entry that moves does not say what its number was', 'src/log/past.c',
+	[ 'moved-unnamed', 'an entry that moves does not say what its number was', 'src/log/former_self.c',
 		'past->claimed_seq == 0, kept, &body', 'false, kept, &body', '034', '--faults restore,promote' ],
-	[ 'parts-left-behind', 'a large transaction moves without its parts', 'src/log/past.c',
+	[ 'parts-left-behind', 'a large transaction moves without its parts', 'src/log/former_self.c',
 		'i < CVG_LOG_SEGMENTS && old.nspills > 0', 'false', '034', '--faults restore,promote' ],
 
 	# --- deleted rows, and when they are forgotten

@@ -14,7 +14,7 @@
 
 #include "access/xact.h"
 #include "api/run.h"
-#include "catalog/column_history.h"
+#include "catalog/history.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/objectaddress.h"

@@ -8,9 +8,9 @@
 #include "compat.h"
 
 #include "api/table_check.h"
-#include "catalog/guards.h"
 #include "catalog/index.h"
 #include "catalog/versions.h"
+#include "catalog/votes.h"
 #include "commands/trigger.h"
 #include "errors.h"
 #include "guc.h"

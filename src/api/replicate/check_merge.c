@@ -17,7 +17,6 @@
 #include "api/columns.h"
 #include "api/run.h"
 #include "api/table_check.h"
-#include "catalog/keyindex.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"

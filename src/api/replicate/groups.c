@@ -32,7 +32,7 @@
 #include "access/table.h"
 #include "api/replicate/groups.h"
 #include "api/table_check.h"
-#include "catalog/column_history.h"
+#include "catalog/history.h"
 #include "catalog/pg_constraint.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"

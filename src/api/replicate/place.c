@@ -21,7 +21,6 @@
 #include "api/replicate/place.h"
 #include "api/run.h"
 #include "api/table_check.h"
-#include "catalog/keyindex.h"
 #include "catalog/meta.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_inherits.h"

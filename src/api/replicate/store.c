@@ -7,7 +7,7 @@
  * with the caller's privileges.  The type merges a value that is written back, so concurrent values that
  * the writer has not seen are kept.
  *
- * All nodes keep all rows.  A key's owners (log/owners.h) are the nodes that must confirm a put and that a
+ * All nodes keep all rows.  A key's owners (log/reach.h) are the nodes that must confirm a put and that a
  * get asks.  Their number is in converge.placement, an ordinary replicated table.
  *
  *-------------------------------------------------------------------------
@@ -20,10 +20,10 @@
 #include "api/replicate/table.h"
 #include "api/run.h"
 #include "api/table_check.h"
+#include "catalog/history.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
-#include "catalog/table_history.h"
 #include "catalog/versions.h"
 #include "common/pg_prng.h"
 #include "errors.h"
@@ -32,7 +32,6 @@
 #include "guc.h"
 #include "levels.h"
 #include "log/attach.h"
-#include "log/owners.h"
 #include "log/reach.h"
 #include "log/xactlog.h"
 #include "session/wants.h"

@@ -24,7 +24,6 @@
 #include "merge/strategy_check.h"
 #include "table/relcache.h"
 #include "table/relinfo.h"
-#include "table/strategy_name.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"

@@ -18,7 +18,7 @@
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "log/attach.h"
-#include "log/owners.h"
+#include "log/reach.h"
 #include "mb/pg_wchar.h"
 #include "utils/builtins.h"
 

@@ -21,7 +21,7 @@
 #include "api/columns.h"
 #include "figures.h"
 #include "guc.h"
-#include "log/node_name.h"
+#include "log/identity.h"
 #include "reachable.h"
 #include "session/wants.h"
 #include "shmem.h"
