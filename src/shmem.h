@@ -28,7 +28,6 @@
 #include "access/xlogdefs.h"
 #include "core/base/base.h"
 #include "core/base/histogram.h"
-#include "core/gossip/adaptive.h"
 #include "core/gossip/heard.h"
 #include "core/gossip/horizon.h"
 #include "core/gossip/peers.h"

@@ -22,7 +22,6 @@
 #include "compat.h"
 
 #include "apply/apply_types.h"
-#include "core/base/causality.h"
 #include "core/gossip/progress.h"
 #include "core/gossip/wire.h"
 #include "shmem.h"
@@ -35,7 +34,7 @@ extern void cvg_apply_begin(void);
 /*
  * Decide and apply.  CVG_ADMIT: applied (or, if spilled, waiting for its
  * parts).  Anything else: nothing was done; the transaction stays usable.
- * *missing as in cvg_admit().  The entry is stored in the log verbatim.
+ * *missing as in cvg_admission_look().  The entry is stored in the log verbatim.
  */
 extern CvgVerdict cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body,
 								  CvgClockEntry *missing);

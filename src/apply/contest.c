@@ -3,7 +3,7 @@
  * contest.c
  *	  Deciding which of the rows that want each other's unique values are visible.
  *
- * core/row/visible.h has the rule; this file finds the rows and the ages of their claims for it.  Visible
+ * core/row/claims.h has the rule; this file finds the rows and the ages of their claims for it.  Visible
  * rows are found by the table's indexes, quarantined ones by the hashes of what they want
  * (catalog/reasons.h).  quarantine.c notes which rows to look at, and explains the locking.
  *
@@ -14,7 +14,7 @@
 #include "apply/apply_int.h"
 #include "catalog/reasons.h"
 #include "catalog/versions.h"
-#include "core/row/visible.h"
+#include "core/row/claims.h"
 #include "executor/executor.h"
 #include "lib/qunique.h"
 #include "nodes/nodeFuncs.h"

@@ -7,7 +7,7 @@
  *	  other than the key.
  *
  * Which rows are visible is a function of the states of all rows of the table;
- * core/row/visible.h defines it, and contest.c applies it to the rows here.
+ * core/row/claims.h defines it, and contest.c applies it to the rows here.
  *
  * An applied transaction notes the rows that it quarantines, and those that want what
  * a row has or had that it changes (catalog/reasons.h), and looks at them before it

@@ -11,7 +11,7 @@
  * tombstone until its end is visible.
  *
  * A quarantined row is in no index of its table either, and the insert may have waited for the very transaction that
- * quarantined it.  So we look there too (core/row/inserted.h), and wait for anyone who is changing such a row.
+ * quarantined it.  So we look there too (core/row/arrival.h), and wait for anyone who is changing such a row.
  * Whoever does so after that look finds our row before committing, and merges the two.
  *
  * Our triggers do nothing during apply, which writes states itself, and do not fire under
@@ -25,7 +25,7 @@
 #include "capture/capture_int.h"
 #include "capture/guarded.h"
 #include "catalog/meta.h"
-#include "core/row/inserted.h"
+#include "core/row/arrival.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "table/crdt_column.h"

@@ -17,7 +17,7 @@
  * Taking.  If a transaction that uses a key again had to change the pack, it would keep others from 63 unrelated
  * keys.  Instead it adds a row before its commit, whose bits say which tombstones it has taken.  That is no
  * lock, and two transactions may take the same tombstone.  Nor is there a lock for a key that has no tombstone, and
- * the same checks make both cases safe (core/row/arrival.h, inserted.h); the simulator has such tombstones, too.
+ * the same checks make both cases safe (core/row/arrival.h); the simulator has such tombstones, too.
  *
  * Searches use SnapshotSelf, for an MVCC snapshot would make serializable transactions fail over unrelated keys.
  * In the index the rows of bits come before their pack, so a pack that is dropped meanwhile is never seen without them.

@@ -15,7 +15,6 @@
 
 #include "catalog/members.h"
 #include "core/gossip/membership.h"
-#include "core/gossip/stability.h"
 #include "core/gossip/wire.h"
 #include "group/join.h"
 #include "group/lives.h"

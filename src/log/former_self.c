@@ -26,7 +26,6 @@
 #include "common/pg_prng.h"
 #include "core/base/vclock.h"
 #include "core/gossip/incarnation.h"
-#include "core/gossip/stability.h"
 #include "guc.h"
 #include "log/changelog.h"
 #include "log/former_self.h"

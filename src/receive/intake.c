@@ -353,7 +353,7 @@ report_retries(CvgIntake *it, const char *error)
 		u++;
 	text = psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" has failed %d times, and is tried again: %s",
 								u->header.seq, (int) u->header.origin.len, (const char *) u->header.origin.data,
-								it->pass->batch.retries, error);
+								it->pass->retries, error);
 
 	cvg_intake_note_problem(it, text);
 	ereport(WARNING,
@@ -386,7 +386,7 @@ try_transaction(CvgIntake *it, CvgApplyCounts *counts)
 							 pg_prng_uint32(&pg_global_prng_state)))
 			PG_RE_THROW();
 		MemoryContextSwitchTo(it->mcxt);
-		if (it->pass->batch.retries % TELL_RETRIES == 0)
+		if (it->pass->retries % TELL_RETRIES == 0)
 			cvg_error_text(CopyErrorData(), error);
 		cvg_worker_recover();
 		/* its timer would end the pause */

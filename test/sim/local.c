@@ -11,7 +11,7 @@
 
 #include "../unit/cell.h"
 #include "core/row/claims.h"
-#include "core/row/inserted.h"
+#include "core/row/arrival.h"
 
 typedef struct Client
 {
@@ -424,7 +424,7 @@ changes_quarantined(const Txn *owner, const Txn *t, int key)
 		!MUTANT(M_BLIND_INSERT);
 }
 
-/* ---- what core/row/inserted.h asks ---- */
+/* ---- what core/row/arrival.h asks ---- */
 
 /* A row that is in. */
 typedef struct Inserted

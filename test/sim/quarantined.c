@@ -10,7 +10,7 @@
  */
 #include "contest.h"
 
-#include "core/row/visible.h"
+#include "core/row/claims.h"
 
 /* A row of a contest. */
 typedef struct Rival
@@ -343,7 +343,7 @@ must_be_ahead(Txn *t, int key, const Row *row, int column)
 	return ahead;
 }
 
-/* ---- what core/row/visible.h asks ---- */
+/* ---- what core/row/claims.h asks ---- */
 
 static Recheck *
 recheck_of(CvgVisible *v)

@@ -41,7 +41,6 @@
 #include "postgres_fe.h"
 #include <inttypes.h>
 
-#include "core/base/causality.h"
 #include "core/base/vclock.h"
 #include "core/crdt/counter.h"
 #include "core/gossip/difference.h"
@@ -49,7 +48,6 @@
 #include "core/gossip/heard.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/progress.h"
-#include "core/gossip/stability.h"
 #include "core/gossip/wire.h"
 #include "core/row/rowstate.h"
 #include "course.h"

@@ -2,9 +2,9 @@
  * Admission of entries and the stable clock.
  */
 #include "recode.h"
-#include "core/base/causality.h"
 #include "core/gossip/horizon.h"
-#include "core/gossip/stability.h"
+#include "core/gossip/membership.h"
+#include "core/gossip/progress.h"
 
 /* The progress that the callbacks answer from; calls are counted. */
 static CvgSlice progress_clock;
@@ -37,15 +37,30 @@ clock_of(const char *text)
 
 static CvgClockEntry missing;
 
+#define LAST_OWN	4
+
+static int64
+last_own(void *arg)
+{
+	return LAST_OWN;
+}
+
+static CvgVerdict
+look(CvgSlice origin, int64 seq, int64 prev_seq, CvgStamp stamp, CvgSlice deps, CvgSlice self,
+	 CvgProgressFn progress, void *arg, CvgStamp now, int64 max_skew, CvgClockEntry *lacks)
+{
+	CvgAdmission a = {.self = self,.now = now,.max_skew = max_skew,.progress = progress,.last_own = last_own,.arg = arg};
+
+	return cvg_admission_look(&a, &(CvgEntryHeader) {origin, seq, prev_seq, stamp}, deps, lacks);
+}
+
 /* Entry of origin "b" at node "a" */
 static CvgVerdict
 admit(const char *progress, int64 seq, int64 prev_seq, CvgStamp stamp, const char *deps)
 {
 	progress_clock = clock_of(progress);
 	memset(&missing, 0, sizeof(missing));
-	return cvg_admit(cvg_slice_cstring("b"), seq, prev_seq, stamp, clock_of(deps),
-					 cvg_slice_cstring("a"), progress_of, &progress_clock,
-					 NOW, MAX_SKEW, &missing);
+	return look(cvg_slice_cstring("b"), seq, prev_seq, stamp, clock_of(deps), cvg_slice_cstring("a"), progress_of, &progress_clock, NOW, MAX_SKEW, &missing);
 }
 
 static void
@@ -84,12 +99,9 @@ test_admit_order(void)
 	CHECK(missing.value == 0, "nothing is missing when the clock is the reason");
 	/* extremes of the clock do not wrap; deps may be no clock at all */
 	progress_clock = none;
-	CHECK(cvg_admit(b, 1, 0, PG_INT64_MAX, none, none, progress_of, &progress_clock,
-					PG_INT64_MAX - 1, PG_INT64_MAX, NULL) == CVG_ADMIT);
-	CHECK(cvg_admit(b, 1, 0, 1, none, none, progress_of, &progress_clock,
-					PG_INT64_MIN, 0, NULL) == CVG_WAIT_CLOCK);
-	CHECK(cvg_admit(b, 1, 0, 1, clock_of("{c:1}"), none, progress_of, &progress_clock,
-					NOW, 0, NULL) == CVG_WAIT_DEPS, "missing may be NULL");
+	CHECK(look(b, 1, 0, PG_INT64_MAX, none, none, progress_of, &progress_clock, PG_INT64_MAX - 1, PG_INT64_MAX, NULL) == CVG_ADMIT);
+	CHECK(look(b, 1, 0, 1, none, none, progress_of, &progress_clock, PG_INT64_MIN, 0, NULL) == CVG_WAIT_CLOCK);
+	CHECK(look(b, 1, 0, 1, clock_of("{c:1}"), none, progress_of, &progress_clock, NOW, 0, NULL) == CVG_WAIT_DEPS, "missing may be NULL");
 	gen_reset();
 }
 
@@ -130,8 +142,9 @@ test_admit_random(void)
 		want = seq <= applied ? CVG_COVERED : prev < applied ? CVG_FORKED :
 			prev > applied ? CVG_WAIT_GAP : stamp > now + 3 ? CVG_WAIT_CLOCK :
 			!deps_met ? CVG_WAIT_DEPS : CVG_ADMIT;
-		CHECK(cvg_admit(origin, seq, prev, stamp, deps, self, progress_of,
-						&progress_clock, now, 3, NULL) == want);
+		if (cvg_slice_eq(origin, self))
+			want = seq <= LAST_OWN ? CVG_COVERED : CVG_FORKED;
+		CHECK(look(origin, seq, prev, stamp, deps, self, progress_of, &progress_clock, now, 3, NULL) == want);
 		gen_reset();
 	}
 }
@@ -163,8 +176,7 @@ check_stable(const char *old, const char *own, const CvgReport *reports, int n,
 	cvg_put_bytes(&out, "xx", 2);
 	progress_clock = clock_of(progress);
 	CHECK(cvg_stable_advance(clock_of(old), clock_of(own), reports, n,
-							 progress_of, &progress_clock,
-								 PG_INT64_MAX, &grew, &out) == CVG_OK, "%s", what);
+							 progress_clock, PG_INT64_MAX, &grew, &out) == CVG_OK, "%s", what);
 	CHECK(cvg_slice_eq(clock_of(want), cvg_slice(out.data + 2, out.len - 2)), "%s", what);
 	CHECK(memcmp(out.data, "xx", 2) == 0, "%s: appended", what);
 	CHECK(grew == !cvg_slice_eq(clock_of(old), clock_of(want)), "%s: grew", what);
@@ -293,8 +305,7 @@ test_stable_limit(void)
 		bool		grew;
 
 		cvg_buf_init(&out);
-		CHECK(cvg_stable_advance(clock_of("{b:7}"), clock_of("{a:6,b:9}"), &r, 1, progress_of,
-								 &progress, limits[i], &grew, &out) == CVG_OK);
+		CHECK(cvg_stable_advance(clock_of("{b:7}"), clock_of("{a:6,b:9}"), &r, 1, progress, limits[i], &grew, &out) == CVG_OK);
 		CHECK(cvg_slice_eq(cvg_buf_slice(&out), clock_of(wants[i])), "limit %d", i);
 		CHECK(grew == (i > 1), "limit %d: grew", i);
 		cvg_buf_free(&out);
@@ -311,12 +322,10 @@ test_stable_null_inputs(void)
 	bool		grew;
 
 	cvg_buf_init(&out);
-	CHECK(cvg_stable_advance(none, none, NULL, 0, progress_of, &none,
-							 PG_INT64_MAX, &grew, &out) == CVG_OK);
+	CHECK(cvg_stable_advance(none, none, NULL, 0, none, PG_INT64_MAX, &grew, &out) == CVG_OK);
 	CHECK(!grew && cvg_slice_eq(cvg_buf_slice(&out), clock_of("{}")), "no clocks at all");
 	cvg_buf_reset(&out);
-	CHECK(cvg_stable_advance(none, none, &r, 1, progress_of, &none,
-							 PG_INT64_MAX, &grew, &out) == CVG_OK);
+	CHECK(cvg_stable_advance(none, none, &r, 1, none, PG_INT64_MAX, &grew, &out) == CVG_OK);
 	CHECK(!grew && cvg_slice_eq(cvg_buf_slice(&out), clock_of("{}")), "unchanged is a clock, too");
 	cvg_buf_free(&out);
 	gen_reset();
@@ -358,8 +367,7 @@ test_stable_random(void)
 				counts = false;
 		}
 		cvg_buf_init(&out);
-		CHECK(cvg_stable_advance(old, own, reports, n, progress_of, &progress_clock,
-								 limit, &grew, &out) == CVG_OK);
+		CHECK(cvg_stable_advance(old, own, reports, n, progress_clock, limit, &grew, &out) == CVG_OK);
 		CHECK(cvg_vclock_validate(cvg_buf_slice(&out), NULL) == CVG_OK);
 		CHECK(grew == !cvg_slice_eq(cvg_buf_slice(&out), old));
 		cvg_vclock_iter(&it, own);

@@ -1,11 +1,11 @@
 /*
  * What a receiver asks of whom, what blocks an origin, what does not come, and
- * how much it tries at once: core/gossip/blocks.h, core/gossip/links.h, core/gossip/pace.h.
+ * how much it tries at once: core/gossip/links.h, pass.h, receive.h and pace.h.
  */
 #include "recode.h"
 #include "core/gossip/links.h"
 #include "core/gossip/pace.h"
-#include "core/gossip/pass.h"
+#include "core/gossip/receive.h"
 
 #define NOW		INT64CONST(1000000)
 #define HEALTHY	INT64CONST(1000)
@@ -48,6 +48,17 @@ block(CvgBlocks *blocks, const char *origin, int64 seq, CvgVerdict verdict, bool
 }
 
 static bool
+is_awaited(const CvgBlocks *blocks, CvgSlice origin)
+{
+	for (int i = 0; i < blocks->n; i++)
+	{
+		if (blocks->items[i].why == CVG_WAIT_DEPS && cvg_slice_eq(cvg_slice_cstring(blocks->items[i].missing), origin))
+			return true;
+	}
+	return false;
+}
+
+static bool
 lift(CvgBlocks *blocks, int64 now)
 {
 	return cvg_blocks_lift(blocks, progress_of, NULL, now, MAX_SKEW);
@@ -63,7 +74,7 @@ test_dependency(void)
 	memset(applied, 0, sizeof(applied));
 	CHECK(block(&blocks, "b", 9, CVG_WAIT_DEPS, false) == CVG_BLOCK_QUIET);
 	CHECK(cvg_blocks_find(&blocks, id_of(1)) != NULL && cvg_blocks_find(&blocks, id_of(2)) == NULL);
-	CHECK(cvg_blocks_await(&blocks, cvg_slice_cstring("m")) && !cvg_blocks_await(&blocks, id_of(1)));
+	CHECK(is_awaited(&blocks, cvg_slice_cstring("m")) && !is_awaited(&blocks, id_of(1)));
 	applied['m' - 'a'] = 4;
 	CHECK(!lift(&blocks, PG_INT64_MAX) && blocks.n == 1, "no time mends it");
 	applied['m' - 'a'] = 5;
@@ -185,12 +196,12 @@ check_left_out(Setting *s)
 		CHECK(!blocked || out, "of an origin that waits, nothing is of use");
 		if (blocked)
 			continue;
-		CHECK(!out || !cvg_blocks_await(&s->blocks, id), "what is waited for is asked of everybody");
+		CHECK(!out || !is_awaited(&s->blocks, id), "what is waited for is asked of everybody");
 		CHECK(!out || link != NULL, "who has no link of its own is asked of everybody");
 		CHECK(!out || i != s->links.asked, "the peer itself is asked for its own");
 		CHECK(!out || (link->streaming && link->last_contact > NOW - HEALTHY), "a link that does not work brings nothing");
 		if (link != NULL && link->streaming && link->last_contact > NOW - HEALTHY &&
-			i != s->links.asked && !cvg_blocks_await(&s->blocks, id))
+			i != s->links.asked && !is_awaited(&s->blocks, id))
 			CHECK(out, "what comes by its own link need not come twice");
 	}
 }
@@ -267,6 +278,15 @@ test_random(void)
 
 /* ---- asking ahead ---- */
 
+static bool
+may_ask_ahead(const CvgBlocks *blocks, bool more, int nunits, bool large)
+{
+	CvgUnit		unit = {.nparts = large};
+	CvgPass		pass = {.units = &unit,.nunits = nunits,.blocks = *blocks};
+
+	return cvg_pass_may_ask_ahead(&pass, more);
+}
+
 static void
 test_ahead(void)
 {
@@ -279,11 +299,11 @@ test_ahead(void)
 	int			i;
 
 	(void) block(&one, "b", 9, CVG_WAIT_DEPS, false);
-	CHECK(cvg_may_ask_ahead(&none, true, 1, false));
-	CHECK(!cvg_may_ask_ahead(&none, false, 1, false), "there is no more");
-	CHECK(!cvg_may_ask_ahead(&none, true, 0, false), "it would be the same request");
-	CHECK(!cvg_may_ask_ahead(&none, true, 1, true), "the parts come first");
-	CHECK(!cvg_may_ask_ahead(&one, true, 1, false), "what is dropped would not come again");
+	CHECK(may_ask_ahead(&none, true, 1, false));
+	CHECK(!may_ask_ahead(&none, false, 1, false), "there is no more");
+	CHECK(!may_ask_ahead(&none, true, 0, false), "it would be the same request");
+	CHECK(!may_ask_ahead(&none, true, 1, true), "the parts come first");
+	CHECK(!may_ask_ahead(&one, true, 1, false), "what is dropped would not come again");
 	CHECK(cvg_request_wait_ms(&none, 1000) == 1000 && cvg_request_wait_ms(&one, 1000) == CVG_BLOCKED_POLL_MS);
 	CHECK(cvg_request_wait_ms(&one, 20) == 20);
 
@@ -372,33 +392,63 @@ test_lack(void)
 
 /* ---- pace ---- */
 
+/* A transaction fails after so many entries, and the next one begins.  Returns the pause between them. */
+static int64
+fail(CvgPass *p, int nentries, int64 rows, uint32 random)
+{
+	p->nentries = nentries;
+	p->rows = rows;
+	CHECK(cvg_pass_failed(p, CVG_FAIL_CONFLICT, random));
+	if (p->step != CVG_PASS_PAUSE)
+		return 0;
+	cvg_pass_done(p, NOW);
+	return p->wait_ms;
+}
+
+static void
+succeed(CvgPass *p)
+{
+	p->step = CVG_PASS_COMMIT;
+	p->nentries = 1;
+	cvg_pass_done(p, NOW);
+}
+
 static void
 test_batch(void)
 {
-	CvgBatch	batch;
+	static CvgPass p;
 	int			i;
 
-	cvg_batch_init(&batch, false);
-	CHECK(batch.max_entries == 0 && cvg_batch_lock_timeout_ms(&batch) == 50);
-	cvg_batch_failed(&batch, 7, 5000);
-	CHECK(batch.max_entries == 7 && cvg_batch_pause_ms(&batch, 0) == 0, "what went well, at once");
-	cvg_batch_failed(&batch, 0, 5000);
-	CHECK(batch.max_entries == 1 && cvg_batch_lock_timeout_ms(&batch) == 500 && cvg_batch_pause_ms(&batch, 1) > 0);
-	cvg_batch_failed(&batch, 0, 1000);
-	CHECK(cvg_batch_lock_timeout_ms(&batch) == 500, "a small entry");
-	for (i = 0; i < 20; i++)
-		cvg_batch_failed(&batch, 0, 1001);
-	CHECK(cvg_batch_lock_timeout_ms(&batch) == CVG_LOCK_TIMEOUT_MAX_MS && cvg_batch_pause_ms(&batch, ~0u) <= 1000);
-	cvg_batch_succeeded(&batch);
-	CHECK(batch.max_entries == 2 && batch.retries == 0 && batch.lock_timeout_ms == 500);
+	cvg_pass_init(&p, false, false);
+	CHECK(p.max_entries == 0);
+	CHECK(fail(&p, 7, 5000, 0) == 0 && p.max_entries == 7 && p.lock_timeout_ms == 50, "what went well, at once");
+	CHECK(fail(&p, 0, 5000, 1) > 0 && p.max_entries == 1 && p.lock_timeout_ms == 500);
+	(void) fail(&p, 0, 1000, 0);
+	CHECK(p.lock_timeout_ms == 500, "a small entry");
+	for (i = 1; i < 40; i++)
+		CHECK(fail(&p, 0, 1001, ~0u) <= 1000 && p.lock_timeout_ms == (i < 7 ? 500 << i : 60000));
+	succeed(&p);
+	CHECK(p.max_entries == 2);
+	CHECK(fail(&p, 0, 1001, 0) == 0 && p.lock_timeout_ms == 500, "a success resets pauses and timeouts");
 
-	cvg_batch_init(&batch, true);
-	CHECK(batch.max_entries == 1, "careful");
+	cvg_pass_init(&p, true, false);
+	CHECK(p.max_entries == 1, "careful");
 	for (i = 0; i < 10; i++)
-		cvg_batch_succeeded(&batch);
-	CHECK(batch.max_entries == 1024);
-	cvg_batch_succeeded(&batch);
-	CHECK(batch.max_entries == 0, "and not any more");
+		succeed(&p);
+	CHECK(p.max_entries == 1024);
+	succeed(&p);
+	CHECK(p.max_entries == 0, "and not any more");
+}
+
+/* The pace after an answer. */
+static int64
+pace_us(int *barren, bool empty, int64 news, int heartbeat_ms)
+{
+	CvgReceive	r = {.step = CVG_RECEIVE_TAKE,.barren = *barren,.pass = {.nunits = !empty,.applied = news}};
+
+	cvg_receive_done(&r, heartbeat_ms, NOW);
+	*barren = r.barren;
+	return r.pace_us;
 }
 
 static void
@@ -408,16 +458,16 @@ test_pace(void)
 	int			i;
 
 	for (i = 0; i < 8; i++)
-		CHECK(cvg_pace_us(&barren, true, 0, 500) == 0, "that happens");
-	CHECK(cvg_pace_us(&barren, true, 0, 500) == 250, "but not for ever at once");
+		CHECK(pace_us(&barren, true, 0, 500) == 0, "that happens");
+	CHECK(pace_us(&barren, true, 0, 500) == 250, "but not for ever at once");
 	for (i = 0; i < 30; i++)
-		(void) cvg_pace_us(&barren, true, 0, 500);
-	CHECK(cvg_pace_us(&barren, true, 0, 500) == 250, "somebody there may wait for the next request");
-	CHECK(cvg_pace_us(&barren, false, 0, 500) == 500000, "what we have already");
-	CHECK(cvg_pace_us(&barren, false, 0, 10) == 100000);
-	CHECK(cvg_pace_us(&barren, false, 1, 500) == 0 && barren == 0, "news");
+		(void) pace_us(&barren, true, 0, 500);
+	CHECK(pace_us(&barren, true, 0, 500) == 250, "somebody there may wait for the next request");
+	CHECK(pace_us(&barren, false, 0, 500) == 500000, "what we have already");
+	CHECK(pace_us(&barren, false, 0, 10) == 100000);
+	CHECK(pace_us(&barren, false, 1, 500) == 0 && barren == 0, "news");
 	barren = PG_INT32_MAX;
-	CHECK(cvg_pace_us(&barren, true, 0, 500) == 250 && barren == PG_INT32_MAX);
+	CHECK(pace_us(&barren, true, 0, 500) == 250 && pace_us(&barren, false, 0, 500) == 500000, "no overflow");
 }
 
 static void

@@ -196,7 +196,6 @@ test_log(void)
 	CHECK(!cvg_log_may_turn(&turned_at, 699, 200) && cvg_log_may_turn(&turned_at, 700, 200));
 	CHECK(!cvg_log_may_turn(&turned_at, 300, 200) && turned_at == 300, "a clock that was set back");
 	CHECK(cvg_floor_serves(4, 4) && cvg_floor_serves(4, 5) && !cvg_floor_serves(4, 3));
-	CHECK(cvg_admit_own(4, 4) == CVG_COVERED && cvg_admit_own(5, 4) == CVG_FORKED);
 }
 
 static void

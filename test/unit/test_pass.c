@@ -248,7 +248,7 @@ test_failures(void)
 	cvg_pass_start(&pass, now);
 	step(0);
 	CHECK(!pass.invalid && cvg_pass_failed(&pass, CVG_FAIL_VALUE, 0));
-	CHECK(pass.step == CVG_PASS_BEGIN && pass.invalid && pass.batch.max_entries == 1, "at once, and alone");
+	CHECK(pass.step == CVG_PASS_BEGIN && pass.invalid && pass.max_entries == 1, "at once, and alone");
 	step(0);
 	CHECK(cvg_pass_failed(&pass, CVG_FAIL_CONFLICT, 0) && pass.step == CVG_PASS_PAUSE && pass.wait_ms > 0);
 	cvg_pass_done(&pass, now);
@@ -257,7 +257,7 @@ test_failures(void)
 	try_it(false);
 	CHECK(pass.step == CVG_PASS_COMMIT && pass.nentries == 1);
 	step(0);
-	CHECK(pass.step == CVG_PASS_BEGIN && !pass.invalid && pass.batch.max_entries == 2);
+	CHECK(pass.step == CVG_PASS_BEGIN && !pass.invalid && pass.max_entries == 2);
 	step(0);
 	CHECK(!cvg_pass_failed(&pass, CVG_FAIL_ERROR, 0) && pass.step == CVG_PASS_END);
 
@@ -312,7 +312,7 @@ test_large(void)
 	CHECK(cvg_pass_start_parts(&pass, &header, now));
 	while (!pass.large)
 		step(0);
-	CHECK(committed[0] == 2 && pass.step == CVG_PASS_BEGIN && pass.lock_timeout_ms == CVG_LOCK_TIMEOUT_MAX_MS);
+	CHECK(committed[0] == 2 && pass.step == CVG_PASS_BEGIN && pass.lock_timeout_ms == 60000);
 	step(0);
 	try_it(false);
 	CHECK(pass.step == CVG_PASS_PARTS && !pass.skip);

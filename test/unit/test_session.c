@@ -1,9 +1,9 @@
 /*
  * What a session takes along as text, and when it goes on waiting for others:
- * core/gossip/token.h, core/gossip/adaptive.h.
+ * core/gossip/token.h, core/gossip/quorum.h.
  */
 #include "unit.h"
-#include "core/gossip/adaptive.h"
+#include "core/gossip/quorum.h"
 #include "core/gossip/token.h"
 
 static CvgBuf wrote;

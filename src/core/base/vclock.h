@@ -42,6 +42,9 @@ typedef struct CvgClockIter
 	uint64		left;
 } CvgClockIter;
 
+/* How far an origin is applied here: the seq of its last entry, or 0. */
+typedef int64 (*CvgProgressFn) (CvgSlice origin, void *arg);
+
 extern CvgStatus cvg_vclock_validate(CvgSlice clock, CvgError *err);
 extern CvgClockIter cvg_vclock_begin(CvgSlice clock);
 extern bool cvg_vclock_next(CvgClockIter *it, CvgClockEntry *entry);

@@ -7,19 +7,22 @@
  */
 #include "core/gossip/incarnation.h"
 
-/* A replica id is the node's name, and '~' and more from the second life on. */
-static CvgSlice
-name_of(CvgSlice replica_id)
+/* A replica id is the node's name, followed by '~' and more from the second life on. */
+bool
+cvg_is_incarnation(CvgSlice replica_id, CvgSlice node_name)
 {
-	const uint8 *end = memchr(replica_id.data, '~', replica_id.len);
-
-	return end == NULL ? replica_id : cvg_slice(replica_id.data, end - replica_id.data);
+	return replica_id.len >= node_name.len &&
+		memcmp(replica_id.data, node_name.data, node_name.len) == 0 &&
+		(replica_id.len == node_name.len || replica_id.data[node_name.len] == '~');
 }
 
 bool
 cvg_is_other_life(CvgSlice replica_id, CvgSlice other)
 {
-	return !cvg_slice_eq(replica_id, other) && cvg_slice_eq(name_of(replica_id), name_of(other));
+	const uint8 *end = memchr(other.data, '~', other.len);
+
+	return !cvg_slice_eq(replica_id, other) &&
+		cvg_is_incarnation(replica_id, end == NULL ? other : cvg_slice(other.data, end - other.data));
 }
 
 bool

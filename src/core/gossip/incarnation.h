@@ -114,6 +114,9 @@ cvg_past_brought(int64 last, bool claimed)
 	return claimed ? PG_INT64_MAX : last;
 }
 
+/* Is this the id of some incarnation of the node: its name, or name~xxxx? */
+extern bool cvg_is_incarnation(CvgSlice replica_id, CvgSlice node_name);
+
 /*
  * Another life of the same node?  One of them may have lost its past without
  * noticing.  What it wrote since has dots that cover lost ones, or are covered by

@@ -1,26 +1,99 @@
 /*-------------------------------------------------------------------------
  *
  * links.c
- *	  Whom a node asks for what, and what does not come.
+ *	  Which peer a node asks for which origin, which origins have to wait, and what does not come.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/gossip/links.h"
+
+CvgBlockKind
+cvg_blocks_add(CvgBlocks *blocks, const CvgEntryHeader *header, CvgVerdict verdict,
+			   const CvgClockEntry *missing, const CvgBlockRules *rules)
+{
+	CvgBlocked *b;
+
+	if (blocks->n == CVG_MAX_BLOCKED)
+		return CVG_BLOCK_QUIET;
+	b = &blocks->items[blocks->n++];
+	memset(b, 0, sizeof(*b));
+	cvg_id_copy(b->origin, header->origin);
+	b->seq = header->seq;
+	b->why = verdict;
+	if (verdict == CVG_WAIT_DEPS)
+	{
+		cvg_id_copy(b->missing, missing->id);
+		b->missing_seq = missing->value;
+		return CVG_BLOCK_QUIET;
+	}
+	if (verdict == CVG_WAIT_CLOCK)
+	{
+		b->until = header->stamp;
+		return CVG_BLOCK_CLOCK;
+	}
+	if (verdict == CVG_WAIT_GAP && rules->ahead)
+		return CVG_BLOCK_QUIET;
+	b->until = rules->now + rules->broken_retry;
+	return cvg_slice_eq(header->origin, rules->peer) ? CVG_BLOCK_END : CVG_BLOCK_BROKEN;
+}
+
+const CvgBlocked *
+cvg_blocks_find(const CvgBlocks *blocks, CvgSlice origin)
+{
+	for (int i = 0; i < blocks->n; i++)
+	{
+		if (cvg_slice_eq(cvg_slice_cstring(blocks->items[i].origin), origin))
+			return &blocks->items[i];
+	}
+	return NULL;
+}
+
+int
+cvg_blocks_awaiting(const CvgBlocks *blocks)
+{
+	int			n = 0;
+
+	for (int i = 0; i < blocks->n; i++)
+		n += blocks->items[i].why == CVG_WAIT_DEPS ? 1 : 0;
+	return n;
+}
+
+bool
+cvg_blocks_lift(CvgBlocks *blocks, CvgProgressFn progress, void *arg, int64 now, int64 max_skew)
+{
+	int			before = cvg_blocks_awaiting(blocks);
+	int			kept = 0;
+
+	for (int i = 0; i < blocks->n; i++)
+	{
+		const CvgBlocked *b = &blocks->items[i];
+
+		if (b->why == CVG_WAIT_DEPS ? progress(cvg_slice_cstring(b->missing), arg) < b->missing_seq :
+			(b->why == CVG_WAIT_CLOCK ? now + max_skew : now) < b->until)
+			blocks->items[kept++] = *b;
+	}
+	blocks->n = kept;
+	return cvg_blocks_awaiting(blocks) < before;
+}
 
 /* ----------------------------------------------------------------
  *		Whom to ask
  * ----------------------------------------------------------------
  */
 
-/* Is what this link brings not to be asked of the peer at hand? */
+/* Can we rely on this link for its peer's entries, and leave them out of the request? */
 static bool
 brings_itself(const CvgLinks *links, int i, const CvgBlocks *blocks)
 {
 	const CvgLink *link = &links->items[i];
 
+	for (const CvgBlocked *b = blocks->items; b < blocks->items + blocks->n; b++)
+	{
+		if (b->why == CVG_WAIT_DEPS && cvg_slice_eq(cvg_slice_cstring(b->missing), link->replica_id))
+			return false;
+	}
 	return i != links->asked && link->streaming && link->replica_id.len > 0 &&
-		links->now - link->last_contact < links->healthy &&
-		!cvg_blocks_await(blocks, link->replica_id);
+		links->now - link->last_contact < links->healthy;
 }
 
 int

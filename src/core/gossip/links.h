@@ -1,34 +1,94 @@
 /*-------------------------------------------------------------------------
  *
  * links.h
- *	  Which peer a node asks for which origin, and how it notices that
- *	  entries do not come.
+ *	  Which peer a node asks for which origin, which origins have to wait, and what does not come.
  *
- * A node has a link to each of its peers.  An origin with a working link of its own
- * is not requested from anybody else, or every entry would come once per peer.  All
- * other origins are requested from every peer, since we do not know who has them.
- * There are two exceptions.  An origin whose next entry has to wait is not requested
- * (core/gossip/blocks.h).  The origin that it waits for is requested from the same
- * peer, whatever the state of its own link: a peer that has applied the entry has
- * its dependencies, while a link may bring nothing and still count as healthy.
+ * A node has a link to each of its peers.  An origin with a working link of its own is not requested from
+ * anybody else, or every entry would come once per peer.  All other origins are requested from every peer,
+ * since we do not know who has them.
  *
- * So an origin can be missed in two ways.  If its own link fails, the link stops
- * counting as healthy after a while, and the other peers are asked.  If no log has
- * its next entries any more, every peer says that it has them but does not send
- * them.  That is a CvgLack, which only a DBA can mend.
+ * An origin whose next entry has to wait is *blocked*: none of its entries is requested or applied from this
+ * peer, since they are useless without that one.  The origin that it waits for is requested from the same peer,
+ * whatever the state of its own link: a peer that has applied the entry has its dependencies, while a link may
+ * bring nothing and still count as healthy.  A block is lifted
  *
- * If the peer says that it has more, the next request may go out before the current
- * answer is applied.  Its position is what has been received, so entries dropped from
- * that answer come again only after a request without a position.  A peer that
- * always has more would postpone that for ever, so nothing is requested ahead while
- * an origin waits.
+ *	 * if the entry waits for a dependency: when that has been applied, whoever brought it;
+ *	 * if it waits for the clock: when it is no longer too far ahead;
+ *	 * if there is a gap in an answer that was requested ahead: at the next request, which asks for all that
+ *	   is not applied.  Such a gap follows entries that were blocked and dropped in the previous answer;
+ *	 * after any other gap, or a fork: after a while.  This peer's log lacks something that another peer may
+ *	   have.  The origin itself must have everything, so if the peer is the origin, the exchange ends.
+ *
+ * So an origin can be missed in two ways.  If its own link fails, the link stops counting as healthy after a
+ * while, and the other peers are asked.  If no log has its next entries any more, every peer says that it has
+ * them but does not send them.  That is a CvgLack, which only a DBA can mend.
  *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_GOSSIP_LINKS_H
 #define CVG_CORE_GOSSIP_LINKS_H
 
-#include "core/gossip/blocks.h"
+#include "core/gossip/progress.h"
+
+/* ---- origins that wait ---- */
+
+/* Further origins are not recorded, and are retried with every answer. */
+#define CVG_MAX_BLOCKED	1024
+
+/* An origin whose next entry cannot be applied yet. */
+typedef struct CvgBlocked
+{
+	char		origin[CVG_MAX_REPLICA_ID + 1];
+	int64		seq;			/* of that entry */
+	CvgVerdict	why;
+	char		missing[CVG_MAX_REPLICA_ID + 1];	/* CVG_WAIT_DEPS: whose entry ... */
+	int64		missing_seq;	/* ... up to which seq */
+	int64		until;			/* otherwise: not to be asked for before; CVG_WAIT_CLOCK: its stamp */
+} CvgBlocked;
+
+typedef struct CvgBlocks
+{
+	int			n;
+	CvgBlocked	items[CVG_MAX_BLOCKED];
+} CvgBlocks;
+
+/* What the caller knows when it blocks an origin; times in microseconds. */
+typedef struct CvgBlockRules
+{
+	CvgSlice	peer;			/* replica id of the sender */
+	bool		ahead;			/* requested before the previous answer was applied */
+	int64		now;
+	int64		broken_retry;	/* interval between requests for a broken history */
+} CvgBlockRules;
+
+/* What the caller has to do about it. */
+typedef enum CvgBlockKind
+{
+	CVG_BLOCK_QUIET = 0,		/* nothing: that happens */
+	CVG_BLOCK_CLOCK,			/* somebody's clock is wrong: say so */
+	CVG_BLOCK_BROKEN,			/* this peer cannot bring the origin: say so */
+	CVG_BLOCK_END				/* the peer cannot bring its own entries: end the exchange */
+} CvgBlockKind;
+
+/* Block an entry's origin because of a verdict.  "missing" is needed for CVG_WAIT_DEPS. */
+extern CvgBlockKind cvg_blocks_add(CvgBlocks *blocks, const CvgEntryHeader *header,
+								   CvgVerdict verdict, const CvgClockEntry *missing,
+								   const CvgBlockRules *rules);
+
+/* The block of an origin, NULL if there is none. */
+extern const CvgBlocked *cvg_blocks_find(const CvgBlocks *blocks, CvgSlice origin);
+
+/* How many wait for a dependency? */
+extern int	cvg_blocks_awaiting(const CvgBlocks *blocks);
+
+/*
+ * Remove the origins that need not wait any more.  progress is what is committed here, and max_skew how
+ * far ahead a clock may be.  Returns whether a dependency has arrived.
+ */
+extern bool cvg_blocks_lift(CvgBlocks *blocks, CvgProgressFn progress, void *arg, int64 now,
+							int64 max_skew);
+
+/* ---- whom to ask ---- */
 
 /* One link, as it is now. */
 typedef struct CvgLink
@@ -56,18 +116,6 @@ extern int	cvg_links_except(const CvgLinks *links, const CvgBlocks *blocks, CvgS
 
 /* Does a request leave out this one? */
 extern bool cvg_links_leave_out(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice origin);
-
-/* ---- the request ahead ---- */
-
-/*
- * May the next request go out before an answer of so many entries is applied?
- * ends_large: the last one comes without its parts, which are asked for first.
- */
-static inline bool
-cvg_may_ask_ahead(const CvgBlocks *blocks, bool more, int nentries, bool ends_large)
-{
-	return more && nentries > 0 && blocks->n == 0 && !ends_large;
-}
 
 /* While an origin waits, the peer holds a request for no longer than this. */
 #define CVG_BLOCKED_POLL_MS	100

@@ -32,6 +32,19 @@ cvg_report_is_partial(const CvgReport *report, CvgKnownFn known, void *arg)
 	return false;
 }
 
+bool
+cvg_report_supersedes(const CvgReport *report, CvgSlice replica_id,
+					  int64 generation, uint8 flags)
+{
+	bool		same = cvg_slice_eq(report->replica_id, replica_id);
+
+	if (flags & CVG_REPORT_FORGOTTEN)
+		return !same && report->generation > generation;
+	if (same && (report->flags & CVG_REPORT_FORGOTTEN) != 0)
+		return true;
+	return report->generation > generation;
+}
+
 /*
  * A later incarnation of a forgotten node is somebody new, unless it has
  * entries of its former self that are not here, under their own number or
@@ -107,10 +120,66 @@ cvg_member_settled(const CvgMember *dead, const CvgMember *members, int nmembers
 	return true;
 }
 
-static int64
-clock_value(CvgSlice origin, void *arg)
+/* Has everything arrived that the reporter wrote before it reported, in this life and earlier ones? */
+static bool
+report_counts(const CvgReport *report, CvgSlice progress)
 {
-	return cvg_vclock_get(*(CvgSlice *) arg, origin);
+	if (cvg_vclock_get(progress, report->replica_id) < report->last_seq)
+		return false;
+	cvg_vclock_foreach(entry, report->progress)
+	{
+		if (!cvg_slice_eq(entry.id, report->replica_id) &&
+			cvg_is_incarnation(entry.id, report->node_name) &&
+			cvg_vclock_get(progress, entry.id) < entry.value)
+			return false;
+	}
+	return (report->flags & CVG_REPORT_PARTIAL) == 0;
+}
+
+/* Lower what is above the limit. */
+static CvgStatus
+cap_clock(CvgSlice clock, CvgStamp limit, CvgBuf *out)
+{
+	CvgClockEntry *entries = palloc(sizeof(CvgClockEntry) * Max(cvg_vclock_count(clock), 1));
+	CvgStatus	status;
+	int			n = 0;
+
+	cvg_vclock_foreach(entry, clock)
+		entries[n++] = (CvgClockEntry) {entry.id, Max(Min(entry.value, limit), 0)};
+	status = cvg_vclock_from_entries(entries, n, out);
+	pfree(entries);
+	return status;
+}
+
+/*
+ * S only grows: what it once covered was forgotten somewhere, so a smaller minimum, as after a member has
+ * joined, never takes it back.  An origin for which one member has no horizon contributes nothing.
+ */
+CvgStatus
+cvg_stable_advance(CvgSlice old_stable, CvgSlice own_horizon, const CvgReport *reports, int nreports,
+				   CvgSlice progress, CvgStamp limit, bool *grew, CvgBuf *out)
+{
+	CvgBuf		low;
+	CvgStatus	status;
+
+	cvg_buf_init(&low);
+	status = cap_clock(own_horizon, limit, &low);
+	for (int i = 0; i < nreports && status == CVG_OK; i++)
+	{
+		CvgBuf		before = low;
+
+		if (reports[i].flags & CVG_REPORT_FORGOTTEN)
+			continue;
+		cvg_buf_init(&low);
+		if (report_counts(&reports[i], progress))	/* else it proves nothing, and the minimum is empty */
+			status = cvg_vclock_meet(cvg_buf_slice(&before), reports[i].horizon, &low);
+		cvg_buf_free(&before);
+	}
+	if (status == CVG_OK)
+		status = cvg_vclock_join(old_stable, cvg_buf_slice(&low), out);
+	*grew = status == CVG_OK && !cvg_vclock_covered(cvg_buf_slice(&low), old_stable);
+	cvg_buf_free(&low);
+	return status;
 }
 
 static bool
@@ -154,8 +223,7 @@ cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_nam
 			!cvg_member_settled(&members[i], members, nmembers, progress))
 			reports[i].flags &= ~CVG_REPORT_FORGOTTEN;
 	}
-	status = cvg_stable_advance(old_stable, own_horizon, reports, nmembers, clock_value,
-								&progress, limit, grew, out);
+	status = cvg_stable_advance(old_stable, own_horizon, reports, nmembers, progress, limit, grew, out);
 	pfree(reports);
 	return status;
 }

@@ -1,19 +1,28 @@
 /*-------------------------------------------------------------------------
  *
  * membership.h
- *	  What a node decides from what it knows of the others: who may talk to it,
- *	  what a report is worth, when a forgotten member stops counting, and how far
- *	  the log may be cut.
+ *	  What a node concludes from the members' reports: who may talk to it, when a forgotten
+ *	  member stops counting, what is stable, and how far the log may be cut.
  *
- * A member is a node, known by its name, with its latest report.  group/reports.c
- * decides who is a member, and stores them.
+ * A member is a node, known by its name, with its latest report.  group/reports.c decides who is a member.
+ *
+ * The stable clock S has the stamps at or below which no concurrent write can still arrive at any member, so
+ * tombstones that it covers may be forgotten.  It is the per-origin minimum of the horizons that all members
+ * report, this node included.  A report *counts* only if we have applied everything that its node had written
+ * by then, in this life and earlier ones.  Otherwise such a write is still on its way, and may be concurrent
+ * with what the report lets us forget.  A partial report (CVG_REPORT_PARTIAL) does not count either, since it
+ * may leave out an earlier life.  While any member's latest report does not count, S does not move.
+ *
+ * This is sound because delivery is causal, and every entry carries its origin's S if that has grown: an entry
+ * written after a tombstone was forgotten brings along the permission to forget it.
  *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_GOSSIP_MEMBERSHIP_H
 #define CVG_CORE_GOSSIP_MEMBERSHIP_H
 
-#include "core/gossip/stability.h"
+#include "core/gossip/incarnation.h"
+#include "core/gossip/wire.h"
 
 typedef struct CvgMember
 {
@@ -29,6 +38,24 @@ typedef bool (*CvgKnownFn) (CvgSlice origin, void *arg);
  * it is then less than it said (CVG_REPORT_PARTIAL).
  */
 extern bool cvg_report_is_partial(const CvgReport *report, CvgKnownFn known, void *arg);
+
+/*
+ * Is the report newer than the one that is here (its replica id, generation
+ * and flags)?  An obituary is the last word on its replica id; a later
+ * incarnation of that node is somebody new.
+ */
+extern bool cvg_report_supersedes(const CvgReport *report, CvgSlice replica_id,
+								  int64 generation, uint8 flags);
+
+/*
+ * The reporter's writes stamped up to its own horizon are in its entries up
+ * to last_seq: with progress of that, the horizon is ours too.
+ */
+static inline bool
+cvg_horizon_is_ours(int64 progress, int64 last_seq)
+{
+	return progress >= last_seq;
+}
 
 typedef enum CvgWelcome
 {
@@ -66,10 +93,16 @@ extern bool cvg_member_settled(const CvgMember *dead, const CvgMember *members, 
 							   CvgSlice progress);
 
 /*
- * The stable clock that the members' reports prove, joined into old_stable:
- * cvg_stable_advance() over those that count.  progress: ours, read after the
- * reports.  It stands still while we have entries of somebody who is not us,
- * node_name, and no member: a crash may have lost that we knew of it.
+ * Append old_stable joined with what the reports prove, and set *grew.  reports has the latest of every other
+ * member, and progress is ours, read after them.  Nothing above limit becomes stable: a limit in the past keeps
+ * tombstones for a node that is restored from a backup of that age.  On CVG_E_LIMIT nothing is appended.
+ */
+extern CvgStatus cvg_stable_advance(CvgSlice old_stable, CvgSlice own_horizon, const CvgReport *reports,
+									int nreports, CvgSlice progress, CvgStamp limit, bool *grew, CvgBuf *out);
+
+/*
+ * cvg_stable_advance() over the members that count.  S stands still while we have entries of a node that is
+ * neither we (node_name) nor a member, since a crash may have lost our record of it.
  */
 extern CvgStatus cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_name,
 									 const CvgMember *members, int nmembers,

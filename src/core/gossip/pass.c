@@ -7,8 +7,25 @@
  */
 #include "core/gossip/pass.h"
 
+#include "core/base/backoff.h"
+
 /* How long to wait for a dependency that another link may bring. */
 #define DEPENDENCY_WAIT_MS	200
+
+/* How long a transaction waits for a lock: with several entries, with one, and at most. */
+#define LOCK_TIMEOUT_SEVERAL_MS	50
+#define LOCK_TIMEOUT_ONE_MS	500
+#define LOCK_TIMEOUT_MAX_MS	60000
+
+/* An entry of more rows waits longer for locks with each retry. */
+#define LARGE_ENTRY_ROWS	1000
+
+/* Pauses between retries; the first retry is at once. */
+#define RETRY_BASE_MS		2
+#define RETRY_MAX_MS		1000
+
+/* Once a transaction of this many entries has succeeded, there is no limit. */
+#define CAREFUL_LIMIT		1024
 
 /* ----------------------------------------------------------------
  *		Units
@@ -67,7 +84,8 @@ begin(CvgPass *p)
 	p->nentries = 0;
 	p->rows = 0;
 	p->nblocked = p->blocks.n;
-	p->lock_timeout_ms = p->large ? CVG_LOCK_TIMEOUT_MAX_MS : cvg_batch_lock_timeout_ms(&p->batch);
+	p->lock_timeout_ms = p->large ? LOCK_TIMEOUT_MAX_MS :	/* it cannot be repeated */
+		p->max_entries == 1 ? Min(LOCK_TIMEOUT_ONE_MS << p->longer_waits, LOCK_TIMEOUT_MAX_MS) : LOCK_TIMEOUT_SEVERAL_MS;
 	p->step = CVG_PASS_BEGIN;
 }
 
@@ -145,7 +163,7 @@ add_entry(CvgPass *p, const CvgUnit *u, bool awaited)
 	p->nentries++;
 	p->rows += u->nchanges;
 	return awaited || p->rows >= p->rules.batch_rows ||
-		(p->batch.max_entries > 0 && p->nentries >= p->batch.max_entries);
+		(p->max_entries > 0 && p->nentries >= p->max_entries);
 }
 
 CvgBlockKind
@@ -201,7 +219,10 @@ committed(CvgPass *p, int64 now)
 	settle(p, CVG_UNIT_DONE);
 	p->applied += p->nentries;
 	if (p->nentries > 0)
-		cvg_batch_succeeded(&p->batch);
+	{
+		p->retries = p->longer_waits = 0;
+		p->max_entries = p->max_entries * 2 > CAREFUL_LIMIT ? 0 : p->max_entries * 2;
+	}
 	if (!p->large)
 		go_on(p, now);
 	else
@@ -271,9 +292,12 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 	p->blocks.n = p->nblocked;
 	if (p->nentries == 0 && p->at < p->nunits)
 		rows = p->units[p->at].nchanges;	/* of the one that failed */
-	cvg_batch_failed(&p->batch, p->nentries, rows);
+	if (p->max_entries == 1 && rows > LARGE_ENTRY_ROWS && LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
+		p->longer_waits++;
+	p->max_entries = Max(p->nentries, 1);
 	p->at = p->start;
-	p->wait_ms = cvg_batch_pause_ms(&p->batch, random);
+	p->wait_ms = p->retries > 0 ? cvg_backoff_ms(p->retries, RETRY_BASE_MS, RETRY_MAX_MS, random) : 0;
+	p->retries++;
 	if (p->wait_ms > 0)
 		p->step = CVG_PASS_PAUSE;
 	else
@@ -290,7 +314,7 @@ void
 cvg_pass_init(CvgPass *p, bool failed, bool invalid)
 {
 	memset(p, 0, sizeof(*p));
-	cvg_batch_init(&p->batch, failed);
+	p->max_entries = failed ? 1 : 0;
 	p->large_invalid = invalid;
 }
 
@@ -332,7 +356,7 @@ cvg_pass_unblock(CvgPass *p, int64 now)
 bool
 cvg_pass_may_ask_ahead(const CvgPass *p, bool more)
 {
-	return cvg_may_ask_ahead(&p->blocks, more, p->nunits, large_unit(p) != NULL);
+	return more && p->nunits > 0 && p->blocks.n == 0 && large_unit(p) == NULL;
 }
 
 /* Each origin's entries come in order, so its last one counts. */

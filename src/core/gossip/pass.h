@@ -19,11 +19,16 @@
  *						|
  *						+--> idle					the answer is done with
  *
- * An entry that has to wait blocks the rest of its origin and nothing else (blocks.h).
+ * An entry that has to wait blocks the rest of its origin and nothing else (links.h).
  * A transaction ends when it is large enough, when somebody waits for it, or before a
  * unit that must not be tried together with others.  If it fails for a reason that may
- * pass, it is repeated with less in it (pace.h), as if it had never run, except that a
- * second failure for an invalid value is final.
+ * pass, it is repeated as if it had never run, except that a second failure for an
+ * invalid value is final.
+ *
+ * The retry holds only the entries before the one that failed, which then comes first in the next
+ * transaction.  Each success doubles the number of entries.  After an exchange that ended with an error we
+ * begin with one entry, so that only the bad one stays unapplied.  Users go first, so we do not wait long for
+ * a lock; but an entry of many rows waits twice as long with each retry, so that it gets through in the end.
  *
  * Large entries.  A spilled entry comes last, and at first without its parts.  If it
  * could be applied, its parts are requested.  They then follow it, and are too many to
@@ -46,9 +51,7 @@
 #ifndef CVG_CORE_GOSSIP_PASS_H
 #define CVG_CORE_GOSSIP_PASS_H
 
-#include "core/gossip/blocks.h"
 #include "core/gossip/links.h"
-#include "core/gossip/pace.h"
 
 typedef enum CvgUnitState
 {
@@ -134,7 +137,9 @@ typedef struct CvgPass
 
 	/* kept from answer to answer */
 	CvgBlocks	blocks;
-	CvgBatch	batch;
+	int			max_entries;	/* in a transaction; 0: no limit */
+	int			retries;		/* in a row */
+	int			longer_waits;	/* how often the lock timeout for a single entry was doubled */
 	bool		large_invalid;	/* the large entry has failed for a value */
 } CvgPass;
 
@@ -174,7 +179,11 @@ extern bool cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random);
 /* Forget blocks that have gone; returns whether a dependency has arrived. */
 extern bool cvg_pass_unblock(CvgPass *p, int64 now);
 
-/* May the next request go out before this answer is applied? */
+/*
+ * May the next request go out before this answer is applied?  Its position is what has been received, so
+ * entries dropped from this answer come again only after a request without a position.  A peer that always
+ * has more would postpone that for ever, so we do not ask ahead while an origin waits.
+ */
 extern bool cvg_pass_may_ask_ahead(const CvgPass *p, bool more);
 
 /* Is nothing applied in the open transaction yet? */

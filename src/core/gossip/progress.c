@@ -1,11 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * progress.c
- *	  How far an origin is applied here, whether the next entry may be, and what of the log may go.
+ *	  How far an origin is applied here, whether its next entry may be, and how much of the log may go.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/gossip/progress.h"
+
+#include "common/int.h"
 
 void
 cvg_reached_entry(CvgReached *r, const CvgEntryHeader *header, const CvgBody *body,
@@ -26,14 +28,43 @@ cvg_reached_publish(CvgReached *to, const CvgReached *from)
 	to->own_seq = Max(to->own_seq, from->own_seq);
 }
 
+/*
+ * If several verdicts apply, the one whose remedy comes first is given.  A covered entry is of no use, whatever
+ * else is wrong with it.  A fork needs an operator.  The entry missing in a gap comes before this one anyway.
+ * An operator wants to know of a wrong clock, and dependencies arrive meanwhile by their own links.
+ */
 CvgVerdict
 cvg_admission_look(const CvgAdmission *a, const CvgEntryHeader *header, CvgSlice deps,
 				   CvgClockEntry *missing)
 {
+	int64		applied;
+	int64		limit;
+
+	/* an entry of our own has come back: we know it, or it is from a life that we do not remember */
 	if (cvg_slice_eq(header->origin, a->self))
-		return cvg_admit_own(header->seq, a->last_own(a->arg));
-	return cvg_admit(header->origin, header->seq, header->prev_seq, header->stamp, deps, a->self,
-					 a->progress, a->arg, a->now, a->max_skew, missing);
+		return header->seq <= a->last_own(a->arg) ? CVG_COVERED : CVG_FORKED;
+	applied = a->progress(header->origin, a->arg);
+	if (header->seq <= applied)
+		return CVG_COVERED;
+	if (header->prev_seq < applied)
+		return CVG_FORKED;
+	if (header->prev_seq > applied)
+		return CVG_WAIT_GAP;
+	if (!pg_add_s64_overflow(a->now, a->max_skew, &limit) && header->stamp > limit)
+		return CVG_WAIT_CLOCK;
+	cvg_vclock_foreach(dep, deps)
+	{
+		/* the chain covers the entry's own origin, and our own writes are here by definition */
+		if (cvg_slice_eq(dep.id, a->self) || cvg_slice_eq(dep.id, header->origin))
+			continue;
+		if (a->progress(dep.id, a->arg) < dep.value)
+		{
+			if (missing != NULL)
+				*missing = dep;
+			return CVG_WAIT_DEPS;
+		}
+	}
+	return CVG_ADMIT;
 }
 
 CvgVerdict

@@ -1,27 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * progress.h
- *	  How far an origin is applied here, whether the next entry may be, and what of the log may go.
+ *	  How far an origin is applied here, whether its next entry may be, and how much of the log may go.
  *
- * The catalog, shared memory and the transaction that applies entries each have a CvgReached
- * for an origin.  causality.h decides by it whether an entry may be applied.  Two receivers may be
- * offered the same entries, so a transaction locks the origin until its end, and looks at progress
- * again under that lock.  If it holds one origin's lock it does not wait for another's, or two could
- * wait for each other: it commits what it has and tries again.
+ * The entries of an origin form a chain by prev_seq, and progress is the last link applied here.  An entry is
+ * admitted if it is the next link and progress covers all it depends on.  The catalog, shared memory and the
+ * transaction that applies entries each keep a CvgReached for an origin.
  *
- * When an entry is applied, the stable clock S must be at least what its author told
- * before it, and what the entries it depends on told.  Another receiver may have
- * applied those since this transaction began, so S is read again for each entry, after
- * the decision; progress and S are published together.  Otherwise a tombstone that the author
- * had forgotten would be merged with its new row here and nowhere else.
+ * Two receivers may be offered the same entries, so a transaction locks the origin until it ends, and checks
+ * progress again under that lock.  While it holds one origin's lock it does not wait for another's, which
+ * could deadlock: it commits what it has and tries again.
+ *
+ * When an entry is applied, the stable clock S must be at least what its author, and the authors of its
+ * dependencies, had announced.  Another receiver may have applied those since this transaction began, so S is
+ * read again for each entry, after the decision; progress and S are published together.  Otherwise a tombstone
+ * that the author had forgotten would be merged with its new row here and nowhere else.
  *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_GOSSIP_PROGRESS_H
 #define CVG_CORE_GOSSIP_PROGRESS_H
 
-#include "core/base/causality.h"
-#include "core/gossip/entry.h"
 #include "core/gossip/wire.h"
 
 /* How far one origin is applied. */
@@ -40,13 +39,6 @@ extern void cvg_reached_entry(CvgReached *r, const CvgEntryHeader *header,
 /* Publish what a transaction has reached.  Heartbeats may have moved the horizon further meanwhile. */
 extern void cvg_reached_publish(CvgReached *to, const CvgReached *from);
 
-/* An entry of our own comes back: known, or of a life that we do not remember. */
-static inline CvgVerdict
-cvg_admit_own(int64 seq, int64 last_seq)
-{
-	return seq <= last_seq ? CVG_COVERED : CVG_FORKED;
-}
-
 /*
  * An entry carries its dependencies and S.  Entries of an origin are applied in order, so each carries only
  * what has changed since the earlier ones.  Both clocks have versions: "moved" is the version in which a
@@ -60,11 +52,22 @@ cvg_is_unsaid(uint64 moved, uint64 said)
 
 /* ---- may this transaction apply an entry? ---- */
 
+typedef enum CvgVerdict
+{
+	CVG_ADMIT = 0,				/* apply it */
+	CVG_COVERED,				/* already applied: skip */
+	CVG_WAIT_GAP,				/* an entry between progress and this one is missing */
+	CVG_WAIT_DEPS,				/* a dependency is not applied here yet */
+	CVG_WAIT_CLOCK,				/* stamped too far in the future: hold back */
+	CVG_FORKED,					/* its origin has two histories */
+	CVG_BUSY					/* its origin is locked, and this transaction may not wait */
+} CvgVerdict;
+
 typedef struct CvgAdmission
 {
 	CvgSlice	self;			/* our replica id */
 	CvgStamp	now;
-	int64		max_skew;
+	int64		max_skew;		/* how far a stamp may be ahead of now, in microseconds */
 	bool		holds;			/* entries of its origin are in the transaction */
 	bool		has_locks;		/* it has locked any origin */
 	CvgProgressFn progress;		/* as the transaction has it */
@@ -81,7 +84,7 @@ typedef struct CvgAdmission
 	void	   *arg;
 } CvgAdmission;
 
-/* The decision as of now, without a lock; it may be different later. */
+/* Decide without a lock, so the verdict may change.  On CVG_WAIT_DEPS, *missing (may be NULL) is the first one. */
 extern CvgVerdict cvg_admission_look(const CvgAdmission *a, const CvgEntryHeader *header,
 									 CvgSlice deps, CvgClockEntry *missing);
 

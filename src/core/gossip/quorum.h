@@ -10,6 +10,12 @@
  * A read sees every confirmed commit if the nodes of their two levels overlap: quorum and quorum,
  * each_quorum and local_quorum (of any datacenter), or all and any other.
  *
+ * Level "adaptive" means quorum as long as that works.  It falls back to one when, of the last 200
+ * waits, one in ten failed or more than one in a hundred took over 100 ms.  One commit in fifty then
+ * still waits, as a probe.  It returns to quorum when fewer than one in a hundred fail, and as few take
+ * over 20 ms.  Changes are at least ten seconds apart, and each one restarts the count.  A share is
+ * judged only once there are enough waits to measure it.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_GOSSIP_QUORUM_H
@@ -27,7 +33,7 @@ typedef enum CvgLevel
 	CVG_LEVEL_LOCAL_QUORUM,		/* more than half of this node's datacenter */
 	CVG_LEVEL_EACH_QUORUM,		/* more than half of each datacenter */
 	CVG_LEVEL_ALL,
-	CVG_LEVEL_ADAPTIVE,			/* quorum or one: adaptive.h; has to be decided before it is asked about */
+	CVG_LEVEL_ADAPTIVE,			/* quorum or one; must be resolved before the functions below are called */
 	CVG_NUM_LEVELS
 } CvgLevel;
 
@@ -50,6 +56,36 @@ extern bool cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvote
  * Level "any" is always reached, because this node has the write.
  */
 extern bool cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int datacenter);
+
+/* ---- level "adaptive" ---- */
+
+#define CVG_ADAPTIVE_WAITS	200
+
+typedef enum CvgAdaptiveChange
+{
+	CVG_ADAPTIVE_STAYS = 0,
+	CVG_ADAPTIVE_FAILING,		/* to one: too many waits failed */
+	CVG_ADAPTIVE_SLOW,			/* to one: too many took too long */
+	CVG_ADAPTIVE_BACK,			/* to quorum */
+	CVG_ADAPTIVE_CHANGES
+} CvgAdaptiveChange;
+
+typedef struct CvgAdaptive
+{
+	bool		one;			/* else quorum */
+	int64		changed_at;		/* microseconds */
+	int			unmeasured;		/* commits in a row that did not wait */
+	int			nwaits;
+	int			next;
+	int32		waits_us[CVG_ADAPTIVE_WAITS];	/* the last ones; -1: failed */
+	int64		changes[CVG_ADAPTIVE_CHANGES];	/* how often for which reason */
+} CvgAdaptive;
+
+/* Should the next commit wait for a quorum? */
+extern bool cvg_adaptive_waits(CvgAdaptive *a);
+
+/* Record a wait, and return the change of level that it causes, if any. */
+extern CvgAdaptiveChange cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now);
 
 /* ---- where nodes are ---- */
 

@@ -7,6 +7,13 @@
  */
 #include "core/gossip/receive.h"
 
+/* After this many answers in a row with nothing new, there are pauses. */
+#define BARREN_FREE			8
+
+/* The pause after an empty answer, and the least limit for the pause after one with known entries. */
+#define EMPTY_PAUSE_US		250
+#define BARREN_PAUSE_MAX_MS	100
+
 void
 cvg_receive_init(CvgReceive *r, bool failed, bool invalid)
 {
@@ -59,7 +66,22 @@ go_on(CvgReceive *r, int64 now)
 		next_answer(r, now);
 }
 
-/* The more answers bring nothing, the fewer a second. */
+/*
+ * How long after its request should the next answer be looked at?  A peer with nothing new waits before it
+ * says so, unless somebody there waits for our next request, so an empty answer is always followed up quickly.
+ * A peer that keeps sending entries that we have must not keep us busy, so those pauses grow.
+ */
+static int64
+pace_us(CvgReceive *r, int heartbeat_ms)
+{
+	r->barren = r->pass.applied > 0 ? 0 : Min(r->barren, BARREN_FREE + 15) + 1;
+	if (r->barren <= BARREN_FREE)
+		return 0;
+	if (r->pass.nunits == 0)
+		return EMPTY_PAUSE_US;
+	return Min(1 << (r->barren - BARREN_FREE), Max(heartbeat_ms, BARREN_PAUSE_MAX_MS)) * INT64CONST(1000);
+}
+
 static void
 keep_pace(CvgReceive *r, int64 now)
 {
@@ -107,7 +129,7 @@ cvg_receive_done(CvgReceive *r, int heartbeat_ms, int64 now)
 			r->step = CVG_RECEIVE_TAKE;
 			break;
 		case CVG_RECEIVE_TAKE:
-			r->pace_us = cvg_pace_us(&r->barren, r->pass.nunits == 0, r->pass.applied, heartbeat_ms);
+			r->pace_us = pace_us(r, heartbeat_ms);
 			keep_pace(r, now);
 			break;
 		case CVG_RECEIVE_PAUSE:

@@ -14,7 +14,7 @@
  *			   +-------------------------------------------- (look for what lacks)
  *
  * When the peer has more than fits an answer, the next request is sent before
- * the answer at hand is applied; links.h says when.  Its position says where to
+ * the answer at hand is applied; pass.h says when.  Its position says where to
  * go on, its progress acknowledges only what is applied and flushed here.  When
  * there is nothing more, the next request follows the application, so that the
  * acknowledgement is prompt; the peer then answers when it has something, at the

@@ -11,7 +11,7 @@
 #ifndef CVG_CORE_GOSSIP_TOKEN_H
 #define CVG_CORE_GOSSIP_TOKEN_H
 
-#include "core/base/causality.h"
+#include "core/base/vclock.h"
 
 /* What a session may ask for besides a level; bits. */
 typedef enum CvgGuarantee

@@ -6,7 +6,7 @@
  *-------------------------------------------------------------------------
  */
 #include "core/majority/bids.h"
-#include "core/majority/voters.h"
+#include "core/majority/lease.h"
 
 void
 cvg_put_bid(CvgBuf *out, const CvgBid *bid)

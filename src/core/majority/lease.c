@@ -11,6 +11,16 @@
 #define CLOCK_MARGIN	100
 
 void
+cvg_get_name(CvgReader *r, char *name, size_t size)
+{
+	CvgSlice	s = cvg_get_slice(r, size - 1);
+
+	if (s.len > 0)
+		memcpy(name, s.data, s.len);
+	name[s.len] = '\0';
+}
+
+void
 cvg_lease_encode(const CvgLease *lease, CvgBuf *out)
 {
 	cvg_put_varint(out, (uint64) lease->number);

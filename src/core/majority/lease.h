@@ -15,7 +15,19 @@
 #ifndef CVG_CORE_MAJORITY_LEASE_H
 #define CVG_CORE_MAJORITY_LEASE_H
 
-#include "core/majority/voters.h"
+#include "core/base/buf.h"
+
+#define CVG_MAX_ELECTORS	64
+
+/* One incarnation of a node. */
+typedef struct CvgElector
+{
+	char		node_name[CVG_MAX_REPLICA_ID + 1];
+	char		replica_id[CVG_MAX_REPLICA_ID + 1];
+} CvgElector;
+
+/* Read a possibly empty name into a buffer of this size, with a terminating NUL. */
+extern void cvg_get_name(CvgReader *r, char *name, size_t size);
 
 typedef struct CvgLease
 {

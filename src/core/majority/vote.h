@@ -3,6 +3,12 @@
  * vote.h
  *	  A voter: its durable state, its requests and its answers.
  *
+ * Sets of voters are numbered, and each has one successor, chosen by a majority of its voters.  Set 0 consists of
+ * all members, and must be unanimous in choosing the first real set.
+ *
+ * A voter is one incarnation of a node, identified by its replica id.  A node restored from a backup has
+ * lost its promises, so it returns with a new id and must be chosen again.
+ *
  * Each lease is a separate Paxos register, with successive decisions and no log.  An asker gets a
  * majority's promise for its ballot, along with the last accepted value, and then has a majority accept
  * the next value.  The successor of a set of voters is decided in the same way.
@@ -21,6 +27,25 @@
 
 #include "core/majority/bids.h"
 #include "core/majority/lease.h"
+
+typedef struct CvgElectorate
+{
+	int64		number;			/* 0: all members, until there are voters */
+	int			n;
+	CvgElector	electors[CVG_MAX_ELECTORS];
+} CvgElectorate;
+
+/* How many of them have to agree. */
+extern int	cvg_electorate_quorum(const CvgElectorate *e);
+
+/* Do the sets have the same replica ids, ignoring their numbers and order? */
+extern bool cvg_electorate_same(const CvgElectorate *a, const CvgElectorate *b);
+
+/* The elector with this node name, or NULL. */
+extern const CvgElector *cvg_electorate_find(const CvgElectorate *e, const char *node_name);
+
+extern void cvg_electorate_encode(const CvgElectorate *e, CvgBuf *out);
+extern CvgStatus cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e);
 
 /* Register names.  A lease's name is prefixed with CVG_VOTE_LEASE. */
 #define CVG_VOTE_LEASE		'='

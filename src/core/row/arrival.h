@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * arrival.h
- *	  What becomes of a change that comes to a row.
+ *	  Where a row goes when a change comes to it, or when its key is inserted here.
  *
  * A row is in one of four places: live in its table, among the tombstones,
  * in the quarantine, or absent.  A change is applied by merging its state
@@ -204,5 +204,42 @@ extern bool cvg_row_release(CvgArrival *a);
 
 /* Find the row, and set "place" and "found". */
 extern void cvg_row_locate(CvgArrival *a);
+
+/* ---- a local insert ---- */
+
+typedef struct CvgInserted CvgInserted;
+
+typedef struct CvgInsertedOps
+{
+	/* May a tombstone have been written since the insert looked for one? */
+	bool		(*delete_possible) (CvgInserted *i);
+
+	/* One that still counts, in "found"; *known: it is the one that the insert has found.  Take it away. */
+	bool		(*find_tombstone) (CvgInserted *i, bool *known);
+	bool		(*take_tombstone) (CvgInserted *i);
+
+	/* A quarantined row of the key, in "found". */
+	bool		(*find_quarantined) (CvgInserted *i);
+
+	/* Is the row still there, as this transaction has inserted it or changed it since? */
+	bool		(*is_there) (CvgInserted *i);
+
+	/* Write it anew over another state, and what was found; sets "state". */
+	void		(*write_over) (CvgInserted *i, CvgSlice old);
+} CvgInsertedOps;
+
+struct CvgInserted
+{
+	const CvgInsertedOps *ops;
+	CvgSlice	state;			/* of the row */
+	CvgSlice	found;
+};
+
+/*
+ * Reconcile an inserted row with what else exists under its key.  By now we hold the key, but a delete may have
+ * been in progress when the insert looked for a tombstone, and a quarantined row is in no index of the table.
+ * The new row is written over both, since it is what the user has now, and to other nodes they are all one row.
+ */
+extern CvgStatus cvg_inserted_settle(CvgInserted *i);
 
 #endif							/* CVG_CORE_ROW_ARRIVAL_H */
