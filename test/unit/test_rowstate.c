@@ -926,6 +926,51 @@ test_sizes(void)
 	gen_reset();
 }
 
+/* Returns whether the shortcut for a sole writer took the write.  If so, the full way must come to the same. */
+static bool
+sole_agrees(bool insert, CvgSlice old, CvgStamp stamp)
+{
+	CvgLocalWrite write = {insert ? CVG_OP_INSERT : CVG_OP_DELETE};
+	CvgBuf		quick;
+	CvgBuf		full;
+	bool		taken;
+
+	cvg_buf_init(&quick);
+	cvg_buf_init(&full);
+	taken = cvg_row_write_sole(insert, old, ids[0], stamp, &quick);
+	if (taken)
+		CHECK(cvg_rowstate_write_at(&write, old, ids[0], stamp, &full) == CVG_OK, "it takes what is refused");
+	CHECK(cvg_slice_eq(cvg_buf_slice(&quick), cvg_buf_slice(&full)), "it writes other bytes");
+	cvg_buf_free(&quick);
+	cvg_buf_free(&full);
+	return taken;
+}
+
+static void
+test_sole(int cases)
+{
+	CHECK(sole_agrees(true, cvg_slice(NULL, 0), 5) && !sole_agrees(false, cvg_slice(NULL, 0), 5), "no row");
+	for (int i = 0; i < cases; i++)
+	{
+		bool		insert = unit_below(2);
+		Model		m;
+		CvgSlice	state;
+		CvgStamp	stamp;
+		bool		sole;
+
+		random_model(&m, 1 + unit_below(4) / 3, unit_below(2) ? 5 : 1000000);
+		state = model_bytes(&m);
+		stamp = m.vc[0] + unit_below(3);
+		sole = m.vc[0] != 0 && m.vc[1] == 0 && stamp > m.vc[0];
+		CHECK(sole_agrees(insert, state, stamp) == sole, "it takes exactly the rows of one writer");
+
+		/* damage must not get past it */
+		((uint8 *) state.data)[unit_below(state.len)] ^= unit_below(2) ? 1 << unit_below(8) : unit_below(4);
+		(void) sole_agrees(insert, cvg_slice(state.data, state.len - unit_below(8) / 7), PG_INT64_MAX);
+		gen_reset();
+	}
+}
+
 int
 main(void)
 {
@@ -940,6 +985,7 @@ main(void)
 	test_sizes();
 	test_damage(cases / 500);
 	test_noise(cases);
+	test_sole(cases);
 	test_small_worlds(cases >= 100000 ? 4 : 3);
 	test_random(cases);
 	return unit_done();

@@ -8,12 +8,11 @@
 #include "core/base/buf.h"
 
 #include "port/pg_bitutils.h"
-#include "port/pg_bswap.h"
 
 /* what the backend's allocator gives at most in one piece */
 #define CVG_BUF_MAX_SIZE	((size_t) 0x3fffffff)
 
-#define CVG_BUF_FIRST_SIZE	64
+#define CVG_BUF_FIRST_SIZE	128
 
 void
 cvg_buf_init(CvgBuf *buf)
@@ -105,18 +104,6 @@ cvg_put_u64(CvgBuf *buf, uint64 v)
 	cvg_put_bytes(buf, &v, sizeof(v));
 }
 
-uint32
-cvg_get_u32(CvgReader *r)
-{
-	uint32		v;
-
-	if (!cvg_reader_need(r, sizeof(v)))
-		return 0;
-	memcpy(&v, r->data + r->pos, sizeof(v));
-	r->pos += sizeof(v);
-	return pg_ntoh32(v);
-}
-
 uint64
 cvg_get_u64(CvgReader *r)
 {
@@ -125,57 +112,50 @@ cvg_get_u64(CvgReader *r)
 	return (hi << 32) | cvg_get_u32(r);
 }
 
-/*
- * Fast path for a varint of up to eight bytes, such as a stamp: gather its bits from one word.
- * Returns false if the varint is longer, or fewer than eight bytes are left.
- */
-static inline bool
-get_short_varint(CvgReader *r, uint64 *v)
+/* Of up to eight bytes, such as a stamp: its bits are gathered from one word. */
+static inline CvgVarint
+scan_word(const uint8 *data, uint64 word, int len)
 {
-	uint64		word;
-	uint64		ends;
-	int			bytes;
-
-	if (r->len - r->pos < sizeof(word))
-		return false;
-	memcpy(&word, r->data + r->pos, sizeof(word));
-#ifdef WORDS_BIGENDIAN
-	word = pg_bswap64(word);
-#endif
-	ends = ~word & UINT64CONST(0x8080808080808080);
-	if (ends == 0)
-		return false;
-	bytes = pg_rightmost_one_pos64(ends) / 8 + 1;
-	if (bytes > 1 && r->data[r->pos + bytes - 1] == 0)
-		r->status = CVG_E_NOT_CANONICAL;	/* overlong */
-	r->pos += bytes;
-	word &= UINT64CONST(0x7f7f7f7f7f7f7f7f) >> (64 - 8 * bytes);
+	if (len > 1 && data[len - 1] == 0)
+		return (CvgVarint) {0, len, CVG_E_NOT_CANONICAL};	/* overlong */
+	word &= UINT64CONST(0x7f7f7f7f7f7f7f7f) >> (64 - 8 * len);
 	word = (word & UINT64CONST(0x007f007f007f007f)) | (word & UINT64CONST(0x7f007f007f007f00)) >> 1;
 	word = (word & UINT64CONST(0x00003fff00003fff)) | (word & UINT64CONST(0x3fff00003fff0000)) >> 2;
 	word = (word & UINT64CONST(0x000000000fffffff)) | (word & UINT64CONST(0x0fffffff00000000)) >> 4;
-	*v = r->status == CVG_OK ? word : 0;
-	return true;
+	return (CvgVarint) {word, len, CVG_OK};
 }
 
-/* The reader ends up past the last byte that was examined, even on failure. */
-uint64
-cvg_get_long_varint(CvgReader *r)
+CvgVarint
+cvg_scan_varint(const uint8 *data, size_t pos, size_t end)
 {
 	uint64		v = 0;
 
-	if (r->status != CVG_OK || get_short_varint(r, &v))
-		return v;
-	for (int shift = 0; cvg_reader_need(r, 1); shift += 7)
+	if (end - pos >= sizeof(v))
 	{
-		uint8		b = r->data[r->pos++];
+		uint64		word;
+		uint64		ends;
 
-		cvg_reader_fail_if(r, shift == 63 && b > 1, CVG_E_MALFORMED);	/* beyond 64 bits */
-		cvg_reader_fail_if(r, shift > 0 && b == 0, CVG_E_NOT_CANONICAL);	/* overlong */
-		v |= (uint64) (b & 0x7f) << shift;
-		if ((b & 0x80) == 0)
-			break;
+		memcpy(&word, data + pos, sizeof(word));
+#ifdef WORDS_BIGENDIAN
+		word = pg_bswap64(word);
+#endif
+		ends = ~word & UINT64CONST(0x8080808080808080);
+		if (ends != 0)
+			return scan_word(data + pos, word, pg_rightmost_one_pos64(ends) / 8 + 1);
 	}
-	return cvg_reader_ok(r) ? v : 0;
+	for (int i = 0; pos + i < end; i++)
+	{
+		uint8		b = data[pos + i];
+
+		if (i == CVG_MAX_VARINT_SIZE - 1 && b > 1)
+			return (CvgVarint) {0, i + 1, CVG_E_MALFORMED}; /* beyond 64 bits */
+		if (i > 0 && b == 0)
+			return (CvgVarint) {0, i + 1, CVG_E_NOT_CANONICAL};
+		v |= (uint64) (b & 0x7f) << 7 * i;
+		if ((b & 0x80) == 0)
+			return (CvgVarint) {v, i + 1, CVG_OK};
+	}
+	return (CvgVarint) {0, (int) (end - pos), CVG_E_TRUNCATED};
 }
 
 int
@@ -190,21 +170,4 @@ void
 cvg_get_version(CvgReader *r, uint8 version)
 {
 	cvg_reader_fail_if(r, cvg_get_u8(r) != version, CVG_E_VERSION);
-}
-
-CvgSlice
-cvg_get_replica_id(CvgReader *r)
-{
-	CvgSlice	s = cvg_get_slice(r, CVG_MAX_REPLICA_ID);
-
-	if (r->status == CVG_OK && !cvg_replica_id_valid(s))
-		r->status = CVG_E_BAD_ID;
-	return s;
-}
-
-CvgStatus
-cvg_reader_finish(CvgReader *r, CvgError *err)
-{
-	cvg_reader_fail_if(r, r->pos != r->len, CVG_E_TRAILING);
-	return cvg_reader_ok(r) ? CVG_OK : cvg_fail(err, r->status, r->pos);
 }

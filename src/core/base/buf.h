@@ -14,6 +14,7 @@
 #define CVG_CORE_BASE_BUF_H
 
 #include "core/base/base.h"
+#include "port/pg_bswap.h"
 
 #define CVG_MAX_VARINT_SIZE	10
 
@@ -48,7 +49,6 @@ extern void cvg_put_slice(CvgBuf *buf, CvgSlice s);
 extern void cvg_put_u32(CvgBuf *buf, uint32 v);
 extern void cvg_put_u64(CvgBuf *buf, uint64 v);
 
-extern uint32 cvg_get_u32(CvgReader *r);
 extern uint64 cvg_get_u64(CvgReader *r);
 
 /* A count of up to max elements, for which the remaining bytes must have room; 0 on failure. */
@@ -57,27 +57,38 @@ extern int	cvg_get_count(CvgReader *r, size_t min_size, int max);
 /* The version byte of a message; any other version sets CVG_E_VERSION. */
 extern void cvg_get_version(CvgReader *r, uint8 version);
 
-/* A replica id: length-prefixed slice that passes cvg_replica_id_valid(). */
-extern CvgSlice cvg_get_replica_id(CvgReader *r);
-
-/* Sets CVG_E_TRAILING unless everything was read; returns the status. */
-extern CvgStatus cvg_reader_finish(CvgReader *r, CvgError *err);
-
 static inline void
 cvg_reader_init(CvgReader *r, CvgSlice s)
 {
 	*r = (CvgReader) {s.data, s.len, 0, CVG_OK};
 }
 
-/* What follows is inline, as large values are read with it entry by entry. */
-extern uint64 cvg_get_long_varint(CvgReader *r);
+/*
+ * What follows is inline, as large values are read with it entry by entry.  None of it hands the reader to another
+ * function, so that the compiler can keep it in registers.
+ */
+typedef struct CvgVarint
+{
+	uint64		value;
+	int			len;			/* bytes that were examined, even on failure */
+	CvgStatus	status;
+} CvgVarint;
 
-static inline uint64
+extern CvgVarint cvg_scan_varint(const uint8 *data, size_t pos, size_t end);
+
+static pg_attribute_always_inline uint64
 cvg_get_varint(CvgReader *r)
 {
-	if (r->status == CVG_OK && r->pos < r->len && r->data[r->pos] < 0x80)
+	CvgVarint	v;
+
+	if (unlikely(r->status != CVG_OK))
+		return 0;
+	if (likely(r->pos < r->len && r->data[r->pos] < 0x80))
 		return r->data[r->pos++];
-	return cvg_get_long_varint(r);
+	v = cvg_scan_varint(r->data, r->pos, r->len);
+	r->pos += v.len;
+	r->status = v.status;
+	return v.value;
 }
 
 static inline bool
@@ -134,7 +145,7 @@ cvg_get_u8(CvgReader *r)
 }
 
 /* A varint that must fit 0..max; a larger one sets CVG_E_LIMIT and returns 0. */
-static inline uint64
+static pg_attribute_always_inline uint64
 cvg_get_varint_max(CvgReader *r, uint64 max)
 {
 	uint64		v = cvg_get_varint(r);
@@ -167,6 +178,34 @@ static inline CvgSlice
 cvg_get_slice(CvgReader *r, size_t max)
 {
 	return cvg_get_bytes(r, (size_t) cvg_get_varint_max(r, max));
+}
+
+static inline uint32
+cvg_get_u32(CvgReader *r)
+{
+	uint32		v = 0;
+
+	if (cvg_reader_need(r, sizeof(v)))
+		memcpy(&v, cvg_get_bytes(r, sizeof(v)).data, sizeof(v));
+	return pg_ntoh32(v);
+}
+
+/* A replica id: length-prefixed slice that passes cvg_replica_id_valid(). */
+static inline CvgSlice
+cvg_get_replica_id(CvgReader *r)
+{
+	CvgSlice	s = cvg_get_slice(r, CVG_MAX_REPLICA_ID);
+
+	cvg_reader_fail_if(r, !cvg_replica_id_valid(s), CVG_E_BAD_ID);
+	return s;
+}
+
+/* Sets CVG_E_TRAILING unless everything was read; returns the status. */
+static inline CvgStatus
+cvg_reader_finish(CvgReader *r, CvgError *err)
+{
+	cvg_reader_fail_if(r, r->pos != r->len, CVG_E_TRAILING);
+	return cvg_reader_ok(r) ? CVG_OK : cvg_fail(err, r->status, r->pos);
 }
 
 static inline void
@@ -212,6 +251,12 @@ cvg_store_varint(uint8 *p, uint64 v)
 	return p;
 }
 
+static inline uint8 *
+cvg_store_bytes(uint8 *p, const void *data, size_t len)
+{
+	return (uint8 *) memcpy(p, data, len) + len;
+}
+
 static inline size_t
 cvg_varint_size(uint64 v)
 {
@@ -229,10 +274,16 @@ cvg_buf_slice(const CvgBuf *buf)
 }
 
 /* Signed integers: 0, -1, 1, -2, ... as varints 0, 1, 2, 3, ... */
+static inline uint64
+cvg_zigzag(int64 v)
+{
+	return ((uint64) v << 1) ^ (v < 0 ? ~UINT64CONST(0) : 0);
+}
+
 static inline void
 cvg_put_signed(CvgBuf *out, int64 v)
 {
-	cvg_put_varint(out, ((uint64) v << 1) ^ (v < 0 ? ~UINT64CONST(0) : 0));
+	cvg_put_varint(out, cvg_zigzag(v));
 }
 
 static inline int64

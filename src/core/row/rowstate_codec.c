@@ -57,6 +57,7 @@
 
 /* The first byte: version above, flags below. */
 #define VERSION_SHIFT	5
+#define HEAD			(CVG_ROWSTATE_VERSION << VERSION_SHIFT)
 #define FLAG_DELETED	0x01
 #define FLAGS_MASK		0x1f
 #define FLAG_CELLS		0x02
@@ -74,7 +75,7 @@
 #define MIN_END_BYTES		3
 
 /* A stamp, written as its signed difference from base. */
-static inline CvgStamp
+static pg_attribute_always_inline CvgStamp
 get_stamp(CvgReader *r, CvgStamp base)
 {
 	int64		stamp;
@@ -109,7 +110,7 @@ get_dot(CvgReader *r, const CvgRowParts *parts)
 }
 
 /* The numbers of replicas and units, for which the remaining bytes must have room. */
-static inline void
+static pg_attribute_always_inline void
 get_shape(CvgReader *r, int *nreplicas, int *nunits)
 {
 	uint64		shape = cvg_get_varint_max(r, CVG_MAX_UNITS * 8 + SHAPE_REPLICAS);
@@ -123,7 +124,7 @@ get_shape(CvgReader *r, int *nreplicas, int *nunits)
 }
 
 /* Step over a varint. */
-static inline void
+static pg_attribute_always_inline void
 skip_varint(CvgReader *r)
 {
 	size_t		pos = r->pos;
@@ -137,7 +138,7 @@ skip_varint(CvgReader *r)
 }
 
 /* What comes before the birth's stamp is relative to it, so that is read first. */
-static inline CvgStamp
+static pg_attribute_always_inline CvgStamp
 skip_to_birth(CvgReader *r, int nreplicas, int nunits)
 {
 	CvgStamp	birth;
@@ -154,7 +155,7 @@ skip_to_birth(CvgReader *r, int nreplicas, int nunits)
 	return birth;
 }
 
-static void
+static pg_attribute_always_inline void
 get_replica_stamps(CvgReader *r, CvgRowParts *parts, int n)
 {
 	for (int i = 0; i < n; i++)
@@ -170,7 +171,7 @@ get_replica_stamps(CvgReader *r, CvgRowParts *parts, int n)
 	cvg_reader_fail_if(r, parts->birth.stamp > parts->replicas[parts->birth.replica].vc, CVG_E_MALFORMED);
 }
 
-static void
+static pg_attribute_always_inline void
 get_unit_dots(CvgReader *r, CvgRowParts *parts, int n)
 {
 	for (int i = 0; i < n && cvg_reader_ok(r); i++)
@@ -181,7 +182,7 @@ get_unit_dots(CvgReader *r, CvgRowParts *parts, int n)
 	parts->nunits = n;
 }
 
-static void
+static pg_attribute_always_inline void
 get_ids(CvgReader *r, CvgRowParts *parts)
 {
 	uint32		prev = 0;
@@ -202,7 +203,7 @@ get_ids(CvgReader *r, CvgRowParts *parts)
 }
 
 /* Everything up to the clocks of a deleted row.  On failure the parts are empty. */
-static void
+static pg_attribute_always_inline void
 get_head(CvgReader *r, CvgRowParts *parts)
 {
 	uint8		head = cvg_get_u8(r);
@@ -256,7 +257,7 @@ get_clock(CvgReader *r, CvgRowParts *parts, size_t field)
 	return n;
 }
 
-static void
+static pg_attribute_always_inline void
 get_deleted(CvgReader *r, CvgRowParts *parts)
 {
 	for (int i = 0; i < parts->nreplicas; i++)
@@ -394,10 +395,16 @@ cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err)
 		if (cvg_reader_ok(&r) && !parts_consistent(parts))
 			cvg_reader_fail(&r, CVG_E_MALFORMED);
 	}
-	if (cvg_reader_ok(&r) && parts->ends)
-		get_ended(&r, parts);
-	if (cvg_reader_ok(&r) && cvg_rowstate_has_cells(bytes))
-		get_cells(&r, parts);
+	if (cvg_reader_ok(&r) && (parts->ends || cvg_rowstate_has_cells(bytes)))
+	{
+		CvgReader	rest = r;	/* so that r can stay in registers */
+
+		if (parts->ends)
+			get_ended(&rest, parts);
+		if (cvg_reader_ok(&rest) && cvg_rowstate_has_cells(bytes))
+			get_cells(&rest, parts);
+		r = rest;
+	}
 	status = cvg_reader_finish(&r, err);
 	if (status != CVG_OK)
 		cvg_row_free(parts);
@@ -461,75 +468,95 @@ cvg_rowstate_has_cells(CvgSlice state)
 	return state.len > 0 && (state.data[0] & FLAG_CELLS) != 0;
 }
 
-static inline void
-put_dot(CvgBuf *out, const CvgRowParts *parts, int replica, CvgStamp stamp)
-{
-	CvgStamp	latest = parts->replicas[replica].vc;
+/* Most bytes of a dot, and of a replica with its stamp, and its dots in four clocks, but without its id. */
+#define MAX_DOT_BYTES		(3 + CVG_MAX_VARINT_SIZE)
+#define MAX_REPLICA_BYTES	(1 + CVG_MAX_VARINT_SIZE + 4 * MAX_DOT_BYTES)
 
-	Assert(stamp > 0 && stamp <= latest);
-	cvg_put_varint(out, (uint64) replica * 2 + (stamp < latest ? 1 : 0));
-	if (stamp < latest)
-		cvg_put_varint(out, (uint64) (latest - stamp));
+/* Of the flags, the shape, the birth, and the counts of four clocks. */
+#define MAX_FIXED_BYTES		(1 + 2 * 3 + MAX_DOT_BYTES + 4 * 3)
+
+static inline uint8 *
+store_dot(uint8 *p, const CvgRowParts *parts, CvgRowDot dot)
+{
+	CvgStamp	below = parts->replicas[dot.replica].vc - dot.stamp;
+
+	Assert(dot.stamp > 0 && below >= 0);
+	p = cvg_store_varint(p, (uint64) dot.replica * 2 + (below > 0 ? 1 : 0));
+	return below > 0 ? cvg_store_varint(p, (uint64) below) : p;
 }
 
-static pg_attribute_always_inline void
-put_clock(CvgBuf *out, const CvgRowParts *parts, size_t field)
+static pg_attribute_always_inline uint8 *
+store_clock(uint8 *p, const CvgRowParts *parts, int nreplicas, size_t field)
 {
 	int			n = 0;
 
-	for (int i = 0; i < parts->nreplicas; i++)
+	for (int i = 0; i < nreplicas; i++)
 		n += cvg_row_clock_entry(&parts->replicas[i], field) != 0;
-	cvg_put_varint(out, (uint64) n);
-	for (int i = 0; i < parts->nreplicas; i++)
+	p = cvg_store_varint(p, (uint64) n);
+	for (int i = 0; i < nreplicas; i++)
 	{
-		CvgStamp	stamp = cvg_row_clock_entry(&parts->replicas[i], field);
+		CvgRowDot	dot = {cvg_row_clock_entry(&parts->replicas[i], field), i};
 
-		if (stamp != 0)
-			put_dot(out, parts, i, stamp);
+		if (dot.stamp != 0)
+			p = store_dot(p, parts, dot);
 	}
+	return p;
+}
+
+/* All but the ends and the cells.  n is the number of replicas. */
+static pg_attribute_always_inline void
+put_head(const CvgRowParts *parts, int n, CvgBuf *out)
+{
+	size_t		room = MAX_FIXED_BYTES + parts->nunits * (MAX_DOT_BYTES + sizeof(uint32));
+	uint8	   *p;
+
+	for (int i = 0; i < n; i++)
+		room += MAX_REPLICA_BYTES + parts->replicas[i].id.len;
+	cvg_buf_reserve(out, room);
+	p = out->data + out->len;
+	*p++ = HEAD | (parts->deleted ? FLAG_DELETED : 0) | (parts->anew ? FLAG_ANEW : 0) |
+		(parts->ends ? FLAG_ENDS : 0) | (parts->ncells > 0 ? FLAG_CELLS : 0);
+	p = cvg_store_varint(p, (uint64) parts->nunits * 8 + Min(n - 1, SHAPE_REPLICAS));
+	if (n > SHAPE_REPLICAS)
+		p = cvg_store_varint(p, (uint64) (n - SHAPE_REPLICAS - 1));
+	for (int i = 0; i < n; i++)
+		p = cvg_store_varint(p, cvg_zigzag(parts->replicas[i].vc - parts->birth.stamp));	/* both are positive */
+	if (n > 1)
+		p = cvg_store_varint(p, (uint64) parts->birth.replica);
+	for (int i = 0; i < parts->nunits; i++)
+		p = store_dot(p, parts, parts->units[i].dot);
+	p = cvg_store_varint(p, (uint64) parts->birth.stamp);
+	for (int i = 0; i < parts->nunits; i++)
+		p = cvg_store_bytes(p, &(uint32) {pg_hton32(parts->units[i].id)}, sizeof(uint32));
+	for (int i = 0; i < n; i++)
+		p = cvg_store_bytes(cvg_store_varint(p, parts->replicas[i].id.len), parts->replicas[i].id.data, parts->replicas[i].id.len);
+	if (parts->deleted)
+	{
+		p = store_clock(p, parts, n, offsetof(CvgRowReplica, w));
+		p = store_clock(p, parts, n, offsetof(CvgRowReplica, d));
+		p = store_clock(p, parts, n, offsetof(CvgRowReplica, o));
+		p = store_clock(p, parts, n, offsetof(CvgRowReplica, e));
+	}
+	out->len = p - out->data;
 }
 
 /* Append the bytes.  Units not larger than the birth must be gone already. */
 void
 cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 {
-	int			n = parts->nreplicas;
-
-	Assert(n > 0);
-	cvg_put_u8(out, CVG_ROWSTATE_VERSION << VERSION_SHIFT |
-			   (parts->deleted ? FLAG_DELETED : 0) |
-			   (parts->anew ? FLAG_ANEW : 0) |
-			   (parts->ends ? FLAG_ENDS : 0) |
-			   (parts->ncells > 0 ? FLAG_CELLS : 0));
-	cvg_put_varint(out, (uint64) parts->nunits * 8 + Min(n - 1, SHAPE_REPLICAS));
-	if (n > SHAPE_REPLICAS)
-		cvg_put_varint(out, (uint64) (n - SHAPE_REPLICAS - 1));
-	for (int i = 0; i < n; i++)
-		cvg_put_signed(out, parts->replicas[i].vc - parts->birth.stamp);	/* both are positive */
-	if (n > 1)
-		cvg_put_varint(out, (uint64) parts->birth.replica);
-	for (int i = 0; i < parts->nunits; i++)
-		put_dot(out, parts, parts->units[i].dot.replica, parts->units[i].dot.stamp);
-	cvg_put_varint(out, (uint64) parts->birth.stamp);
-	for (int i = 0; i < parts->nunits; i++)
-		cvg_put_u32(out, parts->units[i].id);
-	for (int i = 0; i < n; i++)
-		cvg_put_slice(out, parts->replicas[i].id);
-	if (parts->deleted)
-	{
-		put_clock(out, parts, offsetof(CvgRowReplica, w));
-		put_clock(out, parts, offsetof(CvgRowReplica, d));
-		put_clock(out, parts, offsetof(CvgRowReplica, o));
-		put_clock(out, parts, offsetof(CvgRowReplica, e));
-	}
+	/* most rows have one writer, for which the compiler leaves out the loops */
+	if (parts->nreplicas == 1)
+		put_head(parts, 1, out);
+	else
+		put_head(parts, parts->nreplicas, out);
 	if (parts->ends)
 		cvg_put_varint(out, (uint64) parts->nended);
 	for (int i = 0; i < parts->nended; i++)
 	{
 		const CvgRowEnd *end = &parts->ended[i];
 
-		put_dot(out, parts, end->dot.replica, end->dot.stamp);
-		put_dot(out, parts, end->birth.replica, end->birth.stamp);
+		cvg_buf_reserve(out, 2 * MAX_DOT_BYTES);
+		out->len = store_dot(store_dot(out->data + out->len, parts, end->dot), parts, end->birth) - out->data;
 		cvg_put_slice(out, end->undone);
 	}
 	if (parts->ncells > 0)
@@ -541,4 +568,139 @@ cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 			cvg_put_slice(out, parts->cells[i].body);
 		}
 	}
+}
+
+/* ----------------------------------------------------------------
+ *		Rows of a sole writer
+ * ----------------------------------------------------------------
+ */
+
+/* How far a dot lies below the clock of the only replica. */
+static pg_attribute_always_inline uint64
+get_below(CvgReader *r)
+{
+	uint8		older = cvg_get_u8(r);
+	uint64		below = older != 0 ? cvg_get_varint(r) : 0;
+
+	cvg_reader_fail_if(r, older != (below > 0 ? 1 : 0), CVG_E_MALFORMED);
+	return below;
+}
+
+static pg_attribute_always_inline CvgStamp
+get_sole_clock(CvgReader *r, CvgStamp vc)
+{
+	uint64		below;
+
+	if (cvg_get_varint_max(r, 1) == 0)
+		return 0;
+	below = get_below(r);
+	cvg_reader_fail_if(r, below >= (uint64) vc, CVG_E_MALFORMED);
+	return cvg_reader_ok(r) ? vc - (CvgStamp) below : 0;
+}
+
+static inline uint8 *
+store_sole_clock(uint8 *p, CvgStamp vc, CvgStamp stamp)
+{
+	*p++ = stamp != 0;
+	if (stamp != 0)
+		*p++ = stamp < vc;
+	return stamp != 0 && stamp < vc ? cvg_store_varint(p, vc - stamp) : p;
+}
+
+/* A state that one replica has written alone, and that has neither ends nor cells. */
+typedef struct Sole
+{
+	uint8		head;
+	int			nunits;
+	uint64		below[CVG_ROW_INLINE_UNITS];
+	CvgStamp	birth;
+	CvgSlice	lasting;		/* the bytes of the birth and the ids */
+	CvgRowReplica rep;
+} Sole;
+
+/* False for any other state, valid or not. */
+static pg_attribute_always_inline bool
+get_sole(CvgSlice state, CvgSlice replica, Sole *s)
+{
+	CvgRowReplica *rep = &s->rep;
+	CvgReader	r;
+	uint64		shape;
+	int64		age;
+	uint64		least = PG_UINT64_MAX;
+	uint32		prev = 0;
+
+	cvg_reader_init(&r, state);
+	s->head = cvg_get_u8(&r);
+	shape = cvg_get_varint_max(&r, CVG_ROW_INLINE_UNITS * 8);
+	age = cvg_get_signed(&r);
+	if ((s->head != HEAD && (s->head & ~FLAG_ANEW) != (HEAD | FLAG_DELETED)) || shape % 8 != 0 || age < 0)
+		return false;
+	s->nunits = shape / 8;
+	for (int i = 0; i < s->nunits; i++)
+	{
+		s->below[i] = get_below(&r);
+		cvg_reader_fail_if(&r, s->below[i] >= age, CVG_E_MALFORMED);
+		least = Min(least, s->below[i]);
+	}
+	s->lasting.data = state.data + r.pos;
+	s->birth = cvg_get_int64(&r);
+	for (int i = 0; i < s->nunits; i++)
+	{
+		uint32		id = cvg_get_u32(&r);
+
+		cvg_reader_fail_if(&r, id <= prev, CVG_E_MALFORMED);
+		prev = id;
+	}
+	if (!cvg_slice_eq(cvg_get_slice(&r, replica.len), replica) || s->birth == 0 || pg_add_s64_overflow(s->birth, age, &rep->vc))
+		return false;
+	s->lasting.len = state.data + r.pos - s->lasting.data;
+	rep->w = rep->vc;
+	if (s->head != HEAD)
+	{
+		rep->w = get_sole_clock(&r, rep->vc);
+		rep->d = get_sole_clock(&r, rep->vc);
+		rep->o = get_sole_clock(&r, rep->vc);
+		rep->e = get_sole_clock(&r, rep->vc);
+		if (rep->d == 0 || rep->e > rep->d || Max(rep->w, rep->d) != rep->vc || s->birth > rep->w || least < rep->vc - rep->w)
+			return false;
+	}
+	return cvg_reader_ok(&r) && cvg_reader_at_end(&r);
+}
+
+bool
+cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgBuf *out)
+{
+	Sole		s;
+	uint8	   *p;
+
+	s.head = HEAD;
+	s.rep = (CvgRowReplica) {0};
+	if (!cvg_replica_id_valid(replica) || !(old.len == 0 ? insert : get_sole(old, replica, &s)) || stamp <= s.rep.vc)
+		return false;
+	cvg_buf_reserve(out, MAX_FIXED_BYTES + MAX_REPLICA_BYTES + replica.len + (insert ? 0 : s.nunits) * (MAX_DOT_BYTES + sizeof(uint32)));
+	p = out->data + out->len;
+	if (insert)
+	{
+		*p++ = s.head;
+		*p++ = 0;				/* no units */
+		*p++ = 0;				/* the birth is the latest write */
+		p = cvg_store_bytes(cvg_store_varint(cvg_store_varint(p, stamp), replica.len), replica.data, replica.len);
+	}
+	else
+	{
+		*p++ = s.head | FLAG_DELETED;
+		p = cvg_store_varint(cvg_store_varint(p, s.nunits * 8), cvg_zigzag(stamp - s.birth));
+		for (int i = 0; i < s.nunits; i++)
+			p = cvg_store_varint(cvg_store_varint(p, 1), s.below[i] + (stamp - s.rep.vc));
+		p = cvg_store_bytes(p, s.lasting.data, s.lasting.len);
+	}
+	if (!insert || s.head != HEAD)
+	{
+		p = store_sole_clock(p, stamp, insert ? stamp : s.rep.w);
+		p = store_sole_clock(p, stamp, insert ? s.rep.d : stamp);
+		p = store_sole_clock(p, stamp, insert ? s.rep.o : s.rep.vc);
+		p = store_sole_clock(p, stamp, insert ? s.rep.d : s.rep.e);
+	}
+	out->len = p - out->data;
+	return true;
 }

@@ -150,4 +150,11 @@ extern void cvg_row_load_clock(CvgSlice state, CvgRowParts *parts);
 
 extern void cvg_row_encode(const CvgRowParts *parts, CvgBuf *out);
 
+/*
+ * Insert or delete a row that only this replica has written, without taking its state apart: that is nearly every
+ * row of a reload.  The result is that of cvg_rowstate_write_at() for a write without a mark or cells.  False, with
+ * nothing appended, if that function has to do it.
+ */
+extern bool cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgBuf *out);
+
 #endif							/* CVG_CORE_ROW_ROWSTATE_PARTS_H */

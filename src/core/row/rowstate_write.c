@@ -309,8 +309,13 @@ cvg_rowstate_insert(CvgSlice old, CvgSlice replica, CvgStamp stamp, bool anew, C
 CvgStatus
 cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, const CvgStamper *stamper, CvgBuf *out)
 {
-	CvgStatus	status = cvg_rowstate_write_at(write, old, stamper->replica, stamper->draw(stamper->arg), out);
+	CvgStamp	stamp = stamper->draw(stamper->arg);
+	CvgStatus	status;
 
+	if (write->op != CVG_OP_UPDATE && !write->marked && write->ncells == 0 &&
+		cvg_row_write_sole(write->op == CVG_OP_INSERT, old, stamper->replica, stamp, out))
+		return CVG_OK;
+	status = cvg_rowstate_write_at(write, old, stamper->replica, stamp, out);
 	if (status != CVG_E_FORBIDDEN)
 		return status;
 	stamper->observe(stamper->arg, cvg_rowstate_last_dot(old).stamp);
