@@ -50,6 +50,8 @@ cvg_find_current(const CvgWriter *w, TupleTableSlot **slot)
 	TupleTableSlot *next = NULL;
 	HeapTupleHeader header;
 
+	if (TTS_IS_VIRTUAL(*slot))
+		return true;			/* of load.c, where nobody writes in between */
 	while (!is_current(header = header_of(*slot)))
 	{
 		ItemPointerData tid = header->t_ctid;
