@@ -45,12 +45,17 @@ cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq
 	return cvg_meta_form_tuple(rel, values, nulls, CVG_LOG_COLUMNS);
 }
 
+Datum
+cvg_log_part_value(Datum bytes)
+{
+	return VARSIZE(DatumGetPointer(bytes)) < BLCKSZ ? cvg_varlena_compress(bytes) : bytes;
+}
+
 HeapTuple
 cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq,
 				   CvgStamp stamp, int64 spill, CvgSlice body)
 {
-	/* the parts of a large transaction hold many rows that are alike */
-	Datum		bytes = part > 0 && body.len < BLCKSZ ? cvg_varlena_compress(cvg_varlena_copy(body)) : cvg_varlena_copy(body);
+	Datum		bytes = part > 0 ? cvg_log_part_value(cvg_varlena_copy(body)) : cvg_varlena_copy(body);
 	HeapTuple	tuple = cvg_log_tuple_of(rel, origin, seq, part, prev_seq, stamp, spill, bytes);
 
 	pfree(DatumGetPointer(bytes));

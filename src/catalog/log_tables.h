@@ -42,6 +42,9 @@ extern HeapTuple cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int p
 extern HeapTuple cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part,
 								  int64 prev_seq, CvgStamp stamp, int64 spill, Datum body);
 
+/* A part as it is stored: compressed, since it holds many rows that are alike.  Takes over the value. */
+extern Datum cvg_log_part_value(Datum bytes);
+
 /* One of its int8 columns; 0 if it is null. */
 extern int64 cvg_log_number(Relation rel, HeapTuple tuple, CvgLogColumn column);
 

@@ -3,13 +3,13 @@
  * xactlog.c
  *	  From captured changes to a log entry.
  *
- * Changes are appended to memory, and beyond CVG_SPILL_BYTES to a temporary
- * file, so memory is bounded for any transaction.  A subtransaction notes
- * the length at its first change and cuts back to it when it aborts.
+ * Changes are appended to memory.  Beyond CVG_SPILL_BYTES they are cut into parts, which go to a temporary
+ * file as the log will hold them, sealed and compressed; so memory is bounded for any transaction.  A subtransaction
+ * notes the position of its first change, at which a part always begins, and cuts back to it when it aborts.
  *
  * At PRE_COMMIT, in this order:
  *	 1. descriptors that the log does not have yet are stored;
- *	 2. changes of a spilled transaction are copied to the log as parts, under
+ *	 2. the parts of a spilled transaction are copied to the log, under
  *	    a key made from its first stamp, for the seq is not known;
  *	 3. under commit_lock: seq, commit stamp, horizon and a place in the log
  *	    (ownlog.c) are taken, and the seq is entered in our in-flight slot;
@@ -34,9 +34,12 @@
  */
 #include "compat.h"
 
+#include "access/htup_details.h"
+#include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
 #include "catalog/descriptors.h"
+#include "catalog/log_tables.h"
 #include "catalog/meta.h"
 #include "core/gossip/progress.h"
 #include "figures.h"
@@ -47,6 +50,7 @@
 #include "storage/buffile.h"
 #include "utils/memutils.h"
 #include "utils/resowner.h"
+#include "varlena.h"
 
 /* Changes held in memory before they go to a file. */
 #define CVG_SPILL_BYTES		(1024 * 1024)
@@ -57,10 +61,22 @@
 /* A part that must hold one larger change grows up to this. */
 #define CVG_PART_MAX_BYTES	(64 * 1024 * 1024)
 
+/* What the temporary file holds. */
+typedef struct Spilled
+{
+	int64		file_bytes;
+	int64		change_bytes;
+	int64		nparts;
+	uint32		seal;			/* of the last part */
+} Spilled;
+
+/* Where a subtransaction began to capture. */
 typedef struct SubxactMark
 {
 	SubTransactionId subid;
-	int64		bytes;			/* total length when it began to capture */
+	Spilled		spilled;
+	size_t		tail;			/* bytes after that */
+	Spilled		moved;			/* the same position, once the spill that is under way has succeeded */
 	int64		nchanges;
 	bool		announced;
 } SubxactMark;
@@ -81,10 +97,10 @@ typedef struct XactLog
 	bool		looked;			/* deleters_seen is set */
 	uint64		deleters_seen;	/* db->deleters at the first look for a tombstone */
 	MemoryContext mcxt;			/* all below; child of TopTransactionContext */
-	CvgBuf		tail;			/* changes after file_bytes */
+	CvgBuf		tail;			/* changes that are not in the file */
 	size_t		change_start;
 	BufFile    *file;
-	int64		file_bytes;
+	Spilled		spilled;
 	int64		nchanges;
 	bool		announced;		/* make an entry, even of no changes */
 	int			ndescriptors;
@@ -240,7 +256,7 @@ prepare_change(void)
 	if (subid == TopSubTransactionId || (xl.nmarks > 0 && xl.marks[xl.nmarks - 1].subid >= subid))
 		return;
 	old = MemoryContextSwitchTo(xl.mcxt);
-	*CVG_PUSH(xl.marks, xl.nmarks, xl.max_marks) = (SubxactMark) {subid, xl.file_bytes + xl.tail.len, xl.nchanges, xl.announced};
+	*CVG_PUSH(xl.marks, xl.nmarks, xl.max_marks) = (SubxactMark) {subid, xl.spilled, xl.tail.len, {0}, xl.nchanges, xl.announced};
 	MemoryContextSwitchTo(old);
 }
 
@@ -277,37 +293,90 @@ seek(int64 position)
 				 errmsg("could not seek in temporary file of captured changes: %m")));
 }
 
+/* The length of the next part: whole changes, or a piece of one that is larger than a row of the log should be. */
+static size_t
+part_length(size_t from, size_t to, size_t *change_end)
+{
+	if (*change_end == from)
+	{
+		while (*change_end < to)
+		{
+			size_t		size = cvg_change_size(cvg_slice(xl.tail.data + *change_end, to - *change_end));
+
+			if (*change_end > from && *change_end - from + size > CVG_PART_BYTES)
+				break;
+			*change_end += size;
+		}
+	}
+	return Min(*change_end - from, CVG_PART_MAX_BYTES);
+}
+
+/* Append a range of the tail to the file, as the values of parts. */
+static void
+write_parts(size_t from, size_t to, Spilled *spilled)
+{
+	for (size_t change_end = from, len; from < to; from += len)
+	{
+		CvgBuf		buf;
+		Pointer		part;
+
+		len = part_length(from, to, &change_end);
+		cvg_varlena_begin(&buf);
+		cvg_buf_reserve(&buf, len + sizeof(spilled->seal));
+		cvg_put_bytes(&buf, xl.tail.data + from, len);
+		cvg_seal(&buf, VARHDRSZ, &spilled->seal);
+		part = DatumGetPointer(cvg_log_part_value(cvg_varlena_finish(&buf)));
+		BufFileWrite(xl.file, part, VARSIZE(part));
+		spilled->file_bytes += VARSIZE(part);
+		spilled->change_bytes += len;
+		spilled->nparts++;
+		pfree(part);
+	}
+}
+
 /*
- * Move the tail to the file.  The file belongs to the top transaction, whose abort closes it.  We must not close
- * it during an abort ourselves: closing writes what is still buffered, and an error at that point, such as a full
- * disk, would bring the server down.
+ * Move the tail to the file.  An error leaves the tail and the marks as they were.
+ *
+ * The file belongs to the top transaction, whose abort closes it.  We must not close it during an abort ourselves:
+ * closing writes what is still buffered, and an error at that point, such as a full disk, would bring the server down.
  */
 static void
 spill(void)
 {
+	MemoryContext old = MemoryContextSwitchTo(xl.mcxt);
+	Spilled		spilled = xl.spilled;
+	size_t		done = 0;
+
 	if (xl.file == NULL)
 	{
-		MemoryContext old = MemoryContextSwitchTo(xl.mcxt);
 		ResourceOwner oldowner = CurrentResourceOwner;
 
 		CurrentResourceOwner = TopTransactionResourceOwner;
 		xl.file = BufFileCreateTemp(false);
 		CurrentResourceOwner = oldowner;
-		MemoryContextSwitchTo(old);
 	}
-	seek(xl.file_bytes);		/* a subtransaction's abort may have moved the end */
-	BufFileWrite(xl.file, xl.tail.data, xl.tail.len);
-	xl.file_bytes += xl.tail.len;
+	seek(spilled.file_bytes);	/* a subtransaction's abort may have moved the end */
+	for (SubxactMark *mark = xl.marks; mark < xl.marks + xl.nmarks; mark++)
+	{
+		write_parts(done, mark->tail, &spilled);
+		done = mark->tail;
+		mark->moved = mark->tail > 0 ? spilled : mark->spilled;
+	}
+	write_parts(done, xl.tail.len, &spilled);
+	xl.spilled = spilled;
+	for (int i = 0; i < xl.nmarks; i++)
+	{
+		xl.marks[i].spilled = xl.marks[i].moved;
+		xl.marks[i].tail = 0;
+	}
 	if (xl.tail.size > 4 * CVG_SPILL_BYTES)
 	{
 		/* one huge row made it large: do not keep that */
-		MemoryContext old = MemoryContextSwitchTo(xl.mcxt);
-
 		cvg_buf_free(&xl.tail);
 		cvg_buf_init(&xl.tail);
-		MemoryContextSwitchTo(old);
 	}
 	cvg_buf_reset(&xl.tail);
+	MemoryContextSwitchTo(old);
 }
 
 CvgBuf *
@@ -341,90 +410,39 @@ cvg_xactlog_end(void)
  * ----------------------------------------------------------------
  */
 
-/* Fill buf with at least "need" bytes if the file has them. */
 static void
-read_spilled(CvgBuf *buf, int64 *left, size_t need)
+read_spilled(void *to, size_t len)
 {
-	while (buf->len < need && *left > 0)
-	{
-		size_t		n = Min((int64) Max(need - buf->len, CVG_PART_BYTES), *left);
-
-		cvg_buf_grow(buf, n);
-		if (BufFileRead(xl.file, buf->data + buf->len, n) != n)
-			ereport(ERROR,
-					(errcode_for_file_access(),
-					 errmsg("could not read temporary file of captured changes: %m")));
-		buf->len += n;
-		*left -= n;
-	}
+	if (BufFileRead(xl.file, to, len) != len)
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not read temporary file of captured changes: %m")));
 }
 
-/* Bytes of whole changes to put into the next part; grows buf as needed. */
-static size_t
-next_part(CvgBuf *buf, int64 *left)
+static void
+insert_parts(int64 spill_key)
 {
-	size_t		used = 0;
+	Relation	rel;
 
-	read_spilled(buf, left, CVG_PART_BYTES);
-	while (used < buf->len)
-	{
-		size_t		size;
-
-		read_spilled(buf, left, used + CVG_MAX_CHANGE_HEADER);
-		size = cvg_change_size(cvg_slice(buf->data + used, buf->len - used));
-		if (used > 0 && used + size > CVG_PART_BYTES)
-			break;
-		read_spilled(buf, left, used + size);
-		used += size;
-	}
-	return used;
-}
-
-/* Copy the changes to the log in parts; returns how many, and the last seal. */
-static int64
-insert_parts(int64 spill_key, uint32 *seal)
-{
-	MemoryContext old = MemoryContextSwitchTo(xl.mcxt);
-	CvgBuf		buf;
-	CvgBuf		sealed;
-	int64		left;
-	int64		part = 0;
-
-	if (xl.tail.len > 0)
-		spill();
-	left = xl.file_bytes;
+	spill();
 	seek(0);
-	cvg_buf_init(&buf);
-	cvg_buf_init(&sealed);
-	*seal = 0;
-	for (;;)
+	rel = cvg_log_open(xl.db->log_segment, false, RowExclusiveLock);
+	for (int64 i = 1; i <= xl.spilled.nparts; i++)
 	{
-		size_t		used = next_part(&buf, &left);
-		size_t		sent = 0;
+		uint32		header;
+		char	   *part;
+		HeapTuple	tuple;
 
-		if (used == 0)
-			break;
 		CHECK_FOR_INTERRUPTS();
-		/* one change alone may be larger than a row of the log should be */
-		while (sent < used)
-		{
-			size_t		n = Min(used - sent, CVG_PART_MAX_BYTES);
-
-			part++;
-			cvg_buf_reset(&sealed);
-			cvg_put_bytes(&sealed, buf.data + sent, n);
-			cvg_seal(&sealed, 0, seal);
-			cvg_log_insert(xl.db, xl.db->origin, -spill_key, (int) part, 0,
-						   xl.last_stamp, 0, cvg_buf_slice(&sealed));
-			sent += n;
-		}
-		memmove(buf.data, buf.data + used, buf.len - used);
-		buf.len -= used;
+		read_spilled(&header, VARHDRSZ);
+		part = memcpy(palloc(VARSIZE(&header)), &header, VARHDRSZ);
+		read_spilled(part + VARHDRSZ, VARSIZE(part) - VARHDRSZ);
+		tuple = cvg_log_tuple_of(rel, xl.db->origin, -spill_key, (int) i, 0, xl.last_stamp, 0, PointerGetDatum(part));
+		cvg_meta_insert_tuple(rel, tuple);
+		heap_freetuple(tuple);
+		pfree(part);
 	}
-	cvg_buf_free(&buf);
-	cvg_buf_free(&sealed);
-	MemoryContextSwitchTo(old);
-	return part;
+	table_close(rel, NoLock);
 }
 
 /* Everything that was applied here since a version: the transaction may depend on it. */
@@ -552,16 +570,18 @@ log_transaction(void)
 	for (i = 0; i < xl.ndescriptors; i++)
 		cvg_descriptor_store(xl.descriptors[i].bytes);
 	body.nchanges = xl.nchanges;
-	if (xl.file != NULL)
+	if (xl.spilled.nparts > 0)
 	{
 		spill_key = xl.first_stamp;
 		body.flags |= CVG_BODY_SPILLED;
-		body.nparts = insert_parts(spill_key, &body.parts_seal);
-		body.total_bytes = xl.file_bytes;
-		close_file();
+		insert_parts(spill_key);
+		body.nparts = xl.spilled.nparts;
+		body.parts_seal = xl.spilled.seal;
+		body.total_bytes = xl.spilled.change_bytes;
 	}
 	else
 		body.changes = cvg_buf_slice(&xl.tail);
+	close_file();
 	hashes = palloc(sizeof(uint64) * Max(xl.ndescriptors, 1));
 	for (i = 0; i < xl.ndescriptors; i++)
 		hashes[i] = xl.descriptors[i].hash;
@@ -652,13 +672,8 @@ abort_marks(SubTransactionId subid)
 	{
 		SubxactMark *mark = &xl.marks[--xl.nmarks];
 
-		if (mark->bytes >= xl.file_bytes)
-			xl.tail.len = mark->bytes - xl.file_bytes;
-		else
-		{
-			xl.file_bytes = mark->bytes;
-			xl.tail.len = 0;
-		}
+		xl.spilled = mark->spilled;
+		xl.tail.len = mark->tail;
 		xl.nchanges = mark->nchanges;
 		xl.announced = mark->announced;
 	}

@@ -126,7 +126,7 @@ my @mutants = (
 	[ 'savepoint-leaks', 'what was rolled back to a savepoint is sent', 'src/log/xactlog.c',
 		'abort_marks(mySubid);', 'commit_marks(mySubid, parentSubid);', '006' ],
 	[ 'savepoint-takes-all', 'a rollback to a savepoint takes away what was written before it', 'src/log/xactlog.c',
-		"xl.tail.len = mark->bytes - xl.file_bytes;\n\t\telse\n\t\t{\n\t\t\txl.file_bytes = mark->bytes;\n\t\t\txl.tail.len = 0;\n\t\t}\n\t\txl.nchanges = mark->nchanges;",
+		"xl.tail.len = mark->tail;\n\t\txl.nchanges = mark->nchanges;",
 		"xl.tail.len = 0;\n\t\txl.nchanges = 0;", '006' ],
 	[ 'prepare-accepted', 'two-phase commit of replicated rows is accepted', 'src/log/xactlog.c',
 		"case XACT_EVENT_PRE_PREPARE:\n\t\t\tif (cvg_xactlog_pending())", "case XACT_EVENT_PRE_PREPARE:\n\t\t\tif (false)", '006' ],

@@ -90,4 +90,26 @@ $a->sql("SET temp_file_limit = '1MB'; BEGIN; SAVEPOINT s; INSERT INTO big SELECT
 ok($g->wait_converged('big'), 'what comes next arrives');
 is($b->sql('SELECT count(*) FROM big WHERE id <= 0'), '2', 'and nothing else');
 
+# Savepoints begin and end at any place of the file, and some of them end by this error.
+srand($ENV{SEED} // 1);
+my ($sql, $depth, $id) = ("BEGIN;\n", 0, 0);
+$g->all('CREATE TABLE nested (id int PRIMARY KEY, v text)');
+$g->replicate('nested');
+for my $step (1 .. 150)
+{
+	my $n = (1, 30, 900, 2500)[ rand 4 ];
+	my $insert = "INSERT INTO nested SELECT i, repeat(md5(i::text), 15) FROM generate_series($id + 1, $id + $n) i";
+	my $end = $depth > 0 && rand() < 0.45;
+	$id += $n;
+	$sql .= $end ? (rand() < 0.5 ? 'ROLLBACK TO s; ' : '') . "RELEASE s;\n" : "SAVEPOINT s;\n";
+	$depth += $end ? -1 : 1;
+	$sql .= "$insert;\n";
+	$sql .= "DO \$\$ BEGIN SET LOCAL temp_file_limit = 0;
+		INSERT INTO nested SELECT -i, repeat(md5(i::text), 60) FROM (SELECT generate_series(1, 1000) i) x;
+		RAISE 'there was room'; EXCEPTION WHEN configuration_limit_exceeded THEN END \$\$;\n" if $step == 1;
+}
+$a->sql("$sql COMMIT");
+cmp_ok($a->sql('SELECT count(*) FROM nested'), '>', 5000, 'a transaction with many savepoints');
+ok($g->wait_converged('nested'), 'arrives as it ended');
+
 done_testing();
