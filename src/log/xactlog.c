@@ -429,7 +429,7 @@ insert_parts(int64 spill_key)
 	rel = cvg_log_open(xl.db->log_segment, false, RowExclusiveLock);
 	for (int64 i = 1; i <= xl.spilled.nparts; i++)
 	{
-		uint32		header;
+		varattrib_4b header;
 		char	   *part;
 		HeapTuple	tuple;
 
