@@ -19,7 +19,7 @@
 #include "catalog/history.h"
 #include "catalog/namespace.h"
 #include "parser/parse_type.h"
-#include "past/command_text.h"
+#include "past/commands.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -61,21 +61,13 @@ cvg_command_settings(char **settings)
 							   GetConfigOption(setting_names[i], false, false));
 }
 
-/* Does the statement create a table from a query's rows? */
-static bool
-copies_rows(Node *stmt)
-{
-	if (IsA(stmt, CreateTableAsStmt))
-		return ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE &&
-			!((CreateTableAsStmt *) stmt)->into->skipData;
-	return IsA(stmt, SelectStmt) && ((SelectStmt *) stmt)->intoClause != NULL;
-}
-
 /* Why a statement cannot be sent; NULL if it can. */
 static const char *
 why_not(Node *stmt)
 {
-	if (copies_rows(stmt))
+	if ((IsA(stmt, SelectStmt) && ((SelectStmt *) stmt)->intoClause != NULL) ||
+		(IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE &&
+		 !((CreateTableAsStmt *) stmt)->into->skipData))
 		return "Each node would copy rows of its own. Create the table, and then insert them.";
 	switch (nodeTag(stmt))
 	{
@@ -162,14 +154,6 @@ cvg_command_enter(const CvgCommand *command)
  * ----------------------------------------------------------------
  */
 
-static CvgStamp
-stamp_of(const CvgCommand *command)
-{
-	const char *colon = strrchr(command->id, ':');
-
-	return colon != NULL ? strtoll(colon + 1, NULL, 10) : 0;
-}
-
 /* The column with this name, or else the last one that had it if that still exists; otherwise 0. */
 static AttrNumber
 column_named(Oid relid, const char *name)
@@ -194,30 +178,13 @@ column_named(Oid relid, const char *name)
 static char *
 altered(Oid relid, const AlterTableCmd *cmd)
 {
-	const char *what;
+	AlterTableType what = cmd->subtype == AT_DropNotNull ? AT_SetNotNull : cmd->subtype;
 
-	switch (cmd->subtype)
-	{
-		case AT_AlterColumnType:
-			what = "type";
-			break;
-		case AT_ColumnDefault:
-			what = "default";
-			break;
-		case AT_SetNotNull:
-		case AT_DropNotNull:
-			what = "null";
-			break;
-		case AT_SetStatistics:
-			what = "statistics";
-			break;
-		case AT_SetStorage:
-			what = "storage";
-			break;
-		default:
-			return NULL;
-	}
-	return cmd->name != NULL ? psprintf("%s of %u.%d", what, relid, column_named(relid, cmd->name)) : NULL;
+	if (cmd->name == NULL ||
+		(what != AT_AlterColumnType && what != AT_ColumnDefault && what != AT_SetNotNull &&
+		 what != AT_SetStatistics && what != AT_SetStorage))
+		return NULL;
+	return psprintf("property %d of %u.%d", what, relid, column_named(relid, cmd->name));
 }
 
 /* A key for what a whole statement replaces, or NULL. */
@@ -283,9 +250,10 @@ has_set(List *sets, char *set)
 static List *
 later_sets(const CvgCommand *command)
 {
+	const char *colon = strrchr(command->id, ':');	/* its stamp follows */
 	List	   *sets = NIL;
 
-	foreach_ptr(CvgCommand, later, cvg_commands_after(stamp_of(command)))
+	foreach_ptr(CvgCommand, later, cvg_commands_after(colon != NULL ? strtoll(colon + 1, NULL, 10) : 0))
 	{
 		int			nest = cvg_command_enter(later);
 

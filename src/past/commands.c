@@ -282,40 +282,6 @@ choose_role(const CvgCommand *command, Node *stmt, int accept)
 			 errhint("Use SET ROLE before converge.execute_ddl().")));
 }
 
-/* A command whose settings and role are in effect. */
-typedef struct Entered
-{
-	int			nest;
-	RawStmt    *raw;
-	CvgAsOwner	outer;
-} Entered;
-
-static Entered
-enter(const CvgCommand *command, int accept)
-{
-	Entered		entered = {cvg_command_enter(command)};
-
-	entered.raw = cvg_command_parse(command->text);
-	entered.outer = cvg_as_owner_begin(choose_role(command, entered.raw->stmt, accept));
-	return entered;
-}
-
-static void
-leave(const Entered *entered)
-{
-	cvg_as_owner_end(&entered->outer);
-	AtEOXact_GUC(false, entered->nest);
-}
-
-void
-cvg_command_run(const CvgCommand *command, int accept)
-{
-	Entered		entered = enter(command, accept);
-
-	cvg_command_execute(command->text, entered.raw);
-	leave(&entered);
-}
-
 /* ----------------------------------------------------------------
  *		Comparing a command with what exists
  *
@@ -349,7 +315,6 @@ serial_type(const TypeName *name)
 static Constraint *
 find_constraint(const ColumnDef *def, ConstrType type)
 {
-
 	foreach_node(Constraint, constraint, def->constraints)
 	{
 		if (constraint->contype == type)
@@ -386,14 +351,6 @@ same_default(Relation rel, Form_pg_attribute att, const ColumnDef *def)
 								   att->atttypmod, NameStr(att->attname), '\0'));
 }
 
-/* Primary key columns are NOT NULL, whether the command says so or not. */
-static bool
-in_primary_key(Relation rel, AttrNumber attnum)
-{
-	return bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber,
-						 RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY));
-}
-
 static char *
 column_difference(Relation rel, const ColumnDef *def)
 {
@@ -414,7 +371,8 @@ column_difference(Relation rel, const ColumnDef *def)
 						format_type_with_typemod(type, typmod));
 	if (serial)
 		return NULL;
-	if (!in_primary_key(rel, attnum) &&
+	/* primary key columns are NOT NULL, whether the command says so or not */
+	if (!bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber, RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY)) &&
 		att->attnotnull != (def->is_not_null || find_constraint(def, CONSTR_NOTNULL) != NULL ||
 							find_constraint(def, CONSTR_IDENTITY) != NULL))
 		return psprintf("column \"%s\" is NOT NULL %s", def->colname,
@@ -455,6 +413,46 @@ compare_definitions(Node *stmt)
  *		Commands that arrive
  * ----------------------------------------------------------------
  */
+
+typedef enum Goal
+{
+	RUN_AS_IT_IS,
+	RUN_WHAT_IS_LEFT,			/* after the later commands that have run here */
+	COMPARE
+} Goal;
+
+typedef struct Attempt
+{
+	const CvgCommand *command;
+	int			accept;			/* a value of converge.accept_ddl */
+	Goal		goal;
+	char	   *compared;		/* result of compare_definitions() */
+} Attempt;
+
+/* A CvgAttemptFn: pursue the goal with the command's settings and role. */
+static void
+attempt_command(void *arg)
+{
+	Attempt    *attempt = arg;
+	const CvgCommand *command = attempt->command;
+	int			nest = cvg_command_enter(command);
+	RawStmt    *raw = cvg_command_parse(command->text);
+	CvgAsOwner	outer = cvg_as_owner_begin(choose_role(command, raw->stmt, attempt->accept));
+	CvgLater	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) : CVG_LATER_NONE;
+
+	if (attempt->goal == COMPARE)
+		attempt->compared = compare_definitions(raw->stmt);
+	else if (later != CVG_LATER_ALL)
+		execute_changed(command->text, raw, later == CVG_LATER_CHANGED);
+	cvg_as_owner_end(&outer);
+	AtEOXact_GUC(false, nest);
+}
+
+void
+cvg_command_run(const CvgCommand *command, int accept)
+{
+	attempt_command(&(Attempt) {command, accept, RUN_AS_IT_IS});
+}
 
 /* Work on a table that a command has deferred. */
 typedef struct Left
@@ -501,8 +499,7 @@ cvg_command_leave(void (*work) (Oid relid), Oid relid)
 	MemoryContext old = MemoryContextSwitchTo(transaction_memory());
 	Left	   *item = palloc(sizeof(Left));
 
-	item->work = work;
-	item->relid = relid;
+	*item = (Left) {work, relid};
 	left = lappend(left, item);
 	MemoryContextSwitchTo(old);
 }
@@ -528,36 +525,6 @@ cvg_command_failure(void)
 	return failure;
 }
 
-typedef struct Attempt
-{
-	const CvgCommand *command;
-	char	   *compared;		/* result of compare() */
-} Attempt;
-
-/* A CvgAttemptFn: run whatever later commands have left of this one. */
-static void
-execute_arrived(void *arg)
-{
-	const CvgCommand *command = ((Attempt *) arg)->command;
-	Entered		entered = enter(command, cvg_accept_ddl);
-	CvgLater	later = cvg_later_look(command, entered.raw);
-
-	if (later != CVG_LATER_ALL)
-		execute_changed(command->text, entered.raw, later == CVG_LATER_CHANGED);
-	leave(&entered);
-}
-
-/* A CvgAttemptFn. */
-static void
-compare(void *arg)
-{
-	Attempt    *attempt = arg;
-	Entered		entered = enter(attempt->command, cvg_accept_ddl);
-
-	attempt->compared = compare_definitions(entered.raw->stmt);
-	leave(&entered);
-}
-
 /* Is the error transient, such as a lock conflict or a full disk? */
 static bool
 is_passing(const ErrorData *error)
@@ -570,33 +537,34 @@ is_passing(const ErrorData *error)
 
 /* The text to record for a failure.  If the object already exists, say whether its definition differs. */
 static char *
-describe(Attempt *attempt, const ErrorData *error)
+describe(const CvgCommand *command, const ErrorData *error)
 {
+	Attempt		attempt = {command, cvg_accept_ddl, COMPARE};
 	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) : error->message;
 
 	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN && error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
 		return text;
-	if (cvg_attempt(compare, attempt) != NULL || attempt->compared == NULL)
+	if (cvg_attempt(attempt_command, &attempt) != NULL || attempt.compared == NULL)
 		return text;
-	return psprintf("%s; %s", text, attempt->compared);
+	return psprintf("%s; %s", text, attempt.compared);
 }
 
 void
 cvg_command_arrived(const CvgCommand *command)
 {
-	Attempt		attempt = {command};
+	Attempt		attempt = {command, cvg_accept_ddl, RUN_WHAT_IS_LEFT};
 	int			nleft = list_length(left);
 	const char *text = NULL;
 	ErrorData  *error;
 
 	if (cvg_accept_ddl == CVG_ACCEPT_OFF)
 		text = "it was not run: converge.accept_ddl is off";
-	else if ((error = cvg_attempt(execute_arrived, &attempt)) != NULL)
+	else if ((error = cvg_attempt(attempt_command, &attempt)) != NULL)
 	{
 		left = list_truncate(left, nleft);
 		if (is_passing(error))
 			ThrowErrorData(error);
-		text = describe(&attempt, error);
+		text = describe(command, error);
 	}
 	cvg_command_note(command->id, text);
 	if (text == NULL)

@@ -11,10 +11,16 @@
  * gives.  Thus no two rows or columns share a dot, every update has a larger one, and the rights of a
  * bounded counter are with one node.
  *
+ * To every version of the extension, values with such dots are ordinary values.
+ *
+ * Defaults such as now() and gen_random_uuid() would also give the existing rows different values
+ * everywhere.  Instead, these rows get what they would have got if the column had existed when they were
+ * inserted: now() is the time of the row's birth, and random values are a hash of the birth, the key and
+ * the column's name, which all nodes know.  Such a "derived" default is kept as SQL in
+ * converge.column_history, because a migration may drop it again at once.
+ *
  * A row from a node without the column takes the default in the same way, and that node will compute the
  * same value when it adds the column.
- *
- * To every version of the extension, values with such dots are ordinary values.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,25 +30,220 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "catalog/heap.h"
 #include "catalog/indexing.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_inherits.h"
+#include "catalog/pg_proc.h"
+#include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
-#include "past/derived.h"
+#include "core/row/rowstate.h"
+#include "errors.h"
+#include "executor/executor.h"
+#include "nodes/nodeFuncs.h"
+#include "optimizer/optimizer.h"
+#include "parser/parse_coerce.h"
+#include "parser/parse_node.h"
 #include "past/first_value.h"
+#include "past/using.h"
+#include "rewrite/rewriteHandler.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
 #include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
+#include "utils/ruleutils.h"
 #include "utils/syscache.h"
+#include "utils/timestamp.h"
+#include "utils/uuid.h"
 #include "varlena.h"
 
 /* Stamps below this one are of 2004 and before. */
 #define STAMP_BITS	47
+
+/* since 17, random() is overloaded */
+#ifndef F_RANDOM
+#define F_RANDOM	F_RANDOM_
+#endif
+
+#define MAX_SOURCES		16
+
+/* A default, prepared for any number of rows. */
+typedef struct CvgDerived
+{
+	CvgSlice	name;
+	ParamListInfo params;		/* one for each call whose result differs between nodes */
+	bool		timed[MAX_SOURCES]; /* that parameter is a UUID of version 7, rather than 4 */
+	ExprContext *econtext;
+	ExprState  *expr;
+} CvgDerived;
+
+/* ----------------------------------------------------------------
+ *		Derived defaults
+ * ----------------------------------------------------------------
+ */
+
+char *
+cvg_derived_text(Relation rel, AttrNumber attnum)
+{
+	Node	   *expr;
+	int			nest;
+	char	   *text;
+
+	if (TupleDescAttr(RelationGetDescr(rel), attnum - 1)->attgenerated != '\0')
+		return NULL;
+	expr = build_column_default(rel, attnum);
+	if (expr == NULL || !contain_mutable_functions(expr))
+		return NULL;
+	if (IsA(expr, NextValueExpr))	/* of an identity column */
+	{
+		Oid			sequence = ((NextValueExpr *) expr)->seqid;
+		char	   *schema = get_namespace_name(get_rel_namespace(sequence));
+
+		text = quote_qualified_identifier(schema, get_rel_name(sequence));
+		return psprintf("nextval(%s)", quote_literal_cstr(text));
+	}
+	nest = cvg_codec_enter();
+	text = deparse_expression(expr, NIL, false, false);
+	cvg_codec_leave(nest);
+	return text;
+}
+
+/* The parameter that replaces a call: a time, a random number or a UUID, according to its type. */
+static Node *
+add_source(CvgDerived *derived, Oid type)
+{
+	ParamListInfo params = derived->params;
+
+	if (params->numParams == MAX_SOURCES)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("default of column \"%.*s\" has more than %d calls of volatile functions",
+						CVG_SLICE_ARGS(derived->name), MAX_SOURCES)));
+	params->params[params->numParams++] = (ParamExternData) {.pflags = PARAM_FLAG_CONST,.ptype = type};
+	return cvg_make_param(params->numParams, type, -1, InvalidOid);
+}
+
+static Node *
+replace_sources(Node *node, void *arg)
+{
+	CvgDerived *derived = arg;
+	Node	   *fresh = NULL;
+
+	if (node == NULL)
+		return NULL;
+	if (IsA(node, FuncExpr))
+	{
+		FuncExpr   *call = (FuncExpr *) node;
+
+		if (call->funcid == F_NOW || call->funcid == F_TRANSACTION_TIMESTAMP || call->funcid == F_STATEMENT_TIMESTAMP ||
+			call->funcid == F_CLOCK_TIMESTAMP || call->funcid == F_RANDOM)
+			fresh = add_source(derived, call->funcresulttype);
+		else if (call->funcresulttype == UUIDOID && call->args == NIL && func_volatile(call->funcid) == PROVOLATILE_VOLATILE)
+		{
+			fresh = add_source(derived, UUIDOID);
+			derived->timed[derived->params->numParams - 1] = strchr(get_func_name(call->funcid), '7') != NULL;
+		}
+	}
+	else if (IsA(node, SQLValueFunction) && ((SQLValueFunction *) node)->op <= SVFOP_LOCALTIMESTAMP_N)
+	{
+		/* CURRENT_DATE and the like become a cast of the time */
+		fresh = coerce_to_target_type(NULL, add_source(derived, TIMESTAMPTZOID), TIMESTAMPTZOID, exprType(node),
+									  exprTypmod(node), COERCION_EXPLICIT, COERCE_EXPLICIT_CAST, -1);
+	}
+	return fresh != NULL ? fresh : expression_tree_mutator(node, replace_sources, derived);
+}
+
+/*
+ * Prepare a default in the current context; name and codec are the column's.  If its values cannot be made
+ * equal on all nodes, ERROR, or NULL if missing_ok.
+ */
+static CvgDerived *
+derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool missing_ok)
+{
+	CvgDerived *derived = palloc0(sizeof(CvgDerived));
+	int			nest = cvg_codec_enter();
+	Node	   *expr;
+
+	derived->name = name;
+	derived->params = makeParamList(MAX_SOURCES);
+	derived->params->numParams = 0;
+	expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(text), codec->type, codec->typmod, cvg_slice_string(name), '\0');
+	expr = replace_sources(expr, derived);
+	if (cvg_differs_by_node(expr, NULL))
+	{
+		if (!missing_ok)
+			ereport(ERROR,
+					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+					 errmsg("the default of column \"%.*s\" would give each node other values for the rows that are there",
+							CVG_SLICE_ARGS(name)),
+					 errdetail("Its expression is %s.", text),
+					 errhint("Add the column without a default on every node, fill it by an UPDATE on one of them, and set the default then.")));
+		cvg_codec_leave(nest);
+		return NULL;
+	}
+	derived->econtext = CreateStandaloneExprContext();
+	derived->econtext->ecxt_param_list_info = derived->params;
+	derived->expr = ExecInitExprWithParams(expression_planner((Expr *) expr), derived->params);
+	cvg_codec_leave(nest);
+	return derived;
+}
+
+static uint64
+chance(const CvgDerived *derived, CvgSlice row, uint64 seed)
+{
+	return XXH64(row.data, row.len, XXH64(derived->name.data, derived->name.len, seed));
+}
+
+/* The value of parameter i for a row that was born at this time. */
+static Datum
+make_source(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
+{
+	uint64		halves[2] = {chance(derived, row, 2 * i), chance(derived, row, 2 * i + 1)};
+	int64		milliseconds = time / 1000 + (int64) (POSTGRES_EPOCH_JDATE - UNIX_EPOCH_JDATE) * SECS_PER_DAY * 1000;
+	pg_uuid_t  *uuid;
+
+	if (derived->params->params[i].ptype == TIMESTAMPTZOID)
+		return TimestampTzGetDatum(time);
+	if (derived->params->params[i].ptype == FLOAT8OID)
+		return Float8GetDatum((double) (halves[0] >> 11) / ((uint64) 1 << 53));
+	uuid = palloc(sizeof(pg_uuid_t));
+	memcpy(uuid->data, halves, sizeof(halves));
+	for (int k = 0; k < 6 && derived->timed[i]; k++)
+		uuid->data[k] = (unsigned char) (milliseconds >> (40 - 8 * k));
+	uuid->data[6] = (uuid->data[6] & 0x0f) | (derived->timed[i] ? 0x70 : 0x40);
+	uuid->data[8] = (uuid->data[8] & 0x3f) | 0x80;
+	return UUIDPGetDatum(uuid);
+}
+
+/* The value for the row with this state.  Rows may share a birth, so it also depends on the text of the key. */
+static Datum
+derived_value(CvgDerived *derived, CvgRel *rel, CvgSlice state, CvgSlice key, bool *isnull)
+{
+	CvgSlice	text = cvg_rel_key_text(rel, key);
+	int			nest = cvg_codec_enter();	/* dates are in UTC */
+	CvgBuf		row;
+	Datum		result;
+
+	cvg_buf_init(&row);
+	cvg_rowstate_birth_bytes(state, &row);
+	cvg_put_bytes(&row, text.data, text.len);
+	for (int i = 0; i < derived->params->numParams; i++)
+		derived->params->params[i].value = make_source(derived, i, cvg_buf_slice(&row), cvg_rowstate_birth(state).stamp);
+	result = ExecEvalExpr(derived->expr, derived->econtext, isnull);
+	cvg_codec_leave(nest);
+	return result;
+}
+
+/* ----------------------------------------------------------------
+ *		Values that merge, and rows that arrive
+ * ----------------------------------------------------------------
+ */
 
 static CvgDot
 next_dots(CvgDotSupply *supply, int n)
@@ -51,16 +252,6 @@ next_dots(CvgDotSupply *supply, int n)
 
 	supply->after += n;
 	return dot;
-}
-
-/* The initial value of this type.  Only the bound of a bounded counter is carried over. */
-static void
-put_start(const CvgCrdtOps *ops, CvgCrdtValue value, CvgBuf *out)
-{
-	if (ops->tag == CVG_CRDT_BCOUNTER && value.data[CVG_CRDT_HEADER] != 0)
-		(void) cvg_bcounter_new(cvg_bcounter_bound(value), out);
-	else
-		cvg_crdt_bottom(ops, out);
 }
 
 Datum
@@ -85,7 +276,11 @@ cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
 	dots.arg = &birth.replica;
 	cvg_buf_init(&start);
 	cvg_buf_init(&out);
-	put_start(ops, value, &start);
+	/* start from the initial value; only the bound of a bounded counter is carried over */
+	if (ops->tag == CVG_CRDT_BCOUNTER && value.data[CVG_CRDT_HEADER] != 0)
+		(void) cvg_bcounter_new(cvg_bcounter_bound(value), &start);
+	else
+		cvg_crdt_bottom(ops, &start);
 	if (cvg_crdt_assign(cvg_buf_slice(&start), value, true, &dots, &out) != CVG_OK)
 		elog(ERROR, "value of type %s cannot be made anew", ops->name);
 	return cvg_crdt_datum(cvg_buf_slice(&out), &isnull);
@@ -101,8 +296,7 @@ cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *fi
 	if (first == NULL || !cvg_slice_eq(first->type_name, present->type_name))
 		return false;
 	if (first->derived != NULL)
-		fill->derived = cvg_derived_prepare(first->derived, present->name,
-											&rel->columns[column].codec, true);
+		fill->derived = derived_prepare(first->derived, present->name, &rel->columns[column].codec, true);
 	else if (first->fill.len > 0)
 	{
 		cvg_reader_init(&reader, first->fill);
@@ -121,7 +315,7 @@ cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key)
 	bool		isnull;
 
 	if (fill->derived != NULL)
-		value = cvg_derived_value(fill->derived, state, cvg_rel_key_text(fill->rel, key), &isnull);
+		value = derived_value(fill->derived, fill->rel, state, key, &isnull);
 	else if (column->crdt != NULL)
 	{
 		value = cvg_crdt_datum(fill->value.bytes, &isnull);
@@ -165,7 +359,7 @@ settle_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (settling->derived != NULL)
 	{
 		cvg_key_of_row(rel, slot, state, &key);
-		value = cvg_derived_value(settling->derived, state, cvg_rel_key_text(rel, key.bytes), &isnull);
+		value = derived_value(settling->derived, rel, state, key.bytes, &isnull);
 	}
 	else
 	{
@@ -244,8 +438,7 @@ settle_relation(Oid relid, const char *column, const char *text)
 
 	if (settling.column >= 0 && text != NULL && !cvg_rel_each_row(rel, relation, is_there, NULL))
 	{
-		settling.derived = cvg_derived_prepare(text, cvg_slice_cstring(column),
-											   &rel->columns[settling.column].codec, false);
+		settling.derived = derived_prepare(text, cvg_slice_cstring(column), &rel->columns[settling.column].codec, false);
 		ereport(NOTICE,
 				(errmsg("existing rows of table \"%s\" get values of column \"%s\" that are derived from when and where each was inserted",
 						RelationGetRelationName(relation), column),

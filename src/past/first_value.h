@@ -14,6 +14,9 @@
 #include "nodes/parsenodes.h"
 #include "table/relinfo.h"
 
+/* A column's default as SQL if it depends on time, chance or place; NULL if it is a constant. */
+extern char *cvg_derived_text(Relation rel, AttrNumber attnum);
+
 /* Turn a default into the value of column i for the row with this state.  The result is the same on every node. */
 extern Datum cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum value, bool isnull);
 

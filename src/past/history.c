@@ -30,44 +30,21 @@
 #include "catalog/history.h"
 #include "catalog/pg_class.h"
 #include "core/crdt/crdt.h"
-#include "executor/executor.h"
-#include "past/derived.h"
+#include "optimizer/optimizer.h"
+#include "past/first_value.h"
 #include "past/history.h"
 #include "past/using.h"
 #include "rewrite/rewriteHandler.h"
 #include "table/relcache.h"
-#include "utils/datum.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
-
-/* Evaluate a default that is equal for all rows; derived.h handles the others. */
-static Datum
-evaluate_default(Relation root, AttrNumber attnum, bool *isnull)
-{
-	Node	   *expr = build_column_default(root, attnum);
-	EState	   *estate;
-	Datum		value;
-
-	*isnull = true;
-	if (expr == NULL)
-		return (Datum) 0;
-	estate = CreateExecutorState();
-	value = ExecEvalExprSwitchContext(ExecPrepareExpr((Expr *) expr, estate), GetPerTupleExprContext(estate), isnull);
-	if (!*isnull)
-	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(root), attnum - 1);
-
-		value = datumCopy(value, att->attbyval, att->attlen);
-	}
-	FreeExecutorState(estate);
-	return value;
-}
+#include "varlena.h"
 
 /*
  * The value that existing rows got when the column was added, encoded as in a change.  The server keeps
  * it, except for partitioned tables and after a rewrite, which another column in the same command may have
- * caused.
+ * caused.  Then we evaluate the default, which is the same for all rows.
  */
 static CvgSlice
 get_fill(Relation root, CvgRelColumn *column, bool added)
@@ -80,15 +57,21 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 	if (att->atthasmissing)
 		value = getmissingattr(RelationGetDescr(root), column->attnum, &isnull);
 	else if (added && att->atthasdef && !att->attgenerated)
-		value = evaluate_default(root, column->attnum, &isnull);
+	{
+		Expr	   *expr = expression_planner((Expr *) build_column_default(root, column->attnum));
+		Const	   *result = castNode(Const, evaluate_expr(expr, att->atttypid, att->atttypmod, att->attcollation));
+
+		value = result->constvalue;
+		isnull = result->constisnull;
+	}
 	if (isnull)
 		return cvg_slice(NULL, 0);
 	cvg_buf_init(&buf);
 	if (column->crdt != NULL)	/* with the flags that its send function leaves out */
 	{
-		struct varlena *v = PG_DETOAST_DATUM_PACKED(value);
+		CvgSlice	bytes = cvg_datum_slice(value);
 
-		cvg_put_value(&buf, CVG_VALUE_BINARY, VARDATA_ANY(v), VARSIZE_ANY_EXHDR(v));
+		cvg_put_value(&buf, CVG_VALUE_BINARY, bytes.data, bytes.len);
 	}
 	else
 		cvg_codec_put(&column->codec, value, false, &buf);
@@ -148,8 +131,10 @@ note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast
  *		Encoded histories
  *
  * First come the table's names, each preceded by 1, or by 3 if its number follows.  Then comes 0, or 2 if
- * columns have numbers.  Numbers are told even while a member may be too old to read them: they exist only
- * where all members have run 0.3.0, and without them entries would go to the wrong table or column.  The rest are the records of the columns, each with the column's latest name.
+ * columns have numbers.  The rest are the records of the columns, each with the column's latest name.
+ *
+ * Numbers are sent even while a member may be too old to read them: they exist only where all members have
+ * run 0.3.0, and without them entries would go to the wrong table or column.
  * ----------------------------------------------------------------
  */
 
@@ -196,14 +181,59 @@ cvg_history_tell(Oid relid)
 	return cvg_buf_slice(&out);
 }
 
-/* State for reading the history of the table that this one was made from. */
-typedef struct Original
+/* A decoded history. */
+typedef struct History
 {
-	Relation	root;			/* NULL: defaults are those of the original */
-	AttrNumber	numbers[PG_INT16_MAX + 1];	/* its columns' numbers here; 0: not known yet */
-	AttrNumber	last_gone;
-	bool		counted;		/* its columns have numbers */
-} Original;
+	bool		ok;				/* if not, this is the part before the damage */
+	int			nnames;
+	CvgPastName *names;
+	int			ncolumns;
+	CvgPastColumn *columns;		/* with the attribute numbers of the original table */
+	CvgSlice   *latest;			/* for each record, the column's latest name */
+} History;
+
+static History
+decode_history(CvgSlice bytes)
+{
+	History		h = {0};
+	CvgReader	r;
+	uint64		marker;
+
+	cvg_reader_init(&r, bytes);
+	while ((marker = cvg_get_varint(&r)) == 1 || marker == 3)
+	{
+		CvgPastName name = {0};
+
+		name.schema = cvg_get_slice(&r, NAMEDATALEN - 1);
+		name.table = cvg_get_slice(&r, NAMEDATALEN - 1);
+		name.since = (CvgStamp) cvg_get_u64(&r);
+		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, PG_INT16_MAX) : cvg_history_counts();
+		h.names = cvg_grow(h.names, h.nnames, sizeof(name));
+		if (cvg_reader_ok(&r))
+			h.names[h.nnames++] = name;
+	}
+	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	{
+		CvgPastColumn column = {.attnum = (AttrNumber) cvg_get_varint_max(&r, PG_INT16_MAX)};
+		CvgSlice	derived;
+
+		h.columns = cvg_grow(h.columns, h.ncolumns, sizeof(column));
+		h.latest = cvg_grow(h.latest, h.ncolumns, sizeof(CvgSlice));
+		h.latest[h.ncolumns] = cvg_get_slice(&r, NAMEDATALEN - 1);
+		column.name = cvg_get_slice(&r, NAMEDATALEN - 1);
+		column.type_name = cvg_get_slice(&r, CVG_MAX_NAME);
+		column.unit = cvg_get_u32(&r);
+		column.since = (CvgStamp) cvg_get_u64(&r);
+		column.fill = cvg_get_slice(&r, MaxAllocSize / 2);
+		derived = cvg_get_slice(&r, MaxAllocSize / 2);
+		column.derived = derived.len > 0 ? cvg_slice_string(derived) : NULL;
+		column.number = marker == 2 ? (int) cvg_get_varint_max(&r, PG_INT16_MAX) : 0;
+		if (cvg_reader_ok(&r))
+			h.columns[h.ncolumns++] = column;
+	}
+	h.ok = cvg_reader_ok(&r);
+	return h;
+}
 
 /* A fill from a peer is validated like any other value that it sends. */
 static bool
@@ -228,116 +258,55 @@ is_valid_fill(Relation root, const CvgPastColumn *past)
 	return cvg_reader_finish(&r, NULL) == CVG_OK;
 }
 
-/* Decode a column's record, which has the original's attribute number; *now is set to its latest name. */
-static bool
-get_past_column(CvgReader *r, bool counted, CvgSlice *now, CvgPastColumn *column)
-{
-	CvgSlice	derived;
-
-	memset(column, 0, sizeof(CvgPastColumn));
-	column->attnum = (AttrNumber) cvg_get_varint_max(r, PG_INT16_MAX);
-	*now = cvg_get_slice(r, NAMEDATALEN - 1);
-	column->name = cvg_get_slice(r, NAMEDATALEN - 1);
-	column->type_name = cvg_get_slice(r, CVG_MAX_NAME);
-	column->unit = cvg_get_u32(r);
-	column->since = (CvgStamp) cvg_get_u64(r);
-	column->fill = cvg_get_slice(r, MaxAllocSize / 2);
-	derived = cvg_get_slice(r, MaxAllocSize / 2);
-	column->derived = derived.len > 0 ? cvg_slice_string(derived) : NULL;
-	column->number = counted ? (int) cvg_get_varint_max(r, PG_INT16_MAX) : 0;
-	return cvg_reader_ok(r);
-}
-
-static void
-read_past_column(Oid relid, CvgReader *r, Original *original)
-{
-	CvgSlice	now;
-	CvgPastColumn column;
-	AttrNumber	there;
-	char	   *derived;
-	bool		is_first;
-
-	if (!get_past_column(r, original->counted, &now, &column))
-		return;
-	there = column.attnum;
-	derived = column.derived;
-	column.derived = NULL;
-	is_first = original->numbers[there] == 0;
-	if (is_first && original->last_gone == PG_INT16_MAX)
-	{
-		cvg_reader_fail(r, CVG_E_LIMIT);
-		return;
-	}
-	if (is_first)
-		original->numbers[there] = now.len > 0 ? get_attnum(relid, cvg_slice_string(now)) : ++original->last_gone;
-	if (original->numbers[there] == 0)
-		return;					/* the dump was changed: the column is still to come */
-	column.attnum = original->numbers[there];
-	if (derived != NULL && original->root == NULL)
-		column.derived = derived;
-	else if (derived != NULL && !is_first)
-		column.derived = cvg_using_of_peer(derived);
-	else if (derived != NULL && now.len > 0)
-		column.derived = cvg_derived_text(original->root, column.attnum);
-	if (original->root != NULL && !is_valid_fill(original->root, &column))
-	{
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-		return;
-	}
-	cvg_history_add_column(relid, &column);
-}
-
-/* Decode a table's name.  After the last one, returns false and sets *more to the marker that follows. */
-static bool
-get_past_name(CvgReader *r, CvgPastName *name, uint64 *more)
-{
-	*more = cvg_get_varint(r);
-	if (*more != 1 && *more != 3)
-		return false;
-	memset(name, 0, sizeof(CvgPastName));
-	name->schema = cvg_get_slice(r, NAMEDATALEN - 1);
-	name->table = cvg_get_slice(r, NAMEDATALEN - 1);
-	name->since = (CvgStamp) cvg_get_u64(r);
-	name->number = *more == 3 ? (int) cvg_get_varint_max(r, PG_INT16_MAX) : cvg_history_counts();
-	return cvg_reader_ok(r);
-}
-
 /* The number that an encoded history gives to the table's current name. */
 static int
 told_number(Oid relid, CvgSlice bytes)
 {
+	History		h = decode_history(bytes);
 	int			number = 1;
-	CvgPastName name;
-	CvgReader	r;
-	uint64		more;
 
-	cvg_reader_init(&r, bytes);
-	while (get_past_name(&r, &name, &more))
+	for (int i = 0; i < h.nnames; i++)
 	{
-		if (cvg_slice_eq(name.table, cvg_slice_cstring(get_rel_name(relid))) &&
-			cvg_slice_eq(name.schema, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)))))
-			number = Max(name.number, 1);	/* it is 0 while tables are not numbered here */
+		if (cvg_slice_eq(h.names[i].table, cvg_slice_cstring(get_rel_name(relid))) &&
+			cvg_slice_eq(h.names[i].schema, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)))))
+			number = Max(h.names[i].number, 1); /* it is 0 while tables are not numbered here */
 	}
 	return number;
 }
 
+/* Store the history of the table that ours was made from; false if it is damaged.  A peer's is not trusted. */
 static bool
-read_history(Oid relid, Relation root, CvgSlice bytes)
+read_history(Relation root, CvgSlice bytes, bool of_peer)
 {
-	Original   *original = palloc0(sizeof(Original));
-	CvgPastName name;
-	CvgReader	r;
-	uint64		more;
+	Oid			relid = RelationGetRelid(root);
+	History		h = decode_history(bytes);
+	AttrNumber *numbers = palloc0_array(AttrNumber, PG_INT16_MAX + 1);	/* ours, by those of the original */
+	AttrNumber	last_gone = MaxHeapAttributeNumber;
 
-	original->root = root;
-	original->last_gone = MaxHeapAttributeNumber;
-	cvg_reader_init(&r, bytes);
-	while (get_past_name(&r, &name, &more))
-		cvg_history_add_name(relid, &name);
-	original->counted = more == 2;
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
-		read_past_column(relid, &r, original);
-	return cvg_reader_ok(&r);
+	for (int i = 0; i < h.nnames; i++)
+		cvg_history_add_name(relid, &h.names[i]);
+	for (int i = 0; i < h.ncolumns; i++)
+	{
+		CvgPastColumn *column = &h.columns[i];
+		bool		exists = h.latest[i].len > 0;
+		bool		is_first = numbers[column->attnum] == 0;
+
+		if (is_first && last_gone == PG_INT16_MAX)
+			return false;
+		if (is_first)
+			numbers[column->attnum] = exists ? get_attnum(relid, cvg_slice_string(h.latest[i])) : ++last_gone;
+		column->attnum = numbers[column->attnum];
+		if (column->attnum == 0)
+			continue;			/* the dump was changed: the column is still to come */
+		if (of_peer && column->derived != NULL && !is_first)
+			column->derived = cvg_using_of_peer(column->derived);
+		else if (of_peer && column->derived != NULL)
+			column->derived = exists ? cvg_derived_text(root, column->attnum) : NULL;
+		if (of_peer && !is_valid_fill(root, column))
+			return false;
+		cvg_history_add_column(relid, column);
+	}
+	return h.ok;
 }
 
 /* The history that was read may have changed the columns' numbers, and so their units. */
@@ -355,7 +324,7 @@ read_label(Relation root)
 	Oid			relid = RelationGetRelid(root);
 	CvgSlice	bytes;
 
-	if (cvg_dump_read_history(RelationRelationId, relid, &bytes) && !read_history(relid, NULL, bytes))
+	if (cvg_dump_read_history(RelationRelationId, relid, &bytes) && !read_history(root, bytes, false))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("security label of table \"%s\" is damaged", get_rel_name(relid)),
@@ -368,14 +337,11 @@ cvg_history_note(Relation root)
 {
 	CvgPastName name = {0};
 	CvgPastColumn *past;
-	CvgRel	   *rel;
+	CvgRel	   *rel = cvg_history_has_columns() ? cvg_rel(root) : NULL;
 	int			npast;
 	int			n;
 	bool		renamed;
 
-	if (!cvg_history_has_columns())
-		return;
-	rel = cvg_rel(root);
 	if (rel == NULL)
 		return;
 	(void) cvg_history_columns(rel->rootid, &npast);
@@ -412,7 +378,7 @@ cvg_history_told(Oid relid, CvgSlice bytes)
 	cvg_history_forget_names(relid);
 	CommandCounterIncrement();
 	root = table_open(relid, NoLock);
-	ok = read_history(relid, root, bytes);
+	ok = read_history(root, bytes, true);
 	if (ok)
 	{
 		describe_anew(root);
@@ -425,25 +391,16 @@ cvg_history_told(Oid relid, CvgSlice bytes)
 void
 cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 {
-	CvgPastColumn *past = palloc(sizeof(CvgPastColumn) * (bytes.len / 16 + 1));
-	CvgSlice   *now = palloc(sizeof(CvgSlice) * (bytes.len / 16 + 1));
-	int			npast = 0;
-	CvgPastName name;
-	CvgReader	r;
-	uint64		more;
+	History		h = decode_history(bytes);
 
-	cvg_reader_init(&r, bytes);
-	while (get_past_name(&r, &name, &more))
-		;
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r) && get_past_column(&r, more == 2, &now[npast], &past[npast]))
-		npast++;
-	for (int i = 0; i < npast; i++)
+	for (int i = 0; i < h.ncolumns; i++)
 	{
-		const char *column = cvg_slice_string(now[i]);
+		const CvgPastColumn *past = &h.columns[i];
 
 		/* each column once */
-		if (now[i].len > 0 && cvg_past_first(past, npast, past[i].attnum) == &past[i] && began > past[i].since)
-			cvg_history_raise_number(relid, column, cvg_past_next_number(past, npast, past[i].attnum, now[i], false));
+		if (h.latest[i].len > 0 && cvg_past_first(h.columns, h.ncolumns, past->attnum) == past && began > past->since)
+			cvg_history_raise_number(relid, cvg_slice_string(h.latest[i]),
+									 cvg_past_next_number(h.columns, h.ncolumns, past->attnum, h.latest[i], false));
 	}
 }
 

@@ -313,17 +313,12 @@ cvg_readded_arrived(const CvgCommand *command)
  * ----------------------------------------------------------------
  */
 
-typedef struct Refill
-{
-	const CvgColumn *column;
-	CvgFill		fill;
-} Refill;
-
 /* In a kept image, replace the value of the former column, which has the same name and type, with a fill. */
 static bool
 refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 {
-	Refill	   *refill = arg;
+	const CvgFill *fill = arg;
+	const CvgColumn *present = &fill->rel->desc->columns[fill->column];
 	CvgImage	image;
 	const CvgDescriptor *desc;
 	int			column;
@@ -331,14 +326,13 @@ refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 	if (row->image.len == 0 || cvg_image_decode(row->image, &image, NULL) != CVG_OK ||
 		(desc = cvg_descriptor_lookup(image.hash)) == NULL)
 		return false;
-	column = cvg_descriptor_column(desc, refill->column->name);
-	if (column < 0 || !cvg_slice_eq(desc->columns[column].type_name, refill->column->type_name))
+	column = cvg_descriptor_column(desc, present->name);
+	if (column < 0 || !cvg_slice_eq(desc->columns[column].type_name, present->type_name))
 		return false;
 	cvg_image_start(out, image.hash, image.ncolumns);
 	for (int i = 0; i < image.ncolumns; i++)
 	{
-		CvgValue	value = image.cols[i] == column ? cvg_fill_value(&refill->fill, row->state, row->key) :
-			image.values[i];
+		CvgValue	value = image.cols[i] == column ? cvg_fill_value(fill, row->state, row->key) : image.values[i];
 
 		cvg_put_varint(out, image.cols[i]);
 		cvg_put_value(out, value.kind, value.bytes.data, value.bytes.len);
@@ -352,14 +346,13 @@ refill_images(Oid relid, const char *column)
 {
 	CvgRel	   *rel = cvg_rel_by_oid(relid);
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
-	Refill		refill;
+	CvgFill		fill;
 
 	if (i < 0)
 		return;
-	refill.column = &rel->desc->columns[i];
-	(void) cvg_fill_prepare(&refill.fill, rel, i, cvg_history_first(relid, rel->columns[i].attnum));
-	cvg_shelf_change_images(CVG_TOMBSTONES, relid, refill_image, &refill);
-	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &refill);
+	(void) cvg_fill_prepare(&fill, rel, i, cvg_history_first(relid, rel->columns[i].attnum));
+	cvg_shelf_change_images(CVG_TOMBSTONES, relid, refill_image, &fill);
+	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &fill);
 }
 
 /* Skip other members' writes to the column until they have added it again too. */
@@ -567,25 +560,35 @@ raise_differs(const Told *t, bool here)
 			 errhint("Do the same on this node, and call converge.join() again.")));
 }
 
-/* Announce that we have the peer's column, so that other nodes know it when they are migrated. */
-static CvgStamp
-say_told(const Told *t)
+/*
+ * Skip the writes of the replicas that have a former column.  Those among the sayers have the new one by
+ * now, but their earlier writes are still to come.  They all assume that we have the former column too, so
+ * we announce that we have the new one.
+ */
+static void
+note_formers(const Told *t, List *formers, List *sayers)
 {
-	int			nest = NewGUCNestLevel();
-	CvgStamp	stamp;
+	int			nest;
+	CvgStamp	said;
 
+	if (formers == NIL)
+		return;
+	nest = NewGUCNestLevel();
 	(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE,
 							 true, 0, false);
-	stamp = say(t->relid, t->column, t->lives, false);
+	said = say(t->relid, t->column, t->lives, false);
 	AtEOXact_GUC(false, nest);
-	return stamp;
+	foreach_node(String, id, formers)
+	{
+		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
+			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said, list_member(sayers, id)});
+	}
 }
 
 static void
 take_column(Told *t, const char *replica_id)
 {
 	int			lives = Max(count_lives(t->relid, t->column), 1);
-	CvgStamp	said;
 
 	/* a table that is younger than the peer's column was created with it */
 	if (lives < t->lives && cvg_history_began(t->relid) <= t->since)
@@ -598,15 +601,7 @@ take_column(Told *t, const char *replica_id)
 	}
 	note_lives(t->relid, t->column, t->lives);
 	cvg_former_end(t->relid, t->attnum, cvg_slice(NULL, 0));
-	if (t->formers == NIL)
-		return;
-	/* they will assume that we have the former column too */
-	said = say_told(t);
-	foreach_node(String, id, t->formers)
-	{
-		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
-			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said});
-	}
+	note_formers(t, t->formers, NIL);
 }
 
 void
@@ -623,27 +618,7 @@ cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice t
 	}
 }
 
-/* ----------------------------------------------------------------
- *		Being told before the logs are read
- * ----------------------------------------------------------------
- */
-
-/* Those who have announced the new column have it by now, but their earlier writes are still to come. */
-static void
-note_formers(const Told *t, List *formers, List *sayers)
-{
-	CvgStamp	said = 0;
-
-	/* nothing older can come from those whose announcement is already here */
-	foreach_node(String, id, list_difference(formers, sayers_of(t->relid, t->attnum, t->lives)))
-	{
-		if (said == 0)
-			said = say_told(t);
-		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
-			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said, list_member(sayers, id)});
-	}
-}
-
+/* Combine what all peers say of a column, before the logs are read. */
 static void
 hear_column(Told *t, CvgStamp began, const CvgTableStory *stories, int n)
 {
@@ -676,7 +651,8 @@ hear_column(Told *t, CvgStamp began, const CvgTableStory *stories, int n)
 		return;
 	t->lives = lives;
 	note_lives(t->relid, t->column, lives);
-	note_formers(t, formers, sayers);
+	/* nothing older can come from those whose announcement is already here */
+	note_formers(t, list_difference(formers, sayers_of(t->relid, t->attnum, lives)), sayers);
 }
 
 void

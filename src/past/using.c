@@ -16,6 +16,8 @@
 #include "access/table.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_proc.h"
+#include "catalog/pg_type.h"
+#include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "nodes/makefuncs.h"
@@ -27,9 +29,10 @@
 #include "parser/parse_param.h"
 #include "parser/parse_relation.h"
 #include "parser/parse_type.h"
-#include "past/derived.h"
+#include "parser/parser.h"
 #include "past/using.h"
 #include "table/typeform.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
@@ -75,6 +78,68 @@ cvg_using_text(AttrNumber attnum, bool *anew)
  *		Looking at a command
  * ----------------------------------------------------------------
  */
+
+/*
+ * Might a function give different results on different nodes, given the same settings?  Built-in stable
+ * functions that take a date, a time or a value of any type merely convert it, using settings that we pin.
+ * Other stable functions, and all those of users, may depend on the session, the transaction or the
+ * server.
+ */
+static bool
+differs_by_node(Oid function, void *context)
+{
+	Oid		   *types;
+	int			n;
+
+	if (func_volatile(function) == PROVOLATILE_IMMUTABLE)
+		return false;
+	if (func_volatile(function) == PROVOLATILE_VOLATILE || get_func_namespace(function) != PG_CATALOG_NAMESPACE ||
+		function == F_AGE_TIMESTAMP || function == F_AGE_TIMESTAMPTZ)
+		return true;
+	(void) get_func_signature(function, &types, &n);
+	for (int i = 0; i < n; i++)
+	{
+		char		category;
+		bool		preferred;
+
+		get_type_category_preferred(types[i], &category, &preferred);
+		if (category == TYPCATEGORY_DATETIME || category == TYPCATEGORY_TIMESPAN || category == TYPCATEGORY_PSEUDOTYPE)
+			return false;
+	}
+	return true;
+}
+
+bool
+cvg_differs_by_node(Node *node, void *context)
+{
+	if (node == NULL)
+		return false;
+	return IsA(node, SQLValueFunction) || IsA(node, NextValueExpr) ||
+		check_functions_in_node(node, differs_by_node, NULL) ||
+		expression_tree_walker(node, cvg_differs_by_node, context);
+}
+
+Node *
+cvg_parse_expression(const char *text)
+{
+	RawStmt    *raw = linitial_node(RawStmt, raw_parser(text, RAW_PARSE_PLPGSQL_EXPR));
+
+	return linitial_node(ResTarget, castNode(SelectStmt, raw->stmt)->targetList)->val;
+}
+
+Node *
+cvg_make_param(int id, Oid type, int32 typmod, Oid collation)
+{
+	Param	   *param = makeNode(Param);
+
+	param->paramkind = PARAM_EXTERN;
+	param->paramid = id;
+	param->paramtype = type;
+	param->paramtypmod = typmod;
+	param->paramcollid = collation;
+	param->location = -1;
+	return (Node *) param;
+}
 
 /* How many casts to another base type the expression consists of; -1 if it has anything but casts. */
 static int
@@ -122,20 +187,9 @@ uses_others(Node *expr, AttrNumber attnum)
 static Node *
 replace_column(Node *node, void *context)
 {
-	Param	   *param;
-
-	if (node == NULL)
-		return NULL;
-	if (!IsA(node, Var))
-		return expression_tree_mutator(node, replace_column, context);
-	param = makeNode(Param);
-	param->paramkind = PARAM_EXTERN;
-	param->paramid = 1;
-	param->paramtype = ((Var *) node)->vartype;
-	param->paramtypmod = ((Var *) node)->vartypmod;
-	param->paramcollid = ((Var *) node)->varcollid;
-	param->location = -1;
-	return (Node *) param;
+	if (node != NULL && IsA(node, Var))
+		return cvg_make_param(1, exprType(node), exprTypmod(node), exprCollation(node));
+	return expression_tree_mutator(node, replace_column, context);
 }
 
 /* The USING expression, before it is cast to the new type. */
@@ -204,7 +258,7 @@ look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 	{
 		if (uses_others(expr, attnum))
 			refuse_using(rel, cmd->name, "It would be computed of other columns, and nodes that are not migrated yet send changes without them.");
-		if (casts < 0 && cvg_derived_differs(expr))
+		if (casts < 0 && cvg_differs_by_node(expr, NULL))
 			refuse_using(rel, cmd->name, "The expression depends on the node, the session or the time.");
 	}
 	if (((casts == 0 || casts == 1) && !contain_mutable_functions(converted)) || uses_others(expr, attnum))
@@ -259,7 +313,7 @@ parse_using(const char *text)
 	Node	   *expr;
 
 	setup_parse_fixed_parameters(pstate, &takes, 1);
-	expr = transformExpr(pstate, cvg_derived_parse(after_lines(text, 1 + lengthof(setting_names))),
+	expr = transformExpr(pstate, cvg_parse_expression(after_lines(text, 1 + lengthof(setting_names))),
 						 EXPR_KIND_ALTER_COL_TRANSFORM);
 	assign_expr_collations(pstate, expr);
 	cvg_codec_leave(nest);
@@ -288,9 +342,7 @@ cvg_using_of_peer(const char *text)
 static Node *
 replace_param(Node *node, void *value)
 {
-	if (node == NULL)
-		return NULL;
-	return IsA(node, Param) ? copyObject(value) : expression_tree_mutator(node, replace_param, value);
+	return node != NULL && IsA(node, Param) ? copyObject(value) : expression_tree_mutator(node, replace_param, value);
 }
 
 static Node *

@@ -43,4 +43,13 @@ extern Node *cvg_using_apply(const CvgPastColumn *step, Node *value, const char 
 /* Adopt that session's time zone and styles.  Undo with cvg_codec_leave(result). */
 extern int	cvg_using_enter(const char *settings);
 
+/* Parse an expression without analyzing it. */
+extern Node *cvg_parse_expression(const char *text);
+
+/* The parameter $id. */
+extern Node *cvg_make_param(int id, Oid type, int32 typmod, Oid collation);
+
+/* Might an analyzed expression give a different result on another node, or at another time?  A tree walker. */
+extern bool cvg_differs_by_node(Node *node, void *context);
+
 #endif							/* CVG_PAST_USING_H */
