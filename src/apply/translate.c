@@ -11,7 +11,7 @@
  *	 - values of a type that the column had are converted as ALTER TABLE has done it (past/using.h),
  *	 - members of composite types and enums are found by their names (table/typeform.h),
  *	 - an insert gets what the rows there got for a column that was added since, or
- *	   would have got: derived.c,
+ *	   would have got (past/first_value.c),
  *	 - what the state says of a column's unit is said of its present unit.
  * What comes out is a change of the present definition; nothing after this
  * knows of another one.

@@ -20,7 +20,7 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "core/base/buf.h"
-#include "group/beside.h"
+#include "group/join.h"
 #include "table/relinfo.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -82,28 +82,21 @@ put_schemas(CvgBuf *out)
 	}
 }
 
-static List *
-migration_tables(void)
+/* The tables of migration tools that are not replicated, with their rows. */
+static void
+put_tables(CvgBuf *out)
 {
 	uint64		n = cvg_sql("SELECT oid FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p'"
 							" AND NOT relispartition AND oid >= 16384", "");
-	List	   *result = NIL;
+	List	   *tables = NIL;
 
 	for (uint64 i = 0; i < n; i++)
 	{
 		Oid			relid = (Oid) cvg_sql_int64(i, 1);
 
 		if (cvg_is_migration_table(relid) && !cvg_registration_find(relid, NULL))
-			result = lappend_oid(result, relid);
+			tables = lappend_oid(tables, relid);
 	}
-	return result;
-}
-
-static void
-put_tables(CvgBuf *out)
-{
-	List	   *tables = migration_tables();
-
 	cvg_put_varint(out, list_length(tables));
 	foreach_oid(relid, tables)
 	{
@@ -172,53 +165,39 @@ take_schema(CvgReader *r)
 		cvg_schema_note_write(schema, exclude);
 }
 
-/* Columns that can be written. */
-static char *
-columns_of(Relation rel)
-{
-	StringInfoData names;
-
-	initStringInfo(&names);
-	for (int i = 0; i < RelationGetDescr(rel)->natts; i++)
-	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), i);
-
-		if (!att->attisdropped && !att->attgenerated)
-			appendStringInfo(&names, "%s%s", names.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
-	}
-	return names.data;
-}
-
-/* The tool's next note must not reuse the number of one that was copied. */
-static void
-move_sequences(const UsersTable *t)
-{
-	for (int i = 0; i < RelationGetDescr(t->rel)->natts; i++)
-	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(t->rel), i);
-		const char *column = quote_identifier(NameStr(att->attname));
-
-		if (!att->attisdropped &&
-			cvg_sql("SELECT WHERE pg_catalog.pg_get_serial_sequence($1, $2) IS NOT NULL", "ss",
-					t->name, NameStr(att->attname)) > 0)
-			(void) cvg_sql(psprintf("SELECT pg_catalog.setval(pg_catalog.pg_get_serial_sequence($1, $2), pg_catalog.max(%s))"
-									" FROM %s HAVING pg_catalog.max(%s) IS NOT NULL", column, t->name, column),
-						   "ss", t->name, NameStr(att->attname));
-	}
-}
-
+/* Fill a table, unless it has rows. */
 static void
 take_rows(Oid relid, const char *rows)
 {
 	UsersTable	t = open_table(relid, RowExclusiveLock);
-	char	   *columns = columns_of(t.rel);
+	TupleDesc	desc = RelationGetDescr(t.rel);
+	bool		empty = cvg_sql(psprintf("SELECT FROM %s LIMIT 1", t.name), "") == 0;
+	StringInfoData columns;
 
-	if (cvg_sql(psprintf("SELECT FROM %s LIMIT 1", t.name), "") == 0)
+	initStringInfo(&columns);
+	for (int i = 0; i < desc->natts; i++)
 	{
+		Form_pg_attribute att = TupleDescAttr(desc, i);
+
+		if (!att->attisdropped && !att->attgenerated)
+			appendStringInfo(&columns, "%s%s", columns.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
+	}
+	if (empty)
 		(void) cvg_sql(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s"
 								" FROM pg_catalog.json_populate_recordset(NULL::%s, $1::pg_catalog.json)",
-								t.name, columns, columns, t.name), "s", rows);
-		move_sequences(&t);
+								t.name, columns.data, columns.data, t.name), "s", rows);
+
+	/* the tool's next note must not reuse the number of one that was copied */
+	for (int i = 0; i < desc->natts && empty; i++)
+	{
+		const char *name = NameStr(TupleDescAttr(desc, i)->attname);
+		const char *column = quote_identifier(name);
+
+		if (!TupleDescAttr(desc, i)->attisdropped &&
+			cvg_sql("SELECT WHERE pg_catalog.pg_get_serial_sequence($1, $2) IS NOT NULL", "ss", t.name, name) > 0)
+			(void) cvg_sql(psprintf("SELECT pg_catalog.setval(pg_catalog.pg_get_serial_sequence($1, $2), pg_catalog.max(%s))"
+									" FROM %s HAVING pg_catalog.max(%s) IS NOT NULL", column, t.name, column),
+						   "ss", t.name, name);
 	}
 	close_table(&t);
 }

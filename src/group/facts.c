@@ -41,15 +41,6 @@
  * ----------------------------------------------------------------
  */
 
-static bool
-is_due(CvgDb *db, CvgPeerSlot *peer, TimestampTz now)
-{
-	bool		wanted = cvg_figures(db)->facts_wanted_at > peer->facts_at;
-
-	return cvg_has_passed(peer->facts_at, now,
-						  wanted ? WANTED_GAP_MS : cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS);
-}
-
 static CvgSlice
 own_knowledge(CvgDb *db)
 {
@@ -143,7 +134,8 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 	TimestampTz now = GetCurrentTimestamp();
 
 	ask_versions(conn, db, peer->name, asked);
-	if (is_due(db, peer, now))
+	if (cvg_has_passed(peer->facts_at, now, cvg_figures(db)->facts_wanted_at > peer->facts_at ?
+					   WANTED_GAP_MS : cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS))
 	{
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		peer->facts_at = now;

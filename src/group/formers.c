@@ -21,10 +21,9 @@
 
 #include "catalog/members.h"
 #include "catalog/sql.h"
-#include "common/hashfn.h"
 #include "core/base/vclock.h"
 #include "core/gossip/wire.h"
-#include "group/formers.h"
+#include "group/reports.h"
 #include "guc.h"
 #include "utils/timestamp.h"
 
@@ -59,27 +58,26 @@ find_former(CvgDb *db, CvgSlice replica_id)
 	return NULL;
 }
 
-/* A free slot, or the one that was made first. */
+/* Set up a slot: the one that has this id, or a free one, or the one that was made first. */
 static CvgFormerSlot *
-vacate_slot(CvgDb *db)
+make_former(CvgDb *db, const char *replica_id, const char *node_name, TimestampTz since)
 {
-	CvgFormerSlot *oldest = &db->formers[0];
+	CvgFormerSlot *slot = find_former(db, cvg_slice_cstring(replica_id));
 
-	for (int i = 0; i < CVG_MAX_FORMERS && is_used(oldest); i++)
+	if (slot == NULL)
 	{
-		if (!is_used(&db->formers[i]) || db->formers[i].since < oldest->since)
-			oldest = &db->formers[i];
+		slot = &db->formers[0];
+		for (int i = 0; i < CVG_MAX_FORMERS && is_used(slot); i++)
+		{
+			if (!is_used(&db->formers[i]) || db->formers[i].since < slot->since)
+				slot = &db->formers[i];
+		}
 	}
-	memset(oldest, 0, sizeof(CvgFormerSlot));
-	return oldest;
-}
-
-/* Until a member is reported, its slot has the node's name in place of a replica id. */
-static bool
-has_existed(CvgDb *db, const CvgMemberSlot *member)
-{
-	return member->generation > 0 ||
-		cvg_origin_slot_by_name(db, cvg_slice_cstring(member->replica_id)) != NULL;
+	memset(slot, 0, sizeof(CvgFormerSlot));
+	strlcpy(slot->replica_id, replica_id, CVG_NAME_LEN);
+	strlcpy(slot->node_name, node_name, CVG_NAME_LEN);
+	slot->since = since;
+	return slot;
 }
 
 void
@@ -90,14 +88,10 @@ cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later)
 
 	if (slot != NULL)
 		memset(slot, 0, sizeof(CvgFormerSlot));
-	if (cvg_slice_eq(former, later) || !has_existed(db, member))
+	/* until a member is reported, its slot has the node's name in place of a replica id */
+	if (cvg_slice_eq(former, later) || (member->generation <= 0 && cvg_origin_slot_by_name(db, former) == NULL))
 		return;
-	slot = find_former(db, former);
-	if (slot == NULL)
-		slot = vacate_slot(db);
-	strlcpy(slot->replica_id, member->replica_id, CVG_NAME_LEN);
-	strlcpy(slot->node_name, member->node_name, CVG_NAME_LEN);
-	slot->since = GetCurrentTimestamp();
+	slot = make_former(db, member->replica_id, member->node_name, GetCurrentTimestamp());
 	memcpy(slot->progress, member->progress, sizeof(slot->progress));
 }
 
@@ -123,26 +117,6 @@ cvg_formers_acknowledged(CvgDb *db, int origin)
  * ----------------------------------------------------------------
  */
 
-/* Load a row, unless we have heard something newer since startup. */
-static void
-load_former(CvgDb *db, const CvgFormerRow *row)
-{
-	CvgFormerSlot *slot;
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	slot = find_former(db, cvg_slice_cstring(row->replica_id));
-	if (slot == NULL)
-	{
-		slot = vacate_slot(db);
-		strlcpy(slot->replica_id, row->replica_id, CVG_NAME_LEN);
-		strlcpy(slot->node_name, row->node_name, CVG_NAME_LEN);
-		slot->since = row->since;
-		for (int i = 0; i < db->norigins; i++)
-			slot->progress[i] = cvg_vclock_get(row->progress, cvg_slice_cstring(db->origins[i].replica_id));
-	}
-	LWLockRelease(&db->lock);
-}
-
 void
 cvg_formers_load(CvgDb *db)
 {
@@ -151,25 +125,19 @@ cvg_formers_load(CvgDb *db)
 
 	cvg_sql_begin();
 	rows = cvg_former_rows(&n);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (uint64 i = 0; i < n; i++)
-		load_former(db, &rows[i]);
+	{
+		CvgFormerSlot *slot;
+
+		if (find_former(db, cvg_slice_cstring(rows[i].replica_id)) != NULL)
+			continue;			/* we have heard something newer since startup */
+		slot = make_former(db, rows[i].replica_id, rows[i].node_name, rows[i].since);
+		for (int k = 0; k < db->norigins; k++)
+			slot->progress[k] = cvg_vclock_get(rows[i].progress, cvg_slice_cstring(db->origins[k].replica_id));
+	}
+	LWLockRelease(&db->lock);
 	cvg_sql_end();
-}
-
-/* Was the node removed with forget_peer()? */
-static bool
-is_removed(CvgDb *db, const CvgFormerSlot *slot)
-{
-	CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(slot->node_name));
-
-	return member != NULL && (member->flags & CVG_REPORT_FORGOTTEN) != 0;
-}
-
-/* The caller holds db->lock. */
-static CvgFormerRow
-make_row(CvgDb *db, const CvgFormerSlot *slot)
-{
-	return (CvgFormerRow) {pstrdup(slot->replica_id), pstrdup(slot->node_name), cvg_clock_by_origin(db, slot->progress), slot->since};
 }
 
 void
@@ -184,13 +152,15 @@ cvg_formers_save(CvgDb *db)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (CvgFormerSlot *slot = db->formers; slot < db->formers + CVG_MAX_FORMERS; slot++)
 	{
-		/* the log keeps nothing for these any more */
-		if (slot->since < oldest || is_removed(db, slot))
+		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(slot->node_name));
+
+		/* the log keeps nothing for one that is too old, or whose node was removed with forget_peer() */
+		if (slot->since < oldest || (member != NULL && !cvg_member_counts(member)))
 			memset(slot, 0, sizeof(CvgFormerSlot));
 		if (!is_used(slot))
 			continue;
 		now = hash_combine64(now, hash_bytes_extended((unsigned char *) slot, offsetof(CvgFormerSlot, progress), 0));
-		rows[n++] = make_row(db, slot);
+		rows[n++] = (CvgFormerRow) {pstrdup(slot->replica_id), pstrdup(slot->node_name), cvg_clock_by_origin(db, slot->progress), slot->since};
 	}
 	LWLockRelease(&db->lock);
 	if (now == saved)

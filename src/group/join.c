@@ -42,9 +42,9 @@
 #include "core/base/backoff.h"
 #include "core/gossip/entry.h"
 #include "core/gossip/newcomer.h"
-#include "group/beside.h"
+#include "errors.h"
 #include "group/join.h"
-#include "lib/stringinfo.h"
+#include "group/reports.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
 #include "merge/strategies.h"
@@ -69,35 +69,6 @@
  * ----------------------------------------------------------------
  */
 
-/* Has every transaction ended that may write to replicated tables? */
-static bool
-writers_are_gone(CvgDb *db)
-{
-	int			dbno = db - cvg_shared->db;
-
-	pg_memory_barrier();
-	for (int i = 0; i < cvg_inflight_used(); i++)
-	{
-		CvgInflight *slot = &cvg_shared->inflight[i];
-
-		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && slot->db == dbno)
-			return false;
-	}
-	return true;
-}
-
-static bool
-receivers_are_gone(CvgDb *db)
-{
-	bool		gone = true;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-		gone &= db->peers[i].pid == 0;
-	LWLockRelease(&db->lock);
-	return gone;
-}
-
 /*
  * Go to the next step.  Receivers that failed before may try again at once, since the reason
  * may be gone.
@@ -113,10 +84,25 @@ set_state(CvgDb *db, CvgJoinState state)
 	cvg_tell_all(db);
 }
 
+/* Go on once the receivers, and all transactions that may write to replicated tables, have ended. */
 static void
 begin_copying(CvgDb *db)
 {
-	if (!writers_are_gone(db) || !receivers_are_gone(db))
+	bool		gone = true;
+
+	pg_memory_barrier();
+	for (int i = 0; i < cvg_inflight_used(); i++)
+	{
+		CvgInflight *slot = &cvg_shared->inflight[i];
+
+		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && slot->db == db - cvg_shared->db)
+			return;
+	}
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		gone &= db->peers[i].pid == 0;
+	LWLockRelease(&db->lock);
+	if (!gone)
 		return;
 	cvg_sql_begin();
 	cvg_joining_begin(db->join.peer);
@@ -161,35 +147,6 @@ look_at_copy(CvgDb *db)
 	cvg_sql_end();
 	if (copied)
 		set_state(db, CVG_JOIN_CATCHING_UP);
-}
-
-/* Under db->lock. */
-static bool
-is_in_touch(CvgDb *db, const CvgMemberSlot *m)
-{
-	const CvgPeerSlot *peer = cvg_peer_slot(db, m->node_name);
-
-	return m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING);
-}
-
-bool
-cvg_covers_members(CvgDb *db, uint64 kick)
-{
-	int64		applied[CVG_MAX_ORIGINS];
-	bool		all = true;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->norigins; i++)
-		applied[i] = db->origins[i].id == db->origin ? PG_INT64_MAX : db->origins[i].seq;
-	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
-	{
-		const CvgMemberSlot *m = &db->members[i];
-
-		all = !m->in_use || cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress},
-												  is_in_touch(db, m), kick, applied, db->norigins);
-	}
-	LWLockRelease(&db->lock);
-	return all;
 }
 
 /*
@@ -274,20 +231,14 @@ catch_up(CvgDb *db)
 bool
 cvg_join_tend(CvgDb *db)
 {
-	switch (db->join.state)
-	{
-		case CVG_JOIN_NONE:
-			break;
-		case CVG_JOIN_FENCING:
-			begin_copying(db);
-			break;
-		case CVG_JOIN_COPYING:
-			look_at_copy(db);
-			break;
-		case CVG_JOIN_CATCHING_UP:
-			catch_up(db);
-			break;
-	}
+	CvgJoinState state = db->join.state;
+
+	if (state == CVG_JOIN_FENCING)
+		begin_copying(db);
+	else if (state == CVG_JOIN_COPYING)
+		look_at_copy(db);
+	else if (state == CVG_JOIN_CATCHING_UP)
+		catch_up(db);
 
 	/* while rows are copied, the receiver wakes us */
 	return db->join.state == CVG_JOIN_FENCING || db->join.state == CVG_JOIN_CATCHING_UP;
@@ -319,11 +270,10 @@ cvg_join_is_due(CvgDb *db, const char *peer)
 static void
 ask(CvgConn *conn, bool tables, int64 last_seq)
 {
-	CvgJoinRequest req = {tables, last_seq};
 	CvgBuf		buf;
 
 	cvg_buf_init(&buf);
-	cvg_join_request_encode(&req, &buf);
+	cvg_join_request_encode(&(CvgJoinRequest) {tables, last_seq}, &buf);
 	cvg_conn_send(conn, "converge.snapshot", cvg_buf_slice(&buf), ANSWER_MS);
 	cvg_buf_free(&buf);
 }
@@ -431,13 +381,12 @@ typedef struct Taking
 	const char *peer;
 	const char *replica_id;		/* the peer's */
 	List	   *tables;			/* CvgJoinTable: as they were listed */
-	CvgSlice	beside;			/* beside.h */
+	CvgSlice	beside;			/* see beside.c */
 	MemoryContext mcxt;			/* of one message */
 	CvgJoinStart start;
 	uint64		messages;
 	bool		ended;
 	bool		logged;			/* the entry at hand was in our log before */
-	int64		rows;
 } Taking;
 
 /* The peer has all our rows, so they come back with its own. */
@@ -496,46 +445,43 @@ take_rows(Taking *t, CvgReader *r, size_t len)
 {
 	uint64		descriptor = cvg_get_u64(r);
 	const CvgDescriptor *desc = cvg_descriptor_lookup(descriptor);
+	int64		rows = cvg_apply_rows(descriptor, cvg_get_bytes(r, r->len - r->pos));
 
-	t->rows = cvg_apply_rows(descriptor, cvg_get_bytes(r, r->len - r->pos));
 	LWLockAcquire(&t->db->lock, LW_EXCLUSIVE);
-	t->db->join.rows = t->rows;
+	t->db->join.rows = rows;
 	t->db->join.bytes += len;
 	if (desc != NULL)
 		snprintf(t->db->join.table_name, sizeof(t->db->join.table_name), "%.*s.%.*s",
-				 (int) desc->schema.len, (const char *) desc->schema.data,
-				 (int) desc->table.len, (const char *) desc->table.data);
+				 CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
 	LWLockRelease(&t->db->lock);
 }
 
 /* Add the entries that our log lacks.  A node that was a member before has some of them. */
 static void
-take_log(Taking *t, CvgReader *r, bool part)
+take_entries(Taking *t, CvgReader *r)
 {
 	CvgEntryHeader header;
 	CvgSlice	bytes;
-	int			number = 0;
+	CvgStamp	stamp;
 
-	if (part)
+	while (cvg_entries_next(r, &header, &bytes))
 	{
-		if (cvg_entry_header_decode(r, &header) == CVG_OK)
-			number = (int) cvg_get_varint_max(r, PG_INT32_MAX);
-		bytes = cvg_get_bytes(r, r->len - r->pos);
-		if (cvg_reader_ok(r) && number > 0 && !t->logged)
-			cvg_apply_log_only(&header, number, bytes);
-	}
-	else
-	{
-		while (cvg_entries_next(r, &header, &bytes))
-		{
-			CvgStamp	stamp;
-
-			t->logged = cvg_log_find(cvg_origin_id(t->db, header.origin), header.seq, &stamp);
-			if (!t->logged)
-				cvg_apply_log_only(&header, 0, bytes);
-		}
+		t->logged = cvg_log_find(cvg_origin_id(t->db, header.origin), header.seq, &stamp);
+		if (!t->logged)
+			cvg_apply_log_only(&header, 0, bytes);
 	}
 	cvg_check_message(r->status, t->peer, "entry");
+}
+
+static void
+take_part(Taking *t, CvgReader *r)
+{
+	CvgEntryHeader header;
+	int			number = cvg_entry_header_decode(r, &header) == CVG_OK ? (int) cvg_get_varint_max(r, PG_INT32_MAX) : 0;
+
+	cvg_check_message(r->status, t->peer, "entry");
+	if (number > 0 && !t->logged)
+		cvg_apply_log_only(&header, number, cvg_get_bytes(r, r->len - r->pos));
 }
 
 /* Rows of a table follow, which must be the one that was listed. */
@@ -554,7 +500,7 @@ take_table(Taking *t, CvgSlice message)
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 			 errmsg("table \"%.*s\" was changed at peer \"%s\" before its rows were read",
-					(int) table.table.len, (const char *) table.table.data, t->peer),
+					CVG_SLICE_ARGS(table.table), t->peer),
 			 errdetail("Its rows are asked for again.")));
 }
 
@@ -583,8 +529,10 @@ take_message(Taking *t, CvgSlice message)
 			take_rows(t, &r, message.len);
 			break;
 		case CVG_MESSAGE_ENTRIES:
+			take_entries(t, &r);
+			break;
 		case CVG_MESSAGE_PART:
-			take_log(t, &r, letter == CVG_MESSAGE_PART);
+			take_part(t, &r);
 			break;
 		case CVG_MESSAGE_END:
 			check_end(t->peer, message, t->messages);

@@ -16,9 +16,6 @@
 /* For the manager, once per turn: take the next step if it is time.  True means call again soon. */
 extern bool cvg_join_tend(CvgDb *db);
 
-/* Have we applied all that the linked members had when they answered this cvg_kick()? */
-extern bool cvg_covers_members(CvgDb *db, uint64 kick);
-
 /* Must the receiver for a peer not run at the moment?  Under db->lock. */
 extern bool cvg_join_blocks_peer(const CvgDb *db, const char *peer);
 
@@ -31,5 +28,12 @@ extern void cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char
 
 /* Copying has failed.  Ends the join, unless a retry may help. */
 extern void cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text);
+
+/*
+ * What a joining node needs besides rows (beside.c).  The answer is palloc'ed, and empty if the peer runs an
+ * older release.  Store it in the transaction that copies the rows, with SPI connected.
+ */
+extern CvgSlice cvg_beside_ask(CvgConn *conn, int timeout_ms);
+extern void cvg_beside_take(const char *peer, CvgSlice answer);
 
 #endif							/* CVG_GROUP_JOIN_H */

@@ -16,8 +16,6 @@
 #include "catalog/members.h"
 #include "core/gossip/membership.h"
 #include "core/gossip/wire.h"
-#include "group/join.h"
-#include "group/lives.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "peer/conn.h"
@@ -90,30 +88,6 @@ cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
  * ----------------------------------------------------------------
  */
 
-static CvgSlice
-make_greeting(const CvgFormerQuestion *question)
-{
-	CvgReport	self = {
-		.node_name = cvg_slice_cstring(cvg_node_name),
-		.replica_id = question->former.replica_id,
-		.last_seq = question->former.seq,
-		.progress = question->progress
-	};
-
-	return cvg_member_greeting(&self, (uint64) MyProcPid << 32 | (uint32) MyStartTimestamp | 1, question->past);
-}
-
-static bool
-agrees(const CvgFormerQuestion *question, const char *peer, CvgSlice answer)
-{
-	CvgHello	hello;
-	CvgError	err;
-
-	return cvg_hello_decode(answer, &hello, &err) == CVG_OK &&
-		cvg_slice_eq(hello.node_name, cvg_slice_cstring(peer)) &&
-		cvg_former_is_done_at(&question->former, question->latest, hello.progress, question->progress);
-}
-
 /* Are all members among our peers, apart from removed ones? */
 static bool
 know_all(const CvgPeerSpec *peers, int npeers)
@@ -136,7 +110,13 @@ know_all(const CvgPeerSpec *peers, int npeers)
 bool
 cvg_members_let_take_back(const CvgFormerQuestion *question)
 {
-	CvgSlice	greeting = make_greeting(question);
+	CvgReport	self = {
+		.node_name = cvg_slice_cstring(cvg_node_name),
+		.replica_id = question->former.replica_id,
+		.last_seq = question->former.seq,
+		.progress = question->progress
+	};
+	CvgSlice	greeting = cvg_member_greeting(&self, (uint64) MyProcPid << 32 | (uint32) MyStartTimestamp | 1, question->past);
 	CvgPeerSpec *peers;
 	int			npeers = cvg_peers_now(&peers);
 	bool		all = true;
@@ -146,12 +126,14 @@ cvg_members_let_take_back(const CvgFormerQuestion *question)
 	for (int i = 0; i < npeers && all; i++)
 	{
 		ErrorData  *error;
+		CvgSlice	answer;
+		CvgHello	hello;
 
 		if (strcmp(peers[i].name, cvg_node_name) == 0)
 			continue;
-		all = agrees(question, peers[i].name,
-					 cvg_ask_peer(peers[i].name, peers[i].conninfo, "pg_converge manager", "converge.hello", greeting,
-								  ANSWER_MS, &error));
+		answer = cvg_ask_peer(peers[i].name, peers[i].conninfo, "pg_converge manager", "converge.hello", greeting, ANSWER_MS, &error);
+		all = cvg_hello_decode(answer, &hello, NULL) == CVG_OK && cvg_slice_eq(hello.node_name, cvg_slice_cstring(peers[i].name)) &&
+			cvg_former_is_done_at(&question->former, question->latest, hello.progress, question->progress);
 		if (error != NULL)
 			ereport(LOG,
 					(errmsg("pg_converge: peer \"%s\" could not be asked whether a former replica id of this node is free",

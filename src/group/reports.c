@@ -38,14 +38,15 @@
 
 #include "access/xlog.h"
 #include "catalog/members.h"
+#include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
+#include "core/gossip/newcomer.h"
 #include "errors.h"
 #include "figures.h"
-#include "group/echoes.h"
-#include "group/formers.h"
 #include "group/reports.h"
 #include "log/reach.h"
+#include "reachable.h"
 #include "storage/condition_variable.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -53,19 +54,13 @@
 /* The least time between passing on the reports of others over one connection. */
 #define PASS_ON_MS		200
 
+/* At this rate, the marks that are kept reach further back than a report is on its way. */
+#define MARKS_PER_HEARTBEAT	4
+
 static bool
 name_is(const char *name, CvgSlice slice)
 {
 	return strlen(name) == slice.len && memcmp(name, slice.data, slice.len) == 0;
-}
-
-/* Decoders have checked that a name fits. */
-static void
-set_name(char *dst, CvgSlice name)
-{
-	Assert(name.len < CVG_NAME_LEN);
-	memcpy(dst, name.data, name.len);
-	dst[name.len] = '\0';
 }
 
 /* Find or create a node's slot; NULL if all are taken.  expected: it is only known as a configured peer. */
@@ -82,15 +77,127 @@ make_slot(CvgDb *db, CvgSlice node_name, bool expected)
 			db->nmembers = Max(db->nmembers, i + 1);
 			memset(slot, 0, sizeof(CvgMemberSlot));
 			slot->in_use = slot->expected = true;
-			set_name(slot->node_name, node_name);
+			cvg_id_copy(slot->node_name, node_name);
 			/* until we know better; also what a first incarnation has */
-			set_name(slot->replica_id, node_name);
+			cvg_id_copy(slot->replica_id, node_name);
 			pg_atomic_fetch_add_u64(&db->members_version, 1);
 		}
 	}
 	if (slot != NULL)
 		slot->expected &= expected;
 	return slot;
+}
+
+/* ----------------------------------------------------------------
+ *		Echoes
+ *
+ * Echoes are the questions and answers between nodes that are not linked (core/gossip/heard.h).  A node
+ * wants them while there is a member that does not pull from it; all others answer a kick.  So in a full
+ * mesh none are sent.  They travel in the horizon clocks of reports.  No member is told the same news
+ * twice, so passing them on comes to an end.
+ * ----------------------------------------------------------------
+ */
+
+/* The echoes of one report.  Names are copied, so that they outlive the lock. */
+typedef struct Echoes
+{
+	int			n;
+	CvgClockEntry entries[CVG_MAX_MEMBERS + 1];
+	char		ids[CVG_MAX_MEMBERS + 1][CVG_NAME_LEN];
+} Echoes;
+
+static void
+add_echo(Echoes *echoes, const char *node_name, CvgStamp value)
+{
+	if (value == 0)
+		return;
+	echoes->entries[echoes->n].id = cvg_echo_id(cvg_slice_cstring(node_name), echoes->ids[echoes->n]);
+	echoes->entries[echoes->n++].value = value;
+}
+
+/* The echoes of our next report, whose generation was drawn at "at" or later.  Call before its clocks are read. */
+static void
+own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
+{
+	bool		wants;
+
+	echoes->n = 0;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	wants = db->asking.loud_until > at;
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		const CvgMemberSlot *m = &db->members[i];
+
+		if (!cvg_member_counts(m))
+			continue;
+		wants |= cvg_needs_echoes(cvg_reported_lately(m->received_at), m->server_pid != 0);
+		if (m->asks != 0)
+			add_echo(echoes, m->node_name, m->generation);
+	}
+	if (wants)
+		add_echo(echoes, db->node_name, Max(db->asking.latest, CVG_ASKS_NOTHING));
+	LWLockRelease(&db->lock);
+	if (!wants)
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_marks_add(&db->asking.marks, generation, at,
+				  cvg_heartbeat_interval_ms * INT64CONST(1000) / MARKS_PER_HEARTBEAT);
+	LWLockRelease(&db->lock);
+}
+
+/* The horizon clock with these echoes. */
+static CvgSlice
+join_echoes(Echoes *echoes, CvgSlice horizon)
+{
+	CvgBuf		out;
+
+	if (echoes->n == 0)
+		return horizon;
+	cvg_buf_init(&out);
+	if (cvg_vclock_join(horizon, cvg_make_clock(echoes->entries, echoes->n), &out) != CVG_OK)
+		return horizon;			/* too many entries: others do without them */
+	return cvg_buf_slice(&out);
+}
+
+/* Take in the echoes of a member's new report, under db->lock.  True if somebody must be told at once. */
+static bool
+take_echoes(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
+{
+	int			x = member - db->members;
+	CvgStamp	now[CVG_MAX_MEMBERS] = {0};	/* by the slots of their nodes */
+	CvgStamp	asks[CVG_MAX_MEMBERS];
+	uint64		pulls = 0;
+	CvgClockIter it;
+	CvgClockEntry entry;
+	CvgNews		news;
+
+	cvg_vclock_iter(&it, report->horizon);
+	while (cvg_vclock_next(&it, &entry))
+	{
+		CvgMemberSlot *m = entry.id.data[0] != '~' ? NULL : cvg_member_slot(db, cvg_slice(entry.id.data + 1, entry.id.len - 1));
+
+		if (m != NULL)
+			now[m - db->members] = entry.value;
+	}
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		asks[i] = db->members[i].in_use ? db->members[i].asks : 0;
+		pulls |= (uint64) (db->members[i].server_pid != 0) << i;
+	}
+	news = cvg_heard_news(x, member->echoes, now, asks, pulls, CVG_MAX_MEMBERS);
+	memcpy(member->echoes, now, sizeof(now));
+	member->asks = now[x];
+	if (news.all)
+		pg_atomic_fetch_add_u64(&db->asking.told, 1);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		db->members[i].told += news.members >> i & 1;
+	return news.all || news.members != 0;
+}
+
+uint64
+cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member)
+{
+	return pg_atomic_read_u64(&db->asking.told) + (member != NULL ? member->told : 0);
 }
 
 /* ----------------------------------------------------------------
@@ -174,7 +281,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 			cvg_former_keep(db, slot, report->replica_id);
 		if (!name_is(slot->replica_id, report->replica_id))
 			slot->heard.answered_at = 0;	/* its entries have other numbers now */
-		set_name(slot->replica_id, report->replica_id);
+		cvg_id_copy(slot->replica_id, report->replica_id);
 		slot->generation = report->generation;
 		slot->last_seq = report->last_seq;
 		if ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN)
@@ -183,7 +290,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		slot->obituaries = report->obituaries;
 		slot->received_at = GetCurrentTimestamp();
 		copy_clocks(db, slot, report);
-		tell = cvg_echoes_take(db, slot, report);
+		tell = take_echoes(db, slot, report);
 		cvg_figures_reported(db, slot, slot->received_at);
 	}
 	if (slot != NULL && !is_forgotten(slot))
@@ -200,7 +307,10 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 
 	cvg_reach_tell(db, has);
 	if (tell)
-		cvg_echoes_tell(db);
+	{
+		ConditionVariableBroadcast(&db->news);
+		ConditionVariableBroadcast(&db->hurry);
+	}
 
 	/* for those who have asked */
 	if (wake)
@@ -264,8 +374,7 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 	if (admission != CVG_WELCOME)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("node \"%.*s\" was removed by converge.forget_peer()",
-						(int) node_name.len, (const char *) node_name.data),
+				 errmsg("node \"%.*s\" was removed by converge.forget_peer()", CVG_SLICE_ARGS(node_name)),
 				 admission == CVG_REMOVED ? 0 : admission == CVG_REMOVED_OTHERS ?
 				 errdetail("It brings changes of another node that was removed.") :
 				 errdetail("It brings changes of its earlier replica id \"%s\" that no other node has.", dead),
@@ -331,38 +440,25 @@ takes_from(CvgDb *db, const CvgMemberSlot *slot)
 	return false;
 }
 
-/* The obituaries that we know and act on; under db->lock. */
-static uint64
-obituary_sum(CvgDb *db)
-{
-	uint64		sum = 0;
-
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		CvgMemberSlot *slot = &db->members[i];
-
-		if (slot->in_use)
-			sum += cvg_obituary(cvg_slice_cstring(slot->replica_id), slot->flags,
-								takes_from(db, slot));
-	}
-	return sum;
-}
-
 /* Our own report, palloc'ed.  Flushes WAL, so that what it reports is durable. */
 static void
 own_report(CvgDb *db, CvgReport *report)
 {
 	int64		at = cvg_boot_clock();
-	CvgEchoes	echoes;
+	Echoes		echoes;
 	XLogRecPtr	lsn;
 
 	memset(report, 0, sizeof(*report));
 	report->generation = cvg_stamp_draw(db);
-	cvg_echoes_own(db, report->generation, at, &echoes);
+	own_echoes(db, report->generation, at, &echoes);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	report->obituaries = obituary_sum(db);
+	for (const CvgMemberSlot *slot = db->members; slot < db->members + CVG_MAX_MEMBERS; slot++)
+	{
+		if (slot->in_use)
+			report->obituaries += cvg_obituary(cvg_slice_cstring(slot->replica_id), slot->flags, takes_from(db, slot));
+	}
 	LWLockRelease(&db->lock);
-	report->horizon = cvg_echoes_join(&echoes, cvg_horizon_clock(db, &report->last_seq));
+	report->horizon = join_echoes(&echoes, cvg_horizon_clock(db, &report->last_seq));
 	report->progress = cvg_progress_clock(db);
 
 	/* the clocks were read before the positions, which cover them */
@@ -422,10 +518,7 @@ report_of(CvgDb *db, const CvgMemberSlot *slot, CvgReport *report)
 	report->flags = slot->flags;
 }
 
-/* Members as bits, by slot. */
-#define ALL_MEMBERS		PG_UINT64_MAX
-
-StaticAssertDecl(CVG_MAX_MEMBERS <= 64, "one bit each");
+StaticAssertDecl(CVG_MAX_MEMBERS <= 64, "a set of members has one bit for each slot");
 
 /*
  * A private copy of these members and of the origins, so that nothing that may fail is done under the
@@ -457,18 +550,6 @@ copy_members(CvgDb *db, uint64 members)
 	return copy;
 }
 
-/* Read this before the reports that it is about. */
-static uint64
-told_to(CvgDb *db, const char *node_name)
-{
-	uint64		told;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	told = cvg_echoes_told(db, cvg_member_slot(db, cvg_slice_cstring(node_name)));
-	LWLockRelease(&db->lock);
-	return told;
-}
-
 /* Whose reports have not been passed on yet?  The recipient's own is left out. */
 static uint64
 find_news(CvgDb *db, const char *to, const CvgPassedOn *passed)
@@ -494,12 +575,16 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 {
 	CvgReport  *reports = palloc(sizeof(CvgReport) * (CVG_MAX_MEMBERS + 1));
 	TimestampTz now = GetCurrentTimestamp();
-	uint64		told = told_to(db, to);
-	CvgEchoes	echoes;
+	uint64		told;
+	Echoes		echoes;
 	uint64		news;
 	CvgDb	   *copy;
 	int			n = 1;
 
+	/* read this before the reports that it is about */
+	LWLockAcquire(&db->lock, LW_SHARED);
+	told = cvg_echoes_told(db, cvg_member_slot(db, cvg_slice_cstring(to)));
+	LWLockRelease(&db->lock);
 	own_report(db, &reports[0]);
 	*nreports = n;
 	if (!cvg_has_passed(passed->at, now, PASS_ON_MS) && told == passed->told)
@@ -517,8 +602,10 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 		if (!slot->in_use)
 			continue;
 		report_of(copy, slot, &reports[n]);
-		cvg_echoes_of(copy, slot, &echoes);
-		reports[n].horizon = cvg_echoes_join(&echoes, reports[n].horizon);
+		echoes.n = 0;
+		for (int k = 0; k < CVG_MAX_MEMBERS; k++)
+			add_echo(&echoes, copy->members[k].node_name, slot->echoes[k]);
+		reports[n].horizon = join_echoes(&echoes, reports[n].horizon);
 		n++;
 		passed->generation[i] = slot->generation + 1;
 	}
@@ -545,7 +632,7 @@ load_member(CvgDb *db, const CvgMemberRow *row)
 	{
 		slot = make_slot(db, cvg_slice_cstring(row->node_name), false);
 		if (slot != NULL)
-			set_name(slot->replica_id, cvg_slice_cstring(row->replica_id));
+			cvg_id_copy(slot->replica_id, cvg_slice_cstring(row->replica_id));
 	}
 
 	/* it had answered before this server started */
@@ -563,10 +650,17 @@ load_member(CvgDb *db, const CvgMemberRow *row)
 	LWLockRelease(&db->lock);
 }
 
-/* Drop the expected members that are no longer configured as peers. */
-static void
-drop_unexpected(CvgDb *db)
+void
+cvg_members_load(CvgDb *db)
 {
+	uint64		n;
+	CvgMemberRow *rows = cvg_member_rows(&n);
+
+	for (uint64 i = 0; i < n; i++)
+		load_member(db, &rows[i]);
+	cvg_versions_load(db);
+
+	/* drop the expected members that are no longer configured as peers */
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (CvgMemberSlot *slot = db->members; slot < db->members + CVG_MAX_MEMBERS; slot++)
 	{
@@ -579,52 +673,32 @@ drop_unexpected(CvgDb *db)
 }
 
 void
-cvg_members_load(CvgDb *db)
+cvg_members_save(CvgDb *db)
 {
-	uint64		n;
-	CvgMemberRow *rows = cvg_member_rows(&n);
-
-	for (uint64 i = 0; i < n; i++)
-		load_member(db, &rows[i]);
-	cvg_versions_load(db);
-	drop_unexpected(db);
-}
-
-uint64
-cvg_members_hash(CvgDb *db)
-{
+	static uint64 saved = 0;
+	CvgMemberRow rows[CVG_MAX_MEMBERS];
 	uint64		hash = 1;
+	int			n = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (const CvgMemberSlot *slot = db->members; slot < db->members + CVG_MAX_MEMBERS; slot++)
 	{
-		CvgMemberSlot *slot = &db->members[i];
-
 		if (!slot->in_use || slot->expected)
 			continue;
 		hash = hash_combine64(hash, cvg_hash_string(slot->node_name));
 		hash = hash_combine64(hash, cvg_hash_string(slot->replica_id) + is_forgotten(slot));
 		hash = hash_combine64(hash, slot->release);
+		rows[n++] = (CvgMemberRow) {pstrdup(slot->node_name), pstrdup(slot->replica_id), is_forgotten(slot)};
 	}
 	LWLockRelease(&db->lock);
-	return hash;
-}
-
-void
-cvg_members_save(CvgDb *db)
-{
-	CvgDb	   *copy = copy_members(db, ALL_MEMBERS);
-
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		CvgMemberSlot *slot = &copy->members[i];
-
-		if (!slot->in_use || slot->expected)
-			continue;
-		cvg_member_row_write(&(CvgMemberRow) {slot->node_name, slot->replica_id, is_forgotten(slot)});
-	}
-	pfree(copy);
+	if (hash == saved)
+		return;
+	cvg_sql_begin();
+	for (int i = 0; i < n; i++)
+		cvg_member_row_write(&rows[i]);
 	cvg_versions_save(db);
+	cvg_sql_end();
+	saved = hash;
 }
 
 void
@@ -644,7 +718,7 @@ CvgMember *
 cvg_members_known(CvgDb *db, int *nmembers)
 {
 	CvgMember  *members = palloc0(sizeof(CvgMember) * CVG_MAX_MEMBERS);
-	CvgDb	   *copy = copy_members(db, ALL_MEMBERS);
+	CvgDb	   *copy = copy_members(db, PG_UINT64_MAX);
 	int			n = 0;
 
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
@@ -659,6 +733,28 @@ cvg_members_known(CvgDb *db, int *nmembers)
 	pfree(copy);
 	*nmembers = n;
 	return members;
+}
+
+bool
+cvg_covers_members(CvgDb *db, uint64 kick)
+{
+	int64		applied[CVG_MAX_ORIGINS];
+	bool		all = true;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < db->norigins; i++)
+		applied[i] = db->origins[i].id == db->origin ? PG_INT64_MAX : db->origins[i].seq;
+	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
+	{
+		const CvgMemberSlot *m = &db->members[i];
+		const CvgPeerSlot *peer = m->in_use ? cvg_peer_slot(db, m->node_name) : NULL;
+		bool		in_touch = m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING);
+
+		all = !m->in_use ||
+			cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, db->norigins);
+	}
+	LWLockRelease(&db->lock);
+	return all;
 }
 
 bool

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * reports.h
- *	  What we know of the other nodes: their latest reports.
+ *	  What we know of the other nodes: their reports, their former replica ids, and facts about them.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,8 +13,11 @@
 #include "common/hashfn.h"
 #include "core/gossip/facts.h"
 #include "core/gossip/membership.h"
+#include "log/former_self.h"
 #include "peer/conn.h"
 #include "shmem.h"
+
+/* ---- reports.c ---- */
 
 /*
  * Take in a report, direct or passed on.  fresh_kick is a value of db->kick that the report is known to be
@@ -43,6 +46,9 @@ extern void cvg_member_note_clock(CvgDb *db, const CvgClockOf *clock);
 extern CvgSlice cvg_member_own_greeting(CvgDb *db);
 extern CvgSlice cvg_member_greeting(const CvgReport *self, uint64 boot_id, CvgSlice past);
 
+/* A number that changes when this member must be told something at once; member may be NULL. */
+extern uint64 cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member);
+
 /* Which reports of other members were passed on over one connection; zero at its start. */
 typedef struct CvgPassedOn
 {
@@ -58,8 +64,8 @@ typedef struct CvgPassedOn
 extern CvgReport *cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports);
 
 /*
- * For the manager, in a transaction: load converge.members, where forget_peer() leaves its mark, and save
- * what is new.
+ * For the manager.  The first, in a transaction, loads converge.members, where forget_peer() leaves its
+ * mark.  The second saves what is new, in its own transaction.
  */
 extern void cvg_members_load(CvgDb *db);
 extern void cvg_members_save(CvgDb *db);
@@ -71,9 +77,6 @@ cvg_hash_string(const char *s)
 	return hash_bytes_extended((const unsigned char *) s, (int) strlen(s), 0);
 }
 
-/* Changes when there is something to save. */
-extern uint64 cvg_members_hash(CvgDb *db);
-
 /* Manager: make a configured peer a member before it was ever heard of. */
 extern void cvg_member_expect(CvgDb *db, const char *node_name);
 
@@ -83,6 +86,47 @@ extern bool cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable);
 /* All members with their latest reports; palloc'ed. */
 extern CvgMember *cvg_members_known(CvgDb *db, int *nmembers);
 
+/* Have we applied all that the linked members had when they answered this cvg_kick()? */
+extern bool cvg_covers_members(CvgDb *db, uint64 kick);
+
+/* ---- formers.c ---- */
+
+/*
+ * A member is about to get this replica id.  Keep the log for its old id, and drop what was
+ * kept for the new one.  Under db->lock.
+ */
+extern void cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later);
+
+/*
+ * The highest seq of an origin, given by its index, that all former incarnations other than itself have;
+ * PG_INT64_MAX if there are none.
+ */
+extern int64 cvg_formers_acknowledged(CvgDb *db, int origin);
+
+/*
+ * For the manager: load them at startup, and save changes, dropping those that have expired.  These start
+ * their own transactions.
+ */
+extern void cvg_formers_load(CvgDb *db);
+extern void cvg_formers_save(CvgDb *db);
+
+/* A clock from an array that is indexed like db->origins; palloc'ed.  Under db->lock, or of a copy. */
+extern CvgSlice cvg_clock_by_origin(const CvgDb *db, const int64 *values);
+
+/* ---- lives.c ---- */
+
+/*
+ * Is this replica id gone for good, with no member holding entries of it that we lack?  A former incarnation
+ * may come back as long as the log keeps something for it.  A removed member is gone when all know of it.
+ * Only what members say after the kick counts, which the caller makes once it has seen the id.
+ */
+extern bool cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick);
+
+/* A CvgAskMembersFn: does nobody need a former replica id of this node? */
+extern bool cvg_members_let_take_back(const CvgFormerQuestion *question);
+
+/* ---- facts.c ---- */
+
 /* What a receiver has asked over one connection; zero at its start. */
 typedef struct CvgAsked
 {
@@ -91,10 +135,7 @@ typedef struct CvgAsked
 	TimestampTz versions_at;
 } CvgAsked;
 
-/*
- * Ask a peer for the facts that are due (facts.c).  Call between requests, outside a transaction; scratch
- * is reset.
- */
+/* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset. */
 extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch);
 
 #endif							/* CVG_GROUP_REPORTS_H */

@@ -133,54 +133,26 @@ cvg_comparer_stop(void)
  * ----------------------------------------------------------------
  */
 
-/* The table that has waited longest, and a peer; false if there is nothing to do. */
-static bool
-choose_job(CvgDb *db, Job *job)
-{
-	CvgDueTable due;
-	bool		found;
-
-	memset(job, 0, sizeof(Job));
-	if (cvg_compare_interval_s == 0)
-		return false;
-	cvg_sql_begin();
-	found = cvg_comparison_next(cvg_compare_interval_s, &due) && choose_peer(db, due.peer, job->peer);
-	if (found)
-	{
-		job->relid = due.relid;
-		job->table = MemoryContextStrdup(TopMemoryContext, due.table);
-	}
-	cvg_sql_end();
-	return found;
-}
-
-/* Returns how many rows can be repaired at once. */
-static int64
-compare_table(const Job *job)
-{
-	CvgCompared found;
-
-	cvg_sql_begin();
-	found = cvg_comparison_make(job->relid, job->peer, cvg_auto_repair);
-	cvg_sql_end();
-	if (found.rows > 0)
-		ereport(WARNING,
-				(errmsg_plural("table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " row",
-							   "table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " rows",
-							   (unsigned long) found.rows, job->table, job->peer, found.rows),
-				 cvg_auto_repair && found.known > 0 ?
-				 errdetail("In " INT64_FORMAT " of them clocks prove what was lost; these are repaired.", found.known) : 0,
-				 errhint("See converge.differences and converge.repair().")));
-	return found.known;
-}
-
+/* Compare a table, and repair what can be repaired. */
 static void
 do_job(void *arg)
 {
 	const Job  *job = arg;
 	int			batch = Min(cvg_repair_rate, BATCH_ROWS);
-	bool		more = compare_table(job) > 0 && cvg_auto_repair;
+	CvgCompared found;
+	bool		more;
 
+	cvg_sql_begin();
+	found = cvg_comparison_make(job->relid, job->peer, cvg_auto_repair);
+	cvg_sql_end();
+	more = cvg_auto_repair && found.known > 0;
+	if (found.rows > 0)
+		ereport(WARNING,
+				(errmsg_plural("table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " row",
+							   "table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " rows",
+							   (unsigned long) found.rows, job->table, job->peer, found.rows),
+				 more ? errdetail("In " INT64_FORMAT " of them clocks prove what was lost; these are repaired.", found.known) : 0,
+				 errhint("See converge.differences and converge.repair().")));
 	while (more)
 	{
 		cvg_sql_begin();
@@ -189,6 +161,38 @@ do_job(void *arg)
 		if (more)
 			(void) cvg_worker_wait(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
 	}
+}
+
+/* Compare the table that has waited longest; false if there is nothing to do. */
+static bool
+compare_next_table(CvgDb *db, MemoryContext mcxt)
+{
+	Job			job = {0};
+	CvgDueTable due;
+	ErrorData  *error;
+
+	if (cvg_compare_interval_s == 0)
+		return false;
+	cvg_sql_begin();
+	if (cvg_comparison_next(cvg_compare_interval_s, &due) && choose_peer(db, due.peer, job.peer))
+	{
+		job.relid = due.relid;
+		job.table = MemoryContextStrdup(mcxt, due.table);
+	}
+	cvg_sql_end();
+	if (job.table == NULL)
+		return false;
+
+	/* an error is recorded in converge.stat_compare, and the table is tried again later */
+	MemoryContextSwitchTo(mcxt);
+	error = cvg_worker_attempt(do_job, &job);
+	if (error != NULL)
+	{
+		cvg_sql_begin();
+		cvg_comparison_failed(job.relid, job.peer, error->message);
+		cvg_sql_end();
+	}
+	return true;
 }
 
 /* Compare a row that store_get() has read. */
@@ -220,52 +224,25 @@ compare_read_rows(CvgDb *db)
 	return n > 0;
 }
 
-/* An error is recorded in converge.stat_compare, and the table is tried again later. */
-static void
-attempt_job(Job *job)
-{
-	ErrorData  *error = cvg_worker_attempt(do_job, job);
-
-	if (error == NULL)
-		return;
-	cvg_sql_begin();
-	cvg_comparison_failed(job->relid, job->peer, error->message);
-	cvg_sql_end();
-}
-
-/* Are we still wanted? */
-static bool
-is_wanted(CvgDb *db)
-{
-	return db->dboid == MyDatabaseId && db->manager_pid != 0 && cvg_exchange &&
-		db->join.state == CVG_JOIN_NONE;
-}
-
 void
 cvg_comparer_main(Datum arg)
 {
 	MemoryContext mcxt;
 	CvgDb	   *db;
-	Job			job;
 
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(false);
 	db = cvg_db_find(MyDatabaseId);
 	mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge comparer", ALLOCSET_DEFAULT_SIZES);
-	while (db != NULL && is_wanted(db))
+	while (db != NULL && db->dboid == MyDatabaseId && db->manager_pid != 0 && cvg_exchange && db->join.state == CVG_JOIN_NONE)
 	{
 		instr_time	started;
 		instr_time	took;
 
 		INSTR_TIME_SET_CURRENT(started);
 		MemoryContextSwitchTo(mcxt);
-		if (!compare_read_rows(db))
-		{
-			if (!choose_job(db, &job))
-				break;
-			attempt_job(&job);
-			pfree(job.table);
-		}
+		if (!compare_read_rows(db) && !compare_next_table(db, mcxt))
+			break;
 		MemoryContextReset(mcxt);
 		pgstat_report_stat(true);
 		/* use the monotonic clock, so that a clock step cannot make us sleep for days */

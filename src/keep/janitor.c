@@ -46,7 +46,7 @@
 #include "core/base/backoff.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/progress.h"
-#include "group/formers.h"
+#include "errors.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "keep/keep.h"
@@ -105,20 +105,6 @@ static struct
  * ----------------------------------------------------------------
  */
 
-static void
-save_members(CvgDb *db)
-{
-	static uint64 saved = 0;
-	uint64		now = cvg_members_hash(db);
-
-	if (now == saved)
-		return;
-	cvg_sql_begin();
-	cvg_members_save(db);
-	cvg_sql_end();
-	saved = now;
-}
-
 /* Merge the clock into the slots, which applied entries may have advanced meanwhile. */
 static void
 publish_stable(CvgDb *db, CvgSlice stable)
@@ -127,12 +113,7 @@ publish_stable(CvgDb *db, CvgSlice stable)
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (int i = 0; i < db->norigins; i++)
-	{
-		CvgStamp	value = cvg_vclock_get(stable,
-										   cvg_slice_cstring(db->origins[i].replica_id));
-
-		grew |= cvg_stable_raise(db, i, value);
-	}
+		grew |= cvg_stable_raise(db, i, cvg_vclock_get(stable, cvg_slice_cstring(db->origins[i].replica_id)));
 	/* before unlocking: a writer that relies on the new clock must announce it in its entry */
 	if (grew)
 		pg_atomic_fetch_add_u64(&db->stable_version, 1);
@@ -251,6 +232,7 @@ typedef struct Held
 {
 	int			index;			/* of its slot */
 	int32		origin;
+	CvgSlice	replica_id;
 	CvgHeld		held;
 } Held;
 
@@ -280,14 +262,14 @@ look_at_segment(CvgDb *db, int segment, Held *held)
 		if (ids[i] == db->origin)
 			parts.last = cvg_log_last_with_parts(segment, ids[i], &parts.stamp);
 		if (entries.last > 0 || parts.last > 0)
-			held[n++] = (Held) {i, ids[i], parts.last > entries.last ? parts : entries};
+			held[n++] = (Held) {i, ids[i], cvg_slice_cstring(db->origins[i].replica_id), parts.last > entries.last ? parts : entries};
 	}
 	return n;
 }
 
-/* Do all members have what the segment holds, or must it go anyway? */
+/* Do all members have what the segment holds, or must it go anyway?  *laggards names those that lack some. */
 static bool
-may_empty(CvgDb *db, const Held *held, int n, bool too_large)
+may_empty(CvgDb *db, const Held *held, int n, bool too_large, char *laggards)
 {
 	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
 	CvgHeld    *parts = palloc(sizeof(CvgHeld) * Max(n, 1));
@@ -296,70 +278,45 @@ may_empty(CvgDb *db, const Held *held, int n, bool too_large)
 
 	for (int i = 0; i < n; i++)
 	{
-		CvgSlice	id = cvg_slice_cstring(db->origins[held[i].index].replica_id);
-
 		parts[i] = held[i].held;
-		parts[i].acknowledged = Min(cvg_members_acknowledged(members, nmembers, id),
+		parts[i].acknowledged = Min(cvg_members_acknowledged(members, nmembers, held[i].replica_id),
 									cvg_formers_acknowledged(db, held[i].index));
+	}
+	laggards[0] = '\0';
+	for (int i = 0; i < nmembers; i++)
+	{
+		bool		lacks = false;
+		size_t		len = strlen(laggards);
+
+		for (int k = 0; k < n && !lacks; k++)
+			lacks = cvg_member_lacks(&members[i], held[k].replica_id, held[k].held.last);
+		if (lacks)
+			snprintf(laggards + len, CVG_ERROR_LEN - len, "%s\"%.*s\"", len > 0 ? ", " : "", CVG_SLICE_ARGS(members[i].report.node_name));
 	}
 	return cvg_log_may_go(parts, n, oldest, too_large);
 }
 
-static void
-raise_floors(CvgDb *db, const Held *held, int n)
-{
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (int i = 0; i < n; i++)
-	{
-		CvgOriginSlot *slot = &db->origins[held[i].index];
-
-		slot->floor = Max(slot->floor, held[i].held.last);
-	}
-	LWLockRelease(&db->lock);
-	for (int i = 0; i < n; i++)
-		cvg_progress_raise_floor(held[i].origin, held[i].held.last);
-}
-
-/* List the members that lack some of what is held; "" if there are none. */
-static void
-name_laggards(CvgDb *db, const Held *held, int n, char *names, size_t size)
-{
-	int			nmembers;
-	CvgMember  *members = cvg_members_known(db, &nmembers);
-
-	names[0] = '\0';
-	for (int i = 0; i < nmembers; i++)
-	{
-		CvgSlice	name = members[i].report.node_name;
-		bool		lacks = false;
-		size_t		len = strlen(names);
-
-		for (int k = 0; k < n && !lacks; k++)
-			lacks = cvg_member_lacks(&members[i], cvg_slice_cstring(db->origins[held[k].index].replica_id),
-									 held[k].held.last);
-		if (lacks)
-			snprintf(names + len, size - len, "%s\"%.*s\"", len > 0 ? ", " : "",
-					 (int) name.len, (const char *) name.data);
-	}
-}
-
 /* Empty a segment if that is allowed, and name the members that lack some of it. */
 static bool
-empty_segment(CvgDb *db, int segment, bool too_large, char *laggards, size_t size)
+empty_segment(CvgDb *db, int segment, bool too_large, char *laggards)
 {
 	Held	   *held = palloc(sizeof(Held) * CVG_MAX_ORIGINS);
 	int			n = look_at_segment(db, segment, held);
 
 	/* look without the lock first, so as not to block readers in vain */
-	if (!may_empty(db, held, n, too_large))
+	if (!may_empty(db, held, n, too_large, laggards))
 		return false;
 	cvg_sql("SET LOCAL lock_timeout = '" SEGMENT_LOCK_TIMEOUT "'", "");
 	cvg_log_segment_lock(segment);
 	n = look_at_segment(db, segment, held);
-	if (!may_empty(db, held, n, too_large))
+	if (!may_empty(db, held, n, too_large, laggards))
 		return false;
-	name_laggards(db, held, n, laggards, size);
-	raise_floors(db, held, n);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int i = 0; i < n; i++)
+		db->origins[held[i].index].floor = Max(db->origins[held[i].index].floor, held[i].held.last);
+	LWLockRelease(&db->lock);
+	for (int i = 0; i < n; i++)
+		cvg_progress_raise_floor(held[i].origin, held[i].held.last);
 	cvg_log_segment_truncate(segment);
 	return true;
 }
@@ -383,7 +340,7 @@ rotate_log(CvgDb *db)
 	for (int i = 0; ready && i < CVG_LOG_SEGMENTS; i++)
 		size += cvg_log_segment_size(i);
 	too_large = size > (int64) cvg_max_log_size_mb * 1024 * 1024;
-	ready = ready && (cvg_log_segment_is_empty(next) || empty_segment(db, next, too_large, laggards, sizeof(laggards)));
+	ready = ready && (cvg_log_segment_is_empty(next) || empty_segment(db, next, too_large, laggards));
 	if (ready)
 		cvg_node_write_segment(next);
 	cvg_sql_end();
@@ -502,7 +459,7 @@ begin_to_count(CvgDb *db)
  */
 
 static Task tasks[] = {
-	{"save the list of members", save_members, 1000},
+	{"save the list of members", cvg_members_save, 1000},
 	{"save what is kept for former members", cvg_formers_save, 1000},
 	{"advance the stable clock", advance_stable, 1000},
 	{"describe tables with numbers", begin_to_count, 1000},

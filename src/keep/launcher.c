@@ -19,10 +19,9 @@
  */
 #include "compat.h"
 
-#include "access/heapam.h"
+#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
-#include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/pg_database.h"
 #include "common/pg_prng.h"
@@ -90,11 +89,6 @@ launcher_exit(int code, Datum arg)
 	LWLockRelease(&cvg_shared->lock);
 }
 
-/* ----------------------------------------------------------------
- *		Which databases there are
- * ----------------------------------------------------------------
- */
-
 static bool
 may_take_part(Form_pg_database form)
 {
@@ -108,24 +102,19 @@ may_take_part(Form_pg_database form)
 static void
 list_databases(Launcher *l)
 {
-	HASH_SEQ_STATUS seq;
-	Watched    *w;
 	Relation	rel;
-	TableScanDesc scan;
+	SysScanDesc scan;
 	HeapTuple	tuple;
-
-	hash_seq_init(&seq, l->databases);
-	while ((w = hash_seq_search(&seq)) != NULL)
-		w->seen = false;
 
 	SetCurrentStatementStartTimestamp();
 	StartTransactionCommand();
 	(void) GetTransactionSnapshot();
 	rel = table_open(DatabaseRelationId, AccessShareLock);
-	scan = table_beginscan_catalog(rel, 0, NULL);
-	while (HeapTupleIsValid(tuple = heap_getnext(scan, ForwardScanDirection)))
+	scan = systable_beginscan(rel, InvalidOid, false, NULL, 0, NULL);
+	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
 	{
 		Form_pg_database form = (Form_pg_database) GETSTRUCT(tuple);
+		Watched    *w;
 		bool		found;
 
 		if (!may_take_part(form))
@@ -136,16 +125,11 @@ list_databases(Launcher *l)
 		w->seen = true;
 		strlcpy(w->name, NameStr(form->datname), NAMEDATALEN);
 	}
-	table_endscan(scan);
+	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
 	CommitTransactionCommand();
 	MemoryContextSwitchTo(l->round);
 }
-
-/* ----------------------------------------------------------------
- *		Starting and watching managers
- * ----------------------------------------------------------------
- */
 
 static void
 complain(Launcher *l, TimestampTz now, const char *what, const char *hint)
@@ -194,24 +178,20 @@ static void
 manager_ended(Watched *w, TimestampTz now)
 {
 	CvgDb	   *db = cvg_db_find(w->dboid);
-	bool		on_purpose;
+	bool		on_purpose = true;	/* it released its slot: there is nothing to do there */
 
 	pfree(w->handle);
 	w->handle = NULL;
-	if (db == NULL)
+	if (db != NULL)
 	{
-		/* nothing to do there */
-		w->failures = 0;
-		w->retry_at = 0;
-		return;
+		LWLockAcquire(&db->lock, LW_SHARED);
+		on_purpose = db->manager_retry_at >= w->started_at;
+		LWLockRelease(&db->lock);
 	}
-	LWLockAcquire(&db->lock, LW_SHARED);
-	on_purpose = db->manager_retry_at >= w->started_at;
-	LWLockRelease(&db->lock);
 	if (on_purpose || cvg_has_passed(w->started_at, now, STEADY_MS))
 		w->failures = 0;
 	if (on_purpose)
-		w->retry_at = now;
+		w->retry_at = 0;
 	else
 		w->retry_at = TimestampTzPlusMilliseconds(now,
 												  cvg_backoff_ms(++w->failures, RETRY_BASE_MS, RETRY_MAX_MS,
@@ -242,8 +222,8 @@ tend_database(Launcher *l, Watched *w, TimestampTz now)
 	bool		wanted;
 	pid_t		pid;
 
-	if (w->handle != NULL &&
-		GetBackgroundWorkerPid(w->handle, &pid) == BGWH_STOPPED)
+	w->seen = false;			/* for the next round */
+	if (w->handle != NULL && GetBackgroundWorkerPid(w->handle, &pid) == BGWH_STOPPED)
 		manager_ended(w, now);
 	db = cvg_db_find(w->dboid);
 	running = has_manager(db, &wanted);
@@ -279,32 +259,25 @@ forget_database(Launcher *l, Watched *w)
 	hash_search(l->databases, &w->dboid, HASH_REMOVE, NULL);
 }
 
-/* Handle requests to probe all databases, at a limited rate. */
-static void
-take_probe_requests(Launcher *l, bool reloaded, TimestampTz now)
+/* Is it time to probe all databases?  Requests for that are granted at a limited rate. */
+static bool
+probe_is_due(Launcher *l, bool reloaded, TimestampTz now)
 {
-	HASH_SEQ_STATUS seq;
-	Watched    *w;
 	uint32		requests;
 
 	LWLockAcquire(&cvg_shared->lock, LW_SHARED);
 	requests = cvg_shared->probe_requests;
 	LWLockRelease(&cvg_shared->lock);
 	if (requests == l->probes_done && !reloaded)
-		return;
+		return false;
 	if (!cvg_has_come(l->next_probe, now, PROBE_GAP_MS) && !reloaded)
 	{
 		l->wake_at = Min(l->wake_at, l->next_probe);
-		return;
+		return false;
 	}
 	l->probes_done = requests;
 	l->next_probe = TimestampTzPlusMilliseconds(now, PROBE_GAP_MS);
-	hash_seq_init(&seq, l->databases);
-	while ((w = hash_seq_search(&seq)) != NULL)
-	{
-		w->probe_due = true;
-		w->retry_at = 0;
-	}
+	return true;
 }
 
 static void
@@ -313,14 +286,20 @@ launcher_round(Launcher *l, bool reloaded)
 	TimestampTz now = GetCurrentTimestamp();
 	HASH_SEQ_STATUS seq;
 	Watched    *w;
+	bool		probe;
 
 	l->wake_at = TimestampTzPlusMilliseconds(now, ROUND_MS);
 	l->starting = 0;
 	list_databases(l);
-	take_probe_requests(l, reloaded, now);
+	probe = probe_is_due(l, reloaded, now);
 	hash_seq_init(&seq, l->databases);
 	while ((w = hash_seq_search(&seq)) != NULL)
 	{
+		if (probe)
+		{
+			w->probe_due = true;
+			w->retry_at = 0;
+		}
 		if (w->seen)
 			tend_database(l, w, now);
 		else

@@ -53,7 +53,7 @@ enum
 typedef struct Channel
 {
 	const char *name;
-	List	   *payloads;
+	ArrayBuildState *payloads;
 } Channel;
 
 static pid_t receivers[RECEIVERS_KEPT];
@@ -73,18 +73,6 @@ is_receiver(pid_t pid)
 }
 
 static void
-note_receivers(CvgDb *db)
-{
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		pid_t		pid = db->peers[i].pid;
-
-		if (pid != 0 && !is_receiver(pid))
-			receivers[next_receiver++ % RECEIVERS_KEPT] = pid;
-	}
-}
-
-static void
 add_payload(const char *name, const char *payload)
 {
 	Channel    *channel = NULL;
@@ -100,7 +88,7 @@ add_payload(const char *name, const char *payload)
 		channel->name = pstrdup(name);
 		heard = lappend(heard, channel);
 	}
-	channel->payloads = lappend(channel->payloads, pstrdup(payload));
+	channel->payloads = accumArrayResult(channel->payloads, CStringGetTextDatum(payload), false, TEXTOID, heard_mcxt);
 }
 
 /* Intercept a notification meant for the client: process id, channel and payload. */
@@ -163,24 +151,24 @@ cvg_listener_start(void)
 static void
 send_notices(const char *node_name, const Channel *channel)
 {
-	Datum	   *texts = palloc_array(Datum, list_length(channel->payloads));
-	int			n = 0;
-
-	foreach_ptr(char, payload, channel->payloads)
-		texts[n++] = CStringGetTextDatum(payload);
 	(void) cvg_sql("INSERT INTO converge.notices AS n (node_name, channel, payloads, sent_at) "
 				   "VALUES ($1, $2, $3::pg_catalog.text[], clock_timestamp()) ON CONFLICT (node_name, channel) DO UPDATE "
 				   "SET payloads = excluded.payloads, sent_at = excluded.sent_at", "sss", node_name, channel->name,
-				   OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(construct_array(texts, n, TEXTOID, -1, false, TYPALIGN_INT))));
+				   OidOutputFunctionCall(F_ARRAY_OUT, makeArrayResult(channel->payloads, CurrentMemoryContext)));
 }
 
 void
 cvg_listener_run(CvgDb *db)
 {
-
 	if (heard_mcxt == NULL)
 		return;
-	note_receivers(db);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		pid_t		pid = db->peers[i].pid;
+
+		if (pid != 0 && !is_receiver(pid))
+			receivers[next_receiver++ % RECEIVERS_KEPT] = pid;
+	}
 	if (!notifyInterruptPending)
 		return;
 	hear();

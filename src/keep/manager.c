@@ -34,9 +34,7 @@
 #include "common/hashfn.h"
 #include "core/base/backoff.h"
 #include "core/gossip/peers.h"
-#include "group/formers.h"
 #include "group/join.h"
-#include "group/lives.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "keep/keep.h"
@@ -111,59 +109,38 @@ hash_settings(Relation rel, HeapTuple tuple)
 	return hash;
 }
 
-/* Hash of all settings that apply to us: for this database or all, and for our role or all. */
+/*
+ * Hash of all settings that concern us: for this database or all, and for our role or all.  With "apply",
+ * they also take effect, in order of precedence.
+ */
 static uint64
-look_at_settings(Relation rel, Snapshot snapshot)
+read_settings(bool apply)
 {
-	Oid			databases[2] = {MyDatabaseId, InvalidOid};
-	Oid			roles[2] = {GetSessionUserId(), InvalidOid};
+	static const GucSource sources[] = {PGC_S_GLOBAL, PGC_S_DATABASE, PGC_S_USER, PGC_S_DATABASE_USER};
+	Relation	rel = table_open(DbRoleSettingRelationId, AccessShareLock);
+	Snapshot	snapshot = RegisterSnapshot(GetCatalogSnapshot(DbRoleSettingRelationId));
 	uint64		hash = 0;
 
-	for (int i = 0; i < 4; i++)
+	for (int i = 0; i < lengthof(sources); i++)
 	{
+		Oid			database = i % 2 == 1 ? MyDatabaseId : InvalidOid;
+		Oid			role = i >= 2 ? GetSessionUserId() : InvalidOid;
 		ScanKeyData keys[2];
 		SysScanDesc scan;
 		HeapTuple	tuple;
 
-		ScanKeyInit(&keys[0], Anum_pg_db_role_setting_setdatabase,
-					BTEqualStrategyNumber, F_OIDEQ,
-					ObjectIdGetDatum(databases[i / 2]));
-		ScanKeyInit(&keys[1], Anum_pg_db_role_setting_setrole,
-					BTEqualStrategyNumber, F_OIDEQ,
-					ObjectIdGetDatum(roles[i % 2]));
-		scan = systable_beginscan(rel, DbRoleSettingDatidRolidIndexId, true,
-								  snapshot, 2, keys);
+		if (apply)
+			ApplySetting(snapshot, database, role, rel, sources[i]);
+		ScanKeyInit(&keys[0], Anum_pg_db_role_setting_setdatabase, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(database));
+		ScanKeyInit(&keys[1], Anum_pg_db_role_setting_setrole, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(role));
+		scan = systable_beginscan(rel, DbRoleSettingDatidRolidIndexId, true, snapshot, 2, keys);
 		while (HeapTupleIsValid(tuple = systable_getnext(scan)))
 			hash = hash_combine64(hash, hash_settings(rel, tuple) + i + 1);
 		systable_endscan(scan);
 	}
-	return hash;
-}
-
-/* Apply the settings in order of precedence, and remember their hash. */
-static void
-take_settings(Manager *m)
-{
-	Relation	rel = table_open(DbRoleSettingRelationId, AccessShareLock);
-	Snapshot	snapshot = RegisterSnapshot(GetCatalogSnapshot(DbRoleSettingRelationId));
-
-	ApplySetting(snapshot, InvalidOid, InvalidOid, rel, PGC_S_GLOBAL);
-	ApplySetting(snapshot, MyDatabaseId, InvalidOid, rel, PGC_S_DATABASE);
-	ApplySetting(snapshot, InvalidOid, GetSessionUserId(), rel, PGC_S_USER);
-	ApplySetting(snapshot, MyDatabaseId, GetSessionUserId(), rel, PGC_S_DATABASE_USER);
-	m->settings = look_at_settings(rel, snapshot);
 	UnregisterSnapshot(snapshot);
 	table_close(rel, AccessShareLock);
-}
-
-static bool
-settings_changed(Manager *m)
-{
-	Relation	rel = table_open(DbRoleSettingRelationId, AccessShareLock);
-	uint64		now = look_at_settings(rel, NULL);
-
-	table_close(rel, AccessShareLock);
-	return now != m->settings;
+	return hash;
 }
 
 static bool
@@ -226,15 +203,15 @@ static bool
 take_office(Manager *m)
 {
 	CvgDb	   *db = cvg_db_acquire(m->dboid);
-	bool		taken = false;
+	bool		taken;
 
 	m->db = db;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (db->manager_pid == 0 && db->manager_wanted)
+	taken = db->manager_pid == 0 && db->manager_wanted;
+	if (taken)
 	{
 		db->manager_pid = MyProcPid;
 		db->manager_latch = MyLatch;
-		taken = true;
 	}
 	LWLockRelease(&db->lock);
 	if (taken)
@@ -287,52 +264,40 @@ end_for_good(Manager *m)
  * ----------------------------------------------------------------
  */
 
-/* Index of a peer's slot, a new one if it has none; -1 when all are taken. */
-static int
-peer_index(CvgDb *db, const char *name)
-{
-	CvgPeerSlot *slot = cvg_peer_slot(db, name);
-
-	for (int i = 0; slot == NULL && i < CVG_MAX_PEERS; i++)
-	{
-		if (db->peers[i].in_use || db->peers[i].pid != 0)
-			continue;
-		slot = &db->peers[i];
-		*slot = (CvgPeerSlot) {.in_use = true};
-		strlcpy(slot->name, name, CVG_NAME_LEN);
-	}
-	return slot != NULL ? slot - db->peers : -1;
-}
-
 /* Apply one entry of converge.peers.  When the manager starts, every entry counts as changed. */
 static void
 configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 {
 	CvgDb	   *db = m->db;
 	uint64		hash = cvg_hash_string(spec->conninfo);
-	bool		changed = false;
-	int			i;
+	CvgPeerSlot *slot;
+	bool		changed;
 
 	if (strcmp(spec->name, cvg_node_name) == 0)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	i = peer_index(db, spec->name);
-	if (i >= 0)
+	slot = cvg_peer_slot(db, spec->name);
+	for (int i = 0; slot == NULL && i < CVG_MAX_PEERS; i++)
 	{
-		changed = db->peers[i].conninfo_hash != hash || starting;
-		db->peers[i].conninfo_hash = hash;
-		if (changed)
-		{
-			db->peers[i].retry_at = 0;
-			db->peers[i].failures = 0;
-		}
+		if (db->peers[i].in_use || db->peers[i].pid != 0)
+			continue;
+		slot = &db->peers[i];
+		*slot = (CvgPeerSlot) {.in_use = true};
+		strlcpy(slot->name, spec->name, CVG_NAME_LEN);
+	}
+	changed = slot != NULL && (slot->conninfo_hash != hash || starting);
+	if (changed)
+	{
+		slot->conninfo_hash = hash;
+		slot->retry_at = 0;
+		slot->failures = 0;
 	}
 	LWLockRelease(&db->lock);
-	if (i < 0)
+	if (slot == NULL)
 		return;					/* until an old slot's receiver has ended */
-	m->receivers[i].configured = true;
+	m->receivers[slot - db->peers].configured = true;
 	if (changed)
-		stop_receiver(m, i);
+		stop_receiver(m, slot - db->peers);
 	cvg_member_expect(db, spec->name);
 }
 
@@ -475,18 +440,6 @@ reap_receiver(Manager *m, int i, TimestampTz now)
 	LWLockRelease(&m->db->lock);
 }
 
-static void
-tend_peers(Manager *m)
-{
-	TimestampTz now = GetCurrentTimestamp();
-
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		reap_receiver(m, i, now);
-		tend_peer(m, i, now);
-	}
-}
-
 /* ----------------------------------------------------------------
  *		Main loop
  * ----------------------------------------------------------------
@@ -497,8 +450,7 @@ static void
 check_foundations(Manager *m)
 {
 	TimestampTz now = GetCurrentTimestamp();
-	bool		exists;
-	bool		replaced;
+	bool		gone;
 	bool		changed;
 
 	if (!cvg_has_passed(m->checked_at, now, m->woken ? CHECK_GAP_MS : CHECK_MS))
@@ -507,11 +459,10 @@ check_foundations(Manager *m)
 	m->woken = false;
 	SetCurrentStatementStartTimestamp();
 	StartTransactionCommand();
-	exists = cvg_extension_exists();
-	replaced = exists && is_left_over(m->db);
-	changed = settings_changed(m);
+	gone = !cvg_extension_exists() || is_left_over(m->db);
+	changed = read_settings(false) != m->settings;
 	CommitTransactionCommand();
-	if (!exists || replaced)
+	if (gone)
 		end_for_good(m);
 	if (changed)
 		end_for_restart(m, "settings were changed");
@@ -538,6 +489,7 @@ check_claims(Manager *m)
 static void
 turn(Manager *m, bool reloaded)
 {
+	TimestampTz now;
 	bool		wanted;
 
 	if (reloaded && (!has_node_name() || strcmp(cvg_node_name, m->db->node_name) != 0))
@@ -554,7 +506,12 @@ turn(Manager *m, bool reloaded)
 	check_claims(m);
 	if (cvg_join_tend(m->db))
 		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), JOIN_TURN_MS));
-	tend_peers(m);
+	now = GetCurrentTimestamp();
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		reap_receiver(m, i, now);
+		tend_peer(m, i, now);
+	}
 	cvg_listener_run(m->db);
 	cvg_janitor_run(m->db);
 }
@@ -568,7 +525,7 @@ look_around(Manager *m)
 
 	SetCurrentStatementStartTimestamp();
 	StartTransactionCommand();
-	take_settings(m);
+	m->settings = read_settings(true);
 	exists = cvg_extension_exists();
 	dumped = exists && cvg_name_is_dumped();
 	if (dumped)

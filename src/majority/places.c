@@ -12,8 +12,7 @@
 
 #include "access/xact.h"
 #include "core/base/backoff.h"
-#include "group/join.h"
-#include "group/lives.h"
+#include "group/reports.h"
 #include "levels.h"
 #include "log/xactlog.h"
 #include "majority/places.h"

@@ -49,7 +49,6 @@
 #include "core/gossip/pace.h"
 #include "core/gossip/progress.h"
 #include "funcapi.h"
-#include "group/echoes.h"
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "serve/request.h"
