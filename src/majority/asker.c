@@ -10,6 +10,9 @@
  * A session that timed out or disconnected may have won a lease without knowing it.  So its job continues
  * briefly and releases whatever the voters agreed to, unless a new question about that lease arrives.
  *
+ * A link to a voter carries one call at a time.  It stays open until the process exits, because connecting
+ * takes far longer than asking.  We do not try a node that our receiver knows to be unreachable.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
@@ -18,11 +21,12 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "errors.h"
-#include "majority/links.h"
+#include "guc.h"
 #include "majority/own_leases.h"
 #include "majority/places.h"
 #include "majority/question.h"
 #include "majority/vote.h"
+#include "peer/conn.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "session/wants.h"
@@ -33,6 +37,9 @@
 #define TAKE_BACK_US	INT64CONST(3000000)
 #define BID_US			INT64CONST(1000000)	/* then bidders get an answer, and retry */
 #define LOOK_MS			1000
+#define OPEN_MS			1000
+#define ANSWER_US		INT64CONST(3000000)
+#define RETRY_US		INT64CONST(500000)	/* pause after a failed connection */
 
 typedef struct Job
 {
@@ -44,10 +51,148 @@ typedef struct Job
 	int64		give_up_at;
 } Job;
 
+/* A request of a job to one of its targets. */
+typedef struct Call
+{
+	Job		   *job;
+	int			target;
+	int			turn;
+} Call;
+
+typedef struct Link
+{
+	char		node_name[CVG_NAME_LEN];
+	CvgConn    *conn;
+	bool		calling;
+	Call		call;
+	CvgSlice	request;		/* valid while it is being sent */
+	int64		sent_at;
+	int64		answered_at;	/* 0: no answer on this connection yet */
+	CvgSlice	answer;			/* as far as it has arrived */
+	int64		failed_at;		/* 0: no recent failure */
+	char		problem[CVG_ERROR_LEN];
+} Link;
+
 #define NJOBS	(CVG_MAX_QUESTIONS + 1)
 
 static Job	jobs[NJOBS];
 static CvgElectorate voters;	/* the latest that this process has heard of */
+static Link links[CVG_MAX_ELECTORS];
+static int	nlinks = 0;
+
+/* ----------------------------------------------------------------
+ *		Links
+ * ----------------------------------------------------------------
+ */
+
+/* Find or create a node's link; NULL if we have seen more nodes than there can be members. */
+static Link *
+find_link(const char *node_name)
+{
+	int			i = 0;
+
+	while (i < nlinks && strcmp(links[i].node_name, node_name) != 0)
+		i++;
+	if (i == CVG_MAX_ELECTORS)
+		return NULL;
+	if (i == nlinks)
+		strlcpy(links[nlinks++].node_name, node_name, CVG_NAME_LEN);
+	return &links[i];
+}
+
+/* Call work(link); if it fails, close the connection. */
+static bool
+try_link(Link *link, CvgAttemptFn work)
+{
+	ErrorData  *error = cvg_worker_attempt(work, link);
+	int64		now = cvg_boot_clock();
+	bool		stale;
+
+	if (error == NULL)
+		return true;
+
+	/* if an idle connection fails at once, the node may merely have restarted, and we can retry */
+	stale = link->conn != NULL && link->answered_at != 0 && now - link->answered_at > RETRY_US &&
+		(!link->calling || now - link->sent_at < RETRY_US);
+	link->failed_at = stale ? 0 : now;
+	link->answered_at = 0;
+	cvg_conn_close(link->conn);
+	link->conn = NULL;
+	strlcpy(link->problem, error->message, CVG_ERROR_LEN);
+	FreeErrorData(error);
+	return false;
+}
+
+static void
+open_link(void *arg)
+{
+	Link	   *link = arg;
+	char	   *conninfo = cvg_exchange ? cvg_peer_conninfo(link->node_name, true) : NULL;
+
+	if (conninfo == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("node \"%s\" is not in converge.peers", link->node_name)));
+	link->conn = cvg_conn_open(link->node_name, conninfo, "pg_converge asker", OPEN_MS);
+	pfree(conninfo);
+	if (!cvg_conn_try_prepare(link->conn, "converge.vote", OPEN_MS))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("peer \"%s\" runs an older version of pg_converge", link->node_name)));
+}
+
+static bool
+is_open(CvgDb *db, Link *link)
+{
+	const CvgPeerSlot *peer;
+	bool		up;
+
+	if (link->conn != NULL)
+		return true;
+	if (link->failed_at != 0 && cvg_boot_clock() - link->failed_at < RETRY_US)
+		return false;
+
+	/* judge by our receiver's connection to the peer, unless that is paused */
+	LWLockAcquire(&db->lock, LW_SHARED);
+	peer = cvg_peer_slot(db, link->node_name);
+	up = peer == NULL || peer->paused || peer->failures == 0 || peer->state == CVG_PEER_STREAMING;
+	LWLockRelease(&db->lock);
+	if (!up)
+		strlcpy(link->problem, "it is not connected", CVG_ERROR_LEN);
+	return up && try_link(link, open_link);
+}
+
+static void
+send_request(void *arg)
+{
+	Link	   *link = arg;
+
+	cvg_conn_send(link->conn, "converge.vote", link->request, OPEN_MS);
+	link->calling = true;
+	link->sent_at = cvg_boot_clock();
+	link->answer = cvg_slice(NULL, 0);
+	link->problem[0] = '\0';
+	link->failed_at = 0;
+}
+
+static void
+poll_link(void *arg)
+{
+	Link	   *link = arg;
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);	/* the answer may span several polls */
+	bool		complete = cvg_conn_poll(link->conn, &link->answer);
+
+	MemoryContextSwitchTo(old);
+	if (complete)
+	{
+		link->calling = false;
+		link->answered_at = cvg_boot_clock();
+	}
+	else if (cvg_boot_clock() - link->sent_at > ANSWER_US)
+		ereport(ERROR,
+				(errcode(ERRCODE_CONNECTION_FAILURE),
+				 errmsg("peer \"%s\" does not answer", link->node_name)));
+}
 
 /* ----------------------------------------------------------------
  *		Questions
@@ -84,11 +229,10 @@ describe_problem(const CvgAsk *ask)
 	initStringInfo(&text);
 	for (int i = 0; i < ask->targets.n; i++)
 	{
-		const char *node = ask->targets.electors[i].node_name;
-		const char *problem = cvg_link_problem(node);
+		const Link *link = find_link(ask->targets.electors[i].node_name);
 
-		if (problem[0] != '\0')
-			appendStringInfo(&text, "%sNode \"%s\": %s.", text.len > 0 ? " " : "", node, problem);
+		if (link != NULL && link->problem[0] != '\0')
+			appendStringInfo(&text, "%sNode \"%s\": %s.", text.len > 0 ? " " : "", link->node_name, link->problem);
 	}
 	return text.data;
 }
@@ -123,7 +267,6 @@ make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 		return NULL;
 	job->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge question", ALLOCSET_DEFAULT_SIZES);
 	job->ask = MemoryContextAllocZero(job->mcxt, sizeof(CvgAsk));
-	job->question = NULL;
 	job->give_up_at = cvg_boot_clock() + patience;
 	job->ask->wish = wish;
 	strlcpy(job->ask->name, name, sizeof(job->ask->name));
@@ -159,18 +302,6 @@ find_voters(const CvgElectorate *members, const CvgQuestion *question, CvgElecto
 	return true;
 }
 
-/* Choose the job's name.  Jobs with the same name run one at a time. */
-static void
-name_job(const CvgQuestion *question, char *name, size_t size)
-{
-	if (question->name[0] != '\0')
-		snprintf(name, size, "%c%s", CVG_VOTE_LEASE, question->name);
-	else if (question->wish == CVG_ASK_RIVAL)
-		snprintf(name, size, "rival of %d", question->session);
-	else
-		strlcpy(name, question->wish == CVG_ASK_GUARD ? "guard" : CVG_VOTE_SUCCESSOR, size);
-}
-
 /* Copy the details of a rival or guard question into the job's memory. */
 static void
 give_details(Job *job, const CvgQuestion *question)
@@ -201,10 +332,16 @@ take_up(CvgDb *db, CvgQuestion *question)
 	char		name[CVG_MAX_VOTE_NAME + 1];
 	Job		   *job;
 
-	name_job(question, name, sizeof(name));
+	/* jobs with the same name run one at a time */
+	if (question->name[0] != '\0')
+		snprintf(name, sizeof(name), "%c%s", CVG_VOTE_LEASE, question->name);
+	else if (question->wish == CVG_ASK_RIVAL)
+		snprintf(name, sizeof(name), "rival of %d", question->session);
+	else
+		strlcpy(name, question->wish == CVG_ASK_GUARD ? "guard" : CVG_VOTE_SUCCESSOR, sizeof(name));
 	job = find_job(name);
 	if (job != NULL && job->question != NULL)
-		return;					/* one after the other */
+		return;
 	if (job != NULL)
 		end_job(job);
 	job = make_job(db, (CvgAskWish) question->wish, name, question->patience);
@@ -343,7 +480,7 @@ unseen_rivals(CvgDb *db, const CvgAsk *ask)
 		CvgBid		bid;
 
 		cvg_get_bid(&r, &bid);
-		if (cvg_reader_ok(&r) && !cvg_bid_is_here(db, &bid))
+		if (cvg_reader_ok(&r) && !cvg_bid_is_here(db, &bid, -1))
 			cvg_put_bid(&left, &bid);
 	}
 	return cvg_buf_slice(&left);
@@ -412,14 +549,10 @@ give_up(CvgDb *db, Job *job)
 	CvgQuestion *question = job->question;
 
 	answer_bidders(db, job, describe_problem(job->ask));
-	if (question == NULL)
-	{
-		end_job(job);
-		return;
-	}
-	answer_question(question, NULL, describe_problem(job->ask));
+	if (question != NULL)
+		answer_question(question, NULL, describe_problem(job->ask));
 	/* a node that already holds the lease keeps it until it expires */
-	if (job->ask->wish == CVG_ASK_LEASE && !cvg_tenure_lasts(&job->ask->mine, cvg_boot_clock()))
+	if (question != NULL && job->ask->wish == CVG_ASK_LEASE && !cvg_tenure_lasts(&job->ask->mine, cvg_boot_clock()))
 		take_back(job);
 	else
 		end_job(job);
@@ -458,16 +591,37 @@ finish_job(CvgDb *db, Job *job)
  * ----------------------------------------------------------------
  */
 
+/* The answer is empty if the call has failed. */
 static void
-hear(Job *job, const CvgCallFor *what, CvgSlice answer)
+hear(Call call, CvgSlice answer)
 {
 	MemoryContext old;
 
-	if (job->mcxt == NULL)
+	if (call.job->mcxt == NULL)
 		return;
-	old = MemoryContextSwitchTo(job->mcxt);
-	cvg_ask_answer(job->ask, what->target, what->turn, answer, cvg_boot_clock());
+	old = MemoryContextSwitchTo(call.job->mcxt);
+	cvg_ask_answer(call.job->ask, call.target, call.turn, answer, cvg_boot_clock());
 	MemoryContextSwitchTo(old);
+}
+
+static void
+hear_links(void)
+{
+	for (Link *link = links; link < links + nlinks; link++)
+	{
+		if (!link->calling)
+			continue;
+		if (!try_link(link, poll_link))
+		{
+			link->calling = false;
+			link->answer = cvg_slice(NULL, 0);
+		}
+		if (link->calling)
+			continue;
+		hear(link->call, link->answer);
+		if (link->answer.len > 0)
+			pfree(unconstify(uint8 *, link->answer.data));
+	}
 }
 
 /* Vote locally, as durably as any other voter. */
@@ -475,7 +629,7 @@ static CvgSlice
 ask_ourselves(CvgDb *db, CvgSlice request)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
-	CvgSlice	answer = {NULL, 0};
+	CvgSlice	answer;
 
 	PG_TRY();
 	{
@@ -502,20 +656,25 @@ ask_ourselves(CvgDb *db, CvgSlice request)
 
 /* Send the request to one target; false if another call to it is in progress. */
 static bool
-ask_target(CvgDb *db, Job *job, int target)
+ask_target(CvgDb *db, Job *job, int target, bool ourselves)
 {
-	CvgCallFor	what = {job - jobs, target, job->ask->turn};
-	const char *node = job->ask->targets.electors[target].node_name;
+	Call		call = {job, target, job->ask->turn};
+	Link	   *link = find_link(job->ask->targets.electors[target].node_name);
 	CvgBuf		request;
 
-	if (cvg_link_is_busy(node))
+	if (link != NULL && link->calling)
 		return false;
 	cvg_buf_init(&request);
 	cvg_ask_request(job->ask, target, &request);
-	if (strcmp(node, job->ask->me.node_name) == 0)
-		hear(job, &what, ask_ourselves(db, cvg_buf_slice(&request)));
-	else if (!cvg_link_call(db, node, cvg_buf_slice(&request), what))
-		hear(job, &what, cvg_slice(NULL, 0));
+	if (link != NULL)
+	{
+		link->call = call;
+		link->request = cvg_buf_slice(&request);
+	}
+	if (ourselves)
+		hear(call, ask_ourselves(db, cvg_buf_slice(&request)));
+	else if (link == NULL || !is_open(db, link) || !try_link(link, send_request))
+		hear(call, cvg_slice(NULL, 0));
 	return true;
 }
 
@@ -531,7 +690,7 @@ ask_one(CvgDb *db, Job *job)
 		{
 			if (cvg_ask_wants(ask, i) &&
 				(strcmp(ask->targets.electors[i].node_name, ask->me.node_name) == 0) == (ours == 1) &&
-				ask_target(db, job, i))
+				ask_target(db, job, i, ours == 1))
 				return true;
 		}
 	}
@@ -599,30 +758,26 @@ enter(CvgDb *db)
 	return first;
 }
 
-/* Milliseconds until a job needs attention. */
-static long
-time_to_wait(void)
+/* Wait for an answer, for the latch, or until a job needs attention. */
+static void
+await_work(void)
 {
 	int64		now = cvg_boot_clock();
 	int64		until = now + LOOK_MS * 1000;
+	CvgConn    *conns[CVG_MAX_ELECTORS];
+	int			n = 0;
 
 	for (Job *job = jobs; job < jobs + NJOBS; job++)
 	{
 		if (job->mcxt != NULL)
 			until = Min(until, Min(job->give_up_at, job->ask->over_at));
 	}
-	return until <= now ? 0 : (until - now + 999) / 1000;
-}
-
-static bool
-has_jobs(void)
-{
-	for (Job *job = jobs; job < jobs + NJOBS; job++)
+	for (Link *link = links; link < links + nlinks; link++)
 	{
-		if (job->mcxt != NULL)
-			return true;
+		if (link->calling)
+			conns[n++] = link->conn;
 	}
-	return false;
+	cvg_conns_wait(conns, n, until <= now ? 0 : (until - now + 999) / 1000, CVG_WAIT_MAJORITY);
 }
 
 void
@@ -631,8 +786,7 @@ cvg_asker_main(Datum arg)
 	CvgDb	   *db;
 	pid_t		manager;
 	int64		idle_since = cvg_boot_clock();
-	CvgCallFor	what;
-	CvgSlice	answer;
+	bool		busy = false;
 
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(false);
@@ -642,25 +796,22 @@ cvg_asker_main(Datum arg)
 	manager = db->manager_pid;
 	/* a new manager means that settings changed, or that the database is being dropped */
 	while (db->dboid == MyDatabaseId && db->manager_wanted && cvg_boot_clock() - idle_since < IDLE_US &&
-		   (db->manager_pid == manager || has_jobs()))
+		   (db->manager_pid == manager || busy))
 	{
 		take_up_all(db);
-		while (cvg_link_answer(&what, &answer))
-		{
-			hear(&jobs[what.job], &what, answer);
-			if (answer.len > 0)
-				pfree(unconstify(uint8 *, answer.data));
-		}
+		hear_links();
+		busy = false;
 		for (Job *job = jobs; job < jobs + NJOBS; job++)
 		{
 			if (job->mcxt != NULL)
 				go_on(db, job);
+			busy |= job->mcxt != NULL;
 		}
-		if (has_jobs())
+		if (busy)
 			idle_since = cvg_boot_clock();
 		else
 			pgstat_report_stat(false);
-		cvg_links_wait(time_to_wait());
+		await_work();
 		(void) cvg_worker_reload();
 	}
 }

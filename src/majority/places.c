@@ -53,30 +53,22 @@ static bool bids = false;		/* this transaction has a stamp in its slot */
  * ----------------------------------------------------------------
  */
 
-static bool
-is_seen(CvgDb *db, const Rival *rival)
+bool
+cvg_bid_is_here(CvgDb *db, const CvgBid *bid, int64 over_in)
 {
-	CvgBidFacts facts = {.over_in = rival->over_in};
+	CvgBidFacts facts = {.over_in = over_in};
 	const CvgOriginSlot *origin;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	facts.ours = strcmp(rival->bid.replica_id, db->replica_id) == 0;
-	origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(rival->bid.replica_id));
+	facts.ours = strcmp(bid->replica_id, db->replica_id) == 0;
+	origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(bid->replica_id));
 	if (origin != NULL)
 	{
 		facts.horizon = origin->horizon;
 		facts.progress = origin->seq;
 	}
 	LWLockRelease(&db->lock);
-	return cvg_bid_is_seen(&rival->bid, &facts);
-}
-
-bool
-cvg_bid_is_here(CvgDb *db, const CvgBid *bid)
-{
-	Rival		rival = {*bid, false, -1};
-
-	return is_seen(db, &rival);
+	return cvg_bid_is_seen(bid, &facts);
 }
 
 /* Find the node that currently has this replica id; false if none does. */
@@ -94,6 +86,25 @@ find_node(CvgDb *db, const char *replica_id, char *node_name)
 		return true;
 	}
 	return false;
+}
+
+uint64
+cvg_places_await_news(CvgDb *db)
+{
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), Min(NEWS_MS, cvg_consistency_timeout_ms));
+	uint64		kick = cvg_kick(db);
+
+	ConditionVariablePrepareToSleep(&db->changed);
+	while (!cvg_covers_members(db, kick))
+	{
+		long		left = cvg_left_ms(deadline, GetCurrentTimestamp(), NEWS_MS);
+
+		if (left <= 0)
+			break;
+		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_MS), cvg_wait_event(CVG_WAIT_MAJORITY));
+	}
+	ConditionVariableCancelSleep();
+	return kick;
 }
 
 pg_noreturn static void
@@ -162,7 +173,7 @@ sort_rivals(Taking *t)
 	{
 		Rival		rival = t->rivals[i];
 
-		if (rival.waits || is_seen(t->db, &rival))
+		if (rival.waits || cvg_bid_is_here(t->db, &rival.bid, rival.over_in))
 			continue;
 		t->rivals[i] = t->rivals[left];
 		t->rivals[left++] = rival;
@@ -197,7 +208,7 @@ await_entries(Taking *t)
 		CvgClockEntry entry = {cvg_slice_cstring(rival->bid.replica_id), rival->over_in};
 		CvgWants	wants = {CVG_LEVEL_ONE, {NULL, 0}, -1};
 
-		if (rival->over_in <= 0 || is_seen(t->db, rival))
+		if (rival->over_in <= 0 || cvg_bid_is_here(t->db, &rival->bid, rival->over_in))
 			continue;
 		wants.clock = cvg_make_clock(&entry, 1);
 		cvg_wants_await(t->db, &wants, InvalidSnapshot);
@@ -210,14 +221,12 @@ await_entries(Taking *t)
 static void
 await_rivals(Taking *t)
 {
-	int			left;
-
 	for (;;)
 	{
+		int			left;
 		bool		held;
 
-		left = sort_rivals(t);
-		exchange_rivals(t, left);
+		exchange_rivals(t, sort_rivals(t));
 		left = sort_rivals(t);
 		if (left == 0)
 		{
@@ -350,28 +359,4 @@ cvg_places_answer(CvgDb *db, CvgStamp stamp, const CvgBid *asker, int64 *last_se
 	/* read this second: if the transaction has ended, its entry is included */
 	*last_seq = cvg_committed_seq(db);
 	return word;
-}
-
-/* ----------------------------------------------------------------
- *		News
- * ----------------------------------------------------------------
- */
-
-uint64
-cvg_places_await_news(CvgDb *db)
-{
-	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), Min(NEWS_MS, cvg_consistency_timeout_ms));
-	uint64		kick = cvg_kick(db);
-
-	ConditionVariablePrepareToSleep(&db->changed);
-	while (!cvg_covers_members(db, kick))
-	{
-		long		left = cvg_left_ms(deadline, GetCurrentTimestamp(), NEWS_MS);
-
-		if (left <= 0)
-			break;
-		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_MS), cvg_wait_event(CVG_WAIT_MAJORITY));
-	}
-	ConditionVariableCancelSleep();
-	return kick;
 }

@@ -21,8 +21,8 @@
  */
 extern void cvg_places_take(CvgDb *db, const uint64 *places, int n);
 
-/* Is the transaction of this bid over, and are its rows here, as far as its node has reported? */
-extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid);
+/* Is the transaction of this bid over, and are its rows here?  over_in is its node's last entry when it was, or -1. */
+extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid, int64 over_in);
 
 /* Wait briefly for the latest writes of the reachable nodes.  Returns the kick that asked for them. */
 extern uint64 cvg_places_await_news(CvgDb *db);

@@ -107,33 +107,25 @@ give_up(int code, Datum arg)
 	LWLockRelease(&cvg_shared->majority.lock);
 }
 
-static bool
-take_answer(CvgQuestion *slot, CvgQuestion *question)
-{
-	bool		answered;
-
-	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
-	answered = slot->state == CVG_QUESTION_ANSWERED;
-	if (answered)
-	{
-		*question = *slot;
-		slot->state = CVG_QUESTION_FREE;
-	}
-	LWLockRelease(&cvg_shared->majority.lock);
-	return answered;
-}
-
 static void
 wait_for_answer(CvgDb *db, CvgQuestion *slot, CvgQuestion *question)
 {
-	ConditionVariable *answered = &cvg_shared->majority.answered;
+	CvgMajority *m = &cvg_shared->majority;
 
-	ConditionVariablePrepareToSleep(answered);
-	while (!take_answer(slot, question))
+	need_asker(db);
+	ConditionVariablePrepareToSleep(&m->answered);
+	for (;;)
 	{
-		if (ConditionVariableTimedSleep(answered, LOOK_MS, cvg_wait_event(CVG_WAIT_MAJORITY)))
+		LWLockAcquire(&m->lock, LW_EXCLUSIVE);
+		if (slot->state == CVG_QUESTION_ANSWERED)
+			break;
+		LWLockRelease(&m->lock);
+		if (ConditionVariableTimedSleep(&m->answered, LOOK_MS, cvg_wait_event(CVG_WAIT_MAJORITY)))
 			need_asker(db);
 	}
+	*question = *slot;
+	slot->state = CVG_QUESTION_FREE;
+	LWLockRelease(&m->lock);
 	ConditionVariableCancelSleep();
 }
 
@@ -160,7 +152,6 @@ cvg_question(CvgDb *db, CvgQuestion *question)
 	ConditionVariableCancelSleep();
 	PG_ENSURE_ERROR_CLEANUP(give_up, PointerGetDatum(slot));
 	{
-		need_asker(db);
 		wait_for_answer(db, slot, question);
 	}
 	PG_END_ENSURE_ERROR_CLEANUP(give_up, PointerGetDatum(slot));

@@ -119,6 +119,7 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	char	   *index;
 	char	   *definition;
 	CvgClockEntry last;
+	bool		ours = strcmp(req->asker, req->voter) == 0;
 	bool		behind;
 
 	cvg_reader_init(&r, req->value);
@@ -128,19 +129,15 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	behind = !cvg_clock_is_here(db, req->list);
 	LWLockRelease(&db->lock);
-	if (behind)
+	if (!behind)
+		check_index(table, index, definition);
+	if (behind || (!ours && !is_noted(table, index, definition)))
 	{
 		cvg_vote_say(CVG_VOTE_REFUSED, out);
 		return;
 	}
-	check_index(table, index, definition);
-	if (strcmp(req->asker, req->voter) == 0)
+	if (ours)
 		cvg_guard_add(table, index, definition);
-	else if (!is_noted(table, index, definition))
-	{
-		cvg_vote_say(CVG_VOTE_REFUSED, out);
-		return;
-	}
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id), db->last_committed_seq};
 	LWLockRelease(&db->commit_lock);
@@ -182,13 +179,6 @@ answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, Cvg
 	cvg_vote_say_bid(word, last_seq, out);
 }
 
-/* Does this kind of request concern the durable state of a voter? */
-static bool
-is_for_voters(CvgVoteKind kind)
-{
-	return kind != CVG_VOTE_DROP && kind != CVG_VOTE_RIVAL && kind != CVG_VOTE_GUARD;
-}
-
 CvgSlice
 cvg_vote_here(CvgDb *db, CvgSlice request)
 {
@@ -199,7 +189,8 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 
 	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
 	cvg_buf_init(&out);
-	if (is_for_voters(req.kind) && cvg_vote_may_write(&store, &req))
+	/* three kinds of requests do not concern the durable state of a voter */
+	if (req.kind != CVG_VOTE_DROP && req.kind != CVG_VOTE_RIVAL && req.kind != CVG_VOTE_GUARD && cvg_vote_may_write(&store, &req))
 		cvg_votes_lock();
 	self = voter_self(db);		/* read the clock after waiting for the lock */
 	if (req.kind == CVG_VOTE_DROP)
@@ -290,15 +281,26 @@ all_have_it(CvgDb *db)
 	return all;
 }
 
-/* Delete the bids covered by the mark.  The note that they are forgotten has already committed. */
+/* Forget the bids that the mark covers.  The note that they are forgotten commits before they are deleted. */
 static void
-drop_bids(void)
+forget_bids(CvgDb *db)
 {
+	CvgVoteStore store = cvg_votes();
+	CvgVoterSelf self;
 	CvgBid	   *oldest;
 	int			n;
 
 	cvg_sql_begin();
-	n = cvg_bids_oldest(&oldest);
+	n = cvg_bids_exist() ? cvg_bids_oldest(&oldest) : 0;
+	if (n > 0)
+	{
+		cvg_votes_lock();
+		self = voter_self(db);
+		cvg_vote_forget(&self, &store, mark.entries);
+		cvg_sql_end();
+		cvg_sql_begin();
+		n = cvg_bids_oldest(&oldest);
+	}
 	for (int i = 0; i < n; i++)
 		cvg_bids_drop(oldest[i].replica_id, cvg_vclock_get(mark.stamps, cvg_slice_cstring(oldest[i].replica_id)));
 	cvg_sql_end();
@@ -307,28 +309,10 @@ drop_bids(void)
 void
 cvg_bids_tend(CvgDb *db)
 {
-	CvgVoteStore store = cvg_votes();
-	CvgBid	   *oldest;
-	int			n;
-
 	if (mark.at != 0 && !all_have_it(db) &&
 		!TimestampDifferenceExceeds(mark.at, GetCurrentTimestamp(), Min(cvg_max_hint_age_s, INT_MAX / 1000) * 1000))
 		return;
 	if (mark.at != 0)
-	{
-		CvgVoterSelf self;
-
-		cvg_sql_begin();
-		n = cvg_bids_exist() ? cvg_bids_oldest(&oldest) : 0;
-		if (n > 0)
-		{
-			cvg_votes_lock();
-			self = voter_self(db);
-			cvg_vote_forget(&self, &store, mark.entries);
-		}
-		cvg_sql_end();
-		if (n > 0)
-			drop_bids();
-	}
+		forget_bids(db);
 	set_mark(db);
 }

@@ -98,34 +98,19 @@ struct CvgConn
 	void	   *greeting_arg;
 };
 
-/* libpq marks password-like options, except for the SCRAM keys of newer versions. */
-static bool
-is_secret(const PQconninfoOption *opt)
-{
-	return opt->dispchar[0] == '*' ||
-		strcmp(opt->keyword, "scram_client_key") == 0 ||
-		strcmp(opt->keyword, "scram_server_key") == 0;
-}
-
-static void finish_sending(CvgConn *conn, bool queued, int timeout_ms);
+static char *run_sql(CvgConn *conn, const char *sql, int timeout_ms);
 
 CvgConninfoCheck
 cvg_conninfo_check(const char *conninfo)
 {
-	CvgConninfoCheck result = CVG_CONNINFO_OK;
-	PQconninfoOption *options;
-	PQconninfoOption *opt;
-	char	   *message = NULL;
+	PQconninfoOption *options = PQconninfoParse(conninfo, NULL);
+	CvgConninfoCheck result = options != NULL ? CVG_CONNINFO_OK : CVG_CONNINFO_INVALID;
 
-	options = PQconninfoParse(conninfo, &message);
-	if (message != NULL)
-		PQfreemem(message);
-	if (options == NULL)
-		return CVG_CONNINFO_INVALID;
-
-	for (opt = options; opt->keyword != NULL; opt++)
+	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)
 	{
-		if (opt->val != NULL && opt->val[0] != '\0' && is_secret(opt))
+		/* libpq marks password-like options, except for the SCRAM keys of newer versions */
+		if (opt->val != NULL && opt->val[0] != '\0' &&
+			(opt->dispchar[0] == '*' || strcmp(opt->keyword, "scram_client_key") == 0 || strcmp(opt->keyword, "scram_server_key") == 0))
 			result = CVG_CONNINFO_PASSWORD;
 	}
 	PQconninfoFree(options);
@@ -270,24 +255,24 @@ get_option(PGconn *pg, const char *keyword)
 	return value;
 }
 
-/* Explain why libpq found no password, which it only prints to stderr.  NULL if none was needed. */
-static char *
+/* A line that explains why libpq found no password, which it only prints to stderr.  "" if none was needed. */
+static const char *
 explain_no_password(PGconn *pg)
 {
 	char	   *file = PQconnectionNeedsPassword(pg) ? get_option(pg, "passfile") : NULL;
 	struct stat st;
 
 	if (file == NULL)
-		return NULL;
+		return "";
 	if (stat(file, &st) != 0)
-		return psprintf("Password file \"%s\" cannot be read: %s.", file, strerror(errno));
+		return psprintf("\nPassword file \"%s\" cannot be read: %s.", file, strerror(errno));
 	if (!S_ISREG(st.st_mode))
-		return psprintf("Password file \"%s\" is not a plain file.", file);
+		return psprintf("\nPassword file \"%s\" is not a plain file.", file);
 	if (st.st_mode & (S_IRWXG | S_IRWXO))
-		return psprintf("Password file \"%s\" is ignored because others than its owner have rights on it; chmod 0600 it.", file);
+		return psprintf("\nPassword file \"%s\" is ignored because others than its owner have rights on it; chmod 0600 it.", file);
 	if (access(file, R_OK) != 0)
-		return psprintf("Password file \"%s\" cannot be read: %s.", file, strerror(errno));
-	return psprintf("Password file \"%s\" has no line for this host, port, database and user.", file);
+		return psprintf("\nPassword file \"%s\" cannot be read: %s.", file, strerror(errno));
+	return psprintf("\nPassword file \"%s\" has no line for this host, port, database and user.", file);
 }
 
 pg_noreturn static void
@@ -297,15 +282,6 @@ report_not_connected(const char *name, const char *detail)
 			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
 			 errmsg("could not connect to peer \"%s\"", name),
 			 errdetail_internal("%s", detail)));
-}
-
-static char *
-explain_failure(PGconn *pg, const CvgHosts *hosts)
-{
-	char	   *message = cvg_name_hosts(hosts, pchomp(PQerrorMessage(pg)));
-	char	   *why = explain_no_password(pg);
-
-	return why != NULL ? psprintf("%s\n%s", message, why) : message;
 }
 
 /*
@@ -322,19 +298,6 @@ get_hosts(const char *conninfo, CvgHosts *hosts)
 
 	*hosts = (CvgHosts) {get_option(pg, "host"), get_option(pg, "hostaddr"), get_option(pg, "port")};
 	PQfinish(pg);
-}
-
-static void
-find_hosts(const char *name, const char *conninfo, int timeout_ms, CvgHosts *hosts)
-{
-	char	   *problem;
-
-	/* try each name server once, so that a lookup takes about as long as the timeout; keep an existing setting */
-	(void) setenv("RES_OPTIONS", psprintf("timeout:%d attempts:1", Max(timeout_ms / 2000, 1)), 0);
-	get_hosts(conninfo, hosts);
-	problem = cvg_lookup_hosts(hosts, timeout_ms);
-	if (problem != NULL)
-		report_not_connected(name, problem);
 }
 
 /* Later keywords win: our defaults come before the conninfo, and our requirements after it. */
@@ -360,36 +323,24 @@ start_connection(const char *conninfo, const CvgHosts *hosts, const char *applic
 	return PQconnectStartParams(keywords, values, 1);
 }
 
-/* Run SQL that has no arguments; returns the first value as text, or NULL. */
-static char *
-run_sql(CvgConn *conn, const char *sql, int timeout_ms)
-{
-	char	   *first = NULL;
-	CvgSlice	row;
-
-	finish_sending(conn, PQsendQuery(conn->pg, sql) && PQsetSingleRowMode(conn->pg), timeout_ms);
-	while (cvg_conn_recv(conn, timeout_ms, &row))
-	{
-		if (first == NULL)
-			first = cvg_slice_string(row);
-	}
-	return first;
-}
-
-/* Append SET or SET LOCAL for each setting we may set, starting at index "from". */
+/* Run "before", and then SET or SET LOCAL for each setting that we may set, starting at index "from". */
 static void
-append_settings(CvgConn *conn, StringInfo sql, const char *set, int from)
+send_settings(CvgConn *conn, const char *before, const char *set, int from, int timeout_ms)
 {
 	const char *is_superuser = PQparameterStatus(conn->pg, "is_superuser");
 	bool		superuser = is_superuser != NULL && strcmp(is_superuser, "on") == 0;
+	StringInfoData sql;
 
+	initStringInfo(&sql);
+	appendStringInfoString(&sql, before);
 	for (int i = from; i < lengthof(session_settings); i++)
 	{
 		if (PQserverVersion(conn->pg) >= session_settings[i].since &&
 			(superuser || !session_settings[i].superuser))
-			appendStringInfo(sql, "%s %s = '%s'; ", set, session_settings[i].name,
-							 session_settings[i].value);
+			appendStringInfo(&sql, "%s %s = '%s'; ", set, session_settings[i].name, session_settings[i].value);
 	}
+	(void) run_sql(conn, sql.data, timeout_ms);
+	pfree(sql.data);
 }
 
 /*
@@ -403,17 +354,12 @@ static void
 set_up_session(CvgConn *conn, int timeout_ms)
 {
 	char	   *answer = run_sql(conn, ASK_SESSION, timeout_ms);
-	StringInfoData sql;
 
 	if (answer != NULL && strstr(answer, "converge") == NULL)
 		report_no_extension(conn);
 	conn->pooled = answer == NULL || atoi(answer) != PQbackendPID(conn->pg);
-	if (conn->pooled)
-		return;
-	initStringInfo(&sql);
-	append_settings(conn, &sql, "SET", 0);
-	(void) run_sql(conn, sql.data, timeout_ms);
-	pfree(sql.data);
+	if (!conn->pooled)
+		send_settings(conn, "", "SET", 0, timeout_ms);
 }
 
 CvgConn *
@@ -423,7 +369,14 @@ cvg_conn_open(const char *name, const char *conninfo,
 	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), timeout_ms);
 	CvgConn    *conn;
 	CvgHosts	hosts;
-	find_hosts(name, conninfo, timeout_ms, &hosts);
+	char	   *problem;
+
+	/* try each name server once, so that a lookup takes about as long as the timeout; keep an existing setting */
+	(void) setenv("RES_OPTIONS", psprintf("timeout:%d attempts:1", Max(timeout_ms / 2000, 1)), 0);
+	get_hosts(conninfo, &hosts);
+	problem = cvg_lookup_hosts(&hosts, timeout_ms);
+	if (problem != NULL)
+		report_not_connected(name, problem);
 	conn = MemoryContextAllocZero(TopMemoryContext, sizeof(CvgConn));
 	conn->name = MemoryContextStrdup(TopMemoryContext, name);
 	PG_TRY();
@@ -439,7 +392,8 @@ cvg_conn_open(const char *name, const char *conninfo,
 		if (PQstatus(conn->pg) != CONNECTION_BAD && !poll_connection(conn->pg, deadline, timeout_ms))
 			report_not_connected(name, psprintf("There was no answer within %d ms.", timeout_ms));
 		if (PQstatus(conn->pg) != CONNECTION_OK)
-			report_not_connected(name, explain_failure(conn->pg, &hosts));
+			report_not_connected(name, psprintf("%s%s", cvg_name_hosts(&hosts, pchomp(PQerrorMessage(conn->pg))),
+												explain_no_password(conn->pg)));
 		PQsetNoticeProcessor(conn->pg, receive_notice, conn);
 		if (PQsetnonblocking(conn->pg, 1) != 0)
 			report_connection_error(conn);
@@ -534,13 +488,6 @@ wait_socket(CvgConn *conn, uint32 io, int timeout_ms)
 	return event.events & io;
 }
 
-static void
-reset_pace(CvgConn *conn)
-{
-	conn->waited_ms = 0;
-	conn->heard = 0;
-}
-
 /* ERROR if the peer has been too slow for a whole timeout. */
 static void
 check_pace(CvgConn *conn, int timeout_ms)
@@ -553,7 +500,8 @@ check_pace(CvgConn *conn, int timeout_ms)
 				 errmsg("peer \"%s\" does not answer", conn->name),
 				 errdetail("Only " INT64_FORMAT " bytes were heard from it in %d ms.",
 						   conn->heard, (int) conn->waited_ms)));
-	reset_pace(conn);
+	conn->waited_ms = 0;
+	conn->heard = 0;
 }
 
 /* Wait for input and take it in; ERROR when there is none, or too little. */
@@ -579,28 +527,46 @@ await_input(CvgConn *conn, int timeout_ms)
 static void
 finish_sending(CvgConn *conn, bool queued, int timeout_ms)
 {
-	if (!queued)
-		report_connection_error(conn);
+	int			left = -1;
+
 	conn->silent_ms = 0;
 	conn->notices = 0;
-	for (;;)
+	while (queued && (left = PQflush(conn->pg)) > 0)
 	{
-		int			left = PQflush(conn->pg);
-
-		if (left == 0)
-		{
-			reset_pace(conn);	/* the wait for the answer starts now */
-			return;
-		}
-		if (left < 0)
-			report_connection_error(conn);
-
 		/* read too: the peer may be unable to read before we do */
-		if ((wait_socket(conn, WL_SOCKET_READABLE | WL_SOCKET_WRITEABLE,
-						 timeout_ms) & WL_SOCKET_READABLE) &&
+		if ((wait_socket(conn, WL_SOCKET_READABLE | WL_SOCKET_WRITEABLE, timeout_ms) & WL_SOCKET_READABLE) &&
 			PQconsumeInput(conn->pg) == 0)
 			report_connection_error(conn);
 	}
+	if (left < 0)
+		report_connection_error(conn);
+
+	/* the wait for the answer starts now */
+	conn->waited_ms = 0;
+	conn->heard = 0;
+}
+
+/* Read an answer to its end; returns the first value as text, or NULL. */
+static char *
+read_answer(CvgConn *conn, int timeout_ms)
+{
+	char	   *first = NULL;
+	CvgSlice	row;
+
+	while (cvg_conn_recv(conn, timeout_ms, &row))
+	{
+		if (first == NULL)
+			first = cvg_slice_string(row);
+	}
+	return first;
+}
+
+/* Run SQL that has no arguments. */
+static char *
+run_sql(CvgConn *conn, const char *sql, int timeout_ms)
+{
+	finish_sending(conn, PQsendQuery(conn->pg, sql) && PQsetSingleRowMode(conn->pg), timeout_ms);
+	return read_answer(conn, timeout_ms);
 }
 
 /* Asking first avoids an error in the log of an older peer. */
@@ -617,14 +583,12 @@ void
 cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms)
 {
 	char	   *query;
-	CvgSlice	row;
 
 	if (conn->pooled)
 		return;
 	query = psprintf("SELECT %s($1)", function);
 	finish_sending(conn, PQsendPrepare(conn->pg, function, query, 1, NULL), timeout_ms);
-	while (cvg_conn_recv(conn, timeout_ms, &row))
-		 /* no rows */ ;
+	(void) read_answer(conn, timeout_ms);
 	pfree(query);
 }
 
@@ -658,27 +622,6 @@ send_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 	finish_sending(conn, sent && PQsetSingleRowMode(conn->pg), timeout_ms);
 }
 
-/* Begin the transaction of a call; cvg_conn_recv() ends it. */
-static void
-begin_pooled_call(CvgConn *conn, int timeout_ms)
-{
-	StringInfoData sql;
-	CvgSlice	row;
-
-	initStringInfo(&sql);
-	appendStringInfoString(&sql, BEGIN_CALL);
-	append_settings(conn, &sql, "SET LOCAL", FIRST_TRANSACTION_SETTING);
-	(void) run_sql(conn, sql.data, timeout_ms);
-	pfree(sql.data);
-	if (conn->greeting != NULL)
-	{
-		send_call(conn, "converge.hello", conn->greeting(conn->greeting_arg), timeout_ms);
-		while (cvg_conn_recv(conn, timeout_ms, &row))
-			 /* the answer was checked when we connected */ ;
-	}
-	conn->calling = true;
-}
-
 void
 cvg_conn_greet(CvgConn *conn, CvgGreeting greeting, void *arg)
 {
@@ -690,7 +633,16 @@ void
 cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 {
 	if (conn->pooled)
-		begin_pooled_call(conn, timeout_ms);
+	{
+		/* begin the transaction of the call; cvg_conn_recv() ends it */
+		send_settings(conn, BEGIN_CALL, "SET LOCAL", FIRST_TRANSACTION_SETTING, timeout_ms);
+		if (conn->greeting != NULL)
+		{
+			send_call(conn, "converge.hello", conn->greeting(conn->greeting_arg), timeout_ms);
+			(void) read_answer(conn, timeout_ms);	/* it was checked when we connected */
+		}
+		conn->calling = true;
+	}
 	send_call(conn, function, arg, timeout_ms);
 }
 
@@ -812,34 +764,28 @@ typedef struct Asked
 	const char *function;
 	CvgSlice	request;
 	int			answer_ms;
+	CvgConn    *conn;
 	CvgSlice	answer;
 } Asked;
-
-/* A CvgConnFn. */
-static void
-ask(CvgConn *conn, void *arg)
-{
-	Asked	   *asked = arg;
-
-	if (cvg_conn_try_prepare(conn, asked->function, CONNECT_MS))
-		asked->answer = cvg_conn_call(conn, asked->function, asked->request, asked->answer_ms);
-}
 
 /* A CvgAttemptFn. */
 static void
 connect_and_ask(void *arg)
 {
-	const Asked *asked = arg;
+	Asked	   *asked = arg;
 
-	cvg_conn_use(asked->name, asked->conninfo, asked->application_name, Min(CONNECT_MS, asked->answer_ms), ask, arg);
+	asked->conn = cvg_conn_open(asked->name, asked->conninfo, asked->application_name, Min(CONNECT_MS, asked->answer_ms));
+	if (cvg_conn_try_prepare(asked->conn, asked->function, CONNECT_MS))
+		asked->answer = cvg_conn_call(asked->conn, asked->function, asked->request, asked->answer_ms);
 }
 
 CvgSlice
 cvg_ask_peer(const char *name, const char *conninfo, const char *application_name, const char *function,
 			 CvgSlice request, int answer_ms, ErrorData **error)
 {
-	Asked		asked = {name, conninfo, application_name, function, request, answer_ms, {NULL, 0}};
+	Asked		asked = {name, conninfo, application_name, function, request, answer_ms};
 
 	*error = cvg_attempt(connect_and_ask, &asked);
+	cvg_conn_close(asked.conn);
 	return *error == NULL ? asked.answer : cvg_slice(NULL, 0);
 }

@@ -65,24 +65,21 @@ run_lookup(void *arg)
 	return NULL;
 }
 
-/* A detached thread that none of our signals reaches. */
+/* Start a detached thread that none of our signals reaches. */
 static bool
 start_thread(Lookup *lookup)
 {
-	pthread_attr_t attributes;
 	pthread_t	thread;
 	sigset_t	all;
 	sigset_t	before;
 	int			rc;
 
-	if (pthread_attr_init(&attributes) != 0)
-		return false;
-	(void) pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
 	(void) sigfillset(&all);
 	(void) pthread_sigmask(SIG_SETMASK, &all, &before);
-	rc = pthread_create(&thread, &attributes, run_lookup, lookup);
+	rc = pthread_create(&thread, NULL, run_lookup, lookup);
 	(void) pthread_sigmask(SIG_SETMASK, &before, NULL);
-	(void) pthread_attr_destroy(&attributes);
+	if (rc == 0)
+		(void) pthread_detach(thread);
 	return rc == 0;
 }
 
@@ -90,7 +87,7 @@ start_thread(Lookup *lookup)
 static int
 start_lookup(const char *name, Lookup **result)
 {
-	Lookup	   *lookup = malloc(offsetof(Lookup, name) + strlen(name) + 1);
+	Lookup	   *lookup = calloc(1, offsetof(Lookup, name) + strlen(name) + 1);
 	int			ends[2];
 
 	if (lookup == NULL || pipe(ends) != 0)
@@ -102,8 +99,6 @@ start_lookup(const char *name, Lookup **result)
 	(void) fcntl(ends[1], F_SETFD, FD_CLOEXEC);
 	pg_atomic_init_u32(&lookup->users, 2);
 	lookup->done = ends[1];
-	lookup->error = 0;
-	lookup->found = NULL;
 	strcpy(lookup->name, name);
 	if (!start_thread(lookup))
 	{
@@ -204,10 +199,9 @@ is_name(const char *host)
 static char *
 add_found(Lists *lists, const Lookup *lookup, const char *port)
 {
-	const struct addrinfo *at;
 	int			before = lists->n;
 
-	for (at = lookup->found; at != NULL; at = at->ai_next)
+	for (const struct addrinfo *at = lookup->found; at != NULL; at = at->ai_next)
 	{
 		char		address[NI_MAXHOST];
 

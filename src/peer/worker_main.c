@@ -98,9 +98,18 @@ static const struct
 	{"converge.max_staleness", "-1"}
 };
 
-static void
-pin_settings(void)
+void
+cvg_worker_start(Oid dboid)
 {
+	pqsignal(SIGHUP, SignalHandlerForConfigReload);
+	pqsignal(SIGTERM, die);
+	BackgroundWorkerUnblockSignals();
+
+	/* the server drops a reload that comes between the fork and here */
+	ConfigReloadPending = true;
+	BackgroundWorkerInitializeConnectionByOid(dboid, InvalidOid, 0);
+	if (!OidIsValid(dboid))
+		return;
 	if (GetSessionUserId() != GetAuthenticatedUserId())
 	{
 		StartTransactionCommand();
@@ -112,24 +121,6 @@ pin_settings(void)
 		if (GetConfigOption(pinned[i].name, true, false) != NULL)
 			cvg_worker_set(pinned[i].name, pinned[i].value);
 	}
-}
-
-void
-cvg_worker_start(Oid dboid)
-{
-	pqsignal(SIGHUP, SignalHandlerForConfigReload);
-	pqsignal(SIGTERM, die);
-	BackgroundWorkerUnblockSignals();
-
-	/* the server drops a reload that comes between the fork and here */
-	ConfigReloadPending = true;
-	if (OidIsValid(dboid))
-	{
-		BackgroundWorkerInitializeConnectionByOid(dboid, InvalidOid, 0);
-		pin_settings();
-	}
-	else
-		BackgroundWorkerInitializeConnection(NULL, NULL, 0);
 }
 
 void

@@ -19,16 +19,7 @@
 #include "serve/serve.h"
 #include "tcop/tcopprot.h"
 #include "utils/hsearch.h"
-
-static bytea *
-copy_message(const void *content, size_t len)
-{
-	bytea	   *message = palloc_extended(VARHDRSZ + len, MCXT_ALLOC_HUGE);
-
-	SET_VARSIZE(message, VARHDRSZ + len);
-	memcpy(VARDATA(message), content, len);
-	return message;
-}
+#include "varlena.h"
 
 void
 cvg_message_put(CvgMessages *m, const CvgBuf *buf)
@@ -36,7 +27,7 @@ cvg_message_put(CvgMessages *m, const CvgBuf *buf)
 	MemoryContext old = MemoryContextSwitchTo(m->mcxt);
 
 	m->ready = cvg_array_reserve(m->ready, m->n, &m->max, 1, sizeof(bytea *));
-	m->ready[m->n++] = copy_message(buf->data, buf->len);
+	m->ready[m->n++] = (bytea *) DatumGetPointer(cvg_varlena_copy(cvg_buf_slice(buf)));
 	m->bytes += buf->len;
 	MemoryContextSwitchTo(old);
 }
@@ -114,7 +105,7 @@ cvg_message_take(CvgMessages *m)
 		return NULL;
 	}
 	queued = m->ready[m->next++];
-	message = copy_message(VARDATA(queued), VARSIZE(queued) - VARHDRSZ);
+	message = DatumGetByteaPCopy(PointerGetDatum(queued));
 	pfree(queued);
 	return message;
 }

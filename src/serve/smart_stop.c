@@ -67,7 +67,7 @@ cvg_smart_stop_mark(void)
 	cvg_my_inflight()->peer_pid = MyProcPid;
 }
 
-/* What the postmaster says of itself. */
+/* Read the status that the postmaster has recorded. */
 static bool
 server_is_stopping(void)
 {
@@ -124,35 +124,24 @@ cvg_end_askers(Oid dboid)
 	}
 }
 
-/* Process ids of the peers' sessions, 0 at the end; NULL if others are there. */
-static int *
-only_peers(void)
+void
+cvg_smart_stop_look(void)
 {
-	int			n = pgstat_fetch_stat_numbackends();
-	int		   *pids = palloc0(sizeof(int) * (n + 1));
-	int			npids = 0;
+	List	   *pids = NIL;
 
-	for (int i = 1; i <= n; i++)
+	if (!server_is_stopping())
+		return;
+	pgstat_clear_backend_activity_snapshot();
+	for (int i = 1; i <= pgstat_fetch_stat_numbackends(); i++)
 	{
 		PgBackendStatus *entry = cvg_backend_status(i);
 
 		if (entry == NULL || entry->st_backendType != B_BACKEND)
 			continue;
 		if (!serves_peer(entry->st_procpid))
-			return NULL;
-		pids[npids++] = entry->st_procpid;
+			return;				/* another client is still there */
+		pids = lappend_int(pids, entry->st_procpid);
 	}
-	return pids;
-}
-
-void
-cvg_smart_stop_look(void)
-{
-	int		   *pids;
-
-	if (!server_is_stopping())
-		return;
-	pgstat_clear_backend_activity_snapshot();
-	for (pids = only_peers(); pids != NULL && *pids != 0; pids++)
-		(void) kill(*pids, SIGTERM);
+	for (int i = 0; i < list_length(pids); i++)
+		(void) kill(list_nth_int(pids, i), SIGTERM);
 }

@@ -10,16 +10,13 @@
 
 #include "compat.h"
 
-/* This session serves a peer: each function of the protocol says so. */
+/* Mark this session as serving a peer.  Every function of the protocol calls this. */
 extern void cvg_smart_stop_mark(void);
 
-/*
- * The launcher, every second: if the server waits for its clients to go, and
- * only peers are left, end their sessions.
- */
+/* For the launcher, every second: if the server waits for its clients, and only peers are left, end their sessions. */
 extern void cvg_smart_stop_look(void);
 
-/* A database is needed alone: end the sessions of peers there that wait for no entries, as those that ask for votes. */
+/* Before a database is dropped or copied, end the peers' sessions that do not pull, such as those that ask for votes. */
 extern void cvg_end_askers(Oid dboid);
 
 #endif							/* CVG_SERVE_SMART_STOP_H */

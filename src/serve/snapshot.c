@@ -47,6 +47,7 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
+#include "varlena.h"
 #include "wait_event.h"
 
 /* Size at which a message is closed. */
@@ -59,8 +60,8 @@
 typedef enum Phase
 {
 	SEND_ROWS,
-	SEND_DEAD,					/* tombstones, ... */
-	SEND_QUARANTINED,			/* ... and rows that are not visible here */
+	SEND_DEAD,					/* tombstones */
+	SEND_QUARANTINED,			/* rows that are not visible here */
 	SEND_LOG,
 	SEND_END,
 	SENT
@@ -79,14 +80,14 @@ typedef struct Copy
 {
 	CvgDb	   *db;
 	CvgJoinStart start;
-	MemoryContext mcxt;			/* as long as the answer */
+	MemoryContext mcxt;			/* lives as long as the answer */
 	MemoryContext row_mcxt;		/* reset after each row */
 	Snapshot	snapshot;
 	Phase		phase;
 	uint64		messages;		/* sent */
 	CvgMessages ready;
 
-	List	   *tables;			/* roots, then what is left of them */
+	List	   *tables;			/* the roots that are still to be sent */
 	List	   *leaves;			/* of the table at hand */
 	Relation	rel;			/* the relation that is being read; or NULL */
 	CvgRel	   *info;
@@ -123,7 +124,7 @@ queue_table(Copy *copy, const CvgJoinTable *table)
 	queue_message(copy, &buf);
 }
 
-/* Replicated tables; with a message about each, if that was asked for. */
+/* List the replicated tables; with "describe", also queue a message about each. */
 static void
 list_tables(Copy *copy, bool describe)
 {
@@ -186,22 +187,6 @@ last_entry(Copy *copy, int64 watermark, int64 floor, int64 *last_seq, CvgStamp *
 	return found;
 }
 
-/* How much of an origin all members have, not counting the newcomer. */
-static int64
-acknowledged(Copy *copy, const CvgMember *members, int nmembers, CvgSlice replica_id)
-{
-	CvgSlice	asker = cvg_slice_cstring(cvg_serving.node_name);
-	CvgMember  *others = palloc(sizeof(CvgMember) * Max(nmembers, 1));
-	int			n = 0;
-
-	for (int i = 0; i < nmembers; i++)
-	{
-		if (!cvg_slice_eq(members[i].report.node_name, asker))
-			others[n++] = members[i];
-	}
-	return cvg_members_acknowledged(others, n, replica_id);
-}
-
 /* The clocks of the start, by origin. */
 typedef struct Clocks
 {
@@ -222,34 +207,13 @@ add_origin(Copy *copy, Clocks *clocks, const CvgOriginSlot *origin, const CvgMem
 	tail->origin = origin->id;
 	strlcpy(tail->replica_id, origin->replica_id, CVG_NAME_LEN);
 	tail->until = origin->seq;
-	tail->after = cvg_newcomer_log_after(acknowledged(copy, members, nmembers, id), origin->floor, origin->seq);
+	tail->after = cvg_newcomer_log_after(cvg_members_acknowledged(members, nmembers, id), origin->floor, origin->seq);
 	clocks->progress[i] = (CvgClockEntry) {id, origin->seq};
 	clocks->stamps[i] = (CvgClockEntry) {id, origin->stamp};
 	clocks->horizon[i] = (CvgClockEntry) {id, origin->horizon};
 	clocks->floor[i] = (CvgClockEntry) {id, tail->after};
 	if (tail->after < tail->until)
 		copy->ntails++;
-}
-
-/* How far origins are in the rows: as converge.progress says. */
-static void
-read_progress(Copy *copy, CvgOriginSlot *origins, int norigins)
-{
-	CvgProgressRow *rows;
-	int			n = cvg_progress_read(copy->snapshot, &rows);
-
-	for (int i = 0; i < n; i++)
-	{
-		for (int k = 0; k < norigins; k++)
-		{
-			if (origins[k].id != rows[i].origin)
-				continue;
-			origins[k].seq = rows[i].reached.seq;
-			origins[k].stamp = rows[i].reached.stamp;
-			origins[k].horizon = rows[i].reached.horizon;
-			origins[k].floor = Max(origins[k].floor, rows[i].floor);
-		}
-	}
 }
 
 static void
@@ -262,19 +226,36 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 	CvgNodeRow	node;
 	int			nmembers;
 	CvgMember  *members = cvg_members_known(db, &nmembers);
+	int			nothers = 0;
 	int			norigins;
+	CvgProgressRow *rows;
+	int			nrows = cvg_progress_read(copy->snapshot, &rows);
 
+	/* the newcomer does not count among those who may lack entries */
+	for (int i = 0; i < nmembers; i++)
+	{
+		if (!cvg_slice_eq(members[i].report.node_name, cvg_slice_cstring(cvg_serving.node_name)))
+			members[nothers++] = members[i];
+	}
 	LWLockAcquire(&db->lock, LW_SHARED);
 	norigins = db->norigins;
 	memcpy(origins, db->origins, norigins * sizeof(CvgOriginSlot));
 	LWLockRelease(&db->lock);
 	for (int i = 0; i < norigins; i++)
-		origins[i].seq = 0;
-	read_progress(copy, origins, norigins);
-	for (int i = 0; i < norigins; i++)
 	{
 		CvgOriginSlot *origin = &origins[i];
 
+		/* converge.progress says how much of it is in the rows */
+		origin->seq = 0;
+		for (const CvgProgressRow *row = rows; row < rows + nrows; row++)
+		{
+			if (row->origin != origin->id)
+				continue;
+			origin->seq = row->reached.seq;
+			origin->stamp = row->reached.stamp;
+			origin->horizon = row->reached.horizon;
+			origin->floor = Max(origin->floor, row->floor);
+		}
 		if (origin->id == db->origin)
 		{
 			origin->seq = last_entry(copy, watermark, origin->floor, &start->last_seq, &origin->stamp);
@@ -282,7 +263,7 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 			origin->horizon = 0;	/* our next report says it */
 		}
 		if (origin->seq > 0 || origin->horizon > 0)
-			add_origin(copy, clocks, origin, members, nmembers);
+			add_origin(copy, clocks, origin, members, nothers);
 	}
 	start->progress = cvg_make_clock(clocks->progress, clocks->n);
 	start->stamps = cvg_make_clock(clocks->stamps, clocks->n);
@@ -301,7 +282,7 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
  * ----------------------------------------------------------------
  */
 
-/* An insert of a row as it is. */
+/* Append a change that inserts the row with its present state. */
 static void
 put_row(CvgBuf *out, CvgSlice state, CvgSlice key, CvgSlice image)
 {
@@ -344,26 +325,23 @@ begin_table(Copy *copy, Oid relid)
 	queue_table(copy, &table);
 }
 
-/* The next relation that has rows; false at the end of all tables. */
+/* Open the next relation that can have rows, unless one is open; false at the end of all tables. */
 static bool
 open_relation(Copy *copy)
 {
 	MemoryContext old = MemoryContextSwitchTo(copy->mcxt);
 
-	while (copy->rel == NULL)
+	while (copy->rel == NULL && (copy->leaves != NIL || copy->tables != NIL))
 	{
-		Oid			relid;
+		Oid			relid = linitial_oid(copy->leaves != NIL ? copy->leaves : copy->tables);
 
-		while (copy->leaves == NIL && copy->tables != NIL)
+		if (copy->leaves == NIL)
 		{
-			relid = linitial_oid(copy->tables);
 			copy->tables = list_delete_first(copy->tables);
 			begin_table(copy, relid);	/* the next line locks partitions only */
 			copy->leaves = find_all_inheritors(relid, AccessShareLock, NULL);
+			continue;
 		}
-		if (copy->leaves == NIL)
-			break;
-		relid = linitial_oid(copy->leaves);
 		copy->leaves = list_delete_first(copy->leaves);
 		if (get_rel_relkind(relid) != RELKIND_RELATION)
 			continue;
@@ -381,15 +359,6 @@ open_relation(Copy *copy)
 	}
 	MemoryContextSwitchTo(old);
 	return copy->rel != NULL;
-}
-
-static void
-close_relation(Copy *copy)
-{
-	table_endscan(copy->scan);
-	ExecDropSingleTupleTableSlot(copy->slot);
-	table_close(copy->rel, NoLock);
-	copy->rel = NULL;
 }
 
 static void
@@ -415,7 +384,7 @@ put_live_row(Copy *copy, CvgBuf *out)
 	MemoryContextReset(copy->row_mcxt);
 }
 
-/* Rows of the next relation that has any; false when there is none left. */
+/* Queue one message of rows; false when no relation is left. */
 static bool
 queue_rows(Copy *copy)
 {
@@ -434,7 +403,12 @@ queue_rows(Copy *copy)
 	}
 	end_rows(copy, &buf);
 	if (!more)
-		close_relation(copy);
+	{
+		table_endscan(copy->scan);
+		ExecDropSingleTupleTableSlot(copy->slot);
+		table_close(copy->rel, NoLock);
+		copy->rel = NULL;
+	}
 	return true;
 }
 
@@ -464,8 +438,8 @@ key_of_image(const CvgShelved *row)
 }
 
 /*
- * Deleted or quarantined rows.  Each image has a description of its own time; one
- * that is unknown says nothing but that the row was deleted.
+ * Queue some deleted or quarantined rows; false after the last.  Each image is sent with the description that
+ * it was made with.  A row without an image says only that it was deleted.
  */
 static bool
 queue_shelved(Copy *copy, CvgShelf shelf)
@@ -622,30 +596,20 @@ flush_all(void *arg)
 	XLogFlush(cvg_log_message("pg_converge", "", 0));
 }
 
-static void
-queue_start(Copy *copy)
+static Copy *
+begin_copy(FuncCallContext *funcctx, CvgSlice request)
 {
 	static const CvgHandoverOps ops = {read_watermark, take_snapshot, describe_snapshot, flush_all};
-	CvgBuf		buf;
-
-	cvg_handover_begin(&ops, copy, &copy->start);
-	cvg_buf_init(&buf);
-	cvg_join_start_encode(&copy->start, &buf);
-	queue_message(copy, &buf);
-}
-
-static Copy *
-begin_copy(FuncCallContext *funcctx, bytea *arg)
-{
 	Copy	   *copy = palloc0(sizeof(Copy));
 	CvgDb	   *db = cvg_db();
 	CvgJoinRequest req;
 	HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(uint64),.hcxt = funcctx->multi_call_memory_ctx};
 	CvgStatus	status;
+	CvgBuf		buf;
 
 	cvg_check_peer("snapshot");
 	cvg_smart_stop_mark();
-	status = cvg_join_request_decode(cvg_slice(VARDATA_ANY(arg), VARSIZE_ANY_EXHDR(arg)), &req, NULL);
+	status = cvg_join_request_decode(request, &req, NULL);
 	if (status != CVG_OK)
 		cvg_report_bad_request("request for all rows", status, CVG_PROTOCOL_VERSION);
 	if (!cvg_serving.greeted)
@@ -663,7 +627,10 @@ begin_copy(FuncCallContext *funcctx, bytea *arg)
 	else
 	{
 		await_entries(db, req.last_seq);
-		queue_start(copy);
+		cvg_handover_begin(&ops, copy, &copy->start);
+		cvg_buf_init(&buf);
+		cvg_join_start_encode(&copy->start, &buf);
+		queue_message(copy, &buf);
 	}
 	list_tables(copy, req.tables);
 	copy->phase = req.tables ? SEND_END : SEND_ROWS;
@@ -689,26 +656,14 @@ go_on(Copy *copy)
 	bool		more = false;
 
 	CHECK_FOR_INTERRUPTS();
-	switch (copy->phase)
-	{
-		case SEND_ROWS:
-			more = queue_rows(copy);
-			break;
-		case SEND_DEAD:
-			more = queue_shelved(copy, CVG_TOMBSTONES);
-			break;
-		case SEND_QUARANTINED:
-			more = queue_shelved(copy, CVG_QUARANTINE);
-			break;
-		case SEND_LOG:
-			more = queue_log(copy);
-			break;
-		case SEND_END:
-			queue_end(copy);
-			break;
-		case SENT:
-			break;
-	}
+	if (copy->phase == SEND_ROWS)
+		more = queue_rows(copy);
+	else if (copy->phase == SEND_DEAD || copy->phase == SEND_QUARANTINED)
+		more = queue_shelved(copy, copy->phase == SEND_DEAD ? CVG_TOMBSTONES : CVG_QUARANTINE);
+	else if (copy->phase == SEND_LOG)
+		more = queue_log(copy);
+	else
+		queue_end(copy);
 	if (!more)
 		copy->phase++;
 	cvg_codec_leave(nest);
@@ -726,7 +681,7 @@ CVG_FUNCTION(snapshot)
 
 		funcctx = SRF_FIRSTCALL_INIT();
 		old = MemoryContextSwitchTo(funcctx->multi_call_memory_ctx);
-		funcctx->user_fctx = begin_copy(funcctx, PG_GETARG_BYTEA_P_COPY(0));
+		funcctx->user_fctx = begin_copy(funcctx, cvg_datum_slice(PG_GETARG_DATUM(0)));
 		MemoryContextSwitchTo(old);
 	}
 	funcctx = SRF_PERCALL_SETUP();
