@@ -519,7 +519,7 @@ cvg_janitor_run(CvgDb *db)
 	for (int i = 0; i < lengthof(tasks); i++)
 	{
 		CHECK_FOR_INTERRUPTS();
-		if (GetCurrentTimestamp() >= tasks[i].due)
+		if (cvg_has_come(tasks[i].due, GetCurrentTimestamp(), tasks[i].failures > 0 ? RETRY_MAX_MS : tasks[i].interval_ms))
 			run_task(db, &tasks[i], mcxt);
 		MemoryContextReset(mcxt);
 	}

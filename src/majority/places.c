@@ -48,6 +48,12 @@ typedef struct Taking
 
 static bool bids = false;		/* this transaction has a stamp in its slot */
 
+static bool
+is_late(const Taking *t)
+{
+	return cvg_has_come(t->deadline, GetCurrentTimestamp(), cvg_consistency_timeout_ms);
+}
+
 /* ----------------------------------------------------------------
  *		What is known of a rival
  * ----------------------------------------------------------------
@@ -237,7 +243,7 @@ await_rivals(Taking *t)
 				return;
 			continue;
 		}
-		if (GetCurrentTimestamp() >= t->deadline)
+		if (is_late(t))
 			report_rival(t, "Retry the transaction.");
 		if (await_entries(t))
 			continue;
@@ -262,11 +268,11 @@ ask_voters(Taking *t)
 	cvg_question(t->db, &question);
 	if (question.result == CVG_ASK_NO_VOTERS)
 		cvg_report_no_voters();
-	if (question.result != CVG_ASK_NOTED && GetCurrentTimestamp() >= t->deadline)
+	if (question.result != CVG_ASK_NOTED && is_late(t))
 		cvg_report_no_majority(question.problem);
 	if (question.result == CVG_ASK_NOTED && question.behind)
 	{
-		if (GetCurrentTimestamp() >= t->deadline)
+		if (is_late(t))
 			ereport(ERROR,
 					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 					 errmsg("this node lacks rows that all others have seen"),
@@ -307,7 +313,7 @@ cvg_places_take(CvgDb *db, const uint64 *places, int n)
 	{
 		while (!ask_voters(t))
 			CHECK_FOR_INTERRUPTS();
-		if (t->looks > 0 && GetCurrentTimestamp() >= t->deadline)
+		if (t->looks > 0 && is_late(t))
 			report_rival(t, "Retry the transaction.");
 		t->n = 0;
 		for (int i = 0; i < t->slot->nrivals; i++)

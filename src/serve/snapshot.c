@@ -24,6 +24,7 @@
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
+#include "core/base/backoff.h"
 #include "core/gossip/newcomer.h"
 #include "core/gossip/wire.h"
 #include "funcapi.h"
@@ -565,7 +566,7 @@ await_entries(CvgDb *db, int64 last_seq)
 	ConditionVariablePrepareToSleep(&db->changed);
 	while ((seq = cvg_intake_progress(asker, db)) < last_seq)
 	{
-		if (GetCurrentTimestamp() >= deadline)
+		if (cvg_has_come(deadline, GetCurrentTimestamp(), ENTRIES_MS))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("node \"%s\" does not have all entries of node \"%s\"",

@@ -93,4 +93,15 @@ for my $node ($b, $c)
 $g->converged_ok('a larger max_clock_skew takes effect by a reload', 't');
 is($c->sql('SELECT v FROM t WHERE id = 6'), 'in time again', 'and nothing is missing');
 
+# --- set back while the server runs -------------------------------------------------------
+$a->pause(qw(b c));
+$b->sql("UPDATE t SET v = 'of b' WHERE id = 7");
+$a->sql("UPDATE t SET v = 'of a' WHERE id = 7");
+$a->resume(qw(b c));
+ok($a->wait_for('SELECT count(*) > 0 FROM converge.conflict_log'), 'a logs a conflict');
+Clock::set($a, -3600);
+$a->sql('ALTER SYSTEM SET converge.conflict_limit = 0');
+$a->server->reload;
+ok($a->wait_for('SELECT count(*) FROM converge.conflict_log', '0'), 'housekeeping goes on after the clock is set back');
+
 done_testing();

@@ -1,6 +1,7 @@
 # A node that joins takes no guarded value that somebody has, from its first write on.
 use strict;
 use warnings;
+use Clock;
 use Converge;
 use Test::More;
 
@@ -28,5 +29,17 @@ $rome->fails_ok("INSERT INTO users (name) VALUES ('u1000')", '23505', qr/users_n
 $rome->sql("INSERT INTO users (name) VALUES ('rome')");
 $london->fails_ok("INSERT INTO users (name) VALUES ('rome')", '23505', qr/taken on node "rome"/, 'and what it takes nobody else gets');
 $g->converged_ok('all nodes have the same', 'users', 'converge.guards');
+
+# The wait for voters ends in time, even if the clock is set back meanwhile.
+Clock::restart($paris, 0);
+$london->server->stop;
+my ($out, $err) = ('', '');
+my $insert = IPC::Run::start(
+	[ 'psql', '-X', '-d', $paris->connstr, '-c', "SET converge.consistency_timeout = '2s'", '-c', "INSERT INTO users (name) VALUES ('late')" ],
+	'>', \$out, '2>', \$err, IPC::Run::timeout($PostgreSQL::Test::Utils::timeout_default));
+$paris->wait_for("SELECT count(*) > 0 FROM pg_stat_activity WHERE backend_type = 'pg_converge asker'");
+Clock::set($paris, -3600);
+$insert->finish;
+like($err, qr/no majority of the voters has answered within 2000 ms/, 'a clock that is set back does not prolong the wait for voters');
 
 done_testing();
