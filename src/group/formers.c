@@ -160,7 +160,8 @@ cvg_formers_save(CvgDb *db)
 		if (!is_used(slot))
 			continue;
 		now = hash_combine64(now, hash_bytes_extended((unsigned char *) slot, offsetof(CvgFormerSlot, progress), 0));
-		rows[n++] = (CvgFormerRow) {pstrdup(slot->replica_id), pstrdup(slot->node_name), cvg_clock_by_origin(db, slot->progress), slot->since};
+		rows[n++] = (CvgFormerRow) {pstrdup(slot->replica_id), pstrdup(slot->node_name),
+									cvg_clock_by_origin(db, slot->progress), slot->since};
 	}
 	LWLockRelease(&db->lock);
 	if (now == saved)

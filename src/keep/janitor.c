@@ -291,7 +291,8 @@ may_empty(CvgDb *db, const Held *held, int n, bool too_large, char *laggards)
 		for (int k = 0; k < n && !lacks; k++)
 			lacks = cvg_member_lacks(&members[i], held[k].replica_id, held[k].held.last);
 		if (lacks)
-			snprintf(laggards + len, CVG_ERROR_LEN - len, "%s\"%.*s\"", len > 0 ? ", " : "", CVG_SLICE_ARGS(members[i].report.node_name));
+			snprintf(laggards + len, CVG_ERROR_LEN - len, "%s\"%.*s\"", len > 0 ? ", " : "",
+					 CVG_SLICE_ARGS(members[i].report.node_name));
 	}
 	return cvg_log_may_go(parts, n, oldest, too_large);
 }

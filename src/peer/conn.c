@@ -110,7 +110,8 @@ cvg_conninfo_check(const char *conninfo)
 	{
 		/* libpq marks password-like options, except for the SCRAM keys of newer versions */
 		if (opt->val != NULL && opt->val[0] != '\0' &&
-			(opt->dispchar[0] == '*' || strcmp(opt->keyword, "scram_client_key") == 0 || strcmp(opt->keyword, "scram_server_key") == 0))
+			(opt->dispchar[0] == '*' || strcmp(opt->keyword, "scram_client_key") == 0 ||
+			 strcmp(opt->keyword, "scram_server_key") == 0))
 			result = CVG_CONNINFO_PASSWORD;
 	}
 	PQconninfoFree(options);
