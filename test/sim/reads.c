@@ -1,6 +1,6 @@
 /*
  * reads.c: statements that ask other nodes, and sessions that move: session/wants.c,
- * group/echoes.c.
+ * group/reports.c.
  *
  * A reader asks a quorum, or all nodes, or none, and brings the token of the reader before it from
  * another node.  It must see all that this one saw, and all that had reached a quorum when it asked one.
@@ -61,7 +61,7 @@ reads_reset(void)
 	memset(&reads, 0, sizeof(reads));
 }
 
-/* ---- questions and answers: group/echoes.c ---- */
+/* ---- questions and answers: group/reports.c ---- */
 
 /* Runs a release without them. */
 bool
