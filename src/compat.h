@@ -21,9 +21,6 @@
 #endif
 
 #include "postgres.h"
-#include "fmgr.h"
-#include "miscadmin.h"
-#include "utils/guc.h"
 
 #if PG_VERSION_NUM < 150000
 #error "pg_converge needs PostgreSQL 15 or later"
@@ -31,35 +28,143 @@
 #error "pg_converge does not know this version of PostgreSQL; 19 is the latest"
 #endif
 
-/* 16: VARDATA_ANY and its kin have moved out of postgres.h; 19: IndexAmRoutine out of utils/rel.h */
-#if PG_VERSION_NUM >= 160000
 #include "access/amapi.h"
-#include "varatt.h"
-#endif
-/* 16: input functions may report an error without raising it */
+#include "access/genam.h"
+#include "access/heapam.h"
+#include "access/tableam.h"
+#include "access/tupdesc.h"
+#include "catalog/dependency.h"
+#include "catalog/index.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_attribute.h"
+#include "catalog/pg_class.h"
+#include "catalog/pg_database.h"
+#include "catalog/pg_namespace.h"
+#include "catalog/pg_proc.h"
+#include "commands/trigger.h"
+#include "executor/executor.h"
+#include "fmgr.h"
+#include "miscadmin.h"
+#include "nodes/parsenodes.h"
+#include "nodes/pg_list.h"
+#include "nodes/readfuncs.h"
+#include "parser/parse_relation.h"
+#include "replication/message.h"
+#include "replication/origin.h"
+#include "rewrite/rewriteHandler.h"
+#include "storage/bufmgr.h"
+#include "storage/latch.h"
+#include "utils/acl.h"
+#include "utils/backend_status.h"
+#include "utils/guc.h"
+#include "utils/jsonb.h"
+#include "utils/memutils.h"
+#include "utils/regproc.h"
+#include "utils/rel.h"
+#include "utils/relcache.h"
+
+/* ---- Renamed in 16, or given another argument ---- */
 #if PG_VERSION_NUM >= 160000
-#include "nodes/miscnodes.h"
+#include "nodes/miscnodes.h"	/* errsave() */
+#include "varatt.h"				/* was in postgres.h */
+#define cvg_database_ownercheck(oid, role)	object_ownercheck(DatabaseRelationId, oid, role)
+#define cvg_namespace_ownercheck(oid, role) object_ownercheck(NamespaceRelationId, oid, role)
+#define cvg_class_ownercheck(oid, role)		object_ownercheck(RelationRelationId, oid, role)
+#define cvg_function_aclcheck(oid, role)	object_aclcheck(ProcedureRelationId, oid, role, ACL_EXECUTE)
+#define cvg_name_list(name)					stringToQualifiedNameList(name, NULL)
+#define cvg_replorigin_setup(id)			replorigin_session_setup(id, 0)
+#define cvg_set_new_file(rel)				RelationSetNewRelfilenumber(rel, (rel)->rd_rel->relpersistence)
+#define CVG_FILE_NUMBER(rel)				((rel)->rd_locator.relNumber)
+#define cvg_index_summarizes(index)			((index)->rd_indam->amsummarizing)	/* wants entries for HOT updates */
 #else
 #define errsave(context, ...) \
 	do { \
 		(void) (context); \
 		ereport(ERROR, __VA_ARGS__); \
 	} while (0)
+#define cvg_database_ownercheck(oid, role)	pg_database_ownercheck(oid, role)
+#define cvg_namespace_ownercheck(oid, role) pg_namespace_ownercheck(oid, role)
+#define cvg_class_ownercheck(oid, role)		pg_class_ownercheck(oid, role)
+#define cvg_function_aclcheck(oid, role)	pg_proc_aclcheck(oid, role, ACL_EXECUTE)
+#define cvg_name_list(name)					stringToQualifiedNameList(name)
+#define cvg_replorigin_setup(id)			replorigin_session_setup(id)
+#define cvg_set_new_file(rel)				RelationSetNewRelfilenode(rel, (rel)->rd_rel->relpersistence)
+#define CVG_FILE_NUMBER(rel)				((rel)->rd_node.relNode)
+#define cvg_index_summarizes(index)			((void) (index), false)
 #endif
 
+/*
+ * ---- In 17 ----
+ *
+ * CVG_MY_SLOT() is in 0 .. MaxBackends-1, and small while there are few sessions: workers come first.
+ * cvg_log_message() returns where the message ends in the WAL.
+ */
+#if PG_VERSION_NUM >= 170000
+#include "storage/procnumber.h"
+#define CVG_NAMED_WAIT_EVENTS
+#define CVG_MY_SLOT()						((MyProcNumber + MaxBackends - MaxConnections) % MaxBackends)
+#define cvg_create_wait_event_set(n)		CreateWaitEventSet(NULL, n)
+#define cvg_identity_sequence(rel, attnum)	getIdentitySequence(rel, attnum, false)
+#define cvg_log_message(prefix, text, len)	LogLogicalMessage(prefix, text, len, false, false)
+#define cvg_index_insert_cleanup(rel, info) index_insert_cleanup(rel, info)
+#else
+#include "storage/backendid.h"
+#define CVG_MY_SLOT()						(MyBackendId - 1)
+#define cvg_create_wait_event_set(n)		CreateWaitEventSet(TopMemoryContext, n)
+#define cvg_identity_sequence(rel, attnum)	getIdentitySequence(RelationGetRelid(rel), attnum, false)
+#define cvg_log_message(prefix, text, len)	LogLogicalMessage(prefix, text, len, false)
+#define cvg_index_insert_cleanup(rel, info) ((void) (rel), (void) (info))
+#endif
+
+/*
+ * ---- In 18 ----
+ *
+ * ExecutorRun() is no longer told whether it is called only once.  cvg_update_colnos_lists() leaves out the
+ * tables that were pruned.  A constraint WITHOUT OVERLAPS refuses empty ranges.
+ */
+#if PG_VERSION_NUM >= 180000
+#define CVG_RUN_ONCE_PARAM
+#define CVG_RUN_ONCE_ARG
+#define cvg_update_colnos_lists(mtstate)	((mtstate)->mt_updateColnosLists)
+#define cvg_index_without_overlaps(info)	((info)->ii_WithoutOverlaps)
+#else
+#define CVG_RUN_ONCE_PARAM					, bool execute_once
+#define CVG_RUN_ONCE_ARG					, execute_once
+#define cvg_update_colnos_lists(mtstate)	(((ModifyTable *) (mtstate)->ps.plan)->updateColnosLists)
+#define cvg_index_without_overlaps(info)	((void) (info), false)
+#define pg_noreturn							pg_attribute_noreturn()
+#endif
+
+/*
+ * ---- In 19 ----
+ *
+ * The planner is told of EXPLAIN, and hooks must not change what a query's id is made of.
+ * cvg_table_beginscan() scans all rows.  cvg_heap_delete() waits for other writers.
+ */
+#if PG_VERSION_NUM >= 190000
+#define CVG_PLANNER_PARAM					, struct ExplainState *es
+#define CVG_PLANNER_ARG						, es
+#define CVG_JUMBLE							const JumbleState
+#define cvg_table_beginscan(rel, snapshot)	table_beginscan(rel, snapshot, 0, NULL, SO_NONE)
+#define cvg_heap_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, 0, InvalidSnapshot, true, out)
+#else
+#define CVG_PLANNER_PARAM
+#define CVG_PLANNER_ARG
+#define CVG_JUMBLE							JumbleState
+#define cvg_table_beginscan(rel, snapshot)	table_beginscan(rel, snapshot, 0, NULL)
+#define cvg_heap_delete(rel, tid, cid, out) heap_delete(rel, tid, cid, InvalidSnapshot, true, out, false)
+#define ReplOriginId						RepOriginId
+#define InvalidReplOriginId					InvalidRepOriginId
+#endif
+
+/* ---- Changes that take more than another name ---- */
+
 /* 18: generated columns that are not stored.  Null in every tuple. */
-#include "catalog/pg_attribute.h"
 #ifndef ATTRIBUTE_GENERATED_VIRTUAL
 #define ATTRIBUTE_GENERATED_VIRTUAL	'v'
 #endif
 
-/* 17: an extension may name what it waits for. */
-#if PG_VERSION_NUM >= 170000
-#define CVG_NAMED_WAIT_EVENTS
-#endif
-
-/* 16: entries of the status of backends were renamed.  The i-th, from 1. */
-#include "utils/backend_status.h"
+/* The status of backend i, counting from 1.  16: the function was renamed. */
 static inline PgBackendStatus *
 cvg_backend_status(int i)
 {
@@ -72,100 +177,7 @@ cvg_backend_status(int i)
 	return entry != NULL ? &entry->backendStatus : NULL;
 }
 
-/* 18: ExecutorRun() is no longer told whether it is called once. */
-#if PG_VERSION_NUM >= 180000
-#define CVG_RUN_ONCE_PARAM
-#define CVG_RUN_ONCE_ARG
-#else
-#define CVG_RUN_ONCE_PARAM	, bool execute_once
-#define CVG_RUN_ONCE_ARG	, execute_once
-#endif
-
-/*
- * 17: MyBackendId gave way to MyProcNumber.  A number in 0 .. MaxBackends-1, and a
- * small one while there are few sessions: those of workers come first.
- */
-#if PG_VERSION_NUM >= 170000
-#include "miscadmin.h"
-#include "storage/procnumber.h"
-#define CVG_MY_SLOT()	((MyProcNumber + MaxBackends - MaxConnections) % MaxBackends)
-#else
-#include "storage/backendid.h"
-#define CVG_MY_SLOT()	(MyBackendId - 1)
-#endif
-
-/* 17: CreateWaitEventSet() takes a resource owner, a memory context before. */
-#include "storage/latch.h"
-#include "utils/memutils.h"
-static inline struct WaitEventSet *
-cvg_create_wait_event_set(int nevents)
-{
-#if PG_VERSION_NUM >= 170000
-	return CreateWaitEventSet(NULL, nevents);
-#else
-	return CreateWaitEventSet(TopMemoryContext, nevents);
-#endif
-}
-
-/* 18: pg_attribute_noreturn() became pg_noreturn, before the declaration. */
-#if PG_VERSION_NUM < 180000
-#define pg_noreturn pg_attribute_noreturn()
-#endif
-
-/* 16: pg_database_ownercheck() and its kin became object_ownercheck(). */
-#include "utils/acl.h"
-#if PG_VERSION_NUM >= 160000
-#include "catalog/pg_class.h"
-#include "catalog/pg_database.h"
-#include "catalog/pg_namespace.h"
-#include "catalog/pg_proc.h"
-#endif
-static inline bool
-cvg_database_ownercheck(Oid dboid, Oid roleid)
-{
-#if PG_VERSION_NUM >= 160000
-	return object_ownercheck(DatabaseRelationId, dboid, roleid);
-#else
-	return pg_database_ownercheck(dboid, roleid);
-#endif
-}
-static inline bool
-cvg_namespace_ownercheck(Oid nspoid, Oid roleid)
-{
-#if PG_VERSION_NUM >= 160000
-	return object_ownercheck(NamespaceRelationId, nspoid, roleid);
-#else
-	return pg_namespace_ownercheck(nspoid, roleid);
-#endif
-}
-
-static inline bool
-cvg_class_ownercheck(Oid relid, Oid roleid)
-{
-#if PG_VERSION_NUM >= 160000
-	return object_ownercheck(RelationRelationId, relid, roleid);
-#else
-	return pg_class_ownercheck(relid, roleid);
-#endif
-}
-
-static inline AclResult
-cvg_function_aclcheck(Oid function, Oid roleid)
-{
-#if PG_VERSION_NUM >= 160000
-	return object_aclcheck(ProcedureRelationId, function, roleid, ACL_EXECUTE);
-#else
-	return pg_proc_aclcheck(function, roleid, ACL_EXECUTE);
-#endif
-}
-
-#include "access/genam.h"
-#include "access/heapam.h"
-#include "access/tableam.h"
-#include "commands/trigger.h"
-#include "executor/executor.h"
-
-/* 18: a place for counting the index's pages.  19: flags. */
+/* 18: an index scan can count the pages that it reads.  19: it takes flags. */
 #if PG_VERSION_NUM < 180000
 struct IndexScanInstrumentation;
 #endif
@@ -184,11 +196,8 @@ cvg_index_beginscan(Relation heap, Relation index, Snapshot snapshot,
 }
 
 /*
- * 19: to prune a page takes more.  If it has less room than that, it is pruned; false: it
- * should be, and only the server can.
+ * Prune a page that has less than the given room.  19: only the server can; false says that it should.
  */
-#include "storage/bufmgr.h"
-#include "utils/rel.h"
 static inline bool
 cvg_prune_page(Relation rel, Buffer buffer, Size room)
 {
@@ -203,8 +212,8 @@ cvg_prune_page(Relation rel, Buffer buffer, Size room)
 }
 
 /*
- * 19: a scan of an index notes the page that it is in elsewhere.  Goes to that of the row
- * that was found, and prunes it if it has less room than that.  See table/rowhints.h.
+ * Move an index scan to the page of the row it found, and prune that page if it has less than the given
+ * room (table/rowhints.h).  19: the scan keeps its page elsewhere, and nothing is done.
  */
 static inline void
 cvg_index_prune(IndexScanDesc scan, Size room)
@@ -220,35 +229,16 @@ cvg_index_prune(IndexScanDesc scan, Size room)
 #endif
 }
 
-/* 19: flags of a scan.  All rows of a table. */
-static inline TableScanDesc
-cvg_table_beginscan(Relation rel, Snapshot snapshot)
+/* 19: a delete takes options, "moves to another partition" among them.  Waits for other writers. */
+static inline TM_Result
+cvg_table_tuple_delete(Relation rel, ItemPointer tid, CommandId cid, Snapshot snapshot)
 {
-#if PG_VERSION_NUM >= 190000
-	return table_beginscan(rel, snapshot, 0, NULL, SO_NONE);
-#else
-	return table_beginscan(rel, snapshot, 0, NULL);
-#endif
-}
+	TM_FailureData failure;
 
-/* 19: options of a delete, "moves to another partition" among them.  Waits. */
-static inline TM_Result
-cvg_heap_delete(Relation rel, ItemPointer tid, CommandId cid, TM_FailureData *failure)
-{
 #if PG_VERSION_NUM >= 190000
-	return heap_delete(rel, tid, cid, 0, InvalidSnapshot, true, failure);
+	return table_tuple_delete(rel, tid, cid, 0, snapshot, InvalidSnapshot, true, &failure);
 #else
-	return heap_delete(rel, tid, cid, InvalidSnapshot, true, failure, false);
-#endif
-}
-static inline TM_Result
-cvg_table_tuple_delete(Relation rel, ItemPointer tid, CommandId cid,
-					   Snapshot snapshot, TM_FailureData *failure)
-{
-#if PG_VERSION_NUM >= 190000
-	return table_tuple_delete(rel, tid, cid, 0, snapshot, InvalidSnapshot, true, failure);
-#else
-	return table_tuple_delete(rel, tid, cid, snapshot, InvalidSnapshot, true, failure, false);
+	return table_tuple_delete(rel, tid, cid, snapshot, InvalidSnapshot, true, &failure, false);
 #endif
 }
 
@@ -258,9 +248,6 @@ cvg_table_tuple_delete(Relation rel, ItemPointer tid, CommandId cid,
  * state with a range table of one relation, which is number 1; the columns updated in
  * it; and the check of a statement's right to insert into some columns.
  */
-#if PG_VERSION_NUM >= 160000
-#include "parser/parse_relation.h"
-#endif
 static inline EState *
 cvg_create_estate(Relation rel)
 {
@@ -312,60 +299,36 @@ cvg_check_insert_privileges(ParseState *pstate, ParseNamespaceItem *item, Bitmap
 #endif
 }
 
-/* 16: rows of which relations a recheck takes from the caller. */
-static inline void
-cvg_eval_plan_qual_init(EPQState *epq, EState *estate, Plan *subplan,
-						List *auxrowmarks, int epq_param, List *result_relations)
+/*
+ * Fire the BEFORE ROW triggers for an update of a locked row, or for its delete if slot is NULL; false if
+ * one suppresses it.  16: more arguments for rechecks and for the result of locking.  18: one for MERGE.
+ */
+static inline bool
+cvg_fire_before_row(EState *estate, ResultRelInfo *rri, ItemPointer tid, TupleTableSlot *slot)
 {
+	EPQState	epq;
+	bool		go_on;
+
 #if PG_VERSION_NUM >= 160000
-	EvalPlanQualInit(epq, estate, subplan, auxrowmarks, epq_param, result_relations);
+	EvalPlanQualInit(&epq, estate, NULL, NIL, -1, NIL);
 #else
-	EvalPlanQualInit(epq, estate, subplan, auxrowmarks, epq_param);
+	EvalPlanQualInit(&epq, estate, NULL, NIL, -1);
 #endif
+#if PG_VERSION_NUM >= 180000
+	go_on = slot != NULL ? ExecBRUpdateTriggers(estate, &epq, rri, tid, NULL, slot, NULL, NULL, false) :
+		ExecBRDeleteTriggers(estate, &epq, rri, tid, NULL, NULL, NULL, NULL, false);
+#elif PG_VERSION_NUM >= 160000
+	go_on = slot != NULL ? ExecBRUpdateTriggers(estate, &epq, rri, tid, NULL, slot, NULL, NULL) :
+		ExecBRDeleteTriggers(estate, &epq, rri, tid, NULL, NULL, NULL, NULL);
+#else
+	go_on = slot != NULL ? ExecBRUpdateTriggers(estate, &epq, rri, tid, NULL, slot, NULL) :
+		ExecBRDeleteTriggers(estate, &epq, rri, tid, NULL, NULL);
+#endif
+	EvalPlanQualEnd(&epq);
+	return go_on;
 }
 
-/* 16: triggers report what locking the row met.  18: whether MERGE asks. */
-static inline bool
-cvg_br_update_triggers(EState *estate, EPQState *epq, ResultRelInfo *rri,
-					   ItemPointer tid, HeapTuple fdw_tuple, TupleTableSlot *slot,
-					   TM_Result *result, TM_FailureData *failure, bool is_merge)
-{
-#if PG_VERSION_NUM >= 180000
-	return ExecBRUpdateTriggers(estate, epq, rri, tid, fdw_tuple, slot, result, failure,
-								is_merge);
-#elif PG_VERSION_NUM >= 160000
-	return ExecBRUpdateTriggers(estate, epq, rri, tid, fdw_tuple, slot, result, failure);
-#else
-	return ExecBRUpdateTriggers(estate, epq, rri, tid, fdw_tuple, slot, failure);
-#endif
-}
-static inline bool
-cvg_br_delete_triggers(EState *estate, EPQState *epq, ResultRelInfo *rri,
-					   ItemPointer tid, HeapTuple fdw_tuple, TupleTableSlot **epqslot,
-					   TM_Result *result, TM_FailureData *failure, bool is_merge)
-{
-#if PG_VERSION_NUM >= 180000
-	return ExecBRDeleteTriggers(estate, epq, rri, tid, fdw_tuple, epqslot, result, failure,
-								is_merge);
-#elif PG_VERSION_NUM >= 160000
-	return ExecBRDeleteTriggers(estate, epq, rri, tid, fdw_tuple, epqslot, result, failure);
-#else
-	return ExecBRDeleteTriggers(estate, epq, rri, tid, fdw_tuple, epqslot);
-#endif
-}
-
-/* 16: a relation's file got another name.  17: reindexing is told of the statement. */
-#include "catalog/index.h"
-#include "utils/relcache.h"
-static inline void
-cvg_set_new_file(Relation rel)
-{
-#if PG_VERSION_NUM >= 160000
-	RelationSetNewRelfilenumber(rel, rel->rd_rel->relpersistence);
-#else
-	RelationSetNewRelfilenode(rel, rel->rd_rel->relpersistence);
-#endif
-}
+/* 17: reindexing is told which statement asks for it. */
 static inline void
 cvg_reindex_relation(Oid relid)
 {
@@ -401,23 +364,21 @@ cvg_simple_heap_update(Relation rel, ItemPointer tid, HeapTuple tuple)
 #endif
 }
 static inline TM_Result
-cvg_table_tuple_update(Relation rel, ItemPointer tid, TupleTableSlot *slot,
-					   CommandId cid, Snapshot snapshot, Snapshot crosscheck,
-					   bool wait, TM_FailureData *failure, LockTupleMode *lockmode,
-					   TU_UpdateIndexes *update_indexes)
+cvg_table_tuple_update(Relation rel, ItemPointer tid, TupleTableSlot *slot, CommandId cid,
+					   Snapshot snapshot, TU_UpdateIndexes *indexes)
 {
+	TM_FailureData failure;
+	LockTupleMode mode;
+
 #if PG_VERSION_NUM >= 190000
-	return table_tuple_update(rel, tid, slot, cid, 0, snapshot, crosscheck, wait, failure,
-							  lockmode, update_indexes);
+	return table_tuple_update(rel, tid, slot, cid, 0, snapshot, InvalidSnapshot, true, &failure, &mode, indexes);
 #elif PG_VERSION_NUM >= 160000
-	return table_tuple_update(rel, tid, slot, cid, snapshot, crosscheck, wait, failure,
-							  lockmode, update_indexes);
+	return table_tuple_update(rel, tid, slot, cid, snapshot, InvalidSnapshot, true, &failure, &mode, indexes);
 #else
 	bool		all;
-	TM_Result	result = table_tuple_update(rel, tid, slot, cid, snapshot, crosscheck, wait,
-											failure, lockmode, &all);
+	TM_Result	result = table_tuple_update(rel, tid, slot, cid, snapshot, InvalidSnapshot, true, &failure, &mode, &all);
 
-	*update_indexes = result == TM_Ok && all ? TU_All : TU_None;
+	*indexes = result == TM_Ok && all ? TU_All : TU_None;
 	return result;
 #endif
 }
@@ -466,28 +427,7 @@ cvg_update_row(ResultRelInfo *rri, EState *estate, ItemPointer tid,
 								   update_indexes == TU_Summarizing);
 }
 
-/* 16: an index that wants an entry for an update that leaves others alone. */
-#include "utils/rel.h"
-static inline bool
-cvg_index_summarizes(Relation index)
-{
-#if PG_VERSION_NUM >= 160000
-	return index->rd_indam->amsummarizing;
-#else
-	return false;
-#endif
-}
-
-/* 17: an index may keep something open between inserts. */
-static inline void
-cvg_index_insert_cleanup(Relation index, IndexInfo *info)
-{
-#if PG_VERSION_NUM >= 170000
-	index_insert_cleanup(index, info);
-#endif
-}
-
-/* 18: has this.  The first n attributes; where they are depends on how many there are. */
+/* A descriptor of the first n attributes.  18: it cannot be cut in place, and there is a function for it. */
 static inline TupleDesc
 cvg_truncated_tuple_desc(TupleDesc desc, int n)
 {
@@ -504,10 +444,9 @@ cvg_truncated_tuple_desc(TupleDesc desc, int n)
 }
 
 /*
- * 19: REPACK does what CLUSTER did.  Is it one of them?  Then *table is what it
- * sorts, NULL if that is not said or nothing is sorted.
+ * Is the statement CLUSTER, or REPACK as 19 calls it?  If so, *table is the table that it sorts, or NULL
+ * if it names none or does not sort.
  */
-#include "nodes/parsenodes.h"
 static inline bool
 cvg_is_cluster(Node *stmt, RangeVar **table)
 {
@@ -529,9 +468,6 @@ cvg_is_cluster(Node *stmt, RangeVar **table)
  * 18: a CHECK may not be enforced, and may refer to generated columns that are
  * not stored.  The expression to check rows with, or NULL.
  */
-#include "access/tupdesc.h"
-#include "nodes/readfuncs.h"
-#include "rewrite/rewriteHandler.h"
 static inline Expr *
 cvg_check_expression(Relation rel, const ConstrCheck *check)
 {
@@ -543,28 +479,6 @@ cvg_check_expression(Relation rel, const ConstrCheck *check)
 	expr = expand_generated_columns_in_expr(expr, rel, 1);
 #endif
 	return (Expr *) expr;
-}
-
-/* 18: a range in an index may not be empty, if it is of a constraint WITHOUT OVERLAPS. */
-static inline bool
-cvg_index_without_overlaps(const IndexInfo *info)
-{
-#if PG_VERSION_NUM >= 180000
-	return info->ii_WithoutOverlaps;
-#else
-	return false;
-#endif
-}
-
-/* 18: the lists of updated columns of those tables that no pruning removed. */
-static inline List *
-cvg_update_colnos_lists(ModifyTableState *mtstate)
-{
-#if PG_VERSION_NUM >= 180000
-	return mtstate->mt_updateColnosLists;
-#else
-	return ((ModifyTable *) mtstate->ps.plan)->updateColnosLists;
-#endif
 }
 
 /*
@@ -585,28 +499,7 @@ cvg_insert_wants_snapshot(void)
 #endif
 }
 
-/* 16: the number that names a relation's file. */
-#if PG_VERSION_NUM >= 160000
-#define CVG_FILE_NUMBER(rel)	((rel)->rd_locator.relNumber)
-#else
-#define CVG_FILE_NUMBER(rel)	((rel)->rd_node.relNode)
-#endif
-
-/* 17: getIdentitySequence() takes the relation, its OID before. */
-#include "catalog/dependency.h"
-#include "utils/rel.h"
-static inline Oid
-cvg_identity_sequence(Relation rel, AttrNumber attnum)
-{
-#if PG_VERSION_NUM >= 170000
-	return getIdentitySequence(rel, attnum, false);
-#else
-	return getIdentitySequence(RelationGetRelid(rel), attnum, false);
-#endif
-}
-
-/* 19: says what it found, too.  All functions of a name. */
-#include "catalog/namespace.h"
+/* All functions of a name.  19: the lookup also reports what it found. */
 static inline FuncCandidateList
 cvg_function_candidates(List *name)
 {
@@ -619,20 +512,7 @@ cvg_function_candidates(List *name)
 #endif
 }
 
-/* 16: stringToQualifiedNameList() can save its error. */
-#include "utils/regproc.h"
-static inline List *
-cvg_name_list(const char *name)
-{
-#if PG_VERSION_NUM >= 160000
-	return stringToQualifiedNameList(name, NULL);
-#else
-	return stringToQualifiedNameList(name);
-#endif
-}
-
 /* 19: one state collects a jsonb value; 15 to 18 return it from the last push. */
-#include "utils/jsonb.h"
 #if PG_VERSION_NUM >= 190000
 typedef JsonbInState CvgJsonbState;
 #else
@@ -652,35 +532,7 @@ cvg_push_jsonb_value(CvgJsonbState *state, JsonbIteratorToken token, JsonbValue 
 #endif
 }
 
-/* 19: the planner is told of EXPLAIN, and hooks leave alone what a query's id is made of. */
-#if PG_VERSION_NUM >= 190000
-#define CVG_PLANNER_PARAM	, struct ExplainState *es
-#define CVG_PLANNER_ARG		, es
-#define CVG_JUMBLE			const JumbleState
-#else
-#define CVG_JUMBLE			JumbleState
-#define CVG_PLANNER_PARAM
-#define CVG_PLANNER_ARG
-#endif
-
-/* 17: LogLogicalMessage() may flush.  Where the message ends in the WAL. */
-#include "replication/message.h"
-static inline XLogRecPtr
-cvg_log_message(const char *prefix, const char *text, Size len)
-{
-#if PG_VERSION_NUM >= 170000
-	return LogLogicalMessage(prefix, text, len, false, false);
-#else
-	return LogLogicalMessage(prefix, text, len, false);
-#endif
-}
-
-/* 16: a replication origin may be shared with another process; 19: what a transaction has of it is in one place. */
-#include "replication/origin.h"
-#if PG_VERSION_NUM < 190000
-#define ReplOriginId				RepOriginId
-#define InvalidReplOriginId			InvalidRepOriginId
-#endif
+/* Give the transaction a replication origin.  19: its fields are in one struct. */
 static inline void
 cvg_replorigin_set(ReplOriginId id)
 {
@@ -694,19 +546,7 @@ cvg_replorigin_set(ReplOriginId id)
 	replorigin_session_origin_timestamp = 0;
 #endif
 }
-static inline void
-cvg_replorigin_setup(ReplOriginId id)
-{
-#if PG_VERSION_NUM >= 160000
-	replorigin_session_setup(id, 0);
-#else
-	replorigin_session_setup(id);
-#endif
-	cvg_replorigin_set(id);
-}
-
 /* 17: loops over a List that declare their own variable.  The outer loop runs once, only to declare it. */
-#include "nodes/pg_list.h"
 #if PG_VERSION_NUM < 170000
 #define CVG_FOREACH(type, var, list, value) \
 	for (type var = 0, *var##_once = (void *) 1; var##_once != NULL; var##_once = NULL) \

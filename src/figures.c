@@ -9,11 +9,6 @@
 
 #include "figures.h"
 
-/* ----------------------------------------------------------------
- *		Everywhere
- * ----------------------------------------------------------------
- */
-
 void
 cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
 {
@@ -25,7 +20,7 @@ cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
 	pg_atomic_write_u64(&f->probe_seq, (uint64) seq);
 }
 
-/* Do all members have it?  Without any nobody can have it. */
+/* Do all members have our entry seq?  False if there are no members. */
 static bool
 is_everywhere(CvgDb *db, int64 seq)
 {
@@ -60,14 +55,9 @@ end_watch(CvgDb *db, TimestampTz now)
 			return;
 		cvg_histogram_add(&f->everywhere, now - f->probe_at);
 	}
-	/* else it was of a former self: the next one is watched */
+	/* otherwise it was written under a former replica id; watch the next one */
 	pg_atomic_write_u64(&f->probe_seq, 0);
 }
-
-/* ----------------------------------------------------------------
- *		Gaps
- * ----------------------------------------------------------------
- */
 
 CvgGap
 cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
@@ -109,11 +99,6 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 	end_watch(db, now);
 }
 
-/* ----------------------------------------------------------------
- *		Here
- * ----------------------------------------------------------------
- */
-
 /* The member that writes under this replica id now. */
 static const CvgMemberSlot *
 member_of(CvgDb *db, CvgSlice origin)
@@ -127,7 +112,7 @@ member_of(CvgDb *db, CvgSlice origin)
 	return NULL;
 }
 
-/* Its clock, without its name. */
+/* How far a member's clock is from ours. */
 static CvgClockOf
 clock_of(const CvgMemberSlot *m)
 {

@@ -42,20 +42,20 @@ typedef struct CvgOriginFigures
 } CvgOriginFigures;
 
 /*
- * When a peer sent an answer, by our clock; there: by its own, 0 while its head has not come.
- * Under CvgDb.lock.
+ * When did a peer send an answer, by our clock?  "there" is the time by its own clock, or 0 if the head
+ * of the answer has not arrived.  Under CvgDb.lock.
  */
 extern TimestampTz cvg_figures_sent(CvgDb *db, const char *peer_name, CvgStamp there,
 									TimestampTz now);
 
-/* Under CvgDb.lock, which the result is good for. */
+/* The result is valid while the caller holds CvgDb.lock. */
 extern CvgOriginFigures cvg_figures_of(CvgDb *db, CvgSlice origin);
 
-/* An entry that was sent at the one time was committed here at the other. */
+/* Count an entry that has just been committed here. */
 extern void cvg_figures_applied(CvgOriginFigures *of, CvgStamp stamp, TimestampTz sent,
 								TimestampTz now);
 
-/* What two nodes have of each other's, by entries or more. */
+/* How many entries this node and a member lack of what the other has. */
 typedef struct CvgGap
 {
 	int64		there;			/* lacking there, and here */

@@ -3,24 +3,18 @@
  * guc.c
  *	  Settings.
  *
- * All of them but converge.exchange can be set per database (ALTER DATABASE ...
- * SET) or for the server; our processes notice a change within seconds
- * (keep/manager.c).  That one is for the server alone: a copy of its files
- * brings the settings of the databases along, and must be kept out all the same.
+ * All but converge.exchange can be set for the server or for one database (ALTER DATABASE ... SET), and
+ * our processes notice a change within seconds (keep/manager.c).  converge.exchange is for the whole
+ * server, because it must isolate a copy of the server's files, which has the databases' settings.
  *
- * What stands in converge.peers can be read by everybody: ALTER DATABASE
- * stores it in the world-readable catalog pg_db_role_setting, whatever the
- * flags here say.  Its check hook therefore refuses passwords.  It always
- * words its own errors: the server's would repeat the value.
+ * Everybody can read converge.peers: ALTER DATABASE stores it in the world-readable catalog
+ * pg_db_role_setting, whatever its flags are.  So its check hook refuses passwords, and words every
+ * error itself, because the server's own message would repeat the value.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
-#include <limits.h>
-
-#include "core/base/base.h"
-#include "core/gossip/peers.h"
 #include "guc.h"
 #include "levels.h"
 #include "peer/conn.h"
@@ -84,10 +78,16 @@ check_node_name(char **newval, void **extra, GucSource source)
 	return true;
 }
 
-/* One peer's connection string; never repeats any of it. */
+/* Check one peer's name and connection string, without ever repeating the latter. */
 static bool
-check_conninfo(const CvgPeerSpec *peer)
+check_peer(const CvgPeerSpec *peer)
 {
+	if (strlen(peer->name) > MAX_NODE_NAME)
+	{
+		GUC_check_errmsg("peer name in converge.peers is too long");
+		GUC_check_errdetail("A node name has at most %d bytes.", MAX_NODE_NAME);
+		return false;
+	}
 	switch (cvg_conninfo_check(peer->conninfo))
 	{
 		case CVG_CONNINFO_OK:
@@ -179,16 +179,7 @@ check_peers(char **newval, void **extra, GucSource source)
 		ok = false;
 	}
 	for (int i = 0; i < npeers && ok; i++)
-	{
-		if (strlen(peers[i].name) > MAX_NODE_NAME)
-		{
-			GUC_check_errmsg("peer name in converge.peers is too long");
-			GUC_check_errdetail("A node name has at most %d bytes.", MAX_NODE_NAME);
-			ok = false;
-		}
-		else
-			ok = check_conninfo(&peers[i]);
-	}
+		ok = check_peer(&peers[i]);
 	cvg_peers_free(peers, npeers);
 	return ok;
 }
@@ -208,130 +199,84 @@ check_channels(char **newval, void **extra, GucSource source)
 	return ok;
 }
 
-static void
-define_int(const char *name, const char *what, const char *more, int *var,
-		   int min, int max, int flags)
+/* Settings without a check hook.  The default is the value that the variable has at first. */
+static const struct
 {
-	DefineCustomIntVariable(name, what, more, var, *var, min, max, PGC_SUSET,
-							flags, NULL, NULL, NULL);
-}
-
-static void
-define_bool(const char *name, const char *what, const char *more, bool *var, GucContext context)
+	const char *name;
+	int		   *var;
+	int			min;
+	int			max;
+	int			unit;
+	const char *what;
+	const char *more;
+}			integers[] =
 {
-	DefineCustomBoolVariable(name, what, more, var, *var, context, 0, NULL, NULL, NULL);
-}
+	{"converge.apply_batch_rows", &cvg_apply_batch_rows, 1, 1000000, 0,
+		"Rows after which several remote transactions are committed together."},
+	{"converge.apply_rate_limit", &cvg_apply_rate_limit, 0, INT_MAX, 0,
+		"Rows per second that are applied from one peer at most.",
+		"0 means no limit."},
+	{"converge.compare_interval", &cvg_compare_interval_s, 0, INT_MAX, GUC_UNIT_S,
+		"How often each table is compared with that of a peer.",
+		"0 means never."},
+	{"converge.conflict_limit", &cvg_conflict_limit, 0, INT_MAX, 0,
+		"Rows that the log of conflicts keeps at most."},
+	{"converge.conflict_retention", &cvg_conflict_retention_s, 0, INT_MAX, GUC_UNIT_S,
+		"How long a conflict stays in the log of conflicts."},
+	{"converge.connect_timeout", &cvg_connect_timeout_s, 1, 3600, GUC_UNIT_S,
+		"How long connecting to a peer may take."},
+	{"converge.heartbeat_interval", &cvg_heartbeat_interval_ms, 10, 3600000, GUC_UNIT_MS,
+		"How long a peer with nothing new waits before it answers.",
+		"Bounds how stale an idle node's view of the others can be."},
+	{"converge.log_segment_size", &cvg_log_segment_size_mb, 1, 1024 * 1024, GUC_UNIT_MB,
+		"Size at which the change log goes on in its next segment."},
+	{"converge.max_clock_skew", &cvg_max_clock_skew_ms, 1, INT_MAX, GUC_UNIT_MS,
+		"Changes stamped further in the future than this wait until they no longer are."},
+	{"converge.max_hint_age", &cvg_max_hint_age_s, 1, INT_MAX, GUC_UNIT_S,
+		"How long changes are kept for a node that does not fetch them."},
+	{"converge.max_log_size", &cvg_max_log_size_mb, 8, INT_MAX, GUC_UNIT_MB,
+		"Size of the change log above which changes are dropped that a node has not fetched."},
+	{"converge.max_retry_interval", &cvg_max_retry_interval_ms, 10, 3600000, GUC_UNIT_MS,
+		"Longest pause between attempts to reach a peer."},
+	{"converge.pull_size", &cvg_pull_size_kb, 16, MAX_PULL_SIZE_KB, GUC_UNIT_KB,
+		"How much to ask of a peer at a time."},
+	{"converge.repair_rate", &cvg_repair_rate, 1, 1000000, 0,
+		"Rows per second that are repaired at most."},
+	{"converge.tombstone_retention", &cvg_tombstone_retention_s, -1, INT_MAX, GUC_UNIT_S,
+		"How long a deleted row is remembered at least.",
+		"It is forgotten when it is older and no concurrent write can still reach it. -1 remembers it for ever."},
+};
 
-static void
-define_exchange(void)
+static const struct
 {
-	define_int("converge.connect_timeout",
-			   "How long connecting to a peer may take.", NULL,
-			   &cvg_connect_timeout_s, 1, 3600, GUC_UNIT_S);
-	DefineCustomStringVariable("converge.node_database",
-							   "Set by the node: which database has the node name.",
-							   "A copy made with pg_dump --create, which has it too, does not take part under that name.",
-							   &cvg_node_database, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, NULL, NULL, NULL);
-	define_bool("converge.exchange",
-				"Exchanges changes with other nodes.",
-				"Off: every database of this server goes on by itself, as a copy to test something should.",
-				&cvg_exchange, PGC_SIGHUP);
-	define_int("converge.heartbeat_interval",
-			   "How long a peer with nothing new waits before it answers.",
-			   "Bounds how stale an idle node's view of the others can be.",
-			   &cvg_heartbeat_interval_ms, 10, 3600000, GUC_UNIT_MS);
-	define_int("converge.max_clock_skew",
-			   "Changes stamped further in the future than this wait until they no longer are.",
-			   NULL, &cvg_max_clock_skew_ms, 1, INT_MAX, GUC_UNIT_MS);
-	define_int("converge.max_retry_interval",
-			   "Longest pause between attempts to reach a peer.", NULL,
-			   &cvg_max_retry_interval_ms, 10, 3600000, GUC_UNIT_MS);
-	DefineCustomStringVariable("converge.node_name",
-							   "Name of this database among its peers.",
-							   "Empty: this database does not take part.",
-							   &cvg_node_name, "", PGC_SUSET, 0, check_node_name, NULL, NULL);
-	DefineCustomStringVariable("converge.notify_channels",
-							   "Channels on which NOTIFY is heard on all nodes.",
-							   "It comes after what its transaction has written.",
-							   &cvg_notify_channels, "", PGC_SUSET, GUC_LIST_INPUT, check_channels, NULL, NULL);
-	DefineCustomStringVariable("converge.peers",
-							   "The other nodes: name=conninfo, name=conninfo, ...",
-							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
-							   &peers_text, "", PGC_SUSET,
-							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
-	define_int("converge.pull_size",
-			   "How much to ask of a peer at a time.", NULL,
-			   &cvg_pull_size_kb, 16, MAX_PULL_SIZE_KB, GUC_UNIT_KB);
-	define_bool("converge.ready",
-				"Whether converge.ready() may tell load balancers to use this node.",
-				"Off: before maintenance. Everything else goes on.",
-				&cvg_ready, PGC_SUSET);
-}
-
-static void
-define_apply(void)
+	const char *name;
+	bool	   *var;
+	GucContext	context;
+	const char *what;
+	const char *more;
+}			booleans[] =
 {
-	define_int("converge.apply_batch_rows",
-			   "Rows after which several remote transactions are committed together.",
-			   NULL, &cvg_apply_batch_rows, 1, 1000000, 0);
-	define_int("converge.apply_rate_limit",
-			   "Rows per second that are applied from one peer at most.",
-			   "0 means no limit.",
-			   &cvg_apply_rate_limit, 0, INT_MAX, 0);
-	define_int("converge.conflict_limit",
-			   "Rows that the log of conflicts keeps at most.", NULL,
-			   &cvg_conflict_limit, 0, INT_MAX, 0);
-	define_int("converge.conflict_retention",
-			   "How long a conflict stays in the log of conflicts.", NULL,
-			   &cvg_conflict_retention_s, 0, INT_MAX, GUC_UNIT_S);
-	define_bool("converge.log_conflicts",
-				"Records conflicts in converge.conflicts.", NULL, &cvg_log_conflicts, PGC_SUSET);
-	define_bool("converge.mark_origins",
-				"Gives transactions of other nodes a replication origin with the name of the node.",
-				"For those who decode the WAL of this node.",
-				&cvg_mark_origins, PGC_SUSET);
-	define_int("converge.tombstone_retention",
-			   "How long a deleted row is remembered at least.",
-			   "It is forgotten when it is older and no concurrent write can still reach it. -1 remembers it for ever.",
-			   &cvg_tombstone_retention_s, -1, INT_MAX, GUC_UNIT_S);
-}
+	{"converge.auto_repair", &cvg_auto_repair, PGC_SUSET,
+		"Repairs rows that a comparison finds to be lost on a node.",
+		"Only where clocks prove it; the rest waits in converge.differences."},
+	{"converge.exchange", &cvg_exchange, PGC_SIGHUP,
+		"Exchanges changes with other nodes.",
+		"Off: every database of this server goes on by itself, as a copy to test something should."},
+	{"converge.log_conflicts", &cvg_log_conflicts, PGC_SUSET,
+		"Records conflicts in converge.conflicts."},
+	{"converge.mark_origins", &cvg_mark_origins, PGC_SUSET,
+		"Gives transactions of other nodes a replication origin with the name of the node.",
+		"For those who decode the WAL of this node."},
+	{"converge.ready", &cvg_ready, PGC_SUSET,
+		"Whether converge.ready() may tell load balancers to use this node.",
+		"Off: before maintenance. Everything else goes on."},
+	{"converge.replicate_ddl", &cvg_replicate_ddl, PGC_SUSET,
+		"Sends definitions of tables, indexes, types and sequences to the other nodes.",
+		"They are run where converge.accept_ddl is \"all\"."},
+};
 
-static void
-define_log(void)
-{
-	define_int("converge.log_segment_size",
-			   "Size at which the change log goes on in its next segment.", NULL,
-			   &cvg_log_segment_size_mb, 1, 1024 * 1024, GUC_UNIT_MB);
-	define_int("converge.max_hint_age",
-			   "How long changes are kept for a node that does not fetch them.", NULL,
-			   &cvg_max_hint_age_s, 1, INT_MAX, GUC_UNIT_S);
-	define_int("converge.max_log_size",
-			   "Size of the change log above which changes are dropped that a node has not fetched.",
-			   NULL, &cvg_max_log_size_mb, 8, INT_MAX, GUC_UNIT_MB);
-}
-
-static void
-define_comparison(void)
-{
-	define_bool("converge.auto_repair",
-				"Repairs rows that a comparison finds to be lost on a node.",
-				"Only where clocks prove it; the rest waits in converge.differences.",
-				&cvg_auto_repair, PGC_SUSET);
-	define_int("converge.compare_interval",
-			   "How often each table is compared with that of a peer.",
-			   "0 means never.",
-			   &cvg_compare_interval_s, 0, INT_MAX, GUC_UNIT_S);
-	DefineCustomRealVariable("converge.read_repair_chance",
-							 "How many of the rows that store_get() reads are compared with those of another node.",
-							 "From 0 to 1. It is done afterwards, and nobody waits for it.",
-							 &cvg_read_repair_chance, 0.1, 0, 1, PGC_USERSET, 0, NULL, NULL, NULL);
-	define_int("converge.repair_rate",
-			   "Rows per second that are repaired at most.", NULL,
-			   &cvg_repair_rate, 1, 1000000, 0);
-}
-
-static void
-define_tables(void)
+void
+cvg_guc_init(void)
 {
 	static const struct config_enum_entry accept[] = {
 		{"off", CVG_ACCEPT_OFF, false},
@@ -345,28 +290,41 @@ define_tables(void)
 		{NULL, 0, false}
 	};
 
+	for (int i = 0; i < lengthof(integers); i++)
+		DefineCustomIntVariable(integers[i].name, integers[i].what, integers[i].more, integers[i].var, *integers[i].var,
+								integers[i].min, integers[i].max, PGC_SUSET, integers[i].unit, NULL, NULL, NULL);
+	for (int i = 0; i < lengthof(booleans); i++)
+		DefineCustomBoolVariable(booleans[i].name, booleans[i].what, booleans[i].more, booleans[i].var, *booleans[i].var,
+								 booleans[i].context, 0, NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.accept_ddl",
 							 "Which commands of other nodes are run here.",
 							 "\"tables\": ALTER TABLE, CREATE INDEX, DROP INDEX on replicated tables, as their owner; \"all\": any, as the role that issued it. Never as a superuser.",
 							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0, NULL, NULL, NULL);
-	define_bool("converge.replicate_ddl",
-				"Sends definitions of tables, indexes, types and sequences to the other nodes.",
-				"They are run where converge.accept_ddl is \"all\".",
-				&cvg_replicate_ddl, PGC_SUSET);
 	DefineCustomEnumVariable("converge.default_state",
 							 "Where converge.replicate() keeps the states of a table's rows.",
 							 "\"column\": in a column of the table; \"outside\": in converge.states, and the table stays as it is.",
 							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
-}
-
-void
-cvg_guc_init(void)
-{
-	define_apply();
-	define_comparison();
-	define_exchange();
-	define_log();
+	DefineCustomStringVariable("converge.node_database",
+							   "Set by the node: which database has the node name.",
+							   "A copy made with pg_dump --create, which has it too, does not take part under that name.",
+							   &cvg_node_database, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, NULL, NULL, NULL);
+	DefineCustomStringVariable("converge.node_name",
+							   "Name of this database among its peers.",
+							   "Empty: this database does not take part.",
+							   &cvg_node_name, "", PGC_SUSET, 0, check_node_name, NULL, NULL);
+	DefineCustomStringVariable("converge.notify_channels",
+							   "Channels on which NOTIFY is heard on all nodes.",
+							   "It comes after what its transaction has written.",
+							   &cvg_notify_channels, "", PGC_SUSET, GUC_LIST_INPUT, check_channels, NULL, NULL);
+	DefineCustomStringVariable("converge.peers",
+							   "The other nodes: name=conninfo, name=conninfo, ...",
+							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
+							   &peers_text, "", PGC_SUSET,
+							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
+	DefineCustomRealVariable("converge.read_repair_chance",
+							 "How many of the rows that store_get() reads are compared with those of another node.",
+							 "From 0 to 1. It is done afterwards, and nobody waits for it.",
+							 &cvg_read_repair_chance, 0.1, 0, 1, PGC_USERSET, 0, NULL, NULL, NULL);
 	cvg_levels_init();
-	define_tables();
 	MarkGUCPrefixReserved("converge");
 }

@@ -3,11 +3,10 @@
  * init.c
  *	  Loading of the library.
  *
- * Everything that works in the background needs shared_preload_libraries.
- * Loaded later, the library offers its types, and its settings so that they
- * are checked; whatever needs more says so (cvg_require_preload).  It is the same
- * while pg_upgrade runs a server: the catalogs are half there, and nothing of ours acts
- * (cvg_extension_exists() says no).
+ * Everything that works in the background needs shared_preload_libraries.  If the library is loaded
+ * later, it offers only its types and checks its settings; whatever needs more raises an error
+ * (cvg_require_preload).  That is also so while pg_upgrade runs the server: the catalogs are
+ * incomplete, and nothing of ours acts (cvg_extension_exists() returns false).
  *
  *-------------------------------------------------------------------------
  */
@@ -24,8 +23,6 @@
 #include "log/reach.h"
 #include "log/xactlog.h"
 #include "majority/places.h"
-#include "miscadmin.h"
-#include "session/statement.h"
 #include "session/token.h"
 #include "shmem.h"
 #include "table/crdt_column.h"
@@ -40,7 +37,7 @@ PG_MODULE_MAGIC;
 
 extern PGDLLEXPORT void _PG_init(void);
 
-/* Who looks at utility statements: the first hears of them first, and of their end last. */
+/* The steps that a utility statement goes through.  The first sees it first, and sees its end last. */
 static const CvgUtilityStep utility_steps[] = {
 	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
 	cvg_numbers_utility,		/* hears of setval() in blocks of code */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * init.h
- *	  What _PG_init calls, or gives to the hook for utility statements, in files that nobody else needs.
+ *	  Functions that only init.c uses: steps for utility statements, and what _PG_init calls.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,10 +17,12 @@ extern void cvg_guard_utility(CvgUtility *u);
 extern void cvg_make_way_utility(CvgUtility *u);
 extern void cvg_copy_utility(CvgUtility *u);
 extern void cvg_load_utility(CvgUtility *u);
+extern void cvg_statement_utility(CvgUtility *u);
 
 extern void cvg_position_hook_init(void);
 extern void cvg_copied_init(void);
 extern void cvg_execstamp_init(void);
+extern void cvg_statement_init(void);
 extern void cvg_launcher_register(void);
 
 #endif							/* CVG_INIT_H */

@@ -52,11 +52,7 @@ cvg_level_name(CvgLevel level)
 	return write_levels[level].name;
 }
 
-/* ----------------------------------------------------------------
- *		What statements wait for
- * ----------------------------------------------------------------
- */
-
+/* An assign hook runs before its variable is set, so it passes the new value. */
 static void
 note_wants(int read_level, int guarantees, int max_staleness_ms)
 {
@@ -74,11 +70,6 @@ assign_max_staleness(int newval, void *extra)
 {
 	note_wants(cvg_read_level, cvg_guarantees, newval);
 }
-
-/* ----------------------------------------------------------------
- *		Guarantees
- * ----------------------------------------------------------------
- */
 
 static const struct
 {
@@ -140,11 +131,6 @@ assign_guarantees(const char *newval, void *extra)
 	note_wants(cvg_read_level, cvg_guarantees, cvg_max_staleness_ms);
 }
 
-/* ----------------------------------------------------------------
- *		Topology
- * ----------------------------------------------------------------
- */
-
 static bool
 check_topology(char **newval, void **extra, GucSource source)
 {
@@ -167,11 +153,6 @@ assign_topology(const char *newval, void *extra)
 	(void) cvg_topology_parse(newval, &cvg_topology, NULL);
 	cvg_topology_version++;
 }
-
-/* ----------------------------------------------------------------
- *		All of them
- * ----------------------------------------------------------------
- */
 
 void
 cvg_levels_init(void)

@@ -27,9 +27,9 @@ extern int	cvg_guarantees;		/* CvgGuarantee */
 extern int	cvg_max_staleness_ms;	/* -1: any */
 extern int	cvg_staleness_action;	/* CvgStalenessAction */
 extern CvgTopology cvg_topology;
-extern uint32 cvg_topology_version; /* another one after each change */
+extern uint32 cvg_topology_version; /* changes with the topology */
 
-/* Is there anything that a statement may have to wait for?  All that others look at. */
+/* May statements have to wait?  If not, this is the only variable that they test. */
 extern bool cvg_statements_wait;
 
 extern const char *cvg_level_name(CvgLevel level);

@@ -116,10 +116,6 @@ shmem_startup(void)
 	if (prev_shmem_startup_hook)
 		prev_shmem_startup_hook();
 
-	cvg_shared = NULL;
-	cvg_graves = NULL;
-	cvg_row_hints = NULL;
-	cvg_bidders = NULL;
 	LWLockAcquire(AddinShmemInitLock, LW_EXCLUSIVE);
 	cvg_shared = ShmemInitStruct("pg_converge", SHARED_SIZE, &found);
 	if (!found)
@@ -233,7 +229,7 @@ reset_db(CvgDb *db)
 	pg_atomic_write_u64(&db->hlc, 0);
 	pg_atomic_write_u64(&db->stamp_ceiling, 0);
 	db->last_seq = db->last_committed_seq = 0;
-	db->last_commit_lsn = db->apply_lsn = InvalidXLogRecPtr;
+	db->last_commit_lsn = InvalidXLogRecPtr;
 	db->stable_logged = db->deps_logged = 0;
 	db->own_file = InvalidOid;
 	db->own_segment = -1;
@@ -249,16 +245,8 @@ reset_db(CvgDb *db)
 	db->manager_latch = NULL;
 	db->manager_retry_at = 0;
 	db->norigins = 0;
-	memset(db->origins, 0, sizeof(db->origins));
-	memset(db->stable, 0, sizeof(db->stable));
-	memset(db->peers, 0, sizeof(db->peers));
-	memset(db->members, 0, sizeof(db->members));
-	memset(db->wants, 0, sizeof(db->wants));
-	memset(db->formers, 0, sizeof(db->formers));
-	db->nread_repairs = 0;
-	memset(db->read_repairs, 0, sizeof(db->read_repairs));
+	memset(db->origins, 0, sizeof(CvgDb) - offsetof(CvgDb, origins));	/* and all that follows */
 	cvg_figures_reset(db);
-	memset(&db->adaptive, 0, sizeof(db->adaptive));
 }
 
 CvgDb *
@@ -363,11 +351,11 @@ cvg_my_inflight(void)
 {
 	static int	counted = -1;
 	int			slot = CVG_MY_SLOT();
-	uint32		used;
 
 	if (slot != counted)
 	{
-		used = pg_atomic_read_u32(&cvg_shared->inflight_used);
+		uint32		used = pg_atomic_read_u32(&cvg_shared->inflight_used);
+
 		while (used <= (uint32) slot &&
 			   !pg_atomic_compare_exchange_u32(&cvg_shared->inflight_used, &used, slot + 1))
 			;
@@ -477,19 +465,37 @@ cvg_make_clock(CvgClockEntry *entries, int n)
 	return cvg_buf_slice(&out);
 }
 
-/* Copy the origin slots, and S if it is asked for, so that a clock can be made without the lock. */
-static int
-copy_origins(CvgDb *db, CvgOriginSlot *slots, CvgStamp *stable)
+/* A copy of the origin slots and of S, from which a clock can be made without the lock. */
+typedef struct Origins
 {
 	int			n;
+	CvgOriginSlot slots[CVG_MAX_ORIGINS];
+	int64		values[CVG_MAX_ORIGINS];	/* of the clock; at first those of S */
+} Origins;
 
+static void
+copy_origins(CvgDb *db, Origins *o)
+{
 	LWLockAcquire(&db->lock, LW_SHARED);
-	n = db->norigins;
-	memcpy(slots, db->origins, n * sizeof(CvgOriginSlot));
-	if (stable != NULL)
-		memcpy(stable, db->stable, n * sizeof(CvgStamp));
+	o->n = db->norigins;
+	memcpy(o->slots, db->origins, o->n * sizeof(CvgOriginSlot));
+	memcpy(o->values, db->stable, o->n * sizeof(CvgStamp));
 	LWLockRelease(&db->lock);
-	return n;
+}
+
+/* Origins whose value is 0 are left out. */
+static CvgSlice
+clock_of(const Origins *o)
+{
+	CvgClockEntry entries[CVG_MAX_ORIGINS];
+	int			n = 0;
+
+	for (int i = 0; i < o->n; i++)
+	{
+		if (o->values[i] != 0)
+			entries[n++] = (CvgClockEntry) {cvg_slice_cstring(o->slots[i].replica_id), o->values[i]};
+	}
+	return cvg_make_clock(entries, n);
 }
 
 int64
@@ -528,14 +534,13 @@ cvg_peer_slot(CvgDb *db, const char *name)
 CvgSlice
 cvg_progress_clock(CvgDb *db)
 {
-	CvgClockEntry entries[CVG_MAX_ORIGINS];
-	CvgOriginSlot slots[CVG_MAX_ORIGINS];
 	int64		own = cvg_committed_seq(db);
-	int			n = copy_origins(db, slots, NULL);
+	Origins		o;
 
-	for (int i = 0; i < n; i++)
-		entries[i] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), slots[i].id == db->origin ? own : slots[i].seq};
-	return cvg_make_clock(entries, n);
+	copy_origins(db, &o);
+	for (int i = 0; i < o.n; i++)
+		o.values[i] = o.slots[i].id == db->origin ? own : o.slots[i].seq;
+	return clock_of(&o);
 }
 
 void
@@ -556,29 +561,26 @@ cvg_horizon_inflight(CvgDb *db, bool unseen, CvgHorizon *own)
 }
 
 static CvgSlice
-make_horizon(CvgDb *db, const CvgOriginSlot *slots, int norigins, CvgStamp own)
+make_horizon(CvgDb *db, Origins *o, CvgStamp own)
 {
-	CvgClockEntry entries[CVG_MAX_ORIGINS];
-
-	for (int i = 0; i < norigins; i++)
-		entries[i] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), slots[i].id == db->origin ? own : slots[i].horizon};
-	return cvg_make_clock(entries, norigins);
+	for (int i = 0; i < o->n; i++)
+		o->values[i] = o->slots[i].id == db->origin ? own : o->slots[i].horizon;
+	return clock_of(o);
 }
 
 CvgSlice
 cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 {
-	CvgOriginSlot slots[CVG_MAX_ORIGINS];
 	CvgStamp	ceiling = (CvgStamp) pg_atomic_read_u64(&db->stamp_ceiling);
 	CvgHorizon	own;
-	int			norigins;
+	Origins		o;
 
 	/*
 	 * The horizons of others first, the own last seq after: a local write
 	 * that did not see what these horizons cover had its row before that was
 	 * applied, so it has its seq by now, and last_seq must not be older.
 	 */
-	norigins = copy_origins(db, slots, NULL);
+	copy_origins(db, &o);
 
 	/*
 	 * Without a write the clock does not move: bring it to now, so that an
@@ -592,53 +594,45 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 		*own_last_seq = cvg_horizon_last_seq(&own, db->last_seq, db->last_committed_seq);
 	LWLockRelease(&db->commit_lock);
 	cvg_horizon_cap(&own, ceiling);
-	return make_horizon(db, slots, norigins, own.stamp);
+	return make_horizon(db, &o, own.stamp);
 }
 
 CvgSlice
 cvg_visible_clock(CvgDb *db)
 {
-	CvgOriginSlot slots[CVG_MAX_ORIGINS];
 	CvgHorizon	own;
-	int			norigins = copy_origins(db, slots, NULL);
+	Origins		o;
 
+	copy_origins(db, &o);
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	cvg_horizon_inflight(db, true, &own);
 	LWLockRelease(&db->commit_lock);
-	return make_horizon(db, slots, norigins, own.stamp);
+	return make_horizon(db, &o, own.stamp);
 }
 
 CvgSlice
 cvg_past_clock(CvgDb *db)
 {
-	CvgClockEntry entries[CVG_MAX_ORIGINS];
-	CvgOriginSlot slots[CVG_MAX_ORIGINS];
-	int			norigins = copy_origins(db, slots, NULL);
-	int			n = 0;
+	Origins		o;
 
-	for (int i = 0; i < norigins; i++)
-	{
-		if (slots[i].moved_seq != 0)
-			entries[n++] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), slots[i].moved_seq};
-	}
-	return cvg_make_clock(entries, n);
+	copy_origins(db, &o);
+	for (int i = 0; i < o.n; i++)
+		o.values[i] = o.slots[i].moved_seq;
+	return clock_of(&o);
 }
 
 CvgSlice
 cvg_stable_news(CvgDb *db, uint64 said)
 {
-	CvgClockEntry entries[CVG_MAX_ORIGINS];
-	CvgOriginSlot slots[CVG_MAX_ORIGINS];
-	CvgStamp	stable[CVG_MAX_ORIGINS];
-	int			norigins = copy_origins(db, slots, stable);
-	int			n = 0;
+	Origins		o;
 
-	for (int i = 0; i < norigins; i++)
+	copy_origins(db, &o);
+	for (int i = 0; i < o.n; i++)
 	{
-		if (cvg_is_unsaid(slots[i].stable_version, said))
-			entries[n++] = (CvgClockEntry) {cvg_slice_cstring(slots[i].replica_id), stable[i]};
+		if (!cvg_is_unsaid(o.slots[i].stable_version, said))
+			o.values[i] = 0;
 	}
-	return cvg_make_clock(entries, n);
+	return clock_of(&o);
 }
 
 CvgSlice

@@ -59,7 +59,7 @@ typedef struct CvgOriginSlot
 	CvgStamp	stamp;			/* commit stamp of entry seq */
 	CvgStamp	horizon;		/* its writes stamped <= this are applied here */
 	int64		floor;			/* entries <= floor are no longer in the log */
-	int64		moved_seq;		/* was ours: entries up to this go on under another id */
+	int64		moved_seq;		/* a former id of ours: entries up to here were moved to a later one */
 	uint64		seq_version;	/* CvgDb.progress_version when seq or pending_seq grew last */
 	uint64		stable_version; /* CvgDb.stable_version when its entry in S did */
 } CvgOriginSlot;
@@ -83,10 +83,10 @@ typedef struct CvgPeerSlot
 	CvgPeerState state;
 	pid_t		pid;			/* receiver, 0 if none */
 	bool		stopping;		/* the manager has told it to end */
-	bool		greeted;		/* the last attempt to connect got as far as that */
+	bool		greeted;		/* the last attempt to connect got a greeting */
 	bool		admitted;		/* it may apply what comes; see members.c */
 	int			failures;		/* in a row */
-	bool		invalid;			/* the last one was a value that a column cannot have */
+	bool		invalid;			/* the last failure was caused by an invalid value */
 	TimestampTz retry_at;		/* not before ... */
 	bool		back;			/* ... unless it has greeted us since we last tried */
 	char		replica_id[CVG_NAME_LEN];	/* as the peer said, "" if unknown */
@@ -95,7 +95,7 @@ typedef struct CvgPeerSlot
 	int64		head_seq;		/* peer's own last seq, as last told ... */
 	TimestampTz heard_at;		/* ... then, also if nothing of it is applied yet */
 	bool		waits;			/* an entry that has come cannot be applied yet */
-	/* counters since the slot was made */
+	/* counters since the slot was created */
 	int64		entries;
 	int64		rows;
 	int64		bytes;
@@ -130,7 +130,7 @@ typedef struct CvgMemberSlot
 	CvgHeard	heard;
 	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0: wants no echoes */
 	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* what it had heard of others, by slot; what it asks is its own */
-	uint64		told;			/* another number when there is an answer for it */
+	uint64		told;			/* changes when there is an answer for it */
 	int			release;		/* what it runs (catalog/versions.h), 0 old or unknown ... */
 	CvgStamp	release_at;		/* ... as of then; 0 = unknown */
 	int64		clock_ahead;	/* its clock less ours, in microseconds ... */
@@ -173,10 +173,10 @@ typedef struct CvgFormerSlot
 /* How far this node is in taking over the rows of a peer: group/join.c. */
 typedef enum CvgJoinState
 {
-	CVG_JOIN_NONE = 0,			/* in all others no transaction writes to replicated tables */
-	CVG_JOIN_FENCING,			/* those that have written, and the receivers, end */
+	CVG_JOIN_NONE = 0,			/* in all other states, replicated tables cannot be written */
+	CVG_JOIN_FENCING,			/* waiting for writers and receivers to end */
 	CVG_JOIN_COPYING,			/* only the receiver of that peer runs */
-	CVG_JOIN_CATCHING_UP		/* all run */
+	CVG_JOIN_CATCHING_UP		/* all receivers run */
 } CvgJoinState;
 
 typedef struct CvgJoin
@@ -189,11 +189,11 @@ typedef struct CvgJoin
 	char		error[CVG_ERROR_LEN];	/* why it has ended without success; or "" */
 	char		replica_id[CVG_NAME_LEN];	/* catching up: the peer's when it gave its rows, */
 	int64		last_seq;		/* and its latest entry that they show */
-	TimestampTz greeted_at;		/* that one, so since then others hear of this node */
-	uint64		kick;			/* members are asked since then; 0: not yet */
+	TimestampTz greeted_at;		/* when that peer was greeted; since then others hear of this node */
+	uint64		kick;			/* the kick with which members were asked; 0: not yet */
 } CvgJoin;
 
-/* What came of the waits of one level of consistency: converge.stat_consistency. */
+/* Statistics of the waits at one consistency level: converge.stat_consistency. */
 typedef struct CvgLevelStats
 {
 	int64		commits;
@@ -212,7 +212,7 @@ typedef struct CvgLevelStats
 
 /*
  * How well this node and the others keep up; see figures.h.  All under CvgDb.lock,
- * but that a commit begins a probe under commit_lock.
+ * except that a commit starts a probe under commit_lock.
  */
 typedef struct CvgFigures
 {
@@ -262,7 +262,7 @@ typedef struct CvgDb
 	char		node_name[CVG_NAME_LEN];
 	uint64		boot_id;
 	bool		renewing;		/* the manager is making a new incarnation */
-	bool		members_read;	/* the manager has, since this server started */
+	bool		members_read;	/* the manager has read the members since this server started */
 	int32		log_segment;	/* where inserts go */
 	int64		boot_seq;		/* own last seq when this server started */
 
@@ -279,7 +279,7 @@ typedef struct CvgDb
 	/* where the next own entry goes; see log/ownlog.c */
 	Oid			own_file;		/* file number of the table, 0 = begin anew */
 	uint32		own_block;		/* block that is being filled */
-	uint32		own_blocks;		/* so many blocks exist */
+	uint32		own_blocks;		/* number of blocks that exist */
 	uint32		own_room;		/* bytes that are left in own_block */
 	int32		own_segment;	/* of the latest place, -1: none was given yet ... */
 	int64		own_since;		/* ... nor has it been another since this own seq */
@@ -310,7 +310,7 @@ typedef struct CvgDb
 	 * whenever something is applied here that the peer gets elsewhere.
 	 */
 	ConditionVariable changed;	/* progress moves, or config changes */
-	ConditionVariable hurry;	/* for those who pause: waiting or kick has moved */
+	ConditionVariable hurry;	/* ends pauses: waiting or kick has changed */
 	ConditionVariable news;		/* a peer may be served: a seq has ended, kick */
 
 	/* under lock */
@@ -327,7 +327,7 @@ typedef struct CvgDb
 	int			nmembers;		/* later slots of members were never used */
 	CvgJoin		join;
 
-	/* From here on it is large, and not touched before a database takes the slot. */
+	/* The rest is large.  It is not touched until a database takes the slot, and is zeroed then. */
 	CvgOriginSlot origins[CVG_MAX_ORIGINS];
 	XLogRecPtr	apply_lsn;		/* flush to here before acknowledging progress */
 	CvgStamp	stable[CVG_MAX_ORIGINS];	/* the stable clock S, durable */
@@ -381,9 +381,9 @@ typedef enum CvgQuestionState
 {
 	CVG_QUESTION_FREE = 0,
 	CVG_QUESTION_ASKED,
-	CVG_QUESTION_TAKEN_UP,		/* by the process that asks; the rest is its own until ... */
+	CVG_QUESTION_TAKEN_UP,		/* by the asker, which owns the other fields until it answers */
 	CVG_QUESTION_ANSWERED,
-	CVG_QUESTION_GIVEN_UP		/* by the session: who has taken it up frees it */
+	CVG_QUESTION_GIVEN_UP		/* by the session; the asker frees it */
 } CvgQuestionState;
 
 /* A question that a session hands to the process that talks to the voters: majority/question.h. */
@@ -399,8 +399,8 @@ typedef struct CvgQuestion
 	int			nvoters;
 	char		voters[CVG_MAX_VOTERS][CVG_NAME_LEN];
 	int64		patience;		/* microseconds */
-	int			session;		/* whose cvg_bidders: what it bids for */
-	CvgBid		rival;			/* that it asks about */
+	int			session;		/* index into cvg_bidders */
+	CvgBid		rival;			/* the bid that the question is about */
 	int			index_len;
 	uint8		index[CVG_GUARD_LEN];	/* to be guarded: majority/places.h */
 	/* the answer */
@@ -444,7 +444,7 @@ typedef struct CvgAsker
 
 typedef struct CvgMajority
 {
-	LWLock		lock;			/* all but the first two */
+	LWLock		lock;			/* covers all but the next two fields */
 	uint64		start;			/* random: which start of the server this is, ... */
 	int64		started_at;		/* ... when that was by the clock since boot */
 	CvgAsker	askers[CVG_MAX_DATABASES];	/* as CvgShared.db */
@@ -461,10 +461,10 @@ typedef struct CvgShared
 	Latch	   *launcher_latch;
 	uint32		probe_requests; /* bumped to have all databases looked at */
 	CvgDb		db[CVG_MAX_DATABASES];
-	CvgFigures	figures[CVG_MAX_DATABASES]; /* apart, for a CvgDb is copied often */
+	CvgFigures	figures[CVG_MAX_DATABASES]; /* separate, because a CvgDb is often copied */
 	CvgMajority majority;
 	pg_atomic_uint64 packers;	/* commits of packs (catalog/packs.c), counted as in CvgDb.deleters */
-	pg_atomic_uint32 inflight_used; /* nobody has ever had one of the later slots */
+	pg_atomic_uint32 inflight_used; /* later slots were never used */
 	CvgInflight inflight[FLEXIBLE_ARRAY_MEMBER];
 } CvgShared;
 
@@ -482,7 +482,7 @@ typedef struct CvgGraves
 	pg_atomic_uint32 bits[CVG_GRAVE_BITS / 32];
 } CvgGraves;
 
-/* Of all databases, for the rows that fit into shared_buffers: table/rowhints.c. */
+/* Hints for as many rows as fit into shared_buffers, shared by all databases: table/rowhints.c. */
 #define CVG_ROW_HINTS		(Min((uint32) NBuffers, 512 * 1024) * 8)
 
 extern CvgShared *cvg_shared;	/* NULL when not preloaded */
@@ -562,7 +562,7 @@ cvg_inflight_used(void)
 extern CvgStamp cvg_stamps_draw(CvgDb *db, int n);	/* the first of n */
 extern void cvg_stamp_observe(CvgDb *db, CvgStamp seen);
 
-/* The largest stamp of others that is to be believed now: converge.max_clock_skew ahead. */
+/* The largest stamp that we accept from others now: converge.max_clock_skew ahead of our clock. */
 extern CvgStamp cvg_latest_stamp(void);
 
 static inline CvgStamp

@@ -3,12 +3,11 @@
  * utility.h
  *	  Utility statements on their way to the server.
  *
- * There is one hook, and init.c has the list of those who look at a statement, in their order.
- * Each does its part and calls the next, so that it comes before and after all that follow it.
+ * There is one hook, and init.c lists the steps that look at a statement, in order.  Each does its
+ * part and calls the next, so it runs both before and after all later ones.
  *
- * A statement may hold the end of the transaction that its tree belongs to, as ROLLBACK and CALL do: when
- * it has run, the tree may be gone.  So whoever has something to do afterwards keeps what it needs before;
- * statement and text are taken away then.
+ * A statement such as ROLLBACK or CALL may end the transaction that its tree belongs to, so the tree
+ * may be gone afterwards.  A step must save what it needs beforehand: statement and text become NULL.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,10 +34,10 @@ struct CvgUtility
 	const CvgUtilityStep *next;
 };
 
-/* Let those who come later have it, and then the server. */
+/* Run the later steps, and then the statement. */
 extern void cvg_utility_go_on(CvgUtility *u);
 
-/* Is it the server that comes after our last step, and no other extension? */
+/* Does the server itself come after our last step, and no other extension? */
 extern bool cvg_utility_is_last(void);
 
 /* From _PG_init; the list ends with NULL. */

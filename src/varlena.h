@@ -10,6 +10,8 @@
 
 #include "compat.h"
 
+#include "access/toast_compression.h"
+#include "access/toast_internals.h"
 #include "core/base/buf.h"
 
 /* Content of a varlena that is neither compressed nor out of line. */
@@ -38,14 +40,48 @@ cvg_datum_slice_copy(Datum datum)
  * functions append the content, finish fills the header in.  The buffer's
  * memory is the datum then.
  */
-extern void cvg_varlena_begin(CvgBuf *buf);
-extern Datum cvg_varlena_finish(CvgBuf *buf);
-extern Datum cvg_varlena_copy(CvgSlice content);
+static inline void
+cvg_varlena_begin(CvgBuf *buf)
+{
+	cvg_buf_init(buf);
+	buf->len = VARHDRSZ;
+}
+
+static inline Datum
+cvg_varlena_finish(CvgBuf *buf)
+{
+	SET_VARSIZE(buf->data, buf->len);
+	return PointerGetDatum(buf->data);
+}
+
+static inline Datum
+cvg_varlena_copy(CvgSlice content)
+{
+	struct varlena *v = palloc(VARHDRSZ + content.len);
+
+	SET_VARSIZE(v, VARHDRSZ + content.len);
+	if (content.len > 0)
+		memcpy(VARDATA(v), content.data, content.len);
+	return PointerGetDatum(v);
+}
 
 /*
  * The value compressed, ready to be stored in a row; the original is freed.  It is returned as it is
  * if that saves nothing, or if the server has no lz4: pglz would take more time than it saves.
  */
-extern Datum cvg_varlena_compress(Datum value);
+static inline Datum
+cvg_varlena_compress(Datum value)
+{
+#ifdef USE_LZ4
+	Datum		compressed = toast_compress_datum(value, TOAST_LZ4_COMPRESSION);
+
+	if (DatumGetPointer(compressed) != NULL)
+	{
+		pfree(DatumGetPointer(value));
+		return compressed;
+	}
+#endif
+	return value;
+}
 
 #endif							/* CVG_VARLENA_H */

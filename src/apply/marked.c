@@ -67,5 +67,6 @@ cvg_mark(CvgSlice replica_id)
 	if (id == InvalidReplOriginId)
 		id = replorigin_create(marked);
 	cvg_replorigin_setup(id);
+	cvg_replorigin_set(id);
 	is_set_up = true;
 }

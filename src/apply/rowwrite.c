@@ -214,12 +214,9 @@ cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 	begin_write(target);
 	for (int i = 0; i < n; i++)
 	{
-		TM_FailureData tmfd;
-		TM_Result	result;
+		TM_Result	result = cvg_table_tuple_delete(target->rel, &slots[i]->tts_tid, target->estate->es_output_cid,
+													GetActiveSnapshot());
 
-		result = cvg_table_tuple_delete(target->rel, &slots[i]->tts_tid,
-										target->estate->es_output_cid,
-										GetActiveSnapshot(), &tmfd);
 		if (result != TM_Ok)
 			elog(ERROR, "unexpected result %d of taking back a row", (int) result);
 	}
@@ -265,36 +262,25 @@ write_result(CvgTarget *target, TM_Result result)
 	return result == TM_Ok ? CVG_WRITE_OK : CVG_WRITE_RETRY;
 }
 
-/* Lock the row that was found, and fire the user's BEFORE triggers on it: OK, RETRY or SKIPPED. */
+/* Lock the row that was found, and fire the user's BEFORE triggers: for an update to slot, or else for a delete. */
 static CvgWrite
-fire_before(CvgTarget *target, CmdType command)
+fire_before(CvgTarget *target, TupleTableSlot *slot)
 {
 	ItemPointerData tid = target->found->tts_tid;
 	TM_FailureData tmfd;
-	TM_Result	locked;
-	EPQState	epq;
-	bool		go_on;
+	TM_Result	locked = table_tuple_lock(target->rel, &tid, GetActiveSnapshot(), target->other, GetCurrentCommandId(true),
+										  LockTupleExclusive, LockWaitBlock, 0, &tmfd);
 
-	locked = table_tuple_lock(target->rel, &tid, GetActiveSnapshot(), target->other, GetCurrentCommandId(true),
-							  LockTupleExclusive, LockWaitBlock, 0, &tmfd);
 	ExecClearTuple(target->other);
 	if (locked != TM_Ok)
 		return CVG_WRITE_RETRY;
-	cvg_eval_plan_qual_init(&epq, target->estate, NULL, NIL, -1, NIL);
-	if (command == CMD_UPDATE)
-		go_on = cvg_br_update_triggers(target->estate, &epq, target->rri, &tid, NULL, target->fresh, NULL, NULL, false);
-	else
-		go_on = cvg_br_delete_triggers(target->estate, &epq, target->rri, &tid, NULL, NULL, NULL, NULL, false);
-	EvalPlanQualEnd(&epq);
-	return go_on ? CVG_WRITE_OK : CVG_WRITE_SKIPPED;
+	return cvg_fire_before_row(target->estate, target->rri, &tid, slot) ? CVG_WRITE_OK : CVG_WRITE_SKIPPED;
 }
 
 CvgWrite
 cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 {
 	ItemPointerData tid = target->found->tts_tid;
-	TM_FailureData tmfd;
-	LockTupleMode lockmode;
 	TU_UpdateIndexes update_indexes;
 	List	   *recheck = NIL;
 	CvgWrite	result;
@@ -302,16 +288,13 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 	begin_write(target);
 	if (target->rri->ri_TrigDesc != NULL)
 		cvg_set_updated_cols(target->estate, changed);
-	if (target->fires[CVG_FIRES_BEFORE_UPDATE] && (result = fire_before(target, CMD_UPDATE)) != CVG_WRITE_OK)
+	if (target->fires[CVG_FIRES_BEFORE_UPDATE] && (result = fire_before(target, target->fresh)) != CVG_WRITE_OK)
 		return result;
 	if (!complete_row(target, target->found, violation))
 		return CVG_WRITE_VIOLATES;
 
-	result = write_result(target,
-						  cvg_table_tuple_update(target->rel, &tid, target->fresh,
-												 target->estate->es_output_cid,
-												 GetActiveSnapshot(), InvalidSnapshot, true,
-												 &tmfd, &lockmode, &update_indexes));
+	result = write_result(target, cvg_table_tuple_update(target->rel, &tid, target->fresh, target->estate->es_output_cid,
+														 GetActiveSnapshot(), &update_indexes));
 	if (result != CVG_WRITE_OK)
 		return result;
 	if (update_indexes != TU_None && target->rri->ri_NumIndices > 0)
@@ -337,15 +320,13 @@ CvgWrite
 cvg_row_delete(CvgTarget *target)
 {
 	ItemPointerData tid = target->found->tts_tid;
-	TM_FailureData tmfd;
 	CvgWrite	result;
 
 	begin_write(target);
-	if (target->fires[CVG_FIRES_BEFORE_DELETE] && (result = fire_before(target, CMD_DELETE)) != CVG_WRITE_OK)
+	if (target->fires[CVG_FIRES_BEFORE_DELETE] && (result = fire_before(target, NULL)) != CVG_WRITE_OK)
 		return result;
-	result = write_result(target,
-						  cvg_table_tuple_delete(target->rel, &tid, target->estate->es_output_cid,
-												 GetActiveSnapshot(), &tmfd));
+	result = write_result(target, cvg_table_tuple_delete(target->rel, &tid, target->estate->es_output_cid,
+														 GetActiveSnapshot()));
 	if (result != CVG_WRITE_OK)
 		return result;
 	delete_state(target);
