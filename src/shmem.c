@@ -244,7 +244,8 @@ reset_db(CvgDb *db)
 	db->out_of_ids = false;
 	db->manager_latch = NULL;
 	db->manager_retry_at = 0;
-	db->norigins = 0;
+	db->norigins = db->nmembers = 0;
+	memset(&db->join, 0, sizeof(db->join));
 	memset(db->origins, 0, sizeof(CvgDb) - offsetof(CvgDb, origins));	/* and all that follows */
 	cvg_figures_reset(db);
 }

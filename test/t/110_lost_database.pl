@@ -48,4 +48,16 @@ $_->resume('c') for $a, $b;
 ok($c->wait_for('SELECT state FROM converge.stat_join', 'done'), 'and ends');
 $g->converged_ok('with all rows', 't');
 
+# --- it is lost in the middle of a join ---------------------------------------------------------
+$a->server->stop;
+$c->sql(q{SELECT converge.join('a', false)});
+$c->wait_for('SELECT state FROM converge.stat_join', 'copying');
+$c->server->safe_psql('postgres', 'DROP DATABASE shop WITH (FORCE)');
+for my $name (qw(first second))    # one of them gets the place that it had in shared memory
+{
+	$c->server->safe_psql('postgres', "CREATE DATABASE $name; ALTER DATABASE $name SET converge.node_name = '$name'");
+	$c->server->safe_psql($name, 'CREATE EXTENSION pg_converge');
+	is($c->server->safe_psql($name, 'SELECT count(*) FROM converge.stat_join'), 0, "the $name new database has no join");
+}
+
 done_testing();
