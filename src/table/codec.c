@@ -1,31 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * codec.c
- *	  Column values to portable bytes and back.
+ *	  Converting column values to portable bytes and back.
  *
- * Three ways to travel, chosen per type once in cvg_codec_init():
+ * cvg_codec_init() chooses one of three ways for a type:
  *
- *	 inlined	integers, floats, dates, uuid, bytea and everything that is
- *				text inside.  The bytes are those of the type's send function.
- *	 binary		send and receive of the type.
- *	 text		output and input of the type, for binary forms that hold OIDs
- *				of this database and for types that have none.
+ *	 inlined	integers, floats, dates, uuid, bytea and all types that are text inside.  The bytes are
+ *				those of the type's send function.
+ *	 binary		the type's send and receive functions.
+ *	 text		its output and input functions, if it has no binary form, or one that holds OIDs of this
+ *				database (arrays, ranges and composites of users' types, reg* types).  cvg_codec_enter()
+ *				pins the settings that these depend on.
  *
- * Characters are UTF-8 on the way, whatever the encodings of the database and
- * of the client are: the same row must give the same bytes on each node (keys
- * are compared by them), whoever asks.  Inlined and text values are converted
- * here.  Send and receive functions convert to and from *client_encoding*, and
- * nothing says which of them do, so around those not known to be free of
- * characters client_encoding is UTF8.  A SQL_ASCII
- * database has no encoding to convert from: bytes there that are not UTF-8
- * are refused when they are captured, because no peer could ever store them.
+ * Characters are sent as UTF-8, whatever the encodings of the database and the client: keys are compared by
+ * their bytes, so a row must give the same ones on every node.  Inlined and text values are converted here.
+ * Send and receive functions convert to and from client_encoding, so we set that to UTF8 unless the type is
+ * known to hold no characters.  A SQL_ASCII database has no encoding to convert from: bytes that are not
+ * UTF-8 are refused when they are captured, because no peer could store them.
  *
- * Text forms depend on settings, which cvg_codec_enter() pins.
- *
- * Decoding trusts no length and no range: bytes that reach a Datum have been
- * checked as the type's receive function checks them.  xml is the exception:
- * its receive function depends on xmloption and rewrites the declaration, so
- * an xml value is carried as the characters it is stored as.
+ * Decoding trusts no length and no range: it checks what the type's receive function checks.  xml is the
+ * exception.  Its receive function depends on xmloption and rewrites the declaration, so an xml value is sent
+ * as the characters that are stored.
  *
  *-------------------------------------------------------------------------
  */
@@ -66,62 +61,6 @@ typedef enum Travel
 	TRAVEL_BINARY,				/* binary, may hold characters */
 	TRAVEL_TEXT
 } Travel;
-
-/* CvgCodec.fast */
-typedef enum FastFormat
-{
-	FAST_NONE = 0,				/* send/receive with client_encoding = UTF8 */
-	FAST_NEUTRAL,				/* send/receive as they are */
-	FAST_BOOL,
-	FAST_INT2,
-	FAST_INT4,
-	FAST_OID,
-	FAST_DATE,
-	FAST_INT8,
-	FAST_FLOAT4,
-	FAST_FLOAT8,
-	FAST_TIMESTAMP,				/* with and without time zone */
-	FAST_UUID,
-	FAST_TEXT,
-	FAST_VARCHAR,				/* text of limited length */
-	FAST_BPCHAR,				/* text of fixed length */
-	FAST_BYTEA
-} FastFormat;
-
-static const struct
-{
-	Oid			type;
-	FastFormat	fast;
-}			fast_formats[] =
-{
-	{BOOLOID, FAST_BOOL},
-	{INT2OID, FAST_INT2},
-	{INT4OID, FAST_INT4},
-	{FLOAT4OID, FAST_FLOAT4},
-	{OIDOID, FAST_OID},
-	{DATEOID, FAST_DATE},
-	{INT8OID, FAST_INT8},
-	{FLOAT8OID, FAST_FLOAT8},
-	{TIMESTAMPOID, FAST_TIMESTAMP},
-	{TIMESTAMPTZOID, FAST_TIMESTAMP},
-	{UUIDOID, FAST_UUID},
-	{TEXTOID, FAST_TEXT},
-	{XMLOID, FAST_TEXT},
-	{VARCHAROID, FAST_VARCHAR},
-	{BPCHAROID, FAST_BPCHAR},
-	{BYTEAOID, FAST_BYTEA}
-};
-
-static FastFormat
-fast_format(Oid type)
-{
-	for (int i = 0; i < lengthof(fast_formats); i++)
-	{
-		if (fast_formats[i].type == type)
-			return fast_formats[i].fast;
-	}
-	return FAST_NONE;
-}
 
 /* Built-in types whose send format has neither characters nor OIDs. */
 static const Oid neutral_types[] = {
@@ -189,7 +128,8 @@ cvg_codec_init(CvgCodec *codec, Oid type, int32 typmod, MemoryContext mcxt)
 		.typbyval = row.typbyval,
 		.typtype = row.typtype,
 		.text = travel == TRAVEL_TEXT,
-		.fast = fast_format(base),
+		.neutral = travel == TRAVEL_NEUTRAL,
+		.format = base,
 		.mcxt = mcxt
 	};
 	getTypeInputInfo(base, &input, &codec->ioparam);
@@ -198,49 +138,33 @@ cvg_codec_init(CvgCodec *codec, Oid type, int32 typmod, MemoryContext mcxt)
 	if (codec->text)
 		return;
 	fmgr_info_cxt(row.typreceive, &codec->in_binary, mcxt);
-	if (codec->fast != FAST_NONE)
-		return;
-	if (travel == TRAVEL_NEUTRAL)
-		codec->fast = FAST_NEUTRAL;
-	else if (row.typlen == -1 && codec->out.fn_addr == textsend && codec->in_binary.fn_addr == textrecv)
-		codec->fast = FAST_TEXT;	/* citext, refcursor and others borrow the functions of text */
+	/* citext, refcursor and others borrow the functions of text */
+	if (base == XMLOID || (row.typlen == -1 && codec->out.fn_addr == textsend && codec->in_binary.fn_addr == textrecv))
+		codec->format = TEXTOID;
 }
 
-/*
- * Characters of this database in UTF-8, and back.  The result may be the
- * input; *len is updated.
- */
-static const char *
-to_wire(const char *str, size_t *len)
+/* Convert from the database's encoding to UTF-8.  The result may be the input. */
+static CvgSlice
+to_wire(CvgSlice str)
 {
 	const char *wire;
 
-	if (*len == 0 || GetDatabaseEncoding() == PG_UTF8)
+	if (str.len == 0 || GetDatabaseEncoding() == PG_UTF8)
 		return str;
-	wire = pg_server_to_any(str, *len, PG_UTF8);
-	if (wire != str)
-		*len = strlen(wire);
-	return wire;
+	wire = pg_server_to_any((const char *) str.data, str.len, PG_UTF8);
+	return wire == (const char *) str.data ? str : cvg_slice_cstring(wire);
 }
 
-static const char *
-from_wire(const char *wire, size_t *len)
+/* Convert back.  This verifies the bytes even if there is nothing to convert. */
+static CvgSlice
+from_wire(CvgSlice wire)
 {
-	const char *str;
+	const char *str = pg_any_to_server((const char *) wire.data, wire.len, PG_UTF8);
 
-	if (*len == 0)
-		return wire;
-	str = pg_any_to_server(wire, *len, PG_UTF8);	/* verifies in any case */
-	if (str != wire)
-		*len = strlen(str);
-	return str;
+	return str == (const char *) wire.data ? wire : cvg_slice_cstring(str);
 }
 
-/*
- * An UPDATE hands on the values that it does not touch in the form in which the
- * old row has them: a pointer to a value out of line is equal to the old one,
- * and the value need not be fetched.
- */
+/* An UPDATE passes on untouched values as the old row stores them, so equal TOAST pointers settle it without a fetch. */
 bool
 cvg_datum_same(Datum a, Datum b, bool typbyval, int typlen)
 {
@@ -270,28 +194,29 @@ cvg_slot_same(TupleTableSlot *a, TupleTableSlot *b, AttrNumber attnum)
 	return cvg_datum_same(av, bv, att->attbyval, att->attlen);
 }
 
-/* Have send and receive functions speak UTF-8. */
+/* Make send and receive functions use UTF-8. */
 static int
 pin_client_encoding(CvgCodec *codec)
 {
 	int			nestlevel = 0;
 
-	cvg_pin_setting(&nestlevel, codec->fast == FAST_NEUTRAL || pg_get_client_encoding() == PG_UTF8,
+	cvg_pin_setting(&nestlevel, codec->neutral || pg_get_client_encoding() == PG_UTF8,
 					"client_encoding", "UTF8");
 	return nestlevel;
 }
 
-/* The bytes of a varlena, as characters in UTF-8 if it holds characters. */
-static void
-put_varlena(CvgBuf *out, Datum value, bool characters)
+static inline void
+put_binary(CvgBuf *out, CvgSlice bytes)
 {
-	struct varlena *v = PG_DETOAST_DATUM_PACKED(value);
-	const char *data = VARDATA_ANY(v);
-	size_t		len = VARSIZE_ANY_EXHDR(v);
+	cvg_put_value(out, CVG_VALUE_BINARY, bytes.data, bytes.len);
+}
 
-	if (characters)
-		data = to_wire(data, &len);
-	cvg_put_value(out, CVG_VALUE_BINARY, data, len);
+/* The low bytes of an integer, in network byte order. */
+static inline void
+put_uint(CvgBuf *out, uint64 v, size_t size)
+{
+	v = pg_hton64(v);
+	put_binary(out, cvg_slice((char *) &v + sizeof(v) - size, size));
 }
 
 static void
@@ -301,156 +226,98 @@ put_sent(CvgCodec *codec, Datum value, CvgBuf *out)
 	bytea	   *bytes = SendFunctionCall(&codec->out, value);
 
 	cvg_codec_leave(nestlevel);
-	cvg_put_value(out, CVG_VALUE_BINARY, VARDATA(bytes), VARSIZE(bytes) - VARHDRSZ);
+	put_binary(out, cvg_varlena_slice(bytes));
 }
 
-static void
-put_text(CvgCodec *codec, Datum value, CvgBuf *out)
+static inline void
+put_datum(CvgCodec *codec, Datum value, CvgBuf *out)
 {
-	const char *str = OutputFunctionCall(&codec->out, value);
-	size_t		len = strlen(str);
-
-	str = to_wire(str, &len);
-	cvg_put_value(out, CVG_VALUE_TEXT, str, len);
-}
-
-static void
-put_uint16(CvgBuf *out, uint16 v)
-{
-	v = pg_hton16(v);
-	cvg_put_value(out, CVG_VALUE_BINARY, &v, sizeof(v));
-}
-
-static void
-put_uint32(CvgBuf *out, uint32 v)
-{
-	v = pg_hton32(v);
-	cvg_put_value(out, CVG_VALUE_BINARY, &v, sizeof(v));
-}
-
-static void
-put_uint64(CvgBuf *out, uint64 v)
-{
-	v = pg_hton64(v);
-	cvg_put_value(out, CVG_VALUE_BINARY, &v, sizeof(v));
+	switch (codec->format)
+	{
+		case BOOLOID:
+			put_uint(out, DatumGetBool(value), 1);
+			break;
+		case INT2OID:
+			put_uint(out, DatumGetUInt16(value), 2);
+			break;
+		case INT4OID:
+		case OIDOID:
+		case DATEOID:
+			put_uint(out, DatumGetUInt32(value), 4);
+			break;
+		case FLOAT4OID:
+			put_uint(out, isnan(DatumGetFloat4(value)) ? NAN_FLOAT4 : DatumGetUInt32(value), 4);
+			break;
+		case FLOAT8OID:
+			put_uint(out, isnan(DatumGetFloat8(value)) ? NAN_FLOAT8 : DatumGetUInt64(value), 8);
+			break;
+		case INT8OID:
+		case TIMESTAMPOID:
+		case TIMESTAMPTZOID:
+			put_uint(out, DatumGetUInt64(value), 8);
+			break;
+		case UUIDOID:
+			put_binary(out, cvg_slice(DatumGetUUIDP(value)->data, UUID_LEN));
+			break;
+		case TEXTOID:
+		case VARCHAROID:
+		case BPCHAROID:
+			put_binary(out, to_wire(cvg_datum_slice(value)));
+			break;
+		case BYTEAOID:
+			put_binary(out, cvg_datum_slice(value));
+			break;
+		default:
+			put_sent(codec, value, out);
+	}
 }
 
 void
 cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out)
 {
 	if (isnull)
-	{
 		cvg_put_value(out, CVG_VALUE_NULL, NULL, 0);
-		return;
-	}
-	if (codec->text)
+	else if (codec->text)
 	{
-		put_text(codec, value, out);
-		return;
-	}
+		CvgSlice	text = to_wire(cvg_slice_cstring(OutputFunctionCall(&codec->out, value)));
 
-	switch ((FastFormat) codec->fast)
-	{
-		case FAST_NONE:
-		case FAST_NEUTRAL:
-			put_sent(codec, value, out);
-			break;
-		case FAST_BOOL:
-			cvg_put_value(out, CVG_VALUE_BINARY, DatumGetBool(value) ? "\1" : "\0", 1);
-			break;
-		case FAST_INT2:
-			put_uint16(out, (uint16) DatumGetInt16(value));
-			break;
-		case FAST_INT4:
-		case FAST_OID:
-		case FAST_DATE:
-			put_uint32(out, DatumGetUInt32(value));
-			break;
-		case FAST_FLOAT4:
-			put_uint32(out, isnan(DatumGetFloat4(value)) ? NAN_FLOAT4 : DatumGetUInt32(value));
-			break;
-		case FAST_FLOAT8:
-			put_uint64(out, isnan(DatumGetFloat8(value)) ? NAN_FLOAT8 : (uint64) DatumGetInt64(value));
-			break;
-		case FAST_INT8:
-		case FAST_TIMESTAMP:
-			put_uint64(out, (uint64) DatumGetInt64(value));
-			break;
-		case FAST_UUID:
-			cvg_put_value(out, CVG_VALUE_BINARY, DatumGetUUIDP(value)->data, UUID_LEN);
-			break;
-		case FAST_TEXT:
-		case FAST_VARCHAR:
-		case FAST_BPCHAR:
-			put_varlena(out, value, true);
-			break;
-		case FAST_BYTEA:
-			put_varlena(out, value, false);
-			break;
+		cvg_put_value(out, CVG_VALUE_TEXT, text.data, text.len);
 	}
-}
-
-pg_noinline static void
-bad_binary(CvgCodec *codec)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_INVALID_BINARY_REPRESENTATION),
-			 errmsg("invalid bytes for a value of type %s",
-					format_type_be(codec->type))));
+	else
+		put_datum(codec, value, out);
 }
 
 static inline void
 check_length(CvgCodec *codec, CvgSlice bytes, size_t len)
 {
 	if (bytes.len != len)
-		bad_binary(codec);
-}
-
-static inline uint16
-get_uint16(CvgCodec *codec, CvgSlice bytes)
-{
-	uint16		v;
-
-	check_length(codec, bytes, sizeof(v));
-	memcpy(&v, bytes.data, sizeof(v));
-	return pg_ntoh16(v);
-}
-
-static inline uint32
-get_uint32(CvgCodec *codec, CvgSlice bytes)
-{
-	uint32		v;
-
-	check_length(codec, bytes, sizeof(v));
-	memcpy(&v, bytes.data, sizeof(v));
-	return pg_ntoh32(v);
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_BINARY_REPRESENTATION),
+				 errmsg("invalid bytes for a value of type %s", format_type_be(codec->type))));
 }
 
 static inline uint64
-get_uint64(CvgCodec *codec, CvgSlice bytes)
+get_uint(CvgCodec *codec, CvgSlice bytes, size_t size)
 {
-	uint64		v;
+	uint64		v = 0;
 
-	check_length(codec, bytes, sizeof(v));
-	memcpy(&v, bytes.data, sizeof(v));
+	check_length(codec, bytes, size);
+	memcpy((char *) &v + sizeof(v) - size, bytes.data, size);
 	return pg_ntoh64(v);
 }
 
-/*
- * An integer of any width: keys of deleted rows, and of quarantined rows, stay as
- * they were written when the type of a column changes to another integer.
- */
-static int64
+/* Accept any width: stored keys of deleted and quarantined rows keep theirs when the column changes its integer type. */
+static inline int64
 get_integer(CvgCodec *codec, CvgSlice bytes)
 {
 	int64		value;
 
 	if (bytes.len == sizeof(int16))
-		value = (int16) get_uint16(codec, bytes);
+		value = (int16) get_uint(codec, bytes, 2);
 	else if (bytes.len == sizeof(int32))
-		value = (int32) get_uint32(codec, bytes);
+		value = (int32) get_uint(codec, bytes, 4);
 	else
-		value = (int64) get_uint64(codec, bytes);
+		value = (int64) get_uint(codec, bytes, 8);
 	if ((codec->base == INT2OID && value != (int16) value) ||
 		(codec->base == INT4OID && value != (int32) value))
 		ereport(ERROR,
@@ -463,7 +330,7 @@ get_integer(CvgCodec *codec, CvgSlice bytes)
 static Datum
 get_date(CvgCodec *codec, CvgSlice bytes)
 {
-	DateADT		date = (DateADT) get_uint32(codec, bytes);
+	DateADT		date = (DateADT) get_uint(codec, bytes, 4);
 
 	if (!DATE_NOT_FINITE(date) && !IS_VALID_DATE(date))
 		ereport(ERROR,
@@ -475,7 +342,7 @@ get_date(CvgCodec *codec, CvgSlice bytes)
 static Datum
 get_timestamp(CvgCodec *codec, CvgSlice bytes)
 {
-	Timestamp	ts = (Timestamp) get_uint64(codec, bytes);
+	Timestamp	ts = (Timestamp) get_uint(codec, bytes, 8);
 
 	if (!TIMESTAMP_NOT_FINITE(ts) && !IS_VALID_TIMESTAMP(ts))
 		ereport(ERROR,
@@ -485,16 +352,6 @@ get_timestamp(CvgCodec *codec, CvgSlice bytes)
 		return DirectFunctionCall2(timestamp_scale, TimestampGetDatum(ts),
 								   Int32GetDatum(codec->typmod));
 	return TimestampGetDatum(ts);
-}
-
-static Datum
-get_float8(CvgCodec *codec, CvgSlice bytes)
-{
-	uint64		bits = get_uint64(codec, bytes);
-	float8		v;
-
-	memcpy(&v, &bits, sizeof(v));
-	return Float8GetDatum(v);
 }
 
 static Datum
@@ -518,10 +375,10 @@ check_size(size_t len, size_t overhead)
 }
 
 static Datum
-make_varlena(const char *data, size_t len)
+make_varlena(CvgSlice bytes)
 {
-	check_size(len, VARHDRSZ);
-	return cvg_varlena_copy(cvg_slice(data, len));
+	check_size(bytes.len, VARHDRSZ);
+	return cvg_varlena_copy(bytes);
 }
 
 /*
@@ -531,17 +388,16 @@ make_varlena(const char *data, size_t len)
 static Datum
 get_characters(CvgCodec *codec, CvgSlice bytes)
 {
-	size_t		len = bytes.len;
-	const char *str = from_wire((const char *) bytes.data, &len);
-	Datum		value = make_varlena(str, len);
+	CvgSlice	str = from_wire(bytes);
+	Datum		value = make_varlena(str);
 	int			maxlen = codec->typmod - VARHDRSZ;
 
 	if (codec->typmod < (int32) VARHDRSZ)
 		return value;
-	if (codec->fast == FAST_VARCHAR && len > maxlen)
+	if (codec->format == VARCHAROID && str.len > maxlen)
 		return DirectFunctionCall3(varchar, value, Int32GetDatum(codec->typmod),
 								   BoolGetDatum(false));
-	if (codec->fast == FAST_BPCHAR && pg_mbstrlen_with_len(str, len) != maxlen)
+	if (codec->format == BPCHAROID && pg_mbstrlen_with_len((const char *) str.data, str.len) != maxlen)
 		return DirectFunctionCall3(bpchar, value, Int32GetDatum(codec->typmod),
 								   BoolGetDatum(false));
 	return value;
@@ -559,13 +415,10 @@ terminated_copy(CvgSlice bytes)
 static const char *
 get_string(CvgSlice bytes)
 {
-	return from_wire(terminated_copy(bytes), &bytes.len);
+	return pg_any_to_server(terminated_copy(bytes), bytes.len, PG_UTF8);
 }
 
-/*
- * Since 17 an interval can be infinite, and no typmod changes that.  An older
- * server has its longest interval there, and would round it beyond its end.
- */
+/* Since 17 an interval can be infinite.  An older server takes that for its longest interval, and rounding it would overflow. */
 static int32
 typmod_to_receive(CvgCodec *codec, CvgSlice bytes)
 {
@@ -589,8 +442,7 @@ get_received(CvgCodec *codec, CvgSlice bytes)
 	value = ReceiveFunctionCall(&codec->in_binary, &buf, codec->ioparam,
 								typmod_to_receive(codec, bytes));
 	cvg_codec_leave(nestlevel);
-	if (buf.cursor != buf.len)
-		bad_binary(codec);
+	check_length(codec, bytes, buf.cursor);
 	return value;
 }
 
@@ -605,18 +457,12 @@ get_text(CvgCodec *codec, CvgSlice bytes)
 							 codec->ioparam, codec->typmod);
 }
 
-static bool
-has_label(const CvgCodec *codec, const char *label)
-{
-	return SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(codec->base), CStringGetDatum(label));
-}
-
 /* The enum's receive function knows only the present labels. */
 static Datum
 get_label(CvgCodec *codec, CvgSlice bytes)
 {
 	const char *label = get_string(bytes);
-	Oid			former = has_label(codec, label) ? InvalidOid : cvg_former_label(codec->base, label);
+	Oid			former = cvg_type_has_member(codec->base, label) ? InvalidOid : cvg_former_label(codec->base, label);
 
 	return OidIsValid(former) ? ObjectIdGetDatum(former) : get_received(codec, bytes);
 }
@@ -624,73 +470,63 @@ get_label(CvgCodec *codec, CvgSlice bytes)
 static Datum
 get_binary(CvgCodec *codec, CvgSlice bytes)
 {
-	switch ((FastFormat) codec->fast)
+	switch (codec->format)
 	{
-		case FAST_NONE:
-		case FAST_NEUTRAL:
-			break;
-		case FAST_BOOL:
-			check_length(codec, bytes, 1);
-			return BoolGetDatum(bytes.data[0] != 0);
-		case FAST_INT2:
+		case BOOLOID:
+			return BoolGetDatum(get_uint(codec, bytes, 1) != 0);
+		case INT2OID:
 			return Int16GetDatum((int16) get_integer(codec, bytes));
-		case FAST_INT4:
-			return Int32GetDatum(bytes.len == sizeof(int32) ? (int32) get_uint32(codec, bytes) : (int32) get_integer(codec, bytes));
-		case FAST_FLOAT4:
-			return Int32GetDatum((int32) get_uint32(codec, bytes));
-		case FAST_OID:
-			return ObjectIdGetDatum((Oid) get_uint32(codec, bytes));
-		case FAST_DATE:
-			return get_date(codec, bytes);
-		case FAST_INT8:
+		case INT4OID:
+			return Int32GetDatum((int32) get_integer(codec, bytes));
+		case INT8OID:
 			return Int64GetDatum(get_integer(codec, bytes));
-		case FAST_FLOAT8:
-			return get_float8(codec, bytes);
-		case FAST_TIMESTAMP:
+		case FLOAT4OID:			/* the Datum of a float holds its bits */
+			return Int32GetDatum((int32) get_uint(codec, bytes, 4));
+		case FLOAT8OID:
+			return Int64GetDatum((int64) get_uint(codec, bytes, 8));
+		case OIDOID:
+			return ObjectIdGetDatum((Oid) get_uint(codec, bytes, 4));
+		case DATEOID:
+			return get_date(codec, bytes);
+		case TIMESTAMPOID:
+		case TIMESTAMPTZOID:
 			return get_timestamp(codec, bytes);
-		case FAST_UUID:
+		case UUIDOID:
 			return get_uuid(codec, bytes);
-		case FAST_TEXT:
-		case FAST_VARCHAR:
-		case FAST_BPCHAR:
+		case TEXTOID:
+		case VARCHAROID:
+		case BPCHAROID:
 			return get_characters(codec, bytes);
-		case FAST_BYTEA:
-			return make_varlena((const char *) bytes.data, bytes.len);
+		case BYTEAOID:
+			return make_varlena(bytes);
+		default:
+			return codec->typtype == TYPTYPE_ENUM ? get_label(codec, bytes) : get_received(codec, bytes);
 	}
-	if (codec->typtype == TYPTYPE_ENUM)
-		return get_label(codec, bytes);
-	return get_received(codec, bytes);
 }
 
 bool
 cvg_codec_sends_characters(const CvgCodec *codec)
 {
-	return codec->fast == FAST_TEXT || codec->fast == FAST_VARCHAR || codec->fast == FAST_BPCHAR;
+	return codec->format == TEXTOID || codec->format == VARCHAROID || codec->format == BPCHAROID;
 }
 
 CvgValue
 cvg_codec_as_text(CvgCodec *codec, CvgValue value)
 {
 	const char *str;
-	size_t		len;
 	bool		isnull;
-	bool		varlena;
-	Oid			out;
 
 	if (value.kind != CVG_VALUE_BINARY)
 		return value;
-	getTypeOutputInfo(codec->base, &out, &varlena);
-	str = OidOutputFunctionCall(out, cvg_codec_get(codec, value, &isnull));
-	len = strlen(str);
-	str = to_wire(str, &len);
-	return (CvgValue) {CVG_VALUE_TEXT, cvg_slice(str, len)};
+	str = OidOutputFunctionCall(cvg_type_row(codec->base).typoutput, cvg_codec_get(codec, value, &isnull));
+	return (CvgValue) {CVG_VALUE_TEXT, to_wire(cvg_slice_cstring(str))};
 }
 
 bool
 cvg_codec_is_lost(CvgCodec *codec, CvgValue value)
 {
 	return value.kind == CVG_VALUE_BINARY && codec->typtype == TYPTYPE_ENUM &&
-		!has_label(codec, get_string(value.bytes));
+		!cvg_type_has_member(codec->base, get_string(value.bytes));
 }
 
 Datum

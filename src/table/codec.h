@@ -1,13 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * codec.h
- *	  Column values to portable bytes and back.
- *
- * A type travels in its send format, unless that format holds OIDs of this
- * database (arrays, ranges, composites of types made by users, reg* types)
- * or the type has none: then as text, written with fixed DateStyle,
- * IntervalStyle and extra_float_digits and an empty search_path.  Characters
- * are UTF-8 on the way, whatever the database's and the client's encodings.
+ *	  Converting column values to portable bytes and back.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,7 +23,8 @@ typedef struct CvgCodec
 	bool		typbyval;
 	char		typtype;
 	bool		text;			/* travels as text */
-	int			fast;			/* private: inlined format of common types */
+	bool		neutral;		/* private: its binary form holds no characters */
+	Oid			format;			/* private: base, or text for types that are sent like it */
 	Oid			ioparam;
 	FmgrInfo	out;			/* send or out */
 	FmgrInfo	in_binary;		/* receive; fn_oid invalid if none */
@@ -54,19 +49,16 @@ extern Datum cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull);
 /* Convert a value to its text form, which other types may also accept. */
 extern CvgValue cvg_codec_as_text(CvgCodec *codec, CvgValue value);
 
-/* Is its binary form the characters, so that types like it take each other's? */
+/* Is its binary form just the characters?  Such types accept each other's values. */
 extern bool cvg_codec_sends_characters(const CvgCodec *codec);
 
-/*
- * Are two values the same, byte for byte?  What is stored out of line, or
- * compressed, is read only where its stored form says nothing.
- */
+/* Are two values equal, byte for byte?  A toasted value is fetched only if the stored forms differ. */
 extern bool cvg_datum_same(Datum a, Datum b, bool typbyval, int typlen);
 
 /* Is one column equal, byte for byte, in two rows of a table? */
 extern bool cvg_slot_same(TupleTableSlot *a, TupleTableSlot *b, AttrNumber attnum);
 
-/* Is the value a label that its enum has no more, or has under another name? */
+/* Is the value a label that its enum has dropped or renamed? */
 extern bool cvg_codec_is_lost(CvgCodec *codec, CvgValue value);
 
 #endif							/* CVG_TABLE_CODEC_H */

@@ -3,8 +3,7 @@
  * guarded.c
  *	  Guarded indexes: each value belongs to one row at a time, across all nodes.
  *
- * A backend's cache is dropped when the table or converge.guards is invalidated.  Its memory is kept
- * until the transaction ends, since a caller may still use it.
+ * A relation's guards are cached in its CvgRel, and rebuilt when converge.guards is invalidated.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,26 +33,17 @@
 #include "utils/rel.h"
 #include "utils/typcache.h"
 
-typedef struct GuardsEntry
-{
-	Oid			relid;			/* hash key */
-	CvgGuards  *guards;			/* NULL: none */
-} GuardsEntry;
-
 bool		cvg_guards_none = false;
 
-static HTAB *cache = NULL;		/* NULL: nothing is known */
-static MemoryContext cache_mcxt = NULL;
-static MemoryContext stale_mcxt = NULL;
 static Oid	table_oid = InvalidOid; /* of converge.guards */
-static uint64 changes = 0;
+static uint64 changes = 1;		/* CvgRel.guards are valid if guards_version equals this */
 
 /* ----------------------------------------------------------------
  *		Definitions
  * ----------------------------------------------------------------
  */
 
-/* Types of the values, and all of the definition that does not depend on names of table and index. */
+/* The types of the values, and the definition without the names of the table and the index. */
 static char *
 definition_of(Relation index)
 {
@@ -171,53 +161,20 @@ cvg_guarded_check(Oid indexid, char **table_name)
 }
 
 /* ----------------------------------------------------------------
- *		What a backend knows
+ *		The cache
  * ----------------------------------------------------------------
  */
 
 static void
-forget_all(void)
-{
-	changes++;
-	cvg_guards_none = false;
-	if (cache != NULL)
-		MemoryContextSetParent(cache_mcxt, stale_mcxt);
-	cache = NULL;
-}
-
-static void
 guards_inval(Datum arg, Oid relid)
 {
-	if (!OidIsValid(relid) || relid == table_oid || (cache != NULL && hash_search(cache, &relid, HASH_FIND, NULL) != NULL))
-		forget_all();
+	if (OidIsValid(relid) && relid != table_oid)
+		return;
+	changes++;
+	cvg_guards_none = false;
 }
 
-static void
-guards_xact_callback(XactEvent event, void *arg)
-{
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
-		MemoryContextDeleteChildren(stale_mcxt);
-}
-
-static void
-start_cache(void)
-{
-	HASHCTL		ctl;
-
-	if (stale_mcxt == NULL)
-	{
-		stale_mcxt = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped guards", ALLOCSET_SMALL_SIZES);
-		CacheRegisterRelcacheCallback(guards_inval, (Datum) 0);
-		RegisterXactCallback(guards_xact_callback, NULL);
-	}
-	cache_mcxt = AllocSetContextCreate(CacheMemoryContext, "pg_converge guards", ALLOCSET_SMALL_SIZES);
-	ctl.keysize = sizeof(Oid);
-	ctl.entrysize = sizeof(GuardsEntry);
-	ctl.hcxt = cache_mcxt;
-	cache = hash_create("pg_converge guards", 16, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
-}
-
-/* The index of this name that the root has, or the part of it that is the relation's. */
+/* The root's index of this name or, in a partition, the index attached to it. */
 static Oid
 find_index(Relation relation, Oid rootid, const char *name)
 {
@@ -246,7 +203,7 @@ fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *tab
 				 errmsg("table \"%s\" has no index \"%s\", whose values a majority guards", RelationGetRelationName(relation), row->index),
 				 errhint("Create it as on the other nodes, or give the guard up with converge.unique_here().")));
 	index = index_open(guarded->index, AccessShareLock);
-	if (relation->rd_rel->relispartition == false && strcmp(definition_of(index), row->definition) != 0)
+	if (!relation->rd_rel->relispartition && strcmp(definition_of(index), row->definition) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("index \"%s\" has another definition than when a majority began to guard its values", row->index),
@@ -260,41 +217,41 @@ fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *tab
 	index_close(index, NoLock);
 }
 
+/* All of it lives in the context of its executor state. */
 static CvgGuards *
-build_guards(Relation relation, const CvgRel *rel, MemoryContext mcxt)
+build_guards(Relation relation, const CvgRel *rel)
 {
-	Oid			rootid = rel->rootid;
-	char	   *table = cvg_table_name(get_namespace_name(get_rel_namespace(rootid)), get_rel_name(rootid));
+	char	   *table = cvg_table_name(get_namespace_name(get_rel_namespace(rel->rootid)), get_rel_name(rel->rootid));
 	List	   *rows = cvg_guard_rows(table);
+	EState	   *estate;
 	MemoryContext old;
 	CvgGuards  *guards;
 
 	if (rows == NIL)
 		return NULL;
-	old = MemoryContextSwitchTo(mcxt);
-	guards = palloc0(sizeof(CvgGuards));
-	guards->indexes = palloc0(sizeof(CvgGuarded) * list_length(rows));
+	estate = CreateExecutorState();
+	old = MemoryContextSwitchTo(estate->es_query_cxt);
+	guards = palloc(sizeof(CvgGuards));
+	*guards = (CvgGuards) {0, palloc0(sizeof(CvgGuarded) * list_length(rows)), estate};
 	foreach_ptr(CvgGuardRow, row, rows)
 		fill_in(guards, relation, rel, table, row);
-	guards->estate = CreateExecutorState();
 	MemoryContextSwitchTo(old);
+	MemoryContextSetParent(estate->es_query_cxt, rel->mcxt);
 	return guards;
 }
 
 const CvgGuards *
 cvg_guards_of(Relation relation)
 {
-	Oid			relid = RelationGetRelid(relation);
-	GuardsEntry *entry;
-	CvgGuards  *guards = NULL;
-	const CvgRel *rel;
-	uint64		before;
+	static bool registered = false;
+	CvgRel	   *rel = cvg_rel(relation);
+	uint64		before = changes;
 
-	if (cache != NULL && (entry = hash_search(cache, &relid, HASH_FIND, NULL)) != NULL)
-		return entry->guards;
-	if (cache == NULL)
-		start_cache();
-	before = changes;
+	if (rel != NULL && rel->guards_version == changes)
+		return rel->guards;
+	if (!registered)
+		CacheRegisterRelcacheCallback(guards_inval, (Datum) 0);
+	registered = true;
 	table_oid = cvg_guards_oid();
 	if (!cvg_guards_exist())
 	{
@@ -302,16 +259,15 @@ cvg_guards_of(Relation relation)
 		cvg_guards_none = before == changes && OidIsValid(table_oid);
 		return NULL;
 	}
-	rel = cvg_rel(relation);
-	if (rel != NULL && !rel->partitioned)
-		guards = build_guards(relation, rel, before == changes ? cache_mcxt : TopTransactionContext);
-	/* changed while we looked?  Good enough for now, but not to keep. */
-	if (before == changes)
-	{
-		entry = hash_search(cache, &relid, HASH_ENTER, NULL);
-		entry->guards = guards;
-	}
-	return guards;
+	if (rel == NULL || rel->partitioned)
+		return NULL;
+	/* a caller may still use the outdated ones */
+	if (rel->guards != NULL)
+		MemoryContextSetParent(rel->guards->estate->es_query_cxt, TopTransactionContext);
+	rel->guards = NULL;
+	rel->guards = build_guards(relation, rel);
+	rel->guards_version = before;
+	return rel->guards;
 }
 
 void
@@ -320,8 +276,8 @@ cvg_guards_verify(const char *renamed)
 	if (cvg_guards_none)
 		return;
 	/* renaming an index does not invalidate its table */
-	forget_all();
-	foreach_ptr(CvgGuardRow, row, cvg_guards_exist() ? cvg_guard_rows(NULL) : NIL)
+	guards_inval((Datum) 0, InvalidOid);
+	foreach_ptr(CvgGuardRow, row, cvg_guard_rows(NULL))
 	{
 		RangeVar   *name = makeRangeVarFromNameList(cvg_name_list(row->table));
 		Oid			relid = RangeVarGetRelid(name, AccessShareLock, true);

@@ -20,7 +20,7 @@
 typedef struct CvgGuarded
 {
 	Oid			index;			/* of this relation */
-	uint64		place;			/* what the places of its values begin with */
+	uint64		place;			/* hash of the names, combined with that of each value */
 	IndexInfo  *info;
 	Bitmapset  *attrs;			/* as cvg_index_attrs() has them */
 } CvgGuarded;
@@ -41,13 +41,10 @@ extern const CvgGuards *cvg_guards_of(Relation relation);
 /* The place of a row's value in a guarded index; false if the row excludes no others. */
 extern bool cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot, uint64 *place);
 
-/* ERROR unless the values of this index can be guarded; its definition, and the name of its table, palloc'ed. */
+/* ERROR unless this index can be guarded.  Returns its definition, and the name of its table. */
 extern char *cvg_guarded_check(Oid index, char **table);
 
-/*
- * A command has changed definitions: ERROR if a guarded index has gone, or is another one now.  renamed: what a table or a
- * schema was called before, or NULL.
- */
+/* After DDL: ERROR if a guarded index is gone or has changed.  renamed is the old name of a table or schema, or NULL. */
 extern void cvg_guards_verify(const char *renamed);
 
 /* Tell all sessions, at commit, that some guards have changed. */

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lookup.c
- *	  What there is of one row, by its key.
+ *	  Finding a row by its key, whether it is live, deleted or quarantined.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,24 +25,6 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
-
-void
-cvg_key_scan_init(Relation index, int nkeys, ScanKeyData *keys)
-{
-	for (int i = 0; i < nkeys; i++)
-	{
-		Oid			intype = index->rd_opcintype[i];
-		Oid			op = get_opfamily_member(index->rd_opfamily[i], intype, intype,
-											 BTEqualStrategyNumber);
-
-		if (!OidIsValid(op))
-			elog(ERROR, "no equality operator for key column %d of \"%s\"", i + 1,
-				 RelationGetRelationName(index));
-		ScanKeyEntryInitialize(&keys[i], 0, i + 1, BTEqualStrategyNumber,
-							   InvalidOid, index->rd_indcollation[i],
-							   get_opcode(op), (Datum) 0);
-	}
-}
 
 /* The row of a key in a plain table or leaf, as the snapshot has it. */
 static bool
@@ -82,26 +64,21 @@ fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer 
 {
 	Relation	rel = table_open(relid, AccessShareLock);
 	CvgRel	   *info = cvg_rel(rel);
-	TupleTableSlot *slot;
-	bool		found = false;
+	TupleTableSlot *slot = table_slot_create(rel, NULL);
+	bool		found = info != NULL && read_row(rel, info, key, snapshot, slot);
 
-	if (info != NULL)
+	if (found)
 	{
-		slot = table_slot_create(rel, NULL);
-		found = read_row(rel, info, key, snapshot, slot);
-		if (found)
-		{
-			CvgBuf		image;
+		CvgBuf		image;
 
-			answer->found = 1;
-			answer->state = cvg_slice_copy(cvg_rel_state_as_of(info, slot, snapshot));
-			cvg_buf_init(&image);
-			cvg_rel_put_image(info, slot, NULL, &image);
-			answer->image = cvg_buf_slice(&image);
-			answer->descriptor = info->desc_bytes;
-		}
-		ExecDropSingleTupleTableSlot(slot);
+		answer->found = 1;
+		answer->state = cvg_slice_copy(cvg_rel_state_as_of(info, slot, snapshot));
+		cvg_buf_init(&image);
+		cvg_rel_put_image(info, slot, NULL, &image);
+		answer->image = cvg_buf_slice(&image);
+		answer->descriptor = info->desc_bytes;
 	}
+	ExecDropSingleTupleTableSlot(slot);
 	table_close(rel, NoLock);
 	return found && answer->state.len > 0;
 }
@@ -128,12 +105,8 @@ fetch_shelved(CvgShelf shelf, CvgRel *root, const CvgKey *key,
 	answer->found = shelf == CVG_TOMBSTONES ? 2 : 1;
 	answer->state = row.state;
 	answer->image = row.image;
-	answer->descriptor = cvg_slice(NULL, 0);
-	if (row.image.len > 0)
-	{
-		cvg_reader_init(&reader, row.image);
-		answer->descriptor = cvg_descriptor_bytes(cvg_get_u64(&reader));
-	}
+	cvg_reader_init(&reader, row.image);
+	answer->descriptor = row.image.len > 0 ? cvg_descriptor_bytes(cvg_get_u64(&reader)) : cvg_slice(NULL, 0);
 	return true;
 }
 
@@ -162,10 +135,9 @@ fetch_beside(CvgRel *root, const CvgKey *key, Snapshot snapshot, const CvgFetchA
 void
 cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFetchAnswer *beside)
 {
-	bool		keyless = (root->desc->flags & CVG_DESC_KEYLESS) != 0;
 	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
 	CvgKey		key = {.bytes = bytes};
-	bool		unreadable = !keyless && cvg_rel_try_key(root, bytes, key.values) != NULL;
+	bool		unreadable = cvg_rel_try_key(root, bytes, key.values) != NULL;
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgFetchAnswer dead = {0};
 
@@ -174,7 +146,7 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 	if (answer->found == 1 && fetch_beside(root, &key, snapshot, answer, &dead))
 		*beside = dead;
 	else if (answer->state.len == 0 &&
-			 (unreadable || (!fetch_elsewhere(root, &key, snapshot, answer) && !keyless)))
+			 (unreadable || (!fetch_elsewhere(root, &key, snapshot, answer) && !(root->desc->flags & CVG_DESC_KEYLESS))))
 	{
 		key.bytes = cvg_rel_unreadable_key(root, bytes);
 		(void) fetch_elsewhere(root, &key, snapshot, answer);
@@ -225,7 +197,7 @@ cvg_row_lock(CvgRel *root, CvgSlice bytes, CvgLockedRowFn fn, void *arg)
 {
 	CvgAsOwner	outer = cvg_as_owner_begin(root->owner);
 	CvgKey		key = {.bytes = bytes};
-	bool		unreadable = !(root->desc->flags & CVG_DESC_KEYLESS) && cvg_rel_try_key(root, bytes, key.values) != NULL;
+	bool		unreadable = cvg_rel_try_key(root, bytes, key.values) != NULL;
 
 	cvg_as_owner_end(&outer);
 	if (unreadable)

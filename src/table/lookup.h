@@ -1,10 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * lookup.h
- *	  What there is of one row, by its key: wherever it is, as it is committed.
+ *	  Finding a row by its key, whether it is live, deleted or quarantined.
  *
- * Live row, tombstone and quarantined row are looked for with one snapshot, so
- * a row that is just moving between them is found in one place.
+ * All three places are searched with one snapshot, so a row that moves between them is found exactly once.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,12 +20,9 @@
 #include "utils/relcache.h"
 
 /*
- * Fill in what was found, zero before: all but what is stable here.  The key is
- * given as in a change, or as the birth of a row without one.  A tombstone that is
- * stable counts as absent.  A live row without a state was written while triggers were
- * off; it is found if there is nothing else.
- *
- * Types with text need cvg_codec_enter() around the call.
+ * Fill in a zeroed answer, except for its stable clock.  The key is given as in a change, or is the birth of a
+ * row without one.  A stable tombstone counts as absent.  A live row without a state was written while
+ * triggers were off, and is returned only if there is nothing else.  Call inside cvg_rel_codec_enter().
  */
 extern void cvg_row_lookup(CvgRel *root, CvgSlice key, CvgFetchAnswer *answer);
 
@@ -45,8 +41,5 @@ extern bool cvg_row_lock(CvgRel *root, CvgSlice key, CvgLockedRowFn fn, void *ar
 
 /* Does a snapshot show a row of this key in a leaf? */
 extern bool cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Snapshot snapshot);
-
-/* Scan keys of a key index, without arguments; equality is the index's own. */
-extern void cvg_key_scan_init(Relation index, int nkeys, ScanKeyData *keys);
 
 #endif							/* CVG_TABLE_LOOKUP_H */

@@ -46,7 +46,7 @@ typedef struct RelEntry
 	Oid			relid;			/* hash key */
 	Oid			rootid;			/* for invalidation; relid if not a partition */
 	CvgRel	   *rel;			/* NULL: not replicated */
-	CvgRel	   *restored;		/* then, if somebody asked, as from a dump */
+	bool		restored;		/* not replicated either: rel is for cvg_rel_restored() */
 } RelEntry;
 
 static HTAB *rel_cache = NULL;
@@ -119,17 +119,11 @@ members_read_numbers(void)
 	return db != NULL && cvg_members_run(db, CVG_RELEASE_NUMBERS, NULL);
 }
 
-static const CvgRel *
-info_of(const RelEntry *entry)
-{
-	return entry->rel != NULL ? entry->rel : entry->restored;
-}
-
 static void
 drop_entry(RelEntry *entry)
 {
-	if (info_of(entry) != NULL)
-		MemoryContextSetParent(info_of(entry)->mcxt, stale_contexts);
+	if (entry->rel != NULL)
+		MemoryContextSetParent(entry->rel->mcxt, stale_contexts);
 	(void) hash_search(rel_cache, &entry->relid, HASH_REMOVE, NULL);
 }
 
@@ -144,7 +138,7 @@ rel_inval(Datum arg, Oid relid)
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
 		if (!OidIsValid(relid) || entry->relid == relid || entry->rootid == relid ||
-			(info_of(entry) != NULL && info_of(entry)->key_index == relid))
+			(entry->rel != NULL && entry->rel->key_index == relid))
 			drop_entry(entry);
 	}
 }
@@ -160,7 +154,7 @@ catalog_inval(Datum arg, int cacheid, uint32 hash)
 	hash_seq_init(&seq, rel_cache);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
-		if (info_of(entry) != NULL && is_made_of(info_of(entry), cacheid, hash))
+		if (entry->rel != NULL && is_made_of(entry->rel, cacheid, hash))
 			drop_entry(entry);
 	}
 }
@@ -175,18 +169,12 @@ rel_xact_callback(XactEvent event, void *arg)
 static void
 init_cache(void)
 {
-	HASHCTL		ctl;
+	HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(RelEntry)};
 
 	if (rel_cache != NULL)
 		return;
-	stale_contexts = AllocSetContextCreate(CacheMemoryContext,
-										   "pg_converge dropped relation info",
-										   ALLOCSET_SMALL_SIZES);
-	ctl.keysize = sizeof(Oid);
-	ctl.entrysize = sizeof(RelEntry);
-	ctl.hcxt = CacheMemoryContext;
-	rel_cache = hash_create("pg_converge relations", 64, &ctl,
-							HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
+	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info", ALLOCSET_SMALL_SIZES);
+	rel_cache = hash_create("pg_converge relations", 64, &ctl, HASH_ELEM | HASH_BLOBS);
 	CacheRegisterRelcacheCallback(rel_inval, (Datum) 0);
 	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_inval, (Datum) 0);
 	CacheRegisterSyscacheCallback(TYPEOID, catalog_inval, (Datum) 0);
@@ -205,33 +193,33 @@ column_of(const CvgDescriptor *desc, Form_pg_attribute att)
 	return cvg_descriptor_column(desc, cvg_slice_cstring(NameStr(att->attname)));
 }
 
-/* Replace the units of columns that move as a group. */
-static void
-read_groups(Oid relid, CvgDescriptor *desc)
+/* The column of this name, if it can be in a group or have a strategy. */
+static CvgColumn *
+plain_column(CvgDescriptor *desc, const char *name)
 {
-	foreach_ptr(CvgGroupMember, member, cvg_groups_read(relid))
-	{
-		int			i = cvg_descriptor_column(desc, cvg_slice_cstring(NameStr(member->attname)));
+	int			i = cvg_descriptor_column(desc, cvg_slice_cstring(name));
 
-		if (i >= 0 && desc->columns[i].keypos == 0 &&
-			!(desc->columns[i].flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
-			desc->columns[i].unit = member->unit;
-	}
+	if (i < 0 || desc->columns[i].keypos > 0 || (desc->columns[i].flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
+		return NULL;
+	return &desc->columns[i];
 }
 
+/* Apply the table's groups of columns and its strategies. */
 static void
-read_strategies(Oid relid, CvgDescriptor *desc)
+read_options(Oid relid, CvgDescriptor *desc)
 {
 	CvgStrategyRow *rows;
 	int			n = cvg_column_strategies(relid, &rows);
+	CvgColumn  *col;
 
+	foreach_ptr(CvgGroupMember, member, desc->granularity == CVG_GRANULARITY_COLUMN ? cvg_groups_read(relid) : NIL)
+	{
+		if ((col = plain_column(desc, NameStr(member->attname))) != NULL)
+			col->unit = member->unit;
+	}
 	for (int i = 0; i < n; i++)
 	{
-		int			column = cvg_descriptor_column(desc, cvg_slice_cstring(rows[i].column));
-		CvgColumn  *col = &desc->columns[column];
-
-		if (column < 0 || col->keypos > 0 ||
-			(col->flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
+		if ((col = plain_column(desc, rows[i].column)) == NULL)
 			continue;
 		col->flags |= CVG_COL_STRATEGY;
 		col->strategy = rows[i].strategy;
@@ -266,7 +254,7 @@ set_key_columns(CvgDescriptor *desc, Oid key_index, Relation root)
 	index_close(index, AccessShareLock);
 }
 
-/* Describe the root.  All of it in the current context. */
+/* Describe the root, in the current context. */
 static CvgDescriptor *
 build_descriptor(Relation root, const CvgRegistration *reg)
 {
@@ -308,78 +296,54 @@ build_descriptor(Relation root, const CvgRegistration *reg)
 		desc->flags |= CVG_DESC_KEYLESS;
 	else
 		set_key_columns(desc, reg->key_index, root);
-	if (desc->granularity == CVG_GRANULARITY_COLUMN)
-		read_groups(RelationGetRelid(root), desc);
-	read_strategies(RelationGetRelid(root), desc);
+	read_options(RelationGetRelid(root), desc);
 	for (int i = 0; i < desc->ncolumns; i++)
 		desc->merges |= (desc->columns[i].flags & CVG_COL_MERGED) != 0;
 	return desc;
 }
 
-static bool
-in_unit(const CvgColumn *col)
-{
-	return col->unit != 0 && !(col->flags & CVG_COL_MERGED);
-}
-
+/* Order the columns of a CvgRel by unit, then by id. */
 static int
 compare_members(const void *a, const void *b, void *arg)
 {
-	const CvgRelColumn *x = &((CvgRel *) arg)->columns[*(const int *) a];
-	const CvgRelColumn *y = &((CvgRel *) arg)->columns[*(const int *) b];
+	const CvgRel *rel = arg;
+	int			x = *(const int *) a;
+	int			y = *(const int *) b;
+	int			order = cvg_uint32_cmp(&rel->desc->columns[x].unit, &rel->desc->columns[y].unit);
 
-	if (x->unit != y->unit)
-		return x->unit < y->unit ? -1 : 1;
-	return x->id < y->id ? -1 : x->id > y->id;
+	return order != 0 ? order : cvg_uint32_cmp(&rel->columns[x].id, &rel->columns[y].id);
 }
 
-/* Which columns each unit has. */
-static void
-set_members(CvgRel *rel)
-{
-	int			n = 0;
-	int			unit = 0;
-
-	rel->members = palloc(sizeof(int) * Max(rel->desc->ncolumns, 1));
-	rel->first_member = palloc0(sizeof(int) * (rel->nunits + 1));
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		rel->columns[i].id = cvg_unit_id(rel->desc->columns[i].name);
-		if (rel->columns[i].unit >= 0)
-			rel->members[n++] = i;
-	}
-	qsort_arg(rel->members, n, sizeof(int), compare_members, rel);
-	for (int i = 0; i < n; i++)
-	{
-		while (unit < rel->columns[rel->members[i]].unit)
-			rel->first_member[++unit] = i;
-	}
-	rel->first_member[rel->nunits] = n;
-}
-
-/* Distinct units, ascending, and each column's index among them. */
+/* List the distinct units in ascending order, and the columns of each. */
 static void
 set_units(CvgRel *rel)
 {
 	const CvgDescriptor *desc = rel->desc;
 	int			n = 0;
 
-	rel->units = palloc(sizeof(uint32) * Max(desc->ncolumns, 1));
+	rel->units = palloc(sizeof(uint32) * desc->ncolumns);
+	rel->members = palloc(sizeof(int) * desc->ncolumns);
+	rel->first_member = palloc(sizeof(int) * (desc->ncolumns + 1));
 	for (int i = 0; i < desc->ncolumns; i++)
 	{
-		if (in_unit(&desc->columns[i]))
-			rel->units[n++] = desc->columns[i].unit;
+		rel->columns[i].id = cvg_unit_id(desc->columns[i].name);
+		rel->columns[i].unit = -1;
+		if (desc->columns[i].unit != 0 && !(desc->columns[i].flags & CVG_COL_MERGED))
+			rel->members[n++] = i;
 	}
-	qsort(rel->units, n, sizeof(uint32), cvg_uint32_cmp);
-	rel->nunits = qunique(rel->units, n, sizeof(uint32), cvg_uint32_cmp);
-	for (int i = 0; i < desc->ncolumns; i++)
+	qsort_arg(rel->members, n, sizeof(int), compare_members, rel);
+	for (int i = 0; i < n; i++)
 	{
-		uint32	   *found = !in_unit(&desc->columns[i]) ? NULL :
-			bsearch(&desc->columns[i].unit, rel->units, rel->nunits, sizeof(uint32), cvg_uint32_cmp);
+		uint32		unit = desc->columns[rel->members[i]].unit;
 
-		rel->columns[i].unit = found ? found - rel->units : -1;
+		if (i == 0 || unit != rel->units[rel->nunits - 1])
+		{
+			rel->first_member[rel->nunits] = i;
+			rel->units[rel->nunits++] = unit;
+		}
+		rel->columns[rel->members[i]].unit = rel->nunits - 1;
 	}
-	set_members(rel);
+	rel->first_member[rel->nunits] = n;
 }
 
 /* Where the descriptor's columns and the row states are in this relation. */
@@ -440,30 +404,23 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg, MemoryConte
 {
 	CvgRel	   *rel = palloc0(sizeof(CvgRel));
 	CvgDescriptor *desc;
-	Relation	root;
+	Relation	root = rootid == RelationGetRelid(relation) ? relation : table_open(rootid, AccessShareLock);
 	CvgBuf		buf;
 
 	rel->mcxt = mcxt;
 	rel->relid = RelationGetRelid(relation);
 	rel->rootid = rootid;
 	rel->partitioned = relation->rd_rel->relkind == RELKIND_PARTITIONED_TABLE;
-
-	root = rootid == rel->relid ? relation : table_open(rootid, AccessShareLock);
 	rel->owner = root->rd_rel->relowner;
 	note_sources(rel, root);
 	desc = build_descriptor(root, reg);
 	if (root != relation)
-	{
-		rel->key_index = index_of_partition(relation, rootid, reg->key_index);
 		table_close(root, NoLock);
-		if (!OidIsValid(rel->key_index))
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("partition \"%s\" lacks the key index of its replicated root",
-							RelationGetRelationName(relation))));
-	}
-	else
-		rel->key_index = reg->key_index;
+	rel->key_index = rootid == rel->relid ? reg->key_index : index_of_partition(relation, rootid, reg->key_index);
+	if (!OidIsValid(rel->key_index))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("partition \"%s\" lacks the key index of its replicated root", RelationGetRelationName(relation))));
 	cvg_buf_init(&buf);
 	cvg_descriptor_encode(desc, &buf);
 	rel->desc_bytes = cvg_buf_slice(&buf);
@@ -499,7 +456,7 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 		rel = build_rel(relation, rootid, reg, mcxt);
 		MemoryContextSwitchTo(old);
 
-		/* changed while we looked?  Good enough for now, but not to keep. */
+		/* if the catalogs changed meanwhile, use it but do not cache it */
 		if (changes != changes_heard)
 			return rel;
 		MemoryContextSetParent(mcxt, CacheMemoryContext);
@@ -509,8 +466,8 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 		drop_entry(entry);
 	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
 	entry->rootid = OidIsValid(rootid) ? rootid : relid;
-	entry->rel = restored ? NULL : rel;
-	entry->restored = restored ? rel : NULL;
+	entry->rel = rel;
+	entry->restored = restored;
 	return rel;
 }
 
@@ -529,7 +486,7 @@ cvg_rel(Relation relation)
 	}
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
 	if (likely(entry != NULL))
-		return entry->rel;
+		return entry->restored ? NULL : entry->rel;
 
 	if (!cvg_extension_exists())
 		return NULL;
@@ -547,8 +504,8 @@ cvg_rel_restored(Relation relation)
 
 	Assert(cvg_rel(relation) == NULL);
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
-	if (entry != NULL && entry->restored != NULL)
-		return entry->restored;
+	if (entry != NULL && entry->restored)
+		return entry->rel;
 	root = table_open(rootid, AccessShareLock);
 	reg.key_index = cvg_primary_key(root);
 	table_close(root, NoLock);
@@ -558,13 +515,12 @@ cvg_rel_restored(Relation relation)
 Oid
 cvg_rel_named(CvgSlice schema, CvgSlice table)
 {
-	Oid			nsp = get_namespace_oid(cvg_slice_string(schema), true);
-	Oid			relid = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(table), nsp) : InvalidOid;
+	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
 	RelEntry   *entry;
 
 	init_cache();
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
-	if (entry != NULL && entry->rel != NULL && entry->rel->rootid == relid)
+	if (entry != NULL && entry->rel != NULL && !entry->restored && entry->rootid == relid)
 		return relid;
 	return cvg_replicated_oid(schema, table);
 }

@@ -15,20 +15,14 @@
 
 #include "table/relinfo.h"
 
-/*
- * Info of a relation, NULL when it is not replicated.  The caller holds a
- * lock on it.  ERROR when the table has lost its _converge column or key.
- */
+/* Info of a locked relation; NULL if it is not replicated.  ERROR if it has lost its _converge column or its key. */
 extern CvgRel *cvg_rel(Relation rel);
 extern CvgRel *cvg_rel_by_oid(Oid relid);
 
-/* cvg_replicated_oid(), which a table that is in the cache does not need to ask. */
+/* Like cvg_replicated_oid(), but faster for a table that is cached. */
 extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
 
-/*
- * Info of a relation that is not replicated, as replicate() would have it: to find the
- * states that a dump has of its rows.  NULL if it has no primary key.
- */
+/* For finding the dumped states of a relation that is not replicated yet.  NULL if it has no primary key. */
 extern CvgRel *cvg_rel_restored(Relation rel);
 
 /* Does the text name a strategy, for any type? */

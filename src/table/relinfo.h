@@ -74,7 +74,7 @@ typedef struct CvgRel
 	int		   *members;		/* columns that belong to units, by unit and id */
 	int		   *first_member;	/* of each unit, and one more: the end of the last */
 	Oid			key_index;		/* in this relation: key, or birth index if keyless; 0 for a partitioned root */
-	struct CvgRelKey *keyinfo;	/* private: hashing and comparing keys */
+	struct CvgKeyColumn *keys;	/* private to relkey.c */
 	bool		has_strategies;
 	bool		has_text;		/* some column travels as text: use cvg_codec_enter */
 	bool		partitioned;
@@ -85,6 +85,8 @@ typedef struct CvgRel
 	uint64		none_quarantined;		/* see cvg_shelf_any_quarantined() */
 	struct ExprContext *partition_context;	/* private to capture.c, once a row was inserted: */
 	struct ExprState *partition_check;	/* what a row of this partition must be */
+	struct CvgGuards *guards;	/* private to guarded.c */
+	uint64		guards_version;
 	int			nsources;		/* private: catalog rows it was made of */
 	struct CvgRelSource *sources;
 	MemoryContext mcxt;			/* private */

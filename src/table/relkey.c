@@ -3,17 +3,15 @@
  * relkey.c
  *	  The key of a replicated table: bytes, values, hashing and comparing.
  *
- * A row is looked for by its key before anybody knows whether the column can have
- * it.  So keys are read without what a domain checks and without a declared length:
- * a row whose key violates these is found, merged and quarantined like any other
- * (invalid_value.h).
+ * We look a row up by its key before we know whether the column accepts that value.  So keys are read
+ * without domain checks and declared lengths, and a row whose key violates these is found, merged and
+ * quarantined like any other (invalid_value.h).
  *
- * An unreadable key is one of which there is no value here, as a number that is too large
- * or a label that an enum does not have yet.  No row of the table has it; on the
- * shelves it stands as text, after a NULL, which no other key has.  The text of a
- * value is the same whatever type has it.  So who has a value can look whether
- * something came for its key while there was none, and nobody needs to know when
- * that changed.  Their hashes are next to each other.
+ * An unreadable key has no value here at all: a number that is too large, say, or a label that an enum does
+ * not have yet.  No row of the table has it.  The shelves store it as a NULL, which no other key contains,
+ * followed by the text of its values.  That text does not depend on the type, so whoever has a value can
+ * check whether something arrived for its key while it was unreadable, without knowing when that changed.
+ * The hashes of unreadable keys are adjacent.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,12 +42,6 @@ typedef struct CvgKeyColumn
 /* Bits of a key's hash for what follows a leading number. */
 #define NUMBER_SHIFT	24
 
-struct CvgRelKey
-{
-	int			ncolumns;
-	CvgKeyColumn columns[FLEXIBLE_ARRAY_MEMBER];
-};
-
 /* Is this the equality of a type whose values are integers inside? */
 static bool
 is_number_eq(Oid eq)
@@ -75,7 +67,7 @@ number_value(const CvgKeyColumn *kc, Datum value)
 	}
 }
 
-/* Other types are rounded to what is declared, and keys with them. */
+/* Ignore a declared length.  Other typmods round a value, so they apply to keys too. */
 static int32
 key_typmod(const CvgCodec *codec)
 {
@@ -84,47 +76,54 @@ key_typmod(const CvgCodec *codec)
 }
 
 void
-cvg_rel_init_key(CvgRel *rel)
+cvg_key_scan_init(Relation index, int nkeys, ScanKeyData *keys)
 {
-	Relation	index;
-	int			n = rel->desc->nkeys;
-	int			i;
-
-	rel->keyinfo = palloc0(offsetof(struct CvgRelKey, columns) +
-						   sizeof(CvgKeyColumn) * Max(n, 1));
-	rel->keyinfo->ncolumns = n;
-	if (n == 0)
-		return;
-	index = index_open(rel->key_index, AccessShareLock);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < nkeys; i++)
 	{
-		CvgKeyColumn *kc = &rel->keyinfo->columns[i];
-		const CvgCodec *codec = &rel->columns[rel->desc->keycols[i]].codec;
-		Oid			opfamily = index->rd_opfamily[i];
 		Oid			intype = index->rd_opcintype[i];
-		Oid			op = get_opfamily_member(opfamily, intype, intype,
+		Oid			op = get_opfamily_member(index->rd_opfamily[i], intype, intype,
 											 BTEqualStrategyNumber);
-		TypeCacheEntry *tc = lookup_type_cache(codec->base, TYPECACHE_HASH_EXTENDED_PROC);
 
 		if (!OidIsValid(op))
 			elog(ERROR, "no equality operator for key column %d of \"%s\"", i + 1,
 				 RelationGetRelationName(index));
-		fmgr_info_cxt(get_opcode(op), &kc->eq, rel->mcxt);
+		ScanKeyEntryInitialize(&keys[i], 0, i + 1, BTEqualStrategyNumber,
+							   InvalidOid, index->rd_indcollation[i],
+							   get_opcode(op), (Datum) 0);
+	}
+}
+
+void
+cvg_rel_init_key(CvgRel *rel)
+{
+	ScanKeyData scankeys[CVG_MAX_KEY_COLUMNS];
+	Relation	index;
+
+	rel->keys = palloc0(sizeof(CvgKeyColumn) * rel->desc->nkeys);
+	if (rel->desc->nkeys == 0)
+		return;
+	index = index_open(rel->key_index, AccessShareLock);
+	cvg_key_scan_init(index, rel->desc->nkeys, scankeys);
+	index_close(index, AccessShareLock);
+	for (int i = 0; i < rel->desc->nkeys; i++)
+	{
+		CvgKeyColumn *kc = &rel->keys[i];
+		const CvgCodec *codec = &rel->columns[rel->desc->keycols[i]].codec;
+		Oid			hash = lookup_type_cache(codec->base, TYPECACHE_HASH_EXTENDED_PROC)->hash_extended_proc;
+
+		kc->eq = scankeys[i].sk_func;
+		kc->collation = scankeys[i].sk_collation;
 		kc->number = is_number_eq(kc->eq.fn_oid);
-		if (OidIsValid(tc->hash_extended_proc))
-			fmgr_info_cxt(tc->hash_extended_proc, &kc->hash, rel->mcxt);
-		kc->collation = index->rd_indcollation[i];
+		if (OidIsValid(hash))
+			fmgr_info(hash, &kc->hash);
 		cvg_codec_init(&kc->codec, codec->base, key_typmod(codec), rel->mcxt);
 	}
-	index_close(index, AccessShareLock);
 }
 
 void
 cvg_rel_key_values(CvgRel *rel, TupleTableSlot *slot, Datum *values)
 {
-	int			i;
-
-	for (i = 0; i < rel->desc->nkeys; i++)
+	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
 		bool		isnull;
 
@@ -140,9 +139,7 @@ cvg_rel_key_values(CvgRel *rel, TupleTableSlot *slot, Datum *values)
 void
 cvg_rel_put_key(CvgRel *rel, TupleTableSlot *slot, CvgBuf *out)
 {
-	int			i;
-
-	for (i = 0; i < rel->desc->nkeys; i++)
+	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
 		CvgRelColumn *col = &rel->columns[rel->desc->keycols[i]];
 		bool		isnull;
@@ -155,7 +152,7 @@ cvg_rel_put_key(CvgRel *rel, TupleTableSlot *slot, CvgBuf *out)
 static uint64
 hash_key_column(CvgRel *rel, int i, Datum value)
 {
-	CvgKeyColumn *kc = &rel->keyinfo->columns[i];
+	CvgKeyColumn *kc = &rel->keys[i];
 	CvgBuf		buf;
 	uint64		hash;
 
@@ -170,19 +167,17 @@ hash_key_column(CvgRel *rel, int i, Datum value)
 }
 
 /*
- * Bulk work goes through keys in order, or nearly so, and so should its
- * look-ups in the index on the hash: a leading number leads the hash as well,
- * and a birth is hashed to its stamp.
+ * Bulk work visits keys roughly in order, and its searches of the index on the hash should be in order too.
+ * So a leading number also leads the hash, and a birth hashes to its stamp.
  */
 int64
 cvg_key_hash(CvgRel *rel, const CvgKey *k)
 {
 	const Datum *values = k->values;
 	CvgSlice	key = k->bytes;
-	const CvgKeyColumn *first = rel->keyinfo->columns;
-	int			n = rel->keyinfo->ncolumns;
+	const CvgKeyColumn *first = rel->keys;
+	int			n = rel->desc->nkeys;
 	uint64		hash = 0;
-	int			i;
 
 	if (cvg_rel_key_is_unreadable(rel, key))
 		return CVG_ODD_KEYHASH + hash_bytes(key.data, key.len);
@@ -196,7 +191,7 @@ cvg_key_hash(CvgRel *rel, const CvgKey *k)
 	}
 	if (n == 1 && first->number)
 		return number_value(first, values[0]);
-	for (i = first->number ? 1 : 0; i < n; i++)
+	for (int i = first->number ? 1 : 0; i < n; i++)
 		hash = hash_combine64(hash, hash_key_column(rel, i, values[i]));
 	if (first->number)
 		hash = (uint64) number_value(first, values[0]) << NUMBER_SHIFT |
@@ -223,17 +218,16 @@ cvg_rel_key_datum(CvgRel *rel, int i, CvgValue value)
 {
 	bool		isnull;
 
-	return cvg_codec_get(&rel->keyinfo->columns[i].codec, value, &isnull);
+	return cvg_codec_get(&rel->keys[i].codec, value, &isnull);
 }
 
 void
 cvg_rel_decode_key(CvgRel *rel, CvgSlice key, Datum *values)
 {
 	CvgReader	r;
-	int			i;
 
 	cvg_reader_init(&r, key);
-	for (i = 0; i < rel->desc->nkeys; i++)
+	for (int i = 0; i < rel->desc->nkeys; i++)
 		values[i] = cvg_rel_key_datum(rel, i, next_key_value(rel, &r));
 }
 
@@ -257,8 +251,7 @@ void
 cvg_key_of_bytes(CvgRel *rel, CvgSlice bytes, CvgKey *key)
 {
 	key->bytes = bytes;
-	if (!(rel->desc->flags & CVG_DESC_KEYLESS))
-		cvg_rel_decode_key(rel, bytes, key->values);
+	cvg_rel_decode_key(rel, bytes, key->values);
 }
 
 bool
@@ -267,14 +260,16 @@ cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash)
 	CvgKey		key = {.bytes = bytes};
 	CvgReader	r;
 
-	cvg_reader_init(&r, bytes);
-	for (int i = 0; i < rel->desc->nkeys && !cvg_rel_key_is_unreadable(rel, bytes); i++)
-	{
-		if (cvg_codec_is_lost(&rel->keyinfo->columns[i].codec, next_key_value(rel, &r)))
-			return false;
-	}
 	if (!cvg_rel_key_is_unreadable(rel, bytes))
-		cvg_key_of_bytes(rel, bytes, &key);
+	{
+		cvg_reader_init(&r, bytes);
+		for (int i = 0; i < rel->desc->nkeys; i++)
+		{
+			if (cvg_codec_is_lost(&rel->keys[i].codec, next_key_value(rel, &r)))
+				return false;
+		}
+		cvg_rel_decode_key(rel, bytes, key.values);
+	}
 	*hash = cvg_key_hash(rel, &key);
 	return true;
 }
@@ -289,14 +284,13 @@ bool
 cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 {
 	CvgReader	r;
-	int			i;
 
 	if (cvg_rel_key_is_unreadable(rel, key))
 		return false;
 	cvg_reader_init(&r, key);
-	for (i = 0; i < rel->desc->nkeys; i++)
+	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
-		CvgKeyColumn *kc = &rel->keyinfo->columns[i];
+		CvgKeyColumn *kc = &rel->keys[i];
 		CvgValue	value = next_key_value(rel, &r);
 
 		/* a renamed label keeps its hash */
@@ -310,18 +304,16 @@ cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 bool
 cvg_rel_key_equal(CvgRel *rel, Datum *a, Datum *b)
 {
-	int			i;
-
-	for (i = 0; i < rel->keyinfo->ncolumns; i++)
+	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
-		if (!key_column_equal(&rel->keyinfo->columns[i], a[i], b[i]))
+		if (!key_column_equal(&rel->keys[i], a[i], b[i]))
 			return false;
 	}
 	return true;
 }
 
 /* ----------------------------------------------------------------
- *		Odd keys
+ *		Unreadable keys
  * ----------------------------------------------------------------
  */
 
@@ -346,14 +338,13 @@ cvg_rel_unreadable_key(CvgRel *rel, CvgSlice key)
 	int			nest = cvg_codec_enter();
 	CvgReader	r;
 	CvgBuf		out;
-	int			i;
 
 	cvg_reader_init(&r, key);
 	cvg_buf_init(&out);
 	cvg_put_value(&out, CVG_VALUE_NULL, NULL, 0);
-	for (i = 0; i < rel->desc->nkeys; i++)
+	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
-		CvgValue	value = value_as_text(&rel->keyinfo->columns[i], next_key_value(rel, &r));
+		CvgValue	value = value_as_text(&rel->keys[i], next_key_value(rel, &r));
 
 		cvg_put_value(&out, value.kind, value.bytes.data, value.bytes.len);
 	}
@@ -391,7 +382,7 @@ const char *
 cvg_rel_try_key(CvgRel *rel, CvgSlice key, Datum *values)
 {
 	Reading		reading = {rel, key, values};
-	const ErrorData *error = cvg_invalid_attempt(read_key, &reading);
+	const ErrorData *error = rel->desc->nkeys > 0 ? cvg_invalid_attempt(read_key, &reading) : NULL;
 
 	return error != NULL ? error->message : NULL;
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * relrow.c
- *	  Rows of replicated tables: state, image, and all of them.
+ *	  Rows of replicated tables: their states and images, and scans of whole tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -94,7 +94,7 @@ cvg_rel_set_state(const CvgRel *rel, TupleTableSlot *slot, Datum state)
 	slot->tts_isnull[rel->state_attnum - 1] = false;
 }
 
-/* The state, one of derived values, and so many more. */
+/* Make room for the state, one derived value, and "more" others. */
 static void
 init_replaced(CvgReplaced *replaced, int more)
 {
@@ -106,7 +106,6 @@ init_replaced(CvgReplaced *replaced, int more)
 	replaced->nulls = palloc(max * sizeof(bool));
 }
 
-/* Nobody has to look for more in the usual table. */
 void
 cvg_replaced_init(CvgReplaced *replaced, CvgRel *rel)
 {
@@ -139,12 +138,11 @@ cvg_rel_put_image(CvgRel *rel, TupleTableSlot *slot, const CvgInvalid *invalid, 
 {
 	const CvgDescriptor *desc = rel->desc;
 	int			n = 0;
-	int			i;
 
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 		n += (desc->columns[i].flags & CVG_COL_GENERATED) ? 0 : 1;
 	cvg_image_start(out, desc->hash, n);
-	for (i = 0; i < desc->ncolumns; i++)
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
 		const CvgInvalid *it = cvg_invalid_of(invalid, i);
 		bool		isnull;
@@ -164,35 +162,40 @@ cvg_rel_put_image(CvgRel *rel, TupleTableSlot *slot, const CvgInvalid *invalid, 
 }
 
 bool
-cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg)
+cvg_rel_scan(CvgRel *rel, Relation relation, Snapshot snapshot, CvgRowFn fn, void *arg)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	TupleTableSlot *slot = table_slot_create(relation, NULL);
 	TableScanDesc scan = cvg_table_beginscan(relation, snapshot);
-	MemoryContext context = AllocSetContextCreate(CurrentMemoryContext,
-												  "pg_converge row of a table",
-												  ALLOCSET_DEFAULT_SIZES);
-	MemoryContext old = MemoryContextSwitchTo(context);
-	int			nestlevel;
+	MemoryContext context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row of a table", ALLOCSET_DEFAULT_SIZES);
 	bool		go_on = true;
-	CvgAsOwner	outer;
 
-	outer = cvg_as_owner_begin(relation->rd_rel->relowner);
-	nestlevel = cvg_codec_enter();
 	while (go_on && table_scan_getnextslot(scan, ForwardScanDirection, slot))
 	{
+		MemoryContext old = MemoryContextSwitchTo(context);
+
 		CHECK_FOR_INTERRUPTS();
 		go_on = fn(rel, slot, arg);
+		MemoryContextSwitchTo(old);
 		MemoryContextReset(context);
 	}
-	cvg_codec_leave(nestlevel);
-	cvg_as_owner_end(&outer);
-	MemoryContextSwitchTo(old);
 	MemoryContextDelete(context);
 	table_endscan(scan);
 	ExecDropSingleTupleTableSlot(slot);
-	UnregisterSnapshot(snapshot);
 	return go_on;
+}
+
+bool
+cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgAsOwner	outer = cvg_as_owner_begin(relation->rd_rel->relowner);
+	int			nestlevel = cvg_codec_enter();
+	bool		all = cvg_rel_scan(rel, relation, snapshot, fn, arg);
+
+	cvg_codec_leave(nestlevel);
+	cvg_as_owner_end(&outer);
+	UnregisterSnapshot(snapshot);
+	return all;
 }
 
 /* ----------------------------------------------------------------
@@ -253,28 +256,7 @@ cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
 	return NULL;
 }
 
-bool
-cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit)
-{
-	uint32		present = rel->desc->columns[column].unit;
-
-	for (int i = 0; i < rel->nmoves; i++)
-	{
-		if (rel->moves[i].from == unit && rel->moves[i].to == present)
-			return true;
-	}
-	return unit == present;
-}
-
-/* ----------------------------------------------------------------
- *		From former units to the present ones
- * ----------------------------------------------------------------
- */
-
-/*
- * The unit that a column of the root is in now; 0 when it is dropped, or in
- * none.  Numbers of columns in "rel" may be those of a partition.
- */
+/* The present unit of a column, by its number in the root; 0 if it is dropped or has none. */
 static uint32
 present_unit(const CvgRel *rel, AttrNumber attnum)
 {
@@ -302,40 +284,24 @@ unit_since(const CvgRel *rel, uint32 unit, const CvgPastColumn *past, int npast)
 	return since;
 }
 
-/* Is it among the moves already? */
+/* Is there a move from this unit: to that one, or to any if "to" is NULL? */
 static bool
-has_move(const CvgUnitMove *moves, int n, CvgUnitMove move)
+has_move(const CvgUnitMove *moves, int n, uint32 from, const uint32 *to)
 {
 	for (int i = 0; i < n; i++)
 	{
-		if (moves[i].from == move.from && moves[i].to == move.to)
+		if (moves[i].from == from && (to == NULL || moves[i].to == *to))
 			return true;
 	}
 	return false;
 }
 
-/*
- * States are written back after moving, and then read again: no move may begin
- * where another ends.  So where two columns have exchanged their names, what was
- * written before stays with the names until each is written again.
- */
-static int
-drop_circles(CvgUnitMove *moves, int n)
+bool
+cvg_earlier_unit(const CvgRel *rel, int column, uint32 unit)
 {
-	int			kept = 0;
-	int			j;
+	uint32		present = rel->desc->columns[column].unit;
 
-	for (int i = 0; i < n; i++)
-	{
-		for (j = 0; j < n; j++)
-		{
-			if (moves[i].to != 0 && moves[j].from == moves[i].to)
-				break;
-		}
-		if (j == n)
-			moves[kept++] = moves[i];
-	}
-	return kept;
+	return unit == present || has_move(rel->moves, rel->nmoves, unit, &present);
 }
 
 static int
@@ -349,9 +315,9 @@ cvg_history_moves(const CvgRel *rel, int *n)
 {
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(rel->rootid, &npast);
-	CvgUnitMove *moves = npast > 0 ? palloc(sizeof(CvgUnitMove) * npast) : NULL;
+	CvgUnitMove *moves = palloc(sizeof(CvgUnitMove) * npast);
+	int			found = 0;
 
-	*n = 0;
 	for (int i = 0; i < npast; i++)
 	{
 		CvgUnitMove move = {past[i].unit, present_unit(rel, past[i].attnum), 0};
@@ -359,27 +325,35 @@ cvg_history_moves(const CvgRel *rel, int *n)
 		if (move.from == 0 || move.from == move.to)
 			continue;
 		move.before = unit_since(rel, move.from, past, npast);
-		/* of a dropped column whose name nobody has: it does no harm */
+		/* the unit of a dropped column is harmless until its name is reused */
 		if (move.to == 0 && move.before == 0)
 			continue;
-		/* the unit is as old as this: nothing was written before */
+		/* the present column had the unit first, so there are no earlier writes */
 		if (move.before != 0 && move.before <= past[i].since)
 			continue;
-		if (!has_move(moves, *n, move))
-			moves[(*n)++] = move;
+		if (!has_move(moves, found, move.from, &move.to))
+			moves[found++] = move;
 	}
-	*n = drop_circles(moves, *n);
-	if (*n > 1)
-		qsort(moves, *n, sizeof(CvgUnitMove), by_before);
+
+	/*
+	 * States are written back after moving, and then read again, so no move may begin where another ends.  If
+	 * two columns have exchanged names, earlier writes stay with the names until each column is written again.
+	 */
+	*n = 0;
+	for (int i = 0; i < found; i++)
+	{
+		if (moves[i].to == 0 || !has_move(moves, found, moves[i].to, NULL))
+			moves[(*n)++] = moves[i];
+	}
+	qsort(moves, *n, sizeof(CvgUnitMove), by_before);
 	return *n > 0 ? moves : NULL;
 }
 
 /* ----------------------------------------------------------------
  *		Emptying a table
  *
- * The statement TRUNCATE would run triggers with the rights of who gives it, and refuse a
- * table that others refer to unless they are truncated with it.  So its steps are taken
- * here one by one, as the table's owner.
+ * A TRUNCATE statement would run triggers with the rights of its caller, and refuse a table that others
+ * refer to unless they are truncated too.  So we take its steps ourselves, as the table's owner.
  * ----------------------------------------------------------------
  */
 
@@ -401,7 +375,7 @@ replace_files(Relation rel)
 	pgstat_count_truncate(rel);
 }
 
-/* For subscriptions of the server's own. */
+/* Tell logical decoding. */
 static void
 log_logically(Relation rel)
 {

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * relrow.h
- *	  Rows of replicated tables: state, image, and all of them.
+ *	  Rows of replicated tables: their states and images, and scans of whole tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,9 +16,8 @@
 #include "table/states.h"
 
 /*
- * The state of a row, in the present units, in the current context; empty if it has
- * none.  Where it is kept outside the table (states.h) it is that of now, as good as the
- * caller's hold on the row, or that which belongs to a snapshot's version.
+ * The state of a row, in the present units; empty if it has none.  A state outside the table (states.h) is the
+ * latest one, which stays valid only while the caller holds the row, or the one that the snapshot sees.
  */
 extern CvgSlice cvg_rel_state(CvgRel *rel, TupleTableSlot *slot);
 extern CvgSlice cvg_rel_state_as_of(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot);
@@ -30,15 +29,15 @@ extern void cvg_rel_find_entry(CvgRel *rel, const CvgKey *key, Snapshot snapshot
 /* A state that was kept elsewhere than in the row, in the present units. */
 extern CvgSlice cvg_rel_present_state(const CvgRel *rel, CvgSlice state);
 
-/* A state after some moves of units; the same bytes if there is nothing to move. */
+/* Apply moves of units to a state.  Returns the input if nothing moves. */
 extern CvgSlice cvg_rel_move_units(const CvgRel *rel, CvgSlice state, const CvgUnitMove *moves, int n);
 
-/* Give a row that is being made its state, if that is in the row; it lives as long as the slot's values. */
+/* Set the state column of a virtual slot, if the table has one.  The state must live as long as the slot's values. */
 extern void cvg_rel_set_state(const CvgRel *rel, TupleTableSlot *slot, Datum state);
 
 /* ---- rows that are written anew ---- */
 
-/* Columns of a row that is being written whose values are to be others. */
+/* New values for some columns of a row that is being written. */
 typedef struct CvgReplaced
 {
 	int			n;
@@ -47,42 +46,35 @@ typedef struct CvgReplaced
 	bool	   *nulls;
 } CvgReplaced;
 
-/* None yet; with room for all that a write to such a row replaces, and the state. */
+/* Start an empty list, with room for the state and for all columns that merge. */
 extern void cvg_replaced_init(CvgReplaced *replaced, CvgRel *rel);
 extern void cvg_replaced_init_all(CvgReplaced *replaced, CvgRel *rel);	/* any column may be replaced */
 extern void cvg_replaced_add(CvgReplaced *replaced, AttrNumber attnum, Datum value,
 							 bool isnull);
 
-/* The row gets this state, which is copied. */
+/* Add a copy of the state. */
 extern void cvg_replaced_state(CvgReplaced *replaced, AttrNumber state_attnum, CvgSlice state);
 
 /* ---- whole rows ---- */
 
-/*
- * Append a whole row as an image (all stored columns, key included).  invalid:
- * values that are not in the slot, for the columns cannot have them.
- */
+/* Append the image of a row: all stored columns, with the key.  The invalid values override those in the slot. */
 struct CvgInvalid;
 extern void cvg_rel_put_image(CvgRel *rel, TupleTableSlot *slot, const struct CvgInvalid *invalid,
 							  CvgBuf *out);
 
-/* What to do with a row; false: go no further. */
+/* Called for each row, in a memory context that is reset afterwards.  Returns false to stop the scan. */
 typedef bool (*CvgRowFn) (CvgRel *rel, TupleTableSlot *slot, void *arg);
 
-/*
- * Call fn for every row of one relation that is committed or ours, in a memory
- * context that is reset after each.  The caller's lock keeps writers out.
- * False if fn did not want to see all.
- */
+/* Call fn for each row of one relation that the snapshot sees.  Returns false if fn stopped it. */
+extern bool cvg_rel_scan(CvgRel *rel, Relation relation, Snapshot snapshot, CvgRowFn fn, void *arg);
+
+/* Scan the latest rows, as the owner and inside cvg_codec_enter().  The caller's lock keeps writers out. */
 extern bool cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg);
 
 /* TRUNCATE ONLY, whatever foreign keys refer to the table: the caller fills it again in this transaction. */
 extern void cvg_truncate(Oid relid);
 
-/*
- * The moves that bring what a row state says of former units of a table to the present ones; NULL if there are none.
- * Those with "before" come last, since rows in the table do not need them.
- */
+/* The moves from former units to the present ones, or NULL.  Those with "before" come last: live rows do not need them. */
 extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, int *n);
 
 /*

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * rowhash.c
- *	  All rows of a table by a hash that is the same on all nodes.
+ *	  Hashing the rows of a table so that all nodes get the same result.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,9 +34,10 @@ typedef struct Hashing
 	bool		gives_way;
 	TimestampTz looked_at;
 	uint64		rows;
-	MemoryContext row_mcxt;
 	CvgRowHashFn fn;
 	void	   *arg;
+	int		   *order;			/* the columns to hash */
+	int			ncolumns;
 } Hashing;
 
 /* Column indexes of a descriptor by name, generated ones left out. */
@@ -77,37 +78,6 @@ order_value(CvgBuf *out, size_t start, CvgSlice form)
 	cvg_put_value(out, ordered.kind, ordered.bytes.data, ordered.bytes.len);
 }
 
-/* The portable form of a row; returns its key. */
-static CvgSlice
-put_row(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot, const int *order, int n, CvgBuf *out)
-{
-	CvgSlice	state = cvg_rel_state_as_of(rel, slot, snapshot);
-	CvgBuf		key;
-	CvgBuf		part;
-
-	cvg_buf_init(&key);
-	if (rel->desc->flags & CVG_DESC_KEYLESS)
-		cvg_rowstate_birth_bytes(state, &key);
-	else
-		cvg_rel_put_key(rel, slot, &key);
-	cvg_put_slice(out, cvg_buf_slice(&key));
-	cvg_buf_init(&part);
-	cvg_rowstate_clock(state, &part);
-	cvg_put_slice(out, cvg_buf_slice(&part));
-	for (int i = 0; i < n; i++)
-	{
-		CvgRelColumn *col = &rel->columns[order[i]];
-		bool		isnull;
-		Datum		value = slot_getattr(slot, col->attnum, &isnull);
-		size_t		start = out->len;
-
-		cvg_codec_put(&col->codec, value, isnull, out);
-		if (col->codec.text)
-			order_value(out, start, rel->desc->columns[order[i]].type_name);
-	}
-	return cvg_buf_slice(&key);
-}
-
 /* ERROR if a command waits for the table.  Only ALTER TABLE and the like have to wait for a reader. */
 static void
 give_way(Hashing *h)
@@ -129,54 +99,61 @@ give_way(Hashing *h)
 				 errhint("Compare again when it is done.")));
 }
 
-static void
-hash_leaf(Relation rel, Hashing *h)
+/* A CvgRowFn: hash the portable form of a row. */
+static bool
+hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	CvgRel	   *info = cvg_rel(rel);
-	TupleTableSlot *slot = table_slot_create(rel, NULL);
-	TableScanDesc rows = cvg_table_beginscan(rel, h->snapshot);
-	int			n;
-	int		   *order = columns_by_name(info->desc, &n);
+	Hashing    *h = arg;
+	CvgSlice	state = cvg_rel_state_as_of(rel, slot, h->snapshot);
+	CvgBuf		key;
+	CvgBuf		clock;
+	CvgBuf		row;
 
-	while (table_scan_getnextslot(rows, ForwardScanDirection, slot))
+	cvg_buf_init(&key);
+	cvg_buf_init(&clock);
+	cvg_buf_init(&row);
+	if (rel->desc->flags & CVG_DESC_KEYLESS)
+		cvg_rowstate_birth_bytes(state, &key);
+	else
+		cvg_rel_put_key(rel, slot, &key);
+	cvg_rowstate_clock(state, &clock);
+	cvg_put_slice(&row, cvg_buf_slice(&key));
+	cvg_put_slice(&row, cvg_buf_slice(&clock));
+	for (int i = 0; i < h->ncolumns; i++)
 	{
-		MemoryContext old = MemoryContextSwitchTo(h->row_mcxt);
-		CvgBuf		row;
-		CvgSlice	key;
+		CvgRelColumn *col = &rel->columns[h->order[i]];
+		bool		isnull;
+		Datum		value = slot_getattr(slot, col->attnum, &isnull);
+		size_t		start = row.len;
 
-		CHECK_FOR_INTERRUPTS();
-		cvg_buf_init(&row);
-		key = put_row(info, slot, h->snapshot, order, n, &row);
-		h->fn(key, XXH3_128bits(row.data, row.len), h->arg);
-		give_way(h);
-		MemoryContextSwitchTo(old);
-		MemoryContextReset(h->row_mcxt);
+		cvg_codec_put(&col->codec, value, isnull, &row);
+		if (col->codec.text)
+			order_value(&row, start, rel->desc->columns[h->order[i]].type_name);
 	}
-	table_endscan(rows);
-	ExecDropSingleTupleTableSlot(slot);
+	h->fn(cvg_buf_slice(&key), XXH3_128bits(row.data, row.len), h->arg);
+	give_way(h);
+	return true;
 }
 
 void
 cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn, void *arg)
 {
-	Hashing		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, NULL, fn, arg};
+	Hashing		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, fn, arg};
 	List	   *relids = find_all_inheritors(RelationGetRelid(root), AccessShareLock, NULL);
 	CvgAsOwner	outer = cvg_as_owner_begin(root->rd_rel->relowner);
 	int			nest = cvg_rel_codec_enter(cvg_rel(root));
 
-	h.row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row to hash",
-										  ALLOCSET_DEFAULT_SIZES);
+	h.order = columns_by_name(cvg_rel(root)->desc, &h.ncolumns);
 	foreach_oid(relid, relids)
 	{
 		Relation	rel = table_open(relid, NoLock);
 
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
-			hash_leaf(rel, &h);
+			(void) cvg_rel_scan(cvg_rel(rel), rel, snapshot, hash_row, &h);
 		table_close(rel, NoLock);
 	}
 	cvg_codec_leave(nest);
 	cvg_as_owner_end(&outer);
-	MemoryContextDelete(h.row_mcxt);
 }
 
 uint64

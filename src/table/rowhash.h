@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * rowhash.h
- *	  All rows of a table by a hash that is the same on all nodes.
+ *	  Hashing the rows of a table so that all nodes get the same result.
  *
  * A row is hashed in its portable form (what would be sent to a peer): key, row clock,
  * and the stored columns by name, so that neither encodings nor the order of columns nor

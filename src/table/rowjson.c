@@ -25,6 +25,7 @@ make_text(const char *value)
 					 value != NULL ? CStringGetTextDatum(value) : (Datum) 0, value == NULL, false);
 }
 
+/* Append a column's name and value to the arguments of jsonb_build_object(). */
 static List *
 json_add(List *members, Form_pg_attribute att, Datum value, bool isnull)
 {
@@ -32,12 +33,6 @@ json_add(List *members, Form_pg_attribute att, Datum value, bool isnull)
 									att->attlen, value, isnull, att->attbyval);
 
 	return lappend(lappend(members, make_text(NameStr(att->attname))), content);
-}
-
-static List *
-json_add_text(List *members, const char *name, const char *value)
-{
-	return lappend(lappend(members, make_text(name)), make_text(value));
 }
 
 /* jsonb_build_object(...) takes the types of its arguments from the call's expression. */
@@ -111,8 +106,8 @@ read_with_invalid(Reading *r)
 		r->from = i;
 		r->until = i + 1;
 		if (cvg_invalid_attempt(read_columns, r) != NULL)
-			r->members = json_add_text(r->members, cvg_slice_string(name),
-										   value.kind == CVG_VALUE_TEXT ? cvg_slice_string(value.bytes) : NULL);
+			r->members = lappend(lappend(r->members, make_text(cvg_slice_string(name))),
+								 make_text(value.kind == CVG_VALUE_TEXT ? cvg_slice_string(value.bytes) : NULL));
 	}
 }
 
@@ -157,15 +152,11 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 {
 	Datum		values[CVG_MAX_KEY_COLUMNS];
 	List	   *members = NIL;
-	int			nest;
-	bool		odd;
+	int			nest = cvg_rel_codec_enter(rel);
+	bool		unreadable = cvg_rel_try_key(rel, key, values) != NULL;
 
-	if (rel->desc->flags & CVG_DESC_KEYLESS)
-		return (Datum) 0;
-	nest = cvg_rel_codec_enter(rel);
-	odd = cvg_rel_try_key(rel, key, values) != NULL;
 	cvg_codec_leave(nest);
-	for (int i = 0; i < rel->desc->nkeys && !odd; i++)
+	for (int i = 0; i < rel->desc->nkeys && !unreadable; i++)
 		members = json_add(members, TupleDescAttr(RelationGetDescr(relation),
 													  rel->columns[rel->desc->keycols[i]].attnum - 1),
 							   values[i], false);

@@ -52,14 +52,13 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-/* converge.states, as in states.sql: in an order that leaves no gaps */
+/* The columns, in an order that needs no padding. */
 enum
 {
 	STATE_KEYHASH = 1,
 	STATE_RELID,
 	STATE_KEY,
-	STATE_STATE,
-	STATE_COLUMNS = STATE_STATE
+	STATE_STATE
 };
 
 /* The entry with the empty key is the first of its relation. */
@@ -76,15 +75,6 @@ get_bytes(HeapTuple tuple, AttrNumber attnum, TupleDesc desc, bool copy)
 	return copy ? cvg_datum_slice_copy(value) : cvg_datum_slice(value);
 }
 
-/* Are the keys equal according to their own operators? */
-static bool
-is_key(CvgRel *rel, const CvgKey *key, CvgSlice bytes)
-{
-	if (cvg_slice_eq(bytes, key->bytes))
-		return true;
-	return bytes.len > 0 && key->bytes.len > 0 && cvg_rel_key_matches(rel, bytes, key->values);
-}
-
 /* What is looked for: the entry of a relation and a key.  rel is not needed for the empty one. */
 typedef struct Wanted
 {
@@ -94,11 +84,14 @@ typedef struct Wanted
 	const CvgKey *key;
 } Wanted;
 
-/* The row is one of the relation and the hash: take it if it has the key. */
+/* Take a row with the right relation and hash if its key is equal, by the key's own operators. */
 static bool
 take_entry(const Wanted *wanted, HeapTuple tuple, TupleDesc desc, CvgStateEntry *entry)
 {
-	if (!is_key(wanted->rel, wanted->key, get_bytes(tuple, STATE_KEY, desc, false)))
+	CvgSlice	key = get_bytes(tuple, STATE_KEY, desc, false);
+
+	if (!cvg_slice_eq(key, wanted->key->bytes) &&
+		(key.len == 0 || wanted->key->bytes.len == 0 || !cvg_rel_key_matches(wanted->rel, key, wanted->key->values)))
 		return false;
 	entry->tid = tuple->t_self;
 	entry->state = get_bytes(tuple, STATE_STATE, desc, true);
@@ -177,7 +170,7 @@ find_by_index(Relation states, const Wanted *wanted, Snapshot snapshot, CvgState
 	return found;
 }
 
-/* Look for an entry.  lockmode: stays on the table if it is one for writers. */
+/* Look for an entry.  A writer's lock on the table is kept. */
 static bool
 find_entry(const Wanted *wanted, Snapshot snapshot, LOCKMODE lockmode, CvgStateEntry *entry)
 {
@@ -192,21 +185,15 @@ find_entry(const Wanted *wanted, Snapshot snapshot, LOCKMODE lockmode, CvgStateE
 	return found;
 }
 
-/* A new entry, or another version of the one at a place. */
+/* Update the entry at tid, or insert one if tid is invalid. */
 static void
 put_entry(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, ItemPointer tid)
 {
 	Relation	states = table_open(cvg_table_oid(CVG_T_STATES), RowExclusiveLock);
-	Datum		values[STATE_COLUMNS];
-	bool		nulls[STATE_COLUMNS] = {false};
-	HeapTuple	tuple;
+	Datum		values[] = {Int64GetDatum(keyhash), ObjectIdGetDatum(relid), cvg_varlena_copy(key), cvg_varlena_copy(state)};
+	bool		nulls[] = {false, false, false, state.len == 0};
+	HeapTuple	tuple = cvg_meta_form_tuple(states, values, nulls, lengthof(values));
 
-	values[STATE_RELID - 1] = ObjectIdGetDatum(relid);
-	values[STATE_KEYHASH - 1] = Int64GetDatum(keyhash);
-	values[STATE_KEY - 1] = cvg_varlena_copy(key);
-	values[STATE_STATE - 1] = cvg_varlena_copy(state);
-	nulls[STATE_STATE - 1] = state.len == 0;
-	tuple = cvg_meta_form_tuple(states, values, nulls, STATE_COLUMNS);
 	if (ItemPointerIsValid(tid))
 		cvg_meta_update_tuple(states, tid, tuple);
 	else
@@ -267,7 +254,7 @@ cvg_states_begin(Oid relid, CvgSlice first)
 {
 	ItemPointerData tid;
 
-	/* what may be left of a former time */
+	/* entries may be left from an earlier time */
 	cvg_rows_delete_all(CVG_T_STATES, relid);
 	ItemPointerSetInvalid(&tid);
 	put_entry(relid, DEFAULT_KEYHASH, cvg_slice(NULL, 0), first, &tid);
@@ -296,30 +283,14 @@ cvg_states_clear(Oid relid)
 void
 cvg_states_each(Oid relid, CvgStateFn fn, void *arg)
 {
-	CvgRows		rows;
-
-	cvg_rows_begin(&rows, CVG_T_STATES, relid, AccessShareLock);
-	while (cvg_rows_next(&rows))
+	cvg_foreach_row(rows, CVG_T_STATES, relid, AccessShareLock)
 	{
-		bool		isnull;
-		Datum		state = heap_getattr(rows.tuple, STATE_STATE, RelationGetDescr(rows.rel), &isnull);
+		Datum		state = cvg_rows_get(&rows, STATE_STATE);
 
 		CHECK_FOR_INTERRUPTS();
-		if (!isnull)
+		if (state != (Datum) 0)
 			fn(state, arg);
 	}
-	cvg_rows_end(&rows);
-}
-
-static void
-write_hash(const CvgRows *rows, int64 hash)
-{
-	int			column = STATE_KEYHASH;
-	Datum		value = Int64GetDatum(hash);
-	bool		isnull = false;
-
-	cvg_meta_update_tuple(rows->rel, &rows->tuple->t_self,
-						  heap_modify_tuple_by_cols(rows->tuple, RelationGetDescr(rows->rel), 1, &column, &value, &isnull));
 }
 
 /* Does the first entry have the right hash for its key?  With "mend", correct all entries. */
@@ -343,7 +314,7 @@ look_at_hashes(CvgRel *rel, bool mend)
 		right = !known || hash == DatumGetInt64(cvg_rows_get(&rows, STATE_KEYHASH));
 		MemoryContextSwitchTo(old);
 		if (mend && !right)
-			write_hash(&rows, hash);
+			cvg_rows_set(&rows, STATE_KEYHASH, Int64GetDatum(hash));
 		MemoryContextReset(mcxt);
 	}
 	cvg_rows_end(&rows);
@@ -406,7 +377,7 @@ cvg_states_any_new(Oid relid)
 						   "(SELECT relid FROM pg_catalog.pg_partition_tree($1))) LIMIT 1", "o", relid) > 0;
 }
 
-/* Nobody keeps row states of this relation there: a condition on $1, or on t.relid. */
+/* The condition that a relation is gone, or does not keep its states here. */
 #define HAS_NO_STATES(relid) \
 	"NOT (EXISTS (SELECT FROM pg_class c WHERE c.oid = " relid ") AND EXISTS (SELECT FROM converge.states d" \
 	" WHERE d.relid::oid = " relid " AND d.keyhash = int8 '-9223372036854775808' AND d.key = ''))"

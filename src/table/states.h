@@ -18,14 +18,14 @@
 /* What is known of one row. */
 typedef struct CvgStateEntry
 {
-	ItemPointerData tid;		/* not valid: there is no entry for it */
-	CvgSlice	state;			/* then that of all rows without; it may be empty */
+	ItemPointerData tid;		/* invalid if the row has no entry */
+	CvgSlice	state;			/* or else the relation's default, which may be empty */
 	bool		ours;			/* this transaction has written it */
 } CvgStateEntry;
 
 /* ---- tables ---- */
 
-/* Are the states of a relation kept here?  first, which may be NULL: of rows without an entry. */
+/* Are the states of a relation kept here?  *first, if given, is set to the state of rows without an entry. */
 extern bool cvg_states_outside(Oid relid, CvgSlice *first);
 
 /*
@@ -35,7 +35,7 @@ extern bool cvg_states_outside(Oid relid, CvgSlice *first);
 extern void cvg_states_begin(Oid relid, CvgSlice first);
 extern void cvg_states_end(Oid relid);
 
-/* Delete the entries of all its rows: none is left. */
+/* Delete all entries of a relation that has been emptied. */
 extern void cvg_states_clear(Oid relid);
 
 /* Call fn for the state of each entry that has one, as it is stored. */
@@ -67,10 +67,7 @@ extern void cvg_states_drop_left(int max);
 
 /* ---- rows ---- */
 
-/*
- * snapshot NULL: as it is now, our own changes included.  The state is a copy in the
- * current context, as it was written.
- */
+/* Find an entry and copy its state as stored.  A NULL snapshot finds the latest, including our own changes. */
 extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry);
 
 /*

@@ -36,7 +36,7 @@
 /* ----------------------------------------------------------------
  *		Former names of members: enum labels, and attributes of composite types
  *
- * The catalogs forget them, so we keep them in a security label on the type, which dumps include (dump.c).
+ * The catalogs forget them, so we keep them in a security label on the type, which dumps include (catalog/dump.c).
  * It lists, in order, each name that a member gave up and that member's current name.  This lets us number
  * the members that had a name, as we do columns (core/gossip/columns.h): first those that gave it up, then
  * the one that has it.
@@ -116,16 +116,17 @@ cvg_labels_note(Node *stmt)
 	}
 }
 
-static bool
-has_member(Oid type, const char *name)
+bool
+cvg_type_has_member(Oid type, const char *name)
 {
 	if (get_typtype(type) == TYPTYPE_ENUM)
 		return SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(type), CStringGetDatum(name));
 	return get_attnum(get_typ_typrelid(type), name) != InvalidAttrNumber;
 }
 
-const char *
-cvg_member_named(Oid type, const char *name, int n)
+/* The current name of the n-th member that had this name: empty if it was dropped, NULL if there were fewer. */
+static const char *
+member_named(Oid type, const char *name, int n)
 {
 	List	   *seen = NIL;
 
@@ -140,38 +141,19 @@ cvg_member_named(Oid type, const char *name, int n)
 			return former->present;
 		seen = lappend(seen, makeString(former->present));
 	}
-	return n == 1 && !list_member(seen, makeString(pstrdup(name))) && has_member(type, name) ? name : NULL;
+	return n == 1 && !list_member(seen, makeString(pstrdup(name))) && cvg_type_has_member(type, name) ? name : NULL;
 }
 
-int
-cvg_member_number(Oid type, const char *name)
+/* The number of a current member among those that had its name. */
+static int
+member_number(Oid type, const char *name)
 {
 	const char *member;
 	int			n = 1;
 
-	while ((member = cvg_member_named(type, name, n)) != NULL && strcmp(member, name) != 0)
+	while ((member = member_named(type, name, n)) != NULL && strcmp(member, name) != 0)
 		n++;
 	return n;
-}
-
-static int
-compare_names(const ListCell *a, const ListCell *b)
-{
-	return strcmp(lfirst(a), lfirst(b));
-}
-
-List *
-cvg_former_names(Oid type)
-{
-	List	   *names = NIL;
-	List	   *result = NIL;
-
-	foreach_ptr(Former, former, read_formers(type))
-		names = list_append_unique(names, makeString(former->name));
-	foreach_node(String, name, names)
-		result = lappend(result, strVal(name));
-	list_sort(result, compare_names);
-	return result;
 }
 
 Oid
@@ -180,7 +162,7 @@ cvg_former_label(Oid type, const char *label)
 	const char *present = NULL;
 	const char *member;
 
-	for (int n = 1; (member = cvg_member_named(type, label, n)) != NULL; n++)
+	for (int n = 1; (member = member_named(type, label, n)) != NULL; n++)
 		present = member;
 	if (present == NULL)
 		return InvalidOid;
@@ -263,50 +245,58 @@ cvg_table_name(const char *schema, const char *table)
  * ----------------------------------------------------------------
  */
 
-static void
-append_member(StringInfo out, Oid type, const char *name)
-{
-	int			number = cvg_member_number(type, name);
-
-	append_name(out, name);
-	if (number > 1)
-		appendStringInfo(out, "=%d", number);
-}
-
-static void
-append_attributes(StringInfo out, Oid type)
+/* The attributes of a composite type, as String nodes. */
+static List *
+attribute_names(Oid type)
 {
 	TupleDesc	desc = lookup_rowtype_tupdesc(type, -1);
-	char		separator = '(';
+	List	   *names = NIL;
 
 	for (int i = 0; i < desc->natts; i++)
 	{
-		if (TupleDescAttr(desc, i)->attisdropped)
-			continue;
-		appendStringInfoChar(out, separator);
-		append_member(out, type, NameStr(TupleDescAttr(desc, i)->attname));
-		separator = ',';
+		if (!TupleDescAttr(desc, i)->attisdropped)
+			names = lappend(names, makeString(pstrdup(NameStr(TupleDescAttr(desc, i)->attname))));
 	}
-	appendStringInfoString(out, separator == '(' ? "()" : ")");
 	ReleaseTupleDesc(desc);
+	return names;
+}
+
+static int
+compare_names(const ListCell *a, const ListCell *b)
+{
+	return strcmp(strVal(lfirst(a)), strVal(lfirst(b)));
+}
+
+/* The labels of an enum that other values had before, as sorted String nodes. */
+static List *
+reused_labels(Oid type)
+{
+	List	   *names = NIL;
+
+	foreach_ptr(Former, former, read_formers(type))
+	{
+		if (cvg_type_has_member(type, former->name) && member_number(type, former->name) > 1)
+			names = list_append_unique(names, makeString(former->name));
+	}
+	list_sort(names, compare_names);
+	return names;
 }
 
 static void
-append_labels(StringInfo out, Oid type)
+append_members(StringInfo out, Oid type, List *names, const char *brackets)
 {
-	char		separator = '{';
-
-	foreach_ptr(char, label, cvg_former_names(type))
+	appendStringInfoChar(out, brackets[0]);
+	foreach_node(String, name, names)
 	{
-		if (!SearchSysCacheExists2(ENUMTYPOIDNAME, ObjectIdGetDatum(type), CStringGetDatum(label)) ||
-			cvg_member_number(type, label) == 1)
-			continue;
-		appendStringInfoChar(out, separator);
-		append_member(out, type, label);
-		separator = ',';
+		int			number = member_number(type, strVal(name));
+
+		if (name != linitial(names))
+			appendStringInfoChar(out, ',');
+		append_name(out, strVal(name));
+		if (number > 1)
+			appendStringInfo(out, "=%d", number);
 	}
-	if (separator == ',')
-		appendStringInfoChar(out, '}');
+	appendStringInfoChar(out, brackets[1]);
 }
 
 CvgSlice
@@ -316,6 +306,7 @@ cvg_type_form(Oid type)
 	Oid			element = get_element_type(type);
 	Oid			single = OidIsValid(element) ? element : type;
 	Oid			base = getBaseType(single);
+	List	   *labels = type_is_enum(single) ? reused_labels(single) : NIL;
 	StringInfoData out;
 
 	if (single < FirstUnpinnedObjectId)
@@ -330,10 +321,10 @@ cvg_type_form(Oid type)
 		appendBinaryStringInfo(&out, (const char *) form.data, form.len);
 	}
 	else if (get_typtype(single) == TYPTYPE_COMPOSITE)
-		append_attributes(&out, single);
-	else if (get_typtype(single) == TYPTYPE_ENUM)
-		append_labels(&out, single);
-	/* too long to be sent: equal forms are still equal */
+		append_members(&out, single, attribute_names(single), "()");
+	else if (labels != NIL)
+		append_members(&out, single, labels, "{}");
+	/* a form that is too long to send is hashed, so equal forms stay equal */
 	if (out.len > CVG_MAX_NAME)
 	{
 		uint64		hash = hash_bytes_extended((const unsigned char *) out.data, out.len, 0);
@@ -356,9 +347,7 @@ cvg_type_of_form(CvgSlice form)
 
 	if (list_length(names) > 1)
 		schema = get_namespace_oid(strVal(linitial(names)), true);
-	type = OidIsValid(schema) ?
-		GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid, CStringGetDatum(strVal(llast(names))),
-						ObjectIdGetDatum(schema)) : InvalidOid;
+	type = GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid, CStringGetDatum(strVal(llast(names))), ObjectIdGetDatum(schema));
 	return array && OidIsValid(type) ? get_array_type(type) : type;
 }
 
@@ -417,7 +406,7 @@ cvg_form_is_other(Oid whole, CvgSlice form, bool *known)
 		cvg_type_same(here, there) || !cvg_slice_eq(cvg_type_bare(here), cvg_type_bare(there)))
 		return false;
 	foreach_ptr(Member, member, read_members(there))
-		*known &= cvg_member_named(type, member->name, member->number) != NULL;
+		*known &= member_named(type, member->name, member->number) != NULL;
 	return true;
 }
 
@@ -426,7 +415,7 @@ cvg_form_is_other(Oid whole, CvgSlice form, bool *known)
  * ----------------------------------------------------------------
  */
 
-/* Past a field: at the comma or parenthesis after it, or at the end of the text. */
+/* Return the comma or parenthesis after a field, or the end of the text. */
 static const char *
 skip_field(const char *p)
 {
@@ -437,7 +426,7 @@ skip_field(const char *p)
 		if (*p == '\\' && p[1] != '\0')
 			p++;
 		else if (*p == '"')
-			quoted = !quoted;	/* a doubled one ends and begins */
+			quoted = !quoted;	/* a doubled quote toggles it twice */
 	}
 	return p;
 }
@@ -486,35 +475,31 @@ cvg_present_composite(Oid type, const char *literal)
 	return buf.data;
 }
 
-/* Each attribute gets the field of the member that it was there. */
+/* Rearrange a row literal that was written with these members for the present attributes. */
 static char *
 translate_row(Oid type, List *members, const char *literal)
 {
-	TupleDesc	desc = lookup_rowtype_tupdesc(type, -1);
 	List	   *fields = split_fields(literal);
 	char		separator = '(';
 	StringInfoData out;
 
 	initStringInfo(&out);
-	for (int i = 0; i < desc->natts; i++)
+	foreach_node(String, name, attribute_names(type))
 	{
 		ListCell   *field;
 		ListCell   *lc;
 
-		if (TupleDescAttr(desc, i)->attisdropped)
-			continue;
 		appendStringInfoChar(&out, separator);
 		separator = ',';
 		forboth(lc, members, field, fields)
 		{
 			const Member *member = lfirst(lc);
-			const char *present = cvg_member_named(type, member->name, member->number);
+			const char *present = member_named(type, member->name, member->number);
 
-			if (present != NULL && strcmp(present, NameStr(TupleDescAttr(desc, i)->attname)) == 0)
+			if (present != NULL && strcmp(present, strVal(name)) == 0)
 				appendStringInfoString(&out, lfirst(field));
 		}
 	}
-	ReleaseTupleDesc(desc);
 	appendStringInfoChar(&out, ')');
 	return fields != NIL ? out.data : pstrdup(literal);
 }
@@ -535,18 +520,11 @@ translate_label(Oid type, List *members, const char *label)
 		if (strcmp(member->name, label) == 0)
 			number = member->number;
 	}
-	present = cvg_member_named(type, label, number);
+	present = member_named(type, label, number);
 	return pstrdup(present != NULL ? present : label);
 }
 
-static char *
-translate_text(Oid type, List *members, const char *text)
-{
-	return get_typtype(type) == TYPTYPE_ENUM ? translate_label(type, members, text) :
-		translate_row(type, members, text);
-}
-
-/* What becomes of the text of one value of a type with members. */
+/* Converts the text of one value of a type with members. */
 typedef char *(*TextFn) (Oid type, List *members, const char *text);
 
 /* Any array can be read as one of texts. */
@@ -587,7 +565,7 @@ cvg_form_translate(Oid whole, CvgSlice form, CvgValue value)
 {
 	Oid			type = type_with_members(whole);
 
-	return translate_value(type, type != whole, form, value, translate_text);
+	return translate_value(type, type != whole, form, value, type_is_enum(type) ? translate_label : translate_row);
 }
 
 /* ----------------------------------------------------------------

@@ -1,13 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * typeform.h
- *	  What types are made of, and values of a type that was made otherwise.
+ *	  Names and forms of types, and conversion of values between forms.
  *
  * The form of a type is its name, followed by
  *	 "=form"		for a domain, of the type below it,
  *	 "(a,b=2)"		for a composite type, its attributes in their order,
  *	 "{a=2}"		for an enum, labels that other values had before.
- * A number says which member of its name it is, where that is not the first.
+ * A number tells apart the members that have had one name; 1 is left out.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,14 +23,8 @@
 /* If the statement renamed or dropped a member of a type, record that. */
 extern void cvg_labels_note(Node *stmt);
 
-/* The current name of the n-th member that had this name: empty if it was dropped, NULL if there were fewer. */
-extern const char *cvg_member_named(Oid type, const char *name, int n);
-
-/* The number of a current member among those that had its name. */
-extern int	cvg_member_number(Oid type, const char *name);
-
-/* The names (char *) that members gave up, sorted.  They may be in use again. */
-extern List *cvg_former_names(Oid type);
+/* Does an enum have this label now, or a composite type this attribute? */
+extern bool cvg_type_has_member(Oid type, const char *name);
 
 /* The enum value that last had this label, or InvalidOid. */
 extern Oid	cvg_former_label(Oid type, const char *label);
