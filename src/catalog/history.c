@@ -3,6 +3,9 @@
  * history.c
  *	  The past of replicated tables and their columns.
  *
+ * This file owns converge.column_history (former names and types of columns), former_columns (see
+ * past/readded.c), table_history (former names of tables) and gone_tables.
+ *
  * table_history refers to tables by OID, which means nothing in another database.  A node restored from a
  * dump reads gone_tables instead, since its peers' logs may hold entries for those tables.
  *
@@ -45,24 +48,6 @@ enum
 	COLUMN_NUMBER				/* since 0.3.0 */
 };
 
-static CvgPastColumn
-read_column(const CvgRows *rows)
-{
-	Datum		fill = cvg_rows_get(rows, COLUMN_FILL);
-	Datum		derived = cvg_rows_get(rows, COLUMN_DERIVED);
-
-	return (CvgPastColumn) {
-		.attnum = DatumGetInt16(cvg_rows_get(rows, COLUMN_ATTNUM)),
-		.name = cvg_rows_get_name(rows, COLUMN_ATTNAME),
-		.type_name = cvg_rows_get_text(rows, COLUMN_TYPE_NAME),
-		.unit = (uint32) DatumGetInt64(cvg_rows_get(rows, COLUMN_UNIT)),
-		.since = DatumGetInt64(cvg_rows_get(rows, COLUMN_SINCE)),
-		.fill = fill != 0 ? cvg_datum_slice_copy(fill) : cvg_slice(NULL, 0),
-		.derived = derived != 0 ? TextDatumGetCString(derived) : NULL,
-		.number = DatumGetInt32(cvg_rows_get(rows, COLUMN_NUMBER))
-	};
-}
-
 bool
 cvg_history_has_columns(void)
 {
@@ -77,8 +62,20 @@ cvg_history_columns(Oid rootid, int *n)
 	*n = 0;
 	cvg_foreach_row(rows, CVG_T_COLUMN_HISTORY, rootid, AccessShareLock)
 	{
+		Datum		fill = cvg_rows_get(&rows, COLUMN_FILL);
+		Datum		derived = cvg_rows_get(&rows, COLUMN_DERIVED);
+
 		columns = cvg_grow(columns, *n, sizeof(CvgPastColumn));
-		columns[(*n)++] = read_column(&rows);
+		columns[(*n)++] = (CvgPastColumn) {
+			.attnum = DatumGetInt16(cvg_rows_get(&rows, COLUMN_ATTNUM)),
+			.name = cvg_rows_get_name(&rows, COLUMN_ATTNAME),
+			.type_name = cvg_rows_get_text(&rows, COLUMN_TYPE_NAME),
+			.unit = (uint32) DatumGetInt64(cvg_rows_get(&rows, COLUMN_UNIT)),
+			.since = DatumGetInt64(cvg_rows_get(&rows, COLUMN_SINCE)),
+			.fill = fill != 0 ? cvg_datum_slice_copy(fill) : cvg_slice(NULL, 0),
+			.derived = derived != 0 ? TextDatumGetCString(derived) : NULL,
+			.number = DatumGetInt32(cvg_rows_get(&rows, COLUMN_NUMBER))
+		};
 	}
 	return columns;
 }
@@ -147,7 +144,7 @@ cvg_history_raise_number(Oid rootid, const char *column, int number)
 }
 
 /* ----------------------------------------------------------------
- *		Reused names
+ *		Nodes that may still use a dropped column whose name was reused
  * ----------------------------------------------------------------
  */
 
@@ -440,42 +437,35 @@ cvg_history_left(Oid rootid, int64 *missed)
 	return left;
 }
 
-/* The OID of the unreplicated table that now has the name, or else an unused OID. */
-static Oid
-find_or_make_oid(CvgSlice schema, CvgSlice table)
-{
-	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
-	Relation	rel;
-
-	if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))
-		return relid;
-	rel = table_open(RelationRelationId, AccessShareLock);
-	relid = GetNewOidWithIndex(rel, ClassOidIndexId, Anum_pg_class_oid);
-	table_close(rel, AccessShareLock);
-	return relid;
-}
-
 void
 cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTable *past)
 {
 	CvgPastName name = {.schema = schema,.table = table,.since = since,.gone = since};
+	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
 
+	/* use the OID of the unreplicated table that now has the name, or else an unused one */
+	if (!OidIsValid(relid) || cvg_registration_find(relid, NULL))
+	{
+		Relation	rel = table_open(RelationRelationId, AccessShareLock);
+
+		relid = GetNewOidWithIndex(rel, ClassOidIndexId, Anum_pg_class_oid);
+		table_close(rel, AccessShareLock);
+	}
 	name.number = cvg_name_number(&name.table);
-	*past = (CvgPastTable) {.relid = find_or_make_oid(schema, table),.gone = since};
-	cvg_history_add_name(past->relid, &name);
+	*past = (CvgPastTable) {.relid = relid,.gone = since};
+	cvg_history_add_name(relid, &name);
 }
 
 /* Adopt a table that had been dropped before the dump that this database was restored from, unless its name is in use. */
 static bool
 adopt_gone(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 {
-	char	   *gone = gone_sql("SELECT gone FROM converge.gone_tables WHERE " GONE_NAME
+	char	   *gone = gone_sql("SELECT gone FROM converge.gone_tables WHERE gone <> 0 AND " GONE_NAME
 								" AND pg_catalog.to_regclass(pg_catalog.format('%I.%I', $1, $2)) IS NULL", schema, table, 0);
-	CvgStamp	since = gone != NULL ? strtoll(gone, NULL, 10) : 0;
 
-	if (since != 0)
-		cvg_history_pass_over(schema, table, since, past);
-	return since != 0;
+	if (gone != NULL)
+		cvg_history_pass_over(schema, table, strtoll(gone, NULL, 10), past);
+	return gone != NULL;
 }
 
 bool

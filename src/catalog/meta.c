@@ -35,6 +35,7 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
+#include "varlena.h"
 
 static const char *const table_names[] = {
 	[CVG_T_NODE] = "node",
@@ -67,34 +68,27 @@ static const char *const table_names[] = {
 	[CVG_T_VOTES] = "votes",
 	[CVG_T_BIDS] = "bids",
 	[CVG_T_GUARDS] = "guards",
-	[CVG_T_QUARANTINE_RULES] = "quarantine_rules",
-	[CVG_T_LOG_0 + 0] = "log_0",
-	[CVG_T_LOG_0 + 1] = "log_1",
-	[CVG_T_LOG_0 + 2] = "log_2",
-	[CVG_T_LOG_0 + 3] = "log_3",
-	[CVG_T_LOG_0 + 4] = "log_4",
-	[CVG_T_LOG_0 + 5] = "log_5",
-	[CVG_T_LOG_0 + 6] = "log_6",
-	[CVG_T_LOG_0 + 7] = "log_7",
-	[CVG_T_OWN_0 + 0] = "own_0",
-	[CVG_T_OWN_0 + 1] = "own_1",
-	[CVG_T_OWN_0 + 2] = "own_2",
-	[CVG_T_OWN_0 + 3] = "own_3",
-	[CVG_T_OWN_0 + 4] = "own_4",
-	[CVG_T_OWN_0 + 5] = "own_5",
-	[CVG_T_OWN_0 + 6] = "own_6",
-	[CVG_T_OWN_0 + 7] = "own_7",
+	[CVG_T_QUARANTINE_RULES] = "quarantine_rules"
 };
 
-StaticAssertDecl(lengthof(table_names) == CVG_NUM_TABLES, "a name per table");
+StaticAssertDecl(lengthof(table_names) == CVG_T_LOG_0, "a name per table");
 
 /* The most columns that CVG_ROW() lists. */
 #define MAX_COLUMNS	16
 
 static Oid	table_oids[CVG_NUM_TABLES];
 static Oid	index_oids[CVG_NUM_TABLES];
-static uint64 invalidations = 0;	/* how often the OIDs were forgotten */
 static Oid	row_state_oid = InvalidOid;
+
+uint64		cvg_meta_version = 1;
+
+static const char *
+table_name(CvgTable table)
+{
+	if (table >= CVG_T_OWN_0)
+		return psprintf("own_%d", table - CVG_T_OWN_0);
+	return table >= CVG_T_LOG_0 ? psprintf("log_%d", table - CVG_T_LOG_0) : table_names[table];
+}
 
 /* Something about one of our tables changed: forget all OIDs. */
 static void
@@ -107,7 +101,7 @@ meta_inval(Datum arg, Oid relid)
 			memset(table_oids, 0, sizeof(table_oids));
 			memset(index_oids, 0, sizeof(index_oids));
 			row_state_oid = InvalidOid;
-			invalidations++;
+			cvg_meta_version++;
 			return;
 		}
 	}
@@ -128,20 +122,18 @@ lookup_schema(void)
 static Oid
 lookup_table(CvgTable table)
 {
-	return get_relname_relid(table_names[table], lookup_schema());
+	return get_relname_relid(table_name(table), lookup_schema());
 }
 
 bool
 cvg_extension_exists(void)
 {
-	/* pg_upgrade makes our tables one by one, in an order of its own */
+	/* pg_upgrade creates our tables one by one, in its own order */
 	if (IsBinaryUpgrade)
 		return false;
-	/* asked at every commit: keep what was found */
-	if (!OidIsValid(table_oids[CVG_T_NODE]) &&
-		OidIsValid(get_extension_oid("pg_converge", true)))
-		table_oids[CVG_T_NODE] = lookup_table(CVG_T_NODE);
-	return OidIsValid(table_oids[CVG_T_NODE]);
+	/* every commit asks, so look at the cache first */
+	return OidIsValid(table_oids[CVG_T_NODE]) ||
+		(OidIsValid(get_extension_oid("pg_converge", true)) && cvg_table_exists(CVG_T_NODE));
 }
 
 bool
@@ -193,12 +185,6 @@ searched_columns(CvgTable table)
 	return table >= CVG_T_LOG_0 ? log : first;
 }
 
-AttrNumber
-cvg_search_column(CvgTable table)
-{
-	return searched_columns(table)[0];
-}
-
 /* Can we search by this index? */
 static bool
 index_serves(Oid indexid, const AttrNumber *columns)
@@ -228,22 +214,22 @@ find_index(CvgTable table)
 	}
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s.%s\" has lost its index", CVG_SCHEMA, table_names[table]),
+			 errmsg("table \"%s.%s\" has lost its index", CVG_SCHEMA, table_name(table)),
 			 errhint("Use REINDEX TABLE %s.%s; if the index was dropped, create it again as in a new database with the extension.",
-					 CVG_SCHEMA, table_names[table])));
+					 CVG_SCHEMA, table_name(table))));
 }
 
 Oid
 cvg_index_oid(CvgTable table)
 {
-	uint64		before = invalidations;
+	uint64		before = cvg_meta_version;
 	Oid			oid;
 
 	if (OidIsValid(index_oids[table]))
 		return index_oids[table];
 	oid = find_index(table);
 	/* if it was replaced during the lookup, do not cache it */
-	if (invalidations == before)
+	if (cvg_meta_version == before)
 		index_oids[table] = oid;
 	return oid;
 }
@@ -505,17 +491,13 @@ cvg_meta_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strate
  * ----------------------------------------------------------------
  */
 
-static void
-begin_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys)
-{
-	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0, snapshot, nkeys, keys);
-}
-
 void
 cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode)
 {
 	*rows = (CvgRows) {table_open(cvg_table_oid(table), lockmode)};
-	begin_scan(rows, table, snapshot, nkeys, keys);
+	if (snapshot == NULL)
+		snapshot = rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
+	rows->scan = systable_beginscan(rows->rel, nkeys > 0 ? cvg_index_oid(table) : InvalidOid, nkeys > 0, snapshot, nkeys, keys);
 }
 
 void
@@ -526,20 +508,25 @@ cvg_rows_read(CvgRows *rows, CvgTable table, Snapshot snapshot)
 }
 
 void
-cvg_rows_search(CvgRows *rows, CvgTable table, ScanKey key, LOCKMODE lockmode)
-{
-	*rows = (CvgRows) {table_open(cvg_table_oid(table), lockmode)};
-	rows->snapshot = RegisterSnapshot(GetLatestSnapshot());
-	begin_scan(rows, table, rows->snapshot, key != NULL ? 1 : 0, key);
-}
-
-void
 cvg_rows_begin(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lockmode)
 {
 	ScanKeyData key;
 
-	ScanKeyInit(&key, cvg_search_column(table), BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
-	cvg_rows_search(rows, table, OidIsValid(relid) ? &key : NULL, lockmode);
+	ScanKeyInit(&key, searched_columns(table)[0], BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
+	cvg_rows_scan(rows, table, NULL, OidIsValid(relid) ? 1 : 0, &key, lockmode);
+}
+
+CvgSlice
+cvg_rows_lookup(CvgTable table, ScanKey key, AttrNumber attnum)
+{
+	CvgSlice	bytes = {NULL, 0};
+	CvgRows		rows;
+
+	cvg_rows_scan(&rows, table, NULL, 1, key, AccessShareLock);
+	if (cvg_rows_next(&rows))
+		bytes = cvg_datum_slice_copy(cvg_rows_get(&rows, attnum));
+	cvg_rows_end(&rows);
+	return bytes;
 }
 
 bool

@@ -1,12 +1,9 @@
 /*-------------------------------------------------------------------------
  *
  * meta.h
- *	  Our own catalog: OIDs of the tables in schema converge, and access to
- *	  their rows.
+ *	  The tables of schema converge: their OIDs, and access to their rows without SPI or permission checks.
  *
- * OIDs are looked up through the extension's schema once per backend and
- * dropped by a relcache callback, so DROP EXTENSION is seen.  Access is by
- * heap and index functions, without SPI and without permission checks.
+ * OIDs are cached until a relcache invalidation, so DROP EXTENSION is noticed.
  *
  *-------------------------------------------------------------------------
  */
@@ -73,15 +70,12 @@ extern bool cvg_extension_exists(void);
 /* Does the table exist?  Those of a later version are missing until ALTER EXTENSION UPDATE. */
 extern bool cvg_table_exists(CvgTable table);
 
-/*
- * OID of a table, and of the index to search it by; ERROR if the extension is
- * gone.  Ask for the index when the table is locked.
- */
+/* The OID of a table, and of the index to search it by (lock the table first).  ERROR if the extension is gone. */
 extern Oid	cvg_table_oid(CvgTable table);
 extern Oid	cvg_index_oid(CvgTable table);
 
-/* The table column that comes first in that index. */
-extern AttrNumber cvg_search_column(CvgTable table);
+/* Incremented when a table that cvg_table_exists() has found is invalidated. */
+extern uint64 cvg_meta_version;
 
 /* Do we search this table by this index?  Is this table one of own_0 .. own_7? */
 extern bool cvg_index_is_own(Oid relid, Oid indexid);
@@ -94,11 +88,8 @@ extern Oid	cvg_row_state_oid(void);
 extern HeapTuple cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns);
 
 /*
- * Insert or replace one row of one of our tables, index entries included.
- * Uses the current command id; the caller does CommandCounterIncrement if it
- * needs to see it.  The caller holds RowExclusiveLock on the table, and keeps
- * it to the end of the transaction: else REINDEX CONCURRENTLY would not know
- * of the row.
+ * Insert or replace rows, with their index entries.  The command counter is not incremented.  The caller must
+ * keep RowExclusiveLock on the table until the transaction ends, or REINDEX CONCURRENTLY could miss the row.
  */
 extern void cvg_meta_insert(Relation rel, Datum *values, bool *nulls, int ncolumns);
 extern void cvg_meta_insert_tuple(Relation rel, HeapTuple tuple);
@@ -146,14 +137,14 @@ typedef struct CvgRows
 	HeapTuple	tuple;			/* the current row */
 } CvgRows;
 
-/* Scan the rows that match keys on the first index columns, or all rows if nkeys is 0, with the caller's snapshot. */
+/* Scan the rows that match keys on the first index columns, or all rows if nkeys is 0.  snapshot may be NULL. */
 extern void cvg_rows_scan(CvgRows *rows, CvgTable table, Snapshot snapshot, int nkeys, ScanKey keys, LOCKMODE lockmode);
 
 /* Scan all rows that a snapshot sees, and unlock the table afterwards. */
 extern void cvg_rows_read(CvgRows *rows, CvgTable table, Snapshot snapshot);
 
-/* Scan the rows that match a key on the first index column, or all rows if key is NULL. */
-extern void cvg_rows_search(CvgRows *rows, CvgTable table, ScanKey key, LOCKMODE lockmode);
+/* A copy of one column of the row that matches a key on the first index column; empty if there is none. */
+extern CvgSlice cvg_rows_lookup(CvgTable table, ScanKey key, AttrNumber attnum);
 
 /* Scan the rows about a user's table, or all rows if relid is invalid. */
 extern void cvg_rows_begin(CvgRows *rows, CvgTable table, Oid relid, LOCKMODE lockmode);

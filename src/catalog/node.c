@@ -38,7 +38,7 @@ enum
 	NODE_CONFIRMED_SEQ
 };
 
-/* row may be NULL, to test for existence. */
+/* A NULL snapshot reads the latest version; a NULL row only tests for existence. */
 bool
 cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 {
@@ -68,11 +68,7 @@ cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 bool
 cvg_node_exists(void)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	bool		found = cvg_node_read(snapshot, NULL);
-
-	UnregisterSnapshot(snapshot);
-	return found;
+	return cvg_node_read(NULL, NULL);
 }
 
 void
@@ -135,16 +131,7 @@ cvg_node_table(void)
  * ----------------------------------------------------------------
  */
 
-static Oid	numbers_table = InvalidOid;
-static bool numbers_known = false;
-static CvgOwnNumbers numbers;
-
-static void
-forget_numbers(Datum arg, Oid relid)
-{
-	if (!OidIsValid(relid) || relid == numbers_table)
-		numbers_known = false;
-}
+static uint64 numbers_version = 0;	/* cvg_meta_version when they were read */
 
 bool
 cvg_own_numbers_exist(void)
@@ -155,25 +142,20 @@ cvg_own_numbers_exist(void)
 CvgOwnNumbers
 cvg_own_numbers(void)
 {
-	static bool registered = false;
+	static CvgOwnNumbers numbers;
+	uint64		version = cvg_meta_version;
 	CvgTrusted	caller;
 
-	if (numbers_known)
+	if (numbers_version == version)
 		return numbers;
-	if (!registered)
-	{
-		CacheRegisterRelcacheCallback(forget_numbers, (Datum) 0);
-		registered = true;
-	}
 	memset(&numbers, 0, sizeof(numbers));
 	if (!cvg_extension_exists() || !cvg_own_numbers_exist())
 		return numbers;
-	numbers_table = cvg_table_oid(CVG_T_OWN_NUMBERS);
 	caller = cvg_trusted_begin();
 	if (cvg_sql("SELECT number::int8, total::int8 FROM converge.own_numbers WHERE node_name = $1", "s", cvg_node_name) > 0)
 		numbers = (CvgOwnNumbers) {(int32) cvg_sql_int64(0, 1), (int32) cvg_sql_int64(0, 2)};
 	cvg_trusted_end(&caller);
-	numbers_known = true;
+	numbers_version = version;
 	return numbers;
 }
 
@@ -184,7 +166,7 @@ cvg_own_numbers_write(CvgOwnNumbers own)
 	(void) cvg_sql("INSERT INTO converge.own_numbers (node_name, number, total) VALUES ($1, $2, $3)",
 				   "sii", cvg_node_name, own.number, own.total);
 	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_OWN_NUMBERS));
-	numbers_known = false;
+	numbers_version = 0;
 }
 
 /* ----------------------------------------------------------------

@@ -110,7 +110,7 @@ cvg_report_out_of_ids(void)
 			 errhint("Start the nodes that are down, or set the group up anew; see \"Replica ids\" in docs/operations.md.")));
 }
 
-/* id of a slot by name, 0 if there is none */
+/* The number of a replica id that has a slot, or 0. */
 static int32
 find_origin(CvgDb *db, CvgSlice replica_id)
 {
@@ -145,7 +145,7 @@ cvg_origin_renumber(CvgDb *db, int32 id)
 	next = next_number(db);
 	LWLockRelease(&db->lock);
 	cvg_sql("UPDATE converge.origins SET id = $2 WHERE id = $1", "ii", id, next);
-	cvg_progress_renumber(id, next);
+	cvg_sql("UPDATE converge.progress SET origin = $2, seq = 0, floor = GREATEST(floor, seq) WHERE origin = $1", "ii", id, next);
 	table_close(rel, NoLock);
 	return next;
 }
@@ -322,13 +322,6 @@ cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStamp horizon)
 			"seq = GREATEST(excluded.seq, p.floor), "
 			"stamp = excluded.stamp, horizon = excluded.horizon",
 			"illl", origin, seq, stamp, horizon);
-}
-
-void
-cvg_progress_renumber(int32 origin, int32 next)
-{
-	cvg_sql("UPDATE converge.progress SET origin = $2, seq = 0, floor = GREATEST(floor, seq) "
-			"WHERE origin = $1", "ii", origin, next);
 }
 
 void

@@ -65,8 +65,7 @@ extern void cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *
 /* With SPI: add an origin that has nothing applied yet. */
 extern void cvg_progress_add(int32 origin);
 
-/* With SPI: renumber an origin that is ours again; record the end of one that was ours until now. */
-extern void cvg_progress_renumber(int32 origin, int32 next);
+/* With SPI: record the end of an origin that was ours until now. */
 extern void cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStamp horizon);
 
 /* With SPI: its entries up to seq leave the log. */

@@ -42,32 +42,18 @@
  * ----------------------------------------------------------------
  */
 
-ArrayType *
-cvg_key_columns(Oid indexid)
+/* The attribute numbers of an index's key columns, as an int2[]. */
+static ArrayType *
+key_columns_of(Oid indexid)
 {
 	Relation	index = index_open(indexid, AccessShareLock);
 	int			n = index->rd_index->indnkeyatts;
-	Datum	   *values = palloc(sizeof(Datum) * n);
-	ArrayType  *result;
+	Datum		values[INDEX_MAX_KEYS];
 
 	for (int i = 0; i < n; i++)
 		values[i] = Int16GetDatum(index->rd_index->indkey.values[i]);
-	result = construct_array(values, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT);
 	index_close(index, AccessShareLock);
-	return result;
-}
-
-static bool
-is_valid_index(Oid indexid)
-{
-	HeapTuple	tuple = SearchSysCache1(INDEXRELID, ObjectIdGetDatum(indexid));
-	bool		valid;
-
-	if (!HeapTupleIsValid(tuple))
-		return false;
-	valid = ((Form_pg_index) GETSTRUCT(tuple))->indisvalid;
-	ReleaseSysCache(tuple);
-	return valid;
+	return construct_array(values, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT);
 }
 
 /* A user's key is unique and on plain columns, so it cannot look like this. */
@@ -110,13 +96,9 @@ can_replace(Relation index, const int16 *columns, int n)
 	Form_pg_index form = index->rd_index;
 
 	if (!form->indisvalid || form->indnkeyatts != n ||
-		!heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL))
+		!heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL) ||
+		memcmp(form->indkey.values, columns, n * sizeof(int16)) != 0)
 		return false;
-	for (int i = 0; i < n; i++)
-	{
-		if (form->indkey.values[i] != columns[i])
-			return false;
-	}
 	if (columns[0] == 0)
 		return looks_like_birth(form) && is_on_state(index);
 	return form->indisunique && form->indimmediate;
@@ -127,15 +109,13 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 {
 	Oid			result = recorded;
 	Relation	rel;
-	List	   *indexes;
 
-	if (is_valid_index(recorded))
+	if (SearchSysCacheExists1(INDEXRELID, ObjectIdGetDatum(recorded)) && get_index_isvalid(recorded))
 		return recorded;
 	rel = try_table_open(relid, AccessShareLock);
 	if (rel == NULL)
 		return recorded;
-	indexes = RelationGetIndexList(rel);
-	foreach_oid(indexid, indexes)
+	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
 		Relation	index = index_open(indexid, AccessShareLock);
 
@@ -143,7 +123,6 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 			result = indexid;
 		index_close(index, AccessShareLock);
 	}
-	list_free(indexes);
 	table_close(rel, NoLock);
 	return result;
 }
@@ -152,10 +131,9 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 Oid
 cvg_primary_key(Relation rel)
 {
-	List	   *indexes = RelationGetIndexList(rel);
 	Oid			result = InvalidOid;
 
-	foreach_oid(indexid, indexes)
+	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
 		Relation	index = index_open(indexid, AccessShareLock);
 
@@ -163,7 +141,6 @@ cvg_primary_key(Relation rel)
 			result = indexid;
 		index_close(index, AccessShareLock);
 	}
-	list_free(indexes);
 	return result;
 }
 
@@ -271,7 +248,7 @@ cvg_registration_insert(Oid relid, const CvgRegistration *reg)
 	cvg_rows_add(CVG_T_REPLICATED,
 				 CVG_ROW(ObjectIdGetDatum(relid), ObjectIdGetDatum(reg->key_index), Int16GetDatum(reg->on_delete),
 						 Int16GetDatum(reg->granularity), TimestampTzGetDatum(GetCurrentTransactionStartTimestamp()),
-						 PointerGetDatum(cvg_key_columns(reg->key_index))));
+						 PointerGetDatum(key_columns_of(reg->key_index))));
 }
 
 void
@@ -370,15 +347,14 @@ cvg_column_strategies(Oid relid, CvgStrategyRow **list)
 	*list = NULL;
 	cvg_foreach_row(rows, CVG_T_COLUMN_STRATEGIES, relid, AccessShareLock)
 	{
-		CvgStrategyRow *row;
-
 		*list = cvg_grow(*list, n, sizeof(CvgStrategyRow));
-		row = &(*list)[n++];
-		row->column = (const char *) cvg_rows_get_name(&rows, STRATEGY_ATTNAME).data;
-		row->attnum = DatumGetInt16(cvg_rows_get(&rows, STRATEGY_ATTNUM));
-		row->strategy = cvg_rows_get_text(&rows, STRATEGY_STRATEGY);
-		row->set_by = cvg_rows_get_text(&rows, STRATEGY_REPLICA);
-		row->set_at = DatumGetInt64(cvg_rows_get(&rows, STRATEGY_STAMP));
+		(*list)[n++] = (CvgStrategyRow) {
+			.column = (const char *) cvg_rows_get_name(&rows, STRATEGY_ATTNAME).data,
+			.attnum = DatumGetInt16(cvg_rows_get(&rows, STRATEGY_ATTNUM)),
+			.strategy = cvg_rows_get_text(&rows, STRATEGY_STRATEGY),
+			.set_by = cvg_rows_get_text(&rows, STRATEGY_REPLICA),
+			.set_at = DatumGetInt64(cvg_rows_get(&rows, STRATEGY_STAMP))
+		};
 	}
 	return n;
 }

@@ -15,9 +15,6 @@
 #include "utils/array.h"
 #include "utils/relcache.h"
 
-/* Attribute numbers of an index's key columns, int2[]; palloc'ed. */
-extern ArrayType *cvg_key_columns(Oid index);
-
 /* Is this registered index the one on converge.birth(_converge), of a table without a key? */
 extern bool cvg_is_birth_index(Oid indexid);
 

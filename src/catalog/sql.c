@@ -147,7 +147,6 @@ get_arg(char type, va_list *ap, Datum *value, char *null)
 			return BYTEAOID;
 	}
 	elog(ERROR, "unknown argument type \"%c\"", type);
-	return InvalidOid;
 }
 
 static uint64
@@ -241,8 +240,7 @@ static Datum
 get_column(uint64 row, int column, bool *isnull)
 {
 	Assert(row < SPI_tuptable->numvals);
-	return SPI_getbinval(SPI_tuptable->vals[row], SPI_tuptable->tupdesc,
-						 column, isnull);
+	return SPI_getbinval(SPI_tuptable->vals[row], SPI_tuptable->tupdesc, column, isnull);
 }
 
 int64
@@ -258,9 +256,8 @@ bool
 cvg_sql_bool(uint64 row, int column)
 {
 	bool		isnull;
-	Datum		value = get_column(row, column, &isnull);
 
-	return !isnull && DatumGetBool(value);
+	return DatumGetBool(get_column(row, column, &isnull));
 }
 
 char *

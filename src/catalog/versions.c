@@ -21,48 +21,19 @@
 #include "access/xact.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
+#include "catalog/objectaddress.h"
 #include "catalog/pg_extension.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
+#include "commands/extension.h"
 #include "parser/parse_func.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
 
-/* The version of the SQL objects, palloc'ed; NULL if there are none. */
-static char *
-installed_version(bool *committed)
-{
-	Relation	rel = table_open(ExtensionRelationId, AccessShareLock);
-	char	   *result = NULL;
-	ScanKeyData key;
-	SysScanDesc scan;
-	HeapTuple	tuple;
-
-	ScanKeyInit(&key, Anum_pg_extension_extname, BTEqualStrategyNumber, F_NAMEEQ,
-				CStringGetDatum("pg_converge"));
-	scan = systable_beginscan(rel, ExtensionNameIndexId, true, NULL, 1, &key);
-	tuple = systable_getnext(scan);
-	if (HeapTupleIsValid(tuple))
-	{
-		bool		isnull;
-		Datum		version = heap_getattr(tuple, Anum_pg_extension_extversion,
-										   RelationGetDescr(rel), &isnull);
-
-		result = TextDatumGetCString(version);
-		*committed = !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
-	}
-	systable_endscan(scan);
-	table_close(rel, AccessShareLock);
-	return result;
-}
-
-/*
- * converge.node, once the SQL objects are known to be up to date.  They stay so, unless the extension is
- * created anew, with other tables.
- */
+/* The OID of converge.node, once the SQL objects are known to be up to date.  A recreated extension has another. */
 static Oid	up_to_date = InvalidOid;
 
 /* The older of the library and its SQL objects.  Needs a transaction. */
@@ -70,10 +41,20 @@ static int
 own_release(void)
 {
 	int			library = cvg_release_parse(CVG_VERSION);
+	Relation	rel = table_open(ExtensionRelationId, AccessShareLock);
+	HeapTuple	tuple = get_catalog_object_by_oid(rel, Anum_pg_extension_oid, get_extension_oid("pg_converge", true));
+	int			release = 0;
 	bool		committed = false;
-	char	   *installed = installed_version(&committed);
-	int			release = installed == NULL ? 0 : Max(Min(library, cvg_release_parse(installed)), 0);
 
+	if (HeapTupleIsValid(tuple))
+	{
+		bool		isnull;
+		char	   *installed = TextDatumGetCString(heap_getattr(tuple, Anum_pg_extension_extversion, RelationGetDescr(rel), &isnull));
+
+		release = Max(Min(library, cvg_release_parse(installed)), 0);
+		committed = !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+	}
+	table_close(rel, AccessShareLock);
 	up_to_date = release == library && committed && cvg_extension_exists() ? cvg_node_table() : InvalidOid;
 	return release;
 }
@@ -237,9 +218,8 @@ cvg_check_request(CvgStatus status, const char *what)
 int
 cvg_limit_lock_waits(void)
 {
-	int			nest = NewGUCNestLevel();
+	int			nest = 0;
 
-	(void) set_config_option("lock_timeout", "2s", PGC_USERSET, PGC_S_SESSION, GUC_ACTION_SAVE,
-							 true, 0, false);
+	cvg_pin_setting(&nest, false, "lock_timeout", "2s");
 	return nest;
 }

@@ -27,19 +27,13 @@ enum
 static CvgSlice
 get(void *arg, const char *name)
 {
-	CvgSlice	vote = {NULL, 0};
 	ScanKeyData key;
-	CvgRows		rows;
 
 	if (!cvg_table_exists(CVG_T_VOTES))
-		return vote;			/* before ALTER EXTENSION UPDATE */
+		return cvg_slice(NULL, 0);	/* before ALTER EXTENSION UPDATE */
 	ScanKeyEntryInitialize(&key, 0, VOTES_NAME, BTEqualStrategyNumber, InvalidOid, DEFAULT_COLLATION_OID, F_TEXTEQ,
 						   CStringGetTextDatum(name));
-	cvg_rows_search(&rows, CVG_T_VOTES, &key, AccessShareLock);
-	if (cvg_rows_next(&rows))
-		vote = cvg_datum_slice_copy(cvg_rows_get(&rows, VOTES_VOTE));
-	cvg_rows_end(&rows);
-	return vote;
+	return cvg_rows_lookup(CVG_T_VOTES, &key, VOTES_VOTE);
 }
 
 static void
@@ -97,7 +91,7 @@ find_bids(uint64 place, CvgBid **bids, int n)
 	CvgRows		rows;
 
 	ScanKeyInit(&key, BIDS_PLACE, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum((int64) place));
-	cvg_rows_search(&rows, CVG_T_BIDS, &key, AccessShareLock);
+	cvg_rows_scan(&rows, CVG_T_BIDS, NULL, 1, &key, AccessShareLock);
 	while (cvg_rows_next(&rows))
 	{
 		*bids = cvg_grow(*bids, n, sizeof(CvgBid));

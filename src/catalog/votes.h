@@ -27,13 +27,7 @@ extern bool cvg_bids_exist(void);
 extern void cvg_bids_drop(const char *replica_id, CvgStamp upto);
 extern int	cvg_bids_oldest(CvgBid **oldest);
 
-/* ----------------------------------------------------------------
- *		Guarded indexes
- *
- * This is an ordinary replicated table.  It names tables as cvg_table_name() does.
- * ----------------------------------------------------------------
- */
-
+/* A guarded index.  converge.guards is an ordinary replicated table, and names tables as cvg_table_name() does. */
 typedef struct CvgGuardRow
 {
 	char	   *table;

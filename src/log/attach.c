@@ -3,9 +3,8 @@
  * attach.c
  *	  How a process gets at the shared memory of its database.
  *
- * The first one that needs it reads the identity of the node from the tables,
- * or waits until the manager has made one.  Which other nodes there are is
- * read by the manager alone.
+ * The first process that needs it reads the node's identity from the tables, or waits until the manager has
+ * made one.  Only the manager reads which other nodes there are.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,23 +46,16 @@ report_no_manager(const char *lack)
 static void
 check_committed(void)
 {
-	HeapTuple	node = SearchSysCache1(RELOID, ObjectIdGetDatum(cvg_node_table()));
-	bool		ours = HeapTupleIsValid(node) &&
-		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(node->t_data));
+	HeapTuple	node = SearchSysCacheCopy1(RELOID, ObjectIdGetDatum(cvg_node_table()));
 
-	if (HeapTupleIsValid(node))
-		ReleaseSysCache(node);
-	if (ours)
+	if (HeapTupleIsValid(node) && TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(node->t_data)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge cannot be used in the transaction that creates the extension"),
 				 errhint("Commit after CREATE EXTENSION; among migrations, give it one of its own.")));
 }
 
-/*
- * Wait until the manager has made this database's identity.  It may give the
- * slot back meanwhile, so the result may be another one.
- */
+/* Wait until the manager has made the identity.  It may release the slot meanwhile, so the result may be another. */
 static CvgDb *
 wait_until_ready(CvgDb *db)
 {

@@ -12,16 +12,10 @@
 
 #include "shmem.h"
 
-/*
- * This database's slot, attached and ready; ERROR with hint when preloading,
- * extension, node name or the manager is missing.  Cached in the backend.
- */
+/* This database's slot, ready for use.  ERROR if preloading, the extension, the node name or the manager is missing. */
 extern CvgDb *cvg_db(void);
 
-/*
- * Callers that count the other nodes have to know them.  The first sessions after a start may come before
- * the manager has read which there are: wait for it; ERROR if it does not come.
- */
+/* Before counting other nodes: wait until the manager has read them after a start.  ERROR if it does not. */
 extern void cvg_await_members(CvgDb *db);
 
 #endif							/* CVG_LOG_ATTACH_H */

@@ -35,8 +35,6 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
-#define IDS_ARE_FEW(n)	((n) > CVG_MAX_ORIGINS / 2)
-
 static CvgSlice
 id_of(const CvgOriginSlot *origin)
 {
@@ -49,27 +47,6 @@ last_logged(int32 origin)
 	CvgStamp	stamp;
 
 	return cvg_log_last_now(origin, &stamp);
-}
-
-/* Entries after this one go on under the next id; PG_INT64_MAX: there are none. */
-static int64
-first_that_moves(const CvgPast *past)
-{
-	int64		kept = cvg_past_keeps(past);
-
-	return last_logged(past->origin) > kept ? kept : PG_INT64_MAX;
-}
-
-/*
- * A node that was heard from after this time may just be away, or be restored from a backup, and
- * still use the id in its old meaning.  0: that can happen after any time.
- */
-static CvgStamp
-oldest_that_counts(void)
-{
-	int64		seconds = Max(cvg_max_hint_age_s, cvg_tombstone_retention_s);
-
-	return cvg_tombstone_retention_s < 0 ? 0 : GetCurrentTimestamp() - seconds * USECS_PER_SEC;
 }
 
 static CvgSlice
@@ -93,13 +70,21 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 					 const CvgPast *past, CvgAskMembersFn ask)
 {
 	CvgFormerQuestion question = {.latest = cvg_slice_cstring(node->replica_id)};
-	CvgStamp	oldest = oldest_that_counts();
-	int64		moves_after;
+	int64		seconds = Max(cvg_max_hint_age_s, cvg_tombstone_retention_s);
+	int64		moves_after = cvg_past_keeps(past);
+	CvgStamp	oldest;
 	int			first;
 
-	if (!IDS_ARE_FEW(norigins))
+	if (norigins <= CVG_MAX_ORIGINS / 2)
 		return NULL;
-	moves_after = first_that_moves(past);
+
+	/*
+	 * A node that was heard from after this time may just be away, or be restored from a backup, and still use
+	 * the id in its old meaning.  With unlimited retention, that can happen after any time.
+	 */
+	oldest = cvg_tombstone_retention_s < 0 ? 0 : GetCurrentTimestamp() - seconds * USECS_PER_SEC;
+	if (last_logged(past->origin) <= moves_after)
+		moves_after = PG_INT64_MAX; /* no entries move to the next id */
 	first = pg_prng_uint32(&pg_global_prng_state) % norigins;
 	for (int i = 0; i < norigins; i++)
 	{
@@ -126,19 +111,15 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 /* ----------------------------------------------------------------
  *		Taking over the log of the former incarnation
  *
- * Which entries keep their number and which go on under a new one is said in
- * core/gossip/incarnation.h.  All of it happens in the transaction that makes the
- * new incarnation (identity.c), before anybody can read or write the log.
+ * core/gossip/incarnation.h says which entries keep their number and which move.  This happens in the
+ * transaction that makes the new incarnation (identity.c), before anybody can read or write the log.
  *
- * Everything that no peer has had yet moves, and that may be a large log, so
- * entries are rewritten one at a time, and memory is bounded by the largest.
- * The parts of spilled entries stay where they are and change their origin
- * only.  Entries that move go to the table with an index: in the other one
- * they would be out of order.
+ * Everything that no peer has had yet moves, which may be a lot, so entries are rewritten one at a time.  The
+ * parts of spilled entries stay in their table and only change their origin.  Entries that move go to the
+ * table with an index, because in the other one they would be out of order.
  *
- * Rows of the log are deleted by heap functions.  The server refuses an UPDATE or
- * DELETE of a table that has no replica identity and is in a publication, and one
- * FOR ALL TABLES has ours, too.
+ * Rows are deleted with heap functions: the server refuses an UPDATE or DELETE of a published table that has
+ * no replica identity, and a publication FOR ALL TABLES includes ours.
  * ----------------------------------------------------------------
  */
 
@@ -164,13 +145,12 @@ horizon_at(const CvgPast *past, int64 seq)
 	return horizon;
 }
 
-/* kept: for the first entry that moves, the last one that stays; it is to depend on that. */
+/* The first entry that moves depends on "kept", the last one that stays; pass 0 for the others. */
 static void
 move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 {
 	CvgEntryHeader header = cvg_log_header(row, past->replica_id);
 	CvgBuf		body;
-	HeapTuple	tuple;
 
 	cvg_buf_init(&body);
 	if (cvg_sealed_body_move(&header, row->body, cvg_slice_cstring(past->later_id),
@@ -179,19 +159,18 @@ move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" in the log is damaged",
 						row->seq, past->replica_id)));
-	tuple = cvg_log_form_tuple(rel, past->later, row->seq, 0, row->prev_seq, row->stamp,
-							   row->spill_key < 0 ? -row->spill_key : 0, cvg_buf_slice(&body));
-	cvg_meta_insert_tuple(rel, tuple);
+	cvg_meta_insert_tuple(rel, cvg_log_form_tuple(rel, past->later, row->seq, 0, row->prev_seq, row->stamp,
+												  row->spill_key < 0 ? -row->spill_key : 0, cvg_buf_slice(&body)));
 }
 
-/* Rows of the former self, one after the other, in one table of the log. */
+/* A scan of the former incarnation's rows in one table of the log. */
 typedef struct OldRows
 {
 	const CvgPast *past;
 	int64		certain;		/* entries up to here stay */
 	Snapshot	before;			/* as it was before anything moved */
 	Relation	rel;
-	int64	   *spills;			/* where the parts of those are that do not stay */
+	int64	   *spills;			/* the keys of the parts of entries that move */
 	int			nspills;
 	int			max_spills;
 } OldRows;
@@ -230,7 +209,7 @@ delete_row(OldRows *old, HeapTuple tuple)
 			 RelationGetRelationName(old->rel));
 }
 
-/* Those of a batch that stay get rows of their own. */
+/* Give the entries of a batch that stay their own rows. */
 static void
 keep_certain(OldRows *old, HeapTuple tuple)
 {
@@ -275,16 +254,14 @@ compare_int64(const void *a, const void *b)
 static void
 move_part(OldRows *old, HeapTuple tuple, int64 seq)
 {
-	Datum		values[CVG_LOG_COLUMNS] = {0};
-	bool		nulls[CVG_LOG_COLUMNS] = {false};
-	bool		replace[CVG_LOG_COLUMNS] = {false};
+	int			column = CVG_LOG_ORIGIN;
+	Datum		later = Int32GetDatum(old->past->later);
+	bool		isnull = false;
 	HeapTuple	moved;
 
 	if (seq >= 0 || bsearch(&seq, old->spills, old->nspills, sizeof(int64), compare_int64) == NULL)
 		return;
-	values[CVG_LOG_ORIGIN - 1] = Int32GetDatum(old->past->later);
-	replace[CVG_LOG_ORIGIN - 1] = true;
-	moved = heap_modify_tuple(tuple, RelationGetDescr(old->rel), values, nulls, replace);
+	moved = heap_modify_tuple_by_cols(tuple, RelationGetDescr(old->rel), 1, &column, &later, &isnull);
 	cvg_meta_insert_tuple(old->rel, moved);
 	heap_freetuple(moved);
 	delete_row(old, tuple);
@@ -308,10 +285,7 @@ clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 	CommandCounterIncrement();
 }
 
-/*
- * The entries are read as they were before they are deleted, and then the
- * last one that stays is known: certain may be a seq without an entry.
- */
+/* Delete first, then copy through an older snapshot.  That reveals the last entry that stays: "certain" may have none. */
 static void
 move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 {

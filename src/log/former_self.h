@@ -13,13 +13,13 @@
 #include "catalog/node.h"
 #include "core/gossip/incarnation.h"
 
-/* What the incarnation that ends knows of itself. */
+/* The incarnation that ends. */
 typedef struct CvgPast
 {
 	int32		origin;
 	const char *replica_id;
 	int64		floor;			/* its log was cut up to here */
-	int64		boot_seq;		/* its last entry when this life of the server began */
+	int64		boot_seq;		/* its last entry when the server started */
 	int64		confirmed_seq;	/* a peer has this one, and all before it */
 	int64		claimed_seq;	/* 0, or a peer has an entry of this number that is not here */
 	int32		later;			/* the incarnation that begins */
@@ -33,10 +33,7 @@ cvg_past_keeps(const CvgPast *past)
 	return cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq, past->claimed_seq);
 }
 
-/*
- * Entries after what is certain become those of the later incarnation, in this
- * segment of the log; the former origin becomes one like any other.
- */
+/* Move the entries after those to the later incarnation, into this segment, and make the former an ordinary origin. */
 extern void cvg_past_divide(const CvgPast *past, int segment);
 
 /* What the members are asked; clocks of seqs. */
@@ -48,13 +45,10 @@ typedef struct CvgFormerQuestion
 	CvgSlice	past;			/* as in a greeting */
 } CvgFormerQuestion;
 
-/* Do all members say that nobody needs it any more?  In a transaction, with SPI. */
+/* Do all members agree that nobody needs the id any more?  Called with SPI connected. */
 typedef bool (*CvgAskMembersFn) (const CvgFormerQuestion *question);
 
-/*
- * Find a former replica id to reuse.  NULL if there is none, or ids are still plentiful.
- * past describes the incarnation that ends, as the row of converge.node has it.
- */
+/* Find a former replica id to reuse; NULL if there is none, or ids are still plentiful. */
 extern const CvgOriginSlot *cvg_former_self_find(const CvgOriginSlot *origins, int norigins,
 												 const CvgNodeRow *node, const CvgPast *past,
 												 CvgAskMembersFn ask);

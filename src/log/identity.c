@@ -3,60 +3,43 @@
  * identity.c
  *	  Who this node is: replica id and incarnation.
  *
- * The rule that all of this serves: no dot and no seq is ever used twice with
- * a meaning that somebody else may have seen.  A node that may have forgotten
- * some of its past therefore goes on under a new replica id (an
- * incarnation); what it remembers of the old one stays as it is, and what
- * only others know of it comes back from them as from any origin.
+ * No dot and no seq may ever be reused with a meaning other than one that somebody may have seen.  So a node
+ * that may have forgotten part of its past continues under a new replica id (an incarnation).  It keeps what
+ * it remembers of the old one, and what only others know comes back from them as from any origin.
  *
- * How a lost past is noticed.  converge.node records where it was written:
- * system identifier, timeline, database, inode of global/pg_control (a
- * restored copy of the files has another one), node name.  What copies all of
- * these (the snapshot of a whole machine) is noticed by a peer that knows
- * more entries of ours than we do; the manager calls cvg_identity_renew()
- * then.
+ * Noticing a lost past.  converge.node records where it was written: system identifier, timeline, database,
+ * inode of global/pg_control (restored files have another), and node name.  A snapshot of a whole machine
+ * copies all of these, and is noticed by a peer that knows more of our entries than we do.  The manager then
+ * calls cvg_identity_renew().
  *
- * Loading.  Any backend may do it, the first one that needs it does; it only
- * reads.  The result is published under both locks, by whoever comes first.
- *	 last_seq: the last own entry in the log, or the floor when the log was
- *	 cut.  A seq that was taken but never committed and flushed before a crash
- *	 was told to nobody and is taken again.
- *	 hlc: above every stamp we may have drawn or told.  Stamps of lost
- *	 transactions may be above the log's, but not above stamp_ceiling if any
- *	 horizon that was told covers them; that is what the ceiling is for, and
- *	 why new stamps start above it even if the wall clock went back an hour.
- *	 How far above is random: a state that is started twice, because the files
- *	 were set back, must not draw the same stamps for other writes.
+ * Loading.  The first backend that needs the identity reads it, and publishes it under both locks.
+ *	 last_seq is our last entry in the log, or the floor if the log was cut.  A seq that was not committed
+ *	 and flushed before a crash was told to nobody, and is used again.
+ *	 hlc starts above every stamp that we may have drawn or told.  Stamps of lost transactions may be above
+ *	 those in the log, but any that a reported horizon covers are below stamp_ceiling.  So new stamps start
+ *	 above the ceiling, even if the wall clock went back an hour.  The distance is random, so that a state
+ *	 that is started twice, after the files were set back, does not draw the same stamps for other writes.
  *
- * Renewal.  The manager does it, with its receivers stopped.  "renewing" and
- * "not ready" keep everybody else from loading and from taking seqs; the
- * seqs in flight are awaited.  Then, in one transaction: new replica id and
- * origin; the old one becomes an ordinary origin whose progress is its last
- * entry in our log that is certain (below); the node row.  A crash before its
- * commit leaves the old identity, with the same finding at the next start.
- * Transactions that have stamped rows under the old id and not yet taken a
- * seq fail at commit (xactlog.c compares origins).
+ * Renewal.  The manager does it with its receivers stopped.  The flags "renewing" and "ready" keep others from
+ * loading and from taking seqs, and it waits for the seqs in flight.  One transaction then makes the new
+ * replica id and origin, turns the old one into an ordinary origin whose progress is its last certain entry,
+ * and writes the node row.  After a crash before that commit, the next start finds the same misfit again.
+ * Transactions that have stamped rows under the old id and have no seq yet fail at commit (xactlog.c).
  *
- * What is certain of the past (core/gossip/incarnation.h).  The end of the log of a
- * promoted standby or a restored backup may have entry n + 1 and not n.  And
- * after a loss that went unnoticed, entries that no peer has confirmed carry
- * seqs that an unknown other entry has too.  Those above what is certain are
- * moved to the new origin in the same transaction: as many as no peer has had
- * yet, and those of the last seconds.  The first of them gets a dependency on
- * what stays, so that they come after it everywhere.  former_self.c does it.
+ * Certain entries (core/gossip/incarnation.h).  The log of a promoted standby or a restored backup may have
+ * entry n + 1 but not n.  And after an unnoticed loss, an entry that no peer has confirmed may share its seq
+ * with one that we have lost.  So the same transaction moves all entries after the certain ones to the new
+ * origin (former_self.c): those that no peer has had yet, and those of the last seconds.  The first of them
+ * depends on what stays, so that they follow it everywhere.
  *
- * Confirmed is an own entry that a peer asked on from, or that an entry of
- * another origin depends on.  The first is noted with the ceiling, in
- * converge.node.confirmed_seq; the second in converge.progress.own_seq, in the
- * transaction that applies the entry.  So when the log has an entry that
- * depends on one of ours, all of ours up to that are certain, and stay where
- * they can be found under the number that it names.
+ * One of our entries is confirmed once a peer has asked for later ones, or an entry of another origin depends
+ * on it.  The first is recorded with the ceiling, in converge.node.confirmed_seq; the second in
+ * converge.progress.own_seq, by the transaction that applies that entry.  So if an entry in the log depends
+ * on one of ours, all of ours up to that one are certain, and keep their numbers.
  *
- * A row that was written under the old id since a loss nobody knew of keeps
- * its dot, which then covers dots of the lost past that are not in the row.
- * No clock can tell: such rows may differ in columns until they are written
- * again.  Therefore nobody is served once the loss is known, and a warning
- * names what had been taken from us before.
+ * A row written under the old id after an unnoticed loss keeps its dot, which then covers lost dots that are
+ * not in the row.  No clock can reveal that, so such rows may differ in some columns until they are written
+ * again.  That is why we serve nobody once the loss is known, and warn of the entries that peers already took.
  *
  *-------------------------------------------------------------------------
  */
@@ -89,10 +72,8 @@
 #include "wait_event.h"
 
 /*
- * How far the durable ceiling is moved ahead of the wall clock at a time.
- * After a restart stamps may be that far ahead of it.  Farther on an idle
- * node, where moving it is the only commit there is; but well within what
- * peers take for a clock that is right.
+ * How far ahead of the wall clock the durable ceiling is moved; after a restart, stamps may be that far ahead.
+ * An idle node moves it further, since that is its only commit, but stays well within the skew that peers accept.
  */
 #define CEILING_LEAD_US		(2 * USECS_PER_SEC)
 #define CEILING_LEAD_IDLE_US	(10 * USECS_PER_SEC)
@@ -101,7 +82,7 @@
 StaticAssertDecl(CEILING_LEAD_IDLE_US <= CVG_NOTE_LAG_US,
 				 "what is confirmed is noted when the ceiling is moved");
 
-/* Less than a restart takes: a server that restarts again and again stays in time. */
+/* Shorter than a restart, so that repeated restarts do not push stamps ahead of the clock. */
 #define START_SPREAD_US		100000
 
 #define SUFFIX_LEN			4
@@ -109,12 +90,12 @@ StaticAssertDecl(CEILING_LEAD_IDLE_US <= CVG_NOTE_LAG_US,
 /* Everything that goes into shared memory. */
 typedef struct Loaded
 {
-	CvgNodeRow		node;
+	CvgNodeRow	node;
 	Oid			node_table;		/* where it was */
 	int			norigins;
 	CvgOriginSlot origins[CVG_MAX_ORIGINS];
 	int64		last_seq;
-	int64		confirmed_seq;	/* by what is in node and in progress */
+	int64		confirmed_seq;	/* the highest in converge.node and converge.progress */
 	CvgStamp	hlc;
 	uint64		boot_id;
 	CvgJoin		join;			/* that was under way when the server stopped */
@@ -200,16 +181,10 @@ static CvgStamp
 highest_stamp(Loaded *l, CvgStamp last_own)
 {
 	CvgStamp	highest = Max(l->node.stamp_ceiling, last_own);
-	CvgClockIter it;
-	CvgClockEntry entry;
 
 	for (int i = 0; i < l->norigins; i++)
-	{
-		highest = Max(highest, l->origins[i].stamp);
-		highest = Max(highest, l->origins[i].horizon);
-	}
-	cvg_vclock_iter(&it, l->node.stable);
-	while (cvg_vclock_next(&it, &entry))
+		highest = Max(highest, Max(l->origins[i].stamp, l->origins[i].horizon));
+	cvg_vclock_foreach(entry, l->node.stable)
 		highest = Max(highest, entry.value);
 	return highest;
 }
@@ -232,7 +207,7 @@ read_join(CvgJoin *join)
 	cvg_trusted_end(&caller);
 }
 
-/* All tables as one snapshot has them; false if the identity does not fit. */
+/* Read all tables with one snapshot; false if the identity does not fit. */
 static bool
 read_all(Loaded *l)
 {
@@ -311,7 +286,7 @@ publish(CvgDb *db, const Loaded *l)
 		db->confirmed_seq = l->confirmed_seq;
 		pg_atomic_write_u64(&db->stamp_ceiling, (uint64) l->node.stamp_ceiling);
 		cvg_stamp_observe(db, l->hlc + l->boot_id % START_SPREAD_US);
-		/* whatever the log says of these may be of another incarnation */
+		/* what the log has of these may be from another incarnation */
 		db->deps_logged = db->stable_logged = 0;
 		/* sessions that see "ready" must also see that they may not write */
 		if (db->join.state == CVG_JOIN_NONE && l->join.state != CVG_JOIN_NONE)
@@ -425,45 +400,15 @@ choose_replica_id(Loaded *l, char *id)
 	}
 }
 
-/* Write the new identity.  The caller commits. */
-static void
-write_identity(Loaded *l, bool have_node, const char *id, int32 origin)
-{
-	CvgNodeRow	row = {.origin = origin};
-
-	strlcpy(row.replica_id, id, CVG_NAME_LEN);
-	strlcpy(row.node_name, cvg_node_name, CVG_NAME_LEN);
-	get_fingerprint(&row.where);
-	row.stamp_ceiling = Max(highest_stamp(l, 0), GetCurrentTimestamp());
-	cvg_progress_add(origin);
-	cvg_node_write(&row, have_node);
-}
-
-/* The next id, and its origin: a former one that nobody needs, or one that never was. */
-static int32
-next_identity(CvgDb *db, Loaded *l, const CvgPast *past, CvgAskMembersFn ask, char *id)
-{
-	const CvgOriginSlot *former = past->origin == 0 ? NULL :
-		cvg_former_self_find(l->origins, l->norigins, &l->node, past, ask);
-
-	if (former != NULL)
-	{
-		strlcpy(id, former->replica_id, CVG_NAME_LEN);
-		return cvg_origin_renumber(db, former->id);
-	}
-	choose_replica_id(l, id);
-	return cvg_origin_id(db, cvg_slice_cstring(id));
-}
-
 /* The transaction of a renewal. */
 static void
 renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 {
 	Loaded	   *l;
 	Snapshot	snapshot;
-	char		id[CVG_NAME_LEN];
+	const CvgOriginSlot *former;
+	CvgNodeRow	next = {0};
 	bool		have_node;
-	int32		origin;
 
 	cvg_sql_begin();
 	l = palloc0(sizeof(Loaded));
@@ -489,18 +434,28 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	publish_origins(db, l);
 	LWLockRelease(&db->lock);
-	origin = next_identity(db, l, past, ask, id);
+
+	/* reuse a former id that nobody needs, or make a new one */
+	former = have_node ? cvg_former_self_find(l->origins, l->norigins, &l->node, past, ask) : NULL;
+	if (former != NULL)
+		strlcpy(next.replica_id, former->replica_id, CVG_NAME_LEN);
+	else
+		choose_replica_id(l, next.replica_id);
+	next.origin = former != NULL ? cvg_origin_renumber(db, former->id) : cvg_origin_id(db, cvg_slice_cstring(next.replica_id));
 	CommandCounterIncrement();
+	past->later = next.origin;
+	past->later_id = next.replica_id;
 	if (have_node)
-	{
-		past->later = origin;
-		past->later_id = id;
 		cvg_past_divide(past, l->node.log_segment);
-	}
-	write_identity(l, have_node, id, origin);
+
+	strlcpy(next.node_name, cvg_node_name, CVG_NAME_LEN);
+	get_fingerprint(&next.where);
+	next.stamp_ceiling = Max(highest_stamp(l, 0), GetCurrentTimestamp());
+	cvg_progress_add(next.origin);
+	cvg_node_write(&next, have_node);
 	ereport(LOG,
 			(errmsg("pg_converge: node \"%s\" goes on with replica id \"%s\"",
-					cvg_node_name, id),
+					cvg_node_name, next.replica_id),
 			 errdetail("Reason: %s.", reason != NULL ? reason : "the identity does not fit"),
 			 have_node && strcmp(l->node.node_name, cvg_node_name) != 0 ?
 			 errhint("To the others \"%s\" is a node that is away. If this is what became of it, call converge.forget_peer('%s') on one of them.",
@@ -527,7 +482,7 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	LWLockRelease(&db->commit_lock);
 	PG_TRY();
 	{
-		/* commits that have their seq end by themselves; no new one gets one */
+		/* commits that have a seq will finish, and no others can get one */
 		ConditionVariablePrepareToSleep(&db->news);
 		while (seqs_in_flight(db))
 			ConditionVariableTimedSleep(&db->news, 1000, cvg_wait_event(CVG_WAIT_MANAGER_MAIN));
@@ -625,7 +580,7 @@ cvg_intake_progress(CvgSlice origin, void *db)
  * pg_dump --create copies the settings of the database, so the copy would act as the original
  * node, and connect to its peers as soon as the extension is there.  The node therefore records in
  * another setting which database the name belongs to.  Copies of the files include the row of
- * converge.node, and identity.c deals with those.
+ * converge.node, so misfit() notices those.
  * ----------------------------------------------------------------
  */
 
@@ -659,25 +614,19 @@ cvg_name_dumped_hint(void)
 		"Otherwise set converge.node_name to a name of its own.";
 }
 
-/*
- * The lock keeps others from changing the settings of the database at the same time,
- * which would be an error for one of us.
- */
+/* The lock prevents a concurrent change of the database's settings, which would make one of us fail. */
 bool
 cvg_name_note(void)
 {
-	bool		done = strcmp(cvg_node_database, name_here()) == 0;
+	bool		done;
 
-	if (done)
+	if (strcmp(cvg_node_database, name_here()) == 0)
 		return true;
 	cvg_sql_begin();
-	if (ConditionalLockRelationOid(DbRoleSettingRelationId, ShareRowExclusiveLock))
-	{
+	done = ConditionalLockRelationOid(DbRoleSettingRelationId, ShareRowExclusiveLock);
+	if (done)
 		cvg_sql(psprintf("ALTER DATABASE %s SET converge.node_database = %s",
-						 quote_identifier(get_database_name(MyDatabaseId)),
-						 quote_literal_cstr(name_here())), "");
-		done = true;
-	}
+						 quote_identifier(get_database_name(MyDatabaseId)), quote_literal_cstr(name_here())), "");
 	cvg_sql_end();
 	return done;
 }

@@ -3,23 +3,19 @@
  * reach.c
  *	  Making COMMIT wait until enough nodes have the transaction.
  *
- * With converge.write_consistency above "one", COMMIT returns when as many
- * nodes as that says have applied and flushed the transaction, or after
- * converge.consistency_timeout.  It is committed here before, and spreads
- * whatever comes of the wait.
+ * With converge.write_consistency above "one", COMMIT returns once that many nodes have applied and flushed
+ * the transaction, or after converge.consistency_timeout.  It is already committed here, and spreads whatever
+ * the outcome of the wait.
  *
- * Where.  In a resource release callback after the locks are released: rows are
- * visible then, and nobody waits for us.  Apply on the other nodes, and here, needs
- * nothing that we hold.
+ * We wait in a resource release callback, after the locks are released.  The rows are visible by then and
+ * nobody waits for us, so applying, here or elsewhere, needs nothing that we hold.
  *
- * How.  It is too late to abort, so an ERROR would bring the server down.  As the
- * server does where it waits for standbys, we look at the signs of an
- * interrupt ourselves, use no condition variable, which would end the process
- * when the postmaster dies, and allocate nothing.
+ * It is too late to abort, so an ERROR would bring the server down.  Like the server's wait for standbys, we
+ * check the interrupt flags ourselves and allocate nothing.  We also avoid condition variables, which end the
+ * process when the postmaster dies.
  *
- * A member acknowledges entries by asking for later ones.  The backend that serves it sets the
- * latches of the sessions whose entries that covers (cvg_reach_tell()), and each of them
- * counts the members for itself.
+ * A member acknowledges entries by asking for later ones.  The backend that serves it sets the latches of the
+ * sessions whose entries that covers (cvg_reach_tell()), and each of them counts the members for itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,8 +37,8 @@
 /* ----------------------------------------------------------------
  *		The members that own a key
  *
- * The ring is made of this node and all members that were not removed, whether they
- * are there or not, and of converge.topology.  A backend keeps it until one of them changes.
+ * The ring is built from this node, all members that were not removed, whether reachable or not, and
+ * converge.topology.  A backend keeps it until one of them changes.
  * ----------------------------------------------------------------
  */
 
@@ -125,13 +121,13 @@ CvgLastWrite cvg_last_write;
 
 static CvgDb *due = NULL;		/* cvg_last_write is to be waited for */
 
-/* With more keys in a transaction all members count. */
+/* If a transaction has more puts, all members count. */
 #define MAX_PUTS	16
 
-/* Changes of this transaction for which other nodes count than for the rest. */
+/* Changes that must reach the owners of their key. */
 typedef struct Put
 {
-	int64		from;			/* so many changes had the transaction before it */
+	int64		from;			/* the number of changes in the transaction before it */
 	int64		until;			/* and after it */
 	CvgLevel	level;
 	CvgOwners	owners;
@@ -162,7 +158,7 @@ typedef enum Outcome
 } Outcome;
 
 /* ----------------------------------------------------------------
- *		Who there is
+ *		Counting nodes
  * ----------------------------------------------------------------
  */
 
@@ -207,7 +203,7 @@ cvg_reach_check(CvgDb *db)
 	if (likely(cvg_write_level <= CVG_LEVEL_ONE))
 		return;
 
-	/* to make the name of a wait event may fail, and after the commit nothing may */
+	/* registering a wait event can fail, so do it before the commit */
 	(void) cvg_wait_event(CVG_WAIT_COMMIT);
 	cvg_await_members(db);
 	if (cvg_write_level == CVG_LEVEL_ADAPTIVE)
@@ -310,7 +306,7 @@ cvg_reach_tell(CvgDb *db, int64 progress)
 		CvgInflight *slot = &cvg_shared->inflight[i];
 		int64		seq = (int64) pg_atomic_read_u64(&slot->wait_seq);
 
-		/* one that has just ended is woken for nothing */
+		/* waking one whose wait has just ended is harmless */
 		if (seq != 0 && seq <= progress && slot->wait_db == dbno)
 			SetLatch(slot->wait_latch);
 	}
@@ -373,26 +369,6 @@ wait_for_members(CvgDb *db, CvgLevel level, TimestampTz deadline)
 	}
 }
 
-/* Wait in a way that lets others wake us, and tell processes that pause to hurry. */
-static Outcome
-wait_visibly(CvgDb *db, CvgLevel level, TimestampTz deadline)
-{
-	CvgInflight *slot = cvg_my_inflight();
-	Outcome		outcome;
-
-	slot->wait_db = db - cvg_shared->db;
-	slot->wait_latch = MyLatch;
-	pg_write_barrier();
-	pg_atomic_write_u64(&slot->wait_seq, (uint64) cvg_last_write.seq);
-	pg_atomic_fetch_add_u32(&db->waiting, 1);
-	ConditionVariableBroadcast(&db->hurry);
-	ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
-	outcome = wait_for_members(db, level, deadline);
-	pg_atomic_fetch_sub_u32(&db->waiting, 1);
-	pg_atomic_write_u64(&slot->wait_seq, 0);
-	return outcome;
-}
-
 /* List the nodes that have the commit, or those that do not, in the caller's buffer. */
 static void
 list_names(CvgDb *db, bool have, char *names)
@@ -436,15 +412,6 @@ warn(CvgDb *db, Outcome outcome)
 			 errhint("The transaction is committed, and goes on spreading; see converge.last_write().")));
 }
 
-static void
-count_use(CvgLevelStats *stats, bool commit)
-{
-	if (commit)
-		stats->commits++;
-	else
-		stats->statements++;
-}
-
 void
 cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us)
 {
@@ -452,11 +419,10 @@ cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us)
 	CvgAdaptiveChange change = CVG_ADAPTIVE_STAYS;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	count_use(stats, commit);
-	if (reached)
-		stats->reached++;
-	else
-		stats->timeouts++;
+	stats->commits += commit;
+	stats->statements += !commit;
+	stats->reached += reached;
+	stats->timeouts += !reached;
 	cvg_histogram_add(&stats->waits, us);
 	if (asked == CVG_LEVEL_ADAPTIVE)
 		change = cvg_adaptive_add(&db->adaptive, us, !reached, GetCurrentTimestamp());
@@ -480,8 +446,10 @@ cvg_level_now(CvgDb *db, CvgLevel asked, bool commit)
 		return asked;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	waits = cvg_adaptive_waits(&db->adaptive);
-	if (!waits)
-		count_use(&cvg_figures(db)->levels[asked], commit);
+	if (!waits && commit)
+		cvg_figures(db)->levels[asked].commits++;
+	else if (!waits)
+		cvg_figures(db)->levels[asked].statements++;
 	LWLockRelease(&db->lock);
 	return waits ? CVG_LEVEL_QUORUM : CVG_LEVEL_ONE;
 }
@@ -490,13 +458,27 @@ static void
 await_members(CvgDb *db)
 {
 	CvgLevel	level = cvg_level_now(db, last.rest, true);
+	CvgInflight *slot;
 	TimestampTz start;
 	Outcome		outcome;
 
 	if (level <= CVG_LEVEL_ONE && is_reached(db, level))
 		return;
 	start = GetCurrentTimestamp();
-	outcome = wait_visibly(db, level, TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms));
+
+	/* let others wake us, and tell processes that pause to hurry */
+	slot = cvg_my_inflight();
+	slot->wait_db = db - cvg_shared->db;
+	slot->wait_latch = MyLatch;
+	pg_write_barrier();
+	pg_atomic_write_u64(&slot->wait_seq, (uint64) cvg_last_write.seq);
+	pg_atomic_fetch_add_u32(&db->waiting, 1);
+	ConditionVariableBroadcast(&db->hurry);
+	ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
+	outcome = wait_for_members(db, level, TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms));
+	pg_atomic_fetch_sub_u32(&db->waiting, 1);
+	pg_atomic_write_u64(&slot->wait_seq, 0);
+
 	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED,
 					GetCurrentTimestamp() - start);
 	if (outcome != REACHED && outcome != ABANDONED)

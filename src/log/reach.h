@@ -22,7 +22,7 @@ typedef struct CvgOwners
 	int			members[CVG_MAX_MEMBERS + 1];	/* indexes in CvgDb.members, or CVG_SELF */
 } CvgOwners;
 
-/* The nodes that answer for a key, in the order of preference; at most so many. */
+/* Find up to "copies" owners of a key, in order of preference. */
 extern void cvg_owners(CvgDb *db, CvgSlice key, int copies, CvgOwners *owners);
 
 /* The ring of the members as they are known now; it lives until the next call here. */
@@ -38,23 +38,20 @@ typedef struct CvgLastWrite
 
 extern CvgLastWrite cvg_last_write;
 
-/* Has it reached by now what it was to reach, at each node that answers for a key? */
+/* Has it reached its level by now, also among the owners of each key that it put? */
 extern bool cvg_last_write_reached(CvgDb *db);
 
 extern void cvg_reach_init(void);
 
 /* ---- for xactlog.c ---- */
 
-/* ERROR if there are not as many nodes as this session's commits are to reach. */
+/* ERROR if there are too few nodes for this session's write level. */
 extern void cvg_reach_check(CvgDb *db);
 
-/*
- * The transaction is committed as this entry, with so many changes; it is waited for when the
- * locks are gone.
- */
+/* The transaction has committed as this entry.  We wait for it once its locks are released. */
 extern void cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes);
 
-/* A subtransaction was rolled back, and so many changes are left. */
+/* A subtransaction was rolled back, and this many changes are left. */
 extern void cvg_reach_undone(int64 changes);
 
 /* ---- for others ---- */
@@ -66,20 +63,19 @@ extern void cvg_reach_undone(int64 changes);
 extern void cvg_reach_put(CvgDb *db, CvgLevel level, const CvgOwners *owners, int64 from,
 						  int64 until);
 
-/* Whether those that have it, among some of the voters, suffice; see cvg_voters(). */
+/* Is the level reached among those voters (see cvg_voters()) that are owners? */
 extern bool cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owners,
 							   const CvgVoter *voters, const CvgMemberSlot **members, int nvoters);
 
-/* Another node has our entries up to this one: wake who waits for that. */
+/* Another node has our entries up to this one: wake the sessions that wait for that. */
 extern void cvg_reach_tell(CvgDb *db, int64 progress);
 
 /* Does a member have what is asked about?  Under CvgDb.lock. */
 typedef bool (*CvgHasFn) (CvgDb *db, const CvgMemberSlot *member, const void *arg);
 
 /*
- * This node, which has it, and all members that were not forgotten; at most
- * CVG_MAX_MEMBERS + 1.  members[i] is who voters[i] is, NULL for this node, and may be NULL
- * as a whole.  The caller has CvgDb.lock.
+ * List this node, which counts as having it, and all members that were not removed: at most CVG_MAX_MEMBERS + 1.
+ * If members is given, members[i] is the slot of voters[i], or NULL for this node.  The caller holds CvgDb.lock.
  */
 extern int	cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 					   const CvgMemberSlot **members);
