@@ -12,8 +12,6 @@
 
 #include "core/base/base.h"
 
-#include "nodes/pg_list.h"
-
 /* A command as its origin issued it.  Strings live in the context it was read into. */
 #define CVG_COMMAND_SETTINGS	6
 typedef struct CvgCommand

@@ -18,7 +18,6 @@
 #include "core/row/rowstate.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/timestamp.h"
 #include "varlena.h"
 

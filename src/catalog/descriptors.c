@@ -16,7 +16,6 @@
 #include "catalog/meta.h"
 #include "utils/fmgroids.h"
 #include "utils/hsearch.h"
-#include "utils/memutils.h"
 #include "varlena.h"
 
 /* Columns. */

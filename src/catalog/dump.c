@@ -16,7 +16,6 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
@@ -31,7 +30,6 @@
 #include "commands/extension.h"
 #include "commands/seclabel.h"
 #include "utils/builtins.h"
-#include "utils/rel.h"
 
 #define PROVIDER	"pg_converge"
 #define HISTORY		"history "

@@ -13,7 +13,6 @@
 #include "access/attnum.h"
 #include "core/gossip/columns.h"
 #include "core/gossip/tables.h"
-#include "nodes/pg_list.h"
 
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_history_has_columns(void);

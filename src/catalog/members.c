@@ -14,7 +14,6 @@
 #include "core/base/vclock.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
 #include "utils/syscache.h"
 
 CvgMemberRow *

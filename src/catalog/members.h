@@ -15,7 +15,6 @@
 
 #include "core/base/base.h"
 #include "datatype/timestamp.h"
-#include "nodes/pg_list.h"
 
 /* A node that we have heard of. */
 typedef struct CvgMemberRow

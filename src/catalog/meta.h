@@ -12,13 +12,10 @@
 
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/skey.h"
 #include "catalog/meta.h"
 #include "core/base/base.h"
 #include "executor/tuptable.h"
-#include "storage/bufmgr.h"
-#include "utils/relcache.h"
 #include "utils/snapshot.h"
 
 #define CVG_SCHEMA			"converge"

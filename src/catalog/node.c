@@ -8,7 +8,6 @@
 #include "compat.h"
 
 #include "access/table.h"
-#include "access/tableam.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/sql.h"
@@ -17,8 +16,6 @@
 #include "guc.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
-#include "utils/rel.h"
-#include "utils/snapmgr.h"
 #include "varlena.h"
 
 enum

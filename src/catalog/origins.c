@@ -14,14 +14,12 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
-#include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/meta.h"
 #include "catalog/origins.h"
 #include "catalog/sql.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
-#include "utils/rel.h"
 #include "varlena.h"
 
 /* Columns. */

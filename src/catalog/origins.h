@@ -13,7 +13,6 @@
 #include "core/gossip/progress.h"
 #include "executor/tuptable.h"
 #include "shmem.h"
-#include "utils/relcache.h"
 #include "utils/snapshot.h"
 
 /* Read all rows into CVG_MAX_ORIGINS slots, zeroing the other fields; returns their number. */

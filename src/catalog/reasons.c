@@ -17,7 +17,6 @@
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
 #include "utils/fmgroids.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 enum

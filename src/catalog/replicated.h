@@ -11,9 +11,7 @@
 #include "compat.h"
 
 #include "core/gossip/entry.h"
-#include "nodes/pg_list.h"
 #include "utils/array.h"
-#include "utils/relcache.h"
 
 /* Is this registered index the one on converge.birth(_converge), of a table without a key? */
 extern bool cvg_is_birth_index(Oid indexid);

@@ -15,7 +15,6 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
@@ -29,9 +28,6 @@
 #include "commands/extension.h"
 #include "parser/parse_func.h"
 #include "utils/builtins.h"
-#include "utils/fmgroids.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 
 /* The OID of converge.node, once the SQL objects are known to be up to date.  A recreated extension has another. */
 static Oid	up_to_date = InvalidOid;

@@ -8,7 +8,6 @@
 #include "compat.h"
 
 #include "catalog/meta.h"
-#include "catalog/namespace.h"
 #include "catalog/pg_collation.h"
 #include "catalog/sql.h"
 #include "catalog/votes.h"

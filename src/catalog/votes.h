@@ -12,7 +12,6 @@
 
 #include "core/majority/bids.h"
 #include "core/majority/vote.h"
-#include "nodes/pg_list.h"
 
 /* The store for core/majority/vote.h.  Use it as the superuser, with SPI connected. */
 extern CvgVoteStore cvg_votes(void);

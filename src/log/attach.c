@@ -18,7 +18,6 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
-#include "miscadmin.h"
 #include "storage/condition_variable.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"

@@ -16,7 +16,6 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
@@ -25,13 +24,10 @@
 #include "catalog/origins.h"
 #include "common/pg_prng.h"
 #include "core/base/vclock.h"
-#include "core/gossip/incarnation.h"
 #include "guc.h"
 #include "log/changelog.h"
 #include "log/former_self.h"
 #include "utils/fmgroids.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 

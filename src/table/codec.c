@@ -27,7 +27,6 @@
 #include "compat.h"
 
 #include "access/transam.h"
-#include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "datatype/timestamp.h"
 #include "lib/stringinfo.h"
@@ -35,20 +34,16 @@
 #include "port/pg_bswap.h"
 #include "table/codec.h"
 #include "table/typeform.h"
-#include "types/types.h"
 #include "utils/builtins.h"
-#include "utils/bytea.h"
 #include "utils/date.h"
 #include "utils/datum.h"
 #include "utils/float.h"
 #include "utils/fmgrprotos.h"
-#include "utils/guc.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
-#include "utils/syscache.h"
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
 #include "utils/xml.h"
+#include "varlena.h"
 
 /* Arithmetic yields NaNs with other bits than these, which a dump does not keep.  They are all the same value. */
 #define NAN_FLOAT4	0x7fc00000

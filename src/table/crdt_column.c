@@ -39,7 +39,6 @@
 #include "log/xactlog.h"
 #include "shmem.h"
 #include "table/crdt_column.h"
-#include "table/relrow.h"
 #include "types/crdt_type.h"
 #include "types/document_value.h"
 #include "utils/lsyscache.h"

@@ -9,28 +9,20 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/table.h"
-#include "access/xact.h"
-#include "catalog/index.h"
-#include "catalog/namespace.h"
 #include "catalog/partition.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/votes.h"
 #include "common/hashfn.h"
 #include "errors.h"
-#include "executor/executor.h"
 #include "table/guarded.h"
 #include "table/relcache.h"
 #include "table/typeform.h"
 #include "table/wanted.h"
 #include "utils/builtins.h"
-#include "utils/hsearch.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/typcache.h"
 
 bool		cvg_guards_none = false;

@@ -7,24 +7,18 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
-#include "access/stratnum.h"
 #include "access/table.h"
-#include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/descriptors.h"
 #include "catalog/pg_inherits.h"
 #include "log/attach.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
-#include "table/relinfo.h"
-#include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/tombstone.h"
-#include "types/types.h"
 #include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
+#include "varlena.h"
 
 /* The row of a key in a plain table or leaf, as the snapshot has it. */
 static bool

@@ -17,7 +17,6 @@
 #include "executor/tuptable.h"
 #include "table/relinfo.h"
 #include "table/relkey.h"
-#include "utils/relcache.h"
 
 /*
  * Fill in a zeroed answer, except for its stable clock.  The key is given as in a change, or is the birth of a

@@ -14,10 +14,7 @@
 #include "core/base/base.h"
 #include "core/gossip/entry.h"
 #include "executor/tuptable.h"
-#include "miscadmin.h"
 #include "table/codec.h"
-#include "utils/guc.h"
-#include "utils/relcache.h"
 
 typedef enum CvgStrategyKind
 {

@@ -17,16 +17,13 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/nbtree.h"
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "table/invalid_value.h"
-#include "table/relinfo.h"
 #include "table/relkey.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/typcache.h"
 
 /* How to hash and compare one key column. */

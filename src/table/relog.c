@@ -19,7 +19,6 @@
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/tombstone.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 static void

@@ -9,26 +9,19 @@
 
 #include "access/heapam_xlog.h"
 #include "access/table.h"
-#include "access/tableam.h"
 #include "access/xact.h"
 #include "access/xloginsert.h"
 #include "catalog/catalog.h"
 #include "catalog/descriptors.h"
 #include "catalog/history.h"
 #include "commands/tablecmds.h"
-#include "commands/trigger.h"
-#include "executor/executor.h"
-#include "miscadmin.h"
 #include "pgstat.h"
 #include "storage/predicate.h"
 #include "table/invalid_value.h"
-#include "table/relinfo.h"
 #include "table/relrow.h"
-#include "types/types.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
+#include "varlena.h"
 
 CvgSlice
 cvg_rel_move_units(const CvgRel *rel, CvgSlice state, const CvgUnitMove *moves, int n)

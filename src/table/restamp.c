@@ -26,16 +26,12 @@
 #include "compat.h"
 
 #include "access/htup_details.h"
-#include "access/tableam.h"
 #include "access/xact.h"
-#include "commands/trigger.h"
-#include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
 #include "table/relcache.h"
 #include "table/relinfo.h"
 #include "table/restamp.h"
 #include "utils/fmgroids.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 struct CvgRestamp

@@ -8,7 +8,6 @@
 #include "compat.h"
 
 #include "access/table.h"
-#include "access/tableam.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/sql.h"
 #include "core/base/backoff.h"
@@ -19,8 +18,6 @@
 #include "table/relrow.h"
 #include "table/rowhash.h"
 #include "table/typeform.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/timestamp.h"
 
 /* How often a scan checks whether somebody is waiting for the table. */

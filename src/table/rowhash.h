@@ -15,7 +15,6 @@
 #include "compat.h"
 
 #include "core/base/base.h"
-#include "utils/relcache.h"
 #include "utils/snapshot.h"
 
 #include <xxhash.h>

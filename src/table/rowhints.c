@@ -32,14 +32,10 @@
  */
 #include "compat.h"
 
-#include "access/heapam.h"
 #include "common/hashfn.h"
-#include "miscadmin.h"
 #include "shmem.h"
-#include "storage/bufmgr.h"
 #include "storage/smgr.h"
 #include "table/rowhints.h"
-#include "utils/rel.h"
 
 /* Keys of a run. */
 #define RUN_SHIFT		3

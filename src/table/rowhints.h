@@ -14,7 +14,6 @@
 #include "executor/tuptable.h"
 #include "storage/buf.h"
 #include "storage/itemptr.h"
-#include "utils/relcache.h"
 #include "utils/snapshot.h"
 
 /* What is looked for by a key of a table. */

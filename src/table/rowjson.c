@@ -11,12 +11,10 @@
 #include "catalog/pg_type.h"
 #include "nodes/makefuncs.h"
 #include "table/invalid_value.h"
-#include "table/relinfo.h"
 #include "table/relkey.h"
 #include "table/rowjson.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
-#include "utils/rel.h"
 
 static Const *
 make_text(const char *value)

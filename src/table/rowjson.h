@@ -10,10 +10,7 @@
 
 #include "compat.h"
 
-#include "catalog/pg_attribute.h"
-#include "nodes/pg_list.h"
 #include "table/relinfo.h"
-#include "utils/relcache.h"
 
 /*
  * Some columns of a row as jsonb, in the current context; 0 if none are

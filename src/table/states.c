@@ -32,7 +32,6 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/stratnum.h"
 #include "access/table.h"
@@ -40,17 +39,12 @@
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
-#include "commands/trigger.h"
-#include "storage/bufmgr.h"
 #include "storage/lmgr.h"
 #include "table/rowhints.h"
 #include "table/states.h"
-#include "types/types.h"
-#include "utils/acl.h"
 #include "utils/fmgroids.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
+#include "varlena.h"
 
 /* The columns, in an order that needs no padding. */
 enum

@@ -18,7 +18,6 @@
 
 #include "catalog/pg_type.h"
 #include "core/gossip/entry.h"
-#include "nodes/parsenodes.h"
 
 /* If the statement renamed or dropped a member of a type, record that. */
 extern void cvg_labels_note(Node *stmt);

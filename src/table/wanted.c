@@ -7,12 +7,9 @@
  */
 #include "compat.h"
 
-#include "catalog/index.h"
 #include "common/hashfn.h"
-#include "executor/executor.h"
 #include "optimizer/optimizer.h"
 #include "table/wanted.h"
-#include "utils/rel.h"
 #include "utils/typcache.h"
 
 #define ATTR_BIT(attnum)	((attnum) - FirstLowInvalidHeapAttributeNumber)
