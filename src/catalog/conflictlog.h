@@ -12,7 +12,7 @@
 
 #include "core/base/base.h"
 
-/* What met what.  Where the server has such a conflict, this is its name there. */
+/* Kinds of conflicts, named as in the server's logical replication where it has them. */
 typedef enum CvgConflictType
 {
 	CVG_CT_NONE,

@@ -36,7 +36,7 @@
 
 /* "stamp replica-id strategy" */
 static bool
-parse_label(char *label, CvgSlice *strategy, CvgSlice *set_by, CvgStamp *set_at)
+parse_label(const char *label, CvgSlice *strategy, CvgSlice *set_by, CvgStamp *set_at)
 {
 	char	   *replica;
 	char	   *rest;
@@ -58,36 +58,27 @@ parse_history(const char *label, CvgSlice *bytes)
 	size_t		len = strlen(label);
 	char	   *out;
 
-	if (len < skip || strncmp(label, HISTORY, skip) != 0 || (len - skip) % 2 != 0 ||
+	if (strncmp(label, HISTORY, skip) != 0 || (len - skip) % 2 != 0 ||
 		strspn(label + skip, "0123456789abcdef") != len - skip)
 		return false;
-	len = (len - skip) / 2;
-	out = palloc(len + 1);
-	(void) hex_decode(label + skip, len * 2, out);
-	*bytes = cvg_slice(out, len);
+	out = palloc(len / 2);
+	*bytes = cvg_slice(out, hex_decode(label + skip, len - skip, out));
 	return true;
-}
-
-static bool
-is_label(const ObjectAddress *object, const char *label)
-{
-	CvgSlice	strategy;
-	CvgSlice	set_by;
-	CvgStamp	set_at;
-
-	if (label == NULL)
-		return true;
-	return object->objectSubId == 0 ? parse_history(label, &strategy) :
-		parse_label(pstrdup(label), &strategy, &set_by, &set_at);
 }
 
 /* Only restoring a dump may set them by SQL; we maintain those of replicated tables ourselves. */
 static void
 check_label(const ObjectAddress *object, const char *label)
 {
-	if (creating_extension || (object->classId == TypeRelationId && is_label(object, label)))
+	CvgSlice	bytes;
+	CvgSlice	set_by;
+	CvgStamp	set_at;
+	bool		valid = label == NULL ||
+		(object->objectSubId == 0 ? parse_history(label, &bytes) : parse_label(label, &bytes, &set_by, &set_at));
+
+	if (creating_extension || (object->classId == TypeRelationId && valid))
 		return;
-	if (object->classId != RelationRelationId || !is_label(object, label) ||
+	if (object->classId != RelationRelationId || !valid ||
 		(cvg_extension_exists() && OidIsValid(cvg_registered_root(object->objectId))))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -164,13 +155,10 @@ void
 cvg_dump_label_history(Oid catalog, Oid object, CvgSlice bytes)
 {
 	ObjectAddress address = {catalog, object, 0};
-	char	   *label = palloc(strlen(HISTORY) + bytes.len * 2 + 1);
-	char	   *end = label + strlen(HISTORY);
+	char	   *hex = palloc0(bytes.len * 2 + 1);
 
-	memcpy(label, HISTORY, strlen(HISTORY));
-	end += hex_encode((const char *) bytes.data, bytes.len, end);
-	*end = '\0';
-	SetSecurityLabel(&address, PROVIDER, label);
+	(void) hex_encode((const char *) bytes.data, bytes.len, hex);
+	SetSecurityLabel(&address, PROVIDER, psprintf(HISTORY "%s", hex));
 }
 
 bool

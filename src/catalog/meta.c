@@ -180,31 +180,26 @@ searched_columns(CvgTable table)
 	return table >= CVG_T_LOG_0 ? log : first;
 }
 
-/* Can we search by this index? */
-static bool
-index_serves(Oid indexid, const AttrNumber *columns)
-{
-	Relation	index = index_open(indexid, AccessShareLock);
-	Form_pg_index form = index->rd_index;
-	bool		serves = form->indisvalid && index->rd_rel->relam == BTREE_AM_OID && is_plain_index(index);
-
-	for (int i = 0; serves && columns[i] != 0; i++)
-		serves = i < form->indnkeyatts && form->indkey.values[i] == columns[i];
-	index_close(index, AccessShareLock);
-	return serves;
-}
-
+/* The first valid index by which we can search the table. */
 static Oid
 find_index(CvgTable table)
 {
 	Relation	rel = table_open(cvg_table_oid(table), AccessShareLock);
+	const AttrNumber *columns = searched_columns(table);
 
-	foreach_oid(index, RelationGetIndexList(rel))
+	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
-		if (index_serves(index, searched_columns(table)))
+		Relation	index = index_open(indexid, AccessShareLock);
+		Form_pg_index form = index->rd_index;
+		bool		serves = form->indisvalid && index->rd_rel->relam == BTREE_AM_OID && is_plain_index(index);
+
+		for (int i = 0; serves && columns[i] != 0; i++)
+			serves = i < form->indnkeyatts && form->indkey.values[i] == columns[i];
+		index_close(index, AccessShareLock);
+		if (serves)
 		{
 			table_close(rel, AccessShareLock);
-			return index;
+			return indexid;
 		}
 	}
 	ereport(ERROR,
@@ -279,14 +274,7 @@ cvg_meta_form_tuple(Relation rel, Datum *values, bool *nulls, int ncolumns)
 	return tuple;
 }
 
-static void
-insert_entry(Relation rel, Relation index, HeapTuple tuple, Datum *values, bool *nulls,
-			 IndexInfo *info)
-{
-	index_insert(index, values, nulls, &tuple->t_self, rel,
-				 index->rd_index->indisunique ? UNIQUE_CHECK_YES : UNIQUE_CHECK_NO,
-				 false, info);
-}
+#define UNIQUE_CHECK(index)	((index)->rd_index->indisunique ? UNIQUE_CHECK_YES : UNIQUE_CHECK_NO)
 
 /* A plain index needs no executor state. */
 static void
@@ -299,7 +287,7 @@ insert_plain_entry(Relation rel, Relation index, HeapTuple tuple)
 	for (int i = 0; i < index->rd_index->indnatts; i++)
 		values[i] = heap_getattr(tuple, index->rd_index->indkey.values[i],
 								 RelationGetDescr(rel), &nulls[i]);
-	insert_entry(rel, index, tuple, values, nulls, &info);
+	index_insert(index, values, nulls, &tuple->t_self, rel, UNIQUE_CHECK(index), false, &info);
 }
 
 /* Insert into an index of any kind that an administrator has added. */
@@ -317,7 +305,7 @@ insert_other_entry(Relation rel, Relation index, HeapTuple tuple)
 	if (ExecQual(ExecPrepareQual(info->ii_Predicate, estate), GetPerTupleExprContext(estate)))
 	{
 		FormIndexDatum(info, slot, estate, values, nulls);
-		insert_entry(rel, index, tuple, values, nulls, info);
+		index_insert(index, values, nulls, &tuple->t_self, rel, UNIQUE_CHECK(index), false, info);
 		cvg_index_insert_cleanup(index, info);
 	}
 	ExecDropSingleTupleTableSlot(slot);
@@ -333,18 +321,15 @@ insert_index_entries(Relation rel, HeapTuple *tuples, int n, bool only_summarizi
 	foreach_oid(indexid, indexes)
 	{
 		Relation	index = index_open(indexid, RowExclusiveLock);
+		bool		wanted = index->rd_index->indisready && (!only_summarizing || cvg_index_summarizes(index));
+		bool		plain = is_plain_index(index);
 
-		if (index->rd_index->indisready && (!only_summarizing || cvg_index_summarizes(index)))
+		for (int i = 0; wanted && i < n; i++)
 		{
-			bool		plain = is_plain_index(index);
-
-			for (int i = 0; i < n; i++)
-			{
-				if (plain)
-					insert_plain_entry(rel, index, tuples[i]);
-				else
-					insert_other_entry(rel, index, tuples[i]);
-			}
+			if (plain)
+				insert_plain_entry(rel, index, tuples[i]);
+			else
+				insert_other_entry(rel, index, tuples[i]);
 		}
 		index_close(index, NoLock);
 	}
@@ -357,10 +342,7 @@ cvg_meta_index_tuple(Relation rel, HeapTuple tuple)
 	insert_index_entries(rel, &tuple, 1, false);
 }
 
-/*
- * Callers that store into a table with a TOAST table must have a snapshot; at
- * PRE_COMMIT, and between the entries of a peer, there is none.
- */
+/* Storing into a table that has a TOAST table needs a snapshot, and there is none at PRE_COMMIT or between entries. */
 void
 cvg_meta_insert_tuple(Relation rel, HeapTuple tuple)
 {

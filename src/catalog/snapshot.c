@@ -45,10 +45,12 @@ plan_is_call(const PlannedStmt *stmt, Oid function)
 	return IsA(expr, FuncExpr) && ((FuncExpr *) expr)->funcid == function;
 }
 
-/* The statement whose snapshot we may replace, or NULL. */
-static QueryDesc *
-own_statement(FunctionCallInfo fcinfo)
+/* Replace the statement's snapshot, if we may: with a fresh one, or with one that sees and retains nothing. */
+static void
+replace_snapshot(FunctionCallInfo fcinfo, bool fresh)
 {
+	/* with xmax 0, every transaction counts as still running */
+	static SnapshotData nothing = {.snapshot_type = SNAPSHOT_MVCC};
 	QueryDesc  *query = ActivePortal != NULL ? ActivePortal->queryDesc : NULL;
 
 	if (query == NULL || query->estate == NULL || ActivePortal->strategy != PORTAL_ONE_SELECT ||
@@ -57,26 +59,16 @@ own_statement(FunctionCallInfo fcinfo)
 		!ActiveSnapshotSet() || GetActiveSnapshot() != query->snapshot ||
 		query->estate->es_snapshot != query->snapshot ||
 		!plan_is_call(query->plannedstmt, fcinfo->flinfo->fn_oid))
-		return NULL;
-	return query;
-}
+		return;
 
-/* The snapshot is only released once all references to it are gone. */
-static void
-give_back(QueryDesc *query)
-{
+	/* the old one is only released once all references to it are gone */
 	PopActiveSnapshot();
 	UnregisterSnapshot(query->estate->es_snapshot);
-	query->estate->es_snapshot = InvalidSnapshot;
 	UnregisterSnapshot(query->snapshot);
-	query->snapshot = InvalidSnapshot;
+	query->snapshot = query->estate->es_snapshot = InvalidSnapshot;
 	InvalidateCatalogSnapshot();
-}
 
-static void
-put_in_place(QueryDesc *query, Snapshot snapshot)
-{
-	query->snapshot = RegisterSnapshot(snapshot);
+	query->snapshot = RegisterSnapshot(fresh ? GetTransactionSnapshot() : &nothing);
 	query->estate->es_snapshot = RegisterSnapshot(query->snapshot);
 	PushActiveSnapshot(query->snapshot);
 }
@@ -84,23 +76,11 @@ put_in_place(QueryDesc *query, Snapshot snapshot)
 void
 cvg_snapshot_give_back(FunctionCallInfo fcinfo)
 {
-	/* with xmax 0, every transaction counts as still running */
-	static SnapshotData nothing = {.snapshot_type = SNAPSHOT_MVCC};
-	QueryDesc  *query = own_statement(fcinfo);
-
-	if (query == NULL)
-		return;
-	give_back(query);
-	put_in_place(query, &nothing);
+	replace_snapshot(fcinfo, false);
 }
 
 void
 cvg_snapshot_renew(FunctionCallInfo fcinfo)
 {
-	QueryDesc  *query = own_statement(fcinfo);
-
-	if (query == NULL)
-		return;
-	give_back(query);
-	put_in_place(query, GetTransactionSnapshot());
+	replace_snapshot(fcinfo, true);
 }

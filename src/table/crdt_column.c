@@ -3,31 +3,24 @@
  * crdt_column.c
  *	  Columns of CRDT types in replicated tables.
  *
- * A statement assigns a value to such a column; what the row holds
- * afterwards is what updates of the old value lead to, so that every value
- * of the row contains all earlier ones:
+ * When a statement assigns a value to such a column, the row gets what updates of the old value lead to, so
+ * that each value of the row contains all earlier ones:
  *
- *	 - A value that goes back to the column's (SET n = n + 1, or what a client
- *	   read earlier and writes back, perhaps changed) is merged with it.  What
- *	   others have added meanwhile stays.
- *	 - Any other one (SET n = 5, SET n = excluded.n, the value of another row)
- *	   stands for what it reads as: the value is updated until it reads so.
- *	   See "Assignment" in core/crdt/crdt.h.
- *	 - NULL undoes what has been seen, as far as the type can: the column is
- *	   the empty value then, not NULL, since a merge cannot tell "set to NULL"
- *	   from "never had a value".
+ *	 - A value derived from the column's (SET n = n + 1, or what a client read earlier and writes back,
+ *	   perhaps changed) is merged with it.  What others have added meanwhile stays.
+ *	 - Any other (SET n = 5, SET n = excluded.n, the value of another row) stands for what it reads as: the
+ *	   old value is updated until it reads the same.  See "Assignment" in core/crdt/crdt.h.
+ *	 - NULL undoes what has been seen, as far as the type can.  The column then has the empty value, not
+ *	   NULL, since a merge cannot tell "set to NULL" from "never had a value".
  *
- * A row inserted over a tombstone goes on from the value that the deleted
- * row had: reset, and then assigned to as with a plain value.  So what the
- * delete had seen is gone, and what others did to the row at the same time
- * survives.  Where a type cannot go back (a grow-only set), what was there
- * comes back; a bounded counter has the new value, and the rights to the old
- * one are made good.
+ * A row inserted over a tombstone starts from the deleted row's value, which is reset and then assigned to.
+ * So what the delete had seen is gone, and concurrent updates survive.  If a type cannot go back (a grow-only
+ * set), its old contents return; a bounded counter gets the new value, and the old rights are cancelled out.
  *
- * A row that is inserted by who knows neither the deleted row nor its end begins anew, too: the delete says
- * how its values are undone, and that is merged where the two rows meet.
+ * A row inserted by a node that knows of neither the deleted row nor the delete also starts afresh: the delete
+ * records how to undo its values, and that is merged in where the two rows meet.
  *
- * Only the delta of a value travels with an UPDATE.
+ * An UPDATE sends only the delta of a value.
  *
  *-------------------------------------------------------------------------
  */
@@ -66,7 +59,7 @@ cvg_crdt_datum(CvgCrdtValue value, bool *isnull)
 	return *isnull ? (Datum) 0 : cvg_varlena_copy(value);
 }
 
-/* Something is wrong with an operation on the value of a column. */
+/* ERROR if an operation on the value of a column has failed. */
 static void
 check_status(CvgStatus status, const CvgCrdtOps *ops, CvgSlice column)
 {
@@ -156,22 +149,16 @@ cvg_crdt_kept(CvgCrdtValue value)
 	return cvg_buf_slice(&buf);
 }
 
-/* Is there nothing in the old value that is not in the new one? */
+/* Does the new value contain all of the old one? */
 static bool
 is_successor(CvgCrdtValue old, CvgCrdtValue new)
 {
-	CvgOrder	order;
+	CvgOrder	order = old.len == 0 || new.len == 0 || cvg_crdt_is_made(new) ? CVG_CONCURRENT : cvg_crdt_compare(old, new);
 
-	if (old.len == 0 || new.len == 0 || cvg_crdt_is_made(new))
-		return false;
-	order = cvg_crdt_compare(old, new);
 	return order == CVG_BEFORE || order == CVG_EQUAL;
 }
 
-/*
- * The value after an assignment.  anew: the row begins anew, over a
- * tombstone.
- */
+/* The value after an assignment.  anew means that the row is inserted over a tombstone. */
 static CvgCrdtValue
 assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 	   CvgCrdtValue new, bool anew)
@@ -207,31 +194,22 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 	return cvg_buf_slice(&buf);
 }
 
-/* Have the row hold a value, unless it is the given one itself. */
+/* Replace the value that the statement gave, unless it is the same. */
 static void
 replace(CvgReplaced *out, const CvgRelColumn *col, CvgCrdtValue given, CvgCrdtValue value)
 {
-	bool		isnull;
-	Datum		datum;
-
-	if ((value.data == given.data && value.len == given.len) || cvg_slice_eq(value, given))
-		return;
-	datum = cvg_crdt_datum(value, &isnull);
-	cvg_replaced_add(out, col->attnum, datum, isnull);
+	if ((value.data != given.data || value.len != given.len) && !cvg_slice_eq(value, given))
+		cvg_replaced_add(out, col->attnum, value.len > 0 ? cvg_varlena_copy(value) : (Datum) 0, value.len == 0);
 }
 
 void
 cvg_crdt_insert_columns(CvgRel *rel, TupleTableSlot *slot, CvgSlice old_image,
 						bool again, CvgReplaced *out)
 {
-	CvgImage   *image = NULL;
+	CvgImage   *image = old_image.len > 0 ? palloc(sizeof(CvgImage)) : NULL;
 
-	if (old_image.len > 0)
-	{
-		image = palloc(sizeof(CvgImage));
-		if (cvg_image_decode(old_image, image, NULL) != CVG_OK)
-			image = NULL;
-	}
+	if (image != NULL && cvg_image_decode(old_image, image, NULL) != CVG_OK)
+		image = NULL;
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		const CvgRelColumn *col = &rel->columns[i];
@@ -250,16 +228,6 @@ cvg_crdt_insert_columns(CvgRel *rel, TupleTableSlot *slot, CvgSlice old_image,
 	}
 }
 
-/* An edit of the column's own document, which need not be found out by a merge. */
-static bool
-is_edited(const CvgRelColumn *col, TupleTableSlot *slot, CvgCrdtValue old,
-		  CvgCrdtValue given)
-{
-	return col->crdt->tag == CVG_CRDT_DOCUMENT && old.len > 0 && given.len > 0 &&
-		!cvg_crdt_is_made(given) &&
-		cvg_document_is_edited(slot->tts_values[col->attnum - 1], old);
-}
-
 void
 cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 						TupleTableSlot *newslot, bool first, CvgReplaced *out)
@@ -274,13 +242,15 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 			continue;
 		given = cvg_crdt_slot_value(col, newslot);
 		old = cvg_crdt_slot_value(col, oldslot);
-		if (is_edited(col, newslot, old, given))
+		/* an edit of the column's own document needs no merge */
+		if (col->crdt->tag == CVG_CRDT_DOCUMENT && old.len > 0 && given.len > 0 && !cvg_crdt_is_made(given) &&
+			cvg_document_is_edited(newslot->tts_values[col->attnum - 1], old))
 			continue;
 		replace(out, col, given, assign(col->crdt, rel->desc->columns[i].name, old, given, false));
 	}
 }
 
-/* By column: the unit that it has now, and a delta. */
+/* For each column: its present unit, and a delta. */
 CvgSlice
 cvg_crdt_undone(CvgRel *rel, TupleTableSlot *slot)
 {
@@ -348,24 +318,6 @@ cvg_crdt_keep_columns(CvgRel *rel, TupleTableSlot *slot, CvgReplaced *out)
  * ----------------------------------------------------------------
  */
 
-/*
- * A value can contain a stamp ahead of our clock: it came by another way
- * than replication, which has our clock follow.  Follow it here too, but no
- * farther than a peer's: a literal must not drag the node into the future.
- */
-static void
-follow_stamp(CvgDb *db, CvgStamp seen)
-{
-	if (seen > cvg_latest_stamp())
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("value was updated in the future"),
-				 errdetail("Its latest update is of %s, which is more than converge.max_clock_skew ahead of this node's clock.",
-						   timestamptz_to_str(seen)),
-				 errhint("Check the clocks of the nodes.")));
-	cvg_stamp_observe(db, seen);
-}
-
 static void
 draw_dots(CvgStamp after, int n, CvgDot *dot)
 {
@@ -375,7 +327,19 @@ draw_dots(CvgStamp after, int n, CvgDot *dot)
 	dot->stamp = cvg_xactlog_stamps(db, n);
 	if (dot->stamp > after)
 		return;
-	follow_stamp(db, after);
+
+	/*
+	 * The value has a stamp ahead of our clock, so it did not come by replication.  Follow it, but no further
+	 * than we would a peer: a literal must not drag the node into the future.
+	 */
+	if (after > cvg_latest_stamp())
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("value was updated in the future"),
+				 errdetail("Its latest update is of %s, which is more than converge.max_clock_skew ahead of this node's clock.",
+						   timestamptz_to_str(after)),
+				 errhint("Check the clocks of the nodes.")));
+	cvg_stamp_observe(db, after);
 	dot->stamp = cvg_xactlog_stamps(db, n);
 }
 

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * crdt_column.h
- *	  Columns of CRDT types in replicated tables: what a write makes of the
- *	  values assigned to them, and their deltas.
+ *	  Columns of CRDT types in replicated tables: assignments, merges and deltas.
  *
  *-------------------------------------------------------------------------
  */
@@ -20,10 +19,7 @@ extern void cvg_dot_source_init(void);
 /* The operations of a column type, NULL if it is none of ours; a catalog lookup. */
 extern const CvgCrdtOps *cvg_crdt_of_type(Oid type);
 
-/*
- * A value of a CRDT column; no bytes for NULL, which is the bottom: less than
- * the empty value of the type, and gone once there was another.
- */
+/* A value of a CRDT column.  NULL has no bytes, and is less than every other value, even the empty one. */
 typedef CvgSlice CvgCrdtValue;
 
 extern CvgCrdtValue cvg_crdt_slot_value(const CvgRelColumn *col, TupleTableSlot *slot);
@@ -33,28 +29,24 @@ extern Datum cvg_crdt_datum(CvgCrdtValue value, bool *isnull);
 extern CvgCrdtValue cvg_crdt_merge_values(CvgCrdtValue a, CvgCrdtValue b);
 
 /*
- * A row is inserted.  old_image: of the tombstone or quarantined row that it is
- * written over, empty if there is none.  again: the row is in the table, and
- * was written over another one before.
+ * For an INSERT.  old_image is that of the tombstone or quarantined row that it replaces, or empty.  again means
+ * that the row is already in the table, and has replaced another one before.
  */
 extern void cvg_crdt_insert_columns(CvgRel *rel, TupleTableSlot *slot,
 									CvgSlice old_image, bool again, CvgReplaced *out);
 
-/* A row is updated; first: it was written past the extension until now. */
+/* For an UPDATE.  first means that earlier writes to the row bypassed the extension. */
 extern void cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 									TupleTableSlot *newslot, bool first, CvgReplaced *out);
 
-/* A row was there before its table was replicated: its values become such as rows have. */
+/* Apply cvg_crdt_kept() to a row that existed before its table was replicated. */
 extern void cvg_crdt_keep_columns(CvgRel *rel, TupleTableSlot *slot, CvgReplaced *out);
 
-/*
- * What a delete of the row undoes, for the state of the tombstone (CvgLocalWrite.undone); and what that is for one
- * column, no bytes if there is nothing.
- */
+/* What deleting a row undoes, for its tombstone's state (CvgLocalWrite.undone); and one column's part of that. */
 extern CvgSlice cvg_crdt_undone(CvgRel *rel, TupleTableSlot *slot);
 extern CvgCrdtValue cvg_crdt_undone_of(const CvgRel *rel, int column, CvgSlice undone);
 
-/* A value as a row has it: how it was made is forgotten. */
+/* A value as rows store it: without the flag that says how it was made. */
 extern CvgCrdtValue cvg_crdt_kept(CvgCrdtValue value);
 
 /* Append the delta from old to new as a value in a change. */

@@ -63,13 +63,10 @@ get_value(void *arg)
 void
 cvg_invalid_add(CvgInvalid **list, CvgRel *rel, int column, CvgValue value, const char *reason)
 {
-	CvgInvalid  *invalid = palloc(sizeof(CvgInvalid));
+	CvgInvalid *invalid = palloc(sizeof(CvgInvalid));
 
-	invalid->column = column;
-	invalid->value = value;
-	invalid->reason = psprintf("column \"%.*s\": %s", (int) rel->desc->columns[column].name.len,
-							  (const char *) rel->desc->columns[column].name.data, reason);
-	invalid->next = *list;
+	reason = psprintf("column \"%s\": %s", cvg_slice_string(rel->desc->columns[column].name), reason);
+	*invalid = (CvgInvalid) {column, value, reason, *list};
 	*list = invalid;
 }
 
@@ -82,11 +79,10 @@ cvg_invalid_get(CvgInvalid **invalid, CvgRel *rel, int column, CvgValue value, b
 	if (!cvg_invalid_allowed || invalid == NULL)
 		return cvg_codec_get(get.codec, value, isnull);
 	error = cvg_invalid_attempt(get_value, &get);
+	if (error != NULL)
+		cvg_invalid_add(invalid, rel, column, value, error->message);
 	*isnull = error != NULL || get.isnull;
-	if (error == NULL)
-		return get.result;
-	cvg_invalid_add(invalid, rel, column, value, error->message);
-	return (Datum) 0;
+	return get.result;
 }
 
 Datum

@@ -33,27 +33,18 @@ typedef struct CvgInvalid
 
 extern bool cvg_invalid_allowed;
 
-/*
- * Is it an error that a value can cause, or a row of them?  Those of functions that merge values come
- * as ERRCODE_EXTERNAL_ROUTINE_EXCEPTION, whatever they were.
- */
+/* Can a value or a row cause this error?  All errors of merge functions arrive as ERRCODE_EXTERNAL_ROUTINE_EXCEPTION. */
 extern bool cvg_invalid_error(int sqlerrcode);
 
-/*
- * Is the error about the server, and so transient?  Any other error of a user's merge function is blamed on
- * the row, whatever its code.
- */
+/* Is the error about the server, and so transient?  Any other error of a merge function is blamed on the row. */
 extern bool cvg_invalid_is_not(int sqlerrcode);
 
-/*
- * Call fn(arg) where invalid values are allowed.  NULL, or the error that a value has
- * caused; other errors pass.
- */
+/* Call fn(arg) in a subtransaction.  Returns NULL, or an error that a value can cause; others are rethrown. */
 extern const ErrorData *cvg_invalid_attempt(CvgAttemptFn fn, void *arg);
 
 /*
- * The value of a column, in the current context.  One that it cannot have is added
- * to the list, and NULL; or an ERROR, where invalid values are not allowed or there is no list.
+ * Decode a column's value.  An invalid one is added to the list and returned as NULL, or is an ERROR if invalid
+ * values are not allowed or there is no list.
  */
 extern Datum cvg_invalid_get(CvgInvalid **invalid, CvgRel *rel, int column, CvgValue value,
 							bool *isnull);

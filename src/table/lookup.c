@@ -77,16 +77,6 @@ fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer 
 	return found && answer->state.len > 0;
 }
 
-static void
-fetch_live(CvgRel *root, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer *answer)
-{
-	foreach_oid(relid, find_all_inheritors(root->relid, AccessShareLock, NULL))
-	{
-		if (get_rel_relkind(relid) == RELKIND_RELATION && fetch_from_leaf(relid, key, snapshot, answer))
-			return;
-	}
-}
-
 static bool
 fetch_shelved(CvgShelf shelf, CvgRel *root, const CvgKey *key,
 			  Snapshot snapshot, CvgFetchAnswer *answer)
@@ -117,15 +107,6 @@ fetch_elsewhere(CvgRel *root, const CvgKey *key, Snapshot snapshot, CvgFetchAnsw
 	return true;
 }
 
-/* Is there a tombstone beside a row that does not know of it?  Then somebody has put the row back. */
-static bool
-fetch_beside(CvgRel *root, const CvgKey *key, Snapshot snapshot, const CvgFetchAnswer *row, CvgFetchAnswer *dead)
-{
-	return fetch_shelved(CVG_TOMBSTONES, root, key, snapshot, dead) &&
-		!cvg_tombstone_forgotten(cvg_db(), root->rootid, cvg_key_hash(root, key), dead->state) &&
-		(row->state.len == 0 || cvg_rowstate_compare(dead->state, row->state) != CVG_BEFORE);
-}
-
 void
 cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFetchAnswer *beside)
 {
@@ -135,9 +116,15 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgFetchAnswer dead = {0};
 
-	if (!unreadable)
-		fetch_live(root, &key, snapshot, answer);
-	if (answer->found == 1 && fetch_beside(root, &key, snapshot, answer, &dead))
+	foreach_oid(relid, unreadable ? NIL : find_all_inheritors(root->relid, AccessShareLock, NULL))
+	{
+		if (get_rel_relkind(relid) == RELKIND_RELATION && fetch_from_leaf(relid, &key, snapshot, answer))
+			break;
+	}
+	/* a tombstone beside a row that does not know of it means that somebody has put the row back */
+	if (answer->found == 1 && fetch_shelved(CVG_TOMBSTONES, root, &key, snapshot, &dead) &&
+		!cvg_tombstone_forgotten(cvg_db(), root->rootid, cvg_key_hash(root, &key), dead.state) &&
+		(answer->state.len == 0 || cvg_rowstate_compare(dead.state, answer->state) != CVG_BEFORE))
 		*beside = dead;
 	else if (answer->state.len == 0 &&
 			 (unreadable || (!fetch_elsewhere(root, &key, snapshot, answer) && !(root->desc->flags & CVG_DESC_KEYLESS))))

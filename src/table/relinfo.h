@@ -10,10 +10,6 @@
 
 #include "compat.h"
 
-#include "access/attnum.h"
-#include "core/base/base.h"
-#include "core/gossip/entry.h"
-#include "executor/tuptable.h"
 #include "table/codec.h"
 
 typedef enum CvgStrategyKind
@@ -62,7 +58,7 @@ typedef struct CvgRel
 	Oid			rootid;			/* the table that replicate() named; = relid if plain */
 	Oid			owner;			/* of the root */
 	AttrNumber	state_attnum;	/* of _converge in this relation; 0: states are outside (states.h) */
-	CvgSlice	first_state;	/* then: of rows without an entry there */
+	CvgSlice	first_state;	/* then the state of rows without an entry there */
 	const CvgDescriptor *desc;	/* of the root, with hash */
 	CvgSlice	desc_bytes;
 	CvgRelColumn *columns;
@@ -70,7 +66,7 @@ typedef struct CvgRel
 	uint32	   *units;			/* ascending unit ids */
 	int		   *members;		/* columns that belong to units, by unit and id */
 	int		   *first_member;	/* of each unit, and one more: the end of the last */
-	Oid			key_index;		/* in this relation: key, or birth index if keyless; 0 for a partitioned root */
+	Oid			key_index;		/* of this relation; the birth index if it has no key */
 	struct CvgKeyColumn *keys;	/* private to relkey.c */
 	bool		has_strategies;
 	bool		has_text;		/* some column travels as text: use cvg_codec_enter */
@@ -96,15 +92,11 @@ cvg_rel_codec_enter(const CvgRel *rel)
 	return rel->has_text ? cvg_codec_enter() : 0;
 }
 
-/* ----------------------------------------------------------------
- *		Working with the rights of a table's owner
- *
- * Reading or writing a row can run code of the table's owner: CHECKs of domains, expressions and
- * predicates of indexes.  It must not run with more rights than he has, and not leave anything behind that
- * runs later with others, so this is a security-restricted operation, as it is in VACUUM.
- * ----------------------------------------------------------------
+/*
+ * Reading or writing a row can run the table owner's code: domain checks, index expressions and predicates.
+ * That code must not get more rights than its owner, or leave anything behind that later runs with others'.
+ * So, as in VACUUM, it runs as the owner in a security-restricted operation.
  */
-
 typedef struct CvgAsOwner
 {
 	Oid			user;
@@ -112,7 +104,7 @@ typedef struct CvgAsOwner
 	int			nest;
 } CvgAsOwner;
 
-/* An error in between needs no end: the transaction's end puts the user back. */
+/* After an error, the transaction's abort restores the user. */
 static inline CvgAsOwner
 cvg_as_owner_begin(Oid owner)
 {

@@ -1,25 +1,20 @@
 /*-------------------------------------------------------------------------
  *
  * restamp.c
- *	  Give rows of a table a new state, and change nothing else.
+ *	  Giving rows a new state without changing anything else.
  *
- * An UPDATE statement would do it, were it not for triggers: they would have
- * to be kept from firing by session_replication_role, under which ALWAYS
- * triggers still fire, in a role setting that their owner could not have made.
- * So the row is written through the table and executor functions.  No user
- * code runs here except in expressions of indexes, constraints and generated
- * columns, as the table's owner and security-restricted, as VACUUM and CREATE
- * INDEX do.  Where no column but the state changes, constraints hold for the new
- * version because they held for the old one: none of them is about the state.
- * Where others do, generated columns are computed and constraints checked; a
- * version that would belong in another partition is refused.
+ * An UPDATE statement would fire triggers.  session_replication_role does not help: ALWAYS triggers would
+ * still fire, under a setting that their owner could not have chosen.  So we write the row through the table
+ * and executor functions.  The only user code that runs is in the expressions of indexes, constraints and
+ * generated columns, as the table's owner and security-restricted, like in VACUUM and CREATE INDEX.
  *
- * Checks that are still to come.  The server checks foreign keys and deferrable
- * unique constraints in triggers of its own, which fire later, perhaps at commit,
- * and pass over a row version that is no longer the current one: whoever replaced
- * it has queued the check of its successor.  So do we, with the function that an
- * UPDATE calls, and of a row's triggers only for these.  To the user nothing was
- * updated; his own triggers get the version that his statement wrote.
+ * If only the state changes, the constraints still hold, since none of them mentions it.  If other columns
+ * change too, we compute generated columns, check constraints, and refuse a move to another partition.
+ *
+ * The server checks foreign keys and deferrable unique constraints in its own triggers, perhaps at commit.
+ * These skip a row version that has been replaced, because whoever replaced it has queued a check of the new
+ * one.  So we queue those triggers, as an UPDATE does, and no others: the user's triggers get the version that
+ * their statement wrote.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,11 +38,9 @@ struct CvgRestamp
 	ResultRelInfo *rri;
 	TupleTableSlot *slot;		/* the new version */
 	bool		in_trigger;		/* checks are queued with those of the statement */
-	Oid			save_user;
-	int			save_context;
 };
 
-/* Leave, in our copy, the triggers by which the server checks an updated row. */
+/* Reduce our copy of the triggers to those with which the server checks an updated row. */
 static void
 keep_checks(ResultRelInfo *rri)
 {
@@ -89,7 +82,6 @@ cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool in_trigger)
 	restamp->in_trigger = in_trigger;
 	if (!in_trigger)
 		AfterTriggerBeginQuery();
-	GetUserIdAndSecContext(&restamp->save_user, &restamp->save_context);
 	return restamp;
 }
 
@@ -116,7 +108,7 @@ form_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state, CvgReplaced 
 	ExecForceStoreHeapTuple(fresh, restamp->slot, true);
 }
 
-/* Columns other than the state are new: what depends on them. */
+/* Other columns than the state have changed: compute generated columns, and check constraints. */
 static void
 complete_row(CvgRestamp *restamp)
 {
@@ -136,19 +128,6 @@ complete_row(CvgRestamp *restamp)
 				 errhint("End its conflict with converge.resolve() first.")));
 }
 
-/* The state of a row that is kept elsewhere; an entry that says so already stays. */
-static void
-write_outside(CvgRel *rel, TupleTableSlot *slot, CvgSlice state)
-{
-	CvgStateEntry entry;
-	CvgKey		key;
-
-	cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
-	cvg_state_find(rel, &key, NULL, &entry);
-	if (!cvg_slice_eq(entry.state, state))
-		cvg_state_write(rel, &key, &entry, state);
-}
-
 void
 cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 				CvgReplaced *replaced)
@@ -156,25 +135,34 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 	bool		others = replaced != NULL && replaced->n > 0;
 	Snapshot	snapshot;
 	List	   *recheck;
+	Oid			user;
+	int			security;
 
 	if (restamp->outside != NULL && state.len > 0)
-		write_outside(restamp->outside, slot, state);
+	{
+		CvgStateEntry entry;
+		CvgKey		key;
+
+		cvg_key_of_row(restamp->outside, slot, cvg_slice(NULL, 0), &key);
+		cvg_state_find(restamp->outside, &key, NULL, &entry);
+		if (!cvg_slice_eq(entry.state, state))
+			cvg_state_write(restamp->outside, &key, &entry, state);
+	}
 	if (restamp->outside != NULL && !others)
 		return;
 	/* the row may have been inserted by the command that we are in */
 	CommandCounterIncrement();
 	form_row(restamp, slot, state, replaced);
 
-	SetUserIdAndSecContext(restamp->rel->rd_rel->relowner,
-						   restamp->save_context | SECURITY_LOCAL_USERID_CHANGE |
-						   SECURITY_RESTRICTED_OPERATION);
+	GetUserIdAndSecContext(&user, &security);
+	SetUserIdAndSecContext(restamp->rel->rd_rel->relowner, security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
 	if (others)
 		complete_row(restamp);
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	recheck = cvg_update_row(restamp->rri, restamp->estate, &slot->tts_tid, restamp->slot,
 							 snapshot);
 	UnregisterSnapshot(snapshot);
-	SetUserIdAndSecContext(restamp->save_user, restamp->save_context);
+	SetUserIdAndSecContext(user, security);
 	ExecARUpdateTriggers(restamp->estate, restamp->rri, NULL, NULL, &slot->tts_tid, NULL,
 						 restamp->slot, recheck, NULL, false);
 	list_free(recheck);

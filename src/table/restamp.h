@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * restamp.h
- *	  Give rows of a table a new state, and change nothing else.
+ *	  Giving rows a new state without changing anything else.
  *
  *-------------------------------------------------------------------------
  */
@@ -17,19 +17,16 @@
 typedef struct CvgRestamp CvgRestamp;
 
 /*
- * Begin and end enclose any number of rows of one relation, which the caller
- * has locked.  state_attnum is the place of _converge in it, 0 if states are outside the
- * table: then a row is written only if it has new values.  What the server
- * still has to check of a row is checked of its new version: in_trigger with the
- * other checks of the statement that fired the trigger, else at the end.
+ * Start on one locked relation.  state_attnum is the number of its column _converge, or 0 if its states are
+ * outside; then a row is only written if it has new values.  The server's pending checks of the new versions
+ * run at the end or, with in_trigger, with those of the statement that fired the trigger.
  */
 extern CvgRestamp *cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool in_trigger);
 
 /*
- * slot holds the row as it is in the table (tts_tid); the row is ours to
- * write: locked, or inserted by this transaction.  Makes a new command id.
- * replaced: columns that get new values besides; it may be NULL, and is used up.
- * An empty state leaves one that is beside the table as it is.
+ * slot holds a stored row that this transaction has locked or inserted.  replaced has new values for other
+ * columns; it may be NULL, and is used up.  An empty state leaves one that is outside the table unchanged.
+ * Increments the command counter.
  */
 extern void cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 							CvgReplaced *replaced);
@@ -38,7 +35,7 @@ extern void cvg_restamp_end(CvgRestamp *restamp);
 /* Like cvg_restamp_end(), but returns the last row's new version, in the current context. */
 extern TupleTableSlot *cvg_restamp_end_with(CvgRestamp *restamp);
 
-/* A row with its place, in the current context and needing nothing else. */
+/* A self-contained copy of a row, with its TID, in the current context. */
 extern TupleTableSlot *cvg_copy_row(Relation rel, TupleTableSlot *slot);
 
 #endif							/* CVG_TABLE_RESTAMP_H */

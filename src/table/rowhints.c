@@ -47,19 +47,13 @@
 
 StaticAssertDecl(MaxOffsetNumber < 1 << OFFSET_BITS, "line pointers fit");
 
-typedef enum HintOf
-{
-	OF_RUN,
-	OF_KEY						/* what it needs is known after that of the run */
-} HintOf;
-
-/* The word for a run or a key; *mark is what tells its hints from others. */
+/* The word for a key or for its run; *mark tells its hints from others in that word. */
 static pg_atomic_uint64 *
-word_of(HintOf of, CvgHinted what, Oid relid, int64 keyhash, uint32 *mark)
+word_of(bool of_key, CvgHinted what, Oid relid, int64 keyhash, uint32 *mark)
 {
-	uint64		n = of == OF_RUN ? (uint64) keyhash >> RUN_SHIFT : (uint64) keyhash;
+	uint64		n = of_key ? (uint64) keyhash : (uint64) keyhash >> RUN_SHIFT;
 	uint64		seed = ((uint64) relid << 32 | MyDatabaseId) + (n >> 32) * UINT64CONST(0x9E3779B97F4A7C15);
-	uint64		hash = hash_bytes_uint32_extended((uint32) n, seed + 2 * what + of);
+	uint64		hash = hash_bytes_uint32_extended((uint32) n, seed + 2 * what + of_key);
 
 	*mark = (uint32) (hash >> 32) >> (32 - HASH_BITS);
 	return &cvg_row_hints[(uint32) hash % CVG_ROW_HINTS];
@@ -71,7 +65,7 @@ nth_of_run(int64 keyhash)
 	return (uint64) keyhash % RUN_KEYS;
 }
 
-/* What a hint says of a key; false: it is of others. */
+/* Where a hint puts a key; false if it is about other keys. */
 static bool
 read_hint(uint64 hint, uint32 mark, int64 keyhash, ItemPointerData *place)
 {
@@ -90,13 +84,12 @@ read_hint(uint64 hint, uint32 mark, int64 keyhash, ItemPointerData *place)
 int
 cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places)
 {
-	static const HintOf order[CVG_MAX_HINTS] = {OF_KEY, OF_RUN};
 	int			n = 0;
 
 	for (int i = 0; cvg_row_hints != NULL && i < CVG_MAX_HINTS; i++)
 	{
 		uint32		mark;
-		pg_atomic_uint64 *word = word_of(order[i], what, relid, keyhash, &mark);
+		pg_atomic_uint64 *word = word_of(i == 0, what, relid, keyhash, &mark);	/* the key's, then the run's */
 
 		if (read_hint(pg_atomic_read_u64(word), mark, keyhash, &places[n]))
 			n++;
@@ -135,14 +128,6 @@ cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size roo
 	return InvalidBuffer;
 }
 
-static void
-write_hint(pg_atomic_uint64 *word, uint32 mark, int64 keyhash, const ItemPointerData *place)
-{
-	uint32		low = (mark << RUN_SHIFT | nth_of_run(keyhash)) << OFFSET_BITS | ItemPointerGetOffsetNumber(place);
-
-	pg_atomic_write_u64(word, (uint64) ItemPointerGetBlockNumber(place) << 32 | low);
-}
-
 /* A run's hint follows its first key.  If another of its keys has moved, that key gets its own hint. */
 void
 cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place)
@@ -151,16 +136,18 @@ cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *p
 
 	for (int i = 0; cvg_row_hints != NULL && i < CVG_MAX_HINTS; i++)
 	{
+		bool		of_key = i > 0; /* the run comes first */
 		uint32		mark;
-		pg_atomic_uint64 *word = word_of(i, what, relid, keyhash, &mark);
+		pg_atomic_uint64 *word = word_of(of_key, what, relid, keyhash, &mark);
 		ItemPointerData said;
 		bool		any = read_hint(pg_atomic_read_u64(word), mark, keyhash, &said);
+		uint32		low = (mark << RUN_SHIFT | nth_of_run(keyhash)) << OFFSET_BITS | ItemPointerGetOffsetNumber(place);
 
 		if (any && ItemPointerEquals(&said, unconstify(ItemPointerData *, place)))
 			continue;
-		if (i == OF_RUN && any && nth_of_run(keyhash) != 0)
+		if (!of_key && any && nth_of_run(keyhash) != 0)
 			own = true;
-		else if (i == OF_RUN || any || own)
-			write_hint(word, mark, keyhash, place);
+		else if (!of_key || any || own)
+			pg_atomic_write_u64(word, (uint64) ItemPointerGetBlockNumber(place) << 32 | low);
 	}
 }

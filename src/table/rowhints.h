@@ -25,16 +25,12 @@ typedef enum CvgHinted
 
 #define CVG_MAX_HINTS	2
 
-/*
- * Where that may be: the line pointer that its index entry has, if the
- * hint is right.  Returns how many places there are to look at.
- */
+/* Fill in the line pointers that its index entry may have, and return their number. */
 extern int	cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places);
 
 /*
- * Look there: the version that the snapshot shows, of whatever row it is, in a buffer that
- * is pinned then.  InvalidBuffer if there is none.  The caller has a lock on the table.
- * room: prune the page if it has less.
+ * Find the version at that place that the snapshot sees, whatever its key, and return its pinned buffer or
+ * InvalidBuffer.  The page is pruned if it has less free space than "room".  The caller has locked the table.
  */
 extern Buffer cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room,
 							  HeapTuple tuple);

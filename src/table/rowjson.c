@@ -25,15 +25,15 @@ make_text(const char *value)
 
 /* Append a column's name and value to the arguments of jsonb_build_object(). */
 static List *
-json_add(List *members, Form_pg_attribute att, Datum value, bool isnull)
+add_column(List *members, Relation relation, AttrNumber attnum, Datum value, bool isnull)
 {
-	Const	   *content = makeConst(att->atttypid, att->atttypmod, att->attcollation,
-									att->attlen, value, isnull, att->attbyval);
+	Form_pg_attribute att = TupleDescAttr(RelationGetDescr(relation), attnum - 1);
 
-	return lappend(lappend(members, make_text(NameStr(att->attname))), content);
+	return lappend(lappend(members, make_text(NameStr(att->attname))),
+				   makeConst(att->atttypid, att->atttypmod, att->attcollation, att->attlen, value, isnull, att->attbyval));
 }
 
-/* jsonb_build_object(...) takes the types of its arguments from the call's expression. */
+/* jsonb_build_object(...) takes the types of its arguments from the call's expression.  Returns 0 if there are none. */
 static Datum
 build_object(List *members)
 {
@@ -41,6 +41,8 @@ build_object(List *members)
 	FunctionCallInfo fcinfo = palloc(SizeForFunctionCallInfo(n));
 	FmgrInfo	flinfo;
 
+	if (n == 0)
+		return (Datum) 0;
 	fmgr_info(F_JSONB_BUILD_OBJECT_ANY, &flinfo);
 	fmgr_info_set_expr((Node *) makeFuncExpr(F_JSONB_BUILD_OBJECT_ANY, JSONBOID, members,
 											 InvalidOid, InvalidOid, COERCE_EXPLICIT_CALL),
@@ -54,6 +56,16 @@ build_object(List *members)
 		fcinfo->args[i].isnull = member->constisnull;
 	}
 	return FunctionCallInvoke(fcinfo);
+}
+
+static Datum
+build_as_owner(const CvgRel *rel, List *members)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+	Datum		result = build_object(members);
+
+	cvg_as_owner_end(&outer);
+	return result;
 }
 
 typedef struct Reading
@@ -76,51 +88,14 @@ read_columns(void *arg)
 	for (int i = r->from; i < r->until; i++)
 	{
 		int			column = cvg_descriptor_column(r->rel->desc, r->descriptor->columns[r->image->cols[i]].name);
-		CvgRelColumn *col;
 		Datum		value;
 		bool		isnull;
 
 		if (column < 0)
 			continue;
-		col = &r->rel->columns[column];
-		value = cvg_codec_get(&col->codec, r->image->values[i], &isnull);
-		r->members = json_add(r->members, TupleDescAttr(RelationGetDescr(r->relation), col->attnum - 1),
-								  value, isnull);
+		value = cvg_codec_get(&r->rel->columns[column].codec, r->image->values[i], &isnull);
+		r->members = add_column(r->members, r->relation, r->rel->columns[column].attnum, value, isnull);
 	}
-}
-
-/* Read the columns one by one, since at least one of them has an invalid value. */
-static void
-read_with_invalid(Reading *r)
-{
-	int			n = r->image->ncolumns;
-
-	r->members = NIL;
-	for (int i = 0; i < n; i++)
-	{
-		CvgSlice	name = r->descriptor->columns[r->image->cols[i]].name;
-		CvgValue	value = r->image->values[i];
-
-		r->from = i;
-		r->until = i + 1;
-		if (cvg_invalid_attempt(read_columns, r) != NULL)
-			r->members = lappend(lappend(r->members, make_text(cvg_slice_string(name))),
-								 make_text(value.kind == CVG_VALUE_TEXT ? cvg_slice_string(value.bytes) : NULL));
-	}
-}
-
-static Datum
-make_object(const CvgRel *rel, List *members)
-{
-	CvgAsOwner	outer;
-	Datum		result;
-
-	if (members == NIL)
-		return (Datum) 0;
-	outer = cvg_as_owner_begin(rel->owner);
-	result = build_object(members);
-	cvg_as_owner_end(&outer);
-	return result;
 }
 
 Datum
@@ -140,9 +115,21 @@ cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescript
 	r.until = image->ncolumns;
 	nest = cvg_rel_codec_enter(rel);
 	if (cvg_invalid_attempt(read_columns, &r) != NULL)
-		read_with_invalid(&r);
+	{
+		/* some value is invalid, so read the columns one by one */
+		r.members = NIL;
+		for (r.from = 0; r.from < image->ncolumns; r.from++)
+		{
+			CvgValue	value = image->values[r.from];
+
+			r.until = r.from + 1;
+			if (cvg_invalid_attempt(read_columns, &r) != NULL)
+				r.members = lappend(lappend(r.members, make_text(cvg_slice_string(descriptor->columns[image->cols[r.from]].name))),
+									make_text(value.kind == CVG_VALUE_TEXT ? cvg_slice_string(value.bytes) : NULL));
+		}
+	}
 	cvg_codec_leave(nest);
-	return make_object(rel, r.members);
+	return build_as_owner(rel, r.members);
 }
 
 Datum
@@ -155,23 +142,20 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 
 	cvg_codec_leave(nest);
 	for (int i = 0; i < rel->desc->nkeys && !unreadable; i++)
-		members = json_add(members, TupleDescAttr(RelationGetDescr(relation),
-													  rel->columns[rel->desc->keycols[i]].attnum - 1),
-							   values[i], false);
-	return make_object(rel, members);
+		members = add_column(members, relation, rel->columns[rel->desc->keycols[i]].attnum, values[i], false);
+	return build_as_owner(rel, members);
 }
 
 Datum
 cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
 {
-	TupleDesc	desc = RelationGetDescr(rel);
 	List	   *args = NIL;
 
 	slot_getallattrs(slot);
-	for (int i = 0; i < desc->natts; i++)
+	for (int i = 0; i < RelationGetNumberOfAttributes(rel); i++)
 	{
 		if (include[i])
-			args = json_add(args, TupleDescAttr(desc, i), slot->tts_values[i], slot->tts_isnull[i]);
+			args = add_column(args, rel, i + 1, slot->tts_values[i], slot->tts_isnull[i]);
 	}
-	return args != NIL ? build_object(args) : (Datum) 0;
+	return build_object(args);
 }

@@ -93,42 +93,33 @@ take_entry(const Wanted *wanted, HeapTuple tuple, TupleDesc desc, CvgStateEntry 
 	return true;
 }
 
-/* Look at a hinted place, as the index would; see rowhints.c. */
-static bool
-find_at(Relation states, const Wanted *wanted, ItemPointerData place, CvgStateEntry *entry)
-{
-	static Size length = BLCKSZ;	/* of the last one */
-	TupleDesc	desc = RelationGetDescr(states);
-	HeapTupleData tuple;
-	bool		isnull;
-	bool		found;
-	Buffer		buffer = cvg_hint_follow(states, place, SnapshotSelf, 2 * MAXALIGN(length), &tuple);
-
-	if (!BufferIsValid(buffer))
-		return false;
-	length = tuple.t_len;
-	found = DatumGetObjectId(heap_getattr(&tuple, STATE_RELID, desc, &isnull)) == wanted->relid &&
-		DatumGetInt64(heap_getattr(&tuple, STATE_KEYHASH, desc, &isnull)) == wanted->keyhash &&
-		take_entry(wanted, &tuple, desc, entry);
-	ReleaseBuffer(buffer);
-	return found;
-}
-
+/* Look at the hinted places, as the index would; see rowhints.c. */
 static bool
 find_by_hints(Relation states, const Wanted *wanted, CvgStateEntry *entry)
 {
+	static Size length = BLCKSZ;	/* of the last one */
+	TupleDesc	desc = RelationGetDescr(states);
 	ItemPointerData places[CVG_MAX_HINTS];
 	int			n = cvg_hints_find(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, places);
+	bool		found = false;
 
-	for (int i = 0; i < n; i++)
+	for (int i = 0; i < n && !found; i++)
 	{
-		if (!find_at(states, wanted, places[i], entry))
+		HeapTupleData tuple;
+		bool		isnull;
+		Buffer		buffer = cvg_hint_follow(states, places[i], SnapshotSelf, 2 * MAXALIGN(length), &tuple);
+
+		if (!BufferIsValid(buffer))
 			continue;
-		if (i > 0)
+		length = tuple.t_len;
+		found = DatumGetObjectId(heap_getattr(&tuple, STATE_RELID, desc, &isnull)) == wanted->relid &&
+			DatumGetInt64(heap_getattr(&tuple, STATE_KEYHASH, desc, &isnull)) == wanted->keyhash &&
+			take_entry(wanted, &tuple, desc, entry);
+		ReleaseBuffer(buffer);
+		if (found && i > 0)
 			cvg_hint_note(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, &places[i]);
-		return true;
 	}
-	return false;
+	return found;
 }
 
 static bool
@@ -235,12 +226,11 @@ bool
 cvg_states_outside(Oid relid, CvgSlice *first)
 {
 	CvgStateEntry entry;
+	bool		found = find_default(relid, &entry);
 
-	if (!find_default(relid, &entry))
-		return false;
-	if (first != NULL)
+	if (found && first != NULL)
 		*first = entry.state;
-	return true;
+	return found;
 }
 
 void

@@ -12,8 +12,6 @@
 #include "table/wanted.h"
 #include "utils/typcache.h"
 
-#define ATTR_BIT(attnum)	((attnum) - FirstLowInvalidHeapAttributeNumber)
-
 Bitmapset *
 cvg_index_attrs(const IndexInfo *info)
 {
@@ -22,7 +20,7 @@ cvg_index_attrs(const IndexInfo *info)
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs; i++)
 	{
 		if (info->ii_IndexAttrNumbers[i] != 0)
-			attrs = bms_add_member(attrs, ATTR_BIT(info->ii_IndexAttrNumbers[i]));
+			attrs = bms_add_member(attrs, info->ii_IndexAttrNumbers[i] - FirstLowInvalidHeapAttributeNumber);
 	}
 	pull_varattnos((Node *) info->ii_Expressions, 1, &attrs);
 	pull_varattnos((Node *) info->ii_Predicate, 1, &attrs);
@@ -35,13 +33,10 @@ cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *
 	ExprContext *econtext = GetPerTupleExprContext(estate);
 
 	econtext->ecxt_scantuple = slot;
-	if (info->ii_Predicate != NIL)
-	{
-		if (info->ii_PredicateState == NULL)
-			info->ii_PredicateState = ExecPrepareQual(info->ii_Predicate, estate);
-		if (!ExecQual(info->ii_PredicateState, econtext))
-			return false;
-	}
+	if (info->ii_Predicate != NIL && info->ii_PredicateState == NULL)
+		info->ii_PredicateState = ExecPrepareQual(info->ii_Predicate, estate);
+	if (!ExecQual(info->ii_PredicateState, econtext))
+		return false;
 	FormIndexDatum(info, slot, estate, values, nulls);
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs && !info->ii_NullsNotDistinct; i++)
 	{

@@ -21,7 +21,7 @@
 /* The first release in which a claim is as old as its value (core/row/claims.h). */
 #define CVG_RELEASE_CLAIMS		CVG_RELEASE(0, 3, 0)
 
-/* Does an index exclude rows, and is it to be looked at? */
+/* Is this a unique index or an exclusion constraint that writes must respect? */
 static inline bool
 cvg_index_excludes(const IndexInfo *info)
 {
@@ -31,13 +31,10 @@ cvg_index_excludes(const IndexInfo *info)
 /* Columns that decide whether, and under which value, a row is in an index; numbered as in RTEs. */
 extern Bitmapset *cvg_index_attrs(const IndexInfo *info);
 
-/*
- * What a row has in such an index, in the per-tuple context of estate.  False if it
- * excludes nobody: it is not in the index, or has a NULL.
- */
+/* A row's values in such an index, in the per-tuple context.  False if it is not in the index, or a NULL exempts it. */
 extern bool cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *values, bool *nulls);
 
-/* The hash of that.  The operators are those of BuildSpeculativeIndexInfo(), or of the constraint. */
+/* Hash those values.  The operators are those of BuildSpeculativeIndexInfo(), or of the constraint. */
 extern int64 cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values, const bool *nulls);
 
 /* Do these values of two rows exclude each other? */
