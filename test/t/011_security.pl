@@ -110,6 +110,18 @@ only_owner_ok('set_strategy()', sub {
 	$a->sql("SELECT converge.set_strategy('m.code', 'n', 'counter')");
 	$a->sql('SET ROLE mallory; UPDATE m.code SET n = n + 1') });
 only_owner_ok('move_state()', sub { $b->sql("SELECT converge.move_state('m.code', '$_')") for qw(outside column) });
+for my $node ($g->nodes)
+{
+	$node->sql(<<'SQL');
+SET ROLE mallory;
+CREATE FUNCTION m.at(t timestamptz) RETURNS timestamptz IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN PERFORM m.note_run('default'); RETURN t; END $$;
+RESET ROLE;
+ALTER TABLE m.code ADD at timestamptz DEFAULT m.at(now());
+SQL
+	is( $node->sql("SELECT count(*) FROM m.ran WHERE what = 'default' AND who = 'mallory'"),
+		$node->sql('SELECT count(*) FROM m.code'),
+		'every row derives its default as the owner, though a superuser adds the column on ' . $node->name);
+}
 $g->converged_ok('tables with such code', 'm.code', 'm.code_keyless');
 
 # --- a trigger function that names a table without its schema ------------------------------------
