@@ -12,7 +12,7 @@
  */
 #include "compat.h"
 
-#include "api/replicate/numbers.h"
+#include "api/replicate/replicate.h"
 #include "capture/guarded.h"
 #include "capture/holder.h"
 #include "capture/uncaptured.h"

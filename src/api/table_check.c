@@ -13,25 +13,18 @@
 #include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/relation.h"
-#include "api/run.h"
-#include "api/table_check.h"
+#include "api/tables.h"
 #include "capture/capture.h"
 #include "catalog/catalog.h"
-#include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/partition.h"
 #include "catalog/pg_class.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/pg_trigger.h"
-#include "catalog/replicated.h"
 #include "commands/trigger.h"
 #include "errors.h"
 #include "table/crdt_column.h"
-#include "table/relcache.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 
 void
 cvg_check_owner(Oid relid)
@@ -126,118 +119,74 @@ cvg_table_of_row(Oid type, const char *hint)
 	return relid;
 }
 
-static const char *
-relkind_name(char relkind)
-{
-	switch (relkind)
-	{
-		case RELKIND_VIEW:
-			return "view";
-		case RELKIND_MATVIEW:
-			return "materialized view";
-		case RELKIND_FOREIGN_TABLE:
-			return "foreign table";
-		case RELKIND_SEQUENCE:
-			return "sequence";
-		case RELKIND_INDEX:
-		case RELKIND_PARTITIONED_INDEX:
-			return "index";
-		case RELKIND_COMPOSITE_TYPE:
-			return "composite type";
-		default:
-			return "relation";
-	}
-}
-
 static void
 check_kind(Relation rel)
 {
-	char		relkind = rel->rd_rel->relkind;
+	static const char *const names[PG_UINT8_MAX + 1] = {
+		[RELKIND_VIEW] = "view",
+		[RELKIND_MATVIEW] = "materialized view",
+		[RELKIND_FOREIGN_TABLE] = "foreign table",
+		[RELKIND_SEQUENCE] = "sequence",
+		[RELKIND_INDEX] = "index",
+		[RELKIND_PARTITIONED_INDEX] = "index",
+		[RELKIND_COMPOSITE_TYPE] = "composite type",
+	};
+	uint8		relkind = rel->rd_rel->relkind;
 
-	if (relkind == RELKIND_RELATION || relkind == RELKIND_PARTITIONED_TABLE)
-		return;
-	ereport(ERROR,
-			(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-			 errmsg("cannot replicate %s \"%s\"", relkind_name(relkind),
-					RelationGetRelationName(rel)),
-			 errhint("Only ordinary and partitioned tables can be replicated.")));
-}
-
-static void
-check_schema(Relation rel)
-{
-	Oid			schema = RelationGetNamespace(rel);
-
-	if (IsSystemRelation(rel) || schema == get_namespace_oid("information_schema", true))
+	if (relkind != RELKIND_RELATION && relkind != RELKIND_PARTITIONED_TABLE)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("cannot replicate system table \"%s\"",
+				 errmsg("cannot replicate %s \"%s\"", names[relkind] != NULL ? names[relkind] : "relation",
 						RelationGetRelationName(rel)),
-				 errhint("Run the commands that change system tables on every node.")));
-	if (schema == get_namespace_oid(CVG_SCHEMA, false))
-		ereport(ERROR,
-				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("cannot replicate table \"%s\" of extension \"pg_converge\"",
-						RelationGetRelationName(rel)),
-				 errhint("Every node keeps its own tables in schema \"%s\".", CVG_SCHEMA)));
-}
-
-static void
-check_inheritance(Relation rel)
-{
-	Oid			relid = RelationGetRelid(rel);
-
-	if (rel->rd_rel->relispartition)
-	{
-		Oid			root = llast_oid(get_partition_ancestors(relid));
-
-		ereport(ERROR,
-				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("cannot replicate partition \"%s\" alone",
-						RelationGetRelationName(rel)),
-				 errhint("Replicate the partitioned table %s.", cvg_qualified_name(root))));
-	}
-	if (has_superclass(relid))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate table \"%s\", which inherits from another table",
-						RelationGetRelationName(rel)),
-				 errhint("Use ALTER TABLE ... NO INHERIT, or declarative partitioning.")));
-	if (rel->rd_rel->relkind == RELKIND_RELATION &&
-		find_inheritance_children(relid, NoLock) != NIL)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate table \"%s\", from which other tables inherit",
-						RelationGetRelationName(rel)),
-				 errhint("Use ALTER TABLE ... NO INHERIT, or declarative partitioning.")));
+				 errhint("Only ordinary and partitioned tables can be replicated.")));
 }
 
 void
 cvg_check_root(Relation rel)
 {
+	Oid			relid = RelationGetRelid(rel);
+	const char *name = RelationGetRelationName(rel);
+
 	check_kind(rel);
-	check_schema(rel);
-	check_inheritance(rel);
+	if (IsSystemRelation(rel) || RelationGetNamespace(rel) == get_namespace_oid("information_schema", true))
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("cannot replicate system table \"%s\"", name),
+				 errhint("Run the commands that change system tables on every node.")));
+	if (RelationGetNamespace(rel) == get_namespace_oid(CVG_SCHEMA, false))
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("cannot replicate table \"%s\" of extension \"pg_converge\"", name),
+				 errhint("Every node keeps its own tables in schema \"%s\".", CVG_SCHEMA)));
+	if (rel->rd_rel->relispartition)
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("cannot replicate partition \"%s\" alone", name),
+				 errhint("Replicate the partitioned table %s.", cvg_qualified_name(llast_oid(get_partition_ancestors(relid))))));
+	if (has_superclass(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate table \"%s\", which inherits from another table", name),
+				 errhint("Use ALTER TABLE ... NO INHERIT, or declarative partitioning.")));
+	if (rel->rd_rel->relkind == RELKIND_RELATION && find_inheritance_children(relid, NoLock) != NIL)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot replicate table \"%s\", from which other tables inherit", name),
+				 errhint("Use ALTER TABLE ... NO INHERIT, or declarative partitioning.")));
 	if (OidIsValid(rel->rd_rel->reloftype))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate typed table \"%s\"",
-						RelationGetRelationName(rel)),
+				 errmsg("cannot replicate typed table \"%s\"", name),
 				 errdetail("Replication adds a column, which a table of a type cannot have."),
 				 errhint("Use ALTER TABLE ... NOT OF.")));
-}
-
-static bool
-is_own_trigger(const Trigger *trigger)
-{
-	return strcmp(trigger->tgname, CVG_TRIGGER_STAMP) == 0 ||
-		strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0 ||
-		strcmp(trigger->tgname, CVG_TRIGGER_TRUNCATE) == 0;
 }
 
 static void
 check_trigger(Relation rel, const Trigger *trigger)
 {
+	if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) == 0 || strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) == 0 ||
+		strcmp(trigger->tgname, CVG_TRIGGER_TRUNCATE) == 0)
+		return;
 	if (TRIGGER_FOR_BEFORE(trigger->tgtype) && TRIGGER_FOR_ROW(trigger->tgtype) &&
 		strcmp(trigger->tgname, CVG_TRIGGER_STAMP) > 0)
 		ereport(ERROR,
@@ -262,34 +211,29 @@ void
 cvg_check_member(Relation rel)
 {
 	TriggerDesc *triggers = rel->trigdesc;
+	const char *name = RelationGetRelationName(rel);
 
 	check_kind(rel);
 	if (rel->rd_rel->relpersistence == RELPERSISTENCE_TEMP)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate temporary table \"%s\"",
-						RelationGetRelationName(rel)),
+				 errmsg("cannot replicate temporary table \"%s\"", name),
 				 errhint("Only permanent tables can be replicated.")));
 	if (rel->rd_rel->relpersistence == RELPERSISTENCE_UNLOGGED)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate unlogged table \"%s\"",
-						RelationGetRelationName(rel)),
+				 errmsg("cannot replicate unlogged table \"%s\"", name),
 				 errdetail("It would be empty after a crash, and the other nodes would not know."),
 				 errhint("Use ALTER TABLE ... SET LOGGED.")));
 	/* changes are applied as the owner, whom forced policies would filter */
 	if (rel->rd_rel->relrowsecurity && rel->rd_rel->relforcerowsecurity)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate table \"%s\" with forced row-level security",
-						RelationGetRelationName(rel)),
+				 errmsg("cannot replicate table \"%s\" with forced row-level security", name),
 				 errdetail("Changes of other nodes are applied with the rights of the table's owner."),
 				 errhint("Use ALTER TABLE ... NO FORCE ROW LEVEL SECURITY.")));
 	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
-	{
-		if (!is_own_trigger(&triggers->triggers[i]))
-			check_trigger(rel, &triggers->triggers[i]);
-	}
+		check_trigger(rel, &triggers->triggers[i]);
 }
 
 AttrNumber
@@ -297,27 +241,22 @@ cvg_check_state_column(Relation rel)
 {
 	TupleDesc	tupdesc = RelationGetDescr(rel);
 	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
+	Form_pg_attribute att = attnum != InvalidAttrNumber ? TupleDescAttr(tupdesc, attnum - 1) : NULL;
 
-	if (attnum != InvalidAttrNumber)
-	{
-		Form_pg_attribute att = TupleDescAttr(tupdesc, attnum - 1);
-
-		if (att->atttypid != cvg_row_state_oid() || att->attgenerated != '\0')
-			ereport(ERROR,
-					(errcode(ERRCODE_DUPLICATE_COLUMN),
-					 errmsg("column \"%s\" of table \"%s\" is not a plain column of type converge.row_state",
-							CVG_STATE_COLUMN, RelationGetRelationName(rel)),
-					 errhint("Rename that column: the name is needed for the state of each row.")));
-		return attnum;
-	}
-	if (tupdesc->natts >= MaxHeapAttributeNumber)
+	if (att != NULL && (att->atttypid != cvg_row_state_oid() || att->attgenerated != '\0'))
+		ereport(ERROR,
+				(errcode(ERRCODE_DUPLICATE_COLUMN),
+				 errmsg("column \"%s\" of table \"%s\" is not a plain column of type converge.row_state",
+						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
+				 errhint("Rename that column: the name is needed for the state of each row.")));
+	if (att == NULL && tupdesc->natts >= MaxHeapAttributeNumber)
 		ereport(ERROR,
 				(errcode(ERRCODE_TOO_MANY_COLUMNS),
 				 errmsg("table \"%s\" has no room for column \"%s\"",
 						RelationGetRelationName(rel), CVG_STATE_COLUMN),
 				 errdetail("Tables can have at most %d columns, dropped ones included.",
 						   MaxHeapAttributeNumber)));
-	return InvalidAttrNumber;
+	return attnum;
 }
 
 /* ERROR unless fault is NULL. */
@@ -333,30 +272,11 @@ check_key(Relation rel, Relation index, const char *fault)
 				 errhint("A key is a valid unique index, not deferrable, without predicate and expressions, on columns that are NOT NULL and not generated.")));
 }
 
-/* Why a column cannot be in a key; NULL if it can. */
-static const char *
-find_column_fault(Relation rel, AttrNumber attnum)
-{
-	Form_pg_attribute att;
-
-	if (attnum <= 0)
-		return "It has an expression or a system column.";
-	att = TupleDescAttr(RelationGetDescr(rel), attnum - 1);
-	if (!att->attnotnull)
-		return psprintf("Column \"%s\" can be null.", NameStr(att->attname));
-	if (att->attgenerated)
-		return psprintf("Column \"%s\" is generated.", NameStr(att->attname));
-	if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)
-		return psprintf("Column \"%s\" is the state of the row.", NameStr(att->attname));
-	return NULL;
-}
-
 /* Why an index cannot be the key; NULL if it can. */
 static const char *
 find_key_fault(Relation rel, Relation index)
 {
 	Form_pg_index form = index->rd_index;
-	const char *fault = NULL;
 
 	if (!form->indisunique)
 		return "It is not unique.";
@@ -366,9 +286,21 @@ find_key_fault(Relation rel, Relation index)
 		return "It is not valid.";
 	if (!heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL))
 		return "It has a predicate.";
-	for (int i = 0; i < form->indnkeyatts && fault == NULL; i++)
-		fault = find_column_fault(rel, form->indkey.values[i]);
-	return fault;
+	for (int i = 0; i < form->indnkeyatts; i++)
+	{
+		Form_pg_attribute att;
+
+		if (form->indkey.values[i] <= 0)
+			return "It has an expression or a system column.";
+		att = TupleDescAttr(RelationGetDescr(rel), form->indkey.values[i] - 1);
+		if (!att->attnotnull)
+			return psprintf("Column \"%s\" can be null.", NameStr(att->attname));
+		if (att->attgenerated)
+			return psprintf("Column \"%s\" is generated.", NameStr(att->attname));
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)
+			return psprintf("Column \"%s\" is the state of the row.", NameStr(att->attname));
+	}
+	return NULL;
 }
 
 void
@@ -383,20 +315,6 @@ cvg_check_key_index(Relation rel, Oid indexoid)
 	index_close(index, AccessShareLock);
 }
 
-static Oid
-find_named_index(Relation rel, const char *name)
-{
-	Oid			index = get_relname_relid(name, RelationGetNamespace(rel));
-
-	if (!OidIsValid(index) ||
-		!list_member_oid(RelationGetIndexList(rel), index))
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("table \"%s\" has no index \"%s\"",
-						RelationGetRelationName(rel), name)));
-	return index;
-}
-
 /*
  * A key WITHOUT OVERLAPS says which rows exclude each other, not which are the
  * same: two nodes can insert rows whose keys differ and overlap.  So rows of a
@@ -405,10 +323,13 @@ find_named_index(Relation rel, const char *name)
 Oid
 cvg_choose_key(Relation rel, const char *index_name)
 {
-	Oid			result = index_name != NULL ? find_named_index(rel, index_name) :
-		cvg_primary_key(rel);
+	Oid			result = index_name != NULL ? get_relname_relid(index_name, RelationGetNamespace(rel)) : cvg_primary_key(rel);
 	Relation	index;
 
+	if (index_name != NULL && !list_member_oid(RelationGetIndexList(rel), result))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("table \"%s\" has no index \"%s\"", RelationGetRelationName(rel), index_name)));
 	if (!OidIsValid(result))
 		return InvalidOid;
 	index = index_open(result, AccessShareLock);
@@ -429,11 +350,8 @@ cvg_choose_key(Relation rel, const char *index_name)
  * that come earlier in the table.
  */
 static bool
-comes_before(Relation index, Relation other)
+comes_before(Form_pg_index form, Form_pg_index than)
 {
-	Form_pg_index form = index->rd_index;
-	Form_pg_index than = other->rd_index;
-
 	if (form->indisreplident != than->indisreplident)
 		return form->indisreplident;
 	if (form->indnkeyatts != than->indnkeyatts)
@@ -449,28 +367,19 @@ comes_before(Relation index, Relation other)
 Oid
 cvg_unique_key(Relation rel, const char *columns)
 {
-	Relation	best = NULL;
-	Oid			result;
+	Form_pg_index best = NULL;
 
 	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
 		Relation	index = index_open(indexid, AccessShareLock);
-		Relation	worse = index;
 
 		if (!index->rd_index->indisexclusion && find_key_fault(rel, index) == NULL &&
 			(columns == NULL || strcmp(columns, cvg_key_names(indexid)) == 0) &&
-			(best == NULL || comes_before(index, best)))
-		{
-			worse = best;
-			best = index;
-		}
-		if (worse != NULL)
-			index_close(worse, AccessShareLock);
+			(best == NULL || comes_before(index->rd_index, best)))
+			best = (Form_pg_index) GETSTRUCT(heap_copytuple(index->rd_indextuple));
+		index_close(index, AccessShareLock);
 	}
-	result = best != NULL ? RelationGetRelid(best) : InvalidOid;
-	if (best != NULL)
-		index_close(best, AccessShareLock);
-	return result;
+	return best != NULL ? best->indexrelid : InvalidOid;
 }
 
 char *
@@ -508,19 +417,6 @@ cvg_index_columns(Oid indexid)
 bool
 cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key)
 {
-	return !att->attisdropped && !att->attgenerated && !bms_is_member(att->attnum, key) &&
+	return !att->attgenerated && !bms_is_member(att->attnum, key) &&
 		strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0 && cvg_crdt_of_type(att->atttypid) == NULL;
-}
-
-Trigger *
-cvg_find_trigger(Relation rel, const char *name)
-{
-	TriggerDesc *triggers = rel->trigdesc;
-
-	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
-	{
-		if (strcmp(triggers->triggers[i].tgname, name) == 0)
-			return &triggers->triggers[i];
-	}
-	return NULL;
 }

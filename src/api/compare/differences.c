@@ -14,9 +14,8 @@
  */
 #include "compat.h"
 
-#include "access/table.h"
 #include "api/compare/differences.h"
-#include "api/table_check.h"
+#include "api/tables.h"
 #include "catalog/node.h"
 #include "core/gossip/tables.h"
 #include "errors.h"
@@ -26,13 +25,10 @@
 #include "log/xactlog.h"
 #include "portability/instr_time.h"
 #include "table/lookup.h"
-#include "table/relcache.h"
 #include "table/rowhash.h"
 #include "table/tombstone.h"
 #include "table/typeform.h"
-#include "utils/lsyscache.h"
 #include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "wait_event.h"
 

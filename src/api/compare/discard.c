@@ -21,8 +21,7 @@
 #include "compat.h"
 
 #include "access/relation.h"
-#include "api/run.h"
-#include "api/table_check.h"
+#include "api/tables.h"
 #include "catalog/attempt.h"
 #include "catalog/descriptors.h"
 #include "catalog/pg_type.h"
@@ -31,7 +30,6 @@
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "table/relcache.h"
 #include "table/relinfo.h"
 #include "table/rowjson.h"
 #include "table/tombstone.h"
@@ -39,8 +37,6 @@
 #include "types/types.h"
 #include "utils/fmgroids.h"
 #include "utils/fmgrprotos.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 static Datum

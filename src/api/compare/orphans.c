@@ -17,11 +17,9 @@
 
 #include "access/relation.h"
 #include "api/columns.h"
-#include "api/run.h"
-#include "api/table_check.h"
+#include "api/tables.h"
 #include "catalog/attempt.h"
 #include "catalog/pg_type.h"
-#include "catalog/replicated.h"
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
 #include "funcapi.h"
@@ -29,8 +27,6 @@
 #include "storage/lmgr.h"
 #include "table/relinfo.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/relcache.h"
 
 #define FETCH_ROWS	1000

@@ -17,9 +17,7 @@
  */
 #include "compat.h"
 
-#include "access/table.h"
-#include "api/table_check.h"
-#include "catalog/meta.h"
+#include "api/tables.h"
 #include "catalog/namespace.h"
 #include "init.h"
 #include "nodes/nodeFuncs.h"
@@ -29,8 +27,6 @@
 #include "parser/parser.h"
 #include "parser/parsetree.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 
 static post_parse_analyze_hook_type prev_post_parse_analyze = NULL;
 
@@ -123,28 +119,17 @@ is_state(const Query *query, const Expr *expr, const char *source)
 	return true;
 }
 
-/* The table's columns without ours, as a list for an INSERT. */
-static char *
-column_list(Relation rel)
-{
-	TupleDesc	tupdesc = RelationGetDescr(rel);
-	StringInfoData list;
-
-	initStringInfo(&list);
-	for (int i = 0; i < tupdesc->natts; i++)
-	{
-		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
-
-		if (!att->attisdropped && strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0)
-			appendStringInfo(&list, "%s%s", list.len > 0 ? ", " : "",
-							 quote_identifier(NameStr(att->attname)));
-	}
-	return list.data;
-}
-
 pg_noinline static void
 refuse_position(Relation rel, bool grown)
 {
+	StringInfoData list;
+
+	initStringInfo(&list);
+	cvg_foreach_column(att, rel)
+	{
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0)
+			appendStringInfo(&list, "%s%s", list.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
+	}
 	ereport(ERROR,
 			(errcode(ERRCODE_DATATYPE_MISMATCH),
 			 errmsg("INSERT gives a value to column \"%s\" of table \"%s\"",
@@ -152,40 +137,7 @@ refuse_position(Relation rel, bool grown)
 			 grown ? errdetail("Columns that were added after the table was replicated stand behind it, so values without a column list would go into the wrong columns.") :
 			 errdetail("It is maintained by triggers. Are there more values than columns?"),
 			 errhint("Name the columns: INSERT INTO %s (%s) ...",
-					 quote_identifier(RelationGetRelationName(rel)), column_list(rel))));
-}
-
-/* Does it give values to all columns, of which ours is one? */
-static bool
-is_whole(Relation rel, const List *targets)
-{
-	TupleDesc	tupdesc = RelationGetDescr(rel);
-	int			n = 0;
-
-	for (int i = 0; i < tupdesc->natts; i++)
-		n += TupleDescAttr(tupdesc, i)->attisdropped ? 0 : 1;
-	return list_length(targets) == n;
-}
-
-/* Does one of the user's columns come after ours? */
-static bool
-has_grown(Relation rel, AttrNumber state)
-{
-	TupleDesc	tupdesc = RelationGetDescr(rel);
-
-	for (int i = state; i < tupdesc->natts; i++)
-	{
-		if (!TupleDescAttr(tupdesc, i)->attisdropped)
-			return true;
-	}
-	return false;
-}
-
-/* Has the server converted a value of another type?  Then it was meant for another column. */
-static bool
-is_converted(Node *expr)
-{
-	return IsA(expr, CoerceViaIO) && ((CoerceViaIO *) expr)->coerceformat == COERCE_IMPLICIT_CAST;
+					 quote_identifier(RelationGetRelationName(rel)), list.data)));
 }
 
 /* targets: of an INSERT, or of one that is part of a MERGE. */
@@ -199,15 +151,19 @@ check_insert(const Query *query, const List *targets, const char *source)
 		return;
 	foreach_node(TargetEntry, entry, targets)
 	{
+		/* a value that the server has converted from another type was meant for another column */
+		bool		converted = IsA(entry->expr, CoerceViaIO) && ((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
 		Relation	rel;
-		bool		grown;
+		List	   *columns;
+		bool		grown;		/* one of the user's columns comes after ours */
 
 		if (entry->resno != state)
 			continue;
 		rel = table_open(relid, NoLock);
-		grown = has_grown(rel, state);
-		if ((grown || is_converted((Node *) entry->expr)) &&
-			!is_state(query, entry->expr, is_whole(rel, targets) ? NULL : source) &&
+		columns = cvg_live_columns(rel);
+		grown = ((Form_pg_attribute) llast(columns))->attnum > state;
+		if ((grown || converted) &&
+			!is_state(query, entry->expr, list_length(targets) == list_length(columns) ? NULL : source) &&
 			cvg_check_state_column(rel) == state)
 			refuse_position(rel, grown);
 		table_close(rel, NoLock);
@@ -226,10 +182,8 @@ check_query(const Query *query, const char *source)
 	}
 	foreach_node(CommonTableExpr, cte, query->cteList)
 	{
-		const Node *part = cte->ctequery;
-
-		if (IsA(part, Query))
-			check_query((const Query *) part, source);
+		if (IsA(cte->ctequery, Query))
+			check_query((const Query *) cte->ctequery, source);
 	}
 }
 
@@ -253,37 +207,15 @@ cvg_position_hook_init(void)
  * ----------------------------------------------------------------
  */
 
-/* All columns that COPY would take but _converge; NIL if it has none. */
-static List *
-columns_to_copy(Oid relid)
-{
-	Relation	rel = table_open(relid, AccessShareLock);
-	TupleDesc	tupdesc = RelationGetDescr(rel);
-	List	   *columns = NIL;
-	bool		replicated = false;
-
-	for (int i = 0; i < tupdesc->natts; i++)
-	{
-		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
-
-		if (att->attisdropped || att->attgenerated)
-			continue;
-		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
-			att->atttypid == cvg_row_state_oid())
-			replicated = true;
-		else
-			columns = lappend(columns, makeString(pstrdup(NameStr(att->attname))));
-	}
-	table_close(rel, AccessShareLock);
-	return replicated ? columns : NIL;
-}
-
-/* The column list to add to a statement, NIL to leave it alone. */
+/* The columns that COPY would take, except _converge; NIL to leave the statement alone. */
 static List *
 missing_column_list(Node *stmt)
 {
 	CopyStmt   *copy = (CopyStmt *) stmt;
+	List	   *columns = NIL;
+	bool		replicated = false;
 	Oid			relid;
+	Relation	rel;
 
 	if (!IsA(stmt, CopyStmt) || copy->relation == NULL || copy->attlist != NIL ||
 		!OidIsValid(cvg_row_state_oid()))
@@ -291,7 +223,18 @@ missing_column_list(Node *stmt)
 	relid = RangeVarGetRelid(copy->relation, AccessShareLock, true);
 	if (get_rel_relkind(relid) != RELKIND_RELATION && get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
 		return NIL;				/* if it is missing, COPY itself says so */
-	return columns_to_copy(relid);
+	rel = table_open(relid, NoLock);
+	cvg_foreach_column(att, rel)
+	{
+		if (att->attgenerated)
+			continue;
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 && att->atttypid == cvg_row_state_oid())
+			replicated = true;
+		else
+			columns = lappend(columns, makeString(pstrdup(NameStr(att->attname))));
+	}
+	table_close(rel, NoLock);
+	return replicated ? columns : NIL;
 }
 
 void

@@ -13,9 +13,8 @@
 #include "compat.h"
 
 #include "access/xact.h"
-#include "api/run.h"
+#include "api/tables.h"
 #include "catalog/history.h"
-#include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/objectaddress.h"
 #include "catalog/pg_class.h"
@@ -30,7 +29,6 @@
 #include "tcop/cmdtag.h"
 #include "tcop/utility.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
 
 /* ERROR if nothing can be sent from here now, or an older node could not take it. */
 static void
@@ -178,12 +176,6 @@ static const Traveler travelers[] = {
 	{"VIEW", TRAVELS_TOO},
 };
 
-static int
-compare_tags(const void *a, const void *b)
-{
-	return strcmp(((const Traveler *) a)->tag, ((const Traveler *) b)->tag);
-}
-
 /* ----------------------------------------------------------------
  *		Does it change anything on other nodes?
  *
@@ -228,13 +220,10 @@ is_common(const RangeVar *name)
 static bool
 makes_index(const IndexStmt *stmt)
 {
-	Oid			table;
+	Oid			schema = get_rel_namespace(RangeVarGetRelid(stmt->relation, NoLock, true));
 
-	if (!is_common(stmt->relation))
-		return false;
-	table = RangeVarGetRelid(stmt->relation, NoLock, true);
-	return !stmt->if_not_exists || stmt->idxname == NULL ||
-		!OidIsValid(get_relname_relid(stmt->idxname, get_rel_namespace(table)));
+	return is_common(stmt->relation) &&
+		!(stmt->if_not_exists && stmt->idxname != NULL && OidIsValid(get_relname_relid(stmt->idxname, schema)));
 }
 
 static bool
@@ -313,17 +302,6 @@ is_droppable(ObjectType type, Node *object)
 	return !OidIsValid(schema) || is_common_schema(schema);
 }
 
-static bool
-drops_something(const DropStmt *stmt)
-{
-	foreach_ptr(Node, object, stmt->objects)
-	{
-		if (is_droppable(stmt->removeType, object))
-			return true;
-	}
-	return false;
-}
-
 /* Objects that belong to the server have other names on other nodes. */
 static bool
 is_of_database(ObjectType type)
@@ -361,8 +339,6 @@ comments_on_something(const CommentStmt *stmt)
 static bool
 changes_something(Node *stmt)
 {
-	const RangeVar *relation = NULL;
-
 	switch (nodeTag(stmt))
 	{
 		case T_CreateStmt:
@@ -395,49 +371,49 @@ changes_something(Node *stmt)
 		case T_AlterSeqStmt:
 			return alters_sequence((AlterSeqStmt *) stmt);
 		case T_DropStmt:
-			return drops_something((DropStmt *) stmt);
+			foreach_ptr(Node, object, ((DropStmt *) stmt)->objects)
+			{
+				if (is_droppable(((DropStmt *) stmt)->removeType, object))
+					return true;
+			}
+			return false;
 		case T_GrantStmt:
 			return grants_something((GrantStmt *) stmt);
 		case T_CommentStmt:
 			return comments_on_something((CommentStmt *) stmt);
 		case T_CreateTrigStmt:
-			relation = ((CreateTrigStmt *) stmt)->relation;
-			break;
+			return is_common(((CreateTrigStmt *) stmt)->relation);
 		case T_CreatePolicyStmt:
-			relation = ((CreatePolicyStmt *) stmt)->table;
-			break;
+			return is_common(((CreatePolicyStmt *) stmt)->table);
 		case T_AlterPolicyStmt:
-			relation = ((AlterPolicyStmt *) stmt)->table;
-			break;
+			return is_common(((AlterPolicyStmt *) stmt)->table);
 		case T_RuleStmt:
-			relation = ((RuleStmt *) stmt)->relation;
-			break;
+			return is_common(((RuleStmt *) stmt)->relation);
 		case T_RenameStmt:
-			relation = ((RenameStmt *) stmt)->relation;
-			break;
+			return ((RenameStmt *) stmt)->relation == NULL || is_common(((RenameStmt *) stmt)->relation);
 		case T_AlterObjectSchemaStmt:
-			relation = ((AlterObjectSchemaStmt *) stmt)->relation;
-			break;
+			return ((AlterObjectSchemaStmt *) stmt)->relation == NULL || is_common(((AlterObjectSchemaStmt *) stmt)->relation);
 		default:
-			break;
+			return true;
 	}
-	return relation == NULL || is_common(relation);
 }
 
 static const Traveler *
 find_traveler(const char *tag)
 {
 	static const char *const verbs[] = {"", "ALTER ", "CREATE ", "DROP "};
-	const Traveler *found = NULL;
 
-	for (int i = 0; i < lengthof(verbs) && found == NULL; i++)
+	for (int i = 0; i < lengthof(verbs); i++)
 	{
-		Traveler	wanted = {tag + strlen(verbs[i])};
+		int			len = strlen(verbs[i]);
 
-		if (strncmp(tag, verbs[i], strlen(verbs[i])) == 0)
-			found = bsearch(&wanted, travelers, lengthof(travelers), sizeof(Traveler), compare_tags);
+		for (int k = 0; k < lengthof(travelers) && strncmp(tag, verbs[i], len) == 0; k++)
+		{
+			if (strcmp(tag + len, travelers[k].tag) == 0)
+				return &travelers[k];
+		}
 	}
-	return found;
+	return NULL;
 }
 
 /*

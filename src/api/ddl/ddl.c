@@ -20,27 +20,16 @@
 #include "compat.h"
 
 #include "access/relation.h"
-#include "access/table.h"
 #include "access/xact.h"
-#include "api/advice.h"
 #include "api/ddl/ddl.h"
-#include "api/replicate/groups.h"
-#include "api/replicate/numbers.h"
-#include "api/replicate/place.h"
-#include "api/replicate/table.h"
-#include "api/run.h"
-#include "api/table_check.h"
-#include "capture/capture.h"
+#include "api/replicate/replicate.h"
 #include "catalog/history.h"
-#include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_constraint.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_trigger.h"
 #include "catalog/pg_type.h"
-#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
@@ -56,18 +45,7 @@
 #include "table/states.h"
 #include "table/typeform.h"
 #include "utils/inval.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/syscache.h"
-
-/* An object that a command has created, changed or dropped. */
-typedef struct TouchedObject
-{
-	Oid			classid;
-	Oid			objid;
-	int32		objsubid;
-	Oid			relid;			/* of a dropped part: the table it was part of */
-} TouchedObject;
 
 /* The command that an event trigger fires for; NULL if it is one of ours, or the extension is gone. */
 static Node *
@@ -85,47 +63,24 @@ event_command(FunctionCallInfo fcinfo, const char *function)
  * ----------------------------------------------------------------
  */
 
-/* False when the trigger is there but does not fire. */
-static bool
-verify_trigger(Relation rel, const char *name)
-{
-	Trigger    *trigger = cvg_find_trigger(rel, name);
-
-	if (trigger == NULL)
-		cvg_refuse_change(RelationGetRelid(rel), psprintf("Trigger \"%s\" is needed.", name));
-	return trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN ||
-		trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
-}
-
 static void
 verify_triggers(Relation rel)
 {
-	bool		fire = verify_trigger(rel, CVG_TRIGGER_STAMP);
+	bool		fire = true;
 
-	fire &= verify_trigger(rel, CVG_TRIGGER_CAPTURE);
-	fire &= verify_trigger(rel, CVG_TRIGGER_TRUNCATE);
+	foreach_ptr(char, name, CVG_OWN_TRIGGERS)
+	{
+		Trigger    *trigger = cvg_find_trigger(rel, name);
+
+		if (trigger == NULL)
+			cvg_refuse_change(RelationGetRelid(rel), psprintf("Trigger \"%s\" is needed.", name));
+		fire &= trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN || trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
+	}
 	if (!fire)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("changes of table \"%s\" do not reach other nodes",
-						RelationGetRelationName(rel)),
+				 errmsg("changes of table \"%s\" do not reach other nodes", RelationGetRelationName(rel)),
 				 errdetail("Its converge triggers are disabled.")));
-}
-
-static void
-verify_root(Relation rel, const CvgRegistration *reg)
-{
-	if (get_rel_relkind(reg->key_index) == '\0')
-		cvg_refuse_change(RelationGetRelid(rel), "The index that identifies its rows is needed.");
-	cvg_check_root(rel);
-	cvg_check_key_index(rel, reg->key_index);
-	cvg_strategies_follow(rel);
-	if (reg->granularity != CVG_GRANULARITY_COLUMN)
-		return;
-	cvg_check_column_ids(rel, reg->key_index);
-	cvg_groups_replace(RelationGetRelid(rel), cvg_column_groups(rel, reg->key_index));
-	cvg_invalidate_tree(RelationGetRelid(rel));
-	cvg_strategies_check_units(rel);
 }
 
 /* Check that a replicated table, or a partition of one, still meets all requirements. */
@@ -146,7 +101,18 @@ verify_relation(Oid relid)
 	cvg_check_member(rel);
 	if (cvg_registration_find(relid, &reg))
 	{
-		verify_root(rel, &reg);
+		if (get_rel_relkind(reg.key_index) == '\0')
+			cvg_refuse_change(relid, "The index that identifies its rows is needed.");
+		cvg_check_root(rel);
+		cvg_check_key_index(rel, reg.key_index);
+		cvg_strategies_follow(rel);
+		if (reg.granularity == CVG_GRANULARITY_COLUMN)
+		{
+			cvg_check_column_ids(rel, reg.key_index);
+			cvg_groups_update(rel, reg.key_index);
+			cvg_invalidate_tree(relid);
+			cvg_strategies_check_units(rel);
+		}
 		cvg_history_note(rel);
 		cvg_numbers_follow(list_make1_oid(relid), InvalidOid);
 	}
@@ -180,24 +146,6 @@ is_table(Oid relid)
 
 	return relkind == RELKIND_RELATION || relkind == RELKIND_PARTITIONED_TABLE ||
 		relkind == RELKIND_FOREIGN_TABLE;
-}
-
-static void
-examine_relation(Oid relid)
-{
-	Oid			root;
-
-	if (!is_table(relid))
-		return;
-	root = cvg_registered_root(relid);
-	if (!OidIsValid(root))
-	{
-		verify_outsider(relid);
-		return;
-	}
-	if (relid != root && !OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)))
-		cvg_adopt_partition(relid);
-	verify_relation(relid);
 }
 
 /* ----------------------------------------------------------------
@@ -267,52 +215,6 @@ triggers_enabled(Oid relid)
 	table_close(rel, NoLock);
 }
 
-static void
-examine_alter_table(AlterTableStmt *stmt)
-{
-	foreach_node(AlterTableCmd, cmd, stmt->cmds)
-	{
-		Oid			partition = cvg_partition_named(cmd);
-
-		if (cmd->subtype == AT_EnableTrig || cmd->subtype == AT_EnableAlwaysTrig ||
-			cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
-			triggers_enabled(RangeVarGetRelid(stmt->relation, NoLock, true));
-		if (!is_table(partition))
-			continue;
-		if (cmd->subtype == AT_AttachPartition)
-			cvg_partition_attached(partition);
-		else
-			cvg_partition_detached(partition);
-	}
-}
-
-/* Objects of the current command.  The query returns class, object and subid, and perhaps a table's schema and name. */
-static List *
-touched_objects(const char *query)
-{
-	MemoryContext caller = CurrentMemoryContext;
-	List	   *result = NIL;
-	uint64		n;
-
-	SPI_connect();
-	n = cvg_sql(query, "");
-	MemoryContextSwitchTo(caller);
-	for (uint64 i = 0; i < n; i++)
-	{
-		TouchedObject *object = palloc_object(TouchedObject);
-		char	   *schema = SPI_tuptable->tupdesc->natts > 4 ? cvg_sql_text(i, 4) : NULL;
-		char	   *name = schema != NULL ? cvg_sql_text(i, 5) : NULL;
-
-		object->classid = (Oid) cvg_sql_int64(i, 1);
-		object->objid = (Oid) cvg_sql_int64(i, 2);
-		object->objsubid = (int32) cvg_sql_int64(i, 3);
-		object->relid = name != NULL ? get_relname_relid(name, get_namespace_oid(schema, true)) : InvalidOid;
-		result = lappend(result, object);
-	}
-	SPI_finish();
-	return result;
-}
-
 /* Record the current definitions of all replicated tables (past/history.h). */
 static void
 note_all_definitions(void)
@@ -338,12 +240,6 @@ CVG_FUNCTION(note_definitions)
 	PG_RETURN_VOID();
 }
 
-static bool
-makes_tables(CommandTag tag)
-{
-	return tag == CMDTAG_CREATE_TABLE || tag == CMDTAG_CREATE_TABLE_AS || tag == CMDTAG_SELECT_INTO;
-}
-
 /*
  * Does CREATE TABLE spell out the state column, as a dump does?  If the column comes from LIKE or a query,
  * its type has no name.
@@ -359,6 +255,30 @@ names_state(Node *parsetree)
 			return def->typeName->names != NIL;
 	}
 	return false;
+}
+
+/* Follow the current command in a relation that it has created or changed. */
+static void
+examine_relation(Oid relid, const EventTriggerData *event)
+{
+	Oid			root = is_table(relid) ? cvg_registered_root(relid) : InvalidOid;
+
+	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
+		cvg_numbers_follow(NIL, relid);
+	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
+		note_all_definitions();
+	else if (OidIsValid(root))
+	{
+		if (relid != root && !OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)))
+			cvg_adopt_partition(relid);
+		verify_relation(relid);
+	}
+	else if (is_table(relid))
+	{
+		verify_outsider(relid);
+		if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS || event->tag == CMDTAG_SELECT_INTO)
+			cvg_schema_table_made(relid, names_state(event->parsetree));
+	}
 }
 
 /* What a table or a schema was called before the command; NULL: it has kept its name. */
@@ -377,42 +297,45 @@ former_name(Node *parsetree)
 CVG_FUNCTION(ddl_end)
 {
 	Node	   *stmt = event_command(fcinfo, "ddl_end");
-	AlterTableStmt *altered = NULL;
+	AlterTableStmt *altered = stmt != NULL && IsA(stmt, AlterTableStmt) ? (AlterTableStmt *) stmt : NULL;
 	List	   *wanted = NIL;
-	List	   *objects;
+	uint64		n;
 
 	if (stmt == NULL)
 		PG_RETURN_NULL();
-	if (IsA(stmt, AlterTableStmt))
+	foreach_node(AlterTableCmd, cmd, altered != NULL ? altered->cmds : NIL)
 	{
-		altered = (AlterTableStmt *) stmt;
-		examine_alter_table(altered);
-		wanted = cvg_first_values_wanted(altered);
+		Oid			partition = cvg_partition_named(cmd);
+
+		if (cmd->subtype == AT_EnableTrig || cmd->subtype == AT_EnableAlwaysTrig ||
+			cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
+			triggers_enabled(RangeVarGetRelid(altered->relation, NoLock, true));
+		else if (is_table(partition) && cmd->subtype == AT_AttachPartition)
+			cvg_partition_attached(partition);
+		else if (is_table(partition))
+			cvg_partition_detached(partition);
 	}
+	if (altered != NULL)
+		wanted = cvg_first_values_wanted(altered);
 	else
 		cvg_using_forget();
 	cvg_labels_note(stmt);
+	SPI_connect();
 	/* a trigger is part of its table */
-	objects = touched_objects("SELECT CASE WHEN t.oid IS NULL THEN c.classid ELSE 'pg_catalog.pg_class'::pg_catalog.regclass END, "
-							  "COALESCE(t.tgrelid, c.objid), c.objsubid FROM pg_catalog.pg_event_trigger_ddl_commands() c "
-							  "LEFT JOIN pg_catalog.pg_trigger t ON c.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_trigger'::pg_catalog.regclass "
-							  "AND t.oid OPERATOR(pg_catalog.=) c.objid");
-	foreach_ptr(TouchedObject, object, objects)
+	n = cvg_sql("SELECT CASE WHEN t.oid IS NULL THEN c.classid ELSE 'pg_catalog.pg_class'::pg_catalog.regclass END, "
+				"COALESCE(t.tgrelid, c.objid) FROM pg_catalog.pg_event_trigger_ddl_commands() c "
+				"LEFT JOIN pg_catalog.pg_trigger t ON c.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_trigger'::pg_catalog.regclass "
+				"AND t.oid OPERATOR(pg_catalog.=) c.objid", "");
+	for (uint64 i = 0; i < n; i++)
 	{
-		if (object->classid == RelationRelationId && get_rel_relkind(object->objid) == RELKIND_SEQUENCE)
-			cvg_numbers_follow(NIL, object->objid);
-		else if (object->classid == RelationRelationId && get_rel_relkind(object->objid) == RELKIND_COMPOSITE_TYPE)
-			note_all_definitions();
-		else if (object->classid == RelationRelationId)
-		{
-			examine_relation(object->objid);
-			if (makes_tables(((EventTriggerData *) fcinfo->context)->tag) && is_table(object->objid) &&
-				!OidIsValid(cvg_registered_root(object->objid)))
-				cvg_schema_table_made(object->objid, names_state(stmt));
-		}
-		else if (object->classid == NamespaceRelationId || object->classid == TypeRelationId)
+		Oid			classid = (Oid) cvg_sql_int64(i, 1);
+
+		if (classid == RelationRelationId)
+			examine_relation((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
+		else if (classid == NamespaceRelationId || classid == TypeRelationId)
 			note_all_definitions();
 	}
+	SPI_finish();
 	if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt))
 		cvg_stores_follow();
 	cvg_guards_verify(former_name(stmt));
@@ -432,45 +355,45 @@ CVG_FUNCTION(ddl_end)
  * ----------------------------------------------------------------
  */
 
-/* Forget a dropped table.  For a dropped part of a table, return that table, to be verified again. */
+/* Forget a dropped table.  For a dropped column or key, return its table, to be verified again. */
 static Oid
-examine_dropped(const TouchedObject *object)
+relation_dropped(Oid relid, AttrNumber attnum)
 {
-	if (object->classid == TriggerRelationId || object->classid == ConstraintRelationId)
-		return object->relid;
-	if (object->classid == NamespaceRelationId)
-		cvg_schema_note_delete(object->objid);
-	if (object->classid != RelationRelationId)
-		return InvalidOid;
-	cvg_former_end(object->objid, object->objsubid, cvg_slice(NULL, 0));
-	if (object->objsubid != 0)
-		return object->objid;	/* a column */
-	cvg_strategies_delete(object->objid, NULL);	/* outlive unreplicate() */
-	cvg_states_end(object->objid);
-	if (cvg_registration_find(object->objid, NULL))
-	{
-		cvg_registration_delete(object->objid);
-		return InvalidOid;
-	}
-	return cvg_registration_by_key(object->objid);
+	cvg_former_end(relid, attnum, cvg_slice(NULL, 0));
+	if (attnum != 0)
+		return relid;
+	cvg_strategies_delete(relid, NULL); /* they outlive unreplicate() */
+	cvg_states_end(relid);
+	if (!cvg_registration_find(relid, NULL))
+		return cvg_registration_by_key(relid);
+	cvg_registration_delete(relid);
+	return InvalidOid;
 }
 
 CVG_FUNCTION(ddl_drop)
 {
-	List	   *objects;
 	List	   *tables = NIL;
 	bool		relations = false;
+	uint64		n;
 
 	if (event_command(fcinfo, "ddl_drop") == NULL)
 		PG_RETURN_NULL();
-
-	objects = touched_objects("SELECT classid, objid, objsubid, address_names[1], address_names[2] "
-							  "FROM pg_catalog.pg_event_trigger_dropped_objects() "
-							  "WHERE NOT is_temporary");
-	foreach_ptr(TouchedObject, object, objects)
+	SPI_connect();
+	n = cvg_sql("SELECT classid, objid, objsubid, address_names[1], address_names[2] "
+				"FROM pg_catalog.pg_event_trigger_dropped_objects() WHERE NOT is_temporary", "");
+	for (uint64 i = 0; i < n; i++)
 	{
-		relations |= object->classid == RelationRelationId && object->objsubid == 0;
-		tables = list_append_unique_oid(tables, examine_dropped(object));
+		Oid			classid = (Oid) cvg_sql_int64(i, 1);
+		Oid			objid = (Oid) cvg_sql_int64(i, 2);
+		AttrNumber	attnum = (AttrNumber) cvg_sql_int64(i, 3);
+
+		relations |= classid == RelationRelationId && attnum == 0;
+		if (classid == RelationRelationId)
+			tables = list_append_unique_oid(tables, relation_dropped(objid, attnum));
+		else if (classid == NamespaceRelationId)
+			cvg_schema_note_delete(objid);
+		else if ((classid == TriggerRelationId || classid == ConstraintRelationId) && cvg_sql_text(i, 5) != NULL)
+			tables = list_append_unique_oid(tables, cvg_relation_named(cvg_sql_text(i, 4), cvg_sql_text(i, 5)));
 	}
 	if (relations)
 		cvg_widen_default_partitions();
@@ -479,15 +402,12 @@ CVG_FUNCTION(ddl_drop)
 		if (is_table(relid) && OidIsValid(cvg_registered_root(relid)))
 			verify_relation(relid);
 	}
+	SPI_finish();
 	cvg_guards_verify(NULL);
 	PG_RETURN_NULL();
 }
 
-/* ----------------------------------------------------------------
- *		CREATE and ALTER SUBSCRIPTION
- * ----------------------------------------------------------------
- */
-
+/* For CREATE and ALTER SUBSCRIPTION. */
 CVG_FUNCTION(ddl_subscription)
 {
 	(void) event_command(fcinfo, "ddl_subscription");

@@ -19,25 +19,18 @@
 
 #include "access/tableam.h"
 #include "access/xact.h"
-#include "api/table_check.h"
+#include "api/tables.h"
 #include "catalog/index.h"
-#include "catalog/meta.h"
 #include "catalog/namespace.h"
-#include "catalog/replicated.h"
 #include "commands/extension.h"
 #include "init.h"
 #include "nodes/parsenodes.h"
 #include "storage/lmgr.h"
-#include "utils/lsyscache.h"
-
-/* ----------------------------------------------------------------
- *		DROP INDEX
- * ----------------------------------------------------------------
- */
 
 static void
-check_drop_index(Oid indexid, bool concurrent)
+check_drop_index(List *names, bool concurrent)
 {
+	Oid			indexid = RangeVarGetRelid(makeRangeVarFromNameList(names), NoLock, true);
 	Oid			relid = IndexGetRelation(indexid, true);
 
 	if (!OidIsValid(relid) || !cvg_class_ownercheck(relid, GetUserId()))
@@ -57,26 +50,6 @@ check_drop_index(Oid indexid, bool concurrent)
 }
 
 static void
-check_drop(const DropStmt *drop)
-{
-	if (drop->removeType != OBJECT_INDEX || creating_extension || !cvg_extension_exists())
-		return;
-	foreach_ptr(List, names, drop->objects)
-	{
-		RangeVar   *name = makeRangeVarFromNameList(names);
-		Oid			indexid = RangeVarGetRelid(name, NoLock, true);
-
-		if (OidIsValid(indexid))
-			check_drop_index(indexid, drop->concurrent);
-	}
-}
-
-/* ----------------------------------------------------------------
- *		Order of the own log
- * ----------------------------------------------------------------
- */
-
-static void
 check_cluster(RangeVar *table)
 {
 	Oid			relid;
@@ -92,27 +65,32 @@ check_cluster(RangeVar *table)
 				 errhint("VACUUM FULL keeps that order.")));
 }
 
-/* Does ALTER TABLE choose an index to cluster by? */
+/* Refuse what must not run.  Returns whether the command may copy a table row by row. */
 static bool
-chooses_order(const AlterTableStmt *alter)
-{
-	foreach_node(AlterTableCmd, cmd, alter->cmds)
-	{
-		if (cmd->subtype == AT_ClusterOn)
-			return true;
-	}
-	return false;
-}
-
-/* May the command copy a table row by row? */
-static bool
-may_rewrite(Node *stmt)
+check(Node *stmt)
 {
 	RangeVar   *table;
 
-	if (IsA(stmt, AlterTableStmt) || cvg_is_cluster(stmt, &table))
+	if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX && !creating_extension && cvg_extension_exists())
+	{
+		foreach_ptr(List, names, ((DropStmt *) stmt)->objects)
+			check_drop_index(names, ((DropStmt *) stmt)->concurrent);
+	}
+	else if (cvg_is_cluster(stmt, &table))
+	{
+		check_cluster(table);
 		return true;
-	if (IsA(stmt, VacuumStmt))
+	}
+	else if (IsA(stmt, AlterTableStmt))
+	{
+		foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+		{
+			if (cmd->subtype == AT_ClusterOn)
+				check_cluster(((AlterTableStmt *) stmt)->relation);
+		}
+		return true;
+	}
+	else if (IsA(stmt, VacuumStmt))
 	{
 		foreach_node(DefElem, option, ((VacuumStmt *) stmt)->options)
 		{
@@ -123,32 +101,12 @@ may_rewrite(Node *stmt)
 	return false;
 }
 
-static void
-check(Node *stmt)
-{
-	RangeVar   *table;
-
-	if (IsA(stmt, DropStmt))
-		check_drop((DropStmt *) stmt);
-	else if (cvg_is_cluster(stmt, &table))
-		check_cluster(table);
-	else if (IsA(stmt, AlterTableStmt) && chooses_order((AlterTableStmt *) stmt))
-		check_cluster(((AlterTableStmt *) stmt)->relation);
-}
-
-/* ----------------------------------------------------------------
- *		The hook
- * ----------------------------------------------------------------
- */
-
 void
 cvg_guard_utility(CvgUtility *u)
 {
 	bool		synchronized = synchronize_seqscans;
 
-	if (IsTransactionState())
-		check(u->statement->utilityStmt);
-	if (!may_rewrite(u->statement->utilityStmt))
+	if (!IsTransactionState() || !check(u->statement->utilityStmt))
 	{
 		cvg_utility_go_on(u);
 		return;

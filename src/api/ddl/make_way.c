@@ -107,41 +107,29 @@ processes_left(CvgDb *db)
 }
 
 static void
-set_wanted(Oid dboid, bool wanted)
+set_wanted(CvgDb *db, bool wanted)
 {
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	db->manager_wanted = wanted;
+	LWLockRelease(&db->lock);
+}
+
+/* Send our processes out of a database, and wait until they have left. */
+static void
+hold(Oid dboid)
+{
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), HOLD_TIMEOUT_MS);
 	CvgDb	   *db = cvg_db_find(dboid);
 
 	if (db == NULL)
 		return;
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->manager_wanted = wanted;
-	LWLockRelease(&db->lock);
-	if (!wanted)
-	{
-		cvg_wake_manager(db);
-		/* long polls answer, and their backends end */
-		pg_atomic_fetch_add_u64(&db->kick, 1);
-		cvg_tell_all(db);
-		cvg_end_askers(dboid);
-	}
-}
-
-static void
-release_hold(int code, Datum arg)
-{
-	set_wanted(DatumGetObjectId(arg), true);
-	cvg_wake_launcher();
-}
-
-static void
-await_empty(Oid dboid)
-{
-	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
-													   HOLD_TIMEOUT_MS);
-	CvgDb	   *db;
-
-	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) &&
-		   GetCurrentTimestamp() < deadline)
+	set_wanted(db, false);
+	cvg_wake_manager(db);
+	/* long polls answer, and their backends end */
+	pg_atomic_fetch_add_u64(&db->kick, 1);
+	cvg_tell_all(db);
+	cvg_end_askers(dboid);
+	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) && GetCurrentTimestamp() < deadline)
 	{
 		(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH,
 						 20, cvg_wait_event(CVG_WAIT_ATTACH));
@@ -150,20 +138,42 @@ await_empty(Oid dboid)
 	}
 }
 
+static void
+release_hold(int code, Datum arg)
+{
+	CvgDb	   *db = cvg_db_find(DatumGetObjectId(arg));
+
+	if (db != NULL)
+		set_wanted(db, true);
+	cvg_wake_launcher();
+}
+
+/* Run the command while our processes stay out of a database. */
+static void
+run_alone(const Oid dboid, CvgUtility *u)
+{
+	/* FATAL too must let go of the database */
+	PG_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
+	{
+		hold(dboid);
+		cvg_utility_go_on(u);
+	}
+	PG_END_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
+	release_hold(0, ObjectIdGetDatum(dboid));
+}
+
 /* ----------------------------------------------------------------
- *		Spreading the news
+ *		Waking our processes
  * ----------------------------------------------------------------
  */
 
 static bool
 is_ours(const VariableSetStmt *set)
 {
-	if (set->kind == VAR_RESET_ALL)
-		return true;
-	return set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0;
+	return set->kind == VAR_RESET_ALL || (set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0);
 }
 
-/* Will the command change who takes part, or how?  Which database's manager? */
+/* Will the command change which databases take part, or how?  *dboid is the one whose manager must know. */
 static bool
 is_news(Node *stmt, Oid *dboid)
 {
@@ -178,13 +188,9 @@ is_news(Node *stmt, Oid *dboid)
 			*dboid = get_database_oid(((AlterDatabaseSetStmt *) stmt)->dbname, true);
 			return is_ours(((AlterDatabaseSetStmt *) stmt)->setstmt);
 		case T_AlterRoleSetStmt:
-			{
-				AlterRoleSetStmt *set = (AlterRoleSetStmt *) stmt;
-
-				if (set->database != NULL)
-					*dboid = get_database_oid(set->database, true);
-				return is_ours(set->setstmt);
-			}
+			if (((AlterRoleSetStmt *) stmt)->database != NULL)
+				*dboid = get_database_oid(((AlterRoleSetStmt *) stmt)->database, true);
+			return is_ours(((AlterRoleSetStmt *) stmt)->setstmt);
 		case T_CreatedbStmt:
 			return true;
 		default:
@@ -193,74 +199,38 @@ is_news(Node *stmt, Oid *dboid)
 	}
 }
 
-/* No-fail code, after commit or abort. */
+/* This must not fail. */
 static void
-hook_xact_callback(XactEvent event, void *arg)
+wake_at_commit(XactEvent event, void *arg)
 {
-	CvgDb	   *db;
-
-	if (!wake_pending ||
-		(event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT))
-		return;
-	wake_pending = false;
-	if (event == XACT_EVENT_ABORT)
-		return;
-	cvg_wake_launcher();
-	db = cvg_db_find(wake_database);
-	if (OidIsValid(wake_database) && db != NULL)
-		cvg_wake_manager(db);
-}
-
-static void
-wake_at_commit(Oid dboid)
-{
-	static bool registered = false;
-
-	if (!registered)
-		RegisterXactCallback(hook_xact_callback, NULL);
-	registered = true;
-	wake_pending = true;
-	wake_database = dboid;
-}
-
-/* ----------------------------------------------------------------
- *		The command
- * ----------------------------------------------------------------
- */
-
-/* Run the command while our processes stay out of a database. */
-static void
-run_alone(const Oid dboid, CvgUtility *u)
-{
-	/* FATAL too must let go of the database */
-	PG_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
+	if (wake_pending && event == XACT_EVENT_COMMIT)
 	{
-		set_wanted(dboid, false);
-		await_empty(dboid);
-		cvg_utility_go_on(u);
+		CvgDb	   *db = cvg_db_find(wake_database);
+
+		cvg_wake_launcher();
+		if (OidIsValid(wake_database) && db != NULL)
+			cvg_wake_manager(db);
 	}
-	PG_END_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
-	release_hold(0, ObjectIdGetDatum(dboid));
+	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+		wake_pending = false;
 }
 
 void
 cvg_make_way_utility(CvgUtility *u)
 {
-	Node	   *stmt = u->statement->utilityStmt;
-	Oid			empty = InvalidOid;
-	Oid			news_db;
+	static bool registered = false;
+	bool		looks = cvg_shared != NULL && IsTransactionState();
+	Oid			empty = looks ? database_to_empty(u->statement->utilityStmt) : InvalidOid;
+	Oid			dboid;
 
-	if (cvg_shared != NULL && IsTransactionState())
+	if (looks && is_news(u->statement->utilityStmt, &dboid))
 	{
-		empty = database_to_empty(stmt);
-		if (OidIsValid(empty) &&
-			(cvg_db_find(empty) == NULL ||
-			 !cvg_database_ownercheck(empty, GetUserId())))
-			empty = InvalidOid;
-		if (is_news(stmt, &news_db))
-			wake_at_commit(news_db);
+		if (!registered)
+			RegisterXactCallback(wake_at_commit, NULL);
+		registered = wake_pending = true;
+		wake_database = dboid;
 	}
-	if (OidIsValid(empty))
+	if (OidIsValid(empty) && cvg_db_find(empty) != NULL && cvg_database_ownercheck(empty, GetUserId()))
 		run_alone(empty, u);
 	else
 		cvg_utility_go_on(u);

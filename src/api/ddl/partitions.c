@@ -7,43 +7,30 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
-#include "access/table.h"
 #include "access/xact.h"
 #include "api/ddl/ddl.h"
-#include "api/replicate/copies.h"
-#include "api/replicate/table.h"
-#include "api/run.h"
-#include "api/table_check.h"
-#include "capture/capture.h"
+#include "api/replicate/replicate.h"
 #include "catalog/attempt.h"
-#include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/partition.h"
 #include "catalog/pg_class.h"
-#include "catalog/pg_inherits.h"
-#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
 #include "log/xactlog.h"
 #include "nodes/makefuncs.h"
-#include "nodes/parsenodes.h"
 #include "parser/parse_utilcmd.h"
 #include "partitioning/partbounds.h"
 #include "past/commands.h"
 #include "past/notes.h"
 #include "storage/lmgr.h"
 #include "table/lookup.h"
-#include "table/relcache.h"
 #include "table/relrow.h"
 #include "table/states.h"
 #include "table/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
-#include "utils/lsyscache.h"
 #include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/ruleutils.h"
 #include "utils/snapmgr.h"
 
@@ -68,35 +55,6 @@ cvg_partition_named(const AlterTableCmd *cmd)
 	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
 }
 
-static void
-watch(Oid relid)
-{
-	char	   *name = cvg_qualified_name(relid);
-
-	if (get_rel_relkind(relid) != RELKIND_RELATION)
-		return;
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
-					TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE", name);
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached()",
-					TRIGGER_DELETED, name);
-}
-
-static void
-end_watch(Oid relid, Oid parent)
-{
-	if (!OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true)))
-		return;
-	cvg_drop_trigger(relid, TRIGGER_WRITTEN);
-	cvg_drop_trigger(relid, TRIGGER_DELETED);
-	if (cvg_uncaptured_forget(relid))
-		ereport(WARNING,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows were deleted from table \"%s\" while it was detached", get_rel_name(relid)),
-				 errdetail("The other nodes still have them."),
-				 errhint("converge.repair(%s, peer) brings them back here, and a DELETE is for all nodes then.",
-						 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
-}
-
 /* Start or stop watching a partition that the command has detached or attached. */
 static void
 detached_follow(AlterTableStmt *stmt)
@@ -107,12 +65,28 @@ detached_follow(AlterTableStmt *stmt)
 
 	if (!OidIsValid(parent) || !OidIsValid(partition) || !OidIsValid(cvg_registered_root(parent)))
 		return;
-	foreach_oid(member, find_all_inheritors(partition, NoLock, NULL))
+	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
 	{
-		if (cmd->subtype == AT_AttachPartition)
-			end_watch(member, parent);
-		else
-			watch(member);
+		if (cmd->subtype != AT_AttachPartition && get_rel_relkind(relid) == RELKIND_RELATION)
+		{
+			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
+							TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
+							cvg_qualified_name(relid));
+			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached()",
+							TRIGGER_DELETED, cvg_qualified_name(relid));
+		}
+		else if (cmd->subtype == AT_AttachPartition && OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true)))
+		{
+			cvg_drop_trigger(relid, TRIGGER_WRITTEN);
+			cvg_drop_trigger(relid, TRIGGER_DELETED);
+			if (cvg_uncaptured_forget(relid))
+				ereport(WARNING,
+						(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+						 errmsg("rows were deleted from table \"%s\" while it was detached", get_rel_name(relid)),
+						 errdetail("The other nodes still have them."),
+						 errhint("converge.repair(%s, peer) brings them back here, and a DELETE is for all nodes then.",
+								 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
+		}
 	}
 }
 
@@ -123,29 +97,26 @@ detached_follow(AlterTableStmt *stmt)
 void
 cvg_check_before_attach(Oid parent, Oid partition)
 {
-	bool		column = get_attnum(partition, CVG_STATE_COLUMN) != InvalidAttrNumber;
 	bool		outside;
 
 	if (!OidIsValid(cvg_registered_root(parent)))
 		return;
 	outside = cvg_states_outside(parent, NULL);
-	if (column != outside)
-	{
+	if (cvg_has_state_column(partition) != outside)
 		cvg_table_becomes_partition(partition);
-		return;
-	}
-	if (outside)
+	else if (outside)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
 				 errmsg("table \"%s\" has a column \"%s\", and replicated table \"%s\" has its row states outside",
 						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
 				 errhint("Use converge.move_state() on the table if it is replicated, or else drop the column, and attach it then.")));
-	ereport(ERROR,
-			(errcode(ERRCODE_DATATYPE_MISMATCH),
-			 errmsg("table \"%s\" has no column \"%s\", which partitions of replicated table \"%s\" need",
-					get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
-			 errhint("Use ALTER TABLE %s ADD COLUMN %s converge.row_state, and attach it then.",
-					 cvg_qualified_name(partition), CVG_STATE_COLUMN)));
+	else
+		ereport(ERROR,
+				(errcode(ERRCODE_DATATYPE_MISMATCH),
+				 errmsg("table \"%s\" has no column \"%s\", which partitions of replicated table \"%s\" need",
+						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
+				 errhint("Use ALTER TABLE %s ADD COLUMN %s converge.row_state, and attach it then.",
+						 cvg_qualified_name(partition), CVG_STATE_COLUMN)));
 }
 
 /* An attached partition brings rows along. */
@@ -230,7 +201,6 @@ typedef struct Making
 	Oid			other;			/* the default partition */
 	PartitionBoundSpec *bound;
 	char	   *qual;			/* the new partition's constraint */
-	char	   *columns;		/* that an INSERT can name */
 	Oid			partition;		/* known after the command */
 	bool		attached;		/* with rows of its own */
 	List	   *taken;
@@ -288,23 +258,6 @@ describe_bound(Relation parent, PartitionBoundSpec *bound)
 							  deparse_context_for(RelationGetRelationName(parent), RelationGetRelid(parent)), false, false);
 }
 
-static char *
-list_columns(Relation rel)
-{
-	TupleDesc	tupdesc = RelationGetDescr(rel);
-	StringInfoData list;
-
-	initStringInfo(&list);
-	for (int i = 0; i < tupdesc->natts; i++)
-	{
-		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
-
-		if (!att->attisdropped && !att->attgenerated)
-			appendStringInfo(&list, "%s%s", list.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
-	}
-	return list.data;
-}
-
 /* A rule has rewritten our statement. */
 static void
 refuse_rule(Oid relid)
@@ -316,32 +269,27 @@ refuse_rule(Oid relid)
 }
 
 static void
-take_from_leaf(Making *m, Oid leaf)
-{
-	MemoryContext old;
-	Taken	   *taken;
-	bool		isnull;
-
-	if (SPI_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone", cvg_qualified_name(leaf), m->qual), false, 0) != SPI_OK_DELETE_RETURNING)
-		refuse_rule(leaf);
-	old = MemoryContextSwitchTo(TopTransactionContext);
-	taken = MemoryContextAllocHuge(TopTransactionContext, offsetof(Taken, rows) + sizeof(Datum) * SPI_processed);
-	taken->leaf = leaf;
-	for (taken->nrows = 0; taken->nrows < SPI_processed; taken->nrows++)
-		taken->rows[taken->nrows] = datumCopy(SPI_getbinval(SPI_tuptable->vals[taken->nrows], SPI_tuptable->tupdesc, 1, &isnull), false, -1);
-	m->taken = lappend(m->taken, taken);
-	MemoryContextSwitchTo(old);
-}
-
-static void
 take_out(Making *m)
 {
 	if (SPI_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual), false, 1) != SPI_OK_SELECT || SPI_processed == 0)
 		return;
-	foreach_oid(member, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
+	foreach_oid(leaf, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
 	{
-		if (get_rel_relkind(member) == RELKIND_RELATION)
-			take_from_leaf(m, member);
+		MemoryContext old;
+		Taken	   *taken;
+		bool		isnull;
+
+		if (get_rel_relkind(leaf) != RELKIND_RELATION)
+			continue;
+		if (SPI_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone", cvg_qualified_name(leaf), m->qual), false, 0) != SPI_OK_DELETE_RETURNING)
+			refuse_rule(leaf);
+		old = MemoryContextSwitchTo(TopTransactionContext);
+		taken = MemoryContextAllocHuge(TopTransactionContext, offsetof(Taken, rows) + sizeof(Datum) * SPI_processed);
+		taken->leaf = leaf;
+		for (taken->nrows = 0; taken->nrows < SPI_processed; taken->nrows++)
+			taken->rows[taken->nrows] = datumCopy(SPI_getbinval(SPI_tuptable->vals[taken->nrows], SPI_tuptable->tupdesc, 1, &isnull), false, -1);
+		m->taken = lappend(m->taken, taken);
+		MemoryContextSwitchTo(old);
 	}
 }
 
@@ -354,66 +302,47 @@ make_room(void *arg)
 
 	LockRelationOid(m->other, AccessExclusiveLock);
 	m->qual = describe_bound(parent, m->bound);
-	m->columns = MemoryContextStrdup(TopTransactionContext, list_columns(parent));
 	table_close(parent, NoLock);
 	silently(take_out, m);
 }
 
-/* If the command adds a partition to a replicated table, return that table, and the bound in *bound. */
-static Oid
-find_parent(Node *stmt, PartitionBoundSpec **bound)
+/* The command that our event triggers fire for; NULL if there is nothing to do. */
+static Node *
+user_command(FunctionCallInfo fcinfo)
 {
-	RangeVar   *parent = NULL;
-	Oid			relid;
-
-	if (IsA(stmt, CreateStmt) && ((CreateStmt *) stmt)->partbound != NULL)
-	{
-		parent = linitial_node(RangeVar, ((CreateStmt *) stmt)->inhRelations);
-		*bound = ((CreateStmt *) stmt)->partbound;
-	}
-	else if (IsA(stmt, AlterTableStmt))
-	{
-		const AlterTableCmd *cmd = linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds);
-
-		if (cmd->subtype == AT_AttachPartition)
-		{
-			parent = ((AlterTableStmt *) stmt)->relation;
-			*bound = castNode(PartitionCmd, cmd->def)->bound;
-		}
-	}
-	if (parent == NULL || *bound == NULL || (*bound)->is_default)
-		return InvalidOid;
-	relid = RangeVarGetRelid(parent, NoLock, true);
-	return OidIsValid(relid) && get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE &&
-		OidIsValid(cvg_registered_root(relid)) && cvg_class_ownercheck(relid, GetUserId()) ? relid : InvalidOid;
+	if (!CALLED_AS_EVENT_TRIGGER(fcinfo) || cvg_running_command || !cvg_extension_exists())
+		return NULL;
+	return ((EventTriggerData *) fcinfo->context)->parsetree;
 }
 
 CVG_FUNCTION(partition_start)
 {
 	static bool registered = false;
-	Node	   *stmt;
-	Making	   *m;
-	PartitionBoundSpec *bound = NULL;
-	Oid			parent;
-	Oid			other;
+	Node	   *stmt = user_command(fcinfo);
+	Making		m = {.attached = stmt != NULL && IsA(stmt, AlterTableStmt)};
+	const AlterTableCmd *cmd = m.attached ? linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds) : NULL;
 
-	if (!CALLED_AS_EVENT_TRIGGER(fcinfo) || cvg_running_command || !cvg_extension_exists())
+	if (stmt != NULL && IsA(stmt, CreateStmt))
+		m.bound = ((CreateStmt *) stmt)->partbound;
+	else if (m.attached && cmd->subtype == AT_AttachPartition)
+		m.bound = castNode(PartitionCmd, cmd->def)->bound;
+	if (m.bound == NULL || m.bound->is_default)
 		PG_RETURN_NULL();
-	stmt = ((EventTriggerData *) fcinfo->context)->parsetree;
-	parent = stmt != NULL ? find_parent(stmt, &bound) : InvalidOid;
-	other = OidIsValid(parent) ? get_default_partition_oid(parent) : InvalidOid;
-	if (!OidIsValid(other) || making != NULL)
+	m.parent = RangeVarGetRelid(m.attached ? ((AlterTableStmt *) stmt)->relation :
+								linitial_node(RangeVar, ((CreateStmt *) stmt)->inhRelations), NoLock, true);
+	if (get_rel_relkind(m.parent) == RELKIND_PARTITIONED_TABLE && OidIsValid(cvg_registered_root(m.parent)) &&
+		cvg_class_ownercheck(m.parent, GetUserId()))
+		m.other = get_default_partition_oid(m.parent);
+	if (!OidIsValid(m.other) || making != NULL)
 		PG_RETURN_NULL();
 	if (!registered)
 		RegisterXactCallback(end_making, NULL);
 	registered = true;
-	m = MemoryContextAllocZero(TopTransactionContext, sizeof(Making));
-	m->parent = parent;
-	m->other = other;
-	m->bound = bound;
-	m->attached = IsA(stmt, AlterTableStmt);
-	if (cvg_attempt(make_room, m) == NULL && m->taken != NIL)
-		making = m;
+	if (cvg_attempt(make_room, &m) == NULL && m.taken != NIL)
+	{
+		making = MemoryContextAlloc(TopTransactionContext, sizeof(Making));
+		*making = m;
+	}
 	PG_RETURN_NULL();
 }
 
@@ -429,14 +358,8 @@ is_there(Making *m, const CvgKey *key)
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	bool		found = false;
 
-	foreach_oid(member, find_all_inheritors(m->partition, NoLock, NULL))
-	{
-		Relation	leaf = table_open(member, AccessShareLock);
-
-		found |= leaf->rd_rel->relkind == RELKIND_RELATION && cvg_rel(leaf) != NULL &&
-			cvg_row_is_there(leaf, cvg_rel(leaf), key, snapshot);
-		table_close(leaf, NoLock);
-	}
+	cvg_foreach_leaf(leaf, find_all_inheritors(m->partition, NoLock, NULL), AccessShareLock)
+		found |= cvg_rel(leaf) != NULL && cvg_row_is_there(leaf, cvg_rel(leaf), key, snapshot);
 	UnregisterSnapshot(snapshot);
 	return found;
 }
@@ -447,19 +370,17 @@ quarantine_twins(Making *m, Taken *taken)
 {
 	Relation	other = table_open(taken->leaf, AccessShareLock);
 	CvgRel	   *rel = cvg_rel(other);
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(other), &TTSOpsHeapTuple);
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(other), &TTSOpsVirtual);
 	int			nest = cvg_codec_enter();
 	int			n = 0;
 
 	for (int i = 0; i < taken->nrows; i++)
 	{
-		HeapTupleHeader row = DatumGetHeapTupleHeader(taken->rows[i]);
-		HeapTupleData tuple = {.t_len = HeapTupleHeaderGetDatumLength(row),.t_data = row};
 		CvgSlice	state;
 		CvgKey		key;
 
 		CHECK_FOR_INTERRUPTS();
-		ExecStoreHeapTuple(&tuple, slot, false);
+		ExecStoreHeapTupleDatum(taken->rows[i], slot);
 		state = cvg_rel_state(rel, slot);
 		cvg_key_of_row(rel, slot, state, &key);
 		if (state.len > 0 && is_there(m, &key))
@@ -474,29 +395,35 @@ quarantine_twins(Making *m, Taken *taken)
 }
 
 static void
-put_back_taken(Making *m, Taken *taken)
-{
-	Oid			type = get_rel_type_id(taken->leaf);
-	SPIPlanPtr	plan = SPI_prepare(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM (SELECT ($1).*) AS back",
-											cvg_qualified_name(m->parent), m->columns, m->columns), 1, &type);
-
-	if (m->attached)
-		quarantine_twins(m, taken);
-	if (plan == NULL)
-		elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent), SPI_result_code_string(SPI_result));
-	for (int i = 0; i < taken->nrows; i++)
-	{
-		CHECK_FOR_INTERRUPTS();
-		if (SPI_execute_plan(plan, &taken->rows[i], NULL, false, 0) != SPI_OK_INSERT)
-			refuse_rule(m->parent);
-	}
-}
-
-static void
 put_back(Making *m)
 {
+	Relation	parent = table_open(m->parent, NoLock);
+	StringInfoData columns;
+
+	initStringInfo(&columns);
+	cvg_foreach_column(att, parent)
+	{
+		if (!att->attgenerated)
+			appendStringInfo(&columns, "%s%s", columns.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
+	}
+	table_close(parent, NoLock);
 	foreach_ptr(Taken, taken, m->taken)
-		put_back_taken(m, taken);
+	{
+		Oid			type = get_rel_type_id(taken->leaf);
+		SPIPlanPtr	plan = SPI_prepare(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM (SELECT ($1).*) AS back",
+												cvg_qualified_name(m->parent), columns.data, columns.data), 1, &type);
+
+		if (m->attached)
+			quarantine_twins(m, taken);
+		if (plan == NULL)
+			elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent), SPI_result_code_string(SPI_result));
+		for (int i = 0; i < taken->nrows; i++)
+		{
+			CHECK_FOR_INTERRUPTS();
+			if (SPI_execute_plan(plan, &taken->rows[i], NULL, false, 0) != SPI_OK_INSERT)
+				refuse_rule(m->parent);
+		}
+	}
 }
 
 /* A CvgRowFn.  States that are kept outside are found by partition and key. */
@@ -518,42 +445,28 @@ move_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-/* The partition that a command has made or attached. */
-static Oid
-find_partition(Node *stmt)
-{
-	RangeVar   *name = IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation :
-		castNode(PartitionCmd, linitial_node(AlterTableCmd, castNode(AlterTableStmt, stmt)->cmds)->def)->name;
-
-	return RangeVarGetRelid(name, NoLock, false);
-}
-
 CVG_FUNCTION(partition_end)
 {
+	Node	   *stmt = user_command(fcinfo);
 	Making	   *m = making;
-	Node	   *stmt;
 
-	if (!CALLED_AS_EVENT_TRIGGER(fcinfo) || cvg_running_command || !cvg_extension_exists())
-		PG_RETURN_NULL();
-	stmt = ((EventTriggerData *) fcinfo->context)->parsetree;
 	if (stmt != NULL && IsA(stmt, AlterTableStmt))
 		detached_follow((AlterTableStmt *) stmt);
 	if (m == NULL || stmt == NULL)
 		PG_RETURN_NULL();
 	making = NULL;
-	m->partition = find_partition(stmt);
+	m->partition = RangeVarGetRelid(IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation :
+									castNode(PartitionCmd, linitial_node(AlterTableCmd, castNode(AlterTableStmt, stmt)->cmds)->def)->name,
+									NoLock, false);
 	silently(put_back, m);
 	foreach_ptr(Taken, taken, m->taken)
 	{
 		if (!cvg_states_outside(taken->leaf, NULL))
 			continue;
-		foreach_oid(member, find_all_inheritors(m->partition, NoLock, NULL))
+		cvg_foreach_leaf(rel, find_all_inheritors(m->partition, NoLock, NULL), RowExclusiveLock)
 		{
-			Relation	rel = table_open(member, RowExclusiveLock);
-
-			if (rel->rd_rel->relkind == RELKIND_RELATION && cvg_rel(rel) != NULL)
+			if (cvg_rel(rel) != NULL)
 				(void) cvg_rel_each_row(cvg_rel(rel), rel, move_state, &taken->leaf);
-			table_close(rel, NoLock);
 		}
 	}
 	PG_RETURN_NULL();

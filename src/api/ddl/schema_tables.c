@@ -19,56 +19,36 @@
 
 #include "access/genam.h"
 #include "access/htup_details.h"
-#include "access/table.h"
 #include "access/twophase.h"
 #include "api/columns.h"
 #include "api/ddl/ddl.h"
-#include "api/replicate/ask_peers.h"
-#include "api/replicate/copies.h"
-#include "api/replicate/table.h"
-#include "api/run.h"
+#include "api/replicate/replicate.h"
 #include "catalog/attempt.h"
 #include "catalog/dependency.h"
-#include "catalog/meta.h"
 #include "catalog/namespace.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
-#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "commands/extension.h"
 #include "funcapi.h"
-#include "guc.h"
 #include "parser/scansup.h"
 #include "storage/lock.h"
 #include "utils/acl.h"
 #include "utils/array.h"
 #include "utils/fmgroids.h"
-#include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
 /* ----------------------------------------------------------------
- *		Names that stay out
+ *		Tables that are left out
  * ----------------------------------------------------------------
  */
 
-/* The peers' facts are fetched on first use, and kept in *peers. */
-static bool
-is_replicated_by_peer(Oid relid, char **peers)
+/* The table that an excluded name means: the one with exactly this name, or else with the name folded as in SQL. */
+static Oid
+excluded_table(const char *name, Oid schema)
 {
-	if (*peers == NULL)
-		*peers = cvg_ask_about_peers("which tables it replicates");
-	return cvg_trusted_sql("SELECT FROM pg_catalog.jsonb_array_elements($1::pg_catalog.jsonb) p "
-						   "WHERE (p OPERATOR(pg_catalog.->) 'tables') OPERATOR(pg_catalog.?) $2",
-						   "ss", *peers, cvg_qualified_name(relid)) > 0;
-}
+	Oid			relid = get_relname_relid(name, schema);
 
-/* If no table has exactly this name, fold it as SQL would. */
-static char *
-resolve_name(const char *name, Oid schema)
-{
-	if (OidIsValid(get_relname_relid(name, schema)))
-		return pstrdup(name);
-	return downcase_truncate_identifier(name, strlen(name), false);
+	return OidIsValid(relid) ? relid : get_relname_relid(downcase_truncate_identifier(name, strlen(name), false), schema);
 }
 
 static List *
@@ -91,55 +71,32 @@ names_of_array(ArrayType *array)
 	return names;
 }
 
-static bool
-is_excluded(List *exclude, Oid relid)
-{
-	foreach_ptr(char, name, exclude)
-	{
-		if (strcmp(resolve_name(name, get_rel_namespace(relid)), get_rel_name(relid)) == 0)
-			return true;
-	}
-	return false;
-}
-
-/* A mistyped name must not let the table be replicated. */
-static void
-check_names(List *exclude, Oid schema)
-{
-	foreach_ptr(char, name, exclude)
-	{
-		if (!OidIsValid(get_relname_relid(resolve_name(name, schema), schema)))
-			ereport(ERROR,
-					(errcode(ERRCODE_UNDEFINED_TABLE),
-					 errmsg("schema \"%s\" has no table \"%s\"",
-							get_namespace_name(schema), name),
-					 errhint("Parameter \"exclude\" takes names without their schema, as in '{audit,\"Old Orders\"}'.")));
-	}
-}
-
-/* Is the table to be left out?  Tells the user, unless it was excluded by name. */
+/*
+ * Is the table to be left out?  Tells the user, unless it was excluded by name.  The peers' facts are fetched
+ * on first use, and kept in *peers.
+ */
 static bool
 stays_out(Oid relid, List *exclude, char **peers)
 {
-	Oid			extension;
+	Oid			extension = getExtensionOfObject(RelationRelationId, relid);
 
-	if (is_excluded(exclude, relid))
-		return true;
-	extension = getExtensionOfObject(RelationRelationId, relid);
+	foreach_ptr(char, name, exclude)
+	{
+		if (excluded_table(name, get_rel_namespace(relid)) == relid)
+			return true;
+	}
 	if (!OidIsValid(extension) && (cvg_replicate_ddl || !cvg_is_migration_table(relid)))
 		return false;			/* with replicate_ddl the others have the migrations, too */
-	if (is_replicated_by_peer(relid, peers))
+	if (*peers == NULL)
+		*peers = cvg_ask_about_peers("which tables it replicates");
+	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2", "ss", *peers, cvg_qualified_name(relid)) > 0)
 		return false;
-	if (OidIsValid(extension))
-		ereport(NOTICE,
-				(errmsg("table \"%s\" is not replicated: it belongs to extension \"%s\", which fills it on each node",
-						get_rel_name(relid), get_extension_name(extension)),
-				 errhint("Call converge.replicate() to replicate it all the same.")));
-	else
-		ereport(NOTICE,
-				(errmsg("table \"%s\" is not replicated: each node notes there which migrations it has had",
-						get_rel_name(relid)),
-				 errhint("Call converge.replicate() to replicate it all the same.")));
+	ereport(NOTICE,
+			(OidIsValid(extension) ?
+			 errmsg("table \"%s\" is not replicated: it belongs to extension \"%s\", which fills it on each node",
+					get_rel_name(relid), get_extension_name(extension)) :
+			 errmsg("table \"%s\" is not replicated: each node notes there which migrations it has had", get_rel_name(relid)),
+			 errhint("Call converge.replicate() to replicate it all the same.")));
 	return true;
 }
 
@@ -240,8 +197,15 @@ excluded_names(FunctionCallInfo fcinfo, Oid schema)
 
 	if (given)
 		note.exclude = names_of_array(PG_GETARG_ARRAYTYPE_P(1));
-	if (given && !future)
-		check_names(note.exclude, schema);
+	/* a mistyped name must not let the table be replicated */
+	foreach_ptr(char, name, given && !future ? note.exclude : NIL)
+	{
+		if (!OidIsValid(excluded_table(name, schema)))
+			ereport(ERROR,
+					(errcode(ERRCODE_UNDEFINED_TABLE),
+					 errmsg("schema \"%s\" has no table \"%s\"", get_namespace_name(schema), name),
+					 errhint("Parameter \"exclude\" takes names without their schema, as in '{audit,\"Old Orders\"}'.")));
+	}
 	if (!given && !decided)
 		return note.exclude;
 	if ((future || note.found) && !cvg_namespace_ownercheck(schema, GetUserId()))
@@ -300,40 +264,20 @@ replicate_new(void *arg)
 		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
 }
 
-/* Replicate a table; on failure it stays as it is, and a WARNING says why. */
-static void
-try_to_replicate(Oid relid)
-{
-	ErrorData  *error = cvg_attempt(replicate_new, &relid);
-
-	cvg_attempt_obey(error);
-	if (error == NULL)
-		return;
-	ereport(WARNING,
-			(errcode(error->sqlerrcode),
-			 errmsg("new table \"%s\" is not replicated: %s", get_rel_name(relid), error->message),
-			 error->detail ? errdetail_internal("%s", error->detail) : 0,
-			 errhint("Call converge.replicate() when the cause is gone.")));
-}
-
 void
 cvg_schema_table_made(Oid relid, bool dumped)
 {
-	HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
+	HeapTuple	tuple = SearchSysCacheCopy1(RELOID, ObjectIdGetDatum(relid));
 	CvgSchemaNote note;
 	char	   *peers = NULL;
-	bool		can;
+	ErrorData  *error;
 
-	if (!HeapTupleIsValid(tuple))
-		return;
-	can = can_be_replicated((Form_pg_class) GETSTRUCT(tuple));
-	ReleaseSysCache(tuple);
-	if (!can || creating_extension)
+	if (!HeapTupleIsValid(tuple) || !can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) || creating_extension)
 		return;
 	note = cvg_schema_note(get_rel_namespace(relid));
 	if (!note.found || stays_out(relid, note.exclude, &peers))
 		return;
-	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber && dumped)
+	if (cvg_has_state_column(relid) && dumped)
 	{
 		/* its rows and triggers are still to come */
 		ereport(NOTICE,
@@ -342,7 +286,14 @@ cvg_schema_table_made(Oid relid, bool dumped)
 		return;
 	}
 	/* states that were copied from another table describe that table's rows */
-	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
+	if (cvg_has_state_column(relid))
 		cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
-	try_to_replicate(relid);
+	error = cvg_attempt(replicate_new, &relid);
+	cvg_attempt_obey(error);
+	if (error != NULL)
+		ereport(WARNING,
+				(errcode(error->sqlerrcode),
+				 errmsg("new table \"%s\" is not replicated: %s", get_rel_name(relid), error->message),
+				 error->detail ? errdetail_internal("%s", error->detail) : 0,
+				 errhint("Call converge.replicate() when the cause is gone.")));
 }

@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "api/table_check.h"
+#include "api/tables.h"
 #include "catalog/index.h"
 #include "catalog/versions.h"
 #include "catalog/votes.h"
@@ -21,8 +21,6 @@
 #include "table/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 
 #define SET_UP_US	INT64CONST(20000000)
 

@@ -13,7 +13,6 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "shmem.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
 #include "wait_event.h"

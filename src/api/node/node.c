@@ -11,7 +11,7 @@
 
 #include "access/xact.h"
 #include "api/columns.h"
-#include "api/run.h"
+#include "api/tables.h"
 #include "catalog/members.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -19,7 +19,6 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "majority/vote.h"
-#include "shmem.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"

@@ -23,7 +23,6 @@
 #include "lib/stringinfo.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "shmem.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
 

@@ -12,16 +12,11 @@
 #include "access/genam.h"
 #include "access/relation.h"
 #include "access/sysattr.h"
-#include "api/replicate/ask_peers.h"
-#include "api/run.h"
-#include "api/table_check.h"
+#include "api/replicate/replicate.h"
 #include "catalog/attempt.h"
 #include "catalog/history.h"
-#include "catalog/meta.h"
-#include "catalog/replicated.h"
 #include "catalog/versions.h"
 #include "core/gossip/facts.h"
-#include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
 #include "optimizer/optimizer.h"
@@ -31,8 +26,6 @@
 #include "peer/conn.h"
 #include "shmem.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 
 #define DIGEST_MS		600000	/* for the rows of all tables */
 

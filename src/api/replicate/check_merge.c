@@ -15,18 +15,14 @@
 
 #include "access/relation.h"
 #include "api/columns.h"
-#include "api/run.h"
-#include "api/table_check.h"
+#include "api/tables.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
-#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "funcapi.h"
 #include "nodes/parsenodes.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 
 /* So many values, and all their pairs and triples. */
 #define CHECK_SAMPLES	24
@@ -86,12 +82,11 @@ list_columns(Oid relid, const char **key, const char **rest)
 
 	initStringInfo(&k);
 	initStringInfo(&r);
-	for (int i = 0; i < RelationGetNumberOfAttributes(rel); i++)
+	cvg_foreach_column(att, rel)
 	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), i);
 		const char *name = quote_literal_cstr(NameStr(att->attname));
 
-		if (att->attisdropped || cvg_is_unit_column(att, in_key))
+		if (cvg_is_unit_column(att, in_key))
 			continue;
 		if (bms_is_member(att->attnum, in_key))
 			appendStringInfo(&k, "%s%s", k.len > 0 ? ", " : "", name);

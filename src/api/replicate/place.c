@@ -15,16 +15,10 @@
 #include "compat.h"
 
 #include "access/relation.h"
-#include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
-#include "api/replicate/place.h"
-#include "api/run.h"
-#include "api/table_check.h"
-#include "catalog/meta.h"
+#include "api/replicate/replicate.h"
 #include "catalog/pg_class.h"
-#include "catalog/pg_inherits.h"
-#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
@@ -33,14 +27,11 @@
 #include "shmem.h"
 #include "storage/bufmgr.h"
 #include "table/lookup.h"
-#include "table/relcache.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
 #include "table/states.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
@@ -65,16 +56,15 @@ cvg_place_of(Oid relid)
 bool
 cvg_has_states(Oid relid)
 {
-	return cvg_states_outside(relid, NULL) || get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber;
+	return cvg_states_outside(relid, NULL) || cvg_has_state_column(relid);
 }
 
 void
-cvg_refuse_outside(Relation rel)
+cvg_refuse_outside(Oid relid)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s\" has no key, and its row states cannot be outside",
-					RelationGetRelationName(rel)),
+			 errmsg("table \"%s\" has no key, and its row states cannot be outside", get_rel_name(relid)),
 			 errdetail("Without a key, a row is known by its state."),
 			 errhint("Give the table a primary key, or use state => 'column'.")));
 }
@@ -112,22 +102,16 @@ cvg_reserve_first_stamps(int n)
 	first_stamps = n;
 }
 
-static CvgStamp
-first_stamp(CvgDb *db)
-{
-	if (first_stamps == 0 || !cvg_xactlog_is_own(next_first_stamp))
-		return cvg_xactlog_stamp(db);
-	first_stamps--;
-	return next_first_stamp++;
-}
-
 void
 cvg_put_first_state(CvgBuf *out)
 {
 	CvgDb	   *db = cvg_db();
+	bool		reserved = first_stamps > 0 && cvg_xactlog_is_own(next_first_stamp);
+	CvgStamp	stamp = reserved ? next_first_stamp++ : cvg_xactlog_stamp(db);
 
-	if (cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id),
-							first_stamp(db), false, out) != CVG_OK)
+	if (reserved)
+		first_stamps--;
+	if (cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id), stamp, false, out) != CVG_OK)
 		elog(ERROR, "could not form the state of a new row");
 }
 
@@ -135,20 +119,16 @@ void
 cvg_keep_outside(List *tree)
 {
 	hide_keys();
-	foreach_oid(member, tree)
+	cvg_foreach_relation(rel, tree, NoLock)
 	{
-		Relation	rel = table_open(member, NoLock);
-		bool		filled = rel->rd_rel->relkind == RELKIND_RELATION &&
-			RelationGetNumberOfBlocks(rel) > 0 && !cvg_command_is_foreign();
 		CvgBuf		state;
 
-		table_close(rel, NoLock);
-		if (cvg_states_outside(member, NULL))
+		if (cvg_states_outside(RelationGetRelid(rel), NULL))
 			continue;
 		cvg_buf_init(&state);
-		if (filled)
+		if (rel->rd_rel->relkind == RELKIND_RELATION && RelationGetNumberOfBlocks(rel) > 0 && !cvg_command_is_foreign())
 			cvg_put_first_state(&state);
-		cvg_states_begin(member, cvg_buf_slice(&state));
+		cvg_states_begin(RelationGetRelid(rel), cvg_buf_slice(&state));
 	}
 }
 
@@ -189,22 +169,28 @@ CVG_FUNCTION(initial_state)
 	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
 }
 
-/* Advance the clock past a state that a row came with. */
-static void
-accept_state(CvgDb *db, Relation rel, Datum value, CvgStamp limit)
+typedef struct Accepting
 {
+	Relation	rel;
+	CvgStamp	limit;			/* later states are refused */
+} Accepting;
+
+/* A CvgStateFn: advance the clock past a state that a row came with. */
+static void
+accept_state(Datum value, void *arg)
+{
+	const Accepting *a = arg;
 	struct varlena *state = PG_DETOAST_DATUM_PACKED(value);
 	CvgStamp	stamp = cvg_rowstate_last_dot(cvg_varlena_slice(state)).stamp;
 
-	if (stamp > limit)
+	if (stamp > a->limit)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATETIME_VALUE_OUT_OF_RANGE),
-				 errmsg("table \"%s\" has row states from the future",
-						RelationGetRelationName(rel)),
-				 get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN) != InvalidAttrNumber ?
+				 errmsg("table \"%s\" has row states from the future", RelationGetRelationName(a->rel)),
+				 cvg_has_state_column(RelationGetRelid(a->rel)) ?
 				 errhint("Drop its column \"%s\", or set the clock of this server right.", CVG_STATE_COLUMN) :
 				 errhint("Call converge.unreplicate() to forget them, or set the clock of this server right.")));
-	cvg_stamp_observe(db, stamp);
+	cvg_stamp_observe(cvg_db(), stamp);
 	if ((Pointer) state != DatumGetPointer(value))
 		pfree(state);
 }
@@ -216,14 +202,14 @@ accept_state(CvgDb *db, Relation rel, Datum value, CvgStamp limit)
 static void
 accept_rows(Relation rel)
 {
-	CvgDb	   *db = cvg_db();
+	Accepting	accepting = {rel, cvg_latest_stamp()};
 	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
-	CvgStamp	limit = cvg_latest_stamp();
 	CvgRestamp *restamp = cvg_restamp_begin(rel, attnum, false);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	TableScanDesc scan = cvg_table_beginscan(rel, snapshot);
 
+	(void) cvg_db();			/* ERROR unless we run here, even if there are no rows */
 	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))
 	{
 		bool		isnull;
@@ -232,11 +218,8 @@ accept_rows(Relation rel)
 
 		CHECK_FOR_INTERRUPTS();
 		if (!isnull)
-		{
-			accept_state(db, rel, value, limit);
-			continue;
-		}
-		if (cvg_command_is_foreign())
+			accept_state(value, &accepting);
+		if (!isnull || cvg_command_is_foreign())
 			continue;
 		cvg_buf_init(&fresh);
 		cvg_put_first_state(&fresh);
@@ -249,33 +232,15 @@ accept_rows(Relation rel)
 	cvg_restamp_end(restamp);
 }
 
-/* Accepting row states that are kept outside the table.  Rows without an entry share one state. */
-typedef struct Accepting
-{
-	Relation	rel;
-	CvgStamp	limit;
-} Accepting;
-
-static void
-accept_entry(Datum state, void *arg)
-{
-	const Accepting *accepting = arg;
-
-	accept_state(cvg_db(), accepting->rel, state, accepting->limit);
-}
-
 void
 cvg_accept_states(List *tree)
 {
-	foreach_oid(member, tree)
+	cvg_foreach_relation(rel, tree, NoLock)
 	{
-		Relation	rel = table_open(member, NoLock);
-
-		if (cvg_states_outside(member, NULL))
-			cvg_states_each(member, accept_entry, &(Accepting) {rel, cvg_latest_stamp()});
+		if (cvg_states_outside(RelationGetRelid(rel), NULL))
+			cvg_states_each(RelationGetRelid(rel), accept_state, &(Accepting) {rel, cvg_latest_stamp()});
 		else if (rel->rd_rel->relkind == RELKIND_RELATION)
 			accept_rows(rel);
-		table_close(rel, NoLock);
 	}
 	CommandCounterIncrement();
 }
@@ -286,7 +251,7 @@ add_state_column(Oid relid, bool filled)
 {
 	char	   *name = cvg_qualified_name(relid);
 
-	if (get_attnum(relid, CVG_STATE_COLUMN) == InvalidAttrNumber)
+	if (!cvg_has_state_column(relid))
 		cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name, CVG_STATE_COLUMN,
 						filled ? " DEFAULT converge.initial_state()" : "");
 
@@ -329,15 +294,15 @@ static const char dependents_query[] =
 " AND a.attname OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
 
 void
-cvg_check_no_dependents(Relation rel, Oid key_index, const char *what)
+cvg_check_no_dependents(Oid relid, Oid key_index, const char *what)
 {
 	SPI_connect();
-	(void) cvg_sql(dependents_query, "oo", RelationGetRelid(rel), key_index);
+	(void) cvg_sql(dependents_query, "oo", relid, key_index);
 	if (cvg_sql_text(0, 1) != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
 				 errmsg("cannot %s table \"%s\" because other objects depend on its column \"%s\"", what,
-						RelationGetRelationName(rel), CVG_STATE_COLUMN),
+						get_rel_name(relid), CVG_STATE_COLUMN),
 				 errdetail("These are: %s.", cvg_sql_text(0, 1)),
 				 errhint("Drop them, or define them without that column, and try again.")));
 	SPI_finish();
@@ -372,16 +337,15 @@ copy_back(CvgRel *rel, TupleTableSlot *slot, void *arg)
 static void
 move_out(Oid relid, List *tree)
 {
+	cvg_check_no_dependents(relid, InvalidOid, "move the row states out of");
 	hide_keys();
-	foreach_oid(member, tree)
+	cvg_foreach_relation(rel, tree, NoLock)
 	{
-		Relation	rel = table_open(member, NoLock);
-		CvgRel	   *info = cvg_rel(rel);
+		CvgRel	   *info = cvg_rel(rel);	/* while that still looks for states in the column */
 
-		cvg_states_begin(member, cvg_slice(NULL, 0));
+		cvg_states_begin(RelationGetRelid(rel), cvg_slice(NULL, 0));
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 			(void) cvg_rel_each_row(info, rel, copy_out, NULL);
-		table_close(rel, NoLock);
 	}
 	CommandCounterIncrement();
 	cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
@@ -391,20 +355,16 @@ static void
 move_back(Oid relid, List *tree)
 {
 	add_state_column(relid, false);
-	foreach_oid(member, tree)
+	cvg_foreach_relation(rel, tree, NoLock)
 	{
-		Relation	rel = table_open(member, NoLock);
-
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 		{
-			AttrNumber	attnum = get_attnum(member, CVG_STATE_COLUMN);
-			CvgRestamp *restamp = cvg_restamp_begin(rel, attnum, false);
+			CvgRestamp *restamp = cvg_restamp_begin(rel, get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN), false);
 
 			(void) cvg_rel_each_row(cvg_rel(rel), rel, copy_back, restamp);
 			cvg_restamp_end(restamp);
 		}
-		table_close(rel, NoLock);
-		cvg_states_end(member);
+		cvg_states_end(RelationGetRelid(rel));
 	}
 }
 
@@ -416,30 +376,23 @@ CVG_FUNCTION(move_state)
 {
 	Oid			relid = PG_GETARG_OID(0);
 	CvgStatePlace to = cvg_parse_place(text_to_cstring(PG_GETARG_TEXT_PP(1)));
-	Relation	rel = cvg_open_own_table(relid, AccessExclusiveLock);
-	List	   *tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
+	List	   *tree;
 	CvgRegistration reg;
 
+	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
+	tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
 	cvg_check_registered(relid, &reg);
 	if (cvg_place_of(relid) == to)
 	{
-		ereport(NOTICE,
-				(errmsg("the row states of table \"%s\" are there already, skipping",
-						RelationGetRelationName(rel))));
-		relation_close(rel, NoLock);
+		ereport(NOTICE, (errmsg("the row states of table \"%s\" are there already, skipping", get_rel_name(relid))));
 		PG_RETURN_VOID();
 	}
-	if (to == CVG_STATES_OUTSIDE)
-	{
-		if (cvg_is_birth_index(reg.key_index))
-			cvg_refuse_outside(rel);
-		cvg_check_no_dependents(rel, InvalidOid, "move the row states out of");
-	}
-	relation_close(rel, NoLock);
-	if (to == CVG_STATES_OUTSIDE)
-		move_out(relid, tree);
-	else
+	if (to == CVG_STATES_IN_COLUMN)
 		move_back(relid, tree);
+	else if (cvg_is_birth_index(reg.key_index))
+		cvg_refuse_outside(relid);
+	else
+		move_out(relid, tree);
 	cvg_invalidate_tree(relid);
 	PG_RETURN_VOID();
 }
@@ -448,19 +401,6 @@ CVG_FUNCTION(move_state)
  *		state()
  * ----------------------------------------------------------------
  */
-
-static TupleTableSlot *
-row_slot(Relation rel, HeapTupleHeader row)
-{
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(rel)),
-													&TTSOpsHeapTuple);
-	HeapTuple	tuple = palloc0(HEAPTUPLESIZE);
-
-	tuple->t_len = HeapTupleHeaderGetDatumLength(row);
-	tuple->t_data = row;
-	ItemPointerSetInvalid(&tuple->t_self);
-	return ExecStoreHeapTuple(tuple, slot, false);
-}
 
 /* A table that is not replicated may still have states from a dump.  This handles those kept outside. */
 static CvgRel *
@@ -482,8 +422,7 @@ restored_state(Relation rel, TupleTableSlot *slot)
 	Datum		state;
 
 	if ((rel->rd_rel->relkind != RELKIND_RELATION && rel->rd_rel->relkind != RELKIND_PARTITIONED_TABLE) ||
-		attnum == InvalidAttrNumber ||
-		get_atttype(RelationGetRelid(rel), attnum) != cvg_row_state_oid())
+		attnum == InvalidAttrNumber || get_atttype(RelationGetRelid(rel), attnum) != cvg_row_state_oid())
 		(void) cvg_check_replicated(rel);	/* it is not: ERROR */
 	state = slot_getattr(slot, attnum, &isnull);
 	return isnull ? cvg_slice(NULL, 0) : cvg_datum_slice(state);
@@ -507,57 +446,38 @@ find_in_leaf(Oid relid, const CvgKey *key, CvgSlice *state)
 	return found;
 }
 
-/* Queries mostly go through one partition after another, so try *last first. */
+/* The state of a row of a table that keeps them outside. */
 static CvgSlice
-find_in_tree(CvgRel *root, const CvgKey *key, Oid *last)
+find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot *slot)
 {
+	Oid		   *last = fcinfo->flinfo->fn_extra;
 	CvgSlice	state = {NULL, 0};
+	CvgKey		key;
+	int			nest;
 
-	if (OidIsValid(*last) && find_in_leaf(*last, key, &state))
+	/* a user who may not read the table must not learn about its rows here */
+	if (pg_class_aclcheck(info->relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
+		pg_attribute_aclcheck_all(info->relid, GetUserId(), ACL_SELECT, ACLMASK_ANY) != ACLCHECK_OK)
+		aclcheck_error(ACLCHECK_NO_PRIV, get_relkind_objtype(rel->rd_rel->relkind), RelationGetRelationName(rel));
+	nest = cvg_rel_codec_enter(info);
+	cvg_key_of_row(info, slot, cvg_slice(NULL, 0), &key);
+	cvg_codec_leave(nest);
+	if (!info->partitioned)
+		return cvg_rel_state_as_of(info, slot, GetActiveSnapshot());
+
+	/* queries mostly go through one partition after another, so try the last one first */
+	if (last == NULL)
+		last = fcinfo->flinfo->fn_extra = MemoryContextAllocZero(fcinfo->flinfo->fn_mcxt, sizeof(Oid));
+	if (OidIsValid(*last) && find_in_leaf(*last, &key, &state))
 		return state;
-	foreach_oid(member, find_all_inheritors(root->relid, AccessShareLock, NULL))
+	foreach_oid(member, find_all_inheritors(info->relid, AccessShareLock, NULL))
 	{
 		*last = member;
-		if (find_in_leaf(*last, key, &state))
+		if (find_in_leaf(*last, &key, &state))
 			return state;
 	}
 	*last = InvalidOid;
 	return state;
-}
-
-/* A user who may not read the table must not learn about its rows here. */
-static void
-check_select(Relation rel)
-{
-	Oid			relid = RelationGetRelid(rel);
-
-	if (pg_class_aclcheck(relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
-		pg_attribute_aclcheck_all(relid, GetUserId(), ACL_SELECT, ACLMASK_ANY) != ACLCHECK_OK)
-		aclcheck_error(ACLCHECK_NO_PRIV, get_relkind_objtype(rel->rd_rel->relkind),
-					   RelationGetRelationName(rel));
-}
-
-static CvgSlice
-find_state(FunctionCallInfo fcinfo, Relation rel, TupleTableSlot *slot)
-{
-	CvgRel	   *info = rel_with_states(rel);
-	Oid		   *last = fcinfo->flinfo->fn_extra;
-	CvgKey		key;
-	int			nest;
-
-	if (info == NULL)
-		return restored_state(rel, slot);
-	if (info->state_attnum != 0)
-		return cvg_rel_state(info, slot);
-	check_select(rel);
-	if (last == NULL)
-		last = fcinfo->flinfo->fn_extra = MemoryContextAllocZero(fcinfo->flinfo->fn_mcxt, sizeof(Oid));
-	nest = cvg_rel_codec_enter(info);
-	cvg_key_of_row(info, slot, cvg_slice(NULL, 0), &key);
-	cvg_codec_leave(nest);
-	if (info->partitioned)
-		return find_in_tree(info, &key, last);
-	return cvg_rel_state_as_of(info, slot, GetActiveSnapshot());
 }
 
 CVG_FUNCTION(state)
@@ -566,8 +486,16 @@ CVG_FUNCTION(state)
 	Oid			relid = cvg_table_of_row(HeapTupleHeaderGetTypeId(row),
 										 "Call it with the table's name or alias, as in SELECT converge.state(t) FROM my_table AS t.");
 	Relation	rel = relation_open(relid, AccessShareLock);
-	CvgSlice	state = find_state(fcinfo, rel, row_slot(rel, row));
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(rel)), &TTSOpsHeapTuple);
+	HeapTupleData tuple = {.t_len = HeapTupleHeaderGetDatumLength(row),.t_data = row};
+	CvgRel	   *info = rel_with_states(rel);
+	CvgSlice	state;
 
+	ExecStoreHeapTuple(&tuple, slot, false);
+	if (info != NULL)
+		state = info->state_attnum != 0 ? cvg_rel_state(info, slot) : find_outside(fcinfo, rel, info, slot);
+	else
+		state = restored_state(rel, slot);
 	relation_close(rel, NoLock);
 	if (state.len == 0)
 		PG_RETURN_NULL();

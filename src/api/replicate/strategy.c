@@ -11,22 +11,15 @@
 #include "compat.h"
 
 #include "access/relation.h"
-#include "access/table.h"
-#include "api/run.h"
-#include "api/table_check.h"
-#include "catalog/meta.h"
+#include "api/tables.h"
 #include "catalog/pg_type.h"
-#include "catalog/replicated.h"
 #include "executor/spi.h"
 #include "merge/merge_function.h"
 #include "merge/strategies.h"
 #include "merge/strategy.h"
 #include "merge/strategy_check.h"
-#include "table/relcache.h"
 #include "table/relinfo.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 
 /* ----------------------------------------------------------------
  *		set_strategy()
@@ -130,7 +123,6 @@ CVG_FUNCTION(set_table_strategy)
 	Oid			relid = PG_GETARG_OID(0);
 	const char *strategy = text_to_cstring(PG_GETARG_TEXT_PP(1));
 	Relation	rel = cvg_open_own_table(relid, ShareRowExclusiveLock);
-	TupleDesc	tupdesc = RelationGetDescr(rel);
 	List	   *columns = NIL;
 	Bitmapset  *key;
 	CvgRegistration reg;
@@ -138,10 +130,8 @@ CVG_FUNCTION(set_table_strategy)
 	cvg_check_registered(relid, &reg);
 	strategy = table_strategy(rel, strategy);
 	key = cvg_index_columns(reg.key_index);
-	for (int i = 0; i < tupdesc->natts; i++)
+	cvg_foreach_column(att, rel)
 	{
-		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
-
 		if (cvg_is_unit_column(att, key))
 			columns = lappend(columns, pstrdup(NameStr(att->attname)));
 	}

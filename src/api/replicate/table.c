@@ -13,23 +13,11 @@
 #include "compat.h"
 
 #include "access/relation.h"
-#include "access/table.h"
 #include "access/xact.h"
-#include "api/advice.h"
-#include "api/replicate/copies.h"
-#include "api/replicate/groups.h"
-#include "api/replicate/numbers.h"
-#include "api/replicate/place.h"
-#include "api/replicate/table.h"
-#include "api/run.h"
-#include "api/table_check.h"
-#include "capture/capture.h"
+#include "api/replicate/replicate.h"
 #include "catalog/history.h"
-#include "catalog/meta.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
 #include "catalog/reasons.h"
-#include "catalog/replicated.h"
 #include "catalog/shelves.h"
 #include "commands/defrem.h"
 #include "commands/trigger.h"
@@ -39,12 +27,9 @@
 #include "past/commands.h"
 #include "past/history.h"
 #include "past/notes.h"
-#include "table/relcache.h"
 #include "table/states.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/rel.h"
 
 /* The index by which apply finds the rows of a table without a key.  A table from a dump already has it. */
 static Oid
@@ -66,23 +51,21 @@ ensure_birth_index(Oid relid)
 
 /* The server clones row triggers to partitions, but not this one. */
 static void
-create_truncate_trigger(Oid relid)
+create_truncate_triggers(List *tree)
 {
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE TRUNCATE ON %s "
-					"FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate()",
-					CVG_TRIGGER_TRUNCATE, cvg_qualified_name(relid));
+	foreach_oid(member, tree)
+		cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE TRUNCATE ON %s "
+						"FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate()",
+						CVG_TRIGGER_TRUNCATE, cvg_qualified_name(member));
 }
 
 static void
 set_triggers(List *tree, bool always)
 {
-	static const char *const own_triggers[] = {CVG_TRIGGER_STAMP, CVG_TRIGGER_CAPTURE, CVG_TRIGGER_TRUNCATE};
-
 	foreach_oid(member, tree)
 	{
-		for (int i = 0; i < lengthof(own_triggers); i++)
-			cvg_run_command("ALTER TABLE %s ENABLE %s TRIGGER \"%s\"", cvg_qualified_name(member),
-							always ? "ALWAYS" : "", own_triggers[i]);
+		foreach_ptr(char, name, CVG_OWN_TRIGGERS)
+			cvg_run_command("ALTER TABLE %s ENABLE %s TRIGGER \"%s\"", cvg_qualified_name(member), always ? "ALWAYS" : "", name);
 	}
 }
 
@@ -119,16 +102,10 @@ capture_rows(List *tree, bool attached)
 {
 	if (cvg_command_is_foreign())
 		cvg_command_leave(capture_left_over, linitial_oid(tree));
-	foreach_oid(member, tree)
+	cvg_foreach_leaf(rel, tree, NoLock)
 	{
-		Relation	rel = table_open(member, NoLock);
-
-		if (rel->rd_rel->relkind == RELKIND_RELATION)
-		{
-			cvg_states_hash_again(cvg_rel(rel), true);
-			cvg_capture_table(rel, attached);
-		}
-		table_close(rel, NoLock);
+		cvg_states_hash_again(cvg_rel(rel), true);
+		cvg_capture_table(rel, attached);
 	}
 }
 
@@ -141,14 +118,9 @@ cvg_adopt_partition(Oid relid)
 	bool		always = capture != NULL && capture->tgenabled == TRIGGER_FIRES_ALWAYS;
 
 	table_close(root, NoLock);
-	foreach_oid(member, tree)
-	{
-		Relation	rel = table_open(member, NoLock);
-
-		cvg_check_member(rel);
-		table_close(rel, NoLock);
-		create_truncate_trigger(member);
-	}
+	cvg_foreach_relation(member, tree, NoLock)
+		cvg_check_member(member);
+	create_truncate_triggers(tree);
 	if (always)
 		set_triggers(tree, true);
 	if (cvg_states_outside(cvg_registered_root(relid), NULL))
@@ -176,7 +148,7 @@ static const char *const delete_policies[] = {
 	NULL
 };
 
-/* Already replicated: fine when nothing would change, else an error. */
+/* For a table that is already replicated: a NOTICE if nothing would change, or else an ERROR. */
 static void
 check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistration *wanted,
 				   const char *state)
@@ -203,44 +175,12 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 					RelationGetRelationName(rel))));
 }
 
-/* Lock and check the table's partitions, itself included. */
-static List *
-check_tree(Oid relid, LOCKMODE lockmode)
-{
-	List	   *tree = find_all_inheritors(relid, lockmode, NULL);
-
-	foreach_oid(member, tree)
-	{
-		Relation	rel = table_open(member, NoLock);
-
-		cvg_check_member(rel);
-		(void) cvg_check_state_column(rel);
-		table_close(rel, NoLock);
-	}
-	return tree;
-}
-
-/*
- * While the table was dropped or not replicated here, no changes were kept for it, and its rows may have got
- * new states that know nothing of those elsewhere.  So ask the other nodes to log their rows again.
- */
-static void
-catch_up(Oid relid)
-{
-	int64		missed;
-
-	if ((cvg_history_left(relid, &missed) || cvg_is_restored(relid)) && !cvg_note_replicated_again(relid) && missed > 0)
-		ereport(WARNING,
-				(errmsg("changes of other nodes to table \"%s\" were passed over while it was not replicated here: %lld",
-						get_rel_name(relid), (long long) missed),
-				 errhint("Call converge.repair() for this table and a peer.")));
-}
-
 /* Make a table replicated, after all checks. */
 static void
 enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const CvgPasts *pasts)
 {
 	Relation	rel;
+	int64		missed;
 	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
 
 	cvg_give_states(relid, tree, place);
@@ -250,10 +190,19 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 	cvg_registration_insert(relid, reg);
 	rel = table_open(relid, NoLock);
 	if (reg->granularity == CVG_GRANULARITY_COLUMN)
-		cvg_groups_replace(relid, cvg_column_groups(rel, reg->key_index));
+		cvg_groups_update(rel, reg->key_index);
 	cvg_invalidate_tree(relid);
 	cvg_strategies_revive(rel);
-	catch_up(relid);
+
+	/*
+	 * While the table was dropped or not replicated here, no changes were kept for it, and its rows may have got
+	 * new states that know nothing of those elsewhere.  So ask the other nodes to log their rows again.
+	 */
+	if ((cvg_history_left(relid, &missed) || cvg_is_restored(relid)) && !cvg_note_replicated_again(relid) && missed > 0)
+		ereport(WARNING,
+				(errmsg("changes of other nodes to table \"%s\" were passed over while it was not replicated here: %lld",
+						get_rel_name(relid), (long long) missed),
+				 errhint("Call converge.repair() for this table and a peer.")));
 	/* its rows are logged with a description that says which columns these are */
 	cvg_history_note(rel);
 	table_close(rel, NoLock);
@@ -267,8 +216,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 					"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", CVG_TRIGGER_STAMP, cvg_qualified_name(relid));
 	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
 					"FOR EACH ROW EXECUTE FUNCTION converge.capture()", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid));
-	foreach_oid(member, tree)
-		create_truncate_trigger(member);
+	create_truncate_triggers(tree);
 }
 
 void
@@ -281,21 +229,6 @@ cvg_replicate_finish(List *tables)
 	cvg_numbers_advise(tables);
 	cvg_warn_of_subscriptions(tables);
 	cvg_advise_tables(tables);
-}
-
-/* Where to keep the states of a table.  A table without a key has no choice. */
-static CvgStatePlace
-choose_place(Relation rel, const char *state, Oid key_index)
-{
-	CvgStatePlace place = state != NULL ? cvg_parse_place(state) : cvg_default_state;
-
-	if (place == CVG_STATES_IN_COLUMN || OidIsValid(key_index))
-		return place;
-	if (state != NULL)
-		cvg_refuse_outside(rel);
-	ereport(NOTICE,
-			(errmsg("table \"%s\" has no key, so its row states are in a column", RelationGetRelationName(rel))));
-	return CVG_STATES_IN_COLUMN;
 }
 
 /* Another node will send rows, and without a key we could not tell which of them are here already. */
@@ -320,7 +253,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 {
 	CvgPeerKey	peers = {0};
 	LOCKMODE	lockmode;
-	CvgStatePlace wanted;
+	CvgStatePlace place;
 	Relation	rel;
 	CvgRegistration reg = {.granularity = granularity,.on_delete = on_delete};
 	CvgRegistration old;
@@ -329,9 +262,9 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	(void) cvg_db();
 	if (key == NULL)
 		peers = cvg_ask_key(relid);
-	wanted = cvg_has_states(relid) ? cvg_place_of(relid) : state != NULL ? cvg_parse_place(state) : cvg_default_state;
+	place = state != NULL ? cvg_parse_place(state) : cvg_default_state;
 	/* adding a column rewrites the table; otherwise only writers have to wait */
-	lockmode = wanted == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
+	lockmode = (cvg_has_states(relid) ? cvg_place_of(relid) : place) == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
 	rel = cvg_open_own_table(relid, lockmode);
 	cvg_check_root(rel);
 	reg.key_index = cvg_choose_key(rel, key);
@@ -343,8 +276,20 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	}
 	if (!OidIsValid(reg.key_index))
 		reg.key_index = cvg_other_key(rel, &peers);
-	wanted = choose_place(rel, state, reg.key_index);
-	tree = check_tree(relid, lockmode);
+	if (place == CVG_STATES_OUTSIDE && !OidIsValid(reg.key_index))
+	{
+		if (state != NULL)
+			cvg_refuse_outside(relid);
+		ereport(NOTICE,
+				(errmsg("table \"%s\" has no key, so its row states are in a column", RelationGetRelationName(rel))));
+		place = CVG_STATES_IN_COLUMN;
+	}
+	tree = find_all_inheritors(relid, lockmode, NULL);
+	cvg_foreach_relation(member, tree, NoLock)
+	{
+		cvg_check_member(member);
+		(void) cvg_check_state_column(member);
+	}
 	if (granularity == CVG_GRANULARITY_COLUMN)
 		cvg_check_column_ids(rel, reg.key_index);
 	relation_close(rel, NoLock);
@@ -355,8 +300,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		foreach_oid(member, tree)
 			cvg_states_end(member); /* it had a key when it was dumped */
 	}
-	enrol(relid, tree, &reg, wanted, pasts);
-	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != wanted)
+	enrol(relid, tree, &reg, place, pasts);
+	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)
 		ereport(NOTICE,
 				(errmsg("table \"%s\" has its row states where they came with it", get_rel_name(relid)),
 				 errhint("Use converge.move_state().")));
@@ -394,14 +339,6 @@ CVG_FUNCTION(replicate)
  *		unreplicate()
  * ----------------------------------------------------------------
  */
-
-/* Does the table come from a dump?  That has our triggers, even if the row states were outside. */
-static bool
-is_from_dump(Oid relid)
-{
-	return !get_rel_relispartition(relid) &&	/* a partition has it all from its table */
-		OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true));
-}
 
 void
 cvg_registration_delete(Oid relid)
@@ -449,16 +386,16 @@ CVG_FUNCTION(unreplicate)
 	bool		registered = cvg_registration_find(relid, &reg);
 	List	   *tree;
 
-	if (!registered && !is_from_dump(relid))
+	/* a table from a dump has our triggers, even if its row states were outside; a partition only inherits them */
+	if (!registered && (rel->rd_rel->relispartition || cvg_find_trigger(rel, CVG_TRIGGER_STAMP) == NULL))
 		cvg_report_not_replicated(RelationGetRelationName(rel), NULL);
 	tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
-	cvg_check_no_dependents(rel, reg.key_index, "unreplicate");
+	cvg_check_no_dependents(relid, reg.key_index, "unreplicate");
 	relation_close(rel, NoLock);
 
 	take_down(relid, tree, registered ? &reg : NULL);
-	if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
-		cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid),
-						CVG_STATE_COLUMN);
+	if (cvg_has_state_column(relid))
+		cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
 	foreach_oid(member, tree)
 		cvg_states_end(member);
 	cvg_invalidate_tree(relid);

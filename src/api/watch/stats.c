@@ -15,7 +15,6 @@
 #include "log/ownlog.h"
 #include "reachable.h"
 #include "session/wants.h"
-#include "shmem.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

@@ -24,7 +24,6 @@
 #include "log/identity.h"
 #include "reachable.h"
 #include "session/wants.h"
-#include "shmem.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

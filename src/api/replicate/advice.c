@@ -7,11 +7,9 @@
  */
 #include "compat.h"
 
-#include "api/advice.h"
 #include "api/columns.h"
+#include "api/replicate/replicate.h"
 #include "catalog/dependency.h"
-#include "catalog/meta.h"
-#include "catalog/namespace.h"
 #include "catalog/pg_class.h"
 #include "catalog/sql.h"
 #include "commands/extension.h"
@@ -19,44 +17,37 @@
 #include "nodes/value.h"
 #include "parser/parse_func.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
 
 /* There may be many statements and many tables, so replicate() judges by definitions alone. */
 static bool definitions_only = false;
 
-/* Warn of ids that two nodes can both generate, and of data that is not replicated. */
-static void
-warn_of_rows(List *tables)
-{
-	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql("SELECT column_name, finding, suggestion, relid::int8 FROM converge.row_advice "
-							"WHERE relid = ANY ($1) ORDER BY relid, attnum", "O", tables);
-
-	for (uint64 i = 0; i < n; i++)
-		ereport(WARNING,
-				(errmsg("column \"%s\" of table \"%s\" is not fit for several nodes",
-						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
-				 errdetail("In short: %s.", cvg_sql_text(i, 2)),
-				 errhint("%s", cvg_sql_text(i, 3))));
-	cvg_trusted_end(&caller);
-}
-
 void
 cvg_advise_rows(List *tables)
 {
+	CvgTrusted	caller;
+
 	/* not there before ALTER EXTENSION UPDATE */
-	if (!OidIsValid(get_relname_relid("row_advice", get_namespace_oid(CVG_SCHEMA, false))))
+	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "row_advice")))
 		return;
+	caller = cvg_trusted_begin();
 	definitions_only = true;
 	PG_TRY();
 	{
-		warn_of_rows(tables);
+		(void) cvg_sql("SELECT column_name, finding, suggestion, relid::int8 FROM converge.row_advice "
+					   "WHERE relid = ANY ($1) ORDER BY relid, attnum", "O", tables);
 	}
 	PG_FINALLY();
 	{
 		definitions_only = false;
 	}
 	PG_END_TRY();
+	for (uint64 i = 0; i < SPI_processed; i++)
+		ereport(WARNING,
+				(errmsg("column \"%s\" of table \"%s\" is not fit for several nodes",
+						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
+				 errdetail("In short: %s.", cvg_sql_text(i, 2)),
+				 errhint("%s", cvg_sql_text(i, 3))));
+	cvg_trusted_end(&caller);
 }
 
 void
@@ -72,7 +63,7 @@ cvg_advise_tables(List *tables)
 		return;
 	foreach_oid(relid, tables)
 	{
-		if (get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
+		if (cvg_has_state_column(relid))
 			with_column = lappend_oid(with_column, relid);
 	}
 	SPI_connect();
@@ -122,7 +113,7 @@ cvg_warn_of_subscriptions(List *tables)
 	uint64		n;
 
 	/* not there before ALTER EXTENSION UPDATE */
-	if (!OidIsValid(get_relname_relid("subscribed_tables", get_namespace_oid(CVG_SCHEMA, true))))
+	if (!OidIsValid(cvg_relation_named(CVG_SCHEMA, "subscribed_tables")))
 		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT \"table\", subscription FROM converge.subscribed_tables "
@@ -137,26 +128,18 @@ cvg_warn_of_subscriptions(List *tables)
 	cvg_trusted_end(&caller);
 }
 
-/* Is its table there, and really part of the extension? */
-static bool
-pglogical_exists(void)
-{
-	Oid			extension = get_extension_oid("pglogical", true);
-	Oid			relid = get_relname_relid("subscription", get_namespace_oid("pglogical", true));
-
-	return OidIsValid(extension) && OidIsValid(relid) &&
-		getExtensionOfObject(RelationRelationId, relid) == extension;
-}
-
 /* pglogical records only the tables whose rows it has copied.  The provider decides which others it writes to. */
 CVG_FUNCTION(pglogical_tables)
 {
 	ReturnSetInfo *rsinfo = (ReturnSetInfo *) fcinfo->resultinfo;
+	Oid			extension = get_extension_oid("pglogical", true);
 	CvgTrusted	caller;
 	uint64		n;
 
 	InitMaterializedSRF(fcinfo, 0);
-	if (!pglogical_exists())
+	/* its table must exist, and really be part of the extension */
+	if (!OidIsValid(extension) ||
+		getExtensionOfObject(RelationRelationId, cvg_relation_named("pglogical", "subscription")) != extension)
 		return (Datum) 0;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT s.sub_name::text, c.oid FROM pglogical.subscription s "

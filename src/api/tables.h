@@ -1,19 +1,60 @@
 /*-------------------------------------------------------------------------
  *
- * table_check.h
- *	  Checks of arguments and tables.  Each raises an ERROR that says what to do.
+ * tables.h
+ *	  Working on users' tables, and checking them.
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_API_TABLE_CHECK_H
-#define CVG_API_TABLE_CHECK_H
+#ifndef CVG_API_TABLES_H
+#define CVG_API_TABLES_H
 
 #include "compat.h"
 
-#include "access/attnum.h"
+#include "access/table.h"
+#include "catalog/meta.h"
+#include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
-#include "table/relinfo.h"
-#include "utils/relcache.h"
+#include "table/relcache.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+
+/* Loop over the relations in a list of OIDs.  Each is open during its turn, so do not leave the loop early. */
+#define cvg_foreach_relation(rel, oids, lockmode) \
+	foreach_oid(rel##_oid, oids) \
+		for (Relation rel = table_open(rel##_oid, lockmode); rel != NULL; table_close(rel, NoLock), rel = NULL)
+
+/* Like cvg_foreach_relation(), but skips those that store no rows. */
+#define cvg_foreach_leaf(rel, oids, lockmode) \
+	cvg_foreach_relation(rel, oids, lockmode) \
+		if (rel->rd_rel->relkind == RELKIND_RELATION)
+
+/* Loop over the columns of a relation, except dropped ones. */
+#define cvg_foreach_column(att, rel)	foreach_ptr(FormData_pg_attribute, att, cvg_live_columns(rel))
+extern List *cvg_live_columns(Relation rel);
+
+/* Is there a column _converge, of whatever type? */
+#define cvg_has_state_column(relid)		(get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
+
+/* Run one command as the current user.  Our event triggers do nothing while cvg_running_command is set. */
+extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
+extern bool cvg_running_command;
+
+/* Call work inside cvg_trusted_begin() (catalog/sql.h), also without our event triggers. */
+extern void cvg_run_trusted(void (*work) (void *), void *arg);
+
+/* Drop a trigger with cvg_run_command(), if it exists. */
+extern void cvg_drop_trigger(Oid relid, const char *trigger);
+
+/* Schema-qualified, quoted name of a relation. */
+extern char *cvg_qualified_name(Oid relid);
+
+/* Make every backend look at the table and its partitions again. */
+extern void cvg_invalidate_tree(Oid relid);
+
+/* NULL if the relation has no trigger of that name. */
+extern Trigger *cvg_find_trigger(Relation rel, const char *name);
+
+/* ---- table_check.c: each check raises an ERROR that says what to do ---- */
 
 extern void cvg_check_owner(Oid relid);
 
@@ -59,10 +100,7 @@ extern void cvg_check_key_index(Relation rel, Oid index);
 /* Attribute numbers of an index's key columns; none for InvalidOid. */
 extern Bitmapset *cvg_index_columns(Oid index);
 
-/* Is the column merged as part of a unit?  Key columns, generated ones, CRDTs and the state are not. */
+/* Is this live column merged as part of a unit?  Key columns, generated ones, CRDTs and the state are not. */
 extern bool cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key);
 
-/* NULL if the relation has no trigger of that name. */
-extern Trigger *cvg_find_trigger(Relation rel, const char *name);
-
-#endif							/* CVG_API_TABLE_CHECK_H */
+#endif							/* CVG_API_TABLES_H */

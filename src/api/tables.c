@@ -1,21 +1,19 @@
 /*-------------------------------------------------------------------------
  *
- * run.c
- *	  Running our own statements without firing our event triggers.
+ * tables.c
+ *	  Helpers for users' tables, and running our own commands without firing our event triggers.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/xact.h"
-#include "api/run.h"
-#include "catalog/pg_inherits.h"
+#include "api/tables.h"
 #include "catalog/sql.h"
 #include "commands/trigger.h"
 #include "lib/stringinfo.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
-#include "utils/lsyscache.h"
 
 bool		cvg_running_command = false;
 
@@ -93,4 +91,30 @@ cvg_drop_trigger(Oid relid, const char *trigger)
 {
 	if (OidIsValid(get_trigger_oid(relid, trigger, true)))
 		cvg_run_command("DROP TRIGGER \"%s\" ON %s", trigger, cvg_qualified_name(relid));
+}
+
+Trigger *
+cvg_find_trigger(Relation rel, const char *name)
+{
+	TriggerDesc *triggers = rel->trigdesc;
+
+	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
+	{
+		if (strcmp(triggers->triggers[i].tgname, name) == 0)
+			return &triggers->triggers[i];
+	}
+	return NULL;
+}
+
+List *
+cvg_live_columns(Relation rel)
+{
+	List	   *columns = NIL;
+
+	for (int i = 0; i < RelationGetNumberOfAttributes(rel); i++)
+	{
+		if (!TupleDescAttr(RelationGetDescr(rel), i)->attisdropped)
+			columns = lappend(columns, TupleDescAttr(RelationGetDescr(rel), i));
+	}
+	return columns;
 }
