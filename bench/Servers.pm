@@ -6,7 +6,6 @@ package Servers;
 use strict;
 use warnings;
 use Exporter 'import';
-use List::Util qw(max min);
 use Time::HiRes qw(time);
 
 our @EXPORT = qw($bin $work %port %database q1 ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
@@ -131,22 +130,18 @@ sub finish_pgbench
 	return ($tps, $n);
 }
 
-# Transactions a second while all sessions are at work: from when the last one has warmed its caches with a few of
-# them until the first one ends.
+# Transactions a second once the sessions have connected and warmed their caches, and before the first ones end: between
+# half and nine tenths of all commits.
 sub steady_tps
 {
 	my ($server, $sessions, $each, @args) = @_;
 	pgbench($server, '-c', $sessions, '-t', $each, '--log', "--log-prefix=$work/steady", @args);
 	my ($file) = glob "$work/steady.*";
 	open my $log, '<', $file or die "$file: $!\n";
-	my @lines = map { [ split ' ' ] } <$log>;
+	my @at = sort { $a <=> $b } map { /^(?:\S+ ){4}(\d+) (\d+)/ ? $1 + $2 / 1e6 : () } <$log>;
 	close $log;
 	unlink $file;
-	my $at = sub { my ($line) = @_; return $line->[4] + $line->[5] / 1e6 };
-	my $from = max(map { $at->($_) } grep { $_->[1] == 3 } @lines);
-	my $until = min(map { $at->($_) } grep { $_->[1] == $each } @lines);
-	die "the sessions were never all at work\n" if $until <= $from;
-	return (grep { $at->($_) > $from && $at->($_) <= $until } @lines) / ($until - $from);
+	return 0.4 * @at / ($at[ 0.9 * @at ] - $at[ 0.5 * @at ]);
 }
 
 # What strace says of processes while work is done; undef without strace.

@@ -15,7 +15,7 @@ use warnings;
 use FindBin;
 use lib $FindBin::Bin;
 use Getopt::Long;
-use List::Util qw(sum);
+use List::Util qw(max sum);
 use Pair;
 use Relay;
 use Servers;
@@ -598,11 +598,11 @@ if (wanted('sessions') && !$quick)
 	{
 		local $ENV{PGOPTIONS} = '-c client_min_messages=error -c converge.write_consistency=quorum';
 		my $name = $server eq 'plain' ? 'plain' : 'pg_converge';
-		push @{ $tps{$_}{$name} }, steady_tps($server, $_, 50_000 / $_, '-f', $file) for @sessions;
+		push @{ $tps{$_}{$name} }, steady_tps($server, $_, max(150, 50_000 / $_), '-f', $file) for @sessions;
 		push @{ $left{$name} }, $tps{ $sessions[1] }{$name}[-1] / $tps{ $sessions[0] }{$name}[-1];
 	}
 	$ours->synced;
-	$table->medians("commits at quorum with $_ sessions (plain: without), tps", '%.0f', $tps{$_}, '') for @sessions;
+	$table->medians("commits at quorum with $_ warm sessions (plain: without), tps", '%.0f', $tps{$_}, '') for @sessions;
 	$table->medians("    $sessions[1] sessions, of $sessions[0]", '%.2f', \%left, '>= 1');
 }
 
