@@ -13,9 +13,6 @@
 #include "compat.h"
 
 #include "api/replicate/replicate.h"
-#include "capture/guarded.h"
-#include "capture/holder.h"
-#include "capture/uncaptured.h"
 #include "catalog/dump.h"
 #include "catalog/shelves.h"
 #include "guc.h"
@@ -73,7 +70,6 @@ _PG_init(void)
 	cvg_statement_init();
 	cvg_execstamp_init();
 	cvg_guard_init();
-	cvg_holder_init();
 	cvg_copied_init();
 	cvg_dot_source_init();
 	cvg_position_hook_init();

@@ -18,11 +18,13 @@ extern void cvg_make_way_utility(CvgUtility *u);
 extern void cvg_copy_utility(CvgUtility *u);
 extern void cvg_load_utility(CvgUtility *u);
 extern void cvg_statement_utility(CvgUtility *u);
+extern void cvg_uncaptured_utility(CvgUtility *u);
 
 extern void cvg_position_hook_init(void);
 extern void cvg_copied_init(void);
 extern void cvg_execstamp_init(void);
 extern void cvg_statement_init(void);
+extern void cvg_guard_init(void);
 extern void cvg_launcher_register(void);
 
 #endif							/* CVG_INIT_H */

@@ -23,7 +23,6 @@
 
 #include "capture/capture.h"
 #include "capture/capture_int.h"
-#include "capture/guarded.h"
 #include "catalog/meta.h"
 #include "core/row/arrival.h"
 #include "log/attach.h"

@@ -85,9 +85,12 @@ extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice ol
 /* Make the tombstone and log the delete, unless the row had no state. */
 extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
 
-/* --- standin.c --- */
+/* --- execstamp.c, execdelete.c --- */
 
-/* The first member of the state of a function that stands in front of one of the executor's. */
+/*
+ * The first member of the state of a function that stands in front of one of the executor's.  The executor passes
+ * only its own node, so the state is found by the address of that.
+ */
 typedef struct CvgStandIn
 {
 	slist_node	link;
@@ -99,13 +102,21 @@ typedef struct CvgStandIn
 extern void *cvg_standin_make(EState *estate, const void *node, Size size);
 extern void *cvg_standin_find(const void *node);
 
-/* --- execstamp.c, execdelete.c --- */
-
 /* Is ours of this name the only row trigger for an event, and does it fire? */
 extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing, int16 event);
 
 /* The executor has been started for a DELETE from this table. */
 extern void cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri);
+
+/* --- guarded.c: a row is about to be written, or has been; oldslot is NULL for an insert --- */
+
+extern void cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
+extern void cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot);
+
+/* --- uncaptured.c --- */
+
+/* A statement is about to write to a relation with these triggers.  ERROR while a change of another node is applied. */
+extern void cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers);
 
 /* --- late.c --- */
 

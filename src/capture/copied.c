@@ -33,6 +33,7 @@
 #include "table/relcache.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"
+#include "varlena.h"
 
 static planner_hook_type prev_planner_hook = NULL;
 
@@ -208,7 +209,6 @@ examine_query(Query *query)
 CVG_FUNCTION(copied)
 {
 	const CvgCrdtOps *ops = cvg_crdt_of_type(get_fn_expr_argtype(fcinfo->flinfo, 0));
-	struct varlena *value;
 	CvgBuf		buf;
 
 	if (ops == NULL)
@@ -217,13 +217,10 @@ CVG_FUNCTION(copied)
 				 errmsg("converge.copied() takes a value of a type that merges")));
 	if (ops->tag == CVG_CRDT_GSET)
 		PG_RETURN_DATUM(PG_GETARG_DATUM(0));
-	value = PG_GETARG_VARLENA_PP(0);
-	cvg_buf_init(&buf);
-	buf.len = VARHDRSZ;
-	cvg_crdt_put_unflagged(cvg_slice(VARDATA_ANY(value), VARSIZE_ANY_EXHDR(value)), &buf);
+	cvg_varlena_begin(&buf);
+	cvg_crdt_put_unflagged(cvg_datum_slice(PG_GETARG_DATUM(0)), &buf);
 	cvg_crdt_set_plain(&buf, VARHDRSZ);
-	SET_VARSIZE(buf.data, buf.len);
-	PG_RETURN_POINTER(buf.data);
+	return cvg_varlena_finish(&buf);
 }
 
 static PlannedStmt *

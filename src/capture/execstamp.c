@@ -35,7 +35,6 @@
 #include "access/tableam.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
-#include "capture/uncaptured.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
@@ -56,6 +55,43 @@ typedef struct StampedProjection
 } StampedProjection;
 
 static ExecutorStart_hook_type prev_executor_start = NULL;
+static slist_head standins = SLIST_STATIC_INIT(standins);
+
+static void
+forget_standin(void *arg)
+{
+	slist_delete(&standins, &((CvgStandIn *) arg)->link);
+}
+
+void *
+cvg_standin_make(EState *estate, const void *node, Size size)
+{
+	CvgStandIn *standin = MemoryContextAllocZero(estate->es_query_cxt, size);
+
+	standin->node = node;
+	standin->forget.func = forget_standin;
+	standin->forget.arg = standin;
+	slist_push_head(&standins, &standin->link);
+	MemoryContextRegisterResetCallback(estate->es_query_cxt, &standin->forget);
+	return standin;
+}
+
+/* Few are open at a time, and the newest is asked for most often. */
+void *
+cvg_standin_find(const void *node)
+{
+	slist_iter	iter;
+
+	slist_foreach(iter, &standins)
+	{
+		CvgStandIn *standin = slist_container(CvgStandIn, link, iter.cur);
+
+		if (standin->node == node)
+			return standin;
+	}
+	elog(ERROR, "node of the executor is not known");
+	return NULL;
+}
 
 /* Evaluate, then stamp the row that came out. */
 static Datum
@@ -151,11 +187,10 @@ static void
 take_over_node(PlanState *node)
 {
 	ModifyTableState *mtstate = (ModifyTableState *) node;
-	int			i;
 
 	if (node == NULL || !IsA(node, ModifyTableState))
 		return;
-	for (i = 0; i < mtstate->mt_nrels; i++)
+	for (int i = 0; i < mtstate->mt_nrels; i++)
 	{
 		ResultRelInfo *rri = &mtstate->resultRelInfo[i];
 

@@ -11,6 +11,9 @@
  * Perhaps it was deleted elsewhere a moment ago: so the other nodes are asked for news first, once for a statement.
  * Should the value be free by the time the row is written, the row asks afterwards: what is captured has all its places.
  *
+ * It is the server's own index that refuses a value, so programs get the error that they know.  We only add a hint
+ * that says which node has it.
+ *
  * A quarantined row is in no index.  It keeps its values.
  *
  *-------------------------------------------------------------------------
@@ -22,13 +25,14 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "capture/capture_int.h"
-#include "capture/guarded.h"
-#include "capture/holder.h"
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
+#include "core/row/claims.h"
 #include "executor/executor.h"
+#include "init.h"
 #include "log/attach.h"
 #include "majority/places.h"
+#include "table/guarded.h"
 #include "table/relcache.h"
 #include "table/tombstone.h"
 #include "table/wanted.h"
@@ -44,6 +48,88 @@ static int	nnoted = 0;
 static uint64 noted[CVG_MAX_BIDS];
 static CommandId asked_in = InvalidCommandId;	/* a row of this command has asked */
 static CommandId news_in = InvalidCommandId;	/* it has asked for news */
+static bool on_conflict = false;	/* the statement has ON CONFLICT, and takes the row that is here as it is */
+static ExecutorRun_hook_type prev_executor_run = NULL;
+static char holder[CVG_NAME_LEN];	/* a node, or "" */
+static char holder_index[NAMEDATALEN];
+
+/* ----------------------------------------------------------------
+ *		Which node has a value
+ * ----------------------------------------------------------------
+ */
+
+/* This row has a value that the current statement wants, too. */
+static void
+note_holder(CvgRel *rel, const CvgGuarded *guarded, TupleTableSlot *slot)
+{
+	uint32		units[CVG_MAX_UNITS];
+	CvgRank		rank;
+	CvgSlice	state = cvg_rel_state(rel, slot);
+
+	holder[0] = '\0';
+	if (state.len == 0)
+		return;					/* it was written while triggers were off */
+	rank = cvg_claim_rank(state, units, cvg_units_of(rel, guarded->attrs, units));
+
+	/* a node has one name in all its lives */
+	strlcpy(holder, pnstrdup((const char *) rank.dot.replica.data, rank.dot.replica.len), CVG_NAME_LEN);
+	holder[strcspn(holder, "~")] = '\0';
+	strlcpy(holder_index, get_rel_name(guarded->index), NAMEDATALEN);
+}
+
+static void
+run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
+{
+	if (prev_executor_run)
+		prev_executor_run(query, direction, count CVG_RUN_ONCE_ARG);
+	else
+		standard_ExecutorRun(query, direction, count CVG_RUN_ONCE_ARG);
+}
+
+static void
+explain_refusal(MemoryContext mcxt)
+{
+	ErrorData  *error;
+
+	if (holder[0] == '\0' || geterrcode() != ERRCODE_UNIQUE_VIOLATION)
+		return;
+	MemoryContextSwitchTo(mcxt);
+	error = CopyErrorData();
+	if (error->hint != NULL || error->constraint_name == NULL || strcmp(error->constraint_name, holder_index) != 0)
+		return;
+	FlushErrorState();
+	error->hint = psprintf("It was taken on node \"%s\".", holder);
+	holder[0] = '\0';
+	ReThrowError(error);
+}
+
+static void
+holder_executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	const Plan *plan = query->plannedstmt->planTree;
+	bool		outer = on_conflict;
+
+	if (likely(cvg_guards_none) || query->operation == CMD_SELECT)
+	{
+		run(query, direction, count CVG_RUN_ONCE_ARG);
+		return;
+	}
+	holder[0] = '\0';
+	on_conflict = IsA(plan, ModifyTable) && ((const ModifyTable *) plan)->onConflictAction != ONCONFLICT_NONE;
+	PG_TRY();
+	{
+		run(query, direction, count CVG_RUN_ONCE_ARG);
+	}
+	PG_CATCH();
+	{
+		on_conflict = outer;
+		explain_refusal(mcxt);
+		PG_RE_THROW();
+	}
+	PG_END_TRY();
+	on_conflict = outer;
+}
 
 /* ----------------------------------------------------------------
  *		Places
@@ -69,7 +155,7 @@ is_noted(uint64 place)
 static void
 ask_for_noted(void)
 {
-	HASHCTL		ctl;
+	HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(uint64),.hcxt = TopTransactionContext};
 	uint64		places[CVG_MAX_BIDS];
 	int			n = nnoted;
 
@@ -79,11 +165,7 @@ ask_for_noted(void)
 	memcpy(places, noted, sizeof(uint64) * n);
 	nnoted = 0;
 	if (held == NULL)
-	{
-		ctl.keysize = ctl.entrysize = sizeof(uint64);
-		ctl.hcxt = TopTransactionContext;
 		held = hash_create("pg_converge places", 64, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
-	}
 	cvg_places_take(cvg_db(), places, n);
 	for (int i = 0; i < n; i++)
 		(void) hash_search(held, &places[i], HASH_ENTER, NULL);
@@ -155,7 +237,7 @@ index_has(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 	index_rescan(scan, keys, n, NULL, 0);
 	found = index_getnext_slot(scan, ForwardScanDirection, other);
 	if (found)
-		cvg_holder_note(cvg_rel(relation), guarded, other);
+		note_holder(cvg_rel(relation), guarded, other);
 	index_endscan(scan);
 	ExecDropSingleTupleTableSlot(other);
 	index_close(index, AccessShareLock);
@@ -169,7 +251,7 @@ row_is_there(Relation relation, const CvgGuards *guards, const CvgGuarded *guard
 
 	if (!index_has(relation, guards, guarded, slot))
 		return false;
-	if (cvg_on_conflict || news_in == now)
+	if (on_conflict || news_in == now)
 		return true;
 	news_in = now;
 	(void) cvg_places_await_news(cvg_db());
@@ -239,9 +321,9 @@ note_holders(Relation relation, const CvgGuards *guards, TupleTableSlot *slot)
  */
 
 void
-cvg_guard_before(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
+cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
-	const CvgGuards *guards = cvg_guards_of(relation);
+	const CvgGuards *guards = cvg_guards_none ? NULL : cvg_guards_of(relation);
 	CommandId	now;
 
 	if (guards == NULL)
@@ -268,9 +350,9 @@ cvg_guard_before(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *new
 }
 
 void
-cvg_guard_after(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
+cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
-	const CvgGuards *guards = cvg_guards_of(relation);
+	const CvgGuards *guards = cvg_guards_none ? NULL : cvg_guards_of(relation);
 
 	if (guards == NULL)
 		return;
@@ -309,4 +391,6 @@ void
 cvg_guard_init(void)
 {
 	RegisterXactCallback(guard_xact_callback, NULL);
+	prev_executor_run = ExecutorRun_hook;
+	ExecutorRun_hook = holder_executor_run;
 }

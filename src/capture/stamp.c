@@ -16,7 +16,6 @@
 #include "access/htup_details.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
-#include "capture/guarded.h"
 #include "executor/executor.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
