@@ -159,13 +159,6 @@ get_room(Size len)
 	return room;
 }
 
-static void
-copy(uint8 *to, CvgSlice from)
-{
-	if (from.len > 0)
-		memcpy(to, from.data, from.len);
-}
-
 static int
 compare_places(const void *a, const void *b)
 {
@@ -198,9 +191,10 @@ cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice
 		waiting.rows = grow(waiting.rows, &waiting.max, sizeof(CvgBuried));
 	mark_subxact();
 	bytes = get_room(key.len + state.len + image.len);
-	copy(bytes, key);
-	copy(bytes + key.len, state);
-	copy(bytes + key.len + state.len, image);
+	memcpy(bytes, key.data, key.len);
+	memcpy(bytes + key.len, state.data, state.len);
+	if (image.len > 0)
+		memcpy(bytes + key.len + state.len, image.data, image.len);
 	row = &waiting.rows[waiting.n++];
 	*row = (CvgBuried) {keyhash, relid, 0, bytes, key.len, state.len, image.len};
 	if (waiting.n > 1 && compare_places(&(CvgBuried *) {row - 1}, &row) > 0)
@@ -313,30 +307,17 @@ undo(const Mark *mark)
 	}
 }
 
-/* The parent goes on from where its child began, unless it has begun before. */
-static void
-hand_over(SubTransactionId parent)
-{
-	bool		begun = waiting.nmarks > 1 && waiting.marks[waiting.nmarks - 2].subid >= parent;
-
-	if (parent != TopSubTransactionId && !begun)
-		waiting.marks[waiting.nmarks - 1].subid = parent;
-	else if (--waiting.nmarks == 0)
-		waiting.ntaken = 0;
-}
-
 void
 cvg_waiting_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
 {
-	if (event != SUBXACT_EVENT_ABORT_SUB && event != SUBXACT_EVENT_COMMIT_SUB)
+	while (event == SUBXACT_EVENT_ABORT_SUB && waiting.nmarks > 0 && waiting.marks[waiting.nmarks - 1].subid >= subid)
+		undo(&waiting.marks[--waiting.nmarks]);
+	if (event != SUBXACT_EVENT_COMMIT_SUB || waiting.nmarks == 0 || waiting.marks[waiting.nmarks - 1].subid < subid)
 		return;
-	while (waiting.nmarks > 0 && waiting.marks[waiting.nmarks - 1].subid >= subid)
-	{
-		if (event == SUBXACT_EVENT_ABORT_SUB)
-			undo(&waiting.marks[--waiting.nmarks]);
-		else
-			hand_over(parent);
-		if (event == SUBXACT_EVENT_COMMIT_SUB)
-			break;
-	}
+
+	/* the parent goes on from where its child began, unless it has begun before */
+	if (parent != TopSubTransactionId && (waiting.nmarks == 1 || waiting.marks[waiting.nmarks - 2].subid < parent))
+		waiting.marks[waiting.nmarks - 1].subid = parent;
+	else if (--waiting.nmarks == 0)
+		waiting.ntaken = 0;
 }

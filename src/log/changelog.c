@@ -29,7 +29,6 @@
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
 #include "core/gossip/horizon.h"
-#include "executor/tuptable.h"
 #include "log/changelog.h"
 #include "log/ownlog.h"
 #include "storage/bufmgr.h"
@@ -44,7 +43,7 @@ typedef struct TableScan
 	Relation	index;			/* NULL: own_N */
 	SysScanDesc scan;
 	CvgOwnScan *own;
-	HeapTuple	tuple;			/* NULL at the end; of own_N a copy */
+	HeapTuple	tuple;			/* NULL at the end */
 	CvgBatchReader batch;		/* of that */
 } TableScan;
 
@@ -72,18 +71,7 @@ static void
 drop_tuple(TableScan *table)
 {
 	cvg_batch_close(&table->batch);
-	if (table->own != NULL && table->tuple != NULL)
-		heap_freetuple(table->tuple);
 	table->tuple = NULL;
-}
-
-static HeapTuple
-next_tuple(TableScan *table)
-{
-	int64		seq;
-
-	return table->own != NULL ? cvg_ownlog_scan_next(table->own, &seq) :
-		systable_getnext_ordered(table->scan, ForwardScanDirection);
 }
 
 /* Go to the table's next entry in a range; its tuple becomes NULL at the end. */
@@ -95,7 +83,8 @@ advance(TableScan *table, int64 from, int64 until)
 		while (!cvg_batch_next(&table->batch))
 		{
 			drop_tuple(table);
-			table->tuple = next_tuple(table);
+			table->tuple = table->own != NULL ? cvg_ownlog_scan_next(table->own) :
+				systable_getnext_ordered(table->scan, ForwardScanDirection);
 			if (table->tuple == NULL)
 				return;
 			cvg_batch_open(&table->batch, table->heap, table->tuple);
@@ -216,9 +205,7 @@ cvg_log_scan_next(CvgLogScan *scan, CvgLogRow *row)
 void
 cvg_log_scan_end(CvgLogScan *scan)
 {
-	int			i;
-
-	for (i = 0; i < scan->ntables; i++)
+	for (int i = 0; i < scan->ntables; i++)
 		close_table(&scan->tables[i]);
 	pfree(scan);
 }
@@ -248,9 +235,8 @@ cvg_log_read_part(int32 origin, int64 spill_key, int part, Snapshot snapshot,
 				  CvgSlice *bytes)
 {
 	bool		found = false;
-	int			i;
 
-	for (i = 0; i < CVG_LOG_SEGMENTS && !found; i++)
+	for (int i = 0; i < CVG_LOG_SEGMENTS && !found; i++)
 	{
 		Relation	heap = cvg_log_open(i, false, AccessShareLock);
 		ScanKeyData keys[3];
@@ -306,17 +292,10 @@ int64
 cvg_log_segment_last(int segment, int32 origin, Snapshot snapshot, CvgStamp *stamp)
 {
 	Relation	own = cvg_log_open(segment, true, AccessShareLock);
-	int64		last = 0;
-	int64		seq;
-	HeapTuple	tuple = cvg_ownlog_last(own, origin, snapshot, &seq);
+	int64		last;
 
 	*stamp = 0;
-	if (tuple != NULL)
-	{
-		last = seq;
-		*stamp = cvg_log_number(own, tuple, CVG_LOG_STAMP);
-		heap_freetuple(tuple);
-	}
+	last = cvg_ownlog_last(own, origin, snapshot, stamp);
 	table_close(own, AccessShareLock);
 	look_at_last(segment, origin, snapshot, &last, stamp);
 	return last;
@@ -326,10 +305,9 @@ int64
 cvg_log_last(int32 origin, Snapshot snapshot, CvgStamp *stamp)
 {
 	int64		last = 0;
-	int			i;
 
 	*stamp = 0;
-	for (i = 0; i < CVG_LOG_SEGMENTS; i++)
+	for (int i = 0; i < CVG_LOG_SEGMENTS; i++)
 	{
 		CvgStamp	here;
 		int64		seq = cvg_log_segment_last(i, origin, snapshot, &here);
@@ -360,12 +338,11 @@ cvg_log_own_watermark(CvgDb *db)
 	CvgHorizon	horizon;
 	int64		watermark;
 	XLogRecPtr	lsn;
-	int			i;
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	cvg_horizon_begin(&horizon, 0);
 	lsn = db->last_commit_lsn;
-	for (i = 0; i < cvg_inflight_used(); i++)
+	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
 

@@ -114,12 +114,6 @@ cvg_ownlog_open(CvgDb *db, CvgOwnPlace *place)
 		place->existing = RelationGetNumberOfBlocks(place->rel);
 }
 
-void
-cvg_ownlog_close(CvgOwnPlace *place)
-{
-	table_close(place->rel, NoLock);
-}
-
 /* Bytes that an entry takes of a page. */
 static uint32
 entry_room(Size body_len, bool spilled)
@@ -242,6 +236,7 @@ cvg_ownlog_insert(CvgDb *db, CvgOwnPlace *place, int64 seq, CvgStamp stamp,
 		elog(ERROR, "entry " INT64_FORMAT " did not fit block %u of table \"%s\"",
 			 seq, place->block, RelationGetRelationName(rel));
 	heap_freetuple(tuple);
+	table_close(rel, NoLock);
 }
 
 /* ----------------------------------------------------------------
@@ -365,9 +360,8 @@ static bool
 blocks_ascend(Relation rel, Snapshot snapshot, BlockNumber nblocks)
 {
 	Smallest	before = {0};
-	int			i;
 
-	for (i = 0; i < ORDER_PROBES; i++)
+	for (int i = 0; i < ORDER_PROBES; i++)
 	{
 		Smallest	here = {0};
 
@@ -387,9 +381,8 @@ is_in_order(Relation rel, Snapshot snapshot, BlockNumber nblocks)
 {
 	static Oid	ordered[CVG_LOG_SEGMENTS];	/* file numbers */
 	static int	next = 0;
-	int			i;
 
-	for (i = 0; i < CVG_LOG_SEGMENTS; i++)
+	for (int i = 0; i < CVG_LOG_SEGMENTS; i++)
 	{
 		if (ordered[i] == CVG_FILE_NUMBER(rel))
 			return true;
@@ -458,15 +451,10 @@ static CvgOwnScan *
 begin_scan(Relation rel, BlockNumber nblocks, int32 origin, int64 start, int64 from_seq, int64 until_seq,
 		   Snapshot snapshot)
 {
-	CvgOwnScan *scan = palloc0(sizeof(CvgOwnScan));
+	CvgOwnScan *scan = palloc(sizeof(CvgOwnScan));
 	OwnKey		key = {origin, start};
 
-	scan->rel = rel;
-	scan->snapshot = snapshot;
-	scan->origin = origin;
-	scan->from = from_seq;
-	scan->until = until_seq;
-	scan->nblocks = nblocks;
+	*scan = (CvgOwnScan) {rel, snapshot, origin, from_seq, until_seq,.nblocks = nblocks};
 	if (scan->nblocks == 0)
 		return scan;
 	scan->items = palloc(sizeof(OwnItem) * MaxHeapTuplesPerPage);
@@ -496,10 +484,8 @@ cvg_ownlog_scan_begin(CvgDb *db, Relation rel, int32 origin, int64 from_seq, int
 }
 
 HeapTuple
-cvg_ownlog_scan_next(CvgOwnScan *scan, int64 *seq)
+cvg_ownlog_scan_next(CvgOwnScan *scan)
 {
-	OwnItem    *item;
-
 	while (scan->next_item == scan->nitems)
 	{
 		if (scan->next_block >= scan->nblocks)
@@ -510,9 +496,7 @@ cvg_ownlog_scan_next(CvgOwnScan *scan, int64 *seq)
 		cvg_meta_read_block(scan->rel, scan->next_block++, NULL, scan->snapshot, visit_collect, scan);
 		qsort(scan->items, scan->nitems, sizeof(OwnItem), compare_items);
 	}
-	item = &scan->items[scan->next_item++];
-	*seq = item->seq;
-	return heap_copytuple(item->tuple);
+	return scan->items[scan->next_item++].tuple;
 }
 
 void
@@ -525,43 +509,20 @@ cvg_ownlog_scan_end(CvgOwnScan *scan)
 	pfree(scan);
 }
 
-HeapTuple
-cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot, int64 *seq)
+int64
+cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot, CvgStamp *stamp)
 {
 	/* the search for the largest key ends in the block that has the last entry */
 	CvgOwnScan *scan = begin_scan(rel, RelationGetNumberOfBlocks(rel), origin, PG_INT64_MAX, 1, PG_INT64_MAX, snapshot);
-	HeapTuple	last = NULL;
-	HeapTuple	tuple;
+	int64		seq = 0;
 
-	while ((tuple = cvg_ownlog_scan_next(scan, seq)) != NULL)
+	for (HeapTuple tuple; (tuple = cvg_ownlog_scan_next(scan)) != NULL;)
 	{
-		if (last != NULL)
-			heap_freetuple(last);
-		last = tuple;
-	}
-	if (last != NULL)
-	{
-		bool		isnull;
-
-		*seq = DatumGetInt64(heap_getattr(last, CVG_LOG_SEQ, RelationGetDescr(rel), &isnull));
+		seq = cvg_log_number(rel, tuple, CVG_LOG_SEQ);
+		*stamp = cvg_log_number(rel, tuple, CVG_LOG_STAMP);
 	}
 	cvg_ownlog_scan_end(scan);
-	return last;
-}
-
-/* Bytes of one segment from the first entry on that is wanted. */
-static int64
-size_from(Relation rel, int32 origin, int64 from_seq, Snapshot snapshot)
-{
-	CvgOwnScan *scan = cvg_ownlog_scan_begin(NULL, rel, origin, from_seq, PG_INT64_MAX, snapshot);
-	BlockNumber nblocks = scan->nblocks;
-	int64		seq;
-	int64		size = 0;
-
-	if (cvg_ownlog_scan_next(scan, &seq) != NULL)
-		size = (int64) (nblocks - scan->next_block + 1) * BLCKSZ;
-	cvg_ownlog_scan_end(scan);
-	return size;
+	return seq;
 }
 
 int64
@@ -573,8 +534,12 @@ cvg_ownlog_size_from(int32 origin, int64 from_seq)
 	for (int i = 0; i < CVG_LOG_SEGMENTS; i++)
 	{
 		Relation	rel = cvg_log_open(i, true, AccessShareLock);
+		CvgOwnScan *scan = cvg_ownlog_scan_begin(NULL, rel, origin, from_seq, PG_INT64_MAX, snapshot);
+		BlockNumber nblocks = scan->nblocks;
 
-		size += size_from(rel, origin, from_seq, snapshot);
+		if (cvg_ownlog_scan_next(scan) != NULL)
+			size += (int64) (nblocks - scan->next_block + 1) * BLCKSZ;
+		cvg_ownlog_scan_end(scan);
 		table_close(rel, AccessShareLock);
 	}
 	UnregisterSnapshot(snapshot);

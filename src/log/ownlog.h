@@ -26,17 +26,16 @@ typedef struct CvgOwnPlace
 
 /* Open the current segment; before commit_lock is taken. */
 extern void cvg_ownlog_open(CvgDb *db, CvgOwnPlace *place);
-extern void cvg_ownlog_close(CvgOwnPlace *place);
 
 /*
  * Reserve room for an entry whose body has up to so many bytes.  Under
  * commit_lock, with the seq; false if the segment is no longer the current
- * one: close, and begin again.
+ * one: close the table, and begin again.
  */
 extern bool cvg_ownlog_reserve(CvgDb *db, CvgOwnPlace *place, Size body_len,
 							   bool spilled);
 
-/* Insert the entry into the place reserved for it. */
+/* Insert the entry into the place reserved for it, and close the table. */
 extern void cvg_ownlog_insert(CvgDb *db, CvgOwnPlace *place, int64 seq,
 							  CvgStamp stamp, int64 spill, CvgSlice body);
 
@@ -48,19 +47,18 @@ extern int	cvg_ownlog_segment(CvgDb *db, int32 origin, int64 from_seq);
 
 /*
  * Entries of an origin in one segment, ascending by seq, from_seq to
- * until_seq, as a snapshot sees them.  Next returns a tuple in the current
- * memory context, or NULL at the end.  With db, which may be NULL, the end of the current segment is found sooner.
+ * until_seq, as a snapshot sees them.  Next returns a tuple that lives until
+ * the next call, or NULL at the end.  With db, which may be NULL, the end of the current segment is found sooner.
  */
 typedef struct CvgOwnScan CvgOwnScan;
 
 extern CvgOwnScan *cvg_ownlog_scan_begin(CvgDb *db, Relation rel, int32 origin, int64 from_seq,
 										 int64 until_seq, Snapshot snapshot);
-extern HeapTuple cvg_ownlog_scan_next(CvgOwnScan *scan, int64 *seq);
+extern HeapTuple cvg_ownlog_scan_next(CvgOwnScan *scan);
 extern void cvg_ownlog_scan_end(CvgOwnScan *scan);
 
-/* The last entry of an origin in one segment, NULL if none. */
-extern HeapTuple cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot,
-								 int64 *seq);
+/* The last seq of an origin in one segment; if there is one, *stamp is set to its stamp. */
+extern int64 cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot, CvgStamp *stamp);
 
 /*
  * Bytes of the log that entries of an origin take, from one on.  Changes of large

@@ -230,19 +230,6 @@ cvg_xactlog_calm(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-static void
-start_buffer(void)
-{
-	MemoryContext old;
-
-	xl.mcxt = AllocSetContextCreate(TopTransactionContext,
-									"pg_converge captured changes",
-									ALLOCSET_DEFAULT_SIZES);
-	old = MemoryContextSwitchTo(xl.mcxt);
-	cvg_buf_init(&xl.tail);
-	MemoryContextSwitchTo(old);
-}
-
 /* Before each change: start the buffer, and remember where a subtransaction began. */
 static void
 prepare_change(void)
@@ -252,11 +239,12 @@ prepare_change(void)
 
 	Assert(xl.db != NULL);
 	if (xl.mcxt == NULL)
-		start_buffer();
-	if (subid == TopSubTransactionId || (xl.nmarks > 0 && xl.marks[xl.nmarks - 1].subid >= subid))
-		return;
+		xl.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge captured changes", ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(xl.mcxt);
-	*CVG_PUSH(xl.marks, xl.nmarks, xl.max_marks) = (SubxactMark) {subid, xl.spilled, xl.tail.len, {0}, xl.nchanges, xl.announced};
+	if (xl.tail.data == NULL)
+		cvg_buf_init(&xl.tail);
+	if (subid != TopSubTransactionId && (xl.nmarks == 0 || xl.marks[xl.nmarks - 1].subid < subid))
+		*CVG_PUSH(xl.marks, xl.nmarks, xl.max_marks) = (SubxactMark) {subid, xl.spilled, xl.tail.len, {0}, xl.nchanges, xl.announced};
 	MemoryContextSwitchTo(old);
 }
 
@@ -265,9 +253,8 @@ static int
 descriptor_index(uint64 hash, CvgSlice bytes)
 {
 	MemoryContext old;
-	int			i;
 
-	for (i = xl.ndescriptors - 1; i >= 0; i--)
+	for (int i = xl.ndescriptors - 1; i >= 0; i--)
 	{
 		if (xl.descriptors[i].hash == hash)
 			return i;
@@ -453,13 +440,12 @@ dependencies(CvgDb *db, uint64 said)
 	CvgOriginSlot slots[CVG_MAX_ORIGINS];
 	int			norigins;
 	int			n = 0;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	norigins = db->norigins;
 	memcpy(slots, db->origins, norigins * sizeof(CvgOriginSlot));
 	LWLockRelease(&db->lock);
-	for (i = 0; i < norigins; i++)
+	for (int i = 0; i < norigins; i++)
 	{
 		if (slots[i].id == db->origin || !cvg_is_unsaid(slots[i].seq_version, said))
 			continue;
@@ -530,7 +516,7 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 			break;
 		slot->seq = 0;
 		LWLockRelease(&db->commit_lock);
-		cvg_ownlog_close(place);
+		table_close(place->rel, NoLock);
 	}
 	xl.seq = ++db->last_seq;
 	strlcpy(xl.replica_id, db->replica_id, CVG_NAME_LEN);
@@ -560,15 +546,17 @@ log_transaction(void)
 	CvgBody		body = {0};
 	CvgBuf		bytes;
 	CvgOwnPlace place;
-	uint64	   *hashes;
+	uint64	   *hashes = palloc(sizeof(uint64) * xl.ndescriptors);
 	int64		spill_key = 0;
 	CvgEntryHeader header;
-	int			i;
 
 	/* the session may have changed its mind */
 	cvg_reach_check(db);
-	for (i = 0; i < xl.ndescriptors; i++)
+	for (int i = 0; i < xl.ndescriptors; i++)
+	{
 		cvg_descriptor_store(xl.descriptors[i].bytes);
+		hashes[i] = xl.descriptors[i].hash;
+	}
 	body.nchanges = xl.nchanges;
 	if (xl.spilled.nparts > 0)
 	{
@@ -582,9 +570,6 @@ log_transaction(void)
 	else
 		body.changes = cvg_buf_slice(&xl.tail);
 	close_file();
-	hashes = palloc(sizeof(uint64) * Max(xl.ndescriptors, 1));
-	for (i = 0; i < xl.ndescriptors; i++)
-		hashes[i] = xl.descriptors[i].hash;
 	body.ndescriptors = xl.ndescriptors;
 	add_clocks(db, &body);
 	cvg_buf_init(&bytes);
@@ -593,7 +578,6 @@ log_transaction(void)
 	/* the watermark waits from here to the commit, so everything slow is done before */
 	take_seq(db, &bytes, spill_key != 0, &place, &header);
 	cvg_ownlog_insert(db, &place, header.seq, header.stamp, spill_key, cvg_buf_slice(&bytes));
-	cvg_ownlog_close(&place);
 	MemoryContextSwitchTo(old);
 }
 
@@ -658,9 +642,7 @@ xactlog_callback(XactEvent event, void *arg)
 				end_xactlog(event == XACT_EVENT_COMMIT);
 			xl.looked = false;
 			break;
-		case XACT_EVENT_PARALLEL_PRE_COMMIT:
-		case XACT_EVENT_PARALLEL_COMMIT:
-		case XACT_EVENT_PARALLEL_ABORT:
+		default:				/* parallel workers write nothing */
 			break;
 	}
 }

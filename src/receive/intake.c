@@ -65,11 +65,7 @@ void
 cvg_intake_init(CvgIntake *it, CvgPass *pass, CvgDb *db, int peer, const char *peer_name,
 				const char *peer_replica_id)
 {
-	memset(it, 0, sizeof(*it));
-	it->db = db;
-	it->peer = peer;
-	it->peer_name = peer_name;
-	it->pass = pass;
+	*it = (CvgIntake) {db, peer, peer_name, pass};
 	it->pass->rules.peer = cvg_slice_cstring(peer_replica_id);
 	it->pass->rules.progress = cvg_intake_progress;
 	it->pass->rules.arg = db;
@@ -87,8 +83,7 @@ cvg_intake_reset(CvgIntake *it)
 	MemoryContextReset(it->mcxt);
 	MemoryContextReset(it->row_mcxt);
 	it->pass->units = NULL;
-	it->applied = NULL;
-	it->napplied = 0;
+	it->applied = NIL;
 	it->max_units = 0;
 	it->bytes = 0;
 	it->sent_at = 0;
@@ -205,13 +200,12 @@ count_delays(CvgIntake *it, TimestampTz now)
 	TimestampTz sent = cvg_figures_sent(it->db, it->peer_name, it->sent_at, now);
 	CvgOriginFigures of = {0};
 	CvgSlice	origin = {0};
-	int			i;
 
-	for (i = 0; i < it->napplied; i++)
+	for (int i = 0; i < list_length(it->applied); i++)
 	{
-		const CvgEntryHeader *header = &it->pass->units[it->applied[i]].header;
+		const CvgEntryHeader *header = &it->pass->units[list_nth_int(it->applied, i)].header;
 
-		if (i == 0 || !cvg_slice_eq(header->origin, origin))
+		if (!cvg_slice_eq(header->origin, origin))
 			of = cvg_figures_of(it->db, header->origin);
 		origin = header->origin;
 		cvg_figures_applied(&of, header->stamp, sent, now);
@@ -281,7 +275,8 @@ begin_transaction(CvgIntake *it)
 	set_lock_timeout(it->pass->lock_timeout_ms);
 	cvg_invalid_allowed = it->pass->invalid;
 	cvg_worker_watch_locks(true);
-	it->napplied = 0;
+	list_free(it->applied);
+	it->applied = NIL;
 	cvg_apply_begin();
 	cvg_pass_done(it->pass, GetCurrentTimestamp());
 }
@@ -312,7 +307,12 @@ try_unit(CvgIntake *it)
 	else
 		verdict = cvg_apply_entry(&u->header, u->bytes, &missing);
 	if (verdict == CVG_ADMIT)
-		it->applied[it->napplied++] = it->pass->at;
+	{
+		MemoryContext old = MemoryContextSwitchTo(it->mcxt);
+
+		it->applied = lappend_int(it->applied, it->pass->at);
+		MemoryContextSwitchTo(old);
+	}
 	tell_tried(it, verdict, &missing, verdict == CVG_ADMIT && cvg_apply_is_awaited());
 }
 
@@ -502,26 +502,11 @@ cvg_intake_apply(CvgIntake *it)
 static CvgUnit *
 new_unit(CvgIntake *it)
 {
-	CvgPass    *p = it->pass;
-	CvgUnit    *u;
+	MemoryContext old = MemoryContextSwitchTo(it->mcxt);
+	CvgUnit    *u = CVG_PUSH(it->pass->units, it->pass->nunits, it->max_units);
 
-	if (p->nunits == it->max_units)
-	{
-		it->max_units = Max(it->max_units * 2, 64);
-		if (p->units == NULL)
-		{
-			p->units = MemoryContextAlloc(it->mcxt, sizeof(CvgUnit) * it->max_units);
-			it->applied = MemoryContextAlloc(it->mcxt, sizeof(int) * it->max_units);
-		}
-		else
-		{
-			p->units = repalloc(p->units, sizeof(CvgUnit) * it->max_units);
-			it->applied = repalloc(it->applied, sizeof(int) * it->max_units);
-		}
-	}
-	u = &p->units[p->nunits++];
-	memset(u, 0, sizeof(CvgUnit));
-	return u;
+	MemoryContextSwitchTo(old);
+	return memset(u, 0, sizeof(CvgUnit));
 }
 
 static void

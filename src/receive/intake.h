@@ -26,8 +26,7 @@ typedef struct CvgIntake
 	int			max_units;
 	int64		bytes;			/* of this response, not yet counted */
 	CvgStamp	sent_at;		/* this response, by the peer's clock; 0 before its head */
-	int			napplied;		/* units that are applied in the open transaction */
-	int		   *applied;		/* ... which; room for max_units */
+	List	   *applied;		/* numbers of the units that are applied in the open transaction */
 	int			next_part;		/* of a large entry whose parts come in */
 	TimestampTz clock_warned_at;
 	bool		fetching;		/* apply is asking the peer for a row: an error is the peer's, and not retried */

@@ -245,10 +245,9 @@ links_now(CvgDb *db, int asked)
 	char		(*names)[CVG_NAME_LEN] = palloc(CVG_MAX_PEERS * CVG_NAME_LEN);
 	CvgLinks	links = {items, CVG_MAX_PEERS, asked, GetCurrentTimestamp(),
 	(cvg_heartbeat_interval_ms + HEALTHY_MS) * INT64CONST(1000)};
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		const CvgPeerSlot *peer = &db->peers[i];
 
@@ -314,7 +313,6 @@ static void
 check_duplicate(Receiver *r, const CvgHello *hello)
 {
 	char		other[CVG_NAME_LEN] = "";
-	int			i;
 
 	if (cvg_slice_eq(hello->replica_id, cvg_slice_cstring(r->db->replica_id)))
 		ereport(ERROR,
@@ -322,7 +320,7 @@ check_duplicate(Receiver *r, const CvgHello *hello)
 				 errmsg("peer \"%s\" has the same replica id as this node", r->name),
 				 errhint("Give each node its own converge.node_name.")));
 	LWLockAcquire(&r->db->lock, LW_SHARED);
-	for (i = 0; i < CVG_MAX_PEERS; i++)
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		CvgPeerSlot *p = &r->db->peers[i];
 
@@ -665,10 +663,8 @@ check_lack(Receiver *r)
 static void
 take_head(Receiver *r)
 {
-	int			i;
-
 	MemoryContextSwitchTo(r->intake.mcxt);
-	for (i = 0; i < r->head.nreports; i++)
+	for (int i = 0; i < r->head.nreports; i++)
 		cvg_member_absorb(r->db, &r->head.reports[i], i == 0 ? r->heard_kick : 0,
 						  i == 0 ? r->heard_sent_at : 0);
 	note_success(r);

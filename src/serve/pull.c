@@ -124,11 +124,9 @@ typedef struct Response
 static bool
 is_excepted(const CvgRequest *req, CvgSlice id)
 {
-	int			i;
-
 	if (cvg_slice_eq(id, req->replica_id))
 		return true;
-	for (i = 0; i < req->nexcept; i++)
+	for (int i = 0; i < req->nexcept; i++)
 	{
 		if (cvg_slice_eq(id, req->except[i]))
 			return true;
@@ -141,12 +139,11 @@ static void
 list_wanted(Response *rs)
 {
 	CvgDb	   *db = rs->db;
-	int			i;
 
 	rs->wants = PG_UINT64_MAX;	/* those still to come, too */
 	LWLockAcquire(&db->lock, LW_SHARED);
 	rs->norigins = db->norigins;
-	for (i = 0; i < rs->norigins; i++)
+	for (int i = 0; i < rs->norigins; i++)
 	{
 		if (i < CVG_OWN_BITS &&
 			is_excepted(&rs->req, cvg_slice_cstring(db->origins[i].replica_id)))
@@ -182,19 +179,13 @@ static void
 add_range(Response *rs, const CvgOriginSlot *slot, bool own, int64 position,
 		  int64 next, int64 until)
 {
-	Range	   *range;
+	Range	   *range = &rs->ranges[rs->nranges];
 
 	if (next > until)
 		return;
-	range = &rs->ranges[rs->nranges++];
-	range->index = slot - rs->db->origins;
-	range->origin = slot->id;
+	*range = (Range) {slot - rs->db->origins, slot->id,.own = own,.next = next,.until = until,.prev = position};
 	strlcpy(range->replica_id, slot->replica_id, CVG_NAME_LEN);
-	range->own = own;
-	range->next = next;
-	range->until = until;
-	range->prev = position;
-	range->stamp = 0;
+	rs->nranges++;
 }
 
 /* First own seq after a position that may have an entry. */
@@ -230,7 +221,6 @@ find_ranges(Response *rs, int64 watermark)
 {
 	CvgDb	   *db = rs->db;
 	XLogRecPtr	lsn = InvalidXLogRecPtr;
-	int			i;
 
 	rs->nranges = 0;
 	for (;;)
@@ -241,7 +231,7 @@ find_ranges(Response *rs, int64 watermark)
 			break;
 		LWLockRelease(&db->lock);
 	}
-	for (i = 0; i < db->norigins; i++)
+	for (int i = 0; i < db->norigins; i++)
 	{
 		CvgOriginSlot *slot = &db->origins[i];
 		int64		position;
@@ -289,10 +279,9 @@ static Range *
 next_range(Response *rs, CvgStamp *limit)
 {
 	Range	   *best = NULL;
-	int			i;
 
 	*limit = PG_INT64_MAX;
-	for (i = 0; i < rs->nranges; i++)
+	for (int i = 0; i < rs->nranges; i++)
 	{
 		Range	   *range = &rs->ranges[i];
 
@@ -385,18 +374,16 @@ queue_entries(Response *rs)
 	CvgBuf		buf;
 	Range	   *range;
 	CvgStamp	limit;
-	bool		any = false;
+	bool		any;
 
 	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, CVG_MESSAGE_ENTRIES);
 	while (buf.len < MESSAGE_BYTES && rs->nparts == 0 && !rs->more &&
 		   (range = next_range(rs, &limit)) != NULL)
 		fill_from_range(rs, range, limit, &buf);
-	if (buf.len > 1)
-	{
+	any = buf.len > 1;
+	if (any)
 		cvg_message_put(&rs->messages, &buf);
-		any = true;
-	}
 	cvg_buf_free(&buf);
 	return any;
 }
@@ -547,7 +534,7 @@ static void
 prepare_descriptors(void)
 {
 	CvgServing *s = &cvg_serving;
-	HASHCTL		ctl = {0};
+	HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(uint64),.hcxt = TopMemoryContext};
 
 	if (s->descriptors != NULL && s->responding)
 	{
@@ -555,13 +542,7 @@ prepare_descriptors(void)
 		s->descriptors = NULL;
 	}
 	if (s->descriptors == NULL)
-	{
-		ctl.keysize = sizeof(uint64);
-		ctl.entrysize = sizeof(uint64);
-		ctl.hcxt = TopMemoryContext;
-		s->descriptors = hash_create("pg_converge descriptors sent", 64, &ctl,
-									 HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
-	}
+		s->descriptors = hash_create("pg_converge descriptors sent", 64, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
 	s->responding = true;
 }
 

@@ -46,9 +46,7 @@ cvg_request_removed(CvgDb *db, int64 position)
 static bool
 was_sent(int32 origin, int64 seq, CvgStamp stamp)
 {
-	int			i;
-
-	for (i = 0; i < CVG_SENT_KEPT; i++)
+	for (int i = 0; i < CVG_SENT_KEPT; i++)
 	{
 		const CvgSent *sent = &cvg_serving.sent[i];
 
@@ -134,9 +132,8 @@ cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants)
 	CvgServing *s = &cvg_serving;
 	CvgMemberSlot *slot;
 	int			served = 0;
-	int			i;
 
-	for (i = 0; i < req->nreports; i++)
+	for (int i = 0; i < req->nreports; i++)
 		cvg_member_absorb(db, &req->reports[i], i == 0 ? s->kick : 0, i == 0 ? s->head_at : 0);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (s->verified_origin == db->origin)
@@ -149,7 +146,7 @@ cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants)
 		slot->boot_id = s->boot_id;
 		db->wants[s->member] = wants;
 	}
-	for (i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		served += db->wants[i] != 0;
 	LWLockRelease(&db->lock);
 	s->gap_us = cvg_answer_gap_us(served);

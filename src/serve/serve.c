@@ -61,35 +61,17 @@ cvg_report_bad_request(const char *what, CvgStatus status, uint32 protocol)
 }
 
 static void
-look_at_manager(CvgDb *db, bool *wanted, bool *running)
+doze(int ms, CvgWaitEvent event)
 {
-	LWLockAcquire(&db->lock, LW_SHARED);
-	*wanted = db->manager_wanted || db->dboid != MyDatabaseId;
-	*running = db->manager_pid != 0 && db->dboid == MyDatabaseId;
-	LWLockRelease(&db->lock);
-}
-
-/* A manager that ended because of changed settings is back in a moment. */
-static void
-await_manager(CvgDb *db, bool *wanted, bool *running)
-{
-	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
-													   MANAGER_WAIT_MS);
-
-	look_at_manager(db, wanted, running);
-	while (*wanted && !*running && GetCurrentTimestamp() < deadline)
-	{
-		(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH,
-						 20, cvg_wait_event(CVG_WAIT_ATTACH));
-		ResetLatch(MyLatch);
-		CHECK_FOR_INTERRUPTS();
-		look_at_manager(db, wanted, running);
-	}
+	(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH, ms, cvg_wait_event(event));
+	ResetLatch(MyLatch);
+	CHECK_FOR_INTERRUPTS();
 }
 
 void
 cvg_check_serving(CvgDb *db, bool await)
 {
+	TimestampTz deadline = await ? TimestampTzPlusMilliseconds(GetCurrentTimestamp(), MANAGER_WAIT_MS) : 0;
 	bool		wanted;
 	bool		running;
 
@@ -98,10 +80,18 @@ cvg_check_serving(CvgDb *db, bool await)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this server exchanges nothing with other nodes"),
 				 errdetail("Its converge.exchange is off.")));
-	if (await)
-		await_manager(db, &wanted, &running);
-	else
-		look_at_manager(db, &wanted, &running);
+
+	/* a manager that ended because of changed settings is back in a moment */
+	for (;;)
+	{
+		LWLockAcquire(&db->lock, LW_SHARED);
+		wanted = db->manager_wanted || db->dboid != MyDatabaseId;
+		running = db->manager_pid != 0 && db->dboid == MyDatabaseId;
+		LWLockRelease(&db->lock);
+		if (!await || !wanted || running || GetCurrentTimestamp() >= deadline)
+			break;
+		doze(20, CVG_WAIT_ATTACH);
+	}
 
 	/* DROP DATABASE and its like wait for this session to go */
 	if (!wanted)
@@ -117,17 +107,6 @@ cvg_check_serving(CvgDb *db, bool await)
 				 errmsg("this node is getting a new replica id")));
 }
 
-/* The member's slot if it still is the one that we entered. */
-static CvgMemberSlot *
-my_member(CvgDb *db)
-{
-	CvgMemberSlot *slot = &db->members[cvg_serving.member];
-
-	if (!slot->in_use || strcmp(slot->node_name, cvg_serving.node_name) != 0)
-		return NULL;
-	return slot;
-}
-
 static void
 serving_exit(int code, Datum arg)
 {
@@ -136,8 +115,8 @@ serving_exit(int code, Datum arg)
 	if (!cvg_serving.greeted || serving_db->dboid != serving_dboid)
 		return;
 	LWLockAcquire(&serving_db->lock, LW_EXCLUSIVE);
-	slot = my_member(serving_db);
-	if (slot != NULL && slot->server_pid == MyProcPid)
+	slot = &serving_db->members[cvg_serving.member];
+	if (slot->in_use && strcmp(slot->node_name, cvg_serving.node_name) == 0 && slot->server_pid == MyProcPid)
 	{
 		slot->server_pid = 0;
 		serving_db->wants[cvg_serving.member] = 0;
@@ -151,11 +130,10 @@ served_elsewhere(CvgDb *db, const CvgHello *hello)
 {
 	TimestampTz now;
 	bool		other = false;
-	int			i;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	now = GetCurrentTimestamp();	/* no pull is later: who notes one has the lock */
-	for (i = 0; i < CVG_MAX_MEMBERS && !other; i++)
+	for (int i = 0; i < CVG_MAX_MEMBERS && !other; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 
@@ -185,10 +163,7 @@ served_elsewhere_still(CvgDb *db, const CvgHello *hello)
 	{
 		if (GetCurrentTimestamp() >= deadline)
 			return true;
-		(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH,
-						 10, cvg_wait_event(CVG_WAIT_PULL));
-		ResetLatch(MyLatch);
-		CHECK_FOR_INTERRUPTS();
+		doze(10, CVG_WAIT_PULL);
 	}
 	return false;
 }

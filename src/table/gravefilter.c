@@ -137,10 +137,8 @@ cvg_grave_missed(CvgDb *db)
 static void
 begin_learning(CvgGraves *graves)
 {
-	int			i;
-
 	cvg_graves_distrust(graves);
-	for (i = 0; i < lengthof(graves->bits); i++)
+	for (int i = 0; i < lengthof(graves->bits); i++)
 		pg_atomic_write_u32(&graves->bits[i], 0);
 	pg_memory_barrier();
 	learning.running = learning.packs = true;
