@@ -10,10 +10,7 @@
 
 #include "compat.h"
 
-/*
- * Call fn(arg) in a subtransaction, in the current memory context.  Returns NULL on success; otherwise
- * rolls back and returns the error, palloc'ed.
- */
+/* Call fn(arg) in a subtransaction, in the current memory context.  Returns NULL, or its error after rolling back. */
 typedef void (*CvgAttemptFn) (void *arg);
 extern ErrorData *cvg_attempt(CvgAttemptFn fn, void *arg);
 

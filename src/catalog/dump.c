@@ -23,7 +23,6 @@
 #include "catalog/indexing.h"
 #include "catalog/meta.h"
 #include "catalog/objectaddress.h"
-#include "catalog/pg_class.h"
 #include "catalog/pg_seclabel.h"
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"

@@ -18,7 +18,6 @@
 #include "catalog/catalog.h"
 #include "catalog/history.h"
 #include "catalog/meta.h"
-#include "catalog/pg_class.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"

@@ -14,7 +14,7 @@
 #include "core/gossip/columns.h"
 #include "core/gossip/tables.h"
 
-/* Does the table exist?  Not before ALTER EXTENSION UPDATE. */
+/* Does converge.column_history exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_history_has_columns(void);
 
 /* The history of a table's columns, in the current context. */

@@ -79,24 +79,6 @@ finish_new_origins(XactEvent event, void *arg)
 	LWLockRelease(&db->lock);
 }
 
-static void
-check_ids_left(CvgDb *db, int32 id)
-{
-	int			n;
-
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	n = db->norigins;
-	db->out_of_ids = id == 0 && !db->ready;
-	LWLockRelease(&db->lock);
-	if (id == 0)
-		cvg_report_out_of_ids();
-	if (n > CVG_MAX_ORIGINS / 4 * 3)
-		ereport(WARNING,
-				(errmsg("%d of %d replica ids that this node can know are in use", n, CVG_MAX_ORIGINS),
-				 errdetail("Each restore, promotion or change of name of a node takes one; it takes a former one back if all others can be reached and nobody needs that."),
-				 errhint("See that all nodes run when one is restored or promoted; \"Replica ids\" in docs/operations.md has more.")));
-}
-
 void
 cvg_report_out_of_ids(void)
 {
@@ -148,11 +130,12 @@ cvg_origin_renumber(CvgDb *db, int32 id)
 	return next;
 }
 
-/* Take the next slot and id; 0 when all are in use. */
+/* Take the next slot and number.  ERROR if all are in use. */
 static int32
 append_origin(CvgDb *db, CvgSlice replica_id)
 {
 	int32		id = 0;
+	int			n;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->norigins < CVG_MAX_ORIGINS)
@@ -176,7 +159,16 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		db->norigins++;
 		new_origins_db = db;
 	}
+	n = db->norigins;
+	db->out_of_ids = id == 0 && !db->ready;
 	LWLockRelease(&db->lock);
+	if (id == 0)
+		cvg_report_out_of_ids();
+	if (n > CVG_MAX_ORIGINS / 4 * 3)
+		ereport(WARNING,
+				(errmsg("%d of %d replica ids that this node can know are in use", n, CVG_MAX_ORIGINS),
+				 errdetail("Each restore, promotion or change of name of a node takes one; it takes a former one back if all others can be reached and nobody needs that."),
+				 errhint("See that all nodes run when one is restored or promoted; \"Replica ids\" in docs/operations.md has more.")));
 	return id;
 }
 
@@ -199,7 +191,6 @@ cvg_origin_id(CvgDb *db, CvgSlice replica_id)
 	if (id == 0)
 	{
 		id = append_origin(db, replica_id);
-		check_ids_left(db, id);
 		cvg_meta_insert(rel, CVG_ROW(Int32GetDatum(id), cvg_varlena_copy(replica_id), Int64GetDatum(0)));
 	}
 	table_close(rel, NoLock);

@@ -67,7 +67,7 @@ extern void cvg_progress_add(int32 origin);
 /* With SPI: record the end of an origin that was ours until now. */
 extern void cvg_progress_retire(int32 origin, int64 seq, CvgStamp stamp, CvgStamp horizon);
 
-/* With SPI: its entries up to seq leave the log. */
+/* With SPI: record that an origin's entries up to seq leave the log. */
 extern void cvg_progress_raise_floor(int32 origin, int64 seq);
 
 #endif							/* CVG_CATALOG_ORIGINS_H */

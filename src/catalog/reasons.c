@@ -10,7 +10,6 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "access/xact.h"
 #include "catalog/meta.h"
 #include "catalog/reasons.h"

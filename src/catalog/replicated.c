@@ -540,14 +540,11 @@ cvg_placement_rename(const char *from, const char *to)
 }
 
 /* ----------------------------------------------------------------
- *		Tables that are not replicated with their schema
+ *		The tables of migration tools, which are not replicated with their schema
  * ----------------------------------------------------------------
  */
 
-/*
- * The bookkeeping tables of migration tools.  A name that an application might also use only matches
- * together with a column typical of the tool.
- */
+/* A name that an application might also use only matches together with a column typical of the tool. */
 static const struct
 {
 	const char *table;

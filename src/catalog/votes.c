@@ -14,7 +14,6 @@
 #include "storage/lock.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
-#include "varlena.h"
 
 enum
 {

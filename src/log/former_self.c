@@ -31,6 +31,13 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
+/* The entries of an incarnation up to this one keep their numbers. */
+static int64
+last_certain(const CvgPast *past)
+{
+	return cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq, past->claimed_seq);
+}
+
 static CvgSlice
 id_of(const CvgOriginSlot *origin)
 {
@@ -67,7 +74,7 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 {
 	CvgFormerQuestion question = {.latest = cvg_slice_cstring(node->replica_id)};
 	int64		seconds = Max(cvg_max_hint_age_s, cvg_tombstone_retention_s);
-	int64		moves_after = cvg_past_keeps(past);
+	int64		moves_after = last_certain(past);
 	CvgStamp	oldest;
 	int			first;
 
@@ -285,8 +292,7 @@ clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 static void
 move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 {
-	MemoryContext one = AllocSetContextCreate(CurrentMemoryContext, "pg_converge entry",
-											  ALLOCSET_DEFAULT_SIZES);
+	MemoryContext one = AllocSetContextCreate(CurrentMemoryContext, "pg_converge entry", ALLOCSET_DEFAULT_SIZES);
 	Snapshot	before = RegisterSnapshot(GetLatestSnapshot());
 	Relation	rel;
 	CvgLogScan *scan;
@@ -321,7 +327,7 @@ cvg_past_divide(const CvgPast *past, int segment)
 {
 	CvgStamp	stamp;
 	int64		last = cvg_log_last_now(past->origin, &stamp);
-	int64		certain = cvg_past_keeps(past);
+	int64		certain = last_certain(past);
 
 	if (certain < last)
 		move_entries(past, certain, last, segment);

@@ -26,14 +26,7 @@ typedef struct CvgPast
 	const char *later_id;
 } CvgPast;
 
-/* Its entries up to this one keep their numbers. */
-static inline int64
-cvg_past_keeps(const CvgPast *past)
-{
-	return cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq, past->claimed_seq);
-}
-
-/* Move the entries after those to the later incarnation, into this segment, and make the former an ordinary origin. */
+/* Move the entries that are not certain to the later incarnation, into this segment, and make the former an ordinary origin. */
 extern void cvg_past_divide(const CvgPast *past, int segment);
 
 /* What the members are asked; clocks of seqs. */

@@ -237,7 +237,7 @@ read_all(Loaded *l)
  * ----------------------------------------------------------------
  */
 
-/* Put the origins into shared memory.  One that is there keeps its index.  Under db->lock. */
+/* Put the origins into shared memory, where known ones keep their index.  The caller holds db->lock. */
 static void
 publish_origins(CvgDb *db, const Loaded *l)
 {
@@ -245,7 +245,7 @@ publish_origins(CvgDb *db, const Loaded *l)
 	{
 		CvgOriginSlot *slot = cvg_origin_slot(db, l->origins[i].id);
 
-		/* one that was taken back has another number */
+		/* a reused id has a new number */
 		if (slot == NULL)
 			slot = cvg_origin_slot_by_name(db, cvg_slice_cstring(l->origins[i].replica_id));
 		if (slot == NULL)
@@ -544,10 +544,7 @@ cvg_note_claim(CvgDb *db, CvgSlice progress, int64 *claimed)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->ready)
 	{
-		CvgSlice	self = cvg_slice_cstring(db->replica_id);
-
-		db->claimed_seq = cvg_past_claim(cvg_vclock_get(progress, self), last_seq,
-										 db->claimed_seq);
+		db->claimed_seq = cvg_past_claim(cvg_vclock_get(progress, cvg_slice_cstring(db->replica_id)), last_seq, db->claimed_seq);
 		result = db->claimed_seq != 0;
 	}
 	*claimed = db->claimed_seq;

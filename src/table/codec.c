@@ -42,7 +42,6 @@
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
-#include "utils/xml.h"
 #include "varlena.h"
 
 /* Arithmetic yields NaNs with other bits than these, which a dump does not keep.  They are all the same value. */

@@ -106,19 +106,6 @@ check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 	}
 }
 
-static void
-check_table(CvgRel *rel, Relation table)
-{
-	if (rel == NULL || rel->rootid != RelationGetRelid(table))
-		cvg_report_not_replicated(RelationGetRelationName(table), "Call converge.replicate() on every node.");
-	if (rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS || rel->desc->granularity != CVG_GRANULARITY_COLUMN)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of table \"%s\" can come back with values that others have taken", RelationGetRelationName(table)),
-				 errdetail("It has to be replicated with on_delete => 'delete_wins' and granularity => 'column'."),
-				 errhint("On every node: converge.unreplicate(), then converge.replicate() with these options.")));
-}
-
 char *
 cvg_guarded_check(Oid indexid, char **table_name)
 {
@@ -128,7 +115,14 @@ cvg_guarded_check(Oid indexid, char **table_name)
 	CvgRel	   *rel = cvg_rel(table);
 	char	   *definition = definition_of(index);
 
-	check_table(rel, table);
+	if (rel == NULL || rel->rootid != RelationGetRelid(table))
+		cvg_report_not_replicated(RelationGetRelationName(table), "Call converge.replicate() on every node.");
+	if (rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS || rel->desc->granularity != CVG_GRANULARITY_COLUMN)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("rows of table \"%s\" can come back with values that others have taken", RelationGetRelationName(table)),
+				 errdetail("It has to be replicated with on_delete => 'delete_wins' and granularity => 'column'."),
+				 errhint("On every node: converge.unreplicate(), then converge.replicate() with these options.")));
 	if (!info->ii_Unique || !index->rd_index->indisvalid || info->ii_ExclusionOps != NULL || indexid == rel->key_index)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
@@ -294,11 +288,6 @@ cvg_guards_changed(void)
 {
 	CacheInvalidateRelcacheByRelid(cvg_guards_oid());
 }
-
-/* ----------------------------------------------------------------
- *		Values
- * ----------------------------------------------------------------
- */
 
 bool
 cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot, uint64 *place)

@@ -24,7 +24,6 @@
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
-#include "lib/qunique.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/relkey.h"
@@ -34,13 +33,11 @@
 #include "utils/hsearch.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
-#include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
 typedef struct RelEntry
 {
 	Oid			relid;			/* hash key */
-	Oid			rootid;			/* for invalidation; relid if not a partition */
 	CvgRel	   *rel;			/* NULL: not replicated */
 	bool		restored;		/* not replicated either: rel is for cvg_rel_restored() */
 } RelEntry;
@@ -50,17 +47,10 @@ static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
 static bool waits_for_members = false;	/* some table is described for an older release than ours */
 static uint64 changes_heard = 0;	/* of tables, schemas and types */
 
-/* A row of a system catalog that an entry was made of. */
-typedef struct CvgRelSource
-{
-	int			cacheid;
-	uint32		hash;			/* of its key in that cache */
-} CvgRelSource;
-
 static void
 add_source(CvgRel *rel, int cacheid, Oid oid)
 {
-	rel->sources[rel->nsources++] = (CvgRelSource) {cacheid, GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid))};
+	rel->sources = list_append_unique_int(rel->sources, (int) GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid)));
 }
 
 /*
@@ -72,38 +62,20 @@ note_sources(CvgRel *rel, Relation root)
 {
 	TupleDesc	tupdesc = RelationGetDescr(root);
 
-	rel->sources = palloc(sizeof(CvgRelSource) * (1 + 6 * tupdesc->natts));
 	add_source(rel, NAMESPACEOID, RelationGetNamespace(root));
 	for (int i = 0; i < tupdesc->natts; i++)
 	{
-		Form_pg_attribute att = TupleDescAttr(tupdesc, i);
-		Oid			involved[3] = {att->atttypid};
+		Oid			type = TupleDescAttr(tupdesc, i)->atttypid; /* 0 if the column is dropped */
+		Oid			involved[] = {type, get_element_type(type), OidIsValid(type) ? getBaseType(type) : InvalidOid};
 
-		if (att->attisdropped)
-			continue;
-		involved[1] = get_element_type(att->atttypid);
-		involved[2] = getBaseType(att->atttypid);
 		for (int j = 0; j < lengthof(involved); j++)
 		{
-			if (involved[j] < FirstUnpinnedObjectId || (j > 0 && involved[j] == involved[0]))
+			if (involved[j] < FirstUnpinnedObjectId)
 				continue;
 			add_source(rel, TYPEOID, involved[j]);
 			add_source(rel, NAMESPACEOID, cvg_type_row(involved[j]).typnamespace);
 		}
 	}
-}
-
-/* Is the catalog row with this hash among the sources?  Hash 0 stands for all rows. */
-static bool
-is_made_of(const CvgRel *rel, int cacheid, uint32 hash)
-{
-	for (int i = 0; i < rel->nsources; i++)
-	{
-		if (rel->sources[i].cacheid == cacheid &&
-			(hash == 0 || rel->sources[i].hash == hash))
-			return true;
-	}
-	return false;
 }
 
 /* Also false for a moment whenever a member appears that has not yet said which release it runs. */
@@ -133,8 +105,8 @@ rel_inval(Datum arg, Oid relid)
 	hash_seq_init(&seq, rel_cache);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
-		if (!OidIsValid(relid) || entry->relid == relid || entry->rootid == relid ||
-			(entry->rel != NULL && entry->rel->key_index == relid))
+		if (!OidIsValid(relid) || entry->relid == relid ||
+			(entry->rel != NULL && (entry->rel->rootid == relid || entry->rel->key_index == relid)))
 			drop_entry(entry);
 	}
 }
@@ -150,7 +122,7 @@ catalog_inval(Datum arg, int cacheid, uint32 hash)
 	hash_seq_init(&seq, rel_cache);
 	while ((entry = hash_seq_search(&seq)) != NULL)
 	{
-		if (entry->rel != NULL && is_made_of(entry->rel, cacheid, hash))
+		if (entry->rel != NULL && (hash == 0 || list_member_int(entry->rel->sources, (int) hash)))
 			drop_entry(entry);
 	}
 }
@@ -224,7 +196,7 @@ read_options(Oid relid, CvgDescriptor *desc)
 	}
 }
 
-/* Place of each column in the key: index columns in index order. */
+/* Number the key columns in the order of the index. */
 static void
 set_key_columns(CvgDescriptor *desc, Oid key_index, Relation root)
 {
@@ -396,14 +368,14 @@ index_of_partition(Relation partition, Oid rootid, Oid index)
 }
 
 static CvgRel *
-build_rel(Relation relation, Oid rootid, const CvgRegistration *reg, MemoryContext mcxt)
+build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 {
 	CvgRel	   *rel = palloc0(sizeof(CvgRel));
 	CvgDescriptor *desc;
 	Relation	root = rootid == RelationGetRelid(relation) ? relation : table_open(rootid, AccessShareLock);
 	CvgBuf		buf;
 
-	rel->mcxt = mcxt;
+	rel->mcxt = CurrentMemoryContext;
 	rel->relid = RelationGetRelid(relation);
 	rel->rootid = rootid;
 	rel->partitioned = relation->rd_rel->relkind == RELKIND_PARTITIONED_TABLE;
@@ -443,13 +415,11 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 
 	if (OidIsValid(rootid))
 	{
-		MemoryContext mcxt = AllocSetContextCreate(stale_contexts,
-												   "pg_converge relation info",
-												   ALLOCSET_SMALL_SIZES);
+		MemoryContext mcxt = AllocSetContextCreate(stale_contexts, "pg_converge relation info", ALLOCSET_SMALL_SIZES);
 		MemoryContext old = MemoryContextSwitchTo(mcxt);
 
 		/* an error leaves mcxt to the end of the transaction */
-		rel = build_rel(relation, rootid, reg, mcxt);
+		rel = build_rel(relation, rootid, reg);
 		MemoryContextSwitchTo(old);
 
 		/* if the catalogs changed meanwhile, use it but do not cache it */
@@ -461,9 +431,7 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 	if (entry != NULL)
 		drop_entry(entry);
 	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
-	entry->rootid = OidIsValid(rootid) ? rootid : relid;
-	entry->rel = rel;
-	entry->restored = restored;
+	*entry = (RelEntry) {relid, rel, restored};
 	return rel;
 }
 
@@ -516,7 +484,7 @@ cvg_rel_named(CvgSlice schema, CvgSlice table)
 
 	init_cache();
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
-	if (entry != NULL && entry->rel != NULL && !entry->restored && entry->rootid == relid)
+	if (entry != NULL && entry->rel != NULL && !entry->restored && entry->rel->rootid == relid)
 		return relid;
 	return cvg_replicated_oid(schema, table);
 }

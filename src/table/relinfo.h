@@ -80,8 +80,7 @@ typedef struct CvgRel
 	struct ExprState *partition_check;	/* what a row of this partition must be */
 	struct CvgGuards *guards;	/* private to guarded.c */
 	uint64		guards_version;
-	int			nsources;		/* private: catalog rows it was made of */
-	struct CvgRelSource *sources;
+	List	   *sources;		/* private: syscache hashes of the schemas and types it names */
 	MemoryContext mcxt;			/* private */
 } CvgRel;
 

@@ -17,7 +17,6 @@
  */
 #include "compat.h"
 
-#include "access/nbtree.h"
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "table/invalid_value.h"
@@ -39,14 +38,6 @@ typedef struct CvgKeyColumn
 /* Bits of a key's hash for what follows a leading number. */
 #define NUMBER_SHIFT	24
 
-/* Is this the equality of a type whose values are integers inside? */
-static bool
-is_number_eq(Oid eq)
-{
-	return eq == F_INT2EQ || eq == F_INT4EQ || eq == F_INT8EQ || eq == F_OIDEQ ||
-		eq == F_DATE_EQ || eq == F_TIMESTAMP_EQ || eq == F_TIMESTAMPTZ_EQ;
-}
-
 static int64
 number_value(const CvgKeyColumn *kc, Datum value)
 {
@@ -62,14 +53,6 @@ number_value(const CvgKeyColumn *kc, Datum value)
 		default:
 			return DatumGetInt64(value);
 	}
-}
-
-/* Ignore a declared length.  Other typmods round a value, so they apply to keys too. */
-static int32
-key_typmod(const CvgCodec *codec)
-{
-	return codec->base == VARCHAROID || codec->base == BPCHAROID || codec->base == BITOID ||
-		codec->base == VARBITOID ? -1 : codec->typmod;
 }
 
 void
@@ -107,13 +90,17 @@ cvg_rel_init_key(CvgRel *rel)
 		CvgKeyColumn *kc = &rel->keys[i];
 		const CvgCodec *codec = &rel->columns[rel->desc->keycols[i]].codec;
 		Oid			hash = lookup_type_cache(codec->base, TYPECACHE_HASH_EXTENDED_PROC)->hash_extended_proc;
+		Oid			eq = scankeys[i].sk_func.fn_oid;
+		bool		has_length = codec->base == VARCHAROID || codec->base == BPCHAROID || codec->base == BITOID || codec->base == VARBITOID;
 
 		kc->eq = scankeys[i].sk_func;
 		kc->collation = scankeys[i].sk_collation;
-		kc->number = is_number_eq(kc->eq.fn_oid);
+		kc->number = eq == F_INT2EQ || eq == F_INT4EQ || eq == F_INT8EQ || eq == F_OIDEQ ||
+			eq == F_DATE_EQ || eq == F_TIMESTAMP_EQ || eq == F_TIMESTAMPTZ_EQ;
 		if (OidIsValid(hash))
 			fmgr_info(hash, &kc->hash);
-		cvg_codec_init(&kc->codec, codec->base, key_typmod(codec), rel->mcxt);
+		/* ignore a declared length; other typmods round a value, so they apply to keys too */
+		cvg_codec_init(&kc->codec, codec->base, has_length ? -1 : codec->typmod, rel->mcxt);
 	}
 }
 
@@ -271,12 +258,6 @@ cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash)
 	return true;
 }
 
-static bool
-key_column_equal(CvgKeyColumn *kc, Datum a, Datum b)
-{
-	return DatumGetBool(FunctionCall2Coll(&kc->eq, kc->collation, a, b));
-}
-
 bool
 cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 {
@@ -292,7 +273,7 @@ cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 
 		/* a renamed label keeps its hash */
 		if (!cvg_codec_is_lost(&kc->codec, value) &&
-			!key_column_equal(kc, cvg_rel_key_datum(rel, i, value), values[i]))
+			!DatumGetBool(FunctionCall2Coll(&kc->eq, kc->collation, cvg_rel_key_datum(rel, i, value), values[i])))
 			return false;
 	}
 	return true;
@@ -303,7 +284,7 @@ cvg_rel_key_equal(CvgRel *rel, Datum *a, Datum *b)
 {
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
-		if (!key_column_equal(&rel->keys[i], a[i], b[i]))
+		if (!DatumGetBool(FunctionCall2Coll(&rel->keys[i].eq, rel->keys[i].collation, a[i], b[i])))
 			return false;
 	}
 	return true;

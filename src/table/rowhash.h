@@ -19,7 +19,7 @@
 
 #include <xxhash.h>
 
-/* key: as in a change; in a table without one the birth of the row. */
+/* key is encoded as in a change, or is the row's birth if the table has no key. */
 typedef void (*CvgRowHashFn) (CvgSlice key, XXH128_hash_t hash, void *arg);
 
 /*
@@ -30,7 +30,7 @@ typedef void (*CvgRowHashFn) (CvgSlice key, XXH128_hash_t hash, void *arg);
 extern void cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn,
 						  void *arg);
 
-/* Equal where the columns that are hashed have the same names and types. */
+/* A hash of the names and types of the columns that are hashed. */
 extern uint64 cvg_columns_hash(Relation root);
 
 #endif							/* CVG_TABLE_ROWHASH_H */

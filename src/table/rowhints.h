@@ -16,7 +16,7 @@
 #include "storage/itemptr.h"
 #include "utils/snapshot.h"
 
-/* What is looked for by a key of a table. */
+/* What a key is used to find. */
 typedef enum CvgHinted
 {
 	CVG_HINTED_STATE,			/* the row's entry in converge.states */
@@ -35,7 +35,7 @@ extern int	cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerD
 extern Buffer cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room,
 							  HeapTuple tuple);
 
-/* Remember the place of something that no hint has led to. */
+/* Remember a place that the hints did not lead to. */
 extern void cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place);
 
 /*

@@ -15,7 +15,6 @@
 #include "access/transam.h"
 #include "catalog/dump.h"
 #include "catalog/pg_enum.h"
-#include "catalog/pg_namespace.h"
 #include "common/hashfn.h"
 #include "core/base/buf.h"
 #include "core/gossip/columns.h"
@@ -65,8 +64,7 @@ read_formers(Oid type)
 
 		if (!cvg_reader_ok(&r))
 			break;
-		former->name = cvg_slice_string(name);
-		former->present = cvg_slice_string(present);
+		*former = (Former) {cvg_slice_string(name), cvg_slice_string(present)};
 		result = lappend(result, former);
 	}
 	return result;
@@ -90,26 +88,20 @@ member_renamed(Oid type, const char *from, const char *to)
 void
 cvg_labels_note(Node *stmt)
 {
-	if (IsA(stmt, AlterEnumStmt) && ((AlterEnumStmt *) stmt)->oldVal != NULL)
-	{
-		const AlterEnumStmt *altered = (AlterEnumStmt *) stmt;
+	const AlterEnumStmt *label = (AlterEnumStmt *) stmt;
+	const RenameStmt *rename = (RenameStmt *) stmt;
+	const AlterTableStmt *alter = (AlterTableStmt *) stmt;
 
-		member_renamed(typenameTypeId(NULL, makeTypeNameFromNameList(altered->typeName)), altered->oldVal, altered->newVal);
-	}
-	else if (IsA(stmt, RenameStmt) && ((RenameStmt *) stmt)->renameType == OBJECT_ATTRIBUTE)
-	{
-		const RenameStmt *rename = (RenameStmt *) stmt;
-
+	if (IsA(stmt, AlterEnumStmt) && label->oldVal != NULL)
+		member_renamed(typenameTypeId(NULL, makeTypeNameFromNameList(label->typeName)), label->oldVal, label->newVal);
+	else if (IsA(stmt, RenameStmt) && rename->renameType == OBJECT_ATTRIBUTE)
 		member_renamed(get_rel_type_id(RangeVarGetRelid(rename->relation, NoLock, false)), rename->subname, rename->newname);
-	}
-	else if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->objtype == OBJECT_TYPE)
+	else if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TYPE)
 	{
-		const AlterTableStmt *altered = (AlterTableStmt *) stmt;
-
-		foreach_node(AlterTableCmd, cmd, altered->cmds)
+		foreach_node(AlterTableCmd, cmd, alter->cmds)
 		{
 			if (cmd->subtype == AT_DropColumn)
-				member_renamed(get_rel_type_id(RangeVarGetRelid(altered->relation, NoLock, false)), cmd->name, "");
+				member_renamed(get_rel_type_id(RangeVarGetRelid(alter->relation, NoLock, false)), cmd->name, "");
 		}
 	}
 }
@@ -179,19 +171,16 @@ cvg_former_label(Oid type, const char *label)
 static void
 append_name(StringInfo out, const char *name)
 {
-	if (strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == strlen(name))
-	{
-		appendStringInfoString(out, name);
-		return;
-	}
-	appendStringInfoChar(out, '"');
+	const char *quote = strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == strlen(name) ? "" : "\"";
+
+	appendStringInfoString(out, quote);
 	for (; *name != '\0'; name++)
 	{
 		if (*name == '"')
 			appendStringInfoChar(out, '"');
 		appendStringInfoChar(out, *name);
 	}
-	appendStringInfoChar(out, '"');
+	appendStringInfoString(out, quote);
 }
 
 FormData_pg_type
@@ -383,7 +372,7 @@ read_members(CvgSlice form)
 	return members;
 }
 
-/* The type whose members count: of an array, that of its elements. */
+/* The type whose members count: for an array, that of its elements. */
 static Oid
 type_with_members(Oid type)
 {
@@ -413,23 +402,7 @@ cvg_form_is_other(Oid whole, CvgSlice form, bool *known)
  * ----------------------------------------------------------------
  */
 
-/* Return the comma or parenthesis after a field, or the end of the text. */
-static const char *
-skip_field(const char *p)
-{
-	bool		quoted = false;
-
-	for (; *p != '\0' && (quoted || (*p != ',' && *p != ')')); p++)
-	{
-		if (*p == '\\' && p[1] != '\0')
-			p++;
-		else if (*p == '"')
-			quoted = !quoted;	/* a doubled quote toggles it twice */
-	}
-	return p;
-}
-
-/* Fields as they are written (char *); NIL if record_out() did not write this: record_in() will refuse it. */
+/* The raw fields (char *) of a row literal.  NIL if it is malformed; record_in() will then refuse it. */
 static List *
 split_fields(const char *literal)
 {
@@ -440,9 +413,16 @@ split_fields(const char *literal)
 		return NIL;
 	do
 	{
-		const char *start = p + 1;
+		const char *start = ++p;
 
-		p = skip_field(start);
+		/* a doubled quote toggles "quoted" twice */
+		for (bool quoted = false; *p != '\0' && (quoted || (*p != ',' && *p != ')')); p++)
+		{
+			if (*p == '\\' && p[1] != '\0')
+				p++;
+			else if (*p == '"')
+				quoted = !quoted;
+		}
 		fields = lappend(fields, pnstrdup(start, p - start));
 	} while (*p == ',');
 	return *p == ')' ? fields : NIL;

@@ -5,8 +5,7 @@
  *	  exclusion constraints other than the key.
  *
  * Quarantined rows are found by the hashes of the values that they want (catalog/reasons.h).
- * Rows that exclude each other in an index have equal hashes of it; the reverse
- * is not so.
+ * Rows that exclude each other in an index have equal hashes, but equal hashes prove nothing.
  *
  *-------------------------------------------------------------------------
  */
