@@ -119,7 +119,6 @@ try_link(Link *link, CvgAttemptFn work)
 	cvg_conn_close(link->conn);
 	link->conn = NULL;
 	strlcpy(link->problem, error->message, CVG_ERROR_LEN);
-	FreeErrorData(error);
 	return false;
 }
 
@@ -787,6 +786,7 @@ cvg_asker_main(Datum arg)
 	pid_t		manager;
 	int64		idle_since = cvg_boot_clock();
 	bool		busy = false;
+	MemoryContext turn;
 
 	cvg_worker_start(DatumGetObjectId(arg));
 	cvg_worker_session(false);
@@ -794,10 +794,13 @@ cvg_asker_main(Datum arg)
 	if (db == NULL || !enter(db))
 		return;
 	manager = db->manager_pid;
+	turn = AllocSetContextCreate(TopMemoryContext, "pg_converge asker", ALLOCSET_DEFAULT_SIZES);
 	/* a new manager means that settings changed, or that the database is being dropped */
 	while (db->dboid == MyDatabaseId && db->manager_wanted && cvg_boot_clock() - idle_since < IDLE_US &&
 		   (db->manager_pid == manager || busy))
 	{
+		MemoryContextReset(turn);
+		MemoryContextSwitchTo(turn);
 		take_up_all(db);
 		hear_links();
 		busy = false;

@@ -249,22 +249,21 @@ static struct
 	TimestampTz at;				/* 0: none */
 	CvgSlice	stamps;			/* writes up to these stamps were applied */
 	CvgSlice	entries;		/* they are in entries up to these */
+	MemoryContext mcxt;			/* holds both */
 }			mark;
 
 static void
 set_mark(CvgDb *db)
 {
-	CvgSlice	stamps = cvg_visible_clock(db);
-	CvgSlice	entries = cvg_progress_clock(db);
-	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
+	MemoryContext old;
 
-	if (mark.at != 0)
-	{
-		pfree(unconstify(uint8 *, mark.stamps.data));
-		pfree(unconstify(uint8 *, mark.entries.data));
-	}
-	mark.stamps = cvg_slice_copy(stamps);
-	mark.entries = cvg_slice_copy(entries);
+	if (mark.mcxt == NULL)
+		mark.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge mark of bids", ALLOCSET_SMALL_SIZES);
+	mark.at = 0;
+	MemoryContextReset(mark.mcxt);
+	old = MemoryContextSwitchTo(mark.mcxt);
+	mark.stamps = cvg_visible_clock(db);
+	mark.entries = cvg_progress_clock(db);
 	mark.at = GetCurrentTimestamp();
 	MemoryContextSwitchTo(old);
 }

@@ -30,6 +30,21 @@ $rome->sql("INSERT INTO users (name) VALUES ('rome')");
 $london->fails_ok("INSERT INTO users (name) VALUES ('rome')", '23505', qr/taken on node "rome"/, 'and what it takes nobody else gets');
 $g->converged_ok('all nodes have the same', 'users', 'converge.guards');
 
+# The process that asks the voters lives as long as there are questions, so it must not grow with them.
+sub asker_uses
+{
+	my ($prefix, $n) = @_;
+	$paris->sql("DO \$\$ BEGIN FOR i IN 1 .. $n LOOP INSERT INTO users (name) VALUES ('$prefix' || i); COMMIT; END LOOP; END \$\$");
+	my ($pid) = $paris->worker_pids('asker');
+	my $from = -s $paris->server->logfile;
+	my $top = qr/\[$pid\][^\n]*TopMemoryContext: [^\n]*; (\d+) used/;
+	$paris->sql("SELECT pg_log_backend_memory_contexts($pid)");
+	$paris->server->wait_for_log($top, $from);
+	return (PostgreSQL::Test::Utils::slurp_file($paris->server->logfile, $from) =~ $top)[0];
+}
+my $before = asker_uses('a', 20);
+cmp_ok(asker_uses('b', 200) - $before, '<', 4000, 'the asker keeps no memory for questions that are answered');
+
 # The wait for voters ends in time, even if the clock is set back meanwhile.
 Clock::restart($paris, 0);
 $london->server->stop;
