@@ -134,7 +134,7 @@ list_databases(Launcher *l)
 static void
 complain(Launcher *l, TimestampTz now, const char *what, const char *hint)
 {
-	if (now < l->complain_at)
+	if (!cvg_has_come(l->complain_at, now, COMPLAIN_MS))
 		return;
 	l->complain_at = TimestampTzPlusMilliseconds(now, COMPLAIN_MS);
 	ereport(LOG,
@@ -317,7 +317,7 @@ rest(Launcher *l)
 	{
 		cvg_smart_stop_look();
 		MemoryContextReset(CurrentMemoryContext);
-		left = Max(TimestampDifferenceMilliseconds(GetCurrentTimestamp(), l->wake_at), 10);
+		left = Max(cvg_left_ms(l->wake_at, GetCurrentTimestamp(), ROUND_MS), 10);
 	} while (!cvg_worker_wait(Min(left, STOP_LOOK_MS), CVG_WAIT_LAUNCHER_MAIN) &&
 			 left > STOP_LOOK_MS);
 }
