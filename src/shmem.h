@@ -424,7 +424,7 @@ typedef struct CvgBidderSlot
 	bool		more;			/* there was no room for all */
 } CvgBidderSlot;
 
-/* What a node has of a lease: majority/own_leases.h. */
+/* What a node has of a lease: majority/question.c. */
 typedef struct CvgOwnLease
 {
 	Oid			dboid;			/* InvalidOid: free */

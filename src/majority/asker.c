@@ -22,7 +22,6 @@
 #include "catalog/versions.h"
 #include "errors.h"
 #include "guc.h"
-#include "majority/own_leases.h"
 #include "majority/places.h"
 #include "majority/question.h"
 #include "majority/vote.h"

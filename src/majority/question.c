@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * question.c
- *	  How a session puts a question to the voters.
+ *	  How a session puts a question to the voters, and the leases that this node has won.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,6 +19,9 @@
 #define LOOK_MS		100			/* how often to check that the asker runs */
 #define MEND_US		INT64CONST(5000000)
 #define START_US	INT64CONST(5000000) /* start it again if it has not appeared by then */
+
+/* After this long, no request for an expired or revoked lease can still be in progress. */
+#define FORGET_US	INT64CONST(600000000)
 
 void
 cvg_all_members(CvgDb *db, CvgElectorate *members)
@@ -191,4 +194,112 @@ cvg_report_no_majority(const char *problem)
 			 errmsg("no majority of the voters has answered within %d ms", cvg_consistency_timeout_ms),
 			 problem[0] != '\0' ? errdetail_internal("%s", problem) : 0,
 			 errhint("Try again; converge.consistency_timeout says how long to wait.")));
+}
+
+/* ----------------------------------------------------------------
+ *		The leases that this node holds
+ *
+ * They are kept only in shared memory, because they must not survive a crash: their users are no longer
+ * connected, but may still be working.  So the node acquires them again, with a new number.
+ * ----------------------------------------------------------------
+ */
+
+/* The caller holds the lock. */
+static CvgOwnLease *
+find_lease(const char *name)
+{
+	CvgMajority *m = &cvg_shared->majority;
+
+	for (int i = 0; i < m->nleases; i++)
+	{
+		if (m->leases[i].dboid == MyDatabaseId && strcmp(m->leases[i].name, name) == 0)
+			return &m->leases[i];
+	}
+	return NULL;
+}
+
+/* A free slot, or NULL. */
+static CvgOwnLease *
+find_room(int64 now)
+{
+	CvgMajority *m = &cvg_shared->majority;
+
+	for (int i = 0; i < m->nleases; i++)
+	{
+		CvgOwnLease *lease = &m->leases[i];
+
+		if (!cvg_tenure_lasts(&lease->held, now) && now - lease->changed_at > FORGET_US)
+			return lease;
+	}
+	return m->nleases < CVG_MAX_LEASES ? &m->leases[m->nleases++] : NULL;
+}
+
+CvgTenure
+cvg_own_lease(const char *name)
+{
+	CvgTenure	held = {0};
+	CvgOwnLease *lease;
+
+	LWLockAcquire(&cvg_shared->majority.lock, LW_SHARED);
+	lease = find_lease(name);
+	if (lease != NULL)
+		held = lease->held;
+	LWLockRelease(&cvg_shared->majority.lock);
+	return held;
+}
+
+void
+cvg_own_lease_reserve(const char *name)
+{
+	int64		now = cvg_boot_clock();
+	CvgOwnLease *lease;
+
+	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
+	lease = find_lease(name);
+	if (lease == NULL && (lease = find_room(now)) != NULL)
+	{
+		memset(lease, 0, sizeof(*lease));
+		lease->dboid = MyDatabaseId;
+		strlcpy(lease->name, name, sizeof(lease->name));
+	}
+	if (lease != NULL)
+		lease->changed_at = now;
+	LWLockRelease(&cvg_shared->majority.lock);
+	if (lease == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("too many leases"),
+				 errdetail("This server can have %d at a time.", CVG_MAX_LEASES)));
+}
+
+bool
+cvg_own_lease_take(const char *name, int64 number, int64 until)
+{
+	CvgOwnLease *lease;
+	bool		taken = false;
+
+	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
+	lease = find_lease(name);
+	if (lease != NULL)
+	{
+		taken = cvg_tenure_take(&lease->held, number, until);
+		lease->changed_at = cvg_boot_clock();
+	}
+	LWLockRelease(&cvg_shared->majority.lock);
+	return taken;
+}
+
+void
+cvg_own_lease_drop(const char *name, int64 number)
+{
+	CvgOwnLease *lease;
+
+	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
+	lease = find_lease(name);
+	if (lease != NULL)
+	{
+		cvg_tenure_drop(&lease->held, number);
+		lease->changed_at = cvg_boot_clock();
+	}
+	LWLockRelease(&cvg_shared->majority.lock);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * question.h
- *	  How a session puts a question to the voters.
+ *	  How a session puts a question to the voters, and the leases that this node has won.
  *
  * This node's vote must be on disk before others hear of it, even if the requesting transaction aborts. So
  * a separate worker does the asking (asker.c).  It keeps the connections open, and exits when idle.
@@ -30,5 +30,15 @@ pg_noreturn extern void cvg_report_no_voters(void);
 
 /* ERROR: no majority answered.  problem is the reason, or "". */
 pg_noreturn extern void cvg_report_no_majority(const char *problem);
+
+/* The state of a lease; all zero if it is unknown. */
+extern CvgTenure cvg_own_lease(const char *name);
+
+/* Reserve a slot before requesting a lease; ERROR if none is free. */
+extern void cvg_own_lease_reserve(const char *name);
+
+/* See cvg_tenure_take() and cvg_tenure_drop(). */
+extern bool cvg_own_lease_take(const char *name, int64 number, int64 until);
+extern void cvg_own_lease_drop(const char *name, int64 number);
 
 #endif							/* CVG_MAJORITY_QUESTION_H */

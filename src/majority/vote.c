@@ -14,7 +14,6 @@
 #include "errors.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "majority/own_leases.h"
 #include "majority/places.h"
 #include "majority/question.h"
 #include "majority/vote.h"

@@ -16,7 +16,6 @@
 #include "guc.h"
 #include "levels.h"
 #include "log/attach.h"
-#include "majority/own_leases.h"
 #include "majority/question.h"
 #include "majority/vote.h"
 #include "peer/conn.h"
