@@ -43,6 +43,7 @@ typedef struct RelEntry
 } RelEntry;
 
 static HTAB *rel_cache = NULL;
+static RelEntry *last_entry = NULL; /* a statement asks for the same one row after row */
 static MemoryContext stale_contexts = NULL; /* parent of dropped entries */
 static bool waits_for_members = false;	/* some table is described for an older release than ours */
 static uint64 changes_heard = 0;	/* of tables, schemas and types */
@@ -92,6 +93,7 @@ drop_entry(RelEntry *entry)
 {
 	if (entry->rel != NULL)
 		MemoryContextSetParent(entry->rel->mcxt, stale_contexts);
+	last_entry = NULL;
 	(void) hash_search(rel_cache, &entry->relid, HASH_REMOVE, NULL);
 }
 
@@ -439,7 +441,6 @@ CvgRel *
 cvg_rel(Relation relation)
 {
 	Oid			relid = RelationGetRelid(relation);
-	RelEntry   *entry;
 	CvgRegistration reg;
 
 	init_cache();
@@ -448,9 +449,10 @@ cvg_rel(Relation relation)
 		waits_for_members = false;
 		rel_inval((Datum) 0, InvalidOid);
 	}
-	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
-	if (likely(entry != NULL))
-		return entry->restored ? NULL : entry->rel;
+	if (last_entry == NULL || last_entry->relid != relid)
+		last_entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
+	if (likely(last_entry != NULL))
+		return last_entry->restored ? NULL : last_entry->rel;
 
 	if (!cvg_extension_exists())
 		return NULL;
