@@ -203,19 +203,10 @@ CVG_FUNCTION(ormap_add_number)
 	return update_path(map, path, ops, 0, add_number, &n);
 }
 
-/* A change of one element; cvg_map_update()'s argument. */
-typedef struct ElementChange
-{
-	CvgSlice	element;
-	bool		remove;
-} ElementChange;
-
 static CvgStatus
 change_element(CvgSlice value, CvgDot dot, void *arg, CvgBuf *out)
 {
-	ElementChange *c = arg;
-
-	return cvg_set_update(value, dot, &c->element, 1, c->remove, out);
+	return cvg_set_change(value, dot, arg, 1, out);
 }
 
 static Datum
@@ -223,10 +214,10 @@ update_element(FunctionCallInfo fcinfo, bool remove)
 {
 	CvgSlice	map = PG_GETARG_CVG_SLICE(0);
 	Path		path = PG_GETARG_PATH(1);
-	ElementChange c = {PG_GETARG_CVG_SLICE(2), remove};
+	CvgSetChange c = {PG_GETARG_CVG_SLICE(2), remove};
 	const CvgCrdtOps *ops = kind_at(map, path, &cvg_orset_ops);
 
-	if (cvg_set_ops((uint8) ops->tag) == NULL)
+	if (ops->set == NULL)
 		report_kind(path.keys[path.n - 1], ops, "a set");
 	return update_path(map, path, ops, 0, change_element, &c);
 }

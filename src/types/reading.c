@@ -72,7 +72,7 @@ cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high)
 		return true;
 	if (!cvg_crdt_is_plain(a) && !cvg_crdt_is_plain(b))
 		return cvg_crdt_compare(a, b) == CVG_BEFORE;
-	if (cvg_set_ops(a.data[1]) != NULL)
+	if (cvg_crdt_ops_of(a)->set != NULL)
 		return cvg_set_covers(cvg_set_iter(b), cvg_set_iter(a));
 	if (is_empty_extremum(a) || is_empty_extremum(b))
 		return false;			/* as with NULL */

@@ -20,16 +20,13 @@ CVG_CRDT_TYPE(orset);
 CVG_CRDT_TYPE(rwset);
 
 static Datum
-set_update(CvgSlice set, const CvgSlice *elements, int n, bool remove)
+set_change(CvgSlice set, const CvgSetChange *changes, int n)
 {
-	const CvgSetOps *ops = cvg_set_ops(set.data[1]);
-	CvgDot		dot = CVG_NO_DOT;
+	CvgDot		dot = cvg_set_needs_dots(set, changes, n) ? cvg_draw_dots(set, n) : CVG_NO_DOT;
 	CvgBuf		buf;
 
-	if (n > 0 && (remove ? ops->remove_has_dot : ops->add_has_dot))
-		dot = cvg_draw_dots(set, n);
 	cvg_varlena_begin(&buf);
-	return cvg_crdt_result(cvg_set_update(set, dot, elements, n, remove, &buf), set, &buf);
+	return cvg_crdt_result(cvg_set_change(set, dot, changes, n, &buf), set, &buf);
 }
 
 static Datum
@@ -37,20 +34,21 @@ set_update_array(CvgSlice set, ArrayType *array, bool remove)
 {
 	bool		has_null;
 	CvgSetIter	it = cvg_array_elements(array, &has_null);
+	CvgSetChange *changes = cvg_array_alloc(it.left, sizeof(CvgSetChange));
 
 	if (has_null)
 		ereport(ERROR,
 				(errcode(ERRCODE_NULL_VALUE_NOT_ALLOWED),
 				 errmsg("elements of type %s must not be null",
 						cvg_crdt_type_name(set))));
-	return set_update(set, it.elements, it.left, remove);
+	for (int i = 0; i < it.left; i++)
+		changes[i] = (CvgSetChange) {it.elements[i], remove};
+	return set_change(set, changes, it.left);
 }
 
 CVG_FUNCTION(set_add)
 {
-	CvgSlice	element = PG_GETARG_CVG_SLICE(1);
-
-	return set_update(PG_GETARG_CVG_SLICE(0), &element, 1, false);
+	return set_change(PG_GETARG_CVG_SLICE(0), &(CvgSetChange) {PG_GETARG_CVG_SLICE(1), false}, 1);
 }
 
 CVG_FUNCTION(set_add_array)
@@ -60,9 +58,7 @@ CVG_FUNCTION(set_add_array)
 
 CVG_FUNCTION(set_remove)
 {
-	CvgSlice	element = PG_GETARG_CVG_SLICE(1);
-
-	return set_update(PG_GETARG_CVG_SLICE(0), &element, 1, true);
+	return set_change(PG_GETARG_CVG_SLICE(0), &(CvgSetChange) {PG_GETARG_CVG_SLICE(1), true}, 1);
 }
 
 CVG_FUNCTION(set_remove_array)

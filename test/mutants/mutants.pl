@@ -43,7 +43,7 @@ my @mutants = (
 	[ 'overwritten-value-kept', 'a value that the other side has overwritten stays beside the new one', 'src/core/row/rowcell.c',
 		'else if (c < 0 && !cvg_row_covers(b->clock, pa->dot))', 'else if (c < 0)', '021_strategies' ],
 	[ 'removed-element-returns', 'a set forgets what the other side has removed', 'src/core/crdt/causal_set.c',
-		'return !it->more && !cvg_mark_is_dead(dead, &p->names, &it->mark);', 'return !it->more;', '021_sets' ],
+		'(c == 0 || !cvg_is_dead(&dead_b, a.mark.dot))', 'true', '021_sets' ],
 	[ 'delta-without-base', 'a delta is merged into a value that lacks what it builds on', 'src/core/row/arrival.h',
 		'return cvg_rowstate_has_base(here', 'return true || cvg_rowstate_has_base(here', '020' ],
 	[ 'reinsert-loses-value', 'a row inserted again does not go on from the values of the deleted one', 'src/capture/stamp.c',

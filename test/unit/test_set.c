@@ -7,6 +7,20 @@
 #include "core/crdt/dotset.h"
 #include "core/crdt/set.h"
 
+/* Add or remove elements, which are sorted and distinct. */
+static CvgStatus
+update_elements(CvgSlice set, CvgDot dot, const CvgSlice *elements, int n, bool remove, CvgBuf *out)
+{
+	CvgSetChange *changes = cvg_array_alloc(n, sizeof(CvgSetChange));
+	CvgStatus	status;
+
+	for (int i = 0; i < n; i++)
+		changes[i] = (CvgSetChange) {elements[i], remove};
+	status = cvg_set_change(set, dot, changes, n, out);
+	pfree(changes);
+	return status;
+}
+
 /* What a step of a test does; kinds of operations for the random worlds. */
 enum
 {
@@ -128,7 +142,7 @@ assign(CvgSlice value, Op *op, int mask, CvgBuf *out)
 
 	op->n = (mask & ~was) | (was & ~mask) << 8;
 	cvg_buf_init(&plain);
-	status = cvg_set_update(crdt_bottom(cvg_crdt_ops(value.data[1])), elsewhere,
+	status = update_elements(crdt_bottom(cvg_crdt_ops(value.data[1])), elsewhere,
 							elements, elements_of(mask, elements), false, &plain);
 	if (status == CVG_OK)
 		status = cvg_crdt_assign(value, cvg_buf_slice(&plain), true, &dots.supply, out);
@@ -490,7 +504,7 @@ test_refused(void)
 	CHECK(cvg_crdt_reset(g, &buf) == CVG_E_FORBIDDEN);
 	CHECK(buf.len == 0);
 	cvg_buf_free(&buf);
-	CHECK(cvg_set_ops(CVG_CRDT_DWFLAG) == NULL);
+	CHECK(cvg_dwflag_ops.set == NULL);
 	gen_reset();
 }
 
@@ -517,7 +531,7 @@ large_set(const CvgCrdtOps *ops, int n, int replicas)
 			elements[k++] = gen_copy(cvg_slice_cstring(name));
 		}
 		cvg_buf_init(&buf);
-		CHECK(cvg_set_update(set, dot, elements, cvg_slices_sort(elements, k), false, &buf) == CVG_OK);
+		CHECK(update_elements(set, dot, elements, cvg_slices_sort(elements, k), false, &buf) == CVG_OK);
 		set = gen_take(&buf);
 		now += n;
 		free(elements);
@@ -841,7 +855,7 @@ test_large(const CvgCrdtOps *ops)
 	for (i = 0; i < SIZE; i++)
 		elements[i] = numbered(2 * i);
 	cvg_buf_init(&buf);
-	CHECK(cvg_set_update(crdt_bottom(ops), dot, elements, SIZE, false, &buf) == CVG_OK);
+	CHECK(update_elements(crdt_bottom(ops), dot, elements, SIZE, false, &buf) == CVG_OK);
 	set = gen_take(&buf);
 	for (i = 0; i < 100; i++)
 	{
@@ -853,7 +867,7 @@ test_large(const CvgCrdtOps *ops)
 		dot.replica = cvg_slice_cstring(gen_chance(10) ? "q" : "r");
 		dot.stamp = 10000 + 10 * i;
 		cvg_buf_init(&buf);
-		CHECK(cvg_set_update(set, dot, &element, 1, remove, &buf) == CVG_OK);
+		CHECK(update_elements(set, dot, &element, 1, remove, &buf) == CVG_OK);
 		next = gen_take(&buf);
 		CHECK(cvg_crdt_validate(ops, next, NULL) == CVG_OK);
 		CHECK(cvg_set_has(next, element) == !remove);

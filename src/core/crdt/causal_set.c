@@ -18,54 +18,129 @@
  * never present: someone may be adding it.
  *	Text: {apple london@7} removed {pear paris@9 -} seen {london 3-5}
  *
- * An empty set always prints its "seen", to tell it from an empty array.  The
- * bytes are described in causal_items.h.  Operations are linear in the size of
- * the sets.  An update is made as a small set, which is then merged in.
+ * An empty set always prints its "seen", to tell it from an empty array.
+ *
+ * Body: dotset of the dead; nothing else if there are no elements; else
+ *	  head: varint number of replicas with live dots, their ids ascending
+ *	  (varint length, id); varint smallest live stamp, the base
+ *	  entries in order of elements: varint length, bytes, and dots ascending by
+ *	  replica, stamp, kind: varint replica * 4 + remove? * 2 + more?, varint
+ *	  stamp - base
+ * A short element that was added within an hour of the oldest one takes 7
+ * bytes more than its text.
+ *
+ * Operations are linear in the size of the sets.  They read a set as one sorted
+ * stream of dots, each with its element.  An update is made as a small set,
+ * which is then merged in.
  *
  * Bieniusa et al. 2012; Almeida, Shoker, Baquero 2018, section 7.
  *
  *-------------------------------------------------------------------------
  */
-#include "core/crdt/causal_items.h"
 #include "core/crdt/set.h"
+
+#include "common/int.h"
+
+#include "core/crdt/dotset.h"
+
+/* In the code before a stamp. */
+#define CODE_MORE		1
+#define CODE_REMOVE		2
+#define CODE_REPLICA	4		/* factor */
+
+typedef struct Head
+{
+	CvgSlice   *ids;			/* palloc'ed; the ids themselves are borrowed */
+	int			n;
+	CvgStamp	base;			/* 0 in an empty set */
+} Head;
+
+/* A set being read, at one dot of an element. */
+typedef struct Cursor
+{
+	CvgReader	r;				/* past the dot */
+	Head		head;
+	bool		has;			/* false at the end */
+	CvgSlice	element;
+	CvgSetDot	mark;
+	int			replica;		/* index into head.ids */
+	bool		first;			/* is it the element's first dot? */
+	bool		more;			/* does another follow? */
+	size_t		entry_at;		/* where the entry begins in the reader */
+	size_t		dot_at;
+} Cursor;
+
+/*
+ * A set being written.  The head comes before the entries but depends on all of
+ * them, so it is guessed, and everything is written again if the guess was
+ * wrong.  Runs of unchanged entries are copied at once.
+ */
+typedef struct Writer
+{
+	Head		head;			/* has at least the ids needed, and no larger a base */
+	bool	   *used;			/* by id */
+	CvgStamp	smallest;
+	CvgBuf	   *out;
+	size_t		start;			/* of the head in out */
+	CvgSlice	run;			/* entries yet to be copied */
+	CvgSlice	element;		/* of the last dot */
+	size_t		dot_size;		/* bytes of that dot; 0 before the first */
+} Writer;
+
+/* --- reading ------------------------------------------------------------- */
+
+/* With keep_ids, the result's ids must be freed. */
+static Head
+read_head(CvgReader *r, bool keep_ids)
+{
+	bool		empty = !cvg_reader_has_more(r);
+
+	/* an id takes at least two bytes */
+	int			n = empty ? 0 : (int) cvg_get_varint_max(r, (r->len - r->pos) / 2);
+	CvgSlice   *ids = keep_ids ? cvg_array_alloc(n, sizeof(CvgSlice)) : NULL;
+
+	for (int i = 0; i < n; i++)
+	{
+		CvgSlice	id = cvg_get_replica_id(r);
+
+		if (keep_ids)
+			ids[i] = id;
+	}
+	return (Head) {ids, n, empty ? 0 : cvg_get_stamp(r)};
+}
+
+static void
+skip_head(CvgReader *r)
+{
+	(void) read_head(r, false);
+}
 
 static void
 causal_begin(CvgReader *r)
 {
-	CvgItemsHead head;
-
-	cvg_items_head(r, &head);
+	*r = cvg_causal_items(*r);
+	skip_head(r);
 }
 
-/* In an orset no dot is of a remove, so one rule does for both. */
+/* An orset has no dots of removes, so one rule does for both types. */
 static bool
 causal_next(CvgReader *r, CvgSlice *element, bool *present)
 {
-	uint64		code;
+	uint64		code = CODE_MORE;
 
-	if (!cvg_item_read(r, element))
+	if (!cvg_reader_has_more(r))
 		return false;
-	*present = true;
-	do
+	*element = cvg_get_slice(r, CVG_CRDT_MAX_BYTES);
+	for (*present = true; code & CODE_MORE; (void) cvg_get_varint(r))
 	{
 		code = cvg_get_varint(r);
-		(void) cvg_get_varint(r);
-		if (code & CVG_MARK_REMOVE)
-			*present = false;
-	} while ((code & CVG_MARK_MORE) && cvg_reader_ok(r));
+		*present &= (code & CODE_REMOVE) == 0;
+	}
 	return cvg_reader_ok(r);
 }
 
-static void
-skip_names(CvgReader *r)
-{
-	CvgItemsHead head;
-
-	cvg_items_names(r, &head);
-}
-
 static bool
-skip_item(CvgReader *r)
+skip_entry(CvgReader *r)
 {
 	CvgSlice	element;
 	bool		present;
@@ -76,299 +151,306 @@ skip_item(CvgReader *r)
 static bool
 causal_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small)
 {
-	return cvg_causal_trim(a, b, skip_names, skip_item, small);
+	return cvg_causal_trim(a, b, skip_head, skip_entry, small);
 }
 
-/* --- checking --------------------------------------------------------------- */
-
-/* Read the replica ids of the head, which must be sorted. */
-static CvgSlice *
-check_names(CvgReader *r, const CvgItemsHead *head)
+static pg_attribute_always_inline void
+read_dot(Cursor *c)
 {
-	CvgReader	names = head->names;
-	CvgSlice   *ids = cvg_array_alloc(head->nnames, sizeof(CvgSlice));
-	int			i;
+	uint64		code;
 
-	if (head->nnames == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	for (i = 0; i < head->nnames; i++)
+	c->dot_at = c->r.pos;
+	code = cvg_get_varint(&c->r);
+	cvg_reader_fail_if(&c->r, pg_add_s64_overflow(c->head.base, cvg_get_stamp(&c->r), &c->mark.dot.stamp),
+					   CVG_E_OVERFLOW);
+	cvg_reader_fail_if(&c->r, code / CODE_REPLICA >= (uint64) c->head.n, CVG_E_MALFORMED);
+	c->has = cvg_reader_ok(&c->r);
+	c->replica = c->has ? (int) (code / CODE_REPLICA) : 0;
+	c->mark.dot.replica = c->head.ids[c->replica];
+	c->mark.remove = (code & CODE_REMOVE) != 0;
+	c->more = (code & CODE_MORE) != 0;
+}
+
+static pg_attribute_always_inline void
+advance(Cursor *c)
+{
+	c->first = !c->more;
+	if (c->first)
 	{
-		ids[i] = cvg_get_replica_id(&names);
-		if (i > 0 && cvg_slice_cmp(ids[i - 1], ids[i]) >= 0)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		c->has = !cvg_reader_at_end(&c->r);
+		if (!c->has)
+			return;
+		c->entry_at = c->r.pos;
+		c->element = cvg_get_slice(&c->r, CVG_CRDT_MAX_BYTES);
 	}
-	return ids;
+	read_dot(c);
 }
 
-/* Check the dots of one entry, noting the replicas used and the smallest stamp. */
-static void
-check_marks(CvgReader *r, const CvgItemsHead *head, const CvgNames *names,
-			const CvgDead *dead, bool *used, CvgStamp *smallest)
+/* A cursor at the first dot; r stands at the head.  Free its head.ids. */
+static Cursor
+open_cursor(CvgReader r)
 {
-	CvgMark		previous = {0, 0, false};
-	CvgMark		mark;
-	bool		more;
+	Cursor		c = {r};
 
-	do
+	c.head = read_head(&c.r, true);
+	advance(&c);
+	return c;
+}
+
+static inline int
+mark_cmp(const void *a, const void *b)
+{
+	const CvgSetDot *x = a;
+	const CvgSetDot *y = b;
+	int			c = cvg_dot_id_cmp(x->dot, y->dot);
+
+	return c != 0 ? c : x->remove - y->remove;
+}
+
+/* A cursor at its end comes last. */
+static inline int
+cursor_cmp(const Cursor *a, const Cursor *b)
+{
+	int			c = !a->has ? 1 : !b->has ? -1 : cvg_slice_cmp(a->element, b->element);
+
+	return c != 0 ? c : mark_cmp(&a->mark, &b->mark);
+}
+
+/* Check the entries, and that the head has just what they need. */
+static void
+check_entries(Cursor *c, const CvgDead *dead)
+{
+	CvgReader  *r = &c->r;
+	bool	   *used = cvg_array_alloc(c->head.n, sizeof(bool));
+	CvgSlice	element = {NULL, 0};
+	CvgSetDot	previous = {0};
+	CvgStamp	smallest = PG_INT64_MAX;
+
+	while (cvg_reader_ok(r) && (c->more || !cvg_reader_at_end(r)))
 	{
-		more = cvg_mark_read(r, head->base, &mark);
-		if (!cvg_reader_ok(r))
-			return;
-		if (mark.replica >= (uint32) names->n || (mark.remove && cvg_crdt_tag(r) == CVG_CRDT_ORSET))
-		{
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-			return;
-		}
-		if (cvg_mark_cmp(&previous, &mark) >= 0 || cvg_mark_is_dead(dead, names, &mark))
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-		used[mark.replica] = true;
-		*smallest = Min(*smallest, mark.stamp);
-		previous = mark;
-	} while (more && cvg_reader_ok(r));
+		c->first = !c->more;
+		if (c->first)
+			(void) cvg_set_check_element(r, cvg_get_slice(r, CVG_CRDT_MAX_BYTES), &element);
+		read_dot(c);
+		cvg_reader_fail_if(r, c->mark.remove && cvg_crdt_tag(r) == CVG_CRDT_ORSET, CVG_E_MALFORMED);
+		cvg_reader_fail_if(r, c->mark.dot.stamp == 0 || (!c->first && mark_cmp(&previous, &c->mark) >= 0) ||
+						   cvg_is_dead(dead, c->mark.dot), CVG_E_NOT_CANONICAL);
+		used[c->replica] = true;
+		smallest = Min(smallest, c->mark.dot.stamp);
+		previous = c->mark;
+	}
+	cvg_reader_fail_if(r, memchr(used, false, c->head.n) != NULL || smallest != c->head.base, CVG_E_NOT_CANONICAL);
+	pfree(used);
 }
 
 static void
 causal_check(CvgReader *r)
 {
 	CvgReader	set = *r;
-	CvgItemsHead head;
-	CvgNames	names;
 	CvgDead		dead;
-	bool	   *used;
-	CvgSlice	previous = {NULL, 0};
-	CvgSlice	element;
-	CvgStamp	smallest = PG_INT64_MAX;
-	int			i;
+	Cursor		c = {0};
 
 	cvg_dotset_check(r);
-	if (!cvg_reader_ok(r) || cvg_reader_at_end(r))
+	if (!cvg_reader_has_more(r))
 		return;
-	*r = set;
-	cvg_items_head(r, &head);
-	if (!cvg_reader_ok(r))
-		return;
-	names.ids = check_names(r, &head);
-	names.n = head.nnames;
+	c.head = read_head(r, true);
+	cvg_reader_fail_if(r, c.head.n == 0, CVG_E_NOT_CANONICAL);
+	for (int i = 1; i < c.head.n; i++)
+		cvg_reader_fail_if(r, cvg_slice_cmp(c.head.ids[i - 1], c.head.ids[i]) >= 0, CVG_E_NOT_CANONICAL);
+	c.r = *r;
 	cvg_dead_load(&dead, set);
-	used = cvg_array_alloc(names.n, sizeof(bool));
-	while (cvg_item_read(r, &element) &&
-		   cvg_set_check_element(r, element, &previous))
-		check_marks(r, &head, &names, &dead, used, &smallest);
-	for (i = 0; i < names.n; i++)
-	{
-		if (!used[i])
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	}
-	if (head.base == 0 || smallest != head.base)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	pfree(used);
+	check_entries(&c, &dead);
+	*r = c.r;
 	pfree(dead.ranges);
-	pfree(names.ids);
-}
-
-/* --- operations of the lattice -------------------------------------------------- */
-
-/* Two sets with one list of names, and what is made of them. */
-typedef struct Pair
-{
-	CvgNames	names;
-	CvgItems	a;
-	CvgItems	b;
-	bool		alike;			/* are equal entries equal bytes? */
-	CvgItemsWriter out;
-} Pair;
-
-static const CvgItems no_item = {.has_mark = false};
-
-static void
-begin_pair(Pair *p, CvgReader a, CvgReader b, CvgBuf *out)
-{
-	CvgItemsHead ha;
-	CvgItemsHead hb;
-
-	cvg_items_head(&a, &ha);
-	cvg_items_head(&b, &hb);
-	cvg_names_join(&ha, &hb, &p->names);
-	cvg_items_begin(&p->a, a, &ha, &p->names);
-	cvg_items_begin(&p->b, b, &hb, &p->names);
-	p->alike = ha.base == hb.base && ha.nnames == p->names.n && hb.nnames == p->names.n;
-
-	/* an empty set has no smallest stamp */
-	cvg_items_write(&p->out, &p->names, ha.base == 0 || (hb.base > 0 && hb.base < ha.base) ?
-					hb.base : ha.base, out);
-}
-
-static void
-end_pair(Pair *p)
-{
-	cvg_items_finish(&p->out);
-	pfree(p->a.places);
-	pfree(p->b.places);
-	pfree(p->names.ids);
-}
-
-static inline bool
-is_same_item(const Pair *p)
-{
-	return p->alike && cvg_slice_eq(p->a.bytes, p->b.bytes);
-}
-
-/* The dots of one element, of which one side may know nothing. */
-static void
-merge_item(Pair *p, CvgItems a, CvgItems b, const CvgDead *dead_a, const CvgDead *dead_b)
-{
-	CvgSlice	text = a.has_mark ? a.text : b.text;
-
-	while (a.has_mark || b.has_mark)
-	{
-		int			c = !a.has_mark ? 1 : !b.has_mark ? -1 : cvg_mark_cmp(&a.mark, &b.mark);
-
-		if (c == 0 || (c < 0 && !cvg_mark_is_dead(dead_b, &p->names, &a.mark)))
-			cvg_items_put(&p->out, text, &a.mark);
-		else if (c > 0 && !cvg_mark_is_dead(dead_a, &p->names, &b.mark))
-			cvg_items_put(&p->out, text, &b.mark);
-		if (c <= 0)
-			cvg_items_next_mark(&a);
-		if (c >= 0)
-			cvg_items_next_mark(&b);
-	}
-}
-
-/* Most elements have one dot, and nobody has removed them. */
-static inline bool
-stays(const Pair *p, const CvgItems *it, const CvgDead *dead)
-{
-	return !it->more && !cvg_mark_is_dead(dead, &p->names, &it->mark);
-}
-
-/* Everything behind the dotset. */
-static void
-merge_items(CvgReader a, CvgReader b, CvgBuf *out)
-{
-	CvgDead		dead_a;
-	CvgDead		dead_b;
-	Pair		p;
-
-	cvg_dead_load(&dead_a, a);
-	cvg_dead_load(&dead_b, b);
-	begin_pair(&p, a, b, out);
-	while (p.a.has || p.b.has)
-	{
-		int			c = !p.a.has ? 1 : !p.b.has ? -1 : cvg_slice_cmp(p.a.text, p.b.text);
-
-		if (c < 0 ? stays(&p, &p.a, &dead_b) : c == 0 && is_same_item(&p))
-			cvg_items_copy(&p.out, &p.a);
-		else if (c > 0 && stays(&p, &p.b, &dead_a))
-			cvg_items_copy(&p.out, &p.b);
-		else
-			merge_item(&p, c <= 0 ? p.a : no_item, c >= 0 ? p.b : no_item, &dead_a, &dead_b);
-		if (c <= 0)
-			cvg_items_next(&p.a);
-		if (c >= 0)
-			cvg_items_next(&p.b);
-	}
-	end_pair(&p);
-	pfree(dead_a.ranges);
-	pfree(dead_b.ranges);
-}
-
-static void
-causal_merge(CvgReader a, CvgReader b, CvgBuf *out)
-{
-	cvg_dotset_union(a, b, out);
-	merge_items(a, b, out);
-}
-
-/* Dots of an element of b that it does not have in a. */
-static void
-minus_item(Pair *p, CvgItems a, CvgItems b)
-{
-	for (; b.has_mark; cvg_items_next_mark(&b))
-	{
-		while (a.has_mark && cvg_mark_cmp(&a.mark, &b.mark) < 0)
-			cvg_items_next_mark(&a);
-		if (!a.has_mark || cvg_mark_cmp(&a.mark, &b.mark) != 0)
-			cvg_items_put(&p->out, b.text, &b.mark);
-	}
-}
-
-static void
-causal_delta(CvgReader old, CvgReader new, CvgBuf *out)
-{
-	Pair		p;
-
-	cvg_dotset_minus(new, old, out);
-	begin_pair(&p, old, new, out);
-	for (; p.b.has; cvg_items_next(&p.b))
-	{
-		int			c = -1;
-
-		while (p.a.has && (c = cvg_slice_cmp(p.a.text, p.b.text)) < 0)
-			cvg_items_next(&p.a);
-		if (!p.a.has || c != 0)
-			minus_item(&p, no_item, p.b);
-		else if (!is_same_item(&p))
-			minus_item(&p, p.a, p.b);
-	}
-	end_pair(&p);
+	pfree(c.head.ids);
 }
 
 static CvgStamp
 causal_latest(CvgReader r)
 {
 	CvgStamp	latest = cvg_dotset_latest(r);
-	CvgItemsHead head;
-	CvgSlice	element;
-	CvgMark		mark;
-	bool		more;
+	Cursor		c = open_cursor(cvg_causal_items(r));
 
-	cvg_items_head(&r, &head);
-	while (cvg_item_read(&r, &element))
-	{
-		do
-		{
-			more = cvg_mark_read(&r, head.base, &mark);
-			latest = Max(latest, mark.stamp);
-		} while (more);
-	}
+	for (; c.has; advance(&c))
+		latest = Max(latest, c.mark.dot.stamp);
+	pfree(c.head.ids);
 	return latest;
 }
 
-/* --- updates ------------------------------------------------------------------ */
+/* --- writing ------------------------------------------------------------- */
 
-/* The place of a replica among the names of a set, -1 if it is not there. */
-static int
-place_of(const CvgItemsHead *head, CvgSlice replica)
+static Writer
+begin_writing(Head head, CvgBuf *out)
 {
-	CvgReader	names = head->names;
-	int			i;
+	Writer		w = {head, cvg_array_alloc(head.n, sizeof(bool)), PG_INT64_MAX, out, out->len};
 
-	for (i = 0; i < head->nnames; i++)
-	{
-		if (cvg_slice_eq(cvg_get_slice(&names, CVG_MAX_REPLICA_ID), replica))
-			return i;
-	}
-	return -1;
+	cvg_put_varint(out, head.n);
+	for (int i = 0; i < head.n; i++)
+		cvg_put_slice(out, head.ids[i]);
+	cvg_put_varint(out, (uint64) head.base);
+	return w;
 }
 
-/* Past the elements before this one; false if it is there. */
-static bool
-find_place(CvgReader *r, CvgSlice element)
+static void
+put_code(CvgBuf *out, int replica, const CvgSetDot *mark, CvgStamp base)
 {
-	CvgReader	next = *r;
-	CvgSlice	other;
-	bool		present;
+	cvg_put_varint(out, (uint64) replica * CODE_REPLICA + (mark->remove ? CODE_REMOVE : 0));
+	cvg_put_varint(out, (uint64) (mark->dot.stamp - base));
+}
 
-	while (causal_next(&next, &other, &present))
+static inline void
+flush_run(Writer *w)
+{
+	cvg_put_bytes(w->out, w->run.data, w->run.len);
+	w->run = cvg_slice(NULL, 0);
+}
+
+static inline bool
+continues_entry(const Writer *w, CvgSlice element)
+{
+	return w->dot_size > 0 && cvg_slice_eq(w->element, element);
+}
+
+static inline void
+note_dot(Writer *w, CvgSlice element, int replica, CvgStamp stamp, size_t size)
+{
+	w->used[replica] = true;
+	w->smallest = Min(w->smallest, stamp);
+	w->element = element;
+	w->dot_size = size;
+}
+
+/* Append a dot of an element.  replica is its index in the writer's head, or -1 if not known. */
+static void
+put_dot(Writer *w, CvgSlice element, const CvgSetDot *mark, int replica)
+{
+	size_t		start;
+
+	flush_run(w);
+	if (continues_entry(w, element))
+		w->out->data[w->out->len - w->dot_size] |= CODE_MORE;
+	else
+		cvg_put_slice(w->out, element);
+	if (replica < 0)
+		replica = cvg_slices_find(w->head.ids, w->head.n, mark->dot.replica);
+	start = w->out->len;
+	put_code(w->out, replica, mark, w->head.base);
+	note_dot(w, element, replica, mark->dot.stamp, w->out->len - start);
+}
+
+/* Append a cursor's dot.  One of the two heads has all ids of the other. */
+static pg_attribute_always_inline void
+copy_dot(Writer *w, const Cursor *c)
+{
+	bool		same_ids = c->head.n == w->head.n;
+	const uint8 *entry = c->r.data + c->entry_at;
+
+	/* most elements have one dot, and follow the one that was copied last */
+	bool		in_run = w->run.len > 0 && w->run.data + w->run.len == entry;
+
+	if (!same_ids || c->head.base != w->head.base || !c->first || c->more ||
+		(!in_run && continues_entry(w, c->element)))
 	{
-		int			c = cvg_slice_cmp(other, element);
+		put_dot(w, c->element, &c->mark, same_ids ? c->replica : -1);
+		return;
+	}
+	if (!in_run)
+	{
+		flush_run(w);
+		w->run.data = entry;
+	}
+	w->run.len += c->r.pos - c->entry_at;
+	note_dot(w, c->element, c->replica, c->mark.dot.stamp, c->r.pos - c->dot_at);
+}
 
+/* Correct the head if need be.  Overwrites the array of ids that the writer was given. */
+static void
+finish_writing(Writer *w)
+{
+	Head		right = {w->head.ids, 0, w->smallest};
+
+	flush_run(w);
+	for (int i = 0; i < w->head.n; i++)
+	{
+		if (w->used[i])
+			right.ids[right.n++] = w->head.ids[i];
+	}
+	if (right.n == 0)
+		w->out->len = w->start;
+	else if (right.n < w->head.n || right.base > w->head.base)
+	{
+		CvgBuf		first = cvg_new_buf();
+		Cursor		c;
+		Writer		again;
+
+		cvg_put_bytes(&first, w->out->data + w->start, w->out->len - w->start);
+		w->out->len = w->start;
+		again = begin_writing(right, w->out);
+		for (c = open_cursor(cvg_reader_since(&first, 0)); c.has; advance(&c))
+			copy_dot(&again, &c);
+		finish_writing(&again);
+		pfree(c.head.ids);
+		cvg_buf_free(&first);
+	}
+	pfree(w->used);
+}
+
+/* --- merge and delta ----------------------------------------------------- */
+
+/* Append the head and entries of a merge, or with "delta" only the dots of b that a lacks. */
+static void
+combine(CvgReader ra, CvgReader rb, bool delta, CvgBuf *out)
+{
+	Cursor		a = open_cursor(cvg_causal_items(ra));
+	Cursor		b = open_cursor(cvg_causal_items(rb));
+	Head		head = {cvg_array_alloc((size_t) a.head.n + b.head.n, sizeof(CvgSlice))};
+	CvgDead		dead_a;
+	CvgDead		dead_b;
+	Writer		w;
+
+	memcpy(head.ids, a.head.ids, a.head.n * sizeof(CvgSlice));
+	memcpy(head.ids + a.head.n, b.head.ids, b.head.n * sizeof(CvgSlice));
+	head.n = cvg_slices_sort(head.ids, a.head.n + b.head.n);
+	head.base = a.head.base == 0 || (b.head.base > 0 && b.head.base < a.head.base) ? b.head.base : a.head.base;
+	w = begin_writing(head, out);
+	cvg_dead_load(&dead_a, ra);
+	cvg_dead_load(&dead_b, rb);
+	while (a.has || b.has)
+	{
+		int			c = cursor_cmp(&a, &b);
+
+		if (c > 0 && (delta || !cvg_is_dead(&dead_a, b.mark.dot)))
+			copy_dot(&w, &b);
+		else if (c <= 0 && !delta && (c == 0 || !cvg_is_dead(&dead_b, a.mark.dot)))
+			copy_dot(&w, &a);
+		if (c <= 0)
+			advance(&a);
 		if (c >= 0)
-			return c > 0;
-		*r = next;
+			advance(&b);
 	}
-	return true;
+	finish_writing(&w);
+	pfree(dead_a.ranges);
+	pfree(dead_b.ranges);
+	pfree(head.ids);
+	pfree(a.head.ids);
+	pfree(b.head.ids);
 }
+
+static void
+causal_merge(CvgReader a, CvgReader b, CvgBuf *out)
+{
+	cvg_dotset_union(a, b, out);
+	combine(a, b, false, out);
+}
+
+static void
+causal_delta(CvgReader old, CvgReader new, CvgBuf *out)
+{
+	cvg_dotset_minus(new, old, out);
+	combine(old, new, true, out);
+}
+
+/* --- updates ------------------------------------------------------------- */
 
 /*
  * Shortcut for a change of one element that is not in the set.  No dot dies, so
@@ -376,26 +458,30 @@ find_place(CvgReader *r, CvgSlice element)
  * Returns false if it is not that simple.
  */
 static bool
-put_between(CvgReader body, CvgDot dot, const CvgSetChange *change, bool dots,
-			CvgBuf *out)
+put_between(CvgReader body, CvgDot dot, const CvgSetChange *change, bool has_dot, CvgBuf *out)
 {
-	CvgReader	r = body;
-	CvgItemsHead head;
-	int			place;
+	CvgReader	r = cvg_causal_items(body);
+	Head		head = read_head(&r, true);
+	int			replica = cvg_slices_find(head.ids, head.n, dot.replica);
+	bool		named = replica < head.n && cvg_slice_eq(head.ids[replica], dot.replica);
+	CvgSlice	element;
+	bool		present;
+	int			c = -1;
 
-	cvg_items_head(&r, &head);
-	place = dots ? place_of(&head, dot.replica) : 0;
-	if (place < 0 || !find_place(&r, change->element))
+	pfree(head.ids);
+	if (has_dot && !named)
+		return false;
+	for (CvgReader next = r; causal_next(&next, &element, &present) && (c = cvg_slice_cmp(element, change->element)) < 0;)
+		r = next;
+	if (c == 0)
 		return false;
 	cvg_put_bytes(out, body.data + body.pos, r.pos - body.pos);
-	if (dots)
+	if (has_dot)
 	{
 		cvg_put_slice(out, change->element);
-		cvg_put_varint(out, (uint64) place * CVG_MARK_REPLICA +
-					   (change->remove ? CVG_MARK_REMOVE : 0));
-		cvg_put_varint(out, (uint64) (dot.stamp - head.base));
+		put_code(out, replica, &(CvgSetDot) {dot, change->remove}, head.base);
 	}
-	cvg_put_bytes(out, r.data + r.pos, r.len - r.pos);
+	cvg_print_slice(out, cvg_reader_rest(r));
 	return true;
 }
 
@@ -403,77 +489,49 @@ put_between(CvgReader body, CvgDot dot, const CvgSetChange *change, bool dots,
 static bool
 next_live(void *arg, CvgDot *dot)
 {
-	CvgItems   *it = arg;
+	Cursor	   *c = arg;
 
-	if (it->has && !it->has_mark)
-		cvg_items_next(it);
-	if (!it->has)
+	if (!c->has)
 		return false;
-	*dot = cvg_mark_dot(it->names, &it->mark);
-	cvg_items_next_mark(it);
+	*dot = c->mark.dot;
+	advance(c);
 	return true;
-}
-
-/* The dots that some elements, sorted, have; or all, if changes is NULL. */
-static void
-find_dots(CvgItems it, const CvgSetChange *changes, int n, CvgBuf *dots)
-{
-	CvgDot		dot;
-	int			k = 0;
-
-	while (it.has && (changes == NULL || k < n))
-	{
-		int			c = changes == NULL ? 0 : cvg_slice_cmp(changes[k].element, it.text);
-
-		for (; c == 0 && it.has_mark; cvg_items_next_mark(&it))
-		{
-			dot = cvg_mark_dot(it.names, &it.mark);
-			cvg_put_bytes(dots, &dot, sizeof(dot));
-		}
-		if (c <= 0)
-			k++;
-		if (c >= 0)
-			cvg_items_next(&it);
-	}
 }
 
 /* Append the set after some changes, or without any elements if changes is NULL. */
 static void
 update(CvgReader r, CvgDot dot, const CvgSetChange *changes, int n, CvgBuf *out)
 {
-	CvgReader	items = r;
-	CvgReader	added;
-	CvgItemsHead head;
-	CvgNames	names;
-	CvgNames	own = {&dot.replica, 1};
-	CvgItems	it;
-	CvgItemsWriter w;
-	CvgBuf		dead;
-	CvgBuf		small;
+	Cursor		old = open_cursor(cvg_causal_items(r));
+	CvgBuf		dying = cvg_new_buf();
+	CvgBuf		small = cvg_new_buf();
+	Writer		w;
+	int			k = 0;
 
-	cvg_items_head(&items, &head);
-	cvg_names_join(&head, NULL, &names);
-	cvg_items_begin(&it, items, &head, &names);
-	cvg_buf_init(&dead);
-	cvg_buf_init(&small);
-	find_dots(it, changes, n, &dead);
-	cvg_dotset_of((CvgDot *) dead.data, (int) (dead.len / sizeof(CvgDot)), &small);
-	cvg_items_write(&w, &own, dot.stamp, &small);
-	for (int k = 0; k < n; k++)
+	for (Cursor c = old; c.has && (changes == NULL || k < n);)
 	{
-		CvgMark		mark = {dot.stamp + k, 0, changes[k].remove};
+		int			order = changes == NULL ? 0 : cvg_slice_cmp(changes[k].element, c.element);
 
-		if (!mark.remove || cvg_crdt_tag(&r) == CVG_CRDT_RWSET)
-			cvg_items_put(&w, changes[k].element, &mark);
+		if (order == 0)
+			cvg_put_bytes(&dying, &c.mark.dot, sizeof(CvgDot));
+		if (order >= 0)
+			advance(&c);
+		else
+			k++;
 	}
-	cvg_items_finish(&w);
-	cvg_reader_init(&added, cvg_buf_slice(&small));
-	cvg_dotset_add(r, added, next_live, &it, out);
-	merge_items(r, added, out);
+	cvg_dotset_of((CvgDot *) dying.data, (int) (dying.len / sizeof(CvgDot)), &small);
+	w = begin_writing((Head) {&dot.replica, 1, dot.stamp}, &small);
+	for (k = 0; k < n; k++)
+	{
+		if (!changes[k].remove || cvg_crdt_tag(&r) == CVG_CRDT_RWSET)
+			put_dot(&w, changes[k].element, &(CvgSetDot) {{dot.replica, dot.stamp + k}, changes[k].remove}, 0);
+	}
+	finish_writing(&w);
+	cvg_dotset_add(r, cvg_reader_since(&small, 0), next_live, &old, out);
+	combine(r, cvg_reader_since(&small, 0), false, out);
 	cvg_buf_free(&small);
-	cvg_buf_free(&dead);
-	pfree(it.places);
-	pfree(names.ids);
+	cvg_buf_free(&dying);
+	pfree(old.head.ids);
 }
 
 static void
@@ -491,45 +549,32 @@ causal_reset(CvgReader r, CvgBuf *out)
 	update(r, CVG_NO_DOT, NULL, 0, out);
 }
 
-/* --- text ----------------------------------------------------------------------- */
+/* --- text ---------------------------------------------------------------- */
 
-static void
-print_marks(CvgItems it, CvgBuf *out)
-{
-	for (; it.has_mark; cvg_items_next_mark(&it))
-	{
-		cvg_put_u8(out, ' ');
-		cvg_print_dot(out, it.names->ids[it.mark.replica], it.mark.stamp);
-		if (it.mark.remove)
-			cvg_print_string(out, " -");
-	}
-}
-
+/* Print the elements that are present, or the removed ones; returns whether there are others. */
 static bool
-is_present(CvgItems it)
-{
-	while (it.has_mark && !it.mark.remove)
-		cvg_items_next_mark(&it);
-	return !it.has_mark;
-}
-
-/* One of the two lists; returns whether the other has elements. */
-static bool
-print_list(CvgItems it, bool wanted, CvgBuf *out)
+print_list(Cursor c, bool wanted, CvgBuf *out)
 {
 	bool		others = false;
+	bool		present = true;
 
 	cvg_put_u8(out, '{');
-	for (; it.has; cvg_items_next(&it))
+	for (; c.has; advance(&c))
 	{
-		if (is_present(it) != wanted)
+		CvgReader	entry = {c.r.data, c.r.len, c.entry_at};
+
+		if (c.first && causal_next(&entry, &c.element, &present) && present == wanted)
 		{
-			others = true;
-			continue;
+			cvg_print_comma(out);
+			cvg_print_text(out, c.element);
 		}
-		cvg_print_comma(out);
-		cvg_print_text(out, it.text);
-		print_marks(it, out);
+		others |= present != wanted;
+		if (present != wanted)
+			continue;
+		cvg_put_u8(out, ' ');
+		cvg_print_dot(out, c.mark.dot.replica, c.mark.dot.stamp);
+		if (c.mark.remove)
+			cvg_print_string(out, " -");
 	}
 	cvg_put_u8(out, '}');
 	return others;
@@ -538,128 +583,57 @@ print_list(CvgItems it, bool wanted, CvgBuf *out)
 static void
 causal_print(CvgReader r, CvgBuf *out)
 {
-	CvgReader	dead = r;
-	CvgItemsHead head;
-	CvgNames	names;
-	CvgItems	it;
+	Cursor		c = open_cursor(cvg_causal_items(r));
 
-	cvg_items_head(&r, &head);
-	cvg_names_join(&head, NULL, &names);
-	cvg_items_begin(&it, r, &head, &names);
-	if (print_list(it, true, out))
+	if (print_list(c, true, out))
 	{
 		cvg_print_string(out, " removed ");
-		(void) print_list(it, false, out);
+		(void) print_list(c, false, out);
 	}
-	if (head.dead.len == 1 && !it.has)
+	if (cvg_reader_rest(r).len == 1)
 		cvg_print_string(out, " seen {}");
-	cvg_dotset_print(dead, out);
-	pfree(it.places);
-	pfree(names.ids);
+	cvg_dotset_print(r, out);
+	pfree(c.head.ids);
 }
 
-/* A dot as it stands in a text. */
-typedef struct ScannedDot
-{
-	CvgDot		dot;
-	bool		remove;
-	int			element;		/* index of the element it follows */
-} ScannedDot;
-
-typedef struct ScannedDots
-{
-	ScannedDot *dots;
-	int			n;
-	int			size;
-	int			elements;
-	bool		removes;
-} ScannedDots;
-
-/* The dots behind one element: one or more. */
+/* An element must be in the list that its dots say.  Anything else that is wrong is found by the check. */
 static void
-scan_dots(CvgScanner *s, void *arg)
+put_scanned(CvgScanner *s, const CvgScannedSet *set, CvgBuf *out)
 {
-	ScannedDots *scan = arg;
+	CvgSlice   *ids = cvg_array_alloc(set->ndots, sizeof(CvgSlice));
+	Writer		w;
 
-	do
+	for (int k = 0; k < set->ndots; k++)
+		ids[k] = set->dots[k].dot.replica;
+	w = begin_writing((Head) {ids, cvg_slices_sort(ids, set->ndots), 0}, out);
+	for (int i = 0; i < set->n; i++)
 	{
-		ScannedDot *d = CVG_PUSH(scan->dots, scan->n, scan->size);
-
-		d->dot.replica = cvg_scan_id(s);
-		d->dot.stamp = cvg_scan_at_stamp(s);
-		d->remove = scan->removes && cvg_scan_char(s, '-');
-		d->element = scan->elements;
-	} while (cvg_scan_in_item(s));
-	scan->elements++;
-}
-
-static int
-scanned_cmp(const void *a, const void *b)
-{
-	const ScannedDot *x = a;
-	const ScannedDot *y = b;
-	int			c = cvg_dot_id_cmp(x->dot, y->dot);
-
-	return c != 0 ? c : (int) x->remove - (int) y->remove;
-}
-
-/*
- * The set of what was scanned.  An element must be in the list that its dots
- * say; anything else that is wrong is found by the check.
- */
-static void
-put_scanned(CvgScanner *s, const CvgScannedSet *elements,
-			const ScannedDots *scan, CvgBuf *out)
-{
-	int		   *first = cvg_array_alloc(elements->n, sizeof(int));
-	CvgNames	names = {cvg_array_alloc(scan->n, sizeof(CvgSlice))};
-	CvgItemsWriter w;
-	int			i;
-	int			k;
-
-	for (k = 0; k < scan->n; k++)
-		names.ids[k] = scan->dots[k].dot.replica;
-	names.n = cvg_slices_sort(names.ids, scan->n);
-	cvg_items_write(&w, &names, 0, out);
-	first[elements->n] = scan->n;
-	for (k = scan->n - 1; k >= 0; k--)
-		first[scan->dots[k].element] = k;
-	for (i = 0; i < elements->n; i++)
-	{
-		const CvgScannedElement *e = &elements->elements[i];
-		int			end = first[e->index + 1];
+		const CvgScannedElement *e = &set->elements[i];
 		bool		removed = false;
 
-		k = first[e->index];
-		qsort(&scan->dots[k], end - k, sizeof(ScannedDot), scanned_cmp);
-		for (; k < end; k++)
+		qsort(&set->dots[e->first_dot], e->end_dot - e->first_dot, sizeof(CvgSetDot), mark_cmp);
+		for (int k = e->first_dot; k < e->end_dot; k++)
 		{
-			const ScannedDot *d = &scan->dots[k];
-			CvgMark		mark = {d->dot.stamp, cvg_slices_find(names.ids, names.n, d->dot.replica), d->remove};
-
-			cvg_items_put(&w, e->text, &mark);
-			removed = removed || mark.remove;
+			put_dot(&w, e->text, &set->dots[k], -1);
+			removed |= set->dots[k].remove;
 		}
 		if (removed != e->removed)
 			(void) cvg_scan_fail(s, CVG_E_MALFORMED, e->at);
 	}
-	cvg_items_finish(&w);
-	pfree(names.ids);
-	pfree(first);
+	finish_writing(&w);
+	pfree(ids);
 }
 
 static void
 causal_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	ScannedDots scan = {palloc(sizeof(ScannedDot) * 16), 0, 16, 0, ops->set->remove_has_dot};
-	CvgScannedSet elements;
+	CvgScannedSet set;
 
-	if (cvg_set_scan(s, &elements, scan.removes, scan_dots, &scan) && !cvg_dotset_scan(s, out) && elements.n == 0)
+	if (cvg_set_scan(ops->set, s, &set) && !cvg_dotset_scan(s, out) && set.n == 0)
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
 	if (cvg_scan_ok(s))
-		put_scanned(s, &elements, &scan, out);
-	cvg_set_scan_free(&elements);
-	pfree(scan.dots);
+		put_scanned(s, &set, out);
+	cvg_set_scan_free(&set);
 }
 
 #define CAUSAL_SET \

@@ -61,50 +61,32 @@ cvg_dummy_dots(void)
 	return (CvgDotSupply) {next_dummy, 0};
 }
 
-/* The type of a valid value. */
-static const CvgCrdtOps *
-ops_of(CvgSlice value)
-{
-	Assert(value.len >= CVG_CRDT_HEADER);
-	Assert(cvg_crdt_ops(value.data[1]) != NULL);
-	return cvg_crdt_ops(value.data[1]);
-}
-
 void
 cvg_crdt_put_header(const CvgCrdtOps *ops, CvgBuf *out)
 {
-	cvg_put_u8(out, CVG_CRDT_VERSION);
-	cvg_put_u8(out, (uint8) ops->tag);
-	cvg_put_u8(out, 0);
+	cvg_put_bytes(out, ops->bottom.data, CVG_CRDT_HEADER);
 }
 
 void
 cvg_crdt_put_header_of(CvgSlice value, CvgBuf *out)
 {
-	cvg_crdt_put_header(ops_of(value), out);
+	cvg_crdt_put_header(cvg_crdt_ops_of(value), out);
 	if (cvg_crdt_is_made(value))
 		out->data[out->len - 1] = CVG_CRDT_MADE;
-}
-
-static void
-put_body(CvgSlice value, CvgBuf *out)
-{
-	cvg_print_slice(out, cvg_slice(value.data + CVG_CRDT_HEADER,
-								   value.len - CVG_CRDT_HEADER));
 }
 
 void
 cvg_crdt_put_unflagged(CvgSlice value, CvgBuf *out)
 {
-	cvg_crdt_put_header(ops_of(value), out);
-	put_body(value, out);
+	cvg_crdt_put_header(cvg_crdt_ops_of(value), out);
+	cvg_print_slice(out, cvg_reader_rest(cvg_crdt_body(value)));
 }
 
 CvgStatus
 cvg_crdt_put_unchanged(CvgSlice value, CvgBuf *out)
 {
 	cvg_crdt_put_header_of(value, out);
-	put_body(value, out);
+	cvg_print_slice(out, cvg_reader_rest(cvg_crdt_body(value)));
 	return CVG_OK;
 }
 
@@ -118,10 +100,7 @@ cvg_crdt_finish(CvgStatus status, size_t start, CvgBuf *out)
 	return status;
 }
 
-/*
- * Everything that other functions rely on is checked: header, size, and the
- * body by its type, to the last byte.
- */
+/* Checks all that other functions rely on: size, header, and the body to its last byte. */
 CvgStatus
 cvg_crdt_validate(const CvgCrdtOps *ops, CvgSlice value, CvgError *err)
 {
@@ -154,10 +133,10 @@ cvg_crdt_bottom(const CvgCrdtOps *ops, CvgBuf *out)
 CvgStatus
 cvg_crdt_merge(CvgSlice a, CvgSlice b, CvgBuf *out)
 {
-	const CvgCrdtOps *ops = ops_of(a);
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(a);
 	size_t		start = out->len;
 
-	Assert(ops == ops_of(b));
+	Assert(ops == cvg_crdt_ops_of(b));
 	cvg_buf_grow(out, Max(a.len, b.len));
 	/* the result is flagged only if both are */
 	cvg_crdt_put_header_of(cvg_crdt_is_made(a) ? b : a, out);
@@ -165,22 +144,24 @@ cvg_crdt_merge(CvgSlice a, CvgSlice b, CvgBuf *out)
 	return cvg_crdt_finish(CVG_OK, start, out);
 }
 
-static inline bool
-trim(const CvgCrdtOps *ops, CvgSlice *a, CvgSlice *b, CvgBuf *small)
+void
+cvg_crdt_put_merged(CvgSlice a, CvgSlice b, CvgBuf *out)
 {
-	return ops->trim != NULL && ops->trim(a, b, small);
+	cvg_crdt_put_header(cvg_crdt_ops_of(a), out);
+	cvg_crdt_ops_of(a)->merge(cvg_crdt_body(a), cvg_crdt_body(b), out);
 }
 
 CvgStatus
 cvg_crdt_delta(CvgSlice old, CvgSlice new, CvgBuf *out)
 {
-	const CvgCrdtOps *ops = ops_of(old);
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(old);
 	size_t		start = out->len;
 	CvgBuf		small;
 
-	Assert(ops == ops_of(new));
+	Assert(ops == cvg_crdt_ops_of(new));
 	cvg_buf_init(&small);
-	(void) trim(ops, &old, &new, &small);
+	if (ops->trim != NULL)
+		(void) ops->trim(&old, &new, &small);
 	cvg_crdt_put_header(ops, out);
 	ops->delta(cvg_crdt_body(old), cvg_crdt_body(new), out);
 	cvg_buf_free(&small);
@@ -218,12 +199,12 @@ CvgStatus
 cvg_crdt_assign(CvgSlice old, CvgSlice new, bool plain, CvgDotSupply *dots,
 				CvgBuf *out)
 {
-	const CvgCrdtOps *ops = ops_of(old);
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(old);
 	size_t		start = out->len;
 	CvgStamp	latest;
 	CvgStatus	status;
 
-	Assert(ops == ops_of(new));
+	Assert(ops == cvg_crdt_ops_of(new));
 
 	/* a column of a table that was not replicated can hold a value with flags */
 	plain = plain || (cvg_crdt_is_made(new) && !cvg_crdt_is_made(old));
@@ -250,24 +231,21 @@ cvg_crdt_assign(CvgSlice old, CvgSlice new, bool plain, CvgDotSupply *dots,
 CvgStamp
 cvg_crdt_latest(CvgSlice value)
 {
-	const CvgCrdtOps *ops = ops_of(value);
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(value);
 
 	return ops->latest != NULL ? ops->latest(cvg_crdt_body(value)) : 0;
 }
 
 /* Does a merge equal this value?  A trimmed one must be made canonical first. */
 static bool
-is_merged(const CvgCrdtOps *ops, CvgSlice merged, CvgSlice value, bool trimmed)
+is_merged(const CvgBuf *merged, CvgSlice value, bool trimmed)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 	bool		result;
 
-	if (!trimmed)
-		return cvg_crdt_eq(merged, value);
-	cvg_buf_init(&buf);
-	cvg_crdt_put_header(ops, &buf);
-	ops->merge(cvg_crdt_body(value), cvg_crdt_body(value), &buf);
-	result = cvg_slice_eq(merged, cvg_buf_slice(&buf));
+	if (trimmed)
+		cvg_crdt_put_merged(value, value, &buf);
+	result = cvg_crdt_eq(cvg_buf_slice(merged), trimmed ? cvg_buf_slice(&buf) : value);
 	cvg_buf_free(&buf);
 	return result;
 }
@@ -276,26 +254,20 @@ is_merged(const CvgCrdtOps *ops, CvgSlice merged, CvgSlice value, bool trimmed)
 CvgOrder
 cvg_crdt_compare(CvgSlice a, CvgSlice b)
 {
-	const CvgCrdtOps *ops = ops_of(a);
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(a);
 	CvgBuf		small;
-	CvgBuf		buf;
-	CvgSlice	merged;
-	CvgOrder	order = CVG_CONCURRENT;
+	CvgBuf		merged;
+	CvgOrder	order;
 	bool		trimmed;
 
 	if (cvg_crdt_eq(a, b))
 		return CVG_EQUAL;
 	cvg_buf_init(&small);
-	cvg_buf_init(&buf);
-	trimmed = trim(ops, &a, &b, &small);
-	cvg_crdt_put_header(ops, &buf);
-	ops->merge(cvg_crdt_body(a), cvg_crdt_body(b), &buf);
-	merged = cvg_buf_slice(&buf);
-	if (is_merged(ops, merged, b, trimmed))
-		order = CVG_BEFORE;
-	else if (is_merged(ops, merged, a, trimmed))
-		order = CVG_AFTER;
-	cvg_buf_free(&buf);
+	cvg_buf_init(&merged);
+	trimmed = ops->trim != NULL && ops->trim(&a, &b, &small);
+	cvg_crdt_put_merged(a, b, &merged);
+	order = is_merged(&merged, b, trimmed) ? CVG_BEFORE : is_merged(&merged, a, trimmed) ? CVG_AFTER : CVG_CONCURRENT;
+	cvg_buf_free(&merged);
 	cvg_buf_free(&small);
 	return order;
 }
@@ -303,7 +275,7 @@ cvg_crdt_compare(CvgSlice a, CvgSlice b)
 CvgStatus
 cvg_crdt_reset(CvgSlice value, CvgBuf *out)
 {
-	const CvgCrdtOps *ops = ops_of(value);
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(value);
 	size_t		start = out->len;
 
 	if (ops->reset == NULL)
@@ -316,12 +288,12 @@ cvg_crdt_reset(CvgSlice value, CvgBuf *out)
 void
 cvg_crdt_print(CvgSlice value, CvgBuf *out)
 {
-	ops_of(value)->print(cvg_crdt_body(value), out);
+	cvg_crdt_ops_of(value)->print(cvg_crdt_body(value), out);
 }
 
 /*
- * What is not canonical in a text (order, duplicates, zeros) is found by
- * the same check that bytes go through; the place is then the form's start.
+ * The check for bytes also finds what is not canonical in a text (order,
+ * duplicates, zeros).  Such errors are reported at the start of the value.
  */
 void
 cvg_crdt_scan(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
@@ -377,7 +349,7 @@ cvg_crdt_parse_plain(const CvgCrdtOps *ops, CvgSlice text, CvgDotSupply *dots,
 void
 cvg_crdt_print_plain(CvgSlice value, CvgBuf *out)
 {
-	cvg_crdt_ops(value.data[1])->print_json(value, out);
+	cvg_crdt_ops_of(value)->print_json(value, out);
 }
 
 CvgStatus

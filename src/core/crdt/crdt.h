@@ -114,15 +114,9 @@ struct CvgDotSupply
 extern CvgDotSupply cvg_dummy_dots(void);
 
 static inline CvgDot
-cvg_next_dots(CvgDotSupply *supply, int n)
-{
-	return supply->next(supply, n);
-}
-
-static inline CvgDot
 cvg_next_dot(CvgDotSupply *supply)
 {
-	return cvg_next_dots(supply, 1);
+	return supply->next(supply, 1);
 }
 
 /*
@@ -209,6 +203,9 @@ extern const CvgCrdtOps cvg_ormap_ops, cvg_cart_ops, cvg_document_ops;
 
 /* By tag; NULL if no type has it. */
 extern const CvgCrdtOps *cvg_crdt_ops(uint8 tag);
+
+/* The type of a valid value. */
+#define cvg_crdt_ops_of(value)	cvg_crdt_ops((value).data[1])
 
 /* By type name; NULL if there is none. */
 extern const CvgCrdtOps *cvg_crdt_ops_by_name(CvgSlice name);
@@ -308,21 +305,60 @@ extern void cvg_crdt_put_header(const CvgCrdtOps *ops, CvgBuf *out);
 extern void cvg_crdt_put_header_of(CvgSlice value, CvgBuf *out);
 extern CvgStatus cvg_crdt_finish(CvgStatus status, size_t start, CvgBuf *out);
 
+/* Append a merge without flags, however large it is. */
+extern void cvg_crdt_put_merged(CvgSlice a, CvgSlice b, CvgBuf *out);
+
 /* Reader of the body of a valid value. */
 static inline CvgReader
 cvg_crdt_body(CvgSlice value)
 {
-	CvgReader	r;
-
-	cvg_reader_init(&r, value);
-	(void) cvg_get_bytes(&r, CVG_CRDT_HEADER);
-	return r;
+	return (CvgReader) {value.data, value.len, CVG_CRDT_HEADER};
 }
+
+/* Reader of what was appended to a buffer from start on. */
+static inline CvgReader
+cvg_reader_since(const CvgBuf *buf, size_t start)
+{
+	return (CvgReader) {buf->data + start, buf->len - start};
+}
+
+static inline CvgSlice
+cvg_reader_rest(CvgReader r)
+{
+	return cvg_slice(r.data + r.pos, r.len - r.pos);
+}
+
+static inline bool
+cvg_reader_has_more(const CvgReader *r)
+{
+	return cvg_reader_ok(r) && !cvg_reader_at_end(r);
+}
+
+static inline CvgBuf
+cvg_new_buf(void)
+{
+	CvgBuf		buf;
+
+	cvg_buf_init(&buf);
+	return buf;
+}
+
+/* -1, 0 or 1 for two numbers. */
+#define CVG_SIGN_OF(a, b)	(((a) > (b)) - ((a) < (b)))
 
 static inline CvgCrdtTag
 cvg_crdt_tag(const CvgReader *body)
 {
 	return (CvgCrdtTag) body->data[1];
+}
+
+/* id@stamp */
+static inline CvgDot
+cvg_scan_dot(CvgScanner *s)
+{
+	CvgSlice	id = cvg_scan_id(s);
+
+	return (CvgDot) {id, cvg_scan_at_stamp(s)};
 }
 
 /* A stamp or 0 as a varint. */

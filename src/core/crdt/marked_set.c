@@ -45,13 +45,8 @@ marked_check(CvgReader *r)
 	CvgSlice	element;
 	bool		present;
 
-	while (next_entry(r, &element, &present))
-	{
-		if (!cvg_set_check_element(r, element, &previous))
-			return;
-		if (!present && cvg_crdt_tag(r) == CVG_CRDT_GSET)
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-	}
+	while (next_entry(r, &element, &present) && cvg_set_check_element(r, element, &previous))
+		cvg_reader_fail_if(r, !present && cvg_crdt_tag(r) == CVG_CRDT_GSET, CVG_E_MALFORMED);
 }
 
 static void
@@ -153,17 +148,12 @@ marked_print(CvgReader r, CvgBuf *out)
 static void
 marked_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	bool		can_remove = ops->set->can_remove;
 	CvgScannedSet set;
-	int			i;
 
-	if (cvg_set_scan(s, &set, can_remove, NULL, NULL))
-	{
-		if (can_remove && !set.has_removed)
-			(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
-		for (i = 0; i < set.n; i++)
-			put_entry(out, set.elements[i].text, !set.elements[i].removed);
-	}
+	if (cvg_set_scan(ops->set, s, &set) && ops->set->can_remove && !set.has_removed)
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
+	for (int i = 0; i < set.n && cvg_scan_ok(s); i++)
+		put_entry(out, set.elements[i].text, !set.elements[i].removed);
 	cvg_set_scan_free(&set);
 }
 

@@ -11,25 +11,10 @@
 
 #include "core/base/json.h"
 
-const CvgSetOps *
-cvg_set_ops(uint8 tag)
-{
-	return cvg_crdt_ops(tag)->set;
-}
-
-static const CvgSetOps *
-ops_of(CvgSlice set)
-{
-	const CvgSetOps *ops = cvg_set_ops(set.data[1]);
-
-	Assert(ops != NULL);
-	return ops;
-}
-
 CvgSetIter
 cvg_set_iter(CvgSlice set)
 {
-	CvgSetIter	it = {ops_of(set), cvg_crdt_body(set), NULL, 0};
+	CvgSetIter	it = {cvg_crdt_ops_of(set)->set, cvg_crdt_body(set), NULL, 0};
 
 	if (it.ops->begin != NULL)
 		it.ops->begin(&it.reader);
@@ -81,48 +66,36 @@ cvg_set_has(CvgSlice set, CvgSlice element)
 	return cvg_set_covers(cvg_set_iter(set), cvg_elements_iter(&element, 1));
 }
 
-bool
-cvg_set_covers(CvgSetIter a, CvgSetIter b)
+/* Does a have all elements of b, or any of them? */
+static bool
+has_elements(CvgSetIter a, CvgSetIter b, bool all)
 {
 	CvgSlice	ea;
 	CvgSlice	eb;
+	bool		has_a = cvg_set_next(&a, &ea);
 
 	while (cvg_set_next(&b, &eb))
 	{
-		int			c;
-
-		do
-		{
-			if (!cvg_set_next(&a, &ea))
-				return false;
-			c = cvg_slice_cmp(ea, eb);
-		} while (c < 0);
-		if (c > 0)
+		while (has_a && cvg_slice_cmp(ea, eb) < 0)
+			has_a = cvg_set_next(&a, &ea);
+		if (!has_a)
 			return false;
+		if (cvg_slice_eq(ea, eb) != all)
+			return !all;
 	}
-	return true;
+	return all;
+}
+
+bool
+cvg_set_covers(CvgSetIter a, CvgSetIter b)
+{
+	return has_elements(a, b, true);
 }
 
 bool
 cvg_set_overlaps(CvgSetIter a, CvgSetIter b)
 {
-	CvgSlice	ea;
-	CvgSlice	eb;
-	bool		has_a = cvg_set_next(&a, &ea);
-	bool		has_b = cvg_set_next(&b, &eb);
-
-	while (has_a && has_b)
-	{
-		int			c = cvg_slice_cmp(ea, eb);
-
-		if (c == 0)
-			return true;
-		if (c < 0)
-			has_a = cvg_set_next(&a, &ea);
-		else
-			has_b = cvg_set_next(&b, &eb);
-	}
-	return false;
+	return has_elements(a, b, false);
 }
 
 /* --- changes ------------------------------------------------------------- */
@@ -130,7 +103,7 @@ cvg_set_overlaps(CvgSetIter a, CvgSetIter b)
 bool
 cvg_set_needs_dots(CvgSlice set, const CvgSetChange *changes, int n)
 {
-	const CvgSetOps *ops = ops_of(set);
+	const CvgSetOps *ops = cvg_crdt_ops_of(set)->set;
 	int			i;
 
 	for (i = 0; i < n; i++)
@@ -145,7 +118,7 @@ CvgStatus
 cvg_set_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
 			   CvgBuf *out)
 {
-	const CvgSetOps *ops = ops_of(set);
+	const CvgSetOps *ops = cvg_crdt_ops_of(set)->set;
 	size_t		start = out->len;
 	int			i;
 
@@ -175,59 +148,33 @@ cvg_set_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
 	return cvg_crdt_finish(CVG_OK, start, out);
 }
 
-CvgStatus
-cvg_set_update(CvgSlice set, CvgDot dot, const CvgSlice *elements, int n,
-			   bool remove, CvgBuf *out)
+/* Add the missing elements and remove the surplus ones; the rest is not touched. */
+static CvgStatus
+change_to(CvgSlice set, CvgSetIter new, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgSetChange *changes = palloc(sizeof(CvgSetChange) * (n + 1));
-	CvgStatus	status;
-	int			i;
-
-	for (i = 0; i < n; i++)
-	{
-		changes[i].element = elements[i];
-		changes[i].remove = remove;
-	}
-	status = cvg_set_change(set, dot, changes, n, out);
-	pfree(changes);
-	return status;
-}
-
-/* The changes that turn one set into another; palloc'ed. */
-static CvgSetChange *
-find_changes(CvgSetIter old, CvgSetIter new, int *n)
-{
+	CvgSetIter	old = cvg_set_iter(set);
+	int			n = 0;
 	int			max = 0;
 	CvgSetChange *changes = cvg_array_reserve(NULL, 0, &max, 0, sizeof(CvgSetChange));
 	CvgSlice	is;
 	CvgSlice	want;
 	bool		has_is = cvg_set_next(&old, &is);
 	bool		has_want = cvg_set_next(&new, &want);
+	CvgStatus	status;
 
-	*n = 0;
 	while (has_is || has_want)
 	{
 		int			c = !has_is ? 1 : !has_want ? -1 : cvg_slice_cmp(is, want);
 
 		if (c != 0)
-			*CVG_PUSH(changes, *n, max) = (CvgSetChange) {c < 0 ? is : want, c < 0};
+			*CVG_PUSH(changes, n, max) = (CvgSetChange) {c < 0 ? is : want, c < 0};
 		if (c <= 0)
 			has_is = cvg_set_next(&old, &is);
 		if (c >= 0)
 			has_want = cvg_set_next(&new, &want);
 	}
-	return changes;
-}
-
-/* Add the missing elements and remove the surplus ones; the rest is not touched. */
-static CvgStatus
-change_to(CvgSlice set, CvgSetIter wanted, CvgDotSupply *dots, CvgBuf *out)
-{
-	int			n;
-	CvgSetChange *changes = find_changes(cvg_set_iter(set), wanted, &n);
-	CvgDot		dot = cvg_set_needs_dots(set, changes, n) ? cvg_next_dots(dots, n) : CVG_NO_DOT;
-	CvgStatus	status = cvg_set_change(set, dot, changes, n, out);
-
+	status = cvg_set_change(set, cvg_set_needs_dots(set, changes, n) ? dots->next(dots, n) : CVG_NO_DOT,
+							changes, n, out);
 	pfree(changes);
 	return status;
 }
@@ -255,33 +202,27 @@ cvg_set_check_element(CvgReader *r, CvgSlice bytes, CvgSlice *previous)
 	return cvg_reader_ok(r);
 }
 
+/* Read a list in brackets: each element with the given function, then its dots if ops has any. */
 static void
-begin_scanned(CvgScannedSet *set)
+scan_list(const CvgSetOps *ops, CvgScanner *s, const char *brackets, void (*scan) (CvgScanner *s, CvgBuf *out),
+		  CvgScannedSet *set)
 {
-	memset(set, 0, sizeof(*set));
-	cvg_buf_init(&set->texts);
-}
-
-/* Read an element with the given function. */
-static void
-scan_element(CvgScanner *s, CvgScannedSet *set, bool removed, void (*scan) (CvgScanner *s, CvgBuf *out))
-{
-	CvgScannedElement e = {.removed = removed, .index = set->n, .offset = set->texts.len, .at = cvg_scan_spaces(s)};
-
-	scan(s, &set->texts);
-	e.text.len = set->texts.len - e.offset;
-	*CVG_PUSH(set->elements, set->n, set->size) = e;
-}
-
-static void
-scan_list(CvgScanner *s, CvgScannedSet *set, bool removed,
-		  void (*more) (CvgScanner *s, void *arg), void *arg)
-{
-	cvg_scan_each(s, '{', '}')
+	cvg_scan_each(s, brackets[0], brackets[1])
 	{
-		scan_element(s, set, removed, cvg_scan_text);
-		if (more != NULL && cvg_scan_ok(s))
-			more(s, arg);
+		CvgScannedElement *e = CVG_PUSH(set->elements, set->n, set->max);
+		size_t		start = set->texts.len;
+
+		*e = (CvgScannedElement) {.removed = set->has_removed, .at = cvg_scan_spaces(s), .first_dot = set->ndots};
+		scan(s, &set->texts);
+		e->text.len = set->texts.len - start;
+		for (bool more = ops != NULL && ops->add_has_dot; more; more = cvg_scan_in_item(s))
+		{
+			CvgSetDot  *d = CVG_PUSH(set->dots, set->ndots, set->max_dots);
+
+			d->dot = cvg_scan_dot(s);
+			d->remove = ops->remove_has_dot && cvg_scan_char(s, '-');
+		}
+		e->end_dot = set->ndots;
 	}
 }
 
@@ -292,27 +233,26 @@ scanned_qsort_cmp(const void *a, const void *b)
 	const CvgScannedElement *y = b;
 	int			c = cvg_slice_cmp(x->text, y->text);
 
-	return c != 0 ? c : (x->index < y->index ? -1 : 1);
+	return c != 0 ? c : CVG_SIGN_OF(x->at, y->at);
 }
 
 bool
-cvg_set_scan(CvgScanner *s, CvgScannedSet *set, bool can_remove,
-			 void (*more) (CvgScanner *s, void *arg), void *arg)
+cvg_set_scan(const CvgSetOps *ops, CvgScanner *s, CvgScannedSet *set)
 {
-	int			i;
+	size_t		offset = 0;
 
-	begin_scanned(set);
-	scan_list(s, set, false, more, arg);
-	set->has_removed = can_remove && cvg_scan_word(s, "removed");
+	*set = (CvgScannedSet) {.texts = cvg_new_buf()};
+	scan_list(ops, s, "{}", cvg_scan_text, set);
+	set->has_removed = ops->can_remove && cvg_scan_word(s, "removed");
 	if (set->has_removed)
-		scan_list(s, set, true, more, arg);
+		scan_list(ops, s, "{}", cvg_scan_text, set);
 	if (!cvg_scan_ok(s))
 		return false;
-	for (i = 0; i < set->n; i++)
-		set->elements[i].text.data = set->texts.data + set->elements[i].offset;
+	for (int i = 0; i < set->n; offset += set->elements[i++].text.len)
+		set->elements[i].text.data = set->texts.data + offset;
 	if (set->n > 0)
 		qsort(set->elements, set->n, sizeof(CvgScannedElement), scanned_qsort_cmp);
-	for (i = 1; i < set->n; i++)
+	for (int i = 1; i < set->n; i++)
 	{
 		if (cvg_slice_eq(set->elements[i - 1].text, set->elements[i].text))
 			return cvg_scan_fail(s, CVG_E_DUPLICATE, set->elements[i].at);
@@ -325,6 +265,8 @@ cvg_set_scan_free(CvgScannedSet *set)
 {
 	if (set->elements != NULL)
 		pfree(set->elements);
+	if (set->dots != NULL)
+		pfree(set->dots);
 	cvg_buf_free(&set->texts);
 }
 
@@ -362,17 +304,24 @@ scan_array_element(CvgScanner *s, CvgBuf *out)
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, at);
 }
 
-/* Append a new set of the scanned elements. */
+/* Append a new set of the elements of an array, which must be all that is left to scan. */
 static CvgStatus
-from_scanned(const CvgCrdtOps *ops, const CvgScannedSet *set, CvgDotSupply *dots, CvgBuf *out)
+from_array(const CvgCrdtOps *ops, CvgScanner *s, const char *brackets, void (*scan) (CvgScanner *s, CvgBuf *out),
+		   CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgSlice   *elements = cvg_array_alloc(set->n, sizeof(CvgSlice));
+	CvgScannedSet set = {.texts = cvg_new_buf()};
+	size_t		offset = 0;
+	CvgSlice   *elements;
 	CvgStatus	status;
 
-	for (int i = 0; i < set->n; i++)
-		elements[i] = cvg_slice(set->texts.data + set->elements[i].offset, set->elements[i].text.len);
-	status = change_to(ops->bottom, cvg_elements_iter(elements, cvg_slices_sort(elements, set->n)), dots, out);
+	scan_list(NULL, s, brackets, scan, &set);
+	elements = cvg_array_alloc(set.n, sizeof(CvgSlice));
+	for (int i = 0; i < set.n; offset += elements[i++].len)
+		elements[i] = cvg_slice(set.texts.data + offset, set.elements[i].text.len);
+	status = !cvg_scan_finish(s) ? s->status :
+		change_to(ops->bottom, cvg_elements_iter(elements, cvg_slices_sort(elements, set.n)), dots, out);
 	pfree(elements);
+	cvg_set_scan_free(&set);
 	return status;
 }
 
@@ -380,15 +329,7 @@ from_scanned(const CvgCrdtOps *ops, const CvgScannedSet *set, CvgDotSupply *dots
 CvgStatus
 cvg_set_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgScannedSet set;
-	CvgStatus	status;
-
-	begin_scanned(&set);
-	cvg_scan_each(s, '{', '}')
-		scan_element(s, &set, false, scan_array_element);
-	status = cvg_scan_finish(s) ? from_scanned(ops, &set, dots, out) : s->status;
-	cvg_set_scan_free(&set);
-	return status;
+	return from_array(ops, s, "{}", scan_array_element, dots, out);
 }
 
 void
@@ -409,15 +350,10 @@ cvg_set_print_json(CvgSlice value, CvgBuf *out)
 CvgStatus
 cvg_set_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
-	CvgScannedSet set;
 	CvgScanner	s;
 	CvgStatus	status;
 
-	begin_scanned(&set);
 	cvg_scan_init(&s, json);
-	cvg_scan_each(&s, '[', ']')
-		scan_element(&s, &set, false, cvg_json_scan_string);
-	status = cvg_scan_finish(&s) ? from_scanned(ops, &set, dots, out) : CVG_E_MALFORMED;
-	cvg_set_scan_free(&set);
-	return status;
+	status = from_array(ops, &s, "[]", cvg_json_scan_string, dots, out);
+	return cvg_scan_ok(&s) ? status : CVG_E_MALFORMED;
 }

@@ -58,12 +58,9 @@ typedef struct CvgSetOps
 						   int n, CvgBuf *out);
 } CvgSetOps;
 
-/* NULL for a tag of another kind of type. */
-extern const CvgSetOps *cvg_set_ops(uint8 tag);
-
 /*
  * Elements in order: those present in a set, or a sorted array of them.  A
- * copy of an iterator goes its own way.
+ * copy of an iterator advances independently.
  */
 typedef struct CvgSetIter
 {
@@ -97,11 +94,6 @@ extern CvgStatus cvg_set_change(CvgSlice set, CvgDot dot,
 								const CvgSetChange *changes, int n, CvgBuf *out);
 extern bool cvg_set_needs_dots(CvgSlice set, const CvgSetChange *changes, int n);
 
-/* Add or remove some elements, which are sorted and distinct. */
-extern CvgStatus cvg_set_update(CvgSlice set, CvgDot dot,
-								const CvgSlice *elements, int n, bool remove,
-								CvgBuf *out);
-
 /* The functions of CvgCrdtOps that all sets share. */
 extern CvgStatus cvg_set_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out);
 extern CvgStatus cvg_set_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
@@ -115,34 +107,42 @@ extern void cvg_set_print_json(CvgSlice value, CvgBuf *out);
 	.print_json = cvg_set_print_json
 
 /* For the types: check an element, and that it comes after the previous one. */
-extern bool cvg_set_check_element(CvgReader *r, CvgSlice bytes,
-								  CvgSlice *previous);
+extern bool cvg_set_check_element(CvgReader *r, CvgSlice bytes, CvgSlice *previous);
 
 /* For the types: an element of a text form. */
 typedef struct CvgScannedElement
 {
 	CvgSlice	text;
 	bool		removed;		/* was in the second list */
-	int			index;			/* place in the text */
-	size_t		offset;			/* of the text in texts */
-	const char *at;
+	const char *at;				/* place in the text form */
+	int			first_dot;		/* its range in CvgScannedSet.dots */
+	int			end_dot;
 } CvgScannedElement;
+
+/* The dot of an add or a remove. */
+typedef struct CvgSetDot
+{
+	CvgDot		dot;
+	bool		remove;
+} CvgSetDot;
 
 typedef struct CvgScannedSet
 {
 	CvgScannedElement *elements;
 	int			n;
-	int			size;
-	CvgBuf		texts;
+	int			max;
+	CvgSetDot  *dots;
+	int			ndots;
+	int			max_dots;
+	CvgBuf		texts;			/* of all elements, in the order of the text form */
 	bool		has_removed;	/* there was a second list */
 } CvgScannedSet;
 
 /*
- * Read and sort the elements of a text form; "more" reads what follows each.
- * Returns false if the scanner has failed.  Free the result in any case.
+ * Read and sort the elements of a text form.  Returns false if the scanner has
+ * failed.  Free the result in any case.
  */
-extern bool cvg_set_scan(CvgScanner *s, CvgScannedSet *set, bool can_remove,
-						 void (*more) (CvgScanner *s, void *arg), void *arg);
+extern bool cvg_set_scan(const CvgSetOps *ops, CvgScanner *s, CvgScannedSet *set);
 extern void cvg_set_scan_free(CvgScannedSet *set);
 
 #endif							/* CVG_CORE_CRDT_SET_H */
