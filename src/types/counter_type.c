@@ -10,12 +10,7 @@
  */
 #include "compat.h"
 
-#include "common/int.h"
-#include "lib/stringinfo.h"
-
 #include "core/crdt/bcounter.h"
-#include "core/crdt/counter.h"
-#include "core/crdt/parts.h"
 #include "types/crdt_type.h"
 
 /* At most this many holders of rights are named in an error message. */
@@ -58,7 +53,7 @@ describe_holders(CvgSlice counter)
 static void
 require_rights(CvgSlice counter, CvgSlice replica, int64 n)
 {
-	int128		held = cvg_bcounter_usable(counter, replica);
+	int128		held = cvg_bcounter_rights_of(counter, replica).usable;
 
 	if (held >= n)
 		return;
@@ -95,13 +90,10 @@ counter_add(CvgSlice counter, int64 n)
 	if (n == 0)
 		return cvg_crdt_unchanged(counter);
 	dot = cvg_draw_dots(counter, 1);
+	if (n < 0 && counter.data[1] == CVG_CRDT_BCOUNTER)
+		require_rights(counter, dot.replica, negated(n));
 	cvg_varlena_begin(&buf);
-	if (counter.data[1] != CVG_CRDT_BCOUNTER)
-		return cvg_crdt_result(cvg_counter_add(counter, dot.replica, dot.stamp, n, &buf), counter, &buf);
-	if (n > 0)
-		return cvg_crdt_result(cvg_bcounter_add(counter, dot, n, &buf), counter, &buf);
-	require_rights(counter, dot.replica, negated(n));
-	return cvg_crdt_result(cvg_bcounter_take(counter, dot, -n, &buf), counter, &buf);
+	return cvg_crdt_result(cvg_counter_add(counter, dot.replica, dot.stamp, n, &buf), counter, &buf);
 }
 
 static int64
@@ -109,8 +101,7 @@ value_of(CvgSlice counter)
 {
 	int64		value;
 
-	cvg_crdt_check_status(counter.data[1] == CVG_CRDT_BCOUNTER ?
-						  cvg_bcounter_value(counter, &value) : cvg_counter_value(counter, &value), counter);
+	cvg_crdt_check_status(cvg_counter_value(counter, &value), counter);
 	return value;
 }
 

@@ -17,7 +17,6 @@
 #include "utils/array.h"
 #include "utils/builtins.h"
 
-#include "core/crdt/bcounter.h"
 #include "core/crdt/counter.h"
 #include "core/crdt/ormap.h"
 #include "core/crdt/set.h"
@@ -179,16 +178,7 @@ kind_at(CvgSlice map, Path path, const CvgCrdtOps *new)
 static CvgStatus
 add_number(CvgSlice value, CvgDot dot, void *arg, CvgBuf *out)
 {
-	int64		n = *(int64 *) arg;
-
-	if (value.data[1] != CVG_CRDT_BCOUNTER)
-		return cvg_counter_add(value, dot.replica, dot.stamp, n, out);
-	if (n > 0)
-		return cvg_bcounter_add(value, dot, n, out);
-	if (n < 0 && n != PG_INT64_MIN)
-		return cvg_bcounter_take(value, dot, -n, out);
-	cvg_print_slice(out, value);
-	return n == 0 ? CVG_OK : CVG_E_OVERFLOW;
+	return cvg_counter_add(value, dot.replica, dot.stamp, *(int64 *) arg, out);
 }
 
 CVG_FUNCTION(ormap_add_number)
@@ -198,7 +188,7 @@ CVG_FUNCTION(ormap_add_number)
 	int64		n = PG_GETARG_INT64(2);
 	const CvgCrdtOps *ops = kind_at(map, path, &cvg_pncounter_ops);
 
-	if (ops->tag > CVG_CRDT_BCOUNTER)
+	if (ops->counter == NULL)
 		report_kind(path.keys[path.n - 1], ops, "a counter");
 	return update_path(map, path, ops, 0, add_number, &n);
 }

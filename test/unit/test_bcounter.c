@@ -7,6 +7,18 @@
 #include "recode.h"
 #include "core/crdt/bcounter.h"
 
+static CvgStatus
+count_up(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
+{
+	return cvg_counter_add(counter, dot.replica, dot.stamp, n, out);
+}
+
+static CvgStatus
+count_down(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
+{
+	return count_up(counter, dot, -n, out);
+}
+
 enum
 {
 	ADD,
@@ -22,9 +34,9 @@ apply(CvgSlice value, Op *op, CvgBuf *out)
 	switch (op->kind)
 	{
 		case ADD:
-			return cvg_bcounter_add(value, op->dot, op->n, out);
+			return count_up(value, op->dot, op->n, out);
 		case TAKE:
-			return cvg_bcounter_take(value, op->dot, op->n, out);
+			return count_down(value, op->dot, op->n, out);
 		default:
 			return cvg_bcounter_transfer(value, op->dot, op->arg, op->n, out);
 	}
@@ -65,11 +77,11 @@ is_model(CvgSlice value, const World *w, const OpSet *ops)
 	}
 	for (r = 0; r < 3; r++)
 	{
-		if (cvg_bcounter_held(value, world_replica(r)) != held[r] ||
+		if (cvg_bcounter_rights_of(value, world_replica(r)).held != held[r] ||
 			(one_line && held[r] < 0))
 			return false;
 	}
-	return cvg_bcounter_value(value, &found) == CVG_OK && found == sum &&
+	return cvg_counter_value(value, &found) == CVG_OK && found == sum &&
 		(!one_line || sum >= 0);
 }
 
@@ -133,7 +145,7 @@ value_of(CvgSlice c)
 {
 	int64		v;
 
-	CHECK(cvg_bcounter_value(c, &v) == CVG_OK);
+	CHECK(cvg_counter_value(c, &v) == CVG_OK);
 	return v;
 }
 
@@ -141,17 +153,17 @@ value_of(CvgSlice c)
 static void
 test_overselling(void)
 {
-	CvgSlice	c = update(cvg_bcounter_add, new(0), "a", 1, 10);
+	CvgSlice	c = update(count_up, new(0), "a", 1, 10);
 	CvgSlice	a;
 	CvgSlice	b;
 
-	CHECK(update_status(cvg_bcounter_take, c, "b", 2, 1) == CVG_E_FORBIDDEN,
+	CHECK(update_status(count_down, c, "b", 2, 1) == CVG_E_FORBIDDEN,
 		  "b holds nothing yet");
 	c = transfer(c, "a", 2, "b", 4);
-	a = update(cvg_bcounter_take, c, "a", 3, 6);
-	CHECK(update_status(cvg_bcounter_take, a, "a", 4, 1) == CVG_E_FORBIDDEN);
-	b = update(cvg_bcounter_take, c, "b", 3, 4);
-	CHECK(update_status(cvg_bcounter_take, b, "b", 4, 1) == CVG_E_FORBIDDEN);
+	a = update(count_down, c, "a", 3, 6);
+	CHECK(update_status(count_down, a, "a", 4, 1) == CVG_E_FORBIDDEN);
+	b = update(count_down, c, "b", 3, 4);
+	CHECK(update_status(count_down, b, "b", 4, 1) == CVG_E_FORBIDDEN);
 	CHECK(value_of(a) == 4 && value_of(b) == 6);
 	CHECK(value_of(crdt_merge(a, b)) == 0, "sold out, not oversold");
 	gen_reset();
@@ -160,19 +172,19 @@ test_overselling(void)
 static void
 test_limits(void)
 {
-	CvgSlice	c = update(cvg_bcounter_add, new(-5), "a", 1, 10);
+	CvgSlice	c = update(count_up, new(-5), "a", 1, 10);
 	CvgSlice	m;
 	CvgBuf		buf;
 	int			i;
 
 	CHECK(value_of(c) == 5 && cvg_bcounter_bound(c) == -5);
-	CHECK(value_of(update(cvg_bcounter_take, c, "a", 2, 10)) == -5);
-	CHECK(update_status(cvg_bcounter_take, c, "a", 2, 11) == CVG_E_FORBIDDEN);
-	CHECK(update_status(cvg_bcounter_take, c, "a", 2, 0) == CVG_E_FORBIDDEN);
-	CHECK(update_status(cvg_bcounter_add, c, "a", 2, -1) == CVG_E_FORBIDDEN);
-	CHECK(update_status(cvg_bcounter_add, c, "a", 1, 1) == CVG_E_FORBIDDEN, "a stamp is used once");
-	CHECK(update_status(cvg_bcounter_add, c, "", 2, 1) == CVG_E_BAD_ID);
-	CHECK(update_status(cvg_bcounter_add, c, "a", 2, PG_INT64_MAX) == CVG_E_OVERFLOW);
+	CHECK(value_of(update(count_down, c, "a", 2, 10)) == -5);
+	CHECK(update_status(count_down, c, "a", 2, 11) == CVG_E_FORBIDDEN);
+	CHECK(cvg_slice_eq(update(count_down, c, "a", 2, 0), c), "0 changes nothing");
+	CHECK(update_status(count_up, c, "a", 2, PG_INT64_MIN) == CVG_E_OVERFLOW);
+	CHECK(update_status(count_up, c, "a", 1, 1) == CVG_E_FORBIDDEN, "a stamp is used once");
+	CHECK(update_status(count_up, c, "", 2, 1) == CVG_E_BAD_ID);
+	CHECK(update_status(count_up, c, "a", 2, PG_INT64_MAX) == CVG_E_OVERFLOW);
 	cvg_buf_init(&buf);
 	CHECK(cvg_bcounter_transfer(c, dot("a", 2), cvg_slice_cstring("a"), 1, &buf) == CVG_E_FORBIDDEN);
 	CHECK(cvg_bcounter_transfer(c, dot("a", 2), cvg_slice_cstring("?"), 1, &buf) == CVG_E_BAD_ID);
@@ -183,9 +195,9 @@ test_limits(void)
 	CHECK(cvg_bcounter_bound(m) == -5, "an empty counter has none");
 
 	/* totals overflow: nothing is folded, nothing refused */
-	c = update(cvg_bcounter_add, new(0), "a", 1, PG_INT64_MAX);
+	c = update(count_up, new(0), "a", 1, PG_INT64_MAX);
 	for (i = 0; i < 200; i++)
-		c = update(i % 2 ? cvg_bcounter_add : cvg_bcounter_take, c, "a", 2 + i, PG_INT64_MAX);
+		c = update(i % 2 ? count_up : count_down, c, "a", 2 + i, PG_INT64_MAX);
 	CHECK(value_of(c) == PG_INT64_MAX);
 	check_codec(&bcounter, c);
 	gen_reset();
@@ -194,15 +206,15 @@ test_limits(void)
 static void
 test_damage(void)
 {
-	CvgSlice	c = update(cvg_bcounter_add, new(2), "a", 300, 10);
+	CvgSlice	c = update(count_up, new(2), "a", 300, 10);
 	int			i;
 
 	c = transfer(transfer(c, "a", 70000, "b", 4), "b", 5, "c", 2);
 	check_damage(recode_crdt, c, "bcounter");
 	for (i = 0; i < 2 * CVG_CRDT_RECENT; i++)
-		c = transfer(update(cvg_bcounter_add, c, "a", 80000 + 2 * i, 3), "a", 80001 + 2 * i, "b", 1);
+		c = transfer(update(count_up, c, "a", 80000 + 2 * i, 3), "a", 80001 + 2 * i, "b", 1);
 	check_damage(recode_crdt, c, "folded bcounter");
-	CHECK(cvg_bcounter_held(c, cvg_slice_cstring("b")) == 2 + 2 * CVG_CRDT_RECENT);
+	CHECK(cvg_bcounter_rights_of(c, cvg_slice_cstring("b")).held == 2 + 2 * CVG_CRDT_RECENT);
 	gen_reset();
 }
 

@@ -10,8 +10,6 @@
 #include "common/int.h"
 
 #include "core/base/json.h"
-#include "core/crdt/counter.h"
-#include "core/crdt/parts.h"
 
 /* A step between stamps leaves two bits of a varint for the kind. */
 #define MAX_STAMP	(PG_INT64_MAX >> 1)
@@ -22,12 +20,6 @@ typedef enum Kind
 	TAKEN = 1,
 	HANDED = 2
 } Kind;
-
-typedef struct Head
-{
-	bool		bounded;
-	int64		bound;
-} Head;
 
 /* Rights being added up, ascending by id. */
 typedef struct Ledger
@@ -44,28 +36,6 @@ typedef struct Totals
 	int64		taken;
 	CvgReader	handed;			/* read with next_handed() */
 } Totals;
-
-static Head
-get_head(CvgReader *r)
-{
-	Head		h = {false, 0};
-	uint8		flag = cvg_get_u8(r);
-
-	if (flag > 1)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	h.bounded = flag == 1;
-	if (h.bounded)
-		h.bound = cvg_get_signed(r);
-	return h;
-}
-
-static void
-put_head(CvgBuf *out, Head h)
-{
-	cvg_put_u8(out, h.bounded ? 1 : 0);
-	if (h.bounded)
-		cvg_put_signed(out, h.bound);
-}
 
 /* Add to what a replica holds; returns the sum. */
 static int128
@@ -161,16 +131,10 @@ read_totals(CvgReader *r, CvgPart *part)
 	part->base = part->latest = t.base;
 }
 
-static CvgSlice
-totals_bytes(const CvgPart *part)
-{
-	return cvg_slice(part->totals.data + part->totals.pos, part->totals.len - part->totals.pos);
-}
-
 static bool
 has_later_totals(const CvgPart *a, const CvgPart *b)
 {
-	return a->base != b->base ? a->base > b->base : cvg_slice_cmp(totals_bytes(a), totals_bytes(b)) > 0;
+	return a->base != b->base ? a->base > b->base : cvg_slice_cmp(cvg_reader_rest(a->totals), cvg_reader_rest(b->totals)) > 0;
 }
 
 static CvgStamp
@@ -178,7 +142,7 @@ merge_totals(const CvgPart *a, const CvgPart *b, CvgBuf *out)
 {
 	const CvgPart *later = has_later_totals(a, b) ? a : b;
 
-	cvg_print_slice(out, totals_bytes(later));
+	cvg_print_slice(out, cvg_reader_rest(later->totals));
 	return later->base;
 }
 
@@ -187,7 +151,7 @@ delta_totals(const CvgPart *old, const CvgPart *new, CvgStamp *base, CvgBuf *out
 {
 	*base = has_later_totals(new, old) ? new->base : 0;
 	if (*base != 0)
-		cvg_print_slice(out, totals_bytes(new));
+		cvg_print_slice(out, cvg_reader_rest(new->totals));
 	else
 		cvg_put_u8(out, 0);
 	return *base != 0;
@@ -384,22 +348,7 @@ scan_update(CvgScanner *s, CvgCount *u)
 		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, at);
 }
 
-static const CvgPartOps parts = {
-	read_totals, merge_totals, delta_totals, fold, next_update, put_update,
-	join_updates, part_value, print_part, scan_totals, scan_update
-};
-
-/* --- reading ------------------------------------------------------------- */
-
-/* A reader at the first part. */
-static CvgReader
-parts_of(CvgSlice counter)
-{
-	CvgReader	r = cvg_crdt_body(counter);
-
-	(void) get_head(&r);
-	return r;
-}
+/* --- rights -------------------------------------------------------------- */
 
 static void
 hand_over(Ledger *l, CvgSlice from, const CvgCount *u)
@@ -411,12 +360,13 @@ hand_over(Ledger *l, CvgSlice from, const CvgCount *u)
 CvgRights *
 cvg_bcounter_rights(CvgSlice counter, int *n)
 {
-	CvgReader	r = parts_of(counter);
+	CvgReader	r = cvg_crdt_body(counter);
 	Ledger		l = new_ledger();
+	int128		owed = 0;
 	CvgPart		part;
 	CvgCount	u;
 
-	while (cvg_parts_next(&parts, &r, &part))
+	for ((void) cvg_get_bound(&r); cvg_next_part(&r, &part);)
 	{
 		(void) ledger_add(&l, part.id, part_value(&part));
 		for (Totals t = get_totals(part.totals); next_handed(&t, &u);)
@@ -427,48 +377,33 @@ cvg_bcounter_rights(CvgSlice counter, int *n)
 				hand_over(&l, part.id, &it.u);
 		}
 	}
+	for (int i = 0; i < l.n; i++)
+		owed -= Min(l.rights[i].held, 0);
+	for (int i = 0; i < l.n; i++)
+	{
+		int128		covers = Min(owed, Max(l.rights[i].held, 0));
+
+		owed -= covers;
+		l.rights[i].usable = l.rights[i].held - covers;
+	}
 	*n = l.n;
 	return l.rights;
 }
 
-int128
-cvg_bcounter_held(CvgSlice counter, CvgSlice replica)
+CvgRights
+cvg_bcounter_rights_of(CvgSlice counter, CvgSlice replica)
 {
 	int			n;
 	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
-	int128		held = 0;
-	int			i;
+	CvgRights	found = {replica, 0, 0};
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (cvg_slice_eq(rights[i].replica, replica))
-			held = rights[i].held;
+			found = rights[i];
 	}
 	pfree(rights);
-	return held;
-}
-
-int128
-cvg_bcounter_usable(CvgSlice counter, CvgSlice replica)
-{
-	int			n;
-	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
-	int128		owed = 0;
-	int128		usable = 0;
-	int			i;
-
-	for (i = 0; i < n; i++)
-		owed -= Min(rights[i].held, 0);
-	for (i = 0; i < n; i++)
-	{
-		int128		good = Min(owed, Max(rights[i].held, 0));
-
-		owed -= good;
-		if (cvg_slice_eq(rights[i].replica, replica))
-			usable = rights[i].held - good;
-	}
-	pfree(rights);
-	return usable;
+	return found;
 }
 
 int64
@@ -476,22 +411,7 @@ cvg_bcounter_bound(CvgSlice counter)
 {
 	CvgReader	r = cvg_crdt_body(counter);
 
-	return get_head(&r).bound;
-}
-
-static int128
-value_of(CvgSlice counter)
-{
-	return cvg_bcounter_bound(counter) + cvg_parts_value(&parts, parts_of(counter));
-}
-
-CvgStatus
-cvg_bcounter_value(CvgSlice counter, int64 *value)
-{
-	int128		v = value_of(counter);
-
-	*value = cvg_fits_int64(v) ? (int64) v : 0;
-	return cvg_fits_int64(v) ? CVG_OK : CVG_E_OVERFLOW;
+	return cvg_get_bound(&r).value;
 }
 
 /* --- updates ------------------------------------------------------------- */
@@ -499,10 +419,9 @@ cvg_bcounter_value(CvgSlice counter, int64 *value)
 CvgStatus
 cvg_bcounter_new(int64 bound, CvgBuf *out)
 {
-	Head		h = {true, bound};
-
 	cvg_crdt_put_header(&cvg_bcounter_ops, out);
-	put_head(out, h);
+	cvg_put_u8(out, 1);
+	cvg_put_signed(out, bound);
 	return CVG_OK;
 }
 
@@ -510,36 +429,22 @@ cvg_bcounter_new(int64 bound, CvgBuf *out)
 static CvgStatus
 update(CvgSlice counter, CvgDot dot, Kind kind, int64 n, CvgSlice to, CvgBuf *out)
 {
-	CvgReader	r = cvg_crdt_body(counter);
-	size_t		start = out->len;
-	CvgCount	u = {dot.stamp, kind, n, to};
-
-	if (!cvg_replica_id_valid(dot.replica))
-		return CVG_E_BAD_ID;
-	if (n <= 0)
-		return CVG_E_FORBIDDEN;
 	if (dot.stamp > MAX_STAMP)
 		return CVG_E_OVERFLOW;
-	cvg_crdt_put_header_of(counter, out);
-	put_head(out, get_head(&r));
-	return cvg_crdt_finish(cvg_parts_add(&parts, r, dot.replica, &u, out), start, out);
+	return cvg_counter_put(counter, dot.replica, &(CvgCount) {dot.stamp, kind, n, to}, out);
 }
 
-CvgStatus
-cvg_bcounter_add(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
+static CvgStatus
+bcounter_add(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
 {
-	if (n > 0 && (!cvg_fits_int64(value_of(counter) + n) ||
-				  !cvg_fits_int64(cvg_bcounter_held(counter, dot.replica) + n)))
+	CvgRights	own = cvg_bcounter_rights_of(counter, dot.replica);
+
+	if (n == PG_INT64_MIN ||
+		(n > 0 && (!cvg_fits_int64(cvg_counter_sum(cvg_crdt_body(counter)) + n) || !cvg_fits_int64(own.held + n))))
 		return CVG_E_OVERFLOW;
-	return update(counter, dot, ADDED, n, cvg_slice(NULL, 0), out);
-}
-
-CvgStatus
-cvg_bcounter_take(CvgSlice counter, CvgDot dot, int64 n, CvgBuf *out)
-{
-	if (cvg_bcounter_usable(counter, dot.replica) < n)
+	if (n < 0 && own.usable < -n)
 		return CVG_E_FORBIDDEN;
-	return update(counter, dot, TAKEN, n, cvg_slice(NULL, 0), out);
+	return update(counter, dot, n > 0 ? ADDED : TAKEN, n > 0 ? n : -n, cvg_slice(NULL, 0), out);
 }
 
 CvgStatus
@@ -547,132 +452,58 @@ cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf
 {
 	if (!cvg_replica_id_valid(dot.replica) || !cvg_replica_id_valid(to))
 		return CVG_E_BAD_ID;
-	if (cvg_slice_eq(dot.replica, to) || cvg_bcounter_usable(counter, dot.replica) < n)
+	if (n <= 0 || cvg_slice_eq(dot.replica, to) || cvg_bcounter_rights_of(counter, dot.replica).usable < n)
 		return CVG_E_FORBIDDEN;
 	return update(counter, dot, HANDED, n, to, out);
 }
 
-/* Change the value to that of new; the bound stays.  owing: even without the rights. */
-static CvgStatus
-change_value(CvgSlice old, CvgSlice new, bool owing, CvgDotSupply *dots, CvgBuf *out)
+/* What must be added to old for it to read as new; false on overflow. */
+static bool
+difference(CvgSlice old, CvgSlice new, int64 *n)
 {
 	int64		from;
 	int64		to;
+
+	return cvg_counter_value(old, &from) == CVG_OK && cvg_counter_value(new, &to) == CVG_OK &&
+		!pg_sub_s64_overflow(to, from, n) && *n != PG_INT64_MIN;
+}
+
+/* The bound stays. */
+static CvgStatus
+bcounter_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
+{
 	int64		n;
 
-	if (cvg_bcounter_value(old, &from) != CVG_OK ||
-		cvg_bcounter_value(new, &to) != CVG_OK ||
-		pg_sub_s64_overflow(to, from, &n) || n == PG_INT64_MIN)
-		return CVG_E_OVERFLOW;
-	if (n == 0)
-		return cvg_crdt_put_unchanged(old, out);
-	if (n > 0)
-		return cvg_bcounter_add(old, cvg_next_dot(dots), n, out);
-	return owing ? update(old, cvg_next_dot(dots), TAKEN, -n, cvg_slice(NULL, 0), out) :
-		cvg_bcounter_take(old, cvg_next_dot(dots), -n, out);
+	return difference(old, new, &n) ? cvg_counter_change(old, n, dots, out) : CVG_E_OVERFLOW;
 }
 
 CvgStatus
 cvg_bcounter_begin_anew(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
-	return change_value(old, new, true, dots, out);
+	int64		n;
+
+	if (difference(old, new, &n) && n < 0)
+		return update(old, cvg_next_dot(dots), TAKEN, -n, cvg_slice(NULL, 0), out);
+	return bcounter_assign(old, new, dots, out);
 }
 
-/* --- the functions of CvgCrdtOps ----------------------------------------- */
-
-static void
-bcounter_check(CvgReader *r)
-{
-	(void) get_head(r);
-	cvg_parts_check(&parts, r);
-}
-
-static CvgStamp
-bcounter_latest(CvgReader r)
-{
-	(void) get_head(&r);
-	return cvg_parts_latest(&parts, r);
-}
-
-static void
-bcounter_merge(CvgReader a, CvgReader b, CvgBuf *out)
-{
-	Head		ha = get_head(&a);
-	Head		hb = get_head(&b);
-
-	put_head(out, !hb.bounded || (ha.bounded && ha.bound >= hb.bound) ? ha : hb);
-	cvg_parts_merge(&parts, a, b, out);
-}
-
-static void
-bcounter_delta(CvgReader old, CvgReader new, CvgBuf *out)
-{
-	Head		ho = get_head(&old);
-	Head		hn = get_head(&new);
-	Head		none = {false, 0};
-
-	put_head(out, ho.bounded && hn.bound <= ho.bound ? none : hn);
-	cvg_parts_delta(&parts, old, new, out);
-}
-
-static void
-bcounter_print(CvgReader r, CvgBuf *out)
-{
-	Head		h = get_head(&r);
-
-	cvg_print_int128(out, h.bound + cvg_parts_value(&parts, r));
-	if (h.bounded)
-	{
-		cvg_print_string(out, " >= ");
-		cvg_print_int64(out, h.bound);
-	}
-	cvg_parts_print(&parts, r, out);
-}
-
-static void
-bcounter_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
-{
-	CvgSlice	number = cvg_scan_number(s);
-	Head		h = {cvg_scan_char(s, '>'), 0};
-
-	if (h.bounded && cvg_scan_expect(s, '='))
-		h.bound = cvg_scan_int64(s);
-	put_head(out, h);
-	cvg_parts_parse(&parts, s, number, h.bound, out);
-}
-
-static CvgStatus
-bcounter_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
-{
-	return change_value(old, new, false, dots, out);
-}
-
-/* They share an update unless all of new is news to old. */
+/* They share an update unless all parts of new are news to old. */
 static bool
 bcounter_akin(CvgSlice old, CvgSlice new)
 {
-	CvgReader	r = parts_of(new);
-	CvgBuf		news;
+	CvgBuf		delta = cvg_new_buf();
+	CvgReader	all = cvg_crdt_body(new);
+	CvgReader	news;
 	bool		result;
 
-	cvg_buf_init(&news);
-	cvg_parts_delta(&parts, parts_of(old), r, &news);
-	result = !cvg_slice_eq(cvg_buf_slice(&news), cvg_slice(r.data + r.pos, r.len - r.pos));
-	cvg_buf_free(&news);
+	cvg_crdt_put_header(&cvg_bcounter_ops, &delta);
+	cvg_counter_delta(cvg_crdt_body(old), all, &delta);
+	news = cvg_crdt_body(cvg_buf_slice(&delta));
+	(void) cvg_get_bound(&news);
+	(void) cvg_get_bound(&all);
+	result = !cvg_slice_eq(cvg_reader_rest(news), cvg_reader_rest(all));
+	cvg_buf_free(&delta);
 	return result;
-}
-
-/* The plain form is a number; the bound is then 0. */
-static CvgStatus
-bcounter_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	int64		n = cvg_scan_int64(s);
-
-	if (!cvg_scan_ok(s) || !cvg_scan_at_end(s))
-		return CVG_E_SYNTAX;
-	if (n <= 0)
-		return n < 0 ? CVG_E_FORBIDDEN : cvg_crdt_put_unchanged(ops->bottom, out);
-	return cvg_bcounter_add(ops->bottom, cvg_next_dot(dots), n, out);
 }
 
 static CvgStatus
@@ -683,17 +514,17 @@ bcounter_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, Cvg
 	return cvg_json_integer(json, &n) ? cvg_bcounter_new(n, out) : CVG_E_MALFORMED;
 }
 
+static const CvgCounterOps parts = {
+	read_totals, merge_totals, delta_totals, fold, next_update, put_update,
+	join_updates, bcounter_add, part_value, print_part, scan_totals, scan_update
+};
+
 const CvgCrdtOps cvg_bcounter_ops = {
 	CVG_CRDT_NAMED(CVG_CRDT_BCOUNTER, "bcounter", 1),
-	.check = bcounter_check,
-	.merge = bcounter_merge,
-	.delta = bcounter_delta,
-	.latest = bcounter_latest,
-	.print = bcounter_print,
-	.parse = bcounter_parse,
+	CVG_COUNTER_OPS,
+	.check = cvg_counter_check,
 	.assign = bcounter_assign,
 	.akin = bcounter_akin,
-	.parse_plain = bcounter_parse_plain,
 	.from_json = bcounter_from_json,
-	.print_json = cvg_counter_print_json,
+	.counter = &parts,
 };

@@ -10,7 +10,7 @@
  *	  rights(i) = added by i + handed to i - handed on by i - taken by i >= 0
  *	  value - bound = sum of all rights
  *
- * Each replica has a part (parts.h) with what it added, took, and handed to
+ * Each replica has a part (counter.h) with what it added, took, and handed to
  * whom.  Only replica i gives away what i holds, which makes this safe as long
  * as there is a single line of history.
  *
@@ -43,45 +43,30 @@
 #ifndef CVG_CORE_CRDT_BCOUNTER_H
 #define CVG_CORE_CRDT_BCOUNTER_H
 
-#include "core/crdt/crdt.h"
+#include "core/crdt/counter.h"
 
 /* A new one; the value is the bound. */
 extern CvgStatus cvg_bcounter_new(int64 bound, CvgBuf *out);
 
-/* What one replica holds. */
+extern int64 cvg_bcounter_bound(CvgSlice counter);
+
+/* Debts are covered by the replicas that hold rights, in the order of their ids; the rest is usable. */
 typedef struct CvgRights
 {
 	CvgSlice	replica;
 	int128		held;
+	int128		usable;
 } CvgRights;
 
-/* Who holds what, by id, with zeros; to be freed with pfree. */
+/* Rights of all replicas, by id, zeros included; palloc'ed.  Or those of one. */
 extern CvgRights *cvg_bcounter_rights(CvgSlice counter, int *n);
+extern CvgRights cvg_bcounter_rights_of(CvgSlice counter, CvgSlice replica);
 
 /*
- * What one replica holds, and how much of that it may use: debts of others
- * are covered by the replicas that hold rights, in the order of their ids.
-
+ * Hand n > 0 rights to another replica.  Fails as taking them with
+ * cvg_counter_add() would, and with CVG_E_FORBIDDEN if "to" is the giver.
  */
-extern int128 cvg_bcounter_held(CvgSlice counter, CvgSlice replica);
-extern int128 cvg_bcounter_usable(CvgSlice counter, CvgSlice replica);
-
-extern int64 cvg_bcounter_bound(CvgSlice counter);
-
-/* CVG_E_OVERFLOW if it is beyond int64. */
-extern CvgStatus cvg_bcounter_value(CvgSlice counter, int64 *value);
-
-/*
- * Updates by the update dot; n > 0.  CVG_E_FORBIDDEN if the replica holds
- * less than n, if it is to hand to itself, or if the stamp is not larger
- * than its latest; CVG_E_OVERFLOW; CVG_E_BAD_ID.
- */
-extern CvgStatus cvg_bcounter_add(CvgSlice counter, CvgDot dot, int64 n,
-								  CvgBuf *out);
-extern CvgStatus cvg_bcounter_take(CvgSlice counter, CvgDot dot, int64 n,
-								   CvgBuf *out);
-extern CvgStatus cvg_bcounter_transfer(CvgSlice counter, CvgDot dot,
-									   CvgSlice to, int64 n, CvgBuf *out);
+extern CvgStatus cvg_bcounter_transfer(CvgSlice counter, CvgDot dot, CvgSlice to, int64 n, CvgBuf *out);
 
 /*
  * The counter of a row that is inserted again: reads as new does, even if others

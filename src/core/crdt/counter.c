@@ -1,358 +1,92 @@
 /*-------------------------------------------------------------------------
  *
  * counter.c
- *	  Grow-only counter and up-and-down counter, with reset.
- *
- * Recent updates carry a reset mark although the reset has a stamp.  If a
- * value was copied and merged back, an update in the other branch may have a
- * smaller stamp than a reset that never saw it.  So the reset's stamp only
- * decides about the base.
+ *	  What all counters share: the walk through their parts.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/crdt/counter.h"
 
-#include "common/int.h"
+#define ops_of(body)	(cvg_crdt_ops(cvg_crdt_tag(body))->counter)
 
-#include "core/base/json.h"
-#include "core/crdt/parts.h"
-
-/* CvgCount.kind of an update that was reset; otherwise it is 0. */
-#define WAS_RESET	1
-
-/* A prefix of a replica's updates: the last one's stamp, and the total. */
-typedef struct Prefix
+CvgBound
+cvg_get_bound(CvgReader *body)
 {
-	CvgStamp	stamp;			/* 0: none */
-	int64		total;
-} Prefix;
+	uint8		flag = cvg_crdt_tag(body) == CVG_CRDT_BCOUNTER ? cvg_get_u8(body) : 0;
 
-typedef struct Totals
-{
-	Prefix		base;
-	Prefix		reset;
-} Totals;
-
-/* --- one replica's part -------------------------------------------------- */
-
-static inline int
-prefix_cmp(Prefix a, Prefix b)
-{
-	if (a.stamp != b.stamp)
-		return a.stamp < b.stamp ? -1 : 1;
-	return a.total < b.total ? -1 : (a.total > b.total ? 1 : 0);
-}
-
-static inline Prefix
-prefix_max(Prefix a, Prefix b)
-{
-	return prefix_cmp(a, b) >= 0 ? a : b;
-}
-
-static Prefix
-get_prefix(CvgReader *r)
-{
-	Prefix		p = {0, 0};
-
-	p.stamp = cvg_get_stamp(r);
-	if (p.stamp != 0)
-		p.total = cvg_get_signed(r);
-	return p;
+	cvg_reader_fail_if(body, flag > 1, CVG_E_MALFORMED);
+	return (CvgBound) {flag == 1, flag == 1 ? cvg_get_signed(body) : 0};
 }
 
 static void
-put_prefix(CvgBuf *out, Prefix p)
+put_bound(CvgCrdtTag tag, CvgBound bound, CvgBuf *out)
 {
-	cvg_put_varint(out, (uint64) p.stamp);
-	if (p.stamp != 0)
-		cvg_put_signed(out, p.total);
+	if (tag == CVG_CRDT_BCOUNTER)
+		cvg_put_u8(out, bound.given);
+	if (bound.given)
+		cvg_put_signed(out, bound.value);
 }
 
-static Totals
-totals_of(const CvgPart *part)
+bool
+cvg_next_part(CvgReader *r, CvgPart *part)
 {
-	CvgReader	r = part->totals;
-	Totals		t;
+	const CvgCounterOps *ops = ops_of(r);
+	size_t		start = r->pos;
+	CvgRecent	it;
 
-	t.base = get_prefix(&r);
-	t.reset = get_prefix(&r);
-	return t;
-}
-
-/* Returns the stamp of the base. */
-static CvgStamp
-put_totals(CvgBuf *out, Prefix base, Prefix reset)
-{
-	put_prefix(out, base);
-	put_prefix(out, reset);
-	return base.stamp;
-}
-
-static void
-read_totals(CvgReader *r, CvgPart *part)
-{
-	part->base = get_prefix(r).stamp;
-	part->latest = get_prefix(r).stamp;
-}
-
-static CvgStamp
-merge_totals(const CvgPart *pa, const CvgPart *pb, CvgBuf *out)
-{
-	Totals		a = totals_of(pa);
-	Totals		b = totals_of(pb);
-
-	return put_totals(out, prefix_max(a.base, b.base), prefix_max(a.reset, b.reset));
-}
-
-static bool
-delta_totals(const CvgPart *po, const CvgPart *pn, CvgStamp *last, CvgBuf *out)
-{
-	Totals		old = totals_of(po);
-	Totals		new = totals_of(pn);
-	Prefix		none = {0, 0};
-	Prefix		reset = prefix_cmp(new.reset, old.reset) > 0 ? new.reset : none;
-
-	*last = put_totals(out, prefix_cmp(new.base, old.base) > 0 ? new.base : none, reset);
-	return *last != 0 || reset.stamp != 0;
-}
-
-static bool
-next_update(CvgRecent *it)
-{
-	uint64		code = cvg_get_varint(&it->r);
-	CvgStamp	step = (CvgStamp) (code >> 1);
-
-	if (code == 0)
+	if (!cvg_reader_ok(r) || cvg_reader_at_end(r))
 		return false;
-	it->u.kind = (int) (code & WAS_RESET);
-	it->u.amount = cvg_get_signed(&it->r);
-	if (step == 0 || it->u.amount == 0)
-		cvg_reader_fail(&it->r, CVG_E_NOT_CANONICAL);
-	if (pg_add_s64_overflow(it->u.stamp, step, &it->u.stamp))
-		cvg_reader_fail(&it->r, CVG_E_OVERFLOW);
-	return cvg_reader_ok(&it->r);
+	part->id = cvg_get_replica_id(r);
+	part->totals = *r;
+	ops->read_totals(r, part);
+	part->totals.len = r->pos;
+	part->recent = it = (CvgRecent) {*r, part->id, {part->base}};
+	for (part->nrecent = 0; ops->next(&it);)
+		part->nrecent++;
+	*r = it.r;
+	part->latest = Max(part->latest, it.u.stamp);
+	if (part->latest == 0)
+		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	part->bytes = cvg_slice(r->data + start, r->pos - start);
+	return cvg_reader_ok(r);
 }
 
-static void
-put_update(CvgStamp step, const CvgCount *u, CvgBuf *out)
+void
+cvg_counter_check(CvgReader *r)
 {
-	cvg_put_varint(out, (uint64) step << 1 | u->kind);
-	cvg_put_signed(out, u->amount);
+	CvgSlice	previous = {NULL, 0};
+	CvgPart		part;
+
+	for ((void) cvg_get_bound(r); cvg_next_part(r, &part); previous = part.id)
+		cvg_reader_fail_if(r, cvg_slice_cmp(previous, part.id) >= 0, CVG_E_NOT_CANONICAL);
 }
 
-/* The amounts differ only in damaged values. */
-static CvgCount
-join_updates(const CvgCount *a, const CvgCount *b)
+CvgStamp
+cvg_counter_latest(CvgReader r)
 {
-	return (CvgCount) {a->stamp, a->kind | b->kind, Max(a->amount, b->amount)};
+	CvgStamp	latest = 0;
+	CvgPart		part;
+
+	for ((void) cvg_get_bound(&r); cvg_next_part(&r, &part);)
+		latest = Max(latest, part.latest);
+	return latest;
 }
 
-/* What the reset has left of the base. */
-static int128
-base_value(Totals t)
+int128
+cvg_counter_sum(CvgReader body)
 {
-	if (t.base.stamp == 0 || t.reset.stamp > t.base.stamp)
-		return 0;
-	return (int128) t.base.total - t.reset.total;
-}
+	int128		sum = cvg_get_bound(&body).value;
+	CvgPart		part;
 
-static int128
-part_value(const CvgPart *part)
-{
-	int128		sum = base_value(totals_of(part));
-
-	for (CvgRecent it = part->recent; next_update(&it);)
-		sum += it.u.kind == WAS_RESET ? 0 : it.u.amount;
+	while (cvg_next_part(&body, &part))
+		sum += ops_of(&body)->value(&part);
 	return sum;
-}
-
-/*
- * The base must gain exactly the value of the updates that are folded into
- * it, and does where there is a single line of history.  Otherwise an update
- * that the latest reset did not see may have an earlier stamp than that reset.
- * Folding then goes on past the reset, and corrects its total.  If that is
- * impossible, or a total would overflow, nothing is folded, which is always
- * correct.
- */
-static void
-fold(CvgPart *part, CvgBuf *out)
-{
-	Totals		before = totals_of(part);
-	Totals		t = before;
-	CvgRecent	it = part->recent;
-	int128		worth = base_value(t);
-	int			left = part->nrecent;
-
-	while (part->nrecent >= CVG_CRDT_RECENT && next_update(&it))
-	{
-		t.base.stamp = it.u.stamp;
-		if (pg_add_s64_overflow(t.base.total, it.u.amount, &t.base.total))
-			break;
-		if (it.u.kind != WAS_RESET)
-			worth += it.u.amount;
-		if (--left >= CVG_CRDT_RECENT)
-			continue;
-		if (base_value(t) != worth)
-		{
-			Prefix		fixed = {t.base.stamp, cvg_clamp_int64(t.base.total - worth)};
-
-			if (!cvg_fits_int64(t.base.total - worth))
-				break;
-			if (prefix_cmp(fixed, t.reset) < 0)
-				continue;
-			t.reset = fixed;
-		}
-		part->recent = it;
-		(void) put_totals(out, t.base, t.reset);
-		return;
-	}
-	(void) put_totals(out, before.base, before.reset);
-}
-
-static void
-print_amount(CvgBuf *out, const char *before, int64 amount, CvgStamp stamp)
-{
-	cvg_print_string(out, before);
-	cvg_print_int64(out, amount);
-	cvg_put_u8(out, '@');
-	cvg_print_int64(out, stamp);
-}
-
-static void
-print_part(const CvgPart *part, CvgBuf *out)
-{
-	Totals		t = totals_of(part);
-
-	if (t.base.stamp != 0)
-		print_amount(out, " sum ", t.base.total, t.base.stamp);
-	if (t.reset.stamp != 0)
-		print_amount(out, " reset ", t.reset.total, t.reset.stamp);
-	for (CvgRecent it = part->recent; next_update(&it);)
-	{
-		print_amount(out, " ", it.u.amount, it.u.stamp);
-		if (it.u.kind == WAS_RESET)
-			cvg_put_u8(out, '!');
-	}
-}
-
-static Prefix
-scan_prefix(CvgScanner *s, const char *word)
-{
-	Prefix		p = {0, 0};
-
-	if (cvg_scan_word(s, word))
-	{
-		p.total = cvg_scan_int64(s);
-		p.stamp = cvg_scan_at_stamp(s);
-	}
-	return p;
-}
-
-static CvgStamp
-scan_totals(CvgScanner *s, CvgBuf *out)
-{
-	Prefix		base = scan_prefix(s, "sum");
-
-	return put_totals(out, base, scan_prefix(s, "reset"));
-}
-
-static void
-scan_update(CvgScanner *s, CvgCount *u)
-{
-	u->amount = cvg_scan_int64(s);
-	u->stamp = cvg_scan_at_stamp(s);
-	u->kind = cvg_scan_char(s, '!') ? WAS_RESET : 0;
-}
-
-static const CvgPartOps parts = {
-	read_totals, merge_totals, delta_totals, fold, next_update, put_update,
-	join_updates, part_value, print_part, scan_totals, scan_update
-};
-
-/* --- the counter --------------------------------------------------------- */
-
-static bool
-has_negative(const CvgPart *part)
-{
-	Totals		t = totals_of(part);
-
-	for (CvgRecent it = part->recent; next_update(&it);)
-	{
-		if (it.u.amount < 0)
-			return true;
-	}
-	return t.base.total < 0 || t.reset.total < 0;
-}
-
-static void
-counter_check(CvgReader *r)
-{
-	CvgReader	again = *r;
-	CvgPart		part;
-
-	cvg_parts_check(&parts, r);
-	while (cvg_crdt_tag(r) == CVG_CRDT_GCOUNTER && cvg_parts_next(&parts, &again, &part))
-	{
-		if (has_negative(&part))
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-	}
-}
-
-static int128
-value_of(CvgSlice counter)
-{
-	return cvg_parts_value(&parts, cvg_crdt_body(counter));
-}
-
-CvgStatus
-cvg_counter_add(CvgSlice counter, CvgSlice replica, CvgStamp stamp, int64 n,
-				CvgBuf *out)
-{
-	size_t		start = out->len;
-	CvgCount	u = {stamp, 0, n};
-
-	if (n == 0)
-		return cvg_crdt_put_unchanged(counter, out);
-	if (!cvg_replica_id_valid(replica))
-		return CVG_E_BAD_ID;
-	if (n < 0 && counter.data[1] == CVG_CRDT_GCOUNTER)
-		return CVG_E_FORBIDDEN;
-	if (!cvg_fits_int64(value_of(counter) + n))
-		return CVG_E_OVERFLOW;
-	cvg_crdt_put_header_of(counter, out);
-	return cvg_crdt_finish(cvg_parts_add(&parts, cvg_crdt_body(counter), replica, &u, out), start, out);
-}
-
-/* Nothing is subtracted: every update in this state is marked, and a concurrent one is not. */
-static void
-counter_reset(CvgReader r, CvgBuf *out)
-{
-	CvgPart		part;
-
-	while (cvg_parts_next(&parts, &r, &part))
-	{
-		Totals		t = totals_of(&part);
-		CvgRecent	it = part.recent;
-		int128		seen = t.base.total;
-		CvgStamp	last;
-
-		while (next_update(&it))
-			seen += it.u.amount;
-		cvg_put_slice(out, part.id);
-		last = put_totals(out, t.base, prefix_max(t.reset, (Prefix) {it.u.stamp, cvg_clamp_int64(seen)}));
-		for (it = part.recent; next_update(&it); last = it.u.stamp)
-		{
-			it.u.kind = WAS_RESET;
-			put_update(it.u.stamp - last, &it.u, out);
-		}
-		cvg_put_u8(out, 0);
-	}
 }
 
 CvgStatus
 cvg_counter_value(CvgSlice counter, int64 *value)
 {
-	int128		sum = value_of(counter);
+	int128		sum = cvg_counter_sum(cvg_crdt_body(counter));
 
 	*value = cvg_clamp_int64(sum);
 	return cvg_fits_int64(sum) ? CVG_OK : CVG_E_OVERFLOW;
@@ -364,150 +98,264 @@ cvg_counter_next(CvgReader *r, CvgSlice *replica, int64 *amount)
 	CvgPart		part;
 	int128		value;
 
-	if (!cvg_parts_next(&parts, r, &part))
+	if (!cvg_next_part(r, &part))
 		return false;
-	value = part_value(&part);
+	value = ops_of(r)->value(&part);
 	*replica = part.id;
 	*amount = cvg_clamp_int64(value);
-	if (!cvg_fits_int64(value))
-		cvg_reader_fail(r, CVG_E_OVERFLOW);
+	cvg_reader_fail_if(r, !cvg_fits_int64(value), CVG_E_OVERFLOW);
 	return cvg_reader_ok(r);
 }
 
-static CvgStamp
-counter_latest(CvgReader r)
-{
-	return cvg_parts_latest(&parts, r);
-}
+/* --- merge and delta ----------------------------------------------------- */
 
+/* *last is the stamp of the update before, or the base; it becomes this one's. */
 static void
-counter_merge(CvgReader a, CvgReader b, CvgBuf *out)
+put_update(const CvgCounterOps *ops, CvgStamp *last, const CvgCount *u, CvgBuf *out)
 {
-	cvg_parts_merge(&parts, a, b, out);
+	ops->put(u->stamp - *last, u, out);
+	*last = u->stamp;
 }
 
+/* Two parts of one replica. */
 static void
-counter_delta(CvgReader old, CvgReader new, CvgBuf *out)
+merge_part(const CvgCounterOps *ops, const CvgPart *pa, const CvgPart *pb, CvgBuf *out)
 {
-	cvg_parts_delta(&parts, old, new, out);
+	CvgRecent	a = pa->recent;
+	CvgRecent	b = pb->recent;
+	bool		has_a = ops->next(&a);
+	bool		has_b = ops->next(&b);
+	CvgStamp	last;
+
+	cvg_put_slice(out, pa->id);
+	last = ops->merge_totals(pa, pb, out);
+	while (has_a || has_b)
+	{
+		bool		take_a = has_a && (!has_b || a.u.stamp <= b.u.stamp);
+		bool		take_b = has_b && (!has_a || b.u.stamp <= a.u.stamp);
+		CvgCount	u = take_a && take_b ? ops->join(&a.u, &b.u) : take_a ? a.u : b.u;
+
+		if (u.stamp > last)
+			put_update(ops, &last, &u, out);
+		if (take_a)
+			has_a = ops->next(&a);
+		if (take_b)
+			has_b = ops->next(&b);
+	}
+	cvg_put_u8(out, 0);
 }
 
+void
+cvg_counter_merge(CvgReader ra, CvgReader rb, CvgBuf *out)
+{
+	CvgBound	ba = cvg_get_bound(&ra);
+	CvgBound	bb = cvg_get_bound(&rb);
+	CvgPart		a;
+	CvgPart		b;
+	bool		has_a = cvg_next_part(&ra, &a);
+	bool		has_b = cvg_next_part(&rb, &b);
+
+	put_bound(cvg_crdt_tag(&ra), !bb.given || (ba.given && ba.value >= bb.value) ? ba : bb, out);
+	while (has_a || has_b)
+	{
+		int			cmp = !has_a ? 1 : (!has_b ? -1 : cvg_slice_cmp(a.id, b.id));
+
+		if (cmp == 0 && !cvg_slice_eq(a.bytes, b.bytes))
+			merge_part(ops_of(&ra), &a, &b, out);
+		else
+			cvg_print_slice(out, cmp <= 0 ? a.bytes : b.bytes);
+		if (cmp <= 0)
+			has_a = cvg_next_part(&ra, &a);
+		if (cmp >= 0)
+			has_b = cvg_next_part(&rb, &b);
+	}
+}
+
+/* Would merging the second version of an update into the first change nothing? */
+static bool
+covers(const CvgCounterOps *ops, const CvgCount *a, const CvgCount *b)
+{
+	CvgCount	joined = ops->join(a, b);
+
+	return joined.kind == a->kind && joined.amount == a->amount && cvg_slice_eq(joined.to, a->to);
+}
+
+/* Append what a replica's new part has beyond its old one, if anything. */
 static void
-counter_print(CvgReader r, CvgBuf *out)
+delta_part(const CvgCounterOps *ops, const CvgPart *po, const CvgPart *pn, CvgBuf *out)
 {
-	cvg_print_int128(out, cvg_parts_value(&parts, r));
-	cvg_parts_print(&parts, r, out);
+	size_t		start = out->len;
+	CvgRecent	old = po->recent;
+	CvgRecent	new = pn->recent;
+	bool		has_old = ops->next(&old);
+	CvgStamp	last;
+	bool		any;
+
+	cvg_put_slice(out, pn->id);
+	any = ops->delta_totals(po, pn, &last, out);
+	while (ops->next(&new))
+	{
+		while (has_old && old.u.stamp < new.u.stamp)
+			has_old = ops->next(&old);
+		if (new.u.stamp <= po->base || (has_old && old.u.stamp == new.u.stamp && covers(ops, &old.u, &new.u)))
+			continue;
+		put_update(ops, &last, &new.u, out);
+		any = true;
+	}
+	cvg_put_u8(out, 0);
+	if (!any)
+		out->len = start;
 }
 
-static void
-counter_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
+void
+cvg_counter_delta(CvgReader ro, CvgReader rn, CvgBuf *out)
 {
-	cvg_parts_parse(&parts, s, cvg_scan_number(s), 0, out);
+	CvgBound	bo = cvg_get_bound(&ro);
+	CvgBound	bn = cvg_get_bound(&rn);
+	CvgPart		old;
+	CvgPart		new;
+	bool		has_old = cvg_next_part(&ro, &old);
+
+	put_bound(cvg_crdt_tag(&rn), bo.given && bn.value <= bo.value ? (CvgBound) {false} : bn, out);
+	while (cvg_next_part(&rn, &new))
+	{
+		while (has_old && cvg_slice_cmp(old.id, new.id) < 0)
+			has_old = cvg_next_part(&ro, &old);
+		if (!has_old || !cvg_slice_eq(old.id, new.id))
+			cvg_print_slice(out, new.bytes);
+		else if (!cvg_slice_eq(old.bytes, new.bytes))
+			delta_part(ops_of(&rn), &old, &new, out);
+	}
 }
 
-/* Add n, drawing a dot only if there is something to add. */
-static CvgStatus
-add(CvgSlice counter, int64 n, CvgDotSupply *dots, CvgBuf *out)
+/* --- updates ------------------------------------------------------------- */
+
+CvgStatus
+cvg_counter_put(CvgSlice counter, CvgSlice replica, const CvgCount *u, CvgBuf *out)
+{
+	CvgReader	r = cvg_crdt_body(counter);
+	const CvgCounterOps *ops = ops_of(&r);
+	size_t		start = out->len;
+	CvgPart		own = {.id = replica};
+	CvgPart		part;
+	CvgStamp	last;
+
+	cvg_crdt_put_header_of(counter, out);
+	put_bound(cvg_crdt_tag(&r), cvg_get_bound(&r), out);
+	for (CvgReader next = r; cvg_next_part(&next, &part) && cvg_slice_cmp(part.id, replica) <= 0; r = next)
+	{
+		if (!cvg_slice_eq(part.id, replica))
+			cvg_print_slice(out, part.bytes);
+		else if (u->stamp <= part.latest)
+			return cvg_crdt_finish(CVG_E_FORBIDDEN, start, out);
+		else
+			own = part;
+	}
+	cvg_put_slice(out, replica);
+	ops->fold(&own, out);
+	for (last = own.recent.u.stamp; ops->next(&own.recent);)
+		put_update(ops, &last, &own.recent.u, out);
+	put_update(ops, &last, u, out);
+	cvg_put_u8(out, 0);
+	cvg_print_slice(out, cvg_reader_rest(r));
+	return cvg_crdt_finish(CVG_OK, start, out);
+}
+
+CvgStatus
+cvg_counter_add(CvgSlice counter, CvgSlice replica, CvgStamp stamp, int64 n, CvgBuf *out)
+{
+	if (n == 0)
+		return cvg_crdt_put_unchanged(counter, out);
+	if (!cvg_replica_id_valid(replica))
+		return CVG_E_BAD_ID;
+	return cvg_crdt_ops_of(counter)->counter->add(counter, (CvgDot) {replica, stamp}, n, out);
+}
+
+CvgStatus
+cvg_counter_change(CvgSlice counter, int64 n, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgDot		dot = n != 0 ? cvg_next_dot(dots) : CVG_NO_DOT;
 
 	return cvg_counter_add(counter, dot.replica, dot.stamp, n, out);
 }
 
-static CvgStatus
-counter_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
+/* --- text ---------------------------------------------------------------- */
+
+void
+cvg_counter_print(CvgReader r, CvgBuf *out)
 {
-	int128		n = value_of(new) - value_of(old);
+	CvgBound	bound;
+	CvgPart		part;
 
-	return cvg_fits_int64(n) ? add(old, (int64) n, dots, out) : CVG_E_OVERFLOW;
-}
-
-/* Is an update in both parts, or perhaps in the base of one? */
-static bool
-parts_akin(const CvgPart *pa, const CvgPart *pb)
-{
-	CvgRecent	a = pa->recent;
-	CvgRecent	b = pb->recent;
-	bool		has_a = next_update(&a);
-	bool		has_b = next_update(&b);
-
-	if ((pa->base != 0 && pb->base != 0) ||
-		(has_a && a.u.stamp <= pb->base) || (has_b && b.u.stamp <= pa->base))
-		return true;
-	while (has_a && has_b && a.u.stamp != b.u.stamp)
+	cvg_print_int128(out, cvg_counter_sum(r));
+	bound = cvg_get_bound(&r);
+	if (bound.given)
 	{
-		if (a.u.stamp < b.u.stamp)
-			has_a = next_update(&a);
-		else
-			has_b = next_update(&b);
+		cvg_print_string(out, " >= ");
+		cvg_print_int64(out, bound.value);
 	}
-	return has_a && has_b;
-}
-
-static bool
-counter_akin(CvgSlice va, CvgSlice vb)
-{
-	CvgReader	ra = cvg_crdt_body(va);
-	CvgReader	rb = cvg_crdt_body(vb);
-	CvgPart		a;
-	CvgPart		b;
-	bool		has_a = cvg_parts_next(&parts, &ra, &a);
-
-	while (cvg_parts_next(&parts, &rb, &b))
+	cvg_print_string(out, " {");
+	while (cvg_next_part(&r, &part))
 	{
-		while (has_a && cvg_slice_cmp(a.id, b.id) < 0)
-			has_a = cvg_parts_next(&parts, &ra, &a);
-		if (has_a && cvg_slice_eq(a.id, b.id) && parts_akin(&a, &b))
-			return true;
+		cvg_print_comma(out);
+		cvg_print_slice(out, part.id);
+		ops_of(&r)->print(&part, out);
 	}
-	return false;
+	cvg_put_u8(out, '}');
 }
 
-/* The plain form is a number. */
-static CvgStatus
-counter_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
-{
-	int64		n = cvg_scan_int64(s);
-
-	return cvg_scan_ok(s) && cvg_scan_at_end(s) ? add(ops->bottom, n, dots, out) : CVG_E_SYNTAX;
-}
-
-/* The text form begins with the value, which may be beyond int64. */
 void
 cvg_counter_print_json(CvgSlice value, CvgBuf *out)
 {
-	size_t		start = out->len;
-	size_t		i;
-
-	cvg_crdt_print(value, out);
-	for (i = start; i < out->len && out->data[i] != ' '; i++)
-		 /* to the end of the number */ ;
-	out->len = i;
+	cvg_print_int128(out, cvg_counter_sum(cvg_crdt_body(value)));
 }
 
-static CvgStatus
-counter_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
+static void
+scan_part(const CvgCounterOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	int64		n;
+	CvgStamp	last;
 
-	if (!cvg_json_integer(json, &n) || (n < 0 && ops->tag == CVG_CRDT_GCOUNTER))
-		return CVG_E_MALFORMED;
-	return add(ops->bottom, n, dots, out);
+	cvg_put_slice(out, cvg_scan_id(s));
+	last = ops->scan_totals(s, out);
+	while (cvg_scan_in_item(s))
+	{
+		const char *at = s->p;
+		CvgCount	u = {0};
+
+		ops->scan_update(s, &u);
+		if (u.stamp <= last)
+			(void) cvg_scan_fail(s, CVG_E_NOT_CANONICAL, at);
+		if (cvg_scan_ok(s))
+			put_update(ops, &last, &u, out);
+	}
+	cvg_put_u8(out, 0);
 }
 
-#define COUNTER_OPS \
-	.check = counter_check, \
-	.merge = counter_merge, \
-	.delta = counter_delta, \
-	.latest = counter_latest, \
-	.reset = counter_reset, \
-	.print = counter_print, \
-	.parse = counter_parse, \
-	.assign = counter_assign, \
-	.akin = counter_akin, \
-	.parse_plain = counter_parse_plain, \
-	.from_json = counter_from_json, \
-	.print_json = cvg_counter_print_json
+/* The number in front must be the sum of the rest. */
+void
+cvg_counter_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
+{
+	size_t		header = out->len - CVG_CRDT_HEADER;
+	CvgSlice	number = cvg_scan_number(s);
+	CvgBound	bound = {ops->tag == CVG_CRDT_BCOUNTER && cvg_scan_char(s, '>')};
+	CvgBuf		sum = cvg_new_buf();
 
-const CvgCrdtOps cvg_gcounter_ops = {CVG_CRDT_NAMED(CVG_CRDT_GCOUNTER, "gcounter", 0), COUNTER_OPS};
-const CvgCrdtOps cvg_pncounter_ops = {CVG_CRDT_NAMED(CVG_CRDT_PNCOUNTER, "pncounter", 0), COUNTER_OPS};
+	if (bound.given && cvg_scan_expect(s, '='))
+		bound.value = cvg_scan_int64(s);
+	put_bound(ops->tag, bound, out);
+	cvg_scan_each(s, '{', '}')
+		scan_part(ops->counter, s, out);
+	cvg_counter_print_json(cvg_reader_rest(cvg_reader_since(out, header)), &sum);
+	if (cvg_scan_ok(s) && !cvg_slice_eq(number, cvg_buf_slice(&sum)))
+		(void) cvg_scan_fail(s, CVG_E_MALFORMED, (const char *) number.data);
+	cvg_buf_free(&sum);
+}
+
+/* The plain form is a number.  A bcounter then has no bound of its own. */
+CvgStatus
+cvg_counter_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+{
+	int64		n = cvg_scan_int64(s);
+
+	return cvg_scan_ok(s) && cvg_scan_at_end(s) ? cvg_counter_change(ops->bottom, n, dots, out) : CVG_E_SYNTAX;
+}

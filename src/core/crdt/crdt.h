@@ -185,8 +185,9 @@ typedef struct CvgCrdtOps
 	/* Drop what two large values have in common (cvg_causal_trim()); may be NULL. */
 	bool		(*trim) (CvgSlice *a, CvgSlice *b, CvgBuf *small);
 
-	/* The operations of set.h; NULL unless the type is a set. */
+	/* Further operations of sets (set.h) and counters (counter.h); NULL for other types. */
 	const struct CvgSetOps *set;
+	const struct CvgCounterOps *counter;
 } CvgCrdtOps;
 
 /* The first fields of a CvgCrdtOps.  The body of a bottom is no or one zero byte. */
