@@ -50,7 +50,7 @@ CVG_FUNCTION(cart_remove_all)
 
 	cvg_check_map_key(sku);
 	cvg_varlena_begin(&buf);
-	return cvg_crdt_result(cvg_cart_remove_all(cart, sku, &buf), cart, &buf);
+	return cvg_crdt_result(cvg_map_remove(cart, &sku, 1, NULL, &buf), cart, &buf);
 }
 
 CVG_FUNCTION(cart_reset)

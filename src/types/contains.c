@@ -109,14 +109,13 @@ static CvgSetIter
 map_keys(CvgSlice map)
 {
 	CvgReader	r = cvg_map_begin(map);
-	CvgMapEntry next = {{NULL, 0}};
 	CvgMapEntry e;
 	CvgSlice   *keys = NULL;
 	int64		quantity;
 	int			n = 0;
 	int			max = 0;
 
-	while (map.data[1] == CVG_CRDT_CART ? cvg_cart_next(&r, &e.key, &quantity) : cvg_map_next_visible(&r, &next, &e))
+	while (map.data[1] == CVG_CRDT_CART ? cvg_cart_next(&r, &e.key, &quantity) : cvg_map_next_visible(&r, &e))
 		*CVG_PUSH(keys, n, max) = e.key;
 	return cvg_elements_iter(keys, n);
 }

@@ -497,10 +497,9 @@ CVG_FUNCTION(ormap_keys)
 {
 	CvgReader	r = cvg_map_begin(PG_GETARG_CVG_SLICE(0));
 	ReturnSetInfo *rsi = cvg_srf_begin(fcinfo);
-	CvgMapEntry next = {{NULL, 0}};
 	CvgMapEntry e;
 
-	while (cvg_map_next_visible(&r, &next, &e))
+	while (cvg_map_next_visible(&r, &e))
 	{
 		Datum		key = cvg_varlena_copy(e.key);
 
@@ -514,29 +513,20 @@ CVG_FUNCTION(ormap_keys)
 CVG_FUNCTION(ormap_entries)
 {
 	CvgReader	r = cvg_map_begin(PG_GETARG_CVG_SLICE(0));
-	CvgReader	visible = r;
 	ReturnSetInfo *rsi = cvg_srf_begin(fcinfo);
-	CvgMapEntry next = {{NULL, 0}};
-	CvgMapEntry seen = {{NULL, 0}};
+	CvgBuf		scratch = cvg_new_buf();
+	CvgMapKey	key;
 	CvgMapEntry e;
-	CvgBuf		scratch;
 
-	cvg_buf_init(&scratch);
-	while (cvg_map_next(&r, &e))
+	while (cvg_map_next_key(&r, &key))
 	{
-		Datum		values[6];
-
-		if (e.ndots == 0)
-			continue;
-		if (seen.ops == NULL || !cvg_slice_eq(seen.key, e.key))
-			(void) cvg_map_next_visible(&visible, &next, &seen);
-		values[0] = cvg_varlena_copy(e.key);
-		values[1] = CStringGetTextDatum(e.ops->name);
-		values[2] = cvg_value_jsonb(cvg_map_entry_value(&e, &scratch));
-		values[3] = BoolGetDatum(seen.ops == e.ops);
-		values[4] = cvg_varlena_copy(e.last.replica);
-		values[5] = Int64GetDatum(e.last.stamp);
-		cvg_srf_put(rsi, values);
+		while (cvg_map_next(&key.entries, &e))
+		{
+			if (e.ndots > 0)
+				cvg_srf_put(rsi, (Datum[]) {cvg_varlena_copy(e.key), CStringGetTextDatum(e.ops->name),
+							cvg_value_jsonb(cvg_map_entry_value(&e, &scratch)), BoolGetDatum(key.visible.ops == e.ops),
+							cvg_varlena_copy(e.last.replica), Int64GetDatum(e.last.stamp)});
+		}
 	}
 	return (Datum) 0;
 }

@@ -47,7 +47,7 @@ apply_to(CvgSlice cart, Op *op, int which, int64 n, CvgBuf *out)
 		return cvg_cart_add(cart, sku, n, op->dot, out);
 	if (op->kind == REMOVE_SOME)
 		return cvg_cart_remove(cart, sku, n, op->dot, out);
-	return cvg_cart_remove_all(cart, sku, out);
+	return cvg_map_remove(cart, (CvgSlice[]) {sku}, 1, NULL, out);
 }
 
 static CvgStatus
@@ -126,7 +126,7 @@ put(CvgSlice cart, const char *replica, const char *article, int64 n)
 	else if (n < 0)
 		status = cvg_cart_remove(cart, sku, -n, dot, &buf);
 	else
-		status = cvg_cart_remove_all(cart, sku, &buf);
+		status = cvg_map_remove(cart, (CvgSlice[]) {sku}, 1, NULL, &buf);
 	CHECK(status == CVG_OK);
 	return gen_take(&buf);
 }

@@ -6,6 +6,16 @@
 #include "recode.h"
 #include "core/crdt/register.h"
 
+static bool
+contains(CvgReader set, CvgDot dot)
+{
+	CvgDead		dead = cvg_dead_load(set);
+	bool		result = cvg_is_dead(&dead, dot);
+
+	pfree(dead.ranges);
+	return result;
+}
+
 enum
 {
 	ENABLE,
@@ -158,13 +168,13 @@ is_bits(CvgSlice set, Bits b)
 	cvg_dotset_check(&r);
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		return false;
-	cvg_dead_load(&loaded, reader(set));
+	loaded = cvg_dead_load(reader(set));
 	for (i = 0; i < 128; i++)
 	{
 		CvgDot		d = {bit_replica(i / 64), 1 + i % 64};
 		bool		has = (b.r[i / 64] >> (i % 64)) & 1;
 
-		if (cvg_dotset_contains(reader(set), d) != has || cvg_is_dead(&loaded, d) != has)
+		if (cvg_is_dead(&loaded, d) != has)
 			same = false;
 	}
 	pfree(loaded.ranges);
@@ -284,17 +294,17 @@ test_joining(int cases)
 				dead[ndead++] = d;
 		}
 		cvg_buf_init(&empty);
-		cvg_dotset_empty(&empty);
+		cvg_dotset_of(NULL, 0, &empty);
 		cvg_buf_init(&killed);
 		cvg_dotset_of(dead, ndead, &killed);
 		cvg_buf_init(&buf);
 		before.n = 300;
 		cvg_dotset_add(reader(cvg_buf_slice(&empty)), reader(cvg_buf_slice(&killed)), next_dot, &before, &buf);
 		for (i = 0; i < nlive; i++)
-			CHECK(!cvg_dotset_contains(reader(cvg_buf_slice(&buf)), live[i]));
+			CHECK(!contains(reader(cvg_buf_slice(&buf)), live[i]));
 		for (i = 0; i < ndead; i++)
-			CHECK(cvg_dotset_contains(reader(cvg_buf_slice(&buf)), dead[i]));
-		cvg_dead_load(&loaded, reader(cvg_buf_slice(&buf)));
+			CHECK(contains(reader(cvg_buf_slice(&buf)), dead[i]));
+		loaded = cvg_dead_load(reader(cvg_buf_slice(&buf)));
 		pfree(loaded.ranges);
 		CHECK(loaded.n <= nlive + 2 * CVG_CRDT_RECENT + 2);
 		cvg_buf_free(&buf);

@@ -887,7 +887,7 @@ write_one(CvgSlice reg, void *arg, CvgBuf *out)
 	(*(int *) arg)++;
 	cvg_crdt_put_header(cvg_crdt_ops(reg.data[1]), out);
 	if (reg.data[1] == CVG_CRDT_MVREG)
-		cvg_dotset_empty(out);
+		cvg_dotset_of(NULL, 0, out);
 }
 
 static void

@@ -27,6 +27,12 @@
 /* 0 if the article is not in the cart, or not any more. */
 extern int64 cvg_cart_quantity(CvgSlice cart, CvgSlice sku);
 
+/* The quantity that an entry stands for. */
+extern int64 cvg_cart_entry_quantity(const CvgMapEntry *e);
+
+/* The CvgMapChange that adds n, which is not 0, to an article's counter. */
+extern CvgStatus cvg_cart_count(CvgSlice counter, CvgDot dot, void *n, CvgBuf *out);
+
 /* Articles of which there are some, in byte order: begin with cvg_map_begin(). */
 extern bool cvg_cart_next(CvgReader *r, CvgSlice *sku, int64 *quantity);
 
@@ -41,8 +47,5 @@ extern CvgStatus cvg_cart_add(CvgSlice cart, CvgSlice sku, int64 n, CvgDot dot,
 /* Take n > 0 out, or as many as there are; no dot is used if that is all. */
 extern CvgStatus cvg_cart_remove(CvgSlice cart, CvgSlice sku, int64 n,
 								 CvgDot dot, CvgBuf *out);
-
-/* Take all out. */
-extern CvgStatus cvg_cart_remove_all(CvgSlice cart, CvgSlice sku, CvgBuf *out);
 
 #endif							/* CVG_CORE_CRDT_CART_H */

@@ -258,7 +258,7 @@ causal_check(CvgReader *r)
 	for (int i = 1; i < c.head.n; i++)
 		cvg_reader_fail_if(r, cvg_slice_cmp(c.head.ids[i - 1], c.head.ids[i]) >= 0, CVG_E_NOT_CANONICAL);
 	c.r = *r;
-	cvg_dead_load(&dead, set);
+	dead = cvg_dead_load(set);
 	check_entries(&c, &dead);
 	*r = c.r;
 	pfree(dead.ranges);
@@ -404,8 +404,8 @@ combine(CvgReader ra, CvgReader rb, bool delta, CvgBuf *out)
 	Cursor		a = open_cursor(cvg_causal_items(ra));
 	Cursor		b = open_cursor(cvg_causal_items(rb));
 	Head		head = {cvg_array_alloc((size_t) a.head.n + b.head.n, sizeof(CvgSlice))};
-	CvgDead		dead_a;
-	CvgDead		dead_b;
+	CvgDead		dead_a = cvg_dead_load(ra);
+	CvgDead		dead_b = cvg_dead_load(rb);
 	Writer		w;
 
 	memcpy(head.ids, a.head.ids, a.head.n * sizeof(CvgSlice));
@@ -413,8 +413,6 @@ combine(CvgReader ra, CvgReader rb, bool delta, CvgBuf *out)
 	head.n = cvg_slices_sort(head.ids, a.head.n + b.head.n);
 	head.base = a.head.base == 0 || (b.head.base > 0 && b.head.base < a.head.base) ? b.head.base : a.head.base;
 	w = begin_writing(head, out);
-	cvg_dead_load(&dead_a, ra);
-	cvg_dead_load(&dead_b, rb);
 	while (a.has || b.has)
 	{
 		int			c = cursor_cmp(&a, &b);

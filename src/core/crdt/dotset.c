@@ -20,7 +20,7 @@ typedef struct Ranges
 	bool		first;			/* the current range is the replica's first */
 } Ranges;
 
-/* The next range of the current replica; false behind the last. */
+/* The next range of the current replica; false after the last. */
 static bool
 next_of_replica(Ranges *it, CvgDotRange *range)
 {
@@ -45,7 +45,7 @@ next_of_replica(Ranges *it, CvgDotRange *range)
 	return cvg_reader_ok(r);
 }
 
-/* False at the end, when the reader stands behind the set, or on failure. */
+/* False at the end, when the reader stands after the set, or on failure. */
 static bool
 next_range(Ranges *it, CvgDotRange *range)
 {
@@ -83,91 +83,59 @@ cvg_dotset_check(CvgReader *r)
 
 	while (next_range(&it, &range))
 	{
-		int			c = cvg_slice_cmp(previous.id, range.id);
-
-		if (c > 0 || range.lo < 1 || (c == 0 && range.lo - previous.hi < 2))
-			cvg_reader_fail(&it.reader, CVG_E_NOT_CANONICAL);
-		if (c == 0 && it.first)
+		if (it.first ? cvg_slice_cmp(previous.id, range.id) >= 0 || range.lo < 1 : range.lo - previous.hi < 2)
 			cvg_reader_fail(&it.reader, CVG_E_NOT_CANONICAL);
 		previous = range;
 	}
 	*r = it.reader;
 }
 
-CvgSlice
-cvg_dotset_skip(CvgReader *r)
+CvgReader
+cvg_causal_items(CvgReader body)
 {
-	size_t		start = r->pos;
-	Ranges		it = {*r};
+	Ranges		it = {body};
 	CvgDotRange range;
 
 	while (next_range(&it, &range))
 		 /* nothing */ ;
-	*r = it.reader;
-	return cvg_slice(r->data + start, r->pos - start);
+	return it.reader;
 }
 
-/* A set being written; ranges come in order of (id, lo) and may overlap. */
+/* A set being written.  Ranges come in order of (id, lo) and may overlap. */
 typedef struct Writer
 {
 	CvgBuf	   *out;
-	CvgDotRange open;			/* not written yet; id empty: none */
-	CvgSlice	id;				/* replica that is being written */
-	CvgStamp	last;
+	CvgDotRange open;			/* not written yet; its id is empty at first */
+	CvgStamp	last;			/* end of the replica's range before it */
 } Writer;
 
+/* Add a range.  One with an empty id ends the set. */
 static void
-writer_flush(Writer *w)
+writer_put(Writer *w, CvgDotRange range)
 {
 	CvgDotRange *o = &w->open;
-	bool		more = o->hi > o->lo;
+	bool		same_replica = o->id.len > 0 && cvg_slice_eq(o->id, range.id);
 
-	if (o->id.len == 0)
-		return;
-	if (w->id.len == 0 || !cvg_slice_eq(w->id, o->id))
+	if (same_replica && range.lo - 1 <= o->hi)
 	{
-		if (w->id.len > 0)
+		o->hi = Max(o->hi, range.hi);
+		return;
+	}
+	if (o->id.len > 0)
+	{
+		cvg_put_varint(w->out, (uint64) (o->lo - w->last) << 1 | (o->hi > o->lo));
+		if (o->hi > o->lo)
+			cvg_put_varint(w->out, (uint64) (o->hi - o->lo));
+		if (!same_replica)
 			cvg_put_varint(w->out, 0);
-		cvg_put_slice(w->out, o->id);
-		w->id = o->id;
-		w->last = 0;
 	}
-	cvg_put_varint(w->out, (uint64) (o->lo - w->last) << 1 | (more ? 1 : 0));
-	if (more)
-		cvg_put_varint(w->out, (uint64) (o->hi - o->lo));
-	w->last = o->hi;
-	o->id.len = 0;
+	if (!same_replica)
+		cvg_put_slice(w->out, range.id);
+	w->last = same_replica ? o->hi : 0;
+	*o = range;
 }
 
-static void
-writer_put(Writer *w, const CvgDotRange *range)
-{
-	CvgDotRange *o = &w->open;
-
-	if (o->id.len > 0 && cvg_slice_eq(o->id, range->id) &&
-		range->lo - 1 <= o->hi)
-	{
-		o->hi = Max(o->hi, range->hi);
-		return;
-	}
-	writer_flush(w);
-	*o = *range;
-}
-
-static void
-writer_finish(Writer *w)
-{
-	writer_flush(w);
-	if (w->id.len > 0)
-		cvg_put_varint(w->out, 0);
-	cvg_put_u8(w->out, 0);
-}
-
-void
-cvg_dotset_empty(CvgBuf *out)
-{
-	cvg_put_u8(out, 0);
-}
+#define writer_finish(w)	writer_put(w, (CvgDotRange) {{NULL, 0}})
 
 CvgStamp
 cvg_dotset_latest(CvgReader set)
@@ -184,11 +152,7 @@ cvg_dotset_latest(CvgReader set)
 static int
 range_cmp(const CvgDotRange *a, const CvgDotRange *b)
 {
-	int			c = cvg_slice_cmp(a->id, b->id);
-
-	if (c != 0)
-		return c;
-	return a->lo < b->lo ? -1 : (a->lo > b->lo ? 1 : 0);
+	return cvg_dot_id_cmp((CvgDot) {a->id, a->lo}, (CvgDot) {b->id, b->lo});
 }
 
 void
@@ -206,12 +170,12 @@ cvg_dotset_union(CvgReader a, CvgReader b, CvgBuf *out)
 	{
 		if (has_a && (!has_b || range_cmp(&ra, &rb) <= 0))
 		{
-			writer_put(&w, &ra);
+			writer_put(&w, ra);
 			has_a = next_range(&ia, &ra);
 		}
 		else
 		{
-			writer_put(&w, &rb);
+			writer_put(&w, rb);
 			has_b = next_range(&ib, &rb);
 		}
 	}
@@ -243,7 +207,7 @@ cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out)
 			{
 				before.hi = rb.lo - 1;
 				if (before.hi >= before.lo)
-					writer_put(&w, &before);
+					writer_put(&w, before);
 				remains = rb.hi < ra.hi;
 				if (remains)
 					ra.lo = rb.hi + 1;
@@ -253,49 +217,30 @@ cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out)
 				has_b = next_range(&ib, &rb);
 		}
 		if (remains)
-			writer_put(&w, &ra);
+			writer_put(&w, ra);
 	}
 	writer_finish(&w);
 }
 
-void
-cvg_dead_load(CvgDead *dead, CvgReader set)
+CvgDead
+cvg_dead_load(CvgReader set)
 {
-	CvgDotRange range;
-	int			n = 0;
-
-	for (Ranges it = {set}; next_range(&it, &range);)
-		n++;
-	*dead = (CvgDead) {palloc_extended(sizeof(CvgDotRange) * ((size_t) n + 1), MCXT_ALLOC_HUGE), 0, PG_INT64_MAX, 0};
-	for (Ranges it = {set}; next_range(&it, &range);)
-	{
-		dead->ranges[dead->n++] = range;
-		dead->first = Min(dead->first, range.lo);
-		dead->last = Max(dead->last, range.hi);
-	}
-}
-
-bool
-cvg_dotset_contains(CvgReader set, CvgDot dot)
-{
-	Ranges		it = {set};
+	int			max = 0;
+	CvgDead		dead = {cvg_array_reserve(NULL, 0, &max, 0, sizeof(CvgDotRange)), 0, PG_INT64_MAX, 0};
 	CvgDotRange range;
 
-	while (next_range(&it, &range))
+	for (Ranges it = {set}; next_range(&it, &range);)
 	{
-		int			c = cvg_slice_cmp(range.id, dot.replica);
-
-		if (c > 0 || (c == 0 && range.lo > dot.stamp))
-			return false;
-		if (c == 0 && range.hi >= dot.stamp)
-			return true;
+		*CVG_PUSH(dead.ranges, dead.n, max) = range;
+		dead.first = Min(dead.first, range.lo);
+		dead.last = Max(dead.last, range.hi);
 	}
-	return false;
+	return dead;
 }
 
-/* The first range that begins behind a dot. */
+/* The first range that begins after a dot. */
 static int
-range_behind(const CvgDotRange *ranges, int n, CvgDot dot)
+range_after(const CvgDotRange *ranges, int n, CvgDot dot)
 {
 	CvgDotRange at = {dot.replica, dot.stamp, dot.stamp};
 	int			low = 0;
@@ -315,7 +260,7 @@ range_behind(const CvgDotRange *ranges, int n, CvgDot dot)
 bool
 cvg_dead_search(const CvgDead *dead, CvgDot dot)
 {
-	int			i = range_behind(dead->ranges, dead->n, dot) - 1;
+	int			i = range_after(dead->ranges, dead->n, dot) - 1;
 
 	return i >= 0 && dead->ranges[i].hi >= dot.stamp && cvg_slice_eq(dead->ranges[i].id, dot.replica);
 }
@@ -338,7 +283,7 @@ find_live_gaps(const CvgDotRange *ranges, int n, CvgNextDot next_live, void *arg
 		if (i > 0 && i < n && gaps[i - 1] && dot.stamp > ranges[i - 1].hi && dot.stamp < ranges[i].lo &&
 			cvg_slice_eq(ranges[i - 1].id, dot.replica) && cvg_slice_eq(ranges[i].id, dot.replica))
 			continue;
-		i = range_behind(ranges, n, dot);
+		i = range_after(ranges, n, dot);
 		if (i > 0 && ranges[i - 1].hi < dot.stamp && cvg_slice_eq(ranges[i - 1].id, dot.replica))
 			gaps[i - 1] = true;
 	}
@@ -361,7 +306,7 @@ write_joined(Writer *w, const CvgDotRange *ranges, const bool *gaps, int n)
 			joined.hi = ranges[i++].hi;
 			excess--;
 		}
-		writer_put(w, &joined);
+		writer_put(w, joined);
 	}
 }
 
@@ -375,33 +320,25 @@ void
 cvg_dotset_of(CvgDot *dots, int n, CvgBuf *out)
 {
 	Writer		w = {out};
-	int			i;
 
 	if (n > 1)
 		qsort(dots, n, sizeof(CvgDot), dot_qsort_cmp);
-	for (i = 0; i < n; i++)
-	{
-		CvgDotRange r = {dots[i].replica, dots[i].stamp, dots[i].stamp};
-
-		writer_put(&w, &r);
-	}
+	for (int i = 0; i < n; i++)
+		writer_put(&w, (CvgDotRange) {dots[i].replica, dots[i].stamp, dots[i].stamp});
 	writer_finish(&w);
 }
 
 void
 cvg_dotset_add(CvgReader set, CvgReader dying, CvgNextDot next_live, void *arg, CvgBuf *out)
 {
-	CvgBuf		all;
-	CvgReader	r;
+	CvgBuf		all = cvg_new_buf();
 	Writer		w = {out};
 	CvgDead		dead;
 	bool	   *gaps;
 	int			end;
 
-	cvg_buf_init(&all);
 	cvg_dotset_union(set, dying, &all);
-	cvg_reader_init(&r, cvg_buf_slice(&all));
-	cvg_dead_load(&dead, r);
+	dead = cvg_dead_load(cvg_reader_since(&all, 0));
 	gaps = find_live_gaps(dead.ranges, dead.n, next_live, arg);
 	for (int start = 0; start < dead.n; start = end)
 	{
@@ -461,7 +398,7 @@ scan_replica(CvgScanner *s, CvgSlice *previous, Writer *w)
 		if (range.lo <= last || range.hi < range.lo)
 			(void) cvg_scan_fail(s, CVG_E_NOT_CANONICAL, at);
 		if (cvg_scan_ok(s))
-			writer_put(w, &range);
+			writer_put(w, range);
 	} while (cvg_scan_in_item(s));
 }
 
@@ -481,17 +418,7 @@ cvg_dotset_scan(CvgScanner *s, CvgBuf *out)
 	return seen;
 }
 
-/* ----------------------------------------------------------------
- *		Values with a causal context
- * ----------------------------------------------------------------
- */
-
-CvgReader
-cvg_causal_items(CvgReader body)
-{
-	(void) cvg_dotset_skip(&body);
-	return body;
-}
+/* --- values with a causal context ---------------------------------------- */
 
 static inline size_t
 left(const CvgReader *r)
@@ -499,42 +426,27 @@ left(const CvgReader *r)
 	return r->len - r->pos;
 }
 
-static CvgSlice
-live_part(CvgSlice value)
-{
-	CvgReader	r = cvg_causal_items(cvg_crdt_body(value));
-
-	return cvg_slice(r.data + r.pos, left(&r));
-}
-
-/* Has a seen the end of something that is live in b? */
+/* Does the dotset of a have a dot that is live in b? */
 static bool
 has_killed(CvgSlice a, CvgSlice b)
 {
-	CvgBuf		dead;
-	CvgBuf		rest;
-	CvgReader	r = cvg_crdt_body(a);
+	CvgBuf		rest = cvg_new_buf();
 	bool		result;
 
-	cvg_buf_init(&dead);
-	cvg_buf_init(&rest);
-	cvg_crdt_put_header_of(a, &dead);
-	cvg_print_slice(&dead, cvg_dotset_skip(&r));
-	(void) cvg_crdt_merge(cvg_buf_slice(&dead), b, &rest);
-	result = !cvg_slice_eq(live_part(cvg_buf_slice(&rest)), live_part(b));
+	cvg_crdt_put_merged(cvg_slice(a.data, cvg_causal_items(cvg_crdt_body(a)).pos), b, &rest);
+	result = !cvg_slice_eq(cvg_reader_rest(cvg_causal_items(cvg_crdt_body(cvg_buf_slice(&rest)))),
+						   cvg_reader_rest(cvg_causal_items(cvg_crdt_body(b))));
 	cvg_buf_free(&rest);
-	cvg_buf_free(&dead);
 	return result;
 }
 
 bool
 cvg_causal_akin(CvgSlice a, CvgSlice b)
 {
-	CvgBuf		rest;
+	CvgBuf		rest = cvg_new_buf();
 	bool		result;
 
 	/* what is live, or dead, in both */
-	cvg_buf_init(&rest);
 	(void) cvg_crdt_delta(a, b, &rest);
 	result = !cvg_crdt_eq(cvg_buf_slice(&rest), b);
 	cvg_buf_free(&rest);

@@ -46,13 +46,12 @@ typedef struct CvgDotRange
 	CvgStamp	hi;
 } CvgDotRange;
 
-/* Read a set and check all of it; the reader ends behind it. */
+/* Read a set and check all of it; the reader ends after it. */
 extern void cvg_dotset_check(CvgReader *r);
 
-/* Skip a set; returns its bytes. */
-extern CvgSlice cvg_dotset_skip(CvgReader *r);
+/* From the start of a value's body to what follows its dotset. */
+extern CvgReader cvg_causal_items(CvgReader body);
 
-extern void cvg_dotset_empty(CvgBuf *out);
 extern CvgStamp cvg_dotset_latest(CvgReader set);
 extern void cvg_dotset_union(CvgReader a, CvgReader b, CvgBuf *out);
 
@@ -80,7 +79,7 @@ typedef struct CvgDead
 	CvgStamp	last;
 } CvgDead;
 
-extern void cvg_dead_load(CvgDead *dead, CvgReader set);
+extern CvgDead cvg_dead_load(CvgReader set);
 extern bool cvg_dead_search(const CvgDead *dead, CvgDot dot);
 
 static inline bool
@@ -106,12 +105,6 @@ extern bool cvg_causal_akin(CvgSlice a, CvgSlice b);
 extern bool cvg_causal_trim(CvgSlice *a, CvgSlice *b, void (*skip_head) (CvgReader *r),
 							bool (*skip_entry) (CvgReader *r), CvgBuf *small);
 
-/* A reader of a value with a causal context that stands behind the dotset. */
-extern CvgReader cvg_causal_items(CvgReader body);
-
-/* One look-up, in time linear in the set. */
-extern bool cvg_dotset_contains(CvgReader set, CvgDot dot);
-
 /* " seen {...}", or nothing for the empty set; scan returns whether it was there. */
 extern void cvg_dotset_print(CvgReader set, CvgBuf *out);
 extern bool cvg_dotset_scan(CvgScanner *s, CvgBuf *out);
@@ -122,9 +115,7 @@ cvg_dot_id_cmp(CvgDot a, CvgDot b)
 {
 	int			c = cvg_slice_cmp(a.replica, b.replica);
 
-	if (c != 0)
-		return c;
-	return a.stamp < b.stamp ? -1 : (a.stamp > b.stamp ? 1 : 0);
+	return c != 0 ? c : CVG_SIGN_OF(a.stamp, b.stamp);
 }
 
 #endif							/* CVG_CORE_CRDT_DOTSET_H */

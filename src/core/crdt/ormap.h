@@ -56,44 +56,38 @@
 #define CVG_MAP_MAX_DEPTH	32
 #define CVG_MAP_MAX_KEY		65535
 
-/* The presence dots of an entry; a copy iterates on its own. */
-typedef struct CvgMapDots
-{
-	CvgReader	r;
-	int			left;
-	bool		snapshots;
-} CvgMapDots;
-
 /* One pair (key, type), live or not. */
 typedef struct CvgMapEntry
 {
 	CvgSlice	key;
 	const CvgCrdtOps *ops;
+	CvgPayload	kind;			/* do its dots have snapshots? */
 	int			ndots;
-	CvgMapDots	dots;			/* read with cvg_map_next_dot() */
+	CvgReader	dots;			/* read with cvg_dots_next() */
 	CvgDot		last;			/* largest dot, null if there is none */
 	CvgSlice	value;			/* resettable types only */
 	CvgSlice	bytes;			/* all of the entry */
 } CvgMapEntry;
 
-/* Entries in order: begin with cvg_map_begin(), or at the end of a dotset. */
+/* All entries of one key. */
+typedef struct CvgMapKey
+{
+	CvgSlice	name;
+	CvgReader	entries;
+	CvgMapEntry visible;		/* has no dots if the key was removed */
+} CvgMapKey;
+
+/* Entries, keys, or visible entries, in order.  Begin with cvg_map_begin(). */
 extern CvgReader cvg_map_begin(CvgSlice map);
 extern bool cvg_map_next(CvgReader *r, CvgMapEntry *e);
+extern bool cvg_map_next_key(CvgReader *r, CvgMapKey *key);
+extern bool cvg_map_next_visible(CvgReader *r, CvgMapEntry *e);
 
-/* The next dot, with its snapshot if it has one. */
-extern bool cvg_map_next_dot(CvgMapDots *dots, CvgDotted *item);
+/* A key; if the map lacks it, one without entries, at the place where they would be. */
+extern CvgMapKey cvg_map_seek(CvgSlice map, CvgSlice name);
 
-/* The next visible entry.  *next is the function's look-ahead; zero it at first. */
-extern bool cvg_map_next_visible(CvgReader *r, CvgMapEntry *next,
-								 CvgMapEntry *e);
-
-/* Is an entry live, and would it hide an earlier one (or NULL) of the same key? */
-static inline bool
-cvg_map_hides(const CvgMapEntry *e, const CvgMapEntry *other)
-{
-	return e->ndots > 0 &&
-		(other == NULL || cvg_dot_cmp(e->last.stamp, e->last.replica, other->last.stamp, other->last.replica) >= 0);
-}
+/* A key's entry of one type, live or not. */
+extern bool cvg_map_key_entry(const CvgMapKey *key, const CvgCrdtOps *ops, CvgMapEntry *e);
 
 /* The value of an entry; it points into the entry, or into scratch. */
 extern CvgSlice cvg_map_entry_value(const CvgMapEntry *e, CvgBuf *scratch);
@@ -119,41 +113,14 @@ typedef void (*CvgMapRegister) (CvgSlice reg, void *arg, CvgBuf *out);
 extern void cvg_map_rewrite_registers(CvgSlice map, CvgMapRegister write,
 									  void *arg, CvgBuf *out);
 
-/*
- * The functions of CvgCrdtOps that maps share with carts, which are maps of
- * pncounters and do not name that type in their text form.
- */
-extern void cvg_map_check_body(CvgReader *r);
-extern void cvg_map_merge_body(CvgReader a, CvgReader b, CvgBuf *out);
-extern void cvg_map_delta_body(CvgReader old, CvgReader new, CvgBuf *out);
-extern CvgStamp cvg_map_latest_body(CvgReader r);
-extern bool cvg_map_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small);
-extern void cvg_map_reset_body(CvgReader r, CvgBuf *out);
-extern void cvg_map_print_body(CvgReader r, CvgBuf *out);
-extern void cvg_map_parse_body(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
-extern CvgStatus cvg_map_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
-extern CvgStatus cvg_map_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out);
+/* The type that a JSON value gets under a new key. */
+extern const CvgCrdtOps *cvg_json_type(CvgSlice json);
 
-#define CVG_MAP_OPS \
-	.check = cvg_map_check_body, \
-	.merge = cvg_map_merge_body, \
-	.delta = cvg_map_delta_body, \
-	.latest = cvg_map_latest_body, \
-	.reset = cvg_map_reset_body, \
-	.print = cvg_map_print_body, \
-	.parse = cvg_map_parse_body, \
-	.akin = cvg_causal_akin, \
-	.parse_plain = cvg_map_parse_plain, \
-	.from_json = cvg_map_from_json, \
-	.trim = cvg_map_trim
+/* --- updates ------------------------------------------------------------- */
 
 /*
- * Updates
- */
-
-/*
- * A change of the value at the end of a path: gets it as it stands, which is
- * a new one where there is none, and appends the changed one.
+ * A change of the value at the end of a path.  It is given the current value,
+ * or the type's bottom if there is none, and appends the new one.
  */
 typedef CvgStatus (*CvgMapChange) (CvgSlice value, CvgDot dot, void *arg,
 								   CvgBuf *out);
@@ -171,17 +138,12 @@ extern CvgStatus cvg_map_update(CvgSlice map, const CvgSlice *path, int n,
 
 /*
  * Remove the key at the end of a path, or only its value of type ops.  The
- * map as it is if there is nothing.
+ * map is unchanged if there is no such value.
  */
 extern CvgStatus cvg_map_remove(CvgSlice map, const CvgSlice *path, int n,
 								const CvgCrdtOps *ops, CvgBuf *out);
 
-/* Entries that stay as they are, and how much was written before them. */
-typedef struct CvgMapCopied
-{
-	size_t		at;
-	CvgSlice	bytes;
-} CvgMapCopied;
+/* --- for the files of maps and carts ------------------------------------- */
 
 /*
  * A map being written, for changes of many keys at once.  Entries are put in
@@ -190,36 +152,38 @@ typedef struct CvgMapCopied
 typedef struct CvgMapWriter
 {
 	CvgBuf		entries;
-	CvgBuf		copied;			/* an array of CvgMapCopied */
 	CvgBuf		dead;			/* an array of CvgDot */
+	CvgStamp	stamp;			/* if not 0, all old presence dots must be earlier */
 } CvgMapWriter;
 
-extern void cvg_map_writer_init(CvgMapWriter *w);
-
-/* An entry of the old map, kept or removed. */
-extern void cvg_map_writer_keep(CvgMapWriter *w, const CvgMapEntry *e);
-extern void cvg_map_writer_remove(CvgMapWriter *w, const CvgMapEntry *e);
-
-/* A written value; old (may be NULL) is the entry that it replaces. */
-extern void cvg_map_writer_put(CvgMapWriter *w, CvgSlice key,
-							   const CvgCrdtOps *ops, const CvgMapEntry *old,
-							   CvgDot dot, CvgSlice value);
+#define cvg_map_writer()	((CvgMapWriter) {cvg_new_buf(), cvg_new_buf()})
 
 /*
- * Append the new body; old is the previous one, if any.  CVG_E_MALFORMED if a
- * key that stays shares a dot with one that goes, which no update brings about.
+ * Write a key: its value of type ops is replaced by a new one with a dot, unless
+ * ops is NULL.  Its other entries stay, or with remove_others are removed.
  */
-extern CvgStatus cvg_map_writer_finish(CvgMapWriter *w, const CvgReader *old,
-								  CvgBuf *out);
+extern void cvg_map_write_key(CvgMapWriter *w, const CvgMapKey *key, const CvgCrdtOps *ops, CvgDot dot,
+							  CvgSlice value, bool remove_others);
 
 /*
- * Append an entry: its dots are already encoded in items, and its value is
- * ignored if it has snapshots.  Nothing is appended for an entry that has no
- * dots and remembers nothing.
+ * Append the new body, given the old one.  Returns the caller's status unless
+ * that is CVG_OK.  CVG_E_MALFORMED if a key that stays shares a dot with one
+ * that goes, which no update brings about.
  */
-extern void cvg_map_put_entry(CvgBuf *out, const CvgMapEntry *e, int ndots, CvgSlice items, CvgSlice value);
+extern CvgStatus cvg_map_writer_finish(CvgMapWriter *w, CvgStatus status, CvgReader old, CvgBuf *out);
 
-/* The type that a JSON value gets under a new key. */
-extern const CvgCrdtOps *cvg_json_type(CvgSlice json);
+/*
+ * Append an entry with the key and type of e.  Its dots are already encoded, and
+ * its value is ignored if it has snapshots.  Nothing is appended for an entry
+ * that has no dots and remembers nothing.
+ */
+extern void cvg_map_put_entry(CvgBuf *out, const CvgMapEntry *e, int ndots, CvgSlice dots, CvgSlice value);
+
+/* Functions of CvgCrdtOps, for maps and carts alike. */
+extern void cvg_map_reset(CvgReader r, CvgBuf *out);
+extern CvgStatus cvg_map_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out);
+extern CvgStatus cvg_map_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
+extern CvgStatus cvg_map_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out);
+extern void cvg_map_print_json(CvgSlice value, CvgBuf *out);
 
 #endif							/* CVG_CORE_CRDT_ORMAP_H */

@@ -32,11 +32,80 @@ cvg_dotted_next(CvgReader *items, CvgDotted *item)
 }
 
 void
-cvg_dotted_put(CvgBuf *out, const CvgDotted *item)
+cvg_dots_put(CvgBuf *out, CvgPayload kind, const CvgDotted *item)
 {
 	cvg_put_slice(out, item->dot.replica);
 	cvg_put_varint(out, (uint64) item->dot.stamp);
-	cvg_put_slice(out, item->payload);
+	if (kind != CVG_PAYLOAD_NONE)
+		cvg_put_slice(out, item->payload);
+}
+
+/* A dot that both sides have.  Its payloads differ only in damaged values. */
+static void
+put_joined(CvgBuf *out, CvgPayload kind, const CvgDotted *a, const CvgDotted *b)
+{
+	int			c = cvg_slice_cmp(a->payload, b->payload);
+	CvgBuf		merged;
+
+	if (c == 0 || kind != CVG_PAYLOAD_SNAPSHOT)
+	{
+		cvg_dots_put(out, kind, c >= 0 ? a : b);
+		return;
+	}
+	cvg_buf_init(&merged);
+	cvg_crdt_put_merged(a->payload, b->payload, &merged);
+	cvg_dots_put(out, kind, &(CvgDotted) {a->dot, cvg_buf_slice(&merged)});
+	cvg_buf_free(&merged);
+}
+
+int
+cvg_dots_merge(CvgPayload kind, CvgReader a, CvgReader b, const CvgDead *dead_a, const CvgDead *dead_b, CvgBuf *out)
+{
+	CvgDotted	ia;
+	CvgDotted	ib;
+	bool		has_a = cvg_dots_next(&a, kind, &ia);
+	bool		has_b = cvg_dots_next(&b, kind, &ib);
+	int			kept = 0;
+
+	while (has_a || has_b)
+	{
+		int			c = !has_a ? 1 : !has_b ? -1 : cvg_dot_id_cmp(ia.dot, ib.dot);
+		size_t		before = out->len;
+
+		if (c == 0)
+			put_joined(out, kind, &ia, &ib);
+		else if (c < 0 ? !cvg_is_dead(dead_b, ia.dot) : !cvg_is_dead(dead_a, ib.dot))
+			cvg_dots_put(out, kind, c < 0 ? &ia : &ib);
+		kept += out->len > before;
+		if (c <= 0)
+			has_a = cvg_dots_next(&a, kind, &ia);
+		if (c >= 0)
+			has_b = cvg_dots_next(&b, kind, &ib);
+	}
+	return kept;
+}
+
+int
+cvg_dots_delta(CvgPayload kind, CvgReader old, CvgReader new, CvgBuf *out)
+{
+	CvgDotted	io;
+	CvgDotted	in;
+	bool		has_old = cvg_dots_next(&old, kind, &io);
+	int			n = 0;
+
+	while (cvg_dots_next(&new, kind, &in))
+	{
+		int			c;
+
+		while (has_old && cvg_dot_id_cmp(io.dot, in.dot) < 0)
+			has_old = cvg_dots_next(&old, kind, &io);
+		c = has_old && cvg_dot_id_cmp(io.dot, in.dot) == 0 ? cvg_slice_cmp(io.payload, in.payload) : -1;
+		if (c == 0 || (c > 0 && kind != CVG_PAYLOAD_SNAPSHOT))
+			continue;
+		cvg_dots_put(out, kind, &in);
+		n++;
+	}
+	return n;
 }
 
 /* --- the last write wins ------------------------------------------------- */
@@ -51,62 +120,60 @@ lwwreg_check(CvgReader *r)
 		cvg_reader_fail(r, CVG_E_MALFORMED);
 }
 
-static inline int
-item_cmp(const CvgDotted *a, const CvgDotted *b)
+/* Does b win over a?  Only damaged values have different payloads under one dot. */
+static bool
+is_later(CvgDotted a, CvgDotted b)
 {
-	int			c = cvg_dot_cmp(a->dot.stamp, a->dot.replica,
-								b->dot.stamp, b->dot.replica);
+	int			c = cvg_dots_cmp(a.dot, b.dot);
 
-	/* only a damaged value has another payload under the same dot */
-	return c != 0 ? c : cvg_slice_cmp(a->payload, b->payload);
+	return (c != 0 ? c : cvg_slice_cmp(a.payload, b.payload)) < 0;
+}
+
+/* The null dot if nothing was written. */
+static CvgDotted
+lwwreg_item(CvgReader r)
+{
+	CvgDotted	item = {CVG_NO_DOT};
+
+	(void) cvg_dotted_next(&r, &item);
+	return item;
 }
 
 static void
 lwwreg_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
-	CvgDotted	ia;
-	CvgDotted	ib;
-	bool		has_a = cvg_dotted_next(&a, &ia);
-	bool		has_b = cvg_dotted_next(&b, &ib);
-
-	if (has_a && (!has_b || item_cmp(&ia, &ib) >= 0))
-		cvg_dotted_put(out, &ia);
-	else if (has_b)
-		cvg_dotted_put(out, &ib);
+	cvg_print_slice(out, cvg_reader_rest(is_later(lwwreg_item(a), lwwreg_item(b)) ? b : a));
 }
 
 static void
 lwwreg_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
-	CvgDotted	io;
-	CvgDotted	in;
-	bool		has_old = cvg_dotted_next(&old, &io);
-
-	if (cvg_dotted_next(&new, &in) && (!has_old || item_cmp(&in, &io) > 0))
-		cvg_dotted_put(out, &in);
+	if (is_later(lwwreg_item(old), lwwreg_item(new)))
+		cvg_print_slice(out, cvg_reader_rest(new));
 }
 
 static CvgStamp
 lwwreg_latest(CvgReader r)
 {
-	CvgDotted	item;
+	return lwwreg_item(r).dot.stamp;
+}
 
-	return cvg_dotted_next(&r, &item) ? item.dot.stamp : 0;
+static void
+print_item(CvgDotted item, CvgBuf *out)
+{
+	cvg_print_dot(out, item.dot.replica, item.dot.stamp);
+	if (item.payload.len > 0)
+		cvg_put_u8(out, ' ');
+	cvg_print_slice(out, item.payload);
 }
 
 static void
 lwwreg_print(CvgReader r, CvgBuf *out)
 {
-	CvgDotted	item;
-
-	if (!cvg_dotted_next(&r, &item))
-	{
+	if (cvg_reader_at_end(&r))
 		cvg_print_string(out, "unset");
-		return;
-	}
-	cvg_print_dot(out, item.dot.replica, item.dot.stamp);
-	cvg_put_u8(out, ' ');
-	cvg_print_slice(out, item.payload);
+	else
+		print_item(lwwreg_item(r), out);
 }
 
 static void
@@ -119,8 +186,7 @@ lwwreg_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 	if (cvg_scan_word(s, "unset") && (cvg_scan_at_end(s) || *s->p != '@'))
 		return;
 	*s = before;
-	item.dot.replica = cvg_scan_id(s);
-	item.dot.stamp = cvg_scan_at_stamp(s);
+	item.dot = cvg_scan_dot(s);
 	item.payload = cvg_scan_json(s);
 	cvg_dotted_put(out, &item);
 }
@@ -138,74 +204,36 @@ payload_valid(CvgCrdtTag tag, CvgSlice payload)
 static void
 dotted_check(CvgReader *r)
 {
-	CvgReader	dead = *r;
+	CvgDead		dead = cvg_dead_load(*r);
+	CvgDot		previous = CVG_NO_DOT;
 	CvgDotted	item;
-	CvgDot		previous = {{NULL, 0}, 0};
 
-	cvg_dotset_check(r);
-	while (cvg_dotted_next(r, &item))
+	for (cvg_dotset_check(r); cvg_dotted_next(r, &item); previous = item.dot)
 	{
-		if (item.dot.stamp == 0 || cvg_dot_id_cmp(previous, item.dot) >= 0 ||
-			cvg_dotset_contains(dead, item.dot))
+		if (item.dot.stamp == 0 || cvg_dot_id_cmp(previous, item.dot) >= 0 || cvg_is_dead(&dead, item.dot))
 			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-		if (!payload_valid(cvg_crdt_tag(r), item.payload))
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-		previous = item.dot;
+		cvg_reader_fail_if(r, !payload_valid(cvg_crdt_tag(r), item.payload), CVG_E_MALFORMED);
 	}
+	pfree(dead.ranges);
 }
 
 static void
 dotted_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
-	CvgReader	dead_a = a;
-	CvgReader	dead_b = b;
-	CvgDotted	ia;
-	CvgDotted	ib;
-	bool		has_a;
-	bool		has_b;
+	CvgDead		dead_a = cvg_dead_load(a);
+	CvgDead		dead_b = cvg_dead_load(b);
 
 	cvg_dotset_union(a, b, out);
-	(void) cvg_dotset_skip(&a);
-	(void) cvg_dotset_skip(&b);
-	has_a = cvg_dotted_next(&a, &ia);
-	has_b = cvg_dotted_next(&b, &ib);
-	while (has_a || has_b)
-	{
-		int			c = !has_a ? 1 : (!has_b ? -1 : cvg_dot_id_cmp(ia.dot, ib.dot));
-
-		/* only a damaged value has another payload under the same dot */
-		if (c == 0)
-			cvg_dotted_put(out, cvg_slice_cmp(ia.payload, ib.payload) >= 0 ? &ia : &ib);
-		else if (c < 0 && !cvg_dotset_contains(dead_b, ia.dot))
-			cvg_dotted_put(out, &ia);
-		else if (c > 0 && !cvg_dotset_contains(dead_a, ib.dot))
-			cvg_dotted_put(out, &ib);
-		if (c <= 0)
-			has_a = cvg_dotted_next(&a, &ia);
-		if (c >= 0)
-			has_b = cvg_dotted_next(&b, &ib);
-	}
+	(void) cvg_dots_merge(CVG_PAYLOAD_OPAQUE, cvg_causal_items(a), cvg_causal_items(b), &dead_a, &dead_b, out);
+	pfree(dead_a.ranges);
+	pfree(dead_b.ranges);
 }
 
 static void
 dotted_delta(CvgReader old, CvgReader new, CvgBuf *out)
 {
-	CvgDotted	io;
-	CvgDotted	in;
-	bool		has_old;
-
 	cvg_dotset_minus(new, old, out);
-	(void) cvg_dotset_skip(&old);
-	(void) cvg_dotset_skip(&new);
-	has_old = cvg_dotted_next(&old, &io);
-	while (cvg_dotted_next(&new, &in))
-	{
-		while (has_old && cvg_dot_id_cmp(io.dot, in.dot) < 0)
-			has_old = cvg_dotted_next(&old, &io);
-		if (!has_old || cvg_dot_id_cmp(io.dot, in.dot) != 0 ||
-			cvg_slice_cmp(io.payload, in.payload) < 0)
-			cvg_dotted_put(out, &in);
-	}
+	(void) cvg_dots_delta(CVG_PAYLOAD_OPAQUE, cvg_causal_items(old), cvg_causal_items(new), out);
 }
 
 static CvgStamp
@@ -214,8 +242,7 @@ dotted_latest(CvgReader r)
 	CvgStamp	latest = cvg_dotset_latest(r);
 	CvgDotted	item;
 
-	(void) cvg_dotset_skip(&r);
-	while (cvg_dotted_next(&r, &item))
+	for (r = cvg_causal_items(r); cvg_dotted_next(&r, &item);)
 		latest = Max(latest, item.dot.stamp);
 	return latest;
 }
@@ -236,7 +263,6 @@ static void
 dotted_reset(CvgReader r, CvgBuf *out)
 {
 	CvgReader	items = cvg_causal_items(r);
-	CvgReader	dying;
 	CvgBuf		dots;
 	CvgBuf		small;
 	CvgDot		dot;
@@ -246,8 +272,7 @@ dotted_reset(CvgReader r, CvgBuf *out)
 	while (next_dot(&items, &dot))
 		cvg_put_bytes(&dots, &dot, sizeof(dot));
 	cvg_dotset_of((CvgDot *) dots.data, (int) (dots.len / sizeof(CvgDot)), &small);
-	cvg_reader_init(&dying, cvg_buf_slice(&small));
-	cvg_dotset_add(r, dying, next_dot, &items, out);	/* no item is left */
+	cvg_dotset_add(r, cvg_reader_since(&small, 0), next_dot, &items, out);	/* no item is left */
 	cvg_buf_free(&small);
 	cvg_buf_free(&dots);
 }
@@ -262,10 +287,7 @@ dotted_print(CvgReader r, CvgBuf *out)
 	while (cvg_dotted_next(&items, &item))
 	{
 		cvg_print_comma(out);
-		cvg_print_dot(out, item.dot.replica, item.dot.stamp);
-		if (item.payload.len > 0)
-			cvg_put_u8(out, ' ');
-		cvg_print_slice(out, item.payload);
+		print_item(item, out);
 	}
 	cvg_put_u8(out, ']');
 	cvg_dotset_print(r, out);
@@ -280,8 +302,7 @@ dotted_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 	cvg_buf_init(&items);
 	cvg_scan_each(s, '[', ']')
 	{
-		item.dot.replica = cvg_scan_id(s);
-		item.dot.stamp = cvg_scan_at_stamp(s);
+		item.dot = cvg_scan_dot(s);
 		if (ops->tag == CVG_CRDT_MVREG)
 			item.payload = cvg_scan_json(s);
 		else
@@ -316,8 +337,7 @@ cvg_register_get(CvgSlice reg, CvgDotted *item)
 
 	while (cvg_dotted_next(&items, &next))
 	{
-		if (!found || cvg_dot_cmp(next.dot.stamp, next.dot.replica,
-								  item->dot.stamp, item->dot.replica) > 0)
+		if (!found || cvg_dots_cmp(next.dot, item->dot) > 0)
 			*item = next;
 		found = true;
 	}
@@ -334,7 +354,7 @@ cvg_register_set(CvgSlice reg, CvgDot dot, CvgSlice payload, CvgBuf *out)
 
 	if (!cvg_replica_id_valid(dot.replica))
 		return CVG_E_BAD_ID;
-	if (lww ? cvg_register_get(reg, &old) && item_cmp(&old, &new) >= 0 : dot.stamp <= cvg_crdt_latest(reg))
+	if (lww ? cvg_register_get(reg, &old) && !is_later(old, new) : dot.stamp <= cvg_crdt_latest(reg))
 		return CVG_E_FORBIDDEN;
 	cvg_crdt_put_header_of(reg, out);
 	if (!lww)
@@ -422,17 +442,15 @@ flag_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 	const char *at = cvg_scan_spaces(s);
 	size_t		start = out->len;
 	bool		given = cvg_scan_word(s, "true");
-	CvgReader	body;
 
 	if (!given)
 		(void) cvg_scan_expect_word(s, "false");
 	dotted_parse(ops, s, out);
-	cvg_reader_init(&body, cvg_slice(out->data + start, out->len - start));
-	if (cvg_scan_ok(s) && is_enabled(body) != given)
+	if (cvg_scan_ok(s) && is_enabled(cvg_reader_since(out, start)) != given)
 		(void) cvg_scan_fail(s, CVG_E_MALFORMED, at);
 }
 
-/* Have a flag read so, unless it does already.  Disabling an ewflag takes no dot. */
+/* Set a flag, unless it has that value already.  Disabling an ewflag takes no dot. */
 static CvgStatus
 change_flag(CvgSlice flag, bool wanted, CvgDotSupply *dots, CvgBuf *out)
 {

@@ -46,8 +46,38 @@ typedef struct CvgDotted
 extern CvgReader cvg_dotted_begin(CvgSlice value);
 extern bool cvg_dotted_next(CvgReader *items, CvgDotted *item);
 
-/* Append one value; the caller sees to the order. */
-extern void cvg_dotted_put(CvgBuf *out, const CvgDotted *item);
+/* Append one value; the caller keeps them in order. */
+#define cvg_dotted_put(out, item)	cvg_dots_put(out, CVG_PAYLOAD_OPAQUE, item)
+
+/*
+ * Lists of dots, in order of id and stamp.  Maps have them too (ormap.h), where
+ * a dot has either no payload or a snapshot, which is a CRDT value.
+ */
+typedef enum CvgPayload
+{
+	CVG_PAYLOAD_NONE,
+	CVG_PAYLOAD_OPAQUE,
+	CVG_PAYLOAD_SNAPSHOT
+} CvgPayload;
+
+/* Unlike cvg_dotted_next(), this does not check the replica id. */
+static pg_attribute_always_inline bool
+cvg_dots_next(CvgReader *r, CvgPayload kind, CvgDotted *item)
+{
+	if (!cvg_reader_has_more(r))
+		return false;
+	item->dot.replica = cvg_get_slice(r, CVG_MAX_REPLICA_ID);
+	item->dot.stamp = cvg_get_stamp(r);
+	item->payload = kind != CVG_PAYLOAD_NONE ? cvg_get_slice(r, CVG_CRDT_MAX_BYTES) : cvg_slice(NULL, 0);
+	return cvg_reader_ok(r);
+}
+
+extern void cvg_dots_put(CvgBuf *out, CvgPayload kind, const CvgDotted *item);
+
+/* Append the dots that survive a merge, or those that are new; both return how many there are. */
+extern int	cvg_dots_merge(CvgPayload kind, CvgReader a, CvgReader b, const CvgDead *dead_a, const CvgDead *dead_b,
+						   CvgBuf *out);
+extern int	cvg_dots_delta(CvgPayload kind, CvgReader old, CvgReader new, CvgBuf *out);
 
 /* Number of values: 0 if never written, more than 1 after concurrent writes. */
 extern int	cvg_register_count(CvgSlice reg);
