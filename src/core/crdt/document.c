@@ -5,7 +5,6 @@
  *
  *-------------------------------------------------------------------------
  */
-#include "core/crdt/document.h"
 #include "core/crdt/document_state.h"
 
 #define PLACE_TYPED		3
@@ -23,9 +22,7 @@ cvg_doc_init(CvgDoc *doc)
 void
 cvg_doc_free(CvgDoc *doc)
 {
-	int			i;
-
-	for (i = 0; i < doc->ntexts; i++)
+	for (int i = 0; i < doc->ntexts; i++)
 		cvg_buf_free(&doc->texts[i]);
 	if (doc->texts != NULL)
 		pfree(doc->texts);
@@ -34,31 +31,49 @@ cvg_doc_free(CvgDoc *doc)
 	pfree(doc->writes);
 	pfree(doc->hunks);
 	pfree(doc->dead);
-	memset(doc, 0, sizeof(*doc));
 }
 
 void
+cvg_doc_add_ids(CvgDoc *doc, const CvgSlice *ids, int n)
+{
+	CvgSlice   *all = cvg_array_alloc((size_t) doc->nids + n, sizeof(CvgSlice));
+	int		   *number = cvg_array_alloc(doc->nids, sizeof(int));
+	bool		moved = false;
+
+	for (int i = 0; i < doc->nids + n; i++)
+		all[i] = i < doc->nids ? doc->ids[i] : ids[i - doc->nids];
+	n = cvg_slices_sort(all, doc->nids + n);
+	for (int i = 0; i < doc->nids; i++)
+	{
+		number[i] = cvg_slices_find(all, n, doc->ids[i]);
+		moved |= number[i] != i;
+	}
+	for (int i = 0; moved && i < doc->nwrites; i++)
+		doc->writes[i].replica = number[doc->writes[i].replica];
+	for (int i = 0; moved && i < doc->nhunks; i++)
+		doc->hunks[i].replica = doc->hunks[i].place != CVG_DOC_START ? number[doc->hunks[i].replica] : 0;
+	if (doc->ids != NULL)
+		pfree(doc->ids);
+	pfree(number);
+	doc->ids = all;
+	doc->nids = n;
+}
+
+CvgDocWrite *
 cvg_doc_begin_write(CvgDoc *doc, int replica, CvgStamp stamp)
 {
 	CvgDocWrite *w = CVG_PUSH(doc->writes, doc->nwrites, doc->max_writes);
 
-	w->stamp = stamp;
-	w->replica = replica;
-	w->len = 0;
-	w->hunk = doc->nhunks;
-	w->nhunks = 0;
-	w->dead = doc->ndead;
-	w->ndead = 0;
-	w->text = cvg_slice(NULL, 0);
+	*w = (CvgDocWrite) {.stamp = stamp, .replica = replica, .hunk = doc->nhunks, .dead = doc->ndead};
+	return w;
 }
 
 void
 cvg_doc_add_hunk(CvgDoc *doc, const CvgDocHunk *hunk)
 {
 	CvgDocWrite *w = &doc->writes[doc->nwrites - 1];
-	CvgDocHunk *added = CVG_PUSH(doc->hunks, doc->nhunks, doc->max_hunks);
 
-	*added = *hunk;
+	*CVG_PUSH(doc->hunks, doc->nhunks, doc->max_hunks) = *hunk;
 	w->nhunks++;
 	w->len += hunk->len;
 }
@@ -67,18 +82,14 @@ void
 cvg_doc_add_dead(CvgDoc *doc, uint32 from, uint32 to)
 {
 	CvgDocWrite *w = &doc->writes[doc->nwrites - 1];
-	CvgDocRange *added;
 
 	if (w->ndead > 0 && doc->dead[doc->ndead - 1].to >= from)
+		doc->dead[doc->ndead - 1].to = Max(doc->dead[doc->ndead - 1].to, to);
+	else
 	{
-		added = &doc->dead[doc->ndead - 1];
-		added->to = Max(added->to, to);
-		return;
+		*CVG_PUSH(doc->dead, doc->ndead, doc->max_dead) = (CvgDocRange) {from, to};
+		w->ndead++;
 	}
-	added = CVG_PUSH(doc->dead, doc->ndead, doc->max_dead);
-	added->from = from;
-	added->to = to;
-	w->ndead++;
 }
 
 CvgBuf *
@@ -122,76 +133,74 @@ cvg_utf8_count(CvgSlice s)
 
 	while (p < end)
 	{
-		int			len;
+		bool		word = end - p >= 8 && cvg_is_ascii_word(p);
+		int			len = word ? 8 : utf8_char(p, end);
 
-		while (end - p >= 8 && cvg_is_ascii_word(p))
-		{
-			p += 8;
-			n += 8;
-		}
-		if (p == end)
-			break;
-		len = utf8_char(p, end);
 		if (len == 0)
 			return -1;
 		p += len;
-		n++;
+		n += word ? 8 : 1;
 	}
 	return n;
+}
+
+static inline int
+write_cmp(const void *a, const void *b)
+{
+	return cvg_doc_write_cmp(a, b);
 }
 
 int
 cvg_doc_find(const CvgDoc *doc, int replica, CvgStamp stamp)
 {
-	int			low = 0;
-	int			n = doc->nwrites;
+	const CvgDocWrite *w = bsearch(&(CvgDocWrite) {stamp, replica}, doc->writes, doc->nwrites, sizeof(*w), write_cmp);
 
-	while (n > 0)
-	{
-		const CvgDocWrite *w = &doc->writes[low + n / 2];
+	return w != NULL ? (int) (w - doc->writes) : -1;
+}
 
-		if (w->replica == replica && w->stamp == stamp)
-			return low + n / 2;
-		if (w->replica < replica ||
-			(w->replica == replica && w->stamp < stamp))
-		{
-			low += n / 2 + 1;
-			n -= n / 2 + 1;
-		}
-		else
-			n /= 2;
-	}
-	return -1;
+/* The replica's write before this one; NULL if there is none, or it is not in the value. */
+static inline const CvgDocWrite *
+write_before(const CvgDoc *doc, int write)
+{
+	const CvgDocWrite *w = &doc->writes[write];
+
+	return write > 0 && w[-1].replica == w->replica && w[-1].nhunks > 0 ? w - 1 : NULL;
 }
 
 bool
 cvg_doc_hunk_follows(const CvgDoc *doc, int write, const CvgDocHunk *hunk)
 {
-	const CvgDocWrite *before;
+	const CvgDocWrite *before = write_before(doc, write);
 
-	if (write == 0 || hunk->place != CVG_DOC_AFTER)
-		return false;
-	before = &doc->writes[write - 1];
-	return before->nhunks > 0 &&
-		before->replica == doc->writes[write].replica &&
-		before->replica == hunk->replica && before->stamp == hunk->stamp &&
-		before->len - 1 == hunk->offset;
+	return before != NULL && hunk->place == CVG_DOC_AFTER && hunk->replica == before->replica &&
+		hunk->stamp == before->stamp && hunk->offset == before->len - 1;
 }
 
 uint32
 cvg_doc_live(const CvgDoc *doc, const CvgDocWrite *w)
 {
 	uint32		live = w->len;
-	int			i;
 
-	for (i = w->dead; i < w->dead + w->ndead; i++)
-	{
-		const CvgDocRange *d = &doc->dead[i];
-
-		if (d->from < w->len)
-			live -= Min(d->to, w->len) - d->from;
-	}
+	for (int i = w->dead; i < w->dead + w->ndead; i++)
+		live -= Min(doc->dead[i].to, w->len) - Min(doc->dead[i].from, w->len);
 	return live;
+}
+
+void
+cvg_doc_live_text(const CvgDoc *doc, const CvgDocWrite *w, const CvgDocRange *dead, int ndead, CvgBuf *text)
+{
+	CvgDocCursor c = cvg_doc_cursor(doc, w);
+
+	for (int i = 0; c.at < w->len; i++)
+	{
+		uint32		from = i < ndead ? Min(dead[i].from, w->len) : w->len;
+		uint32		to = i < ndead ? Min(dead[i].to, w->len) : w->len;
+
+		while (c.at < from)
+			cvg_print_slice(text, cvg_doc_next_run(&c, from));
+		while (c.at < to)
+			(void) cvg_doc_next_run(&c, to);
+	}
 }
 
 /* --- bytes ----------------------------------------------------------------- */
@@ -212,34 +221,26 @@ read_ids(CvgReader *r, CvgDoc *doc)
 	}
 }
 
-/* Where the write that is being read hangs if it is typed, else false. */
-static bool
-typed_place(const CvgDoc *doc, CvgDocHunk *hunk)
+/* A hunk that hangs on the end of the write before the one that is being read. */
+static CvgDocHunk
+typed_hunk(CvgReader *r, const CvgDoc *doc, uint32 len)
 {
-	const CvgDocWrite *w = &doc->writes[doc->nwrites - 1];
-	const CvgDocWrite *before = w - 1;
+	const CvgDocWrite *before = write_before(doc, doc->nwrites - 1);
 
-	if (doc->nwrites < 2 || before->replica != w->replica ||
-		before->nhunks == 0)
-		return false;
-	hunk->place = CVG_DOC_AFTER;
-	hunk->replica = before->replica;
-	hunk->stamp = before->stamp;
-	hunk->offset = before->len - 1;
-	return true;
+	if (before != NULL)
+		return (CvgDocHunk) {before->stamp, before->len - 1, before->replica, len, CVG_DOC_AFTER};
+	cvg_reader_fail(r, CVG_E_MALFORMED);
+	return (CvgDocHunk) {0};
 }
 
 static void
-read_typed(CvgReader *r, CvgDoc *doc)
+read_typed(CvgReader *r, CvgDoc *doc, CvgDocWrite *w)
 {
-	CvgDocWrite *w = &doc->writes[doc->nwrites - 1];
-	CvgDocHunk	hunk = {.len = 1};
 	const uint8 *p = r->data + r->pos;
+	CvgDocHunk	hunk;
 
-	if (cvg_reader_at_end(r))
-		cvg_reader_fail(r, CVG_E_TRUNCATED);
-	else if (!typed_place(doc, &hunk))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	(void) cvg_reader_need(r, 1);
+	hunk = typed_hunk(r, doc, 1);
 	if (!cvg_reader_ok(r))
 		return;
 	cvg_doc_add_hunk(doc, &hunk);
@@ -247,33 +248,21 @@ read_typed(CvgReader *r, CvgDoc *doc)
 	{
 		r->pos++;
 		cvg_doc_add_dead(doc, 0, 1);
+		return;
 	}
-	else
-	{
-		w->text = cvg_get_bytes(r, utf8_char(p, r->data + r->len));
-		if (w->text.len == 0)
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-	}
+	w->text = cvg_get_bytes(r, utf8_char(p, r->data + r->len));
+	cvg_reader_fail_if(r, w->text.len == 0, CVG_E_MALFORMED);
 }
 
 static void
-read_hunk(CvgReader *r, CvgDoc *doc)
+read_hunk(CvgReader *r, CvgDoc *doc, const CvgDocWrite *w)
 {
-	const CvgDocWrite *w = &doc->writes[doc->nwrites - 1];
 	uint64		code = cvg_get_varint(r);
-	CvgDocHunk	hunk = {.place = (CvgDocPlace) (code & 3)};
+	CvgDocHunk	hunk = {.len = (uint32) (code >> 2), .place = (CvgDocPlace) (code & 3)};
 
-	if (code >> 2 < 1 || code >> 2 > CVG_DOC_MAX_CHARS - w->len)
-	{
-		cvg_reader_fail(r, CVG_E_LIMIT);
-		return;
-	}
-	hunk.len = (uint32) (code >> 2);
+	cvg_reader_fail_if(r, code >> 2 < 1 || code >> 2 > CVG_DOC_MAX_CHARS - w->len, CVG_E_LIMIT);
 	if ((code & 3) == PLACE_TYPED)
-	{
-		if (!typed_place(doc, &hunk))
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-	}
+		hunk = typed_hunk(r, doc, hunk.len);
 	else if (hunk.place != CVG_DOC_START)
 	{
 		hunk.replica = (int) cvg_get_varint_max(r, doc->nids - 1);
@@ -293,7 +282,6 @@ read_dead(CvgReader *r, CvgDoc *doc)
 {
 	uint64		n = cvg_get_varint(r);
 	uint32		at = 0;
-	bool		first = true;
 
 	if (n == 0)
 		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
@@ -302,17 +290,16 @@ read_dead(CvgReader *r, CvgDoc *doc)
 		uint32		gap = (uint32) cvg_get_varint_max(r, CVG_DOC_MAX_CHARS - at);
 		uint32		len = (uint32) cvg_get_varint_max(r, CVG_DOC_MAX_CHARS - at - gap);
 
-		if (len == 0 || (gap == 0 && !first))
+		if (len == 0 || (gap == 0 && at > 0))
 			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
 		if (!cvg_reader_ok(r))
 			return;
 		cvg_doc_add_dead(doc, at + gap, at + gap + len);
 		at += gap + len;
-		first = false;
 	}
 }
 
-/* Would the write that was read last be written as a typed character? */
+/* Is a write encoded as a typed character? */
 static bool
 is_typed(const CvgDoc *doc, int write)
 {
@@ -320,16 +307,12 @@ is_typed(const CvgDoc *doc, int write)
 
 	if (w->nhunks != 1 || w->len != 1 || w->ndead > 1)
 		return false;
-	if (w->ndead == 1 &&
-		(doc->dead[w->dead].from != 0 || doc->dead[w->dead].to != 1))
-		return false;
-	return cvg_doc_hunk_follows(doc, write, &doc->hunks[w->hunk]);
+	return (w->ndead == 0 || doc->dead[w->dead].to == 1) && cvg_doc_hunk_follows(doc, write, &doc->hunks[w->hunk]);
 }
 
 static void
-read_general(CvgReader *r, CvgDoc *doc)
+read_general(CvgReader *r, CvgDoc *doc, CvgDocWrite *w)
 {
-	CvgDocWrite *w = &doc->writes[doc->nwrites - 1];
 	uint64		code = cvg_get_varint(r);
 	uint64		n;
 	uint32		live;
@@ -337,7 +320,7 @@ read_general(CvgReader *r, CvgDoc *doc)
 	if (code == 0)
 		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
 	for (n = code >> 1; n > 0 && cvg_reader_ok(r); n--)
-		read_hunk(r, doc);
+		read_hunk(r, doc, w);
 	if ((code & 1) && cvg_reader_ok(r))
 		read_dead(r, doc);
 	if (!cvg_reader_ok(r))
@@ -353,43 +336,32 @@ read_general(CvgReader *r, CvgDoc *doc)
 		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
 }
 
-/* For each replica id, 1 if a write or the parent of a hunk names it, else 0; palloc'ed. */
-static int *
-used_ids(const CvgDoc *doc)
+/* Number the ids that a write or the parent of a hunk names; the others get -1.  Returns their count. */
+static int
+number_used_ids(const CvgDoc *doc, int *number)
 {
-	int		   *used = cvg_array_alloc(doc->nids, sizeof(int));
+	int			n = 0;
 
 	for (int i = 0; i < doc->nwrites; i++)
-		used[doc->writes[i].replica] = 1;
+		number[doc->writes[i].replica] = 1;
 	for (int i = 0; i < doc->nhunks; i++)
 	{
 		if (doc->hunks[i].place != CVG_DOC_START)
-			used[doc->hunks[i].replica] = 1;
+			number[doc->hunks[i].replica] = 1;
 	}
-	return used;
-}
-
-static void
-check_ids_used(CvgReader *r, const CvgDoc *doc)
-{
-	int		   *used = used_ids(doc);
-
 	for (int i = 0; i < doc->nids; i++)
-	{
-		if (!used[i])
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	}
-	pfree(used);
+		number[i] = number[i] ? n++ : -1;
+	return n;
 }
 
 void
 cvg_doc_read(CvgReader *r, CvgDoc *doc)
 {
-	int			replica;
+	int		   *number;
 
 	cvg_doc_init(doc);
 	read_ids(r, doc);
-	for (replica = 0; replica < doc->nids && cvg_reader_ok(r); replica++)
+	for (int replica = 0; replica < doc->nids && cvg_reader_ok(r); replica++)
 	{
 		uint64		n = cvg_get_varint_max(r, (r->len - r->pos) / 2);
 		CvgStamp	stamp = 0;
@@ -409,15 +381,15 @@ cvg_doc_read(CvgReader *r, CvgDoc *doc)
 			if (!cvg_reader_ok(r))
 				break;
 			stamp += (CvgStamp) (code >> 1);
-			cvg_doc_begin_write(doc, replica, stamp);
 			if (code & 1)
-				read_typed(r, doc);
+				read_typed(r, doc, cvg_doc_begin_write(doc, replica, stamp));
 			else
-				read_general(r, doc);
+				read_general(r, doc, cvg_doc_begin_write(doc, replica, stamp));
 		}
 	}
-	if (cvg_reader_ok(r))
-		check_ids_used(r, doc);
+	number = cvg_array_alloc(doc->nids, sizeof(int));
+	cvg_reader_fail_if(r, number_used_ids(doc, number) < doc->nids, CVG_E_NOT_CANONICAL);
+	pfree(number);
 }
 
 static void
@@ -452,33 +424,19 @@ write_general(const CvgDoc *doc, int write, const int *renumber, CvgBuf *out)
 		cvg_put_slice(out, w->text);
 }
 
-/* Append the ids that are in use; returns the new number of each id, or -1. */
-static int *
-write_ids(const CvgDoc *doc, CvgBuf *out)
-{
-	int		   *number = used_ids(doc);
-	int			n = 0;
-	int			i;
-
-	for (i = 0; i < doc->nids; i++)
-		number[i] = number[i] ? n++ : -1;
-	cvg_put_varint(out, n);
-	for (i = 0; i < doc->nids; i++)
-	{
-		if (number[i] >= 0)
-			cvg_put_slice(out, doc->ids[i]);
-	}
-	return number;
-}
-
 void
 cvg_doc_write(const CvgDoc *doc, CvgBuf *out)
 {
-	int		   *number = write_ids(doc, out);
+	int		   *number = cvg_array_alloc(doc->nids, sizeof(int));
 	int			i = 0;
-	int			replica;
 
-	for (replica = 0; replica < doc->nids; replica++)
+	cvg_put_varint(out, number_used_ids(doc, number));
+	for (int replica = 0; replica < doc->nids; replica++)
+	{
+		if (number[replica] >= 0)
+			cvg_put_slice(out, doc->ids[replica]);
+	}
+	for (int replica = 0; replica < doc->nids; replica++)
 	{
 		CvgStamp	stamp = 0;
 		int			end = i;
@@ -506,47 +464,7 @@ cvg_doc_write(const CvgDoc *doc, CvgBuf *out)
 	pfree(number);
 }
 
-/* --- the functions of CvgCrdtOps --------------------------------------------- */
-
-static void
-document_check(CvgReader *r)
-{
-	CvgDoc		doc;
-
-	cvg_doc_read(r, &doc);
-	cvg_doc_free(&doc);
-}
-
-/* Decode two bodies, combine them, and encode the result. */
-static void
-combine(CvgReader a, CvgReader b, void (*how) (const CvgDoc *a, const CvgDoc *b, CvgDoc *out), CvgBuf *out)
-{
-	CvgDoc		da;
-	CvgDoc		db;
-	CvgDoc		result;
-
-	cvg_doc_read(&a, &da);
-	cvg_doc_read(&b, &db);
-	how(&da, &db, &result);
-	cvg_doc_write(&result, out);
-	cvg_doc_free(&result);
-	cvg_doc_free(&da);
-	cvg_doc_free(&db);
-}
-
-static void
-document_merge(CvgReader a, CvgReader b, CvgBuf *out)
-{
-	combine(a, b, cvg_doc_merge, out);
-}
-
-static void
-document_delta(CvgReader old, CvgReader new, CvgBuf *out)
-{
-	combine(old, new, cvg_doc_delta, out);
-}
-
-/* Past a write that is not a typed character. */
+/* Skip a write that is not a typed character. */
 static void
 skip_general(CvgReader *r)
 {
@@ -581,8 +499,8 @@ skip_general(CvgReader *r)
 }
 
 /* Called before every update, so it allocates nothing. */
-static CvgStamp
-document_latest(CvgReader r)
+CvgStamp
+cvg_doc_latest(CvgReader r)
 {
 	uint64		replicas = cvg_get_varint(&r);
 	CvgStamp	latest = 0;
@@ -608,50 +526,3 @@ document_latest(CvgReader r)
 	}
 	return latest;
 }
-
-/* Delete every character of every write, visible or not. */
-static void
-document_reset(CvgReader r, CvgBuf *out)
-{
-	CvgDoc		doc;
-	CvgDoc		reset;
-	int			i;
-	int			j;
-
-	cvg_doc_read(&r, &doc);
-	cvg_doc_init(&reset);
-	reset.ids = cvg_array_alloc(doc.nids, sizeof(CvgSlice));
-	for (i = 0; i < doc.nids; i++)
-		reset.ids[reset.nids++] = doc.ids[i];
-	for (i = 0; i < doc.nwrites; i++)
-	{
-		const CvgDocWrite *w = &doc.writes[i];
-
-		cvg_doc_begin_write(&reset, w->replica, w->stamp);
-		for (j = 0; j < w->nhunks; j++)
-			cvg_doc_add_hunk(&reset, &doc.hunks[w->hunk + j]);
-		if (w->len > 0)
-			cvg_doc_add_dead(&reset, 0, w->len);
-		for (j = w->dead; j < w->dead + w->ndead; j++)
-			cvg_doc_add_dead(&reset, doc.dead[j].from, doc.dead[j].to);
-	}
-	cvg_doc_write(&reset, out);
-	cvg_doc_free(&reset);
-	cvg_doc_free(&doc);
-}
-
-const CvgCrdtOps cvg_document_ops = {
-	CVG_CRDT_NAMED(CVG_CRDT_DOCUMENT, "document", 1),
-	.print_json = cvg_doc_print_json,
-	.from_json = cvg_doc_from_json,
-	.check = document_check,
-	.merge = document_merge,
-	.delta = document_delta,
-	.latest = document_latest,
-	.reset = document_reset,
-	.print = cvg_doc_print,
-	.parse = cvg_doc_parse,
-	.assign = cvg_doc_assign,
-	.akin = cvg_doc_akin,
-	.parse_plain = cvg_doc_parse_plain,
-};

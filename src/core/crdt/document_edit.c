@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * document_edit.c
- *	  Collaborative text: reads and updates of a value.
+ *	  Collaborative text: reads and updates of a value, and the type's operations.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,7 +9,6 @@
 
 #include "core/base/json.h"
 #include "core/crdt/document_open.h"
-#include "core/crdt/dotset.h"
 
 /* --- reads ------------------------------------------------------------------- */
 
@@ -38,7 +37,6 @@ cvg_document_authors(CvgSlice document, int *n, CvgBuf *text)
 	CvgDocumentRun *run = NULL;
 	CvgDoc		doc;
 	CvgDocOrder o;
-	int64		position = 0;
 	int			max = 0;
 	int			i;
 
@@ -56,15 +54,11 @@ cvg_document_authors(CvgSlice document, int *n, CvgBuf *text)
 		if (run == NULL || !cvg_slice_eq(run->replica, id))
 		{
 			run = CVG_PUSH(runs, *n, max);
-			memset(run, 0, sizeof(*run));
-			run->replica = id;
-			run->position = position;
-			run->byte = text->len;
+			*run = (CvgDocumentRun) {.replica = id, .position = s->position, .byte = text->len};
 		}
 		run->stamp = Max(run->stamp, w->stamp);
 		run->len += s->len;
 		run->nbytes += s->nbytes;
-		position += s->len;
 		cvg_put_bytes(text, s->text, s->nbytes);
 	}
 	cvg_doc_order_free(&o);
@@ -89,11 +83,9 @@ cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out)
 		return len < 0 ? CVG_E_SYNTAX : CVG_E_LIMIT;
 	dot = cvg_next_dot(dots);
 	cvg_doc_init(&doc);
-	doc.ids = palloc(sizeof(CvgSlice));
-	doc.ids[doc.nids++] = dot.replica;
-	cvg_doc_begin_write(&doc, 0, dot.stamp);
+	cvg_doc_add_ids(&doc, &dot.replica, 1);
+	cvg_doc_begin_write(&doc, 0, dot.stamp)->text = text;
 	cvg_doc_add_hunk(&doc, &(CvgDocHunk) {.place = CVG_DOC_START, .len = (uint32) len});
-	doc.writes[0].text = text;
 	cvg_crdt_put_header(&cvg_document_ops, out);
 	cvg_doc_write(&doc, out);
 	cvg_doc_free(&doc);
@@ -115,10 +107,81 @@ cvg_document_edit(CvgSlice document, CvgDot dot, CvgSlice text, CvgBuf *out)
 	return status;
 }
 
-/* --- plain texts -------------------------------------------------------------- */
+/* --- the functions of CvgCrdtOps --------------------------------------------- */
 
-CvgStatus
-cvg_doc_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
+static void
+document_check(CvgReader *r)
+{
+	CvgDoc		doc;
+
+	cvg_doc_read(r, &doc);
+	cvg_doc_free(&doc);
+}
+
+/* Decode two bodies, and give them the same ids. */
+static void
+read_pair(CvgReader ra, CvgReader rb, CvgDoc *a, CvgDoc *b)
+{
+	cvg_doc_read(&ra, a);
+	cvg_doc_read(&rb, b);
+	cvg_doc_add_ids(a, b->ids, b->nids);
+	cvg_doc_add_ids(b, a->ids, a->nids);
+}
+
+/* Encode what a function makes of two documents, and free them. */
+static void
+combine(CvgDoc *a, CvgDoc *b, void (*how) (const CvgDoc *a, const CvgDoc *b, CvgDoc *out), CvgBuf *out)
+{
+	CvgDoc		result;
+
+	how(a, b, &result);
+	cvg_doc_write(&result, out);
+	cvg_doc_free(&result);
+	cvg_doc_free(a);
+	cvg_doc_free(b);
+}
+
+static void
+document_merge(CvgReader ra, CvgReader rb, CvgBuf *out)
+{
+	CvgDoc		a;
+	CvgDoc		b;
+
+	read_pair(ra, rb, &a, &b);
+	combine(&a, &b, cvg_doc_merge, out);
+}
+
+static void
+document_delta(CvgReader ro, CvgReader rn, CvgBuf *out)
+{
+	CvgDoc		old;
+	CvgDoc		new;
+
+	read_pair(ro, rn, &old, &new);
+	combine(&old, &new, cvg_doc_delta, out);
+}
+
+/* Delete every character of every write, visible or not. */
+static void
+document_reset(CvgReader r, CvgBuf *out)
+{
+	CvgDoc		doc;
+	CvgDoc		deletions;
+
+	cvg_doc_read(&r, &doc);
+	cvg_doc_init(&deletions);
+	cvg_doc_add_ids(&deletions, doc.ids, doc.nids);
+	for (const CvgDocWrite *w = doc.writes; w < doc.writes + doc.nwrites; w++)
+	{
+		(void) cvg_doc_begin_write(&deletions, w->replica, w->stamp);
+		if (w->len > 0)
+			cvg_doc_add_dead(&deletions, 0, w->len);
+	}
+	combine(&doc, &deletions, cvg_doc_merge, out);
+}
+
+static CvgStatus
+document_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgStatus	status;
 	CvgBuf		is;
@@ -141,28 +204,16 @@ cvg_doc_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 }
 
 /* A write is remembered for ever, so this is exact. */
-bool
-cvg_doc_akin(CvgSlice a, CvgSlice b)
+static bool
+document_akin(CvgSlice a, CvgSlice b)
 {
 	CvgDoc		da;
 	CvgDoc		db;
 	bool		result = false;
-	int			i = 0;
-	int			j = 0;
 
-	read_document(a, &da);
-	read_document(b, &db);
-	while (!result && i < da.nwrites && j < db.nwrites)
-	{
-		int			c = cvg_dot_id_cmp((CvgDot) {da.ids[da.writes[i].replica], da.writes[i].stamp},
-									   (CvgDot) {db.ids[db.writes[j].replica], db.writes[j].stamp});
-
-		result = c == 0;
-		if (c <= 0)
-			i++;
-		if (c >= 0)
-			j++;
-	}
+	read_pair(cvg_crdt_body(a), cvg_crdt_body(b), &da, &db);
+	for (int i = 0; i < db.nwrites && !result; i++)
+		result = cvg_doc_find(&da, db.writes[i].replica, db.writes[i].stamp) >= 0;
 	cvg_doc_free(&db);
 	cvg_doc_free(&da);
 	return result;
@@ -172,8 +223,8 @@ cvg_doc_akin(CvgSlice a, CvgSlice b)
  * Any text is a plain form, unless it begins like the text form of a state: a
  * damaged state must raise an error and not become the new content.
  */
-CvgStatus
-cvg_doc_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
+static CvgStatus
+document_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgSlice	text = cvg_slice(s->p, s->end - s->p);
 
@@ -181,8 +232,8 @@ cvg_doc_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, Cv
 	return cvg_doc_looks_like_state(text) ? CVG_E_SYNTAX : cvg_document_new(text, dots, out);
 }
 
-void
-cvg_doc_print_json(CvgSlice value, CvgBuf *out)
+static void
+document_print_json(CvgSlice value, CvgBuf *out)
 {
 	CvgBuf		text;
 
@@ -192,8 +243,8 @@ cvg_doc_print_json(CvgSlice value, CvgBuf *out)
 	cvg_buf_free(&text);
 }
 
-CvgStatus
-cvg_doc_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
+static CvgStatus
+document_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgScanner	s;
 	CvgBuf		text;
@@ -206,3 +257,19 @@ cvg_doc_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgB
 	cvg_buf_free(&text);
 	return status == CVG_E_SYNTAX ? CVG_E_MALFORMED : status;
 }
+
+const CvgCrdtOps cvg_document_ops = {
+	CVG_CRDT_NAMED(CVG_CRDT_DOCUMENT, "document", 1),
+	.check = document_check,
+	.merge = document_merge,
+	.delta = document_delta,
+	.latest = cvg_doc_latest,
+	.reset = document_reset,
+	.print = cvg_doc_print,
+	.parse = cvg_doc_parse,
+	.assign = document_assign,
+	.akin = document_akin,
+	.parse_plain = document_parse_plain,
+	.from_json = document_from_json,
+	.print_json = document_print_json,
+};

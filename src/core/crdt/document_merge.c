@@ -11,208 +11,76 @@
  */
 #include "core/crdt/document_state.h"
 
-/* Two documents, with what their replicas are called in a common table. */
-typedef struct Pair
+/* A write of one of the two documents. */
+typedef struct Side
 {
-	const CvgDoc *doc[2];
-	int		   *number[2];
-} Pair;
+	const CvgDoc *doc;
+	const CvgDocWrite *w;
+} Side;
 
-static void
-pair_begin(Pair *pair, const CvgDoc *a, const CvgDoc *b, CvgDoc *out)
-{
-	int			i = 0;
-	int			j = 0;
+#define dead_of(side)	((side).doc->dead + (side).w->dead)
 
-	cvg_doc_init(out);
-	out->writes = cvg_array_reserve(out->writes, 0, &out->max_writes,
-								  (uint64) a->nwrites + b->nwrites, sizeof(CvgDocWrite));
-	out->hunks = cvg_array_reserve(out->hunks, 0, &out->max_hunks,
-								 (uint64) a->nhunks + b->nhunks, sizeof(CvgDocHunk));
-	out->ids = cvg_array_alloc((size_t) a->nids + b->nids, sizeof(CvgSlice));
-	pair->doc[0] = a;
-	pair->doc[1] = b;
-	pair->number[0] = cvg_array_alloc(a->nids, sizeof(int));
-	pair->number[1] = cvg_array_alloc(b->nids, sizeof(int));
-	while (i < a->nids || j < b->nids)
-	{
-		int			c = i >= a->nids ? 1 : (j >= b->nids ? -1 :
-											cvg_slice_cmp(a->ids[i], b->ids[j]));
-
-		out->ids[out->nids] = c <= 0 ? a->ids[i] : b->ids[j];
-		if (c <= 0)
-			pair->number[0][i++] = out->nids;
-		if (c >= 0)
-			pair->number[1][j++] = out->nids;
-		out->nids++;
-	}
-}
-
-static void
-pair_end(Pair *pair)
-{
-	pfree(pair->number[0]);
-	pfree(pair->number[1]);
-}
-
-/* Order of writes: by replica, then stamp. */
+/* The total order of structures; one without hunks is the least. */
 static int
-dot_order(const Pair *pair, const CvgDocWrite *a, const CvgDocWrite *b)
+structure_order(Side a, Side b)
 {
-	int			ra = pair->number[0][a->replica];
-	int			rb = pair->number[1][b->replica];
-
-	if (ra != rb)
-		return ra < rb ? -1 : 1;
-	return a->stamp < b->stamp ? -1 : (a->stamp > b->stamp ? 1 : 0);
-}
-
-/* The total order of structures; that of no hunks is the least. */
-static int
-structure_order(const Pair *pair, const CvgDocWrite *a, const CvgDocWrite *b)
-{
-	int			i;
-
-	if (a->nhunks != b->nhunks)
-		return a->nhunks < b->nhunks ? -1 : 1;
-	for (i = 0; i < a->nhunks; i++)
+	if (a.w->nhunks != b.w->nhunks)
+		return CVG_SIGN_OF(a.w->nhunks, b.w->nhunks);
+	for (int i = 0; i < a.w->nhunks; i++)
 	{
-		const CvgDocHunk *x = &pair->doc[0]->hunks[a->hunk + i];
-		const CvgDocHunk *y = &pair->doc[1]->hunks[b->hunk + i];
-		int			rx;
-		int			ry;
+		const CvgDocHunk *x = &a.doc->hunks[a.w->hunk + i];
+		const CvgDocHunk *y = &b.doc->hunks[b.w->hunk + i];
 
 		if (x->len != y->len)
-			return x->len < y->len ? -1 : 1;
+			return CVG_SIGN_OF(x->len, y->len);
 		if (x->place != y->place)
-			return x->place < y->place ? -1 : 1;
-		if (x->place == CVG_DOC_START)
-			continue;
+			return CVG_SIGN_OF(x->place, y->place);
 		if (x->stamp != y->stamp)
-			return x->stamp < y->stamp ? -1 : 1;
+			return CVG_SIGN_OF(x->stamp, y->stamp);
 		if (x->offset != y->offset)
-			return x->offset < y->offset ? -1 : 1;
-		rx = pair->number[0][x->replica];
-		ry = pair->number[1][y->replica];
-		if (rx != ry)
-			return rx < ry ? -1 : 1;
+			return CVG_SIGN_OF(x->offset, y->offset);
+		if (x->place != CVG_DOC_START && x->replica != y->replica)
+			return CVG_SIGN_OF(x->replica, y->replica);
 	}
 	return 0;
 }
 
-/* Begin a write of the result with the structure of this one. */
-static void
-put_structure(CvgDoc *out, const CvgDoc *doc, const int *number,
-			  const CvgDocWrite *w)
+static bool
+same_dead(Side a, Side b)
 {
-	int			i;
-
-	cvg_doc_begin_write(out, number[w->replica], w->stamp);
-	for (i = w->hunk; i < w->hunk + w->nhunks; i++)
-	{
-		CvgDocHunk	hunk = doc->hunks[i];
-
-		if (hunk.place != CVG_DOC_START)
-			hunk.replica = number[hunk.replica];
-		cvg_doc_add_hunk(out, &hunk);
-	}
+	return a.w->ndead == b.w->ndead && memcmp(dead_of(a), dead_of(b), sizeof(CvgDocRange) * a.w->ndead) == 0;
 }
 
-/* All of a write that only one side has. */
-static void
-put_copy(CvgDoc *out, const CvgDoc *doc, const int *number,
-		 const CvgDocWrite *w)
+/* For writes of the same structure: are they equal? */
+static bool
+same_content(Side a, Side b)
 {
-	int			i;
-
-	put_structure(out, doc, number, w);
-	for (i = w->dead; i < w->dead + w->ndead; i++)
-		cvg_doc_add_dead(out, doc->dead[i].from, doc->dead[i].to);
-	out->writes[out->nwrites - 1].text = w->text;
+	return same_dead(a, b) && cvg_slice_eq(a.w->text, b.w->text);
 }
 
-static void
-put_dead_union(CvgDoc *out, const CvgDoc *a, const CvgDocWrite *wa,
-			   const CvgDoc *b, const CvgDocWrite *wb)
+/* Begin a write with the structure and text of a, and the deletions of both. */
+static CvgDocWrite *
+put_write(CvgDoc *out, Side a, Side b)
 {
-	const CvgDocRange *x = a->dead + wa->dead;
-	const CvgDocRange *xend = x + wa->ndead;
-	const CvgDocRange *y = b->dead + wb->dead;
-	const CvgDocRange *yend = y + wb->ndead;
+	CvgDocWrite *w = cvg_doc_begin_write(out, a.w->replica, a.w->stamp);
+	const CvgDocRange *x = dead_of(a);
+	const CvgDocRange *xend = x + a.w->ndead;
+	const CvgDocRange *y = dead_of(b);
+	const CvgDocRange *yend = y + b.w->ndead;
 
+	for (int i = 0; i < a.w->nhunks; i++)
+		cvg_doc_add_hunk(out, &a.doc->hunks[a.w->hunk + i]);
 	while (x < xend || y < yend)
 	{
 		const CvgDocRange *next = y >= yend || (x < xend && x->from <= y->from) ? x++ : y++;
 
 		cvg_doc_add_dead(out, next->from, next->to);
 	}
+	w->text = a.w->text;
+	return w;
 }
 
-/* What is deleted in b and not in a; false if nothing. */
-static bool
-put_dead_minus(CvgDoc *out, const CvgDoc *a, const CvgDocWrite *wa,
-			   const CvgDoc *b, const CvgDocWrite *wb)
-{
-	const CvgDocRange *x = a->dead + wa->dead;
-	const CvgDocRange *xend = x + wa->ndead;
-	int			before = out->ndead;
-	int			i;
-
-	for (i = wb->dead; i < wb->dead + wb->ndead; i++)
-	{
-		CvgDocRange left = b->dead[i];
-
-		while (x < xend && x->to <= left.from)
-			x++;
-		while (x < xend && x->from < left.to && left.from < left.to)
-		{
-			if (x->from > left.from)
-				cvg_doc_add_dead(out, left.from, x->from);
-			left.from = Min(x->to, left.to);
-			if (x->to <= left.to)
-				x++;
-		}
-		if (left.from < left.to)
-			cvg_doc_add_dead(out, left.from, left.to);
-	}
-	return out->ndead > before;
-}
-
-void
-cvg_doc_live_text(const CvgDoc *doc, const CvgDocWrite *w, const CvgDocRange *dead,
-				  int ndead, CvgBuf *text)
-{
-	const CvgDocRange *own = doc->dead + w->dead;
-	const CvgDocRange *own_end = own + w->ndead;
-	bool		ascii = w->text.len == cvg_doc_live(doc, w);
-	const uint8 *p = w->text.data;
-	uint32		at = 0;
-	int			i = 0;
-
-	if (w->text.len == 0)
-		return;
-	while (at < w->len)
-	{
-		uint32		to = i < ndead ? Min(dead[i].from, w->len) : w->len;
-		uint32		gone = 0;
-		const uint8 *end = ascii ? p + (to - at) : cvg_utf8_skip(p, to - at);
-
-		cvg_put_bytes(text, p, end - p);
-		p = end;
-		at = to;
-		if (at >= w->len)
-			break;
-		/* some of what is deleted in the result is so already */
-		to = Min(dead[i].to, w->len);
-		i++;
-		for (; own < own_end && own->from < to; own++)
-			gone += Min(own->to, to) - own->from;
-		p = ascii ? p + (to - at - gone) : cvg_utf8_skip(p, to - at - gone);
-		at = to;
-	}
-}
-
-/* Of two texts of one length, each character the larger. */
+/* Replace each character of a by that of b if it is larger.  They have as many characters. */
 static void
 larger_text(CvgBuf *a, const CvgBuf *b)
 {
@@ -237,158 +105,121 @@ larger_text(CvgBuf *a, const CvgBuf *b)
 	*a = out;
 }
 
-static bool
-same_dead(const CvgDoc *a, const CvgDocWrite *wa, const CvgDoc *b,
-		  const CvgDocWrite *wb)
+/* A dot that both sides have.  The text comes from the larger structure, or from both if they are equal. */
+static CvgDocWrite *
+put_join(CvgDoc *out, Side a, Side b)
 {
-	return wa->ndead == wb->ndead &&
-		(wa->ndead == 0 ||
-		 memcmp(a->dead + wa->dead, b->dead + wb->dead,
-				sizeof(CvgDocRange) * wa->ndead) == 0);
-}
-
-/*
- * Give the write begun last, whose structure and deletions are there, its
- * text: of the side with that structure, or of both.
- */
-static void
-put_text(CvgDoc *out, const Pair *pair, const CvgDocWrite *const side[2],
-		 int structure)
-{
-	CvgDocWrite *w = &out->writes[out->nwrites - 1];
-	int			from = structure >= 0 ? 0 : 1;
+	int			order = structure_order(a, b);
+	Side		larger = order >= 0 ? a : b;
+	CvgDocWrite *w = put_write(out, larger, order >= 0 ? b : a);
 	CvgBuf	   *text;
 
-	if (w->nhunks == 0)
-		return;
-	if (same_dead(out, w, pair->doc[from], side[from]) &&
-		(structure != 0 ||
-		 (same_dead(out, w, pair->doc[1], side[1]) &&
-		  cvg_slice_eq(side[0]->text, side[1]->text))))
-	{
-		w->text = side[from]->text;
-		return;
-	}
+	if (order == 0 ? same_content(a, b) : same_dead((Side) {out, w}, larger))
+		return w;
 	text = cvg_doc_add_text(out);
-	cvg_doc_live_text(pair->doc[from], side[from], out->dead + w->dead, w->ndead, text);
-	if (structure == 0)
+	cvg_doc_live_text(larger.doc, larger.w, out->dead + w->dead, w->ndead, text);
+	if (order == 0)
 	{
-		CvgBuf		other;
+		CvgBuf		other = cvg_new_buf();
 
-		cvg_buf_init(&other);
-		cvg_doc_live_text(pair->doc[1], side[1], out->dead + w->dead, w->ndead, &other);
+		cvg_doc_live_text(b.doc, b.w, out->dead + w->dead, w->ndead, &other);
 		if (!cvg_slice_eq(cvg_buf_slice(text), cvg_buf_slice(&other)))
 			larger_text(text, &other);
 		cvg_buf_free(&other);
 	}
 	w->text = cvg_buf_slice(text);
-}
-
-/* One dot that both sides have. */
-static void
-put_join(CvgDoc *out, const Pair *pair, const CvgDocWrite *const side[2])
-{
-	int			structure = structure_order(pair, side[0], side[1]);
-	int			from = structure >= 0 ? 0 : 1;
-
-	put_structure(out, pair->doc[from], pair->number[from], side[from]);
-	put_dead_union(out, pair->doc[0], side[0], pair->doc[1], side[1]);
-	put_text(out, pair, side, structure);
+	return w;
 }
 
 void
-cvg_doc_merge(const CvgDoc *a, const CvgDoc *b, CvgDoc *out)
+cvg_doc_merge(const CvgDoc *da, const CvgDoc *db, CvgDoc *out)
 {
-	Pair		pair;
-	int			i = 0;
-	int			j = 0;
+	Side		a = {da, da->writes};
+	Side		b = {db, db->writes};
+	const CvgDocWrite *aend = a.w + da->nwrites;
+	const CvgDocWrite *bend = b.w + db->nwrites;
 
-	pair_begin(&pair, a, b, out);
-	while (i < a->nwrites || j < b->nwrites)
+	cvg_doc_init(out);
+	cvg_doc_add_ids(out, da->ids, da->nids);
+	out->writes = cvg_array_reserve(out->writes, 0, &out->max_writes, (uint64) da->nwrites + db->nwrites, sizeof(CvgDocWrite));
+	out->hunks = cvg_array_reserve(out->hunks, 0, &out->max_hunks, (uint64) da->nhunks + db->nhunks, sizeof(CvgDocHunk));
+	while (a.w < aend || b.w < bend)
 	{
-		const CvgDocWrite *const side[2] = {&a->writes[i], &b->writes[j]};
-		int			c = i >= a->nwrites ? 1 : (j >= b->nwrites ? -1 :
-											   dot_order(&pair, side[0], side[1]));
+		int			c = a.w == aend ? 1 : b.w == bend ? -1 : cvg_doc_write_cmp(a.w, b.w);
+		Side		only = c < 0 ? a : b;
 
-		if (c < 0)
-			put_copy(out, a, pair.number[0], side[0]);
-		else if (c > 0)
-			put_copy(out, b, pair.number[1], side[1]);
-		else
-			put_join(out, &pair, side);
-		if (c <= 0)
-			i++;
-		if (c >= 0)
-			j++;
+		(void) (c == 0 ? put_join(out, a, b) : put_write(out, only, only));
+		a.w += c <= 0;
+		b.w += c >= 0;
 	}
-	pair_end(&pair);
 }
 
-/*
- * What the new side of a dot has beyond the old: deletions, mostly; all of it
- * if its structure or a character is larger.
- */
+/* A write without hunks, of what is deleted in new and not in old; nothing if that is empty. */
 static void
-put_difference(CvgDoc *out, const Pair *pair,
-			   const CvgDocWrite *const side[2])
+put_deletions(CvgDoc *out, Side old, Side new)
 {
-	const CvgDoc *old = pair->doc[0];
-	const CvgDoc *new = pair->doc[1];
-	int			structure = structure_order(pair, side[0], side[1]);
-	bool		larger = structure < 0;
+	const CvgDocWrite *w = cvg_doc_begin_write(out, new.w->replica, new.w->stamp);
+	const CvgDocRange *x = dead_of(old);
+	const CvgDocRange *xend = x + old.w->ndead;
 
-	if (structure == 0 && same_dead(old, side[0], new, side[1]) &&
-		cvg_slice_eq(side[0]->text, side[1]->text))
-		return;
-	if (structure == 0)
+	for (int i = 0; i < new.w->ndead; i++)
 	{
-		CvgDoc		joined;
-		CvgBuf		mine;
-		CvgDocWrite *w;
+		CvgDocRange left = dead_of(new)[i];
 
-		cvg_doc_init(&joined);
-		put_join(&joined, pair, side);
-		w = &joined.writes[0];
-		cvg_buf_init(&mine);
-		cvg_doc_live_text(old, side[0], joined.dead, w->ndead, &mine);
-		larger = !cvg_slice_eq(w->text, cvg_buf_slice(&mine));
-		cvg_buf_free(&mine);
-		cvg_doc_free(&joined);
+		for (; x < xend && x->from < left.to; x++)
+		{
+			if (x->from > left.from)
+				cvg_doc_add_dead(out, left.from, x->from);
+			left.from = Max(left.from, x->to);
+			if (x->to > left.to)
+				break;
+		}
+		if (left.from < left.to)
+			cvg_doc_add_dead(out, left.from, left.to);
 	}
-	if (larger)
-	{
-		put_copy(out, new, pair->number[1], side[1]);
-		return;
-	}
-	cvg_doc_begin_write(out, pair->number[1][side[1]->replica], side[1]->stamp);
-	if (!put_dead_minus(out, old, side[0], new, side[1]))
+	if (w->ndead == 0)
 		out->nwrites--;
 }
 
+/* For writes of the same structure: would a merge replace any character of old? */
+static bool
+has_larger_text(Side old, Side new)
+{
+	CvgBuf		own = cvg_new_buf();
+	CvgDoc		joined;
+	CvgDocWrite *w;
+	bool		result;
+
+	cvg_doc_init(&joined);
+	w = put_join(&joined, old, new);
+	cvg_doc_live_text(old.doc, old.w, joined.dead, w->ndead, &own);
+	result = !cvg_slice_eq(w->text, cvg_buf_slice(&own));
+	cvg_buf_free(&own);
+	cvg_doc_free(&joined);
+	return result;
+}
+
+/* A write goes into the delta whole if it is new or larger, and otherwise only its new deletions. */
 void
 cvg_doc_delta(const CvgDoc *old, const CvgDoc *new, CvgDoc *delta)
 {
-	Pair		pair;
-	int			i = 0;
-	int			j;
+	Side		a = {old, old->writes};
+	const CvgDocWrite *aend = a.w + old->nwrites;
 
-	pair_begin(&pair, old, new, delta);
-	for (j = 0; j < new->nwrites; j++)
+	cvg_doc_init(delta);
+	cvg_doc_add_ids(delta, new->ids, new->nids);
+	for (Side b = {new, new->writes}; b.w < new->writes + new->nwrites; b.w++)
 	{
-		const CvgDocWrite *side[2] = {old->writes, &new->writes[j]};
-		int			c = 1;
+		int			order;
 
-		for (; i < old->nwrites; i++)
-		{
-			side[0] = &old->writes[i];
-			c = dot_order(&pair, side[0], side[1]);
-			if (c >= 0)
-				break;
-		}
-		if (c == 0)
-			put_difference(delta, &pair, side);
+		while (a.w < aend && cvg_doc_write_cmp(a.w, b.w) < 0)
+			a.w++;
+		order = a.w < aend && cvg_doc_write_cmp(a.w, b.w) == 0 ? structure_order(a, b) : -1;
+		if (order == 0 && same_content(a, b))
+			continue;
+		if (order < 0 || (order == 0 && has_larger_text(a, b)))
+			(void) put_write(delta, b, b);
 		else
-			put_copy(delta, new, pair.number[1], side[1]);
+			put_deletions(delta, a, b);
 	}
-	pair_end(&pair);
 }

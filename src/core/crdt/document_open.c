@@ -40,8 +40,6 @@ cvg_doc_open(CvgOpenDoc *o, CvgSlice document, CvgDocVersion *v)
 	o->document = document;
 	cvg_doc_read(&r, &o->base);
 	cvg_doc_order(&o->order, &o->base);
-	for (i = 0; i < o->base.nids; i++)
-		*CVG_PUSH(o->ids, o->nids, o->max_ids) = o->base.ids[i];
 	for (i = 0; i < o->base.nwrites; i++)
 		v->latest = Max(v->latest, o->base.writes[i].stamp);
 	v->most_bytes = document.len;
@@ -64,10 +62,6 @@ cvg_doc_close(CvgOpenDoc *o)
 		pfree(o->insertions);
 	if (o->blocks != NULL)
 		pfree(o->blocks);
-	for (i = o->base.nids; i < o->nids; i++)
-		pfree((void *) o->ids[i].data);
-	if (o->ids != NULL)
-		pfree(o->ids);
 	cvg_doc_order_free(&o->order);
 	cvg_doc_free(&o->base);
 }
@@ -81,40 +75,33 @@ cvg_doc_is_used_up(const CvgOpenDoc *o)
 
 /* --- reads --------------------------------------------------------------------- */
 
+/* Characters from .. to - 1 of a text that has len of them. */
+static CvgSlice
+text_range(CvgSlice text, uint32 len, CvgTextPos *pos, uint32 from, uint32 to)
+{
+	const uint8 *start;
+
+	if (text.len == len)
+		return cvg_slice(text.data + from, to - from);
+	if (from < pos->chars)
+		*pos = (CvgTextPos) {0, 0};
+	start = cvg_utf8_skip(text.data + pos->bytes, from - pos->chars);
+	*pos = (CvgTextPos) {to, cvg_utf8_skip(start, to - from) - text.data};
+	return cvg_slice(start, text.data + pos->bytes - start);
+}
+
 CvgSlice
 cvg_doc_inserted(CvgDocInsertion *insertion, uint32 from, uint32 to)
 {
-	const uint8 *text = insertion->text.data;
-	const uint8 *start;
-
-	if (insertion->text.len == insertion->len)
-		return cvg_slice(text + from, to - from);
-	if (from < insertion->at)
-		insertion->at = insertion->byte = 0;
-	start = cvg_utf8_skip(text + insertion->byte, from - insertion->at);
-	insertion->at = to;
-	insertion->byte = cvg_utf8_skip(start, to - from) - text;
-	return cvg_slice(start, text + insertion->byte - start);
+	return text_range(cvg_buf_slice(&insertion->text), insertion->len, &insertion->read, from, to);
 }
 
-/* Where in the text of the base a reader is: it only goes forward. */
+/* A place in the text of the base; it only moves forward. */
 typedef struct Reader
 {
 	int			span;
-	uint32		chars;			/* of the span that are passed */
-	const uint8 *p;				/* and where they end; NULL: none yet */
+	CvgTextPos	pos;
 } Reader;
-
-/* Past the characters of a span up to an offset. */
-static void
-skip_to(Reader *r, const CvgDocSpan *s, uint32 offset)
-{
-	if (r->p == NULL)
-		r->p = s->text;
-	r->p = s->nbytes == s->len ? s->text + offset :
-		cvg_utf8_skip(r->p, offset - r->chars);
-	r->chars = offset;
-}
 
 static void
 read_base(const CvgDocOrder *order, Reader *r, int64 from, int64 to, CvgBuf *out)
@@ -122,24 +109,14 @@ read_base(const CvgDocOrder *order, Reader *r, int64 from, int64 to, CvgBuf *out
 	while (from < to)
 	{
 		const CvgDocSpan *s = &order->spans[r->span];
-		int64		end = s->number + s->len;
-		const uint8 *start;
+		int64		end = Min(to, s->number + s->len);
 
 		if (from >= end)
-		{
-			r->span++;
-			r->chars = 0;
-			r->p = NULL;
-			continue;
-		}
-		if (s->text != NULL)
-		{
-			skip_to(r, s, (uint32) (from - s->number));
-			start = r->p;
-			skip_to(r, s, (uint32) (Min(to, end) - s->number));
-			cvg_put_bytes(out, start, r->p - start);
-		}
-		from = end;
+			*r = (Reader) {r->span + 1};
+		else if (s->text != NULL)
+			cvg_print_slice(out, text_range(cvg_slice(s->text, s->nbytes), s->len, &r->pos,
+											(uint32) (from - s->number), (uint32) (end - s->number)));
+		from = Max(from, end);
 	}
 }
 
@@ -160,9 +137,7 @@ read_pieces(CvgOpenDoc *o, Reader *r, const CvgDocPiece *p, CvgBuf *out)
 void
 cvg_doc_read_text(CvgOpenDoc *o, const CvgDocVersion *v, CvgBuf *out)
 {
-	Reader		r = {0};
-
-	read_pieces(o, &r, v->pieces, out);
+	read_pieces(o, &(Reader) {0}, v->pieces, out);
 }
 
 /* --- insertions ------------------------------------------------------------------ */
@@ -205,23 +180,24 @@ hang_on(CvgDocPlace place, CharId parent)
 		.stamp = parent.stamp, .offset = parent.offset};
 }
 
+/* A new replica moves those up that sort after it. */
 static int
 replica_number(CvgOpenDoc *o, CvgSlice id)
 {
-	uint8	   *copy;
-	int			i;
+	int			n = cvg_slices_find(o->base.ids, o->base.nids, id);
+	CvgBuf	   *copy;
 
-	/* new ones are at the end, and few */
-	for (i = o->nids - 1; i >= 0; i--)
+	if (n < o->base.nids && cvg_slice_eq(o->base.ids[n], id))
+		return n;
+	copy = cvg_doc_add_text(&o->base);
+	cvg_print_slice(copy, id);
+	cvg_doc_add_ids(&o->base, &(CvgSlice) {copy->data, copy->len}, 1);
+	for (int i = 0; i < o->ninsertions; i++)
 	{
-		if (cvg_slice_eq(o->ids[i], id))
-			return i;
+		o->insertions[i].replica += o->insertions[i].replica >= n;
+		o->insertions[i].hunk.replica += o->insertions[i].hunk.replica >= n;
 	}
-	/* the caller's may not live as long */
-	copy = palloc(id.len);
-	memcpy(copy, id.data, id.len);
-	*CVG_PUSH(o->ids, o->nids, o->max_ids) = cvg_slice(copy, id.len);
-	return o->nids - 1;
+	return n;
 }
 
 /* The pen whose write ends with this character and may be extended by len; or NULL. */
@@ -230,7 +206,7 @@ pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 {
 	int			i;
 
-	if (writer->pens == NULL || !cvg_slice_eq(o->ids[last.replica], writer->dot.replica))
+	if (writer->pens == NULL || !cvg_slice_eq(o->base.ids[last.replica], writer->dot.replica))
 		return NULL;
 	for (i = 0; i < CVG_DOCUMENT_PENS; i++)
 	{
@@ -275,23 +251,19 @@ add_text(CvgOpenDoc *o, CvgDocInsertion *insertion, CvgSlice text, uint32 len)
 static CvgDocPiece
 new_insertion(CvgOpenDoc *o, CharId first, const CvgDocHunk *hunk, CvgSlice text, uint32 len)
 {
+	CvgDocInsertion new = {first.replica, first.stamp, first.offset, .goes_on = hunk == NULL, .text = cvg_new_buf()};
 	CvgDocInsertion *insertion = CVG_PUSH(o->insertions, o->ninsertions, o->max_insertions);
 
-	memset(insertion, 0, sizeof(*insertion));
-	insertion->replica = first.replica;
-	insertion->stamp = first.stamp;
-	insertion->offset = first.offset;
-	insertion->goes_on = hunk == NULL;
+	*insertion = new;
 	if (hunk != NULL)
 		insertion->hunk = *hunk;
-	cvg_buf_init(&insertion->text);
 	o->spent += sizeof(*insertion) + insertion->text.size;
 	add_text(o, insertion, text, len);
 	return cvg_piece(o, o->ninsertions - 1, 0, len, false);
 }
 
 /*
- * What is inserted behind a character hangs on it, or, if that has right
+ * What is inserted after a character hangs on it, or, if that has right
  * children, on what follows it, deleted or not.  Either is the same place in
  * the text.
  */
@@ -308,18 +280,21 @@ place_between(const CvgOpenDoc *o, const CvgDocPiece *last, const CvgDocPiece *r
 	return hang_on(CVG_DOC_BEFORE, char_at(o, first, first->from));
 }
 
+/* Returns the new tree. */
 static const CvgDocPiece *
-insert_between(CvgOpenDoc *o, Writer *writer, const CvgDocPiece *left,
-			   const CvgDocPiece *right, CvgSlice text, uint32 len)
+insert_text(CvgOpenDoc *o, const CvgDocPiece *pieces, Writer *writer, int64 position, CvgSlice text, uint32 len)
 {
+	const CvgDocPiece *left = NULL;
+	const CvgDocPiece *right = pieces;
 	CharId		id = {replica_number(o, writer->dot.replica), writer->dot.stamp, writer->used};
 	CvgDocumentPen *pen = NULL;
 	CvgDocPiece last = {.height = 0};
 	CvgDocPiece new;
 	CvgDocHunk	hunk;
 
-	if (left != NULL)
+	if (position > 0)
 	{
+		cvg_pieces_split(o, pieces, position - 1, true, &left, &right);
 		left = cvg_pieces_pop(o, left, &last);
 		if (!has_right(o, &last))
 			pen = pen_of(o, writer, char_at(o, &last, last.to - 1), len);
@@ -357,12 +332,7 @@ static void
 insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position,
 		  CvgSlice text, uint32 len)
 {
-	const CvgDocPiece *left = NULL;
-	const CvgDocPiece *right = v->pieces;
-
-	if (position > 0)
-		cvg_pieces_split(o, v->pieces, position - 1, true, &left, &right);
-	v->pieces = insert_between(o, writer, left, right, text, len);
+	v->pieces = insert_text(o, v->pieces, writer, position, text, len);
 	v->most_bytes += text.len + MOST_BYTES_OF_EDIT;
 }
 
@@ -462,7 +432,7 @@ cut_equal_ends(CvgSlice *a, CvgSlice *b)
 	return chars;
 }
 
-/* What leads from the text of this version to another one. */
+/* The edits that turn the text of this version into another one. */
 static int
 find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **script)
 {

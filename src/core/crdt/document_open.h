@@ -6,10 +6,10 @@
  * A document is decoded once, when it is opened.  After that an edit costs the
  * logarithm of the number of edits, however long the text is.
  *
- * The document as it was opened, the base, never changes.  Its characters,
+ * The document as it was opened, the base, only gains replica ids.  Its characters,
  * deleted ones included, are numbered in text order, and a *piece* is a range
  * of them, or of an insertion made since.  The pieces form a balanced tree in
- * text order.  Its nodes never change either: an edit copies those on the path
+ * text order.  Its nodes never change: an edit copies those on the path
  * to its place.  So a version of the text is just a pointer to a tree, and an
  * edit that fails has changed nothing.
  *
@@ -26,7 +26,7 @@
 #define CVG_CORE_CRDT_DOCUMENT_OPEN_H
 
 #include "core/crdt/document.h"
-#include "core/crdt/document_order.h"
+#include "core/crdt/document_state.h"
 
 /* Source of what was there when the document was opened. */
 #define CVG_DOC_BASE	(-1)
@@ -43,21 +43,27 @@ struct CvgDocPiece
 	int			source;			/* insertion, or CVG_DOC_BASE */
 	uint8		height;
 	bool		dead;
-	bool		has_right;		/* something hangs on the right of the last one that the base does not have */
+	bool		has_right;		/* has an insertion become a right child of the last character? */
 };
+
+/* Where the last read of a text ended, so that the next need not count from the start. */
+typedef struct CvgTextPos
+{
+	uint32		chars;
+	size_t		bytes;
+} CvgTextPos;
 
 /* Characters inserted under one dot, side by side. */
 typedef struct CvgDocInsertion
 {
-	int			replica;		/* index into ids */
+	int			replica;		/* index into the ids of the base */
 	CvgStamp	stamp;
 	uint32		offset;			/* of the first */
 	uint32		len;
-	bool		goes_on;		/* in the last hunk of a write of the base */
-	CvgDocHunk	hunk;			/* else: where it hangs */
+	bool		goes_on;		/* extends the last hunk of a write of the base */
+	CvgDocHunk	hunk;			/* otherwise, where it hangs */
 	CvgBuf		text;
-	uint32		at;				/* where a reader was last */
-	size_t		byte;
+	CvgTextPos	read;
 } CvgDocInsertion;
 
 typedef struct CvgOpenDoc
@@ -65,9 +71,6 @@ typedef struct CvgOpenDoc
 	CvgSlice	document;		/* borrowed */
 	CvgDoc		base;
 	CvgDocOrder order;
-	CvgSlice   *ids;			/* those of the base, then new ones as they come */
-	int			nids;
-	int			max_ids;
 	CvgDocInsertion *insertions;
 	int			ninsertions;
 	int			max_insertions;
@@ -86,17 +89,17 @@ typedef struct CvgDocVersion
 	size_t		most_bytes;		/* as a value it is not larger than this */
 } CvgDocVersion;
 
-/* The document, which must be valid, and live until it is closed. */
+/* The document must be valid, and must live until it is closed. */
 extern void cvg_doc_open(CvgOpenDoc *o, CvgSlice document, CvgDocVersion *v);
 extern void cvg_doc_close(CvgOpenDoc *o);
 
-/* Better closed and opened anew? */
+/* Has it used so much memory that it should be saved and opened again? */
 extern bool cvg_doc_is_used_up(const CvgOpenDoc *o);
 
 /*
  * Edits; each leaves the version as it was unless it returns CVG_OK.  Failures
- * are those of document.h, but for a value that becomes too large, which is
- * found when it is saved.
+ * are those of document.h, except that a value that has become too large is
+ * only detected when it is saved.
  */
 extern CvgStatus cvg_doc_insert(CvgOpenDoc *o, CvgDocVersion *v, CvgDot dot,
 								CvgDocumentPens *pens, int64 position, CvgSlice text);
@@ -119,41 +122,30 @@ extern CvgStatus cvg_doc_save(CvgOpenDoc *o, const CvgDocVersion *v, CvgBuf *out
 /* Text of a range of an insertion. */
 extern CvgSlice cvg_doc_inserted(CvgDocInsertion *insertion, uint32 from, uint32 to);
 
-/* ----------------------------------------------------------------
- *		Pieces
- * ----------------------------------------------------------------
- */
+/* --- pieces -------------------------------------------------------------- */
 
-/* Characters of a piece alone that are not deleted. */
-static inline int64
-cvg_piece_live(const CvgDocPiece *p)
-{
-	return p->live - (p->left != NULL ? p->left->live : 0) -
-		(p->right != NULL ? p->right->live : 0);
-}
-
-/* A piece that is nowhere yet. */
+/* A piece that is not in a tree yet. */
 extern CvgDocPiece cvg_piece(const CvgOpenDoc *o, int source, int64 from, int64 to,
 							 bool dead);
 
-/* What is before and what is behind a piece, with it between them or not. */
+/* Join two trees, with or without a piece between them. */
 extern const CvgDocPiece *cvg_pieces_join(CvgOpenDoc *o, const CvgDocPiece *left,
 										  const CvgDocPiece *piece,
 										  const CvgDocPiece *right);
 extern const CvgDocPiece *cvg_pieces_concat(CvgOpenDoc *o, const CvgDocPiece *left,
 											const CvgDocPiece *right);
 
-/* Split before the character at an index, or behind it; deleted ones do not count. */
+/* Split before the character at an index, or after it; deleted ones do not count. */
 extern void cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index,
-							 bool behind, const CvgDocPiece **left,
+							 bool after, const CvgDocPiece **left,
 							 const CvgDocPiece **right);
 
-/* Without the last piece, which is given apart. */
+/* The tree without its last piece, which is copied to *last. */
 extern const CvgDocPiece *cvg_pieces_pop(CvgOpenDoc *o, const CvgDocPiece *pieces,
 										 CvgDocPiece *last);
 extern const CvgDocPiece *cvg_pieces_first(const CvgDocPiece *pieces);
 
-/* All of them deleted. */
+/* The tree with all characters deleted. */
 extern const CvgDocPiece *cvg_pieces_kill(CvgOpenDoc *o, const CvgDocPiece *pieces);
 
 /* The span of the base with the character of this number. */

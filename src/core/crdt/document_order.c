@@ -3,27 +3,41 @@
  * document_order.c
  *	  Collaborative text: the tree, and the order of the text.
  *
+ * The tree is walked hunk by hunk.  A hunk is a chain of right children, so
+ * only what hangs on it elsewhere interrupts the walk; a write that goes on
+ * where the one before it ended continues the chain.  Neither the depth of
+ * the tree nor the number of characters matters, only the number of hunks.
+ *
  *-------------------------------------------------------------------------
  */
-#include "core/crdt/document_order.h"
+#include "core/crdt/document_state.h"
+
+/* Order of children by parent and side alone. */
+static inline int
+place_cmp(const void *pa, const void *pb)
+{
+	const CvgDocChild *a = pa;
+	const CvgDocChild *b = pb;
+
+	if (a->hunk != b->hunk)
+		return CVG_SIGN_OF(a->hunk, b->hunk);
+	return a->offset != b->offset ? CVG_SIGN_OF(a->offset, b->offset) : CVG_SIGN_OF(a->after, b->after);
+}
 
 static int
 child_cmp(const void *pa, const void *pb)
 {
 	const CvgDocChild *a = pa;
 	const CvgDocChild *b = pb;
+	int			c = place_cmp(a, b);
 
-	if (a->hunk != b->hunk)
-		return a->hunk < b->hunk ? -1 : 1;
-	if (a->offset != b->offset)
-		return a->offset < b->offset ? -1 : 1;
-	if (a->after != b->after)
-		return a->after ? 1 : -1;
+	if (c != 0)
+		return c;
 	if (a->stamp != b->stamp)
-		return a->stamp < b->stamp ? -1 : 1;
+		return CVG_SIGN_OF(a->stamp, b->stamp);
 	if (a->replica != b->replica)
-		return a->replica < b->replica ? -1 : 1;
-	return a->start < b->start ? -1 : (a->start > b->start ? 1 : 0);
+		return CVG_SIGN_OF(a->replica, b->replica);
+	return CVG_SIGN_OF(a->start, b->start);
 }
 
 /* The hunk of a write that has this offset. */
@@ -45,40 +59,29 @@ hunk_at(const CvgDocOrder *o, const CvgDocWrite *w, uint32 offset)
 	return low;
 }
 
-/* Begin the walk of the hunks of a write at the right places in it. */
+/* A node for each hunk, with a cursor at its first character. */
 static void
-make_nodes(CvgDocOrder *o, int write)
+make_nodes(CvgDocOrder *o)
 {
 	const CvgDoc *doc = o->doc;
-	const CvgDocWrite *w = &doc->writes[write];
-	CvgDocNode	node = {w->text.data, write, -1, 0, w->dead, 0, false};
-	int			h;
 
-	node.ascii = w->text.len == cvg_doc_live(doc, w);
-	for (h = w->hunk; h < w->hunk + w->nhunks; h++)
+	o->nodes = palloc_extended(sizeof(CvgDocNode) * ((size_t) doc->nhunks + 1), MCXT_ALLOC_HUGE);
+	for (int i = 0; i < doc->nwrites; i++)
 	{
-		uint32		end = node.start + doc->hunks[h].len;
-		uint32		live = doc->hunks[h].len;
+		const CvgDocWrite *w = &doc->writes[i];
+		CvgDocCursor c = cvg_doc_cursor(doc, w);
+		uint32		start = 0;
 
-		o->nodes[h] = node;
-		if (h == w->hunk + w->nhunks - 1)
-			break;
-		for (; node.dead < w->dead + w->ndead; node.dead++)
+		for (int h = w->hunk; h < w->hunk + w->nhunks; start += doc->hunks[h++].len)
 		{
-			const CvgDocRange *d = &doc->dead[node.dead];
-
-			if (d->from < end)
-				live -= Min(d->to, end) - Max(d->from, node.start);
-			if (d->to > end)
-				break;
+			while (c.at < start)
+				(void) cvg_doc_next_run(&c, start);
+			o->nodes[h] = (CvgDocNode) {.chars = c, .write = i, .next = -1, .start = start};
 		}
-		if (live > 0)
-			node.text = node.ascii ? node.text + live : cvg_utf8_skip(node.text, live);
-		node.start = end;
 	}
 }
 
-/* Instead of the number of a parent */
+/* In place of a parent's index */
 #define AT_START		(-1)
 #define NOT_THERE		(-2)	/* or this hunk continues one */
 
@@ -96,7 +99,7 @@ parent_of(const CvgDocOrder *o, const CvgDocHunk *hunk)
 	return hunk_at(o, &o->doc->writes[w], hunk->offset);
 }
 
-/* What each hunk hangs on, or continues; how many children each has is in "child". */
+/* Find what each hunk hangs on or continues, and count each node's children in "child". */
 static int *
 find_parents(CvgDocOrder *o, int *at_start)
 {
@@ -125,17 +128,6 @@ find_parents(CvgDocOrder *o, int *at_start)
 	return parents;
 }
 
-static CvgDocChild
-make_child(const CvgDocOrder *o, int h, int parent)
-{
-	const CvgDocHunk *hunk = &o->doc->hunks[h];
-	const CvgDocWrite *w = &o->doc->writes[o->nodes[h].write];
-
-	return (CvgDocChild) {.stamp = w->stamp, .replica = w->replica,
-		.start = o->nodes[h].start, .hunk = parent, .offset = hunk->offset,
-		.after = hunk->place != CVG_DOC_BEFORE, .child = h};
-}
-
 /*
  * All children by parent.  As each parent knows how many it has, they go to their
  * place at once, and only those of one parent are left to be sorted.
@@ -158,9 +150,12 @@ make_children(CvgDocOrder *o)
 	o->children = palloc_extended(sizeof(CvgDocChild) * ((size_t) n + 1), MCXT_ALLOC_HUGE);
 	for (h = o->doc->nhunks - 1; h >= 0; h--)
 	{
+		const CvgDocHunk *hunk = &o->doc->hunks[h];
+		const CvgDocWrite *w = &o->doc->writes[o->nodes[h].write];
+
 		if (parents[h] != NOT_THERE)
-			o->children[parents[h] == AT_START ? --start : --o->nodes[parents[h]].child] =
-				make_child(o, h, parents[h]);
+			o->children[parents[h] == AT_START ? --start : --o->nodes[parents[h]].child] = (CvgDocChild)
+			{w->stamp, w->replica, o->nodes[h].start, parents[h], hunk->offset, hunk->place != CVG_DOC_BEFORE, h};
 	}
 	pfree(parents);
 	for (i = 0; i < o->nchildren; i += n)
@@ -172,89 +167,32 @@ make_children(CvgDocOrder *o)
 	}
 }
 
+/* The characters of a hunk up to an offset come next in the text. */
 static void
-make_tree(CvgDocOrder *o)
+walk_chars(CvgDocOrder *o, CvgDocNode *node, uint32 to)
 {
-	int			i;
-
-	o->nodes = palloc_extended(sizeof(CvgDocNode) * ((size_t) o->doc->nhunks + 1),
-							   MCXT_ALLOC_HUGE);
-	for (i = 0; i < o->doc->nwrites; i++)
-		make_nodes(o, i);
-	make_children(o);
-}
-
-static void
-add_span(CvgDocOrder *o, int write, uint32 from, uint32 len, const uint8 *text,
-		 uint32 nbytes)
-{
-	CvgDocSpan *s = o->nspans > 0 ? &o->spans[o->nspans - 1] : NULL;
-
-	if (len == 0)
-		return;
-	if (s == NULL || s->write != write || s->from + s->len != from ||
-		(s->text == NULL) != (text == NULL))
+	for (uint32 from = node->chars.at; from < to; from = node->chars.at)
 	{
-		s = CVG_PUSH(o->spans, o->nspans, o->max_spans);
-		s->write = write;
-		s->from = from;
-		s->text = text;
-		s->len = 0;
-		s->nbytes = 0;
-		s->number = o->total;
-		s->position = o->length;
-	}
-	s->len += len;
-	s->nbytes += nbytes;
-	o->total += len;
-	if (text != NULL)
-		o->length += len;
-}
+		CvgSlice	text = cvg_doc_next_run(&node->chars, to);
+		uint32		len = node->chars.at - from;
+		CvgDocSpan *s = o->nspans > 0 ? &o->spans[o->nspans - 1] : NULL;
 
-/* These characters of a hunk come next in the text. */
-static void
-walk_chars(CvgDocOrder *o, int hunk, uint32 from, uint32 to)
-{
-	CvgDocNode *node = &o->nodes[hunk];
-	const CvgDoc *doc = o->doc;
-	const CvgDocWrite *w = &doc->writes[node->write];
-
-	while (from < to)
-	{
-		const CvgDocRange *d = &doc->dead[node->dead];
-		bool		dead = node->dead < w->dead + w->ndead;
-		uint32		end;
-
-		if (dead && d->to <= from)
+		if (s == NULL || s->write != node->write || s->from + s->len != from || (s->text == NULL) != (text.data == NULL))
 		{
-			node->dead++;
-			continue;
+			s = CVG_PUSH(o->spans, o->nspans, o->max_spans);
+			*s = (CvgDocSpan) {.text = text.data, .from = from, .write = node->write, .number = o->total, .position = o->length};
 		}
-		if (dead && d->from <= from)
-		{
-			end = Min(d->to, to);
-			add_span(o, node->write, from, end - from, NULL, 0);
-		}
-		else
-		{
-			const uint8 *p = node->text;
-
-			end = dead ? Min(d->from, to) : to;
-			node->text = node->ascii ? p + (end - from) : cvg_utf8_skip(p, end - from);
-			add_span(o, node->write, from, end - from, p, node->text - p);
-		}
-		from = end;
+		s->len += len;
+		s->nbytes += text.len;
+		o->total += len;
+		o->length += text.data != NULL ? len : 0;
 	}
 }
 
 static inline void
-push(CvgDocOrder *o, int hunk, uint32 from, bool single)
+push(CvgDocOrder *o, int hunk, bool single)
 {
-	CvgDocTask *t = CVG_PUSH(o->stack, o->depth, o->max_depth);
-
-	t->hunk = hunk;
-	t->from = from;
-	t->single = single;
+	*CVG_PUSH(o->stack, o->depth, o->max_depth) = (CvgDocTask) {hunk, single};
 }
 
 static inline bool
@@ -264,9 +202,9 @@ is_child(const CvgDocOrder *o, int c, int hunk)
 }
 
 /*
- * What to do at a character with children other than its continuation, last
- * first: left children, itself, right children with the continuation among
- * them.
+ * At a character with children other than its continuation, the walk takes the
+ * left children, the character, and the right children with the continuation
+ * among them.  Push these in reverse.
  */
 static void
 push_char(CvgDocOrder *o, int hunk, uint32 at)
@@ -293,32 +231,34 @@ push_char(CvgDocOrder *o, int hunk, uint32 at)
 	{
 		if (goes_on.child >= 0 && child_cmp(&o->children[c], &goes_on) < 0)
 		{
-			push(o, goes_on.child, goes_on.start, false);
+			push(o, goes_on.child, false);
 			goes_on.child = -1;
 		}
-		push(o, o->children[c].child, o->children[c].start, false);
+		push(o, o->children[c].child, false);
 	}
 	if (goes_on.child >= 0)
-		push(o, goes_on.child, goes_on.start, false);
-	push(o, hunk, at, true);
+		push(o, goes_on.child, false);
+	push(o, hunk, true);
 	for (; c >= first; c--)
-		push(o, o->children[c].child, o->children[c].start, false);
+		push(o, o->children[c].child, false);
 }
 
 /* A hunk up to the first character with children, and what continues it. */
 static void
-walk_hunk(CvgDocOrder *o, int hunk, uint32 from)
+walk_hunk(CvgDocOrder *o, int hunk)
 {
-	while (!is_child(o, o->nodes[hunk].child, hunk))
+	for (; hunk >= 0; hunk = o->nodes[hunk].next)
 	{
-		walk_chars(o, hunk, from, o->nodes[hunk].start + o->doc->hunks[hunk].len);
-		hunk = o->nodes[hunk].next;
-		if (hunk < 0)
+		CvgDocNode *node = &o->nodes[hunk];
+
+		if (is_child(o, node->child, hunk))
+		{
+			walk_chars(o, node, o->children[node->child].offset);
+			push_char(o, hunk, o->children[node->child].offset);
 			return;
-		from = o->nodes[hunk].start;
+		}
+		walk_chars(o, node, node->start + o->doc->hunks[hunk].len);
 	}
-	walk_chars(o, hunk, from, o->children[o->nodes[hunk].child].offset);
-	push_char(o, hunk, o->children[o->nodes[hunk].child].offset);
 }
 
 void
@@ -331,19 +271,20 @@ cvg_doc_order(CvgDocOrder *o, const CvgDoc *doc)
 	o->spans = cvg_array_reserve(o->spans, 0, &o->max_spans,
 							   (uint64) doc->nhunks + 2 * (uint64) doc->ndead,
 							   sizeof(CvgDocSpan));
-	make_tree(o);
+	make_nodes(o);
+	make_children(o);
 	while (is_child(o, n, -1))
 		n++;
 	while (n-- > 0)
-		push(o, o->children[n].child, o->children[n].start, false);
+		push(o, o->children[n].child, false);
 	while (o->depth > 0)
 	{
 		CvgDocTask	t = o->stack[--o->depth];
 
 		if (t.single)
-			walk_chars(o, t.hunk, t.from, t.from + 1);
+			walk_chars(o, &o->nodes[t.hunk], o->nodes[t.hunk].chars.at + 1);
 		else
-			walk_hunk(o, t.hunk, t.from);
+			walk_hunk(o, t.hunk);
 	}
 }
 
@@ -360,28 +301,11 @@ cvg_doc_order_free(CvgDocOrder *o)
 bool
 cvg_doc_has_right_child(const CvgDocOrder *o, const CvgDocWrite *w, uint32 offset)
 {
-	int			hunk = hunk_at(o, w, offset);
-	const CvgDocNode *node = &o->nodes[hunk];
-	int			low = 0;
-	int			n = o->nchildren;
+	CvgDocChild right = {.hunk = hunk_at(o, w, offset), .offset = offset, .after = true};
+	const CvgDocNode *node = &o->nodes[right.hunk];
 
-	if (offset + 1 < node->start + o->doc->hunks[hunk].len || node->next >= 0)
-		return true;
-	/* the first child that is not before the right ones of this character */
-	while (n > 0)
-	{
-		const CvgDocChild *c = &o->children[low + n / 2];
-
-		if (c->hunk < hunk || (c->hunk == hunk &&
-							   (c->offset < offset || (c->offset == offset && !c->after))))
-		{
-			low += n / 2 + 1;
-			n -= n / 2 + 1;
-		}
-		else
-			n /= 2;
-	}
-	return is_child(o, low, hunk) && o->children[low].offset == offset;
+	return offset + 1 < node->start + o->doc->hunks[right.hunk].len || node->next >= 0 ||
+		bsearch(&right, o->children, o->nchildren, sizeof(right), place_cmp) != NULL;
 }
 
 void
@@ -392,9 +316,6 @@ cvg_doc_plain(const CvgDoc *doc, CvgBuf *out)
 
 	cvg_doc_order(&o, doc);
 	for (i = 0; i < o.nspans; i++)
-	{
-		if (o.spans[i].text != NULL)
-			cvg_put_bytes(out, o.spans[i].text, o.spans[i].nbytes);
-	}
+		cvg_put_bytes(out, o.spans[i].text, o.spans[i].nbytes);
 	cvg_doc_order_free(&o);
 }

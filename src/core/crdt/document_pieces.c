@@ -3,7 +3,7 @@
  * document_pieces.c
  *	  Collaborative text: the pieces of an open document, a balanced tree.
  *
- * The heights of two neighbours differ by two at most.  All is made of one
+ * The heights of two siblings differ by two at most.  Everything is built on one
  * function, join, which takes two trees of any heights and a piece
  * between them (Blelloch, Ferizovic, Sun 2016: Just Join for Parallel Ordered Sets).
  *
@@ -92,15 +92,15 @@ cvg_piece(const CvgOpenDoc *o, int source, int64 from, int64 to, bool dead)
 	return p;
 }
 
-/* Where to cut a piece before its character of this index, or behind it. */
+/* Where to cut a piece before its character of this index, or after it. */
 static int64
-cut_at(const CvgOpenDoc *o, const CvgDocPiece *p, int64 index, bool behind)
+cut_at(const CvgOpenDoc *o, const CvgDocPiece *p, int64 index, bool after)
 {
 	int64		number = p->from + index;
 
 	if (p->source == CVG_DOC_BASE)
 		number = number_of(&o->order, live_before(&o->order, p->from) + index);
-	return number + behind;
+	return number + after;
 }
 
 /* --- the tree ------------------------------------------------------------------ */
@@ -111,18 +111,29 @@ height(const CvgDocPiece *p)
 	return p == NULL ? 0 : p->height;
 }
 
+static inline int64
+live(const CvgDocPiece *p)
+{
+	return p == NULL ? 0 : p->live;
+}
+
+/* Characters of the piece itself that are not deleted. */
+static inline int64
+own_live(const CvgDocPiece *p)
+{
+	return p->live - live(p->left) - live(p->right);
+}
+
 static const CvgDocPiece *
 make(CvgOpenDoc *o, const CvgDocPiece *left, const CvgDocPiece *piece,
 	 const CvgDocPiece *right)
 {
 	CvgDocPiece *p = allocate(o);
-	int64		live = cvg_piece_live(piece);
 
 	*p = *piece;
 	p->left = left;
 	p->right = right;
-	p->live = live + (left != NULL ? left->live : 0) +
-		(right != NULL ? right->live : 0);
+	p->live = own_live(piece) + live(left) + live(right);
 	p->height = (uint8) (1 + Max(height(left), height(right)));
 	return p;
 }
@@ -173,7 +184,7 @@ cvg_pieces_pop(CvgOpenDoc *o, const CvgDocPiece *pieces, CvgDocPiece *last)
 		return cvg_pieces_join(o, pieces->left, pieces,
 							   cvg_pieces_pop(o, pieces->right, last));
 	*last = *pieces;
-	last->live = cvg_piece_live(pieces);
+	last->live = own_live(pieces);
 	last->left = NULL;
 	return pieces->left;
 }
@@ -198,25 +209,25 @@ cvg_pieces_first(const CvgDocPiece *pieces)
 }
 
 void
-cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index, bool behind,
+cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index, bool after,
 				 const CvgDocPiece **left, const CvgDocPiece **right)
 {
-	int64		before = pieces->left != NULL ? pieces->left->live : 0;
-	int64		own = cvg_piece_live(pieces);
+	int64		before = live(pieces->left);
+	int64		own = own_live(pieces);
 
 	if (pieces->left != NULL && index < before)
 	{
-		cvg_pieces_split(o, pieces->left, index, behind, left, right);
+		cvg_pieces_split(o, pieces->left, index, after, left, right);
 		*right = cvg_pieces_join(o, *right, pieces, pieces->right);
 	}
 	else if (index >= before + own)
 	{
-		cvg_pieces_split(o, pieces->right, index - before - own, behind, left, right);
+		cvg_pieces_split(o, pieces->right, index - before - own, after, left, right);
 		*left = cvg_pieces_join(o, pieces->left, pieces, *left);
 	}
 	else
 	{
-		int64		cut = cut_at(o, pieces, index - before, behind);
+		int64		cut = cut_at(o, pieces, index - before, after);
 		CvgDocPiece a = cvg_piece(o, pieces->source, pieces->from, cut, pieces->dead);
 		CvgDocPiece b = cvg_piece(o, pieces->source, cut, pieces->to, pieces->dead);
 
@@ -233,17 +244,11 @@ cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index, bool beh
 const CvgDocPiece *
 cvg_pieces_kill(CvgOpenDoc *o, const CvgDocPiece *pieces)
 {
-	const CvgDocPiece *left;
-	const CvgDocPiece *right;
 	CvgDocPiece dead;
 
-	if (pieces == NULL || pieces->live == 0)
+	if (live(pieces) == 0)
 		return pieces;
-	left = cvg_pieces_kill(o, pieces->left);
-	right = cvg_pieces_kill(o, pieces->right);
-	dead = *pieces;
-	dead.dead = true;
-	dead.left = dead.right = NULL;
-	dead.live = 0;
-	return make(o, left, &dead, right);
+	dead = cvg_piece(o, pieces->source, pieces->from, pieces->to, true);
+	dead.has_right = pieces->has_right;
+	return make(o, cvg_pieces_kill(o, pieces->left), &dead, cvg_pieces_kill(o, pieces->right));
 }

@@ -13,7 +13,7 @@
 /* Part of a write that was inserted, or deleted, since the document was opened. */
 typedef struct Change
 {
-	int			replica;		/* in the new table of ids */
+	int			replica;
 	CvgStamp	stamp;
 	uint32		from;
 	uint32		to;
@@ -25,23 +25,15 @@ typedef struct Save
 {
 	CvgOpenDoc *o;
 	CvgDoc		delta;
-	int		   *number;			/* ids of the open document in the delta */
 	Change	   *changes;
 	int			nchanges;
 	int			max_changes;
 } Save;
 
 static void
-add_change(Save *save, int replica, CvgStamp stamp, uint32 from, uint32 to)
+add_change(Save *save, Change change)
 {
-	Change	   *c = CVG_PUSH(save->changes, save->nchanges, save->max_changes);
-
-	memset(c, 0, sizeof(*c));
-	c->replica = save->number[replica];
-	c->stamp = stamp;
-	c->from = from;
-	c->to = to;
-	c->dead = true;
+	*CVG_PUSH(save->changes, save->nchanges, save->max_changes) = change;
 }
 
 /* Characters of the base that are deleted now; some of them were before. */
@@ -58,8 +50,8 @@ collect_deleted(Save *save, int64 from, int64 to)
 		int64		end = Min(to, s->number + s->len);
 
 		if (s->text != NULL)
-			add_change(save, w->replica, w->stamp, s->from + (uint32) (from - s->number),
-					   s->from + (uint32) (end - s->number));
+			add_change(save, (Change) {w->replica, w->stamp, s->from + (uint32) (from - s->number),
+					   s->from + (uint32) (end - s->number), true});
 		from = end;
 	}
 }
@@ -67,20 +59,15 @@ collect_deleted(Save *save, int64 from, int64 to)
 static void
 collect_changes(Save *save, const CvgDocPiece *p)
 {
-	CvgDocInsertion *insertion;
-	Change	   *c;
-
 	if (p == NULL)
 		return;
 	collect_changes(save, p->left);
 	if (p->source != CVG_DOC_BASE)
 	{
-		insertion = &save->o->insertions[p->source];
-		add_change(save, insertion->replica, insertion->stamp,
-				   insertion->offset + (uint32) p->from, insertion->offset + (uint32) p->to);
-		c = &save->changes[save->nchanges - 1];
-		c->dead = p->dead;
-		c->insertion = insertion;
+		CvgDocInsertion *insertion = &save->o->insertions[p->source];
+
+		add_change(save, (Change) {insertion->replica, insertion->stamp, insertion->offset + (uint32) p->from,
+				   insertion->offset + (uint32) p->to, p->dead, insertion});
 	}
 	else if (p->dead)
 		collect_deleted(save, p->from, p->to);
@@ -100,58 +87,20 @@ change_cmp(const void *pa, const void *pb)
 	return a->from < b->from ? -1 : 1;
 }
 
-/* Sort the ids of the open document.  Those of the base are sorted already. */
-static void
-number_ids(Save *save)
-{
-	const CvgOpenDoc *o = save->o;
-	CvgDoc	   *delta = &save->delta;
-	int			i;
-	int			j;
-
-	delta->ids = cvg_array_alloc(o->nids, sizeof(CvgSlice));
-	delta->nids = o->nids;
-	save->number = cvg_array_alloc(o->nids, sizeof(int));
-	for (i = 0; i < o->nids; i++)
-	{
-		bool		new = i >= o->base.nids;
-
-		save->number[i] = new ? 0 : i;
-		for (j = new ? 0 : o->base.nids; j < o->nids; j++)
-			save->number[i] += cvg_slice_cmp(o->ids[j], o->ids[i]) < 0;
-		delta->ids[save->number[i]] = o->ids[i];
-	}
-}
-
 /* --- one write ------------------------------------------------------------------- */
-
-static void
-put_hunk(Save *save, CvgDocHunk hunk, uint32 len)
-{
-	if (hunk.place != CVG_DOC_START)
-		hunk.replica = save->number[hunk.replica];
-	hunk.len = len;
-	cvg_doc_add_hunk(&save->delta, &hunk);
-}
 
 /* The hunks that the write had in the base, of which the last may have grown, and new ones. */
 static void
-put_hunks(Save *save, const CvgDocWrite *base, const Change *c, const Change *end)
+put_hunks(Save *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c, const Change *end)
 {
-	CvgDocWrite *w = &save->delta.writes[save->delta.nwrites - 1];
-	int			i;
-
-	if (base != NULL)
-	{
-		for (i = base->hunk; i < base->hunk + base->nhunks; i++)
-			put_hunk(save, save->o->base.hunks[i], save->o->base.hunks[i].len);
-	}
+	for (int i = 0; base != NULL && i < base->nhunks; i++)
+		cvg_doc_add_hunk(&save->delta, &save->o->base.hunks[base->hunk + i]);
 	for (; c < end; c++)
 	{
 		if (c->insertion == NULL)
 			continue;
 		if (c->from == c->insertion->offset && !c->insertion->goes_on)
-			put_hunk(save, c->insertion->hunk, 0);
+			cvg_doc_add_hunk(&save->delta, &c->insertion->hunk);	/* with no length yet */
 		save->delta.hunks[save->delta.nhunks - 1].len += c->to - c->from;
 		w->len += c->to - c->from;
 	}
@@ -188,9 +137,8 @@ text_of(const Change *c)
 }
 
 static void
-put_text(Save *save, const CvgDocWrite *base, const Change *c, const Change *end)
+put_text(Save *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c, const Change *end)
 {
-	CvgDocWrite *w = &save->delta.writes[save->delta.nwrites - 1];
 	CvgBuf	   *text;
 
 	/* a long text most often comes in one piece */
@@ -218,21 +166,18 @@ static void
 put_write(Save *save, const Change *c, const Change *end)
 {
 	const CvgDoc *doc = &save->o->base;
+	CvgDocWrite *w = cvg_doc_begin_write(&save->delta, c->replica, c->stamp);
 	const CvgDocWrite *base = NULL;
-	const Change *i;
+	const Change *inserted = c;
 
-	cvg_doc_begin_write(&save->delta, c->replica, c->stamp);
-	for (i = c; i < end && i->insertion == NULL;)
-		i++;
-	if (i < end)
-	{
-		if (i->insertion->goes_on)
-			base = &doc->writes[cvg_doc_find(doc, i->insertion->replica, c->stamp)];
-		put_hunks(save, base, c, end);
-	}
+	while (inserted < end && inserted->insertion == NULL)
+		inserted++;
+	if (inserted < end && inserted->insertion->goes_on)
+		base = &doc->writes[cvg_doc_find(doc, c->replica, c->stamp)];
+	put_hunks(save, w, base, c, end);
 	put_dead(save, base, c, end);
-	if (i < end)
-		put_text(save, base, c, end);
+	if (inserted < end)
+		put_text(save, w, base, c, end);
 }
 
 static void
@@ -242,7 +187,7 @@ make_delta(Save *save, const CvgDocPiece *pieces)
 	int			end;
 
 	cvg_doc_init(&save->delta);
-	number_ids(save);
+	cvg_doc_add_ids(&save->delta, save->o->base.ids, save->o->base.nids);
 	collect_changes(save, pieces);
 	if (save->nchanges > 1)
 		qsort(save->changes, save->nchanges, sizeof(Change), change_cmp);
@@ -275,7 +220,6 @@ cvg_doc_save(CvgOpenDoc *o, const CvgDocVersion *v, CvgBuf *out)
 		cvg_doc_free(&new);
 		pfree(save.changes);
 	}
-	pfree(save.number);
 	cvg_doc_free(&save.delta);
 	return cvg_crdt_finish(CVG_OK, start, out);
 }

@@ -6,8 +6,8 @@
  *	  document.c		state and bytes
  *	  document_merge.c	merge, delta
  *	  document_order.c	order of the text
- *	  document_open.h	updates, of a document that is open
- *	  document_edit.c	reads, updates of a value
+ *	  document_open.h	updates of an open document
+ *	  document_edit.c	reads and updates of a value, and the type's operations
  *	  document_text.c	text form
  *
  *-------------------------------------------------------------------------
@@ -78,57 +78,54 @@ typedef struct CvgDoc
 extern void cvg_doc_init(CvgDoc *doc);
 extern void cvg_doc_free(CvgDoc *doc);
 
-/*
- * Add to the write that was begun last.  Hunks come before ranges; ranges
- * ascend, those that touch become one.
- */
-extern void cvg_doc_begin_write(CvgDoc *doc, int replica, CvgStamp stamp);
+/* Add ids in any order, then sort all of them and renumber the replicas of writes and hunks. */
+extern void cvg_doc_add_ids(CvgDoc *doc, const CvgSlice *ids, int n);
+
+/* Hunks and ranges go to the write that was begun last.  Ranges must ascend; those that touch become one. */
+extern CvgDocWrite *cvg_doc_begin_write(CvgDoc *doc, int replica, CvgStamp stamp);
 extern void cvg_doc_add_hunk(CvgDoc *doc, const CvgDocHunk *hunk);
 extern void cvg_doc_add_dead(CvgDoc *doc, uint32 from, uint32 to);
 
-/* A buffer for texts that lives as long as the document; begin empty. */
+/* An empty buffer whose bytes live as long as the document. */
 extern CvgBuf *cvg_doc_add_text(CvgDoc *doc);
 
 /* Read a body; what is wrong goes into the reader's status. */
 extern void cvg_doc_read(CvgReader *r, CvgDoc *doc);
 extern void cvg_doc_write(const CvgDoc *doc, CvgBuf *out);
+
+/* The two documents must have the same ids. */
 extern void cvg_doc_merge(const CvgDoc *a, const CvgDoc *b, CvgDoc *out);
 extern void cvg_doc_delta(const CvgDoc *old, const CvgDoc *new, CvgDoc *delta);
 
 /* Index of a write, -1 if there is none. */
 extern int	cvg_doc_find(const CvgDoc *doc, int replica, CvgStamp stamp);
 
-/* Does the first hunk of a write hang on the end of the one before it? */
-extern bool cvg_doc_hunk_follows(const CvgDoc *doc, int write,
-								 const CvgDocHunk *hunk);
+static inline int
+cvg_doc_write_cmp(const CvgDocWrite *a, const CvgDocWrite *b)
+{
+	return a->replica != b->replica ? CVG_SIGN_OF(a->replica, b->replica) : CVG_SIGN_OF(a->stamp, b->stamp);
+}
+
+/* Does a hunk of a write hang on the end of the write before it? */
+extern bool cvg_doc_hunk_follows(const CvgDoc *doc, int write, const CvgDocHunk *hunk);
 
 /* Characters of a write that are not deleted. */
 extern uint32 cvg_doc_live(const CvgDoc *doc, const CvgDocWrite *w);
 
-/* Append the text of a write without what is in these ranges too, which contain its own. */
+/* Append the text of a write, leaving out these ranges. */
 extern void cvg_doc_live_text(const CvgDoc *doc, const CvgDocWrite *w,
 							  const CvgDocRange *dead, int ndead, CvgBuf *text);
 
-/* The text of a valid body as in the SQL cast. */
+/* Append the text of the document. */
 extern void cvg_doc_plain(const CvgDoc *doc, CvgBuf *out);
 
-/* Text form (CvgCrdtOps). */
+/* Functions of CvgCrdtOps. */
+extern CvgStamp cvg_doc_latest(CvgReader r);
 extern void cvg_doc_print(CvgReader r, CvgBuf *out);
 extern void cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
 
-/* Does a text begin with document "..." { or an end within that? */
+/* Does a text begin with document "..." {, or end in the middle of that? */
 extern bool cvg_doc_looks_like_state(CvgSlice text);
-
-/* Plain assignment and plain form (CvgCrdtOps). */
-extern CvgStatus cvg_doc_assign(CvgSlice old, CvgSlice new,
-								CvgDotSupply *dots, CvgBuf *out);
-extern bool cvg_doc_akin(CvgSlice a, CvgSlice b);
-extern CvgStatus cvg_doc_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out);
-
-/* A string (CvgCrdtOps). */
-extern void cvg_doc_print_json(CvgSlice value, CvgBuf *out);
-extern CvgStatus cvg_doc_from_json(const CvgCrdtOps *ops, CvgSlice json,
-								   CvgDotSupply *dots, CvgBuf *out);
 
 /* Bytes of the UTF-8 character that begins with this byte. */
 static inline int
@@ -163,5 +160,111 @@ cvg_utf8_skip(const uint8 *p, uint32 chars)
 	}
 	return p;
 }
+
+/* A place among the characters of a write; it only moves forward. */
+typedef struct CvgDocCursor
+{
+	const uint8 *text;
+	const CvgDocRange *dead;	/* the ranges not passed yet */
+	int			ndead;
+	uint32		at;
+	bool		ascii;
+} CvgDocCursor;
+
+static inline CvgDocCursor
+cvg_doc_cursor(const CvgDoc *doc, const CvgDocWrite *w)
+{
+	return (CvgDocCursor) {w->text.data, doc->dead + w->dead, w->ndead, 0, w->text.len == cvg_doc_live(doc, w)};
+}
+
+/* Pass characters before offset "to" that are all deleted or all not.  Returns their text, or NULL data. */
+static inline CvgSlice
+cvg_doc_next_run(CvgDocCursor *c, uint32 to)
+{
+	const uint8 *start = c->text;
+
+	if (c->ndead > 0 && c->dead->from <= c->at)
+	{
+		c->at = Min(c->dead->to, to);
+		if (c->at == c->dead->to)
+		{
+			c->dead++;
+			c->ndead--;
+		}
+		return cvg_slice(NULL, 0);
+	}
+	if (c->ndead > 0)
+		to = Min(c->dead->from, to);
+	c->text = c->ascii ? start + (to - c->at) : cvg_utf8_skip(start, to - c->at);
+	c->at = to;
+	return cvg_slice(start, c->text - start);
+}
+
+/* --- the order of the text ----------------------------------------------- */
+
+/* A hunk in the walk. */
+typedef struct CvgDocNode
+{
+	CvgDocCursor chars;			/* at the first one not walked yet */
+	int			write;
+	int			next;			/* hunk that continues this one, or -1 */
+	uint32		start;			/* offset of its first character */
+	int			child;			/* first child not walked yet */
+} CvgDocNode;
+
+/* A hunk that hangs on another one, or on the start (hunk -1). */
+typedef struct CvgDocChild
+{
+	CvgStamp	stamp;			/* these three: id of the child */
+	int			replica;
+	uint32		start;
+	int			hunk;			/* parent */
+	uint32		offset;
+	bool		after;
+	int			child;
+} CvgDocChild;
+
+/* Characters that follow each other in the text and in their write. */
+typedef struct CvgDocSpan
+{
+	const uint8 *text;			/* NULL if deleted */
+	uint32		nbytes;
+	uint32		from;
+	uint32		len;
+	int			write;
+	int64		number;			/* characters before it */
+	int64		position;		/* of those, the ones that are not deleted */
+} CvgDocSpan;
+
+/* To walk the rest of a hunk, or only its next character. */
+typedef struct CvgDocTask
+{
+	int			hunk;
+	bool		single;
+} CvgDocTask;
+
+typedef struct CvgDocOrder
+{
+	const CvgDoc *doc;
+	CvgDocNode *nodes;			/* by hunk */
+	CvgDocChild *children;		/* by parent, side, id */
+	int			nchildren;
+	CvgDocSpan *spans;			/* the text, with what is deleted */
+	int			nspans;
+	int			max_spans;
+	CvgDocTask *stack;
+	int			depth;
+	int			max_depth;
+	int64		total;			/* characters */
+	int64		length;			/* of what is not deleted */
+} CvgDocOrder;
+
+/* The order of a document, which must live as long; what hangs on nothing is left out. */
+extern void cvg_doc_order(CvgDocOrder *o, const CvgDoc *doc);
+extern void cvg_doc_order_free(CvgDocOrder *o);
+
+/* Does anything hang on the right of this character of a write? */
+extern bool cvg_doc_has_right_child(const CvgDocOrder *o, const CvgDocWrite *w,
+									uint32 offset);
 
 #endif							/* CVG_CORE_CRDT_DOCUMENT_STATE_H */

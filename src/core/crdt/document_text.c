@@ -7,24 +7,21 @@
  */
 #include "core/crdt/document_state.h"
 
-static void
-print_quoted(CvgBuf *out, const uint8 *p, const uint8 *end)
-{
-	static const char plain[] = "\"\\\n\r\t";
-	static const char escaped[] = "\"\\nrt";
+/* Characters that are escaped in a string, and what follows the backslash for each. */
+static const char raw[] = "\"\\\n\r\t";
+static const char escaped[] = "\"\\nrt";
 
+static void
+print_quoted(CvgBuf *out, CvgSlice text)
+{
 	cvg_put_u8(out, '"');
-	for (; p < end; p++)
+	for (const uint8 *p = text.data; p < text.data + text.len; p++)
 	{
-		const char *special = *p == '"' || *p == '\\' || (*p != 0 && *p < ' ') ? strchr(plain, *p) : NULL;
+		const char *special = *p == '"' || *p == '\\' || (*p != 0 && *p < ' ') ? strchr(raw, *p) : NULL;
 
 		if (special != NULL)
-		{
 			cvg_put_u8(out, '\\');
-			cvg_put_u8(out, (uint8) escaped[special - plain]);
-		}
-		else
-			cvg_put_u8(out, *p);
+		cvg_put_u8(out, special != NULL ? (uint8) escaped[special - raw] : *p);
 	}
 	cvg_put_u8(out, '"');
 }
@@ -47,65 +44,38 @@ print_place(const CvgDoc *doc, const CvgDocHunk *hunk, CvgBuf *out)
 static void
 print_hunks(const CvgDoc *doc, const CvgDocWrite *w, CvgBuf *out)
 {
-	const uint8 *p = w->text.data;
-	uint32		at = 0;
-	int			d = w->dead;
-	int			h;
+	CvgDocCursor c = cvg_doc_cursor(doc, w);
 
-	for (h = w->hunk; h < w->hunk + w->nhunks; h++)
+	for (int h = w->hunk; h < w->hunk + w->nhunks; h++)
 	{
-		uint32		end = at + doc->hunks[h].len;
+		uint32		end = c.at + doc->hunks[h].len;
 
 		print_place(doc, &doc->hunks[h], out);
-		while (at < end)
+		for (uint32 from = c.at; from < end; from = c.at)
 		{
-			bool		more = d < w->dead + w->ndead;
-			uint32		to = more ? Min(doc->dead[d].from, end) : end;
+			CvgSlice	text = cvg_doc_next_run(&c, end);
 
 			cvg_put_u8(out, ' ');
-			if (to > at)
-			{
-				const uint8 *from = p;
-
-				p = cvg_utf8_skip(p, to - at);
-				print_quoted(out, from, p);
-			}
+			if (text.data != NULL)
+				print_quoted(out, text);
 			else
-			{
-				to = Min(doc->dead[d].to, end);
-				cvg_put_u8(out, '-');
-				cvg_print_int64(out, to - at);
-				if (doc->dead[d].to == to)
-					d++;
-			}
-			at = to;
+				cvg_print_int64(out, (int64) from - c.at);
 		}
 	}
-}
 
-/* Deletions of what is not there. */
-static void
-print_beyond(const CvgDoc *doc, const CvgDocWrite *w, CvgBuf *out)
-{
-	bool		any = false;
-	int			i;
-
-	for (i = w->dead; i < w->dead + w->ndead; i++)
+	/* deletions of what is not in the value */
+	if (c.ndead > 0)
+		cvg_print_string(out, " deleted");
+	for (int i = 0; i < c.ndead; i++)
 	{
-		uint32		from = Max(doc->dead[i].from, w->len);
-		uint32		to = doc->dead[i].to;
+		uint32		from = Max(c.dead[i].from, w->len);
 
-		if (to <= from)
-			continue;
-		if (!any)
-			cvg_print_string(out, " deleted");
-		any = true;
 		cvg_put_u8(out, ' ');
 		cvg_print_int64(out, from);
-		if (to - 1 > from)
+		if (c.dead[i].to - 1 > from)
 		{
 			cvg_put_u8(out, '-');
-			cvg_print_int64(out, to - 1);
+			cvg_print_int64(out, c.dead[i].to - 1);
 		}
 	}
 }
@@ -121,34 +91,28 @@ cvg_doc_print(CvgReader r, CvgBuf *out)
 	cvg_buf_init(&plain);
 	cvg_doc_plain(&doc, &plain);
 	cvg_print_string(out, "document ");
-	print_quoted(out, plain.data, plain.data + plain.len);
+	print_quoted(out, cvg_buf_slice(&plain));
 	cvg_buf_free(&plain);
 	cvg_print_string(out, " {");
 	for (i = 0; i < doc.nwrites; i++)
 	{
 		const CvgDocWrite *w = &doc.writes[i];
 
-		if (i > 0)
-			cvg_print_string(out, ", ");
+		cvg_print_comma(out);
 		cvg_print_dot(out, doc.ids[w->replica], w->stamp);
 		print_hunks(&doc, w, out);
-		print_beyond(&doc, w, out);
 	}
 	cvg_put_u8(out, '}');
 	cvg_doc_free(&doc);
 }
 
-/*
- * What is being read: replicas are numbered as they come, and sorted when
- * all have been seen.
- */
+/* Replicas are numbered as they come, and sorted when all have been seen. */
 typedef struct Parse
 {
 	CvgScanner *s;
 	CvgDoc		doc;
 	int			max_ids;
-	CvgBuf	   *text;			/* of all writes, one behind the other */
-	CvgDoc		ranges;			/* of one write */
+	CvgBuf	   *text;			/* of all writes, one after the other */
 } Parse;
 
 static int
@@ -162,27 +126,7 @@ id_number(Parse *parse, CvgSlice id)
 	return doc->nids - 1;
 }
 
-/* What a character after a backslash stands for; 0: for nothing. */
-static char
-unescaped(char c)
-{
-	switch (c)
-	{
-		case 'n':
-			return '\n';
-		case 'r':
-			return '\r';
-		case 't':
-			return '\t';
-		case '"':
-		case '\\':
-			return c;
-		default:
-			return 0;
-	}
-}
-
-/* Past a quoted string; its content is appended. */
+/* Read a quoted string and append its content. */
 static void
 scan_quoted(CvgScanner *s, CvgBuf *text)
 {
@@ -196,12 +140,14 @@ scan_quoted(CvgScanner *s, CvgBuf *text)
 
 		if (c == '\\')
 		{
-			c = unescaped(s->p < s->end ? *s->p++ : 0);
-			if (c == 0)
+			const char *special = s->p < s->end ? memchr(escaped, *s->p++, sizeof(escaped) - 1) : NULL;
+
+			if (special == NULL)
 			{
 				(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p - 1);
 				return;
 			}
+			c = raw[special - escaped];
 		}
 		cvg_put_u8(text, (uint8) c);
 	}
@@ -247,9 +193,9 @@ scan_place(Parse *parse, CvgStamp stamp, CvgDocHunk *hunk)
 	return true;
 }
 
-/* Pieces of a hunk; ranges are put aside, as hunks come first. */
+/* The pieces of a hunk that begins at this offset; returns its length. */
 static uint32
-scan_pieces(CvgScanner *s, uint32 at, CvgBuf *text, CvgDoc *ranges)
+scan_pieces(CvgScanner *s, uint32 at, CvgBuf *text, CvgDoc *doc)
 {
 	uint32		start = at;
 
@@ -273,7 +219,7 @@ scan_pieces(CvgScanner *s, uint32 at, CvgBuf *text, CvgDoc *ranges)
 		{
 			uint32		n = scan_count(s, 1, CVG_DOC_MAX_CHARS - at);
 
-			cvg_doc_add_dead(ranges, at, at + n);
+			cvg_doc_add_dead(doc, at, at + n);
 			at += n;
 		}
 		else
@@ -285,7 +231,7 @@ scan_pieces(CvgScanner *s, uint32 at, CvgBuf *text, CvgDoc *ranges)
 }
 
 static void
-scan_beyond(CvgScanner *s, uint32 len, CvgDoc *ranges)
+scan_beyond(CvgScanner *s, uint32 len, CvgDoc *doc)
 {
 	uint32		next = len;
 
@@ -297,7 +243,7 @@ scan_beyond(CvgScanner *s, uint32 len, CvgDoc *ranges)
 		if (cvg_scan_char(s, '-'))
 			to = scan_count(s, from, CVG_DOC_MAX_CHARS - 1);
 		if (cvg_scan_ok(s))
-			cvg_doc_add_dead(ranges, from, to + 1);
+			cvg_doc_add_dead(doc, from, to + 1);
 		next = to + 1;
 	} while (cvg_scan_ok(s) && !cvg_scan_at_end(s) && *s->p >= '0' && *s->p <= '9');
 }
@@ -306,92 +252,46 @@ static void
 scan_write(Parse *parse)
 {
 	CvgScanner *s = parse->s;
-	CvgDoc	   *doc = &parse->doc;
-	CvgDoc	   *ranges = &parse->ranges;
-	CvgDocHunk	hunk;
+	CvgDot		dot = cvg_scan_dot(s);
+	CvgDocWrite *w = cvg_doc_begin_write(&parse->doc, id_number(parse, dot.replica), dot.stamp);
 	size_t		start = parse->text->len;
-	uint32		len = 0;
-	CvgStamp	stamp;
-	int			replica = id_number(parse, cvg_scan_id(s));
-	int			i;
+	CvgDocHunk	hunk;
 
-	stamp = cvg_scan_at_stamp(s);
-	if (!cvg_scan_ok(s))
-		return;
-	cvg_doc_begin_write(doc, replica, stamp);
-	ranges->nwrites = ranges->ndead = 0;
-	cvg_doc_begin_write(ranges, 0, stamp);
-	while (cvg_scan_ok(s) && scan_place(parse, stamp, &hunk))
+	while (cvg_scan_ok(s) && scan_place(parse, dot.stamp, &hunk))
 	{
-		hunk.len = scan_pieces(s, len, parse->text, ranges);
-		len += hunk.len;
-		cvg_doc_add_hunk(doc, &hunk);
+		hunk.len = scan_pieces(s, w->len, parse->text, &parse->doc);
+		cvg_doc_add_hunk(&parse->doc, &hunk);
 	}
 	if (cvg_scan_word(s, "deleted"))
-		scan_beyond(s, len, ranges);
-	else if (len == 0)
+		scan_beyond(s, w->len, &parse->doc);
+	else if (w->len == 0)
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
-	for (i = 0; i < ranges->ndead; i++)
-		cvg_doc_add_dead(doc, ranges->dead[i].from, ranges->dead[i].to);
-	doc->writes[doc->nwrites - 1].text.len = parse->text->len - start;
+	w->text.len = parse->text->len - start;
 }
 
-/* Number the replicas in order; false unless the writes are in order then. */
-static bool
-sort_ids(Parse *parse)
-{
-	CvgDoc	   *doc = &parse->doc;
-	CvgSlice   *unsorted = cvg_array_alloc(doc->nids, sizeof(CvgSlice));
-	int			i;
-
-	for (i = 0; i < doc->nids; i++)
-		unsorted[i] = doc->ids[i];
-	doc->nids = cvg_slices_sort(doc->ids, doc->nids);
-	for (i = 0; i < doc->nwrites; i++)
-		doc->writes[i].replica = cvg_slices_find(doc->ids, doc->nids, unsorted[doc->writes[i].replica]);
-	for (i = 0; i < doc->nhunks; i++)
-	{
-		if (doc->hunks[i].place != CVG_DOC_START)
-			doc->hunks[i].replica = cvg_slices_find(doc->ids, doc->nids, unsorted[doc->hunks[i].replica]);
-	}
-	pfree(unsorted);
-	for (i = 1; i < doc->nwrites; i++)
-	{
-		const CvgDocWrite *w = &doc->writes[i];
-
-		if (w[-1].replica > w->replica ||
-			(w[-1].replica == w->replica && w[-1].stamp >= w->stamp))
-			return false;
-	}
-	return true;
-}
-
-/* The text in front is what the rest says, or the form is refused. */
+/* The writes must be in order, and the text in front must be what they say. */
 static void
 finish_parse(Parse *parse, const char *at, const CvgBuf *given, CvgBuf *out)
 {
-	CvgBuf		plain;
+	CvgDoc	   *doc = &parse->doc;
 	const uint8 *p = parse->text->data;
-	int			i;
+	CvgBuf		plain;
 
+	cvg_doc_add_ids(doc, NULL, 0);
+	for (int i = 0; i < doc->nwrites; p += doc->writes[i++].text.len)
+	{
+		doc->writes[i].text.data = p;
+		if (i > 0 && cvg_doc_write_cmp(&doc->writes[i - 1], &doc->writes[i]) >= 0)
+			(void) cvg_scan_fail(parse->s, CVG_E_NOT_CANONICAL, at);
+	}
 	if (!cvg_scan_ok(parse->s))
 		return;
-	for (i = 0; i < parse->doc.nwrites; i++)
-	{
-		parse->doc.writes[i].text.data = p;
-		p += parse->doc.writes[i].text.len;
-	}
-	if (!sort_ids(parse))
-	{
-		(void) cvg_scan_fail(parse->s, CVG_E_NOT_CANONICAL, at);
-		return;
-	}
 	cvg_buf_init(&plain);
-	cvg_doc_plain(&parse->doc, &plain);
+	cvg_doc_plain(doc, &plain);
 	if (!cvg_slice_eq(cvg_buf_slice(&plain), cvg_buf_slice(given)))
 		(void) cvg_scan_fail(parse->s, CVG_E_MALFORMED, at);
 	cvg_buf_free(&plain);
-	cvg_doc_write(&parse->doc, out);
+	cvg_doc_write(doc, out);
 }
 
 void
@@ -402,7 +302,6 @@ cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 	CvgBuf		given;
 
 	cvg_doc_init(&parse.doc);
-	cvg_doc_init(&parse.ranges);
 	parse.text = cvg_doc_add_text(&parse.doc);
 	cvg_buf_init(&given);
 	if (cvg_scan_expect_word(s, "document"))
@@ -411,7 +310,6 @@ cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 		scan_write(&parse);
 	finish_parse(&parse, at, &given, out);
 	cvg_buf_free(&given);
-	cvg_doc_free(&parse.ranges);
 	cvg_doc_free(&parse.doc);
 }
 
