@@ -33,7 +33,6 @@
 #include "shmem.h"
 #include "table/crdt_column.h"
 #include "types/crdt_type.h"
-#include "types/document_value.h"
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 

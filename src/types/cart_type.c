@@ -32,15 +32,8 @@ change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice
 	return cvg_crdt_result(change(cart, sku, n, cvg_draw_dots(cart, 1), &buf), cart, &buf);
 }
 
-CVG_FUNCTION(cart_add)
-{
-	return change_quantity(fcinfo, cvg_cart_add);
-}
-
-CVG_FUNCTION(cart_remove)
-{
-	return change_quantity(fcinfo, cvg_cart_remove);
-}
+CVG_EXPRESSION(cart_add, change_quantity(fcinfo, cvg_cart_add));
+CVG_EXPRESSION(cart_remove, change_quantity(fcinfo, cvg_cart_remove));
 
 CVG_FUNCTION(cart_remove_all)
 {
@@ -53,30 +46,11 @@ CVG_FUNCTION(cart_remove_all)
 	return cvg_crdt_result(cvg_map_remove(cart, &sku, 1, NULL, &buf), cart, &buf);
 }
 
-CVG_FUNCTION(cart_reset)
-{
-	return cvg_crdt_reset_arg(fcinfo);
-}
-
-CVG_FUNCTION(cart_from_jsonb)
-{
-	return cvg_map_from_jsonb(&cvg_cart_ops, PG_GETARG_JSONB_P(0));
-}
-
-CVG_FUNCTION(cart_assign)
-{
-	return cvg_map_assign_jsonb(PG_GETARG_CVG_SLICE(0), PG_GETARG_JSONB_P(1));
-}
-
-CVG_FUNCTION(cart_to_jsonb)
-{
-	return cvg_value_jsonb(PG_GETARG_CVG_SLICE(0));
-}
-
-CVG_FUNCTION(cart_quantity)
-{
-	PG_RETURN_INT64(cvg_cart_quantity(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
-}
+CVG_EXPRESSION(cart_reset, cvg_crdt_reset_arg(fcinfo));
+CVG_EXPRESSION(cart_from_jsonb, cvg_map_from_jsonb(&cvg_cart_ops, PG_GETARG_JSONB_P(0)));
+CVG_EXPRESSION(cart_assign, cvg_map_assign_jsonb(PG_GETARG_CVG_SLICE(0), PG_GETARG_JSONB_P(1)));
+CVG_EXPRESSION(cart_to_jsonb, cvg_value_jsonb(PG_GETARG_CVG_SLICE(0)));
+CVG_EXPRESSION(cart_quantity, Int64GetDatum(cvg_cart_quantity(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1))));
 
 CVG_FUNCTION(cart_items)
 {

@@ -48,65 +48,26 @@ cvg_array_elements(ArrayType *array, bool *has_null)
 
 /* --- sets ---------------------------------------------------------------- */
 
-CVG_FUNCTION(set_has)
-{
-	PG_RETURN_BOOL(cvg_set_has(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
-}
+CVG_PREDICATE(set_has, cvg_set_has(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
 
 /*
  * Containment of sets and arrays, on either side.  As with arrays, a null is
  * contained in nothing and has nothing in common with anything.
  */
-CVG_FUNCTION(set_contains)
-{
-	PG_RETURN_BOOL(cvg_set_covers(SET_ARG(0), SET_ARG(1)));
-}
-
-CVG_FUNCTION(set_contained)
-{
-	PG_RETURN_BOOL(cvg_set_covers(SET_ARG(1), SET_ARG(0)));
-}
-
-CVG_FUNCTION(set_overlaps)
-{
-	PG_RETURN_BOOL(cvg_set_overlaps(SET_ARG(0), SET_ARG(1)));
-}
-
-CVG_FUNCTION(set_contains_array)
-{
-	PG_RETURN_BOOL(!HAS_NULLS(1) && cvg_set_covers(SET_ARG(0), ARRAY_ARG(1)));
-}
-
-CVG_FUNCTION(array_contained_set)
-{
-	PG_RETURN_BOOL(!HAS_NULLS(0) && cvg_set_covers(SET_ARG(1), ARRAY_ARG(0)));
-}
-
-CVG_FUNCTION(set_contained_array)
-{
-	PG_RETURN_BOOL(cvg_set_covers(ARRAY_ARG(1), SET_ARG(0)));
-}
-
-CVG_FUNCTION(array_contains_set)
-{
-	PG_RETURN_BOOL(cvg_set_covers(ARRAY_ARG(0), SET_ARG(1)));
-}
-
-CVG_FUNCTION(set_overlaps_array)
-{
-	PG_RETURN_BOOL(cvg_set_overlaps(SET_ARG(0), ARRAY_ARG(1)));
-}
-
-CVG_FUNCTION(array_overlaps_set)
-{
-	PG_RETURN_BOOL(cvg_set_overlaps(SET_ARG(1), ARRAY_ARG(0)));
-}
+CVG_PREDICATE(set_contains, cvg_set_covers(SET_ARG(0), SET_ARG(1)));
+CVG_PREDICATE(set_contained, cvg_set_covers(SET_ARG(1), SET_ARG(0)));
+CVG_PREDICATE(set_overlaps, cvg_set_overlaps(SET_ARG(0), SET_ARG(1)));
+CVG_PREDICATE(set_contains_array, !HAS_NULLS(1) && cvg_set_covers(SET_ARG(0), ARRAY_ARG(1)));
+CVG_PREDICATE(array_contained_set, !HAS_NULLS(0) && cvg_set_covers(SET_ARG(1), ARRAY_ARG(0)));
+CVG_PREDICATE(set_contained_array, cvg_set_covers(ARRAY_ARG(1), SET_ARG(0)));
+CVG_PREDICATE(array_contains_set, cvg_set_covers(ARRAY_ARG(0), SET_ARG(1)));
+CVG_PREDICATE(set_overlaps_array, cvg_set_overlaps(SET_ARG(0), ARRAY_ARG(1)));
+CVG_PREDICATE(array_overlaps_set, cvg_set_overlaps(SET_ARG(1), ARRAY_ARG(0)));
 
 /* --- maps and carts ------------------------------------------------------ */
 
-/* The visible keys of a map, or the articles in a cart. */
-static CvgSetIter
-map_keys(CvgSlice map)
+CvgSetIter
+cvg_map_keys(CvgSlice map)
 {
 	CvgReader	r = cvg_map_begin(map);
 	CvgMapEntry e;
@@ -130,10 +91,7 @@ has_key(CvgSlice map, CvgSlice key)
 	return cvg_map_find(map, &key, 1, NULL, &e);
 }
 
-CVG_FUNCTION(map_has)
-{
-	PG_RETURN_BOOL(has_key(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
-}
+CVG_PREDICATE(map_has, has_key(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
 
 /* Does the map have all of the keys, or any?  As with jsonb, nulls are ignored. */
 static bool
@@ -149,15 +107,8 @@ has_keys(CvgSlice map, CvgSetIter keys, bool all)
 	return all;
 }
 
-CVG_FUNCTION(map_has_any)
-{
-	PG_RETURN_BOOL(has_keys(PG_GETARG_CVG_SLICE(0), ARRAY_ARG(1), false));
-}
-
-CVG_FUNCTION(map_has_all)
-{
-	PG_RETURN_BOOL(has_keys(PG_GETARG_CVG_SLICE(0), ARRAY_ARG(1), true));
-}
+CVG_PREDICATE(map_has_any, has_keys(PG_GETARG_CVG_SLICE(0), ARRAY_ARG(1), false));
+CVG_PREDICATE(map_has_all, has_keys(PG_GETARG_CVG_SLICE(0), ARRAY_ARG(1), true));
 
 /* --- GIN ----------------------------------------------------------------- */
 
@@ -216,15 +167,8 @@ gin_query(FunctionCallInfo fcinfo, CvgSetIter it, bool all)
 	return keys;
 }
 
-CVG_FUNCTION(set_gin_extract_value)
-{
-	return gin_keys(fcinfo, SET_ARG(0));
-}
-
-CVG_FUNCTION(map_gin_extract_value)
-{
-	return gin_keys(fcinfo, map_keys(PG_GETARG_CVG_SLICE(0)));
-}
+CVG_EXPRESSION(set_gin_extract_value, gin_keys(fcinfo, SET_ARG(0)));
+CVG_EXPRESSION(map_gin_extract_value, gin_keys(fcinfo, cvg_map_keys(PG_GETARG_CVG_SLICE(0))));
 
 CVG_FUNCTION(set_gin_extract_query)
 {
@@ -296,15 +240,8 @@ set_needs_all(StrategyNumber strategy)
 	return strategy != OVERLAPS && strategy != OVERLAPS_ARRAY;
 }
 
-CVG_FUNCTION(set_gin_consistent)
-{
-	return gin_consistent(fcinfo, set_needs_all(PG_GETARG_UINT16(1)));
-}
-
-CVG_FUNCTION(map_gin_consistent)
-{
-	return gin_consistent(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY);
-}
+CVG_EXPRESSION(set_gin_consistent, gin_consistent(fcinfo, set_needs_all(PG_GETARG_UINT16(1))));
+CVG_EXPRESSION(map_gin_consistent, gin_consistent(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY));
 
 CVG_FUNCTION(set_gin_triconsistent)
 {

@@ -115,12 +115,9 @@ compare_bigint(CvgSlice counter, Datum n, bool *isnull)
 
 /* +, -, the value, and comparisons; gcounter and pncounter share theirs. */
 #define COUNTER_FUNCTIONS(name) \
-	CVG_FUNCTION(name##_plus) \
-	{ return counter_add(PG_GETARG_CVG_SLICE(0), PG_GETARG_INT64(1)); } \
-	CVG_FUNCTION(name##_minus) \
-	{ return counter_add(PG_GETARG_CVG_SLICE(0), negated(PG_GETARG_INT64(1))); } \
-	CVG_FUNCTION(name##_value) \
-	{ PG_RETURN_INT64(value_of(PG_GETARG_CVG_SLICE(0))); } \
+	CVG_EXPRESSION(name##_plus, counter_add(PG_GETARG_CVG_SLICE(0), PG_GETARG_INT64(1))); \
+	CVG_EXPRESSION(name##_minus, counter_add(PG_GETARG_CVG_SLICE(0), negated(PG_GETARG_INT64(1)))); \
+	CVG_EXPRESSION(name##_value, Int64GetDatum(value_of(PG_GETARG_CVG_SLICE(0)))); \
 	CVG_EQUALITY(name, bigint, compare_bigint); \
 	CVG_ORDERING(name, bigint, compare_bigint)
 
@@ -128,20 +125,14 @@ COUNTER_FUNCTIONS(counter);
 COUNTER_FUNCTIONS(bcounter);
 
 #define CASTS(type) \
-	CVG_FUNCTION(type##_from_bigint) \
-	{ return cvg_crdt_plain(counter_add(cvg_##type##_ops.bottom, PG_GETARG_INT64(0))); } \
-	CVG_FUNCTION(type##_from_integer) \
-	{ return cvg_crdt_plain(counter_add(cvg_##type##_ops.bottom, PG_GETARG_INT32(0))); } \
-	extern int cvg_needs_semicolon
+	CVG_EXPRESSION(type##_from_bigint, cvg_crdt_plain(counter_add(cvg_##type##_ops.bottom, PG_GETARG_INT64(0)))); \
+	CVG_EXPRESSION(type##_from_integer, cvg_crdt_plain(counter_add(cvg_##type##_ops.bottom, PG_GETARG_INT32(0))))
 
 CASTS(gcounter);
 CASTS(pncounter);
 CASTS(bcounter);
 
-CVG_FUNCTION(counter_reset)
-{
-	return cvg_crdt_reset_arg(fcinfo);
-}
+CVG_EXPRESSION(counter_reset, cvg_crdt_reset_arg(fcinfo));
 
 CVG_FUNCTION(counter_contributions)
 {
@@ -169,10 +160,7 @@ CVG_FUNCTION(bcounter_new)
 	return cvg_crdt_flagged(cvg_varlena_finish(&buf), CVG_CRDT_MADE);
 }
 
-CVG_FUNCTION(bcounter_bound)
-{
-	PG_RETURN_INT64(cvg_bcounter_bound(PG_GETARG_CVG_SLICE(0)));
-}
+CVG_EXPRESSION(bcounter_bound, Int64GetDatum(cvg_bcounter_bound(PG_GETARG_CVG_SLICE(0))));
 
 CVG_FUNCTION(bcounter_transfer)
 {

@@ -46,7 +46,7 @@ cvg_crdt_type_ops(Oid type)
 const char *
 cvg_crdt_type_name(CvgSlice value)
 {
-	return psprintf("converge.%s", cvg_crdt_ops(value.data[1])->name);
+	return psprintf("converge.%s", cvg_crdt_ops_of(value)->name);
 }
 
 /* --- dots ---------------------------------------------------------------- */
@@ -54,7 +54,7 @@ cvg_crdt_type_name(CvgSlice value)
 void		(*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot) = NULL;
 
 static CvgDot
-draw_dots(CvgStamp after, int n)
+next_dots(CvgDotSupply *supply, int n)
 {
 	CvgDot		dot;
 
@@ -64,20 +64,14 @@ draw_dots(CvgStamp after, int n)
 				 errmsg("pg_converge must be loaded via shared_preload_libraries"),
 				 errdetail("An update of a replicated data type needs the identity and the clock of this node."),
 				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
-	cvg_dot_source(after, n, &dot);
+	cvg_dot_source(supply->after, n, &dot);
 	return dot;
 }
 
 CvgDot
 cvg_draw_dots(CvgSlice value, int n)
 {
-	return draw_dots(cvg_crdt_latest(value), n);
-}
-
-static CvgDot
-next_dots(CvgDotSupply *supply, int n)
-{
-	return draw_dots(supply->after, n);
+	return next_dots(&(CvgDotSupply) {.after = cvg_crdt_latest(value)}, n);
 }
 
 CvgDotSupply
@@ -91,27 +85,17 @@ cvg_dot_supply(CvgStamp after)
 void
 cvg_crdt_check_status(CvgStatus status, CvgSlice value)
 {
-	switch (status)
-	{
-		case CVG_OK:
-			break;
-		case CVG_E_OVERFLOW:
-			ereport(ERROR,
-					(errcode(cvg_errcode_input(status)),
-					 errmsg("bigint out of range")));
-			break;
-		case CVG_E_LIMIT:
-			ereport(ERROR,
-					(errcode(cvg_errcode_input(status)),
-					 errmsg("value of type %s would be too large",
-							cvg_crdt_type_name(value)),
-					 errdetail("A value has at most %zu bytes.",
-							   CVG_CRDT_MAX_BYTES)));
-			break;
-		default:
-			elog(ERROR, "unexpected status %d of an operation on type %s",
-				 (int) status, cvg_crdt_type_name(value));
-	}
+	if (status == CVG_E_OVERFLOW)
+		ereport(ERROR,
+				(errcode(cvg_errcode_input(status)),
+				 errmsg("bigint out of range")));
+	if (status == CVG_E_LIMIT)
+		ereport(ERROR,
+				(errcode(cvg_errcode_input(status)),
+				 errmsg("value of type %s would be too large", cvg_crdt_type_name(value)),
+				 errdetail("A value has at most %zu bytes.", CVG_CRDT_MAX_BYTES)));
+	if (status != CVG_OK)
+		elog(ERROR, "unexpected status %d of an operation on type %s", (int) status, cvg_crdt_type_name(value));
 }
 
 Datum
@@ -147,9 +131,7 @@ cvg_jsonb_text(Jsonb *json)
 Datum
 cvg_text_jsonb(CvgSlice json)
 {
-	char	   *text = cvg_slice_string(json);
-
-	return DirectFunctionCall1(jsonb_in, CStringGetDatum(text));
+	return DirectFunctionCall1(jsonb_in, CStringGetDatum(cvg_slice_string(json)));
 }
 
 Datum
@@ -176,6 +158,22 @@ cvg_srf_put(ReturnSetInfo *rsi, Datum *values)
 
 	Assert(rsi->setDesc->natts <= lengthof(nulls));
 	tuplestore_putvalues(rsi->setResult, rsi->setDesc, values, nulls);
+}
+
+Datum
+cvg_srf_texts(FunctionCallInfo fcinfo, CvgSetIter it)
+{
+	ReturnSetInfo *rsi = cvg_srf_begin(fcinfo);
+	CvgSlice	element;
+
+	while (cvg_set_next(&it, &element))
+	{
+		Datum		value = cvg_varlena_copy(element);
+
+		cvg_srf_put(rsi, &value);
+		pfree(DatumGetPointer(value));
+	}
+	return (Datum) 0;
 }
 
 /* --- input and output ---------------------------------------------------- */
@@ -268,17 +266,12 @@ is_plain_empty(const CvgCrdtOps *ops, CvgSlice text, CvgSlice value)
 }
 
 /*
+ * A text form or a plain form.  If it is neither, the error is about the first.
+ *
  * A text form that ends in a space is of a plain value.  Without that mark, a
- * dumped CHECK (n <> '5') would change its meaning.  Types without a history
- * need none: their text form is the plain value.
+ * dumped CHECK (n <> '5') would change its meaning.  An extremum has no history
+ * and needs no mark: its text form is the plain value.
  */
-static bool
-is_always_plain(CvgSlice value)
-{
-	return value.data[1] == CVG_CRDT_MAXREG || value.data[1] == CVG_CRDT_MINREG;
-}
-
-/* A text form or a plain form.  If it is neither, the error is about the first. */
 Datum
 cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 {
@@ -300,7 +293,7 @@ cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 		cvg_report_input_error(&err, cvg_crdt_type_name(ops->bottom), PG_GETARG_CSTRING(0), fcinfo->context);
 		PG_RETURN_NULL();
 	}
-	if (is_always_plain(ops->bottom) || (text.len > 0 && text.data[text.len - 1] == ' '))
+	if (cvg_is_extremum(ops->bottom) || (text.len > 0 && text.data[text.len - 1] == ' '))
 		cvg_crdt_set_plain(&buf, 0);
 	result = accept_value(cvg_buf_slice(&buf), true);
 	cvg_buf_free(&buf);
@@ -315,7 +308,7 @@ cvg_crdt_out_arg(FunctionCallInfo fcinfo)
 
 	cvg_buf_init(&buf);
 	cvg_crdt_print(value, &buf);
-	if (cvg_crdt_is_plain(value) && !is_always_plain(value))
+	if (cvg_crdt_is_plain(value) && !cvg_is_extremum(value))
 		cvg_put_u8(&buf, ' ');
 	cvg_put_u8(&buf, '\0');
 	PG_RETURN_CSTRING((char *) buf.data);
@@ -356,13 +349,6 @@ cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 	return accept_value(bytes, false);
 }
 
-/* Flags are not sent. */
-Datum
-cvg_crdt_send_arg(FunctionCallInfo fcinfo)
-{
-	return cvg_crdt_flagged(cvg_varlena_copy(PG_GETARG_CVG_SLICE(0)), 0);
-}
-
 /* --- the lattice --------------------------------------------------------- */
 
 /* Equal arguments are common, and then nothing is copied. */
@@ -400,7 +386,7 @@ cvg_crdt_reset_arg(FunctionCallInfo fcinfo)
 	return cvg_crdt_result(cvg_crdt_reset(value, &buf), value, &buf);
 }
 
-/* Of tag and body; flags do not count. */
+/* Hashes tag and body; flags do not count. */
 uint64
 cvg_crdt_hash_arg(FunctionCallInfo fcinfo, uint64 seed)
 {

@@ -4,7 +4,7 @@
  *	  What the SQL functions of all CRDT types share.
  *
  * CVG_CRDT_TYPE(name) defines the functions that every type has:
- *	  name_in, name_out, name_recv, name_send
+ *	  name_in, name_out, name_recv, name_send		flags are not sent
  *	  name_empty		constructor without arguments
  *	  name_merge		also the operator || and the aggregate
  *	  name_delta
@@ -60,6 +60,15 @@ extern Datum cvg_crdt_flagged(Datum value, uint8 flags);
 
 #define cvg_crdt_plain(value)	cvg_crdt_flagged(value, CVG_CRDT_PLAIN)
 
+static inline bool
+cvg_is_extremum(CvgSlice value)
+{
+	return value.data[1] == CVG_CRDT_MAXREG || value.data[1] == CVG_CRDT_MINREG;
+}
+
+/* Was this value made from a document with these bytes, by edits alone?  document_type.c */
+extern bool cvg_document_is_edited(Datum value, CvgSlice document);
+
 /* Raise an error unless documents can be used in this database. */
 extern void cvg_require_utf8(void);
 
@@ -71,6 +80,12 @@ extern Datum cvg_value_jsonb(CvgSlice value);
 /* Return rows with the output columns that are declared in SQL, none of them null. */
 extern ReturnSetInfo *cvg_srf_begin(FunctionCallInfo fcinfo);
 extern void cvg_srf_put(ReturnSetInfo *rsi, Datum *values);
+
+/* Return the texts of an iterator as rows. */
+extern Datum cvg_srf_texts(FunctionCallInfo fcinfo, CvgSetIter it);
+
+/* The visible keys of a map, or the articles in a cart; contains.c. */
+extern CvgSetIter cvg_map_keys(CvgSlice map);
 
 /* The texts in an array, sorted and distinct; contains.c.  has_null may be NULL. */
 extern CvgSetIter cvg_array_elements(ArrayType *array, bool *has_null);
@@ -84,7 +99,6 @@ extern void cvg_check_map_key(CvgSlice key);
 extern Datum cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops);
 extern Datum cvg_crdt_out_arg(FunctionCallInfo fcinfo);
 extern Datum cvg_crdt_recv_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops);
-extern Datum cvg_crdt_send_arg(FunctionCallInfo fcinfo);
 extern Datum cvg_crdt_merge_args(FunctionCallInfo fcinfo);
 extern Datum cvg_crdt_delta_args(FunctionCallInfo fcinfo);
 extern Datum cvg_crdt_reset_arg(FunctionCallInfo fcinfo);
@@ -93,32 +107,18 @@ extern bool cvg_crdt_eq_args(FunctionCallInfo fcinfo);
 extern uint64 cvg_crdt_hash_arg(FunctionCallInfo fcinfo, uint64 seed);
 
 #define CVG_CRDT_TYPE(type) \
-	CVG_FUNCTION(type##_in) \
-	{ return cvg_crdt_in_arg(fcinfo, &cvg_##type##_ops); } \
-	CVG_FUNCTION(type##_out) \
-	{ return cvg_crdt_out_arg(fcinfo); } \
-	CVG_FUNCTION(type##_recv) \
-	{ return cvg_crdt_recv_arg(fcinfo, &cvg_##type##_ops); } \
-	CVG_FUNCTION(type##_send) \
-	{ return cvg_crdt_send_arg(fcinfo); } \
-	CVG_FUNCTION(type##_empty) \
-	{ return cvg_crdt_plain(cvg_varlena_copy(cvg_##type##_ops.bottom)); } \
-	CVG_FUNCTION(type##_merge) \
-	{ return cvg_crdt_merge_args(fcinfo); } \
-	CVG_FUNCTION(type##_delta) \
-	{ return cvg_crdt_delta_args(fcinfo); } \
-	CVG_FUNCTION(type##_le) \
-	{ PG_RETURN_BOOL(cvg_crdt_le_args(fcinfo, 0, 1)); } \
-	CVG_FUNCTION(type##_ge) \
-	{ PG_RETURN_BOOL(cvg_crdt_le_args(fcinfo, 1, 0)); } \
-	CVG_FUNCTION(type##_eq) \
-	{ PG_RETURN_BOOL(cvg_crdt_eq_args(fcinfo)); } \
-	CVG_FUNCTION(type##_ne) \
-	{ PG_RETURN_BOOL(!cvg_crdt_eq_args(fcinfo)); } \
-	CVG_FUNCTION(type##_hash) \
-	{ PG_RETURN_INT32((int32) cvg_crdt_hash_arg(fcinfo, 0)); } \
-	CVG_FUNCTION(type##_hash_extended) \
-	{ PG_RETURN_INT64((int64) cvg_crdt_hash_arg(fcinfo, (uint64) PG_GETARG_INT64(1))); } \
-	extern int cvg_needs_semicolon
+	CVG_EXPRESSION(type##_in, cvg_crdt_in_arg(fcinfo, &cvg_##type##_ops)); \
+	CVG_EXPRESSION(type##_out, cvg_crdt_out_arg(fcinfo)); \
+	CVG_EXPRESSION(type##_recv, cvg_crdt_recv_arg(fcinfo, &cvg_##type##_ops)); \
+	CVG_EXPRESSION(type##_send, cvg_crdt_flagged(cvg_varlena_copy(PG_GETARG_CVG_SLICE(0)), 0)); \
+	CVG_EXPRESSION(type##_empty, cvg_crdt_plain(cvg_varlena_copy(cvg_##type##_ops.bottom))); \
+	CVG_EXPRESSION(type##_merge, cvg_crdt_merge_args(fcinfo)); \
+	CVG_EXPRESSION(type##_delta, cvg_crdt_delta_args(fcinfo)); \
+	CVG_PREDICATE(type##_le, cvg_crdt_le_args(fcinfo, 0, 1)); \
+	CVG_PREDICATE(type##_ge, cvg_crdt_le_args(fcinfo, 1, 0)); \
+	CVG_PREDICATE(type##_eq, cvg_crdt_eq_args(fcinfo)); \
+	CVG_PREDICATE(type##_ne, !cvg_crdt_eq_args(fcinfo)); \
+	CVG_EXPRESSION(type##_hash, Int32GetDatum((int32) cvg_crdt_hash_arg(fcinfo, 0))); \
+	CVG_EXPRESSION(type##_hash_extended, Int64GetDatum((int64) cvg_crdt_hash_arg(fcinfo, (uint64) PG_GETARG_INT64(1))))
 
 #endif							/* CVG_TYPES_CRDT_TYPE_H */

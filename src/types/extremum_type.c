@@ -56,21 +56,12 @@ see_time(CvgSlice reg, TimestampTz time)
 	return cvg_crdt_result(cvg_extremum_see_time(reg, time, &buf), reg, &buf);
 }
 
-CVG_FUNCTION(extremum_set_numeric)
-{
-	PG_RETURN_DATUM(see_numeric(PG_GETARG_CVG_SLICE(0), PG_GETARG_DATUM(1)));
-}
-
-CVG_FUNCTION(extremum_set_timestamptz)
-{
-	PG_RETURN_DATUM(see_time(PG_GETARG_CVG_SLICE(0), PG_GETARG_TIMESTAMPTZ(1)));
-}
+CVG_EXPRESSION(extremum_set_numeric, see_numeric(PG_GETARG_CVG_SLICE(0), PG_GETARG_DATUM(1)));
+CVG_EXPRESSION(extremum_set_timestamptz, see_time(PG_GETARG_CVG_SLICE(0), PG_GETARG_TIMESTAMPTZ(1)));
 
 /* Constructors from plain values.  The result compares as a state. */
 #define CONSTRUCTOR(type, plain, see, value) \
-	CVG_FUNCTION(type##_from_##plain) \
-	{ return cvg_crdt_flagged(see(cvg_##type##_ops.bottom, value), CVG_CRDT_MADE); } \
-	extern int cvg_needs_semicolon
+	CVG_EXPRESSION(type##_from_##plain, cvg_crdt_flagged(see(cvg_##type##_ops.bottom, value), CVG_CRDT_MADE))
 
 #define CONSTRUCTORS(type) \
 	CONSTRUCTOR(type, numeric, see_numeric, PG_GETARG_DATUM(0)); \
@@ -93,10 +84,7 @@ get_numeric(CvgSlice reg, bool *isnull)
 							   ObjectIdGetDatum(InvalidOid), Int32GetDatum(-1));
 }
 
-CVG_FUNCTION(extremum_to_numeric)
-{
-	return get_numeric(PG_GETARG_CVG_SLICE(0), &fcinfo->isnull);
-}
+CVG_EXPRESSION(extremum_to_numeric, get_numeric(PG_GETARG_CVG_SLICE(0), &fcinfo->isnull));
 
 CVG_FUNCTION(extremum_to_timestamptz)
 {

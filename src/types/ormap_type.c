@@ -12,14 +12,11 @@
  */
 #include "compat.h"
 
-#include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
-#include "utils/array.h"
 #include "utils/builtins.h"
 
 #include "core/crdt/counter.h"
 #include "core/crdt/ormap.h"
-#include "core/crdt/set.h"
 #include "types/crdt_type.h"
 
 CVG_CRDT_TYPE(ormap);
@@ -97,50 +94,31 @@ report_kind(CvgSlice key, const CvgCrdtOps *is, const char *wanted)
 			 errhint("Remove the key first, or use the functions of its type.")));
 }
 
-/* Somewhere on the path is a key of another type: which? */
-static void
-report_mismatch(CvgSlice map, Path path, const CvgCrdtOps *ops)
-{
-	CvgMapEntry e;
-	int			i;
-
-	for (i = 1; i <= path.n; i++)
-	{
-		const CvgCrdtOps *wanted = i < path.n ? &cvg_ormap_ops : ops;
-
-		if (!cvg_map_find(map, path.keys, i, wanted, &e) &&
-			cvg_map_find(map, path.keys, i, NULL, &e))
-			report_kind(path.keys[i - 1], e.ops, psprintf("converge.%s", wanted->name));
-	}
-}
-
 /* Raise the error of a failed update at a path. */
 static void
 check_update(CvgStatus status, CvgSlice map, Path path, const CvgCrdtOps *ops)
 {
-	switch (status)
+	/* find the key on the path that has another type */
+	for (int i = 1; status == CVG_E_DUPLICATE && i <= path.n; i++)
 	{
-		case CVG_E_DUPLICATE:
-			report_mismatch(map, path, ops);
-			break;
-		case CVG_E_FORBIDDEN:
-			ereport(ERROR,
-					(errcode(ERRCODE_CHECK_VIOLATION),
-					 errmsg("value in a map cannot be changed this way"),
-					 errdetail("No update that is allowed on this node leads there, by the rules of type converge.%s.",
-							   ops->name)));
-			break;
-		case CVG_E_LIMIT:
-			ereport(ERROR,
-					(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-					 errmsg("value of type %s would be too large",
-							cvg_crdt_type_name(map)),
-					 errdetail("A value has at most %zu bytes, and maps nest at most %d deep.",
-							   CVG_CRDT_MAX_BYTES, CVG_MAP_MAX_DEPTH)));
-			break;
-		default:
-			break;
+		const CvgCrdtOps *wanted = i < path.n ? &cvg_ormap_ops : ops;
+		CvgMapEntry e;
+
+		if (!cvg_map_find(map, path.keys, i, wanted, &e) && cvg_map_find(map, path.keys, i, NULL, &e))
+			report_kind(path.keys[i - 1], e.ops, psprintf("converge.%s", wanted->name));
 	}
+	if (status == CVG_E_FORBIDDEN)
+		ereport(ERROR,
+				(errcode(ERRCODE_CHECK_VIOLATION),
+				 errmsg("value in a map cannot be changed this way"),
+				 errdetail("No update that is allowed on this node leads there, by the rules of type converge.%s.",
+						   ops->name)));
+	if (status == CVG_E_LIMIT)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("value of type %s would be too large", cvg_crdt_type_name(map)),
+				 errdetail("A value has at most %zu bytes, and maps nest at most %d deep.",
+						   CVG_CRDT_MAX_BYTES, CVG_MAP_MAX_DEPTH)));
 	cvg_crdt_check_status(status, map);
 }
 
@@ -164,15 +142,13 @@ update_path(CvgSlice map, Path path, const CvgCrdtOps *ops, CvgStamp after,
 	return cvg_varlena_finish(&buf);
 }
 
-/* The type that is seen at a path, or the one for a new key. */
+/* The type that is visible at a path, or the one for a new key. */
 static const CvgCrdtOps *
 kind_at(CvgSlice map, Path path, const CvgCrdtOps *new)
 {
 	CvgMapEntry e;
 
-	if (path.n > 0 && cvg_map_find(map, path.keys, path.n, NULL, &e))
-		return e.ops;
-	return new;
+	return path.n > 0 && cvg_map_find(map, path.keys, path.n, NULL, &e) ? e.ops : new;
 }
 
 static CvgStatus
@@ -212,15 +188,8 @@ update_element(FunctionCallInfo fcinfo, bool remove)
 	return update_path(map, path, ops, 0, change_element, &c);
 }
 
-CVG_FUNCTION(ormap_add_element)
-{
-	return update_element(fcinfo, false);
-}
-
-CVG_FUNCTION(ormap_remove_element)
-{
-	return update_element(fcinfo, true);
-}
+CVG_EXPRESSION(ormap_add_element, update_element(fcinfo, false));
+CVG_EXPRESSION(ormap_remove_element, update_element(fcinfo, true));
 
 static CvgStatus
 change_flag(CvgSlice value, CvgDot dot, void *arg, CvgBuf *out)
@@ -240,15 +209,8 @@ update_flag(FunctionCallInfo fcinfo, bool enable)
 	return update_path(map, path, ops, 0, change_flag, &enable);
 }
 
-CVG_FUNCTION(ormap_enable)
-{
-	return update_flag(fcinfo, true);
-}
-
-CVG_FUNCTION(ormap_disable)
-{
-	return update_flag(fcinfo, false);
-}
+CVG_EXPRESSION(ormap_enable, update_flag(fcinfo, true));
+CVG_EXPRESSION(ormap_disable, update_flag(fcinfo, false));
 
 static CvgStatus
 change_reset(CvgSlice value, CvgDot dot, void *arg, CvgBuf *out)
@@ -273,10 +235,7 @@ CVG_FUNCTION(ormap_reset_path)
 	return update_path(map, path, ops, 0, change_reset, NULL);
 }
 
-CVG_FUNCTION(ormap_reset)
-{
-	return cvg_crdt_reset_arg(fcinfo);
-}
+CVG_EXPRESSION(ormap_reset, cvg_crdt_reset_arg(fcinfo));
 
 static Datum
 remove_path(CvgSlice map, Path path)
@@ -288,10 +247,7 @@ remove_path(CvgSlice map, Path path)
 	return cvg_crdt_result(cvg_map_remove(map, path.keys, path.n, NULL, &buf), map, &buf);
 }
 
-CVG_FUNCTION(ormap_remove_path)
-{
-	return remove_path(PG_GETARG_CVG_SLICE(0), PG_GETARG_PATH(1));
-}
+CVG_EXPRESSION(ormap_remove_path, remove_path(PG_GETARG_CVG_SLICE(0), PG_GETARG_PATH(1)));
 
 CVG_FUNCTION(ormap_remove_key)
 {
@@ -341,7 +297,7 @@ cvg_map_from_jsonb(const CvgCrdtOps *ops, Jsonb *json)
 Datum
 cvg_map_assign_jsonb(CvgSlice old, Jsonb *json)
 {
-	const CvgCrdtOps *ops = cvg_crdt_ops(old.data[1]);
+	const CvgCrdtOps *ops = cvg_crdt_ops_of(old);
 	CvgDotSupply dummies = cvg_dummy_dots();
 	CvgDotSupply dots = cvg_dot_supply(cvg_crdt_latest(old));
 	Path		none = {NULL, 0};
@@ -358,15 +314,8 @@ cvg_map_assign_jsonb(CvgSlice old, Jsonb *json)
 	return cvg_varlena_finish(&buf);
 }
 
-CVG_FUNCTION(ormap_from_jsonb)
-{
-	return cvg_map_from_jsonb(&cvg_ormap_ops, PG_GETARG_JSONB_P(0));
-}
-
-CVG_FUNCTION(ormap_assign)
-{
-	return cvg_map_assign_jsonb(PG_GETARG_CVG_SLICE(0), PG_GETARG_JSONB_P(1));
-}
+CVG_EXPRESSION(ormap_from_jsonb, cvg_map_from_jsonb(&cvg_ormap_ops, PG_GETARG_JSONB_P(0)));
+CVG_EXPRESSION(ormap_assign, cvg_map_assign_jsonb(PG_GETARG_CVG_SLICE(0), PG_GETARG_JSONB_P(1)));
 
 static CvgStatus
 change_assign(CvgSlice value, CvgDot dot, void *arg, CvgBuf *out)
@@ -377,7 +326,7 @@ change_assign(CvgSlice value, CvgDot dot, void *arg, CvgBuf *out)
 }
 
 /*
- * The value takes the type that the key has, if that can read so; otherwise
+ * The value takes the type that the key has, if that can hold it; otherwise
  * the key is removed and written anew.
  */
 CVG_FUNCTION(ormap_set_path)
@@ -405,111 +354,54 @@ CVG_FUNCTION(ormap_set_path)
 	return update_path(map, path, ops, 0, change_assign, &wanted);
 }
 
-CVG_FUNCTION(ormap_to_jsonb)
-{
-	return cvg_value_jsonb(PG_GETARG_CVG_SLICE(0));
-}
+CVG_EXPRESSION(ormap_to_jsonb, cvg_value_jsonb(PG_GETARG_CVG_SLICE(0)));
 
 /* --- reads -------------------------------------------------------------------- */
 
-/* The server's function for the rest of a path, inside a plain value. */
+/* Follow a path through maps as far as they go, and let the server's function do the rest inside the jsonb. */
 static Datum
-extract_path(FunctionCallInfo fcinfo, PGFunction function, Datum json,
-			 ArrayType *path, int skip)
-{
-	Datum	   *values;
-	bool	   *nulls;
-	int			n;
-	ArrayType  *rest;
-	Datum		result;
-
-	LOCAL_FCINFO(call, 2);
-
-	deconstruct_array(path, TEXTOID, -1, false, TYPALIGN_INT, &values, &nulls, &n);
-	rest = construct_array(values + skip, n - skip, TEXTOID, -1, false, TYPALIGN_INT);
-	InitFunctionCallInfoData(*call, NULL, 2, DEFAULT_COLLATION_OID, NULL, NULL);
-	call->args[0].value = json;
-	call->args[0].isnull = false;
-	call->args[1].value = PointerGetDatum(rest);
-	call->args[1].isnull = false;
-	result = function(call);
-	fcinfo->isnull = call->isnull;
-	return result;
-}
-
-/*
- * What is at a path: as far as there are maps, by way of them; then inside
- * what a register holds.
- */
-static Datum
-read_path(FunctionCallInfo fcinfo, PGFunction function, ArrayType *array)
+read_keys(FunctionCallInfo fcinfo, PGFunction function, Path path)
 {
 	CvgSlice	value = PG_GETARG_CVG_SLICE(0);
-	Path		path;
-	int			skip = 0;
-	CvgBuf		scratch;
+	Datum	   *rest = cvg_array_alloc(path.n, sizeof(Datum));
+	CvgBuf		scratch = cvg_new_buf();
+	CvgMapEntry e;
+	Datum		args[2];
+
+	for (; path.n > 0 && value.data[1] == CVG_CRDT_ORMAP; path.keys++, path.n--)
+	{
+		if (!cvg_map_find(value, path.keys, 1, NULL, &e))
+			PG_RETURN_NULL();
+		value = cvg_map_entry_value(&e, &scratch);
+	}
+	args[0] = cvg_value_jsonb(value);
+	if (path.n == 0 && function == jsonb_extract_path)
+		return args[0];
+	for (int i = 0; i < path.n; i++)
+		rest[i] = cvg_varlena_copy(path.keys[i]);
+	args[1] = PointerGetDatum(construct_array(rest, path.n, TEXTOID, -1, false, TYPALIGN_INT));
+	return cvg_call_nullable(function, 2, args, &fcinfo->isnull);
+}
+
+static Datum
+read_path(FunctionCallInfo fcinfo, PGFunction function)
+{
+	ArrayType  *array = PG_GETARG_ARRAYTYPE_P(1);
 
 	if (array_contains_nulls(array))
 		PG_RETURN_NULL();
-	path = get_path(array, false);
-	cvg_buf_init(&scratch);
-	while (skip < path.n && value.data[1] == CVG_CRDT_ORMAP)
-	{
-		CvgMapEntry e;
-
-		if (!cvg_map_find(value, &path.keys[skip], 1, NULL, &e))
-			PG_RETURN_NULL();
-		value = cvg_map_entry_value(&e, &scratch);
-		skip++;
-	}
-	if (skip == path.n && function == jsonb_extract_path)
-		return cvg_value_jsonb(value);
-	return extract_path(fcinfo, function, cvg_value_jsonb(value), array, skip);
+	return read_keys(fcinfo, function, get_path(array, false));
 }
 
-static ArrayType *
-path_of_key(Datum key)
-{
-	return construct_array(&key, 1, TEXTOID, -1, false, TYPALIGN_INT);
-}
+#define PG_GETARG_KEY(n)	((Path) {(CvgSlice[]) {PG_GETARG_CVG_SLICE(n)}, 1})
 
-CVG_FUNCTION(ormap_get_key)
-{
-	return read_path(fcinfo, jsonb_extract_path, path_of_key(PG_GETARG_DATUM(1)));
-}
+CVG_EXPRESSION(ormap_get_key, read_keys(fcinfo, jsonb_extract_path, PG_GETARG_KEY(1)));
+CVG_EXPRESSION(ormap_get_key_text, read_keys(fcinfo, jsonb_extract_path_text, PG_GETARG_KEY(1)));
+CVG_EXPRESSION(ormap_get_path, read_path(fcinfo, jsonb_extract_path));
+CVG_EXPRESSION(ormap_get_path_text, read_path(fcinfo, jsonb_extract_path_text));
+CVG_EXPRESSION(ormap_keys, cvg_srf_texts(fcinfo, cvg_map_keys(PG_GETARG_CVG_SLICE(0))));
 
-CVG_FUNCTION(ormap_get_key_text)
-{
-	return read_path(fcinfo, jsonb_extract_path_text, path_of_key(PG_GETARG_DATUM(1)));
-}
-
-CVG_FUNCTION(ormap_get_path)
-{
-	return read_path(fcinfo, jsonb_extract_path, PG_GETARG_ARRAYTYPE_P(1));
-}
-
-CVG_FUNCTION(ormap_get_path_text)
-{
-	return read_path(fcinfo, jsonb_extract_path_text, PG_GETARG_ARRAYTYPE_P(1));
-}
-
-CVG_FUNCTION(ormap_keys)
-{
-	CvgReader	r = cvg_map_begin(PG_GETARG_CVG_SLICE(0));
-	ReturnSetInfo *rsi = cvg_srf_begin(fcinfo);
-	CvgMapEntry e;
-
-	while (cvg_map_next_visible(&r, &e))
-	{
-		Datum		key = cvg_varlena_copy(e.key);
-
-		cvg_srf_put(rsi, &key);
-		pfree(DatumGetPointer(key));
-	}
-	return (Datum) 0;
-}
-
-/* A row per key and type, with who wrote it last, when, and whether it is seen. */
+/* A row per key and type, with who wrote it last, when, and whether it is visible. */
 CVG_FUNCTION(ormap_entries)
 {
 	CvgReader	r = cvg_map_begin(PG_GETARG_CVG_SLICE(0));

@@ -24,13 +24,9 @@
 #include "nodes/supportnodes.h"
 #include "parser/parsetree.h"
 #include "utils/builtins.h"
-#include "utils/fmgrprotos.h"
-#include "utils/jsonb.h"
-#include "utils/lsyscache.h"
 
 #include "core/crdt/document.h"
 #include "core/crdt/extremum.h"
-#include "core/crdt/set.h"
 #include "types/crdt_type.h"
 
 /* Order of readings.  An extremum's own order is that of its values. */
@@ -38,27 +34,17 @@ static int
 compare_readings(CvgSlice a, CvgSlice b)
 {
 	CvgOrder	order;
-	int			sign = 1;
 
-	switch (a.data[1])
-	{
-		case CVG_CRDT_MINREG:
-			sign = -1;
-			/* FALLTHROUGH */
-		case CVG_CRDT_MAXREG:
-			order = cvg_crdt_compare(a, b);
-			return order == CVG_EQUAL ? 0 : order == CVG_BEFORE ? -sign : sign;
-		default:
-			return DatumGetInt32(DirectFunctionCall2(jsonb_cmp, cvg_value_jsonb(a),
-													 cvg_value_jsonb(b)));
-	}
+	if (!cvg_is_extremum(a))
+		return DatumGetInt32(DirectFunctionCall2(jsonb_cmp, cvg_value_jsonb(a), cvg_value_jsonb(b)));
+	order = cvg_crdt_compare(a, b);
+	return order == CVG_EQUAL ? 0 : (order == CVG_BEFORE) == (a.data[1] == CVG_CRDT_MAXREG) ? -1 : 1;
 }
 
 static bool
 is_empty_extremum(CvgSlice value)
 {
-	return (value.data[1] == CVG_CRDT_MAXREG || value.data[1] == CVG_CRDT_MINREG) &&
-		cvg_extremum_get(value).kind == CVG_EXTREMUM_EMPTY;
+	return cvg_is_extremum(value) && cvg_extremum_get(value).kind == CVG_EXTREMUM_EMPTY;
 }
 
 /* Is argument "low" below or equal to argument "high"? */
@@ -79,18 +65,17 @@ cvg_crdt_le_args(FunctionCallInfo fcinfo, int low, int high)
 	return compare_readings(a, b) <= 0;
 }
 
+static int
+states_differ(CvgSlice a, CvgSlice b)
+{
+	return !cvg_crdt_eq(a, b);
+}
+
 /* Equality of states, whatever the flags are. */
 bool
 cvg_crdt_eq_args(FunctionCallInfo fcinfo)
 {
-	struct varlena *a = PG_GETARG_VARLENA_PP(0);
-	struct varlena *b = PG_GETARG_VARLENA_PP(1);
-	bool		equal = cvg_crdt_eq(cvg_varlena_slice(a),
-									cvg_varlena_slice(b));
-
-	PG_FREE_IF_COPY(a, 0);
-	PG_FREE_IF_COPY(b, 1);
-	return equal;
+	return cvg_compare_args(fcinfo, states_differ) == 0;
 }
 
 static bool
@@ -104,15 +89,8 @@ equal_args(FunctionCallInfo fcinfo)
 	return (cvg_crdt_is_plain(a) || cvg_crdt_is_plain(b)) && compare_readings(a, b) == 0;
 }
 
-CVG_FUNCTION(crdt_value_eq)
-{
-	PG_RETURN_BOOL(equal_args(fcinfo));
-}
-
-CVG_FUNCTION(crdt_value_ne)
-{
-	PG_RETURN_BOOL(!equal_args(fcinfo));
-}
+CVG_PREDICATE(crdt_value_eq, equal_args(fcinfo));
+CVG_PREDICATE(crdt_value_ne, !equal_args(fcinfo));
 
 /*
  * Is an argument sure to be a state that is compared as such?  What is stored in
@@ -138,18 +116,13 @@ states_equal(const SupportRequestSimplify *request)
 {
 	List	   *args = request->fcall->args;
 	Oid			type = exprType(linitial(args));
+	Oid			op = OpernameGetOprid(list_make2(makeString("converge"), makeString("=")), type, type);
 	OpExpr	   *result;
-	Oid			op;
 
-	op = OpernameGetOprid(list_make2(makeString("converge"), makeString("=")), type, type);
 	if (!OidIsValid(op))
 		return NULL;
-	result = makeNode(OpExpr);
-	result->opno = op;
-	result->opfuncid = get_opcode(op);
-	result->opresulttype = BOOLOID;
-	result->args = args;
-	result->location = -1;
+	result = (OpExpr *) make_opclause(op, BOOLOID, false, linitial(args), lsecond(args), InvalidOid, InvalidOid);
+	set_opfuncid(result);
 	return (Node *) result;
 }
 
@@ -205,7 +178,7 @@ compare_extremum(CvgSlice reg, Datum given, bool *isnull)
 	CvgBuf		other;
 
 	cvg_buf_init(&other);
-	if (cvg_crdt_parse(cvg_crdt_ops(reg.data[1]), cvg_slice_cstring(str), &other, &err) != CVG_OK)
+	if (cvg_crdt_parse(cvg_crdt_ops_of(reg), cvg_slice_cstring(str), &other, &err) != CVG_OK)
 		cvg_report_input_error(&err, cvg_crdt_type_name(reg), str, NULL);
 	*isnull = is_empty_extremum(reg) || is_empty_extremum(cvg_buf_slice(&other));
 	return compare_readings(reg, cvg_buf_slice(&other));
@@ -216,19 +189,11 @@ CVG_ORDERING(extremum, text, compare_extremum);
 /* --- one order of all values ---------------------------------------------------- */
 
 static int
-sort_args(FunctionCallInfo fcinfo)
+sort_order(CvgSlice a, CvgSlice b)
 {
-	CvgSlice	a = PG_GETARG_CVG_SLICE(0);
-	CvgSlice	b = PG_GETARG_CVG_SLICE(1);
-	int			c;
+	int			c = cvg_crdt_eq(a, b) ? 0 : compare_readings(a, b);
 
-	if (cvg_crdt_eq(a, b))
-		return 0;
-	c = compare_readings(a, b);
-	if (c != 0)
-		return c;
-	return cvg_slice_cmp(cvg_slice(a.data + CVG_CRDT_HEADER, a.len - CVG_CRDT_HEADER),
-						 cvg_slice(b.data + CVG_CRDT_HEADER, b.len - CVG_CRDT_HEADER));
+	return c != 0 ? c : cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
 }
 
-CVG_SORT_FUNCTIONS(crdt, sort_args);
+CVG_SORT_FUNCTIONS(crdt, sort_order);

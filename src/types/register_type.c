@@ -53,17 +53,11 @@ register_values(FunctionCallInfo fcinfo)
 }
 
 #define REGISTER_FUNCTIONS(type) \
-	CVG_FUNCTION(type##_set) \
-	{ return register_set(PG_GETARG_CVG_SLICE(0), PG_GETARG_JSONB_P(1)); } \
-	CVG_FUNCTION(type##_from_jsonb) \
-	{ return cvg_crdt_plain(register_set(cvg_##type##_ops.bottom, PG_GETARG_JSONB_P(0))); } \
-	CVG_FUNCTION(type##_value) \
-	{ return register_value(fcinfo); } \
-	CVG_FUNCTION(type##_values) \
-	{ return register_values(fcinfo); } \
-	CVG_FUNCTION(type##_is_conflicted) \
-	{ PG_RETURN_BOOL(cvg_register_count(PG_GETARG_CVG_SLICE(0)) > 1); } \
-	extern int cvg_needs_semicolon
+	CVG_EXPRESSION(type##_set, register_set(PG_GETARG_CVG_SLICE(0), PG_GETARG_JSONB_P(1))); \
+	CVG_EXPRESSION(type##_from_jsonb, cvg_crdt_plain(register_set(cvg_##type##_ops.bottom, PG_GETARG_JSONB_P(0)))); \
+	CVG_EXPRESSION(type##_value, register_value(fcinfo)); \
+	CVG_EXPRESSION(type##_values, register_values(fcinfo)); \
+	CVG_PREDICATE(type##_is_conflicted, cvg_register_count(PG_GETARG_CVG_SLICE(0)) > 1)
 
 REGISTER_FUNCTIONS(lwwreg);
 REGISTER_FUNCTIONS(mvreg);
@@ -79,30 +73,11 @@ flag_set(CvgSlice flag, bool enable)
 	return cvg_crdt_result(cvg_flag_set(flag, cvg_draw_dots(flag, 1), enable, &buf), flag, &buf);
 }
 
-CVG_FUNCTION(flag_enable)
-{
-	PG_RETURN_DATUM(flag_set(PG_GETARG_CVG_SLICE(0), true));
-}
-
-CVG_FUNCTION(flag_disable)
-{
-	PG_RETURN_DATUM(flag_set(PG_GETARG_CVG_SLICE(0), false));
-}
-
-CVG_FUNCTION(ewflag_from_boolean)
-{
-	return cvg_crdt_plain(flag_set(cvg_ewflag_ops.bottom, PG_GETARG_BOOL(0)));
-}
-
-CVG_FUNCTION(dwflag_from_boolean)
-{
-	return cvg_crdt_plain(flag_set(cvg_dwflag_ops.bottom, PG_GETARG_BOOL(0)));
-}
-
-CVG_FUNCTION(flag_value)
-{
-	PG_RETURN_BOOL(cvg_flag_value(PG_GETARG_CVG_SLICE(0)));
-}
+CVG_EXPRESSION(flag_enable, flag_set(PG_GETARG_CVG_SLICE(0), true));
+CVG_EXPRESSION(flag_disable, flag_set(PG_GETARG_CVG_SLICE(0), false));
+CVG_EXPRESSION(ewflag_from_boolean, cvg_crdt_plain(flag_set(cvg_ewflag_ops.bottom, PG_GETARG_BOOL(0))));
+CVG_EXPRESSION(dwflag_from_boolean, cvg_crdt_plain(flag_set(cvg_dwflag_ops.bottom, PG_GETARG_BOOL(0))));
+CVG_PREDICATE(flag_value, cvg_flag_value(PG_GETARG_CVG_SLICE(0)));
 
 static int
 compare_boolean(CvgSlice flag, Datum value, bool *isnull)

@@ -22,30 +22,26 @@
 #define TYPE_NAME "converge.row_state"
 
 /*
- * Is this a row state?  No bytes at all are what core calls "no row", which
- * is not a value of the type.  On failure *err says why.
+ * Check bytes from outside; false after a soft error.  Core takes no bytes at
+ * all for "no row", which is not a value of the type.  Ids must be text in this
+ * database's encoding.
  */
 static bool
-state_ok(CvgSlice state, CvgError *err)
+accept_state(CvgSlice state, Node *escontext)
 {
-	if (state.len == 0)
-	{
-		(void) cvg_fail(err, CVG_E_TRUNCATED, 0);
-		return false;
-	}
-	return cvg_rowstate_validate(state, err) == CVG_OK;
-}
-
-/* Raises the server's error unless all ids are text in this encoding. */
-static void
-verify_encoding(CvgSlice state)
-{
+	CvgError	err = {CVG_E_TRUNCATED, 0};
 	CvgBuf		buf;
 
+	if (state.len == 0 || cvg_rowstate_validate(state, &err) != CVG_OK)
+	{
+		cvg_report_input_error(&err, TYPE_NAME, NULL, escontext);
+		return false;
+	}
 	cvg_buf_init(&buf);
 	cvg_rowstate_print(state, &buf);
 	(void) pg_verifymbstr((char *) buf.data, (int) buf.len, false);
 	cvg_buf_free(&buf);
+	return true;
 }
 
 /* Append the bytes of \x... */
@@ -71,72 +67,50 @@ parse_hex(const char *text, CvgBuf *out, CvgError *err)
 CVG_FUNCTION(row_state_in)
 {
 	char	   *text = PG_GETARG_CSTRING(0);
-	CvgSlice	state;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 	CvgError	err;
 
-	cvg_varlena_begin(&buf);
 	if (parse_hex(text, &buf, &err) != CVG_OK)
-	{
 		cvg_report_input_error(&err, TYPE_NAME, text, fcinfo->context);
-		PG_RETURN_NULL();
-	}
-	state = cvg_slice(buf.data + VARHDRSZ, buf.len - VARHDRSZ);
-	if (!state_ok(state, &err))
-	{
-		cvg_report_input_error(&err, TYPE_NAME, NULL, fcinfo->context);
-		PG_RETURN_NULL();
-	}
-	verify_encoding(state);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	else if (accept_state(cvg_slice(buf.data + VARHDRSZ, buf.len - VARHDRSZ), fcinfo->context))
+		return cvg_varlena_finish(&buf);
+	PG_RETURN_NULL();
 }
 
 CVG_FUNCTION(row_state_out)
 {
 	CvgSlice	state = PG_GETARG_CVG_SLICE(0);
-	char	   *hex = palloc(2 + state.len * 2 + 1);
-	uint64		n;
+	char	   *hex = palloc0(2 + state.len * 2 + 1);
 
 	hex[0] = '\\';
 	hex[1] = 'x';
-	n = hex_encode((const char *) state.data, state.len, hex + 2);
-	hex[2 + n] = '\0';
+	(void) hex_encode((const char *) state.data, state.len, hex + 2);
 	PG_RETURN_CSTRING(hex);
 }
 
 CVG_FUNCTION(row_state_recv)
 {
 	CvgSlice	state = cvg_recv_slice((StringInfo) PG_GETARG_POINTER(0));
-	CvgError	err;
 
-	if (!state_ok(state, &err))
-		cvg_report_input_error(&err, TYPE_NAME, NULL, NULL);
-	verify_encoding(state);
+	(void) accept_state(state, NULL);
 	PG_RETURN_DATUM(cvg_varlena_copy(state));
 }
 
-CVG_FUNCTION(row_state_send)
+CVG_BYTES_FUNCTIONS(row_state);
+
+/* What a function of core appends for the argument, as a varlena. */
+static Datum
+derived(FunctionCallInfo fcinfo, void (*append) (CvgSlice state, CvgBuf *out))
 {
-	PG_RETURN_DATUM(cvg_varlena_copy(PG_GETARG_CVG_SLICE(0)));
+	CvgBuf		buf = cvg_new_varlena();
+
+	append(PG_GETARG_CVG_SLICE(0), &buf);
+	return cvg_varlena_finish(&buf);
 }
 
-CVG_FUNCTION(row_state_describe)
-{
-	CvgBuf		buf;
-
-	cvg_varlena_begin(&buf);
-	cvg_rowstate_print(PG_GETARG_CVG_SLICE(0), &buf);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
-}
-
-CVG_FUNCTION(row_state_clock)
-{
-	CvgBuf		buf;
-
-	cvg_varlena_begin(&buf);
-	cvg_rowstate_clock(PG_GETARG_CVG_SLICE(0), &buf);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
-}
+CVG_EXPRESSION(row_state_describe, derived(fcinfo, cvg_rowstate_print));
+CVG_EXPRESSION(row_state_clock, derived(fcinfo, cvg_rowstate_clock));
+CVG_EXPRESSION(row_state_birth, derived(fcinfo, cvg_rowstate_birth_bytes));
 
 /* NULL for a state without any write. */
 CVG_FUNCTION(row_state_writer)
@@ -145,8 +119,7 @@ CVG_FUNCTION(row_state_writer)
 
 	if (dot.stamp == 0)
 		PG_RETURN_NULL();
-	PG_RETURN_TEXT_P(cstring_to_text_with_len((const char *) dot.replica.data,
-											  (int) dot.replica.len));
+	return cvg_varlena_copy(dot.replica);
 }
 
 /* A stamp is a timestamptz, but its range is larger. */
@@ -165,52 +138,8 @@ CVG_FUNCTION(row_state_changed_at)
 	PG_RETURN_TIMESTAMPTZ(dot.stamp);
 }
 
-CVG_FUNCTION(row_state_birth)
-{
-	CvgBuf		buf;
+CVG_PREDICATE(row_state_eq, cvg_compare_args(fcinfo, cvg_slice_cmp) == 0);
+CVG_PREDICATE(row_state_ne, cvg_compare_args(fcinfo, cvg_slice_cmp) != 0);
 
-	cvg_varlena_begin(&buf);
-	cvg_rowstate_birth_bytes(PG_GETARG_CVG_SLICE(0), &buf);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
-}
-
-static bool
-args_equal(FunctionCallInfo fcinfo)
-{
-	struct varlena *a = PG_GETARG_VARLENA_PP(0);
-	struct varlena *b = PG_GETARG_VARLENA_PP(1);
-	bool		equal = cvg_slice_eq(cvg_varlena_slice(a), cvg_varlena_slice(b));
-
-	PG_FREE_IF_COPY(a, 0);
-	PG_FREE_IF_COPY(b, 1);
-	return equal;
-}
-
-CVG_FUNCTION(row_state_eq)
-{
-	PG_RETURN_BOOL(args_equal(fcinfo));
-}
-
-CVG_FUNCTION(row_state_ne)
-{
-	PG_RETURN_BOOL(!args_equal(fcinfo));
-}
-
-CVG_FUNCTION(row_state_hash)
-{
-	return cvg_hash_arg(fcinfo);
-}
-
-CVG_FUNCTION(row_state_hash_extended)
-{
-	return cvg_hash_extended_arg(fcinfo);
-}
-
-/* By bytes.  Any order will do; one is needed where whole rows are sorted. */
-static int
-compare_args(FunctionCallInfo fcinfo)
-{
-	return cvg_slice_cmp(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1));
-}
-
-CVG_SORT_FUNCTIONS(row_state, compare_args);
+/* Any order will do; one is needed where whole rows are sorted. */
+CVG_SORT_FUNCTIONS(row_state, cvg_slice_cmp);

@@ -46,35 +46,14 @@ set_update_array(CvgSlice set, ArrayType *array, bool remove)
 	return set_change(set, changes, it.left);
 }
 
-CVG_FUNCTION(set_add)
-{
-	return set_change(PG_GETARG_CVG_SLICE(0), &(CvgSetChange) {PG_GETARG_CVG_SLICE(1), false}, 1);
-}
-
-CVG_FUNCTION(set_add_array)
-{
-	return set_update_array(PG_GETARG_CVG_SLICE(0), PG_GETARG_ARRAYTYPE_P(1), false);
-}
-
-CVG_FUNCTION(set_remove)
-{
-	return set_change(PG_GETARG_CVG_SLICE(0), &(CvgSetChange) {PG_GETARG_CVG_SLICE(1), true}, 1);
-}
-
-CVG_FUNCTION(set_remove_array)
-{
-	return set_update_array(PG_GETARG_CVG_SLICE(0), PG_GETARG_ARRAYTYPE_P(1), true);
-}
-
-CVG_FUNCTION(set_reset)
-{
-	return cvg_crdt_reset_arg(fcinfo);
-}
+CVG_EXPRESSION(set_add, set_change(PG_GETARG_CVG_SLICE(0), &(CvgSetChange) {PG_GETARG_CVG_SLICE(1), false}, 1));
+CVG_EXPRESSION(set_add_array, set_update_array(PG_GETARG_CVG_SLICE(0), PG_GETARG_ARRAYTYPE_P(1), false));
+CVG_EXPRESSION(set_remove, set_change(PG_GETARG_CVG_SLICE(0), &(CvgSetChange) {PG_GETARG_CVG_SLICE(1), true}, 1));
+CVG_EXPRESSION(set_remove_array, set_update_array(PG_GETARG_CVG_SLICE(0), PG_GETARG_ARRAYTYPE_P(1), true));
+CVG_EXPRESSION(set_reset, cvg_crdt_reset_arg(fcinfo));
 
 #define FROM_ARRAY(type) \
-	CVG_FUNCTION(type##_from_array) \
-	{ return cvg_crdt_plain(set_update_array(cvg_##type##_ops.bottom, PG_GETARG_ARRAYTYPE_P(0), false)); } \
-	extern int cvg_needs_semicolon
+	CVG_EXPRESSION(type##_from_array, cvg_crdt_plain(set_update_array(cvg_##type##_ops.bottom, PG_GETARG_ARRAYTYPE_P(0), false)))
 
 FROM_ARRAY(gset);
 FROM_ARRAY(twopset);
@@ -95,23 +74,5 @@ CVG_FUNCTION(set_value)
 										  TYPALIGN_INT));
 }
 
-CVG_FUNCTION(set_elements)
-{
-	CvgSetIter	it = cvg_set_iter(PG_GETARG_CVG_SLICE(0));
-	ReturnSetInfo *rsi = cvg_srf_begin(fcinfo);
-	CvgSlice	element;
-
-	while (cvg_set_next(&it, &element))
-	{
-		Datum		value = cvg_varlena_copy(element);
-
-		cvg_srf_put(rsi, &value);
-		pfree(DatumGetPointer(value));
-	}
-	return (Datum) 0;
-}
-
-CVG_FUNCTION(set_cardinality)
-{
-	PG_RETURN_INT32(cvg_set_cardinality(PG_GETARG_CVG_SLICE(0)));
-}
+CVG_EXPRESSION(set_elements, cvg_srf_texts(fcinfo, cvg_set_iter(PG_GETARG_CVG_SLICE(0))));
+CVG_EXPRESSION(set_cardinality, Int32GetDatum(cvg_set_cardinality(PG_GETARG_CVG_SLICE(0))));

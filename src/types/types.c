@@ -7,7 +7,6 @@
  */
 #include "compat.h"
 
-#include "common/hashfn.h"
 #include "libpq/pqformat.h"
 #include "mb/pg_wchar.h"
 #include "utils/builtins.h"
@@ -15,7 +14,7 @@
 #include "errors.h"
 #include "types/types.h"
 
-/* So much of bad input is quoted in an error message. */
+/* At most this much of bad input is quoted in an error message. */
 #define MAX_QUOTED_BYTES	200
 
 /* The status text as a sentence, with the place. */
@@ -45,37 +44,19 @@ cvg_report_input_error(const CvgError *err, const char *type_name,
 {
 	int			code = cvg_errcode_input(err->status);
 
-	/* an id is text, but here it came in bytes */
+	/* the SQLSTATE goes by the form of the input, not by the kind of fault */
 	if (text == NULL && err->status == CVG_E_BAD_ID)
 		code = ERRCODE_INVALID_BINARY_REPRESENTATION;
-
-	/* and what is wrong with the value that a text describes is in the text */
 	if (text != NULL && code == ERRCODE_INVALID_BINARY_REPRESENTATION)
 		code = ERRCODE_INVALID_TEXT_REPRESENTATION;
 
-	if (text == NULL)
-		errsave(escontext,
-				(errcode(code),
-				 errmsg("invalid binary data for type %s", type_name),
-				 errdetail_internal("%s", error_detail(err))));
-	else if (err->status == CVG_E_OVERFLOW)
-		errsave(escontext,
-				(errcode(code),
-				 errmsg("value out of range for type %s: %s",
-						type_name, quoted_text(text)),
-				 errdetail_internal("%s", error_detail(err))));
-	else if (err->status == CVG_E_LIMIT)
-		errsave(escontext,
-				(errcode(code),
-				 errmsg("value too large for type %s: %s",
-						type_name, quoted_text(text)),
-				 errdetail_internal("%s", error_detail(err))));
-	else
-		errsave(escontext,
-				(errcode(code),
-				 errmsg("invalid input syntax for type %s: %s",
-						type_name, quoted_text(text)),
-				 errdetail_internal("%s", error_detail(err))));
+	errsave(escontext,
+			(errcode(code),
+			 text == NULL ? errmsg("invalid binary data for type %s", type_name) :
+			 err->status == CVG_E_OVERFLOW ? errmsg("value out of range for type %s: %s", type_name, quoted_text(text)) :
+			 err->status == CVG_E_LIMIT ? errmsg("value too large for type %s: %s", type_name, quoted_text(text)) :
+			 errmsg("invalid input syntax for type %s: %s", type_name, quoted_text(text)),
+			 errdetail_internal("%s", error_detail(err))));
 }
 
 CvgSlice
@@ -86,27 +67,30 @@ cvg_recv_slice(StringInfo message)
 	return cvg_slice(pq_getmsgbytes(message, len), len);
 }
 
-Datum
-cvg_hash_arg(FunctionCallInfo fcinfo)
+int
+cvg_compare_args(FunctionCallInfo fcinfo, int (*compare) (CvgSlice a, CvgSlice b))
 {
-	struct varlena *v = PG_GETARG_VARLENA_PP(0);
-	CvgSlice	s = cvg_varlena_slice(v);
-	Datum		hash = hash_any(s.data, (int) s.len);
+	struct varlena *a = PG_GETARG_VARLENA_PP(0);
+	struct varlena *b = PG_GETARG_VARLENA_PP(1);
+	int			result = compare(cvg_varlena_slice(a), cvg_varlena_slice(b));
 
-	PG_FREE_IF_COPY(v, 0);
-	return hash;
+	PG_FREE_IF_COPY(a, 0);
+	PG_FREE_IF_COPY(b, 1);
+	return result;
 }
 
 Datum
-cvg_hash_extended_arg(FunctionCallInfo fcinfo)
+cvg_call_nullable(PGFunction function, int nargs, const Datum *args, bool *isnull)
 {
-	struct varlena *v = PG_GETARG_VARLENA_PP(0);
-	CvgSlice	s = cvg_varlena_slice(v);
-	Datum		hash = hash_any_extended(s.data, (int) s.len,
-										 (uint64) PG_GETARG_INT64(1));
+	LOCAL_FCINFO(call, 2);
+	Datum		result;
 
-	PG_FREE_IF_COPY(v, 0);
-	return hash;
+	InitFunctionCallInfoData(*call, NULL, nargs, InvalidOid, NULL, NULL);
+	for (int i = 0; i < nargs; i++)
+		call->args[i] = (NullableDatum) {args[i], false};
+	result = function(call);
+	*isnull = call->isnull;
+	return result;
 }
 
 /*
@@ -119,14 +103,11 @@ cvg_hash_extended_arg(FunctionCallInfo fcinfo)
 CVG_FUNCTION(relation_in)
 {
 	const char *name = PG_GETARG_CSTRING(0);
-	LOCAL_FCINFO(call, 1);
+	bool		unknown;
 	Datum		oid;
 
 	if (strspn(name, "-0123456789") == strlen(name))
 		PG_RETURN_OID(InvalidOid);
-	InitFunctionCallInfoData(*call, NULL, 1, InvalidOid, NULL, NULL);
-	call->args[0].value = PointerGetDatum(cstring_to_text(name));
-	call->args[0].isnull = false;
-	oid = to_regclass(call);
-	PG_RETURN_OID(call->isnull ? InvalidOid : DatumGetObjectId(oid));
+	oid = cvg_call_nullable(to_regclass, 1, (Datum[]) {CStringGetTextDatum(name)}, &unknown);
+	PG_RETURN_OID(unknown ? InvalidOid : DatumGetObjectId(oid));
 }

@@ -1,8 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * types.h
- *	  What all SQL types share: input errors, hashing, and families of
- *	  comparison functions.
+ *	  What all SQL types share: input errors, and macros that define
+ *	  families of functions.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,6 +13,7 @@
 
 #include "lib/stringinfo.h"
 #include "nodes/nodes.h"
+#include "utils/fmgrprotos.h"
 
 #include "core/base/buf.h"
 #include "varlena.h"
@@ -30,18 +31,42 @@ extern void cvg_report_input_error(const CvgError *err, const char *type_name,
 /* All bytes left in the message of a receive function. */
 extern CvgSlice cvg_recv_slice(StringInfo message);
 
-/* Hash of a varlena's bytes, for hash and hash_extended functions. */
-extern Datum cvg_hash_arg(FunctionCallInfo fcinfo);
-extern Datum cvg_hash_extended_arg(FunctionCallInfo fcinfo);
+/* Compare the bytes of two varlena arguments.  Frees detoasted copies, as indexes call this in long loops. */
+extern int	cvg_compare_args(FunctionCallInfo fcinfo, int (*compare) (CvgSlice a, CvgSlice b));
 
-/* type_sort_cmp, _lt, _le, _gt and _ge of a btree class; compare(fcinfo) orders the two arguments. */
-#define CVG_SORT_FUNCTIONS(type, compare) \
-	CVG_FUNCTION(type##_sort_cmp) { PG_RETURN_INT32(compare(fcinfo)); } \
-	CVG_FUNCTION(type##_sort_lt) { PG_RETURN_BOOL(compare(fcinfo) < 0); } \
-	CVG_FUNCTION(type##_sort_le) { PG_RETURN_BOOL(compare(fcinfo) <= 0); } \
-	CVG_FUNCTION(type##_sort_gt) { PG_RETURN_BOOL(compare(fcinfo) > 0); } \
-	CVG_FUNCTION(type##_sort_ge) { PG_RETURN_BOOL(compare(fcinfo) >= 0); } \
+/* Call a strict function of one or two arguments that may return NULL. */
+extern Datum cvg_call_nullable(PGFunction function, int nargs, const Datum *args, bool *isnull);
+
+/* A buffer for cvg_varlena_finish(). */
+static inline CvgBuf
+cvg_new_varlena(void)
+{
+	CvgBuf		buf;
+
+	cvg_varlena_begin(&buf);
+	return buf;
+}
+
+/* An SQL function that is one expression of its arguments, of type Datum or bool. */
+#define CVG_EXPRESSION(name, datum) \
+	CVG_FUNCTION(name) { return datum; } \
 	extern int cvg_needs_semicolon
+
+#define CVG_PREDICATE(name, condition)	CVG_EXPRESSION(name, BoolGetDatum(condition))
+
+/* type_send, _hash and _hash_extended of a type whose equal values are equal bytes. */
+#define CVG_BYTES_FUNCTIONS(type) \
+	CVG_EXPRESSION(type##_send, cvg_varlena_copy(PG_GETARG_CVG_SLICE(0))); \
+	CVG_EXPRESSION(type##_hash, hashvarlena(fcinfo)); \
+	CVG_EXPRESSION(type##_hash_extended, hashvarlenaextended(fcinfo))
+
+/* type_sort_cmp, _lt, _le, _gt and _ge of a btree class; compare orders the bytes of two values. */
+#define CVG_SORT_FUNCTIONS(type, compare) \
+	CVG_EXPRESSION(type##_sort_cmp, Int32GetDatum(cvg_compare_args(fcinfo, compare))); \
+	CVG_PREDICATE(type##_sort_lt, cvg_compare_args(fcinfo, compare) < 0); \
+	CVG_PREDICATE(type##_sort_le, cvg_compare_args(fcinfo, compare) <= 0); \
+	CVG_PREDICATE(type##_sort_gt, cvg_compare_args(fcinfo, compare) > 0); \
+	CVG_PREDICATE(type##_sort_ge, cvg_compare_args(fcinfo, compare) >= 0)
 
 /*
  * Comparisons of one of our types with a plain one on either side, such as
@@ -49,11 +74,8 @@ extern Datum cvg_hash_extended_arg(FunctionCallInfo fcinfo);
  * orders the two; it may set isnull to have NULL returned.
  */
 #define CVG_COMPARISON(ours, name, plain, op, compare) \
-	CVG_FUNCTION(ours##_##name##_##plain) \
-	{ PG_RETURN_BOOL(compare(PG_GETARG_CVG_SLICE(0), PG_GETARG_DATUM(1), &fcinfo->isnull) op 0); } \
-	CVG_FUNCTION(plain##_##name##_##ours) \
-	{ PG_RETURN_BOOL(0 op compare(PG_GETARG_CVG_SLICE(1), PG_GETARG_DATUM(0), &fcinfo->isnull)); } \
-	extern int cvg_needs_semicolon
+	CVG_PREDICATE(ours##_##name##_##plain, compare(PG_GETARG_CVG_SLICE(0), PG_GETARG_DATUM(1), &fcinfo->isnull) op 0); \
+	CVG_PREDICATE(plain##_##name##_##ours, 0 op compare(PG_GETARG_CVG_SLICE(1), PG_GETARG_DATUM(0), &fcinfo->isnull))
 
 #define CVG_EQUALITY(ours, plain, compare) \
 	CVG_COMPARISON(ours, eq, plain, ==, compare); \

@@ -51,43 +51,23 @@ CVG_FUNCTION(vclock_out)
 }
 
 /*
- * Core takes any high byte in a replica id, since states travel between
- * databases of different encodings.  What a user sends must be text here.
- */
-static void
-verify_encoding(CvgSlice clock)
-{
-	CvgClockIter it;
-	CvgClockEntry e;
-
-	cvg_vclock_iter(&it, clock);
-	while (cvg_vclock_next(&it, &e))
-		(void) pg_verifymbstr((const char *) e.id.data, (int) e.id.len, false);
-}
-
-/*
- * The binary form is the core's bytes.  Core reads no bytes at all as the
- * empty clock but never writes it so: here it would be a second form.
+ * Core reads no bytes at all as the empty clock; here that would be a second
+ * form of it.  Core also takes any high byte in a replica id, since states
+ * travel between encodings, but what a user sends must be text.
  */
 CVG_FUNCTION(vclock_recv)
 {
 	CvgSlice	bytes = cvg_recv_slice((StringInfo) PG_GETARG_POINTER(0));
-	CvgError	err = {CVG_OK, 0};
+	CvgError	err = {CVG_E_TRUNCATED, 0};
 
-	if (bytes.len == 0)
-		(void) cvg_fail(&err, CVG_E_TRUNCATED, 0);
-	else
-		(void) cvg_vclock_validate(bytes, &err);
-	if (err.status != CVG_OK)
+	if (bytes.len == 0 || cvg_vclock_validate(bytes, &err) != CVG_OK)
 		cvg_report_input_error(&err, TYPE_NAME, NULL, NULL);
-	verify_encoding(bytes);
-	PG_RETURN_DATUM(cvg_varlena_copy(bytes));
+	cvg_vclock_foreach(e, bytes)
+		(void) pg_verifymbstr((const char *) e.id.data, (int) e.id.len, false);
+	return cvg_varlena_copy(bytes);
 }
 
-CVG_FUNCTION(vclock_send)
-{
-	PG_RETURN_DATUM(cvg_varlena_copy(PG_GETARG_CVG_SLICE(0)));
-}
+CVG_BYTES_FUNCTIONS(vclock);
 
 static void
 report_bad_id(CvgSlice id)
@@ -110,192 +90,90 @@ report_too_large(void)
 					   CVG_MAX_CLOCK)));
 }
 
-/* Raise the error of an increment. */
-static void
-report_increment(CvgStatus status, CvgSlice id, int64 by)
-{
-	switch (status)
-	{
-		case CVG_E_BAD_ID:
-			report_bad_id(id);
-			break;
-		case CVG_E_LIMIT:
-			report_too_large();
-			break;
-		case CVG_E_OVERFLOW:
-			ereport(ERROR,
-					(errcode(cvg_errcode_input(status)),
-					 errmsg("vector clock entry out of range"),
-					 errdetail("Entry \"%.*s\" cannot be incremented by %lld.",
-							   (int) id.len, (const char *) id.data,
-							   (long long) by)));
-			break;
-		case CVG_E_FORBIDDEN:
-			ereport(ERROR,
-					(errcode(cvg_errcode_input(status)),
-					 errmsg("cannot increment a vector clock by a negative number"),
-					 errdetail("Entry \"%.*s\" was to be incremented by %lld.",
-							   (int) id.len, (const char *) id.data,
-							   (long long) by)));
-			break;
-		default:
-			elog(ERROR, "unexpected vector clock status %d", (int) status);
-	}
-}
-
 CVG_FUNCTION(vclock_increment)
 {
 	CvgSlice	clock = PG_GETARG_CVG_SLICE(0);
 	CvgSlice	id = PG_GETARG_CVG_SLICE(1);
 	int64		by = PG_GETARG_INT64(2);
-	CvgBuf		buf;
-	CvgStatus	status;
+	CvgBuf		buf = cvg_new_varlena();
+	CvgStatus	status = cvg_vclock_increment(clock, id, by, &buf);
 
-	cvg_varlena_begin(&buf);
-	status = cvg_vclock_increment(clock, id, by, &buf);
+	if (status == CVG_E_BAD_ID)
+		report_bad_id(id);
+	if (status == CVG_E_LIMIT)
+		report_too_large();
+	if (status == CVG_E_OVERFLOW)
+		ereport(ERROR,
+				(errcode(cvg_errcode_input(status)),
+				 errmsg("vector clock entry out of range"),
+				 errdetail("Entry \"%s\" cannot be incremented by %lld.", cvg_slice_string(id), (long long) by)));
+	if (status == CVG_E_FORBIDDEN)
+		ereport(ERROR,
+				(errcode(cvg_errcode_input(status)),
+				 errmsg("cannot increment a vector clock by a negative number"),
+				 errdetail("Entry \"%s\" was to be incremented by %lld.", cvg_slice_string(id), (long long) by)));
 	if (status != CVG_OK)
-		report_increment(status, id, by);
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+		elog(ERROR, "unexpected vector clock status %d", (int) status);
+	return cvg_varlena_finish(&buf);
 }
 
-/*
- * Join.  Mostly one side covers the other, and then the answer is an
- * argument as it stands: no copy, and an aggregate keeps its state.
- */
+/* Usually one side covers the other, and is returned without a copy, so an aggregate keeps its state. */
 CVG_FUNCTION(vclock_merge)
 {
 	CvgSlice	a = PG_GETARG_CVG_SLICE(0);
 	CvgSlice	b = PG_GETARG_CVG_SLICE(1);
+	CvgOrder	order = cvg_vclock_compare(a, b);
 	CvgBuf		buf;
 
-	switch (cvg_vclock_compare(a, b))
-	{
-		case CVG_EQUAL:
-		case CVG_AFTER:
-			PG_RETURN_DATUM(PG_GETARG_DATUM(0));
-		case CVG_BEFORE:
-			PG_RETURN_DATUM(PG_GETARG_DATUM(1));
-		case CVG_CONCURRENT:
-			break;
-	}
+	if (order != CVG_CONCURRENT)
+		return PG_GETARG_DATUM(order == CVG_BEFORE ? 1 : 0);
 	cvg_varlena_begin(&buf);
 	if (cvg_vclock_join(a, b, &buf) != CVG_OK)
 		report_too_large();
-	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
+	return cvg_varlena_finish(&buf);
 }
 
-/* An id that cannot be one is absent like any other. */
-CVG_FUNCTION(vclock_value)
-{
-	PG_RETURN_INT64(cvg_vclock_get(PG_GETARG_CVG_SLICE(0),
-								   PG_GETARG_CVG_SLICE(1)));
-}
+/* An invalid id is simply absent. */
+CVG_EXPRESSION(vclock_value, Int64GetDatum(cvg_vclock_get(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1))));
 
-static CvgOrder
-compare_args(FunctionCallInfo fcinfo)
-{
-	struct varlena *a = PG_GETARG_VARLENA_PP(0);
-	struct varlena *b = PG_GETARG_VARLENA_PP(1);
-	CvgOrder	order = cvg_vclock_compare(cvg_varlena_slice(a),
-										   cvg_varlena_slice(b));
-
-	PG_FREE_IF_COPY(a, 0);
-	PG_FREE_IF_COPY(b, 1);
-	return order;
-}
-
-CVG_FUNCTION(vclock_compare)
-{
-	PG_RETURN_TEXT_P(cstring_to_text(cvg_order_name(compare_args(fcinfo))));
-}
-
-CVG_FUNCTION(vclock_eq)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) == CVG_EQUAL);
-}
-
-CVG_FUNCTION(vclock_ne)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) != CVG_EQUAL);
-}
-
-/* happens before */
-CVG_FUNCTION(vclock_lt)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) == CVG_BEFORE);
-}
-
-CVG_FUNCTION(vclock_le)
-{
-	CvgOrder	order = compare_args(fcinfo);
-
-	PG_RETURN_BOOL(order == CVG_BEFORE || order == CVG_EQUAL);
-}
-
-/* happens after */
-CVG_FUNCTION(vclock_gt)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) == CVG_AFTER);
-}
-
-CVG_FUNCTION(vclock_ge)
-{
-	CvgOrder	order = compare_args(fcinfo);
-
-	PG_RETURN_BOOL(order == CVG_AFTER || order == CVG_EQUAL);
-}
-
-CVG_FUNCTION(vclock_concurrent)
-{
-	PG_RETURN_BOOL(compare_args(fcinfo) == CVG_CONCURRENT);
-}
-
-/* Total order; gives memory back, since btree calls it in long loops. */
 static int
-sort_args(FunctionCallInfo fcinfo)
+causal_order(CvgSlice a, CvgSlice b)
 {
-	struct varlena *a = PG_GETARG_VARLENA_PP(0);
-	struct varlena *b = PG_GETARG_VARLENA_PP(1);
-	int			cmp = cvg_vclock_cmp_total(cvg_varlena_slice(a),
-										   cvg_varlena_slice(b));
-
-	PG_FREE_IF_COPY(a, 0);
-	PG_FREE_IF_COPY(b, 1);
-	return cmp;
+	return (int) cvg_vclock_compare(a, b);
 }
 
-CVG_SORT_FUNCTIONS(vclock, sort_args);
+#define ORDER		((CvgOrder) cvg_compare_args(fcinfo, causal_order))
 
-CVG_FUNCTION(vclock_hash)
+static bool
+is_or_equal(CvgOrder order, CvgOrder wanted)
 {
-	return cvg_hash_arg(fcinfo);
+	return order == wanted || order == CVG_EQUAL;
 }
 
-CVG_FUNCTION(vclock_hash_extended)
-{
-	return cvg_hash_extended_arg(fcinfo);
-}
+CVG_EXPRESSION(vclock_compare, CStringGetTextDatum(cvg_order_name(ORDER)));
+CVG_PREDICATE(vclock_eq, ORDER == CVG_EQUAL);
+CVG_PREDICATE(vclock_ne, ORDER != CVG_EQUAL);
+CVG_PREDICATE(vclock_lt, ORDER == CVG_BEFORE);
+CVG_PREDICATE(vclock_gt, ORDER == CVG_AFTER);
+CVG_PREDICATE(vclock_le, is_or_equal(ORDER, CVG_BEFORE));
+CVG_PREDICATE(vclock_ge, is_or_equal(ORDER, CVG_AFTER));
+CVG_PREDICATE(vclock_concurrent, ORDER == CVG_CONCURRENT);
+
+CVG_SORT_FUNCTIONS(vclock, cvg_vclock_cmp_total);
 
 /* {"london": 5, "paris": 3} */
 CVG_FUNCTION(vclock_to_jsonb)
 {
 	CvgJsonbState state = {0};
-	CvgClockIter it;
-	CvgClockEntry e;
 
 	cvg_push_jsonb_value(&state, WJB_BEGIN_OBJECT, NULL);
-	cvg_vclock_iter(&it, PG_GETARG_CVG_SLICE(0));
-	while (cvg_vclock_next(&it, &e))
+	cvg_vclock_foreach(e, PG_GETARG_CVG_SLICE(0))
 	{
-		JsonbValue	v;
+		JsonbValue	key = {jbvString, {.string = {(int) e.id.len, (char *) e.id.data}}};
+		JsonbValue	value = {jbvNumeric, {.numeric = int64_to_numeric(e.value)}};
 
-		v.type = jbvString;
-		v.val.string.val = (char *) e.id.data;
-		v.val.string.len = (int) e.id.len;
-		cvg_push_jsonb_value(&state, WJB_KEY, &v);
-		v.type = jbvNumeric;
-		v.val.numeric = int64_to_numeric(e.value);
-		cvg_push_jsonb_value(&state, WJB_VALUE, &v);
+		cvg_push_jsonb_value(&state, WJB_KEY, &key);
+		cvg_push_jsonb_value(&state, WJB_VALUE, &value);
 	}
 	cvg_push_jsonb_value(&state, WJB_END_OBJECT, NULL);
 	PG_RETURN_JSONB_P(JsonbValueToJsonb(state.result));
@@ -305,20 +183,12 @@ CVG_FUNCTION(vclock_to_jsonb)
 static int64
 jsonb_clock_value(CvgSlice id, const JsonbValue *v)
 {
-	Datum		number = 0;
+	Datum		number = v->type == jbvNumeric ? NumericGetDatum(v->val.numeric) : (Datum) 0;
 	Datum		zero = NumericGetDatum(int64_to_numeric(0));
 	Datum		max = NumericGetDatum(int64_to_numeric(PG_INT64_MAX));
-	bool		integer = v->type == jbvNumeric;
 
-	if (integer)
-	{
-		Datum		whole;
-
-		number = NumericGetDatum(v->val.numeric);
-		whole = DirectFunctionCall2(numeric_trunc, number, Int32GetDatum(0));
-		integer = DatumGetBool(DirectFunctionCall2(numeric_eq, number, whole));
-	}
-	if (!integer)
+	if (v->type != jbvNumeric ||
+		DatumGetBool(DirectFunctionCall2(numeric_ne, number, DirectFunctionCall2(numeric_trunc, number, Int32GetDatum(0)))))
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("cannot cast jsonb to type %s", TYPE_NAME),
@@ -335,41 +205,13 @@ jsonb_clock_value(CvgSlice id, const JsonbValue *v)
 	return DatumGetInt64(DirectFunctionCall1(numeric_int8, number));
 }
 
-/* Entries of the object; the ids are borrowed from it. */
-static CvgClockEntry *
-jsonb_clock_entries(Jsonb *json, int *n)
-{
-	CvgClockEntry *entries;
-	JsonbIterator *it = JsonbIteratorInit(&json->root);
-	JsonbIteratorToken token;
-	JsonbValue	v;
-
-	entries = palloc((JB_ROOT_COUNT(json) + 1) * sizeof(CvgClockEntry));
-	*n = 0;
-	while ((token = JsonbIteratorNext(&it, &v, true)) != WJB_DONE)
-	{
-		CvgClockEntry *e = &entries[*n];
-
-		if (token == WJB_KEY)
-		{
-			e->id = cvg_slice(v.val.string.val, v.val.string.len);
-			if (!cvg_replica_id_valid(e->id))
-				report_bad_id(e->id);
-		}
-		else if (token == WJB_VALUE)
-		{
-			e->value = jsonb_clock_value(e->id, &v);
-			(*n)++;
-		}
-	}
-	return entries;
-}
-
 CVG_FUNCTION(vclock_from_jsonb)
 {
 	Jsonb	   *json = PG_GETARG_JSONB_P(0);
-	CvgClockEntry *entries;
-	CvgBuf		buf;
+	JsonbIterator *it = JsonbIteratorInit(&json->root);
+	CvgClockEntry *entries = cvg_array_alloc(JB_ROOT_COUNT(json), sizeof(CvgClockEntry));
+	CvgBuf		buf = cvg_new_varlena();
+	JsonbValue	v;
 	int			n;
 
 	if (!JB_ROOT_IS_OBJECT(json))
@@ -377,8 +219,15 @@ CVG_FUNCTION(vclock_from_jsonb)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("cannot cast jsonb to type %s", TYPE_NAME),
 				 errdetail("The value is not an object.")));
-	entries = jsonb_clock_entries(json, &n);
-	cvg_varlena_begin(&buf);
+	(void) JsonbIteratorNext(&it, &v, true);	/* the opening brace */
+	for (n = 0; JsonbIteratorNext(&it, &v, true) == WJB_KEY; n++)
+	{
+		entries[n].id = cvg_slice(v.val.string.val, v.val.string.len);
+		if (!cvg_replica_id_valid(entries[n].id))
+			report_bad_id(entries[n].id);
+		(void) JsonbIteratorNext(&it, &v, true);
+		entries[n].value = jsonb_clock_value(entries[n].id, &v);
+	}
 
 	/* ids and values are checked, keys of an object are unique */
 	if (cvg_vclock_from_entries(entries, n, &buf) != CVG_OK)
