@@ -28,11 +28,10 @@ describe_holders(CvgSlice counter)
 	CvgRights  *rights;
 	int			n;
 	int			named = 0;
-	int			i;
 
 	initStringInfo(&text);
 	rights = cvg_bcounter_rights(counter, &n);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (rights[i].held == 0)
 			continue;
@@ -153,9 +152,8 @@ CVG_FUNCTION(counter_contributions)
 /* The result is not plain, since it has more to it than a number: its bound. */
 CVG_FUNCTION(bcounter_new)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	(void) cvg_bcounter_new(PG_GETARG_INT64(0), &buf);
 	return cvg_crdt_flagged(cvg_varlena_finish(&buf), CVG_CRDT_MADE);
 }

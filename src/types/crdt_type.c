@@ -137,9 +137,8 @@ cvg_text_jsonb(CvgSlice json)
 Datum
 cvg_value_jsonb(CvgSlice value)
 {
-	CvgBuf		json;
+	CvgBuf		json = cvg_new_buf();
 
-	cvg_buf_init(&json);
 	cvg_crdt_print_plain(value, &json);
 	return cvg_text_jsonb(cvg_buf_slice(&json));
 }
@@ -279,10 +278,9 @@ cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 	CvgDotSupply dots = cvg_dot_supply(0);
 	CvgStatus	status;
 	CvgError	err;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 	Datum		result;
 
-	cvg_buf_init(&buf);
 	status = cvg_crdt_parse(ops, text, &buf, &err);
 	if (status == CVG_E_SYNTAX)
 		status = cvg_crdt_parse_plain(ops, text, &dots, &buf, NULL);
@@ -304,9 +302,8 @@ Datum
 cvg_crdt_out_arg(FunctionCallInfo fcinfo)
 {
 	CvgSlice	value = PG_GETARG_CVG_SLICE(0);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_crdt_print(value, &buf);
 	if (cvg_crdt_is_plain(value) && !cvg_is_extremum(value))
 		cvg_put_u8(&buf, ' ');
@@ -323,9 +320,8 @@ static void
 verify_encoding(CvgSlice value)
 {
 	CvgReader	r = cvg_crdt_body(value);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	if (value.data[1] != CVG_CRDT_DOCUMENT || GetDatabaseEncoding() != PG_UTF8)
 		cvg_crdt_print(value, &buf);
 	else
@@ -370,9 +366,8 @@ cvg_crdt_delta_args(FunctionCallInfo fcinfo)
 {
 	CvgSlice	old = PG_GETARG_CVG_SLICE(0);
 	CvgSlice	new = PG_GETARG_CVG_SLICE(1);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_crdt_delta(old, new, &buf), old, &buf);
 }
 
@@ -380,9 +375,8 @@ Datum
 cvg_crdt_reset_arg(FunctionCallInfo fcinfo)
 {
 	CvgSlice	value = PG_GETARG_CVG_SLICE(0);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_crdt_reset(value, &buf), value, &buf);
 }
 

@@ -242,9 +242,8 @@ CVG_FUNCTION(document_from_text)
 {
 	CvgSlice	given = text_arg(fcinfo, 0);
 	CvgDotSupply dots = cvg_dot_supply(0);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	if (cvg_doc_looks_like_state(given) &&
 		cvg_crdt_parse(&cvg_document_ops, given, &buf, NULL) == CVG_OK)
 		return cvg_varlena_finish(&buf);

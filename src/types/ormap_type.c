@@ -46,7 +46,6 @@ get_path(ArrayType *array, bool update)
 	Path		path;
 	Datum	   *values;
 	bool	   *nulls;
-	int			i;
 
 	if (ARR_NDIM(array) > 1)
 		ereport(ERROR,
@@ -55,7 +54,7 @@ get_path(ArrayType *array, bool update)
 	deconstruct_array(array, TEXTOID, -1, false, TYPALIGN_INT, &values, &nulls,
 					  &path.n);
 	path.keys = palloc(sizeof(CvgSlice) * (path.n + 1));
-	for (i = 0; i < path.n; i++)
+	for (int i = 0; i < path.n; i++)
 	{
 		if (nulls[i])
 			ereport(ERROR,
@@ -287,9 +286,8 @@ Datum
 cvg_map_from_jsonb(const CvgCrdtOps *ops, Jsonb *json)
 {
 	CvgDotSupply dots = cvg_dot_supply(0);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	value_from_json(ops, cvg_jsonb_text(json), &dots, &buf);
 	return cvg_crdt_plain(cvg_varlena_finish(&buf));
 }
@@ -301,10 +299,9 @@ cvg_map_assign_jsonb(CvgSlice old, Jsonb *json)
 	CvgDotSupply dummies = cvg_dummy_dots();
 	CvgDotSupply dots = cvg_dot_supply(cvg_crdt_latest(old));
 	Path		none = {NULL, 0};
-	CvgBuf		new;
+	CvgBuf		new = cvg_new_buf();
 	CvgBuf		buf;
 
-	cvg_buf_init(&new);
 	value_from_json(ops, cvg_jsonb_text(json), &dummies, &new);
 	cvg_varlena_begin(&buf);
 	check_update(cvg_crdt_assign(old, cvg_buf_slice(&new), true, &dots, &buf),

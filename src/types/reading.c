@@ -160,9 +160,8 @@ CVG_EQUALITY(crdt, jsonb, compare_jsonb);
 static int
 compare_document(CvgSlice document, Datum text, bool *isnull)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_document_text(document, &buf);
 	return cvg_slice_cmp(cvg_buf_slice(&buf), cvg_datum_slice(text));
 }
@@ -175,9 +174,8 @@ compare_extremum(CvgSlice reg, Datum given, bool *isnull)
 {
 	char	   *str = TextDatumGetCString(given);
 	CvgError	err;
-	CvgBuf		other;
+	CvgBuf		other = cvg_new_buf();
 
-	cvg_buf_init(&other);
 	if (cvg_crdt_parse(cvg_crdt_ops_of(reg), cvg_slice_cstring(str), &other, &err) != CVG_OK)
 		cvg_report_input_error(&err, cvg_crdt_type_name(reg), str, NULL);
 	*isnull = is_empty_extremum(reg) || is_empty_extremum(cvg_buf_slice(&other));

@@ -21,9 +21,8 @@ CVG_CRDT_TYPE(dwflag);
 static Datum
 register_set(CvgSlice reg, Jsonb *json)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_register_set(reg, cvg_draw_dots(reg, 1), cvg_jsonb_text(json), &buf), reg, &buf);
 }
 
@@ -67,9 +66,8 @@ REGISTER_FUNCTIONS(mvreg);
 static Datum
 flag_set(CvgSlice flag, bool enable)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_flag_set(flag, cvg_draw_dots(flag, 1), enable, &buf), flag, &buf);
 }
 

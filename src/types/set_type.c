@@ -23,9 +23,8 @@ static Datum
 set_change(CvgSlice set, const CvgSetChange *changes, int n)
 {
 	CvgDot		dot = cvg_set_needs_dots(set, changes, n) ? cvg_draw_dots(set, n) : CVG_NO_DOT;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_set_change(set, dot, changes, n, &buf), set, &buf);
 }
 

@@ -28,10 +28,9 @@
 CVG_FUNCTION(vclock_in)
 {
 	char	   *text = PG_GETARG_CSTRING(0);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 	CvgError	err;
 
-	cvg_varlena_begin(&buf);
 	if (cvg_vclock_parse(text, &buf, &err) != CVG_OK)
 	{
 		cvg_report_input_error(&err, TYPE_NAME, text, fcinfo->context);

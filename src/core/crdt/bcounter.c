@@ -75,8 +75,7 @@ get_amount(CvgReader *r)
 {
 	int64		n = cvg_get_stamp(r);
 
-	if (n == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, n == 0, CVG_E_NOT_CANONICAL);
 	return n;
 }
 
@@ -85,8 +84,7 @@ get_totals(CvgReader r)
 {
 	Totals		t = {cvg_get_stamp(&r)};
 
-	if (t.base > MAX_STAMP)
-		cvg_reader_fail(&r, CVG_E_OVERFLOW);
+	cvg_reader_fail_if(&r, t.base > MAX_STAMP, CVG_E_OVERFLOW);
 	if (t.base != 0)
 	{
 		t.added = cvg_get_stamp(&r);
@@ -169,14 +167,11 @@ next_update(CvgRecent *it)
 	u->kind = (int) (code & 3);
 	u->amount = get_amount(r);
 	u->to = u->kind == HANDED ? cvg_get_replica_id(r) : cvg_slice(NULL, 0);
-	if (code >> 2 == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	if (u->kind > HANDED)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, code >> 2 == 0, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, u->kind > HANDED, CVG_E_MALFORMED);
 	if (pg_add_s64_overflow(u->stamp, (int64) (code >> 2), &u->stamp) || u->stamp > MAX_STAMP)
 		cvg_reader_fail(r, CVG_E_OVERFLOW);
-	if (cvg_slice_eq(u->to, it->id))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, cvg_slice_eq(u->to, it->id), CVG_E_MALFORMED);
 	return cvg_reader_ok(r);
 }
 

@@ -34,7 +34,7 @@ cvg_next_part(CvgReader *r, CvgPart *part)
 	size_t		start = r->pos;
 	CvgRecent	it;
 
-	if (!cvg_reader_ok(r) || cvg_reader_at_end(r))
+	if (!cvg_reader_has_more(r))
 		return false;
 	part->id = cvg_get_replica_id(r);
 	part->totals = *r;
@@ -45,8 +45,7 @@ cvg_next_part(CvgReader *r, CvgPart *part)
 		part->nrecent++;
 	*r = it.r;
 	part->latest = Max(part->latest, it.u.stamp);
-	if (part->latest == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, part->latest == 0, CVG_E_NOT_CANONICAL);
 	part->bytes = cvg_slice(r->data + start, r->pos - start);
 	return cvg_reader_ok(r);
 }

@@ -35,9 +35,7 @@ cvg_crdt_ops(uint8 tag)
 const CvgCrdtOps *
 cvg_crdt_ops_by_name(CvgSlice name)
 {
-	int			i;
-
-	for (i = 0; i < lengthof(types); i++)
+	for (int i = 0; i < lengthof(types); i++)
 	{
 		if (types[i] != NULL &&
 			cvg_slice_eq(name, cvg_slice_cstring(types[i]->name)))

@@ -106,13 +106,12 @@ static int
 utf8_char(const uint8 *p, const uint8 *end)
 {
 	int			len = cvg_utf8_len(*p);
-	int			i;
 
 	if (*p < 0x80)
 		return *p == 0 ? 0 : 1;
 	if (*p < 0xc2 || *p > 0xf4 || end - p < len)
 		return 0;
-	for (i = 1; i < len; i++)
+	for (int i = 1; i < len; i++)
 	{
 		if ((p[i] & 0xc0) != 0x80)
 			return 0;
@@ -215,8 +214,7 @@ read_ids(CvgReader *r, CvgDoc *doc)
 	{
 		CvgSlice	id = cvg_get_replica_id(r);
 
-		if (doc->nids > 0 && cvg_slice_cmp(doc->ids[doc->nids - 1], id) >= 0)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, doc->nids > 0 && cvg_slice_cmp(doc->ids[doc->nids - 1], id) >= 0, CVG_E_NOT_CANONICAL);
 		*CVG_PUSH(doc->ids, doc->nids, max) = id;
 	}
 }
@@ -268,10 +266,8 @@ read_hunk(CvgReader *r, CvgDoc *doc, const CvgDocWrite *w)
 		hunk.replica = (int) cvg_get_varint_max(r, doc->nids - 1);
 		hunk.stamp = w->stamp - cvg_get_stamp(r);
 		hunk.offset = (uint32) cvg_get_varint_max(r, CVG_DOC_MAX_CHARS - 1);
-		if (hunk.stamp >= w->stamp || hunk.stamp < 1)
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-		if (cvg_doc_hunk_follows(doc, doc->nwrites - 1, &hunk))
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, hunk.stamp >= w->stamp || hunk.stamp < 1, CVG_E_MALFORMED);
+		cvg_reader_fail_if(r, cvg_doc_hunk_follows(doc, doc->nwrites - 1, &hunk), CVG_E_NOT_CANONICAL);
 	}
 	if (cvg_reader_ok(r))
 		cvg_doc_add_hunk(doc, &hunk);
@@ -283,15 +279,13 @@ read_dead(CvgReader *r, CvgDoc *doc)
 	uint64		n = cvg_get_varint(r);
 	uint32		at = 0;
 
-	if (n == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, n == 0, CVG_E_NOT_CANONICAL);
 	while (n-- > 0 && cvg_reader_ok(r))
 	{
 		uint32		gap = (uint32) cvg_get_varint_max(r, CVG_DOC_MAX_CHARS - at);
 		uint32		len = (uint32) cvg_get_varint_max(r, CVG_DOC_MAX_CHARS - at - gap);
 
-		if (len == 0 || (gap == 0 && at > 0))
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, len == 0 || (gap == 0 && at > 0), CVG_E_NOT_CANONICAL);
 		if (!cvg_reader_ok(r))
 			return;
 		cvg_doc_add_dead(doc, at + gap, at + gap + len);
@@ -317,8 +311,7 @@ read_general(CvgReader *r, CvgDoc *doc, CvgDocWrite *w)
 	uint64		n;
 	uint32		live;
 
-	if (code == 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, code == 0, CVG_E_NOT_CANONICAL);
 	for (n = code >> 1; n > 0 && cvg_reader_ok(r); n--)
 		read_hunk(r, doc, w);
 	if ((code & 1) && cvg_reader_ok(r))
@@ -329,11 +322,9 @@ read_general(CvgReader *r, CvgDoc *doc, CvgDocWrite *w)
 	if (live > 0)
 	{
 		w->text = cvg_get_slice(r, CVG_CRDT_MAX_BYTES);
-		if (cvg_reader_ok(r) && cvg_utf8_count(w->text) != live)
-			cvg_reader_fail(r, CVG_E_MALFORMED);
+		cvg_reader_fail_if(r, cvg_reader_ok(r) && cvg_utf8_count(w->text) != live, CVG_E_MALFORMED);
 	}
-	if (is_typed(doc, doc->nwrites - 1))
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, is_typed(doc, doc->nwrites - 1), CVG_E_NOT_CANONICAL);
 }
 
 /* Number the ids that a write or the parent of a hunk names; the others get -1.  Returns their count. */
@@ -374,10 +365,8 @@ cvg_doc_read(CvgReader *r, CvgDoc *doc)
 		{
 			uint64		code = cvg_get_varint(r);
 
-			if (code >> 1 == 0)
-				cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-			if (code >> 1 > (uint64) (PG_INT64_MAX - stamp))
-				cvg_reader_fail(r, CVG_E_OVERFLOW);
+			cvg_reader_fail_if(r, code >> 1 == 0, CVG_E_NOT_CANONICAL);
+			cvg_reader_fail_if(r, code >> 1 > (uint64) (PG_INT64_MAX - stamp), CVG_E_OVERFLOW);
 			if (!cvg_reader_ok(r))
 				break;
 			stamp += (CvgStamp) (code >> 1);
@@ -397,10 +386,9 @@ write_general(const CvgDoc *doc, int write, const int *renumber, CvgBuf *out)
 {
 	const CvgDocWrite *w = &doc->writes[write];
 	uint32		at = 0;
-	int			i;
 
 	cvg_put_varint(out, (uint64) w->nhunks * 2 + (w->ndead > 0));
-	for (i = w->hunk; i < w->hunk + w->nhunks; i++)
+	for (int i = w->hunk; i < w->hunk + w->nhunks; i++)
 	{
 		const CvgDocHunk *h = &doc->hunks[i];
 		bool		typed = cvg_doc_hunk_follows(doc, write, h);
@@ -414,7 +402,7 @@ write_general(const CvgDoc *doc, int write, const int *renumber, CvgBuf *out)
 	}
 	if (w->ndead > 0)
 		cvg_put_varint(out, w->ndead);
-	for (i = w->dead; i < w->dead + w->ndead; i++)
+	for (int i = w->dead; i < w->dead + w->ndead; i++)
 	{
 		cvg_put_varint(out, doc->dead[i].from - at);
 		cvg_put_varint(out, doc->dead[i].to - doc->dead[i].from);

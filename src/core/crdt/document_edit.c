@@ -38,12 +38,11 @@ cvg_document_authors(CvgSlice document, int *n, CvgBuf *text)
 	CvgDoc		doc;
 	CvgDocOrder o;
 	int			max = 0;
-	int			i;
 
 	*n = 0;
 	read_document(document, &doc);
 	cvg_doc_order(&o, &doc);
-	for (i = 0; i < o.nspans; i++)
+	for (int i = 0; i < o.nspans; i++)
 	{
 		const CvgDocSpan *s = &o.spans[i];
 		const CvgDocWrite *w = &doc.writes[s->write];
@@ -184,11 +183,9 @@ static CvgStatus
 document_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgStatus	status;
-	CvgBuf		is;
-	CvgBuf		wanted;
+	CvgBuf		is = cvg_new_buf();
+	CvgBuf		wanted = cvg_new_buf();
 
-	cvg_buf_init(&is);
-	cvg_buf_init(&wanted);
 	cvg_document_text(old, &is);
 	cvg_document_text(new, &wanted);
 	if (cvg_slice_eq(cvg_buf_slice(&is), cvg_buf_slice(&wanted)))
@@ -235,9 +232,8 @@ document_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, C
 static void
 document_print_json(CvgSlice value, CvgBuf *out)
 {
-	CvgBuf		text;
+	CvgBuf		text = cvg_new_buf();
 
-	cvg_buf_init(&text);
 	cvg_document_text(value, &text);
 	cvg_json_print_string(out, cvg_buf_slice(&text));
 	cvg_buf_free(&text);
@@ -247,10 +243,9 @@ static CvgStatus
 document_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots, CvgBuf *out)
 {
 	CvgScanner	s;
-	CvgBuf		text;
+	CvgBuf		text = cvg_new_buf();
 	CvgStatus	status;
 
-	cvg_buf_init(&text);
 	cvg_scan_init(&s, json);
 	cvg_json_scan_string(&s, &text);
 	status = cvg_scan_ok(&s) ? cvg_document_new(cvg_buf_slice(&text), dots, out) : s.status;

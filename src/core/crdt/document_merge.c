@@ -84,11 +84,10 @@ put_write(CvgDoc *out, Side a, Side b)
 static void
 larger_text(CvgBuf *a, const CvgBuf *b)
 {
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 	const uint8 *p = a->data;
 	const uint8 *q = b->data;
 
-	cvg_buf_init(&out);
 	while (p < a->data + a->len && q < b->data + b->len)
 	{
 		int			m = cvg_utf8_len(*p);

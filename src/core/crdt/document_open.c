@@ -33,14 +33,13 @@ cvg_doc_open(CvgOpenDoc *o, CvgSlice document, CvgDocVersion *v)
 {
 	CvgReader	r = cvg_crdt_body(document);
 	CvgDocPiece all;
-	int			i;
 
 	memset(o, 0, sizeof(*o));
 	memset(v, 0, sizeof(*v));
 	o->document = document;
 	cvg_doc_read(&r, &o->base);
 	cvg_doc_order(&o->order, &o->base);
-	for (i = 0; i < o->base.nwrites; i++)
+	for (int i = 0; i < o->base.nwrites; i++)
 		v->latest = Max(v->latest, o->base.writes[i].stamp);
 	v->most_bytes = document.len;
 	if (o->order.nspans == 0)
@@ -52,11 +51,9 @@ cvg_doc_open(CvgOpenDoc *o, CvgSlice document, CvgDocVersion *v)
 void
 cvg_doc_close(CvgOpenDoc *o)
 {
-	int			i;
-
-	for (i = 0; i < o->ninsertions; i++)
+	for (int i = 0; i < o->ninsertions; i++)
 		cvg_buf_free(&o->insertions[i].text);
-	for (i = 0; i < o->nblocks; i++)
+	for (int i = 0; i < o->nblocks; i++)
 		pfree(o->blocks[i]);
 	if (o->insertions != NULL)
 		pfree(o->insertions);
@@ -204,11 +201,9 @@ replica_number(CvgOpenDoc *o, CvgSlice id)
 static CvgDocumentPen *
 pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 {
-	int			i;
-
 	if (writer->pens == NULL || !cvg_slice_eq(o->base.ids[last.replica], writer->dot.replica))
 		return NULL;
-	for (i = 0; i < CVG_DOCUMENT_PENS; i++)
+	for (int i = 0; i < CVG_DOCUMENT_PENS; i++)
 	{
 		CvgDocumentPen *pen = &writer->pens->pens[i];
 
@@ -436,7 +431,7 @@ cut_equal_ends(CvgSlice *a, CvgSlice *b)
 static int
 find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **script)
 {
-	CvgBuf		plain;
+	CvgBuf		plain = cvg_new_buf();
 	CvgSlice	was;
 	uint32	   *old;
 	uint32	   *new;
@@ -444,9 +439,7 @@ find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **
 	int			nold;
 	int			nnew;
 	int			n;
-	int			i;
 
-	cvg_buf_init(&plain);
 	cvg_doc_read_text(o, v, &plain);
 	was = cvg_buf_slice(&plain);
 	start = cut_equal_ends(&was, &text);
@@ -457,7 +450,7 @@ find_difference(CvgOpenDoc *o, const CvgDocVersion *v, CvgSlice text, CvgDiff **
 	old = code_points(was, nnew > 0 ? nold : 0);
 	new = code_points(text, nold > 0 ? nnew : 0);
 	n = cvg_diff(old, nold, new, nnew, script);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		(*script)[i].a += start;
 		(*script)[i].b += start;
@@ -479,9 +472,8 @@ apply_difference(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, CvgSlice text,
 	const uint8 *p = text.data;
 	int			at = 0;			/* where p is */
 	int64		shift = 0;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		const CvgDiff *d = &script[i];
 
@@ -507,14 +499,13 @@ cvg_doc_edit(CvgOpenDoc *o, CvgDocVersion *v, CvgDot dot, CvgDocumentPens *pens,
 	bool		inserts = false;
 	CvgDiff    *script;
 	int			n;
-	int			i;
 
 	if (cvg_utf8_count(text) < 0)
 		return CVG_E_SYNTAX;
 	if (text.len > CVG_CRDT_MAX_BYTES)
 		return CVG_E_LIMIT;
 	n = find_difference(o, v, text, &script);
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 		inserts |= script[i].blen > 0;
 	if (inserts)
 		status = check_writer(v, dot);

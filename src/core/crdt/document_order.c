@@ -105,10 +105,9 @@ find_parents(CvgDocOrder *o, int *at_start)
 {
 	const CvgDoc *doc = o->doc;
 	int		   *parents = palloc_extended(sizeof(int) * ((size_t) doc->nhunks + 1), MCXT_ALLOC_HUGE);
-	int			h;
 
 	*at_start = 0;
-	for (h = 0; h < doc->nhunks; h++)
+	for (int h = 0; h < doc->nhunks; h++)
 	{
 		int			write = o->nodes[h].write;
 		int			before = doc->writes[write].hunk - 1;
@@ -137,18 +136,16 @@ make_children(CvgDocOrder *o)
 {
 	int			start;
 	int		   *parents = find_parents(o, &start);
-	int			h;
-	int			i;
 	int			n = start;
 
-	for (h = 0; h < o->doc->nhunks; h++)
+	for (int h = 0; h < o->doc->nhunks; h++)
 	{
 		n += o->nodes[h].child;
 		o->nodes[h].child = n;
 	}
 	o->nchildren = n;
 	o->children = palloc_extended(sizeof(CvgDocChild) * ((size_t) n + 1), MCXT_ALLOC_HUGE);
-	for (h = o->doc->nhunks - 1; h >= 0; h--)
+	for (int h = o->doc->nhunks - 1; h >= 0; h--)
 	{
 		const CvgDocHunk *hunk = &o->doc->hunks[h];
 		const CvgDocWrite *w = &o->doc->writes[o->nodes[h].write];
@@ -158,7 +155,7 @@ make_children(CvgDocOrder *o)
 			{w->stamp, w->replica, o->nodes[h].start, parents[h], hunk->offset, hunk->place != CVG_DOC_BEFORE, h};
 	}
 	pfree(parents);
-	for (i = 0; i < o->nchildren; i += n)
+	for (int i = 0; i < o->nchildren; i += n)
 	{
 		for (n = 1; i + n < o->nchildren && o->children[i + n].hunk == o->children[i].hunk;)
 			n++;
@@ -312,10 +309,9 @@ void
 cvg_doc_plain(const CvgDoc *doc, CvgBuf *out)
 {
 	CvgDocOrder o;
-	int			i;
 
 	cvg_doc_order(&o, doc);
-	for (i = 0; i < o.nspans; i++)
+	for (int i = 0; i < o.nspans; i++)
 		cvg_put_bytes(out, o.spans[i].text, o.spans[i].nbytes);
 	cvg_doc_order_free(&o);
 }

@@ -183,7 +183,6 @@ put_write(Save *save, const Change *c, const Change *end)
 static void
 make_delta(Save *save, const CvgDocPiece *pieces)
 {
-	int			i;
 	int			end;
 
 	cvg_doc_init(&save->delta);
@@ -191,7 +190,7 @@ make_delta(Save *save, const CvgDocPiece *pieces)
 	collect_changes(save, pieces);
 	if (save->nchanges > 1)
 		qsort(save->changes, save->nchanges, sizeof(Change), change_cmp);
-	for (i = 0; i < save->nchanges; i = end)
+	for (int i = 0; i < save->nchanges; i = end)
 	{
 		const Change *c = &save->changes[i];
 

@@ -85,7 +85,6 @@ cvg_doc_print(CvgReader r, CvgBuf *out)
 {
 	CvgDoc		doc;
 	CvgBuf		plain;
-	int			i;
 
 	cvg_doc_read(&r, &doc);
 	cvg_buf_init(&plain);
@@ -94,7 +93,7 @@ cvg_doc_print(CvgReader r, CvgBuf *out)
 	print_quoted(out, cvg_buf_slice(&plain));
 	cvg_buf_free(&plain);
 	cvg_print_string(out, " {");
-	for (i = 0; i < doc.nwrites; i++)
+	for (int i = 0; i < doc.nwrites; i++)
 	{
 		const CvgDocWrite *w = &doc.writes[i];
 

@@ -33,8 +33,7 @@ next_of_replica(Ranges *it, CvgDotRange *range)
 	if (code & 1)
 	{
 		more = cvg_get_stamp(r);
-		if (more == 0)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(r, more == 0, CVG_E_NOT_CANONICAL);
 	}
 	range->id = it->id;
 	range->hi = 0;

@@ -310,8 +310,7 @@ extremum_check(CvgReader *r)
 		return;
 	if (e.kind == CVG_EXTREMUM_TIME)
 	{
-		if (!time_valid(e.time))
-			cvg_reader_fail(r, CVG_E_OVERFLOW);
+		cvg_reader_fail_if(r, !time_valid(e.time), CVG_E_OVERFLOW);
 		return;
 	}
 	if (e.kind != CVG_EXTREMUM_NUMBER)
@@ -396,9 +395,8 @@ cvg_extremum_see_number(CvgSlice reg, CvgSlice text, CvgBuf *out)
 {
 	CvgExtremum seen = {CVG_EXTREMUM_NUMBER};
 	CvgStatus	status = CVG_E_SYNTAX;
-	CvgBuf		canonical;
+	CvgBuf		canonical = cvg_new_buf();
 
-	cvg_buf_init(&canonical);
 	if (cvg_decimal_canonical(text, &canonical))
 	{
 		seen.number = cvg_buf_slice(&canonical);
@@ -463,11 +461,10 @@ extremum_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 	static const char *const specials[] = {"NaN", "Infinity", "-Infinity"};
 	CvgExtremum e = {CVG_EXTREMUM_TIME};
 	const char *at = s->p;
-	int			i;
 
 	if (cvg_scan_word(s, "empty"))
 		return;
-	for (i = 0; i < lengthof(specials); i++)
+	for (int i = 0; i < lengthof(specials); i++)
 	{
 		if (cvg_scan_word(s, specials[i]))
 		{

@@ -23,7 +23,7 @@ next_entry(CvgReader *r, CvgSlice *element, bool *present)
 {
 	uint64		code;
 
-	if (!cvg_reader_ok(r) || cvg_reader_at_end(r))
+	if (!cvg_reader_has_more(r))
 		return false;
 	code = cvg_get_varint_max(r, (uint64) CVG_CRDT_MAX_BYTES * 2);
 	*element = cvg_get_bytes(r, (size_t) (code >> 1));

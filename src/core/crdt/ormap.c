@@ -212,8 +212,7 @@ check_value(const CvgCrdtOps *ops, CvgSlice value, int depth)
 	if (ops != &cvg_ormap_ops)
 		return cvg_crdt_validate(ops, value, NULL);
 	cvg_reader_init(&r, value);
-	if (cvg_get_u8(&r) != CVG_CRDT_VERSION || cvg_get_u8(&r) != ops->tag)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_CRDT_VERSION || cvg_get_u8(&r) != ops->tag, CVG_E_MALFORMED);
 	(void) cvg_get_u8(&r);
 	if (cvg_reader_ok(&r))
 		check_map(&r, depth);
@@ -252,8 +251,7 @@ check_map(CvgReader *r, int depth)
 	CvgMapEntry e;
 	CvgMapEntry previous = {{NULL, 0}};
 
-	if (depth > CVG_MAP_MAX_DEPTH)
-		cvg_reader_fail(r, CVG_E_LIMIT);
+	cvg_reader_fail_if(r, depth > CVG_MAP_MAX_DEPTH, CVG_E_LIMIT);
 	cvg_dotset_check(r);
 	if (!cvg_reader_ok(r))
 		return;
@@ -266,8 +264,7 @@ check_map(CvgReader *r, int depth)
 			status = CVG_E_MALFORMED;
 		if (previous.ops != NULL && entry_cmp(&previous, &e) >= 0)
 			status = CVG_E_NOT_CANONICAL;
-		if (status != CVG_OK)
-			cvg_reader_fail(r, status);
+		cvg_reader_fail_if(r, status != CVG_OK, status);
 		previous = e;
 	}
 	pfree(dead.ranges);
@@ -574,14 +571,11 @@ static void
 scan_entry(CvgScanner *s, const CvgCrdtOps *only, CvgBuf *out, int depth)
 {
 	const CvgCrdtOps *ops;
-	CvgBuf		key;
-	CvgBuf		items;
-	CvgBuf		value;
+	CvgBuf		key = cvg_new_buf();
+	CvgBuf		items = cvg_new_buf();
+	CvgBuf		value = cvg_new_buf();
 	int			n = 0;
 
-	cvg_buf_init(&key);
-	cvg_buf_init(&items);
-	cvg_buf_init(&value);
 	cvg_json_scan_string(s, &key);
 	(void) cvg_scan_expect(s, ':');
 	ops = only != NULL ? only : scan_type(s);

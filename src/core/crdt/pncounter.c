@@ -148,10 +148,8 @@ next_update(CvgRecent *it)
 		return false;
 	it->u.kind = (int) (code & WAS_RESET);
 	it->u.amount = cvg_get_signed(&it->r);
-	if (step == 0 || it->u.amount == 0)
-		cvg_reader_fail(&it->r, CVG_E_NOT_CANONICAL);
-	if (pg_add_s64_overflow(it->u.stamp, step, &it->u.stamp))
-		cvg_reader_fail(&it->r, CVG_E_OVERFLOW);
+	cvg_reader_fail_if(&it->r, step == 0 || it->u.amount == 0, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(&it->r, pg_add_s64_overflow(it->u.stamp, step, &it->u.stamp), CVG_E_OVERFLOW);
 	return cvg_reader_ok(&it->r);
 }
 

@@ -23,7 +23,7 @@ cvg_dotted_begin(CvgSlice value)
 bool
 cvg_dotted_next(CvgReader *items, CvgDotted *item)
 {
-	if (!cvg_reader_ok(items) || cvg_reader_at_end(items))
+	if (!cvg_reader_has_more(items))
 		return false;
 	item->dot.replica = cvg_get_replica_id(items);
 	item->dot.stamp = cvg_get_stamp(items);
@@ -263,12 +263,10 @@ static void
 dotted_reset(CvgReader r, CvgBuf *out)
 {
 	CvgReader	items = cvg_causal_items(r);
-	CvgBuf		dots;
-	CvgBuf		small;
+	CvgBuf		dots = cvg_new_buf();
+	CvgBuf		small = cvg_new_buf();
 	CvgDot		dot;
 
-	cvg_buf_init(&dots);
-	cvg_buf_init(&small);
 	while (next_dot(&items, &dot))
 		cvg_put_bytes(&dots, &dot, sizeof(dot));
 	cvg_dotset_of((CvgDot *) dots.data, (int) (dots.len / sizeof(CvgDot)), &small);
@@ -296,10 +294,9 @@ dotted_print(CvgReader r, CvgBuf *out)
 static void
 dotted_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	CvgBuf		items;
+	CvgBuf		items = cvg_new_buf();
 	CvgDotted	item;
 
-	cvg_buf_init(&items);
 	cvg_scan_each(s, '[', ']')
 	{
 		item.dot = cvg_scan_dot(s);

@@ -104,9 +104,8 @@ bool
 cvg_set_needs_dots(CvgSlice set, const CvgSetChange *changes, int n)
 {
 	const CvgSetOps *ops = cvg_crdt_ops_of(set)->set;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		if (changes[i].remove ? ops->remove_has_dot : ops->add_has_dot)
 			return true;
@@ -120,9 +119,8 @@ cvg_set_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
 {
 	const CvgSetOps *ops = cvg_crdt_ops_of(set)->set;
 	size_t		start = out->len;
-	int			i;
 
-	for (i = 0; i < n; i++)
+	for (int i = 0; i < n; i++)
 	{
 		CvgSlice	e = changes[i].element;
 
@@ -192,12 +190,10 @@ cvg_set_check_element(CvgReader *r, CvgSlice bytes, CvgSlice *previous)
 {
 	if (!cvg_reader_ok(r))
 		return false;
-	if (bytes.len > 0 && memchr(bytes.data, '\0', bytes.len) != NULL)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, bytes.len > 0 && memchr(bytes.data, '\0', bytes.len) != NULL, CVG_E_MALFORMED);
 
 	/* the first has no predecessor, and may be the empty text */
-	if (previous->data != NULL && cvg_slice_cmp(*previous, bytes) >= 0)
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, previous->data != NULL && cvg_slice_cmp(*previous, bytes) >= 0, CVG_E_NOT_CANONICAL);
 	*previous = bytes;
 	return cvg_reader_ok(r);
 }
