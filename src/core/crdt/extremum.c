@@ -9,7 +9,7 @@
 
 #include "core/base/json.h"
 
-/* What a timestamptz can be: 4714-11-24 BC up to, but not with, 294277. */
+/* What a timestamptz can be: 4714-11-24 BC up to, but not including, 294277. */
 #define TIME_MIN		INT64CONST(-211813488000000000)
 #define TIME_END		INT64CONST(9223371331200000000)
 #define TIME_INFINITY	PG_INT64_MAX
@@ -27,82 +27,56 @@ is_digit(uint8 c)
 	return c >= '0' && c <= '9';
 }
 
-/* ----------------------------------------------------------------
- *		Decimal numbers
- * ----------------------------------------------------------------
- */
+/* --- decimal numbers ----------------------------------------------------- */
 
-/* NaN, Infinity, -Infinity as 2, 1, -1; 0 if it is none of them. */
+/* The values that are not finite, and where they sort among the others, which have rank 0. */
+static const struct
+{
+	const char *name;
+	int			rank;
+}			specials[] = {{"NaN", 2}, {"Infinity", 1}, {"-Infinity", -1}};
+
 static int
 special_number(CvgSlice text)
 {
-	if (cvg_slice_eq(text, cvg_slice_cstring("NaN")))
-		return 2;
-	if (cvg_slice_eq(text, cvg_slice_cstring("Infinity")))
-		return 1;
-	if (cvg_slice_eq(text, cvg_slice_cstring("-Infinity")))
-		return -1;
+	for (int i = 0; i < lengthof(specials); i++)
+	{
+		if (cvg_slice_eq(text, cvg_slice_cstring(specials[i].name)))
+			return specials[i].rank;
+	}
 	return 0;
+}
+
+static const uint8 *
+skip_digits(const uint8 *p, const uint8 *end)
+{
+	while (p < end && is_digit(*p))
+		p++;
+	return p;
 }
 
 bool
 cvg_decimal_canonical(CvgSlice text, CvgBuf *out)
 {
-	const uint8 *p = text.data;
-	const uint8 *end = p + text.len;
-	const uint8 *whole;
-	const uint8 *point;
-	bool		negative;
+	const uint8 *end = text.data + text.len;
+	const uint8 *whole = text.data + (text.len > 0 && (text.data[0] == '-' || text.data[0] == '+'));
+	const uint8 *point = skip_digits(whole, end);
 
 	if (special_number(text) != 0)
 	{
 		cvg_print_slice(out, text);
 		return true;
 	}
-	negative = p < end && *p == '-';
-	if (p < end && (*p == '-' || *p == '+'))
-		p++;
-	whole = p;
-	while (p < end && is_digit(*p))
-		p++;
-	point = p;
-	if (point == whole)
+	if (point == whole || (point < end && (*point != '.' || point + 1 == end || skip_digits(point + 1, end) != end)))
 		return false;
-	if (p < end && *p == '.')
-	{
-		p++;
-		while (p < end && is_digit(*p))
-			p++;
-		if (p == point + 1)
-			return false;
-	}
-	if (p != end)
-		return false;
-
 	while (whole < point - 1 && *whole == '0')
 		whole++;
-	if (end > point)
-	{
-		while (end[-1] == '0')
-			end--;
-		if (end[-1] == '.')
-			end--;
-	}
-	if (negative && !(end == whole + 1 && *whole == '0'))
+	while (end > point && (end[-1] == '0' || end[-1] == '.'))
+		end--;
+	if (text.data[0] == '-' && !(end == whole + 1 && *whole == '0'))
 		cvg_put_u8(out, '-');
 	cvg_put_bytes(out, whole, end - whole);
 	return true;
-}
-
-/* Digits before the point. */
-static size_t
-whole_digits(CvgSlice abs)
-{
-	size_t		n = 0;
-
-	while (n < abs.len && abs.data[n] != '.')
-		n++;
-	return n;
 }
 
 /* Order of two canonical numbers. */
@@ -111,33 +85,22 @@ decimal_cmp(CvgSlice a, CvgSlice b)
 {
 	int			sa = special_number(a);
 	int			sb = special_number(b);
-	bool		minus;
-	size_t		wa;
-	size_t		wb;
+	bool		minus = a.data[0] == '-';
 	int			c;
 
 	if (sa != 0 || sb != 0)
-		return sa < sb ? -1 : (sa > sb ? 1 : 0);
-	minus = a.data[0] == '-';
+		return CVG_SIGN_OF(sa, sb);
 	if (minus != (b.data[0] == '-'))
 		return minus ? -1 : 1;
-	if (minus)
-	{
-		a = cvg_slice(a.data + 1, a.len - 1);
-		b = cvg_slice(b.data + 1, b.len - 1);
-	}
-	wa = whole_digits(a);
-	wb = whole_digits(b);
 
-	/* with as many digits before the point, byte order is order */
-	c = wa != wb ? (wa < wb ? -1 : 1) : cvg_slice_cmp(a, b);
+	/* with as many digits before the point, the bytes decide */
+	c = (int) ((skip_digits(a.data + minus, a.data + a.len) - a.data) - (skip_digits(b.data + minus, b.data + b.len) - b.data));
+	if (c == 0)
+		c = cvg_slice_cmp(a, b);
 	return minus ? -c : c;
 }
 
-/* ----------------------------------------------------------------
- *		Times
- * ----------------------------------------------------------------
- */
+/* --- times --------------------------------------------------------------- */
 
 static bool
 time_valid(int64 t)
@@ -217,7 +180,7 @@ expect_char(CvgScanner *s, char c)
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
 }
 
-/* As print_time() writes it; a wrong day or hour is out of range. */
+/* Read what print_time() writes.  An impossible day or hour counts as out of range. */
 static int64
 scan_time(CvgScanner *s)
 {
@@ -244,20 +207,15 @@ scan_time(CvgScanner *s)
 	expect_char(s, 'Z');
 	if (!cvg_scan_ok(s))
 		return 0;
-	if (month < 1 || month > 12 || year > 300000)
-	{
-		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, start);
-		return 0;
-	}
 	t = days_of_date(bc ? -year : year, month, day);
-	if (t < TIME_MIN / USECS_PER_DAY_ - 1 || t > TIME_END / USECS_PER_DAY_ - 1)
+	if (month < 1 || month > 12 || t < TIME_MIN / USECS_PER_DAY_ - 1 || t > TIME_END / USECS_PER_DAY_ - 1)
 	{
 		(void) cvg_scan_fail(s, CVG_E_OVERFLOW, start);
 		return 0;
 	}
 	t = t * USECS_PER_DAY_ + ((hour * 60 + min) * 60 + sec) * USECS_PER_SEC_ + usecs;
 
-	/* the 30th of February, second 60 and -0000 come out otherwise */
+	/* the 30th of February, second 60 and -0000 would be printed differently */
 	cvg_buf_init(&again);
 	print_time(&again, t);
 	if (!time_valid(t) || again.len < 19 || (size_t) (s->p - start) < 19 ||
@@ -267,10 +225,7 @@ scan_time(CvgScanner *s)
 	return t;
 }
 
-/* ----------------------------------------------------------------
- *		Registers
- * ----------------------------------------------------------------
- */
+/* --- registers ----------------------------------------------------------- */
 
 static CvgExtremum
 read_body(CvgReader *r)
@@ -304,49 +259,30 @@ extremum_check(CvgReader *r)
 {
 	bool		empty = cvg_reader_at_end(r);
 	CvgExtremum e = read_body(r);
-	CvgBuf		canonical;
+	CvgBuf		canonical = cvg_new_buf();
 
-	if (empty || !cvg_reader_ok(r))
-		return;
 	if (e.kind == CVG_EXTREMUM_TIME)
-	{
 		cvg_reader_fail_if(r, !time_valid(e.time), CVG_E_OVERFLOW);
-		return;
-	}
-	if (e.kind != CVG_EXTREMUM_NUMBER)
-	{
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-		return;
-	}
-	cvg_buf_init(&canonical);
-	if (!cvg_decimal_canonical(e.number, &canonical))
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	else if (!cvg_slice_eq(e.number, cvg_buf_slice(&canonical)))
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	else if (e.kind == CVG_EXTREMUM_NUMBER && cvg_decimal_canonical(e.number, &canonical))
+		cvg_reader_fail_if(r, !cvg_slice_eq(e.number, cvg_buf_slice(&canonical)), CVG_E_NOT_CANONICAL);
+	else
+		cvg_reader_fail_if(r, !empty, CVG_E_MALFORMED);
 	cvg_buf_free(&canonical);
 }
 
-/* Order of values; both not empty. */
-static int
-extremum_cmp(CvgExtremum a, CvgExtremum b)
-{
-	if (a.kind != b.kind)
-		return a.kind < b.kind ? -1 : 1;
-	if (a.kind == CVG_EXTREMUM_NUMBER)
-		return decimal_cmp(a.number, b.number);
-	return a.time < b.time ? -1 : (a.time > b.time ? 1 : 0);
-}
-
-/* Is b further than a, upwards or downwards? */
+/* Does b replace a in a register of this type? */
 static bool
-is_further(CvgExtremum a, CvgExtremum b, bool up)
+is_further(CvgCrdtTag tag, CvgExtremum a, CvgExtremum b)
 {
 	int			c;
 
 	if (a.kind == CVG_EXTREMUM_EMPTY || b.kind == CVG_EXTREMUM_EMPTY)
 		return b.kind != CVG_EXTREMUM_EMPTY;
-	c = extremum_cmp(a, b);
-	return up ? c < 0 : c > 0;
+	if (a.kind != b.kind)
+		c = CVG_SIGN_OF(a.kind, b.kind);
+	else
+		c = a.kind == CVG_EXTREMUM_NUMBER ? decimal_cmp(a.number, b.number) : CVG_SIGN_OF(a.time, b.time);
+	return tag == CVG_CRDT_MAXREG ? c < 0 : c > 0;
 }
 
 static void
@@ -355,16 +291,15 @@ extremum_merge(CvgReader ra, CvgReader rb, CvgBuf *out)
 	CvgExtremum a = read_body(&ra);
 	CvgExtremum b = read_body(&rb);
 
-	put_body(out, is_further(a, b, cvg_crdt_tag(&ra) == CVG_CRDT_MAXREG) ? b : a);
+	put_body(out, is_further(cvg_crdt_tag(&ra), a, b) ? b : a);
 }
 
 static void
-extremum_delta(CvgReader ro, CvgReader rn, CvgBuf *out)
+extremum_delta(CvgReader old, CvgReader rn, CvgBuf *out)
 {
-	CvgExtremum old = read_body(&ro);
 	CvgExtremum new = read_body(&rn);
 
-	if (is_further(old, new, cvg_crdt_tag(&ro) == CVG_CRDT_MAXREG))
+	if (is_further(cvg_crdt_tag(&rn), read_body(&old), new))
 		put_body(out, new);
 }
 
@@ -380,28 +315,23 @@ static CvgStatus
 see(CvgSlice reg, CvgExtremum seen, CvgBuf *out)
 {
 	CvgExtremum old = cvg_extremum_get(reg);
-	bool		up = reg.data[1] == CVG_CRDT_MAXREG;
 	size_t		start = out->len;
 
 	if (old.kind != CVG_EXTREMUM_EMPTY && old.kind != seen.kind)
 		return CVG_E_FORBIDDEN;
 	cvg_crdt_put_header_of(reg, out);
-	put_body(out, is_further(old, seen, up) ? seen : old);
+	put_body(out, is_further(reg.data[1], old, seen) ? seen : old);
 	return cvg_crdt_finish(CVG_OK, start, out);
 }
 
 CvgStatus
 cvg_extremum_see_number(CvgSlice reg, CvgSlice text, CvgBuf *out)
 {
-	CvgExtremum seen = {CVG_EXTREMUM_NUMBER};
 	CvgStatus	status = CVG_E_SYNTAX;
 	CvgBuf		canonical = cvg_new_buf();
 
 	if (cvg_decimal_canonical(text, &canonical))
-	{
-		seen.number = cvg_buf_slice(&canonical);
-		status = see(reg, seen, out);
-	}
+		status = see(reg, (CvgExtremum) {CVG_EXTREMUM_NUMBER, cvg_buf_slice(&canonical)}, out);
 	cvg_buf_free(&canonical);
 	return status;
 }
@@ -409,12 +339,7 @@ cvg_extremum_see_number(CvgSlice reg, CvgSlice text, CvgBuf *out)
 CvgStatus
 cvg_extremum_see_time(CvgSlice reg, int64 time, CvgBuf *out)
 {
-	CvgExtremum seen = {CVG_EXTREMUM_TIME};
-
-	if (!time_valid(time))
-		return CVG_E_OVERFLOW;
-	seen.time = time;
-	return see(reg, seen, out);
+	return time_valid(time) ? see(reg, (CvgExtremum) {CVG_EXTREMUM_TIME, .time = time}, out) : CVG_E_OVERFLOW;
 }
 
 static void
@@ -430,50 +355,40 @@ extremum_print(CvgReader r, CvgBuf *out)
 		print_time(out, e.time);
 }
 
-/* The bytes of a number, so far as they may belong to one. */
+/* A special value, or all bytes that could belong to a number. */
 static CvgSlice
 scan_number(CvgScanner *s)
 {
 	const char *start = s->p;
 
-	while (s->p < s->end &&
-		   (is_digit((uint8) *s->p) || strchr("+-.", *s->p) != NULL) && *s->p)
+	for (int i = 0; i < lengthof(specials); i++)
+	{
+		if (cvg_scan_word(s, specials[i].name))
+			return cvg_slice_cstring(specials[i].name);
+	}
+	while (s->p < s->end && *s->p != 0 && strchr("0123456789+-.", *s->p) != NULL)
 		s->p++;
 	return cvg_slice(start, s->p - start);
 }
 
-/* Is this a time?  A number has no minus behind its first digits. */
+/* Is this a time?  A number has no minus after its first digits. */
 static bool
 looks_like_time(const CvgScanner *s)
 {
-	const char *p = s->p;
+	const uint8 *end = (const uint8 *) s->end;
+	const uint8 *p = skip_digits((const uint8 *) s->p + (s->p < s->end && *s->p == '-'), end);
 
-	if (p < s->end && *p == '-')
-		p++;
-	while (p < s->end && is_digit((uint8) *p))
-		p++;
-	return p < s->end && *p == '-';
+	return p < end && *p == '-';
 }
 
 static void
 extremum_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
-	static const char *const specials[] = {"NaN", "Infinity", "-Infinity"};
 	CvgExtremum e = {CVG_EXTREMUM_TIME};
 	const char *at = s->p;
 
 	if (cvg_scan_word(s, "empty"))
 		return;
-	for (int i = 0; i < lengthof(specials); i++)
-	{
-		if (cvg_scan_word(s, specials[i]))
-		{
-			e.kind = CVG_EXTREMUM_NUMBER;
-			e.number = cvg_slice_cstring(specials[i]);
-			put_body(out, e);
-			return;
-		}
-	}
 	if (cvg_scan_word(s, "infinity"))
 		e.time = TIME_INFINITY;
 	else if (cvg_scan_word(s, "-infinity"))
@@ -513,22 +428,18 @@ static CvgStatus
 extremum_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots,
 				   CvgBuf *out)
 {
+	CvgBuf		text = cvg_new_buf();
 	CvgScanner	s;
-	CvgBuf		text;
-	CvgStatus	status;
+	bool		ok;
 
+	cvg_scan_init(&s, json);
 	if (cvg_json_kind(json) == CVG_JSON_NUMBER)
-		status = cvg_crdt_parse(ops, json, out, NULL);
+		cvg_print_slice(&text, json);
 	else
-	{
-		cvg_buf_init(&text);
-		cvg_scan_init(&s, json);
 		cvg_json_scan_string(&s, &text);
-		status = !cvg_scan_ok(&s) ? s.status :
-			cvg_crdt_parse(ops, cvg_buf_slice(&text), out, NULL);
-		cvg_buf_free(&text);
-	}
-	return status == CVG_OK ? status : CVG_E_MALFORMED;
+	ok = cvg_scan_ok(&s) && cvg_crdt_parse(ops, cvg_buf_slice(&text), out, NULL) == CVG_OK;
+	cvg_buf_free(&text);
+	return ok ? CVG_OK : CVG_E_MALFORMED;
 }
 
 #define EXTREMUM_OPS \

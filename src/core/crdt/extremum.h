@@ -5,8 +5,8 @@
  *
  * A value is a number or a time.  Both orders are the server's: a number is
  * a numeric (-Infinity < ... < Infinity < NaN), compared exactly; a time is
- * a timestamptz.  An update with the other kind is refused; where a merge
- * meets both all the same, any time counts as larger than any number.
+ * a timestamptz.  An update with the other kind is refused; if a merge
+ * meets both anyway, any time counts as larger than any number.
  *
  * Numbers are compared as decimal texts, which core can do without the
  * server.  Zeros at the end of a fraction are not kept: 1.50 and 1.5 are
@@ -48,13 +48,13 @@ extern CvgExtremum cvg_extremum_get(CvgSlice reg);
 
 /*
  * The register after having seen one more number or time.  CVG_E_SYNTAX for
- * a text that is no decimal number, CVG_E_OVERFLOW for no time,
+ * a text that is not a decimal number, CVG_E_OVERFLOW for an invalid time,
  * CVG_E_FORBIDDEN if the register holds the other kind.
  */
 extern CvgStatus cvg_extremum_see_number(CvgSlice reg, CvgSlice text, CvgBuf *out);
 extern CvgStatus cvg_extremum_see_time(CvgSlice reg, int64 time, CvgBuf *out);
 
-/* Append the canonical form of a number; false if it is none. */
+/* Append the canonical form of a number; false if it is not one. */
 extern bool cvg_decimal_canonical(CvgSlice text, CvgBuf *out);
 
 #endif							/* CVG_CORE_CRDT_EXTREMUM_H */
