@@ -9,7 +9,7 @@
 static bool
 contains(CvgReader set, CvgDot dot)
 {
-	CvgDead		dead = cvg_dead_load(set);
+	CvgDead		dead = cvg_dead_load(&set);
 	bool		result = cvg_is_dead(&dead, dot);
 
 	pfree(dead.ranges);
@@ -163,12 +163,10 @@ is_bits(CvgSlice set, Bits b)
 	CvgReader	r = reader(set);
 	CvgDead		loaded;
 	int			i;
-	bool		same = true;
+	bool		same;
 
-	cvg_dotset_check(&r);
-	if (cvg_reader_finish(&r, NULL) != CVG_OK)
-		return false;
-	loaded = cvg_dead_load(reader(set));
+	loaded = cvg_dead_load(&r);
+	same = cvg_reader_finish(&r, NULL) == CVG_OK;
 	for (i = 0; i < 128; i++)
 	{
 		CvgDot		d = {bit_replica(i / 64), 1 + i % 64};
@@ -304,7 +302,7 @@ test_joining(int cases)
 			CHECK(!contains(reader(cvg_buf_slice(&buf)), live[i]));
 		for (i = 0; i < ndead; i++)
 			CHECK(contains(reader(cvg_buf_slice(&buf)), dead[i]));
-		loaded = cvg_dead_load(reader(cvg_buf_slice(&buf)));
+		loaded = cvg_dead_load(&(CvgReader) {buf.data, buf.len});
 		pfree(loaded.ranges);
 		CHECK(loaded.n <= nlive + 2 * CVG_CRDT_RECENT + 2);
 		cvg_buf_free(&buf);

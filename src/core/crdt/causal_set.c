@@ -246,20 +246,16 @@ check_entries(Cursor *c, const CvgDead *dead)
 static void
 causal_check(CvgReader *r)
 {
-	CvgReader	set = *r;
-	CvgDead		dead;
-	Cursor		c = {0};
+	CvgDead		dead = cvg_dead_load(r);
+	bool		empty = !cvg_reader_has_more(r);
+	Cursor		c = {.head = read_head(r, true)};
 
-	cvg_dotset_check(r);
-	if (!cvg_reader_has_more(r))
-		return;
-	c.head = read_head(r, true);
-	cvg_reader_fail_if(r, c.head.n == 0, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, !empty && c.head.n == 0, CVG_E_NOT_CANONICAL);
 	for (int i = 1; i < c.head.n; i++)
 		cvg_reader_fail_if(r, cvg_slice_cmp(c.head.ids[i - 1], c.head.ids[i]) >= 0, CVG_E_NOT_CANONICAL);
 	c.r = *r;
-	dead = cvg_dead_load(set);
-	check_entries(&c, &dead);
+	if (!empty)
+		check_entries(&c, &dead);
 	*r = c.r;
 	pfree(dead.ranges);
 	pfree(c.head.ids);
@@ -401,11 +397,11 @@ finish_writing(Writer *w)
 static void
 combine(CvgReader ra, CvgReader rb, bool delta, CvgBuf *out)
 {
-	Cursor		a = open_cursor(cvg_causal_items(ra));
-	Cursor		b = open_cursor(cvg_causal_items(rb));
+	CvgDead		dead_a = cvg_dead_load(&ra);
+	CvgDead		dead_b = cvg_dead_load(&rb);
+	Cursor		a = open_cursor(ra);
+	Cursor		b = open_cursor(rb);
 	Head		head = {cvg_array_alloc((size_t) a.head.n + b.head.n, sizeof(CvgSlice))};
-	CvgDead		dead_a = cvg_dead_load(ra);
-	CvgDead		dead_b = cvg_dead_load(rb);
 	Writer		w;
 
 	memcpy(head.ids, a.head.ids, a.head.n * sizeof(CvgSlice));

@@ -72,23 +72,6 @@ next_range(Ranges *it, CvgDotRange *range)
 	return false;
 }
 
-/* Beyond what next_range() checks: the order, and that no ranges touch. */
-void
-cvg_dotset_check(CvgReader *r)
-{
-	Ranges		it = {*r};
-	CvgDotRange range;
-	CvgDotRange previous = {{NULL, 0}, 0, 0};
-
-	while (next_range(&it, &range))
-	{
-		if (it.first ? cvg_slice_cmp(previous.id, range.id) >= 0 || range.lo < 1 : range.lo - previous.hi < 2)
-			cvg_reader_fail(&it.reader, CVG_E_NOT_CANONICAL);
-		previous = range;
-	}
-	*r = it.reader;
-}
-
 CvgReader
 cvg_causal_items(CvgReader body)
 {
@@ -221,19 +204,24 @@ cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out)
 	writer_finish(&w);
 }
 
+/* Beyond what next_range() checks: the order, and that no ranges touch. */
 CvgDead
-cvg_dead_load(CvgReader set)
+cvg_dead_load(CvgReader *r)
 {
 	int			max = 0;
 	CvgDead		dead = {cvg_array_reserve(NULL, 0, &max, 0, sizeof(CvgDotRange)), 0, PG_INT64_MAX, 0};
+	Ranges		it = {*r};
 	CvgDotRange range;
 
-	for (Ranges it = {set}; next_range(&it, &range);)
+	for (CvgDotRange previous = {{NULL, 0}}; next_range(&it, &range); previous = range)
 	{
+		if (it.first ? cvg_slice_cmp(previous.id, range.id) >= 0 || range.lo < 1 : range.lo - previous.hi < 2)
+			cvg_reader_fail(&it.reader, CVG_E_NOT_CANONICAL);
 		*CVG_PUSH(dead.ranges, dead.n, max) = range;
 		dead.first = Min(dead.first, range.lo);
 		dead.last = Max(dead.last, range.hi);
 	}
+	*r = it.reader;
 	return dead;
 }
 
@@ -275,10 +263,10 @@ find_live_gaps(const CvgDotRange *ranges, int n, CvgNextDot next_live, void *arg
 	CvgDot		dot;
 	int			i = 0;
 
-	/* few ranges are not joined, whatever lies between them */
+	/* with few ranges nothing is joined, so the gaps do not matter */
 	while (n > CVG_CRDT_RECENT && next_live(arg, &dot))
 	{
-		/* many lie in one gap */
+		/* shortcut: many dots lie in the same gap */
 		if (i > 0 && i < n && gaps[i - 1] && dot.stamp > ranges[i - 1].hi && dot.stamp < ranges[i].lo &&
 			cvg_slice_eq(ranges[i - 1].id, dot.replica) && cvg_slice_eq(ranges[i].id, dot.replica))
 			continue;
@@ -337,7 +325,7 @@ cvg_dotset_add(CvgReader set, CvgReader dying, CvgNextDot next_live, void *arg, 
 	int			end;
 
 	cvg_dotset_union(set, dying, &all);
-	dead = cvg_dead_load(cvg_reader_since(&all, 0));
+	dead = cvg_dead_load(&(CvgReader) {all.data, all.len});
 	gaps = find_live_gaps(dead.ranges, dead.n, next_live, arg);
 	for (int start = 0; start < dead.n; start = end)
 	{

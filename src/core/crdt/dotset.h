@@ -46,9 +46,6 @@ typedef struct CvgDotRange
 	CvgStamp	hi;
 } CvgDotRange;
 
-/* Read a set and check all of it; the reader ends after it. */
-extern void cvg_dotset_check(CvgReader *r);
-
 /* From the start of a value's body to what follows its dotset. */
 extern CvgReader cvg_causal_items(CvgReader body);
 
@@ -58,7 +55,7 @@ extern void cvg_dotset_union(CvgReader a, CvgReader b, CvgBuf *out);
 /* Dots of a that are not in b. */
 extern void cvg_dotset_minus(CvgReader a, CvgReader b, CvgBuf *out);
 
-/* A set of dots, which it sorts. */
+/* Append the set of these dots; sorts the array. */
 extern void cvg_dotset_of(CvgDot *dots, int n, CvgBuf *out);
 
 /*
@@ -79,7 +76,8 @@ typedef struct CvgDead
 	CvgStamp	last;
 } CvgDead;
 
-extern CvgDead cvg_dead_load(CvgReader set);
+/* Read a set and check all of it; the reader ends after it. */
+extern CvgDead cvg_dead_load(CvgReader *r);
 extern bool cvg_dead_search(const CvgDead *dead, CvgDot dot);
 
 static inline bool

@@ -246,16 +246,12 @@ static void
 check_map(CvgReader *r, int depth)
 {
 	const CvgCrdtOps *only = only_type(cvg_crdt_tag(r));
-	CvgReader	set = *r;
 	CvgDead		dead;
 	CvgMapEntry e;
 	CvgMapEntry previous = {{NULL, 0}};
 
 	cvg_reader_fail_if(r, depth > CVG_MAP_MAX_DEPTH, CVG_E_LIMIT);
-	cvg_dotset_check(r);
-	if (!cvg_reader_ok(r))
-		return;
-	dead = cvg_dead_load(set);
+	dead = cvg_dead_load(r);
 	while (cvg_map_next(r, &e))
 	{
 		CvgStatus	status = check_entry(&e, &dead, depth + 1);
@@ -305,6 +301,14 @@ typedef struct Side
 } Side;
 
 static bool
+begin_side(Side *s, CvgReader body)
+{
+	s->dead = cvg_dead_load(&body);
+	s->r = body;
+	return cvg_map_next(&s->r, &s->e);
+}
+
+static bool
 has_dead_dot(const CvgMapEntry *e, const CvgDead *dead)
 {
 	CvgDotted	item;
@@ -344,10 +348,10 @@ merge_entry(const Side *a, const Side *b, bool both, CvgBuf *out)
 static void
 map_merge(CvgReader ra, CvgReader rb, CvgBuf *out)
 {
-	Side		a = {cvg_causal_items(ra), cvg_dead_load(ra)};
-	Side		b = {cvg_causal_items(rb), cvg_dead_load(rb)};
-	bool		has_a = cvg_map_next(&a.r, &a.e);
-	bool		has_b = cvg_map_next(&b.r, &b.e);
+	Side		a;
+	Side		b;
+	bool		has_a = begin_side(&a, ra);
+	bool		has_b = begin_side(&b, rb);
 
 	cvg_dotset_union(ra, rb, out);
 	while (has_a || has_b)
@@ -413,7 +417,7 @@ map_trim(CvgSlice *a, CvgSlice *b, CvgBuf *small)
 	return cvg_causal_trim(a, b, NULL, skip_entry, small);
 }
 
-/* Not in Max(), which evaluates its arguments twice, at every level of nesting. */
+/* Max() alone would evaluate the value twice, at every level of nesting. */
 static inline void
 see_latest(CvgStamp *latest, CvgSlice value)
 {

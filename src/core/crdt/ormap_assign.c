@@ -82,7 +82,6 @@ assign_article(const CvgMapKey *key, const CvgMapEntry *new, CvgDotSupply *dots,
 {
 	int64		quantity = cvg_cart_entry_quantity(new);
 	int64		n = quantity - cvg_cart_entry_quantity(&key->visible);
-	CvgBuf		value = cvg_new_buf();
 	CvgStatus	status = CVG_OK;
 
 	if (n == 0)
@@ -92,11 +91,12 @@ assign_article(const CvgMapKey *key, const CvgMapEntry *new, CvgDotSupply *dots,
 	else
 	{
 		CvgDot		dot = cvg_next_dot(dots);
+		CvgBuf		value = cvg_new_buf();
 
 		status = cvg_cart_count(key->visible.ops != NULL ? key->visible.value : cvg_pncounter_ops.bottom, dot, &n, &value);
 		cvg_map_write_key(w, key, &cvg_pncounter_ops, dot, cvg_buf_slice(&value), false);
+		cvg_buf_free(&value);
 	}
-	cvg_buf_free(&value);
 	return status;
 }
 

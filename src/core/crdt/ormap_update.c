@@ -105,7 +105,7 @@ cvg_map_writer_finish(CvgMapWriter *w, CvgStatus status, CvgReader old, CvgBuf *
 	CvgDot		dot;
 
 	cvg_dotset_of((CvgDot *) w->dead.data, ndead, &dying);
-	live.dying = cvg_dead_load(cvg_reader_since(&dying, 0));
+	live.dying = cvg_dead_load(&(CvgReader) {dying.data, dying.len});
 	cvg_dotset_add(old, cvg_reader_since(&dying, 0), next_live, &live, out);
 	while ((ndead > 0 || w->stamp != 0) && next_live(&live, &dot))
 		 /* look at the rest */ ;

@@ -204,11 +204,11 @@ payload_valid(CvgCrdtTag tag, CvgSlice payload)
 static void
 dotted_check(CvgReader *r)
 {
-	CvgDead		dead = cvg_dead_load(*r);
+	CvgDead		dead = cvg_dead_load(r);
 	CvgDot		previous = CVG_NO_DOT;
 	CvgDotted	item;
 
-	for (cvg_dotset_check(r); cvg_dotted_next(r, &item); previous = item.dot)
+	for (; cvg_dotted_next(r, &item); previous = item.dot)
 	{
 		if (item.dot.stamp == 0 || cvg_dot_id_cmp(previous, item.dot) >= 0 || cvg_is_dead(&dead, item.dot))
 			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
@@ -220,11 +220,13 @@ dotted_check(CvgReader *r)
 static void
 dotted_merge(CvgReader a, CvgReader b, CvgBuf *out)
 {
-	CvgDead		dead_a = cvg_dead_load(a);
-	CvgDead		dead_b = cvg_dead_load(b);
+	CvgDead		dead_a;
+	CvgDead		dead_b;
 
 	cvg_dotset_union(a, b, out);
-	(void) cvg_dots_merge(CVG_PAYLOAD_OPAQUE, cvg_causal_items(a), cvg_causal_items(b), &dead_a, &dead_b, out);
+	dead_a = cvg_dead_load(&a);
+	dead_b = cvg_dead_load(&b);
+	(void) cvg_dots_merge(CVG_PAYLOAD_OPAQUE, a, b, &dead_a, &dead_b, out);
 	pfree(dead_a.ranges);
 	pfree(dead_b.ranges);
 }
