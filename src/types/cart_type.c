@@ -12,7 +12,7 @@
 
 CVG_CRDT_TYPE(cart);
 
-/* Put some of an article in, or take them out.  None is no update. */
+/* Add or remove some of an article.  A quantity of 0 is not an update. */
 static Datum
 change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice, int64, CvgDot, CvgBuf *))
 {

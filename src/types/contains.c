@@ -156,7 +156,7 @@ gin_keys(FunctionCallInfo fcinfo, CvgSetIter it)
 	PG_RETURN_POINTER(keys);
 }
 
-/* The keys of a query for all of some texts, or any.  Every value has all of none. */
+/* The keys of a query for all of some texts, or any.  Every value contains the empty set. */
 static Datum
 gin_query(FunctionCallInfo fcinfo, CvgSetIter it, bool all)
 {

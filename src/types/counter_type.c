@@ -20,7 +20,7 @@ CVG_CRDT_TYPE(gcounter);
 CVG_CRDT_TYPE(pncounter);
 CVG_CRDT_TYPE(bcounter);
 
-/* "london 3, paris 4": who holds rights, as far as one line can say. */
+/* "london 3, paris 4": who holds rights, cut short if they are many. */
 static char *
 describe_holders(CvgSlice counter)
 {
@@ -149,7 +149,7 @@ CVG_FUNCTION(counter_contributions)
 
 /* --- bounds and rights --------------------------------------------------- */
 
-/* The result is not plain, since it has more to it than a number: its bound. */
+/* The result is not plain, since a number could not carry its bound. */
 CVG_FUNCTION(bcounter_new)
 {
 	CvgBuf		buf = cvg_new_varlena();

@@ -72,7 +72,7 @@ extern bool cvg_document_is_edited(Datum value, CvgSlice document);
 /* Raise an error unless documents can be used in this database. */
 extern void cvg_require_utf8(void);
 
-/* Between jsonb and its text, and what a value reads as. */
+/* Convert jsonb to its text and back, and a value to the jsonb that it reads as. */
 extern CvgSlice cvg_jsonb_text(Jsonb *json);
 extern Datum cvg_text_jsonb(CvgSlice json);
 extern Datum cvg_value_jsonb(CvgSlice value);

@@ -39,7 +39,7 @@ cvg_check_map_key(CvgSlice key)
 				 errdetail("A key of a map has at most %d bytes.", CVG_MAP_MAX_KEY)));
 }
 
-/* update: keys are to be written, and so must not be too long or too many. */
+/* For an update, the keys must be neither too long nor too many. */
 static Path
 get_path(ArrayType *array, bool update)
 {

@@ -93,8 +93,8 @@ CVG_PREDICATE(crdt_value_eq, equal_args(fcinfo));
 CVG_PREDICATE(crdt_value_ne, !equal_args(fcinfo));
 
 /*
- * Is an argument sure to be a state that is compared as such?  What is stored in
- * a table is, and a constant that is not plain.
+ * Is an argument certain to be compared as a state?  That holds for a table's
+ * column, and for a constant that is not plain.
  */
 static bool
 is_state(PlannerInfo *root, Node *arg)

@@ -122,7 +122,7 @@ CVG_FUNCTION(row_state_writer)
 	return cvg_varlena_copy(dot.replica);
 }
 
-/* A stamp is a timestamptz, but its range is larger. */
+/* A stamp is a timestamptz, but has a larger range. */
 CVG_FUNCTION(row_state_changed_at)
 {
 	CvgDot		dot = cvg_rowstate_last_dot(PG_GETARG_CVG_SLICE(0));

@@ -137,7 +137,7 @@ typedef struct CvgCrdtOps
 	/* Least upper bound.  Total: never fails. */
 	void		(*merge) (CvgReader a, CvgReader b, CvgBuf *out);
 
-	/* Something small d with merge(old, d) = merge(old, new). */
+	/* A small value d with merge(old, d) = merge(old, new). */
 	void		(*delta) (CvgReader old, CvgReader new, CvgBuf *out);
 
 	/* Largest stamp in the value, 0 if none; NULL for a type without dots. */
@@ -190,7 +190,7 @@ typedef struct CvgCrdtOps
 	const struct CvgCounterOps *counter;
 } CvgCrdtOps;
 
-/* The first fields of a CvgCrdtOps.  The body of a bottom is no or one zero byte. */
+/* The first fields of a CvgCrdtOps.  The body of a bottom is empty, or one zero byte. */
 #define CVG_CRDT_NAMED(type_tag, type_name, zeros) \
 	.tag = type_tag, \
 	.name = type_name, \
@@ -202,19 +202,19 @@ extern const CvgCrdtOps cvg_lwwreg_ops, cvg_mvreg_ops, cvg_ewflag_ops, cvg_dwfla
 extern const CvgCrdtOps cvg_gset_ops, cvg_twopset_ops, cvg_orset_ops, cvg_rwset_ops;
 extern const CvgCrdtOps cvg_ormap_ops, cvg_cart_ops, cvg_document_ops;
 
-/* By tag; NULL if no type has it. */
+/* Look up a type by its tag; NULL if there is none. */
 extern const CvgCrdtOps *cvg_crdt_ops(uint8 tag);
 
 /* The type of a valid value. */
 #define cvg_crdt_ops_of(value)	cvg_crdt_ops((value).data[1])
 
-/* By type name; NULL if there is none. */
+/* Look up a type by its name; NULL if there is none. */
 extern const CvgCrdtOps *cvg_crdt_ops_by_name(CvgSlice name);
 
 /*
- * Whole values.  ops may be NULL in cvg_crdt_validate: any type.  All others
- * expect valid values, a and b of one type.  Each appends a value to out;
- * the only failure is CVG_E_LIMIT, and then nothing is appended.
+ * Operations on whole values.  cvg_crdt_validate() accepts any type if ops is
+ * NULL.  The others expect valid values of one type.  Those that append to out
+ * can only fail with CVG_E_LIMIT, and then append nothing.
  */
 extern CvgStatus cvg_crdt_validate(const CvgCrdtOps *ops, CvgSlice value,
 								   CvgError *err);
@@ -252,7 +252,7 @@ cvg_crdt_set_plain(CvgBuf *out, size_t start)
 	out->data[start + 2] = CVG_CRDT_PLAIN;
 }
 
-/* A plain form, as CvgCrdtOps.parse_plain has it; the value is flagged. */
+/* Parse a plain form (CvgCrdtOps.parse_plain), and flag the value. */
 extern CvgStatus cvg_crdt_parse_plain(const CvgCrdtOps *ops, CvgSlice text,
 									  CvgDotSupply *dots, CvgBuf *out,
 									  CvgError *err);
@@ -267,7 +267,7 @@ extern void cvg_crdt_print_plain(CvgSlice value, CvgBuf *out);
 
 /*
  * Append a new value that reads as a JSON text; in a map, objects become maps
- * and all else registers.  CVG_E_MALFORMED if no value of the type reads so;
+ * and all else registers.  CVG_E_MALFORMED if the type cannot hold that;
  * also CVG_E_SYNTAX, CVG_E_DUPLICATE, CVG_E_OVERFLOW, CVG_E_LIMIT.
  */
 extern CvgStatus cvg_crdt_from_json(const CvgCrdtOps *ops, CvgSlice json,
@@ -283,18 +283,18 @@ extern void cvg_crdt_put_unflagged(CvgSlice value, CvgBuf *out);
 /* Append the result of an update that has nothing to do; returns CVG_OK. */
 extern CvgStatus cvg_crdt_put_unchanged(CvgSlice value, CvgBuf *out);
 
-/* Equality of states: all but the flags. */
+/* Equality of states, ignoring the flags. */
 extern bool cvg_crdt_eq(CvgSlice a, CvgSlice b);
 
 /* CVG_E_FORBIDDEN if the type has no reset. */
 extern CvgStatus cvg_crdt_reset(CvgSlice value, CvgBuf *out);
 
-/* Text form; parse wants the whole text to be one value. */
+/* Text form; to be parsed, the whole text must be one value. */
 extern void cvg_crdt_print(CvgSlice value, CvgBuf *out);
 extern CvgStatus cvg_crdt_parse(const CvgCrdtOps *ops, CvgSlice text,
 								CvgBuf *out, CvgError *err);
 
-/* One value out of a longer text; failures go into the scanner. */
+/* Parse one value in a longer text; failures go into the scanner. */
 extern void cvg_crdt_scan(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out);
 
 /*

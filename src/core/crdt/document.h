@@ -63,16 +63,16 @@
  *			if not all is deleted: varint bytes of text, text
  *
  * A write without hunks is a deletion of what is not in the value.  The
- * shortest form is the only one.  All replicas named are used.
+ * shortest encoding is the only valid one.  All replicas named are used.
  *
  * Text: document "The text" {replica@stamp place "piece" ..., ...}, in the
  * order of the body: place is start, "after id@stamp:offset" or "before
  * id@stamp:offset"; -3 among the pieces stands for three deleted
- * characters; "deleted 3-5 9" behind them for deletions of what is not
- * there.  Strings have \" \\ \n \r \t.
+ * characters; "deleted 3-5 9" after them for deletions of what is not
+ * in the value.  Strings have \" \\ \n \r \t.
  *
  * The plain form is the text itself.  One that begins like a state, with
- * document "..." {, is none.
+ * document "..." {, is refused.
  *
  * Text is UTF-8; positions count code points.
  *
@@ -93,14 +93,14 @@
  */
 #define CVG_DOCUMENT_PENS			16
 
-/* The whole write travels with each character, and has one time. */
+/* Limits of a pen: each new character resends the whole write, and all have its time. */
 #define CVG_DOCUMENT_TYPED_CHARS	64
 #define CVG_DOCUMENT_TYPED_TIME		INT64CONST(60000000)
 
 typedef struct CvgDocumentPen
 {
 	CvgStamp	stamp;			/* 0: none */
-	uint32		used;			/* offsets given away */
+	uint32		used;			/* offsets used so far */
 	uint8		replica_len;
 	uint8		replica[CVG_MAX_REPLICA_ID];
 } CvgDocumentPen;
@@ -108,7 +108,7 @@ typedef struct CvgDocumentPen
 typedef struct CvgDocumentPens
 {
 	CvgDocumentPen pens[CVG_DOCUMENT_PENS];
-	int			next;			/* to be replaced */
+	int			next;			/* the pen to replace next */
 } CvgDocumentPens;
 
 /* A run of the text whose characters one replica wrote. */
@@ -133,14 +133,14 @@ typedef struct CvgDocumentRun
 extern CvgStatus cvg_document_new(CvgSlice text, CvgDotSupply *dots, CvgBuf *out);
 
 /*
- * Make the text this one, by the fewest insertions and deletions if they are
- * not too many (diff.h), else by replacing all between what is equal at
- * the beginning and at the end.
+ * Change the text to this one, by the fewest insertions and deletions if they
+ * are not too many (diff.h), else by replacing everything between the common
+ * prefix and suffix.
  */
 extern CvgStatus cvg_document_edit(CvgSlice document, CvgDot dot, CvgSlice text,
 								   CvgBuf *out);
 
-/* Reads: append the text; who wrote it (runs: pfree). */
+/* Both append the text.  The second also returns who wrote it, palloc'ed. */
 extern void cvg_document_text(CvgSlice document, CvgBuf *out);
 extern CvgDocumentRun *cvg_document_authors(CvgSlice document, int *n,
 											CvgBuf *text);

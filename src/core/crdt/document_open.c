@@ -12,7 +12,7 @@
 /* An edit adds no more than this to a value, beside its text. */
 #define MOST_BYTES_OF_EDIT	64
 
-/* A character, in a write. */
+/* The id of a character. */
 typedef struct CharId
 {
 	int			replica;
@@ -20,7 +20,7 @@ typedef struct CharId
 	uint32		offset;
 } CharId;
 
-/* Who writes: the dot of a new write, and how many characters have it already. */
+/* The dot of a new write, and how many characters it has so far. */
 typedef struct Writer
 {
 	CvgDot		dot;
@@ -177,7 +177,7 @@ hang_on(CvgDocPlace place, CharId parent)
 		.stamp = parent.stamp, .offset = parent.offset};
 }
 
-/* A new replica moves those up that sort after it. */
+/* The index of a replica.  Adding a new one renumbers those that sort after it. */
 static int
 replica_number(CvgOpenDoc *o, CvgSlice id)
 {

@@ -6,12 +6,12 @@
  * A document is decoded once, when it is opened.  After that an edit costs the
  * logarithm of the number of edits, however long the text is.
  *
- * The document as it was opened, the base, only gains replica ids.  Its characters,
- * deleted ones included, are numbered in text order, and a *piece* is a range
- * of them, or of an insertion made since.  The pieces form a balanced tree in
- * text order.  Its nodes never change: an edit copies those on the path
- * to its place.  So a version of the text is just a pointer to a tree, and an
- * edit that fails has changed nothing.
+ * The base is the document as it was opened; only its table of replica ids
+ * grows.  Its characters, deleted ones included, are numbered in text order, and
+ * a *piece* is a range of them, or of an insertion made since.  The pieces form
+ * a balanced tree in text order.  Its nodes never change: an edit copies those
+ * on the path to its place.  So a version of the text is just a pointer to a
+ * tree, and an edit that fails has changed nothing.
  *
  * Memory is only freed when the document is closed.  A caller that keeps one
  * open for long reopens it when cvg_doc_is_used_up() says so.
@@ -28,7 +28,7 @@
 #include "core/crdt/document.h"
 #include "core/crdt/document_state.h"
 
-/* Source of what was there when the document was opened. */
+/* CvgDocPiece.source of characters that are in the base. */
 #define CVG_DOC_BASE	(-1)
 
 /* Characters that follow each other in the text and in their source. */
@@ -39,7 +39,7 @@ struct CvgDocPiece
 	const CvgDocPiece *right;
 	int64		from;			/* numbers in the base; offsets in an insertion */
 	int64		to;
-	int64		live;			/* not deleted, of this and what is below */
+	int64		live;			/* characters in the subtree that are not deleted */
 	int			source;			/* insertion, or CVG_DOC_BASE */
 	uint8		height;
 	bool		dead;
@@ -77,8 +77,8 @@ typedef struct CvgOpenDoc
 	CvgDocPiece **blocks;		/* pieces are allocated in blocks */
 	int			nblocks;
 	int			max_blocks;
-	int			left;			/* in the last block */
-	size_t		spent;			/* bytes, on pieces and texts */
+	int			left;			/* free pieces in the last block */
+	size_t		spent;			/* bytes used for pieces and texts */
 } CvgOpenDoc;
 
 /* The text after some edits. */
@@ -86,7 +86,7 @@ typedef struct CvgDocVersion
 {
 	const CvgDocPiece *pieces;
 	CvgStamp	latest;
-	size_t		most_bytes;		/* as a value it is not larger than this */
+	size_t		most_bytes;		/* upper bound of its size when saved */
 } CvgDocVersion;
 
 /* The document must be valid, and must live until it is closed. */
@@ -148,7 +148,7 @@ extern const CvgDocPiece *cvg_pieces_first(const CvgDocPiece *pieces);
 /* The tree with all characters deleted. */
 extern const CvgDocPiece *cvg_pieces_kill(CvgOpenDoc *o, const CvgDocPiece *pieces);
 
-/* The span of the base with the character of this number. */
+/* Index of the span that contains the character with this number. */
 extern int	cvg_doc_span_at(const CvgDocOrder *order, int64 number);
 
 #endif							/* CVG_CORE_CRDT_DOCUMENT_OPEN_H */

@@ -83,7 +83,7 @@ make_nodes(CvgDocOrder *o)
 
 /* In place of a parent's index */
 #define AT_START		(-1)
-#define NOT_THERE		(-2)	/* or this hunk continues one */
+#define NOT_THERE		(-2)	/* also for a hunk that continues another */
 
 /* The hunk that this one hangs on. */
 static int
@@ -128,8 +128,8 @@ find_parents(CvgDocOrder *o, int *at_start)
 }
 
 /*
- * All children by parent.  As each parent knows how many it has, they go to their
- * place at once, and only those of one parent are left to be sorted.
+ * Sort all children by parent, with a counting sort.  Only the children of one
+ * parent are then left to be compared.
  */
 static void
 make_children(CvgDocOrder *o)

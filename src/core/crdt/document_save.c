@@ -3,8 +3,8 @@
  * document_save.c
  *	  Collaborative text: an open document back to bytes.
  *
- * What was done since it was opened is a document of its own, which is merged
- * with what was there.
+ * The edits since it was opened are made into a document of their own, which is
+ * merged with the base.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,7 +36,7 @@ add_change(Save *save, Change change)
 	*CVG_PUSH(save->changes, save->nchanges, save->max_changes) = change;
 }
 
-/* Characters of the base that are deleted now; some of them were before. */
+/* Characters of the base that are deleted now; some may have been already. */
 static void
 collect_deleted(Save *save, int64 from, int64 to)
 {
@@ -106,7 +106,7 @@ put_hunks(Save *save, CvgDocWrite *w, const CvgDocWrite *base, const Change *c, 
 	}
 }
 
-/* What was deleted before, and what is now. */
+/* The deletions in the base, and the new ones. */
 static void
 put_dead(Save *save, const CvgDocWrite *base, const Change *c, const Change *end)
 {

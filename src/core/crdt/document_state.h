@@ -17,7 +17,7 @@
 
 #include "core/crdt/crdt.h"
 
-/* Characters of one write: no more than bytes in a value. */
+/* A write has no more characters than a value has bytes. */
 #define CVG_DOC_MAX_CHARS	((uint32) CVG_CRDT_MAX_BYTES)
 
 typedef enum CvgDocPlace
@@ -50,7 +50,7 @@ typedef struct CvgDocWrite
 	CvgStamp	stamp;
 	int			replica;		/* index into ids */
 	uint32		len;			/* of all hunks */
-	int			hunk;			/* first of nhunks; none: not in the value */
+	int			hunk;			/* first of nhunks, which is 0 if it is not in the value */
 	int			nhunks;
 	int			dead;			/* first of ndead, which may be beyond len */
 	int			ndead;
@@ -259,7 +259,7 @@ typedef struct CvgDocOrder
 	int64		length;			/* of what is not deleted */
 } CvgDocOrder;
 
-/* The order of a document, which must live as long; what hangs on nothing is left out. */
+/* The document must outlive its order.  Hunks whose parent is missing are left out. */
 extern void cvg_doc_order(CvgDocOrder *o, const CvgDoc *doc);
 extern void cvg_doc_order_free(CvgDocOrder *o);
 

@@ -3,7 +3,7 @@
  * ormap_update.c
  *	  Updates of the observed-remove map.
  *
- * A map is written in one pass over its entries, whatever number of them
+ * A map is written in one pass over its entries, however many of them
  * change, so that its causal context is written only once.
  *
  *-------------------------------------------------------------------------

@@ -3,7 +3,7 @@
  * pncounter.c
  *	  Grow-only counter and up-and-down counter, with reset.
  *
- * Both are the same structure; a gcounter has no negative amounts.  For each
+ * Both have one structure; a gcounter has no negative amounts.  For each
  * replica:
  *	  recent  (stamp, amount, reset?) of its latest updates
  *	  base    stamp and total of the older ones, reset or not

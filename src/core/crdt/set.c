@@ -270,7 +270,7 @@ cvg_set_scan_free(CvgScannedSet *set)
 
 /*
  * An element of an array, which must not be NULL.  One with spaces must be
- * quoted, as the server does anyway.  So a damaged text form, with dots behind
+ * quoted, as the server does anyway.  So a damaged text form, with dots after
  * its elements, is not mistaken for an array.
  */
 static void
