@@ -105,95 +105,54 @@ distance(Diff *diff)
 	return -1;
 }
 
-/* Add a step in front of a script that is made from its end. */
-static int
-put_step(CvgDiff *script, int n, int a, int b, bool insertion)
+/* Walk the d steps backwards, building the script downwards from "end".  Returns its first edit. */
+static CvgDiff *
+backtrack(const Diff *diff, int d, CvgDiff *end)
 {
-	CvgDiff    *first = &script[n - 1];
+	CvgDiff    *first = end;
 
-	if (n == 0 || first->a != a + !insertion || first->b != b + insertion)
-	{
-		first = &script[n++];
-		first->alen = first->blen = 0;
-	}
-	first->a = a;
-	first->b = b;
-	if (insertion)
-		first->blen++;
-	else
-		first->alen++;
-	return n;
-}
-
-static int
-backtrack(const Diff *diff, int d, CvgDiff *script)
-{
-	int			i = (diff->na - diff->nb + d) / 2;
-	int			n = 0;
-
-	for (; d > 0; d--)
+	for (int i = (diff->na - diff->nb + d) / 2; d > 0; d--)
 	{
 		bool		insertion;
 		int			x = last_step(diff, d, i, &insertion);
 		int			y = x - (2 * i - d);
 
-		n = put_step(script, n, x - !insertion, y - insertion, insertion);
-		if (!insertion)
-			i--;
+		if (first == end || first->a != x || first->b != y)
+			*--first = (CvgDiff) {x, 0, y, 0};
+		if (insertion)
+			*first = (CvgDiff) {x, first->alen, y - 1, first->blen + 1};
+		else
+			*first = (CvgDiff) {x - 1, first->alen + 1, y, first->blen};
+		i -= !insertion;
 	}
-	for (int j = 0; j < n / 2; j++)
-	{
-		CvgDiff		swap = script[j];
-
-		script[j] = script[n - 1 - j];
-		script[n - 1 - j] = swap;
-	}
-	return n;
+	return first;
 }
 
 int
 cvg_diff(const uint32 *a, int na, const uint32 *b, int nb, CvgDiff **script)
 {
-	Diff		diff = {a, b, na, nb, NULL, CVG_DIFF_MAX_STEPS};
-	int			equal = 0;
-	int			d = -1;
-	int			n;
+	Diff		diff;
+	CvgDiff    *edits = palloc(sizeof(CvgDiff) * (CVG_DIFF_MAX_DISTANCE + 1));
+	CvgDiff    *end = edits + CVG_DIFF_MAX_DISTANCE + 1;
+	CvgDiff    *first = end;
+	int			head = 0;
 
-	while (equal < Min(na, nb) && a[equal] == b[equal])
-		equal++;
-	diff.a += equal;
-	diff.b += equal;
-	diff.na -= equal;
-	diff.nb -= equal;
-	while (diff.na > 0 && diff.nb > 0 &&
-		   diff.a[diff.na - 1] == diff.b[diff.nb - 1])
+	while (head < Min(na, nb) && a[head] == b[head])
+		head++;
+	for (; Min(na, nb) > head && a[na - 1] == b[nb - 1]; nb--)
+		na--;
+	diff = (Diff) {a + head, b + head, na - head, nb - head, NULL, CVG_DIFF_MAX_STEPS};
+	if (diff.na > 0 && diff.nb > 0 && abs(diff.na - diff.nb) <= CVG_DIFF_MAX_DISTANCE)
 	{
-		diff.na--;
-		diff.nb--;
-	}
-	if (diff.na > 0 && diff.nb > 0 &&
-		abs(diff.na - diff.nb) <= CVG_DIFF_MAX_DISTANCE)
-	{
-		diff.reach = palloc(sizeof(int) * (CVG_DIFF_MAX_DISTANCE + 1) *
-							(CVG_DIFF_MAX_DISTANCE + 2) / 2);
-		d = distance(&diff);
-	}
-	*script = palloc(sizeof(CvgDiff) * (CVG_DIFF_MAX_DISTANCE + 1));
-	if (d >= 0)
-		n = backtrack(&diff, d, *script);
-	else
-	{
-		(*script)->a = (*script)->b = 0;
-		(*script)->alen = diff.na;
-		(*script)->blen = diff.nb;
-		n = diff.na > 0 || diff.nb > 0;
-	}
-	for (int i = 0; i < n; i++)
-	{
-		(*script)[i].a += equal;
-		(*script)[i].b += equal;
-	}
-	if (diff.reach != NULL)
+		diff.reach = palloc(sizeof(int) * (CVG_DIFF_MAX_DISTANCE + 1) * (CVG_DIFF_MAX_DISTANCE + 2) / 2);
+		first = backtrack(&diff, distance(&diff), end);
 		pfree(diff.reach);
-	return n;
+	}
+	/* without a script, replace all that lies between the common ends */
+	if (first == end && (diff.na > 0 || diff.nb > 0))
+		*--first = (CvgDiff) {0, diff.na, 0, diff.nb};
+	for (int i = 0; i < end - first; i++)
+		edits[i] = (CvgDiff) {head + first[i].a, first[i].alen, head + first[i].b, first[i].blen};
+	*script = edits;
+	return end - first;
 }

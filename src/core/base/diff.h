@@ -9,7 +9,6 @@
  * finding them takes more than CVG_DIFF_MAX_STEPS, the rest is replaced as a
  * whole: for texts so different, the shortest script would mean little and
  * take seconds to find.
-
  *
  *-------------------------------------------------------------------------
  */

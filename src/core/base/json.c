@@ -7,7 +7,7 @@
  */
 #include "core/base/json.h"
 
-/* Characters with a short escape, and the letters of these. */
+/* The characters that have a short escape, and the letter for each. */
 static const char escaped[] = "\"\\\b\f\n\r\t";
 static const char letters[] = "\"\\bfnrt";
 
@@ -35,25 +35,17 @@ cvg_json_kind(CvgSlice json)
 void
 cvg_json_print_string(CvgBuf *out, CvgSlice text)
 {
-	static const char hex[] = "0123456789abcdef";
-
 	cvg_put_u8(out, '"');
 	for (size_t i = 0; i < text.len; i++)
 	{
 		uint8		c = text.data[i];
 		const char *e = c != '\0' ? strchr(escaped, c) : NULL;
+		char		code[8];
 
 		if (e != NULL)
-		{
-			cvg_put_u8(out, '\\');
-			cvg_put_u8(out, (uint8) letters[e - escaped]);
-		}
+			cvg_put_bytes(out, (char[]) {'\\', letters[e - escaped]}, 2);
 		else if (c < ' ')
-		{
-			cvg_print_string(out, "\\u00");
-			cvg_put_u8(out, (uint8) hex[c >> 4]);
-			cvg_put_u8(out, (uint8) hex[c & 15]);
-		}
+			cvg_put_bytes(out, code, snprintf(code, sizeof(code), "\\u%04x", c));
 		else
 			cvg_put_u8(out, c);
 	}
@@ -72,7 +64,7 @@ cvg_hex_digit(char c)
 	return -1;
 }
 
-/* Behind the backslash; the character, or 0. */
+/* Read what follows a backslash; returns the character, or 0 if it is invalid. */
 static uint8
 scan_escape(CvgScanner *s)
 {
@@ -113,7 +105,7 @@ cvg_json_scan_string(CvgScanner *s, CvgBuf *out)
 	if (!cvg_scan_expect(s, '"'))
 		return;
 	start = s->p - 1;
-	while (s->p < s->end && *s->p != '"')
+	while (cvg_scan_ok(s) && s->p < s->end && *s->p != '"')
 	{
 		const char *at = s->p;
 		uint8		c = (uint8) *s->p++;
@@ -123,16 +115,12 @@ cvg_json_scan_string(CvgScanner *s, CvgBuf *out)
 		else if (c < ' ')
 			c = 0;
 		if (c == 0)
-		{
 			(void) cvg_scan_fail(s, CVG_E_SYNTAX, at);
-			return;
-		}
-		cvg_put_u8(out, c);
+		else
+			cvg_put_u8(out, c);
 	}
-	if (s->p >= s->end)
+	if (!cvg_scan_char(s, '"'))
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
-	else
-		s->p++;
 }
 
 static int

@@ -164,25 +164,16 @@ cvg_scan_number(CvgScanner *s)
 	return cvg_slice(start, s->p - start);
 }
 
-/* Past the closing quote of a string that begins here. */
-static bool
-scan_json_string(CvgScanner *s)
+/* Skip a JSON string that begins here. */
+static void
+skip_json_string(CvgScanner *s)
 {
 	const char *start = s->p++;
 
 	while (s->p < s->end && *s->p != '"')
-	{
-		if (*s->p == '\\')
-			s->p++;
-		s->p++;
-	}
-	if (s->p >= s->end)
-	{
-		s->p = s->end;
-		return cvg_scan_fail(s, CVG_E_SYNTAX, start);
-	}
-	s->p++;
-	return true;
+		s->p += *s->p == '\\' && s->p + 1 < s->end ? 2 : 1;
+	if (!cvg_scan_char(s, '"'))
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
 }
 
 CvgSlice
@@ -197,7 +188,7 @@ cvg_scan_json(CvgScanner *s)
 
 		if (c == '"')
 		{
-			(void) scan_json_string(s);
+			skip_json_string(s);
 			if (depth == 0)
 				break;
 			continue;
@@ -233,26 +224,17 @@ cvg_scan_text(CvgScanner *s, CvgBuf *out)
 
 	if (cvg_scan_char(s, '"'))
 	{
-		for (;;)
+		while (s->p < s->end && *s->p != '"')
 		{
-			start = s->p;
-			while (s->p < s->end && *s->p != '"' && *s->p != '\\')
-				s->p++;
-			cvg_put_bytes(out, start, s->p - start);
-			if (s->p < s->end && *s->p++ == '"')
-				return;
-			if (s->p >= s->end)
-			{
-				(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->end);
-				return;
-			}
-			cvg_put_u8(out, (uint8) *s->p++);	/* behind a backslash */
+			s->p += *s->p == '\\';
+			if (s->p < s->end)
+				cvg_put_u8(out, (uint8) *s->p++);
 		}
-	}
-	if (!cvg_scan_ok(s))
+		(void) cvg_scan_expect(s, '"');
 		return;
+	}
 	start = s->p;
-	while (s->p < s->end && is_bare(*s->p))
+	while (cvg_scan_ok(s) && s->p < s->end && is_bare(*s->p))
 		s->p++;
 	if (s->p == start)
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
@@ -262,26 +244,22 @@ cvg_scan_text(CvgScanner *s, CvgBuf *out)
 void
 cvg_print_text(CvgBuf *out, CvgSlice text)
 {
-	size_t		start = 0;
-	size_t		i;
+	bool		bare = text.len > 0;
 
-	for (i = 0; i < text.len && is_bare((char) text.data[i]); i++)
-		 /* to the first that cannot */ ;
-	if (i == text.len && text.len > 0)
+	for (size_t i = 0; i < text.len && bare; i++)
+		bare = is_bare((char) text.data[i]);
+	if (bare)
 	{
-		cvg_put_bytes(out, text.data, text.len);
+		cvg_print_slice(out, text);
 		return;
 	}
 	cvg_put_u8(out, '"');
-	for (i = 0; i < text.len; i++)
+	for (size_t i = 0; i < text.len; i++)
 	{
-		if (text.data[i] != '"' && text.data[i] != '\\')
-			continue;
-		cvg_put_bytes(out, text.data + start, i - start);
-		cvg_put_u8(out, '\\');
-		start = i;
+		if (text.data[i] == '"' || text.data[i] == '\\')
+			cvg_put_u8(out, '\\');
+		cvg_put_u8(out, text.data[i]);
 	}
-	cvg_put_bytes(out, text.data + start, text.len - start);
 	cvg_put_u8(out, '"');
 }
 

@@ -29,7 +29,7 @@ typedef struct Cursor
 	bool		valid;			/* false when past the last one */
 } Cursor;
 
-/* Varint at p, or NULL when it runs past the end or past 64 bits. */
+/* Read the varint at p and return the byte after it; NULL if it runs past the end or past 64 bits. */
 static inline const uint8 *
 read_varint(const uint8 *p, const uint8 *end, uint64 *value)
 {
@@ -47,26 +47,6 @@ read_varint(const uint8 *p, const uint8 *end, uint64 *value)
 		}
 	}
 	return NULL;
-}
-
-/* Entry at p, or NULL when there is none that can be read. */
-static inline const uint8 *
-read_entry(const uint8 *p, const uint8 *end, CvgClockEntry *entry)
-{
-	uint64		value;
-	size_t		len;
-
-	if (p >= end)
-		return NULL;
-	len = *p++;					/* an id length is always one byte */
-	if (len > (size_t) (end - p))
-		return NULL;
-	entry->id.data = p;
-	entry->id.len = len;
-	p = read_varint(p + len, end, &value);
-	if (p != NULL)
-		entry->value = (int64) value;
-	return p;
 }
 
 /* A clock whose header cannot be right counts as empty. */
@@ -87,10 +67,17 @@ cvg_vclock_begin(CvgSlice clock)
 inline bool
 cvg_vclock_next(CvgClockIter *it, CvgClockEntry *entry)
 {
-	const uint8 *p = it->left > 0 ? read_entry(it->next, it->end, entry) : NULL;
+	const uint8 *p = it->next;
+	uint64		value;
 
+	/* the length of an id is always one byte */
+	if (it->left == 0 || p >= it->end || *p >= it->end - p)
+		return false;
+	entry->id = cvg_slice(p + 1, *p);
+	p = read_varint(p + 1 + *p, it->end, &value);
 	if (p == NULL)
 		return false;
+	entry->value = (int64) value;
 	it->next = p;
 	it->left--;
 	return true;
@@ -158,16 +145,6 @@ writer_copy(Writer *w, const Cursor *c)
 	w->count++;
 }
 
-/* The cursor's entry and all after it. */
-static inline void
-writer_copy_rest(Writer *w, const Cursor *c)
-{
-	if (!c->valid)
-		return;
-	cvg_put_bytes(w->out, c->start, c->rest.end - c->start);
-	w->count += c->rest.left + 1;
-}
-
 static inline void
 writer_put(Writer *w, CvgSlice id, int64 value)
 {
@@ -216,20 +193,17 @@ cvg_vclock_validate(CvgSlice clock, CvgError *err)
 		CvgSlice	id = cvg_get_replica_id(&r);
 		uint64		value;
 
+		cvg_reader_fail_if(&r, cvg_slice_cmp(previous, id) >= 0, CVG_E_NOT_CANONICAL);
 		if (!cvg_reader_ok(&r))
 			return cvg_fail(err, r.status, at);
-		if (i > 0 && cvg_slice_cmp(previous, id) >= 0)
-			return cvg_fail(err, CVG_E_NOT_CANONICAL, at);
 		previous = id;
 
 		at = r.pos;
 		value = cvg_get_varint(&r);
+		cvg_reader_fail_if(&r, value == 0, CVG_E_NOT_CANONICAL);
+		cvg_reader_fail_if(&r, value > (uint64) PG_INT64_MAX, CVG_E_OVERFLOW);
 		if (!cvg_reader_ok(&r))
 			return cvg_fail(err, r.status, at);
-		if (value == 0)
-			return cvg_fail(err, CVG_E_NOT_CANONICAL, at);
-		if (value > (uint64) PG_INT64_MAX)
-			return cvg_fail(err, CVG_E_OVERFLOW, at);
 	}
 	return cvg_reader_finish(&r, err);
 }
@@ -280,18 +254,9 @@ cvg_vclock_compare(CvgSlice a, CvgSlice b)
 bool
 cvg_vclock_covered(CvgSlice a, CvgSlice b)
 {
-	Cursor		ca = cursor_begin(a);
-	Cursor		cb = cursor_begin(b);
+	CvgOrder	order = cvg_vclock_compare(a, b);
 
-	while (ca.valid)
-	{
-		int			cmp = cursor_cmp(&ca, &cb);
-
-		if (cmp < 0 || (cmp == 0 && ca.entry.value > cb.entry.value))
-			return false;
-		cursors_next(&ca, &cb, cmp);
-	}
-	return true;
+	return order == CVG_EQUAL || order == CVG_BEFORE;
 }
 
 int
@@ -319,43 +284,37 @@ cvg_vclock_empty(CvgBuf *out)
 	cvg_put_u8(out, 0);
 }
 
-/* Per-id maximum: what is known on either side. */
-CvgStatus
-cvg_vclock_join(CvgSlice a, CvgSlice b, CvgBuf *out)
+/* Take the larger or the smaller value for each id; an absent id has the value 0. */
+static inline CvgStatus
+combine(CvgSlice a, CvgSlice b, bool larger, CvgBuf *out)
 {
 	Cursor		ca = cursor_begin(a);
 	Cursor		cb = cursor_begin(b);
 	Writer		w = writer_begin(out, a.len + b.len);
 
-	while (ca.valid && cb.valid)
+	while (ca.valid || cb.valid)
 	{
-		int			cmp = cvg_slice_cmp(ca.entry.id, cb.entry.id);
+		int			cmp = cursor_cmp(&ca, &cb);
 
-		writer_copy(&w, cmp < 0 || (cmp == 0 && ca.entry.value >= cb.entry.value) ? &ca : &cb);
+		if (cmp == 0)
+			writer_copy(&w, (ca.entry.value > cb.entry.value) == larger ? &ca : &cb);
+		else if (larger)
+			writer_copy(&w, cmp < 0 ? &ca : &cb);
 		cursors_next(&ca, &cb, cmp);
 	}
-	writer_copy_rest(&w, &ca);
-	writer_copy_rest(&w, &cb);
 	return writer_finish(&w);
 }
 
-/* Per-id minimum: what is known on both sides. */
+CvgStatus
+cvg_vclock_join(CvgSlice a, CvgSlice b, CvgBuf *out)
+{
+	return combine(a, b, true, out);
+}
+
 CvgStatus
 cvg_vclock_meet(CvgSlice a, CvgSlice b, CvgBuf *out)
 {
-	Cursor		ca = cursor_begin(a);
-	Cursor		cb = cursor_begin(b);
-	Writer		w = writer_begin(out, Min(a.len, b.len));
-
-	while (ca.valid && cb.valid)
-	{
-		int			cmp = cvg_slice_cmp(ca.entry.id, cb.entry.id);
-
-		if (cmp == 0)
-			writer_copy(&w, ca.entry.value <= cb.entry.value ? &ca : &cb);
-		cursors_next(&ca, &cb, cmp);
-	}
-	return writer_finish(&w);
+	return combine(a, b, false, out);
 }
 
 /*
@@ -380,7 +339,8 @@ cvg_vclock_set(CvgSlice a, CvgSlice id, int64 value, CvgBuf *out)
 		writer_put(&w, id, value);
 	if (c.valid && cvg_slice_eq(c.entry.id, id))
 		cursor_next(&c);
-	writer_copy_rest(&w, &c);
+	for (; c.valid; cursor_next(&c))
+		writer_copy(&w, &c);
 	return writer_finish(&w);
 }
 
