@@ -27,21 +27,15 @@ cvg_mark_cmp(const void *a, const void *b)
 	return (int) ma->kind - (int) mb->kind;
 }
 
-/* The next longer path on the way to "path", from the empty one on; false at its end. */
+/* Step to the next longer prefix of a path, beginning with the empty one if *ancestor is zeroed; false at the end. */
 static bool
 next_ancestor(CvgSlice path, CvgSlice *ancestor)
 {
-	CvgReader	r;
+	CvgReader	r = {path.data, path.len, ancestor->len, CVG_OK};
 
-	cvg_reader_init(&r, path);
-	if (ancestor->data == NULL)
-		*ancestor = cvg_slice(path.len > 0 ? (const char *) path.data : "", 0);
-	else
-	{
-		(void) cvg_get_bytes(&r, ancestor->len);
+	if (ancestor->data != NULL)
 		(void) cvg_get_slice(&r, path.len);
-		ancestor->len = r.pos;
-	}
+	*ancestor = cvg_slice(path.data, r.pos);
 	return ancestor->len < path.len;
 }
 
@@ -77,15 +71,6 @@ put_leaf_marks(CvgBuf *marks, const CvgLeaf *leaf, bool added, bool derived)
 		put_mark(marks, leaf->path, CVG_MARK_EMPTY, derived);
 	while (next_ancestor(leaf->path, &ancestor))
 		put_mark(marks, ancestor, CVG_MARK_BELOW, derived);
-}
-
-/* A null that an object takes the place of. */
-static void
-put_replaced_null(CvgBuf *marks, CvgLeaf leaf)
-{
-	put_mark(marks, leaf.path, CVG_MARK_VALUE, false)->kept = true;
-	leaf.empty = true;
-	put_leaf_marks(marks, &leaf, false, false);
 }
 
 /* Sort the buffer's marks in place and merge duplicates: derived if any copy is, kept only if all are. */
@@ -127,7 +112,11 @@ cvg_leaves_changed(const CvgLeaf *old, int nold, const CvgLeaf *new, int nnew,
 
 		if (c <= 0 && !same && !insert && old[i].null && j < nnew &&
 			(c == 0 ? new[j].empty : is_below(new[j].path, old[i].path)))
-			put_replaced_null(&buf, old[i]);
+		{
+			/* an object takes the place of a null */
+			put_mark(&buf, old[i].path, CVG_MARK_VALUE, false)->kept = true;
+			put_leaf_marks(&buf, &(CvgLeaf) {old[i].path,.empty = true}, false, false);
+		}
 		else if (c <= 0 && !same)
 			put_leaf_marks(&buf, &old[i], false, false);
 		if (c >= 0 && (insert || !same))
@@ -313,51 +302,31 @@ is_object(const Merger *m, CvgSlice path)
 		!is_hidden(m, path, dot);
 }
 
-/* All objects of a document, but for the document itself. */
-static CvgLeaf *
-put_objects(const CvgLeafSide *side, CvgLeaf *out)
+/* Leaves are collected in a buffer.  Add the objects of one side that remain, except the document itself. */
+static void
+put_objects(const Merger *m, const CvgLeafSide *side, CvgBuf *leaves)
 {
 	for (int i = 0; i < side->n; i++)
 	{
-		CvgSlice	path = side->leaves[i].path;
-		CvgSlice	ancestor = {NULL, 0};
+		CvgLeaf		object = {.empty = true};
 
-		while (next_ancestor(path, &ancestor))
+		while (next_ancestor(side->leaves[i].path, &object.path))
 		{
-			/* that of the leaf before was put there already */
-			if (ancestor.len > 0 &&
-				(i == 0 || !is_below(side->leaves[i - 1].path, ancestor)))
-				*out++ = (CvgLeaf) {ancestor,.empty = true};
+			/* skip the ancestors of the previous leaf, which are done */
+			if (object.path.len > 0 && (i == 0 || !is_below(side->leaves[i - 1].path, object.path)) &&
+				is_object(m, object.path))
+				cvg_put_bytes(leaves, &object, sizeof(object));
 		}
-		if (side->leaves[i].empty)
-			*out++ = (CvgLeaf) {path,.empty = true};
+		object.path = side->leaves[i].path;
+		if (side->leaves[i].empty && is_object(m, object.path))
+			cvg_put_bytes(leaves, &object, sizeof(object));
 	}
-	return out;
 }
 
-static int
-count_objects(const CvgLeafSide *side)
+/* Add the values of the merged document. */
+static void
+put_values(const Merger *m, const CvgLeafSide *a, const CvgLeafSide *b, CvgBuf *leaves)
 {
-	int			n = 0;
-
-	for (int i = 0; i < side->n; i++)
-	{
-		CvgSlice	ancestor = {NULL, 0};
-
-		n++;
-		while (next_ancestor(side->leaves[i].path, &ancestor))
-			n++;
-	}
-	return n;
-}
-
-/* The values of the merged document. */
-static int
-merge_values(const Merger *m, CvgLeaf *out)
-{
-	const CvgLeafSide *a = m->side[0];
-	const CvgLeafSide *b = m->side[1];
-	int			n = 0;
 	int			i = 0;
 	int			j = 0;
 
@@ -371,11 +340,10 @@ merge_values(const Merger *m, CvgLeaf *out)
 		la = c <= 0 && !la->empty ? la : NULL;
 		lb = c >= 0 && !lb->empty ? lb : NULL;
 		if ((la != NULL || lb != NULL) && (chosen = choose_leaf(m, la, lb)) != NULL)
-			out[n++] = *chosen;
+			cvg_put_bytes(leaves, chosen, sizeof(CvgLeaf));
 		i += c <= 0;
 		j += c >= 0;
 	}
-	return n;
 }
 
 /* Empty objects that have something below them are no leaves. */
@@ -395,26 +363,6 @@ drop_inner_objects(CvgLeaf *leaves, int n)
 	return kept;
 }
 
-static void
-merge_leaves(const Merger *m, CvgLeafSide *out)
-{
-	const CvgLeafSide *a = m->side[0];
-	const CvgLeafSide *b = m->side[1];
-	CvgLeaf    *objects = palloc(sizeof(CvgLeaf) * (count_objects(a) + count_objects(b) + 1));
-	CvgLeaf    *last = put_objects(b, put_objects(a, objects));
-	CvgLeaf    *o;
-
-	out->leaves = palloc(sizeof(CvgLeaf) * (a->n + b->n + (last - objects) + 1));
-	out->n = merge_values(m, out->leaves);
-	for (o = objects; o < last; o++)
-	{
-		if (is_object(m, o->path))
-			out->leaves[out->n++] = *o;
-	}
-	out->n = drop_inner_objects(out->leaves, out->n);
-	pfree(objects);
-}
-
 /*
  * Store those joined marks that do not follow from the merged document.  A mark with the dot of the
  * whole write is needed only for what is in the document; the absence of the rest follows from that dot.
@@ -423,18 +371,14 @@ static void
 store_marks(const Merger *m, CvgLeafSide *out)
 {
 	Marks		derived = derived_marks(out);
-	int			j = 0;
 
 	out->marks = palloc(sizeof(CvgMark) * (m->joined.n + 1));
 	out->nmarks = 0;
 	for (int i = 0; i < m->joined.n; i++)
 	{
 		const CvgMark *mark = &m->joined.marks[i];
-		bool		follows;
+		bool		follows = bsearch(mark, derived.marks, derived.n, sizeof(CvgMark), cvg_mark_cmp) != NULL;
 
-		while (j < derived.n && cvg_mark_cmp(&derived.marks[j], mark) < 0)
-			j++;
-		follows = j < derived.n && cvg_mark_cmp(&derived.marks[j], mark) == 0;
 		if (follows ? cvg_dots_cmp(mark->dot, out->unit) != 0 : cvg_dots_cmp(mark->dot, out->whole) > 0)
 			out->marks[out->nmarks++] = *mark;
 	}
@@ -445,12 +389,18 @@ void
 cvg_leaves_merge(const CvgLeafSide *a, const CvgLeafSide *b, CvgLeafSide *out)
 {
 	Merger		m = {.side = {a, b},.marks = {all_marks(a), all_marks(b)}};
+	CvgBuf		leaves;
 
 	out->unit = cvg_dot_later(a->unit, b->unit);
 	out->whole = cvg_dot_later(a->whole, b->whole);
 	m.joined = join_marks(m.marks[0], m.marks[1], false);
 	m.joined.n = cvg_marks_prune(m.joined.marks, m.joined.n, out->whole);
-	merge_leaves(&m, out);
+	cvg_buf_init(&leaves);
+	put_values(&m, a, b, &leaves);
+	put_objects(&m, a, &leaves);
+	put_objects(&m, b, &leaves);
+	out->leaves = (CvgLeaf *) leaves.data;
+	out->n = drop_inner_objects(out->leaves, leaves.len / sizeof(CvgLeaf));
 	store_marks(&m, out);
 	pfree(m.marks[0].marks);
 	pfree(m.marks[1].marks);

@@ -90,10 +90,8 @@ get_share(CvgReader *r, CvgCell *cell)
 	{
 		uint64		back = cvg_get_varint(r);
 
-		if (back >= (uint64) share->last)
-			cvg_reader_fail(r, CVG_E_MALFORMED);
-		else
-			share->start = share->last - (CvgStamp) back;
+		cvg_reader_fail_if(r, back >= (uint64) share->last, CVG_E_MALFORMED);
+		share->start = (CvgStamp) (share->last - back);
 		share->amount = cvg_get_slice(r, MAX_VALUE_BYTES);
 	}
 	share->fc = cvg_get_int64(r);
@@ -105,97 +103,46 @@ get_share(CvgReader *r, CvgCell *cell)
 	cell->nshares++;
 }
 
-/* The replica ids that marks refer to. */
-static CvgSlice *
-get_mark_ids(CvgReader *r, int *nids)
-{
-	int			n = cvg_get_count(r, MIN_ID_BYTES, CVG_MAX_CLOCK);
-	CvgSlice   *ids = palloc(sizeof(CvgSlice) * (n + 1));
-
-	for (int i = 0; i < n && cvg_reader_ok(r); i++)
-	{
-		ids[i] = cvg_get_replica_id(r);
-		if (cvg_reader_ok(r) && i > 0 && cvg_slice_cmp(ids[i - 1], ids[i]) >= 0)
-			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
-	}
-	*nids = n;
-	return ids;
-}
-
-static void
-get_mark(CvgReader *r, CvgStamp least, const CvgSlice *ids, int nids, bool *used,
-		 CvgMark *mark)
-{
-	uint64		ref;
-	int64		more;
-
-	memset(mark, 0, sizeof(*mark));
-	mark->id = cvg_get_u32(r);
-	ref = cvg_get_varint(r);
-	more = cvg_get_int64(r);
-	mark->kind = ref & KIND_MASK;
-	if (mark->kind > CVG_MARK_EMPTY || (ref >> KIND_BITS) >= (uint64) nids || more > PG_INT64_MAX - least)
-		cvg_reader_fail(r, CVG_E_MALFORMED);
-	if (!cvg_reader_ok(r))
-		return;
-	mark->dot.replica = ids[ref >> KIND_BITS];
-	mark->dot.stamp = least + more;
-	used[ref >> KIND_BITS] = true;
-}
-
-/* Are the marks in order, with none repeated or without effect, and every id used? */
-static bool
-marks_canonical(const CvgCell *cell, CvgStamp least, const bool *used, int nids)
-{
-	CvgMark    *copy = palloc(sizeof(CvgMark) * (cell->nmarks + 1));
-	bool		lowest = false;
-	bool		ok;
-
-	memcpy(copy, cell->marks, sizeof(CvgMark) * cell->nmarks);
-	ok = cell->nmarks > 0 &&
-		cvg_marks_prune(copy, cell->nmarks, cell->whole) == cell->nmarks;
-	for (int i = 0; i < cell->nmarks && ok; i++)
-	{
-		lowest |= cell->marks[i].dot.stamp == least;
-		ok = i == 0 || cvg_mark_cmp(&cell->marks[i - 1], &cell->marks[i]) < 0;
-	}
-	for (int i = 0; i < nids && ok; i++)
-		ok = used[i];
-	pfree(copy);
-	return ok && lowest;
-}
-
+/* Marks must be in order, with none repeated or without effect; every id, and the least stamp, must be used. */
 static void
 get_marks(CvgReader *r, CvgCell *cell)
 {
-	int			nids;
-	CvgSlice   *ids = get_mark_ids(r, &nids);
+	int			nids = cvg_get_count(r, MIN_ID_BYTES, CVG_MAX_CLOCK);
+	CvgSlice   *ids = palloc(sizeof(CvgSlice) * (nids + 1));
 	bool	   *used = palloc0(sizeof(bool) * (nids + 1));
-	CvgStamp	least = cvg_get_int64(r);
-	int			n = cvg_get_count(r, MIN_MARK_BYTES, CVG_MAX_MARKS);
+	bool		ordered = true;
+	bool		lowest = false;
+	CvgStamp	least;
+	int			n;
 
+	for (int i = 0; i < nids && cvg_reader_ok(r); i++)
+	{
+		ids[i] = cvg_get_replica_id(r);
+		cvg_reader_fail_if(r, i > 0 && cvg_slice_cmp(ids[i - 1], ids[i]) >= 0, CVG_E_NOT_CANONICAL);
+	}
+	least = cvg_get_int64(r);
+	n = cvg_get_count(r, MIN_MARK_BYTES, CVG_MAX_MARKS);
 	cell->marks = palloc(sizeof(CvgMark) * (n + 1));
 	cvg_reader_fail_if(r, least == 0, CVG_E_MALFORMED);
-	while (cell->nmarks < n && cvg_reader_ok(r))
-		get_mark(r, least, ids, nids, used, &cell->marks[cell->nmarks++]);
-	if (cvg_reader_ok(r) && !marks_canonical(cell, least, used, nids))
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	for (CvgMark *mark = cell->marks; cell->nmarks < n; mark++, cell->nmarks++)
+	{
+		uint32		id = cvg_get_u32(r);
+		uint64		ref = cvg_get_varint(r);
+		int64		more = cvg_get_int64(r);
+
+		cvg_reader_fail_if(r, (ref & KIND_MASK) > CVG_MARK_EMPTY || ref >> KIND_BITS >= (uint64) nids ||
+						   more > PG_INT64_MAX - least, CVG_E_MALFORMED);
+		if (!cvg_reader_ok(r))
+			break;
+		*mark = (CvgMark) {.id = id,.kind = ref & KIND_MASK,.dot = {ids[ref >> KIND_BITS], least + more}};
+		used[ref >> KIND_BITS] = true;
+		lowest |= more == 0;
+		ordered &= cell->nmarks == 0 || cvg_mark_cmp(mark - 1, mark) < 0;
+	}
+	cvg_reader_fail_if(r, !ordered || !lowest || memchr(used, false, nids) != NULL ||
+					   cvg_marks_prune(cell->marks, cell->nmarks, cell->whole) < n, CVG_E_NOT_CANONICAL);
 	pfree(ids);
 	pfree(used);
-}
-
-static void
-get_paths(CvgReader *r, uint8 flags, CvgCell *cell)
-{
-	cell->by_path = (flags & FLAG_BY_PATH) != 0;
-	if (flags & FLAG_WHOLE)
-	{
-		cell->whole.replica = cvg_get_replica_id(r);
-		cell->whole.stamp = cvg_get_int64(r);
-		cvg_reader_fail_if(r, cell->whole.stamp == 0, CVG_E_MALFORMED);
-	}
-	if (flags & FLAG_MARKS)
-		get_marks(r, cell);
 }
 
 static void
@@ -222,12 +169,18 @@ cvg_cell_get(CvgReader *r, CvgCell *cell, int room)
 	cvg_reader_fail_if(r, (flags & FLAG_MULTI) && (flags & ~FLAG_MULTI), CVG_E_NOT_CANONICAL);
 	cvg_reader_fail_if(r, (flags & FLAG_WHOLE) && !(flags & FLAG_BY_PATH), CVG_E_NOT_CANONICAL);
 	cell->multi = (flags & FLAG_MULTI) != 0;
-	if (flags & (FLAG_BY_PATH | FLAG_MARKS))
-		get_paths(r, flags, cell);
-	else
+	cell->by_path = (flags & FLAG_BY_PATH) != 0;
+	if (flags & FLAG_WHOLE)
+	{
+		cell->whole.replica = cvg_get_replica_id(r);
+		cell->whole.stamp = cvg_get_int64(r);
+		cvg_reader_fail_if(r, cell->whole.stamp == 0, CVG_E_MALFORMED);
+	}
+	if (flags & FLAG_MARKS)
+		get_marks(r, cell);
+	else if (!cell->by_path)
 		get_values(r, cell, room);
-	if (cvg_reader_ok(r) && !is_needed(cell))
-		cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
+	cvg_reader_fail_if(r, !is_needed(cell), CVG_E_NOT_CANONICAL);
 }
 
 /* The body must come from a valid state. */
@@ -241,31 +194,20 @@ cvg_cell_load(CvgSlice body, CvgCell *cell, int room)
 	Assert(cvg_reader_ok(&r));
 }
 
-/* The replica ids of all marks, each once, in order; palloc'ed. */
-static CvgSlice *
-mark_ids(const CvgCell *cell, int *nids)
-{
-	CvgSlice   *ids = palloc(sizeof(CvgSlice) * (cell->nmarks + 1));
-	int			n = 0;
-
-	for (int i = 0; i < cell->nmarks; i++)
-	{
-		if (i == 0 || !cvg_slice_eq(cell->marks[i - 1].dot.replica, cell->marks[i].dot.replica))
-			ids[n++] = cell->marks[i].dot.replica;
-	}
-	*nids = cvg_slices_sort(ids, n);
-	return ids;
-}
-
 static void
 put_marks(const CvgCell *cell, CvgBuf *out)
 {
-	int			nids;
-	CvgSlice   *ids = mark_ids(cell, &nids);
-	CvgStamp	least = cell->marks[0].dot.stamp;
+	CvgSlice   *ids = palloc(sizeof(CvgSlice) * cell->nmarks);
+	int			nids = 0;
+	CvgStamp	least = PG_INT64_MAX;
 
-	for (int i = 1; i < cell->nmarks; i++)
+	for (int i = 0; i < cell->nmarks; i++)
+	{
 		least = Min(least, cell->marks[i].dot.stamp);
+		if (nids == 0 || !cvg_slice_eq(ids[nids - 1], cell->marks[i].dot.replica))
+			ids[nids++] = cell->marks[i].dot.replica;
+	}
+	nids = cvg_slices_sort(ids, nids);
 	cvg_put_varint(out, (uint64) nids);
 	for (int i = 0; i < nids; i++)
 		cvg_put_slice(out, ids[i]);
@@ -282,12 +224,12 @@ put_marks(const CvgCell *cell, CvgBuf *out)
 	pfree(ids);
 }
 
-static void
-put_paths(const CvgCell *cell, CvgBuf *out)
+void
+cvg_cell_put(const CvgCell *cell, CvgBuf *out)
 {
-	cvg_put_u8(out, (cell->by_path ? FLAG_BY_PATH : 0) |
-			   (cell->whole.stamp != 0 ? FLAG_WHOLE : 0) |
-			   (cell->nmarks > 0 ? FLAG_MARKS : 0));
+	Assert(!has_paths(cell) || (!cell->multi && cell->nshares == 0));
+	cvg_put_u8(out, (cell->multi ? FLAG_MULTI : 0) | (cell->by_path ? FLAG_BY_PATH : 0) |
+			   (cell->whole.stamp != 0 ? FLAG_WHOLE : 0) | (cell->nmarks > 0 ? FLAG_MARKS : 0));
 	if (cell->whole.stamp != 0)
 	{
 		cvg_put_slice(out, cell->whole.replica);
@@ -295,18 +237,8 @@ put_paths(const CvgCell *cell, CvgBuf *out)
 	}
 	if (cell->nmarks > 0)
 		put_marks(cell, out);
-}
-
-void
-cvg_cell_put(const CvgCell *cell, CvgBuf *out)
-{
 	if (has_paths(cell))
-	{
-		Assert(!cell->multi && cell->nshares == 0);
-		put_paths(cell, out);
 		return;
-	}
-	cvg_put_u8(out, cell->multi ? FLAG_MULTI : 0);
 	cvg_put_varint(out, (uint64) cell->npairs);
 	for (int i = 0; i < cell->npairs; i++)
 	{
@@ -338,18 +270,14 @@ CvgCellShare *
 cvg_cell_share(CvgCell *cell, CvgSlice id)
 {
 	int			at = 0;
-	int			c = 1;
 
-	while (at < cell->nshares &&
-		   (c = cvg_slice_cmp(cell->shares[at].id, id)) < 0)
+	while (at < cell->nshares && cvg_slice_cmp(cell->shares[at].id, id) < 0)
 		at++;
-	if (at < cell->nshares && c == 0)
-		return &cell->shares[at];
-	memmove(&cell->shares[at + 1], &cell->shares[at],
-			sizeof(CvgCellShare) * (cell->nshares - at));
-	memset(&cell->shares[at], 0, sizeof(CvgCellShare));
-	cell->shares[at].id = id;
-	cell->nshares++;
+	if (at == cell->nshares || !cvg_slice_eq(cell->shares[at].id, id))
+	{
+		memmove(&cell->shares[at + 1], &cell->shares[at], sizeof(CvgCellShare) * (cell->nshares++ - at));
+		cell->shares[at] = (CvgCellShare) {.id = id};
+	}
 	return &cell->shares[at];
 }
 
@@ -378,10 +306,8 @@ cvg_cell_floor(CvgCell *cell, const CvgRowParts *clock)
 static const CvgCellPair *
 better_pair(const CvgCellPair *a, const CvgCellPair *b)
 {
-	if (a->in_row && b->in_row)
-		return a;
 	if (a->in_row)
-		return b->value.len > 0 ? b : a;
+		return !b->in_row && b->value.len > 0 ? b : a;
 	if (b->in_row)
 		return a->value.len > 0 ? a : b;
 	return cvg_slice_cmp(a->value, b->value) >= 0 ? a : b;
@@ -437,47 +363,37 @@ merge_values(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out)
 }
 
 /* The fuller one of two shares of a replica, and the later floor. */
-static void
-merge_share(const CvgCellShare *a, const CvgCellShare *b, CvgCellShare *out)
+static CvgCellShare
+merge_share(const CvgCellShare *a, const CvgCellShare *b)
 {
 	bool		of_a = a->last != b->last ? a->last > b->last :
 		a->start != b->start ? a->start < b->start :
 		cvg_slice_cmp(a->amount, b->amount) >= 0;
 	bool		floor_a = a->fc != b->fc ? a->fc > b->fc :
 		cvg_slice_cmp(a->floor, b->floor) >= 0;
+	const CvgCellShare *full = of_a ? a : b;
+	const CvgCellShare *reset = floor_a ? a : b;
 
-	*out = of_a ? *a : *b;
-	out->fc = floor_a ? a->fc : b->fc;
-	out->floor = floor_a ? a->floor : b->floor;
-}
-
-static void
-merge_shares(const CvgCell *a, const CvgCell *b, CvgCell *out)
-{
-	int			i = 0;
-	int			j = 0;
-
-	while (i < a->nshares || j < b->nshares)
-	{
-		int			c = i == a->nshares ? 1 : j == b->nshares ? -1 : cvg_slice_cmp(a->shares[i].id, b->shares[j].id);
-
-		if (c == 0)
-			merge_share(&a->shares[i], &b->shares[j], &out->shares[out->nshares]);
-		else
-			out->shares[out->nshares] = c < 0 ? a->shares[i] : b->shares[j];
-		out->nshares++;
-		i += c <= 0;
-		j += c >= 0;
-	}
+	return (CvgCellShare) {full->id, full->last, full->start, full->amount, reset->fc, reset->floor};
 }
 
 void
 cvg_cell_merge(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out)
 {
-	cvg_cell_init(out, a->cell.npairs + b->cell.npairs,
-				  a->cell.nshares + b->cell.nshares);
+	int			i = 0;
+	int			j = 0;
+
 	merge_values(a, b, out);
-	merge_shares(&a->cell, &b->cell, out);
+	while (i < a->cell.nshares || j < b->cell.nshares)
+	{
+		const CvgCellShare *sa = &a->cell.shares[i];
+		const CvgCellShare *sb = &b->cell.shares[j];
+		int			c = i == a->cell.nshares ? 1 : j == b->cell.nshares ? -1 : cvg_slice_cmp(sa->id, sb->id);
+
+		out->shares[out->nshares++] = c == 0 ? merge_share(sa, sb) : c < 0 ? *sa : *sb;
+		i += c <= 0;
+		j += c >= 0;
+	}
 }
 
 /* --- the cells of a state --- */

@@ -118,17 +118,16 @@ extern void cvg_cell_floor(CvgCell *cell, const CvgRowParts *clock);
 /* The writer's share; a new one is put in its place. */
 extern CvgCellShare *cvg_cell_share(CvgCell *cell, CvgSlice id);
 
-/*
- * One side of a merge: its cell (or what it amounts to without one), dot and
- * clock.
- */
+/* A unit on one side of a merge. */
 typedef struct CvgCellSide
 {
-	CvgCell		cell;
+	CvgCell		cell;			/* or what the unit amounts to without one */
 	const CvgRowParts *clock;
+	CvgDot		dot;			/* of the unit */
+	CvgDot		whole;			/* see cvg_row_whole_dot() */
 } CvgCellSide;
 
-/* Merge; out's arrays have room for what is in both. */
+/* Merge the values and shares into an empty cell that has room for those of both sides. */
 extern void cvg_cell_merge(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out);
 
 /* Store a unit's cell, or remove it if nothing in it needs storing. */

@@ -121,8 +121,7 @@ join_units(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out)
 	int			i = 0;
 	int			j = 0;
 
-	out->birth = cvg_row_dot_cmp(a->birth, b->birth) >= 0 ?
-		a->birth : b->birth;
+	out->birth = cvg_row_dot_cmp(a->birth, b->birth) >= 0 ? a->birth : b->birth;
 	cvg_row_reserve(out, 0, a->nunits + b->nunits);
 	while (i < a->nunits || j < b->nunits)
 	{
@@ -168,35 +167,9 @@ join_ended(const CvgRowParts *a, const CvgRowParts *b, CvgRowParts *out, CvgRowM
 	}
 }
 
-/* Whose value of each of these units is current? */
-static void
-choose_sides(const CvgRowParts *a, const CvgRowParts *b, const uint32 *units, int nunits, CvgSide *sides)
-{
-	int			i = 0;
-	int			j = 0;
-
-	for (int k = 0; k < nunits; k++)
-	{
-		CvgRowDot	da = cvg_row_walk_unit(a, &i, units[k]);
-		CvgRowDot	db = cvg_row_walk_unit(b, &j, units[k]);
-
-		sides[k] = cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A : CVG_SIDE_B;
-	}
-}
-
 /* --- cells --- */
 
-/* A unit's index in the caller's list, or -1. */
-static int
-listed_unit(const CvgRowMerge *merge, uint32 unit)
-{
-	const uint32 *found = merge->nunits == 0 ? NULL :
-		bsearch(&unit, merge->units, merge->nunits, sizeof(uint32), cvg_uint32_cmp);
-
-	return found != NULL ? found - merge->units : -1;
-}
-
-/* What a unit amounts to on one side: its cell, or its value in the row. */
+/* Open a unit on one side.  A value that is in the row becomes the cell's only pair. */
 static void
 open_side(const CvgRowParts *parts, uint32 unit, CvgSide side, CvgCellSide *out)
 {
@@ -204,96 +177,69 @@ open_side(const CvgRowParts *parts, uint32 unit, CvgSide side, CvgCellSide *out)
 
 	cvg_row_open_cell(parts, unit, cell);
 	out->clock = parts;
-	if (cell->npairs > 0)
-		return;
-	cell->pairs[0] = (CvgCellPair) {.dot = cvg_row_unit_dot(parts, unit),.in_row = cell->nshares == 0,.side = side};
-	cell->npairs = parts->nreplicas > 0 ? 1 : 0;
+	out->dot = cvg_row_unit_dot(parts, unit);
+	out->whole = cvg_row_whole_dot(parts, unit, cell);
+	if (cell->npairs == 0 && parts->nreplicas > 0)
+		cell->pairs[cell->npairs++] = (CvgCellPair) {.dot = out->dot,.in_row = cell->nshares == 0,.side = side};
 }
 
-/* Fetch the value of a pair that is to be stored in the state. */
+/* Here and below, "at" is the unit's index in the caller's list, or -1. */
 static void
-take_value(CvgRowMerge *merge, int at, CvgCellPair *pair)
+note_missing(CvgRowMerge *merge, int at)
 {
-	if (!pair->in_row)
-		return;
-	pair->in_row = false;
-	if (at >= 0 && merge->value != NULL &&
-		merge->value(merge->arg, pair->side, at, &pair->value))
-		return;
-	pair->value = cvg_slice(NULL, 0);
 	if (at >= 0 && merge->missing != NULL)
 		merge->missing[at] = true;
 }
 
 /*
- * Decide what to store of a merged cell, and where the unit's value comes from.  A single value with the
+ * Decide what to store of a merged cell, and return where the unit's value comes from.  A single value with the
  * unit's dot is kept in the row; any other is stored in the cell.
  */
-static void
+static CvgSide
 place_values(CvgRowMerge *merge, int at, CvgDot dot, CvgCell *cell)
 {
-	CvgCellPair *pair = &cell->pairs[0];
-	CvgSide		side = CVG_SIDE_FOLD;
-	bool		by_unit = cell->npairs == 1 && cvg_dots_cmp(pair->dot, dot) == 0;
+	CvgCellPair *first = &cell->pairs[0];
+	bool		by_unit = cell->npairs == 1 && cvg_dots_cmp(first->dot, dot) == 0;
 
 	if (by_unit && cell->nshares == 0)
 	{
-		side = pair->in_row ? pair->side : CVG_SIDE_VALUE;
-		if (at >= 0 && side == CVG_SIDE_VALUE && merge->values != NULL)
-			merge->values[at] = pair->value;
+		if (at >= 0 && !first->in_row && merge->values != NULL)
+			merge->values[at] = first->value;
 		cell->npairs = 0;
+		return first->in_row ? first->side : CVG_SIDE_VALUE;
 	}
-	for (int i = 0; i < cell->npairs; i++)
-		take_value(merge, at, &cell->pairs[i]);
-	if (by_unit && cell->nshares > 0 && pair->value.len == 0)
+	for (CvgCellPair *pair = first; pair < first + cell->npairs; pair++)
+	{
+		if (!pair->in_row || (at >= 0 && merge->value != NULL && merge->value(merge->arg, pair->side, at, &pair->value)))
+			continue;
+		pair->value = cvg_slice(NULL, 0);
+		note_missing(merge, at);
+	}
+	if (by_unit && first->value.len == 0)
 		cell->npairs = 0;		/* counted on top of nothing */
-	if (at >= 0 && merge->sides != NULL)
-		merge->sides[at] = side;
-}
-
-/* Take a document from one side, unchanged. */
-static void
-place_side(CvgRowParts *out, const CvgCell *from, uint32 unit, CvgRowMerge *merge,
-		   int at, CvgSide side)
-{
-	CvgCell		cell = *from;
-
-	cell.npairs = 0;			/* what open_side() made of the row */
-	cvg_row_store_cell(out, unit, &cell);
-	if (at >= 0 && merge->sides != NULL)
-		merge->sides[at] = side;
+	return CVG_SIDE_FOLD;
 }
 
 /* Does a clock cover all writes to a side's document? */
 static bool
-is_within(const CvgCellSide *side, CvgDot unit, const CvgRowParts *clock)
+is_within(const CvgCellSide *side, const CvgRowParts *clock)
 {
-	if (!cvg_row_covers(clock, unit) ||
-		(side->cell.whole.stamp != 0 && !cvg_row_covers(clock, side->cell.whole)))
-		return false;
 	for (int i = 0; i < side->cell.nmarks; i++)
 	{
 		if (!cvg_row_covers(clock, side->cell.marks[i].dot))
 			return false;
 	}
-	return true;
+	return cvg_row_covers(clock, side->dot) && (side->whole.stamp == 0 || cvg_row_covers(clock, side->whole));
 }
 
 /* Prepare one side for cvg_leaves_merge(); false if its document is not available. */
 static bool
-open_document(const CvgCellSide *side, uint32 unit, CvgRowMerge *merge, int at,
-			  CvgSide which, CvgLeafSide *out)
+open_document(const CvgCellSide *side, CvgRowMerge *merge, int at, CvgSide which, CvgLeafSide *out)
 {
 	CvgLeaves	leaves = {0};
-	bool		known = at >= 0 && merge->leaves != NULL &&
-		merge->leaves(merge->arg, which, at, &leaves);
+	bool		known = at >= 0 && merge->leaves != NULL && merge->leaves(merge->arg, which, at, &leaves);
 
-	out->unit = cvg_row_unit_dot(side->clock, unit);
-	out->whole = cvg_row_whole_dot(side->clock, unit, &side->cell);
-	out->nmarks = side->cell.nmarks;
-	out->marks = side->cell.marks;
-	out->n = leaves.n;
-	out->leaves = leaves.leaves;
+	*out = (CvgLeafSide) {side->dot, side->whole, side->cell.nmarks, side->cell.marks, leaves.n, leaves.leaves};
 	return known;
 }
 
@@ -301,21 +247,17 @@ open_document(const CvgCellSide *side, uint32 unit, CvgRowMerge *merge, int at,
  * Merge two documents neither of which contains the other; or one (the other is NULL) with the deletes
  * that are news to it.
  */
-static void
-merge_documents(const CvgCellSide *sa, const CvgCellSide *sb, uint32 unit,
-				CvgRowMerge *merge, int at, CvgCell *cell)
+static CvgSide
+merge_documents(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, int at, CvgCell *cell)
 {
 	CvgLeafSide ended = {.unit = merge->ended,.whole = merge->ended};
-	CvgLeafSide a;
-	CvgLeafSide b;
+	CvgLeafSide a = ended;
+	CvgLeafSide b = ended;
 	CvgLeafSide out;
-	bool		known = true;
+	bool		has_a = sa == NULL || open_document(sa, merge, at, CVG_SIDE_A, &a);
+	bool		has_b = sb == NULL || open_document(sb, merge, at, CVG_SIDE_B, &b);
 
-	if (sa != NULL)
-		known = open_document(sa, unit, merge, at, CVG_SIDE_A, &a);
-	if (sb != NULL)
-		known &= open_document(sb, unit, merge, at, CVG_SIDE_B, &b);
-	cvg_leaves_merge(sa != NULL ? &a : &ended, sb != NULL ? &b : &ended, &out);
+	cvg_leaves_merge(&a, &b, &out);
 	if (sa != NULL && sb != NULL && cvg_dots_cmp(merge->ended, out.whole) > 0)
 	{
 		a = out;
@@ -329,16 +271,14 @@ merge_documents(const CvgCellSide *sa, const CvgCellSide *sb, uint32 unit,
 	cell->marks = out.marks;
 	cell->nmarks = out.nmarks;
 	merge->too_many |= cell->nmarks > CVG_MAX_MARKS;
-	if (known)
+	if (has_a && has_b)
+	{
 		merge->documents[at] = (CvgLeaves) {out.n, out.leaves};
-	else
-		pfree(out.leaves);
-	if (at < 0)
-		return;
-	if (merge->sides != NULL)
-		merge->sides[at] = known ? CVG_SIDE_DOCUMENT : CVG_SIDE_FOLD;
-	if (!known && merge->missing != NULL)
-		merge->missing[at] = true;
+		return CVG_SIDE_DOCUMENT;
+	}
+	pfree(out.leaves);
+	note_missing(merge, at);
+	return CVG_SIDE_FOLD;
 }
 
 static bool
@@ -363,76 +303,57 @@ same_cells(const CvgCell *a, const CvgCell *b)
  * neither needs to be read.  Only damaged states can each seem to contain the other and yet differ.
  * The delete of an earlier row counts as a whole write that left nothing.
  */
-static void
-merge_paths(CvgRowParts *out, const CvgCellSide *sa, const CvgCellSide *sb, uint32 unit,
-			CvgRowMerge *merge)
+static CvgSide
+merge_paths(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, int at, CvgCell *cell)
 {
-	int			at = listed_unit(merge, unit);
-	bool		b_in_a = is_within(sb, cvg_row_unit_dot(sb->clock, unit), sa->clock);
-	bool		a_in_b = is_within(sa, cvg_row_unit_dot(sa->clock, unit), sb->clock);
-	const CvgCellSide *side;
-	CvgDot		whole;
-	CvgCell		cell;
+	bool		b_in_a = is_within(sb, sa->clock);
+	bool		a_in_b = is_within(sa, sb->clock);
 
 	if (a_in_b && b_in_a)
 		a_in_b = b_in_a = same_cells(&sa->cell, &sb->cell);
-	side = b_in_a ? sa : sb;
-	whole = cvg_row_whole_dot(side->clock, unit, &side->cell);
-	if ((a_in_b || b_in_a) && cvg_dots_cmp(merge->ended, whole) <= 0)
-	{
-		place_side(out, &side->cell, unit, merge, at, b_in_a ? CVG_SIDE_A : CVG_SIDE_B);
-		return;
-	}
-	cvg_cell_init(&cell, 0, 0);
-	merge_documents(b_in_a || !a_in_b ? sa : NULL, b_in_a ? NULL : sb, unit, merge, at, &cell);
-	cvg_row_store_cell(out, unit, &cell);
-	cvg_cell_free(&cell);
+	if ((a_in_b || b_in_a) && cvg_dots_cmp(merge->ended, b_in_a ? sa->whole : sb->whole) <= 0)
+		return b_in_a ? CVG_SIDE_A : CVG_SIDE_B;
+	return merge_documents(a_in_b && !b_in_a ? NULL : sa, b_in_a ? NULL : sb, merge, at, cell);
 }
 
-/*
- * Values and counts are the stronger way of recording: then there are no
- * paths.
- */
+/* Several values and counts are stronger ways of recording than paths: if either side has them, no paths remain. */
 static bool
-both_by_paths(CvgCellSide *sa, CvgCellSide *sb)
+has_values(const CvgCell *cell)
 {
-	const CvgCell *a = &sa->cell;
-	const CvgCell *b = &sb->cell;
-
-	if (!a->multi && a->npairs <= 1 && a->nshares == 0 &&
-		!b->multi && b->npairs <= 1 && b->nshares == 0)
-		return true;
-	cvg_cell_drop_paths(&sa->cell);
-	cvg_cell_drop_paths(&sb->cell);
-	return false;
+	return cell->multi || cell->npairs > 1 || cell->nshares > 0;
 }
 
 static void
-merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit,
-		   CvgRowMerge *merge)
+merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRowMerge *merge)
 {
+	const uint32 *listed = merge->nunits == 0 ? NULL :
+		bsearch(&unit, merge->units, merge->nunits, sizeof(uint32), cvg_uint32_cmp);
+	int			at = listed != NULL ? listed - merge->units : -1;
 	CvgCellSide sa;
 	CvgCellSide sb;
-	CvgCell		cell;
+	CvgCell		merged;
+	CvgCell    *cell = a->nreplicas == 0 ? &sb.cell : b->nreplicas == 0 ? &sa.cell : &merged;
+	CvgSide		side;
 
 	open_side(a, unit, CVG_SIDE_A, &sa);
 	open_side(b, unit, CVG_SIDE_B, &sb);
-	if (a->nreplicas == 0 || b->nreplicas == 0)
+	cvg_cell_init(&merged, sa.cell.npairs + sb.cell.npairs, sa.cell.nshares + sb.cell.nshares);
+	if (cell != &merged || has_values(&sa.cell) || has_values(&sb.cell))
 	{
-		/* there is but one side */
-		cell = a->nreplicas == 0 ? sb.cell : sa.cell;
-		place_values(merge, listed_unit(merge, unit), cvg_row_unit_dot(out, unit), &cell);
-		cvg_row_store_cell(out, unit, &cell);
+		if (cell == &merged)
+			cvg_cell_merge(&sa, &sb, cell);
+		side = place_values(merge, at, cvg_row_unit_dot(out, unit), cell);
 	}
-	else if (both_by_paths(&sa, &sb))
-		merge_paths(out, &sa, &sb, unit, merge);
 	else
 	{
-		cvg_cell_merge(&sa, &sb, &cell);
-		place_values(merge, listed_unit(merge, unit), cvg_row_unit_dot(out, unit), &cell);
-		cvg_row_store_cell(out, unit, &cell);
-		cvg_cell_free(&cell);
+		side = merge_paths(&sa, &sb, merge, at, cell);
+		cell = side == CVG_SIDE_A ? &sa.cell : side == CVG_SIDE_B ? &sb.cell : cell;
+		cell->npairs = 0;		/* the document is in the row */
 	}
+	if (at >= 0)
+		merge->sides[at] = side;
+	cvg_row_store_cell(out, unit, cell);
+	cvg_cell_free(&merged);
 	cvg_cell_free(&sa.cell);
 	cvg_cell_free(&sb.cell);
 }
@@ -489,7 +410,13 @@ cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out
 	merge->births = choose_birth(&pa, &pb, &merged);
 	join_units(&pa, &pb, &merged);
 	join_ended(&pa, &pb, &merged, merge);
-	choose_sides(&pa, &pb, merge->units, merge->nunits, merge->sides);
+	for (int k = 0, i = 0, j = 0; k < merge->nunits; k++)
+	{
+		CvgRowDot	da = cvg_row_walk_unit(&pa, &i, merge->units[k]);
+		CvgRowDot	db = cvg_row_walk_unit(&pb, &j, merge->units[k]);
+
+		merge->sides[k] = cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A : CVG_SIDE_B;
+	}
 	if (cells)
 		status = merge_all_cells(merge->births == CVG_BEFORE ? none : a,
 								 merge->births == CVG_AFTER ? none : b, &merged, merge);

@@ -10,19 +10,9 @@
 void
 cvg_row_init(CvgRowParts *parts)
 {
-	parts->deleted = false;
-	parts->anew = false;
-	parts->ends = false;
-	parts->nended = 0;
-	parts->ended = NULL;
-	parts->ncells = 0;
-	parts->cells = NULL;
-	parts->nreplicas = 0;
-	parts->nunits = 0;
+	memset(parts, 0, offsetof(CvgRowParts, replicas));
 	parts->max_replicas = CVG_ROW_INLINE_REPLICAS;
 	parts->max_units = CVG_ROW_INLINE_UNITS;
-	parts->birth.stamp = 0;
-	parts->birth.replica = 0;
 	parts->replicas = parts->inline_replicas;
 	parts->units = parts->inline_units;
 }

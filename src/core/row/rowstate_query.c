@@ -15,7 +15,6 @@ cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy)
 {
 	CvgRowParts parts;
 	bool		alive = false;
-	bool		written = false;
 
 	if (!cvg_rowstate_ever_deleted(state))
 		return state.len > 0;	/* every write is later than no delete */
@@ -32,13 +31,9 @@ cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy)
 				alive |= parts.replicas[i].w > parts.replicas[i].o;
 			break;
 		case CVG_ON_DELETE_DELETE_WINS:
-			alive = true;
+			alive = true;		/* a valid state has a write: its birth */
 			for (int i = 0; i < parts.nreplicas; i++)
-			{
 				alive &= parts.replicas[i].d <= parts.replicas[i].e;
-				written |= parts.replicas[i].w != 0;
-			}
-			alive &= written;
 			break;
 	}
 	cvg_row_free(&parts);
@@ -199,30 +194,21 @@ cvg_rowstate_writer(CvgSlice state, CvgSlice origin)
 	return cvg_rowstate_latest(state, origin) != 0 ? origin : cvg_rowstate_last_dot(state).replica;
 }
 
-/* Both are in id order: one walk over both. */
 bool
-cvg_rowstate_has_base(CvgSlice here, CvgSlice write, CvgSlice writer,
-					  CvgStamp back)
+cvg_rowstate_has_base(CvgSlice here, CvgSlice write, CvgSlice writer, CvgStamp back)
 {
 	CvgRowParts ph;
 	CvgRowParts pw;
 	bool		covered = true;
-	int			j = 0;
 
 	cvg_row_load_clock(here, &ph);
 	cvg_row_load_clock(write, &pw);
 	for (int i = 0; i < pw.nreplicas && covered; i++)
 	{
 		const CvgRowReplica *rep = &pw.replicas[i];
-		CvgStamp	stamp = rep->vc;
+		CvgStamp	base = !cvg_slice_eq(rep->id, writer) ? rep->vc : back == 0 ? 0 : rep->vc - back;
 
-		if (cvg_slice_eq(rep->id, writer))
-			stamp = back == 0 ? 0 : stamp - back;
-		while (j < ph.nreplicas && cvg_slice_cmp(ph.replicas[j].id, rep->id) < 0)
-			j++;
-		covered = stamp <= 0 ||
-			(j < ph.nreplicas && cvg_slice_eq(ph.replicas[j].id, rep->id) &&
-			 stamp <= ph.replicas[j].vc);
+		covered = base <= latest_of(&ph, rep->id);
 	}
 	cvg_row_free(&ph);
 	cvg_row_free(&pw);
