@@ -19,11 +19,10 @@ recode_descriptor(CvgSlice in, CvgBuf *out)
 	CvgError	err;
 	CvgStatus	status = cvg_descriptor_decode(in, &d, &err);
 
-	if (status != CVG_OK)
-		return status;
-	cvg_descriptor_encode(&d, out);
+	if (status == CVG_OK)
+		cvg_descriptor_encode(&d, out);
 	pfree(d.columns);
-	return CVG_OK;
+	return status;
 }
 
 #define RECODE_TABLES	3
@@ -139,14 +138,13 @@ recode_asked(CvgSlice in, CvgBuf *out,
 	CvgError	err;
 	CvgStatus	status = decode(in, &req, &err);
 
-	if (status != CVG_OK)
-		return status;
-	encode(&req, out);
+	if (status == CVG_OK)
+		encode(&req, out);
 	if (req.except != NULL)
 		pfree(req.except);
 	if (req.reports != NULL)
 		pfree(req.reports);
-	return CVG_OK;
+	return status;
 }
 
 static inline CvgStatus
@@ -168,12 +166,11 @@ recode_head(CvgSlice in, CvgBuf *out)
 	CvgError	err;
 	CvgStatus	status = cvg_head_decode(in, &head, &err);
 
-	if (status != CVG_OK)
-		return status;
-	cvg_head_encode(&head, out);
+	if (status == CVG_OK)
+		cvg_head_encode(&head, out);
 	if (head.reports != NULL)
 		pfree(head.reports);
-	return CVG_OK;
+	return status;
 }
 
 #define RECODE_SEAL		4
@@ -232,12 +229,11 @@ recode_versions(CvgSlice in, CvgBuf *out)
 	int			n;
 	CvgStatus	status = cvg_versions_decode(in, &runs, &n, &err);
 
-	if (status != CVG_OK)
-		return status;
-	cvg_versions_encode(runs, n, out);
+	if (status == CVG_OK)
+		cvg_versions_encode(runs, n, out);
 	if (runs != NULL)
 		pfree(runs);
-	return CVG_OK;
+	return status;
 }
 
 static inline CvgStatus
@@ -247,12 +243,11 @@ recode_facts(CvgSlice in, CvgBuf *out)
 	CvgError	err;
 	CvgStatus	status = cvg_facts_decode(in, &facts, &err);
 
-	if (status != CVG_OK)
-		return status;
-	cvg_facts_encode(&facts, out);
+	if (status == CVG_OK)
+		cvg_facts_encode(&facts, out);
 	if (facts.clocks != NULL)
 		pfree(facts.clocks);
-	return CVG_OK;
+	return status;
 }
 
 #define RECODE_JOIN(what, Type) \

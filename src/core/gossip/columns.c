@@ -105,7 +105,7 @@ cvg_past_next_number(const CvgPastColumn *past, int npast, int attnum, CvgSlice 
 		if (!cvg_slice_eq(past[i].name, name))
 			continue;
 		number = past_number(past, npast, &past[i]);
-		last = number > last ? number : last;
+		last = Max(last, number);
 		if (past[i].attnum == attnum && (own == NULL || own->since < past[i].since))
 			own = &past[i];
 	}
@@ -271,21 +271,6 @@ find_column(const Past *p, const CvgColumn *theirs)
 	return found;
 }
 
-static void
-find_columns(const Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
-{
-	for (int i = 0; i < theirs->ncolumns; i++)
-	{
-		then[i] = find_column(p, &theirs->columns[i]);
-		/* two columns there are never one here */
-		for (int j = 0; j < i && then[i] != NULL; j++)
-		{
-			if (then[j] != NULL && then[j]->attnum == then[i]->attnum)
-				then[i] = NULL;
-		}
-	}
-}
-
 void
 cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs, const CvgPastColumn **then)
 {
@@ -308,8 +293,16 @@ cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 		}
 		at = before - 1;
 	}
-	if (!equal)
-		find_columns(&p, theirs, then);
+	for (int i = 0; i < theirs->ncolumns && !equal; i++)
+	{
+		then[i] = find_column(&p, &theirs->columns[i]);
+		/* two of their columns are never one of ours */
+		for (int j = 0; j < i && then[i] != NULL; j++)
+		{
+			if (then[j] != NULL && then[j]->attnum == then[i]->attnum)
+				then[i] = NULL;
+		}
+	}
 	pfree(p.number);
 	pfree(p.same);
 	pfree(p.valid);

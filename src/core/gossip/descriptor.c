@@ -159,60 +159,29 @@ find_key(CvgDescriptor *desc)
 	return CVG_OK;
 }
 
-static bool
-names_unique(const CvgDescriptor *desc)
-{
-	CvgSlice   *names = palloc(sizeof(CvgSlice) * (desc->ncolumns + 1));
-	bool		unique;
-
-	for (int i = 0; i < desc->ncolumns; i++)
-		names[i] = desc->columns[i].name;
-	unique = cvg_slices_sort(names, desc->ncolumns) == desc->ncolumns;
-	pfree(names);
-	return unique;
-}
-
-/* The columns and the key.  desc->columns is allocated even on failure. */
-static void
-get_columns(CvgReader *r, CvgDescriptor *desc)
-{
-	desc->ncolumns = cvg_get_count(r, MIN_COLUMN_SIZE, CVG_MAX_COLUMNS);
-	desc->columns = palloc0(sizeof(CvgColumn) * (desc->ncolumns + 1));
-	for (int i = 0; i < desc->ncolumns; i++)
-	{
-		get_column(r, &desc->columns[i]);
-		desc->merges |= (desc->columns[i].flags & CVG_COL_MERGED) != 0;
-	}
-	if (cvg_reader_ok(r))
-		r->status = find_key(desc);
-	if (cvg_reader_ok(r) && !names_unique(desc))
-		r->status = CVG_E_DUPLICATE;
-}
-
-/*
- * The names are borrowed from bytes, the columns array is the caller's to
- * free.  Nothing is left allocated on failure.
- */
+/* The names are borrowed from the bytes.  desc->columns is the caller's to free, even on failure. */
 CvgStatus
 cvg_descriptor_decode(CvgSlice bytes, CvgDescriptor *desc, CvgError *err)
 {
 	CvgReader	r;
-	CvgStatus	status;
+	CvgSlice   *names;
 
-	memset(desc, 0, sizeof(*desc));
+	*desc = (CvgDescriptor) {.hash = cvg_descriptor_hash(bytes)};
 	cvg_reader_init(&r, bytes);
 	get_head(&r, desc);
-	get_columns(&r, desc);
-	status = cvg_reader_finish(&r, err);
-	if (status == CVG_OK)
-		desc->hash = cvg_descriptor_hash(bytes);
-	else
+	desc->ncolumns = cvg_get_count(&r, MIN_COLUMN_SIZE, CVG_MAX_COLUMNS);
+	desc->columns = palloc0(sizeof(CvgColumn) * (desc->ncolumns + 1));
+	names = palloc(sizeof(CvgSlice) * (desc->ncolumns + 1));
+	for (int i = 0; i < desc->ncolumns; i++)
 	{
-		pfree(desc->columns);
-		desc->columns = NULL;
-		desc->ncolumns = desc->nkeys = 0;
+		get_column(&r, &desc->columns[i]);
+		desc->merges |= (desc->columns[i].flags & CVG_COL_MERGED) != 0;
+		names[i] = desc->columns[i].name;
 	}
-	return status;
+	cvg_reader_fail(&r, find_key(desc));
+	cvg_reader_fail_if(&r, cvg_slices_sort(names, desc->ncolumns) < desc->ncolumns, CVG_E_DUPLICATE);
+	pfree(names);
+	return cvg_reader_finish(&r, err);
 }
 
 int

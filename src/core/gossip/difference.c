@@ -40,31 +40,22 @@ typedef enum Lack
 	LACKS_NOTHING, LACKS_YET, LACKS_FOR_GOOD
 } Lack;
 
-/* Writes that are in a clock and not in what the node has of the row. */
+/* Does a node with this horizon lack writes that another state has?  Either state may be empty. */
 static Lack
-lacks(const CvgSight *sight, CvgSlice has, CvgSlice clock)
+lacks(CvgSlice horizon, CvgSlice state, CvgSlice other)
 {
 	Lack		result = LACKS_NOTHING;
+	CvgBuf		clock;
 
-	cvg_vclock_foreach(entry, clock)
+	cvg_buf_init(&clock);
+	cvg_rowstate_clock(other, &clock);
+	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
 	{
-		if (cvg_vclock_get(has, entry.id) >= entry.value)
-			continue;
-		if (cvg_vclock_get(sight->horizon, entry.id) < entry.value)
-			return LACKS_YET;
-		result = LACKS_FOR_GOOD;
+		if (result != LACKS_YET && cvg_rowstate_latest(state, entry.id) < entry.value)
+			result = cvg_vclock_get(horizon, entry.id) < entry.value ? LACKS_YET : LACKS_FOR_GOOD;
 	}
+	cvg_buf_free(&clock);
 	return result;
-}
-
-static void
-put_clock(const CvgSight *sight, bool absent, CvgBuf *clock)
-{
-	cvg_buf_init(clock);
-	if (absent)
-		cvg_vclock_empty(clock);
-	else
-		cvg_rowstate_clock(sight->state, clock);
 }
 
 static bool
@@ -87,8 +78,8 @@ cvg_row_difference(const CvgSight *first, const CvgSight *second)
 {
 	bool		none_first = is_absent(first, second);
 	bool		none_second = is_absent(second, first);
-	CvgBuf		a;
-	CvgBuf		b;
+	CvgSlice	a = none_first ? cvg_slice(NULL, 0) : first->state;
+	CvgSlice	b = none_second ? cvg_slice(NULL, 0) : second->state;
 	Lack		at_first;
 	Lack		at_second;
 
@@ -102,12 +93,8 @@ cvg_row_difference(const CvgSight *first, const CvgSight *second)
 		return CVG_GONE;
 	if (none_second && may_be_forgotten(second, first, false))
 		return CVG_DIFFERS_YET;
-	put_clock(first, none_first, &a);
-	put_clock(second, none_second, &b);
-	at_first = lacks(first, cvg_buf_slice(&a), cvg_buf_slice(&b));
-	at_second = lacks(second, cvg_buf_slice(&b), cvg_buf_slice(&a));
-	cvg_buf_free(&a);
-	cvg_buf_free(&b);
+	at_first = lacks(first->horizon, a, b);
+	at_second = lacks(second->horizon, b, a);
 	if (at_first == LACKS_YET || at_second == LACKS_YET)
 		return CVG_DIFFERS_YET;
 	if (at_first == LACKS_FOR_GOOD)

@@ -74,16 +74,13 @@ CvgStatus
 cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err)
 {
 	CvgReader	r;
-	CvgStatus	status;
 
-	memset(facts, 0, sizeof(*facts));
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FACTS_VERSION);
 	facts->received = get_time(&r);
 	facts->sent = get_time(&r);
 	facts->nclocks = (int) cvg_get_varint_max(&r, Min(MAX_CLOCKS, (r.len - r.pos) / MIN_CLOCK_SIZE));
-	if (facts->nclocks > 0)
-		facts->clocks = palloc0(sizeof(CvgClockOf) * facts->nclocks);
+	facts->clocks = facts->nclocks > 0 ? palloc0(sizeof(CvgClockOf) * facts->nclocks) : NULL;
 	for (int i = 0; i < facts->nclocks; i++)
 	{
 		facts->clocks[i].node_name = cvg_get_replica_id(&r);
@@ -91,11 +88,5 @@ cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err)
 		facts->clocks[i].error = (int64) cvg_get_varint_max(&r, MAX_APART);
 	}
 	facts->about = cvg_get_slice(&r, MAX_ABOUT);
-	status = cvg_reader_finish(&r, err);
-	if (status != CVG_OK && facts->clocks != NULL)
-	{
-		pfree(facts->clocks);
-		facts->clocks = NULL;
-	}
-	return status;
+	return cvg_reader_finish(&r, err);
 }

@@ -64,7 +64,7 @@ extern void cvg_facts_request_encode(CvgBuf *out);
 extern CvgStatus cvg_facts_request_decode(CvgSlice bytes, CvgError *err);
 extern void cvg_facts_encode(const CvgFacts *facts, CvgBuf *out);
 
-/* clocks is the caller's to free, NULL on failure; all else points into the bytes. */
+/* clocks is NULL or the caller's to free, even on failure; all else points into the bytes. */
 extern CvgStatus cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err);
 
 #endif							/* CVG_CORE_GOSSIP_FACTS_H */

@@ -182,25 +182,17 @@ cvg_stable_advance(CvgSlice old_stable, CvgSlice own_horizon, const CvgReport *r
 	return status;
 }
 
-static bool
-is_of_member(CvgSlice origin, const CvgMember *members, int nmembers)
-{
-	for (int i = 0; i < nmembers; i++)
-	{
-		if (cvg_is_incarnation(origin, members[i].report.node_name))
-			return true;
-	}
-	return false;
-}
-
 /* Do we have entries of a node that is not a member? */
 static bool
 has_stranger(CvgSlice progress, CvgSlice node_name, const CvgMember *members, int nmembers)
 {
 	cvg_vclock_foreach(entry, progress)
 	{
-		if (entry.value > 0 && !cvg_is_incarnation(entry.id, node_name) &&
-			!is_of_member(entry.id, members, nmembers))
+		bool		known = cvg_is_incarnation(entry.id, node_name);
+
+		for (int i = 0; i < nmembers && !known; i++)
+			known = cvg_is_incarnation(entry.id, members[i].report.node_name);
+		if (entry.value > 0 && !known)
 			return true;
 	}
 	return false;

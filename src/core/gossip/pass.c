@@ -156,16 +156,6 @@ begin_pass(CvgPass *p, int64 now)
  * ----------------------------------------------------------------
  */
 
-/* An entry was applied: has the transaction enough? */
-static bool
-add_entry(CvgPass *p, const CvgUnit *u, bool awaited)
-{
-	p->nentries++;
-	p->rows += u->nchanges;
-	return awaited || p->rows >= p->rules.batch_rows ||
-		(p->max_entries > 0 && p->nentries >= p->max_entries);
-}
-
 CvgBlockKind
 cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 			   bool awaited, int64 now)
@@ -204,7 +194,11 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 	else
 	{
 		if (verdict == CVG_ADMIT)
-			enough = add_entry(p, u, awaited);
+		{
+			p->nentries++;
+			p->rows += u->nchanges;
+			enough = awaited || p->rows >= p->rules.batch_rows || (p->max_entries > 0 && p->nentries >= p->max_entries);
+		}
 		if (verdict == CVG_ADMIT || verdict == CVG_COVERED)
 			u->state = CVG_UNIT_TRIED;
 		p->at++;

@@ -7,6 +7,8 @@
  */
 #include "core/gossip/quorum.h"
 
+#include "core/base/scan.h"
+
 #define ANYWHERE	(-1)
 
 /* Level "adaptive": the limits above which we stop waiting, and below which we start again. */
@@ -40,17 +42,6 @@ has_majority(const CvgVoter *voters, int nvoters, int datacenter)
 	return have * 2 > there;
 }
 
-static bool
-each_has_majority(const CvgVoter *voters, int nvoters)
-{
-	for (int i = 0; i < nvoters; i++)
-	{
-		if (!has_majority(voters, nvoters, voters[i].datacenter))
-			return false;
-	}
-	return true;
-}
-
 bool
 cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoters)
 {
@@ -70,7 +61,12 @@ cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoters)
 		case CVG_LEVEL_LOCAL_QUORUM:
 			return has_majority(voters, nvoters, voters[0].datacenter);
 		case CVG_LEVEL_EACH_QUORUM:
-			return each_has_majority(voters, nvoters);
+			for (int i = 0; i < nvoters; i++)
+			{
+				if (!has_majority(voters, nvoters, voters[i].datacenter))
+					return false;
+			}
+			return true;
 		case CVG_LEVEL_ALL:
 			return have == nvoters;
 		case CVG_LEVEL_ADAPTIVE:
@@ -97,19 +93,13 @@ cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int da
 bool
 cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvoters)
 {
-	if (level == CVG_LEVEL_TWO)
-		return nvoters >= 2;
-	if (level == CVG_LEVEL_THREE)
-		return nvoters >= 3;
-	return true;
+	return (level != CVG_LEVEL_TWO || nvoters >= 2) && (level != CVG_LEVEL_THREE || nvoters >= 3);
 }
 
 bool
 cvg_adaptive_waits(CvgAdaptive *a)
 {
-	if (!a->one)
-		return true;
-	if (++a->unmeasured < MEASURE_ONE_IN)
+	if (a->one && ++a->unmeasured < MEASURE_ONE_IN)
 		return false;
 	a->unmeasured = 0;
 	return true;
@@ -170,52 +160,26 @@ cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now)
  * ----------------------------------------------------------------
  */
 
-static size_t
-skip_spaces(const char *text, size_t at)
+#define SPACES	" \t\r\n"
+
+/* Read a name, quoted or not, with the spaces around it.  The text ends with a NUL, so *s->p may always be read. */
+static void
+scan_name(CvgScanner *s, char *name)
 {
-	return at + strspn(text + at, " \t\r\n");
-}
+	const char *start = s->p + strspn(s->p, SPACES);
+	char		quote = *start == '"' || *start == '\'' ? *start++ : '\0';
+	CvgSlice	id = cvg_slice(start, strcspn(start, quote == '"' ? "\"" : quote == '\'' ? "'" : "=:,\"'" SPACES));
 
-/* Read a name, quoted or not, and advance *at past it and any spaces after it. */
-static CvgStatus
-read_name(const char *text, size_t *at, char *name)
-{
-	size_t		start = skip_spaces(text, *at);
-	char		quote = text[start] == '"' || text[start] == '\'' ? text[start] : '\0';
-	size_t		len;
-
-	start += quote != '\0';
-	len = strcspn(text + start, quote == '"' ? "\"" : quote == '\'' ? "'" : "=:, \t\r\n\"'");
-	*at = start;
-	if (len == 0 || (quote != '\0' && text[start + len] != quote))
-		return CVG_E_SYNTAX;
-	if (!cvg_replica_id_valid(cvg_slice(text + start, len)))
-		return CVG_E_BAD_ID;
-	cvg_id_copy(name, cvg_slice(text + start, len));
-	*at = skip_spaces(text, start + len + (quote != '\0'));
-	return CVG_OK;
-}
-
-static CvgStatus
-read_place(const char *text, size_t *at, CvgPlace *place)
-{
-	CvgStatus	status = read_name(text, at, place->node);
-
-	place->rack[0] = '\0';
-	if (status != CVG_OK)
-		return status;
-	if (text[*at] != '=')
-		return CVG_E_SYNTAX;
-	(*at)++;
-	status = read_name(text, at, place->datacenter);
-	if (status == CVG_OK && text[*at] == ':')
-	{
-		(*at)++;
-		status = read_name(text, at, place->rack);
-	}
-	if (status == CVG_OK && text[*at] != ',' && text[*at] != '\0')
-		status = CVG_E_SYNTAX;
-	return status;
+	if (id.len == 0 || (quote != '\0' && start[id.len] != quote))
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
+	else if (!cvg_replica_id_valid(id))
+		(void) cvg_scan_fail(s, CVG_E_BAD_ID, start);
+	else
+		s->p = start + id.len + (quote != '\0');
+	s->p += strspn(s->p, SPACES);
+	if (strchr("=:,", *s->p) == NULL)
+		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
+	cvg_id_copy(name, id);
 }
 
 /* Find a node by name.  With any_case, fall back on a name that differs only in case. */
@@ -237,27 +201,31 @@ find_place(const CvgTopology *topology, const char *node, bool any_case)
 CvgStatus
 cvg_topology_parse(const char *text, CvgTopology *topology, CvgError *err)
 {
-	size_t		at = skip_spaces(text, 0);
+	CvgScanner	s;
 
+	cvg_scan_init(&s, cvg_slice_cstring(text));
 	topology->nplaces = 0;
-	while (text[at] != '\0')
+	while (cvg_scan_ok(&s) && *(s.p += strspn(s.p, SPACES)) != '\0')
 	{
-		CvgPlace	place;
-		size_t		start = at;
-		CvgStatus	status = read_place(text, &at, &place);
+		const char *start = s.p;
+		CvgPlace	place = {0};
 
-		if (status != CVG_OK)
-			return cvg_fail(err, status, at);
-		if (find_place(topology, place.node, false) != NULL)
-			return cvg_fail(err, CVG_E_DUPLICATE, start);
-		if (topology->nplaces == CVG_MAX_PLACES)
-			return cvg_fail(err, CVG_E_LIMIT, start);
-		topology->places[topology->nplaces++] = place;
+		scan_name(&s, place.node);
+		if (cvg_scan_expect(&s, '='))
+			scan_name(&s, place.datacenter);
+		if (cvg_scan_char(&s, ':'))
+			scan_name(&s, place.rack);
 		/* a comma at the end is not worth an error */
-		if (text[at] == ',')
-			at = skip_spaces(text, at + 1);
+		if (!cvg_scan_at_end(&s))
+			(void) cvg_scan_expect(&s, ',');
+		if (find_place(topology, place.node, false) != NULL)
+			(void) cvg_scan_fail(&s, CVG_E_DUPLICATE, start);
+		else if (topology->nplaces == CVG_MAX_PLACES)
+			(void) cvg_scan_fail(&s, CVG_E_LIMIT, start);
+		else if (cvg_scan_ok(&s))
+			topology->places[topology->nplaces++] = place;
 	}
-	return CVG_OK;
+	return cvg_scan_ok(&s) ? CVG_OK : cvg_fail(err, s.status, s.offset);
 }
 
 int

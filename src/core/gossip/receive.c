@@ -56,16 +56,6 @@ next_answer(CvgReceive *r, int64 now)
 		r->step = CVG_RECEIVE_ASK;
 }
 
-/* The answer is done with: on to the next. */
-static void
-go_on(CvgReceive *r, int64 now)
-{
-	if (!r->pass.ahead && !r->more)
-		r->step = CVG_RECEIVE_LACK;
-	else
-		next_answer(r, now);
-}
-
 /*
  * How long after its request should the next answer be looked at?  A peer with nothing new waits before it
  * says so, unless somebody there waits for our next request, so an empty answer is always followed up quickly.
@@ -91,8 +81,10 @@ keep_pace(CvgReceive *r, int64 now)
 	r->wait_us = r->pace_us - (now - r->asked_at);
 	if (r->wait_us > 0)
 		r->step = CVG_RECEIVE_PAUSE;
+	else if (!r->pass.ahead && !r->more)
+		r->step = CVG_RECEIVE_LACK;
 	else
-		go_on(r, now);
+		next_answer(r, now);
 }
 
 void

@@ -32,10 +32,7 @@ compare_points(const void *a, const void *b)
 void
 cvg_ring_make(CvgRing *ring, const CvgRingNode *nodes, int nnodes, CvgRingPoint *points)
 {
-	ring->nnodes = nnodes;
-	ring->nodes = nodes;
-	ring->npoints = 0;
-	ring->points = points;
+	*ring = (CvgRing) {.nnodes = nnodes,.nodes = nodes,.points = points};
 	for (int i = 0; i < nnodes; i++)
 	{
 		for (int k = 0; k < CVG_RING_POINTS; k++)
@@ -63,12 +60,6 @@ find_point(const CvgRing *ring, uint64 at)
 	return low == ring->npoints ? 0 : low;
 }
 
-static bool
-same_datacenter(const CvgRingNode *a, const CvgRingNode *b)
-{
-	return cvg_slice_eq(a->datacenter, b->datacenter);
-}
-
 /* How many of those chosen share its datacenter, and of these its rack: few is better. */
 static int
 crowd(const CvgRing *ring, int node, const int *owners, int n)
@@ -78,7 +69,7 @@ crowd(const CvgRing *ring, int node, const int *owners, int n)
 
 	for (int i = 0; i < n; i++)
 	{
-		if (!same_datacenter(&ring->nodes[owners[i]], &ring->nodes[node]))
+		if (!cvg_slice_eq(ring->nodes[owners[i]].datacenter, ring->nodes[node].datacenter))
 			continue;
 		together++;
 		next_to += cvg_slice_eq(ring->nodes[owners[i]].rack, ring->nodes[node].rack);
@@ -107,7 +98,7 @@ follow_ring(const CvgRing *ring, int from, int *order)
 int
 cvg_ring_owners(const CvgRing *ring, CvgSlice key, int copies, int *owners)
 {
-	int			wanted = copies < ring->nnodes ? copies : ring->nnodes;
+	int			wanted = Min(copies, ring->nnodes);
 	int		   *order;
 
 	if (wanted <= 0)
@@ -116,19 +107,16 @@ cvg_ring_owners(const CvgRing *ring, CvgSlice key, int copies, int *owners)
 	follow_ring(ring, find_point(ring, XXH3_64bits(key.data, key.len)), order);
 	for (int n = 0; n < wanted; n++)
 	{
-		int			best = -1;
-		int			least = 0;
+		int			best = 0;
+		int			least = PG_INT32_MAX;
 
-		for (int i = 0; i < ring->nnodes; i++)
+		for (int i = 0; i < ring->nnodes && least > 0; i++)
 		{
-			int			here = order[i] < 0 ? 0 : crowd(ring, order[i], owners, n);
+			int			here = order[i] < 0 ? PG_INT32_MAX : crowd(ring, order[i], owners, n);
 
-			if (order[i] < 0 || (best >= 0 && here >= least))
-				continue;
-			best = i;
-			least = here;
-			if (here == 0)
-				break;
+			if (here < least)
+				best = i;
+			least = Min(least, here);
 		}
 		owners[n] = order[best];
 		order[best] = -1;

@@ -68,9 +68,7 @@ static void
 get_places(CvgReader *r, CvgSumsRequest *req, int max)
 {
 	req->n = (int) cvg_get_varint_max(r, (uint64) max);
-	if (req->n == 0)
-		return;
-	req->places = palloc(sizeof(int) * req->n);
+	req->places = req->n > 0 ? palloc(sizeof(int) * req->n) : NULL;
 	for (int i = 0; i < req->n; i++)
 	{
 		req->places[i] = (int) cvg_get_varint_max(r, (uint64) max - 1);
@@ -83,9 +81,7 @@ get_keys(CvgReader *r, CvgSumsRequest *req)
 {
 	/* each takes two bytes at least */
 	req->n = (int) cvg_get_varint_max(r, (r->len - r->pos) / 2);
-	if (req->n == 0)
-		return;
-	req->keys = palloc(sizeof(CvgSlice) * req->n);
+	req->keys = req->n > 0 ? palloc(sizeof(CvgSlice) * req->n) : NULL;
 	for (int i = 0; i < req->n; i++)
 	{
 		req->keys[i] = cvg_get_slice(r, CVG_MAX_BODY);
@@ -104,23 +100,14 @@ cvg_sums_request_decode(CvgSlice bytes, CvgSumsRequest *req, CvgError *err)
 	req->what = (CvgSumsWhat) cvg_get_u8(&r);
 	req->schema = cvg_get_slice(&r, CVG_MAX_NAME);
 	req->table = cvg_get_slice(&r, CVG_MAX_NAME);
-	switch (req->what)
-	{
-		case CVG_SUMS_TOTAL:
-			get_places(&r, req, 0);
-			break;
-		case CVG_SUMS_LEAVES:
-			get_places(&r, req, CVG_SUM_GROUPS);
-			break;
-		case CVG_SUMS_ROWS:
-			get_places(&r, req, CVG_SUM_LEAVES);
-			break;
-		case CVG_SUMS_KEYS:
-			get_keys(&r, req);
-			break;
-		default:
-			cvg_reader_fail(&r, CVG_E_MALFORMED);
-	}
+	if (req->what == CVG_SUMS_KEYS)
+		get_keys(&r, req);
+	else if (req->what == CVG_SUMS_LEAVES || req->what == CVG_SUMS_ROWS)
+		get_places(&r, req, req->what == CVG_SUMS_LEAVES ? CVG_SUM_GROUPS : CVG_SUM_LEAVES);
+	else if (req->what == CVG_SUMS_TOTAL)
+		get_places(&r, req, 0);
+	else
+		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	return cvg_reader_finish(&r, err);
 }
 

@@ -28,8 +28,8 @@
  * Decoders check every clock, state and name, so that what they return may be
  * used without another look; the bytes of bodies, images and descriptors have
  * decoders of their own (entry.h).  Arrays are allocated only after the bytes
- * that are left have been found to have room for that many elements, and are
- * freed again on failure.
+ * that are left have been found to have room for that many elements.  They are
+ * NULL if empty, and are the caller's to free, even on failure.
  *
  *-------------------------------------------------------------------------
  */
@@ -253,20 +253,16 @@ get_want(CvgReader *r, CvgRequest *req)
 	req->nexcept = cvg_get_count(r, MIN_ID_SIZE, CVG_MAX_CLOCK);
 	cvg_reader_fail_if(r, want > CVG_WANT_EXCEPT || (want == CVG_WANT_OWN && req->nexcept > 0), CVG_E_MALFORMED);
 	req->want = (CvgWant) want;
-	if (req->nexcept > 0)
-		req->except = palloc(sizeof(CvgSlice) * req->nexcept);
+	req->except = req->nexcept > 0 ? palloc(sizeof(CvgSlice) * req->nexcept) : NULL;
 	for (int i = 0; i < req->nexcept; i++)
 		req->except[i] = cvg_get_replica_id(r);
 }
 
-/* The arrays are the caller's to free. */
 CvgStatus
 cvg_request_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 {
 	CvgReader	r;
-	CvgStatus	status;
 
-	memset(req, 0, sizeof(*req));
 	cvg_reader_init(&r, bytes);
 	req->protocol = get_protocol(&r);
 	req->replica_id = cvg_get_replica_id(&r);
@@ -279,18 +275,7 @@ cvg_request_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 	req->parts = get_clock(&r);
 	req->anchor_stamp = cvg_get_int64(&r);
 	req->reports = get_reports(&r, &req->nreports);
-	status = cvg_reader_finish(&r, err);
-	if (status != CVG_OK)
-	{
-		if (req->except != NULL)
-			pfree(req->except);
-		if (req->reports != NULL)
-			pfree(req->reports);
-		req->except = NULL;
-		req->reports = NULL;
-		req->nexcept = req->nreports = 0;
-	}
-	return status;
+	return cvg_reader_finish(&r, err);
 }
 
 void
@@ -329,15 +314,12 @@ cvg_head_encode(const CvgHead *head, CvgBuf *out)
 	put_reports(out, head->reports, head->nreports);
 }
 
-/* bytes begin with the letter.  The reports are the caller's to free. */
 CvgStatus
 cvg_head_decode(CvgSlice bytes, CvgHead *head, CvgError *err)
 {
 	CvgReader	r;
-	CvgStatus	status;
 	uint8		tag;
 
-	memset(head, 0, sizeof(*head));
 	cvg_reader_init(&r, bytes);
 	tag = cvg_get_u8(&r);
 	head->now = (CvgStamp) cvg_get_u64(&r);
@@ -346,14 +328,7 @@ cvg_head_decode(CvgSlice bytes, CvgHead *head, CvgError *err)
 	head->goes_on = tag == CVG_MESSAGE_GOES_ON;
 	head->progress = get_clock(&r);
 	head->reports = get_reports(&r, &head->nreports);
-	status = cvg_reader_finish(&r, err);
-	if (status != CVG_OK && head->reports != NULL)
-	{
-		pfree(head->reports);
-		head->reports = NULL;
-		head->nreports = 0;
-	}
-	return status;
+	return cvg_reader_finish(&r, err);
 }
 
 void
@@ -503,33 +478,22 @@ cvg_versions_encode(const CvgRuns *runs, int n, CvgBuf *out)
 	}
 }
 
-/* The array is the caller's to free; NULL on failure, and when there are none. */
 CvgStatus
 cvg_versions_decode(CvgSlice bytes, CvgRuns **runs, int *n, CvgError *err)
 {
 	CvgReader	r;
-	CvgStatus	status;
 
-	*runs = NULL;
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSIONS_VERSION);
 	*n = cvg_get_count(&r, MIN_RUNS_SIZE, CVG_MAX_REPORTS);
-	if (*n > 0)
-		*runs = palloc0(sizeof(CvgRuns) * *n);
+	*runs = *n > 0 ? palloc0(sizeof(CvgRuns) * *n) : NULL;
 	for (int i = 0; i < *n; i++)
 	{
 		(*runs)[i].node_name = get_node_name(&r);
 		(*runs)[i].release = (int) cvg_get_varint_max(&r, PG_INT32_MAX);
 		(*runs)[i].stamp = cvg_get_int64(&r);
 	}
-	status = cvg_reader_finish(&r, err);
-	if (status != CVG_OK && *runs != NULL)
-	{
-		pfree(*runs);
-		*runs = NULL;
-		*n = 0;
-	}
-	return status;
+	return cvg_reader_finish(&r, err);
 }
 
 /* ----------
@@ -614,7 +578,7 @@ cvg_join_table_decode(CvgSlice bytes, CvgJoinTable *table, CvgError *err)
 		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	table->granularity = cvg_get_u8(&r);
 	table->on_delete = cvg_get_u8(&r);
-	if (cvg_reader_ok(&r) && (table->granularity > CVG_GRANULARITY_ROW || table->on_delete > CVG_ON_DELETE_UPDATE_WINS))
+	if (table->granularity > CVG_GRANULARITY_ROW || table->on_delete > CVG_ON_DELETE_UPDATE_WINS)
 		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	table->history = cvg_get_slice(&r, bytes.len);
 	table->readded = cvg_get_slice(&r, bytes.len);

@@ -80,59 +80,51 @@ join_clocks(CvgSlice a, CvgSlice b)
 	return cvg_vclock_join(a, b, &both) == CVG_OK ? cvg_buf_slice(&both) : a;
 }
 
-/* Keep the bids of all voters, and count as forgotten what any has forgotten.  False for other items. */
-static bool
-merge_bids(CvgListed *item, const CvgListed *from)
+/* The latest ballot wins; if two voters accepted the same one, keep the greater age.  Returns how they compare. */
+static int
+merge_agreed(CvgAgreed *to, const CvgAgreed *from)
 {
-	CvgBuf		both;
+	int			cmp = cvg_ballot_cmp(from->ballot, to->ballot);
 
-	if (strcmp(item->name, CVG_VOTE_FORGOTTEN) == 0)
-		item->agreed.value = join_clocks(item->agreed.value, from->agreed.value);
-	else if (strcmp(item->name, CVG_VOTE_BIDS) == 0)
-	{
-		cvg_buf_init(&both);
-		cvg_put_bytes(&both, item->agreed.value.data, item->agreed.value.len);
-		cvg_put_bytes(&both, from->agreed.value.data, from->agreed.value.len);
-		item->agreed.value = cvg_buf_slice(&both);
-	}
-	else
-		return false;
-	return true;
-}
-
-/* The latest ballot wins.  If two voters accepted the same one, keep the greater age. */
-static void
-merge_listed(CvgAsk *ask, const CvgListed *from)
-{
-	CvgListed  *item = find_listed(ask, from->name);
-	int			cmp = cvg_ballot_cmp(from->agreed.ballot, item->agreed.ballot);
-
-	if (merge_bids(item, from))
-		return;
-	if (cvg_ballot_cmp(from->promised, item->promised) > 0)
-		item->promised = from->promised;
 	if (cmp > 0)
-	{
-		item->agreed = from->agreed;
-		item->agreed.value = cvg_slice_copy(from->agreed.value);
-	}
+		*to = (CvgAgreed) {from->ballot, from->age, cvg_slice_copy(from->value)};
 	else if (cmp == 0)
-		item->agreed.age = Max(item->agreed.age, from->agreed.age);
+		to->age = Max(to->age, from->age);
+	return cmp;
 }
 
+/* Merge a voter's list.  We keep the bids of all voters, and count as forgotten what any has forgotten. */
 static void
 merge_list(CvgAsk *ask, CvgSlice list)
 {
 	CvgReader	r;
 
 	cvg_reader_init(&r, list);
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (!cvg_reader_at_end(&r))
 	{
-		CvgListed	item;
+		CvgListed	from;
+		CvgListed  *item;
+		CvgBuf		both;
 
-		cvg_get_listed(&r, &item);
-		if (cvg_reader_ok(&r))
-			merge_listed(ask, &item);
+		cvg_get_listed(&r, &from);
+		if (!cvg_reader_ok(&r))
+			return;
+		item = find_listed(ask, from.name);
+		if (strcmp(item->name, CVG_VOTE_FORGOTTEN) == 0)
+			item->agreed.value = join_clocks(item->agreed.value, from.agreed.value);
+		else if (strcmp(item->name, CVG_VOTE_BIDS) == 0)
+		{
+			cvg_buf_init(&both);
+			cvg_put_bytes(&both, item->agreed.value.data, item->agreed.value.len);
+			cvg_put_bytes(&both, from.agreed.value.data, from.agreed.value.len);
+			item->agreed.value = cvg_buf_slice(&both);
+		}
+		else
+		{
+			if (cvg_ballot_cmp(from.promised, item->promised) > 0)
+				item->promised = from.promised;
+			(void) merge_agreed(&item->agreed, &from.agreed);
+		}
 	}
 }
 
@@ -154,19 +146,9 @@ merge_rivals(CvgAsk *ask, CvgSlice list)
 static void
 merge_latest(CvgLatest *latest, const CvgAgreed *agreed)
 {
-	int			cmp = cvg_ballot_cmp(agreed->ballot, latest->agreed.ballot);
+	int			cmp = merge_agreed(&latest->agreed, agreed);
 
-	if (cmp > 0)
-	{
-		latest->agreed = *agreed;
-		latest->agreed.value = cvg_slice_copy(agreed->value);
-		latest->n = 1;
-	}
-	else if (cmp == 0)
-	{
-		latest->agreed.age = Max(latest->agreed.age, agreed->age);
-		latest->n++;
-	}
+	latest->n = cmp > 0 ? 1 : latest->n + (cmp == 0);
 }
 
 /* ----------------------------------------------------------------
@@ -261,20 +243,6 @@ end_lease(CvgAsk *ask, int64 now)
 		begin_phase(ask, CVG_ASK_DROP, &target, now);
 }
 
-/* A majority has promised, and said what was agreed to. */
-static void
-prepared(CvgAsk *ask, int64 now)
-{
-	if (ask->about_set)
-		propose_voters(ask, now);
-	else if (cvg_lease_decode(ask->promised.agreed.value, &ask->lease) != CVG_OK)
-		again(ask, now);
-	else if (ask->wish == CVG_ASK_LEASE)
-		take_lease(ask, now);
-	else
-		end_lease(ask, now);
-}
-
 /* A majority has agreed. */
 static void
 decided(CvgAsk *ask, int64 now)
@@ -298,37 +266,21 @@ decided(CvgAsk *ask, int64 now)
 		finish(ask, ask->then);
 }
 
-static void
-collected(CvgAsk *ask, int64 now)
-{
-	if (ask->wish == CVG_ASK_LIST)
-		finish(ask, CVG_ASK_LISTED);
-	else if (ask->opened)
-		finish(ask, CVG_ASK_CHANGED);
-	else
-		begin_phase(ask, CVG_ASK_OPEN, &ask->electorate, now);
-}
-
-/* Ask the members a second time; they agree once they have everything written before the guard. */
-static void
-told(CvgAsk *ask, int64 now)
-{
-	if (ask->told)
-		finish(ask, CVG_ASK_GUARDED);
-	else
-	{
-		ask->told = true;
-		begin_phase(ask, CVG_ASK_TELL, &ask->members, now);
-	}
-}
-
+/* Enough targets have said yes in this phase. */
 static void
 next_phase(CvgAsk *ask, int64 now)
 {
 	switch (ask->phase)
 	{
 		case CVG_ASK_PREPARE:
-			prepared(ask, now);
+			if (ask->about_set)
+				propose_voters(ask, now);
+			else if (cvg_lease_decode(ask->promised.agreed.value, &ask->lease) != CVG_OK)
+				again(ask, now);
+			else if (ask->wish == CVG_ASK_LEASE)
+				take_lease(ask, now);
+			else
+				end_lease(ask, now);
 			break;
 		case CVG_ASK_AGREE:
 			decided(ask, now);
@@ -337,13 +289,21 @@ next_phase(CvgAsk *ask, int64 now)
 			free_lease(ask, now);
 			break;
 		case CVG_ASK_COLLECT:
-			collected(ask, now);
+			if (ask->wish == CVG_ASK_LIST || ask->opened)
+				finish(ask, ask->wish == CVG_ASK_LIST ? CVG_ASK_LISTED : CVG_ASK_CHANGED);
+			else
+				begin_phase(ask, CVG_ASK_OPEN, &ask->electorate, now);
 			break;
 		case CVG_ASK_NOTE:
 			finish(ask, CVG_ASK_NOTED);
 			break;
 		case CVG_ASK_TELL:
-			told(ask, now);
+			/* ask the members a second time; they agree once they have everything written before the guard */
+			if (ask->told)
+				finish(ask, CVG_ASK_GUARDED);
+			else
+				begin_phase(ask, CVG_ASK_TELL, &ask->members, now);
+			ask->told = true;
 			break;
 		case CVG_ASK_OPEN:
 			ask->electorate = ask->targets;

@@ -31,16 +31,6 @@ cvg_bid_is_seen(const CvgBid *bid, const CvgBidFacts *facts)
 		(facts->over_in >= 0 && facts->progress >= facts->over_in);
 }
 
-static bool
-asks_for(const CvgBidder *bidder, uint64 place)
-{
-	int			i = 0;
-
-	while (i < bidder->nplaces && bidder->places[i] != place)
-		i++;
-	return i < bidder->nplaces;
-}
-
 bool
 cvg_bids_have(const CvgBid *bids, int n, const CvgBid *bid)
 {
@@ -55,6 +45,7 @@ CvgBidWord
 cvg_bidder_answer(CvgBidder *bidder, const char *replica_id, const CvgBid *asker)
 {
 	bool		older;
+	bool		asks = false;
 
 	if (bidder == NULL)
 		return CVG_BID_OVER;
@@ -64,7 +55,9 @@ cvg_bidder_answer(CvgBidder *bidder, const char *replica_id, const CvgBid *asker
 		return cvg_bids_have(bidder->rivals, bidder->nrivals, asker) ? CVG_BID_CIRCLE : CVG_BID_STANDS;
 	if (cvg_bids_have(bidder->ahead, bidder->nahead, asker))
 		return CVG_BID_WAITS;
-	if (!asks_for(bidder, asker->place) || bidder->nahead == CVG_MAX_AHEAD)
+	for (int i = 0; i < bidder->nplaces; i++)
+		asks |= bidder->places[i] == asker->place;
+	if (!asks || bidder->nahead == CVG_MAX_AHEAD)
 		return CVG_BID_STANDS;
 	bidder->ahead[bidder->nahead++] = *asker;
 	return CVG_BID_WAITS;

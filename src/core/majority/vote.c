@@ -105,12 +105,13 @@ cvg_vote_request_decode(CvgSlice bytes, CvgVoteRequest *req)
 }
 
 static void
-put_answer(CvgBuf *out, CvgVoteWord word, const CvgVote *vote)
+put_answer(CvgBuf *out, CvgVoteWord word, const CvgListed *vote, CvgSlice list)
 {
 	cvg_put_u8(out, VERSION);
 	cvg_put_u8(out, (uint8) word);
 	put_ballot(out, vote->promised);
 	put_agreed(out, "", &vote->agreed);
+	cvg_put_slice(out, list);
 }
 
 CvgStatus
@@ -132,8 +133,7 @@ cvg_vote_answer_decode(CvgSlice bytes, CvgVoteAnswer *answer)
 void
 cvg_vote_say(CvgVoteWord word, CvgBuf *out)
 {
-	put_answer(out, word, &(CvgVote) {0});
-	cvg_put_slice(out, cvg_slice(NULL, 0));
+	put_answer(out, word, &(CvgListed) {0}, cvg_slice(NULL, 0));
 }
 
 void
@@ -145,17 +145,14 @@ cvg_vote_say_bid(CvgBidWord word, int64 last_seq, CvgBuf *out)
 		[CVG_BID_STANDS] = CVG_VOTE_HELD,
 		[CVG_BID_CIRCLE] = CVG_VOTE_REFUSED
 	};
-	CvgVote		vote = {.agreed.age = last_seq};
 
-	put_answer(out, words[word], &vote);
-	cvg_put_slice(out, cvg_slice(NULL, 0));
+	put_answer(out, words[word], &(CvgListed) {.agreed.age = last_seq}, cvg_slice(NULL, 0));
 }
 
 void
 cvg_vote_say_clock(CvgSlice clock, CvgBuf *out)
 {
-	put_answer(out, CVG_VOTE_YES, &(CvgVote) {0});
-	cvg_put_slice(out, clock);
+	put_answer(out, CVG_VOTE_YES, &(CvgListed) {0}, clock);
 }
 
 /* ----------------------------------------------------------------
@@ -163,38 +160,40 @@ cvg_vote_say_clock(CvgSlice clock, CvgBuf *out)
  * ----------------------------------------------------------------
  */
 
-/* Decode a stored vote, whose age field holds a clock reading. */
-static void
-decode_vote(CvgSlice bytes, CvgVote *vote)
+/* Decode a stored vote.  Its age is a clock reading, and *start is the server start that this belongs to. */
+static CvgListed
+decode_vote(CvgSlice bytes, uint64 *start)
 {
+	CvgListed	vote;
 	CvgReader	r;
-	char		name[CVG_MAX_VOTE_NAME + 1];
 
-	memset(vote, 0, sizeof(*vote));
-	if (bytes.len == 0)
-		return;
+	/* if there is none, every field reads as zero */
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSION);
-	vote->promised = get_ballot(&r);
-	vote->start = cvg_get_u64(&r);
-	get_agreed(&r, name, &vote->agreed);
+	vote.promised = get_ballot(&r);
+	*start = cvg_get_u64(&r);
+	get_agreed(&r, vote.name, &vote.agreed);
+	return vote;
 }
 
 CvgSlice
 cvg_vote_value(CvgSlice bytes)
 {
-	CvgVote		vote;
+	uint64		start;
 
-	decode_vote(bytes, &vote);
-	return vote.agreed.value;
+	return decode_vote(bytes, &start).agreed.value;
 }
 
 /* Read a vote and compute its age.  After a restart, the age counts from the restart. */
-static void
-read_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, CvgVote *vote)
+static CvgListed
+read_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name)
 {
-	decode_vote(store->get(store->arg, name), vote);
-	vote->agreed.age = self->now - (vote->start == self->start ? vote->agreed.age : self->started_at);
+	uint64		start;
+	CvgListed	vote = decode_vote(store->get(store->arg, name), &start);
+
+	strlcpy(vote.name, name, sizeof(vote.name));
+	vote.agreed.age = self->now - (start == self->start ? vote.agreed.age : self->started_at);
+	return vote;
 }
 
 static void
@@ -216,13 +215,8 @@ write_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name
 static void
 put_item(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, CvgBuf *out)
 {
-	CvgListed	item;
-	CvgVote		vote;
+	CvgListed	item = read_vote(self, store, name);
 
-	read_vote(self, store, name, &vote);
-	strlcpy(item.name, name, sizeof(item.name));
-	item.promised = vote.promised;
-	item.agreed = vote.agreed;
 	cvg_put_listed(out, &item);
 }
 
@@ -243,30 +237,23 @@ put_bids_item(const CvgVoteStore *store, CvgBuf *out)
 	cvg_buf_free(&value);
 }
 
-/*
- * Append the state of all leases as a slice, optionally with the bids.  For a voter of the same set,
- * include the successor.
- */
+/* Append the state of all leases, optionally with the bids.  For a voter of the same set, include the successor. */
 static void
 put_list(const CvgVoterSelf *self, const CvgVoteStore *store, bool bids, bool same_set, CvgBuf *out)
 {
 	char		(*names)[CVG_MAX_VOTE_NAME + 1];
 	int			n = store->list(store->arg, &names);
-	CvgBuf		list;
 
-	cvg_buf_init(&list);
 	for (int i = 0; i < n; i++)
-		put_item(self, store, names[i], &list);
+		put_item(self, store, names[i], out);
 	if (bids)
 	{
 		/* in this order: a bid that is not in the list was forgotten before */
-		put_bids_item(store, &list);
-		put_item(self, store, CVG_VOTE_FORGOTTEN, &list);
+		put_bids_item(store, out);
+		put_item(self, store, CVG_VOTE_FORGOTTEN, out);
 	}
 	if (same_set)
-		put_item(self, store, CVG_VOTE_SUCCESSOR, &list);
-	cvg_put_slice(out, cvg_buf_slice(&list));
-	cvg_buf_free(&list);
+		put_item(self, store, CVG_VOTE_SUCCESSOR, out);
 }
 
 /* ----------------------------------------------------------------
@@ -339,7 +326,7 @@ set_number(CvgSlice value)
 {
 	CvgElectorate set;
 
-	return value.len > 0 && cvg_electorate_decode(value, &set) == CVG_OK ? set.number : 0;
+	return cvg_electorate_decode(value, &set) == CVG_OK ? set.number : 0;
 }
 
 /* Store a set that this voter may join, with its initial state. */
@@ -347,11 +334,9 @@ static CvgVoteWord
 expect_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req)
 {
 	CvgAgreed	coming = {{set_number(req->value), 0}};
-	CvgVote		vote;
 	CvgBuf		value;
 
-	read_vote(self, store, CVG_VOTE_COMING, &vote);
-	if (vote.agreed.ballot.round > coming.ballot.round)
+	if (read_vote(self, store, CVG_VOTE_COMING).agreed.ballot.round > coming.ballot.round)
 		return CVG_VOTE_REFUSED;
 	cvg_buf_init(&value);
 	cvg_put_slice(&value, req->value);
@@ -386,29 +371,15 @@ note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgB
 	return n;
 }
 
-/* Store one item of a new set's initial state. */
-static void
-take_over(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgListed *item)
-{
-	CvgBid	   *bids;
-
-	if (strcmp(item->name, CVG_VOTE_BIDS) == 0)
-		note_bids(store, item->agreed.value, "", &bids);
-	else if (item->name[0] == CVG_VOTE_LEASE || strcmp(item->name, CVG_VOTE_SUCCESSOR) == 0 ||
-			 strcmp(item->name, CVG_VOTE_FORGOTTEN) == 0)
-		write_vote(self, store, item->name, item->promised, item->agreed);
-}
-
 /* Join the expected set, now that an asker says a majority has it.  False if we do not expect it. */
 static bool
 enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 {
-	CvgVote		coming;
+	CvgListed	coming = read_vote(self, store, CVG_VOTE_COMING);
 	CvgAgreed	set = {{1, 0}};
 	CvgReader	r;
 	CvgReader	list;
 
-	read_vote(self, store, CVG_VOTE_COMING, &coming);
 	if (coming.agreed.ballot.round != number)
 		return false;
 	cvg_reader_init(&r, coming.agreed.value);
@@ -419,24 +390,28 @@ enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 	while (cvg_reader_ok(&list) && !cvg_reader_at_end(&list))
 	{
 		CvgListed	item;
+		CvgBid	   *bids;
 
 		cvg_get_listed(&list, &item);
 		item.agreed.age += coming.agreed.age;
-		if (cvg_reader_ok(&list))
-			take_over(self, store, &item);
+		if (!cvg_reader_ok(&list))
+			break;
+		if (strcmp(item.name, CVG_VOTE_BIDS) == 0)
+			note_bids(store, item.agreed.value, "", &bids);
+		else if (item.name[0] == CVG_VOTE_LEASE || strcmp(item.name, CVG_VOTE_SUCCESSOR) == 0 ||
+				 strcmp(item.name, CVG_VOTE_FORGOTTEN) == 0)
+			write_vote(self, store, item.name, item.promised, item.agreed);
 	}
 	return true;
 }
 
 /* Returns YES if this voter may vote in the requested set, or else the answer to send. */
 static CvgVoteWord
-check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgVote *set)
+check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgSlice set)
 {
-	int64		number;
+	int64		number = set_number(set);
 	int64		asked = req->kind == CVG_VOTE_OPEN ? set_number(req->value) : req->set;
 
-	read_vote(self, store, CVG_VOTE_SET, set);
-	number = set_number(set->agreed.value);
 	if (strcmp(req->voter, self->replica_id) != 0)
 		return CVG_VOTE_OTHER_LIFE;
 	if (asked < number)
@@ -463,33 +438,23 @@ cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *req)
 static bool
 is_closed(const CvgVoterSelf *self, const CvgVoteStore *store)
 {
-	CvgVote		successor;
-
-	read_vote(self, store, CVG_VOTE_SUCCESSOR, &successor);
-	return successor.agreed.ballot.round > 0;
-}
-
-static bool
-is_held(const CvgVote *vote, const char *asker)
-{
-	CvgLease	lease;
-
-	return cvg_lease_decode(vote->agreed.value, &lease) == CVG_OK &&
-		!cvg_lease_is_free(&lease, vote->agreed.age, asker);
+	return read_vote(self, store, CVG_VOTE_SUCCESSOR).agreed.ballot.round > 0;
 }
 
 static CvgVoteWord
-answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgVote *vote)
+answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgListed *vote)
 {
+	CvgLease	lease;
 	int			cmp;
 
 	if (req->name[0] == CVG_VOTE_LEASE && is_closed(self, store))
 		return CVG_VOTE_CLOSED;
-	read_vote(self, store, req->name, vote);
+	*vote = read_vote(self, store, req->name);
 	cmp = cvg_ballot_cmp(req->ballot, vote->promised);
 	if (req->kind == CVG_VOTE_PREPARE)
 	{
-		if (req->polite && is_held(vote, req->asker))
+		if (req->polite && cvg_lease_decode(vote->agreed.value, &lease) == CVG_OK &&
+			!cvg_lease_is_free(&lease, vote->agreed.age, req->asker))
 			return CVG_VOTE_HELD;
 		if (cmp <= 0)
 			return CVG_VOTE_REFUSED;
@@ -509,7 +474,6 @@ answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteR
 static CvgVoteWord
 answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgBuf *out)
 {
-	CvgVote		forgotten;
 	CvgBid	   *bids;
 	CvgBid	   *others;
 	int			n;
@@ -520,8 +484,7 @@ answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRe
 	n = note_bids(store, req->list, req->asker, &bids);
 	nothers = n > 0 ? store->get_bids(store->arg, bids, n, &others) : 0;
 	/* in this order: a bid that is not there was forgotten before */
-	read_vote(self, store, CVG_VOTE_FORGOTTEN, &forgotten);
-	cvg_put_slice(out, forgotten.agreed.value);
+	cvg_put_slice(out, read_vote(self, store, CVG_VOTE_FORGOTTEN).agreed.value);
 	for (int i = 0; i < nothers; i++)
 	{
 		if (strcmp(others[i].replica_id, req->asker) != 0)
@@ -533,10 +496,9 @@ answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRe
 void
 cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store, CvgSlice progress)
 {
-	CvgVote		forgotten;
+	CvgListed	forgotten = read_vote(self, store, CVG_VOTE_FORGOTTEN);
 	CvgBuf		both;
 
-	read_vote(self, store, CVG_VOTE_FORGOTTEN, &forgotten);
 	cvg_buf_init(&both);
 	if (cvg_vclock_join(forgotten.agreed.value, progress, &both) == CVG_OK)
 	{
@@ -549,8 +511,8 @@ cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store, CvgSlice pr
 CvgVoteWord
 cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgBuf *out)
 {
-	CvgVote		vote;
-	CvgVoteWord word = check_set(self, store, req, &vote);
+	CvgListed	vote = read_vote(self, store, CVG_VOTE_SET);
+	CvgVoteWord word = check_set(self, store, req, vote.agreed.value);
 	bool		lists = req->kind == CVG_VOTE_LIST;
 	CvgBuf		list;
 
@@ -566,11 +528,9 @@ cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteReque
 		memset(&vote, 0, sizeof(vote));
 		word = answer_bids(self, store, req, &list);
 	}
-	put_answer(out, word, &vote);
 	if (word == CVG_VOTE_YES && lists)
-		put_list(self, store, !req->polite, req->kind == CVG_VOTE_LIST, out);
-	else
-		cvg_put_slice(out, cvg_buf_slice(&list));
+		put_list(self, store, !req->polite, req->kind == CVG_VOTE_LIST, &list);
+	put_answer(out, word, &vote, cvg_buf_slice(&list));
 	cvg_buf_free(&list);
 	return word;
 }

@@ -79,13 +79,13 @@ typedef struct CvgAgreed
 	CvgSlice	value;
 } CvgAgreed;
 
-/* The stored state of one register. */
-typedef struct CvgVote
+/* The state of one register, as it is stored and listed. */
+typedef struct CvgListed
 {
-	CvgBallot	promised;		/* it accepts no lower ballot */
+	char		name[CVG_MAX_VOTE_NAME + 1];
+	CvgBallot	promised;		/* the voter accepts no lower ballot */
 	CvgAgreed	agreed;
-	uint64		start;			/* the server start that its clock reading belongs to */
-} CvgVote;
+} CvgListed;
 
 typedef struct CvgVoteStore
 {
@@ -171,13 +171,6 @@ extern void cvg_vote_say_clock(CvgSlice clock, CvgBuf *out);
 extern CvgSlice cvg_vote_value(CvgSlice vote);
 
 /* One register, as an item of a list. */
-typedef struct CvgListed
-{
-	char		name[CVG_MAX_VOTE_NAME + 1];
-	CvgBallot	promised;
-	CvgAgreed	agreed;
-} CvgListed;
-
 extern void cvg_put_listed(CvgBuf *out, const CvgListed *item);
 extern void cvg_get_listed(CvgReader *r, CvgListed *item);
 
