@@ -160,9 +160,9 @@ my @mutants = (
 	[ 'later-dot-knows', 'a new row counts as written over every delete of an earlier stamp', 'src/core/row/arrival.c',
 		'known = known || cvg_rowstate_knows(i->state, i->found);', 'known = true;', '075' ],
 	[ 'buried-not-seen', 'a row that comes back while it is deleted elsewhere is not looked for among the dead once more', 'src/core/row/arrival.c',
-		'if (buried_meanwhile(a))', 'if (false)', '017' ],
+		'if (a->ops->buried_since(a) && dig_up(a))', 'if (false)', '017' ],
 	[ 'buried-twice', 'two transactions bury a key that was nowhere, and nobody looks for the other tombstone', 'src/core/row/arrival.c',
-		'&& !a->ops->buried_twice(a))', ')', '017', '', '-n 6000 -x 1 -f 41' ],
+		' || a->ops->buried_twice(a))', ')', '017', '', '-n 6000 -x 1 -f 41' ],
 	[ 'again-forgotten', 'a tombstone that is said again counts though it was forgotten', 'src/core/row/arrival.c',
 		'return a->is_insert && cvg_rowstate_ever_deleted(a->change) &&', 'return false &&', '076', '', '-n 6000 -a 1' ],
 	[ 'horizon-overclaims', 'the horizon passes transactions in flight', 'src/core/gossip/horizon.h',
@@ -243,7 +243,7 @@ my @mutants = (
 		'cvg_marks_time(marks, reply.heard)', 'reply.heard', '091' ],
 	[ 'token-forgets-reads', 'a session on another node may see less than it has seen', 'src/core/gossip/token.c',
 		'(reads ? CVG_MONOTONIC_READS : 0)', '0', '091' ],
-	[ 'token-without-pending', 'a token lacks rows that are visible before their progress is', 'src/core/gossip/token.c',
+	[ 'token-without-pending', 'a token lacks rows that are visible before their progress is', 'src/core/gossip/token.h',
 		'return Max(published, pending);', 'return published;', '091' ],
 
 	# --- join()
@@ -264,7 +264,7 @@ my @mutants = (
 
 	# --- replicate() of a table with rows
 	[ 'copy-not-refused', 'an old copy of a table replaces newer rows', 'src/core/gossip/copies.c',
-		'if (!cvg_slice_eq(answers[i], c->ops->digest(c, i)))', 'if (false)', '061', '', '-n 5000' ],
+		'same = cvg_slice_eq(answers[i], c->ops->digest(c, i));', '', '061', '', '-n 5000' ],
 	[ 'copy-stamp-unseen', 'what a peer writes after its answer may be earlier than the copy', 'src/core/gossip/copies.c',
 		'ops->observe(table, stamp);', '', '061', '', '-n 5000' ],
 	[ 'copy-over-open-write', 'a peer answers in the middle of a write, which the copy then overwrites', 'src/core/gossip/copies.c',

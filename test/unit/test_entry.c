@@ -353,7 +353,8 @@ check_stored(const CvgEntryHeader *header, CvgSlice sealed)
 	CHECK(cvg_sealed_body_decode(&other, sealed, &body, NULL) == CVG_E_CHECKSUM, "stamp");
 	other.seq = header->stamp;
 	other.stamp = header->seq;
-	CHECK(cvg_sealed_body_decode(&other, sealed, &body, NULL) == CVG_E_CHECKSUM, "both exchanged");
+	CHECK(cvg_sealed_body_decode(&other, sealed, &body, NULL) == (header->seq == header->stamp ? CVG_OK : CVG_E_CHECKSUM),
+		  "both exchanged");
 	other = *header;
 	((uint8 *) origin.data)[unit_below(origin.len)] ^= 1;
 	other.origin = origin;

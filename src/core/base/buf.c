@@ -17,9 +17,7 @@
 void
 cvg_buf_init(CvgBuf *buf)
 {
-	buf->data = palloc(CVG_BUF_FIRST_SIZE);
-	buf->len = 0;
-	buf->size = CVG_BUF_FIRST_SIZE;
+	*buf = (CvgBuf) {.data = palloc(CVG_BUF_FIRST_SIZE),.size = CVG_BUF_FIRST_SIZE};
 }
 
 void
@@ -33,8 +31,7 @@ cvg_buf_free(CvgBuf *buf)
 {
 	if (buf->data != NULL)
 		pfree(buf->data);
-	buf->data = NULL;
-	buf->len = buf->size = 0;
+	*buf = (CvgBuf) {0};
 }
 
 /*
@@ -45,12 +42,8 @@ void
 cvg_buf_grow(CvgBuf *buf, size_t more)
 {
 	size_t		need = buf->len + more;
-	size_t		size = buf->size;
+	size_t		size = Max(buf->size, CVG_BUF_FIRST_SIZE);
 
-	if (need <= size)
-		return;
-	if (size < CVG_BUF_FIRST_SIZE)
-		size = CVG_BUF_FIRST_SIZE;
 	while (size < need)
 		size = size * 2;
 #ifndef FRONTEND

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * histogram.c
- *	  Counts by powers of two.
+ *	  Durations, counted in buckets by powers of two.
  *
  *-------------------------------------------------------------------------
  */
@@ -13,19 +13,15 @@
 static double
 lower_end(const CvgHistogram *h, int i)
 {
-	double		end = i == 0 ? 0 : (double) (UINT64CONST(1) << i);
-
-	return Max(end, (double) h->min);
+	return (double) Max(i == 0 ? 0 : INT64CONST(1) << i, h->min);
 }
 
 static double
 upper_end(const CvgHistogram *h, int i)
 {
-	double		end = (double) (UINT64CONST(1) << (i + 1));
+	int64		end = i == CVG_HISTOGRAM_BUCKETS - 1 ? h->max : Min(INT64CONST(2) << i, h->max);
 
-	if (i == CVG_HISTOGRAM_BUCKETS - 1 || end > (double) h->max)
-		end = (double) h->max;
-	return end > lower_end(h, i) ? end : lower_end(h, i);
+	return Max((double) end, lower_end(h, i));
 }
 
 void

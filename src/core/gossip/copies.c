@@ -18,24 +18,6 @@ cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replicated, CvgStamp s
 	return ops->has_had_rows(table) ? ops->digest(table) : cvg_slice(NULL, 0);
 }
 
-static bool
-take_answers(CvgCopies *c, int peer, const CvgSlice *answers)
-{
-	for (int i = 0; i < c->ntables; i++)
-	{
-		if (answers[i].len == 0)
-			continue;
-		if (!cvg_slice_eq(answers[i], c->ops->digest(c, i)))
-		{
-			c->other_table = i;
-			c->other_peer = peer;
-			return false;
-		}
-		c->tables[i] = (CvgCopy) {peer, answers[i]};
-	}
-	return true;
-}
-
 bool
 cvg_copies_ask(CvgCopies *c)
 {
@@ -54,7 +36,15 @@ cvg_copies_ask(CvgCopies *c)
 			continue;
 		answered++;
 		members += c->ops->is_member(c, peer);
-		same = take_answers(c, peer, answers);
+		for (int i = 0; i < c->ntables && same; i++)
+		{
+			if (answers[i].len == 0)
+				continue;
+			same = cvg_slice_eq(answers[i], c->ops->digest(c, i));
+			c->tables[i] = (CvgCopy) {peer, answers[i]};
+			c->other_table = i;
+			c->other_peer = peer;
+		}
 	}
 	/* a peer that we have not heard from yet may know of further members */
 	c->all_asked = members == c->nmembers && members == answered;

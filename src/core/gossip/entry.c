@@ -96,20 +96,6 @@ cvg_get_value(CvgReader *r)
 /* The operations, by their two-bit code. */
 static const char op_codes[4] = {CVG_OP_INSERT, CVG_OP_UPDATE, CVG_OP_DELETE, 0};
 
-static int
-op_code(CvgOp op)
-{
-	int			code = 0;
-
-	while (code < 3 && op_codes[code] != (char) op)
-		code++;
-	return code;
-}
-
-/*
- * Begin a change.  Returns its place in out, which cvg_change_finish() needs
- * to fill in the length.
- */
 size_t
 cvg_change_start(CvgBuf *out, CvgOp op, int descriptor, CvgSlice state)
 {
@@ -120,7 +106,7 @@ cvg_change_start(CvgBuf *out, CvgOp op, int descriptor, CvgSlice state)
 	cvg_buf_reserve(out, 1 + 2 * CVG_MAX_VARINT_SIZE + state.len);
 	p = out->data + start;
 	*p++ = 0;					/* the length, if it is short */
-	p = cvg_store_varint(p, (uint64) descriptor << 2 | op_code(op));
+	p = cvg_store_varint(p, (uint64) descriptor << 2 | (op == CVG_OP_INSERT ? 0 : op == CVG_OP_UPDATE ? 1 : 2));
 	p = cvg_store_varint(p, state.len);
 	if (state.len > 0)
 		memcpy(p, state.data, state.len);
@@ -214,10 +200,7 @@ get_columns(CvgReader *r, int limit, int *cols, CvgValue *values)
 	return r->status == CVG_OK ? n : 0;
 }
 
-/*
- * May the columns of a change be there?  Generated ones never; key columns
- * only in an INSERT, and only with the value they have in the key.
- */
+/* A change never has generated columns.  Only an INSERT has key columns, with the values of its key. */
 static bool
 columns_allowed(const CvgDescriptor *desc, const CvgChange *change)
 {
@@ -242,7 +225,7 @@ columns_allowed(const CvgDescriptor *desc, const CvgChange *change)
 	return true;
 }
 
-/* What follows the length; the reader ends where the change does. */
+/* Read what follows the length.  The reader ends where the change does. */
 static void
 get_change(CvgReader *r, const CvgDescriptor *const *descs, int ndescs,
 		   CvgChange *change)
@@ -271,32 +254,18 @@ get_change(CvgReader *r, const CvgDescriptor *const *descs, int ndescs,
 		cvg_reader_fail(r, CVG_E_MALFORMED);
 }
 
-/*
- * On failure the reader has failed as well, at the offending byte, and the
- * change holds nothing of use.
- */
+/* On failure the reader has failed as well, at the offending byte, and the change holds nothing of use. */
 CvgStatus
 cvg_change_decode(CvgReader *r, const CvgDescriptor *const *descs,
 				  int ndescs, CvgChange *change, CvgError *err)
 {
 	CvgSlice	rest = get_slice(r);
-	CvgReader	inner;
+	CvgReader	inner = {r->data, r->pos, r->pos - rest.len, r->status};
 
-	change->ncolumns = change->nkeys = 0;
-	change->back = 0;
-	change->has_back = false;
-	change->key = cvg_slice(NULL, 0);
-	if (r->status != CVG_OK)
-		return cvg_fail(err, r->status, r->pos);
-	cvg_reader_init(&inner, rest);
 	get_change(&inner, descs, ndescs, change);
-	if (inner.status != CVG_OK)
-	{
-		r->pos = r->pos - rest.len + inner.pos;
-		r->status = inner.status;
-		return cvg_fail(err, r->status, r->pos);
-	}
-	return CVG_OK;
+	r->pos = inner.pos;
+	r->status = inner.status;
+	return cvg_reader_ok(r) ? CVG_OK : cvg_fail(err, r->status, r->pos);
 }
 
 /* ----------
@@ -395,10 +364,7 @@ get_parts(CvgReader *r, CvgBody *body)
 		cvg_reader_fail(r, CVG_E_MALFORMED);
 }
 
-/*
- * The changes themselves are checked one by one by cvg_change_decode(), which
- * needs the descriptors.
- */
+/* The changes themselves are left to cvg_change_decode(), which needs the descriptors. */
 CvgStatus
 cvg_body_decode(CvgSlice bytes, CvgBody *body, CvgError *err)
 {
@@ -432,37 +398,11 @@ cvg_body_decode(CvgSlice bytes, CvgBody *body, CvgError *err)
  * ----------
  */
 
-/* Split off the seal. */
-static CvgStatus
-split_seal(CvgSlice *bytes, uint32 *seal, CvgError *err)
-{
-	CvgReader	r;
-
-	if (bytes->len < SEAL_SIZE)
-		return cvg_fail(err, CVG_E_TRUNCATED, bytes->len);
-	bytes->len -= SEAL_SIZE;
-	cvg_reader_init(&r, cvg_slice(bytes->data + bytes->len, SEAL_SIZE));
-	*seal = cvg_get_u32(&r);
-	return CVG_OK;
-}
-
 void
 cvg_seal(CvgBuf *buf, size_t start, uint32 *chain)
 {
 	*chain = XXH32(buf->data + start, buf->len - start, *chain);
 	cvg_put_u32(buf, *chain);
-}
-
-CvgStatus
-cvg_unseal(CvgSlice *bytes, uint32 *chain, CvgError *err)
-{
-	uint32		seal;
-	CvgStatus	status = split_seal(bytes, &seal, err);
-
-	if (status != CVG_OK)
-		return status;
-	*chain = XXH32(bytes->data, bytes->len, *chain);
-	return seal == *chain ? CVG_OK : cvg_fail(err, CVG_E_CHECKSUM, bytes->len);
 }
 
 static uint32
@@ -483,19 +423,34 @@ cvg_body_seal(CvgBuf *body, const CvgEntryHeader *header)
 	cvg_put_u32(body, body_seal(header, body->data, body->len));
 }
 
+/* Take the seal off a body with this header, or else off a part that follows *chain.  *chain becomes the seal. */
+static CvgStatus
+unseal(CvgSlice *bytes, uint32 *chain, const CvgEntryHeader *header, CvgError *err)
+{
+	CvgReader	r;
+
+	if (bytes->len < SEAL_SIZE)
+		return cvg_fail(err, CVG_E_TRUNCATED, bytes->len);
+	bytes->len -= SEAL_SIZE;
+	cvg_reader_init(&r, cvg_slice(bytes->data + bytes->len, SEAL_SIZE));
+	*chain = header != NULL ? body_seal(header, bytes->data, bytes->len) : XXH32(bytes->data, bytes->len, *chain);
+	return cvg_get_u32(&r) == *chain ? CVG_OK : cvg_fail(err, CVG_E_CHECKSUM, bytes->len);
+}
+
 CvgStatus
-cvg_sealed_body_decode(const CvgEntryHeader *header, CvgSlice bytes, CvgBody *body,
-					   CvgError *err)
+cvg_unseal(CvgSlice *bytes, uint32 *chain, CvgError *err)
+{
+	return unseal(bytes, chain, NULL, err);
+}
+
+CvgStatus
+cvg_sealed_body_decode(const CvgEntryHeader *header, CvgSlice bytes, CvgBody *body, CvgError *err)
 {
 	uint32		seal;
-	CvgStatus	status = split_seal(&bytes, &seal, err);
+	CvgStatus	status = unseal(&bytes, &seal, header, err);
 
 	memset(body, 0, sizeof(*body));
-	if (status != CVG_OK)
-		return status;
-	if (seal != body_seal(header, bytes.data, bytes.len))
-		return cvg_fail(err, CVG_E_CHECKSUM, bytes.len);
-	return cvg_body_decode(bytes, body, err);
+	return status == CVG_OK ? cvg_body_decode(bytes, body, err) : status;
 }
 
 /* Raise one entry of *clock to at least seq.  If that changes the clock, its new bytes are in out. */
@@ -538,7 +493,6 @@ cvg_sealed_body_move(const CvgEntryHeader *former, CvgSlice bytes, CvgSlice late
 	return status;
 }
 
-/* Hash of the i-th descriptor of a decoded body. */
 uint64
 cvg_body_hash(const CvgBody *body, int i)
 {

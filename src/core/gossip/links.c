@@ -16,10 +16,8 @@ cvg_blocks_add(CvgBlocks *blocks, const CvgEntryHeader *header, CvgVerdict verdi
 	if (blocks->n == CVG_MAX_BLOCKED)
 		return CVG_BLOCK_QUIET;
 	b = &blocks->items[blocks->n++];
-	memset(b, 0, sizeof(*b));
+	*b = (CvgBlocked) {.seq = header->seq,.why = verdict};
 	cvg_id_copy(b->origin, header->origin);
-	b->seq = header->seq;
-	b->why = verdict;
 	if (verdict == CVG_WAIT_DEPS)
 	{
 		cvg_id_copy(b->missing, missing->id);
@@ -127,59 +125,38 @@ cvg_links_leave_out(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice ori
  * ----------------------------------------------------------------
  */
 
-static void
-set_lack(CvgLack *found, CvgSlice origin, CvgSlice theirs, int64 here)
+/*
+ * Find an origin whose entries do not come: the first one that an entry waits for and that does not wait itself,
+ * or else the first one that the peer has more of and was asked for.  Empty if there is none.
+ */
+static CvgSlice
+find_lack(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice theirs, CvgSlice self,
+		  CvgProgressFn progress, void *arg, CvgLack *found)
 {
-	memset(found, 0, sizeof(*found));
-	cvg_id_copy(found->origin, origin);
-	found->here = here;
-	found->there = cvg_vclock_get(theirs, origin);
-	found->needed = here + 1;
-}
-
-/* The first origin that an entry waits for and that does not wait itself. */
-static bool
-find_awaited(const CvgBlocks *blocks, CvgSlice theirs, CvgProgressFn progress, void *arg,
-			 CvgLack *found)
-{
-	for (int i = 0; i < blocks->n; i++)
+	for (const CvgBlocked *b = blocks->items; b < blocks->items + blocks->n; b++)
 	{
-		const CvgBlocked *b = &blocks->items[i];
 		CvgSlice	missing = cvg_slice_cstring(b->missing);
-		int64		here;
 
 		if (b->why != CVG_WAIT_DEPS || cvg_blocks_find(blocks, missing) != NULL)
 			continue;
-		here = progress(missing, arg);
-		if (here >= b->missing_seq)
+		found->here = progress(missing, arg);
+		if (found->here >= b->missing_seq)
 			continue;
-		set_lack(found, missing, theirs, here);
 		found->needed = b->missing_seq;
 		memcpy(found->waiter, b->origin, sizeof(found->waiter));
 		found->waiter_seq = b->seq;
-		return true;
+		return missing;
 	}
-	return false;
-}
-
-/* The first origin that the peer has more of, and was asked for. */
-static bool
-find_withheld(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice theirs, CvgSlice self,
-			  CvgProgressFn progress, void *arg, CvgLack *found)
-{
 	cvg_vclock_foreach(entry, theirs)
 	{
-		int64		here;
-
 		if (cvg_slice_eq(entry.id, self))
 			continue;
-		here = progress(entry.id, arg);
-		if (here >= entry.value || cvg_links_leave_out(links, blocks, entry.id))
-			continue;
-		set_lack(found, entry.id, theirs, here);
-		return true;
+		found->here = progress(entry.id, arg);
+		found->needed = found->here + 1;
+		if (found->here < entry.value && !cvg_links_leave_out(links, blocks, entry.id))
+			return entry.id;
 	}
-	return false;
+	return cvg_slice(NULL, 0);
 }
 
 bool
@@ -187,21 +164,21 @@ cvg_lack_look(CvgLack *lack, const CvgLinks *links, const CvgBlocks *blocks,
 			  CvgSlice theirs, CvgSlice self,
 			  CvgProgressFn progress, void *arg, int64 limit)
 {
-	CvgLack		found;
+	CvgLack		found = {.since = links->now};
+	CvgSlice	origin = find_lack(links, blocks, theirs, self, progress, arg, &found);
 
-	if (!find_awaited(blocks, theirs, progress, arg, &found) &&
-		!find_withheld(links, blocks, theirs, self, progress, arg, &found))
+	if (origin.len == 0)
 	{
 		memset(lack, 0, sizeof(*lack));
 		return false;
 	}
+	cvg_id_copy(found.origin, origin);
+	found.there = cvg_vclock_get(theirs, origin);
 	if (strcmp(found.origin, lack->origin) == 0 && found.here == lack->here)
 	{
 		found.since = lack->since;
 		found.said = lack->said && strcmp(found.waiter, lack->waiter) == 0;
 	}
-	else
-		found.since = links->now;
 	*lack = found;
 	return links->now - lack->since >= limit;
 }

@@ -68,12 +68,6 @@ cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote, CvgSlic
 						   (guarantees & wants_seen) != 0 ? seen : cvg_slice(NULL, 0), out);
 }
 
-int64
-cvg_token_seen(int64 published, int64 pending)
-{
-	return Max(published, pending);
-}
-
 bool
 cvg_clock_is_applied(CvgSlice clock, CvgProgressFn progress, void *arg)
 {

@@ -37,7 +37,11 @@ extern CvgStatus cvg_token_needs(int guarantees, bool reads, bool writes, CvgSli
 								 CvgBuf *out);
 
 /* How much of an origin a session may have seen: rows become visible before their progress is published. */
-extern int64 cvg_token_seen(int64 published, int64 pending);
+static inline int64
+cvg_token_seen(int64 published, int64 pending)
+{
+	return Max(published, pending);
+}
 
 /* Has every entry that a clock of seqs names been applied? */
 extern bool cvg_clock_is_applied(CvgSlice clock, CvgProgressFn progress, void *arg);

@@ -58,11 +58,7 @@ take_quarantined(CvgArrival *a)
  * ----------------------------------------------------------------
  */
 
-/*
- * The row will be quarantined.  Has another transaction moved it since we looked
- * for it: quarantined it itself, brought it back, buried it?  It has, when it is
- * elsewhere once we have the lock.
- */
+/* Take the lock for quarantining the row.  Has another transaction moved the row since we found it? */
 static bool
 moved_meanwhile(CvgArrival *a)
 {
@@ -127,7 +123,7 @@ live_to_dead(CvgArrival *a)
 	return true;
 }
 
-/* False if there is no tombstone. */
+/* Take the key's tombstones away, and add them to what is merged.  False if there is none. */
 static bool
 dig_up(CvgArrival *a)
 {
@@ -143,63 +139,28 @@ dig_up(CvgArrival *a)
 	return found;
 }
 
-/*
- * A tombstone was written for a key of which we hold no row.  If there is a
- * live one now, or another tombstone, take ours back and along.
- */
-static bool
-met_another(CvgArrival *a)
-{
-	CvgFound	live;
-
-	if (!a->ops->find(a, CVG_ROW_LIVE, &live) && !a->ops->buried_twice(a))
-		return false;
-	(void) dig_up(a);
-	return true;
-}
-
-/* Absent, or a tombstone or quarantined, and dead now. */
+/* Write the tombstone of a row that is not in the table. */
 static bool
 shelve(CvgArrival *a)
 {
+	CvgFound	live;
+
 	a->ops->note_delete(a);
 	if (a->place != CVG_ROW_ABSENT && !a->ops->take(a, a->place, &a->found))
 		return false;
 	a->ops->bury(a);
-	if (met_another(a))
+	/* we hold no row of the key: if a live one or another tombstone has appeared, take ours back and merge again */
+	if (a->ops->find(a, CVG_ROW_LIVE, &live) || a->ops->buried_twice(a))
+	{
+		(void) dig_up(a);
 		return false;
+	}
 	a->ops->note_key(a);
 	a->ops->applied(a, false);
 	return true;
 }
 
-/* Quarantined before, alive still: stays there until the visible set is made. */
-static bool
-requarantine(CvgArrival *a)
-{
-	if (!a->ops->take(a, CVG_ROW_QUARANTINED, &a->found))
-		return false;
-	a->ops->quarantine(a);
-	a->ops->applied(a, false);
-	return true;
-}
-
-/*
- * The row is in, and the key is ours.  Has another transaction buried it
- * between our look for a tombstone and now?  Then that goes into the row.
- * That need not be who deleted the row: another delete, applied to the
- * tombstone that we have seen, puts a new one in its place.
- */
-static bool
-buried_meanwhile(CvgArrival *a)
-{
-	if (!a->ops->buried_since(a) || !dig_up(a))
-		return false;
-	a->dug_up = true;
-	return true;
-}
-
-/* Absent or a tombstone, and alive now. */
+/* Insert a row that was absent or deleted, and is alive now. */
 static bool
 bring_in(CvgArrival *a)
 {
@@ -216,8 +177,16 @@ bring_in(CvgArrival *a)
 		quarantine(a);
 		return true;
 	}
-	if (buried_meanwhile(a))
+
+	/*
+	 * The key is ours now.  A tombstone that was written since we looked for one must be merged into the row.  It
+	 * need not be from whoever deleted the row: another delete replaces the tombstone that we have seen.
+	 */
+	if (a->ops->buried_since(a) && dig_up(a))
+	{
+		a->dug_up = true;
 		return false;
+	}
 	a->ops->note_key(a);
 	a->ops->wake(a, false, true);
 	a->ops->applied(a, false);
@@ -232,7 +201,15 @@ move_row(CvgArrival *a)
 		return a->alive ? live_to_live(a) : live_to_dead(a);
 	if (!a->alive)
 		return shelve(a);
-	return a->place == CVG_ROW_QUARANTINED ? requarantine(a) : bring_in(a);
+	if (a->place != CVG_ROW_QUARANTINED)
+		return bring_in(a);
+
+	/* it stays quarantined until the visible rows are decided */
+	if (!a->ops->take(a, CVG_ROW_QUARANTINED, &a->found))
+		return false;
+	a->ops->quarantine(a);
+	a->ops->applied(a, false);
+	return true;
 }
 
 /* ----------------------------------------------------------------
@@ -253,8 +230,8 @@ is_old_news(CvgArrival *a)
 }
 
 /*
- * A quarantined row was discarded: a delete that is not in its state.  It ends
- * here, too, if it is quarantined here and nobody has written to it since.
+ * A delete whose state is alive says that a quarantined row was discarded.  Discard it here too, if it is
+ * quarantined here and nobody has written to it since.
  */
 static bool
 discard(CvgArrival *a)
@@ -271,19 +248,7 @@ discard(CvgArrival *a)
 	return true;
 }
 
-/*
- * The searches for a live row and on the shelves are separate, so a row that a local transaction moves in
- * between is missed by both.  So are those for a row and for its state, if that is kept outside.  Values then
- * only seem to be missing.  A fetched row would be ahead of the log, and local writes would travel without
- * their dependencies, so search again first.
- */
-static bool
-may_have_moved(CvgArrival *a)
-{
-	return (a->place != CVG_ROW_LIVE || a->apart) && a->looks++ < MAX_LOOKS;
-}
-
-/* One attempt; false to look at the row again. */
+/* Make one attempt to apply the change.  False: the row must be found again. */
 static bool
 try_change(CvgArrival *a)
 {
@@ -297,7 +262,12 @@ try_change(CvgArrival *a)
 	a->ops->merge(a);
 	if (a->lacks && !a->fetched)
 	{
-		if (may_have_moved(a))
+		/*
+		 * The table and the shelves are searched separately, as are a row and a state that is kept outside.  A row
+		 * that a local transaction moves in between is missed, and values only seem to be missing.  A fetched row
+		 * would be ahead of the log, and local writes would travel without their dependencies, so search again first.
+		 */
+		if ((a->place != CVG_ROW_LIVE || a->apart) && a->looks++ < MAX_LOOKS)
 			return false;
 		a->fetched = true;
 		if (a->ops->fetch(a))
@@ -306,7 +276,7 @@ try_change(CvgArrival *a)
 	if (!a->lacks || !a->alive || a->place == CVG_ROW_LIVE)
 		return move_row(a);
 
-	/* the peer does not know enough either: the delete that took it from there is still to come */
+	/* the peer lacks the values too, so it has deleted the row, and that delete is still to come */
 	a->alive = false;
 	a->ops->applied(a, false);
 	return true;
@@ -348,7 +318,7 @@ cvg_row_displace(CvgArrival *a, uint64 version)
 	CvgFound	twin;
 	CvgWrite	result;
 
-	/* a row of its key is quarantined, too: one goes into the other first */
+	/* if another row of this key is quarantined, merge the two first */
 	if (a->ops->find(a, CVG_ROW_QUARANTINED, &twin) && cvg_shelved_settle(a, CVG_ROW_QUARANTINED, &twin))
 		return false;
 	if (!a->ops->find(a, CVG_ROW_LIVE, &a->found) || a->found.version != version)

@@ -9,7 +9,7 @@
 
 #include <xxhash.h>
 
-/* Concurrent local writes make us look again; not for ever. */
+/* How often we look at a row again because of concurrent local writes. */
 #define MAX_ATTEMPTS	10
 
 /*
@@ -39,7 +39,7 @@ is_ahead(CvgSlice state, const uint32 *units, int nunits, CvgDot value, int time
 CvgRank
 cvg_claim_rank(CvgSlice state, const uint32 *units, int nunits)
 {
-	CvgRank		rank = {{{NULL, 0}, 0}, 0};
+	CvgRank		rank = {.dot = CVG_NO_DOT};
 
 	for (int i = 0; i < nunits; i++)
 		rank.dot = cvg_dot_later(rank.dot, cvg_rowstate_unit_dot(state, units[i]));
@@ -177,7 +177,7 @@ cvg_claims_decide(CvgContender *rows, int n, CvgComesFirstFn first, void *arg)
 		}
 		if (earliest < 0)
 			return;
-		if (!any)				/* all that is open waits for one another */
+		if (!any)				/* the open rows wait for each other in a circle */
 			make_visible(rows, n, earliest, first, arg);
 	}
 }
@@ -196,25 +196,13 @@ cvg_visible_add(CvgVisible *v, const CvgClaim *claim, CvgContestant row)
 	v->rows[v->n++] = row;
 }
 
-static void
-end_contest(CvgVisible *v)
-{
-	if (v->rows != NULL)
-	{
-		pfree(v->contenders);
-		pfree(v->rows);
-	}
-	v->rows = NULL;
-	v->n = 0;
-}
-
 /* A CvgComesFirstFn. */
 static bool
 comes_first(int a, int b, void *arg)
 {
 	CvgVisible *v = arg;
 
-	/* those that are visible are not in each other's way */
+	/* visible rows are never in each other's way */
 	if (!v->by_column)
 		return v->rows[a].visible != v->rows[b].visible && cvg_claim_cmp(&v->contenders[a].claim, &v->contenders[b].claim) < 0;
 	for (int i = 0; i < v->nconstraints; i++)
@@ -246,17 +234,6 @@ all_writable(CvgVisible *v)
 	return kept == n;
 }
 
-static void
-decide(CvgVisible *v)
-{
-	do
-	{
-		for (int i = 0; i < v->n; i++)
-			v->contenders[i].fate = CVG_FATE_OPEN;
-		cvg_claims_decide(v->contenders, v->n, comes_first, v);
-	} while (!all_writable(v));
-}
-
 /* Quarantine the losers first, to make room for the winners. */
 static bool
 move_rows(CvgVisible *v)
@@ -274,7 +251,7 @@ move_rows(CvgVisible *v)
 	return true;
 }
 
-/* False to look at the row again. */
+/* Decide the contest that a quarantined row is in.  False: the row must be looked at again. */
 static bool
 look_at_row(CvgVisible *v, CvgSlice key)
 {
@@ -287,7 +264,12 @@ look_at_row(CvgVisible *v, CvgSlice key)
 		v->attempts = 0;		/* there is one row less */
 		return false;
 	}
-	decide(v);
+	do
+	{
+		for (int i = 0; i < v->n; i++)
+			v->contenders[i].fate = CVG_FATE_OPEN;
+		cvg_claims_decide(v->contenders, v->n, comes_first, v);
+	} while (!all_writable(v));
 	if (!move_rows(v))
 		return false;
 	if (v->by_column)
@@ -304,7 +286,13 @@ cvg_visible_decide(CvgVisible *v)
 	{
 		bool		done = look_at_row(v, claim.key);
 
-		end_contest(v);
+		if (v->rows != NULL)
+		{
+			pfree(v->contenders);
+			pfree(v->rows);
+		}
+		v->rows = NULL;
+		v->n = 0;
 		if (done)
 			v->attempts = 0;
 		else if (++v->attempts == MAX_ATTEMPTS)

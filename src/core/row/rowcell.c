@@ -56,14 +56,6 @@ cvg_cell_free(CvgCell *cell)
 		pfree(cell->marks);
 }
 
-void
-cvg_cell_drop_paths(CvgCell *cell)
-{
-	cell->by_path = false;
-	cell->whole = CVG_NO_DOT;
-	cell->nmarks = 0;
-}
-
 static void
 get_pair(CvgReader *r, CvgCell *cell)
 {
@@ -264,39 +256,6 @@ cvg_cell_put(const CvgCell *cell, CvgBuf *out)
 	}
 }
 
-/* --- writes --- */
-
-CvgCellShare *
-cvg_cell_share(CvgCell *cell, CvgSlice id)
-{
-	int			at = 0;
-
-	while (at < cell->nshares && cvg_slice_cmp(cell->shares[at].id, id) < 0)
-		at++;
-	if (at == cell->nshares || !cvg_slice_eq(cell->shares[at].id, id))
-	{
-		memmove(&cell->shares[at + 1], &cell->shares[at], sizeof(CvgCellShare) * (cell->nshares++ - at));
-		cell->shares[at] = (CvgCellShare) {.id = id};
-	}
-	return &cell->shares[at];
-}
-
-void
-cvg_cell_floor(CvgCell *cell, const CvgRowParts *clock)
-{
-	for (int i = 0; i < cell->nshares; i++)
-	{
-		CvgCellShare *share = &cell->shares[i];
-		const CvgRowReplica *seen = cvg_row_replica(clock, share->id);
-
-		/* an empty floor would replace one that others still have from before this node forgot the row */
-		if (share->last == 0 || seen == NULL)
-			continue;
-		share->fc = seen->vc;
-		share->floor = share->amount;
-	}
-}
-
 /* --- merge --- */
 
 /*
@@ -399,18 +358,17 @@ cvg_cell_merge(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out)
 /* --- the cells of a state --- */
 
 void
-cvg_row_store_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell)
+cvg_row_close_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell)
 {
 	CvgBuf		body;
 
-	if (!is_needed(cell))
+	if (is_needed(cell))
 	{
-		cvg_row_set_cell(parts, unit, NULL);
-		return;
+		cvg_buf_init(&body);
+		cvg_cell_put(cell, &body);
 	}
-	cvg_buf_init(&body);
-	cvg_cell_put(cell, &body);
-	cvg_row_set_cell(parts, unit, &body);
+	cvg_row_set_cell(parts, unit, is_needed(cell) ? &body : NULL);
+	cvg_cell_free(cell);
 }
 
 void

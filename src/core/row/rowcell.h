@@ -109,15 +109,6 @@ extern void cvg_cell_init(CvgCell *cell, int npairs, int nshares);
 extern void cvg_cell_free(CvgCell *cell);
 extern void cvg_cell_put(const CvgCell *cell, CvgBuf *out);
 
-/* Forget the paths: the document was written as a whole. */
-extern void cvg_cell_drop_paths(CvgCell *cell);
-
-/* Set the floors of all shares: clock is what the reset has seen. */
-extern void cvg_cell_floor(CvgCell *cell, const CvgRowParts *clock);
-
-/* The writer's share; a new one is put in its place. */
-extern CvgCellShare *cvg_cell_share(CvgCell *cell, CvgSlice id);
-
 /* A unit on one side of a merge. */
 typedef struct CvgCellSide
 {
@@ -130,8 +121,8 @@ typedef struct CvgCellSide
 /* Merge the values and shares into an empty cell that has room for those of both sides. */
 extern void cvg_cell_merge(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out);
 
-/* Store a unit's cell, or remove it if nothing in it needs storing. */
-extern void cvg_row_store_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell);
+/* Store a unit's cell, or remove it if nothing in it needs storing, and free the decoded one. */
+extern void cvg_row_close_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell);
 
 /* Decode a unit's cell, with room for what a write can add.  A unit without one gives an empty cell. */
 extern void cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell);

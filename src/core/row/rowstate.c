@@ -352,10 +352,9 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 	}
 	if (at >= 0)
 		merge->sides[at] = side;
-	cvg_row_store_cell(out, unit, cell);
-	cvg_cell_free(&merged);
-	cvg_cell_free(&sa.cell);
-	cvg_cell_free(&sb.cell);
+	cvg_row_close_cell(out, unit, cell);
+	cvg_cell_free(cell == &sa.cell ? &merged : &sa.cell);
+	cvg_cell_free(cell == &sb.cell ? &merged : &sb.cell);
 }
 
 /*

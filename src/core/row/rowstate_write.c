@@ -29,22 +29,28 @@ enter_replica(CvgRowParts *parts, CvgSlice id)
 	cvg_row_reserve(parts, parts->nreplicas + 1, 0);
 	rep = &parts->replicas[at];
 	memmove(rep + 1, rep, sizeof(CvgRowReplica) * (parts->nreplicas - at));
-	memset(rep, 0, sizeof(CvgRowReplica));
-	rep->id = id;
+	*rep = (CvgRowReplica) {.id = id};
 	parts->nreplicas++;
 	if (parts->birth.stamp != 0 && parts->birth.replica >= at)
 		parts->birth.replica++;
 	for (int i = 0; i < parts->nunits; i++)
-	{
-		if (parts->units[i].dot.replica >= at)
-			parts->units[i].dot.replica++;
-	}
+		parts->units[i].dot.replica += parts->units[i].dot.replica >= at;
 	for (int i = 0; i < parts->nended; i++)
 	{
 		parts->ended[i].dot.replica += parts->ended[i].dot.replica >= at;
 		parts->ended[i].birth.replica += parts->ended[i].birth.replica >= at;
 	}
 	return at;
+}
+
+/* Open a unit's cell for a write that is not by paths, which forgets them. */
+static void
+open_without_paths(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
+{
+	cvg_row_open_cell(parts, unit, cell);
+	cell->by_path = false;
+	cell->whole = CVG_NO_DOT;
+	cell->nmarks = 0;
 }
 
 /* Once a unit is counted in, its written value is the base of the count, and is stored in the cell. */
@@ -79,13 +85,20 @@ write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 {
 	CvgCell		cell;
 
-	cvg_row_open_cell(parts, write->unit, &cell);
-	cvg_cell_drop_paths(&cell);
+	open_without_paths(parts, write->unit, &cell);
 	cell.multi |= write->multi;
-	cvg_cell_floor(&cell, seen);
+	for (CvgCellShare *share = cell.shares; share < cell.shares + cell.nshares; share++)
+	{
+		const CvgRowReplica *rep = cvg_row_replica(seen, share->id);
+
+		/* an empty floor would replace one that others still have from before this node forgot the row */
+		if (share->last == 0 || rep == NULL)
+			continue;
+		share->fc = rep->vc;
+		share->floor = share->amount;
+	}
 	set_base(&cell, dot, write->value);
-	cvg_row_store_cell(parts, write->unit, &cell);
-	cvg_cell_free(&cell);
+	cvg_row_close_cell(parts, write->unit, &cell);
 }
 
 /* Record the writer's total.  old_dot is the dot of the value that the row has. */
@@ -97,10 +110,16 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 	CvgCellShare *share;
 	bool		counted;
 
-	cvg_row_open_cell(parts, write->unit, &cell);
-	cvg_cell_drop_paths(&cell);
+	open_without_paths(parts, write->unit, &cell);
 	counted = cell.nshares > 0;
-	share = cvg_cell_share(&cell, dot.replica);
+	share = cell.shares;
+	while (share < cell.shares + cell.nshares && cvg_slice_cmp(share->id, dot.replica) < 0)
+		share++;
+	if (share == cell.shares + cell.nshares || !cvg_slice_eq(share->id, dot.replica))
+	{
+		memmove(share + 1, share, sizeof(CvgCellShare) * (cell.shares + cell.nshares++ - share));
+		*share = (CvgCellShare) {.id = dot.replica};
+	}
 	if (share->last == 0)
 		share->start = dot.stamp;
 	else
@@ -109,8 +128,7 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 	share->amount = write->amount;
 	if (!counted && cell.npairs == 0)
 		set_base(&cell, old_dot, write->value);
-	cvg_row_store_cell(parts, write->unit, &cell);
-	cvg_cell_free(&cell);
+	cvg_row_close_cell(parts, write->unit, &cell);
 }
 
 /*
@@ -138,8 +156,7 @@ mark_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
 	cell.by_path |= insert;
 	if (!cell.by_path)
 		cell.whole.stamp = 0;
-	cvg_row_store_cell(parts, write->unit, &cell);
-	cvg_cell_free(&cell);
+	cvg_row_close_cell(parts, write->unit, &cell);
 }
 
 /* The parts of an insert or update that go into cells. */
@@ -204,10 +221,8 @@ update_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 			continue;
 
 		/* a document that is written as a whole has no paths */
-		cvg_row_open_cell(parts, unit, &cell);
-		cvg_cell_drop_paths(&cell);
-		cvg_row_store_cell(parts, unit, &cell);
-		cvg_cell_free(&cell);
+		open_without_paths(parts, unit, &cell);
+		cvg_row_close_cell(parts, unit, &cell);
 	}
 	if (write->ncells > 0)
 	{
@@ -239,8 +254,7 @@ settle_cell(CvgRowParts *parts, const CvgRowParts *seen, uint32 unit)
 		cell.npairs = n == 1 && (cell.nshares == 0 || cell.pairs[0].value.len == 0) &&
 			cvg_dots_cmp(cell.pairs[0].dot, cvg_row_unit_dot(seen, unit)) == 0 ? 0 : n;
 	}
-	cvg_row_store_cell(parts, unit, &cell);
-	cvg_cell_free(&cell);
+	cvg_row_close_cell(parts, unit, &cell);
 }
 
 static void
