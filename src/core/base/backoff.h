@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * backoff.h
- *	  When it is time to try again.
+ *	  When to try again.
  *
  * Failed attempts are repeated after growing pauses, with jitter.  Times are
  * wall clock times in microseconds.  Setting the clock back by an hour must
@@ -38,14 +38,14 @@ cvg_has_passed(int64 since, int64 now, int64 ms)
 	return since > now || now - since >= ms * 1000;
 }
 
-/* Has the moment come that was at most so many milliseconds away? */
+/* Has a deadline come that was set at most most_ms ahead? */
 static inline bool
 cvg_has_come(int64 at, int64 now, int64 most_ms)
 {
 	return now >= at || at - now > most_ms * 1000;
 }
 
-/* Milliseconds until a moment that was at most so many away; 0 when it has come. */
+/* Milliseconds until such a deadline; 0 if it has come. */
 static inline int64
 cvg_left_ms(int64 at, int64 now, int64 most_ms)
 {

@@ -5,7 +5,7 @@
  *
  * reach[d][i] is the largest x such that (x, x - k), on diagonal
  * k = 2 * i - d, can be reached with d insertions and deletions; -1 if none.
- * Rows are kept, one behind the other, to find the way back.
+ * Rows are kept, one after the other, to find the way back.
  *
  *-------------------------------------------------------------------------
  */
@@ -54,10 +54,7 @@ row(const Diff *diff, int d)
 	return diff->reach + (size_t) d * (d + 1) / 2;
 }
 
-/*
- * Where the last of d steps to diagonal i ends, before what is equal there.
- * *insertion says which kind it is.
- */
+/* The x at which the last of d steps to diagonal i ends, before any equal run; and whether it is an insertion. */
 static int
 last_step(const Diff *diff, int d, int i, bool *insertion)
 {

@@ -20,7 +20,7 @@
 #define CVG_DIFF_MAX_DISTANCE	1024
 #define CVG_DIFF_MAX_STEPS		10000000
 
-/* How many bytes are the same from a and b on, or before them; at most len. */
+/* The length of the common bytes that begin, or end, at a and b; at most len. */
 extern size_t cvg_common_start(const uint8 *a, const uint8 *b, size_t len);
 extern size_t cvg_common_end(const uint8 *a, const uint8 *b, size_t len);
 
@@ -33,10 +33,7 @@ typedef struct CvgDiff
 	int			blen;
 } CvgDiff;
 
-/*
- * Ascending, with something equal between any two; returns their number.
- * *script is palloc'ed.
- */
+/* Set *script (palloc'ed) to the edits, in order and never adjacent, and return their number. */
 extern int	cvg_diff(const uint32 *a, int na, const uint32 *b, int nb,
 					 CvgDiff **script);
 

@@ -208,7 +208,7 @@ cvg_vclock_validate(CvgSlice clock, CvgError *err)
 	return cvg_reader_finish(&r, err);
 }
 
-/* Number of entries that the iterator gives, at most. */
+/* An upper bound if the bytes are damaged. */
 int
 cvg_vclock_count(CvgSlice clock)
 {

@@ -11,7 +11,7 @@
 #include "core/gossip/columns.h"
 #include "core/gossip/tables.h"
 
-/* Numbers that no column of a table can have: it was gone when the table was made from a dump. */
+/* A column that was already dropped when the table was restored from a dump has an impossible attnum. */
 #define IS_GONE(attnum)		((attnum) > 1600)
 
 /* A column's first record with this name, or with any name if that is NULL. */
@@ -165,7 +165,7 @@ cvg_type_same(CvgSlice a, CvgSlice b)
 		return true;
 	bare_a = cvg_type_bare(a);
 	bare_b = cvg_type_bare(b);
-	/* an enum without labels that were used again is written without them */
+	/* a bare name matches one with details, except for an enum, which has details only if labels were reused */
 	if (bare_a.len < a.len && bare_b.len < b.len)
 		return false;
 	if ((bare_a.len < a.len && a.data[bare_a.len] == '{') || (bare_b.len < b.len && b.data[bare_b.len] == '{'))
@@ -221,7 +221,7 @@ set_moment(Past *p, CvgStamp at)
 		p->nvalid += p->valid[i] != NULL && p->valid[i]->name.len > 0;
 }
 
-/* Is it the column that they mean? */
+/* Does this record have the name and number of their column? */
 static bool
 answers(const Past *p, const CvgPastColumn *column, const CvgColumn *theirs)
 {
@@ -250,7 +250,7 @@ is_equal(const Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 	return true;
 }
 
-/* By name and number alone: the latest such record, and rather one with the type. */
+/* Find a column by name and number alone.  Prefer a record with the same type, and then the latest. */
 static const CvgPastColumn *
 find_column(const Past *p, const CvgColumn *theirs)
 {
@@ -285,7 +285,7 @@ cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 
 		set_moment(&p, at);
 		equal = is_equal(&p, theirs, then);
-		/* the definition before: just below the last change until then */
+		/* go back to just before the latest change */
 		for (int i = 0; i < npast; i++)
 		{
 			if (past[i].since <= at && past[i].since > before)

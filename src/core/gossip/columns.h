@@ -18,24 +18,24 @@
 /* The first release that reads numbers, and names of types that say what a type is made of. */
 #define CVG_RELEASE_NUMBERS		CVG_RELEASE(0, 3, 0)
 
-/* A column as it was, or is, of a table of this node. */
+/* A record of what a column of one of our tables was, or is. */
 typedef struct CvgPastColumn
 {
-	int16		attnum;			/* which one, whatever it is called */
+	int16		attnum;			/* identifies the column across renames */
 	CvgSlice	name;			/* empty: it was dropped */
 	CvgSlice	type_name;
 	uint32		unit;			/* 0: in the key */
 	int			number;			/* 0: recorded before columns had numbers */
-	CvgStamp	since;			/* of this node */
-	CvgSlice	fill;			/* what the rows there were got, as in a change; empty: not known */
-	char	   *derived;		/* or how each of them got its own; or NULL */
+	CvgStamp	since;			/* by this node's clock */
+	CvgSlice	fill;			/* the value that existing rows got, as in a change; empty: unknown */
+	char	   *derived;		/* or the expression that computed each row's value; or NULL */
 } CvgPastColumn;
 
-/* The first and last record of one of them; NULL: there is none. */
+/* A column's first and last record, or NULL. */
 extern const CvgPastColumn *cvg_past_first(const CvgPastColumn *past, int npast, int attnum);
 extern const CvgPastColumn *cvg_past_last(const CvgPastColumn *past, int npast, int attnum);
 
-/* When the table was first recorded; the end of time: never. */
+/* When the table was first recorded; PG_INT64_MAX if never. */
 extern CvgStamp cvg_past_began(const CvgPastColumn *past, int npast);
 
 /*
@@ -58,10 +58,7 @@ extern uint32 cvg_past_unit(const CvgPastColumn *past, int npast, int attnum, Cv
 extern void cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 						  const CvgPastColumn **then);
 
-/*
- * What was done to values of the column since that record: later records of it with "derived", in their order.
- * steps has room for npast.
- */
+/* List a column's records after "then" that recomputed its values, in order.  steps has room for npast. */
 extern int	cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then,
 						   const CvgPastColumn **steps);
 

@@ -28,7 +28,7 @@
 
 /* ---- the peer ---- */
 
-/* What the server does with a table, and the simulator with its own. */
+/* Access to a table, implemented by the server and by the simulator. */
 typedef struct CvgHoldsOps
 {
 	void		(*observe) (void *table, CvgStamp seen);

@@ -27,12 +27,12 @@
 
 #include "core/row/rowstate.h"
 
-/* What one node has of a row. */
+/* One node's view of a row. */
 typedef struct CvgSight
 {
 	CvgSlice	horizon;		/* vclock of stamps; read first */
-	bool		deleted;		/* there is a tombstone, and the state is its */
-	bool		by_hand;		/* there is a row that was written past the extension; it has no state */
+	bool		deleted;		/* there is a tombstone, and this is its state */
+	bool		by_hand;		/* there is a row without a state, written behind the extension's back */
 	bool		vague;			/* of an older release, which shows no tombstone beside a row */
 	CvgSlice	state;			/* empty: neither a tombstone nor a row with a clock */
 	CvgSlice	stable;			/* vclock of stamps; read last */
@@ -49,14 +49,14 @@ typedef enum CvgDifference
 	CVG_DIFFERS_CONTENT			/* for callers that compare values: both have the row, and they are not the same */
 } CvgDifference;
 
-/* The second one was looked at after the first. */
+/* The second view must have been taken after the first. */
 extern CvgDifference cvg_row_difference(const CvgSight *first, const CvgSight *second);
 
-/* Whose version stays. */
+/* Which version a repair keeps. */
 typedef enum CvgKeep
 {
-	CVG_KEEP_PROVEN,			/* nobody was asked: what clocks prove, or a tombstone beside the row */
-	CVG_KEEP_KNOWN,				/* and what was written past the extension where there was nothing */
+	CVG_KEEP_PROVEN,			/* automatic: repair only what clocks, or a tombstone beside the row, prove */
+	CVG_KEEP_KNOWN,				/* also keep rows without a state where the other node has nothing */
 	CVG_KEEP_HERE,
 	CVG_KEEP_THERE
 } CvgKeep;

@@ -5,56 +5,42 @@
  *	  images.  All of it is stored verbatim on every node, sent verbatim to
  *	  any other, and portable between architectures and major versions.
  *
- * Descriptor: what a change needs to know of its table at the origin.
+ * Descriptor: what a change needs to know about its table at the origin.
  *	  version u8 | on_delete u8 | granularity u8 | flags u8 |
- *	  slice schema | slice table | varint ncolumns |
+ *	  slice schema | slice table | [varint number] | varint ncolumns |
  *	  column*: slice name | slice type_name | u32 unit | varint keypos | u8 flags |
- *		[strategy: slice name | slice replica | varint stamp]
- * Named by the XXH3 64-bit hash of its bytes (canonical, big-endian order).
- * Entries refer to descriptors by hash; nodes keep every one they have seen.
+ *		[strategy: slice name | slice replica | varint stamp] | [varint number]
+ * Entries refer to a descriptor by the 64-bit XXH3 hash of its bytes, big-endian.  Nodes keep all they have seen.
  *
  * Value:  varint (length * 4 + kind) | bytes
  *
  * Change: varint length of the rest | varint (descriptor index * 4 + op) |
  *	  slice state | value[nkeys] key | [varint back] | varint ncolumns |
  *	  (varint column index, strictly ascending | value)*
- * The state is the whole row state after the write, so what a receiver may
- * take from it is decided by merging; INSERT carries all stored columns
- * (key columns included), UPDATE the columns of the units whose dot is this
- * write's, DELETE none.  A keyless table has no key values: the row is named by
- * the birth dot in its state.
+ * The state is the whole row state after the write, so merging decides what a receiver takes from the change.
+ * An INSERT carries all stored columns, the key included; an UPDATE those of the units it wrote; a DELETE none.
+ * A table without a key has no key values: the birth dot in the state names the row.
  *
- * Columns that merge by their type (CVG_COL_MERGED) belong to no unit.  An
- * UPDATE carries them as deltas, which may only be merged into a value that
- * has their base; a DELETE leaves them as they are.  So in a table that has
- * such columns both carry "back": how far the writer's stamp lies above its
- * previous one in the row's clock, or 0 if it had none.  The state's clock
- * with the writer's entry set back is the clock that the row had before the
- * write.
+ * Columns that merge by their type (CVG_COL_MERGED) belong to no unit.  An UPDATE carries them as deltas, which
+ * may only be merged into a value that has their base; a DELETE leaves them as they are.  So in a table with
+ * such columns both carry "back": the distance from the writer's previous stamp in the row's clock, or 0 if it
+ * had none.  Setting the writer's entry back by that gives the clock that the row had before the write.
  *
  * Body:   u8 version * 16 + flags | varint (commit stamp - horizon) |
  *	  [deps: slice vclock] | [stable: slice vclock] | [moved: slice vclock] |
- *	  varint ndescriptors | u64 hash* |
- *	  varint nchanges |
- *	  [spilled: varint nparts | varint total bytes | u32 seal of the last part]
- *	  or  change*
- * A spilled entry's changes are the concatenation of its parts; a part holds
- * whole changes only, unless one change alone exceeds the part size, so that
- * a reader buffers at most one change.
+ *	  varint ndescriptors | u64 hash* | varint nchanges |
+ *	  change*, or if spilled: varint nparts | varint total bytes | u32 seal of the last part
+ * The changes of a spilled entry are the concatenation of its parts.  A part holds only whole changes, unless
+ * one change exceeds the part size, so a reader buffers at most one change.  "moved" has the seqs that the entry
+ * had under its writer's former replica ids (incarnation.h).
  *
- * "moved" has the numbers that the entry had before its writer went on under
- * another replica id: replica id -> seq (core/gossip/incarnation.h).
+ * Seal:   a u32 that ends every body and part, stored or sent, so that a flipped bit is noticed.
+ * A body's seal is the XXH32 of the seq, commit stamp and replica id, seeded with the XXH32 of the body; prev_seq
+ * is left out, since it is computed when the entry is served.  A part's seal is its XXH32, seeded with the seal
+ * of the previous part, and the body has the last one.  That ties the parts to their entry and their order,
+ * although they are written before anything is known about it.
  *
- * Seal:   u32, at the end of bodies and parts wherever they are stored or sent,
- * so that a flipped bit anywhere is noticed wherever they come in.
- * That of a body is the XXH32 of what never changes of its entry's head (seq,
- * commit stamp, replica id; prev_seq is made when the entry is served), with the
- * XXH32 of the body as seed.  That of a part is the XXH32 of the part with the
- * seal of the part before it as seed, and the body has the last one: so parts
- * belong to their entry, in their order, though they are written before anything
- * is known of it.
- *
- * Image (of a whole row, in tombstones, quarantine and fetch answers):
+ * Image of a whole row, in tombstones, quarantine and fetch answers:
  *	  u64 descriptor hash | varint ncolumns | (varint column index | value)*
  *
  *-------------------------------------------------------------------------
@@ -62,8 +48,6 @@
 #ifndef CVG_CORE_GOSSIP_ENTRY_H
 #define CVG_CORE_GOSSIP_ENTRY_H
 
-#include "core/base/buf.h"
-#include "core/base/vclock.h"
 #include "core/row/rowstate.h"
 
 #define CVG_DESCRIPTOR_VERSION	1
@@ -76,7 +60,7 @@
 
 #define CVG_MAX_DESCRIPTORS		65535
 
-/* The head of an entry: which one it is.  Beside the body, in the log and on the wire. */
+/* The header identifies an entry.  It is stored and sent beside the body. */
 typedef struct CvgEntryHeader
 {
 	CvgSlice	origin;			/* replica id */
@@ -92,33 +76,24 @@ typedef enum CvgGranularity
 } CvgGranularity;
 
 #define CVG_DESC_KEYLESS		0x01
+#define CVG_DESC_NUMBER			0x02	/* only in the bytes: the table's number is not 1 */
 
-/* only in the bytes: the table's number is not 1 */
-#define CVG_DESC_NUMBER			0x02
-
-/* value is computed at the receiver; never on the wire */
-#define CVG_COL_GENERATED		0x01
-
-/* a CRDT: values of concurrent writers are merged by the column's type */
-#define CVG_COL_MERGED			0x02
-
-/* has a strategy, set by whom and when */
-#define CVG_COL_STRATEGY		0x04
-
-/* only in the bytes: its number is not 1 */
-#define CVG_COL_NUMBER			0x08
+#define CVG_COL_GENERATED		0x01	/* computed by the receiver, and never sent */
+#define CVG_COL_MERGED			0x02	/* a CRDT: its type merges concurrent values */
+#define CVG_COL_STRATEGY		0x04	/* has a strategy */
+#define CVG_COL_NUMBER			0x08	/* only in the bytes: the column's number is not 1 */
 
 typedef struct CvgColumn
 {
 	CvgSlice	name;
 	CvgSlice	type_name;		/* qualified unless built in; the same on all nodes */
-	uint32		unit;			/* 0 for key columns; says nothing if merged */
+	uint32		unit;			/* 0 for key columns; meaningless with CVG_COL_MERGED */
 	int			number;			/* which column of this name: columns.h */
 	int			keypos;			/* 1-based place in the key, 0 if none */
 	uint8		flags;
 	CvgSlice	strategy;		/* with CVG_COL_STRATEGY: its name, */
-	CvgSlice	set_by;			/* and the dot of who set it: */
-	CvgStamp	set_at;			/* the larger one is valid */
+	CvgSlice	set_by;			/* and the dot of the write that set it; */
+	CvgStamp	set_at;			/* the larger dot wins */
 } CvgColumn;
 
 typedef struct CvgDescriptor
@@ -137,14 +112,14 @@ typedef struct CvgDescriptor
 	int			keycols[CVG_MAX_KEY_COLUMNS];	/* column indexes in key order */
 } CvgDescriptor;
 
-/* A name, of a table for one: 1 to CVG_MAX_NAME bytes that are fit to become a C string. */
+/* Read the name of a schema, table, column or type: 1 to CVG_MAX_NAME bytes without a NUL. */
 extern CvgSlice cvg_get_object_name(CvgReader *r);
 
 extern void cvg_descriptor_encode(const CvgDescriptor *desc, CvgBuf *out);
 extern CvgStatus cvg_descriptor_decode(CvgSlice bytes, CvgDescriptor *desc, CvgError *err);
 extern uint64 cvg_descriptor_hash(CvgSlice bytes);
 
-/* Index of the column with this name, or -1.  near: where it is looked for first, as two tables mostly have one order. */
+/* Index of the column with this name, or -1.  The search begins at "near", as column orders mostly agree. */
 extern int	cvg_descriptor_column(const CvgDescriptor *desc, CvgSlice name);
 extern int	cvg_descriptor_column_near(const CvgDescriptor *desc, CvgSlice name, int near);
 
@@ -184,29 +159,23 @@ typedef struct CvgChange
 } CvgChange;
 
 /*
- * Writing a change: start, key values (cvg_put_value), unless it is an
- * INSERT and if desc->merges: cvg_change_back, cvg_change_columns, then (varint index, value) per column, finish.
+ * To write a change: start it; put the key values; put "back" if desc->merges and it is not an INSERT; put the number
+ * of columns, and (varint index, value) for each; and finish it with the offset that cvg_change_start() returned.
  */
 extern size_t cvg_change_start(CvgBuf *out, CvgOp op, int descriptor, CvgSlice state);
 extern void cvg_change_back(CvgBuf *out, CvgStamp stamp, CvgStamp previous);
 extern void cvg_change_columns(CvgBuf *out, int ncolumns);
-/* Instead of key and columns of an insert: those of a whole row, from its image. */
+/* Put the key and columns of an insert at once, from a row's image. */
 extern void cvg_change_whole_row(CvgBuf *out, CvgSlice key, CvgSlice image);
 extern void cvg_change_finish(CvgBuf *out, size_t start);
 
-/*
- * Bytes the next change needs in all; 0 if there are too few to know, more
- * than can be there if they are no length.
- */
+/* The size of the next change; 0 if there are too few bytes to tell, SIZE_MAX if its length is invalid. */
 extern size_t cvg_change_size(CvgSlice bytes);
 
-/* So many bytes, or all that are left, are always enough to know. */
+/* This many bytes are always enough to tell. */
 #define CVG_MAX_CHANGE_HEADER	10
 
-/*
- * Decode the change at the reader; descs are the entry's, in its order.
- * Checks all of it: op, index, state, key, column order and bounds.
- */
+/* Decode and fully check the change at the reader.  descs are the entry's descriptors, in its order. */
 extern CvgStatus cvg_change_decode(CvgReader *r, const CvgDescriptor *const *descs,
 								   int ndescs, CvgChange *change, CvgError *err);
 
@@ -235,18 +204,14 @@ typedef struct CvgBody
 extern void cvg_body_encode(const CvgBody *body, const uint64 *hashes, CvgBuf *out);
 extern CvgStatus cvg_body_decode(CvgSlice bytes, CvgBody *body, CvgError *err);
 
-/*
- * The lag is known last.  A body that was encoded with 0 alone in a buffer
- * gets it here; and the size it will have, sealed.
- */
+/* The lag is known last.  Set it in a buffer that has just a body with lag 0, or ask what size that will have, sealed. */
 extern void cvg_body_set_lag(CvgBuf *body, int64 lag);
 extern size_t cvg_sealed_body_size(const CvgBuf *body, int64 lag);
+
+/* The hash of the i-th descriptor of a decoded body. */
 extern uint64 cvg_body_hash(const CvgBody *body, int i);
 
-/*
- * Stamps of the origin at or below the horizon are in this entry or in an
- * earlier one.  "stamp" is the entry's commit stamp.
- */
+/* The origin's writes up to the horizon are in this entry or an earlier one.  stamp is the commit stamp. */
 static inline CvgStamp
 cvg_body_horizon(const CvgBody *body, CvgStamp stamp)
 {
@@ -254,22 +219,20 @@ cvg_body_horizon(const CvgBody *body, CvgStamp stamp)
 }
 
 /*
- * cvg_seal() seals what buf holds from start on; cvg_unseal() takes the seal
- * off, or fails with CVG_E_CHECKSUM or CVG_E_TRUNCATED.  *chain: the seal of
- * the part before, which becomes this one's; 0 before the first.
+ * Seal what buf holds from start on; or take a seal off, which may fail with CVG_E_CHECKSUM or CVG_E_TRUNCATED.
+ * *chain is the seal of the previous part, or 0, and becomes this one's.
  */
 extern void cvg_seal(CvgBuf *buf, size_t start, uint32 *chain);
 extern CvgStatus cvg_unseal(CvgSlice *bytes, uint32 *chain, CvgError *err);
 
-/* Bodies with their heads: seal a buffer's; take the seal off and decode. */
+/* Seal the body in a buffer; or check the seal of a body, and decode it. */
 extern void cvg_body_seal(CvgBuf *body, const CvgEntryHeader *header);
 extern CvgStatus cvg_sealed_body_decode(const CvgEntryHeader *header, CvgSlice bytes,
 										CvgBody *body, CvgError *err);
 
 /*
- * The sealed body of an entry, sealed, into an empty buffer, as that of an
- * entry with the same numbers of a later incarnation.  It depends on the former
- * one's entry "kept" (0: none), and names its former number if "named".
+ * Move an entry to a later incarnation, keeping its seq and stamp: write its new sealed body into an empty buffer.
+ * It then depends on the former incarnation's entry "kept" (0: none), and names its former seq if "named".
  */
 extern CvgStatus cvg_sealed_body_move(const CvgEntryHeader *former, CvgSlice bytes,
 									  CvgSlice later, bool named, int64 kept, CvgBuf *out);

@@ -19,7 +19,7 @@
 
 #include "core/base/buf.h"
 
-/* Two clocks drift apart by a microsecond in so many. */
+/* Two clocks drift apart by at most one part in this many. */
 #define CVG_CLOCK_DRIFT	10000
 
 /* A clock, compared with another one, in microseconds. */
@@ -42,7 +42,7 @@ typedef struct CvgFacts
 /* How far the peer's clock is ahead of ours, by which asked_at and heard_at are measured. */
 extern CvgClockOf cvg_facts_clock(const CvgFacts *facts, int64 asked_at, int64 heard_at);
 
-/* A time of this clock, by ours. */
+/* Convert a reading of that clock to ours. */
 static inline int64
 cvg_clock_ours(const CvgClockOf *clock, int64 there)
 {

@@ -29,15 +29,15 @@ typedef struct CvgHeard
 {
 	uint64		kick;			/* it has sent us a message after this kick */
 	CvgStamp	ours;			/* its report was made after it had heard our stamps up to this */
-	int64		answered_at;	/* we sent then what it has answered ... */
-	int64		answered_seq;	/* ... when this was its last entry */
-	int64		fresh_at;		/* all that it had then is here */
+	int64		answered_at;	/* when we sent the question that it has answered, */
+	int64		answered_seq;	/* and its last entry at that answer */
+	int64		fresh_at;		/* we have everything that it had at this time */
 } CvgHeard;
 
 /* The id under which a node is echoed.  The buffer must have room for a replica id and a NUL. */
 extern CvgSlice cvg_echo_id(CvgSlice node_name, char *buffer);
 
-/* What a report's horizon clock says of stamps of this node, which has this replica id. */
+/* Up to which of our stamps had the author of this horizon clock heard from us? */
 extern CvgStamp cvg_heard_up_to(CvgSlice horizon, CvgSlice node_name, CvgSlice replica_id);
 
 /* A member's latest report. */

@@ -74,10 +74,8 @@ cvg_horizon_cap(CvgHorizon *h, CvgStamp ceiling)
 }
 
 /*
- * The ceiling is moved ahead of the wall clock, but not ahead of stamps that
- * are ahead of it: stamps begin at the ceiling after a restart, and a server
- * that restarts again and again must not run away from the clock.  It holds
- * as long as it is "margin" ahead.
+ * The ceiling is kept "margin" ahead of the wall clock, but not ahead of stamps that are already ahead of it.  Stamps
+ * resume at the ceiling after a restart, and a server that keeps restarting must not run away from the clock.
  */
 static inline bool
 cvg_ceiling_holds(CvgStamp ceiling, CvgStamp last, CvgStamp now, int64 margin)

@@ -70,8 +70,8 @@
 #define CVG_NOTE_LAG_US		INT64CONST(10000000)
 
 /*
- * floor: seq up to which the log was cut, because everybody has that;
- * boot_seq: the last own entry when this life began; claimed: as below.
+ * The last seq of the former self that is certain.  The log was cut up to floor, because everybody has that.
+ * boot_seq was our last entry when this life began, and "claimed" comes from cvg_past_claim().
  */
 static inline int64
 cvg_past_certain(int64 floor, int64 confirmed, int64 boot_seq, int64 claimed)
@@ -82,9 +82,8 @@ cvg_past_certain(int64 floor, int64 confirmed, int64 boot_seq, int64 claimed)
 }
 
 /*
- * Is a peer's last entry of ours in our history, too?  found: we have one of
- * that number, stamped here; there: its stamp as the peer knows it, 0 if it does
- * not.  If not, that number is claimed.
+ * Is the last entry of ours that a peer has part of our history too?  found: we have one with that seq, stamped
+ * "here".  "there" is its stamp at the peer, or 0 if unknown.
  */
 static inline bool
 cvg_past_is_shared(bool found, CvgStamp here, CvgStamp there)
@@ -93,11 +92,9 @@ cvg_past_is_shared(bool found, CvgStamp here, CvgStamp there)
 }
 
 /*
- * The smallest own seq of which a peer has an entry that we lack, 0 if none is
- * known: "claimed", after meeting one that has our entries up to "progress" of
- * which we share those up to "shared", our last one or less.  A claim stands until
- * the node has another id, however many entries it writes meanwhile: they are not
- * the ones.
+ * Update "claimed", the smallest seq under which a peer has an entry of ours that we lack, or 0.  This peer has our
+ * entries up to "progress", and we share those up to "shared".  A claim stands until the node has a new id, since
+ * entries that it writes meanwhile are not the lost ones.
  */
 static inline int64
 cvg_past_claim(int64 progress, int64 shared, int64 claimed)
@@ -118,10 +115,9 @@ cvg_past_brought(int64 last, bool claimed)
 extern bool cvg_is_incarnation(CvgSlice replica_id, CvgSlice node_name);
 
 /*
- * Another life of the same node?  One of them may have lost its past without
- * noticing.  What it wrote since has dots that cover lost ones, or are covered by
- * them if its clock was set back too; so changes of such a node are merged whatever
- * the clocks of rows say, on every node.
+ * Are these two lives of one node?  One of them may have lost its past without noticing.  Its later dots then cover
+ * lost ones, or are covered by them if its clock was set back too.  So all nodes merge such a node's changes
+ * whatever the row clocks say.
  */
 extern bool cvg_is_other_life(CvgSlice replica_id, CvgSlice other);
 
@@ -130,7 +126,7 @@ typedef struct CvgFormerSelf
 {
 	CvgSlice	replica_id;
 	int64		seq;			/* its last entry, as far as we know */
-	int64		moved_seq;		/* what was told as brought along; see above */
+	int64		moved_seq;		/* see cvg_past_brought() */
 	CvgStamp	known_until;	/* latest stamp that is known of it, 0 none */
 	bool		in_log;			/* our log has entries of it */
 } CvgFormerSelf;
@@ -142,10 +138,7 @@ typedef struct CvgFormerSelf
  */
 extern bool cvg_former_is_done(const CvgFormerSelf *former, CvgStamp oldest, int64 certain);
 
-/*
- * Does a member agree?  theirs, ours: progress there and here; latest: the id that
- * we go on from, of which peers may have more than we do.
- */
+/* Does a member's progress (theirs) allow it too?  It may have more than we do only of our latest id. */
 extern bool cvg_former_is_done_at(const CvgFormerSelf *former, CvgSlice latest,
 								  CvgSlice theirs, CvgSlice ours);
 

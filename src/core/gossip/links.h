@@ -43,7 +43,7 @@ typedef struct CvgBlocked
 	CvgVerdict	why;
 	char		missing[CVG_MAX_REPLICA_ID + 1];	/* CVG_WAIT_DEPS: whose entry ... */
 	int64		missing_seq;	/* ... up to which seq */
-	int64		until;			/* otherwise: not to be asked for before; CVG_WAIT_CLOCK: its stamp */
+	int64		until;			/* CVG_WAIT_CLOCK: the entry's stamp; otherwise when to ask again */
 } CvgBlocked;
 
 typedef struct CvgBlocks
@@ -64,7 +64,7 @@ typedef struct CvgBlockRules
 /* What the caller has to do about it. */
 typedef enum CvgBlockKind
 {
-	CVG_BLOCK_QUIET = 0,		/* nothing: that happens */
+	CVG_BLOCK_QUIET = 0,		/* nothing: it is normal */
 	CVG_BLOCK_CLOCK,			/* somebody's clock is wrong: say so */
 	CVG_BLOCK_BROKEN,			/* this peer cannot bring the origin: say so */
 	CVG_BLOCK_END				/* the peer cannot bring its own entries: end the exchange */
@@ -98,20 +98,17 @@ typedef struct CvgLink
 	int64		last_contact;	/* the last complete answer */
 } CvgLink;
 
-/* All of them, as the receiver of one sees them; times in microseconds. */
+/* All links, as one receiver sees them.  Times are in microseconds. */
 typedef struct CvgLinks
 {
 	const CvgLink *items;
 	int			n;
 	int			asked;			/* index of the receiver's own */
 	int64		now;
-	int64		healthy;		/* a link is healthy if it has brought an answer within that */
+	int64		healthy;		/* a link is healthy if its last answer is younger than this */
 } CvgLinks;
 
-/*
- * Origins that a request leaves out.  except has room for one per link and
- * one per block; what is in it points into these.  Returns how many.
- */
+/* List the origins that a request leaves out, and return how many.  except has room for all links and blocks. */
 extern int	cvg_links_except(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice *except);
 
 /* Does a request leave out this one? */

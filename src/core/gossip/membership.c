@@ -46,10 +46,8 @@ cvg_report_supersedes(const CvgReport *report, CvgSlice replica_id,
 }
 
 /*
- * A later incarnation of a forgotten node is somebody new, unless it has
- * entries of its former self that are not here, under their own number or
- * another: they were written without knowing of what has been forgotten since.
- * So were those of others who are forgotten, which it may have from them.
+ * A later incarnation of a forgotten node is a new member, unless it has entries that we lack, under any number, of
+ * its former self or of other forgotten members.  Those were written without knowing what has been forgotten since.
  */
 CvgWelcome
 cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
@@ -78,7 +76,7 @@ cvg_obituary(CvgSlice replica_id, uint8 flags, bool taking)
 	return hash_bytes_extended(replica_id.data, (int) replica_id.len, 0);
 }
 
-/* Does one clock say the same as the other of all lives of a node? */
+/* Does b agree with a's entries for all lives of a node? */
 static bool
 same_lives(CvgSlice a, CvgSlice b, CvgSlice node_name)
 {
@@ -111,7 +109,7 @@ cvg_member_settled(const CvgMember *dead, const CvgMember *members, int nmembers
 			continue;
 		if (r->obituaries != sum)
 			return false;
-		/* it may have some of a life that we have never heard of */
+		/* it may have entries of a life that we have never heard of */
 		if (r->flags & CVG_REPORT_PARTIAL)
 			return false;
 		if (!same_lives(r->progress, progress, name) || !same_lives(progress, r->progress, name))
@@ -220,7 +218,7 @@ cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, CvgSlice node_nam
 	return status;
 }
 
-/* A node has its own entries, and one that was removed gets none. */
+/* Must the member get this origin's entries?  It has its own, and a forgotten member gets none. */
 static bool
 is_to_have(const CvgMember *member, CvgSlice origin)
 {

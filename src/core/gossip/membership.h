@@ -30,13 +30,10 @@ typedef struct CvgMember
 	bool		taking;			/* our receiver may still apply what comes from it */
 } CvgMember;
 
-/* Have we anything of this origin? */
+/* Do we know this origin? */
 typedef bool (*CvgKnownFn) (CvgSlice origin, void *arg);
 
-/*
- * Does the reporter have entries of origins that are unknown here?  What is kept of
- * it is then less than it said (CVG_REPORT_PARTIAL).
- */
+/* Does a report name origins that are unknown here?  Then we keep only part of it (CVG_REPORT_PARTIAL). */
 extern bool cvg_report_is_partial(const CvgReport *report, CvgKnownFn known, void *arg);
 
 /*
@@ -61,18 +58,16 @@ typedef enum CvgWelcome
 {
 	CVG_WELCOME = 0,
 	CVG_REMOVED,				/* it was forgotten */
-	CVG_REMOVED_BEFORE,			/* brings what only its forgotten former self had */
-	CVG_REMOVED_OTHERS			/* brings what only others had who are forgotten */
+	CVG_REMOVED_BEFORE,			/* it has entries that only its forgotten former self had */
+	CVG_REMOVED_OTHERS			/* it has entries that only other forgotten members had */
 } CvgWelcome;
 
-/* Is there more, up to seq, of a forgotten member of another name than we have? */
+/* Is the origin a forgotten member other than the one that asks, whose entries up to seq we do not all have? */
 typedef bool (*CvgUnheardFn)(CvgSlice origin, int64 seq, void *arg);
 
 /*
- * May a node exchange entries with us?  member_id, flags: of the member of its
- * name, if there was one; replica_id, progress, past: what it says now, past
- * being up to where it has entries of former selves under other numbers; have:
- * progress of member_id here.
+ * May a node exchange entries with us?  member_id and flags are those of the member of its name, if any, and "have"
+ * is our progress of that id.  replica_id, progress and past are from its greeting (CvgHello).
  */
 extern CvgWelcome cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
 										 CvgSlice progress, CvgSlice past, int64 have,
@@ -109,13 +104,10 @@ extern CvgStatus cvg_members_advance(CvgSlice old_stable, CvgSlice own_horizon, 
 									 CvgSlice progress, CvgStamp limit,
 									 bool *grew, CvgBuf *out);
 
-/* Does some member still lack the entry of this number, or one before it? */
+/* Does this member still need the entry with this seq, or an earlier one? */
 extern bool cvg_member_lacks(const CvgMember *member, CvgSlice origin, int64 seq);
 
-/*
- * Smallest seq of an origin that every member has, but for the origin itself
- * and those forgotten; PG_INT64_MAX if there is no member.
- */
+/* The seq up to which all members but the origin and forgotten ones have its entries; PG_INT64_MAX if none. */
 extern int64 cvg_members_acknowledged(const CvgMember *members, int nmembers, CvgSlice origin);
 
 #endif							/* CVG_CORE_GOSSIP_MEMBERSHIP_H */

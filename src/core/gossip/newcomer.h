@@ -23,7 +23,7 @@
 
 /* ---- the node whose rows are taken ---- */
 
-/* What the server does with its tables, and the simulator with its own. */
+/* Implemented by the server and by the simulator. */
 typedef struct CvgHandoverOps
 {
 	/* Own entries up to this seq are visible, or never will be. */

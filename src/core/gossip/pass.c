@@ -52,7 +52,7 @@ find_next(CvgPass *p)
 	return false;
 }
 
-/* What the open transaction has tried is done, or not. */
+/* The open transaction has ended: give the units that it tried this state. */
 static void
 settle(CvgPass *p, CvgUnitState state)
 {
@@ -89,7 +89,7 @@ begin(CvgPass *p)
 	p->step = CVG_PASS_BEGIN;
 }
 
-/* All that can be is applied; what is left is dropped, and comes again. */
+/* Nothing more can be applied.  The remaining units are dropped, and will come again. */
 static void
 finish(CvgPass *p)
 {
@@ -108,7 +108,7 @@ finish(CvgPass *p)
 	begin(p);
 }
 
-/* Another link may bring what is missing any moment. */
+/* Wait briefly for missing dependencies, which another link may bring. */
 static void
 await(CvgPass *p, int64 now)
 {

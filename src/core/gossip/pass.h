@@ -60,12 +60,12 @@ typedef enum CvgUnitState
 	CVG_UNIT_DONE
 } CvgUnitState;
 
-/* A description of a table or an entry. */
+/* A table descriptor or an entry. */
 typedef struct CvgUnit
 {
 	CvgUnitState state;
 	bool		is_descriptor;
-	CvgSlice	bytes;			/* the description, or the entry's body */
+	CvgSlice	bytes;			/* the descriptor, or the entry's body */
 	CvgEntryHeader header;
 	int64		nchanges;
 	int64		nparts;			/* 0 unless it is large */
@@ -73,21 +73,21 @@ typedef struct CvgUnit
 
 typedef enum CvgPassStep
 {
-	CVG_PASS_IDLE = 0,			/* nothing, before an answer is complete and after it */
+	CVG_PASS_IDLE = 0,			/* the answer is incomplete, or finished */
 	CVG_PASS_BEGIN,				/* begin a transaction: lock_timeout_ms, invalid values */
 	CVG_PASS_TRY,				/* units[at] in it: cvg_pass_tried() */
 	CVG_PASS_COMMIT,			/* nentries are in it */
 	CVG_PASS_PAUSE,				/* for wait_ms */
 	CVG_PASS_LOOK,				/* could units[at] be applied now?  cvg_pass_tried() */
-	CVG_PASS_AWAIT,				/* that others commit something, for wait_ms at most */
+	CVG_PASS_AWAIT,				/* wait up to wait_ms for others to commit */
 	CVG_PASS_PARTS,				/* apply the parts of units[at], or pass them over (skip) */
-	CVG_PASS_END				/* there is no way on with this peer */
+	CVG_PASS_END				/* the exchange cannot continue */
 } CvgPassStep;
 
 /* Why a transaction failed. */
 typedef enum CvgFailure
 {
-	CVG_FAIL_CONFLICT,			/* with another one: it may be gone next time */
+	CVG_FAIL_CONFLICT,			/* with another transaction, so a retry may succeed */
 	CVG_FAIL_VALUE,			/* a column cannot have a value */
 	CVG_FAIL_ERROR				/* anything else */
 } CvgFailure;
@@ -125,10 +125,10 @@ typedef struct CvgPass
 	int			start;			/* first unit */
 	int			nentries;
 	int64		rows;
-	int			nblocked;		/* before it */
+	int			nblocked;		/* origins that were blocked when it began */
 	bool		large;			/* it is for the entry whose parts come in */
 
-	bool		parts_come;		/* of the last unit */
+	bool		parts_come;		/* the parts of the last unit are arriving */
 	int64		waiting_since;
 
 	/* a large entry that is to come with its parts; 0: none is known */
@@ -144,8 +144,8 @@ typedef struct CvgPass
 } CvgPass;
 
 /*
- * A new exchange.  failed: the one before ended with an error; invalid: with
- * CVG_FAIL_VALUE.  The caller sets the rules, whenever they change.
+ * Begin an exchange.  failed: the previous one ended with an error; invalid: that was CVG_FAIL_VALUE.  The caller
+ * sets the rules, now and whenever they change.
  */
 extern void cvg_pass_init(CvgPass *p, bool failed, bool invalid);
 
@@ -159,10 +159,9 @@ extern void cvg_pass_start(CvgPass *p, int64 now);
 extern bool cvg_pass_start_parts(CvgPass *p, const CvgEntryHeader *header, int64 now);
 
 /*
- * CVG_PASS_TRY: the unit was admitted and applied, or not.  missing: of
- * CVG_WAIT_DEPS; awaited: somebody waits for the end of the transaction.  A description
- * is CVG_COVERED once it is known.  Returns what the caller has to say about it; when
- * that is CVG_BLOCK_END, there is no next step.
+ * Report the verdict after CVG_PASS_TRY or CVG_PASS_LOOK; a descriptor is CVG_COVERED once it is known.  "missing"
+ * goes with CVG_WAIT_DEPS, and "awaited" says that somebody waits for the transaction to end.  Returns what the
+ * caller should report; after CVG_BLOCK_END there is no next step.
  */
 extern CvgBlockKind cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 								   bool awaited, int64 now);

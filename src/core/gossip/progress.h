@@ -29,7 +29,7 @@ typedef struct CvgReached
 	int64		seq;
 	CvgStamp	stamp;			/* of that entry */
 	CvgStamp	horizon;
-	int64		own_seq;		/* of our entries, what it is known to have had */
+	int64		own_seq;		/* the last of our entries that it is known to have */
 } CvgReached;
 
 /* An entry of the origin has been applied; self: our replica id. */
@@ -101,19 +101,15 @@ typedef struct CvgStableView
 } CvgStableView;
 
 /*
- * Join a clock into the view, whose clock is then the contents of out if that
- * changes anything.  from_entry: an entry says it, else others have published
- * it.  CVG_E_LIMIT if it has too many entries.
+ * Join a clock into the view, which then points into out if anything changed.  The clock comes from an entry, or was
+ * published by others.  CVG_E_LIMIT if the result has too many entries.
  */
 extern CvgStatus cvg_stable_adopt(CvgStableView *view, CvgSlice clock, bool from_entry,
 								  CvgBuf *out);
 
 /* ---- the log ---- */
 
-/*
- * Floor: the largest seq of an origin that may no longer be in the log.  Entries
- * after "position" are all there, as far as they were ever, only if:
- */
+/* Does the log still have all entries after "position"?  The floor is the largest seq that may have been cut. */
 static inline bool
 cvg_floor_serves(int64 floor, int64 position)
 {
@@ -128,10 +124,7 @@ typedef struct CvgHeld
 	int64		acknowledged;	/* every member has entries up to it */
 } CvgHeld;
 
-/*
- * May that part go?  When everybody has it; or all of it is from before
- * "oldest"; or the log takes too much room.
- */
+/* That part may go if everybody has it, if all of it is older than "oldest", or if the log is too large. */
 extern bool cvg_log_may_go(const CvgHeld *held, int n, CvgStamp oldest, bool too_large);
 
 /*
@@ -141,7 +134,7 @@ extern bool cvg_log_may_go(const CvgHeld *held, int n, CvgStamp oldest, bool too
  */
 #define CVG_LOG_TURN_US		INT64CONST(2000000)
 
-/* turned_at: when it was left last, by this process; 0 right after its start. */
+/* *turned_at is when this process last moved on, or 0 right after its start. */
 static inline bool
 cvg_log_may_turn(CvgStamp *turned_at, CvgStamp now, int64 turn)
 {

@@ -25,7 +25,7 @@
 
 typedef enum CvgLevel
 {
-	CVG_LEVEL_ANY,				/* as one: who takes a write has it */
+	CVG_LEVEL_ANY,				/* like one: the node that takes a write has it */
 	CVG_LEVEL_ONE,				/* this node */
 	CVG_LEVEL_TWO,
 	CVG_LEVEL_THREE,
@@ -40,8 +40,8 @@ typedef enum CvgLevel
 /* This node comes first. */
 typedef struct CvgVoter
 {
-	int			datacenter;		/* any number; equal ones are together */
-	bool		has;			/* what is asked about */
+	int			datacenter;		/* any number, equal within a datacenter */
+	bool		has;			/* has the commit, or has answered */
 } CvgVoter;
 
 /* Do the voters that have it reach the level? */
@@ -95,7 +95,7 @@ typedef struct CvgPlace
 {
 	char		node[CVG_MAX_REPLICA_ID + 1];
 	char		datacenter[CVG_MAX_REPLICA_ID + 1];
-	char		rack[CVG_MAX_REPLICA_ID + 1];	/* "" if it is not said */
+	char		rack[CVG_MAX_REPLICA_ID + 1];	/* "" if not given */
 } CvgPlace;
 
 typedef struct CvgTopology

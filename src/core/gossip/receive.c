@@ -21,7 +21,7 @@ cvg_receive_init(CvgReceive *r, bool failed, bool invalid)
 	cvg_pass_init(&r->pass, failed, invalid);
 }
 
-/* The next answer; what was dropped of the one before it may be missing in it. */
+/* Wait for the next answer, which may lack entries that were dropped from the previous one. */
 static void
 hear(CvgReceive *r)
 {

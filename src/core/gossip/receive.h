@@ -4,46 +4,34 @@
  *	  The loop of a receiver: greet a peer, ask it for entries, apply what comes,
  *	  ask again.
  *
- * A state machine, as pass.h, which is the part of it that applies an answer:
- * "step" says what is to be done next, and whoever drives it tells what came of
- * that.  The server's receiver and the simulator's drive the same one.
+ * This is a state machine like pass.h, which is the part of it that applies an answer.  "step" says what to do
+ * next, and the driver reports the result.  The server's receiver and the simulator's drive the same machine.
  *
  *	 greet -> ask -> hear -> check -> (ask ahead) -> apply -> take -> pause -+
  *			   ^	  ^														 |
  *			   |	  +-- asked ahead, or the peer goes on --+				 |
  *			   +-------------------------------------------- (look for what lacks)
  *
- * When the peer has more than fits an answer, the next request is sent before
- * the answer at hand is applied; pass.h says when.  Its position says where to
- * go on, its progress acknowledges only what is applied and flushed here.  When
- * there is nothing more, the next request follows the application, so that the
- * acknowledgement is prompt; the peer then answers when it has something, at the
- * latest after the heartbeat interval.
+ * If the peer has more than fits into an answer, the next request goes out before this answer is applied.  Its
+ * position says where to continue, while its progress acknowledges only what is applied and flushed here.
+ * Otherwise the request follows the application, so that the acknowledgement is prompt.  The peer then answers
+ * when it has something, or after the heartbeat interval.
  *
- * While entries come one after the other, a request for each few of them, with
- * its flush, would cost more than they do.  So a peer that can do it goes on: it
- * answers one request several times, each time when it has something new, and ends
- * that when it has had nothing for a moment, or has done so for a while (pace.h), or when
- * somebody there waits for an acknowledgement.  A later answer goes on after
- * the one before, as one that was asked for ahead does.  What was dropped of that one
- * therefore comes again only with the next request.
+ * While entries come one after the other, a request and a flush for every few would cost more than they do.  So
+ * a peer may *go on*: it answers one request several times, whenever it has something new.  It stops after a
+ * short silence, after a while (pace.h), or when somebody there waits for an acknowledgement.  Each such answer
+ * continues the previous one, so entries that were dropped come again only after the next request.
  *
- * What can come between.  A request speaks of one moment, and its answer comes at
- * another: other receivers have applied entries that are in it, or not yet
- * what it builds on.  Neither matters, since each entry is decided about when it
- * is tried.  What an answer says of members ("take") counts only once its
- * entries are applied, for it was made after them.  The peer may have become
- * another one, or may have been forgotten, between greeting and answer: that
- * is looked at ("check") with each.
+ * Concurrency.  By the time an answer comes, other receivers may have applied its entries, or may not yet have
+ * applied their dependencies.  Neither matters, since each entry is admitted when it is tried.  What an answer
+ * says about members counts only once its entries are applied ("take"), because it was written after them.  The
+ * peer may have changed its identity or been forgotten since the greeting, so each answer is checked ("check").
  *
- * Crashes.  At no step is anything of this needed again.  Before the answer is
- * applied nothing has happened; after each commit progress says so.  What is
- * acknowledged in a request was flushed before it was sent.  A request that went
- * out and whose answer nobody hears is asked again, from progress.
+ * Crashes.  No state of this machine needs to survive.  Each commit records its progress, and a request
+ * acknowledges only what is flushed.  A request whose answer is lost is made again, from progress.
  *
- * Errors.  Whatever fails and is not repeated by the pass ends the exchange.  The next
- * one begins anew, after a pause that grows with failures in a row, and with one
- * entry at a time.  Nothing is kept: no block, no position, no count.
+ * Errors.  A failure that the pass does not retry ends the exchange.  The next one starts afresh, with one entry
+ * per transaction, after a pause that grows with consecutive failures.
  *
  *-------------------------------------------------------------------------
  */
@@ -59,7 +47,7 @@ typedef enum CvgReceiveStep
 	CVG_RECEIVE_HEAR,			/* the next answer: cvg_receive_answered() */
 	CVG_RECEIVE_CHECK,			/* is the peer who it was, and may it still talk to us? */
 	CVG_RECEIVE_APPLY,			/* drive the pass until it is idle */
-	CVG_RECEIVE_TAKE,			/* what the head says of members */
+	CVG_RECEIVE_TAKE,			/* take in the head's reports */
 	CVG_RECEIVE_PAUSE,			/* for wait_us */
 	CVG_RECEIVE_LACK			/* does the peer keep back what it has?  cvg_lack_look() */
 } CvgReceiveStep;

@@ -60,7 +60,7 @@ find_point(const CvgRing *ring, uint64 at)
 	return low == ring->npoints ? 0 : low;
 }
 
-/* How many of those chosen share its datacenter, and of these its rack: few is better. */
+/* Count the chosen nodes in this node's datacenter, and then those in its rack.  Lower is better. */
 static int
 crowd(const CvgRing *ring, int node, const int *owners, int n)
 {
@@ -77,7 +77,7 @@ crowd(const CvgRing *ring, int node, const int *owners, int n)
 	return together * (ring->nnodes + 1) + next_to;
 }
 
-/* All nodes, as they follow on the ring; they are chosen from these. */
+/* List all nodes in the order in which they follow a point on the ring. */
 static void
 follow_ring(const CvgRing *ring, int from, int *order)
 {

@@ -3,16 +3,14 @@
  * sums.h
  *	  Where two copies of a table differ, without sending them.
  *
- * Each row has a hash, and a place by the hash of its key: one of 65,536
- * leaves.  A leaf is the sum of its rows' hashes, so it does not depend on their
- * order; 128 leaves are a group.  The node that compares asks for the sum of all, for the leaves of
- * the groups that differ, for the rows of the leaves that differ, and at last for what there
- * is of those rows.  Sums are made when they are asked for: a write pays nothing for them.
+ * Each row has a hash, and belongs to one of 65,536 leaves by the hash of its key.  A leaf is the sum of its rows'
+ * hashes, so their order does not matter, and 128 leaves form a group.  The node that compares asks for the total,
+ * then for the leaves of the groups that differ, then for the rows of the leaves that differ, and last for the
+ * contents of those rows.  Sums are computed on request, so writes pay nothing for them.
  *
- * Which groups differ is said together with the sum of all, by one byte of each group's sum, so
- * that equal tables cost less than a kilobyte and ten rows of a million four round trips.  One
- * of 256 groups that differ has the same byte on both sides.  Then the groups that were found
- * do not account for the difference of the sums of all, and the others are asked for, too.
+ * The total comes with one byte of each group's sum.  So equal tables cost less than a kilobyte, and ten different
+ * rows in a million take four round trips.  One differing group in 256 has the same byte on both sides.  Then the
+ * groups that were found do not explain the difference of the totals, and the others are requested too.
  *
  * converge.digests(): u8 version | u8 what | slice schema | slice table |
  * varint n | n varints, or n slices.  Answers:

@@ -13,34 +13,27 @@
  *	                   that is the last of the 'E' before it, in order; only
  *	                   if the request wants them
  *	  'H' head         CvgHead; always the last row, and the only row with it
- * A response may stop anywhere between entries; the next request tells the
- * server where to go on, so nothing is remembered between pulls but which
- * descriptors and reports this connection has been sent.
+ * An answer may stop between any two entries.  The next request says where to continue, so the server remembers
+ * only which descriptors and reports it has sent on this connection.
  *
- * follow:    u8 version | request as of pull -> answers as of pull, one after the other.
+ * follow:    u8 version | request as for pull -> a series of answers as for pull
  *	  'G' goes on      CvgHead, in place of 'H': another answer follows
- * Whatever comes later is sent without a further request, until the peer wants to know
- * how far the requester is.
+ * Later entries are sent without a further request, until the server wants to know how far the requester is.
  *
- * A spilled entry ends a response.  First it comes without its parts, so that
- * they are not sent for nothing when the requester cannot apply it yet.
+ * A spilled entry ends an answer.  At first it comes without its parts, which would be sent in vain if the
+ * requester cannot apply it yet.
  *
- * What arrives damaged is refused: entries, their heads, parts and descriptors
- * by their seals.  Greetings, requests, heads of answers and fetched rows have
- * none; what they say is checked for form, and for the rest relies on the
- * connection.
+ * Entries, their headers, parts and descriptors have seals, so damage is noticed.  Greetings, requests, heads and
+ * fetched rows have none: their form is checked, and for the rest we rely on the connection.
  *
- * A request acknowledges: what its progress covers is durable at the sender.
- * Its position may be ahead of that, so that a requester can ask for more
- * while it still applies what it has; position acknowledges nothing.
+ * A request acknowledges: what its progress covers is durable at the sender.  Its position acknowledges nothing,
+ * and may be ahead of that, so a requester can ask for more while it applies what it has.
  *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_GOSSIP_WIRE_H
 #define CVG_CORE_GOSSIP_WIRE_H
 
-#include "core/base/buf.h"
-#include "core/base/vclock.h"
 #include "core/gossip/entry.h"
 
 #define CVG_PROTOCOL_VERSION	1
@@ -49,7 +42,7 @@
 #define CVG_MAX_REPORTS			1024
 #define CVG_MAX_BODY			(1024 * 1024 * 1024 - 4096)
 
-/* Who is speaking, and about what. */
+/* The greeting, which both sides send. */
 typedef struct CvgHello
 {
 	uint32		protocol;
@@ -89,14 +82,14 @@ typedef enum CvgMessage
 	CVG_MESSAGE_PART = 'P',
 	CVG_MESSAGE_HEAD = 'H',
 	CVG_MESSAGE_GOES_ON = 'G',	/* a head, too */
-	CVG_MESSAGE_TABLE = 'T',	/* these are of converge.snapshot() only */
+	CVG_MESSAGE_TABLE = 'T',	/* from here on, only in converge.snapshot() */
 	CVG_MESSAGE_START = 'S',
 	CVG_MESSAGE_ROWS = 'R',
 	CVG_MESSAGE_END = 'Z'
 } CvgMessage;
 
 #define CVG_REPORT_FORGOTTEN	0x01	/* member was removed; the report is its obituary */
-#define CVG_REPORT_PARTIAL		0x02	/* its progress names more origins than whoever passes it on knows */
+#define CVG_REPORT_PARTIAL		0x02	/* a node that passed it on left out origins unknown to it */
 
 typedef enum CvgWant
 {
@@ -211,7 +204,7 @@ extern CvgStatus cvg_versions_decode(CvgSlice bytes, CvgRuns **runs, int *n, Cvg
  */
 typedef struct CvgJoinRequest
 {
-	bool		tables;			/* which there are, and no rows */
+	bool		tables;			/* list the tables, without rows */
 	int64		last_seq;		/* an entry of the asker that the peer must have */
 } CvgJoinRequest;
 
@@ -220,8 +213,8 @@ typedef struct CvgJoinStart
 	int64		last_seq;		/* of the peer, as the rows show it; later than its progress */
 	CvgStamp	latest;			/* no stamp in the rows is larger */
 	CvgSlice	progress;		/* vclock of seqs that the rows contain, */
-	CvgSlice	stamps;			/* those of these entries, */
-	CvgSlice	horizon;		/* and what they say about the past */
+	CvgSlice	stamps;			/* the stamps of these entries, */
+	CvgSlice	horizon;		/* and their horizons */
 	CvgSlice	floor;			/* vclock of seqs: the entries after them come along */
 	CvgSlice	stable;
 } CvgJoinStart;

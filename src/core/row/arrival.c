@@ -218,6 +218,21 @@ move_row(CvgArrival *a)
  */
 
 /*
+ * Does the row contain the change already?  A change without a dot is covered only if all its dots are, and so is
+ * an insert, which may be a row that was logged again.
+ */
+static bool
+is_here(const CvgArrival *a)
+{
+	CvgOrder	order;
+
+	if (a->dot != 0 && !a->is_insert)
+		return cvg_rowstate_latest(a->found.state, a->origin) >= a->dot;
+	order = cvg_rowstate_compare(a->change, a->found.state);
+	return order == CVG_EQUAL || order == CVG_BEFORE;
+}
+
+/*
  * Is the change a tombstone that was logged again after we had forgotten it?  Then whatever is here now was
  * written since.  The stable clock must be read after the row.
  */
@@ -255,8 +270,7 @@ try_change(CvgArrival *a)
 	cvg_row_locate(a);
 	if (a->is_delete && cvg_rowstate_alive(a->change, a->policy))
 		return discard(a);
-	if ((!a->dug_up && cvg_change_is_here(a->found.state, a->change, a->is_insert, a->origin, a->dot) &&
-		 !a->ops->has_other_lives(a)) || is_old_news(a))
+	if ((!a->dug_up && is_here(a) && !a->ops->has_other_lives(a)) || is_old_news(a))
 		return true;
 	take_quarantined(a);
 	a->ops->merge(a);

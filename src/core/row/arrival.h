@@ -3,20 +3,16 @@
  * arrival.h
  *	  Where a row goes when a change comes to it, or when its key is inserted here.
  *
- * A row is in one of four places: live in its table, among the tombstones,
- * in the quarantine, or absent.  A change is applied by merging its state
- * into the row's, wherever that is; the merge says for each unit whose value
- * is current, and the merged state says whether the row is alive.  Then the
- * row is put where it belongs.  Nothing else is decided here: a change that
- * came before, or by another way, finds its dot covered and does nothing.
+ * A row is in one of four places: live in its table, among the tombstones, in quarantine, or absent.  A change
+ * is applied by merging its state into the row's, wherever that is.  The merge says whose value of each unit is
+ * current, and the merged state says whether the row is alive.  Then the row is put where it belongs.  A change
+ * that has arrived before, by whatever way, finds its dot covered and does nothing.
  *
- * Concurrency.  Local transactions write the same rows.  Every step that
- * finds the row changed since it was looked at starts over; nothing has been
- * written then, or what has been written is taken along as a further input.  A
- * tombstone written without holding a live row is followed by another look for
- * a live row, and an insert by another look for a tombstone, if there can be one.
+ * Concurrency.  Local transactions write the same rows.  A step that finds the row changed starts over; either
+ * it has written nothing yet, or what it wrote becomes a further input of the merge.  After writing a tombstone
+ * without holding a live row we look for a live row again, and after an insert for a tombstone.
  *
- * Crash.  All of it is one transaction with the entry's progress.
+ * Crashes.  All of it happens in the transaction that records the entry's progress.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,32 +27,16 @@ typedef enum CvgRowPlace
 	CVG_ROW_ABSENT, CVG_ROW_LIVE, CVG_ROW_TOMBSTONE, CVG_ROW_QUARANTINED
 } CvgRowPlace;
 
-/*
- * Is a change in the row already?  dot: the stamp that the entry's origin has in its state; 0 for an entry that was
- * moved to a new incarnation, and rows of a loaded dump.  These are covered when all of their dots are, and so is an
- * insert, which may be a row that is said again.
- */
-static inline bool
-cvg_change_is_here(CvgSlice here, CvgSlice change, bool insert, CvgSlice origin, CvgStamp dot)
-{
-	CvgOrder	order;
-
-	if (dot != 0 && !insert)
-		return cvg_rowstate_latest(here, origin) >= dot;
-	order = cvg_rowstate_compare(change, here);
-	return order == CVG_EQUAL || order == CVG_BEFORE;
-}
-
-/* What a value that merges by its type becomes when another one comes. */
+/* What to do with a value that merges by its type when another one arrives. */
 typedef enum CvgFolding
 {
 	CVG_FOLD_KEEP,
-	CVG_FOLD_MERGE,				/* of both */
-	CVG_FOLD_TAKE,				/* the other one */
-	CVG_FOLD_UNKNOWN			/* less than the row's clock says */
+	CVG_FOLD_MERGE,				/* merge the two */
+	CVG_FOLD_TAKE,				/* take the other one */
+	CVG_FOLD_UNKNOWN			/* neither has all that the merged clock covers */
 } CvgFolding;
 
-/* known: each is all that its state's clock says.  order: of the row's clock and the other one. */
+/* A value is known if it has all that its state's clock covers.  order compares our clock with the other. */
 static inline CvgFolding
 cvg_fold_whole(bool known, bool other_known, CvgOrder order)
 {
@@ -78,7 +58,7 @@ cvg_fold_delta(CvgSlice here, CvgSlice change, CvgSlice origin, CvgStamp back, C
 
 /* ---- the course of a change ---- */
 
-/* What came of writing a row. */
+/* The result of writing a row. */
 typedef enum CvgWrite
 {
 	CVG_WRITE_OK,
@@ -87,7 +67,7 @@ typedef enum CvgWrite
 	CVG_WRITE_VIOLATES			/* a constraint; nothing was written */
 } CvgWrite;
 
-/* A row where it was found; whoever writes it makes another version. */
+/* A row as it was found.  Every write to it changes the version. */
 typedef struct CvgFound
 {
 	CvgSlice	state;
@@ -96,43 +76,43 @@ typedef struct CvgFound
 
 typedef struct CvgArrival CvgArrival;
 
-/* What the server does with its tables, and the simulator with its own.  Each may wait for other transactions. */
+/* The storage, implemented by the server and by the simulator.  Each call may wait for other transactions. */
 typedef struct CvgArrivalOps
 {
-	/* The row of the key in a place; waits for whoever is writing it.  The live one sets "table". */
+	/* Find the key's row in a place, waiting for whoever writes it.  A search for the live row sets "table". */
 	bool		(*find) (CvgArrival *a, CvgRowPlace place, CvgFound *out);
 
 	/* Take a tombstone or quarantined row away; false if it has changed. */
 	bool		(*take) (CvgArrival *a, CvgRowPlace place, const CvgFound *row);
 
-	/* What was found there last is merged, too. */
+	/* Add the row last found in that place to what is merged. */
 	void		(*add) (CvgArrival *a, CvgRowPlace place);
 
-	/* Nobody else quarantines rows of the table until the transaction ends. */
+	/* Keep others from quarantining the table's rows until the transaction ends. */
 	void		(*lock_quarantine) (CvgArrival *a);
 
-	/* Merge all that has come with "here"; sets alive and lacks. */
+	/* Merge the change and all that was added into the row found; sets alive and lacks. */
 	void		(*merge) (CvgArrival *a);
 
 	/* Ask the peer for the whole row, to be merged; false if it has none. */
 	bool		(*fetch) (CvgArrival *a);
 
-	/* Of the live row that was found; insert and update write the merged one. */
+	/* Write the merged row into the table, or remove the live row that was found. */
 	CvgWrite	(*insert) (CvgArrival *a);
 	CvgWrite	(*update) (CvgArrival *a);
 	CvgWrite	(*remove) (CvgArrival *a);
 
-	/* The merged row becomes a tombstone, or is quarantined; it is nowhere else any more. */
+	/* Store the merged row, which is nowhere else by now, as a tombstone or in quarantine. */
 	void		(*bury) (CvgArrival *a);
 	void		(*quarantine) (CvgArrival *a);
 
-	/* What was found counts as the merged row, as it is. */
+	/* Use the row that was found as the merged row, unchanged. */
 	void		(*keep) (CvgArrival *a);
 
-	/* Rows that want what the live row had, or has now, are looked at before the commit. */
+	/* Before the commit, look at the rows that want the live row's old or new values. */
 	void		(*wake) (CvgArrival *a, bool had, bool has);
 
-	/* The key was nowhere; a row of it that is quarantined meanwhile is looked at before the commit. */
+	/* The key was absent.  Before the commit, look whether a row with it has been quarantined meanwhile. */
 	void		(*note_key) (CvgArrival *a);
 
 	/* A tombstone is about to be written: others have to look for it. */
@@ -141,10 +121,10 @@ typedef struct CvgArrivalOps
 	/* May somebody have written one since the live row was looked for? */
 	bool		(*buried_since) (CvgArrival *a);
 
-	/* Is there one of the key by another transaction?  Waits for that. */
+	/* Has another transaction written a tombstone for the key?  Waits for it. */
 	bool		(*buried_twice) (CvgArrival *a);
 
-	/* What is stable now. */
+	/* The current stable clock. */
 	CvgSlice	(*stable) (CvgArrival *a);
 
 	/* Has the origin of the change had other replica ids? */
@@ -163,7 +143,7 @@ struct CvgArrival
 	bool		is_delete;
 	CvgSlice	change;			/* its state */
 	CvgSlice	origin;
-	CvgStamp	dot;			/* cvg_change_is_here() */
+	CvgStamp	dot;			/* the origin's stamp in it; 0 in a moved entry, or a loaded dump */
 	CvgOnDelete policy;
 	CvgSlice	stable;			/* a tombstone that it covers counts as absent */
 	bool		apart;			/* the states of live rows are outside of the table */
@@ -171,7 +151,7 @@ struct CvgArrival
 	/* the row here */
 	CvgRowPlace place;
 	CvgFound	found;			/* if it is anywhere */
-	const void *table;			/* that it is in, or would be: a partition may be attached */
+	const void *table;			/* where it is or would be; a partition may be attached meanwhile */
 	int			looks;			/* searches that have missed it */
 	bool		quarantined_taken;	/* what is merged was in the quarantine */
 	bool		fetched;
@@ -182,7 +162,7 @@ struct CvgArrival
 	bool		lacks;			/* values that it needs are not known */
 };
 
-/* Apply a change; the rest of the struct is zero. */
+/* Apply a change.  All fields but those of the change must be zero. */
 extern void cvg_change_apply(CvgArrival *a);
 
 /*
@@ -214,17 +194,17 @@ typedef struct CvgInsertedOps
 	/* May a tombstone have been written since the insert looked for one? */
 	bool		(*delete_possible) (CvgInserted *i);
 
-	/* One that still counts, in "found"; *known: it is the one that the insert has found.  Take it away. */
+	/* Set "found" to a tombstone that still counts (*known: the one that the insert saw); and take it away. */
 	bool		(*find_tombstone) (CvgInserted *i, bool *known);
 	bool		(*take_tombstone) (CvgInserted *i);
 
-	/* A quarantined row of the key, in "found". */
+	/* Set "found" to the key's quarantined row. */
 	bool		(*find_quarantined) (CvgInserted *i);
 
 	/* Is the row still there, as this transaction has inserted it or changed it since? */
 	bool		(*is_there) (CvgInserted *i);
 
-	/* Write it anew over another state, and what was found; sets "state". */
+	/* Write the row again, over another state and the values found; sets "state". */
 	void		(*write_over) (CvgInserted *i, CvgSlice old);
 } CvgInsertedOps;
 

@@ -65,9 +65,8 @@ typedef struct CvgClaim
 } CvgClaim;
 
 /*
- * The state after its writer has put the row "ahead" of others with what it has in these units.  That is
- * written to units that no column has, after the value and by the same replica, and holds until
- * somebody writes the value again.
+ * Append the state after its writer has put the row's claim to these units "ahead" of others.  That is recorded as
+ * a later write, by the same replica, to units that no column has.  It holds until the value is written again.
  */
 extern CvgStatus cvg_claim_go_ahead(CvgSlice state, CvgSlice replica, CvgStamp stamp, const uint32 *units,
 									int nunits, int ahead, CvgBuf *out);
@@ -81,10 +80,10 @@ cvg_claim_overtakes(const CvgRank *waiting, const CvgRank *own, int ahead)
 	return cvg_rank_cmp(waiting, own) < 0 ? Max(ahead, waiting->ahead + 1) : ahead;
 }
 
-/* Since when the units have their values: the largest dot among them; the birth if there is none. */
+/* The age of a row's claim to these units: their largest dot, or the birth if there are no units. */
 extern CvgRank cvg_claim_rank(CvgSlice state, const uint32 *units, int nunits);
 
-/* Less than 0: a is the earlier one. */
+/* Negative if a comes first. */
 extern int	cvg_claim_cmp(const CvgClaim *a, const CvgClaim *b);
 
 /* Quarantined rows that are to be looked at, the earliest claim first. */
@@ -99,7 +98,7 @@ typedef struct CvgClaimQueue
 extern void cvg_claims_put(CvgClaimQueue *queue, const CvgClaim *claim);
 extern bool cvg_claims_take(CvgClaimQueue *queue, CvgClaim *claim);
 
-/* A row among all that want each other's values. */
+/* The rows that want each other's values are decided together, in a contest. */
 typedef enum CvgFate
 {
 	CVG_FATE_OPEN = 0,
@@ -113,16 +112,16 @@ typedef struct CvgContender
 	CvgFate		fate;			/* quarantined from the start: fails a constraint of its own */
 } CvgContender;
 
-/* Do rows a and b want the same value in some constraint, and claims a it first? */
+/* Do rows a and b want the same value in some constraint, with a's claim first? */
 typedef bool (*CvgComesFirstFn) (int a, int b, void *arg);
 
-/* Decide what is open. */
+/* Decide the fate of all open rows. */
 extern void cvg_claims_decide(CvgContender *rows, int n, CvgComesFirstFn first, void *arg);
 
-/* A row that is to be where its fate says. */
+/* Where a row of the contest is now. */
 typedef struct CvgContestant
 {
-	bool		visible;		/* it is, as this version */
+	bool		visible;		/* it is in the table, with this version: */
 	uint64		version;
 	void	   *row;			/* the caller's */
 } CvgContestant;
@@ -131,7 +130,7 @@ typedef struct CvgVisible CvgVisible;
 
 typedef struct CvgVisibleOps
 {
-	/* Put into the queue what has been noted since. */
+	/* Queue the rows that were noted since the last call. */
 	void		(*queue_noted) (CvgVisible *v);
 
 	/*
@@ -141,12 +140,12 @@ typedef struct CvgVisibleOps
 	bool		(*begin) (CvgVisible *v, CvgSlice key);
 
 	/*
-	 * Note what the row at "at" wants, if it is quarantined, and add the visible rows that have it; by_column, also
-	 * the quarantined ones that want what it has or wants.  False: one of these was merged with another of its key.
+	 * If the row is quarantined, record the values it wants and add the visible rows that have them.  With by_column,
+	 * also add quarantined rows that want its values.  False: one of them was merged with another row of its key.
 	 */
 	bool		(*add_neighbours) (CvgVisible *v, int at);
 
-	/* What a row claims in one constraint, or NULL; and do two want the same there? */
+	/* A row's claim in one constraint, or NULL; and whether two rows want the same value there. */
 	const CvgClaim *(*claim) (CvgVisible *v, int at, int constraint);
 	bool		(*same) (CvgVisible *v, int constraint, int a, int b);
 
@@ -157,7 +156,7 @@ typedef struct CvgVisibleOps
 	bool		(*displace) (CvgVisible *v, int at);
 	bool		(*release) (CvgVisible *v, int at);
 
-	/* All of the contest are where they belong: the quarantined ones need no other look. */
+	/* All rows of the contest are where they belong, so the quarantined ones need no further look. */
 	void		(*decided) (CvgVisible *v);
 } CvgVisibleOps;
 
@@ -165,7 +164,7 @@ struct CvgVisible
 {
 	const CvgVisibleOps *ops;
 	CvgClaimQueue queue;
-	int			attempts;		/* failed ones in a row */
+	int			attempts;		/* consecutive failures */
 
 	/* the contest that a row is in */
 	bool		by_column;		/* claims of one row can differ in age */

@@ -60,7 +60,7 @@ put_mark(CvgBuf *marks, CvgSlice path, CvgMarkKind kind, bool derived)
 	return (CvgMark *) (marks->data + marks->len) - 1;
 }
 
-/* A leaf that is new, or has another value, or (not added) is there no more. */
+/* Mark a leaf that is new or changed (added), or else removed. */
 static void
 put_leaf_marks(CvgBuf *marks, const CvgLeaf *leaf, bool added, bool derived)
 {
@@ -136,7 +136,7 @@ cvg_marks_prune(CvgMark *marks, int n, CvgDot whole)
 	{
 		if (cvg_dots_cmp(marks[i].dot, whole) < 0)
 			continue;
-		/* below(p) stands before empty(p) */
+		/* below(p) sorts just before empty(p) */
 		if (marks[i].kind == CVG_MARK_EMPTY && kept > 0 &&
 			marks[kept - 1].id == marks[i].id && marks[kept - 1].kind == CVG_MARK_BELOW &&
 			cvg_dots_cmp(marks[kept - 1].dot, marks[i].dot) > 0)
@@ -242,7 +242,7 @@ typedef struct Merger
 	Marks		joined;
 } Merger;
 
-/* None if there is no such mark. */
+/* The dot of a mark, or the null dot if there is no such mark. */
 static CvgDot
 mark_dot(const Marks *marks, CvgSlice path, CvgMarkKind kind)
 {
@@ -270,14 +270,14 @@ is_hidden(const Merger *m, CvgSlice path, CvgDot dot)
 	return false;
 }
 
-/* When a side wrote the leaf, or that there is none. */
+/* When did a side last write or remove this leaf? */
 static CvgDot
 leaf_dot(const Merger *m, int side, CvgSlice path)
 {
 	return cvg_dot_later(m->side[side]->whole, mark_dot(&m->marks[side], path, CVG_MARK_VALUE));
 }
 
-/* The leaf there, from the side that wrote it later; either may be NULL, for none. */
+/* Of two leaves with one path, choose the one written later.  NULL stands for an absent leaf. */
 static const CvgLeaf *
 choose_leaf(const Merger *m, const CvgLeaf *a, const CvgLeaf *b)
 {
@@ -290,7 +290,7 @@ choose_leaf(const Merger *m, const CvgLeaf *a, const CvgLeaf *b)
 	return chosen == NULL || is_hidden(m, path, cvg_dot_later(da, db)) ? NULL : chosen;
 }
 
-/* Is there an object, even if it is empty, whatever is below it? */
+/* Does the object remain even if nothing is below it? */
 static bool
 is_object(const Merger *m, CvgSlice path)
 {
@@ -346,7 +346,7 @@ put_values(const Merger *m, const CvgLeafSide *a, const CvgLeafSide *b, CvgBuf *
 	}
 }
 
-/* Empty objects that have something below them are no leaves. */
+/* Sort the leaves, and drop duplicate objects and those with something below them. */
 static int
 drop_inner_objects(CvgLeaf *leaves, int n)
 {

@@ -3,52 +3,37 @@
  * leaves.h
  *	  Merging of nested documents path by path (strategy jsonb_merge).
  *
- * A document is a list of leaves: values that are no objects, and empty
- * objects, each with the path of keys that leads there.  A document that is
- * no object is one leaf with the empty path.  Values are opaque.
+ * A document is a list of leaves, each with the path of keys that leads to it.  A leaf is an empty object or
+ * an opaque value other than an object.  A document that is not an object is one leaf with the empty path.
  *
- * Meaning.  A write gives its dot to marks of paths:
- *	 value(p)	the leaf p was set, changed or removed; but not if it was null
- *				and an update has made an object of it, for who does the same at
- *				the same time fills the same object
- *	 empty(p)	the object p was left empty
- *	 below(p)	something below p has changed, or the object p was made or
- *				left empty, or is so no longer: p was an object before or after
- * An update marks what differs between the documents before and after it; an
- * insert marks all of its document, and what was in the row that was deleted
- * before it (as far as it knows one) and is not in it.  Or a write is *whole*:
- * one made under another strategy, from or to what is no object, or of too many
- * paths.  Each mark is the latest dot that it was given, as is the dot of the
- * latest whole write, and a whole write sets all that is older.  So this is a
- * maximum at every point, a lattice whatever the writes have seen.  What the
- * document is made of follows from it and from the values of the latest writes:
- *	 - A leaf has the dot of value(p) or of the whole write, the larger, and is
- *	   as that write left it: there, or not.  It is hidden if value() of an object
- *	   that it is in, or below(p), is larger: later, somebody made something
- *	   else of what it is in, or of it.
- *	 - An empty object has the dot of empty(p), and is hidden by value() of
- *	   itself and what it is in, and by below(p).  It is shown if nothing is
- *	   below it.
- * What is hidden stays hidden, since marks only grow: so a document need not
- * keep it.
+ * Meaning.  A write gives its dot to *marks* of paths:
+ *	 value(p)	the leaf p was set, changed or removed.  An update that turns a null into an object does not
+ *				count, since concurrent updates that do the same should fill one object.
+ *	 empty(p)	the object p was left empty.
+ *	 below(p)	something below p changed, or the object p was created, emptied or filled.
+ * An update marks what differs between the old and the new document.  An insert marks its whole document, and
+ * what it knows the deleted row to have had besides.  A write can also be *whole*: if it was made under another
+ * strategy, from or to something that is not an object, or with too many paths.  A whole write overrides all
+ * that is older.  Each mark, like the whole write, keeps the latest dot, so this is a pointwise maximum, and a
+ * lattice whatever the writes have seen.  The document follows from the marks and the latest values:
+ *	 - A leaf has the later dot of value(p) and the whole write, and is present or absent as that write left
+ *	   it.  It is hidden if below(p), or value() of an object that contains it, is later.
+ *	 - An empty object has the dot of empty(p).  It is hidden by a later below(p), or value() of itself or of
+ *	   an object that contains it.  It is shown if nothing is below it.
+ * Marks only grow, so what is hidden stays hidden and need not be kept.
  *
- * What is stored.  The marks that the document itself would be given by an
- * insert are *derived* from it: they have the unit's dot (that of the birth or
- * of a later whole write) unless they are stored with another.  A row that was
- * born once and not changed stores none, and an update stores what it writes:
- * each derived mark that it takes away with a leaf is either one that it writes,
- * or value(p) of a null, which is stored with the dot that it had, or empty(p) of
- * an object that it fills or removes.  That is below its below(p)
- * then and of no effect, and such a one is not stored.  Where two births meet
- * that do not know of each other, both documents are at hand, the marks of both
- * are joined, and those that are not derived from the merged document are
- * stored: the other birth's, for one.  Nothing depends on when or where they
- * meet: what is stored is a function of the marks, of the unit's dot and of the
- * document, and they are functions of the set of writes.  So a third birth may
- * come to a node that has only the merged row, and equal clocks mean equal bytes.
+ * Storage.  The marks that an insert would give the document are *derived* from it.  They have the unit's dot
+ * (that of the birth or of a later whole write) unless they are stored with another.  So a row that was
+ * inserted once and never changed stores none.  An update stores the marks it writes.  A derived mark that it
+ * removes with a leaf is either among those, or value(p) of a null, which is stored with its old dot, or
+ * empty(p) of an object that it fills or removes, which below(p) overrides and which is not stored.
  *
- * Ids of marks are hashes of paths.  Two paths of a document with one id move
- * as one: they share their dots.
+ * When two concurrent births meet, both documents are at hand.  Their marks are joined, and those that cannot
+ * be derived from the merged document are stored.  What is stored is a function of the marks, the unit's dot
+ * and the document, and those are functions of the set of writes, whenever and wherever they meet.  So a third
+ * birth may arrive at a node that has only the merged row, and equal clocks mean equal bytes.
+ *
+ * The id of a mark is the hash of its path.  Two paths with the same hash share their dots, and move as one.
  *
  *-------------------------------------------------------------------------
  */
@@ -61,7 +46,7 @@ typedef struct CvgLeaf
 {
 	CvgSlice	path;			/* keys as slices, one after the other */
 	bool		empty;			/* an object without members, not a value */
-	bool		null;			/* the value that an object may take the place of */
+	bool		null;			/* JSON null, which an object may replace */
 	CvgSlice	value;
 } CvgLeaf;
 
@@ -76,9 +61,9 @@ typedef struct CvgMark
 {
 	uint32		id;				/* of the path */
 	uint8		kind;
-	bool		derived;		/* of a write: the document after it says so */
-	bool		kept;			/* of a write: it goes on having the dot that it had */
-	CvgDot		dot;			/* none in what a write marks: its own */
+	bool		derived;		/* in a write: it follows from the new document */
+	bool		kept;			/* in a write: it keeps its old dot */
+	CvgDot		dot;			/* not set in a write, which has its own */
 } CvgMark;
 
 /* Order of leaves in a document: by path. */
@@ -88,22 +73,20 @@ extern int	cvg_leaf_cmp(const void *a, const void *b);
 extern int	cvg_mark_cmp(const void *a, const void *b);
 
 /*
- * What an update of a document from old to new marks, or an insert of new over
- * a row that had old, in order and palloc'ed.  Both are objects, with their
- * leaves in order.
+ * The marks of an update from old to new, or of an insert of new over a row that had old; sorted and palloc'ed.
+ * Both documents are objects, with their leaves in order.
  */
 extern CvgMark *cvg_leaves_changed(const CvgLeaf *old, int nold, const CvgLeaf *new,
 								   int nnew, bool insert, int *nmarks);
 
 /*
- * Put marks that were written with a dot into those that are stored; out has
- * room for both.  unit: the dot of derived marks before.  Returns how many are to be
- * stored now.
+ * Add the marks of a write with this dot to the stored ones, and return how many are to be stored now.  out has
+ * room for both.  unit is the dot that derived marks had before the write.
  */
 extern int	cvg_marks_write(const CvgMark *stored, int nstored, const CvgMark *written,
 							int nwritten, CvgDot dot, CvgDot unit, CvgDot whole, CvgMark *out);
 
-/* Drop what has no effect: older than the whole write, or empty(p) than below(p). */
+/* Drop marks without effect: those older than the whole write, and an empty(p) older than below(p). */
 extern int	cvg_marks_prune(CvgMark *marks, int n, CvgDot whole);
 
 /* Where a unit's value is after a merge. */

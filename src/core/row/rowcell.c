@@ -13,7 +13,7 @@
 #define FLAG_MARKS		0x08
 #define FLAGS_KNOWN		0x0f
 
-/* Fewest bytes of a pair, a share, a replica id, a mark. */
+/* The smallest sizes, by which counts are checked before anything is allocated. */
 #define MIN_PAIR_BYTES	4
 #define MIN_SHARE_BYTES 4
 #define MIN_ID_BYTES	2
@@ -272,7 +272,7 @@ better_pair(const CvgCellPair *a, const CvgCellPair *b)
 	return cvg_slice_cmp(a->value, b->value) >= 0 ? a : b;
 }
 
-/* Pairs of both sides that nobody has overwritten. */
+/* Keep the pairs of both sides that the other side has not overwritten. */
 static void
 merge_pairs(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out)
 {
@@ -316,12 +316,12 @@ merge_values(const CvgCellSide *a, const CvgCellSide *b, CvgCell *out)
 		merge_pairs(a, b, out);
 	if (out->npairs > 0)
 		return;
-	/* unmarked; or each has overwritten all of the other, which cannot be */
+	/* neither is multi, or each has overwritten all of the other, which only damaged states do */
 	c = cvg_dots_cmp(la->dot, lb->dot);
 	out->pairs[out->npairs++] = c == 0 ? *better_pair(la, lb) : c > 0 ? *la : *lb;
 }
 
-/* The fuller one of two shares of a replica, and the later floor. */
+/* Of a replica's two shares take the one with more contributions, and the later floor. */
 static CvgCellShare
 merge_share(const CvgCellShare *a, const CvgCellShare *b)
 {

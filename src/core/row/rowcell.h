@@ -1,47 +1,32 @@
 /*-------------------------------------------------------------------------
  *
  * rowcell.h
- *	  Cells: what a row state knows of a unit beyond the dot of its latest
- *	  write.  For rowstate*.c; what others may ask is in rowstate.h.
+ *	  Cells: what a row state knows about a unit beyond the dot of its latest write.
  *
- * Most units have none: their value is in the row and their dot says whose
- * it is.  A unit has a cell if
- *	 - it was written as one of *several values* (multi): concurrent values
- *	   of it are all kept, until a write that has seen them.  While there is
- *	   one, it is the value in the row, and only the mark is stored.
- *	 - it was *counted* in: per replica the total of its contributions.
- *	 - it is a document that was written *by paths*: marks say when each path
- *	   was written (leaves.h); the document is the one in the row.
- * What is in the row of the first two is computed from the cell by the column's
- * strategy.  Merging does not depend on the strategy, only on how the
- * writes were recorded; so a strategy can change while nodes do not yet agree
- * about it.
+ * This is internal to rowstate*.c.  Most units have no cell: their value is in the row, and their dot says
+ * whose it is.  A unit has a cell if
+ *	 - it was written as one of *several values* (multi).  Concurrent values are all kept until a write has
+ *	   seen them.  While there is only one, it is in the row, and just the flag is stored.
+ *	 - it *counts*: the cell has the total of each replica's contributions.
+ *	 - it is a document written *by path*: marks say when each path was written (leaves.h).
+ * In the first two cases the column's strategy computes the row's value from the cell.  Merging depends only on
+ * how the writes were recorded, so nodes need not change a strategy at the same time.
  *
- * Values.  A pair is (dot, value).  Merging keeps a pair that both sides have
- * or that the other side's row clock does not cover.  A value recorded as one
- * of several beats one that was not (its writer had not heard of the strategy
- * yet), and whoever has seen a mark writes with the mark: so the rule is a
- * total order over ways of recording, and among unmarked values the larger
- * dot wins as ever.
+ * Values.  A pair is (dot, value).  A merge keeps a pair that both sides have, or that the other side's row
+ * clock does not cover.  A value recorded as multi beats one whose writer had not heard of the strategy, and
+ * whoever has seen the flag writes with it.  So the ways of recording are totally ordered, and among plain
+ * values the larger dot wins as usual.
  *
- * Shares.  Per replica (last, start, amount; fc, floor): the stamps of its
- * last and first contribution, the total; and up to which of its stamps fc a
- * reset has taken back "floor".  Of two shares the one with the larger last
- * holds more of that replica's contributions; of two floors the one with the
- * larger fc is the later.  The sum over replicas of amount - (fc >= start ?
- * floor : 0), on top of the unit's value, is what the column shows.  A floor
- * is never subtracted in place: totals go on, so that a concurrent
- * contribution keeps its meaning, and two concurrent resets are one.  start
- * guards against a replica that had forgotten the row and began anew: a floor
- * set before that does not concern it.
+ * Shares.  Each replica has (last, start, amount; fc, floor): the stamps of its last and first contribution
+ * and their total; and the amount "floor" that a reset has taken back, up to the replica's stamp fc.  A merge
+ * takes the share with the larger last, and the floor with the larger fc.  The column shows the unit's value
+ * plus the sum over replicas of amount - (fc >= start ? floor : 0).  A floor is never subtracted in place, so a
+ * concurrent contribution keeps its meaning, and two concurrent resets act as one.  start protects a replica
+ * that forgot the row and began anew: an earlier floor does not apply to it.
  *
- * Paths.  The latest whole write of a document is that of the unit's dot, unless
- * by_path is set: then the row's birth, whose dot it is, was recorded by paths,
- * and "whole" is the latest whole write before or beside it, if there is one.
- * So an insert says by this flag how it is recorded, as a writer of several
- * values does by its mark.  A unit that ever was one of several values, or was
- * counted in, has no paths: whichever way of recording is the stronger for one
- * write is so for the unit.
+ * Paths.  The unit's dot is that of the document's latest whole write, unless by_path is set.  Then it is the
+ * dot of the birth, which was recorded by path, and "whole" is the latest whole write before or concurrent with
+ * it, if any.  A unit that has ever been multi or counted has no paths: the stronger way of recording prevails.
  *
  * Bytes: u8 flags (1 multi, 2 by_path, 4 whole, 8 marks) |
  *	  without 2 and 8: varint npairs | pair*, by ascending dot: slice id |
@@ -74,7 +59,7 @@ typedef struct CvgCellPair
 {
 	CvgDot		dot;
 	CvgSlice	value;			/* empty: nothing to build on, or not known */
-	bool		in_row;			/* it stands in the row itself, of side "side" */
+	bool		in_row;			/* the value is in the row of this side: */
 	CvgSide		side;
 } CvgCellPair;
 
@@ -88,7 +73,7 @@ typedef struct CvgCellShare
 	CvgSlice	floor;
 } CvgCellShare;
 
-/* A cell taken apart; the arrays have room for as many more entries as was asked for. */
+/* A decoded cell.  The arrays have as much spare room as was asked for. */
 typedef struct CvgCell
 {
 	bool		multi;
@@ -97,7 +82,7 @@ typedef struct CvgCell
 	int			nshares;
 	CvgCellShare *shares;
 	bool		by_path;
-	CvgDot		whole;			/* if by_path; none if there is none */
+	CvgDot		whole;			/* with by_path; may be the null dot */
 	int			nmarks;
 	CvgMark    *marks;			/* NULL, or palloc'ed */
 } CvgCell;
@@ -127,7 +112,7 @@ extern void cvg_row_close_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell);
 /* Decode a unit's cell, with room for what a write can add.  A unit without one gives an empty cell. */
 extern void cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell);
 
-/* When a document was last written as a whole; none: never. */
+/* The dot of a document's latest whole write; the null dot if there was none. */
 extern CvgDot cvg_row_whole_dot(const CvgRowParts *parts, uint32 unit, const CvgCell *cell);
 
 #endif							/* CVG_CORE_ROW_ROWCELL_H */

@@ -1,55 +1,44 @@
 /*-------------------------------------------------------------------------
  *
  * rowstate.h
- *	  Metadata of one row (the value of its _converge column) as a lattice.
+ *	  The state of a row (its _converge column), as a lattice.
  *
- * A state is
- *	  vc     row clock: latest dot of every replica whose writes it contains
- *	  birth  largest insert dot; also the default dot of every unit
- *	  units  (unit id, dot) for units written after the birth
- *	  w,d,o,e  only once the row was ever deleted: clock of non-delete
- *	         writes, of delete dots, of what the deletes had observed, of d
- *	         as the (re-)inserts saw it.  For a never-deleted row w = vc and
- *	         the rest is empty, and none of them is stored.
+ * A state has
+ *	  vc     the row clock: the latest dot of every replica whose writes it contains
+ *	  birth  the largest dot of an insert, which is also the default dot of every unit
+ *	  units  (unit id, dot) for the units written after the birth
+ * and, once the row has ever been deleted, four more clocks:
+ *	  w      inserts and updates (until then it equals vc)
+ *	  d      deletes
+ *	  o      what the deletes had observed
+ *	  e      the deletes that inserts had observed
  *
- * A *unit* is what last-write-wins moves as one: usually one column, a column
- * group, or the whole row.  Unit ids are stable 32-bit hashes of names, given
- * by the caller.  Key columns belong to no unit.
+ * A *unit* is what last-write-wins moves as one: usually a column, or else a column group or the whole row.
+ * Its id is a stable 32-bit hash of its name, given by the caller.  Key columns belong to no unit.
  *
- * merge(a, b) is commutative, associative and idempotent; equal clocks mean
- * equal bytes for states reached by the operations below.  Whether the row is
- * alive is computed from w, d, o, e and the table's policy, so each policy is
- * a lattice.  Nothing here touches column values: a merge only says, unit by
- * unit, which side's value to take.
+ * Merging is commutative, associative and idempotent.  For states made by these functions, equal clocks mean
+ * equal bytes.  Whether the row is alive is computed from w, d, o, e and the table's policy, so each policy is
+ * a lattice.  Nothing here touches column values: a merge only says which side's value to take for each unit.
  *
- * A unit whose concurrent values are all kept, or that is counted in, or that is
- * a document written by its paths, has a *cell* in the state besides: see
- * rowcell.h.  How a write records what it
- * does is decided by the column's strategy when it is made; merging does not
- * know of strategies.
+ * A unit that keeps concurrent values, counts, or is a document written by path also has a *cell* (rowcell.h).
+ * The column's strategy decides how a write is recorded; merging knows nothing of strategies.
  *
- * A row that was deleted can be inserted *anew*: then only what has seen this
- * birth belongs to the row, and of two such births the later one has all of it.
- * So merging chooses between births first, which are in a total order, with
- * "none" before all of them, and joins what belongs to the same one.  Clocks are
- * joined whatever the births are.
+ * A deleted row can be inserted *anew*.  Then only writes that have seen this birth belong to the row, and of
+ * two such births the later one wins outright.  So a merge first chooses between births, which are totally
+ * ordered with "none" first, and then joins what belongs to that birth.  Clocks are always joined.
  *
- * Bytes (version 1), canonical: see rowstate_codec.c.  Flag bits not known to
- * this version make a state CVG_E_VERSION.
- *
- * After Shapiro et al. 2011 (state-based CRDTs, section 2), Bieniusa et al.
- * 2012 (observed remove without tombstones).
+ * The canonical bytes are described in rowstate_codec.c.  After Shapiro et al. 2011 (state-based CRDTs,
+ * section 2) and Bieniusa et al. 2012 (observed remove without tombstones).
  *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_ROW_ROWSTATE_H
 #define CVG_CORE_ROW_ROWSTATE_H
 
-#include "core/base/buf.h"
 #include "core/base/vclock.h"
 #include "core/row/leaves.h"
 
-/* A deleted row against concurrent writes; per table, the same on all nodes. */
+/* Who wins between a delete and a concurrent write.  It is set per table, alike on all nodes. */
 typedef enum CvgOnDelete
 {
 	CVG_ON_DELETE_LWW = 0,		/* the latest dot decides */
@@ -67,9 +56,8 @@ typedef enum CvgOp
 extern CvgStatus cvg_rowstate_validate(CvgSlice state, CvgError *err);
 
 /*
- * Merge.  Appends the merged state to out.  For each of the nunits unit ids
- * of the table (ascending), sides[i] says whose value is current.
- * *order (may be NULL) receives the relation of the two row clocks.
+ * Append the merged state to out.  For each of the table's unit ids (ascending), sides[i] says whose value is
+ * current.  *order (may be NULL) receives the relation of the two row clocks.
  */
 extern CvgStatus cvg_rowstate_merge(CvgSlice a, CvgSlice b,
 									const uint32 *units, int nunits,
@@ -77,16 +65,13 @@ extern CvgStatus cvg_rowstate_merge(CvgSlice a, CvgSlice b,
 									CvgBuf *out);
 
 /*
- * What a write does to a unit that has a cell, or gets one.  Values and
- * amounts are opaque bytes, not empty.
- *	 write  the unit has a new value; "value" is needed if it was ever counted
- *			in.  multi: record it as one of several values.
- *	 count  the writer's contributions add up to "amount" now; the unit's dot
- *			does not move.  "value" is what the row has, and what is counted
- *			on top of; empty in an insert, where nothing is.
- *	 paths	the unit is a document, and these marks of paths were written
- *			(cvg_leaves_changed()); the unit's dot does not move in an update.
- *			For a unit that is neither multi nor counted.
+ * What a write does to a unit that has a cell, or gets one.  Values and amounts are opaque, and not empty.
+ *	 write  The unit has a new value, which must be in "value" if it ever counted.  multi: record it as one of
+ *			several values.
+ *	 count  The writer's contributions now add up to "amount"; the unit's dot does not move.  "value" is the
+ *			row's value, to which counts are added; it is empty in an insert.
+ *	 paths	The unit is a document, neither multi nor counted, and these marks were written
+ *			(cvg_leaves_changed()).  An update does not move the unit's dot.
  * Units of an update that are not mentioned must have no values or counts.
  */
 typedef struct CvgCellWrite
@@ -158,9 +143,8 @@ typedef struct CvgLeaves
 } CvgLeaves;
 
 /*
- * A merge that can look at the values in the two rows: value returns false
- * when a side does not have that of units[unit], and so does leaves for one
- * that is a document, in order.
+ * A merge that can read the two rows.  value() fetches a side's value of units[unit], and leaves() the sorted
+ * leaves of a document.  Both return false if that side does not have it.
  */
 typedef struct CvgRowMerge
 {
@@ -168,14 +152,14 @@ typedef struct CvgRowMerge
 	int			nunits;
 	CvgSide    *sides;
 	CvgSlice   *values;			/* by unit, set if its side is CVG_SIDE_VALUE */
-	bool	   *missing;		/* by unit: set if a value was not to be had */
+	bool	   *missing;		/* by unit: set if a value was not available */
 	bool		(*value) (void *arg, CvgSide side, int unit, CvgSlice *out);
 	void	   *arg;
 	bool		(*leaves) (void *arg, CvgSide side, int unit, CvgLeaves *out);
 	CvgLeaves  *documents;		/* by unit, set (palloc'ed) if CVG_SIDE_DOCUMENT */
 	CvgOrder	order;
 	CvgOrder	births;			/* unless equal, all values are those of the later one */
-	bool		too_many;		/* marks of a document */
+	bool		too_many;		/* a document has too many marks */
 	CvgDot		ended;			/* the latest delete that the row was born after, if a side did not know */
 	int			nundone;		/* see CvgLocalWrite */
 	CvgSlice   *undone;			/* palloc'ed */
@@ -184,14 +168,11 @@ typedef struct CvgRowMerge
 extern CvgStatus cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b,
 										  CvgRowMerge *merge, CvgBuf *out);
 
-/*
- * How many marks are stored of a document once these have been written to it;
- * -1 if the unit has values or counts, and so no marks.
- */
+/* How many marks would a document store after these are written?  -1 if the unit has values or counts. */
 extern int	cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks,
 									int nmarks);
 
-/* Cells of a state: does a unit have one, and what is in it? */
+/* Does any unit have a cell? */
 extern bool cvg_rowstate_has_cells(CvgSlice state);
 
 typedef struct CvgCellView
@@ -211,7 +192,7 @@ typedef struct CvgCellView
 	bool		by_path;		/* the row's birth wrote it by its paths */
 } CvgCellView;
 
-/* False if the unit has none; palloc'ed, for the caller's context to free. */
+/* Describe a unit's cell; false if it has none.  The arrays are left to the caller's memory context. */
 extern bool cvg_rowstate_cell(CvgSlice state, uint32 unit, CvgCellView *view);
 
 /* The cells of several units at once, palloc'ed; NULL if none has a cell. */
@@ -228,21 +209,19 @@ extern void cvg_rowstate_clock(CvgSlice state, CvgBuf *out);
 extern CvgStamp cvg_rowstate_latest(CvgSlice state, CvgSlice replica);
 
 /*
- * Who made the write that left this state, in an entry of "origin": one of its
- * former selves if the entry has moved.  A write's stamp is larger than all
- * that it saw.
+ * Which replica wrote this state, in an entry of "origin"?  If the entry has moved, it is a former self of the
+ * origin: the one with the largest dot, since a write's stamp is larger than all it has seen.
  */
 extern CvgSlice cvg_rowstate_writer(CvgSlice state, CvgSlice origin);
 
 /*
- * Does the state "here" contain all that a write was based on: the clock of
- * the state after the write, with the writer's entry set back by "back" (to
- * nothing if that is 0)?
+ * Does the state "here" contain all that a write was based on?  That is the clock of "write" with the writer's
+ * entry set back by "back", or removed if that is 0.
  */
 extern bool cvg_rowstate_has_base(CvgSlice here, CvgSlice write,
 								  CvgSlice writer, CvgStamp back);
 
-/* vc <= clock */
+/* Does this clock cover the row clock? */
 extern bool cvg_rowstate_covered(CvgSlice state, CvgSlice clock);
 
 /* Largest dot of the row clock: the last writer, and when. */
@@ -255,32 +234,23 @@ extern CvgStamp cvg_rowstate_born_at(CvgSlice state);
 /* Dot of a unit: its own or the birth. */
 extern CvgDot cvg_rowstate_unit_dot(CvgSlice state, uint32 unit);
 
-/*
- * The latest stamp of a replica, 0 if there is none, and which of these units
- * (ascending ids) were last written with it.
- */
+/* Return a replica's latest stamp, or 0, and say which of these units (ascending) were last written with it. */
 extern CvgStamp cvg_rowstate_written(CvgSlice state, CvgSlice replica, const uint32 *units,
 									 int nunits, bool *written);
 
-/*
- * What the state says of unit "from" is about unit "to" now; 0: of nothing.
- * Several moves may begin or end at one unit.  Nothing is appended, and *moved
- * is false, where no move concerns the state.
- */
+/* What a state says about unit "from" now applies to unit "to", or is dropped if that is 0. */
 typedef struct CvgUnitMove
 {
 	uint32		from;
 	uint32		to;
-	CvgStamp	before;			/* writes since then are about "from" still; 0: none are */
+	CvgStamp	before;			/* later writes stay with "from"; 0: all move */
 } CvgUnitMove;
 
+/* Several moves may begin or end at one unit.  If none concerns the state, *moved is false and out untouched. */
 extern CvgStatus cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *moves, int n,
 										 bool *moved, CvgBuf *out);
 
-/*
- * Canonical bytes naming the birth dot: varint id length, id, stamp as u64.
- * The identity of a row in a table without a key.
- */
+/* Append the birth dot as slice id | u64 stamp.  It identifies a row in a table without a key. */
 extern void cvg_rowstate_birth_bytes(CvgSlice state, CvgBuf *out);
 
 /* Text for people: {london:5,paris:3} birth paris:1 units 9f3a11c2=london:5 ... */
