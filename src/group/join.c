@@ -58,10 +58,10 @@
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
-/* A peer that reads a large table, or waits for our entries, says something within this. */
+/* Even a peer that reads a large table, or waits for our entries, sends something within this time. */
 #define ANSWER_MS		60000
 
-/* Within this time after a greeting all members have heard of a new one, even over several links. */
+/* This long after its greeting, all members have heard of a new member, even over several links. */
 #define HEARD_MS		1000
 
 /* ----------------------------------------------------------------
@@ -382,11 +382,11 @@ typedef struct Taking
 	const char *replica_id;		/* the peer's */
 	List	   *tables;			/* CvgJoinTable: as they were listed */
 	CvgSlice	beside;			/* see beside.c */
-	MemoryContext mcxt;			/* of one message */
+	MemoryContext mcxt;			/* reset after each message */
 	CvgJoinStart start;
 	uint64		messages;
 	bool		ended;
-	bool		logged;			/* the entry at hand was in our log before */
+	bool		logged;			/* the current entry was already in our log */
 } Taking;
 
 /* The peer has all our rows, so they come back with its own. */
@@ -484,7 +484,7 @@ take_part(Taking *t, CvgReader *r)
 		cvg_apply_log_only(&header, number, cvg_get_bytes(r, r->len - r->pos));
 }
 
-/* Rows of a table follow, which must be the one that was listed. */
+/* The rows of a table follow.  It must not have changed since it was listed. */
 static void
 take_table(Taking *t, CvgSlice message)
 {

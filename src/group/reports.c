@@ -78,7 +78,7 @@ make_slot(CvgDb *db, CvgSlice node_name, bool expected)
 			memset(slot, 0, sizeof(CvgMemberSlot));
 			slot->in_use = slot->expected = true;
 			cvg_id_copy(slot->node_name, node_name);
-			/* until we know better; also what a first incarnation has */
+			/* a guess, which is right for the first incarnation of a node */
 			cvg_id_copy(slot->replica_id, node_name);
 			pg_atomic_fetch_add_u64(&db->members_version, 1);
 		}
@@ -312,7 +312,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		ConditionVariableBroadcast(&db->hurry);
 	}
 
-	/* for those who have asked */
+	/* wake the sessions that wait for an answer of this member */
 	if (wake)
 		ConditionVariableBroadcast(&db->changed);
 }
@@ -635,7 +635,7 @@ load_member(CvgDb *db, const CvgMemberRow *row)
 			cvg_id_copy(slot->replica_id, cvg_slice_cstring(row->replica_id));
 	}
 
-	/* it had answered before this server started */
+	/* it is a real member: it answered before this server started */
 	if (slot != NULL)
 		slot->expected = false;
 

@@ -83,7 +83,7 @@ StaticAssertDecl((CVG_LOG_SEGMENTS - 1) * CVG_LOG_TURN_US > CVG_NOTE_LAG_US,
 
 typedef struct Task
 {
-	const char *what;			/* "could not ..." */
+	const char *what;			/* completes the message "could not ..." */
 	void		(*run) (CvgDb *db);
 	int			interval_ms;
 	TimestampTz due;
@@ -93,9 +93,9 @@ typedef struct Task
 /* Position of the sweep over tombstones. */
 static struct
 {
-	uint64		version;		/* of the stable clock that it is about */
+	uint64		version;		/* of the stable clock when the sweep began */
 	bool		done;
-	bool		in_packs;		/* they come after the single ones */
+	bool		in_packs;		/* single tombstones are done, and packs follow */
 	Oid			relid;
 	int64		keyhash;
 }			sweep;

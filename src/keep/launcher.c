@@ -37,7 +37,7 @@
 #include "utils/timestamp.h"
 
 #define ROUND_MS			10000	/* databases are listed at least that often */
-#define PROBE_GAP_MS		500		/* between two looks at all databases */
+#define PROBE_GAP_MS		500		/* least time between two probes of all databases */
 #define MAX_PROBES			4		/* managers starting at a time */
 #define RETRY_BASE_MS		500
 #define RETRY_MAX_MS		60000
@@ -62,10 +62,10 @@ typedef struct Watched
 typedef struct Launcher
 {
 	HTAB	   *databases;
-	uint32		probes_done;	/* of CvgShared.probe_requests */
+	uint32		probes_done;	/* CvgShared.probe_requests at the last probe */
 	TimestampTz next_probe;
 	TimestampTz complain_at;
-	TimestampTz wake_at;		/* when there is work next */
+	TimestampTz wake_at;		/* when the next round is due */
 	int			starting;
 	MemoryContext round;		/* reset after each round */
 } Launcher;
@@ -178,7 +178,7 @@ static void
 manager_ended(Watched *w, TimestampTz now)
 {
 	CvgDb	   *db = cvg_db_find(w->dboid);
-	bool		on_purpose = true;	/* it released its slot: there is nothing to do there */
+	bool		on_purpose = true;	/* if it released its slot, there is nothing to do there */
 
 	pfree(w->handle);
 	w->handle = NULL;

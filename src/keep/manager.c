@@ -68,15 +68,15 @@ typedef struct Manager
 {
 	CvgDb	   *db;
 	Oid			dboid;
-	uint64		settings;		/* hash of ours in pg_db_role_setting */
+	uint64		settings;		/* hash of our settings in pg_db_role_setting */
 	TimestampTz checked_at;
 	bool		woken;			/* since checked_at */
 	bool		name_noted;		/* converge.node_database is set */
-	TimestampTz wake_at;		/* when there is work next */
+	TimestampTz wake_at;		/* when the next turn is due */
 	Receiver	receivers[CVG_MAX_PEERS];
 } Manager;
 
-static Manager manager;			/* for the exit callback too */
+static Manager manager;			/* static, because the exit callback needs it */
 
 /* ----------------------------------------------------------------
  *		Settings

@@ -34,7 +34,7 @@
 
 #define IDLE_US			INT64CONST(600000000)	/* exit after this long without a question */
 #define TAKE_BACK_US	INT64CONST(3000000)
-#define BID_US			INT64CONST(1000000)	/* then bidders get an answer, and retry */
+#define BID_US			INT64CONST(1000000)	/* after this, bidders get an answer and retry */
 #define LOOK_MS			1000
 #define OPEN_MS			1000
 #define ANSWER_US		INT64CONST(3000000)
@@ -419,7 +419,7 @@ take_up_bidders(CvgDb *db, int nplaces)
 		return;
 	old = MemoryContextSwitchTo(job->mcxt);
 	cvg_buf_init(&list);
-	cvg_buf_grow(&list, nplaces * BID_BYTES);	/* not under the lock */
+	cvg_buf_grow(&list, nplaces * BID_BYTES);	/* now, so that nothing is allocated under the lock */
 	if (gather_bidders(job, &list))
 	{
 		job->ask->bids = cvg_buf_slice(&list);

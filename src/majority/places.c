@@ -21,7 +21,7 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
-#define VOTE_US			INT64CONST(1000000)	/* then ask again: others wait for the same round */
+#define VOTE_US			INT64CONST(1000000)	/* after this we ask again, because others wait for the same round */
 #define RIVAL_US		INT64CONST(1000000)
 #define LOOK_MS			20
 #define NEWS_MS			1000
@@ -30,8 +30,8 @@
 typedef struct Rival
 {
 	CvgBid		bid;
-	bool		waits;			/* for us */
-	int64		over_in;		/* -1: not known to be over */
+	bool		waits;			/* it waits for us */
+	int64		over_in;		/* its node's last entry when it ended; -1: it may still run */
 } Rival;
 
 typedef struct Taking

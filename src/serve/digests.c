@@ -38,17 +38,17 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-/* Size at which a message is closed. */
+/* A message is sent once it has reached this size. */
 #define MESSAGE_BYTES	(64 * 1024)
 
-static CvgSums *sums = NULL;	/* of table summed */
+static CvgSums *sums = NULL;	/* those of the table "summed" */
 static Oid	summed = InvalidOid;
 
 typedef struct Answer
 {
 	ReturnSetInfo *rsinfo;
 	CvgBuf		buf;
-	const bool *wanted;			/* leaves */
+	const bool *wanted;			/* by leaf: are its rows asked for? */
 } Answer;
 
 static void
@@ -254,9 +254,9 @@ CVG_FUNCTION(converge_fetch)
 	cvg_codec_leave(nest);
 	AtEOXact_GUC(true, limit);
 	if (answer.state.len == 0)
-		answer.found = 0;		/* written while triggers were off: it says nothing to others */
+		answer.found = 0;		/* it was written while triggers were off, so others must not see it */
 
-	/* read last: it covers what has been taken for absent */
+	/* read this last, so that it covers every tombstone that counted as absent */
 	answer.stable = cvg_stable_clock(cvg_db());
 	cvg_varlena_begin(&out);
 	cvg_fetch_answer_encode(&answer, &out);

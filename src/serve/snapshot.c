@@ -51,13 +51,13 @@
 #include "varlena.h"
 #include "wait_event.h"
 
-/* Size at which a message is closed. */
+/* A message is sent once it has reached this size. */
 #define MESSAGE_BYTES	(64 * 1024)
 
 /* How long we wait for entries of the newcomer that we lack. */
 #define ENTRIES_MS		10000
 
-/* What comes next. */
+/* What is sent next. */
 typedef enum Phase
 {
 	SEND_ROWS,
@@ -85,16 +85,16 @@ typedef struct Copy
 	MemoryContext row_mcxt;		/* reset after each row */
 	Snapshot	snapshot;
 	Phase		phase;
-	uint64		messages;		/* sent */
+	uint64		messages;		/* how many were sent */
 	CvgMessages ready;
 
 	List	   *tables;			/* the roots that are still to be sent */
-	List	   *leaves;			/* of the table at hand */
+	List	   *leaves;			/* what is left of the current table's partitions */
 	Relation	rel;			/* the relation that is being read; or NULL */
 	CvgRel	   *info;
 	TableScanDesc scan;
 	TupleTableSlot *slot;
-	CvgShelfScan shelf;			/* SEND_DEAD, SEND_QUARANTINED; scan is NULL before */
+	CvgShelfScan shelf;			/* for SEND_DEAD and SEND_QUARANTINED; its scan is NULL until begun */
 
 	int			ntails;
 	int			tail;
@@ -188,7 +188,7 @@ last_entry(Copy *copy, int64 watermark, int64 floor, int64 *last_seq, CvgStamp *
 	return found;
 }
 
-/* The clocks of the start, by origin. */
+/* The entries of the clocks in the first message. */
 typedef struct Clocks
 {
 	int			n;
@@ -261,7 +261,7 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 		{
 			origin->seq = last_entry(copy, watermark, origin->floor, &start->last_seq, &origin->stamp);
 			origin->seq = Max(origin->seq, origin->floor);
-			origin->horizon = 0;	/* our next report says it */
+			origin->horizon = 0;	/* it comes with our next report */
 		}
 		if (origin->seq > 0 || origin->horizon > 0)
 			add_origin(copy, clocks, origin, members, nothers);
@@ -370,7 +370,7 @@ put_live_row(Copy *copy, CvgBuf *out)
 	CvgBuf		key;
 	CvgBuf		image;
 
-	/* one without a state was written while triggers were off: no other node knows it */
+	/* a row without a state was written while triggers were off, so no other node knows it */
 	if (state.len > 0)
 	{
 		cvg_buf_init(&key);
@@ -521,7 +521,7 @@ queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 	tail->after = row->seq;
 }
 
-/* The next entries of an origin, some at a time; false at the end of all. */
+/* Queue a few more entries of an origin; false when all origins are done. */
 static bool
 queue_log(Copy *copy)
 {
