@@ -184,9 +184,10 @@ static inline uint32
 cvg_get_u32(CvgReader *r)
 {
 	uint32		v = 0;
+	CvgSlice	bytes = cvg_get_bytes(r, sizeof(v));
 
-	if (cvg_reader_need(r, sizeof(v)))
-		memcpy(&v, cvg_get_bytes(r, sizeof(v)).data, sizeof(v));
+	if (bytes.data != NULL)
+		memcpy(&v, bytes.data, sizeof(v));
 	return pg_ntoh32(v);
 }
 
