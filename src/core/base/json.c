@@ -130,31 +130,11 @@ member_cmp(const void *a, const void *b)
 						 ((const CvgJsonMember *) b)->name);
 }
 
-/* Point at the names, now that their buffer no longer moves, and sort by them. */
-static CvgStatus
-finish_members(CvgJsonMember *members, int n, const CvgBuf *names,
-			   size_t offset)
-{
-	for (int i = 0; i < n; i++)
-	{
-		members[i].name.data = names->data + offset;
-		offset += members[i].name.len;
-	}
-	if (n > 1)
-		qsort(members, n, sizeof(CvgJsonMember), member_cmp);
-	for (int i = 1; i < n; i++)
-	{
-		if (member_cmp(&members[i - 1], &members[i]) == 0)
-			return CVG_E_DUPLICATE;
-	}
-	return CVG_OK;
-}
-
 CvgStatus
 cvg_json_members(CvgSlice json, CvgBuf *names, CvgJsonMember **members, int *n)
 {
 	bool		object = cvg_json_kind(json) == CVG_JSON_OBJECT;
-	size_t		first = names->len;
+	size_t		offset = names->len;
 	int			max = 0;
 	CvgScanner	s;
 
@@ -174,7 +154,19 @@ cvg_json_members(CvgSlice json, CvgBuf *names, CvgJsonMember **members, int *n)
 		m->name = cvg_slice(NULL, names->len - start);
 		m->value = cvg_scan_json(&s);
 	}
-	return cvg_scan_finish(&s) && object ? finish_members(*members, *n, names, first) : s.status;
+	if (!cvg_scan_finish(&s) || !object)
+		return s.status;
+
+	/* point at the names, now that their buffer no longer moves */
+	for (int i = 0; i < *n; offset += (*members)[i++].name.len)
+		(*members)[i].name.data = names->data + offset;
+	qsort(*members, *n, sizeof(CvgJsonMember), member_cmp);
+	for (int i = 1; i < *n; i++)
+	{
+		if (member_cmp(&(*members)[i - 1], &(*members)[i]) == 0)
+			return CVG_E_DUPLICATE;
+	}
+	return CVG_OK;
 }
 
 bool

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * difference.c
- *	  Do two nodes differ in a row, and what is done about it?
+ *	  Deciding whether two nodes differ in a row, and how to repair it.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,11 +16,10 @@ is_absent(const CvgSight *sight, const CvgSight *other)
 }
 
 /*
- * Could the node that has nothing have deleted the other's row and forgotten it?  Its own
- * stable clock says so.  The other's may be younger, and counts only if the tombstone may be
- * that of this row.  One that the row contains is not: the row was written over it, and is on its way.
- * If the row was looked at last, it may also have been inserted after the tombstone was
- * forgotten there: then the tombstone must contain the row.
+ * Could the node that has nothing have deleted the other's row and forgotten it?  Yes, if its own stable clock covers
+ * the row.  The other's stable clock may be newer, and counts only if the tombstone can be this row's.  It cannot if
+ * the row contains it: the row was written over it, and is on its way.  A row that was read last may also have been
+ * inserted after the tombstone was forgotten there, so in that case the tombstone must contain the row.
  */
 static bool
 may_be_forgotten(const CvgSight *absent, const CvgSight *other, bool row_was_last)

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * heard.c
- *	  Has a member answered a question, and how old is what we have of it?
+ *	  Knowing whether a member has answered a question, and how old our copy of its data is.
  *
  *-------------------------------------------------------------------------
  */

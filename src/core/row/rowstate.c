@@ -3,33 +3,26 @@
  * rowstate.c
  *	  Merging row states.
  *
- * The merge is a join in every component: vc, w, d, o, e by the larger stamp
- * per replica, the birth and each unit's dot by the larger dot.  A unit that
- * is not stored has the birth as its dot; since a unit is stored only when
- * its dot is larger, "birth and units" is a function from all unit ids to
- * dots, and merging takes the larger value at each point.  A join of joins is
- * commutative, associative and idempotent for all states, reachable or not:
- * nothing is decided by comparing the two clocks, so that even a corrupt
- * state leads to the same result on all nodes.
+ * A merge joins every component: vc, w, d, o and e by the larger stamp per replica, and the birth and each unit
+ * by the larger dot.  A unit is stored only if its dot is larger than the birth, so together they map every unit
+ * id to a dot, and merging takes the pointwise maximum.  That is commutative, associative and idempotent for all
+ * states, reachable or not.  Nothing is decided by comparing the two clocks, so even a corrupt state leads to the
+ * same result on all nodes.
  *
- * Births that began a row anew take precedence.  They are totally ordered, and
- * states with the same one are joined as above, so the whole is still a lattice
- * (the lexicographic product).  A clock covers a write made after such a birth only
- * if the state has that birth or a later one, so clocks can be trusted within it.
+ * Births that began a row anew take precedence.  They are totally ordered, and states with the same one are
+ * joined as above, so the whole is still a lattice (the lexicographic product).  A clock covers a write made after
+ * such a birth only if the state has that birth or a later one, so clocks can be trusted within it.
  *
- * Whether a row is alive is computed from the merged clocks, never merged:
- * deciding it by comparing two row clocks is not associative (two deletes
- * that together saw every write, a re-insert that saw one of two deletes).
+ * Whether a row is alive is computed from the merged clocks.  Deciding it by comparing two row clocks would not be
+ * associative: think of two deletes that together saw every write, or a re-insert that saw one of two deletes.
  *
- * Documents that are written by paths are the exception: their marks are partly
- * in the documents, so that merging them needs these.  They are often not needed,
- * since a side all of whose writes to the document the other side's clock covers
- * has nothing to add; that is what is decided by a clock here, and holds for
- * states reached by writes and merges.  If a document is needed but not
- * available, the caller is told (missing), and must fetch the whole row.
+ * Documents written by path are the exception, since some of their marks are derived from the documents.  If one
+ * side's clock covers all of the other's writes to a document, the other has nothing to add, and neither document
+ * is read; this holds for states made by writes and merges.  If a document is needed but not available, the caller
+ * is told (missing), and must fetch the whole row.
  *
- * An empty slice stands for "no row" in every function but validate: a merge
- * with it is the other side, it is not alive, its clock is empty.
+ * An empty slice stands for "no row" in every function but validate.  Merging with it gives the other side, it is
+ * not alive, and its clock is empty.
  *
  *-------------------------------------------------------------------------
  */
@@ -316,7 +309,7 @@ merge_paths(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, in
 	return merge_documents(a_in_b && !b_in_a ? NULL : sa, b_in_a ? NULL : sb, merge, at, cell);
 }
 
-/* Several values and counts are stronger ways of recording than paths: if either side has them, no paths remain. */
+/* Does a cell have several values or counts?  They prevail over paths, if either side has them. */
 static bool
 has_values(const CvgCell *cell)
 {

@@ -12,17 +12,15 @@
  *	  [ENDS] varint n | end*, by ascending dot: dot | dot of the birth | slice undone |
  *	  [CELLS] varint n | cell*: u32 unit | slice body (rowcell.h)
  *
- * Order and form are chosen for what an UPDATE logs.  The server's record
- * holds a new row version from the first byte that differs from the old one
- * to the last, and the state is at the end of the row.  So what a write
- * changes comes first, the low bytes of the stamp before its high ones, and
- * what stays the same, the birth and the ids, is the tail that is not logged.
+ * The layout keeps the WAL record of an UPDATE small.  The server logs a new row version only from the first
+ * byte that differs from the old one to the last, and the state is at the end of the row.  So what a write changes
+ * comes first, with the low bytes of a stamp before the high ones, and the birth and the ids, which stay, come last.
  *
  * shape is varint (units * 8 + min(replicas - 1, 7)) and, from eight replicas
  * on, varint (replicas - 8).  replicas are those of the row clock in strictly
  * ascending id order.  stamp is the zigzag varint of a replica's entry in the
  * row clock less the birth's stamp, which is short for the writers of about
- * one time.  The replica of the birth is said if there are several.
+ * one time.  The birth names its replica only if there are several.
  *
  * dot is varint (index of the replica * 2 + older) and, if older is set, the
  * varint (>= 1) by which the dot lies below that replica's entry of the row
@@ -31,11 +29,9 @@
  * byte.  clock is varint n and n dots of strictly ascending replicas.  Units
  * are in strictly ascending order, their ids are not 0.
  *
- * Canonical, by what parse() insists on: an absent part is an absent flag;
- * a unit is there only if its dot is larger than the birth; dots and births
- * are writes (<= w); vc is the join of w and d; e <= d.  All of this is
- * preserved by merging, whatever the two sides are, so that merging valid
- * states yields a valid state even where one of them is corrupt.
+ * The parser insists on the canonical form: an absent part has no flag; a unit is listed only if its dot is larger
+ * than the birth; dots and births are writes (<= w); vc is the join of w and d; and e <= d.  Merging preserves all
+ * of this, so valid states merge into a valid state even if one of them is corrupt.
  *
  * ANEW has no part of its own: it says that the birth began the row anew.  Only
  * a row that was deleted can have it.  Written since 0.2.0.

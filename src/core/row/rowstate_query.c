@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * rowstate_query.c
- *	  What can be asked of row states, and their text form.
+ *	  Questions about row states, and their text form.
  *
  *-------------------------------------------------------------------------
  */
@@ -76,7 +76,7 @@ cvg_rowstate_latest(CvgSlice state, CvgSlice replica)
 	return stamp;
 }
 
-/* Both are in id order: one walk over both. */
+/* Both lists are in id order, so one pass is enough. */
 bool
 cvg_rowstate_covered(CvgSlice state, CvgSlice clock)
 {
@@ -136,7 +136,7 @@ cvg_rowstate_unit_dot(CvgSlice state, uint32 unit)
 	return dot;
 }
 
-/* Both are in id order: one walk over both. */
+/* Both lists are in id order, so one pass is enough. */
 CvgStamp
 cvg_rowstate_written(CvgSlice state, CvgSlice replica, const uint32 *units, int nunits,
 					 bool *written)
