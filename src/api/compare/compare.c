@@ -16,7 +16,6 @@
 #include "access/xact.h"
 #include "api/columns.h"
 #include "api/compare/differences.h"
-#include "api/tables.h"
 #include "capture/capture.h"
 #include "catalog/attempt.h"
 #include "catalog/comparisons.h"
@@ -38,106 +37,60 @@
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
-#define ANSWER_MS		600000	/* for the peer to log rows again */
-#define KEYS_AT_ONCE	1000
+#define PATIENCE_MS		10000
 
-/* A row that is written anew, or deleted. */
-typedef struct Rewrite
+/* A row that differs, and what is done about it. */
+typedef struct Mend
 {
+	int			what;			/* CVG_MEND_*; 0 if the user has to choose */
 	CvgSlice	key;
 	CvgSlice	over;			/* its state at the peer, or empty */
-	bool		remove;
-	bool		by_hand;		/* it has no clock */
-} Rewrite;
+	bool		by_hand;		/* it has no clock here */
+} Mend;
 
-/* What compare_rows(), repair() and row_on_nodes() are going to mend. */
-typedef struct Repair
+#define CAN_MEND(m)		((m)->what != 0 && (m)->what != CVG_MEND_THERE)
+
+/* One call of a function that compares. */
+typedef struct Call
 {
+	CvgComparison c;			/* first, so that its callbacks find the rest */
+	FunctionCallInfo fcinfo;
+	MemoryContext mcxt;
 	CvgKeep		keep;
-	MemoryContext mcxt;			/* of the lists */
-	List	   *say;			/* keys (CvgSlice *) of rows that we log again */
-	List	   *ask;			/* keys of rows that the peer logs again */
-	List	   *write;			/* Rewrite * */
-	List	   *rest;			/* keys of rows that stay as they are, ... */
-	int64		left;			/* ... because the user has to choose */
-	int64		elsewhere;		/* ... or they have to be written at the peer */
-	int64		rows;			/* how many were mended */
-} Repair;
+	bool		writes;			/* may rows be mended? */
+	List	   *mends;
 
-static List *
-add_key(Repair *r, List *keys, CvgSlice key)
+	/* for row_on_nodes(): the row as it was last seen on the current node, or all null */
+	NullableDatum live;
+	NullableDatum json;
+	NullableDatum clock;
+} Call;
+
+/* For a function whose first arguments are the table and the peer. */
+static Call
+begin_call(FunctionCallInfo fcinfo, void (*found) (CvgComparison *, const CvgDifferingRow *))
 {
-	MemoryContext old = MemoryContextSwitchTo(r->mcxt);
-	CvgSlice   *copy = palloc_object(CvgSlice);
+	CvgComparison c = {PG_GETARG_OID(0),.patience_ms = PATIENCE_MS,.found = found};
 
-	*copy = cvg_slice_copy(key);
-	keys = lappend(keys, copy);
-	MemoryContextSwitchTo(old);
-	return keys;
+	cvg_check_argument(fcinfo, 1, "peer");
+	c.peer = text_to_cstring(PG_GETARG_TEXT_PP(1));
+	return (Call) {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN};
 }
 
+/* Decide what to do about a difference. */
 static void
-add_write(Repair *r, const CvgDifferingRow *row, bool remove)
+note_difference(CvgComparison *c, const CvgDifferingRow *row)
 {
-	MemoryContext old = MemoryContextSwitchTo(r->mcxt);
-	Rewrite    *write = palloc_object(Rewrite);
+	Call	   *call = (Call *) c;
+	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
+	Mend	   *m = palloc_object(Mend);
 
-	*write = (Rewrite) {cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), remove, row->here.by_hand};
-	r->write = lappend(r->write, write);
+	*m = (Mend) {cvg_row_mend(row->difference, &row->here, &row->there, call->keep),
+	cvg_slice_copy(row->key), cvg_slice_copy(row->there.state), row->here.by_hand};
+	call->mends = lappend(call->mends, m);
+	if (call->writes && (m->what & CVG_MEND_ASK))
+		c->again = lappend(c->again, &m->key);
 	MemoryContextSwitchTo(old);
-}
-
-/* Decide what to do about a difference.  False if it cannot be mended, or not from here. */
-static bool
-repair_sort(Repair *r, const CvgDifferingRow *row)
-{
-	int			mend = cvg_row_mend(row->difference, &row->here, &row->there, r->keep);
-
-	if (mend & CVG_MEND_SAY)
-		r->say = add_key(r, r->say, row->key);
-	if (mend & CVG_MEND_ASK)
-		r->ask = add_key(r, r->ask, row->key);
-	if (mend & (CVG_MEND_WRITE | CVG_MEND_REMOVE))
-		add_write(r, row, (mend & CVG_MEND_REMOVE) != 0);
-	if (mend != 0 && mend != CVG_MEND_THERE)
-		return true;
-	r->rest = add_key(r, r->rest, row->key);
-	if (mend == 0)
-		r->left++;
-	else
-		r->elsewhere++;
-	return false;
-}
-
-static void
-sort_difference(CvgComparison *c, const CvgDifferingRow *row)
-{
-	(void) repair_sort(c->arg, row);
-}
-
-/* Mend the rows that need the peer, while it is connected.  Returns their number. */
-static int64
-repair_ask(CvgComparison *c, Repair *r)
-{
-	List	   *keys = r->ask;
-	CvgSumsRequest req = {.what = CVG_SUMS_KEYS};
-	int64		said = 0;
-
-	if (keys == NIL)
-		return 0;
-	req.keys = palloc(sizeof(CvgSlice) * KEYS_AT_ONCE);
-	cvg_conn_prepare(c->conn, "converge.again", ANSWER_MS);
-	for (int i = 0; i < list_length(keys); i += req.n)
-	{
-		CvgReader	reader;
-
-		for (req.n = 0; req.n < KEYS_AT_ONCE && i + req.n < list_length(keys); req.n++)
-			req.keys[req.n] = *(CvgSlice *) list_nth(keys, i + req.n);
-		cvg_reader_init(&reader, cvg_conn_call(c->conn, "converge.again", cvg_comparison_request(c, &req),
-											   ANSWER_MS));
-		said += (int64) cvg_get_varint_max(&reader, KEYS_AT_ONCE);
-	}
-	return said;
 }
 
 typedef struct Place
@@ -161,7 +114,7 @@ note_place(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
  * A row without a clock gets one first, or no other node would hear of the delete.
  */
 static bool
-remove_row(CvgRel *info, const Rewrite *row)
+remove_row(CvgRel *info, const Mend *row)
 {
 	bool		is_owner = GetUserId() == info->owner;
 	CvgAsOwner	outer;
@@ -180,65 +133,60 @@ remove_row(CvgRel *info, const Rewrite *row)
 	return true;
 }
 
-static void
-tell_rest(const CvgComparison *c, const Repair *r)
-{
-	if (r->left > 0)
-		ereport(NOTICE,
-				(errmsg_plural(INT64_FORMAT " row differs, and no clock says which version is right",
-							   INT64_FORMAT " rows differ, and no clock says which version is right",
-							   (unsigned long) r->left, r->left),
-				 errhint("Look at them with converge.compare(), and call converge.repair() with keep => 'here' or 'there'.")));
-	if (r->elsewhere > 0)
-		ereport(NOTICE,
-				(errmsg_plural(INT64_FORMAT " row has to be written at peer \"%s\"",
-							   INT64_FORMAT " rows have to be written at peer \"%s\"",
-							   (unsigned long) r->elsewhere, r->elsewhere, c->peer),
-				 errhint("Call converge.repair() there, for this node as the peer.")));
-}
-
 /* Mend the rows that need a write here.  Returns their number. */
 static int64
-repair_write(CvgRel *info, Repair *r)
+mend_here(const Call *call, CvgRel *info)
 {
+	List	   *mends = call->writes ? call->mends : NIL;
 	int64		rows = 0;
 
-	foreach_ptr(CvgSlice, key, r->say)
-		rows += cvg_relog_row(info, *key);
-	foreach_ptr(Rewrite, row, r->write)
-		rows += row->remove ? remove_row(info, row) : cvg_write_anew(info, row->key, row->over);
+	foreach_ptr(Mend, m, mends)
+	{
+		if (m->what & CVG_MEND_SAY)
+			rows += cvg_relog_row(info, m->key);
+	}
+	foreach_ptr(Mend, m, mends)
+	{
+		if (m->what & CVG_MEND_REMOVE)
+			rows += remove_row(info, m);
+		else if (m->what & CVG_MEND_WRITE)
+			rows += cvg_write_anew(info, m->key, m->over);
+	}
 	return rows;
 }
 
-/* As the text of a bytea[]. */
-static char *
-list_keys(List *keys)
-{
-	StringInfoData s;
-
-	initStringInfo(&s);
-	appendStringInfoChar(&s, '{');
-	foreach_ptr(CvgSlice, key, keys)
-	{
-		appendStringInfoString(&s, s.len > 1 ? ",\"\\\\x" : "\"\\\\x");
-		enlargeStringInfo(&s, 2 * key->len + 1);
-		s.len += hex_encode((const char *) key->data, key->len, s.data + s.len);
-		appendStringInfoChar(&s, '"');
-	}
-	appendStringInfoChar(&s, '}');
-	return s.data;
-}
-
-/* Called when all differences are known, while the peer is still connected. */
+/* Tell about the rows that stay as they are.  All other findings of the automatic comparison are out of date. */
 static void
-mend(CvgComparison *c)
+settle_rest(const Call *call)
 {
-	Repair	   *r = c->arg;
+	int64		left = 0;
+	int64		elsewhere = 0;
+	StringInfoData keys;		/* the elements of a bytea[] */
 
-	r->rows = repair_ask(c, r) + repair_write(c->info, r);
-	/* the findings of the automatic comparison are out of date, except for the rows that are left */
-	cvg_comparison_settle(c->info->rootid, c->peer, list_keys(r->rest), list_length(r->rest));
-	tell_rest(c, r);
+	initStringInfo(&keys);
+	foreach_ptr(Mend, m, call->mends)
+	{
+		if (CAN_MEND(m))
+			continue;
+		left += m->what == 0;
+		elsewhere += m->what != 0;
+		appendStringInfoString(&keys, keys.len > 0 ? ",\\\\x" : "\\\\x");
+		for (size_t i = 0; i < m->key.len; i++)
+			appendStringInfo(&keys, "%02x", m->key.data[i]);
+	}
+	cvg_comparison_settle(call->c.relid, call->c.peer, psprintf("{%s}", keys.data), left + elsewhere);
+	if (left > 0)
+		ereport(NOTICE,
+				(errmsg_plural(INT64_FORMAT " row differs, and no clock says which version is right",
+							   INT64_FORMAT " rows differ, and no clock says which version is right",
+							   (unsigned long) left, left),
+				 errhint("Look at them with converge.compare(), and call converge.repair() with keep => 'here' or 'there'.")));
+	if (elsewhere > 0)
+		ereport(NOTICE,
+				(errmsg_plural(INT64_FORMAT " row has to be written at peer \"%s\"",
+							   INT64_FORMAT " rows have to be written at peer \"%s\"",
+							   (unsigned long) elsewhere, elsewhere, call->c.peer),
+				 errhint("Call converge.repair() there, for this node as the peer.")));
 }
 
 static CvgKeep
@@ -258,11 +206,15 @@ parse_keep(const char *text)
 
 CVG_FUNCTION(repair)
 {
-	Repair		r = {.keep = parse_keep(text_to_cstring(PG_GETARG_TEXT_PP(2))),.mcxt = CurrentMemoryContext};
-	CvgComparison c = {.patience_ms = CVG_PATIENCE_MS,.found = sort_difference,.finish = mend,.arg = &r};
+	Call		call = begin_call(fcinfo, note_difference);
+	int64		rows;
 
-	cvg_compare(PG_GETARG_OID(0), text_to_cstring(PG_GETARG_TEXT_PP(1)), &c);
-	PG_RETURN_INT64(r.rows);
+	call.keep = parse_keep(text_to_cstring(PG_GETARG_TEXT_PP(2)));
+	call.writes = true;
+	cvg_compare(&call.c);
+	rows = call.c.logged + mend_here(&call, call.c.info);
+	settle_rest(&call);
+	PG_RETURN_INT64(rows);
 }
 
 /* ----------------------------------------------------------------
@@ -309,65 +261,50 @@ put_difference(CvgComparison *c, const CvgDifferingRow *row)
 
 	cvg_as_owner_end(&outer);
 	foreach_ptr(char, kind, kinds(row->difference))
-		cvg_put_row(c->arg, cvg_col_pointer(key), cvg_col_text(kind), here, there,
+		cvg_put_row(((Call *) c)->fcinfo, cvg_col_pointer(key), cvg_col_text(kind), here, there,
 					clock_column(row->row_here), clock_column(row->row_there));
 }
 
 CVG_FUNCTION(compare)
 {
-	CvgComparison c = {.patience_ms = CVG_PATIENCE_MS,.found = put_difference,.arg = fcinfo};
+	Call		call = begin_call(fcinfo, put_difference);
 
 	InitMaterializedSRF(fcinfo, 0);
-	cvg_compare(PG_GETARG_OID(0), text_to_cstring(PG_GETARG_TEXT_PP(1)), &c);
+	cvg_compare(&call.c);
 	return (Datum) 0;
 }
-
-typedef struct Finding
-{
-	Repair		repair;
-	FunctionCallInfo fcinfo;
-} Finding;
 
 /* The last column says whether the row can be mended.  An error while mending also discards the result. */
 static void
 put_finding(CvgComparison *c, const CvgDifferingRow *row)
 {
-	Finding    *f = c->arg;
-	bool		mended = repair_sort(&f->repair, row);
+	Call	   *call = (Call *) c;
 
+	note_difference(c, row);
 	foreach_ptr(char, kind, kinds(row->difference))
-		cvg_put_row(f->fcinfo, cvg_col(cvg_varlena_copy(row->key)), cvg_col_text(kind),
-					clock_column(row->row_here), clock_column(row->row_there), cvg_col_bool(mended));
-}
-
-static void
-mend_findings(CvgComparison *c)
-{
-	Finding    *f = c->arg;
-
-	(void) repair_ask(c, &f->repair);
-	(void) repair_write(c->info, &f->repair);
+		cvg_put_row(call->fcinfo, cvg_col(cvg_varlena_copy(row->key)), cvg_col_text(kind),
+					clock_column(row->row_here), clock_column(row->row_there), cvg_col_bool(CAN_MEND((Mend *) llast(call->mends))));
 }
 
 CVG_FUNCTION(compare_rows)
 {
-	Finding		f = {{CVG_KEEP_PROVEN, CurrentMemoryContext}, fcinfo};
-	CvgComparison c = {.gives_way = true,.patience_ms = CVG_PATIENCE_MS,.found = put_finding,
-	.finish = PG_GETARG_BOOL(3) ? mend_findings : NULL,.arg = &f};
+	Call		call = begin_call(fcinfo, put_finding);
 	Datum	   *keys;
-	bool	   *nulls;
-	int			n;
 
 	InitMaterializedSRF(fcinfo, 0);
 	if (!PG_ARGISNULL(2))
 	{
-		deconstruct_array(PG_GETARG_ARRAYTYPE_P(2), BYTEAOID, -1, false, TYPALIGN_INT, &keys, &nulls, &n);
-		if (n == 0)
+		deconstruct_array(PG_GETARG_ARRAYTYPE_P(2), BYTEAOID, -1, false, TYPALIGN_INT, &keys, NULL, &call.c.nkeys);
+		if (call.c.nkeys == 0)
 			return (Datum) 0;
-		for (int i = 0; i < n; i++)
-			c.keys = add_key(&f.repair, c.keys, cvg_datum_slice(keys[i]));
+		call.c.keys = palloc_array(CvgSlice, call.c.nkeys);
+		for (int i = 0; i < call.c.nkeys; i++)
+			call.c.keys[i] = cvg_datum_slice(keys[i]);
 	}
-	cvg_compare(PG_GETARG_OID(0), text_to_cstring(PG_GETARG_TEXT_PP(1)), &c);
+	call.c.gives_way = true;
+	call.writes = PG_GETARG_BOOL(3);
+	cvg_compare(&call.c);
+	(void) mend_here(&call, call.c.info);
 	return (Datum) 0;
 }
 
@@ -380,45 +317,28 @@ CVG_FUNCTION(compare_rows)
  * Changes that take longer to arrive are shown as they are.  A node learns its horizon within a
  * heartbeat, and without that nothing proves that a row was lost.
  */
-#define PATIENCE_MS		(Min(cvg_heartbeat_interval_ms, 5000) + 1000)
-
-typedef struct OnNodes
-{
-	Repair		repair;			/* first, for sort_difference() */
-	Oid			relid;
-	const char *peer;
-	CvgComparison comparison;
-
-	/* the row, as it was last seen on the current node */
-	bool		seen;
-	bool		live;
-	NullableDatum json;
-	NullableDatum clock;
-} OnNodes;
+#define ROW_PATIENCE_MS	(Min(cvg_heartbeat_interval_ms, 5000) + 1000)
 
 /* A query that reads the key columns from $1, a JSON object, or the bare value if the key has one column. */
 static char *
 key_query(Relation rel, const CvgRel *info)
 {
-	const CvgDescriptor *desc = info->desc;
+	const char *name = NULL;
 	StringInfoData columns;
-	const char *first = NULL;
 
 	initStringInfo(&columns);
-	for (int i = 0; i < desc->nkeys; i++)
+	for (int i = 0; i < info->desc->nkeys; i++)
 	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel),
-											  info->columns[desc->keycols[i]].attnum - 1);
+		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), info->columns[info->desc->keycols[i]].attnum - 1);
 
-		first = first == NULL ? NameStr(att->attname) : first;
-		appendStringInfo(&columns, "%s%s %s", i > 0 ? ", " : "", quote_identifier(NameStr(att->attname)),
-						 format_type_extended(att->atttypid, att->atttypmod,
-											  FORMAT_TYPE_TYPEMOD_GIVEN | FORMAT_TYPE_FORCE_QUALIFY));
+		name = NameStr(att->attname);
+		appendStringInfo(&columns, "%s%s %s", i > 0 ? ", " : "", quote_identifier(name),
+						 format_type_extended(att->atttypid, att->atttypmod, FORMAT_TYPE_TYPEMOD_GIVEN | FORMAT_TYPE_FORCE_QUALIFY));
 	}
 	return psprintf("SELECT k.* FROM pg_catalog.jsonb_to_record(CASE WHEN %s "
 					"OR pg_catalog.jsonb_typeof($1) OPERATOR(pg_catalog.=) 'object' THEN $1 "
 					"ELSE pg_catalog.jsonb_build_object(%s, $1) END) AS k(%s)",
-					desc->nkeys > 1 ? "true" : "false", quote_literal_cstr(first), columns.data);
+					info->desc->nkeys > 1 ? "true" : "false", quote_literal_cstr(name), columns.data);
 }
 
 /* Encode a key given as JSON the way that changes do. */
@@ -463,78 +383,36 @@ read_key(Relation rel, CvgRel *info, Datum json)
 }
 
 static void
-see_row(OnNodes *o, Relation rel, CvgRel *info, const CvgFetchAnswer *row)
+see_row(CvgComparison *c, const CvgFetchAnswer *row)
 {
-	MemoryContext old = MemoryContextSwitchTo(o->repair.mcxt);
-	CvgAsOwner	outer = cvg_as_owner_begin(info->owner);
+	Call	   *call = (Call *) c;
+	MemoryContext old = MemoryContextSwitchTo(call->mcxt);
+	CvgAsOwner	outer = cvg_as_owner_begin(c->info->owner);
 
-	o->seen = true;
-	o->live = row->found == 1;
-	o->json = row_column(rel, info, row);
-	o->clock = clock_column(row);
+	call->live = cvg_col_bool(row->found == 1);
+	call->json = row_column(c->rel, c->info, row);
+	call->clock = clock_column(row);
 	cvg_as_owner_end(&outer);
 	MemoryContextSwitchTo(old);
 }
 
+/* Add the row as a peer has it.  A peer that cannot be asked gets nulls and a WARNING. */
 static void
-look(CvgComparison *c, const CvgFetchAnswer *here, const CvgFetchAnswer *there)
+put_peer(Call *call, const char *peer)
 {
-	see_row(c->arg, c->rel, c->info, there);
-}
+	ErrorData  *error;
 
-static void
-ask_peer(CvgComparison *c)
-{
-	OnNodes    *o = c->arg;
-
-	if (!XactReadOnly)
-		(void) repair_ask(c, &o->repair);
-	o->repair.ask = NIL;
-}
-
-/* A CvgAttemptFn: with one peer. */
-static void
-compare_row(void *arg)
-{
-	OnNodes    *o = arg;
-
-	cvg_compare(o->relid, o->peer, &o->comparison);
-}
-
-static void
-put_row(FunctionCallInfo fcinfo, const OnNodes *o, const char *node)
-{
-	NullableDatum null = {.isnull = true};
-
-	if (o->seen)
-		cvg_put_row(fcinfo, cvg_col_text(node), cvg_col_bool(o->live), o->json, o->clock);
-	else
-		cvg_put_row(fcinfo, cvg_col_text(node), null, null, null);
-}
-
-static void
-put_peers(FunctionCallInfo fcinfo, OnNodes *o)
-{
-	CvgPeerSpec *peers;
-	int			npeers = cvg_peers_now(&peers);
-
-	for (int i = 0; i < npeers; i++)
-	{
-		ErrorData  *error;
-
-		if (strcmp(peers[i].name, cvg_node_name) == 0)
-			continue;
-		o->peer = pstrdup(peers[i].name);
-		o->seen = false;
-		error = cvg_attempt(compare_row, o);
-		if (error != NULL && (error->sqlerrcode == ERRCODE_QUERY_CANCELED || !o->seen))
-			ereport(error->sqlerrcode == ERRCODE_QUERY_CANCELED ? ERROR : WARNING,
-					(errcode(error->sqlerrcode),
-					 errmsg("%s", error->message),
-					 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
-					 error->hint != NULL ? errhint("%s", error->hint) : 0));
-		put_row(fcinfo, o, o->peer);
-	}
+	call->c.peer = peer;
+	call->c.again = NIL;
+	call->live = call->json = call->clock = cvg_col_if(false, 0);
+	error = cvg_attempt(cvg_compare, &call->c);
+	if (error != NULL && (error->sqlerrcode == ERRCODE_QUERY_CANCELED || call->live.isnull))
+		ereport(error->sqlerrcode == ERRCODE_QUERY_CANCELED ? ERROR : WARNING,
+				(errcode(error->sqlerrcode),
+				 errmsg("%s", error->message),
+				 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
+				 error->hint != NULL ? errhint("%s", error->hint) : 0));
+	cvg_put_row(call->fcinfo, cvg_col_text(peer), call->live, call->json, call->clock);
 }
 
 /*
@@ -543,29 +421,30 @@ put_peers(FunctionCallInfo fcinfo, OnNodes *o)
  */
 CVG_FUNCTION(row_on_nodes)
 {
-	OnNodes		o = {{CVG_KEEP_PROVEN, CurrentMemoryContext}, PG_GETARG_OID(0)};
 	CvgDb	   *db = cvg_db();
+	Relation	rel = cvg_open_to_compare(PG_GETARG_OID(0));
+	CvgSlice	key = read_key(rel, cvg_rel(rel), PG_GETARG_DATUM(1));
+	CvgComparison c = {PG_GETARG_OID(0),.keys = &key,.nkeys = 1,.patience_ms = ROW_PATIENCE_MS,
+	.found = note_difference,.looked = see_row,.rel = rel,.info = cvg_rel(rel)};
+	Call		call = {c, fcinfo, CurrentMemoryContext, CVG_KEEP_PROVEN,.writes = !XactReadOnly};
 	CvgFetchAnswer here = {0};
 	CvgFetchAnswer beside = {0};
-	Relation	rel;
-	CvgRel	   *info;
-	CvgSlice	key;
+	CvgPeerSpec *peers;
+	int			npeers = cvg_peers_now(&peers);
 	int			nest;
 
 	InitMaterializedSRF(fcinfo, 0);
-	rel = cvg_open_to_compare(o.relid);
-	info = cvg_rel(rel);
-	key = read_key(rel, info, PG_GETARG_DATUM(1));
-	o.comparison = (CvgComparison) {.keys = list_make1(&key),.patience_ms = PATIENCE_MS,.found = sort_difference,
-		.looked = look,.finish = ask_peer,.arg = &o};
 	nest = cvg_codec_enter();
-	cvg_row_lookup_with(info, key, &here, &beside);
+	cvg_row_lookup_with(c.info, key, &here, &beside);
 	cvg_codec_leave(nest);
-	see_row(&o, rel, info, &here);
-	put_row(fcinfo, &o, db->node_name);
-	put_peers(fcinfo, &o);
-	if (!XactReadOnly)
-		(void) repair_write(cvg_rel(rel), &o.repair);
+	see_row(&call.c, &here);
+	cvg_put_row(fcinfo, cvg_col_text(db->node_name), call.live, call.json, call.clock);
+	for (int i = 0; i < npeers; i++)
+	{
+		if (strcmp(peers[i].name, cvg_node_name) != 0)
+			put_peer(&call, peers[i].name);
+	}
+	(void) mend_here(&call, cvg_rel(rel));
 	table_close(rel, NoLock);
 	return (Datum) 0;
 }
@@ -599,33 +478,23 @@ add_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 	digest->rows++;
 }
 
-static void
-check_rights(Relation rel)
+CVG_FUNCTION(converge_digest)
 {
-	Oid			relid = RelationGetRelid(rel);
-	AclResult	acl = pg_class_aclcheck(relid, GetUserId(), ACL_SELECT);
+	Relation	rel = table_open(PG_GETARG_OID(0), AccessShareLock);
+	AclResult	acl = pg_class_aclcheck(RelationGetRelid(rel), GetUserId(), ACL_SELECT);
+	Digest		digest = {0, 0, 0};
 
 	if (acl != ACLCHECK_OK)
-		aclcheck_error(acl, get_relkind_objtype(rel->rd_rel->relkind),
-					   RelationGetRelationName(rel));
-	if (check_enable_rls(relid, InvalidOid, false) == RLS_ENABLED)
+		aclcheck_error(acl, get_relkind_objtype(rel->rd_rel->relkind), RelationGetRelationName(rel));
+	if (check_enable_rls(RelationGetRelid(rel), InvalidOid, false) == RLS_ENABLED)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("cannot compute the digest of table \"%s\": row-level security hides rows from you",
 						RelationGetRelationName(rel))));
-}
-
-CVG_FUNCTION(converge_digest)
-{
-	Relation	rel = table_open(PG_GETARG_OID(0), AccessShareLock);
-	Digest		digest = {0, 0, 0};
-
-	check_rights(rel);
 	(void) cvg_check_replicated(rel);
 	cvg_rows_hash(rel, GetActiveSnapshot(), false, add_row, &digest);
 	table_close(rel, NoLock);
 	PG_RETURN_TEXT_P(cstring_to_text(psprintf("%016llx%016llx:%lld",
-											  (unsigned long long) digest.high,
-											  (unsigned long long) digest.low,
+											  (unsigned long long) digest.high, (unsigned long long) digest.low,
 											  (long long) digest.rows)));
 }

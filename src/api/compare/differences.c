@@ -15,7 +15,6 @@
 #include "compat.h"
 
 #include "api/compare/differences.h"
-#include "api/tables.h"
 #include "catalog/node.h"
 #include "core/gossip/tables.h"
 #include "errors.h"
@@ -23,6 +22,7 @@
 #include "lib/qunique.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "peer/conn.h"
 #include "portability/instr_time.h"
 #include "table/lookup.h"
 #include "table/rowhash.h"
@@ -37,12 +37,13 @@
 
 #define ANSWER_MS		10000
 #define SCAN_MS			3600000 /* until the peer has read its table */
-#define TWO_PLACES_MS	3000	/* so long a key may be in two places */
+#define AGAIN_MS		600000	/* for the peer to log rows again */
+#define TWO_PLACES_MS	3000	/* how long a key may be in two places */
 #define PAUSE_MS		200
 
 #define KEYS_AT_ONCE	1000	/* at most; fewer if their rows are large: */
 #define BYTES_AT_ONCE	(1024 * 1024)
-#define ROWS_AT_ONCE	2000000 /* hashes and keys of them are in memory */
+#define ROWS_AT_ONCE	2000000 /* whose hashes and keys are in memory */
 
 typedef struct Mark
 {
@@ -56,16 +57,16 @@ typedef struct Marks
 	int64		n;
 	int64		size;
 	Mark	   *marks;
+	bool	   *wanted;			/* for pick_row(): the leaves whose rows are added */
 } Marks;
 
 typedef struct Compare
 {
 	CvgComparison *out;
 	CvgDb	   *db;
-	MemoryContext mcxt;			/* of what is being looked at */
+	CvgConn    *conn;
 	instr_time	started;		/* of the lookups; a wall clock might be set meanwhile */
 	Marks		doubtful;
-	int			step;			/* so many keys are looked at at once */
 	bool		vague;			/* the peer runs an older release: core/gossip/difference.h */
 } Compare;
 
@@ -84,24 +85,24 @@ typedef struct Side
  * ----------------------------------------------------------------
  */
 
-CvgSlice
-cvg_comparison_request(const CvgComparison *c, CvgSumsRequest *req)
+static CvgSlice
+request(Compare *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 {
+	Relation	rel = c->out->rel;
+	CvgSumsRequest req = {.what = what,.n = n,.places = places,.keys = keys};
 	CvgBuf		buf;
 
-	req->schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(c->rel)));
-	req->table = cvg_numbered_name(cvg_slice_cstring(RelationGetRelationName(c->rel)), cvg_rel(c->rel)->desc->number);
+	req.schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(rel)));
+	req.table = cvg_numbered_name(cvg_slice_cstring(RelationGetRelationName(rel)), cvg_rel(rel)->desc->number);
 	cvg_buf_init(&buf);
-	cvg_sums_request_encode(req, &buf);
+	cvg_sums_request_encode(&req, &buf);
 	return cvg_buf_slice(&buf);
 }
 
 static void
 ask(Compare *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 {
-	CvgSumsRequest req = {.what = what,.n = n,.places = places,.keys = keys};
-
-	cvg_conn_send(c->out->conn, "converge.digests", cvg_comparison_request(c->out, &req), ANSWER_MS);
+	cvg_conn_send(c->conn, "converge.digests", request(c, what, places, keys, n), ANSWER_MS);
 }
 
 static void
@@ -119,7 +120,7 @@ static bool
 get_message(Compare *c, CvgReader *r)
 {
 	CvgSlice	message = cvg_slice(NULL, 0);
-	bool		more = cvg_conn_recv(c->out->conn, SCAN_MS, &message);
+	bool		more = cvg_conn_recv(c->conn, SCAN_MS, &message);
 
 	cvg_reader_init(r, message);
 	return more;
@@ -154,8 +155,7 @@ typedef struct Sums
 	uint64		missing;		/* the difference of the totals that known leaves do not explain */
 	int64		rows;			/* of the larger side */
 	bool		asked[CVG_SUM_GROUPS];
-	int			nleaves;
-	int			leaves[CVG_SUM_LEAVES]; /* that differ */
+	bool		differs[CVG_SUM_LEAVES];
 } Sums;
 
 /* The peer reads its table while we read ours.  Groups that differ for certain become "asked". */
@@ -183,7 +183,7 @@ get_totals(Compare *c, Sums *sums)
 				 errhint("Compare the table when its definition is the same on both.")));
 }
 
-/* Which leaves differ in the groups that are "asked", or in all others. */
+/* Find the leaves that differ, in the groups that are "asked" or in all others. */
 static void
 get_leaves(Compare *c, Sums *sums, bool asked)
 {
@@ -206,8 +206,7 @@ get_leaves(Compare *c, Sums *sums, bool asked)
 		uint64		more = cvg_get_u64(&r) - sums->here.leaves[leaf];
 
 		sums->missing -= more;
-		if (more != 0)
-			sums->leaves[sums->nleaves++] = leaf;
+		sums->differs[leaf] = more != 0;
 	}
 	check_reader(c, &r);
 }
@@ -238,39 +237,14 @@ compare_marks(const void *a, const void *b)
 	return cvg_slice_cmp(x->key, y->key);
 }
 
-typedef struct Picking
-{
-	Marks	   *marks;
-	const bool *wanted;
-} Picking;
-
 /* A CvgRowHashFn. */
 static void
 pick_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
-	Picking    *p = arg;
+	Marks	   *marks = arg;
 
-	if (p->wanted[cvg_sums_leaf(key)])
-		add_mark(p->marks, hash.low64, key);
-}
-
-static void
-get_rows(Compare *c, Marks *marks)
-{
-	CvgReader	r;
-
-	while (get_message(c, &r))
-	{
-		while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
-		{
-			uint64		hash = cvg_get_u64(&r);
-			CvgSlice	key = cvg_get_slice(&r, r.len);
-
-			if (cvg_reader_ok(&r))
-				add_mark(marks, hash, key);
-		}
-		check_reader(c, &r);
-	}
+	if (marks->wanted[cvg_sums_leaf(key)])
+		add_mark(marks, hash.low64, key);
 }
 
 /* Note the keys of rows that differ.  A key that exists on both sides is noted twice. */
@@ -300,31 +274,36 @@ look_at_leaves(Compare *c, int *leaves, int n)
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows of leaves",
 											   ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(mcxt);
-	Marks		here = {mcxt};
+	Marks		here = {mcxt,.wanted = palloc0_array(bool, CVG_SUM_LEAVES)};
 	Marks		there = {mcxt};
-	bool	   *wanted = palloc0(sizeof(bool) * CVG_SUM_LEAVES);
-	Picking		picking = {&here, wanted};
+	CvgReader	r;
 
 	for (int i = 0; i < n; i++)
-		wanted[leaves[i]] = true;
+		here.wanted[leaves[i]] = true;
 	ask(c, CVG_SUMS_ROWS, leaves, NULL, n);
-	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), c->out->gives_way, pick_row, &picking);
-	get_rows(c, &there);
+	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), c->out->gives_way, pick_row, &here);
+	while (get_message(c, &r))
+	{
+		while (!cvg_reader_at_end(&r))
+		{
+			uint64		hash = cvg_get_u64(&r);
+			CvgSlice	key = cvg_get_slice(&r, r.len);
+
+			check_reader(c, &r);
+			add_mark(&there, hash, key);
+		}
+	}
 	note_differing(c, &here, &there);
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(mcxt);
-}
-
-static int
-compare_ints(const void *a, const void *b)
-{
-	return *(const int *) a - *(const int *) b;
 }
 
 static void
 find_doubtful(Compare *c)
 {
 	Sums	   *sums = palloc0_object(Sums);
+	int		   *leaves = palloc_array(int, CVG_SUM_LEAVES);
+	int			n = 0;
 	int			step;
 
 	get_totals(c, sums);
@@ -332,13 +311,15 @@ find_doubtful(Compare *c)
 		return;
 	get_leaves(c, sums, true);
 	if (sums->missing != 0)
-	{
 		get_leaves(c, sums, false);
-		qsort(sums->leaves, sums->nleaves, sizeof(int), compare_ints);
+	for (int i = 0; i < CVG_SUM_LEAVES; i++)
+	{
+		if (sums->differs[i])
+			leaves[n++] = i;
 	}
 	step = (int) Max(Min((int64) CVG_SUM_LEAVES * ROWS_AT_ONCE / Max(sums->rows, 1), CVG_SUM_LEAVES), 1);
-	for (int i = 0; i < sums->nleaves; i += step)
-		look_at_leaves(c, sums->leaves + i, Min(step, sums->nleaves - i));
+	for (int i = 0; i < n; i += step)
+		look_at_leaves(c, leaves + i, Min(step, n - i));
 	qsort(c->doubtful.marks, c->doubtful.n, sizeof(Mark), compare_marks);
 	c->doubtful.n = qunique(c->doubtful.marks, c->doubtful.n, sizeof(Mark), compare_marks);
 }
@@ -483,15 +464,7 @@ sight_of(const Side *side, int i, bool vague)
 	return sight;
 }
 
-/* Swap the sides of a difference. */
-static CvgDifference
-turned(CvgDifference difference)
-{
-	return difference == CVG_LOST_FIRST ? CVG_LOST_SECOND :
-		difference == CVG_LOST_SECOND ? CVG_LOST_FIRST : difference;
-}
-
-/* False: look again. */
+/* Report the row if it differs.  Returns false if it is too early to say. */
 static bool
 judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool here_first)
 {
@@ -499,8 +472,9 @@ judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool
 	const CvgFetchAnswer *b = &there->rows[i];
 	CvgDifferingRow row = {key, CVG_DIFFERS_NOT, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
 
-	row.difference = here_first ? cvg_row_difference(&row.here, &row.there) :
-		turned(cvg_row_difference(&row.there, &row.here));
+	row.difference = here_first ? cvg_row_difference(&row.here, &row.there) : cvg_row_difference(&row.there, &row.here);
+	if (!here_first && (row.difference == CVG_LOST_FIRST || row.difference == CVG_LOST_SECOND))
+		row.difference = row.difference == CVG_LOST_FIRST ? CVG_LOST_SECOND : CVG_LOST_FIRST;
 	if (row.difference == CVG_DIFFERS_YET ||
 		(row.difference != CVG_DIFFERS_NOT && (here->unsettled || there->unsettled) &&
 		 !looks_for_longer_than(c, TWO_PLACES_MS)))
@@ -514,7 +488,8 @@ judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool
 
 /*
  * Look at *of rows, or fewer if they are large, and add their size to *bytes.  Moves the undecided ones to
- * the front, and returns their number.
+ * the front, and returns their number.  Only the node that was read last can prove that the other lacks a
+ * write, so we read here both before and after the peer.
  */
 static int
 look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
@@ -530,7 +505,7 @@ look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
 	{
 		CHECK_FOR_INTERRUPTS();
 		if (c->out->looked != NULL)
-			c->out->looked(c->out, &here.rows[i], &there.rows[i]);
+			c->out->looked(c->out, &there.rows[i]);
 		*bytes += here.rows[i].image.len + there.rows[i].image.len;
 		if (judge(c, marks[i].key, &here, &there, i, true))
 			continue;
@@ -549,54 +524,66 @@ look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
 	return kept;
 }
 
-/* Rows without a verdict stay doubtful.  The next rows are assumed to be as large as the last ones. */
-static void
-look_at_keys(Compare *c)
-{
-	Marks	   *marks = &c->doubtful;
-	int64		kept = 0;
-	int			n;
-
-	for (int64 from = 0; from < marks->n; from += n)
-	{
-		MemoryContext old = MemoryContextSwitchTo(c->mcxt);
-		Size		bytes = 0;
-		int			left;
-
-		n = (int) Min(c->step, marks->n - from);
-		left = look_at_some(c, marks->marks + from, &n, &bytes);
-		memmove(marks->marks + kept, marks->marks + from, sizeof(Mark) * left);
-		kept += left;
-		c->step = (int) Min(Max(BYTES_AT_ONCE / (bytes / Max(n, 1) + 1), 1), Min(c->step * 8, KEYS_AT_ONCE));
-		MemoryContextSwitchTo(old);
-		MemoryContextReset(c->mcxt);
-	}
-	marks->n = kept;
-}
-
-/*
- * Only the node that was read last can prove that the other lacks a write, so we read here both before and
- * after the peer.
- */
+/* Look at the doubtful rows again and again, until all have a verdict or our patience ends. */
 static void
 look_until_settled(Compare *c)
 {
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to compare", ALLOCSET_DEFAULT_SIZES);
+	Marks	   *marks = &c->doubtful;
+	int			step = 1;
+
 	INSTR_TIME_SET_CURRENT(c->started);
-	c->step = 1;
-	while (c->doubtful.n > 0)
+	for (;;)
 	{
-		look_at_keys(c);
-		if (c->doubtful.n == 0 || looks_for_longer_than(c, c->out->patience_ms))
+		int64		kept = 0;
+		int			n;
+
+		for (int64 from = 0; from < marks->n; from += n)
+		{
+			MemoryContext old = MemoryContextSwitchTo(mcxt);
+			Size		bytes = 0;
+			int			left;
+
+			n = (int) Min(step, marks->n - from);
+			left = look_at_some(c, marks->marks + from, &n, &bytes);
+			memmove(marks->marks + kept, marks->marks + from, sizeof(Mark) * left);
+			kept += left;
+			/* assume that the next rows are as large as these */
+			step = (int) Min(Max(BYTES_AT_ONCE / (bytes / Max(n, 1) + 1), 1), Min(step * 8, KEYS_AT_ONCE));
+			MemoryContextSwitchTo(old);
+			MemoryContextReset(mcxt);
+		}
+		marks->n = kept;
+		if (kept == 0 || looks_for_longer_than(c, c->out->patience_ms))
 			break;
 		cvg_conns_wait(NULL, 0, PAUSE_MS, CVG_WAIT_SYNC);
 	}
-	if (c->doubtful.n > 0)
+	if (marks->n > 0)
 		ereport(NOTICE,
 				(errmsg_plural("nothing can be said yet of " INT64_FORMAT " row of table \"%s\"",
 							   "nothing can be said yet of " INT64_FORMAT " rows of table \"%s\"",
-							   (unsigned long) c->doubtful.n, c->doubtful.n, RelationGetRelationName(c->out->rel)),
+							   (unsigned long) marks->n, marks->n, RelationGetRelationName(c->out->rel)),
 				 errdetail("Writes to them are on their way between the nodes."),
 				 errhint("Compare again later; see converge.stat_peers.")));
+}
+
+/* Have the peer log the rows again that the callbacks have named. */
+static void
+ask_again(Compare *c)
+{
+	List	   *again = c->out->again;
+	CvgSlice	keys[KEYS_AT_ONCE];
+	CvgReader	r;
+	int			n;
+
+	cvg_conn_prepare(c->conn, "converge.again", AGAIN_MS);
+	for (int i = 0; i < list_length(again); i += n)
+	{
+		for (n = 0; n < KEYS_AT_ONCE && i + n < list_length(again); n++)
+			keys[n] = *(CvgSlice *) list_nth(again, i + n);
+		cvg_reader_init(&r, cvg_conn_call(c->conn, "converge.again", request(c, CVG_SUMS_KEYS, NULL, keys, n), AGAIN_MS));
+		c->out->logged += (int64) cvg_get_varint_max(&r, KEYS_AT_ONCE);
+	}
 }
 
 /* ----------------------------------------------------------------
@@ -623,55 +610,42 @@ cvg_open_to_compare(Oid relid)
 	return rel;
 }
 
-static bool
-is_older(CvgDb *db, const char *peer)
-{
-	const CvgMemberSlot *member;
-	bool		older;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	member = cvg_member_slot(db, cvg_slice_cstring(peer));
-	older = member == NULL || member->release < RELEASE_BESIDE;
-	LWLockRelease(&db->lock);
-	return older;
-}
-
 /* A CvgConnFn. */
 static void
 compare_connected(CvgConn *conn, void *arg)
 {
 	Compare    *c = arg;
 
-	c->out->conn = conn;
-	if (!cvg_conn_has_function(c->out->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
+	c->conn = conn;
+	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs an older release, which cannot compare tables", c->out->peer),
 				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there.")));
-	cvg_conn_prepare(c->out->conn, "converge.digests", ANSWER_MS);
-	if (c->out->keys == NIL)
+	cvg_conn_prepare(c->conn, "converge.digests", ANSWER_MS);
+	if (c->out->keys == NULL)
 		find_doubtful(c);
-	foreach_ptr(CvgSlice, key, c->out->keys)
-		add_mark(&c->doubtful, 0, *key);
+	for (int i = 0; i < c->out->nkeys; i++)
+		add_mark(&c->doubtful, 0, c->out->keys[i]);
 	look_until_settled(c);
-	if (c->out->finish != NULL)
-		c->out->finish(c->out);
+	if (c->out->again != NIL)
+		ask_again(c);
 }
 
 void
-cvg_compare(Oid relid, const char *peer, CvgComparison *out)
+cvg_compare(void *comparison)
 {
-	Compare		c = {.out = out,.db = cvg_db()};
-	char	   *conninfo;
+	CvgComparison *out = comparison;
+	Compare		c = {.out = out,.db = cvg_db(),.doubtful = {CurrentMemoryContext}};
+	const CvgMemberSlot *member;
 
 	cvg_joining_refuse_compare(c.db);
-	out->rel = cvg_open_to_compare(relid);
+	out->rel = cvg_open_to_compare(out->relid);
 	out->info = cvg_rel(out->rel);
-	conninfo = cvg_peer_conninfo(peer, false);
-	c.doubtful.mcxt = CurrentMemoryContext;
-	c.mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to compare", ALLOCSET_DEFAULT_SIZES);
-	out->peer = peer;
-	c.vague = is_older(c.db, peer);
-	cvg_conn_use(peer, conninfo, "pg_converge compare()", ANSWER_MS, compare_connected, &c);
+	LWLockAcquire(&c.db->lock, LW_SHARED);
+	member = cvg_member_slot(c.db, cvg_slice_cstring(out->peer));
+	c.vague = member == NULL || member->release < RELEASE_BESIDE;
+	LWLockRelease(&c.db->lock);
+	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()", ANSWER_MS, compare_connected, &c);
 	table_close(out->rel, NoLock);
 }

@@ -10,11 +10,9 @@
 
 #include "compat.h"
 
+#include "api/tables.h"
 #include "core/gossip/difference.h"
 #include "core/gossip/sums.h"
-#include "peer/conn.h"
-#include "table/relinfo.h"
-#include "utils/relcache.h"
 
 /* A row that differs between us and a peer.  In "difference", this node is the first. */
 typedef struct CvgDifferingRow
@@ -29,32 +27,30 @@ typedef struct CvgDifferingRow
 
 typedef struct CvgComparison
 {
-	Relation	rel;
-	CvgRel	   *info;
+	Oid			relid;
 	const char *peer;
-	CvgConn    *conn;			/* converge.digests() is prepared */
-	List	   *keys;			/* of the rows to look at (CvgSlice *); NIL: all rows */
+	CvgSlice   *keys;			/* of the rows to look at; NULL: all rows */
+	int			nkeys;
 	bool		gives_way;		/* to commands that wait for the table */
 	int			patience_ms;	/* how long to wait for changes on their way */
 
 	/* Called for each difference.  The row is valid only during the call. */
 	void		(*found) (struct CvgComparison *c, const CvgDifferingRow *row);
-	/* Called each time a row is looked up on both sides; may be NULL. */
-	void		(*looked) (struct CvgComparison *c, const CvgFetchAnswer *here, const CvgFetchAnswer *there);
-	void		(*finish) (struct CvgComparison *c);	/* all have been found; or NULL */
-	void	   *arg;
-} CvgComparison;
+	/* Called with the peer's version each time a row is looked up; may be NULL. */
+	void		(*looked) (struct CvgComparison *c, const CvgFetchAnswer *there);
+	List	   *again;			/* they add the keys (CvgSlice *) of rows that the peer is to log again */
 
-/* Fill in the table's name, and encode the request. */
-extern CvgSlice cvg_comparison_request(const CvgComparison *c, CvgSumsRequest *req);
+	/* set by cvg_compare() */
+	Relation	rel;			/* open during these calls */
+	CvgRel	   *info;
+	int64		logged;			/* how many rows the peer has logged again */
+} CvgComparison;
 
 /* The descriptor that a row came with; NULL if there is no image or it cannot be read. */
 extern const CvgDescriptor *cvg_answer_descriptor(const CvgFetchAnswer *row);
 
-#define CVG_PATIENCE_MS		10000
-
-/* Compare a table with the peer of this name.  The caller fills in the fields from "keys" on. */
-extern void cvg_compare(Oid relid, const char *peer, CvgComparison *c);
+/* Carry out a CvgComparison.  This can serve as a CvgAttemptFn. */
+extern void cvg_compare(void *comparison);
 
 /* Open a replicated table to compare it; ERROR if the user or the transaction may not. */
 extern Relation cvg_open_to_compare(Oid relid);

@@ -48,19 +48,6 @@ show_image(Relation relation, CvgRel *rel, CvgSlice image)
 	return cvg_image_json(relation, rel, image, cvg_descriptor_lookup(cvg_get_u64(&reader)));
 }
 
-/* Does the key contain the wanted JSON?  In a table without a key, does the whole row? */
-static bool
-is_asked_for(Relation relation, CvgRel *rel, const CvgShelved *row, Datum wanted)
-{
-	Datum		shown;
-
-	if (rel->desc->nkeys > 0)
-		shown = cvg_key_json(relation, rel, row->key);
-	else
-		shown = show_image(relation, rel, row->image);
-	return shown != (Datum) 0 && DatumGetBool(DirectFunctionCall2(jsonb_contains, shown, wanted));
-}
-
 static void
 discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 {
@@ -84,54 +71,6 @@ discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 	cvg_change_columns(change, 0);
 	cvg_xactlog_end();
 }
-
-/* Called for a row, given as JSON, before it is discarded. */
-typedef int64 (*EndRowFn) (Relation relation, Datum shown, Datum arg);
-
-/* End the quarantined rows with this key.  Returns how many there are, or the sum of what fn returns. */
-static int64
-end_rows(Oid relid, Datum key, EndRowFn fn, Datum arg)
-{
-	Relation	relation = relation_open(relid, RowExclusiveLock);
-	CvgRel	   *rel = cvg_check_replicated(relation);
-	List	   *rows = NIL;
-	int64		n = 0;
-	Snapshot	snapshot;
-	CvgShelfScan scan;
-
-	cvg_check_owner(relid);
-	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "rows cannot be discarded");
-	cvg_shelf_lock_quarantined(rel->rootid);
-	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
-	while (cvg_shelf_next(&scan))
-	{
-		CvgShelved *row = palloc_object(CvgShelved);
-
-		cvg_shelf_row(&scan, row);
-		if (is_asked_for(relation, rel, row, key))
-			rows = lappend(rows, row);
-	}
-	cvg_shelf_end(&scan);
-	UnregisterSnapshot(snapshot);
-	foreach_ptr(CvgShelved, row, rows)
-	{
-		n += fn == NULL ? 1 : fn(relation, show_image(relation, rel, row->image), arg);
-		discard_row(cvg_db(), rel, row);
-	}
-	relation_close(relation, NoLock);
-	return n;
-}
-
-CVG_FUNCTION(discard)
-{
-	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), NULL, (Datum) 0));
-}
-
-/* ----------------------------------------------------------------
- *		converge.unite()
- * ----------------------------------------------------------------
- */
 
 /*
  * Builds the condition that a visible row w and a quarantined row q have the same value in some unique
@@ -179,16 +118,15 @@ run(const char *query, Oid type1, Datum arg1, Oid type2, Datum arg2)
 	return SPI_processed;
 }
 
-/* An EndRowFn.  Returns how many referring rows were changed. */
+/* Redirect what refers to a quarantined row, given as JSON.  Returns how many referring rows were changed. */
 static int64
 unite_row(Relation relation, Datum shown, Datum columns)
 {
 	const char *table = cvg_qualified_name(RelationGetRelid(relation));
 	char	   *rivals;
-	char	  **updates;
+	SPITupleTable *updates;
 	Datum		winner;
 	bool		isnull;
-	uint64		n;
 	int64		moved = 0;
 
 	SPI_connect();
@@ -203,23 +141,67 @@ unite_row(Relation relation, Datum shown, Datum columns)
 						RelationGetRelationName(relation)),
 				 errhint("converge.discard() ends the quarantined row without uniting it with another.")));
 	winner = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
-	n = run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID, columns);
-	updates = palloc(sizeof(char *) * (n + 1));
-	for (uint64 i = 0; i < n; i++)
-		updates[i] = cvg_sql_text(i, 1);
-	for (uint64 i = 0; i < n; i++)
-		moved += run(updates[i], JSONBOID, shown, JSONBOID, winner);
+	(void) run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID, columns);
+	updates = SPI_tuptable;
+	for (uint64 i = 0; i < updates->numvals; i++)
+		moved += run(SPI_getvalue(updates->vals[i], updates->tupdesc, 1), JSONBOID, shown, JSONBOID, winner);
 	SPI_finish();
 	return moved;
 }
 
+/*
+ * End the quarantined rows whose key contains this JSON; in a table without a key, whose row does.  Unless
+ * columns is 0, unite them first.  Returns how many rows were discarded, or how many references were
+ * changed.
+ */
+static int64
+end_rows(Oid relid, Datum key, Datum columns)
+{
+	Relation	relation = relation_open(relid, RowExclusiveLock);
+	CvgRel	   *rel = cvg_check_replicated(relation);
+	List	   *rows = NIL;
+	int64		n = 0;
+	Snapshot	snapshot;
+	CvgShelfScan scan;
+
+	cvg_check_owner(relid);
+	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "rows cannot be discarded");
+	cvg_shelf_lock_quarantined(rel->rootid);
+	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	while (cvg_shelf_next(&scan))
+	{
+		CvgShelved *row = palloc_object(CvgShelved);
+		Datum		shown;
+
+		cvg_shelf_row(&scan, row);
+		shown = rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->key) : show_image(relation, rel, row->image);
+		if (shown != (Datum) 0 && DatumGetBool(DirectFunctionCall2(jsonb_contains, shown, key)))
+			rows = lappend(rows, row);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+	foreach_ptr(CvgShelved, row, rows)
+	{
+		n += columns == (Datum) 0 ? 1 : unite_row(relation, show_image(relation, rel, row->image), columns);
+		discard_row(cvg_db(), rel, row);
+	}
+	relation_close(relation, NoLock);
+	return n;
+}
+
+CVG_FUNCTION(discard)
+{
+	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), (Datum) 0));
+}
+
 CVG_FUNCTION(unite)
 {
-	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), unite_row, PG_GETARG_DATUM(2)));
+	PG_RETURN_INT64(end_rows(PG_GETARG_OID(0), PG_GETARG_DATUM(1), PG_GETARG_DATUM(2)));
 }
 
 /* ----------------------------------------------------------------
- *		Rows that end by themselves
+ *		Rules that end rows automatically
  * ----------------------------------------------------------------
  */
 
@@ -227,12 +209,11 @@ CVG_FUNCTION(unite)
 static void
 change_rule(FunctionCallInfo fcinfo, void (*set) (Oid relid, const char *value), Oid out)
 {
-	Oid			relid;
+	Oid			relid = PG_GETARG_OID(0);
 	Relation	relation;
 	CvgTrusted	caller;
 
 	cvg_check_argument(fcinfo, 0, "table");
-	relid = PG_GETARG_OID(0);
 	relation = relation_open(relid, AccessShareLock);
 	(void) cvg_check_replicated(relation);
 	relation_close(relation, NoLock);
@@ -292,7 +273,7 @@ CVG_FUNCTION(end_quarantined)
 }
 
 /* ----------------------------------------------------------------
- *		What the view converge.quarantined_rows shows of bytes
+ *		Keys and rows as JSON, for the view converge.quarantined_rows
  * ----------------------------------------------------------------
  */
 

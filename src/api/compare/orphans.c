@@ -40,10 +40,11 @@ typedef struct ForeignKey
 	char	   *name;
 	Oid			table;
 	Oid			parent;
-	char	   *given;			/* c has a parent */
-	char	   *matches;		/* p is the parent of c */
+	char	   *given;			/* the condition that row c refers to a parent */
+	char	   *matches;		/* the condition that row p is that parent */
 	char	   *parent_key;		/* arguments of jsonb_build_object() */
 	char	   *quarantined;	/* rows of the parent, as a JSON array */
+	bool		violated;		/* set by search_as_owner() */
 } ForeignKey;
 
 /* Foreign keys of one table, or of all if $1 is 0.  Temporal keys are left out: they use other operators. */
@@ -80,6 +81,9 @@ find_keys(Oid relid)
 		cvg_sql_text(i, 4), cvg_sql_text(i, 5), cvg_sql_text(i, 6)};
 		result = lappend(result, key);
 	}
+	/* do this now, since the owner may not read the quarantine */
+	foreach_ptr(ForeignKey, key, OidIsValid(relid) ? result : NIL)
+		key->quarantined = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(key->parent));
 	cvg_trusted_end(&caller);
 	return result;
 }
@@ -170,20 +174,12 @@ CVG_FUNCTION(orphans)
 	Oid			relid = PG_GETARG_OID(0);
 	List	   *keys;
 	const char *own_key;
-	CvgTrusted	caller;
 	CvgAsOwner	outer;
 
 	cvg_check_owner(relid);
 	InitMaterializedSRF(fcinfo, 0);
 	keys = find_keys(relid);
 	own_key = row_key(relid);
-
-	/* the owner may not read the quarantine */
-	caller = cvg_trusted_begin();
-	foreach_ptr(ForeignKey, key, keys)
-		key->quarantined = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(key->parent));
-	cvg_trusted_end(&caller);
-
 	outer = begin_as_owner(relid);
 	foreach_ptr(ForeignKey, key, keys)
 		put_orphans(fcinfo, key, own_key);
@@ -202,7 +198,7 @@ static int64
 pages_of(Oid relid)
 {
 	Relation	rel;
-	int64		pages = 0;
+	int64		pages;
 
 	if (!ConditionalLockRelationOid(relid, AccessShareLock))
 		return -1;
@@ -210,47 +206,21 @@ pages_of(Oid relid)
 	if (!RelationIsValid(rel))
 		return -1;
 	/* the size of a partitioned table is known only as of the last ANALYZE, so assume it is large */
-	if (RELKIND_HAS_STORAGE(rel->rd_rel->relkind))
-		pages = RelationGetNumberOfBlocks(rel);
-	else
-		pages = SMALL_PAGES + 1;
+	pages = RELKIND_HAS_STORAGE(rel->rd_rel->relkind) ? RelationGetNumberOfBlocks(rel) : SMALL_PAGES + 1;
 	RelationClose(rel);
 	return pages;
 }
-
-typedef struct Search
-{
-	const ForeignKey *key;
-	bool		found;
-} Search;
 
 /* A CvgAttemptFn: the owner may have no right to read the parent, and casts may fail. */
 static void
 search_as_owner(void *arg)
 {
-	Search	   *search = arg;
-	CvgAsOwner	outer = begin_as_owner(search->key->table);
+	ForeignKey *key = arg;
+	CvgAsOwner	outer = begin_as_owner(key->table);
 
-	search->found = cvg_sql(psprintf("SELECT %s LIMIT 1", orphans_of(search->key)), "") > 0;
+	key->violated = cvg_sql(psprintf("SELECT %s LIMIT 1", orphans_of(key)), "") > 0;
 	SPI_finish();
 	cvg_as_owner_end(&outer);
-}
-
-/* Can we look without disturbing anybody, and is there something to report? */
-static bool
-has_orphans(const ForeignKey *key, int64 *pages_left)
-{
-	Search		search = {key, false};
-	ErrorData  *error;
-	int64		pages = pages_of(key->table);
-	int64		parents = pages < 0 ? -1 : pages_of(key->parent);
-
-	if (parents < 0 || pages + parents > Min(SMALL_PAGES, *pages_left))
-		return false;
-	*pages_left -= pages + parents;
-	error = cvg_attempt(search_as_owner, &search);
-	cvg_attempt_obey(error);
-	return error == NULL && search.found;
 }
 
 CVG_FUNCTION(tables_with_orphans)
@@ -264,7 +234,14 @@ CVG_FUNCTION(tables_with_orphans)
 	cvg_pin_setting(&nest, false, "row_security", "off");	/* fail rather than see only some rows */
 	foreach_ptr(ForeignKey, key, keys)
 	{
-		if (has_orphans(key, &pages_left))
+		int64		pages = pages_of(key->table);
+		int64		parents = pages < 0 ? -1 : pages_of(key->parent);
+
+		if (parents < 0 || pages + parents > Min(SMALL_PAGES, pages_left))
+			continue;			/* we would disturb somebody */
+		pages_left -= pages + parents;
+		cvg_attempt_obey(cvg_attempt(search_as_owner, key));
+		if (key->violated)
 			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(key->table)), cvg_col(DirectFunctionCall1(namein, CStringGetDatum(key->name))),
 						cvg_col(ObjectIdGetDatum(key->parent)));
 	}
