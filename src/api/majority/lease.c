@@ -23,7 +23,6 @@
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
-#define MAX_LENGTH_US	(24 * INT64CONST(3600000000))
 #define CHANGE_US		INT64CONST(10000000)	/* for a change of voters */
 #define ANSWER_MS		3000
 
@@ -34,20 +33,7 @@
  * ----------------------------------------------------------------
  */
 
-/* Ask this node, like any other voter. */
-static CvgSlice
-ask_here(CvgDb *db, CvgSlice request)
-{
-	CvgTrusted	caller = cvg_trusted_begin();
-	CvgSlice	answer = cvg_vote_here(db, request);
-
-	MemoryContextSwitchTo(caller.mcxt);
-	answer = cvg_slice_copy(answer);
-	cvg_trusted_end(&caller);
-	return answer;
-}
-
-/* Empty if the node cannot be asked. */
+/* Ask a voter, which may be this node.  The answer is empty if it cannot be asked. */
 static CvgSlice
 ask_node(CvgDb *db, const char *node_name, CvgSlice request)
 {
@@ -56,7 +42,15 @@ ask_node(CvgDb *db, const char *node_name, CvgSlice request)
 	ErrorData  *error;
 
 	if (strcmp(node_name, db->node_name) == 0)
-		return ask_here(db, request);
+	{
+		CvgTrusted	caller = cvg_trusted_begin();
+
+		answer = cvg_vote_here(db, request);
+		MemoryContextSwitchTo(caller.mcxt);
+		answer = cvg_slice_copy(answer);
+		cvg_trusted_end(&caller);
+		return answer;
+	}
 	conninfo = cvg_exchange ? cvg_peer_conninfo(node_name, true) : NULL;
 	if (conninfo == NULL)
 		return cvg_slice(NULL, 0);
@@ -132,19 +126,6 @@ get_name(FunctionCallInfo fcinfo)
 	return name;
 }
 
-static int64
-get_length(Interval *duration)
-{
-	int64		length = cvg_interval_us(duration);
-
-	if (length < 1000000 || length > MAX_LENGTH_US)
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("a lease is for one second to one day"),
-				 errhint("Who needs it for longer calls converge.lease() again before its time is over.")));
-	return length;
-}
-
 /* Ask about a lease; no majority is an error. */
 static void
 ask(CvgDb *db, CvgQuestion *question, const char *name)
@@ -161,10 +142,17 @@ ask(CvgDb *db, CvgQuestion *question, const char *name)
 CVG_FUNCTION(lease)
 {
 	char	   *name = get_name(fcinfo);
-	CvgQuestion question = {.wish = CVG_ASK_LEASE, .length = get_length(PG_GETARG_INTERVAL_P(1))};
-	CvgDb	   *db = cvg_db();
-	CvgTenure	held = cvg_own_lease(name);
+	CvgQuestion question = {.wish = CVG_ASK_LEASE, .length = cvg_interval_us(PG_GETARG_INTERVAL_P(1))};
+	CvgDb	   *db;
+	CvgTenure	held;
 
+	if (question.length < USECS_PER_SEC || question.length > USECS_PER_DAY)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("a lease is for one second to one day"),
+				 errhint("Who needs it for longer calls converge.lease() again before its time is over.")));
+	db = cvg_db();
+	held = cvg_own_lease(name);
 	if (held.until - cvg_boot_clock() > question.length / 2)
 		PG_RETURN_BOOL(true);
 	cvg_own_lease_reserve(name);
@@ -243,22 +231,6 @@ CVG_FUNCTION(leases)
  */
 
 static void
-put_voter(CvgQuestion *question, const char *node_name)
-{
-	for (int i = 0; i < question->nvoters; i++)
-	{
-		if (strcmp(question->voters[i], node_name) == 0)
-			return;
-	}
-	if (question->nvoters == CVG_MAX_VOTERS)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("there can be %d voters at most", CVG_MAX_VOTERS),
-				 errdetail("More than half of them have to answer each question.")));
-	strlcpy(question->voters[question->nvoters++], node_name, CVG_NAME_LEN);
-}
-
-static void
 get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
 {
 	CvgElectorate members;
@@ -272,13 +244,23 @@ get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
 	for (int i = 0; i < n; i++)
 	{
 		const char *name = nulls[i] ? "" : TextDatumGetCString(names[i]);
+		bool		again = false;
 
 		if (cvg_electorate_find(&members, name) == NULL)
 			ereport(ERROR,
 					(errcode(ERRCODE_UNDEFINED_OBJECT),
 					 errmsg("no node \"%s\" is known", name),
 					 errhint("Voters are nodes of the group, as in {paris,london,tokyo}.")));
-		put_voter(question, name);
+		for (int k = 0; k < question->nvoters; k++)
+			again |= strcmp(question->voters[k], name) == 0;
+		if (again)
+			continue;
+		if (question->nvoters == CVG_MAX_VOTERS)
+			ereport(ERROR,
+					(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+					 errmsg("there can be %d voters at most", CVG_MAX_VOTERS),
+					 errdetail("More than half of them have to answer each question.")));
+		strlcpy(question->voters[question->nvoters++], name, CVG_NAME_LEN);
 	}
 	if (question->nvoters == 0)
 		ereport(ERROR,

@@ -24,30 +24,22 @@
 
 #define SET_UP_US	INT64CONST(20000000)
 
-static Oid
-table_of(Oid index)
-{
-	Oid			relid = get_rel_relkind(index) == RELKIND_INDEX || get_rel_relkind(index) == RELKIND_PARTITIONED_INDEX ?
-		IndexGetRelation(index, true) : InvalidOid;
-
-	if (!OidIsValid(relid))
-		ereport(ERROR,
-				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("\"%s\" is no index", get_rel_name(index) != NULL ? get_rel_name(index) : "?")));
-	return relid;
-}
-
 CVG_FUNCTION(unique_everywhere)
 {
 	Oid			index = PG_GETARG_OID(0);
-	Oid			relid = table_of(index);
-	CvgDb	   *db = cvg_db();
+	Oid			relid = IndexGetRelation(index, true);
+	CvgDb	   *db;
 	CvgQuestion question = {.wish = CVG_ASK_GUARD, .patience = SET_UP_US};
 	char	   *definition;
 	char	   *table;
 	uint64		none = 0;
 	CvgBuf		told;
 
+	if (!OidIsValid(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("\"%s\" is no index", get_rel_name(index) != NULL ? get_rel_name(index) : "?")));
+	db = cvg_db();
 	cvg_check_owner(relid);
 	definition = cvg_guarded_check(index, &table);
 	/* the existing rows must already be unique */

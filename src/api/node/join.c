@@ -24,59 +24,22 @@ static const char *const state_names[] = {
 	[CVG_JOIN_CATCHING_UP] = "catching up",
 };
 
-/* Tell the manager; writes are refused from now on. */
-static void
-start(CvgDb *db, const char *peer)
+static CvgJoin
+join_now(CvgDb *db)
 {
-	char		busy[CVG_NAME_LEN] = "";
+	CvgJoin		now;
 
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (db->join.state != CVG_JOIN_NONE)
-		strlcpy(busy, db->join.peer, CVG_NAME_LEN);
-	else
-	{
-		memset(&db->join, 0, sizeof(db->join));
-		strlcpy(db->join.peer, peer, CVG_NAME_LEN);
-		db->join.state = CVG_JOIN_FENCING;
-	}
+	LWLockAcquire(&db->lock, LW_SHARED);
+	now = db->join;
 	LWLockRelease(&db->lock);
-	if (busy[0] != '\0' && strcmp(busy, peer) != 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("this node is taking over the rows of peer \"%s\" already", busy),
-				 errhint("See converge.stat_join.")));
-	cvg_wake_manager(db);
-}
-
-/* Wait for the join to end.  Returns its error message, or "". */
-static char *
-await_end(FunctionCallInfo fcinfo, CvgDb *db)
-{
-	CvgJoinState state;
-	char		error[CVG_ERROR_LEN];
-
-	ConditionVariablePrepareToSleep(&db->changed);
-	for (;;)
-	{
-		LWLockAcquire(&db->lock, LW_SHARED);
-		state = db->join.state;
-		strlcpy(error, db->join.error, CVG_ERROR_LEN);
-		LWLockRelease(&db->lock);
-		if (state == CVG_JOIN_NONE)
-			break;
-		cvg_snapshot_give_back(fcinfo);
-		(void) ConditionVariableTimedSleep(&db->changed, 1000, cvg_wait_event(CVG_WAIT_SYNC));
-	}
-	ConditionVariableCancelSleep();
-	cvg_snapshot_renew(fcinfo);
-	return pstrdup(error);
+	return now;
 }
 
 CVG_FUNCTION(join)
 {
 	char	   *peer = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	CvgDb	   *db = cvg_db();
-	char	   *error;
+	CvgJoin		now;
 
 	if (!superuser())
 		ereport(ERROR,
@@ -87,29 +50,47 @@ CVG_FUNCTION(join)
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("cannot join in a transaction that has changed replicated tables")));
 	(void) cvg_peer_conninfo(peer, false);
-	start(db, peer);
+
+	/* tell the manager; writes are refused from now on */
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	now = db->join;
+	if (now.state == CVG_JOIN_NONE)
+	{
+		db->join = (CvgJoin) {.state = CVG_JOIN_FENCING};
+		strlcpy(db->join.peer, peer, CVG_NAME_LEN);
+	}
+	LWLockRelease(&db->lock);
+	if (now.state != CVG_JOIN_NONE && now.peer[0] != '\0' && strcmp(now.peer, peer) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("this node is taking over the rows of peer \"%s\" already", now.peer),
+				 errhint("See converge.stat_join.")));
+	cvg_wake_manager(db);
 	if (!PG_GETARG_BOOL(1))
 		PG_RETURN_BOOL(false);
-	error = await_end(fcinfo, db);
-	if (error[0] != '\0')
+
+	ConditionVariablePrepareToSleep(&db->changed);
+	while ((now = join_now(db)).state != CVG_JOIN_NONE)
+	{
+		cvg_snapshot_give_back(fcinfo);
+		(void) ConditionVariableTimedSleep(&db->changed, 1000, cvg_wait_event(CVG_WAIT_SYNC));
+	}
+	ConditionVariableCancelSleep();
+	cvg_snapshot_renew(fcinfo);
+	if (now.error[0] != '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("could not take over the rows of peer \"%s\"", peer),
-				 errdetail("%s", error),
+				 errdetail("%s", now.error),
 				 errhint("Nothing has changed here. See the server log of both nodes.")));
 	PG_RETURN_BOOL(true);
 }
 
 CVG_FUNCTION(stat_get_join)
 {
-	CvgDb	   *db = cvg_db();
-	CvgJoin		join;
-	bool		any;
+	CvgJoin		join = join_now(cvg_db());
+	bool		any = join.peer[0] != '\0';
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	join = db->join;
-	LWLockRelease(&db->lock);
-	any = join.peer[0] != '\0';
 	return cvg_return_row(fcinfo,
 						  cvg_col_text(join.peer),
 						  cvg_col_text(!any ? NULL : join.error[0] != '\0' && join.state == CVG_JOIN_NONE ? "failed" : state_names[join.state]),

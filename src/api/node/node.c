@@ -52,7 +52,6 @@ static struct
 	bool		paused;
 }			pending[CVG_MAX_PEERS];
 static bool wake_manager = false;
-static bool callback_registered = false;
 
 static void
 node_xact_callback(XactEvent event, void *arg)
@@ -61,8 +60,7 @@ node_xact_callback(XactEvent event, void *arg)
 
 	if (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT)
 		return;
-	if (event == XACT_EVENT_COMMIT && (npending > 0 || wake_manager) &&
-		(db = cvg_db_find(MyDatabaseId)) != NULL)
+	if (event == XACT_EVENT_COMMIT && wake_manager && (db = cvg_db_find(MyDatabaseId)) != NULL)
 	{
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		for (int i = 0; i < npending; i++)
@@ -82,11 +80,13 @@ node_xact_callback(XactEvent event, void *arg)
 }
 
 static void
-register_callback(void)
+wake_at_commit(void)
 {
-	if (!callback_registered)
+	static bool registered = false;
+
+	if (!registered)
 		RegisterXactCallback(node_xact_callback, NULL);
-	callback_registered = true;
+	registered = wake_manager = true;
 }
 
 static void
@@ -94,7 +94,6 @@ set_paused(const char *name, bool paused)
 {
 	cvg_db();
 	(void) cvg_peer_conninfo(name, false);
-	register_callback();
 	if (npending >= CVG_MAX_PEERS)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
@@ -102,6 +101,7 @@ set_paused(const char *name, bool paused)
 	cvg_peer_state_write(name, paused);
 	strlcpy(pending[npending].name, name, CVG_NAME_LEN);
 	pending[npending++].paused = paused;
+	wake_at_commit();
 }
 
 CVG_FUNCTION(peer_pause)
@@ -159,13 +159,12 @@ CVG_FUNCTION(forget_peer)
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("node \"%s\" is connected", name),
 				 errhint("Remove it from converge.peers everywhere and stop it first.")));
-	register_callback();
 	if (!cvg_member_row_forget(name))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("no node \"%s\" is known", name),
 				 errhint("See converge.hints for the nodes heard of.")));
-	wake_manager = true;
+	wake_at_commit();
 	PG_RETURN_VOID();
 }
 
@@ -194,20 +193,17 @@ CVG_FUNCTION(all_run)
 static void
 change_grants(const char *role, bool grant)
 {
-	const char *quoted;
-
 	if (!superuser())
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("must be superuser to choose who may connect as a peer")));
 	(void) get_role_oid(role, false);
-	quoted = quote_identifier(role);
 	SPI_connect();
 	cvg_sql(psprintf("%s EXECUTE ON FUNCTION converge.hello(pg_catalog.bytea), "
 					 "converge.pull(pg_catalog.bytea), converge.fetch(pg_catalog.bytea) %s %s",
-					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quoted), "");
+					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quote_identifier(role)), "");
 	cvg_sql(psprintf("%s USAGE ON SCHEMA converge %s %s",
-					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quoted), "");
+					 grant ? "GRANT" : "REVOKE", grant ? "TO" : "FROM", quote_identifier(role)), "");
 	SPI_finish();
 }
 

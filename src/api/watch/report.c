@@ -15,6 +15,7 @@
 
 #include <math.h>
 
+#include "api/columns.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "log/attach.h"
@@ -64,40 +65,27 @@ static const char page_head[] =
 	"td.lacks { color: var(--bad); font-weight: 600; }\n"
 	"</style>\n";
 
-/* Append text, escaped for HTML. */
-static void
-put_text(StringInfo out, const char *text)
+/* Text as HTML. */
+static char *
+escaped(const char *text)
 {
-	int			left = strlen(text);
-	const char *p = text;
-
 	/* text in an SQL_ASCII database may or may not be UTF-8 */
-	if (GetDatabaseEncoding() != PG_SQL_ASCII)
-	{
-		p = pg_server_to_any(text, left, PG_UTF8);
-		left = strlen(p);
-	}
-	while (left > 0)
-	{
-		int			n = 1;
+	const char *p = GetDatabaseEncoding() == PG_SQL_ASCII ? text : pg_server_to_any(text, strlen(text), PG_UTF8);
+	const char *end = p + strlen(p);
+	StringInfoData out;
 
-		if (!IS_HIGHBIT_SET(*p))
-		{
-			if (strchr("&<>\"'", *p) != NULL)
-				appendStringInfo(out, "&#%d;", *p);
-			else
-				appendStringInfoChar(out, *p);
-		}
+	initStringInfo(&out);
+	while (p < end)
+	{
+		int			n = pg_encoding_verifymbchar(PG_UTF8, p, end - p);
+
+		if (IS_HIGHBIT_SET(*p) || strchr("&<>\"'", *p) != NULL)
+			appendStringInfo(&out, "&#%u;", n > 0 ? utf8_to_unicode((const unsigned char *) p) : REPLACEMENT_CHARACTER);
 		else
-		{
-			n = pg_encoding_verifymbchar(PG_UTF8, p, left);
-			appendStringInfo(out, "&#%u;", n > 0 ? utf8_to_unicode((const unsigned char *) p) :
-							 REPLACEMENT_CHARACTER);
-			n = Max(n, 1);
-		}
-		p += n;
-		left -= n;
+			appendStringInfoChar(&out, *p);
+		p += Max(n, 1);
 	}
+	return out.data;
 }
 
 /* Append HTML, in which $1 to $9 stand for the columns of a row of the latest query.  They are escaped. */
@@ -111,16 +99,8 @@ put_row(StringInfo out, uint64 row, const char *html)
 		if (*p != '$')
 			appendStringInfoChar(out, *p);
 		else if ((value = cvg_sql_text(row, *++p - '0')) != NULL)
-			put_text(out, value);
+			appendStringInfoString(out, escaped(value));
 	}
-}
-
-static void
-put_slice(StringInfo out, const char *before, CvgSlice text, const char *after)
-{
-	appendStringInfoString(out, before);
-	put_text(out, cvg_slice_string(text));
-	appendStringInfoString(out, after);
 }
 
 static void
@@ -190,89 +170,57 @@ put_links(StringInfo out, const char *node)
 								 "<text x=\"60\" y=\"%d\">$4</text><text x=\"60\" y=\"%d\" class=\"quiet\">$5</text>\n",
 								 y - 12, y, y + 5, fit, y + 21, y + 36));
 	}
-	appendStringInfoString(out, "<circle cx=\"12\" cy=\"14\" r=\"8\" class=\"good\"/><text x=\"28\" y=\"19\" font-weight=\"600\">");
-	put_text(out, node);
-	appendStringInfoString(out, "</text>\n</svg>\n</section>\n");
+	appendStringInfo(out, "<circle cx=\"12\" cy=\"14\" r=\"8\" class=\"good\"/><text x=\"28\" y=\"19\" font-weight=\"600\">%s</text>\n</svg>\n</section>\n",
+					 escaped(node));
 }
 
 /* ---- And the other links? ---- */
-
-/* What a node has, as it has reported. */
-typedef struct Standing
-{
-	char		name[CVG_NAME_LEN];
-	int64		last_seq;		/* of its own */
-	int			origin;			/* its index in CvgDb.origins; -1: unknown here */
-	int64		has[MAX_NODES]; /* of each of these nodes */
-} Standing;
-
-static int
-place_of_origin(CvgDb *db, const char *replica_id)
-{
-	CvgOriginSlot *slot = cvg_origin_slot_by_name(db, cvg_slice_cstring(replica_id));
-
-	return slot == NULL ? -1 : slot - db->origins;
-}
-
-/* This node comes first. */
-static int
-take_standings(CvgDb *db, Standing *nodes)
-{
-	const CvgMemberSlot *members[MAX_NODES] = {NULL};
-	int			n = 1;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	strlcpy(nodes[0].name, db->node_name, CVG_NAME_LEN);
-	nodes[0].origin = cvg_own_slot(db);
-	nodes[0].last_seq = db->last_committed_seq;
-	for (int i = 0; i < CVG_MAX_MEMBERS && n < MAX_NODES; i++)
-	{
-		const CvgMemberSlot *m = &db->members[i];
-
-		if (!cvg_member_counts(m) || m->received_at == 0)
-			continue;
-		strlcpy(nodes[n].name, m->node_name, CVG_NAME_LEN);
-		nodes[n].origin = place_of_origin(db, m->replica_id);
-		nodes[n].last_seq = m->last_seq;
-		members[n++] = m;
-	}
-	for (int i = 0; i < n; i++)
-	{
-		for (int j = 0; j < n; j++)
-			nodes[i].has[j] = nodes[j].origin < 0 ? 0 :
-				i == 0 ? db->origins[nodes[j].origin].seq : members[i]->progress[nodes[j].origin];
-	}
-	LWLockRelease(&db->lock);
-	return n;
-}
 
 /* A table with a row for each node, showing how many transactions it lacks from each other node. */
 static void
 put_gaps(StringInfo out)
 {
-	Standing   *nodes = palloc0(sizeof(Standing) * MAX_NODES);
-	int			n = take_standings(cvg_db(), nodes);
+	CvgDb	   *db = cvg_db();
+	const CvgMemberSlot *members[MAX_NODES] = {NULL};	/* the first stands for this node */
+	CvgNames	nodes = {0};
+	int64		lacks[MAX_NODES][MAX_NODES];
 
-	if (n < 3)
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_names_add(&nodes, db->node_name);
+	for (int i = 0; i < CVG_MAX_MEMBERS && nodes.n < MAX_NODES; i++)
+	{
+		if (!cvg_member_counts(&db->members[i]) || db->members[i].received_at == 0)
+			continue;
+		members[nodes.n] = &db->members[i];
+		cvg_names_add(&nodes, db->members[i].node_name);
+	}
+	for (int j = 0; j < nodes.n; j++)
+	{
+		CvgOriginSlot *origin = j == 0 ? cvg_origin_slot(db, db->origin) :
+			cvg_origin_slot_by_name(db, cvg_slice_cstring(members[j]->replica_id));
+		int64		written = j == 0 ? db->last_committed_seq : members[j]->last_seq;
+
+		for (int i = 0; i < nodes.n; i++)
+			lacks[i][j] = Max(written - (origin == NULL ? 0 : i == 0 ? origin->seq : members[i]->progress[origin - db->origins]), 0);
+	}
+	LWLockRelease(&db->lock);
+
+	if (nodes.n < 3)
 		return;					/* the links from here say it all */
 	begin_section(out, "What each node lacks of the others", 0);
 	appendStringInfoString(out, "<table><tr><th>transactions of");
-	for (int i = 0; i < n; i++)
+	for (int i = 0; i < nodes.n; i++)
 		appendStringInfo(out, "<th>%d", i + 1);
 	appendStringInfoString(out, "</tr>\n");
-	for (int i = 0; i < n; i++)
+	for (int i = 0; i < nodes.n; i++)
 	{
-		appendStringInfo(out, "<tr><td>%d ", i + 1);
-		put_text(out, nodes[i].name);
-		appendStringInfoString(out, "</td>");
-		for (int j = 0; j < n; j++)
+		appendStringInfo(out, "<tr><td>%d %s</td>", i + 1, escaped(nodes.names[i]));
+		for (int j = 0; j < nodes.n; j++)
 		{
-			int64		lacks = Max(nodes[j].last_seq - nodes[i].has[j], 0);
-
 			if (i == j)
 				appendStringInfoString(out, "<td></td>");
 			else
-				appendStringInfo(out, "<td%s>" INT64_FORMAT "</td>", lacks > 0 ? " class=\"lacks\"" : "", lacks);
+				appendStringInfo(out, "<td%s>" INT64_FORMAT "</td>", lacks[i][j] > 0 ? " class=\"lacks\"" : "", lacks[i][j]);
 		}
 		appendStringInfoString(out, "</tr>\n");
 	}
@@ -280,18 +228,6 @@ put_gaps(StringInfo out)
 }
 
 /* ---- How long does it take? ---- */
-
-/* Microseconds, as the scale below the bars has them. */
-static void
-put_time(StringInfo out, double us)
-{
-	if (us < 1000)
-		appendStringInfo(out, "%.0f &#181;s", us);
-	else if (us < 1000000)
-		appendStringInfo(out, "%.0f ms", us / 1000);
-	else
-		appendStringInfo(out, "%.0f s", us / 1000000);
-}
 
 /* Draw bars from the first to the last nonempty bucket, 80 units high, starting at y. */
 static void
@@ -318,17 +254,15 @@ put_bars(StringInfo out, int y, const int64 *counts)
 	width = Min((double) WIDTH / (last - first + 1), 60);
 	for (int i = first; i <= last; i++)
 	{
+		double		us = ldexp(1, i);
 		double		x = width * (i - first);
 		double		height = counts[i] == 0 ? 0 : Max(80.0 * counts[i] / most, 1.5);
 
 		appendStringInfo(out, "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" class=\"good\"><title>" INT64_FORMAT "</title></rect>",
 						 x, y + 80 - height, width - 1.5, height, counts[i]);
 		if ((i - first) % (int) ceil(50 / width) == 0 && x <= WIDTH - 44)
-		{
-			appendStringInfo(out, "<text x=\"%.1f\" y=\"%d\" class=\"quiet\" font-size=\"11\">", x, y + 94);
-			put_time(out, ldexp(1, i));
-			appendStringInfoString(out, "</text>");
-		}
+			appendStringInfo(out, "<text x=\"%.1f\" y=\"%d\" class=\"quiet\" font-size=\"11\">%.0f %s</text>", x, y + 94,
+							 us < 1e3 ? us : us < 1e6 ? us / 1e3 : us / 1e6, us < 1e3 ? "&#181;s" : us < 1e6 ? "ms" : "s");
 	}
 	appendStringInfoChar(out, '\n');
 }
@@ -500,12 +434,12 @@ put_ring(StringInfo out)
 		const CvgRingNode *node = &ring->nodes[i];
 		int			y = 46 * i;
 
-		appendStringInfo(out, "<svg y=\"%d\" width=\"290\" height=\"20\"><text y=\"14\"><tspan font-weight=\"600\">", y);
-		put_slice(out, "", node->name, "</tspan>");
+		appendStringInfo(out, "<svg y=\"%d\" width=\"290\" height=\"20\"><text y=\"14\"><tspan font-weight=\"600\">%s</tspan>",
+						 y, escaped(cvg_slice_string(node->name)));
 		if (node->datacenter.len > 0)
-			put_slice(out, "<tspan dx=\"8\" class=\"quiet\">", node->datacenter, "</tspan>");
+			appendStringInfo(out, "<tspan dx=\"8\" class=\"quiet\">%s</tspan>", escaped(cvg_slice_string(node->datacenter)));
 		if (node->rack.len > 0)
-			put_slice(out, "<tspan class=\"quiet\">:", node->rack, "</tspan>");
+			appendStringInfo(out, "<tspan class=\"quiet\">:%s</tspan>", escaped(cvg_slice_string(node->rack)));
 		appendStringInfo(out, "</text></svg><text x=\"%d\" y=\"%d\" text-anchor=\"end\">%.1f %%</text>", WIDTH, y + 14, 100 * cvg_ring_share(ring, i));
 		put_arcs(out, ring, i, y + 20);
 	}

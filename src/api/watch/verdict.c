@@ -45,10 +45,10 @@ typedef struct Question
 typedef struct Verdict
 {
 	int			members;
-	CvgNames	silent;			/* not heard of lately */
-	CvgNames	stalled;		/* something is lacking, here or there, and does not move */
-	CvgNames	syncing;		/* it moves, or the member has not answered yet */
-	int64		here;			/* transactions that are lacking here, at least, ... */
+	CvgNames	silent;			/* not heard from lately */
+	CvgNames	stalled;		/* changes are missing on one side, without progress */
+	CvgNames	syncing;		/* there is progress, or the member has not answered yet */
+	int64		here;			/* at least so many transactions are missing here ... */
 	int64		there;			/* ... and at the others */
 	TimestampTz heard_at;		/* the oldest of their reports; 0 if one has none */
 } Verdict;
@@ -63,27 +63,9 @@ is_linked(CvgDb *db, const CvgMemberSlot *m)
 }
 
 static void
-look_at_member(CvgDb *db, const CvgMemberSlot *m, const Question *q, TimestampTz now, Verdict *v)
-{
-	CvgGap		gap = cvg_figures_gap(db, m, q->norigins == db->norigins ? q->ours : NULL);
-	int			limit_ms = cvg_heartbeat_interval_ms + STALLED_MS;
-
-	v->heard_at = v->members++ == 0 ? m->received_at : Min(v->heard_at, m->received_at);
-	v->here += gap.here;
-	v->there += gap.there;
-	if (!cvg_reported_lately(m->received_at))
-		cvg_names_add(&v->silent, m->node_name);
-	else if ((gap.there > 0 && cvg_has_passed(m->took_at, now, limit_ms)) ||
-			 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
-		cvg_names_add(&v->stalled, m->node_name);
-	else if (gap.there > 0 || gap.here > 0 ||
-			 (m->heard.kick < q->kick && is_linked(db, m)))
-		cvg_names_add(&v->syncing, m->node_name);
-}
-
-static void
 look_around(CvgDb *db, const Question *q, Verdict *v)
 {
+	int			limit_ms = cvg_heartbeat_interval_ms + STALLED_MS;
 	TimestampTz now;
 
 	memset(v, 0, sizeof(*v));
@@ -91,25 +73,24 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 	now = GetCurrentTimestamp();	/* under the lock, so it is later than all times there */
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		CvgMemberSlot *m = &db->members[i];
+		const CvgMemberSlot *m = &db->members[i];
+		CvgGap		gap;
 
-		if (cvg_member_counts(m))
-			look_at_member(db, m, q, now, v);
+		if (!cvg_member_counts(m))
+			continue;
+		gap = cvg_figures_gap(db, m, q->norigins == db->norigins ? q->ours : NULL);
+		v->heard_at = v->members++ == 0 ? m->received_at : Min(v->heard_at, m->received_at);
+		v->here += gap.here;
+		v->there += gap.there;
+		if (!cvg_reported_lately(m->received_at))
+			cvg_names_add(&v->silent, m->node_name);
+		else if ((gap.there > 0 && cvg_has_passed(m->took_at, now, limit_ms)) ||
+				 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
+			cvg_names_add(&v->stalled, m->node_name);
+		else if (gap.there > 0 || gap.here > 0 || (m->heard.kick < q->kick && is_linked(db, m)))
+			cvg_names_add(&v->syncing, m->node_name);
 	}
 	LWLockRelease(&db->lock);
-}
-
-static void
-ask(CvgDb *db, bool patient, Question *q)
-{
-	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	LWLockAcquire(&db->lock, LW_SHARED);
-	q->norigins = db->norigins;
-	for (int i = 0; i < db->norigins; i++)
-		q->ours[i] = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
-	LWLockRelease(&db->lock);
-	LWLockRelease(&db->commit_lock);
-	q->kick = patient ? cvg_kick(db) : 0;
 }
 
 /* Has each peer that answers been asked for facts since then? */
@@ -129,44 +110,44 @@ have_facts(CvgDb *db, TimestampTz since)
 	return all;
 }
 
-static void
-await_facts(CvgDb *db)
+/* Wait briefly for news.  False if the deadline, which was at most limit_ms away, has come. */
+static bool
+await_news(CvgDb *db, TimestampTz deadline, int64 limit_ms)
 {
-	TimestampTz since = GetCurrentTimestamp();
-	int64		left;
+	int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), limit_ms);
 
-	cvg_figures(db)->facts_wanted_at = since;
-	(void) cvg_ask_loudly(db);
-	ConditionVariablePrepareToSleep(&db->changed);
-	while (!have_facts(db, since) &&
-		   (left = cvg_left_ms(since + FACTS_MS * 1000, GetCurrentTimestamp(), FACTS_MS)) > 0)
+	if (left > 0)
 		ConditionVariableTimedSleep(&db->changed, Min(left, 20), cvg_wait_event(CVG_WAIT_SYNC));
-	ConditionVariableCancelSleep();
+	return left > 0;
 }
 
 /* Poll until there is nothing to wait for, or patience runs out. */
 static void
 find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 {
-	TimestampTz deadline = GetCurrentTimestamp() + patience_us;
-	Question   *q = palloc_object(Question);
+	TimestampTz since = GetCurrentTimestamp();
+	Question	q;
 
-	ask(db, patience_us > 0, q);
+	LWLockAcquire(&db->commit_lock, LW_SHARED);
+	LWLockAcquire(&db->lock, LW_SHARED);
+	q.norigins = db->norigins;
+	for (int i = 0; i < db->norigins; i++)
+		q.ours[i] = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
+	LWLockRelease(&db->lock);
+	LWLockRelease(&db->commit_lock);
+	q.kick = patience_us > 0 ? cvg_kick(db) : 0;
 	ConditionVariablePrepareToSleep(&db->changed);
-	for (;;)
+	do
+		look_around(db, &q, v);
+	while (v->syncing.n > 0 && await_news(db, since + patience_us, patience_us / 1000 + 1));
+	if (patience_us > 0)
 	{
-		int64		left;
-
-		look_around(db, q, v);
-		left = cvg_left_ms(deadline, GetCurrentTimestamp(), patience_us / 1000 + 1);
-		if (v->syncing.n == 0 || left == 0)
-			break;
-		ConditionVariableTimedSleep(&db->changed, Min(left, 20), cvg_wait_event(CVG_WAIT_SYNC));
+		since = cvg_figures(db)->facts_wanted_at = GetCurrentTimestamp();
+		(void) cvg_ask_loudly(db);
+		while (!have_facts(db, since) && await_news(db, since + FACTS_MS * 1000, FACTS_MS))
+			;
 	}
 	ConditionVariableCancelSleep();
-	if (patience_us > 0)
-		await_facts(db);
-	pfree(q);
 }
 
 /* ----------------------------------------------------------------
@@ -187,79 +168,56 @@ list_names(const CvgNames *list)
 }
 
 static char *
-lacking(int64 n, const char *where)
-{
-	return psprintf(INT64_FORMAT " %s lacking %s", n, n == 1 ? "transaction is" : "transactions are", where);
-}
-
-static char *
 describe_gap(const Verdict *v)
 {
-	if (v->here > 0 && v->there > 0)
-		return psprintf("%s, and %s", lacking(v->here, "here"), lacking(v->there, "elsewhere"));
-	return v->here > 0 ? lacking(v->here, "here") : lacking(v->there, "elsewhere");
+	char	   *here = psprintf(INT64_FORMAT " %s lacking here", v->here, v->here == 1 ? "transaction is" : "transactions are");
+	char	   *there = psprintf(INT64_FORMAT " %s lacking elsewhere", v->there, v->there == 1 ? "transaction is" : "transactions are");
+
+	return v->here > 0 && v->there > 0 ? psprintf("%s, and %s", here, there) : v->here > 0 ? here : there;
 }
 
-/* state, finding, what_to_do */
-static void
-put_in_words(const Verdict *v, const char **words)
+typedef struct Words
 {
-	words[2] = NULL;
+	const char *state;
+	const char *finding;
+	const char *what_to_do;
+} Words;
+
+static Words
+in_words(const Verdict *v)
+{
 	if (v->members == 0)
-	{
-		words[0] = "partitioned";
-		words[1] = "this node knows no other node, so nothing is replicated";
-		words[2] = "Set converge.peers here, and on the other nodes.";
-	}
-	else if (v->silent.n > 0)
-	{
-		words[0] = "partitioned";
-		words[1] = psprintf("nothing is heard of %s, so nobody knows what is lacking there or here",
-							list_names(&v->silent));
-		words[2] = "See that the node runs, and last_error in converge.stat_peers here and there. If it is gone for good: converge.forget_peer().";
-	}
-	else if (v->stalled.n > 0)
-	{
-		words[0] = "stalled";
-		words[1] = psprintf("between this node and %s nothing moves: %s",
-							list_names(&v->stalled), describe_gap(v));
-		words[2] = "See state, last_error and blocked_by in converge.stat_peers, here and there.";
-	}
-	else if (v->syncing.n > 0)
-	{
-		words[0] = "syncing";
-		words[1] = v->here + v->there == 0 ?
-			psprintf("%s has not answered yet", list_names(&v->syncing)) :
-			psprintf("changes are on their way between this node and %s: %s",
-					 list_names(&v->syncing), describe_gap(v));
-		words[2] = "Nothing, unless it lasts; see lag_entries in converge.stat_peers.";
-	}
-	else
-	{
-		words[0] = "converged";
-		words[1] = v->members == 1 ? "this node and the other one have all changes of one another" :
-			psprintf("this node and the %d others have all changes", v->members);
-	}
+		return (Words) {"partitioned", "this node knows no other node, so nothing is replicated",
+		"Set converge.peers here, and on the other nodes."};
+	if (v->silent.n > 0)
+		return (Words) {"partitioned", psprintf("nothing is heard of %s, so nobody knows what is lacking there or here", list_names(&v->silent)),
+		"See that the node runs, and last_error in converge.stat_peers here and there. If it is gone for good: converge.forget_peer()."};
+	if (v->stalled.n > 0)
+		return (Words) {"stalled", psprintf("between this node and %s nothing moves: %s", list_names(&v->stalled), describe_gap(v)),
+		"See state, last_error and blocked_by in converge.stat_peers, here and there."};
+	if (v->syncing.n > 0)
+		return (Words) {"syncing", v->here + v->there == 0 ? psprintf("%s has not answered yet", list_names(&v->syncing)) :
+			psprintf("changes are on their way between this node and %s: %s", list_names(&v->syncing), describe_gap(v)),
+		"Nothing, unless it lasts; see lag_entries in converge.stat_peers."};
+	return (Words) {"converged", v->members == 1 ? "this node and the other one have all changes of one another" :
+	psprintf("this node and the %d others have all changes", v->members)};
 }
 
 CVG_FUNCTION(sync_verdict)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-	const char *words[3] = {"stalled", "pg_converge does not run in this database",
+	Words		words = {"stalled", "pg_converge does not run in this database",
 	"Set converge.node_name for it, and see the server's log for messages of pg_converge."};
 	Verdict    *v = palloc0_object(Verdict);
 
 	if (cvg_name_is_dumped())
-	{
-		words[1] = cvg_name_dumped_detail();
-		words[2] = cvg_name_dumped_hint();
-	}
+		words = (Words) {"stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()};
 	else if (db != NULL && db->ready)
 	{
 		find_verdict(db, cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
-		put_in_words(v, words);
+		words = in_words(v);
 	}
-	return cvg_return_row(fcinfo, cvg_col_text(words[0]), cvg_col_text(words[1]), cvg_col_text(words[2]),
+	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding), cvg_col_text(words.what_to_do),
 						  cvg_col(Int32GetDatum(v->members)),
 						  cvg_col_names(&v->silent),
 						  cvg_col_names(v->stalled.n > 0 ? &v->stalled : &v->syncing),
