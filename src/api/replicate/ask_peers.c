@@ -47,12 +47,14 @@ cvg_peers_to_ask(void)
 }
 
 CvgSlice
-cvg_table_question(uint8 what, List *relids)
+cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
 {
 	CvgBuf		buf;
 
 	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, what);
+	if (what == CVG_ASK_ROWS_NOW)
+		cvg_put_varint(&buf, (uint64) stamp);
 	foreach_oid(relid, relids)
 	{
 		cvg_put_slice(&buf, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))));
@@ -62,19 +64,13 @@ cvg_table_question(uint8 what, List *relids)
 	return cvg_buf_slice(&buf);
 }
 
-static CvgSlice
-ask(const CvgPeerSpec *peer, const char *function, CvgSlice request, ErrorData **error)
+CvgSlice
+cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request, ErrorData **error)
 {
 	CvgSlice	answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge replicate()", function, request, DIGEST_MS, error);
 
 	cvg_attempt_obey(*error);
 	return answer;
-}
-
-CvgSlice
-cvg_ask_about_tables(const CvgPeerSpec *peer, CvgSlice request, ErrorData **error)
-{
-	return ask(peer, "converge.holds", request, error);
 }
 
 char *
@@ -91,7 +87,7 @@ cvg_ask_about_peers(const char *unknown)
 	cvg_facts_request_encode(&request);
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{
-		CvgSlice	answer = ask(peer, "converge.facts", cvg_buf_slice(&request), &error);
+		CvgSlice	answer = cvg_replicate_ask(peer, "converge.facts", cvg_buf_slice(&request), &error);
 
 		if (error != NULL)
 			ereport(NOTICE,
@@ -120,53 +116,38 @@ enum
 	HAS_KEY
 };
 
-static bool
-lacks_primary_key(Oid relid)
-{
-	Relation	rel = try_relation_open(relid, AccessShareLock);
-	bool		result;
-
-	if (rel == NULL)
-		return false;
-	result = rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) &&
-		!cvg_registration_find(relid, NULL);
-	relation_close(rel, AccessShareLock);
-	return result;
-}
-
-static void
-read_key(CvgPeerKey *key, const char *peer, CvgSlice answer)
-{
-	CvgReader	r;
-	uint8		kind;
-	CvgSlice	columns;
-
-	cvg_reader_init(&r, answer);
-	if (cvg_get_u8(&r) != CVG_ASK_KEY)
-		return;
-	kind = cvg_get_u8(&r);
-	columns = cvg_get_slice(&r, answer.len);
-	if (cvg_reader_finish(&r, NULL) != CVG_OK)
-		return;
-	if (kind == HAS_KEY)
-		key->columns = pnstrdup((const char *) columns.data, columns.len);
-	else if (kind != NOT_REPLICATED)
-	{
-		key->keyless = pstrdup(peer);
-		key->has_rows |= kind == NO_KEY;
-	}
-}
-
 CvgPeerKey
 cvg_ask_key(Oid relid)
 {
+	Relation	rel = try_relation_open(relid, AccessShareLock);
 	CvgPeerKey	key = {0};
+	CvgSlice	request = {NULL, 0};
 	ErrorData  *error;
 
-	if (!lacks_primary_key(relid))
+	if (rel == NULL)
 		return key;
-	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
-		read_key(&key, peer->name, cvg_ask_about_tables(peer, cvg_table_question(CVG_ASK_KEY, list_make1_oid(relid)), &error));
+	if (rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) && !cvg_registration_find(relid, NULL))
+		request = cvg_table_question(CVG_ASK_KEY, 0, list_make1_oid(relid));
+	relation_close(rel, AccessShareLock);
+	foreach_ptr(CvgPeerSpec, peer, request.len > 0 ? cvg_peers_to_ask() : NIL)
+	{
+		CvgReader	r;
+		uint8		kind;
+		CvgSlice	columns;
+
+		cvg_reader_init(&r, cvg_replicate_ask(peer, "converge.holds", request, &error));
+		if (cvg_get_u8(&r) != CVG_ASK_KEY)
+			continue;
+		kind = cvg_get_u8(&r);
+		columns = cvg_get_slice(&r, r.len);
+		if (cvg_reader_finish(&r, NULL) != CVG_OK || kind == NOT_REPLICATED)
+			continue;
+		if (kind == HAS_KEY)
+			key.columns = cvg_slice_string(columns);
+		else
+			key.keyless = peer->name;
+		key.has_rows |= kind == NO_KEY;
+	}
 	return key;
 }
 
@@ -193,10 +174,9 @@ static bool
 was_keyless(Relation rel)
 {
 	AttrNumber	state = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
-	List	   *indexes = state != InvalidAttrNumber ? RelationGetIndexList(rel) : NIL;
 	Bitmapset  *columns = NULL;
 
-	foreach_oid(indexid, indexes)
+	foreach_oid(indexid, state != InvalidAttrNumber ? RelationGetIndexList(rel) : NIL)
 	{
 		Relation	index = index_open(indexid, AccessShareLock);
 
@@ -242,33 +222,22 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
 struct CvgPasts
 {
 	List	   *relids;
-	int			n;
+	int			n;				/* peers that have answered */
 	CvgTableStory **stories;	/* by table, then by peer */
 };
-
-/* Has anything changed since it was replicated? */
-static bool
-has_past(Oid relid)
-{
-	int			npast;
-	CvgPastColumn *past = cvg_history_columns(relid, &npast);
-	CvgPastName *names;
-
-	for (int i = 1; i < npast; i++)
-	{
-		if (past[i].since != past[0].since)
-			return true;
-	}
-	return cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1;
-}
 
 void
 cvg_past_tell(Oid relid, CvgBuf *out)
 {
-	bool		any = OidIsValid(relid) && has_past(relid);
+	int			n = 0;
+	CvgPastColumn *past = OidIsValid(relid) ? cvg_history_columns(relid, &n) : NULL;
+	CvgPastName *names;
+	bool		changed = OidIsValid(relid) && (cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1);
 
-	cvg_put_slice(out, any ? cvg_history_tell(relid) : cvg_slice(NULL, 0));
-	cvg_put_slice(out, any ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
+	for (int i = 1; i < n; i++)
+		changed |= past[i].since != past[0].since;
+	cvg_put_slice(out, changed ? cvg_history_tell(relid) : cvg_slice(NULL, 0));
+	cvg_put_slice(out, changed ? cvg_readded_tell(relid) : cvg_slice(NULL, 0));
 }
 
 static bool
@@ -283,26 +252,6 @@ is_out_of_reach(const char *peer)
 	result = slot != NULL && slot->failures > 0 && !slot->greeted;
 	LWLockRelease(&db->lock);
 	return result;
-}
-
-static void
-read_past(CvgPasts *pasts, const char *peer, CvgSlice answer)
-{
-	CvgReader	r;
-
-	cvg_reader_init(&r, answer);
-	if (cvg_get_u8(&r) != CVG_ASK_PAST)
-		return;
-	for (int i = 0; i < list_length(pasts->relids); i++)
-	{
-		CvgTableStory *story = &pasts->stories[i][pasts->n];
-
-		story->peer = pstrdup(peer);
-		story->history = cvg_get_slice(&r, answer.len);
-		story->readded = cvg_get_slice(&r, answer.len);
-	}
-	if (cvg_reader_finish(&r, NULL) == CVG_OK)
-		pasts->n++;
 }
 
 CvgPasts *
@@ -325,11 +274,26 @@ cvg_past_ask(List *relids)
 		pasts->stories[list_length(pasts->relids)] = palloc0(sizeof(CvgTableStory) * list_length(peers));
 		pasts->relids = lappend_oid(pasts->relids, relid);
 	}
-	request = cvg_table_question(CVG_ASK_PAST, pasts->relids);
+	request = cvg_table_question(CVG_ASK_PAST, 0, pasts->relids);
 	foreach_ptr(CvgPeerSpec, peer, peers)
 	{
-		if (pasts->relids != NIL && !is_out_of_reach(peer->name))
-			read_past(pasts, peer->name, cvg_ask_about_tables(peer, request, &error));
+		CvgReader	r;
+
+		if (pasts->relids == NIL || is_out_of_reach(peer->name))
+			continue;
+		cvg_reader_init(&r, cvg_replicate_ask(peer, "converge.holds", request, &error));
+		if (cvg_get_u8(&r) != CVG_ASK_PAST)
+			continue;
+		for (int i = 0; i < list_length(pasts->relids); i++)
+		{
+			CvgTableStory *story = &pasts->stories[i][pasts->n];
+
+			story->peer = peer->name;
+			story->history = cvg_get_slice(&r, r.len);
+			story->readded = cvg_get_slice(&r, r.len);
+		}
+		if (cvg_reader_finish(&r, NULL) == CVG_OK)
+			pasts->n++;
 	}
 	return pasts;
 }

@@ -46,13 +46,16 @@
 #define MAX_STAMPS	10000000	/* further rows get later ones */
 
 /*
+ * Run a query about a table ($1) as the superuser, and return its value as text.
+ *
  * The planner evaluates the constant parts of index expressions with the rights of the current user, although they
  * are the owner's code.  An open index keeps the result, so open them first, as the owner.
  */
-static List *
-open_indexes(Oid relid)
+static char *
+ask(const char *sql, Oid relid)
 {
 	List	   *opened = NIL;
+	char	   *answer;
 
 	foreach_oid(member, find_all_inheritors(relid, AccessShareLock, NULL))
 	{
@@ -70,17 +73,8 @@ open_indexes(Oid relid)
 		cvg_as_owner_end(&outer);
 		relation_close(rel, NoLock);
 	}
-	return opened;
-}
-
-/* Run a query about a table ($1) as the superuser, and return its value as text. */
-static char *
-ask(const char *sql, Oid relid)
-{
-	List	   *indexes = open_indexes(relid);
-	char	   *answer = cvg_trusted_text(sql, "o", relid);
-
-	foreach_ptr(RelationData, index, indexes)
+	answer = cvg_trusted_text(sql, "o", relid);
+	foreach_ptr(RelationData, index, opened)
 		index_close(index, NoLock);
 	return answer;
 }
@@ -92,21 +86,18 @@ has_rows(Oid relid, const char *condition)
 }
 
 /*
- * A digest of the rows without their states, the same whatever the order of rows and
- * columns.  Only output functions are called: this is run as the superuser.
+ * A digest of a table's rows without their states, which does not depend on the order of rows and columns.
+ * Only output functions are called, because this runs as the superuser.  The argument points to an OID.
  */
-static char *
-digest_rows(Oid relid)
+static CvgSlice
+digest(void *table)
 {
-	char	   *columns = ask("SELECT pg_catalog.string_agg(pg_catalog.quote_ident(attname), ',' "
-							  "ORDER BY attname COLLATE pg_catalog.\"C\") FROM pg_catalog.pg_attribute "
-							  "WHERE attrelid OPERATOR(pg_catalog.=) $1 AND attnum OPERATOR(pg_catalog.>) 0 "
-							  "AND NOT attisdropped AND attname OPERATOR(pg_catalog.<>) '" CVG_STATE_COLUMN "'",
-							  relid);
+	Oid			relid = *(Oid *) table;
+	char	   *columns = ask("SELECT string_agg(quote_ident(attname), ',' ORDER BY attname COLLATE \"C\") FROM pg_attribute "
+							  "WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped AND attname <> '" CVG_STATE_COLUMN "'", relid);
 
-	return ask(psprintf("SELECT pg_catalog.concat_ws(' ', pg_catalog.count(*), pg_catalog.sum("
-						"pg_catalog.hashtextextended(ROW(%s)::pg_catalog.text COLLATE pg_catalog.\"C\", 0))) "
-						"FROM %s", columns, cvg_qualified_name(relid)), relid);
+	return cvg_slice_cstring(ask(psprintf("SELECT concat_ws(' ', count(*), sum(hashtextextended(ROW(%s)::text COLLATE \"C\", 0))) FROM %s",
+										  columns, cvg_qualified_name(relid)), relid));
 }
 
 /* ----------------------------------------------------------------
@@ -140,79 +131,45 @@ await_writers(void *table)
 }
 
 static bool
-has_tombstones(Oid relid)
+has_had_rows(void *table)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	bool		any = cvg_shelf_has(CVG_TOMBSTONES, relid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	Snapshot	snapshot;
+	bool		any;
 
+	if (has_rows(*(Oid *) table, "true"))
+		return true;
+	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	any = cvg_shelf_has(CVG_TOMBSTONES, *(Oid *) table, PG_INT64_MIN, PG_INT64_MAX, snapshot);
 	UnregisterSnapshot(snapshot);
 	return any;
 }
 
-static bool
-has_had_rows(void *table)
-{
-	return has_rows(*(Oid *) table, "true") || has_tombstones(*(Oid *) table);
-}
-
-static CvgSlice
-digest(void *table)
-{
-	return cvg_slice_cstring(digest_rows(*(Oid *) table));
-}
-
-/* Tells a table that was given up from one that was never replicated. */
-static CvgStamp
-given_up_since(CvgSlice schema, CvgSlice table)
-{
-	CvgPastTable past;
-
-	if (OidIsValid(cvg_history_oid(schema, table)))
-		return CVG_LIFE_REPLICATED;
-	return cvg_history_table(schema, table, &past) ? past.gone : CVG_LIFE_UNKNOWN;
-}
-
-/*
- * A new node knows nothing of earlier tables of this name, so its number may be smaller than ours.  A larger one
- * means a table that has not been renamed here yet.
- */
+/* Answer a question about one table.  Returns its OID if it is replicated here. */
 static Oid
-asked_table(CvgSlice schema, CvgSlice table)
-{
-	int			number = cvg_name_number(&table);
-	Oid			relid = cvg_replicated_oid(schema, table);
-
-	return OidIsValid(relid) && cvg_history_table_number(relid) >= number ? relid : InvalidOid;
-}
-
-static bool
-has_strategies(Oid relid)
-{
-	CvgStrategyRow *rows;
-
-	return OidIsValid(relid) && cvg_column_strategies(relid, &rows) > 0;
-}
-
-static void
 answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf *out)
 {
 	static const CvgHoldsOps ops = {observe, await_writers, has_had_rows, digest};
-	Oid			relid = asked_table(schema, table);
+	CvgSlice	name = table;
+	int			number = cvg_name_number(&name);
+	Oid			relid = cvg_replicated_oid(schema, name);
+	CvgPastTable past;
 
-	switch (format)
-	{
-		case CVG_ASK_PAST:
-			cvg_past_tell(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
-			break;
-		case CVG_ASK_LIFE:
-			cvg_put_varint(out, given_up_since(schema, table));
-			break;
-		case CVG_ASK_KEY:
-			cvg_tell_key(relid, OidIsValid(relid) && has_had_rows(&relid), out);
-			break;
-		default:
-			cvg_put_slice(out, cvg_copy_answer(&ops, &relid, OidIsValid(relid), stamp));
-	}
+	/*
+	 * A new node knows nothing of earlier tables of this name, so its number may be smaller than ours.  A larger one
+	 * means a table that has not been renamed here yet.
+	 */
+	if (OidIsValid(relid) && cvg_history_table_number(relid) < number)
+		relid = InvalidOid;
+	if (format == CVG_ASK_PAST)
+		cvg_past_tell(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
+	else if (format == CVG_ASK_LIFE)	/* tells a table that was given up from one that was never replicated */
+		cvg_put_varint(out, OidIsValid(cvg_history_oid(schema, table)) ? CVG_LIFE_REPLICATED :
+					   cvg_history_table(schema, table, &past) ? past.gone : CVG_LIFE_UNKNOWN);
+	else if (format == CVG_ASK_KEY)
+		cvg_tell_key(relid, OidIsValid(relid) && has_had_rows(&relid), out);
+	else
+		cvg_put_slice(out, cvg_copy_answer(&ops, &relid, OidIsValid(relid), stamp));
+	return relid;
 }
 
 CVG_FUNCTION(holds)
@@ -237,11 +194,10 @@ CVG_FUNCTION(holds)
 	{
 		CvgSlice	schema = cvg_get_slice(&reader, NAMEDATALEN - 1);
 		CvgSlice	table = cvg_get_slice(&reader, CVG_MAX_NAME);
+		Oid			relid = cvg_reader_ok(&reader) ? answer_for(format, stamp, schema, table, &out) : InvalidOid;
+		CvgStrategyRow *rows;
 
-		if (!cvg_reader_ok(&reader))
-			break;
-		answer_for(format, stamp, schema, table, &out);
-		strategies |= format == CVG_ASK_ROWS_NOW && has_strategies(asked_table(schema, table));
+		strategies |= format == CVG_ASK_ROWS_NOW && OidIsValid(relid) && cvg_column_strategies(relid, &rows) > 0;
 	}
 	if (format == CVG_ASK_ROWS_NOW)
 		cvg_put_u8(&out, strategies);
@@ -296,12 +252,15 @@ peer_name(const Asking *a, int peer)
 }
 
 /* A peer that cannot be asked is only worth a notice. */
-static CvgSlice
-try_to_ask(const CvgPeerSpec *peer, CvgSlice request)
+static bool
+ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 {
+	const CvgPeerSpec *peer = list_nth(((Asking *) c)->peers, i);
+	CvgSlice	request = cvg_table_question(c->stamp != 0 ? CVG_ASK_ROWS_NOW : CVG_ASK_ROWS, c->stamp, ((Asking *) c)->relids);
+	CvgReader	reader;
 	ErrorData  *error;
-	CvgSlice	answer = cvg_ask_about_tables(peer, request, &error);
 
+	cvg_reader_init(&reader, cvg_replicate_ask(peer, "converge.holds", request, &error));
 	if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
@@ -313,29 +272,9 @@ try_to_ask(const CvgPeerSpec *peer, CvgSlice request)
 				(errmsg("peer \"%s\" could not be asked whether it has these rows already", peer->name),
 				 errdetail_internal("%s", error->message),
 				 errhint("If it has, empty the table before it is replicated; the rows come from the peer.")));
-	return answer;
-}
-
-static bool
-ask_peer(CvgCopies *c, int peer, CvgSlice *answers)
-{
-	Asking	   *a = (Asking *) c;
-	CvgSlice	request = cvg_table_question(CVG_ASK_ROWS, a->relids);
-	CvgReader	reader;
-	CvgBuf		buf;
-
-	if (c->stamp != 0)
-	{
-		cvg_buf_init(&buf);
-		cvg_put_u8(&buf, CVG_ASK_ROWS_NOW);
-		cvg_put_varint(&buf, (uint64) c->stamp);
-		cvg_put_bytes(&buf, request.data + 1, request.len - 1);
-		request = cvg_buf_slice(&buf);
-	}
-	cvg_reader_init(&reader, try_to_ask(list_nth(a->peers, peer), request));
 	(void) cvg_get_u8(&reader);
-	for (int i = 0; i < c->ntables; i++)
-		answers[i] = cvg_get_slice(&reader, reader.len);
+	for (int k = 0; k < c->ntables; k++)
+		answers[k] = cvg_get_slice(&reader, reader.len);
 	if (c->stamp != 0 && cvg_get_u8(&reader) != 0)
 		c->strategies = true;
 	return cvg_reader_ok(&reader);
@@ -368,7 +307,7 @@ is_member(CvgCopies *c, int peer)
 static CvgSlice
 own_digest(CvgCopies *c, int table)
 {
-	return cvg_slice_cstring(digest_rows(list_nth_oid(((Asking *) c)->relids, table)));
+	return digest(&(Oid) {list_nth_oid(((Asking *) c)->relids, table)});
 }
 
 /*
@@ -383,8 +322,7 @@ reserve_stamps(CvgCopies *c)
 	long		ms;
 
 	foreach_oid(relid, ((Asking *) c)->relids)
-		n += strtoll(ask(psprintf("SELECT pg_catalog.count(*) FROM %s", cvg_qualified_name(relid)),
-						 relid), NULL, 10);
+		n += strtoll(ask(psprintf("SELECT count(*) FROM %s", cvg_qualified_name(relid)), relid), NULL, 10);
 	n = Min(n, MAX_STAMPS) + 1;
 	cvg_reserve_first_stamps(n);
 	passed = GetCurrentTimestamp() + n;
@@ -486,10 +424,12 @@ typedef struct Adopting
 	CvgKey		keys[BATCH_ROWS];
 } Adopting;
 
-/* Collect the values that the peer has changed since we compared. */
+/* Give a row the peer's state, and the values that the peer has changed since we compared. */
 static void
-take_values(CvgRel *rel, TupleTableSlot *slot, const CvgFetchAnswer *row, CvgReplaced *replaced)
+take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
 {
+	CvgRel	   *rel = a->rel;
+	CvgReplaced replaced;
 	CvgDescriptor theirs;
 	CvgImage	image;
 
@@ -497,6 +437,7 @@ take_values(CvgRel *rel, TupleTableSlot *slot, const CvgFetchAnswer *row, CvgRep
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("a peer has sent a row of table \"%s\" that cannot be read", get_rel_name(rel->rootid))));
+	cvg_replaced_init_all(&replaced, rel);
 	for (int i = 0; i < image.ncolumns; i++)
 	{
 		int			at = image.cols[i] < theirs.ncolumns ?
@@ -512,8 +453,9 @@ take_values(CvgRel *rel, TupleTableSlot *slot, const CvgFetchAnswer *row, CvgRep
 		was = slot_getattr(slot, rel->columns[at].attnum, &was_null);
 		if (was_null != isnull ||
 			(!isnull && !datum_image_eq(was, value, rel->columns[at].codec.typbyval, rel->columns[at].codec.typlen)))
-			cvg_replaced_add(replaced, rel->columns[at].attnum, value, isnull);
+			cvg_replaced_add(&replaced, rel->columns[at].attnum, value, isnull);
 	}
+	cvg_restamp_row(a->restamp, slot, row->state, &replaced);
 }
 
 /* The peer has deleted the row.  If all nodes have forgotten that delete, no tombstone is left either. */
@@ -538,23 +480,6 @@ take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 	cvg_buf_init(&image);
 	cvg_rel_put_image(a->rel, slot, NULL, &image);
 	cvg_shelf_insert(CVG_TOMBSTONES, a->rel, key, state, cvg_buf_slice(&image), NULL, NULL);
-}
-
-static void
-adopt_row(Adopting *a, int i, const CvgFetchAnswer *row)
-{
-	CvgReplaced replaced;
-
-	if (row->state.len > 0)
-		cvg_stamp_observe(cvg_db(), cvg_rowstate_last_dot(row->state).stamp);
-	if (row->found != 1)
-	{
-		take_away(a, a->slots[i], &a->keys[i], row->state);
-		return;
-	}
-	cvg_replaced_init_all(&replaced, a->rel);
-	take_values(a->rel, a->slots[i], row, &replaced);
-	cvg_restamp_row(a->restamp, a->slots[i], row->state, &replaced);
 }
 
 /* The messages before and after the rows (core/gossip/sums.h) matter only for comparing. */
@@ -583,13 +508,19 @@ adopt_batch(Adopting *a)
 		CvgReader	r;
 
 		cvg_reader_init(&r, message);
-		while (i < a->n && cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+		for (; i < a->n && !cvg_reader_at_end(&r); i++)
 		{
 			CvgFetchAnswer row;
 
 			cvg_sums_get_row(&r, &descriptor, &row);
-			if (cvg_reader_ok(&r))
-				adopt_row(a, i++, &row);
+			if (!cvg_reader_ok(&r))
+				break;
+			if (row.state.len > 0)
+				cvg_stamp_observe(cvg_db(), cvg_rowstate_last_dot(row.state).stamp);
+			if (row.found == 1)
+				take_over(a, a->slots[i], &row);
+			else
+				take_away(a, a->slots[i], &a->keys[i], row.state);
 		}
 	}
 	if (i < a->n)
@@ -607,23 +538,18 @@ adopt_relation(Adopting *a)
 	TableScanDesc scan = cvg_table_beginscan(a->relation, snapshot);
 	MemoryContext batch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to adopt", ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(batch);
-	bool		more = true;
 
-	while (more)
+	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))
 	{
 		CHECK_FOR_INTERRUPTS();
-		more = table_scan_getnextslot(scan, ForwardScanDirection, slot);
-		if (more)
-		{
-			a->slots[a->n] = cvg_copy_row(a->relation, slot);
-			cvg_key_of_row(a->rel, a->slots[a->n], cvg_slice(NULL, 0), &a->keys[a->n]);
-			a->n++;
-		}
-		if (more && a->n < BATCH_ROWS && MemoryContextMemAllocated(batch, true) < BATCH_BYTES)
+		a->slots[a->n] = cvg_copy_row(a->relation, slot);
+		cvg_key_of_row(a->rel, a->slots[a->n], cvg_slice(NULL, 0), &a->keys[a->n]);
+		if (++a->n < BATCH_ROWS && MemoryContextMemAllocated(batch, true) < BATCH_BYTES)
 			continue;
 		adopt_batch(a);
 		MemoryContextReset(batch);
 	}
+	adopt_batch(a);
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(batch);
 	table_endscan(scan);
@@ -639,21 +565,17 @@ adopt_tree(CvgConn *conn, void *arg)
 
 	a->conn = conn;
 	cvg_conn_prepare(conn, "converge.digests", ANSWER_MS);
-	foreach_oid(member, a->tree)
+	cvg_foreach_leaf(leaf, a->tree, NoLock)
 	{
 		int			nest;
 
-		a->relation = table_open(member, NoLock);
-		if (a->relation->rd_rel->relkind == RELKIND_RELATION)
-		{
-			a->rel = cvg_rel(a->relation);
-			a->restamp = cvg_restamp_begin(a->relation, a->rel->state_attnum, false);
-			nest = cvg_codec_enter();
-			adopt_relation(a);
-			cvg_codec_leave(nest);
-			cvg_restamp_end(a->restamp);
-		}
-		table_close(a->relation, NoLock);
+		a->relation = leaf;
+		a->rel = cvg_rel(leaf);
+		a->restamp = cvg_restamp_begin(leaf, a->rel->state_attnum, false);
+		nest = cvg_codec_enter();
+		adopt_relation(a);
+		cvg_codec_leave(nest);
+		cvg_restamp_end(a->restamp);
 	}
 }
 

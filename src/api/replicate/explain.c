@@ -30,70 +30,66 @@
 #include "utils/typcache.h"
 #include "varlena.h"
 
-/* A row that was found; in the context of the call. */
+/* A row that was looked for by its key. */
 typedef struct FoundRow
 {
 	CvgRel	   *rel;
-	HeapTuple	tuple;			/* NULL: there is none */
-	TupleDesc	tupdesc;
+	Datum	   *values;			/* by attribute number - 1; NULL if there is no such row */
+	bool	   *nulls;
 	CvgSlice	state;
 } FoundRow;
-
-/* Conditions on the key columns, so that the query can use the index. */
-static char *
-key_condition(CvgRel *rel)
-{
-	StringInfoData out;
-
-	initStringInfo(&out);
-	for (int i = 0; i < rel->desc->nkeys; i++)
-	{
-		CvgRelColumn *col = &rel->columns[rel->desc->keycols[i]];
-		char	   *name = get_attname(rel->relid, col->attnum, false);
-
-		appendStringInfo(&out, "t.%s OPERATOR(pg_catalog.=) ($1 OPERATOR(pg_catalog.->>) %s)::%s AND ",
-						 quote_identifier(name), quote_literal_cstr(name),
-						 format_type_be_qualified(col->codec.type));
-	}
-	return out.data;
-}
 
 static FoundRow
 find_row(Oid relid, Datum key)
 {
 	Relation	relation = relation_open(relid, AccessShareLock);
-	FoundRow	found = {NULL};
-	MemoryContext context = CurrentMemoryContext;
+	FoundRow	found = {cvg_check_replicated(relation)};
+	int			natts = RelationGetNumberOfAttributes(relation);
+	MemoryContext caller = CurrentMemoryContext;
 	Oid			argtype = JSONBOID;
-	char	   *sql;
+	StringInfoData sql;
 
-	found.rel = cvg_check_replicated(relation);
-	relation_close(relation, NoLock);
-	sql = psprintf("SELECT t.*, converge.state(t.*) FROM %s AS t WHERE %s pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2",
-				   cvg_qualified_name(relid), key_condition(found.rel));
+	initStringInfo(&sql);
+	appendStringInfo(&sql, "SELECT converge.state(t.*), t.* FROM %s AS t WHERE ", cvg_qualified_name(relid));
+	/* conditions on the key columns let the query use the index */
+	for (int i = 0; i < found.rel->desc->nkeys; i++)
+	{
+		CvgRelColumn *col = &found.rel->columns[found.rel->desc->keycols[i]];
+		char	   *name = get_attname(relid, col->attnum, false);
+
+		appendStringInfo(&sql, "t.%s OPERATOR(pg_catalog.=) ($1 OPERATOR(pg_catalog.->>) %s)::%s AND ",
+						 quote_identifier(name), quote_literal_cstr(name), format_type_be_qualified(col->codec.type));
+	}
+	appendStringInfoString(&sql, "pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2");
 	SPI_connect();
-	if (SPI_execute_with_args(sql, 1, &argtype, &key, NULL, true, 2) != SPI_OK_SELECT)
-		elog(ERROR, "could not run \"%s\"", sql);
+	if (SPI_execute_with_args(sql.data, 1, &argtype, &key, NULL, true, 2) != SPI_OK_SELECT)
+		elog(ERROR, "could not run \"%s\"", sql.data);
 	if (SPI_processed > 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_TOO_MANY_ROWS),
 				 errmsg("the key matches more than one row")));
+	MemoryContextSwitchTo(caller);
 	if (SPI_processed == 1)
 	{
-		MemoryContext old = MemoryContextSwitchTo(context);
-		bool		isnull;
-		Datum		state;
+		HeapTuple	tuple = heap_copytuple(SPI_tuptable->vals[0]);
+		int			column = 1;
 
-		found.tuple = heap_copytuple(SPI_tuptable->vals[0]);
-		/* dropped columns are not in the query's result */
-		found.tupdesc = CreateTupleDescCopy(SPI_tuptable->tupdesc);
-		state = heap_getattr(found.tuple, found.tupdesc->natts, found.tupdesc, &isnull);
-		if (!isnull)
-			found.state = cvg_datum_slice(state);
-		MemoryContextSwitchTo(old);
+		found.state = cvg_sql_bytes(0, 1);
+		found.values = palloc0_array(Datum, natts);
+		found.nulls = memset(palloc(natts), true, natts);
+		cvg_foreach_column(att, relation)
+			found.values[att->attnum - 1] = heap_getattr(tuple, ++column, SPI_tuptable->tupdesc, &found.nulls[att->attnum - 1]);
 	}
 	SPI_finish();
+	relation_close(relation, NoLock);
 	return found;
+}
+
+/* Does a unit of the row keep concurrent values? */
+static bool
+is_concurrent(const FoundRow *row, int unit, CvgCellView *view)
+{
+	return unit >= 0 && cvg_rowstate_cell(row->state, row->rel->units[unit], view) && view->npairs > 1;
 }
 
 static const char *
@@ -117,64 +113,27 @@ compare_dots(const void *a, const void *b)
 	return cvg_dot_cmp(x->stamp, x->replica, y->stamp, y->replica);
 }
 
-/* Distinct dots of all values that are kept, ascending.  Returns their number. */
-static int
-kept_dots(FoundRow *row, CvgDot **dots)
+/* Add the row with one write's values in the columns that keep concurrent values. */
+static void
+put_sibling(FunctionCallInfo fcinfo, const FoundRow *row, CvgDot dot, TupleDesc desc)
 {
-	int			n = 0;
-	int			max = 0;
+	Datum	   *values = memcpy(palloc_array(Datum, desc->natts), row->values, sizeof(Datum) * desc->natts);
+	bool	   *nulls = memcpy(palloc(desc->natts), row->nulls, desc->natts);
 
-	*dots = NULL;
-	for (int u = 0; u < row->rel->nunits; u++)
-	{
-		CvgCellView view;
-
-		if (!cvg_rowstate_cell(row->state, row->rel->units[u], &view) || view.npairs < 2)
-			continue;
-		for (int i = 0; i < view.npairs; i++)
-			*CVG_PUSH(*dots, n, max) = view.dots[i];
-	}
-	qsort(*dots, n, sizeof(CvgDot), compare_dots);
-	return (int) qunique(*dots, n, sizeof(CvgDot), compare_dots);
-}
-
-/* The row with one write's values in the columns that keep concurrent values. */
-static Datum
-sibling_row(FoundRow *row, CvgDot dot, TupleDesc rowdesc)
-{
-	int			natts = rowdesc->natts;
-	Datum	   *values = palloc0(sizeof(Datum) * natts);
-	bool	   *nulls = palloc(sizeof(bool) * natts);
-	int			shown = 0;
-
-	for (int i = 0; i < natts; i++)
-	{
-		nulls[i] = true;
-		if (!TupleDescAttr(rowdesc, i)->attisdropped)
-			values[i] = heap_getattr(row->tuple, ++shown, row->tupdesc, &nulls[i]);
-	}
 	for (int c = 0; c < row->rel->desc->ncolumns; c++)
 	{
 		CvgRelColumn *col = &row->rel->columns[c];
 		CvgCellView view;
 
-		if (col->unit < 0 ||
-			!cvg_rowstate_cell(row->state, row->rel->units[col->unit], &view) || view.npairs < 2)
+		if (!is_concurrent(row, col->unit, &view))
 			continue;
 		for (int i = 0; i < view.npairs; i++)
 		{
 			if (compare_dots(&dot, &view.dots[i]) == 0)
-				values[col->attnum - 1] = cvg_unit_column(row->rel, c, view.values[i],
-														  &nulls[col->attnum - 1]);
+				values[col->attnum - 1] = cvg_unit_column(row->rel, c, view.values[i], &nulls[col->attnum - 1]);
 		}
 	}
-	return HeapTupleGetDatum(heap_form_tuple(rowdesc, values, nulls));
-}
-
-static void
-put_sibling(FunctionCallInfo fcinfo, FoundRow *row, CvgDot dot, TupleDesc rowdesc)
-{
-	cvg_put_row(fcinfo, cvg_col(sibling_row(row, dot, rowdesc)), cvg_col(cvg_varlena_copy(dot.replica)),
+	cvg_put_row(fcinfo, cvg_col(HeapTupleGetDatum(heap_form_tuple(desc, values, nulls))), cvg_col(cvg_varlena_copy(dot.replica)),
 				cvg_col(TimestampTzGetDatum(dot.stamp)));
 }
 
@@ -184,22 +143,32 @@ CVG_FUNCTION(siblings)
 	Oid			relid = cvg_table_of_row(type, "Call it as converge.siblings(NULL::my_table, '{\"id\": 1}').");
 	TupleDesc	rowdesc;
 	FoundRow	row;
-	CvgDot	   *dots;
-	int			n;
+	CvgDot	   *dots = NULL;
+	int			n = 0;
+	int			max = 0;
 	int			nestlevel;
 
 	cvg_check_argument(fcinfo, 1, "key");
 	InitMaterializedSRF(fcinfo, 0);
 	row = find_row(relid, PG_GETARG_DATUM(1));
-	if (row.tuple == NULL)
+	if (row.values == NULL)
 		return (Datum) 0;
 	nestlevel = cvg_codec_enter();
 	rowdesc = lookup_rowtype_tupdesc(type, -1);
-	n = kept_dots(&row, &dots);
+	for (int u = 0; u < row.rel->nunits; u++)
+	{
+		CvgCellView view;
+		int			kept = is_concurrent(&row, u, &view) ? view.npairs : 0;
+
+		for (int i = 0; i < kept; i++)
+			*CVG_PUSH(dots, n, max) = view.dots[i];
+	}
+	if (n == 0 && row.state.len > 0)
+		*CVG_PUSH(dots, n, max) = cvg_rowstate_last_dot(row.state);
+	qsort(dots, n, sizeof(CvgDot), compare_dots);
+	n = (int) qunique(dots, n, sizeof(CvgDot), compare_dots);
 	for (int i = 0; i < n; i++)
 		put_sibling(fcinfo, &row, dots[i], rowdesc);
-	if (n == 0 && row.state.len > 0)
-		put_sibling(fcinfo, &row, cvg_rowstate_last_dot(row.state), rowdesc);
 	ReleaseTupleDesc(rowdesc);
 	cvg_codec_leave(nestlevel);
 	return (Datum) 0;
@@ -241,92 +210,42 @@ why_text(const CvgStrategy *s)
 	}
 }
 
-/* The current value of a column in the row, as a literal. */
-static const char *
-shown_text(FoundRow *row, int column)
+/* How a column that belongs to a unit has got its value. */
+static char *
+explain_column(const FoundRow *row, int column)
 {
 	CvgRelColumn *col = &row->rel->columns[column];
-	char	   *name = get_attname(row->rel->relid, col->attnum, false);
-	bool		isnull;
-	Datum		value = heap_getattr(row->tuple, SPI_fnumber(row->tupdesc, name), row->tupdesc,
-									 &isnull);
+	uint32		unit = row->rel->units[col->unit];
+	const char *shown = value_text(col, row->values[col->attnum - 1], row->nulls[col->attnum - 1]);
+	CvgCellView view;
+	StringInfoData list;
 
-	return value_text(col, value, isnull);
-}
+	if (cvg_rowstate_cell(row->state, unit, &view) && (view.nmarks > 0 || view.by_path))
+		return psprintf("%s merged path by path: %s written by %s%s", shown, view.by_path ? "first" : "last as a whole",
+						dot_text(cvg_rowstate_unit_dot(row->state, unit)),
+						view.nmarks > 0 ? psprintf(", parts of it by other writes, the latest by %s", dot_text(view.latest_mark)) : "");
+	if (view.npairs < 2 && !view.counted)
+		return psprintf("%s written by %s, the latest write", shown, dot_text(cvg_rowstate_unit_dot(row->state, unit)));
 
-static void
-explain_values(FoundRow *row, int column, const CvgCellView *view, StringInfo out)
-{
-	CvgRelColumn *col = &row->rel->columns[column];
-
-	appendStringInfo(out, "concurrent values ");
-	for (int i = 0; i < view->npairs; i++)
+	initStringInfo(&list);
+	if (view.counted)
+	{
+		for (int i = 0; i < view.nshares; i++)
+		{
+			if (view.amounts[i].len > 0)
+				appendStringInfo(&list, "%s%s (%s)", list.len > 0 ? ", " : "", cvg_slice_string(view.replicas[i]),
+								 cvg_strategy_share_text(col->codec.base, &view, i));
+		}
+		return psprintf("counted in by %s; shown is %s, the sum", list.data, shown);
+	}
+	for (int i = 0; i < view.npairs; i++)
 	{
 		bool		isnull;
-		Datum		value = cvg_unit_column(row->rel, column, view->values[i], &isnull);
+		Datum		value = cvg_unit_column(row->rel, column, view.values[i], &isnull);
 
-		appendStringInfo(out, "%s%s written by %s", i > 0 ? ", " : "",
-						 value_text(col, value, isnull), dot_text(view->dots[i]));
+		appendStringInfo(&list, "%s%s written by %s", i > 0 ? ", " : "", value_text(col, value, isnull), dot_text(view.dots[i]));
 	}
-	appendStringInfo(out, "; shown is %s, %s", shown_text(row, column),
-					 why_text(cvg_unit_strategy(row->rel, col->unit)));
-}
-
-static void
-explain_counts(FoundRow *row, int column, const CvgCellView *view, StringInfo out)
-{
-	CvgRelColumn *col = &row->rel->columns[column];
-	const char *separator = "";
-
-	appendStringInfo(out, "counted in by ");
-	for (int i = 0; i < view->nshares; i++)
-	{
-		if (view->amounts[i].len == 0)
-			continue;
-		appendStringInfo(out, "%s%.*s (%s)", separator, (int) view->replicas[i].len,
-						 (const char *) view->replicas[i].data,
-						 cvg_strategy_share_text(col->codec.base, view, i));
-		separator = ", ";
-	}
-	appendStringInfo(out, "; shown is %s, the sum", shown_text(row, column));
-}
-
-static void
-explain_paths(FoundRow *row, int column, const CvgCellView *view, StringInfo out)
-{
-	appendStringInfo(out, "%s merged path by path: %s written by %s", shown_text(row, column),
-					 view->by_path ? "first" : "last as a whole",
-					 dot_text(cvg_rowstate_unit_dot(row->state,
-													row->rel->units[row->rel->columns[column].unit])));
-	if (view->nmarks > 0)
-		appendStringInfo(out, ", parts of it by other writes, the latest by %s",
-						 dot_text(view->latest_mark));
-}
-
-static void
-explain_column(FunctionCallInfo fcinfo, FoundRow *row, int column)
-{
-	CvgRelColumn *col = &row->rel->columns[column];
-	CvgCellView view;
-	StringInfoData out;
-
-	if (col->crdt == NULL && col->unit < 0)
-		return;
-	initStringInfo(&out);
-	appendStringInfo(&out, "column \"%s\": ", get_attname(row->rel->relid, col->attnum, false));
-	if (col->crdt != NULL)
-		appendStringInfo(&out, "merges by its type; all writes are in it");
-	else if (cvg_rowstate_cell(row->state, row->rel->units[col->unit], &view) &&
-			 (view.nmarks > 0 || view.by_path))
-		explain_paths(row, column, &view, &out);
-	else if (view.npairs < 2 && !view.counted)
-		appendStringInfo(&out, "%s written by %s, the latest write", shown_text(row, column),
-						 dot_text(cvg_rowstate_unit_dot(row->state, row->rel->units[col->unit])));
-	else if (view.counted)
-		explain_counts(row, column, &view, &out);
-	else
-		explain_values(row, column, &view, &out);
-	cvg_put_row(fcinfo, cvg_col_text(out.data));
+	return psprintf("concurrent values %s; shown is %s, %s", list.data, shown, why_text(cvg_unit_strategy(row->rel, col->unit)));
 }
 
 /* Add the row's entries in the conflict log, if the caller may see them in converge.conflicts. */
@@ -363,7 +282,7 @@ CVG_FUNCTION(explain_conflict)
 
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	row = find_row(PG_GETARG_OID(0), PG_GETARG_DATUM(1));
-	if (row.tuple == NULL)
+	if (row.values == NULL)
 		cvg_put_row(fcinfo, cvg_col_text("there is no such row here: it never came, was deleted, or is quarantined"));
 	else if (row.state.len > 0)
 	{
@@ -372,7 +291,13 @@ CVG_FUNCTION(explain_conflict)
 												  dot_text(cvg_rowstate_birth(row.state)),
 												  dot_text(cvg_rowstate_last_dot(row.state)))));
 		for (int i = 0; i < row.rel->desc->ncolumns; i++)
-			explain_column(fcinfo, &row, i);
+		{
+			const CvgRelColumn *col = &row.rel->columns[i];
+
+			if (col->crdt != NULL || col->unit >= 0)
+				cvg_put_row(fcinfo, cvg_col_text(psprintf("column \"%s\": %s", get_attname(row.rel->relid, col->attnum, false),
+														  col->crdt != NULL ? "merges by its type; all writes are in it" : explain_column(&row, i))));
+		}
 		cvg_codec_leave(nestlevel);
 	}
 	explain_log(fcinfo, row.rel, PG_GETARG_DATUM(1));
@@ -393,52 +318,37 @@ has_siblings(FoundRow *row)
 		const CvgStrategy *strategy = cvg_unit_strategy(row->rel, u);
 		CvgCellView view;
 
-		if (strategy != NULL && strategy->kind == CVG_STRATEGY_SIBLINGS &&
-			cvg_rowstate_cell(row->state, row->rel->units[u], &view) && view.npairs > 1)
+		if (strategy != NULL && strategy->kind == CVG_STRATEGY_SIBLINGS && is_concurrent(row, u, &view))
 			return true;
 	}
 	return false;
 }
 
 /*
- * Does a member have all the writes in the row?  It does if, for each origin, its horizon covers the write
- * or it has every entry that we have.  The caller holds db->lock.
+ * Do all members have the writes in a clock?  A member has a write if its horizon covers it, or if it has every
+ * entry of that origin that we have.
  */
-static bool
-member_has(CvgDb *db, const CvgMemberSlot *m, CvgSlice clock, int64 last_own)
-{
-	CvgClockIter it;
-	CvgClockEntry entry;
-
-	cvg_vclock_iter(&it, clock);
-	while (cvg_vclock_next(&it, &entry))
-	{
-		CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
-		int			i = slot != NULL ? (int) (slot - db->origins) : -1;
-
-		if (i < 0)
-			return false;
-		if (m->horizon[i] < entry.value &&
-			m->progress[i] < (slot->id == db->origin ? last_own : slot->seq))
-			return false;
-	}
-	return true;
-}
-
 static bool
 is_everywhere(CvgDb *db, CvgSlice clock)
 {
 	bool		everywhere = true;
 	int64		last_own;
+	CvgClockIter it;
+	CvgClockEntry entry;
 
 	cvg_await_members(db);
 	last_own = cvg_committed_seq(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS && everywhere; i++)
+	for (cvg_vclock_iter(&it, clock); cvg_vclock_next(&it, &entry);)
 	{
-		const CvgMemberSlot *m = &db->members[i];
+		const CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
 
-		everywhere = !cvg_member_counts(m) || member_has(db, m, clock, last_own);
+		for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+		{
+			if (cvg_member_counts(m))
+				everywhere &= slot != NULL && (m->horizon[slot - db->origins] >= entry.value ||
+											   m->progress[slot - db->origins] >= (slot->id == db->origin ? last_own : slot->seq));
+		}
 	}
 	LWLockRelease(&db->lock);
 	return everywhere;
@@ -450,12 +360,11 @@ CVG_FUNCTION(row_status)
 	FoundRow	row = find_row(relid, PG_GETARG_DATUM(1));
 	CvgBuf		clock;
 
-	if (cvg_quarantine_shows_key(relid, DatumGetCString(DirectFunctionCall1(jsonb_out, PG_GETARG_DATUM(1)))))
+	if (cvg_quarantine_shows_key(relid, DatumGetCString(DirectFunctionCall1(jsonb_out, PG_GETARG_DATUM(1)))) ||
+		(row.state.len > 0 && has_siblings(&row)))
 		PG_RETURN_TEXT_P(cstring_to_text("in conflict"));
-	if (row.tuple == NULL)
+	if (row.values == NULL)
 		PG_RETURN_NULL();
-	if (row.state.len > 0 && has_siblings(&row))
-		PG_RETURN_TEXT_P(cstring_to_text("in conflict"));
 	cvg_buf_init(&clock);
 	if (row.state.len > 0)
 		cvg_rowstate_clock(row.state, &clock);

@@ -20,7 +20,6 @@
 #include "compat.h"
 
 #include "api/replicate/replicate.h"
-#include "catalog/namespace.h"
 #include "catalog/node.h"
 #include "catalog/objectaccess.h"
 #include "catalog/sql.h"
@@ -33,9 +32,11 @@
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
 
-/* The low bits of next_id() are the node's, the others a stamp until 2071. */
+/* The low bits of next_id() are the node's number.  The others are a stamp, which fits until 2071. */
 #define NUMBER_BITS		12
 #define MAX_NUMBER		((1 << NUMBER_BITS) - 1)
+
+#define NUMBERS_HINT	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, and so on."
 
 static ExecutorEnd_hook_type prev_executor_end = NULL;
 static object_access_hook_type prev_object_access = NULL;
@@ -89,7 +90,7 @@ static List *
 find_sequences(List *tables, Oid only)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	bool		updated = OidIsValid(get_relname_relid("loose_sequences", get_namespace_oid(CVG_SCHEMA, false)));
+	bool		updated = OidIsValid(cvg_relation_named(CVG_SCHEMA, "loose_sequences"));
 	uint64		n = cvg_sql(updated ? sequences_query : sequences_query_0_2, "Oo", tables, only);
 	List	   *result = NIL;
 
@@ -126,31 +127,7 @@ align(int64 value, CvgOwnNumbers own)
 {
 	int64		over = (value - own.number) % own.total;
 
-	if (over < 0)
-		over += own.total;
-	return over == 0 ? value : value + (own.total - over);
-}
-
-/*
- * A sequence with another increment may hand out blocks of ids, as Hibernate's do.  With our increment the
- * application would use some ids twice.
- */
-static bool
-may_have_blocks(const DrawnSequence *seq, CvgOwnNumbers own, int32 former)
-{
-	return seq->step != 1 && seq->step != own.total && seq->step != former;
-}
-
-static void
-warn_of_blocks(const DrawnSequence *seq, CvgOwnNumbers own)
-{
-	ereport(WARNING,
-			(seq->certain ?
-			 errmsg("sequence %s went on by " INT64_FORMAT ", and goes on by %d now", seq->name, seq->step, own.total) :
-			 errmsg("sequence %s goes on by " INT64_FORMAT ", and stays as it is: other nodes may give out the same numbers",
-					seq->name, seq->step),
-			 errhint("The application may take blocks of ids from it, as Hibernate does. Let it take one at a time (allocationSize = 1)%s.",
-					 seq->certain ? "" : psprintf(", then ALTER SEQUENCE %s INCREMENT BY 1, and call converge.own_sequences() again", seq->name))));
+	return value + (own.total - over) % own.total;
 }
 
 /* The largest value given out so far.  The column tells, or, if it does not hold plain numbers, the peers do. */
@@ -220,10 +197,20 @@ do_sequences(void *arg)
 		cvg_own_numbers_write(work->own);
 	foreach_ptr(DrawnSequence, seq, work->sequences)
 	{
-		bool		blocks = may_have_blocks(seq, work->own, former);
+		/*
+		 * A sequence with another increment may hand out blocks of ids, as Hibernate's do.  With our increment the
+		 * application would use some ids twice.
+		 */
+		bool		blocks = seq->step != 1 && seq->step != work->own.total && seq->step != former;
 
 		if (blocks && work->assign)
-			warn_of_blocks(seq, work->own);
+			ereport(WARNING,
+					(seq->certain ?
+					 errmsg("sequence %s went on by " INT64_FORMAT ", and goes on by %d now", seq->name, seq->step, work->own.total) :
+					 errmsg("sequence %s goes on by " INT64_FORMAT ", and stays as it is: other nodes may give out the same numbers",
+							seq->name, seq->step),
+					 errhint("The application may take blocks of ids from it, as Hibernate does. Let it take one at a time (allocationSize = 1)%s.",
+							 seq->certain ? "" : psprintf(", then ALTER SEQUENCE %s INCREMENT BY 1, and call converge.own_sequences() again", seq->name))));
 		if (blocks && !seq->certain)
 			continue;
 		follow_sequence(seq, work->own, work->adopt, work->peers);
@@ -262,13 +249,10 @@ cvg_numbers_follow(List *tables, Oid only)
 void
 cvg_numbers_advise(List *tables)
 {
-	List	   *sequences;
+	List	   *sequences = cvg_own_numbers_exist() && cvg_own_numbers().number == 0 ? find_sequences(tables, InvalidOid) : NIL;
 	List	   *told = NIL;
 	StringInfoData loose;
 
-	if (!cvg_own_numbers_exist() || cvg_own_numbers().number != 0)
-		return;
-	sequences = find_sequences(tables, InvalidOid);
 	initStringInfo(&loose);
 	foreach_ptr(DrawnSequence, seq, sequences)
 	{
@@ -284,14 +268,14 @@ cvg_numbers_advise(List *tables)
 				(errmsg("column %s of table %s takes its values from a sequence, and other nodes may give out the same ones",
 						seq->column, cvg_qualified_name(seq->relid)),
 				 loose.len > 0 ? errdetail("So may those that the application asks itself: %s.", loose.data) : 0,
-				 errhint("Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, and so on.")));
+				 errhint(NUMBERS_HINT)));
 	}
 }
 
 CVG_FUNCTION(own_sequences)
 {
 	SequenceWork work = {.own = {PG_GETARG_INT32(0), PG_GETARG_INT32(1)},.assign = true};
-	CvgOwnNumbers former;
+	CvgOwnNumbers former = cvg_own_numbers();
 
 	if (work.own.total < 1 || work.own.total > MAX_NUMBER ||
 		work.own.number < 1 || work.own.number > work.own.total)
@@ -304,7 +288,6 @@ CVG_FUNCTION(own_sequences)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this database has no \"converge.node_name\"")));
-	former = cvg_own_numbers();
 	adopt_sequences(&work, cvg_registered_tables());
 	if (work.n > 0 && (former.number != work.own.number || former.total != work.own.total))
 		ereport(NOTICE,
@@ -409,7 +392,7 @@ CVG_FUNCTION(next_id)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node has no number"),
-				 errhint("Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, and so on.")));
+				 errhint(NUMBERS_HINT)));
 	PG_RETURN_INT64(cvg_stamp_draw(cvg_db()) << NUMBER_BITS | own.number);
 }
 

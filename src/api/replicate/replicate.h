@@ -22,11 +22,11 @@
 /* The configured peers (CvgPeerSpec *), or NIL if we must not contact them now. */
 extern List *cvg_peers_to_ask(void);
 
-/* A request for converge.holds(); what is one of CVG_ASK_*. */
-extern CvgSlice cvg_table_question(uint8 what, List *relids);
+/* A request for converge.holds(); what is one of CVG_ASK_*, and only CVG_ASK_ROWS_NOW has a stamp. */
+extern CvgSlice cvg_table_question(uint8 what, CvgStamp stamp, List *relids);
 
-/* The answer is empty if the peer is too old, or if it cannot be asked; then *error is set. */
-extern CvgSlice cvg_ask_about_tables(const CvgPeerSpec *peer, CvgSlice request, ErrorData **error);
+/* Call a function at a peer.  The answer is empty if the peer is too old, or if it cannot be asked; then *error is set. */
+extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request, ErrorData **error);
 
 /* The peers' converge.own_facts, as a JSON array.  For one that cannot be asked, a NOTICE says what stays unknown. */
 extern char *cvg_ask_about_peers(const char *unknown);

@@ -18,7 +18,6 @@
 #include "api/columns.h"
 #include "api/replicate/replicate.h"
 #include "catalog/history.h"
-#include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/versions.h"
 #include "common/pg_prng.h"
@@ -71,28 +70,6 @@ schema_changed(Datum arg, int cacheid, uint32 hashvalue)
 	definitions++;
 }
 
-static Store *
-find_store(Oid relid)
-{
-	HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(Store)};
-	bool		found;
-	Store	   *store;
-
-	if (stores == NULL)
-	{
-		stores = hash_create("pg_converge stores", 16, &ctl, HASH_ELEM | HASH_BLOBS);
-		CacheRegisterRelcacheCallback(relation_changed, (Datum) 0);
-		CacheRegisterSyscacheCallback(NAMESPACEOID, schema_changed, (Datum) 0);
-	}
-	store = hash_search(stores, &relid, HASH_ENTER, &found);
-	if (!found)
-	{
-		store->checked = 0;
-		store->name = NULL;
-	}
-	return store;
-}
-
 /* Check that the table is a store, and return the type of its values. */
 static Oid
 check_store(Oid relid)
@@ -128,38 +105,43 @@ placement_name(Oid relid)
 	return cvg_table_name(get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid));
 }
 
-static void
-prepare_store(Store *store, Oid relid, const char *name, Oid type)
-{
-	Oid			types[] = {TEXTOID, JSONBOID, type};
-	char	   *kept = MemoryContextStrdup(TopMemoryContext, name);
-
-	store->name = NULL;			/* until both are there */
-	store->put = prepare(psprintf("INSERT INTO %s AS s (key, value) VALUES ($1, converge.set(COALESCE($3, "
-								  "(SELECT o.value FROM %s o WHERE o.key OPERATOR(pg_catalog.=) $1), converge.mvreg()), $2)) "
-								  "ON CONFLICT (key) DO UPDATE SET value = converge.merge(s.value, excluded.value) "
-								  "RETURNING value", name, name), 3, types);
-	store->get = prepare(psprintf("SELECT s.value FROM %s s WHERE s.key OPERATOR(pg_catalog.=) $1", name), 1, types);
-	store->type = type;
-	store->placement = MemoryContextStrdup(TopMemoryContext, placement_name(relid));
-	store->name = kept;
-}
-
 /* SPI is connected. */
 static Store *
 get_store(Oid relid)
 {
-	Store	   *store = find_store(relid);
+	Oid			types[] = {TEXTOID, JSONBOID, InvalidOid};
 	uint64		now = definitions;
-	Oid			type;
+	Store	   *store;
+	bool		found;
 	char	   *name;
 
+	if (stores == NULL)
+	{
+		HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(Store)};
+
+		stores = hash_create("pg_converge stores", 16, &ctl, HASH_ELEM | HASH_BLOBS);
+		CacheRegisterRelcacheCallback(relation_changed, (Datum) 0);
+		CacheRegisterSyscacheCallback(NAMESPACEOID, schema_changed, (Datum) 0);
+	}
+	store = hash_search(stores, &relid, HASH_ENTER, &found);
+	if (!found)
+		*store = (Store) {relid};
 	if (store->checked == now)
 		return store;
-	type = check_store(relid);
+	types[2] = check_store(relid);
 	name = cvg_qualified_name(relid);
-	if (store->name == NULL || store->type != type || strcmp(store->name, name) != 0)
-		prepare_store(store, relid, name, type);
+	if (store->name == NULL || store->type != types[2] || strcmp(store->name, name) != 0)
+	{
+		store->name = NULL;		/* until all is there */
+		store->put = prepare(psprintf("INSERT INTO %1$s AS s (key, value) VALUES ($1, converge.set(COALESCE($3, "
+									  "(SELECT o.value FROM %1$s o WHERE o.key OPERATOR(pg_catalog.=) $1), converge.mvreg()), $2)) "
+									  "ON CONFLICT (key) DO UPDATE SET value = converge.merge(s.value, excluded.value) "
+									  "RETURNING value", name), 3, types);
+		store->get = prepare(psprintf("SELECT s.value FROM %s s WHERE s.key OPERATOR(pg_catalog.=) $1", name), 1, types);
+		store->type = types[2];
+		store->placement = MemoryContextStrdup(TopMemoryContext, placement_name(relid));
+		store->name = MemoryContextStrdup(TopMemoryContext, name);
+	}
 	store->checked = now;
 	return store;
 }
@@ -209,35 +191,27 @@ find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owne
  * ----------------------------------------------------------------
  */
 
-/* Run a store's statement, and return its value, allocated in mcxt, or 0. */
+/* Run a store's statement, and return its value, allocated in the context of SPI's caller, or 0. */
 static Datum
-execute(SPIPlanPtr plan, Datum *args, const char *nulls, MemoryContext mcxt)
+execute(SPIPlanPtr plan, Datum *args, const char *nulls)
 {
-	MemoryContext old;
-	bool		isnull;
-	Datum		value;
+	bool		isnull = true;
+	Datum		value = (Datum) 0;
 
 	if (SPI_execute_plan(plan, args, nulls, false, 0) < 0)
 		elog(ERROR, "could not execute a statement of a store");
-	if (SPI_processed == 0)
-		return (Datum) 0;
-	value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
-	if (isnull)
-		return (Datum) 0;
-	old = MemoryContextSwitchTo(mcxt);
-	value = PointerGetDatum(PG_DETOAST_DATUM_COPY(value));
-	MemoryContextSwitchTo(old);
-	return value;
+	if (SPI_processed > 0)
+		value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
+	return isnull ? (Datum) 0 : SPI_datumTransfer(PointerGetDatum(PG_DETOAST_DATUM(value)), false, -1);
 }
 
 CVG_FUNCTION(store_put)
 {
-	MemoryContext mcxt = CurrentMemoryContext;
 	CvgLevel	level = get_level(fcinfo, 4, cvg_write_level);
 	CvgDb	   *db = cvg_db();
 	int64		changes = cvg_xactlog_changes();
 	Datum		args[3];
-	char		nulls[3] = {' ', ' ', ' '};
+	char		nulls[3];
 	Store	   *store;
 	int			copies;
 	Datum		value;
@@ -252,7 +226,7 @@ CVG_FUNCTION(store_put)
 	}
 	SPI_connect();
 	store = get_store(PG_GETARG_OID(0));
-	value = execute(store->put, args, nulls, mcxt);
+	value = execute(store->put, args, nulls);
 	SPI_finish();
 	copies = level == CVG_LEVEL_ANY ? 0 : cvg_placement_copies(store->placement);
 	/* if all nodes are owners, this one is too */
@@ -261,9 +235,8 @@ CVG_FUNCTION(store_put)
 	if (level != CVG_LEVEL_ANY)
 		find_owners(db, PG_GETARG_CVG_SLICE(1), copies, level, &owners);
 	cvg_reach_put(db, level, &owners, changes, cvg_xactlog_changes());
-	if (value == (Datum) 0)
-		PG_RETURN_NULL();
-	PG_RETURN_DATUM(value);
+	fcinfo->isnull = value == (Datum) 0;
+	return value;
 }
 
 /* Queue the row for comparison with another, randomly chosen owner. */
@@ -312,7 +285,6 @@ answers_alone(CvgLevel level, const CvgOwners *owners)
 
 CVG_FUNCTION(store_get)
 {
-	MemoryContext mcxt = CurrentMemoryContext;
 	CvgLevel	level = get_level(fcinfo, 2, cvg_read_level);
 	CvgDb	   *db = cvg_db();
 	CvgOwners	owners;
@@ -329,7 +301,7 @@ CVG_FUNCTION(store_get)
 	key = PG_GETARG_DATUM(1);
 	SPI_connect();
 	store = get_store(PG_GETARG_OID(0));
-	value = execute(store->get, &key, NULL, mcxt);
+	value = execute(store->get, &key, NULL);
 	wants.level = cvg_level_now(db, level, false);
 	copies = wants.level == CVG_LEVEL_ANY ? 0 : cvg_placement_copies(store->placement);
 	/* if all nodes are owners, this one is too */
@@ -339,14 +311,13 @@ CVG_FUNCTION(store_get)
 	if (!alone && !answers_alone(wants.level, &owners))
 	{
 		cvg_wants_await(db, &wants, IsolationUsesXactSnapshot() ? GetActiveSnapshot() : InvalidSnapshot);
-		value = execute(store->get, &key, NULL, mcxt);
+		value = execute(store->get, &key, NULL);
 	}
 	SPI_finish();
 	if (compares)
 		compare_later(db, PG_GETARG_OID(0), key, &owners);
-	if (value == (Datum) 0)
-		PG_RETURN_NULL();
-	PG_RETURN_DATUM(value);
+	fcinfo->isnull = value == (Datum) 0;
+	return value;
 }
 
 /* ----------------------------------------------------------------
@@ -386,16 +357,12 @@ CVG_FUNCTION(stat_get_ring)
 	InitMaterializedSRF(fcinfo, 0);
 	ring = cvg_ring(cvg_db());
 	for (int i = 0; i < ring->nnodes; i++)
-	{
-		const CvgRingNode *node = &ring->nodes[i];
-
 		cvg_put_row(fcinfo,
-					cvg_col(cvg_varlena_copy(node->name)),
-					cvg_col_text(cvg_slice_string(node->datacenter)),
-					cvg_col_text(cvg_slice_string(node->rack)),
+					cvg_col(cvg_varlena_copy(ring->nodes[i].name)),
+					cvg_col_text(cvg_slice_string(ring->nodes[i].datacenter)),
+					cvg_col_text(cvg_slice_string(ring->nodes[i].rack)),
 					cvg_col(Float8GetDatum(cvg_ring_share(ring, i))),
 					cvg_col(Int32GetDatum(CVG_RING_POINTS)));
-	}
 	return (Datum) 0;
 }
 
@@ -412,30 +379,25 @@ CVG_FUNCTION(set_copies)
 	PG_RETURN_VOID();
 }
 
-/* Move the placement of a table's former names, unless they are in use again, to its current name. */
-static void
-follow_store(Oid relid)
-{
-	char	   *name = placement_name(relid);
-	CvgPastName *past;
-	int			n = cvg_history_names(relid, &past);
-
-	for (int i = 0; i < n; i++)
-	{
-		char	   *schema = cvg_slice_string(past[i].schema);
-		char	   *table = cvg_slice_string(past[i].table);
-		Oid			namespace = get_namespace_oid(schema, true);
-
-		if (!OidIsValid(namespace) || !OidIsValid(get_relname_relid(table, namespace)))
-			cvg_placement_rename(cvg_table_name(schema, table), name);
-	}
-}
-
+/* Move the placement of each table's former names, unless they are in use again, to its current name. */
 void
 cvg_stores_follow(void)
 {
 	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA || !cvg_placement_any())
 		return;
 	foreach_oid(relid, cvg_registered_tables())
-		follow_store(relid);
+	{
+		char	   *name = placement_name(relid);
+		CvgPastName *past;
+		int			n = cvg_history_names(relid, &past);
+
+		for (int i = 0; i < n; i++)
+		{
+			char	   *schema = cvg_slice_string(past[i].schema);
+			char	   *table = cvg_slice_string(past[i].table);
+
+			if (!OidIsValid(cvg_relation_named(schema, table)))
+				cvg_placement_rename(cvg_table_name(schema, table), name);
+		}
+	}
 }

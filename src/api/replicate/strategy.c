@@ -1,10 +1,10 @@
 /*-------------------------------------------------------------------------
  *
  * strategy.c
- *	  converge.set_strategy(), reset(), resolve().
+ *	  converge.set_strategy(), reset() and resolve().
  *
- * reset() and resolve() are UPDATE statements of the caller, with the
- * caller's rights; cvg_rewriting tells the triggers what is special about them.
+ * reset() and resolve() run an UPDATE with the caller's rights.  cvg_rewriting tells the triggers what is
+ * special about it.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,26 +25,6 @@
  *		set_strategy()
  * ----------------------------------------------------------------
  */
-
-static void
-check_strategy_column(Oid relid, Oid key_index, const char *column)
-{
-	AttrNumber	attnum = get_attnum(relid, column);
-
-	if (attnum == InvalidAttrNumber)
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_COLUMN),
-				 errmsg("column \"%s\" of table \"%s\" does not exist",
-						column, get_rel_name(relid))));
-	if (attnum < 0 || strcmp(column, CVG_STATE_COLUMN) == 0 ||
-		bms_is_member(attnum, cvg_index_columns(key_index)) || get_attgenerated(relid, attnum) != '\0')
-		ereport(ERROR,
-				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("column \"%s\" of table \"%s\" is not merged",
-						column, get_rel_name(relid)),
-				 errdetail("Key columns, generated columns and \"%s\" have no strategy.",
-						   CVG_STATE_COLUMN)));
-}
 
 /*
  * The strategy in the form in which it is stored, or an ERROR.  Columns that move together cannot be folded
@@ -87,39 +67,32 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 CVG_FUNCTION(set_strategy)
 {
 	Oid			relid = PG_GETARG_OID(0);
-	const char *column = NameStr(*PG_GETARG_NAME(1));
+	char	   *column = NameStr(*PG_GETARG_NAME(1));
 	const char *strategy = text_to_cstring(PG_GETARG_TEXT_PP(2));
 	Relation	rel = cvg_open_own_table(relid, ShareRowExclusiveLock);
+	AttrNumber	attnum = get_attnum(relid, column);
 	CvgRegistration reg;
 
 	cvg_check_registered(relid, &reg);
-	check_strategy_column(relid, reg.key_index, column);
-	strategy = check_strategy(rel, column, strategy);
-	cvg_strategy_set(rel, list_make1(unconstify(char *, column)), strategy);
+	if (attnum == InvalidAttrNumber)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_COLUMN),
+				 errmsg("column \"%s\" of table \"%s\" does not exist", column, get_rel_name(relid))));
+	if (attnum < 0 || strcmp(column, CVG_STATE_COLUMN) == 0 ||
+		bms_is_member(attnum, cvg_index_columns(reg.key_index)) || get_attgenerated(relid, attnum) != '\0')
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("column \"%s\" of table \"%s\" is not merged", column, get_rel_name(relid)),
+				 errdetail("Key columns, generated columns and \"%s\" have no strategy.", CVG_STATE_COLUMN)));
+	cvg_strategy_set(rel, list_make1(column), check_strategy(rel, column, strategy));
 	relation_close(rel, NoLock);
 	PG_RETURN_VOID();
-}
-
-/* What each column stores for a strategy of the whole table, where a function takes whole rows. */
-static const char *
-table_strategy(Relation rel, const char *strategy)
-{
-	static const char prefix[] = "function:";
-
-	if (strncmp(strategy, prefix, strlen(prefix)) == 0)
-		return psprintf("row_%s%s", prefix,
-						cvg_function_name(cvg_row_function(cvg_rel(rel), strategy + strlen(prefix))));
-	if (strcmp(strategy, "siblings") != 0 && strcmp(strategy, "lww") != 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("\"%s\" is not a strategy for a whole table", strategy),
-				 errhint("Available are: siblings, lww, function:schema.name.")));
-	return strategy;
 }
 
 /* Set the strategy of every column that can have one. */
 CVG_FUNCTION(set_table_strategy)
 {
+	static const char prefix[] = "function:";
 	Oid			relid = PG_GETARG_OID(0);
 	const char *strategy = text_to_cstring(PG_GETARG_TEXT_PP(1));
 	Relation	rel = cvg_open_own_table(relid, ShareRowExclusiveLock);
@@ -128,7 +101,14 @@ CVG_FUNCTION(set_table_strategy)
 	CvgRegistration reg;
 
 	cvg_check_registered(relid, &reg);
-	strategy = table_strategy(rel, strategy);
+	/* a function takes whole rows here, and each column stores that */
+	if (strncmp(strategy, prefix, strlen(prefix)) == 0)
+		strategy = psprintf("row_%s%s", prefix, cvg_function_name(cvg_row_function(cvg_rel(rel), strategy + strlen(prefix))));
+	else if (strcmp(strategy, "siblings") != 0 && strcmp(strategy, "lww") != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("\"%s\" is not a strategy for a whole table", strategy),
+				 errhint("Available are: siblings, lww, function:schema.name.")));
 	key = cvg_index_columns(reg.key_index);
 	cvg_foreach_column(att, rel)
 	{
@@ -148,16 +128,13 @@ CVG_FUNCTION(set_table_strategy)
 
 /* Run an UPDATE that the triggers are to treat specially. */
 static uint64
-run_rewrite(CvgRewriteMode mode, Oid relid, const char *column, const char *sql,
-			Oid argtype, Datum arg)
+run_rewrite(CvgRewriting rewriting, const char *sql, Oid argtype, Datum arg)
 {
 	CvgRewriting outer = cvg_rewriting;
 	uint64		rows = 0;
 
 	SPI_connect();
-	cvg_rewriting.mode = mode;
-	cvg_rewriting.rootid = relid;
-	cvg_rewriting.column = column;
+	cvg_rewriting = rewriting;
 	PG_TRY();
 	{
 		if (SPI_execute_with_args(sql, 1, &argtype, &arg, NULL, false, 0) != SPI_OK_UPDATE)
@@ -189,7 +166,7 @@ CVG_FUNCTION(reset_counter)
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("\"%s\" is not a column with strategy \"counter\"", column),
 				 errhint("A column of a counter type is reset with UPDATE ... SET c = converge.reset(c).")));
-	rows = run_rewrite(CVG_REWRITE_RESET, relid, column,
+	rows = run_rewrite((CvgRewriting) {CVG_REWRITE_RESET, relid, column},
 					   psprintf("UPDATE %s AS t SET %s = 0 WHERE pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1",
 								cvg_qualified_name(relid), quote_identifier(column)),
 					   JSONBOID, PG_GETARG_DATUM(2));
@@ -232,8 +209,7 @@ CVG_FUNCTION(resolve)
 	char	   *command = resolve_command(info);
 
 	relation_close(rel, NoLock);
-	if (run_rewrite(CVG_REWRITE_RESOLVE, info->rootid, NULL, command, type,
-					PG_GETARG_DATUM(0)) == 0)
+	if (run_rewrite((CvgRewriting) {CVG_REWRITE_RESOLVE, info->rootid}, command, type, PG_GETARG_DATUM(0)) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_NO_DATA_FOUND),
 				 errmsg("there is no row with this key in table \"%s\"", get_rel_name(info->relid))));
