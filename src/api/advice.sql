@@ -1,4 +1,4 @@
--- What in an application meets the column _converge.
+-- The parts of an application that the column _converge affects.
 
 CREATE FUNCTION converge.table_risks("table" regclass)
     RETURNS TABLE (object text, finding text, instead text)

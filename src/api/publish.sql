@@ -1,4 +1,4 @@
--- What others read of the changes of this node.
+-- Publishing the replicated tables for logical replication.
 
 CREATE VIEW converge.publishable AS
     SELECT r.relid, pg_catalog.format('%I.%I', n.nspname, c.relname) AS name,

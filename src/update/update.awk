@@ -1,11 +1,11 @@
-# The script that leads from one release to the next one: what its install script has and that
-# of the one before has not.
+# Makes the script that updates one release to the next: the statements of the new install script
+# that the old one lacks.
 #	awk -f src/update/update.awk BY-HAND.sql OLD.sql NEW.sql
-# Tables that are there already stay, and views and functions are replaced where they are: what
-# depends on them and who may use them stays, too.
+# Existing tables are left alone.  Views and functions are replaced in place, so they keep their
+# dependents and privileges.
 #
-# What no comparison can know is in BY-HAND.sql, in parts that begin with a line "--- begin",
-# "--- before WORDS" (the first statement that begins with these words) or "--- end".
+# BY-HAND.sql has what a comparison cannot find out.  Each of its parts starts with a line "--- begin",
+# "--- before WORDS" (the first statement that starts with these words) or "--- end".
 
 function name(s, words) { split(s, words, /[ (]+/); return words[2] " " words[3] }
 

@@ -218,7 +218,7 @@ CVG_FUNCTION(repair)
 }
 
 /* ----------------------------------------------------------------
- *		compare(), and compare_rows() for the worker that compares by itself
+ *		compare(), and compare_rows() for automatic comparisons
  * ----------------------------------------------------------------
  */
 
@@ -240,7 +240,7 @@ clock_column(const CvgFetchAnswer *row)
 	return column;
 }
 
-/* The names of a difference for users; there are two if each side has lost something. */
+/* What users call a difference.  There are two names if each side has lost something. */
 static List *
 kinds(CvgDifference difference)
 {
@@ -455,9 +455,9 @@ CVG_FUNCTION(row_on_nodes)
  */
 
 /*
- * One short text that is equal on two nodes exactly when a table's rows are (but for chance in 2^128): the sum
- * modulo 2^128 of a hash of each row (table/rowhash.h), independent of the order of rows, and so of indexes, physical
- * layout and collations.  Reads the whole table with one snapshot, with the caller's rights.
+ * A short text that is equal on two nodes exactly when a table's rows are, barring a 128-bit collision.  It
+ * is the sum of the rows' hashes (table/rowhash.h), so it does not depend on their order, nor on indexes,
+ * layout or collations.  The whole table is read with one snapshot, with the caller's rights.
  */
 typedef struct Digest
 {

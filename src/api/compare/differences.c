@@ -36,15 +36,16 @@
 #define RELEASE_BESIDE	CVG_RELEASE(0, 3, 0)
 
 #define ANSWER_MS		10000
-#define SCAN_MS			3600000 /* until the peer has read its table */
+#define SCAN_MS			3600000 /* for the peer to read its table */
 #define AGAIN_MS		600000	/* for the peer to log rows again */
 #define TWO_PLACES_MS	3000	/* how long a key may be in two places */
 #define PAUSE_MS		200
 
-#define KEYS_AT_ONCE	1000	/* at most; fewer if their rows are large: */
+#define KEYS_AT_ONCE	1000	/* at most; fewer if their rows exceed BYTES_AT_ONCE */
 #define BYTES_AT_ONCE	(1024 * 1024)
 #define ROWS_AT_ONCE	2000000 /* whose hashes and keys are in memory */
 
+/* A row, by its key and the hash of its content. */
 typedef struct Mark
 {
 	uint64		hash;
@@ -65,12 +66,12 @@ typedef struct Compare
 	CvgComparison *out;
 	CvgDb	   *db;
 	CvgConn    *conn;
-	instr_time	started;		/* of the lookups; a wall clock might be set meanwhile */
-	Marks		doubtful;
+	instr_time	started;		/* when the lookups began; a wall clock could be set back */
+	Marks		doubtful;		/* rows that may differ, and have no verdict yet */
 	bool		vague;			/* the peer runs an older release: core/gossip/difference.h */
 } Compare;
 
-/* What one side has of some rows. */
+/* Some rows, as one side has them. */
 typedef struct Side
 {
 	bool		unsettled;		/* some rows may be in two places */
@@ -329,7 +330,7 @@ find_doubtful(Compare *c)
  * ----------------------------------------------------------------
  */
 
-/* Stops once the rows take so many bytes; returns how many keys it has looked up. */
+/* Stops once the rows exceed limit bytes.  Returns how many keys it has looked up. */
 static int
 look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
 {
@@ -567,7 +568,7 @@ look_until_settled(Compare *c)
 				 errhint("Compare again later; see converge.stat_peers.")));
 }
 
-/* Have the peer log the rows again that the callbacks have named. */
+/* Ask the peer to log some rows again. */
 static void
 ask_again(Compare *c)
 {

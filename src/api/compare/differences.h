@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * differences.h
- *	  The rows of a table in which we and a peer differ.
+ *	  Finding the rows of a table that differ between this node and a peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -31,14 +31,14 @@ typedef struct CvgComparison
 	const char *peer;
 	CvgSlice   *keys;			/* of the rows to look at; NULL: all rows */
 	int			nkeys;
-	bool		gives_way;		/* to commands that wait for the table */
+	bool		gives_way;		/* fail as soon as a command waits for the table */
 	int			patience_ms;	/* how long to wait for changes on their way */
 
 	/* Called for each difference.  The row is valid only during the call. */
 	void		(*found) (struct CvgComparison *c, const CvgDifferingRow *row);
 	/* Called with the peer's version each time a row is looked up; may be NULL. */
 	void		(*looked) (struct CvgComparison *c, const CvgFetchAnswer *there);
-	List	   *again;			/* they add the keys (CvgSlice *) of rows that the peer is to log again */
+	List	   *again;			/* found() adds the keys (CvgSlice *) of rows that the peer is to log again */
 
 	/* set by cvg_compare() */
 	Relation	rel;			/* open during these calls */

@@ -205,7 +205,7 @@ CVG_FUNCTION(unite)
  * ----------------------------------------------------------------
  */
 
-/* The table is the first argument, the value the second one; NULL ends the rule. */
+/* The arguments are the table and the rule's value, which is NULL to remove it.  out is the value's output function. */
 static void
 change_rule(FunctionCallInfo fcinfo, void (*set) (Oid relid, const char *value), Oid out)
 {

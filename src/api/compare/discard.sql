@@ -27,8 +27,8 @@ CREATE FUNCTION converge.discard_after("table" regclass, after interval) RETURNS
 COMMENT ON FUNCTION converge.discard_after(regclass, interval) IS
     'discard rows that have been quarantined here for so long; NULL: no more';
 
--- The node that wrote a row unites it, so that this is done once.  To discard one is the business of each
--- node: who wrote it may have it visible, or have dropped it with its partition.
+-- Only the node that wrote a row unites it, so that this is done once.  But each node discards for itself,
+-- because on the writer the row may be visible, or may have been dropped with its partition.
 CREATE VIEW converge.ending_rows AS
     SELECT c.oid AS relid, c.relowner, u.columns,
         COALESCE(converge.show_key(q.relid, q.key), converge.show_row(q.relid, q.image)) AS key

@@ -31,7 +31,7 @@
 
 #define FETCH_ROWS	1000
 
-/* What check() reads at most, in pages: of the tables of one key, and in all. */
+/* How many pages check() reads at most: for one foreign key, and in total. */
 #define SMALL_PAGES	2000
 #define ALL_PAGES	10000
 

@@ -1,4 +1,4 @@
--- Quarantined rows, for people.
+-- Quarantined rows in readable form.
 
 CREATE FUNCTION converge.show_key(relid oid, key bytea) RETURNS jsonb
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'show_key';

@@ -140,7 +140,7 @@ refuse_position(Relation rel, bool grown)
 					 quote_identifier(RelationGetRelationName(rel)), list.data)));
 }
 
-/* targets: of an INSERT, or of one that is part of a MERGE. */
+/* Check the target list of an INSERT, or of a MERGE's INSERT action. */
 static void
 check_insert(const Query *query, const List *targets, const char *source)
 {

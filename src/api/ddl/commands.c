@@ -30,7 +30,7 @@
 #include "tcop/utility.h"
 #include "utils/builtins.h"
 
-/* ERROR if nothing can be sent from here now, or an older node could not take it. */
+/* ERROR if this session cannot send commands now, or an older node could not receive them. */
 static void
 check(void)
 {
@@ -102,12 +102,12 @@ CVG_FUNCTION(run_ddl)
  * ----------------------------------------------------------------
  */
 
-/* How a command travels, or why it stays where it is typed. */
+/* Whether a kind of command is sent to other nodes, and if not, why. */
 typedef struct Traveler
 {
 	const char *tag;
-	const char *stays;			/* NULL: it travels; empty: nobody would expect it to */
-	bool		too;			/* since 0.3.0, if all run that */
+	const char *stays;			/* NULL if it is sent; empty if no explanation is needed */
+	bool		too;			/* it is sent only once all nodes run 0.3.0 */
 } Traveler;
 
 #define TRAVELS		NULL, false
@@ -142,7 +142,7 @@ static const Traveler travelers[] = {
 	{"INDEX", TRAVELS},
 	{"LANGUAGE", INSTALLED},
 	{"LARGE OBJECT", SILENT},
-	{"LOGIN", SILENT},			/* an event, and no command */
+	{"LOGIN", SILENT},			/* an event, not a command */
 	{"MATERIALIZED VIEW", TRAVELS_TOO},
 	{"OPERATOR", TRAVELS_TOO},
 	{"OPERATOR CLASS", INSTALLED},
@@ -260,7 +260,7 @@ alters_table(const AlterTableStmt *stmt)
 	return false;
 }
 
-/* A sequence's values are this node's own business.  Its type and its owner are not. */
+/* Each node has its own values for a sequence.  Only changes of its type or owning column are sent. */
 static bool
 alters_sequence(const AlterSeqStmt *stmt)
 {
@@ -302,7 +302,7 @@ is_droppable(ObjectType type, Node *object)
 	return !OidIsValid(schema) || is_common_schema(schema);
 }
 
-/* Objects that belong to the server have other names on other nodes. */
+/* False for objects that belong to the server, since they have other names on other nodes. */
 static bool
 is_of_database(ObjectType type)
 {

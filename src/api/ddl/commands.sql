@@ -1,4 +1,4 @@
--- Commands that travel: converge.execute_ddl() and what becomes of its commands.
+-- Commands that are sent to other nodes: converge.execute_ddl(), and their results.
 
 -- A replicated table like any other, but made here.  Its rows are in the entries
 -- of the transactions that ran the commands.

@@ -165,7 +165,7 @@ check_before_retype(Oid relid, const AlterTableCmd *cmd)
 		return;
 	type = LookupTypeName(NULL, def->typeName, NULL, true);
 	if (type == NULL)
-		return;					/* the server says so */
+		return;					/* the server will report that */
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_strategies_check_type(relid, cmd->name, typeTypeId(type));
 	cvg_check_key_type(relid, cmd->name, typeTypeId(type), def->raw_default != NULL);
@@ -233,7 +233,7 @@ note_all_definitions(void)
 	}
 }
 
-/* For the update from a version that recorded nothing. */
+/* For the update from 0.1.0, which recorded no definitions. */
 CVG_FUNCTION(note_definitions)
 {
 	note_all_definitions();
@@ -281,7 +281,7 @@ examine_relation(Oid relid, const EventTriggerData *event)
 	}
 }
 
-/* What a table or a schema was called before the command; NULL: it has kept its name. */
+/* What a table or a schema was called before the command; NULL if it has kept its name. */
 static const char *
 former_name(Node *parsetree)
 {

@@ -34,7 +34,7 @@ check_drop_index(List *names, bool concurrent)
 	Oid			relid = IndexGetRelation(indexid, true);
 
 	if (!OidIsValid(relid) || !cvg_class_ownercheck(relid, GetUserId()))
-		return;					/* the server says so */
+		return;					/* the server will report that */
 	if (cvg_index_is_own(relid, indexid))
 		ereport(ERROR,
 				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * make_way.c
- *	  Commands for which our processes must leave a database, or which they must hear of.
+ *	  Commands for which our processes must leave a database, or after which they must be woken.
  *
  * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a database without
  * sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after the other, and would deadlock with
@@ -37,9 +37,9 @@
 /* How long a command waits for our processes to go. */
 #define HOLD_TIMEOUT_MS		5000
 
-/* Somebody has to be woken when this transaction commits. */
+/* Whether to wake the launcher when this transaction commits, and which database's manager. */
 static bool wake_pending = false;
-static Oid	wake_database = InvalidOid; /* and its manager */
+static Oid	wake_database = InvalidOid;
 
 /* ----------------------------------------------------------------
  *		Making way
@@ -152,7 +152,7 @@ release_hold(int code, Datum arg)
 static void
 run_alone(const Oid dboid, CvgUtility *u)
 {
-	/* FATAL too must let go of the database */
+	/* the hold must also be released after a FATAL error */
 	PG_ENSURE_ERROR_CLEANUP(release_hold, ObjectIdGetDatum(dboid));
 	{
 		hold(dboid);
@@ -194,7 +194,7 @@ is_news(Node *stmt, Oid *dboid)
 		case T_CreatedbStmt:
 			return true;
 		default:
-			/* ALTER SYSTEM takes effect by SIGHUP, which everybody hears */
+			/* ALTER SYSTEM takes effect by SIGHUP, which all processes get */
 			return false;
 	}
 }

@@ -44,7 +44,7 @@
  * ----------------------------------------------------------------
  */
 
-#define TRIGGER_WRITTEN	"~~converge_detached"	/* before ours, which is last */
+#define TRIGGER_WRITTEN	"~~converge_detached"	/* fires just before our stamp trigger */
 #define TRIGGER_DELETED	"~~converge_deleted"
 
 Oid
@@ -202,11 +202,11 @@ typedef struct Making
 	PartitionBoundSpec *bound;
 	char	   *qual;			/* the new partition's constraint */
 	Oid			partition;		/* known after the command */
-	bool		attached;		/* with rows of its own */
+	bool		attached;		/* by ATTACH, so it may have rows of its own */
 	List	   *taken;
 } Making;
 
-static Making *making = NULL;	/* in memory of the transaction */
+static Making *making = NULL;	/* allocated in TopTransactionContext */
 
 /* Rows that are out of their table when the transaction ends would be lost. */
 static void
@@ -258,7 +258,7 @@ describe_bound(Relation parent, PartitionBoundSpec *bound)
 							  deparse_context_for(RelationGetRelationName(parent), RelationGetRelid(parent)), false, false);
 }
 
-/* A rule has rewritten our statement. */
+/* ERROR: a rule has rewritten our statement. */
 static void
 refuse_rule(Oid relid)
 {

@@ -86,7 +86,7 @@ stays_out(Oid relid, List *exclude, char **peers)
 			return true;
 	}
 	if (!OidIsValid(extension) && (cvg_replicate_ddl || !cvg_is_migration_table(relid)))
-		return false;			/* with replicate_ddl the others have the migrations, too */
+		return false;			/* with replicate_ddl, migrations reach the other nodes too */
 	if (*peers == NULL)
 		*peers = cvg_ask_about_peers("which tables it replicates");
 	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2", "ss", *peers, cvg_qualified_name(relid)) > 0)

@@ -23,7 +23,7 @@ CREATE TABLE converge.guards (
     PRIMARY KEY (table_name, index_name)
 );
 COMMENT ON TABLE converge.guards IS 'indexes whose values one row has, on all nodes: see converge.unique_everywhere()';
--- Sessions hear of a row that came from another node, too.
+-- Sessions must also learn of rows that come from other nodes.
 CREATE FUNCTION converge.guards_changed() RETURNS trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'guards_changed';
 COMMENT ON FUNCTION converge.guards_changed() IS 'trigger of converge.guards';

@@ -143,7 +143,7 @@ CVG_FUNCTION(only_at)
 				 errmsg("converge.only_at() can only be called as a trigger before each row, with the name of a node")));
 	node = trigdata->tg_trigger->tgargs[0];
 
-	/* a copy that is an ordinary database has no name */
+	/* a restored copy that is not a node has no name, and may write */
 	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 && !takes_nothing(trigdata))
 		ereport(ERROR,
 				(errcode(ERRCODE_READ_ONLY_SQL_TRANSACTION),

@@ -1,4 +1,4 @@
--- Taking over the rows of a peer.
+-- Joining: copying the rows of a peer.
 
 CREATE TABLE converge.joining (
     peer text PRIMARY KEY,

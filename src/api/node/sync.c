@@ -26,6 +26,7 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
+/* Are we in touch with a node? */
 typedef enum Touch
 {
 	TOUCH_NONE = 0,

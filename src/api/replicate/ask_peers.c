@@ -39,7 +39,7 @@ cvg_peers_to_ask(void)
 	if (!cvg_exchange || cvg_name_is_dumped())
 		return NIL;				/* these peers must not hear from us */
 	if (cvg_command_is_foreign())
-		return NIL;				/* what they have comes with the command */
+		return NIL;				/* the command brings along what they have */
 	n = cvg_peers_now(&peers);
 	for (int i = 0; i < n; i++)
 		result = lappend(result, &peers[i]);

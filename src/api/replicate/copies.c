@@ -43,7 +43,7 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
-#define MAX_STAMPS	10000000	/* further rows get later ones */
+#define MAX_STAMPS	10000000	/* any further rows draw their stamps later */
 
 /*
  * Run a query about a table ($1) as the superuser, and return its value as text.
@@ -105,9 +105,9 @@ digest(void *table)
  * ----------------------------------------------------------------
  */
 
-/* The CvgHoldsOps; their table is a pointer to its OID. */
+/* The callbacks of CvgHoldsOps get a pointer to the table's OID. */
 
-/* Entries with a stamp further ahead are held back here in any case. */
+/* The clock need not pass the limit: entries with later stamps are held back here anyway. */
 static void
 observe(void *table, CvgStamp seen)
 {
@@ -236,12 +236,12 @@ cvg_is_restored(Oid relid)
 /* One call of replicate() or replicate_schema(). */
 typedef struct Asking
 {
-	CvgCopies	copies;			/* first */
+	CvgCopies	copies;			/* first, so that its callbacks find the rest */
 	List	   *relids;
 	List	   *peers;
 } Asking;
 
-/* The latest one, in the memory of the transaction that drew asking_stamp. */
+/* The latest call.  It is valid only in the transaction that drew asking_stamp. */
 static Asking *asking;
 static CvgStamp asking_stamp;
 
@@ -415,7 +415,7 @@ typedef struct Adopting
 {
 	List	   *tree;
 	CvgConn    *conn;
-	/* of one relation */
+	/* the current relation, and a batch of its rows */
 	Relation	relation;
 	CvgRel	   *rel;
 	CvgRestamp *restamp;

@@ -79,7 +79,7 @@ typedef struct DrawnSequence
 	int64		sign;
 	int64		low;
 	int64		high;
-	bool		certain;		/* a column takes its values from it, not only by the name */
+	bool		certain;		/* a column surely uses it; this is no guess from its name */
 	Oid			relid;			/* invalid if the sequence belongs to no column */
 	const char *column;			/* quoted */
 	bool		counts;			/* the column holds plain numbers */
@@ -179,10 +179,10 @@ typedef struct SequenceWork
 {
 	List	   *sequences;
 	CvgOwnNumbers own;
-	Oid			only;			/* one of them, or InvalidOid */
-	bool		adopt;
+	Oid			only;			/* the only sequence to look at, or InvalidOid */
+	bool		adopt;			/* see follow_sequence() */
 	bool		assign;			/* the numbers are new */
-	const char *peers;			/* their facts, or NULL */
+	const char *peers;			/* the peers' facts, or NULL */
 	int			n;				/* result: how many sequences use our numbers */
 } SequenceWork;
 

@@ -1,4 +1,4 @@
--- Ids that two nodes never both give out.
+-- Ids that are unique across nodes.
 
 CREATE TABLE converge.own_numbers (
     singleton bool PRIMARY KEY DEFAULT true CHECK (singleton),
@@ -8,8 +8,8 @@ CREATE TABLE converge.own_numbers (
 );
 COMMENT ON TABLE converge.own_numbers IS 'which of how many numbers are this node''s: see converge.own_sequences()';
 
--- What the code says that gives a column its values: its default, or what a trigger before INSERT
--- sets it to, and the functions that are called there.
+-- The source code that gives a column its values: its default, or what a trigger before INSERT
+-- assigns to it, and the functions that these call.
 CREATE VIEW converge.value_code AS
     SELECT s.relid, s.attnum::pg_catalog.int4 AS attnum, f.code
     FROM (SELECT a.attrelid AS relid, a.attnum, COALESCE(pg_catalog.pg_get_expr(d.adbin, d.adrelid), t.typdefault) AS code

@@ -70,7 +70,7 @@ extern void cvg_table_becomes_partition(Oid relid);
  */
 extern bool cvg_replicate_table(Oid relid, const CvgPasts *pasts);
 
-/* Then adjust sequences and give advice.  This reads whole catalogs, so do it once for all tables. */
+/* Adjust sequences and give advice for newly replicated tables.  This reads whole catalogs, so do it once for all tables. */
 extern void cvg_replicate_finish(List *tables);
 
 /*
@@ -130,7 +130,7 @@ extern const char *cvg_copied_from(Oid relid, CvgOnDelete policy);
 /* Are there rows that no node has stamped?  Those of a dump have states, if nobody has written them since. */
 extern bool cvg_has_new_rows(Oid relid);
 
-/* Is it back with rows, after a replicated table of its name was dropped? */
+/* Does the table have rows, and the name of a replicated table that was dropped? */
 extern bool cvg_is_restored(Oid relid);
 
 /* Give all rows of a table and its partitions the states that they have at that peer.  Writers are locked out. */
@@ -150,7 +150,7 @@ extern void cvg_numbers_utility(CvgUtility *u);	/* from _PG_init */
 /* Make the sequences of new or changed tables (NIL: of all), or only one of them, use this node's numbers if it has any. */
 extern void cvg_numbers_follow(List *tables, Oid only);
 
-/* If it has none, give a NOTICE for each of these tables, all of one schema, that uses a sequence. */
+/* If this node has no numbers, give a NOTICE for each of these tables, all of one schema, that uses a sequence. */
 extern void cvg_numbers_advise(List *tables);
 
 /* A WARNING for each column whose values may collide between nodes, or do not reach them. */

@@ -49,7 +49,7 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 	s = cvg_strategy_parse(strategy, info->columns[at].codec.type, column);
 	if (s->kind == CVG_STRATEGY_FUNCTION)
 		function = cvg_merge_function(info, s->function, info->columns[at].codec.type);
-	if (s->kind == CVG_STRATEGY_ROW_FUNCTION)	/* that is how it is stored, not how it is set */
+	if (s->kind == CVG_STRATEGY_ROW_FUNCTION)	/* only for storage; users cannot name it */
 	{
 		(void) cvg_row_function(info, s->function);
 		cvg_strategy_unknown(strategy);

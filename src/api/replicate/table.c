@@ -85,7 +85,7 @@ CVG_FUNCTION(capture_subscriptions)
 	PG_RETURN_VOID();
 }
 
-/* See capture/left_over.c. */
+/* Capture the rows that another node's command has left without a state (capture/left_over.c). */
 static void
 capture_left_over(Oid relid)
 {
@@ -203,7 +203,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 				(errmsg("changes of other nodes to table \"%s\" were passed over while it was not replicated here: %lld",
 						get_rel_name(relid), (long long) missed),
 				 errhint("Call converge.repair() for this table and a peer.")));
-	/* its rows are logged with a description that says which columns these are */
+	/* do this first: rows are logged with a descriptor that has their columns' numbers */
 	cvg_history_note(rel);
 	table_close(rel, NoLock);
 	cvg_past_take(pasts, relid);
@@ -298,7 +298,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		if (cvg_command_is_foreign() || (peers.has_rows && pasts != NULL))
 			check_empty(tree);
 		foreach_oid(member, tree)
-			cvg_states_end(member); /* it had a key when it was dumped */
+			cvg_states_end(member); /* in case it had a key when it was dumped */
 	}
 	enrol(relid, tree, &reg, place, pasts);
 	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)

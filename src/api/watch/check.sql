@@ -13,7 +13,7 @@ CREATE FUNCTION converge.ready(max_lag interval DEFAULT '10s') RETURNS boolean
 COMMENT ON FUNCTION converge.ready(interval) IS
     'for load balancers: is this node in touch with others, at most so far behind, not joining, and meant to be used?';
 
--- What a node says of itself, and what its peers have said.
+-- The facts that this node reports, and those that its peers have reported.
 CREATE VIEW converge.own_facts AS
     SELECT pg_catalog.jsonb_build_object(
         'peers', COALESCE((SELECT pg_catalog.jsonb_agg(p.name) FROM converge.stat_get_peers() p), '[]'),
@@ -32,8 +32,8 @@ CREATE VIEW converge.own_facts AS
                     AND d.objid OPERATOR(pg_catalog.=) s.oid AND d.deptype IN ('a', 'i')))) AS about;
 COMMENT ON VIEW converge.own_facts IS 'internal: what converge.facts() says of this node';
 
--- Hashes of what replicated tables are: for each a list, of its columns, defaults, constraints, triggers and policies.
--- All but the first have texts of expressions, which depend on the server's version.
+-- For each replicated table, hashes of its columns, defaults, constraints, triggers and policies.
+-- All but the first include the text of expressions, which depends on the server's version.
 CREATE VIEW converge.own_definitions AS
     SELECT pg_catalog.jsonb_build_object('server', pg_catalog.current_setting('server_version_num')::pg_catalog.int4 OPERATOR(pg_catalog./) 10000,
         'tables', COALESCE((SELECT pg_catalog.jsonb_object_agg(pg_catalog.format('%I.%I', n.nspname, c.relname), (
@@ -74,7 +74,7 @@ CREATE FUNCTION converge.definitions() RETURNS jsonb
     AS $$ SELECT d.definitions FROM converge.own_definitions d $$;
 COMMENT ON FUNCTION converge.definitions() IS 'internal: the same, whatever the settings of the session';
 
--- A function of its own: its estimated cost would have the server compile the whole of converge.findings.
+-- This is a separate function because its estimated cost would make the server JIT-compile all of converge.findings.
 CREATE FUNCTION converge.defined_otherwise(there jsonb, OUT name text, OUT kinds text) RETURNS SETOF record
     LANGUAGE sql STABLE PARALLEL SAFE ROWS 10 SET jit TO off
     AS $$
@@ -119,7 +119,7 @@ CREATE FUNCTION converge.some_of(names text[]) RETURNS text
             THEN pg_catalog.format(' and %s more', pg_catalog.cardinality($1) OPERATOR(pg_catalog.-) 5) END) $$;
 COMMENT ON FUNCTION converge.some_of(text[]) IS 'internal: the first names of a list, and how many there are besides';
 
--- One branch for each finding.  A view, so that who may not read our tables may see what is found in them.
+-- One branch for each finding.  This is a view so that users who may not read our tables can see the findings.
 CREATE VIEW converge.findings AS
     WITH told AS (
         -- sync_verdict() has asked them; who has not answered is not judged by what was true before

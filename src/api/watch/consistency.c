@@ -73,7 +73,7 @@ CVG_FUNCTION(stat_get_consistency)
 	return (Datum) 0;
 }
 
-/* When, and why, "adaptive" has become what it is now. */
+/* The level that "adaptive" stands for now, since when, and how often it has changed for each reason. */
 CVG_FUNCTION(adaptive_level)
 {
 	CvgDb	   *db = cvg_db();

@@ -1,4 +1,4 @@
--- How well the group converges, as figures.
+-- Measurements and estimates of how long changes take.
 
 CREATE FUNCTION converge.stat_get_convergence(OUT origin text, OUT entries int8,
     OUT mean_ms float8, OUT p50_ms float8, OUT p95_ms float8, OUT p99_ms float8, OUT max_ms float8,

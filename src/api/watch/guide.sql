@@ -1,4 +1,4 @@
--- Advice about a table, and what there is to call.
+-- Advice about a table, and a list of our functions.
 
 CREATE FUNCTION converge.orphans("table" regclass, OUT foreign_key name, OUT key jsonb,
     OUT parent regclass, OUT parent_key jsonb, OUT finding text)

@@ -26,8 +26,8 @@
 #define WIDTH		360
 #define BUCKETS		32			/* of converge.stat_get_convergence() */
 #define HOURS		24
-#define MAX_TABLES	12			/* with conflicts, the worst ones */
-#define MAX_NODES	8			/* beside each other on a phone */
+#define MAX_TABLES	12			/* shown with their conflicts, worst first */
+#define MAX_NODES	8			/* fit side by side on a phone */
 #define REPLACEMENT_CHARACTER	0xFFFD
 
 static const char page_head[] =
@@ -411,7 +411,7 @@ put_arcs(StringInfo out, const CvgRing *ring, int node, int y)
 		if (ring->points[i].node == node)
 			appendStringInfo(out, "M%.2f %dh%.2fv16H%.2fz", from, y, until - from, from);
 	}
-	/* what follows the last point goes around to the first one */
+	/* keys after the last point wrap around to the first */
 	if (ring->points[0].node == node)
 		appendStringInfo(out, "M%.2f %dH%dv16H%.2fz", scale * ring->points[ring->npoints - 1].at, y, WIDTH,
 						 scale * ring->points[ring->npoints - 1].at);

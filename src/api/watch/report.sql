@@ -1,4 +1,4 @@
--- The group as a picture.
+-- An HTML report on the group.
 
 CREATE FUNCTION converge.report() RETURNS text
     LANGUAGE C VOLATILE PARALLEL UNSAFE SET search_path = pg_catalog, pg_temp

@@ -1,7 +1,7 @@
 -- What can go wrong in a table when several nodes write to it.
 --
--- The rules are views of the system catalogs.  tools/assess.sh asks a server without the extension
--- by the same ones, and has stand-ins for what is named here of ours: converge.tables, strategies, conflicts,
+-- The rules are views of the system catalogs.  tools/assess.sh runs them on a server without the extension,
+-- with stand-ins for the objects of ours that they use: converge.tables, strategies, conflicts,
 -- own_numbers and seen_statements.
 
 CREATE FUNCTION converge.statements() RETURNS SETOF text
@@ -75,7 +75,7 @@ CREATE VIEW converge.number_tables AS
                 WHERE s.how OPERATOR(pg_catalog.=) '+' AND s.tail OPERATOR(pg_catalog.~) pg_catalog.concat('\mreturning\M.*\m', s.column_name, '\M')));
 COMMENT ON VIEW converge.number_tables IS 'internal: columns that keep the next id or number';
 
--- Two new rows become one, or what belongs to a row is not there: replicate() says so, too.
+-- Where two new rows would become one, or data of a row would not be replicated.  replicate() also warns of these.
 CREATE VIEW converge.row_advice AS
     SELECT n.relid, 0 AS severity, n.attnum, n.name AS column_name,
         'it keeps the next number, and two nodes give out the same one: two new rows become one' AS finding,
@@ -102,7 +102,7 @@ CREATE VIEW converge.row_advice AS
 COMMENT ON VIEW converge.row_advice IS 'internal: columns that are not fit for several nodes';
 GRANT SELECT ON converge.row_advice TO PUBLIC;
 
--- What else the definitions say.
+-- Other findings from the definitions of tables.
 CREATE VIEW converge.schema_advice AS
     -- ids
     SELECT c.relid, 1 AS severity, c.attnum, c.name AS column_name, pg_catalog.format('nothing gives it a value: if the application takes ids from %s, two nodes make one row out of two', n.relid::pg_catalog.regclass) AS finding,
@@ -209,7 +209,7 @@ CREATE VIEW converge.unique_advice AS
 COMMENT ON VIEW converge.unique_advice IS 'internal: values that two nodes can both take';
 GRANT SELECT ON converge.unique_advice TO PUBLIC;
 
--- What the latest write does not do justice to, by how the application writes and by conflicts that were seen.
+-- Columns for which "the latest write wins" loses data, judging by the application's statements and by past conflicts.
 CREATE VIEW converge.column_advice AS
     WITH changed AS (
         SELECT s.relname, s.column_name, s.tail, pg_catalog.array_agg(DISTINCT s.how) AS how FROM converge.seen_changes s GROUP BY s.relname, s.column_name, s.tail

@@ -114,7 +114,7 @@ CVG_FUNCTION(stat_get_peers)
 	return (Datum) 0;
 }
 
-/* What is known of each peer as a member. */
+/* For each configured peer, what its reports as a member say. */
 CVG_FUNCTION(stat_get_links)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);

@@ -39,7 +39,7 @@ typedef struct Question
 {
 	int64		ours[CVG_MAX_ORIGINS];	/* what was committed here when it was asked */
 	int			norigins;
-	uint64		kick;			/* members have answered since this; 0: they were not asked */
+	uint64		kick;			/* members must answer after this; 0 if they were not asked */
 } Question;
 
 typedef struct Verdict
