@@ -36,12 +36,10 @@
 /* Applying this many rows again is cheaper than a wait with a deadlock check. */
 #define CHEAP_ROWS		100
 
-static CvgApply apply;
+/* ERROR: the peer has sent something that it must not.  The arguments are those of errmsg(). */
+#define protocol_error(...)	ereport(ERROR, (errcode(ERRCODE_PROTOCOL_VIOLATION), errmsg(__VA_ARGS__)))
 
-/* ----------------------------------------------------------------
- *		Giving way
- * ----------------------------------------------------------------
- */
+static CvgApply apply;
 
 bool
 cvg_apply_is_awaited(void)
@@ -74,15 +72,10 @@ give_way(void)
 				 errmsg("changes of a peer gave way to a local transaction")));
 }
 
-/* ----------------------------------------------------------------
- *		Set-up
- * ----------------------------------------------------------------
- */
-
 void
 cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *peer)
 {
-	/* what cvg_codec_enter() wants, so that it has nothing to do */
+	/* the settings of cvg_codec_enter(), so that it has nothing to change */
 	static const char *const settings[][2] = {
 		{"search_path", "pg_catalog, pg_temp"},
 		{"datestyle", "ISO"},
@@ -128,14 +121,9 @@ cvg_apply_begin(void)
 										  ALLOCSET_DEFAULT_SIZES);
 	ap->row_mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge apply row",
 										 ALLOCSET_DEFAULT_SIZES);
-	memset(&ap->counts, 0, sizeof(ap->counts));
-	ap->maps = NULL;
-	ap->incomplete = false;
-	ap->committing = false;
-	ap->alone = false;
-	ap->joining = false;
-	ap->owner_of = NULL;
-	cvg_apply_context(NULL, NULL);
+	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
+	cvg_open_stores = NULL;
+	cvg_apply_context_begin();
 	cvg_progress_begin(ap);
 	cvg_bulk_begin(ap);
 	cvg_applying = true;
@@ -155,10 +143,7 @@ look_up_descriptors(CvgApply *ap)
 
 		ap->descs[i] = cvg_descriptor_lookup(hash);
 		if (ap->descs[i] == NULL)
-			ereport(ERROR,
-					(errcode(ERRCODE_PROTOCOL_VIOLATION),
-					 errmsg("peer did not send table description %016llx",
-							(unsigned long long) hash)));
+			protocol_error("peer did not send table description %016llx", (unsigned long long) hash);
 	}
 }
 
@@ -179,9 +164,9 @@ check_stamps(CvgApply *ap)
 						   timestamptz_to_str(stamp))));
 }
 
-/* A change that was written with another definition of its table. */
-static void
-apply_translated(CvgApply *ap, CvgMap *map)
+/* Translate the current change, which was written with another definition of its table. */
+static const CvgChange *
+translate_change(CvgApply *ap, CvgMap *map)
 {
 	MemoryContext old;
 	int			nest;
@@ -193,10 +178,16 @@ apply_translated(CvgApply *ap, CvgMap *map)
 	cvg_translate_change(map->translation, &ap->change, &ap->translated);
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);
-	cvg_apply_context(&ap->translated, map);
-	cvg_apply_change(ap, map, &ap->translated);
-	UpdateActiveSnapshotCommandId();
-	cvg_apply_context(NULL, NULL);
+	return &ap->translated;
+}
+
+/* Is it a new row of converge.commands? */
+static bool
+is_command(const CvgChange *change, const CvgDescriptor *desc)
+{
+	return change->op == CVG_OP_INSERT &&
+		cvg_slice_eq(desc->table, cvg_slice_cstring("commands")) &&
+		cvg_slice_eq(desc->schema, cvg_slice_cstring("converge"));
 }
 
 static void
@@ -206,10 +197,7 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 	CvgMap	  **map;
 
 	if (cvg_change_decode(reader, ap->descs, ap->body.ndescriptors, &ap->change, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("invalid change in a peer's entry: %s",
-						cvg_status_message(err.status))));
+		protocol_error("invalid change in a peer's entry: %s", cvg_status_message(err.status));
 	check_stamps(ap);
 	ap->changes_done++;
 	if (ap->known)
@@ -218,28 +206,17 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 	if (*map == NULL)
 		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
 	if (OidIsValid((*map)->gone))
-	{
 		(*map)->passed++;
-		return;
-	}
-	if ((*map)->translation != NULL)
-	{
-		apply_translated(ap, *map);
-		return;
-	}
-	cvg_apply_context(&ap->change, *map);
-	if (!ap->joining && cvg_change_is_command(&ap->change, (*map)->desc))
+	else if ((*map)->translation != NULL)
+		cvg_apply_change(ap, *map, translate_change(ap, *map));
+	else if (!ap->joining && is_command(&ap->change, (*map)->desc))
 		cvg_apply_command(ap, *map, &ap->change);
 	else if (!cvg_bulk_add(ap, *map, &ap->change, bytes))
-	{
-		cvg_apply_context(&ap->change, *map);
 		cvg_apply_change(ap, *map, &ap->change);
-		UpdateActiveSnapshotCommandId();
-	}
 	cvg_apply_context(NULL, NULL);
 }
 
-/* All whole changes in these bytes; returns how many bytes they are. */
+/* Apply all complete changes in these bytes; returns how many bytes that was. */
 static size_t
 apply_changes(CvgApply *ap, CvgSlice bytes)
 {
@@ -272,14 +249,10 @@ static void
 finish_entry(CvgApply *ap)
 {
 	if (ap->changes_done != ap->body.nchanges || ap->rest.len > 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("a peer's entry has " UINT64_FORMAT " changes instead of " UINT64_FORMAT,
-						ap->changes_done, ap->body.nchanges)));
+		protocol_error("a peer's entry has " UINT64_FORMAT " changes instead of " UINT64_FORMAT,
+					   ap->changes_done, ap->body.nchanges);
 	if (ap->parts_seal != ap->body.parts_seal)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("the parts of a peer's entry are those of another one")));
+		protocol_error("the parts of a peer's entry are those of another one");
 	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body, cvg_slice_cstring(ap->db->replica_id));
 	ap->counts.entries++;
 	ap->incomplete = false;
@@ -374,9 +347,7 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 			return;
 	}
 	if (apply_changes(ap, ap->body.changes) != ap->body.changes.len)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("a peer's entry ends in the middle of a change")));
+		protocol_error("a peer's entry ends in the middle of a change");
 	finish_entry(ap);
 }
 
@@ -388,16 +359,13 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 	CvgVerdict	verdict;
 
 	if (ap->incomplete)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer did not send all parts of an entry")));
+		protocol_error("peer did not send all parts of an entry");
 	ap->header = *header;
 	begin_context(&callback);
 	decode_body(header, body, &ap->body);
-	verdict = cvg_marked_otherwise(header->origin) ? CVG_BUSY : cvg_progress_admit(ap, missing);
+	verdict = cvg_progress_admit(ap, missing);
 	if (verdict == CVG_ADMIT)
 	{
-		cvg_mark(header->origin);
 		PushActiveSnapshot(GetTransactionSnapshot());
 		apply_admitted(ap, body);
 		PopActiveSnapshot();
@@ -410,11 +378,13 @@ CvgVerdict
 cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *missing)
 {
 	CvgBody		decoded;
+	CvgAdmission admission;
 
 	apply.db = db;
 	apply.norigins = 0;
 	decode_body(header, body, &decoded);
-	return cvg_progress_look(&apply, header, &decoded, missing);
+	admission = cvg_progress_admission(&apply, NULL);
+	return cvg_admission_look(&admission, header, decoded.deps, missing);
 }
 
 void
@@ -428,15 +398,11 @@ cvg_apply_part(int part, CvgSlice bytes)
 
 	begin_context(&callback);
 	if (!ap->incomplete || part != ap->parts_done + 1)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("part %d of a peer's entry came out of order", part)));
+		protocol_error("part %d of a peer's entry came out of order", part);
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_log_only(&ap->header, part, bytes);
 	if (cvg_unseal(&bytes, &ap->parts_seal, &err) != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("invalid part of a peer's entry: %s", cvg_status_message(err.status))));
+		protocol_error("invalid part of a peer's entry: %s", cvg_status_message(err.status));
 	input = bytes;
 	if (ap->rest.len > 0)
 	{
@@ -476,11 +442,8 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 
 	cvg_buf_init(&hash);
 	cvg_put_u64(&hash, descriptor);
-	memset(&ap->header, 0, sizeof(ap->header));
-	memset(&ap->body, 0, sizeof(ap->body));
-	ap->body.ndescriptors = 1;
-	ap->body.hashes = hash.data;
-	ap->body.nchanges = PG_INT32_MAX;
+	ap->header = (CvgEntryHeader) {0};
+	ap->body = (CvgBody) {.ndescriptors = 1,.hashes = hash.data,.nchanges = PG_INT32_MAX};
 	ap->latest = cvg_latest_stamp();
 	ap->known = false;
 	ap->joining = true;
@@ -488,9 +451,7 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	look_up_descriptors(ap);
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("a peer's rows end in the middle of one")));
+		protocol_error("a peer's rows end in the middle of one");
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	cvg_buf_free(&hash);
@@ -523,10 +484,8 @@ cvg_apply_commit(void)
 	CvgApply   *ap = &apply;
 
 	if (ap->incomplete)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer did not send all parts of entry " INT64_FORMAT " of origin \"%.*s\"",
-						ap->header.seq, CVG_SLICE_ARGS(ap->header.origin))));
+		protocol_error("peer did not send all parts of entry " INT64_FORMAT " of origin \"%.*s\"",
+					   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin));
 	ap->committing = true;
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_finish_commands(ap);

@@ -3,13 +3,11 @@
  * apply_bulk.c
  *	  Many inserts into one table at once.
  *
- * In a load, next to no row is here already.  So rows are inserted without
- * looking for them first, many per page visit, and the unique indexes tell
- * when one was there after all (or a row is in the way, or a local
- * transaction may have buried one meanwhile: CvgDb.deleters).  Then the whole
- * batch is deleted again and applied row by row (apply_row.c); deleting our
- * own fresh rows needs no subtransaction.  After that the transaction makes
- * no further attempt: conflicts come in numbers.
+ * During a load almost no row exists here yet.  So rows are inserted without looking for them
+ * first, many per page visit, and the unique indexes report if one did exist or another row is in
+ * its way.  In that case, or if a local transaction has buried one meanwhile (CvgDb.deleters), the
+ * whole batch is deleted again and applied row by row (apply_row.c); deleting our own new rows needs
+ * no subtransaction.  The transaction then makes no more batches, because conflicts seldom come alone.
  *
  * A batch is open only while inserts into one table follow each other, and is
  * written before anything else is applied.
@@ -61,7 +59,6 @@ cvg_bulk_begin(CvgApply *ap)
 	bulk.nslots = 0;
 	bulk.mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk insert",
 									  ALLOCSET_DEFAULT_SIZES);
-	ap->bulk_off = false;
 }
 
 /* May this change go into a batch? */
@@ -86,7 +83,7 @@ next_slot(void)
 	{
 		MemoryContext old = MemoryContextSwitchTo(target->store->mcxt);
 
-		/* a copy: a thousand pins on the table's own would make each further one slow */
+		/* copy the descriptor: a thousand pins on the table's own would make each further pin slow */
 		TupleDesc	desc = bulk.nslots > 0 ? bulk.slots[0]->tts_tupleDescriptor :
 			CreateTupleDescCopyConstr(RelationGetDescr(target->rel));
 
@@ -117,32 +114,31 @@ fill_slot(CvgMap *map, CvgTarget *target, const CvgChange *change, TupleTableSlo
 
 /* Apply the batch's changes one by one. */
 static void
-apply_singly(CvgApply *ap, int n)
+apply_singly(CvgApply *ap)
 {
 	static CvgChange again;		/* large */
 
 	ap->bulk_off = true;
-	for (int i = 0; i < n; i++)
+	for (int i = 0; i < bulk.n; i++)
 	{
 		CvgReader	reader;
 
 		cvg_reader_init(&reader, bulk.changes[i]);
 		if (cvg_change_decode(&reader, ap->descs, ap->body.ndescriptors, &again, NULL) != CVG_OK)
 			elog(ERROR, "change that was decoded before cannot be decoded");
-		cvg_apply_context(&again, bulk.map);
 		cvg_apply_change(ap, bulk.map, &again);
 	}
 }
 
 /* Has a local transaction buried one of the rows since the batch began? */
 static bool
-any_buried(CvgApply *ap, int n)
+any_buried(void *ap)
 {
 	CvgRel	   *rel = bulk.target->info;
 
 	if (!cvg_progress_delete_possible(ap, bulk.deleters))
 		return false;
-	for (int i = 0; i < n; i++)
+	for (int i = 0; i < bulk.n; i++)
 	{
 		CvgShelved	grave;
 		CvgKey		key;
@@ -158,28 +154,20 @@ void
 cvg_bulk_flush(CvgApply *ap)
 {
 	MemoryContext old;
-	int			n = bulk.n;
 	bool		ok;
 
-	if (n == 0)
+	if (bulk.n == 0)
 		return;
-	bulk.n = 0;
 	cvg_apply_context(NULL, NULL);
 	cvg_owner_enter(ap, bulk.map->store);
 	old = MemoryContextSwitchTo(bulk.mcxt);
-	ok = cvg_rows_insert(bulk.target, bulk.slots, n);
-	if (ok && any_buried(ap, n))
-	{
-		cvg_rows_take_back(bulk.target, bulk.slots, n);
-		ok = false;
-	}
-	if (ok)
-		cvg_rows_write_states(bulk.target, bulk.slots, bulk.states, n);
+	ok = cvg_rows_insert(bulk.target, bulk.slots, bulk.states, bulk.n, any_buried, ap);
 	MemoryContextSwitchTo(old);
 	if (ok)
-		ap->counts.rows += n;
+		ap->counts.rows += bulk.n;
 	else
-		apply_singly(ap, n);
+		apply_singly(ap);
+	bulk.n = 0;
 	UpdateActiveSnapshotCommandId();
 	MemoryContextReset(bulk.mcxt);
 }
@@ -207,12 +195,12 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	}
 	if (map->store->plain == NULL || !bulk.shelf_empty)
 		cvg_key_of_bytes(map->store->info, change->key, &key);
-	target = cvg_store_route_key(map->store, key.values);
+	target = cvg_store_route(map->store, key.values, NULL);
 	if (bulk.n > 0 && (target != bulk.target || map != bulk.map))
 		return false;
 	if (bulk.n == 0)
 	{
-		if (!cvg_target_takes_bulk(target))
+		if (!target->has_unique || target->rri->ri_TrigDesc != NULL)
 		{
 			ap->bulk_off = true;
 			return false;
@@ -245,6 +233,7 @@ cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 		cvg_bulk_flush(ap);
 		return false;
 	}
+	cvg_apply_context(change, map);
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(bulk.mcxt);
 	nest = cvg_rel_codec_enter(map->store->info);

@@ -4,18 +4,16 @@
  *	  Running a command that arrives as a row of converge.commands.  It runs between
  *	  the changes before it and those after it, which may need what it creates.
  *
- * The command, its row, what came of it and the progress of the entry are one
- * local transaction, of no other entry: so it is run once, whatever crashes, and
- * the locks that it takes are held no longer than its own entry needs.  It waits for
- * a lock as long as users may have to wait behind it, and is then tried again with
- * the whole transaction.  If it fails, that is recorded, and the entry goes on.
+ * The command, its row, its outcome and the entry's progress are one local transaction that has no
+ * other entry.  So the command runs once, whatever crashes, and holds its locks no longer than its own
+ * entry needs.  It waits for a lock only as long as users may be kept waiting behind it; then the whole
+ * transaction is tried again.  If the command fails, that is recorded and the entry goes on.
  *
- * It changes tables that this transaction has open; they are closed before it, and
- * opened anew when the next change needs them.
+ * It may change tables that this transaction has open, so they are closed first, and opened again
+ * when the next change needs them.
  *
- * A node that was made from a dump or copy of another one has its tables as the
- * commands left them, and converge.seen_commands says which: run again, they might
- * drop what has been made since.
+ * A node made from a dump or copy of another one has its tables as the commands left them, and
+ * converge.seen_commands lists those commands.  Running them again might drop what was created since.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,14 +28,6 @@
 #include "past/notes.h"
 #include "past/readded.h"
 #include "utils/snapmgr.h"
-
-bool
-cvg_change_is_command(const CvgChange *change, const CvgDescriptor *desc)
-{
-	return change->op == CVG_OP_INSERT &&
-		cvg_slice_eq(desc->table, cvg_slice_cstring("commands")) &&
-		cvg_slice_eq(desc->schema, cvg_slice_cstring("converge"));
-}
 
 /* Close all that is open, as at the end of a transaction. */
 static void
@@ -111,12 +101,12 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	char	   *id;
 	bool		ran;
 
+	cvg_apply_context(change, map);
 	if (ap->counts.entries > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("a command of another node is run in a transaction of its own")));
 	cvg_bulk_close(ap);
-	cvg_apply_context(change, map);
 	id = MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(change->keys[0].bytes));
 	cvg_apply_change(ap, map, change);
 	cvg_apply_context(NULL, NULL);

@@ -33,10 +33,9 @@ typedef struct CvgApplyOrigin
  */
 typedef struct CvgMap
 {
-	uint64		hash;			/* of theirs */
 	bool		strict;			/* for changes: any difference is an ERROR */
-	CvgSlice	writer;			/* for what this replica has written alone; empty: for all */
-	bool		once;			/* for one row that was fetched from it */
+	CvgSlice	writer;			/* valid only for this replica's writes; empty: for all */
+	bool		once;			/* valid only for one row that was fetched from it */
 	const CvgDescriptor *desc;	/* the foreign one; ours if there is a translation */
 	struct CvgTranslation *translation; /* what comes is translated first; or NULL */
 	const CvgDescriptor *theirs;	/* the foreign one */
@@ -59,17 +58,25 @@ typedef struct CvgApply
 	CvgGivenUpFn given_up;
 	void	   *fetch_arg;		/* ... and their argument */
 	const char *peer;			/* its replica id */
-	CvgApplyCounts counts;
-
-	int			norigins;
-	bool		locked;			/* an origin, though none of its entries may be in it */
 	CvgApplyOrigin origins[CVG_MAX_ORIGINS];
+
+	/* from here up to "header", all is zeroed when a transaction begins */
+	CvgApplyCounts counts;
+	int			norigins;
+	bool		locked;			/* we hold the lock of some origin, even if none of its entries was applied */
+	CvgSlice	marked;			/* the node whose replication origin the transaction has, if any */
 	CvgStableView stable;		/* S, joined with what entries brought */
 	uint64		stable_version; /* of the published one that is in it */
 	bool		pending_set;	/* pending_seq is ahead in shared memory */
 	bool		deleter;		/* counted in db->deleters */
 	CvgMap	   *maps;
 	bool		bulk_off;		/* an insert met a row: no more batches */
+	bool		incomplete;		/* parts of the current entry are still to come */
+	bool		committing;		/* all entries are complete */
+	bool		alone;			/* a command was run: no further entries */
+	bool		joining;		/* we apply the rows of a peer's snapshot, not entries */
+	CvgStore   *owner_of;		/* the table as whose owner we run at the moment */
+	CvgAsOwner	outer;
 
 	/* the entry being applied */
 	CvgEntryHeader header;
@@ -82,17 +89,9 @@ typedef struct CvgApply
 	int			parts_done;
 	uint32		parts_seal;		/* of the last of these */
 	CvgStamp	latest;			/* no stamp in it may be larger */
-	bool		incomplete;		/* its parts are still to come */
-	bool		committing;		/* all entries are complete */
-	bool		alone;			/* a command was run: no further entries */
-	bool		joining;		/* rows of a peer's snapshot come, not entries */
 	CvgBuf		rest;			/* of a change that continues in the next part */
 	CvgChange	change;
 	CvgChange	translated;		/* of another definition of the table */
-
-	/* the table whose owner we are at the moment */
-	CvgStore   *owner_of;
-	CvgAsOwner	outer;
 } CvgApply;
 
 /* --- context.c --- */
@@ -107,35 +106,27 @@ extern void cvg_owner_leave(CvgApply *ap);
 extern void cvg_owner_pause(CvgApply *ap);
 extern void cvg_owner_resume(CvgApply *ap);
 
-/* What the error context says; NULL: nothing but the entry. */
+/* Set the change that the error context names; with NULL it names only the entry. */
 extern void cvg_apply_context(const CvgChange *change, CvgMap *map);
+extern void cvg_apply_context_begin(void);	/* for each transaction */
 extern void cvg_apply_error_context(void *ap);
-
-/* --- marked.c --- */
-
-/* Is the open transaction marked as another node's?  Then it must be committed first. */
-extern bool cvg_marked_otherwise(CvgSlice replica_id);
-
-/* Call before an entry of this origin is applied. */
-extern void cvg_mark(CvgSlice replica_id);
 
 /* --- apply_progress.c --- */
 extern void cvg_progress_begin(CvgApply *ap);
 
 /* Decide about the current entry.  On CVG_ADMIT its origin is locked, and ap->origin is set. */
 extern CvgVerdict cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing);
-extern CvgVerdict cvg_progress_look(CvgApply *ap, const CvgEntryHeader *header,
-									const CvgBody *body, CvgClockEntry *missing);
+extern CvgAdmission cvg_progress_admission(CvgApply *ap, const CvgApplyOrigin *origin);
 extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable);
 
-/* The rows of this transaction have an origin's entries up to there; its log begins after floor. */
+/* The rows that were taken over include an origin's entries up to "reached"; its log begins after floor. */
 extern void cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reached,
 								   int64 floor);
 
 /* ERROR if an entry of a peer's stable clock is later than "latest". */
 extern void cvg_check_stable(CvgSlice stable, CvgStamp latest);
 
-/* Before the commit: rows of progress and node, and pending_seq. */
+/* Before the commit: write converge.progress and converge.node, and publish pending_seq. */
 extern void cvg_progress_write(CvgApply *ap);
 
 /* A tombstone is about to be written: local inserts must look for it. */
@@ -197,13 +188,10 @@ extern bool cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key,
 
 /* --- apply_command.c --- */
 
-/* Is it a new row of converge.commands? */
-extern bool cvg_change_is_command(const CvgChange *change, const CvgDescriptor *desc);
-
-/* Apply it, and run the command before anything that comes after it. */
+/* Apply a new row of converge.commands and run its command, before anything that comes after it. */
 extern void cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change);
 
-/* Before the commit: what the entry's commands have left to be done after the rest of it. */
+/* Before the commit: do what the entry's commands have put off until its end. */
 extern void cvg_apply_finish_commands(CvgApply *ap);
 
 /* --- apply_bulk.c --- */
@@ -248,23 +236,8 @@ extern void cvg_quarantine_note_key(CvgStore *store, const CvgKey *key);
  */
 extern bool cvg_quarantine_note_rows(CvgStore *store, int max, int64 *last);
 
-/* Scan a table's quarantined rows within a range of key hashes; own changes included. */
-typedef struct CvgQuarantinedScan
-{
-	Snapshot	snapshot;
-	CvgShelfScan rows;
-} CvgQuarantinedScan;
-
-extern void cvg_quarantined_begin(CvgQuarantinedScan *s, Oid relid, int64 first, int64 last);
-extern void cvg_quarantined_end(CvgQuarantinedScan *s);
-
-/* --- contest.c --- */
-
 /* Since when a row has had what it claims in one constraint of the target; with -1, its rank. */
 extern CvgRank cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state);
-
-/* Call fn for the quarantined rows that want what a row has. */
-extern void cvg_wanting_each(CvgTarget *target, TupleTableSlot *slot, void (*fn) (int64 keyhash, void *arg), void *arg);
 
 /* Before the commit: decide which of the noted rows are visible. */
 extern void cvg_quarantine_recheck(CvgApply *ap);

@@ -62,7 +62,7 @@ check_key(const CvgDescriptor *ours, const CvgDescriptor *theirs, const CvgTrans
 	bool		same = ours->nkeys == theirs->nkeys;
 
 	for (int i = 0; same && i < ours->nkeys; i++)
-		same = translation != NULL ? cvg_translated_column(translation, theirs->keycols[i]) == ours->keycols[i] :
+		same = translation != NULL ? translation->to[theirs->keycols[i]] == ours->keycols[i] :
 			cvg_slice_eq(ours->columns[ours->keycols[i]].name, theirs->columns[theirs->keycols[i]].name);
 	if (!same)
 		raise_setting_differs(theirs, "the key",
@@ -97,23 +97,28 @@ check_strategies(CvgRel *rel, const CvgDescriptor *theirs)
 				 errdetail("They are adopted when the peer is connected to again, which happens by itself.")));
 }
 
-/* Do two columns of one name mean the same?  If strict, a difference is an ERROR. */
-static bool
-columns_agree(const CvgDescriptor *theirs, const CvgColumn *ours, const CvgColumn *col, bool strict)
+/* Our column with the name and meaning of their column i.  If there is none: ERROR if strict, else -1. */
+static int
+match_column(const CvgDescriptor *desc, const CvgDescriptor *theirs, int i, bool strict)
 {
-	bool		generated = (ours->flags & CVG_COL_GENERATED) != 0;
-	bool		same_type = cvg_slice_eq(ours->type_name, col->type_name);
-	bool		same_kind = generated == ((col->flags & CVG_COL_GENERATED) != 0);
+	const CvgColumn *col = &theirs->columns[i];
+	int			at = cvg_descriptor_column_near(desc, col->name, i);
+	const CvgColumn *ours = at >= 0 ? &desc->columns[at] : NULL;
+	bool		generated = (col->flags & CVG_COL_GENERATED) != 0;
+	bool		same_type = ours != NULL && cvg_slice_eq(ours->type_name, col->type_name);
+	bool		same_kind = ours != NULL && generated == ((ours->flags & CVG_COL_GENERATED) != 0);
 
 	if (same_type && same_kind && ours->unit == col->unit)
-		return true;
+		return at;
 	if (!strict)
-		return false;
+		return -1;
+	if (ours == NULL)
+		cvg_raise_column_missing(theirs, col);
 	if (!same_type)
 		cvg_raise_column_differs(theirs, col, "type", ours->type_name, col->type_name);
 	if (!same_kind)
-		cvg_raise_column_differs(theirs, col, "kind", cvg_slice_cstring(generated ? "generated" : "plain"),
-								 cvg_slice_cstring(generated ? "plain" : "generated"));
+		cvg_raise_column_differs(theirs, col, "kind", cvg_slice_cstring(generated ? "plain" : "generated"),
+								 cvg_slice_cstring(generated ? "generated" : "plain"));
 	cvg_raise_column_differs(theirs, col, "column group", cvg_slice_cstring("another"), cvg_slice_cstring("another"));
 }
 
@@ -122,14 +127,17 @@ new_map(CvgApply *ap, const CvgDescriptor *theirs, bool strict)
 {
 	CvgMap	   *map = MemoryContextAlloc(ap->xact_mcxt, sizeof(CvgMap));
 
-	*map = (CvgMap) {.hash = theirs->hash,.strict = strict,.desc = theirs,.theirs = theirs,.next = ap->maps};
+	*map = (CvgMap) {.strict = strict,.desc = theirs,.theirs = theirs,.next = ap->maps};
 	ap->maps = map;
 	return map;
 }
 
-/* Called in the transaction's memory context. */
+/*
+ * Called in the transaction's memory context.  With a translation, changes arrive in our own definition,
+ * without the columns that the other one lacks.
+ */
 static CvgMap *
-make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict)
+make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, CvgTranslation *translation, bool strict)
 {
 	CvgMap	   *map = new_map(ap, theirs, strict);
 	CvgRel	   *rel = store->info;
@@ -137,64 +145,31 @@ make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, bool strict
 	int			matched = 0;
 
 	map->store = store;
-	map->local = palloc(sizeof(int) * Max(theirs->ncolumns, 1));
-	map->has_unit = palloc0(sizeof(bool) * Max(rel->nunits, 1));
-	if (strict && !same)
+	map->translation = translation;
+	map->desc = translation != NULL ? rel->desc : theirs;
+	map->local = palloc(sizeof(int) * map->desc->ncolumns);
+	map->has_unit = palloc0(sizeof(bool) * rel->nunits);
+	if (strict && translation != NULL)
+	{
+		check_options(rel->desc, theirs);
+		check_key(rel->desc, theirs, translation);
+	}
+	else if (strict && !same)
 	{
 		check_key(rel->desc, theirs, NULL);
 		check_options(rel->desc, theirs);
 		check_strategies(rel, theirs);
 	}
-	for (int i = 0; i < theirs->ncolumns; i++)
+	for (int i = 0; i < map->desc->ncolumns; i++)
 	{
-		int			at = same ? i : cvg_descriptor_column_near(rel->desc, theirs->columns[i].name, i);
+		int			at = translation != NULL ? (translation->lacks[i] ? -1 : i) : same ? i : match_column(rel->desc, theirs, i, strict);
 
-		if (at < 0 && strict)
-			cvg_raise_column_missing(theirs, &theirs->columns[i]);
-		if (at >= 0 && !same && !columns_agree(theirs, &rel->desc->columns[at],
-											   &theirs->columns[i], strict))
-			at = -1;
 		map->local[i] = at;
+		matched += at >= 0;
 		if (at >= 0 && rel->columns[at].unit >= 0)
 			map->has_unit[rel->columns[at].unit] = true;
-		if (at >= 0)
-			matched++;
 	}
 	map->complete = matched == rel->desc->ncolumns;
-	return map;
-}
-
-/*
- * A map of our own definition, for changes that are translated into it; of some
- * columns of ours the other definition says nothing.
- */
-static CvgMap *
-make_translated(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store,
-				CvgTranslation *translation, bool strict)
-{
-	CvgRel	   *rel = store->info;
-	CvgMap	   *map = make_map(ap, rel->desc, store, false);
-
-	if (strict)
-	{
-		check_options(rel->desc, theirs);
-		check_key(rel->desc, theirs, translation);
-	}
-	map->hash = theirs->hash;
-	map->strict = strict;
-	map->theirs = theirs;
-	map->translation = translation;
-	memset(map->has_unit, false, rel->nunits);
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		if (cvg_translation_lacks(translation, i))
-		{
-			map->local[i] = -1;
-			map->complete = false;
-		}
-		else if (rel->columns[i].unit >= 0)
-			map->has_unit[rel->columns[i].unit] = true;
-	}
 	return map;
 }
 
@@ -214,10 +189,8 @@ find_map(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, CvgSlice writ
 	Bitmapset  *foreign = NULL;
 	bool		differs = rel->has_former && cvg_readded_foreign(rel->rootid, writer, seq, &foreign);
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
-	CvgTranslation *translation = cvg_translation(store, desc, foreign, strict);
-	CvgMap	   *map;
+	CvgMap	   *map = make_map(ap, desc, store, cvg_translation(store, desc, foreign, strict), strict);
 
-	map = translation != NULL ? make_translated(ap, desc, store, translation, strict) : make_map(ap, desc, store, strict);
 	if (differs)
 		map->writer = cvg_slice_copy(writer);
 	MemoryContextSwitchTo(old);
@@ -281,7 +254,7 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 
 	for (map = ap->maps; map != NULL; map = map->next)
 	{
-		if (map->strict && map->hash == desc->hash && is_for(map, writer))
+		if (map->strict && map->theirs->hash == desc->hash && is_for(map, writer))
 			return map;
 	}
 	relid = cvg_rel_named(desc->schema, desc->table);
@@ -315,7 +288,7 @@ cvg_map_loose(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, bool fet
 	for (map = ap->maps; map != NULL; map = map->next)
 	{
 		/* its rows may have columns that its entries do not have yet */
-		if (map->store == store && map->hash == desc->hash && is_for(map, writer) &&
+		if (map->store == store && map->theirs->hash == desc->hash && is_for(map, writer) &&
 			!(fetched && map->writer.len > 0))
 			return map;
 	}

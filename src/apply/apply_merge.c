@@ -226,19 +226,6 @@ fold_merged(RowWork *w, RowInput *in, CvgSlice before, const CvgRowMerge *merge)
 	fold_undone(w, merge);
 }
 
-static void
-end_merged(RowWork *w)
-{
-	for (int i = 0; w->merged != NULL && i < w->rel->desc->ncolumns; i++)
-	{
-		if (w->rel->columns[i].crdt == NULL)
-			continue;
-		w->merged_unknown |= !w->merged[i].known;
-		w->any_remote |= w->merged[i].changed;
-	}
-	w->incomplete |= w->merged_unknown;
-}
-
 /* ----------------------------------------------------------------
  *		Units with cells
  *
@@ -253,21 +240,17 @@ static bool
 value_in_columns(RowWork *w, const RowInput *in, int unit, CvgSlice *out)
 {
 	CvgRel	   *rel = w->rel;
-	CvgValue   *mine = palloc(sizeof(CvgValue) * rel->desc->ncolumns);
-	bool	   *known = palloc0(sizeof(bool) * rel->desc->ncolumns);
-	bool		any = false;
+	const CvgValue **mine = palloc0(sizeof(CvgValue *) * rel->desc->ncolumns);
 
 	for (int i = 0; i < in->ncolumns; i++)
 	{
 		int			at = in->map->local[in->cols[i]];
 
-		if (at < 0 || rel->columns[at].unit != unit)
-			continue;
-		mine[at] = in->values[i];
-		known[at] = any = true;
+		if (at >= 0)
+			mine[at] = &in->values[i];
 	}
-	*out = any ? cvg_unit_value_of(rel, unit, mine, known) : cvg_slice(NULL, 0);
-	return any;
+	*out = cvg_unit_value_of(rel, unit, mine);
+	return out->len > 0;
 }
 
 /* CvgRowMerge.value: side A is what has been merged so far. */
@@ -294,17 +277,12 @@ unit_value(void *arg, CvgSide side, int unit, CvgSlice *out)
 static int
 document_column(CvgRel *rel, int unit)
 {
-	int			column = -1;
+	int			first = rel->first_member[unit];
 
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		if (rel->columns[i].unit != unit)
-			continue;
-		if (column >= 0 || rel->columns[i].codec.base != JSONBOID)
-			return -1;			/* groups move as a whole */
-		column = i;
-	}
-	return column;
+	/* groups move as a whole */
+	if (rel->first_member[unit + 1] != first + 1 || rel->columns[rel->members[first]].codec.base != JSONBOID)
+		return -1;
+	return rel->members[first];
 }
 
 /* CvgRowMerge.leaves */
@@ -402,11 +380,11 @@ show_units(RowWork *w)
 	w->any_remote = true;
 	if (w->unreadable == NULL)
 		fold.keys = merged_key(w);
-	w->shown = palloc0(sizeof(RowShown) * rel->desc->ncolumns);
+	w->shown = palloc0(sizeof(CvgColumnValue) * rel->desc->ncolumns);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		int			unit = rel->columns[i].unit;
-		RowShown   *shown = &w->shown[i];
+		CvgColumnValue *shown = &w->shown[i];
 
 		if (unit < 0 || (w->source[unit] != FROM_STATE && w->source[unit] != FROM_FOLD))
 			continue;
@@ -488,7 +466,12 @@ cvg_values_merge(RowWork *w)
 		w->any_remote |= w->source[i] >= 0;
 		from_state |= w->source[i] == FROM_STATE || w->source[i] == FROM_FOLD;
 	}
-	end_merged(w);
+	for (int i = 0; w->merged != NULL && i < w->rel->desc->ncolumns; i++)
+	{
+		w->merged_unknown |= w->rel->columns[i].crdt != NULL && !w->merged[i].known;
+		w->any_remote |= w->rel->columns[i].crdt != NULL && w->merged[i].changed;
+	}
+	w->incomplete |= w->merged_unknown;
 	if (from_state && !w->incomplete)
 		show_units(w);
 }

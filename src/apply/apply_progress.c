@@ -12,6 +12,12 @@
  * Between the two a local transaction may name an entry that then aborts:
  * its origin has it, and it will come again.
  *
+ * With converge.mark_origins, a transaction gets a replication origin named after the node that wrote
+ * its entries, so that logical decoding can tell it from local writes.  Only one process at a time can
+ * have an origin set.  We hold the lock on the entry's replica id, so another receiver can have the
+ * origin only for a former replica id of the same node.  Then the server raises an error, and the
+ * transaction is repeated (receive/intake.c).
+ *
  * Crash: progress rows are in the transaction of the rows they speak of.
  * Shared memory is loaded from them.  S is joined in the same way: a crash
  * takes it back together with the entries that brought it.
@@ -45,17 +51,6 @@ static CvgApply *publishing = NULL;
  * ----------------------------------------------------------------
  */
 
-/* Does a peer that is served here want one of these origins?  Under the lock. */
-static bool
-is_wanted(CvgDb *db, uint64 moved)
-{
-	uint64		wants = 0;
-
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-		wants |= db->wants[i];
-	return (wants & moved) != 0;
-}
-
 /*
  * Note that an origin's progress grows, so that the next own entry names it as a dependency.  The
  * version is bumped after the lock is released, perhaps by others first; whoever reads a later
@@ -73,9 +68,7 @@ publish_commit(CvgApply *ap)
 {
 	CvgDb	   *db = ap->db;
 	uint64		moved = 0;
-	bool		wanted;
-	CvgClockIter it;
-	CvgClockEntry entry;
+	uint64		wanted = 0;		/* by peers that are served here */
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (int i = 0; i < ap->norigins; i++)
@@ -98,8 +91,7 @@ publish_commit(CvgApply *ap)
 	}
 	if (ap->stable.grew)
 	{
-		cvg_vclock_iter(&it, ap->stable.clock);
-		while (cvg_vclock_next(&it, &entry))
+		cvg_vclock_foreach(entry, ap->stable.clock)
 		{
 			CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
 
@@ -109,11 +101,12 @@ publish_commit(CvgApply *ap)
 		pg_atomic_fetch_add_u64(&db->stable_version, 1);
 	}
 	db->apply_lsn = Max(db->apply_lsn, XactLastCommitEnd);
-	wanted = is_wanted(db, moved);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		wanted |= db->wants[i];
 	LWLockRelease(&db->lock);
 	pg_atomic_fetch_add_u64(&db->progress_version, 1);
 	ConditionVariableBroadcast(&db->changed);
-	if (wanted)
+	if (wanted & moved)
 		ConditionVariableBroadcast(&db->news);
 }
 
@@ -144,15 +137,21 @@ progress_xact_callback(XactEvent event, void *arg)
 	if (ap == NULL || (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT))
 		return;
 	publishing = NULL;
+
+	/* the commit record is written, and nobody else has heard of our end yet */
+	if (ap->marked.data != NULL)
+	{
+		replorigin_session_reset();
+		cvg_replorigin_set(InvalidReplOriginId);
+	}
 	if (event == XACT_EVENT_COMMIT)
 		publish_commit(ap);
 	else
 		publish_abort(ap);
 
-	/* see CvgDb.deleters: one less that goes on, one more that has ended */
+	/* see CvgDb.deleters: one fewer running, one more ended */
 	if (ap->deleter)
 		pg_atomic_fetch_add_u64(&ap->db->deleters, (UINT64CONST(1) << 32) - 1);
-	ap->deleter = false;
 }
 
 void
@@ -161,11 +160,6 @@ cvg_progress_begin(CvgApply *ap)
 	static bool registered = false;
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 
-	ap->norigins = 0;
-	ap->locked = false;
-	ap->stable.grew = false;
-	ap->pending_set = false;
-	ap->deleter = false;
 	ap->stable_version = pg_atomic_read_u64(&ap->db->stable_version);
 	ap->stable.clock = cvg_stable_clock(ap->db);
 	MemoryContextSwitchTo(old);
@@ -193,7 +187,7 @@ cvg_progress_deleters(CvgApply *ap)
 	return now;
 }
 
-/* Any other that goes on now may have begun before "seen" was read. */
+/* Any other deleter that is still running may have begun before "seen" was read. */
 bool
 cvg_progress_delete_possible(CvgApply *ap, uint64 seen)
 {
@@ -236,7 +230,7 @@ last_own(void *arg)
 	return cvg_last_seq(((CvgApply *) arg)->db);
 }
 
-/* Lock an origin and make its place, which counts once an entry is admitted. */
+/* Lock an origin and prepare its element of ap->origins, which counts once an entry is admitted. */
 static bool
 lock_origin(CvgSlice replica_id, bool wait, void *arg)
 {
@@ -290,8 +284,8 @@ refresh_stable(void *arg)
 	adopt_stable(ap, cvg_stable_clock(ap->db), false);
 }
 
-static CvgAdmission
-admission(CvgApply *ap, const CvgApplyOrigin *origin)
+CvgAdmission
+cvg_progress_admission(CvgApply *ap, const CvgApplyOrigin *origin)
 {
 	return (CvgAdmission) {
 		.self = cvg_slice_cstring(ap->db->replica_id),
@@ -307,24 +301,45 @@ admission(CvgApply *ap, const CvgApplyOrigin *origin)
 	};
 }
 
-CvgVerdict
-cvg_progress_look(CvgApply *ap, const CvgEntryHeader *header, const CvgBody *body,
-				  CvgClockEntry *missing)
+/* The node name in a replica id. */
+static CvgSlice
+node_of(CvgSlice replica_id)
 {
-	CvgAdmission a = admission(ap, NULL);
+	const uint8 *end = memchr(replica_id.data, '~', replica_id.len);
 
-	return cvg_admission_look(&a, header, body->deps, missing);
+	return cvg_slice(replica_id.data, end != NULL ? (size_t) (end - replica_id.data) : replica_id.len);
+}
+
+/* Give the transaction the replication origin of a node. */
+static void
+mark(CvgApply *ap, CvgSlice node)
+{
+	char	   *name = cvg_slice_string(node);
+	ReplOriginId id = replorigin_by_name(name, true);
+
+	if (id == InvalidReplOriginId)
+		id = replorigin_create(name);
+	cvg_replorigin_setup(id);
+	cvg_replorigin_set(id);
+	ap->marked = node;
 }
 
 CvgVerdict
 cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing)
 {
 	CvgApplyOrigin *origin = find_origin(ap, ap->header.origin);
-	CvgAdmission a = admission(ap, origin);
-	CvgVerdict	verdict = cvg_admission_decide(&a, &ap->header, ap->body.deps, missing);
+	CvgAdmission a = cvg_progress_admission(ap, origin);
+	CvgVerdict	verdict;
 
-	if (verdict == CVG_ADMIT)
-		ap->origin = origin != NULL ? origin : &ap->origins[ap->norigins++];
+	/* a transaction that is marked as another node's has to commit first */
+	if (ap->marked.data != NULL && !cvg_slice_eq(ap->marked, node_of(ap->header.origin)))
+		return CVG_BUSY;
+	verdict = cvg_admission_decide(&a, &ap->header, ap->body.deps, missing);
+	if (verdict != CVG_ADMIT)
+		return verdict;
+	ap->origin = origin != NULL ? origin : &ap->origins[ap->norigins++];
+	if (cvg_mark_origins && ap->marked.data == NULL)
+		mark(ap, node_of(ap->origin->replica_id));
 	return verdict;
 }
 
@@ -332,13 +347,9 @@ cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing)
 void
 cvg_check_stable(CvgSlice stable, CvgStamp latest)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
 	if (stable.len == 0)
 		return;
-	cvg_vclock_iter(&it, stable);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, stable)
 	{
 		if (entry.value > latest)
 			ereport(ERROR,
@@ -353,14 +364,10 @@ cvg_check_stable(CvgSlice stable, CvgStamp latest)
 void
 cvg_progress_join_stable(CvgApply *ap, CvgSlice stable)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
-
 	if (stable.len == 0 || cvg_vclock_covered(stable, ap->stable.clock))
 		return;
 	adopt_stable(ap, stable, true);
-	cvg_vclock_iter(&it, stable);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, stable)
 		(void) cvg_origin_id(ap->db, entry.id); /* so that it has a slot */
 }
 

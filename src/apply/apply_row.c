@@ -24,7 +24,7 @@
 #include "table/tombstone.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
-#include "utils/timestamp.h"
+#include "utils/snapmgr.h"
 
 #include "apply/apply_int.h"
 #include "apply/apply_values.h"
@@ -106,7 +106,7 @@ find_live(RowWork *w)
 	else
 	{
 		w->target = w->unreadable != NULL ? cvg_store_nowhere(store, w->unreadable) :
-			cvg_store_route_key(store, w->key.values);
+			cvg_store_route(store, w->key.values, NULL);
 		live = cvg_row_find(w->target, &w->key);
 	}
 	w->at.table = w->target;
@@ -192,7 +192,7 @@ fetch(CvgArrival *a)
 	RowWork    *w = work_of(a);
 	CvgApply   *ap = w->ap;
 	const CvgDescriptor *desc = w->map->theirs;
-	/* by the names and in the types that the peer has shown to know */
+	/* ask with the names and types that the peer's own entry uses */
 	bool		translated = (w->map->translation != NULL || w->unreadable != NULL) && !w->keyless;
 	CvgFetchRequest req = {desc->schema, cvg_numbered_name(desc->table, desc->number), translated ? ap->change.key : w->key.bytes};
 	CvgFetchAnswer answer;
@@ -257,26 +257,17 @@ conflict_type(RowWork *w)
 {
 	bool		concurrent = w->order == CVG_CONCURRENT;
 
-	switch (w->change->op)
-	{
-		case CVG_OP_INSERT:
-			if (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED)
-				return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
-			return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
-		case CVG_OP_UPDATE:
-			if (w->at.place == CVG_ROW_ABSENT)
-				return CVG_CT_UPDATE_MISSING;
-			if (!concurrent)
-				return CVG_CT_NONE;
-			return w->at.place == CVG_ROW_TOMBSTONE ? CVG_CT_UPDATE_DELETED : CVG_CT_UPDATE_ORIGIN_DIFFERS;
-		case CVG_OP_DELETE:
-			if (w->at.place == CVG_ROW_ABSENT)
-				return CVG_CT_DELETE_MISSING;
-			if (!concurrent)
-				return CVG_CT_NONE;
-			return w->at.place == CVG_ROW_TOMBSTONE ? CVG_CT_DELETE_MISSING : CVG_CT_DELETE_ORIGIN_DIFFERS;
-	}
-	return CVG_CT_NONE;
+	if (w->at.is_insert && (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED))
+		return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
+	if (w->at.is_insert)
+		return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
+	if (w->at.place == CVG_ROW_ABSENT)
+		return w->at.is_delete ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_MISSING;
+	if (!concurrent)
+		return CVG_CT_NONE;
+	if (w->at.place == CVG_ROW_TOMBSTONE)
+		return w->at.is_delete ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_DELETED;
+	return w->at.is_delete ? CVG_CT_DELETE_ORIGIN_DIFFERS : CVG_CT_UPDATE_ORIGIN_DIFFERS;
 }
 
 /* Whose side the merge took. */
@@ -319,25 +310,19 @@ static void
 applied(CvgArrival *a, bool refused)
 {
 	RowWork    *w = work_of(a);
-	CvgConflictType type = conflict_type(w);
-	CvgConflictDecision decision;
+	CvgConflictType type;
 
-	if (refused)
-	{
-		decision = CVG_CD_SET_ASIDE;
-		if (w->violation.nindexes > 1 || w->as_it_is)
-			type = CVG_CT_MULTIPLE_UNIQUE_CONFLICTS;
-		else
-			type = w->change->op == CVG_OP_INSERT ? CVG_CT_INSERT_EXISTS : CVG_CT_UPDATE_EXISTS;
-	}
-	else if (type == CVG_CT_NONE)
-		return;
+	if (!refused)
+		type = conflict_type(w);
+	else if (w->violation.nindexes > 1 || w->as_it_is)
+		type = CVG_CT_MULTIPLE_UNIQUE_CONFLICTS;
 	else
-		decision = conflict_decision(w);
-	w->ap->counts.conflicts++;
-	if (!cvg_log_conflicts || w->target == NULL)
+		type = a->is_insert ? CVG_CT_INSERT_EXISTS : CVG_CT_UPDATE_EXISTS;
+	if (type == CVG_CT_NONE)
 		return;
-	cvg_values_log_conflict(w, type, decision);
+	w->ap->counts.conflicts++;
+	if (cvg_log_conflicts && w->target != NULL)
+		cvg_values_log_conflict(w, type, refused ? CVG_CD_SET_ASIDE : conflict_decision(w));
 }
 
 /* ----------------------------------------------------------------
@@ -412,7 +397,7 @@ quarantine(CvgArrival *a)
 	{
 		cvg_values_fill_absent(w);
 		if (cvg_row_complete(w->target, true, &w->violation))
-			(void) cvg_row_violates(w->target, NULL, &w->violation);
+			(void) cvg_row_violates(w->target, false, &w->violation);
 	}
 	else
 	{
@@ -487,8 +472,6 @@ static const CvgArrivalOps ops = {
 static void
 begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 {
-	RowInput   *in = &w->inputs[0];
-
 	w->ap = ap;
 	w->map = map;
 	w->rel = map->store->info;
@@ -523,13 +506,9 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 	if (w->unreadable != NULL)
 		w->key.bytes = cvg_rel_unreadable_key(w->rel, change->key);
 
-	in->state = change->state;
-	in->map = map;
-	in->ncolumns = change->ncolumns;
-	in->cols = change->cols;
-	in->values = change->values;
-	cvg_values_note_carried(in);
-	in->has_keys = in->whole = change->op == CVG_OP_INSERT;
+	w->inputs[0] = (RowInput) {change->state, map, change->ncolumns, change->cols, change->values,
+	.has_keys = w->at.is_insert,.whole = w->at.is_insert};
+	cvg_values_note_carried(&w->inputs[0]);
 	w->ninputs = 1;
 }
 
@@ -618,13 +597,14 @@ cvg_apply_change(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	RowWork    *w = &work;
 	int			nest;
 
+	cvg_apply_context(change, map);
 	cvg_owner_enter(ap, map->store);
-	/* a value that does not fit may be text, whatever the column's type is */
-	nest = map->store->info->has_text || cvg_invalid_allowed ? cvg_codec_enter() : 0;
+	nest = cvg_store_codec_enter(map->store);
 	begin_work(w, ap, map, change);
 	cvg_change_apply(&w->at);
 	cvg_codec_leave(nest);
 	ap->counts.rows++;
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(ap->row_mcxt);
+	UpdateActiveSnapshotCommandId();
 }

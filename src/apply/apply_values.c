@@ -97,19 +97,6 @@ cvg_values_add_image(RowWork *w, CvgSlice state, CvgSlice bytes, bool fetched)
  * ----------------------------------------------------------------
  */
 
-/* Change a column of the live row. */
-static inline void
-set_fresh(RowWork *w, int at, Datum value, bool isnull)
-{
-	CvgTarget  *target = w->target;
-	AttrNumber	attnum = target->info->columns[at].attnum;
-
-	target->fresh->tts_values[attnum - 1] = value;
-	target->fresh->tts_isnull[attnum - 1] = isnull;
-	if (target->rri->ri_TrigDesc != NULL)
-		w->changed = bms_add_member(w->changed, attnum - FirstLowInvalidHeapAttributeNumber);
-}
-
 /* Does this input supply column "at" of ours? */
 static inline bool
 supplies(RowWork *w, int number, int at)
@@ -122,78 +109,6 @@ supplies(RowWork *w, int number, int at)
 		return false;
 	return w->key_from == number &&
 		w->rel->desc->columns[at].keypos > 0;
-}
-
-void
-cvg_values_fill_live(RowWork *w)
-{
-	CvgTarget  *target = w->target;
-	CvgRel	   *rel = target->info;
-	TupleTableSlot *fresh = target->fresh;
-	int			natts = fresh->tts_tupleDescriptor->natts;
-	Datum		value;
-	bool		isnull;
-
-	slot_getallattrs(target->found);
-	ExecClearTuple(fresh);
-	memcpy(fresh->tts_values, target->found->tts_values, natts * sizeof(Datum));
-	memcpy(fresh->tts_isnull, target->found->tts_isnull, natts * sizeof(bool));
-	w->changed = NULL;
-	for (int i = 0; i < w->ninputs; i++)
-	{
-		RowInput   *in = &w->inputs[i];
-
-		for (int j = 0; j < in->ncolumns; j++)
-		{
-			int			at = in->map->local[in->cols[j]];
-
-			if (at < 0 || !supplies(w, i, at))
-				continue;
-			value = cvg_invalid_get(&w->invalid, rel, at, in->values[j], &isnull);
-			set_fresh(w, at, value, isnull);
-		}
-	}
-	for (int i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
-	{
-		if (rel->columns[i].crdt == NULL || !w->merged[i].changed)
-			continue;
-		value = cvg_crdt_datum(w->merged[i].value, &isnull);
-		set_fresh(w, i, value, isnull);
-	}
-	for (int i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
-	{
-		if (w->shown[i].set)
-			set_fresh(w, i, w->shown[i].value, w->shown[i].isnull);
-	}
-	cvg_row_set_state(target, w->state_datum);
-	ExecStoreVirtualTuple(fresh);
-	target->invalid = w->invalid;
-}
-
-/* Values by our descriptor's columns; known says which were found. */
-typedef struct RowContents
-{
-	Datum	   *values;
-	bool	   *nulls;
-	bool	   *known;
-	CvgInvalid **invalid;
-} RowContents;
-
-static void
-contents_init(RowContents *c, int ncolumns, CvgInvalid **invalid)
-{
-	c->invalid = invalid;
-	c->values = palloc0(sizeof(Datum) * Max(ncolumns, 1));
-	c->nulls = palloc(sizeof(bool) * Max(ncolumns, 1));
-	memset(c->nulls, true, Max(ncolumns, 1));
-	c->known = palloc0(sizeof(bool) * Max(ncolumns, 1));
-}
-
-static void
-contents_set(RowContents *c, CvgRel *rel, int at, CvgValue value)
-{
-	c->values[at] = cvg_invalid_get(c->invalid, rel, at, value, &c->nulls[at]);
-	c->known[at] = true;
 }
 
 /* Does the table of any input, or of the local image, have our column "at"? */
@@ -213,29 +128,42 @@ is_anywhere(RowWork *w, int at)
 	return false;
 }
 
-/* Everything known of a row that is not live. */
-static void
-collect_contents(RowWork *w, RowContents *c)
+static inline void
+set_column(CvgColumnValue *row, CvgInvalid **invalid, CvgRel *rel, int at, CvgValue value)
 {
-	CvgRel	   *rel = w->rel;
+	row[at].value = cvg_invalid_get(invalid, rel, at, value, &row[at].isnull);
+	row[at].set = true;
+}
 
-	contents_init(c, rel->desc->ncolumns, &w->invalid);
+/* Set the key columns to the key by which the row was looked for. */
+static void
+collect_key(RowWork *w, CvgColumnValue *row)
+{
+	const CvgDescriptor *desc = w->rel->desc;
+	CvgReader	r = {0};
+
 	if (w->unreadable != NULL)
-	{
-		CvgReader	r;
-
 		cvg_reader_init(&r, cvg_rel_unreadable_key_values(w->key.bytes));
-		for (int i = 0; i < rel->desc->nkeys; i++)
-			contents_set(c, rel, rel->desc->keycols[i], cvg_get_value(&r));
-	}
-	for (int i = 0; w->unreadable == NULL && i < rel->desc->nkeys; i++)
+	for (int i = 0; i < desc->nkeys; i++)
 	{
-		int			at = rel->desc->keycols[i];
-
-		c->values[at] = w->key.values[i];
-		c->nulls[at] = false;
-		c->known[at] = true;
+		if (w->unreadable != NULL)
+			set_column(row, &w->invalid, w->rel, desc->keycols[i], cvg_get_value(&r));
+		else
+			row[desc->keycols[i]] = (CvgColumnValue) {true, false, w->key.values[i]};
 	}
+}
+
+/* The values of the merged row: for a live row those that replace its own, otherwise all that are known. */
+static CvgColumnValue *
+collect(RowWork *w, bool live)
+{
+	CvgRel	   *rel = live ? w->target->info : w->rel;
+	CvgColumnValue *row = palloc0(sizeof(CvgColumnValue) * rel->desc->ncolumns);
+
+	if (w->shown != NULL)
+		memcpy(row, w->shown, sizeof(CvgColumnValue) * rel->desc->ncolumns);
+	if (!live)
+		collect_key(w, row);
 	for (int i = FROM_LOCAL; i < w->ninputs; i++)
 	{
 		RowInput   *in = cvg_values_input(w, i);
@@ -245,39 +173,63 @@ collect_contents(RowWork *w, RowContents *c)
 			int			at = in->map->local[in->cols[j]];
 
 			if (at >= 0 && supplies(w, i, at))
-				contents_set(c, rel, at, in->values[j]);
+				set_column(row, &w->invalid, rel, at, in->values[j]);
 		}
 	}
 	for (int i = 0; w->merged != NULL && i < rel->desc->ncolumns; i++)
 	{
-		if (rel->columns[i].crdt == NULL || !w->merged[i].known ||
-			(w->merged[i].value.len == 0 && !is_anywhere(w, i)))
+		const RowMerged *m = &w->merged[i];
+
+		if (rel->columns[i].crdt == NULL || !(live ? m->changed : m->known && (m->value.len > 0 || is_anywhere(w, i))))
 			continue;
-		c->values[i] = cvg_crdt_datum(w->merged[i].value, &c->nulls[i]);
-		c->known[i] = true;
-	}
-	for (int i = 0; w->shown != NULL && i < rel->desc->ncolumns; i++)
-	{
-		if (!w->shown[i].set)
-			continue;
-		c->values[i] = w->shown[i].value;
-		c->nulls[i] = w->shown[i].isnull;
-		c->known[i] = true;
+		row[i].value = cvg_crdt_datum(m->value, &row[i].isnull);
+		row[i].set = true;
 	}
 
-	/* the key that it was looked for by is not always one that the column can have */
-	for (int i = 0; w->unreadable == NULL && w->key_from == FROM_LOCAL && w->local.map == NULL &&
-		 i < rel->desc->nkeys; i++)
+	/* the key by which the row was looked for may not fit its columns */
+	if (!live && w->unreadable == NULL && w->key_from == FROM_LOCAL && w->local.map == NULL)
 	{
-		int			at = rel->desc->keycols[i];
+		for (int i = 0; i < rel->desc->nkeys; i++)
+		{
+			int			at = rel->desc->keycols[i];
 
-		c->values[at] = cvg_invalid_fit(&w->invalid, rel, at, c->values[at], &c->nulls[at]);
+			row[at].value = cvg_invalid_fit(&w->invalid, rel, at, row[at].value, &row[at].isnull);
+		}
 	}
+	return row;
 }
 
-/* Lay contents out in the target's fresh slot; columns that are not known get their defaults. */
+void
+cvg_values_fill_live(RowWork *w)
+{
+	CvgTarget  *target = w->target;
+	const CvgColumnValue *row = collect(w, true);
+	TupleTableSlot *fresh = ExecClearTuple(target->fresh);
+	int			natts = fresh->tts_tupleDescriptor->natts;
+
+	slot_getallattrs(target->found);
+	memcpy(fresh->tts_values, target->found->tts_values, natts * sizeof(Datum));
+	memcpy(fresh->tts_isnull, target->found->tts_isnull, natts * sizeof(bool));
+	w->changed = NULL;
+	for (int i = 0; i < target->info->desc->ncolumns; i++)
+	{
+		AttrNumber	attnum = target->info->columns[i].attnum;
+
+		if (!row[i].set)
+			continue;
+		fresh->tts_values[attnum - 1] = row[i].value;
+		fresh->tts_isnull[attnum - 1] = row[i].isnull;
+		if (target->rri->ri_TrigDesc != NULL)
+			w->changed = bms_add_member(w->changed, attnum - FirstLowInvalidHeapAttributeNumber);
+	}
+	cvg_row_set_state(target, w->state_datum);
+	ExecStoreVirtualTuple(fresh);
+	target->invalid = w->invalid;
+}
+
+/* Put a new row into the target's fresh slot; columns that are not set get their defaults. */
 static void
-store_contents(CvgTarget *target, RowContents *c, Datum state)
+fill_new(CvgTarget *target, const CvgColumnValue *row, CvgInvalid *invalid, Datum state)
 {
 	CvgRel	   *rel = target->info;
 	TupleTableSlot *fresh = ExecStoreAllNullTuple(target->fresh);
@@ -285,26 +237,25 @@ store_contents(CvgTarget *target, RowContents *c, Datum state)
 	cvg_row_set_state(target, state);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
-		if (c->known[i])
+		if (row[i].set)
 		{
-			fresh->tts_values[rel->columns[i].attnum - 1] = c->values[i];
-			fresh->tts_isnull[rel->columns[i].attnum - 1] = c->nulls[i];
+			fresh->tts_values[rel->columns[i].attnum - 1] = row[i].value;
+			fresh->tts_isnull[rel->columns[i].attnum - 1] = row[i].isnull;
 		}
 		else
 			cvg_row_set_default(target, fresh, i, target->state);
 	}
-	target->invalid = *c->invalid;
+	target->invalid = invalid;
 }
 
 void
 cvg_values_fill_absent(RowWork *w)
 {
-	RowContents c;
+	const CvgColumnValue *row = collect(w, false);
 
-	collect_contents(w, &c);
 	if (w->target == NULL)
-		w->target = cvg_store_route_row(w->map->store, c.values, c.nulls);
-	store_contents(w->target, &c, w->state_datum);
+		w->target = cvg_store_route(w->map->store, NULL, row);
+	fill_new(w->target, row, w->invalid, w->state_datum);
 }
 
 /* A column whose values are merged, and what came of it. */
@@ -358,8 +309,8 @@ fold_column(void *arg)
 }
 
 /*
- * Values that are kept may not fit either, and the function that merges them may
- * fail.  They are read apart from it, for then another column may be to blame.
+ * The kept values may be invalid too, and the function that merges them may fail.  They are read in
+ * a separate step, because an invalid one may belong to another column of the unit.
  */
 Datum
 cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *isnull)
@@ -388,51 +339,36 @@ cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *isnull)
 	return cvg_invalid_fit(invalid, fold->rel, at, folding.value, isnull);
 }
 
-/*
- * A column as an image has it, unless what it shows is computed from the state:
- * the strategy, or its function, may have changed since the image was made.
- */
-static void
-contents_show(RowContents *c, CvgFold *fold, int at, CvgValue value)
-{
-	if (!cvg_strategy_folds(fold, at))
-	{
-		contents_set(c, fold->rel, at, value);
-		return;
-	}
-	c->values[at] = cvg_values_fold(fold, at, c->invalid, &c->nulls[at]);
-	c->known[at] = true;
-}
-
 bool
 cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state,
 				   CvgSlice bytes, CvgTarget **target)
 {
 	CvgRel	   *rel = store->info;
 	RowInput	in = cvg_values_of_image(ap, store, state, bytes, false);
-	RowContents c;
-	CvgInvalid  *invalid = NULL;
+	CvgColumnValue *row = palloc0(sizeof(CvgColumnValue) * rel->desc->ncolumns);
+	CvgInvalid *invalid = NULL;
 	Datum		keys[CVG_MAX_KEY_COLUMNS];
 	CvgFold		fold = {.rel = rel,.keys = keys};
 
 	if (in.map == NULL)
 		return false;
 	state = fold.state = cvg_rel_present_state(rel, state);
-	contents_init(&c, rel->desc->ncolumns, &invalid);
 	if (rel->desc->nkeys > 0)
 		cvg_rel_decode_key(rel, key, keys);
 	for (int i = 0; i < in.ncolumns; i++)
 	{
 		int			at = in.map->local[in.cols[i]];
 
-		if (at >= 0)
-			contents_show(&c, &fold, at, in.values[i]);
+		if (at < 0)
+			continue;
+
+		/* what comes from the state is computed again: the strategy or its function may have changed */
+		row[at].set = true;
+		row[at].value = cvg_strategy_folds(&fold, at) ? cvg_values_fold(&fold, at, &invalid, &row[at].isnull) :
+			cvg_invalid_get(&invalid, rel, at, in.values[i], &row[at].isnull);
 	}
-	if (rel->desc->nkeys > 0)
-		*target = cvg_store_route_key(store, keys);
-	else
-		*target = cvg_store_route_row(store, c.values, c.nulls);
-	store_contents(*target, &c, cvg_varlena_copy(state));
+	*target = cvg_store_route(store, keys, rel->desc->nkeys > 0 ? NULL : row);
+	fill_new(*target, row, invalid, cvg_varlena_copy(state));
 	return true;
 }
 
@@ -454,26 +390,26 @@ in_image(RowWork *w, CvgRel *rel, int at)
 	return unit < 0 || w->source[unit] != FROM_NOWHERE;
 }
 
-/* The image of a live row in a slot, or else of contents. */
+/* The image of a live row in a slot, or else of collected values. */
 static CvgSlice
-make_image(RowWork *w, TupleTableSlot *slot, const RowContents *c)
+make_image(RowWork *w, TupleTableSlot *slot, const CvgColumnValue *row)
 {
-	CvgRel	   *rel = c == NULL ? w->target->info : w->rel;
+	CvgRel	   *rel = row == NULL ? w->target->info : w->rel;
 	CvgBuf		out;
 	int			n = 0;
 
 	cvg_buf_init(&out);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
-		n += (c == NULL || c->known[i]) && in_image(w, rel, i);
+		n += (row == NULL || row[i].set) && in_image(w, rel, i);
 	cvg_image_start(&out, rel->desc->hash, n);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
-		bool		isnull = c != NULL && c->nulls[i];
+		bool		isnull = row != NULL && row[i].isnull;
 		Datum		value;
 
-		if ((c != NULL && !c->known[i]) || !in_image(w, rel, i))
+		if ((row != NULL && !row[i].set) || !in_image(w, rel, i))
 			continue;
-		value = c == NULL ? slot_getattr(slot, rel->columns[i].attnum, &isnull) : c->values[i];
+		value = row == NULL ? slot_getattr(slot, rel->columns[i].attnum, &isnull) : row[i].value;
 		cvg_put_varint(&out, i);
 		cvg_codec_put(&rel->columns[i].codec, value, isnull, &out);
 	}
@@ -483,8 +419,6 @@ make_image(RowWork *w, TupleTableSlot *slot, const RowContents *c)
 CvgSlice
 cvg_values_dead_image(RowWork *w)
 {
-	RowContents c;
-
 	/* our own images refer to our descriptor: it must be in the table */
 	if (w->at.place == CVG_ROW_LIVE)
 	{
@@ -499,8 +433,7 @@ cvg_values_dead_image(RowWork *w)
 	if (!w->any_remote && !w->incomplete)
 		return w->shelved[w->at.place].image;
 	cvg_descriptor_store(w->rel->desc_bytes);
-	collect_contents(w, &c);
-	return make_image(w, NULL, &c);
+	return make_image(w, NULL, collect(w, false));
 }
 
 /* ----------------------------------------------------------------

@@ -40,14 +40,6 @@ typedef struct RowInput
 	bool		whole;			/* values of merged columns are whole, not deltas */
 } RowInput;
 
-/* What a column shows whose value comes from the state. */
-typedef struct RowShown
-{
-	bool		set;
-	bool		isnull;
-	Datum		value;
-} RowShown;
-
 /* The value of a column that merges by its type, while inputs are folded in. */
 typedef struct RowMerged
 {
@@ -98,7 +90,7 @@ typedef struct RowWork
 	bool		paths_merged;	/* some unit is a document made of both sides' */
 	RowMerged  *merged;			/* by our columns; NULL if none merges by type */
 	bool		merged_unknown; /* the value of some such column is not known */
-	RowShown   *shown;			/* by our columns; NULL unless a unit is FROM_STATE or FROM_FOLD */
+	CvgColumnValue *shown;		/* by our columns; NULL unless a unit is FROM_STATE or FROM_FOLD */
 	CvgInvalid  *invalid;		/* values that the row has, and its columns cannot have */
 } RowWork;
 

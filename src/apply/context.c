@@ -3,11 +3,14 @@
  * context.c
  *	  The role that a change is applied as, and the error context.
  *
- * Rights.  Whatever may run code of users (input functions of domains,
- * defaults, CHECKs, triggers) runs as the owner of the table, in a security-
- * restricted operation with settings rolled back afterwards; queued triggers
- * are fired before we are ourselves again.  A deferred trigger cannot be
- * fired there, and is an error: at commit it would run as superuser.
+ * Anything that may run users' code (input functions of domains, defaults, CHECKs, triggers) runs as the
+ * table's owner, in a security-restricted operation whose settings are rolled back afterwards.  Queued
+ * triggers are fired before we return to our own role.  A deferred trigger cannot be fired there and is
+ * an error, because at commit it would run as superuser.
+ *
+ * A receiver has no search_path for the unqualified names in a trigger's function, and must not have one:
+ * anybody who can create objects in a schema could make the function use theirs.  The resulting errors are
+ * explained here.  The explanation is prepared beforehand, as no catalog can be read while an error is raised.
  *
  *-------------------------------------------------------------------------
  */
@@ -15,15 +18,27 @@
 
 #include "apply/apply_int.h"
 #include "catalog/pg_type.h"
-#include "commands/trigger.h"
+#include "catalog/pg_proc.h"
 #include "errors.h"
 #include "lib/stringinfo.h"
 #include "miscadmin.h"
 #include "past/commands.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
 
-/* As much of a key is shown in an error. */
+/* Errors show this many bytes of a key value. */
 #define KEY_TEXT_LEN	200
 
+/* A trigger that may fire, and whose function has no search_path of its own. */
+typedef struct Firing
+{
+	const char *function;		/* its name, as error contexts have it */
+	const char *explanation;
+} Firing;
+
+static List *firing = NIL;		/* in TopTransactionContext */
 static const CvgChange *context_change = NULL;
 static CvgMap *context_map = NULL;
 static bool context_triggers = false;
@@ -75,12 +90,61 @@ key_text(const CvgChange *change, CvgRel *rel)
 	return out.data;
 }
 
-/* Is something missing here that a command may have been to make? */
 static bool
-needs_definition(int sqlerrcode)
+has_search_path(Oid function)
 {
-	return sqlerrcode == ERRCODE_UNDEFINED_TABLE || sqlerrcode == ERRCODE_UNDEFINED_COLUMN ||
-		sqlerrcode == ERRCODE_INVALID_OBJECT_DEFINITION;
+	HeapTuple	tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(function));
+	bool		isnull;
+	bool		found = false;
+	Datum		config;
+	Datum	   *settings;
+	int			n = 0;
+
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	config = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_proconfig, &isnull);
+	if (!isnull)
+		deconstruct_array(DatumGetArrayTypeP(config), TEXTOID, -1, false, TYPALIGN_INT, &settings, NULL, &n);
+	for (int i = 0; i < n; i++)
+		found |= strncmp(TextDatumGetCString(settings[i]), "search_path=", strlen("search_path=")) == 0;
+	ReleaseSysCache(tuple);
+	return found;
+}
+
+void
+cvg_firing_note(Relation rel, const Trigger *trigger)
+{
+	MemoryContext old;
+	Firing	   *one;
+
+	if (has_search_path(trigger->tgfoid))
+		return;
+	old = MemoryContextSwitchTo(TopTransactionContext);
+	one = palloc(sizeof(Firing));
+	one->function = get_func_name(trigger->tgfoid);
+	one->explanation = psprintf("Trigger \"%s\" fires for changes of other nodes, where its function finds only what it names with a schema: use ALTER FUNCTION %s SET search_path = %s.",
+								trigger->tgname, format_procedure_qualified(trigger->tgfoid),
+								quote_identifier(get_namespace_name(RelationGetNamespace(rel))));
+	firing = lappend(firing, one);
+	MemoryContextSwitchTo(old);
+}
+
+/* Explain the current error if it comes from such a trigger.  This is the detail, because stat_peers shows that. */
+static void
+explain_firing(void)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	const char *context = CopyErrorData()->context;
+
+	MemoryContextSwitchTo(old);
+	foreach_ptr(Firing, one, firing)
+	{
+		if (context != NULL && strstr(context, one->function) != NULL)
+		{
+			errdetail("%s", one->explanation);
+			return;
+		}
+	}
 }
 
 void
@@ -88,13 +152,17 @@ cvg_apply_error_context(void *arg)
 {
 	CvgApply   *ap = arg;
 	const CvgDescriptor *desc = context_map != NULL ? context_map->desc : NULL;
+	int			code = geterrcode();
 
-	if (cvg_command_failure() != NULL && needs_definition(geterrcode()))
+	/* is something missing that the command was meant to create? */
+	if (cvg_command_failure() != NULL &&
+		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_COLUMN || code == ERRCODE_INVALID_OBJECT_DEFINITION))
 		errdetail("A command that came before it has failed here: %s", cvg_command_failure());
-	if (context_triggers && geterrcode() == ERRCODE_INSUFFICIENT_PRIVILEGE)
+	if (context_triggers && code == ERRCODE_INSUFFICIENT_PRIVILEGE)
 		errhint("A deferred trigger that fires for replicated changes (ENABLE ALWAYS or REPLICA) cannot be run with the rights of the table's owner. Make it not deferrable, or let it fire for local changes only.");
-	if (ap->owner_of != NULL)
-		cvg_firing_explain();
+	if (ap->owner_of != NULL && firing != NIL &&
+		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_FUNCTION || code == ERRCODE_UNDEFINED_OBJECT))
+		explain_firing();
 	if (ap->joining)
 	{
 		if (desc != NULL)
@@ -116,6 +184,13 @@ cvg_apply_context(const CvgChange *change, CvgMap *map)
 	context_change = change;
 	context_map = map;
 	context_triggers = false;
+}
+
+void
+cvg_apply_context_begin(void)
+{
+	firing = NIL;
+	cvg_apply_context(NULL, NULL);
 }
 
 /* ----------------------------------------------------------------

@@ -30,16 +30,6 @@
 
 #define BLOCKS			64		/* of a table; all if it has no more */
 
-/* An index that was made in an order which may be another by now. */
-typedef struct Suspect
-{
-	Relation	index;
-	int			nkeys;
-	ScanKeyData keys[INDEX_MAX_KEYS];
-	IndexScanDesc scan;
-	TupleTableSlot *slot;
-} Suspect;
-
 /* Is it a unique index that sorts text by more than its bytes? */
 static bool
 is_suspect(Relation index)
@@ -61,80 +51,66 @@ is_suspect(Relation index)
 	return sorts;
 }
 
-static List *
-open_suspects(Relation rel, Snapshot snapshot)
-{
-	List	   *suspects = NIL;
-
-	foreach_oid(oid, RelationGetIndexList(rel))
-	{
-		Relation	index = index_open(oid, AccessShareLock);
-		Suspect    *s;
-
-		if (!is_suspect(index))
-		{
-			index_close(index, AccessShareLock);
-			continue;
-		}
-		s = palloc0(sizeof(Suspect));
-		s->index = index;
-		s->nkeys = index->rd_index->indnkeyatts;
-		cvg_key_scan_init(index, s->nkeys, s->keys);
-		s->scan = cvg_index_beginscan(rel, index, snapshot, NULL, s->nkeys, 0);
-		s->slot = table_slot_create(rel, NULL);
-		suspects = lappend(suspects, s);
-	}
-	return suspects;
-}
-
+/* Does an index scan find the row?  "found" is a slot to work with. */
 static bool
-finds(Suspect *s, TupleTableSlot *row)
+finds(IndexScanDesc scan, ScanKey keys, TupleTableSlot *row, TupleTableSlot *found)
 {
-	for (int i = 0; i < s->nkeys; i++)
+	Form_pg_index form = scan->indexRelation->rd_index;
+
+	for (int i = 0; i < form->indnkeyatts; i++)
 	{
 		bool		isnull;
 
-		s->keys[i].sk_argument = slot_getattr(row, s->index->rd_index->indkey.values[i], &isnull);
+		keys[i].sk_argument = slot_getattr(row, form->indkey.values[i], &isnull);
 		if (isnull)
 			return true;
 	}
-	index_rescan(s->scan, s->keys, s->nkeys, NULL, 0);
-	while (index_getnext_slot(s->scan, ForwardScanDirection, s->slot))
+	index_rescan(scan, keys, form->indnkeyatts, NULL, 0);
+	while (index_getnext_slot(scan, ForwardScanDirection, found))
 	{
-		if (ItemPointerEquals(&s->slot->tts_tid, &row->tts_tid))
+		if (ItemPointerEquals(&found->tts_tid, &row->tts_tid))
 			return true;
 	}
 	return false;
 }
 
-/* All rows of a few blocks from this one on. */
 static void
-check_blocks(Relation rel, List *suspects, Snapshot snapshot, BlockNumber first, BlockNumber last)
+check_index(Relation rel, Relation index, Snapshot snapshot)
 {
+	BlockNumber nblocks = RelationGetNumberOfBlocks(rel);
+	int			nkeys = index->rd_index->indnkeyatts;
+	IndexScanDesc lookup = cvg_index_beginscan(rel, index, snapshot, NULL, nkeys, 0);
 	TupleTableSlot *row = table_slot_create(rel, NULL);
-	ItemPointerData from;
-	ItemPointerData to;
-	TableScanDesc scan;
+	TupleTableSlot *found = table_slot_create(rel, NULL);
+	ScanKeyData keys[INDEX_MAX_KEYS];
 
-	ItemPointerSet(&from, first, FirstOffsetNumber);
-	ItemPointerSet(&to, last, MaxOffsetNumber);
-	scan = table_beginscan_tidrange(rel, snapshot, &from, &to);
-	while (table_scan_getnextslot_tidrange(scan, ForwardScanDirection, row))
+	cvg_key_scan_init(index, nkeys, keys);
+	for (BlockNumber i = 0; i < Min(nblocks, BLOCKS); i++)
 	{
-		CHECK_FOR_INTERRUPTS();
-		foreach_ptr(Suspect, s, suspects)
+		BlockNumber block = nblocks <= BLOCKS ? i : pg_prng_uint32(&pg_global_prng_state) % nblocks;
+		ItemPointerData from;
+		ItemPointerData to;
+		TableScanDesc scan;
+
+		ItemPointerSet(&from, block, FirstOffsetNumber);
+		ItemPointerSet(&to, block, MaxOffsetNumber);
+		scan = table_beginscan_tidrange(rel, snapshot, &from, &to);
+		while (table_scan_getnextslot_tidrange(scan, ForwardScanDirection, row))
 		{
-			if (!finds(s, row))
+			CHECK_FOR_INTERRUPTS();
+			if (!finds(lookup, keys, row, found))
 				ereport(ERROR,
 						(errcode(ERRCODE_INDEX_CORRUPTED),
 						 errmsg("rows of table \"%s\" are not found by its index \"%s\"",
-								RelationGetRelationName(rel), RelationGetRelationName(s->index)),
+								RelationGetRelationName(rel), RelationGetRelationName(index)),
 						 errdetail("Text is sorted in another way than when the index was made, as after an upgrade of the system."),
 						 errhint("Use REINDEX DATABASE, or REINDEX TABLE for each table with an index on text. Changes of other nodes wait for it.")));
 		}
+		table_endscan(scan);
 	}
-	table_endscan(scan);
+	index_endscan(lookup);
 	ExecDropSingleTupleTableSlot(row);
+	ExecDropSingleTupleTableSlot(found);
 }
 
 /* As the owner, because comparing values may run the owner's functions. */
@@ -143,22 +119,14 @@ check_relation(Relation rel)
 {
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	List	   *suspects = open_suspects(rel, snapshot);
-	BlockNumber nblocks = suspects != NIL ? RelationGetNumberOfBlocks(rel) : 0;
 
-	if (nblocks > 0 && nblocks <= BLOCKS)
-		check_blocks(rel, suspects, snapshot, 0, nblocks - 1);
-	for (int i = 0; i < BLOCKS && nblocks > BLOCKS; i++)
+	foreach_oid(oid, RelationGetIndexList(rel))
 	{
-		BlockNumber block = pg_prng_uint32(&pg_global_prng_state) % nblocks;
+		Relation	index = index_open(oid, AccessShareLock);
 
-		check_blocks(rel, suspects, snapshot, block, block);
-	}
-	foreach_ptr(Suspect, s, suspects)
-	{
-		index_endscan(s->scan);
-		ExecDropSingleTupleTableSlot(s->slot);
-		index_close(s->index, AccessShareLock);
+		if (is_suspect(index))
+			check_index(rel, index, snapshot);
+		index_close(index, AccessShareLock);
 	}
 	UnregisterSnapshot(snapshot);
 	cvg_as_owner_end(&outer);

@@ -31,31 +31,21 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
-static void
-init_checks(CvgTarget *target)
-{
-	TupleConstr *constr = RelationGetDescr(target->rel)->constr;
-
-	if (constr == NULL || constr->num_check == 0)
-		return;
-	target->checks = palloc0(sizeof(ExprState *) * constr->num_check);
-	for (int i = 0; i < constr->num_check; i++)
-	{
-		Expr	   *expr = cvg_check_expression(target->rel, &constr->check[i]);
-
-		if (expr == NULL)
-			continue;
-		target->checks[i] = ExecPrepareExpr(expr, target->estate);
-		target->has_checks = true;
-	}
-}
-
 void
 cvg_rowcheck_init(CvgTarget *target)
 {
 	ResultRelInfo *rri = target->rri;
+	TupleConstr *constr = RelationGetDescr(target->rel)->constr;
 
-	init_checks(target);
+	if (constr != NULL && constr->num_check > 0)
+		target->checks = palloc(sizeof(ExprState *) * constr->num_check);
+	for (int i = 0; target->checks != NULL && i < constr->num_check; i++)
+	{
+		Expr	   *expr = cvg_check_expression(target->rel, &constr->check[i]);
+
+		target->checks[i] = expr != NULL ? ExecPrepareExpr(expr, target->estate) : NULL;
+		target->has_checks |= expr != NULL;
+	}
 	target->rivals = palloc(sizeof(CvgRival) * Max(rri->ri_NumIndices, 1));
 	for (int i = 0; i < rri->ri_NumIndices; i++)
 	{
@@ -154,13 +144,8 @@ rival_is_real(CvgTarget *target, const CvgRival *rival, Datum *values, bool *nul
 		cvg_wanted_conflict(rival->index, rival->info, others, other_nulls, values, nulls);
 }
 
-/*
- * Find the rows that are in a slot's way in one index.  Without fn, the first is enough.  After
- * waiting for a writer in progress the scan starts over, so fn may see a row more than once.
- */
-static bool
-probe_rivals(CvgTarget *target, const CvgRival *rival, TupleTableSlot *slot, ItemPointer self,
-			 CvgRivalFn fn, void *arg)
+bool
+cvg_rival_find(CvgTarget *target, const CvgRival *rival, ItemPointer self, void (*fn) (void *arg), void *arg)
 {
 	IndexInfo  *info = rival->info;
 	int			nkeys = info->ii_NumIndexKeyAttrs;
@@ -173,7 +158,7 @@ probe_rivals(CvgTarget *target, const CvgRival *rival, TupleTableSlot *slot, Ite
 	IndexScanDesc scan;
 	bool		found = false;
 
-	if (!cvg_wanted_values(info, slot, target->estate, values, nulls))
+	if (!cvg_wanted_values(info, target->fresh, target->estate, values, nulls))
 		return false;
 	for (int i = 0; i < nkeys; i++)
 		ScanKeyEntryInitialize(&keys[i], nulls[i] ? SK_ISNULL | SK_SEARCHNULL : 0, i + 1, strategies[i],
@@ -202,45 +187,31 @@ probe_rivals(CvgTarget *target, const CvgRival *rival, TupleTableSlot *slot, Ite
 		found = true;
 		if (fn == NULL)
 			break;
-		fn(target, target->other, arg);
+		fn(arg);
 	}
 	index_endscan(scan);
 	return found;
 }
 
-/* Has any of these columns another value in fresh than in self? */
-static bool
-any_changed(CvgTarget *target, TupleTableSlot *self, Bitmapset *attrs)
+bool
+cvg_rival_changed(CvgTarget *target, const CvgRival *rival)
 {
-	TupleDesc	desc = RelationGetDescr(target->rel);
+	TupleTableSlot *old = target->found;
+	TupleTableSlot *new = target->fresh;
 	int			bit = -1;
 
-	slot_getallattrs(self);
-	slot_getallattrs(target->fresh);
-	while ((bit = bms_next_member(attrs, bit)) >= 0)
+	slot_getallattrs(old);
+	slot_getallattrs(new);
+	while ((bit = bms_next_member(rival->attrs, bit)) >= 0)
 	{
 		int			i = bit + FirstLowInvalidHeapAttributeNumber - 1;
 		Form_pg_attribute att;
 
 		if (i < 0)
 			return true;		/* whole-row reference */
-		att = TupleDescAttr(desc, i);
-		if (self->tts_isnull[i] != target->fresh->tts_isnull[i])
-			return true;
-		if (!self->tts_isnull[i] &&
-			!cvg_datum_same(self->tts_values[i], target->fresh->tts_values[i],
-							att->attbyval, att->attlen))
-			return true;
-	}
-	return false;
-}
-
-bool
-cvg_row_rival_attrs_changed(CvgTarget *target)
-{
-	for (int i = 0; i < target->nrivals; i++)
-	{
-		if (any_changed(target, target->found, target->rivals[i].attrs))
+		att = TupleDescAttr(RelationGetDescr(target->rel), i);
+		if (old->tts_isnull[i] != new->tts_isnull[i] ||
+			(!old->tts_isnull[i] && !cvg_datum_same(old->tts_values[i], new->tts_values[i], att->attbyval, att->attlen)))
 			return true;
 	}
 	return false;
@@ -315,7 +286,7 @@ cvg_row_complete(CvgTarget *target, bool write, CvgViolation *violation)
 }
 
 bool
-cvg_row_violates(CvgTarget *target, TupleTableSlot *self, CvgViolation *violation)
+cvg_row_violates(CvgTarget *target, bool update, CvgViolation *violation)
 {
 	*violation = (CvgViolation) {0};
 	violation->constraint = target->invalid != NULL ? target->invalid->reason :
@@ -325,32 +296,14 @@ cvg_row_violates(CvgTarget *target, TupleTableSlot *self, CvgViolation *violatio
 		return true;
 	for (int i = 0; i < target->nrivals; i++)
 	{
-		if (self != NULL && !any_changed(target, self, target->rivals[i].attrs))
-			continue;
-		if (!probe_rivals(target, &target->rivals[i], target->fresh, self ? &self->tts_tid : NULL, NULL, NULL))
+		const CvgRival *rival = &target->rivals[i];
+
+		if ((update && !cvg_rival_changed(target, rival)) ||
+			!cvg_rival_find(target, rival, update ? &target->found->tts_tid : NULL, NULL, NULL))
 			continue;
 		if (violation->constraint == NULL)
-			violation->constraint = RelationGetRelationName(target->rivals[i].index);
+			violation->constraint = RelationGetRelationName(rival->index);
 		violation->nindexes++;
 	}
 	return violation->nindexes > 0;
-}
-
-bool
-cvg_row_takes_value(CvgTarget *target, TupleTableSlot *self, List *indexes)
-{
-	for (int i = 0; indexes != NIL && i < target->nrivals; i++)
-	{
-		if (list_member_oid(indexes, RelationGetRelid(target->rivals[i].index)) &&
-			any_changed(target, self, target->rivals[i].attrs))
-			return true;
-	}
-	return false;
-}
-
-void
-cvg_row_rivals(CvgTarget *target, TupleTableSlot *slot, CvgRivalFn fn, void *arg)
-{
-	for (int i = 0; i < target->nrivals; i++)
-		(void) probe_rivals(target, &target->rivals[i], slot, NULL, fn, arg);
 }

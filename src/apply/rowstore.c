@@ -54,20 +54,12 @@
 
 void		(*cvg_before_row_wait) (void) = NULL;
 
-static CvgStore *open_stores = NULL;
+CvgStore   *cvg_open_stores = NULL;
 
 /* ----------------------------------------------------------------
  *		Opening and closing
  * ----------------------------------------------------------------
  */
-
-/* Stores are in the transaction's memory. */
-static void
-rowstore_xact_callback(XactEvent event, void *arg)
-{
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
-		open_stores = NULL;
-}
 
 /* Row-level security cannot be applied here, so it must not be in force. */
 static void
@@ -108,17 +100,13 @@ filter_triggers(CvgTarget *target)
 		}
 		any = true;
 		cvg_firing_note(target->rel, trigger);
-		/* the executor would do so in the context of the row at hand, with what the function keeps */
+		/* the executor would put this, and what the function caches, into the current row's context */
 		fmgr_info_cxt(trigger->tgfoid, &target->rri->ri_TrigFunctions[i],
 					  target->estate->es_query_cxt);
 		if (TRIGGER_FOR_AFTER(trigger->tgtype))
-			target->fires[CVG_FIRES_AFTER] = true;
+			target->fires_after = true;
 		if (TRIGGER_FOR_BEFORE(trigger->tgtype))
-		{
-			target->fires[CVG_FIRES_BEFORE_UPDATE] |= TRIGGER_FOR_UPDATE(trigger->tgtype);
-			target->fires[CVG_FIRES_BEFORE_DELETE] |= TRIGGER_FOR_DELETE(trigger->tgtype);
-			target->fires[CVG_FIRES_BEFORE_INSERT] |= TRIGGER_FOR_INSERT(trigger->tgtype);
-		}
+			target->fires_before |= trigger->tgtype;
 	}
 	if (!any)
 		target->rri->ri_TrigDesc = NULL;
@@ -197,18 +185,15 @@ open_target(CvgStore *store, Relation rel)
 	return target;
 }
 
-/* What tuple routing wants. */
+/* Set up tuple routing for a partitioned table. */
 static void
 open_routing(CvgStore *store)
 {
-	ModifyTableState *mtstate = makeNode(ModifyTableState);
-
-	store->root_rri = makeNode(ResultRelInfo);
-	InitResultRelInfo(store->root_rri, store->rel, 1, NULL, 0);
-	mtstate->ps.state = store->estate;
-	mtstate->operation = CMD_INSERT;
-	mtstate->resultRelInfo = store->root_rri;
-	store->mtstate = mtstate;
+	store->mtstate = makeNode(ModifyTableState);
+	store->mtstate->ps.state = store->estate;
+	store->mtstate->operation = CMD_INSERT;
+	store->mtstate->resultRelInfo = makeNode(ResultRelInfo);
+	InitResultRelInfo(store->mtstate->resultRelInfo, store->rel, 1, NULL, 0);
 	store->routing = ExecSetupPartitionTupleRouting(store->estate, store->rel);
 	store->root_slot = ExecInitExtraTupleSlot(store->estate, RelationGetDescr(store->rel),
 											  &TTSOpsVirtual);
@@ -217,7 +202,6 @@ open_routing(CvgStore *store)
 static CvgStore *
 make_store(Oid relid)
 {
-	static bool registered = false;
 	Relation	rel = try_table_open(relid, RowExclusiveLock);
 	CvgRel	   *info = rel ? cvg_rel(rel) : NULL;
 	MemoryContext mcxt;
@@ -230,20 +214,13 @@ make_store(Oid relid)
 				(errcode(ERRCODE_UNDEFINED_TABLE),
 				 errmsg("table with OID %u is no longer replicated", relid)));
 	check_row_security(rel);
-	if (!registered)
-		RegisterXactCallback(rowstore_xact_callback, NULL);
-	registered = true;
 
 	outer = cvg_as_owner_begin(info->owner);
 	mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge open table",
 								 ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(mcxt);
-	store = palloc0(sizeof(CvgStore));
-	store->relid = relid;
-	store->rel = rel;
-	store->info = info;
-	store->mcxt = mcxt;
-	store->estate = cvg_create_estate(rel);
+	store = palloc(sizeof(CvgStore));
+	*store = (CvgStore) {.relid = relid,.rel = rel,.info = info,.mcxt = mcxt,.estate = cvg_create_estate(rel)};
 	if (info->partitioned)
 		open_routing(store);
 	else
@@ -258,18 +235,18 @@ cvg_store_open(Oid relid)
 {
 	CvgStore   *store;
 
-	for (store = open_stores; store != NULL; store = store->next)
+	for (store = cvg_open_stores; store != NULL; store = store->next)
 	{
 		if (store->relid == relid)
 			return store;
 	}
 	store = make_store(relid);
-	store->next = open_stores;
-	open_stores = store;
+	store->next = cvg_open_stores;
+	cvg_open_stores = store;
 	return store;
 }
 
-/* What open_routing() and cvg_create_estate() have made. */
+/* Undo open_routing() and cvg_create_estate(). */
 static void
 close_executor(CvgStore *store)
 {
@@ -279,20 +256,14 @@ close_executor(CvgStore *store)
 	FreeExecutorState(store->estate);
 }
 
-CvgStore *
-cvg_stores_first(void)
-{
-	return open_stores;
-}
-
 void
 cvg_stores_close(void)
 {
-	while (open_stores != NULL)
+	while (cvg_open_stores != NULL)
 	{
-		CvgStore   *store = open_stores;
+		CvgStore   *store = cvg_open_stores;
 
-		open_stores = store->next;
+		cvg_open_stores = store->next;
 		foreach_ptr(CvgTarget, target, store->targets)
 		{
 			index_endscan(target->scan);
@@ -346,6 +317,14 @@ cvg_store_nowhere(CvgStore *store, const char *why)
 	return store->nowhere;
 }
 
+static Oid
+find_partition(CvgStore *store, TupleTableSlot *slot)
+{
+	ResultRelInfo *leaf = ExecFindPartition(store->mtstate, store->mtstate->resultRelInfo, store->routing, slot, store->estate);
+
+	return RelationGetRelid(leaf->ri_RelationDesc);
+}
+
 /* An attempt to find the partition of root_slot. */
 typedef struct Search
 {
@@ -353,82 +332,46 @@ typedef struct Search
 	Oid			leaf;
 } Search;
 
-/* What routing opens belongs to the subtransaction: the store's own must not be used. */
+/* Whatever routing opens belongs to the subtransaction, so the store's own routing must not be used. */
 static void
 search_partition(void *arg)
 {
 	Search	   *search = arg;
 	CvgStore	once = {.rel = search->store->rel,.estate = cvg_create_estate(search->store->rel)};
-	ResultRelInfo *leaf;
 
 	open_routing(&once);
-	leaf = ExecFindPartition(once.mtstate, once.root_rri, once.routing,
-							 search->store->root_slot, once.estate);
-	search->leaf = RelationGetRelid(leaf->ri_RelationDesc);
+	search->leaf = find_partition(&once, search->store->root_slot);
 	close_executor(&once);
 }
 
-static CvgTarget *
-route_or_nowhere(CvgStore *store)
-{
-	Search		search = {store, InvalidOid};
-	const ErrorData *error = cvg_invalid_attempt(search_partition, &search);
-
-	if (error == NULL)
-		return leaf_target(store, search.leaf);
-	return cvg_store_nowhere(store, error->detail != NULL ? error->detail : error->message);
-}
-
-/* Where root_slot belongs. */
-static CvgTarget *
-route_root_slot(CvgStore *store)
-{
-	MemoryContext old;
-	ResultRelInfo *leaf;
-
-	if (cvg_invalid_allowed)
-		return route_or_nowhere(store);
-	old = MemoryContextSwitchTo(GetPerTupleMemoryContext(store->estate));
-	leaf = ExecFindPartition(store->mtstate, store->root_rri, store->routing,
-							 store->root_slot, store->estate);
-	MemoryContextSwitchTo(old);
-	return leaf_target(store, RelationGetRelid(leaf->ri_RelationDesc));
-}
-
 CvgTarget *
-cvg_store_route_key(CvgStore *store, Datum *keys)
+cvg_store_route(CvgStore *store, const Datum *keys, const CvgColumnValue *row)
 {
 	const CvgDescriptor *desc = store->info->desc;
+	Search		search = {store, InvalidOid};
+	const ErrorData *error;
 
 	if (store->plain != NULL)
 		return store->plain;
 	ResetPerTupleExprContext(store->estate);
 	ExecStoreAllNullTuple(store->root_slot);
-	for (int i = 0; i < desc->nkeys; i++)
+	for (int i = 0; i < (row != NULL ? desc->ncolumns : desc->nkeys); i++)
 	{
-		AttrNumber	att = store->info->columns[desc->keycols[i]].attnum;
+		int			att = store->info->columns[row != NULL ? i : desc->keycols[i]].attnum - 1;
 
-		store->root_slot->tts_values[att - 1] = keys[i];
-		store->root_slot->tts_isnull[att - 1] = false;
+		store->root_slot->tts_values[att] = row != NULL ? row[i].value : keys[i];
+		store->root_slot->tts_isnull[att] = row != NULL && (!row[i].set || row[i].isnull);
 	}
-	return route_root_slot(store);
-}
-
-CvgTarget *
-cvg_store_route_row(CvgStore *store, Datum *values, bool *nulls)
-{
-	if (store->plain != NULL)
-		return store->plain;
-	ResetPerTupleExprContext(store->estate);
-	ExecStoreAllNullTuple(store->root_slot);
-	for (int i = 0; i < store->info->desc->ncolumns; i++)
+	if (!cvg_invalid_allowed)
 	{
-		AttrNumber	att = store->info->columns[i].attnum;
+		MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(store->estate));
 
-		store->root_slot->tts_values[att - 1] = values[i];
-		store->root_slot->tts_isnull[att - 1] = nulls[i];
+		search.leaf = find_partition(store, store->root_slot);
+		MemoryContextSwitchTo(old);
 	}
-	return route_root_slot(store);
+	else if ((error = cvg_invalid_attempt(search_partition, &search)) != NULL)
+		return cvg_store_nowhere(store, error->detail != NULL ? error->detail : error->message);
+	return leaf_target(store, search.leaf);
 }
 
 /* All leaf targets, opened. */
@@ -472,7 +415,7 @@ has_key(CvgTarget *target)
 	return true;
 }
 
-/* Where it was when it was last found; only if nobody is writing it. */
+/* Look where the row was last found.  A row that somebody is writing does not count. */
 static bool
 find_by_hints(CvgTarget *target, int64 hash)
 {
@@ -481,11 +424,10 @@ find_by_hints(CvgTarget *target, int64 hash)
 
 	for (int i = 0; i < n; i++)
 	{
-		BufferHeapTupleTableSlot *slot;
+		BufferHeapTupleTableSlot *slot = (BufferHeapTupleTableSlot *) target->found;
 		Buffer		buffer;
 
 		ExecClearTuple(target->found);
-		slot = (BufferHeapTupleTableSlot *) target->found;
 		buffer = cvg_hint_follow(target->rel, places[i], &target->dirty, 2 * MAXALIGN(target->row_length),
 								 &slot->base.tupdata);
 		if (!BufferIsValid(buffer))
@@ -504,6 +446,7 @@ static bool
 scan_for_row(CvgTarget *target, IndexScanDesc scan, bool *seen)
 {
 	*seen = false;
+	index_rescan(scan, target->keys, target->nkeys, NULL, 0);
 	for (;;)
 	{
 		if (!scan->xs_heap_continue)
@@ -534,26 +477,9 @@ find_with_mvcc(CvgTarget *target)
 	snapshot->curcid = InvalidCommandId;	/* all of our own commands */
 	scan = cvg_index_beginscan(target->rel, target->scan->indexRelation, snapshot, NULL,
 							   target->nkeys, 0);
-	index_rescan(scan, target->keys, target->nkeys, NULL, 0);
 	found = scan_for_row(target, scan, &seen);
 	index_endscan(scan);
 	UnregisterSnapshot(snapshot);
-	return found;
-}
-
-/*
- * One scan by the scan keys' arguments.  The scan lives on, and index access
- * methods allocate parts of it as they need them.
- */
-static bool
-scan_once(CvgTarget *target, bool *seen)
-{
-	MemoryContext old = MemoryContextSwitchTo(target->store->mcxt);
-	bool		found;
-
-	index_rescan(target->scan, target->keys, target->nkeys, NULL, 0);
-	found = scan_for_row(target, target->scan, seen);
-	MemoryContextSwitchTo(old);
 	return found;
 }
 
@@ -576,31 +502,34 @@ queue_for_row(CvgTarget *target)
 	ExecClearTuple(target->other);
 }
 
+/* Find the row by the arguments of the scan keys. */
 static bool
 find_row(CvgTarget *target)
 {
+	const SnapshotData *dirty = &target->dirty;
+
 	target->looked_up = false;
 	for (;;)
 	{
-		TransactionId wait;
+		/* the scan lives on, and index access methods allocate parts of it as they need them */
+		MemoryContext old = MemoryContextSwitchTo(target->store->mcxt);
 		bool		seen;
+		bool		found = scan_for_row(target, target->scan, &seen);
 
-		if (!scan_once(target, &seen))
+		MemoryContextSwitchTo(old);
+		if (!found)
 		{
 			ExecClearTuple(target->found);
 			return seen && find_with_mvcc(target);
 		}
-		wait = TransactionIdIsValid(target->dirty.xmin) ?
-			target->dirty.xmin : target->dirty.xmax;
-		if (!TransactionIdIsValid(wait))
+		if (!TransactionIdIsValid(dirty->xmin) && !TransactionIdIsValid(dirty->xmax))
 			return true;
 		if (cvg_before_row_wait != NULL)
 			cvg_before_row_wait();
-		if (target->dirty.speculativeToken != 0)
-			SpeculativeInsertionWait(target->dirty.xmin, target->dirty.speculativeToken);
-		else if (TransactionIdIsValid(target->dirty.xmin))
-			XactLockTableWait(wait, target->rel, &target->found->tts_tid,
-							  XLTW_Lock);
+		if (dirty->speculativeToken != 0)
+			SpeculativeInsertionWait(dirty->xmin, dirty->speculativeToken);
+		else if (TransactionIdIsValid(dirty->xmin))
+			XactLockTableWait(dirty->xmin, target->rel, &target->found->tts_tid, XLTW_Lock);
 		else
 			queue_for_row(target);
 	}

@@ -21,6 +21,7 @@
 #include "access/genam.h"
 #include "core/row/arrival.h"
 #include "nodes/execnodes.h"
+#include "table/invalid_value.h"
 #include "table/relinfo.h"
 #include "table/relkey.h"
 #include "table/states.h"
@@ -29,11 +30,21 @@
 
 typedef struct CvgStore CvgStore;
 
-/* CvgTarget.fires */
-#define CVG_FIRES_BEFORE_UPDATE 0
-#define CVG_FIRES_BEFORE_DELETE 1
-#define CVG_FIRES_BEFORE_INSERT 2
-#define CVG_FIRES_AFTER			3
+/* The value of one column; a row is an array of these, in the order of the descriptor. */
+typedef struct CvgColumnValue
+{
+	bool		set;			/* false: it is not known, or stays as it is */
+	bool		isnull;
+	Datum		value;
+} CvgColumnValue;
+
+/* Hashes of keys. */
+typedef struct CvgHashes
+{
+	int			n;
+	int			size;
+	int64	   *hashes;
+} CvgHashes;
 
 /* A unique index or exclusion constraint other than the key. */
 typedef struct CvgRival
@@ -57,7 +68,7 @@ typedef struct CvgTarget
 	EState	   *estate;
 	TupleTableSlot *found;		/* the row that the last find found */
 	TupleTableSlot *fresh;		/* virtual: the row to write */
-	struct CvgInvalid *invalid;	/* what its columns cannot have, and are NULL instead: invalid_value.h */
+	CvgInvalid *invalid;		/* invalid values of fresh, which has NULL for them */
 	const char *no_partition;	/* of nowhere: says which key no partition takes */
 	TupleTableSlot *other;		/* scratch: a row in the way */
 
@@ -66,15 +77,16 @@ typedef struct CvgTarget
 	CvgStateEntry entry;		/* of found, if looked_up */
 	bool		looked_up;
 
-	/* other than the key: see rowcheck.c */
+	/* constraints other than the key: see rowcheck.c */
 	bool		has_checks;
 	int			nrivals;
 	CvgRival   *rivals;
 
-	/* private to rowstore.c and rowcheck.c */
+	/* private to the row*.c files */
 	bool		has_generated;
 	bool		has_not_null;
-	bool		fires[4];		/* row triggers of the user: CVG_FIRES_* */
+	int16		fires_before;	/* tgtype of all BEFORE row triggers of the user */
+	bool		fires_after;
 	bool		has_unique;
 	SnapshotData dirty;
 	IndexScanDesc scan;
@@ -99,19 +111,23 @@ struct CvgStore
 
 	/* for apply; 0 when the store is opened */
 	bool		has_quarantine; /* rows of this table are quarantined */
-	int64	   *recheck;		/* of those, to be looked at before the commit: hashes of keys */
-	int			nrecheck;
-	int			recheck_size;
+	CvgHashes	recheck;		/* those to look at before the commit */
 	bool		recheck_all;
 
 	/* partitioned only */
 	ModifyTableState *mtstate;
-	ResultRelInfo *root_rri;
 	struct PartitionTupleRouting *routing;
 	TupleTableSlot *root_slot;
 	CvgTarget  *last_target;
 	CvgTarget  *nowhere;		/* once it was needed; not among the targets */
 };
+
+/* Like cvg_rel_codec_enter(); but an invalid value may be text, whatever its column's type is. */
+static inline int
+cvg_store_codec_enter(const CvgStore *store)
+{
+	return store->info->has_text || cvg_invalid_allowed ? cvg_codec_enter() : 0;
+}
 
 /* Why a row cannot be visible. */
 typedef struct CvgViolation
@@ -128,32 +144,25 @@ typedef struct CvgViolation
  */
 extern CvgStore *cvg_store_open(Oid relid);
 
-/* Before commit.  An abort needs nothing. */
+/* The open stores.  They are closed before the commit; after an abort the list is only forgotten. */
+extern CvgStore *cvg_open_stores;
 extern void cvg_stores_close(void);
-extern CvgStore *cvg_stores_first(void);
 
 /*
- * The target where a key belongs.  When no partition takes it, that is nowhere, if
- * invalid values are allowed (invalid_value.h), and an ERROR else.
+ * The target for a whole row, or for a key if row is NULL.  If no partition takes it, that is "nowhere"
+ * where invalid values are allowed (invalid_value.h), and an ERROR otherwise.
  */
-extern CvgTarget *cvg_store_route_key(CvgStore *store, Datum *keys);
+extern CvgTarget *cvg_store_route(CvgStore *store, const Datum *keys, const CvgColumnValue *row);
 
 /* The target "nowhere"; why is the reason that its rows are quarantined with. */
 extern CvgTarget *cvg_store_nowhere(CvgStore *store, const char *why);
-
-/*
- * The target for a whole row given by the root's descriptor columns (values
- * and nulls have desc->ncolumns elements).
- */
-extern CvgTarget *cvg_store_route_row(CvgStore *store, Datum *values, bool *nulls);
 
 /* Called before a find waits for another transaction; may raise an error. */
 extern void (*cvg_before_row_wait) (void);
 
 /*
- * Find the live row of a key; it is in target->found.  Waits for others who
- * are writing it.  "False" is about rows that were there when it was called:
- * only an insert proves absence.
+ * Find the live row of a key and put it into target->found.  Waits for others who are writing it.
+ * False only covers rows that existed when the call began: only an insert proves absence.
  */
 extern bool cvg_row_find(CvgTarget *target, const CvgKey *key);
 
@@ -174,29 +183,18 @@ extern CvgWrite cvg_row_update(CvgTarget *target, Bitmapset *changed,
 extern CvgWrite cvg_row_delete(CvgTarget *target);
 
 /*
- * Many new rows at once, without looking for them first.  False when a row
- * is in the way of one of them, or one violates a CHECK: none is left
- * inserted then.  Only for targets that say so.  Where states are outside the table,
- * they come last, once the rows stay.
+ * Insert many rows with their states, without looking for them first.  The target must have a unique index
+ * and no triggers.  Returns false and leaves none inserted if one fails a CHECK, another row is in its
+ * way, or refuse(arg) returns true once all are in.
  */
-extern bool cvg_target_takes_bulk(CvgTarget *target);
-extern bool cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n);
-
-/* Delete rows that cvg_rows_insert() has inserted. */
-extern void cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n);
-extern void cvg_rows_write_states(CvgTarget *target, TupleTableSlot **slots,
-								  const CvgSlice *states, int n);
+extern bool cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n,
+							bool (*refuse) (void *arg), void *arg);
 
 /* Give a column that nobody sent a value for its default, or its first value (past/first_value.h). */
 extern void cvg_row_set_default(CvgTarget *target, TupleTableSlot *slot, int column, CvgSlice state);
 
-/* --- firing.c --- */
-
-/* Note that a user's trigger may fire before this transaction ends. */
+/* Note that a user's trigger may fire in this transaction, so that context.c can explain its errors. */
 extern void cvg_firing_note(Relation rel, const Trigger *trigger);
-
-/* For an error context callback: explain an error that may come from such a trigger. */
-extern void cvg_firing_explain(void);
 
 /* --- rowcheck.c: constraints other than the key --- */
 
@@ -213,28 +211,22 @@ extern void cvg_row_generate(CvgTarget *target, TupleTableSlot *slot);
 extern bool cvg_row_complete(CvgTarget *target, bool write, CvgViolation *violation);
 
 /*
- * Does fresh violate a CHECK, or is another visible row in its way in a
- * unique index or exclusion constraint?  self: the version it replaces, or
- * NULL; then only indexes with changed columns are looked at.
+ * Does fresh violate a CHECK, or is another visible row in its way in a unique index or exclusion
+ * constraint?  For an update of found, only indexes with changed columns are searched.
  */
-extern bool cvg_row_violates(CvgTarget *target, TupleTableSlot *self,
-							 CvgViolation *violation);
-
-/* Does fresh have a different value than self in one of these indexes? */
-extern bool cvg_row_takes_value(CvgTarget *target, TupleTableSlot *self, List *indexes);
+extern bool cvg_row_violates(CvgTarget *target, bool update, CvgViolation *violation);
 
 /* Do fresh and found differ in a column that a rival index depends on? */
-extern bool cvg_row_rival_attrs_changed(CvgTarget *target);
+extern bool cvg_rival_changed(CvgTarget *target, const CvgRival *rival);
 
 /* The CHECKs alone; name of the first that fails, or NULL. */
 extern const char *cvg_row_failed_check(CvgTarget *target, TupleTableSlot *slot);
 
 /*
- * Call fn for every visible row that is in the way of slot's in any rival
- * index (maybe more than once).  Waits for writers in progress.
+ * Is a visible row other than "self" in the way of fresh in this index?  If fn is given, it is called for
+ * each, with the row in target->other.  The scan waits for writers in progress and then starts over, so fn
+ * may see a row more than once.
  */
-typedef void (*CvgRivalFn) (CvgTarget *target, TupleTableSlot *rival, void *arg);
-extern void cvg_row_rivals(CvgTarget *target, TupleTableSlot *slot,
-						   CvgRivalFn fn, void *arg);
+extern bool cvg_rival_find(CvgTarget *target, const CvgRival *rival, ItemPointer self, void (*fn) (void *arg), void *arg);
 
 #endif							/* CVG_APPLY_ROWSTORE_H */

@@ -27,7 +27,7 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "apply/rowstore.h"
-#include "commands/trigger.h"
+#include "catalog/pg_trigger.h"
 #include "executor/executor.h"
 #include "optimizer/optimizer.h"
 #include "past/first_value.h"
@@ -39,7 +39,6 @@
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
-/* What insert, update and delete begin with. */
 static void
 begin_write(CvgTarget *target)
 {
@@ -79,48 +78,20 @@ cvg_row_set_state(CvgTarget *target, Datum state)
 	target->state = cvg_varlena_slice((struct varlena *) DatumGetPointer(state));
 }
 
-/* The row in fresh is in the table now, in place of the one in old if there was one. */
+/* After a write, update a state that is outside the table.  old: the row that was replaced or deleted, or NULL. */
 static void
-write_state(CvgTarget *target, TupleTableSlot *old)
+write_state(CvgTarget *target, TupleTableSlot *old, bool deleted)
 {
 	CvgKey		key;
 
 	if (target->info->state_attnum != 0)
 		return;
 	look_up_state(target, old != NULL ? old : target->fresh, &key);
-	cvg_state_write(target->info, &key, &target->entry, target->state);
+	if (deleted)
+		cvg_state_delete(&target->entry);
+	else
+		cvg_state_write(target->info, &key, &target->entry, target->state);
 	target->looked_up = false;
-}
-
-/* The row in found has been deleted. */
-static void
-delete_state(CvgTarget *target)
-{
-	CvgKey		key;
-
-	if (target->info->state_attnum != 0)
-		return;
-	look_up_state(target, target->found, &key);
-	cvg_state_delete(&target->entry);
-	target->looked_up = false;
-}
-
-void
-cvg_rows_write_states(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n)
-{
-	CvgRel	   *rel = target->info;
-	int			nest = cvg_rel_codec_enter(rel);
-
-	for (int i = 0; rel->state_attnum == 0 && i < n; i++)
-	{
-		CvgStateEntry entry;
-		CvgKey		key;
-
-		cvg_key_of_row(rel, slots[i], cvg_slice(NULL, 0), &key);
-		cvg_state_find(rel, &key, NULL, &entry);
-		cvg_state_write(rel, &key, &entry, states[i]);
-	}
-	cvg_codec_leave(nest);
 }
 
 /* ----------------------------------------------------------------
@@ -128,15 +99,15 @@ cvg_rows_write_states(CvgTarget *target, TupleTableSlot **slots, const CvgSlice 
  * ----------------------------------------------------------------
  */
 
-/* Generated columns and what a row must satisfy. */
+/* Compute the generated columns, and check what the row must satisfy. */
 static bool
-complete_row(CvgTarget *target, TupleTableSlot *self, CvgViolation *violation)
+complete_row(CvgTarget *target, bool update, CvgViolation *violation)
 {
 	if (!cvg_row_complete(target, true, violation))
 		return false;
 	if (!target->has_not_null && !target->has_checks && target->nrivals == 0 && target->invalid == NULL)
 		return true;
-	return !cvg_row_violates(target, self, violation);
+	return !cvg_row_violates(target, update, violation);
 }
 
 pg_noinline static void
@@ -177,10 +148,10 @@ CvgWrite
 cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 {
 	begin_write(target);
-	if (target->fires[CVG_FIRES_BEFORE_INSERT] &&
+	if (TRIGGER_FOR_INSERT(target->fires_before) &&
 		!ExecBRInsertTriggers(target->estate, target->rri, target->fresh))
 		return CVG_WRITE_SKIPPED;
-	if (!complete_row(target, NULL, violation))
+	if (!complete_row(target, false, violation))
 		return CVG_WRITE_VIOLATES;
 
 	if (!target->has_unique)
@@ -194,23 +165,17 @@ cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 		CommandCounterIncrement();
 		return CVG_WRITE_RETRY;
 	}
-	write_state(target, NULL);
-	if (target->fires[CVG_FIRES_AFTER])
+	write_state(target, NULL, false);
+	if (target->fires_after)
 		ExecARInsertTriggers(target->estate, target->rri, target->fresh, NIL, NULL);
 	CommandCounterIncrement();
 	return CVG_WRITE_OK;
 }
 
-bool
-cvg_target_takes_bulk(CvgTarget *target)
+/* Delete rows that we have just inserted. */
+static void
+take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 {
-	return target->has_unique && target->rri->ri_TrigDesc == NULL;
-}
-
-void
-cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n)
-{
-	CommandCounterIncrement();
 	begin_write(target);
 	for (int i = 0; i < n; i++)
 	{
@@ -223,9 +188,30 @@ cvg_rows_take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 	CommandCounterIncrement();
 }
 
-bool
-cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n)
+/* For tables whose states are outside. */
+static void
+write_states(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *states, int n)
 {
+	int			nest = cvg_rel_codec_enter(rel);
+
+	for (int i = 0; i < n; i++)
+	{
+		CvgStateEntry entry;
+		CvgKey		key;
+
+		cvg_key_of_row(rel, slots[i], cvg_slice(NULL, 0), &key);
+		cvg_state_find(rel, &key, NULL, &entry);
+		cvg_state_write(rel, &key, &entry, states[i]);
+	}
+	cvg_codec_leave(nest);
+}
+
+bool
+cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n,
+				bool (*refuse) (void *arg), void *arg)
+{
+	bool		ok = true;
+
 	begin_write(target);
 	for (int i = 0; i < n; i++)
 	{
@@ -235,20 +221,21 @@ cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, int n)
 			return false;
 	}
 	table_multi_insert(target->rel, slots, n, target->estate->es_output_cid, 0, NULL);
-	for (int i = 0; i < n; i++)
+	for (int i = 0; i < n && ok; i++)
 	{
 		ResetPerTupleExprContext(target->estate);
-		if (!index_new_row(target, slots[i]))
-		{
-			cvg_rows_take_back(target, slots, n);
-			return false;
-		}
+		ok = index_new_row(target, slots[i]);
 	}
 	CommandCounterIncrement();
-	return true;
+	ok = ok && !refuse(arg);
+	if (!ok)
+		take_back(target, slots, n);
+	else if (target->info->state_attnum == 0)
+		write_states(target->info, slots, states, n);
+	return ok;
 }
 
-/* OK, RETRY, or an error. */
+/* Turn the table AM's result into OK or RETRY, or raise an error. */
 static CvgWrite
 write_result(CvgTarget *target, TM_Result result)
 {
@@ -288,9 +275,9 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 	begin_write(target);
 	if (target->rri->ri_TrigDesc != NULL)
 		cvg_set_updated_cols(target->estate, changed);
-	if (target->fires[CVG_FIRES_BEFORE_UPDATE] && (result = fire_before(target, target->fresh)) != CVG_WRITE_OK)
+	if (TRIGGER_FOR_UPDATE(target->fires_before) && (result = fire_before(target, target->fresh)) != CVG_WRITE_OK)
 		return result;
-	if (!complete_row(target, target->found, violation))
+	if (!complete_row(target, true, violation))
 		return CVG_WRITE_VIOLATES;
 
 	result = write_result(target, cvg_table_tuple_update(target->rel, &tid, target->fresh, target->estate->es_output_cid,
@@ -304,11 +291,14 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 		recheck = cvg_insert_index_tuples(target->rri, target->fresh, target->estate,
 										  true, target->nrivals > 0, &conflict, NIL,
 										  update_indexes == TU_Summarizing);
-		if (conflict || cvg_row_takes_value(target, target->found, recheck))
+		for (int i = 0; recheck != NIL && i < target->nrivals && !conflict; i++)
+			conflict = list_member_oid(recheck, RelationGetRelid(target->rivals[i].index)) &&
+				cvg_rival_changed(target, &target->rivals[i]);
+		if (conflict)
 			raise_rival_appeared(target);
 	}
-	write_state(target, target->found);
-	if (target->fires[CVG_FIRES_AFTER])
+	write_state(target, target->found, false);
+	if (target->fires_after)
 		ExecARUpdateTriggers(target->estate, target->rri, NULL, NULL, &tid, NULL,
 							 target->fresh, recheck, NULL, false);
 	list_free(recheck);
@@ -323,14 +313,14 @@ cvg_row_delete(CvgTarget *target)
 	CvgWrite	result;
 
 	begin_write(target);
-	if (target->fires[CVG_FIRES_BEFORE_DELETE] && (result = fire_before(target, NULL)) != CVG_WRITE_OK)
+	if (TRIGGER_FOR_DELETE(target->fires_before) && (result = fire_before(target, NULL)) != CVG_WRITE_OK)
 		return result;
 	result = write_result(target, cvg_table_tuple_delete(target->rel, &tid, target->estate->es_output_cid,
 														 GetActiveSnapshot()));
 	if (result != CVG_WRITE_OK)
 		return result;
-	delete_state(target);
-	if (target->fires[CVG_FIRES_AFTER])
+	write_state(target, target->found, true);
+	if (target->fires_after)
 		ExecARDeleteTriggers(target->estate, target->rri, &tid, NULL, NULL, false);
 	CommandCounterIncrement();
 	return CVG_WRITE_OK;

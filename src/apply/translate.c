@@ -28,6 +28,7 @@
 #include "catalog/pg_type.h"
 #include "errors.h"
 #include "executor/executor.h"
+#include "merge/unit_value.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
@@ -45,28 +46,13 @@
 /* How values of a former type become values of the present one. */
 typedef struct Retype
 {
-	CvgSlice	form;			/* the type was made otherwise; or empty: it was another one, */
+	CvgSlice	form;			/* the same type with other members; empty: another type, see the rest */
 	CvgCodec	from;
 	ExprState  *cast;
 	ExprContext *econtext;
-	const char *settings;		/* which the session had that converted the rows here, or NULL */
+	const char *settings;		/* of the session that converted the rows here, or NULL */
 	bool		nulls;			/* null may become something else */
 } Retype;
-
-struct CvgTranslation
-{
-	const CvgDescriptor *theirs;
-	CvgRel	   *ours;			/* of the root */
-	int		   *to;				/* column there -> column here; -1, FOREIGN: dropped here */
-	Retype	  **retype;			/* by column there; NULL: the type is the same */
-	bool	   *lacks;			/* by column here: nothing is known of it */
-	CvgFill    *fills;			/* by column here: what rows got when it was added, */
-	bool	   *filled;			/* if that is known */
-	int			nmoves;
-	CvgUnitMove *moves;
-	int			ncell_moves;	/* moves for states with values that merge */
-	CvgUnitMove *cell_moves;
-};
 
 /* ----------------------------------------------------------------
  *		Which column is which
@@ -166,7 +152,7 @@ had_type(const CvgPastColumn *past, int npast, AttrNumber attnum, CvgSlice type_
 	return false;
 }
 
-/* By the cast that there is, or else by its text.  A value that is too long is an error, and is not cut. */
+/* Convert by a cast if there is one, or else through text.  A value that is too long is an error, and is not cut. */
 static Node *
 convert_to(Node *value, Oid type, int32 typmod)
 {
@@ -275,7 +261,7 @@ convert_value(void *arg)
 }
 
 /*
- * A value of a former type as one of the column's; the same otherwise.  One that
+ * Convert a value of their column i to our column's type, if that differs.  One that
  * cannot be converted goes on as text, and the column may take it, now or when
  * it has another type.  Characters stay as they came, so that a state which keeps
  * them has the same bytes as on other nodes.
@@ -301,12 +287,6 @@ convert(CvgTranslation *t, int i, CvgValue value)
  * ----------------------------------------------------------------
  */
 
-static bool
-is_integer(Oid type)
-{
-	return type == INT2OID || type == INT4OID || type == INT8OID;
-}
-
 /*
  * A conversion that works for every value needs no history.  Nor does one between integers, which
  * keep their value or are too large.  So nobody has to wait until int has become bigint
@@ -318,7 +298,7 @@ is_convertible(CvgSlice type_name, Oid type)
 	Oid			theirs = cvg_type_of_form(type_name);
 
 	return OidIsValid(theirs) &&
-		((is_integer(theirs) && is_integer(type)) ||
+		((cvg_is_integer_type(theirs) && cvg_is_integer_type(type)) ||
 		 can_coerce_type(1, &theirs, &type, COERCION_IMPLICIT));
 }
 
@@ -412,14 +392,14 @@ is_present_unit(const CvgRel *rel, uint32 unit)
 	return false;
 }
 
-/* From the units of their columns to those of ours. */
+/* Find the moves from the units of their columns to those of ours. */
 static void
 find_moves(CvgTranslation *t)
 {
 	bool		any = false;
 	int			j;
 
-	t->moves = palloc(sizeof(CvgUnitMove) * Max(t->theirs->ncolumns, 1));
+	t->moves = palloc(sizeof(CvgUnitMove) * t->theirs->ncolumns);	/* a column adds at most one, here or below */
 	for (int i = 0; i < t->theirs->ncolumns; i++)
 	{
 		const CvgColumn *there = &t->theirs->columns[i];
@@ -465,15 +445,13 @@ is_ours(const CvgTranslation *t, uint32 unit)
 static void
 find_cell_moves(CvgTranslation *t)
 {
-	t->cell_moves = palloc(sizeof(CvgUnitMove) * Max(t->nmoves + t->theirs->ncolumns, 1));
-	memcpy(t->cell_moves, t->moves, sizeof(CvgUnitMove) * t->nmoves);
 	t->ncell_moves = t->nmoves;
 	for (int i = 0; i < t->theirs->ncolumns; i++)
 	{
 		CvgUnitMove move = {t->theirs->columns[i].unit, 0, 0};
 
 		if (t->to[i] == FOREIGN && move.from != 0 && !is_ours(t, move.from))
-			t->cell_moves[t->ncell_moves++] = move;
+			t->moves[t->ncell_moves++] = move;
 	}
 }
 
@@ -506,18 +484,6 @@ cvg_translation(CvgStore *store, const CvgDescriptor *theirs, const Bitmapset *f
 	return t;
 }
 
-int
-cvg_translated_column(const CvgTranslation *t, int column)
-{
-	return t->to[column];
-}
-
-bool
-cvg_translation_lacks(const CvgTranslation *t, int column)
-{
-	return t->lacks[column];
-}
-
 /* ----------------------------------------------------------------
  *		Translating
  * ----------------------------------------------------------------
@@ -526,15 +492,14 @@ cvg_translation_lacks(const CvgTranslation *t, int column)
 CvgSlice
 cvg_translate_state(const CvgTranslation *t, CvgSlice state)
 {
-	bool		cells = t->ncell_moves > t->nmoves && cvg_rowstate_has_cells(state);
-	int			n = cells ? t->ncell_moves : t->nmoves;
+	int			n = t->ncell_moves > t->nmoves && cvg_rowstate_has_cells(state) ? t->ncell_moves : t->nmoves;
 	CvgBuf		out;
 	bool		moved;
 
 	if (n == 0)
 		return state;
 	cvg_buf_init(&out);
-	if (cvg_rowstate_move_units(state, cells ? t->cell_moves : t->moves, n, &moved, &out) != CVG_OK)
+	if (cvg_rowstate_move_units(state, t->moves, n, &moved, &out) != CVG_OK)
 		cvg_report_damaged_state();
 	return moved ? cvg_buf_slice(&out) : state;
 }

@@ -11,8 +11,21 @@
 #include "compat.h"
 
 #include "apply/rowstore.h"
+#include "past/first_value.h"
 
-typedef struct CvgTranslation CvgTranslation;
+typedef struct CvgTranslation
+{
+	const CvgDescriptor *theirs;
+	CvgRel	   *ours;			/* of the root */
+	int		   *to;				/* column there -> column here; negative: dropped here */
+	struct Retype **retype;		/* by column there; NULL: the type is the same */
+	bool	   *lacks;			/* by column here: nothing is known of it */
+	CvgFill    *fills;			/* by column here: what rows got when it was added, */
+	bool	   *filled;			/* if that is known */
+	int			nmoves;
+	CvgUnitMove *moves;
+	int			ncell_moves;	/* more of them, for states with values that merge */
+} CvgTranslation;
 
 /*
  * How to read what was written with a definition that differs from ours, in the current context.
@@ -22,12 +35,6 @@ typedef struct CvgTranslation CvgTranslation;
  */
 extern CvgTranslation *cvg_translation(CvgStore *store, const CvgDescriptor *theirs,
 									   const Bitmapset *foreign, bool strict);
-
-/* Our column for one of theirs; negative if there is none. */
-extern int	cvg_translated_column(const CvgTranslation *t, int column);
-
-/* Columns of ours about which the other definition says nothing. */
-extern bool cvg_translation_lacks(const CvgTranslation *t, int column);
 
 /*
  * The change as one of our own definition, in "out", which is reused; the rest

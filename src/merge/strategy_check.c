@@ -17,6 +17,7 @@
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
 #include "merge/strategy_check.h"
+#include "merge/unit_value.h"
 #include "parser/parse_func.h"
 #include "table/relcache.h"
 #include "table/relrow.h"
@@ -133,18 +134,12 @@ cvg_strategies_check_units(Relation root)
 	}
 }
 
-static bool
-is_int(Oid type)
-{
-	return type == INT2OID || type == INT4OID || type == INT8OID;
-}
-
 bool
 cvg_type_is_readable(Oid from, Oid to)
 {
 	from = getBaseType(from);
 	to = getBaseType(to);
-	return from == to || (is_int(from) && is_int(to)) ||
+	return from == to || (cvg_is_integer_type(from) && cvg_is_integer_type(to)) ||
 		((from == TEXTOID || from == VARCHAROID) && (to == TEXTOID || to == VARCHAROID));
 }
 

@@ -51,7 +51,7 @@ cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot)
 }
 
 CvgSlice
-cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue *values, const bool *known)
+cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values)
 {
 	CvgBuf		out;
 
@@ -59,9 +59,9 @@ cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue *values, const bool *kno
 	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
 	{
 		int			column = rel->members[m];
-		const CvgValue *v = &values[column];
+		const CvgValue *v = values[column];
 
-		if (!known[column])
+		if (v == NULL)
 			continue;
 		if (is_several(rel, unit))
 			cvg_put_u32(&out, rel->columns[column].id);
@@ -80,8 +80,7 @@ get_value(CvgRelColumn *col, CvgValue value, bool *isnull)
 	CvgReader	r;
 	int64		n;
 
-	if (value.kind != CVG_VALUE_BINARY || value.bytes.len == col->codec.typlen ||
-		(col->codec.base != INT2OID && col->codec.base != INT4OID && col->codec.base != INT8OID))
+	if (value.kind != CVG_VALUE_BINARY || value.bytes.len == col->codec.typlen || !cvg_is_integer_type(col->codec.base))
 		return cvg_codec_get(&col->codec, value, isnull);
 	cvg_reader_init(&r, value.bytes);
 	switch (value.bytes.len)

@@ -10,14 +10,20 @@
 
 #include "compat.h"
 
+#include "catalog/pg_type.h"
 #include "table/relinfo.h"
+
+static inline bool
+cvg_is_integer_type(Oid type)
+{
+	return type == INT2OID || type == INT4OID || type == INT8OID;
+}
 
 /* Bytes of the value of a unit in a row, as they are kept in a cell. */
 extern CvgSlice cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot);
 
-/* Those bytes, made from the values of a change or image, indexed by our columns. */
-extern CvgSlice cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue *values,
-								  const bool *known);
+/* Those bytes, made from the values of a change or image, indexed by our columns; NULL is left out. */
+extern CvgSlice cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values);
 
 /* Value of one column of a unit whose value is these bytes. */
 extern Datum cvg_unit_column(CvgRel *rel, int column, CvgSlice value, bool *isnull);
