@@ -292,12 +292,12 @@ unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 	RowWork    *w = arg;
 	int			column = document_column(w->rel, unit);
 	CvgSlice	value;
-	CvgJson		json;
+	NullableDatum json;
 
 	if (column < 0 || !unit_value(w, side, unit, &value))
 		return false;
-	json.doc = cvg_unit_column(w->rel, column, value, &json.isnull);
-	cvg_json_leaves(&json, out);
+	json.value = cvg_unit_column(w->rel, column, value, &json.isnull);
+	cvg_json_leaves(json, out);
 	return true;
 }
 
@@ -305,11 +305,11 @@ unit_leaves(void *arg, CvgSide side, int unit, CvgLeaves *out)
 static void
 keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
 {
-	CvgJson		json = cvg_json_document(leaves);
+	NullableDatum json = cvg_json_document(leaves);
 	CvgBuf		out;
 
 	cvg_buf_init(&out);
-	cvg_codec_put(&w->rel->columns[document_column(w->rel, unit)].codec, json.doc, json.isnull, &out);
+	cvg_codec_put(&w->rel->columns[document_column(w->rel, unit)].codec, json.value, json.isnull, &out);
 	w->source[unit] = FROM_STATE;
 	w->kept[unit] = cvg_buf_slice(&out);
 	w->paths_merged = true;

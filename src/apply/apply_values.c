@@ -296,7 +296,6 @@ fold_column(void *arg)
 	{
 		ErrorData  *error;
 
-		f->fold->values = NULL; /* of a function over the row: not complete */
 		if (cvg_invalid_is_not(geterrcode()))
 			PG_RE_THROW();
 		MemoryContextSwitchTo(mcxt);

@@ -17,6 +17,13 @@
 #include "utils/json.h"
 #include "utils/jsonb.h"
 
+/*
+ * A write counts as one of the whole document if it is an update of more than
+ * MAX_PATHS paths, or could leave more than MAX_MARKS marks in the row.
+ */
+#define MAX_PATHS	100
+#define MAX_MARKS	1000
+
 typedef struct Leaves
 {
 	int			n;
@@ -67,9 +74,9 @@ walk_object(Leaves *to, JsonbContainer *object, CvgBuf *path)
 }
 
 bool
-cvg_json_leaves(const CvgJson *json, CvgLeaves *out)
+cvg_json_leaves(NullableDatum doc, CvgLeaves *out)
 {
-	Jsonb	   *jb = json->isnull ? NULL : DatumGetJsonbP(json->doc);
+	Jsonb	   *jb = doc.isnull ? NULL : DatumGetJsonbP(doc.value);
 	bool		object = jb != NULL && JB_ROOT_IS_OBJECT(jb);
 	Leaves		leaves = {0};
 	CvgBuf		path;
@@ -81,27 +88,13 @@ cvg_json_leaves(const CvgJson *json, CvgLeaves *out)
 		add_leaf(&leaves, &path, false, false, jb == NULL ? cvg_slice(NULL, 0) : value_text(jb));
 	if (leaves.n > 0)
 		qsort(leaves.leaves, leaves.n, sizeof(CvgLeaf), cvg_leaf_cmp);
-	out->n = leaves.n;
-	out->leaves = leaves.leaves;
+	*out = (CvgLeaves) {.n = leaves.n,.leaves = leaves.leaves};
 	return object;
 }
 
-CvgMark *
-cvg_json_marks(const CvgJson *old, const CvgJson *new, bool insert, int *n)
-{
-	CvgLeaves	a = {0};
-	CvgLeaves	b;
-	CvgMark    *marks;
-
-	/* from NULL, an object is written path by path, as from an empty one */
-	if ((old != NULL && !cvg_json_leaves(old, &a) && !old->isnull) || !cvg_json_leaves(new, &b))
-		return NULL;
-	marks = cvg_leaves_changed(a.leaves, a.n, b.leaves, b.n, insert, n);
-	return *n > (insert ? CVG_JSON_MAX_MARKS : CVG_JSON_MAX_PATHS) ? NULL : marks;
-}
-
-bool
-cvg_json_in_image(CvgRel *rel, int column, CvgSlice bytes, CvgJson *out)
+/* The column's document in the image of a deleted row; false if it is not there. */
+static bool
+read_from_image(CvgRel *rel, int column, CvgSlice bytes, NullableDatum *out)
 {
 	const CvgValue *value;
 	CvgImage	image;
@@ -112,12 +105,46 @@ cvg_json_in_image(CvgRel *rel, int column, CvgSlice bytes, CvgJson *out)
 	/* one that is kept as text never was a document: see invalid_value.h */
 	if (value == NULL || value->kind == CVG_VALUE_TEXT)
 		return false;
-	out->doc = cvg_codec_get(&rel->columns[column].codec, *value, &out->isnull);
+	out->value = cvg_codec_get(&rel->columns[column].codec, *value, &out->isnull);
 	return true;
 }
 
+bool
+cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state, CvgSlice image,
+				TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out)
+{
+	AttrNumber	attnum = rel->columns[column].attnum;
+	bool		insert = oldslot == NULL;
+	bool		fresh = insert && old_state.len == 0;
+	NullableDatum old = {0};
+	NullableDatum new;
+	CvgLeaves	a = {0};
+	CvgLeaves	b;
+	CvgMark    *marks;
+	int			n;
+
+	if (!insert)
+		old.value = slot_getattr(oldslot, attnum, &old.isnull);
+	else if (!fresh && !read_from_image(rel, column, image, &old))
+		return false;
+	new.value = slot_getattr(newslot, attnum, &new.isnull);
+
+	/* from NULL, an object is written path by path, as from an empty one */
+	if ((!fresh && !cvg_json_leaves(old, &a) && !old.isnull) || !cvg_json_leaves(new, &b))
+		return false;
+	marks = cvg_leaves_changed(a.leaves, a.n, b.leaves, b.n, insert, &out->nmarks);
+	if (marks == NULL || out->nmarks > (insert ? MAX_MARKS : MAX_PATHS))
+		return false;
+	out->marks = marks;
+	n = view->nmarks + out->nmarks;
+	if (n > MAX_MARKS || view->multi || view->counted)
+		n = cvg_rowstate_mark_count(old_state, out->unit, out->marks, out->nmarks);
+	out->paths = n >= 0 && n <= MAX_MARKS;
+	return out->paths;
+}
+
 /* ----------------------------------------------------------------
- *		Merging
+ *		From leaves to a document
  * ----------------------------------------------------------------
  */
 
@@ -165,13 +192,6 @@ print_leaf(StringInfo out, const CvgLeaf *leaf, int depth)
 	return n;
 }
 
-static void
-close_objects(StringInfo out, int n)
-{
-	while (n-- > 0)
-		appendStringInfoChar(out, '}');
-}
-
 /* Leaves below one key stand together, so objects are printed as they come. */
 static char *
 print_document(const CvgLeaf *leaves, int n)
@@ -187,23 +207,19 @@ print_document(const CvgLeaf *leaves, int n)
 		/* the last key of the one before is a member, and no object */
 		int			depth = i == 0 ? 0 : common_keys(leaves[i - 1].path, leaves[i].path) + 1;
 
-		if (i > 0)
-			close_objects(&out, open - depth);
+		for (; open > depth; open--)
+			appendStringInfoChar(&out, '}');
 		open = print_leaf(&out, &leaves[i], depth);
 	}
-	close_objects(&out, open);
+	for (; open > 0; open--)
+		appendStringInfoChar(&out, '}');
 	return out.data;
 }
 
-CvgJson
+NullableDatum
 cvg_json_document(const CvgLeaves *leaves)
 {
-	CvgJson		json = {0};
-
-	json.isnull = leaves->n == 1 && leaves->leaves[0].path.len == 0 &&
-		leaves->leaves[0].value.len == 0;
-	if (!json.isnull)
-		json.doc = DirectFunctionCall1(jsonb_in,
-									   CStringGetDatum(print_document(leaves->leaves, leaves->n)));
-	return json;
+	if (leaves->n == 1 && leaves->leaves[0].path.len == 0 && leaves->leaves[0].value.len == 0)
+		return (NullableDatum) {.isnull = true};
+	return (NullableDatum) {DirectFunctionCall1(jsonb_in, CStringGetDatum(print_document(leaves->leaves, leaves->n)))};
 }

@@ -14,31 +14,14 @@
 #include "table/relinfo.h"
 
 /*
- * A write counts as one of the whole document if it is an update of more than
- * MAX_PATHS paths, or could leave more than MAX_MARKS marks in the row.
+ * Record an update, or an insert if oldslot is NULL, by the paths that it changes.  The arguments are as for
+ * cvg_strategy_record().  False if it has to count as a write of the whole document.
  */
-#define CVG_JSON_MAX_PATHS	100
-#define CVG_JSON_MAX_MARKS	1000
-
-/* A document as a column has it. */
-typedef struct CvgJson
-{
-	Datum		doc;
-	bool		isnull;
-} CvgJson;
-
-/*
- * The marks of an update, or of an insert, where old is NULL or what the row
- * had that was deleted before; palloc'ed.  NULL if the write is to be recorded
- * as one of the whole document: not both are objects, or too many marks.
- */
-extern CvgMark *cvg_json_marks(const CvgJson *old, const CvgJson *new, bool insert, int *n);
-
-/* The column's document in the image of a deleted row; false: it is not there. */
-extern bool cvg_json_in_image(CvgRel *rel, int column, CvgSlice image, CvgJson *out);
+extern bool cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state, CvgSlice image,
+							TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out);
 
 /* The leaves of a document, in order; false if it is not an object.  And the document of some leaves. */
-extern bool cvg_json_leaves(const CvgJson *json, CvgLeaves *out);
-extern CvgJson cvg_json_document(const CvgLeaves *leaves);
+extern bool cvg_json_leaves(NullableDatum doc, CvgLeaves *out);
+extern NullableDatum cvg_json_document(const CvgLeaves *leaves);
 
 #endif							/* CVG_MERGE_JSON_PATHS_H */

@@ -79,7 +79,7 @@ check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char
 	return function;
 }
 
-/* Is there one over whole rows?  InvalidOid if not. */
+/* The function of this name over whole rows, or InvalidOid. */
 static Oid
 find_row_function(CvgRel *rel, const char *name)
 {
@@ -102,63 +102,42 @@ cvg_row_function(CvgRel *rel, const char *name)
 	return check_function(rel, find_row_function(rel, name), get_rel_type_id(rel->rootid), name, ", jsonb");
 }
 
-/* A function that takes whole rows was given for a column. */
-pg_noinline static void
-refuse_row_function(CvgRel *rel, const char *name)
-{
-	const char *table = get_rel_name(rel->rootid);
-
-	if (rel->desc->granularity == CVG_GRANULARITY_ROW)
-		ereport(ERROR,
-				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("function %s merges whole rows, not a column", name),
-				 errhint("Use converge.set_strategy('%s', 'function:%s').", table, name)));
-	ereport(ERROR,
-			(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-			 errmsg("function %s merges whole rows, not a column", name),
-			 errdetail("Table \"%s\" is replicated by column: what the row was when a value was written is not known on every node.",
-					   table),
-			 errhint("Replicate it with granularity => 'row' and use converge.set_strategy('%s', 'function:%s').",
-					 table, name)));
-}
-
 Oid
 cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 {
 	Oid			args[2] = {type, type};
 	Oid			oid = find_function(rel, name, 2, args);
+	bool		by_row = rel->desc->granularity == CVG_GRANULARITY_ROW;
 
 	if (!OidIsValid(oid) && OidIsValid(find_row_function(rel, name)))
-		refuse_row_function(rel, name);
+	{
+		const char *table = get_rel_name(rel->rootid);
+
+		ereport(ERROR,
+				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
+				 errmsg("function %s merges whole rows, not a column", name),
+				 by_row ? 0 : errdetail("Table \"%s\" is replicated by column: what the row was when a value was written is not known on every node.", table),
+				 by_row ? errhint("Use converge.set_strategy('%s', 'function:%s').", table, name) :
+				 errhint("Replicate it with granularity => 'row' and use converge.set_strategy('%s', 'function:%s').", table, name)));
+	}
 	return check_function(rel, oid, type, name, "");
 }
 
 /* --- whole rows ---------------------------------------------------------- */
 
-/* A version of the row, by the descriptor's columns. */
-typedef struct Version
+/* A version of the row, by the descriptor's columns.  Empty bytes give NULL for all but the key. */
+static NullableDatum *
+get_version(CvgRel *rel, CvgSlice bytes, const Datum *keys)
 {
-	Datum	   *values;
-	bool	   *nulls;
-	CvgDot		dot;			/* of the latest write in it */
-} Version;
+	NullableDatum *v = palloc(sizeof(NullableDatum) * rel->desc->ncolumns);
 
-static Version
-get_version(CvgRel *rel, CvgSlice bytes, CvgDot dot, const Datum *keys)
-{
-	int			n = rel->desc->ncolumns;
-	Version		v = {palloc0(sizeof(Datum) * n), palloc(sizeof(bool) * n), dot};
+	for (int i = 0; i < rel->desc->ncolumns; i++)
+	{
+		int			keypos = rel->desc->columns[i].keypos;
 
-	memset(v.nulls, true, n);
-	for (int i = 0; i < n; i++)
-	{
-		if (rel->columns[i].unit >= 0)
-			v.values[i] = cvg_unit_column(rel, i, bytes, &v.nulls[i]);
-	}
-	for (int i = 0; i < rel->desc->nkeys; i++)
-	{
-		v.values[rel->desc->keycols[i]] = keys[i];
-		v.nulls[rel->desc->keycols[i]] = false;
+		v[i] = keypos > 0 ? (NullableDatum) {keys[keypos - 1]} : (NullableDatum) {.isnull = true};
+		if (keypos == 0 && rel->columns[i].unit >= 0)
+			v[i].value = cvg_unit_column(rel, i, bytes, &v[i].isnull);
 	}
 	return v;
 }
@@ -171,7 +150,7 @@ column_of(CvgRel *rel, Form_pg_attribute att)
 }
 
 static Datum
-to_row(CvgRel *rel, TupleDesc tupdesc, const Version *v)
+to_row(CvgRel *rel, TupleDesc tupdesc, const NullableDatum *v)
 {
 	Datum	   *values = palloc0(sizeof(Datum) * tupdesc->natts);
 	bool	   *nulls = palloc(sizeof(bool) * tupdesc->natts);
@@ -180,41 +159,32 @@ to_row(CvgRel *rel, TupleDesc tupdesc, const Version *v)
 	{
 		int			column = column_of(rel, TupleDescAttr(tupdesc, i));
 
-		nulls[i] = column < 0 || v->nulls[column];
+		nulls[i] = column < 0 || v[column].isnull;
 		if (!nulls[i])
-			values[i] = v->values[column];
+			values[i] = v[column].value;
 	}
 	return heap_copy_tuple_as_datum(heap_form_tuple(tupdesc, values, nulls), tupdesc);
 }
 
 /* Take the unit's columns from what the function returned; false if the key has changed. */
 static bool
-from_row(CvgRel *rel, TupleDesc tupdesc, Datum row, const Datum *keys, Version *v)
+from_row(CvgRel *rel, TupleDesc tupdesc, Datum row, const Datum *keys, NullableDatum *v)
 {
 	HeapTupleHeader header = DatumGetHeapTupleHeader(row);
 	HeapTupleData tuple = {.t_len = HeapTupleHeaderGetDatumLength(header),.t_data = header};
-	Datum	   *key = palloc0(sizeof(Datum) * Max(rel->desc->nkeys, 1));
+	Datum		key[CVG_MAX_KEY_COLUMNS] = {0};
+	bool		key_is_null = false;
 
-	ItemPointerSetInvalid(&tuple.t_self);
-	for (int i = 0; i < tupdesc->natts; i++)
+	for (int i = 0; i < tupdesc->natts && !key_is_null; i++)
 	{
 		int			column = column_of(rel, TupleDescAttr(tupdesc, i));
 
-		if (column < 0)
-			continue;
-		if (rel->columns[column].unit >= 0)
-			v->values[column] = heap_getattr(&tuple, i + 1, tupdesc, &v->nulls[column]);
-		else if (rel->desc->columns[column].keypos > 0)
-		{
-			bool		isnull;
-
-			key[rel->desc->columns[column].keypos - 1] = heap_getattr(&tuple, i + 1, tupdesc,
-																	  &isnull);
-			if (isnull)
-				return false;
-		}
+		if (column >= 0 && rel->columns[column].unit >= 0)
+			v[column].value = heap_getattr(&tuple, i + 1, tupdesc, &v[column].isnull);
+		else if (column >= 0 && rel->desc->columns[column].keypos > 0)
+			key[rel->desc->columns[column].keypos - 1] = heap_getattr(&tuple, i + 1, tupdesc, &key_is_null);
 	}
-	return cvg_rel_key_equal(rel, key, unconstify(Datum *, keys));
+	return !key_is_null && cvg_rel_key_equal(rel, key, unconstify(Datum *, keys));
 }
 
 static void
@@ -246,53 +216,40 @@ make_info(CvgRel *rel, CvgDot mine, CvgDot theirs)
 	return DirectFunctionCall1(jsonb_in, CStringGetDatum(out.data));
 }
 
-/* fn(mine, theirs, info), into theirs. */
-static void
-call(CvgRel *rel, TupleDesc tupdesc, FmgrInfo *fn, const char *name, const Datum *keys,
-	 const Version *mine, Version *theirs)
+NullableDatum *
+cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, const Datum *keys)
 {
 	LOCAL_FCINFO(fcinfo, 3);
-	Datum		result;
-
-	InitFunctionCallInfoData(*fcinfo, fn, 3, C_COLLATION_OID, NULL, NULL);
-	fcinfo->args[0].value = to_row(rel, tupdesc, mine);
-	fcinfo->args[1].value = to_row(rel, tupdesc, theirs);
-	fcinfo->args[2].value = make_info(rel, mine->dot, theirs->dot);
-	for (int i = 0; i < 3; i++)
-		fcinfo->args[i].isnull = false;
-	result = FunctionCallInvoke(fcinfo);
-	if (!fcinfo->isnull && !from_row(rel, tupdesc, result, keys, theirs))
-		ereport(ERROR,
-				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("function %s returned a row of table \"%s\" with another key", name,
-						get_rel_name(rel->rootid)),
-				 errdetail("It merges versions of one row."),
-				 errhint("Return the key of its arguments.")));
-}
-
-void
-cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view,
-					  const Datum *keys, Datum *values, bool *nulls)
-{
 	TupleDesc	tupdesc = lookup_rowtype_tupdesc_copy(get_rel_type_id(rel->rootid), -1);
-	Version		mine = {NULL};
+	NullableDatum *mine = NULL;
+	int			latest = 0;		/* the last version that is merged into mine */
 	FmgrInfo	fn;
 
 	fmgr_info(cvg_row_function(rel, name), &fn);
 	for (int i = 0; i < view->npairs; i++)
 	{
-		Version		theirs;
+		NullableDatum *theirs;
+		Datum		result;
 
 		if (view->values[i].len == 0)
 			continue;			/* not known: the peer had forgotten it */
-		theirs = get_version(rel, view->values[i], view->dots[i], keys);
-		if (mine.values != NULL)
-			call(rel, tupdesc, &fn, name, keys, &mine, &theirs);
+		theirs = get_version(rel, view->values[i], keys);
+		if (mine != NULL)
+		{
+			InitFunctionCallInfoData(*fcinfo, &fn, 3, C_COLLATION_OID, NULL, NULL);
+			fcinfo->args[0] = (NullableDatum) {to_row(rel, tupdesc, mine)};
+			fcinfo->args[1] = (NullableDatum) {to_row(rel, tupdesc, theirs)};
+			fcinfo->args[2] = (NullableDatum) {make_info(rel, view->dots[latest], view->dots[i])};
+			result = FunctionCallInvoke(fcinfo);
+			if (!fcinfo->isnull && !from_row(rel, tupdesc, result, keys, theirs))
+				ereport(ERROR,
+						(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+						 errmsg("function %s returned a row of table \"%s\" with another key", name, get_rel_name(rel->rootid)),
+						 errdetail("It merges versions of one row."),
+						 errhint("Return the key of its arguments.")));
+		}
 		mine = theirs;
+		latest = i;
 	}
-	for (int i = 0; i < rel->desc->ncolumns; i++)
-	{
-		values[i] = mine.values != NULL ? mine.values[i] : (Datum) 0;
-		nulls[i] = mine.values == NULL || mine.nulls[i];
-	}
+	return mine != NULL ? mine : get_version(rel, cvg_slice(NULL, 0), keys);
 }

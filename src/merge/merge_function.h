@@ -32,11 +32,7 @@ extern Oid	cvg_row_function(CvgRel *rel, const char *name);
 /* The name with its schema, which means the same in every session and on every node. */
 extern char *cvg_function_name(Oid function);
 
-/*
- * Merge all versions of a row, into values and nulls by the descriptor's
- * columns.  keys are in key order.
- */
-extern void cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view,
-								  const Datum *keys, Datum *values, bool *nulls);
+/* Merge all versions of a row.  The result is by the descriptor's columns; keys are in key order. */
+extern NullableDatum *cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, const Datum *keys);
 
 #endif							/* CVG_MERGE_MERGE_FUNCTION_H */

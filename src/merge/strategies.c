@@ -36,6 +36,7 @@
 #include "catalog/history.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
+#include "errors.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "merge/strategies.h"
@@ -78,20 +79,20 @@ invalidate(List *tree)
  * ----------------------------------------------------------------
  */
 
-/* A table whose rows are folded anew, and the row at hand. */
+/* A table whose rows are folded again, and the current row. */
 typedef struct FoldRows
 {
 	CvgRel	   *rel;
 	Relation	relation;
 	CvgRestamp *restamp;
-	bool		adopted;		/* from another node: no row here may be in the way */
-	TupleTableSlot *slot;		/* NULL: between two */
+	bool		adopted;		/* the strategy comes from another node, so no row here may make it fail */
+	TupleTableSlot *slot;		/* NULL between rows */
 	CvgSlice	state;
 	CvgReplaced replaced;
-	int			column;			/* the one at hand */
+	int			column;			/* being folded */
 } FoldRows;
 
-/* Columns whose unit has several values in this row. */
+/* Compute the columns whose unit has several values in the current row. */
 static void
 fold_row(void *arg)
 {
@@ -154,8 +155,7 @@ row_error_context(void *arg)
 		appendStringInfo(&key, "%s%s", i > 0 ? ", " : "", OidOutputFunctionCall(out, value));
 	}
 	errcontext("computing what a row of table \"%.*s.%.*s\" shows under its new strategy, key (%s)",
-			   (int) desc->schema.len, (const char *) desc->schema.data,
-			   (int) desc->table.len, (const char *) desc->table.data, key.data);
+			   CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table), key.data);
 }
 
 /* Only the fold, which may call users' functions, runs as the table's owner. */
@@ -307,12 +307,12 @@ revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW) /* the default */
 			ereport(NOTICE,
 					(errmsg("column \"%s\" of table \"%s\" has strategy \"%.*s\" as before", row->column,
-							table, (int) row->strategy.len, (const char *) row->strategy.data)));
+							table, CVG_SLICE_ARGS(row->strategy))));
 		return true;
 	}
 	ereport(NOTICE,
 			(errmsg("strategy \"%.*s\" does not fit column \"%s\" of table \"%s\" any more and is forgotten",
-					(int) row->strategy.len, (const char *) row->strategy.data, row->column, table)));
+					CVG_SLICE_ARGS(row->strategy), row->column, table)));
 	return false;
 }
 
@@ -376,13 +376,11 @@ is_news(const CvgDescriptor *their_desc, int i, const CvgDescriptor *our_desc)
 		cvg_dot_cmp(theirs->set_at, theirs->set_by, ours->set_at, ours->set_by) > 0;
 }
 
-/* Our table that a descriptor is about, NULL if there is none. */
-static CvgRel *
-described_rel(const CvgDescriptor *theirs)
+/* Our table that a descriptor is about, or InvalidOid. */
+static Oid
+described_table(const CvgDescriptor *theirs)
 {
-	Oid			relid = cvg_history_oid(theirs->schema, cvg_numbered_name(theirs->table, theirs->number));
-
-	return OidIsValid(relid) ? cvg_rel_by_oid(relid) : NULL;
+	return cvg_history_oid(theirs->schema, cvg_numbered_name(theirs->table, theirs->number));
 }
 
 bool
@@ -403,18 +401,18 @@ cvg_strategies_news(CvgSlice bytes)
 {
 	CvgDescriptor theirs;
 	bool		strategies = false;
+	Oid			relid;
 
 	if (cvg_descriptor_decode(bytes, &theirs, NULL) != CVG_OK)
 		return false;
 	for (int i = 0; i < theirs.ncolumns; i++)
 		strategies |= (theirs.columns[i].flags & CVG_COL_STRATEGY) != 0;
-	return strategies && cvg_strategies_differ(&theirs, described_rel(&theirs));
+	return strategies && OidIsValid(relid = described_table(&theirs)) && cvg_strategies_differ(&theirs, cvg_rel_by_oid(relid));
 }
 
 static void
-adopt_column(CvgRel *rel, const CvgColumn *col)
+adopt_column(Oid relid, const CvgColumn *col)
 {
-	Oid			relid = rel->rootid;
 	char	   *name = cvg_slice_string(col->name);
 	char	   *strategy = cvg_slice_string(col->strategy);
 
@@ -439,10 +437,7 @@ cvg_strategies_adopt(CvgSlice bytes)
 	Oid			relid;
 	List	   *tree;
 
-	if (cvg_descriptor_decode(bytes, &theirs, NULL) != CVG_OK)
-		return;
-	relid = cvg_history_oid(theirs.schema, cvg_numbered_name(theirs.table, theirs.number));
-	if (!OidIsValid(relid))
+	if (cvg_descriptor_decode(bytes, &theirs, NULL) != CVG_OK || !OidIsValid(relid = described_table(&theirs)))
 		return;
 	LockRelationOid(relid, ShareRowExclusiveLock);
 	tree = find_all_inheritors(relid, ShareRowExclusiveLock, NULL);
@@ -453,7 +448,7 @@ cvg_strategies_adopt(CvgSlice bytes)
 	for (int i = 0; i < theirs.ncolumns; i++)
 	{
 		if (is_news(&theirs, i, &ours))
-			adopt_column(cvg_rel_by_oid(relid), &theirs.columns[i]);
+			adopt_column(relid, &theirs.columns[i]);
 	}
 	invalidate(tree);
 	fold_tree(tree, true);

@@ -21,7 +21,7 @@
 
 #include "catalog/pg_collation.h"
 #include "catalog/pg_type.h"
-#include "common/int.h"
+#include "errors.h"
 #include "merge/json_paths.h"
 #include "merge/merge_function.h"
 #include "merge/strategy.h"
@@ -36,6 +36,9 @@
 #include "utils/lsyscache.h"
 #include "utils/numeric.h"
 #include "utils/typcache.h"
+#include "varlena.h"
+
+static const CvgCellView no_cell = {0};
 
 /* ----------------------------------------------------------------
  *		Amounts
@@ -72,17 +75,10 @@ amount_bytes(Oid type, Datum amount)
 {
 	CvgBuf		out;
 
+	if (amount_type(type) != INT8OID)
+		return cvg_datum_slice(DirectFunctionCall1(type == FLOAT8OID ? float8send : numeric_send, amount));
 	cvg_buf_init(&out);
-	if (amount_type(type) == INT8OID)
-		cvg_put_signed(&out, DatumGetInt64(amount));
-	else
-	{
-		bytea	   *sent = DatumGetByteaPP(type == FLOAT8OID ?
-										   DirectFunctionCall1(float8send, amount) :
-										   DirectFunctionCall1(numeric_send, amount));
-
-		cvg_put_bytes(&out, VARDATA_ANY(sent), VARSIZE_ANY_EXHDR(sent));
-	}
+	cvg_put_signed(&out, DatumGetInt64(amount));
 	return cvg_buf_slice(&out);
 }
 
@@ -118,23 +114,11 @@ bytes_amount(Oid type, CvgSlice bytes)
 static Datum
 add_amounts(Oid type, Datum a, Datum b, bool subtract)
 {
-	int64		n;
-
-	switch (amount_type(type))
-	{
-		case INT8OID:
-			if (subtract ? pg_sub_s64_overflow(DatumGetInt64(a), DatumGetInt64(b), &n) :
-				pg_add_s64_overflow(DatumGetInt64(a), DatumGetInt64(b), &n))
-				ereport(ERROR,
-						(errcode(ERRCODE_NUMERIC_VALUE_OUT_OF_RANGE),
-						 errmsg("bigint out of range")));
-			return Int64GetDatum(n);
-		case FLOAT8OID:
-			return Float8GetDatum(subtract ? DatumGetFloat8(a) - DatumGetFloat8(b) :
-								  DatumGetFloat8(a) + DatumGetFloat8(b));
-		default:
-			return DirectFunctionCall2(subtract ? numeric_sub : numeric_add, a, b);
-	}
+	if (type == FLOAT8OID)
+		return Float8GetDatum(subtract ? DatumGetFloat8(a) - DatumGetFloat8(b) : DatumGetFloat8(a) + DatumGetFloat8(b));
+	if (type == NUMERICOID)
+		return DirectFunctionCall2(subtract ? numeric_sub : numeric_add, a, b);
+	return DirectFunctionCall2(subtract ? int8mi : int8pl, a, b);
 }
 
 /* Infinity and NaN could never be subtracted again. */
@@ -146,8 +130,7 @@ check_amount(Oid type, Datum amount, CvgSlice column)
 								numeric_is_inf(DatumGetNumeric(amount)))))
 		ereport(ERROR,
 				(errcode(ERRCODE_NUMERIC_VALUE_OUT_OF_RANGE),
-				 errmsg("column \"%.*s\" is a counter and takes no infinity or NaN",
-						(int) column.len, (const char *) column.data)));
+				 errmsg("column \"%.*s\" is a counter and takes no infinity or NaN", CVG_SLICE_ARGS(column))));
 }
 
 /* Base and all contributions. */
@@ -221,36 +204,6 @@ record_count(CvgRel *rel, int column, const CvgCellView *view, CvgSlice self,
 	out->amount = amount_bytes(type, amount);
 }
 
-/*
- * Record a write to a document by its paths; false if it is one of the whole
- * document.
- */
-static bool
-record_paths(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state, CvgSlice image,
-			 TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out)
-{
-	AttrNumber	attnum = rel->columns[column].attnum;
-	bool		insert = oldslot == NULL;
-	bool		fresh = insert && old_state.len == 0;
-	CvgJson		old = {0};
-	CvgJson		new;
-	int			n;
-
-	if (!insert)
-		old.doc = slot_getattr(oldslot, attnum, &old.isnull);
-	else if (!fresh && !cvg_json_in_image(rel, column, image, &old))
-		return false;
-	new.doc = slot_getattr(newslot, attnum, &new.isnull);
-	out->marks = cvg_json_marks(fresh ? NULL : &old, &new, insert, &out->nmarks);
-	if (out->marks == NULL)
-		return false;
-	n = view->nmarks + out->nmarks;
-	if (n > CVG_JSON_MAX_MARKS || view->multi || view->counted)
-		n = cvg_rowstate_mark_count(old_state, out->unit, out->marks, out->nmarks);
-	out->paths = n >= 0 && n <= CVG_JSON_MAX_MARKS;
-	return out->paths;
-}
-
 /* The column of a unit whose strategy was set last, or -1. */
 static int
 strategy_column(CvgRel *rel, int unit)
@@ -300,24 +253,19 @@ contains(const uint32 *units, int n, int *at, uint32 unit)
 int
 cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits)
 {
+	bool		every = cvg_rewriting.mode == CVG_REWRITE_ALL;
 	CvgCellView *views;
 	uint32	   *all;
 	int			at = 0;
 	int			n = 0;
 
-	if (cvg_rewriting.rootid == rel->rootid && cvg_rewriting.mode == CVG_REWRITE_ALL)
-	{
-		memcpy(units, rel->units, sizeof(uint32) * rel->nunits);
-		return rel->nunits;
-	}
-	if (cvg_rewriting.mode != CVG_REWRITE_RESOLVE || cvg_rewriting.rootid != rel->rootid)
+	if (cvg_rewriting.rootid != rel->rootid || (!every && cvg_rewriting.mode != CVG_REWRITE_RESOLVE))
 		return nunits;
 	all = palloc(sizeof(uint32) * Max(rel->nunits, 1));
-	views = cvg_rowstate_cells(state, rel->units, rel->nunits);
+	views = every ? NULL : cvg_rowstate_cells(state, rel->units, rel->nunits);
 	for (int u = 0; u < rel->nunits; u++)
 	{
-		if (contains(units, nunits, &at, rel->units[u]) ||
-			(views != NULL && views[u].npairs > 1))
+		if (every || contains(units, nunits, &at, rel->units[u]) || (views != NULL && views[u].npairs > 1))
 			all[n++] = rel->units[u];
 	}
 	memcpy(units, all, sizeof(uint32) * n);
@@ -329,7 +277,6 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice se
 					TupleTableSlot *oldslot, TupleTableSlot *newslot,
 					const uint32 *units, int nunits, CvgRecorded *out)
 {
-	static const CvgCellView no_cell = {0};
 	CvgCellView *views = cvg_rowstate_cells(old_state, rel->units, rel->nunits);
 	int			at = 0;
 
@@ -349,23 +296,18 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice se
 		s = column < 0 ? NULL : rel->columns[column].strategy;
 		cell->unit = rel->units[u];
 		if (s != NULL && s->kind == CVG_STRATEGY_COUNTER && !is_reset(rel, column))
-		{
 			record_count(rel, column, view, self, oldslot, newslot, cell);
-			out->ncells++;
-			continue;
-		}
-		if (s != NULL && s->kind == CVG_STRATEGY_JSONB_MERGE &&
-			record_paths(rel, column, view, old_state, image, oldslot, newslot, cell))
+		else if (s == NULL || s->kind != CVG_STRATEGY_JSONB_MERGE ||
+				 !cvg_json_record(rel, column, view, old_state, image, oldslot, newslot, cell))
 		{
-			out->ncells++;
-			continue;
+			/* a write of the whole value */
+			out->units[out->nunits++] = rel->units[u];
+			if (!view->there && !cvg_strategy_keeps_values(s))
+				continue;
+			cell->multi = cvg_strategy_keeps_values(s);
+			if (view->counted)
+				cell->value = cvg_unit_value(rel, u, newslot);
 		}
-		out->units[out->nunits++] = rel->units[u];
-		if (!view->there && !cvg_strategy_keeps_values(s))
-			continue;
-		cell->multi = cvg_strategy_keeps_values(s);
-		if (view->counted)
-			cell->value = cvg_unit_value(rel, u, newslot);
 		out->ncells++;
 	}
 }
@@ -374,7 +316,6 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, CvgSlice image, CvgSlice se
 static const CvgCellView *
 fold_cell(CvgFold *fold, int column)
 {
-	static const CvgCellView no_cell = {0};
 	CvgRel	   *rel = fold->rel;
 
 	if (!fold->opened)
@@ -417,70 +358,60 @@ cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot,
  * ----------------------------------------------------------------
  */
 
-/* Values of a column in dot order. */
-typedef struct Values
+/* The values that are kept for a column, in dot order. */
+static NullableDatum *
+column_values(CvgRel *rel, int column, const CvgCellView *view, int *n)
 {
-	int			n;
-	Datum	   *values;
-	bool	   *nulls;
-} Values;
+	NullableDatum *v = palloc(sizeof(NullableDatum) * view->npairs);
 
-static Values
-column_values(CvgRel *rel, int column, const CvgCellView *view)
-{
-	Values		v = {0};
-
-	v.values = palloc(sizeof(Datum) * Max(view->npairs, 1));
-	v.nulls = palloc(sizeof(bool) * Max(view->npairs, 1));
+	*n = 0;
 	for (int i = 0; i < view->npairs; i++)
 	{
 		if (view->values[i].len == 0)
 			continue;			/* not known: the peer had forgotten it */
-		v.values[v.n] = cvg_unit_column(rel, column, view->values[i], &v.nulls[v.n]);
-		v.n++;
+		v[*n].value = cvg_unit_column(rel, column, view->values[i], &v[*n].isnull);
+		(*n)++;
 	}
 	return v;
 }
 
-static int
-largest(const CvgRelColumn *col, const Values *v, bool smallest)
+static NullableDatum
+largest(const CvgRelColumn *col, const NullableDatum *v, int n, bool smallest)
 {
 	TypeCacheEntry *tc = lookup_type_cache(col->codec.base, TYPECACHE_CMP_PROC_FINFO);
-	int			best = -1;
+	NullableDatum best = {.isnull = true};
 
-	for (int i = 0; i < v->n; i++)
+	for (int i = 0; i < n; i++)
 	{
-		int			c;
+		int			c = 0;
 
-		if (v->nulls[i])
-			continue;
-		c = best < 0 ? 1 : DatumGetInt32(FunctionCall2Coll(&tc->cmp_proc_finfo, C_COLLATION_OID,
-														   v->values[i], v->values[best]));
-		if (best < 0 || (smallest ? c < 0 : c > 0))
-			best = i;
+		if (!best.isnull && !v[i].isnull)
+			c = DatumGetInt32(FunctionCall2Coll(&tc->cmp_proc_finfo, C_COLLATION_OID, v[i].value, best.value));
+		if (best.isnull || (smallest ? c < 0 : c > 0))
+			best = v[i];
 	}
 	return best;
 }
 
 /* All elements, each once, in the order in which they come. */
-static Datum
-array_union(const CvgRelColumn *col, const Values *v, bool *isnull)
+static NullableDatum
+array_union(const CvgRelColumn *col, const NullableDatum *v, int nvalues)
 {
 	Oid			element = get_element_type(col->codec.base);
 	TypeCacheEntry *tc = lookup_type_cache(element, TYPECACHE_EQ_OPR_FINFO);
 	ArrayBuildState *state = initArrayResult(element, CurrentMemoryContext, false);
 	bool		any = false;
 
-	for (int i = 0; i < v->n; i++)
+	for (int i = 0; i < nvalues; i++)
 	{
 		Datum	   *elements;
 		bool	   *nulls;
 		int			n;
 
-		if (v->nulls[i])
+		if (v[i].isnull)
 			continue;
 		any = true;
-		deconstruct_array(DatumGetArrayTypeP(v->values[i]), element, tc->typlen,
+		deconstruct_array(DatumGetArrayTypeP(v[i].value), element, tc->typlen,
 						  tc->typbyval, tc->typalign, &elements, &nulls, &n);
 		for (int j = 0; j < n; j++)
 		{
@@ -495,87 +426,66 @@ array_union(const CvgRelColumn *col, const Values *v, bool *isnull)
 										 CurrentMemoryContext);
 		}
 	}
-	*isnull = !any;
-	return any ? makeArrayResult(state, CurrentMemoryContext) : (Datum) 0;
+	return (NullableDatum) {any ? makeArrayResult(state, CurrentMemoryContext) : (Datum) 0, !any};
 }
 
 /* fn(fn(v1, v2), v3) ... */
-static Datum
-call_function(CvgRel *rel, const CvgRelColumn *col, const Values *v, bool *isnull)
+static NullableDatum
+call_function(CvgRel *rel, const CvgRelColumn *col, const NullableDatum *v, int n)
 {
+	LOCAL_FCINFO(fcinfo, 2);
 	FmgrInfo	fn;
-	Datum		result = v->values[0];
+	NullableDatum result = v[0];
 
 	fmgr_info(cvg_merge_function(rel, col->strategy->function, col->codec.type), &fn);
-	*isnull = v->nulls[0];
-	for (int i = 1; i < v->n; i++)
+	for (int i = 1; i < n; i++)
 	{
-		LOCAL_FCINFO(fcinfo, 2);
-
-		if (fn.fn_strict && (*isnull || v->nulls[i]))
+		/* a strict function is not called with NULL: the other value is the result */
+		if (fn.fn_strict && (result.isnull || v[i].isnull))
 		{
-			/* nothing to call it with: the other value */
-			if (*isnull)
-				result = v->values[i];
-			*isnull = *isnull && v->nulls[i];
+			result = result.isnull ? v[i] : result;
 			continue;
 		}
 		InitFunctionCallInfoData(*fcinfo, &fn, 2, C_COLLATION_OID, NULL, NULL);
-		fcinfo->args[0].value = result;
-		fcinfo->args[0].isnull = *isnull;
-		fcinfo->args[1].value = v->values[i];
-		fcinfo->args[1].isnull = v->nulls[i];
-		result = FunctionCallInvoke(fcinfo);
-		*isnull = fcinfo->isnull;
+		fcinfo->args[0] = result;
+		fcinfo->args[1] = v[i];
+		result.value = FunctionCallInvoke(fcinfo);
+		result.isnull = fcinfo->isnull;
 	}
 	return result;
 }
 
-static Datum
-fold_values(CvgRel *rel, const CvgRelColumn *col, const Values *v, bool *isnull)
+static NullableDatum
+fold_values(CvgRel *rel, int column, const CvgCellView *view)
 {
+	const CvgRelColumn *col = &rel->columns[column];
 	CvgStrategyKind kind = col->strategy != NULL ? col->strategy->kind : CVG_STRATEGY_LWW;
-	int			at = v->n - 1;	/* the last write */
+	int			n;
+	const NullableDatum *v = column_values(rel, column, view, &n);
 
-	if (v->n > 0 && kind == CVG_STRATEGY_UNION)
-		return array_union(col, v, isnull);
-	if (v->n > 0 && kind == CVG_STRATEGY_FUNCTION)
-		return call_function(rel, col, v, isnull);
+	if (n == 0)
+		return (NullableDatum) {.isnull = true};
+	if (kind == CVG_STRATEGY_UNION)
+		return array_union(col, v, n);
+	if (kind == CVG_STRATEGY_FUNCTION)
+		return call_function(rel, col, v, n);
 	if (kind == CVG_STRATEGY_MAX || kind == CVG_STRATEGY_MIN)
-		at = largest(col, v, kind == CVG_STRATEGY_MIN);
-	*isnull = at < 0 || v->nulls[at];
-	return at < 0 ? (Datum) 0 : v->values[at];
+		return largest(col, v, n, kind == CVG_STRATEGY_MIN);
+	return v[n - 1];			/* the last write */
 }
 
-/* The function over the whole row that a column is merged by, NULL if none. */
-static const char *
-row_function(CvgRel *rel, int unit)
+/* One column of a row that is merged by a function, which is called for the first column only. */
+static NullableDatum
+row_function_column(CvgFold *fold, const char *function, const CvgCellView *view, int column)
 {
-	const CvgStrategy *s = rel->desc->granularity == CVG_GRANULARITY_ROW ?
-		cvg_unit_strategy(rel, unit) : NULL;
-
-	return s != NULL && s->kind == CVG_STRATEGY_ROW_FUNCTION ? s->function : NULL;
-}
-
-/* One column of the merged row; the function is called for the first column only. */
-static Datum
-row_function_column(CvgFold *fold, const char *function, const CvgCellView *view, int column,
-					bool *isnull)
-{
-	CvgRel	   *rel = fold->rel;
+	Datum		keys[CVG_MAX_KEY_COLUMNS];
 
 	if (fold->values == NULL)
 	{
-		Datum		keys[CVG_MAX_KEY_COLUMNS];
-
 		if (fold->slot != NULL)
-			cvg_rel_key_values(rel, fold->slot, keys);
-		fold->values = palloc(sizeof(Datum) * rel->desc->ncolumns);
-		fold->nulls = palloc(sizeof(bool) * rel->desc->ncolumns);
-		cvg_row_function_fold(rel, function, view, fold->slot != NULL ? keys : fold->keys,
-							  fold->values, fold->nulls);
+			cvg_rel_key_values(fold->rel, fold->slot, keys);
+		fold->values = cvg_row_function_fold(fold->rel, function, view, fold->slot != NULL ? keys : fold->keys);
 	}
-	*isnull = fold->nulls[column];
 	return fold->values[column];
 }
 
@@ -590,7 +500,9 @@ cvg_strategy_folds(CvgFold *fold, int column)
 void
 cvg_strategy_read_kept(CvgFold *fold, int column)
 {
-	(void) column_values(fold->rel, column, fold_cell(fold, column));
+	int			n;
+
+	(void) column_values(fold->rel, column, fold_cell(fold, column), &n);
 }
 
 Datum
@@ -598,21 +510,12 @@ cvg_strategy_fold(CvgFold *fold, int column, bool *isnull)
 {
 	CvgRel	   *rel = fold->rel;
 	CvgRelColumn *col = &rel->columns[column];
-	const char *function = row_function(rel, col->unit);
+	const CvgStrategy *s = rel->desc->granularity == CVG_GRANULARITY_ROW ? cvg_unit_strategy(rel, col->unit) : NULL;
 	const CvgCellView *view = fold_cell(fold, column);
-	Values		v;
-	Datum		value;
+	bool		counts = view->counted && cvg_is_countable(col->codec.base);
+	NullableDatum v = s != NULL && s->kind == CVG_STRATEGY_ROW_FUNCTION && view->npairs > 1 ?
+		row_function_column(fold, s->function, view, column) : fold_values(rel, column, view);
 
-	if (function != NULL && view->npairs > 1)
-		value = row_function_column(fold, function, view, column, isnull);
-	else
-	{
-		v = column_values(rel, column, view);
-		value = fold_values(rel, col, &v, isnull);
-	}
-	if (!view->counted || !cvg_is_countable(col->codec.base))
-		return value;
-	value = to_amount(col->codec.base, value, *isnull);
-	*isnull = false;
-	return count_value(col->codec.base, view, value);
+	*isnull = v.isnull && !counts;
+	return counts ? count_value(col->codec.base, view, to_amount(col->codec.base, v.value, v.isnull)) : v.value;
 }

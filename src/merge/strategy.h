@@ -85,8 +85,7 @@ typedef struct CvgFold
 	CvgSlice	state;
 	TupleTableSlot *slot;
 	const Datum *keys;			/* in key order */
-	Datum	   *values;			/* by columns, what a function over the row has made */
-	bool	   *nulls;
+	NullableDatum *values;		/* by columns: the result of a function over the whole row */
 	bool		opened;
 	CvgCellView *cells;			/* by unit; NULL if there are none */
 } CvgFold;
