@@ -56,17 +56,17 @@
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
 
-/* In a field that the server uses in snapshots of another kind only. */
+/* Marks a renewed snapshot, in speculativeToken, which the server uses only in dirty snapshots. */
 #define FRESH			0x43564731
 
-/* Deeper subtransactions are taken to have their snapshots from outside. */
+/* In deeper subtransactions, snapshots are assumed to belong to a caller. */
 #define MAX_LEVELS		64
 
-static ExecutorStart_hook_type prev_executor_start = NULL;
-static ExecutorRun_hook_type prev_executor_run = NULL;
-static ExecutorFinish_hook_type prev_executor_finish = NULL;
+static ExecutorStart_hook_type next_start;
+static ExecutorRun_hook_type next_run;
+static ExecutorFinish_hook_type next_finish;
 
-static bool inside = false;		/* a statement that has waited is being executed */
+static int	inside = 0;			/* while a statement that has waited is executed: its transaction's nesting level */
 static bool begun = false;		/* the snapshot of this transaction is late enough for all it does */
 
 /* The snapshot that was active when a subtransaction began, by nesting level. */
@@ -77,51 +77,50 @@ static Snapshot outer_snapshots[MAX_LEVELS];
  * ----------------------------------------------------------------
  */
 
-/* Plans name functions by hash; these are ours, sorted.  Good for one CREATE EXTENSION. */
-static uint32 *own_functions = NULL;
-static int	n_own_functions = 0;
-static int	max_own_functions = 0;
-
-static void
+/* The hashes of our own functions, by which plans name them. */
+static List *
 read_own_functions(void)
 {
 	Relation	rel = table_open(DependRelationId, AccessShareLock);
 	ScanKeyData key[2];
 	SysScanDesc scan;
 	HeapTuple	tuple;
+	List	   *hashes = NIL;
 
 	ScanKeyInit(&key[0], Anum_pg_depend_refclassid, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(ExtensionRelationId));
 	ScanKeyInit(&key[1], Anum_pg_depend_refobjid, BTEqualStrategyNumber, F_OIDEQ,
 				ObjectIdGetDatum(get_extension_oid("pg_converge", true)));
 	scan = systable_beginscan(rel, DependReferenceIndexId, true, NULL, 2, key);
-	n_own_functions = 0;
 	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
 	{
 		Form_pg_depend form = (Form_pg_depend) GETSTRUCT(tuple);
 		MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
 		if (form->classid == ProcedureRelationId && form->deptype == DEPENDENCY_EXTENSION)
-			*CVG_PUSH(own_functions, n_own_functions, max_own_functions) =
-				GetSysCacheHashValue1(PROCOID, ObjectIdGetDatum(form->objid));
+			hashes = lappend_oid(hashes, GetSysCacheHashValue1(PROCOID, ObjectIdGetDatum(form->objid)));
 		MemoryContextSwitchTo(old);
 	}
 	systable_endscan(scan);
 	table_close(rel, AccessShareLock);
-	qsort(own_functions, n_own_functions, sizeof(uint32), oid_cmp);
+	return hashes;
 }
 
 static bool
 is_own_function(CvgDb *db, uint32 hash)
 {
-	static Oid	as_of = InvalidOid;
+	static List *own = NIL;
+	static Oid	as_of = InvalidOid; /* changes with each CREATE EXTENSION */
 
 	if (as_of != db->node_table)
 	{
-		read_own_functions();
+		List	   *now = read_own_functions();
+
+		list_free(own);
+		own = now;
 		as_of = db->node_table;
 	}
-	return n_own_functions > 0 && bsearch(&hash, own_functions, n_own_functions, sizeof(uint32), oid_cmp) != NULL;
+	return list_member_oid(own, hash);
 }
 
 /* The statement that reads the table holds this lock already. */
@@ -188,18 +187,16 @@ static void
 renew_active_snapshot(void)
 {
 	Portal		portal = ActivePortal;
+	bool		is_portals = portal != NULL && portal->portalSnapshot == GetActiveSnapshot();
 
-	if (portal != NULL && portal->portalSnapshot == GetActiveSnapshot())
+	PopActiveSnapshot();
+	if (is_portals)
 	{
-		PopActiveSnapshot();
 		PushActiveSnapshotWithLevel(GetTransactionSnapshot(), portal->createLevel);
 		portal->portalSnapshot = GetActiveSnapshot();
 	}
 	else
-	{
-		PopActiveSnapshot();
 		PushActiveSnapshot(GetTransactionSnapshot());
-	}
 	GetActiveSnapshot()->speculativeToken = FRESH;
 }
 
@@ -225,7 +222,7 @@ current_node(bool concerned)
 {
 	CvgDb	   *db;
 
-	if (inside || IsInParallelMode() || InNoForceRLSOperation() || cvg_shared == NULL ||
+	if (inside > 0 || IsInParallelMode() || InNoForceRLSOperation() || cvg_shared == NULL ||
 		cvg_node_name == NULL || cvg_node_name[0] == '\0' || cvg_name_is_dumped())
 		return NULL;
 	db = cvg_db_find(MyDatabaseId);
@@ -309,69 +306,38 @@ session_executor_start(QueryDesc *query, int eflags)
 {
 	if (unlikely(cvg_statements_wait) && (eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
 		before_statement(query);
-	if (prev_executor_start)
-		prev_executor_start(query, eflags);
-	else
-		standard_ExecutorStart(query, eflags);
+	next_start(query, eflags);
 }
 
-static void
-run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
+/* Set "inside" if this is the statement that has waited.  After an error, the abort resets it. */
+static bool
+enter(const QueryDesc *query)
 {
-	if (prev_executor_run)
-		prev_executor_run(query, direction, count CVG_RUN_ONCE_ARG);
-	else
-		standard_ExecutorRun(query, direction, count CVG_RUN_ONCE_ARG);
+	if (likely(!cvg_statements_wait) || inside > 0 || !has_waited(query->snapshot))
+		return false;
+	inside = GetCurrentTransactionNestLevel();
+	return true;
 }
 
 static void
 session_executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_RUN_ONCE_PARAM)
 {
-	if (likely(!cvg_statements_wait) || inside || !has_waited(query->snapshot))
-	{
-		run(query, direction, count CVG_RUN_ONCE_ARG);
-		return;
-	}
-	inside = true;
-	PG_TRY();
-	{
-		run(query, direction, count CVG_RUN_ONCE_ARG);
-	}
-	PG_FINALLY();
-	{
-		inside = false;
-	}
-	PG_END_TRY();
-}
+	bool		entered = enter(query);
 
-static void
-finish(QueryDesc *query)
-{
-	if (prev_executor_finish)
-		prev_executor_finish(query);
-	else
-		standard_ExecutorFinish(query);
+	next_run(query, direction, count CVG_RUN_ONCE_ARG);
+	if (entered)
+		inside = 0;
 }
 
 /* Triggers fire here. */
 static void
 session_executor_finish(QueryDesc *query)
 {
-	if (likely(!cvg_statements_wait) || inside || !has_waited(query->snapshot))
-	{
-		finish(query);
-		return;
-	}
-	inside = true;
-	PG_TRY();
-	{
-		finish(query);
-	}
-	PG_FINALLY();
-	{
-		inside = false;
-	}
-	PG_END_TRY();
+	bool		entered = enter(query);
+
+	next_finish(query);
+	if (entered)
+		inside = 0;
 }
 
 /* ----------------------------------------------------------------
@@ -458,7 +424,10 @@ static void
 statement_xact_callback(XactEvent event, void *arg)
 {
 	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
-		begun = inside = false;
+	{
+		begun = false;
+		inside = 0;
+	}
 }
 
 static void
@@ -469,6 +438,8 @@ statement_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
 
 	if (event == SUBXACT_EVENT_START_SUB && level < MAX_LEVELS)
 		outer_snapshots[level] = ActiveSnapshotSet() ? GetActiveSnapshot() : InvalidSnapshot;
+	if (event == SUBXACT_EVENT_ABORT_SUB && inside >= level)
+		inside = 0;
 }
 
 void
@@ -476,10 +447,10 @@ cvg_statement_init(void)
 {
 	RegisterXactCallback(statement_xact_callback, NULL);
 	RegisterSubXactCallback(statement_subxact_callback, NULL);
-	prev_executor_start = ExecutorStart_hook;
+	next_start = ExecutorStart_hook != NULL ? ExecutorStart_hook : standard_ExecutorStart;
 	ExecutorStart_hook = session_executor_start;
-	prev_executor_run = ExecutorRun_hook;
+	next_run = ExecutorRun_hook != NULL ? ExecutorRun_hook : standard_ExecutorRun;
 	ExecutorRun_hook = session_executor_run;
-	prev_executor_finish = ExecutorFinish_hook;
+	next_finish = ExecutorFinish_hook != NULL ? ExecutorFinish_hook : standard_ExecutorFinish;
 	ExecutorFinish_hook = session_executor_finish;
 }

@@ -34,7 +34,7 @@ static CvgBuf wrote;
 static CvgBuf seen;
 
 static bool using = false;		/* this transaction uses the token */
-static bool changing = false;	/* we set the setting ourselves */
+static bool changing = false;	/* we are changing the setting ourselves */
 static bool moved = false;		/* there may be more to add */
 static CvgLastWrite before;		/* the session's latest write when the setting was set */
 

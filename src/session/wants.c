@@ -52,11 +52,11 @@ typedef struct Applied
 typedef struct Wait
 {
 	CvgDb	   *db;
-	const CvgWants *wants;
+	CvgWants	wants;
 	bool		fixed;			/* applied is as a snapshot shows it */
 	Applied		applied;
 	CvgPoll		poll;			/* zero: nobody is asked */
-	/* as last looked */
+	/* the result of the last look */
 	bool		answered;		/* by enough nodes, */
 	bool		level;			/* and we have what they had */
 	bool		clock;
@@ -77,7 +77,6 @@ typedef struct Wait
 static void
 read_applied(CvgDb *db, Applied *applied, bool fixed)
 {
-
 	applied->db = db;
 	for (int i = 0; i < db->norigins; i++)
 	{
@@ -181,8 +180,8 @@ worst_staleness(Wait *w)
 static bool
 is_fresh(const Wait *w)
 {
-	return w->wants->max_staleness_ms < 0 ||
-		(w->staleness_us >= 0 && w->staleness_us <= w->wants->max_staleness_ms * INT64CONST(1000));
+	return w->wants.max_staleness_ms < 0 ||
+		(w->staleness_us >= 0 && w->staleness_us <= w->wants.max_staleness_ms * INT64CONST(1000));
 }
 
 /* This node alone is enough, unless others have to be asked for a key. */
@@ -199,8 +198,8 @@ suffice(Wait *w, CvgHasFn has)
 	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
 	int			n = cvg_voters(w->db, has, w, voters, members);
 
-	return w->wants->owners == NULL ? cvg_level_reached(w->wants->level, voters, n) :
-		cvg_owners_reached(w->db, w->wants->level, w->wants->owners, voters, members, n);
+	return w->wants.owners == NULL ? cvg_level_reached(w->wants.level, voters, n) :
+		cvg_owners_reached(w->db, w->wants.level, w->wants.owners, voters, members, n);
 }
 
 static bool
@@ -208,19 +207,19 @@ look(Wait *w)
 {
 	LWLockAcquire(&w->db->lock, LW_SHARED);
 	read_applied(w->db, &w->applied, w->fixed);
-	w->answered = w->level = is_local(w->wants);
+	w->answered = w->level = is_local(&w->wants);
 	if (!w->level && w->poll.kick != 0)
 	{
 		w->answered = suffice(w, has_answered);
 		w->level = suffice(w, is_seen);
 	}
-	w->clock = cvg_clock_is_applied(w->wants->clock, applied_of, &w->applied);
-	w->staleness_us = w->wants->max_staleness_ms < 0 ? 0 : worst_staleness(w);
+	w->clock = cvg_clock_is_applied(w->wants.clock, applied_of, &w->applied);
+	w->staleness_us = w->wants.max_staleness_ms < 0 ? 0 : worst_staleness(w);
 	LWLockRelease(&w->db->lock);
 	return w->level && w->clock && is_fresh(w);
 }
 
-/* As a snapshot shows it; our own commits are in it if they were before the statement. */
+/* Read progress as a snapshot shows it.  Our own commits are in it if they came before the statement. */
 static void
 read_fixed(Wait *w, Snapshot snapshot)
 {
@@ -228,7 +227,6 @@ read_fixed(Wait *w, Snapshot snapshot)
 	int			n = cvg_progress_read(snapshot, &rows);
 
 	LWLockAcquire(&w->db->lock, LW_SHARED);
-	memset(w->applied.seq, 0, sizeof(w->applied.seq));
 	for (int i = 0; i < n; i++)
 	{
 		CvgOriginSlot *slot = cvg_origin_slot(w->db, rows[i].origin);
@@ -280,7 +278,7 @@ apply_waits_for_us(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* Say of each member that we have not caught up with why that is, or else how stale its data is. */
+/* List the members that we have not caught up with: for each the reason, or else how stale its data is. */
 static char *
 list_unseen(Wait *w, bool staleness)
 {
@@ -303,7 +301,7 @@ list_unseen(Wait *w, bool staleness)
 							 has_answered(w->db, m, w) ? "has more than can be seen here" : "has not answered");
 		else if ((age = staleness_of(&w->applied, m)) < 0)
 			appendStringInfo(&list, "%snothing is known of \"%s\"", comma, m->node_name);
-		else if (age > w->wants->max_staleness_ms * INT64CONST(1000))
+		else if (age > w->wants.max_staleness_ms * INT64CONST(1000))
 			appendStringInfo(&list, "%sthat of \"%s\" is %.3f s old", comma, m->node_name, (double) age / USECS_PER_SEC);
 	}
 	LWLockRelease(&w->db->lock);
@@ -314,12 +312,9 @@ static char *
 list_lacking(Wait *w)
 {
 	StringInfoData list;
-	CvgClockIter it;
-	CvgClockEntry entry;
 
 	initStringInfo(&list);
-	cvg_vclock_iter(&it, w->wants->clock);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, w->wants.clock)
 	{
 		int64		here;
 
@@ -358,7 +353,7 @@ report_lack(Wait *w)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("consistency level \"%s\" was not reached %s",
-						cvg_level_name(w->wants->level), when),
+						cvg_level_name(w->wants.level), when),
 				 errdetail("Of the other nodes, %s.", list_unseen(w, false)),
 				 w->fixed ? errhint("Retry; BEGIN waits before the snapshot is taken.") : 0));
 	report_stale(w, ERROR);
@@ -410,7 +405,7 @@ judge_staleness(Wait *w)
 {
 	bool		waits = cvg_staleness_action == CVG_STALENESS_WAIT;
 
-	if (w->wants->max_staleness_ms < 0)
+	if (w->wants.max_staleness_ms < 0)
 		return false;
 	count_staleness(w, waits);
 	if (is_fresh(w))
@@ -420,10 +415,25 @@ judge_staleness(Wait *w)
 	return waits;
 }
 
-static void
-wait_until(Wait *w, TimestampTz deadline)
+void
+cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
 {
-	ConditionVariablePrepareToSleep(&w->db->changed);
+	Wait	   *w = palloc0(sizeof(Wait));
+	TimestampTz deadline;
+
+	if (!is_local(wants) || wants->max_staleness_ms >= 0)
+		cvg_await_members(db);
+	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), cvg_consistency_timeout_ms);
+	w->db = db;
+	w->wants = *wants;
+	if (fixed != InvalidSnapshot)
+		read_fixed(w, fixed);
+	(void) look(w);
+	if (judge_staleness(w) || !is_local(wants))
+		w->poll.kick = cvg_ask(db, &w->poll.stamp);
+	else
+		w->wants.max_staleness_ms = -1;
+	ConditionVariablePrepareToSleep(&db->changed);
 	while (!look(w))
 	{
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), cvg_consistency_timeout_ms);
@@ -431,31 +441,8 @@ wait_until(Wait *w, TimestampTz deadline)
 		check_hopeless(w);
 		if (left <= 0)
 			report_lack(w);
-		ConditionVariableTimedSleep(&w->db->changed, Min(left, LOOK_AGAIN_MS),
-									cvg_wait_event(CVG_WAIT_STATEMENT));
+		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_AGAIN_MS), cvg_wait_event(CVG_WAIT_STATEMENT));
 	}
 	ConditionVariableCancelSleep();
-}
-
-void
-cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
-{
-	Wait	   *w = palloc0(sizeof(Wait));
-	CvgWants	relaxed = *wants;
-	TimestampTz deadline;
-
-	if (!is_local(wants) || wants->max_staleness_ms >= 0)
-		cvg_await_members(db);
-	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), cvg_consistency_timeout_ms);
-	w->db = db;
-	w->wants = &relaxed;
-	if (fixed != InvalidSnapshot)
-		read_fixed(w, fixed);
-	(void) look(w);
-	if (judge_staleness(w) || !is_local(wants))
-		w->poll.kick = cvg_ask(db, &w->poll.stamp);
-	else
-		relaxed.max_staleness_ms = -1;
-	wait_until(w, deadline);
 	pfree(w);
 }

@@ -25,9 +25,9 @@ typedef struct CvgWants
 } CvgWants;
 
 /*
- * Wait until this node has all that.  ERROR 40001 at the timeout; at once if this
- * transaction holds what apply needs for it.  With a snapshot, which cannot be renewed: ERROR unless
- * that shows it.
+ * Wait until this node has all that is wanted.  Raises ERROR 40001 at the timeout, or at once if this
+ * transaction holds a lock that apply needs.  "fixed" is a snapshot that cannot be renewed, or
+ * InvalidSnapshot; it is an ERROR if that snapshot shows too little.
  */
 extern void cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed);
 
