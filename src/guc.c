@@ -18,7 +18,6 @@
 #include "guc.h"
 #include "levels.h"
 #include "peer/conn.h"
-#include "utils/guc.h"
 #include "utils/varlena.h"
 
 /* An incarnation's replica id is the name, '~' and four characters. */

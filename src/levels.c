@@ -13,7 +13,6 @@
 
 #include "core/gossip/peers.h"
 #include "levels.h"
-#include "utils/guc.h"
 
 #define MAX_TIMEOUT_MS	3600000
 

@@ -38,7 +38,6 @@
 #include "datatype/timestamp.h"
 #include "port/atomics.h"
 #include "storage/condition_variable.h"
-#include "storage/latch.h"
 #include "storage/lwlock.h"
 
 #define CVG_MAX_DATABASES	16	/* databases of one server with the extension */

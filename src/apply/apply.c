@@ -16,6 +16,9 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "apply/apply.h"
+#include "apply/apply_int.h"
+#include "apply/translate.h"
 #include "catalog/descriptors.h"
 #include "catalog/origins.h"
 #include "core/gossip/incarnation.h"
@@ -24,14 +27,8 @@
 #include "log/changelog.h"
 #include "log/xactlog.h"
 #include "storage/lock.h"
-#include "utils/guc.h"
-#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-
-#include "apply/apply.h"
-#include "apply/apply_int.h"
-#include "apply/translate.h"
 
 /* Applying this many rows again is cheaper than a wait with a deadlock check. */
 #define CHEAP_ROWS		100

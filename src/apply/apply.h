@@ -23,7 +23,6 @@
 
 #include "apply/apply_types.h"
 #include "core/gossip/progress.h"
-#include "core/gossip/wire.h"
 #include "shmem.h"
 
 /* Call after connecting to the database.  peer points to its replica id, which may be filled in later. */

@@ -16,16 +16,9 @@
  */
 #include "compat.h"
 
-#include "executor/executor.h"
-#include "table/invalid_value.h"
-#include "table/relkey.h"
-#include "table/relrow.h"
-#include "table/tombstone.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
-#include "utils/snapmgr.h"
-
 #include "apply/apply_int.h"
+#include "table/relrow.h"
+#include "utils/snapmgr.h"
 #include "varlena.h"
 
 /* Entries with fewer changes are not worth it. */

@@ -15,7 +15,6 @@
 #include "core/gossip/entry.h"
 #include "core/gossip/progress.h"
 #include "core/row/claims.h"
-#include "table/relinfo.h"
 #include "table/tombstone.h"
 
 /* An origin of which this transaction has applied something. */

@@ -20,7 +20,6 @@
 #include "apply/apply_int.h"
 #include "apply/translate.h"
 #include "catalog/history.h"
-#include "catalog/namespace.h"
 #include "catalog/replicated.h"
 #include "errors.h"
 #include "merge/strategies.h"

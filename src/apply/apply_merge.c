@@ -16,14 +16,10 @@
  */
 #include "compat.h"
 
-#include "catalog/pg_type.h"
+#include "apply/apply_values.h"
 #include "errors.h"
 #include "merge/json_paths.h"
-#include "merge/strategy.h"
 #include "merge/unit_value.h"
-#include "table/relkey.h"
-
-#include "apply/apply_values.h"
 #include "varlena.h"
 
 /* Read the image of a shelved row, and note the units whose values it lacks. */

@@ -26,22 +26,17 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
-#include "access/tableam.h"
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "apply/apply_int.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
-#include "core/gossip/progress.h"
 #include "errors.h"
+#include "guc.h"
 #include "log/identity.h"
 #include "storage/lock.h"
-#include "utils/rel.h"
 #include "utils/timestamp.h"
-
-#include "apply/apply_int.h"
-#include "guc.h"
 
 /* What the commit or abort of the current transaction is to publish. */
 static CvgApply *publishing = NULL;

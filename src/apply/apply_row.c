@@ -16,20 +16,14 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "apply/apply_values.h"
+#include "apply/translate.h"
 #include "catalog/descriptors.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/tables.h"
 #include "errors.h"
-#include "table/relkey.h"
-#include "table/tombstone.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
-#include "utils/snapmgr.h"
-
-#include "apply/apply_int.h"
-#include "apply/apply_values.h"
-#include "apply/translate.h"
 #include "guc.h"
+#include "utils/snapmgr.h"
 
 static RowWork *
 work_of(CvgArrival *a)

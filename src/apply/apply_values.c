@@ -8,17 +8,11 @@
  */
 #include "compat.h"
 
-#include "catalog/conflictlog.h"
-#include "catalog/descriptors.h"
-#include "executor/executor.h"
-#include "merge/strategy.h"
-#include "table/relkey.h"
-#include "table/relrow.h"
-#include "table/rowjson.h"
-#include "utils/rel.h"
-
 #include "apply/apply_values.h"
 #include "apply/translate.h"
+#include "catalog/descriptors.h"
+#include "table/relrow.h"
+#include "table/rowjson.h"
 #include "varlena.h"
 
 void

@@ -13,11 +13,8 @@
 
 #include "apply/apply_int.h"
 #include "catalog/conflictlog.h"
-#include "core/row/arrival.h"
 #include "merge/strategy.h"
 #include "table/crdt_column.h"
-#include "table/invalid_value.h"
-#include "table/tombstone.h"
 
 /* Where the current value of a unit comes from; else the number of an input. */
 #define FROM_LOCAL		(-1)

@@ -18,10 +18,8 @@
 
 #include "apply/apply_int.h"
 #include "catalog/pg_type.h"
-#include "catalog/pg_proc.h"
 #include "errors.h"
 #include "lib/stringinfo.h"
-#include "miscadmin.h"
 #include "past/commands.h"
 #include "utils/array.h"
 #include "utils/builtins.h"

@@ -12,20 +12,14 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
-#include "access/tableam.h"
 #include "apply/apply_int.h"
 #include "catalog/pg_am.h"
 #include "catalog/pg_collation.h"
 #include "catalog/pg_inherits.h"
 #include "common/pg_prng.h"
-#include "miscadmin.h"
-#include "storage/bufmgr.h"
 #include "table/lookup.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 #define BLOCKS			64		/* of a table; all if it has no more */

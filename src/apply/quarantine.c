@@ -28,27 +28,19 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "apply/apply_int.h"
 #include "catalog/descriptors.h"
 #include "catalog/reasons.h"
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
-#include "core/row/claims.h"
-#include "executor/executor.h"
 #include "lib/qunique.h"
 #include "log/attach.h"
 #include "nodes/nodeFuncs.h"
-#include "table/invalid_value.h"
-#include "table/relkey.h"
 #include "table/relrow.h"
-#include "table/tombstone.h"
 #include "table/wanted.h"
 #include "utils/datum.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 /* This many rows are sorted at a time. */

@@ -14,21 +14,14 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
-#include "access/tableam.h"
 #include "apply/rowstore.h"
-#include "catalog/index.h"
-#include "executor/executor.h"
 #include "executor/nodeModifyTable.h"
 #include "nodes/bitmapset.h"
-#include "nodes/nodeFuncs.h"
 #include "storage/lmgr.h"
-#include "table/invalid_value.h"
 #include "table/wanted.h"
 #include "utils/lsyscache.h"
 #include "utils/multirangetypes.h"
 #include "utils/rangetypes.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 void

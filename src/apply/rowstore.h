@@ -18,7 +18,6 @@
 
 #include "compat.h"
 
-#include "access/genam.h"
 #include "core/row/arrival.h"
 #include "nodes/execnodes.h"
 #include "table/invalid_value.h"

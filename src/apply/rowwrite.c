@@ -24,18 +24,13 @@
  */
 #include "compat.h"
 
-#include "access/tableam.h"
 #include "access/xact.h"
 #include "apply/rowstore.h"
 #include "catalog/pg_trigger.h"
-#include "executor/executor.h"
 #include "optimizer/optimizer.h"
 #include "past/first_value.h"
-#include "rewrite/rewriteHandler.h"
 #include "storage/lmgr.h"
-#include "table/relkey.h"
 #include "table/relrow.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 

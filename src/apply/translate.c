@@ -24,21 +24,16 @@
  */
 #include "compat.h"
 
+#include "apply/translate.h"
 #include "catalog/history.h"
-#include "catalog/pg_type.h"
 #include "errors.h"
-#include "executor/executor.h"
 #include "merge/unit_value.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
-#include "past/first_value.h"
 #include "past/using.h"
-#include "table/invalid_value.h"
 #include "table/typeform.h"
 #include "utils/lsyscache.h"
-
-#include "apply/translate.h"
 
 /* In CvgTranslation.to: their column is dropped here, and another one has its name. */
 #define FOREIGN		(-2)

@@ -13,9 +13,8 @@
 #include "core/gossip/entry.h"
 #include "merge/json_paths.h"
 #include "table/relrow.h"
-#include "utils/builtins.h"
+#include "utils/fmgrprotos.h"
 #include "utils/json.h"
-#include "utils/jsonb.h"
 
 /*
  * A write counts as one of the whole document if it is an update of more than

@@ -16,13 +16,10 @@
 
 #include "access/htup_details.h"
 #include "catalog/pg_collation.h"
-#include "catalog/pg_proc.h"
-#include "catalog/pg_type.h"
 #include "merge/merge_function.h"
 #include "merge/unit_value.h"
 #include "parser/parse_func.h"
 #include "table/relkey.h"
-#include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/datetime.h"
 #include "utils/json.h"

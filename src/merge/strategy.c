@@ -20,7 +20,6 @@
 #include <math.h>
 
 #include "catalog/pg_collation.h"
-#include "catalog/pg_type.h"
 #include "errors.h"
 #include "merge/json_paths.h"
 #include "merge/merge_function.h"
@@ -30,7 +29,6 @@
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "utils/array.h"
-#include "utils/builtins.h"
 #include "utils/datum.h"
 #include "utils/fmgrprotos.h"
 #include "utils/lsyscache.h"

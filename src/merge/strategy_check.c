@@ -15,15 +15,12 @@
 
 #include "access/table.h"
 #include "catalog/pg_inherits.h"
-#include "catalog/pg_type.h"
 #include "merge/strategy_check.h"
 #include "merge/unit_value.h"
 #include "parser/parse_func.h"
-#include "table/relcache.h"
 #include "table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
-#include "utils/rel.h"
 #include "utils/typcache.h"
 
 void

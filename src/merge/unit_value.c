@@ -11,7 +11,6 @@
  */
 #include "compat.h"
 
-#include "catalog/pg_type.h"
 #include "merge/unit_value.h"
 
 Datum

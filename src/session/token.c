@@ -21,13 +21,11 @@
 
 #include "access/transam.h"
 #include "access/xact.h"
-#include "core/gossip/token.h"
 #include "levels.h"
 #include "log/reach.h"
 #include "session/token.h"
 #include "shmem.h"
 #include "storage/procarray.h"
-#include "utils/memutils.h"
 
 static char *token_text = NULL;	/* as it was set */
 static CvgBuf wrote;

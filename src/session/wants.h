@@ -11,7 +11,6 @@
 #include "compat.h"
 
 #include "core/base/vclock.h"
-#include "core/gossip/quorum.h"
 #include "log/reach.h"
 #include "shmem.h"
 #include "utils/snapshot.h"
