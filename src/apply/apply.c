@@ -6,7 +6,7 @@
  * Atomicity.  All changes of an entry, its log row and its progress are in
  * one local transaction, which holds one or more entries.  An error leaves
  * nothing behind; a crash repeats whole transactions, and what is repeated
- * is covered by progress, or change by change by the rows' own clocks.
+ * is recognized by progress or, for single changes, by the rows' own clocks.
  *
  * Concurrency.  See apply_progress.c for origins, apply_row.c for rows.  The
  * transaction is READ COMMITTED whatever the database's default is.
@@ -321,8 +321,7 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	cvg_stamp_observe(ap->db, ap->header.stamp);
 	/* our clock may have been set back since the entry was admitted */
 	ap->latest = Max(ap->header.stamp, cvg_latest_stamp());
-	cvg_check_stable(ap->body.stable, ap->latest);
-	cvg_progress_join_stable(ap, ap->body.stable);
+	cvg_progress_join_stable(ap, ap->body.stable, ap->latest);
 	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp, bytes);
 	look_up_descriptors(ap);
 	ap->known = came_back(ap->db, &ap->header) ||
@@ -471,8 +470,7 @@ cvg_apply_taken_over(CvgSlice origin, const CvgReached *reached, int64 floor)
 void
 cvg_apply_stable(CvgSlice stable)
 {
-	cvg_check_stable(stable, cvg_latest_stamp());
-	cvg_progress_join_stable(&apply, stable);
+	cvg_progress_join_stable(&apply, stable, cvg_latest_stamp());
 }
 
 CvgApplyCounts
@@ -486,9 +484,7 @@ cvg_apply_commit(void)
 	ap->committing = true;
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_finish_commands(ap);
-	cvg_quarantine_recheck(ap);
-	cvg_maps_note_passed(ap);
-	cvg_stores_close();
+	cvg_maps_close(ap);
 	cvg_progress_write(ap);
 	PopActiveSnapshot();
 	CommitTransactionCommand();

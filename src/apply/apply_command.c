@@ -22,6 +22,7 @@
 #include "access/xact.h"
 #include "apply/apply_int.h"
 #include "catalog/descriptors.h"
+#include "catalog/replicated.h"
 #include "log/changelog.h"
 #include "merge/strategies.h"
 #include "past/commands.h"
@@ -29,24 +30,22 @@
 #include "past/readded.h"
 #include "utils/snapmgr.h"
 
-/* Close all that is open, as at the end of a transaction. */
+/* Close all tables, including those of the log, as at the end of a transaction. */
 static void
 close_tables(CvgApply *ap)
 {
 	CvgSlice	origin = ap->header.origin;
 
 	cvg_owner_leave(ap);
-	cvg_quarantine_recheck(ap);
+	cvg_maps_close(ap);
 	ap->header.origin = origin;
-	cvg_maps_note_passed(ap);
-	cvg_stores_close();
-	ap->maps = NULL;
-	memset(ap->entry_maps, 0, sizeof(CvgMap *) * Max(ap->body.ndescriptors, 1));
+	memset(ap->entry_maps, 0, sizeof(CvgMap *) * ap->body.ndescriptors);
+	cvg_log_flush();
 }
 
 /*
- * The table may be new here, and its strategies in descriptors that were passed by
- * while it was not there (core/gossip/entry.h: the entry names them all).
+ * The table may be new here, and its strategies may be in descriptors that were ignored
+ * while it did not exist (core/gossip/entry.h: the entry names them all).
  */
 static void
 adopt_strategies(CvgApply *ap)
@@ -86,12 +85,18 @@ cvg_apply_finish_commands(CvgApply *ap)
 	if (!ap->alone)
 		return;
 	close_tables(ap);
-	cvg_log_flush();
 	tables = cvg_command_finish();
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
+
+	/* any row of these may have changed, so look at all that are quarantined */
 	foreach_oid(relid, tables)
-		cvg_quarantine_wake_all(relid);
+	{
+		Oid			root = cvg_registered_root(relid);
+
+		if (OidIsValid(root))
+			cvg_store_open(root)->recheck_all = true;
+	}
 }
 
 void
@@ -111,7 +116,6 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	cvg_apply_change(ap, map, change);
 	cvg_apply_context(NULL, NULL);
 	close_tables(ap);
-	cvg_log_flush();			/* the log's tables must be closed, too */
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 

@@ -86,11 +86,11 @@ typedef struct CvgApply
 	uint64		changes_done;
 	bool		known;			/* the entry was applied under a former number */
 	int			parts_done;
-	uint32		parts_seal;		/* of the last of these */
+	uint32		parts_seal;		/* of the last part that was applied */
 	CvgStamp	latest;			/* no stamp in it may be larger */
-	CvgBuf		rest;			/* of a change that continues in the next part */
+	CvgBuf		rest;			/* start of a change that continues in the next part */
 	CvgChange	change;
-	CvgChange	translated;		/* of another definition of the table */
+	CvgChange	translated;		/* that change in our definition of the table */
 } CvgApply;
 
 /* --- context.c --- */
@@ -115,8 +115,12 @@ extern void cvg_progress_begin(CvgApply *ap);
 
 /* Decide about the current entry.  On CVG_ADMIT its origin is locked, and ap->origin is set. */
 extern CvgVerdict cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing);
+
+/* What the core needs for that decision.  origin: the entry's, if this transaction has applied some of it. */
 extern CvgAdmission cvg_progress_admission(CvgApply *ap, const CvgApplyOrigin *origin);
-extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable);
+
+/* Check a peer's stable clock with cvg_check_stable(), and join it into ours. */
+extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable, CvgStamp latest);
 
 /* The rows that were taken over include an origin's entries up to "reached"; its log begins after floor. */
 extern void cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reached,
@@ -148,8 +152,8 @@ extern bool cvg_progress_delete_possible(CvgApply *ap, uint64 seen);
 extern CvgMap *cvg_map(CvgApply *ap, const CvgDescriptor *desc);
 extern CvgMap *cvg_map_loose(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, bool fetched);
 
-/* Before the commit: count what was passed over. */
-extern void cvg_maps_note_passed(CvgApply *ap);
+/* Decide about quarantined rows, count the changes that were passed over, and close all tables. */
+extern void cvg_maps_close(CvgApply *ap);
 
 /* --- order.c --- */
 
@@ -169,8 +173,8 @@ cvg_row_version(const ItemPointerData *tid)
 /* Quarantine this version of a visible row, or (NULL) make a quarantined one visible; false if it has changed. */
 extern bool cvg_row_move(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state, const uint64 *version);
 
-/* Merge a shelved row with whatever else exists under its key; false if there is nothing. */
-extern bool cvg_row_merge_shelved(CvgApply *ap, CvgStore *store, CvgShelf shelf, CvgShelved *row);
+/* Merge a quarantined row with whatever else exists under its key; false if there is nothing. */
+extern bool cvg_row_merge_quarantined(CvgApply *ap, CvgStore *store, CvgShelved *row);
 
 /*
  * Call before looking at a quarantined row.  If its key has become readable or unreadable since it
@@ -178,10 +182,7 @@ extern bool cvg_row_merge_shelved(CvgApply *ap, CvgStore *store, CvgShelf shelf,
  */
 extern bool cvg_row_settle_key(CvgApply *ap, CvgStore *store, CvgShelved *row);
 
-/*
- * Fill target->fresh from a state and an image, complete with defaults.
- * *target may come in as NULL.  false when the image lacks columns.
- */
+/* Find the target of a stored row and fill its fresh slot, defaults included.  False if the image is empty. */
 extern bool cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key,
 							   CvgSlice state, CvgSlice image, CvgTarget **target);
 
@@ -197,9 +198,8 @@ extern void cvg_apply_finish_commands(CvgApply *ap);
 extern void cvg_bulk_begin(CvgApply *ap);
 
 /*
- * Take a change into a batch of inserts.  False: apply it by itself, and now;
- * whatever came before it has been written.  bytes are the change's, and stay
- * until the batch is flushed.
+ * Add a change to a batch of inserts.  On false, all earlier changes have been written, and the caller
+ * must apply this one by itself.  "bytes" is the encoded change, and must stay until the batch is flushed.
  */
 extern bool cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes);
 extern void cvg_bulk_flush(CvgApply *ap);
@@ -220,9 +220,6 @@ extern void cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice st
  */
 extern void cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgSlice *before, const CvgSlice *after);
 
-/* Any row of this table may have changed: look at all quarantined rows of its root. */
-extern void cvg_quarantine_wake_all(Oid relid);
-
 /*
  * A key that was absent now has a row or tombstone.  If another transaction has quarantined a row
  * with that key meanwhile, the two are merged before the commit.
@@ -235,7 +232,7 @@ extern void cvg_quarantine_note_key(CvgStore *store, const CvgKey *key);
  */
 extern bool cvg_quarantine_note_rows(CvgStore *store, int max, int64 *last);
 
-/* Since when a row has had what it claims in one constraint of the target; with -1, its rank. */
+/* How old is a row's claim in one constraint of the target?  With rival -1: in all, which is the row's rank. */
 extern CvgRank cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state);
 
 /* Before the commit: decide which of the noted rows are visible. */

@@ -5,11 +5,11 @@
  *
  * Columns are matched by name.  What decides the outcome of a merge must be
  * the same on both sides: key, types, units, policies.  Where columns differ,
- * what comes is translated (translate.c) by the history of the table here; what
- * that does not explain is an error that says what to change, and the stream
- * waits for that.  A column that only we have is fine: it keeps its value or
- * takes its default.  A column that only the other side has is an error: its
- * values would be lost.
+ * changes are translated (translate.c) using the table's history here.  Any
+ * other difference is an error that says what to change, and the stream waits
+ * until that is done.  A column that only we have keeps its value or takes its
+ * default.  One that only the other side has is an error, because its values
+ * would be lost.
  *
  * Maps live as long as the transaction, which holds a lock on the table.
  *
@@ -232,13 +232,15 @@ await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)
 }
 
 void
-cvg_maps_note_passed(CvgApply *ap)
+cvg_maps_close(CvgApply *ap)
 {
-	for (CvgMap *map = ap->maps; map != NULL; map = map->next)
+	cvg_quarantine_recheck(ap);
+	for (; ap->maps != NULL; ap->maps = ap->maps->next)
 	{
-		if (map->passed > 0)
-			cvg_history_passed(map->gone, map->passed);
+		if (ap->maps->passed > 0)
+			cvg_history_passed(ap->maps->gone, ap->maps->passed);
 	}
+	cvg_stores_close();
 }
 
 CvgMap *

@@ -18,7 +18,6 @@
 
 #include "apply/apply_values.h"
 #include "errors.h"
-#include "merge/json_paths.h"
 #include "merge/unit_value.h"
 #include "varlena.h"
 
@@ -51,7 +50,7 @@ read_local_image(RowWork *w)
  * ----------------------------------------------------------------
  */
 
-/* Column of ours that merges by its type, among the columns of an input. */
+/* Our column for a column of an input, if it merges by its type; otherwise -1. */
 static int
 merged_column(RowWork *w, CvgMap *map, int col)
 {
@@ -71,7 +70,7 @@ wire_value(RowWork *w, int at, CvgValue value)
 	return cvg_varlena_slice((struct varlena *) DatumGetPointer(cvg_codec_get(&w->rel->columns[at].codec, value, &isnull)));
 }
 
-/* Values of an image or insert, by our columns; not known where it has none. */
+/* Read the values of an image or insert, by our columns.  Those that it leaves out are not known. */
 static void
 whole_values(RowWork *w, const RowInput *in, RowMerged *out)
 {
@@ -98,7 +97,7 @@ whole_values(RowWork *w, const RowInput *in, RowMerged *out)
 static void
 begin_merged(RowWork *w)
 {
-	/* nobody has heard of what it holds: the values that come take its place */
+	/* a live row without a state was never sent, so the arriving values replace its own */
 	bool		unknown = w->at.place == CVG_ROW_LIVE && w->at.found.state.len == 0;
 	int			n = w->rel->desc->ncolumns;
 
@@ -117,7 +116,7 @@ begin_merged(RowWork *w)
 		whole_values(w, &w->local, w->merged);
 }
 
-/* A column that something is folded into: its value is read now, it may be large. */
+/* Prepare to fold something into a column.  Its value is only read now, because it may be large. */
 static RowMerged *
 open_merged(RowWork *w, int at)
 {
@@ -137,7 +136,7 @@ set_merged(RowMerged *m, CvgCrdtValue value)
 	m->known = true;
 }
 
-/* Fold a whole row into the values; order: of the row's clock and its. */
+/* Fold a whole row into the values.  "order" compares our row's clock with that of the input. */
 static void
 fold_whole(RowWork *w, RowInput *in, CvgOrder order)
 {
@@ -179,7 +178,7 @@ fold_deltas(RowWork *w, RowInput *in, CvgSlice before, CvgOrder order)
 	}
 }
 
-/* Another row has begun since a delete: what that had seen counts no more. */
+/* The row was inserted again after a delete: what the delete had seen no longer counts. */
 static void
 fold_undone(RowWork *w, const CvgRowMerge *merge)
 {

@@ -18,9 +18,9 @@
  * origin only for a former replica id of the same node.  Then the server raises an error, and the
  * transaction is repeated (receive/intake.c).
  *
- * Crash: progress rows are in the transaction of the rows they speak of.
- * Shared memory is loaded from them.  S is joined in the same way: a crash
- * takes it back together with the entries that brought it.
+ * Crash.  Progress is written in the same transaction as the rows that it covers,
+ * and shared memory is loaded from it.  So is S: a crash takes it back together
+ * with the entries that brought it.
  *
  *-------------------------------------------------------------------------
  */
@@ -105,21 +105,25 @@ publish_commit(CvgApply *ap)
 		ConditionVariableBroadcast(&db->news);
 }
 
+/* Set pending_seq of our origins to what this transaction has reached, or back to what is committed. */
 static void
-publish_abort(CvgApply *ap)
+set_pending(CvgApply *ap, bool ahead)
 {
 	CvgDb	   *db = ap->db;
 
-	if (!ap->pending_set)
-		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (int i = 0; i < ap->norigins; i++)
 	{
 		CvgOriginSlot *slot = cvg_origin_slot(db, ap->origins[i].id);
+		int64		seq;
 
-		if (slot != NULL)
-			slot->pending_seq = slot->seq;
+		if (slot == NULL)
+			continue;
+		seq = ahead ? ap->origins[i].reached.seq : slot->seq;
+		note_growth(db, slot, seq);
+		slot->pending_seq = seq;
 	}
+	ap->pending_set = ahead;
 	LWLockRelease(&db->lock);
 	pg_atomic_fetch_add_u64(&db->progress_version, 1);
 }
@@ -141,8 +145,8 @@ progress_xact_callback(XactEvent event, void *arg)
 	}
 	if (event == XACT_EVENT_COMMIT)
 		publish_commit(ap);
-	else
-		publish_abort(ap);
+	else if (ap->pending_set)
+		set_pending(ap, false);
 
 	/* see CvgDb.deleters: one fewer running, one more ended */
 	if (ap->deleter)
@@ -357,8 +361,9 @@ cvg_check_stable(CvgSlice stable, CvgStamp latest)
 }
 
 void
-cvg_progress_join_stable(CvgApply *ap, CvgSlice stable)
+cvg_progress_join_stable(CvgApply *ap, CvgSlice stable, CvgStamp latest)
 {
+	cvg_check_stable(stable, latest);
 	if (stable.len == 0 || cvg_vclock_covered(stable, ap->stable.clock))
 		return;
 	adopt_stable(ap, stable, true);
@@ -405,18 +410,5 @@ cvg_progress_write(CvgApply *ap)
 	cvg_progress_close(&table);
 	if (ap->stable.grew)
 		cvg_node_join_stable(ap->stable.clock);
-
-	LWLockAcquire(&ap->db->lock, LW_EXCLUSIVE);
-	for (int i = 0; i < ap->norigins; i++)
-	{
-		CvgOriginSlot *slot = cvg_origin_slot(ap->db, ap->origins[i].id);
-
-		if (slot == NULL)
-			continue;
-		note_growth(ap->db, slot, ap->origins[i].reached.seq);
-		slot->pending_seq = ap->origins[i].reached.seq;
-	}
-	ap->pending_set = true;
-	LWLockRelease(&ap->db->lock);
-	pg_atomic_fetch_add_u64(&ap->db->progress_version, 1);
+	set_pending(ap, true);
 }

@@ -37,7 +37,7 @@ shelf_of(CvgRowPlace place)
 	return place == CVG_ROW_TOMBSTONE ? CVG_TOMBSTONES : CVG_QUARANTINE;
 }
 
-/* A tombstone or quarantined row, which is then in w->shelved. */
+/* Look for a tombstone or quarantined row, and put it into w->shelved. */
 static bool
 find_shelved(RowWork *w, CvgRowPlace place, const CvgKey *key)
 {
@@ -227,8 +227,8 @@ fetch(CvgArrival *a)
 	cvg_stamp_observe(ap->db, last.stamp);
 
 	/*
-	 * The peer may have forgotten a tombstone of the row that we still have, and
-	 * its answer is then without it, for good: we must forget it too, or the row
+	 * The peer may have forgotten a tombstone of the row that we still have.  Its
+	 * answer will never include it again, so we must forget it too, or the row
 	 * would have another clock here.  The peer had everything that was concurrent
 	 * to the tombstone when it forgot it, so all of that is in the answer.  This
 	 * holds for this row only; our own S grows only through the log.
@@ -358,8 +358,7 @@ update(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
 
-	cvg_values_fill_live(w);
-	return cvg_row_update(w->target, w->changed, &w->violation);
+	return cvg_row_update(w->target, cvg_values_fill_live(w), &w->violation);
 }
 
 static CvgWrite
@@ -506,9 +505,9 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 	w->ninputs = 1;
 }
 
-/* Begin work on a shelved row, with a change that writes nothing. */
+/* Begin work on a quarantined row, with a change that writes nothing. */
 static RowWork *
-begin_shelved(CvgApply *ap, CvgStore *store, CvgRowPlace place, const CvgShelved *row, CvgSlice key)
+begin_quarantined(CvgApply *ap, CvgStore *store, const CvgShelved *row, CvgSlice key)
 {
 	RowWork    *w = palloc(sizeof(RowWork));
 	CvgChange  *change = palloc0(sizeof(CvgChange));
@@ -517,7 +516,7 @@ begin_shelved(CvgApply *ap, CvgStore *store, CvgRowPlace place, const CvgShelved
 	change->state = row->state;
 	change->key = key;
 	begin_work(w, ap, cvg_map_loose(ap, store->info->desc, store, false), change);
-	w->shelved[place] = *row;
+	w->shelved[CVG_ROW_QUARANTINED] = *row;
 	return w;
 }
 
@@ -525,20 +524,19 @@ bool
 cvg_row_move(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state, const uint64 *version)
 {
 	CvgShelved	row = {.state = state};
-	RowWork    *w = begin_shelved(ap, store, CVG_ROW_QUARANTINED, &row, key);
+	RowWork    *w = begin_quarantined(ap, store, &row, key);
 
 	return version != NULL ? cvg_row_displace(&w->at, *version) : cvg_row_release(&w->at);
 }
 
 /* Called in the row context, as the owner. */
 bool
-cvg_row_merge_shelved(CvgApply *ap, CvgStore *store, CvgShelf shelf, CvgShelved *row)
+cvg_row_merge_quarantined(CvgApply *ap, CvgStore *store, CvgShelved *row)
 {
-	CvgRowPlace place = shelf == CVG_TOMBSTONES ? CVG_ROW_TOMBSTONE : CVG_ROW_QUARANTINED;
-	RowWork    *w = begin_shelved(ap, store, place, row, row->key);
+	RowWork    *w = begin_quarantined(ap, store, row, row->key);
 	CvgFound	found = {row->state, cvg_row_version(&row->tid)};
 
-	return cvg_shelved_settle(&w->at, place, &found);
+	return cvg_shelved_settle(&w->at, CVG_ROW_QUARANTINED, &found);
 }
 
 /*
@@ -548,7 +546,7 @@ cvg_row_merge_shelved(CvgApply *ap, CvgStore *store, CvgShelf shelf, CvgShelved 
 static void
 change_key(CvgApply *ap, CvgStore *store, CvgShelved *row, CvgSlice key)
 {
-	RowWork    *w = begin_shelved(ap, store, CVG_ROW_QUARANTINED, row, key);
+	RowWork    *w = begin_quarantined(ap, store, row, key);
 
 	if (!take_shelved(w, CVG_ROW_QUARANTINED))
 		return;

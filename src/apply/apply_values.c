@@ -193,18 +193,18 @@ collect(RowWork *w, bool live)
 	return row;
 }
 
-void
+Bitmapset *
 cvg_values_fill_live(RowWork *w)
 {
 	CvgTarget  *target = w->target;
 	const CvgColumnValue *row = collect(w, true);
 	TupleTableSlot *fresh = ExecClearTuple(target->fresh);
 	int			natts = fresh->tts_tupleDescriptor->natts;
+	Bitmapset  *changed = NULL;
 
 	slot_getallattrs(target->found);
 	memcpy(fresh->tts_values, target->found->tts_values, natts * sizeof(Datum));
 	memcpy(fresh->tts_isnull, target->found->tts_isnull, natts * sizeof(bool));
-	w->changed = NULL;
 	for (int i = 0; i < target->info->desc->ncolumns; i++)
 	{
 		AttrNumber	attnum = target->info->columns[i].attnum;
@@ -214,11 +214,12 @@ cvg_values_fill_live(RowWork *w)
 		fresh->tts_values[attnum - 1] = row[i].value;
 		fresh->tts_isnull[attnum - 1] = row[i].isnull;
 		if (target->rri->ri_TrigDesc != NULL)
-			w->changed = bms_add_member(w->changed, attnum - FirstLowInvalidHeapAttributeNumber);
+			changed = bms_add_member(changed, attnum - FirstLowInvalidHeapAttributeNumber);
 	}
 	cvg_row_set_state(target, w->state_datum);
 	ExecStoreVirtualTuple(fresh);
 	target->invalid = w->invalid;
+	return changed;
 }
 
 /* Put a new row into the target's fresh slot; columns that are not set get their defaults. */
@@ -418,7 +419,7 @@ cvg_values_dead_image(RowWork *w)
 		cvg_descriptor_store(w->target->info->desc_bytes);
 		if (!w->any_remote)
 			return make_image(w, w->target->found, NULL);
-		cvg_values_fill_live(w);
+		(void) cvg_values_fill_live(w);
 		return make_image(w, w->target->fresh, NULL);
 	}
 	if (w->at.place == CVG_ROW_ABSENT && !w->any_remote)

@@ -16,7 +16,7 @@
 #include "merge/strategy.h"
 #include "table/crdt_column.h"
 
-/* Where the current value of a unit comes from; else the number of an input. */
+/* Where the current value of a unit comes from: one of these, or the number of an input. */
 #define FROM_LOCAL		(-1)
 #define FROM_NOWHERE	(-2)
 #define FROM_STATE		(-3)	/* it was kept in the state of one side, or merged by paths */
@@ -61,7 +61,7 @@ typedef struct RowWork
 
 	/* where it is here */
 	CvgTarget  *target;			/* NULL: keyless and not found */
-	CvgTarget  *routed;			/* where it was tried to insert it */
+	CvgTarget  *routed;			/* where we tried to insert it */
 	CvgViolation violation;		/* of the latest write */
 	bool		as_it_is;		/* the row is moved, and not merged with anything */
 	CvgShelved	shelved[CVG_ROW_QUARANTINED + 1];	/* by place, as it was found last */
@@ -79,7 +79,6 @@ typedef struct RowWork
 	bool		incomplete;		/* the value of some unit is not known */
 	int			key_from;		/* whose spelling of the key counts */
 	bool		any_remote;		/* some unit comes from an input */
-	Bitmapset  *changed;
 	int			source[CVG_MAX_UNITS];
 	CvgSide		sides[CVG_MAX_UNITS];
 	CvgSlice	kept[CVG_MAX_UNITS];	/* values that are FROM_STATE */
@@ -98,7 +97,7 @@ cvg_values_input(RowWork *w, int number)
 	return number == FROM_LOCAL ? &w->local : &w->inputs[number];
 }
 
-/* A further input: a whole row (or tombstone) from elsewhere; fetched: from the peer. */
+/* Add a whole row or tombstone as an input.  fetched: it comes from the peer. */
 extern void cvg_values_add_image(RowWork *w, CvgSlice state, CvgSlice image, bool fetched);
 
 /* Decode the image of a row with this state.  An empty one has no map and no columns. */
@@ -110,14 +109,17 @@ extern void cvg_values_note_carried(RowInput *in);
 /* Fold all inputs into the local state; apply_merge.c. */
 extern void cvg_values_merge(RowWork *w);
 
-/* target->fresh for a row that is live, or is not yet (then sets target). */
-extern void cvg_values_fill_live(RowWork *w);
+/*
+ * Put the merged row into target->fresh.  For a live row, the result is "changed" for cvg_row_update().  For
+ * any other, w->target is set if it was not known.
+ */
+extern Bitmapset *cvg_values_fill_live(RowWork *w);
 extern void cvg_values_fill_absent(RowWork *w);
 
 /* Image of the merged row as far as its values are known; may be empty. */
 extern CvgSlice cvg_values_dead_image(RowWork *w);
 
-/* What a column shows that is computed from the state. */
+/* Compute what a column shows from the state; see cvg_strategy_fold(). */
 extern Datum cvg_values_fold(CvgFold *fold, int at, CvgInvalid **invalid, bool *isnull);
 
 extern void cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision decision);

@@ -10,17 +10,16 @@
  * core/row/claims.h defines it, and this file finds the rows and the ages of their claims.
  * Visible rows are found by the table's indexes, quarantined ones by the hashes of what they want.
  *
- * An applied transaction notes the rows that it quarantines, and those that want what
- * a row has or had that it changes (catalog/reasons.h), and looks at them before it
- * commits.  What local writes do is found by the manager (sweep.c).  Moving a row in or
- * out is not a write of it: its state stays.
+ * An applied transaction notes the rows that it quarantines, and those that want the old or new
+ * values of a row that it changes (catalog/reasons.h).  It looks at them before it commits.  The
+ * manager deals with the effects of local writes (sweep.c).  Moving a row into or out of the
+ * quarantine is not a write: its state stays.
  *
- * Concurrency.  A transaction that quarantines rows of a table, or decides about
- * them, holds an advisory lock on it to its end.  Whether there are such
- * rows is looked at whenever it matters, rows that are not committed included,
- * and what is found when the lock is there counts.
- * Local writers are not held up: what they do between our look and our write
- * makes us look again, or fails the transaction, which is then retried.
+ * Concurrency.  A transaction that quarantines rows of a table, or decides about them, holds an
+ * advisory lock on the table until it ends.  Whenever it matters we check whether there are such
+ * rows, uncommitted ones included, and only what we find while holding the lock counts.  Local
+ * writers are not held up: if they change something between our look and our write, we look again,
+ * or the transaction fails and is retried.
  *
  * Crash.  Moves are part of the transaction.
  *
@@ -31,7 +30,6 @@
 #include "apply/apply_int.h"
 #include "catalog/descriptors.h"
 #include "catalog/reasons.h"
-#include "catalog/replicated.h"
 #include "catalog/versions.h"
 #include "lib/qunique.h"
 #include "log/attach.h"
@@ -53,13 +51,13 @@ typedef struct Contest
 	CvgApply   *ap;
 	CvgStore   *store;
 	MemoryContext mcxt;			/* of the queue and its claims */
-	int			noted;			/* rows below this place in store->recheck come later */
+	int			noted;			/* rows before this index in store->recheck are queued later */
 	HTAB	   *decided;		/* hashes of keys of rows that were decided with others */
 	CvgTarget  *target;			/* of all rows of the contest */
 	CvgHashes	seen;			/* quarantined rows that were looked at for it */
 } Contest;
 
-/* What a row has in one constraint, or wants. */
+/* What a row has or wants in one constraint. */
 typedef struct Claimed
 {
 	bool		there;
@@ -130,7 +128,7 @@ cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice state,
 					 reason, violation->constraint);
 	note_row(cvg_key_hash(store->info, key), store);
 
-	/* the row is in, and not committed: who looks now finds it */
+	/* the row is inserted but not committed; whoever looks from now on finds it */
 	pg_atomic_fetch_add_u64(&cvg_db()->quarantined, 1);
 }
 
@@ -202,15 +200,6 @@ cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgSlice *before
 		cvg_reason_each(store->relid, cvg_key_hash(store->info, key), note_row, store);
 	if (after != NULL)
 		wake_wanting(target, target->fresh);
-}
-
-void
-cvg_quarantine_wake_all(Oid relid)
-{
-	Oid			root = cvg_registered_root(relid);
-
-	if (OidIsValid(root))
-		cvg_store_open(root)->recheck_all = true;
 }
 
 void
@@ -425,7 +414,7 @@ add_quarantined(Contest *c, CvgShelved *row)
 
 	if (!cvg_row_settle_key(c->ap, store, row))
 		return true;
-	if (cvg_row_merge_shelved(c->ap, store, CVG_QUARANTINE, row))
+	if (cvg_row_merge_quarantined(c->ap, store, row))
 		return false;
 	if (cvg_row_from_image(c->ap, store, row->key, row->state, row->image, &target) && target == c->target &&
 		cvg_row_complete(target, false, &violation) && cvg_row_failed_check(target, target->fresh) == NULL)
@@ -616,7 +605,7 @@ begin(CvgVisible *v, CvgSlice bytes)
 	keyhash = cvg_key_hash(store->info, &key);
 	if (is_decided(c, keyhash) || !cvg_shelf_find(CVG_QUARANTINE, store->info, &key, NULL, &row))
 		return false;
-	if (cvg_row_merge_shelved(c->ap, store, CVG_QUARANTINE, &row))
+	if (cvg_row_merge_quarantined(c->ap, store, &row))
 	{
 		c->decided = NULL;
 		return false;			/* a local transaction had used the key again, or attached a partition */

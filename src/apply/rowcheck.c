@@ -6,8 +6,8 @@
  *
  * A violation is no error here: the caller quarantines the row.
  * Rivals are looked for with a dirty snapshot, waiting for
- * writers in progress; one that appears afterwards is the business of the
- * index itself (rowstore.c).  Constraints that are deferrable count as
+ * writers in progress; one that appears afterwards is caught by the
+ * index itself (rowwrite.c).  Constraints that are deferrable count as
  * immediate: between two applied transactions nothing may be violated.
  *
  *-------------------------------------------------------------------------
@@ -79,7 +79,7 @@ failed_not_null(CvgTarget *target, TupleTableSlot *slot)
 	return NULL;
 }
 
-/* The last column of a constraint WITHOUT OVERLAPS: an empty range, or multirange? */
+/* Is the last column of a constraint WITHOUT OVERLAPS an empty range or multirange? */
 static bool
 has_empty_range(CvgTarget *target, const IndexInfo *info, TupleTableSlot *slot)
 {
@@ -98,17 +98,16 @@ const char *
 cvg_row_failed_check(CvgTarget *target, TupleTableSlot *slot)
 {
 	TupleConstr *constr = RelationGetDescr(target->rel)->constr;
-	ExprContext *econtext = GetPerTupleExprContext(target->estate);
 	const char *not_null = target->has_not_null ? failed_not_null(target, slot) : NULL;
 
 	if (not_null != NULL || !target->has_checks)
 		return not_null;
 	if (target->no_partition != NULL)
 		return target->no_partition;
-	econtext->ecxt_scantuple = slot;
+	GetPerTupleExprContext(target->estate)->ecxt_scantuple = slot;
 	for (int i = 0; target->checks != NULL && i < constr->num_check; i++)
 	{
-		if (target->checks[i] != NULL && !ExecCheck(target->checks[i], econtext))
+		if (target->checks[i] != NULL && !ExecCheck(target->checks[i], GetPerTupleExprContext(target->estate)))
 			return constr->check[i].ccname;
 	}
 	for (int i = 0; i < target->nrivals; i++)
@@ -221,7 +220,7 @@ typedef struct Trial
 	bool		write;
 } Trial;
 
-/* As for an insert, so that all of them are computed. */
+/* Even an update counts as an insert here, so that all of them are computed. */
 void
 cvg_row_generate(CvgTarget *target, TupleTableSlot *slot)
 {

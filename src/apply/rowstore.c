@@ -64,8 +64,8 @@ check_row_security(Relation rel)
 }
 
 /*
- * Disable, in our copy, triggers that do not fire here, and those of ours that fire always: they
- * are for what subscriptions write.  So the executor has nothing to do for the usual table.
+ * In our copy of the triggers, disable those that do not fire here.  That includes our own ALWAYS triggers,
+ * which are for the writes of subscriptions.  For most tables the executor then has nothing to do.
  */
 static void
 filter_triggers(CvgTarget *target)
@@ -217,23 +217,20 @@ make_store(Oid relid)
 		store->plain = open_target(store, rel);
 	MemoryContextSwitchTo(old);
 	cvg_as_owner_end(&outer);
+	store->next = cvg_open_stores;
+	cvg_open_stores = store;
 	return store;
 }
 
 CvgStore *
 cvg_store_open(Oid relid)
 {
-	CvgStore   *store;
-
-	for (store = cvg_open_stores; store != NULL; store = store->next)
+	for (CvgStore *store = cvg_open_stores; store != NULL; store = store->next)
 	{
 		if (store->relid == relid)
 			return store;
 	}
-	store = make_store(relid);
-	store->next = cvg_open_stores;
-	cvg_open_stores = store;
-	return store;
+	return make_store(relid);
 }
 
 /* Undo open_routing() and cvg_create_estate(). */
@@ -362,24 +359,6 @@ cvg_store_route(CvgStore *store, const Datum *keys, const CvgColumnValue *row)
 	else if ((error = cvg_invalid_attempt(search_partition, &search)) != NULL)
 		return cvg_store_nowhere(store, error->detail != NULL ? error->detail : error->message);
 	return leaf_target(store, search.leaf);
-}
-
-/* All leaf targets, opened. */
-static List *
-all_targets(CvgStore *store)
-{
-	List	   *children;
-
-	if (store->plain != NULL)
-		return store->targets;
-	children = find_all_inheritors(store->relid, RowExclusiveLock, NULL);
-	foreach_oid(relid, children)
-	{
-		if (get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
-			(void) leaf_target(store, relid);
-	}
-	list_free(children);
-	return store->targets;
 }
 
 /* ----------------------------------------------------------------
@@ -549,7 +528,13 @@ cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 {
 	Datum		value = cvg_varlena_copy(birth);
 
-	foreach_ptr(CvgTarget, target, all_targets(store))
+	/* it may be in any partition */
+	foreach_oid(relid, store->plain != NULL ? NIL : find_all_inheritors(store->relid, RowExclusiveLock, NULL))
+	{
+		if (get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
+			(void) leaf_target(store, relid);
+	}
+	foreach_ptr(CvgTarget, target, store->targets)
 	{
 		target->keys[0].sk_argument = value;
 		if (find_row(target))

@@ -7,16 +7,14 @@
  * and if the key is there already the insert is undone without a
  * subtransaction and the caller finds the row that is in the way.
  *
- * Rows in the way in other unique indexes and failed CHECKs are looked for
- * before anything is written (rowcheck.c).  One that appears in the moment
- * between sends an insert back to look again; for an update it is a serialization
- * failure, which the caller retries as a whole.  Indexes of deferrable constraints
- * do not call that a conflict, but report the row for a check that the server
- * would make later, in a trigger that does not fire here: both count.
+ * Failed CHECKs, and rows that are in the way in other unique indexes, are looked for before
+ * anything is written (rowcheck.c).  If such a row appears in between, an insert looks again, and an
+ * update is a serialization failure, after which the whole transaction is retried.  The index of a
+ * deferrable constraint reports no conflict but asks for a later check, which the server would make
+ * in a trigger that does not fire here; we treat that as a conflict too.
  *
- * Inserting many looks for nothing beforehand.  When an index reports a
- * conflict, all of them are deleted again; for others they have never been
- * there.
+ * A bulk insert looks for nothing beforehand.  If an index reports a conflict, all its rows are
+ * deleted again, and no other transaction ever sees them.
  *
  * Crash.  Nothing here outlives the transaction.
  *
@@ -94,17 +92,6 @@ write_state(CvgTarget *target, TupleTableSlot *old, bool deleted)
  * ----------------------------------------------------------------
  */
 
-/* Compute the generated columns, and check what the row must satisfy. */
-static bool
-complete_row(CvgTarget *target, bool update, CvgViolation *violation)
-{
-	if (!cvg_row_complete(target, true, violation))
-		return false;
-	if (!target->has_not_null && !target->has_checks && target->nrivals == 0 && target->invalid == NULL)
-		return true;
-	return !cvg_row_violates(target, update, violation);
-}
-
 pg_noinline static void
 raise_rival_appeared(CvgTarget *target)
 {
@@ -146,7 +133,7 @@ cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 	if (TRIGGER_FOR_INSERT(target->fires_before) &&
 		!ExecBRInsertTriggers(target->estate, target->rri, target->fresh))
 		return CVG_WRITE_SKIPPED;
-	if (!complete_row(target, false, violation))
+	if (!cvg_row_complete(target, true, violation) || cvg_row_violates(target, false, violation))
 		return CVG_WRITE_VIOLATES;
 
 	if (!target->has_unique)
@@ -272,7 +259,7 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 		cvg_set_updated_cols(target->estate, changed);
 	if (TRIGGER_FOR_UPDATE(target->fires_before) && (result = fire_before(target, target->fresh)) != CVG_WRITE_OK)
 		return result;
-	if (!complete_row(target, true, violation))
+	if (!cvg_row_complete(target, true, violation) || cvg_row_violates(target, true, violation))
 		return CVG_WRITE_VIOLATES;
 
 	result = write_result(target, cvg_table_tuple_update(target->rel, &tid, target->fresh, target->estate->es_output_cid,

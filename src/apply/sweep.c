@@ -28,7 +28,7 @@
 /* How long the manager waits for a lock. */
 #define SWEEP_LOCK_TIMEOUT	"500ms"
 
-/* Rows that the manager looks at in a transaction, and for how long it goes on. */
+/* How many rows the manager looks at per transaction, and how long one call may take. */
 #define SWEEP_ROWS		1000
 #define SWEEP_BUDGET_MS	300
 

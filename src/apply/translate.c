@@ -12,7 +12,7 @@
  *	 - members of composite types and enums are found by their names (table/typeform.h),
  *	 - an insert gets what the rows there got for a column that was added since, or
  *	   would have got (past/first_value.c),
- *	 - what the state says of a column's unit is said of its present unit.
+ *	 - what the state says about a column's former unit is moved to its present unit.
  * What comes out is a change of the present definition; nothing after this
  * knows of another one.
  *
@@ -176,7 +176,7 @@ next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
 }
 
 /*
- * What ALTER COLUMN TYPE has made of such values here since that record.  They go through each type that
+ * Repeat the conversions that ALTER COLUMN TYPE has made here since "then".  Values go through each type that
  * the column has had: a boolean that becomes an integer and then a text is "0", and not "false".
  */
 static Retype *
@@ -298,8 +298,8 @@ is_convertible(CvgSlice type_name, Oid type)
 }
 
 /*
- * How values of their column get into ours; NULL: as they are.  False: there is no way, as this table never
- * had the type, or not all of its members.
+ * Set t->retype[i] if values of their column i need converting.  False if that is impossible, because this
+ * table never had the type, or not all of its members.
  */
 static bool
 find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then, const CvgPastColumn *past, int npast)
@@ -500,8 +500,8 @@ cvg_translate_state(const CvgTranslation *t, CvgSlice state)
 }
 
 /*
- * Columns and their values; both arrays have room for all of ours.  state: that of
- * a whole row, else empty; key: ours.
+ * Translate columns and their values into two arrays with room for all of our columns.  state is
+ * empty unless this is a whole row; key is in our own types.
  */
 static int
 translate_columns(CvgTranslation *t, CvgSlice state, CvgSlice key, int n, const int *cols, const CvgValue *values,

@@ -28,18 +28,15 @@ typedef struct CvgTranslation
 } CvgTranslation;
 
 /*
- * How to read what was written with a definition that differs from ours, in the current context.
- * NULL if it does not differ, or no history of the table is recorded.  What this table never had
- * is ahead of this node: an ERROR if strict, and passed over otherwise.  foreign: attribute numbers
- * of columns that are different ones there, whatever their names.
+ * Work out how to read what was written with another definition; allocated in the current context.
+ * NULL if it does not differ from ours, or the table has no recorded history.  A column that this table
+ * never had is an ERROR if strict, and is passed over otherwise.  foreign: attribute numbers of columns
+ * that are different columns there, whatever their names.
  */
 extern CvgTranslation *cvg_translation(CvgStore *store, const CvgDescriptor *theirs,
 									   const Bitmapset *foreign, bool strict);
 
-/*
- * The change as one of our own definition, in "out", which is reused; the rest
- * is in the current context.
- */
+/* Translate a change into "out", which is reused; what that points to is in the current context. */
 extern void cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out);
 
 /* Translate a row's state, or its image, to our own definition. */

@@ -21,7 +21,6 @@
 
 #include "catalog/pg_collation.h"
 #include "errors.h"
-#include "merge/json_paths.h"
 #include "merge/merge_function.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "catalog/pg_type.h"
+#include "core/row/rowstate.h"
 #include "table/relinfo.h"
 
 static inline bool
@@ -30,5 +31,16 @@ extern Datum cvg_unit_column(CvgRel *rel, int column, CvgSlice value, bool *isnu
 
 /* A sum of integers, as the nearest value of an integer type. */
 extern Datum cvg_nearest_int(Oid type, int128 sum);
+
+/*
+ * Record an update, or an insert if oldslot is NULL, by the paths that it changes.  The arguments are as for
+ * cvg_strategy_record().  False if it has to count as a write of the whole document.
+ */
+extern bool cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state, CvgSlice image,
+							TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out);
+
+/* The leaves of a document, in order; false if it is not an object.  And the document of some leaves. */
+extern bool cvg_json_leaves(NullableDatum doc, CvgLeaves *out);
+extern NullableDatum cvg_json_document(const CvgLeaves *leaves);
 
 #endif							/* CVG_MERGE_UNIT_VALUE_H */

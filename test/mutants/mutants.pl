@@ -191,7 +191,7 @@ my @mutants = (
 	[ 'rank-of-birth', 'a claim by an update counts as old as the row', 'src/core/row/claims.c',
 		'if (nunits == 0)', 'if (true)', '013' ],
 	[ 'quarantined-not-settled', 'a key that is quarantined and inserted again stays in two places', 'src/apply/quarantine.c',
-		'cvg_row_merge_shelved(c->ap, store, CVG_QUARANTINE, &row))', 'false)', '013', '--faults pair_cut,node_cut,delay_jitter' ],
+		'cvg_row_merge_quarantined(c->ap, store, &row))', 'false)', '013', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'blind-insert', 'an insert does not look whether a row of its key is quarantined', 'src/core/row/arrival.c',
 		'if (!i->ops->find_quarantined(i) ||', 'if (true ||', '037' ],
 	[ 'release-over-grave', 'a row becomes visible again beside the tombstone of one that was there meanwhile', 'src/core/row/arrival.c',
