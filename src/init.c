@@ -20,7 +20,6 @@
 #include "log/reach.h"
 #include "log/xactlog.h"
 #include "majority/places.h"
-#include "session/token.h"
 #include "shmem.h"
 #include "table/crdt_column.h"
 #include "table/gravefilter.h"

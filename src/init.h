@@ -24,6 +24,7 @@ extern void cvg_position_hook_init(void);
 extern void cvg_copied_init(void);
 extern void cvg_execstamp_init(void);
 extern void cvg_statement_init(void);
+extern void cvg_token_init(void);
 extern void cvg_guard_init(void);
 extern void cvg_launcher_register(void);
 

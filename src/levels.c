@@ -23,7 +23,6 @@ int			cvg_guarantees = 0;
 int			cvg_max_staleness_ms = -1;
 int			cvg_staleness_action = CVG_STALENESS_WAIT;
 CvgTopology cvg_topology;
-bool		cvg_statements_wait = false;
 uint32		cvg_topology_version = 0;
 
 static char *guarantees_text = NULL;
@@ -51,25 +50,6 @@ cvg_level_name(CvgLevel level)
 	return write_levels[level].name;
 }
 
-/* An assign hook runs before its variable is set, so it passes the new value. */
-static void
-note_wants(int read_level, int guarantees, int max_staleness_ms)
-{
-	cvg_statements_wait = read_level > CVG_LEVEL_ONE || guarantees != 0 || max_staleness_ms >= 0;
-}
-
-static void
-assign_read_level(int newval, void *extra)
-{
-	note_wants(newval, cvg_guarantees, cvg_max_staleness_ms);
-}
-
-static void
-assign_max_staleness(int newval, void *extra)
-{
-	note_wants(cvg_read_level, cvg_guarantees, newval);
-}
-
 static const struct
 {
 	const char *name;
@@ -83,7 +63,7 @@ static const struct
 	{"causal", CVG_CAUSAL}
 };
 
-/* The bits of a list of names; -1 if it has another one, which then begins at *unknown. */
+/* The bits for a list of names.  -1 if one is unknown; *unknown and *len then say which. */
 static int
 read_guarantees(const char *text, const char **unknown, int *len)
 {
@@ -127,7 +107,6 @@ assign_guarantees(const char *newval, void *extra)
 	int			len;
 
 	cvg_guarantees = read_guarantees(newval, &unknown, &len);
-	note_wants(cvg_read_level, cvg_guarantees, cvg_max_staleness_ms);
 }
 
 static bool
@@ -172,7 +151,7 @@ cvg_levels_init(void)
 							 "Of how many nodes a statement sees all that they had when it began.",
 							 NULL,
 							 &cvg_read_level, CVG_LEVEL_ONE, read_levels, PGC_USERSET, 0,
-							 NULL, assign_read_level, NULL);
+							 NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.consistency_timeout",
 							"How long a COMMIT or a statement waits for other nodes.",
 							"Then the COMMIT gives a warning, and the statement fails.",
@@ -192,7 +171,7 @@ cvg_levels_init(void)
 							"How old what a statement sees of any other node may be.",
 							"-1 means any age.",
 							&cvg_max_staleness_ms, -1, -1, INT_MAX, PGC_USERSET,
-							GUC_UNIT_MS, NULL, assign_max_staleness, NULL);
+							GUC_UNIT_MS, NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.staleness_action",
 							 "What a statement does that would see older data than converge.max_staleness.",
 							 NULL,

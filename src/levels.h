@@ -29,9 +29,6 @@ extern int	cvg_staleness_action;	/* CvgStalenessAction */
 extern CvgTopology cvg_topology;
 extern uint32 cvg_topology_version; /* changes with the topology */
 
-/* May statements have to wait?  If not, this is the only variable that they test. */
-extern bool cvg_statements_wait;
-
 extern const char *cvg_level_name(CvgLevel level);
 
 extern void cvg_levels_init(void);

@@ -10,7 +10,7 @@
 
 #include "compat.h"
 
-#include "apply/apply_types.h"
+#include "apply/apply.h"
 #include "apply/rowstore.h"
 #include "core/gossip/entry.h"
 #include "core/gossip/progress.h"

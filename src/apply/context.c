@@ -17,9 +17,9 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
-#include "catalog/pg_type.h"
 #include "errors.h"
 #include "lib/stringinfo.h"
+#include "merge/unit_value.h"
 #include "past/commands.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -57,13 +57,7 @@ append_key_value(StringInfo out, const CvgValue *value, Oid type)
 		type == BPCHAROID)
 		appendBinaryStringInfo(out, (const char *) p, Min(len, KEY_TEXT_LEN));
 	else if ((type == INT2OID && len == 2) || ((type == INT4OID || type == INT8OID) && (len == 4 || len == 8)))
-	{
-		int64		v = (int8) p[0];
-
-		for (size_t i = 1; i < len; i++)
-			v = (int64) (((uint64) v << 8) | p[i]);
-		appendStringInfo(out, INT64_FORMAT, v);
-	}
+		appendStringInfo(out, INT64_FORMAT, cvg_sent_integer(value->bytes));
 	else
 	{
 		appendStringInfoString(out, "\\x");

@@ -11,7 +11,6 @@
 #include "compat.h"
 
 #include "access/xact.h"
-#include "apply/apply.h"
 #include "apply/apply_int.h"
 #include "catalog/reasons.h"
 #include "catalog/versions.h"

@@ -84,28 +84,13 @@ cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values)
 static Datum
 get_value(CvgRelColumn *col, CvgValue value, bool *isnull)
 {
-	CvgReader	r;
-	int64		n;
+	size_t		len = value.bytes.len;
 
-	if (value.kind != CVG_VALUE_BINARY || value.bytes.len == col->codec.typlen || !cvg_is_integer_type(col->codec.base))
+	if (value.kind != CVG_VALUE_BINARY || !cvg_is_integer_type(col->codec.base) || len == col->codec.typlen ||
+		(len != sizeof(int16) && len != sizeof(int32) && len != sizeof(int64)))
 		return cvg_codec_get(&col->codec, value, isnull);
-	cvg_reader_init(&r, value.bytes);
-	switch (value.bytes.len)
-	{
-		case sizeof(int16):
-			n = (int16) (value.bytes.data[0] << 8 | value.bytes.data[1]);
-			break;
-		case sizeof(int32):
-			n = (int32) cvg_get_u32(&r);
-			break;
-		case sizeof(int64):
-			n = (int64) cvg_get_u64(&r);
-			break;
-		default:
-			return cvg_codec_get(&col->codec, value, isnull);
-	}
 	*isnull = false;
-	return cvg_nearest_int(col->codec.base, n);
+	return cvg_nearest_int(col->codec.base, cvg_sent_integer(value.bytes));
 }
 
 Datum

@@ -20,6 +20,17 @@ cvg_is_integer_type(Oid type)
 	return type == INT2OID || type == INT4OID || type == INT8OID;
 }
 
+/* An integer of 2, 4 or 8 bytes, in send format. */
+static inline int64
+cvg_sent_integer(CvgSlice bytes)
+{
+	int64		n = (int8) bytes.data[0];
+
+	for (size_t i = 1; i < bytes.len; i++)
+		n = (int64) (((uint64) n << 8) | bytes.data[i]);
+	return n;
+}
+
 /* Bytes of the value of a unit in a row, as they are kept in a cell. */
 extern CvgSlice cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot);
 

@@ -3,7 +3,7 @@
  * statement.c
  *	  Statements that wait until they see what the session wants.
  *
- * The wait is where the executor starts, the one place that sees prepared statements,
+ * We wait when the executor starts, because only that place sees prepared statements,
  * cursors, EXPLAIN ANALYZE, COPY of a query and what functions run.  The
  * statement has its snapshot already, and gets a new one after the wait.  COPY of a
  * table, TRUNCATE and BEGIN do not get there, and wait as commands.
@@ -17,7 +17,7 @@
  * STABLE function uses the snapshot of its caller.  A renewed snapshot is marked, and so are its
  * copies, so a statement with a marked one knows that the wait is over.
  *
- * In a session that asks for nothing, a statement only tests cvg_statements_wait.
+ * In a session that asks for nothing, a statement only tests three settings.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,7 +36,6 @@
 #include "levels.h"
 #include "log/attach.h"
 #include "log/identity.h"
-#include "session/token.h"
 #include "session/wants.h"
 #include "table/relcache.h"
 #include "tcop/pquery.h"
@@ -66,6 +65,12 @@ static Snapshot outer_snapshots[MAX_LEVELS];
  *		Which statements
  * ----------------------------------------------------------------
  */
+
+static inline bool
+may_wait(void)
+{
+	return cvg_read_level > CVG_LEVEL_ONE || cvg_guarantees != 0 || cvg_max_staleness_ms >= 0;
+}
 
 /* The hashes of our own functions, by which plans name them. */
 static List *
@@ -294,7 +299,7 @@ before_statement(QueryDesc *query)
 static void
 session_executor_start(QueryDesc *query, int eflags)
 {
-	if (unlikely(cvg_statements_wait) && (eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
+	if (unlikely(may_wait()) && (eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0)
 		before_statement(query);
 	next_start(query, eflags);
 }
@@ -303,7 +308,7 @@ session_executor_start(QueryDesc *query, int eflags)
 static bool
 enter(const QueryDesc *query)
 {
-	if (likely(!cvg_statements_wait) || inside > 0 || !has_waited(query->snapshot))
+	if (likely(!may_wait()) || inside > 0 || !has_waited(query->snapshot))
 		return false;
 	inside = GetCurrentTransactionNestLevel();
 	return true;
@@ -398,10 +403,10 @@ cvg_statement_utility(CvgUtility *u)
 {
 	bool		begins = may_begin(u->statement->utilityStmt);
 
-	if (unlikely(cvg_statements_wait) && IsTransactionState())
+	if (unlikely(may_wait()) && IsTransactionState())
 		before_command(u->statement->utilityStmt);
 	cvg_utility_go_on(u);
-	if (unlikely(cvg_statements_wait) && begins && IsTransactionState())
+	if (unlikely(may_wait()) && begins && IsTransactionState())
 		after_begin();
 }
 

@@ -21,10 +21,10 @@
 
 #include "access/transam.h"
 #include "access/xact.h"
+#include "init.h"
 #include "levels.h"
 #include "log/reach.h"
-#include "session/token.h"
-#include "shmem.h"
+#include "session/wants.h"
 #include "storage/procarray.h"
 
 static char *token_text = NULL;	/* as it was set */

@@ -377,11 +377,15 @@ check_hopeless(Wait *w)
 				 errhint("Retry the transaction.")));
 }
 
-static void
-count_staleness(Wait *w, bool waits)
+/* Count the statement, and decide whether it waits for fresher data.  False if the data is fresh, or may be stale. */
+static bool
+judge_staleness(Wait *w)
 {
 	CvgLevelStats *stats = &cvg_figures(w->db)->levels[cvg_read_level];
+	bool		waits = cvg_staleness_action == CVG_STALENESS_WAIT;
 
+	if (w->wants.max_staleness_ms < 0)
+		return false;
 	LWLockAcquire(&w->db->lock, LW_EXCLUSIVE);
 	if (is_fresh(w))
 		stats->within_bound++;
@@ -389,23 +393,9 @@ count_staleness(Wait *w, bool waits)
 		stats->waited_for_bound++;
 	else
 		stats->beyond_bound++;
-	if (w->staleness_us >= 0)
-	{
-		stats->staleness_us += w->staleness_us;
-		stats->staleness_known++;
-	}
+	stats->staleness_known += w->staleness_us >= 0;
+	stats->staleness_us += Max(w->staleness_us, 0);
 	LWLockRelease(&w->db->lock);
-}
-
-/* Must we wait for fresher data?  False if it is fresh, or is allowed to be stale. */
-static bool
-judge_staleness(Wait *w)
-{
-	bool		waits = cvg_staleness_action == CVG_STALENESS_WAIT;
-
-	if (w->wants.max_staleness_ms < 0)
-		return false;
-	count_staleness(w, waits);
 	if (is_fresh(w))
 		return false;
 	if (!waits)

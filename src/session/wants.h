@@ -40,4 +40,15 @@ extern bool cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice 
  */
 extern int64 cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member);
 
+/* --- token.c --- */
+
+/*
+ * The entries that a statement must find here, as a clock of seqs, given the session's guarantees and
+ * whether the statement reads, writes, or both.  Valid until the next call.
+ */
+extern CvgSlice cvg_session_needs(bool reads, bool writes);
+
+/* Note that the transaction reads or writes, so that the token is reported when it ends. */
+extern void cvg_token_use(void);
+
 #endif							/* CVG_SESSION_WANTS_H */

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * apply.c
+ * apply_entry.c
  *	  Apply other origins' entries: the transaction and the entry.
  *
  * Atomicity.  All changes of an entry, its log row and its progress are in
@@ -16,7 +16,6 @@
 #include "compat.h"
 
 #include "access/xact.h"
-#include "apply/apply.h"
 #include "apply/apply_int.h"
 #include "apply/translate.h"
 #include "catalog/descriptors.h"
