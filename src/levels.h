@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * levels.h
- *	  How much consistency a session wants: its settings.
+ *	  The settings for how much consistency a session wants; defined in guc.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -30,7 +30,5 @@ extern CvgTopology cvg_topology;
 extern uint32 cvg_topology_version; /* changes with the topology */
 
 extern const char *cvg_level_name(CvgLevel level);
-
-extern void cvg_levels_init(void);
 
 #endif							/* CVG_LEVELS_H */

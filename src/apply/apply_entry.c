@@ -25,6 +25,7 @@
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
+#include "port/pg_bswap.h"
 #include "storage/lock.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -433,12 +434,10 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 {
 	CvgApply   *ap = &apply;
 	ErrorContextCallback callback;
-	CvgBuf		hash;
+	uint64		hash = pg_hton64(descriptor);
 
-	cvg_buf_init(&hash);
-	cvg_put_u64(&hash, descriptor);
 	ap->header = (CvgEntryHeader) {0};
-	ap->body = (CvgBody) {.ndescriptors = 1,.hashes = hash.data,.nchanges = PG_INT32_MAX};
+	ap->body = (CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash,.nchanges = PG_INT32_MAX};
 	ap->latest = cvg_latest_stamp();
 	ap->known = false;
 	ap->joining = true;
@@ -449,7 +448,6 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 		protocol_error("a peer's rows end in the middle of one");
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
-	cvg_buf_free(&hash);
 	return ap->counts.rows;
 }
 

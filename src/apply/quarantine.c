@@ -346,41 +346,29 @@ keep_expressions(const IndexInfo *info, Datum *values, const bool *nulls)
 	}
 }
 
-/* What a row claims in each constraint. */
-static Claimed *
-claims_of(const Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot)
-{
-	CvgTarget  *target = c->target;
-	Claimed    *claimed = palloc(sizeof(Claimed) * Max(target->nrivals, 1));
-
-	for (int i = 0; i < target->nrivals; i++)
-	{
-		IndexInfo  *info = target->rivals[i].info;
-
-		claimed[i].there = cvg_wanted_values(info, slot, target->estate, claimed[i].values, claimed[i].nulls);
-		if (claimed[i].there)
-			keep_expressions(info, claimed[i].values, claimed[i].nulls);
-		claimed[i].claim = (CvgClaim) {cvg_claimed_since(target, i, state), key};
-	}
-	return claimed;
-}
-
 /* Add a row to the contest; tid is NULL unless it is visible. */
 static void
 add_row(Contest *c, CvgSlice key, CvgSlice state, TupleTableSlot *slot, const ItemPointerData *tid)
 {
+	CvgTarget  *target = c->target;
 	Claimant   *row = palloc(sizeof(Claimant));
-	CvgClaim	claim = {cvg_claimed_since(c->target, -1, state), key};
+	CvgClaim	claim = {cvg_claimed_since(target, -1, state), key};
 
-	row->key = key;
-	row->state = state;
-	row->tuple = ExecCopySlotHeapTuple(slot);
-	row->claimed = NULL;
+	*row = (Claimant) {key, state, ExecCopySlotHeapTuple(slot)};
 	if (c->visible.by_column)
 	{
-		/* values that point into the row stay */
-		ExecForceStoreHeapTuple(row->tuple, c->target->fresh, false);
-		row->claimed = claims_of(c, key, state, c->target->fresh);
+		/* from the copy, so that values which point into the row stay valid */
+		ExecForceStoreHeapTuple(row->tuple, target->fresh, false);
+		row->claimed = palloc(sizeof(Claimed) * target->nrivals);
+		for (int i = 0; i < target->nrivals; i++)
+		{
+			Claimed    *claimed = &row->claimed[i];
+
+			claimed->there = cvg_wanted_values(target->rivals[i].info, target->fresh, target->estate, claimed->values, claimed->nulls);
+			if (claimed->there)
+				keep_expressions(target->rivals[i].info, claimed->values, claimed->nulls);
+			claimed->claim = (CvgClaim) {cvg_claimed_since(target, i, state), key};
+		}
 	}
 	cvg_visible_add(&c->visible, &claim, (CvgContestant) {tid != NULL, tid != NULL ? cvg_row_version(tid) : 0, row});
 }

@@ -321,7 +321,7 @@ check('CHANGELOG.md starts with the version of the control file',
 
 # --- documentation ------------------------------------------------------
 my $readme = slurp('README.md') . join '', map { slurp($_) } files(qr/\.md$/, 'docs');
-my $guc = join '', map { $text{$_} // '' } qw(src/guc.c src/levels.c src/session/token.c);
+my $guc = join '', map { $text{$_} // '' } qw(src/guc.c src/session/token.c);
 my @settings = $guc =~ /"(converge\.[a-z_]+)"/g;
 my %seen;
 check('README.md explains every setting',
