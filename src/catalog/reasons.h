@@ -9,7 +9,7 @@
  *
  * When a visible row changes, we look up the rows that wanted its old values and reconsider them
  * (core/row/claims.h).  A stale entry only costs a lookup, and cvg_reasons_purge() removes it.  Writers
- * hold the table's quarantine lock; apply/contest.c explains why no entry is missed.  The table is missing
+ * hold the table's quarantine lock; core/row/claims.h explains why no entry is missed.  The table is missing
  * before ALTER EXTENSION UPDATE.
  *
  *-------------------------------------------------------------------------

@@ -13,7 +13,7 @@
  *
  * Contended rows.  Users wait for the rows of our open transaction, and it waits for theirs.  So it ends after the
  * current entry when somebody is waiting for it, and does not itself wait while it holds complete entries
- * (give_way() in apply.c).  Neither side then holds a row for longer than one transaction takes.
+ * (give_way() in apply_entry.c).  Neither side then holds a row for longer than one transaction takes.
  *
  * A large entry is never held in memory: its parts are applied as they arrive, in one open transaction.  All of its
  * errors go to the caller, who tells us after the restart whether a value was the cause.
@@ -337,7 +337,7 @@ why_failed(CvgIntake *it, int sqlerrcode)
 	if (sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
 		sqlerrcode == ERRCODE_T_R_SERIALIZATION_FAILURE ||
 		sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
-		sqlerrcode == ERRCODE_OBJECT_IN_USE)	/* apply/marked.c */
+		sqlerrcode == ERRCODE_OBJECT_IN_USE)	/* mark() in apply/apply_progress.c */
 		return CVG_FAIL_CONFLICT;
 	return CVG_FAIL_ERROR;
 }
