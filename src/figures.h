@@ -19,8 +19,11 @@
 
 #include "compat.h"
 
+#include "core/base/backoff.h"
 #include "core/gossip/facts.h"
+#include "guc.h"
 #include "shmem.h"
+#include "utils/timestamp.h"
 
 /* An own entry was committed at this time.  Under commit_lock; cannot fail. */
 extern void cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at);
@@ -69,5 +72,15 @@ typedef struct CvgGap
  * NULL for what we have now.  Under CvgDb.lock.
  */
 extern CvgGap cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours);
+
+/* A node that is up is heard from within the heartbeat interval plus this. */
+#define CVG_SILENT_MS	5000
+
+/* Is a node up, given when it last reported?  "at" was read earlier, so it is in the future only if the clock was set back. */
+static inline bool
+cvg_reported_lately(TimestampTz at)
+{
+	return at != 0 && !cvg_has_passed(at, GetCurrentTimestamp(), cvg_heartbeat_interval_ms + CVG_SILENT_MS);
+}
 
 #endif							/* CVG_FIGURES_H */

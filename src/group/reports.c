@@ -46,7 +46,6 @@
 #include "figures.h"
 #include "group/reports.h"
 #include "log/reach.h"
-#include "reachable.h"
 #include "storage/condition_variable.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"

@@ -34,7 +34,6 @@
 #include "commands/event_trigger.h"
 #include "commands/trigger.h"
 #include "merge/strategies.h"
-#include "merge/strategy_check.h"
 #include "parser/parse_type.h"
 #include "past/first_value.h"
 #include "past/history.h"

@@ -22,7 +22,7 @@
 #include "catalog/sql.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "merge/strategy_check.h"
+#include "merge/strategies.h"
 #include "past/commands.h"
 #include "shmem.h"
 #include "storage/bufmgr.h"

@@ -17,7 +17,6 @@
 #include "merge/merge_function.h"
 #include "merge/strategies.h"
 #include "merge/strategy.h"
-#include "merge/strategy_check.h"
 #include "table/relinfo.h"
 #include "utils/builtins.h"
 

@@ -11,8 +11,8 @@
 
 #include "api/columns.h"
 #include "catalog/pg_authid.h"
+#include "figures.h"
 #include "log/ownlog.h"
-#include "reachable.h"
 #include "session/wants.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"

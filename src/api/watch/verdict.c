@@ -22,7 +22,6 @@
 #include "figures.h"
 #include "guc.h"
 #include "log/identity.h"
-#include "reachable.h"
 #include "session/wants.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
