@@ -573,7 +573,7 @@ recode_cells(CvgSlice in, CvgBuf *out)
 		CvgBuf		body;
 
 		cvg_buf_init(&body);
-		cvg_cell_load(parts.cells[i].body, &cell, 0);
+		cvg_row_open_cell(&parts, parts.cells[i].unit, &cell);
 		cvg_cell_put(&cell, &body);
 		cvg_row_set_cell(&parts, parts.cells[i].unit, &body);
 		cvg_cell_free(&cell);

@@ -190,22 +190,6 @@ typedef struct Past
 } Past;
 
 static void
-prepare(Past *p, const CvgPastColumn *past, int npast)
-{
-	p->records = past;
-	p->n = npast;
-	p->number = palloc(sizeof(int) * (npast + 1));
-	p->same = palloc(sizeof(int) * (npast + 1));
-	p->valid = palloc(sizeof(CvgPastColumn *) * (npast + 1));
-	for (int i = 0; i < npast; i++)
-	{
-		p->number[i] = past_number(past, npast, &past[i]);
-		for (p->same[i] = 0; past[p->same[i]].attnum != past[i].attnum;)
-			p->same[i]++;
-	}
-}
-
-static void
 set_moment(Past *p, CvgStamp at)
 {
 	memset(p->valid, 0, sizeof(CvgPastColumn *) * (p->n + 1));
@@ -276,9 +260,17 @@ cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 {
 	CvgStamp	at = PG_INT64_MAX;
 	bool		equal = false;
-	Past		p;
+	Past		p = {.records = past,.n = npast};
 
-	prepare(&p, past, npast);
+	p.number = palloc(sizeof(int) * (npast + 1));
+	p.same = palloc0(sizeof(int) * (npast + 1));
+	p.valid = palloc(sizeof(CvgPastColumn *) * (npast + 1));
+	for (int i = 0; i < npast; i++)
+	{
+		p.number[i] = past_number(past, npast, &past[i]);
+		while (past[p.same[i]].attnum != past[i].attnum)
+			p.same[i]++;
+	}
 	while (at > 0 && !equal)
 	{
 		CvgStamp	before = 0;

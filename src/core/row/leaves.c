@@ -219,17 +219,6 @@ derived_marks(const CvgLeafSide *side)
 	return out;
 }
 
-/* All marks of a side: those that are stored, and those that follow from its document. */
-static Marks
-all_marks(const CvgLeafSide *side)
-{
-	Marks		derived = derived_marks(side);
-	Marks		all = join_marks((Marks) {side->nmarks, side->marks}, derived, true);
-
-	pfree(derived.marks);
-	return all;
-}
-
 /* ----------------------------------------------------------------
  *		Merging
  * ----------------------------------------------------------------
@@ -388,9 +377,17 @@ store_marks(const Merger *m, CvgLeafSide *out)
 void
 cvg_leaves_merge(const CvgLeafSide *a, const CvgLeafSide *b, CvgLeafSide *out)
 {
-	Merger		m = {.side = {a, b},.marks = {all_marks(a), all_marks(b)}};
+	Merger		m = {.side = {a, b}};
 	CvgBuf		leaves;
 
+	/* a side has its stored marks, and the others that follow from its document */
+	for (int i = 0; i < 2; i++)
+	{
+		Marks		derived = derived_marks(m.side[i]);
+
+		m.marks[i] = join_marks((Marks) {m.side[i]->nmarks, m.side[i]->marks}, derived, true);
+		pfree(derived.marks);
+	}
 	out->unit = cvg_dot_later(a->unit, b->unit);
 	out->whole = cvg_dot_later(a->whole, b->whole);
 	m.joined = join_marks(m.marks[0], m.marks[1], false);

@@ -175,17 +175,6 @@ cvg_cell_get(CvgReader *r, CvgCell *cell, int room)
 	cvg_reader_fail_if(r, !is_needed(cell), CVG_E_NOT_CANONICAL);
 }
 
-/* The body must come from a valid state. */
-void
-cvg_cell_load(CvgSlice body, CvgCell *cell, int room)
-{
-	CvgReader	r;
-
-	cvg_reader_init(&r, body);
-	cvg_cell_get(&r, cell, room);
-	Assert(cvg_reader_ok(&r));
-}
-
 static void
 put_marks(const CvgCell *cell, CvgBuf *out)
 {
@@ -376,8 +365,9 @@ cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
 {
 	const CvgRowCell *stored = cvg_row_cell(parts, unit);
 
+	/* a stored one was checked when the state was parsed */
 	if (stored != NULL)
-		cvg_cell_load(stored->body, cell, parts->nreplicas + 1);
+		cvg_cell_get(&(CvgReader) {stored->body.data, stored->body.len}, cell, parts->nreplicas + 1);
 	else
 		cvg_cell_init(cell, 1, parts->nreplicas + 1);
 }

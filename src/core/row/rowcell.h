@@ -89,7 +89,6 @@ typedef struct CvgCell
 
 /* Reads the whole body; the arrays are palloc'ed even on failure. */
 extern void cvg_cell_get(CvgReader *r, CvgCell *cell, int room);
-extern void cvg_cell_load(CvgSlice body, CvgCell *cell, int room);
 extern void cvg_cell_init(CvgCell *cell, int npairs, int nshares);
 extern void cvg_cell_free(CvgCell *cell);
 extern void cvg_cell_put(const CvgCell *cell, CvgBuf *out);

@@ -259,13 +259,12 @@ view_shares(const CvgRowParts *parts, const CvgCell *cell, CvgCellView *view)
 static void
 view_cell(const CvgRowParts *parts, uint32 unit, CvgCellView *view)
 {
-	const CvgRowCell *stored = cvg_row_cell(parts, unit);
 	CvgCell		cell;
 
-	*view = (CvgCellView) {.there = stored != NULL};
-	if (stored == NULL)
+	*view = (CvgCellView) {.there = cvg_row_cell(parts, unit) != NULL};
+	if (!view->there)
 		return;
-	cvg_cell_load(stored->body, &cell, 0);
+	cvg_row_open_cell(parts, unit, &cell);
 	view->multi = cell.multi;
 	view->nmarks = cell.nmarks;
 	view->by_path = cell.by_path;
@@ -360,14 +359,14 @@ print_clock(CvgBuf *out, const char *label, const CvgRowParts *parts, size_t fie
 
 /* Only the dots of a cell are shown, since its values are opaque here. */
 static void
-print_cell(CvgBuf *out, const CvgRowCell *from)
+print_cell(CvgBuf *out, const CvgRowParts *parts, uint32 unit)
 {
 	static const char *const kinds[] = {"", "below ", "empty "};
 	CvgCell		cell;
 	char		text[64];
 
-	cvg_cell_load(from->body, &cell, 0);
-	snprintf(text, sizeof(text), " cell %08x%s%s", from->unit,
+	cvg_row_open_cell(parts, unit, &cell);
+	snprintf(text, sizeof(text), " cell %08x%s%s", unit,
 			 cell.multi ? " several" : "", cell.by_path ? " by path" : "");
 	cvg_print_string(out, text);
 	if (cell.whole.stamp != 0)
@@ -419,7 +418,7 @@ cvg_rowstate_print(CvgSlice state, CvgBuf *out)
 		print_clock(out, " e ", &parts, offsetof(CvgRowReplica, e));
 	}
 	for (int i = 0; i < parts.ncells; i++)
-		print_cell(out, &parts.cells[i]);
+		print_cell(out, &parts, parts.cells[i].unit);
 	cvg_row_free(&parts);
 }
 
