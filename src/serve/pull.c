@@ -509,6 +509,7 @@ static void
 wait_for_news(Response *rs)
 {
 	CvgDb	   *db = rs->db;
+	int64		most_ms = Min(rs->req.wait_ms, MAX_WAIT_MS) + CVG_FOLLOW_MAX * cvg_serving.gap_us / 1000;
 
 	for (;;)
 	{
@@ -519,7 +520,7 @@ wait_for_news(Response *rs)
 		cvg_check_serving(db, false);
 		if (begin_sending(rs) || is_urgent(db, rs->goes_on))
 			break;
-		left = TimestampDifferenceMilliseconds(GetCurrentTimestamp(), rs->deadline);
+		left = cvg_left_ms(rs->deadline, GetCurrentTimestamp(), most_ms);
 		if (left <= 0)
 			break;
 		cvg_snapshot_give_back(rs->call);

@@ -88,7 +88,7 @@ cvg_check_serving(CvgDb *db, bool await)
 		wanted = db->manager_wanted || db->dboid != MyDatabaseId;
 		running = db->manager_pid != 0 && db->dboid == MyDatabaseId;
 		LWLockRelease(&db->lock);
-		if (!await || !wanted || running || GetCurrentTimestamp() >= deadline)
+		if (!await || !wanted || running || cvg_has_come(deadline, GetCurrentTimestamp(), MANAGER_WAIT_MS))
 			break;
 		doze(20, CVG_WAIT_ATTACH);
 	}
@@ -161,7 +161,7 @@ served_elsewhere_still(CvgDb *db, const CvgHello *hello)
 	(void) cvg_kick(db);
 	while (served_elsewhere(db, hello))
 	{
-		if (GetCurrentTimestamp() >= deadline)
+		if (cvg_has_come(deadline, GetCurrentTimestamp(), DEAD_CLIENT_MS))
 			return true;
 		doze(10, CVG_WAIT_PULL);
 	}
