@@ -176,7 +176,10 @@ collect(RowWork *w, bool live)
 
 		if (rel->columns[i].crdt == NULL || !(live ? m->changed : m->known && (m->value.len > 0 || is_anywhere(w, i))))
 			continue;
-		row[i].value = cvg_crdt_datum(m->value, &row[i].isnull);
+		if (live && m->value.len > 0)
+			row[i] = (CvgColumnValue) {.value = cvg_crdt_updated(&rel->columns[i], w->target->fresh, m->value)};
+		else
+			row[i].value = cvg_crdt_datum(m->value, &row[i].isnull);
 		row[i].set = true;
 	}
 

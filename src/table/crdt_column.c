@@ -26,6 +26,8 @@
  */
 #include "compat.h"
 
+#include "access/toast_compression.h"
+#include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
 #include "errors.h"
 #include "log/attach.h"
@@ -56,6 +58,21 @@ cvg_crdt_datum(CvgCrdtValue value, bool *isnull)
 {
 	*isnull = value.len == 0;
 	return *isnull ? (Datum) 0 : cvg_varlena_copy(value);
+}
+
+/* Would the server compress the value, by a method that nobody has chosen for the column? */
+static bool
+compresses(const CvgRelColumn *col, TupleTableSlot *slot, CvgCrdtValue value)
+{
+	Form_pg_attribute att = TupleDescAttr(slot->tts_tupleDescriptor, col->attnum - 1);
+
+	return value.len > BLCKSZ && att->attstorage == TYPSTORAGE_EXTENDED && !CompressionMethodIsValid(att->attcompression);
+}
+
+Datum
+cvg_crdt_updated(const CvgRelColumn *col, TupleTableSlot *slot, CvgCrdtValue value)
+{
+	return compresses(col, slot, value) ? cvg_varlena_compress(cvg_varlena_copy(value)) : cvg_varlena_copy(value);
 }
 
 /* ERROR if an operation on the value of a column has failed. */
@@ -236,6 +253,7 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 		const CvgRelColumn *col = &rel->columns[i];
 		CvgCrdtValue old;
 		CvgCrdtValue given;
+		CvgCrdtValue value;
 
 		if (col->crdt == NULL || (!first && cvg_slot_same(oldslot, newslot, col->attnum)))
 			continue;
@@ -244,8 +262,13 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 		/* an edit of the column's own document needs no merge */
 		if (col->crdt->tag == CVG_CRDT_DOCUMENT && old.len > 0 && given.len > 0 && !cvg_crdt_is_made(given) &&
 			cvg_document_is_edited(newslot->tts_values[col->attnum - 1], old))
-			continue;
-		replace(out, col, given, assign(col->crdt, rel->desc->columns[i].name, old, given, false));
+			value = given;
+		else
+			value = assign(col->crdt, rel->desc->columns[i].name, old, given, false);
+		if (compresses(col, newslot, value))
+			cvg_replaced_add(out, col->attnum, cvg_crdt_updated(col, newslot, value), false);
+		else
+			replace(out, col, given, value);
 	}
 }
 

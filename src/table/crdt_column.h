@@ -25,6 +25,12 @@ typedef CvgSlice CvgCrdtValue;
 extern CvgCrdtValue cvg_crdt_slot_value(const CvgRelColumn *col, TupleTableSlot *slot);
 extern Datum cvg_crdt_datum(CvgCrdtValue value, bool *isnull);
 
+/*
+ * What an UPDATE stores in a column of this slot.  Every node writes the whole value for each edit, and pglz would
+ * take most of that time.  So a large one is compressed with lz4, unless the column says otherwise.
+ */
+extern Datum cvg_crdt_updated(const CvgRelColumn *col, TupleTableSlot *slot, CvgCrdtValue value);
+
 /* Merge; allocates in the current context unless one of them is the result. */
 extern CvgCrdtValue cvg_crdt_merge_values(CvgCrdtValue a, CvgCrdtValue b);
 

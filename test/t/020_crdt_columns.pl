@@ -179,4 +179,19 @@ $g->heal('a', 'b');
 $g->converged_ok('concurrent updates of it', 'whole');
 reads('SELECT v, n::bigint FROM whole', 'a|12', 'its CRDT column merges by itself');
 
+# --- large values are edited without pglz, unless that was chosen -------------------------------------
+$g->all(q{CREATE TABLE large (id int PRIMARY KEY, s converge.orset, d converge.document, chosen converge.orset COMPRESSION pglz, plain converge.orset);
+	ALTER TABLE large ALTER plain SET STORAGE EXTERNAL});
+$g->replicate('large');
+$a->sql($path . q{INSERT INTO large SELECT 1, orset(e), e::text, orset(e), orset(e) FROM (SELECT array_agg('element ' || i) FROM generate_series(1, 5000) i) x(e)});
+$g->converged_ok('large values', 'large');
+my $edit = q{UPDATE large SET s = s + '%1$s'::text, d = insert(d, 1, '%1$s'), chosen = chosen + '%1$s'::text, plain = plain + '%1$s'::text};
+$a->sql($path . sprintf $edit, 'one');
+$g->converged_ok('an edit', 'large');
+$b->sql($path . "BEGIN; INSERT INTO large (id) VALUES (1) ON CONFLICT (id) DO UPDATE SET s = large.s + 'two'::text; COMMIT");
+$g->converged_ok('and one by the trigger', 'large');
+my $fast = $a->sql("SELECT 'lz4' = ANY (enumvals) FROM pg_settings WHERE name = 'default_toast_compression'") eq 't' ? 'lz4' : 'pglz';
+reads('SELECT pg_column_compression(s), pg_column_compression(d), pg_column_compression(chosen), pg_column_compression(plain), cardinality(s::text[]) FROM large',
+	"$fast|$fast|pglz||5002", 'are stored as the columns say');
+
 done_testing();
