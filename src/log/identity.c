@@ -441,7 +441,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	next.origin = former != NULL ? cvg_origin_renumber(db, former->id) : cvg_origin_id(db, cvg_slice_cstring(next.replica_id));
 	CommandCounterIncrement();
 	past->later = next.origin;
-	past->later_id = next.replica_id;
+	past->later_id = pstrdup(next.replica_id);
 	if (have_node)
 		cvg_past_divide(past, l->node.log_segment);
 

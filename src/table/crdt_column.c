@@ -214,7 +214,8 @@ assign(const CvgCrdtOps *ops, CvgSlice column, CvgCrdtValue old,
 static void
 replace(CvgReplaced *out, const CvgRelColumn *col, CvgCrdtValue given, CvgCrdtValue value)
 {
-	if ((value.data != given.data || value.len != given.len) && !cvg_slice_eq(value, given))
+	/* a value that passes through unchanged keeps its address, which saves comparing it */
+	if (value.data != given.data && !cvg_slice_eq(value, given))
 		cvg_replaced_add(out, col->attnum, value.len > 0 ? cvg_varlena_copy(value) : (Datum) 0, value.len == 0);
 }
 
