@@ -94,6 +94,8 @@ while (my ($what, $sql) = splice @ways, 0, 2)
 	$sql =~ s/debug_parallel_query/force_parallel_mode/g if $b->sql('SHOW server_version_num') < 160000;
 	sees_ok($what, $sql);
 }
+$reader->query_safe(q{BEGIN; DO 'BEGIN PERFORM 1 / (v - v) FROM t; EXCEPTION WHEN division_by_zero THEN NULL; END'});
+sees_ok('after a statement that waited and then failed in a subtransaction', 'SELECT v FROM t WHERE id = 1; COMMIT');
 hold();
 $b->fails_ok("SET default_transaction_isolation = 'repeatable read'; SET converge.read_consistency = 'all'; SELECT v FROM t", '40001',
 	qr/not reached in the snapshot of this statement/, 'REPEATABLE READ without BEGIN has its snapshot already');
