@@ -203,12 +203,14 @@ cvg_rowstate_has_base(CvgSlice here, CvgSlice write, CvgSlice writer, CvgStamp b
 
 	cvg_row_load_clock(here, &ph);
 	cvg_row_load_clock(write, &pw);
-	for (int i = 0; i < pw.nreplicas && covered; i++)
+	for (int i = 0, j = 0; i < pw.nreplicas && covered; i++)
 	{
 		const CvgRowReplica *rep = &pw.replicas[i];
 		CvgStamp	base = !cvg_slice_eq(rep->id, writer) ? rep->vc : back == 0 ? 0 : rep->vc - back;
 
-		covered = base <= latest_of(&ph, rep->id);
+		while (j < ph.nreplicas && cvg_slice_cmp(ph.replicas[j].id, rep->id) < 0)
+			j++;
+		covered = base <= (j < ph.nreplicas && cvg_slice_eq(ph.replicas[j].id, rep->id) ? ph.replicas[j].vc : 0);
 	}
 	cvg_row_free(&ph);
 	cvg_row_free(&pw);
