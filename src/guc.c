@@ -20,7 +20,6 @@
 #include "compat.h"
 
 #include "guc.h"
-#include "levels.h"
 #include "peer/conn.h"
 #include "utils/varlena.h"
 

@@ -11,6 +11,8 @@
 #include "compat.h"
 
 #include "core/gossip/peers.h"
+#include "core/gossip/quorum.h"
+#include "core/gossip/token.h"
 
 extern char *cvg_node_name;
 extern bool cvg_exchange;
@@ -54,6 +56,25 @@ typedef enum CvgStatePlace
 	CVG_STATES_IN_COLUMN,
 	CVG_STATES_OUTSIDE
 } CvgStatePlace;
+
+/* How much consistency a session wants. */
+typedef enum CvgStalenessAction
+{
+	CVG_STALENESS_WAIT,			/* and fail at the timeout */
+	CVG_STALENESS_ERROR,
+	CVG_STALENESS_WARN
+} CvgStalenessAction;
+
+extern int	cvg_write_level;	/* CvgLevel */
+extern int	cvg_read_level;		/* CvgLevel */
+extern int	cvg_consistency_timeout_ms;
+extern int	cvg_guarantees;		/* CvgGuarantee */
+extern int	cvg_max_staleness_ms;	/* -1: any */
+extern int	cvg_staleness_action;	/* CvgStalenessAction */
+extern CvgTopology cvg_topology;
+extern uint32 cvg_topology_version; /* changes with the topology */
+
+extern const char *cvg_level_name(CvgLevel level);
 
 /* The entries of converge.peers, as in the array of cvg_peers_parse(); returns how many. */
 extern int	cvg_peers_now(CvgPeerSpec **peers);

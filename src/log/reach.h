@@ -22,11 +22,15 @@ typedef struct CvgOwners
 	int			members[CVG_MAX_MEMBERS + 1];	/* indexes in CvgDb.members, or CVG_SELF */
 } CvgOwners;
 
+/* ---- owners.c ---- */
+
 /* Find up to "copies" owners of a key, in order of preference. */
 extern void cvg_owners(CvgDb *db, CvgSlice key, int copies, CvgOwners *owners);
 
 /* The ring of the members as they are known now; it lives until the next call here. */
 extern const CvgRing *cvg_ring(CvgDb *db);
+
+/* ---- reach.c ---- */
 
 /* The latest commit of this session that has an entry. */
 typedef struct CvgLastWrite

@@ -13,7 +13,7 @@
 #include "access/xact.h"
 #include "core/base/backoff.h"
 #include "group/reports.h"
-#include "levels.h"
+#include "guc.h"
 #include "log/xactlog.h"
 #include "majority/places.h"
 #include "majority/question.h"

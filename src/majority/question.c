@@ -8,7 +8,7 @@
 #include "compat.h"
 
 #include "core/base/backoff.h"
-#include "levels.h"
+#include "guc.h"
 #include "log/attach.h"
 #include "majority/question.h"
 #include "peer/worker_main.h"

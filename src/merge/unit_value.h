@@ -43,6 +43,8 @@ extern Datum cvg_unit_column(CvgRel *rel, int column, CvgSlice value, bool *isnu
 /* A sum of integers, as the nearest value of an integer type. */
 extern Datum cvg_nearest_int(Oid type, int128 sum);
 
+/* ---- json_paths.c ---- */
+
 /*
  * Record an update, or an insert if oldslot is NULL, by the paths that it changes.  The arguments are as for
  * cvg_strategy_record().  False if it has to count as a write of the whole document.

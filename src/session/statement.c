@@ -33,7 +33,6 @@
 #include "commands/extension.h"
 #include "guc.h"
 #include "init.h"
-#include "levels.h"
 #include "log/attach.h"
 #include "log/identity.h"
 #include "session/wants.h"

@@ -21,8 +21,8 @@
 
 #include "access/transam.h"
 #include "access/xact.h"
+#include "guc.h"
 #include "init.h"
-#include "levels.h"
 #include "log/reach.h"
 #include "session/wants.h"
 #include "storage/procarray.h"

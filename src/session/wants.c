@@ -22,7 +22,7 @@
 #include "catalog/origins.h"
 #include "core/base/backoff.h"
 #include "errors.h"
-#include "levels.h"
+#include "guc.h"
 #include "lib/stringinfo.h"
 #include "log/attach.h"
 #include "session/wants.h"

@@ -71,8 +71,12 @@ extern bool cvg_rel_scan(CvgRel *rel, Relation relation, Snapshot snapshot, CvgR
 /* Scan the latest rows, as the owner and inside cvg_codec_enter().  The caller's lock keeps writers out. */
 extern bool cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg);
 
+/* ---- truncate.c ---- */
+
 /* TRUNCATE ONLY, whatever foreign keys refer to the table: the caller fills it again in this transaction. */
 extern void cvg_truncate(Oid relid);
+
+/* ---- earlier.c ---- */
 
 /* The moves from former units to the present ones, or NULL.  Those with "before" come last: live rows do not need them. */
 extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, int *n);

@@ -25,6 +25,7 @@
 #include "access/xact.h"
 #include "commands/dbcommands.h"
 #include "commands/defrem.h"
+#include "core/base/backoff.h"
 #include "init.h"
 #include "nodes/parsenodes.h"
 #include "serve/smart_stop.h"
@@ -129,7 +130,7 @@ hold(Oid dboid)
 	pg_atomic_fetch_add_u64(&db->kick, 1);
 	cvg_tell_all(db);
 	cvg_end_askers(dboid);
-	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) && GetCurrentTimestamp() < deadline)
+	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) && !cvg_has_come(deadline, GetCurrentTimestamp(), HOLD_TIMEOUT_MS))
 	{
 		(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH,
 						 20, cvg_wait_event(CVG_WAIT_ATTACH));

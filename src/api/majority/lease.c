@@ -14,7 +14,6 @@
 #include "catalog/versions.h"
 #include "funcapi.h"
 #include "guc.h"
-#include "levels.h"
 #include "log/attach.h"
 #include "majority/question.h"
 #include "majority/vote.h"

@@ -24,7 +24,7 @@
 #include "errors.h"
 #include "executor/spi.h"
 #include "funcapi.h"
-#include "levels.h"
+#include "guc.h"
 #include "log/attach.h"
 #include "log/reach.h"
 #include "log/xactlog.h"

@@ -11,7 +11,7 @@
 #include "core/gossip/token.h"
 #include "errors.h"
 #include "funcapi.h"
-#include "levels.h"
+#include "guc.h"
 #include "log/attach.h"
 #include "log/reach.h"
 #include "session/wants.h"

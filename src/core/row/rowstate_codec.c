@@ -51,16 +51,6 @@
 #include "common/int.h"
 #include "core/row/rowcell.h"
 
-/* The first byte: version above, flags below. */
-#define VERSION_SHIFT	5
-#define HEAD			(CVG_ROWSTATE_VERSION << VERSION_SHIFT)
-#define FLAG_DELETED	0x01
-#define FLAGS_MASK		0x1f
-#define FLAG_CELLS		0x02
-#define FLAG_ANEW		0x04
-#define FLAG_ENDS		0x08
-#define FLAGS_KNOWN		(FLAG_DELETED | FLAG_CELLS | FLAG_ANEW | FLAG_ENDS)
-
 /* Replicas that the shape can count. */
 #define SHAPE_REPLICAS	7
 
@@ -207,12 +197,12 @@ get_head(CvgReader *r, CvgRowParts *parts)
 	int			nunits;
 	size_t		start;
 
-	if (head >> VERSION_SHIFT != CVG_ROWSTATE_VERSION || (head & FLAGS_MASK & ~FLAGS_KNOWN) != 0)
+	if (head >> ROW_VERSION_SHIFT != CVG_ROWSTATE_VERSION || (head & ROW_FLAGS_MASK & ~ROW_FLAGS_KNOWN) != 0)
 		cvg_reader_fail(r, CVG_E_VERSION);
 	get_shape(r, &nreplicas, &nunits);
-	parts->deleted = (head & FLAG_DELETED) != 0;
-	parts->anew = (head & FLAG_ANEW) != 0;
-	parts->ends = (head & FLAG_ENDS) != 0;
+	parts->deleted = (head & ROW_FLAG_DELETED) != 0;
+	parts->anew = (head & ROW_FLAG_ANEW) != 0;
+	parts->ends = (head & ROW_FLAG_ENDS) != 0;
 	cvg_reader_fail_if(r, (parts->anew || parts->ends) && !parts->deleted, CVG_E_NOT_CANONICAL);
 	start = r->pos;
 	parts->birth.stamp = skip_to_birth(r, nreplicas, nunits);
@@ -455,21 +445,14 @@ cvg_rowstate_born_at(CvgSlice state)
 bool
 cvg_rowstate_ever_deleted(CvgSlice state)
 {
-	return state.len > 0 && (state.data[0] & FLAG_DELETED) != 0;
+	return state.len > 0 && (state.data[0] & ROW_FLAG_DELETED) != 0;
 }
 
 bool
 cvg_rowstate_has_cells(CvgSlice state)
 {
-	return state.len > 0 && (state.data[0] & FLAG_CELLS) != 0;
+	return state.len > 0 && (state.data[0] & ROW_FLAG_CELLS) != 0;
 }
-
-/* Most bytes of a dot, and of a replica with its stamp, and its dots in four clocks, but without its id. */
-#define MAX_DOT_BYTES		(3 + CVG_MAX_VARINT_SIZE)
-#define MAX_REPLICA_BYTES	(1 + CVG_MAX_VARINT_SIZE + 4 * MAX_DOT_BYTES)
-
-/* Of the flags, the shape, the birth, and the counts of four clocks. */
-#define MAX_FIXED_BYTES		(1 + 2 * 3 + MAX_DOT_BYTES + 4 * 3)
 
 static inline uint8 *
 store_dot(uint8 *p, const CvgRowParts *parts, CvgRowDot dot)
@@ -503,15 +486,15 @@ store_clock(uint8 *p, const CvgRowParts *parts, int nreplicas, size_t field)
 static pg_attribute_always_inline void
 put_head(const CvgRowParts *parts, int n, CvgBuf *out)
 {
-	size_t		room = MAX_FIXED_BYTES + parts->nunits * (MAX_DOT_BYTES + sizeof(uint32));
+	size_t		room = ROW_MAX_FIXED_BYTES + parts->nunits * (ROW_MAX_DOT_BYTES + sizeof(uint32));
 	uint8	   *p;
 
 	for (int i = 0; i < n; i++)
-		room += MAX_REPLICA_BYTES + parts->replicas[i].id.len;
+		room += ROW_MAX_REPLICA_BYTES + parts->replicas[i].id.len;
 	cvg_buf_reserve(out, room);
 	p = out->data + out->len;
-	*p++ = HEAD | (parts->deleted ? FLAG_DELETED : 0) | (parts->anew ? FLAG_ANEW : 0) |
-		(parts->ends ? FLAG_ENDS : 0) | (parts->ncells > 0 ? FLAG_CELLS : 0);
+	*p++ = ROW_HEAD | (parts->deleted ? ROW_FLAG_DELETED : 0) | (parts->anew ? ROW_FLAG_ANEW : 0) |
+		(parts->ends ? ROW_FLAG_ENDS : 0) | (parts->ncells > 0 ? ROW_FLAG_CELLS : 0);
 	p = cvg_store_varint(p, (uint64) parts->nunits * 8 + Min(n - 1, SHAPE_REPLICAS));
 	if (n > SHAPE_REPLICAS)
 		p = cvg_store_varint(p, (uint64) (n - SHAPE_REPLICAS - 1));
@@ -551,7 +534,7 @@ cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 	{
 		const CvgRowEnd *end = &parts->ended[i];
 
-		cvg_buf_reserve(out, 2 * MAX_DOT_BYTES);
+		cvg_buf_reserve(out, 2 * ROW_MAX_DOT_BYTES);
 		out->len = store_dot(store_dot(out->data + out->len, parts, end->dot), parts, end->birth) - out->data;
 		cvg_put_slice(out, end->undone);
 	}
@@ -564,139 +547,4 @@ cvg_row_encode(const CvgRowParts *parts, CvgBuf *out)
 			cvg_put_slice(out, parts->cells[i].body);
 		}
 	}
-}
-
-/* ----------------------------------------------------------------
- *		Rows of a sole writer
- * ----------------------------------------------------------------
- */
-
-/* How far a dot lies below the clock of the only replica. */
-static pg_attribute_always_inline uint64
-get_below(CvgReader *r)
-{
-	uint8		older = cvg_get_u8(r);
-	uint64		below = older != 0 ? cvg_get_varint(r) : 0;
-
-	cvg_reader_fail_if(r, older != (below > 0 ? 1 : 0), CVG_E_MALFORMED);
-	return below;
-}
-
-static pg_attribute_always_inline CvgStamp
-get_sole_clock(CvgReader *r, CvgStamp vc)
-{
-	uint64		below;
-
-	if (cvg_get_varint_max(r, 1) == 0)
-		return 0;
-	below = get_below(r);
-	cvg_reader_fail_if(r, below >= (uint64) vc, CVG_E_MALFORMED);
-	return cvg_reader_ok(r) ? vc - (CvgStamp) below : 0;
-}
-
-static inline uint8 *
-store_sole_clock(uint8 *p, CvgStamp vc, CvgStamp stamp)
-{
-	*p++ = stamp != 0;
-	if (stamp != 0)
-		*p++ = stamp < vc;
-	return stamp != 0 && stamp < vc ? cvg_store_varint(p, vc - stamp) : p;
-}
-
-/* A state that one replica has written alone, and that has neither ends nor cells. */
-typedef struct Sole
-{
-	uint8		head;
-	int			nunits;
-	uint64		below[CVG_ROW_INLINE_UNITS];
-	CvgStamp	birth;
-	CvgSlice	lasting;		/* the bytes of the birth and the ids */
-	CvgRowReplica rep;
-} Sole;
-
-/* False for any other state, valid or not. */
-static pg_attribute_always_inline bool
-get_sole(CvgSlice state, CvgSlice replica, Sole *s)
-{
-	CvgRowReplica *rep = &s->rep;
-	CvgReader	r;
-	uint64		shape;
-	int64		age;
-	uint64		least = PG_UINT64_MAX;
-	uint32		prev = 0;
-
-	cvg_reader_init(&r, state);
-	s->head = cvg_get_u8(&r);
-	shape = cvg_get_varint_max(&r, CVG_ROW_INLINE_UNITS * 8);
-	age = cvg_get_signed(&r);
-	if ((s->head != HEAD && (s->head & ~FLAG_ANEW) != (HEAD | FLAG_DELETED)) || shape % 8 != 0 || age < 0)
-		return false;
-	s->nunits = shape / 8;
-	for (int i = 0; i < s->nunits; i++)
-	{
-		s->below[i] = get_below(&r);
-		cvg_reader_fail_if(&r, s->below[i] >= age, CVG_E_MALFORMED);
-		least = Min(least, s->below[i]);
-	}
-	s->lasting.data = state.data + r.pos;
-	s->birth = cvg_get_int64(&r);
-	for (int i = 0; i < s->nunits; i++)
-	{
-		uint32		id = cvg_get_u32(&r);
-
-		cvg_reader_fail_if(&r, id <= prev, CVG_E_MALFORMED);
-		prev = id;
-	}
-	if (!cvg_slice_eq(cvg_get_slice(&r, replica.len), replica) || s->birth == 0 || pg_add_s64_overflow(s->birth, age, &rep->vc))
-		return false;
-	s->lasting.len = state.data + r.pos - s->lasting.data;
-	rep->w = rep->vc;
-	if (s->head != HEAD)
-	{
-		rep->w = get_sole_clock(&r, rep->vc);
-		rep->d = get_sole_clock(&r, rep->vc);
-		rep->o = get_sole_clock(&r, rep->vc);
-		rep->e = get_sole_clock(&r, rep->vc);
-		if (rep->d == 0 || rep->e > rep->d || Max(rep->w, rep->d) != rep->vc || s->birth > rep->w || least < rep->vc - rep->w)
-			return false;
-	}
-	return cvg_reader_ok(&r) && cvg_reader_at_end(&r);
-}
-
-bool
-cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgBuf *out)
-{
-	Sole		s;
-	uint8	   *p;
-
-	s.head = HEAD;
-	s.rep = (CvgRowReplica) {0};
-	if (!cvg_replica_id_valid(replica) || !(old.len == 0 ? insert : get_sole(old, replica, &s)) || stamp <= s.rep.vc)
-		return false;
-	cvg_buf_reserve(out, MAX_FIXED_BYTES + MAX_REPLICA_BYTES + replica.len + (insert ? 0 : s.nunits) * (MAX_DOT_BYTES + sizeof(uint32)));
-	p = out->data + out->len;
-	if (insert)
-	{
-		*p++ = s.head;
-		*p++ = 0;				/* no units */
-		*p++ = 0;				/* the birth is the latest write */
-		p = cvg_store_bytes(cvg_store_varint(cvg_store_varint(p, stamp), replica.len), replica.data, replica.len);
-	}
-	else
-	{
-		*p++ = s.head | FLAG_DELETED;
-		p = cvg_store_varint(cvg_store_varint(p, s.nunits * 8), cvg_zigzag(stamp - s.birth));
-		for (int i = 0; i < s.nunits; i++)
-			p = cvg_store_varint(cvg_store_varint(p, 1), s.below[i] + (stamp - s.rep.vc));
-		p = cvg_store_bytes(p, s.lasting.data, s.lasting.len);
-	}
-	if (!insert || s.head != HEAD)
-	{
-		p = store_sole_clock(p, stamp, insert ? stamp : s.rep.w);
-		p = store_sole_clock(p, stamp, insert ? s.rep.d : stamp);
-		p = store_sole_clock(p, stamp, insert ? s.rep.o : s.rep.vc);
-		p = store_sole_clock(p, stamp, insert ? s.rep.d : s.rep.e);
-	}
-	out->len = p - out->data;
-	return true;
 }

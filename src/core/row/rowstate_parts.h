@@ -139,6 +139,23 @@ cvg_row_dot_cmp(CvgRowDot a, CvgRowDot b)
 
 #define CVG_ROWSTATE_VERSION	1
 
+/* The first byte: version above, flags below. */
+#define ROW_VERSION_SHIFT	5
+#define ROW_HEAD			(CVG_ROWSTATE_VERSION << ROW_VERSION_SHIFT)
+#define ROW_FLAG_DELETED	0x01
+#define ROW_FLAG_CELLS		0x02
+#define ROW_FLAG_ANEW		0x04
+#define ROW_FLAG_ENDS		0x08
+#define ROW_FLAGS_MASK		0x1f
+#define ROW_FLAGS_KNOWN		(ROW_FLAG_DELETED | ROW_FLAG_CELLS | ROW_FLAG_ANEW | ROW_FLAG_ENDS)
+
+/* Most bytes of a dot, and of a replica with its stamp, and its dots in four clocks, but without its id. */
+#define ROW_MAX_DOT_BYTES		(3 + CVG_MAX_VARINT_SIZE)
+#define ROW_MAX_REPLICA_BYTES	(1 + CVG_MAX_VARINT_SIZE + 4 * ROW_MAX_DOT_BYTES)
+
+/* Of the flags, the shape, the birth, and the counts of four clocks. */
+#define ROW_MAX_FIXED_BYTES		(1 + 2 * 3 + ROW_MAX_DOT_BYTES + 4 * 3)
+
 /* Parse and check a state.  On failure the parts are empty, and there is nothing to free. */
 extern CvgStatus cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err);
 
@@ -149,6 +166,8 @@ extern CvgStatus cvg_row_load(CvgSlice state, CvgRowParts *parts);
 extern void cvg_row_load_clock(CvgSlice state, CvgRowParts *parts);
 
 extern void cvg_row_encode(const CvgRowParts *parts, CvgBuf *out);
+
+/* ---- rowstate_sole.c ---- */
 
 /*
  * Insert or delete a row that only this replica has written, without taking its state apart: that is nearly every

@@ -1,0 +1,143 @@
+/*-------------------------------------------------------------------------
+ *
+ * rowstate_sole.c
+ *	  Inserts and deletes of rows that one replica has written alone.
+ *
+ * This is a shortcut through the format of rowstate_codec.c.  The rules are those of rowstate_write.c, and a
+ * property test checks that both give the same bytes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "core/row/rowstate_parts.h"
+
+#include "common/int.h"
+
+/* How far a dot lies below the clock of the only replica. */
+static pg_attribute_always_inline uint64
+get_below(CvgReader *r)
+{
+	uint8		older = cvg_get_u8(r);
+	uint64		below = older != 0 ? cvg_get_varint(r) : 0;
+
+	cvg_reader_fail_if(r, older != (below > 0 ? 1 : 0), CVG_E_MALFORMED);
+	return below;
+}
+
+static pg_attribute_always_inline CvgStamp
+get_sole_clock(CvgReader *r, CvgStamp vc)
+{
+	uint64		below;
+
+	if (cvg_get_varint_max(r, 1) == 0)
+		return 0;
+	below = get_below(r);
+	cvg_reader_fail_if(r, below >= (uint64) vc, CVG_E_MALFORMED);
+	return cvg_reader_ok(r) ? vc - (CvgStamp) below : 0;
+}
+
+static inline uint8 *
+store_sole_clock(uint8 *p, CvgStamp vc, CvgStamp stamp)
+{
+	*p++ = stamp != 0;
+	if (stamp != 0)
+		*p++ = stamp < vc;
+	return stamp != 0 && stamp < vc ? cvg_store_varint(p, vc - stamp) : p;
+}
+
+/* A state that one replica has written alone, and that has neither ends nor cells. */
+typedef struct Sole
+{
+	uint8		head;
+	int			nunits;
+	uint64		below[CVG_ROW_INLINE_UNITS];
+	CvgStamp	birth;
+	CvgSlice	lasting;		/* the bytes of the birth and the ids */
+	CvgRowReplica rep;
+} Sole;
+
+/* False for any other state, valid or not. */
+static pg_attribute_always_inline bool
+get_sole(CvgSlice state, CvgSlice replica, Sole *s)
+{
+	CvgRowReplica *rep = &s->rep;
+	CvgReader	r;
+	uint64		shape;
+	int64		age;
+	uint64		least = PG_UINT64_MAX;
+	uint32		prev = 0;
+
+	cvg_reader_init(&r, state);
+	s->head = cvg_get_u8(&r);
+	shape = cvg_get_varint_max(&r, CVG_ROW_INLINE_UNITS * 8);
+	age = cvg_get_signed(&r);
+	if ((s->head != ROW_HEAD && (s->head & ~ROW_FLAG_ANEW) != (ROW_HEAD | ROW_FLAG_DELETED)) || shape % 8 != 0 || age < 0)
+		return false;
+	s->nunits = shape / 8;
+	for (int i = 0; i < s->nunits; i++)
+	{
+		s->below[i] = get_below(&r);
+		cvg_reader_fail_if(&r, s->below[i] >= age, CVG_E_MALFORMED);
+		least = Min(least, s->below[i]);
+	}
+	s->lasting.data = state.data + r.pos;
+	s->birth = cvg_get_int64(&r);
+	for (int i = 0; i < s->nunits; i++)
+	{
+		uint32		id = cvg_get_u32(&r);
+
+		cvg_reader_fail_if(&r, id <= prev, CVG_E_MALFORMED);
+		prev = id;
+	}
+	if (!cvg_slice_eq(cvg_get_slice(&r, replica.len), replica) || s->birth == 0 || pg_add_s64_overflow(s->birth, age, &rep->vc))
+		return false;
+	s->lasting.len = state.data + r.pos - s->lasting.data;
+	rep->w = rep->vc;
+	if (s->head != ROW_HEAD)
+	{
+		rep->w = get_sole_clock(&r, rep->vc);
+		rep->d = get_sole_clock(&r, rep->vc);
+		rep->o = get_sole_clock(&r, rep->vc);
+		rep->e = get_sole_clock(&r, rep->vc);
+		if (rep->d == 0 || rep->e > rep->d || Max(rep->w, rep->d) != rep->vc || s->birth > rep->w || least < rep->vc - rep->w)
+			return false;
+	}
+	return cvg_reader_ok(&r) && cvg_reader_at_end(&r);
+}
+
+bool
+cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgBuf *out)
+{
+	Sole		s;
+	uint8	   *p;
+
+	s.head = ROW_HEAD;
+	s.rep = (CvgRowReplica) {0};
+	if (!cvg_replica_id_valid(replica) || !(old.len == 0 ? insert : get_sole(old, replica, &s)) || stamp <= s.rep.vc)
+		return false;
+	cvg_buf_reserve(out, ROW_MAX_FIXED_BYTES + ROW_MAX_REPLICA_BYTES + replica.len + (insert ? 0 : s.nunits) * (ROW_MAX_DOT_BYTES + sizeof(uint32)));
+	p = out->data + out->len;
+	if (insert)
+	{
+		*p++ = s.head;
+		*p++ = 0;				/* no units */
+		*p++ = 0;				/* the birth is the latest write */
+		p = cvg_store_bytes(cvg_store_varint(cvg_store_varint(p, stamp), replica.len), replica.data, replica.len);
+	}
+	else
+	{
+		*p++ = s.head | ROW_FLAG_DELETED;
+		p = cvg_store_varint(cvg_store_varint(p, s.nunits * 8), cvg_zigzag(stamp - s.birth));
+		for (int i = 0; i < s.nunits; i++)
+			p = cvg_store_varint(cvg_store_varint(p, 1), s.below[i] + (stamp - s.rep.vc));
+		p = cvg_store_bytes(p, s.lasting.data, s.lasting.len);
+	}
+	if (!insert || s.head != ROW_HEAD)
+	{
+		p = store_sole_clock(p, stamp, insert ? stamp : s.rep.w);
+		p = store_sole_clock(p, stamp, insert ? s.rep.d : stamp);
+		p = store_sole_clock(p, stamp, insert ? s.rep.o : s.rep.vc);
+		p = store_sole_clock(p, stamp, insert ? s.rep.d : s.rep.e);
+	}
+	out->len = p - out->data;
+	return true;
+}
