@@ -456,8 +456,10 @@ add_neighbours(CvgVisible *v, int at)
 		if (cvg_reasons_exist())
 			note_wants(c, row->key);
 		for (int i = 0; i < c->target->nrivals; i++)
+		{
 			(void) cvg_rival_find(c->target, &c->target->rivals[i], NULL, add_visible, c);
-		ExecForceStoreHeapTuple(row->tuple, c->target->fresh, false);
+			ExecForceStoreHeapTuple(row->tuple, c->target->fresh, false);	/* add_row() has used the slot */
+		}
 	}
 	if (v->by_column)
 		each_wanting(c->target, c->target->fresh, add_hash, &wanting);

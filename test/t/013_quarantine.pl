@@ -154,4 +154,17 @@ is($_->sql('SELECT n, sib, c::bigint FROM m'), '111|by c|111', 'with what each h
 is($_->sql(q{SELECT (sibling).sib || ' ' || writer FROM converge.siblings(NULL::m, '{"id": 2}')}), "by b b\nby c c",
 	'and both versions on ' . $_->name) for $g->nodes;
 
+# --- a row that would win one value and loses another moves nobody -----------------------------------
+$g->all('CREATE TABLE two (id int PRIMARY KEY, u text UNIQUE, w text UNIQUE)');
+$g->replicate('two');
+$g->cut('a', 'b'); $g->cut('a', 'c');
+$b->sql("INSERT INTO two VALUES (1, 'first', 'wanted')");
+$a->write_after($b);
+$a->sql("INSERT INTO two VALUES (2, 'wanted', 'wanted')");
+$b->write_after($a);
+my $version = $b->sql("INSERT INTO two VALUES (3, 'wanted', 'last') RETURNING ctid");
+$g->heal('a', 'b'); $g->heal('a', 'c');
+visible_ok('two', '1:first 3:wanted', 'a row between two others');
+is($b->sql('SELECT ctid FROM two WHERE id = 3'), $version, 'the later one was not taken out and put back');
+
 done_testing();
