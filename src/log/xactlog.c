@@ -41,16 +41,18 @@
 #include "catalog/descriptors.h"
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
+#include "commands/tablespace.h"
 #include "core/gossip/progress.h"
 #include "figures.h"
 #include "log/changelog.h"
 #include "log/ownlog.h"
 #include "log/reach.h"
 #include "log/xactlog.h"
-#include "storage/buffile.h"
+#include "storage/fd.h"
 #include "utils/memutils.h"
 #include "utils/resowner.h"
 #include "varlena.h"
+#include "wait_event.h"
 
 /* Changes held in memory before they go to a file. */
 #define CVG_SPILL_BYTES		(1024 * 1024)
@@ -99,7 +101,7 @@ typedef struct XactLog
 	MemoryContext mcxt;			/* all below; child of TopTransactionContext */
 	CvgBuf		tail;			/* changes that are not in the file */
 	size_t		change_start;
-	BufFile    *file;
+	File		file;			/* 0: there is none */
 	Spilled		spilled;
 	int64		nchanges;
 	bool		announced;		/* make an entry, even of no changes */
@@ -271,15 +273,6 @@ descriptor_index(uint64 hash, CvgSlice bytes)
 	return xl.ndescriptors - 1;
 }
 
-static void
-seek(int64 position)
-{
-	if (BufFileSeek(xl.file, 0, position, SEEK_SET) != 0)
-		ereport(ERROR,
-				(errcode_for_file_access(),
-				 errmsg("could not seek in temporary file of captured changes: %m")));
-}
-
 /* The length of the next part: whole changes, or a piece of one that is larger than a row of the log should be. */
 static size_t
 part_length(size_t from, size_t to, size_t *change_end)
@@ -313,7 +306,10 @@ write_parts(size_t from, size_t to, Spilled *spilled)
 		cvg_put_bytes(&buf, xl.tail.data + from, len);
 		cvg_seal(&buf, VARHDRSZ, &spilled->seal);
 		part = DatumGetPointer(cvg_log_part_value(cvg_varlena_finish(&buf)));
-		BufFileWrite(xl.file, part, VARSIZE(part));
+		if (FileWrite(xl.file, part, VARSIZE(part), spilled->file_bytes, WAIT_EVENT_BUFFILE_WRITE) != VARSIZE(part))
+			ereport(ERROR,
+					(errcode_for_file_access(),
+					 errmsg("could not write to temporary file of captured changes: %m")));
 		spilled->file_bytes += VARSIZE(part);
 		spilled->change_bytes += len;
 		spilled->nparts++;
@@ -322,10 +318,8 @@ write_parts(size_t from, size_t to, Spilled *spilled)
 }
 
 /*
- * Move the tail to the file.  An error leaves the tail and the marks as they were.
- *
- * The file belongs to the top transaction, whose abort closes it.  We must not close it during an abort ourselves:
- * closing writes what is still buffered, and an error at that point, such as a full disk, would bring the server down.
+ * Move the tail to the file, which belongs to the top transaction.  An error leaves the tail, the marks and what was
+ * written before as they were.  A BufFile could not promise that: a short write upsets its position.
  */
 static void
 spill(void)
@@ -334,15 +328,15 @@ spill(void)
 	Spilled		spilled = xl.spilled;
 	size_t		done = 0;
 
-	if (xl.file == NULL)
+	if (xl.file == 0)
 	{
 		ResourceOwner oldowner = CurrentResourceOwner;
 
+		PrepareTempTablespaces();
 		CurrentResourceOwner = TopTransactionResourceOwner;
-		xl.file = BufFileCreateTemp(false);
+		xl.file = OpenTemporaryFile(false);
 		CurrentResourceOwner = oldowner;
 	}
-	seek(spilled.file_bytes);	/* a subtransaction's abort may have moved the end */
 	for (SubxactMark *mark = xl.marks; mark < xl.marks + xl.nmarks; mark++)
 	{
 		write_parts(done, mark->tail, &spilled);
@@ -398,9 +392,9 @@ cvg_xactlog_end(void)
  */
 
 static void
-read_spilled(void *to, size_t len)
+read_spilled(void *to, int len, int64 position)
 {
-	if (BufFileRead(xl.file, to, len) != len)
+	if (FileRead(xl.file, to, len, position, WAIT_EVENT_BUFFILE_READ) != len)
 		ereport(ERROR,
 				(errcode_for_file_access(),
 				 errmsg("could not read temporary file of captured changes: %m")));
@@ -410,9 +404,9 @@ static void
 insert_parts(int64 spill_key)
 {
 	Relation	rel;
+	int64		position = 0;
 
 	spill();
-	seek(0);
 	rel = cvg_log_open(xl.db->log_segment, false, RowExclusiveLock);
 	for (int64 i = 1; i <= xl.spilled.nparts; i++)
 	{
@@ -421,9 +415,10 @@ insert_parts(int64 spill_key)
 		HeapTuple	tuple;
 
 		CHECK_FOR_INTERRUPTS();
-		read_spilled(&header, VARHDRSZ);
-		part = memcpy(palloc(VARSIZE(&header)), &header, VARHDRSZ);
-		read_spilled(part + VARHDRSZ, VARSIZE(part) - VARHDRSZ);
+		read_spilled(&header, VARHDRSZ, position);
+		part = palloc(VARSIZE(&header));
+		read_spilled(part, VARSIZE(&header), position);
+		position += VARSIZE(&header);
 		tuple = cvg_log_tuple_of(rel, xl.db->origin, -spill_key, (int) i, 0, xl.last_stamp, 0, PointerGetDatum(part));
 		cvg_meta_insert_tuple(rel, tuple);
 		heap_freetuple(tuple);
@@ -527,15 +522,13 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 	cvg_body_seal(body, header);
 }
 
-/* Close the file before the commit, while an error is still harmless. */
+/* An abort leaves that to the resource owner. */
 static void
 close_file(void)
 {
-	BufFile    *file = xl.file;
-
-	xl.file = NULL;
-	if (file != NULL)
-		BufFileClose(file);
+	if (xl.file != 0)
+		FileClose(xl.file);
+	xl.file = 0;
 }
 
 static void
@@ -569,7 +562,6 @@ log_transaction(void)
 	}
 	else
 		body.changes = cvg_buf_slice(&xl.tail);
-	close_file();
 	body.ndescriptors = xl.ndescriptors;
 	add_clocks(db, &body);
 	cvg_buf_init(&bytes);
