@@ -69,6 +69,7 @@ cvg_worker_recover(void)
 	QueryCancelPending = false;
 	FlushErrorState();
 	AbortOutOfAnyTransaction();
+	LWLockReleaseAll();			/* outside a transaction nobody has done that */
 	RESUME_INTERRUPTS();
 }
 
