@@ -419,7 +419,7 @@ take_up_bidders(CvgDb *db, int nplaces)
 		return;
 	old = MemoryContextSwitchTo(job->mcxt);
 	cvg_buf_init(&list);
-	cvg_buf_grow(&list, nplaces * BID_BYTES);	/* now, so that nothing is allocated under the lock */
+	cvg_buf_reserve(&list, nplaces * BID_BYTES);	/* now, so that nothing is allocated under the lock */
 	if (gather_bidders(job, &list))
 	{
 		job->ask->bids = cvg_buf_slice(&list);

@@ -135,7 +135,7 @@ cvg_crdt_merge(CvgSlice a, CvgSlice b, CvgBuf *out)
 	size_t		start = out->len;
 
 	Assert(ops == cvg_crdt_ops_of(b));
-	cvg_buf_grow(out, Max(a.len, b.len));
+	cvg_buf_reserve(out, Max(a.len, b.len));
 	/* the result is flagged only if both are */
 	cvg_crdt_put_header_of(cvg_crdt_is_made(a) ? b : a, out);
 	ops->merge(cvg_crdt_body(a), cvg_crdt_body(b), out);

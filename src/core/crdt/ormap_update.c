@@ -218,7 +218,7 @@ update_map(const PathUpdate *u, int level, CvgSlice map, CvgBuf *out)
 	w.stamp = u->dot.stamp;
 	cvg_put_bytes(&w.entries, map.data + first, key.entries.pos - first);
 	status = u->change != NULL ? change_key(u, level, &key, &w) : remove_key(u, level, &key, &w);
-	cvg_buf_grow(out, map.len);
+	cvg_buf_reserve(out, map.len);
 	cvg_crdt_put_header_of(map, out);
 	status = cvg_map_writer_finish(&w, status, cvg_crdt_body(map), out);
 	cvg_put_bytes(out, map.data + key.entries.len, map.len - key.entries.len);
