@@ -356,5 +356,9 @@ cvg_counter_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots
 {
 	int64		n = cvg_scan_int64(s);
 
-	return cvg_scan_ok(s) && cvg_scan_at_end(s) ? cvg_counter_change(ops->bottom, n, dots, out) : CVG_E_SYNTAX;
+	if (!cvg_scan_ok(s) || !cvg_scan_at_end(s))
+		return CVG_E_SYNTAX;
+
+	/* refused before a dot is drawn, for which the database would have to be a node */
+	return n < 0 && ops->tag != CVG_CRDT_PNCOUNTER ? CVG_E_FORBIDDEN : cvg_counter_change(ops->bottom, n, dots, out);
 }

@@ -115,6 +115,9 @@ put_join(CvgDoc *out, Side a, Side b)
 
 	if (order == 0 ? same_content(a, b) : same_dead((Side) {out, w}, larger))
 		return w;
+	w->text = cvg_slice(NULL, 0);
+	if (cvg_doc_live(out, w) == 0)
+		return w;
 	text = cvg_doc_add_text(out);
 	cvg_doc_live_text(larger.doc, larger.w, out->dead + w->dead, w->ndead, text);
 	if (order == 0)

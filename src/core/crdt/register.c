@@ -88,7 +88,7 @@ cvg_dots_merge(CvgPayload kind, CvgReader a, CvgReader b, const CvgDead *dead_a,
 int
 cvg_dots_delta(CvgPayload kind, CvgReader old, CvgReader new, CvgBuf *out)
 {
-	CvgDotted	io;
+	CvgDotted	io = {0};
 	CvgDotted	in;
 	bool		has_old = cvg_dots_next(&old, kind, &io);
 	int			n = 0;
