@@ -91,7 +91,7 @@ SELECT format('| `UPDATE`, %s | %s |', what, bench_fastest(statement))
 FROM (VALUES ('column of type text', 'UPDATE bench_text SET t = overlay(t placing ''x'' from 50000 for 0)'),
              ('document, inserted at once', 'UPDATE bench_once SET d = insert(d, 50000, ''x'')'),
              ('document, of the whole session', 'UPDATE bench_document SET d = insert(d, 50000, ''x'')')) v(what, statement);
-ALTER TABLE bench_document ALTER d SET COMPRESSION lz4;
+ALTER TABLE bench_document ALTER d SET COMPRESSION pglz;
 UPDATE bench_document SET d = insert(d, 50000, 'x');
-SELECT format('| the same with `COMPRESSION lz4` | %s |', bench_fastest('UPDATE bench_document SET d = insert(d, 50000, ''x'')'));
+SELECT format('| the same with `COMPRESSION pglz` | %s |', bench_fastest('UPDATE bench_document SET d = insert(d, 50000, ''x'')'));
 SELECT format('| merge, %s edits | %s |', edits, ms) FROM bench_merged ORDER BY edits;

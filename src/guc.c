@@ -11,7 +11,7 @@
  * pg_db_role_setting, whatever its flags are.  So its check hook refuses passwords, and words every
  * error itself, because the server's own message would repeat the value.
  *
- * Anybody may set the levels of consistency (levels.h), but not the topology: quorums of different nodes
+ * Anybody may set the levels of consistency, but not the topology: quorums of different nodes
  * overlap only if all have the same list.  Lists are parsed twice, by the check hook and by the assign hook,
  * so that no memory has to be passed between the two.
  *
