@@ -61,6 +61,7 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 {
 	CvgRowReplica *rep = &s->rep;
 	CvgReader	r;
+	CvgSlice	writer;
 	uint64		shape;
 	int64		age;
 	uint64		least = PG_UINT64_MAX;
@@ -88,7 +89,8 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 		cvg_reader_fail_if(&r, id <= prev, CVG_E_MALFORMED);
 		prev = id;
 	}
-	if (!cvg_slice_eq(cvg_get_slice(&r, replica.len), replica) || s->birth == 0 || pg_add_s64_overflow(s->birth, age, &rep->vc))
+	writer = cvg_get_slice(&r, replica.len);
+	if (writer.data == NULL || !cvg_slice_eq(writer, replica) || s->birth == 0 || pg_add_s64_overflow(s->birth, age, &rep->vc))
 		return false;
 	s->lasting.len = state.data + r.pos - s->lasting.data;
 	rep->w = rep->vc;
