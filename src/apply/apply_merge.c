@@ -6,7 +6,7 @@
  * The merge folds the inputs into the local state one after the other and
  * remembers for each unit who had the larger dot.  A unit whose winner does
  * not carry its value is FROM_NOWHERE; a unit that the sender's table does
- * not have stays with the local row, or takes its default.  Columns of CRDT
+ * not have stays with a row that is alive, or takes its default.  Columns of CRDT
  * types, and units with a cell in the state, have sections of their own here.
  *
  * Key columns have no unit.  Equal keys may be spelled differently (1.0 and
@@ -340,6 +340,11 @@ note_sources(RowWork *w, int number, const CvgRowMerge *merge)
 				keep_document(w, i, &merge->documents[i]);
 				break;
 		}
+
+		/* nobody will send what their table lacks, and a new row has nothing of a deleted one: take the default */
+		if (in->whole && !in->map->has_unit[i] &&
+			(w->source[i] == FROM_NOWHERE || (w->sides[i] == CVG_SIDE_B && w->at.place == CVG_ROW_TOMBSTONE)))
+			w->source[i] = number;
 	}
 }
 

@@ -10,7 +10,7 @@
  *	 - the values of one that was dropped since are passed over,
  *	 - values of a type that the column had are converted as ALTER TABLE has done it (past/using.h),
  *	 - members of composite types and enums are found by their names (table/typeform.h),
- *	 - an insert gets what the rows there got for a column that was added since, or
+ *	 - an insert, or an update of whole units, gets what the rows here got for a column that was added since, or
  *	   would have got (past/first_value.c),
  *	 - what the state says about a column's former unit is moved to its present unit.
  * What comes out is a change of the present definition; nothing after this
@@ -177,23 +177,23 @@ next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
 
 /*
  * Repeat the conversions that ALTER COLUMN TYPE has made here since "then".  Values go through each type that
- * the column has had: a boolean that becomes an integer and then a text is "0", and not "false".
+ * the column has had: a boolean that becomes an integer and then a text is "0", and not "false".  Returns
+ * NULL if that cannot be done.
  */
 static Retype *
-make_retype(CvgStore *store, CvgTranslation *t, int i, const CvgPastColumn *then, const CvgPastColumn *past, int npast)
+make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column, const CvgPastColumn *then,
+			const CvgPastColumn *past, int npast)
 {
-	const CvgColumn *there = &t->theirs->columns[i];
-	const CvgColumn *here = &t->ours->desc->columns[t->to[i]];
-	const CvgCodec *codec = &t->ours->columns[t->to[i]].codec;
+	const CvgCodec *codec = &t->ours->columns[column].codec;
 	Retype	   *retype = palloc0(sizeof(Retype));
-	Oid			type = cvg_type_of_form(there->type_name);
+	Oid			type = cvg_type_of_form(type_name);
 	CaseTestExpr *value = makeNode(CaseTestExpr);
 	Node	   *cast = (Node *) value;
 	const CvgPastColumn *step;
 	bool		reached = false;	/* the type that the origin has */
 
 	if (!OidIsValid(type))
-		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
+		return NULL;
 	value->typeId = type;
 	value->typeMod = -1;
 	value->collation = get_typcollation(type);
@@ -201,7 +201,7 @@ make_retype(CvgStore *store, CvgTranslation *t, int i, const CvgPastColumn *then
 	{
 		Oid			between = cvg_type_same(step->type_name, then->type_name) ? InvalidOid : cvg_type_of_form(step->type_name);
 
-		reached |= cvg_type_same(then->type_name, there->type_name);
+		reached |= cvg_type_same(then->type_name, type_name);
 		retype->nulls |= step->derived != NULL;
 		if (step->derived != NULL)
 			cast = cvg_using_apply(step, cast, &retype->settings);
@@ -211,7 +211,7 @@ make_retype(CvgStore *store, CvgTranslation *t, int i, const CvgPastColumn *then
 	if (cast != NULL)
 		cast = convert_to(cast, codec->type, codec->typmod);
 	if (cast == NULL)
-		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
+		return NULL;
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
 	retype->cast = ExecInitExpr(expression_planner((Expr *) cast), NULL);
 	retype->econtext = GetPerTupleExprContext(store->estate);
@@ -256,25 +256,32 @@ convert_value(void *arg)
 }
 
 /*
- * Convert a value of their column i to our column's type, if that differs.  One that
+ * Convert a value to the type of one of our columns, if there is a Retype.  One that
  * cannot be converted goes on as text, and the column may take it, now or when
  * it has another type.  Characters stay as they came, so that a state which keeps
  * them has the same bytes as on other nodes.
  */
 static CvgValue
-convert(CvgTranslation *t, int i, CvgValue value)
+convert_for(CvgTranslation *t, int column, Retype *retype, CvgValue value)
 {
-	Conversion	c = {t->retype[i], NULL, value};
+	Conversion	c = {retype, NULL, value};
 
 	if (c.retype == NULL)
 		return value;
-	c.to = &t->ours->columns[t->to[i]].codec;
+	c.to = &t->ours->columns[column].codec;
 	if (!cvg_invalid_allowed || c.retype->form.len > 0)
 		convert_value(&c);
 	else if (cvg_invalid_attempt(convert_value, &c) != NULL)
 		return cvg_codec_sends_characters(&c.retype->from) && cvg_codec_sends_characters(c.to) ?
 			value : cvg_codec_as_text(&c.retype->from, value);
 	return c.value;
+}
+
+/* Convert a value of their column i. */
+static CvgValue
+convert(CvgTranslation *t, int i, CvgValue value)
+{
+	return convert_for(t, t->to[i], t->retype[i], value);
 }
 
 /* ----------------------------------------------------------------
@@ -322,7 +329,9 @@ find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then
 	if (!had_type(past, npast, then->attnum, there->type_name) &&
 		!is_convertible(there->type_name, column->codec.type))
 		return false;
-	t->retype[i] = make_retype(store, t, i, then, past, npast);
+	t->retype[i] = make_retype(store, t, there->type_name, t->to[i], then, past, npast);
+	if (t->retype[i] == NULL)
+		cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
 	return true;
 }
 
@@ -361,17 +370,46 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 	}
 }
 
+/*
+ * Prepare the value for column i, which they lack, if it was added here with one value for all rows, and
+ * cvg_fill_prepare() cannot: it was null, of which the history has no record, or of a former type.
+ */
+static bool
+prepare_plain_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *first, const CvgPastColumn *past, int npast)
+{
+	const CvgRelColumn *column = &t->ours->columns[i];
+	bool		added = false;
+	bool		retyped = false;
+	CvgReader	r;
+
+	if (first == NULL || first->derived != NULL || column->crdt != NULL)
+		return false;
+	for (int k = 0; k < npast; k++)
+	{
+		added |= past[k].since < first->since;
+		retyped |= past[k].attnum == first->attnum && (past[k].derived != NULL || !cvg_slice_eq(past[k].type_name, first->type_name));
+	}
+
+	/* 0.2.0 has no record of the default of a domain either */
+	if (!added || (first->fill.len == 0 && get_typdefault(column->codec.type) != NULL))
+		return false;
+	cvg_reader_init(&r, first->fill);
+	t->fills[i].value = cvg_get_value(&r);
+	return !retyped || (t->fill_retype[i] = make_retype(store, t, first->type_name, i, first, past, npast)) != NULL;
+}
+
 static void
-find_fills(CvgTranslation *t, const CvgPastColumn *past, int npast)
+find_fills(CvgTranslation *t, CvgStore *store, const CvgPastColumn *past, int npast)
 {
 	const CvgDescriptor *ours = t->ours->desc;
 
 	for (int i = 0; i < ours->ncolumns; i++)
 	{
+		const CvgPastColumn *first = cvg_past_first(past, npast, t->ours->columns[i].attnum);
+
 		if (!t->lacks[i] || (ours->columns[i].flags & CVG_COL_GENERATED))
 			continue;
-		t->filled[i] = cvg_fill_prepare(&t->fills[i], t->ours, i,
-										cvg_past_first(past, npast, t->ours->columns[i].attnum));
+		t->filled[i] = cvg_fill_prepare(&t->fills[i], t->ours, i, first) || prepare_plain_fill(t, store, i, first, past, npast);
 		t->lacks[i] = !t->filled[i];
 	}
 }
@@ -473,7 +511,8 @@ cvg_translation(CvgStore *store, const CvgDescriptor *theirs, const Bitmapset *f
 	t->fills = palloc0(sizeof(CvgFill) * Max(ncolumns, 1));
 	t->filled = palloc0(sizeof(bool) * Max(ncolumns, 1));
 	map_columns(t, store, foreign, strict, past, npast);
-	find_fills(t, past, npast);
+	t->fill_retype = palloc0(sizeof(Retype *) * Max(ncolumns, 1));
+	find_fills(t, store, past, npast);
 	find_moves(t);
 	find_cell_moves(t);
 	return t;
@@ -499,13 +538,25 @@ cvg_translate_state(const CvgTranslation *t, CvgSlice state)
 	return moved ? cvg_buf_slice(&out) : state;
 }
 
+/* Is column i in the same unit as one of these? */
+static bool
+shares_unit(const CvgRel *rel, int i, const int *cols, int n)
+{
+	for (int k = 0; k < n && rel->columns[i].unit >= 0; k++)
+	{
+		if (rel->columns[cols[k]].unit == rel->columns[i].unit)
+			return true;
+	}
+	return false;
+}
+
 /*
- * Translate columns and their values into two arrays with room for all of our columns.  state is
- * empty unless this is a whole row; key is in our own types.
+ * Translate columns and their values into two arrays with room for all of our columns.  Those that were added
+ * here come with a whole row, and with their unit.  key is in our own types.
  */
 static int
-translate_columns(CvgTranslation *t, CvgSlice state, CvgSlice key, int n, const int *cols, const CvgValue *values,
-				  int *to_cols, CvgValue *to_values)
+translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, int n, const int *cols,
+				  const CvgValue *values, int *to_cols, CvgValue *to_values)
 {
 	int			result = 0;
 
@@ -518,10 +569,10 @@ translate_columns(CvgTranslation *t, CvgSlice state, CvgSlice key, int n, const 
 	}
 	for (int i = 0; state.len > 0 && i < t->ours->desc->ncolumns; i++)
 	{
-		if (!t->filled[i])
+		if (!t->filled[i] || !(whole || shares_unit(t->ours, i, to_cols, result)))
 			continue;
 		to_cols[result] = i;
-		to_values[result++] = cvg_fill_value(&t->fills[i], state, key);
+		to_values[result++] = convert_for(t, i, t->fill_retype[i], cvg_fill_value(&t->fills[i], state, key));
 	}
 	return result;
 }
@@ -557,7 +608,7 @@ cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 	out->has_back = change->has_back;
 	out->back = change->back;
 	translate_key(t, change, out);
-	out->ncolumns = translate_columns(t, change->op == CVG_OP_INSERT ? change->state : cvg_slice(NULL, 0),
+	out->ncolumns = translate_columns(t, change->op == CVG_OP_INSERT, change->state,
 									  out->key, change->ncolumns, change->cols, change->values,
 									  out->cols, out->values);
 }
@@ -591,7 +642,7 @@ cvg_translate_image(CvgTranslation *t, CvgSlice state, CvgImage *image)
 
 	*old = *image;
 	image->hash = t->ours->desc->hash;
-	image->ncolumns = translate_columns(t, state, image_key(t, old), old->ncolumns, old->cols, old->values,
+	image->ncolumns = translate_columns(t, true, state, image_key(t, old), old->ncolumns, old->cols, old->values,
 										image->cols, image->values);
 	pfree(old);
 }

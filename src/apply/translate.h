@@ -22,6 +22,7 @@ typedef struct CvgTranslation
 	bool	   *lacks;			/* by column here: nothing is known of it */
 	CvgFill    *fills;			/* by column here: what rows got when it was added, */
 	bool	   *filled;			/* if that is known */
+	struct Retype **fill_retype;	/* by our column: if that value is of a former type */
 	int			nmoves;
 	CvgUnitMove *moves;
 	int			ncell_moves;	/* more of them, for states with values that merge */

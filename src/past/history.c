@@ -56,7 +56,7 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 
 	if (att->atthasmissing)
 		value = getmissingattr(RelationGetDescr(root), column->attnum, &isnull);
-	else if (added && att->atthasdef && !att->attgenerated)
+	else if (added && !att->attgenerated && build_column_default(root, column->attnum) != NULL)
 	{
 		Expr	   *expr = expression_planner((Expr *) build_column_default(root, column->attnum));
 		Const	   *result = castNode(Const, evaluate_expr(expr, att->atttypid, att->atttypmod, att->attcollation));
