@@ -92,8 +92,7 @@ DROP TRIGGER seen ON load;
 CREATE ROLE load_reader;
 GRANT SELECT ON load TO load_reader;
 SET ROLE load_reader;
-COPY load (id) FROM STDIN;
-\.
+\copy load (id) FROM '/dev/null'
 RESET ROLE;
 GRANT INSERT (id, n) ON load TO load_reader;
 GRANT USAGE ON SEQUENCE load_s_seq TO load_reader;
