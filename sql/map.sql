@@ -94,6 +94,8 @@ SELECT m::jsonb FROM users WHERE id = 1;
 UPDATE users SET m = set_path(set_path(set_path(m, '{visits}', '10'), '{tags}', '["blue"]'), '{profile}', '{"name": "eve"}') WHERE id = 1;
 SELECT m::jsonb FROM users WHERE id = 1;
 SELECT string_agg(key || ' ' || type, ', ') FROM users, entries(m) WHERE id = 1;
+-- two keys that claim the same write
+SELECT '{"a": lwwreg [x@5 1 at x@5], "b": lwwreg [x@5 2 at x@5]}'::ormap - 'a';
 -- another type: removed and written anew
 SELECT set_path(m, '{visits}', '"many"')::jsonb -> 'visits' AS register, set_path(m, '{visits}', '1.5')::jsonb -> 'visits' AS register,
        set_path(m, '{profile}', 'null')::jsonb -> 'profile' AS register, set_path(m, '{admin}', '{"x": 1}') #> '{admin,x}' AS map,

@@ -94,6 +94,12 @@ cvg_crdt_check_status(CvgStatus status, CvgSlice value)
 				(errcode(cvg_errcode_input(status)),
 				 errmsg("value of type %s would be too large", cvg_crdt_type_name(value)),
 				 errdetail("A value has at most %zu bytes.", CVG_CRDT_MAX_BYTES)));
+	if (status == CVG_E_MALFORMED)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("value of type %s contradicts itself", cvg_crdt_type_name(value)),
+				 errdetail("Two of its parts claim to come from the same write."),
+				 errhint("Make the value anew from its content.")));
 	if (status != CVG_OK)
 		elog(ERROR, "unexpected status %d of an operation on type %s", (int) status, cvg_crdt_type_name(value));
 }
