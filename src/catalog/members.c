@@ -29,20 +29,20 @@ cvg_member_rows(uint64 *n)
 }
 
 void
-cvg_member_row_write(const CvgMemberRow *member)
+cvg_member_rows_lock(void)
 {
-	(void) cvg_sql("INSERT INTO converge.members AS m (node_name, replica_id, forgotten) "
-				   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
-				   "replica_id = excluded.replica_id, forgotten = excluded.forgotten "
-				   "WHERE m.replica_id <> excluded.replica_id "
-				   "OR (excluded.forgotten AND NOT m.forgotten)",
-				   "ssb", member->node_name, member->replica_id, member->forgotten);
+	(void) cvg_trusted_sql("LOCK converge.members IN SHARE ROW EXCLUSIVE MODE", "");
 }
 
-bool
-cvg_member_row_forget(const char *node_name)
+void
+cvg_member_row_write(const CvgMemberRow *member)
 {
-	return cvg_trusted_sql("UPDATE converge.members SET forgotten = true WHERE node_name = $1", "s", node_name) > 0;
+	(void) cvg_trusted_sql("INSERT INTO converge.members AS m (node_name, replica_id, forgotten) "
+						   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
+						   "replica_id = excluded.replica_id, forgotten = excluded.forgotten "
+						   "WHERE m.replica_id <> excluded.replica_id "
+						   "OR (excluded.forgotten AND NOT m.forgotten)",
+						   "ssb", member->node_name, member->replica_id, member->forgotten);
 }
 
 CvgFormerRow *

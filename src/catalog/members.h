@@ -25,10 +25,13 @@ typedef struct CvgMemberRow
 } CvgMemberRow;
 
 extern CvgMemberRow *cvg_member_rows(uint64 *n);
-extern void cvg_member_row_write(const CvgMemberRow *member);
 
-/* Mark a member as removed; false if there is none.  Any session may call this. */
-extern bool cvg_member_row_forget(const char *node_name);
+/*
+ * Any session may write.  A removed member stays removed until it has another replica id, so a writer takes the lock
+ * before it reads that id in shared memory: it might put an older one back otherwise.
+ */
+extern void cvg_member_rows_lock(void);
+extern void cvg_member_row_write(const CvgMemberRow *member);
 
 /* A member's former replica id, for which the log is still kept (group/formers.c). */
 typedef struct CvgFormerRow

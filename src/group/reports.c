@@ -671,11 +671,10 @@ cvg_members_load(CvgDb *db)
 	LWLockRelease(&db->lock);
 }
 
-void
-cvg_members_save(CvgDb *db)
+/* Fill in the rows that converge.members should have.  Returns a hash of all that is saved of members. */
+static uint64
+rows_to_save(CvgDb *db, CvgMemberRow *rows, int *nrows)
 {
-	static uint64 saved = 0;
-	CvgMemberRow rows[CVG_MAX_MEMBERS];
 	uint64		hash = 1;
 	int			n = 0;
 
@@ -690,9 +689,23 @@ cvg_members_save(CvgDb *db)
 		rows[n++] = (CvgMemberRow) {pstrdup(slot->node_name), pstrdup(slot->replica_id), is_forgotten(slot)};
 	}
 	LWLockRelease(&db->lock);
-	if (hash == saved)
+	*nrows = n;
+	return hash;
+}
+
+void
+cvg_members_save(CvgDb *db)
+{
+	static uint64 saved = 0;
+	CvgMemberRow rows[CVG_MAX_MEMBERS];
+	uint64		hash;
+	int			n;
+
+	if (rows_to_save(db, rows, &n) == saved)
 		return;
 	cvg_sql_begin();
+	cvg_member_rows_lock();
+	hash = rows_to_save(db, rows, &n);
 	for (int i = 0; i < n; i++)
 		cvg_member_row_write(&rows[i]);
 	cvg_versions_save(db);

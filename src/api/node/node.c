@@ -116,27 +116,45 @@ CVG_FUNCTION(peer_resume)
 	PG_RETURN_VOID();
 }
 
-/* Is a member with that name connected to us, in either direction? */
+/* Is the member connected to us, in either direction?  The caller holds CvgDb.lock. */
 static bool
-member_is_connected(CvgDb *db, const char *node_name)
+is_connected(CvgDb *db, const CvgMemberSlot *m)
 {
-	bool		connected = false;
+	for (const CvgPeerSlot *peer = db->peers; peer < db->peers + CVG_MAX_PEERS; peer++)
+	{
+		if (peer->in_use && peer->state == CVG_PEER_STREAMING && strcmp(peer->replica_id, m->replica_id) == 0)
+			return true;
+	}
+	return m->server_pid != 0;
+}
+
+/*
+ * The replica id of a member that has left; ERROR for any other node.  Shared memory decides, because converge.members
+ * lags behind it until the manager's next turn.
+ */
+static char *
+id_of_departed(CvgDb *db, const char *name)
+{
+	const CvgMemberSlot *m;
+	char	   *replica_id;
+	bool		connected;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		CvgMemberSlot *m = &db->members[i];
-
-		if (!m->in_use || strcmp(m->node_name, node_name) != 0)
-			continue;
-		connected = connected || m->server_pid != 0;
-		for (int j = 0; j < CVG_MAX_PEERS; j++)
-			connected = connected ||
-				(db->peers[j].in_use && db->peers[j].state == CVG_PEER_STREAMING &&
-				 strcmp(db->peers[j].replica_id, m->replica_id) == 0);
-	}
+	m = cvg_member_slot(db, cvg_slice_cstring(name));
+	replica_id = m != NULL && !m->expected ? pstrdup(m->replica_id) : NULL;
+	connected = m != NULL && is_connected(db, m);
 	LWLockRelease(&db->lock);
-	return connected;
+	if (connected)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("node \"%s\" is connected", name),
+				 errhint("Remove it from converge.peers everywhere and stop it first.")));
+	if (replica_id == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("no node \"%s\" is known", name),
+				 errhint("See converge.hints for the nodes heard of.")));
+	return replica_id;
 }
 
 /* We only update the table.  The manager then marks the member's slot, and gossip tells the other nodes. */
@@ -154,16 +172,9 @@ CVG_FUNCTION(forget_peer)
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("node \"%s\" is one of the voters", name),
 				 errhint("Choose others before: SELECT converge.set_voters('{...}');")));
-	if (member_is_connected(db, name))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("node \"%s\" is connected", name),
-				 errhint("Remove it from converge.peers everywhere and stop it first.")));
-	if (!cvg_member_row_forget(name))
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("no node \"%s\" is known", name),
-				 errhint("See converge.hints for the nodes heard of.")));
+	cvg_await_members(db);
+	cvg_member_rows_lock();
+	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name), true});
 	wake_at_commit();
 	PG_RETURN_VOID();
 }

@@ -1,0 +1,53 @@
+# forget_peer() goes by what the node knows now, not by what its manager has saved of that.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b)]);
+my ($a, $b) = $g->nodes;
+ok($a->wait_for(q{SELECT replica_id FROM converge.members WHERE node_name = 'b'}, 'b'), 'a has saved its first member');
+
+# A node greets a and stops.  a forgets it in a transaction that has kept the manager from saving anything.
+sub comes_and_goes
+{
+	my ($start, $what) = @_;
+	my $session = $a->server->background_psql($a->dbname, on_error_stop => 0);
+	$session->query_safe('BEGIN; LOCK converge.members IN SHARE MODE');
+	my $node = $start->();
+	my ($name, $id) = ($node->name, $node->sql('SELECT replica_id FROM converge.node_info()'));
+	my $hint = "FROM converge.hints WHERE node_name = '$name'";
+	ok($a->wait_for("SELECT replica_id $hint", $id), "a has heard of $what");
+	$node->server->stop;
+	ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name IN ('$name', 'pg_converge receiver $name')", '0'), '... which leaves');
+	$session->query("SELECT converge.forget_peer('$name'); COMMIT");
+	is($session->{stderr}, '', '... and can be forgotten at once');
+	$session->quit;
+	ok($a->wait_for("SELECT forgotten $hint", 't', 30), '... which takes effect');
+	is($a->sql("SELECT replica_id, forgotten FROM converge.members WHERE node_name = '$name'"), "$id|t", '... and is saved');
+	return;
+}
+
+comes_and_goes(
+	sub {
+		my $c = Converge::Node->new('c', Converge::new_server('c'), 'postgres');
+		$c->server->start;
+		$c->set('converge.node_name', 'c');
+		$c->set('converge.peers', 'a=' . $a->conninfo . ' application_name=c');
+		$c->sql('CREATE EXTENSION pg_converge');
+		$c->wait_ready;
+		return $c;
+	},
+	'a new node');
+
+comes_and_goes(
+	sub {
+		$b->server->stop;
+		my $moved = $b->on_copy('b_moved', 'b');
+		$moved->wait_ready;
+		like($moved->sql('SELECT replica_id FROM converge.node_info()'), qr/^b~/, 'b has another replica id on a copy');
+		return $moved;
+	},
+	'a new replica id');
+
+done_testing();
