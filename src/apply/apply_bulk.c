@@ -17,6 +17,7 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
+#include "log/xactlog.h"
 #include "table/relrow.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
@@ -32,7 +33,7 @@ typedef struct Bulk
 	CvgTarget  *target;			/* NULL: none is open */
 	CvgMap	   *map;
 	MemoryContext mcxt;			/* values of the rows */
-	uint64		deleters;		/* before the shelf was looked at */
+	uint64		calm;			/* cvg_xactlog_calm() before the shelf was looked at */
 	bool		shelf_empty;	/* no tombstone of any table */
 	size_t		bytes;
 	int			n;
@@ -129,7 +130,7 @@ any_buried(void *ap)
 {
 	CvgRel	   *rel = bulk.target->info;
 
-	if (!cvg_progress_delete_possible(ap, bulk.deleters))
+	if (cvg_xactlog_still_calm(((CvgApply *) ap)->db, bulk.calm))
 		return false;
 	for (int i = 0; i < bulk.n; i++)
 	{
@@ -183,7 +184,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 
 	if (bulk.n == 0)
 	{
-		bulk.deleters = cvg_progress_deleters(ap);
+		bulk.calm = cvg_xactlog_calm(ap->db);
 		bulk.shelf_empty = cvg_tombstones_none();
 	}
 	if (map->store->plain == NULL || !bulk.shelf_empty)

@@ -67,7 +67,6 @@ typedef struct CvgApply
 	CvgStableView stable;		/* S, joined with what entries brought */
 	uint64		stable_version; /* of the published one that is in it */
 	bool		pending_set;	/* pending_seq is ahead in shared memory */
-	bool		deleter;		/* counted in db->deleters */
 	CvgMap	   *maps;
 	bool		bulk_off;		/* an insert met a row: no more batches */
 	bool		incomplete;		/* parts of the current entry are still to come */
@@ -131,16 +130,6 @@ extern void cvg_check_stable(CvgSlice stable, CvgStamp latest);
 
 /* Before the commit: write converge.progress and converge.node, and publish pending_seq. */
 extern void cvg_progress_write(CvgApply *ap);
-
-/* A tombstone is about to be written: local inserts must look for it. */
-extern void cvg_progress_note_delete(CvgApply *ap);
-
-/*
- * Call the first before looking for a tombstone.  The second then says whether another transaction
- * may have written one since.  See CvgDb.deleters.
- */
-extern uint64 cvg_progress_deleters(CvgApply *ap);
-extern bool cvg_progress_delete_possible(CvgApply *ap, uint64 seen);
 
 /* --- apply_map.c --- */
 

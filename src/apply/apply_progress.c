@@ -147,10 +147,6 @@ progress_xact_callback(XactEvent event, void *arg)
 		publish_commit(ap);
 	else if (ap->pending_set)
 		set_pending(ap, false);
-
-	/* see CvgDb.deleters: one fewer running, one more ended */
-	if (ap->deleter)
-		pg_atomic_fetch_add_u64(&ap->db->deleters, (UINT64CONST(1) << 32) - 1);
 }
 
 void
@@ -166,35 +162,6 @@ cvg_progress_begin(CvgApply *ap)
 		RegisterXactCallback(progress_xact_callback, NULL);
 	registered = true;
 	publishing = ap;
-}
-
-void
-cvg_progress_note_delete(CvgApply *ap)
-{
-	if (ap->deleter)
-		return;
-	ap->deleter = true;
-	pg_atomic_fetch_add_u64(&ap->db->deleters, 1);
-}
-
-uint64
-cvg_progress_deleters(CvgApply *ap)
-{
-	uint64		now = pg_atomic_read_u64(&ap->db->deleters);
-
-	pg_memory_barrier();
-	return now;
-}
-
-/* Any other deleter that is still running may have begun before "seen" was read. */
-bool
-cvg_progress_delete_possible(CvgApply *ap, uint64 seen)
-{
-	uint64		now;
-
-	pg_memory_barrier();
-	now = pg_atomic_read_u64(&ap->db->deleters);
-	return (now >> 32) != (seen >> 32) || (uint32) now > (ap->deleter ? 1 : 0);
 }
 
 /* ----------------------------------------------------------------

@@ -23,6 +23,7 @@
 #include "core/gossip/tables.h"
 #include "errors.h"
 #include "guc.h"
+#include "log/xactlog.h"
 #include "utils/snapmgr.h"
 
 static RowWork *
@@ -91,7 +92,7 @@ find_live(RowWork *w)
 
 	CHECK_FOR_INTERRUPTS();
 	take_unreadable(w);
-	w->deleters = cvg_progress_deleters(w->ap);
+	w->calm = cvg_xactlog_calm(w->ap->db);
 	if (w->keyless)
 	{
 		w->target = cvg_row_find_birth(store, w->key.bytes);
@@ -419,13 +420,13 @@ note_key(CvgArrival *a)
 static void
 note_delete(CvgArrival *a)
 {
-	cvg_progress_note_delete(work_of(a)->ap);
+	cvg_xactlog_note_delete(work_of(a)->ap->db);
 }
 
 static bool
 buried_since(CvgArrival *a)
 {
-	return cvg_progress_delete_possible(work_of(a)->ap, work_of(a)->deleters);
+	return !cvg_xactlog_still_calm(work_of(a)->ap->db, work_of(a)->calm);
 }
 
 static bool

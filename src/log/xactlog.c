@@ -95,7 +95,6 @@ typedef struct XactLog
 	int32		origin;			/* own origin when the first stamp was drawn */
 	CvgStamp	first_stamp;
 	CvgStamp	last_stamp;
-	bool		deletes;		/* counted in db->deleters */
 	bool		looked;			/* deleters_seen is set */
 	uint64		deleters_seen;	/* db->deleters at the first look for a tombstone */
 	MemoryContext mcxt;			/* all below; child of TopTransactionContext */
@@ -119,6 +118,7 @@ typedef struct XactLog
 } XactLog;
 
 static XactLog xl;				/* of the current transaction */
+static CvgDb *deleter_of;		/* where it is counted in CvgDb.deleters, or NULL */
 
 bool		cvg_applying = false;
 bool		cvg_writes_while_joining = false;
@@ -190,11 +190,10 @@ cvg_xactlog_is_own(CvgStamp stamp)
 void
 cvg_xactlog_note_delete(CvgDb *db)
 {
-	if (xl.deletes)
+	if (deleter_of != NULL)
 		return;
-	Assert(xl.db != NULL);
 	pg_atomic_fetch_add_u64(&db->deleters, 1);
-	xl.deletes = true;
+	deleter_of = db;
 }
 
 void
@@ -223,8 +222,15 @@ cvg_xactlog_calm(CvgDb *db)
 	uint64		others;
 
 	pg_memory_barrier();
-	others = pg_atomic_read_u64(&db->deleters) - (xl.deletes ? 1 : 0);
+	others = pg_atomic_read_u64(&db->deleters) - (deleter_of != NULL ? 1 : 0);
+	pg_read_barrier();
 	return (uint32) others == 0 ? others + 1 : 0;
+}
+
+bool
+cvg_xactlog_still_calm(CvgDb *db, uint64 calm)
+{
+	return calm != 0 && calm == cvg_xactlog_calm(db);
 }
 
 /* ----------------------------------------------------------------
@@ -599,8 +605,6 @@ end_xactlog(bool commit)
 			cvg_reach_committed(db, xl.origin, xl.seq, xl.nchanges);
 	}
 	pg_atomic_write_u64(&slot->first_stamp, 0);
-	if (xl.deletes)
-		pg_atomic_fetch_add_u64(&db->deleters, (UINT64CONST(1) << 32) - 1);
 	memset(&xl, 0, sizeof(xl));
 	if (wake)
 		ConditionVariableBroadcast(&db->news);
@@ -630,6 +634,10 @@ xactlog_callback(XactEvent event, void *arg)
 		case XACT_EVENT_ABORT:
 		case XACT_EVENT_PREPARE:
 			cvg_applying = false;
+			/* one deleter fewer is running, and one more has ended */
+			if (deleter_of != NULL)
+				pg_atomic_fetch_add_u64(&deleter_of->deleters, (UINT64CONST(1) << 32) - 1);
+			deleter_of = NULL;
 			if (xl.db != NULL)
 				end_xactlog(event == XACT_EVENT_COMMIT);
 			xl.looked = false;
