@@ -65,6 +65,7 @@ _PG_init(void)
 	cvg_places_init();			/* before the next one */
 	cvg_xactlog_init();
 	cvg_shelves_init(cvg_grave_written);	/* the later one hears of the commit first, before there is a seq */
+	RegisterSubXactCallback(cvg_graves_subxact, NULL);
 	cvg_reach_init();
 	cvg_statement_init();
 	cvg_execstamp_init();

@@ -9,6 +9,9 @@
  * whole batch is deleted again and applied row by row (apply_row.c); deleting our own new rows needs
  * no subtransaction.  The transaction then makes no more batches, because conflicts seldom come alone.
  *
+ * A reload inserts the keys that a large transaction has deleted.  Such a tombstone is taken away
+ * as the row joins the batch (cvg_insert_replaces), and is not missed if the batch fails.
+ *
  * A batch is open only while inserts into one table follow each other, and is
  * written before anything else is applied.
  *
@@ -17,6 +20,7 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
+#include "core/row/arrival.h"
 #include "log/xactlog.h"
 #include "table/relrow.h"
 #include "utils/snapmgr.h"
@@ -34,7 +38,7 @@ typedef struct Bulk
 	CvgMap	   *map;
 	MemoryContext mcxt;			/* values of the rows */
 	uint64		calm;			/* cvg_xactlog_calm() before the shelf was looked at */
-	bool		shelf_empty;	/* no tombstone of any table */
+	bool		shelf_empty;	/* no batch of the transaction has seen a tombstone of any table */
 	size_t		bytes;
 	int			n;
 	CvgSlice	changes[MAX_ROWS];	/* encoded, to apply them another way */
@@ -51,6 +55,7 @@ cvg_bulk_begin(CvgApply *ap)
 	bulk.target = NULL;
 	bulk.n = 0;
 	bulk.nslots = 0;
+	bulk.shelf_empty = true;
 	bulk.mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk insert",
 									  ALLOCSET_DEFAULT_SIZES);
 }
@@ -174,18 +179,30 @@ cvg_bulk_close(CvgApply *ap)
 	bulk.nslots = 0;
 }
 
+/* Take the key's tombstone away, if it has one.  False if it has to be merged with the change. */
+static bool
+clear_key(CvgMap *map, const CvgChange *change, const CvgKey *key)
+{
+	CvgRel	   *rel = map->store->info;
+	CvgShelved	grave;
+
+	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))
+		return true;
+	return map->complete && !cvg_tombstone_is_row(&grave.tid) &&
+		cvg_insert_replaces(change->state, grave.state, rel->desc->on_delete) && cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+}
+
 /* Called in the batch's memory context.  False if the row does not belong in this batch. */
 static bool
 add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 {
 	CvgKey		key;
-	CvgShelved	grave;
 	CvgTarget  *target;
 
 	if (bulk.n == 0)
 	{
 		bulk.calm = cvg_xactlog_calm(ap->db);
-		bulk.shelf_empty = cvg_tombstones_none();
+		bulk.shelf_empty = bulk.shelf_empty && cvg_tombstones_none();
 	}
 	if (map->store->plain == NULL || !bulk.shelf_empty)
 		cvg_key_of_bytes(map->store->info, change->key, &key);
@@ -205,8 +222,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 		bulk.map = map;
 		bulk.bytes = 0;
 	}
-	if (!bulk.shelf_empty &&
-		cvg_shelf_find(CVG_TOMBSTONES, map->store->info, &key, NULL, &grave))
+	if (!bulk.shelf_empty && !clear_key(map, change, &key))
 		return false;
 	fill_slot(map, target, change, next_slot());
 	bulk.states[bulk.n] = change->state;

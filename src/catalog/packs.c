@@ -437,6 +437,22 @@ cvg_packs_next(CvgPackScan *s, CvgPacked *out)
 	return false;
 }
 
+bool
+cvg_packs_survey(CvgPackScan *s, int64 most, CvgBuriedFn fn, void *arg)
+{
+	for (; most > 0; most -= CVG_PACK_ROWS)
+	{
+		if (s == NULL || !next_pack(s))
+			return true;
+		for (int i = 0; i < s->pack.n; i++)
+		{
+			if (!is_taken(&s->pack, i))
+				(void) fn(&s->pack.rows[i], arg);
+		}
+	}
+	return false;
+}
+
 /* ----------------------------------------------------------------
  *		One key
  * ----------------------------------------------------------------

@@ -66,6 +66,9 @@ extern void cvg_packs_end(CvgPackScan *scan);
 typedef bool (*CvgBuriedFn) (const CvgBuried *row, void *arg);
 extern void cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgBuriedFn fn, void *arg);
 
+/* Pass all that a new scan finds to fn.  Gives up and returns false after "most" tombstones, taken ones included. */
+extern bool cvg_packs_survey(CvgPackScan *scan, int64 most, CvgBuriedFn fn, void *arg);
+
 /*
  * Go through some more packs, and drop those whose tombstones have all been taken or are forgotten, as fn
  * says.  True at the end; the next call then begins anew.  Adds to *dropped.

@@ -90,6 +90,9 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
 
 #define WRITTEN_AT_ONCE		500
 
+/* A single tombstone takes as long to read as so many packed ones. */
+#define SINGLE_COSTS		4
+
 static CvgBuriedFn tell_written;
 
 static void
@@ -113,6 +116,12 @@ bool
 cvg_tombstone_waits(ItemPointer tid)
 {
 	return ItemPointerGetOffsetNumberNoCheck(tid) == WAITING_OFFSET;
+}
+
+bool
+cvg_tombstone_is_row(ItemPointer tid)
+{
+	return ItemPointerGetOffsetNumberNoCheck(tid) < PACKED_OFFSET;
 }
 
 bool
@@ -377,7 +386,7 @@ cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out)
 	bool		found = false;
 	bool		isnull;
 
-	if (ItemPointerGetOffsetNumberNoCheck(tid) >= PACKED_OFFSET)
+	if (!cvg_tombstone_is_row(tid))
 	{
 		/* that it is still there says nothing of a packed one: another may have come beside it */
 		return ((cvg_tombstone_at_hand(key, out, &found) && found) || cvg_shelf_search(CVG_TOMBSTONES, key, NULL, out)) &&
@@ -428,7 +437,7 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
 
 	if (cvg_tombstone_waits(tid))
 		return cvg_waiting_take(ItemPointerGetBlockNumberNoCheck(tid));
-	if (ItemPointerGetOffsetNumberNoCheck(tid) >= PACKED_OFFSET)
+	if (!cvg_tombstone_is_row(tid))
 		return cvg_packed_take(ItemPointerGetBlockNumberNoCheck(tid), ItemPointerGetOffsetNumberNoCheck(tid) - PACKED_OFFSET);
 	rel = open_shelf(shelf, RowExclusiveLock);
 	result = cvg_heap_delete(rel, tid, GetCurrentCommandId(true), &tmfd);
@@ -545,6 +554,25 @@ cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snaps
 	found = cvg_shelf_next(&s);
 	cvg_shelf_end(&s);
 	return found;
+}
+
+bool
+cvg_tombstones_survey(Oid relid, int64 most, CvgBuriedFn fn, void *arg)
+{
+	CvgShelfScan s;
+	CvgBuried	place;
+	bool		complete;
+
+	cvg_shelf_begin(&s, CVG_TOMBSTONES, relid, PG_INT64_MIN, PG_INT64_MAX, SnapshotSelf);
+	for (; most > 0 && HeapTupleIsValid(s.tuple = systable_getnext(s.scan)); most -= SINGLE_COSTS)
+	{
+		CHECK_FOR_INTERRUPTS();
+		place.relid = cvg_shelf_place(&s, &place.keyhash);
+		(void) fn(&place, arg);
+	}
+	complete = most > 0 && cvg_packs_survey(s.packs, most, fn, arg);
+	cvg_shelf_end(&s);
+	return complete;
 }
 
 bool

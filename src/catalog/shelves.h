@@ -65,6 +65,9 @@ extern bool cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool 
 /* Is it one of this transaction that has not been written yet? */
 extern bool cvg_tombstone_waits(ItemPointer tid);
 
+/* Is it a row of converge.tombstones?  Only deleting one of those takes a lock. */
+extern bool cvg_tombstone_is_row(ItemPointer tid);
+
 /* Write the tombstones that wait now, and not just before the commit. */
 extern void cvg_tombstones_write(void);
 
@@ -103,6 +106,12 @@ extern void cvg_shelf_row(const CvgShelfScan *s, CvgShelved *out);
 
 /* Is there one of these?  snapshot NULL: those of transactions in progress included. */
 extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snapshot);
+
+/*
+ * Pass the hashes of a table's written tombstones, committed or ours, to fn.  Gives up and returns false after the
+ * work of reading "most" packed ones.
+ */
+extern bool cvg_tombstones_survey(Oid relid, int64 most, CvgBuriedFn fn, void *arg);
 
 /* Are there no tombstones at all?  False says nothing. */
 extern bool cvg_tombstones_none(void);

@@ -30,6 +30,12 @@
  * Place.  Keys that are numbers have these as hashes, and neighbours are often
  * written to together: 512 of them share a cache line, and have a bit each.
  *
+ * Surveys.  After millions of deletes most bits are set, and so are those of keys that have come back.  A transaction
+ * that has looked in vain very often therefore reads the table's tombstones into a larger filter of its own.  It gives
+ * up when that costs more than its looks have, and tries again after twice as many.  A survey holds while no other
+ * transaction deletes (CvgDb.deleters) and no subtransaction is rolled back, which may bring tombstones back.  Whoever
+ * rewrites a table's tombstones has a lock that keeps its writers out.
+ *
  * Crash: shared memory begins anew, without a filter.
  *
  *-------------------------------------------------------------------------
@@ -46,6 +52,7 @@
 #include "miscadmin.h"
 #include "storage/bufmgr.h"
 #include "table/gravefilter.h"
+#include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -58,6 +65,30 @@
 
 /* The manager reads for so long at a time. */
 #define LEARN_BUDGET_MS	200
+
+/* Looks in vain before the first survey of a table, and how many tombstones can be read in the time of one look. */
+#define SURVEY_AFTER	256
+#define READ_PER_LOOK	64
+
+/* Bits for each tombstone that a survey may read, and the most that it takes. */
+#define SURVEY_BITS_EACH	16
+#define SURVEY_MAX_BITS		(1 << 28)
+
+typedef struct Survey
+{
+	Oid			relid;
+	uint64		vain;			/* looks */
+	uint32		nbits;
+	uint32	   *bits;			/* NULL until the table has been read to its end */
+} Survey;
+
+static struct
+{
+	MemoryContext mcxt;			/* child of TopTransactionContext; NULL if there are no surveys */
+	MemoryContextCallback forget;
+	uint64		calm;			/* cvg_xactlog_calm() before all of them */
+	List	   *tables;
+}			surveys;
 
 /* How far the manager is. */
 static struct
@@ -82,51 +113,171 @@ is_complete(uint32 version)
 	return (version & 1) != 0;
 }
 
-/* The word that has the bit of a key; *mask is the bit. */
-static pg_atomic_uint32 *
-word_of(CvgGraves *graves, Oid relid, int64 keyhash, uint32 *mask)
+/* The bit of a key in a filter whose size is a power of two. */
+static uint32
+bit_of(Oid relid, int64 keyhash, uint32 nbits)
 {
 	uint64		high = (uint64) keyhash >> LINE_SHIFT;
 	uint64		line = hash_bytes_uint32_extended((uint32) high, (high >> 32) << 32 | relid);
-	uint32		bit = ((uint32) keyhash ^ (uint32) (line >> 32)) % LINE_BITS;
 
-	*mask = (uint32) 1 << (bit % 32);
-	return &graves->bits[(line % (CVG_GRAVE_BITS / LINE_BITS)) * (LINE_BITS / 32) + bit / 32];
+	return ((uint32) line * LINE_BITS + ((uint32) keyhash ^ (uint32) (line >> 32)) % LINE_BITS) & (nbits - 1);
 }
+
+static uint32
+mask_of(uint32 bit)
+{
+	return (uint32) 1 << (bit % 32);
+}
+
+/* ----------------------------------------------------------------
+ *		Surveys
+ * ----------------------------------------------------------------
+ */
+
+static void
+forget_surveys(void *arg)
+{
+	memset(&surveys, 0, sizeof(surveys));
+}
+
+static void
+drop_surveys(void)
+{
+	if (surveys.mcxt != NULL)
+		MemoryContextDelete(surveys.mcxt);
+}
+
+void
+cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
+{
+	if (event == SUBXACT_EVENT_ABORT_SUB)
+		drop_surveys();
+}
+
+static Survey *
+survey_of(Oid relid)
+{
+	foreach_ptr(Survey, survey, surveys.tables)
+	{
+		if (survey->relid == relid)
+			return survey;
+	}
+	return NULL;
+}
+
+static Survey *
+begin_survey(Oid relid, uint64 calm)
+{
+	MemoryContext old;
+	Survey	   *survey;
+
+	if (surveys.mcxt == NULL)
+	{
+		surveys.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge surveys of tombstones", ALLOCSET_SMALL_SIZES);
+		surveys.forget.func = forget_surveys;
+		MemoryContextRegisterResetCallback(surveys.mcxt, &surveys.forget);
+		surveys.calm = calm;
+	}
+	old = MemoryContextSwitchTo(surveys.mcxt);
+	survey = palloc0(sizeof(Survey));
+	survey->relid = relid;
+	surveys.tables = lappend(surveys.tables, survey);
+	MemoryContextSwitchTo(old);
+	return survey;
+}
+
+static bool
+survey_key(const CvgBuried *row, void *arg)
+{
+	Survey	   *survey = arg;
+	uint32		bit = bit_of(row->relid, row->keyhash, survey->nbits);
+
+	survey->bits[bit / 32] |= mask_of(bit);
+	return true;
+}
+
+/* Replace the table's filter by a larger one, unless there are too many tombstones to read. */
+static void
+make_survey(Survey *survey)
+{
+	uint64		most = survey->vain * READ_PER_LOOK;
+	Survey		made = *survey;
+
+	made.nbits = Min(most * SURVEY_BITS_EACH, SURVEY_MAX_BITS);
+	made.bits = MemoryContextAllocZero(surveys.mcxt, made.nbits / BITS_PER_BYTE);
+	if (!cvg_tombstones_survey(survey->relid, most, survey_key, &made))
+	{
+		pfree(made.bits);
+		return;
+	}
+	if (survey->bits != NULL)
+		pfree(survey->bits);
+	*survey = made;
+}
+
+static bool
+survey_allows(const CvgShelfKey *key)
+{
+	const Survey *survey = key->calm == surveys.calm ? survey_of(key->relid) : NULL;
+	uint32		bit;
+
+	if (survey == NULL || survey->bits == NULL)
+		return true;
+	bit = bit_of(key->relid, key->keyhash, survey->nbits);
+	return (survey->bits[bit / 32] & mask_of(bit)) != 0;
+}
+
+/* ----------------------------------------------------------------
+ *		Keys
+ * ----------------------------------------------------------------
+ */
 
 void
 cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash)
 {
-	uint32		mask;
-	pg_atomic_uint32 *word = word_of(graves_of(db), relid, keyhash, &mask);
+	uint32		bit = bit_of(relid, keyhash, CVG_GRAVE_BITS);
+	Survey	   *survey = survey_of(relid);
+
+	if (survey != NULL && survey->bits != NULL)
+		(void) survey_key(&(CvgBuried) {keyhash, relid}, survey);
 
 	/* a barrier, whether it is set or not: the row is in before, what follows is after */
-	pg_atomic_fetch_or_u32(word, mask);
+	pg_atomic_fetch_or_u32(&graves_of(db)->bits[bit / 32], mask_of(bit));
 }
 
 bool
-cvg_grave_possible(CvgDb *db, Oid relid, int64 keyhash)
+cvg_grave_possible(CvgDb *db, const CvgShelfKey *key)
 {
 	CvgGraves  *graves = graves_of(db);
+	uint32		bit = bit_of(key->relid, key->keyhash, CVG_GRAVE_BITS);
 	uint32		version;
-	uint32		mask;
-	pg_atomic_uint32 *word = word_of(graves, relid, keyhash, &mask);
 
 	pg_memory_barrier();
 	version = pg_atomic_read_u32(&graves->version);
-	if (!is_complete(version))
-		return true;
 	pg_read_barrier();
-	if ((pg_atomic_read_u32(word) & mask) != 0)
-		return true;
+	if (!is_complete(version) || (pg_atomic_read_u32(&graves->bits[bit / 32]) & mask_of(bit)) != 0)
+		return survey_allows(key);
 	pg_read_barrier();
 	return pg_atomic_read_u32(&graves->version) != version;
 }
 
 void
-cvg_grave_missed(CvgDb *db)
+cvg_grave_missed(CvgDb *db, const CvgShelfKey *key)
 {
+	Survey	   *survey;
+
 	pg_atomic_fetch_add_u32(&graves_of(db)->vain, 1);
+	if (key->calm != surveys.calm)
+		drop_surveys();
+	if (key->calm == 0)
+		return;
+	survey = survey_of(key->relid);
+	if (survey == NULL)
+		survey = begin_survey(key->relid, key->calm);
+
+	/* at each power of two */
+	if (++survey->vain >= SURVEY_AFTER && (survey->vain & (survey->vain - 1)) == 0)
+		make_survey(survey);
 }
 
 /* ----------------------------------------------------------------

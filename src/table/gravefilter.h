@@ -24,8 +24,10 @@ extern bool cvg_grave_written(const CvgBuried *row, void *arg);	/* a CvgBuriedFn
  * May the key have one?  False covers all that were noted before, committed or not.
  * Whoever then looks and finds none says so.
  */
-extern bool cvg_grave_possible(CvgDb *db, Oid relid, int64 keyhash);
-extern void cvg_grave_missed(CvgDb *db);
+extern bool cvg_grave_possible(CvgDb *db, const CvgShelfKey *key);
+extern void cvg_grave_missed(CvgDb *db, const CvgShelfKey *key);
+
+extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg);
 
 /* For the manager: make the filter if there is none, or a better one is worth it. */
 extern void cvg_graves_learn(CvgDb *db);

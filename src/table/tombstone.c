@@ -59,12 +59,12 @@ find(CvgShelf shelf, CvgRel *rel, const CvgKey *key, Snapshot snapshot, bool hin
 		shelf_key.calm = cvg_xactlog_calm(cvg_db());
 	if (shelf != CVG_TOMBSTONES || !cvg_tombstone_at_hand(&shelf_key, out, &certain) || !(certain || hint))
 	{
-		if (filtered && !cvg_grave_possible(cvg_db(), rel->rootid, shelf_key.keyhash))
+		if (filtered && !cvg_grave_possible(cvg_db(), &shelf_key))
 			return false;
 		if (!cvg_shelf_search(shelf, &shelf_key, snapshot, out))
 		{
 			if (filtered)
-				cvg_grave_missed(cvg_db());
+				cvg_grave_missed(cvg_db(), &shelf_key);
 			return false;
 		}
 	}

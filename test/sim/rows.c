@@ -761,11 +761,24 @@ new_work(Txn *t, int key, CvgSlice state)
 	return rw;
 }
 
+/* As a batch of inserts does (apply/apply_bulk.c), in half of the histories that have packs. */
+static void
+clear_key(RowWork *rw)
+{
+	const Row  *tomb = txn_tomb(rw->txn, rw->key);
+	CvgFound	grave = {tomb->state, tomb->version};
+
+	if (w.cfg.seed % 2 == 0 && rw->at.is_insert && rw->inputs[0].carries == (1 << NCOLS) - 1 && tomb->present && tomb->version < 0 &&
+		cvg_insert_replaces(rw->at.change, grave.state, rw->at.policy) && take(&rw->at, CVG_ROW_TOMBSTONE, &grave))
+		COUNT(graves_replaced);
+}
+
 static void
 apply_change(void *arg)
 {
 	RowWork    *rw = arg;
 
+	clear_key(rw);
 	cvg_change_apply(&rw->at);
 	bits_join(&rw->txn->seen[rw->key], &rw->writes);
 }

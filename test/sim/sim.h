@@ -696,7 +696,7 @@ extern bool tracing;
 	X(keyless_changes) X(born_again) X(over_tombstone) X(restamped) X(deadlocks) X(lock_timeouts) \
 	X(entries_applied) X(forwarded) X(covered) X(waited_gap) X(waited_deps) X(waited_clock) \
 	X(retried) X(concurrent) X(rows_resurrected) X(fetched) X(fetched_nothing) X(gave_up) X(deltas) X(unknown_bases) \
-	X(packed_taken) X(tombstones_dropped) X(treated_absent) X(stable_grew) X(stable_by_entry) X(stable_late) \
+	X(packed_taken) X(graves_replaced) X(tombstones_dropped) X(treated_absent) X(stable_grew) X(stable_by_entry) X(stable_late) \
 	X(crashes) X(records_lost) X(slow_disks) X(cuts) X(one_way_cuts) X(resets) X(lost_messages) X(went_on) \
 	X(doubled_messages) X(late_messages) X(clock_jumps) X(clock_rates) X(long_xacts) \
 	X(restores) X(snapshots) X(promotions) X(clones) X(joins) X(caught_up) X(forgotten_members) X(returns) X(turned_away) \

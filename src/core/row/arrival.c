@@ -296,6 +296,12 @@ try_change(CvgArrival *a)
 	return true;
 }
 
+bool
+cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete policy)
+{
+	return !cvg_slice_eq(insert, grave) && cvg_rowstate_knows(insert, grave) && cvg_rowstate_alive(insert, policy);
+}
+
 void
 cvg_change_apply(CvgArrival *a)
 {

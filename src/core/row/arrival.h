@@ -166,6 +166,12 @@ struct CvgArrival
 extern void cvg_change_apply(CvgArrival *a);
 
 /*
+ * Does a tombstone add nothing to an insert that has all columns?  Then it may be taken away beforehand, and the key
+ * treated as absent.  Do that only where taking it locks nothing, or a local insert could deadlock with us.
+ */
+extern bool cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete policy);
+
+/*
  * A key is in two places, because a local transaction has inserted it and perhaps deleted it again.  Merge
  * the quarantined row into the live row or tombstone, or the tombstone into the live row, like two inserts of
  * one key.  "shelved" was found in "place", and serves as the change.  False if there is no other row.

@@ -1,0 +1,94 @@
+# Large transactions after large deletes stop searching for tombstones that are not there, and miss none that are.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b)], conf => "converge.tombstone_retention = '1d'\n");
+my ($a, $b) = $g->nodes;
+$g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE words (id text PRIMARY KEY, v text)');
+$g->replicate(qw(t words));
+
+sub fill { my ($table, $where) = @_; return "INSERT INTO $table SELECT i FROM generate_series(1, 20000) i WHERE $where ON CONFLICT DO NOTHING" }
+my $searches = "SELECT pg_stat_get_xact_numscans('converge.tombstones_key_idx'::regclass)";
+
+# Every tenth tombstone stays, and so does each pack: the filter in shared memory has a bit for all keys.
+my ($back, $gone) = ('i % 10 <> 0', 'i % 10 = 0');
+$a->sql(join '; ', map { (fill($_, 'true'), "DELETE FROM $_") } qw(t words));
+$a->sql(join '; ', map { fill($_, $back) } qw(t words));
+$g->converged_ok('most keys have come back', qw(t words));
+is($_->tombstones, 4000, 'the others have tombstones on ' . $_->name) for $a, $b;
+
+# --- surveys ------------------------------------------------------------------------------------------
+for my $table (qw(t words))
+{
+	my ($from, $to) = split /\n/, $a->sql("BEGIN; $searches; " . fill($table, $back) . "; $searches; ROLLBACK");
+	cmp_ok($to - $from, '<', 2000, "$table: few of 18,000 keys are searched for");
+}
+
+my $session = $a->server->background_psql('postgres');
+my $survey = fill('t', $back);
+for my $case ([ 'another session', $a, 501 ], [ 'a peer', $b, 502 ], [ 'the same transaction', undef, 503 ])
+{
+	my ($who, $node, $key) = @$case;
+	my $delete = "DELETE FROM t WHERE id = $key";
+	$session->query_safe("BEGIN; $survey");
+	$node ? $node->sql($delete) : $session->query_safe($delete);
+	$b->wait_synced;
+	$session->query_safe("INSERT INTO t VALUES ($key, 'again'); COMMIT");
+	is($a->tombstones('t'), 2000, "a tombstone is found that $who has written after the survey");
+	$g->converged_ok('and the row knows of it', 't');
+}
+$session->quit;
+
+$a->sql('BEGIN; SAVEPOINT s; ' . fill('t', $gone) . "; $survey; ROLLBACK TO s; " . fill('t', $gone) . '; COMMIT');
+is($a->tombstones('t'), 0, 'so are those that a rollback has brought back');
+$a->sql(fill('words', $back) . '; ' . fill('words', $gone));
+is($a->tombstones('words'), 0, 'and all that the survey has read, single or packed');
+$g->converged_ok('after that', qw(t words));
+
+# --- a peer inserts over tombstones in batches ----------------------------------------------------------
+$g->all('CREATE TABLE loaded (id int PRIMARY KEY, v text)');
+$g->replicate('loaded');
+$a->sql(fill('loaded', 'true'));
+$a->sql('DELETE FROM loaded');
+
+# A receiver that ends reports what it has counted.
+sub scans_after
+{
+	my ($column, $rows) = @_;
+	my $stats = "FROM pg_stat_user_tables WHERE relname = 'loaded'";
+	$a->wait_synced;
+	$g->pause;
+	ok($b->wait_for("SELECT $column $stats", $rows), "the peer has $column = $rows");
+	$g->resume;
+	return $b->sql("SELECT idx_scan $stats");
+}
+my $scans = scans_after(n_tup_del => 20000);
+$a->sql(fill('loaded', 'true'));
+cmp_ok(scans_after(n_tup_ins => 40000) - $scans, '<', 1000, 'it has not searched for each row');
+is($b->tombstones('loaded'), 0, 'their tombstones are gone');
+
+$a->sql('DELETE FROM loaded');
+$g->converged_ok('deleted again', 'loaded');
+$g->pause;
+$a->sql(fill('loaded', 'true'));
+$b->write_after($a);
+$b->sql(fill('loaded', 'i > 15000'));
+$b->sql('DELETE FROM loaded');
+$g->resume;
+$g->converged_ok('loaded here, and partly deleted there later', 'loaded');
+is($b->sql('SELECT count(*) FROM loaded') . ' ' . $b->tombstones('loaded'), '15000 5000', 'a tombstone that the insert does not know is merged with it');
+
+# A batch that fails has taken its tombstones all the same.
+$a->sql('DELETE FROM loaded');
+$g->converged_ok('deleted once more', 'loaded');
+$g->pause;
+$b->sql("INSERT INTO loaded VALUES (700, 'there')");
+$a->write_after($b);
+$a->sql(fill('loaded', 'true'));
+$g->resume;
+$g->converged_ok('a row is in the way of a batch', 'loaded');
+is($b->sql('SELECT count(*), count(v) FROM loaded') . ' ' . $b->tombstones('loaded'), '20000|0 0', 'all rows are those of the later insert');
+
+done_testing();
