@@ -140,7 +140,7 @@ cvg_map_print_json(CvgSlice value, CvgBuf *out)
 	CvgReader	r = cvg_map_begin(value);
 	CvgBuf		scratch = cvg_new_buf();
 	CvgMapEntry e;
-	int64		quantity;
+	int64		quantity = 0;
 
 	cvg_put_u8(out, '{');
 	while (cart ? cvg_cart_next(&r, &e.key, &quantity) : cvg_map_next_visible(&r, &e))

@@ -113,6 +113,9 @@ cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, 
 	uint8	   *p;
 
 	s.head = ROW_HEAD;
+	s.nunits = 0;
+	s.birth = 0;
+	s.lasting = cvg_slice(NULL, 0);
 	s.rep = (CvgRowReplica) {0};
 	if (!cvg_replica_id_valid(replica) || !(old.len == 0 ? insert : get_sole(old, replica, &s)) || stamp <= s.rep.vc)
 		return false;
