@@ -22,6 +22,7 @@
 #include "majority/places.h"
 #include "shmem.h"
 #include "table/crdt_column.h"
+#include "table/deleters.h"
 #include "table/gravefilter.h"
 
 /* 18: name and version of a module can be asked for. */
@@ -64,6 +65,7 @@ _PG_init(void)
 	cvg_shmem_init();
 	cvg_places_init();			/* before the next one */
 	cvg_xactlog_init();
+	cvg_deleters_init();
 	cvg_shelves_init(cvg_grave_written);	/* the later one hears of the commit first, before there is a seq */
 	RegisterSubXactCallback(cvg_graves_subxact, NULL);
 	cvg_reach_init();

@@ -69,7 +69,8 @@ init_db(CvgDb *db, int tranche)
 	pg_atomic_init_u64(&db->kick, 0);
 	pg_atomic_init_u64(&db->asking.told, 0);
 	pg_atomic_init_u32(&db->waiting, 0);
-	pg_atomic_init_u64(&db->deleters, 0);
+	for (int i = 0; i < CVG_DELETER_COUNTERS; i++)
+		pg_atomic_init_u64(&db->deleters[i], 0);
 	pg_atomic_init_u64(&db->quarantined, 1);
 	pg_atomic_init_u64(&db->none_quarantined, 0);
 	ConditionVariableInit(&db->changed);

@@ -44,6 +44,7 @@
 #define CVG_MAX_ORIGINS		1024	/* replica ids known to one database */
 #define CVG_MAX_MEMBERS		64
 #define CVG_MAX_FORMERS		16	/* former incarnations that the log keeps something for */
+#define CVG_DELETER_COUNTERS	64
 #define CVG_ERROR_LEN		512
 #define CVG_NAME_LEN		(CVG_MAX_REPLICA_ID + 1)
 
@@ -289,12 +290,8 @@ typedef struct CvgDb
 	pg_atomic_uint64 kick;		/* bumped to make long polls answer at once */
 	pg_atomic_uint32 waiting;	/* commits that wait for other nodes: meanwhile nothing pauses */
 
-	/*
-	 * Deletes of keyed rows, so that an insert knows cheaply whether one may have
-	 * happened since it looked for a tombstone: low 32 bits are transactions
-	 * that have deleted and not ended, high 32 bits those that have ended.
-	 */
-	pg_atomic_uint64 deleters;
+	/* Transactions that write tombstones: table/deleters.c. */
+	pg_atomic_uint64 deleters[CVG_DELETER_COUNTERS];
 
 	/*
 	 * Are there quarantined rows?  quarantined changes with every row that is quarantined, before
@@ -462,7 +459,7 @@ typedef struct CvgShared
 	CvgDb		db[CVG_MAX_DATABASES];
 	CvgFigures	figures[CVG_MAX_DATABASES]; /* separate, because a CvgDb is often copied */
 	CvgMajority majority;
-	pg_atomic_uint64 packers;	/* commits of packs (catalog/packs.c), counted as in CvgDb.deleters */
+	pg_atomic_uint64 packers;	/* commits of packs (catalog/packs.c), counted as in table/deleters.c */
 	pg_atomic_uint32 inflight_used; /* later slots were never used */
 	CvgInflight inflight[FLEXIBLE_ARRAY_MEMBER];
 } CvgShared;

@@ -5,7 +5,7 @@
  *
  * During a load almost no row exists here yet.  So rows are inserted without looking for them
  * first, many per page visit, and the unique indexes report if one did exist or another row is in
- * its way.  In that case, or if a local transaction has buried one meanwhile (CvgDb.deleters), the
+ * its way.  In that case, or if a local transaction has buried one meanwhile (table/deleters.c), the
  * whole batch is deleted again and applied row by row (apply_row.c); deleting our own new rows needs
  * no subtransaction.  The transaction then makes no more batches, because conflicts seldom come alone.
  *
@@ -21,7 +21,7 @@
 
 #include "apply/apply_int.h"
 #include "core/row/arrival.h"
-#include "log/xactlog.h"
+#include "table/deleters.h"
 #include "table/relrow.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
@@ -37,7 +37,7 @@ typedef struct Bulk
 	CvgTarget  *target;			/* NULL: none is open */
 	CvgMap	   *map;
 	MemoryContext mcxt;			/* values of the rows */
-	uint64		calm;			/* cvg_xactlog_calm() before the shelf was looked at */
+	uint64		calm;			/* cvg_deleters_calm() before the shelf was looked at */
 	bool		shelf_empty;	/* no batch of the transaction has seen a tombstone of any table */
 	size_t		bytes;
 	int			n;
@@ -135,7 +135,7 @@ any_buried(void *ap)
 {
 	CvgRel	   *rel = bulk.target->info;
 
-	if (cvg_xactlog_still_calm(((CvgApply *) ap)->db, bulk.calm))
+	if (cvg_deleters_still_calm(((CvgApply *) ap)->db, rel->rootid, bulk.calm))
 		return false;
 	for (int i = 0; i < bulk.n; i++)
 	{
@@ -201,7 +201,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 
 	if (bulk.n == 0)
 	{
-		bulk.calm = cvg_xactlog_calm(ap->db);
+		bulk.calm = cvg_deleters_calm(ap->db, map->store->info->rootid);
 		bulk.shelf_empty = bulk.shelf_empty && cvg_tombstones_none();
 	}
 	if (map->store->plain == NULL || !bulk.shelf_empty)

@@ -23,7 +23,7 @@
 #include "core/gossip/tables.h"
 #include "errors.h"
 #include "guc.h"
-#include "log/xactlog.h"
+#include "table/deleters.h"
 #include "utils/snapmgr.h"
 
 static RowWork *
@@ -92,7 +92,7 @@ find_live(RowWork *w)
 
 	CHECK_FOR_INTERRUPTS();
 	take_unreadable(w);
-	w->calm = cvg_xactlog_calm(w->ap->db);
+	w->calm = cvg_deleters_calm(w->ap->db, w->rel->rootid);
 	if (w->keyless)
 	{
 		w->target = cvg_row_find_birth(store, w->key.bytes);
@@ -420,13 +420,15 @@ note_key(CvgArrival *a)
 static void
 note_delete(CvgArrival *a)
 {
-	cvg_xactlog_note_delete(work_of(a)->ap->db);
+	cvg_deleters_join(work_of(a)->ap->db, work_of(a)->rel->rootid);
 }
 
 static bool
 buried_since(CvgArrival *a)
 {
-	return !cvg_xactlog_still_calm(work_of(a)->ap->db, work_of(a)->calm);
+	RowWork    *w = work_of(a);
+
+	return !cvg_deleters_still_calm(w->ap->db, w->rel->rootid, w->calm);
 }
 
 static bool

@@ -70,7 +70,7 @@ typedef struct RowWork
 	int			ninputs;
 	RowInput	inputs[MAX_INPUTS];
 	RowInput	local;			/* the image of a row that is not live; no map if there is none */
-	uint64		calm;			/* cvg_xactlog_calm() before we looked */
+	uint64		calm;			/* cvg_deleters_calm() before we looked */
 
 	/* what comes out */
 	Datum		state_datum;

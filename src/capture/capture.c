@@ -7,8 +7,7 @@
  * deleted its key.  The new row then knows nothing of that tombstone, and its dot may even be older than the
  * delete's.  So if there is a tombstone that the row does not cover, the row's state is written again on top of
  * it.  Nobody else can write to the key meanwhile, because we hold it.  The second look is skipped if no delete has
- * been under way since the first (CvgDb.deleters): a deleting transaction is counted from before its first
- * tombstone until its end is visible.
+ * been under way since the first (table/deleters.c).
  *
  * A quarantined row is in no index of its table either, and the insert may have waited for the very transaction that
  * quarantined it.  So we look there too (core/row/arrival.h), and wait for anyone who is changing such a row.
@@ -28,6 +27,7 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "table/crdt_column.h"
+#include "table/deleters.h"
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
 
@@ -64,7 +64,9 @@ typedef struct Inserted
 static bool
 delete_possible(CvgInserted *i)
 {
-	return cvg_xactlog_delete_possible(((Inserted *) i)->w->db);
+	const CvgWriter *w = ((Inserted *) i)->w;
+
+	return cvg_deleters_since_look(w->db, w->rel->rootid);
 }
 
 static bool

@@ -21,6 +21,7 @@
 #include "log/xactlog.h"
 #include "optimizer/optimizer.h"
 #include "table/crdt_column.h"
+#include "table/deleters.h"
 #include "table/relcache.h"
 #include "utils/partcache.h"
 #include "utils/rel.h"
@@ -31,7 +32,7 @@ first_look(const CvgWriter *w, TupleTableSlot *slot, CvgShelved *grave)
 {
 	CvgKey		key;
 
-	cvg_xactlog_note_lookup(w->db);
+	cvg_deleters_note_look(w->db, w->rel->rootid);
 	if (w->rel->desc->flags & CVG_DESC_KEYLESS)
 		return false;			/* its key is its birth, which is new */
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), &key);

@@ -20,6 +20,7 @@
 #include "log/xactlog.h"
 #include "merge/strategy.h"
 #include "table/crdt_column.h"
+#include "table/deleters.h"
 #include "table/relcache.h"
 #include "table/restamp.h"
 #include "utils/fmgroids.h"
@@ -380,7 +381,7 @@ take_graves(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSl
 	CvgReplaced replaced;
 
 	if ((rel->desc->flags & CVG_DESC_KEYLESS) || !cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
-		!(cvg_rowstate_ever_deleted(*state) || cvg_xactlog_delete_possible(w->db)))
+		!(cvg_rowstate_ever_deleted(*state) || cvg_deleters_since_look(w->db, rel->rootid)))
 		return;
 	while (cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))
 	{
@@ -408,7 +409,7 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	if (write.marked && rel->desc->merges)
 		write.undone = cvg_crdt_undone(rel, slot);
 	state = write_state(w, &write, old);
-	cvg_xactlog_note_delete(w->db);
+	cvg_deleters_join(w->db, rel->rootid);
 	cvg_buf_init(&image);
 	cvg_rel_put_image(rel, slot, NULL, &image);
 	cvg_tombstone_insert(rel, key, state, cvg_buf_slice(&image), cvg_xactlog_changes());

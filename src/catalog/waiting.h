@@ -24,7 +24,7 @@ typedef struct CvgShelfKey
 	bool		(*matches) (CvgSlice key, void *arg);	/* is it this one? */
 	void	   *arg;
 	bool		others;			/* skip what this transaction has written */
-	uint64		calm;			/* cvg_xactlog_calm() before the search, or 0 */
+	uint64		calm;			/* cvg_deleters_calm() before the search, or 0 */
 } CvgShelfKey;
 
 /* A tombstone in memory. */

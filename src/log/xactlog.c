@@ -95,8 +95,6 @@ typedef struct XactLog
 	int32		origin;			/* own origin when the first stamp was drawn */
 	CvgStamp	first_stamp;
 	CvgStamp	last_stamp;
-	bool		looked;			/* deleters_seen is set */
-	uint64		deleters_seen;	/* db->deleters at the first look for a tombstone */
 	MemoryContext mcxt;			/* all below; child of TopTransactionContext */
 	CvgBuf		tail;			/* changes that are not in the file */
 	size_t		change_start;
@@ -118,7 +116,6 @@ typedef struct XactLog
 } XactLog;
 
 static XactLog xl;				/* of the current transaction */
-static CvgDb *deleter_of;		/* where it is counted in CvgDb.deleters, or NULL */
 
 bool		cvg_applying = false;
 bool		cvg_writes_while_joining = false;
@@ -185,52 +182,6 @@ bool
 cvg_xactlog_is_own(CvgStamp stamp)
 {
 	return xl.db != NULL && stamp >= xl.first_stamp && stamp <= xl.last_stamp;
-}
-
-void
-cvg_xactlog_note_delete(CvgDb *db)
-{
-	if (deleter_of != NULL)
-		return;
-	pg_atomic_fetch_add_u64(&db->deleters, 1);
-	deleter_of = db;
-}
-
-void
-cvg_xactlog_note_lookup(CvgDb *db)
-{
-	if (xl.looked)
-		return;
-	xl.deleters_seen = pg_atomic_read_u64(&db->deleters);
-	xl.looked = true;
-	pg_memory_barrier();
-}
-
-bool
-cvg_xactlog_delete_possible(CvgDb *db)
-{
-	uint64		now;
-
-	pg_memory_barrier();
-	now = pg_atomic_read_u64(&db->deleters);
-	return !xl.looked || now != xl.deleters_seen || (uint32) now != 0;
-}
-
-uint64
-cvg_xactlog_calm(CvgDb *db)
-{
-	uint64		others;
-
-	pg_memory_barrier();
-	others = pg_atomic_read_u64(&db->deleters) - (deleter_of != NULL ? 1 : 0);
-	pg_read_barrier();
-	return (uint32) others == 0 ? others + 1 : 0;
-}
-
-bool
-cvg_xactlog_still_calm(CvgDb *db, uint64 calm)
-{
-	return calm != 0 && calm == cvg_xactlog_calm(db);
 }
 
 /* ----------------------------------------------------------------
@@ -634,13 +585,8 @@ xactlog_callback(XactEvent event, void *arg)
 		case XACT_EVENT_ABORT:
 		case XACT_EVENT_PREPARE:
 			cvg_applying = false;
-			/* one deleter fewer is running, and one more has ended */
-			if (deleter_of != NULL)
-				pg_atomic_fetch_add_u64(&deleter_of->deleters, (UINT64CONST(1) << 32) - 1);
-			deleter_of = NULL;
 			if (xl.db != NULL)
 				end_xactlog(event == XACT_EVENT_COMMIT);
-			xl.looked = false;
 			break;
 		default:				/* parallel workers write nothing */
 			break;

@@ -49,22 +49,6 @@ extern void cvg_xactlog_end(void);
 /* Let others know a descriptor, even if nothing in its table is changed. */
 extern void cvg_xactlog_announce(uint64 hash, CvgSlice descriptor);
 
-/* This transaction, local or applying, is about to write a tombstone: see CvgDb.deleters. */
-extern void cvg_xactlog_note_delete(CvgDb *db);
-
-/*
- * An insert is about to look for a tombstone; and later: may another
- * transaction have buried something since this one's first look?
- */
-extern void cvg_xactlog_note_lookup(CvgDb *db);
-extern bool cvg_xactlog_delete_possible(CvgDb *db);
-
-/* 0 while another transaction is writing tombstones; else a number that stays the same until one does. */
-extern uint64 cvg_xactlog_calm(CvgDb *db);
-
-/* Is it certain that no other transaction has written a tombstone since that number was taken? */
-extern bool cvg_xactlog_still_calm(CvgDb *db, uint64 calm);
-
 /* This process prepares and empties tables while the node joins: others must not write. */
 extern bool cvg_writes_while_joining;
 

@@ -33,7 +33,7 @@
  * Surveys.  After millions of deletes most bits are set, and so are those of keys that have come back.  A transaction
  * that has looked in vain very often therefore reads the table's tombstones into a larger filter of its own.  It gives
  * up when that costs more than its looks have, and tries again after twice as many.  A survey holds while no other
- * transaction deletes (CvgDb.deleters) and no subtransaction is rolled back, which may bring tombstones back.  Whoever
+ * transaction deletes (deleters.c) and no subtransaction is rolled back, which may bring tombstones back.  Whoever
  * rewrites a table's tombstones has a lock that keeps its writers out.
  *
  * Crash: shared memory begins anew, without a filter.
@@ -77,7 +77,8 @@
 typedef struct Survey
 {
 	Oid			relid;
-	uint64		vain;			/* looks */
+	uint64		calm;			/* cvg_deleters_calm() before the first of these looks */
+	uint64		vain;
 	uint32		nbits;
 	uint32	   *bits;			/* NULL until the table has been read to its end */
 } Survey;
@@ -86,7 +87,6 @@ static struct
 {
 	MemoryContext mcxt;			/* child of TopTransactionContext; NULL if there are no surveys */
 	MemoryContextCallback forget;
-	uint64		calm;			/* cvg_xactlog_calm() before all of them */
 	List	   *tables;
 }			surveys;
 
@@ -140,18 +140,11 @@ forget_surveys(void *arg)
 	memset(&surveys, 0, sizeof(surveys));
 }
 
-static void
-drop_surveys(void)
-{
-	if (surveys.mcxt != NULL)
-		MemoryContextDelete(surveys.mcxt);
-}
-
 void
 cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
 {
-	if (event == SUBXACT_EVENT_ABORT_SUB)
-		drop_surveys();
+	if (event == SUBXACT_EVENT_ABORT_SUB && surveys.mcxt != NULL)
+		MemoryContextDelete(surveys.mcxt);
 }
 
 static Survey *
@@ -166,7 +159,7 @@ survey_of(Oid relid)
 }
 
 static Survey *
-begin_survey(Oid relid, uint64 calm)
+begin_survey(Oid relid)
 {
 	MemoryContext old;
 	Survey	   *survey;
@@ -176,7 +169,6 @@ begin_survey(Oid relid, uint64 calm)
 		surveys.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge surveys of tombstones", ALLOCSET_SMALL_SIZES);
 		surveys.forget.func = forget_surveys;
 		MemoryContextRegisterResetCallback(surveys.mcxt, &surveys.forget);
-		surveys.calm = calm;
 	}
 	old = MemoryContextSwitchTo(surveys.mcxt);
 	survey = palloc0(sizeof(Survey));
@@ -218,10 +210,10 @@ make_survey(Survey *survey)
 static bool
 survey_allows(const CvgShelfKey *key)
 {
-	const Survey *survey = key->calm == surveys.calm ? survey_of(key->relid) : NULL;
+	const Survey *survey = survey_of(key->relid);
 	uint32		bit;
 
-	if (survey == NULL || survey->bits == NULL)
+	if (survey == NULL || survey->bits == NULL || survey->calm != key->calm)
 		return true;
 	bit = bit_of(key->relid, key->keyhash, survey->nbits);
 	return (survey->bits[bit / 32] & mask_of(bit)) != 0;
@@ -267,13 +259,17 @@ cvg_grave_missed(CvgDb *db, const CvgShelfKey *key)
 	Survey	   *survey;
 
 	pg_atomic_fetch_add_u32(&graves_of(db)->vain, 1);
-	if (key->calm != surveys.calm)
-		drop_surveys();
 	if (key->calm == 0)
 		return;
 	survey = survey_of(key->relid);
 	if (survey == NULL)
-		survey = begin_survey(key->relid, key->calm);
+		survey = begin_survey(key->relid);
+	if (survey->calm != key->calm)
+	{
+		if (survey->bits != NULL)
+			pfree(survey->bits);
+		*survey = (Survey) {key->relid, key->calm};
+	}
 
 	/* at each power of two */
 	if (++survey->vain >= SURVEY_AFTER && (survey->vain & (survey->vain - 1)) == 0)

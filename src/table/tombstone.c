@@ -16,8 +16,8 @@
 #include "catalog/descriptors.h"
 #include "catalog/meta.h"
 #include "log/attach.h"
-#include "log/xactlog.h"
 #include "storage/lock.h"
+#include "table/deleters.h"
 #include "table/gravefilter.h"
 #include "table/relrow.h"
 #include "table/states.h"
@@ -56,7 +56,7 @@ find(CvgShelf shelf, CvgRel *rel, const CvgKey *key, Snapshot snapshot, bool hin
 	bool		certain;
 
 	if (filtered)
-		shelf_key.calm = cvg_xactlog_calm(cvg_db());
+		shelf_key.calm = cvg_deleters_calm(cvg_db(), rel->rootid);
 	if (shelf != CVG_TOMBSTONES || !cvg_tombstone_at_hand(&shelf_key, out, &certain) || !(certain || hint))
 	{
 		if (filtered && !cvg_grave_possible(cvg_db(), &shelf_key))
@@ -228,7 +228,7 @@ cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgShelved *out)
 	if (remembered.n == 0)
 		return false;
 	shelf_key.keyhash = cvg_key_hash(rel, key);
-	shelf_key.calm = cvg_xactlog_calm(cvg_db());
+	shelf_key.calm = cvg_deleters_calm(cvg_db(), rel->rootid);
 	return take_remembered(rel->rootid, shelf_key.keyhash, &tid) && cvg_tombstone_at(&tid, &shelf_key, out);
 }
 

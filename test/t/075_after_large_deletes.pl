@@ -2,6 +2,7 @@
 use strict;
 use warnings;
 use Converge;
+use List::Util qw(min);
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b)], conf => "converge.tombstone_retention = '1d'\n");
@@ -27,6 +28,21 @@ for my $table (qw(t words))
 }
 
 my $session = $a->server->background_psql('postgres');
+
+# Tables share counters of deleters by chance, so one of these tables is enough.
+my @queues = map { "queue$_" } 1 .. 4;
+$g->all(join '; ', map { "CREATE TABLE $_ (id int PRIMARY KEY)" } @queues);
+$g->replicate(@queues);
+my @counts;
+for my $queue (@queues)
+{
+	$session->query_safe("BEGIN; INSERT INTO $queue VALUES (1); DELETE FROM $queue");
+	my ($from, $to) = split /\n/, $a->sql("BEGIN; $searches; " . fill('t', $back) . "; $searches; ROLLBACK");
+	push @counts, $to - $from;
+	$session->query_safe('ROLLBACK');
+}
+cmp_ok(min(@counts), '<', 2000, 'also while rows of another table are being deleted');
+
 my $survey = fill('t', $back);
 for my $case ([ 'another session', $a, 501 ], [ 'a peer', $b, 502 ], [ 'the same transaction', undef, 503 ])
 {

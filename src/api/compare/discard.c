@@ -30,6 +30,7 @@
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "table/deleters.h"
 #include "table/relinfo.h"
 #include "table/rowjson.h"
 #include "table/tombstone.h"
@@ -58,7 +59,7 @@ discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 
 	cvg_key_of_bytes(rel, row->key, &key);
 	(void) cvg_xactlog_stamp(db);
-	cvg_xactlog_note_delete(db);
+	cvg_deleters_join(db, rel->rootid);
 	if (!cvg_shelf_delete(CVG_QUARANTINE, &tid))
 		elog(ERROR, "quarantined row has disappeared under its lock");
 	cvg_shelf_insert(CVG_TOMBSTONES, rel, &key, row->state, row->image, NULL, NULL);

@@ -32,6 +32,7 @@
 #include "log/xactlog.h"
 #include "peer/conn.h"
 #include "storage/lmgr.h"
+#include "table/deleters.h"
 #include "table/relinfo.h"
 #include "table/restamp.h"
 #include "table/states.h"
@@ -475,7 +476,7 @@ take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 	}
 	if (state.len == 0)
 		return;
-	cvg_xactlog_note_delete(cvg_db());
+	cvg_deleters_join(cvg_db(), a->rel->rootid);
 	cvg_descriptor_store(a->rel->desc_bytes);
 	cvg_buf_init(&image);
 	cvg_rel_put_image(a->rel, slot, NULL, &image);
