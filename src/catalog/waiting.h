@@ -65,6 +65,9 @@ cvg_buried_image(const CvgBuried *row)
 
 extern bool cvg_waiting_any(void);
 
+/* The bytes that a transaction may use for tombstones that wait, and again for copies of packs. */
+extern double cvg_tombstone_memory(void);
+
 /* Are there at least n, which came in the order of their hashes? */
 extern bool cvg_waiting_in_order(int n);
 
