@@ -26,6 +26,9 @@
  * So a transaction remembers one such gap in each layer, for as long as no pack can have appeared in it: another
  * writer is counted in CvgShared.packers from before its commit until after it.
  *
+ * Copies.  Keys that are numbers mostly come in order, and the next one is in the pack at hand.  Other keys come to their
+ * packs at random, so a transaction keeps copies of the packs that it has had to read several times, as memory allows.
+ *
  * Crash: packs and bits are ordinary rows of the transaction that deletes or inserts.
  *
  *-------------------------------------------------------------------------
@@ -53,6 +56,9 @@
 /* A pack fits a page even if it cannot be compressed. */
 #define PACK_BYTES		(BLCKSZ - 256)
 #define PACK_ROWS_MIN	4
+
+/* An insert looks twice, so even keys in order read a pack twice. */
+#define READS_BEFORE_KEEPING	2
 
 /* Packs that one call of the sweep looks at. */
 #define SWEEP_PACKS		200
@@ -84,6 +90,8 @@ typedef struct Known
 	PackName	name;
 	uint32		number;
 	uint64		taken;			/* by this transaction */
+	int			reads;
+	struct Pack *kept;			/* a copy, or NULL */
 } Known;
 
 typedef struct Pack
@@ -93,7 +101,10 @@ typedef struct Pack
 	uint64		taken;			/* by committed transactions */
 	bool		ours;			/* this transaction has written it */
 	Known	   *known;			/* or NULL */
+	uint64		calm;			/* in a copy: CvgShelfKey.calm when it was read, */
+	uint32		epoch;			/* and own.epoch */
 	int			n;
+	Size		len;			/* of the body; a kept copy has room for no more */
 	CvgBuried	rows[CVG_PACK_ROWS];
 	uint8		body[PACK_BYTES];
 } Pack;
@@ -121,9 +132,12 @@ static struct
 	List	   *numbered;		/* the same, by number */
 	List	   *undo;
 	MemoryContextCallback forget;
-	Pack	   *at_hand;		/* has no rows if there is none */
+	Pack	   *at_hand;		/* the copy that was used last, or NULL */
 	int			next;			/* the row of it that is likely to be wanted next */
-	uint64		calm;			/* CvgShelfKey.calm when it was read */
+	Pack	   *spare;			/* for the copy of a pack that is not kept */
+	List	   *kept[LAYERS];	/* copies, in the order of the index */
+	Size		kept_bytes;
+	uint32		epoch;			/* changes when packs that we have seen may be gone */
 	PackName	written;		/* the last pack that this transaction wrote, */
 	int64		free_until;		/* and up to where its layer has nothing after it */
 	bool		wrote;			/* any pack */
@@ -175,6 +189,7 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 	CvgReader	r;
 
 	cvg_reader_init(&r, cvg_slice(pack->body, body.len <= PACK_BYTES ? body.len : 0));
+	pack->len = r.len;
 	memcpy(pack->body, body.data, r.len);
 	if (PointerGetDatum(whole) != stored)
 		pfree(whole);
@@ -466,46 +481,115 @@ begin_own(void)
 	if (own.packs != NULL)
 		return;
 	forget_at_end();
-	own.at_hand = MemoryContextAllocZero(TopTransactionContext, sizeof(Pack));
+	own.spare = MemoryContextAlloc(TopTransactionContext, sizeof(Pack));
 	own.packs = hash_create("pg_converge packs of tombstones", 16, &control, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
 }
 
-/* Keep a copy of a pack: its next keys are likely to be wanted, too. */
+/* The position of the first kept copy of a layer that ends at or after a hash. */
+static int
+kept_position(int layer, Oid relid, int64 keyhash)
+{
+	int			low = 0;
+	int			high = list_length(own.kept[layer]);
+
+	while (low < high)
+	{
+		int			middle = low + (high - low) / 2;
+		const PackName *name = &((Pack *) list_nth(own.kept[layer], middle))->name;
+
+		if (name->relid < relid || (name->relid == relid && name->last < keyhash))
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+/* Copy a pack that was just read: more of its keys are likely to be wanted. */
 static void
-take_in_hand(const Pack *pack)
+take_in_hand(const Pack *pack, uint64 calm)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	const PackName *name = &pack->name;
+	Size		size = offsetof(Pack, body) + pack->len;
+	Known	   *known;
 	bool		found;
 
 	begin_own();
-	*own.at_hand = *pack;
-	for (int i = 0; i < pack->n; i++)
-		own.at_hand->rows[i].bytes = own.at_hand->body + (pack->rows[i].bytes - pack->body);
-	own.at_hand->known = hash_search(own.packs, &pack->name.id, HASH_ENTER, &found);
+	known = hash_search(own.packs, &name->id, HASH_ENTER, &found);
 	if (!found)
 	{
-		*own.at_hand->known = (Known) {pack->name, list_length(own.numbered)};
-		own.numbered = lappend(own.numbered, own.at_hand->known);
+		*known = (Known) {*name, list_length(own.numbered)};
+		own.numbered = lappend(own.numbered, known);
 	}
+	if (known->kept == NULL && known->reads++ >= READS_BEFORE_KEEPING && own.kept_bytes < cvg_tombstone_memory())
+	{
+		known->kept = palloc(size);
+		known->kept->len = pack->len;
+		own.kept_bytes += GetMemoryChunkSpace(known->kept);
+		own.kept[name->layer] = list_insert_nth(own.kept[name->layer], kept_position(name->layer, name->relid, name->last), known->kept);
+	}
+	own.at_hand = memcpy(known->kept != NULL && known->kept->len == pack->len ? known->kept : own.spare, pack, size);
+	for (int i = 0; i < pack->n; i++)
+		own.at_hand->rows[i].bytes = own.at_hand->body + (pack->rows[i].bytes - pack->body);
+	own.at_hand->known = known;
+	own.at_hand->calm = calm;
+	own.at_hand->epoch = own.epoch;
 	MemoryContextSwitchTo(old);
+}
+
+/* The first row of a pack whose hash is not below this one.  "guess" is tried first. */
+static int
+first_row_from(const Pack *pack, int64 keyhash, int guess)
+{
+	int			low = 0;
+	int			high = pack->n;
+
+	if (guess > 0 && guess < high && pack->rows[guess - 1].keyhash < keyhash && pack->rows[guess].keyhash >= keyhash)
+		return guess;
+	while (low < high)
+	{
+		int			middle = (low + high) / 2;
+
+		if (pack->rows[middle].keyhash < keyhash)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+static bool
+find_in_copy(Pack *pack, const CvgShelfKey *key, CvgPacked *out, bool *certain)
+{
+	if (pack->epoch != own.epoch || pack->name.relid != key->relid || key->keyhash < pack->first || key->keyhash > pack->name.last)
+		return false;
+	for (int i = first_row_from(pack, key->keyhash, pack == own.at_hand ? own.next : 0); i < pack->n && pack->rows[i].keyhash == key->keyhash; i++)
+	{
+		if (is_taken(pack, i) || !key->matches(cvg_buried_key(&pack->rows[i]), key->arg))
+			continue;
+		own.at_hand = pack;
+		own.next = i + 1;
+		*out = (CvgPacked) {&pack->rows[i], pack->known->number, i};
+		*certain = key->calm != 0 && key->calm == pack->calm;
+		return true;
+	}
+	return false;
 }
 
 bool
 cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain)
 {
-	const Pack *pack = own.at_hand;
-
-	if (pack == NULL || pack->name.relid != key->relid || key->keyhash < pack->first || key->keyhash > pack->name.last)
+	if (own.at_hand == NULL)
 		return false;
-	for (int k = 0, i = own.next; k < pack->n; k++, i++)
-	{
-		i = i < pack->n ? i : 0;
-		if (pack->rows[i].keyhash != key->keyhash || is_taken(pack, i) || !key->matches(cvg_buried_key(&pack->rows[i]), key->arg))
-			continue;
-		own.next = i;
-		*out = (CvgPacked) {&pack->rows[i], pack->known->number, i};
-		*certain = key->calm != 0 && key->calm == own.calm;
+	if (find_in_copy(own.at_hand, key, out, certain))
 		return true;
+	for (int layer = 0; layer < LAYERS; layer++)
+	{
+		int			i = kept_position(layer, key->relid, key->keyhash);
+
+		if (i < list_length(own.kept[layer]) && find_in_copy(list_nth(own.kept[layer], i), key, out, certain))
+			return true;
 	}
 	return false;
 }
@@ -520,9 +604,8 @@ cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out)
 		found = !(key->others && s->pack.ours) && key->matches(cvg_buried_key(out->row), key->arg);
 	if (found)
 	{
-		take_in_hand(&s->pack);
-		own.calm = snapshot == NULL ? key->calm : 0;
-		own.next = out->index;
+		take_in_hand(&s->pack, snapshot == NULL ? key->calm : 0);
+		own.next = out->index + 1;
 		*out = (CvgPacked) {&own.at_hand->rows[out->index], own.at_hand->known->number, out->index};
 	}
 	cvg_packs_end(s);
@@ -564,9 +647,7 @@ cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId p
 	if (event != SUBXACT_EVENT_ABORT_SUB)
 		return;
 	memset(own.gaps, 0, sizeof(own.gaps));	/* packs that it deleted are back */
-	if (own.at_hand == NULL)
-		return;
-	own.at_hand->n = 0;			/* it may have been written since */
+	own.epoch++;				/* and those that it wrote are gone */
 	own.written.relid = InvalidOid; /* and the lock may be gone */
 	while (own.undo != NIL && ((Undo *) llast(own.undo))->subid >= subid)
 	{
@@ -705,8 +786,7 @@ cvg_packs_delete(Oid relid)
 {
 	if (cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
 		cvg_rows_delete_all(CVG_T_TOMBSTONE_PACKS, relid);
-	if (own.at_hand != NULL)
-		own.at_hand->n = 0;
+	own.epoch++;
 }
 
 /* Delete the rows that the scan has passed, except for those of one pack. */

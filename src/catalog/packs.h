@@ -41,8 +41,8 @@ extern bool cvg_packs_begun(Oid relid);
 extern bool cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out);
 
 /*
- * Look only into the pack in which the last one was found.  *certain: nobody else has deleted anything since
- * it was read, so that this is the key's only tombstone.
+ * Look only into the packs of which this transaction has copies.  *certain: nobody else has deleted anything since
+ * that one was read, so that this is the key's only tombstone.
  */
 extern bool cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain);
 

@@ -57,7 +57,7 @@ extern void cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key
 						  CvgSlice image, const char *reason, const char *detail);
 
 /*
- * Find a tombstone without a search: one that waits to be written, or one in the pack that was read last.  That
+ * Find a tombstone without a search: one that waits to be written, or one in a pack that was read before.  That
  * one may have been replaced since, unless *certain.
  */
 extern bool cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain);

@@ -135,6 +135,12 @@ mark_subxact(void)
 	waiting.marks[waiting.nmarks++] = (Mark) {subid, waiting.n, waiting.ntaken};
 }
 
+double
+cvg_tombstone_memory(void)
+{
+	return maintenance_work_mem * 1024.0 * hash_mem_multiplier;
+}
+
 bool
 cvg_waiting_any(void)
 {
@@ -159,16 +165,23 @@ get_room(Size len)
 	return room;
 }
 
-static int
-compare_places(const void *a, const void *b)
+/* Where a row belongs in the order of tables and hashes.  Sorting these spares a cache miss in each comparison. */
+typedef struct Place
 {
-	const CvgBuried *x = *(CvgBuried *const *) a;
-	const CvgBuried *y = *(CvgBuried *const *) b;
+	int64		keyhash;
+	Oid			relid;
+	int			index;
+} Place;
 
-	if (x->relid != y->relid)
-		return x->relid < y->relid ? -1 : 1;
-	return x->keyhash == y->keyhash ? 0 : x->keyhash < y->keyhash ? -1 : 1;
-}
+#define IS_AFTER(a, b)	((a)->relid != (b)->relid ? (a)->relid > (b)->relid : (a)->keyhash > (b)->keyhash)
+
+#define ST_SORT sort_places
+#define ST_ELEMENT_TYPE Place
+#define ST_COMPARE(a, b) (IS_AFTER(a, b) - IS_AFTER(b, a))
+#define ST_CHECK_FOR_INTERRUPTS
+#define ST_SCOPE static
+#define ST_DEFINE
+#include "lib/sort_template.h"
 
 bool
 cvg_waiting_in_order(int n)
@@ -185,7 +198,7 @@ cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice
 	if (waiting.mcxt == NULL)
 		begin();
 	if (waiting.n == PG_INT32_MAX / 2 ||
-		MemoryContextMemAllocated(waiting.mcxt, false) > maintenance_work_mem * 1024.0 * hash_mem_multiplier)
+		MemoryContextMemAllocated(waiting.mcxt, false) > cvg_tombstone_memory())
 		return false;
 	if (waiting.n == waiting.max)
 		waiting.rows = grow(waiting.rows, &waiting.max, sizeof(CvgBuried));
@@ -197,7 +210,7 @@ cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice
 		memcpy(bytes + key.len + state.len, image.data, image.len);
 	row = &waiting.rows[waiting.n++];
 	*row = (CvgBuried) {keyhash, relid, 0, bytes, key.len, state.len, image.len};
-	if (waiting.n > 1 && compare_places(&(CvgBuried *) {row - 1}, &row) > 0)
+	if (waiting.n > 1 && IS_AFTER(row - 1, row))
 		waiting.unordered = true;
 	waiting.nlive++;
 	return true;
@@ -260,18 +273,23 @@ CvgBuried **
 cvg_waiting_all(int *n)
 {
 	CvgBuried **rows;
+	Place	   *places;
 
 	*n = 0;
 	if (waiting.nlive == 0)
 		return NULL;
-	rows = MemoryContextAllocHuge(waiting.mcxt, sizeof(CvgBuried *) * waiting.n);
+	places = MemoryContextAllocHuge(waiting.mcxt, sizeof(Place) * waiting.nlive);
 	for (int i = 0; i < waiting.n; i++)
 	{
 		if (!is_taken(&waiting.rows[i]))
-			rows[(*n)++] = &waiting.rows[i];
+			places[(*n)++] = (Place) {waiting.rows[i].keyhash, waiting.rows[i].relid, i};
 	}
 	if (waiting.unordered)
-		qsort(rows, *n, sizeof(CvgBuried *), compare_places);
+		sort_places(places, *n);
+	rows = MemoryContextAllocHuge(waiting.mcxt, sizeof(CvgBuried *) * *n);
+	for (int i = 0; i < *n; i++)
+		rows[i] = &waiting.rows[places[i].index];
+	pfree(places);
 	return rows;
 }
 

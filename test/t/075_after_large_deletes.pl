@@ -63,6 +63,29 @@ $a->sql(fill('words', $back) . '; ' . fill('words', $gone));
 is($a->tombstones('words'), 0, 'and all that the survey has read, single or packed');
 $g->converged_ok('after that', qw(t words));
 
+# --- keys that come to their packs at random -------------------------------------------------------------
+$a->sql('DELETE FROM words');
+$g->converged_ok('all words are deleted', 'words');
+my ($before, $after) = split /\n/, $a->sql("BEGIN; $searches; " . fill('words', 'true') . "; $searches; ROLLBACK");
+cmp_ok($after - $before, '<', 3000, 'a pack is read a few times, and not for each of its keys');
+
+# Of the packs that a session keeps, one tombstone is replaced by another session, and a savepoint takes others.
+$session = $a->server->background_psql('postgres');
+$session->query_safe('BEGIN; ' . fill('words', 'i > 10000'));
+$session->query_safe('SAVEPOINT s; ' . fill('words', 'i BETWEEN 2 AND 5000') . '; ROLLBACK TO s; ' . fill('words', 'i > 5000'));
+$a->sql("INSERT INTO words VALUES (1); DELETE FROM words WHERE id = '1'");
+$session->query_safe(fill('words', 'true') . '; COMMIT');
+is($a->tombstones('words'), 0, 'all are found all the same');
+$g->converged_ok('and the rows know of them', 'words');
+
+# What a savepoint has written is gone, though copies of its packs were kept.
+my $negative = 'INSERT INTO t SELECT -i FROM generate_series(1, 20000) i';
+$session->query_safe("BEGIN; SET LOCAL maintenance_work_mem = '1MB'; SET LOCAL hash_mem_multiplier = 1; SAVEPOINT s; $negative");
+$session->query_safe("DELETE FROM t WHERE id < 0; $negative ORDER BY md5(i::text); ROLLBACK TO s");
+$session->query_safe("$negative; COMMIT");
+$session->quit;
+is($a->sql("SELECT count(*) FROM t WHERE id < 0 AND converge.describe(converge.state(t)) ~ ' d [{]'"), 0, 'no row knows of a delete that was rolled back');
+
 # --- a peer inserts over tombstones in batches ----------------------------------------------------------
 $g->all('CREATE TABLE loaded (id int PRIMARY KEY, v text)');
 $g->replicate('loaded');
