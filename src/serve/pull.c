@@ -491,16 +491,14 @@ static void
 pace(Response *rs)
 {
 	CvgDb	   *db = rs->db;
-	int			gap_ms = cvg_serving.gap_us / 1000;
+	long		left = cvg_left_ms(cvg_serving.sent_at + cvg_serving.gap_us, GetCurrentTimestamp(), CVG_GAP_MAX_US / 1000);
 
-	if (cvg_has_passed(cvg_serving.sent_at, GetCurrentTimestamp(), gap_ms) ||
-		is_urgent(db, true) ||
-		cvg_log_own_watermark(db) - own_position(rs) >= PACE_ENTRIES)
+	if (left == 0 || is_urgent(db, true) || cvg_log_own_watermark(db) - own_position(rs) >= PACE_ENTRIES)
 		return;
 	cvg_snapshot_give_back(rs->call);
 	ConditionVariablePrepareToSleep(&db->hurry);
 	if (!is_urgent(db, true))
-		(void) ConditionVariableTimedSleep(&db->hurry, gap_ms, cvg_wait_event(CVG_WAIT_PULL));
+		(void) ConditionVariableTimedSleep(&db->hurry, left, cvg_wait_event(CVG_WAIT_PULL));
 	ConditionVariableCancelSleep();
 }
 

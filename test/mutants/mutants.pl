@@ -108,7 +108,7 @@ my @mutants = (
 	[ 'goes-on-anew', 'what was dropped of an answer counts as broken history when the peer goes on after it', 'src/core/gossip/receive.c',
 		'cvg_pass_reset(&r->pass, r->ahead || r->goes_on);', 'cvg_pass_reset(&r->pass, r->ahead);', '002' ],
 	[ 'goes-on-for-ever', 'a peer that has more and more is not acknowledged to', 'src/core/gossip/pace.h',
-		'Min(now + CVG_FOLLOW_QUIET * gap, *since + CVG_FOLLOW_MAX * gap)', 'now + CVG_FOLLOW_QUIET * gap', '087' ],
+		'return now < *since + CVG_FOLLOW_MAX * gap;', 'return true;', '087' ],
 	[ 'pace-ignored', 'a peer that brings nothing new is asked as fast as it answers', 'src/core/gossip/receive.c',
 		'if (r->wait_us > 0)', 'if (false)', '030' ],
 

@@ -485,7 +485,8 @@ test_follow(void)
 	CHECK(until - now < 10000, "an acknowledgement is not long in coming");
 	while (now < since + 1000000 && cvg_follow(&since, now, now, gap, &until))
 		now += 500;
-	CHECK(now >= until && now - 1000000 < 100000, "nor while more and more comes");
+	CHECK(now - 1000000 < 100000, "nor while more and more comes");
+	CHECK(cvg_follow(&since, now - 500, now - 500, gap, &until) && until - now > gap, "a series does not end between two entries");
 	since = now + INT64CONST(3600000000);
 	CHECK(cvg_follow(&since, now, now, gap, &until) && since == now, "the clock was set back");
 	since = 0;

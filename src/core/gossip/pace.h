@@ -44,8 +44,10 @@ cvg_follow(int64 *since, int64 last, int64 now, int64 gap, int64 *until)
 	/* a clock that was set back does not make it longer */
 	if (*since == 0 || *since > now)
 		*since = now;
-	*until = Min(now + CVG_FOLLOW_QUIET * gap, *since + CVG_FOLLOW_MAX * gap);
-	return now < *until;
+	*until = now + CVG_FOLLOW_QUIET * gap;
+
+	/* a long series ends with entries: an empty answer and its request would get in the way of the next ones */
+	return now < *since + CVG_FOLLOW_MAX * gap;
 }
 
 #endif							/* CVG_CORE_GOSSIP_PACE_H */
