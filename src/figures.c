@@ -27,7 +27,7 @@ is_everywhere(CvgDb *db, int64 seq)
 	int			own = cvg_own_slot(db);
 	bool		any = false;
 
-	for (int i = 0; i < CVG_MAX_MEMBERS && own >= 0; i++)
+	for (int i = 0; i < db->nmembers && own >= 0; i++)
 	{
 		CvgMemberSlot *m = &db->members[i];
 
@@ -103,7 +103,7 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 static const CvgMemberSlot *
 member_of(CvgDb *db, CvgSlice origin)
 {
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < db->nmembers; i++)
 	{
 		if (db->members[i].in_use &&
 			cvg_slice_eq(cvg_slice_cstring(db->members[i].replica_id), origin))

@@ -447,7 +447,7 @@ cvg_own_slot(CvgDb *db)
 CvgMemberSlot *
 cvg_member_slot(CvgDb *db, CvgSlice node_name)
 {
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < db->nmembers; i++)
 	{
 		if (db->members[i].in_use &&
 			cvg_slice_eq(cvg_slice_cstring(db->members[i].node_name), node_name))

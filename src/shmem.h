@@ -320,7 +320,7 @@ typedef struct CvgDb
 	Latch	   *manager_latch;	/* valid while manager_pid <> 0 */
 	TimestampTz manager_retry_at;
 	int			norigins;
-	int			nmembers;		/* later slots of members were never used */
+	int			nmembers;		/* later slots were never used; each is on a page of its own */
 	CvgJoin		join;
 
 	/* The rest is large.  It is not touched until a database takes the slot, and is zeroed then. */

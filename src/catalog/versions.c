@@ -61,7 +61,7 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 	bool		found = false;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS && !found; i++)
+	for (int i = 0; i < db->nmembers && !found; i++)
 	{
 		CvgMemberSlot *slot = &db->members[i];
 

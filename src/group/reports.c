@@ -123,7 +123,7 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 	echoes->n = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	wants = db->asking.loud_until > at;
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < db->nmembers; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 
@@ -178,17 +178,17 @@ take_echoes(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 		if (m != NULL)
 			now[m - db->members] = entry.value;
 	}
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < db->nmembers; i++)
 	{
 		asks[i] = db->members[i].in_use ? db->members[i].asks : 0;
 		pulls |= (uint64) (db->members[i].server_pid != 0) << i;
 	}
-	news = cvg_heard_news(x, member->echoes, now, asks, pulls, CVG_MAX_MEMBERS);
+	news = cvg_heard_news(x, member->echoes, now, asks, pulls, db->nmembers);
 	memcpy(member->echoes, now, sizeof(now));
 	member->asks = now[x];
 	if (news.all)
 		pg_atomic_fetch_add_u64(&db->asking.told, 1);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < db->nmembers; i++)
 		db->members[i].told += news.members >> i & 1;
 	return news.all || news.members != 0;
 }
@@ -451,7 +451,7 @@ own_report(CvgDb *db, CvgReport *report)
 	report->generation = cvg_stamp_draw(db);
 	own_echoes(db, report->generation, at, &echoes);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *slot = db->members; slot < db->members + CVG_MAX_MEMBERS; slot++)
+	for (const CvgMemberSlot *slot = db->members; slot < db->members + db->nmembers; slot++)
 	{
 		if (slot->in_use)
 			report->obituaries += cvg_obituary(cvg_slice_cstring(slot->replica_id), slot->flags, takes_from(db, slot));
@@ -556,7 +556,7 @@ find_news(CvgDb *db, const char *to, const CvgPassedOn *passed)
 	uint64		news = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < db->nmembers; i++)
 	{
 		const CvgMemberSlot *slot = &db->members[i];
 
@@ -756,7 +756,7 @@ cvg_covers_members(CvgDb *db, uint64 kick)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < db->norigins; i++)
 		applied[i] = db->origins[i].id == db->origin ? PG_INT64_MAX : db->origins[i].seq;
-	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
+	for (int i = 0; i < db->nmembers && all; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 		const CvgPeerSlot *peer = m->in_use ? cvg_peer_slot(db, m->node_name) : NULL;

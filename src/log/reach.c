@@ -89,7 +89,7 @@ cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 	if (members != NULL)
 		members[n] = NULL;
 	voters[n++] = (CvgVoter) {cvg_topology_datacenter(&cvg_topology, db->node_name), true};
-	for (int i = 0; i < db->nmembers; i++)	/* each is on a page of its own */
+	for (int i = 0; i < db->nmembers; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 

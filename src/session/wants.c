@@ -157,7 +157,7 @@ worst_staleness(Wait *w)
 	CvgDb	   *db = w->db;
 	int64		worst = 0;
 
-	for (int i = 0; i < CVG_MAX_MEMBERS && worst >= 0; i++)
+	for (int i = 0; i < db->nmembers && worst >= 0; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 		int64		age;
