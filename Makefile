@@ -40,8 +40,8 @@ PG_CPPFLAGS = -Isrc -I$(shell $(PG_CONFIG) --includedir) -DCVG_VERSION='"$(EXTVE
 
 # A row passes through many small functions in different files.  Where the compiler and the linker can, they optimize
 # across files, which takes a tenth off a large DELETE.  "make WHOLE_PROGRAM=" does without.
-WHOLE_PROGRAM := $(shell flags='-flto=auto -fno-plt'; out=$$(mktemp) && echo 'int i;' | \
-	$$($(PG_CONFIG) --cc) $$flags -Werror -shared -fPIC -x c - -o "$$out" 2>/dev/null && echo "$$flags"; rm -f "$$out")
+WHOLE_PROGRAM = $(shell flags='-flto=auto -fno-plt'; out=$$(mktemp) && echo 'int i;' | \
+	$(CC) $$flags -Werror -shared -fPIC -x c - -o "$$out" 2>/dev/null && echo "$$flags"; rm -f "$$out")
 PG_CFLAGS = -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fvisibility=hidden $(WHOLE_PROGRAM) $(CVG_CFLAGS)
 SHLIB_LINK = -lpq -lxxhash $(PTHREAD_CFLAGS) $(PTHREAD_LIBS) $(CVG_LDFLAGS)

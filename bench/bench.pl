@@ -14,6 +14,7 @@ use strict;
 use warnings;
 use FindBin;
 use lib $FindBin::Bin;
+use Digest::MD5 qw(md5_hex);
 use Getopt::Long;
 use List::Util qw(max sum);
 use Pair;
@@ -306,14 +307,16 @@ if (wanted('large'))
 
 # --- COPY and memory ------------------------------------------------------------
 
-# A file to load: its name
+# A file to load: its name.  The keys are the first numbers, the numbers after those, or uuids.
 sub copy_file
 {
-	my ($rows) = @_;
-	my $file = "$work/copy$rows.data";
+	my ($rows, $keys) = @_;
+	$keys //= 'first';
+	my $key = { first => sub { $_ }, next => sub { $rows + $_ }, uuid => sub { md5_hex($_) } }->{$keys};
+	my $file = "$work/copy$rows$keys.data";
 	return $file if -e $file;
 	open my $f, '>', $file or die;
-	print $f "$_\t" . $_ * 7 % 1000 . "\trow\n" for 1 .. $rows;
+	print $f $key->() . "\t" . $_ * 7 % 1000 . "\trow\n" for 1 .. $rows;
 	close $f or die;
 	return $file;
 }
@@ -366,31 +369,47 @@ if (wanted('copy'))
 }
 
 # Much at once: each statement on all servers in turn, and in each round on a new table.
-if (wanted('bulk'))
+# A statement is [title, what is wanted, SQL, whether to show when the other node has it].
+sub at_once
 {
-	my $file = copy_file($bulk_rows);
-	my @statements = (
-		[ 'UPDATE of %s k rows in one statement, s', '<= 3', 'UPDATE %1$s SET n = n + 1' ],
-		[ 'TRUNCATE and COPY of %s k rows in one transaction, s', '<= 2.5', "BEGIN; TRUNCATE %1\$s; COPY %1\$s FROM '%2\$s'; COMMIT" ],
-		[ 'DELETE of %s k rows, s', '<= 3', 'DELETE FROM %1$s' ],
-		[ 'COPY of %s k rows that were deleted, s', '<= 2', "COPY %1\$s FROM '%2\$s'" ],
-		[ 'TRUNCATE of %s k rows, s', '', 'TRUNCATE %1$s' ]);
-	my %s;
+	my ($type, $key, @statements) = @_;
+	my (%s, %arrived);
 	for my $round (1 .. $rounds)
 	{
-		make_table("bulk$round", 'id int PRIMARY KEY, n int, t text', "SELECT i, i * 7 % 1000, 'row' FROM generate_series(1, $bulk_rows) i");
+		my $name = "bulk_$type$round";
+		make_table($name, "id $type PRIMARY KEY, n int, t text", "SELECT $key, i * 7 % 1000, 'row' FROM generate_series(1, $bulk_rows) i");
 		for my $statement (@statements)
 		{
 			for my $pair (undef, @pairs)
 			{
-				my $start = time;
-				q1($pair ? $pair->here : 'plain', sprintf $statement->[2], "bulk$round", $file);
-				push @{ $s{$statement}{ $pair ? $pair->name : 'plain' } }, time - $start;
+				my ($start, $who) = (time, $pair ? $pair->name : 'plain');
+				q1($pair ? $pair->here : 'plain', sprintf $statement->[2], $name);
+				push @{ $s{$statement}{$who} }, time - $start;
 				$pair->synced if $pair;
+				push @{ $arrived{$statement}{$who} }, time - $start;
 			}
 		}
 	}
-	$table->medians(sprintf($_->[0], $bulk_rows / 1000), '%.2f', $s{$_}, $_->[1]) for @statements;
+	for (@statements)
+	{
+		$table->medians(sprintf($_->[0], $bulk_rows / 1000), '%.2f', $s{$_}, $_->[1]);
+		$table->medians('    until the other node has it, s', '%.2f', $arrived{$_}, '') if $_->[3];
+	}
+	return;
+}
+if (wanted('bulk'))
+{
+	my %copy = map { $_ => "COPY %1\$s FROM '${\ copy_file($bulk_rows, $_) }'" } qw(first next uuid);
+	at_once('int', 'i',
+		[ 'UPDATE of %s k rows in one statement, s', '<= 3', 'UPDATE %1$s SET n = n + 1' ],
+		[ 'TRUNCATE and COPY of %s k rows in one transaction, s', '<= 2.5', "BEGIN; TRUNCATE %1\$s; $copy{first}; COMMIT", 1 ],
+		[ 'DELETE of %s k rows, s', '<= 3', 'DELETE FROM %1$s', 1 ],
+		[ 'COPY of %s k rows that were deleted, s', '<= 2', $copy{first}, 1 ],
+		[ 'TRUNCATE of %s k rows, s', '', 'TRUNCATE %1$s' ],
+		[ 'COPY of %s k new rows after all these deletes, s', '<= 2', $copy{next} ]);
+	at_once('uuid', 'md5(i::text)::uuid',
+		[ 'with uuids for keys, DELETE of %s k rows, s', '', 'DELETE FROM %1$s' ],
+		[ 'with uuids for keys, COPY of %s k rows that were deleted, s', '<= 2', $copy{uuid} ]);
 }
 if (wanted('memory'))
 {

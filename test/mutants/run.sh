@@ -59,7 +59,7 @@ run_sim()
 		as_user test/sim/build/migrate && as_user test/sim/build/tables && as_user test/sim/build/copies
 }
 
-build_server() { cvg_build_install CVG_CFLAGS=-DUSE_ASSERT_CHECKING; }
+build_server() { cvg_build_install CVG_CFLAGS=-DUSE_ASSERT_CHECKING WHOLE_PROGRAM=; }
 programs_server() { echo pg_converge.so; }
 build_isolation() { build_server; }
 programs_isolation() { programs_server; }
