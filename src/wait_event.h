@@ -30,34 +30,9 @@ typedef enum CvgWaitEvent
 	CVG_NUM_WAIT_EVENTS
 } CvgWaitEvent;
 
-/* The server keeps the names in shared memory, so whoever asks for one gets the same number. */
-static inline uint32
-cvg_wait_event(CvgWaitEvent event)
-{
-#ifdef CVG_NAMED_WAIT_EVENTS
-	static const char *const names[] = {
-		[CVG_WAIT_LAUNCHER_MAIN] = "ConvergeLauncherMain",
-		[CVG_WAIT_MANAGER_MAIN] = "ConvergeManagerMain",
-		[CVG_WAIT_RECEIVER_MAIN] = "ConvergeReceiverMain",
-		[CVG_WAIT_RECEIVER_BACKOFF] = "ConvergeReceiverBackoff",
-		[CVG_WAIT_PULL] = "ConvergePull",
-		[CVG_WAIT_SYNC] = "ConvergeSync",
-		[CVG_WAIT_ATTACH] = "ConvergeAttach",
-		[CVG_WAIT_CONNECT] = "ConvergeConnect",
-		[CVG_WAIT_COMPARER] = "ConvergeComparer",
-		[CVG_WAIT_COMMIT] = "ConvergeCommit",
-		[CVG_WAIT_STATEMENT] = "ConvergeStatement",
-		[CVG_WAIT_MAJORITY] = "ConvergeMajority",
-	};
-	static uint32 numbers[CVG_NUM_WAIT_EVENTS];
+extern uint32 cvg_wait_event(CvgWaitEvent event);
 
-	StaticAssertDecl(lengthof(names) == CVG_NUM_WAIT_EVENTS, "a name per event");
-	if (numbers[event] == 0)
-		numbers[event] = WaitEventExtensionNew(names[event]);
-	return numbers[event];
-#else
-	return PG_WAIT_EXTENSION;
-#endif
-}
+/* Sleep until our latch is set, which returns true, or the time is up.  Then serve interrupts. */
+extern bool cvg_wait_latch(long timeout_ms, CvgWaitEvent event);
 
 #endif							/* CVG_WAIT_EVENT_H */

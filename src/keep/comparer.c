@@ -159,7 +159,7 @@ do_job(void *arg)
 		more = cvg_comparison_repair(job->relid, job->peer, batch);
 		cvg_sql_end();
 		if (more)
-			(void) cvg_worker_wait(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
+			(void) cvg_wait_latch(batch * 1000L / cvg_repair_rate, CVG_WAIT_COMPARER);
 	}
 }
 
@@ -248,7 +248,7 @@ cvg_comparer_main(Datum arg)
 		/* use the monotonic clock, so that a clock step cannot make us sleep for days */
 		INSTR_TIME_SET_CURRENT(took);
 		INSTR_TIME_SUBTRACT(took, started);
-		(void) cvg_worker_wait((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR, CVG_WAIT_COMPARER);
+		(void) cvg_wait_latch((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR, CVG_WAIT_COMPARER);
 		(void) cvg_worker_reload();
 	}
 }

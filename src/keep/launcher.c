@@ -318,7 +318,7 @@ rest(Launcher *l)
 		cvg_smart_stop_look();
 		MemoryContextReset(CurrentMemoryContext);
 		left = Max(cvg_left_ms(l->wake_at, GetCurrentTimestamp(), ROUND_MS), 10);
-	} while (!cvg_worker_wait(Min(left, STOP_LOOK_MS), CVG_WAIT_LAUNCHER_MAIN) &&
+	} while (!cvg_wait_latch(Min(left, STOP_LOOK_MS), CVG_WAIT_LAUNCHER_MAIN) &&
 			 left > STOP_LOOK_MS);
 }
 

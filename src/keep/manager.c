@@ -606,7 +606,7 @@ cvg_manager_main(Datum arg)
 		turn(m, reloaded);
 		Assert(CurrentMemoryContext == TopMemoryContext);
 		pgstat_report_stat(false);
-		m->woken |= cvg_worker_wait(Max(cvg_left_ms(m->wake_at, GetCurrentTimestamp(), TURN_MS), 1), CVG_WAIT_MANAGER_MAIN);
+		m->woken |= cvg_wait_latch(Max(cvg_left_ms(m->wake_at, GetCurrentTimestamp(), TURN_MS), 1), CVG_WAIT_MANAGER_MAIN);
 		reloaded = cvg_worker_reload();
 	}
 }

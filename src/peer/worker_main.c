@@ -159,19 +159,6 @@ cvg_worker_watch_locks(bool on)
 		disable_timeout(lock_watch, false);
 }
 
-bool
-cvg_worker_wait(long timeout_ms, CvgWaitEvent event)
-{
-	int			rc = WaitLatch(MyLatch,
-							   WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH,
-							   timeout_ms, cvg_wait_event(event));
-
-	if (rc & WL_LATCH_SET)
-		ResetLatch(MyLatch);
-	CHECK_FOR_INTERRUPTS();
-	return (rc & WL_LATCH_SET) != 0;
-}
-
 void
 cvg_worker_rest(int64 us, CvgWaitEvent event)
 {
@@ -184,7 +171,7 @@ cvg_worker_rest(int64 us, CvgWaitEvent event)
 	}
 	until = GetCurrentTimestamp() + us;
 	for (int64 left = us / 1000; left > 0; left = cvg_left_ms(until, GetCurrentTimestamp(), us / 1000))
-		(void) cvg_worker_wait((long) left, event);
+		(void) cvg_wait_latch((long) left, event);
 }
 
 bool

@@ -52,12 +52,6 @@ extern void cvg_worker_session(bool applies);
 /* Override a setting for this process. */
 extern void cvg_worker_set(const char *name, const char *value);
 
-/*
- * Sleep until the latch is set or the time is over, then CHECK_FOR_INTERRUPTS.
- * Returns whether the latch was set.
- */
-extern bool cvg_worker_wait(long timeout_ms, CvgWaitEvent event);
-
 /* Sleep for the whole time, even if the latch is set. */
 extern void cvg_worker_rest(int64 us, CvgWaitEvent event);
 

@@ -60,14 +60,6 @@ cvg_report_bad_request(const char *what, CvgStatus status, uint32 protocol)
 			 errdetail("Reason: %s.", cvg_status_message(status))));
 }
 
-static void
-doze(int ms, CvgWaitEvent event)
-{
-	(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH, ms, cvg_wait_event(event));
-	ResetLatch(MyLatch);
-	CHECK_FOR_INTERRUPTS();
-}
-
 void
 cvg_check_serving(CvgDb *db, bool await)
 {
@@ -90,7 +82,7 @@ cvg_check_serving(CvgDb *db, bool await)
 		LWLockRelease(&db->lock);
 		if (!await || !wanted || running || cvg_has_come(deadline, GetCurrentTimestamp(), MANAGER_WAIT_MS))
 			break;
-		doze(20, CVG_WAIT_ATTACH);
+		(void) cvg_wait_latch(20, CVG_WAIT_ATTACH);
 	}
 
 	/* DROP DATABASE and its like wait for this session to go */
@@ -163,7 +155,7 @@ served_elsewhere_still(CvgDb *db, const CvgHello *hello)
 	{
 		if (cvg_has_come(deadline, GetCurrentTimestamp(), DEAD_CLIENT_MS))
 			return true;
-		doze(10, CVG_WAIT_PULL);
+		(void) cvg_wait_latch(10, CVG_WAIT_PULL);
 	}
 	return false;
 }

@@ -131,12 +131,7 @@ hold(Oid dboid)
 	cvg_tell_all(db);
 	cvg_end_askers(dboid);
 	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) && !cvg_has_come(deadline, GetCurrentTimestamp(), HOLD_TIMEOUT_MS))
-	{
-		(void) WaitLatch(MyLatch, WL_LATCH_SET | WL_TIMEOUT | WL_EXIT_ON_PM_DEATH,
-						 20, cvg_wait_event(CVG_WAIT_ATTACH));
-		ResetLatch(MyLatch);
-		CHECK_FOR_INTERRUPTS();
-	}
+		(void) cvg_wait_latch(20, CVG_WAIT_ATTACH);
 }
 
 static void

@@ -222,4 +222,7 @@ cvg_fail(CvgError *err, CvgStatus status, size_t offset)
 	return status;
 }
 
+/* -1, 0 or 1 for two numbers. */
+#define CVG_SIGN_OF(a, b)	(((a) > (b)) - ((a) < (b)))
+
 #endif							/* CVG_CORE_BASE_BASE_H */

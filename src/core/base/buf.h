@@ -274,6 +274,34 @@ cvg_buf_slice(const CvgBuf *buf)
 	return cvg_slice(buf->data, buf->len);
 }
 
+/* Reader of what was appended to a buffer from start on. */
+static inline CvgReader
+cvg_reader_since(const CvgBuf *buf, size_t start)
+{
+	return (CvgReader) {buf->data + start, buf->len - start};
+}
+
+static inline CvgSlice
+cvg_reader_rest(CvgReader r)
+{
+	return cvg_slice(r.data + r.pos, r.len - r.pos);
+}
+
+static inline bool
+cvg_reader_has_more(const CvgReader *r)
+{
+	return cvg_reader_ok(r) && !cvg_reader_at_end(r);
+}
+
+static inline CvgBuf
+cvg_new_buf(void)
+{
+	CvgBuf		buf;
+
+	cvg_buf_init(&buf);
+	return buf;
+}
+
 /* Signed integers: 0, -1, 1, -2, ... as varints 0, 1, 2, 3, ... */
 static inline uint64
 cvg_zigzag(int64 v)

@@ -316,37 +316,6 @@ cvg_crdt_body(CvgSlice value)
 	return (CvgReader) {value.data, value.len, CVG_CRDT_HEADER};
 }
 
-/* Reader of what was appended to a buffer from start on. */
-static inline CvgReader
-cvg_reader_since(const CvgBuf *buf, size_t start)
-{
-	return (CvgReader) {buf->data + start, buf->len - start};
-}
-
-static inline CvgSlice
-cvg_reader_rest(CvgReader r)
-{
-	return cvg_slice(r.data + r.pos, r.len - r.pos);
-}
-
-static inline bool
-cvg_reader_has_more(const CvgReader *r)
-{
-	return cvg_reader_ok(r) && !cvg_reader_at_end(r);
-}
-
-static inline CvgBuf
-cvg_new_buf(void)
-{
-	CvgBuf		buf;
-
-	cvg_buf_init(&buf);
-	return buf;
-}
-
-/* -1, 0 or 1 for two numbers. */
-#define CVG_SIGN_OF(a, b)	(((a) > (b)) - ((a) < (b)))
-
 static inline CvgCrdtTag
 cvg_crdt_tag(const CvgReader *body)
 {
