@@ -678,7 +678,9 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 {
 	bool		any = false;
 
-	foreach_ptr(CvgFormer, former, told.len > 0 ? cvg_formers(relid) : NIL)
+	if (told.len == 0)
+		return false;
+	foreach_ptr(CvgFormer, former, cvg_formers(relid))
 	{
 		Told		t = {.peer = peer,.relid = relid,.column = get_attname(relid, former->attnum, true)};
 

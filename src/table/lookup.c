@@ -126,11 +126,16 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 		!cvg_tombstone_forgotten(cvg_db(), root->rootid, cvg_key_hash(root, &key), dead.state) &&
 		(answer->state.len == 0 || cvg_rowstate_compare(dead.state, answer->state) != CVG_BEFORE))
 		*beside = dead;
-	else if (answer->state.len == 0 &&
-			 (unreadable || (!fetch_elsewhere(root, &key, snapshot, answer) && !(root->desc->flags & CVG_DESC_KEYLESS))))
+	else if (answer->state.len == 0)
 	{
-		key.bytes = cvg_rel_unreadable_key(root, bytes);
-		(void) fetch_elsewhere(root, &key, snapshot, answer);
+		bool		shelved = !unreadable && fetch_elsewhere(root, &key, snapshot, answer);
+
+		/* it may have arrived while this node could not read its key */
+		if (unreadable || (!shelved && !(root->desc->flags & CVG_DESC_KEYLESS)))
+		{
+			key.bytes = cvg_rel_unreadable_key(root, bytes);
+			(void) fetch_elsewhere(root, &key, snapshot, answer);
+		}
 	}
 	UnregisterSnapshot(snapshot);
 	cvg_as_owner_end(&outer);

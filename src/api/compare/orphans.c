@@ -82,8 +82,11 @@ find_keys(Oid relid)
 		result = lappend(result, key);
 	}
 	/* do this now, since the owner may not read the quarantine */
-	foreach_ptr(ForeignKey, key, OidIsValid(relid) ? result : NIL)
-		key->quarantined = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(key->parent));
+	if (OidIsValid(relid))
+	{
+		foreach_ptr(ForeignKey, key, result)
+			key->quarantined = MemoryContextStrdup(caller.mcxt, cvg_quarantine_shown(key->parent));
+	}
 	cvg_trusted_end(&caller);
 	return result;
 }

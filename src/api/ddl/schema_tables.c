@@ -198,9 +198,9 @@ excluded_names(FunctionCallInfo fcinfo, Oid schema)
 	if (given)
 		note.exclude = names_of_array(PG_GETARG_ARRAYTYPE_P(1));
 	/* a mistyped name must not let the table be replicated */
-	foreach_ptr(char, name, given && !future ? note.exclude : NIL)
+	foreach_ptr(char, name, note.exclude)
 	{
-		if (!OidIsValid(excluded_table(name, schema)))
+		if (given && !future && !OidIsValid(excluded_table(name, schema)))
 			ereport(ERROR,
 					(errcode(ERRCODE_UNDEFINED_TABLE),
 					 errmsg("schema \"%s\" has no table \"%s\"", get_namespace_name(schema), name),

@@ -129,7 +129,9 @@ cvg_ask_key(Oid relid)
 	if (rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) && !cvg_registration_find(relid, NULL))
 		request = cvg_table_question(CVG_ASK_KEY, 0, list_make1_oid(relid));
 	relation_close(rel, AccessShareLock);
-	foreach_ptr(CvgPeerSpec, peer, request.len > 0 ? cvg_peers_to_ask() : NIL)
+	if (request.len == 0)
+		return key;
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{
 		CvgReader	r;
 		uint8		kind;
@@ -176,7 +178,9 @@ was_keyless(Relation rel)
 	AttrNumber	state = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
 	Bitmapset  *columns = NULL;
 
-	foreach_oid(indexid, state != InvalidAttrNumber ? RelationGetIndexList(rel) : NIL)
+	if (state == InvalidAttrNumber)
+		return false;
+	foreach_oid(indexid, RelationGetIndexList(rel))
 	{
 		Relation	index = index_open(indexid, AccessShareLock);
 

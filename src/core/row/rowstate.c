@@ -325,26 +325,36 @@ merge_cell(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, uint32 unit, CvgRow
 	CvgCellSide sa;
 	CvgCellSide sb;
 	CvgCell		merged;
-	CvgCell    *cell = a->nreplicas == 0 ? &sb.cell : b->nreplicas == 0 ? &sa.cell : &merged;
+	CvgCell    *cell = &merged;
 	CvgSide		side;
 
 	open_side(a, unit, CVG_SIDE_A, &sa);
 	open_side(b, unit, CVG_SIDE_B, &sb);
 	cvg_cell_init(&merged, sa.cell.npairs + sb.cell.npairs, sa.cell.nshares + sb.cell.nshares);
-	if (cell != &merged || has_values(&sa.cell) || has_values(&sb.cell))
+	if (a->nreplicas == 0 || b->nreplicas == 0)
 	{
-		if (cell == &merged)
-			cvg_cell_merge(&sa, &sb, cell);
+		/* there is only one side */
+		cell = a->nreplicas == 0 ? &sb.cell : &sa.cell;
+		side = place_values(merge, at, cvg_row_unit_dot(out, unit), cell);
+	}
+	else if (has_values(&sa.cell) || has_values(&sb.cell))
+	{
+		cvg_cell_merge(&sa, &sb, cell);
 		side = place_values(merge, at, cvg_row_unit_dot(out, unit), cell);
 	}
 	else
 	{
 		side = merge_paths(&sa, &sb, merge, at, cell);
-		cell = side == CVG_SIDE_A ? &sa.cell : side == CVG_SIDE_B ? &sb.cell : cell;
+		if (side == CVG_SIDE_A)
+			cell = &sa.cell;
+		else if (side == CVG_SIDE_B)
+			cell = &sb.cell;
 		cell->npairs = 0;		/* the document is in the row */
 	}
 	if (at >= 0)
 		merge->sides[at] = side;
+
+	/* closing frees that cell, which leaves the other two */
 	cvg_row_close_cell(out, unit, cell);
 	cvg_cell_free(cell == &sa.cell ? &merged : &sa.cell);
 	cvg_cell_free(cell == &sb.cell ? &merged : &sb.cell);
