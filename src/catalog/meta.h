@@ -123,6 +123,7 @@ extern void cvg_meta_read_block(Relation rel, BlockNumber block, BufferAccessStr
 #define CVG_LOCK_QUARANTINE	2
 #define CVG_LOCK_VOTES		3
 #define CVG_LOCK_PACKS		4
+#define CVG_LOCK_MEMBERS	5
 
 /* A scan.  Unless noted otherwise, it uses the latest snapshot, and its lock lasts until the transaction ends. */
 typedef struct CvgRows

@@ -530,6 +530,7 @@ copy_members(CvgDb *db, uint64 members)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	copy->norigins = db->norigins;
+	copy->nmembers = db->nmembers;
 	memcpy(copy->origins, db->origins, sizeof(CvgOriginSlot) * db->norigins);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{

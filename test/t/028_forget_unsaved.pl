@@ -8,6 +8,19 @@ my $g = Converge->new_group(names => [qw(a b)]);
 my ($a, $b) = $g->nodes;
 ok($a->wait_for(q{SELECT replica_id FROM converge.members WHERE node_name = 'b'}, 'b'), 'a has saved its first member');
 
+# A node that pulls from a.
+sub new_node
+{
+	my ($name) = @_;
+	my $node = Converge::Node->new($name, Converge::new_server($name), 'postgres');
+	$node->server->start;
+	$node->set('converge.node_name', $name);
+	$node->set('converge.peers', 'a=' . $a->conninfo . " application_name=$name");
+	$node->sql('CREATE EXTENSION pg_converge');
+	$node->wait_ready;
+	return $node;
+}
+
 # A node greets a and stops.  a forgets it in a transaction that has kept the manager from saving anything.
 sub comes_and_goes
 {
@@ -28,17 +41,15 @@ sub comes_and_goes
 	return;
 }
 
-comes_and_goes(
-	sub {
-		my $c = Converge::Node->new('c', Converge::new_server('c'), 'postgres');
-		$c->server->start;
-		$c->set('converge.node_name', 'c');
-		$c->set('converge.peers', 'a=' . $a->conninfo . ' application_name=c');
-		$c->sql('CREATE EXTENSION pg_converge');
-		$c->wait_ready;
-		return $c;
-	},
-	'a new node');
+# The manager saves all the same while the table is being analyzed.
+my $analyzer = $a->server->background_psql($a->dbname);
+$analyzer->query_safe('BEGIN; ANALYZE converge.members');
+my $d = new_node('d');
+ok($a->wait_for(q{SELECT count(*) FROM converge.members WHERE node_name = 'd'}, 1), 'ANALYZE does not hold up the manager');
+$analyzer->quit;
+$d->server->stop;
+
+comes_and_goes(sub { new_node('c') }, 'a new node');
 
 comes_and_goes(
 	sub {
