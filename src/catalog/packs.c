@@ -60,6 +60,9 @@
 /* An insert looks twice, so even keys in order read a pack twice. */
 #define READS_BEFORE_KEEPING	2
 
+/* Copies in a layer; each new one moves half of the list. */
+#define MAX_KEPT		100000
+
 /* Packs that one call of the sweep looks at. */
 #define SWEEP_PACKS		200
 
@@ -137,7 +140,7 @@ static struct
 	Pack	   *spare;			/* for the copy of a pack that is not kept */
 	List	   *kept[LAYERS];	/* copies, in the order of the index */
 	Size		kept_bytes;
-	uint32		epoch;			/* changes when packs that we have seen may be gone */
+	uint32		epoch;			/* changes when no copy can be trusted any more */
 	PackName	written;		/* the last pack that this transaction wrote, */
 	int64		free_until;		/* and up to where its layer has nothing after it */
 	bool		wrote;			/* any pack */
@@ -522,7 +525,8 @@ take_in_hand(const Pack *pack, uint64 calm)
 		*known = (Known) {*name, list_length(own.numbered)};
 		own.numbered = lappend(own.numbered, known);
 	}
-	if (known->kept == NULL && known->reads++ >= READS_BEFORE_KEEPING && own.kept_bytes < cvg_tombstone_memory())
+	if (known->kept == NULL && known->reads++ >= READS_BEFORE_KEEPING &&
+		own.kept_bytes < cvg_tombstone_memory() && list_length(own.kept[name->layer]) < MAX_KEPT)
 	{
 		known->kept = palloc(size);
 		known->kept->len = pack->len;
@@ -592,6 +596,12 @@ cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain)
 			return true;
 	}
 	return false;
+}
+
+void
+cvg_packs_distrust_copies(void)
+{
+	own.epoch++;
 }
 
 bool

@@ -46,6 +46,12 @@ extern bool cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked
  */
 extern bool cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain);
 
+/*
+ * Call this on writing tombstones.  A copy does not show what others have taken since it was read, so a tombstone in it
+ * could hide the new one of its key.
+ */
+extern void cvg_packs_distrust_copies(void);
+
 /* False if this transaction has taken it before.  Others may take it as well. */
 extern bool cvg_packed_take(uint32 pack, int index);
 

@@ -198,6 +198,7 @@ cvg_tombstones_write(void)
 		cvg_waiting_written();
 		return;
 	}
+	cvg_packs_distrust_copies();
 	rel = open_shelf(CVG_TOMBSTONES, RowExclusiveLock);
 	context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge written tombstones", ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(context);
@@ -410,6 +411,8 @@ cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key, CvgSlice s
 	Datum		values[SHELF_SINCE] = {0};
 	bool		nulls[SHELF_SINCE] = {0};
 
+	if (shelf == CVG_TOMBSTONES)
+		cvg_packs_distrust_copies();
 	values[SHELF_RELID - 1] = ObjectIdGetDatum(relid);
 	values[SHELF_KEYHASH - 1] = Int64GetDatum(keyhash);
 	values[SHELF_KEY - 1] = cvg_varlena_copy(key);

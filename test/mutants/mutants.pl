@@ -169,6 +169,8 @@ my @mutants = (
 		'event == SUBXACT_EVENT_ABORT_SUB &&', 'false &&', '075' ],
 	[ 'copy-after-rollback', 'copies of packs outlive the savepoint that wrote them', 'src/catalog/packs.c',
 		'pack->epoch != own.epoch || ', '', '075' ],
+	[ 'copy-hides-own', 'the copy of a pack hides a newer tombstone of the same transaction', 'src/catalog/packs.c',
+		"cvg_packs_distrust_copies(void)\n{\n\town.epoch++;", "cvg_packs_distrust_copies(void)\n{", '075' ],
 	[ 'copy-outdated', 'the copy of a pack is trusted after others have deleted', 'src/catalog/packs.c',
 		'key->calm != 0 && key->calm == pack->calm', 'true', '075' ],
 	[ 'buried-not-seen', 'a row that comes back while it is deleted elsewhere is not looked for among the dead once more', 'src/core/row/arrival.c',

@@ -73,7 +73,7 @@ cmp_ok($after - $before, '<', 3000, 'a pack is read a few times, and not for eac
 $session = $a->server->background_psql('postgres');
 $session->query_safe('BEGIN; ' . fill('words', 'i > 10000'));
 $session->query_safe('SAVEPOINT s; ' . fill('words', 'i BETWEEN 2 AND 5000') . '; ROLLBACK TO s; ' . fill('words', 'i > 5000'));
-$a->sql("INSERT INTO words VALUES (1); DELETE FROM words WHERE id = '1'");
+$a->sql("INSERT INTO words VALUES (4000); DELETE FROM words WHERE id = '4000'");
 $session->query_safe(fill('words', 'true') . '; COMMIT');
 is($a->tombstones('words'), 0, 'all are found all the same');
 $g->converged_ok('and the rows know of them', 'words');
@@ -85,6 +85,16 @@ $session->query_safe("DELETE FROM t WHERE id < 0; $negative ORDER BY md5(i::text
 $session->query_safe("$negative; COMMIT");
 $session->quit;
 is($a->sql("SELECT count(*) FROM t WHERE id < 0 AND converge.describe(converge.state(t)) ~ ' d [{]'"), 0, 'no row knows of a delete that was rolled back');
+
+# Another session uses a key again, which is no delete.  Then this one, with the old pack at hand, replaces that row.
+$a->sql('DELETE FROM t WHERE id < 0');
+$session = $a->server->background_psql('postgres');
+$session->query_safe('BEGIN; INSERT INTO t VALUES (-5000)');
+$a->sql('INSERT INTO t VALUES (-4999)');
+$session->query_safe('DELETE FROM t WHERE id = -4999; INSERT INTO t VALUES (-4999); COMMIT');
+$session->quit;
+is($a->tombstones('t'), 19998, "the insert takes the session's own tombstone, and not the old one");
+$g->converged_ok('and the row knows of that delete', 't');
 
 # --- a peer inserts over tombstones in batches ----------------------------------------------------------
 $g->all('CREATE TABLE loaded (id int PRIMARY KEY, v text)');
