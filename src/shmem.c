@@ -224,6 +224,7 @@ reset_db(CvgDb *db)
 	db->replica_id[0] = db->node_name[0] = '\0';
 	db->boot_id = 0;
 	db->renewing = db->members_read = false;
+	db->reset_at = cvg_boot_clock();
 	db->claimed_seq = db->confirmed_seq = 0;
 	db->log_segment = 0;
 	db->boot_seq = 0;

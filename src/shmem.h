@@ -263,6 +263,7 @@ typedef struct CvgDb
 	uint64		boot_id;
 	bool		renewing;		/* the manager is making a new incarnation */
 	bool		members_read;	/* the manager has read the members since this server started */
+	int64		reset_at;		/* by cvg_boot_clock(): when the slot began without them */
 	int32		log_segment;	/* where inserts go */
 	int64		boot_seq;		/* own last seq when this server started */
 

@@ -18,6 +18,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "access/xlog.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/objectaddress.h"
@@ -26,8 +27,13 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "commands/extension.h"
+#include "miscadmin.h"
 #include "parser/parse_func.h"
 #include "utils/builtins.h"
+#include "wait_event.h"
+
+/* After this, sessions go on without the manager. */
+#define MANAGER_START_US	(5 * USECS_PER_SEC)
 
 /* The OID of converge.node, once the SQL objects are known to be up to date.  A recreated extension has another. */
 static Oid	up_to_date = InvalidOid;
@@ -56,10 +62,31 @@ own_release(void)
 }
 
 bool
+cvg_members_known_soon(CvgDb *db)
+{
+	int64		until = db->reset_at + MANAGER_START_US;
+
+	if (likely(db->members_read) || db->manager_pid == MyProcPid || RecoveryInProgress())
+		return db->members_read;
+
+	/* a slot that is not ready may be that of a manager which is about to find no extension */
+	while (!db->members_read && db->ready && db->manager_wanted && cvg_boot_clock() < until)
+		(void) cvg_wait_latch(10, CVG_WAIT_ATTACH);
+	return db->members_read;
+}
+
+bool
 cvg_members_run(CvgDb *db, int release, char *laggard)
 {
 	bool		found = false;
 
+	/* no member in sight does not mean that there is none */
+	if (!cvg_members_known_soon(db))
+	{
+		if (laggard != NULL)
+			strlcpy(laggard, db->node_name, CVG_NAME_LEN);
+		return false;
+	}
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < db->nmembers && !found; i++)
 	{

@@ -40,6 +40,12 @@
  */
 extern bool cvg_all_run(CvgDb *db, int release, char *laggard);
 
+/*
+ * Has the manager read the members?  In the first seconds after the start of the server this waits for it.  Unlike
+ * cvg_await_members() it raises no error, for writes must work without a manager.
+ */
+extern bool cvg_members_known_soon(CvgDb *db);
+
 /* Like cvg_all_run(), but ignores this node and needs no transaction. */
 extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
 

@@ -108,7 +108,7 @@ $server->start;
 my $copy = Converge::Node->new('a', $server, 'postgres');
 $copy->wait_ready;
 $copy->sql("INSERT INTO t VALUES (8001, 'a test', ''); DELETE FROM t WHERE id = 20");
-is($copy->sql("SELECT state FROM converge.stat_peers"), 'paused', 'a copy with converge.exchange = off does not connect');
+ok($copy->wait_for("SELECT state FROM converge.stat_peers", 'paused'), 'a copy with converge.exchange = off does not connect');
 is($copy->sql("SELECT converge.wait_for_sync('1s')"), 'f', 'and has nobody to wait for');
 $copy->fails_ok("ALTER DATABASE postgres SET converge.exchange = on", '55P02', qr/cannot be changed now/, 'no setting of a database overrules that');
 my $peers = 'a=' . $g->conninfo('b', 'a');

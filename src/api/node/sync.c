@@ -18,6 +18,7 @@
 
 #include "api/columns.h"
 #include "catalog/snapshot.h"
+#include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "guc.h"
 #include "lib/stringinfo.h"
@@ -123,6 +124,7 @@ CVG_FUNCTION(wait_for_sync)
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("cannot wait for peers in a transaction that has changed replicated tables"),
 				 errhint("Its changes are sent when it commits: call converge.wait_for_sync() after that.")));
+	(void) cvg_members_known_soon(db);
 	initStringInfo(&behind);
 	kick = cvg_kick(db);
 	ConditionVariablePrepareToSleep(&db->changed);

@@ -19,6 +19,7 @@
 #include "compat.h"
 
 #include "api/columns.h"
+#include "catalog/versions.h"
 #include "figures.h"
 #include "guc.h"
 #include "log/identity.h"
@@ -211,7 +212,7 @@ CVG_FUNCTION(sync_verdict)
 
 	if (cvg_name_is_dumped())
 		words = (Words) {"stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()};
-	else if (db != NULL && db->ready)
+	else if (db != NULL && db->ready && cvg_members_known_soon(db))
 	{
 		find_verdict(db, cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
 		words = in_words(v);
@@ -273,7 +274,7 @@ CVG_FUNCTION(ready)
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("parameter \"%s\" must not be negative", "max_lag")));
 	}
-	if (db == NULL || !db->ready || !cvg_ready || !cvg_exchange)
+	if (db == NULL || !db->ready || !db->members_read || !cvg_ready || !cvg_exchange)
 		PG_RETURN_BOOL(false);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	ready = db->join.state == CVG_JOIN_NONE && keeps_up(db, max_lag);
