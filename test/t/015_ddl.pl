@@ -35,6 +35,8 @@ $g->converged_ok('tables with other identities', 'keyless', 'named');
 for my $table (qw(t keyless named))
 {
 	$b->sql("REINDEX TABLE CONCURRENTLY $table");
+	$b->fails_ok("DROP INDEX $_ named_key", '55006', qr/identifies its rows/, "the new index is protected at once, from DROP INDEX $_")
+	  for $table eq 'named' ? ('', 'CONCURRENTLY') : ();
 	$a->sql("UPDATE $table SET v = v || ' of a'");
 	$b->sql("UPDATE $table SET v = v || ' of b'");
 	$g->converged_ok("$table: apply and local writes follow", $table);

@@ -32,6 +32,7 @@ check_drop_index(List *names, bool concurrent)
 {
 	Oid			indexid = RangeVarGetRelid(makeRangeVarFromNameList(names), NoLock, true);
 	Oid			relid = IndexGetRelation(indexid, true);
+	CvgRegistration reg;
 
 	if (!OidIsValid(relid) || !cvg_class_ownercheck(relid, GetUserId()))
 		return;					/* the server will report that */
@@ -40,12 +41,13 @@ check_drop_index(List *names, bool concurrent)
 				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
 				 errmsg("cannot drop index \"%s\" because extension pg_converge requires it",
 						get_rel_name(indexid))));
-	if (!concurrent)
-		return;
 
 	/* the command's own lock; after this, nobody can make the index a key */
-	LockRelationOid(relid, ShareUpdateExclusiveLock);
-	if (OidIsValid(cvg_registration_by_key(indexid)))
+	if (concurrent)
+		LockRelationOid(relid, ShareUpdateExclusiveLock);
+
+	/* an ordinary drop is verified afterwards, but only that of the recorded key, which lags behind REINDEX CONCURRENTLY */
+	if ((concurrent || !OidIsValid(cvg_registration_by_key(indexid))) && cvg_registration_find(relid, &reg) && reg.key_index == indexid)
 		cvg_refuse_change(relid, "The index that identifies its rows is needed.");
 }
 
