@@ -95,6 +95,12 @@ write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
 	cvg_log_inserted(&w, slot, state);
 }
 
+void
+cvg_write_row_anew(const CvgWriter *w, TupleTableSlot *slot)
+{
+	write_row(w->relation, w->rel, slot, &(CvgSlice) {NULL, 0});
+}
+
 bool
 cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
 {

@@ -74,7 +74,7 @@ find_tombstone(CvgInserted *i, bool *known)
 {
 	Inserted   *in = (Inserted *) i;
 
-	*known = cvg_tombstone_recall(in->w->rel, &in->key, &in->found);
+	*known = cvg_tombstone_recall(in->w->rel, &in->key, i->state, &in->found);
 	if (!*known && !cvg_find_tombstone(in->w, &in->key, &in->found))
 		return false;
 	i->found = in->found.state;
@@ -171,6 +171,8 @@ capture_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *slo
 	TupleTableSlot *last = slot;
 	CvgSlice	state;
 
+	if (oldslot == NULL)
+		cvg_note_inserted(slot);
 	if (!cvg_find_current(w, &last))
 	{
 		cvg_captured_late(w, oldslot, slot, last);
@@ -202,10 +204,10 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	/* a change of the key is a delete and an insert */
 	if (oldslot != NULL && (newslot == NULL || cvg_key_changed(w.rel, oldslot, newslot)))
 	{
-		if (w.rel->state_attnum == 0)
-			cvg_outside_deleted(&w, oldslot);
-		else
-			cvg_bury(&w, oldslot, cvg_rel_state(w.rel, oldslot));
+		TupleTableSlot *again = w.rel->state_attnum == 0 ? cvg_outside_deleted(&w, oldslot) : cvg_captured_delete(&w, oldslot);
+
+		if (again != NULL)
+			capture_written(&w, NULL, again);
 		oldslot = NULL;
 	}
 	if (newslot != NULL)

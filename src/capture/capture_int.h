@@ -129,6 +129,22 @@ extern bool cvg_find_current(const CvgWriter *w, TupleTableSlot **slot);
 /* Capture a write to such a row; "last" is that version.  oldslot is NULL for an insert. */
 extern void cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *last);
 
+/*
+ * Capture a delete in a table with states in its rows, all of whose inserts are noted.  Returns a row of the same key
+ * whose insert has to be captured once more, or NULL.
+ */
+extern void cvg_note_inserted(TupleTableSlot *slot);
+extern TupleTableSlot *cvg_captured_delete(const CvgWriter *w, TupleTableSlot *slot);
+
+/* Log one delete, over "state", for a row and for the later one of its key.  Returns the later one if it is still there. */
+extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor, const CvgKey *key,
+									 CvgSlice state);
+
+/* --- anew.c --- */
+
+/* Write a locked row over its tombstones, and log it. */
+extern void cvg_write_row_anew(const CvgWriter *w, TupleTableSlot *slot);
+
 /* --- outside.c; oldslot is NULL for an insert --- */
 
 /* Before a row is written, its columns that merge by their type get their values. */
@@ -136,7 +152,9 @@ extern void cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, Tuple
 
 /* Capture a write and return the row's state.  *last is the row's current version, before and after. */
 extern CvgSlice cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot **last);
-extern void cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot);
+
+/* Like cvg_captured_delete(). */
+extern TupleTableSlot *cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot);
 
 /* --- restored.c --- */
 

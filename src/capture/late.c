@@ -12,6 +12,9 @@
  * has all of its last values, and each event that comes late says what it changed of them.
  * It is logged as an update that leaves the row deleted.
  *
+ * A delete comes late, too, if such a function has inserted the key again.  That insert found no tombstone, and is in
+ * the log already.  So the delete covers both rows, and the new one, if it is still there, is inserted once more.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
@@ -20,6 +23,8 @@
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "capture/capture_int.h"
+#include "table/crdt_column.h"
+#include "table/lookup.h"
 #include "table/restamp.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
@@ -103,4 +108,87 @@ cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	last = cvg_with_values(w->relation, last, &replaced);
 	(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
 	cvg_log_updated(w, grave.state, oldslot, last, state, cvg_entomb(w, last, state, &key));
+}
+
+/* ----------------------------------------------------------------
+ *		Deletes
+ * ----------------------------------------------------------------
+ */
+
+/* The latest command whose insert was captured, which spares most deletes a search. */
+static TransactionId inserting_xid = InvalidTransactionId;
+static CommandId inserting_command;
+
+void
+cvg_note_inserted(TupleTableSlot *slot)
+{
+	/* rows of COPY may have no header, or a frozen one */
+	bool		tells = !TTS_IS_VIRTUAL(slot) && TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header_of(slot)));
+	CommandId	command = tells ? HeapTupleHeaderGetCmin(header_of(slot)) : GetCurrentCommandId(false);
+
+	if (inserting_xid != GetTopTransactionId() || command > inserting_command)
+		inserting_command = command;
+	inserting_xid = GetTopTransactionId();
+}
+
+/* The row that a later command has inserted in the place of a deleted one, or NULL. */
+static TupleTableSlot *
+find_successor(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key)
+{
+	CommandId	deleted_by;
+
+	if (inserting_xid != GetTopTransactionId() || (w->rel->desc->flags & CVG_DESC_KEYLESS) || !cvg_is_replaced_here(slot))
+		return NULL;
+	deleted_by = HeapTupleHeaderGetCmax(header_of(slot));
+	if (inserting_command <= deleted_by)
+		return NULL;
+	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), key);
+	return cvg_row_written_since(w->relation, w->rel, key, deleted_by + 1);
+}
+
+/* The row that other nodes have made of the two. */
+static TupleTableSlot *
+merge_rows(const CvgWriter *w, TupleTableSlot *earlier, TupleTableSlot *later)
+{
+	CvgReplaced replaced;
+
+	cvg_replaced_init(&replaced, w->rel);
+	for (const CvgRelColumn *col = w->rel->columns; col < w->rel->columns + w->rel->desc->ncolumns; col++)
+	{
+		bool		isnull;
+		Datum		value;
+
+		if (col->crdt == NULL)
+			continue;
+		value = cvg_crdt_datum(cvg_crdt_merge_values(cvg_crdt_slot_value(col, earlier), cvg_crdt_slot_value(col, later)), &isnull);
+		cvg_replaced_add(&replaced, col->attnum, value, isnull);
+	}
+	return cvg_with_values(w->relation, later, &replaced);
+}
+
+TupleTableSlot *
+cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor, const CvgKey *key, CvgSlice state)
+{
+	CvgShelved	grave;
+
+	while (cvg_find_tombstone(w, key, &grave))
+	{
+		state = cvg_join_states(w->rel, state, grave.state);
+		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+	}
+	cvg_bury(w, merge_rows(w, slot, successor), state);
+	return cvg_is_replaced_here(successor) ? NULL : successor;
+}
+
+TupleTableSlot *
+cvg_captured_delete(const CvgWriter *w, TupleTableSlot *slot)
+{
+	CvgSlice	state = cvg_rel_state(w->rel, slot);
+	CvgKey		key;
+	TupleTableSlot *successor = state.len > 0 ? find_successor(w, slot, &key) : NULL;
+
+	if (successor != NULL)
+		return cvg_bury_both(w, slot, successor, &key, cvg_join_states(w->rel, state, cvg_rel_state(w->rel, successor)));
+	cvg_bury(w, slot, state);
+	return NULL;
 }

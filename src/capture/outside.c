@@ -16,7 +16,7 @@
  *	   which a column differs has its last value, whichever event that is;
  *	 - a row that has gone by now has an event of its own for that, and what the others
  *	   say of it goes into its tombstone (late.c);
- *	 - a deleted row that is there again stays.
+ *	 - a deleted row that is there again stays.  If its values merge, it is deleted and inserted once more (late.c).
  *
  * No entry.  A row without one is as old as the table's first state, or, if this
  * transaction wrote it, one whose insert was not captured yet or never will be: then it
@@ -81,7 +81,7 @@ take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *s
 {
 	for (;;)
 	{
-		*seen = w->rel->desc->merges && cvg_tombstone_recall(w->rel, key, grave);
+		*seen = w->rel->desc->merges && cvg_tombstone_recall(w->rel, key, cvg_slice(NULL, 0), grave);
 		if (!*seen && !cvg_find_tombstone(w, key, grave))
 			return false;
 		if (cvg_shelf_delete(CVG_TOMBSTONES, &grave->tid))
@@ -142,7 +142,23 @@ is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const Cvg
 		 (is_written_here(oldslot) || cvg_find_tombstone(w, key, &grave)));
 }
 
-void
+/* The key was inserted again.  Other nodes would merge the new row's values with those of the deleted one. */
+static TupleTableSlot *
+deleted_late(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key, CvgStateEntry *entry)
+{
+	CvgSlice	state = ItemPointerIsValid(&entry->tid) ? entry->state : cvg_slice(NULL, 0);
+	TupleTableSlot *successor;
+
+	if (!w->rel->desc->merges || !cvg_is_replaced_here(slot))
+		return NULL;
+	successor = cvg_row_written_since(w->relation, w->rel, key, HeapTupleHeaderGetCmax(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
+	if (successor == NULL)
+		return NULL;
+	cvg_state_delete(entry);
+	return cvg_bury_both(w, slot, successor, key, state);
+}
+
+TupleTableSlot *
 cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 {
 	CvgStateEntry entry;
@@ -151,12 +167,14 @@ cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), &key);
 	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
-	if (entry.state.len == 0 ||
-		(!ItemPointerIsValid(&entry.tid) && cvg_find_tombstone(w, &key, &grave)) ||
+	if ((!ItemPointerIsValid(&entry.tid) && cvg_find_tombstone(w, &key, &grave)) ||
 		(entry.ours && cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf)))
-		return;
+		return deleted_late(w, slot, &key, &entry);
+	if (entry.state.len == 0)
+		return NULL;
 	cvg_state_delete(&entry);
 	cvg_bury(w, slot, entry.state);
+	return NULL;
 }
 
 CvgSlice
@@ -201,7 +219,7 @@ cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	cvg_key_of_row(rel, newslot, image, &key);
 	if (cvg_find_tombstone(w, &key, &grave))
 	{
-		cvg_tombstone_remember(rel, &key, &grave.tid);
+		cvg_tombstone_remember(rel, &key, &grave, cvg_slice(NULL, 0));
 		image = grave.image;
 	}
 	cvg_crdt_insert_columns(rel, newslot, image, false, replaced);

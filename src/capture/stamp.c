@@ -26,21 +26,15 @@
 #include "utils/partcache.h"
 #include "utils/rel.h"
 
-/* Find the tombstone of the row's key, and remember it for the second look, which notices if it has gone since. */
+/* Find the tombstone of the row's key.  The second look notices if it has gone since. */
 static bool
-first_look(const CvgWriter *w, TupleTableSlot *slot, CvgShelved *grave)
+first_look(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key, CvgShelved *grave)
 {
-	CvgKey		key;
-
 	cvg_deleters_note_look(w->db, w->rel->rootid);
 	if (w->rel->desc->flags & CVG_DESC_KEYLESS)
 		return false;			/* its key is its birth, which is new */
-	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), &key);
-	if (!cvg_tombstone_first_look(w->rel, &key, grave) ||
-		(!cvg_tombstone_counts(w, &key, grave) && !cvg_find_tombstone(w, &key, grave)))
-		return false;
-	cvg_tombstone_remember(w->rel, &key, &grave->tid);
-	return true;
+	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), key);
+	return cvg_tombstone_first_look(w->rel, key, grave) && (cvg_tombstone_counts(w, key, grave) || cvg_find_tombstone(w, key, grave));
 }
 
 /* A new row goes on from the deleted one of its key, and so do its columns that merge by their type. */
@@ -48,12 +42,18 @@ static CvgSlice
 state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
 {
 	CvgShelved	grave;
+	CvgKey		key;
+	bool		found = first_look(w, slot, &key, &grave);
+	CvgSlice	state;
 
-	if (!first_look(w, slot, &grave))
+	if (!found)
 		grave.state = grave.image = cvg_slice(NULL, 0);
 	if (w->rel->desc->merges)
 		cvg_crdt_insert_columns(w->rel, slot, grave.image, false, replaced);
-	return cvg_write_insert(w, grave.state, grave.image, slot, replaced);
+	state = cvg_write_insert(w, grave.state, grave.image, slot, replaced);
+	if (found)
+		cvg_tombstone_remember(w->rel, &key, &grave, state);
+	return state;
 }
 
 static CvgSlice

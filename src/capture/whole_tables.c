@@ -30,11 +30,12 @@ typedef struct Existing
 } Existing;
 
 /*
- * A row of an attached partition was deleted by another node while there was no
- * partition for it.  Who looks at quarantined rows merges it with its tombstone.
+ * Log a row of an attached partition whose key has a tombstone; false if it has none.  A later row is written over
+ * it.  Else another node has deleted the row while there was no partition for it, and whoever looks at quarantined rows
+ * merges the two.
  */
-static void
-quarantine_if_buried(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+static bool
+capture_over_tombstone(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
 	CvgRel	   *rel = w->rel;
 	CvgShelved	grave;
@@ -42,10 +43,16 @@ quarantine_if_buried(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 
 	cvg_key_of_row(rel, slot, state, &key);
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
-		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state) ||
-		cvg_rowstate_compare(grave.state, state) == CVG_BEFORE)
-		return;
-	cvg_quarantine_row(w->relation, rel, slot, &key, state, "partition", "deleted while its partition was detached");
+		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
+		return false;
+	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE)
+		cvg_write_row_anew(w, slot);
+	else
+	{
+		cvg_log_inserted(w, slot, state);
+		cvg_quarantine_row(w->relation, rel, slot, &key, state, "partition", "deleted while its partition was detached");
+	}
+	return true;
 }
 
 /* A row that is new to all nodes, though it was written before this one replicated it. */
@@ -80,9 +87,8 @@ capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
-	cvg_log_inserted(&existing->w, slot, state);
-	if (existing->attached)
-		quarantine_if_buried(&existing->w, slot, state);
+	if (!existing->attached || !capture_over_tombstone(&existing->w, slot, state))
+		cvg_log_inserted(&existing->w, slot, state);
 	return true;
 }
 

@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/descriptors.h"
@@ -15,31 +16,69 @@
 #include "table/lookup.h"
 #include "table/relcache.h"
 #include "table/relrow.h"
+#include "table/restamp.h"
 #include "table/tombstone.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
-/* The row of a key in a plain table or leaf, as the snapshot has it. */
-static bool
-read_row(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot, TupleTableSlot *slot)
+/* Scan the key index of a plain table or leaf for one key. */
+static IndexScanDesc
+begin_key_scan(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot)
 {
 	bool		keyless = (info->desc->flags & CVG_DESC_KEYLESS) != 0;
 	int			nkeys = keyless ? 1 : info->desc->nkeys;
 	ScanKeyData scankeys[CVG_MAX_KEY_COLUMNS];
 	Relation	index = index_open(info->key_index, AccessShareLock);
 	IndexScanDesc scan;
-	bool		found;
 
 	cvg_key_scan_init(index, nkeys, scankeys);
 	for (int i = 0; i < nkeys; i++)
 		scankeys[i].sk_argument = keyless ? cvg_varlena_copy(key->bytes) : key->values[i];
 	scan = cvg_index_beginscan(rel, index, snapshot, NULL, nkeys, 0);
 	index_rescan(scan, scankeys, nkeys, NULL, 0);
-	found = index_getnext_slot(scan, ForwardScanDirection, slot);
+	return scan;
+}
+
+static void
+end_key_scan(IndexScanDesc scan)
+{
+	Relation	index = scan->indexRelation;
+
 	index_endscan(scan);
 	index_close(index, AccessShareLock);
+}
+
+/* The row of a key, as the snapshot has it. */
+static bool
+read_row(Relation rel, CvgRel *info, const CvgKey *key, Snapshot snapshot, TupleTableSlot *slot)
+{
+	IndexScanDesc scan = begin_key_scan(rel, info, key, snapshot);
+	bool		found = index_getnext_slot(scan, ForwardScanDirection, slot);
+
+	end_key_scan(scan);
 	return found;
+}
+
+TupleTableSlot *
+cvg_row_written_since(Relation leaf, CvgRel *info, const CvgKey *key, CommandId command)
+{
+	IndexScanDesc scan = begin_key_scan(leaf, info, key, SnapshotAny);
+	TupleTableSlot *slot = table_slot_create(leaf, NULL);
+	TupleTableSlot *last = NULL;
+
+	while (index_getnext_slot(scan, ForwardScanDirection, slot))
+	{
+		HeapTupleHeader header = ExecFetchSlotHeapTuple(slot, false, NULL)->t_data;
+
+		if (!TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header)) || HeapTupleHeaderGetCmin(header) < command)
+			continue;
+		command = HeapTupleHeaderGetCmin(header);
+		last = cvg_copy_row(leaf, slot);
+	}
+	ExecDropSingleTupleTableSlot(slot);
+	end_key_scan(scan);
+	return last;
 }
 
 bool

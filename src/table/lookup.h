@@ -38,6 +38,9 @@ extern void cvg_row_lookup_with(CvgRel *root, CvgSlice key, CvgFetchAnswer *answ
 typedef void (*CvgLockedRowFn) (Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg);
 extern bool cvg_row_lock(CvgRel *root, CvgSlice key, CvgLockedRowFn fn, void *arg);
 
+/* A copy of the last version of a key that this transaction has written in or after a command, deleted or not; or NULL. */
+extern TupleTableSlot *cvg_row_written_since(Relation leaf, CvgRel *info, const CvgKey *key, CommandId command);
+
 /* Does a snapshot show a row of this key in a leaf? */
 extern bool cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Snapshot snapshot);
 

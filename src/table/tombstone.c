@@ -11,6 +11,8 @@
  */
 #include "compat.h"
 
+#include <xxhash.h>
+
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "catalog/descriptors.h"
@@ -144,6 +146,7 @@ typedef struct Remembered
 {
 	Oid			relid;
 	ItemPointerData tid;
+	uint32		witness;
 	int64		keyhash;
 } Remembered;
 
@@ -183,8 +186,15 @@ make_room(void)
 	return remembered.n < remembered.size;
 }
 
+/* Tells whose look it was, and at what: not every first look has a second one, and tids are used again. */
+static uint32
+witness_of(const CvgShelved *grave, CvgSlice state)
+{
+	return (uint32) XXH3_64bits_withSeed(state.data, state.len, XXH3_64bits(grave->state.data, grave->state.len));
+}
+
 void
-cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, ItemPointer tid)
+cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, const CvgShelved *grave, CvgSlice state)
 {
 	Remembered *entry;
 
@@ -193,12 +203,13 @@ cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, ItemPointer tid)
 	entry = &remembered.entries[remembered.n++];
 	entry->relid = rel->rootid;
 	entry->keyhash = cvg_key_hash(rel, key);
-	entry->tid = *tid;
+	entry->tid = grave->tid;
+	entry->witness = witness_of(grave, state);
 }
 
 /* Take the entry of a key, and drop those before it; false if it is not near. */
 static bool
-take_remembered(Oid relid, int64 keyhash, ItemPointer tid)
+take_remembered(Oid relid, int64 keyhash, Remembered *out)
 {
 	int			end = Min(remembered.next + REMEMBERED_AHEAD, remembered.n);
 	bool		found = false;
@@ -210,7 +221,7 @@ take_remembered(Oid relid, int64 keyhash, ItemPointer tid)
 
 		found = entry->relid == relid && entry->keyhash == keyhash;
 		if (found)
-			*tid = entry->tid;
+			*out = *entry;
 	}
 	remembered.next = i;
 	if (!found || remembered.next == remembered.n)
@@ -219,17 +230,18 @@ take_remembered(Oid relid, int64 keyhash, ItemPointer tid)
 }
 
 bool
-cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgShelved *out)
+cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgShelved *out)
 {
 	Sought		sought = {rel, key};
 	CvgShelfKey shelf_key = {rel->rootid, 0, is_sought, &sought};
-	ItemPointerData tid;
+	Remembered	entry;
 
 	if (remembered.n == 0)
 		return false;
 	shelf_key.keyhash = cvg_key_hash(rel, key);
 	shelf_key.calm = cvg_deleters_calm(cvg_db(), rel->rootid);
-	return take_remembered(rel->rootid, shelf_key.keyhash, &tid) && cvg_tombstone_at(&tid, &shelf_key, out);
+	return take_remembered(rel->rootid, shelf_key.keyhash, &entry) && cvg_tombstone_at(&entry.tid, &shelf_key, out) &&
+		entry.witness == witness_of(out, state);
 }
 
 /* ----------------------------------------------------------------

@@ -28,10 +28,11 @@ extern bool cvg_tombstone_of_others(CvgRel *rel, const CvgKey *key);
 
 /*
  * Remember where a tombstone was found, and look there again, once and in the
- * same order; within a transaction.  False: look for it.
+ * same order; within a transaction.  "state" is that of the new row, if it has one yet.  True means that the row was
+ * made over this very tombstone; else look for it.
  */
-extern void cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, ItemPointer tid);
-extern bool cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgShelved *out);
+extern void cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, const CvgShelved *grave, CvgSlice state);
+extern bool cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgShelved *out);
 
 /* The first look of an insert, which is followed by a second one: what it finds may have been replaced. */
 extern bool cvg_tombstone_first_look(CvgRel *rel, const CvgKey *key, CvgShelved *out);
