@@ -339,8 +339,21 @@ sub winner
 
 # --- rows in each other's way ------------------------------------------------------------------
 
+# How far a write has put its row ahead of quarantined ones that it knew to want its value (src/core/row/claims.h).
+# That is a second write, to as many units that no column has.
+sub ahead
+{
+	my ($w) = @_;
+	my ($before, $after) = ($w->{before}{units}, $w->{after}{units});
+	my @written = grep { $after->{$_} ne ($before->{$_} // '') } keys %$after;
+	my $last = grep { $after->{$_} eq join ':', @{ $w->{dot} } } @written;
+	return $w->{op} eq 'I' || $last < @written ? $last : 0;
+}
+
+sub claims_first { my ($x, $y) = @_; return ahead($x) == ahead($y) ? later($y->{dot}, $x->{dot}) : ahead($x) > ahead($y) }
+
 # Of the rows that are there and have the same value in a unique column, the
-# one that claimed it first (smallest dot of that column's value) is visible,
+# one that claimed it first (furthest ahead, then smallest dot of that column's value) is visible,
 # the others are quarantined.
 sub unique
 {
@@ -357,7 +370,7 @@ sub unique
 			my $want = expected_row($h->{tables}{$table}, @writes) or next;
 			my $u = $value{$key} = $want->{$column};
 			my ($claim) = sort { later($b->{dot}, $a->{dot}) ? 1 : -1 } grep { defined $_->{cols}{$column} } @writes;
-			$first{$u} = [ $key, $claim->{dot} ] if !$first{$u} || later($first{$u}[1], $claim->{dot});
+			$first{$u} = [ $key, $claim ] if !$first{$u} || claims_first($claim, $first{$u}[1]);
 		}
 		for my $node (sort keys %{ $h->{final} })
 		{

@@ -36,10 +36,11 @@ sub line
 sub parse_state
 {
 	my ($text) = @_;
-	my %s = (vc => {}, w => {}, d => {}, o => {}, e => {});
+	my %s = (vc => {}, w => {}, d => {}, o => {}, e => {}, units => {});
 	return \%s if !defined $text || $text eq '-';
 	$s{vc} = parse_clock($1) if $text =~ /^(\{[^}]*\})/;
 	($s{anew}, $s{birth}) = (defined $1, [ $2, $3 ]) if $text =~ / birth (anew )?(\S+):(\d+)/;
+	$s{units} = { $text =~ / (\w+)=(\S+)/g };
 	$s{$1} = parse_clock($2) while $text =~ / ([wdoe]) (\{[^}]*\})/g;
 	return \%s;
 }
