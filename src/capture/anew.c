@@ -22,6 +22,7 @@
 #include "table/crdt_column.h"
 #include "table/lookup.h"
 #include "table/restamp.h"
+#include "varlena.h"
 
 /* The tombstones of the key go into the row; image is that of the last one. */
 static CvgSlice
@@ -58,47 +59,45 @@ write_all_units(const CvgWriter *w, CvgSlice *state, TupleTableSlot *slot, CvgRe
 	PG_END_TRY();
 }
 
-/* A CvgLockedRowFn; arg is the state at the peer. */
-static void
-write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
+void
+cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over)
 {
-	CvgWriter	w = {cvg_db(), leaf, rel};
+	CvgRel	   *rel = w->rel;
 	CvgSlice	state = cvg_rel_state(rel, slot);
 	CvgSlice	image = {NULL, 0};
 	CvgSlice	dead;
 	CvgReplaced replaced;
-	CvgRestamp *restamp;
+	TupleTableSlot *written;
 	CvgKey		key;
-	bool		rewritten;
 
 	cvg_key_of_row(rel, slot, state, &key);
-	dead = take_tombstones(&w, &key, &image);
-	state = cvg_join_states(rel, cvg_join_states(rel, state, dead), *(CvgSlice *) arg);
+	dead = take_tombstones(w, &key, &image);
+	state = cvg_join_states(rel, cvg_join_states(rel, state, dead), over);
 	cvg_replaced_init(&replaced, rel);
 	if (state.len > 0 && dead.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))
-		write_all_units(&w, &state, slot, &replaced);
+		write_all_units(w, &state, slot, &replaced);
 	else
 	{
 		if (rel->desc->flags & CVG_DESC_KEYLESS)
 			state = cvg_slice(NULL, 0);
 		if (rel->desc->merges)
 			cvg_crdt_insert_columns(rel, slot, image, false, &replaced);
-		state = cvg_write_insert(&w, state, image, slot, &replaced);
+		state = cvg_write_insert(w, state, image, slot, &replaced);
 	}
-	rewritten = rel->state_attnum != 0 || replaced.n > 0;
-	restamp = cvg_restamp_begin(leaf, rel->state_attnum, false);
+	written = cvg_with_values(w->relation, slot, &replaced);
+	cvg_rel_set_state(rel, written, cvg_varlena_copy(state));
 	cvg_restamp_row(restamp, slot, state, &replaced);
-	if (rewritten)
-		slot = cvg_restamp_end_with(restamp);
-	else
-		cvg_restamp_end(restamp);
-	cvg_log_inserted(&w, slot, state);
+	cvg_log_inserted(w, written, state);
 }
 
-void
-cvg_write_row_anew(const CvgWriter *w, TupleTableSlot *slot)
+/* A CvgLockedRowFn; arg is the state at the peer. */
+static void
+write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
-	write_row(w->relation, w->rel, slot, &(CvgSlice) {NULL, 0});
+	CvgRestamp *restamp = cvg_restamp_begin(leaf, rel->state_attnum, false);
+
+	cvg_write_row_anew(&(CvgWriter) {cvg_db(), leaf, rel}, restamp, slot, *(CvgSlice *) arg);
+	cvg_restamp_end(restamp);
 }
 
 bool

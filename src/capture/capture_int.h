@@ -15,6 +15,7 @@
 #include "shmem.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
+#include "table/restamp.h"
 #include "table/tombstone.h"
 
 /* A table that this transaction writes to. */
@@ -142,8 +143,8 @@ extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, T
 
 /* --- anew.c --- */
 
-/* Write a locked row over its tombstones, and log it. */
-extern void cvg_write_row_anew(const CvgWriter *w, TupleTableSlot *slot);
+/* Write a locked row over its tombstones and over another state, which may be empty; and log it. */
+extern void cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over);
 
 /* --- outside.c; oldslot is NULL for an insert --- */
 

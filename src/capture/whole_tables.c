@@ -26,7 +26,7 @@
 typedef struct Existing
 {
 	CvgWriter	w;
-	bool		attached;
+	CvgRestamp *restamp;		/* NULL unless the table is a partition that was attached */
 } Existing;
 
 /*
@@ -35,7 +35,7 @@ typedef struct Existing
  * merges the two.
  */
 static bool
-capture_over_tombstone(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
+capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state)
 {
 	CvgRel	   *rel = w->rel;
 	CvgShelved	grave;
@@ -46,7 +46,7 @@ capture_over_tombstone(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
 	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE)
-		cvg_write_row_anew(w, slot);
+		cvg_write_row_anew(w, restamp, slot, cvg_slice(NULL, 0));
 	else
 	{
 		cvg_log_inserted(w, slot, state);
@@ -87,7 +87,7 @@ capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
-	if (!existing->attached || !capture_over_tombstone(&existing->w, slot, state))
+	if (existing->restamp == NULL || !capture_over_tombstone(&existing->w, existing->restamp, slot, state))
 		cvg_log_inserted(&existing->w, slot, state);
 	return true;
 }
@@ -111,6 +111,7 @@ void
 cvg_capture_table(Relation relation, bool attached)
 {
 	CvgRel	   *rel = cvg_rel(relation);
+	Existing	existing = {{cvg_db(), relation, rel}};
 
 	Assert(rel != NULL);
 	if (rel->desc->merges)
@@ -123,7 +124,11 @@ cvg_capture_table(Relation relation, bool attached)
 
 	/* takes part in the log, even if none of the rows needed a stamp */
 	(void) cvg_xactlog_stamp(cvg_db());
-	(void) cvg_rel_each_row(rel, relation, capture_existing, &(Existing) {{cvg_db(), relation, rel}, attached});
+	if (attached)
+		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
+	(void) cvg_rel_each_row(rel, relation, capture_existing, &existing);
+	if (attached)
+		cvg_restamp_end(existing.restamp);
 }
 
 static bool

@@ -19,6 +19,8 @@ my @cases = (
 	[ '... rows that were written before', q{UPDATE T SET v = 'x' WHERE id <= 3;
 		WITH d AS (DELETE FROM T WHERE id <= 3 RETURNING id) INSERT INTO T SELECT id, 'again' FROM d}, 'again', 0 ],
 	[ '... by moving keys', q{UPDATE T SET v = 'again' WHERE id <= 3; UPDATE T SET id = id - 1 WHERE id <= 3}, 'again', 1 ],
+	[ '... while a function inserts another row', q{UPDATE T SET v = 'again' WHERE id <= 3;
+		WITH d AS (DELETE FROM T WHERE id <= 3 RETURNING id) INSERT INTO T SELECT id, 'again' FROM d RETURNING put_T(-id)}, 'again', 0 ],
 	[ 'a function inserts what its statement has deleted', 'WITH d AS (DELETE FROM T WHERE id = 1 RETURNING id) SELECT put_T(id) FROM d', 'again', 0 ],
 	[ '... many rows', 'WITH d AS (DELETE FROM T WHERE id <= 300 RETURNING id) SELECT count(put_T(id)) FROM d', 'again', 0 ],
 	[ '... in RETURNING', 'DELETE FROM T WHERE id = 1 RETURNING put_T(id)', 'again', 0 ],
@@ -63,7 +65,9 @@ for my $kind (
 }
 
 # --- a partition brings a row whose key was deleted -------------------------------------------------------
-$g->all('CREATE TABLE p (id int PRIMARY KEY, v text) PARTITION BY LIST (id); CREATE TABLE p_rest PARTITION OF p DEFAULT');
+$g->all("CREATE TABLE words (v text PRIMARY KEY); INSERT INTO words VALUES ('old'), ('new');
+	CREATE TABLE p (id int PRIMARY KEY, v text REFERENCES words DEFERRABLE INITIALLY DEFERRED) PARTITION BY LIST (id);
+	CREATE TABLE p_rest PARTITION OF p DEFAULT");
 $g->replicate('p');
 $a->sql("INSERT INTO p VALUES (1, 'old')");
 $a->sql('DELETE FROM p');
