@@ -19,6 +19,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "catalog/members.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/objectaddress.h"
@@ -100,16 +101,40 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 	return !found;
 }
 
+/* Without a manager, go by what the last one has saved. */
+static bool
+saved_members_run(int release, char *laggard)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n;
+	const CvgMemberRow *members = cvg_member_rows(&n);
+	bool		all = true;
+
+	for (uint64 i = 0; i < n && all; i++)
+	{
+		all = members[i].forgotten ||
+			cvg_sql("SELECT FROM converge.member_versions WHERE node_name = $1 AND release >= $2", "si", members[i].node_name, release) > 0;
+		if (!all && laggard != NULL)
+			strlcpy(laggard, members[i].node_name, CVG_NAME_LEN);
+	}
+	cvg_trusted_end(&caller);
+	return all;
+}
+
 bool
 cvg_all_run(CvgDb *db, int release, char *laggard)
 {
 	bool		known = cvg_extension_exists() && cvg_node_table() == up_to_date;
 
-	if ((known ? cvg_release_parse(CVG_VERSION) : own_release()) >= release)
-		return cvg_members_run(db, release, laggard);
-	if (laggard != NULL)
-		strlcpy(laggard, db->node_name, CVG_NAME_LEN);
-	return false;
+	if ((known ? cvg_release_parse(CVG_VERSION) : own_release()) < release)
+	{
+		if (laggard != NULL)
+			strlcpy(laggard, db->node_name, CVG_NAME_LEN);
+		return false;
+	}
+	if (!cvg_members_known_soon(db) && db->ready && cvg_table_exists(CVG_T_MEMBER_VERSIONS))
+		return saved_members_run(release, laggard);
+	return cvg_members_run(db, release, laggard);
 }
 
 void

@@ -8,17 +8,20 @@ my $g = Converge->new_group(names => [qw(a b)], conf => "max_prepared_transactio
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY)');
 $g->replicate('t');
-ok($a->wait_for('SELECT count(*) FROM converge.member_versions', 1), 'a has saved what b runs');
+ok($a->wait_for('SELECT count(*) FROM converge.member_versions WHERE release >= 3000', 1), 'a has saved what b runs');
 
 # The lock outlives the restart, and holds the manager up.
-$a->sql("BEGIN; LOCK converge.members; PREPARE TRANSACTION 'hold'");
+$a->sql("BEGIN; LOCK converge.peer_state; PREPARE TRANSACTION 'hold'");
 $a->server->restart;
 $a->wait_ready;
 is($a->sql('SELECT converge.ready()'), 'f', 'it is not ready for clients');
-is($a->sql(q{SELECT converge.all_run('0.2.0')}), 'f', 'and does not know what all members run');
-is($a->sql('INSERT INTO t VALUES (1) RETURNING id'), 1, 'but takes writes');
+$a->fails_ok(q{SELECT converge.wait_for_sync('100 ms')}, '57014', qr/Still waiting for the pg_converge manager/, 'nor in sync');
+is($a->sql(q{SELECT converge.all_run('0.3.0')}), 't', 'what members run is as it was saved');
+is($a->sql(q{BEGIN; UPDATE converge.member_versions SET release = 2000; SELECT converge.all_run('0.3.0'); ROLLBACK}), 'f', '... also if that is an older release');
+is($a->sql('INSERT INTO t VALUES (1) RETURNING id'), 1, 'it takes writes');
 $a->sql("COMMIT PREPARED 'hold'");
-ok($a->wait_for(q{SELECT converge.ready() AND converge.all_run('0.2.0')}), 'both change when the manager has read them');
-$g->converged_ok('and the write is sent', 't');
+is($a->wait_synced, 't', 'and sends them when the manager goes on');
+ok($a->wait_for('SELECT converge.ready()'), 'then it is ready');
+$g->converged_ok('and the nodes are equal', 't');
 
 done_testing();

@@ -16,9 +16,9 @@
  */
 #include "compat.h"
 
+#include "access/xlog.h"
 #include "api/columns.h"
 #include "catalog/snapshot.h"
-#include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "guc.h"
 #include "lib/stringinfo.h"
@@ -72,6 +72,11 @@ look_around(CvgDb *db, int64 own_seq, uint64 kick, StringInfo behind)
 	resetStringInfo(behind);
 	/* room for everything that may be appended: no allocation under the lock */
 	enlargeStringInfo(behind, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 64));
+	if (!db->members_read && !RecoveryInProgress())
+	{
+		appendStringInfoString(behind, "the pg_converge manager of this node to start");
+		return false;
+	}
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
@@ -124,7 +129,6 @@ CVG_FUNCTION(wait_for_sync)
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("cannot wait for peers in a transaction that has changed replicated tables"),
 				 errhint("Its changes are sent when it commits: call converge.wait_for_sync() after that.")));
-	(void) cvg_members_known_soon(db);
 	initStringInfo(&behind);
 	kick = cvg_kick(db);
 	ConditionVariablePrepareToSleep(&db->changed);
