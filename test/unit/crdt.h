@@ -279,10 +279,11 @@ world_init(World *w, const CrdtType *t, int nstates)
 	}
 }
 
+/* Names that text forms could take for a mark, a number or a word of their own. */
 static inline CvgSlice
 world_replica(int i)
 {
-	static const char *const names[] = {"a", "berlin", "c~01f3"};
+	static const char *const names[] = {"-5", "-berlin~01f3", "seen"};
 
 	return cvg_slice_cstring(names[i % lengthof(names)]);
 }

@@ -216,7 +216,7 @@ scan_list(const CvgSetOps *ops, CvgScanner *s, const char *brackets, void (*scan
 			CvgSetDot  *d = CVG_PUSH(set->dots, set->ndots, set->max_dots);
 
 			d->dot = cvg_scan_dot(s);
-			d->remove = ops->remove_has_dot && cvg_scan_char(s, '-');
+			d->remove = ops->remove_has_dot && cvg_scan_word(s, "-");	/* not the start of an id */
 		}
 		e->end_dot = set->ndots;
 	}
