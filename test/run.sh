@@ -45,7 +45,7 @@ level()
 		f=1
 	fi
 	if [ "$f" -gt 0 ]; then
-		failures+=$({ grep -aE '^not ok|Wstat: |^# +(Failed test|at |got:|expected:)|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
+		failures+=$({ grep -aE '^not ok|Wstat: |Base64: |^# +(Failed test|at |got:|expected:)|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
 			awk -v name="$name" 'NR <= 8 { print "# " name ": " substr($0, 1, 200) }')$'\n'
 	fi
 	total_passed=$((total_passed + p))

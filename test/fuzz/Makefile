@@ -19,8 +19,12 @@ OBJS = $(patsubst ../../src/core/%.c,$(B)/%.o,$(CORE))
 HEADERS = $(wildcard *.h ../unit/*.h ../../src/core/*/*.h)
 SEED ?= 1
 # an input that takes a minute is a defect, one that waits for a processor is not
-RUN = -max_total_time=$(SECONDS_EACH) -seed=$(or $(SEED),1) -max_len=4096 -timeout=60 -verbosity=0 \
+RUN = -max_total_time=$(SECONDS_EACH) -seed=$(or $(SEED),1) -reload=0 -max_len=4096 -timeout=60 -verbosity=0 \
 	-print_final_stats=0
+# libFuzzer makes inputs of what the code compares, addresses included.  For a seed to mean
+# anything they must be the same in every run, or else be left out.
+FIXED_ADDRESSES := $(shell setarch -R true 2>/dev/null && echo setarch -R)
+RUN += $(if $(FIXED_ADDRESSES)$(filter 0,$(SEED)),,-use_cmp=0)
 
 all: $(addprefix $(B)/fuzz_,$(TARGETS)) $(B)/mkcorpus
 
@@ -40,8 +44,9 @@ corpus: $(B)/mkcorpus
 # New inputs go to build/found/, the first directory named to a target.
 run-%:
 	@mkdir -p $(B)/found/$*; \
-	if $(B)/fuzz_$* $(RUN) -artifact_prefix=$(B)/$*- $(B)/found/$* corpus/$* > $(B)/$*.log 2>&1; \
-	then echo "ok $*"; else echo "not ok $*: $(B)/$*.log"; fi
+	if $(FIXED_ADDRESSES) $(B)/fuzz_$* $(RUN) -artifact_prefix=$(B)/$*- $(B)/found/$* corpus/$* > $(B)/$*.log 2>&1; \
+	then echo "ok $*"; else echo "not ok $*: $(B)/$*.log"; \
+		grep -aE 'does not hold|runtime error|^SUMMARY|^ +#[0-9] |^Base64' $(B)/$*.log | sed 's/^/# $*: /'; fi
 
 # As many at a time as there are processors.
 check: all corpus
