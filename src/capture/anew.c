@@ -24,11 +24,9 @@
 #include "table/restamp.h"
 #include "varlena.h"
 
-/* The tombstones of the key go into the row; image is that of the last one. */
-static CvgSlice
-take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice *image)
+CvgSlice
+cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice state, CvgSlice *image)
 {
-	CvgSlice	state = {NULL, 0};
 	CvgShelved	grave;
 
 	while (cvg_find_tombstone(w, key, &grave))
@@ -71,7 +69,7 @@ cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot
 	CvgKey		key;
 
 	cvg_key_of_row(rel, slot, state, &key);
-	dead = take_tombstones(w, &key, &image);
+	dead = cvg_take_tombstones(w, &key, cvg_slice(NULL, 0), &image);
 	state = cvg_join_states(rel, cvg_join_states(rel, state, dead), over);
 	cvg_replaced_init(&replaced, rel);
 	if (state.len > 0 && dead.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))

@@ -143,6 +143,9 @@ extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, T
 
 /* --- anew.c --- */
 
+/* Remove the tombstones of a key and return their states, joined with the given one.  *image is that of the last. */
+extern CvgSlice cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice state, CvgSlice *image);
+
 /* Write a locked row over its tombstones and over another state, which may be empty; and log it. */
 extern void cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over);
 

@@ -169,13 +169,9 @@ merge_rows(const CvgWriter *w, TupleTableSlot *earlier, TupleTableSlot *later)
 TupleTableSlot *
 cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor, const CvgKey *key, CvgSlice state)
 {
-	CvgShelved	grave;
+	CvgSlice	image;
 
-	while (cvg_find_tombstone(w, key, &grave))
-	{
-		state = cvg_join_states(w->rel, state, grave.state);
-		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
-	}
+	state = cvg_take_tombstones(w, key, state, &image);
 	cvg_bury(w, merge_rows(w, slot, successor), state);
 	return cvg_is_replaced_here(successor) ? NULL : successor;
 }
