@@ -560,13 +560,13 @@ cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snaps
 }
 
 bool
-cvg_tombstones_survey(Oid relid, int64 most, CvgBuriedFn fn, void *arg)
+cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgBuriedFn fn, void *arg)
 {
 	CvgShelfScan s;
 	CvgBuried	place;
 	bool		complete;
 
-	cvg_shelf_begin(&s, CVG_TOMBSTONES, relid, PG_INT64_MIN, PG_INT64_MAX, SnapshotSelf);
+	cvg_shelf_begin(&s, CVG_TOMBSTONES, relid, first, PG_INT64_MAX, SnapshotSelf);
 	for (; most > 0 && HeapTupleIsValid(s.tuple = systable_getnext(s.scan)); most -= SINGLE_COSTS)
 	{
 		CHECK_FOR_INTERRUPTS();

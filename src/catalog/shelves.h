@@ -108,10 +108,10 @@ extern void cvg_shelf_row(const CvgShelfScan *s, CvgShelved *out);
 extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snapshot);
 
 /*
- * Pass the hashes of a table's written tombstones, committed or ours, to fn.  Gives up and returns false after the
- * work of reading "most" packed ones.
+ * Pass the hashes of a table's written tombstones, committed or ours, to fn, from the hash "first" on.  Gives up and
+ * returns false after the work of reading "most" packed ones.
  */
-extern bool cvg_tombstones_survey(Oid relid, int64 most, CvgBuriedFn fn, void *arg);
+extern bool cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgBuriedFn fn, void *arg);
 
 /* Are there no tombstones at all?  False says nothing. */
 extern bool cvg_tombstones_none(void);

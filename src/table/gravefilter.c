@@ -32,9 +32,10 @@
  *
  * Surveys.  After millions of deletes most bits are set, and so are those of keys that have come back.  A transaction
  * that has looked in vain very often therefore reads the table's tombstones into a larger filter of its own.  It gives
- * up when that costs more than its looks have, and tries again after twice as many.  A survey holds while no other
- * transaction deletes (deleters.c) and no subtransaction is rolled back, which may bring tombstones back.  Whoever
- * rewrites a table's tombstones has a lock that keeps its writers out.
+ * up when that costs more than its looks have, and tries again after twice as many.  New keys mostly lie above the old
+ * ones, so the first survey leaves out what is below all keys so far.  A survey holds while no other transaction deletes
+ * (deleters.c) and no subtransaction is rolled back, which may bring tombstones back.  Whoever rewrites a table's
+ * tombstones has a lock that keeps its writers out.
  *
  * Crash: shared memory begins anew, without a filter.
  *
@@ -78,6 +79,7 @@ typedef struct Survey
 {
 	Oid			relid;
 	uint64		calm;			/* cvg_deleters_calm() before the first of these looks */
+	int64		first;			/* the lowest hash of these looks, or with bits the lowest that they speak of */
 	uint64		vain;
 	uint32		nbits;
 	uint32	   *bits;			/* NULL until the table has been read to its end */
@@ -195,9 +197,11 @@ make_survey(Survey *survey)
 	uint64		most = survey->vain * READ_PER_LOOK;
 	Survey		made = *survey;
 
+	if (survey->bits != NULL)
+		made.first = PG_INT64_MIN;
 	made.nbits = Min(most * SURVEY_BITS_EACH, SURVEY_MAX_BITS);
 	made.bits = MemoryContextAllocZero(surveys.mcxt, made.nbits / BITS_PER_BYTE);
-	if (!cvg_tombstones_survey(survey->relid, most, survey_key, &made))
+	if (!cvg_tombstones_survey(survey->relid, made.first, most, survey_key, &made))
 	{
 		pfree(made.bits);
 		return;
@@ -213,7 +217,7 @@ survey_allows(const CvgShelfKey *key)
 	const Survey *survey = survey_of(key->relid);
 	uint32		bit;
 
-	if (survey == NULL || survey->bits == NULL || survey->calm != key->calm)
+	if (survey == NULL || survey->bits == NULL || key->keyhash < survey->first || survey->calm != key->calm)
 		return true;
 	bit = bit_of(key->relid, key->keyhash, survey->nbits);
 	return (survey->bits[bit / 32] & mask_of(bit)) != 0;
@@ -268,8 +272,10 @@ cvg_grave_missed(CvgDb *db, const CvgShelfKey *key)
 	{
 		if (survey->bits != NULL)
 			pfree(survey->bits);
-		*survey = (Survey) {key->relid, key->calm};
+		*survey = (Survey) {key->relid, key->calm, key->keyhash};
 	}
+	if (survey->bits == NULL)
+		survey->first = Min(survey->first, key->keyhash);
 
 	/* at each power of two */
 	if (++survey->vain >= SURVEY_AFTER && (survey->vain & (survey->vain - 1)) == 0)

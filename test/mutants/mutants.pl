@@ -163,6 +163,8 @@ my @mutants = (
 		' && cvg_rowstate_knows(insert, grave)', '', '075' ],
 	[ 'survey-outdated', 'a survey of tombstones is trusted after others have deleted', 'src/table/gravefilter.c',
 		' || survey->calm != key->calm)', ')', '075' ],
+	[ 'survey-too-wide', 'a survey of tombstones speaks of keys below those that it has read', 'src/table/gravefilter.c',
+		' || key->keyhash < survey->first', '', '075' ],
 	[ 'survey-without-own', 'a survey of tombstones lacks those that its transaction writes later', 'src/table/gravefilter.c',
 		'if (survey != NULL && survey->bits != NULL)', 'if (survey != NULL && false)', '075' ],
 	[ 'survey-after-rollback', 'a survey of tombstones outlives a rollback that brings some back', 'src/table/gravefilter.c',

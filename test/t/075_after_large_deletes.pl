@@ -27,6 +27,11 @@ for my $table (qw(t words))
 	cmp_ok($to - $from, '<', 2000, "$table: few of 18,000 keys are searched for");
 }
 
+my ($start, $end) = split /\n/, $a->sql("BEGIN; $searches; " . fill('t', "$back AND i > 15000") . "; $searches; ROLLBACK");
+cmp_ok($end - $start, '<', 400, 'the tombstones below all keys of a load need not be read');
+is($a->sql('BEGIN; ' . fill('t', "$back AND i > 15000") . '; ' . fill('t', 'i = 10') . '; '
+	  . "SELECT converge.describe(converge.state(t)) ~ ' d [{]' FROM t WHERE id = 10; ROLLBACK"), 't', 'and are found all the same');
+
 my $session = $a->server->background_psql('postgres');
 
 # Tables share counters of deleters by chance, so one of these tables is enough.
