@@ -288,7 +288,8 @@ cvg_crdt_in_arg(FunctionCallInfo fcinfo, const CvgCrdtOps *ops)
 	Datum		result;
 
 	status = cvg_crdt_parse(ops, text, &buf, &err);
-	if (status == CVG_E_SYNTAX)
+	/* a long number looks like a bad replica id, and an array may repeat an element */
+	if (status == CVG_E_SYNTAX || status == CVG_E_BAD_ID || status == CVG_E_DUPLICATE)
 		status = cvg_crdt_parse_plain(ops, text, &dots, &buf, NULL);
 	else if (status == CVG_OK && is_plain_empty(ops, text, cvg_buf_slice(&buf)))
 		cvg_crdt_set_plain(&buf, 0);

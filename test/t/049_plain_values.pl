@@ -145,4 +145,15 @@ $a->sql($path . "UPDATE $stock SET v = v - 3 WHERE id = 200");
 $g->converged_ok('but the rest', $stock);
 is($b->sql("SELECT v::bigint FROM $stock WHERE id = 200"), '0', 'down to the bound');
 
+# --- plain forms that begin like a damaged text form -------------------------------------------
+is($a->sql("SELECT '{b,a,b}'::converge.${_}::text[]"), '{a,b}', "$_: an array may repeat an element") for qw(gset twopset orset rwset);
+my $long = '1' x 70;
+is($a->sql("SELECT '$_->[1]'::converge.$_->[0]::jsonb"), $_->[1], "$_->[0]: a number may be longer than a replica id")
+  for [ lwwreg => $long ], [ ormap => qq({"k": $long}) ];
+
+# --- an element that no value has room for is refused, and not left out -------------------------
+my $huge = q{repeat('b', 64 * 1024 * 1024 + 1)};
+$a->fails_ok("$path SELECT '{}'::$_ + $huge", '54000', qr/large/, "$_: adding it") for qw(gset orset);
+$a->fails_ok("SELECT ('{a n\@1, ' || $huge || ' n\@2}')::converge.orset", '54000', qr/./, 'orset: in the text form');
+
 done_testing();

@@ -283,7 +283,7 @@ world_init(World *w, const CrdtType *t, int nstates)
 static inline CvgSlice
 world_replica(int i)
 {
-	static const char *const names[] = {"-5", "-berlin~01f3", "seen"};
+	static const char *const names[] = {"-", "-5~01f3", "seen"};
 
 	return cvg_slice_cstring(names[i % lengthof(names)]);
 }

@@ -129,6 +129,8 @@ cvg_set_change(CvgSlice set, CvgDot dot, const CvgSetChange *changes, int n,
 			return CVG_E_FORBIDDEN;
 		if (e.len > 0 && memchr(e.data, '\0', e.len) != NULL)
 			return CVG_E_MALFORMED;
+		if (e.len > CVG_CRDT_MAX_BYTES)
+			return CVG_E_LIMIT; /* it could not be read again */
 	}
 	if (cvg_set_needs_dots(set, changes, n))
 	{
@@ -198,6 +200,15 @@ cvg_set_check_element(CvgReader *r, CvgSlice bytes, CvgSlice *previous)
 	return cvg_reader_ok(r);
 }
 
+/* The mark of a removal, which is not the beginning or the whole of the next replica id. */
+static bool
+scan_removal(CvgScanner *s)
+{
+	CvgScanner	ahead = *s;
+
+	return cvg_scan_word(&ahead, "-") && !cvg_scan_char(&ahead, '@') && cvg_scan_char(s, '-');
+}
+
 /* Read a list in brackets: each element with the given function, then its dots if ops has any. */
 static void
 scan_list(const CvgSetOps *ops, CvgScanner *s, const char *brackets, void (*scan) (CvgScanner *s, CvgBuf *out),
@@ -211,12 +222,14 @@ scan_list(const CvgSetOps *ops, CvgScanner *s, const char *brackets, void (*scan
 		*e = (CvgScannedElement) {.removed = set->has_removed, .at = cvg_scan_spaces(s), .first_dot = set->ndots};
 		scan(s, &set->texts);
 		e->text.len = set->texts.len - start;
+		if (e->text.len > CVG_CRDT_MAX_BYTES)
+			(void) cvg_scan_fail(s, CVG_E_LIMIT, e->at);
 		for (bool more = ops != NULL && ops->add_has_dot; more; more = cvg_scan_in_item(s))
 		{
 			CvgSetDot  *d = CVG_PUSH(set->dots, set->ndots, set->max_dots);
 
 			d->dot = cvg_scan_dot(s);
-			d->remove = ops->remove_has_dot && cvg_scan_word(s, "-");	/* not the start of an id */
+			d->remove = ops->remove_has_dot && scan_removal(s);
 		}
 		e->end_dot = set->ndots;
 	}
