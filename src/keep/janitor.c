@@ -258,9 +258,8 @@ look_at_segment(CvgDb *db, int segment, Held *held)
 
 		entries.last = cvg_log_segment_last(segment, ids[i], snapshot, &entries.stamp);
 		UnregisterSnapshot(snapshot);
-		/* our own entries elsewhere may have their parts in this segment */
-		if (ids[i] == db->origin)
-			parts.last = cvg_log_last_with_parts(segment, ids[i], &parts.stamp);
+		/* our own entries elsewhere, also those of a former replica id, may have their parts in this segment */
+		parts.last = cvg_log_last_with_parts(segment, ids[i], &parts.stamp);
 		if (entries.last > 0 || parts.last > 0)
 			held[n++] = (Held) {i, ids[i], cvg_slice_cstring(db->origins[i].replica_id), parts.last > entries.last ? parts : entries};
 	}

@@ -23,7 +23,8 @@
  * Room is counted, not looked up: nothing else inserts into these tables, and
  * after a restart, or when the table has got a new file (TRUNCATE, VACUUM
  * FULL), counting begins with a block of its own.  VACUUM makes more room than
- * we know of, which is harmless; it does not truncate (vacuum_truncate).  An
+ * we know of, which is harmless; it truncates only on request (vacuum_truncate),
+ * and then all processes forget their target block and look at the size again.  An
  * UPDATE would move a tuple out of order: nobody does, and identity.c, which
  * gives entries to another incarnation, moves them to a segment with an index.
  *
@@ -54,6 +55,7 @@
 #include "log/ownlog.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
+#include "storage/smgr.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 
@@ -110,7 +112,7 @@ cvg_ownlog_open(CvgDb *db, CvgOwnPlace *place)
 	place->segment = db->log_segment;
 	place->rel = cvg_log_open(place->segment, true, RowExclusiveLock);
 	place->existing = InvalidBlockNumber;
-	if (db->own_file != CVG_FILE_NUMBER(place->rel))
+	if (db->own_file != CVG_FILE_NUMBER(place->rel) || RelationGetTargetBlock(place->rel) == InvalidBlockNumber)
 		place->existing = RelationGetNumberOfBlocks(place->rel);
 }
 
@@ -152,6 +154,7 @@ cvg_ownlog_reserve(CvgDb *db, CvgOwnPlace *place, Size body_len, bool spilled)
 		db->own_blocks = place->existing;
 		db->own_room = PAGE_ROOM;
 	}
+	db->own_blocks = Min(db->own_blocks, place->existing);
 	if (db->own_room < room)
 	{
 		db->own_block++;
