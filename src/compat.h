@@ -75,6 +75,7 @@
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id, 0)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenumber(rel, (rel)->rd_rel->relpersistence)
 #define CVG_FILE_NUMBER(rel)				((rel)->rd_locator.relNumber)
+#define CVG_NEW_FILE_SUBID(rel)				((rel)->rd_newRelfilelocatorSubid)
 #define cvg_index_summarizes(index)			((index)->rd_indam->amsummarizing)	/* wants entries for HOT updates */
 #else
 #define errsave(context, ...) \
@@ -90,6 +91,7 @@
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenode(rel, (rel)->rd_rel->relpersistence)
 #define CVG_FILE_NUMBER(rel)				((rel)->rd_node.relNode)
+#define CVG_NEW_FILE_SUBID(rel)				((rel)->rd_newRelfilenodeSubid)
 #define cvg_index_summarizes(index)			((void) (index), false)
 #endif
 

@@ -93,19 +93,6 @@ cvg_drop_trigger(Oid relid, const char *trigger)
 		cvg_run_command("DROP TRIGGER \"%s\" ON %s", trigger, cvg_qualified_name(relid));
 }
 
-Trigger *
-cvg_find_trigger(Relation rel, const char *name)
-{
-	TriggerDesc *triggers = rel->trigdesc;
-
-	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
-	{
-		if (strcmp(triggers->triggers[i].tgname, name) == 0)
-			return &triggers->triggers[i];
-	}
-	return NULL;
-}
-
 List *
 cvg_live_columns(Relation rel)
 {

@@ -51,9 +51,6 @@ extern char *cvg_qualified_name(Oid relid);
 /* Make every backend look at the table and its partitions again. */
 extern void cvg_invalidate_tree(Oid relid);
 
-/* NULL if the relation has no trigger of that name. */
-extern Trigger *cvg_find_trigger(Relation rel, const char *name);
-
 /* ---- table_check.c: each check raises an ERROR that says what to do ---- */
 
 extern void cvg_check_owner(Oid relid);

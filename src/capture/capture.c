@@ -20,6 +20,7 @@
  */
 #include "compat.h"
 
+#include "access/xact.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "catalog/meta.h"
@@ -191,11 +192,17 @@ capture_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *slo
 void
 cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
-	CvgWriter	w = {NULL, relation, cvg_rel(relation)};
+	CvgWriter	w = {NULL, relation, cvg_rel(relation), newslot != NULL && TTS_IS_VIRTUAL(newslot)};
 	int			nestlevel;
 
 	if (cvg_applying || w.rel == NULL)
 		return;
+	if (unlikely(w.rel->truncated_file == CVG_FILE_NUMBER(relation)) && TransactionIdIsCurrentTransactionId(w.rel->truncated_by))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("cannot write to replicated table \"%s\" while it is being truncated", RelationGetRelationName(relation)),
+				 errdetail("The change would vanish on this node and stay on the others."),
+				 errhint("Name this table last in TRUNCATE, or use an AFTER TRUNCATE trigger.")));
 	w.db = cvg_db();
 	if (newslot != NULL)
 		cvg_guard_written(relation, oldslot, newslot);

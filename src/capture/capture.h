@@ -26,6 +26,18 @@
 /* And of the one that fires for TRUNCATE. */
 #define CVG_TRIGGER_TRUNCATE	"~~converge_truncate"
 
+/* NULL if there is no trigger of that name. */
+static inline Trigger *
+cvg_find_trigger(const TriggerDesc *desc, const char *name)
+{
+	for (int i = 0; desc != NULL && i < desc->numtriggers; i++)
+	{
+		if (strcmp(desc->triggers[i].tgname, name) == 0)
+			return &desc->triggers[i];
+	}
+	return NULL;
+}
+
 /* Does a trigger fire in this session?  As the server decides it. */
 static inline bool
 cvg_trigger_fires(const Trigger *trigger)

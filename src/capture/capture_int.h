@@ -24,6 +24,7 @@ typedef struct CvgWriter
 	CvgDb	   *db;
 	Relation	relation;
 	CvgRel	   *rel;
+	bool		loading;		/* the statement has more rows to write (load.c) */
 } CvgWriter;
 
 static inline CvgSlice

@@ -79,17 +79,10 @@ handle_write(Relation rel)
 void
 cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers)
 {
-	/* sorted by name, so ours is among the first */
-	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
-	{
-		const Trigger *trigger = &triggers->triggers[i];
+	const Trigger *trigger = cvg_find_trigger(triggers, CVG_TRIGGER_CAPTURE);
 
-		if (strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) != 0)
-			continue;
-		if (cvg_applying || !cvg_trigger_fires(trigger))
-			handle_write(rel);
-		return;
-	}
+	if (trigger != NULL && (cvg_applying || !cvg_trigger_fires(trigger)))
+		handle_write(rel);
 }
 
 /* Tables that a command writes to without the executor. */

@@ -142,20 +142,30 @@ capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
  * TRUNCATE removes what is here, row by row as far as the log is concerned:
  * rows that others have written and we have not seen are none of its
  * business.  BEFORE STATEMENT, so the rows are still there; the server holds
- * an access exclusive lock, so no others come.
+ * an access exclusive lock, so no others come, except from a later trigger.
+ * Those are refused until the table has its new file.  One whose file is new
+ * already is emptied in place, at a moment that we cannot tell.
+ *
+ * DISABLE TRIGGER on a partitioned table reaches only the row triggers of its
+ * partitions, so this one goes by them.
  */
 CVG_FUNCTION(capture_truncate)
 {
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;
 	CvgRel	   *rel = cvg_trigger_rel(fcinfo, "capture_truncate");
+	Relation	relation = trigdata->tg_relation;
+	Trigger    *rows = cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE);
 
 	if (!cvg_applying && rel == NULL)
-		cvg_states_clear(RelationGetRelid(trigdata->tg_relation));
-	else if (!cvg_applying && trigdata->tg_relation->rd_rel->relkind == RELKIND_RELATION)
+		cvg_states_clear(RelationGetRelid(relation));
+	else if (!cvg_applying && relation->rd_rel->relkind == RELKIND_RELATION && (rows == NULL || cvg_trigger_fires(rows)))
 	{
-		(void) cvg_rel_each_row(rel, trigdata->tg_relation, capture_truncated, &(CvgWriter) {cvg_db(), trigdata->tg_relation, rel});
+		(void) cvg_rel_each_row(rel, relation, capture_truncated, &(CvgWriter) {cvg_db(), relation, rel});
 		if (rel->state_attnum == 0)
 			cvg_states_clear(rel->relid);
+		rel->truncated_file = CVG_FILE_NUMBER(relation);
+		rel->truncated_by = relation->rd_createSubid == GetCurrentSubTransactionId() ||
+			CVG_NEW_FILE_SUBID(relation) == GetCurrentSubTransactionId() ? InvalidTransactionId : GetCurrentTransactionId();
 	}
 	return PointerGetDatum(NULL);
 }

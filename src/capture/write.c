@@ -202,7 +202,7 @@ cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *repl
 
 /*
  * The server skips the foreign key checks of a row version that has been replaced, so we run them for its
- * successor.  Checks that can be deferred are queued instead (restamp.c).
+ * successor.  Checks that can be deferred, and those of a load, are only queued (restamp.c).
  */
 static void
 check_references(Relation relation, TupleTableSlot *slot)
@@ -241,7 +241,8 @@ cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced, Tuple
 
 	cvg_restamp_row(restamp, *slot, state, replaced);
 	*slot = cvg_restamp_end_with(restamp);
-	check_references(w->relation, *slot);
+	if (!w->loading)
+		check_references(w->relation, *slot);
 }
 
 /* ----------------------------------------------------------------

@@ -78,6 +78,8 @@ typedef struct CvgRel
 	uint64		none_quarantined;		/* see cvg_shelf_any_quarantined() */
 	struct ExprContext *partition_context;	/* private to capture.c, once a row was inserted: */
 	struct ExprState *partition_check;	/* what a row of this partition must be */
+	Oid			truncated_file; /* its rows were captured for a TRUNCATE, */
+	TransactionId truncated_by; /* in this transaction (capture/whole_tables.c) */
 	struct CvgGuards *guards;	/* private to guarded.c */
 	uint64		guards_version;
 	List	   *sources;		/* private: syscache hashes of the schemas and types it names */

@@ -67,6 +67,22 @@ for my $node ($a, $b)
 	$node->fails_ok("INSERT INTO child VALUES ($quarantined, 'two', 1, $taken, repeat('x', 5000))", '23505', qr/"child_u_key"/, "what is deferrable is checked $name");
 	$node->fails_ok("BEGIN; SET CONSTRAINTS ALL DEFERRED; INSERT INTO child VALUES ($quarantined, 'two', 1, $taken, repeat('x', 5000)); COMMIT", '23505', qr/"child_u_key"/, "and at commit $name");
 }
+
+# A file is loaded in batches, and its references are checked when all rows are in.
+my $file = $a->server->data_dir . '/staff';
+$g->all('CREATE TABLE staff (id int PRIMARY KEY, email text UNIQUE, boss int REFERENCES staff)');
+$g->replicate('staff');
+$g->pause;
+$a->sql("INSERT INTO staff VALUES (1, 'same')");
+$b->sql("INSERT INTO staff VALUES (2, 'same')");
+$g->resume;
+ok($a->wait_for('SELECT count(*) FROM converge.quarantine', '2'), 'another row is quarantined');
+$a->sql("COPY (SELECT 3 - id, 'other', 3000 FROM staff UNION ALL SELECT i, i::text, NULL FROM generate_series(10, 3000) i) TO '$file'");
+$a->fails_ok("BEGIN; ALTER TABLE staff ADD FOREIGN KEY (boss) REFERENCES parent; COPY staff (id, email, boss) FROM '$file'",
+	'23503', qr/"staff_boss_fkey1"/, 'a row of a file that is loaded over it needs its parent');
+$a->sql("COPY staff (id, email, boss) FROM '$file'");
+both_are('staff', 'SELECT count(*) FROM staff', '2993', 'which may come later in the file');
+
 $b->sql("INSERT INTO child VALUES ($quarantined, 'two', 1, 3, repeat('x', 5000))");
 both_are('child', 'SELECT count(*) FROM child', '2', 'what satisfies all of them');
 # a state in the column has the row written once more, and the index function called again

@@ -69,7 +69,7 @@ verify_triggers(Relation rel)
 
 	foreach_ptr(char, name, CVG_OWN_TRIGGERS)
 	{
-		Trigger    *trigger = cvg_find_trigger(rel, name);
+		Trigger    *trigger = cvg_find_trigger(rel->trigdesc, name);
 
 		if (trigger == NULL)
 			cvg_refuse_change(RelationGetRelid(rel), psprintf("Trigger \"%s\" is needed.", name));
@@ -199,12 +199,18 @@ triggers_enabled(Oid relid)
 	Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
 	Relation	rel;
 	Trigger    *capture;
+	bool		fires;
 
 	if (!OidIsValid(root))
 		return;
 	rel = table_open(relid, AccessShareLock);
-	capture = cvg_find_trigger(rel, CVG_TRIGGER_CAPTURE);
-	if (capture != NULL && cvg_trigger_fires(capture) && cvg_uncaptured_forget(root))
+	capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+	fires = capture != NULL && cvg_trigger_fires(capture);
+
+	/* the command does not reach the TRUNCATE triggers of partitions */
+	cvg_foreach_leaf(leaf, fires ? list_delete_first(find_all_inheritors(relid, AccessShareLock, NULL)) : NIL, NoLock)
+		verify_triggers(leaf);
+	if (fires && cvg_uncaptured_forget(root))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" was written to while its converge triggers were disabled",

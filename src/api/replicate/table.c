@@ -114,7 +114,7 @@ cvg_adopt_partition(Oid relid)
 {
 	List	   *tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
 	Relation	root = table_open(cvg_registered_root(relid), AccessShareLock);
-	const Trigger *capture = cvg_find_trigger(root, CVG_TRIGGER_CAPTURE);
+	const Trigger *capture = cvg_find_trigger(root->trigdesc, CVG_TRIGGER_CAPTURE);
 	bool		always = capture != NULL && capture->tgenabled == TRIGGER_FIRES_ALWAYS;
 
 	table_close(root, NoLock);
@@ -387,7 +387,7 @@ CVG_FUNCTION(unreplicate)
 	List	   *tree;
 
 	/* a table from a dump has our triggers, even if its row states were outside; a partition only inherits them */
-	if (!registered && (rel->rd_rel->relispartition || cvg_find_trigger(rel, CVG_TRIGGER_STAMP) == NULL))
+	if (!registered && (rel->rd_rel->relispartition || cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_STAMP) == NULL))
 		cvg_report_not_replicated(RelationGetRelationName(rel), NULL);
 	tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
 	cvg_check_no_dependents(relid, reg.key_index, "unreplicate");
