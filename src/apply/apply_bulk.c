@@ -44,7 +44,8 @@ typedef struct Bulk
 	CvgSlice	changes[MAX_ROWS];	/* encoded, to apply them another way */
 	TupleTableSlot *slots[MAX_ROWS];
 	CvgSlice	states[MAX_ROWS];	/* of the rows */
-	int			nslots;			/* made for this target */
+	int			nslots;			/* made for this target, */
+	MemoryContext slots_mcxt;	/* in here */
 } Bulk;
 
 static Bulk bulk;
@@ -58,6 +59,7 @@ cvg_bulk_begin(CvgApply *ap)
 	bulk.shelf_empty = true;
 	bulk.mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk insert",
 									  ALLOCSET_DEFAULT_SIZES);
+	bulk.slots_mcxt = NULL;
 }
 
 /* May this change go into a batch? */
@@ -72,21 +74,23 @@ is_eligible(CvgApply *ap, CvgMap *map, const CvgChange *change)
 		cvg_rowstate_alive(change->state, map->store->info->desc->on_delete);
 }
 
-/* A slot for the next row. */
+/* A slot for the next row.  Those of the last target go: rows may come to partitions in turn. */
 static TupleTableSlot *
-next_slot(void)
+next_slot(CvgApply *ap)
 {
-	CvgTarget  *target = bulk.target;
-
+	if (bulk.slots_mcxt == NULL)
+		bulk.slots_mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk slots", ALLOCSET_DEFAULT_SIZES);
+	else if (bulk.nslots == 0)
+		MemoryContextReset(bulk.slots_mcxt);
 	if (bulk.n >= bulk.nslots)
 	{
-		MemoryContext old = MemoryContextSwitchTo(target->store->mcxt);
+		MemoryContext old = MemoryContextSwitchTo(bulk.slots_mcxt);
 
 		/* copy the descriptor: a thousand pins on the table's own would make each further pin slow */
 		TupleDesc	desc = bulk.nslots > 0 ? bulk.slots[0]->tts_tupleDescriptor :
-			CreateTupleDescCopyConstr(RelationGetDescr(target->rel));
+			CreateTupleDescCopyConstr(RelationGetDescr(bulk.target->rel));
 
-		bulk.slots[bulk.nslots++] = ExecInitExtraTupleSlot(target->estate, desc, &TTSOpsVirtual);
+		bulk.slots[bulk.nslots++] = MakeSingleTupleTableSlot(desc, &TTSOpsVirtual);
 		MemoryContextSwitchTo(old);
 	}
 	return bulk.slots[bulk.n];
@@ -224,7 +228,7 @@ add_row(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	}
 	if (!bulk.shelf_empty && !clear_key(map, change, &key))
 		return false;
-	fill_slot(map, target, change, next_slot());
+	fill_slot(map, target, change, next_slot(ap));
 	bulk.states[bulk.n] = change->state;
 	bulk.changes[bulk.n++] = bytes;
 	bulk.bytes += bytes.len;
@@ -250,6 +254,8 @@ cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 	taken = add_row(ap, map, change, bytes);
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);
+	if (bulk.n == 0)
+		MemoryContextReset(bulk.mcxt);	/* it may hold a tombstone with a large row */
 
 	/* a change that goes another way must find the rows before it */
 	if (!taken || bulk.n >= MAX_ROWS || bulk.bytes >= MAX_BYTES)

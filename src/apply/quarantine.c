@@ -174,12 +174,15 @@ each_wanting(CvgTarget *target, TupleTableSlot *slot, void (*fn) (int64 keyhash,
 	}
 }
 
+/* All rows of an exclusion constraint may want the same.  After so many notes, one look at all rows is cheaper. */
+#define NOTED_MAX		100000
+
 static void
 wake_wanting(CvgTarget *target, TupleTableSlot *row)
 {
 	CvgStore   *store = target->store;
 
-	if (cvg_reasons_exist())
+	if (cvg_reasons_exist() && store->recheck.n < NOTED_MAX)
 		each_wanting(target, row, note_row, store);
 	else
 		store->recheck_all = true;

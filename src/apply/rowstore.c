@@ -527,12 +527,20 @@ CvgTarget *
 cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 {
 	Datum		value = cvg_varlena_copy(birth);
+	List	   *tree = store->plain != NULL ? NIL : find_all_inheritors(store->relid, RowExclusiveLock, NULL);
 
-	/* it may be in any partition */
-	foreach_oid(relid, store->plain != NULL ? NIL : find_all_inheritors(store->relid, RowExclusiveLock, NULL))
+	/* it may be in any partition, and one may have been attached since the last row */
+	if (!equal(tree, store->opened))
 	{
-		if (get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
-			(void) leaf_target(store, relid);
+		MemoryContext old = MemoryContextSwitchTo(store->mcxt);
+
+		foreach_oid(relid, tree)
+		{
+			if (get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
+				(void) leaf_target(store, relid);
+		}
+		store->opened = list_copy(tree);
+		MemoryContextSwitchTo(old);
 	}
 	foreach_ptr(CvgTarget, target, store->targets)
 	{

@@ -118,6 +118,7 @@ struct CvgStore
 	struct PartitionTupleRouting *routing;
 	TupleTableSlot *root_slot;
 	CvgTarget  *last_target;
+	List	   *opened;			/* OIDs of the whole tree, once all its leaves are among the targets */
 	CvgTarget  *nowhere;		/* once it was needed; not among the targets */
 };
 

@@ -95,7 +95,7 @@ extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
  */
 typedef struct CvgStandIn
 {
-	slist_node	link;
+	dlist_node	link;
 	const void *node;
 	MemoryContextCallback forget;
 } CvgStandIn;

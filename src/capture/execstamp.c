@@ -55,12 +55,12 @@ typedef struct StampedProjection
 } StampedProjection;
 
 static ExecutorStart_hook_type prev_executor_start = NULL;
-static slist_head standins = SLIST_STATIC_INIT(standins);
+static dlist_head standins = DLIST_STATIC_INIT(standins);
 
 static void
 forget_standin(void *arg)
 {
-	slist_delete(&standins, &((CvgStandIn *) arg)->link);
+	dlist_delete(&((CvgStandIn *) arg)->link);
 }
 
 void *
@@ -71,23 +71,25 @@ cvg_standin_make(EState *estate, const void *node, Size size)
 	standin->node = node;
 	standin->forget.func = forget_standin;
 	standin->forget.arg = standin;
-	slist_push_head(&standins, &standin->link);
+	dlist_push_head(&standins, &standin->link);
 	MemoryContextRegisterResetCallback(estate->es_query_cxt, &standin->forget);
 	return standin;
 }
 
-/* Few are open at a time, and the newest is asked for most often. */
+/* There may be one for each partition, but rows come partition by partition: the one that is found moves to the front. */
 void *
 cvg_standin_find(const void *node)
 {
-	slist_iter	iter;
+	dlist_iter	iter;
 
-	slist_foreach(iter, &standins)
+	dlist_foreach(iter, &standins)
 	{
-		CvgStandIn *standin = slist_container(CvgStandIn, link, iter.cur);
+		CvgStandIn *standin = dlist_container(CvgStandIn, link, iter.cur);
 
-		if (standin->node == node)
-			return standin;
+		if (standin->node != node)
+			continue;
+		dlist_move_head(&standins, iter.cur);
+		return standin;
 	}
 	elog(ERROR, "node of the executor is not known");
 	return NULL;

@@ -35,6 +35,7 @@ typedef struct Taken
 	IndexInfo  *info;
 	EState	   *estate;
 	TupleTableSlot *other;
+	CvgImage   *image;			/* of the other; large */
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 	uint32		units[CVG_MAX_UNITS];	/* that it depends on */
@@ -68,7 +69,7 @@ cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units)
 static bool
 wants_it(Taken *taken, const CvgShelved *row)
 {
-	CvgImage   *image = palloc(sizeof(CvgImage));
+	CvgImage   *image = taken->image;
 	TupleTableSlot *slot = taken->other;
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
@@ -165,6 +166,7 @@ cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 		!cvg_all_run(w->db, CVG_RELEASE_CLAIMS, NULL))
 		return;
 	taken.rel = rel;
+	taken.image = palloc(sizeof(CvgImage));
 	taken.estate = CreateExecutorState();
 	taken.other = MakeSingleTupleTableSlot(RelationGetDescr(w->relation), &TTSOpsVirtual);
 	foreach_oid(index, RelationGetIndexList(w->relation))
@@ -182,4 +184,5 @@ cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 	}
 	ExecDropSingleTupleTableSlot(taken.other);
 	FreeExecutorState(taken.estate);
+	pfree(taken.image);
 }

@@ -90,6 +90,7 @@ take_entry(const Wanted *wanted, HeapTuple tuple, TupleDesc desc, CvgStateEntry 
 	entry->tid = tuple->t_self;
 	entry->state = get_bytes(tuple, STATE_STATE, desc, true);
 	entry->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+	entry->command = entry->ours ? HeapTupleHeaderGetCmin(tuple->t_data) : InvalidCommandId;
 	return true;
 }
 
@@ -192,6 +193,14 @@ put_entry(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, ItemPointer ti
 	table_close(states, NoLock);
 }
 
+/* A command cannot change what it has written itself.  A new one for each row would take memory, for combo command ids. */
+static void
+prepare_change(const CvgStateEntry *entry)
+{
+	if (entry->ours && entry->command >= GetCurrentCommandId(false))
+		CommandCounterIncrement();
+}
+
 static TM_Result
 delete_entry(CvgStateEntry *entry)
 {
@@ -199,8 +208,7 @@ delete_entry(CvgStateEntry *entry)
 	TM_FailureData tmfd;
 	TM_Result	result;
 
-	if (entry->ours)
-		CommandCounterIncrement();	/* a command cannot change what it has written itself */
+	prepare_change(entry);
 	result = cvg_heap_delete(states, &entry->tid, GetCurrentCommandId(true), &tmfd);
 	table_close(states, NoLock);
 	ItemPointerSetInvalid(&entry->tid);
@@ -399,11 +407,11 @@ cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry 
 void
 cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state)
 {
-	if (entry->ours)
-		CommandCounterIncrement();	/* as in delete_entry() */
+	prepare_change(entry);
 	put_entry(rel->relid, cvg_key_hash(rel, key), key->bytes, state, &entry->tid);
 	entry->state = state;
 	entry->ours = true;
+	entry->command = GetCurrentCommandId(false);
 }
 
 void

@@ -21,6 +21,7 @@ typedef struct CvgStateEntry
 	ItemPointerData tid;		/* invalid if the row has no entry */
 	CvgSlice	state;			/* or else the relation's default, which may be empty */
 	bool		ours;			/* this transaction has written it */
+	CommandId	command;		/* and by which command, if so */
 } CvgStateEntry;
 
 /* ---- tables ---- */

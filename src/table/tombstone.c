@@ -123,7 +123,9 @@ cvg_tombstone_insert(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgSlice im
 {
 	if (changes < FEW_CHANGES || !cvg_waiting_add(rel->rootid, cvg_key_hash(rel, key), key->bytes, state, image))
 	{
-		cvg_tombstones_write();
+		/* a subtransaction would free no memory by that, and its rollback would have them all written again */
+		if (!IsSubTransaction())
+			cvg_tombstones_write();
 		cvg_shelf_insert(CVG_TOMBSTONES, rel, key, state, image, NULL, NULL);
 	}
 }

@@ -7,7 +7,7 @@ use Test::More;
 
 my $rows = $ENV{ROWS} || 1_000_000;
 my $limit_kb = 200 * 1024;
-my $g = Converge->new_group(names => [qw(a b)], conf => "shared_buffers = '64MB'\nmax_wal_size = '4GB'\n");
+my $g = Converge->new_group(names => [qw(a b)], conf => "shared_buffers = '64MB'\nmax_wal_size = '4GB'\nmaintenance_work_mem = '16MB'\nconverge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 
 # Largest memory of a process so far, without shared buffers, kB.
@@ -49,6 +49,42 @@ for my $who (sort keys %peak)
 	cmp_ok($peak{$who}, '>', 0, "$who has lived through it");
 	cmp_ok($peak{$who}, '<', $limit_kb, "and stays within 200 MiB: $peak{$who} kB");
 }
+
+# --- rows that do not fit into batches ---------------------------------------------------------
+$g->all('CREATE TABLE spread (id int PRIMARY KEY) PARTITION BY HASH (id); CREATE TABLE wide (id int PRIMARY KEY, v text); '
+	  . join('; ', map { "CREATE TABLE spread$_ PARTITION OF spread FOR VALUES WITH (MODULUS 4, REMAINDER $_)" } 0 .. 3)
+	  . '; ALTER TABLE spread ' . join(', ', map { "ADD c$_ int" } 1 .. 400));
+$g->replicate('spread', 'wide');
+$a->sql('INSERT INTO spread (id) SELECT generate_series(1, 40000)');
+ok($g->wait_converged('spread'), 'rows arrive that go to partitions in turn');
+cmp_ok(peak_kb($receiver), '<', $limit_kb, 'and the receiver stays within its limit');
+for my $sql ('INSERT INTO wide SELECT i, repeat(md5(i::text), 3000) FROM generate_series(1, 2500) i', 'DELETE FROM wide',
+	'INSERT INTO wide SELECT generate_series(1, 2500)')
+{
+	$a->sql($sql);
+	$a->wait_synced;
+}
+ok($g->wait_converged('wide'), 'rows arrive that replace large deleted ones');
+cmp_ok(peak_kb($receiver), '<', $limit_kb, 'within the limit, too');
+
+# --- each row may concern all that an exclusion constraint has quarantined ------------------------
+$g->all('CREATE TABLE booking (id int PRIMARY KEY, r int4range, EXCLUDE USING gist (r WITH &&))');
+$g->replicate('booking');
+my $book = 'INSERT INTO booking SELECT %d + i, int4range(i * 10, i * 10 + 5) FROM generate_series(%d, %d) i';
+$a->sql(sprintf $book, 0, 1001, 31000);
+$a->wait_synced;
+$g->pause;
+$a->sql(sprintf $book, 0, 1, 1000);
+$b->write_after($a);
+$b->sql(sprintf $book, 100_000, 1, 1000);
+$g->resume;
+ok($g->wait_converged('booking'), 'a thousand rows are quarantined');
+($receiver) = $b->worker_pids('receiver');
+$a->sql('DELETE FROM booking WHERE id >= 1000');
+ok($g->wait_converged('booking'), 'many others are deleted');
+is($b->sql('SELECT id FROM booking WHERE id >= 1000'), '101000', 'and the one that has waited for one of them comes in');
+is($b->sql("SELECT count(*) FROM pg_stat_activity WHERE pid = $receiver"), '1', 'at that receiver');
+cmp_ok(peak_kb($receiver), '<', $limit_kb, 'which stays within its limit');
 
 # --- the first thing after a change of our own tables ----------------------------------------
 # The log is rotated, or analyzed, and the receiver hears of that where it notes what peers say.

@@ -86,7 +86,8 @@ $g->converged_ok('and the rows know of them', 'words');
 # What a savepoint has written is gone, though copies of its packs were kept.
 my $negative = 'INSERT INTO t SELECT -i FROM generate_series(1, 20000) i';
 $session->query_safe("BEGIN; SET LOCAL maintenance_work_mem = '1MB'; SET LOCAL hash_mem_multiplier = 1; SAVEPOINT s; $negative");
-$session->query_safe("DELETE FROM t WHERE id < 0; $negative ORDER BY md5(i::text); ROLLBACK TO s");
+$session->query_safe("DELETE FROM t WHERE id < 0; SELECT converge.unreplicate('queue1')");    # which writes all that wait
+$session->query_safe("$negative ORDER BY md5(i::text); ROLLBACK TO s");
 $session->query_safe("$negative; COMMIT");
 $session->quit;
 is($a->sql("SELECT count(*) FROM t WHERE id < 0 AND converge.describe(converge.state(t)) ~ ' d [{]'"), 0, 'no row knows of a delete that was rolled back');

@@ -66,6 +66,14 @@ is($a->sql("SET maintenance_work_mem = '1MB'; BEGIN; SAVEPOINT s; " . sprintf("$
 	  . join('; ', map { sprintf $reload, 6000 + 100 * $_ } 1 .. 30) . "; $memory; COMMIT"), "t\nt", 'memory has a limit');
 $g->converged_ok('after that, too', 't');
 
+# Nor does each of many savepoints that fail write all that wait.
+my $written = q{SELECT sum(pg_stat_get_xact_tuples_inserted(t)) FROM unnest('{converge.tombstones, converge.tombstone_packs}'::regclass[]) t};
+$a->sql("INSERT INTO t SELECT i, repeat('x', 200) FROM generate_series(30001, 42000) i");
+cmp_ok($a->sql(q{SET maintenance_work_mem = '1MB'; BEGIN; DO $$ BEGIN FOR i IN 30001 .. 42000 LOOP BEGIN
+		DELETE FROM t WHERE id = i; IF i > 33000 THEN RAISE 'no'; END IF; EXCEPTION WHEN raise_exception THEN END; END LOOP; END $$;} . "$written; COMMIT"),
+	'<', 12000, 'fewer are written than there are deletes');
+$g->converged_ok('after that loop', 't');
+
 # --- what reads or changes all of them, in the transaction that deletes ----------------------------
 $a->sql("BEGIN; DELETE FROM t WHERE id > 20000; SELECT converge.unreplicate('t'); COMMIT");
 is($a->tombstones('t'), 0, 'none is left of a table that is not replicated any more');

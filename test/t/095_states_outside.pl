@@ -248,6 +248,13 @@ my $entries = $copy->sql("SELECT count(*) FROM converge.states WHERE relid = 't'
 $copy->sql("COPY converge.states TO '$dump.states'; COPY converge.states FROM '$dump.states'");
 is($copy->sql("SELECT count(*) FROM converge.states WHERE relid = 't'::regclass"), $entries, 'nothing is loaded for a replicated table');
 
+# --- rows that one transaction writes twice take no memory ------------------------------------------
+$g->all('CREATE TABLE twice (id int PRIMARY KEY, n int)');
+replicate('twice');
+cmp_ok($a->sql(q{BEGIN; INSERT INTO twice SELECT generate_series(1, 10000); UPDATE twice SET n = 1; DELETE FROM twice WHERE id > 5000;
+	SELECT sum(total_bytes) FROM pg_backend_memory_contexts WHERE name = 'Combo CIDs'; COMMIT}), '<', 100_000, 'few combo command ids are needed');
+$g->converged_ok('and the rows arrive', 'twice');
+
 # --- unreplicate -----------------------------------------------------------------------------------
 $b->sql("SELECT converge.unreplicate('t'), converge.unreplicate('m')");
 is($b->sql("SELECT count(*) FROM pg_trigger WHERE tgrelid = 't'::regclass"), '0', 'unreplicate() leaves the table as it was');
