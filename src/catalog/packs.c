@@ -829,7 +829,9 @@ cvg_packs_sweep(CvgBuriedFn forgotten, void *arg, int *dropped)
 	CvgPackScan *s;
 	bool		more = true;
 
-	if (!OidIsValid(at.relid) && cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
+	if (!cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
+		at.relid = InvalidOid;	/* it may have gone since the last call */
+	else if (!OidIsValid(at.relid))
 		at = (PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, InvalidOid), 0, PG_INT64_MIN};
 	if (!OidIsValid(at.relid))
 		return true;
