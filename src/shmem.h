@@ -315,7 +315,8 @@ typedef struct CvgDb
 	int64		confirmed_seq;	/* an own entry that a peer has, and all before it */
 	CvgAsking	asking;
 	pid_t		manager_pid;
-	uint32		pauses;			/* counts the commits that have paused or resumed peers */
+	uint32		orders;			/* counts the commits that have changed our settings, or paused or forgotten peers */
+	uint32		orders_read;	/* how many of them the manager has followed */
 	bool		out_of_ids;		/* no replica id is left for this node */
 	bool		manager_wanted; /* cleared while DROP DATABASE etc. wants it gone */
 	Latch	   *manager_latch;	/* valid while manager_pid <> 0 */

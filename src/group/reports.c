@@ -284,7 +284,10 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		slot->generation = report->generation;
 		slot->last_seq = report->last_seq;
 		if ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN)
+		{
 			pg_atomic_fetch_add_u64(&db->members_version, 1);
+			has = PG_INT64_MAX; /* commits that wait count the members again */
+		}
 		slot->flags = report->flags;
 		slot->obituaries = report->obituaries;
 		slot->received_at = GetCurrentTimestamp();
@@ -670,6 +673,7 @@ cvg_members_load(CvgDb *db)
 		pg_atomic_fetch_add_u64(&db->members_version, 1);
 	}
 	LWLockRelease(&db->lock);
+	cvg_reach_tell(db, PG_INT64_MAX);	/* fewer may be enough now */
 }
 
 /* Fill in the rows that converge.members should have.  Returns a hash of all that is saved of members. */

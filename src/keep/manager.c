@@ -328,11 +328,11 @@ read_orders(CvgDb *db)
 	while (!current)
 	{
 		bool		paused[CVG_MAX_PEERS] = {false};
-		uint32		pauses;
+		uint32		orders;
 
 		CHECK_FOR_INTERRUPTS();
 		LWLockAcquire(&db->lock, LW_SHARED);
-		pauses = db->pauses;
+		orders = db->orders;
 		LWLockRelease(&db->lock);
 		cvg_sql_begin();
 		cvg_members_load(db);
@@ -344,7 +344,7 @@ read_orders(CvgDb *db)
 		cvg_sql_end();
 
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		current = pauses == db->pauses;
+		current = orders == db->orders;
 		for (int i = 0; current && i < CVG_MAX_PEERS; i++)
 			db->peers[i].paused = paused[i];
 		LWLockRelease(&db->lock);
@@ -450,10 +450,11 @@ static void
 check_foundations(Manager *m)
 {
 	TimestampTz now = GetCurrentTimestamp();
+	uint32		orders = m->db->orders;
 	bool		gone;
 	bool		changed;
 
-	if (!cvg_has_passed(m->checked_at, now, m->woken ? CHECK_GAP_MS : CHECK_MS))
+	if (orders == m->db->orders_read && !cvg_has_passed(m->checked_at, now, m->woken ? CHECK_GAP_MS : CHECK_MS))
 		return;
 	m->checked_at = now;
 	m->woken = false;
@@ -467,6 +468,8 @@ check_foundations(Manager *m)
 	if (changed)
 		end_for_restart(m, "settings were changed");
 	read_orders(m->db);
+	m->db->orders_read = orders;
+	ConditionVariableBroadcast(&m->db->changed);
 	m->name_noted = m->name_noted || cvg_name_note();
 }
 

@@ -390,9 +390,11 @@ await_members(CvgDb *db)
 	slot->wait_latch = MyLatch;
 	pg_write_barrier();
 	pg_atomic_write_u64(&slot->wait_seq, (uint64) cvg_last_write.seq);
-	pg_atomic_fetch_add_u32(&db->waiting, 1);
-	ConditionVariableBroadcast(&db->hurry);
-	ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
+	if (pg_atomic_fetch_add_u32(&db->waiting, 1) == 0)
+	{
+		ConditionVariableBroadcast(&db->hurry);
+		ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
+	}
 	outcome = wait_for_members(db, level, TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms));
 	pg_atomic_fetch_sub_u32(&db->waiting, 1);
 	pg_atomic_write_u64(&slot->wait_seq, 0);

@@ -24,4 +24,22 @@ is($a->wait_synced, 't', 'and sends them when the manager goes on');
 ok($a->wait_for('SELECT converge.ready()'), 'then it is ready');
 $g->converged_ok('and the nodes are equal', 't');
 
+# --- nor does it go by the peers that it had a moment ago ---------------------------------------
+my $c = Converge->new_group(names => ['c'], topology => 'none')->node('c');
+$c->sql('CREATE TABLE t (id int PRIMARY KEY)');
+$c->sql(q{SELECT converge.replicate('t')});
+my $peers = ('a=' . $a->conninfo) =~ s/'/''/gr;
+is($c->sql("ALTER DATABASE postgres SET converge.peers = '$peers'; SELECT converge.wait_for_sync(); SELECT count(*) FROM t"), "t\n1",
+	'wait_for_sync() waits for a peer that was added just now');
+
+# A commit that waits for all nodes counts them again when one is forgotten.
+$c->server->stop;
+my $commit = IPC::Run::start([ 'psql', '-Xq', '-d', $a->connstr, '-c', q{SET converge.write_consistency = 'all'; SET converge.consistency_timeout = '1h'},
+		'-c', 'INSERT INTO t VALUES (2)' ], '<', \undef);
+ok($b->wait_for('SELECT count(*) FROM t', 2), 'a commit waits for a node that is gone');
+$b->server->stop;
+ok($a->wait_for("SELECT converge.forget_peer('$_')", qr/^/), "$_ is forgotten") for qw(b c);
+ok($a->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE query = 'INSERT INTO t VALUES (2)'}, 0), 'and returns when no other is left');
+$commit->kill_kill;
+
 done_testing();

@@ -205,7 +205,12 @@ wake_at_commit(XactEvent event, void *arg)
 
 		cvg_wake_launcher();
 		if (OidIsValid(wake_database) && db != NULL)
+		{
+			LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+			db->orders++;
+			LWLockRelease(&db->lock);
 			cvg_wake_manager(db);
+		}
 	}
 	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
 		wake_pending = false;

@@ -70,7 +70,7 @@ node_xact_callback(XactEvent event, void *arg)
 			if (peer != NULL)
 				peer->paused = pending[i].paused;
 		}
-		db->pauses++;
+		db->orders++;
 		LWLockRelease(&db->lock);
 		ConditionVariableBroadcast(&db->changed);
 		cvg_wake_manager(db);

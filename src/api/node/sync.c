@@ -65,16 +65,16 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 
 /* List the members that we still wait for.  Returns whether any member is reachable. */
 static bool
-look_around(CvgDb *db, int64 own_seq, uint64 kick, StringInfo behind)
+look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo behind)
 {
 	bool		reachable = false;
 
 	resetStringInfo(behind);
 	/* room for everything that may be appended: no allocation under the lock */
 	enlargeStringInfo(behind, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 64));
-	if (!db->members_read && !RecoveryInProgress())
+	if ((!db->members_read || (int32) (orders - db->orders_read) > 0) && !RecoveryInProgress())
 	{
-		appendStringInfoString(behind, "the pg_converge manager of this node to start");
+		appendStringInfoString(behind, "the pg_converge manager of this node to read which peers there are");
 		return false;
 	}
 	LWLockAcquire(&db->lock, LW_SHARED);
@@ -120,6 +120,7 @@ CVG_FUNCTION(wait_for_sync)
 	int64		timeout_ms = cvg_interval_us(PG_GETARG_INTERVAL_P(0)) / 1000;
 	TimestampTz deadline = GetCurrentTimestamp() + timeout_ms * 1000;
 	int64		own_seq = cvg_committed_seq(db);	/* peers must have our commits up to this */
+	uint32		orders = db->orders;	/* a peer that was added just now counts */
 	uint64		kick;			/* their reports must be made after this */
 	StringInfoData behind;
 	bool		reachable;
@@ -136,7 +137,7 @@ CVG_FUNCTION(wait_for_sync)
 	{
 		int64		left = cvg_left_ms(deadline, GetCurrentTimestamp(), timeout_ms);
 
-		reachable = look_around(db, own_seq, kick, &behind);
+		reachable = look_around(db, orders, own_seq, kick, &behind);
 		if (behind.len == 0 || left == 0)
 			break;
 		cvg_snapshot_give_back(fcinfo);
