@@ -647,15 +647,6 @@ static const CvgVisibleOps ops = {
 	.decided = note_decided,
 };
 
-static int
-compare_hash(const void *a, const void *b)
-{
-	int64		x = *(const int64 *) a;
-	int64		y = *(const int64 *) b;
-
-	return x < y ? -1 : x > y;
-}
-
 /* Look at all rows that are noted, and at those that this concerns. */
 static void
 look_at_noted(Contest *c)
@@ -667,8 +658,8 @@ look_at_noted(Contest *c)
 	if (store->recheck_all)
 		(void) cvg_quarantine_note_rows(store, INT_MAX, &last);
 	store->recheck_all = false;
-	qsort(store->recheck.hashes, store->recheck.n, sizeof(int64), compare_hash);
-	store->recheck.n = n = (int) qunique(store->recheck.hashes, store->recheck.n, sizeof(int64), compare_hash);
+	qsort(store->recheck.hashes, store->recheck.n, sizeof(int64), cvg_int64_cmp);
+	store->recheck.n = n = (int) qunique(store->recheck.hashes, store->recheck.n, sizeof(int64), cvg_int64_cmp);
 	while (n > 0)
 	{
 		n = Max(n - QUEUE_ROWS, 0);

@@ -53,12 +53,8 @@ is_column_of(Query *query, AttrNumber attno)
 static bool
 is_column_of_cte(Query *query, const RangeTblEntry *rte, AttrNumber attno)
 {
-	ListCell   *lc;
-
-	foreach(lc, query->cteList)
+	foreach_node(CommonTableExpr, cte, query->cteList)
 	{
-		CommonTableExpr *cte = lfirst_node(CommonTableExpr, lc);
-
 		if (rte->ctelevelsup == 0 && strcmp(cte->ctename, rte->ctename) == 0)
 			return is_column_of(castNode(Query, cte->ctequery), attno);
 	}
@@ -92,11 +88,9 @@ is_column_var(Query *query, Index target, const Var *var)
 static bool
 is_multiexpr_column(Query *query, const Param *param)
 {
-	ListCell   *lc;
-
-	foreach(lc, query->targetList)
+	foreach_node(TargetEntry, entry, query->targetList)
 	{
-		SubLink    *link = (SubLink *) lfirst_node(TargetEntry, lc)->expr;
+		SubLink    *link = (SubLink *) entry->expr;
 
 		if (IsA(link, SubLink) && link->subLinkType == MULTIEXPR_SUBLINK &&
 			link->subLinkId == param->paramid >> 16)
@@ -139,11 +133,9 @@ static void
 mark_copies(Query *query, List *targets)
 {
 	Oid			function = InvalidOid;
-	ListCell   *lc;
 
-	foreach(lc, targets)
+	foreach_node(TargetEntry, entry, targets)
 	{
-		TargetEntry *entry = lfirst_node(TargetEntry, lc);
 		Oid			type;
 
 		if (entry->resjunk || !is_column(query, query->resultRelation, (Node *) entry->expr))
@@ -178,14 +170,10 @@ is_replicated(Query *query)
 static void
 examine_query(Query *query)
 {
-	ListCell   *lc;
-
-	foreach(lc, query->cteList)
+	foreach_node(CommonTableExpr, cte, query->cteList)
 	{
-		Node	   *cte = lfirst_node(CommonTableExpr, lc)->ctequery;
-
-		if (IsA(cte, Query) && ((Query *) cte)->commandType != CMD_SELECT)
-			examine_query((Query *) cte);
+		if (IsA(cte->ctequery, Query) && ((Query *) cte->ctequery)->commandType != CMD_SELECT)
+			examine_query((Query *) cte->ctequery);
 	}
 	if (query->resultRelation == 0 || !is_replicated(query))
 		return;
@@ -193,10 +181,8 @@ examine_query(Query *query)
 		mark_copies(query, query->targetList);
 	if (query->onConflict != NULL)
 		mark_copies(query, query->onConflict->onConflictSet);
-	foreach(lc, query->mergeActionList)
+	foreach_node(MergeAction, action, query->mergeActionList)
 	{
-		MergeAction *action = lfirst_node(MergeAction, lc);
-
 		if (action->commandType == CMD_UPDATE)
 			mark_copies(query, action->targetList);
 	}

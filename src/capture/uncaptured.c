@@ -91,14 +91,13 @@ written_tables(const Node *stmt)
 {
 	List	   *names = NIL;
 	List	   *tables = NIL;
-	ListCell   *lc;
 
 	if (IsA(stmt, TruncateStmt))
 		names = ((const TruncateStmt *) stmt)->relations;
 	else if (IsA(stmt, CopyStmt) && ((const CopyStmt *) stmt)->is_from)
 		names = list_make1(((const CopyStmt *) stmt)->relation);
-	foreach(lc, names)
-		tables = lappend_oid(tables, RangeVarGetRelid(lfirst_node(RangeVar, lc), NoLock, true));
+	foreach_node(RangeVar, name, names)
+		tables = lappend_oid(tables, RangeVarGetRelid(name, NoLock, true));
 	return tables;
 }
 
@@ -106,12 +105,11 @@ void
 cvg_uncaptured_utility(CvgUtility *u)
 {
 	List	   *tables = written_tables(u->statement->utilityStmt);
-	ListCell   *lc;
 
 	cvg_utility_go_on(u);
-	foreach(lc, tables)
+	foreach_oid(relid, tables)
 	{
-		Relation	rel = OidIsValid(lfirst_oid(lc)) ? try_relation_open(lfirst_oid(lc), AccessShareLock) : NULL;
+		Relation	rel = OidIsValid(relid) ? try_relation_open(relid, AccessShareLock) : NULL;
 
 		if (rel == NULL)
 			continue;

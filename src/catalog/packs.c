@@ -692,17 +692,13 @@ insert_row(const PackName *name, uint64 taken, int n, int64 first, CvgSlice body
 void
 cvg_packs_commit(void)
 {
-	ListCell   *lc;
-
 	if (own.wrote)
 	{
 		pg_atomic_fetch_add_u64(&cvg_shared->packers, 1);
 		own.counted = true;
 	}
-	foreach(lc, own.numbered)
+	foreach_ptr(Known, pack, own.numbered)
 	{
-		const Known *pack = lfirst(lc);
-
 		if (pack->taken != 0 && cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
 			insert_row(&pack->name, pack->taken, 0, 0, cvg_slice(NULL, 0));
 	}
@@ -804,13 +800,10 @@ static int
 delete_passed(CvgPackScan *s, const Pack *kept)
 {
 	TM_FailureData failure;
-	ListCell   *lc;
 	int			n = 0;
 
-	foreach(lc, s->passed)
+	foreach_ptr(HeapTupleData, tuple, s->passed)
 	{
-		HeapTuple	tuple = lfirst(lc);
-
 		if (kept != NULL && DatumGetInt64(column(tuple, RelationGetDescr(s->rel), PACK_ID)) == kept->name.id)
 			continue;
 		LockRelation(s->rel, RowExclusiveLock);

@@ -244,15 +244,6 @@ delete_entry(OldRows *old, HeapTuple tuple, int64 seq)
 	delete_row(old, tuple);
 }
 
-static int
-compare_int64(const void *a, const void *b)
-{
-	int64		x = *(const int64 *) a;
-	int64		y = *(const int64 *) b;
-
-	return x < y ? -1 : x > y;
-}
-
 /* A part of a spilled entry that moves gets another origin. */
 static void
 move_part(OldRows *old, HeapTuple tuple, int64 seq)
@@ -262,7 +253,7 @@ move_part(OldRows *old, HeapTuple tuple, int64 seq)
 	bool		isnull = false;
 	HeapTuple	moved;
 
-	if (seq >= 0 || bsearch(&seq, old->spills, old->nspills, sizeof(int64), compare_int64) == NULL)
+	if (seq >= 0 || bsearch(&seq, old->spills, old->nspills, sizeof(int64), cvg_int64_cmp) == NULL)
 		return;
 	moved = heap_modify_tuple_by_cols(tuple, RelationGetDescr(old->rel), 1, &column, &later, &isnull);
 	cvg_meta_insert_tuple(old->rel, moved);
@@ -282,7 +273,7 @@ clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 		each_old_row(&old, i, true, delete_entry);
 	}
 	if (old.nspills > 0)
-		qsort(old.spills, old.nspills, sizeof(int64), compare_int64);
+		qsort(old.spills, old.nspills, sizeof(int64), cvg_int64_cmp);
 	for (int i = 0; i < CVG_LOG_SEGMENTS && old.nspills > 0; i++)
 		each_old_row(&old, i, false, move_part);
 	CommandCounterIncrement();

@@ -106,6 +106,12 @@ cvg_uint32_cmp(const void *a, const void *b)
 	return x < y ? -1 : x > y;
 }
 
+int
+cvg_int64_cmp(const void *a, const void *b)
+{
+	return CVG_SIGN_OF(*(const int64 *) a, *(const int64 *) b);
+}
+
 /* The capacity is not stored: it is the next power of two, and at least 4. */
 void *
 cvg_grow(void *array, size_t n, size_t size)

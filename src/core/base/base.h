@@ -122,6 +122,7 @@ extern void cvg_id_copy(char *dst, CvgSlice id);
 
 /* For qsort() and bsearch(). */
 extern int	cvg_uint32_cmp(const void *a, const void *b);
+extern int	cvg_int64_cmp(const void *a, const void *b);
 
 /*
  * Make room for element n of a palloc'ed array that grows one element at a time; with
