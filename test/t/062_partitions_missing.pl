@@ -168,6 +168,32 @@ $a->sql('DELETE FROM reading WHERE id < 5');
 $g->converged_ok('so that a row that was written there can be deleted', 'reading');
 is($b->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM reading"), '5 6', 'everywhere');
 
+# --- rows that were there before replicate() have no entry of their own, and move all the same ---------
+$g->all('CREATE TABLE early (y int, id int, PRIMARY KEY (y, id)) PARTITION BY LIST (y); CREATE TABLE early_rest PARTITION OF early DEFAULT');
+$a->sql('INSERT INTO early VALUES (1, 1), (1, 2), (2, 1)');
+$g->all("SELECT converge.replicate('early', state => 'outside')");
+$g->converged_ok('rows from before', 'early');
+$a->sql('CREATE TABLE early_1 PARTITION OF early FOR VALUES IN (1); DELETE FROM early WHERE (y, id) = (1, 1)');
+$g->converged_ok('have their states in the new partition', 'early');
+is($b->sql('SELECT count(*) FROM early'), 2, 'so that a delete is for all nodes');
+
+# --- changes that nobody has seen are warned of ---------------------------------------------------------
+$g->all('CREATE TABLE deep (y int, id int, v text, PRIMARY KEY (y, id)) PARTITION BY LIST (y); CREATE TABLE deep_1 PARTITION OF deep FOR VALUES IN (1);
+	CREATE TABLE deep_2 PARTITION OF deep FOR VALUES IN (2) PARTITION BY RANGE (id); CREATE TABLE deep_2_all PARTITION OF deep_2 DEFAULT');
+$g->replicate('deep');
+$a->sql("INSERT INTO deep VALUES (1, 1, 'old'), (2, 1, 'old'), (2, 2, 'old')");
+$g->converged_ok('two levels of partitions', 'deep');
+my $swap = 'BEGIN; ALTER TABLE deep DETACH PARTITION deep_1; ALTER TABLE deep ATTACH PARTITION deep_new FOR VALUES IN (1); DROP TABLE deep_1; ALTER TABLE deep_new RENAME TO deep_1; COMMIT';
+my $copy = 'CREATE TABLE deep_new (LIKE deep_1 INCLUDING ALL); INSERT INTO deep_new SELECT * FROM deep_1';
+like(($a->try("$copy; UPDATE deep_new SET v = 'fixed'; $swap"))[2], qr/WARNING:  rows of table "deep_new" .* unchanged copies.*keep => 'here'/s, 'a changed copy takes the place of a partition');
+$a->sql("SELECT converge.repair('deep', 'b', keep => 'here')");
+ok($b->wait_for('SELECT v FROM deep_1', 'fixed'), 'what the hint says helps');
+unlike(($a->try("$copy; UPDATE deep_new SET v = 'again', _converge = NULL; $swap"))[2], qr/WARNING|ERROR/, 'a copy without states');
+ok($b->wait_for('SELECT v FROM deep_1', 'again'), 'is a new write');
+$a->sql('ALTER TABLE deep DETACH PARTITION deep_2; DELETE FROM deep_2 WHERE id = 1');
+like(($a->try('ALTER TABLE deep ATTACH PARTITION deep_2 FOR VALUES IN (2)'))[2], qr/WARNING:  rows were deleted from table "deep_2"/, 'a delete through a detached table with partitions');
+$g->all('DROP TABLE deep');
+
 # --- dropped on one node after the other ----------------------------------------------------
 $a->sql('DROP TABLE p1; ALTER TABLE p DETACH PARTITION p3');
 $b->sql("INSERT INTO p VALUES ('2026-01-05', 5, 'new', 5); UPDATE p SET v = 'changed' WHERE day = '2026-01-05' AND id IN (1, 2)");

@@ -67,15 +67,18 @@ detached_follow(AlterTableStmt *stmt)
 		return;
 	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
 	{
-		if (cmd->subtype != AT_AttachPartition && get_rel_relkind(relid) == RELKIND_RELATION)
+		if (cmd->subtype != AT_AttachPartition)
 		{
-			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
-							TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
-							cvg_qualified_name(relid));
+			if (get_rel_relkind(relid) == RELKIND_RELATION)
+				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
+								TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
+								cvg_qualified_name(relid));
+
+			/* this one fires only for the table that the statement names, which may be a partitioned one */
 			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached()",
 							TRIGGER_DELETED, cvg_qualified_name(relid));
 		}
-		else if (cmd->subtype == AT_AttachPartition && OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true)))
+		else if (OidIsValid(get_trigger_oid(relid, TRIGGER_DELETED, true)))
 		{
 			cvg_drop_trigger(relid, TRIGGER_WRITTEN);
 			cvg_drop_trigger(relid, TRIGGER_DELETED);
@@ -90,6 +93,31 @@ detached_follow(AlterTableStmt *stmt)
 	}
 }
 
+/* Was this table, or one of its partitions, detached from a replicated table? */
+static bool
+is_watched(Oid partition)
+{
+	bool		watched = false;
+
+	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
+		watched |= OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true));
+	return watched;
+}
+
+/* INSERT ... SELECT * copies the states of rows, and nobody has seen what was done to the copies since. */
+static void
+warn_of_copies(Oid parent, Oid partition)
+{
+	if (cvg_class_ownercheck(partition, GetUserId()) && !cvg_registration_find(partition, NULL) && !is_watched(partition) &&
+		cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
+		ereport(WARNING,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("rows of table \"%s\" have row states, and count as unchanged copies", get_rel_name(partition)),
+				 errdetail("If they were changed in that table, the other nodes keep the old values."),
+				 errhint("converge.repair(%s, peer, keep => 'here') sends such changes.",
+						 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
+}
+
 /*
  * The partition must keep its states where the parent does.  Explain that before the server complains of the
  * column.
@@ -102,6 +130,8 @@ cvg_check_before_attach(Oid parent, Oid partition)
 	if (!OidIsValid(cvg_registered_root(parent)))
 		return;
 	outside = cvg_states_outside(parent, NULL);
+	if (!outside && cvg_has_state_column(partition))
+		warn_of_copies(parent, partition);
 	if (cvg_has_state_column(partition) != outside)
 		cvg_table_becomes_partition(partition);
 	else if (outside)
@@ -123,17 +153,13 @@ cvg_check_before_attach(Oid parent, Oid partition)
 void
 cvg_partition_attached(Oid partition)
 {
-	bool		was_here = false;
-
 	if (cvg_registration_find(partition, NULL))
 		cvg_refuse_change(partition, "It cannot become a partition.");
 	if (!OidIsValid(cvg_registered_root(partition)))
 		return;
-	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
-		was_here |= OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true));
 
 	/* rows written meanwhile get new states that know nothing of those elsewhere, so the others log theirs again */
-	if (was_here && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
+	if (is_watched(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
 		(void) cvg_note_replicated_again(partition);
 	cvg_adopt_partition(partition);
 }
@@ -351,22 +377,25 @@ CVG_FUNCTION(partition_start)
  * ----------------------------------------------------------------
  */
 
-/* Is a row of this key in the partition already? */
-static bool
-is_there(Making *m, const CvgKey *key)
+/* The leaf of the new partition that has a row of this key, or InvalidOid. */
+static Oid
+leaf_with(Making *m, const CvgKey *key)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	bool		found = false;
+	Oid			found = InvalidOid;
 
 	cvg_foreach_leaf(leaf, find_all_inheritors(m->partition, NoLock, NULL), AccessShareLock)
-		found |= cvg_rel(leaf) != NULL && cvg_row_is_there(leaf, cvg_rel(leaf), key, snapshot);
+	{
+		if (cvg_rel(leaf) != NULL && cvg_row_is_there(leaf, cvg_rel(leaf), key, snapshot))
+			found = RelationGetRelid(leaf);
+	}
 	UnregisterSnapshot(snapshot);
 	return found;
 }
 
-/* Quarantine the rows whose keys the attached partition also has. */
+/* Call fn for each row that was taken out, and keep those for which it returns true. */
 static void
-quarantine_twins(Making *m, Taken *taken)
+each_taken(Making *m, Taken *taken, bool (*fn) (Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state))
 {
 	Relation	other = table_open(taken->leaf, AccessShareLock);
 	CvgRel	   *rel = cvg_rel(other);
@@ -383,15 +412,23 @@ quarantine_twins(Making *m, Taken *taken)
 		ExecStoreHeapTupleDatum(taken->rows[i], slot);
 		state = cvg_rel_state(rel, slot);
 		cvg_key_of_row(rel, slot, state, &key);
-		if (state.len > 0 && is_there(m, &key))
-			cvg_quarantine_absent(rel, slot, &key, state, "partition", "came while its partition was detached");
-		else
+		if (state.len == 0 || fn(m, rel, slot, &key, state))
 			taken->rows[n++] = taken->rows[i];
 	}
 	taken->nrows = n;
 	cvg_codec_leave(nest);
 	ExecDropSingleTupleTableSlot(slot);
 	table_close(other, NoLock);
+}
+
+/* Quarantine a row whose key the attached partition also has. */
+static bool
+has_no_twin(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
+{
+	if (!OidIsValid(leaf_with(m, key)))
+		return true;
+	cvg_quarantine_absent(rel, slot, key, state, "partition", "came while its partition was detached");
+	return false;
 }
 
 static void
@@ -414,7 +451,7 @@ put_back(Making *m)
 												cvg_qualified_name(m->parent), columns.data, columns.data), 1, &type);
 
 		if (m->attached)
-			quarantine_twins(m, taken);
+			each_taken(m, taken, has_no_twin);
 		if (plan == NULL)
 			elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent), SPI_result_code_string(SPI_result));
 		for (int i = 0; i < taken->nrows; i++)
@@ -426,22 +463,20 @@ put_back(Making *m)
 	}
 }
 
-/* A CvgRowFn.  States that are kept outside are found by partition and key. */
+/* States that are kept outside are found by partition and key.  A row without an entry has its partition's first state. */
 static bool
-move_state(CvgRel *rel, TupleTableSlot *slot, void *arg)
+move_state(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {
-	CvgRel	   *other = cvg_rel_by_oid(*(Oid *) arg);
-	CvgStateEntry was;
-	CvgStateEntry is;
-	CvgKey		key;
+	Oid			leaf = leaf_with(m, key);
+	CvgRel	   *now = OidIsValid(leaf) ? cvg_rel_by_oid(leaf) : NULL;
+	CvgStateEntry entry;
 
-	cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
-	cvg_state_find(other, &key, NULL, &was);
-	if (!ItemPointerIsValid(&was.tid))
+	if (now == NULL)
 		return true;
-	cvg_state_find(rel, &key, NULL, &is);
-	cvg_state_write(rel, &key, &is, was.state);
-	cvg_state_delete(&was);
+	cvg_state_find(now, key, NULL, &entry);
+	cvg_state_write(now, key, &entry, state);
+	cvg_state_find(rel, key, NULL, &entry);
+	cvg_state_delete(&entry);
 	return true;
 }
 
@@ -461,13 +496,8 @@ CVG_FUNCTION(partition_end)
 	silently(put_back, m);
 	foreach_ptr(Taken, taken, m->taken)
 	{
-		if (!cvg_states_outside(taken->leaf, NULL))
-			continue;
-		cvg_foreach_leaf(rel, find_all_inheritors(m->partition, NoLock, NULL), RowExclusiveLock)
-		{
-			if (cvg_rel(rel) != NULL)
-				(void) cvg_rel_each_row(cvg_rel(rel), rel, move_state, &taken->leaf);
-		}
+		if (cvg_states_outside(taken->leaf, NULL))
+			each_taken(m, taken, move_state);
 	}
 	PG_RETURN_NULL();
 }

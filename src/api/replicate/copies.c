@@ -80,8 +80,8 @@ ask(const char *sql, Oid relid)
 	return answer;
 }
 
-static bool
-has_rows(Oid relid, const char *condition)
+bool
+cvg_has_rows(Oid relid, const char *condition)
 {
 	return strcmp(ask(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_qualified_name(relid), condition), relid), "t") == 0;
 }
@@ -137,7 +137,7 @@ has_had_rows(void *table)
 	Snapshot	snapshot;
 	bool		any;
 
-	if (has_rows(*(Oid *) table, "true"))
+	if (cvg_has_rows(*(Oid *) table, "true"))
 		return true;
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	any = cvg_shelf_has(CVG_TOMBSTONES, *(Oid *) table, PG_INT64_MIN, PG_INT64_MAX, snapshot);
@@ -220,7 +220,7 @@ cvg_has_new_rows(Oid relid)
 {
 	if (cvg_states_outside(relid, NULL))
 		return cvg_states_any_new(relid);
-	return has_rows(relid, cvg_has_states(relid) ? CVG_STATE_COLUMN " IS NULL" : "true");
+	return cvg_has_rows(relid, cvg_has_states(relid) ? CVG_STATE_COLUMN " IS NULL" : "true");
 }
 
 /*
@@ -231,7 +231,7 @@ bool
 cvg_is_restored(Oid relid)
 {
 	return cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
-							 cvg_slice_cstring(get_rel_name(relid))) && has_rows(relid, "true");
+							 cvg_slice_cstring(get_rel_name(relid))) && cvg_has_rows(relid, "true");
 }
 
 /* One call of replicate() or replicate_schema(). */
