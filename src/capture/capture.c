@@ -198,11 +198,15 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	if (cvg_applying || w.rel == NULL)
 		return;
 	if (unlikely(w.rel->truncated_file == CVG_FILE_NUMBER(relation)) && TransactionIdIsCurrentTransactionId(w.rel->truncated_by))
+	{
+		if (newslot == NULL)
+			return;				/* the row is logged as deleted already */
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("cannot write to replicated table \"%s\" while it is being truncated", RelationGetRelationName(relation)),
 				 errdetail("The change would vanish on this node and stay on the others."),
 				 errhint("Name this table last in TRUNCATE, or use an AFTER TRUNCATE trigger.")));
+	}
 	w.db = cvg_db();
 	if (newslot != NULL)
 		cvg_guard_written(relation, oldslot, newslot);

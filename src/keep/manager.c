@@ -288,6 +288,8 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 	changed = slot != NULL && (slot->conninfo_hash != hash || starting);
 	if (changed)
 	{
+		if (slot->conninfo_hash != hash)
+			slot->last_error_at = slot->last_error[0] = 0;	/* that was about another address */
 		slot->conninfo_hash = hash;
 		slot->retry_at = 0;
 		slot->failures = 0;

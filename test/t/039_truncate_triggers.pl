@@ -28,6 +28,8 @@ $g->converged_ok('in the order that the hint advises', 'audit');
 $a->sql("BEGIN; TRUNCATE audit, u; TRUNCATE audit, u; TRUNCATE t; SAVEPOINT s; TRUNCATE audit; ROLLBACK TO s; INSERT INTO audit (what) VALUES ('later'); COMMIT");
 $g->converged_ok('written when the table is empty', 'audit');
 is($b->sql($notes), 'AFTER BEFORE later', 'those rows stay');
+$a->sql(q{CREATE OR REPLACE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN DELETE FROM audit; RETURN NULL; END'; TRUNCATE audit, t});
+$g->converged_ok('a trigger may delete what goes anyway', 'audit');
 
 # --- DISABLE TRIGGER reaches the row triggers of partitions, and no others -------------------
 $a->sql('INSERT INTO m VALUES (1), (2)');

@@ -31,12 +31,17 @@ $c->sql(q{SELECT converge.replicate('t')});
 my $peers = ('a=' . $a->conninfo) =~ s/'/''/gr;
 is($c->sql("ALTER DATABASE postgres SET converge.peers = '$peers'; SELECT converge.wait_for_sync(); SELECT count(*) FROM t"), "t\n1",
 	'wait_for_sync() waits for a peer that was added just now');
+$c->set('converge.peers', 'a=' . $a->conninfo . ' dbname=mistyped');
+ok($c->wait_for('SELECT last_error FROM converge.stat_peers', qr/mistyped/), 'a peer is not reached');
+$a->sql('INSERT INTO t VALUES (-1)');
+is($c->sql("ALTER DATABASE postgres SET converge.peers = '$peers'; SELECT converge.wait_for_sync(); SELECT count(*) FROM t"), "t\n2",
+	'and is waited for once its address is corrected');
 
 # A commit that waits for all nodes counts them again when one is forgotten.
 $c->server->stop;
 my $commit = IPC::Run::start([ 'psql', '-Xq', '-d', $a->connstr, '-c', q{SET converge.write_consistency = 'all'; SET converge.consistency_timeout = '1h'},
 		'-c', 'INSERT INTO t VALUES (2)' ], '<', \undef);
-ok($b->wait_for('SELECT count(*) FROM t', 2), 'a commit waits for a node that is gone');
+ok($b->wait_for('SELECT count(*) FROM t', 3), 'a commit waits for a node that is gone');
 $b->server->stop;
 ok($a->wait_for("SELECT converge.forget_peer('$_')", qr/^/), "$_ is forgotten") for qw(b c);
 ok($a->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE query = 'INSERT INTO t VALUES (2)'}, 0), 'and returns when no other is left');
