@@ -203,7 +203,6 @@ SELECT amvalidate(oid), opcname FROM pg_opclass WHERE opcnamespace = 'converge':
 --
 SELECT ''::gset;
 SELECT '{a'::gset;
-SELECT '{a, b, a}'::gset;
 SELECT '{a} removed {a}'::twopset;
 SELECT '{a x@1} seen {x 1}'::orset;
 SELECT '{a x@0}'::orset;

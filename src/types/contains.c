@@ -94,21 +94,8 @@ has_key(CvgSlice map, CvgSlice key)
 CVG_PREDICATE(map_has, has_key(PG_GETARG_CVG_SLICE(0), PG_GETARG_CVG_SLICE(1)));
 
 /* Does the map have all of the keys, or any?  As with jsonb, nulls are ignored. */
-static bool
-has_keys(CvgSlice map, CvgSetIter keys, bool all)
-{
-	CvgSlice	key;
-
-	while (cvg_set_next(&keys, &key))
-	{
-		if (has_key(map, key) != all)
-			return !all;
-	}
-	return all;
-}
-
-CVG_PREDICATE(map_has_any, has_keys(PG_GETARG_CVG_SLICE(0), ARRAY_ARG(1), false));
-CVG_PREDICATE(map_has_all, has_keys(PG_GETARG_CVG_SLICE(0), ARRAY_ARG(1), true));
+CVG_PREDICATE(map_has_any, cvg_set_overlaps(cvg_map_keys(PG_GETARG_CVG_SLICE(0)), ARRAY_ARG(1)));
+CVG_PREDICATE(map_has_all, cvg_set_covers(cvg_map_keys(PG_GETARG_CVG_SLICE(0)), ARRAY_ARG(1)));
 
 /* --- GIN ----------------------------------------------------------------- */
 

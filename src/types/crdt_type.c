@@ -222,13 +222,16 @@ canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
 	cvg_put_bytes(out, reg.data, r.pos);
 	while (cvg_dotted_next(&r, &item))
 	{
+		MemoryContext old = cvg_scratch_begin();
 		CvgSlice	canonical = cvg_jsonb_text(DatumGetJsonbP(cvg_text_jsonb(item.payload)));
+		MemoryContext scratch = MemoryContextSwitchTo(old);
 		CvgError	err = {CVG_E_NOT_CANONICAL, item.payload.data - reg.data};
 
 		if (!*(bool *) from_text && !cvg_slice_eq(item.payload, canonical))
 			cvg_report_input_error(&err, cvg_crdt_type_name(reg), NULL, NULL);
 		item.payload = canonical;
 		cvg_dotted_put(out, &item);
+		MemoryContextDelete(scratch);
 	}
 }
 

@@ -22,6 +22,7 @@
 #include "funcapi.h"
 #include "utils/array.h"
 #include "utils/jsonb.h"
+#include "utils/memutils.h"
 
 #include "core/crdt/set.h"
 #include "types/types.h"
@@ -59,6 +60,13 @@ extern Datum cvg_crdt_unchanged(CvgSlice value);
 extern Datum cvg_crdt_flagged(Datum value, uint8 flags);
 
 #define cvg_crdt_plain(value)	cvg_crdt_flagged(value, CVG_CRDT_PLAIN)
+
+/* Switch to a new context, for conversions that leave kilobytes behind.  Returns the old one. */
+static inline MemoryContext
+cvg_scratch_begin(void)
+{
+	return MemoryContextSwitchTo(AllocSetContextCreate(CurrentMemoryContext, "pg_converge scratch", ALLOCSET_DEFAULT_SIZES));
+}
 
 static inline bool
 cvg_is_extremum(CvgSlice value)

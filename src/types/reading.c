@@ -186,11 +186,14 @@ CVG_ORDERING(extremum, text, compare_extremum);
 
 /* --- one order of all values ---------------------------------------------------- */
 
+/* Sorts and indexes free nothing between comparisons. */
 static int
 sort_order(CvgSlice a, CvgSlice b)
 {
+	MemoryContext old = cvg_scratch_begin();
 	int			c = cvg_crdt_eq(a, b) ? 0 : compare_readings(a, b);
 
+	MemoryContextDelete(MemoryContextSwitchTo(old));
 	return c != 0 ? c : cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
 }
 

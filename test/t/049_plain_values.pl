@@ -156,4 +156,18 @@ my $huge = q{repeat('b', 64 * 1024 * 1024 + 1)};
 $a->fails_ok("$path SELECT '{}'::$_ + $huge", '54000', qr/large/, "$_: adding it") for qw(gset orset);
 $a->fails_ok("SELECT ('{a n\@1, ' || $huge || ' n\@2}')::converge.orset", '54000', qr/./, 'orset: in the text form');
 
+# --- time and memory grow no faster than the job ------------------------------------------------
+my $peak = q{SELECT substring(pg_read_file('/proc/self/status') FROM 'VmHWM:\s+(\d+)')::int - substring(pg_read_file('/proc/self/status') FROM 'RssShmem:\s+(\d+)')::int};
+my $map = q{(SELECT jsonb_object_agg('k' || i, i) FROM generate_series(1, 100000) i)::converge.ormap};
+for my $case ([ 'sorting', 'PERFORM FROM (SELECT (i * 7919 % 20011)::int8::converge.pncounter FROM generate_series(1, 20000) i ORDER BY 1 OFFSET 0) s' ],
+	[ 'reading a large map', "PERFORM ${map}::text::converge.ormap" ])
+{
+	my $session = $a->server->background_psql('postgres');
+	$session->query_safe("DO \$\$ BEGIN $case->[1]; END \$\$");
+	cmp_ok($session->query_safe($peak), '<', 200 * 1024, "$case->[0] takes less than 200 MiB");
+	$session->quit;
+}
+is($a->sql("$path SELECT m ?& keys, m ?& (keys || 'x'::text), m ?| keys FROM (SELECT $map m, array_agg('k' || i) keys FROM generate_series(1, 100000) i) x"),
+	't|f|t', 'all keys of a large map are asked for at once');
+
 done_testing();
