@@ -255,6 +255,21 @@ cmp_ok($a->sql(q{BEGIN; INSERT INTO twice SELECT generate_series(1, 10000); UPDA
 	SELECT sum(total_bytes) FROM pg_backend_memory_contexts WHERE name = 'Combo CIDs'; COMMIT}), '<', 100_000, 'few combo command ids are needed');
 $g->converged_ok('and the rows arrive', 'twice');
 
+# --- a collation by which other keys are equal has other hashes ---------------------------------------
+$g->all(q{CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false); CREATE TABLE mail (address text PRIMARY KEY)});
+replicate('mail');
+$a->fails_ok('ALTER TABLE mail ALTER address TYPE text COLLATE any_case', '55006', qr/cannot convert key column "address"/, 'a key cannot get one');
+is(($a->try('BEGIN; ALTER TABLE mail ALTER address TYPE text COLLATE "C"; ROLLBACK'))[0], 0, 'a deterministic one it can');
+
+# --- a table that has states outside, but for a partition that came later -----------------------------
+$a->sql(q{CREATE TABLE trunk (id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE branch PARTITION OF trunk DEFAULT PARTITION BY RANGE (id)});
+$a->sql(q{SELECT converge.replicate('trunk', state => 'outside')});
+$a->sql('ALTER TABLE trunk DETACH PARTITION branch; CREATE TABLE twig PARTITION OF branch DEFAULT; INSERT INTO branch VALUES (1)');
+$b->sql('CREATE TABLE branch (id int PRIMARY KEY)');
+$a->sql("SELECT converge.replicate('branch')");
+$b->sql("SELECT converge.replicate('branch')");
+ok($b->wait_for('SELECT count(*) FROM branch', 1), 'it can be replicated');
+
 # --- unreplicate -----------------------------------------------------------------------------------
 $b->sql("SELECT converge.unreplicate('t'), converge.unreplicate('m')");
 is($b->sql("SELECT count(*) FROM pg_trigger WHERE tgrelid = 't'::regclass"), '0', 'unreplicate() leaves the table as it was');

@@ -152,6 +152,21 @@ is_table(Oid relid)
  * ----------------------------------------------------------------
  */
 
+/* Will values be hashed in another way?  That depends only on a collation that is not deterministic. */
+static bool
+changes_equality(Oid relid, const AlterTableCmd *cmd, Oid type)
+{
+	AttrNumber	attnum = get_attnum(relid, cmd->name);
+	Oid			new = GetColumnDefCollation(NULL, castNode(ColumnDef, cmd->def), type);
+	Oid			old = InvalidOid;
+	int32		typmod;
+
+	if (attnum > 0)
+		get_atttypetypmodcoll(relid, attnum, &type, &typmod, &old);
+	return old != new && OidIsValid(old) && OidIsValid(new) &&
+		!(get_collation_isdeterministic(old) && get_collation_isdeterministic(new));
+}
+
 /* A column's strategy has to fit the type that it gets. */
 static void
 check_before_retype(Oid relid, const AlterTableCmd *cmd)
@@ -167,7 +182,7 @@ check_before_retype(Oid relid, const AlterTableCmd *cmd)
 		return;					/* the server will report that */
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_strategies_check_type(relid, cmd->name, typeTypeId(type));
-	cvg_check_key_type(relid, cmd->name, typeTypeId(type), def->raw_default != NULL);
+	cvg_check_key_type(relid, cmd->name, typeTypeId(type), def->raw_default != NULL || changes_equality(relid, cmd, typeTypeId(type)));
 	cvg_using_look(relid, cmd);
 	ReleaseSysCache(type);
 }

@@ -239,7 +239,7 @@ cvg_accept_states(List *tree)
 	{
 		if (cvg_states_outside(RelationGetRelid(rel), NULL))
 			cvg_states_each(RelationGetRelid(rel), accept_state, &(Accepting) {rel, cvg_latest_stamp()});
-		else if (rel->rd_rel->relkind == RELKIND_RELATION)
+		else if (rel->rd_rel->relkind == RELKIND_RELATION && cvg_has_state_column(RelationGetRelid(rel)))
 			accept_rows(rel);
 	}
 	CommandCounterIncrement();
