@@ -123,7 +123,7 @@ $b->sql("INSERT INTO region (code, note) SELECT c, repeat('long ', 1000) FROM un
 $g->converged_ok('what has a partition on one node only is in the default one on the other', 'region', 'shop');
 my $entries = $a->sql('SELECT last_seq FROM converge.node_info()');
 $a->sql("CREATE TABLE region_south PARTITION OF region FOR VALUES IN ('s', 'S')");
-$a->sql('CREATE TABLE region_west (LIKE region_other INCLUDING ALL)');
+$a->sql('CREATE TABLE region_west (LIKE region_other INCLUDING ALL EXCLUDING IDENTITY)');
 $a->sql("ALTER TABLE region ATTACH PARTITION region_west FOR VALUES IN ('w')");
 is($a->sql("SELECT string_agg(concat(tableoid::regclass, ' ', code), ', ' ORDER BY code COLLATE \"C\") FROM region"),
 	'region_south S, region_other e, region_north n, region_south s, region_west w', 'the partition can be made there, too, or attached, and has its rows');
