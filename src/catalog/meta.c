@@ -406,33 +406,31 @@ cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple)
 }
 
 HeapTuple
+cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleTableSlot *slot)
+{
+	TM_FailureData tmfd;
+
+	if (table_tuple_lock(rel, &tid, snapshot, slot, GetCurrentCommandId(true), LockTupleNoKeyExclusive,
+						 LockWaitBlock, TUPLE_LOCK_FLAG_FIND_LAST_VERSION, &tmfd) != TM_Ok)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("could not lock a row of table \"%s.%s\"",
+						CVG_SCHEMA, RelationGetRelationName(rel))));
+	return ExecFetchSlotHeapTuple(slot, false, NULL);
+}
+
+HeapTuple
 cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slot)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	SysScanDesc scan = systable_beginscan(rel, index, OidIsValid(index), snapshot,
-										  key ? 1 : 0, key);
+	SysScanDesc scan = systable_beginscan(rel, index, OidIsValid(index), snapshot, key ? 1 : 0, key);
 	HeapTuple	tuple = systable_getnext(scan);
-	HeapTuple	result = NULL;
 
 	if (HeapTupleIsValid(tuple))
-	{
-		ItemPointerData tid = tuple->t_self;
-		TM_FailureData tmfd;
-		TM_Result	locked;
-
-		locked = table_tuple_lock(rel, &tid, snapshot, slot, GetCurrentCommandId(true),
-								  LockTupleNoKeyExclusive, LockWaitBlock,
-								  TUPLE_LOCK_FLAG_FIND_LAST_VERSION, &tmfd);
-		if (locked != TM_Ok)
-			ereport(ERROR,
-					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-					 errmsg("could not lock a row of table \"%s.%s\"",
-							CVG_SCHEMA, RelationGetRelationName(rel))));
-		result = ExecFetchSlotHeapTuple(slot, false, NULL);
-	}
+		tuple = cvg_meta_lock_found(rel, tuple->t_self, snapshot, slot);
 	systable_endscan(scan);
 	UnregisterSnapshot(snapshot);
-	return result;
+	return tuple;
 }
 
 void

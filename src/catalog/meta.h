@@ -106,6 +106,9 @@ extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple
  */
 extern HeapTuple cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slot);
 
+/* The same for a row of which the snapshot sees this version. */
+extern HeapTuple cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleTableSlot *slot);
+
 /*
  * Call fn for each tuple of a block that the snapshot (possibly dirty) sees, until it returns false.  The
  * block is locked meanwhile.

@@ -18,8 +18,10 @@
 #include "catalog/meta.h"
 #include "catalog/origins.h"
 #include "catalog/sql.h"
+#include "storage/bufmgr.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
+#include "utils/snapmgr.h"
 #include "varlena.h"
 
 /* Columns. */
@@ -250,33 +252,38 @@ cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows)
 	return n;
 }
 
-void
-cvg_progress_open(CvgProgressTable *table)
+/*
+ * Lock an origin's row.  A receiver mostly finds it where it has left it, which spares a small transaction the index
+ * and the row's older versions.  The server forgets the target block when the table shrinks or gets another file,
+ * and a page that is nearly full is left to the index scan, which prunes it.
+ */
+static HeapTuple
+lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlot *slot)
 {
-	table->rel = table_open(cvg_table_oid(CVG_T_PROGRESS), RowExclusiveLock);
-	table->slot = table_slot_create(table->rel, NULL);
+	ScanKeyData key;
+	bool		isnull;
+
+	if (ItemPointerIsValid(&left_at) && RelationGetTargetBlock(rel) == ItemPointerGetBlockNumber(&left_at) &&
+		table_tuple_fetch_row_version(rel, &left_at, GetActiveSnapshot(), slot) &&
+		DatumGetInt32(slot_getattr(slot, PROGRESS_ORIGIN, &isnull)) == origin &&
+		PageGetHeapFreeSpace(BufferGetPage(((BufferHeapTupleTableSlot *) slot)->buffer)) >= BLCKSZ / 10)
+		return cvg_meta_lock_found(rel, left_at, GetActiveSnapshot(), slot);
+	ExecClearTuple(slot);
+	ScanKeyInit(&key, PROGRESS_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
+	return cvg_meta_lock_row(rel, cvg_index_oid(CVG_T_PROGRESS), &key, slot);
 }
 
 void
-cvg_progress_close(CvgProgressTable *table)
+cvg_progress_put(Relation rel, int32 origin, CvgReached *reached, int64 floor)
 {
-	ExecDropSingleTupleTableSlot(table->slot);
-	table_close(table->rel, NoLock);
-}
-
-void
-cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *reached, int64 floor)
-{
+	static ItemPointerData left_at;
 	int			columns[] = {PROGRESS_ORIGIN, PROGRESS_SEQ, PROGRESS_STAMP, PROGRESS_HORIZON, PROGRESS_FLOOR, PROGRESS_OWN_SEQ};
-	Relation	rel = table->rel;
+	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	Datum		values[PROGRESS_COLUMNS];
 	bool		nulls[PROGRESS_COLUMNS] = {false};
 	CvgProgressRow row = {.origin = origin};
-	ScanKeyData key;
-	HeapTuple	tuple;
+	HeapTuple	tuple = lock_progress(rel, origin, left_at, slot);
 
-	ScanKeyInit(&key, PROGRESS_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
-	tuple = cvg_meta_lock_row(rel, cvg_index_oid(CVG_T_PROGRESS), &key, table->slot);
 	if (tuple != NULL)
 		row = read_row(&(CvgRows) {.rel = rel,.tuple = tuple});
 	cvg_reached_publish(&row.reached, reached);
@@ -288,11 +295,17 @@ cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *reached, int
 	values[PROGRESS_OWN_SEQ - 1] = Int64GetDatum(row.reached.own_seq);
 	if (tuple == NULL)
 		cvg_meta_insert(rel, values, nulls, PROGRESS_COLUMNS);
-	else						/* preserve any columns that this library does not know */
-		cvg_meta_update_tuple(rel, &tuple->t_self,
-							  heap_modify_tuple_by_cols(tuple, RelationGetDescr(rel), PROGRESS_COLUMNS, columns, values, nulls));
+	else
+	{
+		/* preserve any columns that this library does not know */
+		HeapTuple	changed = heap_modify_tuple_by_cols(tuple, RelationGetDescr(rel), PROGRESS_COLUMNS, columns, values, nulls);
+
+		cvg_meta_update_tuple(rel, &tuple->t_self, changed);
+		left_at = changed->t_self;
+		RelationSetTargetBlock(rel, ItemPointerGetBlockNumber(&left_at));
+	}
 	*reached = row.reached;
-	ExecClearTuple(table->slot);
+	ExecDropSingleTupleTableSlot(slot);
 }
 
 void

@@ -45,21 +45,11 @@ typedef struct CvgProgressRow
 /* All rows, palloc'ed; returns how many. */
 extern int	cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows);
 
-/* The table, opened for writing. */
-typedef struct CvgProgressTable
-{
-	Relation	rel;
-	TupleTableSlot *slot;
-} CvgProgressTable;
-
-extern void cvg_progress_open(CvgProgressTable *table);
-extern void cvg_progress_close(CvgProgressTable *table);
-
 /*
  * Record how far an origin is applied, and set *reached to the stored result (cvg_reached_publish()).
- * Entries up to floor are applied but not in the log; pass 0 if there are none.
+ * Entries up to floor are applied but not in the log; pass 0 if there are none.  rel is converge.progress.
  */
-extern void cvg_progress_put(CvgProgressTable *table, int32 origin, CvgReached *reached, int64 floor);
+extern void cvg_progress_put(Relation rel, int32 origin, CvgReached *reached, int64 floor);
 
 /* With SPI: add an origin that has nothing applied yet. */
 extern void cvg_progress_add(int32 origin);
