@@ -249,27 +249,28 @@ if (wanted('store'))
 
 # --- large values -----------------------------------------------------------------
 
+my $elements = 100_000;
+
 # One edit after the other in one large value; jsonb where the server has no such type.
 sub edits
 {
-	my ($title, $keys, $name, %set) = @_;
+	my ($title, $wanted, $name, %set) = @_;
 	my %ms;
 	for my $round (1 .. $rounds)
 	{
 		for my $server (qw(plain a))
 		{
-			my $file = script("edit$server", "\\set k random(1, $keys)\n\\set n random(1, 1000000)\nUPDATE $name SET v = $set{$server};\n");
+			my $file = script("edit$server", "\\set k random(1, $elements)\n\\set n random(1, 1000000)\nUPDATE $name SET v = $set{$server};\n");
 			push @{ $ms{ $server eq 'plain' ? 'plain' : 'pg_converge' } }, 1000 / (pgbench($server, '-c', 1, '-t', 20, '-f', $file))[0];
 		}
 		$ours->synced;
 	}
-	$table->medians($title, '%.1f', \%ms, '<= 1.5');
+	$table->medians($title, '%.1f', \%ms, $wanted);
 	return;
 }
 if (wanted('large'))
 {
-	my $keys = 100_000;
-	my $object = "SELECT jsonb_object_agg('key ' || i, i) FROM generate_series(1, $keys) i";
+	my $object = "SELECT jsonb_object_agg('key ' || i, i) FROM generate_series(1, $elements) i";
 	my $set = "jsonb_set(v, ARRAY['key ' || :k], to_jsonb(:n::int))";
 	for (
 		[ 'map', 'ormap', "converge.set_path(v, ARRAY['key ' || :k], to_jsonb(:n::int))" ],
@@ -281,9 +282,16 @@ if (wanted('large'))
 		q1($_, "CREATE TABLE large_$what (id int PRIMARY KEY, v converge.$type)") for $ours->here, $ours->there;
 		$ours->replicate("large_$what");
 		q1('plain', "INSERT INTO large_$what VALUES (1, ($object))");
-		q1('a', "INSERT INTO large_$what VALUES (1, " . ($what eq 'set' ? "converge.orset((SELECT array_agg('key ' || i) FROM generate_series(1, $keys) i))" : "($object)::converge.$type") . ')');
+		q1('a', "INSERT INTO large_$what VALUES (1, " . ($what eq 'set' ? "converge.orset((SELECT array_agg('key ' || i) FROM generate_series(1, $elements) i))" : "($object)::converge.$type") . ')');
 		$ours->synced;
-		edits("edit of a $what of ${\ ($keys / 1000) } k elements, ms (plain: jsonb)", $keys, "large_$what", plain => $set, a => $edit);
+		edits("edit of a $what of ${\ ($elements / 1000) } k elements, ms (plain: jsonb)", '<= 1.5', "large_$what", plain => $set, a => $edit);
+
+		# what the server takes to store any change of so many bytes
+		next if q1('plain', "SELECT 'lz4' = ANY (enumvals) FROM pg_settings WHERE name = 'default_toast_compression'") ne 't';
+		q1('a', "COPY (SELECT id, v FROM large_$what) TO '$work/large.data' (FORMAT binary)");
+		q1('plain', "DROP TABLE large_$what; CREATE TABLE large_$what (id int PRIMARY KEY, v bytea COMPRESSION lz4)");
+		q1('plain', "COPY large_$what FROM '$work/large.data' (FORMAT binary)");
+		edits('    the same (plain: one byte of a bytea as large)', '', "large_$what", plain => 'set_byte(v, :k, :n % 256)', a => $edit);
 	}
 
 	# 60 MB, of which the server leaves 20 when it compresses them

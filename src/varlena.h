@@ -66,22 +66,30 @@ cvg_varlena_copy(CvgSlice content)
 }
 
 /*
- * The value compressed, ready to be stored in a row; the original is freed.  It is returned as it is
- * if that saves nothing, or if the server has no lz4: pglz would take more time than it saves.
+ * The value compressed, ready to be stored in a row.  It is returned as it is if that saves nothing, or if the server
+ * has no lz4: pglz would take more time than it saves.
  */
 static inline Datum
-cvg_varlena_compress(Datum value)
+cvg_varlena_compressed(Datum value)
 {
 #ifdef USE_LZ4
 	Datum		compressed = toast_compress_datum(value, TOAST_LZ4_COMPRESSION);
 
 	if (DatumGetPointer(compressed) != NULL)
-	{
-		pfree(DatumGetPointer(value));
 		return compressed;
-	}
 #endif
 	return value;
+}
+
+/* The same, and the original is freed. */
+static inline Datum
+cvg_varlena_compress(Datum value)
+{
+	Datum		compressed = cvg_varlena_compressed(value);
+
+	if (compressed != value)
+		pfree(DatumGetPointer(value));
+	return compressed;
 }
 
 #endif							/* CVG_VARLENA_H */

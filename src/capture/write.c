@@ -306,8 +306,7 @@ put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *
 		cvg_put_varint(out, taken[i]);
 		if (take_unit != NULL && col->crdt != NULL)
 		{
-			cvg_crdt_put_delta(oldslot != NULL ? cvg_crdt_slot_value(col, oldslot) : cvg_slice(NULL, 0),
-							   cvg_crdt_slot_value(col, slot), out);
+			cvg_crdt_put_delta(rel, taken[i], oldslot, slot, out);
 			continue;
 		}
 		value = slot_getattr(slot, col->attnum, &isnull);

@@ -20,12 +20,16 @@
  * A row inserted by a node that knows of neither the deleted row nor the delete also starts afresh: the delete
  * records how to undo its values, and that is merged in where the two rows meet.
  *
- * An UPDATE sends only the delta of a value.
+ * An UPDATE sends only the delta of a value.  It is captured after the row is stored, when both versions of a large
+ * value would have to be decompressed again.  So a small delta is kept from when they were at hand.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include <xxhash.h>
+
+#include "access/detoast.h"
 #include "access/toast_compression.h"
 #include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
@@ -37,6 +41,15 @@
 #include "types/crdt_type.h"
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
+
+/* An edit of a large value that has yet to be captured; of several in a statement, the first. */
+static struct
+{
+	uint64		old;			/* hash of the datum in the old row: mostly a pointer into the TOAST table */
+	uint64		new;			/* hash of the new value as it is stored */
+	size_t		len;			/* 0: there is none */
+	uint8		delta[BLCKSZ];
+}			kept_edit;
 
 const CvgCrdtOps *
 cvg_crdt_of_type(Oid type)
@@ -115,27 +128,68 @@ cvg_crdt_merge_values(CvgCrdtValue a, CvgCrdtValue b)
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("values of different types cannot be merged")));
 	cvg_buf_init(&buf);
-	check_status(cvg_crdt_merge(a, b, &buf), cvg_crdt_ops(a.data[1]),
-				 cvg_slice_cstring("?"));
+	if (cvg_crdt_merge(a, b, &buf) != CVG_OK)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
+				 errmsg("merged value of type %s would be too large", cvg_crdt_type_name(a)),
+				 errdetail("A value has at most %zu bytes.", CVG_CRDT_MAX_BYTES),
+				 errhint("Make the value smaller on this node.")));
 	return cvg_buf_slice(&buf);
 }
 
-void
-cvg_crdt_put_delta(CvgCrdtValue old, CvgCrdtValue new, CvgBuf *out)
+static CvgSlice
+delta_of(const CvgRel *rel, int column, CvgCrdtValue old, CvgCrdtValue new)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	if (old.len == 0 || new.len == 0)
-	{
-		cvg_put_value(out, new.len == 0 ? CVG_VALUE_NULL : CVG_VALUE_BINARY,
-					  new.data, new.len);
+	check_status(cvg_crdt_delta(old, new, &buf), rel->columns[column].crdt, rel->desc->columns[column].name);
+	return cvg_buf_slice(&buf);
+}
+
+static uint64
+datum_hash(const void *datum)
+{
+	return XXH3_64bits(datum, VARSIZE_ANY(datum));
+}
+
+static void
+keep_edit(Datum old, Datum new, CvgSlice delta)
+{
+	if (delta.len > sizeof(kept_edit.delta))
 		return;
+	kept_edit.old = datum_hash(DatumGetPointer(old));
+	kept_edit.new = datum_hash(DatumGetPointer(new));
+	kept_edit.len = delta.len;
+	memcpy(kept_edit.delta, delta.data, delta.len);
+}
+
+/* Is this the edit that is kept?  The new value is looked at, too: the statement that made it may have failed. */
+static bool
+take_edit(const CvgRelColumn *col, TupleTableSlot *oldslot, TupleTableSlot *slot)
+{
+	bool		nulls[2];
+	void	   *old = DatumGetPointer(slot_getattr(oldslot, col->attnum, &nulls[0]));
+	void	   *new = DatumGetPointer(slot_getattr(slot, col->attnum, &nulls[1]));
+
+	if (kept_edit.len == 0 || nulls[0] || nulls[1] || !VARATT_IS_EXTERNAL_ONDISK(new))
+		return false;
+	kept_edit.len = 0;
+	return datum_hash(old) == kept_edit.old && datum_hash(detoast_external_attr(new)) == kept_edit.new;
+}
+
+void
+cvg_crdt_put_delta(const CvgRel *rel, int column, TupleTableSlot *oldslot, TupleTableSlot *slot, CvgBuf *out)
+{
+	const CvgRelColumn *col = &rel->columns[column];
+	CvgSlice	delta = cvg_slice(kept_edit.delta, kept_edit.len);
+
+	if (oldslot == NULL || !take_edit(col, oldslot, slot))
+	{
+		delta = cvg_crdt_slot_value(col, slot);
+		if (delta.len > 0 && oldslot != NULL && !slot_attisnull(oldslot, col->attnum))
+			delta = delta_of(rel, column, cvg_crdt_slot_value(col, oldslot), delta);
 	}
-	cvg_buf_init(&buf);
-	check_status(cvg_crdt_delta(old, new, &buf), cvg_crdt_ops(new.data[1]),
-				 cvg_slice_cstring("?"));
-	cvg_put_value(out, CVG_VALUE_BINARY, buf.data, buf.len);
-	cvg_buf_free(&buf);
+	cvg_put_value(out, delta.len == 0 ? CVG_VALUE_NULL : CVG_VALUE_BINARY, delta.data, delta.len);
 }
 
 /* ----------------------------------------------------------------
@@ -255,6 +309,7 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 		CvgCrdtValue old;
 		CvgCrdtValue given;
 		CvgCrdtValue value;
+		Datum		stored;
 
 		if (col->crdt == NULL || (!first && cvg_slot_same(oldslot, newslot, col->attnum)))
 			continue;
@@ -266,10 +321,17 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 			value = given;
 		else
 			value = assign(col->crdt, rel->desc->columns[i].name, old, given, false);
-		if (compresses(col, newslot, value))
-			cvg_replaced_add(out, col->attnum, cvg_crdt_updated(col, newslot, value), false);
-		else
+		if (!compresses(col, newslot, value))
+		{
 			replace(out, col, given, value);
+			continue;
+		}
+		stored = newslot->tts_values[col->attnum - 1];
+		stored = value.data == given.data && !VARATT_IS_EXTENDED(DatumGetPointer(stored)) ?
+			cvg_varlena_compressed(stored) : cvg_crdt_updated(col, newslot, value);
+		cvg_replaced_add(out, col->attnum, stored, false);
+		if (old.len > 0 && kept_edit.len == 0)
+			keep_edit(oldslot->tts_values[col->attnum - 1], stored, delta_of(rel, i, old, value));
 	}
 }
 
@@ -285,15 +347,11 @@ cvg_crdt_undone(CvgRel *rel, TupleTableSlot *slot)
 		CvgCrdtValue old = rel->columns[i].crdt == NULL ? cvg_slice(NULL, 0) :
 			cvg_crdt_slot_value(&rel->columns[i], slot);
 		CvgCrdtValue new = old.len == 0 ? old : undone(old);
-		CvgBuf		delta;
 
 		if (cvg_slice_eq(old, new))
 			continue;
-		cvg_buf_init(&delta);
-		check_status(cvg_crdt_delta(old, new, &delta), rel->columns[i].crdt, rel->desc->columns[i].name);
 		cvg_put_u32(&out, rel->desc->columns[i].unit);
-		cvg_put_slice(&out, cvg_buf_slice(&delta));
-		cvg_buf_free(&delta);
+		cvg_put_slice(&out, delta_of(rel, i, old, new));
 	}
 	return cvg_buf_slice(&out);
 }

@@ -55,7 +55,7 @@ extern CvgCrdtValue cvg_crdt_undone_of(const CvgRel *rel, int column, CvgSlice u
 /* A value as rows store it: without the flag that says how it was made. */
 extern CvgCrdtValue cvg_crdt_kept(CvgCrdtValue value);
 
-/* Append the delta from old to new as a value in a change. */
-extern void cvg_crdt_put_delta(CvgCrdtValue old, CvgCrdtValue new, CvgBuf *out);
+/* Append the delta of a column as a value in a change; without oldslot, the whole value. */
+extern void cvg_crdt_put_delta(const CvgRel *rel, int column, TupleTableSlot *oldslot, TupleTableSlot *slot, CvgBuf *out);
 
 #endif							/* CVG_TABLE_CRDT_COLUMN_H */

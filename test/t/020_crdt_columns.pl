@@ -194,4 +194,31 @@ my $fast = $a->sql("SELECT 'lz4' = ANY (enumvals) FROM pg_settings WHERE name = 
 reads('SELECT pg_column_compression(s), pg_column_compression(d), pg_column_compression(chosen), pg_column_compression(plain), cardinality(s::text[]) FROM large',
 	"$fast|$fast|pglz||5002", 'are stored as the columns say');
 
+# the delta of an edit is kept until it is captured: for that edit alone
+$g->all('CREATE TABLE edited (id int PRIMARY KEY, s converge.orset, n int CHECK (n >= 0))');
+$g->replicate('edited');
+$a->sql($path . 'INSERT INTO edited SELECT id, (SELECT orset(array_agg(md5(i::text))) FROM generate_series(1, 2000) i), 0 FROM generate_series(1, 3) id');
+$a->sql($path . q{UPDATE edited SET s = s + ('row ' || id);
+	DO $$ BEGIN UPDATE edited SET s = s + 'failed'::text, n = -1 WHERE id = 1; EXCEPTION WHEN check_violation THEN NULL; END $$;
+	UPDATE edited SET s = s + 'second'::text WHERE id = 1;
+	UPDATE edited SET s = s + 'third'::text WHERE id = 1});
+$g->converged_ok('edits of several large values, and after one that failed', 'edited');
+reads(q{SELECT string_agg(e, ',' ORDER BY id, e) FROM edited, unnest(s::text[]) e WHERE length(e) < 32}, 'row 1,second,third,row 2,row 3',
+	'each has arrived');
+
+# --- concurrent updates that add up to more than a value can hold ---------------------------------------
+$g->all('CREATE TABLE huge (id int PRIMARY KEY, s converge.orset)');
+$g->replicate('huge');
+$a->sql("INSERT INTO huge VALUES (1, '{small}')");
+$g->converged_ok('a small value', 'huge');
+my %element = map { $_ => "repeat('$_', 33 * 1024 * 1024)" } $g->names;
+$g->cut('a', 'b');
+$_->sql($path . "UPDATE huge SET s = s + $element{ $_->name }") for $g->nodes;
+$g->heal('a', 'b');
+$_->wait_for(q{SELECT last_error ~ 'merged value of type converge.orset would be too large.*smaller on this node.*public.huge", key \(1\)' FROM converge.stat_peers})
+  for $g->nodes;
+$_->sql($path . "UPDATE huge SET s = s - $element{ $_->name }") for $g->nodes;
+$g->converged_ok('replication goes on when each node has made its value smaller', 'huge');
+reads('SELECT s::text[] FROM huge', '{small}', 'with what is left');
+
 done_testing();
