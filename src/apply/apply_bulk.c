@@ -51,15 +51,13 @@ typedef struct Bulk
 static Bulk bulk;
 
 void
-cvg_bulk_begin(CvgApply *ap)
+cvg_bulk_begin(void)
 {
 	bulk.target = NULL;
 	bulk.n = 0;
 	bulk.nslots = 0;
 	bulk.shelf_empty = true;
-	bulk.mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk insert",
-									  ALLOCSET_DEFAULT_SIZES);
-	bulk.slots_mcxt = NULL;
+	bulk.mcxt = bulk.slots_mcxt = NULL;
 }
 
 /* May this change go into a batch? */
@@ -247,6 +245,8 @@ cvg_bulk_add(CvgApply *ap, CvgMap *map, const CvgChange *change, CvgSlice bytes)
 		cvg_bulk_flush(ap);
 		return false;
 	}
+	if (bulk.mcxt == NULL)
+		bulk.mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge bulk insert", ALLOCSET_DEFAULT_SIZES);
 	cvg_apply_context(change, map);
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(bulk.mcxt);

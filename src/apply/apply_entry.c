@@ -122,7 +122,7 @@ cvg_apply_begin(void)
 	cvg_open_stores = NULL;
 	cvg_apply_context_begin();
 	cvg_progress_begin(ap);
-	cvg_bulk_begin(ap);
+	cvg_bulk_begin();
 	cvg_applying = true;
 }
 

@@ -184,7 +184,7 @@ extern void cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change
 extern void cvg_apply_finish_commands(CvgApply *ap);
 
 /* --- apply_bulk.c --- */
-extern void cvg_bulk_begin(CvgApply *ap);
+extern void cvg_bulk_begin(void);
 
 /*
  * Add a change to a batch of inserts.  On false, all earlier changes have been written, and the caller

@@ -71,7 +71,6 @@ static void
 filter_triggers(CvgTarget *target)
 {
 	TriggerDesc *desc = target->rri->ri_TrigDesc;
-	Oid			own = get_namespace_oid(CVG_SCHEMA, true);
 	bool		any = false;
 
 	if (desc == NULL)
@@ -83,7 +82,7 @@ filter_triggers(CvgTarget *target)
 		if ((trigger->tgenabled != TRIGGER_FIRES_ALWAYS &&
 			 trigger->tgenabled != TRIGGER_FIRES_ON_REPLICA) ||
 			!TRIGGER_FOR_ROW(trigger->tgtype) ||
-			(trigger->tgenabled == TRIGGER_FIRES_ALWAYS && get_func_namespace(trigger->tgfoid) == own))
+			(trigger->tgenabled == TRIGGER_FIRES_ALWAYS && get_func_namespace(trigger->tgfoid) == get_namespace_oid(CVG_SCHEMA, true)))
 		{
 			trigger->tgenabled = TRIGGER_DISABLED;
 			continue;

@@ -24,6 +24,7 @@
 #include "catalog/pg_type.h"
 #include "commands/extension.h"
 #include "nodes/execnodes.h"
+#include "storage/smgr.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/inval.h"
@@ -431,6 +432,15 @@ cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slo
 	systable_endscan(scan);
 	UnregisterSnapshot(snapshot);
 	return tuple;
+}
+
+/* Our lock keeps the table from being truncated, so the cached size is usually enough. */
+bool
+cvg_has_block(Relation rel, BlockNumber block)
+{
+	BlockNumber known = RelationGetSmgr(rel)->smgr_cached_nblocks[MAIN_FORKNUM];
+
+	return (known != InvalidBlockNumber && block < known) || block < RelationGetNumberOfBlocks(rel);
 }
 
 void

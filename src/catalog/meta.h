@@ -109,6 +109,9 @@ extern HeapTuple cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, Tu
 /* The same for a row of which the snapshot sees this version. */
 extern HeapTuple cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleTableSlot *slot);
 
+/* Does a table that we have locked have this block?  Mostly without a system call. */
+extern bool cvg_has_block(Relation rel, BlockNumber block);
+
 /*
  * Call fn for each tuple of a block that the snapshot (possibly dirty) sees, until it returns false.  The
  * block is locked meanwhile.

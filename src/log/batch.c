@@ -84,9 +84,7 @@ form_row(int first)
 bool
 cvg_log_flush(void)
 {
-	HeapTuple	tuples[WAITING_ENTRIES];
 	MemoryContext old;
-	int			n = 0;
 
 	if (waiting.n == 0)
 		return false;
@@ -94,9 +92,8 @@ cvg_log_flush(void)
 	for (int i = 0; i < waiting.n; i++)
 	{
 		if (waiting.origins[i] != 0)
-			tuples[n++] = form_row(i);
+			cvg_meta_insert_tuple(waiting.rel, form_row(i));
 	}
-	cvg_meta_insert_tuples(waiting.rel, tuples, n);
 	table_close(waiting.rel, NoLock);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(waiting.mcxt);

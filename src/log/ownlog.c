@@ -473,16 +473,18 @@ begin_scan(Relation rel, BlockNumber nblocks, int32 origin, int64 start, int64 f
 CvgOwnScan *
 cvg_ownlog_scan_begin(CvgDb *db, Relation rel, int32 origin, int64 from_seq, int64 until_seq, Snapshot snapshot)
 {
-	BlockNumber nblocks = RelationGetNumberOfBlocks(rel);
+	BlockNumber nblocks = 0;
 
 	/* blocks that were added ahead are still empty */
 	if (db != NULL)
 	{
 		LWLockAcquire(&db->commit_lock, LW_SHARED);
 		if (db->own_file == CVG_FILE_NUMBER(rel))
-			nblocks = Min(nblocks, db->own_block + 1);
+			nblocks = db->own_block + 1;
 		LWLockRelease(&db->commit_lock);
 	}
+	if (nblocks == 0 || !cvg_has_block(rel, nblocks - 1))
+		nblocks = RelationGetNumberOfBlocks(rel);
 	return begin_scan(rel, nblocks, origin, from_seq, from_seq, until_seq, snapshot);
 }
 

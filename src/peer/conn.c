@@ -73,8 +73,9 @@ static const struct
 #define BEGIN_CALL \
 	"BEGIN ISOLATION LEVEL READ COMMITTED, READ WRITE, NOT DEFERRABLE; "
 
-/* A peer slower than this, which is far below any modem, counts as hung. */
+/* A peer slower than this, which is far below any modem, counts as hung.  What comes promptly is not worth counting. */
 #define MIN_BYTES_PER_S		128
+#define UNCOUNTED_MS		100
 
 /* How long to wait for the end of an otherwise complete answer. */
 #define END_MS				1000
@@ -500,7 +501,7 @@ check_pace(CvgConn *conn, int timeout_ms)
 				(errcode(ERRCODE_CONNECTION_FAILURE),
 				 errmsg("peer \"%s\" does not answer", conn->name),
 				 errdetail("Only " INT64_FORMAT " bytes were heard from it in %d ms.",
-						   conn->heard, (int) conn->waited_ms)));
+						   conn->heard, (int) conn->waited_ms - UNCOUNTED_MS)));
 	conn->waited_ms = 0;
 	conn->heard = 0;
 }
@@ -513,7 +514,7 @@ await_input(CvgConn *conn, int timeout_ms)
 
 	if (wait_socket(conn, WL_SOCKET_READABLE, timeout_ms) == 0)
 		return;
-	if (ioctl(PQsocket(conn->pg), FIONREAD, &available) != 0)
+	if (conn->waited_ms > UNCOUNTED_MS && ioctl(PQsocket(conn->pg), FIONREAD, &available) != 0)
 		available = timeout_ms; /* cannot tell: fast enough */
 	conn->heard += available;
 	if (PQconsumeInput(conn->pg) == 0)

@@ -32,9 +32,9 @@
  */
 #include "compat.h"
 
+#include "catalog/meta.h"
 #include "common/hashfn.h"
 #include "shmem.h"
-#include "storage/smgr.h"
 #include "table/rowhints.h"
 
 /* Keys of a run. */
@@ -97,22 +97,13 @@ cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places
 	return n;
 }
 
-/* Our lock keeps the table from being truncated, so the cached size is usually enough. */
-static bool
-has_block(Relation rel, BlockNumber block)
-{
-	BlockNumber known = RelationGetSmgr(rel)->smgr_cached_nblocks[MAIN_FORKNUM];
-
-	return (known != InvalidBlockNumber && block < known) || block < RelationGetNumberOfBlocks(rel);
-}
-
 Buffer
 cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room, HeapTuple tuple)
 {
 	Buffer		buffer;
 	bool		found;
 
-	if (rel->rd_tableam != GetHeapamTableAmRoutine() || !has_block(rel, ItemPointerGetBlockNumber(&place)))
+	if (rel->rd_tableam != GetHeapamTableAmRoutine() || !cvg_has_block(rel, ItemPointerGetBlockNumber(&place)))
 		return InvalidBuffer;
 	buffer = ReadBuffer(rel, ItemPointerGetBlockNumber(&place));
 	found = cvg_prune_page(rel, buffer, room);

@@ -38,6 +38,30 @@ $a->wait_ready;
 $g->resume;
 $g->converged_ok('all are equal', 't');
 
+# --- entries one by one: the row of progress is found wherever it has gone, and its table stays small ------
+my $id = 5000;
+
+sub one_by_one
+{
+	my ($n) = @_;
+	$a->sql("SET converge.write_consistency = quorum; INSERT INTO t VALUES (${\ $id++ }, 'one')") for 1 .. $n;
+	return $a->sql('RESET converge.write_consistency');
+}
+my $errors = "SELECT errors + retries FROM converge.stat_peers WHERE name = 'a'";
+my $before = $b->sql($errors);
+$b->sql('VACUUM FULL converge.progress');
+one_by_one(300);
+cmp_ok($b->sql("SELECT pg_relation_size('converge.progress') / 8192"), '<=', 2, 'old versions of progress are pruned');
+for my $moves ('DO $$ BEGIN FOR i IN 1 .. 500 LOOP UPDATE converge.progress SET seq = seq; END LOOP; END $$', 'VACUUM FULL converge.progress',
+	'UPDATE converge.progress SET seq = seq', 'VACUUM converge.progress')
+{
+	$b->sql($moves);
+	one_by_one(3);
+}
+is($b->sql($errors), $before, 'no transaction fails when the row has moved');
+$a->sql('DELETE FROM t WHERE id >= 5000');
+$g->converged_ok('and all have arrived', 't');
+
 # --- damage ---------------------------------------------------------------------------------------------
 $g->pause;
 write_many(1001);
