@@ -89,6 +89,7 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
 #define WORTH_PACKING		1000
 
 #define WRITTEN_AT_ONCE		500
+#define WRITTEN_BYTES		(1024 * 1024)
 
 /* A single tombstone takes as long to read as so many packed ones. */
 #define SINGLE_COSTS		4
@@ -169,13 +170,15 @@ static int
 write_some(Relation rel, CvgBuried **rows, int n, bool packing)
 {
 	bool		packed = false;
-	int			singles = packing ? 0 : Min(n, WRITTEN_AT_ONCE);
-	int			done = singles;
+	Size		bytes = 0;
+	int			singles = 0;
+	int			done = 0;
 
-	while (packing && !packed && done < Min(n, WRITTEN_AT_ONCE - CVG_PACK_ROWS))
+	while (!packed && done < Min(n, WRITTEN_AT_ONCE - CVG_PACK_ROWS) && bytes < WRITTEN_BYTES)
 	{
-		done += cvg_pack_write(rows + done, n - done, &packed);
-		singles = packed ? singles : done;
+		done += packing ? cvg_pack_write(rows + done, n - done, &packed) : 1;
+		while (!packed && singles < done)
+			bytes += cvg_buried_size(rows[singles++]);
 	}
 	if (singles > 0)
 		write_singly(rel, rows, singles);
