@@ -26,6 +26,9 @@
 /* And of the one that fires for TRUNCATE. */
 #define CVG_TRIGGER_TRUNCATE	"~~converge_truncate"
 
+/* Watches a partition that is detached; it fires just before the stamp. */
+#define CVG_TRIGGER_DETACHED	"~~converge_detached"
+
 /* NULL if there is no trigger of that name. */
 static inline Trigger *
 cvg_find_trigger(const TriggerDesc *desc, const char *name)
@@ -63,6 +66,14 @@ extern void cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSl
  * have been deleted elsewhere since it was detached.
  */
 extern void cvg_capture_table(Relation rel, bool attached);
+
+/* --- restored.c --- */
+
+/* The arguments of our triggers on a replicated table, as SQL: the columns of its key, unless that is the primary one. */
+extern const char *cvg_key_arguments(Oid relid);
+
+/* For finding the states of a relation that is restored or detached.  NULL if its key is not known. */
+extern CvgRel *cvg_restored_rel(Relation relation);
 
 /* --- left_over.c --- */
 

@@ -12,13 +12,15 @@
  * the write, when the row is ours, by what there is of the key by then: so the order
  * in which triggers hear of several writes to a row does not matter.
  *
- * Entries are found by the primary key.  A table without one was replicated by another
- * index, and nobody knows which: all of its rows give their states away.
+ * Entries are found by the primary key, unless our trigger has the columns of another one for arguments.
+ * If that key is not there, all rows of the table give their states away.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include "access/table.h"
+#include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "catalog/meta.h"
 #include "catalog/pg_class.h"
@@ -28,9 +30,31 @@
 #include "table/lookup.h"
 #include "table/relcache.h"
 #include "table/states.h"
+#include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
+
+const char *
+cvg_key_arguments(Oid relid)
+{
+	Relation	relation = table_open(relid, AccessShareLock);
+	const CvgRel *rel = cvg_rel(relation);
+	const char *names = "";
+
+	for (int i = rel->key_index == cvg_primary_key(relation) ? rel->desc->nkeys : 0; i < rel->desc->nkeys; i++)
+		names = psprintf("%s%s%s", names, i > 0 ? ", " : "", quote_literal_cstr(cvg_slice_string(rel->desc->columns[rel->desc->keycols[i]].name)));
+	table_close(relation, NoLock);
+	return names;
+}
+
+CvgRel *
+cvg_restored_rel(Relation relation)
+{
+	const Trigger *detached = cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_DETACHED);
+
+	return cvg_rel_restored(relation, detached != NULL ? detached : cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE));
+}
 
 HeapTuple
 cvg_restored_stamp(Relation relation, HeapTuple tuple)
@@ -67,7 +91,7 @@ cvg_restored_written(TriggerData *trigdata)
 
 	if (!cvg_states_outside(RelationGetRelid(relation), NULL))
 		return;
-	rel = cvg_rel_restored(relation);
+	rel = cvg_restored_rel(relation);
 	if (rel == NULL)
 	{
 		cvg_states_end(RelationGetRelid(relation));

@@ -123,6 +123,20 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 	return result;
 }
 
+Oid
+cvg_key_named(Oid relid, char *const *names, int n)
+{
+	Datum	   *columns = palloc(sizeof(Datum) * n);
+
+	for (int i = 0; i < n; i++)
+	{
+		columns[i] = Int16GetDatum(get_attnum(relid, names[i]));
+		if (DatumGetInt16(columns[i]) <= 0)
+			return InvalidOid;
+	}
+	return cvg_key_index_now(relid, InvalidOid, construct_array(columns, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
+}
+
 /* RelationGetPrimaryKeyIndex() would skip a deferrable key. */
 Oid
 cvg_primary_key(Relation rel)

@@ -22,6 +22,9 @@ extern bool cvg_is_birth_index(Oid indexid);
  */
 extern Oid	cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns);
 
+/* A unique index on the columns of these names; InvalidOid if there is none. */
+extern Oid	cvg_key_named(Oid relid, char *const *names, int n);
+
 /* The primary key of a table, whether it is deferrable or not; InvalidOid if it has none. */
 extern Oid	cvg_primary_key(Relation rel);
 

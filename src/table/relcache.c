@@ -460,7 +460,7 @@ cvg_rel(Relation relation)
 }
 
 CvgRel *
-cvg_rel_restored(Relation relation)
+cvg_rel_restored(Relation relation, const Trigger *trigger)
 {
 	Oid			relid = RelationGetRelid(relation);
 	Oid			rootid = relation->rd_rel->relispartition ? llast_oid(get_partition_ancestors(relid)) : relid;
@@ -473,7 +473,7 @@ cvg_rel_restored(Relation relation)
 	if (entry != NULL && entry->restored)
 		return entry->rel;
 	root = table_open(rootid, AccessShareLock);
-	reg.key_index = cvg_primary_key(root);
+	reg.key_index = trigger != NULL && trigger->tgnargs > 0 ? cvg_key_named(rootid, trigger->tgargs, trigger->tgnargs) : cvg_primary_key(root);
 	table_close(root, NoLock);
 	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true) : NULL;
 }

@@ -22,8 +22,8 @@ extern CvgRel *cvg_rel_by_oid(Oid relid);
 /* Like cvg_replicated_oid(), but faster for a table that is cached. */
 extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
 
-/* For finding the dumped states of a relation that is not replicated yet.  NULL if it has no primary key. */
-extern CvgRel *cvg_rel_restored(Relation rel);
+/* Of a relation that is not replicated, by the key that the trigger's arguments name, or the primary one.  NULL if it lacks that. */
+extern CvgRel *cvg_rel_restored(Relation rel, const Trigger *trigger);
 
 /* Does the text name a strategy, for any type? */
 extern bool cvg_strategy_is_name(const char *text);

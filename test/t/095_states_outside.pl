@@ -261,6 +261,30 @@ replicate('mail');
 $a->fails_ok('ALTER TABLE mail ALTER address TYPE text COLLATE any_case', '55006', qr/cannot convert key column "address"/, 'a key cannot get one');
 is(($a->try('BEGIN; ALTER TABLE mail ALTER address TYPE text COLLATE "C"; ROLLBACK'))[0], 0, 'a deterministic one it can');
 
+# --- a key that would be rounded --------------------------------------------------------------------------
+$g->all('CREATE DOMAIN whole AS numeric(9, 0); CREATE TABLE price (amount numeric(6, 2), at timestamp(3), PRIMARY KEY (amount, at))');
+replicate('price');
+$a->fails_ok("ALTER TABLE price ALTER $_", '55006', qr/cannot convert key column/, "not $_")
+  for 'amount TYPE numeric(6, 1)', 'amount TYPE whole', 'at TYPE timestamp(0)';
+is(($a->try("BEGIN; ALTER TABLE price ALTER $_; ROLLBACK"))[0], 0, $_) for 'amount TYPE numeric(9, 2)', 'amount TYPE numeric', 'at TYPE timestamp(6)';
+
+# --- another key than the primary one: writes to a detached partition are those of the right rows ---------
+$g->all(q{CREATE TABLE seat (id int, "it's" int NOT NULL, hall int, v text, PRIMARY KEY (id, hall), CONSTRAINT by_number UNIQUE ("it's", hall)) PARTITION BY LIST (hall);
+	CREATE TABLE seat_1 PARTITION OF seat FOR VALUES IN (1);
+	SELECT converge.replicate('seat', key => 'by_number', state => 'outside')});
+$a->sql("INSERT INTO seat VALUES (1, 2, 1, 'old'), (2, 1, 1, 'old')");
+$g->converged_ok('rows by another key', 'seat');
+$a->sql("ALTER TABLE seat DETACH PARTITION seat_1; UPDATE seat_1 SET v = 'new' WHERE id = 1");
+my $stateless = 'SELECT id FROM %s t WHERE converge.state(t) IS NULL';
+is($a->sql(sprintf $stateless, 'seat_1'), 1, 'the row that is written gives its state away');
+$a->sql('ALTER TABLE seat ATTACH PARTITION seat_1 FOR VALUES IN (1)');
+$g->converged_ok('and is sent when its partition is back', 'seat');
+is($b->sql("SELECT string_agg(v, ',' ORDER BY id) FROM seat"), 'new,old', 'with its new value');
+command_ok([ 'pg_dump', '-Fc', '-f', $dump, '-d', $a->connstr ], 'a dump');
+$a->sql('CREATE DATABASE restored');
+command_ok([ 'pg_restore', '-d', $a->server->connstr('restored'), $dump ], 'is restored');
+is($a->server->safe_psql('restored', "UPDATE seat SET v = 'newer' WHERE id = 2; " . sprintf $stateless, 'seat_1'), 2, 'the same holds there');
+
 # --- a table that has states outside, but for a partition that came later -----------------------------
 $a->sql(q{CREATE TABLE trunk (id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE branch PARTITION OF trunk DEFAULT PARTITION BY RANGE (id)});
 $a->sql(q{SELECT converge.replicate('trunk', state => 'outside')});

@@ -152,37 +152,23 @@ is_table(Oid relid)
  * ----------------------------------------------------------------
  */
 
-/* Will values be hashed in another way?  That depends only on a collation that is not deterministic. */
-static bool
-changes_equality(Oid relid, const AlterTableCmd *cmd, Oid type)
-{
-	AttrNumber	attnum = get_attnum(relid, cmd->name);
-	Oid			new = GetColumnDefCollation(NULL, castNode(ColumnDef, cmd->def), type);
-	Oid			old = InvalidOid;
-	int32		typmod;
-
-	if (attnum > 0)
-		get_atttypetypmodcoll(relid, attnum, &type, &typmod, &old);
-	return old != new && OidIsValid(old) && OidIsValid(new) &&
-		!(get_collation_isdeterministic(old) && get_collation_isdeterministic(new));
-}
-
 /* A column's strategy has to fit the type that it gets. */
 static void
 check_before_retype(Oid relid, const AlterTableCmd *cmd)
 {
 	const ColumnDef *def = castNode(ColumnDef, cmd->def);
 	Type		type;
+	int32		typmod;
 
 	if (!OidIsValid(relid) || !cvg_registration_find(relid, NULL) ||
 		!cvg_class_ownercheck(relid, GetUserId()))
 		return;
-	type = LookupTypeName(NULL, def->typeName, NULL, true);
+	type = LookupTypeName(NULL, def->typeName, &typmod, true);
 	if (type == NULL)
 		return;					/* the server will report that */
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_strategies_check_type(relid, cmd->name, typeTypeId(type));
-	cvg_check_key_type(relid, cmd->name, typeTypeId(type), def->raw_default != NULL || changes_equality(relid, cmd, typeTypeId(type)));
+	cvg_check_key_type(relid, cmd, typeTypeId(type), typmod);
 	cvg_using_look(relid, cmd);
 	ReleaseSysCache(type);
 }

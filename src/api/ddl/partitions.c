@@ -44,7 +44,6 @@
  * ----------------------------------------------------------------
  */
 
-#define TRIGGER_WRITTEN	"~~converge_detached"	/* fires just before our stamp trigger */
 #define TRIGGER_DELETED	"~~converge_deleted"
 
 Oid
@@ -70,9 +69,9 @@ detached_follow(AlterTableStmt *stmt)
 		if (cmd->subtype != AT_AttachPartition)
 		{
 			if (get_rel_relkind(relid) == RELKIND_RELATION)
-				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
-								TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
-								cvg_qualified_name(relid));
+				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached(%s)",
+								CVG_TRIGGER_DETACHED, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
+								cvg_qualified_name(relid), cvg_key_arguments(parent));
 
 			/* this one fires only for the table that the statement names, which may be a partitioned one */
 			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached()",
@@ -80,7 +79,7 @@ detached_follow(AlterTableStmt *stmt)
 		}
 		else if (OidIsValid(get_trigger_oid(relid, TRIGGER_DELETED, true)))
 		{
-			cvg_drop_trigger(relid, TRIGGER_WRITTEN);
+			cvg_drop_trigger(relid, CVG_TRIGGER_DETACHED);
 			cvg_drop_trigger(relid, TRIGGER_DELETED);
 			if (cvg_uncaptured_forget(relid))
 				ereport(WARNING,
@@ -100,7 +99,7 @@ is_watched(Oid partition)
 	bool		watched = false;
 
 	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
-		watched |= OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true));
+		watched |= OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DETACHED, true));
 	return watched;
 }
 
@@ -108,8 +107,13 @@ is_watched(Oid partition)
 static void
 warn_of_copies(Oid parent, Oid partition)
 {
-	if (cvg_class_ownercheck(partition, GetUserId()) && !cvg_registration_find(partition, NULL) && !is_watched(partition) &&
-		cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
+	if (!cvg_class_ownercheck(parent, GetUserId()) || !cvg_class_ownercheck(partition, GetUserId()))
+		return;
+
+	/* as the command is about to: a weaker lock first could deadlock */
+	LockRelationOid(parent, ShareUpdateExclusiveLock);
+	LockRelationOid(partition, AccessExclusiveLock);
+	if (!cvg_registration_find(partition, NULL) && !is_watched(partition) && cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("rows of table \"%s\" have row states, and count as unchanged copies", get_rel_name(partition)),

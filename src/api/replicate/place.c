@@ -23,6 +23,7 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "merge/strategies.h"
+#include "parser/parse_type.h"
 #include "past/commands.h"
 #include "shmem.h"
 #include "storage/bufmgr.h"
@@ -132,15 +133,41 @@ cvg_keep_outside(List *tree)
 	}
 }
 
-void
-cvg_check_key_type(Oid relid, const char *column, Oid type, bool converted)
+/* Could a new modifier change values of a type, where it does not refuse them? */
+static bool
+may_round(Oid base, int32 old, int32 new)
 {
+	if (new == -1 || new == old || base == VARCHAROID)
+		return false;
+	return old == -1 || (base == NUMERICOID ? (uint16) new != (uint16) old : base == INTERVALOID || new < old);	/* numeric: the scale */
+}
+
+/* Will the values of a column be what they are, and have the same hashes?  Those depend only on a collation that is not deterministic. */
+static bool
+keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
+{
+	ColumnDef  *def = castNode(ColumnDef, cmd->def);
+	Oid			collation = GetColumnDefCollation(NULL, def, type);
+	Oid			old_type;
+	int32		old_typmod;
+	Oid			old_collation;
+
+	get_atttypetypmodcoll(relid, get_attnum(relid, cmd->name), &old_type, &old_typmod, &old_collation);
+	old_type = getBaseTypeAndTypmod(old_type, &old_typmod);
+	type = getBaseTypeAndTypmod(type, &typmod);
+	return def->raw_default == NULL && cvg_type_is_readable(old_type, type) && !may_round(type, old_typmod, typmod) &&
+		(collation == old_collation || (get_collation_isdeterministic(collation) && get_collation_isdeterministic(old_collation)));
+}
+
+void
+cvg_check_key_type(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
+{
+	const char *column = cmd->name;
 	CvgRel	   *info = cvg_rel_by_oid(relid);
 	int			i = info != NULL && info->state_attnum == 0 ?
 		cvg_descriptor_column(info->desc, cvg_slice_cstring(column)) : -1;
 
-	if (i < 0 || info->desc->columns[i].keypos == 0 ||
-		(!converted && cvg_type_is_readable(info->columns[i].codec.type, type)))
+	if (i < 0 || info->desc->columns[i].keypos == 0 || keeps_values(relid, cmd, type, typmod))
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_IN_USE),
@@ -409,7 +436,7 @@ rel_with_states(Relation rel)
 	CvgRel	   *info = cvg_rel(rel);
 
 	if (info == NULL && cvg_states_outside(RelationGetRelid(rel), NULL))
-		info = cvg_rel_restored(rel);
+		info = cvg_restored_rel(rel);
 	return info;
 }
 

@@ -107,7 +107,7 @@ extern void cvg_accept_states(List *tree);
 extern void cvg_keep_outside(List *tree);
 
 /* Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not change. */
-extern void cvg_check_key_type(Oid relid, const char *column, Oid type, bool converted);
+extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod);
 
 /* ERROR if anything but key_index depends on the state column.  what completes "cannot ... table". */
 extern void cvg_check_no_dependents(Oid relid, Oid key_index, const char *what);

@@ -215,7 +215,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE INSERT OR UPDATE OR DELETE ON %s "
 					"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", CVG_TRIGGER_STAMP, cvg_qualified_name(relid));
 	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
-					"FOR EACH ROW EXECUTE FUNCTION converge.capture()", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid));
+					"FOR EACH ROW EXECUTE FUNCTION converge.capture(%s)", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid), cvg_key_arguments(relid));
 	create_truncate_triggers(tree);
 }
 
