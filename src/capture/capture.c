@@ -14,7 +14,7 @@
  * Whoever does so after that look finds our row before committing, and merges the two.
  *
  * Our triggers do nothing during apply, which writes states itself, and do not fire under
- * session_replication_role = replica.  COPY (load.c) and plain DELETEs (execdelete.c) come here without them.
+ * session_replication_role = replica.  COPY (load.c) and plain UPDATEs and DELETEs (execwritten.c) come here without them.
  *
  *-------------------------------------------------------------------------
  */

@@ -87,7 +87,7 @@ extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice ol
 /* Make the tombstone and log the delete, unless the row had no state. */
 extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
 
-/* --- execstamp.c, execdelete.c --- */
+/* --- execstamp.c, execwritten.c --- */
 
 /*
  * The first member of the state of a function that stands in front of one of the executor's.  The executor passes
@@ -107,8 +107,8 @@ extern void *cvg_standin_find(const void *node);
 /* Is ours of this name the only row trigger for an event, and does it fire? */
 extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing, int16 event);
 
-/* The executor has been started for a DELETE from this table. */
-extern void cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri);
+/* The executor has been started for an UPDATE or DELETE of this table, and no BEFORE ROW trigger will fire. */
+extern void cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri);
 
 /* --- guarded.c: a row is about to be written, or has been; oldslot is NULL for an insert --- */
 

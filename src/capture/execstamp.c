@@ -183,6 +183,7 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 	state->evalfunc = evaluate_and_stamp;
 	rri->ri_TrigDesc->trig_update_before_row = false;
 	MemoryContextSwitchTo(old);
+	cvg_watch_scan(mtstate, rri);
 }
 
 static void
@@ -199,8 +200,12 @@ take_over_node(PlanState *node)
 		cvg_uncaptured_check(rri->ri_RelationDesc, rri->ri_TrigDesc);
 		if (mtstate->operation == CMD_UPDATE)
 			take_over(mtstate, rri, i);
-		else if (mtstate->operation == CMD_DELETE)
-			cvg_delete_begins(mtstate, rri);
+		else if (mtstate->operation == CMD_DELETE && cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_DELETE))
+		{
+			/* before a row is deleted ours has nothing to do, and the server would lock the row for it */
+			rri->ri_TrigDesc->trig_delete_before_row = false;
+			cvg_watch_scan(mtstate, rri);
+		}
 	}
 }
 

@@ -171,10 +171,10 @@ take_edit(const CvgRelColumn *col, TupleTableSlot *oldslot, TupleTableSlot *slot
 	void	   *old = DatumGetPointer(slot_getattr(oldslot, col->attnum, &nulls[0]));
 	void	   *new = DatumGetPointer(slot_getattr(slot, col->attnum, &nulls[1]));
 
-	if (kept_edit.len == 0 || nulls[0] || nulls[1] || !VARATT_IS_EXTERNAL_ONDISK(new))
+	if (kept_edit.len == 0 || nulls[0] || nulls[1] || toast_raw_datum_size(PointerGetDatum(new)) <= BLCKSZ)
 		return false;
 	kept_edit.len = 0;
-	return datum_hash(old) == kept_edit.old && datum_hash(detoast_external_attr(new)) == kept_edit.new;
+	return datum_hash(old) == kept_edit.old && datum_hash(VARATT_IS_EXTERNAL(new) ? detoast_external_attr(new) : new) == kept_edit.new;
 }
 
 void

@@ -1,18 +1,19 @@
 /*-------------------------------------------------------------------------
  *
- * execdelete.c
- *	  Capturing the rows of a plain DELETE without triggers.
+ * execwritten.c
+ *	  Capturing the rows of a plain UPDATE or DELETE without triggers.
  *
- * For an AFTER ROW trigger the server fetches each row twice more and queues an event, which costs as much as
- * the DELETE itself.  Where ours is the only such trigger and the rows come straight from a scan of the table, we
- * stand in front of that scan instead.  When it is asked for the next row and the statement's count has gone up, the
- * row that it still holds has been deleted, and is captured there and then.
+ * For an AFTER ROW trigger the server fetches each row again and queues an event, which costs as much as a DELETE
+ * itself.  Where ours is the only such trigger and the rows come straight from a scan of the table, we stand in front of
+ * that scan instead.  When it is asked for the next row and the statement's count has gone up, the row that it still
+ * holds has been written, and is captured there and then.
  *
- * If somebody else updated the row meanwhile, the server has deleted a later version (READ COMMITTED).  The scanned one
- * leads to it, for our snapshot keeps all versions in between.
+ * If somebody else updated the row meanwhile, the server has written over a later version (READ COMMITTED).  An UPDATE
+ * has that one at hand.  For a DELETE the scanned one leads to it, as our snapshot keeps all versions in between.
  *
  * The trigger remains for everything else: joins, partitions, RETURNING (whose caller may stop after any row), WITH
- * queries that write, and tables with other row triggers, those of foreign keys included.
+ * queries that write, tables with other row triggers, those of foreign keys included, and updates of a table with
+ * guarded indexes, which asks for many values at once.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,6 +24,7 @@
 #include "capture/capture_int.h"
 #include "catalog/pg_trigger.h"
 #include "executor/executor.h"
+#include "table/guarded.h"
 #include "table/relcache.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
@@ -36,6 +38,7 @@ typedef struct WatchedScan
 {
 	CvgStandIn	standin;
 	ExecProcNodeMtd next_row;	/* the scan's own function */
+	ResultRelInfo *updated;		/* NULL: it is a DELETE */
 	uint64		captured;
 } WatchedScan;
 
@@ -70,7 +73,10 @@ capture_and_go_on(PlanState *node)
 		MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(node->state));
 
 		watched->captured = node->state->es_processed;
-		capture_deleted(scan->ss_currentRelation, scan->ss_ScanTupleSlot);
+		if (watched->updated != NULL)
+			cvg_capture(scan->ss_currentRelation, watched->updated->ri_oldTupleSlot, watched->updated->ri_newTupleSlot);
+		else
+			capture_deleted(scan->ss_currentRelation, scan->ss_ScanTupleSlot);
 
 		/* ordered ones gain nothing by waiting to be sorted; only a subtransaction could not free their memory */
 		if (cvg_waiting_in_order(WRITTEN_EARLY) && !IsSubTransaction())
@@ -80,7 +86,7 @@ capture_and_go_on(PlanState *node)
 	return watched->next_row(node);
 }
 
-/* Does the statement do nothing but delete what a scan of the table finds? */
+/* Does the statement do nothing but write what a scan of the table finds? */
 static bool
 is_plain(ModifyTableState *mtstate, PlanState *scan)
 {
@@ -95,21 +101,24 @@ is_plain(ModifyTableState *mtstate, PlanState *scan)
 }
 
 void
-cvg_delete_begins(ModifyTableState *mtstate, ResultRelInfo *rri)
+cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 {
 	PlanState  *scan = outerPlanState(mtstate);
+	bool		update = mtstate->operation == CMD_UPDATE;
 	WatchedScan *watched;
 	CvgRel	   *rel;
 
-	/* before a row is deleted ours has nothing to do, and the server would lock the row for it */
-	if (!cvg_is_only_trigger(rri, CVG_TRIGGER_STAMP, TRIGGER_TYPE_BEFORE, TRIGGER_TYPE_DELETE))
-		return;
-	rri->ri_TrigDesc->trig_delete_before_row = false;
-	if (!is_plain(mtstate, scan) || !cvg_is_only_trigger(rri, CVG_TRIGGER_CAPTURE, TRIGGER_TYPE_AFTER, TRIGGER_TYPE_DELETE) ||
+	if (!is_plain(mtstate, scan) ||
+		!cvg_is_only_trigger(rri, CVG_TRIGGER_CAPTURE, TRIGGER_TYPE_AFTER, update ? TRIGGER_TYPE_UPDATE : TRIGGER_TYPE_DELETE) ||
 		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL || rel->state_attnum == 0)
+		return;
+
+	/* a row that goes to another partition counts, too */
+	if (update && (mtstate->rootResultRelInfo != rri || (!cvg_guards_none && cvg_guards_of(rri->ri_RelationDesc) != NULL)))
 		return;
 	watched = cvg_standin_make(mtstate->ps.state, scan, sizeof(WatchedScan));
 	watched->next_row = scan->ExecProcNodeReal;
+	watched->updated = update ? rri : NULL;
 	ExecSetExecProcNode(scan, capture_and_go_on);
-	rri->ri_TrigDesc->trig_delete_after_row = false;
+	rri->ri_TrigDesc->trig_update_after_row = rri->ri_TrigDesc->trig_delete_after_row = false;
 }
