@@ -89,17 +89,14 @@ cvg_conflict_log(const CvgConflict *conflict)
 	table_close(rel, NoLock);
 }
 
-/* A whole key can use the index; a partial key needs a scan of all conflicts. */
 uint64
-cvg_conflicts_in_words(Oid relid, const char *key, int nkeys)
+cvg_conflicts_in_words(Oid relid, const char *key, bool whole)
 {
-	bool		whole;
-
-	(void) cvg_sql("SELECT count(*) FROM pg_catalog.jsonb_object_keys($1::pg_catalog.jsonb)", "s", key);
-	whole = cvg_sql_int64(0, 1) == nkeys;
 	return cvg_sql(psprintf("SELECT at, pg_catalog.format(': a write of %%s (%%s) %%s met %%s here: %%s', origin,"
 							" conflict_type, COALESCE(remote_row::text, 'nothing'), COALESCE(local_row::text, 'no row'), decision)"
-							" FROM converge.conflict_log WHERE relid = $1 AND key %s $2::pg_catalog.jsonb ORDER BY at, id", whole ? "=" : "@>"),
+							" FROM converge.conflict_log WHERE relid = $1 AND %s ORDER BY at, id",
+							whole ? "jsonb_hash_extended(key, 0) = jsonb_hash_extended($2::jsonb, 0) AND key = $2::jsonb" :
+							"(COALESCE(key, local_row) @> $2::jsonb OR COALESCE(key, remote_row) @> $2::jsonb)"),
 				   "os", relid, key);
 }
 

@@ -54,10 +54,10 @@ extern Datum cvg_state_clock(CvgSlice state, bool *isnull);
 extern void cvg_conflict_log(const CvgConflict *conflict);
 
 /*
- * Describe the conflicts of a row.  Returns the number of result rows (time, text).  key is a JSON object,
- * and nkeys the number of key columns in the table.  Call as the superuser, with SPI connected.
+ * Describe the conflicts of a row.  Returns the number of result rows (time, text).  key is a JSON object: the whole
+ * key as it is logged, which is found by index, or else what the row contains.  Call as the superuser, with SPI connected.
  */
-extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, int nkeys);
+extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, bool whole);
 
 /*
  * Delete up to max records that are older than oldest, and up to max beyond limit.  Returns true if more

@@ -153,7 +153,8 @@ CREATE TABLE converge.conflict_log (
     remote_clock converge.vclock,
     origin text NOT NULL
 );
-CREATE INDEX conflict_log_key_idx ON converge.conflict_log USING hash (key);
+-- not a hash index, where each insert would walk through all conflicts of its row
+CREATE INDEX conflict_log_key_idx ON converge.conflict_log (pg_catalog.jsonb_hash_extended(key, 0));
 COMMENT ON TABLE converge.conflict_log IS 'conflicts that apply resolved; see the view converge.conflicts';
 
 -- The change log: a ring of segments below one parent, of two tables each.

@@ -15,6 +15,7 @@
 #include "table/rowjson.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
 
 static Const *
 make_text(const char *value)
@@ -58,11 +59,47 @@ build_object(List *members)
 	return FunctionCallInvoke(fcinfo);
 }
 
+typedef struct Building
+{
+	List	   *members;
+	Datum		result;
+} Building;
+
+/* A CvgAttemptFn. */
+static void
+build(void *arg)
+{
+	((Building *) arg)->result = build_object(((Building *) arg)->members);
+}
+
+/* Not all values fit jsonb: json may have \u0000, or a number beyond numeric.  Those are shown as text.  0 if even that fails. */
+static Datum
+build_carefully(List *members)
+{
+	Building	all = {members};
+
+	if (cvg_invalid_attempt(build, &all) == NULL)
+		return all.result;
+	for (int i = 1; i < list_length(members); i += 2)
+	{
+		Const	   *value = list_nth(members, i);
+		Oid			out;
+		bool		varlena;
+
+		if (cvg_invalid_attempt(build, &(Building) {list_make2(list_nth(members, i - 1), value)}) == NULL)
+			continue;
+		getTypeOutputInfo(value->consttype, &out, &varlena);
+		lfirst(list_nth_cell(members, i)) = make_text(OidOutputFunctionCall(out, value->constvalue));
+	}
+	(void) cvg_invalid_attempt(build, &all);
+	return all.result;
+}
+
 static Datum
 build_as_owner(const CvgRel *rel, List *members)
 {
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
-	Datum		result = build_object(members);
+	Datum		result = build_carefully(members);
 
 	cvg_as_owner_end(&outer);
 	return result;
@@ -157,5 +194,5 @@ cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
 		if (include[i])
 			args = add_column(args, rel, i + 1, slot->tts_values[i], slot->tts_isnull[i]);
 	}
-	return build_object(args);
+	return cvg_invalid_allowed ? build_carefully(args) : build_object(args);
 }

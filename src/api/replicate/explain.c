@@ -22,10 +22,11 @@
 #include "log/attach.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
-#include "table/relinfo.h"
+#include "table/rowjson.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
+#include "utils/jsonb.h"
 #include "utils/timestamp.h"
 #include "utils/typcache.h"
 #include "varlena.h"
@@ -37,7 +38,54 @@ typedef struct FoundRow
 	Datum	   *values;			/* by attribute number - 1; NULL if there is no such row */
 	bool	   *nulls;
 	CvgSlice	state;
+	char	   *key;			/* as JSON; NULL unless the whole key was given */
 } FoundRow;
+
+/* Read the key's columns from JSON as values of their types, however they are spelled.  False if some are missing.  SPI is connected. */
+static bool
+read_key(const CvgRel *rel, Datum key, Oid *types, Datum *values)
+{
+	Oid			argtype = JSONBOID;
+	const char *columns = "";
+	bool		isnull = rel->desc->nkeys == 0;
+
+	for (int i = 0; i < rel->desc->nkeys; i++)
+	{
+		const CvgRelColumn *col = &rel->columns[rel->desc->keycols[i]];
+
+		types[i] = getBaseType(col->codec.type);
+		columns = psprintf("%s%s%s %s", columns, i > 0 ? ", " : "", quote_identifier(get_attname(rel->relid, col->attnum, false)),
+						   format_type_extended(types[i], -1, FORMAT_TYPE_TYPEMOD_GIVEN | FORMAT_TYPE_FORCE_QUALIFY));
+	}
+	if (!isnull)
+		(void) SPI_execute_with_args(psprintf("SELECT * FROM pg_catalog.jsonb_to_record($1) AS k(%s)", columns), 1, &argtype, &key, NULL, true, 1);
+	for (int i = 0; i < rel->desc->nkeys && !isnull; i++)
+		values[i] = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, i + 1, &isnull);
+	return !isnull;
+}
+
+/* The key as the conflict log spells it.  If the row is there, its own values count: they may be padded, or of another case. */
+static char *
+logged_key(Relation relation, const FoundRow *row, const Datum *given)
+{
+	TupleTableSlot *slot = ExecStoreAllNullTuple(MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsVirtual));
+	bool	   *in_key = palloc0(RelationGetNumberOfAttributes(relation));
+	int			nest = cvg_codec_enter();
+	Datum		json;
+
+	for (int i = 0; i < row->rel->desc->nkeys; i++)
+	{
+		int			att = row->rel->columns[row->rel->desc->keycols[i]].attnum - 1;
+
+		slot->tts_values[att] = row->values != NULL ? row->values[att] : given[i];
+		slot->tts_isnull[att] = false;
+		in_key[att] = true;
+	}
+	json = cvg_conflict_row(relation, slot, in_key);
+	cvg_codec_leave(nest);
+	ExecDropSingleTupleTableSlot(slot);
+	return DatumGetCString(DirectFunctionCall1(jsonb_out, json));
+}
 
 static FoundRow
 find_row(Oid relid, Datum key)
@@ -45,24 +93,27 @@ find_row(Oid relid, Datum key)
 	Relation	relation = relation_open(relid, AccessShareLock);
 	FoundRow	found = {cvg_check_replicated(relation)};
 	int			natts = RelationGetNumberOfAttributes(relation);
+	int			nkeys = found.rel->desc->nkeys;
 	MemoryContext caller = CurrentMemoryContext;
-	Oid			argtype = JSONBOID;
+	Oid			types[CVG_MAX_KEY_COLUMNS + 1] = {JSONBOID};
+	Datum		args[CVG_MAX_KEY_COLUMNS + 1] = {key};
+	bool		whole;
 	StringInfoData sql;
 
 	initStringInfo(&sql);
 	appendStringInfo(&sql, "SELECT converge.state(t.*), t.* FROM %s AS t WHERE ", cvg_qualified_name(relid));
-	/* conditions on the key columns let the query use the index */
-	for (int i = 0; i < found.rel->desc->nkeys; i++)
-	{
-		CvgRelColumn *col = &found.rel->columns[found.rel->desc->keycols[i]];
-		char	   *name = get_attname(relid, col->attnum, false);
-
-		appendStringInfo(&sql, "t.%s OPERATOR(pg_catalog.=) ($1 OPERATOR(pg_catalog.->>) %s)::%s AND ",
-						 quote_identifier(name), quote_literal_cstr(name), format_type_be_qualified(col->codec.type));
-	}
-	appendStringInfoString(&sql, "pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2");
 	SPI_connect();
-	if (SPI_execute_with_args(sql.data, 1, &argtype, &key, NULL, true, 2) != SPI_OK_SELECT)
+	whole = read_key(found.rel, key, types + 1, args + 1);
+	for (int i = 0; whole && i < nkeys; i++)
+	{
+		char	   *name = get_attname(relid, found.rel->columns[found.rel->desc->keycols[i]].attnum, false);
+
+		appendStringInfo(&sql, "t.%s OPERATOR(pg_catalog.=) $%d AND ", quote_identifier(name), i + 2);
+		args[0] = DirectFunctionCall2(jsonb_delete, args[0], CStringGetTextDatum(name));
+	}
+	appendStringInfoString(&sql, nkeys > 0 && !whole ? "false" : whole && JB_ROOT_COUNT(DatumGetJsonbP(args[0])) == 0 ? "true" :
+						   "pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2");
+	if (SPI_execute_with_args(sql.data, whole ? nkeys + 1 : 1, types, args, NULL, true, 2) != SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", sql.data);
 	if (SPI_processed > 1)
 		ereport(ERROR,
@@ -80,6 +131,7 @@ find_row(Oid relid, Datum key)
 		cvg_foreach_column(att, relation)
 			found.values[att->attnum - 1] = heap_getattr(tuple, ++column, SPI_tuptable->tupdesc, &found.nulls[att->attnum - 1]);
 	}
+	found.key = whole ? logged_key(relation, &found, args + 1) : NULL;
 	SPI_finish();
 	relation_close(relation, NoLock);
 	return found;
@@ -250,18 +302,18 @@ explain_column(const FoundRow *row, int column)
 
 /* Add the row's entries in the conflict log, if the caller may see them in converge.conflicts. */
 static void
-explain_log(FunctionCallInfo fcinfo, const CvgRel *rel, Datum key)
+explain_log(FunctionCallInfo fcinfo, const FoundRow *row, Datum key)
 {
-	char	   *json = DatumGetCString(DirectFunctionCall1(jsonb_out, key));
+	char	   *json = row->key != NULL ? row->key : DatumGetCString(DirectFunctionCall1(jsonb_out, key));
 	CvgTrusted	caller;
 	uint64		n;
 	char	  **lines;
 	int64	   *at;
 
-	if (!has_privs_of_role(GetUserId(), rel->owner))
+	if (!has_privs_of_role(GetUserId(), row->rel->owner))
 		return;
 	caller = cvg_trusted_begin();
-	n = cvg_conflicts_in_words(rel->relid, json, rel->desc->nkeys);
+	n = cvg_conflicts_in_words(row->rel->rootid, json, row->key != NULL);
 	MemoryContextSwitchTo(caller.mcxt);
 	lines = palloc_extended(sizeof(char *) * (n + 1), MCXT_ALLOC_HUGE);
 	at = palloc_extended(sizeof(int64) * (n + 1), MCXT_ALLOC_HUGE);
@@ -300,7 +352,7 @@ CVG_FUNCTION(explain_conflict)
 		}
 		cvg_codec_leave(nestlevel);
 	}
-	explain_log(fcinfo, row.rel, PG_GETARG_DATUM(1));
+	explain_log(fcinfo, &row, PG_GETARG_DATUM(1));
 	return (Datum) 0;
 }
 
@@ -333,13 +385,11 @@ is_everywhere(CvgDb *db, CvgSlice clock)
 {
 	bool		everywhere = true;
 	int64		last_own;
-	CvgClockIter it;
-	CvgClockEntry entry;
 
 	cvg_await_members(db);
 	last_own = cvg_committed_seq(db);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (cvg_vclock_iter(&it, clock); cvg_vclock_next(&it, &entry);)
+	cvg_vclock_foreach(entry, clock)
 	{
 		const CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
 
@@ -360,7 +410,7 @@ CVG_FUNCTION(row_status)
 	FoundRow	row = find_row(relid, PG_GETARG_DATUM(1));
 	CvgBuf		clock;
 
-	if (cvg_quarantine_shows_key(relid, DatumGetCString(DirectFunctionCall1(jsonb_out, PG_GETARG_DATUM(1)))) ||
+	if (cvg_quarantine_shows_key(row.rel->rootid, row.key != NULL ? row.key : DatumGetCString(DirectFunctionCall1(jsonb_out, PG_GETARG_DATUM(1)))) ||
 		(row.state.len > 0 && has_siblings(&row)))
 		PG_RETURN_TEXT_P(cstring_to_text("in conflict"));
 	if (row.values == NULL)
