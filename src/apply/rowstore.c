@@ -42,6 +42,8 @@
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
+#define SEARCHES_PER_SCAN	1000
+
 void		(*cvg_before_row_wait) (void) = NULL;
 
 CvgStore   *cvg_open_stores = NULL;
@@ -127,6 +129,7 @@ open_key_index(CvgTarget *target)
 	cvg_key_scan_init(index, target->nkeys, target->keys);
 	InitDirtySnapshot(target->dirty);
 	target->scan = cvg_index_beginscan(target->rel, index, &target->dirty, NULL, target->nkeys, 0);
+	target->scan_mcxt = target->store->mcxt;
 	target->row_length = BLCKSZ;
 }
 
@@ -470,6 +473,23 @@ queue_for_row(CvgTarget *target)
 	ExecClearTuple(target->other);
 }
 
+/* Comparisons of composite values and arrays leave a cache in the scan's memory for each search. */
+static void
+renew_scan(CvgTarget *target)
+{
+	Relation	index = target->scan->indexRelation;
+	MemoryContext old;
+
+	index_endscan(target->scan);
+	if (target->scan_mcxt == target->store->mcxt)
+		target->scan_mcxt = AllocSetContextCreate(target->store->mcxt, "pg_converge search", ALLOCSET_DEFAULT_SIZES);
+	MemoryContextReset(target->scan_mcxt);
+	old = MemoryContextSwitchTo(target->scan_mcxt);
+	target->scan = cvg_index_beginscan(target->rel, index, &target->dirty, NULL, target->nkeys, 0);
+	target->searches = 0;
+	MemoryContextSwitchTo(old);
+}
+
 /* Find the row by the arguments of the scan keys. */
 static bool
 find_row(CvgTarget *target)
@@ -477,10 +497,12 @@ find_row(CvgTarget *target)
 	const SnapshotData *dirty = &target->dirty;
 
 	target->looked_up = false;
+	if (++target->searches > SEARCHES_PER_SCAN)
+		renew_scan(target);
 	for (;;)
 	{
 		/* the scan lives on, and index access methods allocate parts of it as they need them */
-		MemoryContext old = MemoryContextSwitchTo(target->store->mcxt);
+		MemoryContext old = MemoryContextSwitchTo(target->scan_mcxt);
 		bool		seen;
 		bool		found = scan_for_row(target, target->scan, &seen);
 

@@ -89,6 +89,8 @@ typedef struct CvgTarget
 	bool		has_unique;
 	SnapshotData dirty;
 	IndexScanDesc scan;
+	MemoryContext scan_mcxt;	/* that of the store, until there were many searches */
+	int			searches;
 	ItemPointerData place;		/* of its entry in the index */
 	Size		row_length;		/* of the last row that was found, or a page's: see table/rowhints.h */
 	int			nkeys;

@@ -650,6 +650,8 @@ unpack(Oid relid)
 void
 cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 {
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge changed image", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext old = CurrentMemoryContext;
 	int			column = SHELF_IMAGE;
 	CvgRows		rows;
 
@@ -657,7 +659,7 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 	if (shelf == CVG_TOMBSTONES)
 		unpack(rootid);
 	cvg_rows_begin(&rows, tables[shelf], rootid, RowExclusiveLock);
-	while (cvg_rows_next(&rows))
+	for (; cvg_rows_next(&rows); MemoryContextSwitchTo(old))
 	{
 		TupleDesc	desc = RelationGetDescr(rows.rel);
 		bool		isnull = false;
@@ -666,6 +668,8 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 		CvgBuried	place;
 		Datum		value;
 
+		MemoryContextReset(mcxt);
+		MemoryContextSwitchTo(mcxt);
 		get_row(rows.tuple, desc, &row);
 		cvg_buf_init(&image);
 		if (!fn(&row, &image, arg))
@@ -680,6 +684,7 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 			(void) tell_written(&place, NULL);
 	}
 	cvg_rows_end(&rows);
+	MemoryContextDelete(mcxt);
 	CommandCounterIncrement();
 }
 

@@ -90,6 +90,7 @@ relog_live_row(CvgRel *info, TupleTableSlot *slot, void *arg)
 static void
 relog_shelf(CvgRel *root, CvgShelf shelf)
 {
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row logged again", ALLOCSET_DEFAULT_SIZES);
 	CvgShelfScan scan;
 	CvgShelved	row;
 	Snapshot	snapshot;
@@ -99,10 +100,15 @@ relog_shelf(CvgRel *root, CvgShelf shelf)
 	cvg_shelf_begin(&scan, shelf, root->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
 	while (cvg_shelf_next(&scan))
 	{
+		MemoryContext old = MemoryContextSwitchTo(mcxt);
+
 		CHECK_FOR_INTERRUPTS();
 		cvg_shelf_row(&scan, &row);
 		(void) log_shelved_row(root, row.key);
+		MemoryContextSwitchTo(old);
+		MemoryContextReset(mcxt);
 	}
+	MemoryContextDelete(mcxt);
 	cvg_shelf_end(&scan);
 	UnregisterSnapshot(snapshot);
 }
