@@ -179,8 +179,8 @@ cvg_log_scan_begin_own(CvgDb *db, int32 origin, int64 from_seq, int64 until_seq,
 	scan = new_scan(until_seq);
 	open_own(scan, db, segment, origin, from_seq, snapshot);
 
-	/* the update to 0.2.0 may have moved the earlier ones */
-	if (scan->tables[0].tuple == NULL || scan->tables[0].batch.entry.seq > from_seq)
+	/* the update to 0.2.0 may have moved any of them there; often a single one is wanted, and found by now */
+	if (scan->tables[0].tuple == NULL || from_seq < until_seq)
 		open_indexed(scan, segment, origin, from_seq, snapshot);
 	return scan;
 }
