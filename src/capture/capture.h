@@ -26,8 +26,8 @@
 /* And of the one that fires for TRUNCATE. */
 #define CVG_TRIGGER_TRUNCATE	"~~converge_truncate"
 
-/* Watches a partition that is detached; it fires just before the stamp. */
-#define CVG_TRIGGER_DETACHED	"~~converge_detached"
+/* Each table of a detached partition has this one. */
+#define CVG_TRIGGER_DELETED		"~~converge_deleted"
 
 /* NULL if there is no trigger of that name. */
 static inline Trigger *

@@ -51,7 +51,7 @@ cvg_key_arguments(Oid relid)
 CvgRel *
 cvg_restored_rel(Relation relation)
 {
-	const Trigger *detached = cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_DETACHED);
+	const Trigger *detached = cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_DELETED);
 
 	return cvg_rel_restored(relation, detached != NULL ? detached : cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE));
 }

@@ -270,7 +270,7 @@ is(($a->try("BEGIN; ALTER TABLE price ALTER $_; ROLLBACK"))[0], 0, $_) for 'amou
 
 # --- another key than the primary one: writes to a detached partition are those of the right rows ---------
 $g->all(q{CREATE TABLE seat (id int, "it's" int NOT NULL, hall int, v text, PRIMARY KEY (id, hall), CONSTRAINT by_number UNIQUE ("it's", hall)) PARTITION BY LIST (hall);
-	CREATE TABLE seat_1 PARTITION OF seat FOR VALUES IN (1);
+	CREATE TABLE seat_1 PARTITION OF seat FOR VALUES IN (1) PARTITION BY LIST (hall); CREATE TABLE seat_leaf PARTITION OF seat_1 DEFAULT;
 	SELECT converge.replicate('seat', key => 'by_number', state => 'outside')});
 $a->sql("INSERT INTO seat VALUES (1, 2, 1, 'old'), (2, 1, 1, 'old')");
 $g->converged_ok('rows by another key', 'seat');
@@ -280,7 +280,8 @@ is($a->sql(sprintf $stateless, 'seat_1'), 1, 'the row that is written gives its 
 $a->sql('ALTER TABLE seat ATTACH PARTITION seat_1 FOR VALUES IN (1)');
 $g->converged_ok('and is sent when its partition is back', 'seat');
 is($b->sql("SELECT string_agg(v, ',' ORDER BY id) FROM seat"), 'new,old', 'with its new value');
-command_ok([ 'pg_dump', '-Fc', '-f', $dump, '-d', $a->connstr ], 'a dump');
+$g->all(q{ALTER TABLE seat RENAME "it's" TO number});
+command_ok([ 'pg_dump', '-Fc', '-f', $dump, '-d', $a->connstr ], 'a dump, after the key has got another name');
 $a->sql('CREATE DATABASE restored');
 command_ok([ 'pg_restore', '-d', $a->server->connstr('restored'), $dump ], 'is restored');
 is($a->server->safe_psql('restored', "UPDATE seat SET v = 'newer' WHERE id = 2; " . sprintf $stateless, 'seat_1'), 2, 'the same holds there');

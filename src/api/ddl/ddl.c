@@ -278,6 +278,8 @@ examine_relation(Oid relid, const EventTriggerData *event)
 		if (relid != root && !OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)))
 			cvg_adopt_partition(relid);
 		verify_relation(relid);
+		if (relid == root && IsA(event->parsetree, RenameStmt) && ((RenameStmt *) event->parsetree)->renameType == OBJECT_COLUMN)
+			cvg_column_renamed(relid);
 	}
 	else if (is_table(relid))
 	{

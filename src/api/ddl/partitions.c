@@ -44,7 +44,7 @@
  * ----------------------------------------------------------------
  */
 
-#define TRIGGER_DELETED	"~~converge_deleted"
+#define TRIGGER_WRITTEN	"~~converge_detached"	/* fires just before our stamp trigger */
 
 Oid
 cvg_partition_named(const AlterTableCmd *cmd)
@@ -69,18 +69,18 @@ detached_follow(AlterTableStmt *stmt)
 		if (cmd->subtype != AT_AttachPartition)
 		{
 			if (get_rel_relkind(relid) == RELKIND_RELATION)
-				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached(%s)",
-								CVG_TRIGGER_DETACHED, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
-								cvg_qualified_name(relid), cvg_key_arguments(parent));
+				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
+								TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
+								cvg_qualified_name(relid));
 
 			/* this one fires only for the table that the statement names, which may be a partitioned one */
-			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached()",
-							TRIGGER_DELETED, cvg_qualified_name(relid));
+			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached(%s)",
+							CVG_TRIGGER_DELETED, cvg_qualified_name(relid), cvg_key_arguments(parent));
 		}
-		else if (OidIsValid(get_trigger_oid(relid, TRIGGER_DELETED, true)))
+		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{
-			cvg_drop_trigger(relid, CVG_TRIGGER_DETACHED);
-			cvg_drop_trigger(relid, TRIGGER_DELETED);
+			cvg_drop_trigger(relid, TRIGGER_WRITTEN);
+			cvg_drop_trigger(relid, CVG_TRIGGER_DELETED);
 			if (cvg_uncaptured_forget(relid))
 				ereport(WARNING,
 						(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -99,7 +99,7 @@ is_watched(Oid partition)
 	bool		watched = false;
 
 	foreach_oid(relid, find_all_inheritors(partition, NoLock, NULL))
-		watched |= OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DETACHED, true));
+		watched |= OidIsValid(get_trigger_oid(relid, TRIGGER_WRITTEN, true));
 	return watched;
 }
 
@@ -112,6 +112,8 @@ warn_of_copies(Oid parent, Oid partition)
 
 	/* as the command is about to: a weaker lock first could deadlock */
 	LockRelationOid(parent, ShareUpdateExclusiveLock);
+	if (OidIsValid(get_default_partition_oid(parent)))
+		LockRelationOid(get_default_partition_oid(parent), AccessExclusiveLock);
 	LockRelationOid(partition, AccessExclusiveLock);
 	if (!cvg_registration_find(partition, NULL) && !is_watched(partition) && cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
 		ereport(WARNING,

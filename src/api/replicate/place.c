@@ -155,7 +155,8 @@ keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 	get_atttypetypmodcoll(relid, get_attnum(relid, cmd->name), &old_type, &old_typmod, &old_collation);
 	old_type = getBaseTypeAndTypmod(old_type, &old_typmod);
 	type = getBaseTypeAndTypmod(type, &typmod);
-	return def->raw_default == NULL && cvg_type_is_readable(old_type, type) && !may_round(type, old_typmod, typmod) &&
+	return def->raw_default == NULL && cvg_type_is_readable(old_type, type) &&
+		!may_round(type_is_array(type) ? get_element_type(type) : type, old_typmod, typmod) &&
 		(collation == old_collation || (get_collation_isdeterministic(collation) && get_collation_isdeterministic(old_collation)));
 }
 

@@ -79,6 +79,9 @@ extern void cvg_replicate_finish(List *tables);
  */
 extern void cvg_adopt_partition(Oid relid);
 
+/* A replicated table is locked, and has a column of a new name.  The arguments of our trigger follow (capture/restored.c). */
+extern void cvg_column_renamed(Oid relid);
+
 /* Forget all that is recorded about a table, except its strategies. */
 extern void cvg_registration_delete(Oid relid);
 

@@ -60,6 +60,28 @@ create_truncate_triggers(List *tree)
 }
 
 static void
+create_capture_trigger(Oid relid)
+{
+	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
+					"FOR EACH ROW EXECUTE FUNCTION converge.capture(%s)", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid), cvg_key_arguments(relid));
+}
+
+void
+cvg_column_renamed(Oid relid)
+{
+	Relation	rel = table_open(relid, NoLock);
+	const Trigger *capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
+	char		enabled = capture != NULL ? capture->tgenabled : TRIGGER_DISABLED;
+
+	table_close(rel, NoLock);
+	if ((enabled != TRIGGER_FIRES_ON_ORIGIN && enabled != TRIGGER_FIRES_ALWAYS) || *cvg_key_arguments(relid) == '\0')
+		return;
+	create_capture_trigger(relid);
+	if (enabled == TRIGGER_FIRES_ALWAYS)
+		cvg_run_command("ALTER TABLE %s ENABLE ALWAYS TRIGGER \"%s\"", cvg_qualified_name(relid), CVG_TRIGGER_CAPTURE);
+}
+
+static void
 set_triggers(List *tree, bool always)
 {
 	foreach_oid(member, tree)
@@ -214,8 +236,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 		capture_rows(tree, false);
 	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" BEFORE INSERT OR UPDATE OR DELETE ON %s "
 					"FOR EACH ROW EXECUTE FUNCTION converge.stamp()", CVG_TRIGGER_STAMP, cvg_qualified_name(relid));
-	cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER INSERT OR UPDATE OR DELETE ON %s "
-					"FOR EACH ROW EXECUTE FUNCTION converge.capture(%s)", CVG_TRIGGER_CAPTURE, cvg_qualified_name(relid), cvg_key_arguments(relid));
+	create_capture_trigger(relid);
 	create_truncate_triggers(tree);
 }
 
