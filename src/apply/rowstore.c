@@ -486,6 +486,8 @@ renew_scan(CvgTarget *target)
 	MemoryContextReset(target->scan_mcxt);
 	old = MemoryContextSwitchTo(target->scan_mcxt);
 	target->scan = cvg_index_beginscan(target->rel, index, &target->dirty, NULL, target->nkeys, 0);
+	for (int i = 0; i < target->nkeys; i++)
+		fmgr_info(target->keys[i].sk_func.fn_oid, &target->keys[i].sk_func);	/* it says where caches go */
 	target->searches = 0;
 	MemoryContextSwitchTo(old);
 }
