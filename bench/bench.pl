@@ -460,7 +460,7 @@ if (wanted('latency'))
 	q1($_->there, 'CREATE FUNCTION await(bigint) RETURNS int LANGUAGE plpgsql AS $$ BEGIN LOOP PERFORM FROM lat WHERE id = $1; '
 		  . 'IF FOUND THEN RETURN 1; END IF; END LOOP; END $$') for @pairs;
 	my $id = 1;
-	for my $way ([ 'client', 5, 5, 'rows 5 ms apart, asked by a client' ], [ 'server', 20, 60, 'rows 20 to 60 ms apart, asked by a loop in the server' ])
+	for my $way ([ 'client', 5, 5, 'rows 5 ms apart, asked by a client' ], [ 'server', 20, 60, 'commit included, rows 20 to 60 ms apart, asked by a loop in the server' ])
 	{
 		my ($how, $least, $most, $title) = @$way;
 		my %figure;

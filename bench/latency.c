@@ -5,8 +5,9 @@
  *
  * Commits a row at one node and asks the other for it until it is there: "client" sends one query
  * after the other, "server" has called a function there before, await(id), which looks again and again.
- * The clock of a sample starts when the client has the commit's answer.  Prints
- * microseconds: p50 p95 p99.  Table: lat (id int8 primary key).
+ * For "client" the clock of a sample starts with the commit's answer.  For "server" it starts when the INSERT is sent:
+ * that loop takes a whole core, and on the other one the row is often there before the client gets to read the answer.
+ * Prints microseconds: p50 p95 p99.  Table: lat (id int8 primary key).
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -149,15 +150,18 @@ main(int argc, char **argv)
 		if (server)
 			send(there, first + i);
 		rest(atoi(argv[5]), atoi(argv[6]));
-		run(here, first + i);
 		start = now_us();
+		run(here, first + i);
 		if (server)
 		{
 			finish(there);
 			end = now_us();
 		}
 		else
+		{
+			start = now_us();
 			end = ask(there, first + i, start);
+		}
 		us[i] = end - start;
 	}
 	qsort(us, samples, sizeof(double), compare);

@@ -480,17 +480,21 @@ test_follow(void)
 
 	CHECK(gap == cvg_answer_gap_us(3) && cvg_answer_gap_us(6) == 2 * gap, "the more nodes, the fewer answers");
 	CHECK(cvg_answer_gap_us(1000000) < 100000, "but each gets some");
-	CHECK(!cvg_follow(&since, now - 1000000, now, gap, &until), "one that comes alone");
-	CHECK(cvg_follow(&since, now - 1000, now, gap, &until) && until > now, "one after the other");
+	CHECK(cvg_follow(&since, now - 1000000, now, gap, &until) && until == now + gap, "one that comes alone is acknowledged after a gap");
+	since = 0;
+	CHECK(cvg_follow(&since, now - 1000, now, gap, &until) && until > now + gap, "one after the other");
 	CHECK(until - now < 10000, "an acknowledgement is not long in coming");
 	while (now < since + 1000000 && cvg_follow(&since, now, now, gap, &until))
 		now += 500;
 	CHECK(now - 1000000 < 100000, "nor while more and more comes");
-	CHECK(cvg_follow(&since, now - 500, now - 500, gap, &until) && until - now > gap, "a series does not end between two entries");
+	since = now;
+	while (cvg_follow(&since, now - 5000, now, gap, &until) && until > now + 5000)
+		now += 5000;
+	CHECK(now > since + 20000 && until == now + gap && cvg_follow(&since, now, now, gap, &until), "a slow series ends between two entries");
 	since = now + INT64CONST(3600000000);
 	CHECK(cvg_follow(&since, now, now, gap, &until) && since == now, "the clock was set back");
 	since = 0;
-	CHECK(!cvg_follow(&since, now + INT64CONST(3600000000), now, gap, &until), "just now");
+	CHECK(cvg_follow(&since, now + INT64CONST(3600000000), now, gap, &until) && until == now + gap, "just now");
 }
 
 int

@@ -4,7 +4,8 @@
  *	  How often a node that serves entries answers.
  *
  * While entries come one after the other, a node goes on answering without a new request.  It does not do so
- * for long, because only a request acknowledges.  An entry that comes alone is acknowledged at once.
+ * for long, because only a request acknowledges.  Where it can, a series ends with an empty answer, one gap after the
+ * last entries: the request and its flush then compete neither with those nor with the next ones.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,14 +40,12 @@ cvg_answer_gap_us(int served)
 static inline bool
 cvg_follow(int64 *since, int64 last, int64 now, int64 gap, int64 *until)
 {
-	if (*since == 0 && (last > now || now - last >= CVG_FOLLOW_QUIET * gap))
-		return false;
+	bool		alone = *since == 0 && (last > now || now - last >= CVG_FOLLOW_QUIET * gap);
+
 	/* a clock that was set back does not make it longer */
 	if (*since == 0 || *since > now)
 		*since = now;
-	*until = now + CVG_FOLLOW_QUIET * gap;
-
-	/* a long series ends with entries: an empty answer and its request would get in the way of the next ones */
+	*until = now + (alone || now - *since >= (CVG_FOLLOW_MAX - CVG_FOLLOW_QUIET) * gap ? 1 : CVG_FOLLOW_QUIET) * gap;
 	return now < *since + CVG_FOLLOW_MAX * gap;
 }
 
