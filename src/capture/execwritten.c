@@ -113,8 +113,9 @@ cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 		(rel = cvg_rel(rri->ri_RelationDesc)) == NULL || rel->state_attnum == 0)
 		return;
 
-	/* a row that goes to another partition counts, too */
-	if (update && (mtstate->rootResultRelInfo != rri || (!cvg_guards_none && cvg_guards_of(rri->ri_RelationDesc) != NULL)))
+	/* a row that goes to another partition counts, too; and the check of a view may write the row again */
+	if (update && (mtstate->rootResultRelInfo != rri || rri->ri_WithCheckOptions != NIL ||
+				   (!cvg_guards_none && cvg_guards_of(rri->ri_RelationDesc) != NULL)))
 		return;
 	watched = cvg_standin_make(mtstate->ps.state, scan, sizeof(WatchedScan));
 	watched->next_row = scan->ExecProcNodeReal;

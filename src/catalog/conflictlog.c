@@ -90,14 +90,15 @@ cvg_conflict_log(const CvgConflict *conflict)
 }
 
 uint64
-cvg_conflicts_in_words(Oid relid, const char *key, bool whole)
+cvg_conflicts_in_words(Oid relid, const char *key, const char *equal)
 {
 	return cvg_sql(psprintf("SELECT at, pg_catalog.format(': a write of %%s (%%s) %%s met %%s here: %%s', origin,"
 							" conflict_type, COALESCE(remote_row::text, 'nothing'), COALESCE(local_row::text, 'no row'), decision)"
 							" FROM converge.conflict_log WHERE relid = $1 AND %s ORDER BY at, id",
-							whole ? "jsonb_hash_extended(key, 0) = jsonb_hash_extended($2::jsonb, 0) AND key = $2::jsonb" :
+							equal != NULL ? "jsonb_hash_extended(key, 0) IN (jsonb_hash_extended($2::jsonb, 0), jsonb_hash_extended($3::jsonb, 0))"
+							" AND key IN ($2::jsonb, $3::jsonb)" :
 							"(COALESCE(key, local_row) @> $2::jsonb OR COALESCE(key, remote_row) @> $2::jsonb)"),
-				   "os", relid, key);
+				   "oss", relid, key, equal != NULL ? equal : key);
 }
 
 bool

@@ -54,10 +54,10 @@ extern Datum cvg_state_clock(CvgSlice state, bool *isnull);
 extern void cvg_conflict_log(const CvgConflict *conflict);
 
 /*
- * Describe the conflicts of a row.  Returns the number of result rows (time, text).  key is a JSON object: the whole
- * key as it is logged, which is found by index, or else what the row contains.  Call as the superuser, with SPI connected.
+ * Describe the conflicts of a row.  Returns the number of result rows (time, text).  key and equal are two spellings
+ * of a whole key as JSON, which is found by index; without equal, key is what the row contains.  Call as the superuser, with SPI connected.
  */
-extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, bool whole);
+extern uint64 cvg_conflicts_in_words(Oid relid, const char *key, const char *equal);
 
 /*
  * Delete up to max records that are older than oldest, and up to max beyond limit.  Returns true if more

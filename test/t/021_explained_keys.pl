@@ -53,8 +53,17 @@ unlike(explained('padded', '{"k": "abcd"}'), qr/a write of b|^row/, 'another key
 is($a->sql(q{SELECT local_row ->> 'j', local_row ->> 'n', local_row -> 'fixed' FROM converge.conflict_log WHERE table_name = 'odd'}),
 	'"\u0000"|1e999999|7', 'what jsonb cannot hold is logged as text');
 
-$a->sql('DELETE FROM moment');
-like(explained('moment', $tables{moment}[2]), qr/no such row.*a write of b/s, 'the conflicts of a deleted row');
+$a->sql('DELETE FROM moment; DELETE FROM padded');
+like(explained($_, $tables{$_}[2]), qr/no such row.*a write of b/s, "the conflicts of a row that is deleted from $_") for qw(moment padded);
+
+$g->all('CREATE TABLE span (k interval PRIMARY KEY)');
+$g->replicate('span');
+$g->pause;
+$b->sql("INSERT INTO span VALUES ('24:00:00')");
+$a->sql("INSERT INTO span VALUES ('1 day')");
+$g->resume;
+$g->converged_ok('equal keys of two spellings', 'span');
+like(explained('span', '{"k": "24:00:00"}'), qr/a write of b \(insert_exists\)/, 'the one that lost finds its conflict');
 
 # --- by index -------------------------------------------------------------------------------------------
 $a->sql(q{INSERT INTO converge.conflict_log (relid, schema_name, table_name, conflict_type, decision, key, origin)

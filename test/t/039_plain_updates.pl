@@ -34,6 +34,10 @@ for my $way ('', ' RETURNING id')
 		DO \$\$ BEGIN EXECUTE 'UPDATE $t SET n = id * 60$way'; EXCEPTION WHEN check_violation THEN NULL; END \$\$; COMMIT");
 	$g->converged_ok("$t: a statement fails after some rows", $t);
 
+	$a->sql("CREATE FUNCTION ends_$t(int) RETURNS bool LANGUAGE sql AS 'DELETE FROM $t WHERE id = \$1 AND n = 99; SELECT true';
+		CREATE VIEW view_$t AS SELECT * FROM $t WHERE ends_$t(id) WITH CHECK OPTION; UPDATE view_$t SET id = 50, n = 99 WHERE id = 1$way");
+	$g->converged_ok("$t: the check of a view deletes the row", $t);
+
 	# the row changes while the statement waits for it
 	my $first = $a->server->background_psql('postgres');
 	$first->query_safe("BEGIN; UPDATE $t SET x = 'first', n = 500 WHERE id = 15; UPDATE $t SET n = -1 WHERE id = 16");

@@ -39,6 +39,7 @@ typedef struct FoundRow
 	bool	   *nulls;
 	CvgSlice	state;
 	char	   *key;			/* as JSON; NULL unless the whole key was given */
+	char	   *own_key;		/* the same as the row has it, which may be spelled otherwise */
 } FoundRow;
 
 /* Read the key's columns from JSON as values of their types, however they are spelled.  False if some are missing.  SPI is connected. */
@@ -60,11 +61,17 @@ read_key(const CvgRel *rel, Datum key, Oid *types, Datum *values)
 	if (!isnull)
 		(void) SPI_execute_with_args(psprintf("SELECT * FROM pg_catalog.jsonb_to_record($1) AS k(%s)", columns), 1, &argtype, &key, NULL, true, 1);
 	for (int i = 0; i < rel->desc->nkeys && !isnull; i++)
+	{
+		int32		typmod = rel->columns[rel->desc->keycols[i]].codec.typmod;
+
 		values[i] = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, i + 1, &isnull);
+		if (!isnull && types[i] == BPCHAROID && DatumGetInt32(DirectFunctionCall1(bpcharlen, values[i])) <= typmod - VARHDRSZ)
+			values[i] = DirectFunctionCall3(bpchar, values[i], Int32GetDatum(typmod), BoolGetDatum(false));	/* padded */
+	}
 	return !isnull;
 }
 
-/* The key as the conflict log spells it.  If the row is there, its own values count: they may be padded, or of another case. */
+/* A key as the conflict log would spell it: that of the row, or else the given one. */
 static char *
 logged_key(Relation relation, const FoundRow *row, const Datum *given)
 {
@@ -77,7 +84,7 @@ logged_key(Relation relation, const FoundRow *row, const Datum *given)
 	{
 		int			att = row->rel->columns[row->rel->desc->keycols[i]].attnum - 1;
 
-		slot->tts_values[att] = row->values != NULL ? row->values[att] : given[i];
+		slot->tts_values[att] = given != NULL ? given[i] : row->values[att];
 		slot->tts_isnull[att] = false;
 		in_key[att] = true;
 	}
@@ -132,6 +139,7 @@ find_row(Oid relid, Datum key)
 			found.values[att->attnum - 1] = heap_getattr(tuple, ++column, SPI_tuptable->tupdesc, &found.nulls[att->attnum - 1]);
 	}
 	found.key = whole ? logged_key(relation, &found, args + 1) : NULL;
+	found.own_key = whole && found.values != NULL ? logged_key(relation, &found, NULL) : found.key;
 	SPI_finish();
 	relation_close(relation, NoLock);
 	return found;
@@ -313,7 +321,7 @@ explain_log(FunctionCallInfo fcinfo, const FoundRow *row, Datum key)
 	if (!has_privs_of_role(GetUserId(), row->rel->owner))
 		return;
 	caller = cvg_trusted_begin();
-	n = cvg_conflicts_in_words(row->rel->rootid, json, row->key != NULL);
+	n = cvg_conflicts_in_words(row->rel->rootid, json, row->own_key);
 	MemoryContextSwitchTo(caller.mcxt);
 	lines = palloc_extended(sizeof(char *) * (n + 1), MCXT_ALLOC_HUGE);
 	at = palloc_extended(sizeof(int64) * (n + 1), MCXT_ALLOC_HUGE);
