@@ -460,9 +460,8 @@ cvg_member_slot(CvgDb *db, CvgSlice node_name)
 CvgSlice
 cvg_make_clock(CvgClockEntry *entries, int n)
 {
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	if (cvg_vclock_from_entries(entries, n, &out) != CVG_OK)
 		elog(ERROR, "could not form a clock of the node");
 	return cvg_buf_slice(&out);

@@ -301,9 +301,8 @@ static void
 keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
 {
 	NullableDatum json = cvg_json_document(leaves);
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	cvg_codec_put(&w->rel->columns[document_column(w->rel, unit)].codec, json.value, json.isnull, &out);
 	w->source[unit] = FROM_STATE;
 	w->kept[unit] = cvg_buf_slice(&out);

@@ -230,9 +230,8 @@ static void
 adopt_stable(CvgApply *ap, CvgSlice stable, bool from_entry)
 {
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
-	CvgBuf		joined;
+	CvgBuf		joined = cvg_new_buf();
 
-	cvg_buf_init(&joined);
 	if (cvg_stable_adopt(&ap->stable, stable, from_entry, &joined) != CVG_OK)
 		cvg_report_stable_too_large();
 	MemoryContextSwitchTo(old);

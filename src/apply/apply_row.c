@@ -489,9 +489,8 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 	w->key.bytes = change->key;
 	if (w->keyless)
 	{
-		CvgBuf		birth;
+		CvgBuf		birth = cvg_new_buf();
 
-		cvg_buf_init(&birth);
 		cvg_rowstate_birth_bytes(change->state, &birth);
 		w->key.bytes = cvg_buf_slice(&birth);
 	}

@@ -392,10 +392,9 @@ static CvgSlice
 make_image(RowWork *w, TupleTableSlot *slot, const CvgColumnValue *row)
 {
 	CvgRel	   *rel = row == NULL ? w->target->info : w->rel;
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 	int			n = 0;
 
-	cvg_buf_init(&out);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 		n += (row == NULL || row[i].set) && in_image(w, rel, i);
 	cvg_image_start(&out, rel->desc->hash, n);

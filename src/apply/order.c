@@ -19,7 +19,6 @@
 #include "catalog/pg_collation.h"
 #include "catalog/pg_inherits.h"
 #include "common/pg_prng.h"
-#include "table/lookup.h"
 #include "utils/snapmgr.h"
 
 #define BLOCKS			64		/* of a table; all if it has no more */

@@ -34,7 +34,6 @@
 #include "errors.h"
 #include "executor/execPartition.h"
 #include "storage/lmgr.h"
-#include "table/lookup.h"
 #include "table/relcache.h"
 #include "table/rowhints.h"
 #include "utils/lsyscache.h"

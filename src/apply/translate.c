@@ -617,9 +617,8 @@ cvg_translate_change(CvgTranslation *t, const CvgChange *change, CvgChange *out)
 static CvgSlice
 image_key(CvgTranslation *t, const CvgImage *image)
 {
-	CvgBuf		key;
+	CvgBuf		key = cvg_new_buf();
 
-	cvg_buf_init(&key);
 	for (int i = 0; i < t->theirs->nkeys; i++)
 	{
 		for (int j = 0; j < image->ncolumns; j++)

@@ -37,13 +37,11 @@
 #include "capture/capture_int.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_trigger.h"
-#include "commands/trigger.h"
 #include "executor/executor.h"
 #include "init.h"
 #include "nodes/execnodes.h"
 #include "table/guarded.h"
 #include "table/relcache.h"
-#include "utils/memutils.h"
 #include "utils/rel.h"
 
 /* One projection with our function in it; lives as long as the query. */
@@ -213,7 +211,6 @@ static void
 stamp_executor_start(QueryDesc *queryDesc, int eflags)
 {
 	PlannedStmt *stmt = queryDesc->plannedstmt;
-	ListCell   *lc;
 
 	if (prev_executor_start)
 		prev_executor_start(queryDesc, eflags);
@@ -224,8 +221,8 @@ stamp_executor_start(QueryDesc *queryDesc, int eflags)
 		(eflags & EXEC_FLAG_EXPLAIN_ONLY) != 0)
 		return;
 	take_over_node(queryDesc->planstate);
-	foreach(lc, queryDesc->estate->es_auxmodifytables)
-		take_over_node(lfirst(lc));
+	foreach_ptr(PlanState, node, queryDesc->estate->es_auxmodifytables)
+		take_over_node(node);
 }
 
 void

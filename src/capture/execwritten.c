@@ -26,7 +26,6 @@
 #include "executor/executor.h"
 #include "table/guarded.h"
 #include "table/relcache.h"
-#include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 

@@ -21,7 +21,6 @@
 #include "compat.h"
 
 #include "access/genam.h"
-#include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
 #include "capture/capture_int.h"

@@ -26,7 +26,6 @@
 #include "table/crdt_column.h"
 #include "table/lookup.h"
 #include "table/restamp.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 static HeapTupleHeader

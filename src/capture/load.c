@@ -40,7 +40,6 @@
 #include "optimizer/optimizer.h"
 #include "parser/parse_node.h"
 #include "parser/parse_relation.h"
-#include "pgstat.h"
 #include "rewrite/rewriteHandler.h"
 #include "table/relcache.h"
 #include "utils/backend_progress.h"
@@ -80,14 +79,13 @@ options_are_known(List *options)
 		"format", "delimiter", "null", "header", "quote", "escape", "encoding",
 		"force_not_null", "force_null"
 	};
-	ListCell   *lc;
 
-	foreach(lc, options)
+	foreach_node(DefElem, option, options)
 	{
 		bool		found = false;
 
 		for (int i = 0; i < lengthof(known) && !found; i++)
-			found = strcmp(lfirst_node(DefElem, lc)->defname, known[i]) == 0;
+			found = strcmp(option->defname, known[i]) == 0;
 		if (!found)
 			return false;
 	}

@@ -29,10 +29,8 @@
 #include "access/htup_details.h"
 #include "access/xact.h"
 #include "capture/capture_int.h"
-#include "log/xactlog.h"
 #include "table/crdt_column.h"
 #include "table/lookup.h"
-#include "utils/rel.h"
 #include "utils/snapmgr.h"
 
 static bool

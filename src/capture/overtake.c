@@ -21,7 +21,6 @@
 #include "catalog/reasons.h"
 #include "catalog/versions.h"
 #include "executor/executor.h"
-#include "log/attach.h"
 #include "log/xactlog.h"
 #include "table/wanted.h"
 #include "utils/rel.h"
@@ -136,9 +135,8 @@ go_ahead(const CvgWriter *w, const Taken *taken, TupleTableSlot **slot, CvgSlice
 {
 	CvgRel	   *rel = taken->rel;
 	CvgSlice	old = *state;
-	CvgBuf		fresh;
+	CvgBuf		fresh = cvg_new_buf();
 
-	cvg_buf_init(&fresh);
 	if (cvg_claim_go_ahead(old, cvg_writer_id(w), cvg_xactlog_stamp(w->db), taken->units, taken->nunits, taken->ahead, &fresh) != CVG_OK)
 		return;					/* so many units that the state has no room */
 	*state = cvg_buf_slice(&fresh);

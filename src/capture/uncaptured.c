@@ -34,7 +34,6 @@
 #include "init.h"
 #include "log/xactlog.h"
 #include "table/relcache.h"
-#include "utils/lsyscache.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
 

@@ -62,9 +62,8 @@ begin_state(CvgRel *rel, TupleTableSlot *slot)
 	CvgDb	   *db = cvg_db();
 	CvgStateEntry entry;
 	CvgKey		key;
-	CvgBuf		state;
+	CvgBuf		state = cvg_new_buf();
 
-	cvg_buf_init(&state);
 	cvg_check_state(cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id), cvg_xactlog_stamp(db), false, &state), rel);
 	cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
 	cvg_state_find(rel, &key, NULL, &entry);

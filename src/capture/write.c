@@ -14,7 +14,6 @@
 #include "catalog/meta.h"
 #include "catalog/versions.h"
 #include "errors.h"
-#include "executor/executor.h"
 #include "guc.h"
 #include "log/identity.h"
 #include "log/xactlog.h"
@@ -99,9 +98,8 @@ static CvgSlice
 write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 {
 	CvgStamper	stamper = {cvg_writer_id(w), draw_stamp, observe_stamp, w->db};
-	CvgBuf		state;
+	CvgBuf		state = cvg_new_buf();
 
-	cvg_buf_init(&state);
 	cvg_check_state(cvg_rowstate_write(write, old, &stamper, &state), w->rel);
 	return cvg_buf_slice(&state);
 }

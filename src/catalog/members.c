@@ -72,9 +72,8 @@ cvg_former_rows_write(const CvgFormerRow *rows, int n)
 	cvg_sql("DELETE FROM converge.former_members", "");
 	for (int i = 0; i < n; i++)
 	{
-		CvgBuf		text;
+		CvgBuf		text = cvg_new_buf();
 
-		cvg_buf_init(&text);
 		cvg_vclock_print(rows[i].progress, &text);
 		cvg_put_u8(&text, 0);
 		cvg_sql("INSERT INTO converge.former_members (replica_id, node_name, progress, since) "

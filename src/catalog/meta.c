@@ -24,7 +24,6 @@
 #include "catalog/pg_type.h"
 #include "commands/extension.h"
 #include "nodes/execnodes.h"
-#include "storage/smgr.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/inval.h"

@@ -748,10 +748,9 @@ int
 cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 {
 	PackName	name = {(int64) pg_prng_uint64(&pg_global_prng_state), rows[0]->relid, 0, rows[0]->keyhash};
-	CvgBuf		body;
+	CvgBuf		body = cvg_new_buf();
 	int			i;
 
-	cvg_buf_init(&body);
 	cvg_put_u8(&body, PACK_VERSION);
 	for (i = 0; i < Min(n, CVG_PACK_ROWS) && rows[i]->relid == name.relid; i++)
 	{

@@ -103,13 +103,12 @@ static void
 ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 {
 	CvgFacts	facts;
-	CvgBuf		request;
+	CvgBuf		request = cvg_new_buf();
 	TimestampTz asked_at;
 	CvgSlice	answer;
 	TimestampTz heard_at;
 	CvgClockOf	there;
 
-	cvg_buf_init(&request);
 	cvg_facts_request_encode(&request);
 	asked_at = GetCurrentTimestamp();
 	answer = cvg_conn_call(conn, "converge.facts", cvg_buf_slice(&request), ANSWER_MS);

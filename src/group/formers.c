@@ -22,7 +22,6 @@
 #include "catalog/members.h"
 #include "catalog/sql.h"
 #include "core/base/vclock.h"
-#include "core/gossip/wire.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "utils/timestamp.h"

@@ -270,9 +270,8 @@ cvg_join_is_due(CvgDb *db, const char *peer)
 static void
 ask(CvgConn *conn, bool tables, int64 last_seq)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_join_request_encode(&(CvgJoinRequest) {tables, last_seq}, &buf);
 	cvg_conn_send(conn, "converge.snapshot", cvg_buf_slice(&buf), ANSWER_MS);
 	cvg_buf_free(&buf);
@@ -548,12 +547,9 @@ take_message(Taking *t, CvgSlice message)
 static void
 take_progress(Taking *t)
 {
-	CvgClockIter it;
-	CvgClockEntry entry;
 	char		lacking[CVG_NAME_LEN] = "";
 
-	cvg_vclock_iter(&it, t->start.progress);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, t->start.progress)
 	{
 		CvgReached	reached = {entry.value, cvg_vclock_get(t->start.stamps, entry.id),
 		cvg_vclock_get(t->start.horizon, entry.id), 0};

@@ -56,12 +56,6 @@
 /* At this rate, the marks that are kept reach further back than a report is on its way. */
 #define MARKS_PER_HEARTBEAT	4
 
-static bool
-name_is(const char *name, CvgSlice slice)
-{
-	return strlen(name) == slice.len && memcmp(name, slice.data, slice.len) == 0;
-}
-
 /* Find or create a node's slot; NULL if all are taken.  expected: it is only known as a configured peer. */
 static CvgMemberSlot *
 make_slot(CvgDb *db, CvgSlice node_name, bool expected)
@@ -166,12 +160,9 @@ take_echoes(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 	CvgStamp	now[CVG_MAX_MEMBERS] = {0};	/* by the slots of their nodes */
 	CvgStamp	asks[CVG_MAX_MEMBERS];
 	uint64		pulls = 0;
-	CvgClockIter it;
-	CvgClockEntry entry;
 	CvgNews		news;
 
-	cvg_vclock_iter(&it, report->horizon);
-	while (cvg_vclock_next(&it, &entry))
+	cvg_vclock_foreach(entry, report->horizon)
 	{
 		CvgMemberSlot *m = entry.id.data[0] != '~' ? NULL : cvg_member_slot(db, cvg_slice(entry.id.data + 1, entry.id.len - 1));
 
@@ -266,7 +257,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	int			own;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (name_is(db->node_name, report->node_name))
+	if (cvg_slice_eq(cvg_slice_cstring(db->node_name), report->node_name))
 	{
 		LWLockRelease(&db->lock);
 		return;
@@ -278,7 +269,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	{
 		if (!is_forgotten(slot))
 			cvg_former_keep(db, slot, report->replica_id);
-		if (!name_is(slot->replica_id, report->replica_id))
+		if (!cvg_slice_eq(cvg_slice_cstring(slot->replica_id), report->replica_id))
 			slot->heard.answered_at = 0;	/* its entries have other numbers now */
 		cvg_id_copy(slot->replica_id, report->replica_id);
 		slot->generation = report->generation;
@@ -338,7 +329,7 @@ is_unheard(CvgSlice origin, int64 seq, void *arg)
 	{
 		CvgMemberSlot *slot = &db->members[i];
 
-		if (slot->in_use && is_forgotten(slot) && !name_is(slot->node_name, newcomer->name) &&
+		if (slot->in_use && is_forgotten(slot) && !cvg_slice_eq(cvg_slice_cstring(slot->node_name), newcomer->name) &&
 			cvg_is_incarnation(origin, cvg_slice_cstring(slot->node_name)))
 			return true;
 	}
@@ -490,9 +481,8 @@ cvg_member_greeting(const CvgReport *self, uint64 boot_id, CvgSlice past)
 		.past = past,
 		.version = cvg_slice_cstring(CVG_VERSION)
 	};
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_hello_encode(&hello, &buf);
 	return cvg_buf_slice(&buf);
 }

@@ -153,9 +153,8 @@ static void
 move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 {
 	CvgEntryHeader header = cvg_log_header(row, past->replica_id);
-	CvgBuf		body;
+	CvgBuf		body = cvg_new_buf();
 
-	cvg_buf_init(&body);
 	if (cvg_sealed_body_move(&header, row->body, cvg_slice_cstring(past->later_id),
 							 past->claimed_seq == 0, kept, &body) != CVG_OK)
 		ereport(ERROR,

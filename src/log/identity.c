@@ -47,7 +47,6 @@
 
 #include <sys/stat.h>
 
-#include "access/htup_details.h"
 #include "access/xact.h"
 #include "access/xlog.h"
 #include "catalog/meta.h"

@@ -55,7 +55,6 @@
 #include "log/ownlog.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
-#include "storage/smgr.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 

@@ -306,9 +306,8 @@ give_details(Job *job, const CvgQuestion *question)
 {
 	MemoryContext old = MemoryContextSwitchTo(job->mcxt);
 	CvgBid		bid = {question->rival.place};
-	CvgBuf		bytes;
+	CvgBuf		bytes = cvg_new_buf();
 
-	cvg_buf_init(&bytes);
 	if (question->wish == CVG_ASK_RIVAL)
 	{
 		LWLockAcquire(&cvg_shared->majority.lock, LW_SHARED);
@@ -469,9 +468,8 @@ static CvgSlice
 unseen_rivals(CvgDb *db, const CvgAsk *ask)
 {
 	CvgReader	r;
-	CvgBuf		left;
+	CvgBuf		left = cvg_new_buf();
 
-	cvg_buf_init(&left);
 	cvg_reader_init(&r, cvg_buf_slice(&ask->rivals));
 	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
 	{

@@ -83,9 +83,8 @@ cvg_json_leaves(NullableDatum doc, CvgLeaves *out)
 	Jsonb	   *jb = doc.isnull ? NULL : DatumGetJsonbP(doc.value);
 	bool		object = jb != NULL && JB_ROOT_IS_OBJECT(jb);
 	Leaves		leaves = {0};
-	CvgBuf		path;
+	CvgBuf		path = cvg_new_buf();
 
-	cvg_buf_init(&path);
 	if (object)
 		walk_object(&leaves, &jb->root, &path);
 	else

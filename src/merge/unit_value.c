@@ -13,7 +13,6 @@
 
 #include "core/gossip/entry.h"
 #include "merge/unit_value.h"
-#include "utils/fmgrprotos.h"
 
 Datum
 cvg_nearest_int(Oid type, int128 sum)
@@ -35,9 +34,8 @@ is_several(const CvgRel *rel, int unit)
 CvgSlice
 cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot)
 {
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
 	{
 		CvgRelColumn *col = &rel->columns[rel->members[m]];
@@ -54,9 +52,8 @@ cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot)
 CvgSlice
 cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values)
 {
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	for (int m = rel->first_member[unit]; m < rel->first_member[unit + 1]; m++)
 	{
 		int			column = rel->members[m];

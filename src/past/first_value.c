@@ -227,10 +227,9 @@ derived_value(CvgDerived *derived, CvgRel *rel, CvgSlice state, CvgSlice key, bo
 {
 	CvgSlice	text = cvg_rel_key_text(rel, key);
 	int			nest = cvg_codec_enter();	/* dates are in UTC */
-	CvgBuf		row;
+	CvgBuf		row = cvg_new_buf();
 	Datum		result;
 
-	cvg_buf_init(&row);
 	cvg_rowstate_birth_bytes(state, &row);
 	cvg_put_bytes(&row, text.data, text.len);
 	for (int i = 0; i < derived->params->numParams; i++)

@@ -146,9 +146,8 @@ cvg_history_tell(Oid relid)
 	CvgPastName *names;
 	int			nnames = cvg_history_names(relid, &names);
 	bool		counted = false;
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	for (int i = 0; i < nnames; i++)
 	{
 		bool		numbered = abs(names[i].number) > 1;

@@ -444,9 +444,8 @@ CvgSlice
 cvg_readded_tell(Oid relid)
 {
 	CvgRel	   *rel = cvg_rel_by_oid(relid);
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	cvg_put_u64(&out, (uint64) cvg_history_began(relid));
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{

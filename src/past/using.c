@@ -12,7 +12,6 @@
  */
 #include "compat.h"
 
-#include "access/htup_details.h"
 #include "access/table.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_proc.h"

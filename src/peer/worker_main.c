@@ -15,7 +15,6 @@
 #include "core/base/backoff.h"
 #include "peer/worker_main.h"
 #include "postmaster/interrupt.h"
-#include "storage/latch.h"
 #include "storage/proc.h"
 #include "tcop/tcopprot.h"
 #include "utils/memutils.h"

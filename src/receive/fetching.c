@@ -43,9 +43,8 @@ cvg_fetching_begin(CvgConn *conn)
 static CvgSlice
 fetch(CvgConn *conn, const CvgFetchRequest *req)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_fetch_request_encode(req, &buf);
 	return cvg_conn_call(conn, "converge.fetch", cvg_buf_slice(&buf), ANSWER_MS);
 }
@@ -139,9 +138,8 @@ cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)
 	bool		replicated = false;
 	CvgPeerSpec *specs;
 	int			nspecs = cvg_peers_now(&specs);
-	CvgBuf		question;
+	CvgBuf		question = cvg_new_buf();
 
-	cvg_buf_init(&question);
 	cvg_put_u8(&question, CVG_ASK_LIFE);
 	cvg_put_slice(&question, schema);
 	cvg_put_slice(&question, table);

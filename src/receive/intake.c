@@ -24,7 +24,6 @@
 
 #include <math.h>
 
-#include "access/xact.h"
 #include "apply/apply.h"
 #include "catalog/descriptors.h"
 #include "common/pg_prng.h"
@@ -606,9 +605,8 @@ cvg_intake_parts(CvgIntake *it)
 CvgSlice
 cvg_intake_position(CvgIntake *it)
 {
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	if (cvg_pass_position(it->pass, &out) != CVG_OK)
 		cvg_check_message(CVG_E_MALFORMED, it->peer_name, "answer");
 	return cvg_buf_slice(&out);

@@ -42,7 +42,6 @@
 #include "compat.h"
 
 #include "access/xlog.h"
-#include "catalog/descriptors.h"
 #include "catalog/snapshot.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
@@ -371,12 +370,11 @@ fill_from_range(Response *rs, Range *range, CvgStamp limit, CvgBuf *out)
 static bool
 queue_entries(Response *rs)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 	Range	   *range;
 	CvgStamp	limit;
 	bool		any;
 
-	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, CVG_MESSAGE_ENTRIES);
 	while (buf.len < MESSAGE_BYTES && rs->nparts == 0 && !rs->more &&
 		   (range = next_range(rs, &limit)) != NULL)

@@ -118,9 +118,8 @@ queue_message(Copy *copy, CvgBuf *buf)
 static void
 queue_table(Copy *copy, const CvgJoinTable *table)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_join_table_encode(table, &buf);
 	queue_message(copy, &buf);
 }

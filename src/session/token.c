@@ -99,11 +99,9 @@ last_visible(CvgDb *db)
 static void
 join(CvgBuf *clock, CvgClockEntry *entries, int n)
 {
-	CvgBuf		more;
-	CvgBuf		all;
+	CvgBuf		more = cvg_new_buf();
+	CvgBuf		all = cvg_new_buf();
 
-	cvg_buf_init(&more);
-	cvg_buf_init(&all);
 	if (cvg_vclock_from_entries(entries, n, &more) == CVG_OK &&
 		cvg_vclock_join(cvg_buf_slice(clock), cvg_buf_slice(&more), &all) == CVG_OK)
 		keep(clock, cvg_buf_slice(&all));

@@ -201,9 +201,8 @@ cvg_crdt_put_delta(const CvgRel *rel, int column, TupleTableSlot *oldslot, Tuple
 static CvgCrdtValue
 undone(CvgCrdtValue old)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	return cvg_crdt_reset(old, &buf) == CVG_OK ? cvg_buf_slice(&buf) : old;
 }
 
@@ -339,9 +338,8 @@ cvg_crdt_update_columns(CvgRel *rel, TupleTableSlot *oldslot,
 CvgSlice
 cvg_crdt_undone(CvgRel *rel, TupleTableSlot *slot)
 {
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
 		CvgCrdtValue old = rel->columns[i].crdt == NULL ? cvg_slice(NULL, 0) :

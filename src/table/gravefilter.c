@@ -43,8 +43,6 @@
  */
 #include "compat.h"
 
-#include "access/heapam.h"
-#include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/shelves.h"
@@ -54,8 +52,6 @@
 #include "storage/bufmgr.h"
 #include "table/gravefilter.h"
 #include "utils/memutils.h"
-#include "utils/rel.h"
-#include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
 #define LINE_SHIFT		9

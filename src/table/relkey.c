@@ -218,9 +218,8 @@ cvg_rel_decode_key(CvgRel *rel, CvgSlice key, Datum *values)
 void
 cvg_key_of_row(CvgRel *rel, TupleTableSlot *slot, CvgSlice state, CvgKey *key)
 {
-	CvgBuf		bytes;
+	CvgBuf		bytes = cvg_new_buf();
 
-	cvg_buf_init(&bytes);
 	if (rel->desc->flags & CVG_DESC_KEYLESS)
 		cvg_rowstate_birth_bytes(state, &bytes);
 	else

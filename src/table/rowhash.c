@@ -102,13 +102,10 @@ hash_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 {
 	Hashing    *h = arg;
 	CvgSlice	state = cvg_rel_state_as_of(rel, slot, h->snapshot);
-	CvgBuf		key;
-	CvgBuf		clock;
-	CvgBuf		row;
+	CvgBuf		key = cvg_new_buf();
+	CvgBuf		clock = cvg_new_buf();
+	CvgBuf		row = cvg_new_buf();
 
-	cvg_buf_init(&key);
-	cvg_buf_init(&clock);
-	cvg_buf_init(&row);
 	if (rel->desc->flags & CVG_DESC_KEYLESS)
 		cvg_rowstate_birth_bytes(state, &key);
 	else
@@ -159,9 +156,8 @@ cvg_columns_hash(Relation root)
 	const CvgDescriptor *desc = cvg_rel(root)->desc;
 	int			n;
 	int		   *order = columns_by_name(desc, &n);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	for (int i = 0; i < n; i++)
 	{
 		const CvgColumn *column = &desc->columns[order[i]];

@@ -74,9 +74,8 @@ static void
 member_renamed(Oid type, const char *from, const char *to)
 {
 	Former		last = {pstrdup(from), pstrdup(to)};
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
-	cvg_buf_init(&out);
 	foreach_ptr(Former, former, lappend(read_formers(type), &last))
 	{
 		cvg_put_slice(&out, cvg_slice_cstring(former->name));

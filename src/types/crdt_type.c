@@ -19,7 +19,6 @@
 #include "catalog/pg_type.h"
 #include "common/hashfn.h"
 #include "mb/pg_wchar.h"
-#include "utils/builtins.h"
 #include "utils/syscache.h"
 #include "utils/tuplestore.h"
 

@@ -7,7 +7,6 @@
  */
 #include "compat.h"
 
-#include "utils/builtins.h"
 #include "utils/numeric.h"
 #include "utils/timestamp.h"
 

@@ -41,9 +41,8 @@ CVG_FUNCTION(vclock_in)
 
 CVG_FUNCTION(vclock_out)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_vclock_print(PG_GETARG_CVG_SLICE(0), &buf);
 	cvg_put_u8(&buf, '\0');
 	PG_RETURN_CSTRING((char *) buf.data);

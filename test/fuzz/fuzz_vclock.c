@@ -12,7 +12,7 @@ use_any(CvgSlice a, CvgSlice b)
 	CvgClockEntry e;
 	CvgBuf		out;
 
-	cvg_vclock_iter(&it, a);
+	it = cvg_vclock_begin(a);
 	while (cvg_vclock_next(&it, &e))
 		(void) cvg_vclock_get(b, e.id);
 	(void) cvg_vclock_count(a);
@@ -35,7 +35,7 @@ require_same_from_entries(CvgSlice a)
 	CvgBuf		out;
 	int			n = 0;
 
-	cvg_vclock_iter(&it, a);
+	it = cvg_vclock_begin(a);
 	while (n < cvg_vclock_count(a) && cvg_vclock_next(&it, &entries[n]))
 		n++;
 	REQUIRE(n == cvg_vclock_count(a));

@@ -422,7 +422,7 @@ has_entries(const Node *n, CvgSlice clock)
 	CvgClockIter it;
 	CvgClockEntry entry;
 
-	cvg_vclock_iter(&it, clock);
+	it = cvg_vclock_begin(clock);
 	while (cvg_vclock_next(&it, &entry))
 	{
 		char		id[16];

@@ -329,7 +329,7 @@ get_clock(CvgSlice clock, int64 *values)
 	CvgClockEntry entry;
 
 	memset(values, 0, sizeof(int64) * MAX_IDS);
-	cvg_vclock_iter(&it, clock);
+	it = cvg_vclock_begin(clock);
 	while (cvg_vclock_next(&it, &entry))
 	{
 		if (entry.id.data[0] != '~')

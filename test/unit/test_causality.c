@@ -132,7 +132,7 @@ test_admit_random(void)
 			abort();
 		progress_clock = gen_take(&buf);
 		applied = cvg_vclock_get(progress_clock, origin);
-		cvg_vclock_iter(&it, deps);
+		it = cvg_vclock_begin(deps);
 		while (cvg_vclock_next(&it, &dep))
 		{
 			if (!cvg_slice_eq(dep.id, self) && !cvg_slice_eq(dep.id, origin) &&
@@ -370,10 +370,10 @@ test_stable_random(void)
 		CHECK(cvg_stable_advance(old, own, reports, n, progress_clock, limit, &grew, &out) == CVG_OK);
 		CHECK(cvg_vclock_validate(cvg_buf_slice(&out), NULL) == CVG_OK);
 		CHECK(grew == !cvg_slice_eq(cvg_buf_slice(&out), old));
-		cvg_vclock_iter(&it, own);
+		it = cvg_vclock_begin(own);
 		while (cvg_vclock_next(&it, &e))
 			ids[nids++] = e.id;
-		cvg_vclock_iter(&it, cvg_buf_slice(&out));
+		it = cvg_vclock_begin(cvg_buf_slice(&out));
 		while (cvg_vclock_next(&it, &e))
 			ids[nids++] = e.id;
 		for (k = 0; k < nids; k++)

@@ -107,7 +107,7 @@ is_model(const CvgBuf *buf, const Model *m)
 	int			i = 0;
 	int			n = 0;
 
-	cvg_vclock_iter(&it, cvg_buf_slice(buf));
+	it = cvg_vclock_begin(cvg_buf_slice(buf));
 	while (cvg_vclock_next(&it, &e))
 	{
 		while (i < NIDS && m->v[i] == 0)
@@ -395,7 +395,7 @@ check_reencode(CvgSlice bytes)
 	CvgBuf		out;
 	int			n = 0;
 
-	cvg_vclock_iter(&it, bytes);
+	it = cvg_vclock_begin(bytes);
 	while (n < 64 && cvg_vclock_next(&it, &e[n]))
 		n++;
 	cvg_buf_init(&out);
@@ -413,7 +413,7 @@ use_anyway(CvgSlice bad, CvgSlice good)
 	CvgBuf		out;
 	int			n = 0;
 
-	cvg_vclock_iter(&it, bad);
+	it = cvg_vclock_begin(bad);
 	while (cvg_vclock_next(&it, &e))
 		n++;
 	CHECK(n <= cvg_vclock_count(bad), "no more entries than counted");
@@ -657,7 +657,7 @@ test_empty(void)
 	CHECK(cvg_vclock_compare(nothing, one) == CVG_BEFORE, "before");
 	CHECK(cvg_vclock_covered(nothing, one) && !cvg_vclock_covered(one, nothing), "covered");
 	CHECK(cvg_vclock_count(nothing) == 0 && cvg_vclock_get(nothing, one) == 0, "no entry");
-	cvg_vclock_iter(&it, nothing);
+	it = cvg_vclock_begin(nothing);
 	CHECK(!cvg_vclock_next(&it, &e), "no entry");
 	cvg_buf_free(&out);
 }

@@ -31,7 +31,6 @@
 #include "serve/smart_stop.h"
 #include "shmem.h"
 #include "storage/ipc.h"
-#include "storage/latch.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
 

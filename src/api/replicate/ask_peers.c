@@ -49,9 +49,8 @@ cvg_peers_to_ask(void)
 CvgSlice
 cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
-	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, what);
 	if (what == CVG_ASK_ROWS_NOW)
 		cvg_put_varint(&buf, (uint64) stamp);

@@ -111,9 +111,8 @@ CVG_FUNCTION(capture_subscriptions)
 static void
 capture_left_over(Oid relid)
 {
-	CvgBuf		state;
+	CvgBuf		state = cvg_new_buf();
 
-	cvg_buf_init(&state);
 	cvg_put_first_state(&state);
 	cvg_capture_left_over(relid, cvg_buf_slice(&state));
 }

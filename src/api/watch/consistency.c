@@ -93,14 +93,11 @@ CVG_FUNCTION(adaptive_level)
 static CvgSlice
 read_token(const char *text)
 {
-	CvgBuf		wrote;
-	CvgBuf		seen;
-	CvgBuf		both;
+	CvgBuf		wrote = cvg_new_buf();
+	CvgBuf		seen = cvg_new_buf();
+	CvgBuf		both = cvg_new_buf();
 	CvgError	err = {CVG_OK, 0};
 
-	cvg_buf_init(&wrote);
-	cvg_buf_init(&seen);
-	cvg_buf_init(&both);
 	if (cvg_token_parse(text, &wrote, &seen, &err) != CVG_OK)
 		ereport(ERROR,
 				(errcode(cvg_errcode_input(err.status)),

@@ -25,7 +25,6 @@
 #include "log/identity.h"
 #include "session/wants.h"
 #include "storage/condition_variable.h"
-#include "utils/builtins.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
 

@@ -50,12 +50,6 @@ extern CvgClockIter cvg_vclock_begin(CvgSlice clock);
 extern bool cvg_vclock_next(CvgClockIter *it, CvgClockEntry *entry);
 extern int	cvg_vclock_count(CvgSlice clock);
 
-static inline void
-cvg_vclock_iter(CvgClockIter *it, CvgSlice clock)
-{
-	*it = cvg_vclock_begin(clock);
-}
-
 /* Loop over the entries of a clock.  Declares the CvgClockEntry; the outer loop runs only once. */
 #define cvg_vclock_foreach(entry, clock) \
 	for (CvgClockIter entry##_it = cvg_vclock_begin(clock); entry##_it.left > 0; entry##_it.left = 0) \

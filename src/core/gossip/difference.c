@@ -44,9 +44,8 @@ static Lack
 lacks(CvgSlice horizon, CvgSlice state, CvgSlice other)
 {
 	Lack		result = LACKS_NOTHING;
-	CvgBuf		clock;
+	CvgBuf		clock = cvg_new_buf();
 
-	cvg_buf_init(&clock);
 	cvg_rowstate_clock(other, &clock);
 	cvg_vclock_foreach(entry, cvg_buf_slice(&clock))
 	{

@@ -472,12 +472,10 @@ cvg_sealed_body_move(const CvgEntryHeader *former, CvgSlice bytes, CvgSlice late
 {
 	CvgEntryHeader header = *former;
 	CvgBody		body;
-	CvgBuf		deps;
-	CvgBuf		moved;
+	CvgBuf		deps = cvg_new_buf();
+	CvgBuf		moved = cvg_new_buf();
 	CvgStatus	status = cvg_sealed_body_decode(former, bytes, &body, NULL);
 
-	cvg_buf_init(&deps);
-	cvg_buf_init(&moved);
 	if (status == CVG_OK)
 		status = raise_entry(&body.deps, former->origin, kept, &deps);
 	if (status == CVG_OK)

@@ -157,10 +157,9 @@ CvgStatus
 cvg_stable_advance(CvgSlice old_stable, CvgSlice own_horizon, const CvgReport *reports, int nreports,
 				   CvgSlice progress, CvgStamp limit, bool *grew, CvgBuf *out)
 {
-	CvgBuf		low;
+	CvgBuf		low = cvg_new_buf();
 	CvgStatus	status;
 
-	cvg_buf_init(&low);
 	status = cap_clock(own_horizon, limit, &low);
 	for (int i = 0; i < nreports && status == CVG_OK; i++)
 	{

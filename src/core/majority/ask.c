@@ -74,9 +74,8 @@ find_listed(CvgAsk *ask, const char *name)
 static CvgSlice
 join_clocks(CvgSlice a, CvgSlice b)
 {
-	CvgBuf		both;
+	CvgBuf		both = cvg_new_buf();
 
-	cvg_buf_init(&both);
 	return cvg_vclock_join(a, b, &both) == CVG_OK ? cvg_buf_slice(&both) : a;
 }
 
@@ -168,9 +167,8 @@ propose(CvgAsk *ask, CvgSlice value, int64 age, CvgAskResult then, int64 now)
 static void
 propose_lease(CvgAsk *ask, const CvgLease *lease, CvgAskResult then, int64 now)
 {
-	CvgBuf		value;
+	CvgBuf		value = cvg_new_buf();
 
-	cvg_buf_init(&value);
 	cvg_lease_encode(lease, &value);
 	propose(ask, cvg_buf_slice(&value), 0, then, now);
 }

@@ -227,9 +227,8 @@ put_bids_item(const CvgVoteStore *store, CvgBuf *out)
 	CvgListed	item = {.name = CVG_VOTE_BIDS};
 	CvgBid	   *bids;
 	int			n = store->get_bids(store->arg, NULL, 0, &bids);
-	CvgBuf		value;
+	CvgBuf		value = cvg_new_buf();
 
-	cvg_buf_init(&value);
 	for (int i = 0; i < n; i++)
 		cvg_put_bid(&value, &bids[i]);
 	item.agreed.value = cvg_buf_slice(&value);
@@ -497,9 +496,8 @@ void
 cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store, CvgSlice progress)
 {
 	CvgListed	forgotten = read_vote(self, store, CVG_VOTE_FORGOTTEN);
-	CvgBuf		both;
+	CvgBuf		both = cvg_new_buf();
 
-	cvg_buf_init(&both);
 	if (cvg_vclock_join(forgotten.agreed.value, progress, &both) == CVG_OK)
 	{
 		forgotten.agreed.value = cvg_buf_slice(&both);
@@ -514,9 +512,8 @@ cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteReque
 	CvgListed	vote = read_vote(self, store, CVG_VOTE_SET);
 	CvgVoteWord word = check_set(self, store, req, vote.agreed.value);
 	bool		lists = req->kind == CVG_VOTE_LIST;
-	CvgBuf		list;
+	CvgBuf		list = cvg_new_buf();
 
-	cvg_buf_init(&list);
 	if (word == CVG_VOTE_YES && (req->kind == CVG_VOTE_PREPARE || req->kind == CVG_VOTE_AGREE))
 	{
 		memset(&vote, 0, sizeof(vote));

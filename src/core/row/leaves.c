@@ -99,11 +99,10 @@ CvgMark *
 cvg_leaves_changed(const CvgLeaf *old, int nold, const CvgLeaf *new, int nnew,
 				   bool insert, int *nmarks)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 	int			i = 0;
 	int			j = 0;
 
-	cvg_buf_init(&buf);
 	while (i < nold || j < nnew)
 	{
 		int			c = i == nold ? 1 : j == nnew ? -1 : cvg_leaf_cmp(&old[i], &new[j]);

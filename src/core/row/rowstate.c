@@ -277,12 +277,10 @@ merge_documents(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge
 static bool
 same_cells(const CvgCell *a, const CvgCell *b)
 {
-	CvgBuf		bytes_a;
-	CvgBuf		bytes_b;
+	CvgBuf		bytes_a = cvg_new_buf();
+	CvgBuf		bytes_b = cvg_new_buf();
 	bool		same;
 
-	cvg_buf_init(&bytes_a);
-	cvg_buf_init(&bytes_b);
 	cvg_cell_put(a, &bytes_a);
 	cvg_cell_put(b, &bytes_b);
 	same = cvg_slice_eq(cvg_buf_slice(&bytes_a), cvg_buf_slice(&bytes_b));

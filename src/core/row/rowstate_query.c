@@ -427,10 +427,9 @@ cvg_rowstate_print(CvgSlice state, CvgBuf *out)
 bool
 cvg_rowstate_knows(CvgSlice state, CvgSlice other)
 {
-	CvgBuf		both;
+	CvgBuf		both = cvg_new_buf();
 	bool		knows;
 
-	cvg_buf_init(&both);
 	knows = cvg_rowstate_merge(state, other, NULL, 0, NULL, NULL, &both) == CVG_OK &&
 		cvg_slice_eq(cvg_buf_slice(&both), state);
 	cvg_buf_free(&both);
