@@ -28,6 +28,7 @@
 #include "catalog/replicated.h"
 #include "commands/extension.h"
 #include "commands/seclabel.h"
+#include "errors.h"
 #include "utils/builtins.h"
 
 #define PROVIDER	"pg_converge"
@@ -135,9 +136,7 @@ cvg_dump_label(Oid relid, AttrNumber attnum, CvgSlice strategy, CvgSlice set_by,
 	ObjectAddress column = {RelationRelationId, relid, attnum};
 
 	SetSecurityLabel(&column, PROVIDER,
-					 psprintf(INT64_FORMAT " %.*s %.*s", set_at,
-							  (int) set_by.len, (const char *) set_by.data,
-							  (int) strategy.len, (const char *) strategy.data));
+					 psprintf(INT64_FORMAT " %.*s %.*s", set_at, CVG_SLICE_ARGS(set_by), CVG_SLICE_ARGS(strategy)));
 }
 
 bool

@@ -21,6 +21,7 @@
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
+#include "errors.h"
 #include "shmem.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
@@ -402,9 +403,7 @@ cvg_replicated_table(CvgSlice schema, CvgSlice table)
 	if (!OidIsValid(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
-				 errmsg("table \"%.*s.%.*s\" is not replicated here",
-						(int) schema.len, (const char *) schema.data,
-						(int) table.len, (const char *) table.data)));
+				 errmsg("table \"%.*s.%.*s\" is not replicated here", CVG_SLICE_ARGS(schema), CVG_SLICE_ARGS(table))));
 	return relid;
 }
 

@@ -62,12 +62,6 @@ cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 	return found;
 }
 
-bool
-cvg_node_exists(void)
-{
-	return cvg_node_read(NULL, NULL);
-}
-
 void
 cvg_node_join_stable(CvgSlice clock)
 {

@@ -34,9 +34,8 @@ typedef struct CvgNodeRow
 	int64		confirmed_seq;
 } CvgNodeRow;
 
-/* These return false if the row does not exist yet. */
+/* Returns false if the row does not exist yet. */
 extern bool cvg_node_read(Snapshot snapshot, CvgNodeRow *row);
-extern bool cvg_node_exists(void);
 
 /* Merge a clock into the stable clock, which others may have advanced concurrently. */
 extern void cvg_node_join_stable(CvgSlice clock);

@@ -47,8 +47,7 @@ cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots)
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
 					 errmsg("converge.origins has more than %d rows", CVG_MAX_ORIGINS)));
-		memset(&slots[n], 0, sizeof(CvgOriginSlot));
-		slots[n].id = DatumGetInt32(cvg_rows_get(&rows, ORIGIN_ID));
+		slots[n] = (CvgOriginSlot) {.id = DatumGetInt32(cvg_rows_get(&rows, ORIGIN_ID))};
 		strlcpy(slots[n].replica_id, TextDatumGetCString(cvg_rows_get(&rows, ORIGIN_REPLICA_ID)), CVG_NAME_LEN);
 		slots[n].moved_seq = DatumGetInt64(cvg_rows_get(&rows, ORIGIN_MOVED_SEQ));
 	}
@@ -145,9 +144,7 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		CvgOriginSlot *slot = &db->origins[db->norigins];
 
 		id = next_number(db);
-		memset(slot, 0, sizeof(CvgOriginSlot));
-		slot->id = id;
-		slot->uncommitted = MyProcPid;
+		*slot = (CvgOriginSlot) {.id = id,.uncommitted = MyProcPid};
 		memcpy(slot->replica_id, replica_id.data, replica_id.len);
 		/* the slot may have been used by an insert that was rolled back */
 		db->stable[db->norigins] = 0;

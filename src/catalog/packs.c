@@ -789,8 +789,7 @@ cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 void
 cvg_packs_delete(Oid relid)
 {
-	if (cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
-		cvg_rows_delete_all(CVG_T_TOMBSTONE_PACKS, relid);
+	cvg_rows_delete_all(CVG_T_TOMBSTONE_PACKS, relid);
 	own.epoch++;
 }
 

@@ -155,20 +155,11 @@ form_row(Relation rel, const CvgBuried *row)
 	return cvg_meta_form_tuple(rel, values, nulls, SHELF_IMAGE);
 }
 
-static void
-write_singly(Relation rel, CvgBuried **rows, int n)
-{
-	HeapTuple	tuples[WRITTEN_AT_ONCE];
-
-	for (int i = 0; i < n; i++)
-		tuples[i] = form_row(rel, rows[i]);
-	cvg_meta_insert_tuples(rel, tuples, n);
-}
-
 /* Write a pack if these rows begin with one, and all that come before it; returns how many that were. */
 static int
 write_some(Relation rel, CvgBuried **rows, int n, bool packing)
 {
+	HeapTuple	tuples[WRITTEN_AT_ONCE];
 	bool		packed = false;
 	Size		bytes = 0;
 	int			singles = 0;
@@ -180,8 +171,10 @@ write_some(Relation rel, CvgBuried **rows, int n, bool packing)
 		while (!packed && singles < done)
 			bytes += cvg_buried_size(rows[singles++]);
 	}
+	for (int i = 0; i < singles; i++)
+		tuples[i] = form_row(rel, rows[i]);
 	if (singles > 0)
-		write_singly(rel, rows, singles);
+		cvg_meta_insert_tuples(rel, tuples, singles);
 	for (int i = 0; i < done; i++)
 		(void) tell_written(rows[i], NULL);
 	return done;
@@ -304,9 +297,7 @@ shelf_probe(ShelfProbe *probe, Snapshot snapshot, CvgShelved *out,
 				break;
 			result = PROBE_MAYBE;
 		}
-		if (!index_fetch_heap(scan, probe->slot))
-			continue;
-		if (!shelf_take(probe, out))
+		if (!index_fetch_heap(scan, probe->slot) || !shelf_take(probe, out))
 			continue;
 		result = PROBE_FOUND;
 		if (dirty)
@@ -412,7 +403,6 @@ cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key, CvgSlice s
 {
 	Relation	rel = open_shelf(shelf, RowExclusiveLock);
 	Datum		values[SHELF_SINCE] = {0};
-	bool		nulls[SHELF_SINCE] = {0};
 
 	if (shelf == CVG_TOMBSTONES)
 		cvg_packs_distrust_copies();
@@ -424,13 +414,10 @@ cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key, CvgSlice s
 	if (reason != NULL)
 	{
 		values[SHELF_REASON - 1] = CStringGetTextDatum(reason);
-		if (detail != NULL)
-			values[SHELF_DETAIL - 1] = CStringGetTextDatum(detail);
-		else
-			nulls[SHELF_DETAIL - 1] = true;
+		values[SHELF_DETAIL - 1] = detail != NULL ? CStringGetTextDatum(detail) : (Datum) 0;	/* 0 is null */
 		values[SHELF_SINCE - 1] = TimestampTzGetDatum(GetCurrentTimestamp());
 	}
-	cvg_meta_insert(rel, values, nulls, reason != NULL ? SHELF_SINCE : SHELF_IMAGE);
+	cvg_meta_insert(rel, values, NULL, reason != NULL ? SHELF_SINCE : SHELF_IMAGE);
 	table_close(rel, NoLock);
 }
 
@@ -601,18 +588,14 @@ cvg_tombstones_none(void)
 bool
 cvg_shelf_any(CvgShelf shelf)
 {
-	Relation	rel = open_shelf(shelf, AccessShareLock);
-	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	SnapshotData dirty;
-	TableScanDesc scan;
+	CvgRows		rows;
 	bool		any;
 
 	InitDirtySnapshot(dirty);
-	scan = cvg_table_beginscan(rel, &dirty);
-	any = table_scan_getnextslot(scan, ForwardScanDirection, slot);
-	table_endscan(scan);
-	ExecDropSingleTupleTableSlot(slot);
-	table_close(rel, AccessShareLock);
+	cvg_rows_read(&rows, tables[shelf], &dirty);
+	any = cvg_rows_next(&rows);
+	cvg_rows_end(&rows);
 	return any;
 }
 
@@ -652,7 +635,6 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 {
 	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge changed image", ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = CurrentMemoryContext;
-	int			column = SHELF_IMAGE;
 	CvgRows		rows;
 
 	cvg_tombstones_write();
@@ -662,11 +644,9 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 	for (; cvg_rows_next(&rows); MemoryContextSwitchTo(old))
 	{
 		TupleDesc	desc = RelationGetDescr(rows.rel);
-		bool		isnull = false;
 		CvgShelved	row;
 		CvgBuf		image;
 		CvgBuried	place;
-		Datum		value;
 
 		MemoryContextReset(mcxt);
 		MemoryContextSwitchTo(mcxt);
@@ -674,9 +654,7 @@ cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 		cvg_buf_init(&image);
 		if (!fn(&row, &image, arg))
 			continue;
-		value = cvg_varlena_copy(cvg_buf_slice(&image));
-		cvg_meta_update_tuple(rows.rel, &row.tid,
-							  heap_modify_tuple_by_cols(rows.tuple, desc, 1, &column, &value, &isnull));
+		cvg_rows_set(&rows, SHELF_IMAGE, cvg_varlena_copy(cvg_buf_slice(&image)));
 
 		/* it may have moved to a page that the filter is not going to read */
 		place.relid = get_place(rows.tuple, desc, &place.keyhash);

@@ -178,11 +178,10 @@ cvg_versions_known(CvgDb *db)
 {
 	CvgRuns		runs[CVG_MAX_MEMBERS + 1];
 	int			n = copy_known(db, runs);
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
 	runs[0].release = own_release();
 	runs[0].stamp = cvg_stamp_draw(db);
-	cvg_buf_init(&out);
 	cvg_versions_encode(runs, n, &out);
 	return cvg_buf_slice(&out);
 }

@@ -35,6 +35,7 @@
 #include "utils/fmgroids.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
+#include "varlena.h"
 
 /* One table's part of a merge scan. */
 typedef struct TableScan
@@ -241,27 +242,18 @@ cvg_log_read_part(int32 origin, int64 spill_key, int part, Snapshot snapshot,
 
 	for (int i = 0; i < CVG_LOG_SEGMENTS && !found; i++)
 	{
-		Relation	heap = cvg_log_open(i, false, AccessShareLock);
 		ScanKeyData keys[3];
-		SysScanDesc scan;
-		HeapTuple	tuple;
+		CvgRows		rows;
 
 		ScanKeyInit(&keys[0], CVG_LOG_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
 		ScanKeyInit(&keys[1], CVG_LOG_SEQ, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(spill_key));
 		ScanKeyInit(&keys[2], CVG_LOG_PART, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(part));
-		scan = systable_beginscan(heap, cvg_log_index(i), true,
-								  snapshot, 3, keys);
-		tuple = systable_getnext(scan);
-		if (HeapTupleIsValid(tuple))
-		{
-			bool		isnull;
-			bytea	   *body = DatumGetByteaPCopy(heap_getattr(tuple, CVG_LOG_BODY, RelationGetDescr(heap), &isnull));
-
-			*bytes = cvg_slice(VARDATA(body), VARSIZE(body) - VARHDRSZ);
-			found = true;
-		}
-		systable_endscan(scan);
-		table_close(heap, AccessShareLock);
+		cvg_rows_scan(&rows, CVG_T_LOG_0 + i, snapshot, 3, keys, AccessShareLock);
+		rows.unlock = AccessShareLock;
+		found = cvg_rows_next(&rows);
+		if (found)
+			*bytes = cvg_datum_slice_copy(cvg_rows_get(&rows, CVG_LOG_BODY));
+		cvg_rows_end(&rows);
 	}
 	return found;
 }

@@ -287,11 +287,10 @@ move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 	Relation	rel;
 	CvgLogScan *scan;
 	CvgLogRow	row;
-	CvgStamp	stamp;
 	int64		kept;
 
 	clear_entries(past, certain, before);
-	kept = Max(cvg_log_last_now(past->origin, &stamp), past->floor);
+	kept = Max(last_logged(past->origin), past->floor);
 
 	rel = cvg_log_open(segment, false, RowExclusiveLock);
 	scan = cvg_log_scan_begin(past->origin, certain + 1, last, before);

@@ -591,7 +591,7 @@ cvg_name_is_dumped(void)
 
 	return len > 0 && strncmp(cvg_node_database, cvg_node_name, len) == 0 &&
 		cvg_node_database[len] == ' ' && strcmp(cvg_node_database, name_here()) != 0 &&
-		cvg_extension_exists() && !cvg_node_exists();
+		cvg_extension_exists() && !cvg_node_read(NULL, NULL);
 }
 
 const char *

@@ -35,8 +35,7 @@ add_node(int i, const char *name, int member)
 
 	known->members[i] = member;
 	strlcpy(known->names[i], name, CVG_NAME_LEN);
-	memset(node, 0, sizeof(CvgRingNode));
-	node->name = cvg_slice_cstring(known->names[i]);
+	*node = (CvgRingNode) {.name = cvg_slice_cstring(known->names[i])};
 	for (int k = 0; k < cvg_topology.nplaces; k++)
 	{
 		const CvgPlace *place = &cvg_topology.places[k];

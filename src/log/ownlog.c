@@ -260,9 +260,7 @@ cvg_ownlog_segment(CvgDb *db, int32 origin, int64 from_seq)
 static int
 key_cmp(OwnKey a, OwnKey b)
 {
-	if (a.origin != b.origin)
-		return a.origin < b.origin ? -1 : 1;
-	return a.seq < b.seq ? -1 : a.seq > b.seq;
+	return a.origin != b.origin ? CVG_SIGN_OF(a.origin, b.origin) : CVG_SIGN_OF(a.seq, b.seq);
 }
 
 static OwnKey
@@ -312,44 +310,33 @@ visit_after(HeapTuple tuple, TupleDesc desc, void *arg)
 	return after->after;
 }
 
-/* Does the block begin after the key?  Without visible tuples: *found unset. */
-static bool
-begins_after(Relation rel, Snapshot snapshot, BlockNumber block, OwnKey key, bool *found)
-{
-	After		after = {key};
-
-	cvg_meta_read_block(rel, block, NULL, snapshot, visit_after, &after);
-	*found = after.found;
-	return after.after;
-}
-
 /* The last block that does not begin after the key; 0 if all do. */
 static BlockNumber
 find_block(Relation rel, Snapshot snapshot, OwnKey key, BlockNumber nblocks)
 {
 	BlockNumber low = 0;
 	BlockNumber high = nblocks; /* it and all after begin after the key */
-	bool		found = false;
+	After		probe = {key};
 
 	/* most often the end is wanted */
-	while (high > 0 && !found)
+	while (high > 0 && !probe.found)
 	{
 		CHECK_FOR_INTERRUPTS();
 		high--;
-		if (!begins_after(rel, snapshot, high, key, &found) && found)
+		cvg_meta_read_block(rel, high, NULL, snapshot, visit_after, &probe);
+		if (probe.found && !probe.after)
 			return high;
 	}
 	while (high - low > 1)
 	{
 		BlockNumber middle = low + (high - low) / 2;
 		BlockNumber block = middle;
-		bool		after = false;
 
 		CHECK_FOR_INTERRUPTS();
-		found = false;
-		for (; block < high && !found; block++)
-			after = begins_after(rel, snapshot, block, key, &found);
-		if (!found || after)
+		probe.found = false;
+		for (; block < high && !probe.found; block++)
+			cvg_meta_read_block(rel, block, NULL, snapshot, visit_after, &probe);
+		if (!probe.found || probe.after)
 			high = middle;
 		else
 			low = block - 1;
@@ -399,10 +386,7 @@ is_in_order(Relation rel, Snapshot snapshot, BlockNumber nblocks)
 static int
 compare_items(const void *a, const void *b)
 {
-	int64		x = ((const OwnItem *) a)->seq;
-	int64		y = ((const OwnItem *) b)->seq;
-
-	return x < y ? -1 : x > y;
+	return CVG_SIGN_OF(((const OwnItem *) a)->seq, ((const OwnItem *) b)->seq);
 }
 
 static bool
@@ -438,11 +422,7 @@ collect_all(CvgOwnScan *scan)
 	for (scan->next_block = 0; scan->next_block < scan->nblocks; scan->next_block++)
 	{
 		CHECK_FOR_INTERRUPTS();
-		if (scan->nitems + MaxHeapTuplesPerPage > room)
-		{
-			room = room * 2 + MaxHeapTuplesPerPage;
-			scan->items = repalloc_huge(scan->items, sizeof(OwnItem) * room);
-		}
+		scan->items = cvg_array_reserve(scan->items, scan->nitems, &room, MaxHeapTuplesPerPage, sizeof(OwnItem));
 		cvg_meta_read_block(scan->rel, scan->next_block, NULL, scan->snapshot, visit_collect, scan);
 	}
 	qsort(scan->items, scan->nitems, sizeof(OwnItem), compare_items);

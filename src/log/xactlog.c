@@ -494,7 +494,7 @@ log_transaction(void)
 	CvgDb	   *db = xl.db;
 	MemoryContext old = MemoryContextSwitchTo(xl.mcxt);
 	CvgBody		body = {0};
-	CvgBuf		bytes;
+	CvgBuf		bytes = cvg_new_buf();
 	CvgOwnPlace place;
 	uint64	   *hashes = palloc(sizeof(uint64) * xl.ndescriptors);
 	int64		spill_key = 0;
@@ -521,7 +521,6 @@ log_transaction(void)
 		body.changes = cvg_buf_slice(&xl.tail);
 	body.ndescriptors = xl.ndescriptors;
 	add_clocks(db, &body);
-	cvg_buf_init(&bytes);
 	cvg_body_encode(&body, hashes, &bytes);
 
 	/* the watermark waits from here to the commit, so everything slow is done before */
@@ -619,10 +618,7 @@ commit_marks(SubTransactionId subid, SubTransactionId parent)
 		if (parent == TopSubTransactionId || below)
 			xl.nmarks--;
 		else
-		{
 			xl.marks[xl.nmarks - 1].subid = parent;
-			break;
-		}
 	}
 }
 

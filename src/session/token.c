@@ -151,11 +151,9 @@ catch_up(CvgDb *db)
 static bool
 check_token(char **newval, void **extra, GucSource source)
 {
-	CvgBuf		clocks[2];
+	CvgBuf		clocks[2] = {cvg_new_buf(), cvg_new_buf()};
 	CvgError	err = {CVG_OK, 0};
 
-	cvg_buf_init(&clocks[0]);
-	cvg_buf_init(&clocks[1]);
 	(void) cvg_token_parse(*newval, &clocks[0], &clocks[1], &err);
 	cvg_buf_free(&clocks[0]);
 	cvg_buf_free(&clocks[1]);
