@@ -92,14 +92,13 @@ cvg_parse_choice(const char *parameter, const char *value, const char *const *ch
 {
 	StringInfoData list;
 
+	initStringInfo(&list);
 	for (int i = 0; choices[i] != NULL; i++)
 	{
 		if (pg_strcasecmp(value, choices[i]) == 0)
 			return i;
-	}
-	initStringInfo(&list);
-	for (int i = 0; choices[i] != NULL; i++)
 		appendStringInfo(&list, "%s%s", i > 0 ? ", " : "", choices[i]);
+	}
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			 errmsg("invalid value for parameter \"%s\": \"%s\"", parameter, value),

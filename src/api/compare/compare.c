@@ -471,10 +471,9 @@ static void
 add_row(CvgSlice key, XXH128_hash_t hash, void *arg)
 {
 	Digest	   *digest = arg;
-	uint64		low = digest->low + hash.low64;
 
-	digest->high += hash.high64 + (low < digest->low ? 1 : 0);
-	digest->low = low;
+	digest->low += hash.low64;
+	digest->high += hash.high64 + (digest->low < hash.low64 ? 1 : 0);
 	digest->rows++;
 }
 

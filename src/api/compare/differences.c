@@ -91,11 +91,10 @@ request(Compare *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 {
 	Relation	rel = c->out->rel;
 	CvgSumsRequest req = {.what = what,.n = n,.places = places,.keys = keys};
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	req.schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(rel)));
 	req.table = cvg_numbered_name(cvg_slice_cstring(RelationGetRelationName(rel)), cvg_rel(rel)->desc->number);
-	cvg_buf_init(&buf);
 	cvg_sums_request_encode(&req, &buf);
 	return cvg_buf_slice(&buf);
 }

@@ -142,32 +142,28 @@ refuse_position(Relation rel, bool grown)
 
 /* Check the target list of an INSERT, or of a MERGE's INSERT action. */
 static void
-check_insert(const Query *query, const List *targets, const char *source)
+check_insert(const Query *query, List *targets, const char *source)
 {
 	Oid			relid = rt_fetch(query->resultRelation, query->rtable)->relid;
 	AttrNumber	state = get_attnum(relid, CVG_STATE_COLUMN);
+	TargetEntry *entry = get_tle_by_resno(targets, state);
+	Relation	rel;
+	List	   *columns;
+	bool		grown;			/* one of the user's columns comes after ours */
+	bool		converted;
 
-	if (state == InvalidAttrNumber)
+	if (entry == NULL)
 		return;
-	foreach_node(TargetEntry, entry, targets)
-	{
-		/* a value that the server has converted from another type was meant for another column */
-		bool		converted = IsA(entry->expr, CoerceViaIO) && ((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
-		Relation	rel;
-		List	   *columns;
-		bool		grown;		/* one of the user's columns comes after ours */
-
-		if (entry->resno != state)
-			continue;
-		rel = table_open(relid, NoLock);
-		columns = cvg_live_columns(rel);
-		grown = ((Form_pg_attribute) llast(columns))->attnum > state;
-		if ((grown || converted) &&
-			!is_state(query, entry->expr, list_length(targets) == list_length(columns) ? NULL : source) &&
-			cvg_check_state_column(rel) == state)
-			refuse_position(rel, grown);
-		table_close(rel, NoLock);
-	}
+	rel = table_open(relid, NoLock);
+	columns = cvg_live_columns(rel);
+	grown = ((Form_pg_attribute) llast(columns))->attnum > state;
+	/* a value that the server has converted from another type was meant for another column */
+	converted = IsA(entry->expr, CoerceViaIO) && ((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
+	if ((grown || converted) &&
+		!is_state(query, entry->expr, list_length(targets) == list_length(columns) ? NULL : source) &&
+		cvg_check_state_column(rel) == state)
+		refuse_position(rel, grown);
+	table_close(rel, NoLock);
 }
 
 static void

@@ -471,11 +471,10 @@ void
 cvg_auto_ddl_utility(CvgUtility *u)
 {
 	const char *why_not = NULL;
-	bool		sent = cvg_replicate_ddl && is_plain(u->context) && travels(u->statement->utilityStmt, &why_not);
 	Node	   *later = NULL;
 	char	   *text = NULL;
 
-	if (sent)
+	if (cvg_replicate_ddl && is_plain(u->context) && travels(u->statement->utilityStmt, &why_not))
 	{
 		check();
 		text = own_text(u);

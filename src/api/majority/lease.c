@@ -65,15 +65,12 @@ ask_targets(CvgDb *db, CvgAsk *ask)
 	for (int i = 0; i < ask->targets.n; i++)
 	{
 		int			turn = ask->turn;
-		char		node_name[CVG_NAME_LEN];
-		CvgBuf		request;
+		CvgBuf		request = cvg_new_buf();
 
 		if (!cvg_ask_wants(ask, i))
 			continue;
-		strlcpy(node_name, ask->targets.electors[i].node_name, CVG_NAME_LEN);
-		cvg_buf_init(&request);
 		cvg_ask_request(ask, i, &request);
-		cvg_ask_answer(ask, i, turn, ask_node(db, node_name, cvg_buf_slice(&request)),
+		cvg_ask_answer(ask, i, turn, ask_node(db, ask->targets.electors[i].node_name, cvg_buf_slice(&request)),
 					   cvg_boot_clock());
 		if (ask->turn != turn)
 			i = -1;				/* there are others to ask now */

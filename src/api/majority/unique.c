@@ -33,7 +33,7 @@ CVG_FUNCTION(unique_everywhere)
 	char	   *definition;
 	char	   *table;
 	uint64		none = 0;
-	CvgBuf		told;
+	CvgBuf		told = cvg_new_buf();
 
 	if (!OidIsValid(relid))
 		ereport(ERROR,
@@ -49,7 +49,6 @@ CVG_FUNCTION(unique_everywhere)
 				 errmsg("table \"%s\" has quarantined rows", get_rel_name(relid)),
 				 errhint("See converge.quarantined_rows; solve these first.")));
 	cvg_require_release(db, CVG_RELEASE_VOTES, "a majority cannot guard values");
-	cvg_buf_init(&told);
 	cvg_guard_put(table, get_rel_name(index), definition, &told);
 	if (told.len > CVG_GUARD_LEN)
 		ereport(ERROR,

@@ -76,13 +76,12 @@ char *
 cvg_ask_about_peers(const char *unknown)
 {
 	StringInfoData list;
-	CvgBuf		request;
+	CvgBuf		request = cvg_new_buf();
 	CvgFacts	facts;
 	CvgError	err;
 	ErrorData  *error;
 
 	initStringInfo(&list);
-	cvg_buf_init(&request);
 	cvg_facts_request_encode(&request);
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{

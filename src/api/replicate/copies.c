@@ -465,7 +465,7 @@ take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgStateEntry entry;
-	CvgBuf		image;
+	CvgBuf		image = cvg_new_buf();
 
 	simple_table_tuple_delete(a->relation, &slot->tts_tid, snapshot);
 	UnregisterSnapshot(snapshot);
@@ -478,7 +478,6 @@ take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 		return;
 	cvg_deleters_join(cvg_db(), a->rel->rootid);
 	cvg_descriptor_store(a->rel->desc_bytes);
-	cvg_buf_init(&image);
 	cvg_rel_put_image(a->rel, slot, NULL, &image);
 	cvg_shelf_insert(CVG_TOMBSTONES, a->rel, key, state, cvg_buf_slice(&image), NULL, NULL);
 }
@@ -490,7 +489,7 @@ adopt_batch(Adopting *a)
 	const CvgDescriptor *desc = a->rel->desc;
 	CvgSumsRequest req = {.what = CVG_SUMS_KEYS,.n = a->n,.schema = desc->schema};
 	CvgSlice	message;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 	int			i = 0;
 
 	if (a->n == 0)
@@ -499,7 +498,6 @@ adopt_batch(Adopting *a)
 	req.keys = palloc(sizeof(CvgSlice) * a->n);
 	for (int k = 0; k < a->n; k++)
 		req.keys[k] = a->keys[k].bytes;
-	cvg_buf_init(&buf);
 	cvg_sums_request_encode(&req, &buf);
 	cvg_conn_send(a->conn, "converge.digests", cvg_buf_slice(&buf), ANSWER_MS);
 	(void) cvg_conn_recv(a->conn, ANSWER_MS, &message);

@@ -416,14 +416,13 @@ CVG_FUNCTION(row_status)
 {
 	Oid			relid = PG_GETARG_OID(0);
 	FoundRow	row = find_row(relid, PG_GETARG_DATUM(1));
-	CvgBuf		clock;
+	CvgBuf		clock = cvg_new_buf();
 
 	if (cvg_quarantine_shows_key(row.rel->rootid, row.key != NULL ? row.key : DatumGetCString(DirectFunctionCall1(jsonb_out, PG_GETARG_DATUM(1)))) ||
 		(row.state.len > 0 && has_siblings(&row)))
 		PG_RETURN_TEXT_P(cstring_to_text("in conflict"));
 	if (row.values == NULL)
 		PG_RETURN_NULL();
-	cvg_buf_init(&clock);
 	if (row.state.len > 0)
 		cvg_rowstate_clock(row.state, &clock);
 	PG_RETURN_TEXT_P(cstring_to_text(is_everywhere(cvg_db(), cvg_buf_slice(&clock)) ? "everywhere" : "spreading"));

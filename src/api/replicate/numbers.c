@@ -179,7 +179,6 @@ typedef struct SequenceWork
 {
 	List	   *sequences;
 	CvgOwnNumbers own;
-	Oid			only;			/* the only sequence to look at, or InvalidOid */
 	bool		adopt;			/* see follow_sequence() */
 	bool		assign;			/* the numbers are new */
 	const char *peers;			/* the peers' facts, or NULL */
@@ -221,18 +220,18 @@ do_sequences(void *arg)
 
 /* Where no column tells how far a new sequence has got, ask the peers first, before any sequence is locked. */
 static void
-adopt_sequences(SequenceWork *work, List *tables)
+adopt_sequences(SequenceWork *work, List *tables, Oid only)
 {
 	bool		ask = false;
 
 	work->adopt = true;
-	work->sequences = find_sequences(tables, work->only);
+	work->sequences = find_sequences(tables, only);
 	foreach_ptr(DrawnSequence, seq, work->sequences)
 		ask |= !seq->counts && seq->step != work->own.total;
 	if (ask)
 	{
 		work->peers = cvg_ask_about_peers("which numbers it has given out");
-		work->sequences = find_sequences(tables, work->only);	/* that may have taken long */
+		work->sequences = find_sequences(tables, only);	/* that may have taken long */
 	}
 	cvg_run_trusted(do_sequences, work);
 }
@@ -240,10 +239,10 @@ adopt_sequences(SequenceWork *work, List *tables)
 void
 cvg_numbers_follow(List *tables, Oid only)
 {
-	SequenceWork work = {.own = cvg_own_numbers(),.only = only};
+	SequenceWork work = {.own = cvg_own_numbers()};
 
 	if (work.own.number != 0)
-		adopt_sequences(&work, tables != NIL ? tables : cvg_registered_tables());
+		adopt_sequences(&work, tables != NIL ? tables : cvg_registered_tables(), only);
 }
 
 void
@@ -288,7 +287,7 @@ CVG_FUNCTION(own_sequences)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this database has no \"converge.node_name\"")));
-	adopt_sequences(&work, cvg_registered_tables());
+	adopt_sequences(&work, cvg_registered_tables(), InvalidOid);
 	if (work.n > 0 && (former.number != work.own.number || former.total != work.own.total))
 		ereport(NOTICE,
 				(errmsg("ids will not be in the order in which rows arrive: a program that goes on after the last id it has seen misses rows of other nodes"),

@@ -122,11 +122,10 @@ cvg_keep_outside(List *tree)
 	hide_keys();
 	cvg_foreach_relation(rel, tree, NoLock)
 	{
-		CvgBuf		state;
+		CvgBuf		state = cvg_new_buf();
 
 		if (cvg_states_outside(RelationGetRelid(rel), NULL))
 			continue;
-		cvg_buf_init(&state);
 		if (rel->rd_rel->relkind == RELKIND_RELATION && RelationGetNumberOfBlocks(rel) > 0 && !cvg_command_is_foreign())
 			cvg_put_first_state(&state);
 		cvg_states_begin(RelationGetRelid(rel), cvg_buf_slice(&state));
@@ -163,17 +162,16 @@ keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 void
 cvg_check_key_type(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 {
-	const char *column = cmd->name;
 	CvgRel	   *info = cvg_rel_by_oid(relid);
 	int			i = info != NULL && info->state_attnum == 0 ?
-		cvg_descriptor_column(info->desc, cvg_slice_cstring(column)) : -1;
+		cvg_descriptor_column(info->desc, cvg_slice_cstring(cmd->name)) : -1;
 
 	if (i < 0 || info->desc->columns[i].keypos == 0 || keeps_values(relid, cmd, type, typmod))
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_IN_USE),
 			 errmsg("cannot convert key column \"%s\" of table \"%s\" while its row states are outside",
-					column, get_rel_name(relid)),
+					cmd->name, get_rel_name(relid)),
 			 errdetail("They are found by the key."),
 			 errhint("Call converge.move_state('%s', 'column') first.", cvg_qualified_name(relid))));
 }

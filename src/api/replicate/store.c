@@ -248,7 +248,7 @@ compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 	char		peer[CVG_NAME_LEN];
 	Relation	rel;
 	CvgRel	   *info;
-	CvgBuf		bytes;
+	CvgBuf		bytes = cvg_new_buf();
 
 	for (int i = 0; i < owners->n; i++)
 	{
@@ -264,7 +264,6 @@ compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 	info = cvg_rel(rel);
 	if (info != NULL && info->desc->nkeys == 1)
 	{
-		cvg_buf_init(&bytes);
 		cvg_codec_put(&info->columns[info->desc->keycols[0]].codec, key, false, &bytes);
 		cvg_read_repair_ask(db, relid, peer, cvg_buf_slice(&bytes));
 	}
