@@ -222,7 +222,7 @@ apply_changes(CvgApply *ap, CvgSlice bytes)
 	cvg_reader_init(&reader, bytes);
 	while (!cvg_reader_at_end(&reader))
 	{
-		CvgSlice	left = cvg_slice(bytes.data + reader.pos, bytes.len - reader.pos);
+		CvgSlice	left = cvg_reader_rest(reader);
 		size_t		size = cvg_change_size(left);
 
 		if (size == 0 || size > left.len)

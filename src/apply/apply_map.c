@@ -209,8 +209,7 @@ is_for(const CvgMap *map, CvgSlice writer)
 static bool
 is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
 {
-	Oid			nsp = get_namespace_oid(cvg_slice_string(theirs->schema), true);
-	Oid			here = OidIsValid(nsp) ? get_relname_relid(cvg_slice_string(theirs->table), nsp) : InvalidOid;
+	Oid			here = cvg_relation_named(cvg_slice_string(theirs->schema), cvg_slice_string(theirs->table));
 
 	return !OidIsValid(here) || here == past->relid || cvg_registration_find(here, NULL);
 }

@@ -429,14 +429,8 @@ merge_input(RowWork *w, int number)
 	w->order = merge.order;
 	note_sources(w, number, &merge);
 	fold_merged(w, in, before, &merge);
-	if (in->has_keys)
-	{
-		CvgDot		old = cvg_rowstate_birth(before);
-		CvgDot		new = cvg_rowstate_birth(w->state);
-
-		if (cvg_dot_cmp(new.stamp, new.replica, old.stamp, old.replica) != 0)
-			w->key_from = number;
-	}
+	if (in->has_keys && cvg_dots_cmp(cvg_rowstate_birth(w->state), cvg_rowstate_birth(before)) != 0)
+		w->key_from = number;
 }
 
 void

@@ -471,7 +471,7 @@ unseen_rivals(CvgDb *db, const CvgAsk *ask)
 	CvgBuf		left = cvg_new_buf();
 
 	cvg_reader_init(&r, cvg_buf_slice(&ask->rivals));
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (cvg_reader_has_more(&r))
 	{
 		CvgBid		bid;
 
@@ -491,7 +491,7 @@ give_rivals(CvgBidderSlot *slot, CvgSlice rivals)
 	slot->nrivals = 0;
 	slot->more = false;
 	cvg_reader_init(&r, rivals);
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (cvg_reader_has_more(&r))
 	{
 		CvgBid		bid;
 		bool		ours = false;

@@ -122,7 +122,7 @@ ask(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
 	cvg_reader_init(&r, cvg_ask_peer(peer->name, peer->conninfo, "pg_converge receiver", "converge.holds", question,
 									 LIFE_MS, &error));
 	(void) cvg_get_u8(&r);
-	answer = (CvgStamp) cvg_get_varint_max(&r, PG_INT64_MAX);
+	answer = cvg_get_int64(&r);
 	return cvg_reader_finish(&r, NULL) == CVG_OK ? answer : CVG_LIFE_UNKNOWN;
 }
 

@@ -235,18 +235,6 @@ count_commit(CvgIntake *it, const CvgApplyCounts *counts)
 	LWLockRelease(&it->db->lock);
 }
 
-/* What came and was not counted with a commit. */
-static void
-count_bytes(CvgIntake *it)
-{
-	if (it->bytes == 0)
-		return;
-	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
-	it->db->peers[it->peer].bytes += it->bytes;
-	LWLockRelease(&it->db->lock);
-	it->bytes = 0;
-}
-
 /* converge.apply_rate_limit: pause for as long as these rows may take. */
 static void
 limit_rate(int64 rows)
@@ -490,7 +478,14 @@ void
 cvg_intake_apply(CvgIntake *it)
 {
 	run_pass(it);
-	count_bytes(it);
+
+	/* count what came and was not counted with a commit */
+	if (it->bytes == 0)
+		return;
+	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
+	it->db->peers[it->peer].bytes += it->bytes;
+	LWLockRelease(&it->db->lock);
+	it->bytes = 0;
 }
 
 /* ----------------------------------------------------------------

@@ -147,23 +147,10 @@ receiver_exit(int code, Datum arg)
 }
 
 static bool
-is_wanted(Receiver *r)
-{
-	bool		wanted;
-
-	LWLockAcquire(&r->db->lock, LW_SHARED);
-	wanted = slot_wants(r);
-	LWLockRelease(&r->db->lock);
-	return wanted;
-}
-
-static bool
 take_slot(Receiver *r)
 {
 	bool		taken = false;
 
-	if (r->db == NULL)
-		return false;
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
 	if (slot_wants(r) && r->slot->pid == 0)
 	{
@@ -186,16 +173,6 @@ note_head(Receiver *r)
 	r->slot->state = CVG_PEER_STREAMING;
 	r->slot->heard_at = GetCurrentTimestamp();
 	r->slot->head_seq = cvg_vclock_get(r->head.progress, cvg_slice_cstring(r->replica_id));
-	LWLockRelease(&r->db->lock);
-}
-
-/* A response is applied to its end: all is well. */
-static void
-note_success(Receiver *r)
-{
-	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
-	r->slot->failures = 0;
-	r->slot->last_contact = GetCurrentTimestamp();
 	LWLockRelease(&r->db->lock);
 }
 
@@ -258,19 +235,6 @@ links_now(CvgDb *db, int asked)
 	}
 	LWLockRelease(&db->lock);
 	return links;
-}
-
-/* How long a call that waits wait_ms at the peer may take to say something. */
-static int
-answer_timeout(int wait_ms)
-{
-	return wait_ms + ANSWER_MS;
-}
-
-static CvgConn *
-open_connection(Receiver *r, int timeout_ms)
-{
-	return cvg_conn_open(r->name, r->conninfo, r->application_name, timeout_ms);
 }
 
 /*
@@ -362,8 +326,7 @@ check_hello(Receiver *r, const CvgHello *hello)
 
 	check_encoding(r);
 	check_duplicate(r, hello);
-	if (hello->node_name.len != strlen(r->name) ||
-		memcmp(hello->node_name.data, r->name, hello->node_name.len) != 0)
+	if (!cvg_slice_eq(hello->node_name, cvg_slice_cstring(r->name)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("peer \"%s\" is a node with the name \"%.*s\"", r->name,
@@ -419,8 +382,7 @@ say_hello(Receiver *r)
 	cvg_member_note_clock(r->db, &clock);
 
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
-	memcpy(r->replica_id, hello.replica_id.data, hello.replica_id.len);
-	r->replica_id[hello.replica_id.len] = '\0';
+	cvg_id_copy(r->replica_id, hello.replica_id);
 	strlcpy(r->slot->replica_id, r->replica_id, CVG_NAME_LEN);
 	r->slot->connected_at = r->slot->heard_at = GetCurrentTimestamp();
 	r->slot->head_seq = hello.last_seq;
@@ -441,7 +403,7 @@ connect_to_peer(Receiver *r)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 
-	r->conn = open_connection(r, patience(r));
+	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
 	say_hello(r);
 	r->follows = cvg_conn_has_function(r->conn, "converge.follow(pg_catalog.bytea)", ANSWER_MS);
 	cvg_conn_prepare(r->conn, r->follows ? "converge.follow" : "converge.pull", ANSWER_MS);
@@ -467,7 +429,7 @@ fetch_row(const CvgFetchRequest *req, void *arg)
 	r->intake.fetching = true;
 	if (r->fetch == NULL)
 	{
-		r->fetch = open_connection(r, cvg_connect_timeout_s * 1000);
+		r->fetch = cvg_conn_open(r->name, r->conninfo, r->application_name, cvg_connect_timeout_s * 1000);
 		cvg_fetching_begin(r->fetch);
 	}
 	answer = cvg_fetch_row(r->fetch, r->name, r->replica_id, req);
@@ -542,7 +504,7 @@ send_request(Receiver *r)
 	cvg_buf_init(&buf);
 	(r->follows ? cvg_follow_encode : cvg_request_encode) (&req, &buf);
 	cvg_conn_send(r->conn, r->follows ? "converge.follow" : "converge.pull",
-				  cvg_buf_slice(&buf), answer_timeout(0));
+				  cvg_buf_slice(&buf), ANSWER_MS);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(r->request_mcxt);
 }
@@ -571,7 +533,7 @@ check_peer(Receiver *r)
 static void
 receive_response(Receiver *r)
 {
-	int			timeout_ms = answer_timeout(cvg_heartbeat_interval_ms);
+	int			timeout_ms = cvg_heartbeat_interval_ms + ANSWER_MS;
 	bool		have_head = false;
 	int64		kept = 0;
 	CvgSlice	row;
@@ -667,7 +629,13 @@ take_head(Receiver *r)
 	for (int i = 0; i < r->head.nreports; i++)
 		cvg_member_absorb(r->db, &r->head.reports[i], i == 0 ? r->heard_kick : 0,
 						  i == 0 ? r->heard_sent_at : 0);
-	note_success(r);
+
+	/* the response is applied to its end: all is well */
+	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
+	r->slot->failures = 0;
+	r->slot->last_contact = GetCurrentTimestamp();
+	LWLockRelease(&r->db->lock);
+
 	pgstat_report_activity(STATE_IDLE, NULL);
 	pgstat_report_stat(false);
 }
@@ -684,8 +652,13 @@ greet(Receiver *r)
 static bool
 may_go_on(Receiver *r)
 {
+	bool		wanted;
+
 	(void) cvg_worker_reload();
-	if (!is_wanted(r))
+	LWLockAcquire(&r->db->lock, LW_SHARED);
+	wanted = slot_wants(r);
+	LWLockRelease(&r->db->lock);
+	if (!wanted)
 		return false;
 	cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
 	return true;
@@ -790,7 +763,7 @@ cvg_receiver_main(Datum arg)
 	if (r->db != NULL)
 		r->slot = &r->db->peers[r->index];
 	r->conninfo = cvg_peer_conninfo(r->name, true);
-	if (r->conninfo == NULL || !take_slot(r))
+	if (r->conninfo == NULL || r->db == NULL || !take_slot(r))
 		proc_exit(0);
 	r->application_name = psprintf("pg_converge receiver %s", r->db->node_name);
 	r->request_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge request",

@@ -22,13 +22,14 @@
 #include "varlena.h"
 
 void
-cvg_message_put(CvgMessages *m, const CvgBuf *buf)
+cvg_message_put(CvgMessages *m, CvgBuf *buf)
 {
 	MemoryContext old = MemoryContextSwitchTo(m->mcxt);
 
 	m->ready = cvg_array_reserve(m->ready, m->n, &m->max, 1, sizeof(bytea *));
 	m->ready[m->n++] = (bytea *) DatumGetPointer(cvg_varlena_copy(cvg_buf_slice(buf)));
 	m->bytes += buf->len;
+	cvg_buf_free(buf);
 	MemoryContextSwitchTo(old);
 }
 
@@ -53,7 +54,6 @@ cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
 	cvg_put_bytes(&buf, bytes.data, bytes.len);
 	cvg_seal(&buf, 1, &seal);
 	cvg_message_put(m, &buf);
-	cvg_buf_free(&buf);
 }
 
 int64
@@ -76,21 +76,23 @@ cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sea
 }
 
 void
-cvg_message_of_part(const CvgEntryHeader *header, int32 origin, int64 spill_key, int part, Snapshot snapshot, CvgBuf *out)
+cvg_message_put_part(CvgMessages *m, const CvgEntryHeader *header, int32 origin, int64 spill_key, int part, Snapshot snapshot)
 {
 	CvgSlice	bytes;
+	CvgBuf		buf;
 
 	if (!cvg_log_read_part(origin, spill_key, part, snapshot, &bytes))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, header->seq),
 				 errdetail("The log was cut while the entry was being sent.")));
-	cvg_buf_init(out);
-	cvg_put_u8(out, CVG_MESSAGE_PART);
-	cvg_entry_header_encode(header, out);
-	cvg_put_varint(out, (uint64) part);
-	cvg_put_bytes(out, bytes.data, bytes.len);
+	cvg_buf_init(&buf);
+	cvg_put_u8(&buf, CVG_MESSAGE_PART);
+	cvg_entry_header_encode(header, &buf);
+	cvg_put_varint(&buf, (uint64) part);
+	cvg_put_bytes(&buf, bytes.data, bytes.len);
 	pfree((char *) bytes.data - VARHDRSZ);
+	cvg_message_put(m, &buf);
 }
 
 bytea *

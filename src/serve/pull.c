@@ -382,7 +382,8 @@ queue_entries(Response *rs)
 	any = buf.len > 1;
 	if (any)
 		cvg_message_put(&rs->messages, &buf);
-	cvg_buf_free(&buf);
+	else
+		cvg_buf_free(&buf);
 	return any;
 }
 
@@ -391,12 +392,9 @@ static void
 queue_part(Response *rs)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
-	CvgBuf		buf;
 
-	cvg_message_of_part(&rs->spilled, rs->spilled_origin, rs->spill_key, (int) rs->next_part, snapshot, &buf);
+	cvg_message_put_part(&rs->messages, &rs->spilled, rs->spilled_origin, rs->spill_key, (int) rs->next_part, snapshot);
 	UnregisterSnapshot(snapshot);
-	cvg_message_put(&rs->messages, &buf);
-	cvg_buf_free(&buf);
 	if (rs->next_part++ >= rs->nparts)
 	{
 		rs->nparts = 0;
@@ -452,7 +450,6 @@ queue_head(Response *rs)
 	cvg_buf_init(&buf);
 	cvg_head_encode(&head, &buf);
 	cvg_message_put(&rs->messages, &buf);
-	cvg_buf_free(&buf);
 }
 
 /* ----------------------------------------------------------------
@@ -549,7 +546,6 @@ begin_response(FunctionCallInfo call, FuncCallContext *funcctx, bool follows)
 	bytea	   *arg = DatumGetByteaPCopy(call->args[0].value);
 	Response   *rs = palloc0(sizeof(Response));
 	CvgDb	   *db = cvg_db();
-	CvgError	err;
 	CvgStatus	status;
 
 	cvg_smart_stop_mark();
@@ -558,7 +554,7 @@ begin_response(FunctionCallInfo call, FuncCallContext *funcctx, bool follows)
 	rs->mcxt = rs->messages.mcxt = funcctx->multi_call_memory_ctx;
 	cvg_check_serving(db, true);
 	status = (follows ? cvg_follow_decode : cvg_request_decode)
-		(cvg_slice(VARDATA_ANY(arg), VARSIZE_ANY_EXHDR(arg)), &rs->req, &err);
+		(cvg_slice(VARDATA_ANY(arg), VARSIZE_ANY_EXHDR(arg)), &rs->req, NULL);
 	if (status != CVG_OK)
 		cvg_report_bad_request("request", status, rs->req.protocol);
 	rs->follows = follows;

@@ -226,16 +226,14 @@ warn_of_clock(const CvgHello *hello)
  * reconnect, unless it had connected and failed for another reason.
  */
 static void
-end_pause(CvgDb *db, CvgSlice node_name)
+end_pause(CvgDb *db, const char *node_name)
 {
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		CvgPeerSlot *peer = &db->peers[i];
+	CvgPeerSlot *peer;
 
-		if (peer->in_use && cvg_slice_eq(node_name, cvg_slice_cstring(peer->name)))
-			peer->back = true;
-	}
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	peer = cvg_peer_slot(db, node_name);
+	if (peer != NULL)
+		peer->back = true;
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);
 }
@@ -245,7 +243,6 @@ static void
 begin_serving(CvgDb *db, const CvgHello *hello)
 {
 	CvgServing *s = &cvg_serving;
-	CvgSlice	past;
 	CvgMemberSlot *slot;
 	static bool registered = false;
 
@@ -255,9 +252,7 @@ begin_serving(CvgDb *db, const CvgHello *hello)
 	serving_exit(0, (Datum) 0); /* whoever we served before */
 	if (s->descriptors != NULL)
 		hash_destroy(s->descriptors);
-	past = s->past;
-	memset(s, 0, sizeof(*s));
-	s->past = past;
+	*s = (CvgServing) {.past = s->past};
 	cvg_member_keep_past(&s->past, hello->past);
 	serving_db = db;
 	serving_dboid = MyDatabaseId;
@@ -282,8 +277,7 @@ CVG_FUNCTION(hello)
 {
 	CvgDb	   *db = cvg_db();
 	CvgHello	hello;
-	CvgError	err;
-	CvgStatus	status = cvg_hello_decode(cvg_datum_slice(PG_GETARG_DATUM(0)), &hello, &err);
+	CvgStatus	status = cvg_hello_decode(cvg_datum_slice(PG_GETARG_DATUM(0)), &hello, NULL);
 
 	if (status != CVG_OK)
 		cvg_report_bad_request("greeting", status, hello.protocol);
@@ -300,6 +294,6 @@ CVG_FUNCTION(hello)
 	cvg_member_admit(db, hello.node_name, hello.replica_id, hello.progress,
 					 hello.past, NULL);
 	begin_serving(db, &hello);
-	end_pause(db, hello.node_name);
+	end_pause(db, cvg_serving.node_name);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_member_own_greeting(db)));
 }

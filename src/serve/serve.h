@@ -82,7 +82,8 @@ typedef struct CvgMessages
 	bytea	  **ready;
 } CvgMessages;
 
-extern void cvg_message_put(CvgMessages *m, const CvgBuf *buf);
+/* Queue a message, and free the buffer. */
+extern void cvg_message_put(CvgMessages *m, CvgBuf *buf);
 
 /* What comes next refers to the description of a table: it goes first, once. */
 extern void cvg_message_put_descriptor(CvgMessages *m, uint64 hash);
@@ -90,9 +91,9 @@ extern void cvg_message_put_descriptor(CvgMessages *m, uint64 hash);
 /* Check an entry of the log, queue its descriptors, and append it to a message.  Returns how many parts it has. */
 extern int64 cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, CvgBuf *out);
 
-/* Read a part of an entry from the log, and make a message of it. */
-extern void cvg_message_of_part(const CvgEntryHeader *header, int32 origin, int64 spill_key, int part, Snapshot snapshot,
-								CvgBuf *out);
+/* Read a part of an entry from the log, and queue it. */
+extern void cvg_message_put_part(CvgMessages *m, const CvgEntryHeader *header, int32 origin, int64 spill_key, int part,
+								 Snapshot snapshot);
 
 /* The next one, moved to the caller's memory; NULL if there is none. */
 extern bytea *cvg_message_take(CvgMessages *m);

@@ -109,19 +109,12 @@ begin_message(CvgBuf *buf, CvgMessage letter)
 }
 
 static void
-queue_message(Copy *copy, CvgBuf *buf)
-{
-	cvg_message_put(&copy->ready, buf);
-	cvg_buf_free(buf);
-}
-
-static void
 queue_table(Copy *copy, const CvgJoinTable *table)
 {
 	CvgBuf		buf = cvg_new_buf();
 
 	cvg_join_table_encode(table, &buf);
-	queue_message(copy, &buf);
+	cvg_message_put(&copy->ready, &buf);
 }
 
 /* List the replicated tables; with "describe", also queue a message about each. */
@@ -147,8 +140,8 @@ list_tables(Copy *copy, bool describe)
 		table.granularity = named[i].granularity;
 		if (named[i].key_index != NULL)
 			table.key_index = cvg_slice_cstring(named[i].key_index);
-		table.history = cvg_history_tell(llast_oid(copy->tables));
-		table.readded = cvg_readded_tell(llast_oid(copy->tables));
+		table.history = cvg_history_tell(named[i].relid);
+		table.readded = cvg_readded_tell(named[i].relid);
 		queue_table(copy, &table);
 	}
 	cvg_trusted_end(&caller);
@@ -304,7 +297,8 @@ end_rows(Copy *copy, CvgBuf *out)
 {
 	if (out->len > 1 + sizeof(uint64))
 		cvg_message_put(&copy->ready, out);
-	cvg_buf_free(out);
+	else
+		cvg_buf_free(out);
 }
 
 /*
@@ -511,12 +505,9 @@ queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 		header.prev_seq = tail->after;
 	begin_message(&buf, CVG_MESSAGE_ENTRIES);
 	nparts = cvg_message_add_entry(&copy->ready, &header, row->body, &buf);
-	queue_message(copy, &buf);
+	cvg_message_put(&copy->ready, &buf);
 	for (int part = 1; part <= nparts; part++)
-	{
-		cvg_message_of_part(&header, tail->origin, row->spill_key, part, copy->snapshot, &buf);
-		queue_message(copy, &buf);
-	}
+		cvg_message_put_part(&copy->ready, &header, tail->origin, row->spill_key, part, copy->snapshot);
 	tail->after = row->seq;
 }
 
@@ -630,7 +621,7 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 		cvg_handover_begin(&ops, copy, &copy->start);
 		cvg_buf_init(&buf);
 		cvg_join_start_encode(&copy->start, &buf);
-		queue_message(copy, &buf);
+		cvg_message_put(&copy->ready, &buf);
 	}
 	list_tables(copy, req.tables);
 	copy->phase = req.tables ? SEND_END : SEND_ROWS;
@@ -644,7 +635,7 @@ queue_end(Copy *copy)
 
 	begin_message(&buf, CVG_MESSAGE_END);
 	cvg_put_varint(&buf, copy->messages);
-	queue_message(copy, &buf);
+	cvg_message_put(&copy->ready, &buf);
 	UnregisterSnapshot(copy->snapshot);
 }
 
