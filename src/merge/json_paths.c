@@ -54,17 +54,13 @@ walk_object(Leaves *to, JsonbContainer *object, CvgBuf *path)
 {
 	JsonbIterator *it = JsonbIteratorInit(object);
 	JsonbValue	v;
-	JsonbIteratorToken token;
-	bool		any = false;
 
 	check_stack_depth();
 	(void) JsonbIteratorNext(&it, &v, true);
-	while ((token = JsonbIteratorNext(&it, &v, true)) != WJB_END_OBJECT && token != WJB_DONE)
+	while (JsonbIteratorNext(&it, &v, true) == WJB_KEY)
 	{
 		size_t		len = path->len;
 
-		Assert(token == WJB_KEY);
-		any = true;
 		cvg_put_slice(path, cvg_slice(v.val.string.val, v.val.string.len));
 		(void) JsonbIteratorNext(&it, &v, true);
 		if (v.type == jbvBinary && JsonContainerIsObject(v.val.binary.data))
@@ -73,7 +69,7 @@ walk_object(Leaves *to, JsonbContainer *object, CvgBuf *path)
 			add_leaf(to, path, false, v.type == jbvNull, value_text(JsonbValueToJsonb(&v)));
 		path->len = len;
 	}
-	if (!any && path->len > 0)
+	if (JsonContainerSize(object) == 0 && path->len > 0)
 		add_leaf(to, path, true, false, cvg_slice(NULL, 0));
 }
 

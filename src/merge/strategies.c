@@ -48,6 +48,7 @@
 #include "table/relrow.h"
 #include "table/restamp.h"
 #include "table/tombstone.h"
+#include "table/typeform.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
@@ -331,11 +332,8 @@ row_error_context(void *arg)
 		CvgRelColumn *col = &context->rel->columns[desc->keycols[i]];
 		bool		isnull;
 		Datum		value = slot_getattr(context->slot, col->attnum, &isnull);
-		Oid			out;
-		bool		varlena;
 
-		getTypeOutputInfo(col->codec.type, &out, &varlena);
-		appendStringInfo(&key, "%s%s", i > 0 ? ", " : "", OidOutputFunctionCall(out, value));
+		appendStringInfo(&key, "%s%s", i > 0 ? ", " : "", OidOutputFunctionCall(cvg_type_row(col->codec.type).typoutput, value));
 	}
 	errcontext("computing what a row of table \"%.*s.%.*s\" shows under its new strategy, key (%s)",
 			   CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table), key.data);

@@ -27,6 +27,7 @@
 #include "table/invalid_value.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
+#include "table/typeform.h"
 #include "utils/array.h"
 #include "utils/datum.h"
 #include "utils/fmgrprotos.h"
@@ -93,7 +94,7 @@ bytes_amount(Oid type, CvgSlice bytes)
 
 		cvg_reader_init(&r, bytes);
 		n = cvg_get_signed(&r);
-		if (!cvg_reader_ok(&r) || !cvg_reader_at_end(&r))
+		if (cvg_reader_finish(&r, NULL) != CVG_OK)
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
 					 errmsg("an amount in the state of a row is damaged")));
@@ -154,11 +155,8 @@ cvg_strategy_share_text(Oid type, const CvgCellView *view, int share)
 {
 	Datum		amount = add_amounts(type, bytes_amount(type, view->amounts[share]),
 									 bytes_amount(type, view->floors[share]), true);
-	Oid			out;
-	bool		varlena;
 
-	getTypeOutputInfo(amount_type(type), &out, &varlena);
-	return OidOutputFunctionCall(out, amount);
+	return OidOutputFunctionCall(cvg_type_row(amount_type(type)).typoutput, amount);
 }
 
 /* ----------------------------------------------------------------

@@ -92,7 +92,7 @@ cvg_unit_column(CvgRel *rel, int column, CvgSlice bytes, bool *isnull)
 	CvgReader	r;
 
 	cvg_reader_init(&r, bytes);
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (cvg_reader_has_more(&r))
 	{
 		uint32		id = several ? cvg_get_u32(&r) : wanted;
 		CvgValue	value = cvg_get_value(&r);

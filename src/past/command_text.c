@@ -38,11 +38,10 @@ StaticAssertDecl(lengthof(setting_names) == CVG_COMMAND_SETTINGS, "a place for e
 static char *
 present_path(void)
 {
-	List	   *schemas = fetch_search_path(false);
 	StringInfoData path;
 
 	initStringInfo(&path);
-	foreach_oid(schema, schemas)
+	foreach_oid(schema, fetch_search_path(false))
 	{
 		char	   *name = get_namespace_name(schema);
 

@@ -403,7 +403,6 @@ must_write(Relation relation, const CvgRelColumn *col)
 {
 	TupleDesc	desc = RelationGetDescr(relation);
 	CvgCrdtValue value;
-	CvgBuf		bottom;
 	Datum		datum;
 	bool		isnull;
 
@@ -413,9 +412,7 @@ must_write(Relation relation, const CvgRelColumn *col)
 	value = isnull ? cvg_slice(NULL, 0) : cvg_datum_slice(datum);
 	if (value.len == 0 || !cvg_crdt_is_made(value))
 		return false;
-	cvg_buf_init(&bottom);
-	cvg_crdt_bottom(col->crdt, &bottom);
-	if (!cvg_crdt_eq(value, cvg_buf_slice(&bottom)))
+	if (!cvg_crdt_eq(value, col->crdt->bottom))
 		return true;
 	set_missing(relation, col->attnum, cvg_crdt_datum(cvg_crdt_kept(value), &isnull));
 	return false;

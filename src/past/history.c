@@ -211,7 +211,7 @@ decode_history(CvgSlice bytes)
 		if (cvg_reader_ok(&r))
 			h.names[h.nnames++] = name;
 	}
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (cvg_reader_has_more(&r))
 	{
 		CvgPastColumn column = {.attnum = (AttrNumber) cvg_get_varint_max(&r, PG_INT16_MAX)};
 		CvgSlice	derived;

@@ -510,7 +510,7 @@ find_told(Told *t, CvgSlice told)
 	t->formers = t->sayers = NIL;
 	cvg_reader_init(&r, told);
 	t->began = (CvgStamp) cvg_get_u64(&r);
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (cvg_reader_has_more(&r))
 	{
 		CvgSlice	name = cvg_get_slice(&r, NAMEDATALEN - 1);
 		CvgStamp	since = (CvgStamp) cvg_get_u64(&r);

@@ -98,10 +98,8 @@ differs_by_node(Oid function, void *context)
 	(void) get_func_signature(function, &types, &n);
 	for (int i = 0; i < n; i++)
 	{
-		char		category;
-		bool		preferred;
+		TYPCATEGORY category = TypeCategory(types[i]);
 
-		get_type_category_preferred(types[i], &category, &preferred);
 		if (category == TYPCATEGORY_DATETIME || category == TYPCATEGORY_TIMESPAN || category == TYPCATEGORY_PSEUDOTYPE)
 			return false;
 	}

@@ -430,10 +430,9 @@ get_received(CvgCodec *codec, CvgSlice bytes)
 {
 	StringInfoData buf = {.data = terminated_copy(bytes),.len = bytes.len,.maxlen = bytes.len + 1};
 	int			nestlevel = pin_client_encoding(codec);
-	Datum		value;
+	Datum		value = ReceiveFunctionCall(&codec->in_binary, &buf, codec->ioparam,
+											typmod_to_receive(codec, bytes));
 
-	value = ReceiveFunctionCall(&codec->in_binary, &buf, codec->ioparam,
-								typmod_to_receive(codec, bytes));
 	cvg_codec_leave(nestlevel);
 	check_length(codec, bytes, buf.cursor);
 	return value;

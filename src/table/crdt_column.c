@@ -98,18 +98,16 @@ check_status(CvgStatus status, const CvgCrdtOps *ops, CvgSlice column)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("value of column \"%.*s\" would be too large",
-						(int) column.len, (const char *) column.data),
+						CVG_SLICE_ARGS(column)),
 				 errdetail("A value of type converge.%s has at most %zu bytes.",
 						   ops->name, CVG_CRDT_MAX_BYTES)));
 	if (status == CVG_E_OVERFLOW)
 		ereport(ERROR,
 				(errcode(ERRCODE_NUMERIC_VALUE_OUT_OF_RANGE),
-				 errmsg("value of column \"%.*s\" would be out of range",
-						(int) column.len, (const char *) column.data)));
+				 errmsg("value of column \"%.*s\" would be out of range", CVG_SLICE_ARGS(column))));
 	ereport(ERROR,
 			(errcode(ERRCODE_CHECK_VIOLATION),
-			 errmsg("column \"%.*s\" cannot be set to this value",
-					(int) column.len, (const char *) column.data),
+			 errmsg("column \"%.*s\" cannot be set to this value", CVG_SLICE_ARGS(column)),
 			 errdetail("No update that is allowed on this node leads there from the value that the row has, by the rules of type converge.%s.",
 					   ops->name)));
 }
@@ -361,7 +359,7 @@ cvg_crdt_undone_of(const CvgRel *rel, int column, CvgSlice undone)
 	CvgReader	r;
 
 	cvg_reader_init(&r, undone);
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (cvg_reader_has_more(&r))
 	{
 		bool		found = cvg_earlier_unit(rel, column, cvg_get_u32(&r));
 		CvgSlice	delta = cvg_get_slice(&r, undone.len);

@@ -102,11 +102,10 @@ fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer 
 
 	if (found)
 	{
-		CvgBuf		image;
+		CvgBuf		image = cvg_new_buf();
 
 		answer->found = 1;
 		answer->state = cvg_slice_copy(cvg_rel_state_as_of(info, slot, snapshot));
-		cvg_buf_init(&image);
 		cvg_rel_put_image(info, slot, NULL, &image);
 		answer->image = cvg_buf_slice(&image);
 		answer->descriptor = info->desc_bytes;

@@ -375,7 +375,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	CvgRel	   *rel = palloc0(sizeof(CvgRel));
 	CvgDescriptor *desc;
 	Relation	root = rootid == RelationGetRelid(relation) ? relation : table_open(rootid, AccessShareLock);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	rel->mcxt = CurrentMemoryContext;
 	rel->relid = RelationGetRelid(relation);
@@ -391,7 +391,6 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("partition \"%s\" lacks the key index of its replicated root", RelationGetRelationName(relation))));
-	cvg_buf_init(&buf);
 	cvg_descriptor_encode(desc, &buf);
 	rel->desc_bytes = cvg_buf_slice(&buf);
 	desc->hash = cvg_descriptor_hash(rel->desc_bytes);

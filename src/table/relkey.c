@@ -314,10 +314,9 @@ cvg_rel_unreadable_key(CvgRel *rel, CvgSlice key)
 {
 	int			nest = cvg_codec_enter();
 	CvgReader	r;
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
 	cvg_reader_init(&r, key);
-	cvg_buf_init(&out);
 	cvg_put_value(&out, CVG_VALUE_NULL, NULL, 0);
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
@@ -336,7 +335,7 @@ cvg_rel_unreadable_key_values(CvgSlice key)
 
 	cvg_reader_init(&r, key);
 	(void) cvg_get_value(&r);
-	return cvg_slice(key.data + r.pos, key.len - r.pos);
+	return cvg_reader_rest(r);
 }
 
 /* An attempt to read a key. */

@@ -62,13 +62,10 @@ columns_by_name(const CvgDescriptor *desc, int *n)
 static void
 order_value(CvgBuf *out, size_t start, CvgSlice form)
 {
-	CvgReader	r;
-	CvgValue	value;
-	CvgValue	ordered;
+	CvgReader	r = cvg_reader_since(out, start);
+	CvgValue	value = cvg_get_value(&r);
+	CvgValue	ordered = cvg_form_order_value(form, value);
 
-	cvg_reader_init(&r, cvg_slice(out->data + start, out->len - start));
-	value = cvg_get_value(&r);
-	ordered = cvg_form_order_value(form, value);
 	if (ordered.bytes.data == value.bytes.data)
 		return;
 	out->len = start;

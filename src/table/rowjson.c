@@ -13,9 +13,9 @@
 #include "table/invalid_value.h"
 #include "table/relkey.h"
 #include "table/rowjson.h"
+#include "table/typeform.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
-#include "utils/lsyscache.h"
 
 static Const *
 make_text(const char *value)
@@ -83,13 +83,10 @@ build_carefully(List *members)
 	for (int i = 1; i < list_length(members); i += 2)
 	{
 		Const	   *value = list_nth(members, i);
-		Oid			out;
-		bool		varlena;
 
 		if (cvg_invalid_attempt(build, &(Building) {list_make2(list_nth(members, i - 1), value)}) == NULL)
 			continue;
-		getTypeOutputInfo(value->consttype, &out, &varlena);
-		lfirst(list_nth_cell(members, i)) = make_text(OidOutputFunctionCall(out, value->constvalue));
+		lfirst(list_nth_cell(members, i)) = make_text(OidOutputFunctionCall(cvg_type_row(value->consttype).typoutput, value->constvalue));
 	}
 	(void) cvg_invalid_attempt(build, &all);
 	return all.result;

@@ -198,15 +198,11 @@ witness_of(const CvgShelved *grave, CvgSlice state)
 void
 cvg_tombstone_remember(CvgRel *rel, const CvgKey *key, const CvgShelved *grave, CvgSlice state)
 {
-	Remembered *entry;
-
 	if (!make_room())
 		return;
-	entry = &remembered.entries[remembered.n++];
-	entry->relid = rel->rootid;
-	entry->keyhash = cvg_key_hash(rel, key);
-	entry->tid = grave->tid;
-	entry->witness = witness_of(grave, state);
+	remembered.entries[remembered.n++] = (Remembered) {
+		.relid = rel->rootid,.tid = grave->tid,.witness = witness_of(grave, state),.keyhash = cvg_key_hash(rel, key)
+	};
 }
 
 /* Take the entry of a key, and drop those before it; false if it is not near. */
@@ -287,11 +283,10 @@ void
 cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state,
 					  const char *reason, const char *detail)
 {
-	CvgBuf		image;
+	CvgBuf		image = cvg_new_buf();
 
 	cvg_shelf_lock_quarantined(rel->rootid);
 	cvg_descriptor_store(rel->desc_bytes);
-	cvg_buf_init(&image);
 	cvg_rel_put_image(rel, slot, NULL, &image);
 	cvg_shelf_insert(CVG_QUARANTINE, rel, key, state, cvg_buf_slice(&image), reason, detail);
 	pg_atomic_fetch_add_u64(&cvg_db()->quarantined, 1);

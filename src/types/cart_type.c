@@ -39,10 +39,9 @@ CVG_FUNCTION(cart_remove_all)
 {
 	CvgSlice	cart = PG_GETARG_CVG_SLICE(0);
 	CvgSlice	sku = PG_GETARG_CVG_SLICE(1);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	cvg_check_map_key(sku);
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_map_remove(cart, &sku, 1, NULL, &buf), cart, &buf);
 }
 

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "core/crdt/bcounter.h"
+#include "errors.h"
 #include "types/crdt_type.h"
 
 /* At most this many holders of rights are named in an error message. */
@@ -41,8 +42,7 @@ describe_holders(CvgSlice counter)
 			break;
 		}
 		appendStringInfo(&text, "%s%.*s " INT64_FORMAT, named > 1 ? ", " : "",
-						 (int) rights[i].replica.len,
-						 (const char *) rights[i].replica.data,
+						 CVG_SLICE_ARGS(rights[i].replica),
 						 cvg_clamp_int64(rights[i].held));
 	}
 	return named > 0 ? text.data : "nobody";
@@ -59,8 +59,7 @@ require_rights(CvgSlice counter, CvgSlice replica, int64 n)
 	ereport(ERROR,
 			(errcode(ERRCODE_CHECK_VIOLATION),
 			 errmsg("node \"%.*s\" cannot take " INT64_FORMAT " from the bounded counter, as it holds rights to " INT64_FORMAT,
-					(int) replica.len, (const char *) replica.data,
-					n, cvg_clamp_int64(held)),
+					CVG_SLICE_ARGS(replica), n, cvg_clamp_int64(held)),
 			 errdetail("The bound is " INT64_FORMAT ". Rights to what is above it are held by: %s.",
 					   cvg_bcounter_bound(counter), describe_holders(counter)),
 			 errhint("A node that holds rights can hand some over with converge.transfer().")));
@@ -109,7 +108,7 @@ compare_bigint(CvgSlice counter, Datum n, bool *isnull)
 {
 	int64		value = value_of(counter);
 
-	return (value > DatumGetInt64(n)) - (value < DatumGetInt64(n));
+	return CVG_SIGN_OF(value, DatumGetInt64(n));
 }
 
 /* +, -, the value, and comparisons; gcounter and pncounter share theirs. */
@@ -166,13 +165,12 @@ CVG_FUNCTION(bcounter_transfer)
 	CvgSlice	to = PG_GETARG_CVG_SLICE(1);
 	int64		n = PG_GETARG_INT64(2);
 	CvgDot		dot;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	if (!cvg_replica_id_valid(to))
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("invalid replica id \"%.*s\"",
-						(int) to.len, (const char *) to.data)));
+				 errmsg("invalid replica id \"%.*s\"", CVG_SLICE_ARGS(to))));
 	if (n <= 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
@@ -181,10 +179,8 @@ CVG_FUNCTION(bcounter_transfer)
 	if (cvg_slice_eq(to, dot.replica))
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("cannot transfer rights from node \"%.*s\" to itself",
-						(int) to.len, (const char *) to.data)));
+				 errmsg("cannot transfer rights from node \"%.*s\" to itself", CVG_SLICE_ARGS(to))));
 	require_rights(counter, dot.replica, n);
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_bcounter_transfer(counter, dot, to, n, &buf), counter, &buf);
 }
 

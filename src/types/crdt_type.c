@@ -238,10 +238,9 @@ canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
 static Datum
 accept_value(CvgSlice value, bool from_text)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	check_documents(value);
-	cvg_varlena_begin(&buf);
 	if (value.data[1] == CVG_CRDT_LWWREG || value.data[1] == CVG_CRDT_MVREG)
 		canonize_register(value, &from_text, &buf);
 	else if (value.data[1] == CVG_CRDT_ORMAP)

@@ -37,10 +37,9 @@ see_numeric(CvgSlice reg, Datum number)
 {
 	char	   *text = DatumGetCString(DirectFunctionCall1(numeric_out, number));
 	bool		empty;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	(void) get_kind(reg, CVG_EXTREMUM_NUMBER, &empty);
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_extremum_see_number(reg, cvg_slice_cstring(text), &buf), reg, &buf);
 }
 
@@ -48,10 +47,9 @@ static Datum
 see_time(CvgSlice reg, TimestampTz time)
 {
 	bool		empty;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	(void) get_kind(reg, CVG_EXTREMUM_TIME, &empty);
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_extremum_see_time(reg, time, &buf), reg, &buf);
 }
 

@@ -17,6 +17,7 @@
 
 #include "core/crdt/counter.h"
 #include "core/crdt/ormap.h"
+#include "errors.h"
 #include "types/crdt_type.h"
 
 CVG_CRDT_TYPE(ormap);
@@ -89,7 +90,7 @@ report_kind(CvgSlice key, const CvgCrdtOps *is, const char *wanted)
 	ereport(ERROR,
 			(errcode(ERRCODE_DATATYPE_MISMATCH),
 			 errmsg("key \"%.*s\" holds a value of type converge.%s, not %s",
-					(int) key.len, (const char *) key.data, is->name, wanted),
+					CVG_SLICE_ARGS(key), is->name, wanted),
 			 errhint("Remove the key first, or use the functions of its type.")));
 }
 
@@ -131,11 +132,10 @@ update_path(CvgSlice map, Path path, const CvgCrdtOps *ops, CvgStamp after,
 	CvgStamp	latest = cvg_crdt_latest(map);
 	CvgDotSupply dots = cvg_dot_supply(Max(latest, after));
 	CvgDot		dot;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	require_keys(path);
 	dot = cvg_next_dot(&dots);
-	cvg_varlena_begin(&buf);
 	check_update(cvg_map_update(map, path.keys, path.n, ops, dot, change, arg,
 								&buf), map, path, ops);
 	return cvg_varlena_finish(&buf);
@@ -239,10 +239,9 @@ CVG_EXPRESSION(ormap_reset, cvg_crdt_reset_arg(fcinfo));
 static Datum
 remove_path(CvgSlice map, Path path)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	require_keys(path);
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_map_remove(map, path.keys, path.n, NULL, &buf), map, &buf);
 }
 
@@ -251,10 +250,9 @@ CVG_EXPRESSION(ormap_remove_path, remove_path(PG_GETARG_CVG_SLICE(0), PG_GETARG_
 CVG_FUNCTION(ormap_remove_key)
 {
 	CvgSlice	key = PG_GETARG_CVG_SLICE(1);
-	Path		path = {&key, 1};
 
 	cvg_check_map_key(key);
-	return remove_path(PG_GETARG_CVG_SLICE(0), path);
+	return remove_path(PG_GETARG_CVG_SLICE(0), (Path) {&key, 1});
 }
 
 /* --- plain values -------------------------------------------------------------- */
@@ -300,10 +298,9 @@ cvg_map_assign_jsonb(CvgSlice old, Jsonb *json)
 	CvgDotSupply dots = cvg_dot_supply(cvg_crdt_latest(old));
 	Path		none = {NULL, 0};
 	CvgBuf		new = cvg_new_buf();
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	value_from_json(ops, cvg_jsonb_text(json), &dummies, &new);
-	cvg_varlena_begin(&buf);
 	check_update(cvg_crdt_assign(old, cvg_buf_slice(&new), true, &dots, &buf),
 				 old, none, ops);
 	if (cvg_crdt_is_made(old))

@@ -73,7 +73,7 @@ report_bad_id(CvgSlice id)
 	ereport(ERROR,
 			(errcode(cvg_errcode_input(CVG_E_BAD_ID)),
 			 errmsg("invalid replica id \"%.*s\"",
-					(int) id.len, (const char *) id.data),
+					CVG_SLICE_ARGS(id)),
 			 errdetail("A replica id has 1 to %d bytes: letters, digits, \"_\", \"-\", \".\" and \"~\".",
 					   CVG_MAX_REPLICA_ID)));
 }
@@ -190,15 +190,14 @@ jsonb_clock_value(CvgSlice id, const JsonbValue *v)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("cannot cast jsonb to type %s", TYPE_NAME),
-				 errdetail("The value of key \"%.*s\" is not an integer.",
-						   (int) id.len, (const char *) id.data)));
+				 errdetail("The value of key \"%.*s\" is not an integer.", CVG_SLICE_ARGS(id))));
 	if (DatumGetBool(DirectFunctionCall2(numeric_lt, number, zero)) ||
 		DatumGetBool(DirectFunctionCall2(numeric_gt, number, max)))
 		ereport(ERROR,
 				(errcode(ERRCODE_NUMERIC_VALUE_OUT_OF_RANGE),
 				 errmsg("value out of range for type %s", TYPE_NAME),
 				 errdetail("The value of key \"%.*s\" is not between 0 and %lld.",
-						   (int) id.len, (const char *) id.data,
+						   CVG_SLICE_ARGS(id),
 						   (long long) PG_INT64_MAX)));
 	return DatumGetInt64(DirectFunctionCall1(numeric_int8, number));
 }
