@@ -516,13 +516,14 @@ static bool
 queue_log(Copy *copy)
 {
 	Tail	   *tail = &copy->tails[copy->tail];
-	int64		begin = tail->after;
+	int64		begin;
 	CvgLogScan *scan;
 	CvgLogRow	row;
 	int			n = 0;
 
 	if (copy->tail == copy->ntails)
 		return false;
+	begin = tail->after;
 	scan = cvg_log_scan_begin(tail->origin, begin + 1, tail->until, copy->snapshot);
 	while (n < 64 && cvg_log_scan_next(scan, &row))
 	{

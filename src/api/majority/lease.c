@@ -65,13 +65,14 @@ ask_targets(CvgDb *db, CvgAsk *ask)
 	for (int i = 0; i < ask->targets.n; i++)
 	{
 		int			turn = ask->turn;
+		CvgSlice	answer;
 		CvgBuf		request = cvg_new_buf();
 
 		if (!cvg_ask_wants(ask, i))
 			continue;
 		cvg_ask_request(ask, i, &request);
-		cvg_ask_answer(ask, i, turn, ask_node(db, ask->targets.electors[i].node_name, cvg_buf_slice(&request)),
-					   cvg_boot_clock());
+		answer = ask_node(db, ask->targets.electors[i].node_name, cvg_buf_slice(&request));
+		cvg_ask_answer(ask, i, turn, answer, cvg_boot_clock());
 		if (ask->turn != turn)
 			i = -1;				/* there are others to ask now */
 	}
