@@ -118,11 +118,10 @@ cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice state,
 	CvgStore   *store = target->store;
 	const char *reason = target->invalid != NULL || violation->value ? "value" :
 		target->no_partition != NULL ? "partition" : violation->check ? "check" : "unique";
-	CvgBuf		image;
+	CvgBuf		image = cvg_new_buf();
 
 	store->has_quarantine = true;
 	cvg_descriptor_store(store->info->desc_bytes);
-	cvg_buf_init(&image);
 	cvg_rel_put_image(target->info, target->fresh, target->invalid, &image);
 	cvg_shelf_insert(CVG_QUARANTINE, store->info, key, state, cvg_buf_slice(&image),
 					 reason, violation->constraint);

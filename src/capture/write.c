@@ -399,7 +399,7 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	CvgRel	   *rel = w->rel;
 	CvgLocalWrite write = {CVG_OP_DELETE};
 	CvgSlice	state;
-	CvgBuf		image;
+	CvgBuf		image = cvg_new_buf();
 
 	/* what this delete has seen must not show in a row that is inserted without knowing of it */
 	write.marked = (rel->has_strategies || rel->desc->merges) && cvg_all_run(w->db, CVG_RELEASE(0, 3, 0), NULL);
@@ -408,7 +408,6 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 		write.undone = cvg_crdt_undone(rel, slot);
 	state = write_state(w, &write, old);
 	cvg_deleters_join(w->db, rel->rootid);
-	cvg_buf_init(&image);
 	cvg_rel_put_image(rel, slot, NULL, &image);
 	cvg_tombstone_insert(rel, key, state, cvg_buf_slice(&image), cvg_xactlog_changes());
 	return state;

@@ -30,11 +30,10 @@ CvgSlice
 cvg_clock_by_origin(const CvgDb *db, const int64 *values)
 {
 	CvgClockEntry entries[CVG_MAX_ORIGINS];
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
 	for (int i = 0; i < db->norigins; i++)
 		entries[i] = (CvgClockEntry) {cvg_slice_cstring(db->origins[i].replica_id), values[i]};
-	cvg_buf_init(&out);
 	if (cvg_vclock_from_entries(entries, db->norigins, &out) != CVG_OK)
 		cvg_vclock_empty(&out);
 	return cvg_buf_slice(&out);

@@ -772,7 +772,7 @@ cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable)
 	int			nmembers;
 	CvgMember  *members = cvg_members_known(db, &nmembers);
 	char		node_name[CVG_NAME_LEN];
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 	bool		grew;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
@@ -780,7 +780,6 @@ cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable)
 	LWLockRelease(&db->lock);
 
 	/* progress read after the reports is progress that they may rely on */
-	cvg_buf_init(&out);
 	if (cvg_members_advance(old, horizon, cvg_slice_cstring(node_name), members, nmembers,
 							cvg_progress_clock(db), limit, &grew, &out) != CVG_OK)
 		cvg_report_stable_too_large();

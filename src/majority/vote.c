@@ -184,10 +184,9 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	CvgVoteStore store = cvg_votes();
 	CvgVoterSelf self;
 	CvgVoteRequest req;
-	CvgBuf		out;
+	CvgBuf		out = cvg_new_buf();
 
 	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
-	cvg_buf_init(&out);
 	/* three kinds of requests do not concern the durable state of a voter */
 	if (req.kind != CVG_VOTE_DROP && req.kind != CVG_VOTE_RIVAL && req.kind != CVG_VOTE_GUARD && cvg_vote_may_write(&store, &req))
 		cvg_votes_lock();

@@ -482,7 +482,7 @@ send_request(Receiver *r)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 	CvgRequest	req = {0};
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	cvg_intake_unblock(&r->intake);
 	r->kick = pg_atomic_read_u64(&r->db->kick);
@@ -501,7 +501,6 @@ send_request(Receiver *r)
 	req.parts = cvg_intake_parts(&r->intake);
 	req.anchor_stamp = anchor_stamp(r, req.progress);
 	list_exceptions(r, &req);
-	cvg_buf_init(&buf);
 	(r->follows ? cvg_follow_encode : cvg_request_encode) (&req, &buf);
 	cvg_conn_send(r->conn, r->follows ? "converge.follow" : "converge.pull",
 				  cvg_buf_slice(&buf), ANSWER_MS);

@@ -79,14 +79,13 @@ void
 cvg_message_put_part(CvgMessages *m, const CvgEntryHeader *header, int32 origin, int64 spill_key, int part, Snapshot snapshot)
 {
 	CvgSlice	bytes;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	if (!cvg_log_read_part(origin, spill_key, part, snapshot, &bytes))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, header->seq),
 				 errdetail("The log was cut while the entry was being sent.")));
-	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, CVG_MESSAGE_PART);
 	cvg_entry_header_encode(header, &buf);
 	cvg_put_varint(&buf, (uint64) part);

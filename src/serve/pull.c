@@ -426,7 +426,7 @@ queue_head(Response *rs)
 {
 	CvgHead		head = {0};
 	CvgStamp	limit;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	cvg_request_sent(&rs->last_own);
 	head.now = GetCurrentTimestamp();
@@ -447,7 +447,6 @@ queue_head(Response *rs)
 	head.reports = cvg_member_reports(rs->db, cvg_serving.node_name, &cvg_serving.passed,
 									  &head.nreports);
 	head.progress = head.reports[0].progress;
-	cvg_buf_init(&buf);
 	cvg_head_encode(&head, &buf);
 	cvg_message_put(&rs->messages, &buf);
 }

@@ -154,10 +154,9 @@ cvg_crdt_delta(CvgSlice old, CvgSlice new, CvgBuf *out)
 {
 	const CvgCrdtOps *ops = cvg_crdt_ops_of(old);
 	size_t		start = out->len;
-	CvgBuf		small;
+	CvgBuf		small = cvg_new_buf();
 
 	Assert(ops == cvg_crdt_ops_of(new));
-	cvg_buf_init(&small);
 	if (ops->trim != NULL)
 		(void) ops->trim(&old, &new, &small);
 	cvg_crdt_put_header(ops, out);

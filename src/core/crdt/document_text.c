@@ -84,10 +84,9 @@ void
 cvg_doc_print(CvgReader r, CvgBuf *out)
 {
 	CvgDoc		doc;
-	CvgBuf		plain;
+	CvgBuf		plain = cvg_new_buf();
 
 	cvg_doc_read(&r, &doc);
-	cvg_buf_init(&plain);
 	cvg_doc_plain(&doc, &plain);
 	cvg_print_string(out, "document ");
 	print_quoted(out, cvg_buf_slice(&plain));
@@ -298,11 +297,10 @@ cvg_doc_parse(const CvgCrdtOps *ops, CvgScanner *s, CvgBuf *out)
 {
 	const char *at = cvg_scan_spaces(s);
 	Parse		parse = {.s = s};
-	CvgBuf		given;
+	CvgBuf		given = cvg_new_buf();
 
 	cvg_doc_init(&parse.doc);
 	parse.text = cvg_doc_add_text(&parse.doc);
-	cvg_buf_init(&given);
 	if (cvg_scan_expect_word(s, "document"))
 		scan_quoted(s, &given);
 	cvg_scan_each(s, '{', '}')

@@ -599,11 +599,10 @@ scan_entry(CvgScanner *s, const CvgCrdtOps *only, CvgBuf *out, int depth)
 static void
 scan_map(CvgScanner *s, const CvgCrdtOps *only, CvgBuf *out, int depth)
 {
-	CvgBuf		entries;
+	CvgBuf		entries = cvg_new_buf();
 
 	if (depth > CVG_MAP_MAX_DEPTH)
 		(void) cvg_scan_fail(s, CVG_E_LIMIT, s->p);
-	cvg_buf_init(&entries);
 	cvg_scan_each(s, '{', '}')
 		scan_entry(s, only, &entries, depth + 1);
 	(void) cvg_dotset_scan(s, out);

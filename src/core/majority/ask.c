@@ -518,8 +518,8 @@ cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out)
 		[CVG_ASK_LOOK] = CVG_VOTE_LIST
 	};
 	CvgVoteRequest req = {kinds[ask->phase], ask->electorate.number};
-	CvgBuf		value;
-	CvgBuf		list;
+	CvgBuf		value = cvg_new_buf();
+	CvgBuf		list = cvg_new_buf();
 
 	ask->asked |= UINT64CONST(1) << target;
 	strlcpy(req.voter, ask->targets.electors[target].replica_id, sizeof(req.voter));
@@ -527,8 +527,6 @@ cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out)
 	strlcpy(req.name, ask->about_set ? CVG_VOTE_SUCCESSOR : ask->name, sizeof(req.name));
 	req.ballot = ask->ballot;
 	req.polite = is_polite(ask) || ask->phase == CVG_ASK_LOOK || ask->wish == CVG_ASK_LIST;
-	cvg_buf_init(&value);
-	cvg_buf_init(&list);
 	if (ask->phase == CVG_ASK_AGREE)
 	{
 		req.age = ask->proposal.age;

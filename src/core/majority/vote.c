@@ -200,10 +200,9 @@ static void
 write_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, CvgBallot promised,
 		   CvgAgreed agreed)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	agreed.age = self->now - agreed.age;
-	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, VERSION);
 	put_ballot(&buf, promised);
 	cvg_put_u64(&buf, self->start);

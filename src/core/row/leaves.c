@@ -377,7 +377,7 @@ void
 cvg_leaves_merge(const CvgLeafSide *a, const CvgLeafSide *b, CvgLeafSide *out)
 {
 	Merger		m = {.side = {a, b}};
-	CvgBuf		leaves;
+	CvgBuf		leaves = cvg_new_buf();
 
 	/* a side has its stored marks, and the others that follow from its document */
 	for (int i = 0; i < 2; i++)
@@ -391,7 +391,6 @@ cvg_leaves_merge(const CvgLeafSide *a, const CvgLeafSide *b, CvgLeafSide *out)
 	out->whole = cvg_dot_later(a->whole, b->whole);
 	m.joined = join_marks(m.marks[0], m.marks[1], false);
 	m.joined.n = cvg_marks_prune(m.joined.marks, m.joined.n, out->whole);
-	cvg_buf_init(&leaves);
 	put_values(&m, a, b, &leaves);
 	put_objects(&m, a, &leaves);
 	put_objects(&m, b, &leaves);
