@@ -81,7 +81,7 @@ cvg_varlena_compressed(Datum value)
 	return value;
 }
 
-/* The same, and the original is freed. */
+/* Compress a value that is not needed any more: it is freed unless it is the result. */
 static inline Datum
 cvg_varlena_compress(Datum value)
 {

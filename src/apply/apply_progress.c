@@ -26,7 +26,6 @@
  */
 #include "compat.h"
 
-#include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
 #include "apply/apply_int.h"
@@ -363,18 +362,16 @@ cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reac
 void
 cvg_progress_write(CvgApply *ap)
 {
-	Relation	rel;
-
 	if (ap->norigins == 0)
 		return;
-	rel = table_open(cvg_table_oid(CVG_T_PROGRESS), RowExclusiveLock);
+	for (int i = 0; i < ap->norigins; i++)
+		cvg_progress_put(ap->origins[i].id, &ap->origins[i].reached, ap->origins[i].floor);
+
+	/* that has locked a table of the extension */
 	if (!cvg_db_is_current(ap->db))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("extension \"pg_converge\" was created anew meanwhile")));
-	for (int i = 0; i < ap->norigins; i++)
-		cvg_progress_put(rel, ap->origins[i].id, &ap->origins[i].reached, ap->origins[i].floor);
-	table_close(rel, NoLock);
 	if (ap->stable.grew)
 		cvg_node_join_stable(ap->stable.clock);
 	set_pending(ap, true);

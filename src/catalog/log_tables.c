@@ -23,7 +23,7 @@ cvg_log_open(int segment, bool own, LOCKMODE lockmode)
 Oid
 cvg_log_index(int segment)
 {
-	return cvg_index_oid(CVG_T_LOG_0 + segment);
+	return cvg_index_oid(CVG_LOG_TABLE(segment));
 }
 
 HeapTuple

@@ -21,6 +21,7 @@ extern Relation cvg_log_open(int segment, bool own, LOCKMODE lockmode);
 
 /* Of the latter: the index on origin, seq and part. */
 extern Oid	cvg_log_index(int segment);
+#define CVG_LOG_TABLE(segment)	(CVG_T_LOG_0 + (segment))
 
 /* Columns of the log's tables: log_N and own_N. */
 typedef enum CvgLogColumn

@@ -106,7 +106,7 @@ extern void cvg_meta_update_tuple(Relation rel, ItemPointer tid, HeapTuple tuple
  */
 extern HeapTuple cvg_meta_lock_row(Relation rel, Oid index, ScanKeyData *key, TupleTableSlot *slot);
 
-/* The same for a row of which the snapshot sees this version. */
+/* Lock and return the latest version of a row that the snapshot sees at this place. */
 extern HeapTuple cvg_meta_lock_found(Relation rel, ItemPointerData tid, Snapshot snapshot, TupleTableSlot *slot);
 
 /* Does a table that we have locked have this block?  Mostly without a system call. */

@@ -271,10 +271,11 @@ lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlo
 }
 
 void
-cvg_progress_put(Relation rel, int32 origin, CvgReached *reached, int64 floor)
+cvg_progress_put(int32 origin, CvgReached *reached, int64 floor)
 {
 	static ItemPointerData left_at;
 	int			columns[] = {PROGRESS_ORIGIN, PROGRESS_SEQ, PROGRESS_STAMP, PROGRESS_HORIZON, PROGRESS_FLOOR, PROGRESS_OWN_SEQ};
+	Relation	rel = table_open(cvg_table_oid(CVG_T_PROGRESS), RowExclusiveLock);
 	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	Datum		values[PROGRESS_COLUMNS];
 	bool		nulls[PROGRESS_COLUMNS] = {false};
@@ -303,6 +304,7 @@ cvg_progress_put(Relation rel, int32 origin, CvgReached *reached, int64 floor)
 	}
 	*reached = row.reached;
 	ExecDropSingleTupleTableSlot(slot);
+	table_close(rel, NoLock);
 }
 
 void

@@ -47,9 +47,9 @@ extern int	cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows);
 
 /*
  * Record how far an origin is applied, and set *reached to the stored result (cvg_reached_publish()).
- * Entries up to floor are applied but not in the log; pass 0 if there are none.  rel is converge.progress.
+ * Entries up to floor are applied but not in the log; pass 0 if there are none.
  */
-extern void cvg_progress_put(Relation rel, int32 origin, CvgReached *reached, int64 floor);
+extern void cvg_progress_put(int32 origin, CvgReached *reached, int64 floor);
 
 /* With SPI: add an origin that has nothing applied yet. */
 extern void cvg_progress_add(int32 origin);

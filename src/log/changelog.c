@@ -248,7 +248,7 @@ cvg_log_read_part(int32 origin, int64 spill_key, int part, Snapshot snapshot,
 		ScanKeyInit(&keys[0], CVG_LOG_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
 		ScanKeyInit(&keys[1], CVG_LOG_SEQ, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(spill_key));
 		ScanKeyInit(&keys[2], CVG_LOG_PART, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(part));
-		cvg_rows_scan(&rows, CVG_T_LOG_0 + i, snapshot, 3, keys, AccessShareLock);
+		cvg_rows_scan(&rows, CVG_LOG_TABLE(i), snapshot, 3, keys, AccessShareLock);
 		rows.unlock = AccessShareLock;
 		found = cvg_rows_next(&rows);
 		if (found)

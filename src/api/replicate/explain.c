@@ -23,6 +23,7 @@
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
 #include "table/rowjson.h"
+#include "table/typeform.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
@@ -242,13 +243,7 @@ CVG_FUNCTION(siblings)
 static const char *
 value_text(CvgRelColumn *col, Datum value, bool isnull)
 {
-	Oid			out;
-	bool		varlena;
-
-	if (isnull)
-		return "NULL";
-	getTypeOutputInfo(col->codec.type, &out, &varlena);
-	return quote_literal_cstr(OidOutputFunctionCall(out, value));
+	return isnull ? "NULL" : quote_literal_cstr(OidOutputFunctionCall(cvg_type_row(col->codec.type).typoutput, value));
 }
 
 static const char *

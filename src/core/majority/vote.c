@@ -200,9 +200,10 @@ static void
 write_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, CvgBallot promised,
 		   CvgAgreed agreed)
 {
-	CvgBuf		buf = cvg_new_buf();
+	CvgBuf		buf;
 
 	agreed.age = self->now - agreed.age;
+	cvg_buf_init(&buf);
 	cvg_put_u8(&buf, VERSION);
 	put_ballot(&buf, promised);
 	cvg_put_u64(&buf, self->start);
@@ -226,8 +227,9 @@ put_bids_item(const CvgVoteStore *store, CvgBuf *out)
 	CvgListed	item = {.name = CVG_VOTE_BIDS};
 	CvgBid	   *bids;
 	int			n = store->get_bids(store->arg, NULL, 0, &bids);
-	CvgBuf		value = cvg_new_buf();
+	CvgBuf		value;
 
+	cvg_buf_init(&value);
 	for (int i = 0; i < n; i++)
 		cvg_put_bid(&value, &bids[i]);
 	item.agreed.value = cvg_buf_slice(&value);
@@ -495,8 +497,9 @@ void
 cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store, CvgSlice progress)
 {
 	CvgListed	forgotten = read_vote(self, store, CVG_VOTE_FORGOTTEN);
-	CvgBuf		both = cvg_new_buf();
+	CvgBuf		both;
 
+	cvg_buf_init(&both);
 	if (cvg_vclock_join(forgotten.agreed.value, progress, &both) == CVG_OK)
 	{
 		forgotten.agreed.value = cvg_buf_slice(&both);
@@ -511,8 +514,9 @@ cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteReque
 	CvgListed	vote = read_vote(self, store, CVG_VOTE_SET);
 	CvgVoteWord word = check_set(self, store, req, vote.agreed.value);
 	bool		lists = req->kind == CVG_VOTE_LIST;
-	CvgBuf		list = cvg_new_buf();
+	CvgBuf		list;
 
+	cvg_buf_init(&list);
 	if (word == CVG_VOTE_YES && (req->kind == CVG_VOTE_PREPARE || req->kind == CVG_VOTE_AGREE))
 	{
 		memset(&vote, 0, sizeof(vote));
