@@ -19,18 +19,20 @@ CREATE TABLE p2 PARTITION OF p FOR VALUES FROM (10) TO (20);
 CREATE TABLE late (id int PRIMARY KEY, v text);
 CREATE TABLE emptied (id int PRIMARY KEY, v text);
 CREATE TABLE named (id int NOT NULL UNIQUE, v text);
+CREATE TABLE unnamed (id int NOT NULL UNIQUE, v text);
 CREATE TABLE untouched (id int PRIMARY KEY, v text);
 CREATE TYPE label AS ENUM ('1', '2', '3', '4', '5', '6', '7', '8', '9', '10', '11', '12', 'new');
 CREATE TABLE e (id label PRIMARY KEY, v text);
 INSERT INTO e SELECT i::text::label, 'a' FROM generate_series(1, 12) i;
 SQL
 my $rows = "SELECT i, 'a' FROM generate_series(1, 12) i";
-$a->sql("INSERT INTO $_ $rows") for qw(o c p emptied named untouched);
+$a->sql("INSERT INTO $_ $rows") for qw(o c p emptied named unnamed untouched);
 $a->sql("SELECT converge.replicate('$_', state => '$place{$_}')") for sort keys %place;
 $a->sql("SELECT converge.replicate('emptied', state => 'outside'), converge.replicate('named', key => 'named_id_key', state => 'outside')");
+$a->sql("SELECT converge.replicate('unnamed', key => 'unnamed_id_key', state => 'outside')");
 $a->sql("INSERT INTO late $rows");
 # half of them have an entry of their own, the others that of the table
-$a->sql("UPDATE $_ SET v = 'a2' WHERE id::text::int % 2 = 0") for qw(e o c p emptied named untouched);
+$a->sql("UPDATE $_ SET v = 'a2' WHERE id::text::int % 2 = 0") for qw(e o c p emptied named unnamed untouched);
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
 command_ok([ 'pg_dump', '-f', $dump, '-d', $a->connstr ], 'a dump');
@@ -68,7 +70,9 @@ $copy->sql("UPDATE p SET v = 'since' WHERE id = 1; UPDATE p SET id = 15 WHERE id
 $copy->sql("SET session_replication_role = replica; INSERT INTO late VALUES (14, 'without triggers')");
 $copy->sql("UPDATE e SET v = 'since' WHERE id = '2'; DELETE FROM e WHERE id IN ('3', '4', '6'); INSERT INTO e VALUES ('4', 'since'), ('new', 'since')");
 $copy->sql("TRUNCATE emptied; INSERT INTO emptied VALUES (1, 'since')");
-$copy->sql("UPDATE named SET v = 'since' WHERE id = 1");
+# as in a dump of 0.2.0, whose trigger does not say what the key is
+$copy->sql('CREATE OR REPLACE TRIGGER "!converge_capture" AFTER INSERT OR UPDATE OR DELETE ON unnamed FOR EACH ROW EXECUTE FUNCTION converge.capture()');
+$copy->sql("UPDATE $_ SET v = 'since' WHERE id = 1") for qw(named unnamed);
 
 # --- a node that has these rows is asked before -----------------------------------------------
 $copy->set('converge.node_name', 'copy');
@@ -80,11 +84,11 @@ $copy->sql("$asks('untouched')");
 # --- and if it is another group -----------------------------------------------------------------
 my $since = "SELECT string_agg(id::text, ' ' ORDER BY id::text) FROM %s WHERE converge.writer(converge.state(%1\$s)) = 'copy'";
 my $states = "SELECT string_agg(id || converge.state(%s)::text, ' ' ORDER BY id::text) FROM %1\$s WHERE id::text IN (%s)";
-my %written = (e => '2 4 new', o => '1 2 5 6 7 8 moved new', c => '1 2 5 6 7 8 moved new', p => '1 15', late => '13 14', emptied => '1', named => '1 10 11 12 2 3 4 5 6 7 8 9');
+my %written = (e => '2 4 new', o => '1 2 5 6 7 8 moved new', c => '1 2 5 6 7 8 moved new', p => '1 15', late => '13 14', emptied => '1', named => '1', unnamed => '1 10 11 12 2 3 4 5 6 7 8 9');
 my %kept = (e => q('1', '5', '7', '8', '9', '10', '11', '12'), o => q('9', '11', '12'), c => q('9', '11', '12'), p => q('3', '4', '5', '6', '7', '8', '9', '10', '11', '12'), late => q('1', '2', '12'), untouched => q('1', '2'));
 for my $table (sort keys %written)
 {
-	$copy->sql($table eq 'named' ? "SELECT converge.replicate('named', key => 'named_id_key')" : "SELECT converge.replicate('$table')");
+	$copy->sql($table =~ /named/ ? "SELECT converge.replicate('$table', key => '${table}_id_key')" : "SELECT converge.replicate('$table')");
 	is($copy->sql(sprintf $since, $table), $written{$table}, "$table: rows that were written since are new");
 }
 for my $table (sort keys %kept)
