@@ -372,6 +372,29 @@ cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
 		cvg_cell_init(cell, 1, parts->nreplicas + 1);
 }
 
+bool
+cvg_row_covers_cell(const CvgRowParts *parts, const CvgCell *cell)
+{
+	for (int i = 0; i < cell->npairs; i++)
+	{
+		if (!cvg_row_covers(parts, cell->pairs[i].dot))
+			return false;
+	}
+	for (int i = 0; i < cell->nshares; i++)
+	{
+		CvgDot		latest = {cell->shares[i].id, Max(cell->shares[i].last, cell->shares[i].fc)};
+
+		if (!cvg_row_covers(parts, latest))
+			return false;
+	}
+	for (int i = 0; i < cell->nmarks; i++)
+	{
+		if (!cvg_row_covers(parts, cell->marks[i].dot))
+			return false;
+	}
+	return cell->whole.stamp == 0 || cvg_row_covers(parts, cell->whole);
+}
+
 CvgDot
 cvg_row_whole_dot(const CvgRowParts *parts, uint32 unit, const CvgCell *cell)
 {

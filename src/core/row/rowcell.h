@@ -111,6 +111,9 @@ extern void cvg_row_close_cell(CvgRowParts *parts, uint32 unit, CvgCell *cell);
 /* Decode a unit's cell, with room for what a write can add.  A unit without one gives an empty cell. */
 extern void cvg_row_open_cell(const CvgRowParts *parts, uint32 unit, CvgCell *cell);
 
+/* Does the row clock cover all writes in a cell? */
+extern bool cvg_row_covers_cell(const CvgRowParts *parts, const CvgCell *cell);
+
 /* The dot of a document's latest whole write; the null dot if there was none. */
 extern CvgDot cvg_row_whole_dot(const CvgRowParts *parts, uint32 unit, const CvgCell *cell);
 

@@ -213,18 +213,6 @@ place_values(CvgRowMerge *merge, int at, CvgDot dot, CvgCell *cell)
 	return CVG_SIDE_FOLD;
 }
 
-/* Does a clock cover all writes to a side's document? */
-static bool
-is_within(const CvgCellSide *side, const CvgRowParts *clock)
-{
-	for (int i = 0; i < side->cell.nmarks; i++)
-	{
-		if (!cvg_row_covers(clock, side->cell.marks[i].dot))
-			return false;
-	}
-	return cvg_row_covers(clock, side->dot) && (side->whole.stamp == 0 || cvg_row_covers(clock, side->whole));
-}
-
 /* Prepare one side for cvg_leaves_merge(); false if its document is not available. */
 static bool
 open_document(const CvgCellSide *side, CvgRowMerge *merge, int at, CvgSide which, CvgLeafSide *out)
@@ -297,8 +285,8 @@ same_cells(const CvgCell *a, const CvgCell *b)
 static CvgSide
 merge_paths(const CvgCellSide *sa, const CvgCellSide *sb, CvgRowMerge *merge, int at, CvgCell *cell)
 {
-	bool		b_in_a = is_within(sb, sa->clock);
-	bool		a_in_b = is_within(sa, sb->clock);
+	bool		b_in_a = cvg_row_covers_cell(sa->clock, &sb->cell);
+	bool		a_in_b = cvg_row_covers_cell(sb->clock, &sa->cell);
 
 	if (a_in_b && b_in_a)
 		a_in_b = b_in_a = same_cells(&sa->cell, &sb->cell);

@@ -303,30 +303,6 @@ parts_consistent(const CvgRowParts *parts)
 	return true;
 }
 
-/* No stamp of a cell may lie beyond the row's clock. */
-static bool
-cell_covered(const CvgRowParts *parts, const CvgCell *cell)
-{
-	for (int i = 0; i < cell->npairs; i++)
-	{
-		if (!cvg_row_covers(parts, cell->pairs[i].dot))
-			return false;
-	}
-	for (int i = 0; i < cell->nshares; i++)
-	{
-		CvgDot		latest = {cell->shares[i].id, Max(cell->shares[i].last, cell->shares[i].fc)};
-
-		if (!cvg_row_covers(parts, latest))
-			return false;
-	}
-	for (int i = 0; i < cell->nmarks; i++)
-	{
-		if (!cvg_row_covers(parts, cell->marks[i].dot))
-			return false;
-	}
-	return cell->whole.stamp == 0 || cvg_row_covers(parts, cell->whole);
-}
-
 static void
 get_cell(CvgReader *r, CvgRowParts *parts)
 {
@@ -343,7 +319,7 @@ get_cell(CvgReader *r, CvgRowParts *parts)
 		return;
 	cvg_reader_init(&body, to->body);
 	cvg_cell_get(&body, &cell, 0);
-	if (cvg_reader_ok(&body) && !cell_covered(parts, &cell))
+	if (cvg_reader_ok(&body) && !cvg_row_covers_cell(parts, &cell))
 		cvg_reader_fail(&body, CVG_E_MALFORMED);
 	cvg_cell_free(&cell);
 	if (cvg_reader_finish(&body, NULL) != CVG_OK)
