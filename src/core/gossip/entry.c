@@ -341,10 +341,10 @@ get_clock(CvgReader *r)
 static void
 get_changes(CvgReader *r, CvgBody *body)
 {
-	body->changes = cvg_slice(r->data + r->pos, r->len - r->pos);
+	body->changes = cvg_reader_rest(*r);
 	for (uint64 n = body->nchanges; n > 0 && cvg_reader_ok(r); n--)
 	{
-		size_t		size = cvg_change_size(cvg_slice(r->data + r->pos, r->len - r->pos));
+		size_t		size = cvg_change_size(cvg_reader_rest(*r));
 
 		cvg_reader_fail_if(r, size == 0 || size > r->len - r->pos, CVG_E_TRUNCATED);
 		cvg_reader_fail_if(r, size < MIN_CHANGE_SIZE, CVG_E_MALFORMED);
@@ -413,8 +413,8 @@ body_seal(const CvgEntryHeader *header, const uint8 *body, size_t len)
 
 	Assert(header->origin.len > 0 && header->origin.len <= CVG_MAX_REPLICA_ID);
 	p = cvg_store_varint(p, (uint64) header->stamp);
-	memcpy(p, header->origin.data, header->origin.len);
-	return XXH32(head, (size_t) (p - head) + header->origin.len, XXH32(body, len, 0));
+	p = cvg_store_bytes(p, header->origin.data, header->origin.len);
+	return XXH32(head, (size_t) (p - head), XXH32(body, len, 0));
 }
 
 void

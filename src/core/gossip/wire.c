@@ -293,7 +293,7 @@ cvg_follow_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FOLLOW_VERSION);
 	if (cvg_reader_ok(&r))
-		return cvg_request_decode(cvg_slice(bytes.data + 1, bytes.len - 1), req, err);
+		return cvg_request_decode(cvg_reader_rest(r), req, err);
 	memset(req, 0, sizeof(*req));
 	req->protocol = CVG_PROTOCOL_VERSION;	/* so that the error does not blame the protocol */
 	return cvg_reader_finish(&r, err);

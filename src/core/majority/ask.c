@@ -103,7 +103,6 @@ merge_list(CvgAsk *ask, CvgSlice list)
 	{
 		CvgListed	from;
 		CvgListed  *item;
-		CvgBuf		both;
 
 		cvg_get_listed(&r, &from);
 		if (!cvg_reader_ok(&r))
@@ -113,7 +112,8 @@ merge_list(CvgAsk *ask, CvgSlice list)
 			item->agreed.value = join_clocks(item->agreed.value, from.agreed.value);
 		else if (strcmp(item->name, CVG_VOTE_BIDS) == 0)
 		{
-			cvg_buf_init(&both);
+			CvgBuf		both = cvg_new_buf();
+
 			cvg_put_bytes(&both, item->agreed.value.data, item->agreed.value.len);
 			cvg_put_bytes(&both, from.agreed.value.data, from.agreed.value.len);
 			item->agreed.value = cvg_buf_slice(&both);
@@ -177,15 +177,14 @@ propose_lease(CvgAsk *ask, const CvgLease *lease, CvgAskResult then, int64 now)
 static void
 propose_voters(CvgAsk *ask, int64 now)
 {
-	CvgBuf		value;
-
 	ask->unfinished = false;
 	ask->nlisted = 0;
 	if (ask->promised.agreed.ballot.round > 0)
 		propose(ask, ask->promised.agreed.value, 0, CVG_ASK_CHANGED, now);
 	else if (ask->wish == CVG_ASK_VOTERS || ask->wish == CVG_ASK_MEND)
 	{
-		cvg_buf_init(&value);
+		CvgBuf		value = cvg_new_buf();
+
 		ask->wanted.number = ask->electorate.number + 1;
 		cvg_electorate_encode(&ask->wanted, &value);
 		propose(ask, cvg_buf_slice(&value), 0, CVG_ASK_CHANGED, now);

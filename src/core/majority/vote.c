@@ -356,7 +356,7 @@ note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgB
 
 	*bids = NULL;
 	cvg_reader_init(&r, list);
-	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+	while (cvg_reader_has_more(&r))
 	{
 		CvgBid	   *bid;
 
@@ -387,7 +387,7 @@ enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 	cvg_reader_init(&list, cvg_get_slice(&r, MAX_VALUE));
 	store->clear(store->arg);
 	write_vote(self, store, CVG_VOTE_SET, set.ballot, set);
-	while (cvg_reader_ok(&list) && !cvg_reader_at_end(&list))
+	while (cvg_reader_has_more(&list))
 	{
 		CvgListed	item;
 		CvgBid	   *bids;
