@@ -57,12 +57,13 @@ again(CvgAsk *ask, int64 now)
 static CvgListed *
 find_listed(CvgAsk *ask, const char *name)
 {
-	CvgListed  *item = ask->listed;
+	CvgListed  *item;
 
-	while (item < ask->listed + ask->nlisted && strcmp(item->name, name) != 0)
-		item++;
-	if (item < ask->listed + ask->nlisted)
-		return item;
+	for (int i = 0; i < ask->nlisted; i++)
+	{
+		if (strcmp(ask->listed[i].name, name) == 0)
+			return &ask->listed[i];
+	}
 	ask->listed = cvg_grow(ask->listed, ask->nlisted, sizeof(CvgListed));
 	item = &ask->listed[ask->nlisted++];
 	memset(item, 0, sizeof(*item));

@@ -34,11 +34,12 @@ cvg_bid_is_seen(const CvgBid *bid, const CvgBidFacts *facts)
 bool
 cvg_bids_have(const CvgBid *bids, int n, const CvgBid *bid)
 {
-	int			i = 0;
-
-	while (i < n && (bids[i].stamp != bid->stamp || strcmp(bids[i].replica_id, bid->replica_id) != 0))
-		i++;
-	return i < n;
+	for (int i = 0; i < n; i++)
+	{
+		if (bids[i].stamp == bid->stamp && strcmp(bids[i].replica_id, bid->replica_id) == 0)
+			return true;
+	}
+	return false;
 }
 
 CvgBidWord
