@@ -197,7 +197,7 @@ get_columns(CvgReader *r, int limit, int *cols, CvgValue *values)
 		last = cols[i] = (int) col;
 		values[i] = cvg_get_value(r);
 	}
-	return r->status == CVG_OK ? n : 0;
+	return cvg_reader_ok(r) ? n : 0;
 }
 
 /* A change never has generated columns.  Only an INSERT has key columns, with the values of its key. */

@@ -7,8 +7,6 @@
  */
 #include "core/gossip/newcomer.h"
 
-#include "core/row/rowstate.h"
-
 /*
  * The watermark is read before the snapshot, so all entries at or below it are in the rows.  The
  * rows may show later ones too; these come again through the log.  Nothing is sent that a crash could

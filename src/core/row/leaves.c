@@ -235,8 +235,7 @@ static CvgDot
 mark_dot(const Marks *marks, CvgSlice path, CvgMarkKind kind)
 {
 	CvgMark		key = {.id = cvg_unit_id(path),.kind = kind};
-	const CvgMark *found = marks->n == 0 ? NULL :
-		bsearch(&key, marks->marks, marks->n, sizeof(CvgMark), cvg_mark_cmp);
+	const CvgMark *found = bsearch(&key, marks->marks, marks->n, sizeof(CvgMark), cvg_mark_cmp);
 
 	return found != NULL ? found->dot : CVG_NO_DOT;
 }

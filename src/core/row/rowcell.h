@@ -49,7 +49,6 @@
 #ifndef CVG_CORE_ROW_ROWCELL_H
 #define CVG_CORE_ROW_ROWCELL_H
 
-#include "core/row/leaves.h"
 #include "core/row/rowstate_parts.h"
 
 /* The most marks that a document can have: more than all nodes of a group can make. */

@@ -394,7 +394,7 @@ cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *moves, int n,
 	*moved = false;
 	if (status != CVG_OK)
 		return status;
-	for (int i = 0; i < n && state.len > 0; i++)
+	for (int i = 0; i < n; i++)
 		*moved |= concerns(&old, &moves[i]);
 	if (*moved)
 	{
