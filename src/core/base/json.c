@@ -174,8 +174,6 @@ cvg_json_integer(CvgSlice json, int64 *n)
 {
 	CvgScanner	s;
 
-	if (cvg_json_kind(json) != CVG_JSON_NUMBER)
-		return false;
 	cvg_scan_init(&s, json);
 	*n = cvg_scan_int64(&s);
 	if (cvg_scan_ok(&s) && s.p < s.end && *s.p == '.')

@@ -34,12 +34,6 @@ is_space(char c)
 	return c == ' ' || (c >= '\t' && c <= '\r');
 }
 
-static inline bool
-is_digit(char c)
-{
-	return c >= '0' && c <= '9';
-}
-
 const char *
 cvg_scan_spaces(CvgScanner *s)
 {
@@ -124,11 +118,11 @@ cvg_scan_int64(CvgScanner *s)
 
 	if (!negative)
 		(void) cvg_scan_char(s, '+');
-	if (s->p >= s->end || !is_digit(*s->p))
+	if (s->p >= s->end || !cvg_is_digit(*s->p))
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
 
 	/* count downwards, since the smallest number has no opposite */
-	for (; s->p < s->end && is_digit(*s->p) && !overflow; s->p++)
+	for (; s->p < s->end && cvg_is_digit(*s->p) && !overflow; s->p++)
 		overflow = pg_mul_s64_overflow(v, 10, &v) || pg_sub_s64_overflow(v, *s->p - '0', &v);
 	if (!overflow && (negative || !pg_sub_s64_overflow(0, v, &v)))
 		return v;
@@ -159,7 +153,7 @@ cvg_scan_number(CvgScanner *s)
 	const char *start = cvg_scan_spaces(s);
 
 	(void) cvg_scan_char(s, '-');
-	while (s->p < s->end && is_digit(*s->p))
+	while (s->p < s->end && cvg_is_digit(*s->p))
 		s->p++;
 	return cvg_slice(start, s->p - start);
 }

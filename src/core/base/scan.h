@@ -87,6 +87,12 @@ cvg_scan_ok(const CvgScanner *s)
 	return s->status == CVG_OK;
 }
 
+static inline bool
+cvg_is_digit(char c)
+{
+	return c >= '0' && c <= '9';
+}
+
 extern void cvg_print_string(CvgBuf *out, const char *str);
 extern void cvg_print_int64(CvgBuf *out, int64 value);
 

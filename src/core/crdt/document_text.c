@@ -149,10 +149,8 @@ scan_quoted(CvgScanner *s, CvgBuf *text)
 		}
 		cvg_put_u8(text, (uint8) c);
 	}
-	if (s->p >= s->end)
+	if (!cvg_scan_char(s, '"'))
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);
-	else
-		s->p++;
 }
 
 /* A number of characters, or an offset. */
@@ -243,7 +241,7 @@ scan_beyond(CvgScanner *s, uint32 len, CvgDoc *doc)
 		if (cvg_scan_ok(s))
 			cvg_doc_add_dead(doc, from, to + 1);
 		next = to + 1;
-	} while (cvg_scan_ok(s) && !cvg_scan_at_end(s) && *s->p >= '0' && *s->p <= '9');
+	} while (cvg_scan_ok(s) && !cvg_scan_at_end(s) && cvg_is_digit(*s->p));
 }
 
 static void

@@ -21,12 +21,6 @@
 /* Days from 0000-03-01 to 2000-01-01. */
 #define DAYS_TO_2000	730425
 
-static bool
-is_digit(uint8 c)
-{
-	return c >= '0' && c <= '9';
-}
-
 /* --- decimal numbers ----------------------------------------------------- */
 
 /* The values that are not finite, and where they sort among the others, which have rank 0. */
@@ -50,7 +44,7 @@ special_number(CvgSlice text)
 static const uint8 *
 skip_digits(const uint8 *p, const uint8 *end)
 {
-	while (p < end && is_digit(*p))
+	while (p < end && cvg_is_digit(*p))
 		p++;
 	return p;
 }
@@ -163,7 +157,7 @@ scan_digits(CvgScanner *s, int min, int max)
 	const char *start = s->p;
 	int64		v = 0;
 
-	while (s->p < s->end && s->p - start < max && is_digit((uint8) *s->p))
+	while (s->p < s->end && s->p - start < max && cvg_is_digit(*s->p))
 		v = v * 10 + (*s->p++ - '0');
 	if (s->p - start < min)
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, s->p);
