@@ -100,10 +100,7 @@ cvg_id_copy(char *dst, CvgSlice id)
 int
 cvg_uint32_cmp(const void *a, const void *b)
 {
-	uint32		x = *(const uint32 *) a;
-	uint32		y = *(const uint32 *) b;
-
-	return x < y ? -1 : x > y;
+	return CVG_SIGN_OF(*(const uint32 *) a, *(const uint32 *) b);
 }
 
 int

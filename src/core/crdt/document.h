@@ -101,8 +101,7 @@ typedef struct CvgDocumentPen
 {
 	CvgStamp	stamp;			/* 0: none */
 	uint32		used;			/* offsets used so far */
-	uint8		replica_len;
-	uint8		replica[CVG_MAX_REPLICA_ID];
+	char		replica[CVG_MAX_REPLICA_ID + 1];
 } CvgDocumentPen;
 
 typedef struct CvgDocumentPens

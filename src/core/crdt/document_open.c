@@ -210,7 +210,7 @@ pen_of(const CvgOpenDoc *o, const Writer *writer, CharId last, uint32 len)
 		if (pen->stamp == last.stamp && pen->used == last.offset + 1 &&
 			pen->used + len <= CVG_DOCUMENT_TYPED_CHARS &&
 			writer->dot.stamp - pen->stamp <= CVG_DOCUMENT_TYPED_TIME &&
-			cvg_slice_eq(cvg_slice(pen->replica, pen->replica_len), writer->dot.replica))
+			cvg_slice_eq(cvg_slice_cstring(pen->replica), writer->dot.replica))
 			return pen;
 	}
 	return NULL;
@@ -231,8 +231,7 @@ finish_write(CvgDocVersion *v, const Writer *writer)
 	writer->pens->next = (writer->pens->next + 1) % CVG_DOCUMENT_PENS;
 	pen->stamp = writer->dot.stamp;
 	pen->used = writer->used;
-	pen->replica_len = (uint8) writer->dot.replica.len;
-	memcpy(pen->replica, writer->dot.replica.data, writer->dot.replica.len);
+	cvg_id_copy(pen->replica, writer->dot.replica);
 }
 
 static void
