@@ -264,7 +264,7 @@ find_live_gaps(const CvgDotRange *ranges, int n, CvgNextDot next_live, void *arg
 	int			i = 0;
 
 	/* with few ranges nothing is joined, so the gaps do not matter */
-	while (n > CVG_CRDT_RECENT && next_live(arg, &dot))
+	while (n > CVG_CRDT_RECENT && next_live != NULL && next_live(arg, &dot))
 	{
 		/* shortcut: many dots lie in the same gap */
 		if (i > 0 && i < n && gaps[i - 1] && dot.stamp > ranges[i - 1].hi && dot.stamp < ranges[i].lo &&

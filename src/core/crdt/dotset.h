@@ -61,7 +61,7 @@ extern void cvg_dotset_of(CvgDot *dots, int n, CvgBuf *out);
 /*
  * For updates: append the set together with the dots that are dying, joining
  * old ranges if need be.  next_live yields the dots that were live before the
- * update, in any order.
+ * update, in any order; it may be NULL if all of them die.
  */
 typedef bool (*CvgNextDot) (void *arg, CvgDot *dot);
 extern void cvg_dotset_add(CvgReader set, CvgReader dying, CvgNextDot next_live, void *arg,

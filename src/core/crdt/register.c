@@ -249,17 +249,6 @@ dotted_latest(CvgReader r)
 	return latest;
 }
 
-static bool
-next_dot(void *items, CvgDot *dot)
-{
-	CvgDotted	item;
-
-	if (!cvg_dotted_next(items, &item))
-		return false;
-	*dot = item.dot;
-	return true;
-}
-
 /* Kill every live value. */
 static void
 dotted_reset(CvgReader r, CvgBuf *out)
@@ -267,12 +256,12 @@ dotted_reset(CvgReader r, CvgBuf *out)
 	CvgReader	items = cvg_causal_items(r);
 	CvgBuf		dots = cvg_new_buf();
 	CvgBuf		small = cvg_new_buf();
-	CvgDot		dot;
+	CvgDotted	item;
 
-	while (next_dot(&items, &dot))
-		cvg_put_bytes(&dots, &dot, sizeof(dot));
+	while (cvg_dotted_next(&items, &item))
+		cvg_put_bytes(&dots, &item.dot, sizeof(CvgDot));
 	cvg_dotset_of((CvgDot *) dots.data, (int) (dots.len / sizeof(CvgDot)), &small);
-	cvg_dotset_add(r, cvg_reader_since(&small, 0), next_dot, &items, out);	/* no item is left */
+	cvg_dotset_add(r, cvg_reader_since(&small, 0), NULL, NULL, out);
 	cvg_buf_free(&small);
 	cvg_buf_free(&dots);
 }
