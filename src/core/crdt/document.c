@@ -308,11 +308,10 @@ static void
 read_general(CvgReader *r, CvgDoc *doc, CvgDocWrite *w)
 {
 	uint64		code = cvg_get_varint(r);
-	uint64		n;
 	uint32		live;
 
 	cvg_reader_fail_if(r, code == 0, CVG_E_NOT_CANONICAL);
-	for (n = code >> 1; n > 0 && cvg_reader_ok(r); n--)
+	for (uint64 n = code >> 1; n > 0 && cvg_reader_ok(r); n--)
 		read_hunk(r, doc, w);
 	if ((code & 1) && cvg_reader_ok(r))
 		read_dead(r, doc);
@@ -457,13 +456,11 @@ static void
 skip_general(CvgReader *r)
 {
 	uint64		code = cvg_get_varint(r);
-	uint64		hunks = code >> 1;
 	uint64		live = 0;
 	uint64		len;
 	uint64		at = 0;
-	uint64		n;
 
-	while (hunks-- > 0)
+	for (uint64 n = code >> 1; n > 0; n--)
 	{
 		uint64		hunk = cvg_get_varint(r);
 
@@ -475,7 +472,7 @@ skip_general(CvgReader *r)
 		(void) cvg_get_varint(r);
 	}
 	len = live;
-	for (n = (code & 1) ? cvg_get_varint(r) : 0; n > 0; n--)
+	for (uint64 n = (code & 1) ? cvg_get_varint(r) : 0; n > 0; n--)
 	{
 		uint64		from = at + cvg_get_varint(r);
 
@@ -492,15 +489,14 @@ cvg_doc_latest(CvgReader r)
 {
 	uint64		replicas = cvg_get_varint(&r);
 	CvgStamp	latest = 0;
-	uint64		i;
 
-	for (i = 0; i < replicas; i++)
+	for (uint64 i = 0; i < replicas; i++)
 		(void) cvg_get_slice(&r, CVG_MAX_REPLICA_ID);
 	while (replicas-- > 0)
 	{
 		CvgStamp	stamp = 0;
 
-		for (i = cvg_get_varint(&r); i > 0; i--)
+		for (uint64 i = cvg_get_varint(&r); i > 0; i--)
 		{
 			uint64		code = cvg_get_varint(&r);
 

@@ -264,31 +264,32 @@ new_insertion(CvgOpenDoc *o, CharId first, const CvgDocHunk *hunk, CvgSlice text
 static CvgDocHunk
 place_between(const CvgOpenDoc *o, const CvgDocPiece *last, const CvgDocPiece *right)
 {
-	const CvgDocPiece *first;
+	const CvgDocPiece *first = right;
 
 	if (last != NULL && !has_right(o, last))
 		return hang_on(CVG_DOC_AFTER, char_at(o, last, last->to - 1));
 	if (right == NULL)
 		return (CvgDocHunk) {.place = CVG_DOC_START};
-	first = cvg_pieces_first(right);
+	while (first->left != NULL)
+		first = first->left;
 	return hang_on(CVG_DOC_BEFORE, char_at(o, first, first->from));
 }
 
-/* Returns the new tree. */
-static const CvgDocPiece *
-insert_text(CvgOpenDoc *o, const CvgDocPiece *pieces, Writer *writer, int64 position, CvgSlice text, uint32 len)
+static void
+insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position, CvgSlice text, uint32 len)
 {
 	const CvgDocPiece *left = NULL;
-	const CvgDocPiece *right = pieces;
+	const CvgDocPiece *right = v->pieces;
 	CharId		id = {replica_number(o, writer->dot.replica), writer->dot.stamp, writer->used};
 	CvgDocumentPen *pen = NULL;
 	CvgDocPiece last = {.height = 0};
 	CvgDocPiece new;
 	CvgDocHunk	hunk;
 
+	v->most_bytes += text.len + MOST_BYTES_OF_EDIT;
 	if (position > 0)
 	{
-		cvg_pieces_split(o, pieces, position - 1, true, &left, &right);
+		cvg_pieces_split(o, v->pieces, position - 1, true, &left, &right);
 		left = cvg_pieces_pop(o, left, &last);
 		if (!has_right(o, &last))
 			pen = pen_of(o, writer, char_at(o, &last, last.to - 1), len);
@@ -302,7 +303,8 @@ insert_text(CvgOpenDoc *o, const CvgDocPiece *pieces, Writer *writer, int64 posi
 		add_text(o, &o->insertions[last.source], text, len);
 		last.to += len;
 		last.live += len;
-		return cvg_pieces_join(o, left, &last, right);
+		v->pieces = cvg_pieces_join(o, left, &last, right);
+		return;
 	}
 	if (pen != NULL)
 	{
@@ -317,18 +319,10 @@ insert_text(CvgOpenDoc *o, const CvgDocPiece *pieces, Writer *writer, int64 posi
 		last.has_right = true;
 		left = cvg_pieces_join(o, left, &last, NULL);
 	}
-	return cvg_pieces_join(o, left, &new, right);
+	v->pieces = cvg_pieces_join(o, left, &new, right);
 }
 
 /* --- edits ------------------------------------------------------------------------ */
-
-static void
-insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position,
-		  CvgSlice text, uint32 len)
-{
-	v->pieces = insert_text(o, v->pieces, writer, position, text, len);
-	v->most_bytes += text.len + MOST_BYTES_OF_EDIT;
-}
 
 static void
 delete_at(CvgOpenDoc *o, CvgDocVersion *v, int64 position, int64 len)
@@ -393,9 +387,8 @@ code_points(CvgSlice text, int64 n)
 {
 	uint32	   *points = cvg_array_alloc((size_t) n, sizeof(uint32));
 	const uint8 *p = text.data;
-	int64		i;
 
-	for (i = 0; i < n; i++)
+	for (int64 i = 0; i < n; i++)
 	{
 		int			len = cvg_utf8_len(*p);
 

@@ -143,7 +143,6 @@ extern void cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 ind
 /* The tree without its last piece, which is copied to *last. */
 extern const CvgDocPiece *cvg_pieces_pop(CvgOpenDoc *o, const CvgDocPiece *pieces,
 										 CvgDocPiece *last);
-extern const CvgDocPiece *cvg_pieces_first(const CvgDocPiece *pieces);
 
 /* The tree with all characters deleted. */
 extern const CvgDocPiece *cvg_pieces_kill(CvgOpenDoc *o, const CvgDocPiece *pieces);

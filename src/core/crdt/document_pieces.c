@@ -200,14 +200,6 @@ cvg_pieces_concat(CvgOpenDoc *o, const CvgDocPiece *left, const CvgDocPiece *rig
 	return cvg_pieces_join(o, left, &last, right);
 }
 
-const CvgDocPiece *
-cvg_pieces_first(const CvgDocPiece *pieces)
-{
-	while (pieces->left != NULL)
-		pieces = pieces->left;
-	return pieces;
-}
-
 void
 cvg_pieces_split(CvgOpenDoc *o, const CvgDocPiece *pieces, int64 index, bool after,
 				 const CvgDocPiece **left, const CvgDocPiece **right)

@@ -41,9 +41,8 @@ static void
 collect_deleted(Save *save, int64 from, int64 to)
 {
 	const CvgDocOrder *order = &save->o->order;
-	int			i;
 
-	for (i = cvg_doc_span_at(order, from); from < to; i++)
+	for (int i = cvg_doc_span_at(order, from); from < to; i++)
 	{
 		const CvgDocSpan *s = &order->spans[i];
 		const CvgDocWrite *w = &save->o->base.writes[s->write];
