@@ -12,20 +12,13 @@
 
 /* --- reads ------------------------------------------------------------------- */
 
-static void
-read_document(CvgSlice document, CvgDoc *doc)
-{
-	CvgReader	r = cvg_crdt_body(document);
-
-	cvg_doc_read(&r, doc);
-}
-
 void
 cvg_document_text(CvgSlice document, CvgBuf *out)
 {
+	CvgReader	r = cvg_crdt_body(document);
 	CvgDoc		doc;
 
-	read_document(document, &doc);
+	cvg_doc_read(&r, &doc);
 	cvg_doc_plain(&doc, out);
 	cvg_doc_free(&doc);
 }
@@ -33,6 +26,7 @@ cvg_document_text(CvgSlice document, CvgBuf *out)
 CvgDocumentRun *
 cvg_document_authors(CvgSlice document, int *n, CvgBuf *text)
 {
+	CvgReader	r = cvg_crdt_body(document);
 	CvgDocumentRun *runs = NULL;
 	CvgDocumentRun *run = NULL;
 	CvgDoc		doc;
@@ -40,7 +34,7 @@ cvg_document_authors(CvgSlice document, int *n, CvgBuf *text)
 	int			max = 0;
 
 	*n = 0;
-	read_document(document, &doc);
+	cvg_doc_read(&r, &doc);
 	cvg_doc_order(&o, &doc);
 	for (int i = 0; i < o.nspans; i++)
 	{
