@@ -388,7 +388,7 @@ largest(const CvgRelColumn *col, const NullableDatum *v, int n, bool smallest)
 	return best;
 }
 
-/* All elements, each once, in the order in which they come. */
+/* All elements, each once, in the order in which they come.  Without an equality, as in json, their bytes are compared. */
 static NullableDatum
 array_union(const CvgRelColumn *col, const NullableDatum *v, int nvalues)
 {
@@ -413,9 +413,14 @@ array_union(const CvgRelColumn *col, const NullableDatum *v, int nvalues)
 			bool		there = false;
 
 			for (int k = 0; k < state->nelems && !there; k++)
-				there = nulls[j] || state->dnulls[k] ? nulls[j] && state->dnulls[k] :
-					DatumGetBool(FunctionCall2Coll(&tc->eq_opr_finfo, C_COLLATION_OID,
-												   elements[j], state->dvalues[k]));
+			{
+				if (nulls[j] || state->dnulls[k])
+					there = nulls[j] && state->dnulls[k];
+				else if (OidIsValid(tc->eq_opr))
+					there = DatumGetBool(FunctionCall2Coll(&tc->eq_opr_finfo, C_COLLATION_OID, elements[j], state->dvalues[k]));
+				else
+					there = datum_image_eq(elements[j], state->dvalues[k], tc->typbyval, tc->typlen);
+			}
 			if (!there)
 				state = accumArrayResult(state, elements[j], nulls[j], element,
 										 CurrentMemoryContext);

@@ -249,6 +249,19 @@ reads('SELECT n FROM t WHERE id = 50', '7', 'takes back what it saw and nothing 
 concurrently("SELECT converge.reset('t', 'n')", "SELECT converge.reset('t', 'n')", 'two resets');
 reads('SELECT n FROM t WHERE id = 50', '0', 'are one');
 
+$g->all(<<'SQL');
+CREATE TABLE parted (id int PRIMARY KEY, n int, notes json[], spots point[]) PARTITION BY RANGE (id);
+CREATE TABLE parted_1 PARTITION OF parted DEFAULT;
+SELECT converge.replicate('parted');
+SELECT converge.set_strategy('parted', 'n', 'counter'), converge.set_strategy('parted', 'notes', 'union'), converge.set_strategy('parted', 'spots', 'union');
+SQL
+concurrently(q{INSERT INTO parted VALUES (1, 5, '{1,2,NULL}', '{"(1,1)"}')}, q{INSERT INTO parted VALUES (1, 6, '{2,3}', '{"(1,1)","(2,2)"}')}, 'elements without an equality');
+$g->converged_ok('are merged', 'parted');
+reads('SELECT n, notes, spots FROM parted', '11|{1,2,NULL,3}|{"(1,1)","(2,2)"}', 'by their bytes');
+concurrently(("SELECT converge.reset('parted_1', 'n')") x 2, 'two resets of a partition');
+$g->converged_ok('are merged', 'parted');
+reads('SELECT n FROM parted', '0', 'into one');
+
 # --- renamed and dropped columns: each node runs the DDL when it likes ---------------------
 $g->all('CREATE TABLE moved (id int PRIMARY KEY, n int, m int, gone int)');
 $g->replicate('moved');

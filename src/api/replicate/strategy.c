@@ -165,7 +165,7 @@ CVG_FUNCTION(reset_counter)
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("\"%s\" is not a column with strategy \"counter\"", column),
 				 errhint("A column of a counter type is reset with UPDATE ... SET c = converge.reset(c).")));
-	rows = run_rewrite((CvgRewriting) {CVG_REWRITE_RESET, relid, column},
+	rows = run_rewrite((CvgRewriting) {CVG_REWRITE_RESET, info->rootid, column},
 					   psprintf("UPDATE %s AS t SET %s = 0 WHERE pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1",
 								cvg_qualified_name(relid), quote_identifier(column)),
 					   JSONBOID, PG_GETARG_DATUM(2));
