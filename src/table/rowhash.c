@@ -79,10 +79,10 @@ give_way(Hashing *h)
 	if (!h->gives_way || ++h->rows % LOOK_ROWS != 0 || !cvg_has_passed(h->looked_at, GetCurrentTimestamp(), LOOK_MS))
 		return;
 	h->looked_at = GetCurrentTimestamp();
-	if (cvg_trusted_sql("SELECT FROM pg_catalog.pg_locks l, pg_catalog.pg_partition_tree($1::pg_catalog.regclass) t "
+	if (cvg_trusted_sql("SELECT FROM pg_catalog.pg_locks l "
 						"WHERE l.locktype OPERATOR(pg_catalog.=) 'relation' AND NOT l.granted "
 						"AND l.mode OPERATOR(pg_catalog.=) 'AccessExclusiveLock' "
-						"AND l.relation OPERATOR(pg_catalog.=) t.relid "
+						"AND l.relation OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid FROM pg_catalog.pg_partition_tree($1)) "
 						"AND l.database OPERATOR(pg_catalog.=) (SELECT d.oid FROM pg_catalog.pg_database d "
 						"WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database())",
 						"o", RelationGetRelid(h->root)) > 0)

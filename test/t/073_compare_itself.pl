@@ -65,4 +65,21 @@ is($a->sql("SELECT converge.repair('t', 'b', 'here')"), '1', 'a decision');
 $g->converged_ok('both are equal', @tables);
 is($a->sql('SELECT count(*) FROM converge.differences'), '0', 'nothing is left');
 
+# --- a comparison gives way to a command -------------------------------------------------------
+$g->all('CREATE TABLE slow (id int PRIMARY KEY, v text); ALTER TABLE slow ALTER v SET STORAGE EXTERNAL');
+$g->replicate('slow');
+$a->sql("INSERT INTO slow SELECT i, repeat('x', CASE i WHEN 1 THEN 5000 ELSE 1 END) FROM generate_series(1, 3000) i");
+$g->converged_ok('a table with a large value', 'slow');
+my ($holder, $altering, $comparing) = map { $_->server->background_psql($_->dbname) } $b, $b, $a;
+my $toast = $b->sql("SELECT reltoastrelid::regclass FROM pg_class WHERE relname = 'slow'");
+$holder->query_safe("BEGIN; REINDEX INDEX ${toast}_index");
+$comparing->query_until(qr/begins/, "\\set ON_ERROR_STOP 0\n\\echo begins\nSELECT count(*) FROM converge.compare('slow', 'b');\n");
+ok($b->wait_for("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query_start < now() - interval '1.5 s'", '1'), 'the peer is held up at it');
+$altering->query_until(qr/begins/, "\\echo begins\nBEGIN; LOCK TABLE slow; COMMIT;\n");
+ok($b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'slow'::regclass AND NOT granted", '1'), 'and a command waits');
+$holder->query_safe('ROLLBACK');
+$comparing->query('SELECT 1');
+like($comparing->{stderr}, qr/gives way to a command/, 'but not for the whole comparison');
+$_->quit for $holder, $altering, $comparing;
+
 done_testing();
