@@ -48,6 +48,7 @@ typedef struct Put
 	int64		from;			/* the number of changes in the transaction before it */
 	int64		until;			/* and after it */
 	CvgLevel	level;
+	CvgLevel	asked;			/* "adaptive" if that stands for a quorum now */
 	CvgOwners	owners;
 } Put;
 
@@ -163,18 +164,21 @@ cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owners, const Cvg
 }
 
 void
-cvg_reach_put(CvgDb *db, CvgLevel level, const CvgOwners *owners, int64 from, int64 until)
+cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, int64 until)
 {
+	CvgLevel	level = cvg_level_now(db, asked, true);
+
 	if (put.n == 0)
 	{
 		put.highest = CVG_LEVEL_ANY;
 		(void) cvg_wait_event(CVG_WAIT_COMMIT); /* as above */
 	}
-	level = cvg_level_now(db, level, true);
+	if (level <= CVG_LEVEL_ONE)
+		asked = level;
 	if (put.n < MAX_PUTS)
-		put.puts[put.n] = (Put) {from, until, level, *owners};
+		put.puts[put.n] = (Put) {from, until, level, asked, *owners};
 	put.n = Min(put.n + 1, MAX_PUTS + 1);
-	put.highest = Max(put.highest, level);
+	put.highest = Max(put.highest, asked);
 }
 
 void
@@ -186,7 +190,7 @@ cvg_reach_undone(int64 changes)
 		put.n--;
 	put.highest = CVG_LEVEL_ANY;
 	for (int i = 0; i < put.n; i++)
-		put.highest = Max(put.highest, put.puts[i].level);
+		put.highest = Max(put.highest, put.puts[i].asked);
 }
 
 /* ----------------------------------------------------------------

@@ -12,8 +12,8 @@
  * one.  What it runs in turn, in functions and triggers, does not wait again, because it would
  * hold the statement's locks meanwhile.  Checks of foreign keys never wait.
  *
- * Some snapshots cannot be renewed.  At REPEATABLE READ and SERIALIZABLE, BEGIN waits
- * before there is one; without BEGIN it is an error if the snapshot shows too little.  And a
+ * Some snapshots cannot be renewed.  At REPEATABLE READ and SERIALIZABLE, BEGIN or a SET after it
+ * waits before there is one; later it is an error if the snapshot shows too little.  And a
  * STABLE function uses the snapshot of its caller.  A renewed snapshot is marked, and so are its
  * copies, so a statement with a marked one knows that the wait is over.
  *
@@ -55,7 +55,18 @@ static ExecutorRun_hook_type next_run;
 static ExecutorFinish_hook_type next_finish;
 
 static int	inside = 0;			/* while a statement that has waited is executed: its transaction's nesting level */
-static bool begun = false;		/* the snapshot of this transaction is late enough for all it does */
+
+/* The settings for which the transaction's one snapshot is late enough. */
+typedef struct Begun
+{
+	bool		waited;
+	int			level;
+	int			guarantees;
+	int			max_staleness_ms;
+	uint64		tokens_set;
+} Begun;
+
+static Begun begun;
 
 /* The snapshot that was active when a subtransaction began, by nesting level. */
 static Snapshot outer_snapshots[MAX_LEVELS];
@@ -194,11 +205,18 @@ renew_active_snapshot(void)
 	GetActiveSnapshot()->speculativeToken = FRESH;
 }
 
+bool
+cvg_transaction_has_waited(CvgLevel level)
+{
+	return begun.waited && IsolationUsesXactSnapshot() && (level <= CVG_LEVEL_ONE || level == begun.level) &&
+		(cvg_guarantees & ~begun.guarantees) == 0 && begun.tokens_set == cvg_tokens_set &&
+		(cvg_max_staleness_ms < 0 || cvg_max_staleness_ms == begun.max_staleness_ms);
+}
+
 static bool
 has_waited(Snapshot snapshot)
 {
-	return (snapshot != InvalidSnapshot && snapshot->speculativeToken == FRESH) ||
-		(begun && IsolationUsesXactSnapshot());
+	return (snapshot != InvalidSnapshot && snapshot->speculativeToken == FRESH) || cvg_transaction_has_waited(cvg_read_level);
 }
 
 /* ----------------------------------------------------------------
@@ -230,33 +248,39 @@ current_node(bool concerned)
 	return cvg_db();
 }
 
+void
+cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed)
+{
+	TimestampTz start = GetCurrentTimestamp();
+	volatile bool reached = false;
+
+	PG_TRY();
+	{
+		cvg_wants_await(db, wants, fixed);
+		reached = true;
+	}
+	PG_FINALLY();
+	{
+		if (wants->level > CVG_LEVEL_ONE)
+			cvg_level_count(db, asked, false, reached, GetCurrentTimestamp() - start);
+	}
+	PG_END_TRY();
+}
+
 static void
 await(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 {
 	CvgWants	wants = {CVG_LEVEL_ONE, cvg_session_needs(reads, writes), -1};
-	TimestampTz start = GetCurrentTimestamp();
 
 	if (reads)
 	{
 		wants.level = cvg_level_now(db, cvg_read_level, false);
 		wants.max_staleness_ms = cvg_max_staleness_ms;
 	}
-	if (wants.level > CVG_LEVEL_ONE)
-	{
-		PG_TRY();
-		{
-			cvg_wants_await(db, &wants, fixed);
-		}
-		PG_CATCH();
-		{
-			cvg_level_count(db, cvg_read_level, false, false, GetCurrentTimestamp() - start);
-			PG_RE_THROW();
-		}
-		PG_END_TRY();
-		cvg_level_count(db, cvg_read_level, false, true, GetCurrentTimestamp() - start);
-	}
-	else if (wants.clock.len > 0 || wants.max_staleness_ms >= 0)
-		cvg_wants_await(db, &wants, fixed);
+	if (wants.level > CVG_LEVEL_ONE || wants.clock.len > 0 || wants.max_staleness_ms >= 0)
+		cvg_level_await(db, cvg_read_level, &wants, fixed);
+	if (reads)
+		begun = (Begun) {IsolationUsesXactSnapshot(), cvg_read_level, cvg_guarantees, cvg_max_staleness_ms, cvg_tokens_set};
 	cvg_token_use();
 }
 
@@ -277,10 +301,7 @@ before_statement(QueryDesc *query)
 		return;
 	writes = functions || stmt->commandType != CMD_SELECT || stmt->hasModifyingCTE;
 	if (IsolationUsesXactSnapshot() || is_callers(query))
-	{
 		await(db, true, writes, query->snapshot);
-		begun = IsolationUsesXactSnapshot();
-	}
 	else
 	{
 		await(db, true, writes, InvalidSnapshot);
@@ -363,10 +384,7 @@ before_command(Node *stmt)
 	else if (has_waited(GetActiveSnapshot()))
 		return;
 	else if (IsolationUsesXactSnapshot())
-	{
 		await(db, true, false, GetActiveSnapshot());
-		begun = true;
-	}
 	else
 	{
 		await(db, true, false, InvalidSnapshot);
@@ -374,14 +392,14 @@ before_command(Node *stmt)
 	}
 }
 
-/* Does the command begin a transaction, or make it use one snapshot throughout? */
+/* Does the command begin a transaction, or may it change what the transaction asks of its snapshot? */
 static bool
 may_begin(const Node *stmt)
 {
 	if (IsA(stmt, TransactionStmt))
 		return ((const TransactionStmt *) stmt)->kind == TRANS_STMT_BEGIN ||
 			((const TransactionStmt *) stmt)->kind == TRANS_STMT_START;
-	return IsA(stmt, VariableSetStmt) && ((const VariableSetStmt *) stmt)->kind == VAR_SET_MULTI;
+	return IsA(stmt, VariableSetStmt);
 }
 
 /* After such a command, before the transaction takes its snapshot. */
@@ -390,11 +408,9 @@ after_begin(void)
 {
 	CvgDb	   *db;
 
-	if (begun || !IsTransactionBlock() || !IsolationUsesXactSnapshot() || FirstSnapshotSet ||
-		(db = current_node(false)) == NULL)
-		return;
-	await(db, true, true, InvalidSnapshot);
-	begun = true;
+	if (IsTransactionBlock() && IsolationUsesXactSnapshot() && !FirstSnapshotSet && !has_waited(InvalidSnapshot) &&
+		(db = current_node(false)) != NULL)
+		await(db, true, true, InvalidSnapshot);
 }
 
 void
@@ -417,9 +433,9 @@ cvg_statement_utility(CvgUtility *u)
 static void
 statement_xact_callback(XactEvent event, void *arg)
 {
-	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT)
+	if (event == XACT_EVENT_COMMIT || event == XACT_EVENT_ABORT || event == XACT_EVENT_PREPARE)
 	{
-		begun = false;
+		begun.waited = false;
 		inside = 0;
 	}
 }

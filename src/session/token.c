@@ -27,6 +27,8 @@
 #include "session/wants.h"
 #include "storage/procarray.h"
 
+uint64		cvg_tokens_set = 0;
+
 static char *token_text = NULL;	/* as it was set */
 static CvgBuf wrote;
 static CvgBuf seen;
@@ -183,6 +185,7 @@ assign_token(const char *newval, void *extra)
 	/* earlier work in this backend was another client's, or is in the token */
 	moved = false;
 	before = cvg_last_write;
+	cvg_tokens_set++;
 }
 
 static const char *

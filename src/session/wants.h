@@ -40,7 +40,17 @@ extern bool cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice 
  */
 extern int64 cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member);
 
+/* --- statement.c --- */
+
+/* cvg_wants_await(), counted in the figures of the level that was asked for. */
+extern void cvg_level_await(CvgDb *db, CvgLevel asked, const CvgWants *wants, Snapshot fixed);
+
+/* Does the transaction have one snapshot, late enough for this level and the session's other settings? */
+extern bool cvg_transaction_has_waited(CvgLevel level);
+
 /* --- token.c --- */
+
+extern uint64 cvg_tokens_set;	/* how often the client has set its token */
 
 /*
  * The entries that a statement must find here, as a clock of seqs, given the session's guarantees and

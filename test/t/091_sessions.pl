@@ -88,7 +88,9 @@ my @ways = (
 	'after a savepoint'           => 'BEGIN; SAVEPOINT s; SELECT v FROM t WHERE id = 1; ROLLBACK TO s; SELECT v FROM t WHERE id = 1; COMMIT',
 	'a parallel query'            => "SET debug_parallel_query = on; SELECT v FROM t WHERE id = 1; RESET debug_parallel_query",
 	'REPEATABLE READ after BEGIN' => 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT v FROM t WHERE id = 1; COMMIT',
-	'SERIALIZABLE, set later'     => 'BEGIN; SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; SELECT v FROM t WHERE id = 1; COMMIT');
+	'SERIALIZABLE, set later'     => 'BEGIN; SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; SELECT v FROM t WHERE id = 1; COMMIT',
+	'a level that is raised after BEGIN' => "SET converge.read_consistency = 'one'; SET converge.session_guarantees = 'causal'; BEGIN ISOLATION LEVEL REPEATABLE READ; "
+	  . "SET converge.read_consistency = 'all'; SELECT v FROM t WHERE id = 1; COMMIT; RESET converge.session_guarantees");
 while (my ($what, $sql) = splice @ways, 0, 2)
 {
 	$sql =~ s/debug_parallel_query/force_parallel_mode/g if $b->sql('SHOW server_version_num') < 160000;
@@ -133,6 +135,12 @@ is($c->wait_for('SELECT w FROM t WHERE id = 1', '5') && $a->wait_for("SELECT str
 is($b->sql($causal . 'SELECT w FROM t WHERE id = 1'), '0', 'without the token the other node shows what it has');
 $b->fails_ok($causal . "SET converge.session_token = '$token'; SET converge.consistency_timeout = '100ms'; SELECT w FROM t", '40001',
 	qr/not all here within 100 ms.*of "a" those after \d+ up to \d+/s, 'with it, it waits, and says what is lacking');
+
+for my $set ("SET LOCAL converge.session_token = '$token'", "SELECT set_config('converge.session_token', '$token', true)")
+{
+	$b->fails_ok("$causal SET converge.consistency_timeout = '100ms'; BEGIN ISOLATION LEVEL REPEATABLE READ; $set; SELECT w FROM t", '40001',
+		qr/of "a" those after/, 'also if it comes after BEGIN, by ' . substr $set, 0, 17);
+}
 
 # what each guarantee looks at: of a token what was written or what was seen, before statements that read or write
 my $last = $a->sql('SELECT last_seq FROM converge.node_info()');

@@ -37,6 +37,10 @@ is(all_values($a, 'ann'), '["all"] ["late"]', 'a late put with an old context le
 put($a, 'ann', '["mine"]');
 is(all_values($a, 'ann'), '["mine"]', 'without a context it replaces what is here');
 
+my $nothing = "coalesce(NULL::converge.mvreg, converge.mvreg())";
+put($a, 'new', $_, $nothing) for 1, 2;
+is(all_values($a, 'new'), '1 2', 'two clients that create one key replace nothing');
+
 # --- who answers ---------------------------------------------------------------------------------
 is($_->sql("SELECT string_agg(o, ' ') FROM generate_series(1, 50) k, converge.owners('key' || k) o"),
 	$a->sql("SELECT string_agg(o, ' ') FROM generate_series(1, 50) k, converge.owners('key' || k) o"), $_->name . ' has the same ring') for $b, $c;
@@ -71,9 +75,20 @@ like($err, qr/has not reached/, 'with more than 16 keys all nodes count');
 $_->pause('b') for $a, $c;
 $a->fails_ok("${timeout}SELECT converge.store_get('cart', '$key{b}', level => 'one')", '40001', qr/was not reached/, 'a get asks the node that answers');
 is($a->sql("SELECT converge.store_get('cart', '$key{c}', level => 'all')::jsonb"), '1', 'and no other');
+for my $call ("store_put('cart', '$key{b}', '2'", "store_get('cart', '$key{b}'")
+{
+	$a->try("SET converge.consistency_timeout = '10ms'; SELECT converge.$call, level => 'adaptive')");
+}
+is($a->sql("SELECT commits, statements, timeouts FROM converge.stat_consistency WHERE level = 'adaptive'"), '1|1|2', '"adaptive" learns of puts and gets that wait in vain');
 $_->resume('b') for $a, $c;
 $b->resume('a', 'c');
 is($a->sql("SELECT converge.store_get('cart', '$key{b}', level => 'all')::jsonb"), '2', 'and waits for it');
+$a->sql(q{CREATE TABLE whole (LIKE cart INCLUDING ALL)});
+my $reader = $a->server->background_psql($a->dbname);
+$reader->query_safe("SET converge.read_consistency = 'all'; BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+put($b, 'later', '1');
+is($reader->query_safe("SELECT converge.store_get('whole', 'ann') IS NULL"), 't', 'a get does not ask again for what BEGIN has waited for');
+$reader->quit;
 $c->sql("SELECT converge.set_copies('cart', 2)");
 
 # --- what is refused --------------------------------------------------------------------------------

@@ -307,9 +307,9 @@ CVG_FUNCTION(store_get)
 	alone = wants.level == CVG_LEVEL_ANY || (wants.level == CVG_LEVEL_ONE && copies == 0);
 	if (!alone || compares)
 		find_owners(db, PG_GETARG_CVG_SLICE(1), copies, wants.level, &owners);
-	if (!alone && !answers_alone(wants.level, &owners))
+	if (!alone && !answers_alone(wants.level, &owners) && !(copies == 0 && cvg_transaction_has_waited(level)))
 	{
-		cvg_wants_await(db, &wants, IsolationUsesXactSnapshot() ? GetActiveSnapshot() : InvalidSnapshot);
+		cvg_level_await(db, level, &wants, IsolationUsesXactSnapshot() ? GetActiveSnapshot() : InvalidSnapshot);
 		value = execute(store->get, &key, NULL);
 	}
 	SPI_finish();
