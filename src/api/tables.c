@@ -71,13 +71,6 @@ cvg_run_trusted(void (*work) (void *), void *arg)
 	PG_END_TRY();
 }
 
-char *
-cvg_qualified_name(Oid relid)
-{
-	return quote_qualified_identifier(get_namespace_name(get_rel_namespace(relid)),
-									  get_rel_name(relid));
-}
-
 void
 cvg_invalidate_tree(Oid relid)
 {

@@ -45,9 +45,6 @@ extern void cvg_run_trusted(void (*work) (void *), void *arg);
 /* Drop a trigger with cvg_run_command(), if it exists. */
 extern void cvg_drop_trigger(Oid relid, const char *trigger);
 
-/* Schema-qualified, quoted name of a relation. */
-extern char *cvg_qualified_name(Oid relid);
-
 /* Make every backend look at the table and its partitions again. */
 extern void cvg_invalidate_tree(Oid relid);
 

@@ -262,8 +262,7 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsHeapTuple);
-	const char *type = quote_qualified_identifier(get_namespace_name(RelationGetNamespace(relation)),
-												  RelationGetRelationName(relation));
+	const char *type = cvg_qualified_name(RelationGetRelid(relation));
 	char	   *rows = cvg_quarantine_shown(cvg_rel(relation)->rootid);
 	bool		found = false;
 	uint64		n = cvg_sql(psprintf("SELECT pg_catalog.jsonb_populate_record(NULL::%s, r) "

@@ -16,6 +16,7 @@
 #include "utils/builtins.h"
 #include "utils/bytea.h"
 #include "utils/float.h"
+#include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 #include "utils/xml.h"
@@ -272,4 +273,10 @@ cvg_sql_bytes(uint64 row, int column)
 	Datum		value = get_column(row, column, &isnull);
 
 	return isnull ? cvg_slice(NULL, 0) : cvg_datum_slice_copy(value);
+}
+
+char *
+cvg_qualified_name(Oid relid)
+{
+	return quote_qualified_identifier(get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid));
 }

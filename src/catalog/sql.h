@@ -65,4 +65,7 @@ extern bool cvg_sql_bool(uint64 row, int column);
 extern char *cvg_sql_text(uint64 row, int column);
 extern CvgSlice cvg_sql_bytes(uint64 row, int column);	/* palloc'ed */
 
+/* Schema-qualified, quoted name of a relation. */
+extern char *cvg_qualified_name(Oid relid);
+
 #endif							/* CVG_CATALOG_SQL_H */

@@ -42,7 +42,7 @@ open_table(Oid relid, LOCKMODE lockmode)
 {
 	UsersTable	t = {.rel = relation_open(relid, lockmode)};
 
-	t.name = quote_qualified_identifier(get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid));
+	t.name = cvg_qualified_name(relid);
 	t.outer = cvg_as_owner_begin(t.rel->rd_rel->relowner);
 	return t;
 }

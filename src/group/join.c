@@ -289,8 +289,8 @@ check_end(const char *peer, CvgSlice message, uint64 messages)
 		cvg_check_message(CVG_E_TRUNCATED, peer, "end of its rows");
 }
 
-/* Replicate a table as the peer does; its name goes to missing if it is not here. */
-static void
+/* Replicate a table as the peer does, and return it.  Its name goes to missing if it is not here. */
+static Oid
 prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, StringInfo missing)
 {
 	static const char *const granularities[] = {"column", "row"};
@@ -303,13 +303,13 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 	bool		fresh;
 
 	if (strcmp(schema, CVG_SCHEMA) == 0)
-		return;					/* converge.commands: it is always there */
+		return InvalidOid;		/* converge.commands: it is always there */
 	(void) cvg_sql("SELECT pg_catalog.to_regclass($1)::pg_catalog.int8", "s", name);
 	relid = (Oid) cvg_sql_int64(0, 1);
 	if (!OidIsValid(relid))
 	{
 		appendStringInfo(missing, "%s%s", missing->len > 0 ? ", " : "", name);
-		return;
+		return InvalidOid;
 	}
 	fresh = !cvg_registration_find(relid, NULL);
 	if (fresh)
@@ -322,23 +322,39 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 		cvg_history_take_numbers(relid, cvg_history_began(relid), t->history);
 	else
 		cvg_readded_told(relid, peer, replica_id, t->readded);
+	return relid;
+}
+
+/* The peer does not replicate this table, so its rows would not come back. */
+static void
+check_unlisted(const char *peer, Oid relid)
+{
+	if (strcmp(get_namespace_name(get_rel_namespace(relid)), CVG_SCHEMA) != 0 &&
+		cvg_sql(psprintf("SELECT FROM %s LIMIT 1", cvg_qualified_name(relid)), "") > 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("table \"%s\" has rows here, and peer \"%s\" does not replicate it", get_rel_name(relid), peer),
+				 errhint("Joining would empty it. Call converge.replicate() for it there, or converge.unreplicate() here.")));
 }
 
 static void
 prepare_tables(const char *peer, const char *replica_id, List *tables)
 {
 	StringInfoData missing;
+	List	   *listed = NIL;
 
 	cvg_writes_while_joining = true;
 	cvg_sql_begin();
 	initStringInfo(&missing);
 	foreach_ptr(CvgJoinTable, table, tables)
-		prepare_table(peer, replica_id, table, &missing);
+		listed = lappend_oid(listed, prepare_table(peer, replica_id, table, &missing));
 	if (missing.len > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
 				 errmsg("tables of peer \"%s\" do not exist here: %s", peer, missing.data),
 				 errhint("Load what \"pg_dump --schema-only\" writes of the peer's database, and call converge.join() again.")));
+	foreach_oid(relid, list_difference_oid(cvg_registered_tables(), listed))
+		check_unlisted(peer, relid);
 	cvg_sql_end();
 }
 
@@ -403,10 +419,10 @@ empty_tables(void)
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION)
 			cvg_truncate(relid);
+		cvg_states_replace(relid);
 	}
 	cvg_shelves_truncate();
 	cvg_reasons_clear();
-	cvg_states_replace();
 	cvg_trusted_end(&caller);
 }
 

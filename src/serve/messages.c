@@ -76,12 +76,14 @@ cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sea
 }
 
 void
-cvg_message_put_part(CvgMessages *m, const CvgEntryHeader *header, int32 origin, int64 spill_key, int part, Snapshot snapshot)
+cvg_message_put_part(CvgMessages *m, Snapshot snapshot)
 {
+	const CvgEntryHeader *header = &m->parts.header;
+	int			part = ++m->parts.done;
 	CvgSlice	bytes;
 	CvgBuf		buf = cvg_new_buf();
 
-	if (!cvg_log_read_part(origin, spill_key, part, snapshot, &bytes))
+	if (!cvg_log_read_part(m->parts.origin, m->parts.spill_key, part, snapshot, &bytes))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, header->seq),

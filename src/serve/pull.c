@@ -106,13 +106,6 @@ typedef struct Response
 	TimestampTz deadline;		/* to wait for more */
 
 	CvgMessages messages;
-
-	/* parts of a spilled entry that was just sent */
-	CvgEntryHeader spilled;
-	int32		spilled_origin;
-	int64		spill_key;
-	int64		nparts;
-	int64		next_part;
 } Response;
 
 /* ----------------------------------------------------------------
@@ -251,26 +244,6 @@ find_ranges(Response *rs, int64 watermark)
 }
 
 /*
- * The entry just added is spilled: its parts are next if they are wanted, else
- * the response ends.
- */
-static void
-begin_parts(Response *rs, Range *range, const CvgEntryHeader *header,
-			const CvgLogRow *row, int64 nparts)
-{
-	if (cvg_vclock_get(rs->req.parts, header->origin) != header->seq)
-	{
-		rs->more = true;
-		return;
-	}
-	rs->spilled = *header;
-	rs->spilled_origin = range->origin;
-	rs->spill_key = row->spill_key;
-	rs->nparts = nparts;
-	rs->next_part = 1;
-}
-
-/*
  * The range whose next entry may have the smallest stamp, NULL at the end; *limit
  * is how far it may go before another one's turn comes.
  */
@@ -317,8 +290,11 @@ add_entry(Response *rs, Range *range, const CvgLogRow *row, CvgBuf *out)
 	range->stamp = row->stamp + 1;
 	if (range->own)
 		rs->last_own = (CvgSent) {range->origin, row->seq, row->stamp};
-	if (nparts > 0)
-		begin_parts(rs, range, &header, row, nparts);
+
+	/* a response ends with a spilled entry, which keeps the requester busy; its parts follow if they were asked for */
+	rs->more |= nparts > 0;
+	if (nparts > 0 && cvg_vclock_get(rs->req.parts, header.origin) == header.seq)
+		rs->messages.parts = (CvgParts) {header, range->origin, row->spill_key, nparts};
 	return out->len < MESSAGE_BYTES && nparts == 0;
 }
 
@@ -358,7 +334,7 @@ fill_from_range(Response *rs, Range *range, CvgStamp limit, CvgBuf *out)
 		if (range->own)
 			cvg_request_removed(rs->db, begin);
 		out->len = start;
-		rs->nparts = 0;
+		rs->messages.parts.n = 0;
 		rs->more = false;
 		exhausted = true;
 	}
@@ -376,8 +352,7 @@ queue_entries(Response *rs)
 	bool		any;
 
 	cvg_put_u8(&buf, CVG_MESSAGE_ENTRIES);
-	while (buf.len < MESSAGE_BYTES && rs->nparts == 0 && !rs->more &&
-		   (range = next_range(rs, &limit)) != NULL)
+	while (buf.len < MESSAGE_BYTES && !rs->more && (range = next_range(rs, &limit)) != NULL)
 		fill_from_range(rs, range, limit, &buf);
 	any = buf.len > 1;
 	if (any)
@@ -393,14 +368,8 @@ queue_part(Response *rs)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 
-	cvg_message_put_part(&rs->messages, &rs->spilled, rs->spilled_origin, rs->spill_key, (int) rs->next_part, snapshot);
+	cvg_message_put_part(&rs->messages, snapshot);
 	UnregisterSnapshot(snapshot);
-	if (rs->next_part++ >= rs->nparts)
-	{
-		rs->nparts = 0;
-		/* a response ends with a spilled entry: the requester is busy */
-		rs->more = true;
-	}
 }
 
 /* Is somebody waiting for the requester's next report, or for ours?  "have" says that it has been sent something. */
@@ -590,7 +559,7 @@ go_on(Response *rs)
 		begin_next_answer(rs);
 	if (rs->messages.n > 0)
 		 /* queued */ ;
-	else if (rs->nparts > 0)
+	else if (cvg_message_has_parts(&rs->messages))
 		queue_part(rs);
 	else if (rs->more || rs->messages.bytes >= rs->req.max_bytes || !queue_entries(rs))
 		queue_head(rs);

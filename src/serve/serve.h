@@ -70,6 +70,16 @@ extern void cvg_note_fork(CvgDb *db, int32 origin, int64 seq);
 /* ERROR if what a peer has of ours says so. */
 extern void cvg_check_claim(CvgDb *db, CvgSlice progress);
 
+/* The parts of the spilled entry that was queued last.  They follow it one at a time. */
+typedef struct CvgParts
+{
+	CvgEntryHeader header;
+	int32		origin;
+	int64		spill_key;
+	int64		n;
+	int			done;
+} CvgParts;
+
 /* Messages that are ready to be sent, in memory that lives as long as the answer. */
 typedef struct CvgMessages
 {
@@ -80,6 +90,7 @@ typedef struct CvgMessages
 	int			next;			/* to be taken */
 	int			max;
 	bytea	  **ready;
+	CvgParts	parts;
 } CvgMessages;
 
 /* Queue a message, and free the buffer. */
@@ -91,9 +102,10 @@ extern void cvg_message_put_descriptor(CvgMessages *m, uint64 hash);
 /* Check an entry of the log, queue its descriptors, and append it to a message.  Returns how many parts it has. */
 extern int64 cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, CvgBuf *out);
 
-/* Read a part of an entry from the log, and queue it. */
-extern void cvg_message_put_part(CvgMessages *m, const CvgEntryHeader *header, int32 origin, int64 spill_key, int part,
-								 Snapshot snapshot);
+#define cvg_message_has_parts(m)	((m)->parts.done < (m)->parts.n)
+
+/* Read the next part from the log, and queue it. */
+extern void cvg_message_put_part(CvgMessages *m, Snapshot snapshot);
 
 /* The next one, moved to the caller's memory; NULL if there is none. */
 extern bytea *cvg_message_take(CvgMessages *m);

@@ -8,7 +8,8 @@
  * (group/join.c) applies it like one very long entry.  core/gossip/newcomer.h decides what
  * belongs to it.
  *
- * The snapshot is held until the last message, and holds back VACUUM that long.
+ * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are locked before it is
+ * taken, since a command that rewrites one, or moves its states, would hide the rows from it.
  *
  *-------------------------------------------------------------------------
  */
@@ -301,18 +302,23 @@ end_rows(Copy *copy, CvgBuf *out)
 		cvg_buf_free(out);
 }
 
-/*
- * Lock a table and send its history again: it may have changed since the tables were listed, and a column
- * name may mean another column now.
- */
+/* Returns the table and its partitions, or NIL if it was dropped. */
+static List *
+lock_table(Oid relid)
+{
+	LockRelationOid(relid, AccessShareLock);
+	return get_rel_name(relid) != NULL ? find_all_inheritors(relid, AccessShareLock, NULL) : NIL;
+}
+
+/* Send the table's history again: it may have changed since the tables were listed, and a name may mean another column now. */
 static void
 begin_table(Copy *copy, Oid relid)
 {
 	CvgJoinTable table = {0};
 
-	LockRelationOid(relid, AccessShareLock);
-	if (get_rel_name(relid) == NULL)
-		return;					/* dropped since */
+	copy->leaves = lock_table(relid);
+	if (copy->leaves == NIL)
+		return;
 	table.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
 	table.table = cvg_slice_cstring(get_rel_name(relid));
 	table.history = cvg_history_tell(relid);
@@ -332,8 +338,7 @@ open_relation(Copy *copy)
 		if (copy->leaves == NIL)
 		{
 			copy->tables = list_delete_first(copy->tables);
-			begin_table(copy, relid);	/* the next line locks partitions only */
-			copy->leaves = find_all_inheritors(relid, AccessShareLock, NULL);
+			begin_table(copy, relid);
 			continue;
 		}
 		copy->leaves = list_delete_first(copy->leaves);
@@ -450,7 +455,7 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 		MemoryContextSwitchTo(old);
 	}
 	cvg_buf_init(&buf);
-	while (buf.len < MESSAGE_BYTES && (more = cvg_shelf_next(&copy->shelf)))
+	while (buf.len < MESSAGE_BYTES && copy->ready.n == 0 && (more = cvg_shelf_next(&copy->shelf)))
 	{
 		MemoryContext old = MemoryContextSwitchTo(copy->row_mcxt);
 		int64		keyhash;
@@ -460,7 +465,7 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 		uint64		here;
 
 		cvg_shelf_row(&copy->shelf, &row);
-		if (info != NULL && (shelf != CVG_TOMBSTONES || cvg_newcomer_needs(&copy->start, row.state)))
+		if (info != NULL && (shelf != CVG_TOMBSTONES || cvg_newcomer_needs(&copy->start, row.state, info->desc->on_delete)))
 		{
 			CvgSlice	key = info->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : key_of_image(&row);
 			CvgReader	reader;
@@ -506,12 +511,11 @@ queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 	begin_message(&buf, CVG_MESSAGE_ENTRIES);
 	nparts = cvg_message_add_entry(&copy->ready, &header, row->body, &buf);
 	cvg_message_put(&copy->ready, &buf);
-	for (int part = 1; part <= nparts; part++)
-		cvg_message_put_part(&copy->ready, &header, tail->origin, row->spill_key, part, copy->snapshot);
+	copy->ready.parts = (CvgParts) {header, tail->origin, row->spill_key, nparts};
 	tail->after = row->seq;
 }
 
-/* Queue a few more entries of an origin; false when all origins are done. */
+/* Queue a part of a large entry, or a few more entries of an origin; false when all origins are done. */
 static bool
 queue_log(Copy *copy)
 {
@@ -519,24 +523,26 @@ queue_log(Copy *copy)
 	int64		begin;
 	CvgLogScan *scan;
 	CvgLogRow	row;
-	int			n = 0;
+	bool		more = true;
 
+	if (cvg_message_has_parts(&copy->ready))
+	{
+		cvg_message_put_part(&copy->ready, copy->snapshot);
+		return true;
+	}
 	if (copy->tail == copy->ntails)
 		return false;
 	begin = tail->after;
 	scan = cvg_log_scan_begin(tail->origin, begin + 1, tail->until, copy->snapshot);
-	while (n < 64 && cvg_log_scan_next(scan, &row))
-	{
+	while (copy->ready.n < 64 && !cvg_message_has_parts(&copy->ready) && (more = cvg_log_scan_next(scan, &row)))
 		queue_entry(copy, tail, &row);
-		n++;
-	}
 	cvg_log_scan_end(scan);
 	if (cvg_request_floor(copy->db, tail->origin) > begin)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("the log was cut while it was being sent"),
 				 errhint("It is tried again. Raise converge.max_log_size until the node has joined.")));
-	if (n < 64)
+	if (!more)
 		copy->tail++;
 	return true;
 }
@@ -619,6 +625,8 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 	else
 	{
 		await_entries(db, req.last_seq);
+		foreach_oid(relid, cvg_registered_tables())
+			(void) lock_table(relid);
 		cvg_handover_begin(&ops, copy, &copy->start);
 		cvg_buf_init(&buf);
 		cvg_join_start_encode(&copy->start, &buf);

@@ -355,10 +355,10 @@ cvg_states_hide(void)
 }
 
 void
-cvg_states_replace(void)
+cvg_states_replace(Oid relid)
 {
-	(void) cvg_sql("DELETE FROM converge.states WHERE key <> ''", "");
-	(void) cvg_sql("UPDATE converge.states SET state = NULL", "");
+	(void) cvg_sql("DELETE FROM converge.states WHERE relid = $1 AND key <> ''", "o", relid);
+	(void) cvg_sql("UPDATE converge.states SET state = NULL WHERE relid = $1", "o", relid);
 }
 
 bool

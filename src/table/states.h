@@ -60,8 +60,8 @@ extern bool cvg_states_public(void);
 /* Revoke that right.  Call as the superuser, with SPI connected. */
 extern void cvg_states_hide(void);
 
-/* As the superuser, with SPI connected: drop the local states, before rows arrive from another node with theirs. */
-extern void cvg_states_replace(void);
+/* As the superuser, with SPI connected: drop a relation's states, before rows arrive from another node with theirs. */
+extern void cvg_states_replace(Oid relid);
 
 /* As our own process, in cvg_sql_begin(): delete some entries of a table that does not keep them here any more. */
 extern void cvg_states_drop_left(int max);

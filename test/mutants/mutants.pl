@@ -280,7 +280,7 @@ my @mutants = (
 	[ 'join-unflushed', 'a node that joins gets rows that a crash can take back', 'src/core/gossip/newcomer.c',
 		'ops->flush(arg);', '', '071', '', '-n 2000 -j 1' ],
 	[ 'join-tombstone-left-out', 'a node that joins does not get tombstones that it may not forget yet', 'src/core/gossip/newcomer.c',
-		'tombstone, start->stable);', 'tombstone, start->horizon);', '071', '', '-n 2000 -j 1' ],
+		'tombstone, start->stable)', 'tombstone, start->horizon)', '071', '', '-n 2000 -j 1' ],
 	[ 'join-without-log', 'a node that joins does not get the entries that some member lacks', 'src/core/gossip/newcomer.c',
 		'return Min(Max(acknowledged, floor), seq);', 'return seq;', '071', '', '-n 2000 -j 1' ],
 	[ 'join-writes-at-once', 'a node that has joined writes before it has what the members had', 'src/core/gossip/newcomer.c',

@@ -107,7 +107,7 @@ take_tombstones(Join *j)
 	{
 		Row		   *tomb = &j->rows.tomb[k];
 
-		if (tomb->present && !cvg_newcomer_needs(&start, tomb->state))
+		if (tomb->present && !cvg_newcomer_needs(&start, tomb->state, w.cfg.policy[k]))
 			memset(tomb, 0, sizeof(Row));
 	}
 }

@@ -99,5 +99,4 @@ $y->sql('INSERT INTO "Shop".items VALUES (1)');
 $new->converged_ok('new tables are replicated there as on the others', '"Shop".items', 'visits');
 is($y->sql('SELECT "table" FROM converge.tables ORDER BY 1'), $x->sql('SELECT "table" FROM converge.tables ORDER BY 1'), 'and no others');
 is($y->sql("SELECT count(*) FROM pg_indexes WHERE tablename = 'visits'"), '1', 'a table without a key has one index');
-is($y->sql("SELECT count(*) FROM pg_indexes WHERE tablename = 'visits'"), '1', 'a table without a key has one index');
 done_testing();

@@ -22,11 +22,11 @@ cvg_handover_begin(const CvgHandoverOps *ops, void *arg, CvgJoinStart *start)
 	ops->flush(arg);
 }
 
-/* Only the S that the newcomer gets lets it do without a tombstone. */
+/* Only the S that the newcomer gets lets it do without a deleted row.  A discarded one is alive by its state, and would come back. */
 bool
-cvg_newcomer_needs(const CvgJoinStart *start, CvgSlice tombstone)
+cvg_newcomer_needs(const CvgJoinStart *start, CvgSlice tombstone, CvgOnDelete policy)
 {
-	return !cvg_rowstate_covered(tombstone, start->stable);
+	return !cvg_rowstate_covered(tombstone, start->stable) && !cvg_rowstate_alive(tombstone, policy);
 }
 
 int64

@@ -41,7 +41,7 @@ typedef struct CvgHandoverOps
 extern void cvg_handover_begin(const CvgHandoverOps *ops, void *arg, CvgJoinStart *start);
 
 /* Is this tombstone of the snapshot sent? */
-extern bool cvg_newcomer_needs(const CvgJoinStart *start, CvgSlice tombstone);
+extern bool cvg_newcomer_needs(const CvgJoinStart *start, CvgSlice tombstone, CvgOnDelete policy);
 
 /*
  * Entries of an origin after the returned seq are sent, up to "seq", which the rows have:
