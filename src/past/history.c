@@ -82,6 +82,7 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 static void
 note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *past, int npast)
 {
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->owner); /* get_fill() may run a default */
 	int			nest = cvg_codec_enter();
 	bool		counts = cvg_history_counts();
 
@@ -109,6 +110,7 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 		cvg_history_add_column(rel->rootid, &now);
 	}
 	cvg_codec_leave(nest);
+	cvg_as_owner_end(&outer);
 }
 
 /* Record dropped columns, whose names may be reused. */
@@ -369,6 +371,7 @@ cvg_history_told(Oid relid, CvgSlice bytes)
 {
 	CvgSlice	label;
 	Relation	root;
+	CvgAsOwner	outer;
 	bool		ok;
 
 	if (cvg_dump_read_history(RelationRelationId, relid, &label))
@@ -377,7 +380,9 @@ cvg_history_told(Oid relid, CvgSlice bytes)
 	cvg_history_forget_names(relid);
 	CommandCounterIncrement();
 	root = table_open(relid, NoLock);
+	outer = cvg_as_owner_begin(root->rd_rel->relowner); /* parsing a constant may check domains */
 	ok = read_history(root, bytes, true);
+	cvg_as_owner_end(&outer);
 	if (ok)
 	{
 		describe_anew(root);

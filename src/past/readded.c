@@ -213,8 +213,11 @@ take_back_in(Oid relid, const char *column, Reborn *readded)
 	if (i >= 0 && rel->columns[i].unit >= 0 && rel->columns[i].strategy == NULL &&
 		cvg_slice_eq(rel->desc->columns[i].type_name, readded->first->type_name))
 	{
-		readded->column = i;
+		CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
+
 		(void) cvg_fill_prepare(&readded->fill, rel, i, readded->first);
+		cvg_as_owner_end(&outer);
+		readded->column = i;
 		readded->restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
 		(void) cvg_rel_each_row(rel, relation, take_back, readded);
 		cvg_restamp_end(readded->restamp);

@@ -124,6 +124,26 @@ SQL
 }
 $g->converged_ok('tables with such code', 'm.code', 'm.code_keyless');
 
+# The planner calls a function with constant arguments when it prepares an expression.
+$g->all('SET ROLE mallory; CREATE TABLE m.late (id int PRIMARY KEY, v int)');
+$g->replicate('m.late');
+for (
+	[ 'USING', q{ALTER v TYPE int USING v + m.low('using')}, 1 ],
+	[ 'a derived default', q{ADD dice int DEFAULT random() * 6 + m.low('derived')}, 2 ])
+{
+	my ($what, $migration, $id) = @$_;
+	only_owner_ok("$what for a row of a node that is not migrated", sub {
+		$a->sql("SET ROLE mallory; ALTER TABLE m.late $migration");
+		$b->sql("INSERT INTO m.late VALUES ($id, 1)");
+		$a->wait_for("SELECT count(*) FROM m.late WHERE id = $id", '1');
+		$b->sql("SET ROLE mallory; ALTER TABLE m.late $migration") });
+}
+only_owner_ok('a default that was added while the table was not replicated', sub {
+	$g->all("SELECT converge.unreplicate('m.late')");
+	$g->all(q{SET ROLE mallory; ALTER TABLE m.late ADD n int DEFAULT m.low('fill'), ALTER v TYPE bigint});
+	$g->replicate('m.late') });
+$g->all('DROP TABLE m.late');
+
 # --- a trigger function that names a table without its schema ------------------------------------
 $g->all(q{SET ROLE mallory; SET search_path = m; CREATE TABLE said (id int);
 	CREATE FUNCTION tell() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO said VALUES (NEW.id); RETURN NEW; END';

@@ -39,6 +39,14 @@ for my $n ($a, $b)
 $g->all('ALTER TABLE t RENAME v TO w; ALTER TABLE t ADD v int');
 is($a->sql("SELECT count(*) FROM converge.commands WHERE command LIKE '%another column: v %'"), '0', 'a renamed column lives on');
 
+# --- the default of such a column runs as the table's owner ------------------------------------
+$g->all(q{CREATE ROLE app; CREATE TABLE owned (id int PRIMARY KEY, c int); ALTER TABLE owned OWNER TO app;
+	CREATE FUNCTION as_app() RETURNS int IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN ASSERT current_user = 'app'; RETURN 0; END $$});
+$g->replicate('owned');
+$g->all('SET ROLE app; ALTER TABLE owned DROP c; ALTER TABLE owned ADD c int DEFAULT random() * 6 + as_app()');
+$a->sql('INSERT INTO owned (id, c) VALUES (1, 1)');
+$g->converged_ok('a default that only the owner can compute', 'owned');
+
 # The rest is about columns that have numbers.
 if ($release)
 {
