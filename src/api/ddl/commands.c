@@ -208,6 +208,14 @@ makes_object(List *names)
 	return is_common_schema(QualifiedNameGetCreationNamespace(names, &name));
 }
 
+static bool
+makes_schema(const CreateSchemaStmt *stmt)
+{
+	const char *name = stmt->schemaname != NULL ? stmt->schemaname : get_rolespec_name(stmt->authrole);
+
+	return !(stmt->if_not_exists && OidIsValid(get_namespace_oid(name, true)));
+}
+
 /* Does the relation exist, and is it neither temporary nor ours? */
 static bool
 is_common(const RangeVar *name)
@@ -352,8 +360,7 @@ changes_something(Node *stmt)
 		case T_CompositeTypeStmt:
 			return makes_relation(((CompositeTypeStmt *) stmt)->typevar, false);
 		case T_CreateSchemaStmt:
-			return !((CreateSchemaStmt *) stmt)->if_not_exists ||
-				!OidIsValid(get_namespace_oid(((CreateSchemaStmt *) stmt)->schemaname, true));
+			return makes_schema((CreateSchemaStmt *) stmt);
 		case T_CreateFunctionStmt:
 			return makes_object(((CreateFunctionStmt *) stmt)->funcname);
 		case T_CreateEnumStmt:
