@@ -402,7 +402,8 @@ compare_definitions(Node *stmt)
 	{
 		if (IsA(part, AlterTableCmd))
 			part = ((AlterTableCmd *) part)->subtype == AT_AddColumn ? ((AlterTableCmd *) part)->def : NULL;
-		if (part != NULL && IsA(part, ColumnDef) && difference == NULL)
+		/* a column of a partition or a typed table is named without its type */
+		if (part != NULL && IsA(part, ColumnDef) && ((ColumnDef *) part)->typeName != NULL && difference == NULL)
 			difference = column_difference(rel, (ColumnDef *) part);
 	}
 	table_close(rel, AccessShareLock);

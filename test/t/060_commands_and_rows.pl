@@ -111,4 +111,16 @@ $g->converged_ok('commands between the rows of a large transaction', 'shop.large
 is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'), '', 'nothing failed on ' . $_->name) for $a, $b;
 is($_->sql('SELECT count(*) = (SELECT count(*) FROM converge.command_results) FROM converge.commands'), 't', 'and all were run') for $a, $b;
 
+# --- commands that leave out a name or a type -------------------------------------------
+$g->all('GRANT CREATE ON DATABASE postgres TO app');
+migrate($a, 'CREATE SCHEMA IF NOT EXISTS AUTHORIZATION app') for 1, 2;
+ok($b->wait_for(q{SELECT to_regnamespace('app') IS NOT NULL}), 'a schema that is named after its owner travels');
+is($a->sql(q{SELECT count(*) FROM converge.commands WHERE command ~ 'AUTHORIZATION'}), '1', 'unless it is there already');
+
+my $partition = 'CREATE TABLE shop.both_made PARTITION OF shop.parted (v NOT NULL) FOR VALUES FROM (30) TO (40)';
+$b->sql("SET converge.replicate_ddl = off; SET ROLE app; $partition");
+migrate($a, $partition);
+ok($b->wait_for('SELECT error FROM converge.command_results WHERE error IS NOT NULL', qr/"both_made" already exists/),
+	'a partition that is there already, whose columns are named without types');
+
 done_testing();
