@@ -371,45 +371,48 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 }
 
 /*
- * Prepare the value for column i, which they lack, if it was added here with one value for all rows, and
- * cvg_fill_prepare() cannot: it was null, of which the history has no record, or of a former type.
+ * Prepare the value for column i, which they lack: what the rows here got when it was added, converted as theirs
+ * were since.  False if that is not known.
  */
 static bool
-prepare_plain_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *first, const CvgPastColumn *past, int npast)
+prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *past, int npast)
 {
-	const CvgRelColumn *column = &t->ours->columns[i];
-	bool		added = false;
+	CvgRelColumn *column = &t->ours->columns[i];
+	const CvgPastColumn *first = cvg_past_first(past, npast, column->attnum);
+	CvgCodec   *codec = &column->codec;
 	bool		retyped = false;
-	CvgReader	r;
 
-	if (first == NULL || first->derived != NULL || column->crdt != NULL)
+	if (first == NULL)
 		return false;
-	for (int k = 0; k < npast; k++)
+
+	/* no record means null if the column was added; but 0.2.0 has no record of the default of a domain either */
+	if (first->derived == NULL && first->fill.len == 0 &&
+		(first->since == cvg_past_began(past, npast) || column->crdt != NULL || get_typdefault(codec->type) != NULL))
+		return false;
+	for (const CvgPastColumn *step = first; (step = next_record(past, npast, step)) != NULL;)
+		retyped |= step->derived != NULL || !cvg_slice_eq(step->type_name, first->type_name);
+
+	/* a value that merges cannot be converted, since it would get dots of this node */
+	if (column->crdt != NULL && !cvg_slice_eq(first->type_name, t->ours->desc->columns[i].type_name))
+		return false;
+	if (retyped && column->crdt == NULL)
 	{
-		added |= past[k].since < first->since;
-		retyped |= past[k].attnum == first->attnum && (past[k].derived != NULL || !cvg_slice_eq(past[k].type_name, first->type_name));
+		t->fill_retype[i] = make_retype(store, t, first->type_name, i, first, past, npast);
+		if (t->fill_retype[i] == NULL)
+			return false;
+		codec = &t->fill_retype[i]->from;
 	}
-
-	/* 0.2.0 has no record of the default of a domain either */
-	if (!added || (first->fill.len == 0 && get_typdefault(column->codec.type) != NULL))
-		return false;
-	cvg_reader_init(&r, first->fill);
-	t->fills[i].value = cvg_get_value(&r);
-	return !retyped || (t->fill_retype[i] = make_retype(store, t, first->type_name, i, first, past, npast)) != NULL;
+	return cvg_fill_prepare(&t->fills[i], t->ours, i, first, codec);
 }
 
 static void
 find_fills(CvgTranslation *t, CvgStore *store, const CvgPastColumn *past, int npast)
 {
-	const CvgDescriptor *ours = t->ours->desc;
-
-	for (int i = 0; i < ours->ncolumns; i++)
+	for (int i = 0; i < t->ours->desc->ncolumns; i++)
 	{
-		const CvgPastColumn *first = cvg_past_first(past, npast, t->ours->columns[i].attnum);
-
-		if (!t->lacks[i] || (ours->columns[i].flags & CVG_COL_GENERATED))
+		if (!t->lacks[i] || (t->ours->desc->columns[i].flags & CVG_COL_GENERATED))
 			continue;
-		t->filled[i] = cvg_fill_prepare(&t->fills[i], t->ours, i, first) || prepare_plain_fill(t, store, i, first, past, npast);
+		t->filled[i] = prepare_fill(t, store, i, past, npast);
 		t->lacks[i] = !t->filled[i];
 	}
 }

@@ -20,7 +20,7 @@
  * converge.column_history, because a migration may drop it again at once.
  *
  * A row from a node without the column takes the default in the same way, and that node will compute the
- * same value when it adds the column.
+ * same value when it adds the column.  So what counts is the name and the type that the column had at first.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,7 +43,7 @@
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
-#include "parser/parse_node.h"
+#include "parser/parse_collate.h"
 #include "past/first_value.h"
 #include "past/using.h"
 #include "rewrite/rewriteHandler.h"
@@ -109,7 +109,7 @@ cvg_derived_text(Relation rel, AttrNumber attnum)
 		return psprintf("nextval(%s)", quote_literal_cstr(text));
 	}
 	nest = cvg_codec_enter();
-	text = deparse_expression(expr, NIL, false, false);
+	text = deparse_expression(expr, NIL, false, exprTypmod(expr) >= 0); /* only this records a precision */
 	cvg_codec_leave(nest);
 	return text;
 }
@@ -173,9 +173,12 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 	derived->name = name;
 	derived->params = makeParamList(MAX_SOURCES);
 	derived->params->numParams = 0;
-	expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(text), codec->type, codec->typmod, cvg_slice_string(name), '\0');
+	/* in a history from a peer it is the present default (history.c), which may not fit a former type */
+	expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(text), InvalidOid, -1, NULL, '\0');
+	expr = coerce_to_target_type(NULL, expr, exprType(expr), codec->type, codec->typmod, COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
+	assign_expr_collations(NULL, expr);
 	expr = replace_sources(expr, derived);
-	if (cvg_differs_by_node(expr, NULL))
+	if (expr == NULL || cvg_differs_by_node(expr, NULL))
 	{
 		if (!missing_ok)
 			ereport(ERROR,
@@ -253,11 +256,9 @@ next_dots(CvgDotSupply *supply, int n)
 	return dot;
 }
 
-Datum
-cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
+static Datum
+first_value(const CvgCrdtOps *ops, CvgSlice column, CvgSlice state, Datum datum, bool isnull)
 {
-	const CvgCrdtOps *ops = rel->columns[i].crdt;
-	CvgSlice	column = rel->desc->columns[i].name;
 	CvgDotSupply dots = {next_dots};
 	CvgCrdtValue value;
 	CvgDot		birth;
@@ -285,23 +286,22 @@ cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
 	return cvg_crdt_datum(cvg_buf_slice(&out), &isnull);
 }
 
-bool
-cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first)
+Datum
+cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
 {
-	const CvgColumn *present = &rel->desc->columns[column];
+	return first_value(rel->columns[i].crdt, rel->desc->columns[i].name, state, datum, isnull);
+}
+
+bool
+cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first, CvgCodec *codec)
+{
 	CvgReader	reader;
 
-	*fill = (CvgFill) {rel, column};
-	if (first == NULL || !cvg_slice_eq(first->type_name, present->type_name))
-		return false;
+	cvg_reader_init(&reader, first->fill);
+	*fill = (CvgFill) {rel, column, first->name, codec,.value = cvg_get_value(&reader)};	/* null if there is none */
 	if (first->derived != NULL)
-		fill->derived = derived_prepare(first->derived, present->name, &rel->columns[column].codec, true);
-	else if (first->fill.len > 0)
-	{
-		cvg_reader_init(&reader, first->fill);
-		fill->value = cvg_get_value(&reader);
-	}
-	return fill->derived != NULL || first->fill.len > 0;
+		fill->derived = derived_prepare(first->derived, first->name, codec, true);
+	return first->derived == NULL || fill->derived != NULL;
 }
 
 CvgValue
@@ -318,12 +318,12 @@ cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key)
 	else if (column->crdt != NULL)
 	{
 		value = cvg_crdt_datum(fill->value.bytes, &isnull);
-		value = cvg_first_value(fill->rel, fill->column, state, value, isnull);
+		value = first_value(column->crdt, fill->name, state, value, isnull);
 	}
 	else
 		return fill->value;
 	cvg_buf_init(&buf);
-	cvg_codec_put(&column->codec, value, isnull, &buf);
+	cvg_codec_put(fill->codec, value, isnull, &buf);
 	cvg_reader_init(&reader, cvg_buf_slice(&buf));
 	return cvg_get_value(&reader);
 }

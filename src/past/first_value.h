@@ -32,12 +32,14 @@ typedef struct CvgFill
 {
 	CvgRel	   *rel;
 	int			column;			/* of the table's description */
+	CvgSlice	name;			/* that the column had then */
+	CvgCodec   *codec;			/* of the type that it had then */
 	struct CvgDerived *derived; /* if each row has its own value; else NULL */
 	CvgValue	value;
 } CvgFill;
 
-/* Prepare from the column's oldest record.  False if the value is unknown, or was of another type. */
-extern bool cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first);
+/* Prepare from the column's oldest record, as the table's owner.  False if each node would get other values. */
+extern bool cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first, CvgCodec *codec);
 
 /* The value for the row with this state and key, in the current context. */
 extern CvgValue cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key);

@@ -215,7 +215,7 @@ take_back_in(Oid relid, const char *column, Reborn *readded)
 	{
 		CvgAsOwner	outer = cvg_as_owner_begin(rel->owner);
 
-		(void) cvg_fill_prepare(&readded->fill, rel, i, readded->first);
+		(void) cvg_fill_prepare(&readded->fill, rel, i, readded->first, &rel->columns[i].codec);
 		cvg_as_owner_end(&outer);
 		readded->column = i;
 		readded->restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
@@ -349,11 +349,12 @@ refill_images(Oid relid, const char *column)
 {
 	CvgRel	   *rel = cvg_rel_by_oid(relid);
 	int			i = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1;
+	const CvgPastColumn *first = i >= 0 ? cvg_history_first(relid, rel->columns[i].attnum) : NULL;
 	CvgFill		fill;
 
-	if (i < 0)
+	if (first == NULL)
 		return;
-	(void) cvg_fill_prepare(&fill, rel, i, cvg_history_first(relid, rel->columns[i].attnum));
+	(void) cvg_fill_prepare(&fill, rel, i, first, &rel->columns[i].codec);
 	cvg_shelf_change_images(CVG_TOMBSTONES, relid, refill_image, &fill);
 	cvg_shelf_change_images(CVG_QUARANTINE, relid, refill_image, &fill);
 }

@@ -58,6 +58,29 @@ $_->sql("ALTER TABLE t $stable") for $g->nodes;
 $g->converged_ok('functions of the server that convert a time', 't');
 is($b->sql('SELECT id, year, hour, said FROM t ORDER BY id'), $a->sql('SELECT id, year, hour, said FROM t ORDER BY id'), 'give equal values');
 
+# --- the column is renamed or converted before a row comes from the node without it ---------------
+my %then = (
+	renamed       => 'ADD n uuid DEFAULT gen_random_uuid(); ALTER TABLE T RENAME n TO c',
+	renamed_count => 'ADD n converge.pncounter DEFAULT 5; ALTER TABLE T RENAME n TO c',
+	recomputed    => 'ADD c int DEFAULT 5; ALTER TABLE T ALTER c TYPE int USING c * 100',
+	dice          => 'ADD c int DEFAULT 1 + random() * 1000; ALTER TABLE T ALTER c TYPE int USING c * 100',
+	zoned         => q{ADD c timestamp DEFAULT now(); SET LOCAL TimeZone = 'Asia/Tokyo'; ALTER TABLE T ALTER c TYPE timestamptz},
+	rounded       => 'ADD c timestamp(0) DEFAULT now(); ALTER TABLE T ALTER c TYPE timestamptz',
+	spelled       => 'ADD c uuid DEFAULT gen_random_uuid(); ALTER TABLE T ALTER c TYPE text');
+my @changed = sort keys %then;
+my $migration = join ';', 'BEGIN', (map { "ALTER TABLE T $then{$_}" =~ s/\bT\b/$_/gr } @changed), 'COMMIT';
+$g->all("CREATE TABLE $_ (id int PRIMARY KEY)") for @changed;
+$g->replicate(@changed);
+$a->sql($migration);
+$b->sql(join ';', map { "INSERT INTO $_ VALUES (1)" } @changed);
+ok($a->wait_for("SELECT count(*) FROM $changed[-1]", '1'), 'rows come to columns that have changed since they were added');
+$b->sql($migration);
+for my $t (@changed)
+{
+	my $value = $t eq 'renamed_count' ? "SELECT converge.pncounter_send(c) FROM $t" : "SELECT c FROM $t";
+	is($a->sql($value), $b->sql($value), "and get what their own node gives them: $t");
+}
+
 $g->all('CREATE TABLE empty (id int PRIMARY KEY)');
 $g->replicate('empty');
 $g->all('ALTER TABLE empty ADD n serial');
