@@ -260,7 +260,7 @@ lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlo
 	ScanKeyData key;
 	bool		isnull;
 
-	if (ItemPointerIsValid(&left_at) && RelationGetTargetBlock(rel) == ItemPointerGetBlockNumber(&left_at) &&
+	if (ItemPointerIsValid(&left_at) && cvg_has_block(rel, ItemPointerGetBlockNumber(&left_at)) &&
 		table_tuple_fetch_row_version(rel, &left_at, GetActiveSnapshot(), slot) &&
 		DatumGetInt32(slot_getattr(slot, PROGRESS_ORIGIN, &isnull)) == origin &&
 		PageGetHeapFreeSpace(BufferGetPage(((BufferHeapTupleTableSlot *) slot)->buffer)) >= BLCKSZ / 10)
@@ -300,7 +300,6 @@ cvg_progress_put(int32 origin, CvgReached *reached, int64 floor)
 
 		cvg_meta_update_tuple(rel, &tuple->t_self, changed);
 		left_at = changed->t_self;
-		RelationSetTargetBlock(rel, ItemPointerGetBlockNumber(&left_at));
 	}
 	*reached = row.reached;
 	ExecDropSingleTupleTableSlot(slot);
