@@ -137,4 +137,13 @@ $paris->sql("SELECT converge.set_voters('{paris,london,tokyo}'); SELECT converge
 my ($rc, undef, $err) = $tokyo->server->psql('template1', 'DROP DATABASE postgres');
 is("$rc$err", '0', 'and goes when its database does');
 
+# --- two of three voters never come back: the steps of the manual ----------------------------------------
+$london->server->stop;
+$paris->fails_ok("SELECT converge.forget_peer('london')", '55006', qr/is one of the voters.*lost for good, empty converge.votes/s, 'a lost voter');
+$g->set_peers('paris');
+$paris->wait_for('SELECT count(*) FROM converge.stat_peers', '0');
+$paris->sql("DELETE FROM converge.votes; SELECT converge.forget_peer('london'), converge.forget_peer('tokyo')");
+$paris->sql("SELECT converge.set_voters('{paris}')");
+is($paris->sql("SELECT converge.lease('alone', '1 min')"), 't', 'the last node goes on');
+
 done_testing();

@@ -171,7 +171,7 @@ CVG_FUNCTION(forget_peer)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("node \"%s\" is one of the voters", name),
-				 errhint("Choose others before: SELECT converge.set_voters('{...}');")));
+				 errhint("Choose others before: SELECT converge.set_voters('{...}'); If most voters are lost for good, empty converge.votes on all remaining nodes instead.")));
 	cvg_await_members(db);
 	cvg_member_rows_lock();
 	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name), true});
