@@ -166,7 +166,7 @@ take_over(ModifyTableState *mtstate, ResultRelInfo *rri, int which)
 		(info = cvg_rel(rri->ri_RelationDesc)) == NULL)
 		return;
 	if (info->state_attnum == 0 && !info->desc->merges &&
-		(cvg_guards_none || cvg_guards_of(rri->ri_RelationDesc) == NULL))
+		cvg_guards_of(rri->ri_RelationDesc) == NULL)
 	{
 		/* there is nothing to put into the row */
 		rri->ri_TrigDesc->trig_update_before_row = false;

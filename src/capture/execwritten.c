@@ -12,8 +12,8 @@
  * has that one at hand.  For a DELETE the scanned one leads to it, as our snapshot keeps all versions in between.
  *
  * The trigger remains for everything else: joins, partitions, RETURNING (whose caller may stop after any row), WITH
- * queries that write, tables with other row triggers, those of foreign keys included, and updates of a table with
- * guarded indexes, which asks for many values at once.
+ * queries that write, tables with other row triggers, those of foreign keys included, and updates under row security,
+ * through a view with a check, or of a table with guarded indexes, which asks for many values at once.
  *
  *-------------------------------------------------------------------------
  */
@@ -113,8 +113,7 @@ cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri)
 		return;
 
 	/* a row that goes to another partition counts, too; and the check of a view may write the row again */
-	if (update && (mtstate->rootResultRelInfo != rri || rri->ri_WithCheckOptions != NIL ||
-				   (!cvg_guards_none && cvg_guards_of(rri->ri_RelationDesc) != NULL)))
+	if (update && (mtstate->rootResultRelInfo != rri || rri->ri_WithCheckOptions != NIL || cvg_guards_of(rri->ri_RelationDesc) != NULL))
 		return;
 	watched = cvg_standin_make(mtstate->ps.state, scan, sizeof(WatchedScan));
 	watched->next_row = scan->ExecProcNodeReal;

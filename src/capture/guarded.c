@@ -264,6 +264,7 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsHeapTuple);
 	const char *type = cvg_qualified_name(RelationGetRelid(relation));
 	char	   *rows = cvg_quarantine_shown(cvg_rel(relation)->rootid);
+	CvgAsOwner	outer = cvg_as_owner_begin(relation->rd_rel->relowner); /* domains and the index run the owner's code */
 	bool		found = false;
 	uint64		n = cvg_sql(psprintf("SELECT pg_catalog.jsonb_populate_record(NULL::%s, r) "
 									 "FROM pg_catalog.jsonb_array_elements($1::pg_catalog.jsonb) r "
@@ -279,6 +280,7 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 		ExecForceStoreHeapTuple(&tuple, slot, false);
 		found = cvg_guarded_place(guards, guarded, slot, &its) && its == place;
 	}
+	cvg_as_owner_end(&outer);
 	ExecDropSingleTupleTableSlot(slot);
 	cvg_trusted_end(&caller);
 	return found;
@@ -321,7 +323,7 @@ note_holders(Relation relation, const CvgGuards *guards, TupleTableSlot *slot)
 void
 cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
-	const CvgGuards *guards = cvg_guards_none ? NULL : cvg_guards_of(relation);
+	const CvgGuards *guards = cvg_guards_of(relation);
 	CommandId	now;
 
 	if (guards == NULL)
@@ -350,7 +352,7 @@ cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 void
 cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 {
-	const CvgGuards *guards = cvg_guards_none ? NULL : cvg_guards_of(relation);
+	const CvgGuards *guards = cvg_guards_of(relation);
 
 	if (guards == NULL)
 		return;

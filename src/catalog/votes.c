@@ -13,6 +13,7 @@
 #include "catalog/votes.h"
 #include "storage/lock.h"
 #include "utils/builtins.h"
+#include "utils/lsyscache.h"
 #include "utils/fmgroids.h"
 
 enum
@@ -207,14 +208,14 @@ bool
 cvg_guard_find(const char *index, CvgGuardRow *row, Oid *relid)
 {
 	RangeVar   *wanted = makeRangeVarFromNameList(cvg_name_list(index));
+	char	   *schema = wanted->schemaname != NULL ? wanted->schemaname : get_namespace_name(get_rel_namespace(RelnameGetRelid(wanted->relname)));
 
 	foreach_ptr(CvgGuardRow, guard, cvg_guard_rows(NULL))
 	{
 		RangeVar   *table = makeRangeVarFromNameList(cvg_name_list(guard->table));
 
 		*row = *guard;
-		if (strcmp(row->index, wanted->relname) == 0 &&
-			(wanted->schemaname == NULL || strcmp(wanted->schemaname, table->schemaname) == 0))
+		if (strcmp(row->index, wanted->relname) == 0 && schema != NULL && strcmp(schema, table->schemaname) == 0)
 		{
 			*relid = RangeVarGetRelid(table, NoLock, true);
 			return true;

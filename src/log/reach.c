@@ -130,7 +130,7 @@ cvg_reach_check(CvgDb *db)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	nvoters = cvg_voters(db, NULL, NULL, voters, NULL);
 	LWLockRelease(&db->lock);
-	if (!cvg_level_possible(cvg_write_level, voters, nvoters))
+	if (!cvg_level_possible(cvg_write_level, nvoters))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("there are not enough nodes for converge.write_consistency = '%s'",

@@ -11,6 +11,7 @@
 
 #include "access/table.h"
 #include "catalog/partition.h"
+#include "catalog/replicated.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/votes.h"
@@ -106,12 +107,23 @@ check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 	}
 }
 
+/* This runs the constant parts of the index's expressions, which are the owner's code. */
+static IndexInfo *
+index_info(Relation index)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(index->rd_rel->relowner);
+	IndexInfo  *info = BuildIndexInfo(index);
+
+	cvg_as_owner_end(&outer);
+	return info;
+}
+
 char *
 cvg_guarded_check(Oid indexid, char **table_name)
 {
 	Relation	index = index_open(indexid, AccessShareLock);
 	Relation	table = table_open(index->rd_index->indrelid, AccessShareLock);
-	IndexInfo  *info = BuildIndexInfo(index);
+	IndexInfo  *info = index_info(index);
 	CvgRel	   *rel = cvg_rel(table);
 	char	   *definition = definition_of(index);
 
@@ -195,7 +207,7 @@ fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *tab
 				 errmsg("index \"%s\" has another definition than when a majority began to guard its values", row->index),
 				 errdetail("It was: %s.", row->definition),
 				 errhint("When it is the same on all nodes, call converge.unique_everywhere() again.")));
-	guarded->info = BuildIndexInfo(index);
+	guarded->info = index_info(index);
 	BuildSpeculativeIndexInfo(index, guarded->info);
 	guarded->attrs = cvg_index_attrs(guarded->info);
 	guarded->place = hash_combine64(hash_bytes_extended((const unsigned char *) table, strlen(table), 0),
@@ -230,9 +242,12 @@ const CvgGuards *
 cvg_guards_of(Relation relation)
 {
 	static bool registered = false;
-	CvgRel	   *rel = cvg_rel(relation);
+	CvgRel	   *rel;
 	uint64		before = changes;
 
+	if (likely(cvg_guards_none))
+		return NULL;
+	rel = cvg_rel(relation);
 	if (rel != NULL && rel->guards_version == changes)
 		return rel->guards;
 	if (!registered)
@@ -266,12 +281,12 @@ cvg_guards_verify(const char *renamed)
 	foreach_ptr(CvgGuardRow, row, cvg_guard_rows(NULL))
 	{
 		RangeVar   *name = makeRangeVarFromNameList(cvg_name_list(row->table));
-		Oid			relid = RangeVarGetRelid(name, AccessShareLock, true);
-		Relation	relation;
 
-		if (OidIsValid(relid))
+		/* the user need not have any privilege on its schema */
+		Relation	relation = try_table_open(cvg_relation_named(name->schemaname, name->relname), AccessShareLock);
+
+		if (relation != NULL)
 		{
-			relation = table_open(relid, NoLock);
 			(void) cvg_guards_of(relation);
 			table_close(relation, NoLock);
 		}

@@ -60,7 +60,7 @@ my @mutants = (
 	[ 'place-trusted', 'another row that is where a row was is taken for it', 'src/apply/rowstore.c',
 		'has_key(target))', '(has_key(target) || true))', '088' ],
 	[ 'get-without-answers', 'a get takes what this node has, whatever its level', 'src/api/replicate/store.c',
-		'if (!alone && !answers_alone(wants.level, &owners))', 'if (false && !answers_alone(wants.level, &owners))', '096_store_history' ],
+		'if (!alone && !answers_alone(', 'if (false && !answers_alone(', '096_store_history' ],
 	[ 'put-by-any-node', 'a put is confirmed by nodes that do not answer for the key', 'src/api/replicate/store.c',
 		"if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), copies,", "if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), 0,", '096_store_history' ],
 

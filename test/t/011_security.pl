@@ -144,6 +144,26 @@ only_owner_ok('a default that was added while the table was not replicated', sub
 	$g->replicate('m.late') });
 $g->all('DROP TABLE m.late');
 
+# A guarded index is looked at by voters, after commands of others, and for quarantined rows.
+$g->all(q{SET ROLE mallory; CREATE DOMAIN m.number int CHECK (m.same(VALUE, 'domain') > 0); CREATE TABLE m.guarded (id int PRIMARY KEY, v m.number);
+	CREATE UNIQUE INDEX once ON m.guarded ((v + m.low('guarded'))); RESET ROLE; SELECT converge.replicate('m.guarded', on_delete => 'delete_wins')});
+ok($_->wait_for(q{SELECT converge.all_run('0.3.0')}, 't'), 'all run this release') for $g->nodes;
+$a->sql("SELECT converge.set_voters('{a,b}')");
+only_owner_ok('unique_everywhere()', sub { $a->sql("SELECT converge.unique_everywhere('m.once')") });
+only_owner_ok('a command of another user', sub { $b->sql('CREATE TABLE elsewhere (); DROP TABLE elsewhere') });
+is($b->sql('SET ROLE alice; CREATE TEMP TABLE hers (v int); ALTER TABLE hers ADD w int; SELECT count(*) > 0 FROM converge.check()'), 't', 'who may not use its schema is not hindered');
+$b->sql('SET ROLE mallory; ALTER TABLE m.guarded ADD CHECK (id <> 1)');
+only_owner_ok('a value that a quarantined row has', sub {
+	$a->sql('SET ROLE mallory; INSERT INTO m.guarded VALUES (1, 5)');
+	$b->wait_for('SELECT count(*) FROM converge.quarantine', '1');
+	$b->fails_ok('SET ROLE mallory; INSERT INTO m.guarded VALUES (2, 5)', '23505', qr/A quarantined row has it/, 'is refused');
+	$a->sql('SET ROLE mallory; DELETE FROM m.guarded') });
+$a->fails_ok("BEGIN; CREATE TABLE elsewhere (v int); CREATE INDEX once ON elsewhere (v); SELECT converge.unique_here('once')", '42704', qr/no majority guards/,
+	'a namesake in another schema does not end the guard');
+$a->sql("SET search_path = m; SELECT converge.unique_here('once')");
+$_->wait_synced for $g->nodes;
+$g->all('DROP TABLE m.guarded');
+
 # --- a trigger function that names a table without its schema ------------------------------------
 $g->all(q{SET ROLE mallory; SET search_path = m; CREATE TABLE said (id int);
 	CREATE FUNCTION tell() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO said VALUES (NEW.id); RETURN NEW; END';

@@ -93,8 +93,10 @@ well_ok('the triggers fire');
 my $definition = q{CREATE FUNCTION noted() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
 	CREATE TRIGGER noted AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION noted(); ALTER TABLE t ALTER v SET DEFAULT 'none'; ALTER TABLE child ADD CHECK (id > 0)};
 $b->sql($definition);
-found_ok($a, 'a table that is another one at a peer', qr/^warn table t: it is defined otherwise at peer b: defaults, triggers$/m);
-found_ok($b, 'and here', qr/^warn table child: it is defined otherwise at peer a: constraints$/m);
+found_ok($a, 'a table that is another one at a peer', qr/^warn table public.t: it is defined otherwise at peer b: defaults, triggers$/m);
+found_ok($b, 'and here', qr/^warn table public.child: it is defined otherwise at peer a: constraints$/m);
+is($a->sql(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_monitor; SELECT count(*) FROM converge.check() c WHERE c::text LIKE '%defined otherwise%'; ROLLBACK}),
+	'2', 'also for a role that may not use its schema');
 $a->sql($definition);
 well_ok('both have the same definition');
 

@@ -106,7 +106,7 @@ test_levels(void)
 					wrong[level] |= cvg_level_reached(level, g.voters, n) != expected(level, &g);
 				}
 				/* the last set was all of them */
-				impossible[level] |= cvg_level_possible(level, g.voters, n) !=
+				impossible[level] |= cvg_level_possible(level, n) !=
 					cvg_level_reached(level, g.voters, n);
 			}
 		}

@@ -79,7 +79,7 @@ CVG_FUNCTION(unique_here)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("no majority guards the values of an index \"%s\"", index),
-				 errhint("See converge.guards.")));
+				 errhint("See converge.guards. Name its schema if it is not in the search path, or does not exist here.")));
 	if (OidIsValid(relid))
 		cvg_check_owner(relid);
 	cvg_guard_remove(&row);

@@ -9,9 +9,7 @@
  */
 #include "compat.h"
 
-#include "access/genam.h"
 #include "access/relation.h"
-#include "access/sysattr.h"
 #include "api/replicate/replicate.h"
 #include "catalog/attempt.h"
 #include "catalog/history.h"
@@ -19,7 +17,6 @@
 #include "core/gossip/facts.h"
 #include "log/attach.h"
 #include "log/identity.h"
-#include "optimizer/optimizer.h"
 #include "past/commands.h"
 #include "past/history.h"
 #include "past/readded.h"
@@ -173,19 +170,11 @@ cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out)
 static bool
 was_keyless(Relation rel)
 {
-	AttrNumber	state = get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN);
-	Bitmapset  *columns = NULL;
+	Oid			relid = RelationGetRelid(rel);
+	Datum		expression = Int16GetDatum(0);
 
-	if (state == InvalidAttrNumber)
-		return false;
-	foreach_oid(indexid, RelationGetIndexList(rel))
-	{
-		Relation	index = index_open(indexid, AccessShareLock);
-
-		pull_varattnos((Node *) RelationGetIndexExpressions(index), 1, &columns);
-		index_close(index, AccessShareLock);
-	}
-	return bms_is_member(state - FirstLowInvalidHeapAttributeNumber, columns);
+	return get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber &&
+		OidIsValid(cvg_key_index_now(relid, InvalidOid, construct_array(&expression, 1, INT2OID, sizeof(int16), true, TYPALIGN_SHORT)));
 }
 
 Oid

@@ -175,10 +175,8 @@ get_level(FunctionCallInfo fcinfo, int arg, int session_level)
 static void
 find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owners)
 {
-	CvgVoter	voters[CVG_MAX_MEMBERS + 1] = {{0}};
-
 	cvg_owners(db, key, copies > 0 ? copies : CVG_MAX_MEMBERS + 1, owners);
-	if (!cvg_level_possible(level, voters, owners->n))
+	if (!cvg_level_possible(level, owners->n))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("there are not enough nodes for consistency level \"%s\"", cvg_level_name(level)),

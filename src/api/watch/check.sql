@@ -263,7 +263,7 @@ CREATE VIEW converge.findings AS
     WHERE x.names IS NOT NULL
     -- a migration that travels, or is done on one node after the other, is no finding
     UNION ALL
-    SELECT 'warn', pg_catalog.format('table %s', d.name::pg_catalog.regclass),
+    SELECT 'warn', pg_catalog.format('table %s', d.name),
         pg_catalog.format('it is defined otherwise at peer %s: %s', t.node_name, d.kinds),
         'Compare what \d of psql shows on both nodes, and run there or here what is missing.'
     FROM told t CROSS JOIN LATERAL converge.defined_otherwise(t.about OPERATOR(pg_catalog.->) 'definitions') d

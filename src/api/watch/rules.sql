@@ -193,7 +193,7 @@ CREATE VIEW converge.unique_advice AS
         FROM converge.judged_columns c WHERE c.relid OPERATOR(pg_catalog.=) j.relid AND c.attnum OPERATOR(pg_catalog.=) ANY (i.indkey)) x
     WHERE (i.indisunique OR i.indisexclusion) AND i.indexrelid IS DISTINCT FROM j.key
         AND NOT EXISTS (SELECT FROM converge.guards g JOIN pg_catalog.pg_class c ON c.relname OPERATOR(pg_catalog.=) g.index_name::pg_catalog.name
-            WHERE c.oid OPERATOR(pg_catalog.=) i.indexrelid AND pg_catalog.to_regclass(g.table_name) OPERATOR(pg_catalog.=) j.relid)
+            WHERE c.oid OPERATOR(pg_catalog.=) i.indexrelid AND pg_catalog.parse_ident(g.table_name) OPERATOR(pg_catalog.=) (pg_catalog.pg_identify_object_as_address(c.tableoid, j.relid, 0)).object_names)
         AND NOT EXISTS (SELECT FROM pg_catalog.pg_trigger g JOIN pg_catalog.pg_proc p ON p.oid OPERATOR(pg_catalog.=) g.tgfoid WHERE g.tgrelid OPERATOR(pg_catalog.=) j.relid
             AND p.proname OPERATOR(pg_catalog.=) 'only_at' AND g.tgenabled IN ('O', 'A')
             -- for each row, before INSERT and UPDATE, of these columns at least

@@ -91,7 +91,7 @@ cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int da
 
 /* Only the levels that name a number can ask for too many nodes. */
 bool
-cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvoters)
+cvg_level_possible(CvgLevel level, int nvoters)
 {
 	return (level != CVG_LEVEL_TWO || nvoters >= 2) && (level != CVG_LEVEL_THREE || nvoters >= 3);
 }

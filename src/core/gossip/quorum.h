@@ -47,8 +47,8 @@ typedef struct CvgVoter
 /* Do the voters that have it reach the level? */
 extern bool cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoters);
 
-/* Could the level be reached if all of them had it? */
-extern bool cvg_level_possible(CvgLevel level, const CvgVoter *voters, int nvoters);
+/* Could the level be reached by so many voters? */
+extern bool cvg_level_possible(CvgLevel level, int nvoters);
 
 /*
  * Do they suffice, if only the nodes that answer for a key count?  This node need not be among them.
