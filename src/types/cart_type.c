@@ -19,7 +19,7 @@ change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice
 	CvgSlice	cart = PG_GETARG_CVG_SLICE(0);
 	CvgSlice	sku = PG_GETARG_CVG_SLICE(1);
 	int64		n = PG_GETARG_INT64(2);
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	if (n < 0)
 		ereport(ERROR,
@@ -28,7 +28,6 @@ change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice
 	cvg_check_map_key(sku);
 	if (n == 0)
 		return cvg_crdt_unchanged(cart);
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(change(cart, sku, n, cvg_draw_dots(cart, 1), &buf), cart, &buf);
 }
 

@@ -26,12 +26,11 @@ static char *
 describe_holders(CvgSlice counter)
 {
 	StringInfoData text;
-	CvgRights  *rights;
 	int			n;
+	CvgRights  *rights = cvg_bcounter_rights(counter, &n);
 	int			named = 0;
 
 	initStringInfo(&text);
-	rights = cvg_bcounter_rights(counter, &n);
 	for (int i = 0; i < n; i++)
 	{
 		if (rights[i].held == 0)
@@ -78,7 +77,7 @@ static Datum
 counter_add(CvgSlice counter, int64 n)
 {
 	CvgDot		dot;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_varlena();
 
 	if (n < 0 && counter.data[1] == CVG_CRDT_GCOUNTER)
 		ereport(ERROR,
@@ -90,7 +89,6 @@ counter_add(CvgSlice counter, int64 n)
 	dot = cvg_draw_dots(counter, 1);
 	if (n < 0 && counter.data[1] == CVG_CRDT_BCOUNTER)
 		require_rights(counter, dot.replica, negated(n));
-	cvg_varlena_begin(&buf);
 	return cvg_crdt_result(cvg_counter_add(counter, dot.replica, dot.stamp, n, &buf), counter, &buf);
 }
 

@@ -332,12 +332,11 @@ CVG_FUNCTION(ormap_set_path)
 	CvgDotSupply dummies = cvg_dummy_dots();
 	const CvgCrdtOps *ops;
 	CvgSlice	wanted;
-	CvgBuf		value;
+	CvgBuf		value = cvg_new_buf();
 
 	if (path.n == 0)
 		return cvg_map_assign_jsonb(map, jsonb);
 	ops = kind_at(map, path, cvg_json_type(json));
-	cvg_buf_init(&value);
 	if (cvg_crdt_from_json(ops, json, &dummies, &value) != CVG_OK)
 	{
 		map = cvg_datum_slice(remove_path(map, path));
@@ -439,7 +438,7 @@ CVG_FUNCTION(ormap_get)
 	const CvgCrdtOps *ops = type_ops(get_fn_expr_argtype(fcinfo->flinfo, 2));
 	Path		path;
 	CvgMapEntry e;
-	CvgBuf		scratch;
+	CvgBuf		scratch = cvg_new_buf();
 
 	if (PG_ARGISNULL(0) || PG_ARGISNULL(1))
 		PG_RETURN_NULL();
@@ -447,7 +446,6 @@ CVG_FUNCTION(ormap_get)
 	require_keys(path);
 	if (!cvg_map_find(PG_GETARG_CVG_SLICE(0), path.keys, path.n, ops, &e))
 		PG_RETURN_NULL();
-	cvg_buf_init(&scratch);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_map_entry_value(&e, &scratch)));
 }
 

@@ -30,14 +30,13 @@ static bool
 accept_state(CvgSlice state, Node *escontext)
 {
 	CvgError	err = {CVG_E_TRUNCATED, 0};
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	if (state.len == 0 || cvg_rowstate_validate(state, &err) != CVG_OK)
 	{
 		cvg_report_input_error(&err, TYPE_NAME, NULL, escontext);
 		return false;
 	}
-	cvg_buf_init(&buf);
 	cvg_rowstate_print(state, &buf);
 	(void) pg_verifymbstr((char *) buf.data, (int) buf.len, false);
 	cvg_buf_free(&buf);

@@ -345,10 +345,9 @@ key_query(Relation rel, const CvgRel *info)
 static CvgSlice
 read_key(Relation rel, CvgRel *info, Datum json)
 {
-	MemoryContext mcxt = CurrentMemoryContext;
 	Oid			type = JSONBOID;
 	CvgAsOwner	outer;
-	CvgBuf		key;
+	CvgBuf		key = cvg_new_buf();	/* outlives SPI_finish() */
 	int			nest;
 
 	if (info->desc->flags & CVG_DESC_KEYLESS)
@@ -361,8 +360,6 @@ read_key(Relation rel, CvgRel *info, Datum json)
 	if (SPI_execute_with_args(key_query(rel, info), 1, &type, &json, NULL, true, 1) != SPI_OK_SELECT)
 		elog(ERROR, "could not read a key");
 	nest = cvg_codec_enter();
-	MemoryContextSwitchTo(mcxt);
-	cvg_buf_init(&key);
 	for (int i = 0; i < info->desc->nkeys; i++)
 	{
 		CvgRelColumn *col = &info->columns[info->desc->keycols[i]];

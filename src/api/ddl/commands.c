@@ -49,17 +49,15 @@ static const char *
 send_command(const char *text, Node *stmt)
 {
 	CvgDb	   *db = cvg_db();
-	CvgCommand	sent = {.text = text};
+	CvgCommand	sent = {.text = text,.role = GetUserNameFromId(GetUserId(), false)};
 
 	if (cvg_command_needs_superuser(stmt))
 		ereport(WARNING,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("the other nodes will not run this command"),
-				 errdetail("They run nothing as a superuser, and it is for role \"%s\".",
-						   GetUserNameFromId(GetUserId(), false)),
+				 errdetail("They run nothing as a superuser, and it is for role \"%s\".", sent.role),
 				 errhint("Use SET ROLE, and let a role that is not a superuser own the tables.")));
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
-	sent.role = GetUserNameFromId(GetUserId(), false);
 	cvg_command_settings(sent.settings);
 	cvg_command_write(&sent);
 	cvg_command_note(sent.id, NULL);
