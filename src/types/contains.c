@@ -221,6 +221,12 @@ gin_consistent(FunctionCallInfo fcinfo, bool all)
 	PG_RETURN_BOOL(answer != GIN_FALSE);
 }
 
+static Datum
+gin_triconsistent(FunctionCallInfo fcinfo, bool all)
+{
+	PG_RETURN_GIN_TERNARY_VALUE(gin_answer(fcinfo, all, (Datum *) PG_GETARG_POINTER(5)));
+}
+
 static bool
 set_needs_all(StrategyNumber strategy)
 {
@@ -229,13 +235,5 @@ set_needs_all(StrategyNumber strategy)
 
 CVG_EXPRESSION(set_gin_consistent, gin_consistent(fcinfo, set_needs_all(PG_GETARG_UINT16(1))));
 CVG_EXPRESSION(map_gin_consistent, gin_consistent(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY));
-
-CVG_FUNCTION(set_gin_triconsistent)
-{
-	PG_RETURN_GIN_TERNARY_VALUE(gin_answer(fcinfo, set_needs_all(PG_GETARG_UINT16(1)), (Datum *) PG_GETARG_POINTER(5)));
-}
-
-CVG_FUNCTION(map_gin_triconsistent)
-{
-	PG_RETURN_GIN_TERNARY_VALUE(gin_answer(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY, (Datum *) PG_GETARG_POINTER(5)));
-}
+CVG_EXPRESSION(set_gin_triconsistent, gin_triconsistent(fcinfo, set_needs_all(PG_GETARG_UINT16(1))));
+CVG_EXPRESSION(map_gin_triconsistent, gin_triconsistent(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY));

@@ -82,11 +82,7 @@ get_numeric(CvgSlice reg, bool *isnull)
 }
 
 CVG_EXPRESSION(extremum_to_numeric, get_numeric(PG_GETARG_CVG_SLICE(0), &fcinfo->isnull));
-
-CVG_FUNCTION(extremum_to_timestamptz)
-{
-	PG_RETURN_TIMESTAMPTZ(get_kind(PG_GETARG_CVG_SLICE(0), CVG_EXTREMUM_TIME, &fcinfo->isnull).time);
-}
+CVG_EXPRESSION(extremum_to_timestamptz, TimestampTzGetDatum(get_kind(PG_GETARG_CVG_SLICE(0), CVG_EXTREMUM_TIME, &fcinfo->isnull).time));
 
 static int
 compare_numeric(CvgSlice reg, Datum number, bool *isnull)

@@ -104,7 +104,7 @@ is_state(PlannerInfo *root, Node *arg)
 	if (IsA(arg, Var) && root != NULL && ((Var *) arg)->varlevelsup == 0)
 		return planner_rt_fetch(((Var *) arg)->varno, root)->rtekind == RTE_RELATION;
 	return IsA(arg, Const) && !c->constisnull &&
-		!cvg_crdt_is_plain(cvg_varlena_slice(PG_DETOAST_DATUM_PACKED(c->constvalue)));
+		!cvg_crdt_is_plain(cvg_datum_slice(c->constvalue));
 }
 
 /*

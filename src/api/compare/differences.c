@@ -169,7 +169,7 @@ get_totals(Compare *c, Sums *sums)
 	cvg_rows_hash(c->out->rel, GetActiveSnapshot(), c->out->gives_way, add_to_sums, &sums->here);
 	get_only_message(c, &r);
 	sums->missing = cvg_get_u64(&r) - cvg_sums_total(&sums->here);
-	sums->rows = (int64) cvg_get_varint_max(&r, PG_INT64_MAX);
+	sums->rows = cvg_get_int64(&r);
 	sums->rows = Max(sums->rows, sums->here.rows);
 	columns = cvg_get_u64(&r);
 	for (int i = 0; i < CVG_SUM_GROUPS; i++)
@@ -366,8 +366,7 @@ look_there(Compare *c, const Mark *marks, int n, Side *side)
 		cvg_reader_fail(&r, CVG_E_TRUNCATED);
 	side->unsettled = cvg_get_u8(&r) != 0;
 	side->horizon = cvg_get_slice(&r, r.len);
-	if (cvg_vclock_validate(side->horizon, NULL) != CVG_OK)
-		cvg_reader_fail(&r, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, cvg_vclock_validate(side->horizon, NULL) != CVG_OK, CVG_E_MALFORMED);
 	check_reader(c, &r);
 	while (get_message(c, &r))
 	{
@@ -376,15 +375,13 @@ look_there(Compare *c, const Mark *marks, int n, Side *side)
 		if (i == n)
 		{
 			side->stable = cvg_get_slice(&r, r.len);
-			if (cvg_vclock_validate(side->stable, NULL) != CVG_OK)
-				cvg_reader_fail(&r, CVG_E_MALFORMED);
+			cvg_reader_fail_if(&r, cvg_vclock_validate(side->stable, NULL) != CVG_OK, CVG_E_MALFORMED);
 		}
-		while (i < n && cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
+		while (i < n && cvg_reader_has_more(&r))
 			cvg_sums_get_row(&r, &descriptor, &side->rows[i++]);
 		check_reader(c, &r);
 	}
-	if (i < n || side->stable.len == 0)
-		cvg_reader_fail(&r, CVG_E_TRUNCATED);
+	cvg_reader_fail_if(&r, i < n || side->stable.len == 0, CVG_E_TRUNCATED);
 	check_reader(c, &r);
 }
 
