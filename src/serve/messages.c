@@ -21,6 +21,15 @@
 #include "utils/hsearch.h"
 #include "varlena.h"
 
+CvgBuf
+cvg_message_begin(CvgMessage letter)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_put_u8(&buf, letter);
+	return buf;
+}
+
 void
 cvg_message_put(CvgMessages *m, CvgBuf *buf)
 {
@@ -49,8 +58,7 @@ cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("a table description that the log refers to is missing")));
-	cvg_buf_init(&buf);
-	cvg_put_u8(&buf, CVG_MESSAGE_DESCRIPTOR);
+	buf = cvg_message_begin(CVG_MESSAGE_DESCRIPTOR);
 	cvg_put_bytes(&buf, bytes.data, bytes.len);
 	cvg_seal(&buf, 1, &seal);
 	cvg_message_put(m, &buf);
@@ -81,14 +89,13 @@ cvg_message_put_part(CvgMessages *m, Snapshot snapshot)
 	const CvgEntryHeader *header = &m->parts.header;
 	int			part = ++m->parts.done;
 	CvgSlice	bytes;
-	CvgBuf		buf = cvg_new_buf();
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_PART);
 
 	if (!cvg_log_read_part(m->parts.origin, m->parts.spill_key, part, snapshot, &bytes))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, header->seq),
 				 errdetail("The log was cut while the entry was being sent.")));
-	cvg_put_u8(&buf, CVG_MESSAGE_PART);
 	cvg_entry_header_encode(header, &buf);
 	cvg_put_varint(&buf, (uint64) part);
 	cvg_put_bytes(&buf, bytes.data, bytes.len);

@@ -346,12 +346,11 @@ fill_from_range(Response *rs, Range *range, CvgStamp limit, CvgBuf *out)
 static bool
 queue_entries(Response *rs)
 {
-	CvgBuf		buf = cvg_new_buf();
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_ENTRIES);
 	Range	   *range;
 	CvgStamp	limit;
 	bool		any;
 
-	cvg_put_u8(&buf, CVG_MESSAGE_ENTRIES);
 	while (buf.len < MESSAGE_BYTES && !rs->more && (range = next_range(rs, &limit)) != NULL)
 		fill_from_range(rs, range, limit, &buf);
 	any = buf.len > 1;

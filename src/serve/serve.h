@@ -93,6 +93,9 @@ typedef struct CvgMessages
 	CvgParts	parts;
 } CvgMessages;
 
+/* A new buffer that has the letter of a message. */
+extern CvgBuf cvg_message_begin(CvgMessage letter);
+
 /* Queue a message, and free the buffer. */
 extern void cvg_message_put(CvgMessages *m, CvgBuf *buf);
 

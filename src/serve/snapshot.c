@@ -103,13 +103,6 @@ typedef struct Copy
 } Copy;
 
 static void
-begin_message(CvgBuf *buf, CvgMessage letter)
-{
-	cvg_buf_init(buf);
-	cvg_put_u8(buf, letter);
-}
-
-static void
 queue_table(Copy *copy, const CvgJoinTable *table)
 {
 	CvgBuf		buf = cvg_new_buf();
@@ -289,7 +282,7 @@ put_row(CvgBuf *out, CvgSlice state, CvgSlice key, CvgSlice image)
 static void
 begin_rows(CvgBuf *out, uint64 hash)
 {
-	begin_message(out, CVG_MESSAGE_ROWS);
+	*out = cvg_message_begin(CVG_MESSAGE_ROWS);
 	cvg_put_u64(out, hash);
 }
 
@@ -503,12 +496,11 @@ static void
 queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 {
 	CvgEntryHeader header = cvg_log_header(row, tail->replica_id);
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_ENTRIES);
 	int64		nparts;
-	CvgBuf		buf;
 
 	if (row->prev_seq == 0)
 		header.prev_seq = tail->after;
-	begin_message(&buf, CVG_MESSAGE_ENTRIES);
 	nparts = cvg_message_add_entry(&copy->ready, &header, row->body, &buf);
 	cvg_message_put(&copy->ready, &buf);
 	copy->ready.parts = (CvgParts) {header, tail->origin, row->spill_key, nparts};
@@ -640,9 +632,8 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 static void
 queue_end(Copy *copy)
 {
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_END);
 
-	begin_message(&buf, CVG_MESSAGE_END);
 	cvg_put_varint(&buf, copy->messages);
 	cvg_message_put(&copy->ready, &buf);
 	UnregisterSnapshot(copy->snapshot);
