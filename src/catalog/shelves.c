@@ -284,9 +284,8 @@ shelf_probe(ShelfProbe *probe, Snapshot snapshot, CvgShelved *out,
 {
 	bool		dirty = snapshot->snapshot_type == SNAPSHOT_DIRTY;
 	ProbeResult result = PROBE_NONE;
-	IndexScanDesc scan;
+	IndexScanDesc scan = cvg_index_beginscan(probe->rel, probe->index, snapshot, NULL, 2, 0);
 
-	scan = cvg_index_beginscan(probe->rel, probe->index, snapshot, NULL, 2, 0);
 	index_rescan(scan, probe->keys, 2, NULL, 0);
 	while (result == PROBE_NONE || result == PROBE_MAYBE)
 	{

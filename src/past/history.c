@@ -51,7 +51,7 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 {
 	Form_pg_attribute att = TupleDescAttr(RelationGetDescr(root), column->attnum - 1);
 	Datum		value = (Datum) 0;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 	bool		isnull = true;
 
 	if (att->atthasmissing)
@@ -66,7 +66,6 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 	}
 	if (isnull)
 		return cvg_slice(NULL, 0);
-	cvg_buf_init(&buf);
 	if (column->crdt != NULL)	/* with the flags that its send function leaves out */
 	{
 		CvgSlice	bytes = cvg_datum_slice(value);

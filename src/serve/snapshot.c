@@ -358,18 +358,16 @@ put_live_row(Copy *copy, CvgBuf *out)
 {
 	MemoryContext old = MemoryContextSwitchTo(copy->row_mcxt);
 	CvgSlice	state = cvg_rel_state_as_of(copy->info, copy->slot, copy->snapshot);
-	CvgBuf		key;
-	CvgBuf		image;
 
 	/* a row without a state was written while triggers were off, so no other node knows it */
 	if (state.len > 0)
 	{
-		cvg_buf_init(&key);
+		CvgBuf		key = cvg_new_buf();
+		CvgBuf		image = cvg_new_buf();
+
 		if (!(copy->info->desc->flags & CVG_DESC_KEYLESS))
 			cvg_rel_put_key(copy->info, copy->slot, &key);
-		cvg_buf_init(&image);
 		cvg_rel_put_image(copy->info, copy->slot, NULL, &image);
-		MemoryContextSwitchTo(old);
 		put_row(out, state, cvg_buf_slice(&key), cvg_buf_slice(&image));
 	}
 	MemoryContextSwitchTo(old);
@@ -410,12 +408,11 @@ key_of_image(const CvgShelved *row)
 {
 	CvgImage   *image = palloc(sizeof(CvgImage));
 	const CvgDescriptor *desc;
-	CvgBuf		key;
+	CvgBuf		key = cvg_new_buf();
 
 	if (row->image.len == 0 || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
 		(desc = cvg_descriptor_lookup(image->hash)) == NULL)
 		return row->key;
-	cvg_buf_init(&key);
 	for (int k = 0; k < desc->nkeys; k++)
 	{
 		int			i = 0;
@@ -438,7 +435,7 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 {
 	uint64		hash = 0;
 	bool		more = true;
-	CvgBuf		buf;
+	CvgBuf		buf = cvg_new_buf();
 
 	if (copy->shelf.scan == NULL)
 	{
@@ -447,7 +444,6 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 		cvg_shelf_begin_all(&copy->shelf, shelf, copy->snapshot);
 		MemoryContextSwitchTo(old);
 	}
-	cvg_buf_init(&buf);
 	while (buf.len < MESSAGE_BYTES && copy->ready.n == 0 && (more = cvg_shelf_next(&copy->shelf)))
 	{
 		MemoryContext old = MemoryContextSwitchTo(copy->row_mcxt);
