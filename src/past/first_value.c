@@ -101,13 +101,7 @@ cvg_derived_text(Relation rel, AttrNumber attnum)
 	if (expr == NULL || !contain_mutable_functions(expr))
 		return NULL;
 	if (IsA(expr, NextValueExpr))	/* of an identity column */
-	{
-		Oid			sequence = ((NextValueExpr *) expr)->seqid;
-		char	   *schema = get_namespace_name(get_rel_namespace(sequence));
-
-		text = quote_qualified_identifier(schema, get_rel_name(sequence));
-		return psprintf("nextval(%s)", quote_literal_cstr(text));
-	}
+		return psprintf("nextval(%s)", quote_literal_cstr(cvg_qualified_name(((NextValueExpr *) expr)->seqid)));
 	nest = cvg_codec_enter();
 	text = deparse_expression(expr, NIL, false, exprTypmod(expr) >= 0); /* only this records a precision */
 	cvg_codec_leave(nest);

@@ -57,6 +57,7 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
+#include "varlena.h"
 #include "wait_event.h"
 
 /* Size at which a message with entries is closed. */
@@ -510,7 +511,7 @@ prepare_descriptors(void)
 static Response *
 begin_response(FunctionCallInfo call, FuncCallContext *funcctx, bool follows)
 {
-	bytea	   *arg = DatumGetByteaPCopy(call->args[0].value);
+	CvgSlice	request = cvg_datum_slice_copy(call->args[0].value);
 	Response   *rs = palloc0(sizeof(Response));
 	CvgDb	   *db = cvg_db();
 	CvgStatus	status;
@@ -520,8 +521,7 @@ begin_response(FunctionCallInfo call, FuncCallContext *funcctx, bool follows)
 	rs->call = call;
 	rs->mcxt = rs->messages.mcxt = funcctx->multi_call_memory_ctx;
 	cvg_check_serving(db, true);
-	status = (follows ? cvg_follow_decode : cvg_request_decode)
-		(cvg_slice(VARDATA_ANY(arg), VARSIZE_ANY_EXHDR(arg)), &rs->req, NULL);
+	status = (follows ? cvg_follow_decode : cvg_request_decode) (request, &rs->req, NULL);
 	if (status != CVG_OK)
 		cvg_report_bad_request("request", status, rs->req.protocol);
 	rs->follows = follows;
