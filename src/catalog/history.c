@@ -99,12 +99,6 @@ cvg_history_first(Oid rootid, AttrNumber attnum)
 }
 
 void
-cvg_history_forget_columns(Oid rootid)
-{
-	cvg_rows_delete_all(CVG_T_COLUMN_HISTORY, rootid);
-}
-
-void
 cvg_history_add_column(Oid rootid, const CvgPastColumn *column)
 {
 	Datum		fill = column->fill.len > 0 ? cvg_varlena_copy(column->fill) : (Datum) 0;
@@ -290,9 +284,11 @@ cvg_history_names(Oid rootid, CvgPastName **names)
 }
 
 void
-cvg_history_forget_names(Oid rootid)
+cvg_history_forget(Oid rootid)
 {
+	cvg_rows_delete_all(CVG_T_COLUMN_HISTORY, rootid);
 	cvg_rows_delete_all(CVG_T_TABLE_HISTORY, rootid);
+	CommandCounterIncrement();
 }
 
 void

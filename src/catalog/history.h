@@ -33,8 +33,7 @@ extern bool cvg_history_counts(void);
  */
 extern void cvg_history_raise_number(Oid rootid, const char *column, int number);
 
-/* Delete a table's history; add one record. */
-extern void cvg_history_forget_columns(Oid rootid);
+/* Add one record. */
 extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
 
 /*
@@ -62,8 +61,10 @@ extern List *cvg_formers(Oid rootid);
 
 /* All names of a table, in the current context; returns their number. */
 extern int	cvg_history_names(Oid rootid, CvgPastName **names);
-extern void cvg_history_forget_names(Oid rootid);
 extern void cvg_history_add_name(Oid rootid, const CvgPastName *name);
+
+/* Delete all records of a table's names and columns. */
+extern void cvg_history_forget(Oid rootid);
 
 /* Record the table's current name.  Returns true if it is new for this table. */
 extern bool cvg_history_note_name(Oid rootid, const CvgPastName *name);

@@ -375,9 +375,7 @@ cvg_history_told(Oid relid, CvgSlice bytes)
 
 	if (cvg_dump_read_history(RelationRelationId, relid, &label))
 		return true;
-	cvg_history_forget_columns(relid);
-	cvg_history_forget_names(relid);
-	CommandCounterIncrement();
+	cvg_history_forget(relid);
 	root = table_open(relid, NoLock);
 	outer = cvg_as_owner_begin(root->rd_rel->relowner); /* parsing a constant may check domains */
 	ok = read_history(root, bytes, true);
