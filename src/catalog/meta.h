@@ -13,7 +13,6 @@
 #include "compat.h"
 
 #include "access/skey.h"
-#include "catalog/meta.h"
 #include "core/base/base.h"
 #include "executor/tuptable.h"
 #include "utils/snapshot.h"

@@ -434,11 +434,9 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
 	rel = open_shelf(shelf, RowExclusiveLock);
 	result = cvg_heap_delete(rel, tid, GetCurrentCommandId(true), &tmfd);
 	table_close(rel, NoLock);
-	if (result == TM_Ok)
-		return true;
-	if (result != TM_Deleted && result != TM_Updated && result != TM_SelfModified)
+	if (result != TM_Ok && result != TM_Deleted && result != TM_Updated && result != TM_SelfModified)
 		elog(ERROR, "unexpected result %d of heap_delete", (int) result);
-	return false;
+	return result == TM_Ok;
 }
 
 /* ----------------------------------------------------------------

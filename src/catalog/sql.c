@@ -89,8 +89,7 @@ cvg_sql_begin(void)
 {
 	SetCurrentStatementStartTimestamp();
 	StartTransactionCommand();
-	if (SPI_connect() != SPI_OK_CONNECT)
-		elog(ERROR, "SPI_connect failed");
+	SPI_connect();
 	PushActiveSnapshot(GetTransactionSnapshot());
 }
 
