@@ -122,9 +122,8 @@ apply_singly(CvgApply *ap)
 	ap->bulk_off = true;
 	for (int i = 0; i < bulk.n; i++)
 	{
-		CvgReader	reader;
+		CvgReader	reader = cvg_reader(bulk.changes[i]);
 
-		cvg_reader_init(&reader, bulk.changes[i]);
 		if (cvg_change_decode(&reader, ap->descs, ap->body.ndescriptors, &again, NULL) != CVG_OK)
 			elog(ERROR, "change that was decoded before cannot be decoded");
 		cvg_apply_change(ap, bulk.map, &again);

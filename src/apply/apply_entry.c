@@ -217,9 +217,8 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 static size_t
 apply_changes(CvgApply *ap, CvgSlice bytes)
 {
-	CvgReader	reader;
+	CvgReader	reader = cvg_reader(bytes);
 
-	cvg_reader_init(&reader, bytes);
 	while (!cvg_reader_at_end(&reader))
 	{
 		CvgSlice	left = cvg_reader_rest(reader);

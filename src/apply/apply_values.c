@@ -137,7 +137,7 @@ collect_key(RowWork *w, CvgColumnValue *row)
 	CvgReader	r = {0};
 
 	if (w->unreadable != NULL)
-		cvg_reader_init(&r, cvg_rel_unreadable_key_values(w->key.bytes));
+		r = cvg_reader(cvg_rel_unreadable_key_values(w->key.bytes));
 	for (int i = 0; i < desc->nkeys; i++)
 	{
 		if (w->unreadable != NULL)

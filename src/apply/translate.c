@@ -251,7 +251,7 @@ convert_value(void *arg)
 	cvg_codec_leave(nest);
 	cvg_buf_init(&buf);
 	cvg_codec_put(c->to, datum, isnull, &buf);
-	cvg_reader_init(&reader, cvg_buf_slice(&buf));
+	reader = cvg_reader(cvg_buf_slice(&buf));
 	c->value = cvg_get_value(&reader);
 }
 

@@ -189,9 +189,8 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 	struct varlena *whole = PG_DETOAST_DATUM_PACKED(stored);
 	CvgSlice	body = cvg_varlena_slice(whole);
 	uint64		keyhash = (uint64) pack->first;
-	CvgReader	r;
+	CvgReader	r = cvg_reader(cvg_slice(pack->body, body.len <= PACK_BYTES ? body.len : 0));
 
-	cvg_reader_init(&r, cvg_slice(pack->body, body.len <= PACK_BYTES ? body.len : 0));
 	pack->len = r.len;
 	memcpy(pack->body, body.data, r.len);
 	if (PointerGetDatum(whole) != stored)

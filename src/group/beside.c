@@ -230,7 +230,7 @@ cvg_beside_take(const char *peer, CvgSlice answer)
 
 	if (answer.len == 0)
 		return;
-	cvg_reader_init(&r, answer);
+	r = cvg_reader(answer);
 	cvg_get_version(&r, FORMAT);
 	n = cvg_get_varint_max(&r, answer.len);
 	for (uint64 i = 0; i < n && cvg_reader_ok(&r); i++)

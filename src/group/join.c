@@ -281,9 +281,8 @@ ask(CvgConn *conn, bool tables, int64 last_seq)
 static void
 check_end(const char *peer, CvgSlice message, uint64 messages)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(message);
 
-	cvg_reader_init(&r, message);
 	(void) cvg_get_u8(&r);
 	if (cvg_get_varint(&r) != messages || cvg_reader_finish(&r, NULL) != CVG_OK)
 		cvg_check_message(CVG_E_TRUNCATED, peer, "end of its rows");
@@ -525,10 +524,9 @@ take_table(Taking *t, CvgSlice message)
 static void
 take_message(Taking *t, CvgSlice message)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(message);
 	uint8		letter;
 
-	cvg_reader_init(&r, message);
 	letter = cvg_get_u8(&r);
 	if (t->ended || (letter == CVG_MESSAGE_START) != (t->messages == 0))
 		cvg_check_message(CVG_E_MALFORMED, t->peer, "message");

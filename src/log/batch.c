@@ -158,7 +158,7 @@ cvg_batch_open(CvgBatchReader *reader, Relation rel, HeapTuple tuple)
 	};
 	if (reader->is_batch)
 	{
-		cvg_reader_init(&reader->rest, whole_body(reader));
+		reader->rest = cvg_reader(whole_body(reader));
 		cvg_get_version(&reader->rest, BATCH_VERSION);
 		return;
 	}

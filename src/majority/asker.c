@@ -467,10 +467,9 @@ take_back(Job *job)
 static CvgSlice
 unseen_rivals(CvgDb *db, const CvgAsk *ask)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(cvg_buf_slice(&ask->rivals));
 	CvgBuf		left = cvg_new_buf();
 
-	cvg_reader_init(&r, cvg_buf_slice(&ask->rivals));
 	while (cvg_reader_has_more(&r))
 	{
 		CvgBid		bid;
@@ -490,7 +489,7 @@ give_rivals(CvgBidderSlot *slot, CvgSlice rivals)
 
 	slot->nrivals = 0;
 	slot->more = false;
-	cvg_reader_init(&r, rivals);
+	r = cvg_reader(rivals);
 	while (cvg_reader_has_more(&r))
 	{
 		CvgBid		bid;

@@ -113,7 +113,7 @@ is_noted(const char *table, const char *index, const char *definition)
 static void
 guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(req->value);
 	char	   *table;
 	char	   *index;
 	char	   *definition;
@@ -121,7 +121,6 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	bool		ours = strcmp(req->asker, req->voter) == 0;
 	bool		behind;
 
-	cvg_reader_init(&r, req->value);
 	table = next_part(&r);
 	index = next_part(&r);
 	definition = next_part(&r);
@@ -162,12 +161,11 @@ drop_lease(const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 static void
 answer_rival(CvgDb *db, const CvgVoterSelf *self, const CvgVoteRequest *req, CvgBuf *out)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(req->list);
 	CvgBid		asker;
 	CvgBidWord	word;
 	int64		last_seq;
 
-	cvg_reader_init(&r, req->list);
 	cvg_get_bid(&r, &asker);
 	if (strcmp(req->voter, self->replica_id) != 0 || !cvg_reader_ok(&r))
 	{

@@ -151,12 +151,10 @@ cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_s
 static int
 common_keys(CvgSlice a, CvgSlice b)
 {
-	CvgReader	ra;
-	CvgReader	rb;
+	CvgReader	ra = cvg_reader(a);
+	CvgReader	rb = cvg_reader(b);
 	int			n = 0;
 
-	cvg_reader_init(&ra, a);
-	cvg_reader_init(&rb, b);
 	while (!cvg_reader_at_end(&ra) && !cvg_reader_at_end(&rb) &&
 		   cvg_slice_eq(cvg_get_slice(&ra, a.len), cvg_get_slice(&rb, b.len)))
 		n++;
@@ -170,10 +168,9 @@ common_keys(CvgSlice a, CvgSlice b)
 static int
 print_leaf(StringInfo out, const CvgLeaf *leaf, int depth)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(leaf->path);
 	int			n = 0;
 
-	cvg_reader_init(&r, leaf->path);
 	while (!cvg_reader_at_end(&r))
 	{
 		CvgSlice	key = cvg_get_slice(&r, leaf->path.len);

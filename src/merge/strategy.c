@@ -89,10 +89,9 @@ bytes_amount(Oid type, CvgSlice bytes)
 		return to_amount(type, (Datum) 0, true);
 	if (amount_type(type) == INT8OID)
 	{
-		CvgReader	r;
+		CvgReader	r = cvg_reader(bytes);
 		int64		n;
 
-		cvg_reader_init(&r, bytes);
 		n = cvg_get_signed(&r);
 		if (cvg_reader_finish(&r, NULL) != CVG_OK)
 			ereport(ERROR,

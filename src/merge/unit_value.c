@@ -89,9 +89,8 @@ cvg_unit_column(CvgRel *rel, int column, CvgSlice bytes, bool *isnull)
 {
 	bool		several = is_several(rel, rel->columns[column].unit);
 	uint32		wanted = rel->columns[column].id;
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	while (cvg_reader_has_more(&r))
 	{
 		uint32		id = several ? cvg_get_u32(&r) : wanted;

@@ -289,9 +289,8 @@ cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
 bool
 cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first, CvgCodec *codec)
 {
-	CvgReader	reader;
+	CvgReader	reader = cvg_reader(first->fill);
 
-	cvg_reader_init(&reader, first->fill);
 	*fill = (CvgFill) {rel, column, first->name, codec,.value = cvg_get_value(&reader)};	/* null if there is none */
 	if (first->derived != NULL)
 		fill->derived = derived_prepare(first->derived, first->name, codec, true);
@@ -318,7 +317,7 @@ cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key)
 		return fill->value;
 	cvg_buf_init(&buf);
 	cvg_codec_put(fill->codec, value, isnull, &buf);
-	cvg_reader_init(&reader, cvg_buf_slice(&buf));
+	reader = cvg_reader(cvg_buf_slice(&buf));
 	return cvg_get_value(&reader);
 }
 

@@ -196,10 +196,9 @@ static History
 decode_history(CvgSlice bytes)
 {
 	History		h = {0};
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 	uint64		marker;
 
-	cvg_reader_init(&r, bytes);
 	while ((marker = cvg_get_varint(&r)) == 1 || marker == 3)
 	{
 		CvgPastName name = {0};
@@ -245,7 +244,7 @@ is_valid_fill(Relation root, const CvgPastColumn *past)
 
 	if (past->fill.len == 0)
 		return true;
-	cvg_reader_init(&r, past->fill);
+	r = cvg_reader(past->fill);
 	value = cvg_get_value(&r);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{

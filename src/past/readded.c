@@ -512,7 +512,7 @@ find_told(Told *t, CvgSlice told)
 
 	t->lives = 1;
 	t->formers = t->sayers = NIL;
-	cvg_reader_init(&r, told);
+	r = cvg_reader(told);
 	t->began = (CvgStamp) cvg_get_u64(&r);
 	while (cvg_reader_has_more(&r))
 	{

@@ -63,7 +63,7 @@ see_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid, const 
 	cvg_put_u8(&buf, CVG_ASK_PAST);
 	cvg_put_slice(&buf, req->schema);
 	cvg_put_slice(&buf, req->table);
-	cvg_reader_init(&r, cvg_conn_call(conn, "converge.holds", cvg_buf_slice(&buf), ANSWER_MS));
+	r = cvg_reader(cvg_conn_call(conn, "converge.holds", cvg_buf_slice(&buf), ANSWER_MS));
 	(void) cvg_get_u8(&r);
 	(void) cvg_get_slice(&r, r.len);
 	told = cvg_get_slice(&r, r.len);
@@ -119,7 +119,7 @@ ask(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
 
 	if (is_paused(db, peer->name))
 		return CVG_LIFE_UNKNOWN;
-	cvg_reader_init(&r, cvg_ask_peer(peer->name, peer->conninfo, "pg_converge receiver", "converge.holds", question,
+	r = cvg_reader(cvg_ask_peer(peer->name, peer->conninfo, "pg_converge receiver", "converge.holds", question,
 									 LIFE_MS, &error));
 	(void) cvg_get_u8(&r);
 	answer = cvg_get_int64(&r);

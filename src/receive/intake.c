@@ -572,7 +572,7 @@ cvg_intake_add(CvgIntake *it, CvgSlice message)
 	CvgReader	r;
 
 	it->bytes += message.len;
-	cvg_reader_init(&r, message);
+	r = cvg_reader(message);
 	switch (cvg_get_u8(&r))
 	{
 		case CVG_MESSAGE_DESCRIPTOR:

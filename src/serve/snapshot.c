@@ -457,9 +457,8 @@ queue_shelved(Copy *copy, CvgShelf shelf)
 		if (info != NULL && (shelf != CVG_TOMBSTONES || cvg_newcomer_needs(&copy->start, row.state, info->desc->on_delete)))
 		{
 			CvgSlice	key = info->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : key_of_image(&row);
-			CvgReader	reader;
+			CvgReader	reader = cvg_reader(row.image);
 
-			cvg_reader_init(&reader, row.image);
 			here = row.image.len > sizeof(uint64) ? cvg_get_u64(&reader) : info->desc->hash;
 			MemoryContextSwitchTo(old);
 			if (here != hash)

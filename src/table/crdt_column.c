@@ -356,9 +356,8 @@ CvgCrdtValue
 cvg_crdt_undone_of(const CvgRel *rel, int column, CvgSlice undone)
 {
 	CvgCrdtValue value = {NULL, 0};
-	CvgReader	r;
+	CvgReader	r = cvg_reader(undone);
 
-	cvg_reader_init(&r, undone);
 	while (cvg_reader_has_more(&r))
 	{
 		bool		found = cvg_earlier_unit(rel, column, cvg_get_u32(&r));

@@ -96,7 +96,7 @@ cvg_invalid_fit(CvgInvalid **invalid, CvgRel *rel, int column, Datum value, bool
 		return value;
 	cvg_buf_init(&buf);
 	cvg_codec_put(codec, value, *isnull, &buf);
-	cvg_reader_init(&reader, cvg_buf_slice(&buf));
+	reader = cvg_reader(cvg_buf_slice(&buf));
 	return cvg_invalid_get(invalid, rel, column, cvg_get_value(&reader), isnull);
 }
 

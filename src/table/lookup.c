@@ -127,7 +127,7 @@ fetch_shelved(CvgShelf shelf, CvgRel *root, const CvgKey *key,
 	answer->found = shelf == CVG_TOMBSTONES ? 2 : 1;
 	answer->state = row.state;
 	answer->image = row.image;
-	cvg_reader_init(&reader, row.image);
+	reader = cvg_reader(row.image);
 	answer->descriptor = row.image.len > 0 ? cvg_descriptor_bytes(cvg_get_u64(&reader)) : cvg_slice(NULL, 0);
 	return true;
 }

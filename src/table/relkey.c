@@ -170,7 +170,7 @@ cvg_key_hash(CvgRel *rel, const CvgKey *k)
 		CvgReader	r;
 
 		Assert(key.len > sizeof(int64));
-		cvg_reader_init(&r, cvg_slice(key.data + key.len - sizeof(int64), sizeof(int64)));
+		r = cvg_reader(cvg_slice(key.data + key.len - sizeof(int64), sizeof(int64)));
 		return (int64) cvg_get_u64(&r);
 	}
 	if (n == 1 && first->number)
@@ -208,9 +208,8 @@ cvg_rel_key_datum(CvgRel *rel, int i, CvgValue value)
 void
 cvg_rel_decode_key(CvgRel *rel, CvgSlice key, Datum *values)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(key);
 
-	cvg_reader_init(&r, key);
 	for (int i = 0; i < rel->desc->nkeys; i++)
 		values[i] = cvg_rel_key_datum(rel, i, next_key_value(rel, &r));
 }
@@ -245,7 +244,7 @@ cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash)
 
 	if (!cvg_rel_key_is_unreadable(rel, bytes))
 	{
-		cvg_reader_init(&r, bytes);
+		r = cvg_reader(bytes);
 		for (int i = 0; i < rel->desc->nkeys; i++)
 		{
 			if (cvg_codec_is_lost(&rel->keys[i].codec, next_key_value(rel, &r)))
@@ -264,7 +263,7 @@ cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 
 	if (cvg_rel_key_is_unreadable(rel, key))
 		return false;
-	cvg_reader_init(&r, key);
+	r = cvg_reader(key);
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
 		CvgKeyColumn *kc = &rel->keys[i];
@@ -313,10 +312,9 @@ CvgSlice
 cvg_rel_unreadable_key(CvgRel *rel, CvgSlice key)
 {
 	int			nest = cvg_codec_enter();
-	CvgReader	r;
+	CvgReader	r = cvg_reader(key);
 	CvgBuf		out = cvg_new_buf();
 
-	cvg_reader_init(&r, key);
 	cvg_put_value(&out, CVG_VALUE_NULL, NULL, 0);
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
@@ -331,9 +329,8 @@ cvg_rel_unreadable_key(CvgRel *rel, CvgSlice key)
 CvgSlice
 cvg_rel_unreadable_key_values(CvgSlice key)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(key);
 
-	cvg_reader_init(&r, key);
 	(void) cvg_get_value(&r);
 	return cvg_reader_rest(r);
 }

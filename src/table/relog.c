@@ -61,7 +61,7 @@ log_shelved_row(CvgRel *root, CvgSlice key)
 	if (row.state.len == 0 || row.descriptor.len == 0 ||
 		(row.found == 2 && !cvg_all_run(cvg_db(), CVG_RELEASE_AGAIN, NULL)))
 		return false;
-	cvg_reader_init(&reader, row.image);
+	reader = cvg_reader(row.image);
 	log_row(root, cvg_get_u64(&reader), row.descriptor, row.state, key, row.image);
 	return true;
 }

@@ -55,7 +55,7 @@ read_formers(Oid type)
 
 	if (!cvg_dump_read_history(TypeRelationId, type, &bytes))
 		return NIL;
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	while (!cvg_reader_at_end(&r))
 	{
 		Former	   *former = palloc(sizeof(Former));

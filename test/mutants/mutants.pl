@@ -340,7 +340,7 @@ my @mutants = (
 	[ 'closed-voter-decides', 'a voter goes on to decide about leases after it has agreed to other voters', 'src/core/majority/vote.c',
 		'req->name[0] == CVG_VOTE_LEASE && is_closed(self, store)', 'false', '100' ],
 	[ 'new-voter-empty', 'new voters begin without what was decided before', 'src/core/majority/vote.c',
-		'cvg_reader_init(&list, cvg_get_slice(&r, MAX_VALUE));', 'cvg_reader_init(&list, cvg_slice(NULL, 0));', '100' ],
+		'list = cvg_reader(cvg_get_slice(&r, MAX_VALUE));', 'list = cvg_reader(cvg_slice(NULL, 0));', '100' ],
 	[ 'new-voters-too-early', 'new voters decide before a majority of them has what was decided before', 'src/core/majority/ask.c',
 		'ask->phase == CVG_ASK_LOOK ?', 'ask->phase == CVG_ASK_OPEN ? 1 : ask->phase == CVG_ASK_LOOK ?', '100' ],
 	[ 'votes-back-from-one', 'a voter that has lost its votes takes what one other voter has', 'src/core/majority/ask.c',

@@ -458,7 +458,7 @@ decode_units(Receiver *r)
 	CvgEntryHeader header;
 	CvgSlice	bytes;
 
-	cvg_reader_init(&reader, r->body);
+	reader = cvg_reader(r->body);
 	if (r->body.len > 0)
 		(void) cvg_get_u8(&reader);
 	while (r->loop.pass.nunits < MAX_UNITS && cvg_entries_next(&reader, &header, &bytes))
@@ -670,13 +670,13 @@ begin_entry(Receiver *r)
 		return;
 	t->prevs[t->nentries] = u->header.prev_seq;
 	t->entries[t->nentries++] = r->entry;
-	cvg_reader_init(&r->reader, r->change_body.changes);
+	r->reader = cvg_reader(r->change_body.changes);
 	if ((cvg_moved_is_known(&r->change_body, u->header.stamp, has_entry, t->node) ||
 		 came_back(t->node, r->id, u)) &&
 		!MUTANT(M_MOVED_TWICE))
 	{
 		COUNT(moved_known);
-		cvg_reader_init(&r->reader, cvg_slice(NULL, 0));
+		r->reader = cvg_reader(cvg_slice(NULL, 0));
 	}
 	r->nchange = 0;
 	r->row = NULL;

@@ -352,7 +352,7 @@ values_answer(Node *n, const CvgVoteRequest *req, CvgBuf *out)
 		if (n->txns[i].state != FREE && n->txns[i].bidder.stamp == req->age)
 			bidder = &n->txns[i].bidder;
 	}
-	cvg_reader_init(&r, req->list);
+	r = cvg_reader(req->list);
 	cvg_get_bid(&r, &asker);
 	word = cvg_bidder_answer(bidder, n->id, &asker);
 	cvg_vote_say_bid(word, n->data->progress[n->data->origin], out);
@@ -504,7 +504,7 @@ values_noted(Node *n, int txn, const CvgAsk *ask)
 	t->nrivals = 0;
 	t->more = false;
 	t->forgotten = ask->forgotten;
-	cvg_reader_init(&r, cvg_buf_slice(&ask->rivals));
+	r = cvg_reader(cvg_buf_slice(&ask->rivals));
 	while (cvg_reader_ok(&r) && !cvg_reader_at_end(&r))
 	{
 		CvgBid		bid;

@@ -86,7 +86,7 @@ recode_body(CvgSlice in, CvgBuf *out)
 	if (status != CVG_OK)
 		return status;
 	cvg_buf_init(&changes);
-	cvg_reader_init(&r, body.changes);
+	r = cvg_reader(body.changes);
 	for (n = 0; n < body.nchanges && body.nparts == 0; n++)
 	{
 		status = cvg_change_decode(&r, recode_tables(),
@@ -196,7 +196,7 @@ recode_entry(CvgReader *in, CvgBuf *out)
 	cvg_put_bytes(&sealed, in->data + start, in->pos - start);
 	cvg_seal(&sealed, 0, &seal);
 	cvg_put_bytes(&sealed, in->data + in->pos, in->len - in->pos);
-	cvg_reader_init(&r, cvg_buf_slice(&sealed));
+	r = cvg_reader(cvg_buf_slice(&sealed));
 	if (cvg_entries_next(&r, &h, &body))
 	{
 		cvg_entry_header_encode(&h, out);
@@ -215,7 +215,7 @@ recode_entries(CvgSlice in, CvgBuf *out)
 	CvgReader	r;
 	CvgStatus	status = CVG_OK;
 
-	cvg_reader_init(&r, in);
+	r = cvg_reader(in);
 	while (status == CVG_OK && !cvg_reader_at_end(&r))
 		status = recode_entry(&r, out);
 	return status;

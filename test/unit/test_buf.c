@@ -35,7 +35,7 @@ test_round_trip(int cases)
 		cvg_put_u32(&buf, x);
 		cvg_put_u8(&buf, y);
 
-		cvg_reader_init(&r, cvg_buf_slice(&buf));
+		r = cvg_reader(cvg_buf_slice(&buf));
 		CHECK(cvg_get_varint(&r) == v, "varint %" PRIu64, v);
 		CHECK(cvg_get_u64(&r) == w, "u64");
 		s = cvg_get_slice(&r, sizeof(bytes));
@@ -68,7 +68,7 @@ test_truncation(int cases)
 		/* a copy of exactly that size: the sanitizer sees a read beyond it */
 		copy = malloc(cut + (cut == 0));
 		memcpy(copy, buf.data, cut);
-		cvg_reader_init(&r, cvg_slice(copy, cut));
+		r = cvg_reader(cvg_slice(copy, cut));
 		(void) cvg_get_u32(&r);
 		(void) cvg_get_varint(&r);
 		(void) cvg_get_slice(&r, 100);
@@ -98,7 +98,7 @@ test_varint_canonical(int cases)
 			in[k] = (uint8) unit_rand() | (unit_below(8) ? 0x80 : 0);
 		if (unit_below(3) == 0)
 			in[len - 1] = 0;
-		cvg_reader_init(&r, cvg_slice(in, len));
+		r = cvg_reader(cvg_slice(in, len));
 		v = cvg_get_varint(&r);
 		if (cvg_reader_ok(&r))
 		{
@@ -119,7 +119,7 @@ varint_status(const char *bytes, size_t len)
 {
 	CvgReader	r;
 
-	cvg_reader_init(&r, cvg_slice(bytes, len));
+	r = cvg_reader(cvg_slice(bytes, len));
 	(void) cvg_get_varint(&r);
 	return r.status;
 }
@@ -146,34 +146,34 @@ test_limits(void)
 
 	cvg_buf_init(&buf);
 	cvg_put_varint(&buf, 100);
-	cvg_reader_init(&r, cvg_buf_slice(&buf));
+	r = cvg_reader(cvg_buf_slice(&buf));
 	CHECK(cvg_get_varint_max(&r, 100) == 100, "at the limit");
-	cvg_reader_init(&r, cvg_buf_slice(&buf));
+	r = cvg_reader(cvg_buf_slice(&buf));
 	CHECK(cvg_get_varint_max(&r, 99) == 0 && r.status == CVG_E_LIMIT, "above the limit");
 
 	/* a length that no input can have must not wrap */
 	cvg_buf_reset(&buf);
 	cvg_put_varint(&buf, UINT64CONST(0xffffffffffffffff));
-	cvg_reader_init(&r, cvg_buf_slice(&buf));
+	r = cvg_reader(cvg_buf_slice(&buf));
 	CHECK(cvg_get_slice(&r, SIZE_MAX).data == NULL && r.status == CVG_E_TRUNCATED, "huge length");
 
 	memset(id, 'x', sizeof(id));
 	cvg_buf_reset(&buf);
 	cvg_put_slice(&buf, cvg_slice(id, CVG_MAX_REPLICA_ID));
 	cvg_put_u8(&buf, 1);
-	cvg_reader_init(&r, cvg_buf_slice(&buf));
+	r = cvg_reader(cvg_buf_slice(&buf));
 	CHECK(cvg_get_replica_id(&r).len == CVG_MAX_REPLICA_ID, "63 bytes");
 	CHECK(cvg_reader_finish(&r, &err) == CVG_E_TRAILING && err.offset == 64, "trailing byte");
 
 	cvg_buf_reset(&buf);
 	cvg_put_slice(&buf, cvg_slice(id, CVG_MAX_REPLICA_ID + 1));
-	cvg_reader_init(&r, cvg_buf_slice(&buf));
+	r = cvg_reader(cvg_buf_slice(&buf));
 	(void) cvg_get_replica_id(&r);
 	CHECK(r.status == CVG_E_LIMIT, "64 bytes");
 
 	cvg_buf_reset(&buf);
 	cvg_put_slice(&buf, cvg_slice("a b", 3));
-	cvg_reader_init(&r, cvg_buf_slice(&buf));
+	r = cvg_reader(cvg_buf_slice(&buf));
 	(void) cvg_get_replica_id(&r);
 	CHECK(r.status == CVG_E_BAD_ID, "space in an id");
 

@@ -24,7 +24,7 @@ test_values(void)
 
 		cvg_buf_init(&buf);
 		cvg_put_value(&buf, v.kind, v.bytes.data, v.bytes.len);
-		cvg_reader_init(&r, gen_take(&buf));
+		r = cvg_reader(gen_take(&buf));
 		CHECK(value_eq(cvg_get_value(&r), v));
 		CHECK(r.status == CVG_OK && cvg_reader_at_end(&r));
 		gen_reset();
@@ -110,7 +110,7 @@ test_changes(void)
 			put_change(&buf, &sent[i]);
 		}
 		bytes = gen_take(&buf);
-		cvg_reader_init(&r, bytes);
+		r = cvg_reader(bytes);
 		for (i = 0; i < 3; i++)
 		{
 			CvgSlice	left = cvg_slice(bytes.data + r.pos, bytes.len - r.pos);
@@ -306,7 +306,7 @@ is_entry(CvgSlice bytes)
 	CvgBody		decoded;
 	CvgReader	r;
 
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	return cvg_entries_next(&r, &header, &body) && cvg_reader_at_end(&r) &&
 		cvg_sealed_body_decode(&header, body, &decoded, NULL) == CVG_OK;
 }
@@ -704,7 +704,7 @@ one_status_longer(int more)
 	while (more-- > 0)
 		cvg_put_u8(&buf, 0);
 	cvg_change_finish(&buf, 0);
-	cvg_reader_init(&r, gen_take(&buf));
+	r = cvg_reader(gen_take(&buf));
 	status = cvg_change_decode(&r, descs, 1, &got, &err);
 	CHECK(r.status == status);
 	CHECK(status == CVG_OK || (err.status == status && err.offset <= r.len));

@@ -153,7 +153,7 @@ reader(CvgSlice s)
 {
 	CvgReader	r;
 
-	cvg_reader_init(&r, s);
+	r = cvg_reader(s);
 	return r;
 }
 

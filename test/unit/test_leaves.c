@@ -193,7 +193,7 @@ from_leaves(const CvgLeaf *leaves, int n)
 		CvgReader	r;
 		int			node = 0;
 
-		cvg_reader_init(&r, leaves[i].path);
+		r = cvg_reader(leaves[i].path);
 		while (!cvg_reader_at_end(&r))
 		{
 			CHECK(doc.nodes[node].kind != VALUE, "a leaf inside another");

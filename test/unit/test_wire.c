@@ -220,7 +220,7 @@ test_entries(void)
 		cvg_entry_header_encode(&sent[i], &buf);
 		cvg_put_slice(&buf, bodies[i]);
 	}
-	cvg_reader_init(&r, gen_take(&buf));
+	r = cvg_reader(gen_take(&buf));
 	for (i = 0; i < n; i++)
 	{
 		CHECK(cvg_entries_next(&r, &h, &body));
@@ -613,7 +613,7 @@ test_other_edges(void)
 	report.flags = 0x40;
 	cvg_buf_init(&buf);
 	cvg_report_encode(&report, &buf);
-	cvg_reader_init(&r, gen_take(&buf));
+	r = cvg_reader(gen_take(&buf));
 	CHECK(cvg_report_decode(&r, &report) == CVG_E_VERSION, "unknown flag of a report");
 	bytes = gen_copy(cvg_slice("H\0\0\0\0\0\0\0\0\2\2\1\0\0", 14));
 	CHECK(recode_status(recode_head, bytes) == CVG_E_MALFORMED, "a bool of 2");

@@ -122,7 +122,7 @@ get_message(Compare *c, CvgReader *r)
 	CvgSlice	message = cvg_slice(NULL, 0);
 	bool		more = cvg_conn_recv(c->conn, SCAN_MS, &message);
 
-	cvg_reader_init(r, message);
+	*r = cvg_reader(message);
 	return more;
 }
 
@@ -578,7 +578,7 @@ ask_again(Compare *c)
 	{
 		for (n = 0; n < KEYS_AT_ONCE && i + n < list_length(again); n++)
 			keys[n] = *(CvgSlice *) list_nth(again, i + n);
-		cvg_reader_init(&r, cvg_conn_call(c->conn, "converge.again", request(c, CVG_SUMS_KEYS, NULL, keys, n), AGAIN_MS));
+		r = cvg_reader(cvg_conn_call(c->conn, "converge.again", request(c, CVG_SUMS_KEYS, NULL, keys, n), AGAIN_MS));
 		c->out->logged += (int64) cvg_get_varint_max(&r, KEYS_AT_ONCE);
 	}
 }

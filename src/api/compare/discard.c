@@ -43,9 +43,8 @@
 static Datum
 show_image(Relation relation, CvgRel *rel, CvgSlice image)
 {
-	CvgReader	reader;
+	CvgReader	reader = cvg_reader(image);
 
-	cvg_reader_init(&reader, image);
 	return cvg_image_json(relation, rel, image, cvg_descriptor_lookup(cvg_get_u64(&reader)));
 }
 

@@ -128,11 +128,10 @@ cvg_ask_key(Oid relid)
 		return key;
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{
-		CvgReader	r;
+		CvgReader	r = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
 		uint8		kind;
 		CvgSlice	columns;
 
-		cvg_reader_init(&r, cvg_replicate_ask(peer, "converge.holds", request, &error));
 		if (cvg_get_u8(&r) != CVG_ASK_KEY)
 			continue;
 		kind = cvg_get_u8(&r);
@@ -272,7 +271,7 @@ cvg_past_ask(List *relids)
 
 		if (pasts->relids == NIL || is_out_of_reach(peer->name))
 			continue;
-		cvg_reader_init(&r, cvg_replicate_ask(peer, "converge.holds", request, &error));
+		r = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
 		if (cvg_get_u8(&r) != CVG_ASK_PAST)
 			continue;
 		for (int i = 0; i < list_length(pasts->relids); i++)

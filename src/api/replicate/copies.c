@@ -183,7 +183,7 @@ CVG_FUNCTION(holds)
 	bool		strategies = false;
 
 	cvg_check_peer("holds");
-	cvg_reader_init(&reader, PG_GETARG_CVG_SLICE(0));
+	reader = cvg_reader(PG_GETARG_CVG_SLICE(0));
 	format = cvg_get_u8(&reader);
 	if (format < CVG_ASK_ROWS || format > CVG_ASK_ROWS_NOW)
 		cvg_reader_fail(&reader, CVG_E_MALFORMED);
@@ -258,10 +258,9 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 {
 	const CvgPeerSpec *peer = list_nth(((Asking *) c)->peers, i);
 	CvgSlice	request = cvg_table_question(c->stamp != 0 ? CVG_ASK_ROWS_NOW : CVG_ASK_ROWS, c->stamp, ((Asking *) c)->relids);
-	CvgReader	reader;
 	ErrorData  *error;
+	CvgReader	reader = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
 
-	cvg_reader_init(&reader, cvg_replicate_ask(peer, "converge.holds", request, &error));
 	if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
@@ -504,9 +503,8 @@ adopt_batch(Adopting *a)
 	while (cvg_conn_recv(a->conn, ANSWER_MS, &message))
 	{
 		CvgSlice	descriptor = {NULL, 0};
-		CvgReader	r;
+		CvgReader	r = cvg_reader(message);
 
-		cvg_reader_init(&r, message);
 		for (; i < a->n && !cvg_reader_at_end(&r); i++)
 		{
 			CvgFetchAnswer row;

@@ -57,10 +57,10 @@ extern int	cvg_get_count(CvgReader *r, size_t min_size, int max);
 /* The version byte of a message; any other version sets CVG_E_VERSION. */
 extern void cvg_get_version(CvgReader *r, uint8 version);
 
-static inline void
-cvg_reader_init(CvgReader *r, CvgSlice s)
+static inline CvgReader
+cvg_reader(CvgSlice s)
 {
-	*r = (CvgReader) {s.data, s.len, 0, CVG_OK};
+	return (CvgReader) {s.data, s.len, 0, CVG_OK};
 }
 
 /*

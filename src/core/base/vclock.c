@@ -180,7 +180,7 @@ cvg_vclock_validate(CvgSlice clock, CvgError *err)
 
 	if (clock.len == 0)
 		return CVG_OK;
-	cvg_reader_init(&r, clock);
+	r = cvg_reader(clock);
 	if (cvg_get_u8(&r) != CVG_VCLOCK_VERSION)
 		return cvg_fail(err, CVG_E_VERSION, 0);
 	count = cvg_get_varint_max(&r, CVG_MAX_CLOCK);

@@ -107,7 +107,7 @@ cvg_crdt_validate(const CvgCrdtOps *ops, CvgSlice value, CvgError *err)
 
 	if (value.len > CVG_CRDT_MAX_BYTES)
 		return cvg_fail(err, CVG_E_LIMIT, 0);
-	cvg_reader_init(&r, value);
+	r = cvg_reader(value);
 	if (cvg_get_u8(&r) != CVG_CRDT_VERSION)
 		return cvg_fail(err, value.len == 0 ? CVG_E_TRUNCATED : CVG_E_VERSION, 0);
 	found = cvg_crdt_ops(cvg_get_u8(&r));

@@ -211,7 +211,7 @@ check_value(const CvgCrdtOps *ops, CvgSlice value, int depth)
 		return CVG_E_NOT_CANONICAL;
 	if (ops != &cvg_ormap_ops)
 		return cvg_crdt_validate(ops, value, NULL);
-	cvg_reader_init(&r, value);
+	r = cvg_reader(value);
 	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_CRDT_VERSION || cvg_get_u8(&r) != ops->tag, CVG_E_MALFORMED);
 	(void) cvg_get_u8(&r);
 	if (cvg_reader_ok(&r))

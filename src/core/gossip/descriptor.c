@@ -167,7 +167,7 @@ cvg_descriptor_decode(CvgSlice bytes, CvgDescriptor *desc, CvgError *err)
 	CvgSlice   *names;
 
 	*desc = (CvgDescriptor) {.hash = cvg_descriptor_hash(bytes)};
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	get_head(&r, desc);
 	desc->ncolumns = cvg_get_count(&r, MIN_COLUMN_SIZE, CVG_MAX_COLUMNS);
 	desc->columns = palloc0(sizeof(CvgColumn) * (desc->ncolumns + 1));

@@ -148,10 +148,9 @@ cvg_change_finish(CvgBuf *out, size_t start)
 size_t
 cvg_change_size(CvgSlice bytes)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 	uint64		len;
 
-	cvg_reader_init(&r, bytes);
 	len = cvg_get_varint(&r);
 	if (r.status == CVG_E_TRUNCATED)
 		return 0;
@@ -372,7 +371,7 @@ cvg_body_decode(CvgSlice bytes, CvgBody *body, CvgError *err)
 	uint8		head;
 
 	memset(body, 0, sizeof(*body));
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	head = cvg_get_u8(&r);
 	body->flags = head & FLAGS_MASK;
 	cvg_reader_fail_if(&r, head >> VERSION_SHIFT != CVG_BODY_VERSION, CVG_E_VERSION);
@@ -432,7 +431,7 @@ unseal(CvgSlice *bytes, uint32 *chain, const CvgEntryHeader *header, CvgError *e
 	if (bytes->len < SEAL_SIZE)
 		return cvg_fail(err, CVG_E_TRUNCATED, bytes->len);
 	bytes->len -= SEAL_SIZE;
-	cvg_reader_init(&r, cvg_slice(bytes->data + bytes->len, SEAL_SIZE));
+	r = cvg_reader(cvg_slice(bytes->data + bytes->len, SEAL_SIZE));
 	*chain = header != NULL ? body_seal(header, bytes->data, bytes->len) : XXH32(bytes->data, bytes->len, *chain);
 	return cvg_get_u32(&r) == *chain ? CVG_OK : cvg_fail(err, CVG_E_CHECKSUM, bytes->len);
 }
@@ -497,7 +496,7 @@ cvg_body_hash(const CvgBody *body, int i)
 	CvgReader	r;
 
 	Assert(i >= 0 && i < body->ndescriptors);
-	cvg_reader_init(&r, cvg_slice(body->hashes + (size_t) i * 8, 8));
+	r = cvg_reader(cvg_slice(body->hashes + (size_t) i * 8, 8));
 	return cvg_get_u64(&r);
 }
 
@@ -518,9 +517,8 @@ cvg_image_start(CvgBuf *out, uint64 hash, int ncolumns)
 CvgStatus
 cvg_image_decode(CvgSlice bytes, CvgImage *image, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	image->hash = cvg_get_u64(&r);
 	image->ncolumns = get_columns(&r, CVG_MAX_COLUMNS, image->cols,
 								  image->values);

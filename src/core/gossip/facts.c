@@ -37,9 +37,8 @@ cvg_facts_request_encode(CvgBuf *out)
 CvgStatus
 cvg_facts_request_decode(CvgSlice bytes, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FACTS_VERSION);
 	return cvg_reader_finish(&r, err);
 }
@@ -73,9 +72,8 @@ get_time(CvgReader *r)
 CvgStatus
 cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FACTS_VERSION);
 	facts->received = get_time(&r);
 	facts->sent = get_time(&r);

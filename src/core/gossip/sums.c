@@ -95,7 +95,7 @@ cvg_sums_request_decode(CvgSlice bytes, CvgSumsRequest *req, CvgError *err)
 	CvgReader	r;
 
 	memset(req, 0, sizeof(*req));
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	cvg_get_version(&r, VERSION);
 	req->what = (CvgSumsWhat) cvg_get_u8(&r);
 	req->schema = cvg_get_slice(&r, CVG_MAX_NAME);

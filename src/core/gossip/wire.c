@@ -203,9 +203,8 @@ cvg_hello_encode(const CvgHello *hello, CvgBuf *out)
 CvgStatus
 cvg_hello_decode(CvgSlice bytes, CvgHello *hello, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	hello->protocol = get_protocol(&r);
 	hello->node_name = get_node_name(&r);
 	hello->replica_id = cvg_get_replica_id(&r);
@@ -261,9 +260,8 @@ get_want(CvgReader *r, CvgRequest *req)
 CvgStatus
 cvg_request_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	req->protocol = get_protocol(&r);
 	req->replica_id = cvg_get_replica_id(&r);
 	req->boot_id = cvg_get_u64(&r);
@@ -288,9 +286,8 @@ cvg_follow_encode(const CvgRequest *req, CvgBuf *out)
 CvgStatus
 cvg_follow_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FOLLOW_VERSION);
 	if (cvg_reader_ok(&r))
 		return cvg_request_decode(cvg_reader_rest(r), req, err);
@@ -317,10 +314,9 @@ cvg_head_encode(const CvgHead *head, CvgBuf *out)
 CvgStatus
 cvg_head_decode(CvgSlice bytes, CvgHead *head, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 	uint8		tag;
 
-	cvg_reader_init(&r, bytes);
 	tag = cvg_get_u8(&r);
 	head->now = (CvgStamp) cvg_get_u64(&r);
 	head->more = get_bool(&r);
@@ -392,9 +388,8 @@ cvg_fetch_request_encode(const CvgFetchRequest *req, CvgBuf *out)
 CvgStatus
 cvg_fetch_request_decode(CvgSlice bytes, CvgFetchRequest *req, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FETCH_VERSION);
 	req->schema = cvg_get_object_name(&r);
 	req->table = cvg_get_slice(&r, CVG_MAX_NAME);
@@ -422,9 +417,8 @@ cvg_fetch_answer_encode(const CvgFetchAnswer *ans, CvgBuf *out)
 CvgStatus
 cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, FETCH_VERSION);
 	ans->found = cvg_get_u8(&r);
 	cvg_reader_fail_if(&r, ans->found > FOUND_TOMBSTONE, CVG_E_MALFORMED);
@@ -481,9 +475,8 @@ cvg_versions_encode(const CvgRuns *runs, int n, CvgBuf *out)
 CvgStatus
 cvg_versions_decode(CvgSlice bytes, CvgRuns **runs, int *n, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSIONS_VERSION);
 	*n = cvg_get_count(&r, MIN_RUNS_SIZE, CVG_MAX_REPORTS);
 	*runs = *n > 0 ? palloc0(sizeof(CvgRuns) * *n) : NULL;
@@ -512,9 +505,8 @@ cvg_join_request_encode(const CvgJoinRequest *req, CvgBuf *out)
 CvgStatus
 cvg_join_request_decode(CvgSlice bytes, CvgJoinRequest *req, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, JOIN_VERSION);
 	req->tables = get_bool(&r);
 	req->last_seq = cvg_get_int64(&r);
@@ -537,9 +529,8 @@ cvg_join_start_encode(const CvgJoinStart *start, CvgBuf *out)
 CvgStatus
 cvg_join_start_decode(CvgSlice bytes, CvgJoinStart *start, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_MESSAGE_START, CVG_E_MALFORMED);
 	start->last_seq = cvg_get_int64(&r);
 	start->latest = (CvgStamp) cvg_get_u64(&r);
@@ -567,9 +558,8 @@ cvg_join_table_encode(const CvgJoinTable *table, CvgBuf *out)
 CvgStatus
 cvg_join_table_decode(CvgSlice bytes, CvgJoinTable *table, CvgError *err)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_MESSAGE_TABLE, CVG_E_MALFORMED);
 	table->schema = cvg_get_object_name(&r);
 	table->table = cvg_get_object_name(&r);

@@ -97,9 +97,8 @@ merge_agreed(CvgAgreed *to, const CvgAgreed *from)
 static void
 merge_list(CvgAsk *ask, CvgSlice list)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(list);
 
-	cvg_reader_init(&r, list);
 	while (!cvg_reader_at_end(&r))
 	{
 		CvgListed	from;
@@ -132,10 +131,9 @@ merge_list(CvgAsk *ask, CvgSlice list)
 static void
 merge_rivals(CvgAsk *ask, CvgSlice list)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(list);
 	CvgSlice	forgotten;
 
-	cvg_reader_init(&r, list);
 	forgotten = cvg_get_slice(&r, list.len);
 	if (!cvg_reader_ok(&r))
 		return;

@@ -37,7 +37,7 @@ cvg_lease_decode(CvgSlice bytes, CvgLease *lease)
 	memset(lease, 0, sizeof(*lease));
 	if (bytes.len == 0)
 		return CVG_OK;
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	lease->number = cvg_get_int64(&r);
 	lease->length = (int64) cvg_get_varint_max(&r, PG_INT64_MAX / 2);
 	cvg_get_name(&r, lease->holder.node_name, sizeof(lease->holder.node_name));

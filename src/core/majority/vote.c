@@ -85,10 +85,9 @@ cvg_vote_request_encode(const CvgVoteRequest *req, CvgBuf *out)
 CvgStatus
 cvg_vote_request_decode(CvgSlice bytes, CvgVoteRequest *req)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 	CvgAgreed	wish;
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSION);
 	req->kind = (CvgVoteKind) cvg_get_u8(&r);
 	cvg_reader_fail_if(&r, req->kind < CVG_VOTE_PREPARE || req->kind > CVG_VOTE_GUARD, CVG_E_MALFORMED);
@@ -117,10 +116,9 @@ put_answer(CvgBuf *out, CvgVoteWord word, const CvgListed *vote, CvgSlice list)
 CvgStatus
 cvg_vote_answer_decode(CvgSlice bytes, CvgVoteAnswer *answer)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 	char		name[CVG_MAX_VOTE_NAME + 1];
 
-	cvg_reader_init(&r, bytes);
 	cvg_get_version(&r, VERSION);
 	answer->word = (CvgVoteWord) cvg_get_u8(&r);
 	cvg_reader_fail_if(&r, answer->word < CVG_VOTE_YES || answer->word > CVG_VOTE_WAITS, CVG_E_MALFORMED);
@@ -168,7 +166,7 @@ decode_vote(CvgSlice bytes, uint64 *start)
 	CvgReader	r;
 
 	/* if there is none, every field reads as zero */
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	cvg_get_version(&r, VERSION);
 	vote.promised = get_ballot(&r);
 	*start = cvg_get_u64(&r);
@@ -308,9 +306,8 @@ cvg_electorate_encode(const CvgElectorate *e, CvgBuf *out)
 CvgStatus
 cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(bytes);
 
-	cvg_reader_init(&r, bytes);
 	e->number = cvg_get_int64(&r);
 	e->n = (int) cvg_get_varint_max(&r, CVG_MAX_ELECTORS);
 	for (int i = 0; i < e->n; i++)
@@ -355,7 +352,7 @@ note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgB
 	int			n = 0;
 
 	*bids = NULL;
-	cvg_reader_init(&r, list);
+	r = cvg_reader(list);
 	while (cvg_reader_has_more(&r))
 	{
 		CvgBid	   *bid;
@@ -382,9 +379,9 @@ enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 
 	if (coming.agreed.ballot.round != number)
 		return false;
-	cvg_reader_init(&r, coming.agreed.value);
+	r = cvg_reader(coming.agreed.value);
 	set.value = cvg_get_slice(&r, MAX_VALUE);
-	cvg_reader_init(&list, cvg_get_slice(&r, MAX_VALUE));
+	list = cvg_reader(cvg_get_slice(&r, MAX_VALUE));
 	store->clear(store->arg);
 	write_vote(self, store, CVG_VOTE_SET, set.ballot, set);
 	while (cvg_reader_has_more(&list))

@@ -317,7 +317,7 @@ get_cell(CvgReader *r, CvgRowParts *parts)
 	cvg_reader_fail_if(r, to->unit == 0 || (parts->ncells > 1 && to[-1].unit >= to->unit), CVG_E_NOT_CANONICAL);
 	if (!cvg_reader_ok(r))
 		return;
-	cvg_reader_init(&body, to->body);
+	body = cvg_reader(to->body);
 	cvg_cell_get(&body, &cell, 0);
 	if (cvg_reader_ok(&body) && !cvg_row_covers_cell(parts, &cell))
 		cvg_reader_fail(&body, CVG_E_MALFORMED);
@@ -349,7 +349,7 @@ cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err)
 	CvgStatus	status;
 
 	cvg_row_init(parts);
-	cvg_reader_init(&r, bytes);
+	r = cvg_reader(bytes);
 	get_head(&r, parts);
 	if (cvg_reader_ok(&r) && parts->deleted)
 	{
@@ -390,7 +390,7 @@ cvg_row_load_clock(CvgSlice state, CvgRowParts *parts)
 	CvgReader	r;
 
 	cvg_row_init(parts);
-	cvg_reader_init(&r, state);
+	r = cvg_reader(state);
 	if (state.len > 0)
 		get_head(&r, parts);
 }
@@ -408,11 +408,10 @@ cvg_rowstate_validate(CvgSlice state, CvgError *err)
 CvgStamp
 cvg_rowstate_born_at(CvgSlice state)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(state);
 	int			nreplicas;
 	int			nunits;
 
-	cvg_reader_init(&r, state);
 	(void) cvg_get_u8(&r);
 	get_shape(&r, &nreplicas, &nunits);
 	return skip_to_birth(&r, nreplicas, nunits);

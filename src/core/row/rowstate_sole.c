@@ -60,14 +60,13 @@ static pg_attribute_always_inline bool
 get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 {
 	CvgRowReplica *rep = &s->rep;
-	CvgReader	r;
+	CvgReader	r = cvg_reader(state);
 	CvgSlice	writer;
 	uint64		shape;
 	int64		age;
 	uint64		least = PG_UINT64_MAX;
 	uint32		prev = 0;
 
-	cvg_reader_init(&r, state);
 	s->head = cvg_get_u8(&r);
 	shape = cvg_get_varint_max(&r, CVG_ROW_INLINE_UNITS * 8);
 	age = cvg_get_signed(&r);
