@@ -67,7 +67,7 @@ wire_value(RowWork *w, int at, CvgValue value)
 
 	if (value.kind == CVG_VALUE_NULL)
 		return cvg_slice(NULL, 0);
-	return cvg_varlena_slice((struct varlena *) DatumGetPointer(cvg_codec_get(&w->rel->columns[at].codec, value, &isnull)));
+	return cvg_varlena_slice((struct varlena *) DatumGetPointer(cvg_codec_get_base(&w->rel->columns[at].codec, value, &isnull)));
 }
 
 /* Read the values of an image or insert, by our columns.  Those that it leaves out are not known. */
@@ -389,7 +389,7 @@ show_units(RowWork *w)
 			continue;
 		shown->set = true;
 		if (w->source[unit] == FROM_STATE)
-			shown->value = cvg_unit_column(rel, i, w->kept[unit], &shown->isnull);
+			shown->value = cvg_invalid_fit(&w->invalid, rel, i, cvg_unit_column(rel, i, w->kept[unit], &shown->isnull), &shown->isnull);
 		else if (w->unreadable != NULL)
 			shown->isnull = true;	/* it is computed when the row comes back */
 		else

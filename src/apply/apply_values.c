@@ -180,6 +180,7 @@ collect(RowWork *w, bool live)
 			row[i] = (CvgColumnValue) {.value = cvg_crdt_updated(&rel->columns[i], w->target->fresh, m->value)};
 		else
 			row[i].value = cvg_crdt_datum(m->value, &row[i].isnull);
+		row[i].value = cvg_invalid_fit(&w->invalid, rel, i, row[i].value, &row[i].isnull);
 		row[i].set = true;
 	}
 

@@ -642,10 +642,10 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there; or join another peer.")));
 	t.mcxt = AllocSetContextCreate(all, "pg_converge rows of a peer", ALLOCSET_DEFAULT_SIZES);
 	MemoryContextSwitchTo(all);
+	cvg_invalid_allowed = invalid;
 	t.tables = get_tables(conn, peer);
 	prepare_tables(peer, replica_id, t.tables);
 	t.beside = cvg_beside_ask(conn, ANSWER_MS);
-	cvg_invalid_allowed = invalid;
 	take_all(&t, conn);
 	cvg_invalid_allowed = false;
 	MemoryContextSwitchTo(old);
@@ -653,7 +653,7 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 	cvg_wake_manager(db);
 }
 
-/* Is the error transient, such as a lost connection, a lock conflict or a shutdown? */
+/* Is the error transient, such as a lost connection, a lock conflict, a shutdown, or a value that the next try will quarantine? */
 static bool
 is_passing(int sqlerrcode)
 {
@@ -665,7 +665,7 @@ is_passing(int sqlerrcode)
 		case ERRCODE_OPERATOR_INTERVENTION:
 			return true;
 		default:
-			return sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE || cvg_invalid_error(sqlerrcode);
+			return sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE || (cvg_invalid_error(sqlerrcode) && !cvg_invalid_allowed);
 	}
 }
 

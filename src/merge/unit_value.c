@@ -79,7 +79,7 @@ get_value(CvgRelColumn *col, CvgValue value, bool *isnull)
 
 	if (value.kind != CVG_VALUE_BINARY || !cvg_is_integer_type(col->codec.base) || len == col->codec.typlen ||
 		(len != sizeof(int16) && len != sizeof(int32) && len != sizeof(int64)))
-		return cvg_codec_get(&col->codec, value, isnull);
+		return cvg_codec_get_base(&col->codec, value, isnull);
 	*isnull = false;
 	return cvg_nearest_int(col->codec.base, cvg_sent_integer(value.bytes));
 }

@@ -522,18 +522,23 @@ cvg_codec_is_lost(CvgCodec *codec, CvgValue value)
 }
 
 Datum
-cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull)
+cvg_codec_get_base(CvgCodec *codec, CvgValue value, bool *isnull)
 {
-	Datum		result = (Datum) 0;
-
 	*isnull = value.kind == CVG_VALUE_NULL;
 	if (value.kind == CVG_VALUE_BINARY && codec->text)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("value of type %s came in binary form, which is not portable",
 						format_type_be(codec->type))));
-	if (!*isnull)
-		result = value.kind == CVG_VALUE_TEXT ? get_text(codec, value.bytes) : get_binary(codec, value.bytes);
+	if (*isnull)
+		return (Datum) 0;
+	return value.kind == CVG_VALUE_TEXT ? get_text(codec, value.bytes) : get_binary(codec, value.bytes);
+}
+
+Datum
+cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull)
+{
+	Datum		result = cvg_codec_get_base(codec, value, isnull);
 
 	/* The domain may be stricter here than where the value was written. */
 	if (codec->type != codec->base)

@@ -46,6 +46,9 @@ extern void cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out
  */
 extern Datum cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull);
 
+/* Without the checks of a domain, for what goes into a merge: only its result has to pass them. */
+extern Datum cvg_codec_get_base(CvgCodec *codec, CvgValue value, bool *isnull);
+
 /* Convert a value to its text form, which other types may also accept. */
 extern CvgValue cvg_codec_as_text(CvgCodec *codec, CvgValue value);
 

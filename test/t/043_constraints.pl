@@ -119,6 +119,31 @@ if ($a->sql('SHOW server_version_num') >= 180000)
 	is($_->sql('SELECT amount FROM price ORDER BY 1'), "1\n2\n3\n4", 'and makes room on ' . $_->name) for $g->nodes;
 }
 
+# --- domains and functions that refuse what comes of a merge ------------------------------
+$g->all(<<'SQL');
+CREATE DOMAIN stock AS converge.pncounter CHECK (converge.value(VALUE) >= 0);
+CREATE DOMAIN contact AS jsonb CHECK (VALUE ?| '{mail,phone}');
+CREATE FUNCTION enough(n int) RETURNS bool IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN IF n < 0 THEN RAISE 'too few'; END IF; RETURN true; END $$;
+CREATE TABLE stocked (id int PRIMARY KEY, v stock);
+CREATE TABLE reachable (id int PRIMARY KEY, v contact);
+CREATE TABLE validated (id int PRIMARY KEY, v int CHECK (enough(v)));
+SELECT converge.replicate('stocked'), converge.replicate('reachable'), converge.replicate('validated');
+SELECT converge.set_strategy('reachable', 'v', 'jsonb_merge'), converge.set_strategy('validated', 'v', 'counter');
+SQL
+$a->sql(q{INSERT INTO stocked VALUES (1, converge.pncounter(11)); INSERT INTO reachable VALUES (1, '{"mail": 1, "phone": 2}'); INSERT INTO validated VALUES (1, 10)});
+$g->converged_ok('rows with such columns', qw(stocked reachable validated));
+$b->sql('UPDATE stocked SET v = v - 1');
+ok($a->wait_for('SELECT converge.value(v) FROM stocked', '10'), 'a domain checks the value, and not what was taken from it');
+$g->cut('a', 'b');
+$_->[0]->sql("UPDATE stocked SET v = v - 6; UPDATE reachable SET v = v - '$_->[1]'; UPDATE validated SET v = v - 6") for [ $a, 'mail' ], [ $b, 'phone' ];
+$g->heal('a', 'b');
+for my $table (qw(stocked reachable validated))
+{
+	ok($_->wait_for("SELECT reason FROM converge.quarantine WHERE relid = '$table'::regclass", 'value'), "$table: the merged row is quarantined on " . $_->name) for $a, $b;
+}
+$g->all('ALTER DOMAIN stock DROP CONSTRAINT stock_check; ALTER DOMAIN contact DROP CONSTRAINT contact_check; ALTER TABLE validated DROP CONSTRAINT validated_v_check');
+ok($_->wait_for('SELECT converge.value(s.v), r.v, d.v FROM stocked s, reachable r, validated d', '-2|{}|-2'), 'and comes back whole on ' . $_->name) for $a, $b;
+
 unlike(PostgreSQL::Test::Utils::slurp_file($_->server->logfile), qr/terminated by signal/, 'no process has crashed on ' . $_->name) for $g->nodes;
 
 done_testing();
