@@ -262,6 +262,13 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 	if (!cvg_row_complete(target, true, violation) || cvg_row_violates(target, true, violation))
 		return CVG_WRITE_VIOLATES;
 
+	/* a key says where its row belongs; other rows go through quarantine, from which they are routed again before the commit */
+	if ((target->info->desc->flags & CVG_DESC_KEYLESS) && target->rel->rd_rel->relispartition &&
+		!ExecPartitionCheck(target->rri, target->fresh, target->estate, false))
+	{
+		*violation = (CvgViolation) {RelationGetRelationName(target->rel), true};
+		return CVG_WRITE_VIOLATES;
+	}
 	result = write_result(target, cvg_table_tuple_update(target->rel, &tid, target->fresh, target->estate->es_output_cid,
 														 GetActiveSnapshot(), &update_indexes));
 	if (result != CVG_WRITE_OK)

@@ -39,6 +39,15 @@ $a->sql("CREATE TABLE ${_}4 PARTITION OF $_ " . month(4)) for qw(p k);
 quarantined_ok('', 'they come back when there is a partition for them');
 $g->converged_ok('as they are on the other node', 'p', 'k');
 
+$a->sql('CREATE TABLE k_rest PARTITION OF k DEFAULT');
+$b->sql("CREATE TABLE k_rest PARTITION OF k DEFAULT; INSERT INTO k VALUES ('2030-01-05', 'moves')");
+$a->sql("CREATE TABLE k_2031 PARTITION OF k FOR VALUES FROM ('2031-01-01') TO ('2032-01-01')");
+$b->sql("UPDATE k SET day = '2031-01-05' WHERE v = 'moves'");
+ok($a->wait_for("SELECT tableoid::regclass FROM k WHERE day = '2031-01-05'", 'k_2031'), 'a row without a key moves where only one node has a partition for it');
+$b->sql("DELETE FROM k WHERE v = 'moves'");
+$g->converged_ok('and is found there', 'k');
+$g->all('DROP TABLE k_rest');
+
 # --- a transaction that comes in parts --------------------------------------------------
 $b->sql('CREATE TABLE p5 PARTITION OF p ' . month(5));
 $b->sql("INSERT INTO p SELECT '2026-05-05', i, repeat('long ', 150), i FROM generate_series(1, 2000) i");
