@@ -48,7 +48,6 @@ typedef struct Put
 	int64		from;			/* the number of changes in the transaction before it */
 	int64		until;			/* and after it */
 	CvgLevel	level;
-	CvgLevel	asked;			/* "adaptive" if that stands for a quorum now */
 	CvgOwners	owners;
 } Put;
 
@@ -56,6 +55,7 @@ static struct
 {
 	int			n;				/* at most MAX_PUTS + 1: there were more */
 	CvgLevel	highest;
+	bool		adaptive;		/* one of them was asked for as that */
 	Put			puts[MAX_PUTS];
 }			put;
 
@@ -168,17 +168,16 @@ cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, in
 {
 	CvgLevel	level = cvg_level_now(db, asked, true);
 
+	put.adaptive = (put.n > 0 && put.adaptive) || asked == CVG_LEVEL_ADAPTIVE;
 	if (put.n == 0)
 	{
 		put.highest = CVG_LEVEL_ANY;
 		(void) cvg_wait_event(CVG_WAIT_COMMIT); /* as above */
 	}
-	if (level <= CVG_LEVEL_ONE)
-		asked = level;
 	if (put.n < MAX_PUTS)
-		put.puts[put.n] = (Put) {from, until, level, asked, *owners};
+		put.puts[put.n] = (Put) {from, until, level, *owners};
 	put.n = Min(put.n + 1, MAX_PUTS + 1);
-	put.highest = Max(put.highest, asked);
+	put.highest = Max(put.highest, level);
 }
 
 void
@@ -190,7 +189,7 @@ cvg_reach_undone(int64 changes)
 		put.n--;
 	put.highest = CVG_LEVEL_ANY;
 	for (int i = 0; i < put.n; i++)
-		put.highest = Max(put.highest, put.puts[i].asked);
+		put.highest = Max(put.highest, put.puts[i].level);
 }
 
 /* ----------------------------------------------------------------
@@ -209,10 +208,12 @@ cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 	}
 	last.rest = cvg_write_level;
 	if (put.n > MAX_PUTS)
-		last.rest = Max(last.rest, put.highest);
+		last.rest = Max(last.rest == CVG_LEVEL_ADAPTIVE && put.highest > CVG_LEVEL_ONE ? CVG_LEVEL_QUORUM : last.rest, put.highest);
 	else if (put.n > 0 && changes <= 0)
 		last.rest = CVG_LEVEL_ANY;	/* there are no other changes */
 	cvg_last_write = (CvgLastWrite) {origin, seq, put.n > 0 ? Max(last.rest, put.highest) : last.rest};
+	if (put.n > 0 && put.adaptive && cvg_last_write.asked == CVG_LEVEL_QUORUM)
+		cvg_last_write.asked = CVG_LEVEL_ADAPTIVE;	/* which learns from this wait */
 	due = last.rest > CVG_LEVEL_ONE || (put.n > 0 && put.highest > CVG_LEVEL_ANY) ? db : NULL;
 }
 

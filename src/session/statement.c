@@ -208,9 +208,10 @@ renew_active_snapshot(void)
 bool
 cvg_transaction_has_waited(CvgLevel level)
 {
-	return begun.waited && IsolationUsesXactSnapshot() && (level <= CVG_LEVEL_ONE || level == begun.level) &&
+	return begun.waited && IsolationUsesXactSnapshot() &&
+		(level <= CVG_LEVEL_ONE || level == begun.level || begun.level == CVG_LEVEL_ALL) &&
 		(cvg_guarantees & ~begun.guarantees) == 0 && begun.tokens_set == cvg_tokens_set &&
-		(cvg_max_staleness_ms < 0 || cvg_max_staleness_ms == begun.max_staleness_ms);
+		(cvg_max_staleness_ms < 0 || (begun.max_staleness_ms >= 0 && begun.max_staleness_ms <= cvg_max_staleness_ms));
 }
 
 static bool

@@ -107,6 +107,11 @@ let_go();
 $g->converged_ok('all have all', 't');
 is($b->sql("SET default_transaction_isolation = 'repeatable read'; SET converge.read_consistency = 'all'; SELECT v FROM t WHERE id = 1"), $value, 'which is good enough if nothing is new');
 
+$reader->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
+$a->sql('UPDATE t SET v = -1 WHERE id = 2');
+is($reader->query_safe("SET LOCAL converge.read_consistency = 'two'; SELECT v FROM t WHERE id = 2; COMMIT"), '0', 'a transaction that asks for less than at BEGIN does not ask again');
+$g->converged_ok('it has ended', 't');
+
 # --- who waits holds what is waited for --------------------------------------------------------------
 $reader->query_safe('BEGIN; UPDATE t SET w = 1 WHERE id = 2');
 $a->sql('UPDATE t SET v = 7 WHERE id = 2');
