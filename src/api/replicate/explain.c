@@ -39,8 +39,8 @@ typedef struct FoundRow
 	Datum	   *values;			/* by attribute number - 1; NULL if there is no such row */
 	bool	   *nulls;
 	CvgSlice	state;
-	char	   *key;			/* as JSON; NULL unless the whole key was given */
-	char	   *own_key;		/* the same as the row has it, which may be spelled otherwise */
+	char	   *key;			/* as JSON, spelled as in the conflict log if the whole key was given */
+	char	   *own_key;		/* the whole key as the row spells it; NULL if only a part was given */
 } FoundRow;
 
 /* Read the key's columns from JSON as values of their types, however they are spelled.  False if some are missing.  SPI is connected. */
@@ -119,8 +119,12 @@ find_row(Oid relid, Datum key)
 		appendStringInfo(&sql, "t.%s OPERATOR(pg_catalog.=) $%d AND ", quote_identifier(name), i + 2);
 		args[0] = DirectFunctionCall2(jsonb_delete, args[0], CStringGetTextDatum(name));
 	}
-	appendStringInfoString(&sql, nkeys > 0 && !whole ? "false" : whole && JB_ROOT_COUNT(DatumGetJsonbP(args[0])) == 0 ? "true" :
-						   "pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2");
+	if (nkeys > 0 && !whole)
+		appendStringInfoString(&sql, "false");
+	else if (whole && JB_ROOT_COUNT(DatumGetJsonbP(args[0])) == 0)
+		appendStringInfoString(&sql, "true");
+	else
+		appendStringInfoString(&sql, "pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1 LIMIT 2");
 	if (SPI_execute_with_args(sql.data, whole ? nkeys + 1 : 1, types, args, NULL, true, 2) != SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", sql.data);
 	if (SPI_processed > 1)
@@ -139,8 +143,9 @@ find_row(Oid relid, Datum key)
 		cvg_foreach_column(att, relation)
 			found.values[att->attnum - 1] = heap_getattr(tuple, ++column, SPI_tuptable->tupdesc, &found.nulls[att->attnum - 1]);
 	}
-	found.key = whole ? logged_key(relation, &found, args + 1) : NULL;
-	found.own_key = whole && found.values != NULL ? logged_key(relation, &found, NULL) : found.key;
+	found.key = whole ? logged_key(relation, &found, args + 1) : DatumGetCString(DirectFunctionCall1(jsonb_out, key));
+	if (whole)
+		found.own_key = found.values != NULL ? logged_key(relation, &found, NULL) : found.key;
 	SPI_finish();
 	relation_close(relation, NoLock);
 	return found;
@@ -305,9 +310,8 @@ explain_column(const FoundRow *row, int column)
 
 /* Add the row's entries in the conflict log, if the caller may see them in converge.conflicts. */
 static void
-explain_log(FunctionCallInfo fcinfo, const FoundRow *row, Datum key)
+explain_log(FunctionCallInfo fcinfo, const FoundRow *row)
 {
-	char	   *json = row->key != NULL ? row->key : DatumGetCString(DirectFunctionCall1(jsonb_out, key));
 	CvgTrusted	caller;
 	uint64		n;
 	char	  **lines;
@@ -316,7 +320,7 @@ explain_log(FunctionCallInfo fcinfo, const FoundRow *row, Datum key)
 	if (!has_privs_of_role(GetUserId(), row->rel->owner))
 		return;
 	caller = cvg_trusted_begin();
-	n = cvg_conflicts_in_words(row->rel->rootid, json, row->own_key);
+	n = cvg_conflicts_in_words(row->rel->rootid, row->key, row->own_key);
 	MemoryContextSwitchTo(caller.mcxt);
 	lines = palloc_extended(sizeof(char *) * (n + 1), MCXT_ALLOC_HUGE);
 	at = palloc_extended(sizeof(int64) * (n + 1), MCXT_ALLOC_HUGE);
@@ -355,7 +359,7 @@ CVG_FUNCTION(explain_conflict)
 		}
 		cvg_codec_leave(nestlevel);
 	}
-	explain_log(fcinfo, &row, PG_GETARG_DATUM(1));
+	explain_log(fcinfo, &row);
 	return (Datum) 0;
 }
 
@@ -413,7 +417,7 @@ CVG_FUNCTION(row_status)
 	FoundRow	row = find_row(relid, PG_GETARG_DATUM(1));
 	CvgBuf		clock = cvg_new_buf();
 
-	if (cvg_quarantine_shows_key(row.rel->rootid, row.key != NULL ? row.key : DatumGetCString(DirectFunctionCall1(jsonb_out, PG_GETARG_DATUM(1)))) ||
+	if (cvg_quarantine_shows_key(row.rel->rootid, row.key) ||
 		(row.state.len > 0 && has_siblings(&row)))
 		PG_RETURN_TEXT_P(cstring_to_text("in conflict"));
 	if (row.values == NULL)
