@@ -65,8 +65,8 @@ check_row_security(Relation rel)
 }
 
 /*
- * In our copy of the triggers, disable those that do not fire here.  That includes our own ALWAYS triggers,
- * which are for the writes of subscriptions.  For most tables the executor then has nothing to do.
+ * In our copy of the triggers, disable those that do not fire here.  That includes our own ALWAYS triggers
+ * for the writes of subscriptions.  For most tables the executor then has nothing to do.
  */
 static void
 filter_triggers(CvgTarget *target)
@@ -83,7 +83,8 @@ filter_triggers(CvgTarget *target)
 		if ((trigger->tgenabled != TRIGGER_FIRES_ALWAYS &&
 			 trigger->tgenabled != TRIGGER_FIRES_ON_REPLICA) ||
 			!TRIGGER_FOR_ROW(trigger->tgtype) ||
-			(trigger->tgenabled == TRIGGER_FIRES_ALWAYS && get_func_namespace(trigger->tgfoid) == get_namespace_oid(CVG_SCHEMA, true)))
+			(trigger->tgenabled == TRIGGER_FIRES_ALWAYS && get_func_namespace(trigger->tgfoid) == get_namespace_oid(CVG_SCHEMA, true) &&
+			 strcmp(trigger->tgname, "invalidate") != 0))
 		{
 			trigger->tgenabled = TRIGGER_DISABLED;
 			continue;

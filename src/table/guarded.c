@@ -298,12 +298,6 @@ cvg_guards_verify(const char *renamed)
 	}
 }
 
-void
-cvg_guards_changed(void)
-{
-	CacheInvalidateRelcacheByRelid(cvg_guards_oid());
-}
-
 bool
 cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot, uint64 *place)
 {

@@ -47,7 +47,4 @@ extern char *cvg_guarded_check(Oid index, char **table);
 /* After DDL: ERROR if a guarded index is gone or has changed.  renamed is the old name of a table or schema, or NULL. */
 extern void cvg_guards_verify(const char *renamed);
 
-/* Tell all sessions, at commit, that some guards have changed. */
-extern void cvg_guards_changed(void);
-
 #endif							/* CVG_TABLE_GUARDED_H */

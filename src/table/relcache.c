@@ -141,8 +141,6 @@ init_cache(void)
 {
 	HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(RelEntry)};
 
-	if (rel_cache != NULL)
-		return;
 	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info", ALLOCSET_SMALL_SIZES);
 	rel_cache = hash_create("pg_converge relations", 64, &ctl, HASH_ELEM | HASH_BLOBS);
 	CacheRegisterRelcacheCallback(rel_inval, (Datum) 0);
@@ -442,7 +440,8 @@ cvg_rel(Relation relation)
 	Oid			relid = RelationGetRelid(relation);
 	CvgRegistration reg;
 
-	init_cache();
+	if (unlikely(rel_cache == NULL))
+		init_cache();
 	if (unlikely(waits_for_members) && members_read_numbers())
 	{
 		waits_for_members = false;
@@ -483,7 +482,8 @@ cvg_rel_named(CvgSlice schema, CvgSlice table)
 	Oid			relid = cvg_relation_named(cvg_slice_string(schema), cvg_slice_string(table));
 	RelEntry   *entry;
 
-	init_cache();
+	if (unlikely(rel_cache == NULL))
+		init_cache();
 	entry = hash_search(rel_cache, &relid, HASH_FIND, NULL);
 	if (entry != NULL && entry->rel != NULL && !entry->restored && entry->rel->rootid == relid)
 		return relid;

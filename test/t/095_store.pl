@@ -72,6 +72,12 @@ like($err, qr/has not reached/, 'in one transaction each key has its own nodes')
 like($err, qr/has not reached consistency level "all"/, 'a put that was rolled back takes no other write out of the session\'s level');
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SELECT converge.store_put('cart', k, '1', level => 'all') FROM (SELECT 'key' || k AS k FROM generate_series(1, 200) k) x, converge.owners(k, 1) o WHERE o = 'a' LIMIT 17");
 like($err, qr/has not reached/, 'with more than 16 keys all nodes count');
+for my $levels ([qw(all adaptive)], [qw(adaptive all)])
+{
+	(undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = '$levels->[0]'; "
+		  . "SELECT converge.store_put('cart', 'many' || k, '1', level => '$levels->[1]') FROM generate_series(1, 17) k");
+	like($err, qr/has not reached consistency level "all"/, "and \"all\" is more than \"adaptive\": @$levels");
+}
 $_->pause('b') for $a, $c;
 $a->fails_ok("${timeout}SELECT converge.store_get('cart', '$key{b}', level => 'one')", '40001', qr/was not reached/, 'a get asks the node that answers');
 is($a->sql("SELECT converge.store_get('cart', '$key{c}', level => 'all')::jsonb"), '1', 'and no other');
@@ -89,7 +95,12 @@ $reader->query_safe("SET converge.read_consistency = 'all'; BEGIN ISOLATION LEVE
 put($b, 'later', '1');
 is($reader->query_safe("SELECT converge.store_get('whole', 'ann') IS NULL"), 't', 'a get does not ask again for what BEGIN has waited for');
 $reader->quit;
+my $old_session = $a->server->background_psql($a->dbname);
+$old_session->query_safe("SELECT converge.store_get('cart', 'ann')");
 $c->sql("SELECT converge.set_copies('cart', 2)");
+$a->wait_for('SELECT copies FROM converge.placement', '2');
+is($old_session->query_safe("SELECT converge.store_get('cart', 'ann', level => 'two')::jsonb"), '["mine"]', 'a session learns of another number of copies');
+$old_session->quit;
 
 # --- what is refused --------------------------------------------------------------------------------
 $a->fails_ok("SELECT converge.store_put('cart', 'x', '1', level => 'three')", '55000', qr/not enough nodes for consistency level "three".*2 nodes answer/s, 'a level that so few nodes cannot reach')

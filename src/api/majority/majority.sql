@@ -24,12 +24,12 @@ CREATE TABLE converge.guards (
 );
 COMMENT ON TABLE converge.guards IS 'indexes whose values one row has, on all nodes: see converge.unique_everywhere()';
 -- Sessions must also learn of rows that come from other nodes.
-CREATE FUNCTION converge.guards_changed() RETURNS trigger
-    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'guards_changed';
-COMMENT ON FUNCTION converge.guards_changed() IS 'trigger of converge.guards';
-CREATE TRIGGER guards_changed AFTER INSERT OR UPDATE OR DELETE ON converge.guards
-    FOR EACH ROW EXECUTE FUNCTION converge.guards_changed();
-ALTER TABLE converge.guards ENABLE ALWAYS TRIGGER guards_changed;
+CREATE FUNCTION converge.invalidate() RETURNS trigger
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'invalidate';
+COMMENT ON FUNCTION converge.invalidate() IS 'trigger of converge.guards and converge.placement: sessions read the table anew';
+CREATE TRIGGER invalidate AFTER INSERT OR UPDATE OR DELETE ON converge.guards
+    FOR EACH ROW EXECUTE FUNCTION converge.invalidate();
+ALTER TABLE converge.guards ENABLE ALWAYS TRIGGER invalidate;
 @replicated_table table=guards keys=1,2
 GRANT SELECT ON converge.guards TO PUBLIC;
 

@@ -86,14 +86,6 @@ CVG_FUNCTION(unique_here)
 	PG_RETURN_VOID();
 }
 
-CVG_FUNCTION(guards_changed)
-{
-	if (!CALLED_AS_TRIGGER(fcinfo))
-		cvg_report_not_trigger("guards_changed");
-	cvg_guards_changed();
-	return PointerGetDatum(NULL);
-}
-
 /* ----------------------------------------------------------------
  *		A trigger that lets one node decide
  * ----------------------------------------------------------------

@@ -48,7 +48,7 @@ typedef struct Store
 	Oid			relid;			/* key */
 	uint64		checked;		/* value of "definitions" when last checked */
 	char	   *name;			/* as used in the statements; NULL: none yet */
-	char	   *placement;		/* what converge.placement calls it */
+	int			copies;			/* from converge.placement; 0: all nodes own all keys */
 	Oid			type;			/* of the value column */
 	SPIPlanPtr	put;
 	SPIPlanPtr	get;
@@ -139,10 +139,12 @@ get_store(Oid relid)
 									  "RETURNING value", name), 3, types);
 		store->get = prepare(psprintf("SELECT s.value FROM %s s WHERE s.key OPERATOR(pg_catalog.=) $1", name), 1, types);
 		store->type = types[2];
-		store->placement = MemoryContextStrdup(TopMemoryContext, placement_name(relid));
 		store->name = MemoryContextStrdup(TopMemoryContext, name);
 	}
-	store->checked = now;
+	store->copies = cvg_placement_copies(placement_name(relid));
+
+	/* before ALTER EXTENSION UPDATE no trigger tells us when that changes */
+	store->checked = cvg_table_exists(CVG_T_GUARDS) ? now : 0;
 	return store;
 }
 
@@ -211,7 +213,6 @@ CVG_FUNCTION(store_put)
 	Datum		args[3];
 	char		nulls[3];
 	Store	   *store;
-	int			copies;
 	Datum		value;
 	CvgOwners	owners = {0};
 
@@ -226,12 +227,12 @@ CVG_FUNCTION(store_put)
 	store = get_store(PG_GETARG_OID(0));
 	value = execute(store->put, args, nulls);
 	SPI_finish();
-	copies = level == CVG_LEVEL_ANY ? 0 : cvg_placement_copies(store->placement);
+
 	/* if all nodes are owners, this one is too */
-	if (level == CVG_LEVEL_ONE && copies == 0)
+	if (level == CVG_LEVEL_ONE && store->copies == 0)
 		level = CVG_LEVEL_ANY;
 	if (level != CVG_LEVEL_ANY)
-		find_owners(db, PG_GETARG_CVG_SLICE(1), copies, level, &owners);
+		find_owners(db, PG_GETARG_CVG_SLICE(1), store->copies, level, &owners);
 	cvg_reach_put(db, level, &owners, changes, cvg_xactlog_changes());
 	fcinfo->isnull = value == (Datum) 0;
 	return value;
@@ -290,7 +291,6 @@ CVG_FUNCTION(store_get)
 	bool		alone;
 	Store	   *store;
 	Datum		key;
-	int			copies;
 	Datum		value;
 
 	cvg_check_argument(fcinfo, 0, "store");
@@ -300,12 +300,12 @@ CVG_FUNCTION(store_get)
 	store = get_store(PG_GETARG_OID(0));
 	value = execute(store->get, &key, NULL);
 	wants.level = cvg_level_now(db, level, false);
-	copies = wants.level == CVG_LEVEL_ANY ? 0 : cvg_placement_copies(store->placement);
+
 	/* if all nodes are owners, this one is too */
-	alone = wants.level == CVG_LEVEL_ANY || (wants.level == CVG_LEVEL_ONE && copies == 0);
+	alone = wants.level == CVG_LEVEL_ANY || (wants.level == CVG_LEVEL_ONE && store->copies == 0);
 	if (!alone || compares)
-		find_owners(db, PG_GETARG_CVG_SLICE(1), copies, wants.level, &owners);
-	if (!alone && !answers_alone(wants.level, &owners) && !(copies == 0 && cvg_transaction_has_waited(level)))
+		find_owners(db, PG_GETARG_CVG_SLICE(1), store->copies, wants.level, &owners);
+	if (!alone && !answers_alone(wants.level, &owners) && !(store->copies == 0 && cvg_transaction_has_waited(level)))
 	{
 		cvg_level_await(db, level, &wants, IsolationUsesXactSnapshot() ? GetActiveSnapshot() : InvalidSnapshot);
 		value = execute(store->get, &key, NULL);

@@ -7,6 +7,9 @@ CREATE TABLE converge.placement (
     _converge converge.row_state
 );
 COMMENT ON TABLE converge.placement IS 'how many nodes answer for each key of a store: see converge.set_copies()';
+CREATE TRIGGER invalidate AFTER INSERT OR UPDATE OR DELETE ON converge.placement
+    FOR EACH ROW EXECUTE FUNCTION converge.invalidate();
+ALTER TABLE converge.placement ENABLE ALWAYS TRIGGER invalidate;
 @replicated_table table=placement keys=1
 GRANT SELECT ON converge.placement TO PUBLIC;
 

@@ -1,5 +1,4 @@
 -- Replicates one of our own tables, as converge.replicate() would; {keys}: the attribute numbers of its primary key.
--- It comes after every other ALTER TABLE on that table, which our event trigger rejects from then on.
 ALTER TABLE converge.{table} ALTER COLUMN _converge SET STORAGE MAIN, ALTER COLUMN _converge SET STATISTICS 0;
 CREATE TRIGGER "~~converge_stamp" BEFORE INSERT OR UPDATE OR DELETE ON converge.{table}
     FOR EACH ROW EXECUTE FUNCTION converge.stamp();
