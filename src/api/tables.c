@@ -11,6 +11,7 @@
 #include "api/tables.h"
 #include "catalog/sql.h"
 #include "commands/trigger.h"
+#include "errors.h"
 #include "lib/stringinfo.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
@@ -97,4 +98,38 @@ cvg_live_columns(Relation rel)
 			columns = lappend(columns, TupleDescAttr(RelationGetDescr(rel), i));
 	}
 	return columns;
+}
+
+/*
+ * The planner runs the constant parts of the table's indexes and statistics, which are the owner's code.  So only
+ * the names are looked up as the superuser.
+ */
+char *
+cvg_ask_table(const char *query, Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	CvgTrusted	caller = cvg_trusted_begin();
+	SPIPlanPtr	plan = SPI_prepare(query, 1, (Oid[]) {OIDOID});
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	char	   *answer;
+
+	SetUserIdAndSecContext(rel->rd_rel->relowner,
+						   outer.security | SECURITY_RESTRICTED_OPERATION | SECURITY_NOFORCE_RLS);
+	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not run \"%s\"", query);
+	MemoryContextSwitchTo(caller.mcxt);
+	answer = cvg_sql_text(0, 1);
+	cvg_as_owner_end(&outer);
+	cvg_trusted_end(&caller);
+	table_close(rel, NoLock);
+	return answer;
+}
+
+/* A trigger for tables of ours whose rows sessions keep in memory. */
+CVG_FUNCTION(invalidate)
+{
+	if (!CALLED_AS_TRIGGER(fcinfo))
+		cvg_report_not_trigger("invalidate");
+	CacheInvalidateRelcache(((TriggerData *) fcinfo->context)->tg_relation);
+	return PointerGetDatum(NULL);
 }

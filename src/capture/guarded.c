@@ -262,15 +262,14 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsHeapTuple);
-	const char *type = cvg_qualified_name(RelationGetRelid(relation));
-	char	   *rows = cvg_quarantine_shown(cvg_rel(relation)->rootid);
+	Oid			types[] = {relation->rd_rel->reltype, TEXTOID};
+	Datum		args[] = {(Datum) 0, CStringGetTextDatum(cvg_quarantine_shown(cvg_rel(relation)->rootid))};
 	CvgAsOwner	outer = cvg_as_owner_begin(relation->rd_rel->relowner); /* domains and the index run the owner's code */
 	bool		found = false;
-	uint64		n = cvg_sql(psprintf("SELECT pg_catalog.jsonb_populate_record(NULL::%s, r) "
-									 "FROM pg_catalog.jsonb_array_elements($1::pg_catalog.jsonb) r "
-									 "WHERE pg_catalog.jsonb_typeof(r) = 'object'", type), "s", rows);
 
-	for (uint64 i = 0; i < n && !found; i++)
+	(void) SPI_execute_with_args("SELECT jsonb_populate_record($1, r) FROM jsonb_array_elements($2::jsonb) r WHERE jsonb_typeof(r) = 'object'",
+								 2, types, args, "n ", true, 0);
+	for (uint64 i = 0, n = SPI_processed; i < n && !found; i++)
 	{
 		bool		isnull;
 		HeapTupleHeader row = DatumGetHeapTupleHeader(SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 1, &isnull));

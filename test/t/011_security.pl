@@ -144,6 +144,14 @@ only_owner_ok('a default that was added while the table was not replicated', sub
 	$g->replicate('m.late') });
 $g->all('DROP TABLE m.late');
 
+# Whether a table has rows, and its largest id, is found by queries.
+$g->all(q{SET ROLE mallory; CREATE TABLE m.numbered (id serial PRIMARY KEY, v int); CREATE INDEX ON m.numbered ((v + m.low('index')));
+	CREATE STATISTICS m.spread ON (v + m.low('statistics')) FROM m.numbered});
+only_owner_ok('replicate() and own_sequences()', sub {
+	$g->replicate('m.numbered');
+	$a->sql("SELECT converge.own_sequences(1, 16)") });
+$g->all('DROP TABLE m.numbered');
+
 # A guarded index is looked at by voters, after commands of others, and for quarantined rows.
 $g->all(q{SET ROLE mallory; CREATE DOMAIN m.number int CHECK (m.same(VALUE, 'domain') > 0); CREATE TABLE m.guarded (id int PRIMARY KEY, v m.number);
 	CREATE UNIQUE INDEX once ON m.guarded ((v + m.low('guarded'))); RESET ROLE; SELECT converge.replicate('m.guarded', on_delete => 'delete_wins')});

@@ -127,4 +127,18 @@ $session->quit;
 $b->resume('c');
 $g->converged_ok('and the node goes on if it is rolled back', 't');
 
+# --- commands about other things do not wait for us -----------------------------------------------
+$a->sql('CREATE TABLE staging (v int DEFAULT 0)');
+$g->all("CREATE TABLE numbered (id serial PRIMARY KEY); CREATE TABLE busy (id int PRIMARY KEY)");
+$g->replicate('numbered', 'busy');
+$a->sql('SELECT converge.own_sequences(1, 16)');
+my $locker = $a->server->background_psql($a->dbname);
+$locker->query_safe('BEGIN; LOCK TABLE staging, busy');
+is($a->sql("SET lock_timeout = '5s'; CREATE SCHEMA scratch; CREATE TEMP SEQUENCE s; SELECT setval('s', 5)"), '5', 'CREATE SCHEMA and setval() go on while tables are locked');
+$locker->quit;
+
+# a node that was made from another one has its sequences
+$b->sql('SELECT converge.own_sequences(1, 16); SELECT converge.own_sequences(2, 16)');
+is($b->sql('TRUNCATE numbered RESTART IDENTITY; INSERT INTO numbered DEFAULT VALUES RETURNING id'), '2', 'and restarts them with its own numbers');
+
 done_testing();

@@ -32,6 +32,7 @@
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "commands/event_trigger.h"
+#include "commands/extension.h"
 #include "commands/trigger.h"
 #include "merge/strategies.h"
 #include "parser/parse_type.h"
@@ -273,6 +274,8 @@ examine_relation(Oid relid, const EventTriggerData *event)
 		cvg_numbers_follow(NIL, relid);
 	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
 		note_all_definitions();
+	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))
+		return;					/* our update script */
 	else if (OidIsValid(root))
 	{
 		if (relid != root && !OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)))
@@ -340,7 +343,7 @@ CVG_FUNCTION(ddl_end)
 
 		if (classid == RelationRelationId)
 			examine_relation((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
-		else if (classid == NamespaceRelationId || classid == TypeRelationId)
+		else if ((classid == NamespaceRelationId && !IsA(stmt, CreateSchemaStmt)) || classid == TypeRelationId)
 			note_all_definitions();
 	}
 	SPI_finish();

@@ -46,59 +46,25 @@
 
 #define MAX_STAMPS	10000000	/* any further rows draw their stamps later */
 
-/*
- * Run a query about a table ($1) as the superuser, and return its value as text.
- *
- * The planner evaluates the constant parts of index expressions with the rights of the current user, although they
- * are the owner's code.  An open index keeps the result, so open them first, as the owner.
- */
-static char *
-ask(const char *sql, Oid relid)
-{
-	List	   *opened = NIL;
-	char	   *answer;
-
-	foreach_oid(member, find_all_inheritors(relid, AccessShareLock, NULL))
-	{
-		Relation	rel = relation_open(member, NoLock);
-		CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
-
-		foreach_oid(indexid, RelationGetIndexList(rel))
-		{
-			Relation	index = index_open(indexid, AccessShareLock);
-
-			(void) RelationGetIndexExpressions(index);
-			(void) RelationGetIndexPredicate(index);
-			opened = lappend(opened, index);
-		}
-		cvg_as_owner_end(&outer);
-		relation_close(rel, NoLock);
-	}
-	answer = cvg_trusted_text(sql, "o", relid);
-	foreach_ptr(RelationData, index, opened)
-		index_close(index, NoLock);
-	return answer;
-}
-
 bool
 cvg_has_rows(Oid relid, const char *condition)
 {
-	return strcmp(ask(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_qualified_name(relid), condition), relid), "t") == 0;
+	return strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_qualified_name(relid), condition), relid), "t") == 0;
 }
 
 /*
  * A digest of a table's rows without their states, which does not depend on the order of rows and columns.
- * Only output functions are called, because this runs as the superuser.  The argument points to an OID.
+ * The argument points to an OID.
  */
 static CvgSlice
 digest(void *table)
 {
 	Oid			relid = *(Oid *) table;
-	char	   *columns = ask("SELECT string_agg(quote_ident(attname), ',' ORDER BY attname COLLATE \"C\") FROM pg_attribute "
-							  "WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped AND attname <> '" CVG_STATE_COLUMN "'", relid);
+	char	   *columns = cvg_ask_table("SELECT string_agg(quote_ident(attname), ',' ORDER BY attname COLLATE \"C\") FROM pg_attribute "
+										"WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped AND attname <> '" CVG_STATE_COLUMN "'", relid);
 
-	return cvg_slice_cstring(ask(psprintf("SELECT concat_ws(' ', count(*), sum(hashtextextended(ROW(%s)::text COLLATE \"C\", 0))) FROM %s",
-										  columns, cvg_qualified_name(relid)), relid));
+	return cvg_slice_cstring(cvg_ask_table(psprintf("SELECT concat_ws(' ', count(*), sum(hashtextextended(ROW(%s)::text COLLATE \"C\", 0))) FROM %s",
+													columns, cvg_qualified_name(relid)), relid));
 }
 
 /* ----------------------------------------------------------------
@@ -322,7 +288,7 @@ reserve_stamps(CvgCopies *c)
 	long		ms;
 
 	foreach_oid(relid, ((Asking *) c)->relids)
-		n += strtoll(ask(psprintf("SELECT count(*) FROM %s", cvg_qualified_name(relid)), relid), NULL, 10);
+		n += strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM %s", cvg_qualified_name(relid)), relid), NULL, 10);
 	n = Min(n, MAX_STAMPS) + 1;
 	cvg_reserve_first_stamps(n);
 	passed = GetCurrentTimestamp() + n;

@@ -57,7 +57,7 @@ static const char sequences_query[] =
 "SELECT format('%I.%I', n.nspname, s.relname), abs(x.increment), sign(x.increment)::int8,"
 "       CASE WHEN x.increment > 0 THEN x.min ELSE -x.max END,"
 "       CASE WHEN x.increment > 0 THEN x.max ELSE -greatest(x.min, -9223372036854775807) END, x.certain,"
-"       x.relid::int8, x.attnum::int8"
+"       x.relid::int8, x.attnum::int8, (SELECT seqstart FROM pg_sequence WHERE seqrelid = x.sequence)"
 "  FROM (SELECT sequence, relid, attnum, increment, min, max, certain FROM converge.drawn_sequences"
 "         WHERE relid = ANY ($1)"
 "        UNION ALL SELECT sequence, NULL, NULL, increment, min, max, false FROM converge.loose_sequences"
@@ -67,7 +67,7 @@ static const char sequences_query[] =
 
 /* Until ALTER EXTENSION UPDATE, the views of 0.2.0 know only sequences of columns, and only those that count up. */
 static const char sequences_query_0_2[] =
-"SELECT format('%I.%I', n.nspname, s.relname), x.increment, 1::int8, x.min, q.seqmax, true, x.relid::int8, x.attnum::int8"
+"SELECT format('%I.%I', n.nspname, s.relname), x.increment, 1::int8, x.min, q.seqmax, true, x.relid::int8, x.attnum::int8, q.seqstart"
 "  FROM converge.drawn_sequences x JOIN pg_sequence q ON q.seqrelid = x.sequence"
 "  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
 " WHERE x.relid = ANY ($1) AND $2 IN (0::oid, x.sequence) ORDER BY s.oid";
@@ -79,6 +79,7 @@ typedef struct DrawnSequence
 	int64		sign;
 	int64		low;
 	int64		high;
+	int64		start;			/* where RESTART goes */
 	bool		certain;		/* a column surely uses it; this is no guess from its name */
 	Oid			relid;			/* invalid if the sequence belongs to no column */
 	const char *column;			/* quoted */
@@ -108,6 +109,7 @@ find_sequences(List *tables, Oid only)
 		seq->sign = cvg_sql_int64(i, 3);
 		seq->low = cvg_sql_int64(i, 4);
 		seq->high = cvg_sql_int64(i, 5);
+		seq->start = seq->sign * cvg_sql_int64(i, 9);
 		seq->certain = cvg_sql_bool(i, 6);
 		if (column != NULL)
 		{
@@ -134,32 +136,33 @@ align(int64 value, CvgOwnNumbers own)
 static int64
 largest_value(const DrawnSequence *seq, const char *peers)
 {
+	char	   *value = NULL;
+
 	if (seq->counts)
-		(void) cvg_sql(psprintf("SELECT %s(%s)::int8 FROM %s", seq->sign > 0 ? "max" : "min", seq->column,
-								cvg_qualified_name(seq->relid)), "");
+		value = cvg_ask_table(psprintf("SELECT %s(%s) FROM %s", seq->sign > 0 ? "max" : "min", seq->column,
+									   cvg_qualified_name(seq->relid)), seq->relid);
 	else if (peers != NULL)
-		(void) cvg_sql("SELECT $3 * max($3 * (p->'sequences'->>$2)::int8) FROM jsonb_array_elements($1::jsonb) p",
-					   "ssl", peers, seq->name, seq->sign);
-	else
-		return seq->low - 1;
-	return cvg_sql_text(0, 1) == NULL ? seq->low - 1 : seq->sign * cvg_sql_int64(0, 1);
+		value = cvg_trusted_text("SELECT $3 * max($3 * (p->'sequences'->>$2)::int8) FROM jsonb_array_elements($1::jsonb) p",
+								 "ssl", peers, seq->name, seq->sign);
+	return value == NULL ? seq->low - 1 : seq->sign * pg_strtoint64(value);
 }
 
 /*
- * Make a sequence continue with this node's numbers.  With adopt, it may still have another increment, and
- * may be behind rows from other nodes, which some applications check when they start.
+ * Make a sequence continue with this node's numbers.  With adopt, it may still have another increment, or another
+ * node's start, and may be behind rows from other nodes, which some applications check when they start.
  */
 static void
 follow_sequence(const DrawnSequence *seq, CvgOwnNumbers own, bool adopt, const char *peers)
 {
+	int64		start = align(seq->step != own.total ? seq->low : seq->start, own);
 	int64		last;
 	int64		next;
 	int64		largest;
 	bool		called;
 
-	if (adopt && seq->step != own.total)
+	if (adopt && (seq->step != own.total || seq->start != start))
 		(void) cvg_sql(psprintf("ALTER SEQUENCE %s INCREMENT BY " INT64_FORMAT " START WITH " INT64_FORMAT,
-								seq->name, seq->sign * own.total, seq->sign * align(seq->low, own)), "");
+								seq->name, seq->sign * own.total, seq->sign * start), "");
 	(void) cvg_sql(psprintf("SELECT last_value, is_called FROM %s", seq->name), "");
 	last = seq->sign * cvg_sql_int64(0, 1);
 	called = cvg_sql_bool(0, 2);

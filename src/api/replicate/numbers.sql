@@ -12,7 +12,9 @@ COMMENT ON TABLE converge.own_numbers IS 'which of how many numbers are this nod
 -- assigns to it, and the functions that these call.
 CREATE VIEW converge.value_code AS
     SELECT s.relid, s.attnum::pg_catalog.int4 AS attnum, f.code
-    FROM (SELECT a.attrelid AS relid, a.attnum, COALESCE(pg_catalog.pg_get_expr(d.adbin, d.adrelid), t.typdefault) AS code
+    FROM (SELECT a.attrelid AS relid, a.attnum,
+                -- with the table's OID this would wait for a lock on it
+                COALESCE(CASE WHEN a.attgenerated OPERATOR(pg_catalog.=) '' THEN pg_catalog.pg_get_expr(d.adbin, 0) END, t.typdefault) AS code
             FROM pg_catalog.pg_attribute a JOIN pg_catalog.pg_type t ON t.oid OPERATOR(pg_catalog.=) a.atttypid
             LEFT JOIN pg_catalog.pg_attrdef d ON d.adrelid OPERATOR(pg_catalog.=) a.attrelid AND d.adnum OPERATOR(pg_catalog.=) a.attnum
             WHERE a.attnum OPERATOR(pg_catalog.>) 0 AND a.attgenerated OPERATOR(pg_catalog.=) ''
