@@ -29,6 +29,8 @@
 #include "guc.h"
 #include "keep/keep.h"
 #include "libpq/libpq.h"
+#include "mb/pg_wchar.h"
+#include "peer/worker_main.h"
 #include "port/pg_bswap.h"
 #include "tcop/dest.h"
 #include "tcop/tcopprot.h"
@@ -142,6 +144,7 @@ cvg_listener_start(void)
 		return;
 	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices", ALLOCSET_SMALL_SIZES);
 	StartTransactionCommand();
+	cvg_worker_set("client_encoding", GetDatabaseEncodingName());	/* the server converts payloads to it */
 	foreach_ptr(char, channel, channels)
 		Async_Listen(channel);
 	CommitTransactionCommand();

@@ -72,6 +72,7 @@ typedef struct Manager
 	TimestampTz checked_at;
 	bool		woken;			/* since checked_at */
 	bool		name_noted;		/* converge.node_database is set */
+	char	   *channels;		/* that it listens to */
 	TimestampTz wake_at;		/* when the next turn is due */
 	Receiver	receivers[CVG_MAX_PEERS];
 } Manager;
@@ -499,6 +500,8 @@ turn(Manager *m, bool reloaded)
 
 	if (reloaded && (!has_node_name() || strcmp(cvg_node_name, m->db->node_name) != 0))
 		end_for_restart(m, "converge.node_name was changed");
+	if (reloaded && strcmp(cvg_notify_channels, m->channels) != 0)
+		end_for_restart(m, "converge.notify_channels was changed");
 	if (reloaded)
 		configure_peers(m, false);
 	LWLockAcquire(&m->db->lock, LW_SHARED);
@@ -582,6 +585,7 @@ make_ready(Manager *m)
 	cvg_formers_load(m->db);
 	m->name_noted = cvg_name_note();
 	m->checked_at = GetCurrentTimestamp();
+	m->channels = MemoryContextStrdup(TopMemoryContext, cvg_notify_channels);
 	cvg_listener_start();
 	warn_of_stamps(m);
 	ereport(LOG,

@@ -87,6 +87,17 @@ for my $node ($a, $b, $c)
 {
 	ok($node->wait_for("NOTIFY probe; SELECT count(*) FROM converge.notices WHERE node_name = '" . $node->name . "'", '1'), $node->name . ' listens');
 }
+{
+	my $pair = Converge->new_group(names => [qw(x y)], one_server => 1);
+	my ($x, $y) = $pair->nodes;
+	$x->sql('ALTER DATABASE ' . $x->dbname . " SET client_encoding = 'LATIN1'");
+	$x->server->restart;
+	$x->wait_ready;
+	$x->sql("ALTER SYSTEM SET converge.notify_channels = 'prices'");
+	$x->server->reload;
+	ok($x->wait_for("SELECT pg_notify('prices', chr(233) || chr(164)); SELECT payloads[1] = chr(233) || chr(164) FROM converge.notices", "\nt"),
+		'channels take effect on reload, and payloads do not depend on the encoding of clients');
+}
 $a->sql("INSERT INTO rights VALUES ('bob', true)");
 my %listener = map { $_->name => $_->server->background_psql('postgres') } $a, $b, $c;
 $_->query_safe('LISTEN rights_changed; LISTEN "Other"; LISTEN not_named') for values %listener;
