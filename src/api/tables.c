@@ -109,7 +109,7 @@ cvg_ask_table(const char *query, Oid relid)
 {
 	Relation	rel = table_open(relid, AccessShareLock);
 	CvgTrusted	caller = cvg_trusted_begin();
-	SPIPlanPtr	plan = SPI_prepare(query, 1, (Oid[]) {OIDOID});
+	SPIPlanPtr	plan = SPI_prepare_cursor(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
 	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
 	char	   *answer;
 

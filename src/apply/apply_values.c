@@ -375,17 +375,17 @@ cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state,
  * ----------------------------------------------------------------
  */
 
-/* Is the value of a column part of the image? */
+/* Is the value of a column part of the image?  One that merges is, even if invalid: a later insert goes on from it. */
 static bool
 in_image(RowWork *w, CvgRel *rel, int at)
 {
 	int			unit = rel->columns[at].unit;
 
-	if ((rel->desc->columns[at].flags & CVG_COL_GENERATED) || cvg_invalid_of(w->invalid, at) != NULL)
+	if (rel->desc->columns[at].flags & CVG_COL_GENERATED)
 		return false;
 	if (rel->columns[at].crdt != NULL)
 		return w->merged[at].known;
-	return unit < 0 || w->source[unit] != FROM_NOWHERE;
+	return cvg_invalid_of(w->invalid, at) == NULL && (unit < 0 || w->source[unit] != FROM_NOWHERE);
 }
 
 /* The image of a live row in a slot, or else of collected values. */
@@ -401,6 +401,7 @@ make_image(RowWork *w, TupleTableSlot *slot, const CvgColumnValue *row)
 	cvg_image_start(&out, rel->desc->hash, n);
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
+		const CvgInvalid *invalid = cvg_invalid_of(w->invalid, i);
 		bool		isnull = row != NULL && row[i].isnull;
 		Datum		value;
 
@@ -408,7 +409,10 @@ make_image(RowWork *w, TupleTableSlot *slot, const CvgColumnValue *row)
 			continue;
 		value = row == NULL ? slot_getattr(slot, rel->columns[i].attnum, &isnull) : row[i].value;
 		cvg_put_varint(&out, i);
-		cvg_codec_put(&rel->columns[i].codec, value, isnull, &out);
+		if (invalid != NULL)
+			cvg_put_value(&out, invalid->value.kind, invalid->value.bytes.data, invalid->value.bytes.len);
+		else
+			cvg_codec_put(&rel->columns[i].codec, value, isnull, &out);
 	}
 	return cvg_buf_slice(&out);
 }

@@ -81,8 +81,7 @@ wants_it(Taken *taken, const CvgShelved *row)
 	{
 		CvgRelColumn *col = &taken->rel->columns[image->cols[i]];
 
-		slot->tts_values[col->attnum - 1] = cvg_codec_get(&col->codec, image->values[i],
-														  &slot->tts_isnull[col->attnum - 1]);
+		slot->tts_values[col->attnum - 1] = cvg_codec_get_base(&col->codec, image->values[i], &slot->tts_isnull[col->attnum - 1]);
 	}
 	ExecStoreVirtualTuple(slot);
 	return cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&

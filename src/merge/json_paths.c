@@ -104,7 +104,7 @@ read_from_image(CvgRel *rel, int column, CvgSlice bytes, NullableDatum *out)
 	/* one that is kept as text never was a document: see invalid_value.h */
 	if (value == NULL || value->kind == CVG_VALUE_TEXT)
 		return false;
-	out->value = cvg_codec_get(&rel->columns[column].codec, *value, &out->isnull);
+	out->value = cvg_codec_get_base(&rel->columns[column].codec, *value, &out->isnull);
 	return true;
 }
 

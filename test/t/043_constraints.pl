@@ -141,6 +141,17 @@ for my $table (qw(stocked reachable validated))
 {
 	ok($_->wait_for("SELECT reason FROM converge.quarantine WHERE relid = '$table'::regclass", 'value'), "$table: the merged row is quarantined on " . $_->name) for $a, $b;
 }
+$a->sql(q{INSERT INTO stocked VALUES (2, converge.pncounter(10)); INSERT INTO reachable VALUES (2, '{"mail": 1, "phone": 2}')});
+ok($b->wait_for('SELECT count(*) FROM stocked, reachable', '1'), 'another row');
+$g->cut('a', 'b');
+$b->sql("UPDATE stocked SET v = v - 6; UPDATE reachable SET v = v - 'mail'");
+$a->write_after($b);
+$a->sql("UPDATE stocked SET v = v - 6; DELETE FROM stocked; UPDATE reachable SET v = v - 'phone'");
+$g->heal('a', 'b');
+$g->converged_ok('is deleted or quarantined with such a value', 'stocked', 'reachable');
+$a->sql(q{INSERT INTO stocked VALUES (2, converge.pncounter(5)); INSERT INTO reachable VALUES (2, '{"mail": 3}')});
+ok($_->wait_for('SELECT converge.value(s.v), r.v FROM stocked s, reachable r', '5|{"mail": 3}'), 'and can be inserted again, on ' . $_->name) for $a, $b;
+$a->sql('DELETE FROM stocked; DELETE FROM reachable');
 $g->all('ALTER DOMAIN stock DROP CONSTRAINT stock_check; ALTER DOMAIN contact DROP CONSTRAINT contact_check; ALTER TABLE validated DROP CONSTRAINT validated_v_check');
 ok($_->wait_for('SELECT converge.value(s.v), r.v, d.v FROM stocked s, reachable r, validated d', '-2|{}|-2'), 'and comes back whole on ' . $_->name) for $a, $b;
 
