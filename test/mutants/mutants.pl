@@ -59,10 +59,12 @@ my @mutants = (
 	# --- keys and values
 	[ 'place-trusted', 'another row that is where a row was is taken for it', 'src/apply/rowstore.c',
 		'has_key(target))', '(has_key(target) || true))', '088' ],
+	[ 'update-as-scanned', 'a plain UPDATE is captured with the values that it found', 'src/capture/execwritten.c',
+		'watched->updated->ri_newTupleSlot', 'watched->updated->ri_oldTupleSlot', '039_plain_updates' ],
 	[ 'get-without-answers', 'a get takes what this node has, whatever its level', 'src/api/replicate/store.c',
 		'if (!alone && !answers_alone(', 'if (false && !answers_alone(', '096_store_history' ],
 	[ 'put-by-any-node', 'a put is confirmed by nodes that do not answer for the key', 'src/api/replicate/store.c',
-		"if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), copies,", "if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), 0,", '096_store_history' ],
+		"if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), store->copies,", "if (level != CVG_LEVEL_ANY)\n\t\tfind_owners(db, PG_GETARG_CVG_SLICE(1), 0,", '096_store_history' ],
 
 	# --- clocks
 	[ 'dot-reused', 'two writes within a microsecond have one stamp', 'src/core/base/base.h',
@@ -281,6 +283,8 @@ my @mutants = (
 		'ops->flush(arg);', '', '071', '', '-n 2000 -j 1' ],
 	[ 'join-tombstone-left-out', 'a node that joins does not get tombstones that it may not forget yet', 'src/core/gossip/newcomer.c',
 		'tombstone, start->stable)', 'tombstone, start->horizon)', '071', '', '-n 2000 -j 1' ],
+	[ 'join-discarded-row', 'a node that joins gets rows that were discarded', 'src/core/gossip/newcomer.c',
+		' && !cvg_rowstate_alive(tombstone, policy)', '', '077_join_losses' ],
 	[ 'join-without-log', 'a node that joins does not get the entries that some member lacks', 'src/core/gossip/newcomer.c',
 		'return Min(Max(acknowledged, floor), seq);', 'return seq;', '071', '', '-n 2000 -j 1' ],
 	[ 'join-writes-at-once', 'a node that has joined writes before it has what the members had', 'src/core/gossip/newcomer.c',

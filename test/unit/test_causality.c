@@ -4,6 +4,7 @@
 #include "recode.h"
 #include "core/gossip/horizon.h"
 #include "core/gossip/membership.h"
+#include "core/gossip/newcomer.h"
 #include "core/gossip/progress.h"
 
 /* The progress that the callbacks answer from; calls are counted. */
@@ -426,11 +427,32 @@ test_supersedes(void)
 	CHECK(!supersedes("b", 4, gone, "b~x", 5, 0), "an obituary of who was before is no news");
 }
 
+/* The tombstone of a discarded row has the state of a live one. */
+static void
+test_newcomer_tombstones(void)
+{
+	CvgJoinStart start = {0};
+	CvgSlice	writer = cvg_slice_cstring("a");
+	CvgBuf		live = cvg_new_buf();
+	CvgBuf		dead = cvg_new_buf();
+
+	CHECK(cvg_rowstate_insert(cvg_slice(NULL, 0), writer, 5, false, &live) == CVG_OK, "inserted");
+	CHECK(cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_DELETE}, cvg_buf_slice(&live), writer, 7, &dead) == CVG_OK, "deleted");
+	for (CvgOnDelete policy = CVG_ON_DELETE_LWW; policy <= CVG_ON_DELETE_UPDATE_WINS; policy++)
+	{
+		CHECK(cvg_newcomer_needs(&start, cvg_buf_slice(&dead), policy), "a newcomer gets a deleted row");
+		CHECK(!cvg_newcomer_needs(&start, cvg_buf_slice(&live), policy), "and no discarded one");
+	}
+	cvg_buf_free(&live);
+	cvg_buf_free(&dead);
+}
+
 int
 main(void)
 {
 	unit_start(unit_env_seed());
 	test_supersedes();
+	test_newcomer_tombstones();
 	test_admit_rules();
 	test_admit_order();
 	test_admit_random();

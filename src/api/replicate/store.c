@@ -20,6 +20,7 @@
 #include "catalog/history.h"
 #include "catalog/pg_type.h"
 #include "catalog/versions.h"
+#include "catalog/votes.h"
 #include "common/pg_prng.h"
 #include "errors.h"
 #include "executor/spi.h"
@@ -144,7 +145,7 @@ get_store(Oid relid)
 	store->copies = cvg_placement_copies(placement_name(relid));
 
 	/* before ALTER EXTENSION UPDATE no trigger tells us when that changes */
-	store->checked = cvg_table_exists(CVG_T_GUARDS) ? now : 0;
+	store->checked = OidIsValid(cvg_guards_oid()) ? now : 0;
 	return store;
 }
 
