@@ -35,7 +35,8 @@ cvg_message_put(CvgMessages *m, CvgBuf *buf)
 {
 	MemoryContext old = MemoryContextSwitchTo(m->mcxt);
 
-	*CVG_PUSH(m->ready, m->n, m->max) = (bytea *) DatumGetPointer(cvg_varlena_copy(cvg_buf_slice(buf)));
+	m->ready = cvg_array_reserve(m->ready, m->n, &m->max, 1, sizeof(bytea *));
+	m->ready[m->n++] = (bytea *) DatumGetPointer(cvg_varlena_copy(cvg_buf_slice(buf)));
 	m->bytes += buf->len;
 	cvg_buf_free(buf);
 	MemoryContextSwitchTo(old);
