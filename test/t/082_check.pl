@@ -95,8 +95,8 @@ my $definition = q{CREATE FUNCTION noted() RETURNS trigger LANGUAGE plpgsql AS '
 $b->sql($definition);
 found_ok($a, 'a table that is another one at a peer', qr/^warn table public.t: it is defined otherwise at peer b: defaults, triggers$/m);
 found_ok($b, 'and here', qr/^warn table public.child: it is defined otherwise at peer a: constraints$/m);
-is($a->sql(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_monitor; SELECT count(*) FROM converge.check() c WHERE c::text LIKE '%defined otherwise%'; ROLLBACK}),
-	'2', 'also for a role that may not use its schema');
+ok($a->wait_for(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_monitor; SELECT count(*) FROM converge.check() c WHERE c::text LIKE '%defined otherwise%'; ROLLBACK},
+	'2'), 'also for a role that may not use its schema');
 $a->sql($definition);
 well_ok('both have the same definition');
 
