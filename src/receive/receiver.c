@@ -152,7 +152,9 @@ take_slot(Receiver *r)
 	bool		taken = false;
 
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
-	if (slot_wants(r) && r->slot->pid == 0)
+
+	/* a join may have found no receiver since this one was launched */
+	if (slot_wants(r) && r->slot->pid == 0 && !cvg_join_blocks_peer(r->db, r->name))
 	{
 		r->slot->pid = MyProcPid;
 		r->slot->stopping = false;
