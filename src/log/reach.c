@@ -39,7 +39,7 @@ CvgLastWrite cvg_last_write;
 
 static CvgDb *due = NULL;		/* cvg_last_write is to be waited for */
 
-/* If a transaction has more puts, all members count. */
+/* For further puts of a transaction, all members count. */
 #define MAX_PUTS	16
 
 /* Changes that must reach the owners of their key. */
@@ -55,6 +55,7 @@ static struct
 {
 	int			n;				/* at most MAX_PUTS + 1: there were more */
 	CvgLevel	highest;
+	uint32		more;			/* a bit for each level of the puts that did not fit */
 	bool		adaptive;		/* one of them was asked for as that */
 	Put			puts[MAX_PUTS];
 }			put;
@@ -63,6 +64,7 @@ static struct
 static struct
 {
 	CvgLevel	rest;
+	uint32		more;			/* levels have no order: a quorum and a local one do not imply each other */
 	int			nputs;
 	Put			puts[MAX_PUTS];
 }			last;
@@ -172,10 +174,13 @@ cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, in
 	if (put.n == 0)
 	{
 		put.highest = CVG_LEVEL_ANY;
+		put.more = 0;
 		(void) cvg_wait_event(CVG_WAIT_COMMIT); /* as above */
 	}
 	if (put.n < MAX_PUTS)
 		put.puts[put.n] = (Put) {from, until, level, *owners};
+	else
+		put.more |= 1 << level;
 	put.n = Min(put.n + 1, MAX_PUTS + 1);
 	put.highest = Max(put.highest, level);
 }
@@ -197,6 +202,13 @@ cvg_reach_undone(int64 changes)
  * ----------------------------------------------------------------
  */
 
+/* "adaptive" is a quorum, if it is more than this node. */
+static CvgLevel
+strictest(CvgLevel level)
+{
+	return level == CVG_LEVEL_ADAPTIVE ? CVG_LEVEL_QUORUM : level;
+}
+
 void
 cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 {
@@ -207,12 +219,11 @@ cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 		changes -= put.puts[i].until - put.puts[i].from;
 	}
 	last.rest = cvg_write_level;
-	if (put.n > MAX_PUTS)
-		last.rest = Max(last.rest == CVG_LEVEL_ADAPTIVE && put.highest > CVG_LEVEL_ONE ? CVG_LEVEL_QUORUM : last.rest, put.highest);
-	else if (put.n > 0 && changes <= 0)
+	last.more = put.n > MAX_PUTS ? put.more : 0;
+	if (put.n > 0 && changes <= 0)
 		last.rest = CVG_LEVEL_ANY;	/* there are no other changes */
-	cvg_last_write = (CvgLastWrite) {origin, seq, put.n > 0 ? Max(last.rest, put.highest) : last.rest};
-	if (put.n > 0 && put.adaptive && cvg_last_write.asked == CVG_LEVEL_QUORUM)
+	cvg_last_write = (CvgLastWrite) {origin, seq, Max(strictest(last.rest), put.n > 0 ? put.highest : CVG_LEVEL_ANY)};
+	if (cvg_last_write.asked == CVG_LEVEL_QUORUM && (last.rest == CVG_LEVEL_ADAPTIVE || (put.n > 0 && put.adaptive)))
 		cvg_last_write.asked = CVG_LEVEL_ADAPTIVE;	/* which learns from this wait */
 	due = last.rest > CVG_LEVEL_ONE || (put.n > 0 && put.highest > CVG_LEVEL_ANY) ? db : NULL;
 }
@@ -247,6 +258,8 @@ is_reached(CvgDb *db, CvgLevel level)
 	nvoters = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
 	LWLockRelease(&db->lock);
 	reached = cvg_level_reached(level, voters, nvoters);
+	for (int i = 0; last.more >> i != 0 && reached; i++)
+		reached = !(last.more >> i & 1) || cvg_level_reached(i, voters, nvoters);
 	for (int i = 0; i < last.nputs && reached; i++)
 		reached = cvg_owners_reached(db, last.puts[i].level, &last.puts[i].owners, voters, members, nvoters);
 	return reached;
@@ -255,8 +268,7 @@ is_reached(CvgDb *db, CvgLevel level)
 bool
 cvg_last_write_reached(CvgDb *db)
 {
-	/* "adaptive" was a quorum, if it was more than this node */
-	return is_reached(db, last.rest == CVG_LEVEL_ADAPTIVE ? CVG_LEVEL_QUORUM : last.rest);
+	return is_reached(db, strictest(last.rest));
 }
 
 static Outcome

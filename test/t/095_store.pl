@@ -78,6 +78,9 @@ for my $levels ([qw(all adaptive)], [qw(adaptive all)])
 		  . "SELECT converge.store_put('cart', 'many' || k, '1', level => '$levels->[1]') FROM generate_series(1, 17) k");
 	like($err, qr/has not reached consistency level "all"/, "and \"all\" is more than \"adaptive\": @$levels");
 }
+(undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = 'three'; BEGIN; INSERT INTO cart (key) VALUES ('beside'); "
+	  . "SELECT converge.store_put('cart', '$key{a}', '1', level => 'quorum') FROM generate_series(1, 17); COMMIT");
+like($err, qr/has not reached/, 'the level of so many puts does not take the place of the session\'s');
 $_->pause('b') for $a, $c;
 $a->fails_ok("${timeout}SELECT converge.store_get('cart', '$key{b}', level => 'one')", '40001', qr/was not reached/, 'a get asks the node that answers');
 is($a->sql("SELECT converge.store_get('cart', '$key{c}', level => 'all')::jsonb"), '1', 'and no other');
