@@ -100,31 +100,6 @@ cvg_live_columns(Relation rel)
 	return columns;
 }
 
-/*
- * The planner runs the constant parts of the table's indexes and statistics, which are the owner's code.  So only
- * the names are looked up as the superuser.
- */
-char *
-cvg_ask_table(const char *query, Oid relid)
-{
-	Relation	rel = table_open(relid, AccessShareLock);
-	CvgTrusted	caller = cvg_trusted_begin();
-	SPIPlanPtr	plan = SPI_prepare_cursor(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
-	char	   *answer;
-
-	SetUserIdAndSecContext(rel->rd_rel->relowner,
-						   outer.security | SECURITY_RESTRICTED_OPERATION | SECURITY_NOFORCE_RLS);
-	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) != SPI_OK_SELECT)
-		elog(ERROR, "could not run \"%s\"", query);
-	MemoryContextSwitchTo(caller.mcxt);
-	answer = cvg_sql_text(0, 1);
-	cvg_as_owner_end(&outer);
-	cvg_trusted_end(&caller);
-	table_close(rel, NoLock);
-	return answer;
-}
-
 /* A trigger for tables of ours whose rows sessions keep in memory. */
 CVG_FUNCTION(invalidate)
 {

@@ -97,7 +97,4 @@ extern Bitmapset *cvg_index_columns(Oid index);
 /* Is this live column merged as part of a unit?  Key columns, generated ones, CRDTs and the state are not. */
 extern bool cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key);
 
-/* Run a query about all rows of a table ($1) as its owner, and return its one value as text, or NULL. */
-extern char *cvg_ask_table(const char *query, Oid relid);
-
 #endif							/* CVG_API_TABLES_H */

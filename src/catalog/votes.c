@@ -13,8 +13,8 @@
 #include "catalog/votes.h"
 #include "storage/lock.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
 #include "utils/fmgroids.h"
+#include "utils/lsyscache.h"
 
 enum
 {

@@ -328,15 +328,11 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 static void
 check_unlisted(const char *peer, Oid relid)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(cvg_rel_by_oid(relid)->owner);
-
-	if (strcmp(get_namespace_name(get_rel_namespace(relid)), CVG_SCHEMA) != 0 &&
-		cvg_sql(psprintf("SELECT FROM %s LIMIT 1", cvg_qualified_name(relid)), "") > 0)
+	if (strcmp(get_namespace_name(get_rel_namespace(relid)), CVG_SCHEMA) != 0 && cvg_has_rows(relid, "true"))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" has rows here, and peer \"%s\" does not replicate it", get_rel_name(relid), peer),
 				 errhint("Joining would empty it. Call converge.replicate() for it there, or converge.unreplicate() here.")));
-	cvg_as_owner_end(&outer);
 }
 
 static void

@@ -11,8 +11,8 @@
 
 #include "access/table.h"
 #include "catalog/partition.h"
-#include "catalog/replicated.h"
 #include "catalog/pg_type.h"
+#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/votes.h"
 #include "common/hashfn.h"

@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "catalog/sql.h"
 #include "table/invalid_value.h"
 #include "table/relrow.h"
 #include "utils/lsyscache.h"
@@ -179,4 +180,35 @@ cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg)
 	cvg_as_owner_end(&outer);
 	UnregisterSnapshot(snapshot);
 	return all;
+}
+
+/*
+ * The planner runs the constant parts of the table's indexes and statistics, which are the owner's code.  So only
+ * the names are looked up as the superuser.
+ */
+char *
+cvg_ask_table(const char *query, Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	CvgTrusted	caller = cvg_trusted_begin();
+	SPIPlanPtr	plan = SPI_prepare_cursor(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	char	   *answer;
+
+	SetUserIdAndSecContext(rel->rd_rel->relowner,
+						   outer.security | SECURITY_RESTRICTED_OPERATION | SECURITY_NOFORCE_RLS);
+	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not run \"%s\"", query);
+	MemoryContextSwitchTo(caller.mcxt);
+	answer = cvg_sql_text(0, 1);
+	cvg_as_owner_end(&outer);
+	cvg_trusted_end(&caller);
+	table_close(rel, NoLock);
+	return answer;
+}
+
+bool
+cvg_has_rows(Oid relid, const char *condition)
+{
+	return strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_qualified_name(relid), condition), relid), "t") == 0;
 }

@@ -71,6 +71,12 @@ extern bool cvg_rel_scan(CvgRel *rel, Relation relation, Snapshot snapshot, CvgR
 /* Scan the latest rows, as the owner and inside cvg_codec_enter().  The caller's lock keeps writers out. */
 extern bool cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg);
 
+/* Run a query about all rows of a table ($1) as its owner, and return its one value as text, or NULL. */
+extern char *cvg_ask_table(const char *query, Oid relid);
+
+/* Does it have a row for which this SQL condition holds? */
+extern bool cvg_has_rows(Oid relid, const char *condition);
+
 /* ---- truncate.c ---- */
 
 /* TRUNCATE ONLY, whatever foreign keys refer to the table: the caller fills it again in this transaction. */

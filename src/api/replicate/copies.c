@@ -46,12 +46,6 @@
 
 #define MAX_STAMPS	10000000	/* any further rows draw their stamps later */
 
-bool
-cvg_has_rows(Oid relid, const char *condition)
-{
-	return strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_qualified_name(relid), condition), relid), "t") == 0;
-}
-
 /*
  * A digest of a table's rows without their states, which does not depend on the order of rows and columns.
  * The argument points to an OID.

@@ -27,6 +27,7 @@
 #include "executor/executor.h"
 #include "log/attach.h"
 #include "shmem.h"
+#include "table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/timestamp.h"

@@ -133,9 +133,6 @@ extern const char *cvg_copied_from(Oid relid, CvgOnDelete policy);
 /* Are there rows that no node has stamped?  Those of a dump have states, if nobody has written them since. */
 extern bool cvg_has_new_rows(Oid relid);
 
-/* Does it have a row for which this SQL condition holds? */
-extern bool cvg_has_rows(Oid relid, const char *condition);
-
 /* Does the table have rows, and the name of a replicated table that was dropped? */
 extern bool cvg_is_restored(Oid relid);
 
