@@ -115,7 +115,7 @@ Written by `make bench$peer BENCH=--results`; do not edit.
 | rounds | $self->{rounds} of $self->{seconds} s |
 
 "plain" is the same server without the library on the same machine in the same run; the others are two nodes on
-the same cores, each with shared_buffers = 256MB and, unless a line says otherwise, fsync = off. 2 clients, prepared
+the same cores, each with shared_buffers = 256MB, no autovacuum and, unless a line says otherwise, fsync = off. 2 clients, prepared
 statements, tables of 100,000 rows. Figures are medians of rounds in which all take turns. What is wanted is a ratio to plain where it has no unit.
 
 PAGE

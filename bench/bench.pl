@@ -583,6 +583,11 @@ if (wanted('join'))
 	die "not all rows have come\n" unless q1('j', 'SELECT count(*) FROM jo') == $rows;
 	$table->medians("${\ ($rows / 1000) } k narrow rows taken over by join(), and by COPY from server to server, s", '%.2f',
 		{ plain => [$copy], pg_converge => [$join] }, '<= 2');
+
+	# what follows is about two nodes, and this one would work on b's server
+	q1('b', 'DROP DATABASE joiner WITH (FORCE)');
+	q1('a', "SELECT converge.forget_peer('j')");
+	$ours->synced;
 }
 
 # --- is all well? -------------------------------------------------------------------------

@@ -32,7 +32,7 @@ for n in plain a b ${PEER:+p q}; do
 		shared_buffers = '256MB'
 		max_wal_size = '16GB'
 		checkpoint_timeout = '1h'
-		autovacuum_naptime = '10min'
+		autovacuum = off
 		synchronous_commit = on
 		max_locks_per_transaction = 256
 	CONF
