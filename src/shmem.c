@@ -374,9 +374,8 @@ cvg_my_inflight(void)
  */
 
 CvgStamp
-cvg_stamps_draw(CvgDb *db, int n)
+cvg_stamps_draw(CvgDb *db, TimestampTz now, int n)
 {
-	CvgStamp	now = GetCurrentTimestamp();
 	uint64		last = pg_atomic_read_u64(&db->hlc);
 
 	for (;;)

@@ -35,10 +35,10 @@
 #include "core/gossip/wire.h"
 #include "core/majority/bids.h"
 #include "core/majority/lease.h"
-#include "datatype/timestamp.h"
 #include "port/atomics.h"
 #include "storage/condition_variable.h"
 #include "storage/lwlock.h"
+#include "utils/timestamp.h"
 
 #define CVG_MAX_DATABASES	16	/* databases of one server with the extension */
 #define CVG_MAX_ORIGINS		1024	/* replica ids known to one database */
@@ -471,13 +471,14 @@ typedef struct CvgShared
  * CvgShared.db, apart from it, so that memory is used only where there are some.
  */
 #define CVG_GRAVE_BITS		(2 * 1024 * 1024)
+#define CVG_GRAVE_TABLES	(64 * 1024)
 
 typedef struct CvgGraves
 {
 	pg_atomic_uint32 version;	/* odd: an unset bit says that there is none */
 	pg_atomic_uint32 vain;		/* looks that found nothing though a bit was set */
 	uint32		rows;			/* tombstones that it was made from; the manager's */
-	pg_atomic_uint32 bits[CVG_GRAVE_BITS / 32];
+	pg_atomic_uint32 bits[(CVG_GRAVE_BITS + CVG_GRAVE_TABLES) / 32];	/* of keys, then of tables */
 } CvgGraves;
 
 /* Hints for as many rows as fit into shared_buffers, shared by all databases: table/rowhints.c. */
@@ -557,7 +558,7 @@ cvg_inflight_used(void)
 }
 
 /* Stamps.  All of them bump hlc; never an error. */
-extern CvgStamp cvg_stamps_draw(CvgDb *db, int n);	/* the first of n */
+extern CvgStamp cvg_stamps_draw(CvgDb *db, TimestampTz now, int n);	/* the first of n */
 extern void cvg_stamp_observe(CvgDb *db, CvgStamp seen);
 
 /* The largest stamp that we accept from others now: converge.max_clock_skew ahead of our clock. */
@@ -566,7 +567,7 @@ extern CvgStamp cvg_latest_stamp(void);
 static inline CvgStamp
 cvg_stamp_draw(CvgDb *db)
 {
-	return cvg_stamps_draw(db, 1);
+	return cvg_stamps_draw(db, GetCurrentTimestamp(), 1);
 }
 
 /*

@@ -63,6 +63,10 @@
 /* A part that must hold one larger change grows up to this. */
 #define CVG_PART_MAX_BYTES	(64 * 1024 * 1024)
 
+/* After so many draws a transaction's clock moves in steps.  Stamps in between are consecutive, which compresses well. */
+#define STEPS_AFTER		100
+#define STEP_US			2000
+
 /* What the temporary file holds. */
 typedef struct Spilled
 {
@@ -95,6 +99,8 @@ typedef struct XactLog
 	int32		origin;			/* own origin when the first stamp was drawn */
 	CvgStamp	first_stamp;
 	CvgStamp	last_stamp;
+	TimestampTz clock;			/* that stamp was drawn by */
+	int64		draws;
 	MemoryContext mcxt;			/* all below; child of TopTransactionContext */
 	CvgBuf		tail;			/* changes that are not in the file */
 	size_t		change_start;
@@ -169,11 +175,15 @@ start_xactlog(CvgDb *db)
 CvgStamp
 cvg_xactlog_stamps(CvgDb *db, int n)
 {
+	TimestampTz now;
 	CvgStamp	first;
 
 	if (xl.db == NULL)
 		start_xactlog(db);
-	first = cvg_stamps_draw(db, n);
+	now = GetCurrentTimestamp();
+	if (xl.draws++ < STEPS_AFTER || now - xl.clock >= STEP_US)
+		xl.clock = now;
+	first = cvg_stamps_draw(db, xl.clock, n);
 	xl.last_stamp = first + n - 1;
 	return first;
 }

@@ -205,11 +205,11 @@ put_binary(CvgBuf *out, CvgSlice bytes)
 }
 
 /* The low bytes of an integer, in network byte order. */
-static inline void
+static pg_attribute_always_inline void
 put_uint(CvgBuf *out, uint64 v, size_t size)
 {
-	v = pg_hton64(v);
-	put_binary(out, cvg_slice((char *) &v + sizeof(v) - size, size));
+	v = pg_hton64(v << (64 - 8 * size));
+	put_binary(out, cvg_slice(&v, size));
 }
 
 static void

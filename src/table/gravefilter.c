@@ -5,7 +5,8 @@
  *
  * Every insert has to know whether its key was deleted.  Most were not, so
  * shared memory has a bit for each key, by its hash, that is set if there may be a
- * tombstone: an unset one spares the look into the index.
+ * tombstone: an unset one spares the look into the index.  Each table has such a bit too, so that
+ * millions of deletes in one table cost nothing in those that have had none.
  *
  * Order.  Whoever writes a tombstone sets its bit when the row is in, and before
  * doing anything that relies on it: before it looks for a live row, and before the
@@ -127,6 +128,18 @@ mask_of(uint32 bit)
 	return (uint32) 1 << (bit % 32);
 }
 
+static uint32
+table_bit_of(Oid relid)
+{
+	return CVG_GRAVE_BITS + relid % CVG_GRAVE_TABLES;
+}
+
+static bool
+is_set(CvgGraves *graves, uint32 bit)
+{
+	return (pg_atomic_read_u32(&graves->bits[bit / 32]) & mask_of(bit)) != 0;
+}
+
 /* ----------------------------------------------------------------
  *		Surveys
  * ----------------------------------------------------------------
@@ -235,19 +248,22 @@ cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash)
 
 	/* a barrier, whether it is set or not: the row is in before, what follows is after */
 	pg_atomic_fetch_or_u32(&graves_of(db)->bits[bit / 32], mask_of(bit));
+	bit = table_bit_of(relid);
+	if (!is_set(graves_of(db), bit))
+		pg_atomic_fetch_or_u32(&graves_of(db)->bits[bit / 32], mask_of(bit));
 }
 
 bool
 cvg_grave_possible(CvgDb *db, const CvgShelfKey *key)
 {
 	CvgGraves  *graves = graves_of(db);
-	uint32		bit = bit_of(key->relid, key->keyhash, CVG_GRAVE_BITS);
 	uint32		version;
 
 	pg_memory_barrier();
 	version = pg_atomic_read_u32(&graves->version);
 	pg_read_barrier();
-	if (!is_complete(version) || (pg_atomic_read_u32(&graves->bits[bit / 32]) & mask_of(bit)) != 0)
+	if (!is_complete(version) ||
+		(is_set(graves, table_bit_of(key->relid)) && is_set(graves, bit_of(key->relid, key->keyhash, CVG_GRAVE_BITS))))
 		return survey_allows(key);
 	pg_read_barrier();
 	return pg_atomic_read_u32(&graves->version) != version;

@@ -20,6 +20,19 @@ $a->sql(join '; ', map { fill($_, $back) } qw(t words));
 $g->converged_ok('most keys have come back', qw(t words));
 is($_->tombstones, 4000, 'the others have tombstones on ' . $_->name) for $a, $b;
 
+$g->all('CREATE TABLE untouched (id text PRIMARY KEY)');
+$g->replicate('untouched');
+ok($a->wait_for('BEGIN; ' . fill('untouched', 'true') . "; $searches < 3; ROLLBACK", 't'), 'no key is searched for in a table that has had no deletes');
+
+# --- stamps of a large transaction ---------------------------------------------------------------------
+my $born = "('x' || right(encode(converge.birth(converge.state(untouched)), 'hex'), 16))::bit(64)::int8";
+my ($consecutive, $fresh) = split /\n/, $a->sql('BEGIN; ' . fill('untouched', 'true') . ";
+	SELECT count(*) FROM (SELECT $born - lag($born) OVER (ORDER BY id::int) AS step FROM untouched) s WHERE step = 1;
+	DO 'BEGIN WHILE clock_timestamp() < statement_timestamp() + interval ''10 ms'' LOOP END LOOP; END'; INSERT INTO untouched VALUES ('at ' || clock_timestamp());
+	SELECT timestamptz '2000-01-01 UTC' + $born * interval '1 us' >= substr(id, 4)::timestamptz FROM untouched WHERE id LIKE 'at %'; ROLLBACK");
+cmp_ok($consecutive, '>', 15000, 'most stamps follow one another');
+is($fresh, 't', 'after a pause they tell the time again');
+
 # --- surveys ------------------------------------------------------------------------------------------
 for my $table (qw(t words))
 {

@@ -51,7 +51,7 @@ get_slice(CvgReader *r)
  * ----------
  */
 
-void
+inline void
 cvg_put_value(CvgBuf *out, CvgValueKind kind, const void *data, size_t len)
 {
 	uint8	   *p;
