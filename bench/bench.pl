@@ -586,7 +586,7 @@ if (wanted('join'))
 
 	# what follows is about two nodes, and this one would work on b's server
 	q1('b', 'DROP DATABASE joiner WITH (FORCE)');
-	q1('a', "SELECT converge.forget_peer('j')");
+	until_is('a', "SELECT true FROM converge.forget_peer('j')", 't');
 	$ours->synced;
 }
 

@@ -220,7 +220,7 @@ cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 	}
 	last.rest = cvg_write_level;
 	last.more = put.n > MAX_PUTS ? put.more : 0;
-	if (put.n > 0 && changes <= 0)
+	if (put.n > 0 && put.n <= MAX_PUTS && changes <= 0)
 		last.rest = CVG_LEVEL_ANY;	/* there are no other changes */
 	cvg_last_write = (CvgLastWrite) {origin, seq, Max(strictest(last.rest), put.n > 0 ? put.highest : CVG_LEVEL_ANY)};
 	if (cvg_last_write.asked == CVG_LEVEL_QUORUM && (last.rest == CVG_LEVEL_ADAPTIVE || (put.n > 0 && put.adaptive)))

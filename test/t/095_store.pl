@@ -81,6 +81,9 @@ for my $levels ([qw(all adaptive)], [qw(adaptive all)])
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = 'three'; BEGIN; INSERT INTO cart (key) VALUES ('beside'); "
 	  . "SELECT converge.store_put('cart', '$key{a}', '1', level => 'quorum') FROM generate_series(1, 17); COMMIT");
 like($err, qr/has not reached/, 'the level of so many puts does not take the place of the session\'s');
+(undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = 'all'; BEGIN; INSERT INTO cart (key) VALUES ('before'); SAVEPOINT s; "
+	  . "SELECT converge.store_put('cart', '$key{a}', '1', level => 'any') FROM generate_series(1, 17); ROLLBACK TO s; COMMIT");
+like($err, qr/has not reached/, 'nor when they are rolled back');
 $_->pause('b') for $a, $c;
 $a->fails_ok("${timeout}SELECT converge.store_get('cart', '$key{b}', level => 'one')", '40001', qr/was not reached/, 'a get asks the node that answers');
 is($a->sql("SELECT converge.store_get('cart', '$key{c}', level => 'all')::jsonb"), '1', 'and no other');
