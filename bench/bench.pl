@@ -586,6 +586,7 @@ if (wanted('join'))
 
 	# what follows is about two nodes, and this one would work on b's server
 	q1('b', 'DROP DATABASE joiner WITH (FORCE)');
+	until_is('a', "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge receiver j'", 0);
 	until_is('a', "SELECT true FROM converge.forget_peer('j')", 't');
 	$ours->synced;
 }
