@@ -26,6 +26,7 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "log/reach.h"
+#include "port/pg_bitutils.h"
 #include "storage/condition_variable.h"
 #include "tcop/tcopprot.h"
 #include "utils/resowner.h"
@@ -51,23 +52,19 @@ typedef struct Put
 	CvgOwners	owners;
 } Put;
 
-static struct
+typedef struct Puts
 {
-	int			n;				/* at most MAX_PUTS + 1: there were more */
-	CvgLevel	highest;
-	uint32		more;			/* a bit for each level of the puts that did not fit */
+	int			n;
+	uint32		more;			/* a bit for each level of those that did not fit, as one level need not imply another */
 	bool		adaptive;		/* one of them was asked for as that */
 	Put			puts[MAX_PUTS];
-}			put;
+} Puts;
+
+static Puts put;				/* of the current transaction */
 
 /* What cvg_last_write is to reach: its puts, and a level for all its other changes. */
-static struct
-{
-	CvgLevel	rest;
-	uint32		more;			/* levels have no order: a quorum and a local one do not imply each other */
-	int			nputs;
-	Put			puts[MAX_PUTS];
-}			last;
+static Puts last;
+static CvgLevel last_rest;
 
 typedef enum Outcome
 {
@@ -170,31 +167,21 @@ cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, in
 {
 	CvgLevel	level = cvg_level_now(db, asked, true);
 
-	put.adaptive = (put.n > 0 && put.adaptive) || asked == CVG_LEVEL_ADAPTIVE;
-	if (put.n == 0)
-	{
-		put.highest = CVG_LEVEL_ANY;
-		put.more = 0;
-		(void) cvg_wait_event(CVG_WAIT_COMMIT); /* as above */
-	}
+	(void) cvg_wait_event(CVG_WAIT_COMMIT); /* as above */
+	put.adaptive |= asked == CVG_LEVEL_ADAPTIVE;
 	if (put.n < MAX_PUTS)
-		put.puts[put.n] = (Put) {from, until, level, *owners};
+		put.puts[put.n++] = (Put) {from, until, level, *owners};
 	else
 		put.more |= 1 << level;
-	put.n = Min(put.n + 1, MAX_PUTS + 1);
-	put.highest = Max(put.highest, level);
 }
 
+/* Once a put did not fit, all members count, whatever is left. */
 void
 cvg_reach_undone(int64 changes)
 {
-	if (put.n > MAX_PUTS)
-		return;					/* all members count, whatever is left */
-	while (put.n > 0 && put.puts[put.n - 1].until > changes)
+	while (put.more == 0 && put.n > 0 && put.puts[put.n - 1].until > changes)
 		put.n--;
-	put.highest = CVG_LEVEL_ANY;
-	for (int i = 0; i < put.n; i++)
-		put.highest = Max(put.highest, put.puts[i].level);
+	put.adaptive &= put.n > 0;
 }
 
 /* ----------------------------------------------------------------
@@ -212,20 +199,19 @@ strictest(CvgLevel level)
 void
 cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 {
-	last.nputs = Min(put.n, MAX_PUTS);
-	for (int i = 0; i < last.nputs; i++)
+	CvgLevel	highest = pg_leftmost_one_pos32(put.more | 1 << CVG_LEVEL_ANY);
+
+	memcpy(&last, &put, offsetof(Puts, puts) + put.n * sizeof(Put));
+	for (int i = 0; i < put.n; i++)
 	{
-		last.puts[i] = put.puts[i];
+		highest = Max(highest, put.puts[i].level);
 		changes -= put.puts[i].until - put.puts[i].from;
 	}
-	last.rest = cvg_write_level;
-	last.more = put.n > MAX_PUTS ? put.more : 0;
-	if (put.n > 0 && put.n <= MAX_PUTS && changes <= 0)
-		last.rest = CVG_LEVEL_ANY;	/* there are no other changes */
-	cvg_last_write = (CvgLastWrite) {origin, seq, Max(strictest(last.rest), put.n > 0 ? put.highest : CVG_LEVEL_ANY)};
-	if (cvg_last_write.asked == CVG_LEVEL_QUORUM && (last.rest == CVG_LEVEL_ADAPTIVE || (put.n > 0 && put.adaptive)))
+	last_rest = put.n > 0 && put.more == 0 && changes <= 0 ? CVG_LEVEL_ANY : cvg_write_level;
+	cvg_last_write = (CvgLastWrite) {origin, seq, Max(strictest(last_rest), highest)};
+	if (cvg_last_write.asked == CVG_LEVEL_QUORUM && (last_rest == CVG_LEVEL_ADAPTIVE || put.adaptive))
 		cvg_last_write.asked = CVG_LEVEL_ADAPTIVE;	/* which learns from this wait */
-	due = last.rest > CVG_LEVEL_ONE || (put.n > 0 && put.highest > CVG_LEVEL_ANY) ? db : NULL;
+	due = last_rest > CVG_LEVEL_ONE || highest > CVG_LEVEL_ANY ? db : NULL;
 }
 
 void
@@ -246,33 +232,36 @@ cvg_reach_tell(CvgDb *db, int64 progress)
 	}
 }
 
-static bool
-is_reached(CvgDb *db, CvgLevel level)
+/* The highest level that the last write has yet to reach, or "any".  "rest" is the one for changes other than puts. */
+static CvgLevel
+missed_level(CvgDb *db, CvgLevel rest)
 {
 	CvgVoter	voters[CVG_MAX_MEMBERS + 1];
 	const CvgMemberSlot *members[CVG_MAX_MEMBERS + 1];
 	int			nvoters;
-	bool		reached;
+	CvgLevel	missed = CVG_LEVEL_ALL;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	nvoters = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
 	LWLockRelease(&db->lock);
-	reached = cvg_level_reached(level, voters, nvoters);
-	for (int i = 0; last.more >> i != 0 && reached; i++)
-		reached = !(last.more >> i & 1) || cvg_level_reached(i, voters, nvoters);
-	for (int i = 0; i < last.nputs && reached; i++)
-		reached = cvg_owners_reached(db, last.puts[i].level, &last.puts[i].owners, voters, members, nvoters);
-	return reached;
+	while (missed > CVG_LEVEL_ANY && ((missed != rest && !(last.more >> missed & 1)) || cvg_level_reached(missed, voters, nvoters)))
+		missed--;
+	for (Put *p = last.puts; p < last.puts + last.n; p++)
+	{
+		if (p->level > missed && !cvg_owners_reached(db, p->level, &p->owners, voters, members, nvoters))
+			missed = p->level;
+	}
+	return missed;
 }
 
 bool
 cvg_last_write_reached(CvgDb *db)
 {
-	return is_reached(db, strictest(last.rest));
+	return missed_level(db, strictest(last_rest)) == CVG_LEVEL_ANY;
 }
 
 static Outcome
-wait_for_members(CvgDb *db, CvgLevel level, TimestampTz deadline)
+wait_for_members(CvgDb *db, CvgLevel level, TimestampTz deadline, CvgLevel *missed)
 {
 	for (;;)
 	{
@@ -280,7 +269,8 @@ wait_for_members(CvgDb *db, CvgLevel level, TimestampTz deadline)
 		int			rc;
 
 		ResetLatch(MyLatch);
-		if (is_reached(db, level))
+		*missed = missed_level(db, level);
+		if (*missed == CVG_LEVEL_ANY)
 			return REACHED;
 		if (ProcDiePending)
 			return TERMINATED;
@@ -328,7 +318,7 @@ list_names(CvgDb *db, bool have, char *names)
 }
 
 static void
-warn(CvgDb *db, Outcome outcome)
+warn(CvgDb *db, Outcome outcome, CvgLevel missed)
 {
 	char		have[NAMES_LEN];
 	char		lack[NAMES_LEN];
@@ -339,7 +329,8 @@ warn(CvgDb *db, Outcome outcome)
 			(errcode(CVG_ERRCODE_NOT_REACHED),
 			 outcome == TIMED_OUT ?
 			 errmsg("the commit has not reached consistency level \"%s\" within %d ms",
-					cvg_level_name(cvg_last_write.asked), cvg_consistency_timeout_ms) :
+					cvg_level_name(missed == strictest(cvg_last_write.asked) ? cvg_last_write.asked : missed),
+					cvg_consistency_timeout_ms) :
 			 outcome == CANCELED ?
 			 errmsg("canceled the wait for other nodes to have the commit") :
 			 errmsg("ended the wait for other nodes to have the commit, and the connection"),
@@ -392,12 +383,13 @@ cvg_level_now(CvgDb *db, CvgLevel asked, bool commit)
 static void
 await_members(CvgDb *db)
 {
-	CvgLevel	level = cvg_level_now(db, last.rest, true);
+	CvgLevel	level = cvg_level_now(db, last_rest, true);
+	CvgLevel	missed;
 	CvgInflight *slot;
 	TimestampTz start;
 	Outcome		outcome;
 
-	if (level <= CVG_LEVEL_ONE && is_reached(db, level))
+	if (level <= CVG_LEVEL_ONE && missed_level(db, level) == CVG_LEVEL_ANY)
 		return;
 	start = GetCurrentTimestamp();
 
@@ -412,14 +404,14 @@ await_members(CvgDb *db)
 		ConditionVariableBroadcast(&db->hurry);
 		ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
 	}
-	outcome = wait_for_members(db, level, TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms));
+	outcome = wait_for_members(db, level, TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms), &missed);
 	pg_atomic_fetch_sub_u32(&db->waiting, 1);
 	pg_atomic_write_u64(&slot->wait_seq, 0);
 
 	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED,
 					GetCurrentTimestamp() - start);
 	if (outcome != REACHED && outcome != ABANDONED)
-		warn(db, outcome);
+		warn(db, outcome, missed);
 }
 
 static void
@@ -433,7 +425,7 @@ reach_release_callback(ResourceReleasePhase phase, bool isCommit, bool isTopLeve
 	due = NULL;
 	if (db != NULL && isCommit)
 		await_members(db);
-	put.n = 0;
+	memset(&put, 0, offsetof(Puts, puts));
 }
 
 void

@@ -68,6 +68,12 @@ is($a->sql("SET converge.write_consistency = 'all'; SELECT converge.store_put('c
 like($a->sql("$timeout SELECT converge.store_put('cart', '$key{b}', '1', level => 'one')::jsonb;\nSELECT asked, reached, acknowledged, missing FROM converge.last_write()"), qr/one\|f\|\{.*b/, 'last_write() asks the same nodes');
 my (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "BEGIN; SELECT converge.store_put('cart', '$key{a}', '2', level => 'one'), converge.store_put('cart', '$key{b}', '2', level => 'one'); COMMIT");
 like($err, qr/has not reached/, 'in one transaction each key has its own nodes');
+for my $rest ("SELECT converge.store_put('cart', '$key{b}', '2', level => 'one')", "SET converge.write_consistency = 'three'; INSERT INTO cart (key) VALUES ('mixed')")
+{
+	my ($missed) = $rest =~ /'(one|three)'/;
+	(undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "BEGIN; SELECT converge.store_put('cart', '$key{a}', '2', level => 'all'); $rest; COMMIT");
+	like($err, qr/has not reached consistency level "$missed"/, "the warning names the level that was missed, $missed, and not the one that was reached");
+}
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = 'all'; BEGIN; SAVEPOINT s; SELECT converge.store_put('cart', '$key{a}', '3', level => 'one'); ROLLBACK TO s; INSERT INTO cart (key) VALUES ('plain'); COMMIT");
 like($err, qr/has not reached consistency level "all"/, 'a put that was rolled back takes no other write out of the session\'s level');
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SELECT converge.store_put('cart', k, '1', level => 'all') FROM (SELECT 'key' || k AS k FROM generate_series(1, 200) k) x, converge.owners(k, 1) o WHERE o = 'a' LIMIT 17");
