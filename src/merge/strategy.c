@@ -24,6 +24,7 @@
 #include "merge/merge_function.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
+#include "miscadmin.h"
 #include "table/invalid_value.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
@@ -387,45 +388,59 @@ largest(const CvgRelColumn *col, const NullableDatum *v, int n, bool smallest)
 	return best;
 }
 
-/* All elements, each once, in the order in which they come.  Without an equality, as in json, their bytes are compared. */
+/* Elements of a type without an equality, such as json, are compared by their bytes. */
+static bool
+same_element(TypeCacheEntry *tc, Datum a, Datum b)
+{
+	CHECK_FOR_INTERRUPTS();
+	return OidIsValid(tc->eq_opr) ? DatumGetBool(FunctionCall2Coll(&tc->eq_opr_finfo, C_COLLATION_OID, a, b)) :
+		datum_image_eq(a, b, tc->typbyval, tc->typlen);
+}
+
+static uint32
+hash_element(TypeCacheEntry *tc, Datum a)
+{
+	if (!OidIsValid(tc->eq_opr))
+		return datum_image_hash(a, tc->typbyval, tc->typlen);
+	return OidIsValid(tc->hash_proc) ? DatumGetUInt32(FunctionCall1Coll(&tc->hash_proc_finfo, C_COLLATION_OID, a)) : 0;
+}
+
+/* All elements, each once, in the order in which they come. */
 static NullableDatum
 array_union(const CvgRelColumn *col, const NullableDatum *v, int nvalues)
 {
 	Oid			element = get_element_type(col->codec.base);
-	TypeCacheEntry *tc = lookup_type_cache(element, TYPECACHE_EQ_OPR_FINFO);
-	ArrayBuildState *state = initArrayResult(element, CurrentMemoryContext, false);
+	TypeCacheEntry *tc = lookup_type_cache(element, TYPECACHE_EQ_OPR_FINFO | TYPECACHE_HASH_PROC_FINFO);
+	ArrayBuildState *all = initArrayResult(element, CurrentMemoryContext, false);
+	List	  **buckets;		/* of the elements that stay; the last one is for NULL */
 	bool		any = false;
+	int			n = 0;
 
 	for (int i = 0; i < nvalues; i++)
 	{
-		Datum	   *elements;
-		bool	   *nulls;
-		int			n;
+		ArrayIterator it = v[i].isnull ? NULL : array_create_iterator(DatumGetArrayTypeP(v[i].value), 0, NULL);
+		NullableDatum e;
 
-		if (v[i].isnull)
-			continue;
-		any = true;
-		deconstruct_array(DatumGetArrayTypeP(v[i].value), element, tc->typlen,
-						  tc->typbyval, tc->typalign, &elements, &nulls, &n);
-		for (int j = 0; j < n; j++)
-		{
-			bool		there = false;
-
-			for (int k = 0; k < state->nelems && !there; k++)
-			{
-				if (nulls[j] || state->dnulls[k])
-					there = nulls[j] && state->dnulls[k];
-				else if (OidIsValid(tc->eq_opr))
-					there = DatumGetBool(FunctionCall2Coll(&tc->eq_opr_finfo, C_COLLATION_OID, elements[j], state->dvalues[k]));
-				else
-					there = datum_image_eq(elements[j], state->dvalues[k], tc->typbyval, tc->typlen);
-			}
-			if (!there)
-				state = accumArrayResult(state, elements[j], nulls[j], element,
-										 CurrentMemoryContext);
-		}
+		any |= it != NULL;
+		while (it != NULL && array_iterate(it, &e.value, &e.isnull))
+			accumArrayResult(all, e.value, e.isnull, element, CurrentMemoryContext);
 	}
-	return (NullableDatum) {any ? makeArrayResult(state, CurrentMemoryContext) : (Datum) 0, !any};
+	buckets = palloc0(sizeof(List *) * (all->nelems + 1));
+	for (int i = 0; i < all->nelems; i++)
+	{
+		List	  **bucket = &buckets[all->dnulls[i] ? all->nelems : hash_element(tc, all->dvalues[i]) % all->nelems];
+		bool		there = false;
+
+		foreach_ptr(Datum, other, *bucket)
+			there = there || all->dnulls[i] || same_element(tc, *other, all->dvalues[i]);
+		if (there)
+			continue;
+		all->dvalues[n] = all->dvalues[i];
+		all->dnulls[n] = all->dnulls[i];
+		*bucket = lappend(*bucket, &all->dvalues[n++]);
+	}
+	all->nelems = n;
+	return (NullableDatum) {any ? makeArrayResult(all, CurrentMemoryContext) : (Datum) 0, !any};
 }
 
 /* fn(fn(v1, v2), v3) ... */

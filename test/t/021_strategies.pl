@@ -258,6 +258,17 @@ SQL
 concurrently(q{INSERT INTO parted VALUES (1, 5, '{1,2,NULL}', '{"(1,1)"}')}, q{INSERT INTO parted VALUES (1, 6, '{2,3}', '{"(1,1)","(2,2)"}')}, 'elements without an equality');
 $g->converged_ok('are merged', 'parted');
 reads('SELECT n, notes, spots FROM parted', '11|{1,2,NULL,3}|{"(1,1)","(2,2)"}', 'by their bytes');
+$g->all('CREATE TABLE lists (id int PRIMARY KEY, amounts numeric[], prices money[], notes json[])');
+$g->replicate('lists');
+$a->sql("SELECT converge.set_strategy('lists', c, 'union') FROM unnest('{amounts,prices,notes}'::name[]) c");
+$g->converged_ok('a table of lists', 'lists');
+
+# comparing each element with each would take minutes
+my $lists = q{INSERT INTO lists SELECT 1, array_agg(i * %s), '%s', array_agg(to_json(i)) FROM generate_series(%d, 400000) i};
+concurrently(sprintf($lists, '1', '{1,2,1}', 100001), sprintf($lists, '1.0', '{3,2}', 1), 'long lists');
+$g->converged_ok('are merged', 'lists');
+reads('SELECT cardinality(amounts), amounts[1], amounts[300001], prices::numeric[], cardinality(notes) FROM lists',
+	'400000|100001|1.0|{1.00,2.00,3.00}|400000', 'by their equality, whether it has a hash or not');
 concurrently(("SELECT converge.reset('parted_1', 'n')") x 2, 'two resets of a partition');
 $g->converged_ok('are merged', 'parted');
 reads('SELECT n FROM parted', '0', 'into one');
