@@ -438,15 +438,27 @@ get_received(CvgCodec *codec, CvgSlice bytes)
 	return value;
 }
 
+/* That a value of a reg* type names nothing here is a fault of that value, like an unknown label. */
+static void
+blame_value(void *arg)
+{
+	if (ERRCODE_TO_CATEGORY(geterrcode()) == ERRCODE_SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION || geterrcode() == ERRCODE_UNDEFINED_SCHEMA)
+		errcode(ERRCODE_INVALID_TEXT_REPRESENTATION);
+}
+
 static Datum
 get_text(CvgCodec *codec, CvgSlice bytes)
 {
 	const char *str = get_string(bytes);
+	ErrorContextCallback callback = {error_context_stack, blame_value};
+	Datum		value;
 
 	if (codec->typtype == TYPTYPE_COMPOSITE)
 		str = cvg_present_composite(codec->base, str);
-	return InputFunctionCall(&codec->in_text, unconstify(char *, str),
-							 codec->ioparam, codec->typmod);
+	error_context_stack = &callback;
+	value = InputFunctionCall(&codec->in_text, unconstify(char *, str), codec->ioparam, codec->typmod);
+	error_context_stack = callback.previous;
+	return value;
 }
 
 /* The enum's receive function knows only the present labels. */

@@ -117,6 +117,21 @@ $g->converged_ok('as they are on the other node', 'o', 'op');
 is($a->sql('SELECT id, s, n, c FROM o ORDER BY id, s'), "1|s|5000000000|a\n1|l|3|again\n2|l|4|over the deleted one\n5000000000|s|2|a\n5000000000|l|4|over it",
 	'with what was written meanwhile');
 
+# --- names of things that only the other node has ---------------------------------------
+$g->all('CREATE TABLE audit (id int PRIMARY KEY, rel regclass, types regtype[], fn regprocedure); CREATE TABLE settings (rel regclass PRIMARY KEY, n int)');
+$g->replicate('audit', 'settings');
+my $things = 'CREATE SCHEMA own; CREATE TABLE own.t (); CREATE TABLE only_here (); CREATE FUNCTION own_fn() RETURNS int RETURN 1';
+$a->sql($things);
+$a->sql("INSERT INTO audit VALUES (1, 'own.t', NULL, NULL), (2, NULL, '{int4,only_here}', NULL), (3, NULL, NULL, 'own_fn()'), (4, 'audit', '{int4}', 'now()');
+	INSERT INTO settings VALUES ('only_here', 1), ('audit', 1); UPDATE settings SET n = 2");
+quarantined_ok($b, join("\n", 'value column "fn": function "public.own_fn()" does not exist', 'value column "rel": relation "public.only_here" does not exist',
+	'value column "rel": schema "own" does not exist', 'value column "types": type "public.only_here" does not exist'), 'rows that name them are quarantined');
+ok($b->wait_for('SELECT id, a.rel, types, fn, s.rel, n FROM audit a, settings s', '4|audit|{integer}|now()|audit|2'), 'the others arrive');
+$b->sql($things);
+quarantined_ok($b, '', 'they come back when the things are there');
+my $named = 'SELECT id, a.rel, types, fn, s.rel, n FROM audit a, settings s ORDER BY id, s.rel::text';
+is($b->sql($named), $a->sql($named), 'and name the same ones');
+
 # --- a transaction that comes in parts -------------------------------------------------
 $b->sql('ALTER TABLE w ADD CONSTRAINT w_small CHECK (x < 1000000), ALTER v TYPE varchar(20)');
 $a->sql("INSERT INTO w SELECT i, repeat('long ', 150), i FROM generate_series(100, 2100) i; INSERT INTO w VALUES (99, 'short', 99)");
