@@ -13,7 +13,6 @@
 #include "commands/trigger.h"
 #include "errors.h"
 #include "lib/stringinfo.h"
-#include "utils/builtins.h"
 #include "utils/inval.h"
 
 bool		cvg_running_command = false;

@@ -35,7 +35,6 @@
 #include "errors.h"
 #include "guc.h"
 #include "log/identity.h"
-#include "storage/lock.h"
 #include "utils/timestamp.h"
 
 /* What the commit or abort of the current transaction is to publish. */
@@ -205,10 +204,8 @@ lock_origin(CvgSlice replica_id, bool wait, void *arg)
 	CvgApplyOrigin *origin;
 	CvgOriginSlot *slot;
 	uint8	   *name;
-	LOCKTAG		tag;
 
-	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, CVG_LOCK_ORIGIN, (uint32) id, CVG_LOCK_CLASS);
-	if (LockAcquire(&tag, ExclusiveLock, false, !wait) == LOCKACQUIRE_NOT_AVAIL)
+	if (!cvg_lock(CVG_LOCK_ORIGIN, (uint32) id, wait))
 		return false;
 	ap->locked = true;
 	if (ap->norigins >= CVG_MAX_ORIGINS)

@@ -12,8 +12,6 @@
 #include "catalog/sql.h"
 #include "core/base/buf.h"
 #include "core/base/vclock.h"
-#include "miscadmin.h"
-#include "storage/lock.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
@@ -33,12 +31,9 @@ cvg_member_rows(uint64 *n)
 void
 cvg_member_rows_lock(void)
 {
-	LOCKTAG		tag;
-
 	/* a stronger lock on the table would wait for VACUUM and ANALYZE */
 	(void) cvg_trusted_sql("LOCK converge.members IN ROW EXCLUSIVE MODE", "");
-	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, CVG_LOCK_MEMBERS, 0, CVG_LOCK_CLASS);
-	(void) LockAcquire(&tag, ExclusiveLock, false, false);
+	(void) cvg_lock(CVG_LOCK_MEMBERS, 0, true);
 }
 
 void

@@ -23,7 +23,9 @@
 #include "catalog/pg_index.h"
 #include "catalog/pg_type.h"
 #include "commands/extension.h"
+#include "miscadmin.h"
 #include "nodes/execnodes.h"
+#include "storage/lock.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/inval.h"
@@ -640,4 +642,13 @@ cvg_rows_add(CvgTable table, Datum *values, bool *nulls, int ncolumns)
 	cvg_meta_insert(rel, values, nulls, Min(ncolumns, RelationGetNumberOfAttributes(rel)));
 	table_close(rel, NoLock);
 	CommandCounterIncrement();
+}
+
+bool
+cvg_lock(CvgLock lock, uint32 object, bool wait)
+{
+	LOCKTAG		tag;
+
+	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, lock, object, 3);	/* users' locks have class 1 or 2 */
+	return LockAcquire(&tag, ExclusiveLock, false, !wait) != LOCKACQUIRE_NOT_AVAIL;
 }

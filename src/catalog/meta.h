@@ -119,16 +119,18 @@ typedef bool (*CvgTupleFn) (HeapTuple tuple, TupleDesc desc, void *arg);
 extern void cvg_meta_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strategy,
 								Snapshot snapshot, CvgTupleFn fn, void *arg);
 
-/*
- * Our advisory locks; users' locks have class 1 or 2.  They serialize applying the entries of an origin,
- * deciding which rows of a table are quarantined, voting, and packing the tombstones of a table.
- */
-#define CVG_LOCK_CLASS		3
-#define CVG_LOCK_ORIGIN		1
-#define CVG_LOCK_QUARANTINE	2
-#define CVG_LOCK_VOTES		3
-#define CVG_LOCK_PACKS		4
-#define CVG_LOCK_MEMBERS	5
+/* What our advisory locks serialize. */
+typedef enum CvgLock
+{
+	CVG_LOCK_ORIGIN = 1,		/* applying the entries of an origin */
+	CVG_LOCK_QUARANTINE,		/* deciding which rows of a table are quarantined */
+	CVG_LOCK_VOTES,
+	CVG_LOCK_PACKS,				/* packing the tombstones of a table */
+	CVG_LOCK_MEMBERS
+} CvgLock;
+
+/* Take one until the end of the transaction.  False if that needs a wait, and none is wanted. */
+extern bool cvg_lock(CvgLock lock, uint32 object, bool wait);
 
 /* A scan.  Unless noted otherwise, it uses the latest snapshot, and its lock lasts until the transaction ends. */
 typedef struct CvgRows

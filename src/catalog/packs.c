@@ -708,7 +708,6 @@ static bool
 choose_layer(PackName *name, int64 first)
 {
 	CvgPackScan *s;
-	LOCKTAG		tag;
 
 	if (own.written.relid == name->relid && first > own.written.last && name->last <= own.free_until)
 	{
@@ -716,8 +715,7 @@ choose_layer(PackName *name, int64 first)
 		own.written = *name;
 		return true;
 	}
-	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, CVG_LOCK_PACKS, name->relid, CVG_LOCK_CLASS);
-	if (LockAcquire(&tag, ExclusiveLock, false, true) == LOCKACQUIRE_NOT_AVAIL ||
+	if (!cvg_lock(CVG_LOCK_PACKS, name->relid, false) ||
 		(s = cvg_packs_begin(name->relid, first, PG_INT64_MAX, NULL)) == NULL)
 		return false;
 	for (name->layer = 0; name->layer < LAYERS; name->layer++)

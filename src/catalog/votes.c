@@ -11,7 +11,6 @@
 #include "catalog/pg_collation.h"
 #include "catalog/sql.h"
 #include "catalog/votes.h"
-#include "storage/lock.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
@@ -64,10 +63,7 @@ list(void *arg, char (**names)[CVG_MAX_VOTE_NAME + 1])
 void
 cvg_votes_lock(void)
 {
-	LOCKTAG		tag;
-
-	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, CVG_LOCK_VOTES, 0, CVG_LOCK_CLASS);
-	(void) LockAcquire(&tag, ExclusiveLock, false, false);
+	(void) cvg_lock(CVG_LOCK_VOTES, 0, true);
 }
 
 /* ----------------------------------------------------------------

@@ -197,8 +197,7 @@ cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice
 
 	if (waiting.mcxt == NULL)
 		begin();
-	if (waiting.n == PG_INT32_MAX / 2 ||
-		waiting.mcxt->mem_allocated > cvg_tombstone_memory())
+	if (waiting.n == PG_INT32_MAX / 2 || MemoryContextMemAllocated(waiting.mcxt, false) > cvg_tombstone_memory())
 		return false;
 	if (waiting.n == waiting.max)
 		waiting.rows = grow(waiting.rows, &waiting.max, sizeof(CvgBuried));

@@ -99,7 +99,7 @@ typedef struct XactLog
 	int32		origin;			/* own origin when the first stamp was drawn */
 	CvgStamp	first_stamp;
 	CvgStamp	last_stamp;
-	TimestampTz clock;			/* that stamp was drawn by */
+	TimestampTz clock;			/* the time that stamps are drawn from; see STEP_US */
 	int64		draws;
 	MemoryContext mcxt;			/* all below; child of TopTransactionContext */
 	CvgBuf		tail;			/* changes that are not in the file */

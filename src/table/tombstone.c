@@ -18,7 +18,6 @@
 #include "catalog/descriptors.h"
 #include "catalog/meta.h"
 #include "log/attach.h"
-#include "storage/lock.h"
 #include "table/deleters.h"
 #include "table/gravefilter.h"
 #include "table/relrow.h"
@@ -250,10 +249,7 @@ cvg_tombstone_recall(CvgRel *rel, const CvgKey *key, CvgSlice state, CvgShelved 
 void
 cvg_shelf_lock_quarantined(Oid relid)
 {
-	LOCKTAG		tag;
-
-	SET_LOCKTAG_ADVISORY(tag, MyDatabaseId, CVG_LOCK_QUARANTINE, relid, CVG_LOCK_CLASS);
-	(void) LockAcquire(&tag, ExclusiveLock, false, false);
+	(void) cvg_lock(CVG_LOCK_QUARANTINE, relid, true);
 }
 
 bool
