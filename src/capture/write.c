@@ -78,7 +78,7 @@ cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b)
 	if (a.len == 0 || b.len == 0)
 		return a.len == 0 ? b : a;
 	cvg_buf_init(&both);
-	cvg_check_state(cvg_rowstate_merge(a, b, NULL, 0, NULL, NULL, &both), rel);
+	cvg_check_state(cvg_rowstate_merge(a, b, &both), rel);
 	return cvg_buf_slice(&both);
 }
 

@@ -11,7 +11,7 @@ static void
 use_any(CvgSlice a, CvgSlice b)
 {
 	CvgSide		sides[lengthof(units)];
-	CvgOrder	order;
+	CvgRowMerge merged = {units, lengthof(units), sides};
 	CvgCellView view;
 	CvgCellWrite cells[lengthof(units)];
 	CvgMark		marks[] = {{1, CVG_MARK_BELOW}, {1, CVG_MARK_EMPTY}, {7, CVG_MARK_VALUE,.derived = true}};
@@ -48,7 +48,8 @@ use_any(CvgSlice a, CvgSlice b)
 	cvg_rowstate_clock(a, &out);
 	cvg_rowstate_birth_bytes(a, &out);
 	cvg_rowstate_print(a, &out);
-	(void) cvg_rowstate_merge(a, b, units, lengthof(units), sides, &order, &out);
+	if (cvg_rowstate_merge_cells(a, b, &merged, &out) == CVG_OK && merged.undone != NULL)
+		pfree(merged.undone);
 	(void) cvg_rowstate_delete(a, cvg_slice_cstring("a"), PG_INT64_MAX, &out);
 	(void) cvg_rowstate_update(a, cvg_slice_cstring("a"), PG_INT64_MAX, units,
 							   lengthof(units), &out);
@@ -59,10 +60,8 @@ use_any(CvgSlice a, CvgSlice b)
 static CvgStatus
 merge(CvgSlice a, CvgSlice b, CvgBuf *out)
 {
-	CvgSide		sides[lengthof(units)];
-
 	cvg_buf_init(out);
-	return cvg_rowstate_merge(a, b, units, lengthof(units), sides, NULL, out);
+	return cvg_rowstate_merge(a, b, out);
 }
 
 static void

@@ -165,7 +165,7 @@ join_states(CvgSlice a, CvgSlice b)
 	if (a.len == 0 || b.len == 0)
 		return a.len == 0 ? b : a;
 	cvg_buf_reset(&out);
-	if (cvg_rowstate_merge(a, b, NULL, 0, NULL, NULL, &out) != CVG_OK)
+	if (cvg_rowstate_merge(a, b, &out) != CVG_OK)
 		fail(-1, "the states of a row that was damaged do not merge");
 	return sim_keep(cvg_buf_slice(&out));
 }

@@ -173,7 +173,7 @@ merge(Node *node, Row *row, const Row *change)
 	CvgSide		side;
 
 	observe(node, cvg_rowstate_last_dot(change->state).stamp);
-	row->state = keep_state(cvg_rowstate_merge(row->state, change->state, &unit, 1, &side, NULL, &out));
+	row->state = keep_state(cvg_rowstate_merge_cells(row->state, change->state, &(CvgRowMerge) {&unit, 1, &side}, &out));
 	if (!cvg_rowstate_alive(row->state, policy))
 		row->value = 0;
 	else if (side == CVG_SIDE_B || row->value == 0)

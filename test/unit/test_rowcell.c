@@ -697,7 +697,7 @@ check_forgotten_count(void)
 	CvgBuf		both;
 
 	cvg_buf_init(&both);
-	CHECK(cvg_rowstate_merge(at_a, at_b, NULL, 0, NULL, NULL, &both) == CVG_OK, "merge");
+	CHECK(cvg_rowstate_merge(at_a, at_b, &both) == CVG_OK, "merge");
 	CHECK(counted_in(cvg_buf_slice(&both), units[0]) == 7 + 9, "only the two last inserts count");
 	cvg_buf_free(&both);
 }

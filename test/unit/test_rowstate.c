@@ -247,12 +247,14 @@ static CvgSlice
 merged(CvgSlice a, CvgSlice b, CvgSide *sides, CvgOrder *order)
 {
 	CvgSide		unused[NUNITS];
+	CvgRowMerge merge = {units, NUNITS, sides ? sides : unused};
 	CvgBuf		buf;
 	CvgStatus	status;
 
 	cvg_buf_init(&buf);
-	status = cvg_rowstate_merge(a, b, units, NUNITS,
-								sides ? sides : unused, order, &buf);
+	status = cvg_rowstate_merge_cells(a, b, &merge, &buf);
+	if (order != NULL)
+		*order = merge.order;
 	CHECK(status == CVG_OK, "merge: %s", cvg_status_message(status));
 	return gen_take(&buf);
 }
@@ -867,7 +869,7 @@ test_forbidden(void)
 	CHECK(cvg_rowstate_delete(none, a, 9, &buf) == CVG_E_FORBIDDEN, "no row");
 	CHECK(cvg_rowstate_update(row, a, 9, &zero, 1, &buf) == CVG_E_FORBIDDEN, "unit 0");
 	CHECK(cvg_rowstate_delete(cvg_slice("\x20\0", 2), a, 9, &buf) == CVG_E_TRUNCATED, "garbage");
-	CHECK(cvg_rowstate_merge(row, cvg_slice("\x20\0", 2), NULL, 0, NULL, NULL, &buf) ==
+	CHECK(cvg_rowstate_merge(row, cvg_slice("\x20\0", 2), &buf) ==
 		  CVG_E_TRUNCATED, "garbage");
 	CHECK(buf.len == 0, "nothing written");
 	cvg_buf_free(&buf);

@@ -414,7 +414,7 @@ cvg_inserted_settle(CvgInserted *i)
 	if (!i->ops->find_quarantined(i) || !i->ops->is_there(i))
 		return CVG_OK;
 	cvg_buf_init(&both);
-	status = cvg_rowstate_merge(i->state, i->found, NULL, 0, NULL, NULL, &both);
+	status = cvg_rowstate_merge(i->state, i->found, &both);
 	if (status == CVG_OK)
 		i->ops->write_over(i, cvg_buf_slice(&both));
 	cvg_buf_free(&both);

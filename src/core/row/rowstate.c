@@ -419,14 +419,11 @@ cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out
 }
 
 CvgStatus
-cvg_rowstate_merge(CvgSlice a, CvgSlice b, const uint32 *units, int nunits,
-				   CvgSide *sides, CvgOrder *order, CvgBuf *out)
+cvg_rowstate_merge(CvgSlice a, CvgSlice b, CvgBuf *out)
 {
-	CvgRowMerge merge = {units, nunits, sides};
+	CvgRowMerge merge = {0};
 	CvgStatus	status = cvg_rowstate_merge_cells(a, b, &merge, out);
 
-	if (order != NULL)
-		*order = merge.order;
 	if (status == CVG_OK && merge.undone != NULL)
 		pfree(merge.undone);
 	return status;

@@ -55,14 +55,8 @@ typedef enum CvgOp
 
 extern CvgStatus cvg_rowstate_validate(CvgSlice state, CvgError *err);
 
-/*
- * Append the merged state to out.  For each of the table's unit ids (ascending), sides[i] says whose value is
- * current.  *order (may be NULL) receives the relation of the two row clocks.
- */
-extern CvgStatus cvg_rowstate_merge(CvgSlice a, CvgSlice b,
-									const uint32 *units, int nunits,
-									CvgSide *sides, CvgOrder *order,
-									CvgBuf *out);
+/* Append the merged state to out. */
+extern CvgStatus cvg_rowstate_merge(CvgSlice a, CvgSlice b, CvgBuf *out);
 
 /*
  * What a write does to a unit that has a cell, or gets one.  Values and amounts are opaque, and not empty.
@@ -148,16 +142,16 @@ typedef struct CvgLeaves
  */
 typedef struct CvgRowMerge
 {
-	const uint32 *units;
+	const uint32 *units;		/* the table's, ascending */
 	int			nunits;
-	CvgSide    *sides;
+	CvgSide    *sides;			/* by unit: whose value is current */
 	CvgSlice   *values;			/* by unit, set if its side is CVG_SIDE_VALUE */
 	bool	   *missing;		/* by unit: set if a value was not available */
 	bool		(*value) (void *arg, CvgSide side, int unit, CvgSlice *out);
 	void	   *arg;
 	bool		(*leaves) (void *arg, CvgSide side, int unit, CvgLeaves *out);
 	CvgLeaves  *documents;		/* by unit, set (palloc'ed) if CVG_SIDE_DOCUMENT */
-	CvgOrder	order;
+	CvgOrder	order;			/* of the two row clocks */
 	CvgOrder	births;			/* unless equal, all values are those of the later one */
 	bool		too_many;		/* a document has too many marks */
 	CvgDot		ended;			/* the latest delete that the row was born after, if a side did not know */
@@ -165,12 +159,10 @@ typedef struct CvgRowMerge
 	CvgSlice   *undone;			/* palloc'ed */
 } CvgRowMerge;
 
-extern CvgStatus cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b,
-										  CvgRowMerge *merge, CvgBuf *out);
+extern CvgStatus cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out);
 
 /* How many marks would a document store after these are written?  -1 if the unit has values or counts. */
-extern int	cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks,
-									int nmarks);
+extern int	cvg_rowstate_mark_count(CvgSlice state, uint32 unit, const CvgMark *marks, int nmarks);
 
 /* Does any unit have a cell? */
 extern bool cvg_rowstate_has_cells(CvgSlice state);
@@ -218,8 +210,7 @@ extern CvgSlice cvg_rowstate_writer(CvgSlice state, CvgSlice origin);
  * Does the state "here" contain all that a write was based on?  That is the clock of "write" with the writer's
  * entry set back by "back", or removed if that is 0.
  */
-extern bool cvg_rowstate_has_base(CvgSlice here, CvgSlice write,
-								  CvgSlice writer, CvgStamp back);
+extern bool cvg_rowstate_has_base(CvgSlice here, CvgSlice write, CvgSlice writer, CvgStamp back);
 
 /* Does this clock cover the row clock? */
 extern bool cvg_rowstate_covered(CvgSlice state, CvgSlice clock);

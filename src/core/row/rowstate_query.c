@@ -430,7 +430,7 @@ cvg_rowstate_knows(CvgSlice state, CvgSlice other)
 	CvgBuf		both = cvg_new_buf();
 	bool		knows;
 
-	knows = cvg_rowstate_merge(state, other, NULL, 0, NULL, NULL, &both) == CVG_OK &&
+	knows = cvg_rowstate_merge(state, other, &both) == CVG_OK &&
 		cvg_slice_eq(cvg_buf_slice(&both), state);
 	cvg_buf_free(&both);
 	return knows;
