@@ -560,6 +560,10 @@ cvg_replorigin_set(ReplOriginId id)
 #define foreach_oid(var, list)			CVG_FOREACH(Oid, var, list, lfirst_oid)
 #endif
 
+/* A hash table whose keys are compared by their bytes. */
+#define CVG_HASH_CREATE(name, key, entry, mcxt) \
+	hash_create(name, 64, &(HASHCTL) {.keysize = sizeof(key),.entrysize = sizeof(entry),.hcxt = (mcxt)}, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT)
+
 /* Heads a function callable from SQL: the only symbols that we export. */
 #define CVG_FUNCTION(name) \
 	extern PGDLLEXPORT Datum name(PG_FUNCTION_ARGS); \

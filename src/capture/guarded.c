@@ -154,7 +154,6 @@ is_noted(uint64 place)
 static void
 ask_for_noted(void)
 {
-	HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(uint64),.hcxt = TopTransactionContext};
 	uint64		places[CVG_MAX_BIDS];
 	int			n = nnoted;
 
@@ -164,7 +163,7 @@ ask_for_noted(void)
 	memcpy(places, noted, sizeof(uint64) * n);
 	nnoted = 0;
 	if (held == NULL)
-		held = hash_create("pg_converge places", 64, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
+		held = CVG_HASH_CREATE("pg_converge places", uint64, uint64, TopTransactionContext);
 	cvg_places_take(cvg_db(), places, n);
 	for (int i = 0; i < n; i++)
 		(void) hash_search(held, &places[i], HASH_ENTER, NULL);

@@ -77,12 +77,10 @@ find_descriptor(uint64 hash)
 
 	if (descriptors == NULL)
 	{
-		HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(DescriptorEntry)};
-
 		RegisterXactCallback(descriptors_xact_callback, NULL);
 		RegisterSubXactCallback(descriptors_subxact_callback, NULL);
 		descriptors_context = AllocSetContextCreate(CacheMemoryContext, "pg_converge descriptors", ALLOCSET_SMALL_SIZES);
-		descriptors = hash_create("pg_converge descriptors", 64, &ctl, HASH_ELEM | HASH_BLOBS);
+		descriptors = CVG_HASH_CREATE("pg_converge descriptors", uint64, DescriptorEntry, TopMemoryContext);
 	}
 	if (table != descriptors_table)
 		generation++;

@@ -478,13 +478,11 @@ cvg_packs_survey(CvgPackScan *s, int64 most, CvgBuriedFn fn, void *arg)
 static void
 begin_own(void)
 {
-	HASHCTL		control = {.keysize = sizeof(int64),.entrysize = sizeof(Known),.hcxt = TopTransactionContext};
-
 	if (own.packs != NULL)
 		return;
 	forget_at_end();
 	own.spare = MemoryContextAlloc(TopTransactionContext, sizeof(Pack));
-	own.packs = hash_create("pg_converge packs of tombstones", 16, &control, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
+	own.packs = CVG_HASH_CREATE("pg_converge packs of tombstones", int64, Known, TopTransactionContext);
 }
 
 /* The position of the first kept copy of a layer that ends at or after a hash. */

@@ -325,7 +325,6 @@ rest(Launcher *l)
 void
 cvg_launcher_main(Datum arg)
 {
-	HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(Watched)};
 	Launcher	l = {0};
 	bool		reloaded = false;
 
@@ -335,7 +334,7 @@ cvg_launcher_main(Datum arg)
 	cvg_shared->launcher_pid = MyProcPid;
 	cvg_shared->launcher_latch = MyLatch;
 	LWLockRelease(&cvg_shared->lock);
-	l.databases = hash_create("pg_converge databases", 32, &ctl, HASH_ELEM | HASH_BLOBS);
+	l.databases = CVG_HASH_CREATE("pg_converge databases", Oid, Watched, TopMemoryContext);
 	l.round = AllocSetContextCreate(TopMemoryContext, "pg_converge launcher round", ALLOCSET_DEFAULT_SIZES);
 
 	for (;;)

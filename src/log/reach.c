@@ -81,8 +81,7 @@ typedef enum Outcome
  */
 
 int
-cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
-		   const CvgMemberSlot **members)
+cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters, const CvgMemberSlot **members)
 {
 	int			n = 0;
 
@@ -408,8 +407,7 @@ await_members(CvgDb *db)
 	pg_atomic_fetch_sub_u32(&db->waiting, 1);
 	pg_atomic_write_u64(&slot->wait_seq, 0);
 
-	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED,
-					GetCurrentTimestamp() - start);
+	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED, GetCurrentTimestamp() - start);
 	if (outcome != REACHED && outcome != ABANDONED)
 		warn(db, outcome, missed);
 }

@@ -64,8 +64,7 @@ extern void cvg_reach_undone(int64 changes);
  * The transaction's changes after the first "from", up to "until", are to reach a level among the
  * owners of their key.  The session's level applies to all other changes.
  */
-extern void cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from,
-						  int64 until);
+extern void cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, int64 until);
 
 /* Is the level reached among those voters (see cvg_voters()) that are owners? */
 extern bool cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owners,

@@ -322,8 +322,7 @@ fold_cell(CvgFold *fold, int column)
 }
 
 void
-cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot,
-						 CvgReplaced *replaced)
+cvg_strategy_show_counts(CvgRel *rel, CvgSlice state, TupleTableSlot *newslot, CvgReplaced *replaced)
 {
 	CvgFold		fold = {.rel = rel,.state = state,.slot = newslot};
 

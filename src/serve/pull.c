@@ -496,7 +496,6 @@ static void
 prepare_descriptors(void)
 {
 	CvgServing *s = &cvg_serving;
-	HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(uint64),.hcxt = TopMemoryContext};
 
 	if (s->descriptors != NULL && s->responding)
 	{
@@ -504,7 +503,7 @@ prepare_descriptors(void)
 		s->descriptors = NULL;
 	}
 	if (s->descriptors == NULL)
-		s->descriptors = hash_create("pg_converge descriptors sent", 64, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
+		s->descriptors = CVG_HASH_CREATE("pg_converge descriptors sent", uint64, uint64, TopMemoryContext);
 	s->responding = true;
 }
 

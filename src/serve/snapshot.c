@@ -588,7 +588,6 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 	Copy	   *copy = palloc0(sizeof(Copy));
 	CvgDb	   *db = cvg_db();
 	CvgJoinRequest req;
-	HASHCTL		ctl = {.keysize = sizeof(uint64),.entrysize = sizeof(uint64),.hcxt = funcctx->multi_call_memory_ctx};
 	CvgStatus	status;
 	CvgBuf		buf;
 
@@ -605,8 +604,7 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 	copy->db = db;
 	copy->mcxt = copy->ready.mcxt = funcctx->multi_call_memory_ctx;
 	copy->row_mcxt = AllocSetContextCreate(copy->mcxt, "pg_converge row to send", ALLOCSET_DEFAULT_SIZES);
-	copy->ready.descriptors = hash_create("pg_converge descriptors of a snapshot", 64, &ctl,
-										  HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
+	copy->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a snapshot", uint64, uint64, funcctx->multi_call_memory_ctx);
 	if (req.tables)
 		take_snapshot(copy);
 	else

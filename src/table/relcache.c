@@ -139,10 +139,8 @@ rel_xact_callback(XactEvent event, void *arg)
 static void
 init_cache(void)
 {
-	HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(RelEntry)};
-
 	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info", ALLOCSET_SMALL_SIZES);
-	rel_cache = hash_create("pg_converge relations", 64, &ctl, HASH_ELEM | HASH_BLOBS);
+	rel_cache = CVG_HASH_CREATE("pg_converge relations", Oid, RelEntry, TopMemoryContext);
 	CacheRegisterRelcacheCallback(rel_inval, (Datum) 0);
 	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_inval, (Datum) 0);
 	CacheRegisterSyscacheCallback(TYPEOID, catalog_inval, (Datum) 0);

@@ -163,8 +163,7 @@ static struct
 static void
 forget_remembered(void *arg)
 {
-	remembered.entries = NULL;
-	remembered.n = remembered.next = remembered.size = 0;
+	memset(&remembered, 0, sizeof(remembered));
 }
 
 static bool
@@ -173,16 +172,14 @@ make_room(void)
 	if (remembered.entries == NULL)
 	{
 		remembered.size = 32;
-		remembered.entries = MemoryContextAlloc(TopTransactionContext,
-												sizeof(Remembered) * remembered.size);
+		remembered.entries = MemoryContextAlloc(TopTransactionContext, sizeof(Remembered) * remembered.size);
 		remembered.forget.func = forget_remembered;
 		MemoryContextRegisterResetCallback(TopTransactionContext, &remembered.forget);
 	}
 	else if (remembered.n == remembered.size && remembered.size < REMEMBERED_MAX)
 	{
 		remembered.size *= 2;
-		remembered.entries = repalloc(remembered.entries,
-									  sizeof(Remembered) * remembered.size);
+		remembered.entries = repalloc(remembered.entries, sizeof(Remembered) * remembered.size);
 	}
 	return remembered.n < remembered.size;
 }

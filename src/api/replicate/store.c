@@ -118,9 +118,7 @@ get_store(Oid relid)
 
 	if (stores == NULL)
 	{
-		HASHCTL		ctl = {.keysize = sizeof(Oid),.entrysize = sizeof(Store)};
-
-		stores = hash_create("pg_converge stores", 16, &ctl, HASH_ELEM | HASH_BLOBS);
+		stores = CVG_HASH_CREATE("pg_converge stores", Oid, Store, TopMemoryContext);
 		CacheRegisterRelcacheCallback(relation_changed, (Datum) 0);
 		CacheRegisterSyscacheCallback(NAMESPACEOID, schema_changed, (Datum) 0);
 	}
