@@ -122,8 +122,7 @@ extern CvgAdmission cvg_progress_admission(CvgApply *ap, const CvgApplyOrigin *o
 extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable, CvgStamp latest);
 
 /* The rows that were taken over include an origin's entries up to "reached"; its log begins after floor. */
-extern void cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reached,
-								   int64 floor);
+extern void cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reached, int64 floor);
 
 /* ERROR if an entry of a peer's stable clock is later than "latest". */
 extern void cvg_check_stable(CvgSlice stable, CvgStamp latest);
@@ -171,6 +170,9 @@ extern bool cvg_row_merge_quarantined(CvgApply *ap, CvgStore *store, CvgShelved 
  */
 extern bool cvg_row_settle_key(CvgApply *ap, CvgStore *store, CvgShelved *row);
 
+/* If a tombstone's key has become readable, merge it into the row of that key: it was here under a former name. */
+extern void cvg_row_settle_grave(CvgApply *ap, CvgStore *store, CvgShelved *grave);
+
 /* Find the target of a stored row and fill its fresh slot, defaults included.  False if the image is empty. */
 extern bool cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key,
 							   CvgSlice state, CvgSlice image, CvgTarget **target);
@@ -216,10 +218,10 @@ extern void cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgS
 extern void cvg_quarantine_note_key(CvgStore *store, const CvgKey *key);
 
 /*
- * Note up to max quarantined rows, to be looked at before the commit.  Starts after the key hash
- * *last, and advances it.  False when there are no more.
+ * Note up to max quarantined rows, or tombstones of unreadable keys, to be looked at before the commit.  Starts after
+ * the key hash *last, and advances it.  False when there are no more.
  */
-extern bool cvg_quarantine_note_rows(CvgStore *store, int max, int64 *last);
+extern bool cvg_quarantine_note_rows(CvgStore *store, CvgShelf shelf, int max, int64 *last);
 
 /* How old is a row's claim in one constraint of the target?  With rival -1: in all, which is the row's rank. */
 extern CvgRank cvg_claimed_since(const CvgTarget *target, int rival, CvgSlice state);

@@ -507,16 +507,14 @@ begin_work(RowWork *w, CvgApply *ap, CvgMap *map, const CvgChange *change)
 	w->ninputs = 1;
 }
 
-/* Begin work on a quarantined row, with a change that writes nothing. */
+/* Begin work on a shelved row, with a change that writes nothing. */
 static RowWork *
-begin_quarantined(CvgApply *ap, CvgStore *store, const CvgShelved *row, CvgSlice key)
+begin_shelved(CvgApply *ap, CvgStore *store, CvgOp op, const CvgShelved *row, CvgSlice key)
 {
-	RowWork    *w = palloc(sizeof(RowWork));
-	CvgChange  *change = palloc0(sizeof(CvgChange));
+	RowWork    *w = palloc(sizeof(RowWork) + sizeof(CvgChange));	/* both are large, and freed together */
+	CvgChange  *change = (CvgChange *) (w + 1);
 
-	change->op = CVG_OP_UPDATE;
-	change->state = row->state;
-	change->key = key;
+	*change = (CvgChange) {.op = op,.state = row->state,.key = key};
 	begin_work(w, ap, cvg_map_loose(ap, store->info->desc, store, false), change);
 	w->shelved[CVG_ROW_QUARANTINED] = *row;
 	return w;
@@ -526,7 +524,7 @@ bool
 cvg_row_move(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state, const uint64 *version)
 {
 	CvgShelved	row = {.state = state};
-	RowWork    *w = begin_quarantined(ap, store, &row, key);
+	RowWork    *w = begin_shelved(ap, store, CVG_OP_UPDATE, &row, key);
 
 	return version != NULL ? cvg_row_displace(&w->at, *version) : cvg_row_release(&w->at);
 }
@@ -535,7 +533,7 @@ cvg_row_move(CvgApply *ap, CvgStore *store, CvgSlice key, CvgSlice state, const 
 bool
 cvg_row_merge_quarantined(CvgApply *ap, CvgStore *store, CvgShelved *row)
 {
-	RowWork    *w = begin_quarantined(ap, store, row, row->key);
+	RowWork    *w = begin_shelved(ap, store, CVG_OP_UPDATE, row, row->key);
 	CvgFound	found = {row->state, cvg_row_version(&row->tid)};
 
 	return cvg_shelved_settle(&w->at, CVG_ROW_QUARANTINED, &found);
@@ -548,7 +546,7 @@ cvg_row_merge_quarantined(CvgApply *ap, CvgStore *store, CvgShelved *row)
 static void
 change_key(CvgApply *ap, CvgStore *store, CvgShelved *row, CvgSlice key)
 {
-	RowWork    *w = begin_quarantined(ap, store, row, key);
+	RowWork    *w = begin_shelved(ap, store, CVG_OP_UPDATE, row, key);
 
 	if (!take_shelved(w, CVG_ROW_QUARANTINED))
 		return;
@@ -581,6 +579,26 @@ cvg_row_settle_key(CvgApply *ap, CvgStore *store, CvgShelved *row)
 		return false;
 	}
 	return !was_unreadable;
+}
+
+void
+cvg_row_settle_grave(CvgApply *ap, CvgStore *store, CvgShelved *grave)
+{
+	Datum		keys[CVG_MAX_KEY_COLUMNS];
+	RowWork    *w;
+
+	/* one whose state is alive is that of a discarded row; one that is stable counts as absent */
+	if (!cvg_rel_key_is_unreadable(store->info, grave->key) || cvg_rowstate_alive(grave->state, store->info->desc->on_delete) ||
+		cvg_rowstate_covered(grave->state, ap->stable.clock) || cvg_rel_try_key(store->info, cvg_rel_unreadable_key_values(grave->key), keys) != NULL)
+		return;
+	grave->state = cvg_rel_present_state(store->info, grave->state);
+	w = begin_shelved(ap, store, CVG_OP_DELETE, grave, cvg_rel_unreadable_key_values(grave->key));
+	w->unreadable_taken = true;
+	cvg_row_locate(&w->at);
+	w->shelved[CVG_ROW_TOMBSTONE] = *grave;
+	if (w->at.place != CVG_ROW_ABSENT && take_shelved(w, CVG_ROW_TOMBSTONE))
+		cvg_shelved_merge(&w->at, CVG_ROW_TOMBSTONE);
+	pfree(w);
 }
 
 void

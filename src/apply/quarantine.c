@@ -112,8 +112,7 @@ note_row(int64 keyhash, void *arg)
 }
 
 void
-cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice state,
-				   const CvgViolation *violation)
+cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice state, const CvgViolation *violation)
 {
 	CvgStore   *store = target->store;
 	const char *reason = target->invalid != NULL || violation->value ? "value" :
@@ -216,19 +215,19 @@ cvg_quarantine_note_key(CvgStore *store, const CvgKey *key)
 		note_row(keyhash, store);
 }
 
-/* Scan a table's quarantined rows within a range of key hashes, own changes included.  The caller unregisters the snapshot. */
+/* Scan a table's rows on a shelf within a range of key hashes, own changes included.  The caller unregisters the snapshot. */
 static Snapshot
-begin_scan(CvgShelfScan *scan, CvgStore *store, int64 first, int64 last)
+begin_scan(CvgShelfScan *scan, CvgStore *store, CvgShelf shelf, int64 first, int64 last)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 
 	snapshot->curcid = InvalidCommandId;
-	cvg_shelf_begin(scan, CVG_QUARANTINE, store->relid, first, last, snapshot);
+	cvg_shelf_begin(scan, shelf, store->relid, first, last, snapshot);
 	return snapshot;
 }
 
 bool
-cvg_quarantine_note_rows(CvgStore *store, int max, int64 *last)
+cvg_quarantine_note_rows(CvgStore *store, CvgShelf shelf, int max, int64 *last)
 {
 	CvgShelfScan scan;
 	Snapshot	snapshot;
@@ -236,7 +235,7 @@ cvg_quarantine_note_rows(CvgStore *store, int max, int64 *last)
 
 	if (*last == PG_INT64_MAX)
 		return false;
-	snapshot = begin_scan(&scan, store, *last + 1, PG_INT64_MAX);
+	snapshot = begin_scan(&scan, store, shelf, *last + 1, shelf == CVG_TOMBSTONES ? CVG_ODD_KEYHASH_END : PG_INT64_MAX);
 	for (int n = 0; n < max && (more = cvg_shelf_next(&scan)); n++)
 	{
 		(void) cvg_shelf_place(&scan, last);
@@ -425,12 +424,12 @@ is_unseen(Contest *c, int64 keyhash)
 	return true;
 }
 
-/* Call fn for the quarantined rows with this key hash, until it returns false; returns whether it never did. */
+/* Call fn for the rows of a shelf with this key hash, until it returns false; returns whether it never did. */
 static bool
-each_quarantined(Contest *c, int64 keyhash, bool (*fn) (Contest *c, CvgShelved *row))
+each_shelved(Contest *c, CvgShelf shelf, int64 keyhash, bool (*fn) (Contest *c, CvgShelved *row))
 {
 	CvgShelfScan scan;
-	Snapshot	snapshot = begin_scan(&scan, c->store, keyhash, keyhash);
+	Snapshot	snapshot = begin_scan(&scan, c->store, shelf, keyhash, keyhash);
 	bool		go_on = true;
 
 	while (go_on && cvg_shelf_next(&scan))
@@ -467,7 +466,7 @@ add_neighbours(CvgVisible *v, int at)
 		each_wanting(c->target, c->target->fresh, add_hash, &wanting);
 	for (int i = 0; i < wanting.n; i++)
 	{
-		if (is_unseen(c, wanting.hashes[i]) && !each_quarantined(c, wanting.hashes[i], add_quarantined))
+		if (is_unseen(c, wanting.hashes[i]) && !each_shelved(c, CVG_QUARANTINE, wanting.hashes[i], add_quarantined))
 		{
 			c->decided = NULL;
 			return false;
@@ -525,6 +524,13 @@ queue_row(Contest *c, CvgShelved *quarantined)
 }
 
 static bool
+settle_grave(Contest *c, CvgShelved *grave)
+{
+	cvg_row_settle_grave(c->ap, c->store, grave);
+	return true;
+}
+
+static bool
 is_decided(Contest *c, int64 keyhash)
 {
 	return c->decided != NULL && hash_search(c->decided, &keyhash, HASH_FIND, NULL) != NULL;
@@ -538,8 +544,10 @@ queue_noted(Contest *c)
 	{
 		int64		keyhash = c->store->recheck.hashes[--c->store->recheck.n];
 
+		if (keyhash <= CVG_ODD_KEYHASH_END && cvg_invalid_allowed)
+			(void) each_shelved(c, CVG_TOMBSTONES, keyhash, settle_grave);
 		if (!is_decided(c, keyhash))
-			(void) each_quarantined(c, keyhash, queue_row);
+			(void) each_shelved(c, CVG_QUARANTINE, keyhash, queue_row);
 	}
 }
 
@@ -566,11 +574,7 @@ note_decided(CvgVisible *v)
 	Contest    *c = (Contest *) v;
 
 	if (c->decided == NULL)
-	{
-		HASHCTL		ctl = {.keysize = sizeof(int64),.entrysize = sizeof(int64),.hcxt = c->mcxt};
-
-		c->decided = hash_create("pg_converge decided rows", 256, &ctl, HASH_ELEM | HASH_BLOBS | HASH_CONTEXT);
-	}
+		c->decided = CVG_HASH_CREATE("pg_converge decided rows", int64, int64, c->mcxt);
 	for (int i = 0; i < v->n; i++)
 	{
 		int64		keyhash;
@@ -655,7 +659,7 @@ look_at_noted(Contest *c)
 	int			n;
 
 	if (store->recheck_all)
-		(void) cvg_quarantine_note_rows(store, INT_MAX, &last);
+		(void) cvg_quarantine_note_rows(store, CVG_QUARANTINE, INT_MAX, &last);
 	store->recheck_all = false;
 	qsort(store->recheck.hashes, store->recheck.n, sizeof(int64), cvg_int64_cmp);
 	store->recheck.n = n = (int) qunique(store->recheck.hashes, store->recheck.n, sizeof(int64), cvg_int64_cmp);
@@ -686,8 +690,7 @@ recheck_store(CvgApply *ap, CvgStore *store)
 	c->visible.ops = &ops;
 	c->ap = ap;
 	c->store = store;
-	c->mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge quarantined rows",
-									 ALLOCSET_DEFAULT_SIZES);
+	c->mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge quarantined rows", ALLOCSET_DEFAULT_SIZES);
 	cvg_shelf_lock_quarantined(store->relid);
 	cvg_owner_enter(ap, store);
 	nest = cvg_store_codec_enter(store);

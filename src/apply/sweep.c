@@ -6,6 +6,9 @@
  * Local writes do not look for the rows that they set free, and DDL may change what is allowed.
  * So the manager goes through all quarantined rows after either has happened, and now and then.
  *
+ * After DDL it first goes through the tombstones of unreadable keys (table/relkey.c).  Such a key may be the new name
+ * of a row that is here, if another node has renamed a label before this one.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
@@ -39,11 +42,11 @@ static struct
 {
 	bool		under_way;
 	bool		failed;			/* a table was passed over */
+	CvgShelf	shelf;
 	Oid			relid;
 	int64		keyhash;
 	int64		written;		/* watermark of own entries when it began */
-	TimestampTz began;
-	bool		registered;
+	TimestampTz began;			/* the last pass through both shelves */
 	bool		defined;		/* no definition has changed since it began */
 	bool		by_column;		/* all members go by the age of each claim (core/row/claims.h) */
 }			sweep;
@@ -56,23 +59,28 @@ table_changed(Datum arg, Oid relid)
 		sweep.defined = false;
 }
 
-/* A domain, the labels of an enum, or a function may have changed. */
+/* A domain, the labels of an enum, a function, or what a value of a reg* type names may have changed. */
+static const int caches[] = {TYPEOID, ENUMOID, PROCOID, AUTHOID, NAMESPACEOID, TSCONFIGOID};
+
 static void
 object_changed(Datum arg, int cacheid, uint32 hash)
 {
 	sweep.defined = false;
 }
 
-/* The next table, after one, that has quarantined rows or reasons; InvalidOid: none. */
+/* The next table, after one, that has rows to look at, or reasons; InvalidOid: none. */
 static Oid
-next_table_with_quarantine(Oid after)
+next_table(Oid after)
 {
-	Oid			result;
+	Oid			result = after;
 	Oid			other = InvalidOid;
 
 	StartTransactionCommand();
-	result = cvg_shelf_next_table(CVG_QUARANTINE, after);
-	if (cvg_reasons_exist())
+	do
+		result = cvg_shelf_next_table(sweep.shelf, result);
+	while (sweep.shelf == CVG_TOMBSTONES && OidIsValid(result) &&
+		   !cvg_shelf_has(CVG_TOMBSTONES, result, CVG_ODD_KEYHASH, CVG_ODD_KEYHASH_END, NULL));
+	if (sweep.shelf == CVG_QUARANTINE && cvg_reasons_exist())
 		other = cvg_reasons_next_table(after);
 	CommitTransactionCommand();
 	return !OidIsValid(result) || (OidIsValid(other) && other < result) ? other : result;
@@ -104,7 +112,7 @@ sweep_table(Oid relid)
 		{
 			CvgStore   *store = cvg_store_open(relid);
 
-			more = cvg_quarantine_note_rows(store, SWEEP_ROWS, &sweep.keyhash);
+			more = cvg_quarantine_note_rows(store, sweep.shelf, SWEEP_ROWS, &sweep.keyhash);
 			if (!more && cvg_reasons_exist())
 			{
 				cvg_shelf_lock_quarantined(store->relid);
@@ -134,24 +142,21 @@ begin_sweep(void)
 	int64		written = cvg_log_own_watermark(cvg_db());
 	TimestampTz now = GetCurrentTimestamp();
 	bool		by_column = cvg_all_run(cvg_db(), CVG_RELEASE_CLAIMS, NULL);
+	bool		both = !sweep.defined || sweep.failed || cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
 
-	if (!sweep.registered)
-	{
+	if (sweep.began == 0)
 		CacheRegisterRelcacheCallback(table_changed, (Datum) 0);
-		CacheRegisterSyscacheCallback(TYPEOID, object_changed, (Datum) 0);
-		CacheRegisterSyscacheCallback(PROCOID, object_changed, (Datum) 0);
-		CacheRegisterSyscacheCallback(ENUMOID, object_changed, (Datum) 0);
-	}
-	else if (sweep.defined && !sweep.failed && sweep.written == written && sweep.by_column == by_column &&
-			 !cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS))
+	for (int i = 0; i < lengthof(caches) && sweep.began == 0; i++)
+		CacheRegisterSyscacheCallback(caches[i], object_changed, (Datum) 0);
+	if (!both && sweep.written == written && sweep.by_column == by_column)
 		return false;
-	sweep.registered = true;
+	sweep.shelf = both ? CVG_TOMBSTONES : CVG_QUARANTINE;
 	sweep.defined = true;
 	sweep.by_column = by_column;
 	sweep.failed = false;
 	sweep.relid = InvalidOid;
 	sweep.written = written;
-	sweep.began = now;
+	sweep.began = both ? now : sweep.began;
 	return true;
 }
 
@@ -172,9 +177,11 @@ cvg_quarantine_sweep(void)
 		CHECK_FOR_INTERRUPTS();
 		if (OidIsValid(sweep.relid) && sweep_table(sweep.relid))
 			continue;
-		sweep.relid = next_table_with_quarantine(sweep.relid);
+		sweep.relid = next_table(sweep.relid);
 		sweep.keyhash = PG_INT64_MIN;
-		sweep.under_way = OidIsValid(sweep.relid);
+		sweep.under_way = OidIsValid(sweep.relid) || sweep.shelf == CVG_TOMBSTONES;
+		if (!OidIsValid(sweep.relid))
+			sweep.shelf = CVG_QUARANTINE;
 	}
 	MemoryContextSwitchTo(old);
 }

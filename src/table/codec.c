@@ -342,8 +342,7 @@ get_timestamp(CvgCodec *codec, CvgSlice bytes)
 				(errcode(ERRCODE_DATETIME_VALUE_OUT_OF_RANGE),
 				 errmsg("timestamp out of range")));
 	if (codec->typmod != -1)
-		return DirectFunctionCall2(timestamp_scale, TimestampGetDatum(ts),
-								   Int32GetDatum(codec->typmod));
+		return DirectFunctionCall2(timestamp_scale, TimestampGetDatum(ts), Int32GetDatum(codec->typmod));
 	return TimestampGetDatum(ts);
 }
 
@@ -388,11 +387,9 @@ get_characters(CvgCodec *codec, CvgSlice bytes)
 	if (codec->typmod < (int32) VARHDRSZ)
 		return value;
 	if (codec->format == VARCHAROID && str.len > maxlen)
-		return DirectFunctionCall3(varchar, value, Int32GetDatum(codec->typmod),
-								   BoolGetDatum(false));
+		return DirectFunctionCall3(varchar, value, Int32GetDatum(codec->typmod), BoolGetDatum(false));
 	if (codec->format == BPCHAROID && pg_mbstrlen_with_len((const char *) str.data, str.len) != maxlen)
-		return DirectFunctionCall3(bpchar, value, Int32GetDatum(codec->typmod),
-								   BoolGetDatum(false));
+		return DirectFunctionCall3(bpchar, value, Int32GetDatum(codec->typmod), BoolGetDatum(false));
 	return value;
 }
 
@@ -442,7 +439,10 @@ get_received(CvgCodec *codec, CvgSlice bytes)
 static void
 blame_value(void *arg)
 {
-	if (ERRCODE_TO_CATEGORY(geterrcode()) == ERRCODE_SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION || geterrcode() == ERRCODE_UNDEFINED_SCHEMA)
+	int			code = geterrcode();
+
+	if (code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_OBJECT || code == ERRCODE_UNDEFINED_SCHEMA ||
+		code == ERRCODE_UNDEFINED_FUNCTION || code == ERRCODE_AMBIGUOUS_FUNCTION)
 		errcode(ERRCODE_INVALID_TEXT_REPRESENTATION);
 }
 
@@ -554,7 +554,6 @@ cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull)
 
 	/* The domain may be stricter here than where the value was written. */
 	if (codec->type != codec->base)
-		domain_check(result, *isnull, codec->type, &codec->domain_cache,
-					 codec->mcxt);
+		domain_check(result, *isnull, codec->type, &codec->domain_cache, codec->mcxt);
 	return result;
 }

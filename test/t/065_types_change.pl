@@ -29,6 +29,39 @@ $g->converged_ok('after the migration', @tables);
 is($_->sql('SELECT id, a FROM c ORDER BY id'), qq{1|("a, ""b""\\\\)","("","")",,)\n2|("a, ""b""\\\\)",x,1,)\n3|("a, ""b""\\\\)",x,,)\n11|(s,,,)\n12|}, 'attributes are what they were, on ' . $_->name) for $a, $b;
 is($a->sql('SELECT count(*) FROM converge.quarantine'), '0', 'no row was quarantined');
 
+# --- rows are deleted under a name that the other node does not know yet ----------------------------
+$g->all(<<'SQL');
+CREATE TYPE size AS ENUM ('s', 'm');
+CREATE TABLE former ();
+CREATE TABLE labelled (k size, id int, v text, PRIMARY KEY (k, id));
+CREATE TABLE parted (LIKE labelled INCLUDING ALL) PARTITION BY HASH (id);
+CREATE TABLE parted_0 PARTITION OF parted FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+CREATE TABLE apart (LIKE labelled INCLUDING ALL);
+CREATE TABLE named (k regclass, id int, v text, PRIMARY KEY (k, id));
+SELECT converge.replicate('apart', state => 'outside');
+SQL
+$g->replicate(qw(labelled parted named));
+my %names = ((map { $_ => [qw(s small)] } qw(labelled parted apart)), named => [qw(former present)]);
+$a->sql("INSERT INTO $_ SELECT '$names{$_}[0]', i, 'first' FROM generate_series(1, 1200) i") for keys %names;
+$a->wait_for("SELECT converge.wait_for_sync('1s')", 't');
+$g->all("ALTER SYSTEM SET converge.tombstone_retention = '1h'");
+$_->server->restart for $a, $b;
+$migration = "ALTER TYPE size RENAME VALUE 's' TO 'small'; ALTER TABLE former RENAME TO present";
+$a->sql($migration);
+$g->pause;
+$a->sql("UPDATE $_ SET v = 'second' WHERE id IN (3, 4); DELETE FROM $_ WHERE id NOT IN (4, 5); INSERT INTO $_ VALUES ('$names{$_}[1]', 6, 'again')") for keys %names;
+$b->sql("UPDATE $_ SET v = 'meanwhile' WHERE id = 1; DELETE FROM $_ WHERE id = 2") for qw(labelled parted apart);
+$g->resume;
+ok($a->wait_for("SELECT converge.wait_for_sync('1s')", 't'), 'the node that is not migrated takes deletes under the new name');
+$b->sql($migration);
+for my $table (sort keys %names)
+{
+	my $left = ($table eq 'named' ? '' : '1 meanwhile, ') . '4 second, 5 first, 6 again';
+	ok($_->wait_for("SELECT string_agg(id || ' ' || v, ', ' ORDER BY id) FROM (TABLE $table ORDER BY id LIMIT 9) t", $left), "they take effect with its migration, in $table on " . $_->name) for $a, $b;
+	is($a->sql("SELECT count(*) FROM converge.compare('$table', 'b')"), '0', 'and leave no difference');
+}
+$g->all('ALTER SYSTEM RESET converge.tombstone_retention; SELECT pg_reload_conf()');
+
 # --- the nodes have the attributes of a type in different orders ------------------------------------
 $g->all('CREATE TYPE place AS (street text); CREATE TABLE p (id int PRIMARY KEY, v place, vs place[])');
 $g->replicate('p');
