@@ -142,7 +142,10 @@ $london->server->stop;
 $paris->fails_ok("SELECT converge.forget_peer('london')", '55006', qr/is one of the voters.*lost for good, empty converge.votes/s, 'a lost voter');
 $g->set_peers('paris');
 $paris->wait_for('SELECT count(*) FROM converge.stat_peers', '0');
-$paris->sql("DELETE FROM converge.votes; SELECT converge.forget_peer('london'), converge.forget_peer('tokyo')");
+$paris->sql('DELETE FROM converge.votes');
+
+# the backend that served a node learns of its end with the next heartbeat
+ok($paris->wait_for("SELECT converge.forget_peer('$_')", qr/^/), "$_ is forgotten") for qw(london tokyo);
 $paris->sql("SELECT converge.set_voters('{paris}')");
 is($paris->sql("SELECT converge.lease('alone', '1 min')"), 't', 'the last node goes on');
 
