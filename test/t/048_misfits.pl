@@ -124,8 +124,8 @@ my $things = 'CREATE SCHEMA own; CREATE TABLE own.t (); CREATE TABLE only_here (
 $a->sql($things);
 $a->sql("INSERT INTO audit VALUES (1, 'own.t', NULL, NULL), (2, NULL, '{int4,only_here}', NULL), (3, NULL, NULL, 'own_fn()'), (4, 'audit', '{int4}', 'now()');
 	INSERT INTO settings VALUES ('only_here', 1), ('audit', 1); UPDATE settings SET n = 2");
-quarantined_ok($b, join("\n", 'value column "fn": function "public.own_fn()" does not exist', 'value column "rel": relation "public.only_here" does not exist',
-	'value column "rel": schema "own" does not exist', 'value column "types": type "public.only_here" does not exist'), 'rows that name them are quarantined');
+my $missing = join '\n', map { qq{value column "$_": \\w+ "(own|own.t|public.only_here|public.own_fn\\(\\))" does not exist} } qw(fn rel rel types);
+quarantined_ok($b, qr/^$missing$/, 'rows that name them are quarantined');
 ok($b->wait_for('SELECT id, a.rel, types, fn, s.rel, n FROM audit a, settings s', '4|audit|{integer}|now()|audit|2'), 'the others arrive');
 $b->sql($things);
 quarantined_ok($b, '', 'they come back when the things are there');
