@@ -83,7 +83,7 @@ is_on_state(Relation index)
 
 	/* RelationGetIndexExpressions() would run functions in them */
 	pull_varattnos(stringToNode(TextDatumGetCString(exprs)), 1, &attrs);
-	return bms_is_member(state - FirstLowInvalidHeapAttributeNumber, attrs);
+	return state != InvalidAttrNumber && bms_is_member(state - FirstLowInvalidHeapAttributeNumber, attrs);
 }
 
 static bool
@@ -100,8 +100,9 @@ can_replace(Relation index, const int16 *columns, int n)
 	return form->indisunique && form->indimmediate;
 }
 
-Oid
-cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
+/* The valid index on these columns: the recorded one, or its replacement.  The recorded one if there is none. */
+static Oid
+key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 {
 	Oid			result = recorded;
 	Relation	rel;
@@ -124,6 +125,14 @@ cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 }
 
 Oid
+cvg_birth_index(Oid relid)
+{
+	Datum		expression = Int16GetDatum(0);
+
+	return key_index_now(relid, InvalidOid, construct_array(&expression, 1, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
+}
+
+Oid
 cvg_key_named(Oid relid, char *const *names, int n)
 {
 	Datum	   *columns = palloc(sizeof(Datum) * n);
@@ -134,7 +143,7 @@ cvg_key_named(Oid relid, char *const *names, int n)
 		if (DatumGetInt16(columns[i]) <= 0)
 			return InvalidOid;
 	}
-	return cvg_key_index_now(relid, InvalidOid, construct_array(columns, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
+	return key_index_now(relid, InvalidOid, construct_array(columns, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
 }
 
 /* RelationGetPrimaryKeyIndex() would skip a deferrable key. */
@@ -196,7 +205,7 @@ cvg_registration_find(Oid relid, CvgRegistration *reg)
 	}
 	cvg_rows_end(&rows);
 	if (key_columns != NULL)
-		reg->key_index = cvg_key_index_now(relid, reg->key_index, key_columns);
+		reg->key_index = key_index_now(relid, reg->key_index, key_columns);
 	return found;
 }
 
@@ -276,7 +285,7 @@ cvg_registrations_follow_keys(void)
 		Oid			relid = DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_RELID));
 		Oid			recorded = DatumGetObjectId(cvg_rows_get(&rows, REPLICATED_KEY_INDEX));
 		ArrayType  *columns = DatumGetArrayTypeP(cvg_rows_get(&rows, REPLICATED_KEY_COLUMNS));
-		Oid			now = cvg_key_index_now(relid, recorded, columns);
+		Oid			now = key_index_now(relid, recorded, columns);
 
 		if (now != recorded)
 			cvg_sql("UPDATE converge.replicated SET key_index = $2 WHERE relid = $1", "oo", relid, now);

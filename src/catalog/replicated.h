@@ -16,11 +16,8 @@
 /* Is this registered index the one on converge.birth(_converge), of a table without a key? */
 extern bool cvg_is_birth_index(Oid indexid);
 
-/*
- * The currently valid index on these columns: the recorded one, or its replacement after REINDEX
- * CONCURRENTLY.  Returns the recorded one if there is none.  May lock the table for reading.
- */
-extern Oid	cvg_key_index_now(Oid relid, Oid recorded, ArrayType *columns);
+/* The table's valid index of that kind, registered or not; InvalidOid if there is none.  Locks the table for reading. */
+extern Oid	cvg_birth_index(Oid relid);
 
 /* A unique index on the columns of these names; InvalidOid if there is none. */
 extern Oid	cvg_key_named(Oid relid, char *const *names, int n);

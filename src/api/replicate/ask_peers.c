@@ -165,24 +165,14 @@ cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out)
 	cvg_put_slice(out, cvg_slice_cstring(columns));
 }
 
-/* Was it replicated without a key where it was dumped?  Then it has an index on the births of its rows. */
-static bool
-was_keyless(Relation rel)
-{
-	Oid			relid = RelationGetRelid(rel);
-	Datum		expression = Int16GetDatum(0);
-
-	return get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber &&
-		OidIsValid(cvg_key_index_now(relid, InvalidOid, construct_array(&expression, 1, INT2OID, sizeof(int16), true, TYPALIGN_SHORT)));
-}
-
 Oid
 cvg_other_key(Relation rel, const CvgPeerKey *peers)
 {
 	Oid			index = cvg_unique_key(rel, peers->columns);
 	char		laggard[CVG_NAME_LEN] = "";
 
-	if (!OidIsValid(index) || was_keyless(rel))
+	/* a table from a dump has an index on births if it was replicated without a key */
+	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
 		return InvalidOid;
 	if (peers->keyless == NULL && cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
 		return index;

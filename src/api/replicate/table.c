@@ -28,17 +28,14 @@
 #include "past/history.h"
 #include "past/notes.h"
 #include "table/states.h"
-#include "utils/array.h"
 #include "utils/builtins.h"
 
 /* The index by which apply finds the rows of a table without a key.  A table from a dump already has it. */
 static Oid
 ensure_birth_index(Oid relid)
 {
-	Datum		expression = Int16GetDatum(0);
 	Oid			schema = get_rel_namespace(relid);
-	Oid			index = cvg_key_index_now(relid, InvalidOid, construct_array(&expression, 1, INT2OID, sizeof(int16),
-																			 true, TYPALIGN_SHORT));
+	Oid			index = cvg_birth_index(relid);
 	char	   *name;
 
 	if (OidIsValid(index))
