@@ -7,7 +7,7 @@ use Test::More;
 my $g = Converge->new_group(names => [qw(a b)]);
 my ($a, $b) = $g->nodes;
 
-# A read-only transaction could not insert into a table, and a failed one would take the row with it.
+# The function writes to the log, which works in any transaction and outlasts a failed one.
 $g->all(<<'SQL');
 CREATE ROLE clerk;
 CREATE SCHEMA shop AUTHORIZATION clerk;
