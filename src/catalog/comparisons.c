@@ -11,6 +11,7 @@
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
+#include "utils/array.h"
 #include "utils/timestamp.h"
 
 /* The most findings kept from one comparison. */

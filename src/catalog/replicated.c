@@ -21,6 +21,7 @@
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "optimizer/optimizer.h"
+#include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"

@@ -11,7 +11,6 @@
 #include "compat.h"
 
 #include "core/gossip/entry.h"
-#include "utils/array.h"
 
 /* Is this registered index the one on converge.birth(_converge), of a table without a key? */
 extern bool cvg_is_birth_index(Oid indexid);

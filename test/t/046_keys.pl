@@ -99,6 +99,15 @@ for my $table ('city', 'visit')
 	$g->converged_ok('after REINDEX they go on', $table);
 }
 
+# --- an index on the whole row is none on births ----------------------------------------------------------
+$g->all(<<'SQL');
+CREATE TABLE whole (id int NOT NULL UNIQUE, v int);
+CREATE FUNCTION weight(whole) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1.v; END';
+CREATE INDEX ON whole (weight(whole));
+SQL
+$g->replicate('whole');
+is($a->sql("SELECT key_index::regclass FROM converge.replicated WHERE relid = 'whole'::regclass"), 'whole_id_key', 'a table with one gets its unique index for a key');
+
 # --- more tables than the server has room for locks -----------------------------------------------------
 $a->sql('CREATE SCHEMA many');
 $a->sql("DO \$\$ BEGIN FOR i IN 1..400 LOOP EXECUTE format('CREATE TABLE many.t%s (id int PRIMARY KEY)', i); COMMIT; END LOOP; END \$\$");
