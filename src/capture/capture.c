@@ -32,13 +32,13 @@
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
 
-/* The state in a row just written must be the one that stamp() gave it. */
+/* The state in a row just written must be the one that stamp() gave it.  In a load no trigger comes between. */
 static CvgSlice
 own_state(const CvgWriter *w, TupleTableSlot *slot)
 {
 	CvgSlice	state = cvg_rel_state(w->rel, slot);
 
-	if (state.len == 0 || !cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_writer_id(w))))
+	if (state.len == 0 || !(w->loading || cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_writer_id(w)))))
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("column \"%s\" of table \"%s\" was not set by pg_converge",

@@ -12,12 +12,10 @@
 /* what the backend's allocator gives at most in one piece */
 #define CVG_BUF_MAX_SIZE	((size_t) 0x3fffffff)
 
-#define CVG_BUF_FIRST_SIZE	128
-
 void
 cvg_buf_init(CvgBuf *buf)
 {
-	*buf = (CvgBuf) {.data = palloc(CVG_BUF_FIRST_SIZE),.size = CVG_BUF_FIRST_SIZE};
+	*buf = cvg_new_buf();
 }
 
 void

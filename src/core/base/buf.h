@@ -17,6 +17,7 @@
 #include "port/pg_bswap.h"
 
 #define CVG_MAX_VARINT_SIZE	10
+#define CVG_BUF_FIRST_SIZE	128
 
 /* Growable byte buffer; data is palloc'ed in the context current at init. */
 typedef struct CvgBuf
@@ -296,10 +297,7 @@ cvg_reader_has_more(const CvgReader *r)
 static inline CvgBuf
 cvg_new_buf(void)
 {
-	CvgBuf		buf;
-
-	cvg_buf_init(&buf);
-	return buf;
+	return (CvgBuf) {palloc(CVG_BUF_FIRST_SIZE), 0, CVG_BUF_FIRST_SIZE};
 }
 
 /* Signed integers: 0, -1, 1, -2, ... as varints 0, 1, 2, 3, ... */

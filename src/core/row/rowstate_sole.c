@@ -47,7 +47,7 @@ store_sole_clock(uint8 *p, CvgStamp vc, CvgStamp stamp)
 /* A state that one replica has written alone, and that has neither ends nor cells. */
 typedef struct Sole
 {
-	uint8		head;
+	int			head;
 	int			nunits;
 	uint64		below[CVG_ROW_INLINE_UNITS];
 	CvgStamp	birth;
