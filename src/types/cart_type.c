@@ -20,6 +20,7 @@ change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice
 	CvgSlice	sku = PG_GETARG_CVG_SLICE(1);
 	int64		n = PG_GETARG_INT64(2);
 	CvgBuf		buf = cvg_new_varlena();
+	CvgStatus	status;
 
 	if (n < 0)
 		ereport(ERROR,
@@ -28,7 +29,10 @@ change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice
 	cvg_check_map_key(sku);
 	if (n == 0)
 		return cvg_crdt_unchanged(cart);
-	return cvg_crdt_result(change(cart, sku, n, cvg_draw_dots(cart, 1), &buf), cart, &buf);
+	status = change(cart, sku, n, cvg_dots_after(0, 1), &buf);
+	if (status == CVG_E_FORBIDDEN)
+		status = change(cart, sku, n, cvg_draw_dots(cart, 1), &buf);
+	return cvg_crdt_result(status, cart, &buf);
 }
 
 CVG_EXPRESSION(cart_add, change_quantity(fcinfo, cvg_cart_add));

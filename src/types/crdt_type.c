@@ -68,9 +68,9 @@ next_dots(CvgDotSupply *supply, int n)
 }
 
 CvgDot
-cvg_draw_dots(CvgSlice value, int n)
+cvg_dots_after(CvgStamp after, int n)
 {
-	return next_dots(&(CvgDotSupply) {.after = cvg_crdt_latest(value)}, n);
+	return next_dots(&(CvgDotSupply) {.after = after}, n);
 }
 
 CvgDotSupply

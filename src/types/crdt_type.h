@@ -44,8 +44,13 @@ extern void (*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot);
 /* Dots for any number of updates, later than "after". */
 extern CvgDotSupply cvg_dot_supply(CvgStamp after);
 
-/* The first of n dots for updates of a value. */
-extern CvgDot cvg_draw_dots(CvgSlice value, int n);
+/*
+ * The first of n dots for updates of a value.  Its latest stamp takes a pass over all of it to find, and the clock is
+ * nearly always ahead anyway.  So types with large values first try without, and draw again if the update is refused.
+ */
+extern CvgDot cvg_dots_after(CvgStamp after, int n);
+
+#define cvg_draw_dots(value, n)	cvg_dots_after(cvg_crdt_latest(value), n)
 
 /* Raise the error of a failed operation on a value; CVG_OK returns. */
 extern void cvg_crdt_check_status(CvgStatus status, CvgSlice value);

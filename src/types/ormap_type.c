@@ -129,15 +129,14 @@ static Datum
 update_path(CvgSlice map, Path path, const CvgCrdtOps *ops, CvgStamp after,
 			CvgMapChange change, void *arg)
 {
-	CvgStamp	latest = cvg_crdt_latest(map);
-	CvgDotSupply dots = cvg_dot_supply(Max(latest, after));
-	CvgDot		dot;
 	CvgBuf		buf = cvg_new_varlena();
+	CvgStatus	status;
 
 	require_keys(path);
-	dot = cvg_next_dot(&dots);
-	check_update(cvg_map_update(map, path.keys, path.n, ops, dot, change, arg,
-								&buf), map, path, ops);
+	status = cvg_map_update(map, path.keys, path.n, ops, cvg_dots_after(after, 1), change, arg, &buf);
+	if (status == CVG_E_FORBIDDEN)
+		status = cvg_map_update(map, path.keys, path.n, ops, cvg_draw_dots(map, 1), change, arg, &buf);
+	check_update(status, map, path, ops);
 	return cvg_varlena_finish(&buf);
 }
 

@@ -22,10 +22,12 @@ CVG_CRDT_TYPE(rwset);
 static Datum
 set_change(CvgSlice set, const CvgSetChange *changes, int n)
 {
-	CvgDot		dot = cvg_set_needs_dots(set, changes, n) ? cvg_draw_dots(set, n) : CVG_NO_DOT;
 	CvgBuf		buf = cvg_new_varlena();
+	CvgStatus	status = cvg_set_change(set, cvg_set_needs_dots(set, changes, n) ? cvg_dots_after(0, n) : CVG_NO_DOT, changes, n, &buf);
 
-	return cvg_crdt_result(cvg_set_change(set, dot, changes, n, &buf), set, &buf);
+	if (status == CVG_E_FORBIDDEN)
+		status = cvg_set_change(set, cvg_draw_dots(set, n), changes, n, &buf);
+	return cvg_crdt_result(status, set, &buf);
 }
 
 static Datum

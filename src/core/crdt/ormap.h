@@ -127,8 +127,8 @@ typedef CvgStatus (*CvgMapChange) (CvgSlice value, CvgDot dot, void *arg,
 
 /*
  * Apply a change to the value of type ops at a path of n >= 1 keys, creating
- * the maps on the way.  The dot must be the latest in the map.  Fails with
- * CVG_E_FORBIDDEN if a presence dot on the way is not earlier, CVG_E_DUPLICATE
+ * the maps on the way.  Fails with CVG_E_FORBIDDEN unless the dot is later than
+ * that value and all presence dots of the maps on the way, CVG_E_DUPLICATE
  * if a key has live values of other types only, CVG_E_LIMIT if a key or the
  * path is too long, CVG_E_BAD_ID, or whatever the change returns.
  */
@@ -153,6 +153,7 @@ typedef struct CvgMapWriter
 {
 	CvgBuf		entries;
 	CvgBuf		dead;			/* an array of CvgDot */
+	CvgSlice	before;			/* old entries that precede those */
 	CvgStamp	stamp;			/* if not 0, all old presence dots must be earlier */
 } CvgMapWriter;
 

@@ -109,6 +109,7 @@ cvg_map_writer_finish(CvgMapWriter *w, CvgStatus status, CvgReader old, CvgBuf *
 	cvg_dotset_add(old, cvg_reader_since(&dying, 0), next_live, &live, out);
 	while ((ndead > 0 || w->stamp != 0) && next_live(&live, &dot))
 		 /* look at the rest */ ;
+	cvg_print_slice(out, w->before);
 	cvg_print_slice(out, cvg_buf_slice(&w->entries));
 	pfree(live.dying.ranges);
 	cvg_buf_free(&dying);
@@ -170,7 +171,8 @@ change_key(const PathUpdate *u, int level, const CvgMapKey *key, CvgMapWriter *w
 	CvgMapEntry e;
 	bool		found = cvg_map_key_entry(key, ops, &e);
 	CvgSlice	old = found ? cvg_map_entry_value(&e, &scratch) : ops->bottom;
-	CvgStatus	status = last ? u->change(old, u->dot, u->arg, &new) : update_map(u, level + 1, old, &new);
+	CvgStatus	status = !last ? update_map(u, level + 1, old, &new) :
+		cvg_crdt_latest(old) < u->dot.stamp ? u->change(old, u->dot, u->arg, &new) : CVG_E_FORBIDDEN;
 
 	if (status == CVG_OK && last && ops == &cvg_ormap_ops && u->n + cvg_map_depth(cvg_buf_slice(&new)) > CVG_MAP_MAX_DEPTH)
 		status = CVG_E_LIMIT;
@@ -216,7 +218,7 @@ update_map(const PathUpdate *u, int level, CvgSlice map, CvgBuf *out)
 	CvgStatus	status;
 
 	w.stamp = u->dot.stamp;
-	cvg_put_bytes(&w.entries, map.data + first, key.entries.pos - first);
+	w.before = cvg_slice(map.data + first, key.entries.pos - first);
 	status = u->change != NULL ? change_key(u, level, &key, &w) : remove_key(u, level, &key, &w);
 	cvg_buf_reserve(out, map.len);
 	cvg_crdt_put_header_of(map, out);
