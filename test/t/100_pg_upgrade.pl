@@ -59,7 +59,8 @@ sub upgrade
 	my ($node, $install, @options) = @_;
 	my ($old, $name) = ($node->server, $node->name);
 	my $new = PostgreSQL::Test::Cluster->new($old->name . '_new', port => $old->port, $install ? (install_path => $install) : ());
-	$new->init(extra => [ '-E', 'UTF8', '--no-locale', $new->pg_version >= 18 ? '--no-data-checksums' : () ]);
+	my $unchecked = $new->pg_version >= 18 && $node->sql('SHOW data_checksums') eq 'off';    # they are on by default since 18
+	$new->init(extra => [ '-E', 'UTF8', '--no-locale', $unchecked ? '--no-data-checksums' : () ]);
 	$new->append_conf('postgresql.conf', Converge::settings());
 	$old->stop;
 	my ($from, $to) = map { $_->config_data('--bindir') } $old, $new;
