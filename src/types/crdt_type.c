@@ -52,8 +52,8 @@ cvg_crdt_type_name(CvgSlice value)
 
 void		(*cvg_dot_source) (CvgStamp after, int n, CvgDot *dot) = NULL;
 
-static CvgDot
-next_dots(CvgDotSupply *supply, int n)
+CvgDot
+cvg_dots_after(CvgStamp after, int n)
 {
 	CvgDot		dot;
 
@@ -63,14 +63,14 @@ next_dots(CvgDotSupply *supply, int n)
 				 errmsg("pg_converge must be loaded via shared_preload_libraries"),
 				 errdetail("An update of a replicated data type needs the identity and the clock of this node."),
 				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
-	cvg_dot_source(supply->after, n, &dot);
+	cvg_dot_source(after, n, &dot);
 	return dot;
 }
 
-CvgDot
-cvg_dots_after(CvgStamp after, int n)
+static CvgDot
+next_dots(CvgDotSupply *supply, int n)
 {
-	return next_dots(&(CvgDotSupply) {.after = after}, n);
+	return cvg_dots_after(supply->after, n);
 }
 
 CvgDotSupply
