@@ -268,6 +268,15 @@ $a->fails_ok("ALTER TABLE price ALTER $_", '55006', qr/cannot convert key column
   for 'amount TYPE numeric(6, 1)', 'amount TYPE whole', 'at TYPE timestamp(0)';
 is(($a->try("BEGIN; ALTER TABLE price ALTER $_; ROLLBACK"))[0], 0, $_) for 'amount TYPE numeric(9, 2)', 'amount TYPE numeric', 'at TYPE timestamp(6)';
 
+# --- a key that would lose spaces -------------------------------------------------------------------------
+$g->all('CREATE DOMAIN short AS varchar(2); CREATE TABLE code ("The Code" text, tags varchar(9)[], PRIMARY KEY ("The Code", tags))');
+replicate('code');
+$a->sql(q{INSERT INTO code VALUES ('ab  ', '{"x  "}'), ('cd', '{}')});
+$a->fails_ok("ALTER TABLE code ALTER $_", '55006', qr/cannot convert key column/, "not $_")
+  for '"The Code" TYPE varchar(3)', '"The Code" TYPE short', 'tags TYPE varchar(2)[]';
+is(($a->try("BEGIN; ALTER TABLE code ALTER $_; ROLLBACK"))[0], 0, $_) for '"The Code" TYPE varchar(4)', 'tags TYPE varchar(10)[]';
+$a->fails_ok('ALTER TABLE code ALTER "The Code" TYPE varchar(1)', '22001', qr/too long/, 'the server refuses to cut off more than spaces');
+
 # --- another key than the primary one: writes to a detached partition are those of the right rows ---------
 $g->all(q{CREATE TABLE seat (id int, "it's" int NOT NULL, hall int, v text, PRIMARY KEY (id, hall), CONSTRAINT by_number UNIQUE ("it's", hall)) PARTITION BY LIST (hall);
 	CREATE TABLE seat_1 PARTITION OF seat FOR VALUES IN (1) PARTITION BY LIST (hall); CREATE TABLE seat_leaf PARTITION OF seat_1 DEFAULT;

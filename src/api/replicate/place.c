@@ -136,9 +136,16 @@ cvg_keep_outside(List *tree)
 static bool
 may_round(Oid base, int32 old, int32 new)
 {
-	if (new == -1 || new == old || base == VARCHAROID)
+	if (new == -1 || new == old)
 		return false;
 	return old == -1 || (base == NUMERICOID ? (uint16) new != (uint16) old : base == INTERVALOID || new < old);	/* numeric: the scale */
+}
+
+/* A shorter varchar refuses a value that is too long, unless only by spaces. */
+static bool
+cuts_spaces(Oid relid, const char *column, int32 typmod)
+{
+	return cvg_has_rows(relid, psprintf("%2$d BETWEEN length(rtrim(%1$s)) AND length(%1$s) - 1", quote_identifier(column), typmod - VARHDRSZ));
 }
 
 /* Will the values of a column be what they are, and have the same hashes?  Those depend only on a collation that is not deterministic. */
@@ -155,7 +162,8 @@ keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 	old_type = getBaseTypeAndTypmod(old_type, &old_typmod);
 	type = getBaseTypeAndTypmod(type, &typmod);
 	return def->raw_default == NULL && cvg_type_is_readable(old_type, type) &&
-		!may_round(type_is_array(type) ? get_element_type(type) : type, old_typmod, typmod) &&
+		(!may_round(type_is_array(type) ? get_element_type(type) : type, old_typmod, typmod) ||
+		 (type == VARCHAROID && !cuts_spaces(relid, cmd->name, typmod))) &&
 		(collation == old_collation || (get_collation_isdeterministic(collation) && get_collation_isdeterministic(old_collation)));
 }
 
