@@ -51,7 +51,7 @@ REGRESS_OPTS = --encoding=UTF8 --temp-instance=./tmp_check --temp-config=test/te
 ISOLATION = $(patsubst test/specs/%.spec,%,$(sort $(wildcard test/specs/*.spec)))
 ISOLATION_OPTS = --inputdir=test --load-extension=pg_converge --temp-instance=./tmp_check_iso --temp-config=test/isolation.conf
 TAP_TESTS = 1
-PROVE_TESTS = $(sort $(wildcard test/t/*.pl))
+PROVE_TESTS = $(sort $(wildcard test/t/*/*.pl))
 PROVE_FLAGS = -I test/perl
 
 # The server could inline functions into queries that it compiles; ours are too large for that,

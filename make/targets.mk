@@ -76,7 +76,7 @@ coverage:
 	@bash tools/coverage.sh
 
 leaks:
-	@TRANSACTIONS="$(or $(TRANSACTIONS),1000000)" PG_TEST_TIMEOUT_DEFAULT=3600 TESTS=test/t/018_memory.pl bash test/run.sh tap
+	@TRANSACTIONS="$(or $(TRANSACTIONS),1000000)" PG_TEST_TIMEOUT_DEFAULT=3600 TESTS=test/t/replication/memory.pl bash test/run.sh tap
 
 valgrind:
 	@bash tools/valgrind.sh

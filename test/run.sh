@@ -128,7 +128,7 @@ run_tap()
 
 	pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
 	cd "$CVG_SRC"
-	files=${TESTS:-test/t/*.pl}
+	files=${TESTS:-test/t/*/*.pl}
 	# shellcheck disable=SC2086
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 		TESTLOGDIR="$CVG_SRC/tmp_check/log" CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
@@ -145,7 +145,7 @@ run_outside()
 {
 	export STATE=outside
 	run_isolation
-	TESTS=${TESTS:-test/t/003_conflicts.pl test/t/013_quarantine.pl test/t/020_crdt_columns.pl test/t/021_strategies.pl} run_tap
+	TESTS=${TESTS:-test/t/conflicts/conflicts.pl test/t/quarantine/quarantine.pl test/t/types/crdt_columns.pl test/t/conflicts/strategies.pl} run_tap
 }
 
 # An application and its life on nodes and on a plain server.

@@ -32,7 +32,7 @@ pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
 (cd "$CVG_SRC" && as_user env PATH="$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 	TESTLOGDIR="$CVG_SRC/tmp_check/log" PG_REGRESS="$pgxs/regress/pg_regress" \
 	BIG_VALUE_MB=5 ROWS=100000 TRANSACTIONS=10000 \
-	perl test/tap.pl -j "${JOBS:-$(nproc)}" -I "$pgxs/perl" -I "$CVG_SRC/test/perl" test/t/*.pl) \
+	perl test/tap.pl -j "${JOBS:-$(nproc)}" -I "$pgxs/perl" -I "$CVG_SRC/test/perl" test/t/*/*.pl) \
 	>"$CVG_WORK/tap.out" 2>&1 || say "  some failed: $(tail -n 1 "$CVG_WORK/tap.out")"
 
 cd "$CVG_SRC"

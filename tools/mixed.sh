@@ -96,10 +96,11 @@ esac
 
 # Tests that use nothing but what all versions have, and start no server from
 # another's files.
-tests='test/t/00[1-6]*.pl test/t/009*.pl test/t/013*.pl test/t/015*.pl test/t/02[0-2]*.pl test/t/024_random*.pl
-	test/t/026*.pl test/t/027*.pl test/t/071*.pl test/t/100*.pl'
+tests='two_nodes topologies conflicts/conflicts paused_war value_types shapes replication/down
+	quarantine/quarantine ddl/ddl crdt_columns explained_keys row_function types/sets strategies maps
+	random_merge random_types document forget_quarantined group/join.pl leases pg_upgrade'
 # Those that two nodes show best: with each version as the first node.
-pairs='test/t/005*.pl test/t/020*.pl test/t/021_strategies.pl'
+pairs='value_types crdt_columns strategies'
 
 versions=("$@")
 run all "${TESTS:-$tests}" "${versions[@]}"

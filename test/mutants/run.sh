@@ -141,7 +141,7 @@ judge()
 			if [ "$level" = torture ]; then
 				why=$(reason_torture "$out")
 			elif [ "$level" = tap ]; then
-				why="$(grep -oE '^test/t/[0-9]{3}' "$out" | grep -oE '[0-9]{3}' | tail -n 1) $why"
+				why="$(sed -nE 's,^(# failed: )?test/t/([a-z0-9_/]+)\.pl.*,\2,p' "$out" | tail -n 1) $why"
 			fi
 			[ $rc -lt 124 ] || why="did not end. $why"
 			# a test that did not even begin has caught nothing

@@ -117,7 +117,7 @@ typedef struct Traveler
 #define OWNED		"What a role owns may be something else on each node.", false
 
 /*
- * Every command that event triggers know, sorted; test/t/058_command_tags.pl checks that.  A tag that is not
+ * Every command that event triggers know, sorted; test/t/ddl/command_tags.pl checks that.  A tag that is not
  * listed is looked up again without its ALTER, CREATE or DROP.
  */
 static const Traveler travelers[] = {

@@ -9,5 +9,5 @@ export default [
 	{ rules: strict, languageOptions: { globals: globals.node, sourceType: 'commonjs' } },
 	{ files: ['**/*.page.js'], languageOptions: { globals: globals.browser, sourceType: 'script' } },
 	// a test script sees what the script of its page has made
-	{ files: ['test/t/*.js'], languageOptions: { globals: globals.browser, sourceType: 'script' }, rules: { 'no-undef': 'off' } },
+	{ files: ['test/t/*/*.js'], languageOptions: { globals: globals.browser, sourceType: 'script' }, rules: { 'no-undef': 'off' } },
 ];

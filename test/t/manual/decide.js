@@ -1,5 +1,5 @@
 // The page docs/decide/index.html, used as a person does: what is typed into its fields,
-// and what it then says.  For 080_decide.pl.
+// and what it then says.  For manual/decide.pl.
 'use strict';
 
 /** @param {Record<string, string>} values */

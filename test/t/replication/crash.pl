@@ -24,7 +24,7 @@ my $stop = "$dir/stop";
 my %writer;
 for my $node ($g->nodes)
 {
-	$writer{ $node->name } = IPC::Run::start([ $^X, dirname(__FILE__) . '/../perl/writer.pl',
+	$writer{ $node->name } = IPC::Run::start([ $^X, dirname(__FILE__) . '/../../perl/writer.pl',
 		$node->connstr, $node->name, 't', "$dir/" . $node->name, $stop ], '<', \undef);
 }
 

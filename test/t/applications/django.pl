@@ -12,7 +12,7 @@ plan skip_all => 'there is no Django (python3-django, python3-psycopg2)' unless 
 $ENV{PYTHONDONTWRITEBYTECODE} = 1;
 
 Application::test(
-	dir        => abs_path(dirname(__FILE__) . '/../apps/django'),
+	dir        => abs_path(dirname(__FILE__) . '/../../apps/django'),
 	first      => [ $python, 'manage.py', 'migrate', 'shop', '0001_initial' ],
 	migrate    => [ $python, 'manage.py', 'migrate', 'shop' ],
 	once       => [ $python, 'manage.py', 'migrate' ],

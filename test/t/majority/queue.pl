@@ -10,7 +10,7 @@ my $g = Converge->new_group(names => [qw(paris london tokyo)], proxied => 1);
 my ($paris, $london, $tokyo) = $g->nodes;
 
 # As the manual has it.
-my $page = PostgreSQL::Test::Utils::slurp_file(dirname(__FILE__) . '/../../docs/queues.md');
+my $page = PostgreSQL::Test::Utils::slurp_file(dirname(__FILE__) . '/../../../docs/queues.md');
 my ($queue) = $page =~ /^## A queue\n.*?^```sql\n(.*?)^```/ms or die;
 $g->all('CREATE TABLE ran (task text); CREATE FUNCTION do_task(text) RETURNS void LANGUAGE sql AS $$ INSERT INTO ran VALUES ($1) $$');
 $g->all($queue);

@@ -273,7 +273,7 @@ $a->server->safe_psql('postgres', 'CREATE DATABASE plain');
 $a->server->safe_psql('plain', 'CREATE TABLE host (id bigserial PRIMARY KEY, name text UNIQUE, state int DEFAULT 0);
 	CREATE TABLE map (id int PRIMARY KEY, image oid); CREATE TABLE job (id uuid PRIMARY KEY, locked_by text, run_at timestamptz)');
 my $conninfo = $a->server->connstr('plain');
-my $page = qx{"@{[ dirname(__FILE__) ]}/../../tools/assess.sh" "$conninfo" 2>&1};
+my $page = qx{"@{[ dirname(__FILE__) ]}/../../../tools/assess.sh" "$conninfo" 2>&1};
 like($page, qr/^Database plain, 3 tables.*^1\. public\.map \(image\): .*large objects.*^2\. public\.host \(id\): other nodes give out.*public\.job: it seems to be a queue/ms,
 	'is assessed by the same rules, the worst first');
 unlike($page, qr/\bstate\b|ERROR/, 'and nothing is said of what is right');

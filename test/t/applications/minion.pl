@@ -30,7 +30,7 @@ $_->sql(sprintf 'SELECT converge.own_sequences(%d, 4)', ++$number) for $g->nodes
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $paris->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 
-my @workers = map { IPC::Run::start([ $^X, dirname(__FILE__) . '/../apps/minion/worker.pl', url($_), $stop ], '<', \undef, '>&', \my $out) } $g->nodes;
+my @workers = map { IPC::Run::start([ $^X, dirname(__FILE__) . '/../../apps/minion/worker.pl', url($_), $stop ], '<', \undef, '>&', \my $out) } $g->nodes;
 
 sub add_jobs
 {

@@ -1,7 +1,7 @@
 # Two nodes of an older release with every kind of data are updated, one after the
 # other, while clients write on both and entries wait in their logs: all that was
 # there is there, equal on both, and goes on merging.  The release is 0.1.0, or what the file
-# that runs this one has set (042_update_under_load_0_2.pl).
+# that runs this one has set (upgrade/from_0_2.pl).
 use strict;
 use warnings;
 use Converge;
@@ -150,7 +150,7 @@ like($kept{$_}, qr/^conflicts of gone.*^quarantine of names.*^strategy of strate
 
 # --- load on both, and one after the other is updated -----------------------------------------
 my $stop = "$dir/stop";
-my %writer = map { $_->name => IPC::Run::start([ $^X, dirname(__FILE__) . '/../perl/writer.pl',
+my %writer = map { $_->name => IPC::Run::start([ $^X, dirname(__FILE__) . '/../../perl/writer.pl',
 	$_->connstr, $_->name, 't', "$dir/$_->{name}.acked", $stop ], '<', \undef) } $g->nodes;
 
 sub wait_written

@@ -18,7 +18,7 @@ use Test::More;
 my $exporter = Debian::program('prometheus-postgres-exporter', 'prometheus-postgres-exporter');
 my $promtool = Debian::program('promtool', 'prometheus');
 plan skip_all => "Debian's prometheus and prometheus-postgres-exporter are not to be had" unless $exporter && $promtool;
-my $files = dirname(__FILE__) . '/../../monitoring';
+my $files = dirname(__FILE__) . '/../../../monitoring';
 
 my $g = Converge->new_group(names => [qw(paris london)]);
 my ($paris, $london) = $g->nodes;

@@ -10,7 +10,7 @@ plan skip_all => 'there is no ActiveRecord (ruby-activerecord, ruby-pg)'
   if system "ruby -e 'require \"active_record\"; require \"pg\"' >/dev/null 2>&1";
 
 Application::on_each_node(
-	dir        => abs_path(dirname(__FILE__) . '/../apps/activerecord'),
+	dir        => abs_path(dirname(__FILE__) . '/../../apps/activerecord'),
 	first      => [ 'ruby', 'migrate.rb', '1' ],
 	migrate    => [ 'ruby', 'migrate.rb' ],
 	work       => [ 'ruby', 'work.rb' ],

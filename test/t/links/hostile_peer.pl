@@ -2,7 +2,7 @@
 # with an error, its stream stops, the others go on, and nothing is lost.
 #
 # The hostile peer is test/perl/Hostile.pm; a second one is a socket that answers a
-# byte a second.  What is hostile only in time is in 031_hostile_time.pl.
+# byte a second.  What is hostile only in time is in links/hostile_time.pl.
 use strict;
 use warnings;
 use Hostile;

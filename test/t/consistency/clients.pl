@@ -96,7 +96,7 @@ ok(!defined $said->{$name} || $said->{$name} =~ /^1;/, 'a transaction that fails
 
 # --- the example application --------------------------------------------------------------------------
 my ($python) = grep { system("$_ -c 'import psycopg2' 2>/dev/null") == 0 } '/usr/bin/python3', 'python3';
-my $examples = abs_path(dirname(__FILE__) . '/../../examples');
+my $examples = abs_path(dirname(__FILE__) . '/../../../examples');
 my $app = "$examples/two_pages.py";
 
 sub ask

@@ -4,4 +4,4 @@ use warnings;
 use Converge;
 
 our $release = '0.2.0';
-do "$ENV{TESTDIR}/test/t/042_update_under_load.pl" or die $@ || $!;
+do "$ENV{TESTDIR}/test/t/upgrade/from_0_3.pl" or die $@ || $!;

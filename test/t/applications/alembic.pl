@@ -13,7 +13,7 @@ $ENV{PYTHONDONTWRITEBYTECODE} = 1;
 
 my @alembic = ($python, '-m', 'alembic.config');
 Application::test(
-	dir        => abs_path(dirname(__FILE__) . '/../apps/alembic'),
+	dir        => abs_path(dirname(__FILE__) . '/../../apps/alembic'),
 	first      => [ @alembic, 'upgrade', '1_items' ],
 	migrate    => [ @alembic, 'upgrade', 'head' ],
 	once       => [ @alembic, 'upgrade', 'head' ],

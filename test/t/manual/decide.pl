@@ -39,8 +39,8 @@ my @times = (
 	{ nodes => 2, topology => 'ring' }, { nodes => 6, topology => 'mesh' }, { nodes => 7, topology => 'star' }, { nodes => 9, topology => 'ring' },
 	{ nodes => 9, topology => 'chain' }, { nodes => 3, topology => 'random', fanout => 2 },
 	map { my $nodes = $_; map { { nodes => $nodes, topology => 'random', fanout => $_ } } 1 .. 4 } 4, 16, 64);
-my $page = slurp_file(dirname(__FILE__) . '/../../docs/decide/index.html');
-my $answer = Browser::run($page, slurp_file(dirname(__FILE__) . '/080_decide.js'), {
+my $page = slurp_file(dirname(__FILE__) . '/../../../docs/decide/index.html');
+my $answer = Browser::run($page, slurp_file(dirname(__FILE__) . '/decide.js'), {
 	page   => $page,
 	merges => [ @merges, { kind => 'other', table => 'booking', column => 'state' } ],
 	facts  => [ '', 'SELECT 1', '{"check": 1}', ' jsonb_build_object' . "\n-----\n" . ' {"nodes": 5, "tables": 2, "strategies": 3, "conflicts": 0, "lag": null, "convergence": [], "advice": null,'
@@ -141,7 +141,7 @@ for (1 .. 100)
 	Pace::rest($pause);
 }
 like($facts, qr/^\{.*"nodes": 2,.*\}$/, 'the query whose answer it takes can be run, too');
-# as 081_figures.pl finds it
+# as watch/figures.pl finds it
 my $wrong_clock = '{"level": "fail", "subject": "peer london", "finding": "its clock is 5.0 s ahead of the one here", "what_to_do": ""}';
 my ($now, $later) = @{ Browser::run($page, <<'JS', { facts => [ $facts, $facts =~ s/"check": \[/"check": [$wrong_clock, /r ] }) };
 answer(question.facts.map(text => {

@@ -1,0 +1,7 @@
+# ddl/columns_again.pl with the SQL objects of 0.2.0, which cannot number their columns (src/past/readded.c).
+use strict;
+use warnings;
+use Converge;
+
+our $release = '0.2.0';
+do "$ENV{TESTDIR}/test/t/ddl/columns_again.pl" or die $@ || $!;
