@@ -7,6 +7,14 @@
 test:
 	@bash test/run.sh $(LEVELS)
 
+# The TAP files that have one of these words in their path: make t T="join ddl/keys"
+.PHONY: t dev
+t:
+	@TESTS="$(or $(T),$(error name a test: make t T=word))" bash test/run.sh tap
+
+dev:
+	@bash test/run.sh build
+
 lint:
 	@perl test/lint/lint.pl
 	@bash test/lint/linters.sh

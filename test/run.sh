@@ -18,7 +18,7 @@ set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 
 levels=${*:-lint build unit sim fuzz regress isolation tap outside worlds package torture}
-"$CVG_ROOT/tools/setup.sh" --test
+[ -n "${TESTS:-}" ] || [ "$levels" = build ] || "$CVG_ROOT/tools/setup.sh" --test
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 cvg_work_begin
 
@@ -57,15 +57,12 @@ run_build()
 {
 	# another commit is built beside the tests of this one
 	if [ -n "${COMMIT:-}" ]; then
-		as_user mkdir "$CVG_WORK/commit"
-		git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" archive "$COMMIT" | as_user tar -x -C "$CVG_WORK/commit"
-		CVG_SRC=$CVG_WORK/commit cvg_build_install with_llvm=no || { echo "0 passed, 1 failed"; return 1; }
+		cvg_install_commit "$COMMIT" "$CVG_PG" || return 1
 		echo "1 passed, 0 failed"
 		return 0
 	fi
-	cvg_build_install CVG_CFLAGS="-Werror -DUSE_ASSERT_CHECKING" || { echo "0 passed, 1 failed"; return 1; }
-	echo "1 passed, 0 failed"
-	perl "$CVG_SRC/test/lint/lint.pl" "$CVG_SRC/pg_converge.so"
+	CVG_STRICT=1 cvg_install "${BUILD:-quick}" || return 1
+	perl "$CVG_SRC/test/lint/lint.pl" "$CVG_BUILD/pg_converge.so"
 }
 
 run_lint()
@@ -80,13 +77,13 @@ run_lint()
 run_unit()
 {
 	# TESTS there are programs, not what was asked of "make test"
-	as_user env MAKEFLAGS= make --no-print-directory -s -C "$CVG_SRC/test/unit" -j "$(nproc)" PG_CONFIG="$pc" check
+	MAKEFLAGS= make --no-print-directory -s -C "$CVG_ROOT/test/unit" -j "$(nproc)" PG_CONFIG="$pc" check
 }
 
 # SEEDS=n histories from SEED=n on; without SEEDS the short form of make test.
 run_sim()
 {
-	as_user make --no-print-directory -s -C "$CVG_SRC/test/sim" -j "$(nproc)" PG_CONFIG="$pc" \
+	make --no-print-directory -s -C "$CVG_ROOT/test/sim" -j "$(nproc)" PG_CONFIG="$pc" \
 		SEEDS="${SEEDS:-}" SEED="${SEED:-1}" "$1"
 }
 
@@ -128,7 +125,10 @@ run_tap()
 
 	pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
 	cd "$CVG_SRC"
-	files=${TESTS:-test/t/*/*.pl}
+	files=$(for word in ${TESTS:-test/t/}; do printf '%s\n' test/t/*/*.pl | grep -F -- "$word" || die "no test has \"$word\" in its path"; done | sort -u)
+	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" $files | sort -u); do
+		cvg_install_commit "${CVG_RELEASES[$release]}" "$CVG_WORK/releases/$release" || true
+	done
 	# shellcheck disable=SC2086
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 		TESTLOGDIR="$CVG_SRC/tmp_check/log" CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \

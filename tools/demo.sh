@@ -22,10 +22,10 @@ db=bank
 "$CVG_ROOT/tools/setup.sh"
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 
-say "Building pg_converge for $("$pc" --version) in a temporary folder ..."
+say "Building pg_converge for $("$pc" --version) ..."
 cvg_work_begin
 cvg_private_install "$pc"
-cvg_build_install || die "the build failed"
+cvg_install quick || die "the build failed"
 
 # --- three nodes ------------------------------------------------------------
 say "Starting three nodes: ${names[*]} ..."

@@ -1,18 +1,21 @@
 # tools/lib.sh: what the test, demo, bench and coverage scripts share.
 #
 # Sourced by bash.  All of them work the same way: nothing is installed into
-# the system.  A temporary work folder gets a copy of the source tree and a
-# private copy of the PostgreSQL installation (PostgreSQL finds its files
-# relative to its own binary), the extension is built and installed there, and
-# every server runs there as an unprivileged user on Unix sockets inside the
-# folder.  Whatever the outcome, the folder goes away at the end, unless KEEP
-# is set.
+# the system.  What is compiled is kept in build/, so that only what has changed
+# is compiled again.  A temporary work folder gets a copy of the source tree and
+# a private copy of the PostgreSQL installation (PostgreSQL finds its files
+# relative to its own binary), the extension is installed there, and every
+# server runs there as an unprivileged user on Unix sockets inside the folder.
+# Whatever the outcome, the work folder goes away at the end, unless KEEP is set.
 
 set -euo pipefail
 
 CVG_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 CVG_WORK=${CVG_WORK:-}
 CVG_USER=${CVG_USER:-}
+
+# The releases, each with its commit.
+declare -A CVG_RELEASES=([0.1.0]=0ebfed9 [0.2.0]=c9bcc8f [0.3.0]=0566e7d1)
 
 say() { printf '%s\n' "$*"; }
 die() { printf '%s\n' "$*" >&2; exit 1; }
@@ -83,23 +86,23 @@ cvg_work_begin()
 	trap 'exit 129' HUP
 	trap 'exit 130' INT
 	trap 'exit 143' TERM
-	cvg_copy_tree
+	cvg_copy_tree "$CVG_SRC"
 	if [ -n "$CVG_USER" ]; then
 		chown -R "$CVG_USER:" "$CVG_WORK"
 	fi
 	chmod 755 "$CVG_WORK"
 }
 
-# The tree without its history and without what builds and tests leave.
+# cvg_copy_tree DIR: make DIR equal to the tree, without its history and without what builds and
+# tests leave.  Files are compared by content, and only those that differ get a new time.
 cvg_copy_tree()
 {
-	rm -rf "$CVG_SRC"
-	mkdir -p "$CVG_SRC"
-	tar -C "$CVG_ROOT" -cf - --exclude=./.git --exclude='*.o' --exclude='*.bc' \
-		--exclude='*.so' --exclude='*.gcno' --exclude='*.gcda' \
-		--exclude='./tmp_check*' --exclude='./results' --exclude='./output_iso' \
-		--exclude='./log' --exclude='./coverage' --exclude=./dist --exclude='./test/unit/build' \
-		--exclude='./test/fuzz/build' . | tar -C "$CVG_SRC" -xf -
+	mkdir -p "$1"
+	rsync -rlpc --delete --exclude=/.git --exclude='*.[od]' --exclude='*.bc' --exclude='*.so' \
+		--exclude='*.gcno' --exclude='*.gcda' --exclude='/pg_converge--*.sql' \
+		--exclude='/tmp_check*' --exclude=/results --exclude=/output_iso --exclude=/log \
+		--exclude=/coverage --exclude=/dist --exclude=build --exclude='build-*' \
+		--exclude=/test/fuzz/corpus "$CVG_ROOT/" "$1/"
 }
 
 # At exit: stop servers of ours that still run, remove the folder.
@@ -133,6 +136,7 @@ cvg_private_install()
 
 	bin=$("$orig" --bindir) lib=$("$orig" --pkglibdir) share=$("$orig" --sharedir)
 	inc=$("$orig" --includedir)
+	CVG_SYSTEM_PG_CONFIG=$orig
 	CVG_PG=$CVG_WORK/pg
 	as_user mkdir -p "$CVG_PG$bin" "$CVG_PG$lib" "$CVG_PG$share/extension"
 	as_user cp -L "$bin"/* "$CVG_PG$bin/" 2>/dev/null || true
@@ -156,28 +160,92 @@ cvg_private_install()
 	export PG_CONFIG CVG_BIN CVG_PG
 }
 
-# Build the tree in the work folder and install it into the private copy.
-# Arguments go to make.  The sources of released versions are left beside the tree if the
-# clone has them: the tests of updates begin with those.
+# cvg_make_install DIR DESTDIR MAKE-ARGUMENT...: build the tree in DIR, and install it below
+# DESTDIR.  It says nothing unless that fails.
+cvg_make_install()
+{
+	local dir=$1 dest=$2 log rc=0
+
+	shift 2
+	log=$(mktemp)
+	MAKEFLAGS='' make --no-print-directory -s -C "$dir" -j "$(nproc)" with_llvm=no \
+		PG_CONFIG="$CVG_SYSTEM_PG_CONFIG" DESTDIR="$dest" "$@" install >"$log" 2>&1 || rc=$?
+	[ $rc = 0 ] || cat "$log" >&2
+	rm -f "$log"
+	[ -z "$CVG_USER" ] || [ ! -d "$dest" ] || chown -hR "$CVG_USER:" "$dest"
+	return $rc
+}
+
+# Build the copy of the tree in the work folder, for those who change it or need flags of their
+# own, and install it into the private copy of the server.  Arguments go to make.
 cvg_build_install()
 {
-	local log=$CVG_WORK/build.log release file
+	cvg_make_install "$CVG_SRC" "$CVG_PG" "$@" || return 1
+	[ -z "$CVG_USER" ] || chown -R "$CVG_USER:" "$CVG_SRC"
+}
 
-	for release in 0.1.0=0ebfed9 0.2.0=c9bcc8f; do
-		file=$CVG_WORK/${release%=*}.tar
-		git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" archive "${release#*=}" 2>/dev/null | as_user tee "$file" >/dev/null ||
-			rm -f "$file"
-	done
-	if ! as_user make --no-print-directory -C "$CVG_SRC" -j "$(nproc)" \
-		PG_CONFIG="$PG_CONFIG" "$@" all >"$log" 2>&1; then
-		cat "$log" >&2
+# cvg_kept NAME [FLAG...]: the name of a folder of build/ for this server and these flags.
+cvg_kept()
+{
+	local version
+
+	version=$("$CVG_SYSTEM_PG_CONFIG" --version)
+	printf '%s/build/%s-%s\n' "$CVG_ROOT" "$1" \
+		"$(printf '%s\n' "$CVG_SYSTEM_PG_CONFIG" "$version" "$@" | cksum | cut -d' ' -f1)"
+}
+
+# cvg_locked DIR COMMAND...: two runs in one tree take turns at a folder of build/.
+cvg_locked()
+{
+	mkdir -p "$(dirname "$1")"
+	(flock 9 && "${@:2}" 9>&-) 9>"$1.lock"
+}
+
+# Arguments of make for a build that is quickly made.
+CVG_QUICK=(WHOLE_PROGRAM= "CVG_CFLAGS=-O0 -g1 -U_FORTIFY_SOURCE")
+
+# cvg_install KIND: bring a build of build/ up to date, and install it into the private copy of
+# the server.  Sets CVG_BUILD to its folder.
+#   quick   not optimized, with our assertions: for tests and the demo
+#   ship    as "make" builds it, optimized across files: for the long tests and benchmarks
+cvg_install()
+{
+	local flags=()
+
+	case $1 in
+		quick) flags=("${CVG_QUICK[@]}") flags[1]+=" -DUSE_ASSERT_CHECKING" ;;
+		ship) flags=(CVG_CFLAGS=) ;;
+		*) die "unknown build \"$1\": it is quick or ship" ;;
+	esac
+	flags[-1]+=${CVG_STRICT:+ -Werror}
+	CVG_BUILD=$(cvg_kept "$1" "${flags[@]}" "$(grep -E 'FLAGS|LINK' "$CVG_ROOT/Makefile")")
+	cvg_locked "$CVG_BUILD" cvg_update_build "${flags[@]}"
+}
+
+cvg_update_build()
+{
+	cvg_copy_tree "$CVG_BUILD" && cvg_make_install "$CVG_BUILD" "$CVG_PG" "$@"
+}
+
+# cvg_install_commit COMMIT DESTDIR: install another commit, which is built once.
+cvg_install_commit()
+{
+	local dir
+
+	dir=$(git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" rev-parse -q --verify "$1^{commit}") ||
 		return 1
+	dir=$(cvg_kept "commit-${dir:0:8}")
+	cvg_locked "$dir" cvg_build_commit "$1" "$dir" "$2"
+}
+
+cvg_build_commit()
+{
+	if [ ! -d "$2" ]; then
+		rm -rf "$2.new" && mkdir "$2.new" &&
+			git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" archive "$1" | tar -x -C "$2.new" &&
+			mv "$2.new" "$2" || return 1
 	fi
-	if ! as_user make --no-print-directory -C "$CVG_SRC" \
-		PG_CONFIG="$PG_CONFIG" "$@" install >>"$log" 2>&1; then
-		tail -n 30 "$log" >&2
-		return 1
-	fi
+	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}"
 }
 
 # All of that for a benchmark, and what the machine lacks before; arguments go to setup.sh.  Sets pc.
@@ -187,7 +255,7 @@ cvg_begin_built()
 	pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 	cvg_work_begin
 	cvg_private_install "$pc"
-	cvg_build_install || die "the build failed"
+	cvg_install ship || die "the build failed"
 }
 
 # One small server for demo and bench: cvg_initdb DIR PORT, then cvg_start DIR.

@@ -38,6 +38,7 @@ missing_packages()
 	command -v make >/dev/null || echo make
 	command -v perl >/dev/null || echo perl
 	command -v prove >/dev/null || echo perl
+	command -v rsync >/dev/null || echo rsync
 	command -v setpriv >/dev/null || echo util-linux
 	if [ -z "$pc" ]; then
 		echo "postgresql-$v" "postgresql-server-dev-$v" libpq-dev
@@ -141,7 +142,7 @@ Run tools/setup.sh as root once, or install them yourself."
 fi
 command -v apt-get >/dev/null || {
 	[ -n "$need" ] || exit 0
-	die "this is not a Debian or Ubuntu system; install by hand: PostgreSQL 15 to 18 with server headers, libpq, libxxhash, gcc, make, perl with IPC::Run"
+	die "this is not a Debian or Ubuntu system; install by hand: PostgreSQL 15 to 18 with server headers, libpq, libxxhash, gcc, make, rsync, perl with IPC::Run"
 }
 
 export DEBIAN_FRONTEND=noninteractive

@@ -21,6 +21,7 @@ use strict;
 use warnings;
 use Carp;
 use File::Basename;
+use Initdb;
 use IPC::Run ();
 use Pace;
 use PostgreSQL::Test::Cluster;
@@ -115,10 +116,20 @@ sub new_server
 		push @installs, $cluster{install_path};
 	}
 	my $server = PostgreSQL::Test::Cluster->new($name, %cluster);
-	$server->init(extra => [ '-E', 'UTF8', '--no-locale' ], %{ $opt{init} || {} });
+	Initdb::init($server, extra => [ '-E', 'UTF8', '--no-locale' ], %{ $opt{init} || {} });
 	$server->append_conf('postgresql.conf', settings() . ($opt{conf} || ''));
 	Pace::begin();
 	return $server;
+}
+
+# The folder with the files that an earlier release installs.  test/run.sh builds the releases
+# that the chosen files name in such a call; without it the file is skipped.
+sub built_release
+{
+	my ($release) = @_;
+	my $dir = "$ENV{TESTDIR}/../releases/$release";
+	plan skip_all => "the commit of release $release is not in this clone" unless -d $dir;
+	return $dir;
 }
 
 # Of a deadlock apply is the victim, not the user, as long as it gets CPU time

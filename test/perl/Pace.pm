@@ -48,7 +48,7 @@ sub nap_a_while { nap(below(below(1) < 0.3 ? $_[0] : 0.1)); return }
 # The pause is kept in the caller's variable.
 sub rest
 {
-	$_[0] = $_[0] ? $_[0] * 1.3 : 0.05;
+	$_[0] = $_[0] ? $_[0] * 1.3 : 0.02;
 	$_[0] = 0.5 if $_[0] > 0.5;
 	nap($_[0]);
 	return;

@@ -5,10 +5,10 @@ CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
 SIM = world.c store.c policy.c local.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c fault.c leave.c join.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
 OPT ?= -O2
-CFLAGS = -std=gnu99 -g $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
+CFLAGS := -std=gnu99 -g $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing -DFRONTEND \
 	-I../../src -I$(shell $(PG_CONFIG) --includedir-server) -I$(shell $(PG_CONFIG) --includedir)
-LIBS = -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lm -lpthread
+LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lm -lpthread
 B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
@@ -16,13 +16,13 @@ SMALL = $(B)/migrate $(B)/tables $(B)/copies
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
-$(B)/core_%.o: ../../src/core/%.c $(wildcard ../../src/core/*/*.h)
+$(B)/core_%.o: ../../src/core/%.c
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -c $< -o $@
+	$(CC) $(CFLAGS) -MMD -MP -c $< -o $@
 
-$(B)/%.o: %.c ../unit/cell.h $(wildcard *.h ../../src/core/*/*.h)
+$(B)/%.o: %.c
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -c $< -o $@
+	$(CC) $(CFLAGS) -MMD -MP -c $< -o $@
 
 $(B)/sim: $(OBJS)
 	$(CC) $(CFLAGS) -o $@ $^ $(LIBS)
@@ -63,6 +63,8 @@ scale: all
 
 $(B)-san/sim: $(SIM) $(CORE) $(wildcard *.h ../../src/core/*/*.h)
 	@$(MAKE) --no-print-directory -s B=$(B)-san OPT="-O1 -fsanitize=address,undefined -fno-sanitize-recover=undefined" $@
+
+-include $(wildcard $(B)/*.d $(B)/*/*.d)
 
 clean:
 	rm -rf $(B) $(B)-san

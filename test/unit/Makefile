@@ -7,25 +7,25 @@ CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
 TESTS = $(patsubst %.c,%,$(sort $(wildcard test_*.c)))
 SAN ?= -fsanitize=address,undefined -fno-sanitize-recover=undefined
-CFLAGS = -std=gnu99 -g -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
+CFLAGS := -std=gnu99 -g -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing $(SAN) -DFRONTEND \
 	-I../../src -I$(shell $(PG_CONFIG) --includedir-server) -I$(shell $(PG_CONFIG) --includedir)
-LIBS = -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lm -lpthread
+LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lm -lpthread
 B = build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/%.o,$(CORE))
 
 all: $(addprefix $(B)/,$(TESTS))
 
-$(B)/%.o: ../../src/core/%.c $(wildcard ../../src/core/*/*.h)
+$(B)/%.o: ../../src/core/%.c
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -c $< -o $@
+	$(CC) $(CFLAGS) -MMD -MP -c $< -o $@
 
 $(B)/libcore.a: $(OBJS)
 	rm -f $@ && ar rcs $@ $(OBJS)
 
-$(B)/test_%.o: test_%.c $(wildcard *.h ../../src/core/*/*.h)
+$(B)/test_%.o: test_%.c
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -c $< -o $@
+	$(CC) $(CFLAGS) -MMD -MP -c $< -o $@
 
 $(B)/test_%: $(B)/test_%.o $(B)/libcore.a
 	$(CC) $(CFLAGS) -o $@ $< $(B)/libcore.a $(LIBS)
@@ -39,6 +39,8 @@ $(addprefix check-,$(TESTS)): check-%: $(B)/%
 	@$< >$(B)/$*.out 2>&1; rc=$$?; echo "# $*" | cat - $(B)/$*.out; exit $$rc
 
 .PHONY: check $(addprefix check-,$(TESTS))
+
+-include $(wildcard $(B)/*.d $(B)/*/*.d)
 
 clean:
 	rm -rf $(B)

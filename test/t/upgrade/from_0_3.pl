@@ -1,7 +1,7 @@
 # Two nodes of an older release with every kind of data are updated, one after the
 # other, while clients write on both and entries wait in their logs: all that was
-# there is there, equal on both, and goes on merging.  The release is 0.1.0, or what the file
-# that runs this one has set (upgrade/from_0_2.pl).
+# there is there, equal on both, and goes on merging.  The release is the latest one, or
+# what the file that runs this one has set (from_0_1.pl, from_0_2.pl).
 use strict;
 use warnings;
 use Converge;
@@ -10,26 +10,21 @@ use IPC::Run;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-our $release;
-$release //= '0.1.0';
+our $built;
+$built //= Converge::built_release('0.3.0');
+my $release = basename($built);
 my ($version) = slurp_file("$ENV{TESTDIR}/pg_converge.control") =~ /^default_version = '(.*)'/m;
 
 # --- two installations of it ------------------------------------------------------------
-# tools/lib.sh leaves its source beside the tree, and CVG_PG is an installation of ours.
-my $source = "$ENV{TESTDIR}/../$release.tar";
-plan skip_all => "the commit of release $release is not in this clone" unless -s $source;
+# CVG_PG is an installation of ours.
 plan skip_all => 'needs a private installation of one version (make test)' if !$ENV{CVG_PG} || $ENV{CVG_INSTALLS};
 my $dir = PostgreSQL::Test::Utils::tempdir();
 my $bin = $ENV{CVG_BIN} =~ s/^\Q$ENV{CVG_PG}\E//r;
-mkdir "$dir/source";
-run_log([ 'tar', '-xf', $source, '-C', "$dir/source" ]) or die;
 for my $name (qw(a b))
 {
 	run_log([ 'cp', '-al', $ENV{CVG_PG}, "$dir/$name" ]) or die;
 	run_log([ 'find', "$dir/$name", '-name', 'pg_converge*', '-delete' ]) or die;
-	my $log = '';
-	ok(IPC::Run::run([ 'make', '-C', "$dir/source", '-j2', 'with_llvm=no', "PG_CONFIG=$dir/$name$bin/pg_config",
-		'CVG_CFLAGS=-O0 -g0 -U_FORTIFY_SOURCE -Wno-cpp', 'install' ], '>&', \$log), "$release is installed for $name") or diag $log;
+	ok(run_log([ 'cp', '-r', "$built/.", "$dir/$name" ]), "$release is installed for $name");
 }
 
 # --- every kind of data -----------------------------------------------------------------
