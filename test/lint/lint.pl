@@ -301,7 +301,7 @@ for my $path (files(qr/\.sql$/, 'src'), grep { !/--0\.1\.0\.sql$/ } files(qr/--.
 		$statement =~ s/'(?:[^']|'')*'/''/g unless $statement =~ /^LANGUAGE/;
 		$statement =~ s/\bSELECT \*/SELECT/g;
 		$statement =~ s/(\bSET|,)(\s+\w+) = /$1$2 /g if $statement =~ /^UPDATE/;
-		$statement =~ s/OPERATOR\(pg_catalog\.[^)]+\)//g;
+		$statement =~ s/OPERATOR\((?:pg_catalog|converge)\.[^)]+\)//g;
 		push @unqualified, "$path: function $1"
 		  while $statement =~ /(?<![\w.])(?!(?:AS|IN|ON|OR|AND|NOT|KEY|ANY|CASE|WHEN|THEN|ELSE|WITH|FROM|JOIN|WHERE|CHECK|UNIQUE|VALUES|SELECT|EXISTS|FILTER|OVER|LATERAL|COALESCE|GREATEST|LEAST|NULLIF|CAST|ARRAY|ROW|RANGE|LIST|BY|INHERITS|USING|INCLUDE|MATERIALIZED)\b)([A-Za-z_]\w*)\s*\(/g;
 		next if $table;
