@@ -10,7 +10,7 @@
  * At PRE_COMMIT, in this order:
  *	 1. descriptors that the log does not have yet are stored;
  *	 2. the parts of a spilled transaction are copied to the log, under
- *	    a key made from its first stamp, for the seq is not known;
+ *	    a stamp that is drawn for them, for the seq is not known;
  *	 3. under commit_lock: seq, commit stamp, horizon and a place in the log
  *	    (ownlog.c) are taken, and the seq is entered in our in-flight slot;
  *	 4. the entry is inserted there, and the transaction goes on to commit.
@@ -520,7 +520,8 @@ log_transaction(void)
 	body.nchanges = xl.nchanges;
 	if (xl.spilled.nparts > 0)
 	{
-		spill_key = xl.first_stamp;
+		/* not first_stamp: that is only a lower bound, which transactions may share */
+		spill_key = cvg_xactlog_stamp(db);
 		body.flags |= CVG_BODY_SPILLED;
 		insert_parts(spill_key);
 		body.nparts = xl.spilled.nparts;
