@@ -42,6 +42,7 @@ SQL_PARTS += src/api/node/join.sql
 SQL_PARTS += src/api/compare/compare.sql
 SQL_PARTS += src/api/compare/quarantined.sql
 SQL_PARTS += src/api/compare/discard.sql
+SQL_PARTS += src/api/compare/stuck.sql
 SQL_PARTS += src/keep/comparer.sql
 SQL_PARTS += src/api/watch/consistency.sql
 SQL_PARTS += src/api/watch/figures.sql

@@ -54,6 +54,9 @@
 #include "rewrite/rewriteHandler.h"
 #include "storage/bufmgr.h"
 #include "storage/latch.h"
+#include "storage/proc.h"
+#include "storage/procsignal.h"
+#include "storage/standby.h"
 #include "utils/acl.h"
 #include "utils/backend_status.h"
 #include "utils/guc.h"
@@ -548,6 +551,22 @@ cvg_replorigin_set(ReplOriginId id)
 	replorigin_session_origin_timestamp = 0;
 #endif
 }
+
+/*
+ * Make a process that waits for a lock run the deadlock check again, as the startup process of a
+ * standby does.  A process that does not wait ignores it.  19: one signal for all such reasons.
+ */
+static inline void
+cvg_request_deadlock_check(PGPROC *proc, pid_t pid)
+{
+#if PG_VERSION_NUM >= 190000
+	pg_atomic_fetch_or_u32(&proc->pendingRecoveryConflicts, 1 << RECOVERY_CONFLICT_STARTUP_DEADLOCK);
+	(void) SendProcSignal(pid, PROCSIG_RECOVERY_CONFLICT, -1);
+#else
+	(void) SendProcSignal(pid, PROCSIG_RECOVERY_CONFLICT_STARTUP_DEADLOCK, -1);
+#endif
+}
+
 /* 17: loops over a List that declare their own variable.  The outer loop runs once, only to declare it. */
 #if PG_VERSION_NUM < 170000
 #define CVG_FOREACH(type, var, list, value) \

@@ -36,7 +36,7 @@ bool		cvg_mark_origins = false;
 char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
 int			cvg_heartbeat_interval_ms = 1000;
-int			cvg_max_clock_skew_ms = 60000;
+int64		cvg_max_clock_skew_ms = 60000;
 int			cvg_connect_timeout_s = 5;
 int			cvg_max_retry_interval_ms = 30000;
 int			cvg_pull_size_kb = 1024;
@@ -361,8 +361,6 @@ static const struct
 		"Bounds how stale an idle node's view of the others can be."},
 	{"converge.log_segment_size", &cvg_log_segment_size_mb, 1, 1024 * 1024, GUC_UNIT_MB,
 		"Size at which the change log goes on in its next segment."},
-	{"converge.max_clock_skew", &cvg_max_clock_skew_ms, 1, INT_MAX, GUC_UNIT_MS,
-		"Changes stamped further in the future than this wait until they no longer are."},
 	{"converge.max_hint_age", &cvg_max_hint_age_s, 1, INT_MAX, GUC_UNIT_S,
 		"How long changes are kept for a node that does not fetch them."},
 	{"converge.max_log_size", &cvg_max_log_size_mb, 8, INT_MAX, GUC_UNIT_MB,
@@ -406,6 +404,17 @@ static const struct
 		"They are run where converge.accept_ddl is \"all\"."},
 };
 
+/* A real setting, because an integer one ends at 24 days, and a clock may have been years ahead. */
+#define MAX_CLOCK_SKEW_MS	(200 * 366 * 86400000.0)
+
+static double max_clock_skew = 60000;
+
+static void
+assign_max_clock_skew(double value, void *extra)
+{
+	cvg_max_clock_skew_ms = (int64) value;
+}
+
 void
 cvg_guc_init(void)
 {
@@ -433,6 +442,10 @@ cvg_guc_init(void)
 	for (int i = 0; i < lengthof(booleans); i++)
 		DefineCustomBoolVariable(booleans[i].name, booleans[i].what, booleans[i].more, booleans[i].var, *booleans[i].var,
 								 booleans[i].context, 0, NULL, NULL, NULL);
+	DefineCustomRealVariable("converge.max_clock_skew",
+							 "Changes stamped further in the future than this wait until they no longer are.",
+							 NULL, &max_clock_skew, max_clock_skew, 1, MAX_CLOCK_SKEW_MS, PGC_SUSET, GUC_UNIT_MS,
+							 NULL, assign_max_clock_skew, NULL);
 	DefineCustomEnumVariable("converge.accept_ddl",
 							 "Which commands of other nodes are run here.",
 							 "\"tables\": ALTER TABLE, CREATE INDEX, DROP INDEX on replicated tables, as their owner; \"all\": any, as the role that issued it. Never as a superuser.",

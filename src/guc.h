@@ -21,7 +21,7 @@ extern bool cvg_mark_origins;
 extern char *cvg_notify_channels;
 extern char *cvg_node_database;
 extern int	cvg_heartbeat_interval_ms;
-extern int	cvg_max_clock_skew_ms;
+extern int64 cvg_max_clock_skew_ms;
 extern int	cvg_connect_timeout_s;
 extern int	cvg_max_retry_interval_ms;
 extern int	cvg_pull_size_kb;

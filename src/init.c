@@ -13,6 +13,7 @@
 #include "compat.h"
 
 #include "api/replicate/replicate.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/dump.h"
 #include "catalog/shelves.h"
 #include "guc.h"
@@ -21,6 +22,7 @@
 #include "log/xactlog.h"
 #include "majority/places.h"
 #include "shmem.h"
+#include "stuck.h"
 #include "table/crdt_column.h"
 #include "table/deleters.h"
 #include "table/gravefilter.h"
@@ -63,6 +65,8 @@ _PG_init(void)
 		return;
 
 	cvg_shmem_init();
+	cvg_stuck_init();
+	cvg_change_quarantine_init();
 	cvg_places_init();			/* before the next one */
 	cvg_xactlog_init();
 	cvg_deleters_init();

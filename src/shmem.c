@@ -46,12 +46,31 @@ CvgBidderSlot *cvg_bidders = NULL;
 static shmem_request_hook_type prev_shmem_request_hook = NULL;
 static shmem_startup_hook_type prev_shmem_startup_hook = NULL;
 
+static CvgDbArea *areas = NULL;
+
+/* Have shared memory allocated for an area, which must be static. */
+void
+cvg_db_area_add(CvgDbArea *area)
+{
+	area->next = areas;
+	areas = area;
+}
+
+/* The part of an area that belongs to a database.  The module says which lock covers it. */
+void *
+cvg_db_area(const CvgDbArea *area, const CvgDb *db)
+{
+	return area->base + (db - cvg_shared->db) * area->size;
+}
+
 static void
 shmem_request(void)
 {
 	if (prev_shmem_request_hook)
 		prev_shmem_request_hook();
 	RequestAddinShmemSpace(add_size(add_size(SHARED_SIZE, BIDDERS_SIZE), add_size(GRAVES_SIZE, HINTS_SIZE)));
+	for (CvgDbArea *area = areas; area != NULL; area = area->next)
+		RequestAddinShmemSpace(CACHELINEALIGN(mul_size(CVG_MAX_DATABASES, area->size)));
 	RequestNamedLWLockTranche("pg_converge", 1);
 }
 
@@ -61,6 +80,7 @@ init_db(CvgDb *db, int tranche)
 	memset(db, 0, offsetof(CvgDb, origins));
 	LWLockInitialize(&db->commit_lock, tranche);
 	LWLockInitialize(&db->lock, tranche);
+	SpinLockInit(&db->wall_lock);
 	pg_atomic_init_u64(&db->hlc, 0);
 	pg_atomic_init_u64(&db->stamp_ceiling, 0);
 	pg_atomic_init_u64(&db->progress_version, 0);
@@ -155,6 +175,8 @@ shmem_startup(void)
 	cvg_bidders = ShmemInitStruct("pg_converge bidders", BIDDERS_SIZE, &found);
 	for (int i = 0; !found && i < MaxBackends; i++)
 		cvg_bidders[i].bidder.stamp = 0;
+	for (CvgDbArea *area = areas; area != NULL; area = area->next)
+		area->base = ShmemInitStruct(area->name, mul_size(CVG_MAX_DATABASES, area->size), &found);
 	LWLockRelease(AddinShmemInitLock);
 }
 
@@ -230,6 +252,7 @@ reset_db(CvgDb *db)
 	db->boot_seq = 0;
 	pg_atomic_write_u64(&db->hlc, 0);
 	pg_atomic_write_u64(&db->stamp_ceiling, 0);
+	db->wall = (CvgWallClock) {0};
 	db->last_seq = db->last_committed_seq = 0;
 	db->last_commit_lsn = InvalidXLogRecPtr;
 	db->stable_logged = db->deps_logged = 0;
@@ -249,6 +272,8 @@ reset_db(CvgDb *db)
 	db->norigins = db->nmembers = 0;
 	memset(&db->join, 0, sizeof(db->join));
 	memset(db->origins, 0, sizeof(CvgDb) - offsetof(CvgDb, origins));	/* and all that follows */
+	for (CvgDbArea *area = areas; area != NULL; area = area->next)
+		memset(cvg_db_area(area, db), 0, area->size);
 	cvg_figures_reset(db);
 }
 
@@ -373,8 +398,82 @@ cvg_my_inflight(void)
  * ----------------------------------------------------------------
  */
 
-CvgStamp
-cvg_stamps_draw(CvgDb *db, TimestampTz now, int n)
+static CvgClockReading
+read_clocks(CvgDb *db, TimestampTz now)
+{
+	return (CvgClockReading) {now, cvg_boot_clock(), (CvgStamp) pg_atomic_read_u64(&db->hlc),
+	cvg_max_clock_skew_ms * INT64CONST(1000)};
+}
+
+/* The time to draw from when the wall clock says "now".  Any lock may be held. */
+static TimestampTz
+time_for_stamps(CvgDb *db, TimestampTz now, bool for_write)
+{
+	CvgClockReading reading;
+
+	if (cvg_wall_is_near(now, (CvgStamp) pg_atomic_read_u64(&db->hlc),
+						 cvg_max_clock_skew_ms * INT64CONST(1000)))
+		return now;
+	reading = read_clocks(db, now);
+	SpinLockAcquire(&db->wall_lock);
+	now = cvg_wall_time(&db->wall, &reading, for_write);
+	SpinLockRelease(&db->wall_lock);
+	return now;
+}
+
+TimestampTz
+cvg_believed_time(CvgDb *db)
+{
+	return time_for_stamps(db, GetCurrentTimestamp(), false);
+}
+
+/* A peer has sent an answer at this time of its clock. */
+void
+cvg_wall_clock_heard(CvgDb *db, TimestampTz peer_time)
+{
+	CvgClockReading reading = read_clocks(db, GetCurrentTimestamp());
+
+	SpinLockAcquire(&db->wall_lock);
+	cvg_wall_heard(&db->wall, &reading, peer_time);
+	SpinLockRelease(&db->wall_lock);
+}
+
+/* Follow the wall clock or doubt it, and log a leap.  Takes CvgDb.lock. */
+void
+cvg_wall_clock_check(CvgDb *db)
+{
+	CvgStamp	peers_stamp = 0;
+	bool		alone = true;
+	CvgClockReading reading;
+	CvgWallClock before;
+	CvgWallClock after;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < db->nmembers; i++)
+	{
+		if (!cvg_member_counts(&db->members[i]))
+			continue;
+		peers_stamp = Max(peers_stamp, db->members[i].generation);
+		alone = false;
+	}
+	LWLockRelease(&db->lock);
+
+	reading = read_clocks(db, GetCurrentTimestamp());
+	SpinLockAcquire(&db->wall_lock);
+	before = db->wall;
+	cvg_wall_check(&db->wall, &reading, peers_stamp, alone);
+	after = db->wall;
+	SpinLockRelease(&db->wall_lock);
+	if (after.believed && after.doubted && !before.doubted)
+		ereport(WARNING,
+				(errmsg("system clock has jumped ahead by " INT64_FORMAT " s",
+						(after.doubted_offset - after.offset) / USECS_PER_SEC),
+				 errdetail("Node \"%s\" keeps stamping its writes as if it had not, until its peers confirm the new time.",
+						   db->node_name)));
+}
+
+static CvgStamp
+draw_stamps(CvgDb *db, TimestampTz now, int n)
 {
 	uint64		last = pg_atomic_read_u64(&db->hlc);
 
@@ -386,6 +485,18 @@ cvg_stamps_draw(CvgDb *db, TimestampTz now, int n)
 										   (uint64) (next + n - 1)))
 			return next;
 	}
+}
+
+CvgStamp
+cvg_stamps_draw(CvgDb *db, TimestampTz now, int n)
+{
+	return draw_stamps(db, time_for_stamps(db, now, true), n);
+}
+
+CvgStamp
+cvg_stamp_draw(CvgDb *db)
+{
+	return draw_stamps(db, cvg_believed_time(db), 1);
 }
 
 void
@@ -565,7 +676,13 @@ static CvgSlice
 make_horizon(CvgDb *db, Origins *o, CvgStamp own)
 {
 	for (int i = 0; i < o->n; i++)
-		o->values[i] = o->slots[i].id == db->origin ? own : o->slots[i].horizon;
+	{
+		const CvgOriginSlot *slot = &o->slots[i];
+
+		o->values[i] = slot->id == db->origin ? own : slot->horizon;
+		if (slot->horizon_limit != 0)
+			o->values[i] = Min(o->values[i], slot->horizon_limit);
+	}
 	return clock_of(o);
 }
 
@@ -587,7 +704,7 @@ cvg_horizon_clock(CvgDb *db, int64 *own_last_seq)
 	 * Without a write the clock does not move: bring it to now, so that an
 	 * idle node's horizon advances.
 	 */
-	cvg_stamp_observe(db, GetCurrentTimestamp());
+	cvg_stamp_observe(db, cvg_believed_time(db));
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	cvg_horizon_inflight(db, false, &own);

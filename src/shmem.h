@@ -28,6 +28,7 @@
 #include "access/xlogdefs.h"
 #include "core/base/base.h"
 #include "core/base/histogram.h"
+#include "core/base/wall_clock.h"
 #include "core/gossip/heard.h"
 #include "core/gossip/horizon.h"
 #include "core/gossip/peers.h"
@@ -38,6 +39,7 @@
 #include "port/atomics.h"
 #include "storage/condition_variable.h"
 #include "storage/lwlock.h"
+#include "storage/spin.h"
 #include "utils/timestamp.h"
 
 #define CVG_MAX_DATABASES	16	/* databases of one server with the extension */
@@ -58,6 +60,7 @@ typedef struct CvgOriginSlot
 	int64		pending_seq;	/* as seq, but set before the commit: for deps */
 	CvgStamp	stamp;			/* commit stamp of entry seq */
 	CvgStamp	horizon;		/* its writes stamped <= this are applied here */
+	CvgStamp	horizon_limit;	/* no more is reported; 0: none.  See catalog/change_quarantine.h */
 	int64		floor;			/* entries <= floor are no longer in the log */
 	int64		moved_seq;		/* a former id of ours: entries up to here were moved to a later one */
 	uint64		seq_version;	/* CvgDb.progress_version when seq or pending_seq grew last */
@@ -269,6 +272,8 @@ typedef struct CvgDb
 
 	pg_atomic_uint64 hlc;		/* last stamp drawn or seen */
 	pg_atomic_uint64 stamp_ceiling; /* durable: no horizon above it is told */
+	slock_t		wall_lock;
+	CvgWallClock wall;			/* under wall_lock, which may be taken under any other */
 
 	/* under commit_lock */
 	int64		last_seq;		/* taken */
@@ -492,6 +497,18 @@ extern CvgBidderSlot *cvg_bidders;	/* likewise; by CVG_MY_SLOT() */
 /* Stop using the filter until the manager has rebuilt it. */
 extern void cvg_graves_distrust(CvgGraves *graves);
 
+/* Shared state of one module, once for each database.  It is zeroed when a database takes a slot. */
+typedef struct CvgDbArea
+{
+	const char *name;
+	Size		size;
+	char	   *base;
+	struct CvgDbArea *next;
+} CvgDbArea;
+
+extern void cvg_db_area_add(CvgDbArea *area);	/* from _PG_init */
+extern void *cvg_db_area(const CvgDbArea *area, const CvgDb *db);
+
 extern void cvg_shmem_init(void);	/* from _PG_init: installs the hooks */
 
 /* ereport(ERROR) unless the library was preloaded. */
@@ -564,11 +581,16 @@ extern void cvg_stamp_observe(CvgDb *db, CvgStamp seen);
 /* The largest stamp that we accept from others now: converge.max_clock_skew ahead of our clock. */
 extern CvgStamp cvg_latest_stamp(void);
 
-static inline CvgStamp
-cvg_stamp_draw(CvgDb *db)
-{
-	return cvg_stamps_draw(db, GetCurrentTimestamp(), 1);
-}
+/* A stamp for something other than a write. */
+extern CvgStamp cvg_stamp_draw(CvgDb *db);
+
+/*
+ * The wall clock, without leaps that are in doubt (core/base/wall_clock.h).  Use it for all that
+ * cannot be taken back: promises, and dropping what is old.
+ */
+extern TimestampTz cvg_believed_time(CvgDb *db);
+extern void cvg_wall_clock_heard(CvgDb *db, TimestampTz peer_time);
+extern void cvg_wall_clock_check(CvgDb *db);	/* by the manager */
 
 /*
  * Origin slots: caller holds db->lock.  Slots are appended only, so an index

@@ -24,6 +24,7 @@
 #include "core/gossip/progress.h"
 #include "core/gossip/wire.h"
 #include "shmem.h"
+#include "stuck.h"
 
 /*
  * How apply gets the whole state of a row when the entry does not carry all
@@ -60,6 +61,15 @@ extern void cvg_apply_begin(void);
 extern CvgVerdict cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body,
 								  CvgClockEntry *missing);
 
+/*
+ * How the entries that follow in this transaction are applied.  sqlerrcode is the error that the
+ * link was stuck on: CVG_APPLY_QUARANTINE treats it as permanent, whatever its class.
+ */
+extern void cvg_apply_set_mode(CvgApplyMode mode, int sqlerrcode);
+
+/* Which change was the current error about?  Call in PG_CATCH, before the abort. */
+extern void cvg_apply_error_site(CvgErrorSite *site);
+
 /* Decide without applying, outside a transaction.  The decision may differ later. */
 extern CvgVerdict cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body,
 								 CvgClockEntry *missing);
@@ -89,5 +99,8 @@ extern CvgApplyCounts cvg_apply_commit(void);
  * called now and then by the manager, in a transaction of its own.
  */
 extern void cvg_quarantine_sweep(void);
+
+/* Retry quarantined changes when it is time.  For the manager, outside a transaction. */
+extern void cvg_retry_changes(CvgDb *db);
 
 #endif							/* CVG_APPLY_APPLY_H */

@@ -110,6 +110,8 @@ cvg_apply_begin(void)
 {
 	CvgApply   *ap = &apply;
 
+	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
+	cvg_apply_context_begin();
 	StartTransactionCommand();
 	XactIsoLevel = XACT_READ_COMMITTED;
 	XactReadOnly = false;
@@ -118,12 +120,30 @@ cvg_apply_begin(void)
 										  ALLOCSET_DEFAULT_SIZES);
 	ap->row_mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge apply row",
 										 ALLOCSET_DEFAULT_SIZES);
-	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
+	ap->any_quarantined = cvg_change_quarantine_any(ap->db);
 	cvg_open_stores = NULL;
-	cvg_apply_context_begin();
 	cvg_progress_begin(ap);
 	cvg_bulk_begin();
 	cvg_applying = true;
+}
+
+CvgApply *
+cvg_apply_state(void)
+{
+	return &apply;
+}
+
+void
+cvg_apply_set_mode(CvgApplyMode mode, int sqlerrcode)
+{
+	apply.mode = mode;
+	apply.stuck_on = sqlerrcode;
+}
+
+void
+cvg_apply_error_site(CvgErrorSite *site)
+{
+	cvg_context_error_site(&apply, site);
 }
 
 /* Everything the entry refers to by hash must be known by now. */
@@ -178,20 +198,46 @@ translate_change(CvgApply *ap, CvgMap *map)
 	return &ap->translated;
 }
 
-/* Is it a new row of converge.commands? */
-static bool
-is_command(const CvgChange *change, const CvgDescriptor *desc)
+void
+cvg_apply_close_tables(CvgApply *ap)
 {
-	return change->op == CVG_OP_INSERT &&
-		cvg_slice_eq(desc->table, cvg_slice_cstring("commands")) &&
-		cvg_slice_eq(desc->schema, cvg_slice_cstring("converge"));
+	CvgSlice	origin = ap->header.origin;
+
+	cvg_bulk_close(ap);
+	cvg_owner_leave(ap);
+	cvg_maps_close(ap);
+	ap->header.origin = origin;
+	memset(ap->entry_maps, 0, sizeof(CvgMap *) * ap->body.ndescriptors);
+}
+
+void
+cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
+{
+	CvgMap	  **map = &ap->entry_maps[ap->change.descriptor];
+	bool		singly = ap->mode == CVG_APPLY_ROW_BY_ROW || ap->isolated;
+
+	ap->at_change = true;
+	if (*map == NULL)
+		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
+	ap->at_change = singly;
+	if (OidIsValid((*map)->gone))
+		(*map)->passed++;
+	else if ((*map)->translation != NULL)
+		cvg_apply_change(ap, *map, translate_change(ap, *map));
+	else if (!ap->joining && ap->change.op == CVG_OP_INSERT && cvg_descriptor_is_commands((*map)->desc))
+		cvg_apply_command(ap, *map, &ap->change);
+	else if (singly || !cvg_bulk_add(ap, *map, &ap->change, bytes))
+		cvg_apply_change(ap, *map, &ap->change);
+	if (singly)
+		cvg_owner_leave(ap);
+	ap->at_change = ap->isolated;
+	cvg_apply_context(NULL, NULL);
 }
 
 static void
 apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 {
 	CvgError	err;
-	CvgMap	  **map;
 
 	if (cvg_change_decode(reader, ap->descs, ap->body.ndescriptors, &ap->change, &err) != CVG_OK)
 		protocol_error("invalid change in a peer's entry: %s", cvg_status_message(err.status));
@@ -199,18 +245,10 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 	ap->changes_done++;
 	if (ap->known)
 		return;
-	map = &ap->entry_maps[ap->change.descriptor];
-	if (*map == NULL)
-		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
-	if (OidIsValid((*map)->gone))
-		(*map)->passed++;
-	else if ((*map)->translation != NULL)
-		cvg_apply_change(ap, *map, translate_change(ap, *map));
-	else if (!ap->joining && is_command(&ap->change, (*map)->desc))
-		cvg_apply_command(ap, *map, &ap->change);
-	else if (!cvg_bulk_add(ap, *map, &ap->change, bytes))
-		cvg_apply_change(ap, *map, &ap->change);
-	cvg_apply_context(NULL, NULL);
+	if (cvg_change_may_be_quarantined(ap))
+		cvg_apply_or_quarantine(ap, bytes);
+	else
+		cvg_apply_decoded(ap, bytes);
 }
 
 /* Apply all complete changes in these bytes; returns how many bytes that was. */

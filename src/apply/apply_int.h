@@ -12,6 +12,7 @@
 
 #include "apply/apply.h"
 #include "apply/rowstore.h"
+#include "catalog/change_quarantine.h"
 #include "core/gossip/entry.h"
 #include "core/gossip/progress.h"
 #include "core/row/claims.h"
@@ -73,6 +74,15 @@ typedef struct CvgApply
 	bool		committing;		/* all entries are complete */
 	bool		alone;			/* a command was run: no further entries */
 	bool		joining;		/* we apply the rows of a peer's snapshot, not entries */
+	CvgApplyMode mode;
+	int			stuck_on;		/* see cvg_apply_set_mode() */
+	bool		any_quarantined;	/* there may be quarantined changes */
+	List	   *quarantined;	/* descriptors whose tables are known to have some, ... */
+	List	   *not_quarantined;	/* ... and to have none */
+	bool		isolated;		/* the change runs in a subtransaction of its own */
+	bool		at_change;		/* any error now is due to "change" */
+	bool		merging;		/* values are being merged */
+	bool		fetching;		/* the peer is being asked for a row */
 	CvgStore   *owner_of;		/* the table as whose owner we run at the moment */
 	CvgAsOwner	outer;
 
@@ -92,7 +102,39 @@ typedef struct CvgApply
 	CvgChange	translated;		/* that change in our definition of the table */
 } CvgApply;
 
+/* --- apply_entry.c --- */
+
+/* The state of this process. */
+extern CvgApply *cvg_apply_state(void);
+
+/* Apply ap->change, which was decoded from these bytes.  Its triggers may still be queued. */
+extern void cvg_apply_decoded(CvgApply *ap, CvgSlice bytes);
+
+/* Finish what is pending and close all tables.  They are opened again when a change needs them. */
+extern void cvg_apply_close_tables(CvgApply *ap);
+
+/* --- isolated.c --- */
+
+/* Is ap->change to be applied with cvg_apply_or_quarantine()? */
+extern bool cvg_change_may_be_quarantined(CvgApply *ap);
+extern void cvg_apply_or_quarantine(CvgApply *ap, CvgSlice bytes);
+
+/* Apply a quarantined change, and remove it; or else note its error, and return false. */
+extern bool cvg_apply_quarantined(CvgApply *ap, const CvgQuarantinedChange *change);
+
+/* ERROR: an isolated change needs values that a quarantined change has. */
+pg_noreturn extern void cvg_report_base_quarantined(void);
+
 /* --- context.c --- */
+
+/* The qualified, quoted name of a descriptor's table; palloc'ed. */
+extern char *cvg_descriptor_table_name(const CvgDescriptor *desc);
+
+/* Is it a descriptor of converge.commands? */
+extern bool cvg_descriptor_is_commands(const CvgDescriptor *desc);
+
+/* See cvg_apply_error_site(). */
+extern void cvg_context_error_site(const CvgApply *ap, CvgErrorSite *site);
 
 /* Work as the owner of a table, security-restricted, its triggers queued. */
 extern void cvg_owner_enter(CvgApply *ap, CvgStore *store);

@@ -225,7 +225,7 @@ static void
 await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)
 {
 	CvgSlice	table = cvg_numbered_name(theirs->table, theirs->number);
-	CvgStamp	since = ap->joining ? 0 : ap->given_up(theirs->schema, table, ap->fetch_arg);
+	CvgStamp	since = ap->joining || ap->given_up == NULL ? 0 : ap->given_up(theirs->schema, table, ap->fetch_arg);
 
 	if (since < Max(ap->header.stamp, 1))
 		raise_not_replicated(theirs);

@@ -136,6 +136,58 @@ set_merged(RowMerged *m, CvgCrdtValue value)
 	m->known = true;
 }
 
+/* Two values that merge by their type, and the result. */
+typedef struct ValueMerge
+{
+	CvgCrdtValue a;
+	CvgCrdtValue b;
+	CvgCrdtValue result;
+} ValueMerge;
+
+static void
+merge_two_values(void *arg)
+{
+	ValueMerge *merge = arg;
+
+	merge->result = cvg_crdt_merge_values(merge->a, merge->b);
+}
+
+/* Will the row be dead once all inputs are merged? */
+static bool
+ends_dead(RowWork *w)
+{
+	CvgSlice	state = w->state;
+
+	for (int i = w->merging + 1; i < w->ninputs; i++)
+	{
+		CvgBuf		both = cvg_new_buf();
+
+		if (cvg_rowstate_merge(state, w->inputs[i].state, &both) != CVG_OK)
+			return false;
+		state = cvg_buf_slice(&both);
+	}
+	return !cvg_rowstate_alive(state, w->rel->desc->on_delete);
+}
+
+/*
+ * Merge another value into a column.  If the result is too large, a dead row does without the
+ * value, so that deleting the row is a way out.
+ */
+static void
+merge_into(RowWork *w, RowMerged *m, CvgCrdtValue other)
+{
+	ValueMerge	merge = {m->value, other};
+
+	if (m->value.len + other.len <= CVG_CRDT_MAX_BYTES / 2 || !ends_dead(w))
+		merge_two_values(&merge);
+	else if (cvg_invalid_attempt(merge_two_values, &merge) != NULL)
+	{
+		m->known = false;
+		return;
+	}
+	set_merged(m, merge.result);
+}
+
 /* Fold a whole row into the values.  "order" compares our row's clock with that of the input. */
 static void
 fold_whole(RowWork *w, RowInput *in, CvgOrder order)
@@ -152,8 +204,10 @@ fold_whole(RowWork *w, RowInput *in, CvgOrder order)
 			continue;
 		m = open_merged(w, i);
 		folding = cvg_fold_whole(m->known, theirs[i].known, order);
-		if (folding == CVG_FOLD_MERGE || folding == CVG_FOLD_TAKE)
-			set_merged(m, folding == CVG_FOLD_TAKE ? theirs[i].value : cvg_crdt_merge_values(m->value, theirs[i].value));
+		if (folding == CVG_FOLD_MERGE)
+			merge_into(w, m, theirs[i].value);
+		else if (folding == CVG_FOLD_TAKE)
+			set_merged(m, theirs[i].value);
 		m->known &= folding != CVG_FOLD_UNKNOWN;
 	}
 }
@@ -174,7 +228,7 @@ fold_deltas(RowWork *w, RowInput *in, CvgSlice before, CvgOrder order)
 		if (at < 0 || !w->merged[at].known)
 			continue;
 		m = open_merged(w, at);
-		set_merged(m, cvg_crdt_merge_values(m->value, wire_value(w, at, in->values[i])));
+		merge_into(w, m, wire_value(w, at, in->values[i]));
 	}
 }
 
@@ -191,8 +245,8 @@ fold_undone(RowWork *w, const CvgRowMerge *merge)
 			CvgCrdtValue undone = cvg_crdt_undone_of(w->rel, i, merge->undone[k]);
 			RowMerged  *m = open_merged(w, i);
 
-			if (undone.len > 0)
-				set_merged(m, cvg_crdt_merge_values(m->value, undone));
+			if (undone.len > 0 && m->known)
+				merge_into(w, m, undone);
 		}
 	}
 }

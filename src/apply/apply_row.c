@@ -152,13 +152,19 @@ merge(CvgArrival *a)
 	RowWork    *w = work_of(a);
 
 	w->as_it_is = false;
+	w->ap->merging = true;
 	cvg_values_merge(w);
+	w->ap->merging = false;
 
 	/*
 	 * A local transaction may insert over a tombstone, and goes on from the
 	 * values of its merged columns: they are fetched for dead rows too.
 	 */
 	a->lacks = w->incomplete && (a->alive || w->merged_unknown);
+
+	/* the peer may have quarantined the same change as we have */
+	if (a->lacks && a->alive && a->fetched && w->ap->isolated)
+		cvg_report_base_quarantined();
 }
 
 static bool
@@ -180,6 +186,15 @@ stable(CvgArrival *a)
 	return cvg_stable_clock(work_of(a)->ap->db);
 }
 
+/* There is no row to be fetched.  An isolated change must not take that for a delete. */
+static bool
+nothing_fetched(RowWork *w)
+{
+	if (w->at.alive && w->ap->isolated)
+		cvg_report_base_quarantined();
+	return false;
+}
+
 /* Ask the peer for the whole row; false when it has none. */
 static bool
 fetch(CvgArrival *a)
@@ -197,9 +212,13 @@ fetch(CvgArrival *a)
 	CvgMap	   *map;
 	CvgBuf		joined;
 
+	if (ap->fetch == NULL)		/* the manager has no peer */
+		return nothing_fetched(w);
 	ap->counts.fetches++;
 	cvg_owner_pause(ap);
+	ap->fetching = true;
 	bytes = ap->fetch(&req, ap->fetch_arg);
+	ap->fetching = false;
 	if (cvg_fetch_answer_decode(bytes, &answer, &err) != CVG_OK ||
 		(answer.found != 0 &&
 		 cvg_rowstate_validate(answer.state, &err) != CVG_OK))
@@ -210,7 +229,7 @@ fetch(CvgArrival *a)
 		cvg_descriptor_store(answer.descriptor);
 	cvg_owner_resume(ap);
 	if (answer.found == 0)
-		return false;
+		return nothing_fetched(w);
 
 	/* the peer's table may have another definition */
 	map = cvg_values_of_image(ap, w->map->store, answer.state, answer.image, true).map;

@@ -17,10 +17,12 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
+#include "catalog/meta.h"
 #include "errors.h"
 #include "lib/stringinfo.h"
 #include "merge/unit_value.h"
 #include "past/commands.h"
+#include "table/key_text.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -160,14 +162,63 @@ cvg_apply_error_context(void *arg)
 		if (desc != NULL)
 			errcontext("taking over the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
 	}
+	else if (context_triggers && !(ap->at_change && context_change != NULL))
+		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\": AFTER triggers of table \"%.*s.%.*s\"",
+				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),
+				   CVG_SLICE_ARGS(ap->owner_of->info->desc->schema), CVG_SLICE_ARGS(ap->owner_of->info->desc->table));
 	else if (context_change == NULL || desc == NULL)
 		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\"", ap->header.seq, CVG_SLICE_ARGS(ap->header.origin));
 	else
 		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\": %s of table \"%.*s.%.*s\"%s",
 				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),
-				   context_change->op == CVG_OP_INSERT ? "INSERT" : context_change->op == CVG_OP_UPDATE ? "UPDATE" : "DELETE",
+				   cvg_op_name(context_change->op),
 				   CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table),
 				   (desc->flags & CVG_DESC_KEYLESS) ? "" : psprintf(", key (%s)", key_text(context_change, context_map->store->info)));
+}
+
+char *
+cvg_descriptor_table_name(const CvgDescriptor *desc)
+{
+	return quote_qualified_identifier(cvg_slice_string(desc->schema), cvg_slice_string(desc->table));
+}
+
+bool
+cvg_descriptor_is_commands(const CvgDescriptor *desc)
+{
+	return cvg_slice_eq(desc->table, cvg_slice_cstring("commands")) &&
+		cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA));
+}
+
+/* Queued triggers and batches of inserts belong to a table, but to no single change. */
+void
+cvg_context_error_site(const CvgApply *ap, CvgErrorSite *site)
+{
+	const CvgDescriptor *desc = NULL;
+	const CvgChange *change = NULL;
+
+	memset(site, 0, sizeof(*site));
+	if (ap->at_change)
+	{
+		change = &ap->change;
+		desc = ap->descs[change->descriptor];
+	}
+	else if (context_change != NULL && !context_triggers)
+	{
+		change = context_change;
+		desc = context_map->desc;
+	}
+	else if (ap->owner_of != NULL)
+		desc = ap->owner_of->info->desc;
+	if (desc == NULL)
+		return;
+	strlcpy(site->table, cvg_descriptor_table_name(desc), sizeof(site->table));
+	site->movable = !ap->fetching && !cvg_descriptor_is_commands(desc);
+	site->merging = ap->merging;
+	if (change != NULL)
+	{
+		site->op = change->op;
+		site->key_len = cvg_key_pack(desc, change, site->key, sizeof(site->key));
+	}
 }
 
 void

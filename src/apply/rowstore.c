@@ -208,7 +208,7 @@ make_store(Oid relid)
 	check_row_security(rel);
 
 	outer = cvg_as_owner_begin(info->owner);
-	mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge open table",
+	mcxt = AllocSetContextCreate(CurTransactionContext, "pg_converge open table",
 								 ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(mcxt);
 	store = palloc(sizeof(CvgStore));

@@ -28,6 +28,9 @@
  * before the commit, or when this process is to change all tombstones of a table.  Many are written as packs (packs.c).
  * A search looks there first and prefers a single tombstone, so it cannot miss one that replaces a packed one meanwhile.
  *
+ * A row that was found is known by its tid, which VACUUM FULL and CLUSTER change.  So whoever is
+ * given a tid keeps the lock on the shelf until the end of the transaction.
+ *
  * Crash: shelf rows are ordinary rows of the transaction that moves the row.
  *
  *-------------------------------------------------------------------------
@@ -40,6 +43,7 @@
 #include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/meta.h"
 #include "catalog/shelves.h"
 #include "catalog/sql.h"
@@ -369,7 +373,7 @@ cvg_shelf_search(CvgShelf shelf, const CvgShelfKey *key, Snapshot snapshot, CvgS
 		get_packed(&packed, out);
 	ExecDropSingleTupleTableSlot(probe.slot);
 	index_close(probe.index, AccessShareLock);
-	table_close(probe.rel, AccessShareLock);
+	table_close(probe.rel, found ? NoLock : AccessShareLock);
 	return found || is_packed;
 }
 
@@ -388,11 +392,14 @@ cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out)
 	}
 	probe.rel = open_shelf(CVG_TOMBSTONES, AccessShareLock);
 	probe.slot = table_slot_create(probe.rel, NULL);
-	if (table_tuple_fetch_row_version(probe.rel, tid, SnapshotSelf, probe.slot))
+
+	/* the lock is gone if the tid was found in a subtransaction that has been rolled back */
+	if (cvg_has_block(probe.rel, ItemPointerGetBlockNumber(tid)) &&
+		table_tuple_fetch_row_version(probe.rel, tid, SnapshotSelf, probe.slot))
 		found = DatumGetObjectId(slot_getattr(probe.slot, SHELF_RELID, &isnull)) == key->relid &&
 			shelf_take(&probe, out);
 	ExecDropSingleTupleTableSlot(probe.slot);
-	table_close(probe.rel, AccessShareLock);
+	table_close(probe.rel, found ? NoLock : AccessShareLock);
 	return found;
 }
 
@@ -470,7 +477,7 @@ cvg_shelf_begin_all(CvgShelfScan *s, CvgShelf shelf, Snapshot snapshot)
 	s->rel = open_shelf(shelf, AccessShareLock);
 	s->scan = systable_beginscan(s->rel, InvalidOid, false, snapshot, 0, NULL);
 	s->packs = shelf == CVG_TOMBSTONES ? cvg_packs_begin(InvalidOid, PG_INT64_MIN, PG_INT64_MAX, snapshot) : NULL;
-	s->in_packs = false;
+	s->in_packs = s->gave_tid = false;
 }
 
 void
@@ -492,7 +499,7 @@ cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 l
 	s->rel = open_shelf(shelf, AccessShareLock);
 	s->scan = systable_beginscan(s->rel, cvg_index_oid(tables[shelf]), true, snapshot, n, keys);
 	s->packs = shelf == CVG_TOMBSTONES ? cvg_packs_begin(relid, first, last, snapshot) : NULL;
-	s->in_packs = false;
+	s->in_packs = s->gave_tid = false;
 }
 
 bool
@@ -508,7 +515,7 @@ cvg_shelf_end(CvgShelfScan *s)
 {
 	cvg_packs_end(s->packs);
 	systable_endscan(s->scan);
-	table_close(s->rel, AccessShareLock);
+	table_close(s->rel, s->gave_tid ? NoLock : AccessShareLock);
 	s->scan = NULL;
 }
 
@@ -522,8 +529,9 @@ cvg_shelf_place(const CvgShelfScan *s, int64 *keyhash)
 }
 
 void
-cvg_shelf_row(const CvgShelfScan *s, CvgShelved *out)
+cvg_shelf_row(CvgShelfScan *s, CvgShelved *out)
 {
+	s->gave_tid |= !s->in_packs;
 	if (s->in_packs)
 		get_packed(&s->packed, out);
 	else
@@ -749,6 +757,7 @@ cvg_shelves_truncate(void)
 {
 	(void) cvg_sql("TRUNCATE converge.tombstones, converge.quarantine", "");
 	cvg_packs_delete(InvalidOid);
+	cvg_change_quarantine_clear();
 }
 
 char *

@@ -91,6 +91,7 @@ typedef struct CvgShelfScan
 	CvgPackScan *packs;
 	CvgPacked	packed;
 	bool		in_packs;
+	bool		gave_tid;		/* the lock is kept after the scan */
 } CvgShelfScan;
 
 /* All rows; or those of a table whose keys have these hashes, first to last. */
@@ -102,7 +103,7 @@ extern void cvg_shelf_end(CvgShelfScan *s);
 
 /* Of the row at hand: its table, and the hash of its key; the rest, copied into the current context. */
 extern Oid	cvg_shelf_place(const CvgShelfScan *s, int64 *keyhash);
-extern void cvg_shelf_row(const CvgShelfScan *s, CvgShelved *out);
+extern void cvg_shelf_row(CvgShelfScan *s, CvgShelved *out);
 
 /* Is there one of these?  snapshot NULL: those of transactions in progress included. */
 extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snapshot);
@@ -152,7 +153,7 @@ typedef struct CvgTombstone
 /* Some tombstones, in the order of tables and hashes, after one; they live as long as SPI. */
 extern CvgTombstone *cvg_tombstones_after(Oid relid, int64 keyhash, int max, uint64 *n);
 
-/* Make both empty. */
+/* Make both empty, and forget the quarantined changes with them. */
 extern void cvg_shelves_truncate(void);
 
 /* Quarantined rows of a table, as a json array; is one of them of this key, a json object? */

@@ -142,7 +142,7 @@ void
 cvg_formers_save(CvgDb *db)
 {
 	static uint64 saved = 0;
-	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
+	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
 	CvgFormerRow rows[CVG_MAX_FORMERS];
 	uint64		now = 1;
 	int			n = 0;

@@ -33,6 +33,7 @@
 #include "access/xact.h"
 #include "apply/apply.h"
 #include "catalog/attempt.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/conflictlog.h"
 #include "catalog/history.h"
 #include "catalog/log_tables.h"
@@ -135,7 +136,7 @@ advance_stable(CvgDb *db)
 						Min(cvg_tombstone_retention_s / STABLE_STEPS, STABLE_INTERVAL_MAX_S) * 1000))
 		return;
 	advanced_at = now;
-	limit = now - (int64) cvg_tombstone_retention_s * USECS_PER_SEC;
+	limit = cvg_believed_time(db) - (int64) cvg_tombstone_retention_s * USECS_PER_SEC;
 	/* applied entries may also have advanced it */
 	if (!cvg_members_stable(db, limit, &stable) && version == saved_version)
 		return;
@@ -210,7 +211,8 @@ drop_tombstones(CvgDb *db)
 	uint64		version = pg_atomic_read_u64(&db->stable_version);
 	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TOMBSTONE_BUDGET_MS);
 
-	if (sweep.done && sweep.version == version)
+	/* a quarantined change may yet meet any of them */
+	if ((sweep.done && sweep.version == version) || cvg_change_quarantine_any(db))
 		return;
 	if (sweep.done || (sweep.relid == InvalidOid && !sweep.in_packs))
 	{
@@ -270,7 +272,7 @@ look_at_segment(CvgDb *db, int segment, Held *held)
 static bool
 may_empty(CvgDb *db, const Held *held, int n, bool too_large, char *laggards)
 {
-	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
+	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_max_hint_age_s * USECS_PER_SEC;
 	CvgHeld    *parts = palloc(sizeof(CvgHeld) * Max(n, 1));
 	int			nmembers;
 	CvgMember  *members = cvg_members_known(db, &nmembers);
@@ -370,7 +372,7 @@ static void
 trim_conflicts(CvgDb *db)
 {
 	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), CONFLICT_BUDGET_MS);
-	TimestampTz oldest = GetCurrentTimestamp() - (int64) cvg_conflict_retention_s * USECS_PER_SEC;
+	TimestampTz oldest = cvg_believed_time(db) - (int64) cvg_conflict_retention_s * USECS_PER_SEC;
 	bool		more;
 
 	do
@@ -404,7 +406,9 @@ end_quarantined(CvgDb *db)
 	if (pg_atomic_read_u64(&db->quarantined) == pg_atomic_read_u64(&db->none_quarantined))
 		return;
 	cvg_sql_begin();
-	if (cvg_quarantine_rules_any())
+
+	/* the rules go by now(), which must not be a leap that is in doubt */
+	if (cvg_quarantine_rules_any() && GetCurrentTransactionStartTimestamp() <= cvg_believed_time(db))
 		(void) cvg_sql("SELECT converge.end_quarantined()", "");
 	cvg_sql_end();
 }
@@ -459,6 +463,7 @@ begin_to_count(CvgDb *db)
  */
 
 static Task tasks[] = {
+	{"check the system clock", cvg_wall_clock_check, 0},
 	{"save the list of members", cvg_members_save, 1000},
 	{"save what is kept for former members", cvg_formers_save, 1000},
 	{"advance the stable clock", advance_stable, 1000},
@@ -471,6 +476,7 @@ static Task tasks[] = {
 	{"compare tables with those of peers", cvg_comparer_tend, 1000},
 	{"note new key indexes", note_key_indexes, 5000},
 	{"look again at quarantined rows", sweep_quarantine, 5000},
+	{"retry quarantined changes", cvg_retry_changes, 0},
 	{"end quarantined rows", end_quarantined, 5000},
 	{"drop row states of former tables", drop_row_states, 5000},
 	{"forget bids for guarded values", cvg_bids_tend, 10000},

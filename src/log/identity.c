@@ -49,6 +49,7 @@
 
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
@@ -156,6 +157,7 @@ read_origins(Snapshot snapshot, Loaded *l)
 	int			n;
 
 	l->norigins = cvg_origins_read(snapshot, l->origins);
+	cvg_change_quarantine_read_limits(l->origins, l->norigins);
 	n = cvg_progress_read(snapshot, &rows);
 	l->confirmed_seq = l->node.confirmed_seq;
 	for (int i = 0; i < n; i++)
@@ -178,8 +180,13 @@ highest_stamp(Loaded *l, CvgStamp last_own)
 {
 	CvgStamp	highest = Max(l->node.stamp_ceiling, last_own);
 
+	/* unlike entries, the horizons of others are taken however far ahead their clocks are */
 	for (int i = 0; i < l->norigins; i++)
-		highest = Max(highest, Max(l->origins[i].stamp, l->origins[i].horizon));
+	{
+		bool		ours = cvg_is_incarnation(cvg_slice_cstring(l->origins[i].replica_id), cvg_slice_cstring(l->node.node_name));
+
+		highest = Max(highest, Max(l->origins[i].stamp, ours ? l->origins[i].horizon : 0));
+	}
 	cvg_vclock_foreach(entry, l->node.stable)
 		highest = Max(highest, entry.value);
 	return highest;
@@ -517,7 +524,7 @@ cvg_identity_extend_ceiling(CvgDb *db)
 {
 	CvgStamp	last = (CvgStamp) pg_atomic_read_u64(&db->hlc);
 	CvgStamp	ceiling = (CvgStamp) pg_atomic_read_u64(&db->stamp_ceiling);
-	TimestampTz now = GetCurrentTimestamp();
+	TimestampTz now = cvg_believed_time(db);
 	int64		confirmed;
 
 	if (cvg_ceiling_holds(ceiling, last, now, CEILING_LEAD_US / 2))

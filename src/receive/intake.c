@@ -7,9 +7,10 @@
  * the outcome.
  *
  * Retries.  A transaction that ends in a deadlock, a serialization failure or a lock timeout is retried here.  We
- * are always the one to give way, because we check for deadlocks much more often than a user's backend.  A
+ * give way at first, and less with each attempt (core/gossip/contention.h).  A
  * transaction that fails on a value that a column cannot hold is retried too, and the row is then quarantined
- * (table/invalid_value.h).  Any other error goes to the caller.
+ * (table/invalid_value.h).  Any other error goes to the caller.  Either way it is noted for
+ * converge.stuck_entries (stuck.h).
  *
  * Contended rows.  Users wait for the rows of our open transaction, and it waits for theirs.  So it ends after the
  * current entry when somebody is waiting for it, and does not itself wait while it holds complete entries
@@ -28,6 +29,7 @@
 #include "catalog/descriptors.h"
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
+#include "errors.h"
 #include "figures.h"
 #include "guc.h"
 #include "log/identity.h"
@@ -36,6 +38,7 @@
 #include "peer/conn.h"
 #include "peer/worker_main.h"
 #include "receive/intake.h"
+#include "receive/lock_wait.h"
 #include "storage/condition_variable.h"
 #include "table/invalid_value.h"
 #include "utils/memutils.h"
@@ -74,6 +77,8 @@ cvg_intake_init(CvgIntake *it, CvgPass *pass, CvgDb *db, int peer, const char *p
 									 ALLOCSET_DEFAULT_SIZES);
 	it->row_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge part",
 										 ALLOCSET_DEFAULT_SIZES);
+	it->error_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge apply error",
+										   ALLOCSET_SMALL_SIZES);
 }
 
 void
@@ -132,6 +137,37 @@ cvg_intake_note_problem(CvgIntake *it, const char *text)
 	LWLockRelease(&it->db->lock);
 }
 
+/* Copy a message, or as many whole characters of it as fit. */
+static void
+copy_clipped(char *to, const char *from)
+{
+	int			len = pg_mbcliplen(from, (int) strlen(from), CVG_ERROR_LEN - 1);
+
+	memcpy(to, from, len);
+	to[len] = '\0';
+}
+
+/* Begin a record for converge.stuck_entries. */
+static void
+describe_stuck(CvgIntake *it, const CvgUnit *u, int sqlerrcode, const char *error, CvgStuckEntry *out)
+{
+	*out = (CvgStuckEntry) {.seq = u->header.seq,.stamp = u->header.stamp,.sqlerrcode = sqlerrcode};
+	strlcpy(out->peer, it->peer_name, CVG_NAME_LEN);
+	cvg_id_copy(out->origin, u->header.origin);
+	copy_clipped(out->error, error);
+}
+
+/* An entry waits for a reason that is no error of its changes. */
+static void
+note_held_back(CvgIntake *it, const CvgUnit *u, const char *text)
+{
+	CvgStuckEntry stuck;
+
+	cvg_intake_note_problem(it, text);
+	describe_stuck(it, u, ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE, text, &stuck);
+	cvg_stuck_note(it->db, it->peer, &stuck);
+}
+
 /* An entry does not follow what we have; end: with this peer there is no way on. */
 static void
 report_broken_history(CvgIntake *it, const CvgUnit *u, CvgVerdict verdict, bool end)
@@ -142,8 +178,7 @@ report_broken_history(CvgIntake *it, const CvgUnit *u, CvgVerdict verdict, bool 
 		"no longer has all entries of replica id \"%.*s\" before entry " INT64_FORMAT;
 	char	   *text = psprintf(what, (int) origin.len, (const char *) origin.data, u->header.seq);
 
-	if (!end)
-		cvg_intake_note_problem(it, text);
+	note_held_back(it, u, text);
 	ereport(end ? ERROR : WARNING,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("peer \"%s\" %s", it->peer_name, text),
@@ -161,7 +196,7 @@ report_fast_clock(CvgIntake *it, const CvgUnit *u)
 								(int) u->header.origin.len, (const char *) u->header.origin.data,
 								ahead_s, timestamptz_to_str(until));
 
-	cvg_intake_note_problem(it, text);
+	note_held_back(it, u, text);
 	if (!cvg_has_passed(it->clock_warned_at, now, CLOCK_WARNING_MS))
 		return;
 	it->clock_warned_at = now;
@@ -243,27 +278,55 @@ limit_rate(int64 rows)
 		cvg_worker_rest(rows * USECS_PER_SEC / cvg_apply_rate_limit, CVG_WAIT_RECEIVER_BACKOFF);
 }
 
-static void
-set_lock_timeout(int ms)
+/* The entry that the open transaction is at, or is about to come to; NULL if there is none. */
+static const CvgUnit *
+current_entry(CvgIntake *it)
 {
-	static int	current = 0;
-	char		value[16];
+	const CvgPass *p = it->pass;
 
-	if (ms == current)
-		return;
-	current = ms;
-	snprintf(value, sizeof(value), "%d", ms);
-	cvg_worker_set("lock_timeout", value);
+	if (p->step == CVG_PASS_COMMIT && it->applied != NIL)
+		return &p->units[llast_int(it->applied)];
+	for (int i = p->at; i < p->nunits; i++)
+	{
+		const CvgUnit *u = &p->units[i];
+
+		if (!u->is_descriptor && u->state == CVG_UNIT_NEW &&
+			cvg_blocks_find(&p->blocks, u->header.origin) == NULL)
+			return u;
+	}
+	return NULL;
+}
+
+/* What an entry has lost to local transactions so far.  That of a spilled one outlives us. */
+static CvgContention *
+contention_of(CvgIntake *it, const CvgUnit *u)
+{
+	return u->nparts > 0 ? &cvg_stuck_spilled(it->db, it->peer)->contention : &it->contention;
+}
+
+/* Wait for locks as this entry may, given what it has lost so far. */
+static void
+contend(CvgIntake *it, const CvgUnit *u)
+{
+	const CvgContention *c = cvg_contention_of(contention_of(it, u), &u->header);
+
+	/* in whole seconds, so that the setting seldom changes */
+	int64		worked_ms = (cvg_boot_clock() - it->began_at) / USECS_PER_SEC * 1000;
+
+	cvg_lock_wait_insist(cvg_contention_lock_timeout_ms(c, it->pass, worked_ms), c->priority_since);
 }
 
 static void
 begin_transaction(CvgIntake *it)
 {
-	set_lock_timeout(it->pass->lock_timeout_ms);
+	cvg_lock_wait_set_timeout(it->pass->lock_timeout_ms);
 	cvg_invalid_allowed = it->pass->invalid;
-	cvg_worker_watch_locks(true);
 	list_free(it->applied);
 	it->applied = NIL;
+	if (!cvg_stuck_get(it->db, it->peer, &it->stuck))
+		it->stuck.seq = 0;
+	it->began_at = cvg_boot_clock();
+	cvg_lock_wait_begin(it->db, it->peer);
 	cvg_apply_begin();
 	cvg_pass_done(it->pass, GetCurrentTimestamp());
 }
@@ -292,7 +355,15 @@ try_unit(CvgIntake *it)
 	if (u->is_descriptor)
 		verdict = learn_descriptor(it, u->bytes);
 	else
+	{
+		bool		stuck = u->header.seq == it->stuck.seq &&
+			cvg_slice_eq(u->header.origin, cvg_slice_cstring(it->stuck.origin));
+
+		if (cvg_pass_is_single(it->pass))
+			contend(it, u);
+		cvg_apply_set_mode(stuck ? it->stuck.mode : CVG_APPLY_NORMAL, it->stuck.sqlerrcode);
 		verdict = cvg_apply_entry(&u->header, u->bytes, &missing);
+	}
 	if (verdict == CVG_ADMIT)
 	{
 		MemoryContext old = MemoryContextSwitchTo(it->mcxt);
@@ -307,7 +378,7 @@ try_unit(CvgIntake *it)
 static void
 end_transaction(CvgIntake *it, const CvgApplyCounts *counts)
 {
-	cvg_worker_watch_locks(false);
+	cvg_lock_wait_end();
 	if (it->pass->nentries > 0)
 		count_commit(it, counts);
 	limit_rate(counts->rows);
@@ -329,24 +400,67 @@ why_failed(CvgIntake *it, int sqlerrcode)
 	return CVG_FAIL_ERROR;
 }
 
-/* Warn of a transaction that keeps failing. */
+/* Warn of an entry that keeps failing. */
 static void
-report_retries(CvgIntake *it, const char *error)
+report_retries(CvgIntake *it, const CvgUnit *u, const char *error)
 {
-	const CvgUnit *u = &it->pass->units[it->pass->at];
-	char	   *text;
-
-	while (u->is_descriptor && u < &it->pass->units[it->pass->nunits - 1])
-		u++;
-	text = psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" has failed %d times, and is tried again: %s",
-								u->header.seq, (int) u->header.origin.len, (const char *) u->header.origin.data,
-								it->pass->retries, error);
+	char	   *text = psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" has failed %d times, and is tried again: %s",
+								u->header.seq, CVG_SLICE_ARGS(u->header.origin), it->pass->retries, error);
 
 	cvg_intake_note_problem(it, text);
 	ereport(WARNING,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 			 errmsg("%s", text),
-			 errhint("See blocked_by in converge.stat_peers, and the triggers of its tables.")));
+			 errhint("See converge.stuck_entries.")));
+}
+
+/*
+ * Note the current error against an entry; call in PG_CATCH, before the abort.  Returns the lock to
+ * wait for before the next attempt, if there is one.
+ */
+static CvgAwaitedLock
+note_error(CvgIntake *it, const CvgUnit *u, const ErrorData *edata)
+{
+	CvgAwaitedLock awaited = {.mode = NoLock};
+	CvgStuckEntry stuck;
+	char	   *error;
+
+	/* a conflict is nothing to speak of until the entry has one by itself */
+	if (!cvg_pass_is_single(it->pass) && why_failed(it, edata->sqlerrcode) != CVG_FAIL_ERROR)
+		return awaited;
+	if (edata->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED)
+		cvg_contention_deadlocked(contention_of(it, u), &it->losses, u, cvg_boot_clock());
+	else if (edata->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
+	{
+		cvg_contention_timed_out(contention_of(it, u), u);
+		awaited = cvg_lock_wait_awaited();
+	}
+	if (awaited.mode != NoLock)
+		error = pstrdup("waiting for a lock that another transaction holds");
+	else
+		error = psprintf("%s%s%s", edata->message, edata->detail != NULL ? ": " : "",
+						 edata->detail != NULL ? edata->detail : "");
+	describe_stuck(it, u, edata->sqlerrcode, error, &stuck);
+	pfree(error);
+	copy_clipped(stuck.context, edata->context != NULL ? edata->context : "");
+	cvg_apply_error_site(&stuck.site);
+	if (edata->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+		edata->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
+		ERRCODE_TO_CATEGORY(edata->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
+		stuck.site.movable = false;
+	cvg_stuck_note(it->db, it->peer, &stuck);
+	return awaited;
+}
+
+/* Wait for the lock that an entry has timed out on, now that we hold no rows. */
+static void
+await_lock(CvgIntake *it, const CvgUnit *u, const CvgAwaitedLock *lock)
+{
+	if (lock->mode == NoLock)
+		return;
+	cvg_intake_note_problem(it, psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" waits for a lock that another transaction holds",
+										 u->header.seq, CVG_SLICE_ARGS(u->header.origin)));
+	cvg_lock_wait_for_release(lock);
 }
 
 /*
@@ -357,7 +471,6 @@ static bool
 try_transaction(CvgIntake *it, CvgApplyCounts *counts)
 {
 	volatile bool ok = false;
-	char		error[CVG_ERROR_LEN] = "";
 
 	PG_TRY();
 	{
@@ -369,20 +482,29 @@ try_transaction(CvgIntake *it, CvgApplyCounts *counts)
 	}
 	PG_CATCH();
 	{
-		if (!cvg_pass_failed(it->pass, why_failed(it, geterrcode()),
+		const CvgUnit *u = it->pass->step != CVG_PASS_END ? current_entry(it) : NULL;
+		CvgAwaitedLock awaited = {.mode = NoLock};
+		char		error[CVG_ERROR_LEN];
+		ErrorData  *edata;
+
+		cvg_lock_wait_end();
+		MemoryContextSwitchTo(it->error_mcxt);
+		MemoryContextReset(it->error_mcxt);
+		edata = CopyErrorData();
+		if (u != NULL)
+			awaited = note_error(it, u, edata);
+		if (!cvg_pass_failed(it->pass, why_failed(it, edata->sqlerrcode),
 							 pg_prng_uint32(&pg_global_prng_state)))
 			PG_RE_THROW();
-		MemoryContextSwitchTo(it->mcxt);
-		if (it->pass->retries % TELL_RETRIES == 0)
-			cvg_error_text(CopyErrorData(), error);
+		cvg_error_text(edata, error);
 		cvg_worker_recover();
-		/* its timer would end the pause */
-		cvg_worker_watch_locks(false);
+		MemoryContextSwitchTo(it->error_mcxt);
+		if (u != NULL && it->pass->retries % TELL_RETRIES == 0)
+			report_retries(it, u, error);
+		await_lock(it, u, &awaited);
 	}
 	PG_END_TRY();
 	MemoryContextSwitchTo(it->mcxt);
-	if (error[0] != '\0')
-		report_retries(it, error);
 	return ok;
 }
 
@@ -413,7 +535,13 @@ look_at_large(CvgIntake *it)
 	const CvgUnit *u = &it->pass->units[it->pass->at];
 	CvgClockEntry missing;
 	CvgVerdict	verdict = cvg_apply_look(it->db, &u->header, u->bytes, &missing);
+	CvgSpilledRetry *retry = cvg_stuck_spilled(it->db, it->peer);
+	CvgAwaitedLock awaited = retry->awaited;
 
+	/* do not ask for all its parts while the lock is held that the last attempt timed out on */
+	retry->awaited.mode = NoLock;
+	if (verdict == CVG_ADMIT)
+		await_lock(it, u, &awaited);
 	tell_tried(it, verdict, &missing, false);
 }
 
@@ -477,6 +605,7 @@ run_pass(CvgIntake *it)
 void
 cvg_intake_apply(CvgIntake *it)
 {
+	cvg_wall_clock_heard(it->db, it->sent_at);
 	run_pass(it);
 
 	/* count what came and was not counted with a commit */
@@ -557,13 +686,36 @@ add_part(CvgIntake *it, CvgReader *r)
 	if (header.seq != p->units[p->at].header.seq || part != it->next_part)
 		cvg_check_message(CVG_E_MALFORMED, it->peer_name, what);
 	if (!p->skip)
+	{
+		contend(it, &p->units[p->at]);
 		cvg_apply_part(part, bytes);
+	}
 	it->next_part++;
 	if (part >= p->units[p->at].nparts)
 	{
 		cvg_pass_done(p, GetCurrentTimestamp());
 		run_pass(it);
 	}
+}
+
+/* An error in a spilled entry ends the process, so the next one is told of it. */
+static void
+add_part_noting_errors(CvgIntake *it, CvgReader *r)
+{
+	PG_TRY();
+	{
+		add_part(it, r);
+	}
+	PG_CATCH();
+	{
+		cvg_lock_wait_end();
+		MemoryContextSwitchTo(it->error_mcxt);
+		if (it->pass->large && it->pass->step != CVG_PASS_END)
+			cvg_stuck_spilled(it->db, it->peer)->awaited =
+				note_error(it, &it->pass->units[it->pass->at], CopyErrorData());
+		PG_RE_THROW();
+	}
+	PG_END_TRY();
 }
 
 void
@@ -582,7 +734,7 @@ cvg_intake_add(CvgIntake *it, CvgSlice message)
 			add_entries(it, &r);
 			break;
 		case CVG_MESSAGE_PART:
-			add_part(it, &r);
+			add_part_noting_errors(it, &r);
 			break;
 		default:
 			cvg_check_message(CVG_E_MALFORMED, it->peer_name, "message");

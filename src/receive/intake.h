@@ -14,6 +14,7 @@
 
 #include "core/gossip/pass.h"
 #include "shmem.h"
+#include "stuck.h"
 
 typedef struct CvgIntake
 {
@@ -23,6 +24,7 @@ typedef struct CvgIntake
 	CvgPass    *pass;			/* what is applied when */
 	MemoryContext mcxt;			/* units; reset with each response */
 	MemoryContext row_mcxt;		/* one part of a large entry */
+	MemoryContext error_mcxt;	/* the latest error */
 	int			max_units;
 	int64		bytes;			/* of this response, not yet counted */
 	CvgStamp	sent_at;		/* this response, by the peer's clock; 0 before its head */
@@ -30,6 +32,10 @@ typedef struct CvgIntake
 	int			next_part;		/* of a large entry whose parts come in */
 	TimestampTz clock_warned_at;
 	bool		fetching;		/* apply is asking the peer for a row: an error is the peer's, and not retried */
+	int64		began_at;		/* the open transaction, by cvg_boot_clock() */
+	CvgContention contention;	/* of the entry that was last tried alone, unless it is spilled */
+	CvgLosses	losses;
+	CvgStuckEntry stuck;		/* as of the start of the transaction; seq is 0 if there is none */
 } CvgIntake;
 
 extern void cvg_intake_init(CvgIntake *it, CvgPass *pass, CvgDb *db, int peer,

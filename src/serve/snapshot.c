@@ -18,6 +18,7 @@
 #include "access/table.h"
 #include "access/tableam.h"
 #include "access/xlog.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/descriptors.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
@@ -613,6 +614,7 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 		foreach_oid(relid, cvg_registered_tables())
 			(void) lock_table(relid);
 		cvg_handover_begin(&ops, copy, &copy->start);
+		cvg_change_quarantine_check_empty(db);
 		cvg_buf_init(&buf);
 		cvg_join_start_encode(&copy->start, &buf);
 		cvg_message_put(&copy->ready, &buf);

@@ -396,7 +396,7 @@ CVG_FUNCTION(next_id)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node has no number"),
 				 errhint(NUMBERS_HINT)));
-	PG_RETURN_INT64(cvg_stamp_draw(cvg_db()) << NUMBER_BITS | own.number);
+	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << NUMBER_BITS | own.number);
 }
 
 /*

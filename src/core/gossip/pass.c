@@ -12,13 +12,9 @@
 /* How long to wait for a dependency that another link may bring. */
 #define DEPENDENCY_WAIT_MS	200
 
-/* How long a transaction waits for a lock: with several entries, with one, and at most. */
+/* How long a transaction waits for a lock: with several entries, and at most. */
 #define LOCK_TIMEOUT_SEVERAL_MS	50
-#define LOCK_TIMEOUT_ONE_MS	500
 #define LOCK_TIMEOUT_MAX_MS	60000
-
-/* An entry of more rows waits longer for locks with each retry. */
-#define LARGE_ENTRY_ROWS	1000
 
 /* Pauses between retries; the first retry is at once. */
 #define RETRY_BASE_MS		2
@@ -85,7 +81,7 @@ begin(CvgPass *p)
 	p->rows = 0;
 	p->nblocked = p->blocks.n;
 	p->lock_timeout_ms = p->large ? LOCK_TIMEOUT_MAX_MS :	/* it cannot be repeated */
-		p->max_entries == 1 ? Min(LOCK_TIMEOUT_ONE_MS << p->longer_waits, LOCK_TIMEOUT_MAX_MS) : LOCK_TIMEOUT_SEVERAL_MS;
+		p->max_entries == 1 ? Min(CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits, LOCK_TIMEOUT_MAX_MS) : LOCK_TIMEOUT_SEVERAL_MS;
 	p->step = CVG_PASS_BEGIN;
 }
 
@@ -286,7 +282,7 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 	p->blocks.n = p->nblocked;
 	if (p->nentries == 0 && p->at < p->nunits)
 		rows = p->units[p->at].nchanges;	/* of the one that failed */
-	if (p->max_entries == 1 && rows > LARGE_ENTRY_ROWS && LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
+	if (p->max_entries == 1 && rows > CVG_LARGE_ENTRY_ROWS && CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
 		p->longer_waits++;
 	p->max_entries = Max(p->nentries, 1);
 	p->at = p->start;

@@ -28,7 +28,8 @@
  * The retry holds only the entries before the one that failed, which then comes first in the next
  * transaction.  Each success doubles the number of entries.  After an exchange that ended with an error we
  * begin with one entry, so that only the bad one stays unapplied.  Users go first, so we do not wait long for
- * a lock; but an entry of many rows waits twice as long with each retry, so that it gets through in the end.
+ * a lock; but an entry of many rows waits twice as long with each retry.  contention.h sees to it that
+ * every entry gets through in the end.
  *
  * Large entries.  A spilled entry comes last, and at first without its parts.  If it
  * could be applied, its parts are requested.  They then follow it, and are too many to
@@ -52,6 +53,12 @@
 #define CVG_CORE_GOSSIP_PASS_H
 
 #include "core/gossip/links.h"
+
+/* How long a transaction of one entry waits for a lock at first. */
+#define CVG_LOCK_TIMEOUT_ONE_MS	500
+
+/* An entry of more rows is expensive to repeat. */
+#define CVG_LARGE_ENTRY_ROWS	1000
 
 typedef enum CvgUnitState
 {
@@ -190,6 +197,13 @@ static inline bool
 cvg_pass_is_first(const CvgPass *p)
 {
 	return p->nentries == 0;
+}
+
+/* Is the open transaction for one entry only? */
+static inline bool
+cvg_pass_is_single(const CvgPass *p)
+{
+	return p->large || p->max_entries == 1;
 }
 
 /* What has been received, as a clock. */

@@ -1,0 +1,170 @@
+/*-------------------------------------------------------------------------
+ *
+ * stuck.c
+ *	  converge.stuck_entries, converge.quarantine_stuck() and converge.retry_quarantined().
+ *
+ * Only a receiver has the entry, and only the manager retries changes.  So both functions leave a
+ * request in shared memory and wait for the result.  Neither is undone by a rollback.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/xact.h"
+#include "api/columns.h"
+#include "catalog/change_quarantine.h"
+#include "catalog/pg_authid.h"
+#include "log/attach.h"
+#include "log/identity.h"
+#include "stuck.h"
+#include "table/key_text.h"
+#include "utils/builtins.h"
+#include "wait_event.h"
+
+#define POLL_MS				200
+
+/* The attempt that is under way may fail, having begun before the request; the next must not. */
+#define ALLOWED_ERRORS		1
+
+/* Copy the slot of a peer. */
+static CvgPeerSlot
+read_peer(CvgDb *db, int peer)
+{
+	CvgPeerSlot slot;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	slot = db->peers[peer];
+	LWLockRelease(&db->lock);
+	return slot;
+}
+
+CVG_FUNCTION(stat_get_stuck)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	bool		allowed = has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_STATS);
+
+	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
+	{
+		CvgStuckEntry e;
+		pid_t		pid = read_peer(db, i).pid;
+		char	   *key;
+
+		if (!cvg_stuck_get(db, i, &e))
+			continue;
+
+		/* keys and messages may show the contents of rows */
+		key = allowed ? cvg_packed_key_text(cvg_slice(e.site.key, e.site.key_len)) : NULL;
+		cvg_put_row(fcinfo, cvg_col_text(e.peer), cvg_col_text(e.origin), cvg_col_int8(e.seq),
+					cvg_col_time(e.stamp), cvg_col_text(e.site.table),
+					cvg_col_text(cvg_op_name(e.site.op)), cvg_col_text(key),
+					cvg_col_text(unpack_sql_state(e.sqlerrcode)),
+					cvg_col_text(allowed ? e.error : "<insufficient privilege>"),
+					cvg_col_text(allowed ? e.context : NULL), cvg_col_int8(e.attempts),
+					cvg_col_time(e.since), cvg_col_if(pid != 0, Int32GetDatum(pid)),
+					cvg_col_bool(e.site.movable));
+	}
+	return (Datum) 0;
+}
+
+/* The process that we wait for could not see our changes, and might wait for our locks. */
+static void
+check_nothing_written(const char *function)
+{
+	if (TransactionIdIsValid(GetTopTransactionIdIfAny()))
+		ereport(ERROR,
+				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
+				 errmsg("cannot call %s in a transaction that has made changes", function),
+				 errhint("Commit first.")));
+}
+
+/* Find the link to a peer and the entry that it is stuck on, or raise an error. */
+static int
+find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
+{
+	const CvgPeerSlot *slot;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	slot = cvg_peer_slot(db, name);
+	LWLockRelease(&db->lock);
+	if (slot == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("peer \"%s\" does not exist", name),
+				 errhint("See converge.stuck_entries for the peers whose links are stuck.")));
+	if (!cvg_stuck_get(db, slot - db->peers, entry))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("link to peer \"%s\" is not stuck on an entry", name),
+				 errhint("For errors of the connection, see last_error in converge.stat_peers.")));
+	if (!entry->site.movable)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" is not held up by a failing row change",
+						entry->seq, entry->origin),
+				 errdetail("The cause is: %s.", entry->error),
+				 errhint("See converge.check() for what to do.")));
+	return (int) (slot - db->peers);
+}
+
+CVG_FUNCTION(quarantine_stuck)
+{
+	char	   *name = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	CvgDb	   *db = cvg_db();
+	CvgStuckEntry entry;
+	int			peer = find_stuck(db, name, &entry);
+	int64		errors = read_peer(db, peer).errors;
+
+	check_nothing_written("converge.quarantine_stuck()");
+	while (cvg_intake_progress(cvg_slice_cstring(entry.origin), db) < entry.seq)
+	{
+		CvgPeerSlot slot = read_peer(db, peer);
+
+		if (slot.paused || !slot.in_use)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("link to peer \"%s\" is not running", name),
+					 errhint("If it is paused, call converge.peer_resume() first.")));
+		if (slot.errors > errors + ALLOWED_ERRORS)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("could not apply entry " INT64_FORMAT " of replica id \"%s\": %s",
+							entry.seq, entry.origin, slot.last_error),
+					 errdetail("Its failing changes will be quarantined once the link gets to them.")));
+		cvg_stuck_order_quarantine(db, peer, &entry);
+		(void) ConditionVariableTimedSleep(&db->changed, POLL_MS, cvg_wait_event(CVG_WAIT_SYNC));
+	}
+	ConditionVariableCancelSleep();
+	PG_RETURN_INT64(cvg_change_quarantine_count(entry.origin, entry.seq));
+}
+
+CVG_FUNCTION(retry_quarantined)
+{
+	CvgDb	   *db = cvg_db();
+	uint64		request;
+
+	check_nothing_written("converge.retry_quarantined()");
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	request = ++cvg_retry_requests(db)->asked;
+	LWLockRelease(&db->lock);
+	for (;;)
+	{
+		bool		done;
+		bool		running;
+
+		LWLockAcquire(&db->lock, LW_SHARED);
+		done = cvg_retry_requests(db)->done >= request;
+		running = db->manager_pid != 0;
+		LWLockRelease(&db->lock);
+		if (done)
+			break;
+		if (!running)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("pg_converge manager is not running in this database"),
+					 errhint("See the server log.")));
+		cvg_wake_manager(db);
+		(void) ConditionVariableTimedSleep(&db->changed, POLL_MS, cvg_wait_event(CVG_WAIT_SYNC));
+	}
+	ConditionVariableCancelSleep();
+	PG_RETURN_INT64(cvg_change_quarantine_count(NULL, 0));
+}

@@ -1,0 +1,67 @@
+-- Entries that a link cannot apply, and changes that were moved out of the way.
+
+CREATE TABLE converge.change_quarantine (
+    id int8 GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    origin text NOT NULL,
+    seq int8 NOT NULL,
+    stamp int8 NOT NULL,
+    horizon int8 NOT NULL,
+    stable bytea NOT NULL,
+    descriptor int8 NOT NULL,
+    descriptor_index int4 NOT NULL,
+    change bytea NOT NULL,
+    table_name text NOT NULL,
+    operation text NOT NULL,
+    key text,
+    sqlstate text NOT NULL,
+    error text NOT NULL,
+    since timestamptz NOT NULL DEFAULT pg_catalog.clock_timestamp()
+);
+CREATE INDEX change_quarantine_table_idx ON converge.change_quarantine (table_name, sqlstate);
+COMMENT ON TABLE converge.change_quarantine IS
+    'changes of peers that failed here; see the view converge.quarantined_changes';
+
+CREATE VIEW converge.quarantined_changes AS
+    SELECT q.id, q.origin, q.seq, q.table_name AS "table", q.operation, q.key, q.sqlstate,
+        q.error, q.since
+    FROM converge.change_quarantine q;
+COMMENT ON VIEW converge.quarantined_changes IS
+    'changes of peers that failed here and are retried, with the latest error of each';
+
+CREATE FUNCTION converge.stat_get_stuck(
+    OUT peer text, OUT origin text, OUT seq int8, OUT committed_at timestamptz,
+    OUT "table" text, OUT operation text, OUT key text,
+    OUT sqlstate text, OUT error text, OUT context text,
+    OUT attempts int8, OUT since timestamptz, OUT pid int4, OUT can_quarantine bool)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'stat_get_stuck';
+COMMENT ON FUNCTION converge.stat_get_stuck() IS 'internal: for the view converge.stuck_entries';
+
+CREATE VIEW converge.stuck_entries AS
+    SELECT s.peer, s.origin, s.seq, s.committed_at, s."table", s.operation, s.key,
+        s.sqlstate, s.error, s.context, s.attempts, s.since, b.blocked_by,
+        CASE WHEN s.can_quarantine
+            THEN pg_catalog.format('SELECT converge.quarantine_stuck(%L)', s.peer)
+        WHEN s.sqlstate OPERATOR(pg_catalog.=) '55P03' AND b.blocked_by[1] OPERATOR(pg_catalog.>) 0
+            THEN pg_catalog.format('SELECT pg_terminate_backend(%s)', b.blocked_by[1])
+        END AS command
+    FROM converge.stat_get_stuck() s,
+        LATERAL (SELECT pg_catalog.pg_blocking_pids(s.pid) AS blocked_by) b;
+COMMENT ON VIEW converge.stuck_entries IS
+    'one row per link that cannot apply an entry: which change fails, and why';
+COMMENT ON COLUMN converge.stuck_entries.key IS
+    'key of the failing row; null if the row is not known, or the table has no key';
+COMMENT ON COLUMN converge.stuck_entries.command IS
+    'a command that gets the link going without a repair of the cause, if there is one';
+GRANT SELECT ON converge.stuck_entries TO PUBLIC;
+
+CREATE FUNCTION converge.quarantine_stuck(peer text) RETURNS int8
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'quarantine_stuck';
+COMMENT ON FUNCTION converge.quarantine_stuck(text) IS
+    'apply the entry that the link to a peer is stuck on, and quarantine its failing changes; returns their number';
+
+CREATE FUNCTION converge.retry_quarantined() RETURNS int8
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'retry_quarantined';
+COMMENT ON FUNCTION converge.retry_quarantined() IS
+    'retry all quarantined changes now; returns how many are still quarantined';
+REVOKE ALL ON FUNCTION converge.quarantine_stuck(text), converge.retry_quarantined() FROM PUBLIC;

@@ -1,0 +1,148 @@
+# An entry that fails for any reason is named, one call gets the link going, and a retry loses nothing.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b)], conf => "converge.max_retry_interval = '500ms'\nconverge.tombstone_retention = 0\n");
+my ($a, $b) = $g->nodes;
+$g->all('CREATE TABLE purchase (id int PRIMARY KEY, quantity int, note text); CREATE TABLE news (id int PRIMARY KEY)');
+$g->replicate('purchase', 'news');
+$b->sql(<<'SQL');
+CREATE TABLE fired (op text, id int);
+CREATE TABLE refused (op text, id int);
+CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+	INSERT INTO public.fired VALUES (TG_OP, coalesce(NEW.id, OLD.id));
+	PERFORM 100 / NEW.quantity;
+	IF EXISTS (SELECT FROM public.refused WHERE op = TG_OP AND id = coalesce(NEW.id, OLD.id)) THEN
+		RAISE insufficient_privilege USING MESSAGE = 'refused';
+	END IF;
+	RETURN NULL;
+END $$;
+CREATE TRIGGER note AFTER INSERT OR UPDATE OR DELETE ON purchase FOR EACH ROW EXECUTE FUNCTION note();
+ALTER TABLE purchase ENABLE ALWAYS TRIGGER note;
+SQL
+
+my $stuck = 'SELECT "table", operation, key, sqlstate FROM converge.stuck_entries';
+my $changes = q{SELECT string_agg(operation || ' ' || key, ', ' ORDER BY id) FROM converge.quarantined_changes};
+my $quarantine = "SELECT converge.quarantine_stuck('a')";
+my $retry = 'SELECT converge.retry_quarantined()';
+my $news = 0;
+
+# Everything that a has written so far is dealt with on b.
+sub flows
+{
+	my ($what) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	$a->sql('INSERT INTO news VALUES (' . ++$news . ')');
+	return ok($b->wait_for('SELECT max(id) FROM news', $news), $what);
+}
+
+$b->fails_ok($quarantine, '55000', qr/link to peer "a" is not stuck on an entry/, 'nothing is stuck');
+$b->fails_ok("SELECT converge.quarantine_stuck('z')", '42704', qr/peer "z" does not exist/, 'no such peer');
+is($b->sql($retry), '0', 'nothing to retry');
+
+# --- an AFTER trigger fails for one row of many ---------------------------------------------------
+$a->sql('INSERT INTO purchase SELECT i, abs(i - 47) FROM generate_series(1, 100) i');
+ok($b->wait_for($stuck, 'public.purchase|INSERT|(id)=(47)|22012'), 'the view names table and row');
+like($b->sql('SELECT origin, error, context, command FROM converge.stuck_entries'),
+	qr/^a\|division by zero\|.*function public\.note\(\).*\|\Q$quarantine\E$/s, 'the cause and a command');
+like($b->sql('SELECT last_error FROM converge.stat_peers'), qr/public\.purchase/, 'last_error names the table');
+$b->sql('CREATE ROLE plain');
+is($b->sql('SET ROLE plain; SELECT "table", key, error, context FROM converge.stuck_entries'),
+	'public.purchase||<insufficient privilege>|', 'not everybody sees the contents of rows');
+$b->fails_ok("SET ROLE plain; $_", '42501', qr/permission denied/, 'or may act') for $quarantine, $retry;
+$b->fails_ok("BEGIN; INSERT INTO fired VALUES ('', 0); $_", '25001', qr/has made changes/, 'not after a write') for $quarantine, $retry;
+is($b->sql($quarantine), '1', 'one change is quarantined');
+is($b->sql("SELECT count(*), (SELECT count(*) FROM fired), (SELECT count(*) FROM converge.stuck_entries) FROM purchase"),
+	'99|99|0', 'the rest of the entry is applied, once');
+flows('and the link goes on');
+is($b->sql($retry), '1', 'a retry that fails keeps it');
+
+$a->sql('INSERT INTO purchase VALUES (101, 0), (102, 1)');
+flows('the same error does not stop the link again');
+is($b->sql($changes), 'INSERT (id)=(47), INSERT (id)=(101)', 'that change is quarantined too');
+
+$a->sql('UPDATE purchase SET quantity = 1 WHERE id = 47; DELETE FROM purchase WHERE id = 101');
+flows('the rows are corrected and deleted at the origin');
+is($b->sql('SELECT quantity FROM purchase WHERE id = 47'), '1', 'the corrected one comes whole');
+is($b->sql($retry), '0', 'the quarantined changes are obsolete');
+$g->converged_ok('and the deleted row stays deleted', 'purchase');
+
+# --- updates and deletes are retried as what they were, after a crash too -------------------------
+$b->sql("TRUNCATE fired; INSERT INTO refused VALUES ('UPDATE', 1), ('DELETE', 2), ('INSERT', 200)");
+$a->sql("BEGIN; UPDATE purchase SET note = 'a' WHERE id = 1; DELETE FROM purchase WHERE id = 2; INSERT INTO purchase VALUES (200, 1); COMMIT");
+ok($b->wait_for($stuck, 'public.purchase|UPDATE|(id)=(1)|42501'), 'an error of another class');
+is($b->sql($quarantine), '3', 'all failing changes of the entry are quarantined');
+flows('the link goes on');
+$b->sql('CHECKPOINT');
+$b->server->stop('immediate');
+$b->start;
+$b->wait_ready;
+is($b->sql($changes), 'UPDATE (id)=(1), DELETE (id)=(2), INSERT (id)=(200)', 'they survive a crash');
+
+# Meanwhile b writes the same rows.  No node may forget the deletes that the changes will meet.
+$b->sql(<<'SQL');
+ALTER TABLE purchase ENABLE REPLICA TRIGGER note;
+UPDATE purchase SET quantity = 7 WHERE id = 1;
+INSERT INTO purchase VALUES (200, 2);
+DELETE FROM purchase WHERE id IN (3, 200);
+SQL
+my $now = $b->sql("SELECT (extract(epoch FROM clock_timestamp() - '2000-01-01 UTC'::timestamptz) * 1e6)::int8");
+for my $node ($a, $b)
+{
+	ok($node->wait_for("SELECT (regexp_match(stable::text, 'b:(\\d+)'))[1]::int8 > $now FROM converge.node"),
+		'the deletes of b are stable on ' . $node->name);
+}
+ok($a->wait_for('SELECT count(*) FROM converge.tombstones WHERE keyhash = 3', '0'), 'a forgets an unrelated one');
+is($a->sql('SELECT count(*) FROM converge.tombstones WHERE keyhash IN (2, 200)'), '2', 'but not those that b lacks a part of');
+is($b->sql('SELECT count(*) FROM converge.tombstones WHERE keyhash = 200'), '1', 'and b keeps its own');
+$b->sql('TRUNCATE refused, fired');
+is($b->sql($retry), '0', 'the retry succeeds');
+is($b->sql("SELECT string_agg(op || ' ' || id, ', ' ORDER BY id) FROM fired"), 'UPDATE 1, DELETE 2', 'and fires the triggers');
+$g->converged_ok('the nodes are equal', 'purchase');
+is($b->sql('SELECT id, quantity, note FROM purchase WHERE id IN (1, 2, 3, 200)'), '1|7|a', 'with the writes of both');
+ok($_->wait_for('SELECT count(*) FROM converge.tombstones', '0'), 'tombstones are dropped again on ' . $_->name) for $a, $b;
+
+# --- a table or column that is missing; an entry too large for memory -----------------------------
+my $table = q{CREATE TABLE "Log" (day date, "who's" text, v text, PRIMARY KEY (day, "who's"))};
+$a->sql(qq{$table; SELECT converge.replicate('"Log"')});
+$a->sql(q{INSERT INTO "Log" SELECT '2026-03-01', 'o''' || i, repeat(md5(i::text), 40) FROM generate_series(1, 1000) i});
+ok($b->wait_for($stuck, q{public."Log"|INSERT|(day, "who's")=(2026-03-01, o'1)|42P01}), 'a table that does not exist');
+is($b->sql($quarantine), '1000', 'all parts of the entry are quarantined');
+$a->sql(q{UPDATE "Log" SET v = 'new' WHERE "who's" = 'o''1'; DELETE FROM "Log" WHERE "who's" = 'o''2'});
+flows('other tables go on');
+$b->sql(qq{$table; SELECT converge.replicate('"Log"')});
+ok($b->wait_for('SELECT count(*) FROM converge.quarantined_changes', '0'), 'the changes are retried without a call');
+$g->converged_ok('in their order', '"Log"');
+
+$a->sql("ALTER TABLE purchase ADD price int; UPDATE purchase SET price = 5 WHERE id = 10");
+ok($b->wait_for($stuck, 'public.purchase|UPDATE|(id)=(10)|42703'), 'a column that does not exist');
+is($b->sql($quarantine), '1', 'is quarantined');
+$b->sql('ALTER TABLE purchase ADD price int');
+is($b->sql($retry), '0', 'until it does');
+$g->converged_ok('no value is lost', 'purchase');
+
+# --- a trigger that always asks for a retry -------------------------------------------------------
+$b->sql(<<'SQL');
+CREATE FUNCTION never() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE serialization_failure; END';
+CREATE TRIGGER never BEFORE DELETE ON purchase FOR EACH ROW EXECUTE FUNCTION never();
+ALTER TABLE purchase ENABLE ALWAYS TRIGGER never;
+SQL
+$a->sql('DELETE FROM purchase WHERE id = 11');
+ok($b->wait_for($stuck, 'public.purchase|DELETE|(id)=(11)|40001'), 'an error that does not end the receiver');
+$b->pause('a');
+$b->fails_ok($quarantine, '55000', qr/is not running/, 'the call does not wait for a paused link');
+$b->resume('a');
+is($b->sql($quarantine), '1', 'it is quarantined as well');
+my $newcomer = Converge->new_group(names => ['c'], topology => 'none');
+my $c = $newcomer->node('c');
+$c->sql("$table; CREATE TABLE purchase (id int PRIMARY KEY, quantity int, note text, price int); CREATE TABLE news (id int PRIMARY KEY)");
+$c->set('converge.peers', 'b=' . $b->conninfo);
+$c->fails_ok("SELECT converge.join('b')", '55000', qr/while it has quarantined changes/, 'such a node gives no snapshot');
+$b->sql('DROP TRIGGER never ON purchase');
+is($b->sql($retry), '0', 'and retried');
+$g->converged_ok('equal in the end', 'purchase', 'news');
+
+done_testing();
