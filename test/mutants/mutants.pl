@@ -23,6 +23,38 @@ use FindBin;
 # name, what is wrong then, file, text, replacement, TAP files, and, where a moment is
 # needed that is rare among all faults, options of the torture and of the simulator
 my @mutants = (
+	# --- entries against local transactions; clocks that jump
+	[ 'large-gives-way', 'a large entry loses deadlock after deadlock', 'src/core/gossip/contention.c',
+		'(large || starving)', '((large && false) || starving)', 'conflicts/contention' ],
+	[ 'small-gives-way', 'a small entry never gets priority', 'src/core/gossip/contention.c',
+		'(large || starving)', '(large || (starving && false))', 'conflicts/contention' ],
+	[ 'small-wins-at-once', 'users lose deadlocks to a small entry that has hardly waited', 'src/core/gossip/contention.c',
+		'now - losses->first_at >= patience;', 'true;', 'replication/locks' ],
+	[ 'timeout-stays', 'the lock timeout does not grow', 'src/core/gossip/contention.c',
+		'Min(c->timeouts + 1, MAX_DOUBLINGS)', '0', 'conflicts/contention' ],
+	[ 'spilled-holds-rows', 'a spilled entry keeps its rows while it waits for an idle session', 'src/core/gossip/contention.c',
+		'Min(first, pass->lock_timeout_ms)', 'Max(first, pass->lock_timeout_ms)', 'conflicts/contention' ],
+	[ 'priority-unordered', 'entries with priority make each other the victim', 'src/core/gossip/contention.c',
+		'(other == 0 || priority_since <= other)', 'true', 'conflicts/contention' ],
+	[ 'jump-believed', 'stamps follow a clock that jumps', 'src/core/base/wall_clock.c',
+		'? r->wall : expected;', '? r->wall : r->wall;', 'conflicts/clock_jump' ],
+	[ 'jump-outlasts-peers', 'a jump is believed in time, whatever peers say', 'src/core/base/wall_clock.c',
+		'if (!agrees(r, peer_wall))
+		c->doubted_at = r->boot;', 'if (!agrees(r, peer_wall))
+		return;', 'conflicts/clock_jump' ],
+	[ 'jump-of-all', 'clocks that jump together confirm each other', 'src/core/base/wall_clock.c',
+		'else if (!c->believed)', 'else', 'conflicts/clock_jump' ],
+	[ 'jump-in-doubt', 'a second jump inherits the time that the first was doubted', 'src/core/base/wall_clock.c',
+		' || offset - r->max_skew > c->doubted_offset', '', 'conflicts/clock_jump' ],
+	[ 'doubt-for-ever', 'a corrected clock is never believed without a peer', 'src/core/base/wall_clock.c',
+		'>= CVG_CLOCK_DOUBT_US', '< 0', 'conflicts/clock_jump' ],
+	[ 'peer-stamps-ignored', 'a corrected clock is not believed when peers are there already', 'src/core/base/wall_clock.c',
+		' || agrees(r, peers_stamp)', '', 'conflicts/clock_jump' ],
+	[ 'downtime-backdates', 'writes after a downtime get the time before it', 'src/core/base/wall_clock.c',
+		'(for_write && downtime)', '(for_write && downtime && false)', 'conflicts/clock' ],
+	[ 'start-promises', 'a clock that is wrong at the start gets into horizons', 'src/core/base/wall_clock.c',
+		'(for_write && downtime)', 'downtime', 'conflicts/clock_jump' ],
+
 	# --- the merge of row states
 	[ 'merge-smaller-dot', 'a unit takes the value of the smaller dot', 'src/core/row/rowstate.c',
 		'cvg_row_dot_cmp(da, db) >= 0 ? CVG_SIDE_A', 'cvg_row_dot_cmp(da, db) <= 0 ? CVG_SIDE_A', 'conflicts/conflicts' ],
@@ -446,9 +478,9 @@ sub table
 sub simulator
 {
 	my ($m) = @_;
-	my %by_file = (columns => 'migrate', tables => 'tables', copies => 'copies');
+	my %by_file = (columns => 'migrate', tables => 'tables', copies => 'copies', contention => 'contention', wall_clock => 'wall_clock');
 	return 'majority' if $m->[2] =~ /majority/;
-	return $m->[2] =~ m{core/gossip/(\w+)\.c$} && $by_file{$1} || 'sim';
+	return $m->[2] =~ m{core/\w+/(\w+)\.c$} && $by_file{$1} || 'sim';
 }
 
 my ($command, $name, $tree) = @ARGV;

@@ -12,7 +12,7 @@ LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lp
 B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
-SMALL = $(B)/migrate $(B)/tables $(B)/copies
+SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/contention $(B)/wall_clock
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -47,6 +47,8 @@ check: all $(B)-san/sim
 	@$(B)/migrate -n 2000
 	@$(B)/tables -n 2000
 	@$(B)/copies -n 5000
+	@$(B)/contention -n 200
+	@$(B)/wall_clock -n 500
 	@$(B)/majority -n 100
 	@ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || { cat $(B)-san/log.*; exit 1; }
 
