@@ -51,6 +51,7 @@ int			cvg_conflict_limit = 100000;
 int			cvg_tombstone_retention_s = 86400;
 int			cvg_compare_interval_s = 86400;
 bool		cvg_auto_repair = true;
+bool		cvg_auto_resync = true;
 int			cvg_repair_rate = 1000;
 double		cvg_read_repair_chance = 0.1;
 int			cvg_accept_ddl = CVG_ACCEPT_OFF;
@@ -388,6 +389,9 @@ static const struct
 	{"converge.auto_repair", &cvg_auto_repair, PGC_SUSET,
 		"Repairs rows that a comparison finds to be lost on a node.",
 		"Only where clocks prove it; the rest waits in converge.differences."},
+	{"converge.auto_resync", &cvg_auto_resync, PGC_SUSET,
+		"Merges the rows of a peer when no log has the changes that this node lacks.",
+		"If this is off, the node waits for converge.resync() or converge.join()."},
 	{"converge.exchange", &cvg_exchange, PGC_SIGHUP,
 		"Exchanges changes with other nodes.",
 		"Off: every database of this server goes on by itself, as a copy to test something should."},

@@ -36,6 +36,7 @@ extern int	cvg_tombstone_retention_s;
 extern int	cvg_conflict_limit;
 extern int	cvg_compare_interval_s;
 extern bool cvg_auto_repair;
+extern bool cvg_auto_resync;
 extern int	cvg_repair_rate;
 extern double cvg_read_repair_chance;
 extern int	cvg_accept_ddl;		/* CvgAcceptDdl */

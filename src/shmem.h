@@ -37,6 +37,7 @@
 #include "core/majority/bids.h"
 #include "core/majority/lease.h"
 #include "port/atomics.h"
+#include "resync_state.h"
 #include "storage/condition_variable.h"
 #include "storage/lwlock.h"
 #include "storage/spin.h"
@@ -113,6 +114,7 @@ typedef struct CvgPeerSlot
 	TimestampTz facts_heard;	/* the facts are as of then, or later */
 	TimestampTz last_error_at;
 	char		last_error[CVG_ERROR_LEN];
+	CvgResyncState resync;
 } CvgPeerSlot;
 
 /* Latest report of a member (possibly via others); see core/gossip/wire.h. */

@@ -91,6 +91,15 @@ extern void cvg_apply_log_only(const CvgEntryHeader *header, int part, CvgSlice 
 extern void cvg_apply_taken_over(CvgSlice origin, const CvgReached *reached, int64 floor);
 extern void cvg_apply_stable(CvgSlice stable);
 
+/*
+ * Call after cvg_apply_begin() if the rows are those of a resync, which meet rows that are here:
+ * commands among them are run, and conflicts are named as if the peer had made the change.
+ */
+extern void cvg_apply_resyncing(void);
+
+/* What the open transaction has done so far. */
+extern CvgApplyCounts cvg_apply_counts(void);
+
 /* Progress, commit, publish in shared memory.  Returns what was done. */
 extern CvgApplyCounts cvg_apply_commit(void);
 

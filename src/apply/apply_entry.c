@@ -224,7 +224,7 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 		(*map)->passed++;
 	else if ((*map)->translation != NULL)
 		cvg_apply_change(ap, *map, translate_change(ap, *map));
-	else if (!ap->joining && ap->change.op == CVG_OP_INSERT && cvg_descriptor_is_commands((*map)->desc))
+	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT && cvg_descriptor_is_commands((*map)->desc))
 		cvg_apply_command(ap, *map, &ap->change);
 	else if (singly || !cvg_bulk_add(ap, *map, &ap->change, bytes))
 		cvg_apply_change(ap, *map, &ap->change);
@@ -486,6 +486,19 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	return ap->counts.rows;
+}
+
+void
+cvg_apply_resyncing(void)
+{
+	apply.resyncing = true;
+	cvg_progress_mark(&apply, cvg_slice_cstring(apply.peer));
+}
+
+CvgApplyCounts
+cvg_apply_counts(void)
+{
+	return apply.counts;
 }
 
 void

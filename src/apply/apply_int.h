@@ -74,6 +74,7 @@ typedef struct CvgApply
 	bool		committing;		/* all entries are complete */
 	bool		alone;			/* a command was run: no further entries */
 	bool		joining;		/* we apply the rows of a peer's snapshot, not entries */
+	bool		resyncing;		/* ... and merge them into ours */
 	CvgApplyMode mode;
 	int			stuck_on;		/* see cvg_apply_set_mode() */
 	bool		any_quarantined;	/* there may be quarantined changes */
@@ -165,6 +166,9 @@ extern void cvg_progress_join_stable(CvgApply *ap, CvgSlice stable, CvgStamp lat
 
 /* The rows that were taken over include an origin's entries up to "reached"; its log begins after floor. */
 extern void cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reached, int64 floor);
+
+/* With converge.mark_origins, give the transaction the replication origin of this replica's node. */
+extern void cvg_progress_mark(CvgApply *ap, CvgSlice replica_id);
 
 /* ERROR if an entry of a peer's stable clock is later than "latest". */
 extern void cvg_check_stable(CvgSlice stable, CvgStamp latest);

@@ -300,9 +300,15 @@ cvg_progress_admit(CvgApply *ap, CvgClockEntry *missing)
 	if (verdict != CVG_ADMIT)
 		return verdict;
 	ap->origin = origin != NULL ? origin : &ap->origins[ap->norigins++];
-	if (cvg_mark_origins && ap->marked.data == NULL)
-		mark(ap, node_of(ap->origin->replica_id));
+	cvg_progress_mark(ap, ap->origin->replica_id);
 	return verdict;
+}
+
+void
+cvg_progress_mark(CvgApply *ap, CvgSlice replica_id)
+{
+	if (cvg_mark_origins && ap->marked.data == NULL)
+		mark(ap, node_of(replica_id));
 }
 
 /* The stable clock never goes back, here or at the nodes that get it from us. */

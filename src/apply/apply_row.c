@@ -266,22 +266,38 @@ fetch(CvgArrival *a)
  * ----------------------------------------------------------------
  */
 
+/* What the peer did to the row.  A resync brings every row as an insert. */
+static CvgOp
+remote_op(RowWork *w)
+{
+	CvgSlice	state = w->change->state;
+	CvgDot		birth;
+
+	if (!w->ap->resyncing || !w->at.is_insert || w->at.found.state.len == 0)
+		return w->change->op;
+	if (!cvg_rowstate_alive(state, w->at.policy))
+		return CVG_OP_DELETE;
+	birth = cvg_rowstate_birth(state);
+	return cvg_rowstate_latest(w->at.found.state, birth.replica) >= birth.stamp ? CVG_OP_UPDATE : CVG_OP_INSERT;
+}
+
 static CvgConflictType
 conflict_type(RowWork *w)
 {
 	bool		concurrent = w->order == CVG_CONCURRENT;
+	CvgOp		op = remote_op(w);
 
-	if (w->at.is_insert && (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED))
+	if (op == CVG_OP_INSERT && (w->at.place == CVG_ROW_LIVE || w->at.place == CVG_ROW_QUARANTINED))
 		return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
-	if (w->at.is_insert)
+	if (op == CVG_OP_INSERT)
 		return concurrent && !w->at.alive ? CVG_CT_UPDATE_DELETED : CVG_CT_NONE;
 	if (w->at.place == CVG_ROW_ABSENT)
 		return w->at.is_delete ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_MISSING;
 	if (!concurrent)
 		return CVG_CT_NONE;
 	if (w->at.place == CVG_ROW_TOMBSTONE)
-		return w->at.is_delete ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_DELETED;
-	return w->at.is_delete ? CVG_CT_DELETE_ORIGIN_DIFFERS : CVG_CT_UPDATE_ORIGIN_DIFFERS;
+		return op == CVG_OP_DELETE ? CVG_CT_DELETE_MISSING : CVG_CT_UPDATE_DELETED;
+	return op == CVG_OP_DELETE ? CVG_CT_DELETE_ORIGIN_DIFFERS : CVG_CT_UPDATE_ORIGIN_DIFFERS;
 }
 
 /* Whose side the merge took. */
@@ -292,7 +308,7 @@ conflict_decision(RowWork *w)
 	bool		remote = false;
 	RowInput   *change = &w->inputs[w->ninputs - 1];
 
-	if (w->change->op == CVG_OP_DELETE)
+	if (remote_op(w) == CVG_OP_DELETE)
 		return w->at.alive ? CVG_CD_KEEP_LOCAL : CVG_CD_APPLY_REMOTE;
 	if (!w->at.alive)
 		return CVG_CD_KEEP_LOCAL;

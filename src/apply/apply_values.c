@@ -488,7 +488,8 @@ cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision de
 		in_remote[att] = true;
 	}
 	put_input(rel, &w->inputs[w->ninputs - 1], slot, in_remote);
-	conflict.origin = w->as_it_is ? cvg_claimed_since(w->target, -1, w->state).dot.replica : w->ap->header.origin;
+	conflict.origin = w->as_it_is ? cvg_claimed_since(w->target, -1, w->state).dot.replica :
+		w->ap->resyncing ? cvg_rowstate_last_dot(w->change->state).replica : w->ap->header.origin;
 	if (!w->as_it_is)
 		conflict.remote_state = w->change->state;
 	if (!w->as_it_is && w->change->op != CVG_OP_DELETE)

@@ -415,6 +415,23 @@ cvg_history_passed(Oid rootid, int64 changes)
 	CommandCounterIncrement();
 }
 
+List *
+cvg_history_passed_tables(void)
+{
+	List	   *tables = NIL;
+
+	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, InvalidOid, AccessShareLock)
+	{
+		CvgPastName *names;
+
+		if (DatumGetInt64(cvg_rows_get(&rows, TABLE_GONE)) != 0 &&
+			DatumGetInt64(cvg_rows_get(&rows, TABLE_PASSED)) > 0 &&
+			cvg_history_names(DatumGetObjectId(cvg_rows_get(&rows, TABLE_RELID)), &names) > 0)
+			tables = lappend(tables, names);
+	}
+	return tables;
+}
+
 bool
 cvg_history_left(Oid rootid, int64 *missed)
 {

@@ -111,6 +111,12 @@ cvg_node_write_segment(int segment)
 	cvg_sql("UPDATE converge.node SET log_segment = $1", "i", segment);
 }
 
+TimestampTz
+cvg_node_since(void)
+{
+	return cvg_sql("SELECT since FROM converge.node", "") > 0 ? cvg_sql_int64(0, 1) : 0;
+}
+
 Oid
 cvg_node_table(void)
 {

@@ -48,6 +48,9 @@ extern void cvg_node_write(const CvgNodeRow *row, bool exists);
 extern void cvg_node_write_ceiling(CvgStamp ceiling, int64 confirmed_seq);
 extern void cvg_node_write_segment(int segment);
 
+/* With SPI: when the present identity began. */
+extern TimestampTz cvg_node_since(void);
+
 /* The table's OID; if it changes, the extension was recreated. */
 extern Oid	cvg_node_table(void);
 

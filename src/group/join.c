@@ -277,9 +277,8 @@ ask(CvgConn *conn, bool tables, int64 last_seq)
 	cvg_buf_free(&buf);
 }
 
-/* The last message says how many came before it. */
-static void
-check_end(const char *peer, CvgSlice message, uint64 messages)
+void
+cvg_check_end(const char *peer, CvgSlice message, uint64 messages)
 {
 	CvgReader	r = cvg_reader(message);
 
@@ -371,7 +370,7 @@ get_tables(CvgConn *conn, const char *peer)
 
 		if (message.len > 0 && message.data[0] == CVG_MESSAGE_END)
 		{
-			check_end(peer, message, list_length(tables));
+			cvg_check_end(peer, message, list_length(tables));
 			ended = true;
 			continue;
 		}
@@ -547,7 +546,7 @@ take_message(Taking *t, CvgSlice message)
 			take_part(t, &r);
 			break;
 		case CVG_MESSAGE_END:
-			check_end(t->peer, message, t->messages);
+			cvg_check_end(t->peer, message, t->messages);
 			t->ended = true;
 			break;
 		default:
@@ -649,9 +648,8 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 	cvg_wake_manager(db);
 }
 
-/* Is the error transient, such as a lost connection, a lock conflict, a shutdown, or a value that the next try will quarantine? */
-static bool
-is_passing(int sqlerrcode)
+bool
+cvg_error_is_transient(int sqlerrcode)
 {
 	switch (ERRCODE_TO_CATEGORY(sqlerrcode))
 	{
@@ -668,7 +666,7 @@ is_passing(int sqlerrcode)
 void
 cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text)
 {
-	if (is_passing(sqlerrcode))
+	if (cvg_error_is_transient(sqlerrcode))
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 

@@ -26,6 +26,15 @@ extern bool cvg_join_is_due(CvgDb *db, const char *peer);
 extern void cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id,
 						  bool invalid);
 
+/* ERROR unless the last message of a peer's rows says that this many came before it. */
+extern void cvg_check_end(const char *peer, CvgSlice message, uint64 messages);
+
+/*
+ * May an error in taking a peer's rows pass by itself?  A lost connection, a lock conflict and a
+ * shutdown do, and so does a value that the next try will quarantine.
+ */
+extern bool cvg_error_is_transient(int sqlerrcode);
+
 /* Copying has failed.  Ends the join, unless a retry may help. */
 extern void cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text);
 

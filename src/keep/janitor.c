@@ -358,7 +358,7 @@ rotate_log(CvgDb *db)
 				 too_large ?
 				 errdetail("The log is larger than converge.max_log_size (%d MB).", cvg_max_log_size_mb) :
 				 errdetail("They are older than converge.max_hint_age (%d s).", cvg_max_hint_age_s),
-				 errhint("A node that cannot get them from others either has to call converge.join() when it is back. "
+				 errhint("A node that cannot get them from others catches up by a resync when it is back. "
 						 "If it is gone for good, call converge.forget_peer().")));
 }
 

@@ -36,6 +36,7 @@
 #include "pgstat.h"
 #include "receive/fetching.h"
 #include "receive/intake.h"
+#include "receive/resync.h"
 #include "storage/ipc.h"
 #include "table/invalid_value.h"
 #include "utils/memutils.h"
@@ -85,6 +86,8 @@ typedef struct Receiver
 	int64		heard_sent_at;	/* the next one may be sent before that is applied */
 	CvgLack		lack;			/* what the peer should send and does not */
 	CvgHead		head;			/* of the response at hand, in the intake's memory */
+	CvgSlice	greeted_with;	/* the peer's progress in its greeting */
+	CvgResync	resync;
 } Receiver;
 
 static Receiver receiver;		/* for the exit callback too */
@@ -379,6 +382,7 @@ say_hello(Receiver *r)
 	cvg_member_admit(r->db, hello.node_name, hello.replica_id, hello.progress,
 					 hello.past, r->slot);
 	cvg_member_keep_past(&r->past, hello.past);
+	cvg_member_keep_past(&r->greeted_with, hello.progress);
 	clock = cvg_facts_clock(&(CvgFacts) {.received = hello.now,.sent = hello.now}, asked_at, heard_at);
 	clock.node_name = hello.node_name;
 	cvg_member_note_clock(r->db, &clock);
@@ -590,7 +594,7 @@ warn_of_lack(Receiver *r, const CvgLack *lack, const char *text)
 			 has ? errdetail("It has applied them up to " INT64_FORMAT ", and has sent none for %s.",
 							 lack->there, age) :
 			 errdetail("It does not have them either, and none has come for %s.", age),
-			 errhint("They come by themselves if another node that has them in its log is connected. If there is none, this node was away for longer than converge.max_hint_age or converge.max_log_size allow: call converge.join() on it to take over the rows of a peer.")));
+			 errhint("They come by themselves if another node that has them in its log is connected. Otherwise this node catches up by a resync with a peer that has applied them. If converge.auto_resync is off, call converge.resync() or converge.join().")));
 }
 
 /*
@@ -647,9 +651,13 @@ greet(Receiver *r)
 	connect_to_peer(r);
 	cvg_intake_init(&r->intake, &r->loop.pass, r->db, r->index, r->name, r->replica_id);
 	cvg_apply_init(fetch_row, given_up, r, r->replica_id);
+	r->resync = (CvgResync) {r->db, r->slot, r->conn, r->name, r->replica_id};
 }
 
-/* Between an answer and the next request is the moment for settings, and to stop. */
+/*
+ * Between an answer and the next request is the moment for settings, for a resync, and to stop.
+ * After a resync the manager starts a new process, since all that this one waits for is outdated.
+ */
 static bool
 may_go_on(Receiver *r)
 {
@@ -662,7 +670,8 @@ may_go_on(Receiver *r)
 	if (!wanted)
 		return false;
 	cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
-	return true;
+	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
+							&r->lack, &r->loop.pass.blocks);
 }
 
 /* Carry out what the loop says, until nobody wants this link any more. */
@@ -742,6 +751,7 @@ end_with_error(Receiver *r)
 	if (note_failure(r, edata))
 		EmitErrorReport();
 	cvg_join_failed(r->db, edata->sqlerrcode, r->slot->last_error);
+	cvg_resync_failed(&r->resync, edata);
 	FlushErrorState();
 	AbortOutOfAnyTransaction();
 	RESUME_INTERRUPTS();

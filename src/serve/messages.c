@@ -42,10 +42,10 @@ cvg_message_put(CvgMessages *m, CvgBuf *buf)
 	MemoryContextSwitchTo(old);
 }
 
-void
-cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
+/* Unless "bytes" has the description, it is read from the catalog. */
+static void
+put_descriptor(CvgMessages *m, uint64 hash, CvgSlice bytes)
 {
-	CvgSlice	bytes;
 	CvgBuf		buf;
 	uint32		seal = 0;
 	bool		found;
@@ -53,7 +53,8 @@ cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
 	(void) hash_search(m->descriptors, &hash, HASH_ENTER, &found);
 	if (found)
 		return;
-	bytes = cvg_descriptor_bytes(hash);
+	if (bytes.len == 0)
+		bytes = cvg_descriptor_bytes(hash);
 	if (bytes.len == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
@@ -62,6 +63,18 @@ cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
 	cvg_put_bytes(&buf, bytes.data, bytes.len);
 	cvg_seal(&buf, 1, &seal);
 	cvg_message_put(m, &buf);
+}
+
+void
+cvg_message_put_descriptor(CvgMessages *m, uint64 hash)
+{
+	put_descriptor(m, hash, cvg_slice(NULL, 0));
+}
+
+void
+cvg_message_put_described(CvgMessages *m, const CvgRel *rel, uint64 hash)
+{
+	put_descriptor(m, hash, hash == rel->desc->hash ? rel->desc_bytes : cvg_slice(NULL, 0));
 }
 
 int64

@@ -39,7 +39,7 @@ cvg_request_removed(CvgDb *db, int64 position)
 			 errmsg("requested entries were removed from the log of node \"%s\"", db->node_name),
 			 errdetail("The log begins after entry " INT64_FORMAT ", entries after " INT64_FORMAT " were requested.",
 					   cvg_request_floor(db, db->origin), position),
-			 errhint("The node was away for longer than converge.max_hint_age or converge.max_log_size allow: call converge.join() on it to take over the rows of a peer.")));
+			 errhint("The requesting node catches up by a resync. If converge.auto_resync is off there, call converge.resync() or converge.join() on it.")));
 }
 
 /* Was the last own entry of an answer, or of one shortly before, this one? */
@@ -109,10 +109,7 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 	CvgServing *s = &cvg_serving;
 	int64		progress = cvg_vclock_get(req->progress, cvg_slice_cstring(db->replica_id));
 
-	if (!s->greeted)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("converge.pull() without converge.hello() before it")));
+	cvg_check_greeted("pull");
 	if (!cvg_slice_eq(req->replica_id, cvg_slice_cstring(s->replica_id)) ||
 		req->boot_id != s->boot_id || req->nreports < 1 ||
 		!cvg_slice_eq(req->reports[0].replica_id, req->replica_id))

@@ -99,6 +99,15 @@ cvg_check_serving(CvgDb *db, bool await)
 				 errmsg("this node is getting a new replica id")));
 }
 
+void
+cvg_check_greeted(const char *function)
+{
+	if (!cvg_serving.greeted)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("converge.%s() without converge.hello() before it", function)));
+}
+
 static void
 serving_exit(int code, Datum arg)
 {

@@ -13,6 +13,7 @@
 #include "core/gossip/wire.h"
 #include "group/reports.h"
 #include "shmem.h"
+#include "table/relinfo.h"
 #include "utils/snapshot.h"
 
 /* An entry of ours. */
@@ -64,6 +65,9 @@ extern void cvg_report_bad_request(const char *what, CvgStatus status, uint32 pr
  */
 extern void cvg_check_serving(CvgDb *db, bool await);
 
+/* ERROR unless converge.hello() was called in this session before the function of that name. */
+extern void cvg_check_greeted(const char *function);
+
 /* A peer has another entry of ours than we have under this number: this node was set back. */
 extern void cvg_note_fork(CvgDb *db, int32 origin, int64 seq);
 
@@ -102,6 +106,9 @@ extern void cvg_message_put(CvgMessages *m, CvgBuf *buf);
 /* What comes next refers to the description of a table: it goes first, once. */
 extern void cvg_message_put_descriptor(CvgMessages *m, uint64 hash);
 
+/* Likewise for a row of this table, whose present description need not be stored yet. */
+extern void cvg_message_put_described(CvgMessages *m, const CvgRel *rel, uint64 hash);
+
 /* Check an entry of the log, queue its descriptors, and append it to a message.  Returns how many parts it has. */
 extern int64 cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, CvgBuf *out);
 
@@ -115,5 +122,12 @@ extern bytea *cvg_message_take(CvgMessages *m);
 
 /* Send the rows that a function has returned so far, without waiting for the statement to end. */
 extern void cvg_output_flush(void);
+
+/*
+ * Fill in the clocks of a snapshot that is sent to the peer, palloc'ed (snapshot.c).  Own entries
+ * count up to the watermark.
+ */
+extern void cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark,
+								  CvgJoinStart *start);
 
 #endif							/* CVG_SERVE_SERVE_H */

@@ -15,14 +15,10 @@
  */
 #include "compat.h"
 
-#include "access/table.h"
-#include "access/tableam.h"
 #include "access/xlog.h"
 #include "catalog/change_quarantine.h"
-#include "catalog/descriptors.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -39,15 +35,9 @@
 #include "serve/request.h"
 #include "serve/serve.h"
 #include "serve/smart_stop.h"
-#include "storage/lmgr.h"
-#include "table/relcache.h"
-#include "table/relinfo.h"
-#include "table/relkey.h"
-#include "table/relrow.h"
-#include "table/tombstone.h"
+#include "table/rowscan.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
-#include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 #include "varlena.h"
@@ -62,9 +52,7 @@
 /* What is sent next. */
 typedef enum Phase
 {
-	SEND_ROWS,
-	SEND_DEAD,					/* tombstones */
-	SEND_QUARANTINED,			/* rows that are not visible here */
+	SEND_ROWS,					/* live, deleted and quarantined */
 	SEND_LOG,
 	SEND_END,
 	SENT
@@ -83,20 +71,12 @@ typedef struct Copy
 {
 	CvgDb	   *db;
 	CvgJoinStart start;
-	MemoryContext mcxt;			/* lives as long as the answer */
-	MemoryContext row_mcxt;		/* reset after each row */
 	Snapshot	snapshot;
 	Phase		phase;
 	uint64		messages;		/* how many were sent */
 	CvgMessages ready;
 
-	List	   *tables;			/* the roots that are still to be sent */
-	List	   *leaves;			/* what is left of the current table's partitions */
-	Relation	rel;			/* the relation that is being read; or NULL */
-	CvgRel	   *info;
-	TableScanDesc scan;
-	TupleTableSlot *slot;
-	CvgShelfScan shelf;			/* for SEND_DEAD and SEND_QUARANTINED; its scan is NULL until begun */
+	CvgRowScan *rows;
 
 	int			ntails;
 	int			tail;
@@ -112,9 +92,9 @@ queue_table(Copy *copy, const CvgJoinTable *table)
 	cvg_message_put(&copy->ready, &buf);
 }
 
-/* List the replicated tables; with "describe", also queue a message about each. */
+/* Queue a message about each replicated table. */
 static void
-list_tables(Copy *copy, bool describe)
+list_tables(Copy *copy)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	uint64		n;
@@ -123,12 +103,7 @@ list_tables(Copy *copy, bool describe)
 	for (uint64 i = 0; i < n; i++)
 	{
 		CvgJoinTable table = {0};
-		MemoryContext old = MemoryContextSwitchTo(copy->mcxt);
 
-		copy->tables = lappend_oid(copy->tables, named[i].relid);
-		MemoryContextSwitchTo(old);
-		if (!describe)
-			continue;
 		table.schema = cvg_slice_cstring(named[i].schema);
 		table.table = cvg_slice_cstring(named[i].table);
 		table.on_delete = named[i].on_delete;
@@ -149,18 +124,18 @@ list_tables(Copy *copy, bool describe)
 
 /* The last of our entries up to the watermark, which may be a hole itself. */
 static int64
-last_entry(Copy *copy, int64 watermark, int64 floor, int64 *last_seq, CvgStamp *stamp)
+last_entry(int32 origin, Snapshot snapshot, int64 watermark, int64 floor, int64 *last_seq,
+		   CvgStamp *stamp)
 {
-	int32		origin = copy->db->origin;
 	int64		found = 0;
 
-	*last_seq = cvg_log_last(origin, copy->snapshot, stamp);
+	*last_seq = cvg_log_last(origin, snapshot, stamp);
 	if (*last_seq <= watermark)
 		return *last_seq;
 	for (int64 step = 64; found == 0 && watermark - step / 2 > floor; step *= 16)
 	{
 		CvgLogScan *scan = cvg_log_scan_begin(origin, Max(watermark - step, floor) + 1,
-											  watermark, copy->snapshot);
+											  watermark, snapshot);
 		CvgLogRow	row;
 
 		while (cvg_log_scan_next(scan, &row))
@@ -186,29 +161,21 @@ typedef struct Clocks
 } Clocks;
 
 static void
-add_origin(Copy *copy, Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members, int nmembers)
+add_origin(Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members, int nmembers)
 {
 	CvgSlice	id = cvg_slice_cstring(pstrdup(origin->replica_id));
-	Tail	   *tail = &copy->tails[copy->ntails];
+	int64		acknowledged = cvg_members_acknowledged(members, nmembers, id);
 	int			i = clocks->n++;
 
-	tail->origin = origin->id;
-	strlcpy(tail->replica_id, origin->replica_id, CVG_NAME_LEN);
-	tail->until = origin->seq;
-	tail->after = cvg_newcomer_log_after(cvg_members_acknowledged(members, nmembers, id), origin->floor, origin->seq);
 	clocks->progress[i] = (CvgClockEntry) {id, origin->seq};
 	clocks->stamps[i] = (CvgClockEntry) {id, origin->stamp};
 	clocks->horizon[i] = (CvgClockEntry) {id, origin->horizon};
-	clocks->floor[i] = (CvgClockEntry) {id, tail->after};
-	if (tail->after < tail->until)
-		copy->ntails++;
+	clocks->floor[i] = (CvgClockEntry) {id, cvg_newcomer_log_after(acknowledged, origin->floor, origin->seq)};
 }
 
-static void
-describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
+void
+cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStart *start)
 {
-	Copy	   *copy = arg;
-	CvgDb	   *db = copy->db;
 	CvgOriginSlot *origins = palloc(sizeof(db->origins));
 	Clocks	   *clocks = palloc0(sizeof(Clocks));
 	CvgNodeRow	node;
@@ -217,7 +184,7 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 	int			nothers = 0;
 	int			norigins;
 	CvgProgressRow *rows;
-	int			nrows = cvg_progress_read(copy->snapshot, &rows);
+	int			nrows = cvg_progress_read(snapshot, &rows);
 
 	/* the newcomer does not count among those who may lack entries */
 	for (int i = 0; i < nmembers; i++)
@@ -246,18 +213,19 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 		}
 		if (origin->id == db->origin)
 		{
-			origin->seq = last_entry(copy, watermark, origin->floor, &start->last_seq, &origin->stamp);
+			origin->seq = last_entry(db->origin, snapshot, watermark, origin->floor,
+									 &start->last_seq, &origin->stamp);
 			origin->seq = Max(origin->seq, origin->floor);
 			origin->horizon = 0;	/* it comes with our next report */
 		}
 		if (origin->seq > 0 || origin->horizon > 0)
-			add_origin(copy, clocks, origin, members, nothers);
+			add_origin(clocks, origin, members, nothers);
 	}
 	start->progress = cvg_make_clock(clocks->progress, clocks->n);
 	start->stamps = cvg_make_clock(clocks->stamps, clocks->n);
 	start->horizon = cvg_make_clock(clocks->horizon, clocks->n);
 	start->floor = cvg_make_clock(clocks->floor, clocks->n);
-	if (!cvg_node_read(copy->snapshot, &node))
+	if (!cvg_node_read(snapshot, &node))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("table \"converge.node\" is empty")));
@@ -265,222 +233,83 @@ describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
 	start->latest = (CvgStamp) pg_atomic_read_u64(&db->hlc);
 }
 
+/* Describe the snapshot, and list the entries that come along. */
+static void
+describe_snapshot(void *arg, int64 watermark, CvgJoinStart *start)
+{
+	Copy	   *copy = arg;
+
+	cvg_snapshot_describe(copy->db, copy->snapshot, watermark, start);
+	cvg_vclock_foreach(entry, start->progress)
+	{
+		Tail	   *tail = &copy->tails[copy->ntails];
+
+		tail->origin = cvg_origin_id(copy->db, entry.id);
+		cvg_id_copy(tail->replica_id, entry.id);
+		tail->after = cvg_vclock_get(start->floor, entry.id);
+		tail->until = entry.value;
+		if (tail->after < tail->until)
+			copy->ntails++;
+	}
+}
+
 /* ----------------------------------------------------------------
  *		Rows
  * ----------------------------------------------------------------
  */
 
-/* Append a change that inserts the row with its present state. */
+/*
+ * A CvgTableFn.  Send the table's history again: it may have changed since the tables were listed,
+ * and a name may mean another column now.  Its description has its strategies.
+ */
 static void
-put_row(CvgBuf *out, CvgSlice state, CvgSlice key, CvgSlice image)
+begin_table(CvgRel *root, void *arg)
 {
-	size_t		start = cvg_change_start(out, CVG_OP_INSERT, 0, state);
+	Copy	   *copy = arg;
+	CvgJoinTable table = {0};
 
-	cvg_change_whole_row(out, key, image);
-	cvg_change_finish(out, start);
-}
-
-static void
-begin_rows(CvgBuf *out, uint64 hash)
-{
-	*out = cvg_message_begin(CVG_MESSAGE_ROWS);
-	cvg_put_u64(out, hash);
+	table.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(root->relid)));
+	table.table = cvg_slice_cstring(get_rel_name(root->relid));
+	table.history = cvg_history_tell(root->relid);
+	queue_table(copy, &table);
+	cvg_message_put_described(&copy->ready, root, root->desc->hash);
 }
 
 static void
 end_rows(Copy *copy, CvgBuf *out)
 {
-	if (out->len > 1 + sizeof(uint64))
+	if (out->len > 0)
 		cvg_message_put(&copy->ready, out);
-	else
-		cvg_buf_free(out);
+	*out = cvg_new_buf();
 }
 
-/* Returns the table and its partitions, or NIL if it was dropped. */
-static List *
-lock_table(Oid relid)
-{
-	LockRelationOid(relid, AccessShareLock);
-	return get_rel_name(relid) != NULL ? find_all_inheritors(relid, AccessShareLock, NULL) : NIL;
-}
-
-/* Send the table's history again: it may have changed since the tables were listed, and a name may mean another column now. */
-static void
-begin_table(Copy *copy, Oid relid)
-{
-	CvgJoinTable table = {0};
-
-	copy->leaves = lock_table(relid);
-	if (copy->leaves == NIL)
-		return;
-	table.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
-	table.table = cvg_slice_cstring(get_rel_name(relid));
-	table.history = cvg_history_tell(relid);
-	queue_table(copy, &table);
-}
-
-/* Open the next relation that can have rows, unless one is open; false at the end of all tables. */
-static bool
-open_relation(Copy *copy)
-{
-	MemoryContext old = MemoryContextSwitchTo(copy->mcxt);
-
-	while (copy->rel == NULL && (copy->leaves != NIL || copy->tables != NIL))
-	{
-		Oid			relid = linitial_oid(copy->leaves != NIL ? copy->leaves : copy->tables);
-
-		if (copy->leaves == NIL)
-		{
-			copy->tables = list_delete_first(copy->tables);
-			begin_table(copy, relid);
-			continue;
-		}
-		copy->leaves = list_delete_first(copy->leaves);
-		if (get_rel_relkind(relid) != RELKIND_RELATION)
-			continue;
-		copy->rel = table_open(relid, NoLock);
-		copy->info = cvg_rel(copy->rel);
-		if (copy->info == NULL)
-		{
-			table_close(copy->rel, NoLock);
-			copy->rel = NULL;
-			continue;
-		}
-		cvg_descriptor_store(copy->info->desc_bytes);
-		copy->slot = table_slot_create(copy->rel, NULL);
-		copy->scan = cvg_table_beginscan(copy->rel, copy->snapshot);
-	}
-	MemoryContextSwitchTo(old);
-	return copy->rel != NULL;
-}
-
-static void
-put_live_row(Copy *copy, CvgBuf *out)
-{
-	MemoryContext old = MemoryContextSwitchTo(copy->row_mcxt);
-	CvgSlice	state = cvg_rel_state_as_of(copy->info, copy->slot, copy->snapshot);
-
-	/* a row without a state was written while triggers were off, so no other node knows it */
-	if (state.len > 0)
-	{
-		CvgBuf		key = cvg_new_buf();
-		CvgBuf		image = cvg_new_buf();
-
-		if (!(copy->info->desc->flags & CVG_DESC_KEYLESS))
-			cvg_rel_put_key(copy->info, copy->slot, &key);
-		cvg_rel_put_image(copy->info, copy->slot, NULL, &image);
-		put_row(out, state, cvg_buf_slice(&key), cvg_buf_slice(&image));
-	}
-	MemoryContextSwitchTo(old);
-	MemoryContextReset(copy->row_mcxt);
-}
-
-/* Queue one message of rows; false when no relation is left. */
+/* Queue some rows, each with the description that it was made with; false after the last. */
 static bool
 queue_rows(Copy *copy)
 {
-	CvgBuf		buf;
-	bool		more = true;
+	CvgBuf		buf = cvg_new_buf();
+	uint64		descriptor = 0;
+	CvgScannedRow *row = NULL;
 
-	if (!open_relation(copy))
-		return false;
-	cvg_message_put_descriptor(&copy->ready, copy->info->desc->hash);
-	begin_rows(&buf, copy->info->desc->hash);
-	while (more && buf.len < MESSAGE_BYTES)
+	while (buf.len < MESSAGE_BYTES && (row = cvg_row_scan_next(copy->rows)) != NULL)
 	{
-		more = table_scan_getnextslot(copy->scan, ForwardScanDirection, copy->slot);
-		if (more)
-			put_live_row(copy, &buf);
+		if (row->place == CVG_ROW_TOMBSTONE &&
+			!cvg_newcomer_needs(&copy->start, row->state, row->info->desc->on_delete))
+			continue;
+		if (row->descriptor != descriptor)
+		{
+			end_rows(copy, &buf);
+			descriptor = row->descriptor;
+			cvg_message_put_described(&copy->ready, row->info, descriptor);
+			cvg_put_u8(&buf, CVG_MESSAGE_ROWS);
+			cvg_put_u64(&buf, descriptor);
+		}
+		cvg_row_scan_put_insert(copy->rows, &buf);
+		if (copy->ready.n > 0)
+			break;
 	}
 	end_rows(copy, &buf);
-	if (!more)
-	{
-		table_endscan(copy->scan);
-		ExecDropSingleTupleTableSlot(copy->slot);
-		table_close(copy->rel, NoLock);
-		copy->rel = NULL;
-	}
-	return true;
-}
-
-/* The key that a row is kept under may be spelled differently (1.0, 1.00), but an insert must have it as its columns do. */
-static CvgSlice
-key_of_image(const CvgShelved *row)
-{
-	CvgImage   *image = palloc(sizeof(CvgImage));
-	const CvgDescriptor *desc;
-	CvgBuf		key = cvg_new_buf();
-
-	if (row->image.len == 0 || cvg_image_decode(row->image, image, NULL) != CVG_OK ||
-		(desc = cvg_descriptor_lookup(image->hash)) == NULL)
-		return row->key;
-	for (int k = 0; k < desc->nkeys; k++)
-	{
-		int			i = 0;
-
-		while (i < image->ncolumns && image->cols[i] != desc->keycols[k])
-			i++;
-		if (i == image->ncolumns)
-			return row->key;
-		cvg_put_value(&key, image->values[i].kind, image->values[i].bytes.data, image->values[i].bytes.len);
-	}
-	return cvg_buf_slice(&key);
-}
-
-/*
- * Queue some deleted or quarantined rows; false after the last.  Each image is sent with the description that
- * it was made with.  A row without an image says only that it was deleted.
- */
-static bool
-queue_shelved(Copy *copy, CvgShelf shelf)
-{
-	uint64		hash = 0;
-	bool		more = true;
-	CvgBuf		buf = cvg_new_buf();
-
-	if (copy->shelf.scan == NULL)
-	{
-		MemoryContext old = MemoryContextSwitchTo(copy->mcxt);
-
-		cvg_shelf_begin_all(&copy->shelf, shelf, copy->snapshot);
-		MemoryContextSwitchTo(old);
-	}
-	while (buf.len < MESSAGE_BYTES && copy->ready.n == 0 && (more = cvg_shelf_next(&copy->shelf)))
-	{
-		MemoryContext old = MemoryContextSwitchTo(copy->row_mcxt);
-		int64		keyhash;
-		Oid			relid = cvg_shelf_place(&copy->shelf, &keyhash);
-		CvgRel	   *info = get_rel_name(relid) != NULL ? cvg_rel_by_oid(relid) : NULL;
-		CvgShelved	row;
-		uint64		here;
-
-		cvg_shelf_row(&copy->shelf, &row);
-		if (info != NULL && (shelf != CVG_TOMBSTONES || cvg_newcomer_needs(&copy->start, row.state, info->desc->on_delete)))
-		{
-			CvgSlice	key = info->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : key_of_image(&row);
-			CvgReader	reader = cvg_reader(row.image);
-
-			here = row.image.len > sizeof(uint64) ? cvg_get_u64(&reader) : info->desc->hash;
-			MemoryContextSwitchTo(old);
-			if (here != hash)
-			{
-				if (hash != 0)
-					end_rows(copy, &buf);
-				cvg_descriptor_store(info->desc_bytes);
-				cvg_message_put_descriptor(&copy->ready, here);
-				begin_rows(&buf, here);
-				hash = here;
-			}
-			put_row(&buf, row.state, key, row.image);
-		}
-		MemoryContextSwitchTo(old);
-		MemoryContextReset(copy->row_mcxt);
-	}
-	if (hash != 0)
-		end_rows(copy, &buf);
-	if (!more)
-		cvg_shelf_end(&copy->shelf);
-	return more;
+	return row != NULL;
 }
 
 /* ----------------------------------------------------------------
@@ -597,29 +426,27 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 	status = cvg_join_request_decode(request, &req, NULL);
 	if (status != CVG_OK)
 		cvg_report_bad_request("request for all rows", status, CVG_PROTOCOL_VERSION);
-	if (!cvg_serving.greeted)
-		ereport(ERROR,
-				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("converge.snapshot() without converge.hello() before it")));
+	cvg_check_greeted("snapshot");
 	cvg_check_serving(db, true);
 	copy->db = db;
-	copy->mcxt = copy->ready.mcxt = funcctx->multi_call_memory_ctx;
-	copy->row_mcxt = AllocSetContextCreate(copy->mcxt, "pg_converge row to send", ALLOCSET_DEFAULT_SIZES);
+	copy->ready.mcxt = funcctx->multi_call_memory_ctx;
 	copy->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a snapshot", uint64, uint64, funcctx->multi_call_memory_ctx);
 	if (req.tables)
+	{
 		take_snapshot(copy);
+		list_tables(copy);
+	}
 	else
 	{
 		await_entries(db, req.last_seq);
-		foreach_oid(relid, cvg_registered_tables())
-			(void) lock_table(relid);
+		cvg_row_scan_lock(cvg_registered_tables());
 		cvg_handover_begin(&ops, copy, &copy->start);
 		cvg_change_quarantine_check_empty(db);
 		cvg_buf_init(&buf);
 		cvg_join_start_encode(&copy->start, &buf);
 		cvg_message_put(&copy->ready, &buf);
+		copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, begin_table, copy);
 	}
-	list_tables(copy, req.tables);
 	copy->phase = req.tables ? SEND_END : SEND_ROWS;
 	return copy;
 }
@@ -644,8 +471,6 @@ go_on(Copy *copy)
 	CHECK_FOR_INTERRUPTS();
 	if (copy->phase == SEND_ROWS)
 		more = queue_rows(copy);
-	else if (copy->phase == SEND_DEAD || copy->phase == SEND_QUARANTINED)
-		more = queue_shelved(copy, copy->phase == SEND_DEAD ? CVG_TOMBSTONES : CVG_QUARANTINE);
 	else if (copy->phase == SEND_LOG)
 		more = queue_log(copy);
 	else

@@ -21,7 +21,7 @@
  *
  * So an origin can be missed in two ways.  If its own link fails, the link stops counting as healthy after a
  * while, and the other peers are asked.  If no log has its next entries any more, every peer says that it has
- * them but does not send them.  That is a CvgLack, which only a DBA can mend.
+ * them but does not send them.  That is a CvgLack, which a resync mends (resync.h).
  *
  *-------------------------------------------------------------------------
  */

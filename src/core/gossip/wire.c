@@ -63,8 +63,8 @@
  */
 
 /* An empty slice is the empty clock, which has one form on the wire. */
-static void
-put_clock(CvgBuf *out, CvgSlice clock)
+void
+cvg_put_clock(CvgBuf *out, CvgSlice clock)
 {
 	static const uint8 empty[2] = {CVG_VCLOCK_VERSION, 0};
 
@@ -73,8 +73,8 @@ put_clock(CvgBuf *out, CvgSlice clock)
 	cvg_put_slice(out, clock);
 }
 
-static CvgSlice
-get_clock(CvgReader *r)
+CvgSlice
+cvg_get_clock(CvgReader *r)
 {
 	CvgSlice	clock = cvg_get_slice(r, r->len);
 
@@ -137,8 +137,8 @@ cvg_report_encode(const CvgReport *report, CvgBuf *out)
 	cvg_put_slice(out, report->replica_id);
 	cvg_put_varint(out, (uint64) report->generation);
 	cvg_put_varint(out, (uint64) report->last_seq);
-	put_clock(out, report->progress);
-	put_clock(out, report->horizon);
+	cvg_put_clock(out, report->progress);
+	cvg_put_clock(out, report->horizon);
 	cvg_put_u64(out, report->obituaries);
 	cvg_put_u8(out, report->flags);
 }
@@ -150,8 +150,8 @@ cvg_report_decode(CvgReader *r, CvgReport *report)
 	report->replica_id = cvg_get_replica_id(r);
 	report->generation = cvg_get_int64(r);
 	report->last_seq = cvg_get_int64(r);
-	report->progress = get_clock(r);
-	report->horizon = get_clock(r);
+	report->progress = cvg_get_clock(r);
+	report->horizon = cvg_get_clock(r);
 	report->obituaries = cvg_get_u64(r);
 	report->flags = cvg_get_u8(r);
 	cvg_reader_fail_if(r, (report->flags & ~REPORT_KNOWN_FLAGS) != 0, CVG_E_VERSION);
@@ -195,8 +195,8 @@ cvg_hello_encode(const CvgHello *hello, CvgBuf *out)
 	cvg_put_u64(out, hello->boot_id);
 	cvg_put_u64(out, (uint64) hello->now);
 	cvg_put_varint(out, (uint64) hello->last_seq);
-	put_clock(out, hello->progress);
-	put_clock(out, hello->past);
+	cvg_put_clock(out, hello->progress);
+	cvg_put_clock(out, hello->past);
 	cvg_put_slice(out, hello->version);
 }
 
@@ -211,8 +211,8 @@ cvg_hello_decode(CvgSlice bytes, CvgHello *hello, CvgError *err)
 	hello->boot_id = cvg_get_u64(&r);
 	hello->now = (CvgStamp) cvg_get_u64(&r);
 	hello->last_seq = cvg_get_int64(&r);
-	hello->progress = get_clock(&r);
-	hello->past = get_clock(&r);
+	hello->progress = cvg_get_clock(&r);
+	hello->past = cvg_get_clock(&r);
 	hello->version = get_version_text(&r);
 	return cvg_reader_finish(&r, err);
 }
@@ -236,9 +236,9 @@ cvg_request_encode(const CvgRequest *req, CvgBuf *out)
 		cvg_put_slice(out, req->except[i]);
 	cvg_put_varint(out, (uint64) req->max_bytes);
 	cvg_put_varint(out, (uint64) req->wait_ms);
-	put_clock(out, req->progress);
-	put_clock(out, req->position);
-	put_clock(out, req->parts);
+	cvg_put_clock(out, req->progress);
+	cvg_put_clock(out, req->position);
+	cvg_put_clock(out, req->parts);
 	cvg_put_varint(out, (uint64) req->anchor_stamp);
 	put_reports(out, req->reports, req->nreports);
 }
@@ -268,9 +268,9 @@ cvg_request_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 	get_want(&r, req);
 	req->max_bytes = cvg_get_int64(&r);
 	req->wait_ms = (int) cvg_get_varint_max(&r, PG_INT32_MAX);
-	req->progress = get_clock(&r);
-	req->position = get_clock(&r);
-	req->parts = get_clock(&r);
+	req->progress = cvg_get_clock(&r);
+	req->position = cvg_get_clock(&r);
+	req->parts = cvg_get_clock(&r);
 	req->anchor_stamp = cvg_get_int64(&r);
 	req->reports = get_reports(&r, &req->nreports);
 	return cvg_reader_finish(&r, err);
@@ -307,7 +307,7 @@ cvg_head_encode(const CvgHead *head, CvgBuf *out)
 	cvg_put_u8(out, head->goes_on ? CVG_MESSAGE_GOES_ON : CVG_MESSAGE_HEAD);
 	cvg_put_u64(out, (uint64) head->now);
 	cvg_put_u8(out, head->more ? 1 : 0);
-	put_clock(out, head->progress);
+	cvg_put_clock(out, head->progress);
 	put_reports(out, head->reports, head->nreports);
 }
 
@@ -322,7 +322,7 @@ cvg_head_decode(CvgSlice bytes, CvgHead *head, CvgError *err)
 	head->more = get_bool(&r);
 	cvg_reader_fail_if(&r, tag != CVG_MESSAGE_HEAD && tag != CVG_MESSAGE_GOES_ON, CVG_E_MALFORMED);
 	head->goes_on = tag == CVG_MESSAGE_GOES_ON;
-	head->progress = get_clock(&r);
+	head->progress = cvg_get_clock(&r);
 	head->reports = get_reports(&r, &head->nreports);
 	return cvg_reader_finish(&r, err);
 }
@@ -410,7 +410,7 @@ cvg_fetch_answer_encode(const CvgFetchAnswer *ans, CvgBuf *out)
 	cvg_put_slice(out, absent ? none : ans->state);
 	cvg_put_slice(out, absent ? none : ans->image);
 	cvg_put_slice(out, absent ? none : ans->descriptor);
-	put_clock(out, ans->stable);
+	cvg_put_clock(out, ans->stable);
 }
 
 /* The state of a row that was found is valid; the rest is for its decoders. */
@@ -429,7 +429,7 @@ cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, CvgError *err)
 	ans->image = cvg_get_slice(&r, CVG_MAX_BODY);
 	ans->descriptor = cvg_get_slice(&r, CVG_MAX_BODY);
 	cvg_reader_fail_if(&r, ans->found == FOUND_ABSENT && ans->image.len + ans->descriptor.len > 0, CVG_E_MALFORMED);
-	ans->stable = get_clock(&r);
+	ans->stable = cvg_get_clock(&r);
 	return cvg_reader_finish(&r, err);
 }
 
@@ -519,11 +519,11 @@ cvg_join_start_encode(const CvgJoinStart *start, CvgBuf *out)
 	cvg_put_u8(out, CVG_MESSAGE_START);
 	cvg_put_varint(out, (uint64) start->last_seq);
 	cvg_put_u64(out, (uint64) start->latest);
-	put_clock(out, start->progress);
-	put_clock(out, start->stamps);
-	put_clock(out, start->horizon);
-	put_clock(out, start->floor);
-	put_clock(out, start->stable);
+	cvg_put_clock(out, start->progress);
+	cvg_put_clock(out, start->stamps);
+	cvg_put_clock(out, start->horizon);
+	cvg_put_clock(out, start->floor);
+	cvg_put_clock(out, start->stable);
 }
 
 CvgStatus
@@ -534,11 +534,11 @@ cvg_join_start_decode(CvgSlice bytes, CvgJoinStart *start, CvgError *err)
 	cvg_reader_fail_if(&r, cvg_get_u8(&r) != CVG_MESSAGE_START, CVG_E_MALFORMED);
 	start->last_seq = cvg_get_int64(&r);
 	start->latest = (CvgStamp) cvg_get_u64(&r);
-	start->progress = get_clock(&r);
-	start->stamps = get_clock(&r);
-	start->horizon = get_clock(&r);
-	start->floor = get_clock(&r);
-	start->stable = get_clock(&r);
+	start->progress = cvg_get_clock(&r);
+	start->stamps = cvg_get_clock(&r);
+	start->horizon = cvg_get_clock(&r);
+	start->floor = cvg_get_clock(&r);
+	start->stable = cvg_get_clock(&r);
 	return cvg_reader_finish(&r, err);
 }
 

@@ -125,6 +125,10 @@ typedef struct CvgHead
 	CvgReport  *reports;		/* the server's own first */
 } CvgHead;
 
+/* A clock as a field of a message; the reader validates it. */
+extern void cvg_put_clock(CvgBuf *out, CvgSlice clock);
+extern CvgSlice cvg_get_clock(CvgReader *r);
+
 extern void cvg_hello_encode(const CvgHello *hello, CvgBuf *out);
 extern CvgStatus cvg_hello_decode(CvgSlice bytes, CvgHello *hello, CvgError *err);
 

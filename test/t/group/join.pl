@@ -3,6 +3,7 @@
 use strict;
 use warnings;
 use Converge;
+use Gaps;
 use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b c)]);
@@ -68,21 +69,7 @@ $g->converged_ok('it has everything', @tables);
 is($c->sql('SELECT count(*) FROM converge.quarantine'), '1', 'with what is quarantined');
 
 # --- the logs have turned, and everybody writes ---------------------------------------------------
-# As the janitor does it, without the wait for eight full segments.
-sub cut_log
-{
-	my ($node) = @_;
-	$node->sql(<<'SQL');
-BEGIN;
-UPDATE converge.progress p SET floor = greatest(seq, (SELECT max(l.seq) FROM converge.log l WHERE l.origin = p.origin));
-SELECT format('TRUNCATE %s', string_agg(inhrelid::regclass::text, ', ')) FROM pg_inherits WHERE inhparent = 'converge.log'::regclass \gexec
-COMMIT;
-SQL
-	$node->server->stop('immediate');
-	$node->start;
-	$node->wait_ready;
-}
-
+$c->set('converge.auto_resync', 'off');
 $c->server->stop('fast');
 $a->sql('DELETE FROM t WHERE id BETWEEN 100 AND 199');
 $b->sql('UPDATE t SET n = n + 1 WHERE id < 100');

@@ -7,7 +7,8 @@ use Test::More;
 use PostgreSQL::Test::Utils;
 
 # what is lacking for sixty heartbeats is said
-my $g = Converge->new_group(names => [qw(a b c)], proxied => 1, conf => "converge.heartbeat_interval = '20ms'\n");
+my $g = Converge->new_group(names => [qw(a b c)], proxied => 1,
+	conf => "converge.heartbeat_interval = '20ms'\nconverge.auto_resync = off\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
@@ -17,8 +18,8 @@ $g->converged_ok('three nodes', 't');
 sub seq_of { my ($node, $of) = @_; return $node->sql("SELECT converge.value(progress, '$of') FROM converge.node_info()") }
 my $error = "SELECT last_error FROM converge.stat_peers WHERE name = 'a'";
 my $hint = 'HINT:  They come by themselves if another node that has them in its log is connected\. '
-  . 'If there is none, this node was away for longer than converge\.max_hint_age or converge\.max_log_size allow: '
-  . 'call converge\.join\(\) on it to take over the rows of a peer\.';
+  . 'Otherwise this node catches up by a resync with a peer that has applied them\. '
+  . 'If converge\.auto_resync is off, call converge\.resync\(\) or converge\.join\(\)\.';
 sub said
 {
 	my ($what) = @_;

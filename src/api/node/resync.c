@@ -1,0 +1,134 @@
+/*-------------------------------------------------------------------------
+ *
+ * resync.c
+ *	  resync() and stat_get_resync(): start merging a peer's rows, and show the progress.  The
+ *	  peer's receiver does the work (receive/resync.c).
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "api/columns.h"
+#include "catalog/snapshot.h"
+#include "guc.h"
+#include "log/attach.h"
+#include "log/xactlog.h"
+#include "storage/condition_variable.h"
+#include "utils/builtins.h"
+#include "wait_event.h"
+
+typedef enum Outcome
+{
+	PENDING,
+	SUCCEEDED,
+	FAILED,
+	PAUSED,
+	NO_LINK
+} Outcome;
+
+/*
+ * What has become of a request?  If *number is 0, make one first.  A peer that was configured a
+ * moment ago may have no slot yet; then *number stays 0.
+ */
+static Outcome
+look_at_request(CvgDb *db, const char *peer, uint32 *number, char *error)
+{
+	Outcome		outcome = PENDING;
+	CvgPeerSlot *slot;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot = cvg_peer_slot(db, peer);
+	if (slot == NULL || cvg_resync_state(db, slot)->requested < *number)
+		outcome = *number == 0 ? PENDING : NO_LINK;
+	else if (*number != 0 && cvg_resync_state(db, slot)->answered >= *number)
+	{
+		outcome = cvg_resync_state(db, slot)->succeeded >= *number ? SUCCEEDED : FAILED;
+		strlcpy(error, slot->last_error, CVG_ERROR_LEN);
+	}
+	else if (slot->paused)
+		outcome = PAUSED;
+	else if (*number == 0)
+	{
+		*number = ++cvg_resync_state(db, slot)->requested;
+		slot->retry_at = 0;
+	}
+	LWLockRelease(&db->lock);
+	return outcome;
+}
+
+/* ERROR unless the request is pending or has succeeded. */
+static void
+check_outcome(Outcome outcome, const char *peer, const char *error)
+{
+	if (outcome == PENDING || outcome == SUCCEEDED)
+		return;
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("could not resync with peer \"%s\"", peer),
+			 outcome == FAILED ? errdetail_internal("%s", error) :
+			 outcome == PAUSED ? errdetail("The peer is paused.") :
+			 errdetail("The peer was removed from converge.peers."),
+			 outcome == PAUSED ? errhint("Call converge.peer_resume() first.") : 0));
+}
+
+CVG_FUNCTION(resync)
+{
+	char	   *peer = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	bool		wait = PG_GETARG_BOOL(1);
+	CvgDb	   *db = cvg_db();
+	char		error[CVG_ERROR_LEN] = "";
+	uint32		number = 0;
+	Outcome		outcome;
+
+	(void) cvg_peer_conninfo(peer, false);
+	if (!cvg_exchange)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot resync while converge.exchange is off")));
+
+	/* the merge might need the rows that this transaction has locked */
+	if (wait && cvg_xactlog_pending())
+		ereport(ERROR,
+				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
+				 errmsg("cannot wait for a resync in a transaction that has changed replicated tables")));
+
+	ConditionVariablePrepareToSleep(&db->changed);
+	for (;;)
+	{
+		bool		is_new = number == 0;
+
+		outcome = look_at_request(db, peer, &number, error);
+		if (is_new)
+			cvg_wake_manager(db);
+		if (outcome != PENDING || (!wait && number != 0))
+			break;
+		cvg_snapshot_give_back(fcinfo);
+		(void) ConditionVariableTimedSleep(&db->changed, 100, cvg_wait_event(CVG_WAIT_SYNC));
+	}
+	ConditionVariableCancelSleep();
+	cvg_snapshot_renew(fcinfo);
+	check_outcome(outcome, peer, error);
+	PG_RETURN_BOOL(outcome == SUCCEEDED);
+}
+
+CVG_FUNCTION(stat_get_resync)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	char		peer[CVG_NAME_LEN] = "";
+	int64		rows = 0;
+
+	if (db == NULL)
+		return (Datum) 0;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (const CvgPeerSlot *slot = db->peers; slot < db->peers + CVG_MAX_PEERS; slot++)
+	{
+		if (!slot->in_use || !cvg_resync_runs(db, slot))
+			continue;
+		strlcpy(peer, slot->name, CVG_NAME_LEN);
+		rows = cvg_resync_state(db, slot)->rows_merged;
+	}
+	LWLockRelease(&db->lock);
+	if (peer[0] != '\0')
+		cvg_put_row(fcinfo, cvg_col_text(peer), cvg_col_int8(rows));
+	return (Datum) 0;
+}
