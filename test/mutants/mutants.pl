@@ -326,6 +326,25 @@ my @mutants = (
 	[ 'join-unknown-origin', 'a node that has joined does not wait for origins that it has never heard of', 'src/core/gossip/newcomer.c',
 		'cvg_report_is_here(member, applied', 'cvg_report_is_here(&(CvgReported) {member->heard, 0, member->progress}, applied', 'group/join', '', '-n 2000 -j 1' ],
 
+	# --- resync
+	[ 'resync-never', 'a node waits for ever for a peer that is away to close a gap', 'src/core/gossip/resync.c',
+		'return now - gap->since >= heartbeats * heartbeat;', 'return heartbeats == 0 && now - gap->since >= heartbeat;', 'log/resync', '', '-n 2000 -c 1 -f 20000 -F 20000' ],
+	[ 'resync-small-gap', 'a gap of one entry is not noticed', 'src/core/gossip/resync.c',
+		'if (here >= entry.value || cvg_floor', 'if (here + 1 >= entry.value || cvg_floor', 'log/resync', '', '-n 2000 -c 1' ],
+	[ 'resync-horizon-late', 'the horizon of a snapshot is read after it was taken', 'src/core/gossip/resync.c',
+		'visible = source->count_after(', "source->horizon(arg);\n\tvisible = source->count_after(", 'log/resync', '', '-n 2000 -c 1' ],
+	[ 'resync-over-hole', 'progress is taken over beyond an own entry that has not committed yet', 'src/core/gossip/resync.c',
+		'visible == last - watermark ? last', 'visible <= last - watermark ? last', 'log/resync', '', '-n 2000 -c 1' ],
+	[ 'resync-last-dot', 'a row is not sent if the node has its latest write', 'src/core/gossip/resync.c',
+		'if (cvg_rowstate_covered(state, known))',
+		'if (cvg_rowstate_last_dot(state).stamp <= cvg_vclock_get(known, cvg_rowstate_last_dot(state).replica))', 'log/resync', '', '-n 2000 -c 1' ],
+	[ 'resync-beyond-horizon', 'a transfer is resumed as if the snapshot had all writes up to its position', 'src/core/gossip/resync.c',
+		'Min(entry.value, position)', 'position', 'log/resync_interrupted', '', '-n 2000 -c 1' ],
+	[ 'resync-skips-rest', 'a transfer is resumed as if it had been complete', 'src/core/gossip/resync.c',
+		'Min(entry.value, position)', 'entry.value', 'log/resync_interrupted', '', '-n 2000 -c 1' ],
+	[ 'resync-sets-back', 'progress that other links have made during a resync is set back', 'src/core/gossip/resync.c',
+		'reached->seq > here;', 'reached->seq != here;', 'log/resync', '', '-n 2000 -c 1' ],
+
 	# --- replicate() of a table with rows
 	[ 'copy-not-refused', 'an old copy of a table replaces newer rows', 'src/core/gossip/copies.c',
 		'same = cvg_slice_eq(answers[i], c->ops->digest(c, i));', '', 'group/old_copies', '', '-n 5000' ],

@@ -3,7 +3,7 @@
 PG_CONFIG ?= pg_config
 CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
-SIM = world.c store.c policy.c local.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c fault.c leave.c join.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
+SIM = world.c store.c policy.c local.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
 OPT ?= -O2
 CFLAGS := -std=gnu99 -g $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing -DFRONTEND \
@@ -36,13 +36,14 @@ $(SMALL) $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CO
 	$(CC) $(CFLAGS) -o $@ $^ $(LIBS)
 
 # The short form for make test: all faults, narrow histories of three nodes
-# (the second with members that are forgotten and come back), rows that are said again,
+# (the second with members that are forgotten and come back), rows that are said again, logs cut anywhere,
 # mutants that must be noticed at once, and a few histories with sanitizers.
 check: all $(B)-san/sim
 	@$(B)/sim -n 400 -s 1
 	@$(B)/sim -n 1000 -s 1 -x 1 -f 41
 	@$(B)/sim -n 500 -s 1 -x 1 -f 60004 -F 60004
 	@$(B)/sim -n 200 -s 1 -a 1
+	@$(B)/sim -n 400 -s 1 -c 1
 	@$(B)/sim -M 1
 	@$(B)/migrate -n 2000
 	@$(B)/tables -n 2000

@@ -65,22 +65,6 @@ next_entry(const Node *node, int id, int64 after)
 	return NULL;
 }
 
-/* Did somebody remove entries that the node has not got?  Only then may that be. */
-static bool
-may_be_left_behind(const Node *node)
-{
-	return node->past_lost || (w.cfg.faults & (1u << F_OLD_HINTS)) != 0;
-}
-
-/* The peer refuses to send anything: the node is behind its log. */
-static bool
-is_link_refused(const Node *node, const Node *peer)
-{
-	int			id = peer->mem.self;
-
-	return peer->mem.floor[id] > node->mem.seq[id] && may_be_left_behind(node);
-}
-
 /* What the entry depends on is not there: which is looked at by itself. */
 static bool
 waits_for_others(const Node *node, const Entry *e)
@@ -107,10 +91,6 @@ is_explained(const Node *node, const Node *peer, int id)
 	int64		has = node->mem.seq[id];
 	const LogRow *next = next_entry(peer, id, has);
 
-	if (is_link_refused(node, peer))
-		return true;
-	if (peer->mem.floor[id] > has)
-		return may_be_left_behind(node) && has_told_lack(node);
 	if (next == NULL)
 		return false;
 	if (id != peer->mem.self && next->prev != 0 && next->prev != has)
@@ -165,8 +145,7 @@ check_missing(const Node *a, const Node *b, int rounds)
 
 /*
  * The nodes are not equal in time.  That is allowed for what cannot be told
- * apart (check_fork.c), and to whom the logs have left behind: what each node
- * lacks of its peers must have such a reason.
+ * apart (check_fork.c): what each node lacks of its peers must have such a reason.
  */
 void
 check_differences(int rounds)
@@ -192,10 +171,40 @@ check_differences(int rounds)
 				check_missing(&w.nodes[i], &w.nodes[j], rounds);
 		}
 	}
-	if (w.forked_ids != 0)
-		COUNT(split_by_forks);
-	else
-		COUNT(left_behind);
+	if (w.forked_ids == 0)
+		fail(-1, "the nodes are not equal %d rounds after the last fault", rounds);
+	COUNT(split_by_forks);
+}
+
+/* ---- progress while the load goes on ---- */
+
+static Bits written[MAX_KEYS];
+
+/* Note what any node has by now. */
+void
+note_written(void)
+{
+	memset(written, 0, sizeof(written));
+	for (int i = 0; i < MAX_NODES; i++)
+	{
+		for (int k = 0; k < w.cfg.nkeys && is_there(&w.nodes[i]); k++)
+			bits_join(&written[k], &w.nodes[i].mem.seen[k]);
+	}
+}
+
+/* The name of a node that lacks some of that; NULL: there is none. */
+const char *
+lacks_written(void)
+{
+	for (int i = 0; i < MAX_NODES; i++)
+	{
+		for (int k = 0; k < w.cfg.nkeys && is_there(&w.nodes[i]); k++)
+		{
+			if (!bits_subset(&written[k], &w.nodes[i].mem.seen[k]))
+				return w.nodes[i].name;
+		}
+	}
+	return NULL;
 }
 
 /* ---- the end ---- */

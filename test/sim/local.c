@@ -571,7 +571,7 @@ begin_xact(Client *c)
 {
 	Node	   *node = c->proc.node;
 
-	if (w.quiet || w.xacts_left <= 0)
+	if (w.xacts_left <= 0)
 	{
 		c->proc.dead = true;
 		return;

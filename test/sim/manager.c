@@ -164,6 +164,7 @@ load(Manager *m)
 	{
 		start_clients(node);
 		start_reader(node);
+		start_resyncer(node);
 	}
 	m->started = true;
 	go(m, PC_CEILING, 1 + below(50));
@@ -505,7 +506,7 @@ may_empty(Node *node, int segment, CvgHeld *held)
 		}
 		held[i].acknowledged = MUTANT(M_CUT_EARLY) ? PG_INT64_MAX : members_acknowledged(node, i);
 	}
-	/* whoever has not fetched it for so long has to join anew */
+	/* whoever has not fetched it for so long needs a resync */
 	return cvg_log_may_go(held, w.nids, w.hint_age > 0 ? wall_clock(node) - w.hint_age : 0, false);
 }
 

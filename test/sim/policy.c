@@ -7,6 +7,13 @@
 #include "core/gossip/horizon.h"
 #include "core/gossip/membership.h"
 
+/* May something still come from that node, by its log or by a resync? */
+static bool
+is_taking(const Node *node, int peer)
+{
+	return takes_from(node, peer) || node->resyncs_with == &w.nodes[peer];
+}
+
 #define PASS_ON		(200 * MS)
 
 /* ---- stamps ---- */
@@ -172,7 +179,7 @@ obituary_sum(Node *node)
 
 		if (m->in_use)
 			sum += cvg_obituary(w.ids[m->id].slice, m->flags,
-								takes_from(node, i) && !MUTANT(M_OBITUARY_EARLY));
+								is_taking(node, i) && !MUTANT(M_OBITUARY_EARLY));
 	}
 	return sum;
 }
@@ -462,7 +469,7 @@ list_members(Node *node, CvgMember *members)
 		if (!m->in_use)
 			continue;
 		report_of(i, m, &members[n].report);
-		members[n++].taking = takes_from(node, i);
+		members[n++].taking = is_taking(node, i);
 	}
 	return n;
 }

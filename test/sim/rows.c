@@ -820,6 +820,23 @@ row_begin(Txn *t, const CvgChange *change, int key, const Entry *e, int nchange)
 	return rw;
 }
 
+/* A row of a peer's snapshot, which has no origin. */
+RowWork *
+row_begin_merge(Txn *t, int key, const Row *row, const Bits *writes)
+{
+	RowWork    *rw = new_work(t, key, row->state);
+	Input	   *in = &rw->inputs[0];
+
+	rw->at.is_insert = in->whole = true;
+	rw->writes = *writes;
+	in->carries = row->known;
+	memcpy(in->values, row->values, sizeof(in->values));
+	in->has_n = row->n_known;
+	in->n = row->n;
+	rw->course = course_begin(apply_change, rw);
+	return rw;
+}
+
 bool
 row_settle(Txn *t, int key)
 {

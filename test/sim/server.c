@@ -157,7 +157,7 @@ refuse(Server *s, const char *why)
 	free_server(s);
 }
 
-/* It is told so, for ever, and has to join anew. */
+/* It is told so until it has caught up by a resync. */
 static void
 refuse_removed(Server *s)
 {

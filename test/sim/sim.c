@@ -5,6 +5,7 @@
  *		-m MUTANT			with a rule left out
  *		-f FAULTS -F FAULTS	no faults but these (hexadecimal); all of these too
  *		-j 1				a node joins in each of them
+ *		-c 1				logs are cut at any point
  *		-a 1				rows are said again
  *		-x 1 -N NODES		narrow runs; so many nodes, each connected with all
  *		-t 1				tell the whole history of each seed
@@ -93,6 +94,12 @@ static const struct
 	{"join-younger", ~0u, false},
 	{"sent-once", ~0u, false},
 	{"packed-trusted", ~0u, false},
+	{"resync-unflushed", ~0u, false},
+	{"resync-visible-only", ~0u, false},
+	{"resync-fresh", ~0u, false, true},
+	{"resync-unlocked", ~0u, false},
+	{"resync-no-floor", ~0u, false},
+	{"resync-no-stable", ~0u, false, true},
 };
 
 #define ROUND	(1 * SECOND)	/* heartbeat, back-off and latency */
@@ -119,9 +126,13 @@ log2_up(int n)
 static void
 respect_premise(Config *cfg)
 {
+	/* so must a node that joins, if the deletes that it misses meanwhile may leave the logs */
+	if (cfg->joins && (cfg->cuts || (cfg->faults & (1u << F_OLD_HINTS)) != 0))
+		cfg->retention = 60 * SECOND;
 	if ((cfg->faults & FROM_THE_PAST) == 0)
 		return;
 	cfg->retention = 60 * SECOND;
+	cfg->cuts = false;
 	cfg->faults &= ~((1u << F_CLOCK_JUMP) | (1u << F_CLOCK_RATE));
 }
 
@@ -134,6 +145,17 @@ let_join(Config *cfg)
 	cfg->check_node = -1;
 	cfg->faults &= ~FROM_THE_PAST;
 	cfg->active = Max(cfg->active, 2 * SECOND);
+}
+
+/*
+ * Logs are cut at any point, also where the server never does it.  Nothing comes back from the past:
+ * what is cut of a node's own log counts as confirmed.
+ */
+static void
+let_cut_anywhere(Config *cfg)
+{
+	cfg->cuts = true;
+	cfg->faults &= ~FROM_THE_PAST;
 }
 
 /* Rows are said again; nothing comes back from the past, or a write would be in two histories. */
@@ -239,6 +261,9 @@ config_from_seed(Config *cfg, uint64 seed)
 		add_rivals(cfg);
 	if (seed % 8 == 3 && cfg->nspare == 0)
 		let_join(cfg);
+	if (seed % 5 == 2 && (cfg->faults & FROM_THE_PAST) == 0)
+		let_cut_anywhere(cfg);
+	respect_premise(cfg);
 }
 
 static void
@@ -398,6 +423,48 @@ wait_for_clocks(void)
 		run_until(w.now + latest);
 }
 
+/* While the nodes catch up, somebody begins a transaction now and then. */
+static void
+keep_writing(void *arg)
+{
+	bool	   *wanted = arg;
+	Node	   *node = some_node();
+
+	w.xacts_left = *wanted && node != NULL && node->shm.ready;
+	if (w.xacts_left > 0)
+	{
+		COUNT(late_xacts);
+		start_clients(node);
+	}
+	if (*wanted)
+		at(ROUND / 5, keep_writing, wanted);
+}
+
+/* After the faults, all that was written reaches all nodes in time, though the load goes on. */
+static void
+await_progress(int64 bound)
+{
+	bool	   *writing = sim_alloc(sizeof(bool));
+	int64		quiet;
+
+	*writing = true;
+	w.cfg.faults &= ~(1u << F_LONG_XACT);
+	keep_writing(writing);
+
+	/* open transactions and back-offs come to their end */
+	run_until(w.now + 4 * SECOND);
+	wait_for_clocks();
+	note_written();
+	quiet = w.now;
+	while (w.failure == NULL && lacks_written() != NULL && w.now < quiet + bound)
+		run_until(w.now + ROUND / 4);
+	if (w.failure == NULL && lacks_written() != NULL && w.forked_ids == 0)
+		fail(-1, "%s has not caught up %d rounds after the last fault", lacks_written(), (int) (bound / ROUND));
+	*writing = false;
+	w.xacts_left = 0;
+	run_until(w.now + ROUND);
+}
+
 const char *
 run_one(const Config *cfg)
 {
@@ -407,12 +474,12 @@ run_one(const Config *cfg)
 
 	make_world(cfg);
 	start_faults();
+	if (cfg->cuts)
+		at(around(cfg->faults_every), cut_somewhere, NULL);
 	run_until(cfg->active);
 	heal();
-	/* open transactions and back-offs come to their end */
-	run_until(w.now + 4 * SECOND);
-	wait_for_clocks();
 	bound = (log2_up(cfg->nnodes + cfg->nspare) + 6) * ROUND;
+	await_progress(bound);
 	quiet = w.now;
 	while (w.failure == NULL && !check_converged() && w.now < quiet + bound)
 		run_until(w.now + ROUND / 4);
@@ -482,7 +549,11 @@ try_mutants(bool rare)
 				make_narrow(&cfg);
 			if (m == M_AGAIN_UNLOCKED)
 				let_say_again(&cfg);
-			if (m >= M_JOIN_HOLE)
+			if (m == M_RESYNC_VISIBLE_ONLY && cfg.rivals == 0)
+				add_rivals(&cfg);
+			if (m >= M_RESYNC_UNFLUSHED)
+				let_cut_anywhere(&cfg);
+			else if (m >= M_JOIN_HOLE)
 				let_join(&cfg);
 			respect_premise(&cfg);
 			why = run_one(&cfg);
@@ -538,6 +609,7 @@ main(int argc, char **argv)
 	bool		narrow = false;
 	bool		joins = false;
 	bool		again = false;
+	bool		cuts = false;
 	bool		shorten = true;
 	double		start;
 	uint64		seed;
@@ -564,6 +636,8 @@ main(int argc, char **argv)
 			narrow = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-j") == 0)
 			joins = atoi(argv[i + 1]) != 0;
+		else if (strcmp(argv[i], "-c") == 0)
+			cuts = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-a") == 0)
 			again = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-N") == 0)
@@ -595,6 +669,8 @@ main(int argc, char **argv)
 			make_narrow(&cfg);
 		if (joins)
 			let_join(&cfg);
+		if (cuts)
+			let_cut_anywhere(&cfg);
 		if (again)
 			let_say_again(&cfg);
 		respect_premise(&cfg);

@@ -21,6 +21,7 @@
  *	manager.c		start, identity, stable clock, cutting the log
  *	former.c		a replica id that is taken back
  *	fault.c			what goes wrong
+ *	resync.c		logs are cut anywhere, and nodes catch up without them
  *	relog.c			rows that are said again
  *	compare.c		two nodes are compared
  *	leave.c			members that leave and come back
@@ -139,6 +140,12 @@ typedef enum Mutant
 	M_JOIN_YOUNGER,				/* tombstones are left out by a younger S than the one it gets */
 	M_SENT_ONCE,				/* what was sent is not sent again with the next request */
 	M_PACKED_TRUSTED,			/* an insert that has found a packed tombstone looks for no other */
+	M_RESYNC_UNFLUSHED,			/* a resync gets rows that a crash can take back */
+	M_RESYNC_VISIBLE_ONLY,		/* ... gets no quarantined rows */
+	M_RESYNC_FRESH,				/* ... is resumed with what other links have brought meanwhile */
+	M_RESYNC_UNLOCKED,			/* ... takes over origins that others are applying */
+	M_RESYNC_NO_FLOOR,			/* ... leaves the floor of the log where it was */
+	M_RESYNC_NO_STABLE,			/* ... does not adopt the peer's S */
 	NMUTANTS
 } Mutant;
 
@@ -152,6 +159,7 @@ typedef struct Txn Txn;
 typedef struct Proc Proc;
 typedef struct Entry Entry;
 typedef struct Receiver Receiver;
+typedef struct Spool Spool;
 
 /* Of an id that has two histories: see check_fork.c. */
 typedef enum Twin
@@ -367,6 +375,7 @@ typedef struct Record
 	int			forgotten_set;
 	int			member_id[MAX_NODES];
 	int			empty_segment;	/* -1: none */
+	bool		cuts;			/* the log loses all entries up to the floors */
 	int64		floor[MAX_IDS];
 	int			segment;		/* -1: as it was */
 	struct Renewal *renewal;
@@ -440,6 +449,7 @@ struct Txn
 	CvgStamp	stable[MAX_IDS];
 	bool		stable_grew;
 	bool		pending_set;
+	bool		takes_over;		/* a resync: the log has nothing of what it reaches */
 	int			norigins;
 	struct
 	{
@@ -578,6 +588,8 @@ struct Node
 		uint32		epoch;
 		int64		progress[MAX_IDS];
 	}			owed[MAX_NODES];	/* what the others had when it asked them */
+	Node	   *resyncs_with;
+	Spool	   *spools[MAX_NODES];	/* by peer; on disk */
 	Db		   *backup;
 	int			backup_boot;
 	int64		took_back_at;	/* a former replica id */
@@ -602,6 +614,7 @@ typedef struct Config
 	int64		active;			/* how long clients and faults go on */
 	uint32		faults;
 	bool		joins;			/* a node joins by a snapshot */
+	bool		cuts;			/* logs are cut at any point */
 	bool		again;			/* rows are said again */
 	int			max_units;		/* entries in a response */
 	int64		max_skew;
@@ -701,9 +714,10 @@ extern bool tracing;
 	X(doubled_messages) X(late_messages) X(clock_jumps) X(clock_rates) X(long_xacts) \
 	X(restores) X(snapshots) X(promotions) X(clones) X(joins) X(caught_up) X(forgotten_members) X(returns) X(turned_away) \
 	X(renewals) X(taken_back) X(moved_entries) X(moved_known) X(claims) X(log_cuts) X(cut_refused) X(history_differs) \
-	X(gaps_copied) X(confused_rows) X(split_by_forks) X(left_behind) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
+	X(gaps_copied) X(confused_rows) X(split_by_forks) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
 	X(quarantine) X(overtakes) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
-	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again)
+	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again) \
+	X(cuts_anywhere) X(resyncs) X(resyncs_resumed) X(rows_merged) X(inexact_snapshots) X(late_xacts)
 
 typedef struct Counters
 {
@@ -898,6 +912,7 @@ typedef struct Fetched
 } Fetched;
 
 extern RowWork *row_begin(Txn *t, const CvgChange *change, int key, const Entry *e, int nchange);
+extern RowWork *row_begin_merge(Txn *t, int key, const Row *row, const Bits *writes);
 extern RowResult row_step(RowWork *w, int64 *delay);
 extern int	row_key(const RowWork *w);
 extern void row_fetched(RowWork *w, const Fetched *answer);
@@ -962,6 +977,10 @@ extern void reads_reset(void);
 /* ---- join.c ---- */
 extern void join_later(void *arg);
 
+/* ---- resync.c ---- */
+extern void start_resyncer(Node *node);
+extern void cut_somewhere(void *arg);
+
 /* ---- relog.c ---- */
 extern void say_again(Txn *t, int key);
 
@@ -1012,6 +1031,8 @@ extern bool is_redrawn(const Op *op);
 extern bool has_redrawn_dot(int key, const Bits *set);
 
 /* ---- check_end.c ---- */
+extern void note_written(void);
+extern const char *lacks_written(void);
 extern bool check_converged(void);
 extern void check_differences(int rounds);
 extern void check_end(bool converged);

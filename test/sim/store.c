@@ -333,7 +333,7 @@ cut_segment(Db *db, const Record *r)
 		db->floor[i] = Max(db->floor[i], r->floor[i]);
 		for (j = 0; j < log->n; j++)
 		{
-			if (log->rows[j].segment != r->empty_segment)
+			if (r->cuts ? log->rows[j].seq > r->floor[i] : log->rows[j].segment != r->empty_segment)
 				log->rows[kept++] = log->rows[j];
 		}
 		log->n = kept;
@@ -422,6 +422,7 @@ apply_record(Db *db, const Record *r)
 		db->stamp[id] = now.stamp;
 		db->horizon[id] = now.horizon;
 		db->named[id] = now.own_seq;
+		db->floor[id] = Max(db->floor[id], r->floor[id]);
 	}
 	for (i = 0; r->stable_set && i < w.nids; i++)
 		db->stable[i] = Max(db->stable[i], r->stable[i]);
@@ -443,7 +444,7 @@ apply_record(Db *db, const Record *r)
 			db->forgotten[i] |= (r->forgotten_set & (1 << i)) != 0;
 		}
 	}
-	if (r->empty_segment >= 0)
+	if (r->empty_segment >= 0 || r->cuts)
 		cut_segment(db, r);
 	if (r->segment >= 0)
 		db->segment = r->segment;
@@ -533,6 +534,8 @@ fill_record(Txn *t, Record *r)
 	{
 		r->progress[i].id = t->origins[i].id;
 		r->progress[i].reached = t->origins[i].reached;
+		if (t->takes_over)
+			r->floor[t->origins[i].id] = t->origins[i].reached.seq;
 	}
 	r->nprogress = t->norigins;
 	if (t->stable_grew)
@@ -609,6 +612,7 @@ publish(Txn *t)
 			shm->stamp[id] = now.stamp;
 			shm->horizon[id] = now.horizon;
 			shm->confirmed_seq = now.own_seq;
+			shm->floor[id] = Max(shm->floor[id], t->record->floor[id]);
 		}
 		if (t->stable_grew)
 		{
