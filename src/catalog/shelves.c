@@ -752,6 +752,12 @@ cvg_tombstones_after(Oid relid, int64 keyhash, int max, uint64 *n)
 	return tombstones;
 }
 
+List *
+cvg_shelves_tables(void)
+{
+	return list_make2_oid(cvg_table_oid(CVG_T_TOMBSTONES), cvg_table_oid(CVG_T_QUARANTINE));
+}
+
 void
 cvg_shelves_truncate(void)
 {

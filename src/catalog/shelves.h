@@ -156,6 +156,9 @@ extern CvgTombstone *cvg_tombstones_after(Oid relid, int64 keyhash, int max, uin
 /* Make both empty, and forget the quarantined changes with them. */
 extern void cvg_shelves_truncate(void);
 
+/* The OIDs of the tables that this locks exclusively. */
+extern List *cvg_shelves_tables(void);
+
 /* Quarantined rows of a table, as a json array; is one of them of this key, a json object? */
 extern char *cvg_quarantine_shown(Oid relid);
 extern bool cvg_quarantine_shows_key(Oid relid, const char *key);

@@ -50,6 +50,7 @@
 #include "merge/strategies.h"
 #include "past/history.h"
 #include "past/readded.h"
+#include "storage/lmgr.h"
 #include "table/invalid_value.h"
 #include "table/relrow.h"
 #include "table/states.h"
@@ -287,6 +288,47 @@ cvg_check_end(const char *peer, CvgSlice message, uint64 messages)
 		cvg_check_message(CVG_E_TRUNCATED, peer, "end of its rows");
 }
 
+/*
+ * Lock tables exclusively, without ever waiting for one while holding another.  Readers, such as
+ * converge.check(), take them in any order, and would deadlock with us.
+ */
+static void
+lock_tables(List *relids)
+{
+	int			n = list_length(relids);
+	int			first = 0;
+
+	while (n > 0)
+	{
+		int			held = 1;
+
+		LockRelationOid(list_nth_oid(relids, first), AccessExclusiveLock);
+		while (held < n &&
+			   ConditionalLockRelationOid(list_nth_oid(relids, (first + held) % n), AccessExclusiveLock))
+			held++;
+		if (held == n)
+			return;
+		for (; held > 0; held--, first = (first + 1) % n)
+			UnlockRelationOid(list_nth_oid(relids, first), AccessExclusiveLock);
+	}
+}
+
+/* Lock the listed tables that are about to be replicated here, with their partitions. */
+static void
+lock_new_tables(List *tables)
+{
+	List	   *relids = NIL;
+
+	foreach_ptr(CvgJoinTable, t, tables)
+	{
+		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema), cvg_slice_string(t->table));
+
+		if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))
+			relids = list_concat(relids, find_all_inheritors(relid, NoLock, NULL));
+	}
+	lock_tables(relids);
+}
+
 /* Replicate a table as the peer does, and return it.  Its name goes to missing if it is not here. */
 static Oid
 prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, StringInfo missing)
@@ -342,6 +384,7 @@ prepare_tables(const char *peer, const char *replica_id, List *tables)
 
 	cvg_writes_while_joining = true;
 	cvg_sql_begin();
+	lock_new_tables(tables);
 	initStringInfo(&missing);
 	foreach_ptr(CvgJoinTable, table, tables)
 		listed = lappend_oid(listed, prepare_table(peer, replica_id, table, &missing));
@@ -412,6 +455,7 @@ empty_tables(void)
 		relids = list_concat(relids, find_all_inheritors(root, NoLock, NULL));
 	list_sort(relids, list_oid_cmp);
 	list_deduplicate_oid(relids);
+	lock_tables(list_concat(cvg_shelves_tables(), relids));
 	foreach_oid(relid, relids)
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION)
