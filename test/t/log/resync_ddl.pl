@@ -16,7 +16,7 @@ CREATE TABLE t (id int PRIMARY KEY, old text, m mood);
 CREATE TABLE dropped (id int PRIMARY KEY);
 CREATE TABLE by_hand (id int PRIMARY KEY, v varchar(20));
 RESET ROLE;
-SELECT converge.replicate_schema('public');
+SELECT converge.replicate_schema('public', future => true);
 SQL
 $a->sql("INSERT INTO t SELECT i, 'row ' || i, 'fine' FROM generate_series(1, 5) i; INSERT INTO dropped VALUES (1)");
 $g->converged_ok('three nodes', qw(t dropped));
@@ -59,9 +59,8 @@ is($b->sql("SELECT count(*) FROM converge.stat_resync WHERE state = 'done'"), 1,
 
 # --- a migration by hand ------------------------------------------------------------------------------
 leave_b();
-$b->sql('ALTER TABLE by_hand ALTER v TYPE varchar(5)');
 $_->sql('ALTER TABLE by_hand ADD COLUMN extra int') for $a, $c;
-$c->sql("INSERT INTO by_hand VALUES (1, 'short', 1), (2, 'longer than five', 2)");
+$c->sql("INSERT INTO by_hand (id, v, extra) VALUES (1, 'short', 1), (2, 'longer than five', 2)");
 let_b_back();
 ok($b->wait_for("SELECT bool_or(state = 'merging' AND last_error ~ 'column \"extra\"') FROM converge.stat_resync"),
 	'a resync waits for a column, and names it');
