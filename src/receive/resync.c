@@ -44,16 +44,17 @@ heartbeat_us(void)
  * ----------------------------------------------------------------
  */
 
-/* Does the peer have the functions of a resync?  If so, they are prepared. */
-static bool
+/* Find out which of the functions that a resync can use the peer has, and prepare them. */
+static void
 prepare(CvgResync *rs)
 {
-	if (!rs->prepared && cvg_conn_try_prepare(rs->conn, "converge.log_bounds", ANSWER_MS))
-	{
+	if (rs->prepared || rs->all_rows)
+		return;
+	rs->prepared = cvg_conn_try_prepare(rs->conn, "converge.log_bounds", ANSWER_MS);
+	if (rs->prepared)
 		cvg_conn_prepare(rs->conn, "converge.missing_rows", ANSWER_MS);
-		rs->prepared = true;
-	}
-	return rs->prepared;
+	else
+		rs->all_rows = cvg_conn_try_prepare(rs->conn, "converge.snapshot", ANSWER_MS);
 }
 
 /* Ask for the bounds of the peer's log.  An older release cannot say where it begins. */
@@ -63,7 +64,8 @@ ask_bounds(CvgResync *rs, CvgSlice theirs)
 	static const uint8 request[] = {CVG_RESYNC_VERSION};
 	CvgLogBounds bounds = {theirs};
 
-	if (prepare(rs))
+	prepare(rs);
+	if (rs->prepared)
 	{
 		CvgSlice	answer = cvg_conn_call(rs->conn, "converge.log_bounds",
 										   cvg_slice(request, sizeof(request)), ANSWER_MS);
@@ -310,11 +312,13 @@ look(CvgResync *rs, CvgResyncState *state, CvgSlice theirs, bool suspect, bool b
 	bounds = ask_bounds(rs, theirs);
 
 	/* the errors that began this resync may have been forgotten since */
-	broken |= rs->has_spool && (rs->row.reason == CVG_RESYNC_DAMAGE || !rs->prepared);
+	broken |= rs->has_spool && rs->row.rows_received > 0 &&
+		(rs->row.reason == CVG_RESYNC_DAMAGE || !rs->prepared);
 	gap = find_gap(rs, state, bounds, broken, &reason);
 	if (!gap && !requested && rs->has_spool)
 		end_spool(rs);
 	gap &= cvg_auto_resync || (rs->has_spool && rs->row.reason == CVG_RESYNC_REQUESTED);
+	gap &= rs->prepared || rs->all_rows;
 	if (!take_turn(rs, &state->gap, gap, requested))
 		return false;
 	run(rs, reason, requested, &bounds);
@@ -412,7 +416,11 @@ cvg_resync_failed(CvgResync *rs, const ErrorData *error)
 	{
 		state->pid = 0;
 		if (!cvg_error_is_transient(error->sqlerrcode))
+		{
+			/* unless rows have come, the log gets another chance */
 			state->answered = rs->request;
+			state->faults = 0;
+		}
 	}
 	else if (says_removed(error) || says_damaged(error))
 	{

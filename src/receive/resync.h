@@ -28,6 +28,7 @@ typedef struct CvgResync
 	int			looks;
 	int64		looked_at;		/* by cvg_boot_clock() */
 	bool		prepared;		/* the peer has the functions of a resync */
+	bool		all_rows;		/* it is older, and can only send all its rows */
 	bool		has_spool;
 	bool		running;
 	uint32		request;		/* the latest call of converge.resync() that this run answers */

@@ -235,7 +235,7 @@ send_request(Transfer *t)
 		cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), ANSWER_MS);
 		return;
 	}
-	if (!cvg_conn_try_prepare(rs->conn, "converge.snapshot", ANSWER_MS))
+	if (!rs->all_rows)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs a release that is too old for a resync", rs->peer),

@@ -59,6 +59,7 @@ is($b->sql("SELECT count(*) FROM converge.stat_resync WHERE state = 'done'"), 1,
 
 # --- a migration by hand ------------------------------------------------------------------------------
 leave_b();
+$b->sql('ALTER TABLE by_hand ALTER v TYPE varchar(5)');
 $_->sql('ALTER TABLE by_hand ADD COLUMN extra int') for $a, $c;
 $c->sql("INSERT INTO by_hand (id, v, extra) VALUES (1, 'short', 1), (2, 'longer than five', 2)");
 let_b_back();
