@@ -178,6 +178,21 @@ CREATE VIEW converge.findings AS
         'Remove the cause; it is tried again by itself. See also blocked_by in converge.stat_peers.'
     FROM converge.stat_peers p WHERE p.state OPERATOR(pg_catalog.=) 'streaming' AND p.last_error IS NOT NULL
     UNION ALL
+    SELECT 'fail', pg_catalog.format('entry %s of %s', s.seq, s.origin),
+        pg_catalog.concat_ws(': ', pg_catalog.format('the link to peer %s is stuck on it', s.peer),
+            NULLIF(pg_catalog.concat_ws(' ', s.operation, s."table", s.key), ''), s.error),
+        pg_catalog.concat('Remove the cause (see converge.stuck_entries), and it is applied by itself.',
+            CASE WHEN s.command IS NOT NULL THEN pg_catalog.format(' Or: %s;', s.command) END)
+    FROM converge.stuck_entries s
+    WHERE s.sqlstate OPERATOR(pg_catalog.<>) '40P01' OR s.attempts OPERATOR(pg_catalog.>) 1
+    UNION ALL
+    SELECT 'fail', pg_catalog.format('table %s', q."table"),
+        pg_catalog.format('changes of other nodes have failed here and are quarantined: %s, first entry %s of %s: %s %s', n.changes, q.seq, q.origin, q.operation,
+            CASE WHEN pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE') THEN pg_catalog.concat_ws(': ', q.key, q.error) ELSE '<insufficient privilege>' END),
+        'Remove the cause (see converge.quarantined_changes), and they are retried by themselves. Or then: SELECT converge.retry_quarantined();'
+    FROM (SELECT pg_catalog.min(c.id) AS id, pg_catalog.count(*) AS changes FROM converge.quarantined_changes c GROUP BY c."table") n
+    JOIN converge.quarantined_changes q USING (id)
+    UNION ALL
     SELECT 'warn', pg_catalog.format('peer %s', p.name), 'nothing is taken from it, as somebody has paused it',
         pg_catalog.format('SELECT converge.peer_resume(%L);', p.name)
     FROM converge.stat_peers p WHERE p.state OPERATOR(pg_catalog.=) 'paused'

@@ -49,6 +49,8 @@ ok($b->wait_for($stuck, 'public.purchase|INSERT|(id)=(47)|22012'), 'the view nam
 like($b->sql('SELECT origin, error, context, command FROM converge.stuck_entries'),
 	qr/^a\|division by zero\|.*function public\.note\(\).*\|\Q$quarantine\E$/s, 'the cause and a command');
 like($b->sql('SELECT last_error FROM converge.stat_peers'), qr/public\.purchase/, 'last_error names the table');
+like($b->sql("SELECT finding, what_to_do FROM converge.check() WHERE subject ~ '^entry \\d+ of a'"),
+	qr/INSERT public\.purchase \(id\)=\(47\): division by zero\|.*\Q$quarantine\E/, 'and so does check()');
 $b->sql('CREATE ROLE plain');
 is($b->sql('SET ROLE plain; SELECT "table", key, error, context FROM converge.stuck_entries'),
 	'public.purchase||<insufficient privilege>|', 'not everybody sees the contents of rows');
@@ -59,6 +61,9 @@ is($b->sql("SELECT count(*), (SELECT count(*) FROM fired), (SELECT count(*) FROM
 	'99|99|0', 'the rest of the entry is applied, once');
 flows('and the link goes on');
 is($b->sql($retry), '1', 'a retry that fails keeps it');
+my $finding = "SELECT finding FROM converge.findings WHERE subject = 'table public.purchase'";
+like($b->sql($finding), qr/quarantined: 1, .*INSERT \(id\)=\(47\): division by zero/, 'check() does not forget it');
+unlike($b->sql("SET ROLE plain; $finding"), qr/\(47\)|division/, 'and shows no contents to others');
 
 $a->sql('INSERT INTO purchase VALUES (101, 0), (102, 1)');
 flows('the same error does not stop the link again');
@@ -123,6 +128,14 @@ is($b->sql($quarantine), '1', 'is quarantined');
 $b->sql('ALTER TABLE purchase ADD price int');
 is($b->sql($retry), '0', 'until it does');
 $g->converged_ok('no value is lost', 'purchase');
+
+$a->sql("CREATE TABLE stray (id int PRIMARY KEY); SELECT converge.replicate('stray'); INSERT INTO stray VALUES (1)");
+ok($b->wait_for($stuck, 'public.stray|INSERT|(id)=(1)|42P01'), 'a table that is never to exist here');
+is($b->sql($quarantine), '1', 'its change is quarantined');
+$a->sql('DROP TABLE stray');
+$b->sql('DELETE FROM converge.quarantined_changes');
+$a->sql('DELETE FROM purchase WHERE id = 12');
+ok($a->wait_for("SELECT count(*) FROM converge.tombstones WHERE relid = 'purchase'::regclass", '0'), 'once it is given up, it holds nothing back');
 
 # --- a trigger that always asks for a retry -------------------------------------------------------
 $b->sql(<<'SQL');
