@@ -20,7 +20,7 @@
 #include "compat.h"
 
 #include "guc.h"
-#include "peer/conn.h"
+#include "peer/conninfo.h"
 #include "utils/varlena.h"
 
 /* An incarnation's replica id is the name, '~' and four characters. */

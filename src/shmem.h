@@ -36,6 +36,7 @@
 #include "core/gossip/wire.h"
 #include "core/majority/bids.h"
 #include "core/majority/lease.h"
+#include "peer/route.h"
 #include "port/atomics.h"
 #include "resync_state.h"
 #include "storage/condition_variable.h"
@@ -94,6 +95,7 @@ typedef struct CvgPeerSlot
 	TimestampTz retry_at;		/* not before ... */
 	bool		back;			/* ... unless it has greeted us since we last tried */
 	char		replica_id[CVG_NAME_LEN];	/* as the peer said, "" if unknown */
+	CvgRoute	route;			/* see peer/route.h */
 	TimestampTz connected_at;
 	TimestampTz last_contact;	/* last complete response */
 	int64		head_seq;		/* peer's own last seq, as last told ... */
@@ -436,6 +438,7 @@ typedef struct CvgOwnLease
 	char		name[CVG_NAME_LEN];
 	CvgTenure		held;
 	int64		changed_at;
+	int64		release_at;		/* not 0: voters may count it as ours beyond "held" */
 } CvgOwnLease;
 
 /* The process of a database: majority/asker.c. */

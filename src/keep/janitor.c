@@ -52,6 +52,7 @@
 #include "guc.h"
 #include "keep/keep.h"
 #include "log/changelog.h"
+#include "majority/question.h"
 #include "majority/vote.h"
 #include "table/gravefilter.h"
 #include "table/states.h"
@@ -480,6 +481,7 @@ static Task tasks[] = {
 	{"end quarantined rows", end_quarantined, 5000},
 	{"drop row states of former tables", drop_row_states, 5000},
 	{"forget bids for guarded values", cvg_bids_tend, 10000},
+	{"release leases that nobody holds", cvg_own_leases_tend, 5000},
 };
 
 /*

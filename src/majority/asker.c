@@ -7,11 +7,13 @@
  * so this node's view of a lease changes in one place.  There is also one job for bids: sessions that
  * arrive while it runs are batched into the next.
  *
- * A session that timed out or disconnected may have won a lease without knowing it.  So its job continues
- * briefly and releases whatever the voters agreed to, unless a new question about that lease arrives.
+ * A session that timed out or disconnected may have won a lease without knowing it.  So a lease is
+ * "in doubt" from when we propose ourselves as its holder until this node has taken it.  Whenever
+ * a lease is in doubt, this node does not hold it, and nobody asks for it, a job without a question
+ * releases it, for as long as that takes.  The mark is in shared memory, and outlives this process.
  *
- * A link to a voter carries one call at a time.  It stays open until the process exits, because connecting
- * takes far longer than asking.  We do not try a node that our receiver knows to be unreachable.
+ * The time that it takes to connect to a voter that is known to be up does not count against a
+ * question's timeout.  Otherwise the first question over a long line would always fail.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,20 +27,19 @@
 #include "majority/places.h"
 #include "majority/question.h"
 #include "majority/vote.h"
-#include "peer/conn.h"
+#include "majority/voter_links.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "session/wants.h"
 #include "storage/ipc.h"
 #include "utils/memutils.h"
+#include "utils/timestamp.h"
 
 #define IDLE_US			INT64CONST(600000000)	/* exit after this long without a question */
-#define TAKE_BACK_US	INT64CONST(3000000)
+#define RELEASE_US		INT64CONST(30000000)	/* then the job is replaced by a new one */
+#define MAX_RELEASES	4		/* such jobs at a time */
 #define BID_US			INT64CONST(1000000)	/* after this, bidders get an answer and retry */
 #define LOOK_MS			1000
-#define OPEN_MS			1000
-#define ANSWER_US		INT64CONST(3000000)
-#define RETRY_US		INT64CONST(500000)	/* pause after a failed connection */
 
 typedef struct Job
 {
@@ -47,150 +48,16 @@ typedef struct Job
 	CvgQuestion *question;		/* NULL: nobody waits for it */
 	int			nbidders;		/* for bids: the number of bidders' questions */
 	CvgQuestion *bidders[CVG_MAX_QUESTIONS];
+	int64		started_at;
+	int64		patience;
 	int64		give_up_at;
 } Job;
 
-/* A request of a job to one of its targets. */
-typedef struct Call
-{
-	Job		   *job;
-	int			target;
-	int			turn;
-} Call;
-
-typedef struct Link
-{
-	char		node_name[CVG_NAME_LEN];
-	CvgConn    *conn;
-	bool		calling;
-	Call		call;
-	CvgSlice	request;		/* valid while it is being sent */
-	int64		sent_at;
-	int64		answered_at;	/* 0: no answer on this connection yet */
-	CvgSlice	answer;			/* as far as it has arrived */
-	int64		failed_at;		/* 0: no recent failure */
-	char		problem[CVG_ERROR_LEN];
-} Link;
-
-#define NJOBS	(CVG_MAX_QUESTIONS + 1)
+#define NJOBS	(CVG_MAX_QUESTIONS + 1 + MAX_RELEASES)
 
 static Job	jobs[NJOBS];
 static CvgElectorate voters;	/* the latest that this process has heard of */
-static Link links[CVG_MAX_ELECTORS];
-static int	nlinks = 0;
-
-/* ----------------------------------------------------------------
- *		Links
- * ----------------------------------------------------------------
- */
-
-/* Find or create a node's link; NULL if we have seen more nodes than there can be members. */
-static Link *
-find_link(const char *node_name)
-{
-	int			i = 0;
-
-	while (i < nlinks && strcmp(links[i].node_name, node_name) != 0)
-		i++;
-	if (i == CVG_MAX_ELECTORS)
-		return NULL;
-	if (i == nlinks)
-		strlcpy(links[nlinks++].node_name, node_name, CVG_NAME_LEN);
-	return &links[i];
-}
-
-/* Call work(link); if it fails, close the connection. */
-static bool
-try_link(Link *link, CvgAttemptFn work)
-{
-	ErrorData  *error = cvg_worker_attempt(work, link);
-	int64		now = cvg_boot_clock();
-	bool		stale;
-
-	if (error == NULL)
-		return true;
-
-	/* if an idle connection fails at once, the node may merely have restarted, and we can retry */
-	stale = link->conn != NULL && link->answered_at != 0 && now - link->answered_at > RETRY_US &&
-		(!link->calling || now - link->sent_at < RETRY_US);
-	link->failed_at = stale ? 0 : now;
-	link->answered_at = 0;
-	cvg_conn_close(link->conn);
-	link->conn = NULL;
-	strlcpy(link->problem, error->message, CVG_ERROR_LEN);
-	return false;
-}
-
-static void
-open_link(void *arg)
-{
-	Link	   *link = arg;
-	char	   *conninfo = cvg_exchange ? cvg_peer_conninfo(link->node_name, true) : NULL;
-
-	if (conninfo == NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("node \"%s\" is not in converge.peers", link->node_name)));
-	link->conn = cvg_conn_open(link->node_name, conninfo, "pg_converge asker", OPEN_MS);
-	pfree(conninfo);
-	if (!cvg_conn_try_prepare(link->conn, "converge.vote", OPEN_MS))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs an older version of pg_converge", link->node_name)));
-}
-
-static bool
-is_open(CvgDb *db, Link *link)
-{
-	const CvgPeerSlot *peer;
-	bool		up;
-
-	if (link->conn != NULL)
-		return true;
-	if (link->failed_at != 0 && cvg_boot_clock() - link->failed_at < RETRY_US)
-		return false;
-
-	/* judge by our receiver's connection to the peer, unless that is paused */
-	LWLockAcquire(&db->lock, LW_SHARED);
-	peer = cvg_peer_slot(db, link->node_name);
-	up = peer == NULL || peer->paused || peer->failures == 0 || peer->state == CVG_PEER_STREAMING;
-	LWLockRelease(&db->lock);
-	if (!up)
-		strlcpy(link->problem, "it is not connected", CVG_ERROR_LEN);
-	return up && try_link(link, open_link);
-}
-
-static void
-send_request(void *arg)
-{
-	Link	   *link = arg;
-
-	cvg_conn_send(link->conn, "converge.vote", link->request, OPEN_MS);
-	link->calling = true;
-	link->sent_at = cvg_boot_clock();
-	link->answer = cvg_slice(NULL, 0);
-	link->problem[0] = '\0';
-	link->failed_at = 0;
-}
-
-static void
-poll_link(void *arg)
-{
-	Link	   *link = arg;
-	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);	/* the answer may span several polls */
-	bool		complete = cvg_conn_poll(link->conn, &link->answer);
-
-	MemoryContextSwitchTo(old);
-	if (complete)
-	{
-		link->calling = false;
-		link->answered_at = cvg_boot_clock();
-	}
-	else if (cvg_boot_clock() - link->sent_at > ANSWER_US)
-		ereport(ERROR,
-				(errcode(ERRCODE_CONNECTION_FAILURE),
-				 errmsg("peer \"%s\" does not answer", link->node_name)));
-}
+static CvgVoterLinks *links;
 
 /* ----------------------------------------------------------------
  *		Questions
@@ -218,26 +85,12 @@ answer_question(CvgQuestion *question, const CvgAsk *ask, const char *problem)
 	ConditionVariableBroadcast(&m->answered);
 }
 
-/* Describe which nodes could not be asked, and why. */
-static char *
-describe_problem(const CvgAsk *ask)
-{
-	StringInfoData text;
-
-	initStringInfo(&text);
-	for (int i = 0; i < ask->targets.n; i++)
-	{
-		const Link *link = find_link(ask->targets.electors[i].node_name);
-
-		if (link != NULL && link->problem[0] != '\0')
-			appendStringInfo(&text, "%sNode \"%s\": %s.", text.len > 0 ? " " : "", link->node_name, link->problem);
-	}
-	return text.data;
-}
-
 static void
 end_job(Job *job)
 {
+	/* a lease that stays in doubt is released in the next turn */
+	if (job->question != NULL && job->ask->name[0] == CVG_VOTE_LEASE)
+		SetLatch(MyLatch);
 	MemoryContextDelete(job->mcxt);
 	memset(job, 0, sizeof(*job));
 }
@@ -265,7 +118,9 @@ make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 		return NULL;
 	job->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge question", ALLOCSET_DEFAULT_SIZES);
 	job->ask = MemoryContextAllocZero(job->mcxt, sizeof(CvgAsk));
-	job->give_up_at = cvg_boot_clock() + patience;
+	job->started_at = cvg_boot_clock();
+	job->patience = patience;
+	job->give_up_at = job->started_at + patience;
 	job->ask->wish = wish;
 	strlcpy(job->ask->name, name, sizeof(job->ask->name));
 	job->ask->stamp = cvg_stamp_draw(db);
@@ -281,6 +136,7 @@ begin_job(Job *job)
 {
 	MemoryContext old = MemoryContextSwitchTo(job->mcxt);
 
+	job->ask->latency = cvg_voter_links_latency(links, &job->ask->electorate);
 	cvg_ask_begin(job->ask, cvg_boot_clock());
 	MemoryContextSwitchTo(old);
 }
@@ -429,6 +285,35 @@ take_up_bidders(CvgDb *db, int nplaces)
 	MemoryContextSwitchTo(old);
 }
 
+/* Is this a job that releases a lease in doubt? */
+static bool
+is_release(const Job *job)
+{
+	return job->mcxt != NULL && job->ask->wish == CVG_ASK_END && job->question == NULL;
+}
+
+/* Start jobs for the leases in doubt that this node does not hold and nobody asks about. */
+static void
+take_up_releases(CvgDb *db)
+{
+	char		name[CVG_MAX_VOTE_NAME + 1] = {CVG_VOTE_LEASE};
+	int			position = 0;
+	int			running = 0;
+
+	for (Job *job = jobs; job < jobs + NJOBS; job++)
+		running += is_release(job);
+	while (running < MAX_RELEASES && cvg_own_lease_next_to_release(&position, name + 1))
+	{
+		Job		   *job = find_job(name) == NULL ? make_job(db, CVG_ASK_END, name, RELEASE_US) : NULL;
+
+		if (job == NULL)
+			continue;
+		job->ask->only_mine = true;
+		begin_job(job);
+		running++;
+	}
+}
+
 static void
 take_up_all(CvgDb *db)
 {
@@ -450,18 +335,6 @@ take_up_all(CvgDb *db)
  *		Results
  * ----------------------------------------------------------------
  */
-
-/* Release a lease that the voters may have granted. */
-static void
-take_back(Job *job)
-{
-	MemoryContext old = MemoryContextSwitchTo(job->mcxt);
-
-	job->question = NULL;
-	job->give_up_at = cvg_boot_clock() + TAKE_BACK_US;
-	cvg_ask_take_back(job->ask, cvg_boot_clock());
-	MemoryContextSwitchTo(old);
-}
 
 /* Drop the rivals whose rows are already here; a recently reused value can have many. */
 static CvgSlice
@@ -541,16 +414,12 @@ answer_bidders(CvgDb *db, Job *job, const char *problem)
 static void
 give_up(CvgDb *db, Job *job)
 {
-	CvgQuestion *question = job->question;
+	char	   *problem = cvg_voter_links_problems(links, &job->ask->targets);
 
-	answer_bidders(db, job, describe_problem(job->ask));
-	if (question != NULL)
-		answer_question(question, NULL, describe_problem(job->ask));
-	/* a node that already holds the lease keeps it until it expires */
-	if (question != NULL && job->ask->wish == CVG_ASK_LEASE && !cvg_tenure_lasts(&job->ask->mine, cvg_boot_clock()))
-		take_back(job);
-	else
-		end_job(job);
+	answer_bidders(db, job, problem);
+	if (job->question != NULL)
+		answer_question(job->question, NULL, problem);
+	end_job(job);
 }
 
 static void
@@ -561,24 +430,23 @@ finish_job(CvgDb *db, Job *job)
 
 	voters = ask->electorate;
 	answer_bidders(db, job, "");
-	if (ask->result == CVG_ASK_TAKEN && !cvg_own_lease_take(name, ask->lease.number, ask->until))
+	if (ask->only_mine)
+		cvg_own_lease_doubt(name, false);
+
+	/* a new lease whose session has gone stays in doubt, and is released */
+	if (ask->result == CVG_ASK_TAKEN &&
+		(job->question->state != CVG_QUESTION_GIVEN_UP ||
+		 cvg_tenure_lasts(&ask->mine, cvg_boot_clock())) &&
+		!cvg_own_lease_take(name, ask->lease.number, ask->until))
 	{
 		/* it was revoked while we asked */
 		ask->mine = cvg_own_lease(name);
 		begin_job(job);
+		return;
 	}
-	else if (ask->result == CVG_ASK_TAKEN && job->question->state == CVG_QUESTION_GIVEN_UP &&
-			 !cvg_tenure_lasts(&ask->mine, cvg_boot_clock()))
-	{
+	if (job->question != NULL)
 		answer_question(job->question, ask, "");
-		take_back(job);
-	}
-	else
-	{
-		if (job->question != NULL)
-			answer_question(job->question, ask, "");
-		end_job(job);
-	}
+	end_job(job);
 }
 
 /* ----------------------------------------------------------------
@@ -586,37 +454,18 @@ finish_job(CvgDb *db, Job *job)
  * ----------------------------------------------------------------
  */
 
-/* The answer is empty if the call has failed. */
+/* Give a job the answer to one of its requests.  A CvgVoterAnswerFn. */
 static void
-hear(Call call, CvgSlice answer)
+hear(CvgVoterCall call, CvgSlice answer)
 {
+	Job		   *job = call.owner;
 	MemoryContext old;
 
-	if (call.job->mcxt == NULL)
+	if (job->mcxt == NULL)
 		return;
-	old = MemoryContextSwitchTo(call.job->mcxt);
-	cvg_ask_answer(call.job->ask, call.target, call.turn, answer, cvg_boot_clock());
+	old = MemoryContextSwitchTo(job->mcxt);
+	cvg_ask_answer(job->ask, call.target, call.turn, answer, cvg_boot_clock());
 	MemoryContextSwitchTo(old);
-}
-
-static void
-hear_links(void)
-{
-	for (Link *link = links; link < links + nlinks; link++)
-	{
-		if (!link->calling)
-			continue;
-		if (!try_link(link, poll_link))
-		{
-			link->calling = false;
-			link->answer = cvg_slice(NULL, 0);
-		}
-		if (link->calling)
-			continue;
-		hear(link->call, link->answer);
-		if (link->answer.len > 0)
-			pfree(unconstify(uint8 *, link->answer.data));
-	}
 }
 
 /* Vote locally, as durably as any other voter. */
@@ -649,27 +498,20 @@ ask_ourselves(CvgDb *db, CvgSlice request)
 	return answer;
 }
 
-/* Send the request to one target; false if another call to it is in progress. */
+/* Send the request to one target; false if its link is not free yet. */
 static bool
 ask_target(CvgDb *db, Job *job, int target, bool ourselves)
 {
-	Call		call = {job, target, job->ask->turn};
-	Link	   *link = find_link(job->ask->targets.electors[target].node_name);
+	CvgVoterCall call = {job, target, job->ask->turn};
 	CvgBuf		request;
 
-	if (link != NULL && link->calling)
-		return false;
+	if (cvg_ask_claims_lease(job->ask))
+		cvg_own_lease_doubt(job->ask->name + 1, true);
+	if (!ourselves)
+		return cvg_voter_links_ask(links, job->ask, target, job);
 	cvg_buf_init(&request);
 	cvg_ask_request(job->ask, target, &request);
-	if (link != NULL)
-	{
-		link->call = call;
-		link->request = cvg_buf_slice(&request);
-	}
-	if (ourselves)
-		hear(call, ask_ourselves(db, cvg_buf_slice(&request)));
-	else if (link == NULL || !is_open(db, link) || !try_link(link, send_request))
-		hear(call, cvg_slice(NULL, 0));
+	hear(call, ask_ourselves(db, cvg_buf_slice(&request)));
 	return true;
 }
 
@@ -692,6 +534,22 @@ ask_one(CvgDb *db, Job *job)
 	return false;
 }
 
+/*
+ * Postpone a job's timeout while a connection is being opened.  Questions about bids are repeated
+ * in short rounds by their sessions, so each round must be long enough for one answer.
+ */
+static void
+extend_job(Job *job, int64 now)
+{
+	CvgAsk	   *ask = job->ask;
+
+	if (now - job->started_at < cvg_connect_timeout_s * USECS_PER_SEC &&
+		cvg_voter_links_opening(links, &ask->targets, true))
+		job->give_up_at = Max(job->give_up_at, now + job->patience);
+	if (ask->wish == CVG_ASK_BID || ask->wish == CVG_ASK_RIVAL)
+		job->give_up_at = Max(job->give_up_at, job->started_at + 3 * ask->latency);
+}
+
 /* Advance a job as far as possible without waiting. */
 static void
 go_on(CvgDb *db, Job *job)
@@ -699,10 +557,12 @@ go_on(CvgDb *db, Job *job)
 	MemoryContext old = MemoryContextSwitchTo(job->mcxt);
 	int64		now = cvg_boot_clock();
 
+	job->ask->latency = cvg_voter_links_latency(links, &job->ask->targets);
 	cvg_ask_tick(job->ask, now);
 	while (ask_one(db, job))
 		 /* an answer may lead to more requests */ ;
 	MemoryContextSwitchTo(old);
+	extend_job(job, now);
 	if (job->ask->phase == CVG_ASK_DONE)
 		finish_job(db, job);
 	else if (now >= job->give_up_at)
@@ -757,22 +617,14 @@ enter(CvgDb *db)
 static void
 await_work(void)
 {
-	int64		now = cvg_boot_clock();
-	int64		until = now + LOOK_MS * 1000;
-	CvgConn    *conns[CVG_MAX_ELECTORS];
-	int			n = 0;
+	int64		until = cvg_boot_clock() + LOOK_MS * 1000;
 
 	for (Job *job = jobs; job < jobs + NJOBS; job++)
 	{
 		if (job->mcxt != NULL)
 			until = Min(until, Min(job->give_up_at, job->ask->over_at));
 	}
-	for (Link *link = links; link < links + nlinks; link++)
-	{
-		if (link->calling)
-			conns[n++] = link->conn;
-	}
-	cvg_conns_wait(conns, n, until <= now ? 0 : (until - now + 999) / 1000, CVG_WAIT_MAJORITY);
+	cvg_voter_links_wait(links, until);
 }
 
 void
@@ -790,6 +642,8 @@ cvg_asker_main(Datum arg)
 	if (db == NULL || !enter(db))
 		return;
 	manager = db->manager_pid;
+	MemoryContextSwitchTo(TopMemoryContext);
+	links = cvg_voter_links_create(db, "pg_converge asker", hear);
 	turn = AllocSetContextCreate(TopMemoryContext, "pg_converge asker", ALLOCSET_DEFAULT_SIZES);
 	/* a new manager means that settings changed, or that the database is being dropped */
 	while (db->dboid == MyDatabaseId && db->manager_wanted && cvg_boot_clock() - idle_since < IDLE_US &&
@@ -798,13 +652,21 @@ cvg_asker_main(Datum arg)
 		MemoryContextReset(turn);
 		MemoryContextSwitchTo(turn);
 		take_up_all(db);
-		hear_links();
+		take_up_releases(db);
+
+		/* the time since the last turn was spent connecting, if that is about to end */
+		for (Job *job = jobs; job < jobs + NJOBS; job++)
+		{
+			if (job->mcxt != NULL)
+				extend_job(job, cvg_boot_clock());
+		}
+		cvg_voter_links_poll(links);
 		busy = false;
 		for (Job *job = jobs; job < jobs + NJOBS; job++)
 		{
 			if (job->mcxt != NULL)
 				go_on(db, job);
-			busy |= job->mcxt != NULL;
+			busy |= job->mcxt != NULL && !is_release(job);
 		}
 		if (busy)
 			idle_since = cvg_boot_clock();

@@ -20,6 +20,9 @@
 #define MEND_US		INT64CONST(5000000)
 #define START_US	INT64CONST(5000000) /* start it again if it has not appeared by then */
 
+/* Whoever made this node drop a lease has this long to release it, before the node does. */
+#define DROPPED_US	INT64CONST(5000000)
+
 /* After this long, no request for an expired or revoked lease can still be in progress. */
 #define FORGET_US	INT64CONST(600000000)
 
@@ -218,20 +221,24 @@ find_lease(const char *name)
 	return NULL;
 }
 
-/* A free slot, or NULL. */
+/* A free slot; as a last resort, that of an old lease in doubt; or NULL.  The caller holds the lock. */
 static CvgOwnLease *
 find_room(int64 now)
 {
 	CvgMajority *m = &cvg_shared->majority;
+	CvgOwnLease *in_doubt = NULL;
 
 	for (int i = 0; i < m->nleases; i++)
 	{
 		CvgOwnLease *lease = &m->leases[i];
 
-		if (!cvg_tenure_lasts(&lease->held, now) && now - lease->changed_at > FORGET_US)
+		if (cvg_tenure_lasts(&lease->held, now) || now - lease->changed_at <= FORGET_US)
+			continue;
+		if (lease->release_at == 0)
 			return lease;
+		in_doubt = lease;
 	}
-	return m->nleases < CVG_MAX_LEASES ? &m->leases[m->nleases++] : NULL;
+	return m->nleases < CVG_MAX_LEASES ? &m->leases[m->nleases++] : in_doubt;
 }
 
 CvgTenure
@@ -284,6 +291,8 @@ cvg_own_lease_take(const char *name, int64 number, int64 until)
 	{
 		taken = cvg_tenure_take(&lease->held, number, until);
 		lease->changed_at = cvg_boot_clock();
+		if (taken)
+			lease->release_at = 0;
 	}
 	LWLockRelease(&cvg_shared->majority.lock);
 	return taken;
@@ -298,8 +307,53 @@ cvg_own_lease_drop(const char *name, int64 number)
 	lease = find_lease(name);
 	if (lease != NULL)
 	{
-		cvg_tenure_drop(&lease->held, number);
 		lease->changed_at = cvg_boot_clock();
+		if (number >= lease->held.number && cvg_tenure_lasts(&lease->held, lease->changed_at))
+			lease->release_at = lease->changed_at + DROPPED_US;
+		cvg_tenure_drop(&lease->held, number);
 	}
 	LWLockRelease(&cvg_shared->majority.lock);
+}
+
+void
+cvg_own_lease_doubt(const char *name, bool in_doubt)
+{
+	CvgOwnLease *lease;
+
+	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
+	lease = find_lease(name);
+	if (lease != NULL)
+		lease->release_at = in_doubt ? cvg_boot_clock() : 0;
+	LWLockRelease(&cvg_shared->majority.lock);
+}
+
+bool
+cvg_own_lease_next_to_release(int *position, char *name)
+{
+	CvgMajority *m = &cvg_shared->majority;
+	int64		now = cvg_boot_clock();
+	bool		found = false;
+
+	LWLockAcquire(&m->lock, LW_SHARED);
+	while (!found && *position < m->nleases)
+	{
+		const CvgOwnLease *lease = &m->leases[(*position)++];
+
+		found = lease->release_at != 0 && lease->release_at <= now &&
+			lease->dboid == MyDatabaseId && !cvg_tenure_lasts(&lease->held, now);
+		if (found)
+			strlcpy(name, lease->name, CVG_NAME_LEN);
+	}
+	LWLockRelease(&m->lock);
+	return found;
+}
+
+void
+cvg_own_leases_tend(CvgDb *db)
+{
+	char		name[CVG_NAME_LEN];
+	int			position = 0;
+
+	if (cvg_own_lease_next_to_release(&position, name))
+		(void) wake_asker(db);
 }

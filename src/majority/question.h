@@ -37,8 +37,20 @@ extern CvgTenure cvg_own_lease(const char *name);
 /* Reserve a slot before requesting a lease; ERROR if none is free. */
 extern void cvg_own_lease_reserve(const char *name);
 
-/* See cvg_tenure_take() and cvg_tenure_drop(). */
+/* See cvg_tenure_take() and cvg_tenure_drop().  Taking ends a doubt; dropping begins one. */
 extern bool cvg_own_lease_take(const char *name, int64 number, int64 until);
 extern void cvg_own_lease_drop(const char *name, int64 number);
+
+/* Note whether voters may count a lease as this node's although it does not hold it (asker.c). */
+extern void cvg_own_lease_doubt(const char *name, bool in_doubt);
+
+/*
+ * Find the next lease in doubt that is due to be released.  *position starts at 0; name must have
+ * room for CVG_NAME_LEN bytes.
+ */
+extern bool cvg_own_lease_next_to_release(int *position, char *name);
+
+/* Start the asker if it has a lease to release.  The manager calls this periodically. */
+extern void cvg_own_leases_tend(CvgDb *db);
 
 #endif							/* CVG_MAJORITY_QUESTION_H */

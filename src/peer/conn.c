@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * conn.c
- *	  Connections to peers.  This is the only file that uses libpq.
+ *	  Connections to peers.  connect.c establishes them.
  *
  * Connections are non-blocking, so neither a large request nor a peer that does not read can delay
  * interrupts.  Results use single-row mode, so only one message is in memory at a time.
@@ -17,9 +17,6 @@
  * answers.  We then use no prepared statements, and each call is a transaction with its own settings and
  * its own greeting, since the session may be new to us.
  *
- * We resolve host names ourselves, because libpq would block (lookup.h).  The resolver is told to give up
- * within the connection timeout, so abandoned lookups do not pile up.
- *
  * Sockets close when the process exits, so there is no exit callback.  Within a process, callers must call
  * cvg_conn_close() on all paths.
  *
@@ -28,64 +25,27 @@
 #include "compat.h"
 
 #include <sys/ioctl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "catalog/attempt.h"
 #include "libpq/libpq-be-fe-helpers.h"
-#include "mb/pg_wchar.h"
 #include "peer/conn.h"
-#include "peer/lookup.h"
+#include "peer/connect.h"
 #include "portability/instr_time.h"
 #include "storage/latch.h"
 #include "utils/memutils.h"
-#include "utils/timestamp.h"
-
-/*
- * Settings for our session at the peer, so that nothing set for the database or role there changes our
- * role, cuts a long poll short, or affects what our functions see.  The first four have no effect inside a
- * transaction.
- */
-static const struct
-{
-	const char *name;
-	const char *value;
-	int			since;			/* version of the server */
-	bool		superuser;		/* only superusers may set it */
-}			session_settings[] =
-{
-	{"default_transaction_isolation", "read committed"},
-	{"default_transaction_read_only", "off"},
-	{"default_transaction_deferrable", "off"},
-	{"idle_session_timeout", "0"},
-	{"role", "none"},
-	{"statement_timeout", "0"},
-	{"lock_timeout", "0"},
-	{"idle_in_transaction_session_timeout", "0"},
-	{"transaction_timeout", "0", 170000},
-	{"search_path", ""},
-	{"log_statement", "none", 0, true},
-	{"log_min_duration_statement", "-1", 0, true}
-};
-
-#define FIRST_TRANSACTION_SETTING	4
-
-#define BEGIN_CALL \
-	"BEGIN ISOLATION LEVEL READ COMMITTED, READ WRITE, NOT DEFERRABLE; "
 
 /* A peer slower than this, which is far below any modem, counts as hung.  What comes promptly is not worth counting. */
 #define MIN_BYTES_PER_S		128
 #define UNCOUNTED_MS		100
-
-/* How long to wait for the end of an otherwise complete answer. */
-#define END_MS				1000
 
 /* An answer with more notices than this is invalid. */
 #define MAX_NOTICES			1000
 
 struct CvgConn
 {
-	PGconn	   *pg;
+	CvgConnector *connector;	/* until it is established */
+	PGconn	   *pg;				/* from then on */
+	CvgRoute	route;			/* the address that it leads to */
 	WaitEventSet *wait_set;		/* latch, postmaster, socket */
 	int			socket_pos;
 	char	   *name;			/* of the peer */
@@ -97,27 +57,12 @@ struct CvgConn
 	bool		calling;		/* pooled, in the transaction of a call */
 	CvgGreeting greeting;		/* what such a call begins with, or NULL */
 	void	   *greeting_arg;
+
+	/* calls that do not wait */
+	bool		unflushed;		/* libpq has more to send */
+	const char *pending_function;	/* pooled: to be called when its transaction has begun */
+	CvgSlice	pending_arg;	/* in TopMemoryContext */
 };
-
-static char *run_sql(CvgConn *conn, const char *sql, int timeout_ms);
-
-CvgConninfoCheck
-cvg_conninfo_check(const char *conninfo)
-{
-	PQconninfoOption *options = PQconninfoParse(conninfo, NULL);
-	CvgConninfoCheck result = options != NULL ? CVG_CONNINFO_OK : CVG_CONNINFO_INVALID;
-
-	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)
-	{
-		/* libpq marks password-like options, except for the SCRAM keys of newer versions */
-		if (opt->val != NULL && opt->val[0] != '\0' &&
-			(opt->dispchar[0] == '*' || strcmp(opt->keyword, "scram_client_key") == 0 ||
-			 strcmp(opt->keyword, "scram_server_key") == 0))
-			result = CVG_CONNINFO_PASSWORD;
-	}
-	PQconninfoFree(options);
-	return result;
-}
 
 /* ----------
  * Errors
@@ -134,17 +79,6 @@ report_connection_error(CvgConn *conn)
 			(errcode(ERRCODE_CONNECTION_FAILURE),
 			 errmsg("lost the connection to peer \"%s\"", conn->name),
 			 message[0] != '\0' ? errdetail_internal("%s", message) : 0));
-}
-
-pg_noinline static void
-report_no_extension(CvgConn *conn)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("peer \"%s\" does not have the extension pg_converge yet", conn->name),
-			 errdetail("There is no schema \"converge\" in its database \"%s\".",
-					   PQdb(conn->pg)),
-			 errhint("Use CREATE EXTENSION pg_converge there; all else happens by itself.")));
 }
 
 void
@@ -191,7 +125,7 @@ report_remote_error(CvgConn *conn, PGresult *res)
 
 	/* undefined schema: converge is the only one we name */
 	if (sqlstate != NULL && strcmp(sqlstate, "3F000") == 0)
-		report_no_extension(conn);
+		cvg_report_no_extension(conn->name, conn->pg);
 	if (sqlstate != NULL && strlen(sqlstate) == 5)
 		code = MAKE_SQLSTATE(sqlstate[0], sqlstate[1], sqlstate[2],
 							 sqlstate[3], sqlstate[4]);
@@ -223,188 +157,76 @@ receive_notice(void *arg, const char *text)
 									 (int) strcspn(text, "\n"), text)));
 }
 
-/* Drive PQconnectPoll; false when time runs out. */
-static bool
-poll_connection(PGconn *pg, TimestampTz deadline, int timeout_ms)
+/* Free what cvg_conn_start_call() has kept of a call that is not sent yet. */
+static void
+forget_pending(CvgConn *conn)
 {
-	PostgresPollingStatusType status = PGRES_POLLING_WRITING;
+	if (conn->pending_function != NULL)
+		pfree(unconstify(uint8 *, conn->pending_arg.data));
+	conn->pending_function = NULL;
+}
 
-	while (status != PGRES_POLLING_OK && status != PGRES_POLLING_FAILED)
-	{
-		int			io = status == PGRES_POLLING_READING ?
-			WL_SOCKET_READABLE : WL_SOCKET_WRITEABLE;
+/* Create a connection that has yet to be established, in TopMemoryContext. */
+static CvgConn *
+start_conn(const char *name, const char *conninfo, const char *application_name,
+		   const char *function, int timeout_ms)
+{
+	CvgConn    *conn = MemoryContextAllocZero(TopMemoryContext, sizeof(CvgConn));
 
-		if (!cvg_await_socket(PQsocket(pg), io, deadline, timeout_ms))
-			return false;
-		status = PQconnectPoll(pg);
-	}
+	conn->name = MemoryContextStrdup(TopMemoryContext, name);
+	conn->connector = cvg_connector_create(name, conninfo, application_name, function, timeout_ms);
+	return conn;
+}
+
+CvgConn *
+cvg_conn_start(const char *name, const char *conninfo, const char *application_name,
+			   const char *function)
+{
+	return start_conn(name, conninfo, application_name, function, 0);
+}
+
+bool
+cvg_conn_poll_start(CvgConn *conn, bool *has_function)
+{
+	CvgSession	session;
+
+	if (!cvg_connector_poll(conn->connector, &session))
+		return false;
+	cvg_connector_free(conn->connector);
+	conn->connector = NULL;
+	conn->pg = session.pg;
+	conn->pooled = session.pooled;
+	conn->route = session.route;
+	*has_function = session.has_function;
+	PQsetNoticeProcessor(conn->pg, receive_notice, conn);
+	conn->wait_set = cvg_create_wait_event_set(3);
+	AddWaitEventToSet(conn->wait_set, WL_LATCH_SET, PGINVALID_SOCKET, MyLatch, NULL);
+	AddWaitEventToSet(conn->wait_set, WL_EXIT_ON_PM_DEATH, PGINVALID_SOCKET, NULL, NULL);
+	conn->socket_pos = AddWaitEventToSet(conn->wait_set, WL_SOCKET_READABLE,
+										 PQsocket(conn->pg), NULL, NULL);
 	return true;
 }
 
-/* The value of a connection option, palloc'ed; NULL if it is not set. */
-static char *
-get_option(PGconn *pg, const char *keyword)
+/* Wait until the connection is established.  Returns whether the peer has its function. */
+static bool
+await_start(CvgConn *conn)
 {
-	PQconninfoOption *options = PQconninfo(pg);
-	char	   *value = NULL;
+	bool		has_function;
 
-	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)
-	{
-		if (strcmp(opt->keyword, keyword) == 0 && opt->val != NULL)
-			value = pstrdup(opt->val);
-	}
-	PQconninfoFree(options);
-	return value;
-}
-
-/* A line that explains why libpq found no password, which it only prints to stderr.  "" if none was needed. */
-static const char *
-explain_no_password(PGconn *pg)
-{
-	char	   *file = PQconnectionNeedsPassword(pg) ? get_option(pg, "passfile") : NULL;
-	struct stat st;
-
-	if (file == NULL)
-		return "";
-	if (stat(file, &st) != 0)
-		return psprintf("\nPassword file \"%s\" cannot be read: %s.", file, strerror(errno));
-	if (!S_ISREG(st.st_mode))
-		return psprintf("\nPassword file \"%s\" is not a plain file.", file);
-	if (st.st_mode & (S_IRWXG | S_IRWXO))
-		return psprintf("\nPassword file \"%s\" is ignored because others than its owner have rights on it; chmod 0600 it.", file);
-	if (access(file, R_OK) != 0)
-		return psprintf("\nPassword file \"%s\" cannot be read: %s.", file, strerror(errno));
-	return psprintf("\nPassword file \"%s\" has no line for this host, port, database and user.", file);
-}
-
-pg_noreturn static void
-report_not_connected(const char *name, const char *detail)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-			 errmsg("could not connect to peer \"%s\"", name),
-			 errdetail_internal("%s", detail)));
-}
-
-/*
- * The hosts of a conninfo, after applying service files and the environment.  libpq only reveals them for
- * a connection, so we start one with an invalid option, which fails before doing anything, and with a
- * password, so that it does not look for one.
- */
-static void
-get_hosts(const char *conninfo, CvgHosts *hosts)
-{
-	const char *const keywords[] = {"dbname", "password", "target_session_attrs", NULL};
-	const char *const values[] = {conninfo, "none", "none", NULL};
-	PGconn	   *pg = PQconnectStartParams(keywords, values, 1);
-
-	*hosts = (CvgHosts) {get_option(pg, "host"), get_option(pg, "hostaddr"), get_option(pg, "port")};
-	PQfinish(pg);
-}
-
-/* Later keywords win: our defaults come before the conninfo, and our requirements after it. */
-static PGconn *
-start_connection(const char *conninfo, const CvgHosts *hosts, const char *application_name)
-{
-	const char *const keywords[] = {
-		"keepalives", "keepalives_idle", "keepalives_interval",
-		"keepalives_count", "tcp_user_timeout", "fallback_application_name",
-		"dbname",
-		"host", "hostaddr", "port",
-		"client_encoding", NULL
-	};
-	const char *const values[] = {
-		"1", "2", "1",
-		"2", "4000", application_name,
-		conninfo,
-		hosts->host, hosts->hostaddr, hosts->port,
-		GetDatabaseEncodingName(), NULL
-	};
-
-	libpqsrv_connect_prepare();
-	return PQconnectStartParams(keywords, values, 1);
-}
-
-/* Run "before", and then SET or SET LOCAL for each setting that we may set, starting at index "from". */
-static void
-send_settings(CvgConn *conn, const char *before, const char *set, int from, int timeout_ms)
-{
-	const char *is_superuser = PQparameterStatus(conn->pg, "is_superuser");
-	bool		superuser = is_superuser != NULL && strcmp(is_superuser, "on") == 0;
-	StringInfoData sql;
-
-	initStringInfo(&sql);
-	appendStringInfoString(&sql, before);
-	for (int i = from; i < lengthof(session_settings); i++)
-	{
-		if (PQserverVersion(conn->pg) >= session_settings[i].since &&
-			(superuser || !session_settings[i].superuser))
-			appendStringInfo(&sql, "%s %s = '%s'; ", set, session_settings[i].name, session_settings[i].value);
-	}
-	(void) run_sql(conn, sql.data, timeout_ms);
-	pfree(sql.data);
-}
-
-/*
- * Which process answers, and does it have the extension?  Asking avoids errors that would fill the log of
- * a peer that is not set up yet.
- */
-#define ASK_SESSION \
-	"SELECT pg_catalog.concat(pg_catalog.pg_backend_pid(), ' ', pg_catalog.to_regnamespace('converge'))"
-
-static void
-set_up_session(CvgConn *conn, int timeout_ms)
-{
-	char	   *answer = run_sql(conn, ASK_SESSION, timeout_ms);
-
-	if (answer != NULL && strstr(answer, "converge") == NULL)
-		report_no_extension(conn);
-	conn->pooled = answer == NULL || atoi(answer) != PQbackendPID(conn->pg);
-	if (!conn->pooled)
-		send_settings(conn, "", "SET", 0, timeout_ms);
+	while (!cvg_conn_poll_start(conn, &has_function))
+		cvg_conns_wait(&conn, 1, INT_MAX, CVG_WAIT_CONNECT);
+	return has_function;
 }
 
 CvgConn *
 cvg_conn_open(const char *name, const char *conninfo,
 			  const char *application_name, int timeout_ms)
 {
-	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), timeout_ms);
-	CvgConn    *conn;
-	CvgHosts	hosts;
-	char	   *problem;
+	CvgConn    *conn = start_conn(name, conninfo, application_name, NULL, timeout_ms);
 
-	/* try each name server once, so that a lookup takes about as long as the timeout; keep an existing setting */
-	(void) setenv("RES_OPTIONS", psprintf("timeout:%d attempts:1", Max(timeout_ms / 2000, 1)), 0);
-	get_hosts(conninfo, &hosts);
-	problem = cvg_lookup_hosts(&hosts, timeout_ms);
-	if (problem != NULL)
-		report_not_connected(name, problem);
-	conn = MemoryContextAllocZero(TopMemoryContext, sizeof(CvgConn));
-	conn->name = MemoryContextStrdup(TopMemoryContext, name);
 	PG_TRY();
 	{
-		conn->pg = start_connection(conninfo, &hosts, application_name);
-		if (conn->pg == NULL)
-		{
-			ReleaseExternalFD();
-			ereport(ERROR,
-					(errcode(ERRCODE_OUT_OF_MEMORY),
-					 errmsg("out of memory")));
-		}
-		if (PQstatus(conn->pg) != CONNECTION_BAD && !poll_connection(conn->pg, deadline, timeout_ms))
-			report_not_connected(name, psprintf("There was no answer within %d ms.", timeout_ms));
-		if (PQstatus(conn->pg) != CONNECTION_OK)
-			report_not_connected(name, psprintf("%s%s", cvg_name_hosts(&hosts, pchomp(PQerrorMessage(conn->pg))),
-												explain_no_password(conn->pg)));
-		PQsetNoticeProcessor(conn->pg, receive_notice, conn);
-		if (PQsetnonblocking(conn->pg, 1) != 0)
-			report_connection_error(conn);
-		conn->wait_set = cvg_create_wait_event_set(3);
-		AddWaitEventToSet(conn->wait_set, WL_LATCH_SET, PGINVALID_SOCKET, MyLatch, NULL);
-		AddWaitEventToSet(conn->wait_set, WL_EXIT_ON_PM_DEATH, PGINVALID_SOCKET, NULL, NULL);
-		conn->socket_pos = AddWaitEventToSet(conn->wait_set, WL_SOCKET_READABLE,
-											 PQsocket(conn->pg), NULL, NULL);
-		set_up_session(conn, timeout_ms);
+		(void) await_start(conn);
 	}
 	PG_CATCH();
 	{
@@ -416,22 +238,32 @@ cvg_conn_open(const char *name, const char *conninfo,
 }
 
 void
+cvg_conn_note_hung(CvgConn *conn)
+{
+	conn->route.hung = true;
+	cvg_route_set(conn->name, conn->route);
+}
+
+void
 cvg_conn_close(CvgConn *conn)
 {
 	if (conn == NULL)
 		return;
 	if (conn->wait_set != NULL)
 		FreeWaitEventSet(conn->wait_set);
+	if (conn->connector != NULL)
+		cvg_connector_free(conn->connector);
 	libpqsrv_disconnect(conn->pg);
+	forget_pending(conn);
 	pfree(conn->name);
 	pfree(conn);
 }
 
 void
 cvg_conn_use(const char *name, const char *conninfo, const char *application_name,
-			 int timeout_ms, CvgConnFn fn, void *arg)
+			 CvgConnFn fn, void *arg)
 {
-	CvgConn    *conn = cvg_conn_open(name, conninfo, application_name, timeout_ms);
+	CvgConn    *conn = cvg_conn_open(name, conninfo, application_name, 0);
 
 	PG_TRY();
 	{
@@ -477,10 +309,13 @@ wait_socket(CvgConn *conn, uint32 io, int timeout_ms)
 	conn->silent_ms = (event.events & io) ? 0 :
 		conn->silent_ms + INSTR_TIME_GET_MILLISEC(end);
 	if (conn->silent_ms >= timeout_ms)
+	{
+		cvg_conn_note_hung(conn);
 		ereport(ERROR,
 				(errcode(ERRCODE_CONNECTION_FAILURE),
 				 errmsg("peer \"%s\" does not answer", conn->name),
 				 errdetail("Nothing was heard from it for %d ms.", timeout_ms)));
+	}
 	if (event.events & WL_LATCH_SET)
 	{
 		ResetLatch(MyLatch);
@@ -603,9 +438,9 @@ cvg_conn_try_prepare(CvgConn *conn, const char *function, int timeout_ms)
 	return true;
 }
 
-/* Send the call, as a prepared statement unless we are behind a pooler. */
-static void
-send_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
+/* Queue the call, as a prepared statement unless we are behind a pooler; false if libpq fails. */
+static bool
+queue_call(CvgConn *conn, const char *function, CvgSlice arg)
 {
 	const char *const values[1] = {(const char *) arg.data};
 	const int	lengths[1] = {(int) arg.len};
@@ -621,7 +456,7 @@ send_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 	}
 	else
 		sent = PQsendQueryPrepared(conn->pg, function, 1, values, lengths, formats, 1);
-	finish_sending(conn, sent && PQsetSingleRowMode(conn->pg), timeout_ms);
+	return sent && PQsetSingleRowMode(conn->pg);
 }
 
 void
@@ -637,15 +472,20 @@ cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 	if (conn->pooled)
 	{
 		/* begin the transaction of the call; cvg_conn_recv() ends it */
-		send_settings(conn, BEGIN_CALL, "SET LOCAL", FIRST_TRANSACTION_SETTING, timeout_ms);
+		char	   *begin = cvg_session_begin_sql(conn->pg);
+
+		(void) run_sql(conn, begin, timeout_ms);
+		pfree(begin);
 		if (conn->greeting != NULL)
 		{
-			send_call(conn, "converge.hello", conn->greeting(conn->greeting_arg), timeout_ms);
+			CvgSlice	greeting = conn->greeting(conn->greeting_arg);
+
+			finish_sending(conn, queue_call(conn, "converge.hello", greeting), timeout_ms);
 			(void) read_answer(conn, timeout_ms);	/* it was checked when we connected */
 		}
 		conn->calling = true;
 	}
-	send_call(conn, function, arg, timeout_ms);
+	finish_sending(conn, queue_call(conn, function, arg), timeout_ms);
 }
 
 /* Copy the single value out of a result, and free the result. */
@@ -669,6 +509,21 @@ take_value(CvgConn *conn, PGresult *res)
 	return cvg_slice(copy, len);
 }
 
+/* Take in a result and free it; true if it is a row.  ERROR if it is an error. */
+static bool
+take_result(CvgConn *conn, PGresult *res, CvgSlice *row)
+{
+	ExecStatusType status = PQresultStatus(res);
+
+	if (status == PGRES_SINGLE_TUPLE)
+		*row = take_value(conn, res);
+	else if (status == PGRES_TUPLES_OK || status == PGRES_COMMAND_OK)
+		PQclear(res);
+	else
+		report_remote_error(conn, res);
+	return status == PGRES_SINGLE_TUPLE;
+}
+
 bool
 cvg_conn_recv(CvgConn *conn, int timeout_ms, CvgSlice *row)
 {
@@ -690,52 +545,9 @@ cvg_conn_recv(CvgConn *conn, int timeout_ms, CvgSlice *row)
 			}
 			return false;
 		}
-		switch (PQresultStatus(res))
-		{
-			case PGRES_SINGLE_TUPLE:
-				*row = take_value(conn, res);
-				return true;
-			case PGRES_TUPLES_OK:
-			case PGRES_COMMAND_OK:
-				PQclear(res);
-				break;
-			default:
-				report_remote_error(conn, res);
-		}
-	}
-}
-
-bool
-cvg_conn_poll(CvgConn *conn, CvgSlice *row)
-{
-	CvgSlice	next;
-
-	if (PQconsumeInput(conn->pg) == 0)
-		report_connection_error(conn);
-	while (!PQisBusy(conn->pg))
-	{
-		if (!cvg_conn_recv(conn, END_MS, &next))
+		if (take_result(conn, res, row))
 			return true;
-		*row = next;
 	}
-	return false;
-}
-
-void
-cvg_conns_wait(CvgConn **conns, int n, long timeout_ms, CvgWaitEvent event)
-{
-	WaitEventSet *set = cvg_create_wait_event_set(n + 2);
-	WaitEvent	occurred = {0};
-
-	AddWaitEventToSet(set, WL_LATCH_SET, PGINVALID_SOCKET, MyLatch, NULL);
-	AddWaitEventToSet(set, WL_EXIT_ON_PM_DEATH, PGINVALID_SOCKET, NULL, NULL);
-	for (int i = 0; i < n; i++)
-		AddWaitEventToSet(set, WL_SOCKET_READABLE, PQsocket(conns[i]->pg), NULL, NULL);
-	(void) WaitEventSetWait(set, timeout_ms, &occurred, 1, cvg_wait_event(event));
-	FreeWaitEventSet(set);
-	if (occurred.events & WL_LATCH_SET)
-		ResetLatch(MyLatch);
-	CHECK_FOR_INTERRUPTS();
 }
 
 CvgSlice
@@ -752,11 +564,114 @@ cvg_conn_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 }
 
 /* ----------
- * One call on its own connection
+ * Calls that do not wait
  * ----------
  */
 
-#define CONNECT_MS	5000
+/* Send as much of a queued query as the socket takes. */
+static void
+flush_some(CvgConn *conn, bool queued)
+{
+	int			left = queued ? PQflush(conn->pg) : -1;
+
+	if (left < 0)
+		report_connection_error(conn);
+	conn->unflushed = left > 0;
+}
+
+void
+cvg_conn_start_call(CvgConn *conn, const char *function, CvgSlice arg)
+{
+	uint8	   *copy;
+	char	   *begin;
+
+	Assert(conn->greeting == NULL);
+	if (!conn->pooled)
+	{
+		flush_some(conn, queue_call(conn, function, arg));
+		return;
+	}
+	copy = MemoryContextAlloc(TopMemoryContext, arg.len);
+	memcpy(copy, arg.data, arg.len);
+	conn->pending_arg = cvg_slice(copy, arg.len);
+	conn->pending_function = function;
+	begin = cvg_session_begin_sql(conn->pg);
+	flush_some(conn, PQsendQuery(conn->pg, begin));
+	pfree(begin);
+}
+
+/* A query has ended.  Behind a pooler, send the next one of the call; false if there is none. */
+static bool
+start_next_query(CvgConn *conn)
+{
+	if (PQstatus(conn->pg) == CONNECTION_BAD)
+		report_connection_error(conn);
+	if (conn->pending_function != NULL)
+	{
+		flush_some(conn, queue_call(conn, conn->pending_function, conn->pending_arg));
+		forget_pending(conn);
+		conn->calling = true;
+		return true;
+	}
+	if (!conn->calling)
+		return false;
+	conn->calling = false;
+	flush_some(conn, PQsendQuery(conn->pg, "COMMIT"));
+	return true;
+}
+
+bool
+cvg_conn_poll_call(CvgConn *conn, CvgSlice *row)
+{
+	if (PQconsumeInput(conn->pg) == 0)
+		report_connection_error(conn);
+	flush_some(conn, true);
+	while (!PQisBusy(conn->pg))
+	{
+		PGresult   *res = PQgetResult(conn->pg);
+
+		if (res != NULL)
+			(void) take_result(conn, res, row);
+		else if (!start_next_query(conn))
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_conns_wait(CvgConn **conns, int n, long timeout_ms, CvgWaitEvent event)
+{
+	WaitEventSet *set = cvg_create_wait_event_set(n + 2);
+	WaitEvent	occurred = {0};
+
+	AddWaitEventToSet(set, WL_LATCH_SET, PGINVALID_SOCKET, MyLatch, NULL);
+	AddWaitEventToSet(set, WL_EXIT_ON_PM_DEATH, PGINVALID_SOCKET, NULL, NULL);
+	for (int i = 0; i < n; i++)
+	{
+		CvgSocketWait wait = {PGINVALID_SOCKET, WL_SOCKET_READABLE, timeout_ms};
+
+		if (conns[i]->connector != NULL)
+			wait = cvg_connector_wait(conns[i]->connector);
+		else
+		{
+			wait.socket = PQsocket(conns[i]->pg);
+			wait.events |= conns[i]->unflushed ? WL_SOCKET_WRITEABLE : 0;
+		}
+		if (wait.socket != PGINVALID_SOCKET)
+			AddWaitEventToSet(set, wait.events, wait.socket, NULL, NULL);
+		timeout_ms = Min(timeout_ms, wait.timeout_ms);
+	}
+	(void) WaitEventSetWait(set, timeout_ms, &occurred, 1, cvg_wait_event(event));
+	FreeWaitEventSet(set);
+	if (occurred.events & WL_LATCH_SET)
+		ResetLatch(MyLatch);
+	CHECK_FOR_INTERRUPTS();
+}
+
+/* ----------
+ * One call on its own connection
+ * ----------
+ */
 
 typedef struct Asked
 {
@@ -776,8 +691,9 @@ connect_and_ask(void *arg)
 {
 	Asked	   *asked = arg;
 
-	asked->conn = cvg_conn_open(asked->name, asked->conninfo, asked->application_name, Min(CONNECT_MS, asked->answer_ms));
-	if (cvg_conn_try_prepare(asked->conn, asked->function, CONNECT_MS))
+	asked->conn = cvg_conn_start(asked->name, asked->conninfo, asked->application_name,
+								 asked->function);
+	if (await_start(asked->conn))
 		asked->answer = cvg_conn_call(asked->conn, asked->function, asked->request, asked->answer_ms);
 }
 

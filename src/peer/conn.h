@@ -16,19 +16,13 @@
 #include "core/base/base.h"
 #include "wait_event.h"
 
-typedef enum CvgConninfoCheck
-{
-	CVG_CONNINFO_OK,
-	CVG_CONNINFO_INVALID,
-	CVG_CONNINFO_PASSWORD		/* holds a secret */
-} CvgConninfoCheck;
-
-/* Is the connection string valid, and free of secrets?  Never raises an error. */
-extern CvgConninfoCheck cvg_conninfo_check(const char *conninfo);
-
 typedef struct CvgConn CvgConn;
 
-/* Connect and set up the session.  name is the peer's, for messages. */
+/*
+ * Connect and set up the session.  name is the peer's.  Each of its addresses gets
+ * converge.connect_timeout, or timeout_ms if that is longer, unless the connection string has its
+ * own connect_timeout.
+ */
 extern CvgConn *cvg_conn_open(const char *name, const char *conninfo,
 							  const char *application_name, int timeout_ms);
 extern void cvg_conn_close(CvgConn *conn);
@@ -36,7 +30,7 @@ extern void cvg_conn_close(CvgConn *conn);
 /* Connect, call fn, and close the connection however that ends. */
 typedef void (*CvgConnFn) (CvgConn *conn, void *arg);
 extern void cvg_conn_use(const char *name, const char *conninfo, const char *application_name,
-						 int timeout_ms, CvgConnFn fn, void *arg);
+						 CvgConnFn fn, void *arg);
 
 /*
  * Connect, call one function from bytea to bytea, and disconnect.  The answer is empty if the peer lacks
@@ -76,17 +70,29 @@ extern void cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg,
 						  int timeout_ms);
 extern bool cvg_conn_recv(CvgConn *conn, int timeout_ms, CvgSlice *row);
 
-/*
- * After cvg_conn_send(): is the answer complete?  Never waits.  The latest row received is stored in *row,
- * palloc'ed in the current context.
- */
-extern bool cvg_conn_poll(CvgConn *conn, CvgSlice *row);
-
-/* Wait until one of these has something to read, the latch is set, or the time is over. */
-extern void cvg_conns_wait(CvgConn **conns, int n, long timeout_ms, CvgWaitEvent event);
-
 /* Send a call and return its single row. */
 extern CvgSlice cvg_conn_call(CvgConn *conn, const char *function,
 							  CvgSlice arg, int timeout_ms);
+
+/* ---- for a process that talks to several peers at once; only cvg_conns_wait() waits ---- */
+
+/* Start to connect, in order to call this function from bytea to bytea. */
+extern CvgConn *cvg_conn_start(const char *name, const char *conninfo, const char *application_name,
+							   const char *function);
+
+/* Is the connection established?  If so, *has_function says whether the peer has the function. */
+extern bool cvg_conn_poll_start(CvgConn *conn, bool *has_function);
+
+/* Start a call.  The name of the function must stay valid until it is complete. */
+extern void cvg_conn_start_call(CvgConn *conn, const char *function, CvgSlice arg);
+
+/* Is the call complete?  Stores the latest row in *row, palloc'ed in the current context. */
+extern bool cvg_conn_poll_call(CvgConn *conn, CvgSlice *row);
+
+/* The peer has not answered in time: new connections try its other addresses first. */
+extern void cvg_conn_note_hung(CvgConn *conn);
+
+/* Wait until one of these should be polled, the latch is set, or the time is over. */
+extern void cvg_conns_wait(CvgConn **conns, int n, long timeout_ms, CvgWaitEvent event);
 
 #endif							/* CVG_PEER_CONN_H */

@@ -8,26 +8,23 @@
 #ifndef CVG_PEER_LOOKUP_H
 #define CVG_PEER_LOOKUP_H
 
-#include "datatype/timestamp.h"
+#include "nodes/pg_list.h"
 
-/* libpq parameters: comma-separated lists, NULL or empty if not set. */
-typedef struct CvgHosts
-{
-	char	   *host;
-	char	   *hostaddr;
-	char	   *port;
-} CvgHosts;
+typedef struct CvgLookup CvgLookup;
 
-/*
- * Resolve all names into hostaddr, repeating a host for each of its addresses.  Returns NULL, or a
- * palloc'ed message if no host has an address.  Handles interrupts.
- */
-extern char *cvg_lookup_hosts(CvgHosts *hosts, int timeout_ms);
+/* Is it a host name, rather than a socket directory or an address? */
+extern bool cvg_is_host_name(const char *host);
 
-/* Add the host names to the addresses in a libpq message; palloc'ed. */
-extern char *cvg_name_hosts(const CvgHosts *hosts, const char *message);
+/* Start to resolve a name; NULL if no thread can be started.  End it with cvg_lookup_end(). */
+extern CvgLookup *cvg_lookup_start(const char *name);
 
-/* Wait for io (WL_SOCKET_*), handling interrupts.  False at the deadline, which was set timeout_ms ahead. */
-extern bool cvg_await_socket(int fd, int io, TimestampTz deadline, int timeout_ms);
+/* A descriptor that becomes readable when the lookup is complete. */
+extern int	cvg_lookup_fd(const CvgLookup *lookup);
+
+/* The addresses of a complete lookup, as palloc'ed strings.  If there are none, *problem says why. */
+extern List *cvg_lookup_addresses(const CvgLookup *lookup, const char **problem);
+
+/* Release a lookup, complete or not.  Never raises an error. */
+extern void cvg_lookup_end(CvgLookup *lookup);
 
 #endif							/* CVG_PEER_LOOKUP_H */

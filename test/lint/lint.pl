@@ -159,7 +159,7 @@ for my $file (@c)
 			  if $layer =~ /^core/ && !grep { $name =~ $_ } @core_server;
 			push @libpq, "$file includes $name"
 			  if $name =~ m{^(libpq-fe|libpq-events|libpq/libpq-be-fe-helpers)\.h$}
-			  && $file !~ m{^src/peer/conn\.[ch]$};
+			  && $file !~ m{^src/peer/conn(ect|info)?\.[ch]$};
 		}
 	}
 	push @core_backend, "$file:$1"
@@ -198,7 +198,7 @@ sub circles
 check('includes follow the layers', @direction);
 check('no files need one another in a circle', circles());
 check('src/core knows nothing of the backend', @core_backend);
-check('only src/peer/conn.c includes libpq', @libpq);
+check('only src/peer/conn*.c include libpq', @libpq);
 check('only src/compat.h and src/init.c know server versions', @version);
 check('what differs between server versions is called by its name in src/compat.h', @unshimmed);
 

@@ -406,6 +406,10 @@ my @mutants = (
 		'req->kind != CVG_VOTE_LIST || req->set >', 'req->kind != CVG_VOTE_LIST || 0 >', 'majority/leases' ],
 	[ 'two-successors', 'voters that somebody has been agreed on are passed over', 'src/core/majority/ask.c',
 		'if (ask->promised.agreed.ballot.round > 0)', 'if (ask->promised.agreed.ballot.round > 0 && ask->wish != CVG_ASK_VOTERS)', 'majority/leases' ],
+	[ 'claim-forgotten', 'a node that has given up a lease that it asked for does not release it', 'src/core/majority/ask.c',
+		'return ask->phase == CVG_ASK_AGREE && ask->then == CVG_ASK_TAKEN;', 'return false;', 'majority/leases' ],
+	[ 'claim-left-on-a-minority', 'a release leaves a claim that only a minority has accepted', 'src/core/majority/ask.c',
+		'if (ask->only_mine)', 'if (false)', 'majority/leases' ],
 	[ 'fence-by-clock', 'the number of a lease is what a clock says', 'src/core/majority/ask.c',
 		'Max(Max(ask->lease.number, ask->mine.number) + 1, ask->stamp)', 'ask->stamp', 'majority/leases' ],
 

@@ -10,6 +10,7 @@
  *
  *	- while a node may believe that it has a lease, or did so when it crashed, no other node has it;
  *	- the numbers of a lease grow from holder to holder;
+ *	- a lease whose asker has given up is free for others once that node can reach the voters;
  *	- after the last fault each lease is to be had within its time.
  */
 #include "majority.h"
@@ -220,6 +221,8 @@ send_requests(Node *n, int which)
 
 		if (!cvg_ask_wants(ask, i))
 			continue;
+		if (cvg_ask_claims_lease(ask))
+			n->in_doubt[which] = true;
 		cvg_buf_init(&buf);
 		cvg_ask_request(ask, i, &buf);
 		m.to = to == NULL ? -1 : to - nodes;
@@ -288,6 +291,8 @@ take_result(Node *n, int which)
 		return;
 	a->busy = false;
 	n->known = ask->electorate;
+	if (ask->only_mine)
+		n->in_doubt[which] = false;
 	if (ask->result == CVG_ASK_HELD)
 	{
 		bool		vain = held_at[which] < now - PATIENCE;
@@ -312,6 +317,7 @@ take_result(Node *n, int which)
 		{
 			CvgTenure		after = n->held[which];
 
+			n->in_doubt[which] = false;
 			n->held[which] = before;
 			have(n, which, ask->lease.number, ask->until);
 			n->held[which] = after;
@@ -379,18 +385,26 @@ forget_one(CvgElectorate *e, const char *but)
 		e->electors[i] = e->electors[--e->n];
 }
 
+/* Is this a lease that the node has claimed, and does not hold? */
+static bool
+owes_release(const Node *n, int which)
+{
+	return which < LEASES && n->in_doubt[which] && !cvg_tenure_lasts(&n->held[which], clock_of(n));
+}
+
 void
 begin_ask(Node *n, int which, CvgAskWish wish)
 {
 	Asking	   *a = &n->asks[which];
 	CvgAsk	   *ask = &a->ask;
 
-	if (a->busy)
+	if (a->busy && !(ask->only_mine && wish == CVG_ASK_LEASE))
 		return;
 	memset(a, 0, sizeof(*a));
 	a->busy = true;
 	a->give_up_at = now + PATIENCE;
 	ask->wish = wish;
+	ask->only_mine = wish == CVG_ASK_END && owes_release(n, which);
 	strlcpy(ask->me.node_name, n->name, sizeof(ask->me.node_name));
 	strlcpy(ask->me.replica_id, n->id, sizeof(ask->me.replica_id));
 	snprintf(ask->name, sizeof(ask->name), "=%d", which);
@@ -420,21 +434,15 @@ go_on(Node *n, int which)
 {
 	Asking	   *a = &n->asks[which];
 
-	if (!a->busy)
-		return;
-	if (now < a->give_up_at)
-		cvg_ask_tick(&a->ask, clock_of(n));
-	else if (a->takes_back || a->ask.wish != CVG_ASK_LEASE)
-	{
+	if (now >= a->give_up_at)
 		a->busy = false;
+	if (!a->busy)
+	{
+		if (owes_release(n, which))
+			begin_ask(n, which, CVG_ASK_END);
 		return;
 	}
-	else
-	{
-		a->takes_back = true;
-		a->give_up_at = now + PATIENCE;
-		cvg_ask_take_back(&a->ask, clock_of(n));
-	}
+	cvg_ask_tick(&a->ask, clock_of(n));
 	take_result(n, which);
 	if (a->busy)
 		send_requests(n, which);
@@ -448,6 +456,7 @@ start_node(Node *n)
 	n->start = draw();
 	n->started_at = clock_of(n);
 	memset(n->held, 0, sizeof(n->held));
+	memset(n->in_doubt, 0, sizeof(n->in_doubt));
 	memset(n->asks, 0, sizeof(n->asks));
 	memset(&n->known, 0, sizeof(n->known));
 	values_start(n);
@@ -780,6 +789,60 @@ ask_after(const char *what)
 		fail("a lease is taken %d times where a voter %s", taken, what);
 }
 
+/* Deliver the requests that are under way to these nodes, and the answers of those; lose the rest. */
+static void
+exchange_once(int reached, int heard)
+{
+	int			nsent = nmessages;
+
+	for (int i = 0; i < nsent; i++)
+	{
+		Message		m = messages[i];
+
+		if ((reached & (1 << m.to)) == 0)
+			continue;
+		m.back = true;
+		m.bytes = answer(&nodes[m.to], m.bytes);
+		if ((heard & (1 << m.to)) != 0)
+			deliver(m);
+	}
+	memmove(messages, messages + nsent, (nmessages - nsent) * sizeof(Message));
+	nmessages -= nsent;
+}
+
+/*
+ * These voters accept n0 as the holder of a lease, and n0 hears nothing until it has given up.
+ * Then it can reach itself and n1 only.  After that n2 asks n1 and itself.
+ */
+static void
+abandon_claim(int accepting)
+{
+	Node	   *n = &nodes[0];
+
+	begin_script();
+	ask_some(n, LEASES, CVG_ASK_VOTERS, 7, 7);
+	taken = 0;
+	begin_ask(n, 0, CVG_ASK_LEASE);
+	exchange_once(7, 7);
+	exchange_once(accepting, 0);
+	for (int i = 0; i < 2; i++)
+	{
+		now += PATIENCE;
+		nmessages = 0;
+		go_on(n, 0);
+	}
+	for (int i = 0; i < 100; i++)
+	{
+		exchange_once(3, 3);
+		now += 100 * MS;
+		go_on(n, 0);
+	}
+	nmessages = 0;
+	ask_some(&nodes[2], 0, CVG_ASK_LEASE, 7, 6);
+	if (taken != 1)
+		fail("nobody holds a lease that voters %d have accepted, and nobody gets it", accepting);
+}
+
 /* Voters have forgotten bids, and n3 votes in place of them. */
 static void
 hand_over_forgotten(void)
@@ -803,6 +866,8 @@ run_scripts(void)
 	ask_after("is restored");
 	ask_after("crashes");
 	ask_after("has waited");
+	abandon_claim(7);
+	abandon_claim(4);
 	hand_over_forgotten();
 	begin_script();
 	values_script();

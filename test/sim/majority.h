@@ -39,7 +39,6 @@ typedef struct Store
 typedef struct Asking
 {
 	bool		busy;
-	bool		takes_back;
 	int64		give_up_at;		/* true time, as all without a node's clock */
 	CvgAsk		ask;
 } Asking;
@@ -62,6 +61,7 @@ typedef struct Node
 	Store		backup;
 	bool		has_backup;
 	CvgTenure		held[LEASES];
+	bool		in_doubt[LEASES];	/* it has claimed the lease, and neither taken nor released it */
 	int64		believes[LEASES];	/* until then at most, whatever has become of it */
 	CvgElectorate known;		/* voters, since it was started */
 	Asking		asks[ASKS];

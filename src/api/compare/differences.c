@@ -643,6 +643,6 @@ cvg_compare(void *comparison)
 	member = cvg_member_slot(c.db, cvg_slice_cstring(out->peer));
 	c.vague = member == NULL || member->release < RELEASE_BESIDE;
 	LWLockRelease(&c.db->lock);
-	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()", ANSWER_MS, compare_connected, &c);
+	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()", compare_connected, &c);
 	table_close(out->rel, NoLock);
 }

@@ -8,7 +8,6 @@
 #include "compat.h"
 
 #include "api/columns.h"
-#include "catalog/attempt.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -17,71 +16,95 @@
 #include "log/attach.h"
 #include "majority/question.h"
 #include "majority/vote.h"
-#include "peer/conn.h"
+#include "majority/voter_links.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
 
-#define CHANGE_US		INT64CONST(10000000)	/* for a change of voters */
-#define ANSWER_MS		3000
+#define CHANGE_US		INT64CONST(10000000)	/* at least, for a change of voters */
 
 /* ----------------------------------------------------------------
  *		What the voters have agreed to
  *
- * Reading needs no promises, so the session asks the voters directly, one at a time.
+ * Reading needs no promises, so the session asks the voters directly.
  * ----------------------------------------------------------------
  */
 
-/* Ask a voter, which may be this node.  The answer is empty if it cannot be asked. */
-static CvgSlice
-ask_node(CvgDb *db, const char *node_name, CvgSlice request)
+/* Give the question an answer.  A CvgVoterAnswerFn. */
+static void
+hear(CvgVoterCall call, CvgSlice answer)
 {
-	char	   *conninfo;
-	CvgSlice	answer;
-	ErrorData  *error;
-
-	if (strcmp(node_name, db->node_name) == 0)
-	{
-		CvgTrusted	caller = cvg_trusted_begin();
-
-		answer = cvg_vote_here(db, request);
-		MemoryContextSwitchTo(caller.mcxt);
-		answer = cvg_slice_copy(answer);
-		cvg_trusted_end(&caller);
-		return answer;
-	}
-	conninfo = cvg_exchange ? cvg_peer_conninfo(node_name, true) : NULL;
-	if (conninfo == NULL)
-		return cvg_slice(NULL, 0);
-	answer = cvg_ask_peer(node_name, conninfo, "pg_converge leases()", "converge.vote", request, ANSWER_MS, &error);
-	cvg_attempt_obey(error);
-	return answer;
+	cvg_ask_answer(call.owner, call.target, call.turn, answer, cvg_boot_clock());
 }
 
-/* Ask every target of the current phase. */
+/* Ask this node, which is that target. */
 static void
-ask_targets(CvgDb *db, CvgAsk *ask)
+ask_ourselves(CvgDb *db, CvgAsk *ask, int target)
+{
+	CvgVoterCall call = {ask, target, ask->turn};
+	CvgBuf		request = cvg_new_buf();
+	CvgTrusted	caller;
+	CvgSlice	answer;
+
+	cvg_ask_request(ask, target, &request);
+	caller = cvg_trusted_begin();
+	answer = cvg_vote_here(db, cvg_buf_slice(&request));
+	MemoryContextSwitchTo(caller.mcxt);
+	answer = cvg_slice_copy(answer);
+	cvg_trusted_end(&caller);
+	hear(call, answer);
+}
+
+/* Ask every target of the current phase whose link is free. */
+static void
+ask_targets(CvgDb *db, CvgVoterLinks *links, CvgAsk *ask)
 {
 	for (int i = 0; i < ask->targets.n; i++)
 	{
 		int			turn = ask->turn;
-		CvgSlice	answer;
-		CvgBuf		request = cvg_new_buf();
 
 		if (!cvg_ask_wants(ask, i))
 			continue;
-		cvg_ask_request(ask, i, &request);
-		answer = ask_node(db, ask->targets.electors[i].node_name, cvg_buf_slice(&request));
-		cvg_ask_answer(ask, i, turn, answer, cvg_boot_clock());
+		if (strcmp(ask->targets.electors[i].node_name, ask->me.node_name) == 0)
+			ask_ourselves(db, ask, i);
+		else
+			(void) cvg_voter_links_ask(links, ask, i, ask);
 		if (ask->turn != turn)
 			i = -1;				/* there are others to ask now */
+	}
+}
+
+/*
+ * Carry a question through.  It fails when an attempt has failed after the timeout, and each node
+ * has had its time to connect.
+ */
+static void
+await_listing(CvgDb *db, CvgVoterLinks *links, CvgAsk *ask)
+{
+	int64		give_up_at = cvg_boot_clock() + cvg_consistency_timeout_ms * INT64CONST(1000);
+
+	for (ask_targets(db, links, ask); ask->phase != CVG_ASK_DONE; ask_targets(db, links, ask))
+	{
+		bool		opening = cvg_voter_links_opening(links, &ask->targets, false);
+
+		if (ask->phase == CVG_ASK_PAUSE && cvg_boot_clock() > give_up_at && !opening)
+			cvg_report_no_majority(cvg_voter_links_problems(links, &ask->targets));
+
+		cvg_voter_links_wait(links, ask->over_at);
+		cvg_voter_links_poll(links);
+		ask->latency = cvg_voter_links_latency(links, &ask->targets);
+
+		/* do not conclude that there are no voters before the members could be asked */
+		if (ask->electorate.number == 0 && opening)
+			cvg_ask_prolong(ask, cvg_boot_clock());
+		cvg_ask_tick(ask, cvg_boot_clock());
 	}
 }
 
 static const CvgAsk *
 look_at_leases(CvgDb *db)
 {
-	int64		give_up_at = cvg_boot_clock() + cvg_consistency_timeout_ms * INT64CONST(1000);
+	CvgVoterLinks *links = cvg_voter_links_create(db, "pg_converge leases()", hear);
 	CvgAsk	   *ask = palloc0_object(CvgAsk);
 
 	cvg_all_members(db, &ask->members);
@@ -90,16 +113,15 @@ look_at_leases(CvgDb *db)
 	ask->me = ask->members.electors[0];
 	ask->ballot.nonce = (uint64) MyProcPid;
 	cvg_ask_begin(ask, cvg_boot_clock());
-	while (ask->phase != CVG_ASK_DONE)
+	PG_TRY();
 	{
-		ask_targets(db, ask);
-		if (ask->phase == CVG_ASK_DONE)
-			break;
-		if (cvg_boot_clock() > give_up_at)
-			cvg_report_no_majority("");
-		cvg_conns_wait(NULL, 0, 10, CVG_WAIT_MAJORITY);
-		cvg_ask_tick(ask, cvg_boot_clock());
+		await_listing(db, links, ask);
 	}
+	PG_FINALLY();
+	{
+		cvg_voter_links_close(links);
+	}
+	PG_END_TRY();
 	if (ask->result == CVG_ASK_NO_VOTERS)
 		cvg_report_no_voters();
 	return ask;
@@ -268,10 +290,11 @@ get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
 CVG_FUNCTION(set_voters)
 {
 	CvgDb	   *db = cvg_db();
-	CvgQuestion question = {.wish = CVG_ASK_VOTERS, .patience = CHANGE_US};
+	CvgQuestion question = {.wish = CVG_ASK_VOTERS};
 
 	get_voters(PG_GETARG_ARRAYTYPE_P(0), db, &question);
 	cvg_require_release(db, CVG_RELEASE_VOTES, "voters cannot be chosen");
+	question.patience = Max(CHANGE_US, cvg_consistency_timeout_ms * INT64CONST(1000));
 	cvg_question(db, &question);
 	if (question.result != CVG_ASK_CHANGED)
 		ereport(ERROR,

@@ -542,5 +542,5 @@ cvg_adopt_rows(List *tree, const char *peer)
 	Adopting   *a = palloc0_object(Adopting);
 
 	a->tree = tree;
-	cvg_conn_use(peer, cvg_peer_conninfo(peer, false), "pg_converge replicate()", ANSWER_MS, adopt_tree, a);
+	cvg_conn_use(peer, cvg_peer_conninfo(peer, false), "pg_converge replicate()", adopt_tree, a);
 }

@@ -10,12 +10,19 @@
 #include "core/base/vclock.h"
 #include "port/pg_bitutils.h"
 
-#define PHASE_US	INT64CONST(2000000)	/* stop waiting for answers after this long */
+#define PHASE_US	INT64CONST(2000000)	/* for answers, plus twice the latency */
 #define PAUSE_US	INT64CONST(5000)	/* initial backoff between competing askers */
 #define MAX_DOUBLED	7
 #define LOOK_EVERY	4			/* failures between checks for newer voters */
 
 static void start(CvgAsk *ask, int64 now);
+
+void
+cvg_ask_prolong(CvgAsk *ask, int64 now)
+{
+	if (ask->phase < CVG_ASK_PAUSE)
+		ask->over_at = now + PHASE_US + 2 * ask->latency;
+}
 
 static void
 begin_phase(CvgAsk *ask, CvgAskPhase phase, const CvgElectorate *targets, int64 now)
@@ -25,7 +32,7 @@ begin_phase(CvgAsk *ask, CvgAskPhase phase, const CvgElectorate *targets, int64 
 	ask->targets = *targets;
 	ask->asked = ask->answered = ask->yes = 0;
 	ask->nbehind = 0;
-	ask->over_at = now + PHASE_US;
+	cvg_ask_prolong(ask, now);
 }
 
 static void
@@ -232,7 +239,16 @@ end_lease(CvgAsk *ask, int64 now)
 
 	target.electors[0] = ask->lease.holder;
 	if (holder[0] == '\0' || (ask->only_mine && strcmp(holder, ask->me.replica_id) != 0))
-		finish(ask, CVG_ASK_ENDED);
+	{
+		/*
+		 * A voter outside this majority may have accepted our claim, and the next asker would
+		 * complete it.  So have the present value accepted again, under our later ballot.
+		 */
+		if (ask->only_mine)
+			propose(ask, ask->promised.agreed.value, ask->promised.agreed.age, CVG_ASK_ENDED, now);
+		else
+			finish(ask, CVG_ASK_ENDED);
+	}
 	else if (cvg_lease_is_free(&ask->lease, ask->promised.agreed.age, ""))
 		free_lease(ask, now);
 	else
@@ -580,11 +596,8 @@ cvg_ask_begin(CvgAsk *ask, int64 now)
 	start(ask, now);
 }
 
-void
-cvg_ask_take_back(CvgAsk *ask, int64 now)
+bool
+cvg_ask_claims_lease(const CvgAsk *ask)
 {
-	ask->wish = CVG_ASK_END;
-	ask->only_mine = true;
-	ask->result = CVG_ASK_OPEN_END;
-	start(ask, now);
+	return ask->phase == CVG_ASK_AGREE && ask->then == CVG_ASK_TAKEN;
 }

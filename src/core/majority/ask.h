@@ -72,6 +72,7 @@ typedef struct CvgAsk
 	CvgTenure		mine;			/* this node's hold on the lease */
 	CvgStamp	stamp;			/* current time, for lease numbers */
 	bool		only_mine;		/* CVG_ASK_END: if this node has it */
+	int64		latency;		/* how long a quorum takes to answer; may be updated at any time */
 	CvgElectorate members;		/* all nodes of the group */
 	CvgElectorate electorate;	/* the latest one known, or the members */
 	CvgElectorate wanted;
@@ -117,6 +118,9 @@ typedef struct CvgAsk
 /* Start.  The question and ballot.nonce (random) must be set, and the rest zero. */
 extern void cvg_ask_begin(CvgAsk *ask, int64 now);
 
+/* Give the targets of the current phase their whole time again, from now. */
+extern void cvg_ask_prolong(CvgAsk *ask, int64 now);
+
 /* Handle timeouts. */
 extern void cvg_ask_tick(CvgAsk *ask, int64 now);
 
@@ -127,7 +131,10 @@ extern void cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out);
 /* Deliver a target's answer to the request of that turn; empty if the target is unreachable. */
 extern void cvg_ask_answer(CvgAsk *ask, int target, int turn, CvgSlice answer, int64 now);
 
-/* Turn an abandoned lease request into a release, since voters may have accepted it. */
-extern void cvg_ask_take_back(CvgAsk *ask, int64 now);
+/*
+ * Do the current requests propose this node as the holder of a lease?  Once one is sent, the node
+ * must either take the lease or release it by CVG_ASK_END with only_mine.
+ */
+extern bool cvg_ask_claims_lease(const CvgAsk *ask);
 
 #endif							/* CVG_CORE_MAJORITY_ASK_H */
