@@ -1,11 +1,14 @@
 # Targets for people; included at the end of the Makefile.  Each is a script
-# that installs what is missing where it may, works in a temporary folder and
-# changes nothing on this machine besides.
+# that installs what is missing where it may, builds in build/, works in a
+# temporary folder and changes nothing on this machine besides.
 
-.PHONY: test demo bench bench-types bench-levels bench-without bench-growth coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
+.PHONY: test test-long demo bench bench-types bench-levels bench-without bench-growth coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
 
 test:
-	@bash test/run.sh $(LEVELS)
+	@TIER=short bash test/run.sh $(LEVELS)
+
+test-long:
+	@TIER=long bash test/run.sh $(LEVELS)
 
 # The TAP files that have one of these words in their path: make t T="join ddl/keys"
 .PHONY: t dev
@@ -20,10 +23,10 @@ lint:
 	@bash test/lint/linters.sh
 
 unitcheck:
-	@bash test/run.sh unit
+	@TIER=long bash test/run.sh unit
 
 fuzz:
-	@MINUTES="$(MINUTES)" bash test/run.sh fuzz laws
+	@MINUTES="$(MINUTES)" TIER=long bash test/run.sh fuzz laws
 
 .PHONY: sim sim-mutants sim-scale
 sim:
@@ -39,14 +42,14 @@ sim-scale:
 # Applications and their lives, on nodes and on a plain server.  COMMIT=id tries another commit.
 .PHONY: worlds
 worlds:
-	@MINUTES="$(or $(MINUTES),10)" SEED="$(SEED)" WORLDS="$(WORLDS)" WAYS="$(WAYS)" COMMIT="$(COMMIT)" bash test/run.sh worlds
+	@MINUTES="$(or $(MINUTES),10)" SEED="$(SEED)" WORLDS="$(WORLDS)" WAYS="$(WAYS)" COMMIT="$(COMMIT)" TIER=long bash test/run.sh worlds
 
 .PHONY: torture soak mutants
 torture:
-	@MINUTES="$(or $(MINUTES),3)" SEED="$(SEED)" FAULTS="$(FAULTS)" SOAK="$(SOAK)" LOOPBACK="$(LOOPBACK)" FORGET="$(FORGET)" bash test/run.sh torture
+	@MINUTES="$(or $(MINUTES),3)" SEED="$(SEED)" FAULTS="$(FAULTS)" SOAK="$(SOAK)" LOOPBACK="$(LOOPBACK)" FORGET="$(FORGET)" TIER=long bash test/run.sh torture
 
 soak:
-	@MINUTES="$(or $(MINUTES),60)" SEED="$(SEED)" SOAK=1 bash test/run.sh torture
+	@MINUTES="$(or $(MINUTES),60)" SEED="$(SEED)" SOAK=1 TIER=long bash test/run.sh torture
 
 mutants:
 	@bash test/mutants/run.sh $(MUTANTS)
@@ -84,7 +87,7 @@ coverage:
 	@bash tools/coverage.sh
 
 leaks:
-	@TRANSACTIONS="$(or $(TRANSACTIONS),1000000)" PG_TEST_TIMEOUT_DEFAULT=3600 TESTS=test/t/replication/memory.pl bash test/run.sh tap
+	@TRANSACTIONS="$(or $(TRANSACTIONS),1000000)" PG_TEST_TIMEOUT_DEFAULT=3600 TESTS=test/t/replication/memory.pl TIER=long bash test/run.sh tap
 
 valgrind:
 	@bash tools/valgrind.sh

@@ -1,14 +1,19 @@
 #!/usr/bin/env bash
-# test/run.sh [LEVEL...]: every test of the project, or the levels named:
-#   lint build unit sim fuzz regress isolation tap outside worlds package torture
-# and, named only: containers, and laws, the laws of every CRDT type and every strategy
-# on LAWS (a million) random states each, without sanitizers.
+# test/run.sh [LEVEL...]: the tests of a tier, or the levels named.
 #
-# Each level prints "N passed, N failed"; the last line of all is their sum.
-# What failed is named again at the end, and leaves its logs and diffs in tmp_check/ of the tree.
+#   TIER=short  (make test)       lint unit sim regress isolation tap outside worlds
+#   TIER=long   (make test-long)  those at full size on the build that ships, and
+#                                 fuzz package torture servers
+#   named only: build, containers, sim-mutants, and laws, the laws of every CRDT type and
+#   every strategy on LAWS (a million) random states each, without sanitizers.
 #
-# TESTS="test/t/001*.pl" picks TAP files, JOBS=n runs so many at a time, LAG=test
-# or LAG=server has the test or the servers lag behind (test/perl/Pace.pm).
+# Each level prints "N passed, N failed", counting test cases; the last line of all is their sum.
+# What failed or was skipped is named again at the end.  A failure leaves its logs and diffs in
+# tmp_check/ of the tree.  With CI set, whatever could not run has failed.
+#
+# TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
+# JOBS=n runs so many at a time, LAG=test or LAG=server has the test or the servers lag
+# behind (test/perl/Pace.pm).
 # MINUTES=n is how long torture lasts, or each target of fuzz; SEED=n what torture
 # does; SOAK=1 draws its curves; LOOPBACK=1 does without network namespaces;
 # WAYS="rivals" and WORLDS=n choose worlds, and COMMIT=id tries them on another commit.
@@ -17,17 +22,36 @@
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 
-levels=${*:-lint build unit sim fuzz regress isolation tap outside worlds package torture}
-[ -n "${TESTS:-}" ] || [ "$levels" = build ] || "$CVG_ROOT/tools/setup.sh" --test
+export TIER=${TIER:-short}
+case $TIER in
+	short)
+		levels=${*:-lint unit sim tap regress isolation outside worlds}
+		: "${BUILD:=quick}" "${ROWS:=100000}" "${BIG_VALUE_MB:=5}"
+		export ROWS BIG_VALUE_MB
+		;;
+	long)
+		levels=${*:-lint unit sim fuzz regress isolation tap outside worlds package torture servers}
+		: "${BUILD:=ship}"
+		;;
+	*) die "TIER is short or long, not \"$TIER\"" ;;
+esac
+
+# Looking for all that some test may need takes seconds, which one chosen test should not wait for.
+if [ -n "${TESTS:-}" ] || [ "$levels" = build ]; then
+	"$CVG_ROOT/tools/setup.sh" --tap
+elif [ "$TIER" = short ]; then
+	"$CVG_ROOT/tools/setup.sh" --short-tests
+else
+	"$CVG_ROOT/tools/setup.sh" --test
+fi
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 cvg_work_begin
+cvg_private_install "$pc"
 
-total_passed=0 total_failed=0 summary='' failures=''
-
-# level NAME COMMAND...: run, take the counts from the last line that has them
+# level NAME COMMAND...: run it, and add its counts to $CVG_WORK/levels
 level()
 {
-	local name=$1 out=$CVG_WORK/$1.out lines p f t=$SECONDS
+	local name=$1 out=$CVG_WORK/$1.out lines p f s t=$SECONDS
 
 	shift
 	say "=== $name"
@@ -35,8 +59,8 @@ level()
 	"$@" 2>&1 | tee "$out"
 	local rc=${PIPESTATUS[0]}
 	set -e
-	read -r lines p f < <(awk '/^[0-9]+ passed, [0-9]+ failed$/ { n++; p += $1; f += $3 }
-		END { print n + 0, p + 0, f + 0 }' "$out")
+	read -r lines p f s < <(awk '/^[0-9]+ passed, [0-9]+ failed$/ { n++; p += $1; f += $3 }
+		/^# skipped( in part)?: / { s++ } END { print n + 0, p + 0, f + 0, s + 0 }' "$out")
 	if [ "$rc" -ne 0 ] && [ "$f" -eq 0 ]; then
 		f=1
 	fi
@@ -45,12 +69,22 @@ level()
 		f=1
 	fi
 	if [ "$f" -gt 0 ]; then
-		failures+=$({ grep -aE '^not ok|Wstat: |Base64: |^# +(Failed test|at |got:|expected:)|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
-			awk -v name="$name" 'NR <= 8 { print "# " name ": " substr($0, 1, 200) }')$'\n'
+		{ grep -aE '^not ok|Wstat: |Base64: |^# +(Failed test|at |got:|expected:)|^error running SQL|^with sql' "$out" || tail -n 3 "$out"; } |
+			awk -v name="$name" 'NR <= 20 { print "# " name ": " substr($0, 1, 200) }' >>"$CVG_WORK/remarks"
 	fi
-	total_passed=$((total_passed + p))
-	total_failed=$((total_failed + f))
-	summary+=$(printf '%-10s %8d passed %5d failed %5d s' "$name" "$p" "$f" $((SECONDS - t)))$'\n'
+	sed -nE "s/^# (skipped( in part)?: )/# $name: \\1/p" "$out" >>"$CVG_WORK/remarks"
+	if [ -n "${CI:-}" ] && grep -aq '^# skipped: ' "$out"; then
+		say "# $name: in CI, what could not run has failed" >>"$CVG_WORK/remarks"
+		f=$((f + 1))
+	fi
+	printf '%-10s %5d passed %4d failed %4d skipped %5d s\n' "$name" "$p" "$f" "$s" \
+		$((SECONDS - t)) >>"$CVG_WORK/levels"
+}
+
+# by_tier SHORT LONG
+by_tier()
+{
+	if [ "$TIER" = short ]; then say "$1"; else say "$2"; fi
 }
 
 run_build()
@@ -61,7 +95,7 @@ run_build()
 		echo "1 passed, 0 failed"
 		return 0
 	fi
-	CVG_STRICT=1 cvg_install "${BUILD:-quick}" || return 1
+	CVG_STRICT=1 cvg_install "$BUILD" || return 1
 	perl "$CVG_SRC/test/lint/lint.pl" "$CVG_BUILD/pg_converge.so"
 }
 
@@ -77,10 +111,11 @@ run_lint()
 run_unit()
 {
 	# TESTS there are programs, not what was asked of "make test"
+	[ "$TIER" = long ] || local -x CASES=${CASES:-2000}
 	MAKEFLAGS= make --no-print-directory -s -C "$CVG_ROOT/test/unit" -j "$(nproc)" PG_CONFIG="$pc" check
 }
 
-# SEEDS=n histories from SEED=n on; without SEEDS the short form of make test.
+# SEEDS=n histories from SEED=n on; without SEEDS those of the tier.
 run_sim()
 {
 	make --no-print-directory -s -C "$CVG_ROOT/test/sim" -j "$(nproc)" PG_CONFIG="$pc" \
@@ -96,9 +131,9 @@ run_fuzz()
 		say "0 passed, 0 failed"
 		return 0
 	}
-	# as torture: in "make test" always the same
+	# as torture: in the tiers always the same
 	[ -n "${MINUTES:-}" ] || : "${SEED:=1}"
-	as_user make --no-print-directory -s -C "$CVG_SRC/test/fuzz" CC="$cc" PG_CONFIG="$pc" \
+	as_user make --no-print-directory -s -C "$CVG_SRC/test/fuzz" -j "$(nproc)" CC="$cc" PG_CONFIG="$pc" \
 		${MINUTES:+SECONDS_EACH=$((MINUTES * 60))} SEED="${SEED:-0}" check
 }
 
@@ -121,18 +156,21 @@ run_regress()
 
 run_tap()
 {
-	local pgxs files
+	local pgxs files release
 
 	pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
 	cd "$CVG_SRC"
-	files=$(for word in ${TESTS:-test/t/}; do printf '%s\n' test/t/*/*.pl | grep -F -- "$word" || die "no test has \"$word\" in its path"; done | sort -u)
+	# shellcheck disable=SC2086
+	files=$(set -f; perl test/choose.pl "$TIER" ${TESTS:-}) || return 1
+	# shellcheck disable=SC2013,SC2086
 	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" $files | sort -u); do
-		cvg_install_commit "${CVG_RELEASES[$release]}" "$CVG_WORK/releases/$release" || true
+		cvg_has_commit "${CVG_RELEASES[$release]}" || continue
+		cvg_install_commit "${CVG_RELEASES[$release]}" "$CVG_WORK/releases/$release" || return 1
 	done
 	# shellcheck disable=SC2086
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 		TESTLOGDIR="$CVG_SRC/tmp_check/log" CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
-		perl test/tap.pl -j "${JOBS:-$((2 * $(nproc)))}" -I "$pgxs/perl" -I "$CVG_SRC/test/perl" $files
+		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$pgxs/perl" -I "$CVG_SRC/test/perl" $files
 }
 
 run_isolation()
@@ -145,7 +183,7 @@ run_outside()
 {
 	export STATE=outside
 	run_isolation
-	TESTS=${TESTS:-test/t/conflicts/conflicts.pl test/t/quarantine/quarantine.pl test/t/types/crdt_columns.pl test/t/conflicts/strategies.pl} run_tap
+	TESTS=${TESTS:-conflicts/conflicts $(by_tier '' 'quarantine/quarantine.pl crdt_columns strategies')} run_tap
 }
 
 # An application and its life on nodes and on a plain server.
@@ -159,9 +197,9 @@ run_worlds()
 		return 0
 	}
 	pgxs=$(dirname "$("$PG_CONFIG" --pgxs)")/../test
-	# as torture: in "make test" always the same
+	# as torture: in the tiers always the same
 	if [ -z "${MINUTES:-}" ]; then
-		options=(--seed "${SEED:-201}" --worlds 45)
+		options=(--seed "${SEED:-201}" --worlds "$(by_tier 3 45)")
 	else
 		options=(--seed "${SEED:-1}" --seconds $((MINUTES * 60)) --out "$CVG_WORK/found")
 	fi
@@ -180,7 +218,7 @@ run_torture()
 	local rc=0 options=()
 
 	perl "$CVG_SRC/test/torture/selftest.pl" || rc=1
-	# in "make test" always the same faults; "make torture" looks for new ones
+	# in the tiers always the same faults; "make torture" looks for new ones
 	[ -n "${MINUTES:-}" ] || : "${SEED:=1}"
 	[ -z "${SEED:-}" ] || options+=(--seed "$SEED")
 	[ -z "${FAULTS:-}" ] || options+=(--faults "$FAULTS")
@@ -197,22 +235,13 @@ run_torture()
 	return $rc
 }
 
-installed=
-for l in $levels; do
-	case $l in
-		build | regress | isolation | tap | outside | worlds | torture)
-			if [ -z "$installed" ]; then
-				cvg_private_install "$pc"
-				installed=1
-				level build run_build
-			fi
-			;;
-	esac
-	case $l in
+run_level()
+{
+	case $1 in
 		lint) level lint run_lint ;;
-		build) ;;
+		build) level build run_build ;;
 		unit) level unit run_unit ;;
-		sim) level sim run_sim "$([ -n "${SEEDS:-}" ] && echo seeds || echo check)" ;;
+		sim) level sim run_sim "$([ -n "${SEEDS:-}" ] && echo seeds || by_tier check-short check)" ;;
 		sim-mutants) level sim-mutants run_sim mutants ;;
 		fuzz) level fuzz run_fuzz ;;
 		laws) level laws run_laws ;;
@@ -224,21 +253,50 @@ for l in $levels; do
 		package) level package bash "$CVG_ROOT/test/package.sh" ;;
 		containers) level containers bash "$CVG_ROOT/test/containers.sh" ;;
 		torture) level torture run_torture ;;
-		*) die "unknown level $l" ;;
+		servers) level servers bash "$CVG_ROOT/test/servers.sh" ;;
+		*) die "unknown level $1" ;;
+	esac
+}
+
+# Levels with servers wait much of the time.  In the short tier those that only compute run beside
+# them, and what they say is printed afterwards.
+in_turn='' beside='' build=''
+for l in $levels; do
+	case $TIER.$l in
+		*.build) build=1 ;;
+		*.regress | *.isolation | *.tap | *.outside | *.worlds | *.torture) build=1 in_turn+=" $l" ;;
+		short.lint | short.unit | short.sim) beside+=" $l" ;;
+		*) in_turn+=" $l" ;;
 	esac
 done
+[ -n "$in_turn" ] || in_turn=$beside beside=''
+touch "$CVG_WORK/levels" "$CVG_WORK/remarks"
+[ -z "$build" ] || run_level build
+if awk '$4 > 0 { exit 1 }' "$CVG_WORK/levels"; then
+	(
+		renice -n 10 -p $BASHPID >/dev/null
+		for l in $beside; do run_level "$l"; done
+	) >"$CVG_WORK/beside" 2>&1 &
+	computing=$!
+	for l in $in_turn; do run_level "$l"; done
+	wait $computing || die "$(cat "$CVG_WORK/beside")"
+	cat "$CVG_WORK/beside"
+fi
+read -r total_passed total_failed total_skipped < <(awk '{ p += $2; f += $4; s += $6 }
+	END { print p + 0, f + 0, s + 0 }' "$CVG_WORK/levels")
 
-if [ $total_failed -gt 0 ]; then
+if [ "$total_failed" -gt 0 ]; then
 	rm -rf "$CVG_ROOT/tmp_check"
 	mkdir -p "$CVG_ROOT/tmp_check"
 	for f in "$CVG_SRC"/tmp_check/log "$CVG_SRC"/results "$CVG_SRC"/regression.diffs \
 		"$CVG_SRC"/output_iso "$CVG_SRC"/tmp_check/regress.log "$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
-		"$CVG_WORK"/*.out "$CVG_WORK"/found "$CVG_WORK"/build.log; do
+		"$CVG_WORK"/*.out "$CVG_WORK"/found; do
 		[ ! -e "$f" ] || cp -a "$f" "$CVG_ROOT/tmp_check/" 2>/dev/null || true
 	done
 	say "# logs of this run: $CVG_ROOT/tmp_check"
 fi
 say ""
-printf '%s' "$summary" "$failures"
-say "$total_passed passed, $total_failed failed"
-[ $total_failed -eq 0 ]
+cat "$CVG_WORK/levels" "$CVG_WORK/remarks"
+say "# $SECONDS s in all"
+say "$total_passed passed, $total_failed failed, $total_skipped skipped"
+[ "$total_failed" -eq 0 ]

@@ -1,5 +1,5 @@
 #!/usr/bin/perl
-# Runs TAP test files and sums up assertions.
+# Runs TAP test files and counts each as one test case.
 # usage: tap.pl [-j N] file.pl...     last line: "N passed, N failed"
 use strict;
 use warnings;
@@ -19,16 +19,14 @@ my $harness = TAP::Harness->new({
 });
 my $sum = $harness->runtests(@ARGV);
 
-my $passed = $sum->passed - $sum->skipped;
-my $failed = $sum->failed;
-# A file that died, or ended before its plan, failed at least once.
+my ($passed, $failed) = (0, 0);
 for my $file ($sum->descriptions)
 {
 	my ($parser) = $sum->parsers($file);
-	my $bad = $parser->has_problems;
-	$failed++ if $bad && !$parser->failed;
-	print "# skipped: $file: " . $parser->skip_all . "\n" if $parser->skip_all;
+	if ($parser->has_problems) { $failed++ }
+	elsif ($parser->skip_all) { print "# skipped: $file: " . $parser->skip_all . "\n" }
+	else { $passed++ }
+	print "# skipped in part: $file: " . $parser->skipped . " assertions\n" if $parser->skipped;
 }
-print '# ' . $sum->skipped . " assertions skipped\n" if $sum->skipped;
 print "$passed passed, $failed failed\n";
 exit($failed ? 1 : 0);

@@ -213,7 +213,10 @@ cvg_install()
 	local flags=()
 
 	case $1 in
-		quick) flags=("${CVG_QUICK[@]}") flags[1]+=" -DUSE_ASSERT_CHECKING" ;;
+		quick)
+			flags=("${CVG_QUICK[@]}")
+			flags[1]+=" -DUSE_ASSERT_CHECKING"
+			;;
 		ship) flags=(CVG_CFLAGS=) ;;
 		*) die "unknown build \"$1\": it is quick or ship" ;;
 	esac
@@ -225,6 +228,12 @@ cvg_install()
 cvg_update_build()
 {
 	cvg_copy_tree "$CVG_BUILD" && cvg_make_install "$CVG_BUILD" "$CVG_PG" "$@"
+}
+
+# Is this commit in the clone?
+cvg_has_commit()
+{
+	git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" cat-file -e "$1^{commit}" 2>/dev/null
 }
 
 # cvg_install_commit COMMIT DESTDIR: install another commit, which is built once.

@@ -71,7 +71,7 @@ run()
 	env CVG_INSTALLS="$installs" TESTS="$files" BIG_VALUE_MB=10 JOBS="${JOBS:-}" \
 		bash "$CVG_ROOT/test/run.sh" tap 2>&1 | tee "$out" | grep -v '^ok - ' || true
 	rc=${PIPESTATUS[0]}
-	read -r p f < <(sed -n 's/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$out" | tail -n 1) || p=0 f=1
+	read -r p f < <(sed -n 's/^\([0-9]*\) passed, \([0-9]*\) failed.*$/\1 \2/p' "$out" | tail -n 1) || p=0 f=1
 	if [ "$rc" -ne 0 ] && [ "$f" -eq 0 ]; then
 		f=1
 	fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# tools/setup.sh [--test] [--coverage] [--deb] [--peer NAME]: install what building,
-# testing, the coverage figure, the Debian package, or a benchmark beside another
+# tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME]:
+# install what building, a TAP file, "make test", all tests, the coverage figure, the Debian package, or a benchmark beside another
 # extension needs.
 #
 # Debian 12 and 13, Ubuntu 23.10 and later; with apt, when run as root or
@@ -10,12 +10,14 @@
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-usage="usage: tools/setup.sh [--test] [--coverage] [--deb] [--peer NAME]"
-want_test= want_coverage= want_deb= want_peer=
+usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME]"
+want_test= want_short= want_long= want_coverage= want_deb= want_peer=
 while [ $# -gt 0 ]; do
 	case $1 in
-		--test) want_test=1 ;;
-		--coverage) want_test=1 want_coverage=1 ;;
+		--tap) want_test=1 ;;
+		--short-tests) want_test=1 want_short=1 ;;
+		--test) want_test=1 want_short=1 want_long=1 ;;
+		--coverage) want_test=1 want_short=1 want_long=1 want_coverage=1 ;;
 		--deb) want_deb=1 ;;
 		--peer)
 			[ $# -gt 1 ] || die "$usage"
@@ -85,21 +87,21 @@ packaging()
 }
 
 # Tests that are skipped without these: packages, linters, fuzzing, worlds, queues, histories, Django, Alembic, ActiveRecord, pages.
-# Those of Node.js and JavaScript take node and npm where they are: Debian's npm
-# has hundreds of packages.
 optional_packages()
 {
 	local c
 
-	[ -n "$want_test" ] || return 0
-	packaging
-	command -v unzip >/dev/null || echo unzip
+	[ -n "$want_short" ] || return 0
+	command -v npm >/dev/null || echo npm
 	command -v git >/dev/null || echo git
 	command -v clang-tidy >/dev/null || echo clang-tidy
 	command -v perlcritic >/dev/null || echo libperl-critic-perl
 	command -v shellcheck >/dev/null || echo shellcheck
-	command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
 	perl -MDBD::Pg -e 1 2>/dev/null || echo libdbd-pg-perl
+	[ -n "$want_long" ] || return 0
+	packaging
+	command -v unzip >/dev/null || echo unzip
+	command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
 	perl -MMinion -MMojo::Pg -e 1 2>/dev/null || echo libminion-perl libmojo-pg-perl
 	command -v clojure >/dev/null || echo clojure
 	/usr/bin/python3 -c 'import django, psycopg2' 2>/dev/null || echo python3-django python3-psycopg2

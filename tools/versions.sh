@@ -138,7 +138,7 @@ count()
 {
 	local p f
 
-	read -r p f < <(sed -n 's/^\([0-9]*\) passed, \([0-9]*\) failed$/\1 \2/p' "$2" | tail -n 1) || p=0 f=1
+	read -r p f < <(sed -n 's/^\([0-9]*\) passed, \([0-9]*\) failed.*$/\1 \2/p' "$2" | tail -n 1) || p=0 f=1
 	if [ "$3" -ne 0 ] && [ "$f" -eq 0 ]; then
 		f=1
 	fi

@@ -49,10 +49,11 @@ capture_deleted(Relation relation, TupleTableSlot *scanned)
 	while (!cvg_is_replaced_here(slot))
 	{
 		ItemPointerData tid = ExecFetchSlotHeapTuple(slot, false, NULL)->t_data->t_ctid;
+		bool		is_last = ItemPointerEquals(&tid, &slot->tts_tid);
 
 		if (slot == scanned)
 			slot = table_slot_create(relation, NULL);
-		if (ItemPointerEquals(&tid, &slot->tts_tid) || !table_tuple_fetch_row_version(relation, &tid, SnapshotAny, slot))
+		if (is_last || !table_tuple_fetch_row_version(relation, &tid, SnapshotAny, slot))
 			elog(ERROR, "deleted row of table \"%s\" was not found", RelationGetRelationName(relation));
 	}
 	cvg_capture(relation, slot, NULL);

@@ -342,7 +342,7 @@ check('README.md names every commented function and view',
 # Headings get their names as GitHub gives them.
 my @lost;
 my $files = join "\n", '', files(qr/./, qw(src test tools bench examples debian)), '';
-for my $page ('README.md', 'CHANGELOG.md', files(qr/\.md$/, qw(docs bench test)))
+for my $page ('README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', files(qr/\.md$/, qw(docs bench test)))
 {
 	my ($folder) = $page =~ m{^(.*/)?};
 	my ($text) = slurp($page) =~ s/^```.*?^```//gmsr;

@@ -37,12 +37,25 @@ check()
 	fi
 }
 
+# The analyzer takes seconds for a file.  The short tier does without it, and has clang-tidy look
+# only at the files that differ from the latest release.
+c_files=$(newer '^src/.*\.c$')
+analyzer='clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,'
+if [ "${TIER:-long}" = short ]; then
+	analyzer=
+	latest=${CVG_RELEASES[$(printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V | tail -n 1)]}
+	if cvg_has_commit "$latest"; then
+		c_files=$(grep -xFf <(git diff --name-only "$latest"; git ls-files --others src) <<<"$c_files" ||
+			head -n 1 <<<"$c_files")
+	fi
+fi
+
 # What the server's own headers and macros make of the code is what counts.
 if pc=$(cvg_find_pg_config); then
-	check clang-tidy "$(newer '^src/.*\.c$')" clang-tidy --quiet --extra-arg=-Isrc \
+	check clang-tidy "$c_files" clang-tidy --quiet --extra-arg=-Isrc \
 		--extra-arg=-I"$("$pc" --includedir)" --extra-arg=-I"$("$pc" --includedir-server)" \
 		--extra-arg=-D_GNU_SOURCE --extra-arg='-DCVG_VERSION=""' \
-		--checks='-*,clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable'
+		--checks='-*,'"$analyzer"'bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable'
 else
 	say "# skipped: clang-tidy needs the server's headers"
 fi

@@ -35,23 +35,37 @@ $(B)/majority: $(B)/values.o
 $(SMALL) $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(B)/%.o
 	$(CC) $(CFLAGS) -o $@ $^ $(LIBS)
 
-# The short form for make test: all faults, narrow histories of three nodes
-# (the second with members that are forgotten and come back), rows that are said again, logs cut anywhere,
-# mutants that must be noticed at once, and a few histories with sanitizers.
-check: all $(B)-san/sim
-	@$(B)/sim -n 400 -s 1
-	@$(B)/sim -n 1000 -s 1 -x 1 -f 41
-	@$(B)/sim -n 500 -s 1 -x 1 -f 60004 -F 60004
-	@$(B)/sim -n 200 -s 1 -a 1
-	@$(B)/sim -n 400 -s 1 -c 1
-	@$(B)/sim -M 1
-	@$(B)/migrate -n 2000
-	@$(B)/tables -n 2000
-	@$(B)/copies -n 5000
-	@$(B)/contention -n 200
-	@$(B)/wall_clock -n 500
-	@$(B)/majority -n 100
-	@ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || { cat $(B)-san/log.*; exit 1; }
+# Each run is one test case, and make -j runs them side by side: all faults, narrow histories of
+# three nodes (the second with members that are forgotten and come back), rows that are said again,
+# logs that are cut, mutants that must be noticed at once, and a few histories with sanitizers.
+run_faults = $(B)/sim -n 400 -s 1
+run_narrow = $(B)/sim -n 1000 -s 1 -x 1 -f 41
+run_forgotten = $(B)/sim -n $(call by_tier,50,500) -s 1 -x 1 -f 60004 -F 60004
+run_again = $(B)/sim -n $(call by_tier,20,200) -s 1 -a 1
+run_cut = $(B)/sim -n $(call by_tier,40,400) -s 1 -c 1
+run_migrate = $(B)/migrate -n 2000
+run_tables = $(B)/tables -n 2000
+run_copies = $(B)/copies -n 5000
+run_contention = $(B)/contention -n 200
+run_wall_clock = $(B)/wall_clock -n 500
+run_majority = $(B)/majority -n 100
+run_mutations = $(B)/sim -M 1
+run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || \
+	{ cat $(B)-san/log.*; false; }
+
+SHORT_RUNS = faults narrow forgotten again cut migrate tables copies contention wall_clock majority
+by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
+
+check-short: $(addprefix run-,$(SHORT_RUNS))
+check: $(addprefix run-,mutations sanitized $(SHORT_RUNS))
+run-sanitized: $(B)-san/sim
+
+run-%: all
+	@if { $(run_$*); } >$(B)/$*.out 2>&1; then \
+		printf 'ok - %s (%s)\n1 passed, 0 failed\n' $* "$$(tail -n 1 $(B)/$*.out)"; \
+	else \
+		sed 's/^/# /' $(B)/$*.out; printf 'not ok - %s\n0 passed, 1 failed\n' $*; false; \
+	fi
 
 seeds: all
 	@$(B)/sim -n $(SEEDS) -s $(or $(SEED),1)
@@ -72,4 +86,4 @@ $(B)-san/sim: $(SIM) $(CORE) $(wildcard *.h ../../src/core/*/*.h)
 clean:
 	rm -rf $(B) $(B)-san
 
-.PHONY: all check seeds mutants scale clean
+.PHONY: all check check-short seeds mutants scale clean

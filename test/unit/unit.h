@@ -1,8 +1,8 @@
 /*
  * unit.h: the few lines that every unit test program needs.
  *
- * Each test is a program: CHECK() counts, unit_done() prints the last line
- * "N passed, N failed" and gives the exit code.  Random tests draw from
+ * Each test is a program: CHECK() counts, unit_done() prints the last line, in
+ * which the program is one test case, and gives the exit code.  Random tests draw from
  * unit_rand(), seeded by the environment variable SEED or 1; the seed is
  * printed with each failure.
  */
@@ -78,7 +78,8 @@ unit_env_cases(int def)
 static inline int
 unit_done(void)
 {
-	printf("%d passed, %d failed\n", unit_passed, unit_failed);
+	printf("# %d checks held, %d did not\n", unit_passed, unit_failed);
+	printf("%d passed, %d failed\n", unit_failed == 0, unit_failed != 0);
 	return unit_failed == 0 ? 0 : 1;
 }
 

@@ -1,0 +1,30 @@
+#!/usr/bin/perl
+# test/choose.pl TIER [WORD...]: the TAP files of a tier, or those of any tier that have one of the
+# words in their path, in the order of test/tiers.  Run from the root of the tree.
+use strict;
+use warnings;
+
+my ($tier, @words) = @ARGV;
+my (%tier_of, %position);
+open my $tiers, '<', 'test/tiers' or die "test/tiers: $!\n";
+while (my $line = <$tiers>)
+{
+	next if $line =~ /^\s*(#|$)/;
+	my ($its_tier, $name) = $line =~ /^(short|long)\s+(\S+)\s*$/
+	  or die "test/tiers:$.: expected \"short NAME\" or \"long NAME\"\n";
+	-e "test/t/$name.pl" or die "test/tiers:$.: there is no test/t/$name.pl\n";
+	$tier_of{"test/t/$name.pl"} = $its_tier;
+	$position{"test/t/$name.pl"} = $.;
+}
+close $tiers;
+
+my @files = glob 'test/t/*/*.pl';
+my %chosen;
+for my $word (@words)
+{
+	my @found = grep { index($_, $word) >= 0 } @files;
+	@found or die "no TAP file has \"$word\" in its path\n";
+	$chosen{$_} = 1 for @found;
+}
+@files = grep { @words ? $chosen{$_} : $tier eq 'long' || ($tier_of{$_} // 'short') eq 'short' } @files;
+print "$_\n" for sort { ($position{$a} // 0) <=> ($position{$b} // 0) || $a cmp $b } @files;
