@@ -170,7 +170,7 @@ run_tap()
 	# shellcheck disable=SC2086
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" \
 		TESTLOGDIR="$CVG_SRC/tmp_check/log" CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
-		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$pgxs/perl" -I "$CVG_SRC/test/perl" $files
+		perl test/tap.pl -j "${JOBS:-$(($(by_tier 3 2) * $(nproc)))}" -I "$(cvg_test_modules)" -I "$CVG_SRC/test/perl" $files
 }
 
 run_isolation()
@@ -209,7 +209,7 @@ run_worlds()
 	as_user mkdir -p "$CVG_WORK/found"
 	as_user env PATH="$CVG_BIN:$PATH" TESTDIR="$CVG_SRC" TESTDATADIR="$CVG_SRC/tmp_check" TESTLOGDIR="$CVG_SRC/tmp_check/log" \
 		CVG_BIN="$CVG_BIN" PG_REGRESS="$pgxs/regress/pg_regress" \
-		perl -I "$pgxs/perl" -I test/perl -I test/worlds test/worlds/run.pl "${options[@]}" 2>&1
+		perl -I "$(cvg_test_modules)" -I test/perl -I test/worlds test/worlds/run.pl "${options[@]}" 2>&1
 }
 
 # First the checkers on histories that are known to be bad, then a real one.

@@ -53,6 +53,20 @@ cvg_find_pg_config()
 	return 1
 }
 
+# The folder of PostgreSQL::Test.  A server that was built without those modules borrows another's.
+cvg_test_modules()
+{
+	local dir
+
+	for dir in "$(dirname "$("$PG_CONFIG" --pgxs)")/../test/perl" /usr/lib/postgresql/*/lib/pgxs/src/test/perl; do
+		if [ -d "$dir/PostgreSQL" ]; then
+			say "$dir"
+			return 0
+		fi
+	done
+	die "the Perl modules PostgreSQL::Test are missing: install Debian's postgresql-server-dev package"
+}
+
 # Run a command as the unprivileged user (PostgreSQL refuses to run as root).
 as_user()
 {
@@ -164,9 +178,12 @@ cvg_private_install()
 # DESTDIR.  It says nothing unless that fails.
 cvg_make_install()
 {
-	local dir=$1 dest=$2 log rc=0
+	local dir=$1 dest=$2 log rc=0 cc
 
 	shift 2
+	# a server may name a compiler that only its builder has
+	read -r cc _ < <("$CVG_SYSTEM_PG_CONFIG" --cc)
+	command -v "$cc" >/dev/null || set -- CC=gcc "$@"
 	log=$(mktemp)
 	MAKEFLAGS='' make --no-print-directory -s -C "$dir" -j "$(nproc)" with_llvm=no \
 		PG_CONFIG="$CVG_SYSTEM_PG_CONFIG" DESTDIR="$dest" "$@" install >"$log" 2>&1 || rc=$?
