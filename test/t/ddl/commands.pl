@@ -181,9 +181,10 @@ for my $n ($a, $b)
 # --- users first ----------------------------------------------------------------------
 my $user = $b->server->background_psql($b->dbname);
 $user->query_safe('BEGIN; SELECT count(*) FROM t');
-my $retries = $b->sql(q{SELECT retries FROM converge.stat_peers WHERE name = 'a'});
+my $user_pid = $user->query_safe('SELECT pg_backend_pid()');
 $id = execute($a, 'ALTER TABLE t ADD waits int');
-ok($b->wait_for("SELECT retries > $retries + 2 FROM converge.stat_peers WHERE name = 'a'"), 'a command waits for a transaction of a user');
+ok($b->wait_for("SELECT $user_pid = ANY (blocked_by) FROM converge.stuck_entries WHERE peer = 'a'"),
+	'a command waits for a transaction of a user');
 is($b->sql(q{SET lock_timeout = '20s'; SELECT count(*) > 0 FROM t}), 't', 'and nobody for it');
 $user->query_safe('COMMIT');
 $user->quit;

@@ -151,6 +151,7 @@ $a->start;
 $g->converged_ok('the original goes on', 't');
 
 # --- a node that is away until the log is too large --------------------------------------
+$b->set('converge.auto_resync', 'off');
 $g->cut('a', 'b');
 $a->set('converge.max_log_size', '8MB');
 my $deadline = time + $Converge::timeout;
@@ -159,5 +160,7 @@ like(slurp_file($a->server->logfile), qr/changes were dropped from the log that 
 	'the log says for whom changes are not kept any more');
 $g->heal('a', 'b');
 ok($b->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'a'", qr/removed from the log/), 'and that node, what it lacks');
+$b->set('converge.auto_resync', 'on');
+$g->converged_ok('it gets that by a resync', 't');
 
 done_testing();

@@ -215,10 +215,13 @@ my %element = map { $_ => "repeat('$_', 33 * 1024 * 1024)" } $g->names;
 $g->cut('a', 'b');
 $_->sql($path . "UPDATE huge SET s = s + $element{ $_->name }") for $g->nodes;
 $g->heal('a', 'b');
-$_->wait_for(q{SELECT last_error ~ 'merged value of type converge.orset would be too large.*smaller on this node.*public.huge", key \(1\)' FROM converge.stat_peers})
+ok($_->wait_for(q{SELECT "table", key, error ~ 'merged value of type converge.orset would be too large' FROM converge.quarantined_changes},
+		'public.huge|(id)=(1)|t'), 'the change that does not fit is quarantined on ' . $_->name)
   for $g->nodes;
 $_->sql($path . "UPDATE huge SET s = s - $element{ $_->name }") for $g->nodes;
-$g->converged_ok('replication goes on when each node has made its value smaller', 'huge');
+$_->wait_synced for $g->nodes;
+ok($_->wait_for('SELECT converge.retry_quarantined()', '0'), 'and applied when the value is smaller, on ' . $_->name) for $g->nodes;
+$g->converged_ok('the nodes are equal when each has made its value smaller', 'huge');
 reads('SELECT s::text[] FROM huge', '{small}', 'with what is left');
 
 done_testing();
