@@ -99,6 +99,9 @@ extern void cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp sinc
 /* Count skipped changes to a table that is gone. */
 extern void cvg_history_passed(Oid rootid, int64 changes);
 
+/* How many changes to a table were skipped in all. */
+extern int64 cvg_history_skipped(Oid rootid);
+
 /* Was the table unreplicated here?  *missed is set to the number of changes skipped since. */
 extern bool cvg_history_left(Oid rootid, int64 *missed);
 

@@ -21,7 +21,6 @@
 #include "catalog/descriptors.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -300,7 +299,7 @@ static List *
 lock_table(Oid relid)
 {
 	LockRelationOid(relid, AccessShareLock);
-	return get_rel_name(relid) != NULL ? find_all_inheritors(relid, AccessShareLock, NULL) : NIL;
+	return get_rel_name(relid) != NULL ? cvg_table_tree(relid, AccessShareLock) : NIL;
 }
 
 /* Send the table's history again: it may have changed since the tables were listed, and a name may mean another column now. */
