@@ -15,6 +15,7 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "api/replicate/replicate.h"
+#include "api/replicate/send_call.h"
 #include "catalog/history.h"
 #include "catalog/pg_type.h"
 #include "catalog/reasons.h"
@@ -347,6 +348,7 @@ CVG_FUNCTION(replicate)
 	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), granularities);
 	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), delete_policies);
 	cvg_refuse_copies(list_make1_oid(relid));
+	cvg_announce_replicate(relid, key, granularities[granularity], delete_policies[on_delete], state);
 	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid))))
 		cvg_replicate_finish(list_make1_oid(relid));
 	PG_RETURN_VOID();
