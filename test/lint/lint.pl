@@ -108,7 +108,8 @@ my %may = (
 	'session' => [qw(catalog core/base core/gossip log table)],
 	'api/replicate' => [qw(api capture catalog core/base core/gossip log merge past peer session table types)],
 	'api/ddl' => [qw(api api/replicate capture catalog core/base log merge past serve table)],
-	'api/node' => [qw(api catalog core/base core/gossip log majority types)],
+	'api/node' => [qw(api api/group catalog core/base core/gossip log majority peer types)],
+	'api/group' => [qw(api api/node catalog core/base core/gossip group log majority peer session)],
 	'api/watch' => [qw(api catalog core/base core/gossip log session)],
 	'apply' => [qw(catalog core/base core/gossip core/row log merge past table)],
 	'group' => [qw(apply catalog core/base core/gossip log merge past peer table types)],
@@ -159,7 +160,7 @@ for my $file (@c)
 			  if $layer =~ /^core/ && !grep { $name =~ $_ } @core_server;
 			push @libpq, "$file includes $name"
 			  if $name =~ m{^(libpq-fe|libpq-events|libpq/libpq-be-fe-helpers)\.h$}
-			  && $file !~ m{^src/peer/conn\.[ch]$};
+			  && $file !~ m{^src/peer/conn(ect|info)?\.[ch]$};
 		}
 	}
 	push @core_backend, "$file:$1"
