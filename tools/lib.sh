@@ -178,12 +178,17 @@ cvg_private_install()
 # DESTDIR.  It says nothing unless that fails.
 cvg_make_install()
 {
-	local dir=$1 dest=$2 log rc=0 cc
+	local dir=$1 dest=$2 log rc=0 cc stubs=$CVG_ROOT/build/include
 
 	shift 2
-	# a server may name a compiler that only its builder has
+	# A server may name a compiler that only its builder has, with flags that only that one knows,
+	# and expect <xlocale.h>, which glibc no longer has.
 	read -r cc _ < <("$CVG_SYSTEM_PG_CONFIG" --cc)
-	command -v "$cc" >/dev/null || set -- CC=gcc "$@"
+	if ! command -v "$cc" >/dev/null; then
+		mkdir -p "$stubs"
+		[ -e "$stubs/xlocale.h" ] || touch "$stubs/xlocale.h"
+		set -- CC=gcc "CFLAGS=-O2 -fPIC -fno-strict-aliasing -fwrapv -fexcess-precision=standard -idirafter '$stubs'" "$@"
+	fi
 	log=$(mktemp)
 	MAKEFLAGS='' make --no-print-directory -s -C "$dir" -j "$(nproc)" with_llvm=no \
 		PG_CONFIG="$CVG_SYSTEM_PG_CONFIG" DESTDIR="$dest" "$@" install >"$log" 2>&1 || rc=$?
