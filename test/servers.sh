@@ -48,17 +48,19 @@ for server in ${SERVERS:-16 17 18}; do
 		continue
 	fi
 	say "--- $("$config" --version)"
-	run PG_CONFIG="$config" 'regress isolation tap'
-	cvg_private_install "$config"
+	in_place=${IN_PLACE:-}
+	[[ $config != "$CVG_WORK"/* ]] || in_place=1
+	run PG_CONFIG="$config" IN_PLACE="$in_place" 'regress isolation tap'
+	IN_PLACE=$in_place cvg_private_install "$config"
 	CVG_STRICT=1 cvg_install "$build" || continue
 	installs+=" $(dirname "$CVG_BIN")"
 done
 
 if [ -n "$installs" ]; then
 	say "--- one group with nodes of all these versions"
-	cvg_private_install "$usual"
+	IN_PLACE='' cvg_private_install "$usual"
 	CVG_STRICT=1 cvg_install "$build"
-	run PG_CONFIG="$usual" CVG_INSTALLS="$(dirname "$CVG_BIN")$installs" \
+	run PG_CONFIG="$usual" IN_PLACE= CVG_INSTALLS="$(dirname "$CVG_BIN")$installs" \
 		TESTS="${TESTS:-topologies conflicts/conflicts value_types crdt_columns}" tap
 fi
 say "$passed passed, $failed failed"

@@ -144,6 +144,7 @@ cvg_work_end()
 # $CVG_WORK/pg; sets PG_CONFIG to the one in it.  Programs are copied (a
 # symbolic link would lead PostgreSQL back to its old home); libraries and
 # shared files are linked, one by one where the extension adds its own.
+# IN_PLACE=1 uses the installation itself: conda-forge's servers cannot be moved.
 cvg_private_install()
 {
 	local orig=$1 bin lib share inc d
@@ -151,6 +152,10 @@ cvg_private_install()
 	bin=$("$orig" --bindir) lib=$("$orig" --pkglibdir) share=$("$orig" --sharedir)
 	inc=$("$orig" --includedir)
 	CVG_SYSTEM_PG_CONFIG=$orig
+	if [ -n "${IN_PLACE:-}" ]; then
+		export PG_CONFIG=$orig CVG_BIN=$bin CVG_PG=
+		return 0
+	fi
 	CVG_PG=$CVG_WORK/pg
 	as_user mkdir -p "$CVG_PG$bin" "$CVG_PG$lib" "$CVG_PG$share/extension"
 	as_user cp -L "$bin"/* "$CVG_PG$bin/" 2>/dev/null || true
@@ -169,8 +174,8 @@ cvg_private_install()
 	PG_CONFIG=$CVG_PG$bin/pg_config
 	CVG_BIN=$CVG_PG$bin
 	as_user "$PG_CONFIG" --bindir >/dev/null || die "the private copy of PostgreSQL in $CVG_PG does not run"
-	[ "$(as_user "$PG_CONFIG" --bindir)" = "$CVG_BIN" ] ||
-		die "this PostgreSQL installation cannot be copied: $PG_CONFIG --bindir says $("$PG_CONFIG" --bindir)"
+	[ "$(as_user "$PG_CONFIG" --pkglibdir)" = "$CVG_PG$lib" ] ||
+		die "this PostgreSQL installation cannot be copied; IN_PLACE=1 installs the extension into $lib"
 	export PG_CONFIG CVG_BIN CVG_PG
 }
 
