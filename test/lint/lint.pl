@@ -67,15 +67,15 @@ if (defined $library)
 	my @extra;
 	my %functions;
 	$functions{$1} = 1 while $sql =~ /AS 'MODULE_PATHNAME'\s*,\s*'(\w+)'/g;
-	for (`nm -D --defined-only $library`)
+	my %exported = map { (split)[-1] => 1 } `nm -D --defined-only $library`;
+	for my $symbol (sort keys %exported)
 	{
-		my ($symbol) = (split)[-1];
 		next if $symbol =~ /^(Pg_magic_func|_PG_init|pg_finfo_\w+)$/ || $functions{$symbol};
 		next if $symbol =~ /^(_init|_fini|__bss_start|_edata|_end)$|^__gcov|^mangle_path$|^cvg_\w+_main$/;
 		# a SQL function without an explicit link name
 		next if $sql =~ /FUNCTION converge\.\Q$symbol\E\b/;
 		# any function with a finfo record is one that SQL calls
-		next if `nm -D --defined-only $library` =~ /\bpg_finfo_\Q$symbol\E\b/;
+		next if $exported{"pg_finfo_$symbol"};
 		push @extra, $symbol;
 	}
 	check('the library exports what the server calls, and nothing else', @extra);
