@@ -9,6 +9,8 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b c)], proxied => 1,
 	conf => "converge.connect_timeout = '2s'\n");
+# A resync would go around the damaged entries; log/resync_interrupted.pl tests that.
+$_->set('converge.auto_resync', 'off') for $g->nodes;
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
