@@ -365,5 +365,6 @@ check('links and names of files on pages lead somewhere', @lost);
 
 # --- mutants ------------------------------------------------------------
 check('every mutant can still be made', split /\n/, `perl test/mutants/mutants.pl check`);
+check('the short tier has the tests that notice mutants', split /\n/, `perl test/mutants/mutants.pl unseen`);
 
 finish();

@@ -37,29 +37,39 @@ check()
 	fi
 }
 
-# The analyzer takes seconds for a file.  The short tier does without it, and has clang-tidy look
-# only at the files that differ from the latest release.
-c_files=$(newer '^src/.*\.c$')
+# The analyzer takes seconds for a file.  The short tier does without it, and has the slow linters
+# look only at the files that differ from the latest release.
 analyzer='clang-analyzer-core.*,clang-analyzer-deadcode.*,clang-analyzer-unix.*,'
+changed=
 if [ "${TIER:-long}" = short ]; then
 	analyzer=
 	latest=${CVG_RELEASES[$(printf '%s\n' "${!CVG_RELEASES[@]}" | sort -V | tail -n 1)]}
 	if cvg_has_commit "$latest"; then
-		c_files=$(grep -xFf <(git diff --name-only "$latest"; git ls-files --others src) <<<"$c_files" ||
-			head -n 1 <<<"$c_files")
+		changed=$(git diff --name-only -M100% --diff-filter=AM "$latest"; git ls-files --others src test/t)
 	fi
 fi
 
+# to_check PATTERN: those of the newer files, or the first one if none has changed
+to_check()
+{
+	local files
+
+	files=$(newer "$1")
+	[ "${TIER:-long}" = long ] || [ -z "$changed" ] ||
+		files=$(grep -xFf <(say "$changed") <<<"$files" || head -n 1 <<<"$files")
+	say "$files"
+}
+
 # What the server's own headers and macros make of the code is what counts.
 if pc=$(cvg_find_pg_config); then
-	check clang-tidy "$c_files" clang-tidy --quiet --extra-arg=-Isrc \
+	check clang-tidy "$(to_check '^src/.*\.c$')" clang-tidy --quiet --extra-arg=-Isrc \
 		--extra-arg=-I"$("$pc" --includedir)" --extra-arg=-I"$("$pc" --includedir-server)" \
 		--extra-arg=-D_GNU_SOURCE --extra-arg='-DCVG_VERSION=""' \
 		--checks='-*,'"$analyzer"'bugprone-infinite-loop,bugprone-integer-division,bugprone-misplaced-*,bugprone-sizeof-*,bugprone-suspicious-*,bugprone-too-small-loop-variable'
 else
 	say "# skipped: clang-tidy needs the server's headers"
 fi
-check perlcritic "$(newer '\.p[lm]$')" perlcritic --quiet --severity 5 --verbose '%f:%l: %m (%p)\n' \
+check perlcritic "$(to_check '\.p[lm]$')" perlcritic --quiet --severity 5 --verbose '%f:%l: %m (%p)\n' \
 	--include ProhibitUnusedVariables --include ProhibitUnreachableCode \
 	--include ProhibitConditionalDeclarations --exclude ProhibitSleepViaSelect
 check shellcheck "$(newer '\.sh$|/run$')" shellcheck --format=gcc --external-sources --source-path=SCRIPTDIR --severity=warning

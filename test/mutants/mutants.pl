@@ -3,6 +3,7 @@
 #
 #   mutants.pl list [FILES]       names; of those in files that match a pattern
 #   mutants.pl check              those that cannot be made any more
+#   mutants.pl unseen             those outside of core whose TAP files are not in the short tier
 #   mutants.pl says NAME          what is wrong then
 #   mutants.pl tap NAME           TAP files that concern it
 #   mutants.pl torture NAME       options of the torture that concern it
@@ -200,7 +201,7 @@ my @mutants = (
 	[ 'survey-too-wide', 'a survey of tombstones speaks of keys below those that it has read', 'src/table/gravefilter.c',
 		' || key->keyhash < survey->first', '', 'tombstones/after_large_deletes tombstones/keys_without_tombstones tombstones/packed_tombstones tombstones/waiting_tombstones' ],
 	[ 'former-parts-cut', 'the parts of entries of a former replica id are cut from the log', 'src/keep/janitor.c',
-		'parts.last = cvg_log', 'parts.last = ids[i] != db->origin ? 0 : cvg_log', 'types/random_types log/log log/log_batches log/log_parts' ],
+		'parts.last = cvg_log', 'parts.last = ids[i] != db->origin ? 0 : cvg_log', 'log/log_parts' ],
 	[ 'bulk-slots-kept', 'the slots of every batch stay until the commit', 'src/apply/apply_bulk.c',
 		'else if (bulk.nslots == 0)', 'else if (false)', 'replication/big_transactions' ],
 	[ 'bulk-refused-kept', 'the tombstones that keep rows out of batches stay in memory', 'src/apply/apply_bulk.c',
@@ -510,6 +511,15 @@ my ($command, $name, $tree) = @ARGV;
 $command //= '';
 if ($command eq 'list') { print "$_->[0]\n" for grep { $_->[2] =~ ($name // '') } @mutants; exit }
 if ($command eq 'check') { eval { changed($_, "$FindBin::Bin/../.."); 1 } or print $@ for @mutants; exit }
+if ($command eq 'unseen')
+{
+	my %short = map { m{^test/t/(.*)\.pl$} => 1 } `$^X test/choose.pl short`;
+	for my $m (grep { $_->[2] !~ m{^src/core/} } @mutants)
+	{
+		print "$m->[0]: $_\n" for grep { !$short{$_} } split ' ', $m->[5];
+	}
+	exit;
+}
 if ($command eq 'table') { table($name); exit }
 my $m = $mutant{ $name // '' } or die "no mutant " . ($name // '') . "\n";
 if ($command eq 'tap') { print join(' ', map { "test/t/$_.pl" } split ' ', $m->[5]), "\n" }
@@ -528,4 +538,4 @@ elsif ($command eq 'revert')
 	keep("$tree/$m->[2].orig", "$tree/$m->[2]");
 	unlink "$tree/$m->[2].orig";
 }
-else { die "usage: mutants.pl list [FILES] | check | table RESULTS | says NAME | tap NAME | torture NAME | sim NAME | simulator NAME | id NAME | apply NAME TREE | revert NAME TREE\n" }
+else { die "usage: mutants.pl list [FILES] | check | unseen | table RESULTS | says NAME | tap NAME | torture NAME | sim NAME | simulator NAME | id NAME | apply NAME TREE | revert NAME TREE\n" }

@@ -7,7 +7,7 @@ CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
 TESTS = $(patsubst %.c,%,$(sort $(wildcard test_*.c)))
 SAN ?= -fsanitize=address,undefined -fno-sanitize-recover=undefined
-CFLAGS := -std=gnu99 -g -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
+CFLAGS := -std=gnu99 -g1 -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing $(SAN) -DFRONTEND \
 	-I../../src -I$(shell $(PG_CONFIG) --includedir-server) -I$(shell $(PG_CONFIG) --includedir)
 LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lm -lpthread
@@ -34,6 +34,11 @@ $(B)/test_%: $(B)/test_%.o $(B)/libcore.a
 
 # As many at a time as make -j allows; what each says is printed as a whole.
 check: $(addprefix check-,$(TESTS))
+
+# A case of these takes ten times as long as one of the others.
+ifdef HEAVY_CASES
+check-test_document check-test_leaves check-test_rowcell check-test_set: export CASES = $(HEAVY_CASES)
+endif
 
 $(addprefix check-,$(TESTS)): check-%: $(B)/%
 	@$< >$(B)/$*.out 2>&1; rc=$$?; echo "# $*" | cat - $(B)/$*.out; exit $$rc

@@ -35,9 +35,12 @@ sub with_fault
 	ok($b->wait_for("SELECT count(*) FROM t WHERE id = $next", '1'), "$what: local work and other peers go on");
 	$next++;
 
-	# all that comes over the link counts, heartbeats too
+	# The rows may have come by way of c, so a writes until enough has crossed the link.
 	my $deadline = time + $Converge::timeout;
-	select undef, undef, undef, 0.1 while $g->fault('pending', 'b', 'a') && time < $deadline;
+	while ($g->fault('pending', 'b', 'a') && time < $deadline)
+	{
+		$a->sql("UPDATE t SET v = (SELECT string_agg(md5(random()::text), '') FROM generate_series(1, 200)) WHERE id = 1");
+	}
 	is($g->fault('pending', 'b', 'a'), '0', "$what: it has happened");
 	$clear->();
 	$g->converged_ok("$what: nothing is lost", 't');

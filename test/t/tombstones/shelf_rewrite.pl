@@ -4,7 +4,8 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => ['a'], topology => 'none');
+my $g = Converge->new_group(names => ['a'], topology => 'none',
+	conf => "converge.tombstone_retention = '1h'");
 my ($a) = $g->nodes;
 $a->sql('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
