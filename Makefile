@@ -32,7 +32,7 @@ WHOLE_PROGRAM := $(shell flags='-flto=auto -fno-plt'; out=$$(mktemp) && echo 'in
 	$(CC) $$flags -Werror -shared -fPIC -x c - -o "$$out" 2>/dev/null && echo "$$flags"; rm -f "$$out")
 PG_CFLAGS = -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fvisibility=hidden $(WHOLE_PROGRAM) $(CVG_CFLAGS)
-SHLIB_LINK = -lpq -lxxhash $(PTHREAD_CFLAGS) $(PTHREAD_LIBS) $(CVG_LDFLAGS)
+SHLIB_LINK = -lpq -lxxhash -lzstd $(PTHREAD_CFLAGS) $(PTHREAD_LIBS) $(CVG_LDFLAGS)
 
 REGRESS = $(patsubst sql/%.sql,%,$(sort $(filter-out sql/$(EXTENSION)--%,$(wildcard sql/*.sql))))
 REGRESS_OPTS = --encoding=UTF8 --temp-instance=./tmp_check --temp-config=test/test.conf

@@ -567,6 +567,11 @@ cvg_request_deadlock_check(PGPROC *proc, pid_t pid)
 #endif
 }
 
+/* 17: how much of a client's input is buffered; before that, only whether there is any. */
+#if PG_VERSION_NUM < 170000
+#define pq_buffer_remaining_data()	((int) pq_buffer_has_data())
+#endif
+
 /* 17: loops over a List that declare their own variable.  The outer loop runs once, only to declare it. */
 #if PG_VERSION_NUM < 170000
 #define CVG_FOREACH(type, var, list, value) \

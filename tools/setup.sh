@@ -47,12 +47,13 @@ missing_packages()
 	fi
 	if command -v gcc >/dev/null; then
 		have_header xxhash.h || echo libxxhash-dev
+		have_header zstd.h || echo libzstd-dev
 		have_header stdio.h || echo libc6-dev
 		if [ -n "$pc" ]; then
 			have_header libpq-fe.h "$("$pc" --includedir)" || echo libpq-dev
 		fi
 	else
-		echo libxxhash-dev libc6-dev
+		echo libxxhash-dev libzstd-dev libc6-dev
 	fi
 	if [ -n "$want_test" ]; then
 		perl -MIPC::Run -e 1 2>/dev/null || echo libipc-run-perl
@@ -81,7 +82,7 @@ packaging()
 {
 	local p
 
-	for p in build-essential dpkg-dev debhelper postgresql-server-dev-all libpq-dev libxxhash-dev; do
+	for p in build-essential dpkg-dev debhelper postgresql-server-dev-all libpq-dev libxxhash-dev libzstd-dev; do
 		[ "$(dpkg-query -W -f '${db:Status-Status}' "$p" 2>/dev/null)" = installed ] || echo "$p"
 	done
 }
@@ -144,7 +145,7 @@ Run tools/setup.sh as root once, or install them yourself."
 fi
 command -v apt-get >/dev/null || {
 	[ -n "$need" ] || exit 0
-	die "this is not a Debian or Ubuntu system; install by hand: PostgreSQL 15 to 18 with server headers, libpq, libxxhash, gcc, make, rsync, perl with IPC::Run"
+	die "this is not a Debian or Ubuntu system; install by hand: PostgreSQL 15 to 18 with server headers, libpq, libxxhash, libzstd, gcc, make, rsync, perl with IPC::Run"
 }
 
 export DEBIAN_FRONTEND=noninteractive

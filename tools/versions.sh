@@ -122,7 +122,7 @@ prepare()
 		in_root "$v" apt-get -q update || return 1
 		in_root "$v" apt-cache policy "postgresql-server-dev-$v" | grep 'Candidate: *[0-9]' >/dev/null || return 2
 		in_root "$v" apt-get -q -y install --no-install-recommends "postgresql-$v" \
-			"postgresql-server-dev-$v" libpq-dev libxxhash-dev make gcc libc6-dev perl \
+			"postgresql-server-dev-$v" libpq-dev libxxhash-dev libzstd-dev make gcc libc6-dev perl \
 			libipc-run-perl pgbouncer || return 1
 		touch "$root/ready"
 	fi

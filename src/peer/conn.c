@@ -33,6 +33,7 @@
 #include "portability/instr_time.h"
 #include "storage/latch.h"
 #include "utils/memutils.h"
+#include "varlena.h"
 
 /* A peer slower than this, which is far below any modem, counts as hung.  What comes promptly is not worth counting. */
 #define MIN_BYTES_PER_S		128
@@ -62,7 +63,29 @@ struct CvgConn
 	bool		unflushed;		/* libpq has more to send */
 	const char *pending_function;	/* pooled: to be called when its transaction has begun */
 	CvgSlice	pending_arg;	/* in TopMemoryContext */
+
+	/* queued calls */
+	int64		queued;			/* number of the last one */
+	int64		ended;			/* all results of those up to this one have been read */
+	bool		open;			/* the last one has no Sync yet */
+	bool		by_row;			/* libpq is in single-row mode for the next one to be read */
+	List	   *early;			/* EarlyRow, in TopMemoryContext */
+
+	CvgConnInputFn on_input;
+	void	   *on_input_arg;
 };
+
+/* A row of a queued call that had to be read before another call could be made. */
+typedef struct EarlyRow
+{
+	int64		call;
+	CvgSlice	row;
+} EarlyRow;
+
+/* A peer that was told to stop, and sends more than this, does not keep to any window. */
+#define MAX_EARLY_BYTES		(1024 * 1024 * 1024)
+
+static void leave_pipeline(CvgConn *conn, int timeout_ms);
 
 /* ----------
  * Errors
@@ -255,6 +278,9 @@ cvg_conn_close(CvgConn *conn)
 		cvg_connector_free(conn->connector);
 	libpqsrv_disconnect(conn->pg);
 	forget_pending(conn);
+	foreach_ptr(EarlyRow, early, conn->early)
+		pfree(unconstify(uint8 *, early->row.data));
+	list_free_deep(conn->early);
 	pfree(conn->name);
 	pfree(conn);
 }
@@ -355,7 +381,11 @@ await_input(CvgConn *conn, int timeout_ms)
 	if (PQconsumeInput(conn->pg) == 0)
 		report_connection_error(conn);
 	if (PQisBusy(conn->pg))
+	{
 		check_pace(conn, timeout_ms);
+		if (conn->on_input != NULL)
+			conn->on_input(conn->on_input_arg);
+	}
 	if (conn->notices > MAX_NOTICES)
 		cvg_report_bad_answer(conn->name, psprintf("There are more than %d notices in it.", MAX_NOTICES));
 }
@@ -402,6 +432,7 @@ read_answer(CvgConn *conn, int timeout_ms)
 static char *
 run_sql(CvgConn *conn, const char *sql, int timeout_ms)
 {
+	leave_pipeline(conn, timeout_ms);
 	finish_sending(conn, PQsendQuery(conn->pg, sql) && PQsetSingleRowMode(conn->pg), timeout_ms);
 	return read_answer(conn, timeout_ms);
 }
@@ -423,6 +454,7 @@ cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms)
 
 	if (conn->pooled)
 		return;
+	leave_pipeline(conn, timeout_ms);
 	query = psprintf("SELECT %s($1)", function);
 	finish_sending(conn, PQsendPrepare(conn->pg, function, query, 1, NULL), timeout_ms);
 	(void) read_answer(conn, timeout_ms);
@@ -456,7 +488,7 @@ queue_call(CvgConn *conn, const char *function, CvgSlice arg)
 	}
 	else
 		sent = PQsendQueryPrepared(conn->pg, function, 1, values, lengths, formats, 1);
-	return sent && PQsetSingleRowMode(conn->pg);
+	return sent && (PQpipelineStatus(conn->pg) != PQ_PIPELINE_OFF || PQsetSingleRowMode(conn->pg));
 }
 
 void
@@ -469,6 +501,7 @@ cvg_conn_greet(CvgConn *conn, CvgGreeting greeting, void *arg)
 void
 cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 {
+	leave_pipeline(conn, timeout_ms);
 	if (conn->pooled)
 	{
 		/* begin the transaction of the call; cvg_conn_recv() ends it */
@@ -561,6 +594,136 @@ cvg_conn_call(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 		cvg_conn_recv(conn, timeout_ms, &extra))
 		cvg_report_bad_answer(conn->name, NULL);
 	return row;
+}
+
+/* ----------
+ * Queued calls
+ *
+ * Each is followed by a Sync, so it has a transaction of its own.  The Sync of an open call is
+ * sent with the next call, since the function takes any input for a sign to return.
+ * ----------
+ */
+
+bool
+cvg_conn_can_queue(CvgConn *conn)
+{
+	return !conn->pooled;
+}
+
+void
+cvg_conn_watch_input(CvgConn *conn, CvgConnInputFn fn, void *arg)
+{
+	conn->on_input = fn;
+	conn->on_input_arg = arg;
+}
+
+/* Queue the Sync of the last call, unless it has one; false if libpq fails. */
+static bool
+close_call(CvgConn *conn)
+{
+	bool		open = conn->open;
+
+	conn->open = false;
+	return !open || PQpipelineSync(conn->pg);
+}
+
+int64
+cvg_conn_queue_open(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
+{
+	Assert(cvg_conn_can_queue(conn));
+	finish_sending(conn, PQenterPipelineMode(conn->pg) && close_call(conn) &&
+				   queue_call(conn, function, arg), timeout_ms);
+	conn->open = true;
+	return ++conn->queued;
+}
+
+int64
+cvg_conn_queue(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
+{
+	int64		call = cvg_conn_queue_open(conn, function, arg, timeout_ms);
+
+	finish_sending(conn, close_call(conn), timeout_ms);
+	return call;
+}
+
+/* As cvg_conn_next(), without the rows that were read early. */
+static bool
+read_queued(CvgConn *conn, int timeout_ms, CvgSlice *row, int64 *call)
+{
+	while (conn->ended < conn->queued)
+	{
+		PGresult   *res;
+
+		/* this must come before libpq parses anything of the call */
+		if (!conn->by_row && !PQsetSingleRowMode(conn->pg))
+			report_connection_error(conn);
+		conn->by_row = true;
+
+		/* if the connection is lost, the caller hears of it when it next waits */
+		if (timeout_ms == 0 && PQisBusy(conn->pg) &&
+			(PQconsumeInput(conn->pg) == 0 || PQisBusy(conn->pg)))
+			return false;
+		while (PQisBusy(conn->pg))
+			await_input(conn, timeout_ms);
+		res = PQgetResult(conn->pg);
+		if (res == NULL)
+		{
+			if (PQstatus(conn->pg) == CONNECTION_BAD)
+				report_connection_error(conn);
+		}
+		else if (PQresultStatus(res) == PGRES_PIPELINE_SYNC)
+		{
+			PQclear(res);
+			conn->ended++;
+			conn->by_row = false;
+		}
+		else if (take_result(conn, res, row))
+		{
+			*call = conn->ended + 1;
+			return true;
+		}
+	}
+	return false;
+}
+
+bool
+cvg_conn_next(CvgConn *conn, int timeout_ms, CvgSlice *row, int64 *call)
+{
+	EarlyRow   *early;
+
+	if (conn->early == NIL)
+		return read_queued(conn, timeout_ms, row, call);
+	early = linitial(conn->early);
+	*row = cvg_slice_copy(early->row);
+	*call = early->call;
+	conn->early = list_delete_first(conn->early);
+	pfree(unconstify(uint8 *, early->row.data));
+	pfree(early);
+	return true;
+}
+
+/* Before an ordinary call: end the queued ones, and keep their rows for cvg_conn_next(). */
+static void
+leave_pipeline(CvgConn *conn, int timeout_ms)
+{
+	MemoryContext old;
+	EarlyRow	early;
+	size_t		bytes = 0;
+
+	if (PQpipelineStatus(conn->pg) == PQ_PIPELINE_OFF)
+		return;
+	finish_sending(conn, close_call(conn), timeout_ms);
+	old = MemoryContextSwitchTo(TopMemoryContext);
+	while (read_queued(conn, timeout_ms, &early.row, &early.call))
+	{
+		conn->early = lappend(conn->early, memcpy(palloc(sizeof(early)), &early, sizeof(early)));
+		bytes += early.row.len + sizeof(early);
+		if (bytes > MAX_EARLY_BYTES)
+			cvg_report_bad_answer(conn->name, "It goes on for longer than it was asked for.");
+	}
+	MemoryContextSwitchTo(old);
+	if (!PQexitPipelineMode(conn->pg))
+		report_connection_error(conn);
 }
 
 /* ----------

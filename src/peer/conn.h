@@ -74,6 +74,31 @@ extern bool cvg_conn_recv(CvgConn *conn, int timeout_ms, CvgSlice *row);
 extern CvgSlice cvg_conn_call(CvgConn *conn, const char *function,
 							  CvgSlice arg, int timeout_ms);
 
+/* ---- calls that do not wait for earlier ones: libpq's pipeline mode ---- */
+
+/* Not through a pooler. */
+extern bool cvg_conn_can_queue(CvgConn *conn);
+
+/* Send a call of a prepared function, and return its number.  They count from 1. */
+extern int64 cvg_conn_queue(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms);
+
+/*
+ * Likewise for a function that returns rows until the peer sees our next call (serve/requester.h).
+ * Any other call ends it too, and first reads its remaining rows into memory.
+ */
+extern int64 cvg_conn_queue_open(CvgConn *conn, const char *function, CvgSlice arg,
+								 int timeout_ms);
+
+/*
+ * The next row of the queued calls, palloc'ed in the current context, and the number of its call.
+ * False when all have ended; with timeout_ms 0, also when no row has arrived yet.
+ */
+extern bool cvg_conn_next(CvgConn *conn, int timeout_ms, CvgSlice *row, int64 *call);
+
+/* Have fn called whenever bytes arrive that do not complete a row. */
+typedef void (*CvgConnInputFn) (void *arg);
+extern void cvg_conn_watch_input(CvgConn *conn, CvgConnInputFn fn, void *arg);
+
 /* ---- for a process that talks to several peers at once; only cvg_conns_wait() waits ---- */
 
 /* Start to connect, in order to call this function from bytea to bytea. */

@@ -7,17 +7,10 @@
  */
 #include "compat.h"
 
-/* libpq.h would need the headers of GSSAPI and OpenSSL, for a structure that we do not look at. */
-#undef ENABLE_GSS
-#undef USE_OPENSSL
-#undef USE_SSL
-
 #include "catalog/descriptors.h"
 #include "errors.h"
-#include "libpq/libpq.h"
 #include "log/changelog.h"
 #include "serve/serve.h"
-#include "tcop/tcopprot.h"
 #include "utils/hsearch.h"
 #include "varlena.h"
 
@@ -131,11 +124,4 @@ cvg_message_take(CvgMessages *m)
 	message = DatumGetByteaPCopy(PointerGetDatum(queued));
 	pfree(queued);
 	return message;
-}
-
-void
-cvg_output_flush(void)
-{
-	if (whereToSendOutput == DestRemote)
-		(void) pq_flush();		/* if it fails, the next interrupt ends the session */
 }

@@ -30,6 +30,7 @@
 #include "group/census.h"
 #include "log/attach.h"
 #include "log/changelog.h"
+#include "serve/requester.h"
 #include "serve/serve.h"
 #include "serve/smart_stop.h"
 #include "table/rowscan.h"
@@ -326,7 +327,7 @@ read_rows(Answer *a)
 	int			nest = cvg_codec_enter();
 	CvgScannedRow *row;
 
-	cvg_output_flush();
+	cvg_requester->flush();
 	CurrentResourceOwner = a->reading;
 	for (uint64 n = 1; (row = cvg_row_scan_next(a->scan)) != NULL; n++)
 	{

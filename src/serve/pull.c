@@ -51,6 +51,7 @@
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "serve/request.h"
+#include "serve/requester.h"
 #include "serve/serve.h"
 #include "serve/smart_stop.h"
 #include "utils/hsearch.h"
@@ -543,7 +544,7 @@ begin_next_answer(Response *rs)
 {
 	rs->messages.bytes = 0;
 	rs->last_own.seq = 0;
-	cvg_output_flush();
+	cvg_requester->flush();
 	pace(rs);
 	wait_for_news(rs);
 	rs->goes_on = false;

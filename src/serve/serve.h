@@ -120,9 +120,6 @@ extern void cvg_message_put_part(CvgMessages *m, Snapshot snapshot);
 /* The next one, moved to the caller's memory; NULL if there is none. */
 extern bytea *cvg_message_take(CvgMessages *m);
 
-/* Send the rows that a function has returned so far, without waiting for the statement to end. */
-extern void cvg_output_flush(void);
-
 /*
  * Fill in the clocks of a snapshot that is sent to the peer, palloc'ed (snapshot.c).  Own entries
  * count up to the watermark.

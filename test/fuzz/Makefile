@@ -13,7 +13,7 @@ CFLAGS = -std=gnu99 -g -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare
 	-DFRONTEND -I../../src -I$(shell $(PG_CONFIG) --includedir-server) \
 	-I$(shell $(PG_CONFIG) --includedir)
 LIBS = -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) \
-	-lpgcommon -lpgport -lxxhash -lm -lpthread
+	-lpgcommon -lpgport -lxxhash -lzstd -lm -lpthread
 B = build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/%.o,$(CORE))
 HEADERS = $(wildcard *.h ../unit/*.h ../../src/core/*/*.h)

@@ -10,7 +10,7 @@ SAN ?= -fsanitize=address,undefined -fno-sanitize-recover=undefined
 CFLAGS := -std=gnu99 -g1 -O1 -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing $(SAN) -DFRONTEND \
 	-I../../src -I$(shell $(PG_CONFIG) --includedir-server) -I$(shell $(PG_CONFIG) --includedir)
-LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lm -lpthread
+LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lpgcommon -lpgport -lxxhash -lzstd -lm -lpthread
 B = build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/%.o,$(CORE))
 
