@@ -151,3 +151,15 @@ cvg_figures_applied(CvgOriginFigures *of, CvgStamp stamp, TimestampTz sent, Time
 	if (of->delays != NULL)
 		cvg_histogram_add(of->delays, cvg_clock_age(&of->clock, stamp, sent, now));
 }
+
+void
+cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it)
+{
+	CvgMemberSlot *member;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	member = cvg_member_slot(db, cvg_slice_cstring(node_name));
+	if (member != NULL)
+		*(to_it ? &member->took_at : &member->gave_at) = GetCurrentTimestamp();
+	LWLockRelease(&db->lock);
+}

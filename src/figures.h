@@ -83,4 +83,7 @@ cvg_reported_lately(TimestampTz at)
 	return at != 0 && !cvg_has_passed(at, GetCurrentTimestamp(), cvg_heartbeat_interval_ms + CVG_SILENT_MS);
 }
 
+/* Part of a transaction has got to a member, or come from it: that is no stall.  Takes CvgDb.lock. */
+extern void cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it);
+
 #endif							/* CVG_FIGURES_H */

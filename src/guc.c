@@ -33,6 +33,7 @@ char	   *cvg_node_name = NULL;
 bool		cvg_exchange = true;
 bool		cvg_ready = true;
 bool		cvg_mark_origins = false;
+bool		cvg_compression = true;
 char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
 int			cvg_heartbeat_interval_ms = 1000;
@@ -392,6 +393,8 @@ static const struct
 	{"converge.auto_resync", &cvg_auto_resync, PGC_SUSET,
 		"Merges the rows of a peer when no log has the changes that this node lacks.",
 		"If this is off, the node waits for converge.resync() or converge.join()."},
+	{"converge.compression", &cvg_compression, PGC_SUSET,
+		"Asks peers to compress the changes that they send."},
 	{"converge.exchange", &cvg_exchange, PGC_SIGHUP,
 		"Exchanges changes with other nodes.",
 		"Off: every database of this server goes on by itself, as a copy to test something should."},

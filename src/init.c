@@ -18,6 +18,7 @@
 #include "catalog/shelves.h"
 #include "guc.h"
 #include "init.h"
+#include "log/open_spills.h"
 #include "log/reach.h"
 #include "log/xactlog.h"
 #include "majority/places.h"
@@ -66,6 +67,7 @@ _PG_init(void)
 
 	cvg_shmem_init();
 	cvg_stuck_init();
+	cvg_open_spills_init();
 	cvg_change_quarantine_init();
 	cvg_places_init();			/* before the next one */
 	cvg_xactlog_init();

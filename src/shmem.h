@@ -98,13 +98,15 @@ typedef struct CvgPeerSlot
 	CvgRoute	route;			/* see peer/route.h */
 	TimestampTz connected_at;
 	TimestampTz last_contact;	/* last complete response */
+	TimestampTz worked_at;		/* see CvgLink */
 	int64		head_seq;		/* peer's own last seq, as last told ... */
 	TimestampTz heard_at;		/* ... then, also if nothing of it is applied yet */
 	bool		waits;			/* an entry that has come cannot be applied yet */
 	/* counters since the slot was created */
 	int64		entries;
 	int64		rows;
-	int64		bytes;
+	int64		bytes;			/* as they have travelled, ... */
+	int64		unpacked_bytes; /* ... and before compression */
 	int64		transactions;	/* local commits that applied them */
 	int64		conflicts;
 	int64		fetches;

@@ -12,7 +12,6 @@
 typedef struct StuckLink
 {
 	CvgStuckEntry entry;		/* under CvgDb.lock */
-	CvgSpilledRetry spilled;
 	volatile int64 priority_since;
 } StuckLink;
 
@@ -121,12 +120,6 @@ cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry)
 	}
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);
-}
-
-CvgSpilledRetry *
-cvg_stuck_spilled(CvgDb *db, int peer)
-{
-	return &link_of(db, peer)->spilled;
 }
 
 void

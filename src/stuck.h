@@ -65,13 +65,6 @@ typedef struct CvgAwaitedLock
 	LOCKMODE	mode;
 } CvgAwaitedLock;
 
-/* What a receiver passes on about a spilled entry, which it cannot retry itself. */
-typedef struct CvgSpilledRetry
-{
-	CvgContention contention;
-	CvgAwaitedLock awaited;
-} CvgSpilledRetry;
-
 extern void cvg_stuck_init(void);
 
 /* Record a failed attempt, and choose the mode of the next one. */
@@ -82,9 +75,6 @@ extern bool cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out);
 
 /* Have the failing changes of this entry quarantined, if the link is still stuck on it. */
 extern void cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry);
-
-/* For the receiver of that slot alone, so no lock is needed. */
-extern CvgSpilledRetry *cvg_stuck_spilled(CvgDb *db, int peer);
 
 /*
  * CvgContention.priority_since of a receiver's transaction, and that of any process.  Neither takes

@@ -27,6 +27,7 @@
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "init.h"
+#include "peer/part_store.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "serve/smart_stop.h"
@@ -327,6 +328,7 @@ cvg_launcher_main(Datum arg)
 {
 	Launcher	l = {0};
 	bool		reloaded = false;
+	TimestampTz swept_at = 0;
 
 	cvg_worker_start(InvalidOid);
 	before_shmem_exit(launcher_exit, (Datum) 0);
@@ -341,6 +343,11 @@ cvg_launcher_main(Datum arg)
 	{
 		MemoryContextSwitchTo(l.round);
 		launcher_round(&l, reloaded);
+		if (cvg_has_passed(swept_at, GetCurrentTimestamp(), SECS_PER_HOUR * 1000))
+		{
+			cvg_part_store_sweep();
+			swept_at = GetCurrentTimestamp();
+		}
 		pgstat_report_stat(true);
 		rest(&l);
 		reloaded = cvg_worker_reload();

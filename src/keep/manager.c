@@ -39,6 +39,7 @@
 #include "guc.h"
 #include "keep/keep.h"
 #include "log/identity.h"
+#include "peer/part_store.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "storage/ipc.h"
@@ -387,6 +388,7 @@ tend_peer(Manager *m, int i, TimestampTz now)
 	Receiver   *r = &m->receivers[i];
 	bool		start = false;
 	bool		stop = false;
+	bool		was_in_use = slot->in_use;
 
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
 	if (!slot->in_use)
@@ -423,6 +425,8 @@ tend_peer(Manager *m, int i, TimestampTz now)
 		start_receiver(m, i);
 	else if (stop)
 		stop_receiver(m, i);
+	else if (was_in_use && !slot->in_use)
+		cvg_part_store_remove(i);
 }
 
 /* Notice a receiver's exit.  After an unexplained one, delay the restart. */

@@ -45,6 +45,7 @@
 #include "core/gossip/progress.h"
 #include "figures.h"
 #include "log/changelog.h"
+#include "log/open_spills.h"
 #include "log/ownlog.h"
 #include "log/reach.h"
 #include "log/xactlog.h"
@@ -325,6 +326,7 @@ spill(void)
 	}
 	cvg_buf_reset(&xl.tail);
 	MemoryContextSwitchTo(old);
+	cvg_open_spill_publish(xl.db, FilePathName(xl.file), xl.spilled.nparts);
 }
 
 CvgBuf *
@@ -493,8 +495,10 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 static void
 close_file(void)
 {
-	if (xl.file != 0)
-		FileClose(xl.file);
+	if (xl.file == 0)
+		return;
+	cvg_open_spill_withdraw(xl.db);
+	FileClose(xl.file);
 	xl.file = 0;
 }
 
@@ -565,6 +569,8 @@ end_xactlog(bool commit)
 		if (commit)
 			cvg_reach_committed(db, xl.origin, xl.seq, xl.nchanges);
 	}
+	if (xl.file != 0)
+		cvg_open_spill_withdraw(xl.db);
 	pg_atomic_write_u64(&slot->first_stamp, 0);
 	memset(&xl, 0, sizeof(xl));
 	if (wake)
@@ -610,6 +616,8 @@ abort_marks(SubTransactionId subid)
 	{
 		SubxactMark *mark = &xl.marks[--xl.nmarks];
 
+		if (mark->spilled.nparts < xl.spilled.nparts)
+			cvg_open_spill_publish(xl.db, FilePathName(xl.file), mark->spilled.nparts);
 		xl.spilled = mark->spilled;
 		xl.tail.len = mark->tail;
 		xl.nchanges = mark->nchanges;

@@ -383,7 +383,7 @@ await_input(CvgConn *conn, int timeout_ms)
 	if (PQisBusy(conn->pg))
 	{
 		check_pace(conn, timeout_ms);
-		if (conn->on_input != NULL)
+		if (conn->on_input != NULL && available >= MIN_BYTES_PER_S)
 			conn->on_input(conn->on_input_arg);
 	}
 	if (conn->notices > MAX_NOTICES)

@@ -17,6 +17,11 @@ CREATE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea
 COMMENT ON FUNCTION converge.follow(bytea) IS
     'peer protocol: as pull(), and then what else is committed within a moment';
 
+CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'converge_stream';
+COMMENT ON FUNCTION converge.stream(bytea) IS
+    'peer protocol: acknowledge, and get entries of the change log until the next call arrives';
+
 CREATE FUNCTION converge.grant_peer(role name) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'grant_peer';
 COMMENT ON FUNCTION converge.grant_peer(name) IS

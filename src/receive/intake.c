@@ -16,8 +16,8 @@
  * current entry when somebody is waiting for it, and does not itself wait while it holds complete entries
  * (give_way() in apply_entry.c).  Neither side then holds a row for longer than one transaction takes.
  *
- * A large entry is never held in memory: its parts are applied as they arrive, in one open transaction.  All of its
- * errors go to the caller, who tells us after the restart whether a value was the cause.
+ * A large entry is never held in memory.  Its parts are stored on disk as they arrive (peer/part_store.h), and
+ * applied from there, so no row is locked while they travel.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,6 +52,9 @@
 
 #define CLOCK_WARNING_MS	60000
 
+/* The slot shows that the link is busy with this precision. */
+#define WORKED_MS			100
+
 /* Weight of the newest measurement in the rate that is shown. */
 #define RATE_WINDOW_S		5.0
 
@@ -79,6 +82,7 @@ cvg_intake_init(CvgIntake *it, CvgPass *pass, CvgDb *db, int peer, const char *p
 										 ALLOCSET_DEFAULT_SIZES);
 	it->error_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge apply error",
 										   ALLOCSET_SMALL_SIZES);
+	cvg_part_store_open(&it->parts, peer);
 }
 
 void
@@ -89,17 +93,31 @@ cvg_intake_reset(CvgIntake *it)
 	it->pass->units = NULL;
 	it->applied = NIL;
 	it->max_units = 0;
-	it->bytes = 0;
 	it->sent_at = 0;
+	it->next_part = 1;
 }
 
-MemoryContext
-cvg_intake_context(CvgIntake *it)
+void
+cvg_intake_note_work(CvgIntake *it, bool receiving)
 {
-	if (it->pass->step != CVG_PASS_PARTS)
-		return it->mcxt;
-	MemoryContextReset(it->row_mcxt);
-	return it->row_mcxt;
+	TimestampTz now = GetCurrentTimestamp();
+
+	if (!cvg_has_passed(it->worked_at, now, WORKED_MS))
+		return;
+	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
+	it->db->peers[it->peer].worked_at = it->worked_at = now;
+	LWLockRelease(&it->db->lock);
+	if (receiving)
+		cvg_figures_moved(it->db, it->peer_name, false);
+}
+
+/* Add the bytes that have come to the slot.  Under CvgDb.lock. */
+static void
+count_bytes(CvgIntake *it)
+{
+	it->db->peers[it->peer].bytes += it->bytes;
+	it->db->peers[it->peer].unpacked_bytes += it->unpacked_bytes;
+	it->bytes = it->unpacked_bytes = 0;
 }
 
 /* ----------------------------------------------------------------
@@ -124,6 +142,7 @@ cvg_intake_unblock(CvgIntake *it)
 	read_settings(it);
 	(void) cvg_pass_unblock(it->pass, GetCurrentTimestamp());
 	note_waiting(it);
+	cvg_part_store_expire(&it->parts);
 }
 
 void
@@ -261,8 +280,8 @@ count_commit(CvgIntake *it, const CvgApplyCounts *counts)
 	slot->fetches += counts->fetches;
 	slot->transactions++;
 	count_delays(it, now);
-	slot->bytes += it->bytes;
-	it->bytes = 0;
+	count_bytes(it);
+	slot->worked_at = now;
 	elapsed = Max((double) (now - slot->rate_at) / USECS_PER_SEC, 0.000001);
 	keep = exp(-elapsed / RATE_WINDOW_S);
 	slot->apply_rate = slot->apply_rate * keep + counts->rows / elapsed * (1.0 - keep);
@@ -297,18 +316,11 @@ current_entry(CvgIntake *it)
 	return NULL;
 }
 
-/* What an entry has lost to local transactions so far.  That of a spilled one outlives us. */
-static CvgContention *
-contention_of(CvgIntake *it, const CvgUnit *u)
-{
-	return u->nparts > 0 ? &cvg_stuck_spilled(it->db, it->peer)->contention : &it->contention;
-}
-
 /* Wait for locks as this entry may, given what it has lost so far. */
 static void
 contend(CvgIntake *it, const CvgUnit *u)
 {
-	const CvgContention *c = cvg_contention_of(contention_of(it, u), &u->header);
+	const CvgContention *c = cvg_contention_of(&it->contention, &u->header);
 
 	/* in whole seconds, so that the setting seldom changes */
 	int64		worked_ms = (cvg_boot_clock() - it->began_at) / USECS_PER_SEC * 1000;
@@ -344,6 +356,49 @@ learn_descriptor(CvgIntake *it, CvgSlice bytes)
 	return CVG_COVERED;
 }
 
+/* The slot of the part store that has all parts of a large entry, or -1. */
+static int
+stored_parts(CvgIntake *it, const CvgUnit *u)
+{
+	CvgBody		body;
+
+	if (u->nparts == 0 || cvg_sealed_body_decode(&u->header, u->bytes, &body, NULL) != CVG_OK)
+		return -1;
+	return cvg_part_store_find(&it->parts, &body);
+}
+
+/* Forget the parts of an entry, if it has any.  Never an error. */
+static void
+drop_parts(CvgIntake *it, const CvgUnit *u)
+{
+	int			slot = stored_parts(it, u);
+
+	if (slot >= 0)
+		cvg_part_store_drop(&it->parts, slot);
+}
+
+/* Apply the parts of the large entry that was just admitted. */
+static void
+apply_parts(CvgIntake *it, const CvgUnit *u)
+{
+	MemoryContext old = CurrentMemoryContext;
+	int			slot = stored_parts(it, u);
+	int64		position = 0;
+
+	if (slot < 0)
+		elog(ERROR, "parts of entry " INT64_FORMAT " are not stored", u->header.seq);
+	for (int part = 1; part <= u->nparts; part++)
+	{
+		CHECK_FOR_INTERRUPTS();
+		MemoryContextSwitchTo(it->row_mcxt);
+		MemoryContextReset(it->row_mcxt);
+		contend(it, u);
+		cvg_apply_part(part, cvg_part_store_read(&it->parts, slot, &position));
+		cvg_intake_note_work(it, false);
+	}
+	MemoryContextSwitchTo(old);
+}
+
 /* Try the unit at hand in the open transaction. */
 static void
 try_unit(CvgIntake *it)
@@ -363,6 +418,8 @@ try_unit(CvgIntake *it)
 			contend(it, u);
 		cvg_apply_set_mode(stuck ? it->stuck.mode : CVG_APPLY_NORMAL, it->stuck.sqlerrcode);
 		verdict = cvg_apply_entry(&u->header, u->bytes, &missing);
+		if (verdict == CVG_ADMIT && u->nparts > 0)
+			apply_parts(it, u);
 	}
 	if (verdict == CVG_ADMIT)
 	{
@@ -429,10 +486,10 @@ note_error(CvgIntake *it, const CvgUnit *u, const ErrorData *edata)
 	if (!cvg_pass_is_single(it->pass) && why_failed(it, edata->sqlerrcode) != CVG_FAIL_ERROR)
 		return awaited;
 	if (edata->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED)
-		cvg_contention_deadlocked(contention_of(it, u), &it->losses, u, cvg_boot_clock());
+		cvg_contention_deadlocked(&it->contention, &it->losses, u, cvg_boot_clock());
 	else if (edata->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 	{
-		cvg_contention_timed_out(contention_of(it, u), u);
+		cvg_contention_timed_out(&it->contention, u);
 		awaited = cvg_lock_wait_awaited();
 	}
 	if (awaited.mode != NoLock)
@@ -493,6 +550,10 @@ try_transaction(CvgIntake *it, CvgApplyCounts *counts)
 		edata = CopyErrorData();
 		if (u != NULL)
 			awaited = note_error(it, u, edata);
+
+		/* parts that are not what their seals say must come again */
+		if (u != NULL && edata->sqlerrcode == ERRCODE_PROTOCOL_VIOLATION)
+			drop_parts(it, u);
 		if (!cvg_pass_failed(it->pass, why_failed(it, edata->sqlerrcode),
 							 pg_prng_uint32(&pg_global_prng_state)))
 			PG_RE_THROW();
@@ -535,13 +596,7 @@ look_at_large(CvgIntake *it)
 	const CvgUnit *u = &it->pass->units[it->pass->at];
 	CvgClockEntry missing;
 	CvgVerdict	verdict = cvg_apply_look(it->db, &u->header, u->bytes, &missing);
-	CvgSpilledRetry *retry = cvg_stuck_spilled(it->db, it->peer);
-	CvgAwaitedLock awaited = retry->awaited;
 
-	/* do not ask for all its parts while the lock is held that the last attempt timed out on */
-	retry->awaited.mode = NoLock;
-	if (verdict == CVG_ADMIT)
-		await_lock(it, u, &awaited);
 	tell_tried(it, verdict, &missing, false);
 }
 
@@ -559,12 +614,11 @@ await_others(CvgIntake *it)
 	ConditionVariableCancelSleep();
 }
 
-/* Do what is to be done until more of the response, or the next, is wanted. */
+/* Do what is to be done until the next response is wanted. */
 static void
 run_pass(CvgIntake *it)
 {
 	CvgPass    *p = it->pass;
-	CvgApplyCounts counts;
 
 	MemoryContextSwitchTo(it->mcxt);
 	for (;;)
@@ -572,17 +626,7 @@ run_pass(CvgIntake *it)
 		switch (p->step)
 		{
 			case CVG_PASS_BEGIN:
-				if (p->large)
-					begin_transaction(it);
-				else
-					run_transaction(it);
-				break;
-			case CVG_PASS_TRY:
-				try_unit(it);
-				break;
-			case CVG_PASS_COMMIT:
-				counts = cvg_apply_commit();
-				end_transaction(it, &counts);
+				run_transaction(it);
 				break;
 			case CVG_PASS_PAUSE:
 				cvg_worker_rest(p->wait_ms * 1000, CVG_WAIT_RECEIVER_BACKOFF);
@@ -594,9 +638,7 @@ run_pass(CvgIntake *it)
 			case CVG_PASS_AWAIT:
 				await_others(it);
 				break;
-			case CVG_PASS_IDLE:
-			case CVG_PASS_PARTS:
-			case CVG_PASS_END:
+			default:
 				return;
 		}
 	}
@@ -605,16 +647,19 @@ run_pass(CvgIntake *it)
 void
 cvg_intake_apply(CvgIntake *it)
 {
+	const CvgPass *p = it->pass;
+
 	cvg_wall_clock_heard(it->db, it->sent_at);
 	run_pass(it);
+	if (p->nunits > 0 && p->units[p->nunits - 1].state == CVG_UNIT_DONE)
+		drop_parts(it, &p->units[p->nunits - 1]);
 
 	/* count what came and was not counted with a commit */
 	if (it->bytes == 0)
 		return;
 	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
-	it->db->peers[it->peer].bytes += it->bytes;
+	count_bytes(it);
 	LWLockRelease(&it->db->lock);
-	it->bytes = 0;
 }
 
 /* ----------------------------------------------------------------
@@ -651,94 +696,96 @@ add_entries(CvgIntake *it, CvgReader *r)
 
 	while (cvg_entries_next(r, &header, &bytes))
 	{
-		CvgUnit    *u = new_unit(it);
+		CvgUnit    *u;
 		CvgBody		body;
 
+		if (cvg_pass_ends_large(it->pass))
+			cvg_report_bad_answer(it->peer_name, "It goes on after a large transaction.");
+		u = new_unit(it);
 		cvg_check_message(cvg_sealed_body_decode(&header, bytes, &body, NULL), it->peer_name, "entry");
 		u->header = header;
 		u->bytes = bytes;
 		u->nchanges = (int64) body.nchanges;
 		u->nparts = body.nparts;
+		u->stored = stored_parts(it, u) >= 0;
 	}
 	cvg_check_message(r->status, it->peer_name, "entry");
 }
 
+/* From an older peer, the parts follow their entry, and always from the first one on. */
 static void
 add_part(CvgIntake *it, CvgReader *r)
 {
 	CvgPass    *p = it->pass;
-	const char *what = "part of a transaction";
+	CvgUnit    *u = cvg_pass_ends_large(p) ? &p->units[p->nunits - 1] : NULL;
 	CvgEntryHeader header;
-	int			part;
-	CvgSlice	bytes;
+	CvgPiece	piece = {0};
 
 	(void) cvg_entry_header_decode(r, &header);
-	part = (int) cvg_get_varint_max(r, PG_INT32_MAX);
-	bytes = cvg_get_bytes(r, r->len - r->pos);
-	cvg_check_message(r->status, it->peer_name, what);
-	if (p->step != CVG_PASS_PARTS)
-	{
-		if (!cvg_pass_start_parts(p, &header, GetCurrentTimestamp()))
-			cvg_check_message(CVG_E_MALFORMED, it->peer_name, what);
-		run_pass(it);
-		it->next_part = 1;
-	}
-	if (header.seq != p->units[p->at].header.seq || part != it->next_part)
-		cvg_check_message(CVG_E_MALFORMED, it->peer_name, what);
-	if (!p->skip)
-	{
-		contend(it, &p->units[p->at]);
-		cvg_apply_part(part, bytes);
-	}
+	piece.part = (int64) cvg_get_varint_max(r, PG_INT32_MAX);
+	piece.bytes = cvg_get_bytes(r, r->len - r->pos);
+	piece.size = (int64) piece.bytes.len;
+	cvg_check_message(r->status, it->peer_name, "part of a transaction");
+	if (u == NULL || header.seq != u->header.seq || piece.size == 0 || piece.part != it->next_part ||
+		!cvg_part_store_add(&it->parts, 0, &piece, 1))
+		cvg_check_message(CVG_E_MALFORMED, it->peer_name, "part of a transaction");
 	it->next_part++;
-	if (part >= p->units[p->at].nparts)
-	{
-		cvg_pass_done(p, GetCurrentTimestamp());
-		run_pass(it);
-	}
+	if (u == NULL || piece.part < u->nparts)
+		return;
+	it->next_part = p->parts_seq = 0;
+	u->stored = stored_parts(it, u) >= 0;
+	if (!u->stored)
+		ereport(ERROR,
+				(errcode(ERRCODE_PROTOCOL_VIOLATION),
+				 errmsg("the parts of a peer's entry are those of another one")));
 }
 
-/* An error in a spilled entry ends the process, so the next one is told of it. */
-static void
-add_part_noting_errors(CvgIntake *it, CvgReader *r)
+/* Store a message of pieces; false if they do not follow what their slot has. */
+static bool
+add_pieces(CvgIntake *it, CvgReader *r)
 {
-	PG_TRY();
-	{
-		add_part(it, r);
-	}
-	PG_CATCH();
-	{
-		cvg_lock_wait_end();
-		MemoryContextSwitchTo(it->error_mcxt);
-		if (it->pass->large && it->pass->step != CVG_PASS_END)
-			cvg_stuck_spilled(it->db, it->peer)->awaited =
-				note_error(it, &it->pass->units[it->pass->at], CopyErrorData());
-		PG_RE_THROW();
-	}
-	PG_END_TRY();
+	int			slot = cvg_get_u8(r);
+	CvgPiece   *pieces = NULL;
+	CvgPiece	piece;
+	int			n = 0;
+	int			max = 0;
+	bool		fit;
+
+	cvg_reader_fail_if(r, slot >= CVG_PART_SLOTS || cvg_reader_at_end(r) || cvg_pass_ends_large(it->pass),
+					   CVG_E_MALFORMED);
+	while (cvg_piece_next(r, &piece))
+		*CVG_PUSH(pieces, n, max) = piece;
+	cvg_check_message(r->status, it->peer_name, "part of a transaction");
+	fit = cvg_part_store_add(&it->parts, slot, pieces, n);
+	pfree(pieces);
+	return fit;
 }
 
-void
-cvg_intake_add(CvgIntake *it, CvgSlice message)
+bool
+cvg_intake_add(CvgIntake *it, CvgSlice message, size_t size, bool stale)
 {
-	CvgReader	r;
+	CvgReader	r = cvg_reader(message);
+	uint8		letter = cvg_get_u8(&r);
+	bool		fit = true;
 
-	it->bytes += message.len;
-	r = cvg_reader(message);
-	switch (cvg_get_u8(&r))
+	it->bytes += (int64) size;
+	it->unpacked_bytes += (int64) message.len;
+	if (letter == CVG_MESSAGE_DESCRIPTOR)
+		add_descriptor(it, &r);
+	else if (letter == CVG_MESSAGE_ENTRIES && !stale)
+		add_entries(it, &r);
+	else if (letter == CVG_MESSAGE_PART || letter == CVG_MESSAGE_PIECES)
 	{
-		case CVG_MESSAGE_DESCRIPTOR:
-			add_descriptor(it, &r);
-			break;
-		case CVG_MESSAGE_ENTRIES:
-			add_entries(it, &r);
-			break;
-		case CVG_MESSAGE_PART:
-			add_part_noting_errors(it, &r);
-			break;
-		default:
-			cvg_check_message(CVG_E_MALFORMED, it->peer_name, "message");
+		if (letter == CVG_MESSAGE_PART)
+			add_part(it, &r);
+		else
+			fit = stale || add_pieces(it, &r);
+		cvg_intake_note_work(it, true);
+		pfree(unconstify(uint8 *, message.data));
 	}
+	else if (letter != CVG_MESSAGE_ENTRIES)
+		cvg_check_message(CVG_E_MALFORMED, it->peer_name, "message");
+	return fit;
 }
 
 CvgSlice

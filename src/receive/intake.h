@@ -13,6 +13,7 @@
 #include "compat.h"
 
 #include "core/gossip/pass.h"
+#include "peer/part_store.h"
 #include "shmem.h"
 #include "stuck.h"
 
@@ -26,14 +27,17 @@ typedef struct CvgIntake
 	MemoryContext row_mcxt;		/* one part of a large entry */
 	MemoryContext error_mcxt;	/* the latest error */
 	int			max_units;
-	int64		bytes;			/* of this response, not yet counted */
+	int64		bytes;			/* of this response, not yet counted: as they have travelled, */
+	int64		unpacked_bytes; /* and before compression */
 	CvgStamp	sent_at;		/* this response, by the peer's clock; 0 before its head */
 	List	   *applied;		/* numbers of the units that are applied in the open transaction */
-	int			next_part;		/* of a large entry whose parts come in */
+	CvgPartStore parts;			/* of large entries */
+	int64		next_part;		/* that an older peer is to send; 0 after the last */
+	TimestampTz worked_at;		/* as last shown in the peer's slot */
 	TimestampTz clock_warned_at;
 	bool		fetching;		/* apply is asking the peer for a row: an error is the peer's, and not retried */
 	int64		began_at;		/* the open transaction, by cvg_boot_clock() */
-	CvgContention contention;	/* of the entry that was last tried alone, unless it is spilled */
+	CvgContention contention;	/* of the entry that was last tried alone */
 	CvgLosses	losses;
 	CvgStuckEntry stuck;		/* as of the start of the transaction; seq is 0 if there is none */
 } CvgIntake;
@@ -45,13 +49,14 @@ extern void cvg_intake_init(CvgIntake *it, CvgPass *pass, CvgDb *db, int peer,
 extern void cvg_intake_reset(CvgIntake *it);
 
 /*
- * Where the messages of a response are to be allocated that are added now: a
- * part of a large entry lives only until the next one.
+ * Take in a message that is not the head, and was palloc'ed in it->mcxt.  "size" is what has
+ * travelled.  Of a stale one (core/gossip/receive.h) only descriptors count.  Returns false if it
+ * has parts that do not follow those that are stored.
  */
-extern MemoryContext cvg_intake_context(CvgIntake *it);
+extern bool cvg_intake_add(CvgIntake *it, CvgSlice message, size_t size, bool stale);
 
-/* Take in a message that is not the head; parts are applied at once. */
-extern void cvg_intake_add(CvgIntake *it, CvgSlice message);
+/* Show that the link is busy; "receiving": with a transaction that takes long to arrive. */
+extern void cvg_intake_note_work(CvgIntake *it, bool receiving);
 
 /* Apply all that can be. */
 extern void cvg_intake_apply(CvgIntake *it);

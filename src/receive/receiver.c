@@ -37,6 +37,7 @@
 #include "receive/fetching.h"
 #include "receive/intake.h"
 #include "receive/resync.h"
+#include "receive/stream.h"
 #include "storage/ipc.h"
 #include "table/invalid_value.h"
 #include "utils/memutils.h"
@@ -60,6 +61,13 @@
 /* A repeated error is logged only once in this many times. */
 #define LOG_EVERY			20
 
+/* The end of an answer. */
+typedef struct Head
+{
+	CvgHead		head;
+	CvgSentRequest request;		/* that it answers */
+} Head;
+
 typedef struct Receiver
 {
 	CvgDb	   *db;
@@ -80,12 +88,11 @@ typedef struct Receiver
 	CvgIntake	intake;
 	CvgPassedOn passed;
 	MemoryContext request_mcxt; /* one request */
-	uint64		kick;			/* as of the last request ... */
-	int64		sent_at;		/* ... and when it was made, by cvg_boot_clock() */
-	uint64		heard_kick;		/* the same of the request that the response at hand answers: */
-	int64		heard_sent_at;	/* the next one may be sent before that is applied */
+	CvgSentRequest request;		/* the last one */
+	CvgStream	stream;			/* if loop.streams */
 	CvgLack		lack;			/* what the peer should send and does not */
-	CvgHead		head;			/* of the response at hand, in the intake's memory */
+	List	   *heads;			/* of the answers at hand, in the intake's memory, */
+	CvgHead		head;			/* and the last of them */
 	CvgSlice	greeted_with;	/* the peer's progress in its greeting */
 	CvgResync	resync;
 } Receiver;
@@ -221,23 +228,32 @@ see_fatal(ErrorData *edata)
 
 /* The links of this node to its peers, for who decides whom to ask for what. */
 static CvgLinks
-links_now(CvgDb *db, int asked)
+links_now(Receiver *r)
 {
+	CvgDb	   *db = r->db;
 	CvgLink    *items = palloc0(sizeof(CvgLink) * CVG_MAX_PEERS);
 	char		(*names)[CVG_NAME_LEN] = palloc(CVG_MAX_PEERS * CVG_NAME_LEN);
-	CvgLinks	links = {items, CVG_MAX_PEERS, asked, GetCurrentTimestamp(),
+	CvgLinks	links = {items, CVG_MAX_PEERS, r->index, GetCurrentTimestamp(),
 	(cvg_heartbeat_interval_ms + HEALTHY_MS) * INT64CONST(1000)};
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		const CvgPeerSlot *peer = &db->peers[i];
+		const CvgMemberSlot *member = NULL;
 
-		strlcpy(names[i], peer->replica_id, CVG_NAME_LEN);
+		items[i].starting = peer->in_use && !peer->paused && peer->failures == 0 &&
+			peer->state != CVG_PEER_STREAMING;
+		if (items[i].starting)
+			member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
+		strlcpy(names[i], member != NULL ? member->replica_id : peer->replica_id, CVG_NAME_LEN);
 		items[i].replica_id = cvg_slice_cstring(names[i]);
 		items[i].streaming = peer->in_use && peer->state == CVG_PEER_STREAMING;
 		items[i].last_contact = peer->last_contact;
+		if (items[i].streaming)
+			items[i].worked_at = Max(peer->worked_at, peer->connected_at);
 	}
+	links.age = links.now - r->slot->connected_at;
 	LWLockRelease(&db->lock);
 	return links;
 }
@@ -411,8 +427,11 @@ connect_to_peer(Receiver *r)
 
 	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
 	say_hello(r);
-	r->follows = cvg_conn_has_function(r->conn, "converge.follow(pg_catalog.bytea)", ANSWER_MS);
-	cvg_conn_prepare(r->conn, r->follows ? "converge.follow" : "converge.pull", ANSWER_MS);
+	r->stream = (CvgStream) {r->conn, r->name};
+	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", ANSWER_MS);
+	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", ANSWER_MS);
+	if (!r->follows)
+		cvg_conn_prepare(r->conn, "converge.pull", ANSWER_MS);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(r->request_mcxt);
 
@@ -460,7 +479,7 @@ given_up(CvgSlice schema, CvgSlice table, void *arg)
 static void
 list_exceptions(Receiver *r, CvgRequest *req)
 {
-	CvgLinks	links = links_now(r->db, r->index);
+	CvgLinks	links = links_now(r);
 
 	req->want = CVG_WANT_EXCEPT;
 	req->except = palloc(sizeof(CvgSlice) * (CVG_MAX_PEERS + CVG_MAX_BLOCKED));
@@ -484,15 +503,35 @@ anchor_stamp(Receiver *r, CvgSlice progress)
 }
 
 static void
+send_to_stream(Receiver *r, CvgRequest *req)
+{
+	req->restart = r->loop.restart;
+	for (int i = 0; i < CVG_PART_SLOTS; i++)
+		req->held[i] = r->intake.parts.slots[i].head.held;
+	cvg_stream_request(&r->stream, req, &r->request, ANSWER_MS);
+}
+
+static void
+send_to_older(Receiver *r, CvgRequest *req)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	if (r->loop.ahead)
+		req->position = cvg_intake_position(&r->intake);
+	req->parts = cvg_intake_parts(&r->intake);
+	(r->follows ? cvg_follow_encode : cvg_request_encode) (req, &buf);
+	cvg_conn_send(r->conn, r->follows ? "converge.follow" : "converge.pull",
+				  cvg_buf_slice(&buf), ANSWER_MS);
+}
+
+static void
 send_request(Receiver *r)
 {
 	MemoryContext old = MemoryContextSwitchTo(r->request_mcxt);
 	CvgRequest	req = {0};
-	CvgBuf		buf = cvg_new_buf();
 
 	cvg_intake_unblock(&r->intake);
-	r->kick = pg_atomic_read_u64(&r->db->kick);
-	r->sent_at = cvg_boot_clock();
+	r->request = (CvgSentRequest) {r->loop.requests + 1, pg_atomic_read_u64(&r->db->kick), cvg_boot_clock()};
 	req.protocol = CVG_PROTOCOL_VERSION;
 	req.boot_id = r->db->boot_id;
 	req.max_bytes = (int64) cvg_pull_size_kb * 1024;
@@ -502,14 +541,9 @@ send_request(Receiver *r)
 	req.reports = cvg_member_reports(r->db, r->name, &r->passed, &req.nreports);
 	req.replica_id = req.reports[0].replica_id;
 	req.progress = req.reports[0].progress;
-	if (r->loop.ahead)
-		req.position = cvg_intake_position(&r->intake);
-	req.parts = cvg_intake_parts(&r->intake);
 	req.anchor_stamp = anchor_stamp(r, req.progress);
 	list_exceptions(r, &req);
-	(r->follows ? cvg_follow_encode : cvg_request_encode) (&req, &buf);
-	cvg_conn_send(r->conn, r->follows ? "converge.follow" : "converge.pull",
-				  cvg_buf_slice(&buf), ANSWER_MS);
+	(r->loop.streams ? send_to_stream : send_to_older) (r, &req);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(r->request_mcxt);
 }
@@ -523,62 +557,109 @@ send_request(Receiver *r)
 static void
 check_peer(Receiver *r)
 {
-	if (r->head.nreports < 1 ||
-		!cvg_slice_eq(r->head.reports[0].replica_id, cvg_slice_cstring(r->replica_id)))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("peer \"%s\" has got another replica id", r->name)));
+	foreach_ptr(Head, h, r->heads)
+	{
+		if (h->head.nreports < 1 ||
+			!cvg_slice_eq(h->head.reports[0].replica_id, cvg_slice_cstring(r->replica_id)))
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+					 errmsg("peer \"%s\" has got another replica id", r->name)));
+	}
 	note_head(r);
 	check_claim(r, r->head.progress);
 	cvg_member_admit(r->db, cvg_slice_cstring(r->name), r->head.reports[0].replica_id,
 					 r->head.progress, r->past, NULL);
 }
 
-/* Read a response up to its head.  Spilled entries are applied on the way. */
-static void
-receive_response(Receiver *r)
+/* Wait for the next message; false at the end of an older peer's response. */
+static bool
+next_message(Receiver *r, CvgArrival *arrival)
 {
 	int			timeout_ms = cvg_heartbeat_interval_ms + ANSWER_MS;
-	bool		have_head = false;
-	int64		kept = 0;
-	CvgSlice	row;
 
-	r->heard_kick = r->kick;
-	r->heard_sent_at = r->sent_at;
-	cvg_intake_reset(&r->intake);
-	while (!have_head || !r->head.goes_on)
+	if (r->loop.streams)
+		return cvg_stream_next(&r->stream, timeout_ms, arrival);
+	if (!cvg_conn_recv(r->conn, timeout_ms, &arrival->message))
+		return false;
+	arrival->size = arrival->message.len;
+	arrival->request = r->request;
+	return true;
+}
+
+/* Read an answer from its first message, if there is any, to its head.  *bytes grows by its size. */
+static void
+receive_answer(Receiver *r, CvgArrival *arrival, bool any, int64 *bytes)
+{
+	Head	   *h = palloc(sizeof(Head));
+
+	for (; any; any = next_message(r, arrival))
 	{
-		MemoryContextSwitchTo(cvg_intake_context(&r->intake));
-		if (!cvg_conn_recv(r->conn, timeout_ms, &row))
-			break;
-		if (have_head || row.len == 0)
-			cvg_report_bad_answer(r->name, NULL);
-		have_head = row.data[0] == CVG_MESSAGE_HEAD || row.data[0] == CVG_MESSAGE_GOES_ON;
-		if (have_head)
-		{
-			cvg_check_message(cvg_head_decode(row, &r->head, NULL), r->name, "answer");
-			continue;
-		}
+		CvgSlice	message = arrival->message;
+		bool		stale = r->loop.streams && !cvg_receive_takes(&r->loop, arrival->request.number);
 
-		/* a peer must not fill our memory; parts are not kept */
-		kept += row.data[0] == CVG_MESSAGE_PART ? 0 : row.len;
-		if (kept > ((int64) cvg_pull_size_kb * 2 + RESPONSE_SLACK_KB) * 1024)
+		if (message.len == 0)
+			cvg_report_bad_answer(r->name, NULL);
+		if (cvg_is_head(message))
+			break;
+
+		/* a peer must not fill our memory; an entry says how many parts an older peer may send */
+		*bytes += message.data[0] == CVG_MESSAGE_PART ? 0 : message.len;
+		if (*bytes > ((int64) cvg_pull_size_kb * 2 + RESPONSE_SLACK_KB) * 1024)
 			cvg_report_bad_answer(r->name, psprintf("It is much longer than the %d kB that were asked for.", cvg_pull_size_kb));
-		cvg_intake_add(&r->intake, row);
+		if (!cvg_intake_add(&r->intake, message, arrival->size, stale))
+			r->loop.restart = true;
 	}
-	if (!have_head)
+	if (!any)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("peer \"%s\" sent an incomplete answer", r->name)));
+	*bytes += arrival->message.len;
+	cvg_check_message(cvg_head_decode(arrival->message, &h->head, NULL), r->name, "answer");
+	h->request = arrival->request;
+	r->heads = lappend(r->heads, h);
+	r->head = h->head;
+}
+
+/* An older peer's answer has come. */
+static void
+end_older_answer(Receiver *r)
+{
+	int64		timeout_us = (cvg_heartbeat_interval_ms + ANSWER_MS) * INT64CONST(1000);
+	CvgArrival	extra;
+
+	if (!r->head.goes_on && next_message(r, &extra))
+		cvg_report_bad_answer(r->name, NULL);
 
 	/* a peer that never ends its answers would never hear how far we are */
-	if (r->head.goes_on && (!r->follows || cvg_boot_clock() - r->sent_at > timeout_ms * INT64CONST(1000)))
+	if (r->head.goes_on && (!r->follows || cvg_boot_clock() - r->request.at > timeout_us))
 		cvg_report_bad_answer(r->name, "It goes on for longer than it was asked for.");
-	if (r->loop.pass.step == CVG_PASS_PARTS)
+	if (r->intake.next_part > 1)
 		cvg_report_bad_answer(r->name, "Parts of a large transaction are missing.");
-	r->intake.sent_at = r->head.now;
+}
+
+/* Read an answer, and of a stream also those that have piled up behind it. */
+static void
+receive_response(Receiver *r)
+{
+	CvgArrival	arrival;
+	int64		bytes = 0;
+	bool		goes_on;
+
+	cvg_intake_reset(&r->intake);
+	r->heads = NIL;
 	MemoryContextSwitchTo(r->intake.mcxt);
-	cvg_receive_answered(&r->loop, r->head.more, r->head.goes_on);
+	receive_answer(r, &arrival, next_message(r, &arrival), &bytes);
+	goes_on = r->head.goes_on;
+	if (!r->loop.streams)
+		end_older_answer(r);
+	while (r->loop.streams && bytes < cvg_pull_size_kb * INT64CONST(1024) &&
+		   !cvg_pass_ends_large(&r->loop.pass) && cvg_stream_next(&r->stream, 0, &arrival))
+	{
+		receive_answer(r, &arrival, true, &bytes);
+		goes_on &= r->head.goes_on;
+	}
+	r->intake.sent_at = r->head.now;
+	cvg_receive_answered(&r->loop, r->head.more, goes_on);
 }
 
 /* Say once, in the log, what does not come, and why that matters. */
@@ -604,7 +685,7 @@ warn_of_lack(Receiver *r, const CvgLack *lack, const char *text)
 static void
 check_lack(Receiver *r)
 {
-	CvgLinks	links = links_now(r->db, r->index);
+	CvgLinks	links = links_now(r);
 	CvgLack    *lack = &r->lack;
 	int64		limit = LACK_HEARTBEATS * cvg_heartbeat_interval_ms * INT64CONST(1000);
 	char		text[CVG_ERROR_LEN];
@@ -631,9 +712,12 @@ static void
 take_head(Receiver *r)
 {
 	MemoryContextSwitchTo(r->intake.mcxt);
-	for (int i = 0; i < r->head.nreports; i++)
-		cvg_member_absorb(r->db, &r->head.reports[i], i == 0 ? r->heard_kick : 0,
-						  i == 0 ? r->heard_sent_at : 0);
+	foreach_ptr(Head, h, r->heads)
+	{
+		for (int i = 0; i < h->head.nreports; i++)
+			cvg_member_absorb(r->db, &h->head.reports[i], i == 0 ? h->request.kick : 0,
+							  i == 0 ? h->request.at : 0);
+	}
 
 	/* the response is applied to its end: all is well */
 	LWLockAcquire(&r->db->lock, LW_EXCLUSIVE);
@@ -645,11 +729,22 @@ take_head(Receiver *r)
 	pgstat_report_stat(false);
 }
 
+/* A CvgConnInputFn: a message takes long to arrive.  After an error it is probably the same again. */
+static void
+note_input(void *arg)
+{
+	Receiver   *r = arg;
+
+	if (r->loop.step == CVG_RECEIVE_HEAR && r->slot->failures == 0)
+		cvg_intake_note_work(&r->intake, true);
+}
+
 static void
 greet(Receiver *r)
 {
 	connect_to_peer(r);
 	cvg_intake_init(&r->intake, &r->loop.pass, r->db, r->index, r->name, r->replica_id);
+	cvg_conn_watch_input(r->conn, note_input, r);
 	cvg_apply_init(fetch_row, given_up, r, r->replica_id);
 	r->resync = (CvgResync) {r->db, r->slot, r->conn, r->name, r->replica_id};
 }
@@ -729,7 +824,7 @@ run(Receiver *r)
 	r->failed = r->slot->failures > 0;
 	invalid = r->failed && r->slot->invalid;
 	LWLockRelease(&r->db->lock);
-	cvg_receive_init(&r->loop, r->failed, invalid);
+	cvg_receive_init(&r->loop, r->failed);
 	if (cvg_join_is_due(r->db, r->name))
 	{
 		greet(r);

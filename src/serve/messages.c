@@ -70,23 +70,42 @@ cvg_message_put_described(CvgMessages *m, const CvgRel *rel, uint64 hash)
 	put_descriptor(m, hash, hash == rel->desc->hash ? rel->desc_bytes : cvg_slice(NULL, 0));
 }
 
-int64
-cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, CvgBuf *out)
+void
+cvg_report_damaged_entry(const CvgEntryHeader *header, const char *reason)
 {
-	CvgBody		body;
-	CvgStatus	status = cvg_sealed_body_decode(header, sealed, &body, NULL);
+	ereport(ERROR,
+			(errcode(ERRCODE_DATA_CORRUPTED),
+			 errmsg("entry " INT64_FORMAT " of replica id \"%.*s\" in the log is damaged",
+					header->seq, CVG_SLICE_ARGS(header->origin)),
+			 errdetail("Reason: %s.", reason)));
+}
+
+void
+cvg_report_missing_part(int part, int64 seq)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, seq),
+			 errdetail("The log was cut while the entry was being sent.")));
+}
+
+void
+cvg_message_read_entry(const CvgEntryHeader *header, CvgSlice sealed, CvgBody *body)
+{
+	CvgStatus	status = cvg_sealed_body_decode(header, sealed, body, NULL);
 
 	if (status != CVG_OK)
-		ereport(ERROR,
-				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("entry " INT64_FORMAT " of replica id \"%.*s\" in the log is damaged",
-						header->seq, CVG_SLICE_ARGS(header->origin)),
-				 errdetail("Reason: %s.", cvg_status_message(status))));
-	for (int i = 0; i < body.ndescriptors; i++)
-		cvg_message_put_descriptor(m, cvg_body_hash(&body, i));
+		cvg_report_damaged_entry(header, cvg_status_message(status));
+}
+
+void
+cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, const CvgBody *body,
+					  CvgBuf *out)
+{
+	for (int i = 0; i < body->ndescriptors; i++)
+		cvg_message_put_descriptor(m, cvg_body_hash(body, i));
 	cvg_entry_header_encode(header, out);
 	cvg_put_slice(out, sealed);
-	return body.nparts;
 }
 
 void
@@ -98,10 +117,7 @@ cvg_message_put_part(CvgMessages *m, Snapshot snapshot)
 	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_PART);
 
 	if (!cvg_log_read_part(m->parts.origin, m->parts.spill_key, part, snapshot, &bytes))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, header->seq),
-				 errdetail("The log was cut while the entry was being sent.")));
+		cvg_report_missing_part(part, header->seq);
 	cvg_entry_header_encode(header, &buf);
 	cvg_put_varint(&buf, (uint64) part);
 	cvg_put_bytes(&buf, bytes.data, bytes.len);
@@ -124,4 +140,15 @@ cvg_message_take(CvgMessages *m)
 	message = DatumGetByteaPCopy(PointerGetDatum(queued));
 	pfree(queued);
 	return message;
+}
+
+bytea *
+cvg_message_compress(CvgCompressor *compressor, bytea *message)
+{
+	CvgBuf		frame;
+
+	cvg_varlena_begin(&frame);
+	if (!cvg_compress(compressor, cvg_datum_slice(PointerGetDatum(message)), &frame))
+		return message;
+	return (bytea *) DatumGetPointer(cvg_varlena_finish(&frame));
 }

@@ -124,14 +124,14 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 
 /* The acknowledgement, and what else the requester reports. */
 void
-cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants)
+cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, int64 head_at)
 {
 	CvgServing *s = &cvg_serving;
 	CvgMemberSlot *slot;
 	int			served = 0;
 
 	for (int i = 0; i < req->nreports; i++)
-		cvg_member_absorb(db, &req->reports[i], i == 0 ? s->kick : 0, i == 0 ? s->head_at : 0);
+		cvg_member_absorb(db, &req->reports[i], i == 0 ? kick : 0, i == 0 ? head_at : 0);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (s->verified_origin == db->origin)
 		db->confirmed_seq = Max(db->confirmed_seq, s->verified_seq);

@@ -10,6 +10,8 @@
 
 #include "compat.h"
 
+#include "core/base/compress.h"
+#include "core/gossip/flight.h"
 #include "core/gossip/wire.h"
 #include "group/reports.h"
 #include "shmem.h"
@@ -25,7 +27,7 @@ typedef struct CvgSent
 } CvgSent;
 
 /* Requests acknowledge one of this many latest answers. */
-#define CVG_SENT_KEPT	16
+#define CVG_SENT_KEPT	CVG_MAX_IN_FLIGHT
 
 /* One per backend: a connection belongs to one receiver of one peer. */
 typedef struct CvgServing
@@ -44,6 +46,7 @@ typedef struct CvgServing
 	int64		holes_from;		/* own seqs after this, up to ... */
 	int64		holes_until;	/* ... this, are all holes */
 	bool		responding;		/* a response was begun and not finished */
+	bool		streaming;		/* the last call for entries was one of stream(), and has ended well */
 	TimestampTz sent_at;		/* last response with entries */
 	int64		gap_us;			/* between two of them, as of the last request */
 	CvgSent		sent[CVG_SENT_KEPT];	/* the last own entry of each of the latest ones */
@@ -109,8 +112,13 @@ extern void cvg_message_put_descriptor(CvgMessages *m, uint64 hash);
 /* Likewise for a row of this table, whose present description need not be stored yet. */
 extern void cvg_message_put_described(CvgMessages *m, const CvgRel *rel, uint64 hash);
 
-/* Check an entry of the log, queue its descriptors, and append it to a message.  Returns how many parts it has. */
-extern int64 cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, CvgBuf *out);
+/* Check and decode an entry of the log; and queue its descriptors, and append it to a message. */
+extern void cvg_message_read_entry(const CvgEntryHeader *header, CvgSlice sealed, CvgBody *body);
+extern void cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, const CvgBody *body,
+								  CvgBuf *out);
+
+pg_noreturn extern void cvg_report_damaged_entry(const CvgEntryHeader *header, const char *reason);
+pg_noreturn extern void cvg_report_missing_part(int part, int64 seq);
 
 #define cvg_message_has_parts(m)	((m)->parts.done < (m)->parts.n)
 
@@ -119,6 +127,9 @@ extern void cvg_message_put_part(CvgMessages *m, Snapshot snapshot);
 
 /* The next one, moved to the caller's memory; NULL if there is none. */
 extern bytea *cvg_message_take(CvgMessages *m);
+
+/* The frame of a message in the caller's memory, or the message if it cannot be compressed. */
+extern bytea *cvg_message_compress(CvgCompressor *compressor, bytea *message);
 
 /*
  * Fill in the clocks of a snapshot that is sent to the peer, palloc'ed (snapshot.c).  Own entries

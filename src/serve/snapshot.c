@@ -322,13 +322,14 @@ queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 {
 	CvgEntryHeader header = cvg_log_header(row, tail->replica_id);
 	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_ENTRIES);
-	int64		nparts;
+	CvgBody		body;
 
 	if (row->prev_seq == 0)
 		header.prev_seq = tail->after;
-	nparts = cvg_message_add_entry(&copy->ready, &header, row->body, &buf);
+	cvg_message_read_entry(&header, row->body, &body);
+	cvg_message_add_entry(&copy->ready, &header, row->body, &body, &buf);
 	cvg_message_put(&copy->ready, &buf);
-	copy->ready.parts = (CvgParts) {header, tail->origin, row->spill_key, nparts};
+	copy->ready.parts = (CvgParts) {header, tail->origin, row->spill_key, body.nparts};
 	tail->after = row->seq;
 }
 

@@ -215,7 +215,7 @@ client_step(Txn *t)
 
 /* ---- receivers ---- */
 
-/* The entry comes, again if the receiver has ended. */
+/* The entry comes, with all its parts. */
 static void
 receive(Receiver *r)
 {
@@ -226,10 +226,8 @@ receive(Receiver *r)
 	p->units = &r->unit;
 	p->nunits = 1;
 	p->rules.batch_rows = 1;
-	if (r->unit.nparts > 0)
-		(void) cvg_pass_start_parts(p, &r->unit.header, w.now);
-	else
-		cvg_pass_start(p, w.now);
+	r->unit.stored = true;
+	cvg_pass_start(p, w.now);
 }
 
 /* A large entry takes all rows here, each of which stands for many. */
@@ -290,14 +288,9 @@ static void
 give_up(Receiver *r)
 {
 	end_txn(&r->txn);
-	if (cvg_pass_failed(&r->pass, CVG_FAIL_CONFLICT, (uint32) below(1 << 30)))
-	{
-		r->txn.busy_until = w.now + (r->pass.step == CVG_PASS_PAUSE ? r->pass.wait_ms * MS : 0);
-		return;
-	}
-	cvg_pass_init(&r->pass, true, false);
-	receive(r);
-	r->txn.busy_until = w.now + 200 * MS;
+	if (!cvg_pass_failed(&r->pass, CVG_FAIL_CONFLICT, (uint32) below(1 << 30)))
+		fail("a conflict is not tried again");
+	r->txn.busy_until = w.now + (r->pass.step == CVG_PASS_PAUSE ? r->pass.wait_ms * MS : 0);
 }
 
 /* What receive/lock_wait.c does while the receiver waits for a row. */
@@ -342,8 +335,6 @@ commit(Receiver *r)
 {
 	if (r->pass.step == CVG_PASS_TRY)
 		(void) cvg_pass_tried(&r->pass, CVG_ADMIT, NULL, false, w.now);
-	if (r->pass.step == CVG_PASS_PARTS)
-		cvg_pass_done(&r->pass, w.now);
 	cvg_pass_done(&r->pass, w.now);
 	end_txn(&r->txn);
 	if (++r->done < NENTRIES)

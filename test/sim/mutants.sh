@@ -38,7 +38,7 @@ first_failure()
 	done
 }
 
-for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|links|progress|quorum|difference|heard|token|newcomer|resync|copies|columns|tables|contention)[.]c|wall_clock|pace.h|token.h|majority|row/arrival[.]c')}; do
+for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|flight|parts|links|progress|quorum|difference|heard|token|newcomer|resync|copies|columns|tables|contention)[.]c|wall_clock|pace.h|token.h|majority|row/arrival[.]c')}; do
 	tool apply "$name" "$tree"
 	program=$(tool simulator "$name")
 	build "$program"
@@ -49,7 +49,7 @@ for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|links|progress|q
 		by=${by:-${out%%$'\n'*}}	# a fixed history has no seed
 	fi
 	if [ -z "$by" ] && [ "$program" = sim ]; then
-		for test in test_receive test_pass test_links test_causality; do
+		for test in test_receive test_pass test_links test_stream test_causality; do
 			build $test
 			CASES=2000 "$tree/test/unit/build/$test" >"$tree/out" 2>&1 || { by="$test"; break; }
 		done

@@ -5,6 +5,7 @@
 #include "sim.h"
 
 #include "core/base/backoff.h"
+#include "core/gossip/flight.h"
 #include "core/gossip/progress.h"
 #include "core/gossip/receive.h"
 
@@ -17,6 +18,34 @@
 /* A server that goes on does so this often at most, with a pause between two answers. */
 #define MAX_EARLY		24
 
+/* So many answers of a stream are applied as one at most. */
+#define MAX_PILE		4
+
+/* An answer of a stream, and the request that it follows. */
+typedef struct Answer
+{
+	struct Answer *next;
+	int			n;
+	CvgSlice	body;
+	CvgSlice	head_bytes;
+	CvgHead		head;
+} Answer;
+
+/* The receiver's end of a stream; new for each connection. */
+typedef struct Stream
+{
+	Answer	   *first;			/* those that have arrived */
+	Answer	   *last;
+	Answer	   *pile[MAX_PILE]; /* those at hand */
+	int			npiled;
+	int64		heard;
+	int64		taken;
+	CvgWindow	window;
+	bool		broken;			/* a request was lost */
+	int			hello;			/* number of the greeting among the calls */
+	CvgFlightMark sent[2 * CVG_MAX_IN_FLIGHT];	/* kick and time of each request */
+} Stream;
+
 struct Receiver
 {
 	Proc		proc;
@@ -28,6 +57,8 @@ struct Receiver
 	bool		admitted;		/* what comes may be applied */
 	int64		last_contact;
 	int64		contact_clock;	/* that time by the clock of the node */
+	int64		connected_at;
+	int64		worked_at;		/* by the clock of the node */
 	int			failures;
 	ReportJob	job;
 	int64		deadline;
@@ -58,6 +89,11 @@ struct Receiver
 	int64		sent_at;		/* ... and when it was made */
 	uint64		heard_kick;		/* as of the request that the answer at hand is to */
 	int64		heard_sent_at;
+	Stream	   *stream;
+	/* parts outlive a connection */
+	CvgHeldParts held[CVG_PART_SLOTS];
+	uint8		parts[CVG_PART_SLOTS][8192];
+	size_t		parts_len[CVG_PART_SLOTS];
 };
 
 enum
@@ -85,6 +121,13 @@ go(Receiver *r, int pc, int64 delay)
 static void
 await_answer(Receiver *r)
 {
+	if (r->loop.streams)
+	{
+		r->heard = r->stream->first != NULL;
+		r->error = NULL;
+		go(r, PC_WAIT, r->heard ? 1 : HEARTBEAT + ANSWER);
+		return;
+	}
 	r->heard = (r->loop.ahead || r->loop.goes_on) && r->nearly > 0;
 	if (r->heard)
 	{
@@ -204,9 +247,11 @@ begin(Receiver *r)
 	r->conn->epoch_to = w.nodes[r->peer].epoch;
 	r->conn->open = true;
 	memset(&r->job, 0, sizeof(r->job));
-	cvg_receive_init(&r->loop, r->failures > 0, false);
+	cvg_receive_init(&r->loop, r->failures > 0);
 	memset(&r->lack, 0, sizeof(r->lack));
 	r->follows = ((w.cfg.older >> node->index | w.cfg.older >> r->peer) & 1) == 0;
+	r->loop.streams = w.cfg.streams;
+	r->stream = w.cfg.streams ? sim_alloc(sizeof(Stream)) : NULL;
 	r->loop.pass.units = r->units;
 	next_step(r);
 }
@@ -237,7 +282,11 @@ send(Receiver *r, CvgSlice bytes, Call call)
 	m->bytes = bytes;
 	m->call = call;
 	r->deadline = w.now + HEARTBEAT + ANSWER;
-	deliver(r->conn->from, r->conn->to, arrive, m);
+	if (call != CALL_STREAM)
+		deliver(r->conn->from, r->conn->to, arrive, m);
+	else if (!r->stream->broken)
+		r->stream->broken = !deliver_in_order(r->conn->from, r->conn->to, &r->conn->requested_at,
+											  w.cfg.line_delay, arrive, m);
 }
 
 static CvgHello
@@ -314,6 +363,7 @@ hear_hello(Receiver *r)
 	r->peer_id = id_by_name(hello.replica_id);
 	r->loop.pass.rules = (CvgPassRules) {w.ids[r->peer_id].slice, committed, node, w.cfg.max_skew, BROKEN_RETRY, PG_INT64_MAX};
 	r->admitted = true;
+	r->connected_at = w.now;
 	loop_done(r);
 }
 
@@ -324,7 +374,7 @@ current_links(Receiver *r, CvgLink *items)
 {
 	Node	   *node = node_of(r);
 	CvgLinks	links = {items, w.cfg.redundant ? 0 : MAX_NODES, r->peer, wall_clock(node),
-	HEALTHY};
+	HEALTHY, w.now - r->connected_at};
 	int			i;
 
 	memset(items, 0, sizeof(CvgLink) * MAX_NODES);
@@ -337,6 +387,8 @@ current_links(Receiver *r, CvgLink *items)
 		items[i].replica_id = w.ids[other->peer_id].slice;
 		items[i].streaming = other->streaming;
 		items[i].last_contact = other->contact_clock;
+		items[i].worked_at = other->streaming ? other->worked_at : 0;
+		items[i].starting = !other->streaming && other->failures == 0;
 	}
 	return links;
 }
@@ -366,6 +418,25 @@ position(Receiver *r)
 	return result;
 }
 
+/* Complete a request for a stream. */
+static void
+encode_for_stream(Receiver *r, CvgRequest *req, CvgBuf *out)
+{
+	Stream	   *st = r->stream;
+
+	if (r->loop.requests == 0)
+		st->hello = r->conn->nasked;
+	else if (r->loop.restart)
+		COUNT(stream_restarts);
+	req->restart = r->loop.restart;
+	req->heard = st->heard;
+	memcpy(req->held, r->held, sizeof(r->held));
+	cvg_window_request(&st->window, st->taken, 40 * w.cfg.max_units, w.now, req);
+	st->taken = 0;
+	st->sent[(r->conn->nasked + 1) % lengthof(st->sent)] = (CvgFlightMark) {.kick = r->kick,.at = r->sent_at};
+	cvg_stream_encode(req, out);
+}
+
 /* The report is made. */
 static void
 send_pull(Receiver *r)
@@ -392,8 +463,11 @@ send_pull(Receiver *r)
 		req.anchor_stamp = node->shm.stamp[r->peer_id];
 	list_exceptions(r, &req, except);
 	cvg_buf_init(&buf);
-	(r->follows ? cvg_follow_encode : cvg_request_encode) (&req, &buf);
-	send(r, sim_keep(cvg_buf_slice(&buf)), r->follows ? CALL_FOLLOW : CALL_PULL);
+	if (r->loop.streams)
+		encode_for_stream(r, &req, &buf);
+	else
+		(r->follows ? cvg_follow_encode : cvg_request_encode) (&req, &buf);
+	send(r, sim_keep(cvg_buf_slice(&buf)), r->loop.streams ? CALL_STREAM : r->follows ? CALL_FOLLOW : CALL_PULL);
 	cvg_buf_free(&buf);
 }
 
@@ -422,11 +496,23 @@ receiver_hears(Conn *conn, int n, CvgSlice body, CvgSlice head, const char *erro
 {
 	Node	   *node = &w.nodes[conn->from];
 	Receiver   *r = node->receivers[conn->to];
+	bool		streamed = conn->stream != NULL && head.len > 0;
 
 	if (conn->epoch_from != node->epoch || r == NULL || r->conn != conn || !conn->open ||
-		(n != 0 && n != conn->nasked))
+		(n != 0 && n != conn->nasked && !streamed))
 	{
 		COUNT(late_messages);
+		return;
+	}
+	if (streamed)
+	{
+		Answer	   *a = sim_alloc(sizeof(Answer));
+
+		*a = (Answer) {NULL, n, body, head};
+		*(r->stream->first == NULL ? &r->stream->first : &r->stream->last->next) = a;
+		r->stream->last = a;
+		if (r->proc.pc == PC_WAIT && !r->heard)
+			await_answer(r);
 		return;
 	}
 	/* a greeting has no head; one that comes again is of no use */
@@ -451,6 +537,45 @@ receiver_hears(Conn *conn, int n, CvgSlice body, CvgSlice head, const char *erro
 
 /* ---- the response ---- */
 
+/* The slot that has all parts of an entry, or -1. */
+static int
+stored_parts(Receiver *r, const CvgUnit *u)
+{
+	CvgReader	seal = cvg_reader(cvg_slice(u->bytes.data + u->bytes.len - sizeof(uint32), sizeof(uint32)));
+	CvgBody		body = {.nparts = u->nparts,.parts_seal = cvg_get_u32(&seal)};
+
+	for (int i = 0; i < CVG_PART_SLOTS && u->nparts > 0; i++)
+	{
+		if (!cvg_held_completes(&r->held[i], &body))
+			continue;
+		if (!cvg_slice_eq(cvg_slice(r->parts[i], r->parts_len[i]), u->bytes))
+			fail(-1, "%s has stored other parts than those of the entry", node_of(r)->name);
+		return i;
+	}
+	return -1;
+}
+
+static void
+store_pieces(Receiver *r, CvgReader *reader)
+{
+	int			slot = cvg_get_u8(reader);
+	CvgPiece	piece;
+
+	while (cvg_piece_next(reader, &piece))
+	{
+		bool		first = piece.part == 1 && piece.offset == 0;
+
+		if (!cvg_held_add(&r->held[slot], &piece))
+			return fail(-1, "%s is sent a piece that does not follow what it has", node_of(r)->name);
+		if (first)
+			r->parts_len[slot] = 0;
+		memcpy(r->parts[slot] + r->parts_len[slot], piece.bytes.data, piece.bytes.len);
+		r->parts_len[slot] += piece.bytes.len;
+		r->worked_at = wall_clock(node_of(r));
+		COUNT(pieces);
+	}
+}
+
 static void
 decode_units(Receiver *r)
 {
@@ -459,8 +584,8 @@ decode_units(Receiver *r)
 	CvgSlice	bytes;
 
 	reader = cvg_reader(r->body);
-	if (r->body.len > 0)
-		(void) cvg_get_u8(&reader);
+	if (r->body.len > 0 && cvg_get_u8(&reader) == CVG_MESSAGE_PIECES)
+		store_pieces(r, &reader);
 	while (r->loop.pass.nunits < MAX_UNITS && cvg_entries_next(&reader, &header, &bytes))
 	{
 		CvgUnit    *u = &r->units[r->loop.pass.nunits++];
@@ -469,9 +594,45 @@ decode_units(Receiver *r)
 		u->header = header;
 		u->bytes = bytes;
 		u->nchanges = 1;
+		u->nparts = r->loop.streams && IS_SPILLED(header.stamp) ? SIM_PARTS : 0;
+		u->stored = stored_parts(r, u) >= 0;
+		if (u->nparts > 0 && !u->stored)
+			fail(-1, "%s is sent an entry before its parts", node_of(r)->name);
 	}
 	if (!cvg_reader_ok(&reader))
 		fail(-1, "entries are not readable");
+}
+
+/* Take an answer of a stream, and perhaps some that have piled up behind it. */
+static void
+decode_stream(Receiver *r)
+{
+	Stream	   *st = r->stream;
+	bool		goes_on = true;
+
+	st->npiled = 0;
+	do
+	{
+		Answer	   *a = st->pile[st->npiled++] = st->first;
+
+		st->first = a->next;
+		st->heard++;
+		st->taken += (int64) a->body.len;
+		if (cvg_head_decode(a->head_bytes, &a->head, NULL) != CVG_OK)
+			return fail(-1, "a head is not readable");
+		r->head = a->head;
+		r->body = a->body;
+		goes_on &= a->head.goes_on;
+		if (cvg_receive_takes(&r->loop, a->n - st->hello))
+			decode_units(r);
+		else
+			COUNT(stale_answers);
+	} while (st->first != NULL && st->npiled < MAX_PILE && !cvg_pass_ends_large(&r->loop.pass) &&
+			 r->loop.pass.nunits + w.cfg.max_units <= MAX_UNITS &&
+			 id_by_name(r->head.reports[0].replica_id) == r->peer_id);
+	counters.piled_up += st->npiled > 1;
+	cvg_receive_answered(&r->loop, r->head.more, goes_on);
+	next_step(r);
 }
 
 static void
@@ -484,6 +645,8 @@ decode(Receiver *r)
 		end_with_error(r, r->heard ? r->error : "no answer");
 		return;
 	}
+	if (r->loop.streams)
+		return decode_stream(r);
 	if (cvg_head_decode(cvg_slice(r->head_bytes.data, r->head_bytes.len), &r->head, &err) != CVG_OK)
 	{
 		fail(-1, "a head is not readable: %s", cvg_status_message(err.status));
@@ -707,6 +870,10 @@ tell_tried(Receiver *r, CvgVerdict verdict, const CvgClockEntry *missing)
 {
 	if (verdict != CVG_ADMIT)
 		count_wait(r, verdict, missing);
+	else
+		r->worked_at = wall_clock(node_of(r));
+	if (verdict == CVG_WAIT_GAP && r->loop.streams && !w.any_lost && !w.set_back)
+		fail(-1, "%s finds a gap in a stream", node_of(r)->name);
 	if (cvg_pass_tried(&r->loop.pass, verdict, missing, false, wall_clock(node_of(r))) == CVG_BLOCK_END)
 		end_with_error(r, "the peer's history differs");
 	else
@@ -947,12 +1114,23 @@ commit(Receiver *r)
 static void
 take_head(Receiver *r)
 {
-	int			i;
+	Stream	   *st = r->stream;
+	const CvgPass *p = &r->loop.pass;
+	int			slot = cvg_pass_ends_large(p) ? stored_parts(r, &p->units[p->nunits - 1]) : -1;
 
-	for (i = 0; i < r->head.nreports; i++)
-		absorb_report(node_of(r), &r->head.reports[i], i == 0 ? r->heard_kick : 0, i == 0 ? r->heard_sent_at : 0);
-	if (r->head.reports != NULL)
-		pfree(r->head.reports);
+	if (slot >= 0 && p->units[p->nunits - 1].state == CVG_UNIT_DONE)
+		r->held[slot] = (CvgHeldParts) {0};
+	for (int k = 0; k < (st != NULL ? st->npiled : 1); k++)
+	{
+		const CvgHead *head = st != NULL ? &st->pile[k]->head : &r->head;
+		CvgFlightMark request = {.kick = r->heard_kick,.at = r->heard_sent_at};
+
+		if (st != NULL)
+			request = st->sent[st->pile[k]->n % lengthof(st->sent)];
+		for (int i = 0; i < head->nreports; i++)
+			absorb_report(node_of(r), &head->reports[i], i == 0 ? request.kick : 0, i == 0 ? request.at : 0);
+		pfree(head->reports);
+	}
 	r->head.reports = NULL;
 	r->failures = 0;
 	r->streaming = true;
@@ -1005,7 +1183,6 @@ pass_step(Receiver *r)
 			loop_done(r);
 			break;
 		case CVG_PASS_LOOK:
-		case CVG_PASS_PARTS:
 		case CVG_PASS_END:
 			fail(-1, "the pass has a step that cannot be");
 			break;

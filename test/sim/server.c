@@ -1,9 +1,10 @@
 /*
- * server.c: converge.hello(), pull() and follow(): serve.c and pull.c; and the
+ * server.c: converge.hello(), pull(), follow() and stream(), as in src/serve; and the
  * network between receivers and them.
  */
 #include "sim.h"
 
+#include "core/gossip/flight.h"
 #include "core/gossip/pace.h"
 
 /* Entries of one origin that are still to be sent. */
@@ -37,7 +38,19 @@ typedef struct Server
 	int			self;			/* replica id when the request came */
 	int64		since;			/* see cvg_follow() */
 	int64		sent[MAX_IDS];	/* the last entry of each */
+	struct Stream *stream;		/* NULL: it answers one request */
 } Server;
+
+typedef struct Stream
+{
+	CvgFlight	flight;
+	CvgPartSlots slots;
+	const Entry *large;			/* whose parts go ... */
+	int			slot;			/* ... there */
+	int			arrived;		/* requests */
+	CvgSlice	requests[2 * CVG_MAX_IN_FLIGHT];
+	int64		sizes[CVG_MAX_IN_FLIGHT];	/* of answers, for the check of the window */
+} Stream;
 
 enum
 {
@@ -109,22 +122,48 @@ reply(Conn *conn, int n, CvgSlice body, CvgSlice head, const char *error)
 	deliver(conn->to, conn->from, reply_arrives, make_reply(conn, n, body, head, error));
 }
 
-/* One of several answers: they come in order, or none does any more. */
-static bool
-reply_in_order(Conn *conn, int n, CvgSlice body, CvgSlice head)
+bool
+deliver_in_order(int from, int to, int64 *last, int64 delay, void (*fn) (void *arg), void *arg)
 {
-	int64		delay = 20 + around(w.latency);
-
-	if (!can_reach(conn->to, conn->from) || below(1000) < w.loss)
+	delay += 20 + around(w.latency);
+	if (!can_reach(from, to) || below(1000) < w.loss)
 	{
 		COUNT(lost_messages);
 		return false;
 	}
 	if ((w.cfg.faults & (1u << F_DELAY)) && !w.quiet && chance(0.02))
 		delay += around(300 * MS);
-	conn->replied_at = Max(conn->replied_at + 1, w.now + delay);
-	at(conn->replied_at - w.now, reply_arrives, make_reply(conn, n, body, head, NULL));
+	*last = Max(*last + 1, w.now + delay);
+	at(*last - w.now, fn, arg);
 	return true;
+}
+
+/* One of several answers: they come in order, or none does any more.  A stream's line may be long and thin. */
+static bool
+reply_in_order(Conn *conn, int n, CvgSlice body, CvgSlice head)
+{
+	int64		delay = 0;
+
+	if (conn->stream != NULL)
+	{
+		conn->free_at = Max(conn->free_at, w.now);
+		if (w.cfg.bandwidth > 0)
+			conn->free_at += (int64) (body.len + head.len) * SECOND / w.cfg.bandwidth;
+		delay = conn->free_at - w.now + w.cfg.line_delay;
+	}
+	return deliver_in_order(conn->to, conn->from, &conn->replied_at, delay, reply_arrives,
+							make_reply(conn, n, body, head, NULL));
+}
+
+static void
+free_request(Server *s)
+{
+	if (s->req.except != NULL)
+		pfree(s->req.except);
+	if (s->req.reports != NULL)
+		pfree(s->req.reports);
+	s->req.except = NULL;
+	s->req.reports = NULL;
 }
 
 /* What a crash ends is not freed: the model's memory, not the server's. */
@@ -132,12 +171,7 @@ static void
 free_server(Server *s)
 {
 	cvg_buf_free(&s->out);
-	if (s->req.except != NULL)
-		pfree(s->req.except);
-	if (s->req.reports != NULL)
-		pfree(s->req.reports);
-	s->req.except = NULL;
-	s->req.reports = NULL;
+	free_request(s);
 	s->proc.dead = true;
 }
 
@@ -153,7 +187,7 @@ refuse(Server *s, const char *why)
 {
 	CvgSlice	none = {NULL, 0};
 
-	reply(s->conn, s->n, none, none, why);
+	reply(s->conn, s->stream != NULL ? 0 : s->n, none, none, why);
 	free_server(s);
 }
 
@@ -241,9 +275,27 @@ answer_hello(Server *s)
 
 /* ---- pull ---- */
 
+/* Returns what the request is known to be younger than. */
+static CvgFlightMark
+take_stream_request(Server *s)
+{
+	Stream	   *st = s->stream;
+
+	if (!cvg_flight_request(&st->flight, &s->req, w.now))
+		fail(-1, "a request counts answers that were not sent");
+	if (s->req.restart)
+	{
+		memset(s->sent, 0, sizeof(s->sent));
+		memcpy(st->slots.held, s->req.held, sizeof(s->req.held));
+		st->large = NULL;
+	}
+	return *cvg_flight_heard(&st->flight);
+}
+
 static void
 take_request(Server *s)
 {
+	CvgFlightMark heard = {0};
 	Node	   *node = s->proc.node;
 	int64		progress = cvg_vclock_get(s->req.progress, w.ids[node->mem.self].slice);
 	const char *why;
@@ -267,16 +319,15 @@ take_request(Server *s)
 			node->shm.claimed_seq = cvg_past_claim(progress, progress - 1, node->shm.claimed_seq);
 		return refuse(s, "the peer's history differs");
 	}
+	if (s->stream != NULL)
+		heard = take_stream_request(s);
+	else if (s->n == s->conn->nanswered + 1)	/* one that comes twice was made before */
+		heard = (CvgFlightMark) {.kick = s->conn->kick,.at = s->conn->head_at};
 	for (i = 0; i < s->req.nreports; i++)
-	{
-		/* one that comes twice was made before */
-		bool		follows = i == 0 && s->n == s->conn->nanswered + 1;
-
-		absorb_report(node, &s->req.reports[i], follows ? s->conn->kick : 0, follows ? s->conn->head_at : 0);
-	}
+		absorb_report(node, &s->req.reports[i], i == 0 ? heard.kick : 0, i == 0 ? heard.at : 0);
 	node->shm.members[s->conn->from].pulled_at = w.now;
 	s->self = node->mem.self;
-	if (MUTANT(M_SENT_ONCE))
+	if (MUTANT(M_SENT_ONCE) && s->stream == NULL)
 		memcpy(s->sent, s->conn->sent, sizeof(s->sent));
 	s->deadline = w.now + s->req.wait_ms * MS;
 	s->may_wait = true;
@@ -406,24 +457,61 @@ earliest_row(Server *s, Range **from)
 	return earliest;
 }
 
+/* A CvgPartSource.read: the last part is the longest, so that it has the seal. */
+static CvgSlice
+read_part(int64 part, void *arg)
+{
+	CvgSlice	body = ((const Entry *) arg)->body;
+	size_t		size = body.len / SIM_PARTS;
+
+	return cvg_slice(body.data + (part - 1) * size, part < SIM_PARTS ? size : body.len - (SIM_PARTS - 1) * size);
+}
+
+/* Have all parts of an entry been sent?  If not, an answer that is still empty gets some. */
+static bool
+parts_are_sent(Server *s, const Entry *e)
+{
+	Stream	   *st = s->stream;
+	CvgPartSource source = {SIM_PARTS, read_part, (void *) e};
+
+	if (st->large != e)
+	{
+		st->large = e;
+		st->slot = cvg_parts_choose(&st->slots, &source);
+		counters.parts_resumed += st->slots.held[st->slot].part > 0;
+	}
+	if (!cvg_held_reaches(&st->slots.held[st->slot], SIM_PARTS))
+	{
+		if (s->nsent == 0)
+			(void) cvg_parts_send(&st->slots, st->slot, &source, 16 + below(60), &s->out);
+		return false;
+	}
+	st->slots.held[st->slot] = (CvgHeldParts) {0};
+	st->large = NULL;
+	return true;
+}
+
 static void
 send_entries(Server *s)
 {
 	const LogRow *row;
-	Range	   *range;
+	Range	   *range = NULL;
 
 	while ((row = earliest_row(s, &range)) != NULL)
 	{
 		bool		unchained = range->id == s->proc.node->mem.self ||
 			(row->prev == 0 && !MUTANT(M_OLD_CHAIN));
+		bool		spilled = s->stream != NULL && IS_SPILLED(row->entry->stamp);
 
-		if (s->nsent >= w.cfg.max_units)
+		if (s->more || s->nsent >= w.cfg.max_units || (s->stream != NULL && (int64) s->out.len >= s->req.max_bytes) ||
+			(spilled && !parts_are_sent(s, row->entry)))
 		{
 			s->more = true;
 			return;
 		}
 		send_entry(s, range->id, row, unchained ? range->position : row->prev);
 		range->position = s->sent[range->id] = row->seq;
+		s->more = spilled;
 	}
 }
 
@@ -441,16 +529,67 @@ wait_for_news(Server *s)
 {
 	Node	   *node = s->proc.node;
 
-	if (w.now >= s->deadline || is_urgent(s))
+	bool		may_answer = s->stream == NULL || cvg_flight_may_answer(&s->stream->flight);
+	int			i = 0;
+
+	if (s->stream != NULL)
+		s->deadline = may_answer ? Min(s->stream->flight.deadline, w.now + 60 * SECOND) : w.now + SECOND;
+	if (may_answer && (w.now >= s->deadline || is_urgent(s)))
 	{
 		s->proc.pc = PC_HEAD;
 		schedule(&s->proc, 1);
 		return;
 	}
 	s->proc.pc = PC_LOOK;
-	if (node->nwaiting < (int) lengthof(node->waiting))
+	while (i < node->nwaiting && node->waiting[i] != &s->proc)
+		i++;
+	if (i == node->nwaiting && node->nwaiting < (int) lengthof(node->waiting))
 		node->waiting[node->nwaiting++] = &s->proc;
-	schedule(&s->proc, s->deadline - w.now);
+	schedule(&s->proc, s->stream != NULL && s->stream->arrived > s->n ? 1 : s->deadline - w.now);
+}
+
+/* Between two answers of a stream: go on with a request that has arrived, or wait for room.  False: there is room. */
+static bool
+stream_is_held_up(Server *s)
+{
+	Stream	   *st = s->stream;
+
+	if (!s->conn->open)
+		free_server(s);
+	else if (st->arrived > s->n)
+	{
+		free_request(s);
+		if (cvg_stream_decode(st->requests[++s->n % lengthof(st->requests)], &s->req, NULL) != CVG_OK)
+			fail(-1, "a request is not readable");
+		s->proc.pc = PC_REQUEST;
+		schedule(&s->proc, 1 + below(50));
+	}
+	else if (!cvg_flight_has_room(&st->flight))
+	{
+		COUNT(windows_full);
+		s->nsent = 0;
+		s->more = true;
+		wait_for_news(s);
+	}
+	else
+		return false;
+	return true;
+}
+
+/* An answer of a stream ends; returns whether the next one comes without a request. */
+static bool
+end_stream_answer(Server *s, bool ask)
+{
+	Stream	   *st = s->stream;
+	int64		in_flight = 0;
+
+	for (int64 i = s->req.heard; i < st->flight.answers; i++)
+		in_flight += st->sizes[i % lengthof(st->sizes)];
+	if (s->out.len > 0 && in_flight >= s->req.window)
+		fail(-1, "%s sends more than the window has room for", s->proc.node->name);
+	st->sizes[st->flight.answers % lengthof(st->sizes)] = (int64) s->out.len;
+	return cvg_flight_answered(&st->flight, (CvgFlightMark) {(int64) s->out.len, 0, s->kick, s->head_at}, ask,
+							   cvg_answer_gap_us(w.cfg.nnodes - 1));
 }
 
 static void
@@ -461,7 +600,7 @@ read_entries(Server *s)
 	if (!drop_cut_ranges(s))
 		return refuse_removed(s);
 	send_entries(s);
-	if (s->nsent == 0)
+	if (s->out.len == 0)
 	{
 		wait_for_news(s);
 		return;
@@ -488,6 +627,7 @@ send_head(Server *s)
 	Node	   *node = s->proc.node;
 	CvgReport	reports[MAX_NODES + 1];
 	CvgHead		head = {0};
+	bool		arrives = true;
 	CvgBuf		buf;
 	int64		delay;
 
@@ -508,13 +648,15 @@ send_head(Server *s)
 	head.goes_on = s->follows && !s->more && s->nsent > 0 && !is_urgent(s) && s->self == node->mem.self &&
 		cvg_follow(&s->since, w.cfg.busy ? w.now : s->conn->sent_at, w.now, cvg_answer_gap_us(w.cfg.nnodes - 1),
 				   &s->deadline);
+	if (s->stream != NULL)
+		head.goes_on = end_stream_answer(s, s->more || is_urgent(s) || s->self != node->mem.self);
 	if (s->nsent > 0)
 		s->conn->sent_at = w.now;
 	head.reports = reports;
 	head.nreports = 1 + passed_reports(node, s->conn->from, s->conn->passed, &s->conn->passed_at,
 										&s->conn->passed_told, reports + 1);
 	/* what is asked twice is answered twice, and what follows was made after the first answer */
-	if (!head.goes_on && s->n > s->conn->nanswered)
+	if (!head.goes_on && (s->n > s->conn->nanswered || s->stream != NULL))
 	{
 		s->conn->nanswered = s->n;
 		s->conn->kick = s->kick;
@@ -524,12 +666,12 @@ send_head(Server *s)
 	cvg_buf_init(&buf);
 	cvg_head_encode(&head, &buf);
 	/* the receiver has looked at the tag when it decodes */
-	if (!s->follows)
+	if (!s->follows && s->stream == NULL)
 		reply(s->conn, s->n, sim_keep(cvg_buf_slice(&s->out)), sim_keep(cvg_buf_slice(&buf)), NULL);
-	else if (!reply_in_order(s->conn, s->n, sim_keep(cvg_buf_slice(&s->out)), sim_keep(cvg_buf_slice(&buf))))
-		head.goes_on = false;
+	else
+		arrives = reply_in_order(s->conn, s->n, sim_keep(cvg_buf_slice(&s->out)), sim_keep(cvg_buf_slice(&buf)));
 	cvg_buf_free(&buf);
-	if (head.goes_on)
+	if (arrives && (head.goes_on || s->stream != NULL))
 		go_on(s);
 	else
 		free_server(s);
@@ -555,6 +697,8 @@ server_step(Proc *p)
 			take_request(s);
 			break;
 		case PC_LOOK:
+			if (s->stream != NULL && stream_is_held_up(s))
+				break;
 			s->watermark = own_watermark(p->node, &s->lsn);
 			p->pc = PC_RANGES;
 			schedule(p, 1 + below(30));
@@ -590,6 +734,29 @@ reset_client(Conn *conn)
 	reply(conn, 0, none, none, "connection refused");
 }
 
+/* One process answers all requests of a stream. */
+static void
+stream_hears(Conn *conn, int n, CvgSlice bytes)
+{
+	Server	   *s = conn->stream;
+
+	if (s == NULL)
+	{
+		s = conn->stream = (Server *) new_proc(&w.nodes[conn->to], sizeof(Server), server_step);
+		s->conn = conn;
+		s->n = n - 1;
+		s->stream = sim_alloc(sizeof(Stream));
+		s->proc.pc = PC_LOOK;
+		cvg_buf_init(&s->out);
+	}
+	if (s->proc.dead)
+		return;
+	s->stream->arrived = n;
+	s->stream->requests[n % lengthof(s->stream->requests)] = bytes;
+	if (s->proc.pc == PC_LOOK)
+		schedule(&s->proc, 1 + below(50));
+}
+
 /* A request arrives; perhaps of a connection that the client has given up. */
 void
 server_hears(Conn *conn, int n, CvgSlice bytes, Call call)
@@ -604,6 +771,8 @@ server_hears(Conn *conn, int n, CvgSlice bytes, Call call)
 		reset_client(conn);
 		return;
 	}
+	if (call == CALL_STREAM)
+		return stream_hears(conn, n, bytes);
 	if (call == CALL_FOLLOW && n <= conn->nserved)
 		return;					/* there is one who answers it */
 	s = (Server *) new_proc(node, sizeof(Server), server_step);

@@ -240,6 +240,9 @@ config_from_seed(Config *cfg, uint64 seed)
 	cfg->redundant = chance(0.4);
 	cfg->older = seed % 4 == 0 ? ~0u : seed % 4 == 1 ? (uint32) (seed >> 2) : 0;
 	cfg->busy = seed % 4 != 3;
+	cfg->streams = seed % 4 >= 2;
+	cfg->line_delay = seed % 3 == 0 ? 40 * MS : 0;
+	cfg->bandwidth = seed % 5 < 2 ? 30000 : 0;
 	cfg->hot = chance(0.5);
 	if (cfg->hot)
 		cfg->nkeys = 1 + below(2);

@@ -490,10 +490,10 @@ typedef struct ReportJob
 } ReportJob;
 
 /* One side of a connection: what was passed on over it. */
-/* converge.hello(), pull(), follow() */
+/* converge.hello(), pull(), follow(), stream() */
 typedef enum Call
 {
-	CALL_HELLO, CALL_PULL, CALL_FOLLOW
+	CALL_HELLO, CALL_PULL, CALL_FOLLOW, CALL_STREAM
 } Call;
 
 typedef struct Conn
@@ -523,6 +523,9 @@ typedef struct Conn
 	CvgSlice	server_past;
 	int			verified_id;	/* of the server, with ... */
 	int64		verified_seq;
+	struct Server *stream;		/* the one process that answers all its requests */
+	int64		requested_at;	/* when the latest of these arrives */
+	int64		free_at;		/* when the line has sent all answers */
 } Conn;
 
 /* A report of this node, as it was made. */
@@ -624,6 +627,9 @@ typedef struct Config
 	int			apply_pause;	/* mean time between two steps of apply */
 	bool		redundant;		/* every origin is asked of every peer, always */
 	uint32		older;			/* nodes that have no follow(), as bits */
+	bool		streams;		/* all have stream() */
+	int64		line_delay;		/* of a stream, one way, besides the latency of all messages */
+	int64		bandwidth;		/* of a stream in bytes a second, 0: unlimited */
 	bool		busy;			/* entries are taken for ones that come one after the other */
 	bool		hot;			/* mostly deletes and inserts */
 	bool		forget;			/* converge.forget_tombstones */
@@ -717,6 +723,7 @@ extern bool tracing;
 	X(gaps_copied) X(confused_rows) X(split_by_forks) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
 	X(quarantine) X(overtakes) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
 	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again) \
+	X(stream_restarts) X(stale_answers) X(piled_up) X(windows_full) X(pieces) X(parts_resumed) \
 	X(cuts_anywhere) X(resyncs) X(resyncs_resumed) X(rows_merged) X(inexact_snapshots) X(late_xacts)
 
 typedef struct Counters
@@ -890,6 +897,13 @@ extern void send_request(Conn *conn, CvgSlice bytes);
 /* n: which request it is, or answers; 0 any. */
 extern void receiver_hears(Conn *conn, int n, CvgSlice body, CvgSlice head, const char *error);
 extern void server_hears(Conn *conn, int n, CvgSlice bytes, Call call);
+
+/* In order after what arrives at *last, or never, which returns false. */
+extern bool deliver_in_order(int from, int to, int64 *last, int64 delay, void (*fn) (void *arg), void *arg);
+
+/* In a stream, some entries count as spilled: their bodies also travel as so many parts. */
+#define SIM_PARTS	3
+#define IS_SPILLED(stamp)	((stamp) % 4 == 0)
 extern void deliver(int from, int to, void (*fn) (void *arg), void *arg);
 extern bool can_reach(int from, int to);
 

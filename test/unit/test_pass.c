@@ -49,7 +49,7 @@ start(void)
 {
 	memset(committed, 0, sizeof(committed));
 	now = NOW;
-	cvg_pass_init(&pass, false, false);
+	cvg_pass_init(&pass, false);
 	pass.rules = (CvgPassRules) {cvg_slice_cstring("p"), progress_of, NULL, 0, 1000, 5};
 	pass.units = units;
 	cvg_pass_reset(&pass, false);
@@ -289,8 +289,6 @@ test_end(void)
 static void
 test_large(void)
 {
-	CvgEntryHeader header = {id_of(1), 1, 0, NOW};
-
 	start();
 	(void) add(0, 1, 0);
 	(void) add(1, 1, 3);
@@ -302,43 +300,31 @@ test_large(void)
 	step(0);
 	CHECK(pass.step == CVG_PASS_IDLE && committed[1] == 0);
 	CHECK(strcmp(pass.parts_origin, "b") == 0 && pass.parts_seq == 1);
+	CHECK(cvg_pass_has_dropped(&pass));
 
 	cvg_pass_reset(&pass, false);
 	(void) add(0, 2, 0);
-	(void) add(1, 1, 3);
-	header.seq = 2;
-	CHECK(!cvg_pass_start_parts(&pass, &header, now), "parts of another entry");
-	header.seq = 1;
-	CHECK(cvg_pass_start_parts(&pass, &header, now));
+	add(1, 1, 3)->stored = true;
+	cvg_pass_start(&pass, now);
 	while (!pass.large)
 		step(0);
-	CHECK(committed[0] == 2 && pass.step == CVG_PASS_BEGIN && pass.lock_timeout_ms == 60000);
+	CHECK(committed[0] == 2 && pass.step == CVG_PASS_BEGIN, "it has a transaction to itself");
 	step(0);
-	try_it(false);
-	CHECK(pass.step == CVG_PASS_PARTS && !pass.skip);
-	cvg_pass_done(&pass, now);
-	CHECK(pass.step == CVG_PASS_COMMIT && pass.nentries == 1);
-	step(0);
-	CHECK(pass.step == CVG_PASS_IDLE && pass.applied == 2 && committed[1] == 1);
-
-	/* it comes again, and its parts are passed over */
-	cvg_pass_reset(&pass, false);
-	(void) add(1, 1, 3);
-	CHECK(cvg_pass_start_parts(&pass, &header, now));
-	while (pass.step != CVG_PASS_PARTS)
+	CHECK(cvg_pass_failed(&pass, CVG_FAIL_CONFLICT, 0) && pass.large, "it is repeated from the disk");
+	while (pass.step != CVG_PASS_IDLE)
 		step(0);
-	CHECK(pass.skip);
-	cvg_pass_done(&pass, now);
-	CHECK(pass.step == CVG_PASS_IDLE && pass.applied == 0);
+	CHECK(pass.applied == 2 && committed[1] == 1 && !cvg_pass_has_dropped(&pass));
 
-	/* what has gone by cannot be repeated */
-	cvg_pass_reset(&pass, false);
-	(void) add(1, 2, 3);
-	header.seq = 2;
-	CHECK(cvg_pass_start_parts(&pass, &header, now));
-	while (pass.step != CVG_PASS_PARTS)
-		step(0);
-	CHECK(!pass.skip && !cvg_pass_failed(&pass, CVG_FAIL_CONFLICT, 0));
+	/* it comes again, with its parts or without */
+	for (int stored = 0; stored < 2; stored++)
+	{
+		cvg_pass_reset(&pass, false);
+		add(1, 1, 3)->stored = stored;
+		cvg_pass_start(&pass, now);
+		while (pass.step != CVG_PASS_IDLE)
+			step(0);
+		CHECK(pass.applied == 0 && !cvg_pass_has_dropped(&pass));
+	}
 }
 
 int

@@ -31,7 +31,7 @@ start(void)
 {
 	applied = 0;
 	now = NOW;
-	cvg_receive_init(&loop, false, false);
+	cvg_receive_init(&loop, false);
 	loop.pass.units = units;
 	loop.pass.rules = (CvgPassRules) {cvg_slice_cstring("p"), progress_of, NULL, 0, 1000, 100};
 	CHECK(loop.step == CVG_RECEIVE_GREET);

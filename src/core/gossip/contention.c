@@ -9,6 +9,7 @@
 
 /* The first timeout grows by this fraction of the work that it would throw away. */
 #define WORK_DIVISOR		4
+#define MAX_FIRST_TIMEOUT_MS	60000
 
 /* The timeout is then some hours at least, and still fits an int. */
 #define MAX_DOUBLINGS		15
@@ -68,7 +69,7 @@ cvg_contention_lock_timeout_ms(const CvgContention *c, const CvgPass *pass, int6
 	int64		first = CVG_LOCK_TIMEOUT_ONE_MS + worked_ms / WORK_DIVISOR;
 
 	if (pass->large)
-		return (int) (Min(first, pass->lock_timeout_ms) << c->timeouts);
+		return (int) (Min(first, MAX_FIRST_TIMEOUT_MS) << c->timeouts);
 	return Max(pass->lock_timeout_ms, CVG_LOCK_TIMEOUT_ONE_MS << c->timeouts);
 }
 

@@ -59,6 +59,7 @@
 #define CVG_MAX_NAME			512
 
 #define CVG_MAX_DESCRIPTORS		65535
+#define CVG_MAX_BODY			(1024 * 1024 * 1024 - 4096)
 
 /* The header identifies an entry.  It is stored and sent beside the body. */
 typedef struct CvgEntryHeader

@@ -84,14 +84,20 @@ static bool
 brings_itself(const CvgLinks *links, int i, const CvgBlocks *blocks)
 {
 	const CvgLink *link = &links->items[i];
+	int64		idle = links->now - link->worked_at;
 
+	if (i == links->asked || link->replica_id.len == 0)
+		return false;
+	if (link->starting)
+		return links->age < CVG_LINK_START_US;
+	if (idle >= 0 && idle < CVG_LINK_BUSY_US)
+		return true;
 	for (const CvgBlocked *b = blocks->items; b < blocks->items + blocks->n; b++)
 	{
 		if (b->why == CVG_WAIT_DEPS && cvg_slice_eq(cvg_slice_cstring(b->missing), link->replica_id))
 			return false;
 	}
-	return i != links->asked && link->streaming && link->replica_id.len > 0 &&
-		links->now - link->last_contact < links->healthy;
+	return link->streaming && links->now - Max(link->last_contact, link->worked_at) < links->healthy;
 }
 
 int

@@ -5,11 +5,12 @@
  *
  * A node has a link to each of its peers.  An origin with a working link of its own is not requested from
  * anybody else, or every entry would come once per peer.  All other origins are requested from every peer,
- * since we do not know who has them.
+ * since we do not know who has them.  A link that is still connecting is given a moment, and one
+ * that is busy with a long transfer works even though it completes no answer.
  *
  * An origin whose next entry has to wait is *blocked*: none of its entries is requested or applied from this
  * peer, since they are useless without that one.  The origin that it waits for is requested from the same peer,
- * whatever the state of its own link: a peer that has applied the entry has its dependencies, while a link may
+ * unless its own link is busy: a peer that has applied the entry has its dependencies, while a link may
  * bring nothing and still count as healthy.  A block is lifted
  *
  *	 * if the entry waits for a dependency: when that has been applied, whoever brought it;
@@ -96,7 +97,13 @@ typedef struct CvgLink
 	CvgSlice	replica_id;		/* of the peer; empty: not known yet */
 	bool		streaming;		/* connected, and it has brought something */
 	int64		last_contact;	/* the last complete answer */
+	int64		worked_at;		/* it last received parts, or applied changes */
+	bool		starting;		/* it has neither answered nor failed yet */
 } CvgLink;
+
+/* How long a link counts as busy after it has worked, and how long others wait for it to start. */
+#define CVG_LINK_BUSY_US	INT64CONST(500000)
+#define CVG_LINK_START_US	INT64CONST(3000000)
 
 /* All links, as one receiver sees them.  Times are in microseconds. */
 typedef struct CvgLinks
@@ -106,6 +113,7 @@ typedef struct CvgLinks
 	int			asked;			/* index of the receiver's own */
 	int64		now;
 	int64		healthy;		/* a link is healthy if its last answer is younger than this */
+	int64		age;			/* of the receiver's own connection */
 } CvgLinks;
 
 /* List the origins that a request leaves out, and return how many.  except has room for all links and blocks. */

@@ -42,7 +42,7 @@ find_next(CvgPass *p)
 	{
 		const CvgUnit *u = &p->units[p->at];
 
-		if (u->state == CVG_UNIT_NEW && u->nparts == 0 && !is_blocked(p, u))
+		if (u->state == CVG_UNIT_NEW && (u->nparts == 0 || u->stored) && !is_blocked(p, u))
 			return true;
 	}
 	return false;
@@ -59,13 +59,13 @@ settle(CvgPass *p, CvgUnitState state)
 	}
 }
 
-/* The large entry without its parts that the answer ends with, or NULL. */
+/* The large entry that the answer ends with, unless that is done; or NULL. */
 static CvgUnit *
 large_unit(const CvgPass *p)
 {
-	CvgUnit    *u = p->nunits > 0 ? &p->units[p->nunits - 1] : NULL;
+	CvgUnit    *u = cvg_pass_ends_large(p) ? &p->units[p->nunits - 1] : NULL;
 
-	return u != NULL && u->nparts > 0 && u->state == CVG_UNIT_NEW ? u : NULL;
+	return u != NULL && u->state == CVG_UNIT_NEW ? u : NULL;
 }
 
 /* ----------------------------------------------------------------
@@ -80,31 +80,13 @@ begin(CvgPass *p)
 	p->nentries = 0;
 	p->rows = 0;
 	p->nblocked = p->blocks.n;
-	p->lock_timeout_ms = p->large ? LOCK_TIMEOUT_MAX_MS :	/* it cannot be repeated */
-		p->max_entries == 1 ? Min(CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits, LOCK_TIMEOUT_MAX_MS) : LOCK_TIMEOUT_SEVERAL_MS;
+	p->large = p->units[p->at].nparts > 0;
+	p->lock_timeout_ms = cvg_pass_is_single(p) ? Min(CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits, LOCK_TIMEOUT_MAX_MS) :
+		LOCK_TIMEOUT_SEVERAL_MS;
 	p->step = CVG_PASS_BEGIN;
 }
 
-/* Nothing more can be applied.  The remaining units are dropped, and will come again. */
-static void
-finish(CvgPass *p)
-{
-	p->step = CVG_PASS_IDLE;
-	if (!p->parts_come)
-		return;
-	p->at = p->nunits - 1;
-	p->skip = is_blocked(p, &p->units[p->at]);
-	if (p->skip)
-	{
-		p->step = CVG_PASS_PARTS;
-		return;
-	}
-	p->large = true;
-	p->invalid = p->large_invalid;
-	begin(p);
-}
-
-/* Wait briefly for missing dependencies, which another link may bring. */
+/* Wait briefly for missing dependencies, which another link may bring.  Else the rest is dropped. */
 static void
 await(CvgPass *p, int64 now)
 {
@@ -116,7 +98,7 @@ await(CvgPass *p, int64 now)
 	waited = (now - p->waiting_since) / 1000;
 	p->wait_ms = DEPENDENCY_WAIT_MS - waited;
 	if (cvg_blocks_awaiting(&p->blocks) == 0 || p->wait_ms <= 0)
-		finish(p);
+		p->step = CVG_PASS_IDLE;
 	else
 		p->step = CVG_PASS_AWAIT;
 }
@@ -131,7 +113,7 @@ go_on(CvgPass *p, int64 now)
 		return;
 	}
 	p->waiting_since = 0;
-	if (!p->parts_come && large_unit(p) != NULL && !is_blocked(p, large_unit(p)))
+	if (large_unit(p) != NULL && !is_blocked(p, large_unit(p)))
 	{
 		p->at = p->nunits - 1;
 		p->step = CVG_PASS_LOOK;
@@ -178,12 +160,9 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 			cvg_id_copy(p->parts_origin, u->header.origin);
 			p->parts_seq = u->header.seq;
 		}
+		else if (verdict == CVG_COVERED)
+			u->state = CVG_UNIT_DONE;
 		await(p, now);
-	}
-	else if (p->large)
-	{
-		p->skip = verdict != CVG_ADMIT;
-		p->step = p->skip ? CVG_PASS_COMMIT : CVG_PASS_PARTS;
 	}
 	else if (verdict == CVG_BUSY)
 		p->step = CVG_PASS_COMMIT;
@@ -198,7 +177,8 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 		if (verdict == CVG_ADMIT || verdict == CVG_COVERED)
 			u->state = CVG_UNIT_TRIED;
 		p->at++;
-		p->step = enough || !find_next(p) ? CVG_PASS_COMMIT : CVG_PASS_TRY;
+		enough = enough || p->large || !find_next(p) || p->units[p->at].nparts > 0;
+		p->step = enough ? CVG_PASS_COMMIT : CVG_PASS_TRY;
 	}
 	return kind;
 }
@@ -213,30 +193,7 @@ committed(CvgPass *p, int64 now)
 		p->retries = p->longer_waits = 0;
 		p->max_entries = p->max_entries * 2 > CAREFUL_LIMIT ? 0 : p->max_entries * 2;
 	}
-	if (!p->large)
-		go_on(p, now);
-	else
-	{
-		p->large = false;
-		p->step = p->skip ? CVG_PASS_PARTS : CVG_PASS_IDLE;
-	}
-}
-
-/* All parts have come. */
-static void
-end_parts(CvgPass *p)
-{
-	p->parts_come = false;
-	if (p->skip)
-	{
-		p->units[p->at].state = CVG_UNIT_DONE;
-		p->step = CVG_PASS_IDLE;
-		return;
-	}
-	p->units[p->at].state = CVG_UNIT_TRIED;
-	p->nentries = 1;
-	p->large_invalid = false;
-	p->step = CVG_PASS_COMMIT;
+	go_on(p, now);
 }
 
 void
@@ -259,9 +216,6 @@ cvg_pass_done(CvgPass *p, int64 now)
 			else
 				await(p, now);
 			break;
-		case CVG_PASS_PARTS:
-			end_parts(p);
-			break;
 		default:
 			Assert(false);
 	}
@@ -272,7 +226,7 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 {
 	int64		rows = p->rows;
 
-	if (p->large || why == CVG_FAIL_ERROR || (why == CVG_FAIL_VALUE && p->invalid))
+	if (why == CVG_FAIL_ERROR || (why == CVG_FAIL_VALUE && p->invalid))
 	{
 		p->step = CVG_PASS_END;
 		return false;
@@ -282,7 +236,7 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 	p->blocks.n = p->nblocked;
 	if (p->nentries == 0 && p->at < p->nunits)
 		rows = p->units[p->at].nchanges;	/* of the one that failed */
-	if (p->max_entries == 1 && rows > CVG_LARGE_ENTRY_ROWS && CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
+	if (!p->large && p->max_entries == 1 && rows > CVG_LARGE_ENTRY_ROWS && CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
 		p->longer_waits++;
 	p->max_entries = Max(p->nentries, 1);
 	p->at = p->start;
@@ -301,11 +255,10 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
  */
 
 void
-cvg_pass_init(CvgPass *p, bool failed, bool invalid)
+cvg_pass_init(CvgPass *p, bool failed)
 {
 	memset(p, 0, sizeof(*p));
 	p->max_entries = failed ? 1 : 0;
-	p->large_invalid = invalid;
 }
 
 void
@@ -315,7 +268,6 @@ cvg_pass_reset(CvgPass *p, bool ahead)
 	p->nunits = 0;
 	p->applied = 0;
 	p->ahead = ahead;
-	p->parts_come = false;
 }
 
 void
@@ -326,15 +278,14 @@ cvg_pass_start(CvgPass *p, int64 now)
 }
 
 bool
-cvg_pass_start_parts(CvgPass *p, const CvgEntryHeader *header, int64 now)
+cvg_pass_has_dropped(const CvgPass *p)
 {
-	const CvgUnit *u = large_unit(p);
-
-	if (u == NULL || u->header.seq != header->seq || !cvg_slice_eq(u->header.origin, header->origin))
-		return false;
-	p->parts_come = true;
-	begin_pass(p, now);
-	return true;
+	for (int i = 0; i < p->nunits; i++)
+	{
+		if (p->units[i].state != CVG_UNIT_DONE)
+			return true;
+	}
+	return false;
 }
 
 bool

@@ -31,11 +31,9 @@
  * a lock; but an entry of many rows waits twice as long with each retry.  contention.h sees to it that
  * every entry gets through in the end.
  *
- * Large entries.  A spilled entry comes last, and at first without its parts.  If it
- * could be applied, its parts are requested.  They then follow it, and are too many to
- * keep.  So when the first part comes in, everything before it is finished, and a
- * transaction is begun that stays open while the parts are applied ("parts").  They
- * cannot be read again, so a failure there ends the exchange.
+ * Large entries.  A spilled entry comes last, and is only tried once all its parts are stored
+ * here (parts.h).  It has a transaction to itself, which is repeated like any other.  An older
+ * peer first sends it without its parts; if it could be applied ("look"), they are requested.
  *
  * Concurrency.  Other receivers commit at any time, also entries of the same origins.
  * So whether an entry may be applied is decided in the transaction that applies it
@@ -76,6 +74,7 @@ typedef struct CvgUnit
 	CvgEntryHeader header;
 	int64		nchanges;
 	int64		nparts;			/* 0 unless it is large */
+	bool		stored;			/* all of them are here */
 } CvgUnit;
 
 typedef enum CvgPassStep
@@ -87,7 +86,6 @@ typedef enum CvgPassStep
 	CVG_PASS_PAUSE,				/* for wait_ms */
 	CVG_PASS_LOOK,				/* could units[at] be applied now?  cvg_pass_tried() */
 	CVG_PASS_AWAIT,				/* wait up to wait_ms for others to commit */
-	CVG_PASS_PARTS,				/* apply the parts of units[at], or pass them over (skip) */
 	CVG_PASS_END				/* the exchange cannot continue */
 } CvgPassStep;
 
@@ -126,16 +124,14 @@ typedef struct CvgPass
 	int			lock_timeout_ms;
 	bool		invalid;		/* rows with values that do not fit are quarantined */
 	int64		wait_ms;
-	bool		skip;
 
 	/* the open transaction */
 	int			start;			/* first unit */
 	int			nentries;
 	int64		rows;
 	int			nblocked;		/* origins that were blocked when it began */
-	bool		large;			/* it is for the entry whose parts come in */
+	bool		large;			/* it is for a spilled entry */
 
-	bool		parts_come;		/* the parts of the last unit are arriving */
 	int64		waiting_since;
 
 	/* a large entry that is to come with its parts; 0: none is known */
@@ -147,23 +143,19 @@ typedef struct CvgPass
 	int			max_entries;	/* in a transaction; 0: no limit */
 	int			retries;		/* in a row */
 	int			longer_waits;	/* how often the lock timeout for a single entry was doubled */
-	bool		large_invalid;	/* the large entry has failed for a value */
 } CvgPass;
 
 /*
- * Begin an exchange.  failed: the previous one ended with an error; invalid: that was CVG_FAIL_VALUE.  The caller
- * sets the rules, now and whenever they change.
+ * Begin an exchange.  failed: the previous one ended with an error.  The caller sets the rules,
+ * now and whenever they change.
  */
-extern void cvg_pass_init(CvgPass *p, bool failed, bool invalid);
+extern void cvg_pass_init(CvgPass *p, bool failed);
 
 /* A new answer: it has no units yet. */
 extern void cvg_pass_reset(CvgPass *p, bool ahead);
 
 /* All units are in; now: wall clock, here and below. */
 extern void cvg_pass_start(CvgPass *p, int64 now);
-
-/* The parts of a large entry begin to come in.  False if it is not the last unit. */
-extern bool cvg_pass_start_parts(CvgPass *p, const CvgEntryHeader *header, int64 now);
 
 /*
  * Report the verdict after CVG_PASS_TRY or CVG_PASS_LOOK; a descriptor is CVG_COVERED once it is known.  "missing"
@@ -191,6 +183,16 @@ extern bool cvg_pass_unblock(CvgPass *p, int64 now);
  * has more would postpone that for ever, so we do not ask ahead while an origin waits.
  */
 extern bool cvg_pass_may_ask_ahead(const CvgPass *p, bool more);
+
+/* When the pass has ended: has it dropped any entry? */
+extern bool cvg_pass_has_dropped(const CvgPass *p);
+
+/* Is the last unit a spilled entry?  No other may follow it then. */
+static inline bool
+cvg_pass_ends_large(const CvgPass *p)
+{
+	return p->nunits > 0 && p->units[p->nunits - 1].nparts > 0;
+}
 
 /* Is nothing applied in the open transaction yet? */
 static inline bool

@@ -15,17 +15,25 @@
 #define BARREN_PAUSE_MAX_MS	100
 
 void
-cvg_receive_init(CvgReceive *r, bool failed, bool invalid)
+cvg_receive_init(CvgReceive *r, bool failed)
 {
 	memset(r, 0, sizeof(*r));
-	cvg_pass_init(&r->pass, failed, invalid);
+	cvg_pass_init(&r->pass, failed);
+	r->restart = true;
+}
+
+bool
+cvg_receive_takes(CvgReceive *r, int64 request)
+{
+	r->stale = request < r->restarted;
+	return !r->stale;
 }
 
 /* Wait for the next answer, which may lack entries that were dropped from the previous one. */
 static void
 hear(CvgReceive *r)
 {
-	cvg_pass_reset(&r->pass, r->ahead || r->goes_on);
+	cvg_pass_reset(&r->pass, !r->streams && (r->ahead || r->goes_on));
 	r->step = CVG_RECEIVE_HEAR;
 }
 
@@ -46,8 +54,11 @@ cvg_receive_answered(CvgReceive *r, bool more, bool goes_on)
 }
 
 static void
-next_answer(CvgReceive *r, int64 now)
+next_answer(CvgReceive *r, int heartbeat_ms, int64 now)
 {
+	/* whatever the peer says, it hears from us once in a heartbeat */
+	if (r->streams && (r->restart || now - r->requested_at > heartbeat_ms * INT64CONST(1000)))
+		r->goes_on = false;
 	if (r->goes_on)
 		r->asked_at = now;
 	if (r->ahead || r->goes_on)
@@ -59,7 +70,8 @@ next_answer(CvgReceive *r, int64 now)
 /*
  * How long after its request should the next answer be looked at?  A peer with nothing new waits before it
  * says so, unless somebody there waits for our next request, so an empty answer is always followed up quickly.
- * A peer that keeps sending entries that we have must not keep us busy, so those pauses grow.
+ * A peer that keeps sending entries that we have must not keep us busy, so those pauses grow.  Not in a stream,
+ * where they are what another link has brought while they were in flight, and what follows them waits.
  */
 static int64
 pace_us(CvgReceive *r, int heartbeat_ms)
@@ -67,13 +79,13 @@ pace_us(CvgReceive *r, int heartbeat_ms)
 	r->barren = r->pass.applied > 0 ? 0 : Min(r->barren, BARREN_FREE + 15) + 1;
 	if (r->barren <= BARREN_FREE)
 		return 0;
-	if (r->pass.nunits == 0)
+	if (r->pass.nunits == 0 || r->streams)
 		return EMPTY_PAUSE_US;
 	return Min(1 << (r->barren - BARREN_FREE), Max(heartbeat_ms, BARREN_PAUSE_MAX_MS)) * INT64CONST(1000);
 }
 
 static void
-keep_pace(CvgReceive *r, int64 now)
+keep_pace(CvgReceive *r, int heartbeat_ms, int64 now)
 {
 	/* a clock that was set back does not make it longer */
 	if (r->asked_at > now)
@@ -81,10 +93,10 @@ keep_pace(CvgReceive *r, int64 now)
 	r->wait_us = r->pace_us - (now - r->asked_at);
 	if (r->wait_us > 0)
 		r->step = CVG_RECEIVE_PAUSE;
-	else if (!r->pass.ahead && !r->more)
+	else if (!r->pass.ahead && !r->more && !r->stale)
 		r->step = CVG_RECEIVE_LACK;
 	else
-		next_answer(r, now);
+		next_answer(r, heartbeat_ms, now);
 }
 
 void
@@ -96,11 +108,14 @@ cvg_receive_done(CvgReceive *r, int heartbeat_ms, int64 now)
 			r->step = CVG_RECEIVE_ASK;
 			break;
 		case CVG_RECEIVE_LACK:
-			next_answer(r, now);
+			next_answer(r, heartbeat_ms, now);
 			break;
 		case CVG_RECEIVE_ASK:
-			r->asked_at = now;
-			r->goes_on = false;
+			r->asked_at = r->requested_at = now;
+			r->requests++;
+			if (r->restart)
+				r->restarted = r->requests;
+			r->restart = r->goes_on = false;
 			if (r->ahead)
 				apply(r, now);
 			else
@@ -110,7 +125,7 @@ cvg_receive_done(CvgReceive *r, int heartbeat_ms, int64 now)
 			Assert(false);
 			break;
 		case CVG_RECEIVE_CHECK:
-			r->ahead = !r->goes_on && cvg_pass_may_ask_ahead(&r->pass, r->more);
+			r->ahead = !r->streams && !r->goes_on && cvg_pass_may_ask_ahead(&r->pass, r->more);
 			if (r->ahead)
 				r->step = CVG_RECEIVE_ASK;
 			else
@@ -118,14 +133,15 @@ cvg_receive_done(CvgReceive *r, int heartbeat_ms, int64 now)
 			break;
 		case CVG_RECEIVE_APPLY:
 			Assert(r->pass.step == CVG_PASS_IDLE);
+			r->restart |= cvg_pass_has_dropped(&r->pass);
 			r->step = CVG_RECEIVE_TAKE;
 			break;
 		case CVG_RECEIVE_TAKE:
 			r->pace_us = pace_us(r, heartbeat_ms);
-			keep_pace(r, now);
+			keep_pace(r, heartbeat_ms, now);
 			break;
 		case CVG_RECEIVE_PAUSE:
-			keep_pace(r, now);
+			keep_pace(r, heartbeat_ms, now);
 			break;
 	}
 }

@@ -12,7 +12,14 @@
  *			   |	  +-- asked ahead, or the peer goes on --+				 |
  *			   +-------------------------------------------- (look for what lacks)
  *
- * If the peer has more than fits into an answer, the next request goes out before this answer is applied.  Its
+ * A peer of this release *streams* (flight.h): it sends without waiting for requests, and says with
+ * each answer whether it wants one.  Answers that have piled up are applied as one.  It sends
+ * nothing twice, so if entries had to be dropped, the next request restarts the stream.  The
+ * answers to earlier requests that are still on their way are then stale: their entries would not
+ * follow ours, and are passed over.
+ *
+ * An older peer, or one behind a pooler, stops after an answer or a few.
+ * If it has more than fits into an answer, the next request goes out before this answer is applied.  Its
  * position says where to continue, while its progress acknowledges only what is applied and flushed here.
  * Otherwise the request follows the application, so that the acknowledgement is prompt.  The peer then answers
  * when it has something, or after the heartbeat interval.
@@ -63,10 +70,21 @@ typedef struct CvgReceive
 	int64		asked_at;		/* the latest request, or answer if the peer goes on */
 	int			barren;			/* answers in a row with nothing new */
 	int64		pace_us;		/* from a request to the next answer that is looked at */
+
+	/* a stream; requests are numbered from 1 */
+	bool		streams;		/* set by the driver when it has greeted */
+	bool		restart;		/* the next request restarts it; the driver may set this too */
+	int64		requests;
+	int64		restarted;		/* the latest request that did */
+	int64		requested_at;
+	bool		stale;			/* the answer at hand is */
 } CvgReceive;
 
-/* A new exchange; failed, invalid: as for cvg_pass_init(). */
-extern void cvg_receive_init(CvgReceive *r, bool failed, bool invalid);
+/* A new exchange; failed: as for cvg_pass_init(). */
+extern void cvg_receive_init(CvgReceive *r, bool failed);
+
+/* A message of a stream has come, made after this request.  Are its entries and parts of use? */
+extern bool cvg_receive_takes(CvgReceive *r, int64 request);
 
 /* An answer is complete; its units are in the pass.  more, goes_on: as its head says. */
 extern void cvg_receive_answered(CvgReceive *r, bool more, bool goes_on);

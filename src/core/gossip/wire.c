@@ -39,6 +39,10 @@
 #define VERSIONS_VERSION	1
 #define FOLLOW_VERSION		1
 #define JOIN_VERSION		1
+#define STREAM_VERSION		1
+
+#define STREAM_RESTART		0x01
+#define STREAM_COMPRESS		0x02
 
 /* Longest version text of a peer that is shown. */
 #define MAX_VERSION_TEXT	64
@@ -283,17 +287,54 @@ cvg_follow_encode(const CvgRequest *req, CvgBuf *out)
 	cvg_request_encode(req, out);
 }
 
+/* The request that ends a message, unless what came before it was invalid. */
+static CvgStatus
+get_request(CvgReader *r, CvgRequest *req, CvgError *err)
+{
+	if (cvg_reader_ok(r))
+		return cvg_request_decode(cvg_reader_rest(*r), req, err);
+	memset(req, 0, sizeof(*req));
+	req->protocol = CVG_PROTOCOL_VERSION;	/* so that the error does not blame the protocol */
+	return cvg_reader_finish(r, err);
+}
+
 CvgStatus
 cvg_follow_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
 {
 	CvgReader	r = cvg_reader(bytes);
 
 	cvg_get_version(&r, FOLLOW_VERSION);
-	if (cvg_reader_ok(&r))
-		return cvg_request_decode(cvg_reader_rest(r), req, err);
-	memset(req, 0, sizeof(*req));
-	req->protocol = CVG_PROTOCOL_VERSION;	/* so that the error does not blame the protocol */
-	return cvg_reader_finish(&r, err);
+	return get_request(&r, req, err);
+}
+
+void
+cvg_stream_encode(const CvgRequest *req, CvgBuf *out)
+{
+	cvg_put_u8(out, STREAM_VERSION);
+	cvg_put_u8(out, (req->restart ? STREAM_RESTART : 0) | (req->compress ? STREAM_COMPRESS : 0));
+	cvg_put_varint(out, (uint64) req->heard);
+	cvg_put_varint(out, (uint64) req->window);
+	for (int i = 0; i < CVG_PART_SLOTS && req->restart; i++)
+		cvg_held_encode(&req->held[i], out);
+	cvg_request_encode(req, out);
+}
+
+CvgStatus
+cvg_stream_decode(CvgSlice bytes, CvgRequest *req, CvgError *err)
+{
+	CvgReader	r = cvg_reader(bytes);
+	uint8		flags;
+
+	cvg_get_version(&r, STREAM_VERSION);
+	flags = cvg_get_u8(&r);
+	cvg_reader_fail_if(&r, (flags & ~(STREAM_RESTART | STREAM_COMPRESS)) != 0, CVG_E_VERSION);
+	req->restart = (flags & STREAM_RESTART) != 0;
+	req->compress = (flags & STREAM_COMPRESS) != 0;
+	req->heard = cvg_get_int64(&r);
+	req->window = cvg_get_int64(&r);
+	for (int i = 0; i < CVG_PART_SLOTS && req->restart; i++)
+		cvg_held_decode(&r, &req->held[i]);
+	return get_request(&r, req, err);
 }
 
 /* ----------

@@ -20,8 +20,14 @@
  *	  'G' goes on      CvgHead, in place of 'H': another answer follows
  * Later entries are sent without a further request, until the server wants to know how far the requester is.
  *
- * A spilled entry ends an answer.  At first it comes without its parts, which would be sent in vain if the
- * requester cannot apply it yet.
+ * In these two, a spilled entry ends an answer.  At first it comes without its parts, which would be sent in vain
+ * if the requester cannot apply it yet.
+ *
+ * stream:    u8 version | u8 flags | varint heard | varint window | if it restarts, what each slot
+ *	  holds (parts.h) | request as for pull -> answers as for follow, until the next call arrives
+ * All calls of a connection are one stream (flight.h): each goes on where the last one ended, and
+ * 'H' only asks for the next request.  A spilled entry comes after its parts, which are in 'Q'
+ * messages.  Any message may be compressed (core/base/compress.h).
  *
  * Entries, their headers, parts and descriptors have seals, so damage is noticed.  Greetings, requests, heads and
  * fetched rows have none: their form is checked, and for the rest we rely on the connection.
@@ -35,12 +41,12 @@
 #define CVG_CORE_GOSSIP_WIRE_H
 
 #include "core/gossip/entry.h"
+#include "core/gossip/parts.h"
 
 #define CVG_PROTOCOL_VERSION	1
 
 /* Sizes refused by decoders: a hostile count must not become an allocation. */
 #define CVG_MAX_REPORTS			1024
-#define CVG_MAX_BODY			(1024 * 1024 * 1024 - 4096)
 
 /* The greeting, which both sides send. */
 typedef struct CvgHello
@@ -88,6 +94,13 @@ typedef enum CvgMessage
 	CVG_MESSAGE_END = 'Z'
 } CvgMessage;
 
+static inline bool
+cvg_is_head(CvgSlice message)
+{
+	return message.len > 0 &&
+		(message.data[0] == CVG_MESSAGE_HEAD || message.data[0] == CVG_MESSAGE_GOES_ON);
+}
+
 #define CVG_REPORT_FORGOTTEN	0x01	/* member was removed; the report is its obituary */
 #define CVG_REPORT_PARTIAL		0x02	/* a node that passed it on left out origins unknown to it */
 
@@ -113,6 +126,13 @@ typedef struct CvgRequest
 	CvgStamp	anchor_stamp;	/* of the server's own entry at progress, 0 unknown: same history? */
 	int			nreports;
 	CvgReport  *reports;		/* the requester's own first; palloc'ed by decode */
+
+	/* only in a stream */
+	bool		restart;		/* send all that progress does not cover, even if it was sent */
+	bool		compress;
+	int64		heard;			/* answers that have arrived on this connection */
+	int64		window;			/* bytes that may be in flight */
+	CvgHeldParts held[CVG_PART_SLOTS];	/* if it restarts */
 } CvgRequest;
 
 typedef struct CvgHead
@@ -137,6 +157,9 @@ extern CvgStatus cvg_request_decode(CvgSlice bytes, CvgRequest *req, CvgError *e
 
 extern void cvg_follow_encode(const CvgRequest *req, CvgBuf *out);
 extern CvgStatus cvg_follow_decode(CvgSlice bytes, CvgRequest *req, CvgError *err);
+
+extern void cvg_stream_encode(const CvgRequest *req, CvgBuf *out);
+extern CvgStatus cvg_stream_decode(CvgSlice bytes, CvgRequest *req, CvgError *err);
 
 extern void cvg_head_encode(const CvgHead *head, CvgBuf *out);	/* with its letter */
 extern CvgStatus cvg_head_decode(CvgSlice bytes, CvgHead *head, CvgError *err);

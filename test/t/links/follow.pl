@@ -1,5 +1,5 @@
-# A peer goes on after an answer while entries come one after the other; it
-# acknowledges all the same, and a node without converge.follow() is asked for each.
+# A node without converge.stream() goes on after an answer while entries come one after the other;
+# it is acknowledged all the same, and a node without converge.follow() is asked for each.
 use strict;
 use warnings;
 use Converge;
@@ -19,8 +19,23 @@ sub asked
 	my ($node, $function) = @_;
 	return "SELECT count(*) > 0 FROM pg_stat_activity WHERE query LIKE '%converge.$function(%' AND pid <> pg_backend_pid()";
 }
+
+sub take_away
+{
+	my ($node, $function) = @_;
+	$node->sql("ALTER EXTENSION pg_converge DROP FUNCTION converge.$function(bytea); DROP FUNCTION converge.$function(bytea)");
+	for my $other (grep { $_ != $node } $g->nodes)
+	{
+		$other->pause($node->name);
+		$other->resume($node->name);
+	}
+	return;
+}
+take_away($_, 'stream') for $a, $b;
 ok($b->wait_for(asked($b, 'follow'), 't'), 'peers follow b');
 is($b->sql(asked($b, 'pull')), 'f', 'and need nothing else');
+$b->sql("INSERT INTO t SELECT i, repeat('x', 1000) FROM generate_series(1, 3000) i");
+$g->converged_ok('a large transaction arrives that way', 't');
 
 # --- no end of entries ---------------------------------------------------------------
 # There is never a moment without something new.
@@ -38,12 +53,7 @@ ok($a->stop_load($load), 'no more');
 $g->converged_ok('and everything is everywhere', 't');
 
 # --- a node that does not have it --------------------------------------------------------
-$b->sql('ALTER EXTENSION pg_converge DROP FUNCTION converge.follow(bytea); DROP FUNCTION converge.follow(bytea)');
-for my $node ($a, $c)
-{
-	$node->pause('b');
-	$node->resume('b');
-}
+take_away($b, 'follow');
 ok($b->wait_for(asked($b, 'pull'), 't'), 'b is asked for each answer');
 $b->sql("INSERT INTO t VALUES (-1, 'of b')");
 $a->sql("INSERT INTO t VALUES (-2, 'of a')");

@@ -53,7 +53,7 @@ $g->converged_ok('the next attempt is not, and is committed', 't');
 
 # --- VACUUM ------------------------------------------------------------------------------
 ok($a->wait_for("SELECT bool_or(backend_xmin IS NULL) FROM pg_stat_activity
-	WHERE query LIKE '%converge.follow(%' AND state = 'active' AND wait_event_type = 'Extension'"),
+	WHERE query LIKE '%converge.stream(%' AND state = 'active' AND wait_event_type = 'Extension'"),
 	'a peer that waits for news has no snapshot');
 
 # somebody waits for a peer that is stopped by a lock

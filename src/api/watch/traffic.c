@@ -1,0 +1,29 @@
+/*-------------------------------------------------------------------------
+ *
+ * traffic.c
+ *	  converge.stat_traffic: how many bytes each link has brought.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "api/columns.h"
+#include "shmem.h"
+
+CVG_FUNCTION(stat_get_traffic)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+
+	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
+	{
+		CvgPeerSlot peer;
+
+		LWLockAcquire(&db->lock, LW_SHARED);
+		peer = db->peers[i];
+		LWLockRelease(&db->lock);
+		if (peer.in_use)
+			cvg_put_row(fcinfo, cvg_col_text(peer.name), cvg_col_int8(peer.bytes),
+						cvg_col_int8(peer.unpacked_bytes));
+	}
+	return (Datum) 0;
+}
