@@ -36,7 +36,7 @@ my $files = "FROM pg_ls_tmpdir() WHERE name ~ 'converge_parts'";
 
 # --- compression ------------------------------------------------------------------------------
 my $small = q{DO $$ BEGIN FOR i IN 1 .. 100 LOOP
-	INSERT INTO t VALUES (-i, ('ready to ship, to be left at the front desk ' || repeat(sha256('a')::text, 4))::bytea)
+	INSERT INTO t VALUES (-i, ('ready to ship, to be left at the front desk ' || repeat(md5('a'), 8))::bytea)
 		ON CONFLICT (id) DO UPDATE SET v = t.v || '!'; COMMIT; END LOOP; END $$};
 my ($bytes, $plain) = costs(sub { $a->sql($small) });
 cmp_ok($bytes, '<', $plain / 2, 'small transactions are compressed by one another');
