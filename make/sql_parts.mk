@@ -41,6 +41,7 @@ SQL_PARTS += src/api/watch/stats.sql
 SQL_PARTS += src/api/watch/traffic.sql
 SQL_PARTS += src/api/node/join.sql
 SQL_PARTS += src/api/node/resync.sql
+SQL_PARTS += src/api/node/duplicate_nodes.sql
 SQL_PARTS += src/api/compare/compare.sql
 SQL_PARTS += src/api/compare/quarantined.sql
 SQL_PARTS += src/api/compare/discard.sql

@@ -16,6 +16,7 @@
 #include "catalog/change_quarantine.h"
 #include "catalog/dump.h"
 #include "catalog/shelves.h"
+#include "group/duplicates.h"
 #include "guc.h"
 #include "init.h"
 #include "log/open_spills.h"
@@ -68,6 +69,7 @@ _PG_init(void)
 	cvg_shmem_init();
 	cvg_stuck_init();
 	cvg_open_spills_init();
+	cvg_duplicates_init();
 	cvg_change_quarantine_init();
 	cvg_places_init();			/* before the next one */
 	cvg_xactlog_init();

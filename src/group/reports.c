@@ -45,6 +45,7 @@
 #include "errors.h"
 #include "figures.h"
 #include "group/reports.h"
+#include "log/identity.h"
 #include "log/reach.h"
 #include "storage/condition_variable.h"
 #include "utils/memutils.h"
@@ -255,6 +256,11 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	bool		tell = false;
 	int64		has = 0;
 	int			own;
+	int64		claimed;
+
+	/* a member that never talks to us directly may be the only one with entries that we have lost */
+	if ((report->flags & CVG_REPORT_FORGOTTEN) == 0)
+		(void) cvg_note_claim(db, report->progress, &claimed);
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (cvg_slice_eq(cvg_slice_cstring(db->node_name), report->node_name))

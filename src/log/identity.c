@@ -60,6 +60,7 @@
 #include "core/gossip/incarnation.h"
 #include "errors.h"
 #include "guc.h"
+#include "log/acks.h"
 #include "log/changelog.h"
 #include "log/identity.h"
 #include "storage/lmgr.h"
@@ -464,6 +465,11 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 			 errhint("To the others \"%s\" is a node that is away. If this is what became of it, call converge.forget_peer('%s') on one of them.",
 					 l->node.node_name, l->node.node_name) : 0));
 	cvg_sql_end();
+	if (have_node)
+		cvg_acks_note_renewal(db, past->origin,
+							  cvg_past_certain(past->floor, past->confirmed_seq, past->boot_seq,
+											   past->claimed_seq),
+							  past->later);
 }
 
 void

@@ -24,6 +24,7 @@
 #include "core/base/backoff.h"
 #include "errors.h"
 #include "guc.h"
+#include "log/acks.h"
 #include "log/attach.h"
 #include "log/reach.h"
 #include "port/pg_bitutils.h"
@@ -106,9 +107,8 @@ bool
 cvg_has_write(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
 	const CvgLastWrite *write = arg;
-	CvgOriginSlot *origin = cvg_origin_slot(db, write->origin);
 
-	return origin != NULL && member->progress[origin - db->origins] >= write->seq;
+	return cvg_acks_member_has(db, member, write->origin, write->seq);
 }
 
 void
@@ -429,5 +429,6 @@ reach_release_callback(ResourceReleasePhase phase, bool isCommit, bool isTopLeve
 void
 cvg_reach_init(void)
 {
+	cvg_acks_init();
 	RegisterResourceReleaseCallback(reach_release_callback, NULL);
 }

@@ -12,6 +12,7 @@
 #include "catalog/versions.h"
 #include "catalog/votes.h"
 #include "errors.h"
+#include "group/duplicates.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "majority/places.h"
@@ -185,6 +186,7 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	CvgBuf		out = cvg_new_buf();
 
 	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
+	cvg_duplicate_check_vote(db, cvg_slice_cstring(req.asker));
 	/* three kinds of requests do not concern the durable state of a voter */
 	if (req.kind != CVG_VOTE_DROP && req.kind != CVG_VOTE_RIVAL && req.kind != CVG_VOTE_GUARD && cvg_vote_may_write(&store, &req))
 		cvg_votes_lock();

@@ -13,6 +13,8 @@
 #include "core/gossip/incarnation.h"
 #include "core/gossip/pace.h"
 #include "core/gossip/progress.h"
+#include "group/duplicates.h"
+#include "log/acks.h"
 #include "log/changelog.h"
 #include "serve/request.h"
 #include "serve/serve.h"
@@ -116,6 +118,7 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("the requester is not the node that greeted on this connection")));
+	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
 	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,
 					 s->past, NULL);
 	cvg_check_claim(db, req->progress);
@@ -130,6 +133,7 @@ cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, in
 	CvgMemberSlot *slot;
 	int			served = 0;
 
+	cvg_acks_note_verified(db, s->verified_origin, s->verified_seq);
 	for (int i = 0; i < req->nreports; i++)
 		cvg_member_absorb(db, &req->reports[i], i == 0 ? kick : 0, i == 0 ? head_at : 0);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);

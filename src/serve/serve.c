@@ -6,7 +6,7 @@
  * Each connection starts with hello(), and its backend remembers whom it serves.  For as long as it lives, its pid
  * and the peer's boot id are in the member's slot.  That is how a second node with the same replica id is noticed:
  * it has another boot id.  So has a peer that was restarted, and so the older connection counts only if it was
- * used in the last few seconds.
+ * used in the last few seconds.  A second server with the same name and another id is refused by group/duplicates.c.
  *
  * If a peer has entries of ours that we lack, this database was restored from an older state.  We refuse the peer
  * and have the manager start a new incarnation; the peer sees the same and refuses us.  Until then nobody is
@@ -20,6 +20,7 @@
 #include "core/base/backoff.h"
 #include "core/gossip/incarnation.h"
 #include "errors.h"
+#include "group/duplicates.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
@@ -293,6 +294,7 @@ CVG_FUNCTION(hello)
 	cvg_smart_stop_mark();
 	cvg_check_serving(db, true);
 	check_duplicate(db, &hello);
+	cvg_duplicate_check_greeting(db, hello.node_name, hello.replica_id);
 	cvg_check_claim(db, hello.progress);
 	if (cvg_slice_eq(hello.node_name, cvg_slice_cstring(db->node_name)))
 		ereport(ERROR,

@@ -3,26 +3,57 @@
  * on the disks of one.
  *
  * A client whose COMMIT waits goes on then.  So no minority that is lost takes along what
- * it was told.  Where disks themselves were lost or set back there is no such promise.
+ * it was told.  That also holds for a node that was set back without noticing.  A member
+ * whose own disk was lost keeps no promise, and neither does one that holds the lost history
+ * while another member has taken the new one.
  */
 #include "sim.h"
 #include "core/gossip/quorum.h"
 
-/* Who has said to have this own entry, or really has it. */
-static int
-list_voters(Node *node, int64 seq, bool on_disk, CvgVoter *voters)
+/* Is this very entry, and not another one of its number, on the member's disk? */
+static bool
+is_on_disk(Node *member, const Entry *e)
 {
-	int			id = node->mem.self;
-	int			n = 0;
-	int			i;
+	const LogRow *row = log_find(&member->disk.log[e->id], e->seq);
 
-	voters[n++] = (CvgVoter) {0, log_find(&node->disk.log[id], seq) != NULL};
-	for (i = 0; i < MAX_NODES; i++)
+	return member->disk.seq[e->id] >= e->seq && (row == NULL || row->entry == e);
+}
+
+/* Has any member got this very entry, or could it have lost it? */
+static bool
+has_left_node(Node *node, const Entry *e)
+{
+	for (int i = 0; i < MAX_NODES; i++)
 	{
-		const Member *m = &node->shm.members[i];
+		Node	   *other = &w.nodes[i];
 
-		if (m->in_use && (m->flags & CVG_REPORT_FORGOTTEN) == 0)
-			voters[n++] = (CvgVoter) {0, (on_disk ? w.nodes[i].disk.seq[id] : m->progress[id]) >= seq};
+		if (other != node && other->exists && (other->past_lost || is_on_disk(other, e)))
+			return true;
+	}
+	return false;
+}
+
+/* Who counts as having this own entry, or really has it. */
+static int
+list_voters(Node *node, const Entry *e, bool on_disk, CvgVoter *voters)
+{
+	const Shm  *shm = &node->shm;
+	int			n = 0;
+
+	voters[n++] = (CvgVoter) {0, log_find(&node->disk.log[e->id], e->seq) != NULL};
+	for (int i = 0; i < MAX_NODES; i++)
+	{
+		const Member *m = &shm->members[i];
+		Node	   *member = &w.nodes[i];
+		bool		has = cvg_has_acknowledged(e->seq, m->progress[e->id], shm->verified_seq,
+											   shm->claimed_seq);
+
+		if (!m->in_use || (m->flags & CVG_REPORT_FORGOTTEN) != 0)
+			continue;
+		if (on_disk && !member->past_lost)
+			has = is_on_disk(member, e) ||
+				(has && (w.former_ids >> e->id & 1) != 0 && has_left_node(node, e));
+		voters[n++] = (CvgVoter) {0, has};
 	}
 	return n;
 }
@@ -42,25 +73,26 @@ check_reached(Node *node)
 {
 	CvgVoter	voters[MAX_NODES + 1];
 	int			id = node->mem.self;
-	int			i;
 
-	if (w.any_lost || w.set_back || node->left)
+	if (node->left)
 		return;
-	for (i = 0; i < MAX_NODES; i++)
+	for (int i = 0; i < MAX_NODES; i++)
 	{
 		int64		seq = node->shm.members[i].progress[id];
+		const LogRow *row = seq == 0 ? NULL : log_find(&node->disk.log[id], seq);
 		int			n;
 
-		if (seq == 0 || log_find(&node->disk.log[id], seq) == NULL)
+		if (row == NULL)
 			continue;
-		n = list_voters(node, seq, false, voters);
+		n = list_voters(node, row->entry, false, voters);
 		if (!cvg_level_reached(CVG_LEVEL_QUORUM, voters, n))
 			continue;
 		COUNT(quorums);
-		n = list_voters(node, seq, true, voters);
+		n = list_voters(node, row->entry, true, voters);
 		if (count(voters, n) * 2 <= n)
 			fail(-1, "%s was told that a quorum has its entry " INT64_FORMAT ", and it is not on their disks",
 				 node->name, seq);
-		note_reached(node, seq, n);
+		if (!w.any_lost)
+			note_reached(node, seq, n);
 	}
 }

@@ -485,6 +485,7 @@ start_faults(void)
 	w.doubles = w.cfg.faults & (1u << F_DOUBLE) ? 30 : 0;
 	at(around(w.cfg.faults_every), nemesis, NULL);
 	at(1, compare_later, NULL);
+	start_copy();
 	if (w.cfg.joins)
 		at(w.cfg.active / 3, join_later, NULL);
 }

@@ -129,7 +129,7 @@ publish_load(Node *node)
 		last_stamp = own->rows[own->n - 1].entry->stamp;
 	}
 	shm->last_committed_seq = shm->boot_seq = shm->last_seq;
-	shm->claimed_seq = 0;
+	shm->claimed_seq = shm->verified_seq = 0;
 	shm->confirmed_seq = confirmed_on_disk(db);
 	shm->boot_id = rnd() | 1;
 	memcpy(shm->seq, db->seq, sizeof(shm->seq));

@@ -367,6 +367,8 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 
 	if (index == node->index)
 		return;
+	if ((report->flags & CVG_REPORT_FORGOTTEN) == 0 && node->shm.ready)
+		(void) is_claimed(node, report->progress);
 	m = make_member(node, index);
 	if (supersedes(report, m))
 	{

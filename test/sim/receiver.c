@@ -361,6 +361,7 @@ hear_hello(Receiver *r)
 		return;
 	}
 	r->peer_id = id_by_name(hello.replica_id);
+	note_dialed(node, r->peer_id);
 	r->loop.pass.rules = (CvgPassRules) {w.ids[r->peer_id].slice, committed, node, w.cfg.max_skew, BROKEN_RETRY, PG_INT64_MAX};
 	r->admitted = true;
 	r->connected_at = w.now;
@@ -668,6 +669,7 @@ check_peer(Receiver *r)
 		end_with_error(r, "the peer has got another replica id");
 		return;
 	}
+	note_dialed(node_of(r), r->peer_id);
 	if (is_claimed(node_of(r), r->head.progress))
 	{
 		end_with_error(r, "the peer has entries of ours that we do not have");

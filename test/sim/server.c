@@ -224,7 +224,10 @@ same_history(Server *s, int64 progress)
 	s->conn->verified_id = node->mem.self;
 	s->conn->verified_seq = progress;
 	if (s->req.anchor_stamp != 0)
+	{
 		node->shm.confirmed_seq = Max(node->shm.confirmed_seq, progress);
+		node->shm.verified_seq = Max(node->shm.verified_seq, progress);
+	}
 	return true;
 }
 
@@ -244,6 +247,8 @@ answer_hello(Server *s)
 	{
 		if (!is_serving(node))
 			return refuse(s, "the peer is getting a new replica id");
+		if (is_duplicate(node, s->hello.replica_id))
+			return refuse(s, "another server has its name");
 		if (is_claimed(node, s->hello.progress))
 			return refuse(s, "the peer does not have its own entries");
 		why = admit_member(node, s->hello.replica_id, s->hello.progress, s->hello.past);
@@ -305,6 +310,8 @@ take_request(Server *s)
 		return refuse(s, "the peer is getting a new replica id");
 	if (!s->conn->greeted || id_by_name(s->req.replica_id) != s->conn->client_id)
 		return refuse(s, "not who greeted");
+	if (is_duplicate(node, s->req.replica_id))
+		return refuse(s, "another server has its name");
 	why = admit_member(node, s->req.replica_id, s->req.progress, s->conn->client_past);
 	if (why != NULL)
 		return turn_away(s, why);

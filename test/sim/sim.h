@@ -20,6 +20,7 @@
  *	server.c		answers, reports
  *	manager.c		start, identity, stable clock, cutting the log
  *	former.c		a replica id that is taken back
+ *	duplicates.c	two servers under one name
  *	fault.c			what goes wrong
  *	resync.c		logs are cut anywhere, and nodes catch up without them
  *	relog.c			rows that are said again
@@ -48,6 +49,7 @@
 #include "core/gossip/entry.h"
 #include "core/gossip/heard.h"
 #include "core/gossip/incarnation.h"
+#include "core/gossip/membership.h"
 #include "core/gossip/progress.h"
 #include "core/gossip/wire.h"
 #include "core/row/rowstate.h"
@@ -310,6 +312,7 @@ typedef struct Shm
 	int64		boot_seq;
 	int64		claimed_seq;
 	int64		confirmed_seq;
+	int64		verified_seq;	/* see cvg_has_acknowledged() */
 	CvgStamp	hlc;
 	CvgStamp	ceiling;
 	int64		last_seq;
@@ -332,6 +335,8 @@ typedef struct Shm
 	int64		floor[MAX_IDS];
 	CvgStamp	stable[MAX_IDS];
 	Member		members[MAX_NODES];
+	CvgNameUse	names[MAX_NODES];
+	bool		knows_copy;		/* see duplicates.c */
 	uint64		kick;
 	uint64		told;
 	uint64		join_kick;
@@ -722,6 +727,7 @@ extern bool tracing;
 	X(renewals) X(taken_back) X(moved_entries) X(moved_known) X(claims) X(log_cuts) X(cut_refused) X(history_differs) \
 	X(gaps_copied) X(confused_rows) X(split_by_forks) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
 	X(quarantine) X(overtakes) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
+	X(copies_refused) X(copies_accepted) \
 	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again) \
 	X(stream_restarts) X(stale_answers) X(piled_up) X(windows_full) X(pieces) X(parts_resumed) \
 	X(cuts_anywhere) X(resyncs) X(resyncs_resumed) X(rows_merged) X(inexact_snapshots) X(late_xacts)
@@ -1003,6 +1009,11 @@ extern void compare_later(void *arg);
 
 /* ---- former.c ---- */
 extern int	former_id(Node *node, int64 certain);
+
+/* ---- duplicates.c ---- */
+extern void note_dialed(Node *node, int id);
+extern bool is_duplicate(Node *node, CvgSlice replica_id);
+extern void start_copy(void);
 
 /* ---- leave.c ---- */
 extern void leave(Node *node);

@@ -16,13 +16,19 @@ cvg_is_incarnation(CvgSlice replica_id, CvgSlice node_name)
 		(replica_id.len == node_name.len || replica_id.data[node_name.len] == '~');
 }
 
+CvgSlice
+cvg_incarnation_node(CvgSlice replica_id)
+{
+	const uint8 *end = memchr(replica_id.data, '~', replica_id.len);
+
+	return end == NULL ? replica_id : cvg_slice(replica_id.data, end - replica_id.data);
+}
+
 bool
 cvg_is_other_life(CvgSlice replica_id, CvgSlice other)
 {
-	const uint8 *end = memchr(other.data, '~', other.len);
-
 	return !cvg_slice_eq(replica_id, other) &&
-		cvg_is_incarnation(replica_id, end == NULL ? other : cvg_slice(other.data, end - other.data));
+		cvg_is_incarnation(replica_id, cvg_incarnation_node(other));
 }
 
 bool

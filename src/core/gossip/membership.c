@@ -12,6 +12,12 @@
 
 #include "common/hashfn.h"
 
+/* A server that runs sends a message within a heartbeat and this. */
+#define ALIVE_US				INT64CONST(2000000)
+
+/* How long a known duplicate stays out after the last sign of the original. */
+#define DUPLICATE_HEARTBEATS	60
+
 static bool
 is_forgotten(const CvgMember *m)
 {
@@ -66,6 +72,78 @@ cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
 			return CVG_REMOVED_OTHERS;
 	}
 	return CVG_WELCOME;
+}
+
+static bool
+is_id(const char *stored, CvgSlice replica_id)
+{
+	return cvg_slice_eq(cvg_slice_cstring(stored), replica_id);
+}
+
+/* Does this contact keep a client with another replica id out? */
+static bool
+holds_name(const CvgContact *contact, CvgSlice client, bool duplicate, int64 now, int64 heartbeat)
+{
+	int64		silence = now - contact->at;
+
+	if (contact->replica_id[0] == '\0' || is_id(contact->replica_id, client))
+		return false;
+	return (contact->connected && silence < heartbeat + ALIVE_US) ||
+		(duplicate && silence < DUPLICATE_HEARTBEATS * heartbeat + ALIVE_US);
+}
+
+/* The client's entry among the refusals, or else the one that was used longest ago. */
+static CvgRefusal *
+refusal_slot(CvgNameUse *use, CvgSlice client)
+{
+	CvgRefusal *oldest = &use->refused[0];
+
+	for (CvgRefusal *r = use->refused; r < use->refused + CVG_MAX_REFUSED; r++)
+	{
+		if (is_id(r->replica_id, client))
+			return r;
+		if (r->at < oldest->at)
+			oldest = r;
+	}
+	return oldest;
+}
+
+const CvgRefusal *
+cvg_name_claim(CvgNameUse *use, CvgSlice replica_id, bool serves, int64 now, int64 heartbeat)
+{
+	CvgRefusal *refusal = refusal_slot(use, replica_id);
+	bool		again = is_id(refusal->replica_id, replica_id);
+	bool		duplicate = again && refusal->duplicate;
+	const CvgContact *holder = NULL;
+
+	if (holds_name(&use->dialed, replica_id, duplicate, now, heartbeat))
+		holder = &use->dialed;
+	else if (!is_id(use->dialed.replica_id, replica_id) &&
+			 holds_name(&use->served, replica_id, duplicate, now, heartbeat))
+		holder = &use->served;
+
+	if (holder == NULL)
+	{
+		if (again)
+			*refusal = (CvgRefusal) {0};
+		if (serves)
+		{
+			cvg_id_copy(use->served.replica_id, replica_id);
+			use->served.at = now;
+		}
+		return NULL;
+	}
+	if (!again)
+	{
+		*refusal = (CvgRefusal) {.since = now};
+		cvg_id_copy(refusal->replica_id, replica_id);
+	}
+	strlcpy(refusal->holder, holder->replica_id, sizeof(refusal->holder));
+	refusal->at = now;
+
+	/* only requests count: our link may read an answer long after it was sent */
+	refusal->duplicate |= use->served.at > refusal->since + ALIVE_US;
+	return refusal;
 }
 
 uint64

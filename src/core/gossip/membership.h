@@ -74,6 +74,53 @@ extern CvgWelcome cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice
 										 CvgUnheardFn unheard, void *arg);
 
 /*
+ * Two servers under one name.
+ *
+ * A new replica id may be a member after a failover, or a copy of a member that is still running.
+ * It is refused while another id of that name shows signs of life: it has answered our link, or
+ * requested entries, within a heartbeat and two seconds, and is still connected.  The id that has
+ * last answered our own link is never refused, since converge.peers says where the real node is.
+ *
+ * If the other id still requests entries some seconds after the first refusal, both servers are
+ * running, and the refused one is a *duplicate*.  That stays out until the other has been silent
+ * for 60 heartbeats, so that it does not slip in while the original restarts.
+ *
+ * Times are microseconds of a clock that cannot be set.
+ */
+#define CVG_MAX_REFUSED	4
+
+typedef struct CvgContact
+{
+	char		replica_id[CVG_MAX_REPLICA_ID + 1]; /* "": there was none */
+	int64		at;				/* its latest message */
+	bool		connected;
+} CvgContact;
+
+typedef struct CvgRefusal
+{
+	char		replica_id[CVG_MAX_REPLICA_ID + 1]; /* "": unused */
+	char		holder[CVG_MAX_REPLICA_ID + 1]; /* the id that has the name */
+	int64		since;			/* the first refusal */
+	int64		at;				/* the latest one */
+	bool		duplicate;
+} CvgRefusal;
+
+/* Who uses one node name.  The caller keeps "dialed" and served.connected up to date. */
+typedef struct CvgNameUse
+{
+	CvgContact	dialed;			/* who answers our link */
+	CvgContact	served;			/* who requests entries from us */
+	CvgRefusal	refused[CVG_MAX_REFUSED];
+} CvgNameUse;
+
+/*
+ * A client uses the name.  Returns NULL if it may, and else its entry in use->refused.  With
+ * "serves", an accepted client becomes use->served.
+ */
+extern const CvgRefusal *cvg_name_claim(CvgNameUse *use, CvgSlice replica_id, bool serves,
+										int64 now, int64 heartbeat);
+
+/*
  * A member's share of the sum of obituaries in our report; sums are equal when the sets are.  An obituary
  * is included once nothing more comes from that node.
  */

@@ -89,6 +89,12 @@ cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int da
 	return cvg_level_reached(level, voters, nvoters);
 }
 
+bool
+cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int64 claimed)
+{
+	return claimed == 0 && seq <= verified && seq <= reported;
+}
+
 /* Only the levels that name a number can ask for too many nodes. */
 bool
 cvg_level_possible(CvgLevel level, int nvoters)

@@ -47,6 +47,19 @@ typedef struct CvgVoter
 /* Do the voters that have it reach the level? */
 extern bool cvg_level_reached(CvgLevel level, const CvgVoter *voters, int nvoters);
 
+/*
+ * Does a member count as having our entry "seq"?  "reported" is its progress of our replica id.
+ *
+ * That number alone is not enough.  After the machine was restored from a snapshot, it may stand
+ * for entries that this node has lost, and whose seqs it has used again.  So some peer must have
+ * acknowledged the entry, or a later one, with the commit stamp that it has here: "verified" is the
+ * highest such seq.  And nobody counts once a loss is known ("claimed", see incarnation.h).
+ *
+ * A member with lost entries can still be counted beside one that has the new ones, until it
+ * requests entries from this node.
+ */
+extern bool cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int64 claimed);
+
 /* Could the level be reached by so many voters? */
 extern bool cvg_level_possible(CvgLevel level, int nvoters);
 

@@ -1,0 +1,35 @@
+/*-------------------------------------------------------------------------
+ *
+ * duplicate_nodes.c
+ *	  duplicate_nodes(): servers that are refused because another one has their node name.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "api/columns.h"
+#include "catalog/pg_authid.h"
+#include "group/duplicates.h"
+#include "miscadmin.h"
+#include "utils/acl.h"
+
+CVG_FUNCTION(duplicate_nodes)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	bool		sees_hosts = has_privs_of_role(GetUserId(), ROLE_PG_READ_ALL_STATS);
+	const CvgDuplicate *list;
+	int			n;
+
+	if (db == NULL)
+		return (Datum) 0;
+	list = cvg_duplicates(db, &n);
+	for (int i = 0; i < n; i++)
+		cvg_put_row(fcinfo,
+					cvg_col_text(list[i].node_name),
+					cvg_col_text(list[i].accepted),
+					cvg_col_text(list[i].refused),
+					cvg_col_text(sees_hosts ? list[i].client_host : NULL),
+					cvg_col_time(list[i].since),
+					cvg_col_time(list[i].last_refused));
+	return (Datum) 0;
+}
