@@ -97,6 +97,12 @@ extern void cvg_apply_stable(CvgSlice stable);
  */
 extern void cvg_apply_resyncing(void);
 
+/*
+ * Let rows of the resync in this transaction be quarantined like changes of an entry.  "entry" is the
+ * last one that it stands for, and "horizons" are ours before it; both must last until the commit.
+ */
+extern void cvg_apply_resync_may_quarantine(const CvgEntryHeader *entry, CvgSlice horizons);
+
 /* What the open transaction has done so far. */
 extern CvgApplyCounts cvg_apply_counts(void);
 

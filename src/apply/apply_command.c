@@ -34,12 +34,7 @@
 static void
 close_tables(CvgApply *ap)
 {
-	CvgSlice	origin = ap->header.origin;
-
-	cvg_owner_leave(ap);
-	cvg_maps_close(ap);
-	ap->header.origin = origin;
-	memset(ap->entry_maps, 0, sizeof(CvgMap *) * ap->body.ndescriptors);
+	cvg_apply_close_tables(ap);
 	cvg_log_flush();
 }
 

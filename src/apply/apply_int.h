@@ -75,6 +75,8 @@ typedef struct CvgApply
 	bool		alone;			/* a command was run: no further entries */
 	bool		joining;		/* we apply the rows of a peer's snapshot, not entries */
 	bool		resyncing;		/* ... and merge them into ours */
+	const CvgEntryHeader *resync_entry; /* see cvg_apply_resync_may_quarantine() */
+	CvgSlice	resync_horizons;
 	CvgApplyMode mode;
 	int			stuck_on;		/* see cvg_apply_set_mode() */
 	bool		any_quarantined;	/* there may be quarantined changes */

@@ -6,7 +6,8 @@
  * This is done for an entry that converge.quarantine_stuck() was called for, or whose merged values
  * are too large.  It is also done for every change of a table that has quarantined changes.  Such a
  * change joins them if it fails the way one of them does, so one call deals with one cause, however
- * many entries it affects.  Any other error stops the link as usual.
+ * many entries it affects.  Any other error stops the link as usual.  The rows of a resync are
+ * treated like the changes of one entry.
  *
  * What a subtransaction opens belongs to it.  So the table is opened and closed for each change,
  * which is slow, but only as long as the table has quarantined changes.
@@ -64,13 +65,23 @@ table_has_quarantined(CvgApply *ap, const CvgDescriptor *desc)
 	return has;
 }
 
+void
+cvg_apply_resync_may_quarantine(const CvgEntryHeader *entry, CvgSlice horizons)
+{
+	CvgApply   *ap = cvg_apply_state();
+
+	ap->resync_entry = entry;
+	ap->resync_horizons = horizons;
+}
+
 bool
 cvg_change_may_be_quarantined(CvgApply *ap)
 {
 	const CvgDescriptor *desc = ap->descs[ap->change.descriptor];
 	bool		ordered = ap->mode == CVG_APPLY_QUARANTINE || ap->mode == CVG_APPLY_QUARANTINE_LIMIT;
 
-	if ((!ordered && !ap->any_quarantined) || ap->joining || cvg_descriptor_is_commands(desc))
+	if ((!ordered && !ap->any_quarantined) || (ap->joining && ap->resync_entry == NULL) ||
+		cvg_descriptor_is_commands(desc))
 		return false;
 	return ordered ? cvg_change_quarantine_exists() : table_has_quarantined(ap, desc);
 }
@@ -164,18 +175,22 @@ quarantine_change(CvgApply *ap, CvgSlice bytes, ErrorData *error)
 	CvgChangeLabel label = {site.table, cvg_op_name(ap->change.op), NULL, error->sqlerrcode,
 	error_text(error)};
 	CvgQuarantinedChange change = {
-		.entry = ap->header,
+		.entry = ap->joining ? *ap->resync_entry : ap->header,
 		.stable = ap->stable.clock,
 		.descriptor = ap->descs[ap->change.descriptor]->hash,
 		.descriptor_index = ap->change.descriptor,
 		.bytes = bytes,
+		.resync_peer = ap->joining ? ap->peer : NULL,
+		.resync_horizons = ap->resync_horizons,
 	};
+	CvgStamp	horizon = ap->joining ? cvg_vclock_get(ap->resync_horizons, change.entry.origin) :
+		ap->origin->reached.horizon;
 
 	cvg_context_error_site(ap, &site);
 	if (!should_quarantine(ap, site.table, error->sqlerrcode))
 		ReThrowError(error);
 	label.key = cvg_packed_key_text(cvg_slice(site.key, site.key_len));
-	cvg_change_quarantine_add(ap->db, &change, &label, ap->origin->reached.horizon);
+	cvg_change_quarantine_add(ap->db, &change, &label, horizon);
 	ap->any_quarantined = true;
 	ap->not_quarantined = NIL;
 	ap->counts.quarantined++;
@@ -207,7 +222,9 @@ restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 	CvgReader	reader = cvg_reader(change->bytes);
 	int			n = change->descriptor_index + 1;
 
-	ap->header = change->entry;
+	ap->joining = ap->resyncing = change->resync_peer != NULL;
+	ap->peer = change->resync_peer;
+	ap->header = ap->joining ? (CvgEntryHeader) {0} : change->entry;
 	ap->body = (CvgBody) {.ndescriptors = n,.nchanges = 1};
 	ap->stable.clock = change->stable;
 	ap->entry_maps = palloc0(sizeof(CvgMap *) * n);
@@ -234,6 +251,8 @@ cvg_apply_quarantined(CvgApply *ap, const CvgQuarantinedChange *change)
 	error = attempt_change(ap, change->bytes);
 	cvg_attempt_obey(error);
 	ap->stable.clock = stable;
+	ap->joining = ap->resyncing = false;
+	ap->peer = NULL;
 	if (error == NULL)
 		cvg_change_quarantine_remove(change->id);
 	else if (!is_transient(error->sqlerrcode))

@@ -70,28 +70,43 @@ cvg_change_quarantine_count(const char *origin, int64 seq)
 										  "sl", origin, seq));
 }
 
+/* Lower the limits of those origin slots that the clock names. */
+static void
+limit_horizons(CvgOriginSlot *slots, int nslots, CvgSlice limits)
+{
+	for (CvgOriginSlot *slot = slots; slot < slots + nslots; slot++)
+	{
+		CvgStamp	limit = cvg_vclock_get(limits, cvg_slice_cstring(slot->replica_id));
+
+		if (limit != 0 && (slot->horizon_limit == 0 || limit < slot->horizon_limit))
+			slot->horizon_limit = limit;
+	}
+}
+
 void
 cvg_change_quarantine_add(CvgDb *db, const CvgQuarantinedChange *change,
 						  const CvgChangeLabel *label, CvgStamp horizon)
 {
-	CvgStamp	limit = Max(horizon, 1);
-	CvgOriginSlot *slot;
+	CvgClockEntry limit = {change->entry.origin, Max(horizon, 1)};
+	bool		resync = change->resync_peer != NULL;
+	CvgSlice	limits = resync ? change->resync_horizons : cvg_make_clock(&limit, 1);
 
 	(void) cvg_trusted_sql("INSERT INTO converge.change_quarantine (origin, seq, stamp, horizon,"
 						   " stable, descriptor, descriptor_index, change,"
-						   " table_name, operation, key, sqlstate, error)"
-						   " VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)",
-						   "slllyliysssss",
+						   " table_name, operation, key, sqlstate, error,"
+						   " resync_peer, resync_horizons) VALUES ($1, $2, $3, $4, $5, $6, $7, $8,"
+						   " $9, $10, $11, $12, $13, $14, CASE WHEN $14 IS NOT NULL THEN $15 END)",
+						   "slllyliyssssssy",
 						   cvg_slice_string(change->entry.origin), change->entry.seq,
-						   change->entry.stamp, limit, &change->stable, (int64) change->descriptor,
+						   change->entry.stamp, limit.value, &change->stable,
+						   (int64) change->descriptor,
 						   change->descriptor_index, &change->bytes, label->table, label->operation,
-						   label->key, pstrdup(unpack_sql_state(label->sqlerrcode)), label->error);
+						   label->key, pstrdup(unpack_sql_state(label->sqlerrcode)), label->error,
+						   change->resync_peer, &limits);
 
 	/* our lock on the table keeps the manager from lifting this before we commit */
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	slot = cvg_origin_slot_by_name(db, change->entry.origin);
-	if (slot != NULL && (slot->horizon_limit == 0 || limit < slot->horizon_limit))
-		slot->horizon_limit = limit;
+	limit_horizons(db->origins, db->norigins, limits);
 	LWLockRelease(&db->lock);
 }
 
@@ -100,7 +115,8 @@ cvg_change_quarantine_next(int64 after, CvgQuarantinedChange *out)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	bool		found = cvg_sql("SELECT id, origin, seq, stamp, stable, descriptor,"
-								" descriptor_index::int8, change FROM converge.change_quarantine"
+								" descriptor_index::int8, change, resync_peer"
+								" FROM converge.change_quarantine"
 								" WHERE id > $1 ORDER BY id LIMIT 1", "l", after) > 0;
 
 	if (found)
@@ -116,6 +132,7 @@ cvg_change_quarantine_next(int64 after, CvgQuarantinedChange *out)
 			.descriptor = (uint64) cvg_sql_int64(0, 6),
 			.descriptor_index = (int) cvg_sql_int64(0, 7),
 			.bytes = cvg_sql_bytes(0, 8),
+			.resync_peer = cvg_sql_text(0, 9),
 		};
 		MemoryContextSwitchTo(old);
 	}
@@ -166,6 +183,10 @@ cvg_change_quarantine_read_limits(CvgOriginSlot *slots, int nslots)
 				slots[i].horizon_limit = cvg_sql_int64(row, 2);
 		}
 	}
+	n = cvg_sql("SELECT DISTINCT resync_horizons FROM converge.change_quarantine"
+				" WHERE resync_peer IS NOT NULL", "");
+	for (uint64 row = 0; row < n; row++)
+		limit_horizons(slots, nslots, cvg_sql_bytes(row, 1));
 	cvg_trusted_end(&caller);
 }
 

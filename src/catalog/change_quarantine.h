@@ -17,6 +17,9 @@
  *  - this node drops no tombstones, and a retry uses the stable clock of the first attempt;
  *  - this node gives no snapshot, whose progress would claim what its rows lack.
  *
+ * A row of a resync is quarantined in the same way.  It may have writes of any origin, so it limits
+ * the horizons of all other nodes to what they were before the resync.
+ *
  * A limit is set before the row that needs it commits, and lifted after the row's removal has
  * committed.  The table is missing until ALTER EXTENSION UPDATE.
  *
@@ -41,6 +44,10 @@ typedef struct CvgQuarantinedChange
 	uint64		descriptor;
 	int			descriptor_index;	/* in its entry, as the bytes refer to it */
 	CvgSlice	bytes;
+
+	/* of a row that came with a resync; "entry" is then the last one that the resync stands for */
+	const char *resync_peer;	/* its replica id; NULL for other changes */
+	CvgSlice	resync_horizons;	/* not read back */
 } CvgQuarantinedChange;
 
 /* What people are told about it. */

@@ -13,6 +13,9 @@
  * If it loses a lock conflict it is repeated from the spool, and like a large entry it gives way
  * less each time (core/gossip/contention.h).
  *
+ * In converge.stuck_entries the merge appears as the last entry that it stands for.  So
+ * converge.quarantine_stuck() gets it past a failing row, as it does for an entry.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
@@ -31,6 +34,7 @@
 #include "group/census.h"
 #include "guc.h"
 #include "log/identity.h"
+#include "mb/pg_wchar.h"
 #include "merge/strategies.h"
 #include "past/notes.h"
 #include "peer/worker_main.h"
@@ -59,6 +63,8 @@ typedef struct Merge
 	int64		priority_since; /* when it lost its first deadlock, or 0 */
 	CvgSlice	stable;			/* ours when the transaction began, */
 	uint64		stable_version; /* and its version */
+	CvgEntryHeader entry;		/* the last one that the merge stands for; seq 0: none */
+	CvgErrorSite site;			/* of the merge's latest error */
 } Merge;
 
 /* Read the next message of a pass, and switch to its memory context.  In a transaction. */
@@ -90,6 +96,32 @@ is_lock_conflict(int sqlerrcode)
 		sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE || sqlerrcode == ERRCODE_OBJECT_IN_USE;
 }
 
+/* Show a failure of the merge in converge.stuck_entries, which also decides how to try it next. */
+static void
+note_stuck(Merge *m, const ErrorData *error)
+{
+	CvgResync  *rs = m->rs;
+	const char *context = error->context != NULL ? error->context : "";
+	CvgStuckEntry stuck = {
+		.seq = m->entry.seq,
+		.stamp = m->entry.stamp,
+		.site = m->site,
+		.sqlerrcode = error->sqlerrcode,
+	};
+
+	if (m->entry.seq == 0)
+		return;
+	strlcpy(stuck.peer, rs->peer, CVG_NAME_LEN);
+	cvg_id_copy(stuck.origin, m->entry.origin);
+	cvg_error_text(error, stuck.error);
+	memcpy(stuck.context, context, pg_mbcliplen(context, (int) strlen(context), CVG_ERROR_LEN - 1));
+	if (error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
+		ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
+		stuck.site.movable = false;
+	cvg_stuck_note(rs->db, rs->slot - rs->db->peers, &stuck);
+}
+
 /* Run a transaction until it succeeds.  Errors other than lock conflicts are thrown on. */
 static void
 run_transaction(Merge *m, CvgAttemptFn fn)
@@ -119,6 +151,7 @@ run_transaction(Merge *m, CvgAttemptFn fn)
 			cvg_invalid_allowed = true;
 			continue;
 		}
+		note_stuck(m, error);
 		if (!is_lock_conflict(error->sqlerrcode))
 			ReThrowError(error);
 		awaited = cvg_lock_wait_awaited();
@@ -304,6 +337,32 @@ prepare_tables(void *arg)
  */
 
 /*
+ * Let failing rows be quarantined, if that was ordered or their table has such changes already.
+ * Call when the origins are locked.
+ */
+static void
+allow_quarantine(Merge *m)
+{
+	CvgDb	   *db = m->rs->db;
+	CvgSlice	visible = cvg_visible_clock(db);
+	CvgClockEntry *horizons = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
+	CvgStuckEntry stuck;
+	int			n = 0;
+
+	if (m->entry.seq == 0)
+		return;
+	cvg_vclock_foreach(entry, m->start.progress)
+	{
+		if (!cvg_slice_eq(entry.id, cvg_slice_cstring(db->replica_id)))
+			horizons[n++] = (CvgClockEntry) {entry.id, Max(cvg_vclock_get(visible, entry.id), 1)};
+	}
+	cvg_apply_resync_may_quarantine(&m->entry, cvg_make_clock(horizons, n));
+	if (cvg_stuck_get(db, m->rs->slot - db->peers, &stuck) && stuck.seq == m->entry.seq &&
+		cvg_slice_eq(m->entry.origin, cvg_slice_cstring(stuck.origin)))
+		cvg_apply_set_mode(stuck.mode, stuck.sqlerrcode);
+}
+
+/*
  * Lock the origins, and take over the progress of those that the snapshot has more of.  Whoever has
  * one of these locks never waits for another, so waiting for all is safe.
  */
@@ -313,14 +372,18 @@ take_progress(Merge *m)
 	CvgDb	   *db = m->rs->db;
 	CvgSlice	self = cvg_slice_cstring(db->replica_id);
 
+	m->entry.seq = 0;
 	cvg_vclock_foreach(entry, m->start.progress)
 	{
 		CvgReached	reached;
 
 		(void) cvg_lock(CVG_LOCK_ORIGIN, (uint32) cvg_origin_id(db, entry.id), true);
-		if (cvg_resync_advances(&m->start, entry.id, self, cvg_intake_progress(entry.id, db),
-								&reached))
-			cvg_apply_taken_over(entry.id, &reached, reached.seq);
+		if (!cvg_resync_advances(&m->start, entry.id, self, cvg_intake_progress(entry.id, db),
+								 &reached))
+			continue;
+		cvg_apply_taken_over(entry.id, &reached, reached.seq);
+		if (m->entry.seq == 0 || reached.stamp > m->entry.stamp)
+			m->entry = (CvgEntryHeader) {.origin = entry.id,.seq = reached.seq,.stamp = reached.stamp};
 	}
 }
 
@@ -393,11 +456,10 @@ merge_rows(Merge *m, CvgSlice message)
 	merge_message(&kept, m);
 }
 
-/* A CvgAttemptFn: the transaction of the merge. */
+/* The transaction of the merge. */
 static void
-merge_all(void *arg)
+merge_all(Merge *m)
 {
-	Merge	   *m = arg;
 	CvgResyncRow row = m->rs->row;
 	CvgSpoolCursor cursor = {row.peer, CVG_SPOOL_ROWS};
 	CvgApplyCounts counts;
@@ -406,6 +468,7 @@ merge_all(void *arg)
 	cvg_apply_begin();
 	cvg_lock_wait_insist(LOCK_TIMEOUT_MS << Min(m->timeouts, MAX_DOUBLINGS), m->priority_since);
 	take_progress(m);
+	allow_quarantine(m);
 	cvg_apply_resyncing();
 	m->stable_version = pg_atomic_read_u64(&m->rs->db->stable_version);
 	m->stable = cvg_stable_clock(m->rs->db);
@@ -428,6 +491,25 @@ merge_all(void *arg)
 	cvg_resync_write(&row);
 	(void) cvg_apply_commit();
 	m->rs->row = row;
+}
+
+/* A CvgAttemptFn.  Which row an error is about can be told only before the abort. */
+static void
+attempt_merge(void *arg)
+{
+	Merge	   *m = arg;
+
+	PG_TRY();
+	{
+		merge_all(m);
+	}
+	PG_CATCH();
+	{
+		MemoryContextSwitchTo(m->mcxt);
+		cvg_apply_error_site(&m->site);
+		PG_RE_THROW();
+	}
+	PG_END_TRY();
 }
 
 static Merge
@@ -455,7 +537,7 @@ cvg_resync_merge(CvgResync *rs)
 	cvg_stamp_observe(rs->db, m.start.latest);
 	each_message(&m, CVG_SPOOL_COMMANDS, run_command);
 	run_transaction(&m, prepare_tables);
-	run_transaction(&m, merge_all);
+	run_transaction(&m, attempt_merge);
 	MemoryContextSwitchTo(rs->mcxt);
 }
 

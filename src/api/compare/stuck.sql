@@ -10,6 +10,8 @@ CREATE TABLE converge.change_quarantine (
     descriptor int8 NOT NULL,
     descriptor_index int4 NOT NULL,
     change bytea NOT NULL,
+    resync_peer text,
+    resync_horizons bytea,
     table_name text NOT NULL,
     operation text NOT NULL,
     key text,
