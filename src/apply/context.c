@@ -108,12 +108,15 @@ has_search_path(Oid function)
 void
 cvg_firing_note(Relation rel, const Trigger *trigger)
 {
+	const CvgApply *ap = cvg_apply_state();
 	MemoryContext old;
 	Firing	   *one;
 
 	if (has_search_path(trigger->tgfoid))
 		return;
-	old = MemoryContextSwitchTo(TopTransactionContext);
+
+	/* an isolated change opens its table anew, and the list ends with that change */
+	old = MemoryContextSwitchTo(ap->isolated ? ap->xact_mcxt : TopTransactionContext);
 	one = palloc(sizeof(Firing));
 	one->function = get_func_name(trigger->tgfoid);
 	one->explanation = psprintf("Trigger \"%s\" fires for changes of other nodes, where its function finds only what it names with a schema: use ALTER FUNCTION %s SET search_path = %s.",

@@ -93,7 +93,7 @@ written_ok('without them');
 # --- a pooler that gives each transaction another session --------------------------------
 SKIP:
 {
-	skip 'no pgbouncer here', 6 if system('command -v pgbouncer >/dev/null 2>&1') != 0;
+	skip 'no pgbouncer here', 8 if system('command -v pgbouncer >/dev/null 2>&1') != 0;
 	my ($pooler, $through) = $g->start_pooler;
 	$a->set('converge.peers', "b=$through dbname=b");
 	$b->set('converge.peers', "a=$through dbname=a");
@@ -102,6 +102,10 @@ SKIP:
 	written_ok('through a pooler');
 	$a->sql("UPDATE t SET v = 'again'") for 1 .. 5;
 	$g->converged_ok('and on', 't');
+	$a->wait_for("SELECT converge.all_run('0.3.0')");
+	$a->sql("SELECT converge.set_voters('{a,b}')");
+	is($a->sql("SELECT converge.lease('pooled', '9 min')"), 't', 'votes go through the pooler');
+	is($b->sql("SELECT converge.lease('pooled', '9 min')"), 'f', 'in both directions');
 	my %seen;
 	for (1 .. 12)
 	{
