@@ -4,7 +4,7 @@
 #
 #   run.pl --work DIR --bin DIR [--seconds 120] [--seed N] [--nodes N]
 #          [--faults name,name] [--loopback] [--user postgres] [--soak FILE]
-#          [--forget] [--set SETTING=VALUE]...
+#          [--forget] [--bound 60] [--set SETTING=VALUE]...
 #
 # Started as root it expects to have mount, network and process namespaces of
 # its own (test/torture/torture.sh unshares them).  The seed decides the number of
@@ -20,6 +20,7 @@ use Digest::MD5 ();
 use FindBin;
 use lib "$FindBin::Bin/lib";
 use Getopt::Long;
+use List::Util ();
 use POSIX ();
 use Time::HiRes qw(time sleep clock_gettime CLOCK_MONOTONIC);
 use Torture::Client;
@@ -45,8 +46,8 @@ if ($$ == 1)
 	}
 }
 
-my %opt = (seconds => 120, seed => time ^ $$ << 8, user => 'postgres', patience => 150);
-GetOptions(\%opt, qw(work=s bin=s seconds=i seed=i nodes=i faults=s hold=f loopback user=s soak=s patience=i forget set=s@)) or exit 2;
+my %opt = (seconds => 120, seed => time ^ $$ << 8, user => 'postgres', patience => 150, bound => 60);
+GetOptions(\%opt, qw(work=s bin=s seconds=i seed=i nodes=i faults=s hold=f loopback user=s soak=s patience=i bound=i forget set=s@)) or exit 2;
 $| = 1;
 srand $opt{seed};
 my $nodes = 3 + (rand() < 0.4) + (rand() < 0.2);
@@ -110,10 +111,11 @@ ok($lab->wait_up($_), "$_->{name} is up") for $lab->nodes;
 my ($first) = $lab->nodes;
 $lab->sql($first, "INSERT INTO reg SELECT i, 'init' FROM generate_series(1, $Torture::Client::REGISTERS) i;
 	INSERT INTO ctr SELECT i, 0 FROM generate_series(1, 4) i;
+	INSERT INTO account SELECT i, 0, 0 FROM generate_series(1, $Torture::Client::ACCOUNTS) i;
 	INSERT INTO told SELECT i, 0 FROM generate_series(1, $nodes) i");
 for my $node ($lab->nodes)
 {
-	for my $table (@Torture::Client::TABLES)
+	for my $table (@Torture::Client::TABLES, 'account')
 	{
 		my $o = $Torture::Client::ROWS{$table};
 		$lab->sql($node, "SELECT converge.replicate('$table'"
@@ -131,7 +133,7 @@ for my $table (@Torture::Client::TABLES)
 my @equal = (
 	['progress', 'SELECT progress FROM converge.node_info()'],
 	['quarantine', "SELECT count(*), coalesce(md5(string_agg(encode(key, 'hex') || reason || converge.describe(state), ',' ORDER BY key)), '') FROM converge.quarantine"],
-	map { [ $_, "SELECT converge.digest('$_')" ] } @Torture::Client::TABLES);
+	map { [ $_, "SELECT converge.digest('$_')" ] } @Torture::Client::TABLES, 'account');
 
 sub difference
 {
@@ -206,10 +208,11 @@ for my $node ($lab->nodes)
 	start_client('Torture::Client', "c$node->{number}$_", $node, 0.04 * $nodes) for qw(a b);
 	start_client('Torture::Reader', "r$node->{number}", $node, 0.3);
 	start_client('Torture::Certain', "q$node->{number}", $node, 0.2);
+	start_client('Torture::Contender', "c$node->{number}t", $node, 0.1);
 	start_client('Torture::Maintenance', "m$node->{number}", $node, 6);
 }
 start_client('Torture::Traveller', "v$_->{number}", $_, 0.1) for ($lab->nodes)[ 0, 1 ];
-say_line(2 * $nodes . " writers, $nodes readers, $nodes that ask for a quorum, $nodes that maintain tables, 2 that go from node to node");
+say_line(2 * $nodes . " writers, $nodes readers, $nodes that ask for a quorum, $nodes that contend for rows, $nodes that maintain tables, 2 that go from node to node");
 
 # --- faults --------------------------------------------------------------------------
 my $nemesis = Torture::Nemesis->new(hold => $opt{hold} || 1, lab => $lab, history => $history, work => $opt{work}, log => \&say_line,
@@ -233,6 +236,33 @@ $soak->sample if $soak;
 # --- peace -----------------------------------------------------------------------------
 $lab->heal_network;
 $lab->catch_up_clocks;
+
+# While the clients go on, and with no call by anybody, every node gets all that any node has now.
+sub progress_of
+{
+	my $text = $lab->value($_[0], 'SELECT progress FROM converge.node_info()');
+	return defined $text ? Torture::History::parse_clock($text) : undef;
+}
+my ($mended, %written, @lacking) = (time);
+for my $node ($lab->nodes)
+{
+	my $progress;
+	$lab->wait_for($opt{bound}, sub { $progress = progress_of($node) }) or next;
+	$written{$_} = List::Util::max($written{$_} // 0, $progress->{$_}) for keys %$progress;
+}
+my $caught_up = $lab->wait_for($mended + $opt{bound} - time, sub {
+	@lacking = map {
+		my ($name, $has) = ($_->{name}, progress_of($_) // {});
+		map { "$name lacks entry $written{$_} of $_" } grep { ($has->{$_} // 0) < $written{$_} } sort keys %written;
+	} $lab->nodes;
+	return !@lacking;
+});
+if (!ok($caught_up && %written, sprintf 'all catch up under load within %d s: %.1f s', $opt{bound}, time - $mended))
+{
+	say_line($_) for @lacking;
+	links();
+}
+
 open my $stop, '>', "$opt{work}/stop";
 for my $pid (@children)
 {
@@ -315,6 +345,7 @@ for my $node ($lab->nodes)
 }
 say_line('quarantined rows, by node: ' . join ', ', map {
 	$lab->value($_, "SELECT count(*) FROM converge.conflicts WHERE decision = 'set_aside'") // 'unknown' } $lab->nodes);
+say_line('resyncs, by node: ' . join ', ', map { scalar(() = $lab->tail($_->{log}, 1e9) =~ /finished the resync/g) } $lab->nodes);
 my $crashes = 0;
 for my $node ($lab->nodes)
 {

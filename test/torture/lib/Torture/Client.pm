@@ -25,6 +25,7 @@ our @ROWS = sort keys %ROWS;
 our %UNIQUE = (uq => { granularity => 'column', on_delete => 'lww', column => 'u' });
 our $KEYS = 40;
 our $REGISTERS = 12;
+our $ACCOUNTS = 2000;
 
 # Everything the nodes need; run on each of them.
 our $SCHEMA = <<'SQL';
@@ -42,6 +43,7 @@ CREATE TABLE reg (k int PRIMARY KEY, v text);
 CREATE TABLE uq (id text PRIMARY KEY, u int UNIQUE, v text);
 CREATE TABLE ctr (k int PRIMARY KEY, n bigint NOT NULL);
 CREATE TABLE told (k int PRIMARY KEY, n int NOT NULL);
+CREATE TABLE account (k int PRIMARY KEY, balance int NOT NULL, filled int NOT NULL);
 CREATE SCHEMA torture;
 -- the state of a deleted row, as describe() prints it
 CREATE FUNCTION torture.tomb(rel regclass, k int) RETURNS text LANGUAGE sql AS
@@ -614,6 +616,26 @@ sub step
 		return;
 	}
 	$self->{history}->line($writes ? ('N', $self->{id}, $began, "$self->{node}=$self->{n}") : ('Q', $self->{id}, $began, map { "$_->[0]=$_->[1]" } @{ $r->{results}[0] }));
+	return;
+}
+
+package Torture::Contender;
+
+use strict;
+use warnings;
+our @ISA = ('Torture::Client');
+
+# Small transfers that lock two rows in any order, and now and then a backfill of all rows, which has
+# to get past the transfers of the other nodes.  Judged by progress and equality, not by a history.
+sub step
+{
+	my ($self) = @_;
+	my ($from, $to) = map { 1 + int rand $Torture::Client::ACCOUNTS } 1, 2;
+	return $self->{c}->query('UPDATE account SET filled = filled + 1') if rand() < 0.01;
+	for my $sql ('BEGIN', (map { "UPDATE account SET balance = balance $_" } "- 1 WHERE k = $from", "+ 1 WHERE k = $to"), 'COMMIT')
+	{
+		$self->{c}->query($sql) if $self->{c}->alive;
+	}
 	return;
 }
 

@@ -27,9 +27,11 @@ our %FAULTS = (
 	clock_step      => [ 2, 0, 3 ],
 	clock_drift     => [ 2, 0, 4 ],
 	clock_hour      => [ 1, 0, 3 ],
+	clock_leap      => [ 1, 0, 3 ],
 	clock_back      => [ 1, 0, 4 ],
 	disk_full       => [ 2, 1, 4 ],
 	flush_fails     => [ 2, 0, 4 ],
+	log_cut         => [ 2, 0, 5 ],
 	restore         => [ 1, 0, 6 ],
 	promote         => [ 1, 0, 6 ],
 	pause_peer      => [ 1, 0, 5 ]);
@@ -361,6 +363,17 @@ sub fault_clock_hour
 	$lab->catch_up_clocks;
 }
 
+# A year ahead, and back.  Nobody has to wait for that year: the other clocks stay where they are.
+sub fault_clock_leap
+{
+	my ($self, $lab, $node, $hold) = @_;
+	my $year = 365 * 24 * 3600;
+	local $node->{ahead} = $node->{ahead};
+	$self->clock_from($node, $year);
+	sleep $hold;
+	$self->clock_from($node, -$year);
+}
+
 # An hour behind, after a crash: the server knows no better time.
 sub fault_clock_back
 {
@@ -388,6 +401,26 @@ sub fault_flush_fails
 	$lab->fail_flushes($node, 1);
 	sleep $hold;
 	$lab->fail_flushes($node, 0);
+}
+
+# --- logs --------------------------------------------------------------------------
+
+# While a node is cut off, logs on both sides lose their beginning, up to any entry of each origin.
+# A server takes the floors of its log from this table when it starts, and serves nothing below them.
+sub fault_log_cut
+{
+	my ($self, $lab, $node, $hold) = @_;
+	$self->fault_node_cut($lab, $node, $hold);
+	for my $victim (grep { rand() < 0.7 } $lab->nodes)
+	{
+		my $back = (0, 0, 5, 50)[ int rand 4 ];
+		my $done = $lab->value($victim, "WITH cut AS (UPDATE converge.progress p SET floor = greatest(floor,
+			(SELECT l.seq FROM converge.log l WHERE l.origin = p.origin AND l.seq > 0 ORDER BY l.seq DESC OFFSET $back LIMIT 1))
+			RETURNING floor) SELECT max(floor) FROM cut");
+		$self->note('the log of', $victim->{name}, defined $done ? "is cut $back entries before its end" : 'could not be cut');
+		$lab->stop($victim, 'immediate');
+		$lab->start($victim);
+	}
 }
 
 # --- histories of their own -----------------------------------------------------------
