@@ -257,7 +257,7 @@ my $caught_up = $lab->wait_for($mended + $opt{bound} - time, sub {
 	} $lab->nodes;
 	return !@lacking;
 });
-if (!ok($caught_up && %written, sprintf 'all catch up under load within %d s: %.1f s', $opt{bound}, time - $mended))
+if (!ok($caught_up && keys(%written) > 0, sprintf 'all catch up under load within %d s: %.1f s', $opt{bound}, time - $mended))
 {
 	say_line($_) for @lacking;
 	links();
