@@ -20,6 +20,7 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
+#include "apply/prefetch.h"
 #include "core/row/arrival.h"
 #include "table/deleters.h"
 #include "table/relrow.h"
@@ -154,6 +155,7 @@ void
 cvg_bulk_flush(CvgApply *ap)
 {
 	MemoryContext old;
+	CvgReadSample sample;
 	bool		ok;
 
 	if (bulk.n == 0)
@@ -161,7 +163,9 @@ cvg_bulk_flush(CvgApply *ap)
 	cvg_apply_context(NULL, NULL);
 	cvg_owner_enter(ap, bulk.map->store);
 	old = MemoryContextSwitchTo(bulk.mcxt);
+	cvg_read_sample_begin(&sample, bulk.n);
 	ok = cvg_rows_insert(bulk.target, bulk.slots, bulk.states, bulk.n, any_buried, ap);
+	cvg_read_sample_end(&sample);
 	MemoryContextSwitchTo(old);
 	if (ok)
 		ap->counts.rows += bulk.n;

@@ -17,6 +17,8 @@
 
 #include "access/xact.h"
 #include "apply/apply_int.h"
+#include "apply/lookahead.h"
+#include "apply/prefetch.h"
 #include "apply/translate.h"
 #include "catalog/descriptors.h"
 #include "catalog/origins.h"
@@ -124,6 +126,7 @@ cvg_apply_begin(void)
 	cvg_open_stores = NULL;
 	cvg_progress_begin(ap);
 	cvg_bulk_begin();
+	cvg_lookahead_clear();
 	cvg_applying = true;
 }
 
@@ -238,17 +241,27 @@ static void
 apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 {
 	CvgError	err;
+	CvgReadSample sample;
 
+	if (!ap->known && cvg_prefetch_is_due())
+	{
+		cvg_bulk_flush(ap);		/* use the pages of the last batch while they are cached */
+		ap->unread = cvg_reader_rest(*reader);
+		cvg_prefetch();
+	}
 	if (cvg_change_decode(reader, ap->descs, ap->body.ndescriptors, &ap->change, &err) != CVG_OK)
 		protocol_error("invalid change in a peer's entry: %s", cvg_status_message(err.status));
 	check_stamps(ap);
 	ap->changes_done++;
 	if (ap->known)
 		return;
+	ap->unread = cvg_reader_rest(*reader);
+	cvg_read_sample_begin(&sample, 1);
 	if (cvg_change_may_be_quarantined(ap))
 		cvg_apply_or_quarantine(ap, bytes);
 	else
 		cvg_apply_decoded(ap, bytes);
+	cvg_read_sample_end(&sample);
 }
 
 /* Apply all complete changes in these bytes; returns how many bytes that was. */
@@ -268,6 +281,7 @@ apply_changes(CvgApply *ap, CvgSlice bytes)
 	}
 	cvg_bulk_flush(ap);
 	cvg_owner_leave(ap);
+	ap->unread = cvg_slice(NULL, 0);
 	return reader.pos;
 }
 
@@ -403,6 +417,7 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 		apply_admitted(ap, body);
 		PopActiveSnapshot();
 	}
+	cvg_lookahead_clear();
 	error_context_stack = callback.previous;
 	return verdict;
 }

@@ -86,6 +86,7 @@ typedef struct CvgApply
 	bool		at_change;		/* any error now is due to "change" */
 	bool		merging;		/* values are being merged */
 	bool		fetching;		/* the peer is being asked for a row */
+	CvgSlice	unread;			/* changes of the entry or part that come next: lookahead.c */
 	CvgStore   *owner_of;		/* the table as whose owner we run at the moment */
 	CvgAsOwner	outer;
 

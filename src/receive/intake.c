@@ -26,6 +26,7 @@
 #include <math.h>
 
 #include "apply/apply.h"
+#include "apply/lookahead.h"
 #include "catalog/descriptors.h"
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
@@ -417,6 +418,7 @@ try_unit(CvgIntake *it)
 		if (cvg_pass_is_single(it->pass))
 			contend(it, u);
 		cvg_apply_set_mode(stuck ? it->stuck.mode : CVG_APPLY_NORMAL, it->stuck.sqlerrcode);
+		cvg_lookahead_expect(u + 1, it->pass->nunits - it->pass->at - 1);
 		verdict = cvg_apply_entry(&u->header, u->bytes, &missing);
 		if (verdict == CVG_ADMIT && u->nparts > 0)
 			apply_parts(it, u);

@@ -456,6 +456,14 @@ cvg_rel(Relation relation)
 }
 
 CvgRel *
+cvg_rel_if_cached(Oid relid)
+{
+	RelEntry   *entry = rel_cache != NULL ? hash_search(rel_cache, &relid, HASH_FIND, NULL) : NULL;
+
+	return entry != NULL && !entry->restored ? entry->rel : NULL;
+}
+
+CvgRel *
 cvg_rel_restored(Relation relation, const Trigger *trigger)
 {
 	Oid			relid = RelationGetRelid(relation);

@@ -19,6 +19,9 @@
 extern CvgRel *cvg_rel(Relation rel);
 extern CvgRel *cvg_rel_by_oid(Oid relid);
 
+/* Like cvg_rel(), but NULL unless it is cached; so it raises no error and takes no lock. */
+extern CvgRel *cvg_rel_if_cached(Oid relid);
+
 /* Like cvg_replicated_oid(), but faster for a table that is cached. */
 extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
 

@@ -342,6 +342,18 @@ cvg_states_exist(void)
 	return cvg_table_exists(CVG_T_STATES);
 }
 
+Oid
+cvg_states_table(void)
+{
+	return cvg_table_oid(CVG_T_STATES);
+}
+
+Oid
+cvg_states_index(void)
+{
+	return cvg_index_oid(CVG_T_STATES);
+}
+
 bool
 cvg_states_public(void)
 {

@@ -66,6 +66,10 @@ extern void cvg_states_replace(Oid relid);
 /* As our own process, in cvg_sql_begin(): delete some entries of a table that does not keep them here any more. */
 extern void cvg_states_drop_left(int max);
 
+/* For prefetching: the table, and its index on relation and key hash. */
+extern Oid	cvg_states_table(void);
+extern Oid	cvg_states_index(void);
+
 /* ---- rows ---- */
 
 /* Find an entry and copy its state as stored.  A NULL snapshot finds the latest, including our own changes. */
