@@ -253,6 +253,7 @@ apply_next_change(CvgApply *ap, CvgReader *reader, CvgSlice bytes)
 		protocol_error("invalid change in a peer's entry: %s", cvg_status_message(err.status));
 	check_stamps(ap);
 	ap->changes_done++;
+	ap->changes_ever++;
 	if (ap->known)
 		return;
 	ap->unread = cvg_reader_rest(*reader);

@@ -58,6 +58,7 @@ typedef struct CvgApply
 	CvgGivenUpFn given_up;
 	void	   *fetch_arg;		/* ... and their argument */
 	const char *peer;			/* its replica id */
+	uint64		changes_ever;	/* counts across transactions and retries */
 	CvgApplyOrigin origins[CVG_MAX_ORIGINS];
 
 	/* from here up to "header", all is zeroed when a transaction begins */

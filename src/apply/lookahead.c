@@ -57,6 +57,20 @@ cvg_lookahead_entry_number(void)
 	return entry_number;
 }
 
+uint64
+cvg_lookahead_change_number(void)
+{
+	return cvg_apply_state()->changes_ever;
+}
+
+const CvgEntryHeader *
+cvg_lookahead_current(void)
+{
+	const CvgApply *ap = cvg_apply_state();
+
+	return ap->joining ? NULL : &ap->header;
+}
+
 /* Start with the unread changes of the current entry.  The result is palloc'ed. */
 CvgLookahead *
 cvg_lookahead_begin(void)

@@ -24,6 +24,12 @@ extern void cvg_lookahead_clear(void);
 /* A number for the entry that is being applied.  Later entries have larger ones. */
 extern uint64 cvg_lookahead_entry_number(void);
 
+/* The count of changes that this process has applied or tried to, the current one included. */
+extern uint64 cvg_lookahead_change_number(void);
+
+/* The entry that is being applied; NULL for the rows of a join or resync. */
+extern const CvgEntryHeader *cvg_lookahead_current(void);
+
 typedef struct CvgLookahead
 {
 	/* the change that cvg_lookahead_next() has found */

@@ -14,6 +14,8 @@
 
 #include "access/relation.h"
 #include "apply/prefetch_open.h"
+#include "apply/rowstore.h"
+#include "catalog/pg_enum.h"
 #include "catalog/pg_type.h"
 #include "mb/pg_wchar.h"
 #include "partitioning/partbounds.h"
@@ -23,7 +25,7 @@
 #include "utils/fmgrprotos.h"
 #include "utils/lsyscache.h"
 #include "utils/partcache.h"
-#include "utils/uuid.h"
+#include "utils/syscache.h"
 #include "varlena.h"
 
 /* The binary form of numeric: see numeric_recv(). */
@@ -65,6 +67,28 @@ open_relation(Oid relid, bool *is_new)
 	return result;
 }
 
+/*
+ * What apply knows of a table.  One that it has open may have left the cache, as after ANALYZE,
+ * and does not return there before the next transaction.
+ */
+static CvgRel *
+find_info(Oid relid)
+{
+	CvgRel	   *info = cvg_rel_if_cached(relid);
+
+	for (CvgStore *store = cvg_open_stores; info == NULL && store != NULL; store = store->next)
+	{
+		if (store->relid == relid)
+			return store->info;
+		foreach_ptr(CvgTarget, target, store->targets)
+		{
+			if (RelationGetRelid(target->rel) == relid)
+				return target->info;
+		}
+	}
+	return info;
+}
+
 CvgPrefetchRel *
 cvg_prefetch_open_table(Oid relid)
 {
@@ -72,7 +96,7 @@ cvg_prefetch_open_table(Oid relid)
 	CvgPrefetchRel *table = open_relation(relid, &is_new);
 
 	if (is_new)
-		table->info = cvg_rel_if_cached(relid);
+		table->info = find_info(relid);
 	return table->rel != NULL ? table : NULL;
 }
 
@@ -214,14 +238,29 @@ decode_numeric(CvgSlice bytes, Datum *result)
 	return true;
 }
 
+/* Look up the label of an enum. */
+static bool
+decode_label(Oid type, CvgSlice label, Datum *result)
+{
+	if (label.len >= NAMEDATALEN || !is_plain_text(label))
+		return false;
+	*result = ObjectIdGetDatum(GetSysCacheOid2(ENUMTYPOIDNAME, Anum_pg_enum_oid,
+											   ObjectIdGetDatum(type),
+											   CStringGetDatum(cvg_slice_string(label))));
+	return OidIsValid(DatumGetObjectId(*result));
+}
+
 /* The result is only compared and hashed, so ranges and type modifiers are not checked. */
 bool
 cvg_prefetch_decode(const CvgCodec *codec, CvgValue value, Datum *result)
 {
 	CvgSlice	bytes = value.bytes;
 
-	if (value.kind != CVG_VALUE_BINARY || bytes.len > BLCKSZ ||
-		(codec->typlen > 0 && bytes.len != (size_t) codec->typlen))
+	if (value.kind != CVG_VALUE_BINARY || bytes.len > BLCKSZ)
+		return false;
+	if (codec->typtype == TYPTYPE_ENUM)
+		return decode_label(codec->base, bytes, result);
+	if (codec->typlen > 0 && bytes.len != (size_t) codec->typlen)
 		return false;
 	switch (codec->base)
 	{

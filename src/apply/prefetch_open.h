@@ -44,7 +44,7 @@ extern List *cvg_prefetch_indexes(CvgPrefetchRel *table);
 extern void cvg_prefetch_close_all(void);
 extern void cvg_prefetch_forget_all(void);
 
-/* Decode a value of a simple built-in type; false for NULL, other types and invalid bytes. */
+/* Decode an enum or a simple built-in type; false for NULL, other types and invalid bytes. */
 extern bool cvg_prefetch_decode(const CvgCodec *codec, CvgValue value, Datum *result);
 
 /* The leaf partition of a key, or the table itself if it is a plain one; NULL if unknown. */

@@ -8,13 +8,22 @@
  * column, nor its new one be passed over: the row's clock covers it.  So where that
  * is possible the peer is asked before and after, and for the row again if it was migrated in between.
  *
+ * Rows of other tables are fetched in batches (core/gossip/fetch_ahead.h), as calls in a pipeline,
+ * which peers of all releases can answer.  A batch is kept until the next one, also across a retry
+ * of the transaction.  It has rows only of tables that were asked for a moment ago: a request for
+ * one that the peer has dropped would fail, although apply never needed it.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include "apply/lookahead.h"
 #include "catalog/history.h"
+#include "common/hashfn.h"
 #include "core/base/buf.h"
+#include "core/gossip/fetch_ahead.h"
 #include "core/gossip/peers.h"
+#include "core/gossip/tables.h"
 #include "guc.h"
 #include "past/readded.h"
 #include "peer/conn.h"
@@ -24,6 +33,30 @@
 
 #define ANSWER_MS	10000
 #define LIFE_MS		3000
+
+/* How many changes are searched for rows to fetch ahead. */
+#define MAX_CHANGES_AHEAD	(16 * CVG_FETCH_AHEAD_MAX)
+
+typedef struct FetchedRow
+{
+	CvgSlice	request;
+	CvgSlice	answer;			/* empty if there was no room for it */
+	bool		used;
+} FetchedRow;
+
+/* The rows of the latest round trip. */
+typedef struct Batch
+{
+	MemoryContext mcxt;			/* reset for each batch */
+	CvgSlice	received;		/* the entries that may use it */
+	int			nrows;			/* the first is the one that was needed */
+	FetchedRow	rows[1 + CVG_FETCH_AHEAD_MAX];
+	CvgFetchRound round;
+	uint64		fetched_at;		/* a number of a change; 0: there was no batch yet */
+	List	   *tables;			/* table_hash() of those that rows were needed of lately */
+} Batch;
+
+static Batch batch;
 
 /* Those of 0.1.0 cannot. */
 static bool
@@ -40,13 +73,165 @@ cvg_fetching_begin(CvgConn *conn)
 		cvg_conn_prepare(conn, "converge.holds", ANSWER_MS);
 }
 
+/* The argument of converge.fetch(), palloc'ed. */
 static CvgSlice
-fetch(CvgConn *conn, const CvgFetchRequest *req)
+encode_request(const CvgFetchRequest *req)
 {
 	CvgBuf		buf = cvg_new_buf();
 
 	cvg_fetch_request_encode(req, &buf);
-	return cvg_conn_call(conn, "converge.fetch", cvg_buf_slice(&buf), ANSWER_MS);
+	return cvg_buf_slice(&buf);
+}
+
+static CvgSlice
+fetch(CvgConn *conn, const CvgFetchRequest *req)
+{
+	return cvg_conn_call(conn, "converge.fetch", encode_request(req), ANSWER_MS);
+}
+
+/* A hash of the table that a request names. */
+static int
+table_hash(const CvgFetchRequest *req)
+{
+	return (int) hash_combine(hash_bytes(req->schema.data, (int) req->schema.len),
+							  hash_bytes(req->table.data, (int) req->table.len));
+}
+
+/* The row of the batch that answers a request, or NULL. */
+static FetchedRow *
+find_in_batch(CvgSlice request)
+{
+	for (int i = 0; i < batch.nrows; i++)
+	{
+		if (cvg_slice_eq(batch.rows[i].request, request))
+			return &batch.rows[i];
+	}
+	return NULL;
+}
+
+/* Add the rows of coming changes to the batch.  Called in the batch's memory context. */
+static void
+add_coming_rows(void)
+{
+	CvgLookahead *ahead = cvg_lookahead_begin();
+	const CvgDescriptor *desc = NULL;
+	CvgFetchRequest req = {0};
+	bool		wanted = false;
+
+	for (int i = 0; i < MAX_CHANGES_AHEAD && batch.nrows <= batch.round.limit; i++)
+	{
+		CvgSlice	request;
+
+		if (!cvg_lookahead_next(ahead))
+			break;
+		if (ahead->change.op == CVG_OP_INSERT)
+			continue;
+		if (ahead->desc != desc)
+		{
+			desc = ahead->desc;
+			req.schema = desc->schema;
+			req.table = cvg_numbered_name(desc->table, desc->number);
+			wanted = list_member_int(batch.tables, table_hash(&req));
+		}
+		if (!wanted)
+			continue;
+		req.key = ahead->change.key;
+		if (desc->flags & CVG_DESC_KEYLESS)
+		{
+			CvgBuf		birth = cvg_new_buf();
+
+			cvg_rowstate_birth_bytes(ahead->change.state, &birth);
+			req.key = cvg_buf_slice(&birth);
+		}
+		request = encode_request(&req);
+		batch.received = cvg_fetch_ahead_received(batch.received, ahead->header);
+		if (find_in_batch(request) == NULL)
+			batch.rows[batch.nrows++] = (FetchedRow) {request};
+	}
+}
+
+/* Send all requests of the batch, and read the answers into the current memory context. */
+static void
+exchange_batch(CvgConn *conn, const char *peer)
+{
+	CvgFetchRound *round = &batch.round;
+	int64		start = cvg_boot_clock();
+	int64		first_call = 0;
+	int64		bytes = 0;
+	int64		call;
+	CvgSlice	answer;
+
+	for (int i = 0; i < batch.nrows; i++)
+		first_call = cvg_conn_queue(conn, "converge.fetch", batch.rows[i].request, ANSWER_MS) - i;
+	for (int i = 0; i < batch.nrows; i++)
+	{
+		if (!cvg_conn_next(conn, ANSWER_MS, &answer, &call) || call != first_call + i)
+			cvg_report_bad_answer(peer, NULL);
+		bytes += answer.len;
+		if (i == 0)
+			round->first_us = cvg_boot_clock() - start;
+		if (i == 0 || bytes <= CVG_FETCH_AHEAD_BYTES)
+			batch.rows[i].answer = answer;
+		else
+			pfree(unconstify(uint8 *, answer.data));
+	}
+	if (cvg_conn_next(conn, ANSWER_MS, &answer, &call))
+		cvg_report_bad_answer(peer, NULL);
+	round->extra = batch.nrows - 1;
+	round->extra_us = cvg_boot_clock() - start - round->first_us;
+	round->row_bytes = bytes / batch.nrows;
+	elog(DEBUG1, "fetched %d rows from peer \"%s\" in one round trip", batch.nrows, peer);
+}
+
+/* Replace the batch with one that begins with this request. */
+static void
+fetch_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
+{
+	uint64		now = cvg_lookahead_change_number();
+	int			limit = 0;
+	MemoryContext old;
+
+	/* a retry counts its changes again, so the gap is never negative */
+	if (batch.fetched_at > 0)
+		limit = cvg_fetch_ahead_limit(&batch.round, now - batch.fetched_at);
+	if (batch.mcxt == NULL)
+		batch.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge fetched rows",
+										   ALLOCSET_DEFAULT_SIZES);
+	old = MemoryContextSwitchTo(TopMemoryContext);
+	if (limit == 0)
+	{
+		list_free(batch.tables);
+		batch.tables = NIL;
+	}
+	batch.tables = list_append_unique_int(batch.tables, table_hash(req));
+
+	MemoryContextReset(batch.mcxt);
+	MemoryContextSwitchTo(batch.mcxt);
+	batch.fetched_at = now;
+	batch.round = (CvgFetchRound) {.limit = limit};
+	batch.received = cvg_fetch_ahead_received(cvg_slice(NULL, 0), cvg_lookahead_current());
+	batch.rows[0] = (FetchedRow) {.request = encode_request(req),.used = true};
+	batch.nrows = 1;
+	add_coming_rows();
+	exchange_batch(conn, peer);
+	MemoryContextSwitchTo(old);
+}
+
+/* Get a row from the batch, or with a new one.  The answer is palloc'ed. */
+static CvgSlice
+fetch_in_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
+{
+	FetchedRow *row = find_in_batch(encode_request(req));
+
+	if (row == NULL || row->answer.len == 0 ||
+		!cvg_fetch_ahead_serves(batch.received, cvg_lookahead_current()))
+	{
+		fetch_batch(conn, peer, req);
+		row = &batch.rows[0];
+	}
+	batch.round.used += !row->used;
+	row->used = true;
+	return cvg_slice_copy(row->answer);
 }
 
 /* Does the peer have other columns than we knew? */
@@ -82,6 +267,9 @@ cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const Cvg
 	CvgSlice	replica = cvg_slice_cstring(replica_id);
 	CvgSlice	answer;
 
+	if (rel != NULL && !rel->has_former && cvg_lookahead_current() != NULL &&
+		cvg_conn_can_queue(conn))
+		return fetch_in_batch(conn, peer, req);
 	if (rel == NULL || !rel->has_former)
 		return fetch(conn, req);
 	(void) see_columns(conn, peer, replica, relid, req);

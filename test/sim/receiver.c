@@ -5,6 +5,7 @@
 #include "sim.h"
 
 #include "core/base/backoff.h"
+#include "core/gossip/fetch_ahead.h"
 #include "core/gossip/flight.h"
 #include "core/gossip/progress.h"
 #include "core/gossip/receive.h"
@@ -85,6 +86,7 @@ struct Receiver
 	RowWork    *row;
 	bool		fetch_pending;
 	bool		fetch_failed;
+	struct Fetch *batch;		/* the rows of the latest round trip */
 	uint64		kick;			/* as of the last request ... */
 	int64		sent_at;		/* ... and when it was made */
 	uint64		heard_kick;		/* as of the request that the answer at hand is to */
@@ -1037,7 +1039,8 @@ typedef struct Fetch
 	Conn	   *conn;
 	RowWork    *row;
 	int			key;
-	Fetched		answer;
+	CvgSlice	received;		/* the entries that may use the answers */
+	Fetched    *answers;		/* all rows are fetched ahead, by key */
 } Fetch;
 
 static void
@@ -1049,9 +1052,10 @@ fetch_back(void *arg)
 	if (f->conn->epoch_from != w.nodes[f->conn->from].epoch || r->conn != f->conn ||
 		r->proc.pc != PC_FETCH || r->row != f->row)
 		return;
-	row_fetched(f->row, &f->answer);
+	r->batch = f;
+	row_fetched(f->row, &f->answers[f->key]);
 	TRACE("%s: fetched row %d from %s: %s", node_of(r)->name, f->key, w.nodes[r->peer].name,
-		  f->answer.found ? show_row(f->key, &f->answer.row) : "nothing");
+		  f->answers[f->key].found ? show_row(f->key, &f->answers[f->key].row) : "nothing");
 	go(r, PC_CHANGE, 1);
 }
 
@@ -1063,15 +1067,33 @@ fetch_there(void *arg)
 
 	if (peer->epoch != f->conn->epoch_to || !peer->running)
 		return;
-	fetch_answer(peer, f->key, &f->answer);
+	f->answers = sim_alloc(sizeof(Fetched) * w.cfg.nkeys);
+	for (int key = 0; key < w.cfg.nkeys; key++)
+		fetch_answer(peer, key, &f->answers[key]);
 	deliver(f->conn->to, f->conn->from, fetch_back, f);
 }
 
 static void
 start_fetch(Receiver *r)
 {
-	Fetch	   *f = sim_alloc(sizeof(Fetch));
+	const CvgPass *pass = &r->loop.pass;
+	Fetch	   *f = r->batch;
 
+	if (f != NULL && f->conn == r->conn &&
+		(cvg_fetch_ahead_serves(f->received, &r->units[pass->at].header) || MUTANT(M_FETCHED_EARLY)))
+	{
+		COUNT(fetched_ahead);
+		row_fetched(r->row, &f->answers[row_key(r->row)]);
+		go(r, PC_CHANGE, 1);
+		return;
+	}
+	f = sim_alloc(sizeof(Fetch));
+	f->received = cvg_slice(NULL, 0);
+	for (int i = pass->at; i < pass->nunits; i++)
+	{
+		if (!r->units[i].is_descriptor)
+			f->received = cvg_fetch_ahead_received(f->received, &r->units[i].header);
+	}
 	f->r = r;
 	f->conn = r->conn;
 	f->row = r->row;

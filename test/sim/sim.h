@@ -137,6 +137,7 @@ typedef enum Mutant
 	M_TAKEN_UNASKED,			/* a former replica id is taken back without asking the members */
 	M_LARGER,					/* of a column that keeps its values the larger one is shown, whoever knew of the other */
 	M_NOT_FETCHED,				/* a change whose base is missing is applied without it */
+	M_FETCHED_EARLY,			/* a row that was fetched ahead serves entries that were received later */
 	M_BARE_TOMBSTONE,			/* a tombstone has no values */
 	M_JOIN_HOLE,				/* progress of a node that joins is the watermark, an entry or not */
 	M_JOIN_YOUNGER,				/* tombstones are left out by a younger S than the one it gets */
@@ -719,7 +720,7 @@ extern bool tracing;
 	X(events) X(xacts) X(commits) X(aborts) X(conflicting) X(inserts) X(updates) X(deletes) \
 	X(keyless_changes) X(born_again) X(over_tombstone) X(restamped) X(deadlocks) X(lock_timeouts) \
 	X(entries_applied) X(forwarded) X(covered) X(waited_gap) X(waited_deps) X(waited_clock) \
-	X(retried) X(concurrent) X(rows_resurrected) X(fetched) X(fetched_nothing) X(gave_up) X(deltas) X(unknown_bases) \
+	X(retried) X(concurrent) X(rows_resurrected) X(fetched) X(fetched_nothing) X(fetched_ahead) X(gave_up) X(deltas) X(unknown_bases) \
 	X(packed_taken) X(graves_replaced) X(tombstones_dropped) X(treated_absent) X(stable_grew) X(stable_by_entry) X(stable_late) \
 	X(crashes) X(records_lost) X(slow_disks) X(cuts) X(one_way_cuts) X(resets) X(lost_messages) X(went_on) \
 	X(doubled_messages) X(late_messages) X(clock_jumps) X(clock_rates) X(long_xacts) \
