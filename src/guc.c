@@ -62,6 +62,7 @@ int			cvg_write_level = CVG_LEVEL_ONE;
 int			cvg_read_level = CVG_LEVEL_ONE;
 int			cvg_consistency_timeout_ms = 1000;
 int			cvg_guarantees = 0;
+int			cvg_max_lag_ms = 0;
 int			cvg_max_staleness_ms = -1;
 int			cvg_staleness_action = CVG_STALENESS_WAIT;
 CvgTopology cvg_topology;
@@ -466,6 +467,11 @@ cvg_guc_init(void)
 							 "Where converge.replicate() keeps the states of a table's rows.",
 							 "\"column\": in a column of the table; \"outside\": in converge.states, and the table stays as it is.",
 							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
+	DefineCustomIntVariable("converge.max_lag",
+							"Slows commits down while a reachable node lags by more than this.",
+							"0 turns lag control off.",
+							&cvg_max_lag_ms, 0, 0, INT_MAX, PGC_USERSET,
+							GUC_UNIT_MS, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.max_staleness",
 							"How old what a statement sees of any other node may be.",
 							"-1 means any age.",

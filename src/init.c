@@ -21,6 +21,7 @@
 #include "init.h"
 #include "log/open_spills.h"
 #include "log/reach.h"
+#include "log/throttle.h"
 #include "log/xactlog.h"
 #include "majority/places.h"
 #include "shmem.h"
@@ -77,6 +78,7 @@ _PG_init(void)
 	cvg_shelves_init(cvg_grave_written);	/* the later one hears of the commit first, before there is a seq */
 	RegisterSubXactCallback(cvg_graves_subxact, NULL);
 	cvg_reach_init();
+	cvg_throttle_init();
 	cvg_statement_init();
 	cvg_execstamp_init();
 	cvg_guard_init();

@@ -27,6 +27,7 @@ cvg_wait_event(CvgWaitEvent event)
 		[CVG_WAIT_CONNECT] = "ConvergeConnect",
 		[CVG_WAIT_COMPARER] = "ConvergeComparer",
 		[CVG_WAIT_COMMIT] = "ConvergeCommit",
+		[CVG_WAIT_LAG] = "ConvergeMaxLag",
 		[CVG_WAIT_STATEMENT] = "ConvergeStatement",
 		[CVG_WAIT_MAJORITY] = "ConvergeMajority",
 	};

@@ -25,6 +25,7 @@ typedef enum CvgWaitEvent
 	CVG_WAIT_CONNECT,
 	CVG_WAIT_COMPARER,			/* between two tables */
 	CVG_WAIT_COMMIT,			/* a COMMIT waits for other nodes to have it */
+	CVG_WAIT_LAG,				/* a COMMIT pauses for converge.max_lag */
 	CVG_WAIT_STATEMENT,			/* a statement waits for what other nodes have */
 	CVG_WAIT_MAJORITY,			/* for voters to answer, or for a question to them */
 	CVG_NUM_WAIT_EVENTS

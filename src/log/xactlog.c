@@ -48,6 +48,7 @@
 #include "log/open_spills.h"
 #include "log/ownlog.h"
 #include "log/reach.h"
+#include "log/throttle.h"
 #include "log/xactlog.h"
 #include "storage/fd.h"
 #include "utils/memutils.h"
@@ -516,6 +517,7 @@ log_transaction(void)
 
 	/* the session may have changed its mind */
 	cvg_reach_check(db);
+	cvg_throttle_commit(db);
 	for (int i = 0; i < xl.ndescriptors; i++)
 	{
 		cvg_descriptor_store(xl.descriptors[i].bytes);
