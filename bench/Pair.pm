@@ -20,15 +20,17 @@ package Pair::Converge;
 use parent -norequire, 'Pair';
 use Servers;
 
-sub set_up
+sub set_up { my ($self) = @_; return set_up_nodes($self->here, $self->there) }
+
+# Make these servers peers of one another.
+sub set_up_nodes
 {
-	my ($self) = @_;
-	my @nodes = ($self->here, $self->there);
-	for ([ @nodes ], [ reverse @nodes ])
+	my @nodes = @_;
+	for my $node (@nodes)
 	{
-		my ($node, $peer) = @$_;
+		my $peers = join ', ', map { "$_=" . route($node, $_) } grep { $_ ne $node } @nodes;
 		q1($node, "ALTER DATABASE postgres SET converge.node_name = '$node'");
-		q1($node, "ALTER DATABASE postgres SET converge.peers = '$peer=${\ conninfo($peer) }'");
+		q1($node, "ALTER DATABASE postgres SET converge.peers = '$peers'");
 		q1($node, 'CREATE EXTENSION pg_converge');
 	}
 	until_is($_, 'SELECT node_name FROM converge.node_info()', $_) for @nodes;
@@ -42,6 +44,16 @@ sub replicate
 	{
 		q1($_, "SELECT converge.replicate('$table')") for $self->here, $self->there;
 	}
+	return;
+}
+
+# From now on the nodes have no other replicated table.
+sub replicate_only
+{
+	my ($self, $table) = @_;
+	my @others = grep { $_ ne $table } split /\n/, q1($self->here, "SELECT relid::regclass FROM converge.replicated
+		WHERE relid <> 'converge.commands'::regclass AND relid NOT IN (SELECT c.oid FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = 'converge')");
+	q1($_, join ';', map { "SELECT converge.unreplicate('$_')" } @others) for @others ? ($self->here, $self->there) : ();
 	return;
 }
 
@@ -67,7 +79,7 @@ sub set_up
 	my ($self) = @_;
 	q1($_, 'CREATE EXTENSION pglogical') for $self->here, $self->there;
 	q1($_, "SELECT pglogical.create_node(node_name := '$_', dsn := '${\ conninfo($_) }')") for $self->here, $self->there;
-	q1($self->there, "SELECT pglogical.create_subscription(subscription_name := 's', provider_dsn := '${\ conninfo($self->here) }', "
+	q1($self->there, "SELECT pglogical.create_subscription(subscription_name := 's', provider_dsn := '${\ route($self->there, $self->here) }', "
 		  . 'synchronize_structure := false, synchronize_data := false, forward_origins := $${}$$)');
 	until_is($self->there, "SELECT status FROM pglogical.show_subscription_status()", 'replicating');
 	return;
@@ -86,5 +98,45 @@ sub replicate
 sub synced { my ($self) = @_; q1($self->here, 'SELECT pglogical.wait_slot_confirm_lsn(NULL, NULL)'); return }
 sub pause  { my ($self) = @_; return q1($self->there, "SELECT pglogical.alter_subscription_disable('s', true)") }
 sub resume { my ($self) = @_; return q1($self->there, "SELECT pglogical.alter_subscription_enable('s', true)") }
+
+# The server's own logical replication, one way too.
+package Pair::Subscription;
+
+use parent -norequire, 'Pair';
+use Servers;
+
+sub set_up
+{
+	my ($self) = @_;
+	q1($self->here, 'CREATE PUBLICATION p');
+	q1($self->there, "CREATE SUBSCRIPTION s CONNECTION '${\ route($self->there, $self->here) }' PUBLICATION p "
+		  . 'WITH (binary = true, synchronous_commit = local)');
+	return;
+}
+
+sub replicate
+{
+	my ($self, @tables) = @_;
+	q1($self->here, "ALTER PUBLICATION p ADD TABLE $_") for @tables;
+	q1($self->there, 'ALTER SUBSCRIPTION s REFRESH PUBLICATION WITH (copy_data = false)');
+	return;
+}
+
+sub synced
+{
+	my ($self) = @_;
+	my $lsn = q1($self->here, 'SELECT pg_current_wal_flush_lsn()');
+	until_is($self->here, "SELECT flush_lsn >= '$lsn' FROM pg_stat_replication", 't');
+	return;
+}
+
+sub pause
+{
+	my ($self) = @_;
+	q1($self->there, 'ALTER SUBSCRIPTION s DISABLE');
+	until_is($self->here, 'SELECT count(*) FROM pg_stat_replication', 0);
+	return;
+}
+sub resume { my ($self) = @_; return q1($self->there, 'ALTER SUBSCRIPTION s ENABLE') }
 
 1;

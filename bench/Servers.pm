@@ -9,15 +9,18 @@ use Exporter 'import';
 use Time::HiRes qw(time);
 
 our @EXPORT = qw($bin $work %port %database q1 ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
-  steady_tps conninfo syscalls bytes_sent);
+  steady_tps conninfo route syscalls bytes_sent);
 
 our ($bin, $work) = @ENV{qw(CVG_BIN CVG_WORK)};
-our %port = (plain => 1, a => 2, b => 3, p => 4, q => 5);
+our %port = (plain => 1, a => 2, b => 3, p => 4, q => 5, s => 6, t => 7, m1 => 11, m2 => 12, m3 => 13, m4 => 14);
 our %database;    # where it is not "postgres"
 
 sub note { print "# @_\n"; return }
 sub median { my @s = sort { $a <=> $b } @_; return @s % 2 ? $s[ $#s / 2 ] : ($s[ @s / 2 - 1 ] + $s[ @s / 2 ]) / 2 }
 sub conninfo { my ($server) = @_; return "host=$work port=$port{$server} dbname=" . ($database{$server} // 'postgres') . ' user=postgres' }
+
+# How one server connects to another: through a line, if a port is named "from>to".
+sub route { my ($from, $to) = @_; return conninfo($port{"$from>$to"} ? "$from>$to" : $to) }
 
 sub q1
 {

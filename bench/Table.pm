@@ -16,10 +16,12 @@ sub first_match
 	return $text =~ $re ? $1 : 'unknown';
 }
 
+sub load { return first_match('/proc/loadavg', qr/^(\S+)/) }
+
 sub new
 {
 	my ($class, %self) = @_;
-	$self{load} = first_match('/proc/loadavg', qr/^(\S+)/);
+	$self{load} = load();
 	$self{names} = [ 'plain', $self{peer} // (), 'pg_converge' ];
 	return bless { %self, rows => [] }, $class;
 }
@@ -45,10 +47,11 @@ sub head
 	return ('figure', @names, (map { "$_ / plain" } @names[ 1 .. $#names ]), 'wanted');
 }
 
-sub print_text
+sub print_text { my ($self) = @_; return print_rows([ $self->head ], @{ $self->{rows} }) }
+
+sub print_rows
 {
-	my ($self) = @_;
-	my @all = ([ $self->head ], @{ $self->{rows} });
+	my @all = @_;
 	print "\n";
 	for my $row (@all)
 	{
@@ -69,6 +72,7 @@ sub summary
 		[ 'speed of single-row UPDATEs', qr/^single-row UPDATE, tps/ ],
 		[ 'the same where each commit waits for the disk', qr/^single-row UPDATE, fsync = on, tps/ ],
 		[ 'speed of single-row INSERTs', qr/^single-row INSERT, tps/ ],
+		[ 'speed of orders with foreign keys, indexes and RETURNING', qr/^an order: .*, tps/ ],
 		[ 'speed of TPC-B', qr/^TPC-B, tps/ ],
 		[ 'CPU of two nodes for an UPDATE', qr/^single-row UPDATE, CPU/ ],
 		[ 'time of a large COPY', qr/^COPY of \d+ k narrow rows, s/ ],
@@ -80,19 +84,44 @@ sub summary
 	return $text;
 }
 
-# The table as a page for people, which stays the same but for its figures.
-sub write_page
+# A head and rows as a table in Markdown.
+sub markdown
 {
-	my ($self, $file) = @_;
+	my ($head, @rows) = @_;
+	my $text = sprintf "| %s |\n| --- |%s --- |\n", join(' | ', @$head), ' ---: |' x (@$head - 2);
+	$text .= sprintf "| %s |\n", join(' | ', @$_) =~ s/^ +/&emsp;/r for @rows;
+	return $text;
+}
+
+# Where and when it was measured, as a table without its last line end.
+sub environment
+{
+	my ($server, $other, $load) = @_;
 	my $date = POSIX::strftime('%Y-%m-%d', gmtime);
 	my $cores = () = first_match('/proc/cpuinfo', qr/(.*)/s) =~ /^processor/mg;
 	my $cpu = first_match('/proc/cpuinfo', qr/^model name\s*:\s*(.*)$/m);
 	my $memory = sprintf '%.0f GiB', first_match('/proc/meminfo', qr/^MemTotal:\s*(\d+)/m) / 1048576;
 	my $system = first_match('/etc/os-release', qr/^PRETTY_NAME="?(.*?)"?$/m);
+	my $beside = $other ? "\n| beside it | $other, in one direction |" : '';
+	return <<"TABLE" =~ s/\n\z//r;
+| | |
+| --- | --- |
+| date | $date |
+| machine | $cpu, $cores cores, $memory |
+| system | $system |
+| server | PostgreSQL ${\ q1($server, 'SHOW server_version') } |
+| extension | pg_converge $ENV{CVG_EXTVERSION}, commit $ENV{CVG_COMMIT} |$beside
+| load before the start | $load |
+TABLE
+}
+
+# The table as a page for people, which stays the same but for its figures.
+sub write_page
+{
+	my ($self, $file) = @_;
 	my $peer = $self->{peer} ? " PEER=$self->{peer}" : '';
 	my $version = $self->{peer} ? q1('p', "SELECT extversion FROM pg_extension WHERE extname = '$self->{peer}'") : '';
-	my $other = $self->{peer} ? "\n| beside it | $self->{peer} $version, in one direction |" : '';
-	my @head = $self->head;
+	my $other = $self->{peer} ? "$self->{peer} $version" : '';
 	open my $f, '>', $file or die "$file: $!\n";
 	print $f <<"PAGE";
 # Results of `make bench`
@@ -104,14 +133,7 @@ ${\ $self->summary }
 
 Written by `make bench$peer BENCH=--results`; do not edit.
 
-| | |
-| --- | --- |
-| date | $date |
-| machine | $cpu, $cores cores, $memory |
-| system | $system |
-| server | PostgreSQL ${\ q1('plain', 'SHOW server_version') } |
-| extension | pg_converge $ENV{CVG_EXTVERSION}, commit $ENV{CVG_COMMIT} |$other
-| load before the start | $self->{load} |
+${\ environment('plain', $other, $self->{load}) }
 | rounds | $self->{rounds} of $self->{seconds} s |
 
 "plain" is the same server without the library on the same machine in the same run; the others are two nodes on
@@ -119,14 +141,7 @@ the same cores, each with shared_buffers = 256MB, no autovacuum and, unless a li
 statements, tables of 100,000 rows. Figures are medians of rounds in which all take turns. What is wanted is a ratio to plain where it has no unit.
 
 PAGE
-	printf $f "| %s |\n", join ' | ', @head;
-	printf $f "| --- |%s --- |\n", ' ---: |' x (@head - 2);
-	for (@{ $self->{rows} })
-	{
-		my @row = @$_;
-		$row[0] =~ s/^ +/&emsp;/;
-		printf $f "| %s |\n", join ' | ', @row;
-	}
+	print $f markdown([ $self->head ], @{ $self->{rows} });
 	close $f or die "$file: $!\n";
 	return;
 }

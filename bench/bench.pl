@@ -168,6 +168,24 @@ if (wanted('insert'))
 		'-f', script('insert', "INSERT INTO i VALUES (nextval('ins_seq'), 1, '" . 'f' x 84 . "');\n"));
 }
 
+# As applications write: foreign keys, three indexes besides the key, RETURNING.
+if (wanted('orders'))
+{
+	q1($_, 'CREATE SEQUENCE order_ids CACHE 1000') for 'plain', map { $_->here } @pairs;
+	make_table('customers', 'id int PRIMARY KEY, name text, balance numeric', "SELECT i, 'customer ' || i, 0 FROM generate_series(1, 100000) i");
+	make_table('articles', 'id int PRIMARY KEY, name text', "SELECT i, 'article ' || i FROM generate_series(1, 10000) i");
+	make_table('orders', 'id int8 PRIMARY KEY, customer int REFERENCES customers, article int REFERENCES articles, amount numeric, placed_at timestamptz');
+	q1($_, join ';', map { "CREATE INDEX ON orders ($_)" } qw(customer article placed_at)) for servers();
+	throughput('an order: INSERT and UPDATE with foreign keys, three indexes, RETURNING', {}, [qw(tps cpu wal)], '-f', script('orders', <<'SQL'));
+\set customer random(1, 100000)
+\set article random(1, 10000)
+BEGIN;
+INSERT INTO orders VALUES (nextval('order_ids'), :customer, :article, 9.99, now()) RETURNING id;
+UPDATE customers SET balance = balance - 9.99 WHERE id = :customer RETURNING balance;
+COMMIT;
+SQL
+}
+
 # One client on each of two nodes, against two on one plain server.  All update
 # one row, so every transaction is in conflict with those of the other side.
 sub both_sides
@@ -524,21 +542,11 @@ if (wanted('compare'))
 	$table->medians("$repair[1] of $k k rows differ: found and repaired, s", '%.2f', { pg_converge => [ $repair[0] ] }, '');
 }
 
-# From now on the nodes have no other replicated table.
-sub replicate_only
-{
-	my ($table) = @_;
-	my @others = grep { $_ ne $table } split /\n/, q1('a', "SELECT relid::regclass FROM converge.replicated
-		WHERE relid <> 'converge.commands'::regclass AND relid NOT IN (SELECT c.oid FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = 'converge')");
-	q1($_, join ';', map { "SELECT converge.unreplicate('$_')" } @others) for @others ? qw(a b) : ();
-	return;
-}
-
 # Tables are compared all the time, and the worker rests for as long as it does else.
 if (wanted('comparing'))
 {
 	make_table('cmping', 'id int PRIMARY KEY, n int, filler text', "SELECT i, 0, $filler FROM generate_series(1, 100000) i");
-	replicate_only('cmping');
+	$ours->replicate_only('cmping');
 	my $file = script('comparing', "\\set k random(1, 100000)\nUPDATE cmping SET n = n + 1 WHERE id = :k;\n");
 	my %tps;
 	for my $round (1 .. $rounds)
@@ -571,7 +579,7 @@ if (wanted('join'))
 	my $start = time;
 	system("$bin/psql -XqAt -d '${\ conninfo('plain') }' -c 'COPY jo TO STDOUT' | $bin/psql -Xq -d '${\ conninfo('c') }' -c 'COPY jo FROM STDIN'") == 0 or die;
 	my $copy = time - $start;
-	replicate_only('jo');
+	$ours->replicate_only('jo');
 	q1('j', "ALTER DATABASE joiner SET converge.node_name = 'j'");
 	q1('j', "ALTER DATABASE joiner SET converge.peers = 'a=${\ conninfo('a') }'");
 	q1('j', 'CREATE EXTENSION pg_converge');

@@ -2,7 +2,7 @@
 # that installs what is missing where it may, builds in build/, works in a
 # temporary folder and changes nothing on this machine besides.
 
-.PHONY: test test-long demo bench bench-types bench-levels bench-without bench-growth coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
+.PHONY: test test-long demo bench bench-far bench-types bench-levels bench-without bench-growth coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
 
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
@@ -70,6 +70,9 @@ demo:
 bench:
 	@PEER="$(PEER)" bash bench/run.sh $(BENCH)
 	@[ -n "$(BENCH)" ] || { bash bench/levels.sh && bash bench/without.sh; }
+
+bench-far:
+	@bash bench/far.sh $(BENCH)
 
 bench-types:
 	@bash bench/types.sh
