@@ -30,6 +30,8 @@ cvg_wait_event(CvgWaitEvent event)
 		[CVG_WAIT_LAG] = "ConvergeMaxLag",
 		[CVG_WAIT_STATEMENT] = "ConvergeStatement",
 		[CVG_WAIT_MAJORITY] = "ConvergeMajority",
+		[CVG_WAIT_TRANSFER] = "ConvergeTransfer",
+		[CVG_WAIT_RELAY] = "ConvergeRelay",
 	};
 	static uint32 numbers[CVG_NUM_WAIT_EVENTS];
 

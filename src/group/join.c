@@ -20,7 +20,8 @@
  *
  * A join in progress is recorded in the catalog (catalog/node.h).  After a crash, that record is read with
  * the node's identity, without which nobody writes (log/identity.c).  Copying and the step to catching up
- * are one transaction, so a partial copy is rolled back and starts over.
+ * are one transaction, so a partial copy is rolled back.  The next attempt applies it again from a file, and
+ * gets only the rest from the peer (download.c).  A peer that cannot do that sends all rows again.
  *
  *-------------------------------------------------------------------------
  */
@@ -43,6 +44,7 @@
 #include "core/gossip/entry.h"
 #include "core/gossip/newcomer.h"
 #include "errors.h"
+#include "group/download.h"
 #include "group/join.h"
 #include "group/reports.h"
 #include "log/changelog.h"
@@ -105,6 +107,7 @@ begin_copying(CvgDb *db)
 	LWLockRelease(&db->lock);
 	if (!gone)
 		return;
+	cvg_download_discard();
 	cvg_sql_begin();
 	cvg_joining_begin(db->join.peer);
 	cvg_sql_end();
@@ -114,6 +117,7 @@ begin_copying(CvgDb *db)
 static void
 end_join(CvgDb *db, const char *error)
 {
+	cvg_download_discard();
 	cvg_sql_begin();
 	cvg_joining_end(error);
 	cvg_sql_end();
@@ -329,9 +333,13 @@ lock_new_tables(List *tables)
 	lock_tables(relids);
 }
 
-/* Replicate a table as the peer does, and return it.  Its name goes to missing if it is not here. */
+/*
+ * Replicate a table as the peer does, and return it.  Its name goes to missing if it is not here.
+ * *any_fresh is set if it was not replicated before.
+ */
 static Oid
-prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, StringInfo missing)
+prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, StringInfo missing,
+			  bool *any_fresh)
 {
 	static const char *const granularities[] = {"column", "row"};
 	static const char *const policies[] = {"lww", "delete_wins", "update_wins"};
@@ -352,6 +360,7 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 		return InvalidOid;
 	}
 	fresh = !cvg_registration_find(relid, NULL);
+	*any_fresh |= fresh;
 	if (fresh)
 		(void) cvg_sql("SELECT converge.replicate(pg_catalog.to_regclass($1), $2::pg_catalog.name, $3, $4)", "ssss",
 					   name, key, granularities[t->granularity], policies[t->on_delete]);
@@ -381,13 +390,14 @@ prepare_tables(const char *peer, const char *replica_id, List *tables)
 {
 	StringInfoData missing;
 	List	   *listed = NIL;
+	bool		any_fresh = false;
 
 	cvg_writes_while_joining = true;
 	cvg_sql_begin();
 	lock_new_tables(tables);
 	initStringInfo(&missing);
 	foreach_ptr(CvgJoinTable, table, tables)
-		listed = lappend_oid(listed, prepare_table(peer, replica_id, table, &missing));
+		listed = lappend_oid(listed, prepare_table(peer, replica_id, table, &missing, &any_fresh));
 	if (missing.len > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
@@ -396,32 +406,56 @@ prepare_tables(const char *peer, const char *replica_id, List *tables)
 	foreach_oid(relid, list_difference_oid(cvg_registered_tables(), listed))
 		check_unlisted(peer, relid);
 	cvg_sql_end();
+
+	/* replicate() has left the sequences to us, and the tables stay replicated if the join fails */
+	if (any_fresh)
+		follow_rows();
 }
 
-/* All messages about tables, decoded; they live as long as the context. */
-static List *
+/* All messages about tables, each with its length; palloc'ed. */
+static CvgSlice
 get_tables(CvgConn *conn, const char *peer)
 {
-	List	   *tables = NIL;
+	CvgBuf		list = cvg_new_buf();
+	uint64		n = 0;
 	CvgSlice	message;
 	bool		ended = false;
 
 	ask(conn, true, 0);
 	while (cvg_conn_recv(conn, ANSWER_MS, &message))
 	{
-		CvgJoinTable *table = palloc(sizeof(CvgJoinTable));
+		CvgJoinTable table;
 
 		if (message.len > 0 && message.data[0] == CVG_MESSAGE_END)
 		{
-			cvg_check_end(peer, message, list_length(tables));
+			cvg_check_end(peer, message, n);
 			ended = true;
 			continue;
 		}
-		cvg_check_message(cvg_join_table_decode(message, table, NULL), peer, "list of tables");
-		tables = lappend(tables, table);
+		cvg_check_message(cvg_join_table_decode(message, &table, NULL), peer, "list of tables");
+		cvg_put_slice(&list, message);
+		n++;
 	}
 	if (!ended)
 		cvg_check_message(CVG_E_TRUNCATED, peer, "list of tables");
+	return cvg_buf_slice(&list);
+}
+
+/* Decode the result of get_tables() into a list of CvgJoinTable, which point into it. */
+static List *
+decode_tables(CvgSlice list, const char *peer)
+{
+	CvgReader	r = cvg_reader(list);
+	List	   *tables = NIL;
+
+	while (cvg_reader_has_more(&r))
+	{
+		CvgJoinTable *table = palloc_object(CvgJoinTable);
+
+		cvg_check_message(cvg_join_table_decode(cvg_get_slice(&r, r.len), table, NULL),
+						  peer, "list of tables");
+		tables = lappend(tables, table);
+	}
 	return tables;
 }
 
@@ -435,7 +469,9 @@ typedef struct Taking
 	CvgDb	   *db;
 	const char *peer;
 	const char *replica_id;		/* the peer's */
-	List	   *tables;			/* CvgJoinTable: as they were listed */
+	CvgConn    *conn;
+	CvgDownload *download;		/* NULL: the messages come straight from conn */
+	List	   *tables;			/* CvgJoinTable: as they were listed, sorted by name */
 	CvgSlice	beside;			/* see beside.c */
 	MemoryContext mcxt;			/* reset after each message */
 	CvgJoinStart start;
@@ -505,7 +541,8 @@ take_rows(Taking *t, CvgReader *r, size_t len)
 
 	LWLockAcquire(&t->db->lock, LW_EXCLUSIVE);
 	t->db->join.rows = rows;
-	t->db->join.bytes += len;
+	if (t->download == NULL)
+		t->db->join.bytes += len;
 	if (desc != NULL)
 		snprintf(t->db->join.table_name, sizeof(t->db->join.table_name), "%.*s.%.*s",
 				 CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
@@ -540,6 +577,30 @@ take_part(Taking *t, CvgReader *r)
 		cvg_apply_log_only(&header, number, cvg_get_bytes(r, r->len - r->pos));
 }
 
+/* A list_sort_comparator: by name, then by history. */
+static int
+compare_tables(const ListCell *a, const ListCell *b)
+{
+	const CvgJoinTable *x = lfirst(a);
+	const CvgJoinTable *y = lfirst(b);
+	int			cmp = cvg_slice_cmp(x->schema, y->schema);
+
+	if (cmp == 0)
+		cmp = cvg_slice_cmp(x->table, y->table);
+	return cmp != 0 ? cmp : cvg_slice_cmp(x->history, y->history);
+}
+
+/* Is there a table with this name and history in a sorted list? */
+static bool
+is_listed(List *tables, CvgJoinTable *table)
+{
+	ListCell	key = {.ptr_value = table};
+
+	return tables != NIL &&
+		bsearch(&key, list_head(tables), list_length(tables), sizeof(ListCell),
+				(int (*) (const void *, const void *)) compare_tables) != NULL;
+}
+
 /* The rows of a table follow.  It must not have changed since it was listed. */
 static void
 take_table(Taking *t, CvgSlice message)
@@ -547,12 +608,9 @@ take_table(Taking *t, CvgSlice message)
 	CvgJoinTable table;
 
 	cvg_check_message(cvg_join_table_decode(message, &table, NULL), t->peer, "table");
-	foreach_ptr(CvgJoinTable, listed, t->tables)
-	{
-		if (cvg_slice_eq(listed->schema, table.schema) && cvg_slice_eq(listed->table, table.table) &&
-			cvg_slice_eq(listed->history, table.history))
-			return;
-	}
+	if (is_listed(t->tables, &table))
+		return;
+	cvg_download_discard();
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 			 errmsg("table \"%.*s\" was changed at peer \"%s\" before its rows were read",
@@ -631,20 +689,25 @@ take_progress(Taking *t)
 }
 
 static void
-take_all(Taking *t, CvgConn *conn)
+take_all(Taking *t)
 {
 	CvgSlice	message;
 	CvgTrusted	caller;
 
 	LWLockAcquire(&t->db->lock, LW_EXCLUSIVE);
-	t->db->join.rows = t->db->join.bytes = 0;
+	t->db->join.rows = 0;
+	if (t->download == NULL)
+		t->db->join.bytes = 0;
 	LWLockRelease(&t->db->lock);
-	ask(conn, false, cvg_committed_seq(t->db));
+	if (t->download == NULL)
+		ask(t->conn, false, cvg_committed_seq(t->db));
+	cvg_writes_while_joining = true;
 	cvg_apply_begin();
 	empty_tables();
 	cvg_writes_while_joining = false;
 	MemoryContextSwitchTo(t->mcxt);
-	while (cvg_conn_recv(conn, ANSWER_MS, &message))
+	while (t->download != NULL ? cvg_download_next(t->download, &message) :
+		   cvg_conn_recv(t->conn, ANSWER_MS, &message))
 	{
 		take_message(t, message);
 		MemoryContextSwitchTo(t->mcxt);
@@ -663,10 +726,48 @@ take_all(Taking *t, CvgConn *conn)
 	(void) cvg_apply_commit();
 }
 
+/*
+ * Replicate the peer's tables, and have it take a snapshot, unless an earlier attempt has done
+ * that.  What the peer has said before its snapshot is kept with it, since it may have changed by now.
+ */
+static void
+begin_taking(Taking *t)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	CvgBuf		buf = cvg_new_buf();
+	CvgSlice	notes;
+	CvgSlice	list;
+
+	t->download = cvg_download_create(t->db, t->conn, t->peer, t->replica_id);
+	if (t->download != NULL && cvg_download_resume(t->download, &notes))
+	{
+		CvgReader	r = cvg_reader(notes);
+
+		t->tables = decode_tables(cvg_get_slice(&r, r.len), t->peer);
+		t->beside = cvg_get_slice(&r, r.len);
+		return;
+	}
+	list = get_tables(t->conn, t->peer);
+	t->tables = decode_tables(list, t->peer);
+	prepare_tables(t->peer, t->replica_id, t->tables);
+	MemoryContextSwitchTo(mcxt);
+	t->beside = cvg_beside_ask(t->conn, ANSWER_MS);
+	cvg_put_slice(&buf, list);
+	cvg_put_slice(&buf, t->beside);
+	if (t->download == NULL || cvg_download_start(t->download, cvg_buf_slice(&buf)))
+		return;
+	ereport(LOG,
+			(errmsg("peer \"%s\" has no free background worker, so this join cannot be resumed",
+					t->peer),
+			 errdetail("It starts over if the connection breaks."),
+			 errhint("Increase max_worker_processes on the peer.")));
+	t->download = NULL;
+}
+
 void
 cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id, bool invalid)
 {
-	Taking		t = {.db = db,.peer = peer,.replica_id = replica_id};
+	Taking		t = {.db = db,.peer = peer,.replica_id = replica_id,.conn = conn};
 	MemoryContext old = CurrentMemoryContext;
 	MemoryContext all = AllocSetContextCreate(TopMemoryContext, "pg_converge join", ALLOCSET_SMALL_SIZES);
 
@@ -682,10 +783,12 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 	t.mcxt = AllocSetContextCreate(all, "pg_converge rows of a peer", ALLOCSET_DEFAULT_SIZES);
 	MemoryContextSwitchTo(all);
 	cvg_invalid_allowed = invalid;
-	t.tables = get_tables(conn, peer);
-	prepare_tables(peer, replica_id, t.tables);
-	t.beside = cvg_beside_ask(conn, ANSWER_MS);
-	take_all(&t, conn);
+	begin_taking(&t);
+	list_sort(t.tables, compare_tables);
+	take_all(&t);
+	if (t.download != NULL)
+		cvg_download_end(t.download);
+	cvg_download_discard();
 	cvg_invalid_allowed = false;
 	MemoryContextSwitchTo(old);
 	MemoryContextDelete(all);

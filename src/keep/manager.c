@@ -34,6 +34,7 @@
 #include "common/hashfn.h"
 #include "core/base/backoff.h"
 #include "core/gossip/peers.h"
+#include "group/download.h"
 #include "group/join.h"
 #include "group/reports.h"
 #include "guc.h"
@@ -249,6 +250,7 @@ end_for_good(Manager *m)
 	/* receivers write to the slot until they are gone */
 	stop_receivers_and_wait(m);
 	memset(m->receivers, 0, sizeof(m->receivers));
+	cvg_download_discard();
 	if (db != NULL)
 	{
 		bool		again = db->ready;
@@ -512,7 +514,15 @@ turn(Manager *m, bool reloaded)
 	wanted = m->db->manager_wanted;
 	LWLockRelease(&m->db->lock);
 	if (!wanted)
+	{
+		/* the database may be dropped, and then nobody would remove the file of a join */
+		if (m->db->join.state == CVG_JOIN_COPYING)
+		{
+			stop_receivers_and_wait(m);
+			cvg_download_discard();
+		}
 		end_for_restart(m, "somebody needs the database alone");
+	}
 	check_foundations(m);
 	cvg_identity_extend_ceiling(m->db);
 	check_claims(m);

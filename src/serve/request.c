@@ -18,6 +18,7 @@
 #include "log/changelog.h"
 #include "serve/request.h"
 #include "serve/serve.h"
+#include "serve/transfer.h"
 #include "utils/timestamp.h"
 
 int64
@@ -119,6 +120,7 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("the requester is not the node that greeted on this connection")));
 	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
+	cvg_transfer_cancel(db, s->node_name);	/* it is not copying rows any more */
 	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,
 					 s->past, NULL);
 	cvg_check_claim(db, req->progress);

@@ -40,6 +40,11 @@ CREATE FUNCTION converge.snapshot(request bytea) RETURNS SETOF bytea
 COMMENT ON FUNCTION converge.snapshot(bytea) IS
     'peer protocol: all replicated rows, for a node that joins';
 
+CREATE FUNCTION converge.transfer(request bytea) RETURNS SETOF bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'transfer';
+COMMENT ON FUNCTION converge.transfer(bytea) IS
+    'peer protocol: a snapshot for a node that joins, compressed, from a given offset on';
+
 CREATE FUNCTION converge.beside(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'beside';
 COMMENT ON FUNCTION converge.beside(bytea) IS

@@ -23,6 +23,7 @@
 #include "commands/trigger.h"
 #include "errors.h"
 #include "log/attach.h"
+#include "log/xactlog.h"
 #include "merge/strategies.h"
 #include "past/commands.h"
 #include "past/history.h"
@@ -239,7 +240,8 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 void
 cvg_replicate_finish(List *tables)
 {
-	if (tables == NIL)
+	/* a join replicates tables one by one, sets their sequences itself, and has nobody to advise */
+	if (tables == NIL || cvg_writes_while_joining)
 		return;
 	cvg_advise_rows(tables);
 	cvg_numbers_follow(tables, InvalidOid);
