@@ -119,6 +119,11 @@ check_peer(const CvgPeerSpec *peer)
 			GUC_check_errhint("Use a password file (passfile), a connection service file (service), "
 							  "or a client certificate (sslcert, sslkey).");
 			return false;
+		case CVG_CONNINFO_BAD_INBOUND:
+			GUC_check_errmsg("invalid inbound peer in converge.peers");
+			GUC_check_errdetail("The entry of peer \"%s\" must name a role, and nothing else.", peer->name);
+			GUC_check_errhint("Write %s=inbound user=ROLE, with the role that this peer connects as.", peer->name);
+			return false;
 		case CVG_CONNINFO_INVALID:
 			break;
 	}

@@ -24,6 +24,7 @@
 #include "log/throttle.h"
 #include "log/xactlog.h"
 #include "majority/places.h"
+#include "peer/inbound.h"
 #include "serve/transfer.h"
 #include "shmem.h"
 #include "stuck.h"
@@ -73,6 +74,7 @@ _PG_init(void)
 	cvg_open_spills_init();
 	cvg_duplicates_init();
 	cvg_transfer_init();
+	cvg_inbound_init();
 	cvg_change_quarantine_init();
 	cvg_places_init();			/* before the next one */
 	cvg_xactlog_init();

@@ -31,6 +31,9 @@
 /* The first release that votes on leases. */
 #define CVG_RELEASE_VOTES		CVG_RELEASE(0, 3, 0)
 
+/* The first release that can have inbound peers (peer/inbound.c). */
+#define CVG_RELEASE_INBOUND		CVG_RELEASE(0, 4, 0)
+
 /*
  * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is set to
  * one that is older or unknown.  Removed members do not count; an absent one counts with its last known

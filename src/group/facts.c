@@ -22,9 +22,11 @@
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "core/gossip/facts.h"
+#include "core/gossip/relay.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "log/attach.h"
+#include "peer/inbound.h"
 #include "storage/condition_variable.h"
 #include "types/types.h"
 #include "utils/memutils.h"
@@ -35,6 +37,9 @@
 /* A peer is asked once in so many heartbeats, or on demand, but no sooner than this gap. */
 #define IDLE_HEARTBEATS 60
 #define WANTED_GAP_MS	50
+
+/* A peer that has not asked us for entries for so many heartbeats may be unable to connect. */
+#define RELAY_HEARTBEATS 4
 
 /* ----------------------------------------------------------------
  *		Asking
@@ -78,6 +83,39 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name, "list of versions");
 	}
 	cvg_versions_absorb(db, runs, n);
+}
+
+/* Ask a peer that does not pull from us whether it wants us to dial it (peer/inbound.c). */
+static void
+ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
+{
+	static const uint8 request[] = {CVG_RELAY_VERSION};
+	TimestampTz now = GetCurrentTimestamp();
+	int64		interval_ms = cvg_heartbeat_interval_ms * (int64) RELAY_HEARTBEATS;
+	const CvgMemberSlot *member;
+	bool		due;
+	CvgReader	r;
+	bool		wanted;
+
+	if (!cvg_has_passed(asked->relay_at, now, interval_ms))
+		return;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(peer_name));
+	due = member != NULL && member->release >= CVG_RELEASE_INBOUND &&
+		(member->server_pid == 0 || cvg_has_passed(member->pulled_at, GetCurrentTimestamp(), interval_ms));
+	LWLockRelease(&db->lock);
+	if (!due || cvg_dial_is_wanted(db, peer_name))
+		return;
+	asked->relay_at = now;
+	asked->has_relay = asked->has_relay || cvg_conn_try_prepare(conn, "converge.wants_relay", ANSWER_MS);
+	if (!asked->has_relay)
+		return;
+	r = cvg_reader(cvg_conn_call(conn, "converge.wants_relay", cvg_slice(request, sizeof(request)), ANSWER_MS));
+	cvg_get_version(&r, CVG_RELAY_VERSION);
+	wanted = cvg_get_u8(&r) != 0;
+	cvg_check_message(cvg_reader_finish(&r, NULL), peer_name, "answer");
+	if (wanted)
+		cvg_dial_set_wanted(db, peer_name, true);
 }
 
 static void
@@ -133,6 +171,7 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 	TimestampTz now = GetCurrentTimestamp();
 
 	ask_versions(conn, db, peer->name, asked);
+	ask_relay(conn, db, peer->name, asked);
 	if (cvg_has_passed(peer->facts_at, now, cvg_figures(db)->facts_wanted_at > peer->facts_at ?
 					   WANTED_GAP_MS : cvg_heartbeat_interval_ms * (int64) IDLE_HEARTBEATS))
 	{

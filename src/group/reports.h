@@ -133,6 +133,8 @@ typedef struct CvgAsked
 	bool		has_versions;	/* the peer has the function, and it is prepared */
 	bool		has_facts;
 	TimestampTz versions_at;
+	bool		has_relay;
+	TimestampTz relay_at;
 } CvgAsked;
 
 /* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset. */

@@ -23,4 +23,8 @@ extern void cvg_listener_run(CvgDb *db);
 extern void cvg_comparer_tend(CvgDb *db);
 extern void cvg_comparer_stop(void);
 
+/* Start a sender for one of CvgDb.peers if it needs one; tell all its senders to stop, without waiting. */
+extern void cvg_dialer_tend(CvgDb *db, int peer);
+extern void cvg_dialer_stop(int peer);
+
 #endif							/* CVG_KEEP_KEEP_H */

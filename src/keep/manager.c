@@ -40,6 +40,8 @@
 #include "guc.h"
 #include "keep/keep.h"
 #include "log/identity.h"
+#include "peer/conninfo.h"
+#include "peer/inbound.h"
 #include "peer/part_store.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
@@ -185,7 +187,10 @@ manager_exit(int code, Datum arg)
 	Manager    *m = &manager;
 
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
 		stop_receiver(m, i);
+		cvg_dialer_stop(i);
+	}
 	cvg_comparer_stop();
 
 	/* a released slot may belong to another database by now */
@@ -276,6 +281,8 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 	uint64		hash = cvg_hash_string(spec->conninfo);
 	CvgPeerSlot *slot;
 	bool		changed;
+	char		role[NAMEDATALEN];
+	bool		inbound = cvg_conninfo_inbound_role(spec->conninfo, role);
 
 	if (strcmp(spec->name, cvg_node_name) == 0)
 		return;
@@ -293,7 +300,10 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 	if (changed)
 	{
 		if (slot->conninfo_hash != hash)
+		{
 			slot->last_error_at = slot->last_error[0] = 0;	/* that was about another address */
+			cvg_inbound_configure(db, slot, inbound ? role : NULL);
+		}
 		slot->conninfo_hash = hash;
 		slot->retry_at = 0;
 		slot->failures = 0;
@@ -303,7 +313,10 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 		return;					/* until an old slot's receiver has ended */
 	m->receivers[slot - db->peers].configured = true;
 	if (changed)
+	{
 		stop_receiver(m, slot - db->peers);
+		cvg_dialer_stop(slot - db->peers);
+	}
 	cvg_member_expect(db, spec->name);
 }
 
@@ -533,6 +546,10 @@ turn(Manager *m, bool reloaded)
 	{
 		reap_receiver(m, i, now);
 		tend_peer(m, i, now);
+		if (m->receivers[i].configured && cvg_exchange)
+			cvg_dialer_tend(m->db, i);
+		else
+			cvg_dialer_stop(i);
 	}
 	cvg_listener_run(m->db);
 	cvg_janitor_run(m->db);

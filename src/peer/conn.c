@@ -17,6 +17,8 @@
  * answers.  We then use no prepared statements, and each call is a transaction with its own settings and
  * its own greeting, since the session may be new to us.
  *
+ * An inbound peer is called over a connection that it has opened (channel.c).  All calls are queued there.
+ *
  * Sockets close when the process exits, so there is no exit callback.  Within a process, callers must call
  * cvg_conn_close() on all paths.
  *
@@ -26,10 +28,11 @@
 
 #include <sys/ioctl.h>
 
-#include "catalog/attempt.h"
 #include "libpq/libpq-be-fe-helpers.h"
+#include "peer/channel.h"
 #include "peer/conn.h"
 #include "peer/connect.h"
+#include "peer/conninfo.h"
 #include "portability/instr_time.h"
 #include "storage/latch.h"
 #include "utils/memutils.h"
@@ -44,6 +47,7 @@
 
 struct CvgConn
 {
+	CvgChannel *channel;		/* to an inbound peer; then there is no socket */
 	CvgConnector *connector;	/* until it is established */
 	PGconn	   *pg;				/* from then on */
 	CvgRoute	route;			/* the address that it leads to */
@@ -85,6 +89,8 @@ typedef struct EarlyRow
 /* A peer that was told to stop, and sends more than this, does not keep to any window. */
 #define MAX_EARLY_BYTES		(1024 * 1024 * 1024)
 
+static bool read_queued(CvgConn *conn, int64 last, int timeout_ms, CvgSlice *row, int64 *call);
+static void read_early_rows(CvgConn *conn, int64 last, int timeout_ms);
 static void leave_pipeline(CvgConn *conn, int timeout_ms);
 
 /* ----------
@@ -195,9 +201,13 @@ start_conn(const char *name, const char *conninfo, const char *application_name,
 		   const char *function, int timeout_ms)
 {
 	CvgConn    *conn = MemoryContextAllocZero(TopMemoryContext, sizeof(CvgConn));
+	char		role[NAMEDATALEN];
 
 	conn->name = MemoryContextStrdup(TopMemoryContext, name);
-	conn->connector = cvg_connector_create(name, conninfo, application_name, function, timeout_ms);
+	if (cvg_conninfo_inbound_role(conninfo, role))
+		conn->channel = cvg_channel_create(name, role, function, timeout_ms);
+	else
+		conn->connector = cvg_connector_create(name, conninfo, application_name, function, timeout_ms);
 	return conn;
 }
 
@@ -213,6 +223,8 @@ cvg_conn_poll_start(CvgConn *conn, bool *has_function)
 {
 	CvgSession	session;
 
+	if (conn->channel != NULL)
+		return cvg_channel_poll_open(conn->channel, has_function);
 	if (!cvg_connector_poll(conn->connector, &session))
 		return false;
 	cvg_connector_free(conn->connector);
@@ -230,9 +242,8 @@ cvg_conn_poll_start(CvgConn *conn, bool *has_function)
 	return true;
 }
 
-/* Wait until the connection is established.  Returns whether the peer has its function. */
-static bool
-await_start(CvgConn *conn)
+bool
+cvg_conn_await_start(CvgConn *conn)
 {
 	bool		has_function;
 
@@ -249,7 +260,7 @@ cvg_conn_open(const char *name, const char *conninfo,
 
 	PG_TRY();
 	{
-		(void) await_start(conn);
+		(void) cvg_conn_await_start(conn);
 	}
 	PG_CATCH();
 	{
@@ -276,6 +287,8 @@ cvg_conn_close(CvgConn *conn)
 		FreeWaitEventSet(conn->wait_set);
 	if (conn->connector != NULL)
 		cvg_connector_free(conn->connector);
+	if (conn->channel != NULL)
+		cvg_channel_free(conn->channel);
 	libpqsrv_disconnect(conn->pg);
 	forget_pending(conn);
 	foreach_ptr(EarlyRow, early, conn->early)
@@ -285,26 +298,11 @@ cvg_conn_close(CvgConn *conn)
 	pfree(conn);
 }
 
-void
-cvg_conn_use(const char *name, const char *conninfo, const char *application_name,
-			 CvgConnFn fn, void *arg)
-{
-	CvgConn    *conn = cvg_conn_open(name, conninfo, application_name, 0);
-
-	PG_TRY();
-	{
-		fn(conn, arg);
-	}
-	PG_FINALLY();
-	{
-		cvg_conn_close(conn);
-	}
-	PG_END_TRY();
-}
-
 const char *
 cvg_conn_encoding(CvgConn *conn)
 {
+	if (conn->channel != NULL)
+		return cvg_channel_encoding(conn->channel);
 	return PQparameterStatus(conn->pg, "server_encoding");
 }
 
@@ -442,8 +440,11 @@ bool
 cvg_conn_has_function(CvgConn *conn, const char *signature, int timeout_ms)
 {
 	char	   *sql = psprintf("SELECT pg_catalog.to_regprocedure('%s') IS NOT NULL", signature);
-	char	   *answer = run_sql(conn, sql, timeout_ms);
+	char	   *answer;
 
+	if (conn->channel != NULL)
+		return cvg_channel_has_function(conn->channel, signature);
+	answer = run_sql(conn, sql, timeout_ms);
 	return answer != NULL && strcmp(answer, "t") == 0;
 }
 
@@ -452,7 +453,7 @@ cvg_conn_prepare(CvgConn *conn, const char *function, int timeout_ms)
 {
 	char	   *query;
 
-	if (conn->pooled)
+	if (conn->pooled || conn->channel != NULL)
 		return;
 	leave_pipeline(conn, timeout_ms);
 	query = psprintf("SELECT %s($1)", function);
@@ -501,6 +502,12 @@ cvg_conn_greet(CvgConn *conn, CvgGreeting greeting, void *arg)
 void
 cvg_conn_send(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 {
+	if (conn->channel != NULL)
+	{
+		conn->queued = cvg_channel_call(conn->channel, function, arg);
+		read_early_rows(conn, conn->queued - 1, timeout_ms);
+		return;
+	}
 	leave_pipeline(conn, timeout_ms);
 	if (conn->pooled)
 	{
@@ -560,6 +567,8 @@ take_result(CvgConn *conn, PGresult *res, CvgSlice *row)
 bool
 cvg_conn_recv(CvgConn *conn, int timeout_ms, CvgSlice *row)
 {
+	if (conn->channel != NULL)
+		return read_queued(conn, conn->queued, timeout_ms, row, &(int64) {0});
 	for (;;)
 	{
 		PGresult   *res;
@@ -631,6 +640,8 @@ int64
 cvg_conn_queue_open(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms)
 {
 	Assert(cvg_conn_can_queue(conn));
+	if (conn->channel != NULL)
+		return conn->queued = cvg_channel_call(conn->channel, function, arg);
 	finish_sending(conn, PQenterPipelineMode(conn->pg) && close_call(conn) &&
 				   queue_call(conn, function, arg), timeout_ms);
 	conn->open = true;
@@ -642,15 +653,19 @@ cvg_conn_queue(CvgConn *conn, const char *function, CvgSlice arg, int timeout_ms
 {
 	int64		call = cvg_conn_queue_open(conn, function, arg, timeout_ms);
 
-	finish_sending(conn, close_call(conn), timeout_ms);
+	if (conn->channel == NULL)
+		finish_sending(conn, close_call(conn), timeout_ms);
 	return call;
 }
 
-/* As cvg_conn_next(), without the rows that were read early. */
+/* As cvg_conn_next(), for the calls up to last, and without the rows that were read early. */
 static bool
-read_queued(CvgConn *conn, int timeout_ms, CvgSlice *row, int64 *call)
+read_queued(CvgConn *conn, int64 last, int timeout_ms, CvgSlice *row, int64 *call)
 {
-	while (conn->ended < conn->queued)
+	if (conn->channel != NULL)
+		return cvg_channel_next(conn->channel, last, timeout_ms, row, call,
+								conn->on_input, conn->on_input_arg);
+	while (conn->ended < last)
 	{
 		PGresult   *res;
 
@@ -692,7 +707,7 @@ cvg_conn_next(CvgConn *conn, int timeout_ms, CvgSlice *row, int64 *call)
 	EarlyRow   *early;
 
 	if (conn->early == NIL)
-		return read_queued(conn, timeout_ms, row, call);
+		return read_queued(conn, conn->queued, timeout_ms, row, call);
 	early = linitial(conn->early);
 	*row = cvg_slice_copy(early->row);
 	*call = early->call;
@@ -702,19 +717,15 @@ cvg_conn_next(CvgConn *conn, int timeout_ms, CvgSlice *row, int64 *call)
 	return true;
 }
 
-/* Before an ordinary call: end the queued ones, and keep their rows for cvg_conn_next(). */
+/* Read the calls up to last to their end, and keep their rows for cvg_conn_next(). */
 static void
-leave_pipeline(CvgConn *conn, int timeout_ms)
+read_early_rows(CvgConn *conn, int64 last, int timeout_ms)
 {
-	MemoryContext old;
+	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 	EarlyRow	early;
 	size_t		bytes = 0;
 
-	if (PQpipelineStatus(conn->pg) == PQ_PIPELINE_OFF)
-		return;
-	finish_sending(conn, close_call(conn), timeout_ms);
-	old = MemoryContextSwitchTo(TopMemoryContext);
-	while (read_queued(conn, timeout_ms, &early.row, &early.call))
+	while (read_queued(conn, last, timeout_ms, &early.row, &early.call))
 	{
 		conn->early = lappend(conn->early, memcpy(palloc(sizeof(early)), &early, sizeof(early)));
 		bytes += early.row.len + sizeof(early);
@@ -722,6 +733,16 @@ leave_pipeline(CvgConn *conn, int timeout_ms)
 			cvg_report_bad_answer(conn->name, "It goes on for longer than it was asked for.");
 	}
 	MemoryContextSwitchTo(old);
+}
+
+/* Before an ordinary call: end the queued ones. */
+static void
+leave_pipeline(CvgConn *conn, int timeout_ms)
+{
+	if (PQpipelineStatus(conn->pg) == PQ_PIPELINE_OFF)
+		return;
+	finish_sending(conn, close_call(conn), timeout_ms);
+	read_early_rows(conn, conn->queued, timeout_ms);
 	if (!PQexitPipelineMode(conn->pg))
 		report_connection_error(conn);
 }
@@ -749,6 +770,11 @@ cvg_conn_start_call(CvgConn *conn, const char *function, CvgSlice arg)
 	char	   *begin;
 
 	Assert(conn->greeting == NULL);
+	if (conn->channel != NULL)
+	{
+		conn->queued = cvg_channel_call(conn->channel, function, arg);
+		return;
+	}
 	if (!conn->pooled)
 	{
 		flush_some(conn, queue_call(conn, function, arg));
@@ -786,6 +812,12 @@ start_next_query(CvgConn *conn)
 bool
 cvg_conn_poll_call(CvgConn *conn, CvgSlice *row)
 {
+	if (conn->channel != NULL)
+	{
+		while (cvg_conn_recv(conn, 0, row))
+			continue;
+		return !cvg_channel_is_busy(conn->channel);
+	}
 	if (PQconsumeInput(conn->pg) == 0)
 		report_connection_error(conn);
 	flush_some(conn, true);
@@ -813,7 +845,9 @@ cvg_conns_wait(CvgConn **conns, int n, long timeout_ms, CvgWaitEvent event)
 	{
 		CvgSocketWait wait = {PGINVALID_SOCKET, WL_SOCKET_READABLE, timeout_ms};
 
-		if (conns[i]->connector != NULL)
+		if (conns[i]->channel != NULL)
+			wait.timeout_ms = cvg_channel_is_busy(conns[i]->channel) ? CVG_CHANNEL_POLL_MS : timeout_ms;
+		else if (conns[i]->connector != NULL)
 			wait = cvg_connector_wait(conns[i]->connector);
 		else
 		{
@@ -829,44 +863,4 @@ cvg_conns_wait(CvgConn **conns, int n, long timeout_ms, CvgWaitEvent event)
 	if (occurred.events & WL_LATCH_SET)
 		ResetLatch(MyLatch);
 	CHECK_FOR_INTERRUPTS();
-}
-
-/* ----------
- * One call on its own connection
- * ----------
- */
-
-typedef struct Asked
-{
-	const char *name;
-	const char *conninfo;
-	const char *application_name;
-	const char *function;
-	CvgSlice	request;
-	int			answer_ms;
-	CvgConn    *conn;
-	CvgSlice	answer;
-} Asked;
-
-/* A CvgAttemptFn. */
-static void
-connect_and_ask(void *arg)
-{
-	Asked	   *asked = arg;
-
-	asked->conn = cvg_conn_start(asked->name, asked->conninfo, asked->application_name,
-								 asked->function);
-	if (await_start(asked->conn))
-		asked->answer = cvg_conn_call(asked->conn, asked->function, asked->request, asked->answer_ms);
-}
-
-CvgSlice
-cvg_ask_peer(const char *name, const char *conninfo, const char *application_name, const char *function,
-			 CvgSlice request, int answer_ms, ErrorData **error)
-{
-	Asked		asked = {name, conninfo, application_name, function, request, answer_ms};
-
-	*error = cvg_attempt(connect_and_ask, &asked);
-	cvg_conn_close(asked.conn);
-	return *error == NULL ? asked.answer : cvg_slice(NULL, 0);
 }

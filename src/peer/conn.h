@@ -99,7 +99,7 @@ extern bool cvg_conn_next(CvgConn *conn, int timeout_ms, CvgSlice *row, int64 *c
 typedef void (*CvgConnInputFn) (void *arg);
 extern void cvg_conn_watch_input(CvgConn *conn, CvgConnInputFn fn, void *arg);
 
-/* ---- for a process that talks to several peers at once; only cvg_conns_wait() waits ---- */
+/* ---- for a process that talks to several peers at once; they do not wait unless they say so ---- */
 
 /* Start to connect, in order to call this function from bytea to bytea. */
 extern CvgConn *cvg_conn_start(const char *name, const char *conninfo, const char *application_name,
@@ -107,6 +107,9 @@ extern CvgConn *cvg_conn_start(const char *name, const char *conninfo, const cha
 
 /* Is the connection established?  If so, *has_function says whether the peer has the function. */
 extern bool cvg_conn_poll_start(CvgConn *conn, bool *has_function);
+
+/* Wait until it is established, and return whether the peer has the function. */
+extern bool cvg_conn_await_start(CvgConn *conn);
 
 /* Start a call.  The name of the function must stay valid until it is complete. */
 extern void cvg_conn_start_call(CvgConn *conn, const char *function, CvgSlice arg);

@@ -22,6 +22,16 @@ CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea
 COMMENT ON FUNCTION converge.stream(bytea) IS
     'peer protocol: acknowledge, and get entries of the change log until the next call arrives';
 
+CREATE FUNCTION converge.wants_relay(request bytea) RETURNS bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'wants_relay';
+COMMENT ON FUNCTION converge.wants_relay(bytea) IS
+    'peer protocol: whether the caller is an inbound peer of this node';
+
+CREATE PROCEDURE converge.relay(request bytea)
+    LANGUAGE C AS 'MODULE_PATHNAME', 'relay';
+COMMENT ON PROCEDURE converge.relay(bytea) IS
+    'peer protocol: let this node call an inbound peer over the connection that the peer has opened';
+
 CREATE FUNCTION converge.grant_peer(role name) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'grant_peer';
 COMMENT ON FUNCTION converge.grant_peer(name) IS

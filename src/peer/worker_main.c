@@ -56,6 +56,13 @@ bool
 cvg_worker_launch(const char *function, const char *kind, const char *subject, Oid dboid,
 				  const CvgReceiverArg *extra, BackgroundWorkerHandle **handle)
 {
+	return cvg_worker_launch_with(function, kind, subject, dboid, extra, sizeof(*extra), handle);
+}
+
+bool
+cvg_worker_launch_with(const char *function, const char *kind, const char *subject, Oid dboid,
+					   const void *extra, size_t size, BackgroundWorkerHandle **handle)
+{
 	MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 	BackgroundWorker worker;
 	bool		started;
@@ -63,7 +70,7 @@ cvg_worker_launch(const char *function, const char *kind, const char *subject, O
 	cvg_worker_init(&worker, function, kind, subject, dboid);
 	worker.bgw_notify_pid = handle != NULL ? MyProcPid : 0;
 	if (extra != NULL)
-		memcpy(worker.bgw_extra, extra, sizeof(*extra));
+		memcpy(worker.bgw_extra, extra, size);
 	started = RegisterDynamicBackgroundWorker(&worker, handle);
 	MemoryContextSwitchTo(old);
 	return started;

@@ -40,6 +40,10 @@ extern void cvg_worker_init(BackgroundWorker *worker, const char *function,
 extern bool cvg_worker_launch(const char *function, const char *kind, const char *subject, Oid dboid,
 							  const CvgReceiverArg *extra, BackgroundWorkerHandle **handle);
 
+/* Likewise, with any argument of at most BGW_EXTRALEN bytes. */
+extern bool cvg_worker_launch_with(const char *function, const char *kind, const char *subject, Oid dboid,
+								   const void *extra, size_t size, BackgroundWorkerHandle **handle);
+
 /*
  * Set up signals, connect (to no database if dboid is invalid), and override database and role settings
  * that could end our waits or change what our statements mean.

@@ -159,7 +159,7 @@ for my $file (@c)
 			  if $layer =~ /^core/ && !grep { $name =~ $_ } @core_server;
 			push @libpq, "$file includes $name"
 			  if $name =~ m{^(libpq-fe|libpq-events|libpq/libpq-be-fe-helpers)\.h$}
-			  && $file !~ m{^src/peer/conn(ect|info)?\.[ch]$};
+			  && $file !~ m{^src/peer/conn(ect|info|_duplex)?\.[ch]$};
 		}
 	}
 	push @core_backend, "$file:$1"
