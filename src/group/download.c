@@ -22,6 +22,7 @@
 #include "core/gossip/transfer.h"
 #include "errors.h"
 #include "group/download.h"
+#include "guc.h"
 #include "temp_file.h"
 #include "utils/memutils.h"
 
@@ -230,6 +231,7 @@ cvg_download_start(CvgDownload *d, CvgSlice notes)
 	CvgBuf		header = cvg_new_buf();
 
 	d->req = (CvgTransferRequest) {.last_seq = cvg_committed_seq(d->db)};
+	d->req.compress = cvg_compression;
 	cvg_strong_random(&d->req.id, sizeof(d->req.id));
 	cvg_put_u64(&body, d->req.id);
 	cvg_put_slice(&body, identity(d));

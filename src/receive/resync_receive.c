@@ -18,9 +18,11 @@
 #include "catalog/node.h"
 #include "catalog/origins.h"
 #include "catalog/sql.h"
+#include "core/base/compress.h"
 #include "errors.h"
 #include "group/census.h"
 #include "group/join.h"
+#include "guc.h"
 #include "log/identity.h"
 #include "receive/resync.h"
 #include "utils/memutils.h"
@@ -224,7 +226,7 @@ static void
 send_request(Transfer *t)
 {
 	CvgResync  *rs = t->rs;
-	CvgResyncRequest req = {t->known};
+	CvgResyncRequest req = {t->known,.compress = cvg_compression};
 	CvgBuf		buf = cvg_new_buf();
 
 	if (rs->prepared)
@@ -250,6 +252,7 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 	Transfer	t = {rs, &rs->row, rs->row.known,.rows_before = rs->row.rows_received};
 	MemoryContext mcxt = AllocSetContextCreate(rs->mcxt, "pg_converge resync message",
 											   ALLOCSET_DEFAULT_SIZES);
+	CvgDecompressor decompressor = {0};
 	CvgSlice	message;
 
 	cvg_sql_begin();
@@ -263,8 +266,12 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 		MemoryContextReset(mcxt);
 		if (!cvg_conn_recv(rs->conn, ANSWER_MS, &message))
 			cvg_check_message(CVG_E_TRUNCATED, rs->peer, "end of its rows");
+		if (cvg_is_frame(message))
+			cvg_check_message(cvg_decompress(&decompressor, message, &message), rs->peer,
+							  "compressed message");
 		take_message(&t, message);
 	}
+	cvg_decompressor_free(&decompressor);
 	rs->row.stage = CVG_RESYNC_MERGING;
 	take_checkpoint(&t, PG_INT64_MAX);
 	cvg_sql_end();

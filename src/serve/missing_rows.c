@@ -463,6 +463,7 @@ begin_answer(CvgSlice request)
 
 CVG_FUNCTION(missing_rows)
 {
+	static CvgCompressor compressor;	/* kept, since an error would leak it */
 	FuncCallContext *funcctx;
 	Answer	   *a;
 	bytea	   *message;
@@ -475,6 +476,7 @@ CVG_FUNCTION(missing_rows)
 		old = MemoryContextSwitchTo(funcctx->multi_call_memory_ctx);
 		funcctx->user_fctx = begin_answer(cvg_datum_slice_copy(PG_GETARG_DATUM(0)));
 		MemoryContextSwitchTo(old);
+		compressor.begun = false;
 	}
 	funcctx = SRF_PERCALL_SETUP();
 	a = funcctx->user_fctx;
@@ -485,6 +487,8 @@ CVG_FUNCTION(missing_rows)
 	if (message == NULL)
 		SRF_RETURN_DONE(funcctx);
 	a->messages++;
+	if (a->req.compress)
+		message = cvg_message_compress(&compressor, message);
 	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
 }
 

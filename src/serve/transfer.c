@@ -89,6 +89,7 @@ typedef struct WorkerArg
 	int64		ring;
 	Oid			role;
 	int			member;			/* index of the node's slot */
+	bool		compress;
 	char		replica_id[CVG_NAME_LEN];
 } WorkerArg;
 
@@ -304,7 +305,7 @@ write_message(CvgSlice message, void *arg)
 	CvgBuf		length = cvg_new_buf();
 
 	cvg_buf_reset(&w->frame);
-	if (cvg_compress(&w->compressor, message, &w->frame))
+	if (w->arg.compress && cvg_compress(&w->compressor, message, &w->frame))
 		message = cvg_buf_slice(&w->frame);
 	cvg_put_u32(&length, (uint32) message.len);
 	write_bytes(w, cvg_buf_slice(&length));
@@ -405,6 +406,7 @@ start_transfer(const Reader *r, Transfer *copy)
 	cvg_transfer_cancel(r->db, cvg_serving.node_name);
 	if (temp_file_limit >= 0)
 		arg.ring = Min(RING_BYTES, Max(temp_file_limit * INT64CONST(1024), 2 * ROW_BYTES));
+	arg.compress = r->req.compress;
 	strlcpy(arg.replica_id, cvg_serving.replica_id, CVG_NAME_LEN);
 	cvg_worker_init(&worker, "cvg_transfer_main", "transfer", cvg_serving.node_name, MyDatabaseId);
 	memcpy(worker.bgw_extra, &arg, sizeof(arg));

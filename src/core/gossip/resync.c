@@ -175,6 +175,7 @@ cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out)
 	cvg_put_u8(out, CVG_RESYNC_VERSION);
 	cvg_put_clock(out, req->known);
 	cvg_put_slice(out, req->census);
+	cvg_put_u8(out, req->compress);
 }
 
 CvgStatus
@@ -185,6 +186,7 @@ cvg_resync_request_decode(CvgSlice bytes, CvgResyncRequest *req)
 	cvg_get_version(&r, CVG_RESYNC_VERSION);
 	req->known = cvg_get_clock(&r);
 	req->census = cvg_get_slice(&r, bytes.len);
+	req->compress = cvg_get_u8(&r) != 0;
 	return cvg_reader_finish(&r, NULL);
 }
 

@@ -149,6 +149,7 @@ typedef struct CvgResyncRequest
 {
 	CvgSlice	known;
 	CvgSlice	census;			/* empty: none */
+	bool		compress;		/* messages may be frames (core/base/compress.h) */
 } CvgResyncRequest;
 
 extern void cvg_resync_request_encode(const CvgResyncRequest *req, CvgBuf *out);

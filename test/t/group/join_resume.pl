@@ -94,7 +94,7 @@ like(slurp_file($b->server->logfile), qr/no free background worker, so this join
 	'and says what is different');
 
 # --- requests that no node makes ---------------------------------------------------------------
-my $request = q{'\x0100000000000000010000'};
+my $request = q{'\x010000000000000001000001'};
 $a->fails_ok(q{SELECT converge.transfer('\x01')}, '08P01', qr/invalid request for a transfer/,
 	'a request that is cut short');
 $a->fails_ok("SELECT converge.transfer($request)", '08P01', qr/without converge.hello/,

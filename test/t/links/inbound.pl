@@ -46,8 +46,8 @@ $office->sql('SET session_replication_role = replica; DELETE FROM t WHERE id IN 
 $branch->sql('UPDATE t SET n = n + 1 WHERE id = 2');
 ok($office->wait_for('SELECT v FROM t WHERE id = 2', 'branch'), 'it fetches a row that it has lost');
 is($office->sql("SELECT count(*) FROM converge.compare('t', 'branch')"), 1, 'it compares');
-$office->sql("SELECT converge.repair('t', 'branch')");
-$g->converged_ok('and repairs', 't');
+$branch->sql("SELECT converge.repair('t', 'office')");
+$g->converged_ok('and gets the row that the branch repairs', 't');
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $office->sql("SELECT converge.set_voters('{office,branch}')");
 is($office->sql("SELECT converge.lease('job', '1 min')"), 't', 'the branch votes');

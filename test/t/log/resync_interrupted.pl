@@ -6,7 +6,8 @@ use Converge;
 use Gaps;
 use Test::More;
 
-my $g = Converge->new_group(proxied => 1);
+# Compressed, the whole answer would fit into the buffers of a socket, and could not be cut off.
+my $g = Converge->new_group(proxied => 1, conf => 'converge.compression = off');
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text, n int NOT NULL DEFAULT 0)');
 $g->replicate('t');
