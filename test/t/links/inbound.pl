@@ -46,7 +46,7 @@ $office->sql('SET session_replication_role = replica; DELETE FROM t WHERE id IN 
 $branch->sql('UPDATE t SET n = n + 1 WHERE id = 2');
 ok($office->wait_for('SELECT v FROM t WHERE id = 2', 'branch'), 'it fetches a row that it has lost');
 is($office->sql("SELECT count(*) FROM converge.compare('t', 'branch')"), 1, 'it compares');
-$branch->sql("SELECT converge.repair('t', 'office')");
+$branch->sql("SELECT converge.repair('t', 'office', keep => 'here')");
 $g->converged_ok('and gets the row that the branch repairs', 't');
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $office->sql("SELECT converge.set_voters('{office,branch}')");
