@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1, conf => "converge.tombstone_retention = '1h'\n");
+my $g = Converge->new_group(names => [qw(a b)], one_server => 1, conf => "converge.tombstone_retention = '1h'\nconverge.compression = off\n");
 my ($a, $b) = $g->nodes;
 
 # --- a discarded row ------------------------------------------------------------------------------
@@ -26,9 +26,11 @@ $a->sql("INSERT INTO big SELECT i, repeat('x', 100000) FROM generate_series(1, 3
 $g->converged_ok('rows that take a while to send', 'big');
 my $reader = $b->server->background_psql($b->dbname);
 $reader->query_safe('BEGIN; SELECT count(*) FROM big');
+$a->set('temp_file_limit', '1MB');    # or it would read all rows ahead
 $b->sql("SELECT converge.join('a', false)");
-ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.snapshot%' AND wait_event = 'ClientWrite'", '1'),
+ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.transfer%' AND wait_event = 'ClientWrite'", '1'),
 	'the peer has begun to send');
+$a->set('temp_file_limit', '-1');
 $a->fails_ok("SET lock_timeout = '100ms'; SELECT converge.move_state('t', 'outside')", '55P03', qr/lock timeout/, 'its tables stay as they are');
 $reader->query_safe('COMMIT');
 $reader->quit;
