@@ -45,6 +45,7 @@ extern PGDLLEXPORT void _PG_init(void);
 static const CvgUtilityStep utility_steps[] = {
 	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
 	cvg_numbers_utility,		/* hears of setval() in blocks of code */
+	cvg_keys_utility,			/* follows commands that change a key */
 	cvg_guard_utility,			/* refuses what would put the log out of order */
 	cvg_copy_utility,			/* COPY means no column of ours */
 	cvg_uncaptured_utility,		/* warns of writes that stay here */

@@ -13,6 +13,7 @@
 #include "utility.h"
 
 extern void cvg_auto_ddl_utility(CvgUtility *u);
+extern void cvg_keys_utility(CvgUtility *u);
 extern void cvg_guard_utility(CvgUtility *u);
 extern void cvg_make_way_utility(CvgUtility *u);
 extern void cvg_copy_utility(CvgUtility *u);

@@ -25,6 +25,7 @@
 #include "table/crdt_column.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
+#include "utils/rls.h"
 
 void
 cvg_check_owner(Oid relid)
@@ -36,6 +37,28 @@ cvg_check_owner(Oid relid)
 	if (!cvg_class_ownercheck(relid, GetUserId()))
 		aclcheck_error(ACLCHECK_NOT_OWNER,
 					   get_relkind_objtype(get_rel_relkind(relid)), name);
+}
+
+bool
+cvg_rows_are_hidden(Oid relid)
+{
+	Oid			root = cvg_registered_root(relid);
+
+	return check_enable_rls(relid, InvalidOid, true) == RLS_ENABLED ||
+		(OidIsValid(root) && check_enable_rls(root, InvalidOid, true) == RLS_ENABLED);
+}
+
+void
+cvg_check_owner_of_all_rows(Oid relid)
+{
+	cvg_check_owner(relid);
+	if (cvg_rows_are_hidden(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("row-level security hides rows of table \"%s\" from the current user",
+						get_rel_name(relid)),
+				 errdetail("This function works on all rows, whatever the policies say."),
+				 errhint("Call it as a superuser, or as a member of the owning role that has BYPASSRLS.")));
 }
 
 Relation
@@ -162,16 +185,6 @@ cvg_check_root(Relation rel)
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("cannot replicate partition \"%s\" alone", name),
 				 errhint("Replicate the partitioned table %s.", cvg_qualified_name(llast_oid(get_partition_ancestors(relid))))));
-	if (has_superclass(relid))
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate table \"%s\", which inherits from another table", name),
-				 errhint("Use ALTER TABLE ... NO INHERIT, or declarative partitioning.")));
-	if (rel->rd_rel->relkind == RELKIND_RELATION && find_inheritance_children(relid, NoLock) != NIL)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate table \"%s\", from which other tables inherit", name),
-				 errhint("Use ALTER TABLE ... NO INHERIT, or declarative partitioning.")));
 	if (OidIsValid(rel->rd_rel->reloftype))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -224,13 +237,6 @@ cvg_check_member(Relation rel)
 				 errmsg("cannot replicate unlogged table \"%s\"", name),
 				 errdetail("It would be empty after a crash, and the other nodes would not know."),
 				 errhint("Use ALTER TABLE ... SET LOGGED.")));
-	/* changes are applied as the owner, whom forced policies would filter */
-	if (rel->rd_rel->relrowsecurity && rel->rd_rel->relforcerowsecurity)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot replicate table \"%s\" with forced row-level security", name),
-				 errdetail("Changes of other nodes are applied with the rights of the table's owner."),
-				 errhint("Use ALTER TABLE ... NO FORCE ROW LEVEL SECURITY.")));
 	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
 		check_trigger(rel, &triggers->triggers[i]);
 }
@@ -393,6 +399,30 @@ cvg_key_names(Oid indexid)
 						 quote_identifier(get_attname(index->rd_index->indrelid, index->rd_index->indkey.values[i], false)));
 	index_close(index, AccessShareLock);
 	return names.data;
+}
+
+bool
+cvg_is_fit_key(Relation rel, Oid indexid)
+{
+	Relation	index = index_open(indexid, AccessShareLock);
+	bool		fit = !index->rd_index->indisexclusion && find_key_fault(rel, index) == NULL;
+
+	index_close(index, AccessShareLock);
+	return fit;
+}
+
+Oid
+cvg_best_key(Relation rel)
+{
+	Oid			primary = cvg_primary_key(rel);
+
+	return OidIsValid(primary) && cvg_is_fit_key(rel, primary) ? primary : cvg_unique_key(rel, NULL);
+}
+
+bool
+cvg_is_same_key(Oid a, Oid b)
+{
+	return !cvg_is_birth_index(a) && !cvg_is_birth_index(b) && strcmp(cvg_key_names(a), cvg_key_names(b)) == 0;
 }
 
 Bitmapset *

@@ -74,7 +74,7 @@ cvg_run_trusted(void (*work) (void *), void *arg)
 void
 cvg_invalidate_tree(Oid relid)
 {
-	foreach_oid(member, find_all_inheritors(relid, NoLock, NULL))
+	foreach_oid(member, cvg_table_tree(relid, NoLock))
 		CacheInvalidateRelcacheByRelid(member);
 	CommandCounterIncrement();
 }

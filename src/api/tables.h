@@ -52,6 +52,12 @@ extern void cvg_invalidate_tree(Oid relid);
 
 extern void cvg_check_owner(Oid relid);
 
+/* Does row-level security limit the current user on this table, or on the root of this partition? */
+extern bool cvg_rows_are_hidden(Oid relid);
+
+/* For functions that show or change any row: the user must own the table, and see all of it. */
+extern void cvg_check_owner_of_all_rows(Oid relid);
+
 /* Open and lock a table that the current user must own. */
 extern Relation cvg_open_own_table(Oid relid, LOCKMODE lockmode);
 
@@ -87,6 +93,15 @@ extern Oid	cvg_choose_key(Relation rel, const char *index_name);
  */
 extern Oid	cvg_unique_key(Relation rel, const char *columns);
 extern char *cvg_key_names(Oid index);
+
+/* Can this index be the key of its table? */
+extern bool cvg_is_fit_key(Relation rel, Oid index);
+
+/* The primary key if it is fit to be the key, or else cvg_unique_key(). */
+extern Oid	cvg_best_key(Relation rel);
+
+/* Do two key indexes identify rows by columns of the same names?  False for an index on births. */
+extern bool cvg_is_same_key(Oid a, Oid b);
 
 /* ERROR unless an index is still fit to be the key of a table. */
 extern void cvg_check_key_index(Relation rel, Oid index);

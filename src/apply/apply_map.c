@@ -23,6 +23,7 @@
 #include "catalog/replicated.h"
 #include "errors.h"
 #include "merge/strategies.h"
+#include "past/former_key.h"
 #include "past/readded.h"
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
@@ -276,6 +277,12 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 			return map;
 		}
 		relid = past.relid;
+	}
+	if (!ap->joining && cvg_is_former_key(relid, desc))
+	{
+		map = new_map(ap, desc, true);
+		map->gone = relid;
+		return map;
 	}
 	cvg_check_order(relid);
 	return find_map(ap, desc, cvg_store_open(relid), writer, ap->joining ? CVG_PRESENT : ap->header.seq, true);

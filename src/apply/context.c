@@ -251,7 +251,7 @@ cvg_owner_enter(CvgApply *ap, CvgStore *store)
 		return;
 	cvg_owner_leave(ap);
 	ap->owner_of = store;
-	ap->outer = cvg_as_owner_begin(store->info->owner);
+	ap->outer = cvg_as_owner_of_all_rows(store->info->owner);
 	AfterTriggerBeginQuery();
 }
 

@@ -37,7 +37,6 @@
 #include "table/relcache.h"
 #include "table/rowhints.h"
 #include "utils/lsyscache.h"
-#include "utils/rls.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
@@ -51,18 +50,6 @@ CvgStore   *cvg_open_stores = NULL;
  *		Opening and closing
  * ----------------------------------------------------------------
  */
-
-/* Row-level security cannot be applied here, so it must not be in force. */
-static void
-check_row_security(Relation rel)
-{
-	if (check_enable_rls(RelationGetRelid(rel), rel->rd_rel->relowner, true) == RLS_ENABLED)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot apply changes to table \"%s\": row-level security is in force for its owner",
-						RelationGetRelationName(rel)),
-				 errhint("Use ALTER TABLE ... NO FORCE ROW LEVEL SECURITY.")));
-}
 
 /*
  * In our copy of the triggers, disable those that do not fire here.  That includes our own ALWAYS triggers
@@ -205,7 +192,6 @@ make_store(Oid relid)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
 				 errmsg("table with OID %u is no longer replicated", relid)));
-	check_row_security(rel);
 
 	outer = cvg_as_owner_begin(info->owner);
 	mcxt = AllocSetContextCreate(CurTransactionContext, "pg_converge open table",

@@ -17,7 +17,7 @@
 #include "access/table.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
-#include "catalog/pg_inherits.h"
+#include "catalog/replicated.h"
 #include "log/attach.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
@@ -73,7 +73,7 @@ capture_relation(Relation relation, CvgRel *rel, CvgSlice state)
 void
 cvg_capture_left_over(Oid relid, CvgSlice state)
 {
-	List	   *tree = get_rel_name(relid) != NULL ? find_all_inheritors(relid, AccessShareLock, NULL) : NIL;
+	List	   *tree = get_rel_name(relid) != NULL ? cvg_table_tree(relid, AccessShareLock) : NIL;
 
 	foreach_oid(member, tree)
 	{

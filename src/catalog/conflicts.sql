@@ -12,8 +12,8 @@ CREATE VIEW converge.conflicts WITH (security_barrier) AS
 		 LEFT JOIN pg_catalog.pg_class AS c ON c.oid OPERATOR(pg_catalog.=) l.relid
 	WHERE (SELECT r.rolsuper FROM pg_catalog.pg_roles AS r
 		   WHERE r.rolname OPERATOR(pg_catalog.=) CURRENT_USER)
-	   OR pg_catalog.pg_has_role(c.relowner, 'USAGE');
-COMMENT ON VIEW converge.conflicts IS 'conflicts resolved on tables that you own';
+	   OR (pg_catalog.pg_has_role(c.relowner, 'USAGE') AND NOT pg_catalog.row_security_active(c.oid));
+COMMENT ON VIEW converge.conflicts IS 'conflicts resolved on tables that you own, unless row-level security limits you there';
 COMMENT ON COLUMN converge.conflicts.at IS 'when it was resolved here';
 COMMENT ON COLUMN converge.conflicts."table" IS 'the table';
 COMMENT ON COLUMN converge.conflicts.conflict_type IS 'insert_exists, update_origin_differs, update_exists, update_missing, update_deleted, delete_origin_differs, delete_missing or multiple_unique_conflicts';

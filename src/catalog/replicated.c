@@ -17,6 +17,7 @@
 #include "catalog/meta.h"
 #include "catalog/partition.h"
 #include "catalog/pg_index.h"
+#include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
@@ -225,6 +226,32 @@ cvg_registration_of(Oid relid, CvgRegistration *reg)
 	return InvalidOid;
 }
 
+static bool
+is_partitioned(Oid relid)
+{
+	return get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE;
+}
+
+List *
+cvg_table_tree(Oid relid, LOCKMODE lockmode)
+{
+	return is_partitioned(relid) ? find_all_inheritors(relid, lockmode, NULL) : list_make1_oid(relid);
+}
+
+List *
+cvg_inheritance_tree(Oid relid)
+{
+	if (get_rel_relkind(relid) != RELKIND_RELATION && get_rel_relkind(relid) != RELKIND_FOREIGN_TABLE)
+		return list_make1_oid(relid);
+	return find_all_inheritors(relid, NoLock, NULL);
+}
+
+char *
+cvg_own_rows(Oid relid)
+{
+	return psprintf("%s%s", is_partitioned(relid) ? "" : "ONLY ", cvg_qualified_name(relid));
+}
+
 Oid
 cvg_relation_named(const char *schema, const char *name)
 {
@@ -276,6 +303,19 @@ cvg_registration_remove(Oid relid)
 {
 	cvg_rows_delete_all(CVG_T_REPLICATED_COLUMNS, relid);
 	cvg_rows_delete_all(CVG_T_REPLICATED, relid);
+}
+
+void
+cvg_registration_set_key(Oid relid, Oid key_index)
+{
+	Datum		columns = PointerGetDatum(key_columns_of(key_index));
+
+	cvg_foreach_row(rows, CVG_T_REPLICATED, relid, RowExclusiveLock)
+		cvg_rows_set(&rows, REPLICATED_KEY_INDEX, ObjectIdGetDatum(key_index));
+	CommandCounterIncrement();
+	cvg_foreach_row(rows, CVG_T_REPLICATED, relid, RowExclusiveLock)
+		cvg_rows_set(&rows, REPLICATED_KEY_COLUMNS, columns);
+	CommandCounterIncrement();
 }
 
 void

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "core/gossip/entry.h"
+#include "storage/lockdefs.h"
 
 /* Is this registered index the one on converge.birth(_converge), of a table without a key? */
 extern bool cvg_is_birth_index(Oid indexid);
@@ -43,6 +44,18 @@ cvg_registered_root(Oid relid)
 	return cvg_registration_of(relid, NULL);
 }
 
+/*
+ * A table, followed by its partitions at any depth, which are locked.  Tables that inherit from it
+ * are left out: each is replicated as a table of its own.
+ */
+extern List *cvg_table_tree(Oid relid, LOCKMODE lockmode);
+
+/* A table and the tables that inherit from it at any depth, without partitions.  Takes no locks. */
+extern List *cvg_inheritance_tree(Oid relid);
+
+/* How a query names the rows of cvg_table_tree(): the qualified name, with ONLY where needed. */
+extern char *cvg_own_rows(Oid relid);
+
 /* OID of any relation by name, without a lock or a permission check; InvalidOid if there is none. */
 extern Oid	cvg_relation_named(const char *schema, const char *name);
 
@@ -71,6 +84,7 @@ extern CvgNamedRegistration *cvg_registrations_named(uint64 *n);
 /* Callers hold AccessExclusiveLock, or the lock of an ALTER TABLE, on the user's table. */
 extern void cvg_registration_insert(Oid relid, const CvgRegistration *reg);
 extern void cvg_registration_remove(Oid relid);
+extern void cvg_registration_set_key(Oid relid, Oid key_index);
 
 /* With SPI: update the records of key indexes that REINDEX CONCURRENTLY has replaced. */
 extern void cvg_registrations_follow_keys(void);

@@ -35,7 +35,6 @@
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/reasons.h"
 #include "catalog/replicated.h"
 #include "catalog/shelves.h"
@@ -488,7 +487,7 @@ empty_tables(void)
 	List	   *relids = NIL;
 
 	foreach_oid(root, cvg_registered_tables())
-		relids = list_concat(relids, find_all_inheritors(root, NoLock, NULL));
+		relids = list_concat(relids, cvg_table_tree(root, NoLock));
 	list_sort(relids, list_oid_cmp);
 	list_deduplicate_oid(relids);
 	lock_tables(list_concat(cvg_shelves_tables(), relids));

@@ -34,7 +34,6 @@
 #include "catalog/attempt.h"
 #include "catalog/dump.h"
 #include "catalog/history.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
 #include "errors.h"
 #include "log/attach.h"
@@ -222,7 +221,7 @@ tree_keeps_values(Oid relid, int column)
 {
 	bool		found = false;
 
-	foreach_oid(member, find_all_inheritors(relid, AccessExclusiveLock, NULL))
+	foreach_oid(member, cvg_table_tree(relid, AccessExclusiveLock))
 	{
 		Relation	rel = table_open(member, NoLock);
 
@@ -415,7 +414,7 @@ void
 cvg_strategy_set(Relation rel, List *columns, const char *strategy)
 {
 	Oid			relid = RelationGetRelid(rel);
-	List	   *tree = find_all_inheritors(relid, ShareRowExclusiveLock, NULL);
+	List	   *tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	CvgDb	   *db = cvg_db();
 	const CvgDescriptor *desc = cvg_rel(rel)->desc;
 	CvgStamp	stamp = cvg_xactlog_stamp(db);
@@ -472,7 +471,7 @@ cvg_strategies_follow(Relation root)
 {
 	if (!follow_columns(root))
 		return;
-	invalidate(find_all_inheritors(RelationGetRelid(root), NoLock, NULL));
+	invalidate(cvg_table_tree(RelationGetRelid(root), NoLock));
 	(void) cvg_xactlog_stamp(cvg_db()); /* the bound that an entry of this transaction needs */
 	announce(root);
 }
@@ -524,7 +523,7 @@ void
 cvg_strategies_revive(Relation root)
 {
 	Oid			relid = RelationGetRelid(root);
-	List	   *tree = find_all_inheritors(relid, NoLock, NULL);
+	List	   *tree = cvg_table_tree(relid, NoLock);
 	CvgStrategyRow *rows;
 	CvgRel	   *rel;
 	int			n;
@@ -621,7 +620,7 @@ cvg_strategies_adopt(CvgSlice bytes)
 	if (cvg_descriptor_decode(bytes, &theirs, NULL) != CVG_OK || !OidIsValid(relid = described_table(&theirs)))
 		return;
 	LockRelationOid(relid, ShareRowExclusiveLock);
-	tree = find_all_inheritors(relid, ShareRowExclusiveLock, NULL);
+	tree = cvg_table_tree(relid, ShareRowExclusiveLock);
 	rel = cvg_rel_by_oid(relid);
 	if (!cvg_strategies_differ(&theirs, rel))
 		return;

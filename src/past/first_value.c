@@ -33,9 +33,9 @@
 #include "catalog/heap.h"
 #include "catalog/indexing.h"
 #include "catalog/pg_class.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/pg_proc.h"
 #include "catalog/pg_type.h"
+#include "catalog/replicated.h"
 #include "core/crdt/bcounter.h"
 #include "core/row/rowstate.h"
 #include "errors.h"
@@ -458,39 +458,49 @@ settle_column(Oid relid, const char *column, bool added)
 	table_close(root, NoLock);
 	if (i < 0)
 		return;
-	foreach_oid(child, find_all_inheritors(relid, NoLock, NULL))
+	foreach_oid(child, cvg_table_tree(relid, NoLock))
 		settle_relation(child, column, text);
 }
 
-List *
-cvg_first_values_wanted(const AlterTableStmt *stmt)
+/* Did the table have the column before that time?  Its history may be recorded in the middle of a command. */
+static bool
+existed_before(Oid relid, const char *column, CvgStamp began)
 {
-	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
+	const CvgPastColumn *first = cvg_history_first(relid, get_attnum(relid, column));
+
+	return first != NULL && first->since < began;
+}
+
+List *
+cvg_first_values_wanted(const AlterTableStmt *stmt, CvgStamp began)
+{
+	Oid			named = RangeVarGetRelid(stmt->relation, NoLock, true);
 	List	   *result = NIL;
 
 	/* ALTER TYPE of a composite type is the same statement */
-	if (stmt->objtype != OBJECT_TABLE || !OidIsValid(relid))
+	if (stmt->objtype != OBJECT_TABLE || !OidIsValid(named))
 		return NIL;
-	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+	foreach_oid(relid, cvg_inheritance_tree(named))
 	{
-		/* ADD COLUMN IF NOT EXISTS does nothing to an existing column */
-		if (cmd->subtype == AT_AlterColumnType ||
-			(cmd->subtype == AT_AddColumn &&
-			 !(cmd->missing_ok && cvg_history_first(relid, get_attnum(relid, castNode(ColumnDef, cmd->def)->colname)) != NULL)))
-			result = lappend(result, cmd);
+		foreach_node(AlterTableCmd, cmd, stmt->cmds)
+		{
+			CvgNewColumn column = {relid, cmd->name, cmd->subtype == AT_AddColumn};
+
+			if (column.added)
+				column.name = castNode(ColumnDef, cmd->def)->colname;
+
+			/* an existing column keeps its values: with IF NOT EXISTS, or in a child that had it */
+			if (cmd->subtype == AT_AlterColumnType ||
+				(column.added && !existed_before(relid, column.name, began)))
+				result = lappend(result, memcpy(palloc_object(CvgNewColumn), &column, sizeof(column)));
+		}
 	}
 	return result;
 }
 
 void
-cvg_first_values_give(const AlterTableStmt *stmt, List *wanted)
+cvg_first_values_give(List *wanted)
 {
-	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
-
-	foreach_node(AlterTableCmd, cmd, wanted)
-	{
-		bool		added = cmd->subtype == AT_AddColumn;
-
-		settle_column(relid, added ? castNode(ColumnDef, cmd->def)->colname : cmd->name, added);
-	}
+	foreach_ptr(CvgNewColumn, column, wanted)
+		settle_column(column->relid, column->name, column->added);
 }

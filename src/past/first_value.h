@@ -20,12 +20,21 @@ extern char *cvg_derived_text(Relation rel, AttrNumber attnum);
 /* Turn a default into the value of column i for the row with this state.  The result is the same on every node. */
 extern Datum cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum value, bool isnull);
 
+/* A column that ALTER TABLE has added to a table or to one of its children, or given a new type. */
+typedef struct CvgNewColumn
+{
+	Oid			relid;
+	const char *name;
+	bool		added;
+} CvgNewColumn;
+
 /*
- * After ALTER TABLE, find the subcommands whose values are not yet the same on all nodes, and fix those
- * values.  Call the first before the table's history is recorded, and the second afterwards.
+ * After ALTER TABLE, list the columns whose values are not yet the same on all nodes, and fix those
+ * values.  Call the second after the table's history is recorded.  began is cvg_history_now() of when
+ * the table was locked for the command.
  */
-extern List *cvg_first_values_wanted(const AlterTableStmt *stmt);
-extern void cvg_first_values_give(const AlterTableStmt *stmt, List *wanted);
+extern List *cvg_first_values_wanted(const AlterTableStmt *stmt, CvgStamp began);
+extern void cvg_first_values_give(List *wanted);
 
 /* What existing rows got when a column was added. */
 typedef struct CvgFill

@@ -91,7 +91,7 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 		AttrNumber	attnum = rel->columns[i].attnum;
 		const CvgPastColumn *last = cvg_past_last(past, npast, attnum);
 		bool		anew;
-		char	   *derived = cvg_using_text(attnum, &anew);
+		char	   *derived = cvg_using_text(rel->rootid, attnum, &anew);
 		CvgPastColumn now = {
 			.attnum = attnum,.name = column->name,.type_name = column->type_name,.unit = column->unit,.since = since,
 			.number = counts ? cvg_past_next_number(past, npast, attnum, column->name, anew) : 0

@@ -38,7 +38,7 @@
 #include "access/xact.h"
 #include "catalog/descriptors.h"
 #include "catalog/history.h"
-#include "catalog/pg_inherits.h"
+#include "catalog/replicated.h"
 #include "catalog/shelves.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
@@ -307,7 +307,7 @@ cvg_readded_arrived(const CvgCommand *command)
 		return;
 	readded.first = cvg_past_first(past, npast, attnum);
 	column = get_attname(said.relid, attnum, false);
-	foreach_oid(child, find_all_inheritors(said.relid, ShareRowExclusiveLock, NULL))
+	foreach_oid(child, cvg_table_tree(said.relid, ShareRowExclusiveLock))
 		take_back_in(child, column, &readded);
 }
 
@@ -757,7 +757,7 @@ cvg_states_follow(Relation root, CvgRel *root_rel, CvgStamp since)
 	}
 	if (following.n == 0)
 		return;
-	foreach_oid(child, find_all_inheritors(RelationGetRelid(root), NoLock, NULL))
+	foreach_oid(child, cvg_table_tree(RelationGetRelid(root), NoLock))
 	{
 		Relation	relation = table_open(child, NoLock);
 		CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;

@@ -42,6 +42,7 @@ static const char *const setting_names[] = {"TimeZone", "DateStyle", "IntervalSt
 /* A conversion in the current command. */
 typedef struct Using
 {
+	Oid			relid;
 	AttrNumber	attnum;
 	bool		anew;
 	char	   *text;
@@ -59,12 +60,12 @@ cvg_using_forget(void)
 }
 
 char *
-cvg_using_text(AttrNumber attnum, bool *anew)
+cvg_using_text(Oid relid, AttrNumber attnum, bool *anew)
 {
 	*anew = false;
 	foreach_ptr(Using, item, usings)
 	{
-		if (item->attnum == attnum)
+		if (item->relid == relid && item->attnum == attnum)
 		{
 			*anew = item->anew;
 			return item->text;
@@ -264,6 +265,7 @@ look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 		using_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING", ALLOCSET_SMALL_SIZES);
 	old = MemoryContextSwitchTo(using_mcxt);
 	item = palloc(sizeof(Using));
+	item->relid = RelationGetRelid(rel);
 	item->attnum = attnum;
 	/* casts that end at the original type may change values, and nothing else would show it */
 	item->anew = casts < 0 || (casts > 1 && type == get_atttype(RelationGetRelid(rel), attnum));

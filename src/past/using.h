@@ -26,7 +26,7 @@ extern void cvg_using_look(Oid relid, const AlterTableCmd *cmd);
  * The text to record for the current command's conversion of a column; NULL if it is a plain cast.  *anew
  * is set if it computes different values, so that the column counts as a new one.
  */
-extern char *cvg_using_text(AttrNumber attnum, bool *anew);
+extern char *cvg_using_text(Oid relid, AttrNumber attnum, bool *anew);
 
 /*
  * Vet a text that a peer has recorded.  If it calls anything but pure built-in functions, the result

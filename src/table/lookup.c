@@ -11,7 +11,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "catalog/descriptors.h"
-#include "catalog/pg_inherits.h"
+#include "catalog/replicated.h"
 #include "log/attach.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
@@ -154,7 +154,7 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	CvgFetchAnswer dead = {0};
 
-	foreach_oid(relid, unreadable ? NIL : find_all_inheritors(root->relid, AccessShareLock, NULL))
+	foreach_oid(relid, unreadable ? NIL : cvg_table_tree(root->relid, AccessShareLock))
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION && fetch_from_leaf(relid, &key, snapshot, answer))
 			break;
@@ -226,7 +226,7 @@ cvg_row_lock(CvgRel *root, CvgSlice bytes, CvgLockedRowFn fn, void *arg)
 	cvg_as_owner_end(&outer);
 	if (unreadable)
 		return false;
-	foreach_oid(relid, find_all_inheritors(root->relid, AccessShareLock, NULL))
+	foreach_oid(relid, cvg_table_tree(root->relid, AccessShareLock))
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION && lock_in_leaf(relid, &key, fn, arg))
 			return true;

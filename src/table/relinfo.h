@@ -117,6 +117,21 @@ cvg_as_owner_begin(Oid owner)
 	return outer;
 }
 
+/*
+ * Like cvg_as_owner_begin(), for work that concerns all rows: FORCE ROW LEVEL SECURITY does not bind
+ * the owner, as in the server's checks of foreign keys.  Cached plans do not record that, so use it
+ * only in our own processes, or for a user who may see all rows.
+ */
+static inline CvgAsOwner
+cvg_as_owner_of_all_rows(Oid owner)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(owner);
+
+	SetUserIdAndSecContext(owner, outer.security | SECURITY_LOCAL_USERID_CHANGE |
+						   SECURITY_RESTRICTED_OPERATION | SECURITY_NOFORCE_RLS);
+	return outer;
+}
+
 static inline void
 cvg_as_owner_end(const CvgAsOwner *outer)
 {

@@ -8,7 +8,7 @@
 #include "compat.h"
 
 #include "access/table.h"
-#include "catalog/pg_inherits.h"
+#include "catalog/replicated.h"
 #include "catalog/shelves.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
@@ -116,7 +116,7 @@ relog_shelf(CvgRel *root, CvgShelf shelf)
 void
 cvg_relog_table(Oid rootid)
 {
-	List	   *tree = find_all_inheritors(rootid, AccessShareLock, NULL);
+	List	   *tree = cvg_table_tree(rootid, AccessShareLock);
 	int			nest = cvg_codec_enter();
 	bool		said;
 

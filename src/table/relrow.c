@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "table/invalid_value.h"
 #include "table/relrow.h"
@@ -192,11 +193,9 @@ cvg_ask_table(const char *query, Oid relid)
 	Relation	rel = table_open(relid, AccessShareLock);
 	CvgTrusted	caller = cvg_trusted_begin();
 	SPIPlanPtr	plan = SPI_prepare_cursor(query, 1, (Oid[]) {OIDOID}, CURSOR_OPT_PARALLEL_OK);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
 	char	   *answer;
 
-	SetUserIdAndSecContext(rel->rd_rel->relowner,
-						   outer.security | SECURITY_RESTRICTED_OPERATION | SECURITY_NOFORCE_RLS);
 	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) != SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", query);
 	MemoryContextSwitchTo(caller.mcxt);
@@ -210,5 +209,5 @@ cvg_ask_table(const char *query, Oid relid)
 bool
 cvg_has_rows(Oid relid, const char *condition)
 {
-	return strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_qualified_name(relid), condition), relid), "t") == 0;
+	return strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_own_rows(relid), condition), relid), "t") == 0;
 }

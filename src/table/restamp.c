@@ -14,7 +14,8 @@
  * The server checks foreign keys and deferrable unique constraints in its own triggers, perhaps at commit.
  * These skip a row version that has been replaced, because whoever replaced it has queued a check of the new
  * one.  So we queue those triggers, as an UPDATE does, and no others: the user's triggers get the version that
- * their statement wrote.
+ * their statement wrote.  If no check is pending and only the state changes, we queue nothing, for a pending
+ * check would make the next ALTER TABLE of the transaction fail.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,6 +39,7 @@ struct CvgRestamp
 	ResultRelInfo *rri;
 	TupleTableSlot *slot;		/* the new version */
 	bool		in_trigger;		/* checks are queued with those of the statement */
+	bool		checks_pending; /* the server may have yet to check the rows that we replace */
 };
 
 /* Reduce our copy of the triggers to those with which the server checks an updated row. */
@@ -80,6 +82,7 @@ cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool in_trigger)
 	ExecOpenIndices(restamp->rri, false);	/* simplifies expressions, which may run them */
 	cvg_as_owner_end(&outer);
 	restamp->in_trigger = in_trigger;
+	restamp->checks_pending = in_trigger || AfterTriggerPendingOnRel(RelationGetRelid(rel));
 	if (!in_trigger)
 		AfterTriggerBeginQuery();
 	return restamp;
@@ -97,12 +100,14 @@ form_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state, CvgReplaced 
 	CvgReplaced *r = replaced != NULL ? replaced : &own;
 	HeapTuple	fresh;
 
-	if (restamp->outside == NULL)
+	if (restamp->outside == NULL && state.len == 0)
+		cvg_replaced_add(r, restamp->state_attnum, (Datum) 0, true);
+	else if (restamp->outside == NULL)
 		cvg_replaced_state(r, restamp->state_attnum, state);
 	fresh = heap_modify_tuple_by_cols(old, RelationGetDescr(restamp->rel),
 									  r->n, r->attnums, r->values, r->nulls);
 	heap_freetuple(old);
-	if (restamp->outside == NULL)
+	if (restamp->outside == NULL && state.len > 0)
 		pfree(DatumGetPointer(r->values[r->n - 1]));
 	fresh->t_tableOid = RelationGetRelid(restamp->rel);
 	ExecForceStoreHeapTuple(fresh, restamp->slot, true);
@@ -163,8 +168,9 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 							 snapshot);
 	UnregisterSnapshot(snapshot);
 	SetUserIdAndSecContext(user, security);
-	ExecARUpdateTriggers(restamp->estate, restamp->rri, NULL, NULL, &slot->tts_tid, NULL,
-						 restamp->slot, recheck, NULL, false);
+	if (others || restamp->checks_pending)
+		ExecARUpdateTriggers(restamp->estate, restamp->rri, NULL, NULL, &slot->tts_tid, NULL,
+							 restamp->slot, recheck, NULL, false);
 	list_free(recheck);
 
 	ResetPerTupleExprContext(restamp->estate);

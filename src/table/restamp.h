@@ -25,8 +25,8 @@ extern CvgRestamp *cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool
 
 /*
  * slot holds a stored row that this transaction has locked or inserted.  replaced has new values for other
- * columns; it may be NULL, and is used up.  An empty state leaves one that is outside the table unchanged.
- * Increments the command counter.
+ * columns; it may be NULL, and is used up.  An empty state leaves one that is outside the table unchanged,
+ * and makes the column null.  Increments the command counter.
  */
 extern void cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 							CvgReplaced *replaced);

@@ -8,7 +8,7 @@
 #include "compat.h"
 
 #include "access/table.h"
-#include "catalog/pg_inherits.h"
+#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "core/base/backoff.h"
 #include "executor/tuptable.h"
@@ -130,7 +130,7 @@ void
 cvg_rows_hash(Relation root, Snapshot snapshot, bool gives_way, CvgRowHashFn fn, void *arg)
 {
 	Hashing		h = {root, snapshot, gives_way, GetCurrentTimestamp(), 0, fn, arg};
-	List	   *relids = find_all_inheritors(RelationGetRelid(root), AccessShareLock, NULL);
+	List	   *relids = cvg_table_tree(RelationGetRelid(root), AccessShareLock);
 	CvgAsOwner	outer = cvg_as_owner_begin(root->rd_rel->relowner);
 	int			nest = cvg_rel_codec_enter(cvg_rel(root));
 

@@ -125,7 +125,7 @@ remove_row(CvgRel *info, const Mend *row)
 	if (!cvg_row_lock(info, row->key, note_place, &place))
 		return false;
 	if (!is_owner)
-		outer = cvg_as_owner_begin(info->owner);
+		outer = cvg_as_owner_of_all_rows(info->owner);
 	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'", cvg_qualified_name(place.leaf),
 					ItemPointerGetBlockNumber(&place.tid), ItemPointerGetOffsetNumber(&place.tid));
 	if (!is_owner)

@@ -594,7 +594,7 @@ cvg_open_to_compare(Oid relid)
 	Relation	rel;
 	CvgRel	   *info;
 
-	cvg_check_owner(relid);
+	cvg_check_owner_of_all_rows(relid);
 	rel = table_open(relid, AccessShareLock);
 	info = cvg_rel(rel);
 	if (info == NULL || info->rootid != relid)

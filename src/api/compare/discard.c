@@ -134,7 +134,7 @@ unite_row(Relation relation, Datum shown, Datum columns)
 	rivals = cvg_sql_text(0, 1);
 	if (rivals == NULL ||
 		run(psprintf("SELECT pg_catalog.to_jsonb(w) FROM %s w, pg_catalog.jsonb_populate_record(NULL::%s, $1) q WHERE %s",
-					 table, table, rivals), JSONBOID, shown, InvalidOid, (Datum) 0) != 1)
+					 cvg_own_rows(RelationGetRelid(relation)), table, rivals), JSONBOID, shown, InvalidOid, (Datum) 0) != 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("there is not one row of table \"%s\" that has a unique value of the quarantined one",
@@ -164,7 +164,7 @@ end_rows(Oid relid, Datum key, Datum columns)
 	Snapshot	snapshot;
 	CvgShelfScan scan;
 
-	cvg_check_owner(relid);
+	cvg_check_owner_of_all_rows(relid);
 	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "rows cannot be discarded");
 	cvg_shelf_lock_quarantined(rel->rootid);
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
@@ -257,7 +257,7 @@ CVG_FUNCTION(end_quarantined)
 
 	for (int i = 0; i < nrows; i++)
 	{
-		CvgAsOwner	outer = cvg_as_owner_begin(rows[i].owner);
+		CvgAsOwner	outer = cvg_as_owner_of_all_rows(rows[i].owner);
 		ErrorData  *error = cvg_attempt(end_row, &rows[i]);
 
 		cvg_as_owner_end(&outer);

@@ -111,7 +111,7 @@ static CvgAsOwner
 begin_as_owner(Oid relid)
 {
 	Relation	rel = relation_open(relid, AccessShareLock);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
 
 	relation_close(rel, NoLock);
 	SPI_connect();
@@ -179,7 +179,7 @@ CVG_FUNCTION(orphans)
 	const char *own_key;
 	CvgAsOwner	outer;
 
-	cvg_check_owner(relid);
+	cvg_check_owner_of_all_rows(relid);
 	InitMaterializedSRF(fcinfo, 0);
 	keys = find_keys(relid);
 	own_key = row_key(relid);

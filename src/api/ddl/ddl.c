@@ -119,26 +119,6 @@ verify_relation(Oid relid)
 	table_close(rel, NoLock);
 }
 
-/* Nothing but a partition may inherit from a replicated table. */
-static void
-verify_outsider(Oid relid)
-{
-	uint64		n;
-
-	if (!has_superclass(relid))
-		return;
-	SPI_connect();
-	n = cvg_sql("SELECT inhparent FROM pg_catalog.pg_inherits WHERE inhrelid OPERATOR(pg_catalog.=) $1", "o", relid);
-	for (uint64 i = 0; i < n; i++)
-	{
-		Oid			parent = (Oid) cvg_sql_int64(i, 1);
-
-		if (cvg_registration_find(parent, NULL))
-			cvg_refuse_change(parent, "Other tables cannot inherit from it.");
-	}
-	SPI_finish();
-}
-
 static bool
 is_table(Oid relid)
 {
@@ -174,6 +154,32 @@ check_before_retype(Oid relid, const AlterTableCmd *cmd)
 	ReleaseSysCache(type);
 }
 
+/* When the latest command that adds a column to a replicated table had its lock. */
+static CvgStamp adding_began = 0;
+
+/* Columns that are recorded from now on are those that the command adds. */
+static void
+prepare_to_add_column(Oid relid)
+{
+	foreach_oid(member, cvg_inheritance_tree(relid))
+	{
+		if (!OidIsValid(member) || !cvg_registration_find(member, NULL) || !cvg_class_ownercheck(relid, GetUserId()))
+			continue;
+		LockRelationOid(relid, AccessExclusiveLock);
+		adding_began = cvg_history_now();
+		break;
+	}
+}
+
+/* The server wants a child to have all columns of its parent, and users do not know of ours. */
+static void
+prepare_to_inherit(Oid child, Oid parent)
+{
+	if (is_table(child) && get_rel_relkind(parent) == RELKIND_RELATION && !cvg_has_state_column(child) &&
+		cvg_has_state_column(parent) && cvg_class_ownercheck(child, GetUserId()))
+		cvg_add_state_column(child, false);
+}
+
 CVG_FUNCTION(ddl_start)
 {
 	AlterTableStmt *stmt = (AlterTableStmt *) event_command(fcinfo, "ddl_start");
@@ -186,8 +192,12 @@ CVG_FUNCTION(ddl_start)
 	parent = RangeVarGetRelid(stmt->relation, NoLock, true);
 	foreach_node(AlterTableCmd, cmd, stmt->cmds)
 	{
-		if (cmd->subtype == AT_AlterColumnType)
-			check_before_retype(parent, cmd);
+		foreach_oid(member, cmd->subtype == AT_AlterColumnType ? cvg_inheritance_tree(parent) : NIL)
+			check_before_retype(member, cmd);
+		if (cmd->subtype == AT_AddColumn)
+			prepare_to_add_column(parent);
+		if (cmd->subtype == AT_AddInherit)
+			prepare_to_inherit(parent, RangeVarGetRelid(castNode(RangeVar, cmd->def), NoLock, true));
 		if (cmd->subtype == AT_AttachPartition && OidIsValid(parent) && is_table(cvg_partition_named(cmd)))
 			cvg_check_before_attach(parent, cvg_partition_named(cmd));
 	}
@@ -210,7 +220,7 @@ triggers_enabled(Oid relid)
 	fires = capture != NULL && cvg_trigger_fires(capture);
 
 	/* the command does not reach the TRUNCATE triggers of partitions */
-	cvg_foreach_leaf(leaf, fires ? list_delete_first(find_all_inheritors(relid, AccessShareLock, NULL)) : NIL, NoLock)
+	cvg_foreach_leaf(leaf, fires ? list_delete_first(cvg_table_tree(relid, AccessShareLock)) : NIL, NoLock)
 		verify_triggers(leaf);
 	if (fires && cvg_uncaptured_forget(root))
 		ereport(WARNING,
@@ -282,14 +292,22 @@ examine_relation(Oid relid, const EventTriggerData *event)
 			cvg_adopt_partition(relid);
 		verify_relation(relid);
 		if (relid == root && IsA(event->parsetree, RenameStmt) && ((RenameStmt *) event->parsetree)->renameType == OBJECT_COLUMN)
-			cvg_column_renamed(relid);
+			cvg_key_columns_changed(relid);
 	}
-	else if (is_table(relid))
-	{
-		verify_outsider(relid);
-		if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS || event->tag == CMDTAG_SELECT_INTO)
-			cvg_schema_table_made(relid, names_state(event->parsetree));
-	}
+	else if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS || event->tag == CMDTAG_SELECT_INTO)
+		cvg_schema_table_made(relid, names_state(event->parsetree));
+}
+
+/* Also follow it in the tables that inherit from the relation.  The server does not report them. */
+static void
+examine_with_children(Oid relid, const EventTriggerData *event)
+{
+	Node	   *stmt = event->parsetree;
+	bool		recurses = IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->relation->inh :
+		IsA(stmt, RenameStmt) && ((RenameStmt *) stmt)->renameType == OBJECT_COLUMN;
+
+	foreach_oid(member, recurses ? cvg_inheritance_tree(relid) : list_make1_oid(relid))
+		examine_relation(member, event);
 }
 
 /* What a table or a schema was called before the command; NULL if it has kept its name. */
@@ -321,13 +339,15 @@ CVG_FUNCTION(ddl_end)
 		if (cmd->subtype == AT_EnableTrig || cmd->subtype == AT_EnableAlwaysTrig ||
 			cmd->subtype == AT_EnableTrigAll || cmd->subtype == AT_EnableTrigUser)
 			triggers_enabled(RangeVarGetRelid(altered->relation, NoLock, true));
+		else if (cmd->subtype == AT_DropInherit)
+			cvg_release_state_column(RangeVarGetRelid(altered->relation, NoLock, true));
 		else if (is_table(partition) && cmd->subtype == AT_AttachPartition)
 			cvg_partition_attached(partition);
 		else if (is_table(partition))
 			cvg_partition_detached(partition);
 	}
 	if (altered != NULL)
-		wanted = cvg_first_values_wanted(altered);
+		wanted = cvg_first_values_wanted(altered, adding_began);
 	else
 		cvg_using_forget();
 	cvg_labels_note(stmt);
@@ -342,7 +362,7 @@ CVG_FUNCTION(ddl_end)
 		Oid			classid = (Oid) cvg_sql_int64(i, 1);
 
 		if (classid == RelationRelationId)
-			examine_relation((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
+			examine_with_children((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
 		else if ((classid == NamespaceRelationId && !IsA(stmt, CreateSchemaStmt)) || classid == TypeRelationId)
 			note_all_definitions();
 	}
@@ -351,12 +371,11 @@ CVG_FUNCTION(ddl_end)
 		cvg_stores_follow();
 	cvg_guards_verify(former_name(stmt));
 	cvg_using_forget();
-	if (wanted != NIL)
-		cvg_first_values_give(altered, wanted);
-	foreach_node(AlterTableCmd, cmd, cvg_history_counts() ? NIL : wanted)
+	cvg_first_values_give(wanted);
+	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_counts() ? NIL : wanted)
 	{
-		if (cmd->subtype == AT_AddColumn)
-			cvg_readded_added(RangeVarGetRelid(altered->relation, NoLock, false), castNode(ColumnDef, cmd->def)->colname);
+		if (column->added)
+			cvg_readded_added(column->relid, column->name);
 	}
 	PG_RETURN_NULL();
 }

@@ -19,6 +19,10 @@ extern void cvg_partition_attached(Oid partition);
 extern void cvg_partition_detached(Oid partition);
 extern void cvg_widen_default_partitions(void);
 
+/* publications.c */
+extern List *cvg_leave_publications(Oid relid);
+extern void cvg_return_to_publications(Oid relid, List *left);
+
 /* schema_tables.c: replicate a new table, if its schema asks for that. */
 extern void cvg_schema_table_made(Oid relid, bool dumped);
 

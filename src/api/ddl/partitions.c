@@ -125,8 +125,8 @@ warn_of_copies(Oid parent, Oid partition)
 }
 
 /*
- * The partition must keep its states where the parent does.  Explain that before the server complains of the
- * column.
+ * The partition must keep its states where the parent does.  A replicated table is converted; of any other,
+ * explain that before the server complains of the column.
  */
 void
 cvg_check_before_attach(Oid parent, Oid partition)
@@ -138,14 +138,14 @@ cvg_check_before_attach(Oid parent, Oid partition)
 	outside = cvg_states_outside(parent, NULL);
 	if (!outside && cvg_has_state_column(partition))
 		warn_of_copies(parent, partition);
-	if (cvg_has_state_column(partition) != outside)
-		cvg_table_becomes_partition(partition);
+	if (cvg_has_state_column(partition) != outside || cvg_registration_find(partition, NULL))
+		cvg_table_becomes_partition(partition, cvg_registered_root(parent));
 	else if (outside)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
 				 errmsg("table \"%s\" has a column \"%s\", and replicated table \"%s\" has its row states outside",
 						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
-				 errhint("Use converge.move_state() on the table if it is replicated, or else drop the column, and attach it then.")));
+				 errhint("Drop the column, and attach the table then.")));
 	else
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
@@ -253,13 +253,17 @@ end_making(XactEvent event, void *arg)
 				 errmsg("event trigger \"converge_partition_end\" did not fire")));
 }
 
-/* Call work with SPI connected, without capturing what it writes. */
+/* Call work with SPI connected, without capturing what it writes.  Forced policies hide no row from it. */
 static void
 silently(void (*work) (Making *m), Making *m)
 {
 	int			nest = NewGUCNestLevel();
 	bool		joining = cvg_writes_while_joining;
+	Oid			user;
+	int			security;
 
+	GetUserIdAndSecContext(&user, &security);
+	SetUserIdAndSecContext(user, security | SECURITY_NOFORCE_RLS);
 	(void) set_config_option("session_replication_role", "replica", PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE,
 							 true, 0, false);
 	cvg_writes_while_joining = true;
@@ -274,6 +278,7 @@ silently(void (*work) (Making *m), Making *m)
 		cvg_writes_while_joining = joining;
 	}
 	PG_END_TRY();
+	SetUserIdAndSecContext(user, security);
 	AtEOXact_GUC(true, nest);
 }
 

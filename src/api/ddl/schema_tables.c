@@ -230,6 +230,7 @@ CVG_FUNCTION(replicate_schema)
 	schema = get_namespace_oid(NameStr(*PG_GETARG_NAME(0)), false);
 	tables = schema_tables(schema, excluded_names(fcinfo, schema));
 	check_lock_space(schema, tables);
+	cvg_report_obstacles(tables, NULL, cvg_default_state);
 	cvg_refuse_copies(tables);
 	pasts = cvg_past_ask(tables);
 	foreach_oid(relid, tables)
@@ -287,7 +288,7 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	}
 	/* states that were copied from another table describe that table's rows */
 	if (cvg_has_state_column(relid))
-		cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
+		cvg_drop_state_column(relid);
 	error = cvg_attempt(replicate_new, &relid);
 	cvg_attempt_obey(error);
 	if (error != NULL)

@@ -297,7 +297,7 @@ CVG_FUNCTION(publish)
 	char	   *left_out;
 	int64		n;
 
-	(void) cvg_sql("SELECT count(*) FILTER (WHERE has_identity), string_agg(name || columns, ', ' ORDER BY name) FILTER (WHERE has_identity),"
+	(void) cvg_sql("SELECT count(*) FILTER (WHERE has_identity), string_agg('ONLY ' || name || columns, ', ' ORDER BY name) FILTER (WHERE has_identity),"
 				   " string_agg(name, ', ' ORDER BY name) FILTER (WHERE NOT has_identity) FROM converge.publishable", "");
 	MemoryContextSwitchTo(caller.mcxt);
 	n = cvg_sql_int64(0, 1);

@@ -58,7 +58,7 @@ digest(void *table)
 										"WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped AND attname <> '" CVG_STATE_COLUMN "'", relid);
 
 	return cvg_slice_cstring(cvg_ask_table(psprintf("SELECT concat_ws(' ', count(*), sum(hashtextextended(ROW(%s)::text COLLATE \"C\", 0))) FROM %s",
-													columns, cvg_qualified_name(relid)), relid));
+													columns, cvg_own_rows(relid)), relid));
 }
 
 /* ----------------------------------------------------------------
@@ -81,7 +81,7 @@ await_writers(void *table)
 {
 	List	   *tags = NIL;
 
-	foreach_oid(member, find_all_inheritors(*(Oid *) table, NoLock, NULL))
+	foreach_oid(member, cvg_table_tree(*(Oid *) table, NoLock))
 	{
 		LOCKTAG    *tag = palloc0_object(LOCKTAG);
 
@@ -282,7 +282,7 @@ reserve_stamps(CvgCopies *c)
 	long		ms;
 
 	foreach_oid(relid, ((Asking *) c)->relids)
-		n += strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM %s", cvg_qualified_name(relid)), relid), NULL, 10);
+		n += strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM %s", cvg_own_rows(relid)), relid), NULL, 10);
 	n = Min(n, MAX_STAMPS) + 1;
 	cvg_reserve_first_stamps(n);
 	passed = GetCurrentTimestamp() + n;

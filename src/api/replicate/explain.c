@@ -109,7 +109,7 @@ find_row(Oid relid, Datum key)
 	StringInfoData sql;
 
 	initStringInfo(&sql);
-	appendStringInfo(&sql, "SELECT converge.state(t.*), t.* FROM %s AS t WHERE ", cvg_qualified_name(relid));
+	appendStringInfo(&sql, "SELECT converge.state(t.*), t.* FROM %s AS t WHERE ", cvg_own_rows(relid));
 	SPI_connect();
 	whole = read_key(found.rel, key, types + 1, args + 1);
 	for (int i = 0; whole && i < nkeys; i++)
@@ -317,7 +317,7 @@ explain_log(FunctionCallInfo fcinfo, const FoundRow *row)
 	char	  **lines;
 	int64	   *at;
 
-	if (!has_privs_of_role(GetUserId(), row->rel->owner))
+	if (!has_privs_of_role(GetUserId(), row->rel->owner) || cvg_rows_are_hidden(row->rel->relid))
 		return;
 	caller = cvg_trusted_begin();
 	n = cvg_conflicts_in_words(row->rel->rootid, row->key, row->own_key);
@@ -417,6 +417,8 @@ CVG_FUNCTION(row_status)
 	FoundRow	row = find_row(relid, PG_GETARG_DATUM(1));
 	CvgBuf		clock = cvg_new_buf();
 
+	if (row.values == NULL && cvg_rows_are_hidden(relid))
+		PG_RETURN_NULL();		/* a quarantined row may be one that policies would hide */
 	if (cvg_quarantine_shows_key(row.rel->rootid, row.key) ||
 		(row.state.len > 0 && has_siblings(&row)))
 		PG_RETURN_TEXT_P(cstring_to_text("in conflict"));

@@ -140,7 +140,7 @@ partition_columns(Oid root)
 {
 	Bitmapset  *columns = NULL;
 
-	cvg_foreach_relation(rel, find_all_inheritors(root, AccessShareLock, NULL), NoLock)
+	cvg_foreach_relation(rel, cvg_table_tree(root, AccessShareLock), NoLock)
 	{
 		PartitionKey key = RelationGetPartitionKey(rel);
 		Bitmapset  *here;

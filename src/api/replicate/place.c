@@ -33,6 +33,7 @@
 #include "table/states.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
+#include "utils/rls.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
@@ -57,7 +58,8 @@ cvg_place_of(Oid relid)
 bool
 cvg_has_states(Oid relid)
 {
-	return cvg_states_outside(relid, NULL) || cvg_has_state_column(relid);
+	return cvg_states_outside(relid, NULL) ||
+		(cvg_has_state_column(relid) && (!cvg_inherits_state_column(relid) || cvg_uses_state_column(relid)));
 }
 
 void
@@ -141,11 +143,15 @@ may_round(Oid base, int32 old, int32 new)
 	return old == -1 || (base == NUMERICOID ? (uint16) new != (uint16) old : base == INTERVALOID || new < old);	/* numeric: the scale */
 }
 
-/* A shorter varchar refuses a value that is too long, unless only by spaces. */
+/* A shorter varchar refuses a value that is too long, unless only by spaces.  So does an array of them. */
 static bool
-cuts_spaces(Oid relid, const char *column, int32 typmod)
+cuts_spaces(Oid relid, const char *column, bool array, int32 typmod)
 {
-	return cvg_has_rows(relid, psprintf("%2$d BETWEEN length(rtrim(%1$s)) AND length(%1$s) - 1", quote_identifier(column), typmod - VARHDRSZ));
+	const char *name = quote_identifier(column);
+
+	return cvg_has_rows(relid, psprintf("EXISTS (SELECT FROM unnest(%s) u(v) WHERE %d BETWEEN length(rtrim(v)) AND length(v) - 1)",
+										array ? psprintf("%s.%s", cvg_qualified_name(relid), name) :
+										psprintf("ARRAY[%s.%s]", cvg_qualified_name(relid), name), typmod - VARHDRSZ));
 }
 
 /* Will the values of a column be what they are, and have the same hashes?  Those depend only on a collation that is not deterministic. */
@@ -163,7 +169,8 @@ keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 	type = getBaseTypeAndTypmod(type, &typmod);
 	return def->raw_default == NULL && cvg_type_is_readable(old_type, type) &&
 		(!may_round(type_is_array(type) ? get_element_type(type) : type, old_typmod, typmod) ||
-		 (type == VARCHAROID && !cuts_spaces(relid, cmd->name, typmod))) &&
+		 ((type == VARCHAROID || type == VARCHARARRAYOID) &&
+		  !cuts_spaces(relid, cmd->name, type == VARCHARARRAYOID, typmod))) &&
 		(collation == old_collation || (get_collation_isdeterministic(collation) && get_collation_isdeterministic(old_collation)));
 }
 
@@ -279,68 +286,36 @@ cvg_accept_states(List *tree)
 	CommandCounterIncrement();
 }
 
-/* Add the state column if it is missing; if filled, with a first state for each row. */
-static void
-add_state_column(Oid relid, bool filled)
-{
-	char	   *name = cvg_qualified_name(relid);
-
-	if (!cvg_has_state_column(relid))
-		cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name, CVG_STATE_COLUMN,
-						filled ? " DEFAULT converge.initial_state()" : "");
-
-	/* values are nearly unique and never searched for */
-	cvg_run_command("ALTER TABLE %s ALTER COLUMN %s DROP DEFAULT, ALTER COLUMN %s SET STORAGE MAIN, "
-					"ALTER COLUMN %s SET STATISTICS 0", name, CVG_STATE_COLUMN, CVG_STATE_COLUMN,
-					CVG_STATE_COLUMN);
-}
-
 void
 cvg_give_states(Oid relid, List *tree, CvgStatePlace place)
 {
-	if (cvg_has_states(relid))
+	bool		had_states = cvg_has_states(relid);
+
+	if (had_states)
 	{
 		cvg_accept_states(tree);
 		place = cvg_place_of(relid);
 	}
+	else if (cvg_has_state_column(relid))
+		cvg_clear_state_column(relid);	/* inherited: its values were copied from other rows */
 	if (place == CVG_STATES_OUTSIDE)
 		cvg_keep_outside(tree);
+	else if (had_states || cvg_command_is_foreign())
+		cvg_add_state_column(relid, false);
+	else if (!cvg_has_state_column(relid) && list_length(cvg_inheritance_tree(relid)) == 1)
+		cvg_add_state_column(relid, true);
 	else
-		add_state_column(relid, !cvg_command_is_foreign());
+	{
+		/* a default would not fill an inherited column, and would fill that of the children */
+		cvg_add_state_column(relid, false);
+		cvg_accept_states(tree);
+	}
 }
 
 /* ----------------------------------------------------------------
  *		move_state()
  * ----------------------------------------------------------------
  */
-
-/*
- * What depends on the state column.  Views are named instead of their rules; names follow the caller's
- * search_path.
- */
-static const char dependents_query[] =
-"SELECT pg_catalog.string_agg(DISTINCT CASE WHEN v.oid IS NULL THEN pg_catalog.pg_describe_object(d.classid, d.objid, d.objsubid)"
-" ELSE pg_catalog.pg_describe_object(d.refclassid, v.ev_class, 0) END, ', ') FROM pg_catalog.pg_depend d"
-" JOIN pg_catalog.pg_attribute a ON a.attrelid OPERATOR(pg_catalog.=) d.refobjid AND a.attnum OPERATOR(pg_catalog.=) d.refobjsubid"
-" LEFT JOIN pg_catalog.pg_rewrite v ON d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_rewrite'::pg_catalog.regclass AND v.oid OPERATOR(pg_catalog.=) d.objid"
-" WHERE d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.deptype OPERATOR(pg_catalog.=) 'n'"
-" AND d.refobjid OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid FROM pg_catalog.pg_partition_tree($1))"
-" AND a.attname OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
-
-void
-cvg_check_no_dependents(Oid relid, Oid key_index, const char *what)
-{
-	SPI_connect();
-	(void) cvg_sql(dependents_query, "oo", relid, key_index);
-	if (cvg_sql_text(0, 1) != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
-				 errmsg("cannot %s table \"%s\" because other objects depend on its column \"%s\"", what,
-						get_rel_name(relid), CVG_STATE_COLUMN),
-				 errdetail("These are: %s.", cvg_sql_text(0, 1)),
-				 errhint("Drop them, or define them without that column, and try again.")));
-	SPI_finish();
-}
 
 /* A CvgRowFn: copy the state from the column to converge.states. */
 static bool
@@ -368,10 +343,9 @@ copy_back(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
-static void
-move_out(Oid relid, List *tree)
+void
+cvg_move_states_out(Oid relid, List *tree)
 {
-	cvg_check_no_dependents(relid, InvalidOid, "move the row states out of");
 	hide_keys();
 	cvg_foreach_relation(rel, tree, NoLock)
 	{
@@ -382,13 +356,15 @@ move_out(Oid relid, List *tree)
 			(void) cvg_rel_each_row(info, rel, copy_out, NULL);
 	}
 	CommandCounterIncrement();
-	cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
+	cvg_drop_state_column(relid);
 }
 
-static void
-move_back(Oid relid, List *tree)
+void
+cvg_move_states_in(Oid relid, List *tree)
 {
-	add_state_column(relid, false);
+	if (cvg_has_state_column(relid))
+		cvg_clear_state_column(relid);
+	cvg_add_state_column(relid, false);
 	cvg_foreach_relation(rel, tree, NoLock)
 	{
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
@@ -414,7 +390,7 @@ CVG_FUNCTION(move_state)
 	CvgRegistration reg;
 
 	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
-	tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
+	tree = cvg_table_tree(relid, AccessExclusiveLock);
 	cvg_check_registered(relid, &reg);
 	if (cvg_place_of(relid) == to)
 	{
@@ -422,11 +398,14 @@ CVG_FUNCTION(move_state)
 		PG_RETURN_VOID();
 	}
 	if (to == CVG_STATES_IN_COLUMN)
-		move_back(relid, tree);
+		cvg_move_states_in(relid, tree);
 	else if (cvg_is_birth_index(reg.key_index))
 		cvg_refuse_outside(relid);
 	else
-		move_out(relid, tree);
+	{
+		cvg_check_no_dependents(relid, InvalidOid, "move the row states out of");
+		cvg_move_states_out(relid, tree);
+	}
 	cvg_invalidate_tree(relid);
 	PG_RETURN_VOID();
 }
@@ -480,6 +459,37 @@ find_in_leaf(Oid relid, const CvgKey *key, CvgSlice *state)
 	return found;
 }
 
+/* Do the policies let the current user see the row that has the key of this one? */
+static bool
+is_visible(Relation rel, CvgRel *info, Datum row)
+{
+	Oid			type = rel->rd_rel->reltype;
+	Relation	index = index_open(info->key_index, AccessShareLock);
+	StringInfoData query;
+	bool		visible;
+
+	initStringInfo(&query);
+	appendStringInfo(&query, "SELECT FROM %s t WHERE true", cvg_own_rows(info->relid));
+	for (int i = 0; i < info->desc->nkeys; i++)
+	{
+		const CvgRelColumn *column = &info->columns[info->desc->keycols[i]];
+		const char *name = quote_identifier(get_attname(info->relid, column->attnum, false));
+		Oid			equals = get_opfamily_member(index->rd_opfamily[i], index->rd_opcintype[i],
+												 index->rd_opcintype[i], BTEqualStrategyNumber);
+
+		appendStringInfoString(&query, " AND ");
+		generate_operator_clause(&query, psprintf("t.%s", name), column->codec.type, equals,
+								 psprintf("($1).%s", name), column->codec.type);
+	}
+	index_close(index, AccessShareLock);
+	SPI_connect();
+	if (SPI_execute_with_args(query.data, 1, &type, &row, NULL, true, 1) != SPI_OK_SELECT)
+		elog(ERROR, "could not run \"%s\"", query.data);
+	visible = SPI_processed > 0;
+	SPI_finish();
+	return visible;
+}
+
 /* The state of a row of a table that keeps them outside. */
 static CvgSlice
 find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot *slot)
@@ -493,6 +503,10 @@ find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot
 	if (pg_class_aclcheck(info->relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
 		pg_attribute_aclcheck_all(info->relid, GetUserId(), ACL_SELECT, ACLMASK_ANY) != ACLCHECK_OK)
 		aclcheck_error(ACLCHECK_NO_PRIV, get_relkind_objtype(rel->rd_rel->relkind), RelationGetRelationName(rel));
+
+	/* nor about a hidden row, by making up one with its key */
+	if (check_enable_rls(info->relid, InvalidOid, true) == RLS_ENABLED && !is_visible(rel, info, PG_GETARG_DATUM(0)))
+		return state;
 	nest = cvg_rel_codec_enter(info);
 	cvg_key_of_row(info, slot, cvg_slice(NULL, 0), &key);
 	cvg_codec_leave(nest);
@@ -504,7 +518,7 @@ find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot
 		last = fcinfo->flinfo->fn_extra = MemoryContextAllocZero(fcinfo->flinfo->fn_mcxt, sizeof(Oid));
 	if (OidIsValid(*last) && find_in_leaf(*last, &key, &state))
 		return state;
-	foreach_oid(member, find_all_inheritors(info->relid, AccessShareLock, NULL))
+	foreach_oid(member, cvg_table_tree(info->relid, AccessShareLock))
 	{
 		*last = member;
 		if (find_in_leaf(*last, &key, &state))

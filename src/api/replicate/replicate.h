@@ -60,9 +60,9 @@ extern void cvg_past_take(const CvgPasts *pasts, Oid relid);
 
 /*
  * A table is about to be attached to a replicated one.  If it is replicated itself,
- * it ceases to be a table of its own, but its rows keep their states.
+ * it ceases to be a table of its own, and its states move to where the root has them.
  */
-extern void cvg_table_becomes_partition(Oid relid);
+extern void cvg_table_becomes_partition(Oid relid, Oid root);
 
 /*
  * Replicate a table with default options; false if it was replicated already.  pasts is NULL for a table that was
@@ -79,11 +79,41 @@ extern void cvg_replicate_finish(List *tables);
  */
 extern void cvg_adopt_partition(Oid relid);
 
-/* A replicated table is locked, and has a column of a new name.  The arguments of our trigger follow (capture/restored.c). */
-extern void cvg_column_renamed(Oid relid);
+/* A replicated table is locked, and has a new key or a column of a new name.  The arguments of our trigger follow (capture/restored.c). */
+extern void cvg_key_columns_changed(Oid relid);
+
+/* Record, and ask, whether the user has named the key of a locked table.  Commands cannot drop such an index. */
+extern void cvg_mark_key_named(Oid relid, bool named);
+extern bool cvg_key_is_named(Oid relid);
+
+/* The index by which apply finds the rows of a table without a key.  It is created unless a dump has brought it. */
+extern Oid	cvg_ensure_birth_index(Oid relid);
 
 /* Forget all that is recorded about a table, except its strategies. */
 extern void cvg_registration_delete(Oid relid);
+
+/* ---- change_key.c ---- */
+
+extern void cvg_give_up_key(Oid relid);
+extern void cvg_take_key(Oid relid, Oid index, CvgStatePlace place);
+extern void cvg_mark_state_column(Oid relid);
+
+/* ---- obstacles.c ---- */
+
+/* A reason why a table cannot be replicated, or a limit that it will have. */
+typedef struct CvgObstacle
+{
+	Oid			relid;			/* InvalidOid: it concerns all tables */
+	bool		refused;		/* replicate() would fail */
+	int			sqlerrcode;
+	const char *message;
+	const char *detail;			/* these two may be NULL */
+	const char *hint;
+} CvgObstacle;
+
+/* key_name is the index that the user has named as the key, or NULL. */
+extern List *cvg_find_obstacles(List *relids, const char *key_name);
+extern void cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place);
 
 /* ---- place.c ---- */
 
@@ -112,11 +142,23 @@ extern void cvg_keep_outside(List *tree);
 /* Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not change. */
 extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod);
 
-/* ERROR if anything but key_index depends on the state column.  what completes "cannot ... table". */
-extern void cvg_check_no_dependents(Oid relid, Oid key_index, const char *what);
+/* Move the states of a replicated table, as move_state() does.  The caller invalidates the tree. */
+extern void cvg_move_states_out(Oid relid, List *tree);
+extern void cvg_move_states_in(Oid relid, List *tree);
 
 /* A table without a key cannot keep its states outside. */
 pg_noreturn extern void cvg_refuse_outside(Oid relid);
+
+/* ---- state_column.c ---- */
+
+extern char *cvg_state_column_dependents(Oid relid, Oid key_index);
+extern void cvg_check_no_dependents(Oid relid, Oid key_index, const char *what);
+extern bool cvg_inherits_state_column(Oid relid);
+extern bool cvg_uses_state_column(Oid relid);
+extern void cvg_add_state_column(Oid relid, bool filled);
+extern void cvg_clear_state_column(Oid relid);
+extern void cvg_drop_state_column(Oid relid);
+extern void cvg_release_state_column(Oid relid);
 
 /* ---- copies.c ---- */
 

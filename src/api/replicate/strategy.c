@@ -167,7 +167,7 @@ CVG_FUNCTION(reset_counter)
 				 errhint("A column of a counter type is reset with UPDATE ... SET c = converge.reset(c).")));
 	rows = run_rewrite((CvgRewriting) {CVG_REWRITE_RESET, info->rootid, column},
 					   psprintf("UPDATE %s AS t SET %s = 0 WHERE pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1",
-								cvg_qualified_name(relid), quote_identifier(column)),
+								cvg_own_rows(relid), quote_identifier(column)),
 					   JSONBOID, PG_GETARG_DATUM(2));
 	PG_RETURN_INT64((int64) rows);
 }
@@ -196,7 +196,7 @@ resolve_command(CvgRel *info)
 	if (where.len == 0)			/* without a key, a row is known by its birth */
 		appendStringInfo(&where, " converge.birth(t.%s) OPERATOR(pg_catalog.=) converge.birth(($1).%s)",
 						 CVG_STATE_COLUMN, CVG_STATE_COLUMN);
-	return psprintf("UPDATE %s AS t SET%s WHERE%s", cvg_qualified_name(info->relid), set.data,
+	return psprintf("UPDATE %s AS t SET%s WHERE%s", cvg_own_rows(info->relid), set.data,
 					where.data);
 }
 

@@ -16,9 +16,11 @@
 #include "access/xact.h"
 #include "api/replicate/replicate.h"
 #include "catalog/history.h"
+#include "catalog/pg_trigger.h"
 #include "catalog/pg_type.h"
 #include "catalog/reasons.h"
 #include "catalog/shelves.h"
+#include "commands/comment.h"
 #include "commands/defrem.h"
 #include "commands/trigger.h"
 #include "errors.h"
@@ -31,9 +33,8 @@
 #include "table/states.h"
 #include "utils/builtins.h"
 
-/* The index by which apply finds the rows of a table without a key.  A table from a dump already has it. */
-static Oid
-ensure_birth_index(Oid relid)
+Oid
+cvg_ensure_birth_index(Oid relid)
 {
 	Oid			schema = get_rel_namespace(relid);
 	Oid			index = cvg_birth_index(relid);
@@ -65,18 +66,38 @@ create_capture_trigger(Oid relid)
 }
 
 void
-cvg_column_renamed(Oid relid)
+cvg_key_columns_changed(Oid relid)
 {
 	Relation	rel = table_open(relid, NoLock);
 	const Trigger *capture = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_CAPTURE);
 	char		enabled = capture != NULL ? capture->tgenabled : TRIGGER_DISABLED;
+	bool		had_arguments = capture != NULL && capture->tgnargs > 0;
 
 	table_close(rel, NoLock);
-	if ((enabled != TRIGGER_FIRES_ON_ORIGIN && enabled != TRIGGER_FIRES_ALWAYS) || *cvg_key_arguments(relid) == '\0')
+	if ((enabled != TRIGGER_FIRES_ON_ORIGIN && enabled != TRIGGER_FIRES_ALWAYS) ||
+		(!had_arguments && *cvg_key_arguments(relid) == '\0'))
 		return;
 	create_capture_trigger(relid);
 	if (enabled == TRIGGER_FIRES_ALWAYS)
 		cvg_run_command("ALTER TABLE %s ENABLE ALWAYS TRIGGER \"%s\"", cvg_qualified_name(relid), CVG_TRIGGER_CAPTURE);
+}
+
+/* The record is a comment on our trigger, so that it goes with the trigger. */
+#define KEY_IS_NAMED	"the key of this table was chosen by name"
+
+void
+cvg_mark_key_named(Oid relid, bool named)
+{
+	CreateComments(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, false), TriggerRelationId, 0, named ? KEY_IS_NAMED : NULL);
+	CommandCounterIncrement();
+}
+
+bool
+cvg_key_is_named(Oid relid)
+{
+	char	   *comment = GetComment(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true), TriggerRelationId, 0);
+
+	return comment != NULL && strcmp(comment, KEY_IS_NAMED) == 0;
 }
 
 static void
@@ -101,7 +122,7 @@ CVG_FUNCTION(capture_subscriptions)
 
 	relation_close(cvg_open_own_table(relid, ShareRowExclusiveLock), NoLock);
 	cvg_check_registered(relid, NULL);
-	set_triggers(find_all_inheritors(relid, ShareRowExclusiveLock, NULL), PG_GETARG_BOOL(1));
+	set_triggers(cvg_table_tree(relid, ShareRowExclusiveLock), PG_GETARG_BOOL(1));
 	PG_RETURN_VOID();
 }
 
@@ -131,7 +152,7 @@ capture_rows(List *tree, bool attached)
 void
 cvg_adopt_partition(Oid relid)
 {
-	List	   *tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
+	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
 	Relation	root = table_open(cvg_registered_root(relid), AccessShareLock);
 	const Trigger *capture = cvg_find_trigger(root->trigdesc, CVG_TRIGGER_CAPTURE);
 	bool		always = capture != NULL && capture->tgenabled == TRIGGER_FIRES_ALWAYS;
@@ -204,7 +225,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 
 	cvg_give_states(relid, tree, place);
 	if (!OidIsValid(reg->key_index))
-		reg->key_index = ensure_birth_index(relid);
+		reg->key_index = cvg_ensure_birth_index(relid);
 
 	cvg_registration_insert(relid, reg);
 	rel = table_open(relid, NoLock);
@@ -277,6 +298,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	CvgRegistration reg = {.granularity = granularity,.on_delete = on_delete};
 	CvgRegistration old;
 	List	   *tree;
+	bool		forced_column = false;
 
 	(void) cvg_db();
 	if (key == NULL)
@@ -299,11 +321,14 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	{
 		if (state != NULL)
 			cvg_refuse_outside(relid);
-		ereport(NOTICE,
-				(errmsg("table \"%s\" has no key, so its row states are in a column", RelationGetRelationName(rel))));
+		if (pasts == NULL)		/* else cvg_report_obstacles() has said it */
+			ereport(NOTICE,
+					(errmsg("table \"%s\" has no key, so its row states are in a column", RelationGetRelationName(rel)),
+					 errhint("Add a primary key, and the column is dropped.")));
 		place = CVG_STATES_IN_COLUMN;
+		forced_column = true;
 	}
-	tree = find_all_inheritors(relid, lockmode, NULL);
+	tree = cvg_table_tree(relid, lockmode);
 	cvg_foreach_relation(member, tree, NoLock)
 	{
 		cvg_check_member(member);
@@ -320,6 +345,10 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 			cvg_states_end(member); /* in case it had a key when it was dumped */
 	}
 	enrol(relid, tree, &reg, place, pasts);
+	if (forced_column)
+		cvg_mark_state_column(relid);
+	if (key != NULL && !cvg_writes_while_joining)	/* join() names every key */
+		cvg_mark_key_named(relid, true);
 	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)
 		ereport(NOTICE,
 				(errmsg("table \"%s\" has its row states where they came with it", get_rel_name(relid)),
@@ -348,6 +377,7 @@ CVG_FUNCTION(replicate)
 	relid = PG_GETARG_OID(0);
 	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), granularities);
 	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), delete_policies);
+	cvg_report_obstacles(list_make1_oid(relid), key, state == NULL ? cvg_default_state : CVG_STATES_IN_COLUMN);
 	cvg_refuse_copies(list_make1_oid(relid));
 	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid))))
 		cvg_replicate_finish(list_make1_oid(relid));
@@ -386,14 +416,33 @@ take_down(Oid relid, List *tree, const CvgRegistration *reg)
 }
 
 void
-cvg_table_becomes_partition(Oid relid)
+cvg_table_becomes_partition(Oid relid, Oid root)
 {
 	CvgRegistration reg;
+	CvgRegistration root_reg;
+	List	   *tree;
+	bool		outside = cvg_place_of(root) == CVG_STATES_OUTSIDE;
+	bool		keeps_states;
 
-	if (!cvg_registration_find(relid, &reg))
+	if (!cvg_registration_find(relid, &reg) || relid == root)
 		return;
 	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
-	take_down(relid, find_all_inheritors(relid, AccessExclusiveLock, NULL), &reg);
+	tree = cvg_table_tree(relid, AccessExclusiveLock);
+	cvg_check_registered(root, &root_reg);
+	if (outside && cvg_has_state_column(relid))
+		cvg_check_no_dependents(relid, reg.key_index, "attach");
+
+	/* states that are outside are found by the key, so with another key the rows count as new */
+	keeps_states = cvg_is_same_key(reg.key_index, root_reg.key_index) || (!outside && cvg_place_of(relid) == CVG_STATES_IN_COLUMN);
+	if (keeps_states && cvg_place_of(relid) != cvg_place_of(root))
+		(outside ? cvg_move_states_out : cvg_move_states_in) (relid, tree);
+	take_down(relid, tree, &reg);
+	foreach_oid(member, keeps_states ? NIL : tree)
+		cvg_states_end(member);
+	if (outside && cvg_has_state_column(relid))
+		cvg_drop_state_column(relid);
+	else if (!outside && !cvg_has_state_column(relid))
+		cvg_add_state_column(relid, false);
 	cvg_invalidate_tree(relid);
 }
 
@@ -408,13 +457,13 @@ CVG_FUNCTION(unreplicate)
 	/* a table from a dump has our triggers, even if its row states were outside; a partition only inherits them */
 	if (!registered && (rel->rd_rel->relispartition || cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_STAMP) == NULL))
 		cvg_report_not_replicated(RelationGetRelationName(rel), NULL);
-	tree = find_all_inheritors(relid, AccessExclusiveLock, NULL);
+	tree = cvg_table_tree(relid, AccessExclusiveLock);
 	cvg_check_no_dependents(relid, reg.key_index, "unreplicate");
 	relation_close(rel, NoLock);
 
 	take_down(relid, tree, registered ? &reg : NULL);
 	if (cvg_has_state_column(relid))
-		cvg_run_command("ALTER TABLE %s DROP COLUMN %s", cvg_qualified_name(relid), CVG_STATE_COLUMN);
+		cvg_drop_state_column(relid);
 	foreach_oid(member, tree)
 		cvg_states_end(member);
 	cvg_invalidate_tree(relid);

@@ -255,11 +255,9 @@ find_column(const Past *p, const CvgColumn *theirs)
 	return found;
 }
 
-void
-cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs, const CvgPastColumn **then)
+static Past
+prepare_past(const CvgPastColumn *past, int npast)
 {
-	CvgStamp	at = PG_INT64_MAX;
-	bool		equal = false;
 	Past		p = {.records = past,.n = npast};
 
 	p.number = palloc(sizeof(int) * (npast + 1));
@@ -271,6 +269,24 @@ cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 		while (past[p.same[i]].attnum != past[i].attnum)
 			p.same[i]++;
 	}
+	return p;
+}
+
+static void
+free_past(Past *p)
+{
+	pfree(p->number);
+	pfree(p->same);
+	pfree(p->valid);
+}
+
+void
+cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs, const CvgPastColumn **then)
+{
+	CvgStamp	at = PG_INT64_MAX;
+	bool		equal = false;
+	Past		p = prepare_past(past, npast);
+
 	while (at > 0 && !equal)
 	{
 		CvgStamp	before = 0;
@@ -295,9 +311,73 @@ cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 				then[i] = NULL;
 		}
 	}
-	pfree(p.number);
-	pfree(p.same);
-	pfree(p.valid);
+	free_past(&p);
+}
+
+/*
+ * Did the table have their key at that moment?  A generated column has no unit either, so we go by
+ * what they say of a column; one that they do not have may be either.
+ */
+static bool
+has_key(const Past *p, const CvgDescriptor *theirs)
+{
+	int			nkeys = 0;
+
+	for (int i = 0; i < p->n; i++)
+	{
+		const CvgPastColumn *column = p->valid[i];
+		int			at = column != NULL && column->unit == 0 ? cvg_descriptor_column(theirs, column->name) : -1;
+
+		if (at < 0 || (theirs->columns[at].flags & CVG_COL_GENERATED))
+			continue;
+		if (theirs->columns[at].keypos == 0 || !answers(p, column, &theirs->columns[at]))
+			return false;
+		nkeys++;
+	}
+	return nkeys == theirs->nkeys;
+}
+
+/* When a column last entered or left the key; 0 if none ever did. */
+static CvgStamp
+last_key_change(const Past *p)
+{
+	CvgStamp	last = 0;
+
+	for (int i = 0; i < p->n; i++)
+	{
+		const CvgPastColumn *column = &p->records[i];
+		const CvgPastColumn *before = NULL;
+
+		for (int j = 0; j < p->n; j++)
+		{
+			if (p->same[j] == p->same[i] && p->records[j].since < column->since &&
+				(before == NULL || before->since < p->records[j].since))
+				before = &p->records[j];
+		}
+		if (before != NULL && column->name.len > 0 && (before->unit == 0) != (column->unit == 0))
+			last = Max(last, column->since);
+	}
+	return last;
+}
+
+bool
+cvg_past_had_key(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs)
+{
+	Past		p = prepare_past(past, npast);
+	CvgStamp	changed = last_key_change(&p);
+	CvgStamp	tried = 0;
+	bool		had = false;
+
+	for (int i = 0; i < npast && !had; i++)
+	{
+		if (past[i].since >= changed || past[i].since == tried)
+			continue;
+		tried = past[i].since;
+		set_moment(&p, tried);
+		had = has_key(&p, theirs);
+	}
+	free_past(&p);
+	return had;
 }
 
 int

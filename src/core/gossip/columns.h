@@ -58,6 +58,15 @@ extern uint32 cvg_past_unit(const CvgPastColumn *past, int npast, int attnum, Cv
 extern void cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
 						  const CvgPastColumn **then);
 
+/* The first release in which the key of a replicated table can change. */
+#define CVG_RELEASE_KEYS		CVG_RELEASE(0, 4, 0)
+
+/*
+ * Did our table identify rows as this definition does, before its key last changed?  Only the set of key
+ * columns is recorded, and not their order.
+ */
+extern bool cvg_past_had_key(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs);
+
 /* List a column's records after "then" that recomputed its values, in order.  steps has room for npast. */
 extern int	cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then,
 						   const CvgPastColumn **steps);

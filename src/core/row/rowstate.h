@@ -241,6 +241,13 @@ typedef struct CvgUnitMove
 extern CvgStatus cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *moves, int n,
 										 bool *moved, CvgBuf *out);
 
+/*
+ * Append the state with its birth moved back by 1 to CVG_MAX_BIRTH_SHIFT microseconds, as "hash" says.  That
+ * separates rows that share a birth.  The order of the row's own writes stays as it is.
+ */
+#define CVG_MAX_BIRTH_SHIFT		((CvgStamp) 1 << 36)
+extern CvgStatus cvg_rowstate_shift_birth(CvgSlice state, uint64 hash, CvgBuf *out);
+
 /* Append the birth dot as slice id | u64 stamp.  It identifies a row in a table without a key. */
 extern void cvg_rowstate_birth_bytes(CvgSlice state, CvgBuf *out);
 

@@ -415,3 +415,22 @@ cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *moves, int n,
 	cvg_row_free(&old);
 	return CVG_OK;
 }
+
+CvgStatus
+cvg_rowstate_shift_birth(CvgSlice state, uint64 hash, CvgBuf *out)
+{
+	CvgRowParts parts;
+	CvgStatus	status = cvg_row_parse(state, &parts, NULL);
+
+	if (status != CVG_OK)
+		return status;
+	if (parts.birth.stamp <= CVG_MAX_BIRTH_SHIFT)
+		status = CVG_E_FORBIDDEN;
+	else
+	{
+		parts.birth.stamp -= 1 + (CvgStamp) (hash % CVG_MAX_BIRTH_SHIFT);
+		cvg_row_encode(&parts, out);
+	}
+	cvg_row_free(&parts);
+	return status;
+}

@@ -70,7 +70,7 @@ $a->sql('INSERT INTO later.ranged VALUES (11)');
 $g->converged_ok('one is attached to another table', 'later.ranged');
 is($b->sql('SELECT id FROM later.ranged ORDER BY id'), "10\n11", 'and is a part of that');
 
-($rc, undef, $notices) = $a->try('CREATE TABLE later.child (x int) INHERITS (later.notes)');
+($rc, undef, $notices) = $a->try('CREATE TABLE later.child (x int PRIMARY KEY DEFERRABLE) INHERITS (later.notes)');
 is($rc, 0, 'a table that cannot be replicated is made');
 like($notices, qr/WARNING:.*"child" is not replicated: /, 'with a warning that says why');
 is($a->sql(q{SELECT count(*) FROM later.child}), '0', 'and is there');

@@ -29,7 +29,7 @@ my %ddl = (
 my @tables = sort keys %ddl;
 $g->all($ddl{$_}) for @tables;
 $g->replicate(@tables);
-$g->all('ALTER TABLE late ADD PRIMARY KEY (no)');
+$g->all('ALTER TABLE late ADD PRIMARY KEY (no) DEFERRABLE');
 $b->sql('ALTER TABLE small ADD CONSTRAINT is_small CHECK (no <> 1)');
 is($a->sql('SELECT count(*) FROM converge.tables WHERE NOT keyless'), '0', 'no table has a key of ours');
 

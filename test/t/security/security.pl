@@ -214,18 +214,10 @@ $g->converged_ok('a table before row security', 'm.rls');
 $b->sql('ALTER TABLE m.rls ENABLE ROW LEVEL SECURITY; CREATE POLICY none ON m.rls USING (false)');
 $a->sql("INSERT INTO m.rls VALUES (2, 'enabled')");
 ok($b->wait_for('SELECT count(*) FROM m.rls', '2'), 'row security does not bind the owner, so apply goes on');
-$b->fails_ok('ALTER TABLE m.rls FORCE ROW LEVEL SECURITY', '0A000', qr/row-level security/,
-	'forced row security, which would bind apply too, is refused');
-# Where it is set all the same, the stream stops rather than write past it.
-$b->sql("UPDATE pg_class SET relforcerowsecurity = true WHERE oid = 'm.rls'::regclass");
-$b->server->restart;
-$b->wait_ready;
+$b->sql('ALTER TABLE m.rls FORCE ROW LEVEL SECURITY');
 $a->sql("INSERT INTO m.rls VALUES (3, 'forced')");
-ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/row.level security|row security/i),
-	'forced row security stops the stream with an error');
-is($b->sql('SELECT count(*) FROM m.rls'), '2', 'and nothing is written past it');
-$b->sql('ALTER TABLE m.rls NO FORCE ROW LEVEL SECURITY');
-$g->converged_ok('it goes on when the cause is gone', 'm.rls');
+$g->converged_ok('forced row security does not bind apply either', 'm.rls');
+is($b->sql('SET ROLE mallory; SELECT count(*) FROM m.rls'), '0', 'but it binds the owner');
 
 # --- ordinary users ---------------------------------------------------------------------------
 sub as { my ($node, $role, $sql) = @_; return $node->try("SET SESSION AUTHORIZATION $role;\n$sql") }

@@ -1,0 +1,384 @@
+/*-------------------------------------------------------------------------
+ *
+ * keys.c
+ *	  Commands that add, drop or replace the key of a replicated table.
+ *
+ * Before a command that removes the key, the table gives it up, because its states can be read only
+ * while the key exists.  After a command, the table takes a key
+ *
+ *  - if it has just given one up, and another index is fit;
+ *  - if it has none, and the command has made an index fit, as the constraints of a dump do;
+ *  - if the command has added a primary key.
+ *
+ * That depends only on the command and the table's definition, so every node that runs the command
+ * decides alike.  An index that is built CONCURRENTLY is not taken: that would block the table.
+ *
+ * What we fail to foresee here, such as a key that goes with DROP TYPE ... CASCADE, is refused
+ * afterwards (ddl.c).  So is dropping a key that the user has chosen by name.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/relation.h"
+#include "access/xact.h"
+#include "api/ddl/ddl.h"
+#include "api/replicate/replicate.h"
+#include "catalog/dependency.h"
+#include "catalog/history.h"
+#include "catalog/index.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_constraint.h"
+#include "catalog/sql.h"
+#include "catalog/versions.h"
+#include "commands/extension.h"
+#include "init.h"
+#include "log/attach.h"
+#include "parser/parser.h"
+#include "past/commands.h"
+#include "utils/builtins.h"
+
+/* A replicated table that the command concerns, as it was before. */
+typedef struct Target
+{
+	Oid			relid;
+	char	   *best_columns;	/* of cvg_best_key(); NULL if there was none */
+	bool		best_is_primary;
+	bool		loses_key;
+	CvgStatePlace place;		/* where its states belong */
+	List	   *publications;	/* that it has left for now (publications.c) */
+} Target;
+
+/* ----------------------------------------------------------------
+ *		Reading the command
+ * ----------------------------------------------------------------
+ */
+
+static Oid
+table_of_index(const RangeVar *name)
+{
+	return IndexGetRelation(RangeVarGetRelid(name, NoLock, true), true);
+}
+
+/* The relations that a command may give a key to, or take one from. */
+static List *
+named_tables(Node *stmt)
+{
+	AlterTableStmt *alter = (AlterTableStmt *) stmt;
+	List	   *relids = NIL;
+
+	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_INDEX)
+		return list_make1_oid(table_of_index(alter->relation)); /* ATTACH PARTITION makes it valid */
+	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TABLE)
+	{
+		Oid			relid = RangeVarGetRelid(alter->relation, NoLock, true);
+
+		return alter->relation->inh ? cvg_inheritance_tree(relid) : list_make1_oid(relid);
+	}
+	if (IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->unique)
+		return list_make1_oid(RangeVarGetRelid(((IndexStmt *) stmt)->relation, NoLock, true));
+	if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX)
+	{
+		foreach_ptr(List, names, ((DropStmt *) stmt)->objects)
+			relids = lappend_oid(relids, table_of_index(makeRangeVarFromNameList(names)));
+	}
+	return relids;
+}
+
+/* Is the column part of the index, as a key column or by INCLUDE? */
+static bool
+index_has_column(Oid indexid, AttrNumber attnum)
+{
+	Relation	index = index_open(indexid, AccessShareLock);
+	bool		found = false;
+
+	for (int i = 0; i < index->rd_index->indnatts; i++)
+		found |= attnum != InvalidAttrNumber && index->rd_index->indkey.values[i] == attnum;
+	index_close(index, AccessShareLock);
+	return found;
+}
+
+/* Does a subcommand add a constraint that can stand in for the key, on the same columns? */
+static bool
+adds_same_key(const AlterTableCmd *cmd, Oid key)
+{
+	const Constraint *constraint = (const Constraint *) cmd->def;
+	StringInfoData names;
+
+	if (cmd->subtype != AT_AddConstraint || constraint->deferrable ||
+		(constraint->contype != CONSTR_PRIMARY && constraint->contype != CONSTR_UNIQUE))
+		return false;
+	initStringInfo(&names);
+	foreach_node(String, name, constraint->keys)
+		appendStringInfo(&names, "%s%s", names.len > 0 ? ", " : "", quote_identifier(strVal(name)));
+	return strcmp(names.data, cvg_key_names(key)) == 0;
+}
+
+/*
+ * Will another index on the same columns take over when the key's is dropped?  Then rows are
+ * identified as before (catalog/replicated.c), and nothing has to be done.
+ */
+static bool
+has_successor(Node *stmt, Oid relid, Oid key)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	bool		found = false;
+
+	foreach_oid(index, RelationGetIndexList(rel))
+		found |= index != key && cvg_is_fit_key(rel, index) && cvg_is_same_key(index, key);
+	table_close(rel, AccessShareLock);
+	foreach_node(AlterTableCmd, cmd, IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		if (cmd->subtype == AT_AlterColumnType && index_has_column(key, get_attnum(relid, cmd->name)))
+			return false;		/* its values may change, and states outside would not be found */
+		found |= adds_same_key(cmd, key);
+	}
+	return found;
+}
+
+/* Does a subcommand drop the key index of a table, or make it unfit?  named: it is not a child. */
+static bool
+subcommand_removes_key(Node *stmt, const AlterTableCmd *cmd, Oid relid, Oid key, bool named)
+{
+	Oid			constraint;
+
+	switch (cmd->subtype)
+	{
+		case AT_DropConstraint:
+			constraint = named ? get_relation_constraint_oid(relid, cmd->name, true) : InvalidOid;
+			return OidIsValid(constraint) && get_constraint_index(constraint) == key &&
+				!has_successor(stmt, relid, key);
+		case AT_DropColumn:
+			return index_has_column(key, get_attnum(relid, cmd->name));
+		case AT_DropNotNull:
+			return bms_is_member(Max(get_attnum(relid, cmd->name), 0), cvg_index_columns(key));
+		default:
+			return false;
+	}
+}
+
+static bool
+removes_key(Node *stmt, Oid relid, Oid key)
+{
+	if (IsA(stmt, DropStmt))
+	{
+		foreach_ptr(List, names, ((DropStmt *) stmt)->objects)
+		{
+			if (RangeVarGetRelid(makeRangeVarFromNameList(names), NoLock, true) == key)
+				return !OidIsValid(get_index_constraint(key)) &&	/* else the server refuses */
+					(((DropStmt *) stmt)->concurrent || !has_successor(stmt, relid, key));
+		}
+	}
+	else if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->objtype == OBJECT_TABLE)
+	{
+		Oid			named = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
+
+		foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+		{
+			if (!get_rel_relispartition(named) && subcommand_removes_key(stmt, cmd, relid, key, named == relid))
+				return true;
+		}
+	}
+	return false;
+}
+
+/* Did the user write CREATE INDEX CONCURRENTLY?  A command that is sent runs without the word. */
+static bool
+builds_concurrently(const CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+
+	if (!IsA(stmt, IndexStmt))
+		return false;
+	foreach_node(RawStmt, raw, cvg_command_running ? raw_parser(u->text, RAW_PARSE_DEFAULT) : NIL)
+	{
+		if (IsA(raw->stmt, IndexStmt) && ((IndexStmt *) raw->stmt)->concurrent)
+			return true;
+	}
+	return ((IndexStmt *) stmt)->concurrent;
+}
+
+/* ----------------------------------------------------------------
+ *		Before and after the command
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Look at a table's keys.  The lock is released at once: the command will take a stronger one, and
+ * two sessions that both kept ours would deadlock.  False if the table is gone.
+ */
+static bool
+look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
+{
+	Relation	rel = try_relation_open(target->relid, AccessShareLock);
+	bool		found = rel != NULL && cvg_registration_find(target->relid, reg);
+
+	if (found)
+	{
+		*best = cvg_best_key(rel);
+		target->best_columns = OidIsValid(*best) ? cvg_key_names(*best) : NULL;
+		target->best_is_primary = OidIsValid(*best) && *best == cvg_primary_key(rel);
+	}
+	if (rel != NULL)
+		relation_close(rel, AccessShareLock);
+	return found;
+}
+
+/* May a command take the key away?  One that the user has chosen is not replaced behind their back. */
+static bool
+may_lose_key(const Target *target, Oid key, Oid best)
+{
+	if (cvg_command_is_foreign())
+		return true;			/* it was allowed where it was issued */
+	if (target->best_is_primary ? !cvg_is_same_key(key, best) : cvg_key_is_named(target->relid))
+		return false;
+	cvg_require_release(cvg_db(), CVG_RELEASE_KEYS, "the key of a table cannot be changed");
+	return true;
+}
+
+/* The replicated tables of the current user that a command concerns, as a list of Target *. */
+static List *
+find_targets(Node *stmt)
+{
+	List	   *roots = NIL;
+	List	   *targets = NIL;
+
+	foreach_oid(relid, named_tables(stmt))
+	{
+		Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
+
+		if (OidIsValid(root) && cvg_class_ownercheck(root, GetUserId()))
+			roots = list_append_unique_oid(roots, root);
+	}
+	foreach_oid(root, roots)
+	{
+		Target	   *target = palloc0_object(Target);
+		CvgRegistration reg;
+		Oid			best;
+
+		target->relid = root;
+		if (!look_at_keys(target, &reg, &best))
+			continue;
+		target->place = cvg_is_birth_index(reg.key_index) ? cvg_default_state : cvg_place_of(root);
+		target->loses_key = !cvg_is_birth_index(reg.key_index) && removes_key(stmt, root, reg.key_index) &&
+			may_lose_key(target, reg.key_index, best);
+		targets = lappend(targets, target);
+	}
+	return targets;
+}
+
+/* The index that a table should take as its key after the command, or InvalidOid. */
+static Oid
+key_to_take(const Target *before)
+{
+	Target		now = {before->relid};
+	CvgRegistration reg;
+	Oid			best;
+
+	if (!look_at_keys(&now, &reg, &best) || !OidIsValid(best) || best == reg.key_index)
+		return InvalidOid;
+	if (before->loses_key || (now.best_is_primary && !before->best_is_primary))
+		return best;
+	if (cvg_is_birth_index(reg.key_index) &&
+		(before->best_columns == NULL || strcmp(before->best_columns, now.best_columns) != 0))
+		return best;
+	return InvalidOid;
+}
+
+static void
+follow_command(Target *target)
+{
+	Oid			index = key_to_take(target);
+	const char *name = get_rel_name(target->relid);
+	char		laggard[CVG_NAME_LEN] = "";
+
+	if (!OidIsValid(index))
+	{
+		if (target->loses_key)
+			ereport(NOTICE,
+					(errmsg("table \"%s\" is now replicated without a key", name),
+					 errdetail("Its row states are in column \"%s\".", CVG_STATE_COLUMN)));
+		return;
+	}
+	if (!target->loses_key && !cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
+	{
+		ereport(NOTICE,
+				(errmsg("index \"%s\" does not become the key of table \"%s\"", get_rel_name(index), name),
+				 errdetail("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard),
+				 errhint("When all nodes do, call converge.change_key(%s) on each.",
+						 quote_literal_cstr(cvg_qualified_name(target->relid)))));
+		return;
+	}
+	target->publications = list_concat(target->publications, cvg_leave_publications(target->relid));
+	cvg_take_key(target->relid, index, target->place);
+	ereport(NOTICE,
+			(errmsg("index \"%s\" is now the key of replicated table \"%s\"", get_rel_name(index), name)));
+}
+
+/* Does the command drop a column or change its type, which a publication's column list prevents? */
+static bool
+changes_columns(Node *stmt)
+{
+	foreach_node(AlterTableCmd, cmd, IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		if (cmd->subtype == AT_DropColumn || cmd->subtype == AT_AlterColumnType)
+			return true;
+	}
+	return false;
+}
+
+/* Giving up a key takes the strongest lock, and writes, which DROP INDEX CONCURRENTLY does not allow. */
+static void
+drop_plainly(CvgUtility *u)
+{
+	if (!IsA(u->statement->utilityStmt, DropStmt) || !((DropStmt *) u->statement->utilityStmt)->concurrent)
+		return;
+	u->statement = copyObject(u->statement);
+	((DropStmt *) u->statement->utilityStmt)->concurrent = false;
+}
+
+/* The utility step. */
+void
+cvg_keys_utility(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+	List	   *targets = NIL;
+
+	if ((IsA(stmt, AlterTableStmt) || IsA(stmt, IndexStmt) || IsA(stmt, DropStmt)) &&
+		u->context != PROCESS_UTILITY_SUBCOMMAND && !cvg_running_command && !creating_extension &&
+		!XactReadOnly && cvg_extension_exists())
+		targets = find_targets(stmt);
+	if (targets != NIL && builds_concurrently(u))
+	{
+		Target	   *target = linitial(targets);
+
+		if (target->best_columns == NULL)
+			ereport(NOTICE,
+					(errmsg("an index that is built concurrently does not become the key of table \"%s\"",
+							get_rel_name(target->relid)),
+					 errhint("If its columns are NOT NULL, converge.change_key(%s) on every node makes it the key.",
+							 quote_literal_cstr(cvg_qualified_name(target->relid)))));
+		targets = NIL;
+	}
+	foreach_ptr(Target, target, targets)
+	{
+		if (target->loses_key || (changes_columns(stmt) && cvg_has_state_column(target->relid)))
+			target->publications = cvg_leave_publications(target->relid);
+		if (!target->loses_key)
+			continue;
+		drop_plainly(u);
+		cvg_give_up_key(target->relid);
+	}
+
+	/* such a command commits on its own, which frees our memory; it changes no key */
+	if (targets != NIL && cvg_command_is_concurrent(u->statement->utilityStmt))
+		targets = NIL;
+	cvg_utility_go_on(u);
+	if (targets != NIL)
+		CommandCounterIncrement();
+	foreach_ptr(Target, target, targets)
+	{
+		follow_command(target);
+		cvg_return_to_publications(target->relid, target->publications);
+	}
+}

@@ -1,0 +1,155 @@
+# Migrations add, replace and drop the key of a replicated table, with replicated DDL, while other
+# nodes go on writing.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b c)], one_server => 1,
+	conf => "converge.accept_ddl = 'all'\nconverge.default_state = 'outside'");
+my ($a, $b, $c) = $g->nodes;
+$a->sql('CREATE ROLE app');
+$g->all(q{GRANT CREATE ON SCHEMA public TO app; SELECT converge.replicate_schema('public', future => true)});
+$_->wait_for(q{SELECT converge.all_run('0.4.0')}, 't') for $g->nodes;
+
+my $as_app = 'SET converge.replicate_ddl = on; SET ROLE app; SET client_min_messages = warning;';
+sub migrate { return $a->sql("$as_app $_[0]") }
+
+# All nodes have the same rows, this key, and the column _converge or not.
+sub key_ok
+{
+	my ($table, $want, $what) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	$g->wait_converged;
+	$g->converged_ok("$what: the nodes are equal", $table);
+	my @have = $g->all(qq{SELECT concat_ws(' ', coalesce(key::text, 'none'), state,
+		(SELECT attname FROM pg_attribute WHERE attrelid = "table" AND attname = '_converge'))
+		FROM converge.tables WHERE "table" = '$table'::regclass});
+	return is_deeply(\@have, [ ($want) x 3 ], "$what: the key");
+}
+
+# --- a key that comes after the table, as in a dump ------------------------------------------------
+migrate(q{CREATE TABLE pref (name text NOT NULL, value text); INSERT INTO pref VALUES ('a', '1'), ('b', '2')});
+key_ok('pref', 'none column _converge', 'no key yet');
+migrate('ALTER TABLE ONLY pref ADD CONSTRAINT pref_pkey PRIMARY KEY (name)');
+key_ok('pref', 'pref_pkey outside', 'a primary key is added');
+$g->pause;
+$_->sql("INSERT INTO pref VALUES ('theme', '" . $_->name . "') ON CONFLICT (name) DO UPDATE SET value = excluded.value") for $a, $b;
+$g->resume;
+$g->converged_ok('two upserts', 'pref');
+is($c->sql(q{SELECT value, (SELECT count(*) FROM converge.quarantine) FROM pref WHERE name = 'theme'}), 'b|0', 'are merged');
+
+migrate('BEGIN; CREATE TABLE users (id int NOT NULL, mail text NOT NULL); INSERT INTO users VALUES (1, $$x$$);
+	CREATE UNIQUE INDEX users_mail ON users (mail); COMMIT');
+key_ok('users', 'users_mail outside', 'a unique index');
+migrate('ALTER TABLE users ADD PRIMARY KEY (id)');
+key_ok('users', 'users_pkey outside', 'a primary key after it');
+
+migrate('CREATE TABLE tag (name text); CREATE UNIQUE INDEX tag_name ON tag (name); INSERT INTO tag VALUES ($$x$$), ($$y$$)');
+key_ok('tag', 'none column _converge', 'a unique index that allows nulls');
+migrate('ALTER TABLE tag ALTER name SET NOT NULL');
+key_ok('tag', 'tag_name outside', 'SET NOT NULL');
+migrate('DROP INDEX CONCURRENTLY tag_name');
+key_ok('tag', 'none column _converge', 'DROP INDEX CONCURRENTLY');
+migrate('CREATE UNIQUE INDEX CONCURRENTLY tag_name ON tag (name)');
+key_ok('tag', 'none column _converge', 'CREATE INDEX CONCURRENTLY');
+$g->all(q{SELECT converge.change_key('tag')});
+key_ok('tag', 'tag_name outside', 'change_key()');
+
+migrate('CREATE TABLE visit (id int NOT NULL, year int NOT NULL) PARTITION BY LIST (year);
+	CREATE TABLE visit_1 (id int NOT NULL, year int NOT NULL);
+	ALTER TABLE ONLY visit ATTACH PARTITION visit_1 FOR VALUES IN (1);
+	INSERT INTO visit_1 VALUES (1, 1), (2, 1);
+	ALTER TABLE ONLY visit ADD CONSTRAINT visit_pkey PRIMARY KEY (id, year);
+	ALTER TABLE ONLY visit_1 ADD CONSTRAINT visit_1_pkey PRIMARY KEY (id, year);
+	ALTER INDEX visit_pkey ATTACH PARTITION visit_1_pkey');
+key_ok('visit', 'visit_pkey outside', 'a partitioned table as pg_dump writes it');
+migrate('CREATE TABLE visit_2 (LIKE visit); INSERT INTO visit_2 VALUES (3, 2);
+	ALTER TABLE visit ATTACH PARTITION visit_2 FOR VALUES IN (2);
+	CREATE TABLE visit_3 (LIKE visit INCLUDING ALL); INSERT INTO visit_3 VALUES (4, 3);
+	ALTER TABLE visit ATTACH PARTITION visit_3 FOR VALUES IN (3)');
+key_ok('visit', 'visit_pkey outside', 'partitions that were prepared with LIKE');
+migrate('ALTER TABLE visit DROP CONSTRAINT visit_pkey, ADD PRIMARY KEY (year, id)');
+$b->sql('DELETE FROM visit WHERE id = 1');
+key_ok('visit', 'visit_pkey outside', 'its key columns in another order');
+is($c->sql('SELECT array_agg(id ORDER BY id) FROM visit'), '{2,3,4}', 'with all rows');
+
+migrate('CREATE TABLE seen (id int NOT NULL); CREATE VIEW seen_all AS SELECT * FROM seen; ALTER TABLE seen ADD PRIMARY KEY (id)');
+key_ok('seen', 'seen_pkey column _converge', 'a view has the column');
+
+# --- another key for a table with rows, while a node is cut off --------------------------------------
+# CREATE TABLE by hand and replicate(), so that the rows share one birth
+sub old_table
+{
+	my ($name) = @_;
+	$g->all("SELECT converge.replicate_schema('public', future => false); SET ROLE app;
+		CREATE TABLE $name (site text, name text, n int DEFAULT 0, note text, PRIMARY KEY (site, name))");
+	$a->sql("INSERT INTO $name SELECT 's', i FROM generate_series(1, 300) i");
+	$g->replicate($name);
+	$a->sql("SELECT converge.set_strategy('$name', 'n', 'counter'); DELETE FROM $name WHERE name::int > 150");
+	$g->wait_converged($name);
+}
+
+my %migration = (
+	at_once => 'ALTER TABLE at_once DROP CONSTRAINT at_once_pkey, ADD IF NOT EXISTS id uuid PRIMARY KEY DEFAULT gen_random_uuid()',
+	in_steps => 'ALTER TABLE in_steps DROP CONSTRAINT in_steps_pkey; UPDATE in_steps SET n = 0 WHERE name = $$5$$;
+		ALTER TABLE in_steps ADD id uuid NOT NULL DEFAULT gen_random_uuid(); ALTER TABLE in_steps ADD PRIMARY KEY (id)',
+	by_column => 'BEGIN; ALTER TABLE by_column DROP COLUMN site; ALTER TABLE by_column ADD PRIMARY KEY (name); COMMIT',
+	for_good => 'ALTER TABLE for_good DROP CONSTRAINT for_good_pkey');
+for my $t (sort keys %migration)
+{
+	old_table($t);
+	$g->pause;
+	$b->sql("UPDATE $t SET n = n + 1, note = 'late' WHERE name = '1'; DELETE FROM $t WHERE name = '2';
+		INSERT INTO $t (site, name) VALUES ('s', 'new')");
+	migrate("UPDATE $t SET n = n + 10 WHERE name = '1'; $migration{$t}; DELETE FROM $t WHERE name = '3'");
+	$g->resume;
+	key_ok($t, $t eq 'for_good' ? 'none column _converge' : "${t}_pkey outside", $t);
+	is($a->sql("SELECT count(*), sum(n), max(note), count(*) FILTER (WHERE name IN ('2', '3')), max(name) FROM $t"),
+		'149|11|late|0|new', "$t: what was written under the old key counts");
+	$c->sql("UPDATE $t SET note = 'c' WHERE name IN ('4', 'new')");
+	$g->converged_ok("$t: writes go on", $t);
+}
+is($_->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), '0', 'no command has failed on ' . $_->name)
+  for $b, $c;
+
+# --- each node is migrated by hand -------------------------------------------------------------------
+old_table('by_hand');
+my $change = 'SET client_min_messages = warning; BEGIN; ALTER TABLE by_hand DROP CONSTRAINT by_hand_pkey;
+	ALTER TABLE by_hand ADD PRIMARY KEY (name); COMMIT';
+$a->sql("$change; UPDATE by_hand SET note = 'a' WHERE name = '1'");
+ok($b->wait_for(q{SELECT string_agg(last_error, ' ') FROM converge.stat_peers}, qr/the key of table "public.by_hand" differs/),
+	'a node that is not migrated waits');
+$b->sql(q{UPDATE by_hand SET note = 'b' WHERE name = '2'; DELETE FROM by_hand WHERE name = '3'});
+$_->sql($change) for $b, $c;
+key_ok('by_hand', 'by_hand_pkey outside', 'by hand');
+is($a->sql(q{SELECT count(*), string_agg(note, '' ORDER BY note) FROM by_hand}), '149|ab', 'nothing is lost');
+
+# the table returns to a key that it had, and one node does so sooner
+$change = 'SET client_min_messages = warning; ALTER TABLE by_hand DROP CONSTRAINT by_hand_pkey, ADD PRIMARY KEY (site, name)';
+$a->sql("$change; UPDATE by_hand SET note = 'again' WHERE name = '4'");
+$g->wait_converged;
+$_->sql($change) for $b, $c;
+key_ok('by_hand', 'by_hand_pkey outside', 'back to the first key');
+is($b->sql(q{SELECT note FROM by_hand WHERE name = '4'}), 'again', 'what was skipped is sent again');
+
+# --- what is refused, or needs no change -------------------------------------------------------------
+my $logged = 'SELECT count(*) FROM converge.column_history';
+my $before = $a->sql($logged);
+$a->sql('ALTER TABLE pref DROP CONSTRAINT pref_pkey, ADD CONSTRAINT pref_key PRIMARY KEY (name)');
+$a->sql('BEGIN; ALTER TABLE pref DROP CONSTRAINT pref_key; ROLLBACK');
+is($a->sql($logged), $before, 'a new index on the same columns is no new key');
+$a->sql(q{UPDATE pref SET value = 'z'});
+$g->converged_ok('and neither is a change that is rolled back', 'pref');
+
+$g->all(q{SELECT converge.change_key('users', 'users_mail')});
+$a->fails_ok('DROP INDEX users_mail', '55006', qr/identifies its rows is needed/, 'a key that was chosen by name stays');
+$a->fails_ok(q{SELECT converge.change_key('for_good')}, '55000', qr/has no index that can be its key/, 'change_key() needs an index');
+$a->fails_ok(q{CREATE ROLE other; SET ROLE other; SELECT converge.change_key('users')}, '42501', qr/must be owner/, 'and the owner');
+
+$b->sql(q{ALTER TABLE pref ADD CHECK (value <> 'bad')});
+$a->sql(q{INSERT INTO pref VALUES ('q', 'bad')});
+$b->wait_for('SELECT count(*) FROM converge.quarantine', '1');
+$b->fails_ok('ALTER TABLE pref DROP CONSTRAINT pref_pkey', '55000', qr/while it has quarantined rows/, 'quarantined rows are in the way');
+
+done_testing();
