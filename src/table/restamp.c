@@ -14,7 +14,7 @@
  * The server checks foreign keys and deferrable unique constraints in its own triggers, perhaps at commit.
  * These skip a row version that has been replaced, because whoever replaced it has queued a check of the new
  * one.  So we queue those triggers, as an UPDATE does, and no others: the user's triggers get the version that
- * their statement wrote.  If no check is pending and only the state changes, we queue nothing, for a pending
+ * their statement wrote.  If no check is pending and no checked column changes, we queue nothing, for a pending
  * check would make the next ALTER TABLE of the transaction fail.
  *
  *-------------------------------------------------------------------------
@@ -133,6 +133,25 @@ complete_row(CvgRestamp *restamp)
 				 errhint("End its conflict with converge.resolve() first.")));
 }
 
+/* May these new values change a column of one of the table's foreign keys? */
+static bool
+changes_reference(Relation rel, const CvgReplaced *replaced)
+{
+	foreach_node(ForeignKeyCacheInfo, key, RelationGetFKeyList(rel))
+	{
+		for (int i = 0; i < key->nkeys; i++)
+		{
+			bool		changes = TupleDescAttr(RelationGetDescr(rel), key->conkey[i] - 1)->attgenerated;
+
+			for (int k = 0; k < replaced->n; k++)
+				changes |= replaced->attnums[k] == key->conkey[i];
+			if (changes)
+				return true;
+		}
+	}
+	return false;
+}
+
 void
 cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 				CvgReplaced *replaced)
@@ -168,7 +187,7 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 							 snapshot);
 	UnregisterSnapshot(snapshot);
 	SetUserIdAndSecContext(user, security);
-	if (others || restamp->checks_pending)
+	if (restamp->checks_pending || (others && (recheck != NIL || changes_reference(restamp->rel, replaced))))
 		ExecARUpdateTriggers(restamp->estate, restamp->rri, NULL, NULL, &slot->tts_tid, NULL,
 							 restamp->slot, recheck, NULL, false);
 	list_free(recheck);

@@ -77,6 +77,11 @@ is($c->sql('SELECT array_agg(id ORDER BY id) FROM visit'), '{2,3,4}', 'with all 
 migrate('CREATE TABLE seen (id int NOT NULL); CREATE VIEW seen_all AS SELECT * FROM seen; ALTER TABLE seen ADD PRIMARY KEY (id)');
 key_ok('seen', 'seen_pkey column _converge', 'a view has the column');
 
+migrate('CREATE TABLE post (id int PRIMARY KEY, author int REFERENCES users DEFERRABLE INITIALLY DEFERRED); INSERT INTO post VALUES (1, 1)');
+migrate('BEGIN; ALTER TABLE post DROP CONSTRAINT post_pkey; ALTER TABLE post ADD u uuid DEFAULT gen_random_uuid();
+	ALTER TABLE post ADD PRIMARY KEY (u); COMMIT');
+key_ok('post', 'post_pkey outside', 'several steps in a transaction, with a deferred foreign key');
+
 # --- another key for a table with rows, while a node is cut off --------------------------------------
 # CREATE TABLE by hand and replicate(), so that the rows share one birth
 sub old_table
