@@ -28,6 +28,7 @@
 #include "past/commands.h"
 #include "past/notes.h"
 #include "past/readded.h"
+#include "past/recreated.h"
 #include "utils/snapmgr.h"
 
 /* Close all tables, including those of the log, as at the end of a transaction. */
@@ -65,6 +66,12 @@ obey(const char *id)
 	if (cvg_is_readded(&command) || cvg_is_replicated_again(&command))
 	{
 		(cvg_is_readded(&command) ? cvg_readded_arrived : cvg_replicated_again_arrived) (&command);
+		cvg_command_note(id, NULL);
+		return false;
+	}
+	if (cvg_is_recreated(&command))
+	{
+		cvg_recreated_arrived(&command);
 		cvg_command_note(id, NULL);
 		return false;
 	}

@@ -25,6 +25,7 @@
 #include "merge/strategies.h"
 #include "past/former_key.h"
 #include "past/readded.h"
+#include "past/recreated.h"
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
 
@@ -253,8 +254,14 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 	CvgPastTable past;
 	CvgMap	   *map;
 	CvgRel	   *rel;
-	Oid			relid;
+	Oid			relid = ap->joining ? InvalidOid : cvg_dropped_predecessor(desc, writer, ap->header.stamp);
 
+	if (OidIsValid(relid))
+	{
+		map = new_map(ap, desc, false); /* for this entry only */
+		map->gone = relid;
+		return map;
+	}
 	for (map = ap->maps; map != NULL; map = map->next)
 	{
 		if (map->strict && map->theirs->hash == desc->hash && is_for(map, writer))

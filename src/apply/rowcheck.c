@@ -224,6 +224,7 @@ typedef struct Trial
 void
 cvg_row_generate(CvgTarget *target, TupleTableSlot *slot)
 {
+	slot->tts_tableOid = RelationGetRelid(target->rri->ri_RelationDesc);	/* expressions may read it */
 	if (target->has_generated)
 		ExecComputeStoredGenerated(target->rri, target->estate, slot, CMD_INSERT);
 }

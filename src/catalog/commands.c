@@ -8,15 +8,29 @@
 #include "compat.h"
 
 #include "catalog/commands.h"
+#include "catalog/meta.h"
+#include "catalog/objectaddress.h"
+#include "catalog/replicated.h"
 #include "catalog/sql.h"
+#include "utils/fmgroids.h"
+
+/* The settings as the text of an array. */
+static char *
+settings_text(const CvgCommand *command)
+{
+	List	   *settings = NIL;
+
+	for (int i = 0; i < CVG_COMMAND_SETTINGS && command->settings[i] != NULL; i++)
+		settings = lappend(settings, command->settings[i]);
+	return OidOutputFunctionCall(F_ARRAY_OUT, PointerGetDatum(strlist_to_textarray(settings)));
+}
 
 void
 cvg_command_write(const CvgCommand *command)
 {
 	(void) cvg_trusted_sql("INSERT INTO converge.commands (id, command, role, settings, issued_at) "
-						   "VALUES ($1, $2, $3, ARRAY[$4, $5, $6, $7, $8, $9], clock_timestamp())", "sssssssss",
-						   command->id, command->text, command->role, command->settings[0], command->settings[1],
-						   command->settings[2], command->settings[3], command->settings[4], command->settings[5]);
+						   "VALUES ($1, $2, $3, $4::text[], clock_timestamp())", "ssss",
+						   command->id, command->text, command->role, settings_text(command));
 }
 
 /* The condition refers to arg as $1. */
@@ -24,10 +38,13 @@ static List *
 find_commands(const char *condition, const char *arg)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	uint64		n = cvg_sql(psprintf("SELECT id, command, role, settings[1], settings[2], settings[3], settings[4], settings[5], settings[6] "
-									 "FROM converge.commands WHERE %s", condition), "s", arg);
+	const char *columns = "id, command, role";
 	List	   *commands = NIL;
+	uint64		n;
 
+	for (int i = 1; i <= CVG_COMMAND_SETTINGS; i++)
+		columns = psprintf("%s, settings[%d]", columns, i);
+	n = cvg_sql(psprintf("SELECT %s FROM converge.commands WHERE %s", columns, condition), "s", arg);
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 row = 0; row < n; row++)
 	{
@@ -96,4 +113,58 @@ cvg_commands_note_all(void)
 	(void) cvg_sql("INSERT INTO converge.seen_commands SELECT id FROM converge.commands ON CONFLICT DO NOTHING", "");
 	(void) cvg_sql("INSERT INTO converge.command_results SELECT id, pg_catalog.now() FROM converge.commands "
 				   "ON CONFLICT DO NOTHING", "");
+}
+
+/* ----------------------------------------------------------------
+ *		Objects that all nodes have
+ * ----------------------------------------------------------------
+ */
+
+bool
+cvg_common_objects_known(void)
+{
+	return OidIsValid(cvg_relation_named(CVG_SCHEMA, "common_objects"));
+}
+
+bool
+cvg_common_object_exists(Oid classid, Oid objid)
+{
+	return cvg_common_objects_known() &&
+		cvg_trusted_sql("SELECT FROM converge.common_objects WHERE objid = $2 AND classid = $1",
+						"oo", classid, objid) > 0;
+}
+
+/* Run a statement with the objects' catalogs as $1, their OIDs as $2, and a flag as $3. */
+static void
+objects_sql(const char *query, List *objects, bool flag)
+{
+	List	   *classes = NIL;
+	List	   *oids = NIL;
+
+	if (objects == NIL || !cvg_common_objects_known())
+		return;
+	foreach_ptr(ObjectAddress, object, objects)
+	{
+		classes = lappend_oid(classes, object->classId);
+		oids = lappend_oid(oids, object->objectId);
+	}
+	(void) cvg_trusted_sql(query, "OOb", classes, oids, flag);
+}
+
+void
+cvg_common_objects_add(List *objects, bool with_dependents)
+{
+	objects_sql("WITH given AS (SELECT * FROM unnest($1, $2) u(classid, objid)) "
+				"INSERT INTO converge.common_objects SELECT * FROM (TABLE given UNION "
+				"SELECT d.classid, d.objid FROM given g JOIN pg_depend d "
+				"ON d.refclassid = g.classid AND d.refobjid = g.objid WHERE $3) o "
+				"WHERE NOT EXISTS (SELECT FROM converge.common_objects c "
+				"WHERE c.objid = o.objid AND c.classid = o.classid)", objects, with_dependents);
+}
+
+void
+cvg_common_objects_remove(List *objects)
+{
+	objects_sql("DELETE FROM converge.common_objects WHERE objid = ANY ($2) "
+				"AND (classid, objid) IN (SELECT * FROM unnest($1, $2))", objects, false);
 }

@@ -13,13 +13,13 @@
 #include "core/base/base.h"
 
 /* A command as its origin issued it.  Strings live in the context it was read into. */
-#define CVG_COMMAND_SETTINGS	6
+#define CVG_COMMAND_SETTINGS	16
 typedef struct CvgCommand
 {
 	const char *id;
 	const char *text;
 	const char *role;
-	char	   *settings[CVG_COMMAND_SETTINGS]; /* name=value */
+	char	   *settings[CVG_COMMAND_SETTINGS]; /* name=value, or empty */
 } CvgCommand;
 
 /* The table is replicated, so this sends it. */
@@ -42,5 +42,14 @@ extern void cvg_command_note(const char *id, const char *error);
 
 /* Mark all commands as run.  Call as the superuser, with SPI connected. */
 extern void cvg_commands_note_all(void);
+
+/*
+ * converge.common_objects (api/ddl/command_objects.c).  The table is missing before ALTER EXTENSION
+ * UPDATE; then it counts as empty and stays so.  Lists hold ObjectAddress pointers.
+ */
+extern bool cvg_common_objects_known(void);
+extern bool cvg_common_object_exists(Oid classid, Oid objid);
+extern void cvg_common_objects_add(List *objects, bool with_dependents);
+extern void cvg_common_objects_remove(List *objects);
 
 #endif							/* CVG_CATALOG_COMMANDS_H */

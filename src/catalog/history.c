@@ -30,6 +30,14 @@
 #include "utils/timestamp.h"
 #include "varlena.h"
 
+static uint64 changes_recorded = 0;
+
+uint64
+cvg_history_changes(void)
+{
+	return changes_recorded;
+}
+
 /* ----------------------------------------------------------------
  *		Columns
  * ----------------------------------------------------------------
@@ -104,6 +112,7 @@ cvg_history_add_column(Oid rootid, const CvgPastColumn *column)
 	Datum		fill = column->fill.len > 0 ? cvg_varlena_copy(column->fill) : (Datum) 0;
 	Datum		derived = column->derived != NULL ? CStringGetTextDatum(column->derived) : (Datum) 0;
 
+	changes_recorded++;
 	cvg_rows_add(CVG_T_COLUMN_HISTORY,
 				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(column->attnum), cvg_name_datum(column->name),
 						 cvg_varlena_copy(column->type_name), Int64GetDatum(column->unit), Int64GetDatum(column->since),
@@ -294,6 +303,7 @@ cvg_history_forget(Oid rootid)
 void
 cvg_history_add_name(Oid rootid, const CvgPastName *name)
 {
+	changes_recorded++;
 	cvg_rows_add(CVG_T_TABLE_HISTORY,
 				 CVG_ROW(ObjectIdGetDatum(rootid), cvg_name_datum(name->schema), cvg_name_datum(name->table),
 						 Int64GetDatum(name->since), Int64GetDatum(name->gone), Int64GetDatum(0), Int32GetDatum(name->number)));
@@ -340,14 +350,48 @@ cvg_history_table_number(Oid rootid)
 	return cvg_past_name_number(names, n, rootid);
 }
 
+/* The server would refuse an UPDATE statement if a publication includes this table. */
 void
 cvg_history_count_tables(void)
 {
-	if (get_attnum(cvg_table_oid(CVG_T_TABLE_HISTORY), "number") != InvalidAttrNumber)
-		(void) cvg_trusted_sql("UPDATE converge.table_history t SET number = - o.number "
-							   "FROM (SELECT ctid, 1 + count(*) FILTER (WHERE gone = 0) OVER (PARTITION BY schema_name, table_name "
-							   "ORDER BY since ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS number "
-							   "FROM converge.table_history) o WHERE t.ctid = o.ctid AND t.number = 0", "");
+	CvgTrusted	caller;
+	uint64		n;
+
+	if (get_attnum(cvg_table_oid(CVG_T_TABLE_HISTORY), "number") == InvalidAttrNumber)
+		return;
+	caller = cvg_trusted_begin();
+	n = cvg_sql("SELECT relid::int8, schema_name::text, table_name::text, counted "
+				"FROM (SELECT *, 1 + count(*) FILTER (WHERE gone = 0) OVER (PARTITION BY schema_name, table_name "
+				"ORDER BY since ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS counted "
+				"FROM converge.table_history) o WHERE number = 0", "");
+	for (uint64 i = 0; i < n; i++)
+	{
+		cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, (Oid) cvg_sql_int64(i, 1), RowExclusiveLock)
+		{
+			if (has_name(&rows, cvg_slice_cstring(cvg_sql_text(i, 2)), cvg_slice_cstring(cvg_sql_text(i, 3))))
+				cvg_rows_set(&rows, TABLE_NUMBER, Int32GetDatum(-cvg_sql_int64(i, 4)));
+		}
+		CommandCounterIncrement();
+	}
+	cvg_trusted_end(&caller);
+}
+
+bool
+cvg_history_predecessor(Oid relid, CvgPastName *dropped)
+{
+	CvgPastName *names;
+	int			n = read_names(InvalidOid, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
+							   cvg_slice_cstring(get_rel_name(relid)), &names);
+
+	dropped->gone = 0;
+	for (int i = 0; i < n; i++)
+	{
+		if (names[i].id == relid)
+			return false;
+		if (names[i].gone > dropped->gone)
+			*dropped = names[i];
+	}
+	return dropped->gone != 0;
 }
 
 void
@@ -373,6 +417,7 @@ cvg_history_end(Oid rootid)
 	if (!cvg_table_exists(CVG_T_TABLE_HISTORY))
 		return;
 	stamp = cvg_history_now();
+	changes_recorded++;
 	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock)
 	{
 		cvg_rows_set(&rows, TABLE_GONE, Int64GetDatum(stamp));

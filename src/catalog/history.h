@@ -14,6 +14,9 @@
 #include "core/gossip/columns.h"
 #include "core/gossip/tables.h"
 
+/* Grows whenever this session records that a replicated table was created, changed or dropped. */
+extern uint64 cvg_history_changes(void);
+
 /* Does converge.column_history exist?  Not before ALTER EXTENSION UPDATE. */
 extern bool cvg_history_has_columns(void);
 
@@ -75,6 +78,9 @@ extern void cvg_history_set_table_number(Oid rootid, int number);
 
 /* Permanently number the existing records, once descriptors start to carry the numbers. */
 extern void cvg_history_count_tables(void);
+
+/* The last dropped table that had this table's name; false if there is none, or this one was replicated before. */
+extern bool cvg_history_predecessor(Oid relid, CvgPastName *dropped);
 
 /* Record that the table was dropped or unreplicated. */
 extern void cvg_history_end(Oid rootid);

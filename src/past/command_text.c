@@ -29,10 +29,21 @@
 
 static const char *const setting_names[] = {
 	"search_path", "timezone", "datestyle", "intervalstyle", "standard_conforming_strings",
-	"converge.replicate_ddl"	/* which new tables are replicated: api/ddl/schema_tables.c */
+	"converge.replicate_ddl",	/* which new tables are replicated: api/ddl/schema_tables.c */
+	/* nodes before 0.4.0 ignore the rest */
+	"array_nulls", "backslash_quote", "bytea_output", "extra_float_digits",
+	"timezone_abbreviations", "transform_null_equals", "xmlbinary", "xmloption",
+	"default_table_access_method"
 };
 
-StaticAssertDecl(lengthof(setting_names) == CVG_COMMAND_SETTINGS, "a place for each setting");
+/* The last place of a command's settings has one of these. */
+static const char *const new_table_settings[] = {
+	[CVG_NEW_TABLE_UNSAID] = "",
+	[CVG_NEW_TABLE_REPLICATED] = "new_table=replicated",
+	[CVG_NEW_TABLE_LOCAL] = "new_table=local"
+};
+
+StaticAssertDecl(lengthof(setting_names) + 1 == CVG_COMMAND_SETTINGS, "a place for each setting");
 
 /* The effective search path, because "$user" means something else on another node. */
 static char *
@@ -52,12 +63,24 @@ present_path(void)
 }
 
 void
-cvg_command_settings(char **settings)
+cvg_command_settings(char **settings, CvgNewTable new_table)
 {
 	settings[0] = psprintf("%s=%s", setting_names[0], present_path());
-	for (int i = 1; i < CVG_COMMAND_SETTINGS; i++)
+	for (int i = 1; i < lengthof(setting_names); i++)
 		settings[i] = psprintf("%s=%s", setting_names[i],
 							   GetConfigOption(setting_names[i], false, false));
+	settings[lengthof(setting_names)] = pstrdup(new_table_settings[new_table]);
+}
+
+CvgNewTable
+cvg_command_says_of_table(const CvgCommand *command)
+{
+	for (int i = 0; i < lengthof(new_table_settings); i++)
+	{
+		if (strcmp(command->settings[lengthof(setting_names)], new_table_settings[i]) == 0)
+			return i;
+	}
+	return CVG_NEW_TABLE_UNSAID;
 }
 
 /* Why a statement cannot be sent; NULL if it can. */
@@ -76,7 +99,7 @@ why_not(Node *stmt)
 		case T_MergeStmt:
 		case T_TruncateStmt:
 		case T_CopyStmt:
-			return "Changes of rows travel by themselves.";
+			return "Changed rows are replicated without it.";
 		case T_TransactionStmt:
 		case T_VariableSetStmt:
 			return "It would have no effect there.";
@@ -136,13 +159,15 @@ cvg_command_enter(const CvgCommand *command)
 {
 	int			nest = NewGUCNestLevel();
 
-	for (int i = 0; i < CVG_COMMAND_SETTINGS; i++)
+	for (int i = 0; i < lengthof(setting_names); i++)
 	{
 		size_t		len = strlen(setting_names[i]);
 
 		if (strncmp(command->settings[i], setting_names[i], len) == 0 && command->settings[i][len] == '=')
 			set_option(setting_names[i], command->settings[i] + len + 1);
 	}
+	/* the issuing node has checked them if it was to, and they may name its temporary tables */
+	set_option("check_function_bodies", "off");
 	set_option("session_replication_role", "origin");
 	set_option("lock_timeout", LOCK_TIMEOUT);
 	return nest;

@@ -23,6 +23,7 @@
 #include "catalog/namespace.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_type.h"
+#include "catalog/replicated.h"
 #include "errors.h"
 #include "executor/spi.h"
 #include "guc.h"
@@ -42,6 +43,9 @@
 #include "utils/syscache.h"
 
 bool		cvg_command_running = false;
+
+/* Of the last command of another node that was started. */
+static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
 
 /* ----------------------------------------------------------------
  *		What a command is about
@@ -118,14 +122,12 @@ owner_of(Oid table)
 }
 
 bool
-cvg_command_needs_superuser(Node *stmt)
+cvg_command_runs_as_owner(Node *stmt)
 {
-	Oid			owner;
+	Oid			table = command_table(stmt);
+	Oid			owner = owner_of(table);
 
-	if (!superuser())
-		return false;
-	owner = owner_of(command_table(stmt));
-	return !OidIsValid(owner) || superuser_arg(owner);
+	return OidIsValid(owner) && !superuser_arg(owner) && OidIsValid(cvg_registered_root(table));
 }
 
 /* Where a statement says CONCURRENTLY, NULL if it cannot. */
@@ -441,6 +443,7 @@ attempt_command(void *arg)
 	CvgAsOwner	outer = cvg_as_owner_begin(choose_role(command, raw->stmt, attempt->accept));
 	CvgLater	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) : CVG_LATER_NONE;
 
+	new_table = cvg_command_says_of_table(command);
 	if (attempt->goal == COMPARE)
 		attempt->compared = compare_definitions(raw->stmt);
 	else if (later != CVG_LATER_ALL)
@@ -492,6 +495,12 @@ bool
 cvg_command_is_foreign(void)
 {
 	return cvg_applying && cvg_command_running;
+}
+
+CvgNewTable
+cvg_command_new_table(void)
+{
+	return new_table;
 }
 
 void

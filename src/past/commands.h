@@ -15,8 +15,19 @@
 
 /* ---- command_text.c ---- */
 
+/* What the issuing node did with the table that a command creates. */
+typedef enum CvgNewTable
+{
+	CVG_NEW_TABLE_UNSAID,		/* each node follows its own converge.replicate_schema() */
+	CVG_NEW_TABLE_REPLICATED,
+	CVG_NEW_TABLE_LOCAL
+} CvgNewTable;
+
 /* This session's settings that the meaning of a command depends on, palloc'ed. */
-extern void cvg_command_settings(char **settings);
+extern void cvg_command_settings(char **settings, CvgNewTable new_table);
+
+/* What a command's settings say about its new table. */
+extern CvgNewTable cvg_command_says_of_table(const CvgCommand *command);
 
 /* ERROR unless the text is a single command, of a kind that can be sent. */
 extern RawStmt *cvg_command_parse(const char *text);
@@ -39,8 +50,8 @@ extern CvgLater cvg_later_look(const CvgCommand *command, RawStmt *raw);
 
 /* ---- commands.c ---- */
 
-/* Are we a superuser, and could no other role run the command on other nodes? */
-extern bool cvg_command_needs_superuser(Node *stmt);
+/* Can other nodes run it as the owner of a replicated table, whoever has issued it? */
+extern bool cvg_command_runs_as_owner(Node *stmt);
 
 /* Does it say CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
@@ -65,6 +76,9 @@ extern void cvg_command_arrived(const CvgCommand *command);
 
 /* Is another node's command running? */
 extern bool cvg_command_is_foreign(void);
+
+/* What such a command says about the table that it creates. */
+extern CvgNewTable cvg_command_new_table(void);
 
 /* For such a command: defer some work on a table until the rest of its entry is applied. */
 extern void cvg_command_leave(void (*work) (Oid relid), Oid relid);

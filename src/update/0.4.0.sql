@@ -6,3 +6,9 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
+--- end
+-- Capture triggers that 0.2.0 created do not name the columns of their table's key.
+CREATE FUNCTION converge.name_key_columns() RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'name_key_columns';
+SELECT converge.name_key_columns();
+DROP FUNCTION converge.name_key_columns();

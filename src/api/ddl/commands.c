@@ -1,25 +1,26 @@
 /*-------------------------------------------------------------------------
  *
  * commands.c
- *	  Sending commands to other nodes: execute_ddl(), run_ddl(), and the setting converge.replicate_ddl.
+ *	  Which commands are sent to other nodes: execute_ddl(), run_ddl(), and the setting
+ *	  converge.replicate_ddl.
  *
- * A command is sent as a row of converge.commands.  That row is written before the command runs, so whatever
- * the command or the rest of the transaction writes follows it in the log entry.  If the command fails here,
- * the row is rolled back with it.  A command that runs CONCURRENTLY has several transactions, and is sent in
- * the last one, once it has succeeded.
+ * A statement that succeeds here must neither stop replication nor leave the nodes different
+ * without a message.  The table in this file has a decision for every command tag of the server.
+ * Whether a particular command of a kind that is sent can run on the other nodes is decided in
+ * send_command.c.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/xact.h"
+#include "api/ddl/send_command.h"
+#include "api/replicate/replicate.h"
+#include "api/replicate/send_call.h"
 #include "api/tables.h"
 #include "catalog/history.h"
 #include "catalog/namespace.h"
-#include "catalog/objectaddress.h"
-#include "catalog/pg_class.h"
 #include "catalog/versions.h"
-#include "commands/extension.h"
 #include "commands/trigger.h"
 #include "guc.h"
 #include "init.h"
@@ -30,54 +31,24 @@
 #include "tcop/utility.h"
 #include "utils/builtins.h"
 
-/* ERROR if this session cannot send commands now, or an older node could not receive them. */
-static void
-check(void)
-{
-	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("a command cannot be sent from here"),
-				 cvg_applying ? errdetail("It is run by a command of another node.") :
-				 errdetail("Nothing travels that is done while session_replication_role is \"replica\".")));
-	/* an older node would stop at the row: it does not have the table */
-	cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "commands cannot be sent");
-}
-
-/* Write the command, parsed as stmt, into the log entry of this transaction, before it is run here.  Returns its id. */
-static const char *
-send_command(const char *text, Node *stmt)
-{
-	CvgDb	   *db = cvg_db();
-	CvgCommand	sent = {.text = text,.role = GetUserNameFromId(GetUserId(), false)};
-
-	if (cvg_command_needs_superuser(stmt))
-		ereport(WARNING,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("the other nodes will not run this command"),
-				 errdetail("They run nothing as a superuser, and it is for role \"%s\".", sent.role),
-				 errhint("Use SET ROLE, and let a role that is not a superuser own the tables.")));
-	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
-	cvg_command_settings(sent.settings);
-	cvg_command_write(&sent);
-	cvg_command_note(sent.id, NULL);
-	return sent.id;
-}
+#define REPLICA_ROLE	"Nothing is replicated while session_replication_role is \"replica\"."
 
 CVG_FUNCTION(execute_ddl)
 {
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	RawStmt    *raw = cvg_command_parse(command);
-	const char *id;
 
-	check();
-	id = send_command(command, raw->stmt);
+	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("a command cannot be sent from here"),
+				 cvg_applying ? errdetail("It is run by a command of another node.") :
+				 errdetail(REPLICA_ROLE)));
 	if (cvg_command_is_concurrent(raw->stmt))
 		ereport(NOTICE,
 				(errmsg("CONCURRENTLY is left out"),
 				 errdetail("The command is part of a transaction, here and on the other nodes.")));
-	cvg_command_execute(command, raw);
-	PG_RETURN_TEXT_P(cstring_to_text(id));
+	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
 }
 
 CVG_FUNCTION(run_ddl)
@@ -96,147 +67,196 @@ CVG_FUNCTION(run_ddl)
 }
 
 /* ----------------------------------------------------------------
- *		Which commands travel with converge.replicate_ddl
+ *		The decision for each kind of command
  * ----------------------------------------------------------------
  */
 
-/* Whether a kind of command is sent to other nodes, and if not, why. */
-typedef struct Traveler
+typedef enum Handling
+{
+	SEND,						/* run it on all nodes */
+	SEND_SINCE_0_3,				/* likewise, unless a node is older or a superuser issues it */
+	KEEP_LOCAL,					/* run it here, with a NOTICE */
+	PASS						/* it changes no definition that the nodes share */
+} Handling;
+
+typedef struct Decision
 {
 	const char *tag;
-	const char *stays;			/* NULL if it is sent; empty if no explanation is needed */
-	bool		too;			/* it is sent only once all nodes run 0.3.0 */
-} Traveler;
+	Handling	handling;
+	const char *why_local;		/* for KEEP_LOCAL */
+} Decision;
 
-#define TRAVELS		NULL, false
-#define TRAVELS_TOO	NULL, true
-#define SILENT		"", false
-#define INSTALLED	"Extensions, and what only a superuser can make, are installed on each node.", false
-#define COPIES		"Each node would copy rows of its own. Create the table, and then insert them.", false
-#define LINKS		"Connections to other servers belong to one node.", false
-#define OWNED		"What a role owns may be something else on each node.", false
+#define SENT			SEND, NULL
+#define SENT_SINCE_0_3	SEND_SINCE_0_3, NULL
+#define INSTALLED		KEEP_LOCAL, \
+	"Extensions, and what only a superuser can create, are installed on each node."
+#define LABELS			KEEP_LOCAL, "Security labels belong to a module of one server."
+#define LARGE_OBJECTS	KEEP_LOCAL, "Large objects are not replicated."
+#define LINKS			KEEP_LOCAL, "Connections to other servers belong to one node."
+#define OWNED			KEEP_LOCAL, "A role may own other objects on each node."
+#define ROLES			KEEP_LOCAL, "Roles belong to a server, and are managed on each node."
+#define CONTAINER		PASS, NULL	/* the statements that it runs are decided one by one */
+#define MAINTENANCE		PASS, NULL	/* changes only how this node stores its data */
+#define ROWS			PASS, NULL	/* the changed rows are replicated */
+#define SERVER			PASS, NULL	/* concerns the server, not the contents of a database */
+#define SESSION			PASS, NULL	/* concerns this session or transaction */
+#define TWO_PHASE		PASS, NULL	/* log/xactlog.c refuses to prepare replicated changes */
 
 /*
- * Every command that event triggers know, sorted; test/t/ddl/command_tags.pl checks that.  A tag that is not
- * listed is looked up again without its ALTER, CREATE or DROP.
+ * Every command tag, sorted; test/t/ddl/command_tags.pl checks that.  A tag that is not listed is
+ * looked up again without its ALTER, CREATE or DROP.
  */
-static const Traveler travelers[] = {
+static const Decision decisions[] = {
 	{"ACCESS METHOD", INSTALLED},
-	{"AGGREGATE", TRAVELS_TOO},
-	{"CAST", TRAVELS_TOO},
-	{"COLLATION", TRAVELS_TOO},
-	{"COMMENT", TRAVELS_TOO},
-	{"CONSTRAINT", TRAVELS_TOO},
-	{"CONVERSION", TRAVELS_TOO},
-	{"CREATE DOMAIN", TRAVELS},
-	{"DEFAULT PRIVILEGES", TRAVELS_TOO},
-	{"DOMAIN", TRAVELS_TOO},
+	{"AGGREGATE", SENT_SINCE_0_3},
+	{"ANALYZE", MAINTENANCE},
+	{"BEGIN", SESSION},
+	{"CALL", CONTAINER},
+	{"CAST", SENT_SINCE_0_3},
+	{"CHECKPOINT", MAINTENANCE},
+	{"CLOSE", SESSION},
+	{"CLOSE CURSOR", SESSION},
+	{"CLOSE CURSOR ALL", SESSION},
+	{"CLUSTER", MAINTENANCE},
+	{"COLLATION", SENT_SINCE_0_3},
+	{"COMMENT", SENT_SINCE_0_3},
+	{"COMMIT", SESSION},
+	{"COMMIT PREPARED", TWO_PHASE},
+	{"CONSTRAINT", SENT_SINCE_0_3},
+	{"CONVERSION", SENT_SINCE_0_3},
+	{"COPY", ROWS},
+	{"COPY FROM", ROWS},
+	{"CREATE DOMAIN", SENT},
+	{"DATABASE", SERVER},
+	{"DEALLOCATE", SESSION},
+	{"DEALLOCATE ALL", SESSION},
+	{"DECLARE CURSOR", CONTAINER},
+	{"DEFAULT PRIVILEGES", SENT_SINCE_0_3},
+	{"DELETE", ROWS},
+	{"DISCARD", SESSION},
+	{"DISCARD ALL", SESSION},
+	{"DISCARD PLANS", SESSION},
+	{"DISCARD SEQUENCES", SESSION},
+	{"DISCARD TEMP", SESSION},
+	{"DO", CONTAINER},
+	{"DOMAIN", SENT_SINCE_0_3},
+	{"EVENT TRIGGER", INSTALLED},
+	{"EXECUTE", CONTAINER},
+	{"EXPLAIN", CONTAINER},
 	{"EXTENSION", INSTALLED},
+	{"FETCH", CONTAINER},
 	{"FOREIGN DATA WRAPPER", LINKS},
 	{"FOREIGN TABLE", LINKS},
-	{"FUNCTION", TRAVELS_TOO},
-	{"GRANT", TRAVELS_TOO},
+	{"FUNCTION", SENT_SINCE_0_3},
+	{"GRANT", SENT_SINCE_0_3},
+	{"GRANT ROLE", ROLES},
 	{"IMPORT FOREIGN SCHEMA", LINKS},
-	{"INDEX", TRAVELS},
+	{"INDEX", SENT},
+	{"INSERT", ROWS},
 	{"LANGUAGE", INSTALLED},
-	{"LARGE OBJECT", SILENT},
-	{"LOGIN", SILENT},			/* an event, not a command */
-	{"MATERIALIZED VIEW", TRAVELS_TOO},
-	{"OPERATOR", TRAVELS_TOO},
+	{"LARGE OBJECT", LARGE_OBJECTS},
+	{"LISTEN", SESSION},
+	{"LOAD", SESSION},
+	{"LOCK TABLE", SESSION},
+	{"LOGIN", SESSION},
+	{"MATERIALIZED VIEW", SENT_SINCE_0_3},
+	{"MERGE", ROWS},
+	{"MOVE", CONTAINER},
+	{"NOTIFY", SESSION},
+	{"OPERATOR", SENT_SINCE_0_3},
 	{"OPERATOR CLASS", INSTALLED},
 	{"OPERATOR FAMILY", INSTALLED},
 	{"OWNED", OWNED},
-	{"POLICY", TRAVELS_TOO},
-	{"PROCEDURE", TRAVELS_TOO},
+	{"POLICY", SENT_SINCE_0_3},
+	{"PREPARE", SESSION},
+	{"PREPARE TRANSACTION", TWO_PHASE},
+	{"PROCEDURE", SENT_SINCE_0_3},
 	{"PUBLICATION", LINKS},
-	{"REFRESH MATERIALIZED VIEW", SILENT},
-	{"REINDEX", SILENT},
-	{"REVOKE", TRAVELS_TOO},
-	{"ROUTINE", TRAVELS_TOO},
-	{"RULE", TRAVELS_TOO},
-	{"SCHEMA", TRAVELS_TOO},
-	{"SECURITY LABEL", SILENT},
-	{"SELECT INTO", COPIES},
-	{"SEQUENCE", TRAVELS},
+	{"REASSIGN OWNED", OWNED},
+	{"REFRESH MATERIALIZED VIEW", SENT_SINCE_0_3},
+	{"REINDEX", MAINTENANCE},
+	{"RELEASE", SESSION},
+	{"RESET", SESSION},
+	{"REVOKE", SENT_SINCE_0_3},
+	{"REVOKE ROLE", ROLES},
+	{"ROLE", ROLES},
+	{"ROLLBACK", SESSION},
+	{"ROLLBACK PREPARED", TWO_PHASE},
+	{"ROUTINE", SENT_SINCE_0_3},
+	{"RULE", SENT_SINCE_0_3},
+	{"SAVEPOINT", SESSION},
+	{"SCHEMA", SENT_SINCE_0_3},
+	{"SECURITY LABEL", LABELS},
+	{"SELECT", CONTAINER},
+	{"SELECT FOR KEY SHARE", CONTAINER},
+	{"SELECT FOR NO KEY UPDATE", CONTAINER},
+	{"SELECT FOR SHARE", CONTAINER},
+	{"SELECT FOR UPDATE", CONTAINER},
+	{"SELECT INTO", SENT},
+	{"SEQUENCE", SENT},
 	{"SERVER", LINKS},
-	{"STATISTICS", TRAVELS_TOO},
+	{"SET", SESSION},
+	{"SET CONSTRAINTS", SESSION},
+	{"SHOW", SESSION},
+	{"START TRANSACTION", SESSION},
+	{"STATISTICS", SENT_SINCE_0_3},
 	{"SUBSCRIPTION", LINKS},
-	{"TABLE", TRAVELS},
-	{"TABLE AS", COPIES},
-	{"TEXT SEARCH CONFIGURATION", TRAVELS_TOO},
-	{"TEXT SEARCH DICTIONARY", TRAVELS_TOO},
+	{"SYSTEM", SERVER},
+	{"TABLE", SENT},
+	{"TABLE AS", SENT},
+	{"TABLESPACE", SERVER},
+	{"TEXT SEARCH CONFIGURATION", SENT_SINCE_0_3},
+	{"TEXT SEARCH DICTIONARY", SENT_SINCE_0_3},
 	{"TEXT SEARCH PARSER", INSTALLED},
 	{"TEXT SEARCH TEMPLATE", INSTALLED},
 	{"TRANSFORM", INSTALLED},
-	{"TRIGGER", TRAVELS_TOO},
-	{"TYPE", TRAVELS},
+	{"TRIGGER", SENT_SINCE_0_3},
+	{"TRUNCATE TABLE", ROWS},
+	{"TYPE", SENT},
+	{"UNLISTEN", SESSION},
+	{"UPDATE", ROWS},
 	{"USER MAPPING", LINKS},
-	{"VIEW", TRAVELS_TOO},
+	{"VACUUM", MAINTENANCE},
+	{"VIEW", SENT_SINCE_0_3},
 };
 
+static int
+compare_tag(const void *tag, const void *decision)
+{
+	return strcmp(tag, ((const Decision *) decision)->tag);
+}
+
+/* The decision for a statement.  One of a later server version stays local, and says so. */
+static const Decision *
+find_decision(Node *stmt)
+{
+	static const Decision unknown = {"", KEEP_LOCAL, "Commands of this kind are not replicated."};
+	static const char *const verbs[] = {"", "ALTER ", "CREATE ", "DROP "};
+	const char *tag = GetCommandTagName(CreateCommandTag(stmt));
+	const Decision *found = NULL;
+
+	for (int i = 0; i < lengthof(verbs) && found == NULL; i++)
+	{
+		if (strncmp(tag, verbs[i], strlen(verbs[i])) == 0)
+			found = bsearch(tag + strlen(verbs[i]), decisions, lengthof(decisions),
+							sizeof(Decision), compare_tag);
+	}
+	return found != NULL ? found : &unknown;
+}
+
 /* ----------------------------------------------------------------
- *		Does it change anything on other nodes?
+ *		Forms of a command that stay on this node
  *
- * It does not if it is about temporary objects or our own, or if IF [NOT] EXISTS makes it do nothing.
+ * These functions return the reason, which is empty if it goes without saying, or NULL.
  * ----------------------------------------------------------------
  */
 
-static bool
-is_common_schema(Oid schema)
+static const char *
+why_table_stays(const AlterTableStmt *stmt)
 {
-	return !isAnyTempNamespace(schema) && schema != get_namespace_oid(CVG_SCHEMA, true);
-}
+	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
+	const char *why = "";
 
-static bool
-makes_relation(const RangeVar *name, bool if_not_exists)
-{
-	Oid			schema;
-
-	if (name->relpersistence == RELPERSISTENCE_TEMP)
-		return false;
-	schema = RangeVarGetCreationNamespace(name);
-	return is_common_schema(schema) && !(if_not_exists && OidIsValid(get_relname_relid(name->relname, schema)));
-}
-
-static bool
-makes_object(List *names)
-{
-	char	   *name;
-
-	return is_common_schema(QualifiedNameGetCreationNamespace(names, &name));
-}
-
-static bool
-makes_schema(const CreateSchemaStmt *stmt)
-{
-	const char *name = stmt->schemaname != NULL ? stmt->schemaname : get_rolespec_name(stmt->authrole);
-
-	return !(stmt->if_not_exists && OidIsValid(get_namespace_oid(name, true)));
-}
-
-/* Does the relation exist, and is it neither temporary nor ours? */
-static bool
-is_common(const RangeVar *name)
-{
-	Oid			relid = RangeVarGetRelid(name, NoLock, true);
-
-	return OidIsValid(relid) && is_common_schema(get_rel_namespace(relid));
-}
-
-static bool
-makes_index(const IndexStmt *stmt)
-{
-	Oid			schema = get_rel_namespace(RangeVarGetRelid(stmt->relation, NoLock, true));
-
-	return is_common(stmt->relation) &&
-		!(stmt->if_not_exists && stmt->idxname != NULL && OidIsValid(get_relname_relid(stmt->idxname, schema)));
-}
-
-static bool
-alters_table(const AlterTableStmt *stmt)
-{
-	if (!is_common(stmt->relation))
-		return false;
 	foreach_node(AlterTableCmd, cmd, stmt->cmds)
 	{
 		switch (cmd->subtype)
@@ -249,197 +269,97 @@ alters_table(const AlterTableStmt *stmt)
 			case AT_DisableTrigAll:
 			case AT_EnableTrigUser:
 			case AT_DisableTrigUser:
+				why = "Triggers are enabled and disabled on each node.";
+				break;
 			case AT_ClusterOn:
 			case AT_DropCluster:
 			case AT_SetTableSpace:
 				break;
 			case AT_AddColumn:
 				if (!cmd->missing_ok ||
-					get_attnum(RangeVarGetRelid(stmt->relation, NoLock, true),
-							   castNode(ColumnDef, cmd->def)->colname) == InvalidAttrNumber)
-					return true;
+					get_attnum(relid, castNode(ColumnDef, cmd->def)->colname) == InvalidAttrNumber)
+					return NULL;
 				break;
 			default:
-				return true;
+				return NULL;
 		}
 	}
-	return false;
+	return why;
 }
 
-/* Each node has its own values for a sequence.  Only changes of its type or owning column are sent. */
-static bool
-alters_sequence(const AlterSeqStmt *stmt)
+/* Each node has its own values for a sequence.  Only its type and owning column are sent. */
+static const char *
+why_sequence_stays(const AlterSeqStmt *stmt)
 {
 	foreach_ptr(DefElem, option, stmt->options)
 	{
 		if (strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0)
-			return false;
-	}
-	return is_common(stmt->sequence);
-}
-
-static bool
-is_droppable(ObjectType type, Node *object)
-{
-	Relation	relation = NULL;
-	ObjectAddress address;
-	Oid			schema;
-
-	switch (type)
-	{
-		case OBJECT_TABLE:
-		case OBJECT_INDEX:
-		case OBJECT_SEQUENCE:
-		case OBJECT_VIEW:
-		case OBJECT_MATVIEW:
-			return is_common(makeRangeVarFromNameList(castNode(List, object)));
-		default:
-			address = get_object_address(type, object, &relation, AccessShareLock, true);
-	}
-	if (!OidIsValid(address.objectId))
-		return false;
-	if (relation == NULL)
-		schema = get_object_namespace(&address);
-	else
-	{
-		schema = RelationGetNamespace(relation);
-		relation_close(relation, NoLock);
-	}
-	return !OidIsValid(schema) || is_common_schema(schema);
-}
-
-/* False for objects that belong to the server, since they have other names on other nodes. */
-static bool
-is_of_database(ObjectType type)
-{
-	return type != OBJECT_DATABASE && type != OBJECT_TABLESPACE && type != OBJECT_ROLE &&
-		type != OBJECT_LARGEOBJECT && type != OBJECT_EXTENSION && type != OBJECT_EVENT_TRIGGER;
-}
-
-static bool
-grants_something(const GrantStmt *stmt)
-{
-	if (stmt->targtype != ACL_TARGET_OBJECT || (stmt->objtype != OBJECT_TABLE && stmt->objtype != OBJECT_SEQUENCE))
-		return is_of_database(stmt->objtype);
-	foreach_node(RangeVar, name, stmt->objects)
-	{
-		if (is_common(name))
-			return true;
-	}
-	return false;
-}
-
-static bool
-comments_on_something(const CommentStmt *stmt)
-{
-	List	   *names;
-
-	if (stmt->objtype != OBJECT_TABLE && stmt->objtype != OBJECT_COLUMN)
-		return is_of_database(stmt->objtype);
-	names = castNode(List, stmt->object);
-	if (stmt->objtype == OBJECT_COLUMN)
-		names = list_truncate(list_copy(names), list_length(names) - 1);
-	return is_common(makeRangeVarFromNameList(names));
-}
-
-static bool
-changes_something(Node *stmt)
-{
-	switch (nodeTag(stmt))
-	{
-		case T_CreateStmt:
-			return makes_relation(((CreateStmt *) stmt)->relation, ((CreateStmt *) stmt)->if_not_exists);
-		case T_CreateSeqStmt:
-			return makes_relation(((CreateSeqStmt *) stmt)->sequence, ((CreateSeqStmt *) stmt)->if_not_exists);
-		case T_CreateTableAsStmt:
-			return makes_relation(((CreateTableAsStmt *) stmt)->into->rel, ((CreateTableAsStmt *) stmt)->if_not_exists);
-		case T_ViewStmt:
-			return makes_relation(((ViewStmt *) stmt)->view, false);
-		case T_CompositeTypeStmt:
-			return makes_relation(((CompositeTypeStmt *) stmt)->typevar, false);
-		case T_CreateSchemaStmt:
-			return makes_schema((CreateSchemaStmt *) stmt);
-		case T_CreateFunctionStmt:
-			return makes_object(((CreateFunctionStmt *) stmt)->funcname);
-		case T_CreateEnumStmt:
-			return makes_object(((CreateEnumStmt *) stmt)->typeName);
-		case T_CreateDomainStmt:
-			return makes_object(((CreateDomainStmt *) stmt)->domainname);
-		case T_CreateRangeStmt:
-			return makes_object(((CreateRangeStmt *) stmt)->typeName);
-		case T_DefineStmt:
-			return makes_object(((DefineStmt *) stmt)->defnames);
-		case T_IndexStmt:
-			return makes_index((IndexStmt *) stmt);
-		case T_AlterTableStmt:
-			return alters_table((AlterTableStmt *) stmt);
-		case T_AlterSeqStmt:
-			return alters_sequence((AlterSeqStmt *) stmt);
-		case T_DropStmt:
-			foreach_ptr(Node, object, ((DropStmt *) stmt)->objects)
-			{
-				if (is_droppable(((DropStmt *) stmt)->removeType, object))
-					return true;
-			}
-			return false;
-		case T_GrantStmt:
-			return grants_something((GrantStmt *) stmt);
-		case T_CommentStmt:
-			return comments_on_something((CommentStmt *) stmt);
-		case T_CreateTrigStmt:
-			return is_common(((CreateTrigStmt *) stmt)->relation);
-		case T_CreatePolicyStmt:
-			return is_common(((CreatePolicyStmt *) stmt)->table);
-		case T_AlterPolicyStmt:
-			return is_common(((AlterPolicyStmt *) stmt)->table);
-		case T_RuleStmt:
-			return is_common(((RuleStmt *) stmt)->relation);
-		case T_RenameStmt:
-			return ((RenameStmt *) stmt)->relation == NULL || is_common(((RenameStmt *) stmt)->relation);
-		case T_AlterObjectSchemaStmt:
-			return ((AlterObjectSchemaStmt *) stmt)->relation == NULL || is_common(((AlterObjectSchemaStmt *) stmt)->relation);
-		default:
-			return true;
-	}
-}
-
-static const Traveler *
-find_traveler(const char *tag)
-{
-	static const char *const verbs[] = {"", "ALTER ", "CREATE ", "DROP "};
-
-	for (int i = 0; i < lengthof(verbs); i++)
-	{
-		int			len = strlen(verbs[i]);
-
-		for (int k = 0; k < lengthof(travelers) && strncmp(tag, verbs[i], len) == 0; k++)
-		{
-			if (strcmp(tag + len, travelers[k].tag) == 0)
-				return &travelers[k];
-		}
+			return "Each node has its own values for a sequence.";
 	}
 	return NULL;
 }
 
-/*
- * Is the statement to be sent to other nodes?  If it is not, and the user might expect it to be, *why_not
- * says why.
- */
+/* Is there a relation of this name in the schema of the given table? */
 static bool
-travels(Node *stmt, const char **why_not)
+name_is_taken(const char *name, const RangeVar *table)
 {
-	const Traveler *found = find_traveler(GetCommandTagName(CreateCommandTag(stmt)));
+	Oid			schema = get_rel_namespace(RangeVarGetRelid(table, NoLock, true));
 
-	*why_not = NULL;
-	if (found == NULL || !changes_something(stmt))
-		return false;
-	if (found->stays != NULL && found->stays[0] != '\0')
-		*why_not = found->stays;
-	else if (found->too && !cvg_all_run(cvg_db(), CVG_RELEASE_NUMBERS, NULL))
-		*why_not = "Commands of this kind travel once all nodes run pg_converge 0.3.0 or later.";
-	else if (found->too && cvg_command_needs_superuser(stmt))
-		*why_not = "Other nodes run nothing as a superuser. Use SET ROLE for what is meant for them.";
-	return found->stays == NULL && *why_not == NULL;
+	return name != NULL && OidIsValid(get_relname_relid(name, schema));
+}
+
+static const char *
+why_form_stays(Node *stmt)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_AlterTableStmt:
+			return why_table_stays((AlterTableStmt *) stmt);
+		case T_AlterSeqStmt:
+			return why_sequence_stays((AlterSeqStmt *) stmt);
+		case T_AlterTableMoveAllStmt:
+			return "";
+		case T_CreateStmt:
+			{
+				const CreateStmt *create = (CreateStmt *) stmt;
+
+				return create->if_not_exists &&
+					OidIsValid(get_relname_relid(create->relation->relname,
+												 RangeVarGetCreationNamespace(create->relation))) ?
+					"" : NULL;
+			}
+		case T_IndexStmt:
+			{
+				const IndexStmt *index = (IndexStmt *) stmt;
+
+				return index->if_not_exists && name_is_taken(index->idxname, index->relation) ?
+					"" : NULL;
+			}
+		case T_RefreshMatViewStmt:
+			/* within the transaction that applies it, it would lock out the view's readers */
+			return ((RefreshMatViewStmt *) stmt)->concurrent ?
+				"Each node refreshes its materialized views concurrently on its own." : NULL;
+		default:
+			return NULL;
+	}
+}
+
+static const char *
+why_local(const Decision *decision, Node *stmt)
+{
+	const char *why = decision->handling == KEEP_LOCAL ? decision->why_local : why_form_stays(stmt);
+
+	if (why != NULL)
+		return why;
+	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		return REPLICA_ROLE;
+	if (decision->handling == SEND)
+		return NULL;
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NUMBERS, NULL))
+		return "Commands of this kind are sent once all nodes run pg_converge 0.3.0 or later.";
+	if (superuser() && !cvg_command_runs_as_owner(stmt))
+		return "Other nodes run nothing as a superuser. Use SET ROLE for what is meant for them.";
+	return NULL;
 }
 
 /* ----------------------------------------------------------------
@@ -447,59 +367,86 @@ travels(Node *stmt, const char **why_not)
  * ----------------------------------------------------------------
  */
 
-/* Is it a user's own command, and not part of another one? */
-static bool
-is_plain(ProcessUtilityContext context)
+/* The CREATE TABLE AS or CREATE MATERIALIZED VIEW in an EXPLAIN, or else the statement itself. */
+static Node *
+effective_statement(Node *stmt)
 {
-	return context != PROCESS_UTILITY_SUBCOMMAND && IsTransactionState() && !XactReadOnly &&
-		!cvg_applying && !cvg_running_command && !cvg_command_running && !creating_extension &&
-		SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
-		cvg_node_name[0] != '\0' && cvg_extension_exists();
+	Node	   *inner = IsA(stmt, ExplainStmt) ? ((ExplainStmt *) stmt)->query : NULL;
+
+	if (inner != NULL && IsA(inner, Query))
+		inner = ((Query *) inner)->utilityStmt;
+	return inner != NULL && IsA(inner, CreateTableAsStmt) ? inner : stmt;
 }
 
-/* This statement's part of the query string. */
-static char *
-own_text(const CvgUtility *u)
+/* One DISABLE TRIGGER (AlterTableCmd *) for each trigger that the user has put on a table. */
+static List *
+disable_user_triggers(Oid relid)
 {
-	const char *text = u->text + Max(u->statement->stmt_location, 0);
-	int			len = u->statement->stmt_len;
+	Relation	rel = table_open(relid, ShareRowExclusiveLock);	/* the command's own lock */
+	List	   *cmds = NIL;
 
-	while (isspace((unsigned char) *text))
+	for (int i = 0; rel->trigdesc != NULL && i < rel->trigdesc->numtriggers; i++)
 	{
-		text++;
-		len--;
+		const Trigger *trigger = &rel->trigdesc->triggers[i];
+		AlterTableCmd *cmd = makeNode(AlterTableCmd);
+		bool		is_users = !trigger->tgisinternal;
+
+		foreach_ptr(char, name, CVG_OWN_TRIGGERS)
+			is_users &= strcmp(trigger->tgname, name) != 0;
+		cmd->subtype = AT_DisableTrig;
+		cmd->name = pstrdup(trigger->tgname);
+		if (is_users)
+			cmds = lappend(cmds, cmd);
 	}
-	return len > 0 ? pnstrdup(text, len) : pstrdup(text);
+	table_close(rel, NoLock);
+	return cmds;
+}
+
+/*
+ * A migration that says DISABLE TRIGGER USER means the application's triggers.  With ours disabled
+ * too, the rows that it writes next would stay on this node, and it does not run on the others.
+ */
+static void
+keep_own_triggers(CvgUtility *u)
+{
+	AlterTableStmt *stmt = (AlterTableStmt *) u->statement->utilityStmt;
+	Oid			relid = RangeVarGetRelid(stmt->relation, NoLock, true);
+	List	   *cmds = NIL;
+
+	if (!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)) ||
+		!cvg_class_ownercheck(relid, GetUserId()))
+		return;
+	u->statement = copyObject(u->statement);	/* the tree may be cached */
+	stmt = (AlterTableStmt *) u->statement->utilityStmt;
+	foreach_node(AlterTableCmd, cmd, stmt->cmds)
+	{
+		cmds = cmd->subtype == AT_DisableTrigUser ?
+			list_concat(cmds, disable_user_triggers(relid)) : lappend(cmds, cmd);
+	}
+	stmt->cmds = cmds;
 }
 
 void
 cvg_auto_ddl_utility(CvgUtility *u)
 {
-	const char *why_not = NULL;
-	Node	   *later = NULL;
-	char	   *text = NULL;
+	Node	   *stmt = effective_statement(u->statement->utilityStmt);
+	bool		whole = u->context != PROCESS_UTILITY_SUBCOMMAND;
+	const Decision *decision = NULL;
 
-	if (cvg_replicate_ddl && is_plain(u->context) && travels(u->statement->utilityStmt, &why_not))
+	if (whole && IsA(stmt, AlterTableStmt) && (cvg_sends_commands() || cvg_command_is_foreign()) &&
+		!cvg_running_command)
+		keep_own_triggers(u);
+	if (whole && cvg_command_is_foreign() && !cvg_running_command)
 	{
-		check();
-		text = own_text(u);
-		if (cvg_command_is_concurrent(u->statement->utilityStmt))
-		{
-			/* it commits on its own, which frees this transaction's memory */
-			MemoryContext old = MemoryContextSwitchTo(PortalContext);
-
-			later = copyObject(u->statement->utilityStmt);
-			text = pstrdup(text);
-			MemoryContextSwitchTo(old);
-		}
-		else
-			(void) send_command(text, u->statement->utilityStmt);
+		cvg_run_received(u);
+		return;
 	}
-	cvg_utility_go_on(u);
-	if (later != NULL)
-		(void) send_command(text, later);
-	if (why_not != NULL)
-		ereport(NOTICE,
-				(errmsg("this command was run on this node only"),
-				 errdetail("%s", why_not)));
+	if (whole && cvg_replicate_ddl)
+		decision = find_decision(stmt);
+	/* the update of an extension, ours included, is a matter of its scripts */
+	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||
+		!cvg_sends_commands())
+		cvg_utility_go_on(u);
+	else
+		cvg_send_statement(u, stmt, why_local(decision, stmt));
 }

@@ -30,6 +30,21 @@ COMMENT ON TABLE converge.seen_commands IS
 GRANT SELECT ON converge.seen_commands TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.seen_commands', '');
 
+-- It has no unique index, for which one command could have to wait for another.
+CREATE TABLE converge.common_objects (
+    classid oid NOT NULL,
+    objid oid NOT NULL
+);
+CREATE INDEX common_objects_objid_idx ON converge.common_objects (objid);
+ALTER TABLE converge.common_objects REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.common_objects IS
+    'objects that a replicated command has created, or that all peers were found to have';
+
+CREATE FUNCTION converge.has_objects(request bytea) RETURNS bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'has_objects';
+COMMENT ON FUNCTION converge.has_objects(bytea) IS
+    'internal: tells a peer whether this node has the role and the objects that a command needs';
+
 CREATE FUNCTION converge.execute_ddl(command text) RETURNS text
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'execute_ddl';
 COMMENT ON FUNCTION converge.execute_ddl(text) IS

@@ -22,7 +22,9 @@
 #include "access/twophase.h"
 #include "api/columns.h"
 #include "api/ddl/ddl.h"
+#include "api/ddl/send_command.h"
 #include "api/replicate/replicate.h"
+#include "api/replicate/send_call.h"
 #include "catalog/attempt.h"
 #include "catalog/dependency.h"
 #include "catalog/namespace.h"
@@ -244,12 +246,15 @@ CVG_FUNCTION(replicate_schema)
 		if (callback.arg == NULL)
 			continue;			/* dropped meanwhile */
 		error_context_stack = &callback;
+		cvg_announce_replicate(relid, NULL, NULL, NULL, NULL);
 		if (cvg_replicate_table(relid, pasts))
 			done = lappend_oid(done, relid);
 		error_context_stack = callback.previous;
 		cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(relid)));
 	}
 	cvg_replicate_finish(done);
+	if (PG_NARGS() > 2 && !(PG_ARGISNULL(1) && PG_ARGISNULL(2)))
+		cvg_send_schema_call(schema);
 	return (Datum) 0;
 }
 
@@ -261,6 +266,7 @@ CVG_FUNCTION(replicate_schema)
 static void
 replicate_new(void *arg)
 {
+	cvg_announce_new_table(*(Oid *) arg);
 	if (cvg_replicate_table(*(Oid *) arg, NULL))
 		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
 }
@@ -272,11 +278,17 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	CvgSchemaNote note;
 	char	   *peers = NULL;
 	ErrorData  *error;
+	bool		wanted;
 
-	if (!HeapTupleIsValid(tuple) || !can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) || creating_extension)
+	if (!HeapTupleIsValid(tuple) || creating_extension)
 		return;
 	note = cvg_schema_note(get_rel_namespace(relid));
-	if (!note.found || stays_out(relid, note.exclude, &peers))
+	if (note.found && cvg_sends_commands() && get_rel_persistence(relid) == RELPERSISTENCE_UNLOGGED)
+		ereport(NOTICE,
+				(errmsg("rows of unlogged table \"%s\" are not replicated", get_rel_name(relid))));
+	wanted = note.found && can_be_replicated((Form_pg_class) GETSTRUCT(tuple)) &&
+		!stays_out(relid, note.exclude, &peers);
+	if (!cvg_command_made_table(relid, wanted))
 		return;
 	if (cvg_has_state_column(relid) && dumped)
 	{

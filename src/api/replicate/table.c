@@ -15,6 +15,7 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "api/replicate/replicate.h"
+#include "api/replicate/send_call.h"
 #include "catalog/history.h"
 #include "catalog/pg_trigger.h"
 #include "catalog/pg_type.h"
@@ -379,6 +380,7 @@ CVG_FUNCTION(replicate)
 	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), delete_policies);
 	cvg_report_obstacles(list_make1_oid(relid), key, state == NULL ? cvg_default_state : CVG_STATES_IN_COLUMN);
 	cvg_refuse_copies(list_make1_oid(relid));
+	cvg_announce_replicate(relid, key, granularities[granularity], delete_policies[on_delete], state);
 	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid))))
 		cvg_replicate_finish(list_make1_oid(relid));
 	PG_RETURN_VOID();

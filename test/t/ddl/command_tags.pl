@@ -1,15 +1,23 @@
-# Each command that event triggers know travels, or stays for a reason: none is forgotten.
+# Each command tag of the server has a decision: it is sent, stays local, or changes no definition.
 use strict;
 use warnings;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
 chomp(my $include = `$ENV{CVG_BIN}/pg_config --includedir-server`);
-my @tags = slurp_file("$include/tcop/cmdtaglist.h") =~ /^PG_CMDTAG\(\w+, "([^"]+)", true,/mg;
-my @known = slurp_file("$ENV{TESTDIR}/src/api/ddl/commands.c") =~ /^\t\{"([A-Z ]+)", \w+\}/mg;
-my %known = map { $_ => 1 } @known;
+my $list = slurp_file("$include/tcop/cmdtaglist.h");
+my @tags = $list =~ /^PG_CMDTAG\(\w+, "([A-Z ]+)",/mg;
+my @ddl = $list =~ /^PG_CMDTAG\(\w+, "([A-Z ]+)", true,/mg;
+my $source = slurp_file("$ENV{TESTDIR}/src/api/ddl/commands.c");
+my @known = $source =~ /^\t\{"([A-Z ]+)", \w+\}/mg;
+my %decision = $source =~ /^\t\{"([A-Z ]+)", (\w+)\}/mg;
+my %passes = map { $_ => 1 } $source =~ /^#define (\w+)\s+PASS,/mg;
 
-cmp_ok(scalar @tags, '>', 100, 'the server has a list of commands');
-is(join(', ', grep { !$known{$_} && !$known{s/^(?:ALTER|CREATE|DROP) //r} } @tags), '', 'all of them are in the table, or what they are about');
+sub decision { my ($tag) = @_; return $decision{$tag} // $decision{ $tag =~ s/^(?:ALTER|CREATE|DROP) //r } }
+
+cmp_ok(scalar @tags, '>', 180, 'the server has a list of commands');
+is(join(', ', grep { !decision($_) } @tags, 'LOGIN'), '', 'all of them are in the table, or what they are about');
 is(join(', ', sort @known), join(', ', @known), 'which is sorted');
+is(join(', ', grep { $passes{ decision($_) // '' } && !/^(LOGIN|REINDEX)$/ } @ddl), '',
+	'what event triggers take for DDL is sent, or stays local with a notice');
 done_testing();
