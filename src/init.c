@@ -91,5 +91,6 @@ _PG_init(void)
 	cvg_dot_source_init();
 	cvg_position_hook_init();
 	cvg_numbers_hook_init();
+	cvg_key_notes_init();
 	cvg_launcher_register();
 }

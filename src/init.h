@@ -14,6 +14,7 @@
 
 extern void cvg_auto_ddl_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
+extern void cvg_key_notes_init(void);
 extern void cvg_guard_utility(CvgUtility *u);
 extern void cvg_make_way_utility(CvgUtility *u);
 extern void cvg_copy_utility(CvgUtility *u);

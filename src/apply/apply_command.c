@@ -61,7 +61,7 @@ obey(const char *id)
 {
 	CvgCommand	command;
 
-	if (!cvg_command_is_new(id, &command))
+	if (!cvg_command_is_new(id, &command) || cvg_key_note_hook(&command))
 		return false;
 	if (cvg_is_readded(&command) || cvg_is_replicated_again(&command))
 	{

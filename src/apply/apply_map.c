@@ -24,6 +24,7 @@
 #include "errors.h"
 #include "merge/strategies.h"
 #include "past/former_key.h"
+#include "past/notes.h"
 #include "past/readded.h"
 #include "past/recreated.h"
 #include "table/relcache.h"
@@ -242,6 +243,8 @@ cvg_maps_close(CvgApply *ap)
 	{
 		if (ap->maps->passed > 0)
 			cvg_history_passed(ap->maps->gone, ap->maps->passed);
+		if (ap->maps->passed > 0 && ap->maps->writer.len > 0)	/* they used a former key */
+			cvg_note_changes_skipped(ap->maps->gone, ap->maps->writer, ap->maps->theirs->hash);
 	}
 	cvg_stores_close();
 }
@@ -289,6 +292,7 @@ cvg_map(CvgApply *ap, const CvgDescriptor *desc)
 	{
 		map = new_map(ap, desc, true);
 		map->gone = relid;
+		map->writer = cvg_slice(MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(writer)), writer.len);
 		return map;
 	}
 	cvg_check_order(relid);

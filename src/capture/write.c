@@ -11,6 +11,7 @@
 #include "access/tableam.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
+#include "catalog/key_holds.h"
 #include "catalog/meta.h"
 #include "catalog/versions.h"
 #include "errors.h"
@@ -253,8 +254,11 @@ static CvgBuf *
 begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTableSlot *slot, const CvgKey *key)
 {
 	CvgRel	   *rel = w->rel;
-	CvgBuf	   *out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
+	CvgBuf	   *out;
 
+	if (unlikely(rel->has_holds) && !cvg_applying)
+		rel->has_holds = cvg_key_holds_check(rel->rootid);
+	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
 	if (key == NULL || (rel->desc->flags & CVG_DESC_KEYLESS))
 		cvg_rel_put_key(rel, slot, out);
 	else

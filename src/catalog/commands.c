@@ -7,12 +7,16 @@
  */
 #include "compat.h"
 
+#include "access/xact.h"
 #include "catalog/commands.h"
 #include "catalog/meta.h"
 #include "catalog/objectaddress.h"
+#include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
+#include "utils/builtins.h"
 #include "utils/fmgroids.h"
+#include "utils/snapmgr.h"
 
 /* The settings as the text of an array. */
 static char *
@@ -33,7 +37,7 @@ cvg_command_write(const CvgCommand *command)
 						   command->id, command->text, command->role, settings_text(command));
 }
 
-/* The condition refers to arg as $1. */
+/* The condition refers to arg as $1.  It sees the latest rows, whatever the isolation level. */
 static List *
 find_commands(const char *condition, const char *arg)
 {
@@ -44,7 +48,14 @@ find_commands(const char *condition, const char *arg)
 
 	for (int i = 1; i <= CVG_COMMAND_SETTINGS; i++)
 		columns = psprintf("%s, settings[%d]", columns, i);
-	n = cvg_sql(psprintf("SELECT %s FROM converge.commands WHERE %s", columns, condition), "s", arg);
+	CommandCounterIncrement();
+	PushActiveSnapshot(GetLatestSnapshot());
+	if (SPI_execute_with_args(psprintf("SELECT %s FROM converge.commands WHERE %s", columns, condition),
+							  1, (Oid[]) {TEXTOID}, (Datum[]) {CStringGetTextDatum(arg)}, NULL,
+							  true, 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not read converge.commands");
+	PopActiveSnapshot();
+	n = SPI_processed;
 	MemoryContextSwitchTo(caller.mcxt);
 	for (uint64 row = 0; row < n; row++)
 	{
@@ -105,6 +116,13 @@ cvg_command_note(const char *id, const char *error)
 	(void) cvg_trusted_sql("INSERT INTO converge.command_results AS r (id, done_at, error) "
 						   "VALUES ($1, clock_timestamp(), $2) ON CONFLICT (id) DO UPDATE "
 						   "SET done_at = excluded.done_at, error = excluded.error", "ss", id, error);
+}
+
+bool
+cvg_command_has_failed(const char *id)
+{
+	return cvg_trusted_sql("SELECT FROM converge.command_results WHERE id = $1 AND error IS NOT NULL",
+						   "s", id) > 0;
 }
 
 void

@@ -40,6 +40,9 @@ extern List *cvg_commands_after(CvgStamp stamp);
 /* Record the result; error is NULL on success. */
 extern void cvg_command_note(const char *id, const char *error);
 
+/* Is an error recorded as its result? */
+extern bool cvg_command_has_failed(const char *id);
+
 /* Mark all commands as run.  Call as the superuser, with SPI connected. */
 extern void cvg_commands_note_all(void);
 

@@ -477,16 +477,6 @@ cvg_history_passed_tables(void)
 	return tables;
 }
 
-int64
-cvg_history_skipped(Oid rootid)
-{
-	int64		changes = 0;
-
-	cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, rootid, AccessShareLock)
-		changes += DatumGetInt64(cvg_rows_get(&rows, TABLE_PASSED));
-	return changes;
-}
-
 bool
 cvg_history_left(Oid rootid, int64 *missed)
 {

@@ -108,9 +108,6 @@ extern void cvg_history_passed(Oid rootid, int64 changes);
 /* The tables that have such a count, as a list of CvgPastName *. */
 extern List *cvg_history_passed_tables(void);
 
-/* How many changes to a table were skipped in all. */
-extern int64 cvg_history_skipped(Oid rootid);
-
 /* Was the table unreplicated here?  *missed is set to the number of changes skipped since. */
 extern bool cvg_history_left(Oid rootid, int64 *missed);
 

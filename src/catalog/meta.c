@@ -65,6 +65,7 @@ static const char *const table_names[] = {
 	[CVG_T_VOTES] = "votes",
 	[CVG_T_BIDS] = "bids",
 	[CVG_T_GUARDS] = "guards",
+	[CVG_T_KEY_HOLDS] = "key_holds",
 	[CVG_T_QUARANTINE_RULES] = "quarantine_rules"
 };
 

@@ -211,6 +211,16 @@ cvg_registration_find(Oid relid, CvgRegistration *reg)
 	return found;
 }
 
+TimestampTz
+cvg_registered_since(Oid relid)
+{
+	TimestampTz since = 0;
+
+	cvg_foreach_row(rows, CVG_T_REPLICATED, relid, AccessShareLock)
+		since = DatumGetTimestampTz(cvg_rows_get(&rows, REPLICATED_SINCE));
+	return since;
+}
+
 Oid
 cvg_registration_of(Oid relid, CvgRegistration *reg)
 {

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "core/gossip/entry.h"
+#include "datatype/timestamp.h"
 #include "storage/lockdefs.h"
 
 /* Is this registered index the one on converge.birth(_converge), of a table without a key? */
@@ -34,6 +35,9 @@ typedef struct CvgRegistration
 
 /* False when the table is not replicated; reg may be NULL. */
 extern bool cvg_registration_find(Oid relid, CvgRegistration *reg);
+
+/* When a replicated table became one here. */
+extern TimestampTz cvg_registered_since(Oid relid);
 
 /* The replicated table that a relation is, or is a partition of, at any depth; reg may be NULL. */
 extern Oid	cvg_registration_of(Oid relid, CvgRegistration *reg);

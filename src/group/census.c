@@ -12,7 +12,6 @@
 #include "access/table.h"
 #include "catalog/descriptors.h"
 #include "catalog/history.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -194,7 +193,7 @@ count_buckets(Oid root)
 {
 	uint64		blocks = 1;
 
-	foreach_oid(relid, find_all_inheritors(root, AccessShareLock, NULL))
+	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
 	{
 		Relation	rel = table_open(relid, NoLock);
 
@@ -338,7 +337,7 @@ send_table(CvgCensus *census, const Table *table)
 	}
 	if (!any || table->doubtful)
 		return false;
-	foreach_oid(relid, find_all_inheritors(table->relid, NoLock, NULL))
+	foreach_oid(relid, cvg_table_tree(table->relid, NoLock))
 		cvg_put_slice(&buf, cvg_slice_cstring(get_rel_name(relid)));
 	census->send(&buf, census->arg);
 	return true;
@@ -372,7 +371,7 @@ cvg_census_end_scan(CvgCensus *census)
 static List *
 get_partitions(CvgReader *r, Oid root)
 {
-	List	   *here = OidIsValid(root) ? find_all_inheritors(root, AccessShareLock, NULL) : NIL;
+	List	   *here = OidIsValid(root) ? cvg_table_tree(root, AccessShareLock) : NIL;
 	List	   *both = NIL;
 	int			nnames;
 

@@ -327,7 +327,7 @@ lock_new_tables(List *tables)
 		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema), cvg_slice_string(t->table));
 
 		if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))
-			relids = list_concat(relids, find_all_inheritors(relid, NoLock, NULL));
+			relids = list_concat(relids, cvg_table_tree(relid, NoLock));
 	}
 	lock_tables(relids);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * former_key.h
- *	  Keeping nodes equal while they change the key of a table one after another.
+ *	  Recognizing changes that identify their rows by a key which the table no longer has.
  *
  *-------------------------------------------------------------------------
  */
@@ -10,10 +10,8 @@
 
 #include "compat.h"
 
-#include "table/births.h"
+#include "table/relinfo.h"
 
 extern bool cvg_is_former_key(Oid rootid, const CvgDescriptor *theirs);
-extern void cvg_rekey_tombstones(CvgRel *old, CvgRel *new, const CvgBirths *births);
-extern void cvg_resend_at_commit(CvgRel *rel);
 
 #endif							/* CVG_PAST_FORMER_KEY_H */

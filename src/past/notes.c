@@ -9,6 +9,7 @@
 
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
+#include "errors.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "past/notes.h"
@@ -19,12 +20,20 @@
 
 #define REPLICATED_AGAIN	"-- replicated again: "
 
+CvgNoteHook cvg_key_note_hook = NULL;
+
 void
 cvg_note_write(Oid relid, const char *what, char *fact2, char *fact3, char *fact4)
 {
+	cvg_note_write_named(get_namespace_name(get_rel_namespace(relid)), get_rel_name(relid), what,
+						 fact2, fact3, fact4);
+}
+
+void
+cvg_note_write_named(const char *schema, const char *table, const char *what,
+					 char *fact2, char *fact3, char *fact4)
+{
 	CvgDb	   *db = cvg_db();
-	char	   *schema = get_namespace_name(get_rel_namespace(relid));
-	char	   *table = get_rel_name(relid);
 	CvgCommand	command = {
 		.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db)),
 		.text = psprintf("%s%s", what, quote_qualified_identifier(schema, table)),
@@ -33,7 +42,12 @@ cvg_note_write(Oid relid, const char *what, char *fact2, char *fact3, char *fact
 	};
 	bool		joining = cvg_writes_while_joining;
 	bool		applying = cvg_applying;
+	int			nest = NewGUCNestLevel();
 
+	/* receivers run as replicas, whose writes are not captured */
+	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+		(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
+								 GUC_ACTION_SAVE, true, 0, false);
 	cvg_writes_while_joining = true;
 	cvg_applying = false;
 	PG_TRY();
@@ -47,6 +61,53 @@ cvg_note_write(Oid relid, const char *what, char *fact2, char *fact3, char *fact
 		cvg_applying = applying;
 	}
 	PG_END_TRY();
+	AtEOXact_GUC(true, nest);
+}
+
+bool
+cvg_note_is(const CvgCommand *command, const char *what)
+{
+	return strncmp(command->text, what, strlen(what)) == 0;
+}
+
+char *
+cvg_note_author(const CvgCommand *note)
+{
+	return pnstrdup(note->id, strcspn(note->id, "~:"));
+}
+
+CvgStamp
+cvg_note_stamp(const CvgCommand *note)
+{
+	const char *colon = strrchr(note->id, ':');
+
+	return colon != NULL ? strtoll(colon + 1, NULL, 10) : 0;
+}
+
+static int
+compare_notes(const ListCell *a, const ListCell *b)
+{
+	CvgStamp	x = cvg_note_stamp(lfirst(a));
+	CvgStamp	y = cvg_note_stamp(lfirst(b));
+
+	return (x > y) - (x < y);
+}
+
+List *
+cvg_notes_about(Oid relid, const char *what)
+{
+	char	   *schema = get_namespace_name(get_rel_namespace(relid));
+	char	   *text = psprintf("%s%s", what,
+								quote_qualified_identifier(schema, get_rel_name(relid)));
+	List	   *notes = NIL;
+
+	foreach_ptr(CvgCommand, note, cvg_commands_like(text))
+	{
+		if (strcmp(note->text, text) == 0)
+			notes = lappend(notes, note);
+	}
+	list_sort(notes, compare_notes);
+	return notes;
 }
 
 const char *
@@ -69,10 +130,23 @@ cvg_note_replicated_again(Oid relid)
 	return true;
 }
 
+void
+cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor)
+{
+	char	   *cause = psprintf("skipped=%.*s " UINT64_FORMAT, CVG_SLICE_ARGS(writer), descriptor);
+
+	foreach_ptr(CvgCommand, note, cvg_notes_about(relid, REPLICATED_AGAIN))
+	{
+		if (strcmp(note->settings[4], cause) == 0 && strcmp(cvg_note_author(note), cvg_db()->node_name) == 0)
+			return;
+	}
+	cvg_note_write(relid, REPLICATED_AGAIN, "", "", cause);
+}
+
 bool
 cvg_is_replicated_again(const CvgCommand *command)
 {
-	return strncmp(command->text, REPLICATED_AGAIN, strlen(REPLICATED_AGAIN)) == 0;
+	return cvg_note_is(command, REPLICATED_AGAIN);
 }
 
 /* The table, or partition of one, that settings i and i + 1 name. */

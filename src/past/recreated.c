@@ -27,9 +27,7 @@
 #include "past/notes.h"
 #include "past/recreated.h"
 #include "table/relcache.h"
-#include "utils/builtins.h"
 #include "utils/hsearch.h"
-#include "utils/lsyscache.h"
 
 #define RECREATED	"-- created again: "
 
@@ -63,45 +61,21 @@ note_number(const CvgCommand *note, int setting)
 static bool
 is_from(const CvgCommand *note, const char *node)
 {
-	size_t		len = strcspn(node, "~");
-
-	return strcspn(note->id, "~:") == len && strncmp(note->id, node, len) == 0;
-}
-
-/* All nodes' notes (CvgCommand *) about tables with the name that this one has. */
-static List *
-notes_about(Oid relid)
-{
-	char	   *schema = get_namespace_name(get_rel_namespace(relid));
-	char	   *text = psprintf(RECREATED "%s",
-								quote_qualified_identifier(schema, get_rel_name(relid)));
-	List	   *notes = NIL;
-
-	foreach_ptr(CvgCommand, note, cvg_commands_like(text))
-	{
-		if (strcmp(note->text, text) == 0)
-			notes = lappend(notes, note);
-	}
-	return notes;
+	return strcmp(cvg_note_author(note), pnstrdup(node, strcspn(node, "~"))) == 0;
 }
 
 /* We join the latest round, unless the dropped table was already a result of it. */
 static int64
 choose_round(Oid relid, const CvgPastName *dropped)
 {
-	List	   *notes = notes_about(relid);
+	List	   *notes = cvg_notes_about(relid, RECREATED);
 	int64		latest = 0;
 	bool		joined = notes == NIL;
 
 	foreach_ptr(CvgCommand, note, notes)
 		latest = Max(latest, note_number(note, NOTE_ROUND));
 	foreach_ptr(CvgCommand, note, notes)
-	{
-		const char *stamp = strrchr(note->id, ':');
-
-		joined |= note_number(note, NOTE_ROUND) == latest && stamp != NULL &&
-			strtoll(stamp + 1, NULL, 10) <= dropped->since;
-	}
+		joined |= note_number(note, NOTE_ROUND) == latest && cvg_note_stamp(note) <= dropped->since;
 	return latest + joined;
 }
 
@@ -135,7 +109,8 @@ find_recreation(Oid relid)
 	entry = hash_search(known, &relid, HASH_FIND, NULL);
 	if (entry != NULL)
 		return entry;
-	foreach_ptr(CvgCommand, note, cvg_history_has_columns() ? notes_about(relid) : NIL)
+	foreach_ptr(CvgCommand, note,
+				cvg_history_has_columns() ? cvg_notes_about(relid, RECREATED) : NIL)
 	{
 		char	   *rest;
 
@@ -158,7 +133,7 @@ cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp sta
 
 	if (own == NULL || stamp >= own->dropped || cvg_history_table_number(relid) != desc->number)
 		return InvalidOid;
-	foreach_ptr(CvgCommand, note, notes_about(relid))
+	foreach_ptr(CvgCommand, note, cvg_notes_about(relid, RECREATED))
 	{
 		if (is_from(note, cvg_slice_string(origin)) && note_number(note, NOTE_ROUND) >= own->round)
 			return InvalidOid;
@@ -169,7 +144,7 @@ cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp sta
 bool
 cvg_is_recreated(const CvgCommand *command)
 {
-	return strncmp(command->text, RECREATED, strlen(RECREATED)) == 0;
+	return cvg_note_is(command, RECREATED);
 }
 
 void

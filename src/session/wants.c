@@ -238,8 +238,8 @@ read_fixed(Wait *w, Snapshot snapshot)
 }
 
 /* Follow the receivers that wait for a lock to their blockers, and on.  A wait that ends meanwhile does no harm. */
-static bool
-apply_waits_for_us(CvgDb *db)
+bool
+cvg_apply_waits_for_us(CvgDb *db)
 {
 	int			receivers[CVG_MAX_PEERS];
 	List	   *pids = NIL;
@@ -370,7 +370,7 @@ check_hopeless(Wait *w)
 		return;
 	if (w->fixed)
 		report_lack(w);
-	if (apply_waits_for_us(w->db))
+	if (cvg_apply_waits_for_us(w->db))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("changes that this statement is to see wait for a lock of its own transaction"),

@@ -40,6 +40,9 @@ extern bool cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice 
  */
 extern int64 cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member);
 
+/* Does a receiver wait, directly or not, for a lock that this process holds? */
+extern bool cvg_apply_waits_for_us(CvgDb *db);
+
 /* --- statement.c --- */
 
 /* cvg_wants_await(), counted in the figures of the level that was asked for. */

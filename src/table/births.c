@@ -51,9 +51,9 @@ compare_stamps(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* The state that a row or tombstone with this key gets; the same slice if it does not change. */
-CvgSlice
-cvg_births_separate(const CvgBirths *births, CvgRel *rel, CvgSlice state, CvgSlice key)
+/* The state that a row with this key gets; the same slice if it does not change. */
+static CvgSlice
+separate_birth(const CvgBirths *births, CvgRel *rel, CvgSlice state, CvgSlice key)
 {
 	for (int round = 0; round < births->nrounds && state.len > 0; round++)
 	{
@@ -92,7 +92,7 @@ new_state(const Pass *pass, CvgRel *rel, TupleTableSlot *row, bool *moved)
 	CvgKey		key;
 
 	cvg_key_of_row(rel, row, state, &key);
-	result = cvg_births_separate(pass->births, rel, state, key.bytes);
+	result = separate_birth(pass->births, rel, state, key.bytes);
 	*moved = result.data != state.data;
 	return result;
 }

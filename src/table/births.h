@@ -16,7 +16,6 @@
 typedef struct CvgBirths CvgBirths;
 
 extern CvgBirths *cvg_births_plan(List *tree);
-extern CvgSlice cvg_births_separate(const CvgBirths *births, CvgRel *rel, CvgSlice state, CvgSlice key);
 extern void cvg_births_write(const CvgBirths *births, List *tree);
 
 #endif							/* CVG_TABLE_BIRTHS_H */

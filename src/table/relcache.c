@@ -19,6 +19,7 @@
 #include "access/transam.h"
 #include "access/xact.h"
 #include "catalog/history.h"
+#include "catalog/key_holds.h"
 #include "catalog/meta.h"
 #include "catalog/partition.h"
 #include "catalog/pg_type.h"
@@ -396,6 +397,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	cvg_rel_init_key(rel);
 	rel->moves = cvg_history_moves(rel, &rel->nmoves);
 	rel->has_former = cvg_former_any(rootid);
+	rel->has_holds = cvg_key_holds_any(rootid);
 	while (rel->nlive < rel->nmoves && rel->moves[rel->nlive].before == 0)
 		rel->nlive++;
 	return rel;

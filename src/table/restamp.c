@@ -88,6 +88,13 @@ cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool in_trigger)
 	return restamp;
 }
 
+void
+cvg_restamp_skip_indexes(CvgRestamp *restamp)
+{
+	for (int i = 0; i < restamp->rri->ri_NumIndices; i++)
+		restamp->rri->ri_IndexRelationInfo[i]->ii_ReadyForInserts = false;
+}
+
 /* Put the row with its new state into restamp->slot. */
 static void
 form_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state, CvgReplaced *replaced)

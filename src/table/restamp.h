@@ -23,6 +23,9 @@ typedef struct CvgRestamp CvgRestamp;
  */
 extern CvgRestamp *cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool in_trigger);
 
+/* Make no index entries for the new versions.  The caller rebuilds the indexes afterwards. */
+extern void cvg_restamp_skip_indexes(CvgRestamp *restamp);
+
 /*
  * slot holds a stored row that this transaction has locked or inserted.  replaced has new values for other
  * columns; it may be NULL, and is used up.  An empty state leaves one that is outside the table unchanged,

@@ -10,7 +10,7 @@
 #include "access/table.h"
 #include "access/tableam.h"
 #include "catalog/descriptors.h"
-#include "catalog/pg_inherits.h"
+#include "catalog/replicated.h"
 #include "catalog/shelves.h"
 #include "storage/lmgr.h"
 #include "table/relcache.h"
@@ -48,7 +48,7 @@ static List *
 lock_table(Oid relid)
 {
 	LockRelationOid(relid, AccessShareLock);
-	return get_rel_name(relid) != NULL ? find_all_inheritors(relid, AccessShareLock, NULL) : NIL;
+	return get_rel_name(relid) != NULL ? cvg_table_tree(relid, AccessShareLock) : NIL;
 }
 
 void

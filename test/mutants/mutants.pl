@@ -393,6 +393,16 @@ my @mutants = (
 		'past[i].derived == NULL || past[i].since <= then->since)', 'true)', 'ddl/columns_again ddl/columns_again_0_2 ddl/tables_again', '', '-n 2000' ],
 	[ 'table-by-name', 'a table that takes the name of an earlier one is taken for that', 'src/core/gossip/tables.c',
 		'return last + 1;', 'return 1;', 'ddl/columns_again ddl/columns_again_0_2 ddl/tables_again', '', '-n 2000' ],
+	[ 'key-without-answer', 'a key changes before all members hold the table', 'src/core/gossip/key_barrier.c',
+		'answer == CVG_KEY_HELD ||', 'answer <= CVG_KEY_HELD ||', 'ddl/key_changes', '', '-n 2000' ],
+	[ 'key-hold-ends-early', 'a hold ends while the migration may still commit', 'src/core/gossip/key_barrier.c',
+		'horizon >= hold', 'horizon >= hold - 1', 'ddl/key_changes', '', '-n 2000' ],
+	[ 'key-hold-for-ever', 'a hold outlasts a migration that has failed', 'src/core/gossip/key_barrier.c',
+		'!is_member || horizon >= hold', '!is_member', 'ddl/key_changes', '', '-n 2000' ],
+	[ 'key-hold-of-lost-node', 'a hold outlasts the node that asked for it', 'src/core/gossip/key_barrier.c',
+		'!is_member || horizon', 'horizon', 'ddl/key_barrier', '', '-n 2000' ],
+	[ 'key-barriers-cross', 'two nodes change a key at once', 'src/core/gossip/key_barrier.c',
+		'own == 0 || hold <= own', 'own == 0', 'ddl/key_barrier', '', '-n 2000' ],
 
 	# --- leases, and the voters that decide about them
 	[ 'half-agrees', 'half of the voters decide', 'src/core/majority/vote.c',
@@ -524,7 +534,7 @@ sub table
 sub simulator
 {
 	my ($m) = @_;
-	my %by_file = (columns => 'migrate', tables => 'tables', copies => 'copies', contention => 'contention', wall_clock => 'wall_clock');
+	my %by_file = (columns => 'migrate', tables => 'tables', copies => 'copies', key_barrier => 'key_barrier', contention => 'contention', wall_clock => 'wall_clock');
 	return 'majority' if $m->[2] =~ /majority/;
 	return $m->[2] =~ m{core/\w+/(\w+)\.c$} && $by_file{$1} || 'sim';
 }

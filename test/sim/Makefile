@@ -12,7 +12,7 @@ LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lp
 B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
-SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/contention $(B)/wall_clock
+SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -46,6 +46,7 @@ run_cut = $(B)/sim -n $(call by_tier,40,400) -s 1 -c 1
 run_migrate = $(B)/migrate -n 2000
 run_tables = $(B)/tables -n 2000
 run_copies = $(B)/copies -n 5000
+run_key_barrier = $(B)/key_barrier -n 2000
 run_contention = $(B)/contention -n 200
 run_wall_clock = $(B)/wall_clock -n 500
 run_majority = $(B)/majority -n 100
@@ -53,7 +54,7 @@ run_mutations = $(B)/sim -M 1
 run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || \
 	{ cat $(B)-san/log.*; false; }
 
-SHORT_RUNS = faults narrow forgotten again cut migrate tables copies contention wall_clock majority
+SHORT_RUNS = faults narrow forgotten again cut migrate tables copies key_barrier contention wall_clock majority
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

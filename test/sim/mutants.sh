@@ -38,7 +38,7 @@ first_failure()
 	done
 }
 
-for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|flight|parts|links|membership|progress|quorum|difference|heard|token|newcomer|resync|copies|columns|tables|contention)[.]c|wall_clock|pace.h|token.h|majority|row/arrival[.]c')}; do
+for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|flight|parts|links|membership|progress|quorum|difference|heard|token|newcomer|resync|copies|columns|tables|key_barrier|contention)[.]c|wall_clock|pace.h|token.h|majority|row/arrival[.]c')}; do
 	tool apply "$name" "$tree"
 	program=$(tool simulator "$name")
 	build "$program"

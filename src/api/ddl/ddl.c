@@ -371,7 +371,7 @@ CVG_FUNCTION(ddl_end)
 		cvg_stores_follow();
 	cvg_guards_verify(former_name(stmt));
 	cvg_using_forget();
-	cvg_first_values_give(wanted);
+	cvg_first_values_give(cvg_number_new_keys(wanted));
 	foreach_ptr(CvgNewColumn, column, wanted == NIL || cvg_history_counts() ? NIL : wanted)
 	{
 		if (column->added)

@@ -19,9 +19,11 @@ extern void cvg_partition_attached(Oid partition);
 extern void cvg_partition_detached(Oid partition);
 extern void cvg_widen_default_partitions(void);
 
-/* publications.c */
-extern List *cvg_leave_publications(Oid relid);
-extern void cvg_return_to_publications(Oid relid, List *left);
+/* keys.c: before a command is sent, raise the barriers that it will need. */
+extern void cvg_keys_foresee(Node *stmt);
+
+/* serial_key.c */
+extern List *cvg_number_new_keys(List *columns);
 
 /* schema_tables.c: replicate a new table, if its schema asks for that. */
 extern void cvg_schema_table_made(Oid relid, bool dumped);

@@ -10,8 +10,10 @@
  *  - if it has none, and the command has made an index fit, as the constraints of a dump do;
  *  - if the command has added a primary key.
  *
- * That depends only on the command and the table's definition, so every node that runs the command
- * decides alike.  An index that is built CONCURRENTLY is not taken: that would block the table.
+ * All nodes do that together (api/replicate/change_key.c).  If they cannot, a command that removes
+ * the key is refused, and one that adds an index leaves the key as it is.  So where nodes are
+ * migrated one by one, the first gives the key up for all, and the last takes the new one.  An
+ * index that is built CONCURRENTLY is not taken: that would block the table.
  *
  * What we fail to foresee here, such as a key that goes with DROP TYPE ... CASCADE, is refused
  * afterwards (ddl.c).  So is dropping a key that the user has chosen by name.
@@ -23,18 +25,16 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "api/ddl/ddl.h"
+#include "api/ddl/send_command.h"
 #include "api/replicate/replicate.h"
 #include "catalog/dependency.h"
-#include "catalog/history.h"
 #include "catalog/index.h"
+#include "catalog/key_holds.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_constraint.h"
 #include "catalog/sql.h"
-#include "catalog/versions.h"
 #include "commands/extension.h"
 #include "init.h"
-#include "log/attach.h"
-#include "parser/parser.h"
 #include "past/commands.h"
 #include "utils/builtins.h"
 
@@ -45,7 +45,7 @@ typedef struct Target
 	char	   *best_columns;	/* of cvg_best_key(); NULL if there was none */
 	bool		best_is_primary;
 	bool		loses_key;
-	CvgStatePlace place;		/* where its states belong */
+	bool		has_key;
 	List	   *publications;	/* that it has left for now (publications.c) */
 } Target;
 
@@ -53,6 +53,13 @@ typedef struct Target
  *		Reading the command
  * ----------------------------------------------------------------
  */
+
+/* The AlterTableCmd nodes of a statement, if it has any. */
+static List *
+subcommands(Node *stmt)
+{
+	return IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL;
+}
 
 static Oid
 table_of_index(const RangeVar *name)
@@ -127,7 +134,7 @@ has_successor(Node *stmt, Oid relid, Oid key)
 	foreach_oid(index, RelationGetIndexList(rel))
 		found |= index != key && cvg_is_fit_key(rel, index) && cvg_is_same_key(index, key);
 	table_close(rel, AccessShareLock);
-	foreach_node(AlterTableCmd, cmd, IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
 	{
 		if (cmd->subtype == AT_AlterColumnType && index_has_column(key, get_attnum(relid, cmd->name)))
 			return false;		/* its values may change, and states outside would not be found */
@@ -182,20 +189,25 @@ removes_key(Node *stmt, Oid relid, Oid key)
 	return false;
 }
 
-/* Did the user write CREATE INDEX CONCURRENTLY?  A command that is sent runs without the word. */
+/* Does the command add a primary key that is not deferrable? */
 static bool
-builds_concurrently(const CvgUtility *u)
+adds_primary_key(Node *stmt)
 {
-	Node	   *stmt = u->statement->utilityStmt;
+	List	   *constraints = NIL;
 
-	if (!IsA(stmt, IndexStmt))
-		return false;
-	foreach_node(RawStmt, raw, cvg_command_running ? raw_parser(u->text, RAW_PARSE_DEFAULT) : NIL)
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
 	{
-		if (IsA(raw->stmt, IndexStmt) && ((IndexStmt *) raw->stmt)->concurrent)
+		if (cmd->subtype == AT_AddConstraint)
+			constraints = lappend(constraints, cmd->def);
+		else if (cmd->subtype == AT_AddColumn)
+			constraints = list_concat(constraints, castNode(ColumnDef, cmd->def)->constraints);
+	}
+	foreach_node(Constraint, constraint, constraints)
+	{
+		if (constraint->contype == CONSTR_PRIMARY && !constraint->deferrable)
 			return true;
 	}
-	return ((IndexStmt *) stmt)->concurrent;
+	return false;
 }
 
 /* ----------------------------------------------------------------
@@ -229,11 +241,8 @@ static bool
 may_lose_key(const Target *target, Oid key, Oid best)
 {
 	if (cvg_command_is_foreign())
-		return true;			/* it was allowed where it was issued */
-	if (target->best_is_primary ? !cvg_is_same_key(key, best) : cvg_key_is_named(target->relid))
-		return false;
-	cvg_require_release(cvg_db(), CVG_RELEASE_KEYS, "the key of a table cannot be changed");
-	return true;
+		return cvg_key_barrier_stamp(target->relid) != 0;
+	return target->best_is_primary ? cvg_is_same_key(key, best) : !cvg_key_is_named(target->relid);
 }
 
 /* The replicated tables of the current user that a command concerns, as a list of Target *. */
@@ -243,6 +252,9 @@ find_targets(Node *stmt)
 	List	   *roots = NIL;
 	List	   *targets = NIL;
 
+	if (!(IsA(stmt, AlterTableStmt) || IsA(stmt, IndexStmt) || IsA(stmt, DropStmt)) ||
+		cvg_running_command || creating_extension || XactReadOnly || !cvg_extension_exists())
+		return NIL;
 	foreach_oid(relid, named_tables(stmt))
 	{
 		Oid			root = OidIsValid(relid) ? cvg_registered_root(relid) : InvalidOid;
@@ -259,8 +271,8 @@ find_targets(Node *stmt)
 		target->relid = root;
 		if (!look_at_keys(target, &reg, &best))
 			continue;
-		target->place = cvg_is_birth_index(reg.key_index) ? cvg_default_state : cvg_place_of(root);
-		target->loses_key = !cvg_is_birth_index(reg.key_index) && removes_key(stmt, root, reg.key_index) &&
+		target->has_key = !cvg_is_birth_index(reg.key_index);
+		target->loses_key = target->has_key && removes_key(stmt, root, reg.key_index) &&
 			may_lose_key(target, reg.key_index, best);
 		targets = lappend(targets, target);
 	}
@@ -285,12 +297,14 @@ key_to_take(const Target *before)
 	return InvalidOid;
 }
 
+/* After the command, take a new key.  For another node's command, that node decides. */
 static void
-follow_command(Target *target)
+follow_command(const Target *target)
 {
-	Oid			index = key_to_take(target);
+	Oid			index = cvg_command_is_foreign() ? InvalidOid : key_to_take(target);
 	const char *name = get_rel_name(target->relid);
-	char		laggard[CVG_NAME_LEN] = "";
+	const char *objection = NULL;
+	bool		is_sent = cvg_command_is_sent();
 
 	if (!OidIsValid(index))
 	{
@@ -300,26 +314,70 @@ follow_command(Target *target)
 					 errdetail("Its row states are in column \"%s\".", CVG_STATE_COLUMN)));
 		return;
 	}
-	if (!target->loses_key && !cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
-	{
+	if (strcmp(cvg_key_names(index), cvg_present_key(target->relid)) == 0)
+		cvg_switch_key(target->relid, index, false);
+	else
+		objection = cvg_change_key(target->relid, index, false, is_sent);
+	if (objection == NULL)
 		ereport(NOTICE,
-				(errmsg("index \"%s\" does not become the key of table \"%s\"", get_rel_name(index), name),
-				 errdetail("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard),
-				 errhint("When all nodes do, call converge.change_key(%s) on each.",
+				(errmsg("index \"%s\" is now the key of replicated table \"%s\"",
+						get_rel_name(index), name)));
+	else
+		ereport(is_sent ? WARNING : NOTICE,
+				(errmsg("index \"%s\" is not the key of replicated table \"%s\" yet",
+						get_rel_name(index), name),
+				 errdetail("%s", objection),
+				 errhint("%s converge.change_key(%s) on one node when all are in sync.",
+						 is_sent ? "Call" :
+						 "It becomes the key when the last node is migrated. If it does not, call",
 						 quote_literal_cstr(cvg_qualified_name(target->relid)))));
-		return;
+}
+
+/* Raise the barriers that a command is likely to need.  Returns the targets as they are then. */
+static List *
+prepare_targets(Node *stmt, bool is_sent)
+{
+	List	   *targets = find_targets(stmt);
+	bool		waited = false;
+
+	foreach_ptr(Target, target, cvg_command_is_foreign() ? NIL : targets)
+	{
+		if (target->loses_key ||
+			(adds_primary_key(stmt) && !(target->has_key && target->best_is_primary) &&
+			 target->relid == RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true)))
+		{
+			cvg_prepare_key_change(target->relid, target->loses_key, is_sent);
+			waited = true;
+		}
 	}
-	target->publications = list_concat(target->publications, cvg_leave_publications(target->relid));
-	cvg_take_key(target->relid, index, target->place);
-	ereport(NOTICE,
-			(errmsg("index \"%s\" is now the key of replicated table \"%s\"", get_rel_name(index), name)));
+	return waited ? find_targets(stmt) : targets;
+}
+
+void
+cvg_keys_foresee(Node *stmt)
+{
+	(void) prepare_targets(stmt, true);
+}
+
+/* Before a command that removes the key.  The node of a replicated one has raised the barrier. */
+static void
+give_up_key(Oid relid)
+{
+	const char *objection = NULL;
+
+	if (cvg_command_is_foreign())
+		cvg_switch_key(relid, InvalidOid, false);
+	else
+		objection = cvg_change_key(relid, InvalidOid, false, cvg_command_is_sent());
+	if (objection != NULL)
+		cvg_refuse_key_change(relid, objection);
 }
 
 /* Does the command drop a column or change its type, which a publication's column list prevents? */
 static bool
 changes_columns(Node *stmt)
 {
-	foreach_node(AlterTableCmd, cmd, IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
 	{
 		if (cmd->subtype == AT_DropColumn || cmd->subtype == AT_AlterColumnType)
 			return true;
@@ -344,11 +402,9 @@ cvg_keys_utility(CvgUtility *u)
 	Node	   *stmt = u->statement->utilityStmt;
 	List	   *targets = NIL;
 
-	if ((IsA(stmt, AlterTableStmt) || IsA(stmt, IndexStmt) || IsA(stmt, DropStmt)) &&
-		u->context != PROCESS_UTILITY_SUBCOMMAND && !cvg_running_command && !creating_extension &&
-		!XactReadOnly && cvg_extension_exists())
-		targets = find_targets(stmt);
-	if (targets != NIL && builds_concurrently(u))
+	if (u->context != PROCESS_UTILITY_SUBCOMMAND)
+		targets = prepare_targets(stmt, cvg_command_is_sent());
+	if (targets != NIL && IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->concurrent)
 	{
 		Target	   *target = linitial(targets);
 
@@ -356,18 +412,19 @@ cvg_keys_utility(CvgUtility *u)
 			ereport(NOTICE,
 					(errmsg("an index that is built concurrently does not become the key of table \"%s\"",
 							get_rel_name(target->relid)),
-					 errhint("If its columns are NOT NULL, converge.change_key(%s) on every node makes it the key.",
+					 errhint("If its columns are NOT NULL, converge.change_key(%s) makes it the key.",
 							 quote_literal_cstr(cvg_qualified_name(target->relid)))));
 		targets = NIL;
 	}
 	foreach_ptr(Target, target, targets)
 	{
-		if (target->loses_key || (changes_columns(stmt) && cvg_has_state_column(target->relid)))
+		if (target->loses_key)
+		{
+			drop_plainly(u);
+			give_up_key(target->relid);
+		}
+		if ((changes_columns(stmt) || adds_primary_key(stmt)) && cvg_has_state_column(target->relid))
 			target->publications = cvg_leave_publications(target->relid);
-		if (!target->loses_key)
-			continue;
-		drop_plainly(u);
-		cvg_give_up_key(target->relid);
 	}
 
 	/* such a command commits on its own, which frees our memory; it changes no key */
@@ -378,7 +435,7 @@ cvg_keys_utility(CvgUtility *u)
 		CommandCounterIncrement();
 	foreach_ptr(Target, target, targets)
 	{
-		follow_command(target);
 		cvg_return_to_publications(target->relid, target->publications);
+		follow_command(target);
 	}
 }

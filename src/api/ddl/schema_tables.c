@@ -164,7 +164,7 @@ check_lock_space(Oid schema, List *tables)
 	int64		needed = 0;
 
 	foreach_oid(relid, tables)
-		needed += LOCKS_PER_TABLE * list_length(find_all_inheritors(relid, NoLock, NULL));
+		needed += LOCKS_PER_TABLE * list_length(cvg_table_tree(relid, NoLock));
 	if (needed > room + room / 2 + 1000)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),

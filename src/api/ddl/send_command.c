@@ -94,13 +94,16 @@ refuse(const char *detail, const char *hint)
 			 errhint("%s%s%s", hint != NULL ? hint : "", hint != NULL ? " " : "", EACH_NODE_HINT)));
 }
 
-/* ERROR unless all nodes will run the command, which creates or changes a replicated table. */
+/*
+ * ERROR unless all nodes will run the command, which creates or changes a replicated table.
+ * execute_ddl() only warns: a node may accept no commands so as to approve each with run_ddl().
+ */
 static void
 require_everywhere(const Outgoing *c)
 {
 	const char *why = c->why_local != NULL ? c->why_local : c->objection;
 
-	if (why != NULL && cvg_has_other_nodes())
+	if (why != NULL && !c->is_explicit && cvg_has_other_nodes())
 		refuse(psprintf("It creates or changes a replicated table, but would not run on all nodes."
 						"%s%s", why[0] != '\0' ? " " : "", why), c->hint);
 }
@@ -302,6 +305,12 @@ decide(Outgoing *c, Oid relid, CvgNewTable new_table)
 }
 
 bool
+cvg_command_is_sent(void)
+{
+	return current != NULL && current->id != NULL && current->objection == NULL;
+}
+
+bool
 cvg_command_made_table(Oid relid, bool wanted)
 {
 	if (cvg_command_is_foreign() && cvg_command_new_table() != CVG_NEW_TABLE_UNSAID)
@@ -321,8 +330,11 @@ cvg_command_made_table(Oid relid, bool wanted)
 static void
 finish(Outgoing *c)
 {
+	bool		changes_table;
+
 	decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
-	if (cvg_history_changes() != c->definitions && !cvg_command_is_concurrent(c->stmt))
+	changes_table = cvg_history_changes() != c->definitions;
+	if (changes_table && !cvg_command_is_concurrent(c->stmt))
 		require_everywhere(c);
 	if (c->id != NULL && c->objection == NULL)
 		cvg_effects_share(&c->effects, c->stmt);
@@ -332,6 +344,10 @@ finish(Outgoing *c)
 		ereport(WARNING,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("the other nodes will not run this command"),
+				 changes_table ?
+				 errdetail("%s Replication stops there at the next write to the table, until the "
+						   "change is made by hand or with converge.run_ddl('%s').",
+						   c->objection, c->id) :
 				 errdetail("%s", c->objection),
 				 errhint("%s", c->hint)));
 	else if (c->why_local != NULL && c->why_local[0] != '\0')
@@ -382,7 +398,10 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 		examine_targets(c);
 	}
 	if (c->why_local == NULL && is_sent_first(c))
+	{
+		cvg_keys_foresee(c->stmt);
 		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
+	}
 	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
 		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "commands cannot be sent");
 	MemoryContextSwitchTo(old);

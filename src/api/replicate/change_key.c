@@ -3,20 +3,27 @@
  * change_key.c
  *	  Changing the key of a replicated table, and converge.change_key().
  *
- * There are two steps: a table gives up its key, and a table without a key takes one.  A change from
- * one key to another does both, so a migration can run any commands in between, and even commit.
- * Meanwhile the table is replicated like any other without a key: its states are in the column, and
- * its rows are identified by their births (table/births.c).
+ * There are two steps: a table gives up its key, and a table without a key takes one.  A change
+ * from one key to another does both, so a migration can run any commands in between, and even
+ * commit.  Meanwhile the table is replicated like any other without a key: its states are in the
+ * column, and its rows are identified by their births (table/births.c).
  *
- * Rows keep their states.  past/former_key.c explains how nodes stay equal while they take these
- * steps one after another; api/ddl/keys.c takes them for the commands of users.
+ * All nodes take each step at the same point of their logs, behind a barrier (key_barrier.c).  Rows
+ * keep their states.  Tombstones are dropped, since no write that could meet them is left.
+ *
+ * A table that no other node can have written to needs no barrier.  It changes its key on this node
+ * alone, and its rows are logged again (past/former_key.c).  That is so if this transaction has
+ * created it by hand, or if the others made the change before it was replicated here.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/relation.h"
+#include "access/xact.h"
+#include "api/replicate/key_notes.h"
 #include "api/replicate/replicate.h"
+#include "catalog/commands.h"
 #include "catalog/history.h"
 #include "catalog/pg_class.h"
 #include "catalog/reasons.h"
@@ -26,52 +33,62 @@
 #include "commands/comment.h"
 #include "commands/tablecmds.h"
 #include "log/attach.h"
-#include "past/commands.h"
-#include "past/former_key.h"
 #include "past/history.h"
+#include "storage/lmgr.h"
+#include "table/births.h"
+#include "table/relog.h"
+#include "table/relrow.h"
 #include "table/states.h"
+#include "tcop/utility.h"
 #include "utils/builtins.h"
 
-/* The comment on the column of a table whose states belong outside.  Dumps keep it too. */
+/* Comments on the state column of a table without a key.  Dumps keep them too. */
 #define UNTIL_KEY	"row states, kept here until the table has a key"
+#define FOR_GOOD	"row states, kept here even if the table gets a key"
+
+/* ----------------------------------------------------------------
+ *		On this node
+ * ----------------------------------------------------------------
+ */
+
+static void
+comment_state_column(Oid relid, const char *comment)
+{
+	CreateComments(relid, RelationRelationId, get_attnum(relid, CVG_STATE_COLUMN), comment);
+	CommandCounterIncrement();
+}
 
 /* Record that the table has the column only because it has no key. */
 void
 cvg_mark_state_column(Oid relid)
 {
-	CreateComments(relid, RelationRelationId, get_attnum(relid, CVG_STATE_COLUMN), UNTIL_KEY);
+	comment_state_column(relid, UNTIL_KEY);
 }
 
+/* Are the states of a table without a key to go outside when it gets one? */
 static bool
-is_marked(Oid relid)
+states_belong_outside(Oid relid)
 {
-	char	   *comment = GetComment(relid, RelationRelationId, get_attnum(relid, CVG_STATE_COLUMN));
+	char	   *comment = GetComment(relid, RelationRelationId,
+									 get_attnum(relid, CVG_STATE_COLUMN));
 
-	return comment != NULL && strcmp(comment, UNTIL_KEY) == 0;
+	if (comment != NULL && (strcmp(comment, UNTIL_KEY) == 0 || strcmp(comment, FOR_GOOD) == 0))
+		return strcmp(comment, UNTIL_KEY) == 0;
+	return cvg_default_state == CVG_STATES_OUTSIDE;
 }
 
-/* Lock a table and its partitions, and return them.  ERROR if its key cannot change now. */
-static List *
-begin_change(Oid relid)
+/* The columns of a replicated table's key, as cvg_key_names() lists them; empty if it has none. */
+const char *
+cvg_present_key(Oid relid)
 {
-	List	   *tree;
+	CvgRegistration reg;
 
-	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
-	cvg_check_registered(relid, NULL);
-	tree = cvg_table_tree(relid, AccessExclusiveLock);
-	cvg_foreach_relation(member, tree, NoLock)
-		CheckTableNotInUse(member, "ALTER TABLE");
-	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot change the key of table \"%s\" while it has quarantined rows",
-						get_rel_name(relid)),
-				 errhint("See converge.quarantined_rows; converge.unite() and converge.discard() remove them.")));
-	return tree;
+	cvg_check_registered(relid, &reg);
+	return cvg_is_birth_index(reg.key_index) ? "" : cvg_key_names(reg.key_index);
 }
 
-/* Register another index as the key, with all that follows from it.  Returns the new description. */
-static CvgRel *
+/* Register another index as the key, with all that follows from it. */
+static void
 set_key(Oid relid, Oid index)
 {
 	Relation	rel = table_open(relid, NoLock);
@@ -90,45 +107,47 @@ set_key(Oid relid, Oid index)
 	table_close(rel, NoLock);
 	cvg_key_columns_changed(relid);
 	cvg_invalidate_tree(relid);
-	return cvg_rel_by_oid(relid);
 }
 
-/* Make a replicated table of the current user one without a key, while its key index still exists. */
-void
-cvg_give_up_key(Oid relid)
+/* Make a table one without a key, while its key index still exists. */
+static void
+give_up_key(Oid relid, List *tree)
 {
-	List	   *tree = begin_change(relid);
-	CvgRel	   *old = cvg_rel_by_oid(relid);
 	CvgBirths  *births = cvg_births_plan(tree);
-	CvgRel	   *new;
 
-	if (old->state_attnum == 0)
+	if (cvg_place_of(relid) == CVG_STATES_OUTSIDE)
 	{
 		cvg_add_state_column(relid, false);
 		cvg_mark_state_column(relid);
 	}
+	else if (states_belong_outside(relid))
+		comment_state_column(relid, FOR_GOOD);
 	cvg_births_write(births, tree);
 	foreach_oid(member, tree)
 		cvg_states_end(member);
-	new = set_key(relid, cvg_ensure_birth_index(relid));
-	cvg_mark_key_named(relid, false);
-	cvg_rekey_tombstones(old, new, births);
-	cvg_resend_at_commit(new);
+	set_key(relid, cvg_ensure_birth_index(relid));
 }
 
-/* Move the states of a table that has got a key outside, unless something depends on the column. */
+/* Make an index the key of a table that has none, and move its states if they belong outside. */
 static void
-move_outside(Oid relid, List *tree)
+take_key(Oid relid, List *tree, Oid index)
 {
-	char	   *dependents = cvg_state_column_dependents(relid, InvalidOid);
+	Oid			birth_index = cvg_birth_index(relid);
+	char	   *dependents;
 
+	set_key(relid, index);
+	cvg_run_command("DROP INDEX %s", cvg_qualified_name(birth_index));
+	if (!states_belong_outside(relid))
+		return;
+	dependents = cvg_state_column_dependents(relid, InvalidOid);
 	if (dependents != NULL)
 	{
 		ereport(NOTICE,
 				(errmsg("table \"%s\" keeps column \"%s\" because other objects depend on it",
 						get_rel_name(relid), CVG_STATE_COLUMN),
 				 errdetail("These are: %s.", dependents),
-				 errhint("Define them without that column, and call converge.move_state(%s, 'outside').",
+				 errhint("Define them without that column, and call "
+						 "converge.move_state(%s, 'outside').",
 						 quote_literal_cstr(cvg_qualified_name(relid)))));
 		return;
 	}
@@ -136,67 +155,185 @@ move_outside(Oid relid, List *tree)
 	cvg_invalidate_tree(relid);
 }
 
-/*
- * Make an index the key of a replicated table of the current user.  If the table had no key, its states
- * go outside if they were there before, or if that is the place given.
- */
-void
-cvg_take_key(Oid relid, Oid index, CvgStatePlace place)
+static bool
+has_quarantined_rows(Oid relid)
 {
-	List	   *tree = begin_change(relid);
-	CvgRegistration reg;
-	CvgRel	   *old;
-	CvgRel	   *new;
-
-	cvg_check_registered(relid, &reg);
-	if (cvg_is_same_key(reg.key_index, index))
-	{
-		(void) set_key(relid, index);
-		return;
-	}
-	if (!cvg_is_birth_index(reg.key_index))
-	{
-		place = cvg_place_of(relid);
-		cvg_give_up_key(relid);
-		cvg_check_registered(relid, &reg);
-	}
-	old = cvg_rel_by_oid(relid);
-	new = set_key(relid, index);
-	cvg_run_command("DROP INDEX %s", cvg_qualified_name(reg.key_index));
-	cvg_rekey_tombstones(old, new, NULL);
-	cvg_resend_at_commit(new);
-	if (place == CVG_STATES_OUTSIDE || is_marked(relid))
-		move_outside(relid, tree);
+	return cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL);
 }
 
-CVG_FUNCTION(change_key)
+/* Identify the rows of a locked table by other columns, or by their births. */
+static void
+identify_rows_anew(Oid relid, Oid index)
 {
-	const char *name = PG_ARGISNULL(1) ? NULL : NameStr(*PG_GETARG_NAME(1));
+	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
+	List	   *publications;
+
+	cvg_foreach_relation(member, tree, NoLock)
+		CheckTableNotInUse(member, "ALTER TABLE");
+	if (has_quarantined_rows(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot change the key of table \"%s\" while it has quarantined rows",
+						get_rel_name(relid)),
+				 errhint("See converge.quarantined_rows; converge.unite() and converge.discard() "
+						 "remove them.")));
+	cvg_tombstones_write();
+	CommandCounterIncrement();
+	cvg_shelves_forget(relid);
+	publications = cvg_leave_publications(relid);
+	if (cvg_present_key(relid)[0] != '\0')
+		give_up_key(relid, tree);
+	if (OidIsValid(index))
+		take_key(relid, tree, index);
+	cvg_return_to_publications(relid, publications);
+}
+
+/*
+ * Make an index, or none, the key of a replicated table of the current user, on this node only.
+ * named: the user has chosen it.  Takes AccessExclusiveLock.
+ */
+void
+cvg_switch_key(Oid relid, Oid index, bool named)
+{
 	CvgRegistration reg;
-	Relation	rel;
-	Oid			relid;
+
+	relation_close(cvg_open_own_table(relid, AccessExclusiveLock), NoLock);
+	cvg_check_registered(relid, &reg);
+	if (strcmp(cvg_present_key(relid), OidIsValid(index) ? cvg_key_names(index) : "") != 0)
+		identify_rows_anew(relid, index);
+	else if (OidIsValid(index) && index != reg.key_index)
+		set_key(relid, index);
+	cvg_mark_key_named(relid, named);
+}
+
+/* ----------------------------------------------------------------
+ *		On all nodes
+ * ----------------------------------------------------------------
+ */
+
+/* Did this transaction create the table, and for this node alone? */
+static bool
+is_private(Oid relid)
+{
+	return cvg_table_is_new(relid) && !cvg_common_object_exists(RelationRelationId, relid);
+}
+
+/*
+ * Prepare for a change of the key, if possible before the table is locked.  drops: the table
+ * will give its key up.  is_sent: the other nodes will run the same command.
+ */
+void
+cvg_prepare_key_change(Oid relid, bool drops, bool is_sent)
+{
+	if (!is_private(relid) && cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, NULL) &&
+		!cvg_key_changes_were_missed(relid))
+		cvg_raise_key_barrier(relid, !drops && !is_sent, is_sent);
+}
+
+/* A CvgRowFn that stops at the first row. */
+static bool
+stop_at_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	return false;
+}
+
+static bool
+is_empty(Oid relid)
+{
+	bool		empty = true;
+
+	cvg_foreach_leaf(leaf, cvg_table_tree(relid, AccessExclusiveLock), NoLock)
+		empty &= cvg_rel_each_row(cvg_rel(leaf), leaf, stop_at_row, NULL);
+	return empty;
+}
+
+/*
+ * Make an index, or none, the key of a replicated table of the current user, on all nodes.  If
+ * that is not possible now, nothing is changed, and the reason is returned as a sentence.
+ */
+const char *
+cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
+{
+	const char *columns = OidIsValid(index) ? cvg_key_names(index) : "";
+	const char *objection;
+	char		laggard[CVG_NAME_LEN] = "";
+
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_KEYS, laggard))
+		return psprintf("Node \"%s\" is not known to run pg_converge 0.4.0 or later.", laggard);
+	if (is_private(relid) || cvg_key_change_was_missed(relid, columns))
+	{
+		cvg_switch_key(relid, index, named);
+		cvg_key_changes_caught_up(relid);
+		cvg_relog_table(relid);
+		return NULL;
+	}
+	if (cvg_key_changes_were_missed(relid))
+		return "The other nodes have changed the key in another way.";
+	cvg_raise_key_barrier(relid, OidIsValid(index) && !is_sent, is_sent);
+	LockRelationOid(relid, AccessExclusiveLock);
+	objection = cvg_key_objection(relid, OidIsValid(index) && !is_sent ? columns : NULL,
+								  is_sent || !is_empty(relid));
+	if (objection == NULL && OidIsValid(index) && has_quarantined_rows(relid))
+		objection = "This node has quarantined rows of the table.";
+	if (objection != NULL)
+		return objection;
+	cvg_switch_key(relid, index, named);
+	cvg_key_note_change(relid, columns, named);
+	return NULL;
+}
+
+/* ERROR: the key of a table has to change, but cannot for this reason. */
+void
+cvg_refuse_key_change(Oid relid, const char *objection)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("cannot change the key of replicated table \"%s\" now", get_rel_name(relid)),
+			 errdetail("%s", objection),
+			 errhint("All nodes must be up and in sync for this; see converge.check().")));
+}
+
+/* The index that change_key() means.  Keeps no lock on the table. */
+static Oid
+wanted_key(Oid relid, const char *name)
+{
+	Relation	rel = cvg_open_own_table(relid, AccessShareLock);
 	Oid			index;
 
-	cvg_check_argument(fcinfo, 0, "table");
-	relid = PG_GETARG_OID(0);
-	rel = cvg_open_own_table(relid, AccessExclusiveLock);
-	cvg_check_registered(relid, &reg);
+	cvg_check_registered(relid, NULL);
 	index = name != NULL ? cvg_choose_key(rel, name) : cvg_best_key(rel);
-	relation_close(rel, NoLock);
+	relation_close(rel, AccessShareLock);
 	if (!OidIsValid(index))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" has no index that can be its key", get_rel_name(relid)),
 				 errhint("Add a primary key that is not deferrable.")));
-	if (index == reg.key_index)
-		ereport(NOTICE,
-				(errmsg("index \"%s\" is already the key of table \"%s\", skipping",
-						get_rel_name(index), get_rel_name(relid))));
+	return index;
+}
+
+CVG_FUNCTION(change_key)
+{
+	const char *name = PG_ARGISNULL(1) ? NULL : NameStr(*PG_GETARG_NAME(1));
+	const char *objection = NULL;
+	Oid			relid;
+	Oid			index;
+
+	cvg_check_argument(fcinfo, 0, "table");
+	PreventCommandIfReadOnly("converge.change_key()");
+	relid = PG_GETARG_OID(0);
+	if (strcmp(cvg_key_names(wanted_key(relid, name)), cvg_present_key(relid)) != 0)
+		cvg_prepare_key_change(relid, false, false);
+	LockRelationOid(relid, AccessExclusiveLock);
+	index = wanted_key(relid, name);
+	if (strcmp(cvg_key_names(index), cvg_present_key(relid)) != 0)
+		objection = cvg_change_key(relid, index, name != NULL, false);
 	else
 	{
-		cvg_require_release(cvg_db(), CVG_RELEASE_KEYS, "the key of a table cannot be changed");
-		cvg_take_key(relid, index, cvg_default_state);
+		ereport(NOTICE,
+				(errmsg("table \"%s\" already has this key, skipping", get_rel_name(relid))));
+		cvg_switch_key(relid, index, name != NULL);
 	}
-	cvg_mark_key_named(relid, name != NULL);
+	if (objection != NULL)
+		cvg_refuse_key_change(relid, objection);
 	PG_RETURN_VOID();
 }

@@ -33,7 +33,7 @@ CVG_FUNCTION(name_key_columns)
 		if (outdated)
 		{
 			LockRelationOid(relid, ShareRowExclusiveLock);
-			cvg_column_renamed(relid);
+			cvg_key_columns_changed(relid);
 		}
 	}
 	PG_RETURN_VOID();

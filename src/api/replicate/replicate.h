@@ -94,9 +94,23 @@ extern void cvg_registration_delete(Oid relid);
 
 /* ---- change_key.c ---- */
 
-extern void cvg_give_up_key(Oid relid);
-extern void cvg_take_key(Oid relid, Oid index, CvgStatePlace place);
+extern void cvg_prepare_key_change(Oid relid, bool drops, bool is_sent);
+extern const char *cvg_change_key(Oid relid, Oid index, bool named, bool is_sent);
+pg_noreturn extern void cvg_refuse_key_change(Oid relid, const char *objection);
+extern void cvg_switch_key(Oid relid, Oid index, bool named);
+extern const char *cvg_present_key(Oid relid);
 extern void cvg_mark_state_column(Oid relid);
+
+/* ---- key_barrier.c ---- */
+
+extern void cvg_raise_key_barrier(Oid relid, bool if_ready, bool patient);
+extern const char *cvg_key_objection(Oid relid, const char *columns, bool needs_table);
+extern bool cvg_table_is_new(Oid relid);
+
+/* ---- publications.c ---- */
+
+extern List *cvg_leave_publications(Oid relid);
+extern void cvg_return_to_publications(Oid relid, List *left);
 
 /* ---- obstacles.c ---- */
 

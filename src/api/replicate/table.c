@@ -17,6 +17,7 @@
 #include "api/replicate/replicate.h"
 #include "api/replicate/send_call.h"
 #include "catalog/history.h"
+#include "catalog/key_holds.h"
 #include "catalog/pg_trigger.h"
 #include "catalog/pg_type.h"
 #include "catalog/reasons.h"
@@ -397,6 +398,7 @@ cvg_registration_delete(Oid relid)
 	cvg_history_end(relid);
 	cvg_shelves_forget(relid);
 	cvg_reasons_forget(relid);
+	cvg_key_holds_forget(relid);
 	cvg_registration_remove(relid);
 	(void) cvg_uncaptured_forget(relid);
 	cvg_quarantine_rules_forget(relid);

@@ -15,7 +15,16 @@ COMMENT ON FUNCTION converge.obstacles(regclass[]) IS
 CREATE FUNCTION converge.change_key("table" regclass, key name DEFAULT NULL) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'change_key';
 COMMENT ON FUNCTION converge.change_key(regclass, name) IS
-    'identify the rows of a replicated table by another unique index, by default its primary key; call it on every node';
+    'identify the rows of a replicated table by another unique index, by default its primary key, on all nodes';
+
+CREATE TABLE converge.key_holds (
+    relid oid NOT NULL,
+    node text NOT NULL,
+    stamp int8 NOT NULL,
+    PRIMARY KEY (relid, stamp, node)
+);
+COMMENT ON TABLE converge.key_holds IS
+    'tables that take no writes here until a migration on another node, which changes their key, has ended';
 
 CREATE FUNCTION converge.move_state("table" regclass, place text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'move_state';

@@ -99,7 +99,11 @@ arrives_ok('DISABLE TRIGGER USER', q{CREATE FUNCTION skip() RETURNS trigger LANG
 
 # --- a peer that accepts nothing ----------------------------------------------------------------
 $b->set('converge.accept_ddl', 'off');
-refused_ok('a peer that runs no commands', q{SELECT converge.execute_ddl('ALTER TABLE news ADD note text')}, qr/On node "b", converge.accept_ddl is "off"/);
+refused_ok('a peer that runs no commands', "$app ALTER TABLE news ADD note text", qr/On node "b", converge.accept_ddl is "off"/);
+my (undef, $id, $said) = $a->try(q{SELECT converge.execute_ddl('ALTER TABLE news ADD note text')});
+like($said, qr/WARNING:.*converge.accept_ddl is "off". Replication stops there.*run_ddl\('$id'\)/s, 'execute_ddl() leaves the command to be approved there');
+$a->wait_synced;
+$b->sql("SELECT converge.run_ddl('$id')");
 like(($a->try(q{SELECT converge.execute_ddl('CREATE INDEX ON bill (percent)')}))[2], qr/WARNING:.*converge.accept_ddl is "off"/s, 'what no row depends on is sent with a warning');
 $b->fails_ok(q{SELECT converge.has_objects('\x010161ff')}, '08P01', qr/list of objects/, 'a damaged request is rejected');
 

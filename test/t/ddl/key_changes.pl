@@ -1,11 +1,11 @@
-# Migrations add, replace and drop the key of a replicated table, with replicated DDL, while other
-# nodes go on writing.
+# Migrations add, replace and drop the key of a replicated table, with replicated DDL. The nodes are
+# a chain, so the barrier has to reach one that is no peer. See also key_barrier.pl.
 use strict;
 use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1,
+my $g = Converge->new_group(names => [qw(a b c)], topology => 'chain', one_server => 1,
 	conf => "converge.accept_ddl = 'all'\nconverge.default_state = 'outside'");
 my ($a, $b, $c) = $g->nodes;
 $a->sql('CREATE ROLE app');
@@ -53,7 +53,7 @@ migrate('DROP INDEX CONCURRENTLY tag_name');
 key_ok('tag', 'none column _converge', 'DROP INDEX CONCURRENTLY');
 migrate('CREATE UNIQUE INDEX CONCURRENTLY tag_name ON tag (name)');
 key_ok('tag', 'none column _converge', 'CREATE INDEX CONCURRENTLY');
-$g->all(q{SELECT converge.change_key('tag')});
+$b->sql(q{SELECT converge.change_key('tag')});
 key_ok('tag', 'tag_name outside', 'change_key()');
 
 migrate('CREATE TABLE visit (id int NOT NULL, year int NOT NULL) PARTITION BY LIST (year);
@@ -82,7 +82,7 @@ migrate('BEGIN; ALTER TABLE post DROP CONSTRAINT post_pkey; ALTER TABLE post ADD
 	ALTER TABLE post ADD PRIMARY KEY (u); COMMIT');
 key_ok('post', 'post_pkey outside', 'several steps in a transaction, with a deferred foreign key');
 
-# --- another key for a table with rows, while a node is cut off --------------------------------------
+# --- another key for a table with rows, while writes of another node are on their way ---------------
 # CREATE TABLE by hand and replicate(), so that the rows share one birth
 sub old_table
 {
@@ -100,43 +100,38 @@ my %migration = (
 	in_steps => 'ALTER TABLE in_steps DROP CONSTRAINT in_steps_pkey; UPDATE in_steps SET n = 0 WHERE name = $$5$$;
 		ALTER TABLE in_steps ADD id uuid NOT NULL DEFAULT gen_random_uuid(); ALTER TABLE in_steps ADD PRIMARY KEY (id)',
 	by_column => 'BEGIN; ALTER TABLE by_column DROP COLUMN site; ALTER TABLE by_column ADD PRIMARY KEY (name); COMMIT',
+	numbered => 'ALTER TABLE numbered DROP CONSTRAINT numbered_pkey, ADD id serial PRIMARY KEY',
 	for_good => 'ALTER TABLE for_good DROP CONSTRAINT for_good_pkey');
 for my $t (sort keys %migration)
 {
 	old_table($t);
-	$g->pause;
-	$b->sql("UPDATE $t SET n = n + 1, note = 'late' WHERE name = '1'; DELETE FROM $t WHERE name = '2';
-		INSERT INTO $t (site, name) VALUES ('s', 'new')");
-	migrate("UPDATE $t SET n = n + 10 WHERE name = '1'; $migration{$t}; DELETE FROM $t WHERE name = '3'");
-	$g->resume;
+	$b->pause('c');
+	$c->sql("UPDATE $t SET n = n + 1, note = 'late' WHERE name = '1'; DELETE FROM $t WHERE name = '2';
+		UPDATE $t SET name = 'moved' WHERE name = '6'; INSERT INTO $t (site, name) VALUES ('s', 'new')");
+	migrate("UPDATE $t SET n = n + 10 WHERE name = '1'");
+	my $session = $a->server->background_psql($a->dbname);
+	$session->query_until(qr/started/, "\\echo started\n$as_app $migration{$t}; DELETE FROM $t WHERE name = '3';\n");
+	ok($c->wait_for("SELECT count(*) FROM converge.key_holds WHERE relid = '$t'::regclass", '1'), "$t: the barrier is raised");
+	$c->fails_ok("DELETE FROM $t", '40001', qr/while node "a" is changing its key/, "$t: it stops writers");
+	$b->resume('c');
+	$session->query_safe('SELECT 1');
+	$session->quit;
 	key_ok($t, $t eq 'for_good' ? 'none column _converge' : "${t}_pkey outside", $t);
-	is($a->sql("SELECT count(*), sum(n), max(note), count(*) FILTER (WHERE name IN ('2', '3')), max(name) FROM $t"),
+	is($a->sql("SELECT count(*), sum(n), max(note), count(*) FILTER (WHERE name IN ('2', '3', '6')), max(name) FROM $t"),
 		'149|11|late|0|new', "$t: what was written under the old key counts");
 	$c->sql("UPDATE $t SET note = 'c' WHERE name IN ('4', 'new')");
 	$g->converged_ok("$t: writes go on", $t);
 }
+is($c->sql('SELECT min(id), max(id) FROM numbered'), '1|150', 'a serial key numbers the rows');
+my $number = 0;
+$_->sql(sprintf 'SELECT converge.own_sequences(%d, 4)', ++$number) for $g->nodes;
+migrate('ALTER TABLE for_good ADD id bigint GENERATED ALWAYS AS IDENTITY (START 1000 INCREMENT 10) PRIMARY KEY');
+key_ok('for_good', 'for_good_pkey outside', 'an identity key for a table without one');
+$_->sql(q{INSERT INTO for_good (site, name) VALUES ('t', 'more')}) for $g->nodes;
+$g->converged_ok('all nodes go on numbering', 'for_good');
+is($b->sql('SELECT count(*), min(id) FROM for_good'), '152|1000', 'without taking a number twice');
 is($_->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), '0', 'no command has failed on ' . $_->name)
   for $b, $c;
-
-# --- each node is migrated by hand -------------------------------------------------------------------
-old_table('by_hand');
-my $change = 'SET client_min_messages = warning; BEGIN; ALTER TABLE by_hand DROP CONSTRAINT by_hand_pkey;
-	ALTER TABLE by_hand ADD PRIMARY KEY (name); COMMIT';
-$a->sql("$change; UPDATE by_hand SET note = 'a' WHERE name = '1'");
-ok($b->wait_for(q{SELECT string_agg(last_error, ' ') FROM converge.stat_peers}, qr/the key of table "public.by_hand" differs/),
-	'a node that is not migrated waits');
-$b->sql(q{UPDATE by_hand SET note = 'b' WHERE name = '2'; DELETE FROM by_hand WHERE name = '3'});
-$_->sql($change) for $b, $c;
-key_ok('by_hand', 'by_hand_pkey outside', 'by hand');
-is($a->sql(q{SELECT count(*), string_agg(note, '' ORDER BY note) FROM by_hand}), '149|ab', 'nothing is lost');
-
-# the table returns to a key that it had, and one node does so sooner
-$change = 'SET client_min_messages = warning; ALTER TABLE by_hand DROP CONSTRAINT by_hand_pkey, ADD PRIMARY KEY (site, name)';
-$a->sql("$change; UPDATE by_hand SET note = 'again' WHERE name = '4'");
-$g->wait_converged;
-$_->sql($change) for $b, $c;
-key_ok('by_hand', 'by_hand_pkey outside', 'back to the first key');
-is($b->sql(q{SELECT note FROM by_hand WHERE name = '4'}), 'again', 'what was skipped is sent again');
 
 # --- what is refused, or needs no change -------------------------------------------------------------
 my $logged = 'SELECT count(*) FROM converge.column_history';
@@ -144,17 +139,21 @@ my $before = $a->sql($logged);
 $a->sql('ALTER TABLE pref DROP CONSTRAINT pref_pkey, ADD CONSTRAINT pref_key PRIMARY KEY (name)');
 $a->sql('BEGIN; ALTER TABLE pref DROP CONSTRAINT pref_key; ROLLBACK');
 is($a->sql($logged), $before, 'a new index on the same columns is no new key');
-$a->sql(q{UPDATE pref SET value = 'z'});
+ok($c->wait_for(q{DO $$ BEGIN UPDATE pref SET value = 'z'; EXCEPTION WHEN serialization_failure THEN END $$;
+	SELECT min(value) FROM pref}, 'z'), 'a hold ends if the migration is rolled back');
 $g->converged_ok('and neither is a change that is rolled back', 'pref');
 
-$g->all(q{SELECT converge.change_key('users', 'users_mail')});
-$a->fails_ok('DROP INDEX users_mail', '55006', qr/identifies its rows is needed/, 'a key that was chosen by name stays');
-$a->fails_ok(q{SELECT converge.change_key('for_good')}, '55000', qr/has no index that can be its key/, 'change_key() needs an index');
+$a->sql(q{SELECT converge.change_key('users', 'users_mail')});
+key_ok('users', 'users_mail outside', 'a key by name');
+$c->fails_ok('DROP INDEX users_mail', '55006', qr/identifies its rows is needed/, 'a key that was chosen by name stays');
+$g->all(q{CREATE TABLE loose (id int); SET client_min_messages = warning; SELECT converge.replicate('loose')});
+$a->fails_ok(q{SELECT converge.change_key('loose')}, '55000', qr/has no index that can be its key/, 'change_key() needs an index');
 $a->fails_ok(q{CREATE ROLE other; SET ROLE other; SELECT converge.change_key('users')}, '42501', qr/must be owner/, 'and the owner');
 
 $b->sql(q{ALTER TABLE pref ADD CHECK (value <> 'bad')});
 $a->sql(q{INSERT INTO pref VALUES ('q', 'bad')});
 $b->wait_for('SELECT count(*) FROM converge.quarantine', '1');
 $b->fails_ok('ALTER TABLE pref DROP CONSTRAINT pref_pkey', '55000', qr/while it has quarantined rows/, 'quarantined rows are in the way');
+$a->fails_ok('ALTER TABLE pref DROP CONSTRAINT pref_key, ADD PRIMARY KEY (value)', '55000', qr/Node "b" has quarantined rows/, 'on any node');
 
 done_testing();

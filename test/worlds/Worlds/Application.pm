@@ -3,7 +3,7 @@
 #
 # A world is a list of items.  Each has a number, by which it can be left out when a failure
 # is made smaller:
-#	{ all => SQL }				a definition, on the nodes and the plain server
+#	{ all => SQL }				a definition, on the nodes and the plain server; as => a role
 #	{ nodes => SQL }			on the nodes only; { each => SQL } likewise, with the node's number for %d
 #	{ a => SQL }				on node a only; { one => SQL } on node a and the plain server
 #	{ way => 'in turn' | 'side by side' | 'rivals', items => [...] }	a round, which consists of:
@@ -16,7 +16,7 @@ package Worlds::Application;
 
 use strict;
 use warnings;
-use parent qw(Worlds::Statements Worlds::Changes);
+use parent qw(Worlds::Statements Worlds::Changes Worlds::Schemas);
 use Worlds::Kinds;
 
 my @ACTIONS = ('CASCADE', 'SET NULL', 'RESTRICT', 'NO ACTION', 'SET DEFAULT', 'CASCADE');
@@ -176,10 +176,11 @@ sub make_replicated
 	$t->{replicate} = 'SELECT converge.replicate(' . join(', ', "'$t->{name}'", @options) . ')';
 	$t->{view} = chance(0.2);
 	$self->late(Worlds::Changes::view($t)) if $t->{view};
-	if ($self->{guest} && chance(0.7))
+	my $forced = $self->{role} && $self->{seed} % 2;    # so that the policy binds the application, too
+	if ($forced || $self->{guest} && chance(0.7))
 	{
 		my ($c) = grep { $KIND{ $_->{kind} }[3] } @{ $t->{columns} };
-		$self->late("ALTER TABLE $t->{name} ENABLE ROW LEVEL SECURITY");
+		$self->late("ALTER TABLE $t->{name} ENABLE ROW LEVEL SECURITY" . ($forced ? ', FORCE ROW LEVEL SECURITY' : ''));
 		$self->late("CREATE POLICY mine ON $t->{name} USING ($c->{name} <> " . $KIND{ $c->{kind} }[1]->(3) . ')' . pick('', ' WITH CHECK (true)'));
 	}
 	# rows from before replicate(): on all nodes, as after a copy, or on one only
@@ -324,6 +325,7 @@ sub world
 		push @rounds, $self->item(way => 'in turn', items => [ map { $self->item(on => pick(@{ $self->{nodes} }), do => [$_]) } map { $self->shift_unique($_) } @{ $self->{tables} } ])
 		  if $way eq 'rivals' && chance(0.5);
 	}
+	push @rounds, $self->new_schemas if grep({ $_ eq 'in turn' } @ways) && chance(0.5);
 	my @rest = (@{ $self->{late} }, @rounds);
 	# types and functions that nothing uses only take time
 	for my $item (reverse @{ $self->{setup} })

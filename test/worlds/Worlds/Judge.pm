@@ -63,7 +63,7 @@ sub define
 	for my $name ($item->{a} || $item->{one} ? 'a' : $servers->nodes, $item->{all} || $item->{one} ? 'plain' : ())
 	{
 		my $sql = $item->{all} // $item->{nodes} // $item->{a} // $item->{one} // sprintf $item->{each}, ++$number;
-		my ($came) = $servers->run_as($item->{all} && $self->{world}{role}, $name, $sql);
+		my ($came) = $servers->run_as($item->{as} // ($item->{all} && $self->{world}{role}), $name, $sql);
 		wrong("definition $came->[0]", "$name: $sql\n$came->[2]") if $came->[0];
 	}
 	return;
@@ -264,6 +264,7 @@ sub join_group
 # What nodes may refuse although a plain server does not, and where the manual says so.
 my @REFUSALS = (
 	[ 'a strategy that does not fit the new type (strategies.md)', '42804', qr/has strategy .* does not fit/ ],
+	[ 'another key for a table with quarantined rows (applications.md)', '55000', qr/cannot change the key.*quarantined rows/s ],
 	[ 'other rows than the peer has (replication.md)', '55000', qr/has other rows here than at peer/ ],
 	[ 'another type for a key whose states are outside (applications.md)', '0A000', qr/cannot convert key column/ ]);
 

@@ -38,6 +38,7 @@ sub start
 		my $ours = $name ne 'plain' ? 'CREATE EXTENSION pg_converge'
 		  : join '; ', 'CREATE SCHEMA converge', 'GRANT USAGE ON SCHEMA converge TO PUBLIC', 'CREATE SEQUENCE converge.ids', 'GRANT ALL ON converge.ids TO PUBLIC',
 		  q{CREATE FUNCTION converge.next_id() RETURNS bigint RETURN nextval('converge.ids')}, 'CREATE FUNCTION converge.uuid7() RETURNS uuid RETURN gen_random_uuid()',
+		  'CREATE FUNCTION converge.replicate_schema(name, future boolean) RETURNS int RETURN 0',
 		  map { 'CREATE DOMAIN ' . $$_[0] =~ s/ .*//r . " AS $$_[4]" } grep { $$_[4] } values %KIND;
 		my @rights = map { my $what = $_; map { "ALTER DEFAULT PRIVILEGES $_ IN SCHEMA public GRANT ALL ON $what TO guest" } '', 'FOR ROLE app' } qw(TABLES SEQUENCES);
 		$self->{server}{$name}->safe_psql('template_world', join '; ', 'GRANT ALL ON SCHEMA public TO app', $ours, @rights);

@@ -19,7 +19,7 @@
  */
 #include "compat.h"
 
-#include "api/ddl/ddl.h"
+#include "api/replicate/replicate.h"
 #include "api/tables.h"
 #include "catalog/pg_publication.h"
 #include "catalog/sql.h"

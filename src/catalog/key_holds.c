@@ -1,0 +1,164 @@
+/*-------------------------------------------------------------------------
+ *
+ * key_holds.c
+ *	  converge.key_holds: tables that take no writes while another node changes their key.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/xact.h"
+#include "catalog/key_holds.h"
+#include "catalog/meta.h"
+#include "catalog/versions.h"
+#include "shmem.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/memutils.h"
+
+enum
+{
+	HOLD_RELID = 1,
+	HOLD_NODE,
+	HOLD_STAMP
+};
+
+/* A barrier that all members have answered with a hold. */
+typedef struct Completed
+{
+	Oid			rootid;
+	CvgStamp	stamp;
+	MemoryContextCallback forget;
+} Completed;
+
+/* Those of this transaction, in TopTransactionContext. */
+static List *completed = NIL;
+
+static void
+forget_completed(void *arg)
+{
+	completed = NIL;
+}
+
+void
+cvg_key_barrier_completed(Oid rootid, CvgStamp stamp)
+{
+	MemoryContext caller = MemoryContextSwitchTo(TopTransactionContext);
+	Completed  *barrier = palloc_object(Completed);
+
+	*barrier = (Completed) {rootid, stamp, {.func = forget_completed}};
+	MemoryContextRegisterResetCallback(TopTransactionContext, &barrier->forget);
+	completed = lappend(completed, barrier);
+	MemoryContextSwitchTo(caller);
+}
+
+CvgStamp
+cvg_key_barrier_stamp(Oid rootid)
+{
+	foreach_ptr(Completed, barrier, completed)
+	{
+		if (barrier->rootid == rootid)
+			return barrier->stamp;
+	}
+	return 0;
+}
+
+/* Is a hold over?  Its node may have had several replica ids since; the latest horizon counts. */
+static bool
+is_over(const char *node, CvgStamp stamp)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	size_t		len = strlen(node);
+	CvgStamp	horizon = 0;
+	const CvgMemberSlot *member;
+	bool		is_member;
+
+	if (db == NULL || !cvg_members_known_soon(db))
+		return false;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(node));
+	is_member = member != NULL && cvg_member_counts(member);
+	for (int i = 0; i < db->norigins; i++)
+	{
+		const char *id = db->origins[i].replica_id;
+
+		if (strcspn(id, "~") == len && strncmp(id, node, len) == 0)
+			horizon = Max(horizon, db->origins[i].horizon);
+	}
+	LWLockRelease(&db->lock);
+	return cvg_key_hold_is_over(stamp, horizon, is_member);
+}
+
+void
+cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp)
+{
+	cvg_key_hold_remove(rootid, node, stamp);
+	cvg_rows_add(CVG_T_KEY_HOLDS,
+				 CVG_ROW(ObjectIdGetDatum(rootid), CStringGetTextDatum(node),
+						 Int64GetDatum(stamp)));
+}
+
+void
+cvg_key_hold_remove(Oid rootid, const char *node, CvgStamp stamp)
+{
+	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, rootid, RowExclusiveLock)
+	{
+		const char *holder = cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE));
+		CvgStamp	since = DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP));
+
+		if ((since == stamp && strcmp(holder, node) == 0) || is_over(holder, since))
+			cvg_rows_delete(&rows);
+	}
+	CommandCounterIncrement();
+}
+
+void
+cvg_key_holds_forget(Oid rootid)
+{
+	if (cvg_table_exists(CVG_T_KEY_HOLDS))
+		cvg_rows_delete_all(CVG_T_KEY_HOLDS, rootid);
+}
+
+bool
+cvg_key_holds_any(Oid rootid)
+{
+	return cvg_rows_any(CVG_T_KEY_HOLDS, rootid);
+}
+
+const char *
+cvg_key_holder(Oid rootid, bool *any)
+{
+	const char *found = NULL;
+
+	*any = false;
+	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, rootid, AccessShareLock)
+	{
+		const char *holder = cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE));
+		CvgStamp	since = DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP));
+
+		if (is_over(holder, since))
+			continue;
+		*any = true;
+		if (cvg_key_hold_binds(since, cvg_key_barrier_stamp(rootid)))
+			found = holder;
+	}
+	return found;
+}
+
+/* A writer cannot wait: the change of the key needs the lock that it has on the table. */
+bool
+cvg_key_holds_check(Oid rootid)
+{
+	bool		any;
+	const char *holder = cvg_key_holder(rootid, &any);
+
+	if (holder != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("cannot change table \"%s\" while node \"%s\" is changing its key",
+						get_rel_name(rootid), holder),
+				 errdetail("This lasts until the end of that node's migration has arrived here."),
+				 errhint("Retry the transaction. If that node is lost for good, remove it with "
+						 "converge.forget_peer().")));
+	return any;
+}
