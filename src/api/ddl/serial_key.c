@@ -21,6 +21,7 @@
 #include "catalog/pg_operator.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
+#include "past/commands.h"
 #include "past/first_value.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
