@@ -118,6 +118,7 @@ form_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state, CvgReplaced 
 		pfree(DatumGetPointer(r->values[r->n - 1]));
 	fresh->t_tableOid = RelationGetRelid(restamp->rel);
 	ExecForceStoreHeapTuple(fresh, restamp->slot, true);
+	restamp->slot->tts_tableOid = RelationGetRelid(restamp->rel);	/* expressions may read it */
 }
 
 /* Other columns than the state have changed: compute generated columns, and check constraints. */

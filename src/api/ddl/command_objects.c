@@ -275,6 +275,17 @@ add_tablespace(List *objects, const char *name)
 }
 
 static List *
+add_roles(List *objects, List *roles)
+{
+	foreach_node(RoleSpec, role, roles)
+	{
+		if (role->roletype != ROLESPEC_PUBLIC)
+			objects = add_object(objects, AuthIdRelationId, get_rolespec_oid(role, true));
+	}
+	return objects;
+}
+
+static List *
 alter_table_sources(const AlterTableStmt *stmt)
 {
 	List	   *sources = NIL;
@@ -305,13 +316,13 @@ cvg_statement_sources(Node *stmt)
 					sources = add_relation(sources, ((TableLikeClause *) element)->relation);
 			}
 			return add_tablespace(sources, ((CreateStmt *) stmt)->tablespacename);
+		case T_DropOwnedStmt:
+			return add_roles(NIL, ((DropOwnedStmt *) stmt)->roles);
 		case T_GrantStmt:
-			foreach_node(RoleSpec, role, ((GrantStmt *) stmt)->grantees)
-			{
-				if (role->roletype != ROLESPEC_PUBLIC)
-					sources = add_object(sources, AuthIdRelationId, get_rolespec_oid(role, true));
-			}
-			return sources;
+			return add_roles(NIL, ((GrantStmt *) stmt)->grantees);
+		case T_ReassignOwnedStmt:
+			return add_roles(add_roles(NIL, ((ReassignOwnedStmt *) stmt)->roles),
+							 list_make1(((ReassignOwnedStmt *) stmt)->newrole));
 		case T_IndexStmt:
 			return add_tablespace(NIL, ((IndexStmt *) stmt)->tableSpace);
 		default:
@@ -405,6 +416,7 @@ List *
 cvg_effects_needs(const CvgEffects *effects, List *targets)
 {
 	List	   *all = NIL;
+	List	   *reached = NIL;
 	List	   *needs = NIL;
 
 	CommandCounterIncrement();
@@ -416,10 +428,18 @@ cvg_effects_needs(const CvgEffects *effects, List *targets)
 		if (object->classId == RelationRelationId)
 			all = add_default_dependencies(all, object->objectId);
 	}
+
+	/* a command reaches the children of its table that a node has, and needs none of them */
+	foreach_ptr(ObjectAddress, object, targets)
+	{
+		if (object->classId == RelationRelationId && get_rel_name(object->objectId) != NULL)
+			reached = list_concat(reached, find_all_inheritors(object->objectId, NoLock, NULL));
+	}
 	foreach_ptr(ObjectAddress, object, all)
 	{
 		if (!has_object(effects->created, object->classId, object->objectId) &&
-			!has_object(targets, object->classId, object->objectId) && !is_implied(object))
+			!has_object(targets, object->classId, object->objectId) && !is_implied(object) &&
+			!(object->classId == RelationRelationId && list_member_oid(reached, object->objectId)))
 			needs = lappend(needs, object);
 	}
 	return needs;

@@ -93,7 +93,6 @@ typedef struct Decision
 #define LABELS			KEEP_LOCAL, "Security labels belong to a module of one server."
 #define LARGE_OBJECTS	KEEP_LOCAL, "Large objects are not replicated."
 #define LINKS			KEEP_LOCAL, "Connections to other servers belong to one node."
-#define OWNED			KEEP_LOCAL, "A role may own other objects on each node."
 #define ROLES			KEEP_LOCAL, "Roles belong to a server, and are managed on each node."
 #define CONTAINER		PASS, NULL	/* the statements that it runs are decided one by one */
 #define MAINTENANCE		PASS, NULL	/* changes only how this node stores its data */
@@ -166,13 +165,13 @@ static const Decision decisions[] = {
 	{"OPERATOR", SENT_SINCE_0_3},
 	{"OPERATOR CLASS", INSTALLED},
 	{"OPERATOR FAMILY", INSTALLED},
-	{"OWNED", OWNED},
+	{"OWNED", SENT_SINCE_0_3},
 	{"POLICY", SENT_SINCE_0_3},
 	{"PREPARE", SESSION},
 	{"PREPARE TRANSACTION", TWO_PHASE},
 	{"PROCEDURE", SENT_SINCE_0_3},
 	{"PUBLICATION", LINKS},
-	{"REASSIGN OWNED", OWNED},
+	{"REASSIGN OWNED", SENT_SINCE_0_3},
 	{"REFRESH MATERIALIZED VIEW", SENT_SINCE_0_3},
 	{"REINDEX", MAINTENANCE},
 	{"RELEASE", SESSION},

@@ -149,7 +149,7 @@ check_before_retype(Oid relid, const AlterTableCmd *cmd)
 		return;					/* the server will report that */
 	LockRelationOid(relid, AccessExclusiveLock);
 	cvg_strategies_check_type(relid, cmd->name, typeTypeId(type));
-	cvg_check_key_type(relid, cmd, typeTypeId(type), typmod);
+	cvg_check_key_type(relid, cmd);
 	cvg_using_look(relid, cmd);
 	ReleaseSysCache(type);
 }

@@ -36,6 +36,7 @@
 #include "commands/extension.h"
 #include "init.h"
 #include "past/commands.h"
+#include "storage/lmgr.h"
 #include "utils/builtins.h"
 
 /* A replicated table that the command concerns, as it was before. */
@@ -46,6 +47,7 @@ typedef struct Target
 	bool		best_is_primary;
 	bool		loses_key;
 	bool		has_key;
+	bool		moves_states;	/* into the column, for the time of the command */
 	List	   *publications;	/* that it has left for now (publications.c) */
 } Target;
 
@@ -385,6 +387,38 @@ changes_columns(Node *stmt)
 	return false;
 }
 
+/*
+ * States that are outside are found by the key's values, which a new type may change.  Whoever
+ * migrates by hand is told to move them into the column.  A replicated command must work on every
+ * node, wherever that keeps its states, so we move them for it.
+ */
+static bool
+needs_state_column(Node *stmt, Oid relid)
+{
+	bool		needed = false;
+
+	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
+	{
+		if (cmd->subtype != AT_AlterColumnType || !(cvg_command_is_foreign() || cvg_command_is_sent()))
+			continue;
+		LockRelationOid(relid, AccessExclusiveLock);
+		needed |= cvg_converts_outside_key(relid, cmd);
+	}
+	return needed;
+}
+
+static void
+move_states(Oid relid, CvgStatePlace to)
+{
+	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
+
+	if (to == CVG_STATES_OUTSIDE)
+		cvg_move_states_out(relid, tree);
+	else
+		cvg_move_states_in(relid, tree);
+	cvg_invalidate_tree(relid);
+}
+
 /* Giving up a key takes the strongest lock, and writes, which DROP INDEX CONCURRENTLY does not allow. */
 static void
 drop_plainly(CvgUtility *u)
@@ -423,8 +457,12 @@ cvg_keys_utility(CvgUtility *u)
 			drop_plainly(u);
 			give_up_key(target->relid);
 		}
-		if ((changes_columns(stmt) || adds_primary_key(stmt)) && cvg_has_state_column(target->relid))
+		target->moves_states = needs_state_column(stmt, target->relid);
+		if (target->moves_states ||
+			((changes_columns(stmt) || adds_primary_key(stmt)) && cvg_has_state_column(target->relid)))
 			target->publications = cvg_leave_publications(target->relid);
+		if (target->moves_states)
+			move_states(target->relid, CVG_STATES_IN_COLUMN);
 	}
 
 	/* such a command commits on its own, which frees our memory; it changes no key */
@@ -435,6 +473,8 @@ cvg_keys_utility(CvgUtility *u)
 		CommandCounterIncrement();
 	foreach_ptr(Target, target, targets)
 	{
+		if (target->moves_states)
+			move_states(target->relid, CVG_STATES_OUTSIDE);
 		cvg_return_to_publications(target->relid, target->publications);
 		follow_command(target);
 	}

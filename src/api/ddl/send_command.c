@@ -190,6 +190,13 @@ examine_targets(Outgoing *c)
 		refuse("It names an object that exists only on this node.", NULL);
 }
 
+/* Is it about all that some roles own, which may be other objects on each node? */
+static bool
+is_by_owner(Node *stmt)
+{
+	return IsA(stmt, DropOwnedStmt) || IsA(stmt, ReassignOwnedStmt);
+}
+
 /* Does the command only add something to its target, which works as well without it? */
 static bool
 only_adds(Node *stmt)
@@ -239,7 +246,8 @@ static void
 handle_lack(Outgoing *c, const CvgSought *lack)
 {
 	bool		per_node = lack->address.classId == ExtensionRelationId ||
-		(lack->address.classId == AuthIdRelationId && !IsA(c->stmt, GrantStmt));
+		(lack->address.classId == AuthIdRelationId && !IsA(c->stmt, GrantStmt) &&
+		 !IsA(c->stmt, DropOwnedStmt));
 	bool		alters = c->targets != NIL && !only_adds(c->stmt);
 
 	if (lack->missing_on != NULL)
@@ -261,7 +269,7 @@ examine_effects(Outgoing *c)
 		if (made == NIL || cvg_object_is_private(linitial(made)))
 			c->why_local = "";
 	}
-	else if (altered != NIL && !IsA(c->stmt, AlterDefaultPrivilegesStmt))
+	else if (altered != NIL && !IsA(c->stmt, AlterDefaultPrivilegesStmt) && !is_by_owner(c->stmt))
 	{
 		c->why_local = why_only_here(linitial(altered));
 		c->targets = list_make1(linitial(altered));
@@ -296,7 +304,7 @@ decide(Outgoing *c, Oid relid, CvgNewTable new_table)
 	lack = find_lacking(c->sources);
 	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || copies_rows(c->stmt)))
 		texts = cvg_table_commands(relid);
-	if (lack == NULL || texts != NIL)
+	if ((lack == NULL || texts != NIL) && !is_by_owner(c->stmt))
 		lack = find_lacking(cvg_effects_needs(&c->effects, c->targets));
 	if (lack != NULL)
 		handle_lack(c, lack);

@@ -35,6 +35,7 @@
 #include "utils/builtins.h"
 #include "utils/rls.h"
 #include "utils/snapmgr.h"
+#include "utils/syscache.h"
 #include "varlena.h"
 
 CvgStatePlace
@@ -174,14 +175,30 @@ keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 		(collation == old_collation || (get_collation_isdeterministic(collation) && get_collation_isdeterministic(old_collation)));
 }
 
-void
-cvg_check_key_type(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
+bool
+cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd)
 {
 	CvgRel	   *info = cvg_rel_by_oid(relid);
 	int			i = info != NULL && info->state_attnum == 0 ?
 		cvg_descriptor_column(info->desc, cvg_slice_cstring(cmd->name)) : -1;
+	int32		typmod;
+	Type		tuple;
+	Oid			type;
 
-	if (i < 0 || info->desc->columns[i].keypos == 0 || keeps_values(relid, cmd, type, typmod))
+	if (i < 0 || info->desc->columns[i].keypos == 0)
+		return false;
+	tuple = LookupTypeName(NULL, castNode(ColumnDef, cmd->def)->typeName, &typmod, true);
+	if (tuple == NULL)
+		return false;			/* the server will report that */
+	type = typeTypeId(tuple);
+	ReleaseSysCache(tuple);
+	return !keeps_values(relid, cmd, type, typmod);
+}
+
+void
+cvg_check_key_type(Oid relid, const AlterTableCmd *cmd)
+{
+	if (!cvg_converts_outside_key(relid, cmd))
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_IN_USE),

@@ -154,7 +154,8 @@ extern void cvg_accept_states(List *tree);
 extern void cvg_keep_outside(List *tree);
 
 /* Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not change. */
-extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod);
+extern bool cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd);
+extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd);
 
 /* Move the states of a replicated table, as move_state() does.  The caller invalidates the tree. */
 extern void cvg_move_states_out(Oid relid, List *tree);

@@ -49,6 +49,8 @@ arrives_ok('LIKE of a temporary table',
 	q{SELECT n, g, (SELECT count(*) FROM pg_indexes WHERE tablename = 'alike') FROM alike}, '3|6|2');
 arrives_ok('DROP of a temporary table that hides a real one', 'CREATE TEMP TABLE copy (); DROP TABLE copy, selected',
 	q{SELECT to_regclass('copy'), to_regclass('selected')}, 'copy|');
+arrives_ok('a table with a temporary child', 'CREATE TABLE parent (id int); CREATE TEMP TABLE child (PRIMARY KEY (id)) INHERITS (parent); ALTER TABLE parent ALTER id TYPE bigint',
+	q{SELECT format_type(atttypid, NULL) FROM pg_attribute WHERE attrelid = 'parent'::regclass AND attname = 'id'}, 'bigint');
 
 # --- sent with what it depends on ---------------------------------------------------------------
 arrives_ok('a function before its table', q{SET check_function_bodies = off; CREATE FUNCTION vat() RETURNS int LANGUAGE sql AS 'TABLE public.tax';
@@ -62,6 +64,10 @@ arrives_ok('replicate()', q{CREATE SCHEMA single; CREATE TABLE single.t (id int 
 	SELECT converge.replicate('single.t', on_delete => 'delete_wins')}, 'SELECT id FROM single.t', '1');
 $a->sql(q{SELECT converge.replicate_schema('single', future => true)});
 arrives_ok('a schema that only the issuer replicates', 'CREATE TABLE single.u (id int PRIMARY KEY); INSERT INTO single.u VALUES (2)', 'SELECT id FROM single.u', '2');
+$g->all('CREATE ROLE intern; GRANT intern TO app');
+arrives_ok('DROP OWNED', 'CREATE POLICY p ON bill TO intern USING (true); DROP OWNED BY intern; CREATE POLICY p ON bill USING (false)', 'SELECT qual FROM pg_policies', 'false');
+arrives_ok('a column that is computed from tableoid', q{CREATE TABLE own (id int PRIMARY KEY, t regclass GENERATED ALWAYS AS (tableoid) STORED); INSERT INTO own VALUES (1), (2)},
+	'SELECT DISTINCT t FROM own', 'own');
 
 $b->pause('a');
 $a->sql("$app CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE moody (id int PRIMARY KEY, m mood[]); ALTER TYPE mood RENAME TO temper; ALTER TABLE moody ADD t temper");

@@ -82,6 +82,15 @@ migrate('BEGIN; ALTER TABLE post DROP CONSTRAINT post_pkey; ALTER TABLE post ADD
 	ALTER TABLE post ADD PRIMARY KEY (u); COMMIT');
 key_ok('post', 'post_pkey outside', 'several steps in a transaction, with a deferred foreign key');
 
+migrate('CREATE TABLE typed (id int PRIMARY KEY, v text); INSERT INTO typed SELECT generate_series(1, 3)');
+$g->wait_converged('typed');
+$g->pause;
+$c->sql(q{UPDATE typed SET v = 'late' WHERE id = 1; DELETE FROM typed WHERE id = 2});
+migrate('ALTER TABLE typed ALTER id TYPE text');
+$g->resume;
+key_ok('typed', 'typed_pkey outside', 'a key of another type');
+is($a->sql(q{SELECT string_agg(concat(id, v), ' ' ORDER BY id) FROM typed}), '1late 3', 'needs no barrier');
+
 # --- another key for a table with rows, while writes of another node are on their way ---------------
 # CREATE TABLE by hand and replicate(), so that the rows share one birth
 sub old_table
