@@ -535,9 +535,8 @@ cvg_command_failure(void)
 	return failure;
 }
 
-/* Is the error transient, such as a lock conflict or a full disk? */
-static bool
-is_passing(const ErrorData *error)
+bool
+cvg_command_may_retry(const ErrorData *error)
 {
 	int			category = ERRCODE_TO_CATEGORY(error->sqlerrcode);
 
@@ -572,7 +571,7 @@ cvg_command_arrived(const CvgCommand *command)
 	else if ((error = cvg_attempt(attempt_command, &attempt)) != NULL)
 	{
 		left = list_truncate(left, nleft);
-		if (is_passing(error))
+		if (cvg_command_may_retry(error))
 			ThrowErrorData(error);
 		text = describe(command, error);
 	}

@@ -74,6 +74,9 @@ extern void cvg_command_run(const CvgCommand *command, int accept);
  */
 extern void cvg_command_arrived(const CvgCommand *command);
 
+/* Is the error transient, such as a lock conflict or a full disk? */
+extern bool cvg_command_may_retry(const ErrorData *error);
+
 /* Is another node's command running? */
 extern bool cvg_command_is_foreign(void);
 

@@ -473,6 +473,11 @@ cvg_keys_utility(CvgUtility *u)
 		CommandCounterIncrement();
 	foreach_ptr(Target, target, targets)
 	{
+		CvgRegistration reg;
+
+		/* a new type rebuilds the index, which converge.tables shows by its OID */
+		if (changes_columns(stmt) && cvg_registration_find(target->relid, &reg))
+			cvg_registration_set_key(target->relid, reg.key_index);
 		if (target->moves_states)
 			move_states(target->relid, CVG_STATES_OUTSIDE);
 		cvg_return_to_publications(target->relid, target->publications);

@@ -280,7 +280,8 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	ErrorData  *error;
 	bool		wanted;
 
-	if (!HeapTupleIsValid(tuple) || creating_extension)
+	if (!HeapTupleIsValid(tuple) || creating_extension ||
+		(get_rel_relkind(relid) != RELKIND_RELATION && get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE))
 		return;
 	note = cvg_schema_note(get_rel_namespace(relid));
 	if (note.found && cvg_sends_commands() && get_rel_persistence(relid) == RELPERSISTENCE_UNLOGGED)
@@ -303,6 +304,8 @@ cvg_schema_table_made(Oid relid, bool dumped)
 		cvg_drop_state_column(relid);
 	error = cvg_attempt(replicate_new, &relid);
 	cvg_attempt_obey(error);
+	if (error != NULL && cvg_command_is_foreign() && cvg_command_may_retry(error))
+		ReThrowError(error);	/* the table's rows follow, so the command is tried again */
 	if (error != NULL)
 		ereport(WARNING,
 				(errcode(error->sqlerrcode),
