@@ -33,7 +33,7 @@ static const char *const setting_names[] = {
 	/* nodes before 0.4.0 ignore the rest */
 	"array_nulls", "backslash_quote", "bytea_output", "extra_float_digits",
 	"timezone_abbreviations", "transform_null_equals", "xmlbinary", "xmloption",
-	"default_table_access_method"
+	"default_table_access_method", "row_security"
 };
 
 /* The last place of a command's settings has one of these. */

@@ -57,6 +57,9 @@ arrives_ok('a function before its table', q{SET check_function_bodies = off; CRE
 	CREATE TABLE bill (id int PRIMARY KEY, percent int DEFAULT vat()); INSERT INTO bill VALUES (1, 19)}, 'SELECT percent FROM bill', '19');
 arrives_ok('settings for constants', q{SET array_nulls = off; ALTER TABLE bill ADD tags text[] DEFAULT '{NULL}'}, 'SELECT tags FROM bill', '{"NULL"}');
 arrives_ok('REFRESH', 'CREATE MATERIALIZED VIEW total AS SELECT sum(percent) FROM bill WITH NO DATA; REFRESH MATERIALIZED VIEW total', 'TABLE total', '19');
+arrives_ok('REFRESH under forced row security', q{CREATE TABLE secret (id int PRIMARY KEY); INSERT INTO secret VALUES (1), (2);
+	ALTER TABLE secret ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY; CREATE POLICY one ON secret USING (id = 1);
+	CREATE MATERIALIZED VIEW shown AS SELECT count(*) FROM secret; REFRESH MATERIALIZED VIEW shown; DROP POLICY one ON secret}, 'TABLE shown', '1');
 arrives_ok('a new schema', q{CREATE SCHEMA acme; CREATE TABLE acme.early (id int PRIMARY KEY); INSERT INTO acme.early VALUES (1);
 	SELECT converge.replicate_schema('acme', '{cache}', future => true); CREATE TABLE acme.late AS SELECT 2 AS id},
 	'SELECT * FROM (SELECT id FROM acme.early) e, (SELECT id FROM acme.late) l', '1|2');
