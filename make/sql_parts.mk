@@ -49,6 +49,7 @@ SQL_PARTS += src/keep/comparer.sql
 SQL_PARTS += src/api/watch/consistency.sql
 SQL_PARTS += src/api/watch/figures.sql
 SQL_PARTS += src/api/watch/check.sql
+SQL_PARTS += src/api/group/group.sql
 SQL_PARTS += src/api/watch/rules.sql
 SQL_PARTS += src/api/watch/guide.sql
 SQL_PARTS += src/api/watch/report.sql

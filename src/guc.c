@@ -23,8 +23,9 @@
 #include "peer/conninfo.h"
 #include "utils/varlena.h"
 
-/* An incarnation's replica id is the name, '~' and four characters. */
-#define MAX_NODE_NAME	56
+#define PEERS_EXAMPLE \
+	"Example: 'paris=host=paris.example dbname=shop, london=\"host=a.example,b.example dbname=shop\"'. " \
+	"converge.add_peer() edits the list for you."
 
 /* The answer to a pull is kept in memory. */
 #define MAX_PULL_SIZE_KB	(64 * 1024)
@@ -36,6 +37,7 @@ bool		cvg_mark_origins = false;
 bool		cvg_compression = true;
 char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
+char	   *cvg_accept_peers = NULL;
 int			cvg_heartbeat_interval_ms = 1000;
 int64		cvg_max_clock_skew_ms = 60000;
 int			cvg_connect_timeout_s = 5;
@@ -81,30 +83,20 @@ check_node_name(char **newval, void **extra, GucSource source)
 {
 	const char *name = *newval;
 
-	if (name == NULL || name[0] == '\0')
+	if (name == NULL || name[0] == '\0' || cvg_node_name_problem(name) == NULL)
 		return true;
-	if (strlen(name) > MAX_NODE_NAME)
-	{
-		GUC_check_errdetail("A node name has at most %d bytes.", MAX_NODE_NAME);
-		return false;
-	}
-	if (strchr(name, '~') != NULL ||
-		!cvg_replica_id_valid(cvg_slice_cstring(name)))
-	{
-		GUC_check_errdetail("A node name consists of letters, digits, \"_\", \"-\" and \".\".");
-		return false;
-	}
-	return true;
+	GUC_check_errdetail("%s", cvg_node_name_problem(name));
+	return false;
 }
 
 /* Check one peer's name and connection string, without ever repeating the latter. */
 static bool
 check_peer(const CvgPeerSpec *peer)
 {
-	if (strlen(peer->name) > MAX_NODE_NAME)
+	if (strlen(peer->name) > CVG_MAX_NODE_NAME)
 	{
 		GUC_check_errmsg("peer name in converge.peers is too long");
-		GUC_check_errdetail("A node name has at most %d bytes.", MAX_NODE_NAME);
+		GUC_check_errdetail("A node name has at most %d bytes.", CVG_MAX_NODE_NAME);
 		return false;
 	}
 	switch (cvg_conninfo_check(peer->conninfo))
@@ -122,8 +114,12 @@ check_peer(const CvgPeerSpec *peer)
 			break;
 	}
 	GUC_check_errmsg("invalid connection string in converge.peers");
-	GUC_check_errdetail("The connection string of peer \"%s\" is not valid.", peer->name);
-	GUC_check_errhint("It is a list of keyword=value pairs or a URI, as psql accepts it.");
+	if (cvg_peer_mistake(peer) != NULL)
+		GUC_check_errdetail("The connection string of peer \"%s\" is not valid. %s", peer->name, cvg_peer_mistake(peer));
+	else
+		GUC_check_errdetail("The connection string of peer \"%s\" is not valid: %s.", peer->name,
+							cvg_conninfo_problem(peer->conninfo));
+	GUC_check_errhint(PEERS_EXAMPLE);
 	return false;
 }
 
@@ -185,10 +181,8 @@ check_peers(char **newval, void **extra, GucSource source)
 	if (cvg_peers_parse(*newval, &peers, &npeers, &err) != CVG_OK)
 	{
 		GUC_check_errmsg("invalid list in converge.peers");
-		GUC_check_errdetail("At byte %zu: %s.", err.offset + 1,
-							cvg_status_message(err.status));
-		GUC_check_errhint("The form is name=conninfo, name=conninfo, ...; "
-						  "put double quotes around a conninfo that contains a comma.");
+		GUC_check_errdetail("At byte %zu: %s", err.offset + 1, cvg_peers_mistake(*newval, &err));
+		GUC_check_errhint(PEERS_EXAMPLE);
 		return false;
 	}
 	if (npeers > CVG_MAX_PEERS)
@@ -457,6 +451,10 @@ cvg_guc_init(void)
 							 "Which commands of other nodes are run here.",
 							 "\"tables\": ALTER TABLE, CREATE INDEX, DROP INDEX on replicated tables, as their owner; \"all\": any, as the role that issued it. Never as a superuser.",
 							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0, NULL, NULL, NULL);
+	DefineCustomStringVariable("converge.accept_peers",
+							   "Hosts that other nodes may add to converge.peers of this node.",
+							   "A list of host names, domains such as \".example.com\", networks, \"caller\" and \"all\". Empty: none.",
+							   &cvg_accept_peers, "", PGC_SUSET, GUC_LIST_INPUT, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.consistency_timeout",
 							"How long a COMMIT or a statement waits for other nodes.",
 							"Then the COMMIT gives a warning, and the statement fails.",

@@ -39,6 +39,7 @@ extern PGDLLEXPORT void _PG_init(void);
 
 /* The steps that a utility statement goes through.  The first sees it first, and sees its end last. */
 static const CvgUtilityStep utility_steps[] = {
+	cvg_group_utility,			/* picks up settings; lets peers dump the schema */
 	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
 	cvg_numbers_utility,		/* hears of setval() in blocks of code */
 	cvg_guard_utility,			/* refuses what would put the log out of order */
@@ -82,5 +83,6 @@ _PG_init(void)
 	cvg_dot_source_init();
 	cvg_position_hook_init();
 	cvg_numbers_hook_init();
+	cvg_group_sessions_init();	/* last, so that the other hooks see new settings */
 	cvg_launcher_register();
 }

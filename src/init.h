@@ -13,6 +13,7 @@
 #include "utility.h"
 
 extern void cvg_auto_ddl_utility(CvgUtility *u);
+extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_guard_utility(CvgUtility *u);
 extern void cvg_make_way_utility(CvgUtility *u);
 extern void cvg_copy_utility(CvgUtility *u);
@@ -26,6 +27,7 @@ extern void cvg_execstamp_init(void);
 extern void cvg_statement_init(void);
 extern void cvg_token_init(void);
 extern void cvg_guard_init(void);
+extern void cvg_group_sessions_init(void);
 extern void cvg_launcher_register(void);
 
 #endif							/* CVG_INIT_H */

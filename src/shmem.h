@@ -126,6 +126,7 @@ typedef struct CvgMemberSlot
 {
 	bool		in_use;
 	bool		expected;		/* a peer that has never answered: nobody else hears of it */
+	bool		witness;		/* it has no data: group/witness.c */
 	char		node_name[CVG_NAME_LEN];
 	char		replica_id[CVG_NAME_LEN];
 	int64		generation;
@@ -163,12 +164,26 @@ cvg_member_copy(CvgMemberSlot *to, const CvgMemberSlot *from, int norigins)
 	memcpy(to->horizon, from->horizon, norigins * sizeof(CvgStamp));
 }
 
-/* Does the member count?  Not after it was removed with forget_peer(). */
+/* May the member be a voter?  Not after it was removed with forget_peer(). */
 static inline bool
-cvg_member_counts(const CvgMemberSlot *m)
+cvg_member_votes(const CvgMemberSlot *m)
 {
 	return m->in_use && (m->flags & CVG_REPORT_FORGOTTEN) == 0;
 }
+
+/* Does the member count as a copy of the data? */
+static inline bool
+cvg_member_counts(const CvgMemberSlot *m)
+{
+	return cvg_member_votes(m) && !m->witness;
+}
+
+/* This node's place in its group.  Each flag has one writer at a time, and is read without a lock. */
+typedef struct CvgStanding
+{
+	volatile bool leaving;		/* writes are refused: api/group/leave_group.c */
+	volatile bool witness;		/* as converge.roster says */
+} CvgStanding;
 
 /* A replica id that a member had, and may be back with; see group/formers.c. */
 typedef struct CvgFormerSlot
@@ -349,6 +364,7 @@ typedef struct CvgDb
 	 */
 	uint64		wants[CVG_MAX_MEMBERS];
 	CvgFormerSlot formers[CVG_MAX_FORMERS];
+	CvgStanding standing;
 	int			nread_repairs;
 	CvgReadRepair read_repairs[CVG_READ_REPAIRS];
 	CvgAdaptive adaptive;

@@ -23,6 +23,7 @@
 #include "apply/apply_int.h"
 #include "catalog/descriptors.h"
 #include "catalog/replicated.h"
+#include "catalog/roster.h"
 #include "log/changelog.h"
 #include "merge/strategies.h"
 #include "past/commands.h"
@@ -73,6 +74,7 @@ obey(const char *id)
 		cvg_command_note(id, NULL);
 		return false;
 	}
+	cvg_check_runs_commands();
 	cvg_command_arrived(&command);
 	return true;
 }

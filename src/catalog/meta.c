@@ -54,6 +54,7 @@ static const char *const table_names[] = {
 	[CVG_T_MEMBER_VERSIONS] = "member_versions",
 	[CVG_T_REASONS] = "reasons",
 	[CVG_T_JOINING] = "joining",
+	[CVG_T_ROSTER] = "roster",
 	[CVG_T_STATES] = "states",
 	[CVG_T_PEER_FACTS] = "peer_facts",
 	[CVG_T_FORMER_COLUMNS] = "former_columns",

@@ -93,7 +93,7 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 	{
 		CvgMemberSlot *slot = &db->members[i];
 
-		found = cvg_member_counts(slot) && slot->release < release;
+		found = cvg_member_votes(slot) && slot->release < release;
 		if (found && laggard != NULL)
 			strlcpy(laggard, slot->node_name, CVG_NAME_LEN);
 	}
@@ -135,6 +135,24 @@ cvg_all_run(CvgDb *db, int release, char *laggard)
 	if (!cvg_members_known_soon(db) && db->ready && cvg_table_exists(CVG_T_MEMBER_VERSIONS))
 		return saved_members_run(release, laggard);
 	return cvg_members_run(db, release, laggard);
+}
+
+bool
+cvg_known_nodes_run(CvgDb *db, int release, char *laggard)
+{
+	bool		all = cvg_all_run(db, release, laggard);
+
+	if (all || !db->members_read || strcmp(laggard, db->node_name) == 0)
+		return all;
+	all = true;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers && all; m++)
+	{
+		all = !cvg_member_counts(m) || m->expected || m->release >= release;
+		strlcpy(laggard, m->node_name, CVG_NAME_LEN);
+	}
+	LWLockRelease(&db->lock);
+	return all;
 }
 
 void

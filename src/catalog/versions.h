@@ -40,6 +40,9 @@
  */
 extern bool cvg_all_run(CvgDb *db, int release, char *laggard);
 
+/* Like cvg_all_run(), but leaves out configured peers that have never answered: they may not exist yet. */
+extern bool cvg_known_nodes_run(CvgDb *db, int release, char *laggard);
+
 /*
  * Has the manager read the members?  In the first seconds after the start of the server this waits for it.  Unlike
  * cvg_await_members() it raises no error, for writes must work without a manager.

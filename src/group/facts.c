@@ -22,6 +22,7 @@
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "core/gossip/facts.h"
+#include "group/membership_calls.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "log/attach.h"
@@ -142,6 +143,9 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 		asked->has_facts = asked->has_facts || cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
 		if (asked->has_facts)
 			ask_facts(conn, db, pstrdup(peer->name));
+		asked->has_roster = asked->has_roster || cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
+		if (asked->has_roster)
+			cvg_roster_exchange(conn, db);
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		peer->facts_heard = now;
 		LWLockRelease(&db->lock);

@@ -38,12 +38,14 @@
 
 #include "access/xlog.h"
 #include "catalog/members.h"
+#include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "core/gossip/newcomer.h"
 #include "errors.h"
 #include "figures.h"
+#include "group/peer_list.h"
 #include "group/reports.h"
 #include "log/reach.h"
 #include "storage/condition_variable.h"
@@ -580,7 +582,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 	LWLockRelease(&db->lock);
 	own_report(db, &reports[0]);
 	*nreports = n;
-	if (!cvg_has_passed(passed->at, now, PASS_ON_MS) && told == passed->told)
+	if (db->standing.witness || (!cvg_has_passed(passed->at, now, PASS_ON_MS) && told == passed->told))
 		return reports;
 	passed->at = now;
 	passed->told = told;
@@ -644,6 +646,32 @@ load_member(CvgDb *db, const CvgMemberRow *row)
 }
 
 void
+cvg_members_mark_witnesses(CvgDb *db)
+{
+	List	   *witnesses = cvg_roster_witnesses();
+	bool		changed = false;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	db->standing.witness = false;
+	foreach_ptr(char, name, witnesses)
+		db->standing.witness |= strcmp(name, db->node_name) == 0;
+	for (CvgMemberSlot *slot = db->members; slot < db->members + db->nmembers; slot++)
+	{
+		bool		witness = false;
+
+		foreach_ptr(char, name, witnesses)
+			witness |= slot->in_use && strcmp(name, slot->node_name) == 0;
+		changed |= slot->witness != witness;
+		slot->witness = witness;
+	}
+	if (changed)
+		pg_atomic_fetch_add_u64(&db->members_version, 1);
+	LWLockRelease(&db->lock);
+	if (changed)
+		cvg_reach_tell(db, PG_INT64_MAX);
+}
+
+void
 cvg_members_load(CvgDb *db)
 {
 	uint64		n;
@@ -652,6 +680,7 @@ cvg_members_load(CvgDb *db)
 	for (uint64 i = 0; i < n; i++)
 		load_member(db, &rows[i]);
 	cvg_versions_load(db);
+	cvg_members_mark_witnesses(db);
 
 	/* drop the expected members that are no longer configured as peers */
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
@@ -693,6 +722,8 @@ cvg_members_save(CvgDb *db)
 {
 	static uint64 saved = 0;
 	CvgMemberRow rows[CVG_MAX_MEMBERS];
+	const char *forgotten[CVG_MAX_MEMBERS];
+	int			nforgotten = 0;
 	uint64		hash;
 	int			n;
 
@@ -702,8 +733,14 @@ cvg_members_save(CvgDb *db)
 	cvg_member_rows_lock();
 	hash = rows_to_save(db, rows, &n);
 	for (int i = 0; i < n; i++)
+	{
 		cvg_member_row_write(&rows[i]);
+		if (rows[i].forgotten)
+			forgotten[nforgotten++] = rows[i].node_name;
+	}
 	cvg_versions_save(db);
+	if (!cvg_peer_list_prune(forgotten, nforgotten))
+		hash = 0;				/* try again */
 	cvg_sql_end();
 	saved = hash;
 }
@@ -732,7 +769,7 @@ cvg_members_known(CvgDb *db, int *nmembers)
 	{
 		CvgMemberSlot *slot = &copy->members[i];
 
-		if (!slot->in_use)
+		if (!slot->in_use || (slot->witness && !is_forgotten(slot)))
 			continue;
 		report_of(copy, slot, &members[n].report);
 		members[n++].taking = takes_from(copy, slot);
@@ -757,7 +794,7 @@ cvg_covers_members(CvgDb *db, uint64 kick)
 		const CvgPeerSlot *peer = m->in_use ? cvg_peer_slot(db, m->node_name) : NULL;
 		bool		in_touch = m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING);
 
-		all = !m->in_use ||
+		all = !m->in_use || m->witness ||
 			cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, db->norigins);
 	}
 	LWLockRelease(&db->lock);

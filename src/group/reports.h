@@ -70,6 +70,9 @@ extern CvgReport *cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *pas
 extern void cvg_members_load(CvgDb *db);
 extern void cvg_members_save(CvgDb *db);
 
+/* Mark those members, and this node, that the roster lists as witnesses.  Needs a transaction; takes db->lock. */
+extern void cvg_members_mark_witnesses(CvgDb *db);
+
 /* For noticing changes within a process; not for anything stored or sent. */
 static inline uint64
 cvg_hash_string(const char *s)
@@ -83,7 +86,7 @@ extern void cvg_member_expect(CvgDb *db, const char *node_name);
 /* Merge the stable clock that the reports prove with the known one, palloc'ed.  Returns whether it grew. */
 extern bool cvg_members_stable(CvgDb *db, CvgStamp limit, CvgSlice *stable);
 
-/* All members with their latest reports; palloc'ed. */
+/* All members with their latest reports, except witnesses that were not removed; palloc'ed. */
 extern CvgMember *cvg_members_known(CvgDb *db, int *nmembers);
 
 /* Have we applied all that the linked members had when they answered this cvg_kick()? */
@@ -132,6 +135,7 @@ typedef struct CvgAsked
 {
 	bool		has_versions;	/* the peer has the function, and it is prepared */
 	bool		has_facts;
+	bool		has_roster;
 	TimestampTz versions_at;
 } CvgAsked;
 

@@ -41,6 +41,7 @@
 #include "catalog/descriptors.h"
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
+#include "catalog/roster.h"
 #include "commands/tablespace.h"
 #include "core/gossip/progress.h"
 #include "figures.h"
@@ -171,6 +172,8 @@ start_xactlog(CvgDb *db)
 	/* looked at after publishing: who sets it looks at what is published after that */
 	if (db->join.state != CVG_JOIN_NONE && !cvg_writes_while_joining)
 		refuse_while_joining(db);
+	if (!cvg_writes_while_joining)
+		cvg_check_takes_writes(db);
 }
 
 CvgStamp

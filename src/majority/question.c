@@ -38,7 +38,7 @@ cvg_all_members(CvgDb *db, CvgElectorate *members)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 
-		if (!cvg_member_counts(m) || strcmp(m->node_name, db->node_name) == 0)
+		if (!cvg_member_votes(m) || strcmp(m->node_name, db->node_name) == 0)
 			continue;
 		strlcpy(members->electors[members->n].node_name, m->node_name, CVG_NAME_LEN);
 		strlcpy(members->electors[members->n++].replica_id, m->replica_id, CVG_NAME_LEN);

@@ -12,6 +12,7 @@
 #include "catalog/versions.h"
 #include "catalog/votes.h"
 #include "errors.h"
+#include "group/witness.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "majority/places.h"
@@ -124,6 +125,11 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	table = next_part(&r);
 	index = next_part(&r);
 	definition = next_part(&r);
+	if (db->standing.witness)
+	{
+		cvg_vote_say_clock(cvg_make_clock(&last, 0), out);	/* it has no tables, and no entries */
+		return;
+	}
 	LWLockAcquire(&db->lock, LW_SHARED);
 	behind = !cvg_clock_is_here(db, req->list);
 	LWLockRelease(&db->lock);
@@ -260,6 +266,8 @@ set_mark(CvgDb *db)
 	old = MemoryContextSwitchTo(mark.mcxt);
 	mark.stamps = cvg_visible_clock(db);
 	mark.entries = cvg_progress_clock(db);
+	if (db->standing.witness)
+		cvg_witness_clocks(db, &mark.stamps, &mark.entries);
 	mark.at = GetCurrentTimestamp();
 	MemoryContextSwitchTo(old);
 }

@@ -28,6 +28,7 @@
 #include "core/gossip/wire.h"
 #include "group/join.h"
 #include "group/reports.h"
+#include "group/witness.h"
 #include "guc.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
@@ -830,6 +831,12 @@ run(Receiver *r)
 		greet(r);
 		cvg_join_take(r->db, r->conn, r->name, r->replica_id, invalid);
 		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
+	}
+	if (r->db->standing.witness)
+	{
+		for (connect_to_peer(r); may_go_on(r);)
+			cvg_witness_turn(r->db, r->slot, r->conn);
+		return;
 	}
 	exchange(r);
 }

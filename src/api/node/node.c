@@ -148,13 +148,61 @@ id_of_departed(CvgDb *db, const char *name)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("node \"%s\" is connected", name),
-				 errhint("Remove it from converge.peers everywhere and stop it first.")));
+				 errhint("Call converge.leave_group() on that node, or stop it first.")));
 	if (replica_id == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("no node \"%s\" is known", name),
 				 errhint("See converge.hints for the nodes heard of.")));
 	return replica_id;
+}
+
+/* The last entry of a member that we, or another member, have applied.  The caller holds CvgDb.lock. */
+static int64
+last_surviving_entry(CvgDb *db, const CvgMemberSlot *lost)
+{
+	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(lost->replica_id));
+	int64		seq = origin != NULL ? origin->seq : 0;
+
+	for (const CvgMemberSlot *m = db->members; origin != NULL && m < db->members + db->nmembers; m++)
+	{
+		if (m != lost && cvg_member_counts(m))
+			seq = Max(seq, m->progress[origin - db->origins]);
+	}
+	return seq;
+}
+
+/* Tell what is given up with a member: the transactions that it has reported, and that nobody else has. */
+static void
+warn_of_loss(CvgDb *db, const char *name)
+{
+	const CvgMemberSlot *m;
+	const CvgPeerSlot *link;
+	int64		lost = 0;
+	bool		unknown = false;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	m = cvg_member_slot(db, cvg_slice_cstring(name));
+	link = cvg_peer_slot(db, name);
+	if (m != NULL && cvg_member_counts(m))
+	{
+		bool		same_life = link != NULL && strcmp(link->replica_id, m->replica_id) == 0;
+
+		lost = Max(m->last_seq, same_life ? link->head_seq : 0) - last_surviving_entry(db, m);
+		unknown = m->generation == 0 && !same_life;
+	}
+	LWLockRelease(&db->lock);
+	if (lost > 0)
+		ereport(WARNING,
+				(errmsg_plural("giving up %lld transaction of node \"%s\" that no other node has",
+							   "giving up %lld transactions of node \"%s\" that no other node has",
+							   lost, (long long) lost, name),
+				 errdetail("Any that it has committed since its last contact are lost as well."),
+				 errhint("If that node can be started, roll back and call converge.leave_group() there.")));
+	else if (unknown)
+		ereport(WARNING,
+				(errmsg("giving up any transactions of node \"%s\" that no other node has", name),
+				 errdetail("Their number is unknown: it has not been heard from since this server started.")));
 }
 
 /* We only update the table.  The manager then marks the member's slot, and gossip tells the other nodes. */
@@ -175,6 +223,7 @@ CVG_FUNCTION(forget_peer)
 	cvg_await_members(db);
 	cvg_member_rows_lock();
 	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name), true});
+	warn_of_loss(db, name);
 	wake_at_commit();
 	PG_RETURN_VOID();
 }

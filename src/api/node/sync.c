@@ -56,6 +56,8 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 	int			own = cvg_own_slot(db);
 
+	if (m->witness || db->standing.witness)
+		return NULL;			/* no changes pass between the two */
 	if (own >= 0 && m->progress[own] < own_seq)
 		return "has not taken everything from here";
 	if ((origin != NULL ? origin->seq : 0) < m->last_seq)

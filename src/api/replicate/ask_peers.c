@@ -174,7 +174,7 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
 	/* a table from a dump has an index on births if it was replicated without a key */
 	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
 		return InvalidOid;
-	if (peers->keyless == NULL && cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
+	if (peers->keyless == NULL && cvg_known_nodes_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
 		return index;
 	ereport(NOTICE,
 			(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),

@@ -23,6 +23,7 @@
 #include "catalog/node.h"
 #include "catalog/objectaccess.h"
 #include "catalog/sql.h"
+#include "core/gossip/id_shares.h"
 #include "errors.h"
 #include "executor/executor.h"
 #include "log/attach.h"
@@ -32,10 +33,6 @@
 #include "utils/fmgroids.h"
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
-
-/* The low bits of next_id() are the node's number.  The others are a stamp, which fits until 2071. */
-#define NUMBER_BITS		12
-#define MAX_NUMBER		((1 << NUMBER_BITS) - 1)
 
 #define NUMBERS_HINT	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, and so on."
 
@@ -206,7 +203,7 @@ do_sequences(void *arg)
 		 */
 		bool		blocks = seq->step != 1 && seq->step != work->own.total && seq->step != former;
 
-		if (blocks && work->assign)
+		if (blocks && (work->assign || (work->adopt && seq->certain)))
 			ereport(WARNING,
 					(seq->certain ?
 					 errmsg("sequence %s went on by " INT64_FORMAT ", and goes on by %d now", seq->name, seq->step, work->own.total) :
@@ -231,7 +228,7 @@ adopt_sequences(SequenceWork *work, List *tables, Oid only)
 	work->adopt = true;
 	work->sequences = find_sequences(tables, only);
 	foreach_ptr(DrawnSequence, seq, work->sequences)
-		ask |= !seq->counts && seq->step != work->own.total;
+		ask |= !seq->counts && (seq->step != work->own.total || seq->start != align(seq->start, work->own));
 	if (ask)
 	{
 		work->peers = cvg_ask_about_peers("which numbers it has given out");
@@ -267,7 +264,7 @@ cvg_numbers_advise(List *tables)
 		if (!OidIsValid(seq->relid) || list_member_oid(told, seq->relid))
 			continue;
 		told = lappend_oid(told, seq->relid);
-		ereport(NOTICE,
+		ereport(WARNING,
 				(errmsg("column %s of table %s takes its values from a sequence, and other nodes may give out the same ones",
 						seq->column, cvg_qualified_name(seq->relid)),
 				 loose.len > 0 ? errdetail("So may those that the application asks itself: %s.", loose.data) : 0,
@@ -280,13 +277,13 @@ CVG_FUNCTION(own_sequences)
 	SequenceWork work = {.own = {PG_GETARG_INT32(0), PG_GETARG_INT32(1)},.assign = true};
 	CvgOwnNumbers former = cvg_own_numbers();
 
-	if (work.own.total < 1 || work.own.total > MAX_NUMBER ||
+	if (work.own.total < 1 || work.own.total > CVG_MAX_ID_SHARES ||
 		work.own.number < 1 || work.own.number > work.own.total)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("node number %d of %d is not possible", work.own.number, work.own.total),
 				 errhint("The first number is between 1 and the second. The second is the same on all nodes: at least as many as there will ever be, and at most %d.",
-						 MAX_NUMBER)));
+						 CVG_MAX_ID_SHARES)));
 	if (cvg_node_name[0] == '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -396,7 +393,7 @@ CVG_FUNCTION(next_id)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node has no number"),
 				 errhint(NUMBERS_HINT)));
-	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << NUMBER_BITS | own.number);
+	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << CVG_ID_SHARE_BITS | own.number);
 }
 
 /*

@@ -19,6 +19,7 @@
 #include "compat.h"
 
 #include "api/columns.h"
+#include "catalog/roster.h"
 #include "catalog/versions.h"
 #include "figures.h"
 #include "guc.h"
@@ -246,6 +247,7 @@ keeps_up(CvgDb *db, int64 max_lag)
 		const CvgMemberSlot *m = &db->members[i];
 		int64		age;
 
+		heard |= cvg_member_votes(m) && m->witness && cvg_reported_lately(m->received_at);
 		if (!cvg_member_counts(m))
 			continue;
 		alone = false;
@@ -273,7 +275,7 @@ CVG_FUNCTION(ready)
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("parameter \"%s\" must not be negative", "max_lag")));
 	}
-	if (db == NULL || !db->ready || !db->members_read || !cvg_ready || !cvg_exchange)
+	if (db == NULL || !db->ready || !db->members_read || !cvg_ready || !cvg_exchange || !cvg_writes_reach_group(db))
 		PG_RETURN_BOOL(false);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	ready = db->join.state == CVG_JOIN_NONE && keeps_up(db, max_lag);

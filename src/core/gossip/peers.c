@@ -243,3 +243,70 @@ cvg_find_lookalike(const char *text, size_t *offset)
 	}
 	return NULL;
 }
+
+/* ----------
+ * Explaining mistakes
+ * ----------
+ */
+
+#define NO_NAME		"Each entry begins with the name of a node and \"=\"."
+
+const char *
+cvg_node_name_problem(const char *name)
+{
+	if (strlen(name) > CVG_MAX_NODE_NAME)
+		return "A node name has at most " CppAsString2(CVG_MAX_NODE_NAME) " bytes.";
+	if (strchr(name, '~') != NULL || !cvg_replica_id_valid(cvg_slice_cstring(name)))
+		return "A node name consists of letters, digits, \"_\", \"-\" and \".\".";
+	return NULL;
+}
+
+const char *
+cvg_peers_mistake(const char *text, const CvgError *err)
+{
+	const char *at = text + Min(err->offset, strlen(text));
+	const char *uri = strstr(text, "://");
+
+	if (err->status == CVG_E_DUPLICATE)
+		return "A node is listed twice.";
+	if (has_prefix(at, "postgresql://") || has_prefix(at, "postgres://"))
+		return NO_NAME;
+	if (*at == '"' || *at == '\'')
+		return "A quote is out of place, or is not closed.";
+	if (uri != NULL && uri < at && strchr(uri, ',') != NULL && strchr(uri, ',') < at)
+		return "A URI with several hosts needs double quotes around it.";
+	if (err->status == CVG_E_BAD_ID)
+		return cvg_node_name_problem("~");
+	return NO_NAME " Entries are separated by one comma, and a connection string "
+		"that contains a comma needs double quotes around it.";
+}
+
+const char *
+cvg_peer_mistake(const CvgPeerSpec *peer)
+{
+	static const char *const keywords[] = {"host", "hostaddr", "port", "dbname", "user", "service"};
+
+	for (size_t i = 0; i < lengthof(keywords); i++)
+	{
+		if (strcmp(peer->name, keywords[i]) == 0)
+			return NO_NAME;
+	}
+	if (peer->conninfo[0] == '\'')
+		return "A whole connection string is put in double quotes, not in single ones.";
+	for (const char *word = peer->conninfo; *word != '\0'; word += strspn(word, SPACES))
+	{
+		size_t		len = strcspn(word, SPACES);
+		size_t		key = strcspn(word, "=" SPACES);
+		const char *value = word + Min(key + 1, len);
+		bool		starts_entry = has_prefix(value, "host=") || has_prefix(value, "service=") ||
+			has_prefix(value, "dbname=") || has_prefix(value, "postgresql://") ||
+			has_prefix(value, "postgres://") || *value == '"';
+
+		if (word > peer->conninfo && starts_entry)
+			return "A comma is missing between two entries.";
+		if (key < len && strcspn(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") < Min(key, strcspn(word, ":")))
+			return "Keywords such as host and dbname are written in lower case.";
+		word += len;
+	}
+	return NULL;
+}

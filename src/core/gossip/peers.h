@@ -19,6 +19,9 @@
 
 #define CVG_MAX_PEERS		32	/* entries in converge.peers of one database */
 
+/* An incarnation's replica id is the name, '~' and four characters. */
+#define CVG_MAX_NODE_NAME	56
+
 typedef struct CvgPeerSpec
 {
 	char	   *name;			/* palloc'ed */
@@ -39,5 +42,15 @@ extern CvgStatus cvg_peers_parse(const char *text, CvgPeerSpec **peers,
  */
 extern const char *cvg_find_lookalike(const char *text, size_t *offset);
 extern void cvg_peers_free(CvgPeerSpec *peers, int npeers);
+
+/* What is wrong with a node name, as a sentence; NULL if nothing is. */
+extern const char *cvg_node_name_problem(const char *name);
+
+/*
+ * The likely mistake, as a sentence that quotes nothing: in a list that failed to parse, and in an
+ * entry that libpq rejects.  The second returns NULL if it has no guess.
+ */
+extern const char *cvg_peers_mistake(const char *text, const CvgError *err);
+extern const char *cvg_peer_mistake(const CvgPeerSpec *peer);
 
 #endif							/* CVG_CORE_GOSSIP_PEERS_H */

@@ -97,7 +97,7 @@ sub queries_for
 	my ($n) = @_;
 	$a->sql(join ';', "CREATE SCHEMA many$n", map { "CREATE TABLE many$n.t$_ (id serial PRIMARY KEY, picture oid)" } 1 .. $n);
 	my $said = ($a->try("SET debug_print_rewritten = on; SET debug_pretty_print = off; SET client_min_messages = log; SELECT converge.replicate_schema('many$n')"))[2];
-	is(scalar(() = $said =~ /NOTICE:  column id of table many$n\.t\d+ takes its values from a sequence/g), $n, "each of $n tables has its notice");
+	is(scalar(() = $said =~ /WARNING:  column id of table many$n\.t\d+ takes its values from a sequence/g), $n, "each of $n tables has its notice");
 	is(scalar(() = $said =~ /WARNING:  column "picture" of table "t\d+" is not fit/g), $n, 'and its warning');
 	return scalar grep { /:relid\s+\d{4}\s/ } split /^.*LOG:  rewritten parse tree/m, $said;
 }

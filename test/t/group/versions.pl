@@ -45,7 +45,7 @@ $a->fails_ok(q{SELECT converge.versions('\x0105')}, '08P01', qr/invalid list of 
 my $before = Converge->new_group(names => [qw(x y)], version => '0.2.0');
 my ($x, $y) = $before->nodes;
 $before->all('CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more; CREATE TABLE more.u (id serial PRIMARY KEY)');
-like(($x->try(q{SELECT converge.replicate('t')}))[2], qr/^[^\n]*NOTICE:  column id of table public.t takes its values from a sequence/, 'replicate() gives its advice');
+like(($x->try(q{SELECT converge.replicate('t')}))[2], qr/^[^\n]*WARNING:  column id of table public.t takes its values from a sequence/, 'replicate() gives its advice');
 $y->sql(q{SELECT converge.replicate('t')});
 $x->sql('SELECT converge.own_sequences(1, 2)');
 $y->sql('SELECT converge.own_sequences(2, 2)');

@@ -1,0 +1,148 @@
+-- Creating, joining and leaving a group, and the list of its nodes.
+
+CREATE TABLE converge.roster (
+    node_name text PRIMARY KEY,
+    state text NOT NULL,
+    witness bool NOT NULL DEFAULT false,
+    voter bool,
+    number int4,
+    total int4,
+    stamp int8 NOT NULL DEFAULT 0,
+    was_listed bool NOT NULL DEFAULT false
+);
+COMMENT ON TABLE converge.roster IS 'what each node has said about itself; see the view converge.nodes';
+COMMENT ON COLUMN converge.roster.number IS 'its id share, or the one reserved for it';
+COMMENT ON COLUMN converge.roster.stamp IS 'when it said so, by its clock; 0 if it has not';
+COMMENT ON COLUMN converge.roster.was_listed IS 'it has been in converge.peers of this node';
+
+CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT false,
+    schemas text[] DEFAULT NULL, exclude text[] DEFAULT NULL, id_shares int4 DEFAULT 16,
+    accept_peers text DEFAULT 'caller') RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'create_group';
+COMMENT ON FUNCTION converge.create_group(text, text, boolean, text[], text[], int4, text) IS
+    'make this database, with its data, the first node of a group';
+
+CREATE FUNCTION converge.join_group(name text, conninfo text, member_conninfo text,
+    ddl boolean DEFAULT false, witness boolean DEFAULT false, id_share int4 DEFAULT NULL,
+    accept_peers text DEFAULT 'caller') RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'join_group';
+COMMENT ON FUNCTION converge.join_group(text, text, text, boolean, boolean, int4, text) IS
+    'make this empty database a node of a group, with the schema and rows of a member';
+
+CREATE FUNCTION converge.leave_group() RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'leave_group';
+COMMENT ON FUNCTION converge.leave_group() IS
+    'refuse writes, wait until the other nodes have all changes, and leave the group';
+
+CREATE FUNCTION converge.add_peer(name text, conninfo text) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_peer';
+COMMENT ON FUNCTION converge.add_peer(text, text) IS
+    'add an entry to converge.peers of this node, or change its address';
+
+CREATE FUNCTION converge.remove_peer(name text) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'remove_peer';
+COMMENT ON FUNCTION converge.remove_peer(text) IS
+    'remove an entry from converge.peers of this node; the peer stays a member';
+
+REVOKE ALL ON FUNCTION converge.create_group(text, text, boolean, text[], text[], int4, text),
+    converge.join_group(text, text, text, boolean, boolean, int4, text), converge.leave_group(),
+    converge.add_peer(text, text), converge.remove_peer(text) FROM PUBLIC;
+
+CREATE FUNCTION converge.membership(request bytea) RETURNS bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'membership';
+COMMENT ON FUNCTION converge.membership(bytea) IS
+    'peer protocol: join, leave, and exchange what is known about the nodes';
+
+CREATE FUNCTION converge.stat_get_nodes(OUT node_name text, OUT is_local bool, OUT state text,
+    OUT version text, OUT lag interval, OUT voter bool) RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 5 AS 'MODULE_PATHNAME', 'stat_get_nodes';
+COMMENT ON FUNCTION converge.stat_get_nodes() IS
+    'internal: what shared memory knows of the nodes; see the view converge.nodes';
+
+-- Releases before 0.4.0 tell their id share only among their facts.
+CREATE VIEW converge.roster_now AS
+    WITH own AS (SELECT * FROM converge.stat_get_nodes() WHERE is_local)
+    SELECT own.node_name, own.state, COALESCE(r.witness, false) AS witness, own.voter,
+        o.number, o.total, NULL::pg_catalog.int8 AS stamp
+    FROM own LEFT JOIN converge.roster r USING (node_name)
+    LEFT JOIN converge.own_numbers o USING (node_name)
+    UNION ALL
+    SELECT node_name, COALESCE(r.state, 'active'), COALESCE(r.witness, false), r.voter,
+        COALESCE(r.number,
+            (f.about OPERATOR(pg_catalog.#>>) '{numbers,0}')::pg_catalog.int4),
+        COALESCE(r.total,
+            (f.about OPERATOR(pg_catalog.#>>) '{numbers,1}')::pg_catalog.int4),
+        GREATEST(r.stamp, CASE WHEN f.about IS NULL THEN 0 ELSE 1 END)
+    FROM converge.roster r FULL JOIN converge.peer_facts f USING (node_name)
+    WHERE node_name NOT IN (SELECT own.node_name FROM own);
+COMMENT ON VIEW converge.roster_now IS 'internal: the roster as this node tells it to others';
+
+CREATE VIEW converge.nodes AS
+    SELECT n.node_name, n.is_local, COALESCE(n.state, r.state, 'active') AS state, n.version,
+        n.lag, r.number AS id_share, r.total AS id_shares,
+        COALESCE(n.voter, r.voter, false) AS voter, COALESCE(r.witness, false) AS witness
+    FROM converge.stat_get_nodes() n LEFT JOIN converge.roster_now r USING (node_name)
+    ORDER BY n.node_name;
+COMMENT ON VIEW converge.nodes IS 'one row for each member of the group, including this node';
+COMMENT ON COLUMN converge.nodes.state IS 'joining, active, unreachable, leaving or left';
+COMMENT ON COLUMN converge.nodes.version IS 'its release of pg_converge';
+COMMENT ON COLUMN converge.nodes.lag IS
+    'how far this node is behind its changes; zero when in sync, null if unknown';
+COMMENT ON COLUMN converge.nodes.id_share IS
+    'its sequences generate this number, plus multiples of id_shares';
+COMMENT ON COLUMN converge.nodes.voter IS 'it votes on leases and globally unique values';
+COMMENT ON COLUMN converge.nodes.witness IS 'it has no copy of the data';
+GRANT SELECT ON converge.nodes TO PUBLIC;
+
+CREATE VIEW converge.group_settings AS
+    SELECT name, pg_catalog.current_setting(name) AS value
+    FROM pg_catalog.unnest(ARRAY['converge.topology', 'converge.notify_channels',
+        'converge.tombstone_retention', 'converge.max_clock_skew', 'converge.default_state']) name;
+COMMENT ON VIEW converge.group_settings IS 'internal: the settings that a joining node takes over';
+
+CREATE FUNCTION converge.sequence_position(sequence oid) RETURNS int8
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
+COMMENT ON FUNCTION converge.sequence_position(oid) IS
+    'internal: the last value of a sequence, or its next one if it was set to that';
+REVOKE ALL ON FUNCTION converge.sequence_position(oid) FROM PUBLIC;
+
+CREATE VIEW converge.group_description AS
+    WITH relations AS (
+        SELECT c.oid, c.relkind, c.relispopulated, pg_catalog.format('%I.%I', n.nspname, c.relname) AS name
+        FROM pg_catalog.pg_class c
+        JOIN pg_catalog.pg_namespace n ON n.oid OPERATOR(pg_catalog.=) c.relnamespace
+        WHERE n.nspname OPERATOR(pg_catalog.<>) 'converge'
+            AND c.relpersistence OPERATOR(pg_catalog.<>) 't')
+    SELECT (SELECT CASE WHEN witness THEN 'a witness' ELSE state END FROM converge.nodes
+            WHERE is_local) AS state,
+        pg_catalog.pg_get_userbyid(d.datdba) AS owner,
+        pg_catalog.current_setting('converge.replicate_ddl')::pg_catalog.bool AS ddl,
+        (SELECT pg_catalog.jsonb_object_agg(name, value) FROM converge.group_settings) AS settings,
+        ARRAY(SELECT name FROM relations
+            JOIN converge.replicated r ON r.relid OPERATOR(pg_catalog.=) oid) AS tables,
+        ARRAY(SELECT name FROM relations
+            WHERE relkind OPERATOR(pg_catalog.=) 'm' AND relispopulated) AS views,
+        (SELECT pg_catalog.jsonb_object_agg(name, converge.sequence_position(oid))
+            FROM relations WHERE relkind OPERATOR(pg_catalog.=) 'S') AS sequences,
+        ARRAY(SELECT pg_catalog.pg_get_userbyid(s.refobjid) FROM pg_catalog.pg_shdepend s
+                WHERE s.dbid OPERATOR(pg_catalog.=) d.oid
+                AND s.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_authid'::pg_catalog.regclass
+            UNION SELECT rolname FROM pg_catalog.pg_roles r
+                WHERE r.oid OPERATOR(pg_catalog.=) d.datdba AND NOT r.rolsuper) AS roles,
+        ARRAY(SELECT extname FROM pg_catalog.pg_extension) AS extensions
+    FROM pg_catalog.pg_database d WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database();
+COMMENT ON VIEW converge.group_description IS 'internal: what a joining node is told about the group';
+
+-- A full dump lists the commands that it includes in converge.seen_commands; one of the schema does not.
+CREATE VIEW converge.awaiting_join AS
+    SELECT WHERE NOT EXISTS (SELECT FROM converge.seen_commands s WHERE s.id NOT IN
+            (SELECT c.id FROM converge.commands c WHERE pg_catalog.starts_with(c.command, '-- ')))
+        AND NOT EXISTS (SELECT FROM converge.joining WHERE state OPERATOR(pg_catalog.<>) 'failed')
+        AND (EXISTS (SELECT FROM converge.roster r JOIN converge.node n USING (node_name)
+                    WHERE r.state OPERATOR(pg_catalog.=) 'joining')
+            OR NOT EXISTS (SELECT FROM converge.tables)
+                AND EXISTS (SELECT FROM pg_catalog.pg_trigger t
+                    WHERE t.tgname OPERATOR(pg_catalog.=) '!converge_capture'
+                    AND t.tgrelid NOT IN (SELECT relid FROM converge.replicated)));
+COMMENT ON VIEW converge.awaiting_join IS
+    'internal: has a row if this node has its schema from a dump, and has not copied the rows yet';

@@ -1,0 +1,194 @@
+/*-------------------------------------------------------------------------
+ *
+ * nodes.c
+ *	  add_peer(), remove_peer(), and the part of the view converge.nodes that is in shared memory.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "api/columns.h"
+#include "api/group/group.h"
+#include "api/tables.h"
+#include "catalog/db_settings.h"
+#include "catalog/roster.h"
+#include "catalog/sql.h"
+#include "figures.h"
+#include "funcapi.h"
+#include "group/peer_list.h"
+#include "guc.h"
+#include "majority/vote.h"
+#include "session/wants.h"
+#include "utils/builtins.h"
+
+/* The first argument, which names a peer.  ERROR if it cannot be one, or the user may not edit peers. */
+static char *
+peer_name_argument(FunctionCallInfo fcinfo)
+{
+	char	   *name;
+	const char *problem;
+
+	if (!superuser())
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("must be superuser to change converge.peers")));
+	cvg_check_argument(fcinfo, 0, "name");
+	name = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	problem = cvg_node_name_problem(name);
+	if (problem != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid node name"),
+				 errdetail_internal("%s", problem)));
+	return name;
+}
+
+/* Change one entry, and keep other nodes from changing it back. */
+static void
+edit_peers(const char *name, const char *conninfo)
+{
+	if (cvg_db_setting("converge.peers") == NULL && cvg_peer_list() != NIL)
+		ereport(NOTICE,
+				(errmsg("converge.peers is now set for this database"),
+				 errdetail("It overrides the list of the server, from which it was copied.")));
+	cvg_peer_list_set(name, conninfo);
+	if (strcmp(name, cvg_node_name) != 0)
+		cvg_roster_note_listed(name);
+}
+
+CVG_FUNCTION(add_peer)
+{
+	char	   *name = peer_name_argument(fcinfo);
+	char	   *conninfo = PG_ARGISNULL(1) ? NULL : text_to_cstring(PG_GETARG_TEXT_PP(1));
+	char	   *problem = cvg_address_problem(conninfo);
+
+	if (problem != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid address for peer \"%s\"", name),
+				 errdetail("The connection string %s", problem)));
+	edit_peers(name, conninfo);
+	PG_RETURN_VOID();
+}
+
+CVG_FUNCTION(remove_peer)
+{
+	char	   *name = peer_name_argument(fcinfo);
+
+	if (cvg_peer_list_find(name) == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("there is no peer \"%s\"", name),
+				 errhint("The names are those in converge.peers; see converge.stat_peers.")));
+	edit_peers(name, NULL);
+	if (cvg_trusted_sql("SELECT FROM converge.stat_get_members() WHERE node_name = $1"
+						" AND NOT forgotten AND reported_at IS NOT NULL", "s", name) > 0)
+		ereport(NOTICE,
+				(errmsg("node \"%s\" is still a member of the group", name),
+				 errhint("To remove it, call converge.leave_group() there, or "
+						 "converge.forget_peer() if it is lost.")));
+	PG_RETURN_VOID();
+}
+
+/* ----------------------------------------------------------------
+ *		converge.nodes
+ * ----------------------------------------------------------------
+ */
+
+typedef struct NodeRow
+{
+	char		name[CVG_NAME_LEN];
+	bool		reachable;
+	int			release;		/* -1 if unknown */
+	int64		lag_us;			/* -1 if unknown */
+} NodeRow;
+
+/* Describe the other members, and return their number.  Takes db->lock. */
+static int
+read_members(CvgDb *db, NodeRow *rows)
+{
+	int			n = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers; m++)
+	{
+		const CvgOriginSlot *origin;
+		NodeRow    *row = &rows[n];
+
+		if (!cvg_member_votes(m) || m->expected)
+			continue;
+		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
+		strlcpy(row->name, m->node_name, CVG_NAME_LEN);
+		row->reachable = cvg_reported_lately(m->received_at);
+		row->release = m->release_at != 0 ? Max(m->release, CVG_RELEASE(0, 1, 0)) : -1;
+		if (m->witness || db->standing.witness)
+			row->lag_us = -1;
+		else if (row->reachable && (origin != NULL ? origin->seq : 0) >= m->last_seq)
+			row->lag_us = 0;
+		else
+			row->lag_us = cvg_member_staleness(db, m);
+		n++;
+	}
+	LWLockRelease(&db->lock);
+	return n;
+}
+
+static const char *
+own_state_name(CvgDb *db)
+{
+	CvgNodeState state = cvg_own_state();
+
+	if (state == CVG_NODE_LEFT)
+		return "left";
+	if (db->standing.leaving)
+		return "leaving";
+	return state == CVG_NODE_JOINING || db->join.state != CVG_JOIN_NONE ? "joining" : "active";
+}
+
+static NullableDatum
+lag_column(int64 lag_us)
+{
+	Interval   *lag = palloc0_object(Interval);
+
+	lag->time = lag_us;
+	return cvg_col_if(lag_us >= 0, IntervalPGetDatum(lag));
+}
+
+/* Only a voter is sure to know who the voters are; for others the view goes by the roster. */
+CVG_FUNCTION(stat_get_nodes)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	NodeRow		rows[CVG_MAX_MEMBERS];
+	bool		voter;
+	int			n;
+
+	if (db == NULL)
+		return (Datum) 0;
+	voter = cvg_is_voter(db->node_name);
+	cvg_put_row(fcinfo, cvg_col_text(db->node_name), cvg_col_bool(true),
+				cvg_col_text(own_state_name(db)), cvg_col_text(CVG_VERSION),
+				lag_column(db->standing.witness ? -1 : 0), cvg_col_bool(voter));
+	n = cvg_own_state() != CVG_NODE_LEFT ? read_members(db, rows) : 0;
+	for (const NodeRow *row = rows; row < rows + n; row++)
+	{
+		char	   *version = psprintf("%d.%d.%d", row->release / 1000000,
+									   row->release / 1000 % 1000, row->release % 1000);
+
+		cvg_put_row(fcinfo, cvg_col_text(row->name), cvg_col_bool(false),
+					cvg_col_text(row->reachable ? NULL : "unreachable"),
+					cvg_col_text(row->release >= 0 ? version : NULL), lag_column(row->lag_us),
+					cvg_col_if(voter, BoolGetDatum(cvg_is_voter(row->name))));
+	}
+	return (Datum) 0;
+}
+
+/* Unlike pg_sequence_last_value(), this also knows the position after setval(..., false). */
+CVG_FUNCTION(sequence_position)
+{
+	Oid			relid = PG_GETARG_OID(0);
+
+	if (get_rel_relkind(relid) != RELKIND_SEQUENCE)
+		PG_RETURN_NULL();
+	PG_RETURN_INT64(pg_strtoint64(cvg_trusted_text(psprintf("SELECT last_value FROM %s",
+															cvg_qualified_name(relid)), "")));
+}

@@ -1,0 +1,487 @@
+/*-------------------------------------------------------------------------
+ *
+ * membership_calls.c
+ *	  converge.membership(): what nodes ask one another to join, to leave, and to keep the roster.
+ *
+ * A request has an "action" and the "name" of the node that asks.  Readers ignore keys that they do
+ * not know.
+ *
+ * identify  Which database are you?  Works before the database has a node name.
+ * describe  All that a newcomer needs to know: converge.group_description.
+ * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
+ *           address or password is reported at once.  With "dry_run" nothing is changed.
+ * reserve   Keep this id share for me (core/gossip/id_shares.h).
+ * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it asks
+ *           for facts, so members that were down during a join catch up.
+ * forget    I am leaving, and you have all my transactions.
+ *
+ * Each node is the authority on its own row of the roster, and stamps it whenever it tells it.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/xact.h"
+#include "access/xlog.h"
+#include "catalog/attempt.h"
+#include "catalog/db_settings.h"
+#include "catalog/members.h"
+#include "catalog/roster.h"
+#include "catalog/sql.h"
+#include "catalog/versions.h"
+#include "group/membership_calls.h"
+#include "group/peer_list.h"
+#include "group/reports.h"
+#include "guc.h"
+#include "log/attach.h"
+#include "log/identity.h"
+#include "mb/pg_wchar.h"
+#include "peer/conninfo.h"
+#include "utils/builtins.h"
+#include "utils/json.h"
+#include "varlena.h"
+
+#define FUNCTION	"converge.membership"
+#define ANSWER_MS	60000
+
+/* ----------------------------------------------------------------
+ *		Asking
+ * ----------------------------------------------------------------
+ */
+
+char *
+cvg_json_get(const char *object, const char *key)
+{
+	return cvg_trusted_text("SELECT $1::jsonb ->> $2", "ss", object, key);
+}
+
+List *
+cvg_json_rows(const char *query, const char *json)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = cvg_sql(query, "s", json);
+	List	   *rows = NIL;
+
+	MemoryContextSwitchTo(caller.mcxt);
+	for (uint64 i = 0; i < n; i++)
+	{
+		char	  **row = palloc(sizeof(char *) * SPI_tuptable->tupdesc->natts);
+
+		for (int k = 0; k < SPI_tuptable->tupdesc->natts; k++)
+			row[k] = cvg_sql_text(i, k + 1);
+		rows = lappend(rows, row);
+	}
+	cvg_trusted_end(&caller);
+	return rows;
+}
+
+char *
+cvg_database_identity(void)
+{
+	return psprintf(UINT64_FORMAT "/" INT64_FORMAT "/%u", GetSystemIdentifier(), PgStartTime,
+					MyDatabaseId);
+}
+
+char *
+cvg_membership_request(const char *action, const char *name, const char *fields)
+{
+	return cvg_trusted_text("SELECT jsonb_build_object('action', $1, 'name', $2)"
+							" || coalesce($3::jsonb, '{}')", "sss", action, name, fields);
+}
+
+/* Bytes from another node as text. */
+static char *
+checked_text(CvgSlice bytes)
+{
+	(void) pg_verifymbstr((const char *) bytes.data, (int) bytes.len, false);
+	return cvg_slice_string(bytes);
+}
+
+typedef struct Call
+{
+	const char *peer;
+	const char *conninfo;
+	const char *request;
+	CvgConn    *conn;
+	char	   *answer;
+} Call;
+
+/* A CvgAttemptFn.  The caller closes the connection. */
+static void
+make_call(void *arg)
+{
+	Call	   *call = arg;
+	CvgConn    *conn = call->conn = cvg_conn_open(call->peer, call->conninfo, "pg_converge membership",
+												  cvg_connect_timeout_s * 1000);
+	const char *encoding = cvg_conn_encoding(conn);
+
+	if (encoding != NULL && strcmp(encoding, GetDatabaseEncodingName()) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("peer \"%s\" has encoding %s, but this database has %s",
+						call->peer, encoding, GetDatabaseEncodingName()),
+				 errhint("Create the new database with the encoding of the group.")));
+	if (!cvg_conn_try_prepare(conn, FUNCTION, ANSWER_MS))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("peer \"%s\" runs a release of pg_converge before 0.4.0", call->peer),
+				 errhint("Upgrade it, and run ALTER EXTENSION pg_converge UPDATE there.")));
+	call->answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(call->request),
+											  ANSWER_MS));
+}
+
+char *
+cvg_membership_ask(const char *peer, const char *conninfo, const char *request, ErrorData **error)
+{
+	Call		call = {peer, conninfo, request};
+	ErrorData  *failure = cvg_attempt(make_call, &call);
+
+	cvg_conn_close(call.conn);
+
+	/* not cvg_attempt_obey(): a peer that shuts down reports an error of the same class */
+	if (failure != NULL && (error == NULL || failure->sqlerrcode == ERRCODE_QUERY_CANCELED))
+		ReThrowError(failure);
+	if (error != NULL)
+		*error = failure;
+	return call.answer;
+}
+
+char *
+cvg_gossip_request(CvgDb *db)
+{
+	char	   *own = cvg_peer_list_find(db->node_name);
+	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('roster', $1::jsonb,"
+										  " 'location', $2)", "ss", cvg_roster_read(db),
+										  own != NULL ? cvg_conninfo_location(own) : NULL);
+
+	return cvg_membership_request("gossip", db->node_name, fields);
+}
+
+/* Store the roster in a request or answer, and mark the witnesses that it names. */
+static void
+take_roster(CvgDb *db, const char *message)
+{
+	cvg_roster_merge(db, cvg_json_get(message, "roster"));
+	cvg_members_mark_witnesses(db);
+}
+
+void
+cvg_roster_exchange(CvgConn *conn, CvgDb *db)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+	char	   *request = NULL;
+	char	   *answer;
+
+	cvg_sql_begin();
+	if (cvg_roster_exists())
+		request = MemoryContextStrdup(mcxt, cvg_gossip_request(db));
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+	if (request == NULL)
+		return;
+	answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(request), ANSWER_MS));
+	cvg_sql_begin();
+	take_roster(db, answer);
+	cvg_sql_end();
+	MemoryContextSwitchTo(mcxt);
+}
+
+/* ----------------------------------------------------------------
+ *		Answering
+ * ----------------------------------------------------------------
+ */
+
+pg_noreturn static void
+report_invalid_request(const char *key)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_PROTOCOL_VIOLATION),
+			 errmsg("invalid membership request"),
+			 errdetail("Key \"%s\" is missing or invalid.", key)));
+}
+
+static char *
+required(const char *request, const char *key)
+{
+	char	   *value = cvg_json_get(request, key);
+
+	if (value == NULL)
+		report_invalid_request(key);
+	return value;
+}
+
+static bool
+is_true(const char *request, const char *key)
+{
+	char	   *value = cvg_json_get(request, key);
+
+	return value != NULL && strcmp(value, "true") == 0;
+}
+
+/* The members that we have heard of, each with whether it is forgotten.  Takes db->lock. */
+static char *
+members_object(CvgDb *db)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	enlargeStringInfo(&out, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 16));
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers; m++)
+	{
+		/* node names need no escapes */
+		if (m->in_use && !m->expected)
+			appendStringInfo(&out, "%s\"%s\":%s", out.len > 0 ? "," : "", m->node_name,
+							 cvg_member_votes(m) ? "false" : "true");
+	}
+	LWLockRelease(&db->lock);
+	return psprintf("{%s}", out.data);
+}
+
+/* What every answer has: who we are, the roster, the members, and the locations of our peers. */
+static char *
+own_view(CvgDb *db)
+{
+	StringInfoData locations;
+
+	initStringInfo(&locations);
+	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
+	{
+		char	   *location = cvg_conninfo_location(peer->conninfo);
+
+		appendStringInfoString(&locations, locations.len > 0 ? "," : "");
+		escape_json(&locations, peer->name);
+		appendStringInfoChar(&locations, ':');
+		escape_json(&locations, location != NULL ? location : "");
+	}
+	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
+							" 'peers', $3::jsonb, 'members', $4::jsonb)", "ssss", db->node_name,
+							cvg_roster_read(db), psprintf("{%s}", locations.data),
+							members_object(db));
+}
+
+typedef enum Acquaintance
+{
+	STRANGER,
+	MEMBER,
+	FORGOTTEN
+} Acquaintance;
+
+static Acquaintance
+acquaintance(CvgDb *db, const char *name)
+{
+	const CvgMemberSlot *m;
+	Acquaintance result;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	m = cvg_member_slot(db, cvg_slice_cstring(name));
+	result = m == NULL || m->expected ? STRANGER : cvg_member_votes(m) ? MEMBER : FORGOTTEN;
+	LWLockRelease(&db->lock);
+	return result;
+}
+
+pg_noreturn static void
+report_name_taken(const char *name, bool forgotten, const char *detail)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_DUPLICATE_OBJECT),
+			 forgotten ? errmsg("node name \"%s\" belongs to a node that was removed", name) :
+			 errmsg("node name \"%s\" is already in use", name),
+			 detail != NULL ? errdetail_internal("%s", detail) : 0,
+			 errhint("Choose another name.")));
+}
+
+/* How we may connect to a newcomer that is not in converge.peers; ERROR if we may not. */
+static char *
+agreed_conninfo(CvgDb *db, const char *name, const char *location)
+{
+	char	   *shown = cvg_peer_list_conninfo(location != NULL ? location : "host=...");
+
+	if (location == NULL || !cvg_peer_list_accepts(location, false))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("node \"%s\" has not agreed to connect to the address of node \"%s\"",
+						db->node_name, name),
+				 errdetail("Its converge.accept_peers does not cover that host."),
+				 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s); then try again.",
+						 db->node_name, quote_literal_cstr(name), quote_literal_cstr(shown))));
+	return shown;
+}
+
+/* ERROR unless the connection string leads to the newcomer's database. */
+static void
+check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *request)
+{
+	ErrorData  *error;
+	char	   *answer = cvg_membership_ask(name, conninfo,
+											cvg_membership_request("identify", db->node_name, NULL),
+											&error);
+	char	   *cause = error == NULL ? NULL : error->detail != NULL ? error->detail : error->message;
+
+	if (answer != NULL && strcmp(required(answer, "database"), required(request, "database")) == 0)
+		return;
+	if (acquaintance(db, name) == MEMBER)
+		report_name_taken(name, false, cause);
+	ereport(ERROR,
+			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+			 errmsg("could not connect back to node \"%s\"", name),
+			 cause != NULL ? errdetail_internal("%s", cause) :
+			 errdetail("Its address leads to another database."),
+			 errhint("Check the new node's own address, its listen_addresses and pg_hba.conf, "
+					 "and the password file of node \"%s\".", db->node_name)));
+}
+
+/*
+ * A member's name can be taken by the database that its entry in converge.peers leads to.  That is
+ * a join that is tried again, or a node that has lost its disk.
+ */
+static void
+admit(CvgDb *db, const char *name, const char *request)
+{
+	char	   *listed = cvg_peer_list_find(name);
+	char	   *location = cvg_json_get(request, "location");
+	char	   *conninfo = listed;
+	Acquaintance known = acquaintance(db, name);
+
+	if (known == FORGOTTEN || (known == MEMBER && listed == NULL))
+		report_name_taken(name, known == FORGOTTEN, NULL);
+	if (listed == NULL)
+		conninfo = agreed_conninfo(db, name,
+								   location != NULL ? cvg_conninfo_location(location) : NULL);
+	check_leads_back(db, name, conninfo, request);
+	if (is_true(request, "dry_run"))
+		return;
+	(void) cvg_db_settings_lock(true);
+	if (listed == NULL && cvg_peer_list_find(name) != NULL)
+		report_name_taken(name, false, NULL);
+	if (listed == NULL)
+		cvg_peer_list_set(name, conninfo);
+	cvg_roster_expect(name, is_true(request, "witness"));
+	cvg_roster_note_listed(name);
+}
+
+/* Add a member that has told its location to converge.peers, if we have agreed to that. */
+static void
+learn_location(CvgDb *db, const char *name, const char *told)
+{
+	char	   *location = told != NULL ? cvg_conninfo_location(told) : NULL;
+
+	if (location == NULL || cvg_roster_was_listed(name))
+		return;
+	if (cvg_peer_list_find(name) == NULL)
+	{
+		if (!cvg_peer_list_accepts(location, false) || !cvg_db_settings_lock(false) ||
+			list_length(cvg_peer_list()) >= CVG_MAX_PEERS)
+			return;
+		if (cvg_peer_list_find(name) == NULL)
+			cvg_peer_list_set(name, cvg_peer_list_conninfo(location));
+		ereport(LOG,
+				(errmsg("pg_converge: node \"%s\" was added to converge.peers", name),
+				 errdetail("Its address is %s.", location)));
+	}
+	cvg_roster_note_listed(name);
+}
+
+/* Forget a member at its own request. */
+static void
+forget(CvgDb *db, const char *name, const char *request)
+{
+	char	   *replica_id = required(request, "replica_id");
+	int64		last_seq = pg_strtoint64(required(request, "last_seq"));
+
+	if (!cvg_is_incarnation(cvg_slice_cstring(replica_id), cvg_slice_cstring(name)))
+		report_invalid_request("replica_id");
+	if (cvg_intake_progress(cvg_slice_cstring(replica_id), db) < last_seq && !db->standing.witness)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("node \"%s\" has not applied all transactions of node \"%s\"",
+						db->node_name, name)));
+	cvg_member_rows_lock();
+	cvg_member_row_write(&(CvgMemberRow) {name, replica_id, true});
+
+	/* the manager reads the row when the list changes, or else within a few seconds */
+	if (cvg_accept_peers[0] != '\0' && cvg_peer_list_find(name) != NULL)
+		cvg_peer_list_set(name, NULL);
+}
+
+static char *
+with_field(const char *object, const char *key, const char *json)
+{
+	return cvg_trusted_text("SELECT $1::jsonb || jsonb_build_object($2, $3::jsonb)", "sss",
+							object, key, json);
+}
+
+static char *
+reserve(CvgDb *db, const char *name, const char *request)
+{
+	int			number = pg_strtoint32(required(request, "number"));
+	int			total = pg_strtoint32(required(request, "total"));
+	bool		granted;
+
+	if (number < 1 || number > total)
+		report_invalid_request("number");
+	granted = cvg_roster_reserve(name, number, total, pg_strtoint64(required(request, "stamp")));
+	return with_field(own_view(db), "granted", granted ? "true" : "false");
+}
+
+/* Carry out a request to this node as a member, and return the answer. */
+static char *
+answer_as_member(const char *action, const char *name, const char *request)
+{
+	CvgDb	   *db;
+
+	if (cvg_node_name[0] == '\0' || !cvg_exchange || cvg_own_state() == CVG_NODE_LEFT)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("database is not a member of a group"),
+				 !cvg_exchange ? errdetail("Its converge.exchange is off.") :
+				 cvg_node_name[0] == '\0' ? errhint("Call converge.create_group() there first.") :
+				 errdetail("It has left its group.")));
+	db = cvg_db();
+	cvg_await_members(db);
+	if (strcmp(name, db->node_name) == 0)
+		report_name_taken(name, false, NULL);
+	if (strcmp(action, "describe") == 0)
+		return with_field(own_view(db), "group",
+						  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d",
+										   ""));
+	if (strcmp(action, "reserve") == 0)
+		return reserve(db, name, request);
+	if (strcmp(action, "admit") == 0)
+		admit(db, name, request);
+	else if (strcmp(action, "forget") == 0)
+		forget(db, name, request);
+	else if (strcmp(action, "gossip") != 0)
+		report_invalid_request("action");
+	else if (acquaintance(db, name) == MEMBER)
+	{
+		learn_location(db, name, cvg_json_get(request, "location"));
+		take_roster(db, request);
+	}
+	return own_view(db);
+}
+
+CVG_FUNCTION(membership)
+{
+	char	   *request;
+	char	   *action;
+	char	   *name;
+	char	   *answer;
+
+	cvg_check_peer("membership");
+	request = checked_text(cvg_datum_slice(PG_GETARG_DATUM(0)));
+	action = required(request, "action");
+	name = required(request, "name");
+	if (cvg_node_name_problem(name) != NULL)
+		report_invalid_request("name");
+
+	/* a reservation must survive a crash once it is granted */
+	if (synchronous_commit == SYNCHRONOUS_COMMIT_OFF)
+		(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION,
+								 GUC_ACTION_LOCAL, true, 0, false);
+	if (strcmp(action, "identify") == 0)
+		answer = psprintf("{\"database\": \"%s\"}", cvg_database_identity());
+	else
+		answer = answer_as_member(action, name, request);
+	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice_cstring(answer)));
+}

@@ -1,0 +1,44 @@
+/*-------------------------------------------------------------------------
+ *
+ * membership_calls.h
+ *	  converge.membership(): what nodes ask one another to join, to leave, and to keep the roster.
+ *
+ * Requests and answers are JSON objects, passed around as text.  Unless noted otherwise, the functions
+ * need a transaction, and allocate their results in the current memory context.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_GROUP_MEMBERSHIP_CALLS_H
+#define CVG_GROUP_MEMBERSHIP_CALLS_H
+
+#include "compat.h"
+
+#include "peer/conn.h"
+#include "shmem.h"
+
+/* A member of a JSON object as text; NULL if it is missing or null. */
+extern char *cvg_json_get(const char *object, const char *key);
+
+/* The rows of a query about a JSON value, $1.  Each is an array of its columns as text. */
+extern List *cvg_json_rows(const char *query, const char *json);
+
+/* Identifies this database among all that exist. */
+extern char *cvg_database_identity(void);
+
+/* A request.  fields is a JSON object, or NULL. */
+extern char *cvg_membership_request(const char *action, const char *name, const char *fields);
+
+/*
+ * Connect to a node and send it a request.  If that fails, returns NULL and sets *error, or raises
+ * the error if error is NULL.
+ */
+extern char *cvg_membership_ask(const char *peer, const char *conninfo, const char *request,
+								ErrorData **error);
+
+/* The request "gossip", which tells our roster and location. */
+extern char *cvg_gossip_request(CvgDb *db);
+
+/* For a receiver, between two requests and outside a transaction: exchange rosters with its peer. */
+extern void cvg_roster_exchange(CvgConn *conn, CvgDb *db);
+
+#endif							/* CVG_GROUP_MEMBERSHIP_CALLS_H */

@@ -1,0 +1,81 @@
+/*-------------------------------------------------------------------------
+ *
+ * witness.c
+ *	  A node that votes, but has no copy of the data.
+ *
+ * A witness never writes an entry and never asks for one.  So the other nodes leave it out of all that
+ * concerns data (cvg_member_counts()): the log and tombstones do not wait for it, and no level of
+ * consistency counts it.  They link to it as to any peer, which brings it their reports.  It passes
+ * none of those on, since it keeps only part of their clocks.
+ *
+ * Its own receivers only greet their peers, ask for facts, and keep the connection alive.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "catalog/origins.h"
+#include "catalog/sql.h"
+#include "group/reports.h"
+#include "group/witness.h"
+#include "guc.h"
+#include "wait_event.h"
+
+#define ANSWER_MS	10000
+
+/* Reports keep only the clocks of known origins, and we get no entries that would make them known. */
+static void
+add_origin(CvgDb *db, const CvgPeerSlot *slot)
+{
+	char		replica_id[CVG_NAME_LEN];
+	bool		known;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	strlcpy(replica_id, slot->replica_id, CVG_NAME_LEN);
+	known = cvg_origin_slot_by_name(db, cvg_slice_cstring(replica_id)) != NULL;
+	LWLockRelease(&db->lock);
+	if (known)
+		return;
+	cvg_sql_begin();
+	(void) cvg_origin_id(db, cvg_slice_cstring(replica_id));
+	cvg_sql_end();
+}
+
+void
+cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn)
+{
+	MemoryContext mcxt = CurrentMemoryContext;
+
+	add_origin(db, slot);
+	MemoryContextSwitchTo(mcxt);
+	(void) cvg_conn_has_function(conn, "converge.vote(pg_catalog.bytea)", ANSWER_MS);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot->state = CVG_PEER_STREAMING;
+	slot->failures = 0;
+	slot->last_contact = slot->heard_at = GetCurrentTimestamp();
+	slot->head_seq = 0;
+	LWLockRelease(&db->lock);
+	ConditionVariablePrepareToSleep(&db->hurry);
+	(void) ConditionVariableTimedSleep(&db->hurry, cvg_heartbeat_interval_ms,
+									   cvg_wait_event(CVG_WAIT_RECEIVER_MAIN));
+	ConditionVariableCancelSleep();
+}
+
+void
+cvg_witness_clocks(CvgDb *db, CvgSlice *stamps, CvgSlice *entries)
+{
+	int			nmembers;
+	CvgMember  *members = cvg_members_known(db, &nmembers);
+	CvgClockEntry horizons[CVG_MAX_MEMBERS];
+	CvgClockEntry seqs[CVG_MAX_MEMBERS];
+
+	for (int i = 0; i < nmembers; i++)
+	{
+		const CvgReport *r = &members[i].report;
+
+		horizons[i] = (CvgClockEntry) {r->replica_id, cvg_vclock_get(r->horizon, r->replica_id)};
+		seqs[i] = (CvgClockEntry) {r->replica_id, r->last_seq};
+	}
+	*stamps = cvg_make_clock(horizons, nmembers);
+	*entries = cvg_make_clock(seqs, nmembers);
+}

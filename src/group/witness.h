@@ -1,0 +1,28 @@
+/*-------------------------------------------------------------------------
+ *
+ * witness.h
+ *	  A node that votes, but has no copy of the data.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_GROUP_WITNESS_H
+#define CVG_GROUP_WITNESS_H
+
+#include "compat.h"
+
+#include "peer/conn.h"
+#include "shmem.h"
+
+/*
+ * For a witness's receiver, outside a transaction, in place of a request for changes: check that
+ * the peer still answers, and wait for a heartbeat.
+ */
+extern void cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn);
+
+/*
+ * What the other members have written, by their own reports: all writes up to *stamps are in the
+ * entries up to *entries.  The clocks are palloc'ed.  Takes db->lock.
+ */
+extern void cvg_witness_clocks(CvgDb *db, CvgSlice *stamps, CvgSlice *entries);
+
+#endif							/* CVG_GROUP_WITNESS_H */

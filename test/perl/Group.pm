@@ -1,0 +1,91 @@
+# Nodes that are set up with create_group() and join_group(), as databases of one server.
+#
+#   my $g = Group->new(roles => 'CREATE ROLE shop LOGIN');
+#   my $paris = $g->database('paris');
+#   $g->create('paris');
+#   $g->database('london');
+#   $g->join('london', 'paris', 'ddl => true');
+#
+# Peers log in as "replicator", which is no superuser.
+package Group;
+
+use strict;
+use warnings;
+use Converge;
+use parent -norequire, 'Converge';
+
+sub new
+{
+	my ($class, %opt) = @_;
+	my $server = Converge::new_server('server', conf => "max_worker_processes = 60\nmax_connections = 120\n"
+		  . ($opt{conf} // ''));
+	$server->start;
+	$server->safe_psql('postgres', 'CREATE ROLE replicator LOGIN; ' . ($opt{roles} // ''));
+	return bless { server => $server, names => [], nodes => {} }, $class;
+}
+
+sub server { return $_[0]{server} }
+
+# A database with the extension, and nothing else.
+sub database
+{
+	my ($self, $name, $options) = @_;
+	$self->{server}->safe_psql('postgres', "CREATE DATABASE $name " . ($options // ''));
+	my $node = $self->{nodes}{$name} = Converge::Node->new($name, $self->{server}, $name);
+	$node->sql('CREATE EXTENSION pg_converge');
+	return $node;
+}
+
+sub address { my ($self, $name) = @_; return $self->node($name)->conninfo . ' user=replicator' }
+
+sub create_call
+{
+	my ($self, $name, $options) = @_;
+	return sprintf "SELECT converge.create_group('%s', '%s'%s)", $name, $self->address($name),
+	  $options ? ", $options" : '';
+}
+
+sub join_call
+{
+	my ($self, $name, $member, $options) = @_;
+	return sprintf "SELECT converge.join_group('%s', '%s', '%s'%s)", $name, $self->address($name),
+	  $self->address($member), $options ? ", $options" : '';
+}
+
+# These return the notices of the call.
+sub create { my ($self, $name, @more) = @_; return $self->_add($name, $self->create_call($name, @more)) }
+sub join   { my ($self, $name, @more) = @_; return $self->_add($name, $self->join_call($name, @more)) }
+
+sub _add
+{
+	my ($self, $name, $call) = @_;
+	my ($rc, $out, $err) = $self->node($name)->try($call);
+	die "$call: $err\n" if $rc != 0;
+	$self->count_in($name) if $call !~ /witness => true/;
+	return $err;
+}
+
+# Which nodes converged_ok() compares.
+sub count_in  { my ($self, @names) = @_; push @{ $self->{names} }, @names; return }
+sub count_out { my ($self, $name) = @_; $self->{names} = [ grep { $_ ne $name } $self->names ]; return }
+
+# Keep everybody out of a database, our own processes too, and let them back in.
+sub take_down
+{
+	my ($self, $name) = @_;
+	$self->{server}->safe_psql('postgres', "ALTER DATABASE $name ALLOW_CONNECTIONS false");
+	$self->{server}->poll_query_until('postgres',
+		"SELECT count(pg_terminate_backend(pid)) = 0 FROM pg_stat_activity WHERE datname = '$name'")
+	  or die "$name stays up";
+	return;
+}
+
+sub bring_up
+{
+	my ($self, $name) = @_;
+	$self->{server}->safe_psql('postgres', "ALTER DATABASE $name ALLOW_CONNECTIONS true");
+	$self->{server}->reload;
+	return $self->node($name)->wait_ready;
+}
+
+1;

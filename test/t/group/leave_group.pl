@@ -1,0 +1,68 @@
+# Failing and concurrent joins, consent to addresses, a witness, and leaving.
+use strict;
+use warnings;
+use Group;
+use Test::More;
+
+my $g = Group->new(roles => 'CREATE ROLE shop');
+my $a = $g->database('a');
+$a->sql('CREATE TABLE t (id serial PRIMARY KEY, v text); ALTER TABLE t OWNER TO shop');
+$g->create('a', "accept_peers => '.example.com, 10.0.0.0/8'");
+
+my $b = $g->database('b');
+$b->fails_ok($g->join_call('b', 'a') =~ s/replicator'\)/nobody')/r, '08001', qr/role "nobody" does not exist/, 'a wrong login fails at once');
+$b->fails_ok($g->join_call('b', 'a'), '42501', qr/has not agreed.*add_peer\('b'/s, 'a member dials only what it has agreed to');
+is($a->sql('SELECT count(*) FROM converge.stat_peers') . $b->sql("SELECT to_regclass('t')"), '0', 'and nothing has changed');
+$a->set('converge.accept_peers', 'caller');
+$b->fails_ok($g->join_call('b', 'a') =~ s/dbname=b/dbname=a/r, '08001', qr/leads to another database/, 'a wrong own address');
+$b->sql('CREATE TABLE t (id serial PRIMARY KEY, v text); INSERT INTO t DEFAULT VALUES');
+$b->fails_ok($g->join_call('b', 'a'), '55000', qr/Table public.t has rows here/, 'rows are not overwritten');
+$b->sql('DELETE FROM t');
+$g->join('b', 'a');
+is($b->sql("INSERT INTO t (v) VALUES ('b') RETURNING id % 16"), '2', 'a schema that is loaded already is fine');
+
+# --- a witness ---
+my $w = $g->database('w');
+like($g->join('w', 'a', 'witness => true'), qr/the voters are now a, b, w/, 'a witness votes');
+is($w->sql("SELECT to_regclass('t')"), '', 'it has no tables');
+is(($a->try("SET converge.write_consistency = 'all'; INSERT INTO t (v) VALUES ('a')"))[2], '', 'no commit waits for it');
+$a->fails_ok("SET converge.write_consistency = 'three'; INSERT INTO t (v) VALUES ('a')", '55000', qr/There are 2 nodes/, 'it is no copy');
+ok($_->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming' AND last_error IS NULL", '2'),
+	'the links of ' . $_->name . ' are healthy') for $a, $w;
+$g->take_down('b');
+ok($a->wait_for("SELECT converge.lease('x', '1 min')"), 'with the witness, one site has a majority');
+$g->bring_up('b');
+$b->fails_ok('SELECT converge.leave_group()', '55006', qr/is a voter.*set_voters/s, 'a voter does not leave');
+ok($a->wait_for("SELECT converge.set_voters('{a}')", ''), 'other voters are chosen');
+
+# --- two at once, through different members ---
+my %session;
+$g->database($_) for qw(c d);
+$session{$_} = $g->server->background_psql($_) for qw(c d);
+$session{ $_->[0] }->query_until(qr/started/, "\\echo started\n" . $g->join_call(@$_) . ";\n") for [qw(c a)], [qw(d b)];
+$_->query('SELECT 1'), $_->quit for values %session;
+$g->count_in(qw(c d));
+is(join(',', sort map { $g->node($_)->sql("INSERT INTO t (v) VALUES ('x') RETURNING id % 16") } qw(c d)), '3,4',
+	'two nodes that join at once get different shares');
+$g->converged_ok('all converge', 't');
+
+# --- leaving ---
+my ($c, $d) = map { $g->node($_) } qw(c d);
+ok($a->wait_for("SELECT count(*) FROM converge.stat_peers WHERE name IN ('c', 'd')", '2'), 'both are peers of the first');
+$c->sql("INSERT INTO t (v) VALUES ('last')");
+like(($c->try('SELECT converge.leave_group()'))[2], qr/node "c" has left its group/, 'a node leaves');
+is($_->sql("SELECT count(*) FROM t WHERE v = 'last'"), '1', $_->name . ' has its last write') for $a, $b, $d;
+$c->fails_ok("INSERT INTO t (v) VALUES ('late')", '55000', qr/has left its group/, 'it takes no more');
+is($c->sql('SELECT converge.ready()'), 'f', 'and is not ready');
+ok($a->wait_for("SELECT string_agg(node_name, ''), (SELECT string_agg(name, '' ORDER BY name) FROM converge.stat_peers) FROM converge.nodes", 'abdw|bdw'),
+	'the others forget it, and its address');
+
+$a->sql("SELECT converge.remove_peer('d')");
+$a->sql("SELECT converge.add_peer('x', 'host=/nowhere/a,/nowhere/b')");
+like($a->sql('SHOW converge.peers'), qr/\A(?!.*\bd=).*x="host=\S+,\S+"$/, 'the list is edited by hand');
+$a->fails_ok("ALTER DATABASE a SET converge.peers = '$_->[0]'", '22023', qr/$_->[1].*Example/s, "a mistyped list: $_->[0]")
+  for [ 'postgresql://h/d', 'begins with the name' ], [ 'host=h dbname=d', 'begins with the name' ],
+  [ 'x=postgresql://h,i/d', 'needs double quotes' ], [ 'x=HOST=h', 'lower case' ],
+  [ 'x=host=h y=host=i', 'comma is missing' ], [ "x=''host=h port=1''", 'not in single ones' ];
+
+done_testing();
