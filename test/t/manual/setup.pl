@@ -1,0 +1,32 @@
+# The commands of docs/setup.md work as they are typed, with passwords and roles that are no superusers.
+use strict;
+use warnings;
+use Manual;
+use Test::More;
+
+sub block { return Manual::blocks('docs/setup.md', $_[0]) }
+
+my $servers = Manual->new(block('Preparing each server'), qw(paris london oslo));
+my ($paris, $london, $oslo) = map { $servers->node($_) } qw(paris london oslo);
+$servers->type('paris', 'shop', block('The first node'));
+like($servers->type('london', 'postgres', block('Adding a node')), qr/^london\|t\|active.*\nparis\|f\|active/m,
+	'a node joins');
+$london->sql("SET ROLE shop; INSERT INTO cart (item) VALUES ('tea')");
+ok($paris->wait_for("SELECT string_agg(item, ' ' ORDER BY item) FROM cart", 'milk tea'), 'its row reaches the first');
+
+$servers->type('oslo', 'postgres', block('A witness'));
+ok($_->wait_for('SELECT count(*) FILTER (WHERE voter), count(*) FILTER (WHERE witness) FROM converge.nodes', '3|1'),
+	$_->name . ' sees three voters, and a witness')
+  for $paris, $london, $oslo;
+
+$london->sql("INSERT INTO cart (item) VALUES ('last')");
+$servers->type('london', 'shop', block('Removing a node'));
+is($paris->sql('SELECT count(*) FROM cart'), '3', 'a node that leaves hands over its last write');
+
+$oslo->server->stop('immediate');
+ok($paris->wait_for("SELECT state FROM converge.nodes WHERE witness", 'unreachable'), 'a lost node is shown');
+$servers->type('paris', 'shop', block('A node that is lost for good'));
+ok($paris->wait_for('SELECT node_name, (SELECT count(*) FROM converge.stat_peers) FROM converge.nodes', 'paris|0'),
+	'and is forgotten, with its address');
+
+done_testing();
