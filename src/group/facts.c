@@ -24,6 +24,7 @@
 #include "core/gossip/facts.h"
 #include "group/membership_calls.h"
 #include "group/reports.h"
+#include "group/witness.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "storage/condition_variable.h"
@@ -124,7 +125,8 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 		facts.clocks[i].error += there.error;
 		cvg_member_note_clock(db, &facts.clocks[i]);
 	}
-	keep(peer_name, facts.about);
+	if (cvg_shares_data_with(db, peer_name))
+		keep(peer_name, facts.about);
 }
 
 void
@@ -140,12 +142,12 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		peer->facts_at = now;
 		LWLockRelease(&db->lock);
-		asked->has_facts = asked->has_facts || cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
-		if (asked->has_facts)
-			ask_facts(conn, db, pstrdup(peer->name));
 		asked->has_roster = asked->has_roster || cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
 		if (asked->has_roster)
 			cvg_roster_exchange(conn, db);
+		asked->has_facts = asked->has_facts || cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
+		if (asked->has_facts)
+			ask_facts(conn, db, pstrdup(peer->name));
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		peer->facts_heard = now;
 		LWLockRelease(&db->lock);

@@ -79,3 +79,16 @@ cvg_witness_clocks(CvgDb *db, CvgSlice *stamps, CvgSlice *entries)
 	*stamps = cvg_make_clock(horizons, nmembers);
 	*entries = cvg_make_clock(seqs, nmembers);
 }
+
+bool
+cvg_shares_data_with(CvgDb *db, const char *name)
+{
+	const CvgMemberSlot *member;
+	bool		shares;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	shares = !db->standing.witness && (member == NULL || !member->witness);
+	LWLockRelease(&db->lock);
+	return shares;
+}

@@ -19,6 +19,9 @@
  */
 extern void cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn);
 
+/* Is neither this node nor that one a witness?  Takes db->lock. */
+extern bool cvg_shares_data_with(CvgDb *db, const char *name);
+
 /*
  * What the other members have written, by their own reports: all writes up to *stamps are in the
  * entries up to *entries.  The clocks are palloc'ed.  Takes db->lock.

@@ -185,14 +185,14 @@ put_hints(FunctionCallInfo fcinfo, bool sizes)
 		cvg_put_row(fcinfo,
 					cvg_col_text(m->node_name),
 					cvg_col(CStringGetTextDatum(m->replica_id)),
-					cvg_col_bool(!cvg_member_counts(m)),
+					cvg_col_bool(!cvg_member_votes(m)),
 					cvg_col_time(m->received_at),
 					cvg_col_time(m->pulled_at),
 					cvg_col_int8(own_seq - had),
 					cvg_col_time(horizon),
 					cvg_col_int8(sizes && had < own_seq ? cvg_ownlog_size_from(ours.id, had + 1) : 0),
 					cvg_col_time(had == own_seq || horizon == 0 ? 0 : horizon + (int64) cvg_max_hint_age_s * USECS_PER_SEC),
-					cvg_col_bool(cvg_member_counts(m) && (cvg_reported_lately(m->pulled_at) || answers)));
+					cvg_col_bool(cvg_member_votes(m) && (cvg_reported_lately(m->pulled_at) || answers)));
 	}
 	return (Datum) 0;
 }

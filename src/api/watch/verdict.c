@@ -79,6 +79,8 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 		if (!cvg_member_counts(m))
 			continue;
 		gap = cvg_figures_gap(db, m, q->norigins == db->norigins ? q->ours : NULL);
+		if (db->standing.witness)
+			gap.here = gap.there = 0;
 		v->heard_at = v->members++ == 0 ? m->received_at : Min(v->heard_at, m->received_at);
 		v->here += gap.here;
 		v->there += gap.there;

@@ -29,6 +29,8 @@ is(($a->try("SET converge.write_consistency = 'all'; INSERT INTO t (v) VALUES ('
 $a->fails_ok("SET converge.write_consistency = 'three'; INSERT INTO t (v) VALUES ('a')", '55000', qr/There are 2 nodes/, 'it is no copy');
 ok($_->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming' AND last_error IS NULL", '2'),
 	'the links of ' . $_->name . ' are healthy') for $a, $w;
+ok($_->wait_for("SELECT count(*) FROM converge.check() WHERE level = 'fail'", '0'), 'check() on ' . $_->name . ' is content') for $a, $w;
+is($a->sql("SELECT forgotten, kept_entries FROM converge.hints WHERE node_name = 'w'"), 'f|0', 'no log is kept for it');
 $g->take_down('b');
 ok($a->wait_for("SELECT converge.lease('x', '1 min')"), 'with the witness, one site has a majority');
 $g->bring_up('b');
