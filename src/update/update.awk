@@ -41,7 +41,7 @@ FILENAME == ARGV[1] {
 		old[text]
 		old[name(text)]
 	}
-	else if (!(text in old))
+	else if (!(text in old) || text ~ /^SET LOCAL /)
 	{
 		if (!begun++)
 			put_part("begin")

@@ -293,11 +293,15 @@ check('no comment begins with "The same"', @leaning);
 my @unqualified;
 for my $path (files(qr/\.sql$/, 'src'), grep { !/--0\.1\.0\.sql$/ } files(qr/--.*\.sql$/, 'sql'))
 {
+	# these are parts of views in files that pin the search_path
+	next if $path =~ m{^src/api/watch/(findings|advice)/};
 	my $sql = slurp($path);
+	my $pinned = $sql =~ /^SET LOCAL search_path = pg_catalog, pg_temp;$/m;
 	$sql =~ s/--[^\n]*|\/\*.*?\*\///gs;
 	while ($sql =~ /(CREATE (?:OR REPLACE )?VIEW\b.*?;|CREATE TABLE\b.*?;|\bLANGUAGE sql\b.*?;|^(?:SELECT|INSERT|UPDATE|DELETE)\b.*?;)/gms)
 	{
 		my $statement = $1;
+		next if $pinned && $statement =~ /^CREATE VIEW|^LANGUAGE sql[^\$]*SET search_path TO pg_catalog/;
 		my $table = $statement =~ /^CREATE TABLE/;
 		$statement =~ s/'(?:[^']|'')*'/''/g unless $statement =~ /^LANGUAGE/;
 		$statement =~ s/\bSELECT \*/SELECT/g;

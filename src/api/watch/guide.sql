@@ -36,7 +36,7 @@ COMMENT ON FUNCTION converge.advise() IS
 
 CREATE VIEW converge.help AS
     WITH topics AS (
-        SELECT 1 AS number, 'look' AS topic, '{check,stat_peers,stat_convergence,stat_conflicts,stat_node,stat_join,stat_resync,hints,tables,node_info,sync_verdict,ready,wait_for_sync,staleness_probability,estimate_convergence,stat_reset,all_run}'::pg_catalog.text[] AS names
+        SELECT 1 AS number, 'look' AS topic, '{check,diagnostics,stat_peers,stat_convergence,stat_conflicts,stat_node,stat_join,stat_resync,hints,tables,node_info,sync_verdict,ready,wait_for_sync,staleness_probability,estimate_convergence,stat_reset,all_run}'::pg_catalog.text[] AS names
         UNION ALL SELECT 2, 'set up', '{replicate,replicate_schema,unreplicate,join,grant_peer,revoke_peer,own_sequences,next_id,uuid7,unique_everywhere,unique_here,only_at,advise,table_risks}'
         UNION ALL SELECT 3, 'nodes', '{peer_pause,peer_resume,forget_peer,resync}'
         UNION ALL SELECT 4, 'conflicts', '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,conflicts}'

@@ -6,7 +6,7 @@
  * Silence proves nothing, so the answer is yes only if every member has reported recently, has all our
  * commits, and we have all of its own.  That is never true while others keep writing.  So a caller with
  * "patience" gets an answer about what was committed when it asked: members are asked as in sync.c, and
- * those with a direct link must have answered since.
+ * those with a direct link must have answered since.  So must a peer whose link is down, through others.
  *
  * At any one moment, entries in transit look like stuck ones.  The members' slots record when they last
  * made progress (figures.c).
@@ -19,6 +19,7 @@
 #include "compat.h"
 
 #include "api/columns.h"
+#include "api/watch/verdict.h"
 #include "catalog/roster.h"
 #include "catalog/versions.h"
 #include "figures.h"
@@ -40,6 +41,7 @@ typedef struct Question
 	int64		ours[CVG_MAX_ORIGINS];	/* what was committed here when it was asked */
 	int			norigins;
 	uint64		kick;			/* members must answer after this; 0 if they were not asked */
+	TimestampTz asked_at;
 } Question;
 
 typedef struct Verdict
@@ -53,13 +55,21 @@ typedef struct Verdict
 	TimestampTz heard_at;		/* the oldest of their reports; 0 if one has none */
 } Verdict;
 
-/* Is the member connected to us, in either direction? */
+/*
+ * Is the member's answer to the question still missing?  Only one that is connected to us, in
+ * either direction, can answer.  If our link to it is down, it may have died a moment ago, and we
+ * want a report that came after the question.  The caller holds db->lock.
+ */
 static bool
-is_linked(CvgDb *db, const CvgMemberSlot *m)
+owes_answer(CvgDb *db, const CvgMemberSlot *m, const Question *q)
 {
 	const CvgPeerSlot *peer = cvg_peer_slot(db, m->node_name);
 
-	return (peer != NULL && peer->state == CVG_PEER_STREAMING) || m->server_pid != 0;
+	if (q->kick == 0)
+		return false;
+	if ((peer != NULL && peer->state == CVG_PEER_STREAMING) || m->server_pid != 0)
+		return m->heard.kick < q->kick;
+	return peer != NULL && peer->state != CVG_PEER_PAUSED && m->received_at < q->asked_at;
 }
 
 static void
@@ -89,7 +99,7 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 		else if ((gap.there > 0 && cvg_has_passed(m->took_at, now, limit_ms)) ||
 				 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
 			cvg_names_add(&v->stalled, m->node_name);
-		else if (gap.there > 0 || gap.here > 0 || (m->heard.kick < q->kick && is_linked(db, m)))
+		else if (gap.there > 0 || gap.here > 0 || owes_answer(db, m, q))
 			cvg_names_add(&v->syncing, m->node_name);
 	}
 	LWLockRelease(&db->lock);
@@ -123,12 +133,25 @@ await_news(CvgDb *db, TimestampTz deadline, int64 limit_ms)
 	return left > 0;
 }
 
+void
+cvg_refresh_facts(CvgDb *db, int timeout_ms)
+{
+	TimestampTz since = GetCurrentTimestamp();
+
+	cvg_figures(db)->facts_wanted_at = since;
+	(void) cvg_ask_loudly(db);
+	ConditionVariablePrepareToSleep(&db->changed);
+	while (!have_facts(db, since) && await_news(db, since + timeout_ms * (int64) 1000, timeout_ms))
+		;
+	ConditionVariableCancelSleep();
+}
+
 /* Poll until there is nothing to wait for, or patience runs out. */
 static void
 find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 {
 	TimestampTz since = GetCurrentTimestamp();
-	Question	q;
+	Question	q = {.asked_at = since};
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	LWLockAcquire(&db->lock, LW_SHARED);
@@ -142,14 +165,9 @@ find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 	do
 		look_around(db, &q, v);
 	while (v->syncing.n > 0 && await_news(db, since + patience_us, patience_us / 1000 + 1));
-	if (patience_us > 0)
-	{
-		since = cvg_figures(db)->facts_wanted_at = GetCurrentTimestamp();
-		(void) cvg_ask_loudly(db);
-		while (!have_facts(db, since) && await_news(db, since + FACTS_MS * 1000, FACTS_MS))
-			;
-	}
 	ConditionVariableCancelSleep();
+	if (patience_us > 0)
+		cvg_refresh_facts(db, FACTS_MS);
 }
 
 /* ----------------------------------------------------------------
@@ -157,12 +175,14 @@ find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
  * ----------------------------------------------------------------
  */
 
+/* node "a", or nodes "a", "b" and "c" */
 static char *
-list_names(const CvgNames *list)
+list_nodes(const CvgNames *list)
 {
 	StringInfoData s;
 
 	initStringInfo(&s);
+	appendStringInfoString(&s, list->n == 1 ? "node " : "nodes ");
 	for (int i = 0; i < list->n; i++)
 		appendStringInfo(&s, "%s\"%s\"", i == 0 ? "" : i == list->n - 1 ? " and " : ", ",
 						 list->names[i]);
@@ -170,56 +190,82 @@ list_names(const CvgNames *list)
 }
 
 static char *
-describe_gap(const Verdict *v)
+describe_lag(const Verdict *v)
 {
-	char	   *here = psprintf(INT64_FORMAT " %s lacking here", v->here, v->here == 1 ? "transaction is" : "transactions are");
-	char	   *there = psprintf(INT64_FORMAT " %s lacking elsewhere", v->there, v->there == 1 ? "transaction is" : "transactions are");
+	char	   *here = psprintf(INT64_FORMAT " %s not applied here", v->here,
+								v->here == 1 ? "transaction is" : "transactions are");
+	char	   *there = psprintf(INT64_FORMAT " %s not applied on other nodes", v->there,
+								 v->there == 1 ? "transaction is" : "transactions are");
 
-	return v->here > 0 && v->there > 0 ? psprintf("%s, and %s", here, there) : v->here > 0 ? here : there;
+	if (v->here > 0 && v->there > 0)
+		return psprintf("%s, and %s", here, there);
+	return v->here > 0 ? here : there;
 }
 
-typedef struct Words
-{
-	const char *state;
-	const char *finding;
-	const char *what_to_do;
-} Words;
-
-static Words
+static CvgSyncFinding
 in_words(const Verdict *v)
 {
 	if (v->members == 0)
-		return (Words) {"partitioned", "this node knows no other node, so nothing is replicated",
-		"Set converge.peers here, and on the other nodes."};
+		return (CvgSyncFinding) {
+			"no_peers", "partitioned", "no other node is known, so nothing is replicated",
+			"Add a node to the group, or set converge.peers on all nodes."
+		};
 	if (v->silent.n > 0)
-		return (Words) {"partitioned", psprintf("nothing is heard of %s, so nobody knows what is lacking there or here", list_names(&v->silent)),
-		"See that the node runs, and last_error in converge.stat_peers here and there. If it is gone for good: converge.forget_peer()."};
+		return (CvgSyncFinding) {
+			"node_unreachable", "partitioned",
+			psprintf("%s %s unreachable", list_nodes(&v->silent), v->silent.n == 1 ? "is" : "are"),
+			"Check that it is running, and see last_error in converge.stat_peers on both sides. "
+			"If it is gone for good, remove it with converge.forget_peer()."
+		};
 	if (v->stalled.n > 0)
-		return (Words) {"stalled", psprintf("between this node and %s nothing moves: %s", list_names(&v->stalled), describe_gap(v)),
-		"See state, last_error and blocked_by in converge.stat_peers, here and there."};
+		return (CvgSyncFinding) {
+			"replication_stalled", "stalled",
+			psprintf("replication with %s is stalled: %s", list_nodes(&v->stalled), describe_lag(v)),
+			"See state, last_error and blocked_by in converge.stat_peers on both sides."
+		};
 	if (v->syncing.n > 0)
-		return (Words) {"syncing", v->here + v->there == 0 ? psprintf("%s has not answered yet", list_names(&v->syncing)) :
-			psprintf("changes are on their way between this node and %s: %s", list_names(&v->syncing), describe_gap(v)),
-		"Nothing, unless it lasts; see lag_entries in converge.stat_peers."};
-	return (Words) {"converged", v->members == 1 ? "this node and the other one have all changes of one another" :
-	psprintf("this node and the %d others have all changes", v->members)};
+		return (CvgSyncFinding) {
+			"replication_lag", "syncing",
+			v->here + v->there == 0 ? psprintf("no answer yet from %s", list_nodes(&v->syncing)) :
+			psprintf("replication with %s lags: %s", list_nodes(&v->syncing), describe_lag(v)),
+			"If this lasts, see state and lag_entries in converge.stat_peers."
+		};
+	return (CvgSyncFinding) {
+		"in_sync", "converged", psprintf("all %d nodes are in sync", v->members + 1)
+	};
+}
+
+/* Fills *v, which is zeroed and stays so if this database is no running node. */
+static CvgSyncFinding
+judge(int64 patience_us, Verdict *v)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	if (cvg_name_is_dumped())
+		return (CvgSyncFinding) {
+			"node_name_copied", "stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()
+		};
+	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
+		return (CvgSyncFinding) {
+			"not_running", "stalled", "pg_converge does not run in this database",
+			"Set converge.node_name for it, and see the server log for messages of pg_converge."
+		};
+	find_verdict(db, patience_us, v);
+	return in_words(v);
+}
+
+CvgSyncFinding
+cvg_sync_finding(int64 patience_us)
+{
+	return judge(patience_us, palloc0_object(Verdict));
 }
 
 CVG_FUNCTION(sync_verdict)
 {
-	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-	Words		words = {"stalled", "pg_converge does not run in this database",
-	"Set converge.node_name for it, and see the server's log for messages of pg_converge."};
 	Verdict    *v = palloc0_object(Verdict);
+	CvgSyncFinding words = judge(cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
 
-	if (cvg_name_is_dumped())
-		words = (Words) {"stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()};
-	else if (db != NULL && db->ready && cvg_members_known_soon(db))
-	{
-		find_verdict(db, cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
-		words = in_words(v);
-	}
-	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding), cvg_col_text(words.what_to_do),
+	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding), cvg_col_text(words.hint),
 						  cvg_col(Int32GetDatum(v->members)),
 						  cvg_col_names(&v->silent),
 						  cvg_col_names(v->stalled.n > 0 ? &v->stalled : &v->syncing),

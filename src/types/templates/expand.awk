@@ -1,6 +1,10 @@
 # Joins the parts of the install script.  A line "@NAME key=value ..." in them stands for the file NAME.sql
 # beside this one, where {key} stands for the value; a value with spaces is quoted.  A template that uses
 # another hands on what it was given.
+#
+# A line "@union FOLDER COLUMN ..." stands for the UNION ALL of the queries in FOLDER/*.sql.  Each follows a line
+# "-- code: NAME", ends with a semicolon, and returns these columns; "code" is put before them.  A column is of
+# type text unless it is given as NAME:TYPE.
 
 function value(key, scope,    at) {
 	at = index(scope, "\n" key "=")
@@ -47,5 +51,33 @@ function use(line, scope,    file, word, found) {
 	close(file)
 }
 
+function union(    list, file, line, i, part, columns, open, n) {
+	for (i = 3; i <= NF; i++) {
+		if (split($i, part, ":") == 1)
+			part[2] = "text COLLATE \"default\""
+		columns = columns ", " part[1] "::" part[2] " AS " part[1]
+	}
+	list = "LC_ALL=C ls " $2 "/*.sql"
+	while ((list | getline file) > 0) {
+		while ((getline line < file) > 0) {
+			if (line ~ /^-- code: [a-z_]+$/ && !open) {
+				print "    " (n++ ? "UNION ALL " : "") "SELECT '" substr(line, 10) "'::text AS code" columns " FROM ("
+				open = 1
+			} else if (line !~ /^ *(--|$)/) {
+				if (!open) {
+					print file ": a query has no line \"-- code: NAME\"" > "/dev/stderr"
+					exit 1
+				}
+				if (sub(/;$/, ") q", line))
+					open = 0
+				print "        " line
+			}
+		}
+		close(file)
+	}
+	close(list)
+}
+
+/^@union / { union(); next }
 /^@/ { use($0, "\n"); next }
 { print }

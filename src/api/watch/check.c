@@ -1,0 +1,111 @@
+/*-------------------------------------------------------------------------
+ *
+ * check.c
+ *	  converge.check() and converge.diagnostics: ask the peers, then run the queries in findings/.
+ *
+ * Receivers store the peers' answers in converge.peer_facts while we wait, so the snapshot of the
+ * calling statement cannot see them.  The findings are therefore read with a new snapshot, also in
+ * a REPEATABLE READ transaction.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/xact.h"
+#include "api/columns.h"
+#include "api/watch/verdict.h"
+#include "catalog/sql.h"
+#include "funcapi.h"
+#include "storage/lmgr.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/rls.h"
+#include "utils/snapmgr.h"
+#include "utils/timestamp.h"
+
+/* How long check() waits for changes that are in transit. */
+#define PATIENCE_US			(500 * 1000)
+
+/* The view converge.findings asks nobody, and takes facts up to this age. */
+#define MAX_FACTS_AGE_US	(5 * USECS_PER_SEC)
+
+/* How many calls of converge.unite() one finding shows. */
+#define MAX_UNITE_COMMANDS	10
+
+/* When the running diagnose() began to ask the peers; 0 outside of it. */
+static TimestampTz asked_at = 0;
+
+static const char findings_query[] =
+"SELECT code, level, subject, finding, what_to_do, command FROM converge.current_findings"
+" ORDER BY level, subject, finding";
+
+/* Add the rows of converge.current_findings to the result, as the calling user. */
+static void
+put_findings(FunctionCallInfo fcinfo)
+{
+	ReturnSetInfo *result = (ReturnSetInfo *) fcinfo->resultinfo;
+	SPIPlanPtr	plan;
+
+	SPI_connect();
+	plan = SPI_prepare(findings_query, 0, NULL);
+	if (plan == NULL ||
+		SPI_execute_snapshot(plan, NULL, NULL, GetLatestSnapshot(), InvalidSnapshot,
+							 false, true, 0) != SPI_OK_SELECT)
+		elog(ERROR, "could not read converge.current_findings");
+	for (uint64 i = 0; i < SPI_processed; i++)
+		tuplestore_puttuple(result->setResult, SPI_tuptable->vals[i]);
+	SPI_finish();
+}
+
+CVG_FUNCTION(diagnose)
+{
+	TimestampTz start = GetCurrentTimestamp();
+	CvgSyncFinding sync;
+	const char *level;
+
+	InitMaterializedSRF(fcinfo, 0);
+	sync = cvg_sync_finding(PATIENCE_US);
+	level = strcmp(sync.state, "converged") == 0 ? "ok" :
+		strcmp(sync.state, "syncing") == 0 ? "warn" : "fail";
+	cvg_put_row(fcinfo, cvg_col_text(sync.code), cvg_col_text(level), cvg_col_text("sync"),
+				cvg_col_text(sync.finding), cvg_col_text(sync.hint), cvg_col_text(NULL));
+	asked_at = start;
+	PG_TRY();
+	{
+		put_findings(fcinfo);
+	}
+	PG_FINALLY();
+	{
+		asked_at = 0;
+	}
+	PG_END_TRY();
+	return (Datum) 0;
+}
+
+CVG_FUNCTION(facts_valid_since)
+{
+	PG_RETURN_TIMESTAMPTZ(asked_at != 0 ? asked_at : GetCurrentTimestamp() - MAX_FACTS_AGE_US);
+}
+
+/*
+ * The commands show keys of rows, so only the table's owner gets them, unless row-level security
+ * could hide those rows.  NULL also if the table is locked: check() waits for no migration.
+ */
+CVG_FUNCTION(unite_commands)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	char	   *commands;
+
+	if (!ConditionalLockRelationOid(relid, AccessShareLock) || get_rel_name(relid) == NULL ||
+		!cvg_class_ownercheck(relid, GetUserId()) ||
+		check_enable_rls(relid, InvalidOid, true) == RLS_ENABLED)
+		PG_RETURN_NULL();
+	commands = cvg_trusted_text("SELECT string_agg(format('SELECT converge.unite(%L, %L);',"
+								"    $1::regclass, d.key), ' ' ORDER BY d.key)"
+								"  FROM (SELECT key FROM converge.duplicate_rows WHERE relid = $1"
+								"         ORDER BY since LIMIT $2) d WHERE d.key IS NOT NULL",
+								"oi", relid, MAX_UNITE_COMMANDS);
+	if (commands == NULL)
+		PG_RETURN_NULL();
+	PG_RETURN_TEXT_P(cstring_to_text(commands));
+}

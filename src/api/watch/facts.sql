@@ -1,0 +1,150 @@
+-- What nodes tell each other about themselves (src/group/facts.c), for converge.check().
+
+-- A view resolves its names when it is created, so with this path they need no schema.
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE VIEW converge.replicated_names AS
+    SELECT r.relid, format('%I.%I', n.nspname, c.relname) COLLATE "default" AS name, r.since
+    FROM converge.replicated r
+        JOIN pg_class c ON c.oid = r.relid
+        JOIN pg_namespace n ON n.oid = c.relnamespace
+    WHERE n.nspname <> 'converge' AND NOT c.relispartition;
+COMMENT ON VIEW converge.replicated_names IS 'internal: replicated tables, by their full names';
+
+CREATE FUNCTION converge.group_settings(OUT name text, OUT value text, OUT is_default boolean)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 6 AS 'MODULE_PATHNAME', 'group_settings';
+COMMENT ON FUNCTION converge.group_settings() IS
+    'internal: settings that should be equal on all nodes, as a new session would have them';
+
+CREATE VIEW converge.own_facts AS
+    SELECT jsonb_build_object(
+        'peers', (SELECT COALESCE(jsonb_agg(p.name), '[]') FROM converge.stat_get_peers() p),
+        'tables', (SELECT COALESCE(jsonb_agg(r.name), '[]') FROM converge.replicated_names r),
+        -- the arguments of replicate(), for the tables that do not have the defaults
+        'options', (SELECT COALESCE(jsonb_object_agg(r.name, jsonb_build_object(
+                'key', CASE WHEN NOT i.indisprimary THEN x.relname END,
+                'granularity', t.granularity, 'on_delete', t.on_delete)), '{}')
+            FROM converge.replicated_names r
+                JOIN converge.tables t ON t."table" = r.relid
+                LEFT JOIN pg_index i ON i.indexrelid = t.key
+                LEFT JOIN pg_class x ON x.oid = t.key
+            WHERE NOT i.indisprimary OR t.granularity <> 'column' OR t.on_delete <> 'lww'),
+        'schemas', (SELECT COALESCE(jsonb_agg(n.nspname), '[]')
+            FROM converge.replicated_schemas s JOIN pg_namespace n ON n.oid = s.schema),
+        'settings', (SELECT jsonb_object_agg(s.name, jsonb_build_array(s.value, s.is_default))
+            FROM converge.group_settings() s),
+        'numbers', (SELECT jsonb_build_array(o.number, o.total)
+            FROM converge.own_numbers o JOIN converge.node n ON n.node_name = o.node_name),
+        -- the last values of sequences that belong to no column, which no rows can tell
+        'sequences', (SELECT jsonb_object_agg(format('%I.%I', n.nspname, s.relname),
+                pg_sequence_last_value(s.oid))
+            FROM pg_sequence q
+                JOIN pg_class s ON s.oid = q.seqrelid
+                JOIN pg_namespace n ON n.oid = s.relnamespace
+            WHERE s.relpersistence = 'p' AND has_sequence_privilege(q.seqrelid, 'SELECT')
+                AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass
+                    AND d.objid = s.oid AND d.deptype IN ('a', 'i')))) AS about;
+COMMENT ON VIEW converge.own_facts IS 'internal: what converge.facts() reports about this node';
+
+-- For each replicated table, hashes of its columns, defaults, constraints, triggers and policies.
+-- All but the first include the text of expressions, which depends on the server's version.
+-- Nodes of different releases compare these hashes, so the texts must stay as they are.
+CREATE VIEW converge.own_definitions AS
+    SELECT jsonb_build_object('server', current_setting('server_version_num')::int4 / 10000,
+        'tables', COALESCE(jsonb_object_agg(r.name, (
+        SELECT jsonb_agg(left(md5(d.text), 6) ORDER BY d.place) FROM (
+            SELECT 1 AS place, string_agg(concat_ws(' ', a.attname,
+                    format_type(a.atttypid, a.atttypmod), a.attnotnull, a.attidentity,
+                    a.attgenerated), ',' ORDER BY a.attname) AS text
+            FROM pg_attribute a
+            WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
+                AND a.attname <> '_converge'
+            UNION ALL
+            SELECT 2, string_agg(concat_ws(' ', a.attname, pg_get_expr(e.adbin, e.adrelid)), ','
+                ORDER BY a.attname)
+            FROM pg_attrdef e JOIN pg_attribute a ON a.attrelid = e.adrelid AND a.attnum = e.adnum
+            WHERE e.adrelid = c.oid AND a.attname <> '_converge'
+            UNION ALL
+            SELECT 3, string_agg(x.definition, ',' ORDER BY x.definition) FROM (
+                SELECT pg_get_constraintdef(k.oid) AS definition FROM pg_constraint k
+                WHERE k.conrelid = c.oid AND k.contype IN ('c', 'f', 'p', 'u', 'x')
+                UNION ALL
+                SELECT regexp_replace(pg_get_indexdef(i.indexrelid), ' INDEX .* USING ', ' ')
+                FROM pg_index i
+                WHERE i.indrelid = c.oid AND i.indisunique
+                    AND NOT EXISTS (SELECT FROM pg_constraint k
+                        WHERE k.conindid = i.indexrelid AND k.contype IN ('p', 'u', 'x'))) x
+            UNION ALL
+            SELECT 4, string_agg(concat_ws(' ', pg_get_triggerdef(t.oid), t.tgenabled, p.prosrc),
+                ',' ORDER BY t.tgname)
+            FROM pg_trigger t JOIN pg_proc p ON p.oid = t.tgfoid
+            WHERE t.tgrelid = c.oid AND NOT t.tgisinternal AND t.tgname !~ '^(~~|!)converge_'
+            UNION ALL
+            SELECT 5, concat_ws(' ', c.relrowsecurity, c.relforcerowsecurity,
+                (SELECT string_agg(concat_ws(' ', p.policyname, p.permissive, p.roles, p.cmd,
+                    p.qual, '/', p.with_check), ',' ORDER BY p.policyname)
+                FROM pg_policies p
+                WHERE p.schemaname = n.nspname AND p.tablename = c.relname))) d)), '{}'))
+        AS definitions
+    FROM converge.replicated_names r
+        JOIN pg_class c ON c.oid = r.relid
+        JOIN pg_namespace n ON n.oid = c.relnamespace;
+COMMENT ON VIEW converge.own_definitions IS
+    'internal: hashes of the definitions of replicated tables, to compare with those of peers';
+GRANT SELECT ON converge.own_definitions TO PUBLIC;
+
+CREATE FUNCTION converge.definitions() RETURNS jsonb
+    LANGUAGE sql STABLE PARALLEL SAFE SET search_path TO pg_catalog SET datestyle TO iso
+    SET intervalstyle TO postgres SET timezone TO utc SET quote_all_identifiers TO off
+    SET jit TO off
+    AS $$ SELECT d.definitions FROM converge.own_definitions d $$;
+COMMENT ON FUNCTION converge.definitions() IS
+    'internal: converge.own_definitions, independent of the settings of the session';
+
+-- A separate function, because its estimated cost would make the server JIT-compile all findings.
+CREATE FUNCTION converge.defined_otherwise(there jsonb, OUT name text, OUT kinds text)
+    RETURNS SETOF record
+    LANGUAGE sql STABLE PARALLEL SAFE ROWS 10 SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT ours.key, string_agg(k.kind, ', ' ORDER BY k.n)
+    FROM converge.definitions() here
+        CROSS JOIN jsonb_each(here -> 'tables') ours
+        JOIN jsonb_each(there -> 'tables') theirs ON theirs.key = ours.key
+        JOIN unnest(ARRAY['columns', 'defaults', 'constraints', 'triggers', 'policies'])
+            WITH ORDINALITY AS k (kind, n)
+            ON ours.value -> k.n::int4 - 1 <> theirs.value -> k.n::int4 - 1
+    WHERE k.kind = 'columns' OR here -> 'server' = there -> 'server'
+    GROUP BY ours.key
+    $$;
+COMMENT ON FUNCTION converge.defined_otherwise(jsonb) IS
+    'internal: replicated tables whose definition differs from what a peer reports, and in what';
+
+CREATE TABLE converge.peer_facts (
+    node_name text PRIMARY KEY,
+    heard_at timestamptz NOT NULL,
+    about jsonb NOT NULL,
+    settled text,
+    settled_since timestamptz
+);
+COMMENT ON TABLE converge.peer_facts IS 'what peers have reported about themselves';
+COMMENT ON COLUMN converge.peer_facts.settled IS
+    'hash of the table definitions on both nodes; it changes during a migration';
+
+CREATE FUNCTION converge.facts(request bytea) RETURNS bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'facts';
+COMMENT ON FUNCTION converge.facts(bytea) IS
+    'peer protocol: the clock, tables and settings of this node';
+
+CREATE FUNCTION converge.facts_valid_since() RETURNS timestamptz
+    LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'facts_valid_since';
+COMMENT ON FUNCTION converge.facts_valid_since() IS
+    'internal: when the running check() asked the peers; outside of one, five seconds ago';
+
+-- A peer that has not answered is not judged by what was true before.
+CREATE VIEW converge.current_facts AS
+    SELECT f.node_name, f.about, f.heard_at, f.settled_since
+    FROM converge.peer_facts f
+    WHERE f.node_name IN (SELECT p.name FROM converge.stat_get_peers() p)
+        AND f.heard_at >= converge.facts_valid_since();
+COMMENT ON VIEW converge.current_facts IS 'internal: what peers have just reported';

@@ -1,0 +1,33 @@
+-- Rows that need a decision.
+
+-- code: rows_quarantined
+SELECT 'warn' AS level,
+    format('table %s', q.relid::regclass) AS subject,
+    converge.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
+    CASE WHEN u.commands IS NOT NULL THEN 'This merges each duplicate into the visible row with '
+            || 'the same unique value. If they are different things, change that value instead.'
+        ELSE 'See converge.quarantined_rows. A row returns by itself once it violates no '
+            || 'constraint, and converge.discard() removes it.' END AS hint,
+    u.commands AS command
+FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
+    converge.unite_commands(q.relid) AS u (commands);
+
+-- code: rows_differ
+SELECT 'fail' AS level,
+    format('table %s', d.relid::regclass) AS subject,
+    format('%s from peer "%s"', converge.counted(count(*), 'row differs', 'rows differ'),
+        d.peer) AS finding,
+    'If rows remain, converge.compare() shows both versions, '
+        || 'and the parameter "keep" chooses one.' AS hint,
+    format('SELECT converge.repair(%L, %L);', converge.qualified(d.relid), d.peer) AS command
+FROM converge.found_differences d
+GROUP BY d.relid, d.peer;
+
+-- code: rows_orphaned
+SELECT 'warn' AS level,
+    format('table %s', o."table") AS subject,
+    format('rows violate foreign key "%s": their parent is not in table %s',
+        o.foreign_key, o.parent) AS finding,
+    'Insert the parents again, or delete the rows that this lists.' AS hint,
+    format('SELECT * FROM converge.orphans(%L);', converge.qualified(o."table")) AS command
+FROM converge.tables_with_orphans() o;

@@ -1,0 +1,74 @@
+-- Settings of this server that stop or endanger replication.
+
+-- code: exchange_off
+SELECT 'fail' AS level,
+    'setting converge.exchange' AS subject,
+    'replication is turned off for all databases of this server' AS finding,
+    'Unless this server is a copy for experiments, set it to on and reload.' AS hint,
+    NULL AS command
+WHERE current_setting('converge.exchange', true) = 'off';
+
+-- code: ready_off
+SELECT 'warn' AS level,
+    'setting converge.ready' AS subject,
+    'load balancers are told to send clients to other nodes' AS finding,
+    'Turn it on when the maintenance is over.' AS hint,
+    format(CASE WHEN s.source = 'database' THEN 'ALTER DATABASE %I RESET converge.ready;'
+            ELSE 'ALTER DATABASE %I SET converge.ready = on;' END,
+        current_database()) AS command
+FROM pg_settings s
+WHERE s.name = 'converge.ready' AND s.setting = 'off';
+
+-- code: durability_off
+SELECT 'warn' AS level,
+    format('setting %s', s.name) AS subject,
+    format('%s is off, so a crash of the machine can lose or corrupt data', s.name) AS finding,
+    'Set it to on and reload.' AS hint,
+    NULL AS command
+FROM pg_settings s
+WHERE s.name IN ('fsync', 'full_page_writes') AND s.setting = 'off';
+
+-- code: replica_role_default
+SELECT 'fail' AS level,
+    'setting session_replication_role' AS subject,
+    CASE WHEN r.rolname IS NULL THEN 'writes of all new sessions are not replicated'
+        ELSE format('writes of role "%s" are not replicated', r.rolname) END AS finding,
+    'Set it only in the sessions that need it.' AS hint,
+    format('ALTER ROLE %s%s RESET session_replication_role;',
+        COALESCE(quote_ident(r.rolname), 'ALL'),
+        ' IN DATABASE ' || quote_ident(d.datname)) AS command
+FROM pg_db_role_setting s
+    LEFT JOIN pg_roles r ON r.oid = s.setrole
+    LEFT JOIN pg_database d ON d.oid = s.setdatabase
+WHERE (s.setdatabase = 0 OR d.datname = current_database())
+    AND 'session_replication_role=replica' IN (SELECT lower(c) FROM unnest(s.setconfig) c);
+
+-- code: worker_slots_exhausted
+SELECT 'warn' AS level,
+    'setting max_worker_processes' AS subject,
+    format('%s of %s background worker slots are in use, so a link cannot be restarted',
+        w.used, current_setting('max_worker_processes')) AS finding,
+    'Increase it and restart the server.' AS hint,
+    NULL AS command
+FROM (SELECT count(*) AS used FROM pg_stat_activity a
+    WHERE a.backend_type NOT IN ('client backend', 'autovacuum launcher', 'autovacuum worker',
+        'walsender', 'walreceiver', 'checkpointer', 'background writer', 'startup', 'archiver',
+        'walwriter', 'logger', 'walsummarizer', 'io worker', 'slotsync worker',
+        'standalone backend', 'parallel worker')) w
+WHERE w.used >= current_setting('max_worker_processes')::int8;
+
+-- A node that has the default is probably the one that was forgotten.
+-- code: setting_differs
+SELECT 'warn' AS level,
+    format('setting %s', s.name) AS subject,
+    format('%s is "%s" on this node, but "%s" on %s %s', s.name, s.value, t.value ->> 0,
+        CASE count(*) WHEN 1 THEN 'peer' ELSE 'peers' END,
+        converge.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name))) AS finding,
+    CASE WHEN t.value -> 1 = 'true' THEN 'It has the default value there: set it there, too.'
+        ELSE 'This takes over the value of the peer. All nodes should have the same.' END AS hint,
+    CASE WHEN t.value -> 1 = 'false' THEN format('ALTER DATABASE %I SET %s = %L;',
+        current_database(), s.name, t.value ->> 0) END AS command
+FROM converge.current_facts f
+    CROSS JOIN jsonb_each(f.about -> 'settings') t
+    JOIN converge.group_settings() s ON s.name = t.key AND s.value <> t.value ->> 0
+GROUP BY s.name, s.value, t.value;

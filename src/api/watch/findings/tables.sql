@@ -1,0 +1,62 @@
+-- Tables whose changes do not reach other nodes, or that differ from node to node.
+
+-- code: triggers_disabled
+SELECT 'fail' AS level,
+    format('table %s', t."table") AS subject,
+    'replication triggers are disabled, so local writes are not replicated' AS finding,
+    'Then converge.repair() sends the rows that were written meanwhile.' AS hint,
+    format('ALTER TABLE %s ENABLE TRIGGER %I, ENABLE TRIGGER %I, ENABLE TRIGGER %I;',
+        converge.qualified(t."table"),
+        '~~converge_stamp', '!converge_capture', '~~converge_truncate') AS command
+FROM converge.tables t
+WHERE NOT t.capturing;
+
+-- code: subscription_not_captured
+SELECT 'warn' AS level,
+    COALESCE('table ' || s."table"::text, 'subscription ' || s.subscription) AS subject,
+    format('rows written by subscription "%s" are not replicated', s.subscription) AS finding,
+    CASE WHEN s."table" IS NULL THEN 'Call converge.capture_subscriptions() for its tables, unless'
+        ELSE 'Skip this if' END || ' every node has such a subscription.' AS hint,
+    'SELECT converge.capture_subscriptions('
+        || quote_literal(converge.qualified(s."table")) || ');' AS command
+FROM converge.subscribed_tables s
+WHERE NOT s.captured;
+
+-- A table that was replicated a moment ago may still be on its way to the peer.
+-- code: table_missing_on_peer
+SELECT 'fail' AS level,
+    format('peer %s', f.node_name) AS subject,
+    format('peer does not replicate %s, but this node does',
+        converge.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
+    format('On node "%s", create what is missing and call converge.replicate(). ', f.node_name)
+        || 'Until then, a write to such a table stops replication.' AS hint,
+    NULL AS command
+FROM converge.current_facts f,
+    LATERAL (SELECT r.name FROM converge.replicated_names r
+        WHERE r.since < f.heard_at - interval '2 seconds'
+        EXCEPT SELECT jsonb_array_elements_text(f.about -> 'tables')) t
+GROUP BY f.node_name;
+
+-- code: table_missing_here
+SELECT 'fail' AS level,
+    format('peer %s', f.node_name) AS subject,
+    format('peer replicates %s, but this node does not',
+        converge.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
+    'Create what is missing and call converge.replicate(). '
+        || 'Until then, a write to such a table stops replication.' AS hint,
+    NULL AS command
+FROM converge.current_facts f,
+    LATERAL (SELECT jsonb_array_elements_text(f.about -> 'tables') AS name
+        EXCEPT SELECT r.name FROM converge.replicated_names r) t
+GROUP BY f.node_name;
+
+-- A migration takes a while to reach all nodes, so the difference must have lasted 60 heartbeats.
+-- code: definition_differs
+SELECT 'warn' AS level,
+    format('table %s', d.name) AS subject,
+    format('definition differs on peer "%s": %s', f.node_name, d.kinds) AS finding,
+    'Compare what \d shows in psql on both nodes, and make the missing changes.' AS hint,
+    NULL AS command
+FROM converge.current_facts f, converge.defined_otherwise(f.about -> 'definitions') d
+WHERE f.settled_since
+    < f.heard_at - 60 * current_setting('converge.heartbeat_interval', true)::interval;

@@ -1,0 +1,176 @@
+/*-------------------------------------------------------------------------
+ *
+ * group_settings.c
+ *	  The settings that should be equal on all nodes, in a form that can be compared.
+ *
+ * A session's own values will not do: it does not see a later ALTER DATABASE SET, and it may have
+ * values of its role or from SET.  So we look up what the database and the server have now.  Each
+ * value is then written in one canonical way, which is also valid input for the setting.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "api/columns.h"
+#include "catalog/sql.h"
+#include "core/gossip/quorum.h"
+#include "funcapi.h"
+#include "parser/scansup.h"
+#include "utils/builtins.h"
+#include "utils/guc.h"
+#include "utils/varlena.h"
+
+/* Returns the canonical form of a value, in the current memory context.  May change its input. */
+typedef char *(*Canonicalize) (const char *name, char *value);
+
+/* The value of setting $1 for a new session whose role has none, and the default. */
+static const char value_query[] =
+"SELECT COALESCE("
+"    (SELECT substr(c, length($1) + 2) FROM pg_db_role_setting d, unnest(d.setconfig) c"
+"      WHERE d.setrole = 0 AND d.setdatabase IN (0, $2) AND starts_with(lower(c), $1 || '=')"
+"      ORDER BY d.setdatabase DESC LIMIT 1),"
+"    CASE WHEN s.source IN ('default', 'configuration file', 'command line') THEN s.setting END,"
+"    (SELECT f.setting FROM pg_file_settings f WHERE lower(f.name) = $1 AND f.error IS NULL"
+"      ORDER BY f.seqno DESC LIMIT 1),"
+"    s.boot_val), s.boot_val"
+"  FROM pg_settings s WHERE s.name = $1";
+
+static char *
+lower_case(const char *name, char *value)
+{
+	return downcase_identifier(value, strlen(value), false, false);
+}
+
+static char *
+on_or_off(const char *name, char *value)
+{
+	bool		on;
+
+	return parse_bool(value, &on) ? pstrdup(on ? "on" : "off") : value;
+}
+
+/* A time in the largest unit that divides it. */
+static char *
+duration(const char *name, char *value)
+{
+	static const struct
+	{
+		const char *name;
+		int64		ms;
+	}			units[] = {{"d", 86400000}, {"h", 3600000}, {"min", 60000}, {"s", 1000}, {"ms", 1}};
+	int			unit = GetConfigOptionFlags(name, false) & GUC_UNIT_TIME;
+	int			number;
+	int64		ms;
+	int			i = 0;
+
+	if (!parse_int(value, &number, unit, NULL))
+		return value;
+	if (number <= 0)
+		return psprintf("%d", number);
+	ms = (int64) number * (unit == GUC_UNIT_S ? 1000 : 1);
+	while (ms % units[i].ms != 0)
+		i++;
+	return psprintf(INT64_FORMAT "%s", ms / units[i].ms, units[i].name);
+}
+
+static int
+compare_strings(const ListCell *a, const ListCell *b)
+{
+	return strcmp(lfirst(a), lfirst(b));
+}
+
+/* The distinct strings of a list in order, separated by commas. */
+static char *
+sorted_list(List *items)
+{
+	StringInfoData result;
+	const char *previous = "";
+
+	initStringInfo(&result);
+	list_sort(items, compare_strings);
+	foreach_ptr(char, item, items)
+	{
+		if (strcmp(item, previous) != 0)
+			appendStringInfo(&result, "%s%s", result.len > 0 ? ", " : "", item);
+		previous = item;
+	}
+	return result.data;
+}
+
+/* Names are not quoted by quote_identifier(), whose keywords depend on the server's version. */
+static char *
+channel_list(const char *name, char *value)
+{
+	List	   *channels = NIL;
+	List	   *quoted = NIL;
+
+	if (!SplitIdentifierString(pstrdup(value), ',', &channels))
+		return value;
+	foreach_ptr(char, channel, channels)
+	{
+		bool		plain = channel[0] != '\0' &&
+			channel[strspn(channel, "abcdefghijklmnopqrstuvwxyz0123456789_")] == '\0';
+
+		quoted = lappend(quoted, plain ? channel : pstrdup(quote_identifier(channel)));
+	}
+	return sorted_list(quoted);
+}
+
+/* Datacenters and racks are the same in any case of letters. */
+static char *
+topology_list(const char *name, char *value)
+{
+	CvgTopology *topology = palloc_object(CvgTopology);
+	List	   *places = NIL;
+
+	if (cvg_topology_parse(value, topology, NULL) != CVG_OK)
+		return value;
+	for (int i = 0; i < topology->nplaces; i++)
+	{
+		CvgPlace   *place = &topology->places[i];
+
+		places = lappend(places, psprintf("%s=%s%s%s", place->node,
+										  lower_case(name, place->datacenter),
+										  place->rack[0] != '\0' ? ":" : "",
+										  lower_case(name, place->rack)));
+	}
+	return sorted_list(places);
+}
+
+static const struct
+{
+	const char *name;
+	Canonicalize canonicalize;
+}			settings[] =
+{
+	{"converge.accept_ddl", lower_case},
+	{"converge.max_clock_skew", duration},
+	{"converge.notify_channels", channel_list},
+	{"converge.replicate_ddl", on_or_off},
+	{"converge.tombstone_retention", duration},
+	{"converge.topology", topology_list},
+};
+
+CVG_FUNCTION(group_settings)
+{
+	CvgTrusted	caller;
+
+	InitMaterializedSRF(fcinfo, 0);
+	caller = cvg_trusted_begin();
+	for (int i = 0; i < lengthof(settings); i++)
+	{
+		const char *name = settings[i].name;
+		char	   *value;
+		char	   *boot_value;
+
+		/* the settings do not exist unless the library was preloaded */
+		if (cvg_sql(value_query, "so", name, MyDatabaseId) == 0)
+			continue;
+		value = settings[i].canonicalize(name, cvg_sql_text(0, 1));
+		boot_value = settings[i].canonicalize(name, cvg_sql_text(0, 2));
+		cvg_put_row(fcinfo, cvg_col_text(name), cvg_col(CStringGetTextDatum(value)),
+					cvg_col_bool(strcmp(value, boot_value) == 0));
+	}
+	cvg_trusted_end(&caller);
+	return (Datum) 0;
+}

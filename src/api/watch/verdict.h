@@ -1,0 +1,37 @@
+/*-------------------------------------------------------------------------
+ *
+ * verdict.h
+ *	  Whether the nodes are in sync, for other SQL functions.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_API_WATCH_VERDICT_H
+#define CVG_API_WATCH_VERDICT_H
+
+#include "compat.h"
+
+#include "shmem.h"
+
+/* The first line of converge.check().  Strings are constant, or in the current memory context. */
+typedef struct CvgSyncFinding
+{
+	const char *code;			/* see docs/findings.md */
+	const char *state;			/* converged, syncing, stalled or partitioned */
+	const char *finding;
+	const char *hint;			/* NULL if there is nothing to do */
+} CvgSyncFinding;
+
+/*
+ * Wait up to patience_us for the members to confirm all that is committed now, then have the
+ * peers' facts refreshed.  The caller holds no LWLock.
+ */
+extern CvgSyncFinding cvg_sync_finding(int64 patience_us);
+
+/*
+ * Have each receiver that is streaming ask its peer for facts (group/facts.c), and wait until all
+ * have stored the answers or timeout_ms is over.  Only a snapshot that is taken afterwards sees
+ * them.  The caller holds no LWLock.
+ */
+extern void cvg_refresh_facts(CvgDb *db, int timeout_ms);
+
+#endif							/* CVG_API_WATCH_VERDICT_H */

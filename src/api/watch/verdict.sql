@@ -1,0 +1,14 @@
+-- Are the nodes in sync, and should clients use this one?
+
+CREATE FUNCTION converge.sync_verdict(patience interval DEFAULT '0',
+    OUT state text, OUT finding text, OUT what_to_do text, OUT members int4,
+    OUT silent text[], OUT behind text[], OUT lacking_here int8, OUT lacking_elsewhere int8,
+    OUT heard_at timestamptz)
+    LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'sync_verdict';
+COMMENT ON FUNCTION converge.sync_verdict(interval) IS
+    'converged, syncing, stalled or partitioned; with patience, as of the commits before the call';
+
+CREATE FUNCTION converge.ready(max_lag interval DEFAULT '10s') RETURNS boolean
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'ready';
+COMMENT ON FUNCTION converge.ready(interval) IS
+    'for load balancers: whether this node is connected, lags at most max_lag, and is in service';
