@@ -85,6 +85,23 @@ extern void cvg_column_renamed(Oid relid);
 /* Forget all that is recorded about a table, except its strategies. */
 extern void cvg_registration_delete(Oid relid);
 
+/* ---- obstacles.c ---- */
+
+/* A reason why a table cannot be replicated, or a limit that it will have. */
+typedef struct CvgObstacle
+{
+	Oid			relid;			/* InvalidOid: it concerns all tables */
+	bool		refused;		/* replicate() would fail */
+	int			sqlerrcode;
+	const char *message;
+	const char *detail;			/* these two may be NULL */
+	const char *hint;
+} CvgObstacle;
+
+/* key_name is the index that the user has named as the key, or NULL. */
+extern List *cvg_find_obstacles(List *relids, const char *key_name);
+extern void cvg_report_obstacles(List *relids, const char *key_name, CvgStatePlace place);
+
 /* ---- place.c ---- */
 
 /* "column" or "outside"; ERROR for anything else. */

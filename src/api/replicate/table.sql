@@ -6,6 +6,12 @@ CREATE FUNCTION converge.replicate("table" regclass, key name DEFAULT NULL,
 COMMENT ON FUNCTION converge.replicate(regclass, name, text, text, text) IS
     'replicate a table; key: name of the unique index that identifies rows, if not the primary key; state: column or outside, where row states are kept, if not as converge.default_state says';
 
+CREATE FUNCTION converge.obstacles(tables regclass[], OUT "table" regclass, OUT refused boolean,
+    OUT sqlstate text, OUT message text, OUT detail text, OUT hint text) RETURNS SETOF record
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'obstacles';
+COMMENT ON FUNCTION converge.obstacles(regclass[]) IS
+    'why replicate() would refuse these tables, and which limits they would have; changes nothing';
+
 CREATE FUNCTION converge.move_state("table" regclass, place text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'move_state';
 COMMENT ON FUNCTION converge.move_state(regclass, text) IS
