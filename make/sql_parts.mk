@@ -52,6 +52,7 @@ SQL_PARTS += src/api/watch/verdict.sql
 SQL_PARTS += src/api/watch/facts.sql
 SQL_PARTS += src/api/group/group.sql
 SQL_PARTS += src/api/watch/id_shares.sql
+SQL_PARTS += src/api/watch/application.sql
 SQL_PARTS += src/api/watch/rules.sql
 SQL_PARTS += src/api/watch/guide.sql
 SQL_PARTS += src/api/watch/report.sql

@@ -1,4 +1,5 @@
 # Alerts for Prometheus (rule_files), on what queries.yaml brings.  "runbook" is what to do first.
+# The label "code" is the finding of converge.check() that docs/findings.md explains.
 groups:
   - name: pg_converge
     rules:
@@ -13,23 +14,23 @@ groups:
       - alert: ConvergeNodeSilent
         expr: max by (member) (converge_member_available) == 0
         for: 2m
-        labels: {severity: page}
+        labels: {severity: page, code: node_unreachable}
         annotations:
-          summary: 'No node has heard of {{ $labels.member }}'
-          runbook: 'Start it, or mend its network: it catches up by itself. If it is gone for good, SELECT converge.forget_peer(...) on one node, so that the others do not keep their logs for it.'
+          summary: '{{ $labels.member }} is unreachable from all nodes'
+          runbook: 'Start it, or repair its network: it catches up by itself. If it is gone for good, SELECT converge.forget_peer(...) on one node, so that the others do not keep their logs for it.'
 
       - alert: ConvergeLinkDown
         expr: converge_link_up == 0
         for: 5m
-        labels: {severity: warn}
+        labels: {severity: warn, code: link_failed}
         annotations:
-          summary: '{{ $labels.node }} takes nothing from {{ $labels.peer }}'
+          summary: '{{ $labels.node }} receives nothing from {{ $labels.peer }}'
           runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; "Troubleshooting" in docs/operations.md has the messages.'
 
       - alert: ConvergeLagHigh
         expr: converge_link_lag_seconds > 60 and converge_link_up == 1
         for: 2m
-        labels: {severity: warn}
+        labels: {severity: warn, code: replication_lag}
         annotations:
           summary: '{{ $labels.node }} is {{ $value | humanizeDuration }} behind {{ $labels.peer }}'
           runbook: 'SELECT blocked_by, last_error, apply_rate FROM converge.stat_peers on {{ $labels.node }}: end the sessions that are in the way; without any, it is working on a backlog.'
@@ -37,10 +38,10 @@ groups:
       - alert: ConvergeLogNearBound
         expr: converge_node_log_bytes > 0.8 * converge_node_log_limit_bytes
         for: 5m
-        labels: {severity: page}
+        labels: {severity: page, code: log_nearly_full}
         annotations:
           summary: 'The change log of {{ $labels.node }} is nearly full'
-          runbook: 'SELECT * FROM converge.hints ORDER BY bytes DESC on {{ $labels.node }}: bring the first one back, forget it, or increase converge.max_log_size. Above that, what it has not taken is dropped, and it has to join anew.'
+          runbook: 'SELECT * FROM converge.hints ORDER BY bytes DESC on {{ $labels.node }}: bring the first one back, forget it, or increase converge.max_log_size. Above that, changes that it has not received are dropped, and it needs a resync.'
 
       - alert: ConvergeConflictsJump
         expr: |
@@ -54,15 +55,15 @@ groups:
       - alert: ConvergeRowsQuarantined
         expr: converge_node_quarantined_rows > 0
         for: 10m
-        labels: {severity: warn}
+        labels: {severity: warn, code: rows_quarantined}
         annotations:
-          summary: '{{ $value }} rows are not visible on {{ $labels.node }}'
+          summary: '{{ $value }} rows are quarantined on {{ $labels.node }}'
           runbook: 'SELECT "table", key, reason, detail FROM converge.quarantined_rows: two nodes took the same unique value, or a migration is missing. They come back when nothing is in their way.'
 
       - alert: ConvergeTablesDiffer
         expr: converge_compare_different_rows > 0
         for: 5m
-        labels: {severity: warn}
+        labels: {severity: warn, code: rows_differ}
         annotations:
           summary: '{{ $value }} rows of {{ $labels.node }} differ from those of a peer'
           runbook: 'SELECT * FROM converge.differences, then converge.repair(table, peer, keep) with the side that is right. Something has written past the extension: a restore with triggers off, a damaged page?'
@@ -70,7 +71,24 @@ groups:
       - alert: ConvergeClockDrift
         expr: converge_node_clock_ahead_seconds > 1
         for: 5m
-        labels: {severity: warn}
+        labels: {severity: warn, code: clock_skew}
         annotations:
           summary: 'A clock in the group is {{ $value | humanizeDuration }} ahead of that of {{ $labels.node }}'
-          runbook: 'Run "chronyc tracking" on each machine and mend the one that is off. Its writes win until the others are there; see "Clocks" in docs/operations.md.'
+          runbook: 'Run "chronyc tracking" on each machine and correct the one that is off. Its writes win until the others are there; see "Clocks" in docs/operations.md.'
+
+      # All findings that have no alert of their own above.
+      - alert: ConvergeCheckFails
+        expr: converge_finding_count{level="fail", code!~"node_unreachable|replication_stalled|link_failed|rows_differ|clock_skew"} > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'converge.check() on {{ $labels.node }} fails with {{ $labels.code }}'
+          runbook: 'SELECT * FROM converge.check() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'
+
+      - alert: ConvergeCheckWarns
+        expr: converge_finding_count{level="warn", code!~"replication_lag|link_paused|log_nearly_full|rows_quarantined|clock_skew"} > 0
+        for: 15m
+        labels: {severity: warn}
+        annotations:
+          summary: 'converge.check() on {{ $labels.node }} warns of {{ $labels.code }}'
+          runbook: 'SELECT * FROM converge.check() on {{ $labels.node }}, and look up {{ $labels.code }} in docs/findings.md.'

@@ -54,6 +54,18 @@ converge_compare:
     - different_rows: {usage: GAUGE, description: "Rows that differ from a peer's, and are not repaired"}
     - repaired_rows_total: {usage: COUNTER, description: Rows that were lost on a node and came back}
 
+# converge.check() asks the peers and reads some tables, so its answer is kept for a minute.
+converge_finding:
+  cache_seconds: 60
+  query: |
+    SELECT i.node_name AS node, d.code, d.level, count(*)
+    FROM converge.node_info() i, converge.diagnostics d GROUP BY 1, 2, 3
+  metrics:
+    - node: {usage: LABEL, description: Name of the node}
+    - code: {usage: LABEL, description: "Kind of finding: see docs/findings.md"}
+    - level: {usage: LABEL, description: "ok, warn or fail"}
+    - count: {usage: GAUGE, description: Lines of converge.check() with that code and level}
+
 # How long changes take, as a histogram.  origin is who wrote them; "everywhere" are
 # those of this node until all have them.
 converge_delay:

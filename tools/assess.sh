@@ -8,6 +8,9 @@ cd "$(dirname "$0")/.."
 [ $# = 1 ] || { echo "usage: $0 \"host=... dbname=...\"" >&2; exit 2; }
 ask() { PGOPTIONS='-c default_transaction_read_only=on -c jit=off -c search_path=pg_catalog -c statement_timeout=10min' psql -XqAt -v ON_ERROR_STOP=1 -d "$1" -f -; }
 
+version=$(ask "$1" <<<'SHOW server_version_num')
+[ "$version" -ge 150000 ] || { echo "This is PostgreSQL $((version / 10000)), and pg_converge needs 15 or later. Upgrade it first."; exit 0; }
+
 # How the application writes, if somebody has looked.
 statements=$(ask "$1" <<'SQL'
 SELECT format('SELECT s.query FROM %I.pg_stat_statements s WHERE s.dbid = (SELECT d.oid FROM pg_database d WHERE d.datname = current_database()) AND s.query ~* ''^\W*(with|select|insert|update)\M.*\m(set|max|skip|pg_(try_)?advisory_(xact_)?lock)\M''', n.nspname)
@@ -15,48 +18,43 @@ FROM pg_extension e JOIN pg_namespace n ON n.oid = e.extnamespace JOIN pg_settin
 SQL
 )
 
-# CREATE VIEW converge.x AS ...;  becomes  x AS (...),
-views=$(awk '
+# CREATE VIEW converge.x AS ...;  becomes  x AS (...),  except for those that get a stand-in below.
+stand_ins='tables replicated strategies conflicts own_numbers guards nodes refused_tables seen_statements'
+views=$(awk -f src/types/templates/expand.awk src/api/replicate/numbers.sql src/api/watch/application.sql src/api/watch/rules.sql |
+	awk -v stand_ins="$stand_ins" '
 	/^CREATE VIEW converge\.[a-z_]+ AS/ { name = $3; sub(/^converge\./, "", name); names[++n] = name; sub(/^CREATE VIEW [^ ]+ AS/, ""); open = 1 }
 	open { text[n] = text[n] $0 "\n"; if (/;$/) { sub(/;\n$/, "", text[n]); open = 0 } }
 	END {
-		split("tables strategies conflicts own_numbers guards", ours)
-		for (i in ours) names[n + ++more] = ours[i]
 		for (i = 1; i <= n; i++) {
-			if (names[i] == "seen_statements") continue
-			for (j = 1; j <= n + more; j++) {
-				gsub("FROM converge\\." names[j] " ", "FROM " names[j] " ", text[i]); gsub("FROM converge\\." names[j] "\\)", "FROM " names[j] ")", text[i])
-				gsub("JOIN converge\\." names[j] " ", "JOIN " names[j] " ", text[i])
-			}
+			if (index(" " stand_ins " ", " " names[i] " ")) continue
+			gsub(/FROM converge\./, "FROM ", text[i]); gsub(/JOIN converge\./, "JOIN ", text[i])
 			printf "%s AS (%s),\n", names[i], text[i]
 		}
-	}' src/api/replicate/numbers.sql src/api/watch/rules.sql)
+	}')
 
+# A command is printed only if it runs on this server as it is, so without the extension.
 ask "$1" <<SQL
-WITH RECURSIVE tables("table", key, on_delete) AS (SELECT 0::regclass, 0::regclass, '' WHERE false),
+WITH RECURSIVE tables("table", key, on_delete, granularity) AS (SELECT 0::regclass, 0::regclass, '', '' WHERE false),
+replicated(relid, key_index) AS (SELECT 0::oid, 0::oid WHERE false),
 strategies("table", column_name, strategy) AS (SELECT 0::regclass, ''::name, '' WHERE false),
 conflicts("table", local_row, remote_row) AS (SELECT '', '{}'::jsonb, '{}'::jsonb WHERE false),
 own_numbers(total) AS (SELECT 0 WHERE false),
 guards(table_name, index_name) AS (SELECT 'x', 'x' WHERE false),
+nodes(voter) AS (SELECT false),
+refused_tables(relid, message, hint) AS (SELECT 0::oid, '', '' WHERE false),
 seen_statements(query) AS (${statements:-SELECT '' WHERE false}),
 $views
-server AS (
-	SELECT 0 AS severity, 'server' AS place, 'it is PostgreSQL ' || current_setting('server_version') || ', and pg_converge needs 15 or later' AS finding, 'Upgrade it first.' AS suggestion
-	WHERE current_setting('server_version_num')::int < 150000
-	UNION ALL SELECT 1, 'setting ' || name, 'it is off: after a crash of the machine this node may lack what other nodes have from it, or be damaged', 'Set it to on.'
+lines AS (
+	SELECT severity, places, COALESCE("table"::text || COALESCE(' (' || column_name || ')', ''), 'database') AS place, finding, hint, commands
+	FROM grouped_advice
+	UNION ALL SELECT 1, 1, 'setting ' || name, name || ' is off, so a crash of the machine can lose or corrupt data', 'Set it to on.', NULL
 	FROM pg_settings WHERE name IN ('fsync', 'full_page_writes') AND setting = 'off'
-	UNION ALL SELECT 3, 'setting max_prepared_transactions', 'transactions that write to replicated tables cannot be prepared', 'Let the application do without PREPARE TRANSACTION.'
-	FROM pg_settings WHERE name = 'max_prepared_transactions' AND setting <> '0'
-	UNION ALL SELECT 4, 'setting shared_preload_libraries', 'pg_converge is not in it', 'Add it at the end, and restart the server.'
+	UNION ALL SELECT 4, 1, 'setting ' || name, 'pg_converge is not listed', 'Add it, and restart the server.', NULL
 	FROM pg_settings WHERE name = 'shared_preload_libraries' AND setting !~ 'pg_converge'
-	UNION ALL SELECT 2, 'large objects', 'there are some, and they stay on their node; no column of type oid says who uses them, a text may have their numbers', 'Keep documents in columns of type bytea.'
-	WHERE EXISTS (SELECT FROM pg_largeobject_metadata) AND NOT EXISTS (SELECT FROM row_advice WHERE finding ~ 'large objects')
-), lines AS (
-	SELECT severity, places, COALESCE("table"::text || COALESCE(' (' || column_name || ')', ''), 'database') AS place, finding, suggestion FROM advice_in_short
-	UNION ALL SELECT severity, 1, place, finding, suggestion FROM server
 )
 SELECT format(E'Database %s, %s tables, %s, encoding %s (all nodes need the same)\n', current_database(), (SELECT count(*) FROM judged_tables),
 	pg_size_pretty(pg_database_size(current_database())), pg_encoding_to_char(encoding)) FROM pg_database WHERE datname = current_database()
 UNION ALL
-(SELECT format(E'%s. %s: %s.\n   %s', row_number() OVER (ORDER BY severity, places DESC, place), place, finding, suggestion) FROM lines ORDER BY severity, places DESC, place);
+(SELECT format(E'%s. %s: %s.\n   %s%s', row_number() OVER (ORDER BY severity, places DESC, place), place, finding, hint,
+	(SELECT string_agg(E'\n      ' || c, '') FROM unnest(commands) c)) FROM lines ORDER BY severity, places DESC, place);
 SQL

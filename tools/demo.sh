@@ -34,6 +34,7 @@ for i in 0 1 2; do
 	cvg_initdb "$dir" "${ports[i]}"
 	as_user tee -a "$dir/postgresql.conf" >/dev/null <<-CONF
 		shared_preload_libraries = 'pg_converge'
+		max_worker_processes = 32
 		shared_buffers = '64MB'
 		max_wal_size = '2GB'
 		autovacuum_naptime = 30
@@ -64,31 +65,23 @@ for pair in "tokyo paris 5501" "tokyo london 5502" "paris tokyo 5503" "london to
 done
 tokyo_links=("tokyo>paris" "tokyo>london" "paris>tokyo" "london>tokyo")
 
-# set_peers direct|proxied
+now_ms() { date +%s%3N; }
+address() { echo "host=$CVG_WORK port=$1 dbname=$db user=postgres"; }
+
+# set_peers direct|proxied: the addresses of the links of tokyo
 set_peers()
 {
-	local i j port list
+	local i j port
 
 	for i in 0 1 2; do
-		list=
 		for j in 0 1 2; do
-			[ $i != $j ] || continue
-			port=${ports[j]}
-			[ "$1" = direct ] || port=${via[${names[i]},${names[j]}]:-$port}
-			list+="${list:+, }${names[j]}=host=$CVG_WORK port=$port dbname=$db user=postgres"
+			port=${via[${names[i]},${names[j]}]:-}
+			[ -n "$port" ] || continue
+			[ "$1" = proxied ] || port=${ports[j]}
+			q "${ports[i]}" $db "SELECT converge.add_peer('${names[j]}', '$(address "$port")')" >/dev/null
 		done
-		q "${ports[i]}" $db "ALTER DATABASE $db SET converge.peers = '$list'"
 	done
 }
-set_peers proxied
-for i in 0 1 2; do
-	q "${ports[i]}" $db "ALTER DATABASE $db SET converge.node_name = '${names[i]}'"
-	q "${ports[i]}" $db "CREATE EXTENSION pg_converge"
-done
-for i in 0 1 2; do
-	until_q "${ports[i]}" $db "SELECT node_name FROM converge.node_info()" "${names[i]}" 30 ||
-		die "${names[i]} did not become ready: $(tail -n 5 "$CVG_WORK/${names[i]}.log")"
-done
 
 # --- pgbench's own tables, filled on one node only ---------------------------
 bench()
@@ -98,15 +91,16 @@ bench()
 	shift
 	as_user "$CVG_BIN/pgbench" -h "$CVG_WORK" -p "${ports[i]}" -U postgres "$@" $db
 }
-say "pgbench -i on ${names[0]}; empty tables on the others; replicate() on all ..."
+say "pgbench -i and create_group() on ${names[0]}; join_group() on the others ..."
 bench 0 -i -q >/dev/null 2>&1
-bench 1 -i -q -I dtp >/dev/null 2>&1
-bench 2 -i -q -I dtp >/dev/null 2>&1
+t0=$(now_ms)
 for i in 0 1 2; do
-	for t in "${tables[@]}"; do
-		q "${ports[i]}" $db "SELECT converge.replicate('$t')" >/dev/null
-	done
+	call="join_group('${names[i]}', '$(address "${ports[i]}")', '$(address "${ports[0]}")')"
+	[ $i != 0 ] || call="create_group('${names[0]}', '$(address "${ports[0]}")')"
+	q "${ports[i]}" $db "CREATE EXTENSION pg_converge"
+	q "${ports[i]}" $db "SELECT converge.$call" >"$CVG_WORK/call.out" 2>&1 || die "$(cat "$CVG_WORK/call.out")"
 done
+set_peers proxied
 if [ -n "${COUNTERS:-}" ]; then
 	say "set_strategy(..., 'counter') for the three balances on ${names[0]}; it tells the others ..."
 	for c in accounts,abalance tellers,tbalance branches,bbalance; do
@@ -126,7 +120,6 @@ equal()
 	a=$(digests "${ports[0]}") b=$(digests "${ports[1]}") c=$(digests "${ports[2]}")
 	[ "$a" = "$b" ] && [ "$b" = "$c" ]
 }
-now_ms() { date +%s%3N; }
 wait_equal()
 {
 	local deadline=$(($(now_ms) + $1 * 1000))
@@ -147,7 +140,6 @@ trouble()
 	done
 	exit 1
 }
-t0=$(now_ms)
 wait_equal 120 || trouble 120
 say "100,000 accounts are on all three after $(awk "BEGIN {printf \"%.1f\", ($(now_ms) - $t0) / 1000}") s."
 

@@ -74,7 +74,7 @@ obey(const char *id)
 		cvg_command_note(id, NULL);
 		return false;
 	}
-	cvg_check_runs_commands();
+	cvg_check_runs_command(id);
 	cvg_command_arrived(&command);
 	return true;
 }

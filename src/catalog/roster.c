@@ -159,14 +159,18 @@ cvg_writes_reach_group(CvgDb *db)
 }
 
 void
-cvg_check_runs_commands(void)
+cvg_check_runs_command(const char *id)
 {
-	if (cvg_roster_exists() && cvg_trusted_sql("SELECT FROM converge.awaiting_join", "") > 0)
+	if (cvg_roster_exists() &&
+		cvg_trusted_sql("SELECT FROM converge.held_commands WHERE id = $1", "s", id) > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot run commands of other nodes before this node has joined"),
-				 errdetail("Its schema comes from a dump, which may include them already."),
-				 errhint("Call converge.join(), or converge.join_group() again.")));
+				 errmsg("cannot run replicated DDL before this node has joined"),
+				 errdetail("Its schema comes from a dump, which may include the command already."),
+				 cvg_own_state() == CVG_NODE_JOINING ?
+				 errhint("Wait for converge.join_group(), or call it again if it has failed.") :
+				 errhint("Call converge.join(). If the dump is older than all replicated DDL, "
+						 "delete the row of converge.dumped_schema instead.")));
 }
 
 char *
@@ -215,6 +219,22 @@ cvg_roster_expect(const char *name, bool witness)
 	(void) cvg_trusted_sql("INSERT INTO converge.roster (node_name, state, witness)"
 						   " VALUES ($1, 'joining', $2) ON CONFLICT (node_name) DO NOTHING",
 						   "sb", name, witness);
+}
+
+bool
+cvg_shares_data_with(const char *name)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	const CvgMemberSlot *member;
+	bool		shares;
+
+	if (db == NULL)
+		return true;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	shares = !db->standing.witness && (member == NULL || !member->witness);
+	LWLockRelease(&db->lock);
+	return shares;
 }
 
 List *

@@ -43,8 +43,8 @@ extern void cvg_check_takes_writes(CvgDb *db);
  */
 extern bool cvg_writes_reach_group(CvgDb *db);
 
-/* ERROR if a command of another node may be part of the dump that this node's schema comes from. */
-extern void cvg_check_runs_commands(void);
+/* ERROR if this command of another node must wait for a join: see api/group/schema_dump.c. */
+extern void cvg_check_runs_command(const char *id);
 
 /* All rows, with this node's own as of now. */
 extern char *cvg_roster_read(CvgDb *db);
@@ -57,6 +57,9 @@ extern bool cvg_roster_reserve(const char *name, int number, int total, CvgStamp
 
 /* Record a node that is about to join. */
 extern void cvg_roster_expect(const char *name, bool witness);
+
+/* Is neither this node nor that one a witness?  Needs no transaction; takes CvgDb.lock. */
+extern bool cvg_shares_data_with(const char *name);
 
 /* The names (char *) of the witnesses. */
 extern List *cvg_roster_witnesses(void);

@@ -18,13 +18,13 @@
 
 #include "access/xact.h"
 #include "catalog/members.h"
+#include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "core/gossip/facts.h"
 #include "group/membership_calls.h"
 #include "group/reports.h"
-#include "group/witness.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "storage/condition_variable.h"
@@ -125,7 +125,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 		facts.clocks[i].error += there.error;
 		cvg_member_note_clock(db, &facts.clocks[i]);
 	}
-	if (cvg_shares_data_with(db, peer_name))
+	if (cvg_shares_data_with(peer_name))
 		keep(peer_name, facts.about);
 }
 

@@ -360,13 +360,16 @@ admit(CvgDb *db, const char *name, const char *request)
 	cvg_roster_note_listed(name);
 }
 
-/* Add a member that has told its location to converge.peers, if we have agreed to that. */
+/*
+ * Add a member that has told its location to converge.peers, if we have agreed to that.  During
+ * join_group() the list is that function's.
+ */
 static void
 learn_location(CvgDb *db, const char *name, const char *told)
 {
 	char	   *location = told != NULL ? cvg_conninfo_location(told) : NULL;
 
-	if (location == NULL || cvg_roster_was_listed(name))
+	if (location == NULL || cvg_own_state() == CVG_NODE_JOINING || cvg_roster_was_listed(name))
 		return;
 	if (cvg_peer_list_find(name) == NULL)
 	{

@@ -19,6 +19,7 @@
 #include "group/reports.h"
 #include "group/witness.h"
 #include "guc.h"
+#include "utils/memutils.h"
 #include "wait_event.h"
 
 #define ANSWER_MS	10000
@@ -42,13 +43,15 @@ add_origin(CvgDb *db, const CvgPeerSlot *slot)
 }
 
 void
-cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn)
+cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn, MemoryContext scratch)
 {
 	MemoryContext mcxt = CurrentMemoryContext;
 
 	add_origin(db, slot);
-	MemoryContextSwitchTo(mcxt);
+	MemoryContextSwitchTo(scratch);
 	(void) cvg_conn_has_function(conn, "converge.vote(pg_catalog.bytea)", ANSWER_MS);
+	MemoryContextSwitchTo(mcxt);
+	MemoryContextReset(scratch);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	slot->state = CVG_PEER_STREAMING;
 	slot->failures = 0;
@@ -78,17 +81,4 @@ cvg_witness_clocks(CvgDb *db, CvgSlice *stamps, CvgSlice *entries)
 	}
 	*stamps = cvg_make_clock(horizons, nmembers);
 	*entries = cvg_make_clock(seqs, nmembers);
-}
-
-bool
-cvg_shares_data_with(CvgDb *db, const char *name)
-{
-	const CvgMemberSlot *member;
-	bool		shares;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	member = cvg_member_slot(db, cvg_slice_cstring(name));
-	shares = !db->standing.witness && (member == NULL || !member->witness);
-	LWLockRelease(&db->lock);
-	return shares;
 }

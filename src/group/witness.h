@@ -15,12 +15,9 @@
 
 /*
  * For a witness's receiver, outside a transaction, in place of a request for changes: check that
- * the peer still answers, and wait for a heartbeat.
+ * the peer still answers, and wait for a heartbeat.  Resets scratch.
  */
-extern void cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn);
-
-/* Is neither this node nor that one a witness?  Takes db->lock. */
-extern bool cvg_shares_data_with(CvgDb *db, const char *name);
+extern void cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn, MemoryContext scratch);
 
 /*
  * What the other members have written, by their own reports: all writes up to *stamps are in the

@@ -65,7 +65,7 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 		bool		is_wanted = wanted != NULL && strcmp(peer->name, wanted) == 0;
 
 		if (!peer->in_use || peer->state != CVG_PEER_STREAMING ||
-			member == NULL || member->release < CVG_RELEASE_AGAIN)
+			member == NULL || member->witness || member->release < CVG_RELEASE_AGAIN)
 			continue;
 		if (is_wanted || pg_prng_uint32(&pg_global_prng_state) % ++n == 0)
 			strlcpy(name, peer->name, CVG_NAME_LEN);

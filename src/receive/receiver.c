@@ -766,6 +766,8 @@ may_go_on(Receiver *r)
 	if (!wanted)
 		return false;
 	cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
+	if (r->db->standing.witness)
+		return true;
 	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
 							&r->lack, &r->loop.pass.blocks);
 }
@@ -835,7 +837,7 @@ run(Receiver *r)
 	if (r->db->standing.witness)
 	{
 		for (connect_to_peer(r); may_go_on(r);)
-			cvg_witness_turn(r->db, r->slot, r->conn);
+			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
 		return;
 	}
 	exchange(r);

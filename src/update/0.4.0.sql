@@ -6,3 +6,7 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
+
+-- The rules of advise() are in converge.current_advice now.
+DROP VIEW converge.advice_in_short, converge.advice, converge.column_advice, converge.unique_advice,
+    converge.schema_advice;

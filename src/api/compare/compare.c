@@ -21,6 +21,7 @@
 #include "catalog/comparisons.h"
 #include "catalog/conflictlog.h"
 #include "catalog/pg_type.h"
+#include "catalog/roster.h"
 #include "core/gossip/peers.h"
 #include "executor/spi.h"
 #include "funcapi.h"
@@ -438,7 +439,7 @@ CVG_FUNCTION(row_on_nodes)
 	cvg_put_row(fcinfo, cvg_col_text(db->node_name), call.live, call.json, call.clock);
 	for (int i = 0; i < npeers; i++)
 	{
-		if (strcmp(peers[i].name, cvg_node_name) != 0)
+		if (strcmp(peers[i].name, cvg_node_name) != 0 && cvg_shares_data_with(peers[i].name))
 			put_peer(&call, peers[i].name);
 	}
 	(void) mend_here(&call, cvg_rel(rel));

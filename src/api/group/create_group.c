@@ -11,11 +11,8 @@
 #include "compat.h"
 
 #include "api/group/group.h"
-#include "api/tables.h"
-#include "catalog/attempt.h"
 #include "catalog/db_settings.h"
 #include "catalog/node.h"
-#include "catalog/replicated.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "core/gossip/id_shares.h"
@@ -63,48 +60,22 @@ check_names(CvgNewNode *node, const char *args)
 					 row[0] != NULL ? row[0] : "");
 }
 
-/* A CvgAttemptFn: the checks of replicate() that need no node. */
-static void
-check_table(void *relid)
-{
-	Relation	rel = table_open(*(Oid *) relid, AccessShareLock);
-
-	cvg_check_root(rel);
-	(void) cvg_choose_key(rel, NULL);
-	cvg_check_member(rel);
-	(void) cvg_check_state_column(rel);
-	table_close(rel, AccessShareLock);
-}
-
 /* Note each table that replicate_schema() would refuse. */
 static void
 check_tables(CvgNewNode *node, const char *args)
 {
-	List	   *rows = NIL;
+	List	   *rows = cvg_json_rows("SELECT \"table\", message, concat_ws(' ', detail, hint)"
+									 " FROM converge.obstacles(ARRAY(SELECT t.oid::regclass"
+									 "   FROM (" TABLES " AND c.relpersistence = 'p') t"
+									 "   WHERE excluded_by IS NULL AND NOT EXISTS (SELECT FROM"
+									 "     pg_depend d WHERE d.classid = 'pg_class'::regclass"
+									 "     AND d.objid = t.oid AND d.deptype = 'e')))"
+									 " WHERE refused ORDER BY \"table\"::text", args);
 
-	foreach_ptr(char *, row,
-				cvg_json_rows("SELECT t.oid, t.oid::regclass"
-							  " FROM (" TABLES " AND c.relpersistence = 'p') t"
-							  " WHERE excluded_by IS NULL AND NOT EXISTS (SELECT FROM"
-							  "   pg_depend d WHERE d.classid = 'pg_class'::regclass"
-							  "   AND d.objid = t.oid AND d.deptype = 'e') ORDER BY 2", args))
-	{
-		ErrorData  *error = cvg_attempt_undone(check_table, &(Oid) {atooid(row[0])});
-
-		cvg_attempt_obey(error);
-		if (error == NULL)
-			continue;
-		cvg_obstacle(node, "Table %s: %s. %s", row[1], error->message,
-					 error->hint != NULL ? error->hint : "");
-		rows = lappend(rows, row);
-	}
-	if (rows != NIL)
-	{
-		ListCell   *last = list_tail(node->obstacles);
-
-		lfirst(last) = psprintf("%s\nTables that need not be replicated can be left out with "
-								"exclude => '{table,...}'.", (char *) lfirst(last));
-	}
+	foreach_ptr(char *, row, rows)
+		cvg_obstacle(node, "Table %s: %s. %s%s", row[0], row[1], row[2],
+					 row == llast(rows) ?
+					 "\nTables can be left out with exclude => '{table,...}'." : "");
 }
 
 static void

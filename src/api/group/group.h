@@ -114,7 +114,25 @@ extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
 
 /* ---- schema_dump.c ---- */
 
-/* Create here all objects that the database of a peer has, as its pg_dump lists them. */
-extern void cvg_load_schema(const char *peer, const char *conninfo);
+/* The output of pg_dump --schema-only for the database of a peer. */
+extern char *cvg_dump_schema(const char *peer, const char *conninfo);
+
+/*
+ * Run such a script in place of the one that was loaded before, if any, and record the peer's schema
+ * as of group, its converge.group_description.  Without a script, the user has loaded the schema.
+ */
+extern void cvg_load_schema(const char *peer, const char *script, const char *group);
+
+/* Did we load the schema, and has the peer's changed since? */
+extern bool cvg_schema_is_outdated(const char *group);
+
+/* Has cvg_schema_catch_up() committed? */
+extern bool cvg_schema_is_caught_up(void);
+
+/* Once the rows are here: run the commands that the schema lacks, or record them as not run. */
+extern void cvg_schema_catch_up(bool run);
+
+/* For a session that is restoring a dump of the schema alone. */
+extern void cvg_schema_note_restore(void);
 
 #endif							/* CVG_API_GROUP_GROUP_H */

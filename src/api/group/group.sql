@@ -1,5 +1,7 @@
 -- Creating, joining and leaving a group, and the list of its nodes.
 
+SET LOCAL search_path = pg_catalog, pg_temp;
+
 CREATE TABLE converge.roster (
     node_name text PRIMARY KEY,
     state text NOT NULL,
@@ -63,15 +65,13 @@ COMMENT ON FUNCTION converge.stat_get_nodes() IS
 CREATE VIEW converge.roster_now AS
     WITH own AS (SELECT * FROM converge.stat_get_nodes() WHERE is_local)
     SELECT own.node_name, own.state, COALESCE(r.witness, false) AS witness, own.voter,
-        o.number, o.total, NULL::pg_catalog.int8 AS stamp
+        o.number, o.total, NULL::int8 AS stamp
     FROM own LEFT JOIN converge.roster r USING (node_name)
     LEFT JOIN converge.own_numbers o USING (node_name)
     UNION ALL
     SELECT node_name, COALESCE(r.state, 'active'), COALESCE(r.witness, false), r.voter,
-        COALESCE(r.number,
-            (f.about OPERATOR(pg_catalog.#>>) '{numbers,0}')::pg_catalog.int4),
-        COALESCE(r.total,
-            (f.about OPERATOR(pg_catalog.#>>) '{numbers,1}')::pg_catalog.int4),
+        COALESCE(r.number, (f.about #>> '{numbers,0}')::int4),
+        COALESCE(r.total, (f.about #>> '{numbers,1}')::int4),
         GREATEST(r.stamp, CASE WHEN f.about IS NULL THEN 0 ELSE 1 END)
     FROM converge.roster r FULL JOIN converge.peer_facts f USING (node_name)
     WHERE node_name NOT IN (SELECT own.node_name FROM own);
@@ -94,55 +94,85 @@ COMMENT ON COLUMN converge.nodes.voter IS 'it votes on leases and globally uniqu
 COMMENT ON COLUMN converge.nodes.witness IS 'it has no copy of the data';
 GRANT SELECT ON converge.nodes TO PUBLIC;
 
-CREATE VIEW converge.group_settings AS
-    SELECT name, pg_catalog.current_setting(name) AS value
-    FROM pg_catalog.unnest(ARRAY['converge.topology', 'converge.notify_channels',
-        'converge.tombstone_retention', 'converge.max_clock_skew', 'converge.default_state']) name;
-COMMENT ON VIEW converge.group_settings IS 'internal: the settings that a joining node takes over';
-
 CREATE FUNCTION converge.sequence_position(sequence oid) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
 COMMENT ON FUNCTION converge.sequence_position(oid) IS
     'internal: the last value of a sequence, or its next one if it was set to that';
 REVOKE ALL ON FUNCTION converge.sequence_position(oid) FROM PUBLIC;
 
+-- Rows of converge.commands that begin with "-- " are notes about tables.
+CREATE VIEW converge.ddl_commands AS
+    SELECT c.id, c.issued_at FROM converge.commands c WHERE NOT starts_with(c.command, '-- ');
+COMMENT ON VIEW converge.ddl_commands IS 'internal: the replicated DDL that has reached this node';
+
 CREATE VIEW converge.group_description AS
     WITH relations AS (
-        SELECT c.oid, c.relkind, c.relispopulated, pg_catalog.format('%I.%I', n.nspname, c.relname) AS name
-        FROM pg_catalog.pg_class c
-        JOIN pg_catalog.pg_namespace n ON n.oid OPERATOR(pg_catalog.=) c.relnamespace
-        WHERE n.nspname OPERATOR(pg_catalog.<>) 'converge'
-            AND c.relpersistence OPERATOR(pg_catalog.<>) 't')
+        SELECT c.oid, c.relkind, c.relispopulated, c.relowner,
+            format('%I.%I', n.nspname, c.relname) AS name
+        FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+        WHERE n.nspname !~ '^(pg_|converge$|information_schema$)')
     SELECT (SELECT CASE WHEN witness THEN 'a witness' ELSE state END FROM converge.nodes
             WHERE is_local) AS state,
-        pg_catalog.pg_get_userbyid(d.datdba) AS owner,
-        pg_catalog.current_setting('converge.replicate_ddl')::pg_catalog.bool AS ddl,
-        (SELECT pg_catalog.jsonb_object_agg(name, value) FROM converge.group_settings) AS settings,
-        ARRAY(SELECT name FROM relations
-            JOIN converge.replicated r ON r.relid OPERATOR(pg_catalog.=) oid) AS tables,
-        ARRAY(SELECT name FROM relations
-            WHERE relkind OPERATOR(pg_catalog.=) 'm' AND relispopulated) AS views,
-        (SELECT pg_catalog.jsonb_object_agg(name, converge.sequence_position(oid))
-            FROM relations WHERE relkind OPERATOR(pg_catalog.=) 'S') AS sequences,
-        ARRAY(SELECT pg_catalog.pg_get_userbyid(s.refobjid) FROM pg_catalog.pg_shdepend s
-                WHERE s.dbid OPERATOR(pg_catalog.=) d.oid
-                AND s.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_authid'::pg_catalog.regclass
-            UNION SELECT rolname FROM pg_catalog.pg_roles r
-                WHERE r.oid OPERATOR(pg_catalog.=) d.datdba AND NOT r.rolsuper) AS roles,
-        ARRAY(SELECT extname FROM pg_catalog.pg_extension) AS extensions
-    FROM pg_catalog.pg_database d WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database();
-COMMENT ON VIEW converge.group_description IS 'internal: what a joining node is told about the group';
+        pg_get_userbyid(d.datdba) AS owner,
+        current_setting('converge.replicate_ddl')::bool AS ddl,
+        converge.all_run('0.4.0') AS knows_witnesses,
+        (SELECT jsonb_object_agg(name, value) FROM converge.group_settings()) AS settings,
+        c.commands,
+        md5(c.commands::text || converge.definitions()::text) AS schema_version,
+        ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
+        ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND relispopulated) AS views,
+        (SELECT COALESCE(jsonb_object_agg(name, converge.sequence_position(oid)), '{}')
+            FROM relations WHERE relkind = 'S') AS sequences,
+        -- the roles that a dump names; pg_shdepend leaves out the bootstrap superuser
+        ARRAY(SELECT pg_get_userbyid(s.refobjid) FROM pg_shdepend s
+                WHERE s.dbid = d.oid AND s.refclassid = 'pg_authid'::regclass
+                    AND s.classid <> 'pg_extension'::regclass
+                    AND (s.classid, s.objid)
+                        <> ('pg_namespace'::regclass, 'converge'::regnamespace)
+                    AND NOT EXISTS (SELECT FROM pg_depend e
+                        WHERE e.classid = s.classid AND e.objid = s.objid AND e.deptype = 'e')
+            UNION SELECT pg_get_userbyid(relowner) FROM relations
+                JOIN converge.replicated r ON r.relid = oid
+            UNION SELECT rolname FROM pg_roles r WHERE r.oid = d.datdba AND NOT r.rolsuper) AS roles,
+        ARRAY(SELECT extname FROM pg_extension) AS extensions
+    FROM pg_database d,
+        (SELECT ARRAY(SELECT id FROM converge.ddl_commands ORDER BY id) AS commands) c
+    WHERE d.datname = current_database();
+COMMENT ON VIEW converge.group_description IS
+    'internal: what a joining node is told about the group';
 
--- A full dump lists the commands that it includes in converge.seen_commands; one of the schema does not.
-CREATE VIEW converge.awaiting_join AS
-    SELECT WHERE NOT EXISTS (SELECT FROM converge.seen_commands s WHERE s.id NOT IN
-            (SELECT c.id FROM converge.commands c WHERE pg_catalog.starts_with(c.command, '-- ')))
-        AND NOT EXISTS (SELECT FROM converge.joining WHERE state OPERATOR(pg_catalog.<>) 'failed')
-        AND (EXISTS (SELECT FROM converge.roster r JOIN converge.node n USING (node_name)
-                    WHERE r.state OPERATOR(pg_catalog.=) 'joining')
-            OR NOT EXISTS (SELECT FROM converge.tables)
-                AND EXISTS (SELECT FROM pg_catalog.pg_trigger t
-                    WHERE t.tgname OPERATOR(pg_catalog.=) '!converge_capture'
-                    AND t.tgrelid NOT IN (SELECT relid FROM converge.replicated)));
-COMMENT ON VIEW converge.awaiting_join IS
-    'internal: has a row if this node has its schema from a dump, and has not copied the rows yet';
+-- schema_dump.c explains this table and the views after it.
+CREATE TABLE converge.dumped_schema (
+    loaded_at timestamptz NOT NULL DEFAULT pg_catalog.now(),
+    version text,
+    commands text[],
+    drop_commands text[],
+    caught_up bool NOT NULL DEFAULT false
+);
+COMMENT ON TABLE converge.dumped_schema IS 'has a row if the schema of this node comes from a dump';
+COMMENT ON COLUMN converge.dumped_schema.commands IS
+    'the replicated DDL that it includes; null unless converge.join_group() has asked';
+COMMENT ON COLUMN converge.dumped_schema.drop_commands IS
+    'how to drop it, if converge.join_group() has loaded it';
+
+CREATE VIEW converge.fresh_database AS
+    SELECT WHERE NOT EXISTS (SELECT FROM converge.replicated_names)
+        AND NOT EXISTS (SELECT FROM converge.seen_commands);
+COMMENT ON VIEW converge.fresh_database IS
+    'internal: has a row if there is no replicated table, and no replicated DDL has run';
+
+CREATE VIEW converge.held_commands AS
+    SELECT c.id FROM converge.ddl_commands c, converge.dumped_schema d
+    WHERE CASE WHEN d.commands IS NOT NULL THEN NOT d.caught_up
+        ELSE c.issued_at < d.loaded_at
+            AND NOT EXISTS (SELECT FROM converge.joining j WHERE j.state <> 'failed') END;
+COMMENT ON VIEW converge.held_commands IS 'internal: replicated DDL that must wait for a join';
+
+-- An id ends with the stamp of its command.
+CREATE VIEW converge.missed_commands AS
+    SELECT c.id FROM converge.ddl_commands c
+    WHERE EXISTS (SELECT FROM converge.dumped_schema d WHERE NOT d.caught_up)
+        AND c.id NOT IN (SELECT unnest(d.commands) FROM converge.dumped_schema d)
+    ORDER BY substring(c.id, '[0-9]{1,18}$')::int8;
+COMMENT ON VIEW converge.missed_commands IS
+    'internal: replicated DDL that is newer than the dumped schema, and older than the copied rows';

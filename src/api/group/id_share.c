@@ -79,7 +79,10 @@ pg_noreturn static void
 report_no_share(const Survey *survey)
 {
 	StringInfoData names;
+	int			highest = 0;
 
+	for (int i = 0; i < survey->n; i++)
+		highest = Max(highest, survey->holders[i].number);
 	initStringInfo(&names);
 	foreach_node(String, name, survey->absent)
 		appendStringInfo(&names, "%s\"%s\"", names.len > 0 ? ", " : "", strVal(name));
@@ -93,8 +96,9 @@ report_no_share(const Survey *survey)
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("could not find an id share that is certain to be free"),
 			 errdetail("These nodes did not answer: %s.", names.data),
-			 errhint("Start them, remove them with converge.forget_peer(), or choose a free share "
-					 "with id_share => number.")));
+			 errhint("Start them, or remove them with converge.forget_peer(). If no node has joined "
+					 "through them since, pass a free share, such as id_share => %d.",
+					 Min(highest + 1, survey->total))));
 }
 
 /* Ask each contact that is up to reserve a number.  Returns false as soon as one refuses. */

@@ -9,7 +9,7 @@
  *    node as joining.  From then on it takes no writes, also after a restart.
  * 3. Have the member add us to its peers, and reserve an id share.
  * 4. Copy the rows, as join() does.  The join is started before we have peers, since their logs may
- *    hold commands that the schema includes already.
+ *    hold commands that the schema includes already.  schema_dump.c deals with migrations meanwhile.
  * 5. Move the sequences, refresh materialized views, and record the node as active.
  * 6. Tell all members, and report those that will not connect to us.
  *
@@ -39,6 +39,7 @@
 #define LOOK_MS			20
 #define LINKS_MS		30000	/* for the first answers of all peers */
 #define VOTER_TRIES		3
+#define SCHEMA_TRIES	5		/* while migrations change the schema of the member */
 
 typedef struct Newcomer
 {
@@ -66,7 +67,9 @@ ask_description(Newcomer *j)
 								   cvg_membership_request("describe", j->node.name, NULL), NULL);
 	j->member = cvg_json_get(j->answer, "name");
 	j->group = cvg_json_get(j->answer, "group");
-	if (j->member == NULL || j->group == NULL || cvg_node_name_problem(j->member) != NULL)
+	if (j->member == NULL || j->group == NULL || cvg_node_name_problem(j->member) != NULL ||
+		cvg_trusted_sql("SELECT WHERE jsonb_strip_nulls($1::jsonb) ?& '{tables, ddl, commands,"
+						" sequences, schema_version, knows_witnesses}'", "s", j->group) == 0)
 		cvg_report_bad_answer(shown != NULL ? shown : "member", NULL);
 }
 
@@ -95,7 +98,7 @@ tables_here(const Newcomer *j)
 static bool
 needs_schema(const Newcomer *j)
 {
-	if (j->witness || tables_here(j) != NIL)
+	if (tables_here(j) != NIL)
 		return false;
 	return strcmp(cvg_json_get(j->group, "tables"), "[]") != 0 ||
 		cvg_trusted_sql("SELECT FROM (SELECT classid, objid FROM pg_depend"
@@ -128,10 +131,20 @@ check_requirements(Newcomer *j)
 	if (state == NULL || strcmp(state, "active") != 0)
 		cvg_obstacle(&j->node, "Node \"%s\" is %s. Join through another member.", j->member,
 					 state != NULL ? state : "not active");
-	if (cvg_own_state() != CVG_NODE_JOINING && !j->witness)
-		check_tables_empty(j);
-	if (!needs_schema(j))
+	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
+		cvg_obstacle(&j->node, "A witness needs pg_converge 0.4.0 or later on all nodes.");
+	if (j->witness || cvg_own_state() == CVG_NODE_JOINING)
 		return;
+	check_tables_empty(j);
+	if (!needs_schema(j))
+	{
+		foreach_ptr(char *, row,
+					cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
+								  " WHERE to_regclass(t) IS NULL ORDER BY 1", j->group))
+			cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
+						 row[0]);
+		return;
+	}
 	foreach_ptr(char *, row,
 				cvg_json_rows("SELECT r, quote_ident(r)"
 							  " FROM jsonb_array_elements_text($1::jsonb -> 'roles') r"
@@ -213,9 +226,33 @@ take_settings(const Newcomer *j)
 {
 	foreach_ptr(char *, row,
 				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') s"
-							  " JOIN converge.group_settings own ON own.name = s.key"
-							  " WHERE s.value <> own.value", j->group))
+							  " JOIN converge.group_settings() own ON own.name = s.key"
+							  " WHERE own.is_copied AND s.value <> own.value", j->group))
 		cvg_new_node_set(row[0], row[1]);
+}
+
+/* Load a dump during which the member's schema did not change, so that we know what it includes. */
+static void
+copy_schema(Newcomer *j)
+{
+	ereport(NOTICE, (errmsg("copying the schema from node \"%s\"", j->member)));
+	for (int tries = 0; tries < SCHEMA_TRIES; tries++)
+	{
+		char	   *version = cvg_json_get(j->group, "schema_version");
+		char	   *script = cvg_dump_schema(j->member, j->member_conninfo);
+
+		ask_description(j);
+		if (strcmp(version, cvg_json_get(j->group, "schema_version")) == 0)
+		{
+			cvg_load_schema(j->member, script, j->group);
+			return;
+		}
+		pfree(script);
+	}
+	ereport(ERROR,
+			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+			 errmsg("could not copy the schema of node \"%s\" because it keeps changing", j->member),
+			 errhint("Call converge.join_group() again when the migration is over.")));
 }
 
 static void
@@ -223,13 +260,16 @@ become_node(Newcomer *j)
 {
 	cvg_step_begin();
 	if (cvg_own_state() != CVG_NODE_JOINING && !j->witness)
-		check_tables_empty(j);
-	cvg_refuse_if_obstacles(&j->node, "join the group");
-	if (needs_schema(j))
 	{
-		ereport(NOTICE, (errmsg("copying the schema from node \"%s\"", j->member)));
-		cvg_load_schema(j->member, j->member_conninfo);
-		take_owner(j);
+		check_tables_empty(j);
+		cvg_refuse_if_obstacles(&j->node, "join the group");
+		if (needs_schema(j))
+		{
+			copy_schema(j);
+			take_owner(j);
+		}
+		else
+			cvg_load_schema(j->member, NULL, j->group);
 	}
 	take_settings(j);
 	cvg_new_node_set("converge.node_name", j->node.name);
@@ -277,23 +317,57 @@ store_peers(const Newcomer *j, List *contacts)
 	}
 }
 
+/* Start the copy, unless an earlier call has left one running.  Call outside a transaction. */
+static void
+start_copy(Newcomer *j)
+{
+	if (j->db->join.state != CVG_JOIN_NONE)
+		return;
+	cvg_step_begin();
+	if (cvg_schema_is_outdated(j->group))
+		copy_schema(j);
+	cvg_step_commit();
+	ereport(NOTICE, (errmsg("copying rows from node \"%s\"", j->member)));
+	cvg_join_request(j->db, j->member);
+	while (j->db->join.state == CVG_JOIN_FENCING)
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+}
+
+/* Can a migration be why the copy has failed?  Call outside a transaction. */
+static bool
+schema_has_changed(Newcomer *j)
+{
+	bool		changed;
+
+	cvg_step_begin();
+	ask_description(j);
+	changed = cvg_schema_is_outdated(j->group);
+	cvg_step_commit();
+	return changed;
+}
+
+/* Copy the rows and catch up, or go on where an earlier call has stopped.  Call outside a transaction. */
 static void
 copy_rows(Newcomer *j, List *contacts)
 {
-	char	   *state;
+	bool		copied;
 
 	cvg_step_begin();
-	state = cvg_trusted_text("SELECT state FROM converge.stat_join", "");
+	copied = cvg_schema_is_caught_up() ||
+		cvg_trusted_sql("SELECT FROM converge.stat_join WHERE state = 'done'", "") > 0;
 	cvg_step_commit();
-	if (state == NULL || strcmp(state, "done") != 0)
+	for (int tries = 1; !copied; tries++)
 	{
-		ereport(NOTICE, (errmsg("copying rows from node \"%s\"", j->member)));
-		cvg_join_request(j->db, j->member);
-		while (j->db->join.state == CVG_JOIN_FENCING)
-			(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+		start_copy(j);
+		cvg_step_begin();
+		store_peers(j, contacts);
+		cvg_step_commit();
+		copied = cvg_join_await_rows(j->db);
+		if (!copied && (tries == SCHEMA_TRIES || !schema_has_changed(j)))
+			cvg_join_await(j->db, j->member, NULL); /* reports the error */
 	}
 	cvg_step_begin();
-	store_peers(j, contacts);
+	cvg_schema_catch_up(j->node.ddl || cvg_accept_ddl == CVG_ACCEPT_ALL);
 	cvg_step_commit();
 	cvg_join_await(j->db, j->member, NULL);
 }
@@ -465,7 +539,7 @@ warn_of_limits(const Newcomer *j)
 				 errdetail("Replication to this node waits at each migration until it is run here."),
 				 errhint("Pass ddl => true, or now run ALTER DATABASE %s SET converge.accept_ddl "
 						 "= 'all';", quote_identifier(get_database_name(MyDatabaseId)))));
-	if (cvg_own_numbers().number == 0 && cvg_json_get(j->group, "sequences") != NULL)
+	if (cvg_own_numbers().number == 0 && strcmp(cvg_json_get(j->group, "sequences"), "{}") != 0)
 		ereport(WARNING,
 				(errmsg("the group has no id shares, so the sequences of its nodes repeat ids"),
 				 errhint("Call converge.own_sequences() on every node, each with its own number.")));

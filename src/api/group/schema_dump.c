@@ -7,6 +7,14 @@
  * needs to lock them, which members allow (sessions.c).  The script is run as a superuser, like any
  * dump that is restored, and in one transaction.
  *
+ * The rows are copied later than the schema, and count as including all replicated DDL up to then.  So
+ * converge.dumped_schema records which commands the dump includes.  If the member's schema changes
+ * before the copy, we drop what we have loaded and load it again.  Commands that slip in just before the
+ * copy are run right after it, and newer ones wait until then (converge.held_commands).
+ *
+ * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
+ * wait for join(), which skips them.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
@@ -14,15 +22,38 @@
 #include <unistd.h>
 
 #include "api/group/group.h"
+#include "catalog/attempt.h"
+#include "catalog/commands.h"
+#include "catalog/objectaccess.h"
+#include "catalog/sql.h"
 #include "executor/spi.h"
 #include "guc.h"
 #include "mb/pg_wchar.h"
 #include "storage/fd.h"
 #include "tcop/tcopprot.h"
+#include "utils/builtins.h"
 #include "wait_event.h"
 
 #define BY_HAND_HINT \
-	"You can load the output of pg_dump --schema-only yourself, and call converge.join_group() again."
+	"You can load the output of pg_dump --schema-only yourself, and call join_group() again."
+
+/* The commands that drop the objects in $1, except those that go with another object. */
+static const char drop_commands_query[] =
+"SELECT coalesce(array_agg(format('DROP %s IF EXISTS %s CASCADE', replace(i.type, '-', ' '),"
+"     i.identity) ORDER BY o.place DESC), '{}')"
+" FROM unnest($1::text[]) WITH ORDINALITY o (address, place),"
+"   LATERAL (SELECT split_part(address, '/', 1)::oid, split_part(address, '/', 2)::oid)"
+"     a (classid, objid),"
+"   pg_identify_object(a.classid, a.objid, 0) i"
+" WHERE i.identity IS NOT NULL AND i.type NOT IN ('default acl', 'user mapping', 'toast table')"
+"   AND i.schema IS DISTINCT FROM 'converge'"
+"   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = a.classid AND d.objid = a.objid"
+"     AND d.objsubid = 0 AND d.deptype IN ('a', 'i', 'e'))";
+
+static object_access_hook_type next_object_access = NULL;
+
+/* The objects that the script has created so far, each as "classid/objid", with commas between. */
+static StringInfoData created;
 
 /* Append a space and a word that the shell takes literally. */
 static void
@@ -90,9 +121,8 @@ read_all(int fd, StringInfo text)
 	}
 }
 
-/* Run pg_dump, and return its script. */
-static char *
-run_pg_dump(const char *peer, const char *conninfo)
+char *
+cvg_dump_schema(const char *peer, const char *conninfo)
 {
 	File		errors = OpenTemporaryFile(false);
 	FILE	   *pipe = OpenPipeStream(dump_command(conninfo, FilePathName(errors)), PG_BINARY_R);
@@ -146,18 +176,22 @@ load_error_context(void *arg)
 	errcontext("loading the schema of peer \"%s\"", (const char *) arg);
 }
 
-void
-cvg_load_schema(const char *peer, const char *conninfo)
+static void
+note_created(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
-	char	   *script = run_pg_dump(peer, conninfo);
-	ErrorContextCallback callback = {error_context_stack, load_error_context, (void *) peer};
+	if (next_object_access != NULL)
+		next_object_access(access, classid, objid, subid, arg);
+	if (access == OAT_POST_CREATE && subid == 0)
+		appendStringInfo(&created, "%s%u/%u", created.len > 0 ? "," : "", classid, objid);
+}
+
+/* Run the statements one by one, so that an error quotes its statement and not the whole script. */
+static void
+run_statements(const char *script)
+{
 	int			nest = NewGUCNestLevel();
 
-	remove_restrict(script);
-	error_context_stack = &callback;
 	SPI_connect();
-
-	/* one by one, so that an error quotes its statement and not the whole script */
 	foreach_node(RawStmt, statement, pg_parse_query(script))
 	{
 		const char *start = script + statement->stmt_location;
@@ -172,8 +206,115 @@ cvg_load_schema(const char *peer, const char *conninfo)
 					 errhint(BY_HAND_HINT)));
 	}
 	SPI_finish();
-	error_context_stack = callback.previous;
 
 	/* undo the script's SET commands */
 	AtEOXact_GUC(false, nest);
+}
+
+/* Run a dump, and return the array of commands that drop its objects. */
+static char *
+run_dump(const char *peer, char *script)
+{
+	ErrorContextCallback callback = {error_context_stack, load_error_context, (void *) peer};
+
+	remove_restrict(script);
+	initStringInfo(&created);
+	error_context_stack = &callback;
+	next_object_access = object_access_hook;
+	object_access_hook = note_created;
+	PG_TRY();
+	{
+		run_statements(script);
+	}
+	PG_FINALLY();
+	{
+		object_access_hook = next_object_access;
+	}
+	PG_END_TRY();
+	error_context_stack = callback.previous;
+	return cvg_trusted_text(drop_commands_query, "s", psprintf("{%s}", created.data));
+}
+
+/* Drop what an earlier call has loaded.  The tables have no rows but those of other nodes. */
+static void
+drop_loaded_schema(void)
+{
+	char	   *script = cvg_trusted_text("SELECT array_to_string(drop_commands, ';')"
+										  " FROM converge.dumped_schema", "");
+
+	if (script != NULL)
+		run_statements(psprintf("SET client_min_messages = warning;"
+								"SELECT converge.unreplicate(\"table\")"
+								" FROM pg_catalog.unnest(ARRAY(SELECT \"table\""
+								"   FROM converge.tables)) \"table\"; %s", script));
+}
+
+void
+cvg_load_schema(const char *peer, const char *script, const char *group)
+{
+	char	   *drop_commands = NULL;
+
+	if (script != NULL)
+	{
+		drop_loaded_schema();
+		drop_commands = run_dump(peer, pstrdup(script));
+	}
+	(void) cvg_trusted_sql("DELETE FROM converge.dumped_schema", "");
+	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (version, commands, drop_commands)"
+						   " SELECT schema_version, commands, $2::text[]"
+						   " FROM jsonb_to_record($1::jsonb) g (schema_version text,"
+						   "   commands text[])", "ss", group, drop_commands);
+}
+
+bool
+cvg_schema_is_outdated(const char *group)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE drop_commands IS NOT NULL"
+						   " AND version <> $1::jsonb ->> 'schema_version'", "s", group) > 0;
+}
+
+bool
+cvg_schema_is_caught_up(void)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE caught_up", "") > 0;
+}
+
+/* A CvgAttemptFn. */
+static void
+run_command(void *id)
+{
+	(void) cvg_trusted_sql("SELECT converge.run_ddl($1)", "s", (char *) id);
+}
+
+void
+cvg_schema_catch_up(bool run)
+{
+	char	   *id;
+
+	while ((id = cvg_trusted_text("SELECT id FROM converge.missed_commands LIMIT 1", "")) != NULL)
+	{
+		ErrorData  *error = run ? cvg_attempt(run_command, id) : NULL;
+		const char *cause = error != NULL ? error->message : "converge.accept_ddl is not \"all\"";
+
+		cvg_attempt_obey(error);
+		if (!run || error != NULL)
+		{
+			cvg_command_note(id, cause);
+			ereport(WARNING,
+					(errmsg("could not run a command that was issued during the join: %s", cause),
+					 errhint("See converge.check().")));
+		}
+		(void) cvg_trusted_sql("UPDATE converge.dumped_schema SET commands = commands || $1",
+							   "s", id);
+	}
+	(void) cvg_trusted_sql("UPDATE converge.dumped_schema"
+						   " SET caught_up = true, commands = '{}', drop_commands = NULL", "");
+}
+
+void
+cvg_schema_note_restore(void)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (loaded_at)"
+						   " SELECT now() FROM converge.fresh_database"
+						   " WHERE NOT EXISTS (SELECT FROM converge.dumped_schema)", "");
 }

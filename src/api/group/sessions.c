@@ -8,6 +8,7 @@
  *   writes.  We refuse them here.
  * - The role of the peers may lock any table in ACCESS SHARE mode.  That is all that pg_dump needs for
  *   the schema, and it does not let the role read anything.
+ * - A session that restores the schema of a node without its data is noticed (schema_dump.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -15,6 +16,8 @@
 
 #include "access/transam.h"
 #include "access/xact.h"
+#include "api/group/group.h"
+#include "capture/capture.h"
 #include "catalog/db_settings.h"
 #include "catalog/meta.h"
 #include "catalog/pg_authid.h"
@@ -89,10 +92,30 @@ lock_for_peer(CvgUtility *u)
 	SetUserIdAndSecContext(user, security);
 }
 
+/* Only a dump has a statement that creates our trigger.  A full one has filled our tables before. */
+static bool
+restores_schema_alone(const CvgUtility *u)
+{
+	static bool restores_data = false;
+	Node	   *stmt = u->statement->utilityStmt;
+
+	if (u->context != PROCESS_UTILITY_TOPLEVEL || IsBinaryUpgrade)
+		return false;
+	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from)
+	{
+		const char *schema = ((CopyStmt *) stmt)->relation->schemaname;
+
+		restores_data |= schema != NULL && strcmp(schema, CVG_SCHEMA) == 0;
+	}
+	return !restores_data && IsA(stmt, CreateTrigStmt) &&
+		strcmp(((CreateTrigStmt *) stmt)->trigname, CVG_TRIGGER_CAPTURE) == 0;
+}
+
 void
 cvg_group_utility(CvgUtility *u)
 {
 	Node	   *stmt = u->statement->utilityStmt;
+	bool		restoring = restores_schema_alone(u);
 
 	if (!IsBackgroundWorker)
 		cvg_db_settings_follow();
@@ -102,6 +125,8 @@ cvg_group_utility(CvgUtility *u)
 		lock_for_peer(u);
 	else
 		cvg_utility_go_on(u);
+	if (restoring && cvg_roster_exists())
+		cvg_schema_note_restore();
 }
 
 void

@@ -87,14 +87,15 @@ report_progress(CvgDb *db, const CvgJoin *join)
 					(long long) (join->bytes >> 20), join->table_name)));
 }
 
-void
-cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo)
+/* Wait until the join has ended or is in that state.  Without fcinfo, report the progress. */
+static CvgJoin
+await_state(CvgDb *db, CvgJoinState state, FunctionCallInfo fcinfo)
 {
 	TimestampTz told_at = GetCurrentTimestamp();
 	CvgJoin		now;
 
 	ConditionVariablePrepareToSleep(&db->changed);
-	while ((now = join_now(db)).state != CVG_JOIN_NONE)
+	while ((now = join_now(db)).state != CVG_JOIN_NONE && now.state != state)
 	{
 		if (fcinfo != NULL)
 			cvg_snapshot_give_back(fcinfo);
@@ -106,6 +107,20 @@ cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo)
 		(void) ConditionVariableTimedSleep(&db->changed, 1000, cvg_wait_event(CVG_WAIT_SYNC));
 	}
 	ConditionVariableCancelSleep();
+	return now;
+}
+
+bool
+cvg_join_await_rows(CvgDb *db)
+{
+	return await_state(db, CVG_JOIN_CATCHING_UP, NULL).error[0] == '\0';
+}
+
+void
+cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo)
+{
+	CvgJoin		now = await_state(db, CVG_JOIN_NONE, fcinfo);
+
 	if (fcinfo != NULL)
 		cvg_snapshot_renew(fcinfo);
 	if (now.error[0] != '\0')

@@ -59,9 +59,9 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 	if (m->witness || db->standing.witness)
 		return NULL;			/* no changes pass between the two */
 	if (own >= 0 && m->progress[own] < own_seq)
-		return "has not taken everything from here";
+		return "has not applied all changes of this node";
 	if ((origin != NULL ? origin->seq : 0) < m->last_seq)
-		return "has more than is applied here";
+		return "has changes that are not applied here";
 	return m->heard.kick < kick ? "has not answered yet" : NULL;
 }
 

@@ -13,6 +13,7 @@
 #include "api/replicate/replicate.h"
 #include "catalog/attempt.h"
 #include "catalog/history.h"
+#include "catalog/roster.h"
 #include "catalog/versions.h"
 #include "core/gossip/facts.h"
 #include "log/attach.h"
@@ -39,7 +40,10 @@ cvg_peers_to_ask(void)
 		return NIL;				/* the command brings along what they have */
 	n = cvg_peers_now(&peers);
 	for (int i = 0; i < n; i++)
-		result = lappend(result, &peers[i]);
+	{
+		if (cvg_shares_data_with(peers[i].name))
+			result = lappend(result, &peers[i]);
+	}
 	return result;
 }
 

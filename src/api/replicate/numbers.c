@@ -22,6 +22,7 @@
 #include "api/replicate/replicate.h"
 #include "catalog/node.h"
 #include "catalog/objectaccess.h"
+#include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "core/gossip/id_shares.h"
 #include "errors.h"
@@ -171,7 +172,7 @@ follow_sequence(const DrawnSequence *seq, CvgOwnNumbers own, bool adopt, const c
 		return;
 	if (next > seq->high)
 		ereport(WARNING,
-				(errmsg("sequence %s has no more numbers for this node", seq->name)));
+				(errmsg("sequence %s has no values left for this node", seq->name)));
 	else
 		(void) cvg_sql("SELECT setval($1::regclass, $2, false)", "sl", seq->name, seq->sign * next);
 }
@@ -206,8 +207,8 @@ do_sequences(void *arg)
 		if (blocks && (work->assign || (work->adopt && seq->certain)))
 			ereport(WARNING,
 					(seq->certain ?
-					 errmsg("sequence %s went on by " INT64_FORMAT ", and goes on by %d now", seq->name, seq->step, work->own.total) :
-					 errmsg("sequence %s goes on by " INT64_FORMAT ", and stays as it is: other nodes may give out the same numbers",
+					 errmsg("increment of sequence %s changes from " INT64_FORMAT " to %d", seq->name, seq->step, work->own.total) :
+					 errmsg("sequence %s keeps its increment of " INT64_FORMAT ", so other nodes can generate the same ids",
 							seq->name, seq->step),
 					 errhint("The application may take blocks of ids from it, as Hibernate does. Let it take one at a time (allocationSize = 1)%s.",
 							 seq->certain ? "" : psprintf(", then ALTER SEQUENCE %s INCREMENT BY 1, and call converge.own_sequences() again", seq->name))));
@@ -265,11 +266,25 @@ cvg_numbers_advise(List *tables)
 			continue;
 		told = lappend_oid(told, seq->relid);
 		ereport(WARNING,
-				(errmsg("column %s of table %s takes its values from a sequence, and other nodes may give out the same ones",
+				(errmsg("column %s of table %s takes its values from a sequence, and other nodes can generate the same ones",
 						seq->column, cvg_qualified_name(seq->relid)),
-				 loose.len > 0 ? errdetail("So may those that the application asks itself: %s.", loose.data) : 0,
+				 loose.len > 0 ? errdetail("So can these sequences, which belong to no column: %s.", loose.data) : 0,
 				 errhint(NUMBERS_HINT)));
 	}
+}
+
+/* Only a warning, because what we know of other nodes may be outdated. */
+static void
+warn_if_taken(int number)
+{
+	char	   *holder = !cvg_roster_exists() ? NULL :
+		cvg_trusted_text("SELECT node_name FROM converge.nodes WHERE id_share = $1 AND NOT is_local",
+						 "i", number);
+
+	if (holder != NULL)
+		ereport(WARNING,
+				(errmsg("node \"%s\" has reported id share %d as its own", holder, number),
+				 errhint("converge.check() prints the command for a free one.")));
 }
 
 CVG_FUNCTION(own_sequences)
@@ -281,18 +296,20 @@ CVG_FUNCTION(own_sequences)
 		work.own.number < 1 || work.own.number > work.own.total)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("node number %d of %d is not possible", work.own.number, work.own.total),
+				 errmsg("invalid id share %d of %d", work.own.number, work.own.total),
 				 errhint("The first number is between 1 and the second. The second is the same on all nodes: at least as many as there will ever be, and at most %d.",
 						 CVG_MAX_ID_SHARES)));
 	if (cvg_node_name[0] == '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this database has no \"converge.node_name\"")));
+	if (former.number != work.own.number)
+		warn_if_taken(work.own.number);
 	adopt_sequences(&work, cvg_registered_tables(), InvalidOid);
 	if (work.n > 0 && (former.number != work.own.number || former.total != work.own.total))
 		ereport(NOTICE,
-				(errmsg("ids will not be in the order in which rows arrive: a program that goes on after the last id it has seen misses rows of other nodes"),
-				 errhint("Give it a list of new rows that a trigger fills: see \"New rows\" in docs/applications.md.")));
+				(errmsg("ids will not reflect the order in which rows arrive"),
+				 errhint("A program that polls for ids above the last one will miss rows. See \"New rows\" in docs/applications.md.")));
 	PG_RETURN_INT32(work.n);
 }
 
@@ -391,7 +408,7 @@ CVG_FUNCTION(next_id)
 	if (own.number == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this node has no number"),
+				 errmsg("this node has no id share"),
 				 errhint(NUMBERS_HINT)));
 	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << CVG_ID_SHARE_BITS | own.number);
 }

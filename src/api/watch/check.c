@@ -14,6 +14,7 @@
 #include "access/xact.h"
 #include "api/columns.h"
 #include "api/watch/verdict.h"
+#include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "funcapi.h"
 #include "storage/lmgr.h"
@@ -37,7 +38,7 @@ static TimestampTz asked_at = 0;
 
 static const char findings_query[] =
 "SELECT code, level, subject, finding, what_to_do, command FROM converge.current_findings"
-" ORDER BY level, subject, finding";
+" ORDER BY pg_catalog.array_position(ARRAY['fail', 'warn'], level), subject, finding";
 
 /* Add the rows of converge.current_findings to the result, as the calling user. */
 static void
@@ -85,6 +86,22 @@ CVG_FUNCTION(diagnose)
 CVG_FUNCTION(facts_valid_since)
 {
 	PG_RETURN_TIMESTAMPTZ(asked_at != 0 ? asked_at : GetCurrentTimestamp() - MAX_FACTS_AGE_US);
+}
+
+/*
+ * Is it a table that the application may expect to be replicated?  Not if a migration tool keeps its
+ * records there.  False also while it is locked: check() waits for no migration.
+ */
+CVG_FUNCTION(is_application_table)
+{
+	Oid			relid = PG_GETARG_OID(0);
+	bool		result;
+
+	if (!ConditionalLockRelationOid(relid, AccessShareLock))
+		PG_RETURN_BOOL(false);
+	result = get_rel_name(relid) != NULL && !cvg_is_migration_table(relid);
+	UnlockRelationOid(relid, AccessShareLock);
+	PG_RETURN_BOOL(result);
 }
 
 /*

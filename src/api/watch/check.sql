@@ -3,7 +3,7 @@
 -- Each finding is one query in a file of findings/; a new file there is picked up by itself.
 -- The query follows a line "-- code: NAME", ends with a semicolon, and returns:
 --
---   level     'warn' or 'fail'
+--   level     'fail', 'warn', or 'ok' for what is probably intended
 --   subject   what it is about: "peer paris", "table orders"
 --   finding   like the primary message of an error
 --   hint      like the hint of an error, or NULL
@@ -41,6 +41,28 @@ CREATE FUNCTION converge.tables_with_orphans(OUT "table" regclass, OUT foreign_k
 COMMENT ON FUNCTION converge.tables_with_orphans() IS
     'internal: small replicated tables that have rows without a parent';
 
+CREATE FUNCTION converge.is_application_table("table" regclass) RETURNS boolean
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'is_application_table';
+COMMENT ON FUNCTION converge.is_application_table(regclass) IS
+    'internal: false for the table of a migration tool, and while a table is locked';
+
+-- Tables that are not replicated, although nobody has excluded them.
+CREATE VIEW converge.local_tables AS
+    WITH candidates AS MATERIALIZED (
+        SELECT j.relid, j.relnamespace, format('%s.%I', j.relnamespace::regnamespace, j.relname) AS name
+        FROM converge.judged_tables j
+        WHERE NOT j.replicated
+            AND NOT EXISTS (SELECT FROM converge.replicated_schemas s, unnest(s.exclude) x
+                WHERE s.schema = j.relnamespace AND j.relname::text IN (x, lower(x)))
+            AND EXISTS (SELECT FROM converge.members m WHERE NOT m.forgotten)
+            AND EXISTS (SELECT FROM converge.nodes n
+                WHERE n.is_local AND n.state = 'active' AND NOT n.witness))
+    SELECT c.*, NOT EXISTS (SELECT FROM converge.obstacles(ARRAY[c.relid::regclass]) o
+        WHERE o.refused) AS can_be_replicated
+    FROM candidates c
+    WHERE converge.is_application_table(c.relid);
+COMMENT ON VIEW converge.local_tables IS 'internal: tables that stay local, perhaps by mistake';
+
 -- converge.unite() needs exactly one visible row with the same unique value.
 CREATE VIEW converge.duplicate_rows AS
     SELECT q.relid, q.since,
@@ -65,13 +87,13 @@ CREATE VIEW converge.current_findings AS
     SELECT f.code, f.level, f.subject, f.finding,
         concat_ws(' -- ', f.command, translate(f.hint, E'\r\n', '  ')) AS what_to_do, f.command
     FROM (
-@union src/api/watch/findings level subject finding hint command
+@union src/api/watch/findings/*.sql level subject finding hint command
     ) f;
 COMMENT ON VIEW converge.current_findings IS 'internal: all findings, without asking the peers';
 GRANT SELECT ON converge.current_findings TO PUBLIC;
 
 CREATE VIEW converge.findings AS
-    SELECT f.level, f.subject COLLATE "C" AS subject, f.finding COLLATE "C" AS finding, f.what_to_do
+    SELECT f.level, f.subject, f.finding COLLATE "C" AS finding, f.what_to_do
     FROM converge.current_findings f;
 COMMENT ON VIEW converge.findings IS
     'the findings of converge.check() without its first line, and without asking the peers';

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * group_settings.c
- *	  The settings that should be equal on all nodes, in a form that can be compared.
+ *	  The settings that nodes compare, or copy when they join, in a canonical form.
  *
  * A session's own values will not do: it does not see a later ALTER DATABASE SET, and it may have
  * values of its role or from SET.  So we look up what the database and the server have now.  Each
@@ -41,14 +41,6 @@ lower_case(const char *name, char *value)
 	return downcase_identifier(value, strlen(value), false, false);
 }
 
-static char *
-on_or_off(const char *name, char *value)
-{
-	bool		on;
-
-	return parse_bool(value, &on) ? pstrdup(on ? "on" : "off") : value;
-}
-
 /* A time in the largest unit that divides it. */
 static char *
 duration(const char *name, char *value)
@@ -59,15 +51,15 @@ duration(const char *name, char *value)
 		int64		ms;
 	}			units[] = {{"d", 86400000}, {"h", 3600000}, {"min", 60000}, {"s", 1000}, {"ms", 1}};
 	int			unit = GetConfigOptionFlags(name, false) & GUC_UNIT_TIME;
-	int			number;
+	double		number;
 	int64		ms;
 	int			i = 0;
 
-	if (!parse_int(value, &number, unit, NULL))
+	if (!parse_real(value, &number, unit, NULL))
 		return value;
 	if (number <= 0)
-		return psprintf("%d", number);
-	ms = (int64) number * (unit == GUC_UNIT_S ? 1000 : 1);
+		return psprintf("%.0f", number);
+	ms = (int64) (number * (unit == GUC_UNIT_S ? 1000 : 1));
 	while (ms % units[i].ms != 0)
 		i++;
 	return psprintf(INT64_FORMAT "%s", ms / units[i].ms, units[i].name);
@@ -141,14 +133,16 @@ static const struct
 {
 	const char *name;
 	Canonicalize canonicalize;
+	bool		compared;		/* check() reports a difference */
+	bool		copied;			/* by join_group(); a consent is not */
 }			settings[] =
 {
-	{"converge.accept_ddl", lower_case},
-	{"converge.max_clock_skew", duration},
-	{"converge.notify_channels", channel_list},
-	{"converge.replicate_ddl", on_or_off},
-	{"converge.tombstone_retention", duration},
-	{"converge.topology", topology_list},
+	{"converge.accept_ddl", lower_case, true, false},
+	{"converge.default_state", lower_case, false, true},
+	{"converge.max_clock_skew", duration, true, true},
+	{"converge.notify_channels", channel_list, true, true},
+	{"converge.tombstone_retention", duration, true, true},
+	{"converge.topology", topology_list, true, true},
 };
 
 CVG_FUNCTION(group_settings)
@@ -169,7 +163,8 @@ CVG_FUNCTION(group_settings)
 		value = settings[i].canonicalize(name, cvg_sql_text(0, 1));
 		boot_value = settings[i].canonicalize(name, cvg_sql_text(0, 2));
 		cvg_put_row(fcinfo, cvg_col_text(name), cvg_col(CStringGetTextDatum(value)),
-					cvg_col_bool(strcmp(value, boot_value) == 0));
+					cvg_col_bool(strcmp(value, boot_value) == 0),
+					cvg_col_bool(settings[i].compared), cvg_col_bool(settings[i].copied));
 	}
 	cvg_trusted_end(&caller);
 	return (Datum) 0;

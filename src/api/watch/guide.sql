@@ -1,44 +1,69 @@
 -- Advice about a table, and a list of our functions.
 
+SET LOCAL search_path = pg_catalog, pg_temp;
+
 CREATE FUNCTION converge.orphans("table" regclass, OUT foreign_key name, OUT key jsonb,
     OUT parent regclass, OUT parent_key jsonb, OUT finding text)
     RETURNS SETOF record
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'orphans';
 COMMENT ON FUNCTION converge.orphans(regclass) IS
-    'rows whose foreign key leads to no row: the parent is missing, as another node has deleted it at the same time, or quarantined';
+    'rows whose parent was deleted concurrently on another node, or is quarantined';
 
 CREATE FUNCTION converge.only_at() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'only_at';
 COMMENT ON FUNCTION converge.only_at() IS
-    'for a trigger before INSERT or UPDATE: rows are written on the node of this name only, so that one node decides who gets a value';
+    'as a BEFORE INSERT OR UPDATE trigger: allow writes only on the node of this name';
 
+-- As in check(), the hint follows the command as a comment, so that a suggestion can be pasted.
 CREATE FUNCTION converge.advise("table" regclass)
     RETURNS TABLE (column_name text, finding text, suggestion text)
-    LANGUAGE sql VOLATILE STRICT PARALLEL RESTRICTED SET search_path TO pg_catalog, pg_temp SET jit TO off
+    LANGUAGE sql VOLATILE STRICT PARALLEL UNSAFE
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
-    SELECT a.column_name, a.finding, a.suggestion FROM (
-        SELECT * FROM converge.advice WHERE relid OPERATOR(pg_catalog.=) $1
+    SELECT a.column_name, a.full_finding, concat_ws(' -- ', a.command, a.hint)
+    FROM (
+        SELECT severity, column_name, full_finding, hint, command
+        FROM converge.current_advice WHERE relid = $1
         UNION ALL
-        SELECT $1, 3, 0, NULL, pg_catalog.format('%s: %s', k.object, k.finding), k.instead FROM converge.table_risks($1) k) a
-    ORDER BY a.severity, a.attnum, a.finding
+        SELECT 3, NULL, format('%s: %s', k.object, k.finding), 'This shows what to write instead.',
+            format('SELECT * FROM converge.table_risks(%L);', $1)
+        FROM converge.table_risks($1) k
+        WHERE NOT EXISTS (SELECT FROM converge.tables t WHERE t."table" = $1 AND t.state = 'outside')
+    ) a LEFT JOIN pg_attribute c ON c.attrelid = $1 AND c.attname::text = a.column_name
+    ORDER BY a.severity, c.attnum NULLS FIRST, a.full_finding
     $$;
 COMMENT ON FUNCTION converge.advise(regclass) IS
-    'what of a table can go wrong when several nodes write to it, by column, and what to do about it';
+    'what can go wrong when several nodes write to a table, by column, and what to do about it';
+
+CREATE FUNCTION converge.advice_details(code text)
+    RETURNS TABLE ("table" regclass, column_name text, finding text, suggestion text)
+    LANGUAGE sql VOLATILE STRICT PARALLEL UNSAFE
+    SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT a.relid, a.column_name, a.full_finding, concat_ws(' -- ', a.command, a.hint)
+    FROM converge.current_advice a WHERE a.code = $1 ORDER BY a.place
+    $$;
+COMMENT ON FUNCTION converge.advice_details(text) IS
+    'all tables that one line of converge.advise() is about, each with its command';
 
 CREATE FUNCTION converge.advise()
     RETURNS TABLE ("table" regclass, column_name text, finding text, suggestion text)
-    LANGUAGE sql VOLATILE PARALLEL RESTRICTED SET search_path TO pg_catalog, pg_temp SET jit TO off
+    LANGUAGE sql VOLATILE PARALLEL UNSAFE SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$
-    SELECT a."table", a.column_name, a.finding, a.suggestion FROM converge.advice_in_short a ORDER BY a.severity, a.places DESC, a.finding
+    SELECT a."table", a.column_name, a.finding, concat_ws(' -- ',
+        CASE WHEN a.places <= 11 OR a.is_complete THEN array_to_string(a.commands, ' ')
+            ELSE format('SELECT * FROM converge.advice_details(%L);', a.code) END, a.hint)
+    FROM converge.grouped_advice a
+    ORDER BY a.severity, a.places DESC, a.finding
     $$;
 COMMENT ON FUNCTION converge.advise() IS
-    'what can go wrong in all tables that are or could be replicated, the worst first';
+    'what can go wrong in the tables that are or could be replicated, most serious first';
 
 CREATE VIEW converge.help AS
     WITH topics AS (
-        SELECT 1 AS number, 'look' AS topic, '{check,diagnostics,stat_peers,stat_convergence,stat_conflicts,stat_node,stat_join,stat_resync,hints,tables,node_info,sync_verdict,ready,wait_for_sync,staleness_probability,estimate_convergence,stat_reset,all_run}'::pg_catalog.text[] AS names
-        UNION ALL SELECT 2, 'set up', '{replicate,replicate_schema,unreplicate,join,grant_peer,revoke_peer,own_sequences,next_id,uuid7,unique_everywhere,unique_here,only_at,advise,table_risks}'
-        UNION ALL SELECT 3, 'nodes', '{peer_pause,peer_resume,forget_peer,resync}'
+        SELECT 1 AS number, 'look' AS topic, '{check,diagnostics,nodes,stat_peers,stat_convergence,stat_conflicts,stat_node,stat_join,stat_resync,hints,tables,node_info,sync_verdict,ready,wait_for_sync,staleness_probability,estimate_convergence,stat_reset,all_run}'::pg_catalog.text[] AS names
+        UNION ALL SELECT 2, 'set up', '{create_group,join_group,replicate,replicate_schema,unreplicate,join,grant_peer,revoke_peer,own_sequences,next_id,uuid7,unique_everywhere,unique_here,only_at,advise,obstacles}'
+        UNION ALL SELECT 3, 'nodes', '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
         UNION ALL SELECT 4, 'conflicts', '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,conflicts}'
         UNION ALL SELECT 5, 'differences', '{compare,repair,digest,orphans,quarantined_rows}'
         UNION ALL SELECT 6, 'definitions', '{execute_ddl,run_ddl}'
@@ -59,7 +84,7 @@ CREATE VIEW converge.help AS
     )
     SELECT COALESCE(t.topic, 'more') AS topic, o.call AS name, o.what
     FROM objects o LEFT JOIN topics t ON o.name::pg_catalog.text OPERATOR(pg_catalog.=) ANY (t.names)
-    WHERE (t.topic OPERATOR(pg_catalog.=) 'rows' OR NOT o.of_type) AND o.name NOT IN ('help', 'findings')
+    WHERE (t.topic OPERATOR(pg_catalog.=) 'rows' OR NOT o.of_type) AND o.name NOT IN ('help', 'findings', 'advice_details', 'table_risks')
         AND o.name::pg_catalog.text OPERATOR(pg_catalog.!~) '^stat_get_'
         AND o.what OPERATOR(pg_catalog.!~*) '^(peer protocol|for peers|internal|implementation|(event )?trigger|marks a value|support)|for the view'
     ORDER BY t.number, pg_catalog.array_position(t.names, o.name::pg_catalog.text), o.call;

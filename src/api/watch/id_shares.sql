@@ -4,14 +4,20 @@ SET LOCAL search_path = pg_catalog, pg_temp;
 
 -- A share is valid if no other node has its number, and no node divides the ids into more shares.
 CREATE VIEW converge.id_shares AS
-    WITH shares AS (
+    WITH told AS (
         SELECT n.node_name, true AS is_local, o.number, o.total
         FROM converge.node n LEFT JOIN converge.own_numbers o ON o.node_name = n.node_name
         UNION ALL
         SELECT f.node_name, false, (f.about #>> '{numbers,0}')::int4,
             (f.about #>> '{numbers,1}')::int4
         FROM converge.current_facts f
-        WHERE f.about -> 'tables' <> '[]')
+        WHERE f.about -> 'tables' <> '[]' OR f.about -> 'numbers' <> 'null'),
+    shares AS (
+        SELECT * FROM told
+        UNION ALL
+        -- members that are joining, down, or no peers of this node
+        SELECT n.node_name, false, n.id_share, n.id_shares FROM converge.nodes n
+        WHERE n.id_share IS NOT NULL AND n.node_name NOT IN (SELECT node_name FROM told))
     SELECT s.node_name, s.is_local, s.number, s.total,
         s.number IS NOT NULL AND s.total = max(s.total) OVER ()
             AND count(*) OVER (PARTITION BY s.number, s.total) = 1 AS is_valid
@@ -19,8 +25,8 @@ CREATE VIEW converge.id_shares AS
 COMMENT ON VIEW converge.id_shares IS 'internal: the id shares of this node and its peers';
 
 -- Nodes that need a share take the free numbers in the order of their names, so their commands
--- agree even if all are printed before any is run.  There is no command while a member has not
--- answered, since it could have any number.
+-- agree even if all are printed before any is run.  There is no command while the share of a
+-- member is unknown.
 CREATE VIEW converge.free_id_share AS
     WITH shares AS (SELECT * FROM converge.id_shares),
     wanted AS (
@@ -34,8 +40,8 @@ CREATE VIEW converge.free_id_share AS
         FROM shares s WHERE NOT s.is_valid)
     SELECT format('SELECT converge.own_sequences(%s, %s);', f.number, w.total) AS command
     FROM wanted w, free f JOIN waiting n ON n.place = f.place AND n.is_local
-    WHERE NOT EXISTS (SELECT FROM converge.members m
-        WHERE NOT m.forgotten
+    WHERE NOT EXISTS (SELECT FROM converge.nodes m
+        WHERE NOT m.is_local AND NOT m.witness AND m.id_share IS NULL
             AND m.node_name NOT IN (SELECT c.node_name FROM converge.current_facts c));
 COMMENT ON VIEW converge.free_id_share IS
     'internal: the command that gives this node a valid id share, if it needs one';

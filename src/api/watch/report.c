@@ -134,17 +134,17 @@ static const char links_query[] =
 	"SELECT coalesce(p.name, h.node_name),"
 	" CASE WHEN p.name IS NULL THEN 'none' WHEN p.state = 'streaming' THEN 'up' ELSE 'down' END,"
 	" CASE WHEN h.alive AND coalesce(p.state = 'streaming', true) THEN 'good' ELSE 'bad' END,"
-	" CASE WHEN p.name IS NULL THEN 'no link from here; others hand on what it writes'"
+	" CASE WHEN p.name IS NULL THEN 'no direct link; its changes are relayed'"
 	"  ELSE concat(CASE WHEN p.state <> 'streaming' THEN p.state || ', ' END,"
-	"   CASE WHEN p.lag_seconds IS NULL THEN 'lag not known'"
+	"   CASE WHEN p.lag_seconds IS NULL THEN 'lag unknown'"
 	"    WHEN p.lag_seconds < 60 THEN format('lag %s s', round(p.lag_seconds::numeric, 1))"
 	"    WHEN p.lag_seconds < 7200 THEN format('lag %s min', round(p.lag_seconds / 60))"
 	"    WHEN p.lag_seconds < 172800 THEN format('lag %s h', round(p.lag_seconds / 3600))"
 	"    ELSE format('lag %s days', round(p.lag_seconds / 86400)) END,"
-	"   CASE WHEN p.lag_entries > 0 THEN format(', %s to take', p.lag_entries) END) END,"
-	" CASE WHEN h.reported_at IS NULL THEN 'not heard of yet'"
+	"   CASE WHEN p.lag_entries > 0 THEN format(', %s to apply', p.lag_entries) END) END,"
+	" CASE WHEN h.reported_at IS NULL THEN 'no contact yet'"
 	"  ELSE concat(CASE WHEN NOT h.alive THEN format('silent since %s, ', to_char(h.reported_at, 'Mon DD HH24:MI')) END,"
-	"   CASE WHEN h.kept_entries = 0 THEN 'has all of ours' ELSE format('lacks %s of ours', h.kept_entries) END) END"
+	"   CASE WHEN h.kept_entries = 0 THEN 'has applied all our changes' ELSE format('%s behind this node', h.kept_entries) END) END"
 	/* a node without a link is judged by its relayed reports */
 	" FROM converge.stat_peers p FULL JOIN (SELECT *, available OR reported_at > clock_timestamp()"
 	"   - current_setting('converge.heartbeat_interval')::interval - interval '5 s' AS alive"
@@ -207,7 +207,7 @@ put_gaps(StringInfo out)
 
 	if (nodes.n < 3)
 		return;					/* the links from here say it all */
-	begin_section(out, "What each node lacks of the others", 0);
+	begin_section(out, "Lag between all nodes", 0);
 	appendStringInfoString(out, "<table><tr><th>transactions of");
 	for (int i = 0; i < nodes.n; i++)
 		appendStringInfo(out, "<th>%d", i + 1);
@@ -224,7 +224,7 @@ put_gaps(StringInfo out)
 		}
 		appendStringInfoString(out, "</tr>\n");
 	}
-	appendStringInfoString(out, "</table>\n<p class=\"quiet\">As far as they have reported it.</p>\n</section>\n");
+	appendStringInfoString(out, "</table>\n<p class=\"quiet\">Transactions not applied yet, as last reported.</p>\n</section>\n");
 }
 
 /* ---- How long does it take? ---- */
@@ -320,7 +320,7 @@ put_conflicts(StringInfo out)
 	begin_section(out, "Conflicts of the last 24 hours", n == 0 ? 0 : 18 + 44 * (int) cvg_sql_int64(n - 1, 6));
 	if (n == 0)
 	{
-		appendStringInfoString(out, "<p>No two nodes have written the same row at the same time, as far as you may see it.</p>\n</section>\n");
+		appendStringInfoString(out, "<p>None in the tables that you own.</p>\n</section>\n");
 		return;
 	}
 	for (uint64 i = 0; i < n; i++)
@@ -353,8 +353,8 @@ put_log(StringInfo out)
 {
 	uint64		n;
 
-	begin_section(out, "What the log keeps for whom", 0);
-	(void) cvg_sql("SELECT format('It has %s of %s.', pg_size_pretty(log_bytes), pg_size_pretty(pg_size_bytes(current_setting('converge.max_log_size')))) FROM converge.stat_node", "");
+	begin_section(out, "Change log retained for each node", 0);
+	(void) cvg_sql("SELECT format('The log uses %s of %s.', pg_size_pretty(log_bytes), pg_size_pretty(pg_size_bytes(current_setting('converge.max_log_size')))) FROM converge.stat_node", "");
 	put_row(out, 0, "<p class=\"quiet\">$1</p>\n");
 	n = cvg_sql("SELECT node_name, CASE kept_entries WHEN 0 THEN 'nothing' ELSE format('%s transactions, %s', kept_entries, pg_size_pretty(bytes)) END,"
 				" (360 * bytes / greatest(max(bytes) OVER (), 1))::int8, 'kept until ' || to_char(expires_at, 'Mon DD HH24:MI')"
@@ -394,7 +394,7 @@ put_differences(StringInfo out)
 	appendStringInfoString(out, n == 0 ? "</section>\n" : "</table>\n</section>\n");
 }
 
-/* ---- Who answers for which keys? ---- */
+/* ---- Key owners? ---- */
 
 /* Draw the ring as a strip, marking the keys for which a node is the first owner. */
 static void
@@ -428,7 +428,7 @@ put_ring(StringInfo out)
 	if (n == 0)
 		return;
 	ring = cvg_ring(cvg_db());
-	begin_section(out, "Who answers for which keys", 46 * ring->nnodes + 12);
+	begin_section(out, "Key owners", 46 * ring->nnodes + 12);
 	for (int i = 0; i < ring->nnodes; i++)
 	{
 		const CvgRingNode *node = &ring->nodes[i];

@@ -133,8 +133,12 @@ await_news(CvgDb *db, TimestampTz deadline, int64 limit_ms)
 	return left > 0;
 }
 
-void
-cvg_refresh_facts(CvgDb *db, int timeout_ms)
+/*
+ * Have each streaming receiver ask its peer for facts, and wait until all have stored the answers.
+ * Only a snapshot that is taken afterwards sees them.  The caller holds no LWLock.
+ */
+static void
+refresh_facts(CvgDb *db, int timeout_ms)
 {
 	TimestampTz since = GetCurrentTimestamp();
 
@@ -167,7 +171,7 @@ find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 	while (v->syncing.n > 0 && await_news(db, since + patience_us, patience_us / 1000 + 1));
 	ConditionVariableCancelSleep();
 	if (patience_us > 0)
-		cvg_refresh_facts(db, FACTS_MS);
+		refresh_facts(db, FACTS_MS);
 }
 
 /* ----------------------------------------------------------------
@@ -208,7 +212,7 @@ in_words(const Verdict *v)
 	if (v->members == 0)
 		return (CvgSyncFinding) {
 			"no_peers", "partitioned", "no other node is known, so nothing is replicated",
-			"Add a node to the group, or set converge.peers on all nodes."
+			"Add a node with converge.join_group(), or set converge.peers on all nodes."
 		};
 	if (v->silent.n > 0)
 		return (CvgSyncFinding) {
@@ -248,7 +252,8 @@ judge(int64 patience_us, Verdict *v)
 	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
 		return (CvgSyncFinding) {
 			"not_running", "stalled", "pg_converge does not run in this database",
-			"Set converge.node_name for it, and see the server log for messages of pg_converge."
+			"Call converge.create_group() or converge.join_group(). If converge.node_name is set "
+			"already, see the server log."
 		};
 	find_verdict(db, patience_us, v);
 	return in_words(v);

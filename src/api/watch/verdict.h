@@ -27,11 +27,4 @@ typedef struct CvgSyncFinding
  */
 extern CvgSyncFinding cvg_sync_finding(int64 patience_us);
 
-/*
- * Have each receiver that is streaming ask its peer for facts (group/facts.c), and wait until all
- * have stored the answers or timeout_ms is over.  Only a snapshot that is taken afterwards sees
- * them.  The caller holds no LWLock.
- */
-extern void cvg_refresh_facts(CvgDb *db, int timeout_ms);
-
 #endif							/* CVG_API_WATCH_VERDICT_H */

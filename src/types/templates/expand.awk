@@ -2,7 +2,7 @@
 # beside this one, where {key} stands for the value; a value with spaces is quoted.  A template that uses
 # another hands on what it was given.
 #
-# A line "@union FOLDER COLUMN ..." stands for the UNION ALL of the queries in FOLDER/*.sql.  Each follows a line
+# A line "@union FILES COLUMN ..." stands for the UNION ALL of the queries in FILES, a glob.  Each follows a line
 # "-- code: NAME", ends with a semicolon, and returns these columns; "code" is put before them.  A column is of
 # type text unless it is given as NAME:TYPE.
 
@@ -57,7 +57,7 @@ function union(    list, file, line, i, part, columns, open, n) {
 			part[2] = "text COLLATE \"default\""
 		columns = columns ", " part[1] "::" part[2] " AS " part[1]
 	}
-	list = "LC_ALL=C ls " $2 "/*.sql"
+	list = "LC_ALL=C ls " $2
 	while ((list | getline file) > 0) {
 		while ((getline line < file) > 0) {
 			if (line ~ /^-- code: [a-z_]+$/ && !open) {

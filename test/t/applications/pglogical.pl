@@ -36,7 +36,7 @@ $shop->sql("SELECT pglogical.replication_set_add_table('default', 'item', false,
 $g->replicate('item', 'other');
 $a->sql("SELECT pglogical.create_subscription('moving', '" . $shop->conninfo . "')");
 ok($a->wait_for('SELECT count(*) FROM item', '20'), 'rows come in');
-is($a->sql($findings), 'table item: rows that subscription moving writes to it do not reach other nodes', 'and stay there, as check() says');
+is($a->sql($findings), 'table item: rows written by subscription "moving" are not replicated', 'and stay there, as check() says');
 $a->sql("SELECT pglogical.drop_subscription('moving'); SELECT converge.capture_subscriptions('item'); TRUNCATE item");
 $a->sql("SELECT pglogical.create_subscription('moving', '" . $shop->conninfo . "')");
 is($a->sql($findings), '', 'unless the table captures them');
@@ -64,7 +64,7 @@ $shop->stop_load($load);
 # --- a subscription that has copied nothing does not say what it writes to --------------------------------
 $a->sql("SELECT converge.capture_subscriptions('item', false)");
 $a->sql("SELECT pglogical.create_subscription('silent', '" . $shop->conninfo . "', synchronize_data := false)");
-my $silent = 'subscription silent: rows that it writes to replicated tables do not reach other nodes';
+my $silent = 'subscription silent: rows written by subscription "silent" are not replicated';
 is($a->sql($findings), $silent, 'check() says so as long as no table captures');
 is($a->sql("CREATE ROLE somebody; SET ROLE somebody; $findings"), $silent, 'to everybody');
 $a->sql("SELECT converge.capture_subscriptions('item')");

@@ -21,7 +21,7 @@ like($said, qr/WARNING:  rows that subscription "s" writes to table "(public\.)?
 ok($a->wait_for('SELECT count(*) FROM item', '1'), 'rows come in');
 $a->wait_synced;
 is($b->sql('SELECT count(*) FROM item'), '0', 'and stay');
-is($a->sql("SELECT count(*) FROM converge.check() WHERE finding LIKE 'rows that subscription s writes%'"), '2', 'as check() says');
+is($a->sql("SELECT count(*) FROM converge.check() WHERE finding LIKE 'rows written by subscription \"s\"%'"), '2', 'as check() says');
 $a->sql(q{SELECT converge.unreplicate('item')});
 $said = ($a->try(q{SELECT converge.replicate('item')}))[2];
 is(scalar(() = $said =~ /WARNING:  rows that subscription "s" writes to table "(?:public\.)?item"/g), 1, 'replicate() says so, too, and once');

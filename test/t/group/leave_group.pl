@@ -31,9 +31,21 @@ ok($_->wait_for("SELECT count(*) FROM converge.stat_peers WHERE state = 'streami
 	'the links of ' . $_->name . ' are healthy') for $a, $w;
 ok($_->wait_for("SELECT count(*) FROM converge.check() WHERE level = 'fail'", '0'), 'check() on ' . $_->name . ' is content') for $a, $w;
 is($a->sql("SELECT forgotten, kept_entries FROM converge.hints WHERE node_name = 'w'"), 'f|0', 'no log is kept for it');
+is($a->sql(q{SELECT string_agg(node, '') FROM converge.row_on_nodes('t', (SELECT jsonb_build_object('id', min(id)) FROM t))}), 'ab',
+	'it is not asked for rows');
+$_->sql("CREATE SCHEMA site; CREATE TABLE site.login (id serial PRIMARY KEY, name text UNIQUE);
+	SELECT converge.replicate('site.login', on_delete => 'delete_wins')") for $a, $b;
+$a->sql("SELECT converge.unique_everywhere('site.login_name_key')");
+$b->sql("INSERT INTO site.login (name) VALUES ('bob')");
+$a->fails_ok("INSERT INTO site.login (name) VALUES ('bob')", '23505', qr/taken on node "b"/, 'an index is guarded with its vote');
+$g->converged_ok('the two sites are in sync', 'site.login');
 $g->take_down('b');
 ok($a->wait_for("SELECT converge.lease('x', '1 min')"), 'with the witness, one site has a majority');
+ok($a->wait_for("INSERT INTO site.login (name) VALUES ('ann') RETURNING true"), 'also for a unique value');
 $g->bring_up('b');
+ok($b->wait_for("DO \$\$ BEGIN INSERT INTO site.login (name) VALUES ('ann'); EXCEPTION WHEN unique_violation THEN END \$\$;
+	SELECT id % 16 FROM site.login WHERE name = 'ann'", '1'), 'which the other site does not get');
+$a->sql("SELECT converge.unique_here('site.login_name_key')");
 $b->fails_ok('SELECT converge.leave_group()', '55006', qr/is a voter.*set_voters/s, 'a voter does not leave');
 ok($a->wait_for("SELECT converge.set_voters('{a}')", ''), 'other voters are chosen');
 
@@ -66,5 +78,10 @@ $a->fails_ok("ALTER DATABASE a SET converge.peers = '$_->[0]'", '22023', qr/$_->
   for [ 'postgresql://h/d', 'begins with the name' ], [ 'host=h dbname=d', 'begins with the name' ],
   [ 'x=postgresql://h,i/d', 'needs double quotes' ], [ 'x=HOST=h', 'lower case' ],
   [ 'x=host=h y=host=i', 'comma is missing' ], [ "x=''host=h port=1''", 'not in single ones' ];
+
+# --- a group that has no tables or sequences yet ---
+$g->database($_) for qw(e f);
+$g->create('e');
+unlike($g->join('f', 'e'), qr/WARNING/, 'a node joins an empty group');
 
 done_testing();

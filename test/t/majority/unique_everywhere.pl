@@ -52,8 +52,8 @@ $london->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 $paris->sql("SELECT converge.unique_everywhere('users_name')");
 is($tokyo->sql('SELECT table_name, index_name, definition FROM converge.guards'), 'public.users|users_name|text USING btree (lower(name))', 'all nodes know of it');
 
-is($paris->sql("SELECT count(*) FROM converge.advise('users') WHERE suggestion ~ 'unique_everywhere.*users_name'"), '0', 'advise() says so no more');
-is($paris->sql("SELECT count(*) FROM converge.advise('plain') WHERE suggestion ~ 'unique_everywhere.*plain_name_key'"), '1', 'as it does elsewhere');
+is($paris->sql("SELECT count(*) FROM converge.advise('users') WHERE suggestion ~ 'users_name'"), '0', 'advise() says so no more');
+is($paris->sql("SELECT count(*) FROM converge.advise('plain') WHERE suggestion ~ 'plain_name_key.*unique_everywhere'"), '1', 'as it does elsewhere');
 
 # --- a value is taken ------------------------------------------------------------------------------------
 $paris->sql("INSERT INTO users (name) VALUES ('ann')");

@@ -142,7 +142,7 @@ for (1 .. 100)
 }
 like($facts, qr/^\{.*"nodes": 2,.*\}$/, 'the query whose answer it takes can be run, too');
 # as watch/figures.pl finds it
-my $wrong_clock = '{"level": "fail", "subject": "peer london", "finding": "its clock is 5.0 s ahead of the one here", "what_to_do": ""}';
+my $wrong_clock = '{"level": "fail", "subject": "peer london", "finding": "clock is 5.0 s ahead of the local clock", "what_to_do": ""}';
 my ($now, $later) = @{ Browser::run($page, <<'JS', { facts => [ $facts, $facts =~ s/"check": \[/"check": [$wrong_clock, /r ] }) };
 answer(question.facts.map(text => {
 	at('facts').value = text;
@@ -158,7 +158,7 @@ my @expected_of_node = (
 	qr/^Here two nodes can both take the last one of seats\.free\.$/, qr/^Here all links are well\.$/, qr/^Here 1 column has a function of its own\.$/,
 	qr/Measured on your node: 95 % of its changes are everywhere within[\d.]+ m?s$/);
 like($now->[$_], $expected_of_node[$_], "what a node knows is filled in: line $_") for 0 .. $#expected_of_node;
-is(join(' ', @$later[ 4, 12 ]), 'peer london: its clock is 5.0 s ahead of the one here. Here a peer needs somebody now: see above.', 'a wrong clock, too');
+is(join(' ', @$later[ 4, 12 ]), 'peer london: clock is 5.0 s ahead of the local clock. Here a peer needs somebody now: see above.', 'a wrong clock, too');
 
 # in one region, and without conflicts, the page and the function compute the same
 my @expected = split /\n/, $paris->sql("SET IntervalStyle = 'sql_standard'; SELECT extract(epoch FROM e) * 1000 FROM (VALUES "

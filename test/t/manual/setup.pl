@@ -9,6 +9,11 @@ sub block { return Manual::blocks('docs/setup.md', $_[0]) }
 my $servers = Manual->new(block('Preparing each server'), qw(paris london oslo));
 my ($paris, $london, $oslo) = map { $servers->node($_) } qw(paris london oslo);
 $servers->type('paris', 'shop', block('The first node'));
+$paris->sql('CREATE ROLE "Auditor"; GRANT SELECT ON cart TO "Auditor"');
+$servers->type('london', 'postgres', 'CREATE DATABASE early');
+eval { $servers->type('london', 'early', (block('Adding a node'))[0] =~ s/.*\\c shop//sr) };
+like($@, qr/2 problems.*CREATE ROLE "Auditor".*CREATE ROLE shop/s, 'missing roles are named, all at once');
+$paris->sql('DROP OWNED BY "Auditor"');
 like($servers->type('london', 'postgres', block('Adding a node')), qr/^london\|t\|active.*\nparis\|f\|active/m,
 	'a node joins');
 $london->sql("SET ROLE shop; INSERT INTO cart (item) VALUES ('tea')");

@@ -62,7 +62,7 @@ is($b->sql("SELECT count(*), (SELECT count(*) FROM fired), (SELECT count(*) FROM
 flows('and the link goes on');
 is($b->sql($retry), '1', 'a retry that fails keeps it');
 my $finding = "SELECT finding FROM converge.findings WHERE subject = 'table public.purchase'";
-like($b->sql($finding), qr/quarantined: 1, .*INSERT \(id\)=\(47\): division by zero/, 'check() does not forget it');
+like($b->sql($finding), qr/^1 replicated change is quarantined, .*INSERT \(id\)=\(47\): division by zero/, 'check() does not forget it');
 unlike($b->sql("SET ROLE plain; $finding"), qr/\(47\)|division/, 'and shows no contents to others');
 
 $a->sql('INSERT INTO purchase VALUES (101, 0), (102, 1)');

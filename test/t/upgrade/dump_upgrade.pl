@@ -50,7 +50,7 @@ $a->sql("CREATE TABLE $since{$_} AS SELECT * FROM $_ t WHERE converge.state(t) I
 $a->sql('ALTER DATABASE shop RESET converge.node_database');
 $a->wait_ready;
 $g->resume;
-ok($a->wait_for(q{SELECT string_agg(finding, ' ') FROM converge.check()}, qr/it replicates public."Outside", public.t, and this node does not/), 'check() names the tables');
+ok($a->wait_for(q{SELECT string_agg(finding, ' ') FROM converge.check()}, qr/peer replicates public."Outside", public.t, but this node does not/), 'check() names the tables');
 $a->sql("SELECT converge.replicate('$_')") for @tables;
 is($a->sql(q{SELECT converge.join('b')}), 't', 'it takes what the others have written');
 $a->sql("INSERT INTO $_ (id, v) SELECT id, v FROM $since{$_} ON CONFLICT (id) DO UPDATE SET v = excluded.v") for @tables;

@@ -67,8 +67,8 @@ for my $column (@columns)
 	$a->sql("UPDATE thing SET $_ WHERE $where") for map { s/\$/$name/gr } @how;
 }
 my %said = map { split /\|/, $_, 2 } split /\n/, $a->sql(q{SELECT column_name,
-	CASE WHEN suggestion LIKE 'It is also set%' THEN 'set' WHEN suggestion LIKE 'Keep %' THEN 'own'
-	ELSE coalesce(substring(suggestion, $$converge\.set_strategy\(.*'(\w+)'\);$$), substring(suggestion, 'TYPE converge\.(\w+)')) END FROM converge.advise('thing')});
+	CASE WHEN suggestion LIKE '%It is also set%' THEN 'set' WHEN suggestion LIKE 'Keep %' THEN 'own'
+	ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'), substring(suggestion, 'TYPE converge\.(\w+)')) END FROM converge.advise('thing')});
 is($said{ $_->[0] } // '', $_->[3], "$_->[0]: " . ($_->[3] || 'nothing to be said')) for @columns;
 is(scalar(grep { !$said{$_} } keys %said), 0, 'nor of the table');
 
@@ -95,10 +95,10 @@ CREATE FUNCTION desk.next_receipt() RETURNS int LANGUAGE sql AS 'SELECT coalesce
 ALTER TABLE desk.receipt ALTER no SET DEFAULT desk.next_receipt();
 SQL
 my %warned = map { $_ => ($a->try("SELECT converge.replicate('desk.$_')"))[2] } qw(letter receipt numbers);
-like($warned{numbers}, qr/WARNING:  column "next_value" of table "numbers" is not fit .*keeps the next number/s, 'replicate() warns of ids from a table');
+like($warned{numbers}, qr/WARNING:  column "next_value" of table "numbers" is not fit .*holds the next id/s, 'replicate() warns of ids from a table');
 like($warned{letter}, qr/column "scan" .*large objects.*TYPE bytea/s, 'and of large objects');
-like($warned{receipt}, qr/column "no" .*it is made from what this node has/s, 'and of the largest number and one');
-like($a->sql("SELECT column_name, finding FROM converge.advise('desk.letter')"), qr/^id\|nothing gives it a value: if the application takes ids from desk\.numbers/m,
+like($warned{receipt}, qr/column "no" .*value is computed from max/s, 'and of the largest number and one');
+like($a->sql("SELECT column_name, finding FROM converge.advise('desk.letter')"), qr/^id\|key has no default, and may come from a table of next ids: desk\.numbers/m,
 	'a key that may come from that table');
 $a->sql("SELECT converge.unreplicate('desk.' || t) FROM unnest('{letter,numbers}'::text[]) t");
 $a->sql(q{INSERT INTO desk.letter VALUES (1, lo_from_bytea(0, 'seen'))});
@@ -118,7 +118,7 @@ CREATE TRIGGER note_message AFTER INSERT ON messages FOR EACH ROW EXECUTE FUNCTI
 ALTER TABLE messages ENABLE ALWAYS TRIGGER note_message;
 SQL
 $g->replicate('messages');
-like(($a->try('SELECT converge.own_sequences(1, 16)'))[2], qr/not be in the order in which rows arrive/, 'own_sequences() says that ids do not tell what is new');
+like(($a->try('SELECT converge.own_sequences(1, 16)'))[2], qr/not reflect the order in which rows arrive/, 'own_sequences() says that ids do not tell what is new');
 $b->sql('SELECT converge.own_sequences(2, 16)');
 $a->sql(q{INSERT INTO messages (body) SELECT 'a' FROM generate_series(1, 5)});
 $b->sql(q{INSERT INTO messages (body) VALUES ('b')});
@@ -137,14 +137,14 @@ SQL
 my @telling = commands('messages', qr/TRIGGER/);
 is("@telling", 'ALTER TABLE public.messages ENABLE ALWAYS TRIGGER tell;', 'one that tells listeners is to fire everywhere');
 is(join(', ', commands('thing', qr/TRIGGER/)), 'ALTER TABLE public.thing ENABLE TRIGGER keep;', 'and one that writes is not');
-like($a->sql("SELECT finding FROM converge.advise('thing')"), qr/trigger once fires for each statement, and so never for changes of other nodes/, 'one for each statement does not');
+like($a->sql("SELECT finding FROM converge.advise('thing')"), qr/statement-level trigger never fires for replicated changes: once/, 'one for each statement does not');
 $a->sql($_) for @telling;
 is(join(', ', commands('messages', qr/TRIGGER/)), '', 'and is left alone then');
 
 # A queue.
 $a->sql('CREATE TABLE todo (id uuid PRIMARY KEY, what text)');
 $a->sql('SELECT what FROM todo ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED');
-like($a->sql("SELECT finding FROM converge.advise('todo')"), qr/^it seems to be a queue/, 'jobs are taken by locks, and those are of one node');
+like($a->sql("SELECT finding FROM converge.advise('todo')"), qr/^table looks like a job queue/, 'jobs are taken by locks, and those are of one node');
 is($a->sql("SELECT count(*) FROM converge.advise() WHERE finding LIKE '%advisory%'"), '0', 'no advisory locks are taken');
 $a->sql('SELECT pg_try_advisory_lock(42)');
 like($a->sql("SELECT suggestion FROM converge.advise() WHERE finding LIKE '%advisory%'"), qr/converge\.lease/, 'those are of one node, too');
@@ -152,7 +152,7 @@ like($a->sql("SELECT suggestion FROM converge.advise() WHERE finding LIKE '%advi
 # A row that is replaced under a new id.
 $a->sql('CREATE TABLE page (id serial PRIMARY KEY, slug text, live bool); CREATE INDEX ON page (slug, live)');
 $a->sql(q{INSERT INTO page (slug, live) VALUES ('tea', true)}), $a->sql('DELETE FROM page') for 1 .. 3;
-ok($a->wait_for(q{SELECT suggestion FROM converge.advise('page') WHERE finding LIKE 'rows are deleted%'}, 'If slug, live names a row: CREATE UNIQUE INDEX ON public.page (slug, live); on every node'),
+ok($a->wait_for(q{SELECT finding, suggestion FROM converge.advise('page') WHERE finding LIKE 'rows are deleted%'}, qr/may be \(slug, live\)\|.*create a unique index/),
 	'a table whose rows are replaced wants a unique index');
 $a->sql('DROP TABLE page');
 $g->all('CREATE TABLE page (id serial PRIMARY KEY, slug text, writer text); CREATE UNIQUE INDEX ON page (slug)');
@@ -182,16 +182,16 @@ SQL
 my $table = '"Order lines"';
 is(join("\n", sort keys %{ advice($table) }), <<'LINES' =~ s/\n$//r, 'what is to be said of a table');
 customer_id: another node can del
-during: two nodes can both w
-email: it is unique, and tw
-id: other nodes give out
+during: two nodes can write
+email: two nodes can take t
+id: sequence generates t
 LINES
-is(join(', ', keys %{ advice('keyless') }), ': it has no key: two n', 'of one without a key');
+is(join(', ', keys %{ advice('keyless') }), ': table has no key, so', 'of one without a key');
 $a->sql('ALTER TABLE keyless ADD PRIMARY KEY (v)');
 is(join(', ', keys %{ advice('keyless') }), '', 'nothing once it has one');
 $a->sql('DROP TABLE keyless');
 my @all = split /\n/, $a->sql('SELECT "table", column_name, finding FROM converge.advise()');
-like($all[0], qr/^desk\.|^receipt|it is made from|next number/, 'all tables together: the worst first');
+like($all[0], qr/^desk\.|^receipt|computed from max|next id/, 'all tables together: the worst first');
 like($all[-1], qr/another node can delete/, 'and what matters least at the end');
 
 $g->replicate('customer', $table);
@@ -220,7 +220,7 @@ sub apart
 	$g->converged_ok('concurrent writes', 'customer', $table);
 }
 apart(a => "UPDATE $table SET name = 'a', weight = 1, views = 1", b => "UPDATE $table SET name = 'b', weight = 2, views = 2");
-is($a->sql("SELECT column_name, substring(suggestion, '(\\w+).\\);') FROM converge.advise('$table') WHERE finding ~ 'conflicts: 1\$' ORDER BY 1"),
+is($a->sql("SELECT column_name, substring(suggestion, '(\\w+).\\);') FROM converge.advise('$table') WHERE finding ~ ': 1 conflict so far\$' ORDER BY 1"),
 	"name|siblings\nviews|counter\nweight|siblings", 'columns that two nodes have written');
 $a->sql($_) for commands($table, qr/'siblings'|'counter'/);
 is($a->sql("SELECT count(*) FROM converge.advise('$table') WHERE column_name IN ('name', 'weight')"), '0', 'and now keep both values');
@@ -274,7 +274,7 @@ $a->server->safe_psql('plain', 'CREATE TABLE host (id bigserial PRIMARY KEY, nam
 	CREATE TABLE map (id int PRIMARY KEY, image oid); CREATE TABLE job (id uuid PRIMARY KEY, locked_by text, run_at timestamptz)');
 my $conninfo = $a->server->connstr('plain');
 my $page = qx{"@{[ dirname(__FILE__) ]}/../../../tools/assess.sh" "$conninfo" 2>&1};
-like($page, qr/^Database plain, 3 tables.*^1\. public\.map \(image\): .*large objects.*^2\. public\.host \(id\): other nodes give out.*public\.job: it seems to be a queue/ms,
+like($page, qr/^Database plain, 3 tables.*^1\. public\.map \(image\): .*large objects.*^2\. public\.host \(id\): sequence generates.*public\.job: table looks like a job queue/ms,
 	'is assessed by the same rules, the worst first');
 unlike($page, qr/\bstate\b|ERROR/, 'and nothing is said of what is right');
 is($a->server->safe_psql('plain', 'SELECT count(*) FROM pg_namespace WHERE nspname = $$converge$$'), '0', 'nothing is changed there');

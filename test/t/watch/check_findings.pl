@@ -54,48 +54,48 @@ for (['converge.exchange', 'off'], ['full_page_writes', 'off'])
 	well_ok("$_->[0] is on");
 }
 $a->set('session_replication_role', 'replica');
-found_ok($a, 'sessions that are not captured', qr/^fail setting session_replication_role: whoever connects/m);
+found_ok($a, 'sessions that are not captured', qr/^fail setting session_replication_role: writes of all new sessions/m);
 $a->sql('ALTER DATABASE db_a RESET session_replication_role; ALTER ROLE somebody SET session_replication_role = replica');
-found_ok($a, 'or those of a role', qr/^fail setting session_replication_role: role somebody changes/m);
+found_ok($a, 'or those of a role', qr/^fail setting session_replication_role: writes of role "somebody"/m);
 $a->sql('ALTER ROLE somebody RESET session_replication_role');
 well_ok('they are');
 
 # --- links -------------------------------------------------------------------------------
 my $peers = $a->sql('SHOW converge.peers');
 $a->set('converge.peers', $peers =~ s/dbname=db_b/dbname=nowhere/r);
-found_ok($a, 'a peer that is not where it should be', qr/^fail peer b: nothing is taken from it: .*nowhere/m);
+found_ok($a, 'a peer that is not where it should be', qr/^fail peer b: could not receive changes: .*nowhere/m);
 ok($a->wait_for("SELECT errors > 0 FROM converge.stat_peers"), 'it is counted');
 $a->set('converge.peers', $peers);
 well_ok('it is there');
 $a->pause('b');
-found_ok($a, 'a paused link', qr/^warn peer b: .*somebody has paused it$/m);
+found_ok($a, 'a paused link', qr/^warn peer b: replication from this peer is paused$/m);
 $a->sql(advice($a, 'paused'));
 well_ok('the link goes on');
 my $others = $b->sql('SHOW converge.peers');
 $b->set('converge.peers', '');
-found_ok($a, 'a peer that does not take our changes', qr/^warn peer b: this node is not among its peers/m);
+found_ok($a, 'a peer that does not take our changes', qr/^warn peer b: peer has no link to this node/m);
 $b->set('converge.peers', $others);
 well_ok('it does');
 
 # --- tables ---------------------------------------------------------------------------------
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text UNIQUE); CREATE TABLE child (id int PRIMARY KEY, t_id int REFERENCES t)');
 $a->sql("SELECT converge.replicate('t')");
-found_ok($a, 'a table that a peer does not replicate', qr/^fail peer b: it does not replicate public\.t, as this node does$/m);
-found_ok($b, 'one that this node does not', qr/^fail peer a: it replicates public\.t, and this node does not/m);
+found_ok($a, 'a table that a peer does not replicate', qr/^fail peer b: peer does not replicate public\.t, but this node does$/m);
+found_ok($b, 'one that this node does not', qr/^fail peer a: peer replicates public\.t, but this node does not/m);
 $b->sql("SELECT converge.replicate('t')");
 $g->replicate('child');
 well_ok('both do');
 $a->sql('ALTER TABLE t DISABLE TRIGGER ALL');
-found_ok($a, 'disabled triggers', qr/^fail table t: its triggers are disabled/m);
+found_ok($a, 'disabled triggers', qr/^fail table t: replication triggers are disabled/m);
 $a->sql(advice($a, 'triggers are disabled'));
 well_ok('the triggers fire');
 
 my $definition = q{CREATE FUNCTION noted() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
 	CREATE TRIGGER noted AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION noted(); ALTER TABLE t ALTER v SET DEFAULT 'none'; ALTER TABLE child ADD CHECK (id > 0)};
 $b->sql($definition);
-found_ok($a, 'a table that is another one at a peer', qr/^warn table public.t: it is defined otherwise at peer b: defaults, triggers$/m);
-found_ok($b, 'and here', qr/^warn table public.child: it is defined otherwise at peer a: constraints$/m);
-ok($a->wait_for(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_monitor; SELECT count(*) FROM converge.check() c WHERE c::text LIKE '%defined otherwise%'; ROLLBACK},
+found_ok($a, 'a table that is another one at a peer', qr/^warn table public.t: definition differs on peer "b": defaults, triggers$/m);
+found_ok($b, 'and here', qr/^warn table public.child: definition differs on peer "a": constraints$/m);
+ok($a->wait_for(q{BEGIN; REVOKE USAGE ON SCHEMA public FROM PUBLIC; SET ROLE pg_monitor; SELECT count(*) FROM converge.check() c WHERE c::text LIKE '%definition differs%'; ROLLBACK},
 	'2'), 'also for a role that may not use its schema');
 $a->sql($definition);
 well_ok('both have the same definition');
@@ -115,29 +115,29 @@ sub apart
 	$g->converged_ok('concurrent writes', 't', 'child');
 }
 apart(a => "INSERT INTO t VALUES (1, 'x')", b => "INSERT INTO t VALUES (2, 'x'); INSERT INTO child VALUES (2, 2)");
-found_ok($a, 'a quarantined row', qr/^warn table t: rows violate a constraint here, .*: 1$/m);
+found_ok($a, 'a quarantined row', qr/^warn table t: 1 row is quarantined$/m);
 is($a->sql("SELECT parent_key, finding FROM converge.orphans('child')"), '{"id": 2}|quarantined', 'rows that refer to it have no parent meanwhile');
 my $since = $a->sql('SELECT clock_timestamp()');
 ok($_->wait_for("SELECT clock_timestamp() - lag_seconds * interval '1 s' > '$since' FROM converge.stat_peers"), 'no link is behind for that') for $a, $b;
 $a->sql("UPDATE t SET v = 'y'");
 well_ok('it is there again');
 apart(a => 'DELETE FROM t WHERE id = 1', b => 'INSERT INTO child VALUES (1, 1)');
-found_ok($a, 'a row without a parent', qr/^warn table child: some rows have no parent in t, by the foreign key child_t_id_fkey$/m);
+found_ok($a, 'a row without a parent', qr/^warn table child: rows violate foreign key "child_t_id_fkey": their parent is not in table t$/m);
 $a->sql("DELETE FROM child WHERE id IN (SELECT (key->>'id')::int FROM converge.orphans('child'))");
 well_ok('none is left');
 $a->sql("SET session_replication_role = replica; UPDATE t SET v = 'past the extension'");
 $a->set('converge.compare_interval', '1s');
-found_ok($a, 'a difference', qr/^fail table t: rows differ from those of b: 1$/m);
+found_ok($a, 'a difference', qr/^fail table t: 1 row differs from peer "b"$/m);
 $a->sql('ALTER DATABASE db_a RESET converge.compare_interval');
 $a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = 'db_a' AND backend_type = 'pg_converge comparer'", 0);
-$a->sql(advice($a, 'rows differ'));
-found_ok($a, 'a difference that takes a decision', qr/^fail table t: rows differ from those of b: 1$/m);
+$a->sql(advice($a, 'row differs'));
+found_ok($a, 'a difference that takes a decision', qr/^fail table t: 1 row differs from peer "b"$/m);
 $a->sql("SELECT converge.repair('t', 'b', 'here')");
 well_ok('there is none');
 
 # --- commands ---------------------------------------------------------------------------------
 $a->sql(q{SELECT converge.execute_ddl('CREATE INDEX made ON t (v)')});
-found_ok($b, 'a command of another node that was not run', qr/^fail command: CREATE INDEX made ON t \(v\): it has done nothing here, .*accept_ddl is off$/m);
+found_ok($b, 'a command of another node that was not run', qr/^fail command: could not run replicated command "CREATE INDEX made ON t \(v\)": .*accept_ddl is off$/m);
 $b->sql('CREATE INDEX made ON t (v)');
 $b->sql($b->sql("SELECT substring(what_to_do FROM 'DELETE .*') FROM converge.check() WHERE subject = 'command'"));
 well_ok('it was done by hand');
@@ -145,9 +145,9 @@ well_ok('it was done by hand');
 # --- ids ----------------------------------------------------------------------------------------
 $g->all('CREATE TABLE s (id serial PRIMARY KEY)');
 $g->replicate('s');
-found_ok($a, 'sequences that give out the same numbers', qr/^warn sequences: other nodes can give out the same numbers for s\.id$/m);
+found_ok($a, 'sequences that give out the same numbers', qr/^warn sequences: other nodes can generate the same ids for s\.id$/m);
 $_->sql('SELECT converge.own_sequences(1, 16)') for $a, $b;
-found_ok($a, 'numbers that two nodes have', qr/^fail peer b: its sequences can give out the numbers that those here do/m);
+found_ok($a, 'numbers that two nodes have', qr/^fail peer b: sequences overlap with those of the peer/m);
 $b->sql('SELECT converge.own_sequences(2, 16)');
 well_ok('each has its own');
 like($a->sql("BEGIN; INSERT INTO converge.origins SELECT i, 'old' || i, 0 FROM generate_series(1001, 1800) i; SELECT subject FROM converge.check(); ROLLBACK"),
@@ -156,27 +156,27 @@ like($a->sql("BEGIN; INSERT INTO converge.origins SELECT i, 'old' || i, 0 FROM g
 # --- the log ---------------------------------------------------------------------------------------
 server_set('converge.max_log_size', '8MB');
 $a->sql("INSERT INTO t SELECT i, (SELECT string_agg(md5(random()::text), '') FROM generate_series(1, 60) WHERE i > 0) FROM generate_series(100, 4100) i");
-found_ok($a, 'a change log near its limit', qr/^warn change log: it has \d+ [kM]B of 8MB/m);
+found_ok($a, 'a change log near its limit', qr/^warn change log: change log uses \d+ [kM]B of 8MB/m);
 server_set('converge.max_log_size');
 well_ok('the limit is higher');
 
 # --- versions ----------------------------------------------------------------------------------------
 my ($version) = $a->sql("SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'");
 $b->sql("UPDATE pg_extension SET extversion = '0.1.9' WHERE extname = 'pg_converge'");
-found_ok($b, 'SQL objects of another version', qr/^warn extension pg_converge: version \Q$version\E is installed, and the SQL objects of this database are of 0\.1\.9$/m);
-found_ok($a, 'a node of another version', qr/^warn node b: it runs pg_converge 0\.1\.9, and this node \Q$version\E$/m);
+found_ok($b, 'SQL objects of another version', qr/^warn extension pg_converge: version \Q$version\E is installed, but this database still has version 0\.1\.9$/m);
+found_ok($a, 'a node of another version', qr/^warn node b: node runs pg_converge 0\.1\.9, but this node runs \Q$version\E$/m);
 $b->sql("UPDATE pg_extension SET extversion = '$version' WHERE extname = 'pg_converge'");
 well_ok('the same everywhere');
 
 # --- nothing moves, and nobody is there -------------------------------------------------------------------
 $b->pause('a');
 is($a->sql("DELETE FROM t WHERE id = 100;\nSELECT status, behind, lacking_elsewhere FROM converge.sync_status()"), 'syncing|{b}|1', 'at first it may be on its way');
-found_ok($a, 'a node that takes nothing', qr/^fail sync: between this node and "b" nothing moves: 1 transaction is lacking elsewhere$/m);
+found_ok($a, 'a node that takes nothing', qr/^fail sync: replication with node "b" is stalled: 1 transaction is not applied on other nodes$/m);
 is($a->sql('SELECT state, behind, lacking_elsewhere FROM converge.sync_verdict()'), 'stalled|{b}|1', 'as values');
 $a->pause('b');
 server_set('converge.max_hint_age', '1s');
-found_ok($a, 'a node that is silent', qr/^fail sync: nothing is heard of "b"/m);
-found_ok($a, 'changes that are not kept much longer', qr/^warn node b: what is kept for it may be dropped from /m);
+found_ok($a, 'a node that is silent', qr/^fail sync: node "b" is unreachable/m);
+found_ok($a, 'changes that are not kept much longer', qr/^warn node b: changes kept for it can be dropped after /m);
 is($a->sql('SELECT state, silent FROM converge.sync_verdict()'), 'partitioned|{b}', 'as values');
 server_set('converge.max_hint_age');
 $g->resume;
@@ -191,7 +191,7 @@ like($server->safe_psql('plain', 'SELECT * FROM converge.check()'), qr/^fail\|sy
 my $used = $a->sql("SELECT count(*) FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge%' OR backend_type = 'logical replication launcher'");
 server_set('max_worker_processes', $used);
 $server->restart;
-found_ok($a, 'no process is free', qr/^warn setting max_worker_processes: $used of $used processes/m);
+found_ok($a, 'no process is free', qr/^warn setting max_worker_processes: $used of $used background worker slots/m);
 server_set('max_worker_processes');
 $server->restart;
 well_ok('some are');

@@ -71,7 +71,7 @@ for my $wrong (0, -3600)
 		$here->sql('SELECT FROM converge.check()');
 		ok($here->wait_for("SELECT abs(clock_ahead - ($ahead)) < 60 FROM converge.stat_peers WHERE name = '" . $there->name . q{'}), "$clock: that is known");
 		my $finding = $here->sql('SELECT finding FROM converge.check() WHERE subject = \'peer ' . $there->name . "' AND finding ~ 'clock'");
-		like($finding, $ahead ? qr/^its clock is 3\d\d\d\.\d s ${\ ($ahead < 0 ? 'behind' : 'ahead of')} the one here$/ : qr/^$/, 'and told, if it is wrong');
+		like($finding, $ahead ? qr/^clock is 3\d\d\d\.\d s ${\ ($ahead < 0 ? 'behind' : 'ahead of')} the local clock$/ : qr/^$/, 'and told, if it is wrong');
 		ok($here->wait_for("SELECT lag_seconds < 60 FROM converge.stat_peers WHERE name = '" . $there->name . q{'}), 'the lag is by one clock');
 		for my $delay (0, 10, 500)
 		{

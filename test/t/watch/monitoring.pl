@@ -20,7 +20,7 @@ my $promtool = Debian::program('promtool', 'prometheus');
 plan skip_all => "Debian's prometheus and prometheus-postgres-exporter are not to be had" unless $exporter && $promtool;
 my $files = dirname(__FILE__) . '/../../../monitoring';
 
-my $g = Converge->new_group(names => [qw(paris london)]);
+my $g = Converge->new_group(names => [qw(paris london)], conf => "fsync = on\n");
 my ($paris, $london) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE names (id int PRIMARY KEY, name text UNIQUE)');
 $g->replicate(qw(t names));
@@ -28,12 +28,16 @@ $paris->sql("INSERT INTO t SELECT i, 'v' FROM generate_series(1, 100) i");
 $london->wait_for('SELECT count(*) FROM t', 100);
 $london->sql('DELETE FROM t WHERE id = 100');
 
+# the test does not wait for the cache of findings
+my $queries = PostgreSQL::Test::Utils::tempdir() . '/queries.yaml';
+append_to_file($queries, slurp_file("$files/queries.yaml") =~ s/^ *cache_seconds:.*\n//mr);
+
 my $port = PostgreSQL::Test::Cluster::get_free_port();
 my $output = '';
 local $ENV{DATA_SOURCE_NAME} = sprintf "host=%s port=%d user=%s dbname=postgres sslmode=disable options='-csearch_path=pg_catalog'",
   $paris->server->host, $paris->server->port, scalar getpwuid $<;
 my $running = IPC::Run::start(
-	[   $exporter, "--web.listen-address=127.0.0.1:$port", "--extend.query-path=$files/queries.yaml",
+	[   $exporter, "--web.listen-address=127.0.0.1:$port", "--extend.query-path=$queries",
 		qw(--disable-default-metrics --disable-settings-metrics --no-collector.database --no-collector.bgwriter) ],
 	'<', \undef, '>&', \$output);
 END { local $?; $running->kill_kill if $running }
@@ -50,7 +54,7 @@ sub scrape
 sub value
 {
 	my ($metrics, $name) = @_;
-	my ($series) = grep { /^\Q$name\E(?:\{|$)/ } sort keys %$metrics;
+	my ($series) = grep { /^\Q$name\E(?:[{,]|$)/ } sort keys %$metrics;
 	return defined $series ? $metrics->{$series} : undef;
 }
 
@@ -124,6 +128,15 @@ push @history, [ scrape_until('a row is quarantined', sub { $_[0]->('converge_no
 	['ConvergeRowsQuarantined'] ];
 $paris->sql('DELETE FROM names');
 scrape_until('the row is back', $well);
+
+my $overlap = 'converge_finding_count{code="id_shares_overlap"';
+$_->sql('SELECT converge.own_sequences(1, 16)') for $g->nodes;
+$london->set('converge.notify_channels', 'prices');
+push @history, [ scrape_until('check() has findings', sub { $_[0]->($overlap) && $_[0]->('converge_finding_count{code="setting_differs"') }),
+	[qw(ConvergeCheckFails ConvergeCheckWarns)] ];
+$london->sql('SELECT converge.own_sequences(2, 16)');
+$london->set('converge.notify_channels', '');
+scrape_until('they are gone', sub { $well->(@_) && !$_[0]->($overlap) });
 
 $paris->set('converge.auto_repair', 'off');
 $paris->set('converge.compare_interval', '1s');

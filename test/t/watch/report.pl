@@ -17,14 +17,14 @@ $g->pause;
 $_->sql("UPDATE $table SET v = '" . $_->name . "'; INSERT INTO $table VALUES (ascii('" . $_->name . "'), 'both')") for $g->nodes;
 $paris->wait_for(q{SELECT state FROM converge.sync_verdict()}, 'partitioned');
 my $away = $paris->sql('SELECT converge.report()');
-like($away, qr/>paused, lag .*>silent since \w+ \d+ \d+:\d+, lacks 2 of ours</s, 'a node that is away');
+like($away, qr/>paused, lag .*>silent since \w+ \d+ \d+:\d+, 2 behind this node</s, 'a node that is away');
 like($away, qr{<td>\d tokyo</td><td class="lacks">2</td>}, 'and what it lacks of each other one');
 $g->resume;
 $g->wait_converged;
 ok($paris->wait_for(q{SELECT converge.report() LIKE '%<td>3 %' AND converge.report() NOT LIKE '%class="lacks"%'}), 'in touch again nobody lacks anything');
 
 my $report = $paris->sql('SELECT converge.report()');
-unlike($report, qr/Who answers/, 'no ring where all nodes answer for all keys');
+unlike($report, qr/Key owners/, 'no ring where all nodes answer for all keys');
 $paris->wait_for(q{SELECT converge.all_run('0.2.0')});
 $g->all('CREATE TABLE "Carts & <co>" (key text PRIMARY KEY, value converge.mvreg)');
 $g->replicate('"Carts & <co>"');
@@ -39,7 +39,7 @@ like($report, qr/<svg.*<svg.*<svg/s, 'it has pictures');
 my @shares = $report =~ m{>(?:paris|london|tokyo)</tspan>.*?>([0-9.]+) %</text>}g;
 is(join(' ', @shares), $node->sql(q{SELECT string_agg(round(100 * share::numeric, 1)::text, ' ') FROM converge.ring}), 'one of them is the ring');
 $node->sql('CREATE ROLE visitor');
-like($node->sql('SET ROLE visitor; SELECT converge.report()'), qr/No two nodes .* as far as you may see it/, 'who owns no table sees no conflicts');
+like($node->sql('SET ROLE visitor; SELECT converge.report()'), qr/None in the tables that you own/, 'who owns no table sees no conflicts');
 $node->sql("CREATE FUNCTION public.concat(text) RETURNS text LANGUAGE sql AS 'SELECT 1/0'; CREATE FUNCTION public.round(numeric, int) RETURNS text LANGUAGE sql AS 'SELECT 1/0'");
 like($node->sql('SET search_path = public, pg_catalog; SELECT converge.report()'), qr/^<!DOCTYPE html>/, 'functions of others are not called');
 my $server = $node->server;
@@ -82,5 +82,5 @@ JS
 
 $server->append_conf('postgresql.conf', 'converge.exchange = off');
 $server->restart;
-like($node->sql('SELECT converge.report()'), qr{>not heard of yet</text>}, 'a node that has said nothing since the start');
+like($node->sql('SELECT converge.report()'), qr{>no contact yet</text>}, 'a node that has said nothing since the start');
 done_testing();

@@ -18,7 +18,7 @@ WHERE n.log_bytes > 0.8 * pg_size_bytes(current_setting('converge.max_log_size')
 -- code: log_expires
 SELECT 'warn' AS level,
     format('node %s', h.node_name) AS subject,
-    format('changes kept for this node can be dropped after %s',
+    format('changes kept for it can be dropped after %s',
         date_trunc('second', h.expires_at)) AS finding,
     'Bring it back before then, remove it with converge.forget_peer() if it is gone for good, '
         || 'or increase converge.max_hint_age.' AS hint,

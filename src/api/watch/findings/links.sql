@@ -33,7 +33,7 @@ WHERE p.state = 'paused' AND current_setting('converge.exchange', true) = 'on';
 SELECT 'warn' AS level,
     format('peer %s', f.node_name) AS subject,
     'peer has no link to this node, and gets its changes only through other nodes' AS finding,
-    format('Add "%s" to converge.peers on node "%s".', n.node_name, f.node_name) AS hint,
+    format('On node "%s", call converge.add_peer() for "%s".', f.node_name, n.node_name) AS hint,
     NULL AS command
 FROM converge.current_facts f, converge.node n
 WHERE NOT (f.about -> 'peers') ? n.node_name;
@@ -48,3 +48,34 @@ SELECT CASE WHEN abs(p.clock_ahead) * 1000 > s.setting::float8 THEN 'fail' ELSE 
     NULL AS command
 FROM converge.stat_peers p, pg_settings s
 WHERE s.name = 'converge.max_clock_skew' AND abs(p.clock_ahead) > 1;
+
+-- One deadlock is retried at once, and is no news.
+-- code: entry_stuck
+SELECT 'fail' AS level,
+    format('entry %s of %s', s.seq, s.origin) AS subject,
+    concat_ws(': ', format('could not apply transaction from peer "%s"', s.peer),
+        NULLIF(concat_ws(' ', s.operation, s."table", s.key), ''), s.error) AS finding,
+    concat(CASE WHEN s.command IS NOT NULL THEN 'This is the last resort. ' END,
+        'Remove the cause (see converge.stuck_entries), and the transaction is retried.') AS hint,
+    s.command || ';' AS command
+FROM converge.stuck_entries s
+WHERE s.sqlstate <> '40P01' OR s.attempts > 1;
+
+-- code: resync_running
+SELECT 'warn' AS level,
+    format('peer %s', r.peer) AS subject,
+    format('resync is %s rows: %s of %s received, %s merged',
+        r.state, r.rows_received, r.rows_total, r.rows_merged) AS finding,
+    'Wait for it: see converge.stat_resync.' AS hint,
+    NULL AS command
+FROM converge.stat_resync r
+WHERE r.active;
+
+-- code: resync_failed
+SELECT 'fail' AS level,
+    format('peer %s', r.peer) AS subject,
+    format('could not continue resync: %s', r.last_error) AS finding,
+    'Remove the cause, and it is retried. See also converge.stuck_entries.' AS hint,
+    NULL AS command
+FROM converge.stat_resync r
+WHERE r.ended_at IS NULL AND NOT r.active AND r.last_error IS NOT NULL;

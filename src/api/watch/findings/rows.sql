@@ -31,3 +31,18 @@ SELECT 'warn' AS level,
     'Insert the parents again, or delete the rows that this lists.' AS hint,
     format('SELECT * FROM converge.orphans(%L);', converge.qualified(o."table")) AS command
 FROM converge.tables_with_orphans() o;
+
+-- code: changes_quarantined
+SELECT 'fail' AS level,
+    format('table %s', q."table") AS subject,
+    format('%s quarantined, the first from entry %s of %s: %s %s',
+        converge.counted(n.changes, 'replicated change is', 'replicated changes are'),
+        q.seq, q.origin, q.operation,
+        CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') THEN concat_ws(': ', q.key, q.error)
+            ELSE '<insufficient privilege>' END) AS finding,
+    'Remove the cause first: see converge.quarantined_changes. They are also retried '
+        || 'automatically.' AS hint,
+    'SELECT converge.retry_quarantined();' AS command
+FROM (SELECT min(id) AS id, count(*) AS changes FROM converge.quarantined_changes
+        GROUP BY "table") n
+    JOIN converge.quarantined_changes q USING (id);

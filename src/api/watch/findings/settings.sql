@@ -71,4 +71,5 @@ SELECT 'warn' AS level,
 FROM converge.current_facts f
     CROSS JOIN jsonb_each(f.about -> 'settings') t
     JOIN converge.group_settings() s ON s.name = t.key AND s.value <> t.value ->> 0
+WHERE s.is_compared
 GROUP BY s.name, s.value, t.value;

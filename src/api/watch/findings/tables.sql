@@ -42,13 +42,51 @@ SELECT 'fail' AS level,
     format('peer %s', f.node_name) AS subject,
     format('peer replicates %s, but this node does not',
         converge.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
-    'Create what is missing and call converge.replicate(). '
-        || 'Until then, a write to such a table stops replication.' AS hint,
-    NULL AS command
+    'Create what is missing and call converge.replicate(); a table that has other rows here must '
+        || 'be emptied first. Until then, a write to such a table stops replication.' AS hint,
+    string_agg(format('SELECT converge.replicate(%L%s);', l.name,
+            (SELECT string_agg(format(', %I => %L', o.key, o.value), '' ORDER BY o.key)
+                FROM jsonb_each_text(f.about -> 'options' -> t.name) o WHERE o.value IS NOT NULL)),
+        ' ' ORDER BY t.name) FILTER (WHERE l.can_be_replicated AND f.about ? 'options') AS command
 FROM converge.current_facts f,
     LATERAL (SELECT jsonb_array_elements_text(f.about -> 'tables') AS name
         EXCEPT SELECT r.name FROM converge.replicated_names r) t
+    LEFT JOIN converge.local_tables l ON l.name = t.name
 GROUP BY f.node_name;
+
+-- A schema of which nothing is replicated, while other tables are, is probably meant to be local.
+-- code: table_local
+SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_schemas s
+                UNION SELECT j.relnamespace FROM converge.judged_tables j WHERE j.is_meant)
+        THEN 'warn' ELSE 'ok' END AS level,
+    format('schema %s', l.relnamespace::regnamespace) AS subject,
+    format('%s not replicated: %s', converge.counted(count(*), 'table is', 'tables are'),
+        converge.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
+    concat(CASE WHEN NOT bool_and(l.can_be_replicated)
+            THEN 'Some cannot be: see converge.advise(). ' END,
+        'Replicate them on every node, or list them under "exclude" of '
+            || 'converge.replicate_schema() with future => true.') AS hint,
+    string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
+        FILTER (WHERE l.can_be_replicated) AS command
+FROM converge.local_tables l
+WHERE l.name NOT IN (
+    SELECT jsonb_array_elements_text(f.about -> 'tables') FROM converge.current_facts f)
+GROUP BY l.relnamespace;
+
+-- code: future_tables_local
+SELECT 'warn' AS level,
+    format('schema %s', n.oid::regnamespace) AS subject,
+    format('new tables are replicated on peer "%s", but not on this node', min(f.node_name))
+        AS finding,
+    'Add parameter "exclude" if tables of the schema are to stay local.' AS hint,
+    CASE WHEN NOT EXISTS (SELECT FROM converge.local_tables l
+            WHERE l.relnamespace = n.oid AND NOT l.can_be_replicated)
+        THEN format('SELECT converge.replicate_schema(%L, future => true);', n.nspname)
+        END AS command
+FROM converge.current_facts f JOIN pg_namespace n ON f.about -> 'schemas' ? n.nspname
+WHERE n.oid NOT IN (SELECT s.schema FROM converge.replicated_schemas s)
+    AND EXISTS (SELECT FROM converge.nodes o WHERE o.is_local AND o.state = 'active')
+GROUP BY n.oid, n.nspname;
 
 -- A migration takes a while to reach all nodes, so the difference must have lasted 60 heartbeats.
 -- code: definition_differs

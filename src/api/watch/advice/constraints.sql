@@ -1,0 +1,81 @@
+-- Constraints and locks, which each node enforces only for itself.
+
+-- A majority can guard a column of a simple type, in a table where deleted rows stay deleted.
+-- code: unique_constraint
+SELECT 2 AS severity, i.relid, i.names AS column_name,
+    'two nodes can take the same unique value, and the later row is quarantined' AS finding,
+    CASE WHEN i.has_expression THEN i.name END AS detail,
+    'If that is too late, let one node decide with a trigger converge.only_at() on every node, or '
+        || 'a majority with converge.unique_everywhere(), which needs voters and on_delete => '
+        || '''delete_wins''. Generated values can come from converge.next_id() instead.' AS hint,
+    CASE WHEN i.on_delete = 'delete_wins' AND i.granularity = 'column' AND i.indnkeyatts = 1
+            AND EXISTS (SELECT FROM converge.nodes n WHERE n.voter)
+            AND EXISTS (SELECT FROM pg_attribute a
+                    JOIN pg_type t ON t.oid = a.atttypid
+                    LEFT JOIN pg_collation o ON o.oid = a.attcollation
+                WHERE a.attrelid = i.indexrelid AND o.collisdeterministic IS NOT FALSE
+                    AND t.typname IN ('text', 'varchar', 'int2', 'int4', 'int8', 'uuid', 'date'))
+        THEN format('SELECT converge.unique_everywhere(%L);', i.indexrelid::regclass)
+        ELSE i.only_at END AS command
+FROM converge.local_constraints i
+WHERE i.indisunique
+    -- no two nodes generate the same value; a uuid among other columns may refer to something
+    AND NOT EXISTS (SELECT FROM converge.judged_columns c
+        WHERE c.relid = i.relid AND c.attnum = ANY (i.attnums[0:i.indnkeyatts - 1])
+            AND (c.typname = 'uuid' AND i.indnkeyatts = 1
+                OR c.value_default ~ 'next_id\(|uuid\w*\('
+                OR (c.relid, c.attnum) IN (
+                    SELECT s.relid, s.attnum FROM converge.drawn_sequences s)))
+    -- two rows that link the same things say the same, so one of them is enough
+    AND NOT (i.is_plain AND i.attnums <@ ARRAY(SELECT unnest(k.conkey) FROM pg_constraint k
+        WHERE k.conrelid = i.relid AND k.contype = 'f'));
+
+-- code: exclusion_constraint
+SELECT 2 AS severity, i.relid, i.names AS column_name,
+    'two nodes can write rows that exclude each other, and the later row is quarantined' AS finding,
+    CASE WHEN i.has_expression THEN i.name END AS detail,
+    'If that is too late, let one node decide with a trigger converge.only_at() on every node.'
+        AS hint,
+    i.only_at AS command
+FROM converge.local_constraints i
+WHERE NOT i.indisunique;
+
+-- code: foreign_key
+SELECT 3 AS severity, j.relid,
+    (SELECT string_agg(a.attname, ', ' ORDER BY a.attnum) FROM pg_attribute a
+        WHERE a.attrelid = j.relid AND a.attnum = ANY (k.conkey)) AS column_name,
+    'another node can delete the parent of a new row' AS finding,
+    NULL AS detail,
+    'converge.orphans() lists such rows. To prevent them, see "Rows without a parent" in '
+        || 'docs/operations.md.' AS hint,
+    NULL AS command
+FROM converge.judged_tables j
+    JOIN pg_constraint k ON k.conrelid = j.relid AND k.contype = 'f' AND k.conparentid = 0
+    LEFT JOIN converge.tables parent ON parent."table" = k.confrelid
+WHERE parent.on_delete IS DISTINCT FROM 'update_wins';
+
+-- code: queue
+SELECT 2 AS severity, j.relid, NULL AS column_name,
+    'table looks like a job queue, and workers on two nodes can take the same job' AS finding,
+    NULL AS detail,
+    'Row locks are local to a node. Run the workers only on the node that holds a '
+        || 'converge.lease(): see docs/queues.md.' AS hint,
+    NULL AS command
+FROM converge.judged_tables j
+WHERE (SELECT bool_or(a.attname
+                ~* '^(lock(ed)?_?(by|at|until|token|id)|(attempted|picked|claimed)_by|reserved_at)$')
+            AND bool_or(a.attname
+                ~* '^((run|scheduled)_at|(max_)?attempts|priority|queue(_name)?|retry_?count)$')
+        FROM pg_attribute a WHERE a.attrelid = j.relid)
+    OR lower(j.relname) IN (SELECT lower(btrim(substring(m[1], '("[^"]+"|[\w$]+)$'), '"'))
+        FROM converge.seen_code s, regexp_matches(s.code,
+            '\mfrom\s+(?:only\s+)?((?:"[^"]+"|[\w.$])+)[^;]*\mskip\s+locked', 'gi') m);
+
+-- code: advisory_locks
+SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
+    'application takes advisory locks, which are local to a node' AS finding,
+    NULL AS detail,
+    'For a lock of the whole group, use converge.lease(): see docs/queues.md.' AS hint,
+    NULL AS command
+WHERE EXISTS (SELECT FROM converge.seen_code s
+    WHERE s.code ~* '\mpg_(try_)?advisory_(xact_)?lock\M');

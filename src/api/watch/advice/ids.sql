@@ -1,0 +1,69 @@
+-- Ids that two nodes can both generate.
+
+-- code: id_from_id_table
+SELECT 1 AS severity, c.relid, c.name AS column_name,
+    'key has no default, and may come from a table of next ids' AS finding,
+    string_agg(DISTINCT n."table"::text, ', ') AS detail,
+    'If it does, keep that table local and give each node its own range.' AS hint,
+    NULL AS command
+FROM converge.judged_columns c
+    JOIN converge.judged_tables j ON j.relid = c.relid
+    JOIN pg_index i ON i.indexrelid = j.key AND i.indnkeyatts = 1
+    JOIN converge.number_tables n ON n.relnamespace = j.relnamespace AND n.relid <> c.relid
+WHERE c.in_key AND NOT c.tied AND c.value_default IS NULL AND c.typname IN ('int4', 'int8')
+    AND (n.replicated OR NOT j.replicated)
+    AND (c.relid, c.attnum) NOT IN (SELECT s.relid, s.attnum FROM converge.drawn_sequences s)
+GROUP BY c.relid, c.name;
+
+-- Which share is free is for check() to say, since it asks the peers.
+-- code: shared_sequence
+SELECT 1 AS severity, c.relid, c.name AS column_name,
+    'sequence generates the same values on every node' AS finding,
+    NULL AS detail,
+    CASE WHEN EXISTS (SELECT FROM converge.own_numbers)
+        THEN 'It is divided among the nodes when the table is replicated.'
+        ELSE 'Rows with equal keys are merged. converge.create_group() gives each node an id '
+            || 'share; for nodes that were set up by hand, converge.check() prints the command.'
+        END AS hint,
+    NULL AS command
+FROM converge.judged_columns c
+WHERE (c.relid, c.attnum) IN (
+    SELECT s.relid, s.attnum FROM converge.drawn_sequences s WHERE abs(s.increment) = 1);
+
+-- code: sequence_in_blocks
+SELECT 1 AS severity, c.relid, c.name AS column_name,
+    'sequence hands out blocks of ids, which cannot be divided among nodes' AS finding,
+    format('%s counts by %s', s.sequence::regclass, s.increment) AS detail,
+    'Let the application take one id at a time, set the increment to 1, and call '
+        || 'converge.own_sequences() again.' AS hint,
+    NULL AS command
+FROM converge.judged_columns c
+    JOIN converge.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
+WHERE NOT s.certain
+    AND abs(s.increment) NOT IN (1, COALESCE((SELECT o.total FROM converge.own_numbers o), 1));
+
+-- code: loose_sequence
+SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
+    'sequence that belongs to no column generates the same values on every node' AS finding,
+    s.sequence::regclass AS detail,
+    'It is divided once the node has an id share, and a table of its schema is replicated.' AS hint,
+    NULL AS command
+FROM converge.loose_sequences s
+WHERE abs(s.increment) = 1 AND s.schema IN (SELECT j.relnamespace FROM converge.judged_tables j);
+
+-- The widest of the other indexes is our guess at the natural key.
+-- code: rows_replaced
+SELECT 2 AS severity, j.relid, NULL AS column_name,
+    'rows are deleted and inserted under new ids, so a row that two nodes replace is doubled'
+        AS finding,
+    (SELECT format('natural key may be (%s)', i.quoted) FROM converge.judged_indexes i
+        WHERE i.relid = j.relid AND NOT i.indisunique AND i.is_plain
+        ORDER BY i.indnkeyatts DESC, i.indexrelid LIMIT 1) AS detail,
+    'If the rows have a natural key, create a unique index on it on every node.' AS hint,
+    NULL AS command
+FROM converge.judged_tables j JOIN pg_stat_all_tables t ON t.relid = j.relid
+WHERE t.n_tup_del > 1 AND t.n_tup_del * 5 >= t.n_tup_ins
+    AND j.key IN (SELECT i.indexrelid FROM converge.drawn_sequences s
+        JOIN pg_index i ON i.indrelid = s.relid AND i.indkey[0] = s.attnum)
+    AND NOT EXISTS (SELECT FROM pg_index i
+        WHERE i.indrelid = j.relid AND i.indisunique AND i.indexrelid <> j.key);

@@ -1,0 +1,35 @@
+-- Triggers, which by default fire only on the node that runs the statement.
+
+-- code: statement_trigger
+SELECT 2 AS severity, t.relid, NULL AS column_name,
+    'statement-level trigger never fires for replicated changes' AS finding,
+    t.name AS detail,
+    'If it must, make it a row-level trigger.' AS hint,
+    NULL AS command
+FROM converge.judged_triggers t
+WHERE t.is_replica AND NOT t.is_for_rows;
+
+-- code: writing_trigger
+SELECT 2 AS severity, t.relid, NULL AS column_name,
+    'trigger fires for replicated changes and writes to a replicated table, which stops replication'
+        AS finding,
+    t.name AS detail,
+    'Let it fire for local changes only, on every node. What it writes is replicated.' AS hint,
+    format('ALTER TABLE %s ENABLE TRIGGER %I;', t."table", t.name) AS command
+FROM converge.judged_triggers t
+WHERE t.is_replica AND t.is_for_rows AND EXISTS (
+    SELECT FROM regexp_matches(t.code, '\m(?:insert\s+into|update|delete\s+from|merge\s+into)\s+'
+            || '(?:only\s+)?((?:"[^"]+"|[\w.$])+)', 'gi') m
+        JOIN converge.judged_tables target
+            ON lower(target.relname) = lower(btrim(substring(m[1], '("[^"]+"|[\w$]+)$'), '"'))
+    WHERE target.is_meant);
+
+-- code: notifying_trigger
+SELECT 2 AS severity, t.relid, NULL AS column_name,
+    'trigger notifies only the listeners of the node that is written to' AS finding,
+    t.name AS detail,
+    'Let it fire for replicated changes too, on every node.' AS hint,
+    format('ALTER TABLE %s ENABLE ALWAYS TRIGGER %I;', t."table", t.name) AS command
+FROM converge.judged_triggers t
+WHERE t.is_local AND t.is_for_rows AND t.code ~* '\mpg_notify\M|\mnotify\s'
+    AND t.code !~* '\m(insert\s+into|update|delete\s+from|merge\s+into|execute)\s';

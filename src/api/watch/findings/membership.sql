@@ -1,0 +1,20 @@
+-- This node's place in its group.
+
+-- code: join_unfinished
+SELECT 'fail' AS level,
+    format('node %s', n.node_name) AS subject,
+    'node has not finished joining, and rejects writes' AS finding,
+    'See converge.stat_join. If converge.join_group() has failed or was canceled, call it again.'
+        AS hint,
+    NULL AS command
+FROM converge.nodes n
+WHERE n.is_local AND n.state = 'joining';
+
+-- code: node_left
+SELECT 'warn' AS level,
+    format('node %s', n.node_name) AS subject,
+    'node has left its group, and rejects writes' AS finding,
+    'To take part again, join with a new database and a new name.' AS hint,
+    NULL AS command
+FROM converge.nodes n
+WHERE n.is_local AND n.state = 'left';
