@@ -78,7 +78,7 @@ groups:
 
       # All findings that have no alert of their own above.
       - alert: ConvergeCheckFails
-        expr: converge_finding_count{level="fail", code!~"node_unreachable|replication_stalled|link_failed|rows_differ|clock_skew"} > 0
+        expr: converge_finding_count{level="fail", code!~"node_unreachable|replication_stalled|link_failed|apply_failed|entry_stuck|rows_differ|clock_skew"} > 0
         for: 5m
         labels: {severity: page}
         annotations:
