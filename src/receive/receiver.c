@@ -28,6 +28,7 @@
 #include "core/gossip/wire.h"
 #include "group/join.h"
 #include "group/reports.h"
+#include "group/witness.h"
 #include "guc.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
@@ -765,6 +766,8 @@ may_go_on(Receiver *r)
 	if (!wanted)
 		return false;
 	cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
+	if (r->db->standing.witness)
+		return true;
 	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
 							&r->lack, &r->loop.pass.blocks);
 }
@@ -830,6 +833,12 @@ run(Receiver *r)
 		greet(r);
 		cvg_join_take(r->db, r->conn, r->name, r->replica_id, invalid);
 		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
+	}
+	if (r->db->standing.witness)
+	{
+		for (connect_to_peer(r); may_go_on(r);)
+			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
+		return;
 	}
 	exchange(r);
 }

@@ -12,3 +12,7 @@ CREATE FUNCTION converge.name_key_columns() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'name_key_columns';
 SELECT converge.name_key_columns();
 DROP FUNCTION converge.name_key_columns();
+
+-- The rules of advise() are in converge.current_advice now.
+DROP VIEW converge.advice_in_short, converge.advice, converge.column_advice, converge.unique_advice,
+    converge.schema_advice;

@@ -108,7 +108,8 @@ my %may = (
 	'session' => [qw(catalog core/base core/gossip log table)],
 	'api/replicate' => [qw(api capture catalog core/base core/gossip log merge past peer session table types)],
 	'api/ddl' => [qw(api api/replicate capture catalog core/base log merge past serve table)],
-	'api/node' => [qw(api catalog core/base core/gossip group log majority types)],
+	'api/node' => [qw(api api/group catalog core/base core/gossip group log majority peer types)],
+	'api/group' => [qw(api api/node capture catalog core/base core/gossip group log majority peer session)],
 	'api/watch' => [qw(api catalog core/base core/gossip log session)],
 	'apply' => [qw(catalog core/base core/gossip core/row log merge past table)],
 	'group' => [qw(apply catalog core/base core/gossip log merge past peer table types)],
@@ -292,11 +293,15 @@ check('no comment begins with "The same"', @leaning);
 my @unqualified;
 for my $path (files(qr/\.sql$/, 'src'), grep { !/--0\.1\.0\.sql$/ } files(qr/--.*\.sql$/, 'sql'))
 {
+	# these are parts of views in files that pin the search_path
+	next if $path =~ m{^src/api/watch/(findings|advice)/};
 	my $sql = slurp($path);
+	my $pinned = $sql =~ /^SET LOCAL search_path = pg_catalog, pg_temp;$/m;
 	$sql =~ s/--[^\n]*|\/\*.*?\*\///gs;
 	while ($sql =~ /(CREATE (?:OR REPLACE )?VIEW\b.*?;|CREATE TABLE\b.*?;|\bLANGUAGE sql\b.*?;|^(?:SELECT|INSERT|UPDATE|DELETE)\b.*?;)/gms)
 	{
 		my $statement = $1;
+		next if $pinned && $statement =~ /^CREATE VIEW|^LANGUAGE sql[^\$]*SET search_path TO pg_catalog/;
 		my $table = $statement =~ /^CREATE TABLE/;
 		$statement =~ s/'(?:[^']|'')*'/''/g unless $statement =~ /^LANGUAGE/;
 		$statement =~ s/\bSELECT \*/SELECT/g;

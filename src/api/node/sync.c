@@ -56,10 +56,12 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 	int			own = cvg_own_slot(db);
 
+	if (m->witness || db->standing.witness)
+		return NULL;			/* no changes pass between the two */
 	if (own >= 0 && m->progress[own] < own_seq)
-		return "has not taken everything from here";
+		return "has not applied all changes of this node";
 	if ((origin != NULL ? origin->seq : 0) < m->last_seq)
-		return "has more than is applied here";
+		return "has changes that are not applied here";
 	return m->heard.kick < kick ? "has not answered yet" : NULL;
 }
 

@@ -13,6 +13,7 @@
 #include "api/replicate/replicate.h"
 #include "catalog/attempt.h"
 #include "catalog/history.h"
+#include "catalog/roster.h"
 #include "catalog/versions.h"
 #include "core/gossip/facts.h"
 #include "log/attach.h"
@@ -39,7 +40,10 @@ cvg_peers_to_ask(void)
 		return NIL;				/* the command brings along what they have */
 	n = cvg_peers_now(&peers);
 	for (int i = 0; i < n; i++)
-		result = lappend(result, &peers[i]);
+	{
+		if (cvg_shares_data_with(peers[i].name))
+			result = lappend(result, &peers[i]);
+	}
 	return result;
 }
 
@@ -174,7 +178,7 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
 	/* a table from a dump has an index on births if it was replicated without a key */
 	if (!OidIsValid(index) || OidIsValid(cvg_birth_index(RelationGetRelid(rel))))
 		return InvalidOid;
-	if (peers->keyless == NULL && cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
+	if (peers->keyless == NULL && cvg_known_nodes_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
 		return index;
 	ereport(NOTICE,
 			(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),

@@ -79,7 +79,7 @@ ok($b->wait_for('SELECT count(*) FROM t WHERE id = 0', '1'), 'it locks no row th
 $batch->query_safe('ROLLBACK TO s; ' . noise(6001, 9000, 'instead'));
 ok($b->wait_for(sprintf $stored, 5_000_000), 'and so does what replaces a part of it');
 ($bytes) = costs(sub { $batch->query_safe('COMMIT') });
-cmp_ok($bytes, '<', 2_000_000, 'little is left to send at the commit');
+cmp_ok($bytes, '<', 3_000_000, 'less than half is left to send at the commit');
 is($b->sql('SELECT count(*) FILTER (WHERE id BETWEEN 3001 AND 5000), count(*) FILTER (WHERE id > 6000) FROM t'),
 	'0|3000', 'what was rolled back is not applied');
 

@@ -1,0 +1,81 @@
+-- Links to peers, and the peers' clocks.
+
+-- code: link_failed
+SELECT 'fail' AS level,
+    format('peer %s', p.name) AS subject,
+    concat('could not receive changes', ': ' || p.last_error) AS finding,
+    'Remove the cause, and the link reconnects by itself. '
+        || 'See "Troubleshooting" in docs/operations.md.' AS hint,
+    NULL AS command
+FROM converge.stat_peers p
+WHERE p.state = 'failed';
+
+-- code: apply_failed
+SELECT 'fail' AS level,
+    format('peer %s', p.name) AS subject,
+    format('could not apply all changes: %s', p.last_error) AS finding,
+    'Remove the cause, and the changes are retried. '
+        || 'See also blocked_by in converge.stat_peers.' AS hint,
+    NULL AS command
+FROM converge.stat_peers p
+WHERE p.state = 'streaming' AND p.last_error IS NOT NULL;
+
+-- code: link_paused
+SELECT 'warn' AS level,
+    format('peer %s', p.name) AS subject,
+    'replication from this peer is paused' AS finding,
+    NULL AS hint,
+    format('SELECT converge.peer_resume(%L);', p.name) AS command
+FROM converge.stat_peers p
+WHERE p.state = 'paused' AND current_setting('converge.exchange', true) = 'on';
+
+-- code: link_one_way
+SELECT 'warn' AS level,
+    format('peer %s', f.node_name) AS subject,
+    'peer has no link to this node, and gets its changes only through other nodes' AS finding,
+    format('On node "%s", call converge.add_peer() for "%s".', f.node_name, n.node_name) AS hint,
+    NULL AS command
+FROM converge.current_facts f, converge.node n
+WHERE NOT (f.about -> 'peers') ? n.node_name;
+
+-- code: clock_skew
+SELECT CASE WHEN abs(p.clock_ahead) * 1000 > s.setting::float8 THEN 'fail' ELSE 'warn' END AS level,
+    format('peer %s', p.name) AS subject,
+    format('clock is %s s %s the local clock', round(abs(p.clock_ahead)::numeric, 1),
+        CASE WHEN p.clock_ahead > 0 THEN 'ahead of' ELSE 'behind' END) AS finding,
+    'Run NTP on both servers. '
+        || 'Beyond converge.max_clock_skew, changes of the faster one are held back.' AS hint,
+    NULL AS command
+FROM converge.stat_peers p, pg_settings s
+WHERE s.name = 'converge.max_clock_skew' AND abs(p.clock_ahead) > 1;
+
+-- One deadlock is retried at once, and is no news.
+-- code: entry_stuck
+SELECT 'fail' AS level,
+    format('entry %s of %s', s.seq, s.origin) AS subject,
+    concat_ws(': ', format('could not apply transaction from peer "%s"', s.peer),
+        NULLIF(concat_ws(' ', s.operation, s."table", s.key), ''), s.error) AS finding,
+    concat(CASE WHEN s.command IS NOT NULL THEN 'This is the last resort. ' END,
+        'Remove the cause (see converge.stuck_entries), and the transaction is retried.') AS hint,
+    s.command || ';' AS command
+FROM converge.stuck_entries s
+WHERE s.sqlstate <> '40P01' OR s.attempts > 1;
+
+-- code: resync_running
+SELECT 'warn' AS level,
+    format('peer %s', r.peer) AS subject,
+    format('resync is %s rows: %s of %s received, %s merged',
+        r.state, r.rows_received, r.rows_total, r.rows_merged) AS finding,
+    'Wait for it: see converge.stat_resync.' AS hint,
+    NULL AS command
+FROM converge.stat_resync r
+WHERE r.active;
+
+-- code: resync_failed
+SELECT 'fail' AS level,
+    format('peer %s', r.peer) AS subject,
+    format('could not continue resync: %s', r.last_error) AS finding,
+    'Remove the cause, and it is retried. See also converge.stuck_entries.' AS hint,
+    NULL AS command
+FROM converge.stat_resync r
+WHERE r.ended_at IS NULL AND NOT r.active AND r.last_error IS NOT NULL;
