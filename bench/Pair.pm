@@ -108,6 +108,7 @@ use Servers;
 sub set_up
 {
 	my ($self) = @_;
+	local $ENV{PGOPTIONS} = '-c client_min_messages=warning';
 	q1($self->here, 'CREATE PUBLICATION p');
 	q1($self->there, "CREATE SUBSCRIPTION s CONNECTION '${\ route($self->there, $self->here) }' PUBLICATION p "
 		  . 'WITH (binary = true, synchronous_commit = local)');

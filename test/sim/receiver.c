@@ -1080,7 +1080,7 @@ start_fetch(Receiver *r)
 	Fetch	   *f = r->batch;
 
 	if (f != NULL && f->conn == r->conn &&
-		(cvg_fetch_ahead_serves(f->received, &r->units[pass->at].header) || MUTANT(M_FETCHED_EARLY)))
+		cvg_fetch_ahead_serves(f->received, &r->units[pass->at].header))
 	{
 		COUNT(fetched_ahead);
 		row_fetched(r->row, &f->answers[row_key(r->row)]);

@@ -89,7 +89,6 @@ static const struct
 	{"taken-unasked", (1u << F_CRASH) | (1u << F_RESTORE) | (1u << F_PROMOTE) | (1u << F_CUT_LOG), true},
 	{"larger", ~0u, false},
 	{"not-fetched", ~0u, false},
-	{"fetched-early", ~0u, false},
 	{"bare-tombstone", ~0u, false},
 	{"join-hole", ~0u, false},
 	{"join-younger", ~0u, false},

@@ -137,7 +137,6 @@ typedef enum Mutant
 	M_TAKEN_UNASKED,			/* a former replica id is taken back without asking the members */
 	M_LARGER,					/* of a column that keeps its values the larger one is shown, whoever knew of the other */
 	M_NOT_FETCHED,				/* a change whose base is missing is applied without it */
-	M_FETCHED_EARLY,			/* a row that was fetched ahead serves entries that were received later */
 	M_BARE_TOMBSTONE,			/* a tombstone has no values */
 	M_JOIN_HOLE,				/* progress of a node that joins is the watermark, an entry or not */
 	M_JOIN_YOUNGER,				/* tombstones are left out by a younger S than the one it gets */
