@@ -84,7 +84,8 @@ CREATE VIEW converge.help AS
     )
     SELECT COALESCE(t.topic, 'more') AS topic, o.call AS name, o.what
     FROM objects o LEFT JOIN topics t ON o.name::pg_catalog.text OPERATOR(pg_catalog.=) ANY (t.names)
-    WHERE (t.topic OPERATOR(pg_catalog.=) 'rows' OR NOT o.of_type) AND o.name NOT IN ('help', 'findings', 'advice_details', 'table_risks')
+    WHERE (t.topic OPERATOR(pg_catalog.=) 'rows' OR NOT o.of_type) AND o.name NOT IN ('help', 'findings', 'advice_details', 'table_risks',
+            'end_quarantined', 'subscribed_tables')
         AND o.name::pg_catalog.text OPERATOR(pg_catalog.!~) '^stat_get_'
         AND o.what OPERATOR(pg_catalog.!~*) '^(peer protocol|for peers|internal|implementation|(event )?trigger|marks a value|support)|for the view'
     ORDER BY t.number, pg_catalog.array_position(t.names, o.name::pg_catalog.text), o.call;
