@@ -34,6 +34,8 @@ ok($copy->wait_for('SELECT last_error FROM converge.stat_peers', $refused), 'the
 ok($b->wait_for($duplicates, "a|a|$copy_id"), 'the peer reports both replica ids');
 my $host = 'SELECT client_host IS NOT NULL FROM converge.duplicate_nodes()';
 is($b->sql($host) . $b->sql("SET ROLE visitor; $host"), 'tf', 'and where it comes from, but not to everybody');
+is($b->sql("SELECT level, subject FROM converge.diagnostics WHERE code = 'node_duplicated'"),
+	'fail|node a', 'check() names it');
 # A paused link leaves the refusal to the voter.
 $copy->pause('b');
 my (undef, $out, $err) = $copy->try("SET converge.consistency_timeout = '2s'; SELECT converge.lease('nightly', '9 min')");

@@ -18,3 +18,13 @@ SELECT 'warn' AS level,
     NULL AS command
 FROM converge.nodes n
 WHERE n.is_local AND n.state = 'left';
+
+-- code: node_duplicated
+SELECT 'fail' AS level,
+    format('node %s', d.node_name) AS subject,
+    concat('two servers are running under this node name',
+        ', and the one at ' || d.client_host || ' is refused') AS finding,
+    'Stop the copy, or set converge.exchange to off there. After a failover, stop the old primary.'
+        AS hint,
+    NULL AS command
+FROM converge.duplicate_nodes() d;
