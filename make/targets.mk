@@ -18,6 +18,11 @@ t:
 dev:
 	@bash test/run.sh build
 
+# Wraps the lines of C files that are wider than 100 columns; FILES="..." picks.
+.PHONY: format
+format:
+	@perl tools/format.pl $(FILES)
+
 lint:
 	@perl test/lint/lint.pl
 	@bash test/lint/linters.sh

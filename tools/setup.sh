@@ -95,6 +95,7 @@ optional_packages()
 	[ -n "$want_short" ] || return 0
 	command -v npm >/dev/null || echo npm
 	command -v git >/dev/null || echo git
+	command -v clang-format >/dev/null || echo clang-format
 	command -v clang-tidy >/dev/null || echo clang-tidy
 	command -v perlcritic >/dev/null || echo libperl-critic-perl
 	command -v shellcheck >/dev/null || echo shellcheck

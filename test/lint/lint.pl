@@ -250,6 +250,22 @@ for my $file (@c)
 check('no source file over 900 lines', @long_files);
 check('no function over 100 lines', @long_functions);
 
+# Files of release 0.1.0 are left as they are.  "make format" wraps the lines of the others.
+my %released = map { $_ => 1 } split /\n/, slurp('test/lint/released.txt');
+my @wide;
+for my $file (grep { !$released{$_} } files(qr/\.[ch]$/, qw(src test bench)))
+{
+	my $n = 0;
+	for my $line (split /\n/, slurp($file))
+	{
+		$n++;
+		1 while $line =~ s/\t+/' ' x (4 * length($&) - $-[0] % 4)/e;
+		push @wide, "$file:$n" if length $line > 100;
+	}
+}
+check('test/lint/released.txt lists files that exist', grep { !-e } sort keys %released);
+check('no line of a new file is wider than 100 columns (make format)', @wide);
+
 # --- leftovers ----------------------------------------------------------
 my @all = grep { !m{^test/lint/} }
   files(qr/\.([chs]|sql|pl|pm|spec|sh|py|md|mk)$|^Makefile$|run$/,

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # test/lint/linters.sh: clang-tidy, perlcritic, shellcheck, eslint and tsc.  What they
-# look for is said here, and for eslint in js/, and nowhere else.  Files of release 0.1.0 (names in released.txt, without
-# folders, since files move) are left alone.  Last line: "N passed, N failed".
+# look for is said here, and for eslint in js/, and nowhere else.  Files of release 0.1.0 (released.txt)
+# are left alone.  Last line: "N passed, N failed".
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tools/lib.sh
@@ -12,7 +12,7 @@ passed=0 failed=0
 newer()
 {
 	find src test tools bench docs examples .ci \( -name build -o -name node_modules \) -prune -o -type f -print |
-		grep -E "$1" | sort | awk -F/ 'NR == FNR { old[$1] = 1; next } !($NF in old)' test/lint/released.txt -
+		grep -E "$1" | sort | grep -vxFf test/lint/released.txt
 }
 
 # check PROGRAM FILES COMMAND...: its output are the findings

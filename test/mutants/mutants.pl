@@ -14,8 +14,8 @@
 #   mutants.pl apply NAME TREE    make the mistake in a copy of the source
 #   mutants.pl revert NAME TREE   and take it back
 #
-# Each is the replacement of a text that occurs exactly once in a file; when the
-# source has changed so that it does not any more, apply and check say so.
+# Each is the replacement of a text that occurs exactly once in a file, however its lines are
+# wrapped; when the source has changed so that it does not any more, apply and check say so.
 use strict;
 use warnings;
 use Digest::MD5 qw(md5_hex);
@@ -487,9 +487,12 @@ sub changed
 	open my $in, '<', $path or die "$path: $!\n";
 	my $text = do { local $/; <$in> };
 	close $in;
+	my $place = join '\s+', map { quotemeta } split ' ', $from;
 	my $n = () = $text =~ /\Q$from\E/g;
+	$place = quotemeta $from if $n > 0;
+	$n = () = $text =~ /$place/g;
 	die "$m->[0]: the text to replace is there $n times in $m->[2]: this mutant has to be written anew\n" if $n != 1;
-	return $text =~ s/\Q$from\E/$to/r;
+	return $text =~ s/$place/$to/r;
 }
 
 sub change
