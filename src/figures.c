@@ -67,7 +67,8 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 	for (int i = 0; i < db->norigins; i++)
 	{
 		/* the own seq is read without commit_lock: it only grows, and may be a moment old */
-		int64		here = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
+		int64		here = db->origins[i].id == db->origin ? db->last_committed_seq :
+															 db->origins[i].seq;
 		int64		there = member->progress[i];
 
 		/* its own entries: those that it has just announced, too */

@@ -4,13 +4,13 @@
  *	  Measuring how long changes take to arrive, at places that hold a lock anyway.
  *
  * Here.  When an entry is committed here we count its age by the clock of the node that wrote it;
- * the links have measured how far that clock is from ours.  A stamp can be ahead of its node's clock,
- * if the node had seen a write from a faster one.  Then the entry counts as old as the answer that
- * brought it.
+ * the links have measured how far that clock is from ours.  A stamp can be ahead of its node's
+ * clock, if the node had seen a write from a faster one.  Then the entry counts as old as the
+ * answer that brought it.
  *
  * Everywhere.  One own entry at a time is watched, from its commit until the last member has
- * reported it, including the report's way back.  Other commits only check that one is being watched.
- * While a member is away nothing is counted; its absence counts when it returns.
+ * reported it, including the report's way back.  Other commits only check that one is being
+ * watched.  While a member is away nothing is counted; its absence counts when it returns.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,8 +45,8 @@ typedef struct CvgOriginFigures
 } CvgOriginFigures;
 
 /*
- * When did a peer send an answer, by our clock?  "there" is the time by its own clock, or 0 if the head
- * of the answer has not arrived.  Under CvgDb.lock.
+ * When did a peer send an answer, by our clock?  "there" is the time by its own clock, or 0 if the
+ * head of the answer has not arrived.  Under CvgDb.lock.
  */
 extern TimestampTz cvg_figures_sent(CvgDb *db, const char *peer_name, CvgStamp there,
 									TimestampTz now);
@@ -76,14 +76,20 @@ extern CvgGap cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int6
 /* A node that is up is heard from within the heartbeat interval plus this. */
 #define CVG_SILENT_MS	5000
 
-/* Is a node up, given when it last reported?  "at" was read earlier, so it is in the future only if the clock was set back. */
+/*
+ * Is a node up, given when it last reported?  "at" was read earlier, so it is in the future only if
+ * the clock was set back.
+ */
 static inline bool
 cvg_reported_lately(TimestampTz at)
 {
-	return at != 0 && !cvg_has_passed(at, GetCurrentTimestamp(), cvg_heartbeat_interval_ms + CVG_SILENT_MS);
+	return at != 0 &&
+		!cvg_has_passed(at, GetCurrentTimestamp(), cvg_heartbeat_interval_ms + CVG_SILENT_MS);
 }
 
-/* Part of a transaction has got to a member, or come from it: that is no stall.  Takes CvgDb.lock. */
+/*
+ * Part of a transaction has got to a member, or come from it: that is no stall.  Takes CvgDb.lock.
+ */
 extern void cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it);
 
 #endif							/* CVG_FIGURES_H */

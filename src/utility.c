@@ -22,8 +22,10 @@ cvg_utility_go_on(CvgUtility *u)
 		step(u);
 		return;
 	}
-	(next_hook != NULL ? next_hook : standard_ProcessUtility)
-		(u->statement, u->text, u->read_only_tree, u->context, u->params, u->environment, u->dest, u->completion);
+	(next_hook != NULL ? next_hook : standard_ProcessUtility)(u->statement, u->text,
+															  u->read_only_tree, u->context,
+															  u->params, u->environment, u->dest,
+															  u->completion);
 	u->statement = NULL;
 	u->text = NULL;
 }
@@ -35,10 +37,12 @@ cvg_utility_is_last(void)
 }
 
 static void
-utility(PlannedStmt *statement, const char *text, bool read_only_tree, ProcessUtilityContext context,
-		ParamListInfo params, QueryEnvironment *environment, DestReceiver *dest, QueryCompletion *completion)
+utility(PlannedStmt *statement, const char *text, bool read_only_tree,
+		ProcessUtilityContext context, ParamListInfo params, QueryEnvironment *environment,
+		DestReceiver *dest, QueryCompletion *completion)
 {
-	CvgUtility	u = {statement, text, read_only_tree, context, params, environment, dest, completion, first_step};
+	CvgUtility	u = {statement, text, read_only_tree, context, params,
+					 environment, dest, completion, first_step};
 
 	cvg_utility_go_on(&u);
 }

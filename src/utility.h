@@ -6,8 +6,9 @@
  * There is one hook, and init.c lists the steps that look at a statement, in order.  Each does its
  * part and calls the next, so it runs both before and after all later ones.
  *
- * A statement such as ROLLBACK or CALL may end the transaction that its tree belongs to, so the tree
- * may be gone afterwards.  A step must save what it needs beforehand: statement and text become NULL.
+ * A statement such as ROLLBACK or CALL may end the transaction that its tree belongs to, so the
+ * tree may be gone afterwards.  A step must save what it needs beforehand: statement and text
+ * become NULL.
  *
  *-------------------------------------------------------------------------
  */

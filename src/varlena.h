@@ -66,8 +66,8 @@ cvg_varlena_copy(CvgSlice content)
 }
 
 /*
- * The value compressed, ready to be stored in a row.  It is returned as it is if that saves nothing, or if the server
- * has no lz4: pglz would take more time than it saves.
+ * The value compressed, ready to be stored in a row.  It is returned as it is if that saves
+ * nothing, or if the server has no lz4: pglz would take more time than it saves.
  */
 static inline Datum
 cvg_varlena_compressed(Datum value)

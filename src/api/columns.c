@@ -73,7 +73,8 @@ cvg_col_pointer(Datum value)
 NullableDatum
 cvg_col_text(const char *value)
 {
-	return cvg_col_pointer(value != NULL && value[0] != '\0' ? CStringGetTextDatum(value) : (Datum) 0);
+	return cvg_col_pointer(value != NULL && value[0] != '\0' ? CStringGetTextDatum(value) :
+															   (Datum) 0);
 }
 
 NullableDatum
@@ -93,8 +94,10 @@ cvg_interval_us(const Interval *interval)
 {
 	TimestampTz now = GetCurrentTimestamp();
 
-	return DatumGetTimestampTz(DirectFunctionCall2(timestamptz_pl_interval, TimestampTzGetDatum(now),
-												   IntervalPGetDatum(interval))) - now;
+	return DatumGetTimestampTz(DirectFunctionCall2(timestamptz_pl_interval,
+												   TimestampTzGetDatum(now),
+												   IntervalPGetDatum(interval))) -
+		now;
 }
 
 void
@@ -110,5 +113,6 @@ cvg_col_names(const CvgNames *list)
 
 	for (int i = 0; i < list->n; i++)
 		elems[i] = CStringGetTextDatum(list->names[i]);
-	return cvg_col(PointerGetDatum(construct_array(elems, list->n, TEXTOID, -1, false, TYPALIGN_INT)));
+	return cvg_col(
+		PointerGetDatum(construct_array(elems, list->n, TEXTOID, -1, false, TYPALIGN_INT)));
 }

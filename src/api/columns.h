@@ -29,7 +29,10 @@ extern NullableDatum cvg_col_pointer(Datum value);
 extern NullableDatum cvg_col_text(const char *value);
 extern NullableDatum cvg_col_time(TimestampTz value);
 
-/* Microseconds as milliseconds with three decimals.  NULL if there are no samples: zero would look fast. */
+/*
+ * Microseconds as milliseconds with three decimals.  NULL if there are no samples: zero would look
+ * fast.
+ */
 extern NullableDatum cvg_col_ms(double us, int64 samples);
 
 /* Four columns: the mean, and the 50th, 95th and 99th percentile. */
@@ -40,10 +43,12 @@ extern NullableDatum cvg_col_ms(double us, int64 samples);
 	cvg_col_ms(cvg_histogram_quantile(h, 0.99), (h)->n)
 
 /*
- * Add a row to a function's set, after InitMaterializedSRF(), or form its only row.  The arguments are the columns.
- * Extra ones are ignored, since the function may be declared as in an older release.
+ * Add a row to a function's set, after InitMaterializedSRF(), or form its only row.  The arguments
+ * are the columns.  Extra ones are ignored, since the function may be declared as in an older
+ * release.
  */
-#define CVG_COLUMNS(...)	(NullableDatum[]) {__VA_ARGS__}, lengthof(((NullableDatum[]) {__VA_ARGS__}))
+#define CVG_COLUMNS(...) \
+	(NullableDatum[]) {__VA_ARGS__}, lengthof(((NullableDatum[]) {__VA_ARGS__}))
 #define cvg_put_row(fcinfo, ...)	cvg_put_columns(fcinfo, CVG_COLUMNS(__VA_ARGS__))
 #define cvg_return_row(fcinfo, ...)	cvg_return_columns(fcinfo, CVG_COLUMNS(__VA_ARGS__))
 extern void cvg_put_columns(FunctionCallInfo fcinfo, const NullableDatum *columns, int n);

@@ -18,10 +18,13 @@
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
 
-/* Loop over the relations in a list of OIDs.  Each is open during its turn, so do not leave the loop early. */
+/*
+ * Loop over the relations in a list of OIDs.  Each is open during its turn, so do not leave the
+ * loop early.
+ */
 #define cvg_foreach_relation(rel, oids, lockmode) \
-	foreach_oid(rel##_oid, oids) \
-		for (Relation rel = table_open(rel##_oid, lockmode); rel != NULL; table_close(rel, NoLock), rel = NULL)
+	foreach_oid(rel##_oid, oids) for (Relation rel = table_open(rel##_oid, lockmode); rel != NULL; \
+									  table_close(rel, NoLock), rel = NULL)
 
 /* Like cvg_foreach_relation(), but skips those that store no rows. */
 #define cvg_foreach_leaf(rel, oids, lockmode) \
@@ -29,13 +32,17 @@
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 
 /* Loop over the columns of a relation, except dropped ones. */
-#define cvg_foreach_column(att, rel)	foreach_ptr(FormData_pg_attribute, att, cvg_live_columns(rel))
+#define cvg_foreach_column(att, rel) \
+	foreach_ptr(FormData_pg_attribute, att, cvg_live_columns(rel))
 extern List *cvg_live_columns(Relation rel);
 
 /* Is there a column _converge, of whatever type? */
 #define cvg_has_state_column(relid)		(get_attnum(relid, CVG_STATE_COLUMN) != InvalidAttrNumber)
 
-/* Run one command as the current user.  Our event triggers do nothing while cvg_running_command is set. */
+/*
+ * Run one command as the current user.  Our event triggers do nothing while cvg_running_command is
+ * set.
+ */
 extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
 extern bool cvg_running_command;
 
@@ -52,7 +59,9 @@ extern void cvg_invalidate_tree(Oid relid);
 
 extern void cvg_check_owner(Oid relid);
 
-/* Does row-level security limit the current user on this table, or on the root of this partition? */
+/*
+ * Does row-level security limit the current user on this table, or on the root of this partition?
+ */
 extern bool cvg_rows_are_hidden(Oid relid);
 
 /* For functions that show or change any row: the user must own the table, and see all of it. */
@@ -77,7 +86,10 @@ extern int	cvg_parse_choice(const char *parameter, const char *value, const char
 /* The table that has rows of this type.  The hint for the error may be NULL. */
 extern Oid	cvg_table_of_row(Oid type, const char *hint);
 
-/* Requirements for the table that replicate() is called for, and for every relation in its partition tree. */
+/*
+ * Requirements for the table that replicate() is called for, and for every relation in its
+ * partition tree.
+ */
 extern void cvg_check_root(Relation rel);
 extern void cvg_check_member(Relation rel);
 
@@ -88,8 +100,8 @@ extern AttrNumber cvg_check_state_column(Relation rel);
 extern Oid	cvg_choose_key(Relation rel, const char *index_name);
 
 /*
- * The best unique index to use instead of a primary key, or InvalidOid.  Unless columns is NULL, it must be on
- * exactly these, as cvg_key_names() lists them.
+ * The best unique index to use instead of a primary key, or InvalidOid.  Unless columns is NULL, it
+ * must be on exactly these, as cvg_key_names() lists them.
  */
 extern Oid	cvg_unique_key(Relation rel, const char *columns);
 extern char *cvg_key_names(Oid index);
@@ -109,7 +121,10 @@ extern void cvg_check_key_index(Relation rel, Oid index);
 /* Attribute numbers of an index's key columns; none for InvalidOid. */
 extern Bitmapset *cvg_index_columns(Oid index);
 
-/* Is this live column merged as part of a unit?  Key columns, generated ones, CRDTs and the state are not. */
+/*
+ * Is this live column merged as part of a unit?  Key columns, generated ones, CRDTs and the state
+ * are not.
+ */
 extern bool cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key);
 
 #endif							/* CVG_API_TABLES_H */

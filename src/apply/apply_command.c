@@ -5,15 +5,17 @@
  *	  the changes before it and those after it, which may need what it creates.
  *
  * The command, its row, its outcome and the entry's progress are one local transaction that has no
- * other entry.  So the command runs once, whatever crashes, and holds its locks no longer than its own
- * entry needs.  It waits for a lock only as long as users may be kept waiting behind it; then the whole
- * transaction is tried again.  If the command fails, that is recorded and the entry goes on.
+ * other entry.  So the command runs once, whatever crashes, and holds its locks no longer than its
+ * own entry needs.  It waits for a lock only as long as users may be kept waiting behind it; then
+ * the whole transaction is tried again.  If the command fails, that is recorded and the entry goes
+ * on.
  *
  * It may change tables that this transaction has open, so they are closed first, and opened again
  * when the next change needs them.
  *
  * A node made from a dump or copy of another one has its tables as the commands left them, and
- * converge.seen_commands lists those commands.  Running them again might drop what was created since.
+ * converge.seen_commands lists those commands.  Running them again might drop what was created
+ * since.
  *
  *-------------------------------------------------------------------------
  */

@@ -36,7 +36,8 @@
 #define CHEAP_ROWS		100
 
 /* ERROR: the peer has sent something that it must not.  The arguments are those of errmsg(). */
-#define protocol_error(...)	ereport(ERROR, (errcode(ERRCODE_PROTOCOL_VIOLATION), errmsg(__VA_ARGS__)))
+#define protocol_error(...) \
+	ereport(ERROR, (errcode(ERRCODE_PROTOCOL_VIOLATION), errmsg(__VA_ARGS__)))
 
 static CvgApply apply;
 
@@ -163,7 +164,8 @@ look_up_descriptors(CvgApply *ap)
 
 		ap->descs[i] = cvg_descriptor_lookup(hash);
 		if (ap->descs[i] == NULL)
-			protocol_error("peer did not send table description %016llx", (unsigned long long) hash);
+			protocol_error("peer did not send table description %016llx",
+						   (unsigned long long) hash);
 	}
 }
 
@@ -227,7 +229,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 		(*map)->passed++;
 	else if ((*map)->translation != NULL)
 		cvg_apply_change(ap, *map, translate_change(ap, *map));
-	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT && cvg_descriptor_is_commands((*map)->desc))
+	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT &&
+			 cvg_descriptor_is_commands((*map)->desc))
 		cvg_apply_command(ap, *map, &ap->change);
 	else if (singly || !cvg_bulk_add(ap, *map, &ap->change, bytes))
 		cvg_apply_change(ap, *map, &ap->change);
@@ -289,7 +292,9 @@ apply_changes(CvgApply *ap, CvgSlice bytes)
 static void
 begin_context(ErrorContextCallback *callback)
 {
-	*callback = (ErrorContextCallback) {.previous = error_context_stack,.callback = cvg_apply_error_context,.arg = &apply};
+	*callback = (ErrorContextCallback) {.previous = error_context_stack,
+									   .callback = cvg_apply_error_context,
+									   .arg = &apply};
 	error_context_stack = callback;
 }
 
@@ -302,7 +307,8 @@ finish_entry(CvgApply *ap)
 					   ap->changes_done, ap->body.nchanges);
 	if (ap->parts_seal != ap->body.parts_seal)
 		protocol_error("the parts of a peer's entry are those of another one");
-	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body, cvg_slice_cstring(ap->db->replica_id));
+	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body,
+					  cvg_slice_cstring(ap->db->replica_id));
 	ap->counts.entries++;
 	ap->incomplete = false;
 }
@@ -374,7 +380,8 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	/* our clock may have been set back since the entry was admitted */
 	ap->latest = Max(ap->header.stamp, cvg_latest_stamp());
 	cvg_progress_join_stable(ap, ap->body.stable, ap->latest);
-	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp, bytes);
+	cvg_log_add(ap->db, ap->origin->id, ap->header.seq, ap->header.prev_seq, ap->header.stamp,
+				bytes);
 	look_up_descriptors(ap);
 	ap->known = came_back(ap->db, &ap->header) ||
 		cvg_moved_is_known(&ap->body, ap->header.stamp, has_entry, ap->db);
@@ -490,7 +497,8 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	uint64		hash = pg_hton64(descriptor);
 
 	ap->header = (CvgEntryHeader) {0};
-	ap->body = (CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash,.nchanges = PG_INT32_MAX};
+	ap->body =
+		(CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash,.nchanges = PG_INT32_MAX};
 	ap->latest = cvg_latest_stamp();
 	ap->known = false;
 	ap->joining = true;

@@ -3,14 +3,15 @@
  * context.c
  *	  The role that a change is applied as, and the error context.
  *
- * Anything that may run users' code (input functions of domains, defaults, CHECKs, triggers) runs as the
- * table's owner, in a security-restricted operation whose settings are rolled back afterwards.  Queued
- * triggers are fired before we return to our own role.  A deferred trigger cannot be fired there and is
- * an error, because at commit it would run as superuser.
+ * Anything that may run users' code (input functions of domains, defaults, CHECKs, triggers) runs
+ * as the table's owner, in a security-restricted operation whose settings are rolled back
+ * afterwards.  Queued triggers are fired before we return to our own role.  A deferred trigger
+ * cannot be fired there and is an error, because at commit it would run as superuser.
  *
- * A receiver has no search_path for the unqualified names in a trigger's function, and must not have one:
- * anybody who can create objects in a schema could make the function use theirs.  The resulting errors are
- * explained here.  The explanation is prepared beforehand, as no catalog can be read while an error is raised.
+ * A receiver has no search_path for the unqualified names in a trigger's function, and must not
+ * have one: anybody who can create objects in a schema could make the function use theirs.  The
+ * resulting errors are explained here.  The explanation is prepared beforehand, as no catalog can
+ * be read while an error is raised.
  *
  *-------------------------------------------------------------------------
  */
@@ -58,7 +59,8 @@ append_key_value(StringInfo out, const CvgValue *value, Oid type)
 	if (value->kind == CVG_VALUE_TEXT || type == TEXTOID || type == VARCHAROID ||
 		type == BPCHAROID)
 		appendBinaryStringInfo(out, (const char *) p, Min(len, KEY_TEXT_LEN));
-	else if ((type == INT2OID && len == 2) || ((type == INT4OID || type == INT8OID) && (len == 4 || len == 8)))
+	else if ((type == INT2OID && len == 2) ||
+			 ((type == INT4OID || type == INT8OID) && (len == 4 || len == 8)))
 		appendStringInfo(out, INT64_FORMAT, cvg_sent_integer(value->bytes));
 	else
 	{
@@ -98,9 +100,11 @@ has_search_path(Oid function)
 		return false;
 	config = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_proconfig, &isnull);
 	if (!isnull)
-		deconstruct_array(DatumGetArrayTypeP(config), TEXTOID, -1, false, TYPALIGN_INT, &settings, NULL, &n);
+		deconstruct_array(DatumGetArrayTypeP(config), TEXTOID, -1, false, TYPALIGN_INT, &settings,
+						  NULL, &n);
 	for (int i = 0; i < n; i++)
-		found |= strncmp(TextDatumGetCString(settings[i]), "search_path=", strlen("search_path=")) == 0;
+		found |= strncmp(TextDatumGetCString(settings[i]),
+						 "search_path=", strlen("search_path=")) == 0;
 	ReleaseSysCache(tuple);
 	return found;
 }
@@ -119,14 +123,19 @@ cvg_firing_note(Relation rel, const Trigger *trigger)
 	old = MemoryContextSwitchTo(ap->isolated ? ap->xact_mcxt : TopTransactionContext);
 	one = palloc(sizeof(Firing));
 	one->function = get_func_name(trigger->tgfoid);
-	one->explanation = psprintf("Trigger \"%s\" fires for changes of other nodes, where its function finds only what it names with a schema: use ALTER FUNCTION %s SET search_path = %s.",
+	one->explanation = psprintf("Trigger \"%s\" fires for changes of other nodes, "
+								"where its function finds only what it names with a schema: "
+								"use ALTER FUNCTION %s SET search_path = %s.",
 								trigger->tgname, format_procedure_qualified(trigger->tgfoid),
 								quote_identifier(get_namespace_name(RelationGetNamespace(rel))));
 	firing = lappend(firing, one);
 	MemoryContextSwitchTo(old);
 }
 
-/* Explain the current error if it comes from such a trigger.  This is the detail, because stat_peers shows that. */
+/*
+ * Explain the current error if it comes from such a trigger.  This is the detail, because
+ * stat_peers shows that.
+ */
 static void
 explain_firing(void)
 {
@@ -153,36 +162,48 @@ cvg_apply_error_context(void *arg)
 
 	/* is something missing that the command was meant to create? */
 	if (cvg_command_failure() != NULL &&
-		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_COLUMN || code == ERRCODE_INVALID_OBJECT_DEFINITION))
+		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_COLUMN ||
+		 code == ERRCODE_INVALID_OBJECT_DEFINITION))
 		errdetail("A command that came before it has failed here: %s", cvg_command_failure());
 	if (context_triggers && code == ERRCODE_INSUFFICIENT_PRIVILEGE)
-		errhint("A deferred trigger that fires for replicated changes (ENABLE ALWAYS or REPLICA) cannot be run with the rights of the table's owner. Make it not deferrable, or let it fire for local changes only.");
+		errhint("A deferred trigger that fires for replicated changes (ENABLE ALWAYS or REPLICA) "
+				"cannot be run with the rights of the table's owner. "
+				"Make it not deferrable, or let it fire for local changes only.");
 	if (ap->owner_of != NULL && firing != NIL &&
-		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_FUNCTION || code == ERRCODE_UNDEFINED_OBJECT))
+		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_FUNCTION ||
+		 code == ERRCODE_UNDEFINED_OBJECT))
 		explain_firing();
 	if (ap->joining)
 	{
 		if (desc != NULL)
-			errcontext("taking over the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
+			errcontext("taking over the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema),
+					   CVG_SLICE_ARGS(desc->table));
 	}
 	else if (context_triggers && !(ap->at_change && context_change != NULL))
-		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\": AFTER triggers of table \"%.*s.%.*s\"",
+		errcontext("applying entry " INT64_FORMAT
+				   " of origin \"%.*s\": AFTER triggers of table \"%.*s.%.*s\"",
 				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),
-				   CVG_SLICE_ARGS(ap->owner_of->info->desc->schema), CVG_SLICE_ARGS(ap->owner_of->info->desc->table));
+				   CVG_SLICE_ARGS(ap->owner_of->info->desc->schema),
+				   CVG_SLICE_ARGS(ap->owner_of->info->desc->table));
 	else if (context_change == NULL || desc == NULL)
-		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\"", ap->header.seq, CVG_SLICE_ARGS(ap->header.origin));
+		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\"", ap->header.seq,
+				   CVG_SLICE_ARGS(ap->header.origin));
 	else
-		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\": %s of table \"%.*s.%.*s\"%s",
+		errcontext("applying entry " INT64_FORMAT
+				   " of origin \"%.*s\": %s of table \"%.*s.%.*s\"%s",
 				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),
-				   cvg_op_name(context_change->op),
-				   CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table),
-				   (desc->flags & CVG_DESC_KEYLESS) ? "" : psprintf(", key (%s)", key_text(context_change, context_map->store->info)));
+				   cvg_op_name(context_change->op), CVG_SLICE_ARGS(desc->schema),
+				   CVG_SLICE_ARGS(desc->table),
+				   (desc->flags & CVG_DESC_KEYLESS) ?
+					   "" :
+					   psprintf(", key (%s)", key_text(context_change, context_map->store->info)));
 }
 
 char *
 cvg_descriptor_table_name(const CvgDescriptor *desc)
 {
-	return quote_qualified_identifier(cvg_slice_string(desc->schema), cvg_slice_string(desc->table));
+	return quote_qualified_identifier(cvg_slice_string(desc->schema),
+									  cvg_slice_string(desc->table));
 }
 
 bool
@@ -277,5 +298,6 @@ void
 cvg_owner_resume(CvgApply *ap)
 {
 	SetUserIdAndSecContext(ap->owner_of->info->owner,
-						   ap->outer.security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
+						   ap->outer.security | SECURITY_LOCAL_USERID_CHANGE |
+							   SECURITY_RESTRICTED_OPERATION);
 }

@@ -78,7 +78,8 @@ bool
 cvg_change_may_be_quarantined(CvgApply *ap)
 {
 	const CvgDescriptor *desc = ap->descs[ap->change.descriptor];
-	bool		ordered = ap->mode == CVG_APPLY_QUARANTINE || ap->mode == CVG_APPLY_QUARANTINE_LIMIT;
+	bool		ordered = ap->mode == CVG_APPLY_QUARANTINE ||
+		ap->mode == CVG_APPLY_QUARANTINE_LIMIT;
 
 	if ((!ordered && !ap->any_quarantined) || (ap->joining && ap->resync_entry == NULL) ||
 		cvg_descriptor_is_commands(desc))
@@ -164,7 +165,8 @@ should_quarantine(CvgApply *ap, const char *table, int sqlerrcode)
 static char *
 error_text(const ErrorData *error)
 {
-	return error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) : error->message;
+	return error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) :
+								   error->message;
 }
 
 /* Quarantine ap->change, or rethrow its error. */
@@ -204,7 +206,8 @@ cvg_apply_or_quarantine(CvgApply *ap, CvgSlice bytes)
 	ErrorData  *error;
 
 	cvg_apply_close_tables(ap);
-	mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge isolated change", ALLOCSET_DEFAULT_SIZES);
+	mcxt = AllocSetContextCreate(ap->xact_mcxt, "pg_converge isolated change",
+								 ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(mcxt);
 	error = attempt_change(ap, bytes);
 	if (error != NULL)

@@ -5,8 +5,8 @@
  *
  * The system's library decides how text is sorted, and an upgrade may change that.  A row that its
  * index no longer finds would look missing, and be inserted a second time.  The collation version
- * that the server records may not change, so each process checks for itself, once per table: it reads
- * the rows of some blocks and looks them up.
+ * that the server records may not change, so each process checks for itself, once per table: it
+ * reads the rows of some blocks and looks them up.
  *
  *-------------------------------------------------------------------------
  */
@@ -96,8 +96,10 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 						(errcode(ERRCODE_INDEX_CORRUPTED),
 						 errmsg("rows of table \"%s\" are not found by its index \"%s\"",
 								RelationGetRelationName(rel), RelationGetRelationName(index)),
-						 errdetail("Text is sorted in another way than when the index was made, as after an upgrade of the system."),
-						 errhint("Use REINDEX DATABASE, or REINDEX TABLE for each table with an index on text. Changes of other nodes wait for it.")));
+						 errdetail("Text is sorted in another way than when the index was made, "
+								   "as after an upgrade of the system."),
+						 errhint("Use REINDEX DATABASE, or REINDEX TABLE for each table with an "
+								 "index on text. Changes of other nodes wait for it.")));
 		}
 		table_endscan(scan);
 	}

@@ -93,7 +93,8 @@ end_pass(CvgDb *db)
 	cvg_sql_end();
 	MemoryContextSwitchTo(caller);
 	pass.under_way = false;
-	pass.pause = pass.any_applied ? MIN_PAUSE_US : Min(Max(pass.pause * 2, MIN_PAUSE_US), MAX_PAUSE_US);
+	pass.pause = pass.any_applied ? MIN_PAUSE_US :
+									Min(Max(pass.pause * 2, MIN_PAUSE_US), MAX_PAUSE_US);
 	pass.next_at = now + Max(pass.pause, (now - pass.began_at) * PAUSE_PER_WORK);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	cvg_retry_requests(db)->done = pass.request;

@@ -6,8 +6,8 @@
  * Local writes do not look for the rows that they set free, and DDL may change what is allowed.
  * So the manager goes through all quarantined rows after either has happened, and now and then.
  *
- * After DDL it first goes through the tombstones of unreadable keys (table/relkey.c).  Such a key may be the new name
- * of a row that is here, if another node has renamed a label before this one.
+ * After DDL it first goes through the tombstones of unreadable keys (table/relkey.c).  Such a key
+ * may be the new name of a row that is here, if another node has renamed a label before this one.
  *
  *-------------------------------------------------------------------------
  */
@@ -59,7 +59,10 @@ table_changed(Datum arg, Oid relid)
 		sweep.defined = false;
 }
 
-/* A domain, the labels of an enum, a function, or what a value of a reg* type names may have changed. */
+/*
+ * A domain, the labels of an enum, a function, or what a value of a reg* type names may have
+ * changed.
+ */
 static const int caches[] = {TYPEOID, ENUMOID, PROCOID, AUTHOID, NAMESPACEOID, TSCONFIGOID};
 
 static void
@@ -142,7 +145,8 @@ begin_sweep(void)
 	int64		written = cvg_log_own_watermark(cvg_db());
 	TimestampTz now = GetCurrentTimestamp();
 	bool		by_column = cvg_all_run(cvg_db(), CVG_RELEASE_CLAIMS, NULL);
-	bool		both = !sweep.defined || sweep.failed || cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
+	bool		both = !sweep.defined || sweep.failed ||
+		cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
 
 	if (sweep.began == 0)
 		CacheRegisterRelcacheCallback(table_changed, (Datum) 0);

@@ -10,8 +10,8 @@
  *	 - the values of one that was dropped since are passed over,
  *	 - values of a type that the column had are converted as ALTER TABLE has done it (past/using.h),
  *	 - members of composite types and enums are found by their names (table/typeform.h),
- *	 - an insert, or an update of whole units, gets what the rows here got for a column that was added since, or
- *	   would have got (past/first_value.c),
+ *	 - an insert, or an update of whole units, gets what the rows here got for a column that was
+ *	   added since, or would have got (past/first_value.c),
  *	 - what the state says about a column's former unit is moved to its present unit.
  * What comes out is a change of the present definition; nothing after this
  * knows of another one.
@@ -41,7 +41,8 @@
 /* How values of a former type become values of the present one. */
 typedef struct Retype
 {
-	CvgSlice	form;			/* the same type with other members; empty: another type, see the rest */
+	CvgSlice	form;			/* the same type with other members; empty: another type, see the
+								 * rest */
 	CvgCodec	from;
 	ExprState  *cast;
 	ExprContext *econtext;
@@ -57,12 +58,15 @@ typedef struct Retype
 static bool
 same_column(const CvgColumn *a, const CvgColumn *b)
 {
-	return cvg_slice_eq(a->name, b->name) && a->number == b->number && cvg_slice_eq(a->type_name, b->type_name) &&
-		a->unit == b->unit && a->keypos == b->keypos &&
+	return cvg_slice_eq(a->name, b->name) && a->number == b->number &&
+		cvg_slice_eq(a->type_name, b->type_name) && a->unit == b->unit && a->keypos == b->keypos &&
 		((a->flags ^ b->flags) & (CVG_COL_GENERATED | CVG_COL_MERGED)) == 0;
 }
 
-/* Does the other definition have exactly our columns?  Partitions and nodes may order them differently. */
+/*
+ * Does the other definition have exactly our columns?  Partitions and nodes may order them
+ * differently.
+ */
 static bool
 same_definition(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 {
@@ -110,10 +114,12 @@ cvg_raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
-			 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" differs between this node and the origin",
-					CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
-			 errdetail("Its %s is %.*s here and %.*s at the origin.", what,
-					   CVG_SLICE_ARGS(here), CVG_SLICE_ARGS(there)),
+			 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" differs between this node and the "
+					"origin",
+					CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema),
+					CVG_SLICE_ARGS(theirs->table)),
+			 errdetail("Its %s is %.*s here and %.*s at the origin.", what, CVG_SLICE_ARGS(here),
+					   CVG_SLICE_ARGS(there)),
 			 errhint("Make the table definitions equal.")));
 }
 
@@ -124,8 +130,10 @@ raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
 				 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" is another one at the origin",
-						CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
-				 errdetail("It was added, or got its name or its values, after another one had been called so."),
+						CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema),
+						CVG_SLICE_ARGS(theirs->table)),
+				 errdetail("It was added, or got its name or its values, "
+						   "after another one had been called so."),
 				 errhint("Run the same ALTER TABLE on this node.")));
 	cvg_raise_column_missing(theirs, col);
 }
@@ -147,18 +155,24 @@ had_type(const CvgPastColumn *past, int npast, AttrNumber attnum, CvgSlice type_
 	return false;
 }
 
-/* Convert by a cast if there is one, or else through text.  A value that is too long is an error, and is not cut. */
+/*
+ * Convert by a cast if there is one, or else through text.  A value that is too long is an error,
+ * and is not cut.
+ */
 static Node *
 convert_to(Node *value, Oid type, int32 typmod)
 {
-	Node	   *cast = coerce_to_target_type(NULL, value, exprType(value), type, typmod, COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
+	Node	   *cast = coerce_to_target_type(NULL, value, exprType(value), type, typmod,
+											 COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
 
 	if (cast != NULL)
 		return cast;
-	cast = coerce_to_target_type(NULL, value, exprType(value), type, -1, COERCION_EXPLICIT, COERCE_EXPLICIT_CAST, -1);
+	cast = coerce_to_target_type(NULL, value, exprType(value), type, -1, COERCION_EXPLICIT,
+								 COERCE_EXPLICIT_CAST, -1);
 	if (cast == NULL)
 		cast = value;
-	return coerce_to_target_type(NULL, cast, exprType(cast), type, typmod, COERCION_PLPGSQL, COERCE_IMPLICIT_CAST, -1);
+	return coerce_to_target_type(NULL, cast, exprType(cast), type, typmod, COERCION_PLPGSQL,
+								 COERCE_IMPLICIT_CAST, -1);
 }
 
 /* The next record of the same column, or NULL. */
@@ -169,20 +183,21 @@ next_record(const CvgPastColumn *past, int npast, const CvgPastColumn *after)
 
 	for (int i = 0; i < npast; i++)
 	{
-		if (past[i].attnum == after->attnum && past[i].since > after->since && (next == NULL || past[i].since < next->since))
+		if (past[i].attnum == after->attnum && past[i].since > after->since &&
+			(next == NULL || past[i].since < next->since))
 			next = &past[i];
 	}
 	return next;
 }
 
 /*
- * Repeat the conversions that ALTER COLUMN TYPE has made here since "then".  Values go through each type that
- * the column has had: a boolean that becomes an integer and then a text is "0", and not "false".  Returns
- * NULL if that cannot be done.
+ * Repeat the conversions that ALTER COLUMN TYPE has made here since "then".  Values go through each
+ * type that the column has had: a boolean that becomes an integer and then a text is "0", and not
+ * "false".  Returns NULL if that cannot be done.
  */
 static Retype *
-make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column, const CvgPastColumn *then,
-			const CvgPastColumn *past, int npast)
+make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
+			const CvgPastColumn *then, const CvgPastColumn *past, int npast)
 {
 	const CvgCodec *codec = &t->ours->columns[column].codec;
 	Retype	   *retype = palloc0(sizeof(Retype));
@@ -199,7 +214,9 @@ make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column, 
 	value->collation = get_typcollation(type);
 	for (; cast != NULL && (step = next_record(past, npast, then)) != NULL; then = step)
 	{
-		Oid			between = cvg_type_same(step->type_name, then->type_name) ? InvalidOid : cvg_type_of_form(step->type_name);
+		Oid			between = cvg_type_same(step->type_name, then->type_name) ?
+			InvalidOid :
+			cvg_type_of_form(step->type_name);
 
 		reached |= cvg_type_same(then->type_name, type_name);
 		retype->nulls |= step->derived != NULL;
@@ -305,11 +322,12 @@ is_convertible(CvgSlice type_name, Oid type)
 }
 
 /*
- * Set t->retype[i] if values of their column i need converting.  False if that is impossible, because this
- * table never had the type, or not all of its members.
+ * Set t->retype[i] if values of their column i need converting.  False if that is impossible,
+ * because this table never had the type, or not all of its members.
  */
 static bool
-find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then, const CvgPastColumn *past, int npast)
+find_retype(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *then,
+			const CvgPastColumn *past, int npast)
 {
 	const CvgColumn *there = &t->theirs->columns[i];
 	const CvgColumn *here = &t->ours->desc->columns[t->to[i]];
@@ -363,7 +381,8 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 			if (!t->lacks[t->to[i]])
 				continue;
 			if (strict)
-				cvg_raise_column_differs(t->theirs, there, "type", here->type_name, there->type_name);
+				cvg_raise_column_differs(t->theirs, there, "type", here->type_name,
+										 there->type_name);
 		}
 		t->lacks[t->to[i]] = true;
 		t->to[i] = -1;
@@ -371,8 +390,8 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 }
 
 /*
- * Prepare the value for column i, which they lack: what the rows here got when it was added, converted as theirs
- * were since.  False if that is not known.
+ * Prepare the value for column i, which they lack: what the rows here got when it was added,
+ * converted as theirs were since.  False if that is not known.
  */
 static bool
 prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *past, int npast)
@@ -385,15 +404,20 @@ prepare_fill(CvgTranslation *t, CvgStore *store, int i, const CvgPastColumn *pas
 	if (first == NULL)
 		return false;
 
-	/* no record means null if the column was added; but 0.2.0 has no record of the default of a domain either */
+	/*
+	 * no record means null if the column was added; but 0.2.0 has no record of the default of a
+	 * domain either
+	 */
 	if (first->derived == NULL && first->fill.len == 0 &&
-		(first->since == cvg_past_began(past, npast) || column->crdt != NULL || get_typdefault(codec->type) != NULL))
+		(first->since == cvg_past_began(past, npast) || column->crdt != NULL ||
+		 get_typdefault(codec->type) != NULL))
 		return false;
 	for (const CvgPastColumn *step = first; (step = next_record(past, npast, step)) != NULL;)
 		retyped |= step->derived != NULL || !cvg_slice_eq(step->type_name, first->type_name);
 
 	/* a value that merges cannot be converted, since it would get dots of this node */
-	if (column->crdt != NULL && !cvg_slice_eq(first->type_name, t->ours->desc->columns[i].type_name))
+	if (column->crdt != NULL &&
+		!cvg_slice_eq(first->type_name, t->ours->desc->columns[i].type_name))
 		return false;
 	if (retyped && column->crdt == NULL)
 	{
@@ -435,7 +459,8 @@ find_moves(CvgTranslation *t)
 	bool		any = false;
 	int			j;
 
-	t->moves = palloc(sizeof(CvgUnitMove) * t->theirs->ncolumns);	/* a column adds at most one, here or below */
+	/* a column adds at most one, here or below */
+	t->moves = palloc(sizeof(CvgUnitMove) * t->theirs->ncolumns);
 	for (int i = 0; i < t->theirs->ncolumns; i++)
 	{
 		const CvgColumn *there = &t->theirs->columns[i];
@@ -529,7 +554,8 @@ cvg_translation(CvgStore *store, const CvgDescriptor *theirs, const Bitmapset *f
 CvgSlice
 cvg_translate_state(const CvgTranslation *t, CvgSlice state)
 {
-	int			n = t->ncell_moves > t->nmoves && cvg_rowstate_has_cells(state) ? t->ncell_moves : t->nmoves;
+	int			n = t->ncell_moves > t->nmoves && cvg_rowstate_has_cells(state) ? t->ncell_moves :
+																				  t->nmoves;
 	CvgBuf		out;
 	bool		moved;
 
@@ -554,12 +580,12 @@ shares_unit(const CvgRel *rel, int i, const int *cols, int n)
 }
 
 /*
- * Translate columns and their values into two arrays with room for all of our columns.  Those that were added
- * here come with a whole row, and with their unit.  key is in our own types.
+ * Translate columns and their values into two arrays with room for all of our columns.  Those that
+ * were added here come with a whole row, and with their unit.  key is in our own types.
  */
 static int
-translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, int n, const int *cols,
-				  const CvgValue *values, int *to_cols, CvgValue *to_values)
+translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, int n,
+				  const int *cols, const CvgValue *values, int *to_cols, CvgValue *to_values)
 {
 	int			result = 0;
 
@@ -575,7 +601,8 @@ translate_columns(CvgTranslation *t, bool whole, CvgSlice state, CvgSlice key, i
 		if (!t->filled[i] || !(whole || shares_unit(t->ours, i, to_cols, result)))
 			continue;
 		to_cols[result] = i;
-		to_values[result++] = convert_for(t, i, t->fill_retype[i], cvg_fill_value(&t->fills[i], state, key));
+		to_values[result++] = convert_for(t, i, t->fill_retype[i],
+										  cvg_fill_value(&t->fills[i], state, key));
 	}
 	return result;
 }
@@ -644,7 +671,7 @@ cvg_translate_image(CvgTranslation *t, CvgSlice state, CvgImage *image)
 
 	*old = *image;
 	image->hash = t->ours->desc->hash;
-	image->ncolumns = translate_columns(t, true, state, image_key(t, old), old->ncolumns, old->cols, old->values,
-										image->cols, image->values);
+	image->ncolumns = translate_columns(t, true, state, image_key(t, old), old->ncolumns, old->cols,
+										old->values, image->cols, image->values);
 	pfree(old);
 }

@@ -30,9 +30,9 @@ typedef struct CvgTranslation
 
 /*
  * Work out how to read what was written with another definition; allocated in the current context.
- * NULL if it does not differ from ours, or the table has no recorded history.  A column that this table
- * never had is an ERROR if strict, and is passed over otherwise.  foreign: attribute numbers of columns
- * that are different columns there, whatever their names.  Call it as the table's owner.
+ * NULL if it does not differ from ours, or the table has no recorded history.  A column that this
+ * table never had is an ERROR if strict, and is passed over otherwise.  foreign: attribute numbers
+ * of columns that are different columns there, whatever their names.  Call it as the table's owner.
  */
 extern CvgTranslation *cvg_translation(CvgStore *store, const CvgDescriptor *theirs,
 									   const Bitmapset *foreign, bool strict);

@@ -8,7 +8,8 @@
  * has.  It is inserted over these where no state says that it is alive, else all of its
  * units are written; and it goes to the others whole.
  *
- * A row without a key is known by its birth.  Where that one was deleted, it is another row from now on.
+ * A row without a key is known by its birth.  Where that one was deleted, it is another row from
+ * now on.
  *
  *-------------------------------------------------------------------------
  */

@@ -35,7 +35,10 @@ cvg_writer_id(const CvgWriter *w)
 
 /* --- write.c --- */
 
-/* The table that a trigger was called for, or NULL if it is from a dump and the database is no node. */
+/*
+ * The table that a trigger was called for, or NULL if it is from a dump and the database is no
+ * node.
+ */
 extern CvgRel *cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function);
 extern bool cvg_key_changed(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot);
 
@@ -46,33 +49,38 @@ extern void cvg_check_state(CvgStatus status, CvgRel *rel);
 extern CvgSlice cvg_join_states(CvgRel *rel, CvgSlice a, CvgSlice b);
 
 /*
- * The state, with a fresh stamp, of a row that is updated, or inserted over the state and image of a deleted one.
- * Columns that count may need other values than the row has (in "shown", its current version): they are added to
- * "replaced".
+ * The state, with a fresh stamp, of a row that is updated, or inserted over the state and image of
+ * a deleted one.  Columns that count may need other values than the row has (in "shown", its
+ * current version): they are added to "replaced".
  */
-extern CvgSlice cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot,
+extern CvgSlice cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image,
+								 TupleTableSlot *slot, CvgReplaced *replaced);
+extern CvgSlice cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot,
+								 TupleTableSlot *newslot, TupleTableSlot *shown,
 								 CvgReplaced *replaced);
-extern CvgSlice cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *newslot,
-								 TupleTableSlot *shown, CvgReplaced *replaced);
-
-/* Replace values in memory only: in a slot that has nothing but values, or in a copy of any slot. */
-extern void cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced);
-extern TupleTableSlot *cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *replaced);
 
 /*
- * Update a row that this transaction has written; *slot becomes its new version.  An empty state leaves one that
- * is outside as it is.
+ * Replace values in memory only: in a slot that has nothing but values, or in a copy of any slot.
  */
-extern void cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced, TupleTableSlot **slot);
+extern void cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced);
+extern TupleTableSlot *cvg_with_values(Relation relation, TupleTableSlot *slot,
+									   const CvgReplaced *replaced);
+
+/*
+ * Update a row that this transaction has written; *slot becomes its new version.  An empty state
+ * leaves one that is outside as it is.
+ */
+extern void cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced,
+							TupleTableSlot **slot);
 
 extern void cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
 /*
- * "written" is the state after this write, which tells the units that it wrote, and "state" is what the row has
- * by now.  oldslot is NULL if the earlier values are not known.
+ * "written" is the state after this write, which tells the units that it wrote, and "state" is what
+ * the row has by now.  oldslot is NULL if the earlier values are not known.
  */
-extern void cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, TupleTableSlot *slot,
-							CvgSlice written, CvgSlice state);
+extern void cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot,
+							TupleTableSlot *slot, CvgSlice written, CvgSlice state);
 
 /* Tombstones that are forgotten do not count, and are deleted when they are found. */
 extern bool cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave);
@@ -82,7 +90,8 @@ extern bool cvg_find_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved
 extern bool cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out);
 
 /* Make the tombstone of a row that had the state "old", and return its state. */
-extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey *key);
+extern CvgSlice cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old,
+						   const CvgKey *key);
 
 /* Make the tombstone and log the delete, unless the row had no state. */
 extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
@@ -90,8 +99,8 @@ extern void cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old);
 /* --- execstamp.c, execwritten.c --- */
 
 /*
- * The first member of the state of a function that stands in front of one of the executor's.  The executor passes
- * only its own node, so the state is found by the address of that.
+ * The first member of the state of a function that stands in front of one of the executor's.  The
+ * executor passes only its own node, so the state is found by the address of that.
  */
 typedef struct CvgStandIn
 {
@@ -105,9 +114,13 @@ extern void *cvg_standin_make(EState *estate, const void *node, Size size);
 extern void *cvg_standin_find(const void *node);
 
 /* Is ours of this name the only row trigger for an event, and does it fire? */
-extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing, int16 event);
+extern bool cvg_is_only_trigger(const ResultRelInfo *rri, const char *name, int16 timing,
+								int16 event);
 
-/* The executor has been started for an UPDATE or DELETE of this table, and no BEFORE ROW trigger will fire. */
+/*
+ * The executor has been started for an UPDATE or DELETE of this table, and no BEFORE ROW trigger
+ * will fire.
+ */
 extern void cvg_watch_scan(ModifyTableState *mtstate, ResultRelInfo *rri);
 
 /* --- guarded.c: a row is about to be written, or has been; oldslot is NULL for an insert --- */
@@ -117,7 +130,10 @@ extern void cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleT
 
 /* --- uncaptured.c --- */
 
-/* A statement is about to write to a relation with these triggers.  ERROR while a change of another node is applied. */
+/*
+ * A statement is about to write to a relation with these triggers.  ERROR while a change of another
+ * node is applied.
+ */
 extern void cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers);
 
 /* --- late.c --- */
@@ -125,38 +141,55 @@ extern void cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers);
 /* Has this transaction updated or deleted this version of a row? */
 extern bool cvg_is_replaced_here(TupleTableSlot *slot);
 
-/* Follow *slot to the row's last version under its key.  Returns false if that was deleted or got another key. */
+/*
+ * Follow *slot to the row's last version under its key.  Returns false if that was deleted or got
+ * another key.
+ */
 extern bool cvg_find_current(const CvgWriter *w, TupleTableSlot **slot);
 
 /* Capture a write to such a row; "last" is that version.  oldslot is NULL for an insert. */
-extern void cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *last);
+extern void cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+							  TupleTableSlot *last);
 
 /*
- * Capture a delete in a table with states in its rows, all of whose inserts are noted.  Returns a row of the same key
- * whose insert has to be captured once more, or NULL.
+ * Capture a delete in a table with states in its rows, all of whose inserts are noted.  Returns a
+ * row of the same key whose insert has to be captured once more, or NULL.
  */
 extern void cvg_note_inserted(TupleTableSlot *slot);
 extern TupleTableSlot *cvg_captured_delete(const CvgWriter *w, TupleTableSlot *slot);
 
-/* Log one delete, over "state", for a row and for the later one of its key.  Returns the later one if it is still there. */
-extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor, const CvgKey *key,
-									 CvgSlice state);
+/*
+ * Log one delete, over "state", for a row and for the later one of its key.  Returns the later one
+ * if it is still there.
+ */
+extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot,
+									 TupleTableSlot *successor, const CvgKey *key, CvgSlice state);
 
 /* --- anew.c --- */
 
-/* Remove the tombstones of a key and return their states, joined with the given one.  *image is that of the last. */
-extern CvgSlice cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice state, CvgSlice *image);
+/*
+ * Remove the tombstones of a key and return their states, joined with the given one.  *image is
+ * that of the last.
+ */
+extern CvgSlice cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice state,
+									CvgSlice *image);
 
 /* Write a locked row over its tombstones and over another state, which may be empty; and log it. */
-extern void cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over);
+extern void cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
+							   CvgSlice over);
 
 /* --- outside.c; oldslot is NULL for an insert --- */
 
 /* Before a row is written, its columns that merge by their type get their values. */
-extern void cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgReplaced *replaced);
+extern void cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+							  CvgReplaced *replaced);
 
-/* Capture a write and return the row's state.  *last is the row's current version, before and after. */
-extern CvgSlice cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot **last);
+/*
+ * Capture a write and return the row's state.  *last is the row's current version, before and
+ * after.
+ */
+extern CvgSlice cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot,
+									TupleTableSlot *newslot, TupleTableSlot **last);
 
 /* Like cvg_captured_delete(). */
 extern TupleTableSlot *cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot);
@@ -169,10 +202,15 @@ extern void cvg_restored_written(TriggerData *trigdata);
 
 /* --- overtake.c --- */
 
-/* Put a row that was just captured with this state ahead of quarantined rows that want its values. */
+/*
+ * Put a row that was just captured with this state ahead of quarantined rows that want its values.
+ */
 extern void cvg_overtake(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state);
 
-/* Collect the ids of the units that have one of these attributes, in ascending order, and return their number. */
+/*
+ * Collect the ids of the units that have one of these attributes, in ascending order, and return
+ * their number.
+ */
 extern int	cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units);
 
 #endif							/* CVG_CAPTURE_CAPTURE_INT_H */

@@ -3,16 +3,18 @@
  * guarded.c
  *	  Rows that take values of guarded indexes ask for them.
  *
- * The first row of a statement asks before it is written: then nothing of ours is in the way of what has to come here first,
- * and the index says what it says on one server.  The places of further rows are noted, and asked for by the hundred: when there are
- * so many, and when the statement has written all, before any of them is captured.  So COPY asks once for a batch.
+ * The first row of a statement asks before it is written: then nothing of ours is in the way of
+ * what has to come here first, and the index says what it says on one server.  The places of
+ * further rows are noted, and asked for by the hundred: when there are so many, and when the
+ * statement has written all, before any of them is captured.  So COPY asks once for a batch.
  *
- * A value that the index here has already is not asked for, for the server will refuse it, or ON CONFLICT finds the row.
- * Perhaps it was deleted elsewhere a moment ago: so the other nodes are asked for news first, once for a statement.
- * Should the value be free by the time the row is written, the row asks afterwards: what is captured has all its places.
+ * A value that the index here has already is not asked for, for the server will refuse it, or ON
+ * CONFLICT finds the row.  Perhaps it was deleted elsewhere a moment ago: so the other nodes are
+ * asked for news first, once for a statement.  Should the value be free by the time the row is
+ * written, the row asks afterwards: what is captured has all its places.
  *
- * It is the server's own index that refuses a value, so programs get the error that they know.  We only add a hint
- * that says which node has it.
+ * It is the server's own index that refuses a value, so programs get the error that they know.  We
+ * only add a hint that says which node has it.
  *
  * A quarantined row is in no index.  It keeps its values.
  *
@@ -47,7 +49,8 @@ static int	nnoted = 0;
 static uint64 noted[CVG_MAX_BIDS];
 static CommandId asked_in = InvalidCommandId;	/* a row of this command has asked */
 static CommandId news_in = InvalidCommandId;	/* it has asked for news */
-static bool on_conflict = false;	/* the statement has ON CONFLICT, and takes the row that is here as it is */
+static bool on_conflict = false;	/* the statement has ON CONFLICT, and takes the row that is here
+									 * as it is */
 static ExecutorRun_hook_type prev_executor_run = NULL;
 static char holder[CVG_NAME_LEN];	/* a node, or "" */
 static char holder_index[NAMEDATALEN];
@@ -71,7 +74,8 @@ note_holder(CvgRel *rel, const CvgGuarded *guarded, TupleTableSlot *slot)
 	rank = cvg_claim_rank(state, units, cvg_units_of(rel, guarded->attrs, units));
 
 	/* a node has one name in all its lives */
-	strlcpy(holder, pnstrdup((const char *) rank.dot.replica.data, rank.dot.replica.len), CVG_NAME_LEN);
+	strlcpy(holder, pnstrdup((const char *) rank.dot.replica.data, rank.dot.replica.len),
+			CVG_NAME_LEN);
 	holder[strcspn(holder, "~")] = '\0';
 	strlcpy(holder_index, get_rel_name(guarded->index), NAMEDATALEN);
 }
@@ -94,7 +98,8 @@ explain_refusal(MemoryContext mcxt)
 		return;
 	MemoryContextSwitchTo(mcxt);
 	error = CopyErrorData();
-	if (error->hint != NULL || error->constraint_name == NULL || strcmp(error->constraint_name, holder_index) != 0)
+	if (error->hint != NULL || error->constraint_name == NULL ||
+		strcmp(error->constraint_name, holder_index) != 0)
 		return;
 	FlushErrorState();
 	error->hint = psprintf("It was taken on node \"%s\".", holder);
@@ -115,7 +120,8 @@ holder_executor_run(QueryDesc *query, ScanDirection direction, uint64 count CVG_
 		return;
 	}
 	holder[0] = '\0';
-	on_conflict = IsA(plan, ModifyTable) && ((const ModifyTable *) plan)->onConflictAction != ONCONFLICT_NONE;
+	on_conflict = IsA(plan, ModifyTable) &&
+		((const ModifyTable *) plan)->onConflictAction != ONCONFLICT_NONE;
 	PG_TRY();
 	{
 		run(query, direction, count CVG_RUN_ONCE_ARG);
@@ -194,8 +200,8 @@ attrs_changed(const CvgGuarded *guarded, TupleTableSlot *oldslot, TupleTableSlot
 
 /* Does the row take a value there, and which?  *kept: it had the same under another key. */
 static bool
-takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *oldslot,
-			TupleTableSlot *newslot, uint64 *place, bool *kept)
+takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
+			TupleTableSlot *oldslot, TupleTableSlot *newslot, uint64 *place, bool *kept)
 {
 	uint64		before;
 	bool		moves = oldslot != NULL && cvg_key_changed(cvg_rel(relation), oldslot, newslot);
@@ -204,7 +210,8 @@ takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarde
 	if ((oldslot != NULL && !moves && !attrs_changed(guarded, oldslot, newslot)) ||
 		!cvg_guarded_place(guards, guarded, newslot, place))
 		return false;
-	*kept = oldslot != NULL && cvg_guarded_place(guards, guarded, oldslot, &before) && before == *place;
+	*kept = oldslot != NULL && cvg_guarded_place(guards, guarded, oldslot, &before) &&
+		before == *place;
 	/* under another key it is another row, and others may take the value from the former one */
 	return moves || !*kept;
 }
@@ -216,7 +223,8 @@ takes_place(Relation relation, const CvgGuards *guards, const CvgGuarded *guarde
 
 /* In the index: as committed now, and of this transaction. */
 static bool
-index_has(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot)
+index_has(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
+		  TupleTableSlot *slot)
 {
 	Relation	index = index_open(guarded->index, AccessShareLock);
 	int			n = guarded->info->ii_NumIndexKeyAttrs;
@@ -229,8 +237,10 @@ index_has(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 
 	(void) cvg_wanted_values(guarded->info, slot, guards->estate, values, nulls);
 	for (int i = 0; i < n; i++)
-		ScanKeyEntryInitialize(&keys[i], nulls[i] ? SK_ISNULL | SK_SEARCHNULL : 0, i + 1, guarded->info->ii_UniqueStrats[i],
-							   InvalidOid, index->rd_indcollation[i], guarded->info->ii_UniqueProcs[i], values[i]);
+		ScanKeyEntryInitialize(&keys[i], nulls[i] ? SK_ISNULL | SK_SEARCHNULL : 0, i + 1,
+							   guarded->info->ii_UniqueStrats[i], InvalidOid,
+							   index->rd_indcollation[i], guarded->info->ii_UniqueProcs[i],
+							   values[i]);
 	scan = cvg_index_beginscan(relation, index, SnapshotSelf, NULL, n, 0);
 	index_rescan(scan, keys, n, NULL, 0);
 	found = index_getnext_slot(scan, ForwardScanDirection, other);
@@ -243,7 +253,8 @@ index_has(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
 }
 
 static bool
-row_is_there(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot)
+row_is_there(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
+			 TupleTableSlot *slot)
 {
 	CommandId	now = GetCurrentCommandId(false);
 
@@ -262,17 +273,25 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 	CvgTrusted	caller = cvg_trusted_begin();
 	TupleTableSlot *slot = MakeSingleTupleTableSlot(RelationGetDescr(relation), &TTSOpsHeapTuple);
 	Oid			types[] = {relation->rd_rel->reltype, TEXTOID};
-	Datum		args[] = {(Datum) 0, CStringGetTextDatum(cvg_quarantine_shown(cvg_rel(relation)->rootid))};
-	CvgAsOwner	outer = cvg_as_owner_begin(relation->rd_rel->relowner); /* domains and the index run the owner's code */
+	Datum		args[] = {(Datum) 0,
+						  CStringGetTextDatum(cvg_quarantine_shown(cvg_rel(relation)->rootid))};
+	/* domains and the index run the owner's code */
+	CvgAsOwner	outer = cvg_as_owner_begin(relation->rd_rel->relowner);
 	bool		found = false;
 
-	(void) SPI_execute_with_args("SELECT jsonb_populate_record($1, r) FROM jsonb_array_elements($2::jsonb) r WHERE jsonb_typeof(r) = 'object'",
+	(void) SPI_execute_with_args("SELECT jsonb_populate_record($1, r) "
+								 "FROM jsonb_array_elements($2::jsonb) r "
+								 "WHERE jsonb_typeof(r) = 'object'",
 								 2, types, args, "n ", true, 0);
 	for (uint64 i = 0, n = SPI_processed; i < n && !found; i++)
 	{
 		bool		isnull;
-		HeapTupleHeader row = DatumGetHeapTupleHeader(SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 1, &isnull));
-		HeapTupleData tuple = {HeapTupleHeaderGetDatumLength(row), {{0}}, RelationGetRelid(relation), row};
+		HeapTupleHeader row = DatumGetHeapTupleHeader(
+			SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 1, &isnull));
+		HeapTupleData tuple = {HeapTupleHeaderGetDatumLength(row),
+							   {{0}},
+							   RelationGetRelid(relation),
+							   row};
 		uint64		its;
 
 		ExecForceStoreHeapTuple(&tuple, slot, false);
@@ -286,7 +305,8 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 
 /* A quarantined row has no place in the index, and may be back in its table, here or elsewhere. */
 static void
-check_quarantine(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded, uint64 place)
+check_quarantine(Relation relation, const CvgGuards *guards, const CvgGuarded *guarded,
+				 uint64 place)
 {
 	CvgRel	   *rel = cvg_rel(relation);
 
@@ -294,7 +314,8 @@ check_quarantine(Relation relation, const CvgGuards *guards, const CvgGuarded *g
 		is_quarantined(relation, guards, guarded, place))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNIQUE_VIOLATION),
-				 errmsg("duplicate key value violates unique constraint \"%s\"", get_rel_name(guarded->index)),
+				 errmsg("duplicate key value violates unique constraint \"%s\"",
+						get_rel_name(guarded->index)),
 				 errdetail("A quarantined row has it."),
 				 errhint("See converge.quarantined_rows."),
 				 errtableconstraint(relation, get_rel_name(guarded->index))));
@@ -332,8 +353,9 @@ cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 		uint64		place;
 		bool		kept;
 
-		if (!takes_place(relation, guards, guarded, oldslot, newslot, &place, &kept) || is_held(place) ||
-			is_noted(place) || (!kept && row_is_there(relation, guards, guarded, newslot)))
+		if (!takes_place(relation, guards, guarded, oldslot, newslot, &place, &kept) ||
+			is_held(place) || is_noted(place) ||
+			(!kept && row_is_there(relation, guards, guarded, newslot)))
 			continue;
 		note(place);
 	}
@@ -343,7 +365,8 @@ cvg_guard_write(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *news
 	{
 		asked_in = now;
 		ask_for_noted();
-		note_holders(relation, guards, newslot);	/* also without rivals: a row may have come before the answer */
+		note_holders(relation, guards, newslot);	/* also without rivals: a row may have come
+													 * before the answer */
 	}
 }
 

@@ -12,8 +12,9 @@
  * has all of its last values, and each event that comes late says what it changed of them.
  * It is logged as an update that leaves the row deleted.
  *
- * A delete comes late, too, if such a function has inserted the key again.  That insert found no tombstone, and is in
- * the log already.  So the delete covers both rows, and the new one, if it is still there, is inserted once more.
+ * A delete comes late, too, if such a function has inserted the key again.  That insert found no
+ * tombstone, and is in the log already.  So the delete covers both rows, and the new one, if it is
+ * still there, is inserted once more.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,7 +61,8 @@ cvg_find_current(const CvgWriter *w, TupleTableSlot **slot)
 	{
 		ItemPointerData tid = header->t_ctid;
 
-		if (HeapTupleHeaderIndicatesMovedPartitions(header) || ItemPointerEquals(&tid, &(*slot)->tts_tid))
+		if (HeapTupleHeaderIndicatesMovedPartitions(header) ||
+			ItemPointerEquals(&tid, &(*slot)->tts_tid))
 			break;				/* deleted */
 		if (next == NULL)
 			next = table_slot_create(w->relation, NULL);
@@ -88,7 +90,8 @@ find_own_tombstone(CvgRel *rel, const CvgKey *key, TupleTableSlot *slot, CvgShel
 }
 
 void
-cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *last)
+cvg_captured_late(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+				  TupleTableSlot *last)
 {
 	CvgReplaced replaced;
 	CvgShelved	grave;
@@ -122,8 +125,10 @@ void
 cvg_note_inserted(TupleTableSlot *slot)
 {
 	/* rows of COPY may have no header, or a frozen one */
-	bool		tells = !TTS_IS_VIRTUAL(slot) && TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header_of(slot)));
-	CommandId	command = tells ? HeapTupleHeaderGetCmin(header_of(slot)) : GetCurrentCommandId(false);
+	bool		tells = !TTS_IS_VIRTUAL(slot) &&
+		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header_of(slot)));
+	CommandId	command = tells ? HeapTupleHeaderGetCmin(header_of(slot)) :
+								  GetCurrentCommandId(false);
 
 	if (inserting_xid != GetTopTransactionId() || command > inserting_command)
 		inserting_command = command;
@@ -136,7 +141,8 @@ find_successor(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key)
 {
 	CommandId	deleted_by;
 
-	if (inserting_xid != GetTopTransactionId() || (w->rel->desc->flags & CVG_DESC_KEYLESS) || !cvg_is_replaced_here(slot))
+	if (inserting_xid != GetTopTransactionId() || (w->rel->desc->flags & CVG_DESC_KEYLESS) ||
+		!cvg_is_replaced_here(slot))
 		return NULL;
 	deleted_by = HeapTupleHeaderGetCmax(header_of(slot));
 	if (inserting_command <= deleted_by)
@@ -152,21 +158,25 @@ merge_rows(const CvgWriter *w, TupleTableSlot *earlier, TupleTableSlot *later)
 	CvgReplaced replaced;
 
 	cvg_replaced_init(&replaced, w->rel);
-	for (const CvgRelColumn *col = w->rel->columns; col < w->rel->columns + w->rel->desc->ncolumns; col++)
+	for (const CvgRelColumn *col = w->rel->columns; col < w->rel->columns + w->rel->desc->ncolumns;
+		 col++)
 	{
 		bool		isnull;
 		Datum		value;
 
 		if (col->crdt == NULL)
 			continue;
-		value = cvg_crdt_datum(cvg_crdt_merge_values(cvg_crdt_slot_value(col, earlier), cvg_crdt_slot_value(col, later)), &isnull);
+		value = cvg_crdt_datum(cvg_crdt_merge_values(cvg_crdt_slot_value(col, earlier),
+													 cvg_crdt_slot_value(col, later)),
+							   &isnull);
 		cvg_replaced_add(&replaced, col->attnum, value, isnull);
 	}
 	return cvg_with_values(w->relation, later, &replaced);
 }
 
 TupleTableSlot *
-cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor, const CvgKey *key, CvgSlice state)
+cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor,
+			  const CvgKey *key, CvgSlice state)
 {
 	CvgSlice	image;
 
@@ -183,7 +193,8 @@ cvg_captured_delete(const CvgWriter *w, TupleTableSlot *slot)
 	TupleTableSlot *successor = state.len > 0 ? find_successor(w, slot, &key) : NULL;
 
 	if (successor != NULL)
-		return cvg_bury_both(w, slot, successor, &key, cvg_join_states(w->rel, state, cvg_rel_state(w->rel, successor)));
+		return cvg_bury_both(w, slot, successor, &key,
+							 cvg_join_states(w->rel, state, cvg_rel_state(w->rel, successor)));
 	cvg_bury(w, slot, state);
 	return NULL;
 }

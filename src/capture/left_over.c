@@ -61,7 +61,10 @@ capture_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 static void
 capture_relation(Relation relation, CvgRel *rel, CvgSlice state)
 {
-	LeftOver	l = {{cvg_db(), relation, rel}, cvg_restamp_begin(relation, rel->state_attnum, false), state, false};
+	LeftOver	l = {{cvg_db(), relation, rel},
+					 cvg_restamp_begin(relation, rel->state_attnum, false),
+					 state,
+					 false};
 
 	(void) cvg_rel_each_row(rel, relation, begin_row, &l);
 	cvg_restamp_end(l.restamp);

@@ -10,10 +10,10 @@
  * between them rows are stamped and captured as the triggers do it.
  *
  * The usual table is an ordinary one whose only triggers for inserts are ours and the
- * server's own checks (foreign keys, deferrable constraints), and that has the states of its rows.  All else is left to
- * the server, with the triggers: whatever could see that rows come in numbers,
- * options that are not known here, and commands that it is going to refuse.  So is
- * everything where another library has a hook that is to be called after ours.
+ * server's own checks (foreign keys, deferrable constraints), and that has the states of its rows.
+ * All else is left to the server, with the triggers: whatever could see that rows come in numbers,
+ * options that are not known here, and commands that it is going to refuse.  So is everything where
+ * another library has a hook that is to be called after ours.
  *
  * Each batch is a command of its own, since a row that turns out to have a tombstone
  * is written once more (capture.c).  No user code runs that could see a part of the load:
@@ -54,7 +54,8 @@
 typedef struct Load
 {
 	Relation	rel;
-	TupleDesc	desc;			/* a copy: a thousand pins on the table's would make each further one slow */
+	TupleDesc	desc;			/* a copy: a thousand pins on the table's would make each further
+								 * one slow */
 	CvgRel	   *info;
 	CopyFromState input;
 	EState	   *estate;			/* its memory per tuple is that of a batch */
@@ -111,7 +112,8 @@ triggers_are_usual(const TriggerDesc *desc)
 
 		if (!TRIGGER_FOR_INSERT(trigger->tgtype) || is_check(trigger))
 			continue;
-		if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) != 0 && strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) != 0)
+		if (strcmp(trigger->tgname, CVG_TRIGGER_STAMP) != 0 &&
+			strcmp(trigger->tgname, CVG_TRIGGER_CAPTURE) != 0)
 			return false;
 		ours += cvg_trigger_fires(trigger) ? 1 : 0;
 	}
@@ -127,7 +129,8 @@ defaults_are_stable(Relation rel)
 	{
 		Form_pg_attribute att = TupleDescAttr(desc, i);
 
-		if (!att->attisdropped && !att->attgenerated && contain_volatile_functions_not_nextval(build_column_default(rel, i + 1)))
+		if (!att->attisdropped && !att->attgenerated &&
+			contain_volatile_functions_not_nextval(build_column_default(rel, i + 1)))
 			return false;
 	}
 	return true;
@@ -184,7 +187,8 @@ keep_checks(TriggerDesc *desc)
 static Bitmapset *
 check_privileges(ParseState *pstate, Relation rel, List *attlist)
 {
-	ParseNamespaceItem *item = addRangeTableEntryForRelation(pstate, rel, RowExclusiveLock, NULL, false, false);
+	ParseNamespaceItem *item = addRangeTableEntryForRelation(pstate, rel, RowExclusiveLock, NULL,
+															 false, false);
 	Bitmapset  *columns = NULL;
 	ListCell   *lc;
 
@@ -206,7 +210,8 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	load->rel = rel;
 	load->desc = CreateTupleDescCopyConstr(RelationGetDescr(rel));
 	load->info = cvg_rel(rel);
-	load->input = BeginCopyFrom(pstate, rel, NULL, copy->filename, false, NULL, copy->attlist, copy->options);
+	load->input = BeginCopyFrom(pstate, rel, NULL, copy->filename, false, NULL, copy->attlist,
+								copy->options);
 	load->estate = cvg_create_estate(rel);
 	cvg_set_updated_cols(load->estate, columns);
 	load->rri = makeNode(ResultRelInfo);
@@ -215,7 +220,8 @@ begin_load(const CopyStmt *copy, Relation rel, const char *query_string)
 	load->estate->es_opened_result_relations = list_make1(load->rri);
 	ExecOpenIndices(load->rri, false);
 	load->place = GetBulkInsertState();
-	load->row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge loaded row", ALLOCSET_DEFAULT_SIZES);
+	load->row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge loaded row",
+										   ALLOCSET_DEFAULT_SIZES);
 	AfterTriggerBeginQuery();
 	return load;
 }
@@ -235,7 +241,8 @@ read_row(Load *load)
 	TupleTableSlot *slot = next_slot(load);
 	TupleConstr *constr = RelationGetDescr(load->rel)->constr;
 	MemoryContext old = MemoryContextSwitchTo(GetPerTupleMemoryContext(load->estate));
-	bool		found = NextCopyFrom(load->input, GetPerTupleExprContext(load->estate), slot->tts_values, slot->tts_isnull);
+	bool		found = NextCopyFrom(load->input, GetPerTupleExprContext(load->estate),
+									 slot->tts_values, slot->tts_isnull);
 
 	if (found)
 	{
@@ -258,7 +265,8 @@ index_row(Load *load, TupleTableSlot *slot)
 	List	   *recheck = NIL;
 
 	if (load->rri->ri_NumIndices > 0)
-		recheck = cvg_insert_index_tuples(load->rri, slot, load->estate, false, false, NULL, NIL, false);
+		recheck = cvg_insert_index_tuples(load->rri, slot, load->estate, false, false, NULL, NIL,
+										  false);
 	ExecARInsertTriggers(load->estate, load->rri, slot, recheck, NULL);
 	list_free(recheck);
 }

@@ -16,7 +16,8 @@
  *	   which a column differs has its last value, whichever event that is;
  *	 - a row that has gone by now has an event of its own for that, and what the others
  *	   say of it goes into its tombstone (late.c);
- *	 - a deleted row that is there again stays.  If its values merge, it is deleted and inserted once more (late.c).
+ *	 - a deleted row that is there again stays.  If its values merge, it is deleted and inserted
+ *	   once more (late.c).
  *
  * No entry.  A row without one is as old as the table's first state, or, if this
  * transaction wrote it, one whose insert was not captured yet or never will be: then it
@@ -36,7 +37,8 @@
 static bool
 is_written_here(TupleTableSlot *slot)
 {
-	return TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
+	return TransactionIdIsCurrentTransactionId(
+		HeapTupleHeaderGetXmin(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
 }
 
 /* Columns come out with other values: the row is written once more. */
@@ -79,7 +81,8 @@ take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *s
 {
 	for (;;)
 	{
-		*seen = w->rel->desc->merges && cvg_tombstone_recall(w->rel, key, cvg_slice(NULL, 0), grave);
+		*seen = w->rel->desc->merges &&
+			cvg_tombstone_recall(w->rel, key, cvg_slice(NULL, 0), grave);
 		if (!*seen && !cvg_find_tombstone(w, key, grave))
 			return false;
 		if (cvg_shelf_delete(CVG_TOMBSTONES, &grave->tid))
@@ -140,7 +143,10 @@ is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const Cvg
 		 (is_written_here(oldslot) || cvg_find_tombstone(w, key, &grave)));
 }
 
-/* The key was inserted again.  Other nodes would merge the new row's values with those of the deleted one. */
+/*
+ * The key was inserted again.  Other nodes would merge the new row's values with those of the
+ * deleted one.
+ */
 static TupleTableSlot *
 deleted_late(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key, CvgStateEntry *entry)
 {
@@ -149,7 +155,9 @@ deleted_late(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key, CvgSta
 
 	if (!w->rel->desc->merges || !cvg_is_replaced_here(slot))
 		return NULL;
-	successor = cvg_row_written_since(w->relation, w->rel, key, HeapTupleHeaderGetCmax(ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
+	successor = cvg_row_written_since(w->relation, w->rel, key,
+									  HeapTupleHeaderGetCmax(
+										  ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
 	if (successor == NULL)
 		return NULL;
 	cvg_state_delete(entry);
@@ -176,7 +184,8 @@ cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 }
 
 CvgSlice
-cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot **last)
+cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+					TupleTableSlot **last)
 {
 	CvgStateEntry entry;
 	CvgReplaced replaced;
@@ -202,7 +211,8 @@ cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot 
 }
 
 void
-cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgReplaced *replaced)
+cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+				  CvgReplaced *replaced)
 {
 	CvgRel	   *rel = w->rel;
 	CvgSlice	image = {NULL, 0};

@@ -5,9 +5,9 @@
  *
  * Of rows that did not know of one another the first one is visible.  Here the writer knows of
  * those that wait: whoever was in their way has given the value up, or does so in this
- * transaction, as applications do that replace a row by DELETE and INSERT.  So the new row is put ahead of
- * them (core/row/claims.h), by an update of it that writes no column.  Nothing is written to the rows that
- * wait: others may be deleting them.
+ * transaction, as applications do that replace a row by DELETE and INSERT.  So the new row is put
+ * ahead of them (core/row/claims.h), by an update of it that writes no column.  Nothing is written
+ * to the rows that wait: others may be deleting them.
  *
  * Most tables have no quarantined rows, and of those that have, few rows want what is written.
  *
@@ -53,7 +53,8 @@ cvg_units_of(const CvgRel *rel, const Bitmapset *attrs, uint32 *units)
 	{
 		const CvgRelColumn *col = &rel->columns[i];
 
-		if (col->unit >= 0 && bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber, attrs))
+		if (col->unit >= 0 &&
+			bms_is_member(col->attnum - FirstLowInvalidHeapAttributeNumber, attrs))
 			depends[col->unit] = true;
 	}
 	for (int i = 0; i < rel->nunits; i++)
@@ -73,7 +74,8 @@ wants_it(Taken *taken, const CvgShelved *row)
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
 
-	if (cvg_image_decode(row->image, image, NULL) != CVG_OK || image->hash != taken->rel->desc->hash)
+	if (cvg_image_decode(row->image, image, NULL) != CVG_OK ||
+		image->hash != taken->rel->desc->hash)
 		return true;
 	ExecClearTuple(slot);
 	memset(slot->tts_isnull, true, slot->tts_tupleDescriptor->natts * sizeof(bool));
@@ -81,7 +83,8 @@ wants_it(Taken *taken, const CvgShelved *row)
 	{
 		CvgRelColumn *col = &taken->rel->columns[image->cols[i]];
 
-		slot->tts_values[col->attnum - 1] = cvg_codec_get_base(&col->codec, image->values[i], &slot->tts_isnull[col->attnum - 1]);
+		slot->tts_values[col->attnum - 1] = cvg_codec_get_base(&col->codec, image->values[i],
+															   &slot->tts_isnull[col->attnum - 1]);
 	}
 	ExecStoreVirtualTuple(slot);
 	return cvg_wanted_values(taken->info, slot, taken->estate, values, nulls) &&
@@ -104,7 +107,8 @@ look_at_waiting(int64 keyhash, void *arg)
 
 		cvg_shelf_row(&scan, &row);
 		rank = cvg_claim_rank(row.state, taken->units, taken->nunits);
-		if (cvg_claim_overtakes(&rank, &taken->rank, taken->ahead) > taken->ahead && wants_it(taken, &row))
+		if (cvg_claim_overtakes(&rank, &taken->rank, taken->ahead) > taken->ahead &&
+			wants_it(taken, &row))
 			taken->ahead = rank.ahead + 1;
 	}
 	cvg_shelf_end(&scan);
@@ -123,7 +127,8 @@ has_to_overtake(Taken *taken, CvgSlice state, TupleTableSlot *slot)
 	if (!cvg_xactlog_is_own(taken->rank.dot.stamp) ||
 		!cvg_wanted_values(taken->info, slot, taken->estate, taken->values, taken->nulls))
 		return false;
-	cvg_reason_each(taken->rel->rootid, cvg_wanted_hash(taken->index, taken->info, taken->values, taken->nulls),
+	cvg_reason_each(taken->rel->rootid,
+					cvg_wanted_hash(taken->index, taken->info, taken->values, taken->nulls),
 					look_at_waiting, taken);
 	return taken->ahead > 0;
 }
@@ -136,7 +141,8 @@ go_ahead(const CvgWriter *w, const Taken *taken, TupleTableSlot **slot, CvgSlice
 	CvgSlice	old = *state;
 	CvgBuf		fresh = cvg_new_buf();
 
-	if (cvg_claim_go_ahead(old, cvg_writer_id(w), cvg_xactlog_stamp(w->db), taken->units, taken->nunits, taken->ahead, &fresh) != CVG_OK)
+	if (cvg_claim_go_ahead(old, cvg_writer_id(w), cvg_xactlog_stamp(w->db), taken->units,
+						   taken->nunits, taken->ahead, &fresh) != CVG_OK)
 		return;					/* so many units that the state has no room */
 	*state = cvg_buf_slice(&fresh);
 	if (rel->state_attnum != 0)

@@ -12,8 +12,8 @@
  * the write, when the row is ours, by what there is of the key by then: so the order
  * in which triggers hear of several writes to a row does not matter.
  *
- * Entries are found by the primary key, unless our trigger has the columns of another one for arguments.
- * If that key is not there, all rows of the table give their states away.
+ * Entries are found by the primary key, unless our trigger has the columns of another one for
+ * arguments.  If that key is not there, all rows of the table give their states away.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,8 +40,11 @@ cvg_key_arguments(Oid relid)
 	const CvgRel *rel = cvg_rel(relation);
 	const char *names = "";
 
-	for (int i = rel->key_index == cvg_primary_key(relation) ? rel->desc->nkeys : 0; i < rel->desc->nkeys; i++)
-		names = psprintf("%s%s%s", names, i > 0 ? ", " : "", quote_literal_cstr(cvg_slice_string(rel->desc->columns[rel->desc->keycols[i]].name)));
+	for (int i = rel->key_index == cvg_primary_key(relation) ? rel->desc->nkeys : 0;
+		 i < rel->desc->nkeys; i++)
+		names = psprintf("%s%s%s", names, i > 0 ? ", " : "",
+						 quote_literal_cstr(
+							 cvg_slice_string(rel->desc->columns[rel->desc->keycols[i]].name)));
 	table_close(relation, NoLock);
 	return names;
 }
@@ -51,7 +54,10 @@ cvg_restored_rel(Relation relation)
 {
 	const Trigger *detached = cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_DELETED);
 
-	return cvg_rel_restored(relation, detached != NULL ? detached : cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE));
+	return cvg_rel_restored(relation,
+							detached != NULL ?
+								detached :
+								cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_CAPTURE));
 }
 
 HeapTuple
@@ -63,7 +69,8 @@ cvg_restored_stamp(Relation relation, HeapTuple tuple)
 
 	if (attnum == InvalidAttrNumber || heap_attisnull(tuple, attnum, RelationGetDescr(relation)))
 		return tuple;
-	return heap_modify_tuple_by_cols(tuple, RelationGetDescr(relation), 1, &attnum, &value, &isnull);
+	return heap_modify_tuple_by_cols(tuple, RelationGetDescr(relation), 1, &attnum, &value,
+									 &isnull);
 }
 
 static void
@@ -114,8 +121,10 @@ CVG_FUNCTION(written_detached)
 	if (!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event))
 		cvg_uncaptured_note(RelationGetRelid(trigdata->tg_relation));
 	else if (TRIGGER_FIRED_BEFORE(trigdata->tg_event))
-		PG_RETURN_POINTER(cvg_restored_stamp(trigdata->tg_relation, TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ?
-											 trigdata->tg_newtuple : trigdata->tg_trigtuple));
+		PG_RETURN_POINTER(cvg_restored_stamp(trigdata->tg_relation,
+											 TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ?
+												 trigdata->tg_newtuple :
+												 trigdata->tg_trigtuple));
 	else
 		cvg_restored_written(trigdata);
 	PG_RETURN_POINTER(NULL);

@@ -3,11 +3,12 @@
  * stamp.c
  *	  Before a row is written: it gets its new state.
  *
- * The stamp of an UPDATE is drawn when the row is locked, which the server does before BEFORE ROW triggers run, and
- * that of a DELETE when the row is gone.  So the stamps of the writes to one row ascend in the order in which they
- * happen.  Most UPDATEs do without the trigger: see execstamp.c.
+ * The stamp of an UPDATE is drawn when the row is locked, which the server does before BEFORE ROW
+ * triggers run, and that of a DELETE when the row is gone.  So the stamps of the writes to one row
+ * ascend in the order in which they happen.  Most UPDATEs do without the trigger: see execstamp.c.
  *
- * An INSERT has no row to lock yet.  It builds on the tombstone that it finds here, and capture.c looks again.
+ * An INSERT has no row to lock yet.  It builds on the tombstone that it finds here, and capture.c
+ * looks again.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,10 +35,14 @@ first_look(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key, CvgShelved *gr
 	if (w->rel->desc->flags & CVG_DESC_KEYLESS)
 		return false;			/* its key is its birth, which is new */
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), key);
-	return cvg_tombstone_first_look(w->rel, key, grave) && (cvg_tombstone_counts(w, key, grave) || cvg_find_tombstone(w, key, grave));
+	return cvg_tombstone_first_look(w->rel, key, grave) &&
+		(cvg_tombstone_counts(w, key, grave) || cvg_find_tombstone(w, key, grave));
 }
 
-/* A new row goes on from the deleted one of its key, and so do its columns that merge by their type. */
+/*
+ * A new row goes on from the deleted one of its key, and so do its columns that merge by their
+ * type.
+ */
 static CvgSlice
 state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
 {
@@ -57,7 +62,8 @@ state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
 }
 
 static CvgSlice
-state_of_update(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgReplaced *replaced)
+state_of_update(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+				CvgReplaced *replaced)
 {
 	CvgSlice	old = cvg_rel_state(w->rel, oldslot);
 
@@ -72,7 +78,8 @@ state_of_update(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *new
 
 /* The values that a row gets before it is written.  oldslot is NULL for an insert. */
 static void
-stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgReplaced *replaced)
+stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+		  CvgReplaced *replaced)
 {
 	CvgWriter	w = {cvg_db(), relation, rel};
 
@@ -83,7 +90,8 @@ stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlo
 		cvg_outside_stamp(&w, oldslot, newslot, replaced);
 	else
 		cvg_replaced_state(replaced, rel->state_attnum,
-						   oldslot == NULL ? state_of_insert(&w, newslot, replaced) : state_of_update(&w, oldslot, newslot, replaced));
+						   oldslot == NULL ? state_of_insert(&w, newslot, replaced) :
+											 state_of_update(&w, oldslot, newslot, replaced));
 }
 
 void
@@ -97,8 +105,8 @@ cvg_stamp(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 }
 
 /*
- * The server refuses a row that does not belong in its partition, but with another message and SQLSTATE if a
- * trigger has changed it.  So we leave such a row alone.
+ * The server refuses a row that does not belong in its partition, but with another message and
+ * SQLSTATE if a trigger has changed it.  So we leave such a row alone.
  */
 static bool
 fits_partition(CvgRel *rel, Relation relation, TupleTableSlot *slot)
@@ -109,7 +117,9 @@ fits_partition(CvgRel *rel, Relation relation, TupleTableSlot *slot)
 	{
 		MemoryContext old = MemoryContextSwitchTo(rel->mcxt);
 
-		rel->partition_check = ExecInitCheck((List *) expression_planner((Expr *) RelationGetPartitionQual(relation)), NULL);
+		rel->partition_check =
+			ExecInitCheck((List *) expression_planner((Expr *) RelationGetPartitionQual(relation)),
+						  NULL);
 		rel->partition_context = CreateStandaloneExprContext();
 		MemoryContextSwitchTo(old);
 	}
@@ -134,9 +144,11 @@ CVG_FUNCTION(stamp)
 	if (rel == NULL)
 		return PointerGetDatum(cvg_restored_stamp(relation, tuple));
 	cvg_guard_write(relation, oldslot, newslot);
-	if ((rel->state_attnum == 0 && !rel->desc->merges) || (!update && !fits_partition(rel, relation, newslot)))
+	if ((rel->state_attnum == 0 && !rel->desc->merges) ||
+		(!update && !fits_partition(rel, relation, newslot)))
 		return PointerGetDatum(tuple);
 	stamp_row(relation, rel, oldslot, newslot, &replaced);
-	return PointerGetDatum(heap_modify_tuple_by_cols(tuple, RelationGetDescr(relation), replaced.n, replaced.attnums,
-													 replaced.values, replaced.nulls));
+	return PointerGetDatum(heap_modify_tuple_by_cols(tuple, RelationGetDescr(relation), replaced.n,
+													 replaced.attnums, replaced.values,
+													 replaced.nulls));
 }

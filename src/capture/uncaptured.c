@@ -52,7 +52,8 @@ warn_once(Relation rel)
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("changes of table \"%s\" do not reach other nodes",
 					RelationGetRelationName(rel)),
-			 errdetail("Its converge triggers do not fire while session_replication_role is \"replica\".")));
+			 errdetail("Its converge triggers do not fire while session_replication_role is "
+					   "\"replica\".")));
 }
 
 static void
@@ -65,10 +66,13 @@ handle_write(Relation rel)
 	if (cvg_applying)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot write to replicated table \"%s\" while a change of another node is applied",
+				 errmsg("cannot write to replicated table \"%s\" while a change of another node is "
+						"applied",
 						RelationGetRelationName(rel)),
 				 errdetail("What a trigger writes then would stay on this node."),
-				 errhint("Use ALTER TABLE ... ENABLE TRIGGER without ALWAYS or REPLICA: the trigger fires where the statement runs, and what it writes there travels.")));
+				 errhint("Use ALTER TABLE ... ENABLE TRIGGER without ALWAYS or REPLICA: "
+						 "the trigger fires where the statement runs, "
+						 "and what it writes there travels.")));
 	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		warn_once(rel);
 	else

@@ -30,12 +30,13 @@ typedef struct Existing
 } Existing;
 
 /*
- * Log a row of an attached partition whose key has a tombstone; false if it has none.  A later row is written over
- * it.  Else another node has deleted the row while there was no partition for it, and whoever looks at quarantined rows
- * merges the two.
+ * Log a row of an attached partition whose key has a tombstone; false if it has none.  A later row
+ * is written over it.  Else another node has deleted the row while there was no partition for it,
+ * and whoever looks at quarantined rows merges the two.
  */
 static bool
-capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state)
+capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
+					   CvgSlice state)
 {
 	CvgRel	   *rel = w->rel;
 	CvgShelved	grave;
@@ -50,7 +51,8 @@ capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *
 	else
 	{
 		cvg_log_inserted(w, slot, state);
-		cvg_quarantine_row(w->relation, rel, slot, &key, state, "partition", "deleted while its partition was detached");
+		cvg_quarantine_row(w->relation, rel, slot, &key, state, "partition",
+						   "deleted while its partition was detached");
 	}
 	return true;
 }
@@ -64,7 +66,9 @@ begin_state(CvgRel *rel, TupleTableSlot *slot)
 	CvgKey		key;
 	CvgBuf		state = cvg_new_buf();
 
-	cvg_check_state(cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id), cvg_xactlog_stamp(db), false, &state), rel);
+	cvg_check_state(cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id),
+										cvg_xactlog_stamp(db), false, &state),
+					rel);
 	cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
 	cvg_state_find(rel, &key, NULL, &entry);
 	cvg_state_write(rel, &key, &entry, cvg_buf_slice(&state));
@@ -86,7 +90,8 @@ capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
-	if (existing->restamp == NULL || !capture_over_tombstone(&existing->w, existing->restamp, slot, state))
+	if (existing->restamp == NULL ||
+		!capture_over_tombstone(&existing->w, existing->restamp, slot, state))
 		cvg_log_inserted(&existing->w, slot, state);
 	return true;
 }
@@ -157,14 +162,18 @@ CVG_FUNCTION(capture_truncate)
 
 	if (!cvg_applying && rel == NULL)
 		cvg_states_clear(RelationGetRelid(relation));
-	else if (!cvg_applying && relation->rd_rel->relkind == RELKIND_RELATION && (rows == NULL || cvg_trigger_fires(rows)))
+	else if (!cvg_applying && relation->rd_rel->relkind == RELKIND_RELATION &&
+			 (rows == NULL || cvg_trigger_fires(rows)))
 	{
-		(void) cvg_rel_each_row(rel, relation, capture_truncated, &(CvgWriter) {cvg_db(), relation, rel});
+		(void) cvg_rel_each_row(rel, relation, capture_truncated,
+								&(CvgWriter) {cvg_db(), relation, rel});
 		if (rel->state_attnum == 0)
 			cvg_states_clear(rel->relid);
 		rel->truncated_file = CVG_FILE_NUMBER(relation);
 		rel->truncated_by = relation->rd_createSubid == GetCurrentSubTransactionId() ||
-			CVG_NEW_FILE_SUBID(relation) == GetCurrentSubTransactionId() ? InvalidTransactionId : GetCurrentTransactionId();
+				CVG_NEW_FILE_SUBID(relation) == GetCurrentSubTransactionId() ?
+			InvalidTransactionId :
+			GetCurrentTransactionId();
 	}
 	return PointerGetDatum(NULL);
 }

@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * write.c
- *	  The steps that all local writes share: the row's new state, its tombstone, and its change in the log.
+ *	  The steps that all local writes share: the row's new state, its tombstone, and its change in
+ *	  the log.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,7 +40,8 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 	rel = cvg_rel(trigdata->tg_relation);
 	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
 		cvg_report_not_replicated(RelationGetRelationName(trigdata->tg_relation),
-								  "It comes from a dump: call converge.replicate(), or converge.unreplicate() to make it an ordinary table.");
+								  "It comes from a dump: call converge.replicate(), "
+								  "or converge.unreplicate() to make it an ordinary table.");
 	return rel;
 }
 
@@ -105,16 +107,21 @@ write_state(const CvgWriter *w, const CvgLocalWrite *write, CvgSlice old)
 	return cvg_buf_slice(&state);
 }
 
-/* Like write_state(), for a table whose columns have or had strategies, which say how the write is recorded. */
+/*
+ * Like write_state(), for a table whose columns have or had strategies, which say how the write is
+ * recorded.
+ */
 static CvgSlice
 write_recorded(const CvgWriter *w, CvgLocalWrite *write, CvgSlice old, CvgSlice image,
-			   TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *shown, CvgReplaced *replaced)
+			   TupleTableSlot *oldslot, TupleTableSlot *newslot, TupleTableSlot *shown,
+			   CvgReplaced *replaced)
 {
 	int			nestlevel = cvg_rel_codec_enter(w->rel);
 	CvgRecorded rec;
 	CvgSlice	state;
 
-	cvg_strategy_record(w->rel, old, image, cvg_writer_id(w), oldslot, newslot, write->units, write->nunits, &rec);
+	cvg_strategy_record(w->rel, old, image, cvg_writer_id(w), oldslot, newslot, write->units,
+						write->nunits, &rec);
 	write->units = rec.units;
 	write->nunits = rec.nunits;
 	write->cells = rec.cells;
@@ -126,19 +133,26 @@ write_recorded(const CvgWriter *w, CvgLocalWrite *write, CvgSlice old, CvgSlice 
 }
 
 CvgSlice
-cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot, CvgReplaced *replaced)
+cvg_write_insert(const CvgWriter *w, CvgSlice old, CvgSlice image, TupleTableSlot *slot,
+				 CvgReplaced *replaced)
 {
 	CvgLocalWrite write = {CVG_OP_INSERT};
 
-	/* a delete that wins over writes it has not seen keeps them out of the next row of that key, too */
-	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS && cvg_rowstate_ever_deleted(old) &&
-		cvg_all_run(w->db, CVG_RELEASE_ANEW, NULL);
+	/*
+	 * a delete that wins over writes it has not seen keeps them out of the next row of that key,
+	 * too
+	 */
+	write.marked = w->rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
+		cvg_rowstate_ever_deleted(old) && cvg_all_run(w->db, CVG_RELEASE_ANEW, NULL);
 	if (w->rel->has_strategies)
 		return write_recorded(w, &write, old, image, NULL, slot, slot, replaced);
 	return write_state(w, &write, old);
 }
 
-/* Collect the ids of the units that have a changed column, in ascending order, and return their number. */
+/*
+ * Collect the ids of the units that have a changed column, in ascending order, and return their
+ * number.
+ */
 static int
 changed_units(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, uint32 *units)
 {
@@ -166,12 +180,14 @@ cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tupl
 				 TupleTableSlot *shown, CvgReplaced *replaced)
 {
 	uint32		units[CVG_MAX_UNITS];
-	CvgLocalWrite write = {CVG_OP_UPDATE, false, units, changed_units(w->rel, oldslot, newslot, units)};
+	CvgLocalWrite write = {CVG_OP_UPDATE, false, units,
+						   changed_units(w->rel, oldslot, newslot, units)};
 
 	if (cvg_rewriting.mode != CVG_REWRITE_NONE)
 		write.nunits = cvg_strategy_add_kept(w->rel, old, units, write.nunits);
 	if (w->rel->has_strategies)
-		return write_recorded(w, &write, old, cvg_slice(NULL, 0), oldslot, newslot, shown, replaced);
+		return write_recorded(w, &write, old, cvg_slice(NULL, 0), oldslot, newslot, shown,
+							  replaced);
 	return write_state(w, &write, old);
 }
 
@@ -193,15 +209,17 @@ cvg_set_values(TupleTableSlot *slot, const CvgReplaced *replaced)
 TupleTableSlot *
 cvg_with_values(Relation relation, TupleTableSlot *slot, const CvgReplaced *replaced)
 {
-	TupleTableSlot *copy = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(relation)), &TTSOpsVirtual);
+	TupleTableSlot *copy = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(relation)),
+													&TTSOpsVirtual);
 
 	cvg_set_values(ExecCopySlot(copy, slot), replaced);
 	return copy;
 }
 
 /*
- * The server skips the foreign key checks of a row version that has been replaced, so we run them for its
- * successor.  Checks that can be deferred, and those of a load, are only queued (restamp.c).
+ * The server skips the foreign key checks of a row version that has been replaced, so we run them
+ * for its successor.  Checks that can be deferred, and those of a load, are only queued
+ * (restamp.c).
  */
 static void
 check_references(Relation relation, TupleTableSlot *slot)
@@ -215,8 +233,8 @@ check_references(Relation relation, TupleTableSlot *slot)
 		FmgrInfo	function;
 
 		trigdata.tg_trigger = &relation->trigdesc->triggers[i];
-		if (trigdata.tg_trigger->tgfoid != F_RI_FKEY_CHECK_INS || trigdata.tg_trigger->tgdeferrable ||
-			!cvg_trigger_fires(trigdata.tg_trigger))
+		if (trigdata.tg_trigger->tgfoid != F_RI_FKEY_CHECK_INS ||
+			trigdata.tg_trigger->tgdeferrable || !cvg_trigger_fires(trigdata.tg_trigger))
 			continue;
 		if (row == NULL)
 		{
@@ -249,9 +267,13 @@ cvg_write_again(const CvgWriter *w, CvgSlice state, CvgReplaced *replaced, Tuple
  * ----------------------------------------------------------------
  */
 
-/* old is the row's state before the write, which deltas build on.  The key is taken from the slot if it is NULL. */
+/*
+ * old is the row's state before the write, which deltas build on.  The key is taken from the slot
+ * if it is NULL.
+ */
 static CvgBuf *
-begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTableSlot *slot, const CvgKey *key)
+begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTableSlot *slot,
+			 const CvgKey *key)
 {
 	CvgRel	   *rel = w->rel;
 	CvgBuf	   *out;
@@ -264,16 +286,18 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 	else
 		cvg_put_bytes(out, key->bytes.data, key->bytes.len);
 	if (rel->desc->merges && op != CVG_OP_INSERT)
-		cvg_change_back(out, cvg_rowstate_latest(state, cvg_writer_id(w)), cvg_rowstate_latest(old, cvg_writer_id(w)));
+		cvg_change_back(out, cvg_rowstate_latest(state, cvg_writer_id(w)),
+						cvg_rowstate_latest(old, cvg_writer_id(w)));
 	return out;
 }
 
 /*
- * Does a change carry this column?  An insert (take_unit is NULL) has all of them.  An update has those of the
- * units that it wrote, and those that merge and differ from oldslot's.
+ * Does a change carry this column?  An insert (take_unit is NULL) has all of them.  An update has
+ * those of the units that it wrote, and those that merge and differ from oldslot's.
  */
 static bool
-takes_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot, const bool *take_unit)
+takes_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot,
+			 const bool *take_unit)
 {
 	CvgRelColumn *col = &rel->columns[i];
 
@@ -281,7 +305,9 @@ takes_column(CvgRel *rel, int i, TupleTableSlot *slot, TupleTableSlot *oldslot, 
 		return false;
 	if (take_unit == NULL)
 		return true;
-	if (oldslot != NULL && (col->crdt != NULL || (col->strategy != NULL && col->strategy->kind == CVG_STRATEGY_JSONB_MERGE)))
+	if (oldslot != NULL &&
+		(col->crdt != NULL ||
+		 (col->strategy != NULL && col->strategy->kind == CVG_STRATEGY_JSONB_MERGE)))
 		return !cvg_slot_same(slot, oldslot, col->attnum);
 	return col->unit >= 0 ? take_unit[col->unit] : col->crdt != NULL;
 }
@@ -319,7 +345,8 @@ put_columns(CvgRel *rel, TupleTableSlot *slot, TupleTableSlot *oldslot, CvgBuf *
 void
 cvg_log_inserted(const CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
-	put_columns(w->rel, slot, NULL, begin_change(w, CVG_OP_INSERT, cvg_slice(NULL, 0), state, slot, NULL), NULL);
+	put_columns(w->rel, slot, NULL,
+				begin_change(w, CVG_OP_INSERT, cvg_slice(NULL, 0), state, slot, NULL), NULL);
 	cvg_xactlog_end();
 }
 
@@ -330,7 +357,8 @@ cvg_log_updated(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tuple
 	bool		take[CVG_MAX_UNITS];
 
 	(void) cvg_rowstate_written(written, cvg_writer_id(w), w->rel->units, w->rel->nunits, take);
-	put_columns(w->rel, slot, oldslot, begin_change(w, CVG_OP_UPDATE, old, state, slot, NULL), take);
+	put_columns(w->rel, slot, oldslot, begin_change(w, CVG_OP_UPDATE, old, state, slot, NULL),
+				take);
 	cvg_xactlog_end();
 }
 
@@ -352,7 +380,8 @@ cvg_tombstone_counts(const CvgWriter *w, const CvgKey *key, CvgShelved *grave)
 bool
 cvg_find_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
 {
-	return cvg_shelf_find(CVG_TOMBSTONES, w->rel, key, NULL, out) && cvg_tombstone_counts(w, key, out);
+	return cvg_shelf_find(CVG_TOMBSTONES, w->rel, key, NULL, out) &&
+		cvg_tombstone_counts(w, key, out);
 }
 
 bool
@@ -372,8 +401,8 @@ cvg_find_quarantined(const CvgWriter *w, const CvgKey *key, CvgShelved *out)
 }
 
 /*
- * A row that this transaction has inserted may be deleted before its insert is captured.  The tombstone that it
- * was written over is then still there, and is merged into the new one.
+ * A row that this transaction has inserted may be deleted before its insert is captured.  The
+ * tombstone that it was written over is then still there, and is merged into the new one.
  */
 static void
 take_graves(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSlot **slot)
@@ -382,12 +411,14 @@ take_graves(const CvgWriter *w, const CvgKey *key, CvgSlice *state, TupleTableSl
 	CvgShelved	grave;
 	CvgReplaced replaced;
 
-	if ((rel->desc->flags & CVG_DESC_KEYLESS) || !cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
+	if ((rel->desc->flags & CVG_DESC_KEYLESS) ||
+		!cvg_xactlog_is_own(cvg_rowstate_born_at(*state)) ||
 		!(cvg_rowstate_ever_deleted(*state) || cvg_deleters_since_look(w->db, rel->rootid)))
 		return;
 	while (cvg_shelf_find(CVG_TOMBSTONES, rel, key, NULL, &grave))
 	{
-		if (!cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid) || cvg_rowstate_knows(*state, grave.state))
+		if (!cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid) ||
+			cvg_rowstate_knows(*state, grave.state))
 			continue;
 		*state = cvg_join_states(rel, *state, grave.state);
 		cvg_replaced_init(&replaced, rel);
@@ -406,7 +437,8 @@ cvg_entomb(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old, const CvgKey 
 	CvgBuf		image = cvg_new_buf();
 
 	/* what this delete has seen must not show in a row that is inserted without knowing of it */
-	write.marked = (rel->has_strategies || rel->desc->merges) && cvg_all_run(w->db, CVG_RELEASE(0, 3, 0), NULL);
+	write.marked = (rel->has_strategies || rel->desc->merges) &&
+		cvg_all_run(w->db, CVG_RELEASE(0, 3, 0), NULL);
 	take_graves(w, key, &old, &slot);
 	if (write.marked && rel->desc->merges)
 		write.undone = cvg_crdt_undone(rel, slot);
@@ -425,6 +457,8 @@ cvg_bury(const CvgWriter *w, TupleTableSlot *slot, CvgSlice old)
 	if (old.len == 0)
 		return;
 	cvg_key_of_row(w->rel, slot, old, &key);
-	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, cvg_entomb(w, slot, old, &key), slot, &key), 0);
+	cvg_change_columns(begin_change(w, CVG_OP_DELETE, old, cvg_entomb(w, slot, old, &key), slot,
+									&key),
+					   0);
 	cvg_xactlog_end();
 }

@@ -10,7 +10,10 @@
 
 #include "compat.h"
 
-/* Call fn(arg) in a subtransaction, in the current memory context.  Returns NULL, or its error after rolling back. */
+/*
+ * Call fn(arg) in a subtransaction, in the current memory context.  Returns NULL, or its error
+ * after rolling back.
+ */
 typedef void (*CvgAttemptFn) (void *arg);
 extern ErrorData *cvg_attempt(CvgAttemptFn fn, void *arg);
 
@@ -26,7 +29,10 @@ extern ErrorData *cvg_attempt_undone(CvgAttemptFn fn, void *arg);
  */
 extern void cvg_worker_recover(void);
 
-/* Call fn(arg) in a worker, outside a transaction.  Returns NULL, or its error after recovering from it. */
+/*
+ * Call fn(arg) in a worker, outside a transaction.  Returns NULL, or its error after recovering
+ * from it.
+ */
 extern ErrorData *cvg_worker_attempt(CvgAttemptFn fn, void *arg);
 
 #endif							/* CVG_CATALOG_ATTEMPT_H */

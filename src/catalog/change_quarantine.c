@@ -58,8 +58,9 @@ bool
 cvg_change_quarantine_has(const char *table, int sqlerrcode)
 {
 	return cvg_trusted_sql("SELECT FROM converge.change_quarantine"
-						   " WHERE table_name = $1 AND ($2 IS NULL OR sqlstate = $2) LIMIT 1", "ss",
-						   table, sqlerrcode != 0 ? pstrdup(unpack_sql_state(sqlerrcode)) : NULL) > 0;
+						   " WHERE table_name = $1 AND ($2 IS NULL OR sqlstate = $2) LIMIT 1",
+						   "ss", table,
+						   sqlerrcode != 0 ? pstrdup(unpack_sql_state(sqlerrcode)) : NULL) > 0;
 }
 
 int64
@@ -218,5 +219,6 @@ cvg_change_quarantine_check_empty(CvgDb *db)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot take a snapshot of node \"%s\" while it has quarantined changes",
 						db->node_name),
-				 errhint("Use another peer, or remove the causes that converge.quarantined_changes shows on that node.")));
+				 errhint("Use another peer, or remove the causes that converge.quarantined_changes "
+						 "shows on that node.")));
 }

@@ -5,8 +5,8 @@
  *
  * converge.quarantine holds rows that are merged but cannot be visible.  This table holds changes
  * that could not even be merged or written: the table is missing, a trigger fails.  The rest of
- * their entry is applied, and progress covers it.  A change is kept as it came, so that a retry does
- * exactly what the receiver would have done.
+ * their entry is applied, and progress covers it.  A change is kept as it came, so that a retry
+ * does exactly what the receiver would have done.
  *
  * Applying a change late is safe because it carries the whole row state: a later change that
  * builds on it finds its base missing, and fetches the row.  The danger is a tombstone that is

@@ -50,9 +50,11 @@ find_commands(const char *condition, const char *arg)
 		columns = psprintf("%s, settings[%d]", columns, i);
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
-	if (SPI_execute_with_args(psprintf("SELECT %s FROM converge.commands WHERE %s", columns, condition),
+	if (SPI_execute_with_args(psprintf("SELECT %s FROM converge.commands WHERE %s", columns,
+									   condition),
 							  1, (Oid[]) {TEXTOID}, (Datum[]) {CStringGetTextDatum(arg)}, NULL,
-							  true, 0) != SPI_OK_SELECT)
+							  true,
+							  0) != SPI_OK_SELECT)
 		elog(ERROR, "could not read converge.commands");
 	PopActiveSnapshot();
 	n = SPI_processed;
@@ -96,9 +98,11 @@ cvg_commands_like(const char *prefix)
 List *
 cvg_commands_after(CvgStamp stamp)
 {
-	return find_commands("pg_catalog.substring(id, '[0-9]{1,18}$')::pg_catalog.int8 OPERATOR(pg_catalog.>) $1::pg_catalog.int8 "
-						 "AND NOT command OPERATOR(pg_catalog.^@) '-- ' "
-						 "AND EXISTS (SELECT FROM converge.command_results r WHERE r.id OPERATOR(pg_catalog.=) commands.id AND r.error IS NULL)",
+	return find_commands("pg_catalog.substring(id, '[0-9]{1,18}$')::pg_catalog.int8 "
+						 "OPERATOR(pg_catalog.>) $1::pg_catalog.int8 "
+						 "AND NOT command OPERATOR(pg_catalog.^@) '-- ' AND EXISTS (SELECT "
+						 "FROM converge.command_results r "
+						 "WHERE r.id OPERATOR(pg_catalog.=) commands.id AND r.error IS NULL)",
 						 psprintf(INT64_FORMAT, stamp));
 }
 
@@ -112,25 +116,29 @@ cvg_command_is_new(const char *id, CvgCommand *command)
 void
 cvg_command_note(const char *id, const char *error)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.seen_commands VALUES ($1) ON CONFLICT DO NOTHING", "s", id);
+	(void) cvg_trusted_sql("INSERT INTO converge.seen_commands VALUES ($1) ON CONFLICT DO NOTHING",
+						   "s", id);
 	(void) cvg_trusted_sql("INSERT INTO converge.command_results AS r (id, done_at, error) "
 						   "VALUES ($1, clock_timestamp(), $2) ON CONFLICT (id) DO UPDATE "
-						   "SET done_at = excluded.done_at, error = excluded.error", "ss", id, error);
+						   "SET done_at = excluded.done_at, error = excluded.error",
+						   "ss", id, error);
 }
 
 bool
 cvg_command_has_failed(const char *id)
 {
-	return cvg_trusted_sql("SELECT FROM converge.command_results WHERE id = $1 AND error IS NOT NULL",
+	return cvg_trusted_sql("SELECT FROM converge.command_results "
+						   "WHERE id = $1 AND error IS NOT NULL",
 						   "s", id) > 0;
 }
 
 void
 cvg_commands_note_all(void)
 {
-	(void) cvg_sql("INSERT INTO converge.seen_commands SELECT id FROM converge.commands ON CONFLICT DO NOTHING", "");
-	(void) cvg_sql("INSERT INTO converge.command_results SELECT id, pg_catalog.now() FROM converge.commands "
-				   "ON CONFLICT DO NOTHING", "");
+	(void) cvg_sql("INSERT INTO converge.seen_commands SELECT id "
+				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
+	(void) cvg_sql("INSERT INTO converge.command_results SELECT id, pg_catalog.now() "
+				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
 }
 
 /* ----------------------------------------------------------------

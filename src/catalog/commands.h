@@ -28,7 +28,10 @@ extern void cvg_command_write(const CvgCommand *command);
 /* Read a command from the table; false if it is not there. */
 extern bool cvg_command_find(const char *id, CvgCommand *command);
 
-/* Like cvg_command_find(), but false if it has already run here, or on the node that this is a copy of. */
+/*
+ * Like cvg_command_find(), but false if it has already run here, or on the node that this is a copy
+ * of.
+ */
 extern bool cvg_command_is_new(const char *id, CvgCommand *command);
 
 /* The commands (CvgCommand *) whose text starts with prefix. */

@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * comparisons.c
- *	  Automatic comparisons with peers (converge.comparisons) and their findings (found_differences).
+ *	  Automatic comparisons with peers (converge.comparisons) and their findings
+ *	  (found_differences).
  *
  *-------------------------------------------------------------------------
  */
@@ -58,16 +59,20 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 	TimestampTz started_at = GetCurrentTimestamp();
 	CvgCompared found;
 
-	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid, peer);
-	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, $2, NULL, false)), "
-			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, there_clock, tried) "
-			"SELECT $1, $2, key, kind, here_clock, there_clock, NOT mended FROM f LIMIT " CppAsString2(MAX_FINDINGS) ") "
+	cvg_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2", "os", relid,
+			peer);
+	cvg_sql("WITH f AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, "
+			"$2, NULL, false)), i AS (INSERT INTO converge.found_differences (relid, peer, key, "
+			"kind, here_clock, there_clock, tried) SELECT $1, $2, key, kind, here_clock, "
+			"there_clock, NOT mended FROM f LIMIT " CppAsString2(MAX_FINDINGS) ") "
 			"SELECT pg_catalog.count(*), pg_catalog.count(*) FILTER (WHERE mended) FROM f",
 			"os", relid, peer);
 	found = (CvgCompared) {cvg_sql_int64(0, 1), cvg_sql_int64(0, 2)};
-	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = NULL, last_error = NULL, differences = $3, "
-			"seconds = $4 / 1e6, compared_at = CASE WHEN $5 THEN compared_at ELSE pg_catalog.now() END "
-			"WHERE relid = $1", "osllb", relid, peer, found.rows, GetCurrentTimestamp() - started_at,
+	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = NULL, last_error = NULL, "
+			"differences = $3, seconds = $4 / 1e6, "
+			"compared_at = CASE WHEN $5 THEN compared_at ELSE pg_catalog.now() END "
+			"WHERE relid = $1",
+			"osllb", relid, peer, found.rows, GetCurrentTimestamp() - started_at,
 			repair && found.known > MAX_FINDINGS);
 	return found;
 }
@@ -75,26 +80,31 @@ cvg_comparison_make(Oid relid, const char *peer, bool repair)
 void
 cvg_comparison_failed(Oid relid, const char *peer, const char *message)
 {
-	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = pg_catalog.now(), last_error = $3 WHERE relid = $1",
+	cvg_sql("UPDATE converge.comparisons SET peer = $2, tried_at = pg_catalog.now(), "
+			"last_error = $3 WHERE relid = $1",
 			"oss", relid, peer, message);
 }
 
 static void
 count_repaired(Oid relid, int64 rows)
 {
-	cvg_sql("UPDATE converge.comparisons SET repaired = repaired + $2 WHERE relid = $1", "ol", relid, rows);
+	cvg_sql("UPDATE converge.comparisons SET repaired = repaired + $2 WHERE relid = $1", "ol",
+			relid, rows);
 }
 
 bool
 cvg_comparison_repair(Oid relid, const char *peer, int max)
 {
 	cvg_sql("WITH b AS (DELETE FROM converge.found_differences WHERE ctid = ANY (ARRAY("
-			"SELECT ctid FROM converge.found_differences WHERE relid = $1 AND peer = $2 AND NOT tried LIMIT $3)) RETURNING key), "
-			"r AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, $2, "
-			"(SELECT COALESCE(pg_catalog.array_agg(DISTINCT key), '{}') FROM b), true)), "
-			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, there_clock, tried) "
-			"SELECT $1, $2, key, kind, here_clock, there_clock, true FROM r WHERE NOT mended) "
-			"SELECT (SELECT pg_catalog.count(*) FROM b), (SELECT pg_catalog.count(*) FROM r WHERE mended)",
+			"SELECT ctid FROM converge.found_differences "
+			"WHERE relid = $1 AND peer = $2 AND NOT tried LIMIT $3)) "
+			"RETURNING key), r AS MATERIALIZED (SELECT * "
+			"FROM converge.compare_rows($1::pg_catalog.regclass, $2, "
+			"(SELECT COALESCE(pg_catalog.array_agg(DISTINCT key), '{}') "
+			"FROM b), true)), i AS (INSERT INTO converge.found_differences (relid, peer, key, "
+			"kind, here_clock, there_clock, tried) SELECT $1, $2, key, kind, here_clock, "
+			"there_clock, true FROM r WHERE NOT mended) SELECT (SELECT pg_catalog.count(*) "
+			"FROM b), (SELECT pg_catalog.count(*) FROM r WHERE mended)",
 			"osi", relid, peer, max);
 	if (cvg_sql_int64(0, 1) == 0)
 		return false;
@@ -105,12 +115,13 @@ cvg_comparison_repair(Oid relid, const char *peer, int max)
 void
 cvg_comparison_of_row(Oid relid, const char *peer, const char *key, bool repair)
 {
-	cvg_sql("WITH r AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, $2, "
-			"ARRAY[pg_catalog.decode($3, 'hex')], $4)), "
-			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, there_clock, tried) "
-			"SELECT $1, $2, key, kind, here_clock, there_clock, $4 FROM r WHERE NOT mended AND NOT EXISTS "
-			"(SELECT FROM converge.found_differences d WHERE d.relid = $1 AND d.peer = $2 AND d.key = r.key)) "
-			"SELECT pg_catalog.count(*) FROM r WHERE mended", "ossb", relid, peer, key, repair);
+	cvg_sql("WITH r AS MATERIALIZED (SELECT * FROM converge.compare_rows($1::pg_catalog.regclass, "
+			"$2, ARRAY[pg_catalog.decode($3, 'hex')], $4)), "
+			"i AS (INSERT INTO converge.found_differences (relid, peer, key, kind, here_clock, "
+			"there_clock, tried) SELECT $1, $2, key, kind, here_clock, there_clock, $4 FROM r "
+			"WHERE NOT mended AND NOT EXISTS (SELECT FROM converge.found_differences d "
+			"WHERE d.relid = $1 AND d.peer = $2 AND d.key = r.key)) SELECT pg_catalog.count(*) "
+			"FROM r WHERE mended", "ossb", relid, peer, key, repair);
 	if (cvg_sql_int64(0, 1) > 0)
 		count_repaired(relid, 1);
 }
@@ -120,7 +131,9 @@ cvg_comparison_settle(Oid relid, const char *peer, const char *keys, int64 n)
 {
 	if (!cvg_table_exists(CVG_T_COMPARISONS))
 		return;
-	cvg_trusted_sql("DELETE FROM converge.found_differences WHERE relid = $1 AND peer = $2 AND NOT key = ANY ($3::bytea[])",
+	cvg_trusted_sql("DELETE FROM converge.found_differences "
+					"WHERE relid = $1 AND peer = $2 AND NOT key = ANY ($3::bytea[])",
 					"oss", relid, peer, keys);
-	cvg_trusted_sql("UPDATE converge.comparisons SET differences = $3 WHERE relid = $1 AND peer = $2", "osl", relid, peer, n);
+	cvg_trusted_sql("UPDATE converge.comparisons SET differences = $3 "
+					"WHERE relid = $1 AND peer = $2", "osl", relid, peer, n);
 }

@@ -1,10 +1,11 @@
 /*-------------------------------------------------------------------------
  *
  * comparisons.h
- *	  Automatic comparisons with peers (converge.comparisons) and their findings (found_differences).
+ *	  Automatic comparisons with peers (converge.comparisons) and their findings
+ *	  (found_differences).
  *
- * keep/comparer.c drives them, and converge.compare_rows() compares the rows.  Call these functions as the
- * superuser, with SPI connected.
+ * keep/comparer.c drives them, and converge.compare_rows() compares the rows.  Call these functions
+ * as the superuser, with SPI connected.
  *
  *-------------------------------------------------------------------------
  */
@@ -25,7 +26,10 @@ typedef struct CvgDueTable
 } CvgDueTable;
 extern bool cvg_comparison_next(int interval_s, CvgDueTable *due);
 
-/* Compare a table, and record the differences and the outcome.  With repair, findings that did not fit keep it due. */
+/*
+ * Compare a table, and record the differences and the outcome.  With repair, findings that did not
+ * fit keep it due.
+ */
 typedef struct CvgCompared
 {
 	int64		rows;			/* that differ */

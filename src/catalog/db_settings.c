@@ -6,8 +6,8 @@
  * The server applies such settings only when a session starts.  But create_group() runs beside an
  * application whose sessions must be able to write as soon as the tables are replicated, and peers
  * come and go during a session.  So we announce our changes with a relcache invalidation of
- * pg_db_role_setting.  It is transactional, and arrives no later than a lock on a table that the same
- * transaction has changed.
+ * pg_db_role_setting.  It is transactional, and arrives no later than a lock on a table that the
+ * same transaction has changed.
  *
  * A database that was configured by hand has no converge.accept_peers.  Its sessions follow only
  * converge.peers.

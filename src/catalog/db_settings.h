@@ -18,7 +18,10 @@ extern void cvg_db_settings_init(void);
 /* The value that is stored for this database, palloc'ed; NULL if there is none. */
 extern char *cvg_db_setting(const char *name);
 
-/* Keep others from changing stored settings until the transaction ends.  False if that needs a wait. */
+/*
+ * Keep others from changing stored settings until the transaction ends.  False if that needs a
+ * wait.
+ */
 extern bool cvg_db_settings_lock(bool wait);
 
 /* Store a value, or remove it if NULL. */

@@ -3,9 +3,9 @@
  * descriptors.c
  *	  converge.descriptors: table descriptions that log entries refer to.
  *
- * The cache may keep a descriptor whose row was rolled back, or went with a dropped extension.  So after
- * either, we check the table again before we rely on it.  Two transactions may both insert the same
- * descriptor: the index is not unique, and a duplicate is harmless.
+ * The cache may keep a descriptor whose row was rolled back, or went with a dropped extension.  So
+ * after either, we check the table again before we rely on it.  Two transactions may both insert
+ * the same descriptor: the index is not unique, and a duplicate is harmless.
  *
  *-------------------------------------------------------------------------
  */
@@ -49,7 +49,8 @@ descriptors_xact_callback(XactEvent event, void *arg)
 }
 
 static void
-descriptors_subxact_callback(SubXactEvent event, SubTransactionId mySubid, SubTransactionId parentSubid, void *arg)
+descriptors_subxact_callback(SubXactEvent event, SubTransactionId mySubid,
+							 SubTransactionId parentSubid, void *arg)
 {
 	if (event == SUBXACT_EVENT_ABORT_SUB && stored_in_xact)
 		generation++;
@@ -61,7 +62,8 @@ read_descriptor(uint64 hash)
 {
 	ScanKeyData key;
 
-	ScanKeyInit(&key, DESCRIPTOR_HASH, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum((int64) hash));
+	ScanKeyInit(&key, DESCRIPTOR_HASH, BTEqualStrategyNumber, F_INT8EQ,
+				Int64GetDatum((int64) hash));
 	return cvg_rows_lookup(CVG_T_DESCRIPTORS, &key, DESCRIPTOR_BODY);
 }
 
@@ -79,8 +81,10 @@ find_descriptor(uint64 hash)
 	{
 		RegisterXactCallback(descriptors_xact_callback, NULL);
 		RegisterSubXactCallback(descriptors_subxact_callback, NULL);
-		descriptors_context = AllocSetContextCreate(CacheMemoryContext, "pg_converge descriptors", ALLOCSET_SMALL_SIZES);
-		descriptors = CVG_HASH_CREATE("pg_converge descriptors", uint64, DescriptorEntry, TopMemoryContext);
+		descriptors_context = AllocSetContextCreate(CacheMemoryContext, "pg_converge descriptors",
+													ALLOCSET_SMALL_SIZES);
+		descriptors = CVG_HASH_CREATE("pg_converge descriptors", uint64, DescriptorEntry,
+									  TopMemoryContext);
 	}
 	if (table != descriptors_table)
 		generation++;

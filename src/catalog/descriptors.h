@@ -12,7 +12,10 @@
 
 #include "core/gossip/entry.h"
 
-/* A descriptor, decoded or as bytes, that lives as long as the backend; NULL or empty if the hash is unknown. */
+/*
+ * A descriptor, decoded or as bytes, that lives as long as the backend; NULL or empty if the hash
+ * is unknown.
+ */
 extern const CvgDescriptor *cvg_descriptor_lookup(uint64 hash);
 extern CvgSlice cvg_descriptor_bytes(uint64 hash);
 

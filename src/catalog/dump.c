@@ -4,11 +4,12 @@
  *	  Security labels that carry our metadata through pg_dump.
  *
  * Our tables refer to users' tables by OID, which means nothing in another database.  So a column's
- * strategy is also kept in a security label, which pg_dump includes even for a single table and which
- * follows a rename.  replicate() reads it if the table has no strategies.
+ * strategy is also kept in a security label, which pg_dump includes even for a single table and
+ * which follows a rename.  replicate() reads it if the table has no strategies.
  *
- * Peers' logs may hold entries older than the dump, which use columns and names that the dump no longer
- * has.  A table's label records those (past/history.c), and a type's label its former members (table/typeform.c).
+ * Peers' logs may hold entries older than the dump, which use columns and names that the dump no
+ * longer has.  A table's label records those (past/history.c), and a type's label its former
+ * members (table/typeform.c).
  *
  * The labels cannot be restored without the extension, so they are dropped with it.
  *
@@ -74,7 +75,8 @@ check_label(const ObjectAddress *object, const char *label)
 	CvgSlice	set_by;
 	CvgStamp	set_at;
 	bool		valid = label == NULL ||
-		(object->objectSubId == 0 ? parse_history(label, &bytes) : parse_label(label, &bytes, &set_by, &set_at));
+		(object->objectSubId == 0 ? parse_history(label, &bytes) :
+									parse_label(label, &bytes, &set_by, &set_at));
 
 	if (creating_extension || (object->classId == TypeRelationId && valid))
 		return;
@@ -96,7 +98,8 @@ forget_labels(void)
 	while (HeapTupleIsValid(tuple = systable_getnext(scan)))
 	{
 		bool		isnull;
-		Datum		provider = heap_getattr(tuple, Anum_pg_seclabel_provider, RelationGetDescr(rel), &isnull);
+		Datum		provider = heap_getattr(tuple, Anum_pg_seclabel_provider, RelationGetDescr(rel),
+											&isnull);
 
 		if (strcmp(TextDatumGetCString(provider), PROVIDER) == 0)
 			CatalogTupleDelete(rel, &tuple->t_self);
@@ -106,15 +109,17 @@ forget_labels(void)
 }
 
 /*
- * SECURITY LABEL without FOR only works while there is a single provider.  To stay out of other providers'
- * way, we register only when a command names us, as dumps do.  Our labels go when the extension is dropped.
+ * SECURITY LABEL without FOR only works while there is a single provider.  To stay out of other
+ * providers' way, we register only when a command names us, as dumps do.  Our labels go when the
+ * extension is dropped.
  */
 void
 cvg_dump_utility(CvgUtility *u)
 {
 	static bool registered = false;
 	Node	   *stmt = u->statement->utilityStmt;
-	bool		may_drop_us = (IsA(stmt, DropStmt) || IsA(stmt, DropOwnedStmt)) && IsTransactionState() && cvg_extension_exists();
+	bool		may_drop_us = (IsA(stmt, DropStmt) || IsA(stmt, DropOwnedStmt)) &&
+		IsTransactionState() && cvg_extension_exists();
 
 	if (IsA(stmt, SecLabelStmt) && ((SecLabelStmt *) stmt)->provider != NULL &&
 		strcmp(((SecLabelStmt *) stmt)->provider, PROVIDER) == 0 && !registered)
@@ -136,7 +141,8 @@ cvg_dump_label(Oid relid, AttrNumber attnum, CvgSlice strategy, CvgSlice set_by,
 	ObjectAddress column = {RelationRelationId, relid, attnum};
 
 	SetSecurityLabel(&column, PROVIDER,
-					 psprintf(INT64_FORMAT " %.*s %.*s", set_at, CVG_SLICE_ARGS(set_by), CVG_SLICE_ARGS(strategy)));
+					 psprintf(INT64_FORMAT " %.*s %.*s", set_at, CVG_SLICE_ARGS(set_by),
+							  CVG_SLICE_ARGS(strategy)));
 }
 
 bool

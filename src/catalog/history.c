@@ -6,8 +6,8 @@
  * This file owns converge.column_history (former names and types of columns), former_columns (see
  * past/readded.c), table_history (former names of tables) and gone_tables.
  *
- * table_history refers to tables by OID, which means nothing in another database.  A node restored from a
- * dump reads gone_tables instead, since its peers' logs may hold entries for those tables.
+ * table_history refers to tables by OID, which means nothing in another database.  A node restored
+ * from a dump reads gone_tables instead, since its peers' logs may hold entries for those tables.
  *
  *-------------------------------------------------------------------------
  */
@@ -110,13 +110,15 @@ void
 cvg_history_add_column(Oid rootid, const CvgPastColumn *column)
 {
 	Datum		fill = column->fill.len > 0 ? cvg_varlena_copy(column->fill) : (Datum) 0;
-	Datum		derived = column->derived != NULL ? CStringGetTextDatum(column->derived) : (Datum) 0;
+	Datum		derived = column->derived != NULL ? CStringGetTextDatum(column->derived) :
+													(Datum) 0;
 
 	changes_recorded++;
 	cvg_rows_add(CVG_T_COLUMN_HISTORY,
-				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(column->attnum), cvg_name_datum(column->name),
-						 cvg_varlena_copy(column->type_name), Int64GetDatum(column->unit), Int64GetDatum(column->since),
-						 fill, derived, Int32GetDatum(column->number)));
+				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(column->attnum),
+						 cvg_name_datum(column->name), cvg_varlena_copy(column->type_name),
+						 Int64GetDatum(column->unit), Int64GetDatum(column->since), fill, derived,
+						 Int32GetDatum(column->number)));
 }
 
 bool
@@ -135,7 +137,8 @@ cvg_history_raise_number(Oid rootid, const char *column, int number)
 	const CvgPastColumn *last = cvg_past_last(past, npast, get_attnum(rootid, column));
 	CvgPastColumn numbered;
 
-	if (last == NULL || number <= cvg_past_next_number(past, npast, last->attnum, cvg_slice_cstring(column), false))
+	if (last == NULL ||
+		number <= cvg_past_next_number(past, npast, last->attnum, cvg_slice_cstring(column), false))
 		return;
 	numbered = *last;
 	numbered.since++;
@@ -164,8 +167,9 @@ void
 cvg_former_add(Oid rootid, const CvgFormer *former)
 {
 	cvg_rows_add(CVG_T_FORMER_COLUMNS,
-				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(former->attnum), cvg_varlena_copy(former->replica),
-						 Int64GetDatum(former->since), BoolGetDatum(former->renewed)));
+				 CVG_ROW(ObjectIdGetDatum(rootid), Int16GetDatum(former->attnum),
+						 cvg_varlena_copy(former->replica), Int64GetDatum(former->since),
+						 BoolGetDatum(former->renewed)));
 	CacheInvalidateRelcacheByRelid(rootid);
 }
 
@@ -230,8 +234,8 @@ enum
 #define GONE_NAME	"schema_name = $1::name AND table_name = $2::name"
 
 /*
- * Run a statement on converge.gone_tables, with a name as $1 and $2 and a stamp as $3.  Returns the first
- * value of its result, or NULL.  The table is missing before ALTER EXTENSION UPDATE.
+ * Run a statement on converge.gone_tables, with a name as $1 and $2 and a stamp as $3.  Returns the
+ * first value of its result, or NULL.  The table is missing before ALTER EXTENSION UPDATE.
  */
 static char *
 gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
@@ -244,7 +248,8 @@ gone_sql(const char *query, CvgSlice schema, CvgSlice table, CvgStamp stamp)
 bool
 cvg_gone_was_here(CvgSlice schema, CvgSlice table)
 {
-	return gone_sql("SELECT true FROM converge.gone_tables WHERE " GONE_NAME, schema, table, 0) != NULL;
+	return gone_sql("SELECT true FROM converge.gone_tables WHERE " GONE_NAME, schema, table, 0) !=
+		NULL;
 }
 
 CvgStamp
@@ -305,8 +310,9 @@ cvg_history_add_name(Oid rootid, const CvgPastName *name)
 {
 	changes_recorded++;
 	cvg_rows_add(CVG_T_TABLE_HISTORY,
-				 CVG_ROW(ObjectIdGetDatum(rootid), cvg_name_datum(name->schema), cvg_name_datum(name->table),
-						 Int64GetDatum(name->since), Int64GetDatum(name->gone), Int64GetDatum(0), Int32GetDatum(name->number)));
+				 CVG_ROW(ObjectIdGetDatum(rootid), cvg_name_datum(name->schema),
+						 cvg_name_datum(name->table), Int64GetDatum(name->since),
+						 Int64GetDatum(name->gone), Int64GetDatum(0), Int32GetDatum(name->number)));
 }
 
 bool
@@ -324,7 +330,8 @@ cvg_history_note_name(Oid rootid, const CvgPastName *name)
 		noted |= has_name(&rows, name->schema, name->table);
 	}
 	CommandCounterIncrement();
-	(void) gone_sql("DELETE FROM converge.gone_tables WHERE " GONE_NAME, name->schema, name->table, 0);
+	(void) gone_sql("DELETE FROM converge.gone_tables WHERE " GONE_NAME, name->schema, name->table,
+					0);
 	if (noted)
 		return false;
 	n = read_names(InvalidOid, name->schema, name->table, &names);
@@ -343,7 +350,8 @@ cvg_history_table_number(Oid rootid)
 
 	while (n-- > 0)
 	{
-		if (names[n].number != 0 && cvg_slice_eq(names[n].schema, schema) && cvg_slice_eq(names[n].table, table))
+		if (names[n].number != 0 && cvg_slice_eq(names[n].schema, schema) &&
+			cvg_slice_eq(names[n].table, table))
 			return abs(names[n].number);
 	}
 	n = read_names(InvalidOid, schema, table, &names);
@@ -361,14 +369,15 @@ cvg_history_count_tables(void)
 		return;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT relid::int8, schema_name::text, table_name::text, counted "
-				"FROM (SELECT *, 1 + count(*) FILTER (WHERE gone = 0) OVER (PARTITION BY schema_name, table_name "
-				"ORDER BY since ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS counted "
-				"FROM converge.table_history) o WHERE number = 0", "");
+				"FROM (SELECT *, 1 + count(*) FILTER (WHERE gone = 0) OVER (PARTITION BY "
+				"schema_name, table_name ORDER BY since ROWS BETWEEN UNBOUNDED PRECEDING "
+				"AND 1 PRECEDING) AS counted FROM converge.table_history) o WHERE number = 0", "");
 	for (uint64 i = 0; i < n; i++)
 	{
 		cvg_foreach_row(rows, CVG_T_TABLE_HISTORY, (Oid) cvg_sql_int64(i, 1), RowExclusiveLock)
 		{
-			if (has_name(&rows, cvg_slice_cstring(cvg_sql_text(i, 2)), cvg_slice_cstring(cvg_sql_text(i, 3))))
+			if (has_name(&rows, cvg_slice_cstring(cvg_sql_text(i, 2)),
+						 cvg_slice_cstring(cvg_sql_text(i, 3))))
 				cvg_rows_set(&rows, TABLE_NUMBER, Int32GetDatum(-cvg_sql_int64(i, 4)));
 		}
 		CommandCounterIncrement();
@@ -380,7 +389,8 @@ bool
 cvg_history_predecessor(Oid relid, CvgPastName *dropped)
 {
 	CvgPastName *names;
-	int			n = read_names(InvalidOid, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
+	int			n = read_names(InvalidOid,
+							   cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
 							   cvg_slice_cstring(get_rel_name(relid)), &names);
 
 	dropped->gone = 0;
@@ -423,7 +433,8 @@ cvg_history_end(Oid rootid)
 		cvg_rows_set(&rows, TABLE_GONE, Int64GetDatum(stamp));
 		(void) gone_sql("INSERT INTO converge.gone_tables VALUES ($1, $2, $3) "
 						"ON CONFLICT (schema_name, table_name) DO UPDATE SET gone = excluded.gone",
-						cvg_rows_get_name(&rows, TABLE_SCHEMA_NAME), cvg_rows_get_name(&rows, TABLE_TABLE_NAME), stamp);
+						cvg_rows_get_name(&rows, TABLE_SCHEMA_NAME),
+						cvg_rows_get_name(&rows, TABLE_TABLE_NAME), stamp);
 	}
 	CommandCounterIncrement();
 }
@@ -444,7 +455,8 @@ cvg_replicated_table(CvgSlice schema, CvgSlice table)
 	if (!OidIsValid(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
-				 errmsg("table \"%.*s.%.*s\" is not replicated here", CVG_SLICE_ARGS(schema), CVG_SLICE_ARGS(table))));
+				 errmsg("table \"%.*s.%.*s\" is not replicated here", CVG_SLICE_ARGS(schema),
+						CVG_SLICE_ARGS(table))));
 	return relid;
 }
 
@@ -455,7 +467,8 @@ cvg_history_passed(Oid rootid, int64 changes)
 
 	cvg_rows_begin(&rows, CVG_T_TABLE_HISTORY, rootid, RowExclusiveLock);
 	if (cvg_rows_next(&rows))
-		cvg_rows_set(&rows, TABLE_PASSED, Int64GetDatum(DatumGetInt64(cvg_rows_get(&rows, TABLE_PASSED)) + changes));
+		cvg_rows_set(&rows, TABLE_PASSED,
+					 Int64GetDatum(DatumGetInt64(cvg_rows_get(&rows, TABLE_PASSED)) + changes));
 	cvg_rows_end(&rows);
 	CommandCounterIncrement();
 }
@@ -512,12 +525,18 @@ cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTa
 	cvg_history_add_name(relid, &name);
 }
 
-/* Adopt a table that had been dropped before the dump that this database was restored from, unless its name is in use. */
+/*
+ * Adopt a table that had been dropped before the dump that this database was restored from, unless
+ * its name is in use.
+ */
 static bool
 adopt_gone(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 {
-	char	   *gone = gone_sql("SELECT gone FROM converge.gone_tables WHERE gone <> 0 AND " GONE_NAME
-								" AND pg_catalog.to_regclass(pg_catalog.format('%I.%I', $1, $2)) IS NULL", schema, table, 0);
+	char	   *gone =
+		gone_sql("SELECT gone FROM converge.gone_tables WHERE gone <> 0 AND " GONE_NAME
+				 " AND pg_catalog.to_regclass(pg_catalog.format('%I.%I', $1, "
+				 "$2)) IS NULL",
+				 schema, table, 0);
 
 	if (gone != NULL)
 		cvg_history_pass_over(schema, table, strtoll(gone, NULL, 10), past);

@@ -27,12 +27,14 @@ extern CvgPastColumn *cvg_history_columns(Oid rootid, int *n);
 extern CvgStamp cvg_history_began(Oid rootid);
 extern const CvgPastColumn *cvg_history_first(Oid rootid, AttrNumber attnum);
 
-/* Are columns numbered here?  Only once all members can read the numbers (core/gossip/columns.h). */
+/*
+ * Are columns numbered here?  Only once all members can read the numbers (core/gossip/columns.h).
+ */
 extern bool cvg_history_counts(void);
 
 /*
- * Adopt a column's number among those that had its name from a node that has had the table longer, if it
- * is higher.
+ * Adopt a column's number among those that had its name from a node that has had the table longer,
+ * if it is higher.
  */
 extern void cvg_history_raise_number(Oid rootid, const char *column, int number);
 
@@ -40,8 +42,9 @@ extern void cvg_history_raise_number(Oid rootid, const char *column, int number)
 extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
 
 /*
- * A replica that may still write to the dropped column.  It has the new column once it has applied our
- * writes up to the stamp "since".  "renewed" means that it does, but older changes are still in transit.
+ * A replica that may still write to the dropped column.  It has the new column once it has applied
+ * our writes up to the stamp "since".  "renewed" means that it does, but older changes are still in
+ * transit.
  */
 typedef struct CvgFormer
 {
@@ -72,14 +75,19 @@ extern void cvg_history_forget(Oid rootid);
 /* Record the table's current name.  Returns true if it is new for this table. */
 extern bool cvg_history_note_name(Oid rootid, const CvgPastName *name);
 
-/* A table's number among those that had its current name; the setter adopts it from another node. */
+/*
+ * A table's number among those that had its current name; the setter adopts it from another node.
+ */
 extern int	cvg_history_table_number(Oid rootid);
 extern void cvg_history_set_table_number(Oid rootid, int number);
 
 /* Permanently number the existing records, once descriptors start to carry the numbers. */
 extern void cvg_history_count_tables(void);
 
-/* The last dropped table that had this table's name; false if there is none, or this one was replicated before. */
+/*
+ * The last dropped table that had this table's name; false if there is none, or this one was
+ * replicated before.
+ */
 extern bool cvg_history_predecessor(Oid relid, CvgPastName *dropped);
 
 /* Record that the table was dropped or unreplicated. */
@@ -92,15 +100,22 @@ typedef struct CvgPastTable
 	CvgStamp	gone;			/* otherwise, since when it is not */
 } CvgPastTable;
 
-/* Find the table meant by a name and number (cvg_numbered_name()), even if it was renamed; false if there is none. */
+/*
+ * Find the table meant by a name and number (cvg_numbered_name()), even if it was renamed; false if
+ * there is none.
+ */
 extern bool cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past);
 
-/* The OID of such a table if it is replicated.  Otherwise the first returns InvalidOid, and the second fails. */
+/*
+ * The OID of such a table if it is replicated.  Otherwise the first returns InvalidOid, and the
+ * second fails.
+ */
 extern Oid	cvg_history_oid(CvgSlice schema, CvgSlice table);
 extern Oid	cvg_replicated_table(CvgSlice schema, CvgSlice table);
 
 /* Record as dropped a table that only other nodes ever had. */
-extern void cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since, CvgPastTable *past);
+extern void cvg_history_pass_over(CvgSlice schema, CvgSlice table, CvgStamp since,
+								  CvgPastTable *past);
 
 /* Count skipped changes to a table that is gone. */
 extern void cvg_history_passed(Oid rootid, int64 changes);

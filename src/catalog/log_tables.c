@@ -27,7 +27,8 @@ cvg_log_index(int segment)
 }
 
 HeapTuple
-cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq, CvgStamp stamp, int64 spill, Datum body)
+cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq, CvgStamp stamp,
+				 int64 spill, Datum body)
 {
 	Datum		values[CVG_LOG_COLUMNS];
 	bool		nulls[CVG_LOG_COLUMNS] = {false};
@@ -55,7 +56,8 @@ HeapTuple
 cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int part, int64 prev_seq,
 				   CvgStamp stamp, int64 spill, CvgSlice body)
 {
-	Datum		bytes = part > 0 ? cvg_log_part_value(cvg_varlena_copy(body)) : cvg_varlena_copy(body);
+	Datum		bytes = part > 0 ? cvg_log_part_value(cvg_varlena_copy(body)) :
+								   cvg_varlena_copy(body);
 	HeapTuple	tuple = cvg_log_tuple_of(rel, origin, seq, part, prev_seq, stamp, spill, bytes);
 
 	pfree(DatumGetPointer(bytes));
@@ -87,14 +89,17 @@ cvg_log_segment_size(int segment)
 bool
 cvg_log_segment_is_empty(int segment)
 {
-	return cvg_sql(psprintf("SELECT 1 FROM converge.log_%d UNION ALL SELECT 1 FROM converge.own_%d LIMIT 1",
+	return cvg_sql(psprintf("SELECT 1 FROM converge.log_%d UNION ALL SELECT 1 "
+							"FROM converge.own_%d LIMIT 1",
 							segment, segment), "") == 0;
 }
 
 void
 cvg_log_segment_lock(int segment)
 {
-	cvg_sql(psprintf("LOCK TABLE converge.log_%d, converge.own_%d IN ACCESS EXCLUSIVE MODE", segment, segment), "");
+	cvg_sql(psprintf("LOCK TABLE converge.log_%d, converge.own_%d IN ACCESS EXCLUSIVE MODE",
+					 segment, segment),
+			"");
 }
 
 void
@@ -106,12 +111,15 @@ cvg_log_segment_truncate(int segment)
 int64
 cvg_log_last_with_parts(int segment, int32 origin, CvgStamp *stamp)
 {
-	if (cvg_sql(psprintf("SELECT 1 FROM converge.log_%d WHERE origin = $1 AND seq < 0 LIMIT 1", segment),
+	if (cvg_sql(psprintf("SELECT 1 FROM converge.log_%d WHERE origin = $1 AND seq < 0 LIMIT 1",
+						 segment),
 				"i", origin) == 0 ||
 		cvg_sql(psprintf("SELECT seq, stamp FROM converge.log "
 						 "WHERE origin = $1 AND -spill IN "
 						 "(SELECT seq FROM converge.log_%d WHERE origin = $1 AND seq < 0) "
-						 "ORDER BY seq DESC LIMIT 1", segment), "i", origin) == 0)
+						 "ORDER BY seq DESC LIMIT 1",
+						 segment),
+				"i", origin) == 0)
 		return 0;
 	*stamp = cvg_sql_int64(0, 2);
 	return cvg_sql_int64(0, 1);

@@ -43,7 +43,10 @@ extern HeapTuple cvg_log_form_tuple(Relation rel, int32 origin, int64 seq, int p
 extern HeapTuple cvg_log_tuple_of(Relation rel, int32 origin, int64 seq, int part,
 								  int64 prev_seq, CvgStamp stamp, int64 spill, Datum body);
 
-/* A part as it is stored: compressed, since it holds many rows that are alike.  Takes over the value. */
+/*
+ * A part as it is stored: compressed, since it holds many rows that are alike.  Takes over the
+ * value.
+ */
 extern Datum cvg_log_part_value(Datum bytes);
 
 /* One of its int8 columns; 0 if it is null. */

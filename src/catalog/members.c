@@ -52,10 +52,13 @@ cvg_former_rows(uint64 *n)
 {
 	CvgFormerRow *rows;
 
-	*n = cvg_table_exists(CVG_T_FORMER_MEMBERS) ? cvg_sql("SELECT replica_id, node_name, progress, since FROM converge.former_members", "") : 0;
+	*n = cvg_table_exists(CVG_T_FORMER_MEMBERS) ?
+		cvg_sql("SELECT replica_id, node_name, progress, since FROM converge.former_members", "") :
+		0;
 	rows = palloc(sizeof(CvgFormerRow) * (*n + 1));
 	for (uint64 i = 0; i < *n; i++)
-		rows[i] = (CvgFormerRow) {cvg_sql_text(i, 1), cvg_sql_text(i, 2), cvg_sql_bytes(i, 3), cvg_sql_int64(i, 4)};
+		rows[i] = (CvgFormerRow) {cvg_sql_text(i, 1), cvg_sql_text(i, 2), cvg_sql_bytes(i, 3),
+								 cvg_sql_int64(i, 4)};
 	return rows;
 }
 
@@ -92,7 +95,8 @@ void
 cvg_peer_state_write(const char *peer, bool paused)
 {
 	(void) cvg_trusted_sql("INSERT INTO converge.peer_state AS p (name, paused) VALUES ($1, $2) "
-						   "ON CONFLICT (name) DO UPDATE SET paused = EXCLUDED.paused", "sb", peer, paused);
+						   "ON CONFLICT (name) DO UPDATE SET paused = EXCLUDED.paused",
+						   "sb", peer, paused);
 }
 
 /* ----------------------------------------------------------------
@@ -157,15 +161,21 @@ cvg_peer_facts_write(const char *node_name, const char *about)
 	if (!cvg_table_exists(CVG_T_PEER_FACTS))
 		return;
 	if (knows_definitions())
-		(void) cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, settled_since) "
-					   "VALUES ($1, pg_catalog.clock_timestamp(), $2::pg_catalog.jsonb, "
-					   "pg_catalog.md5(pg_catalog.concat($2::pg_catalog.jsonb OPERATOR(pg_catalog.->) 'definitions', $3)), pg_catalog.clock_timestamp()) "
-					   "ON CONFLICT (node_name) DO UPDATE SET heard_at = excluded.heard_at, about = excluded.about, settled = excluded.settled, "
-					   "settled_since = CASE WHEN f.settled OPERATOR(pg_catalog.=) excluded.settled THEN f.settled_since ELSE excluded.settled_since END",
-					   "sss", node_name, about, cvg_own_definitions());
+		(void)
+			cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about, settled, "
+					"settled_since) VALUES ($1, pg_catalog.clock_timestamp(), "
+					"$2::pg_catalog.jsonb, pg_catalog.md5(pg_catalog.concat($2::pg_catalog.jsonb "
+					"OPERATOR(pg_catalog.->) 'definitions', $3)), pg_catalog.clock_timestamp()) "
+					"ON CONFLICT (node_name) DO UPDATE "
+					"SET heard_at = excluded.heard_at, about = excluded.about, "
+					"settled = excluded.settled, settled_since = CASE WHEN f.settled "
+					"OPERATOR(pg_catalog.=) excluded.settled THEN f.settled_since ELSE "
+					"excluded.settled_since END",
+					"sss", node_name, about, cvg_own_definitions());
 	else
 		(void) cvg_sql("INSERT INTO converge.peer_facts AS f (node_name, heard_at, about) "
 					   "VALUES ($1, pg_catalog.clock_timestamp(), $2::pg_catalog.jsonb) "
-					   "ON CONFLICT (node_name) DO UPDATE SET heard_at = excluded.heard_at, about = excluded.about",
+					   "ON CONFLICT (node_name) DO UPDATE "
+					   "SET heard_at = excluded.heard_at, about = excluded.about",
 					   "ss", node_name, about);
 }

@@ -3,8 +3,8 @@
  * members.h
  *	  What we store about other nodes: converge.members, former_members, peer_state and peer_facts.
  *
- * While the server runs, most of this is in shared memory (group/reports.h).  Unless noted otherwise, call
- * these functions inside cvg_sql_begin(); results live until cvg_sql_end().
+ * While the server runs, most of this is in shared memory (group/reports.h).  Unless noted
+ * otherwise, call these functions inside cvg_sql_begin(); results live until cvg_sql_end().
  *
  *-------------------------------------------------------------------------
  */
@@ -27,8 +27,9 @@ typedef struct CvgMemberRow
 extern CvgMemberRow *cvg_member_rows(uint64 *n);
 
 /*
- * Any session may write.  A removed member stays removed until it has another replica id, so a writer takes the lock
- * before it reads that id in shared memory: it might put an older one back otherwise.
+ * Any session may write.  A removed member stays removed until it has another replica id, so a
+ * writer takes the lock before it reads that id in shared memory: it might put an older one back
+ * otherwise.
  */
 extern void cvg_member_rows_lock(void);
 extern void cvg_member_row_write(const CvgMemberRow *member);

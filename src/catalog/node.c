@@ -46,8 +46,10 @@ cvg_node_read(Snapshot snapshot, CvgNodeRow *row)
 	found = cvg_rows_next(&rows);
 	if (found && row != NULL)
 	{
-		strlcpy(row->replica_id, TextDatumGetCString(cvg_rows_get(&rows, NODE_REPLICA_ID)), CVG_NAME_LEN);
-		strlcpy(row->node_name, TextDatumGetCString(cvg_rows_get(&rows, NODE_NODE_NAME)), CVG_NAME_LEN);
+		strlcpy(row->replica_id, TextDatumGetCString(cvg_rows_get(&rows, NODE_REPLICA_ID)),
+				CVG_NAME_LEN);
+		strlcpy(row->node_name, TextDatumGetCString(cvg_rows_get(&rows, NODE_NODE_NAME)),
+				CVG_NAME_LEN);
 		row->origin = DatumGetInt32(cvg_rows_get(&rows, NODE_ORIGIN));
 		row->where.system_identifier = DatumGetInt64(cvg_rows_get(&rows, NODE_SYSTEM_IDENTIFIER));
 		row->where.timeline = DatumGetInt32(cvg_rows_get(&rows, NODE_TIMELINE));
@@ -149,7 +151,8 @@ cvg_own_numbers(void)
 	if (!cvg_extension_exists() || !cvg_own_numbers_exist())
 		return numbers;
 	caller = cvg_trusted_begin();
-	if (cvg_sql("SELECT number::int8, total::int8 FROM converge.own_numbers WHERE node_name = $1", "s", cvg_node_name) > 0)
+	if (cvg_sql("SELECT number::int8, total::int8 FROM converge.own_numbers WHERE node_name = $1",
+				"s", cvg_node_name) > 0)
 		numbers = (CvgOwnNumbers) {(int32) cvg_sql_int64(0, 1), (int32) cvg_sql_int64(0, 2)};
 	cvg_trusted_end(&caller);
 	numbers_version = version;
@@ -160,7 +163,8 @@ void
 cvg_own_numbers_write(CvgOwnNumbers own)
 {
 	(void) cvg_sql("DELETE FROM converge.own_numbers", "");
-	(void) cvg_sql("INSERT INTO converge.own_numbers (node_name, number, total) VALUES ($1, $2, $3)",
+	(void) cvg_sql("INSERT INTO converge.own_numbers (node_name, number, total) "
+				   "VALUES ($1, $2, $3)",
 				   "sii", cvg_node_name, own.number, own.total);
 	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_OWN_NUMBERS));
 	numbers_version = 0;
@@ -195,14 +199,16 @@ cvg_joining_begin(const char *peer)
 void
 cvg_joining_copied(const char *replica_id, int64 last_seq)
 {
-	(void) cvg_sql("UPDATE converge.joining SET state = 'catching up', replica_id = $1, last_seq = $2", "sl",
+	(void) cvg_sql("UPDATE converge.joining SET state = 'catching up', replica_id = $1, "
+				   "last_seq = $2", "sl",
 				   replica_id, last_seq);
 }
 
 void
 cvg_joining_end(const char *error)
 {
-	(void) cvg_sql("UPDATE converge.joining SET state = $1, last_error = $2, ended_at = pg_catalog.now()", "ss",
+	(void) cvg_sql("UPDATE converge.joining SET state = $1, last_error = $2, "
+				   "ended_at = pg_catalog.now()", "ss",
 				   error == NULL ? "done" : "failed", error);
 }
 

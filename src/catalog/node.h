@@ -41,8 +41,8 @@ extern bool cvg_node_read(Snapshot snapshot, CvgNodeRow *row);
 extern void cvg_node_join_stable(CvgSlice clock);
 
 /*
- * These need SPI.  The first stores a new identity with no confirmed entries, and keeps the log segment
- * and stable clock of an existing row.
+ * These need SPI.  The first stores a new identity with no confirmed entries, and keeps the log
+ * segment and stable clock of an existing row.
  */
 extern void cvg_node_write(const CvgNodeRow *row, bool exists);
 extern void cvg_node_write_ceiling(CvgStamp ceiling, int64 confirmed_seq);
@@ -87,7 +87,9 @@ extern void cvg_joining_begin(const char *peer);
 extern void cvg_joining_copied(const char *replica_id, int64 last_seq);
 extern void cvg_joining_end(const char *error);
 
-/* ERROR during a join: deletes that all other nodes have forgotten may still be on their way here. */
+/*
+ * ERROR during a join: deletes that all other nodes have forgotten may still be on their way here.
+ */
 extern void cvg_joining_refuse_compare(CvgDb *db);
 
 #endif							/* CVG_CATALOG_NODE_H */

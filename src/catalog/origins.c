@@ -1,12 +1,13 @@
 /*-------------------------------------------------------------------------
  *
  * origins.c
- *	  The replica ids known here (converge.origins), and how far each is applied (converge.progress).
+ *	  The replica ids known here (converge.origins), and how far each is applied
+ *	  (converge.progress).
  *
- * The transaction that first needs a replica id inserts its row, holding a self-conflicting table lock
- * until it ends, and at once takes a shared slot marked uncommitted.  Others cannot find such a slot by
- * name: they wait for the lock, and then find the slot committed or gone.  So any id in use has a
- * committed row.
+ * The transaction that first needs a replica id inserts its row, holding a self-conflicting table
+ * lock until it ends, and at once takes a shared slot marked uncommitted.  Others cannot find such
+ * a slot by name: they wait for the lock, and then find the slot committed or gone.  So any id in
+ * use has a committed row.
  *
  *-------------------------------------------------------------------------
  */
@@ -48,7 +49,8 @@ cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots)
 					(errcode(ERRCODE_DATA_CORRUPTED),
 					 errmsg("converge.origins has more than %d rows", CVG_MAX_ORIGINS)));
 		slots[n] = (CvgOriginSlot) {.id = DatumGetInt32(cvg_rows_get(&rows, ORIGIN_ID))};
-		strlcpy(slots[n].replica_id, TextDatumGetCString(cvg_rows_get(&rows, ORIGIN_REPLICA_ID)), CVG_NAME_LEN);
+		strlcpy(slots[n].replica_id, TextDatumGetCString(cvg_rows_get(&rows, ORIGIN_REPLICA_ID)),
+				CVG_NAME_LEN);
 		slots[n].moved_seq = DatumGetInt64(cvg_rows_get(&rows, ORIGIN_MOVED_SEQ));
 	}
 	cvg_rows_end(&rows);
@@ -88,7 +90,8 @@ cvg_report_out_of_ids(void)
 			 errmsg("too many replica ids are known to this node"),
 			 errdetail("At most %d can be; each incarnation of each node is one.",
 					   CVG_MAX_ORIGINS),
-			 errhint("Start the nodes that are down, or set the group up anew; see \"Replica ids\" in docs/operations.md.")));
+			 errhint("Start the nodes that are down, or set the group up anew; "
+					 "see \"Replica ids\" in docs/operations.md.")));
 }
 
 /* The number of a replica id that has a slot, or 0. */
@@ -126,7 +129,8 @@ cvg_origin_renumber(CvgDb *db, int32 id)
 	next = next_number(db);
 	LWLockRelease(&db->lock);
 	cvg_sql("UPDATE converge.origins SET id = $2 WHERE id = $1", "ii", id, next);
-	cvg_sql("UPDATE converge.progress SET origin = $2, seq = 0, floor = GREATEST(floor, seq) WHERE origin = $1", "ii", id, next);
+	cvg_sql("UPDATE converge.progress SET origin = $2, seq = 0, floor = GREATEST(floor, seq) "
+			"WHERE origin = $1", "ii", id, next);
 	table_close(rel, NoLock);
 	return next;
 }
@@ -165,9 +169,13 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		cvg_report_out_of_ids();
 	if (n > CVG_MAX_ORIGINS / 4 * 3)
 		ereport(WARNING,
-				(errmsg("%d of %d replica ids that this node can know are in use", n, CVG_MAX_ORIGINS),
-				 errdetail("Each restore, promotion or change of name of a node takes one; it takes a former one back if all others can be reached and nobody needs that."),
-				 errhint("See that all nodes run when one is restored or promoted; \"Replica ids\" in docs/operations.md has more.")));
+				(errmsg("%d of %d replica ids that this node can know are in use", n,
+						CVG_MAX_ORIGINS),
+				 errdetail("Each restore, promotion or change of name of a node takes one; "
+						   "it takes a former one back if all others can be reached and nobody "
+						   "needs that."),
+				 errhint("See that all nodes run when one is restored or promoted; "
+						 "\"Replica ids\" in docs/operations.md has more.")));
 	return id;
 }
 
@@ -190,7 +198,8 @@ cvg_origin_id(CvgDb *db, CvgSlice replica_id)
 	if (id == 0)
 	{
 		id = append_origin(db, replica_id);
-		cvg_meta_insert(rel, CVG_ROW(Int32GetDatum(id), cvg_varlena_copy(replica_id), Int64GetDatum(0)));
+		cvg_meta_insert(rel,
+						CVG_ROW(Int32GetDatum(id), cvg_varlena_copy(replica_id), Int64GetDatum(0)));
 	}
 	table_close(rel, NoLock);
 	return id;
@@ -250,9 +259,10 @@ cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows)
 }
 
 /*
- * Lock an origin's row.  A receiver mostly finds it where it has left it, which spares a small transaction the index
- * and the row's older versions.  The server forgets the target block when the table shrinks or gets another file,
- * and a page that is nearly full is left to the index scan, which prunes it.
+ * Lock an origin's row.  A receiver mostly finds it where it has left it, which spares a small
+ * transaction the index and the row's older versions.  The server forgets the target block when the
+ * table shrinks or gets another file, and a page that is nearly full is left to the index scan,
+ * which prunes it.
  */
 static HeapTuple
 lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlot *slot)
@@ -263,7 +273,8 @@ lock_progress(Relation rel, int32 origin, ItemPointerData left_at, TupleTableSlo
 	if (ItemPointerIsValid(&left_at) && cvg_has_block(rel, ItemPointerGetBlockNumber(&left_at)) &&
 		table_tuple_fetch_row_version(rel, &left_at, GetActiveSnapshot(), slot) &&
 		DatumGetInt32(slot_getattr(slot, PROGRESS_ORIGIN, &isnull)) == origin &&
-		PageGetHeapFreeSpace(BufferGetPage(((BufferHeapTupleTableSlot *) slot)->buffer)) >= BLCKSZ / 10)
+		PageGetHeapFreeSpace(BufferGetPage(((BufferHeapTupleTableSlot *) slot)->buffer)) >=
+			BLCKSZ / 10)
 		return cvg_meta_lock_found(rel, left_at, GetActiveSnapshot(), slot);
 	ExecClearTuple(slot);
 	ScanKeyInit(&key, PROGRESS_ORIGIN, BTEqualStrategyNumber, F_INT4EQ, Int32GetDatum(origin));
@@ -274,7 +285,8 @@ void
 cvg_progress_put(int32 origin, CvgReached *reached, int64 floor)
 {
 	static ItemPointerData left_at;
-	int			columns[] = {PROGRESS_ORIGIN, PROGRESS_SEQ, PROGRESS_STAMP, PROGRESS_HORIZON, PROGRESS_FLOOR, PROGRESS_OWN_SEQ};
+	int			columns[] = {PROGRESS_ORIGIN, PROGRESS_SEQ, PROGRESS_STAMP,
+							 PROGRESS_HORIZON, PROGRESS_FLOOR, PROGRESS_OWN_SEQ};
 	Relation	rel = table_open(cvg_table_oid(CVG_T_PROGRESS), RowExclusiveLock);
 	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	Datum		values[PROGRESS_COLUMNS];
@@ -296,7 +308,8 @@ cvg_progress_put(int32 origin, CvgReached *reached, int64 floor)
 	else
 	{
 		/* preserve any columns that this library does not know */
-		HeapTuple	changed = heap_modify_tuple_by_cols(tuple, RelationGetDescr(rel), PROGRESS_COLUMNS, columns, values, nulls);
+		HeapTuple	changed = heap_modify_tuple_by_cols(tuple, RelationGetDescr(rel),
+														PROGRESS_COLUMNS, columns, values, nulls);
 
 		cvg_meta_update_tuple(rel, &tuple->t_self, changed);
 		left_at = changed->t_self;
@@ -309,7 +322,8 @@ cvg_progress_put(int32 origin, CvgReached *reached, int64 floor)
 void
 cvg_progress_add(int32 origin)
 {
-	cvg_sql("INSERT INTO converge.progress VALUES ($1, 0, 0, 0, 0, 0) ON CONFLICT DO NOTHING", "i", origin);
+	cvg_sql("INSERT INTO converge.progress VALUES ($1, 0, 0, 0, 0, 0) ON CONFLICT DO NOTHING", "i",
+			origin);
 }
 
 /* Resets own_seq everywhere, because those confirmations were for our former identity. */

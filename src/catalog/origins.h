@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * origins.h
- *	  The replica ids known here (converge.origins), and how far each is applied (converge.progress).
+ *	  The replica ids known here (converge.origins), and how far each is applied
+ *	  (converge.progress).
  *
  *-------------------------------------------------------------------------
  */
@@ -19,16 +20,16 @@
 extern int	cvg_origins_read(Snapshot snapshot, CvgOriginSlot *slots);
 
 /*
- * The number of a replica id.  A new one gets its row, in the caller's transaction, and its shared slot.
- * ERROR 54000 if CVG_MAX_ORIGINS are in use.
+ * The number of a replica id.  A new one gets its row, in the caller's transaction, and its shared
+ * slot.  ERROR 54000 if CVG_MAX_ORIGINS are in use.
  */
 extern int32 cvg_origin_id(CvgDb *db, CvgSlice replica_id);
 pg_noreturn extern void cvg_report_out_of_ids(void);
 
 /*
- * Give a new, highest number to an origin that has no entries in the log, when a node reuses that replica
- * id.  Its new entries continue after its old ones.  The shared slot keeps the old number until the
- * identity is loaded.
+ * Give a new, highest number to an origin that has no entries in the log, when a node reuses that
+ * replica id.  Its new entries continue after its old ones.  The shared slot keeps the old number
+ * until the identity is loaded.
  */
 extern int32 cvg_origin_renumber(CvgDb *db, int32 id);
 
@@ -46,8 +47,9 @@ typedef struct CvgProgressRow
 extern int	cvg_progress_read(Snapshot snapshot, CvgProgressRow **rows);
 
 /*
- * Record how far an origin is applied, and set *reached to the stored result (cvg_reached_publish()).
- * Entries up to floor are applied but not in the log; pass 0 if there are none.
+ * Record how far an origin is applied, and set *reached to the stored result
+ * (cvg_reached_publish()).  Entries up to floor are applied but not in the log; pass 0 if there are
+ * none.
  */
 extern void cvg_progress_put(int32 origin, CvgReached *reached, int64 floor);
 

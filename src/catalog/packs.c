@@ -3,31 +3,37 @@
  * packs.c
  *	  converge.tombstone_packs: tombstones of large transactions, many to a row.
  *
- * A row and an index entry for each tombstone cost several times as much as the DELETE itself.  A pack holds up
- * to 64 tombstones of one table whose hashes follow one another, and is never changed:
+ * A row and an index entry for each tombstone cost several times as much as the DELETE itself.  A
+ * pack holds up to 64 tombstones of one table whose hashes follow one another, and is never
+ * changed:
  *
  *	  u8 version | (varint hash - the one before | varint key length | varint state length |
  *		varint image length | key | state | image)*
  *
- * Finding.  A table has a few layers of packs, and the ranges of hashes in one layer do not overlap.  So a
- * hash can only be in the first pack of each layer that ends at or after it.  Writers of packs for one table
- * exclude each other by a lock.  A writer that does not get it at once, or finds no layer with room for its
- * range, writes ordinary tombstones, and so the cost of a search is bounded.
+ * Finding.  A table has a few layers of packs, and the ranges of hashes in one layer do not
+ * overlap.  So a hash can only be in the first pack of each layer that ends at or after it.
+ * Writers of packs for one table exclude each other by a lock.  A writer that does not get it at
+ * once, or finds no layer with room for its range, writes ordinary tombstones, and so the cost of a
+ * search is bounded.
  *
- * Taking.  If a transaction that uses a key again had to change the pack, it would keep others from 63 unrelated
- * keys.  Instead it adds a row before its commit, whose bits say which tombstones it has taken.  That is no
- * lock, and two transactions may take the same tombstone.  Nor is there a lock for a key that has no tombstone, and
- * the same checks make both cases safe (core/row/arrival.h); the simulator has such tombstones, too.
+ * Taking.  If a transaction that uses a key again had to change the pack, it would keep others from
+ * 63 unrelated keys.  Instead it adds a row before its commit, whose bits say which tombstones it
+ * has taken.  That is no lock, and two transactions may take the same tombstone.  Nor is there a
+ * lock for a key that has no tombstone, and the same checks make both cases safe
+ * (core/row/arrival.h); the simulator has such tombstones, too.
  *
- * Searches use SnapshotSelf, for an MVCC snapshot would make serializable transactions fail over unrelated keys.
- * In the index the rows of bits come before their pack, so a pack that is dropped meanwhile is never seen without them.
+ * Searches use SnapshotSelf, for an MVCC snapshot would make serializable transactions fail over
+ * unrelated keys.  In the index the rows of bits come before their pack, so a pack that is dropped
+ * meanwhile is never seen without them.
  *
- * Gaps.  Dropped packs stay in the index until VACUUM, and each search would walk past all of them to the next pack.
- * So a transaction remembers one such gap in each layer, for as long as no pack can have appeared in it: another
- * writer is counted in CvgShared.packers from before its commit until after it.
+ * Gaps.  Dropped packs stay in the index until VACUUM, and each search would walk past all of them
+ * to the next pack.  So a transaction remembers one such gap in each layer, for as long as no pack
+ * can have appeared in it: another writer is counted in CvgShared.packers from before its commit
+ * until after it.
  *
- * Copies.  Keys that are numbers mostly come in order, and the next one is in the pack at hand.  Other keys come to their
- * packs at random, so a transaction keeps copies of the packs that it has had to read several times, as memory allows.
+ * Copies.  Keys that are numbers mostly come in order, and the next one is in the pack at hand.
+ * Other keys come to their packs at random, so a transaction keeps copies of the packs that it has
+ * had to read several times, as memory allows.
  *
  * Crash: packs and bits are ordinary rows of the transaction that deletes or inserts.
  *
@@ -196,7 +202,8 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 	if (PointerGetDatum(whole) != stored)
 		pfree(whole);
 	cvg_get_version(&r, PACK_VERSION);
-	for (pack->n = 0; pack->n < CVG_PACK_ROWS && cvg_reader_ok(&r) && !cvg_reader_at_end(&r); pack->n++)
+	for (pack->n = 0; pack->n < CVG_PACK_ROWS && cvg_reader_ok(&r) && !cvg_reader_at_end(&r);
+		 pack->n++)
 	{
 		CvgBuried  *row = &pack->rows[pack->n];
 
@@ -213,7 +220,8 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("a row of table \"converge.tombstone_packs\" is damaged: %s", cvg_status_message(r.status)),
+				 errmsg("a row of table \"converge.tombstone_packs\" is damaged: %s",
+						cvg_status_message(r.status)),
 				 errdetail("Its id is " INT64_FORMAT ".", pack->name.id)));
 }
 
@@ -221,10 +229,10 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 static bool
 read_head(Pack *pack, HeapTuple tuple, TupleDesc desc)
 {
-	pack->name = (PackName) {
-		DatumGetInt64(column(tuple, desc, PACK_ID)), DatumGetObjectId(column(tuple, desc, PACK_RELID)),
-		DatumGetInt16(column(tuple, desc, PACK_LAYER)), DatumGetInt64(column(tuple, desc, PACK_LAST))
-	};
+	pack->name = (PackName) {DatumGetInt64(column(tuple, desc, PACK_ID)),
+							DatumGetObjectId(column(tuple, desc, PACK_RELID)),
+							DatumGetInt16(column(tuple, desc, PACK_LAYER)),
+							DatumGetInt64(column(tuple, desc, PACK_LAST))};
 	if (heap_attisnull(tuple, PACK_BODY, desc))
 		return false;
 	pack->first = DatumGetInt64(column(tuple, desc, PACK_FIRST));
@@ -267,7 +275,8 @@ scan_index(CvgPackScan *s, int64 from, int64 until)
 	const Gap  *gap = &own.gaps[s->layer];
 	ScanKeyData keys[4];
 
-	if (OidIsValid(gap->relid) && gap->relid == s->gap.relid && gap->packers == s->gap.packers && from < gap->until)
+	if (OidIsValid(gap->relid) && gap->relid == s->gap.relid && gap->packers == s->gap.packers &&
+		from < gap->until)
 	{
 		if (from < gap->from)
 			until = Min(until, gap->from - 1);
@@ -287,8 +296,9 @@ scan_index(CvgPackScan *s, int64 from, int64 until)
 }
 
 /*
- * Go to the first pack of a layer that ends at or after a hash.  An index scan copies all that matches of a page
- * before it returns anything, so it first goes only as far as two packs are likely to reach.
+ * Go to the first pack of a layer that ends at or after a hash.  An index scan copies all that
+ * matches of a page before it returns anything, so it first goes only as far as two packs are
+ * likely to reach.
  */
 static void
 enter_layer(CvgPackScan *s, int layer, int64 keyhash)
@@ -306,7 +316,10 @@ enter_layer(CvgPackScan *s, int layer, int64 keyhash)
 		if ((uint32) s->gap.packers == 0)
 			s->gap.relid = s->relid;
 	}
-	scan_index(s, keyhash, OidIsValid(s->relid) && usual_width < room / 2 ? (int64) (keyhash + 2 * usual_width) : PG_INT64_MAX);
+	scan_index(s, keyhash,
+			   OidIsValid(s->relid) && usual_width < room / 2 ?
+				   (int64) (keyhash + 2 * usual_width) :
+				   PG_INT64_MAX);
 }
 
 /* The index allocates as it goes, and the caller's context may be that of one row. */
@@ -316,7 +329,8 @@ next_row(CvgPackScan *s)
 	MemoryContext old = MemoryContextSwitchTo(GetMemoryChunkContext(s));
 	bool		found;
 
-	while (!(found = index_getnext_slot(s->scan, ForwardScanDirection, s->slot)) && s->until < PG_INT64_MAX)
+	while (!(found = index_getnext_slot(s->scan, ForwardScanDirection, s->slot)) &&
+		   s->until < PG_INT64_MAX)
 		scan_index(s, s->until + 1, PG_INT64_MAX);
 	MemoryContextSwitchTo(old);
 	return found;
@@ -325,7 +339,9 @@ next_row(CvgPackScan *s)
 Relation
 cvg_packs_open(void)
 {
-	return cvg_table_exists(CVG_T_TOMBSTONE_PACKS) ? table_open(cvg_table_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock) : NULL;
+	return cvg_table_exists(CVG_T_TOMBSTONE_PACKS) ?
+		table_open(cvg_table_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock) :
+		NULL;
 }
 
 CvgPackScan *
@@ -339,8 +355,8 @@ cvg_packs_begin(Oid relid, int64 first, int64 last, Snapshot snapshot)
 	s = palloc(sizeof(CvgPackScan));
 	s->rel = rel;
 	s->index = index_open(cvg_index_oid(CVG_T_TOMBSTONE_PACKS), AccessShareLock);
-	s->scan = cvg_index_beginscan(s->rel, s->index, snapshot != NULL ? snapshot : SnapshotSelf, NULL,
-								  OidIsValid(relid) ? 4 : 0, 0);
+	s->scan = cvg_index_beginscan(s->rel, s->index, snapshot != NULL ? snapshot : SnapshotSelf,
+								  NULL, OidIsValid(relid) ? 4 : 0, 0);
 	s->slot = table_slot_create(s->rel, NULL);
 	s->relid = relid;
 	s->first = first;
@@ -363,7 +379,10 @@ cvg_packs_end(CvgPackScan *s)
 	pfree(s);
 }
 
-/* The first pack since the layer was entered ends here.  Remember the gap if the scan had to go far. */
+/*
+ * The first pack since the layer was entered ends here.  Remember the gap if the scan had to go
+ * far.
+ */
 static void
 end_gap(CvgPackScan *s, int64 until)
 {
@@ -376,7 +395,10 @@ end_gap(CvgPackScan *s, int64 until)
 	s->gap.relid = InvalidOid;
 }
 
-/* The next pack of the layer, with its bits but not yet its rows; NULL if none is left in the range. */
+/*
+ * The next pack of the layer, with its bits but not yet its rows; NULL if none is left in the
+ * range.
+ */
 static HeapTuple
 next_in_layer(CvgPackScan *s)
 {
@@ -426,7 +448,8 @@ next_pack(CvgPackScan *s)
 	}
 	open_body(pack, tuple, RelationGetDescr(s->rel));
 	pack->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
-	pack->known = own.packs != NULL ? hash_search(own.packs, &pack->name.id, HASH_FIND, NULL) : NULL;
+	pack->known = own.packs != NULL ? hash_search(own.packs, &pack->name.id, HASH_FIND, NULL) :
+									  NULL;
 	s->next = 0;
 	return true;
 }
@@ -445,7 +468,8 @@ cvg_packs_next(CvgPackScan *s, CvgPacked *out)
 		int			i = s->next++;
 		const CvgBuried *row = &s->pack.rows[i];
 
-		if (i < s->pack.n && row->keyhash >= s->first && row->keyhash <= s->last && !is_taken(&s->pack, i))
+		if (i < s->pack.n && row->keyhash >= s->first && row->keyhash <= s->last &&
+			!is_taken(&s->pack, i))
 		{
 			*out = (CvgPacked) {row, PG_UINT32_MAX, i};
 			return true;
@@ -482,7 +506,8 @@ begin_own(void)
 		return;
 	forget_at_end();
 	own.spare = MemoryContextAlloc(TopTransactionContext, sizeof(Pack));
-	own.packs = CVG_HASH_CREATE("pg_converge packs of tombstones", int64, Known, TopTransactionContext);
+	own.packs = CVG_HASH_CREATE("pg_converge packs of tombstones", int64, Known,
+								TopTransactionContext);
 }
 
 /* The position of the first kept copy of a layer that ends at or after a hash. */
@@ -528,9 +553,13 @@ take_in_hand(const Pack *pack, uint64 calm)
 		known->kept = palloc(size);
 		known->kept->len = pack->len;
 		own.kept_bytes += GetMemoryChunkSpace(known->kept);
-		own.kept[name->layer] = list_insert_nth(own.kept[name->layer], kept_position(name->layer, name->relid, name->last), known->kept);
+		own.kept[name->layer] = list_insert_nth(own.kept[name->layer],
+												kept_position(name->layer, name->relid, name->last),
+												known->kept);
 	}
-	own.at_hand = memcpy(known->kept != NULL && known->kept->len == pack->len ? known->kept : own.spare, pack, size);
+	own.at_hand = memcpy(known->kept != NULL && known->kept->len == pack->len ? known->kept :
+																				own.spare,
+						 pack, size);
 	for (int i = 0; i < pack->n; i++)
 		own.at_hand->rows[i].bytes = own.at_hand->body + (pack->rows[i].bytes - pack->body);
 	own.at_hand->known = known;
@@ -546,7 +575,8 @@ first_row_from(const Pack *pack, int64 keyhash, int guess)
 	int			low = 0;
 	int			high = pack->n;
 
-	if (guess > 0 && guess < high && pack->rows[guess - 1].keyhash < keyhash && pack->rows[guess].keyhash >= keyhash)
+	if (guess > 0 && guess < high && pack->rows[guess - 1].keyhash < keyhash &&
+		pack->rows[guess].keyhash >= keyhash)
 		return guess;
 	while (low < high)
 	{
@@ -563,9 +593,11 @@ first_row_from(const Pack *pack, int64 keyhash, int guess)
 static bool
 find_in_copy(Pack *pack, const CvgShelfKey *key, CvgPacked *out, bool *certain)
 {
-	if (pack->epoch != own.epoch || pack->name.relid != key->relid || key->keyhash < pack->first || key->keyhash > pack->name.last)
+	if (pack->epoch != own.epoch || pack->name.relid != key->relid || key->keyhash < pack->first ||
+		key->keyhash > pack->name.last)
 		return false;
-	for (int i = first_row_from(pack, key->keyhash, pack == own.at_hand ? own.next : 0); i < pack->n && pack->rows[i].keyhash == key->keyhash; i++)
+	for (int i = first_row_from(pack, key->keyhash, pack == own.at_hand ? own.next : 0);
+		 i < pack->n && pack->rows[i].keyhash == key->keyhash; i++)
 	{
 		if (is_taken(pack, i) || !key->matches(cvg_buried_key(&pack->rows[i]), key->arg))
 			continue;
@@ -589,7 +621,8 @@ cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain)
 	{
 		int			i = kept_position(layer, key->relid, key->keyhash);
 
-		if (i < list_length(own.kept[layer]) && find_in_copy(list_nth(own.kept[layer], i), key, out, certain))
+		if (i < list_length(own.kept[layer]) &&
+			find_in_copy(list_nth(own.kept[layer], i), key, out, certain))
 			return true;
 	}
 	return false;
@@ -647,7 +680,10 @@ cvg_packed_take(uint32 number, int index)
 	return true;
 }
 
-/* A subtransaction's children have larger numbers than it, and whatever came before it has smaller ones. */
+/*
+ * A subtransaction's children have larger numbers than it, and whatever came before it has smaller
+ * ones.
+ */
 void
 cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
 {
@@ -676,11 +712,18 @@ static void
 insert_row(const PackName *name, uint64 taken, int n, int64 first, CvgSlice body)
 {
 	bool		bits = body.len == 0;
-	Datum		values[PACK_COLUMNS] = {
-		ObjectIdGetDatum(name->relid), Int16GetDatum(name->layer), Int64GetDatum(name->last), Int64GetDatum(name->id),
-		Int64GetDatum((int64) taken), Int16GetDatum(n), Int64GetDatum(first), cvg_varlena_compress(cvg_varlena_copy(body))
-	};
-	bool		nulls[PACK_COLUMNS] = {[PACK_TAKEN - 1] = !bits, [PACK_COUNT - 1] = bits, [PACK_FIRST - 1] = bits, [PACK_BODY - 1] = bits};
+	Datum		values[PACK_COLUMNS] = {ObjectIdGetDatum(name->relid),
+										Int16GetDatum(name->layer),
+										Int64GetDatum(name->last),
+										Int64GetDatum(name->id),
+										Int64GetDatum((int64) taken),
+										Int16GetDatum(n),
+										Int64GetDatum(first),
+										cvg_varlena_compress(cvg_varlena_copy(body))};
+	bool		nulls[PACK_COLUMNS] = {[PACK_TAKEN - 1] = !bits,
+									   [PACK_COUNT - 1] = bits,
+									   [PACK_FIRST - 1] = bits,
+									   [PACK_BODY - 1] = bits};
 
 	cvg_rows_add(CVG_T_TOMBSTONE_PACKS, values, nulls, PACK_COLUMNS);
 	pfree(DatumGetPointer(values[PACK_BODY - 1]));
@@ -701,13 +744,17 @@ cvg_packs_commit(void)
 	}
 }
 
-/* Give a new pack a layer that has nothing in its range.  False if there is none, or somebody else is writing packs. */
+/*
+ * Give a new pack a layer that has nothing in its range.  False if there is none, or somebody else
+ * is writing packs.
+ */
 static bool
 choose_layer(PackName *name, int64 first)
 {
 	CvgPackScan *s;
 
-	if (own.written.relid == name->relid && first > own.written.last && name->last <= own.free_until)
+	if (own.written.relid == name->relid && first > own.written.last &&
+		name->last <= own.free_until)
 	{
 		name->layer = own.written.layer;
 		own.written = *name;
@@ -742,7 +789,8 @@ cvg_packs_begun(Oid relid)
 int
 cvg_pack_write(CvgBuried **rows, int n, bool *packed)
 {
-	PackName	name = {(int64) pg_prng_uint64(&pg_global_prng_state), rows[0]->relid, 0, rows[0]->keyhash};
+	PackName	name = {(int64) pg_prng_uint64(&pg_global_prng_state), rows[0]->relid, 0,
+						rows[0]->keyhash};
 	CvgBuf		body = cvg_new_buf();
 	int			i;
 
@@ -797,7 +845,8 @@ delete_passed(CvgPackScan *s, const Pack *kept)
 
 	foreach_ptr(HeapTupleData, tuple, s->passed)
 	{
-		if (kept != NULL && DatumGetInt64(column(tuple, RelationGetDescr(s->rel), PACK_ID)) == kept->name.id)
+		if (kept != NULL &&
+			DatumGetInt64(column(tuple, RelationGetDescr(s->rel), PACK_ID)) == kept->name.id)
 			continue;
 		LockRelation(s->rel, RowExclusiveLock);
 		n += cvg_heap_delete(s->rel, &tuple->t_self, GetCurrentCommandId(true), &failure) == TM_Ok;
@@ -818,7 +867,8 @@ cvg_packs_sweep(CvgBuriedFn forgotten, void *arg, int *dropped)
 	if (!cvg_table_exists(CVG_T_TOMBSTONE_PACKS))
 		at.relid = InvalidOid;	/* it may have gone since the last call */
 	else if (!OidIsValid(at.relid))
-		at = (PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, InvalidOid), 0, PG_INT64_MIN};
+		at = (PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, InvalidOid), 0,
+						 PG_INT64_MIN};
 	if (!OidIsValid(at.relid))
 		return true;
 
@@ -836,7 +886,9 @@ cvg_packs_sweep(CvgBuriedFn forgotten, void *arg, int *dropped)
 			i++;
 		*dropped += delete_passed(s, more && i < s->pack.n ? &s->pack : NULL) * CVG_PACK_ROWS;
 	}
-	at = more ? s->pack.name : (PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, at.relid), 0, PG_INT64_MIN};
+	at = more ?
+		s->pack.name :
+		(PackName) {0, cvg_rows_next_relid(CVG_T_TOMBSTONE_PACKS, at.relid), 0, PG_INT64_MIN};
 	cvg_packs_end(s);
 	UnregisterSnapshot(snapshot);
 	return !OidIsValid(at.relid);

@@ -3,8 +3,9 @@
  * packs.h
  *	  converge.tombstone_packs: tombstones of large transactions, many to a row.
  *
- * Tombstones are found and taken through catalog/shelves.h, so that nobody else has to know where one is.
- * Before ALTER EXTENSION UPDATE has made the table there are no packs, and none is written.
+ * Tombstones are found and taken through catalog/shelves.h, so that nobody else has to know where
+ * one is.  Before ALTER EXTENSION UPDATE has made the table there are no packs, and none is
+ * written.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,26 +30,30 @@ typedef struct CvgPacked
 } CvgPacked;
 
 /*
- * Write one pack of the first few of these rows, which are in the order of tables and hashes.  Returns how many
- * rows that is about; if *packed is false, the caller has to write them one by one.
+ * Write one pack of the first few of these rows, which are in the order of tables and hashes.
+ * Returns how many rows that is about; if *packed is false, the caller has to write them one by
+ * one.
  */
 extern int	cvg_pack_write(CvgBuried **rows, int n, bool *packed);
 
 /* Was the last pack that this transaction wrote one of this table? */
 extern bool cvg_packs_begun(Oid relid);
 
-/* Find the tombstone of a key.  Without a snapshot, what is committed now and our own.  Never waits. */
+/*
+ * Find the tombstone of a key.  Without a snapshot, what is committed now and our own.  Never
+ * waits.
+ */
 extern bool cvg_packed_find(const CvgShelfKey *key, Snapshot snapshot, CvgPacked *out);
 
 /*
- * Look only into the packs of which this transaction has copies.  *certain: nobody else has deleted anything since
- * that one was read, so that this is the key's only tombstone.
+ * Look only into the packs of which this transaction has copies.  *certain: nobody else has deleted
+ * anything since that one was read, so that this is the key's only tombstone.
  */
 extern bool cvg_packed_at_hand(const CvgShelfKey *key, CvgPacked *out, bool *certain);
 
 /*
- * Call this on writing tombstones.  A copy does not show what others have taken since it was read, so a tombstone in it
- * could hide the new one of its key.
+ * Call this on writing tombstones.  A copy does not show what others have taken since it was read,
+ * so a tombstone in it could hide the new one of its key.
  */
 extern void cvg_packs_distrust_copies(void);
 
@@ -59,9 +64,13 @@ extern bool cvg_packed_take(uint32 pack, int index);
 extern void cvg_packs_commit(void);
 
 /* A SubXactCallback. */
-extern void cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg);
+extern void cvg_packs_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent,
+							  void *arg);
 
-/* The tombstones of a table that have these hashes, in no order; or with InvalidOid all.  NULL is an empty scan. */
+/*
+ * The tombstones of a table that have these hashes, in no order; or with InvalidOid all.  NULL is
+ * an empty scan.
+ */
 typedef struct CvgPackScan CvgPackScan;
 
 extern CvgPackScan *cvg_packs_begin(Oid relid, int64 first, int64 last, Snapshot snapshot);
@@ -72,12 +81,15 @@ extern void cvg_packs_end(CvgPackScan *scan);
 typedef bool (*CvgBuriedFn) (const CvgBuried *row, void *arg);
 extern void cvg_pack_read(HeapTuple tuple, TupleDesc desc, CvgBuriedFn fn, void *arg);
 
-/* Pass all that a new scan finds to fn.  Gives up and returns false after "most" tombstones, taken ones included. */
+/*
+ * Pass all that a new scan finds to fn.  Gives up and returns false after "most" tombstones, taken
+ * ones included.
+ */
 extern bool cvg_packs_survey(CvgPackScan *scan, int64 most, CvgBuriedFn fn, void *arg);
 
 /*
- * Go through some more packs, and drop those whose tombstones have all been taken or are forgotten, as fn
- * says.  True at the end; the next call then begins anew.  Adds to *dropped.
+ * Go through some more packs, and drop those whose tombstones have all been taken or are forgotten,
+ * as fn says.  True at the end; the next call then begins anew.  Adds to *dropped.
  */
 extern bool cvg_packs_sweep(CvgBuriedFn forgotten, void *arg, int *dropped);
 

@@ -33,7 +33,8 @@ begin_reasons(CvgRows *rows, Snapshot dirty, Oid relid, int64 *keyhash, LOCKMODE
 
 	ScanKeyInit(&keys[0], REASON_RELID, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
 	if (keyhash != NULL)
-		ScanKeyInit(&keys[1], REASON_KEYHASH, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(*keyhash));
+		ScanKeyInit(&keys[1], REASON_KEYHASH, BTEqualStrategyNumber, F_INT8EQ,
+					Int64GetDatum(*keyhash));
 	InitDirtySnapshot(*dirty);
 	cvg_rows_scan(rows, CVG_T_REASONS, dirty, keyhash != NULL ? 2 : 1, keys, lockmode);
 }
@@ -68,7 +69,9 @@ cvg_reason_add(Oid relid, int64 keyhash, int64 quarantined)
 		there = DatumGetInt64(cvg_rows_get(&rows, REASON_QUARANTINED)) == quarantined;
 	cvg_rows_end(&rows);
 	if (!there)
-		cvg_rows_add(CVG_T_REASONS, CVG_ROW(ObjectIdGetDatum(relid), Int64GetDatum(keyhash), Int64GetDatum(quarantined)));
+		cvg_rows_add(CVG_T_REASONS,
+					 CVG_ROW(ObjectIdGetDatum(relid), Int64GetDatum(keyhash),
+							 Int64GetDatum(quarantined)));
 	return !there;
 }
 
@@ -123,22 +126,25 @@ cvg_reasons_clear(void)
 static void
 drop_empty(Oid relid)
 {
-	(void) cvg_sql("DELETE FROM converge.quarantine_rules WHERE relid = $1 AND unite IS NULL AND discard_after IS NULL", "o", relid);
+	(void) cvg_sql("DELETE FROM converge.quarantine_rules "
+				   "WHERE relid = $1 AND unite IS NULL AND discard_after IS NULL", "o", relid);
 }
 
 void
 cvg_quarantine_rule_unite(Oid relid, const char *columns)
 {
 	(void) cvg_sql("INSERT INTO converge.quarantine_rules (relid, unite) VALUES ($1, $2::text[])"
-				   " ON CONFLICT (relid) DO UPDATE SET unite = excluded.unite", "os", relid, columns);
+				   " ON CONFLICT (relid) DO UPDATE SET unite = excluded.unite",
+				   "os", relid, columns);
 	drop_empty(relid);
 }
 
 void
 cvg_quarantine_rule_discard(Oid relid, const char *after)
 {
-	(void) cvg_sql("INSERT INTO converge.quarantine_rules (relid, discard_after) VALUES ($1, $2::interval)"
-				   " ON CONFLICT (relid) DO UPDATE SET discard_after = excluded.discard_after", "os", relid, after);
+	(void) cvg_sql("INSERT INTO converge.quarantine_rules (relid, discard_after) "
+				   "VALUES ($1, $2::interval) ON CONFLICT (relid) DO UPDATE "
+				   "SET discard_after = excluded.discard_after", "os", relid, after);
 	drop_empty(relid);
 }
 
@@ -146,7 +152,8 @@ void
 cvg_quarantine_rules_forget(Oid relid)
 {
 	if (cvg_table_exists(CVG_T_QUARANTINE_RULES))
-		(void) cvg_trusted_sql("DELETE FROM converge.quarantine_rules WHERE relid = $1", "o", relid);
+		(void) cvg_trusted_sql("DELETE FROM converge.quarantine_rules WHERE relid = $1", "o",
+							   relid);
 }
 
 bool
@@ -158,7 +165,9 @@ cvg_quarantine_rules_any(void)
 int
 cvg_quarantine_rule_rows(CvgEndedRow **rows)
 {
-	uint64		n = cvg_sql("SELECT relid, relowner, key, columns FROM converge.ending_rows LIMIT " MAX_ROWS, "");
+	uint64		n =
+		cvg_sql("SELECT relid, relowner, key, columns FROM converge.ending_rows LIMIT " MAX_ROWS,
+				"");
 
 	*rows = palloc(sizeof(CvgEndedRow) * Max(n, 1));
 	for (uint64 i = 0; i < n; i++)

@@ -4,13 +4,14 @@
  *	  What quarantined rows wait for (converge.reasons), and when they end (quarantine_rules).
  *
  * converge.reasons lists the values that quarantined rows claim in unique indexes and exclusion
- * constraints (table/wanted.h).  relid is the root table, keyhash the hash of the value, and quarantined
- * the hash of the row's key, as in converge.quarantine.  It is indexed on (relid, keyhash).
+ * constraints (table/wanted.h).  relid is the root table, keyhash the hash of the value, and
+ * quarantined the hash of the row's key, as in converge.quarantine.  It is indexed on (relid,
+ * keyhash).
  *
  * When a visible row changes, we look up the rows that wanted its old values and reconsider them
- * (core/row/claims.h).  A stale entry only costs a lookup, and cvg_reasons_purge() removes it.  Writers
- * hold the table's quarantine lock; core/row/claims.h explains why no entry is missed.  The table is missing
- * before ALTER EXTENSION UPDATE.
+ * (core/row/claims.h).  A stale entry only costs a lookup, and cvg_reasons_purge() removes it.
+ * Writers hold the table's quarantine lock; core/row/claims.h explains why no entry is missed.  The
+ * table is missing before ALTER EXTENSION UPDATE.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,7 +35,10 @@ extern void cvg_reason_each(Oid relid, int64 keyhash, CvgReasonFn fn, void *arg)
 /* Delete the entries of rows that are no longer quarantined.  The caller holds the lock. */
 extern void cvg_reasons_purge(Oid relid);
 
-/* Delete a table's entries; find the next table that has any; delete all (as the superuser, with SPI). */
+/*
+ * Delete a table's entries; find the next table that has any; delete all (as the superuser, with
+ * SPI).
+ */
 extern void cvg_reasons_forget(Oid relid);
 extern Oid	cvg_reasons_next_table(Oid after);
 extern void cvg_reasons_clear(void);

@@ -4,8 +4,8 @@
  *	  What is replicated, and how.
  *
  * This file owns converge.replicated, replicated_columns, column_strategies, uncaptured,
- * replicated_schemas and placement.  Table owners have no privileges on these tables, so callers check
- * permissions themselves.
+ * replicated_schemas and placement.  Table owners have no privileges on these tables, so callers
+ * check permissions themselves.
  *
  *-------------------------------------------------------------------------
  */
@@ -32,11 +32,11 @@
 /* ----------------------------------------------------------------
  *		The index that identifies rows
  *
- * It is recorded by OID, so renaming it is harmless.  But REINDEX CONCURRENTLY swaps in an index with a
- * new OID, and before 17 no event tells an extension.  So we also record the key's attribute numbers, and
- * if the recorded index is no longer valid, readers use the valid index on those columns.  The swap sends
- * a relcache invalidation, so everyone looks again before the old index stops being maintained.  The
- * manager updates the record later (janitor.c).
+ * It is recorded by OID, so renaming it is harmless.  But REINDEX CONCURRENTLY swaps in an index
+ * with a new OID, and before 17 no event tells an extension.  So we also record the key's attribute
+ * numbers, and if the recorded index is no longer valid, readers use the valid index on those
+ * columns.  The swap sends a relcache invalidation, so everyone looks again before the old index
+ * stops being maintained.  The manager updates the record later (janitor.c).
  * ----------------------------------------------------------------
  */
 
@@ -81,11 +81,13 @@ is_on_state(Relation index)
 	AttrNumber	state = get_attnum(index->rd_index->indrelid, CVG_STATE_COLUMN);
 	Bitmapset  *attrs = NULL;
 	bool		isnull;
-	Datum		exprs = SysCacheGetAttr(INDEXRELID, index->rd_indextuple, Anum_pg_index_indexprs, &isnull);
+	Datum		exprs = SysCacheGetAttr(INDEXRELID, index->rd_indextuple, Anum_pg_index_indexprs,
+										&isnull);
 
 	/* RelationGetIndexExpressions() would run functions in them */
 	pull_varattnos(stringToNode(TextDatumGetCString(exprs)), 1, &attrs);
-	return state != InvalidAttrNumber && bms_is_member(state - FirstLowInvalidHeapAttributeNumber, attrs);
+	return state != InvalidAttrNumber &&
+		bms_is_member(state - FirstLowInvalidHeapAttributeNumber, attrs);
 }
 
 static bool
@@ -102,14 +104,18 @@ can_replace(Relation index, const int16 *columns, int n)
 	return form->indisunique && form->indimmediate;
 }
 
-/* The valid index on these columns: the recorded one, or its replacement.  The recorded one if there is none. */
+/*
+ * The valid index on these columns: the recorded one, or its replacement.  The recorded one if
+ * there is none.
+ */
 static Oid
 key_index_now(Oid relid, Oid recorded, ArrayType *columns)
 {
 	Oid			result = recorded;
 	Relation	rel;
 
-	if (SearchSysCacheExists1(INDEXRELID, ObjectIdGetDatum(recorded)) && get_index_isvalid(recorded))
+	if (SearchSysCacheExists1(INDEXRELID, ObjectIdGetDatum(recorded)) &&
+		get_index_isvalid(recorded))
 		return recorded;
 	rel = try_table_open(relid, AccessShareLock);
 	if (rel == NULL)
@@ -131,7 +137,9 @@ cvg_birth_index(Oid relid)
 {
 	Datum		expression = Int16GetDatum(0);
 
-	return key_index_now(relid, InvalidOid, construct_array(&expression, 1, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
+	return key_index_now(relid, InvalidOid,
+						 construct_array(&expression, 1, INT2OID, sizeof(int16), true,
+										 TYPALIGN_SHORT));
 }
 
 Oid
@@ -145,7 +153,8 @@ cvg_key_named(Oid relid, char *const *names, int n)
 		if (DatumGetInt16(columns[i]) <= 0)
 			return InvalidOid;
 	}
-	return key_index_now(relid, InvalidOid, construct_array(columns, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
+	return key_index_now(relid, InvalidOid,
+						 construct_array(columns, n, INT2OID, sizeof(int16), true, TYPALIGN_SHORT));
 }
 
 /* RelationGetPrimaryKeyIndex() would skip a deferrable key. */
@@ -245,13 +254,15 @@ is_partitioned(Oid relid)
 List *
 cvg_table_tree(Oid relid, LOCKMODE lockmode)
 {
-	return is_partitioned(relid) ? find_all_inheritors(relid, lockmode, NULL) : list_make1_oid(relid);
+	return is_partitioned(relid) ? find_all_inheritors(relid, lockmode, NULL) :
+								   list_make1_oid(relid);
 }
 
 List *
 cvg_inheritance_tree(Oid relid)
 {
-	if (get_rel_relkind(relid) != RELKIND_RELATION && get_rel_relkind(relid) != RELKIND_FOREIGN_TABLE)
+	if (get_rel_relkind(relid) != RELKIND_RELATION &&
+		get_rel_relkind(relid) != RELKIND_FOREIGN_TABLE)
 		return list_make1_oid(relid);
 	return find_all_inheritors(relid, NoLock, NULL);
 }
@@ -303,8 +314,9 @@ void
 cvg_registration_insert(Oid relid, const CvgRegistration *reg)
 {
 	cvg_rows_add(CVG_T_REPLICATED,
-				 CVG_ROW(ObjectIdGetDatum(relid), ObjectIdGetDatum(reg->key_index), Int16GetDatum(reg->on_delete),
-						 Int16GetDatum(reg->granularity), TimestampTzGetDatum(GetCurrentTransactionStartTimestamp()),
+				 CVG_ROW(ObjectIdGetDatum(relid), ObjectIdGetDatum(reg->key_index),
+						 Int16GetDatum(reg->on_delete), Int16GetDatum(reg->granularity),
+						 TimestampTzGetDatum(GetCurrentTransactionStartTimestamp()),
 						 PointerGetDatum(key_columns_of(reg->key_index))));
 }
 
@@ -339,7 +351,8 @@ cvg_registrations_follow_keys(void)
 		Oid			now = key_index_now(relid, recorded, columns);
 
 		if (now != recorded)
-			cvg_sql("UPDATE converge.replicated SET key_index = $2 WHERE relid = $1", "oo", relid, now);
+			cvg_sql("UPDATE converge.replicated SET key_index = $2 WHERE relid = $1", "oo", relid,
+					now);
 	}
 }
 
@@ -390,7 +403,8 @@ cvg_groups_replace(Oid relid, List *members)
 	cvg_rows_delete_all(CVG_T_REPLICATED_COLUMNS, relid);
 	foreach_ptr(CvgGroupMember, member, members)
 		cvg_rows_add(CVG_T_REPLICATED_COLUMNS,
-					 CVG_ROW(ObjectIdGetDatum(relid), NameGetDatum(&member->attname), Int64GetDatum((int64) member->unit)));
+					 CVG_ROW(ObjectIdGetDatum(relid), NameGetDatum(&member->attname),
+							 Int64GetDatum((int64) member->unit)));
 	CommandCounterIncrement();
 }
 
@@ -445,8 +459,9 @@ void
 cvg_column_strategy_insert(Oid relid, const CvgStrategyRow *row)
 {
 	cvg_rows_add(CVG_T_COLUMN_STRATEGIES,
-				 CVG_ROW(ObjectIdGetDatum(relid), cvg_name_datum(cvg_slice_cstring(row->column)), cvg_varlena_copy(row->strategy),
-						 cvg_varlena_copy(row->set_by), Int64GetDatum(row->set_at), Int16GetDatum(row->attnum)));
+				 CVG_ROW(ObjectIdGetDatum(relid), cvg_name_datum(cvg_slice_cstring(row->column)),
+						 cvg_varlena_copy(row->strategy), cvg_varlena_copy(row->set_by),
+						 Int64GetDatum(row->set_at), Int16GetDatum(row->attnum)));
 }
 
 /* ----------------------------------------------------------------
@@ -478,8 +493,8 @@ find_note(Oid root, bool take)
 }
 
 /*
- * Two transactions may both note the same table.  We must not increment the command counter here, because
- * the running statement already has its command id.
+ * Two transactions may both note the same table.  We must not increment the command counter here,
+ * because the running statement already has its command id.
  */
 void
 cvg_uncaptured_note(Oid root)
@@ -490,7 +505,8 @@ cvg_uncaptured_note(Oid root)
 	if (!cvg_table_exists(CVG_T_UNCAPTURED) || find_note(root, false))
 		return;
 	notes = table_open(cvg_table_oid(CVG_T_UNCAPTURED), RowExclusiveLock);
-	cvg_meta_insert(notes, CVG_ROW(ObjectIdGetDatum(root), TimestampTzGetDatum(GetCurrentTimestamp())));
+	cvg_meta_insert(notes,
+					CVG_ROW(ObjectIdGetDatum(root), TimestampTzGetDatum(GetCurrentTimestamp())));
 	table_close(notes, NoLock);
 }
 
@@ -534,8 +550,10 @@ List *
 cvg_schemas_noted(void)
 {
 	List	   *names = NIL;
-	uint64		n = !cvg_table_exists(CVG_T_REPLICATED_SCHEMAS) ? 0 :
-		cvg_sql("SELECT nspname FROM converge.replicated_schemas JOIN pg_namespace ON oid = schema", "");
+	uint64		n = !cvg_table_exists(CVG_T_REPLICATED_SCHEMAS) ?
+		0 :
+		cvg_sql("SELECT nspname FROM converge.replicated_schemas JOIN pg_namespace ON oid = schema",
+				"");
 
 	for (uint64 i = 0; i < n; i++)
 		names = lappend(names, cvg_sql_text(i, 1));
@@ -550,7 +568,8 @@ cvg_schema_note_write(Oid schema, List *exclude)
 	(void) cvg_sql("INSERT INTO converge.replicated_schemas VALUES ($1, '{}')"
 				   " ON CONFLICT (schema) DO UPDATE SET exclude = '{}'", "o", schema);
 	foreach_ptr(char, name, exclude)
-		(void) cvg_sql("UPDATE converge.replicated_schemas SET exclude = exclude || $2::name WHERE schema = $1",
+		(void) cvg_sql("UPDATE converge.replicated_schemas SET exclude = exclude || $2::name "
+					   "WHERE schema = $1",
 					   "os", schema, (char *) name);
 	cvg_trusted_end(&caller);
 }
@@ -559,7 +578,8 @@ void
 cvg_schema_note_delete(Oid schema)
 {
 	if (cvg_table_exists(CVG_T_REPLICATED_SCHEMAS))
-		(void) cvg_trusted_sql("DELETE FROM converge.replicated_schemas WHERE schema = $1", "o", schema);
+		(void) cvg_trusted_sql("DELETE FROM converge.replicated_schemas WHERE schema = $1", "o",
+							   schema);
 }
 
 /* ----------------------------------------------------------------
@@ -581,7 +601,8 @@ cvg_placement_copies(const char *store)
 
 	cvg_foreach_row(rows, CVG_T_PLACEMENT, InvalidOid, AccessShareLock)
 	{
-		if (cvg_slice_eq(cvg_datum_slice(cvg_rows_get(&rows, PLACEMENT_TABLE_NAME)), cvg_slice_cstring(store)))
+		if (cvg_slice_eq(cvg_datum_slice(cvg_rows_get(&rows, PLACEMENT_TABLE_NAME)),
+						 cvg_slice_cstring(store)))
 			copies = DatumGetInt32(cvg_rows_get(&rows, PLACEMENT_COPIES));
 	}
 	return copies;
@@ -602,15 +623,17 @@ cvg_placement_list(void)
 void
 cvg_placement_set(const char *store, int copies)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.placement AS p (table_name, copies) VALUES ($1, $2) "
-						   "ON CONFLICT (table_name) DO UPDATE SET copies = excluded.copies", "si", store, copies);
+	(void) cvg_trusted_sql("INSERT INTO converge.placement AS p (table_name, copies) "
+						   "VALUES ($1, $2) ON CONFLICT (table_name) DO UPDATE "
+						   "SET copies = excluded.copies", "si", store, copies);
 }
 
 void
 cvg_placement_rename(const char *from, const char *to)
 {
 	(void) cvg_trusted_sql("UPDATE converge.placement SET table_name = $1 WHERE table_name = $2 "
-						   "AND NOT EXISTS (SELECT FROM converge.placement WHERE table_name = $1)", "ss", to, from);
+						   "AND NOT EXISTS (SELECT FROM converge.placement WHERE table_name = $1)",
+						   "ss", to, from);
 }
 
 /* ----------------------------------------------------------------
@@ -618,7 +641,10 @@ cvg_placement_rename(const char *from, const char *to)
  * ----------------------------------------------------------------
  */
 
-/* A name that an application might also use only matches together with a column typical of the tool. */
+/*
+ * A name that an application might also use only matches together with a column typical of the
+ * tool.
+ */
 static const struct
 {
 	const char *table;

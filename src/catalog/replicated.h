@@ -17,7 +17,10 @@
 /* Is this registered index the one on converge.birth(_converge), of a table without a key? */
 extern bool cvg_is_birth_index(Oid indexid);
 
-/* The table's valid index of that kind, registered or not; InvalidOid if there is none.  Locks the table for reading. */
+/*
+ * The table's valid index of that kind, registered or not; InvalidOid if there is none.  Locks the
+ * table for reading.
+ */
 extern Oid	cvg_birth_index(Oid relid);
 
 /* A unique index on the columns of these names; InvalidOid if there is none. */
@@ -60,7 +63,9 @@ extern List *cvg_inheritance_tree(Oid relid);
 /* How a query names the rows of cvg_table_tree(): the qualified name, with ONLY where needed. */
 extern char *cvg_own_rows(Oid relid);
 
-/* OID of any relation by name, without a lock or a permission check; InvalidOid if there is none. */
+/*
+ * OID of any relation by name, without a lock or a permission check; InvalidOid if there is none.
+ */
 extern Oid	cvg_relation_named(const char *schema, const char *name);
 
 /* OID of a replicated root by name, InvalidOid when there is none. */
@@ -72,7 +77,10 @@ extern Oid	cvg_registration_by_key(Oid index);
 /* OIDs of all replicated tables. */
 extern List *cvg_registered_tables(void);
 
-/* All replicated tables with their names, in OID order.  Needs SPI; results live until SPI_finish(). */
+/*
+ * All replicated tables with their names, in OID order.  Needs SPI; results live until
+ * SPI_finish().
+ */
 typedef struct CvgNamedRegistration
 {
 	Oid			relid;

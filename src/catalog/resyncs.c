@@ -42,9 +42,10 @@ bool
 cvg_resync_read(const char *peer, MemoryContext mcxt, CvgResyncRow *row)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
-	bool		found = cvg_sql("SELECT state, reason, peer_replica_id, own_replica_id, known, start,"
-								" messages, rows_total, rows_received, bytes_received, rows_merged,"
-								" conflicts, started_at FROM converge.resyncs WHERE peer = $1",
+	bool		found = cvg_sql("SELECT state, reason, peer_replica_id, own_replica_id, known, "
+								"start, messages, rows_total, rows_received, bytes_received, "
+								"rows_merged, conflicts, started_at FROM converge.resyncs "
+								"WHERE peer = $1",
 								"s", peer) > 0;
 
 	MemoryContextSwitchTo(mcxt);
@@ -73,13 +74,14 @@ void
 cvg_resync_write(const CvgResyncRow *row)
 {
 	(void) cvg_trusted_sql("DELETE FROM converge.resyncs WHERE peer = $1", "s", row->peer);
-	(void) cvg_trusted_sql("INSERT INTO converge.resyncs VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9,"
-						   " $10, $11, $12, $13, $14, CASE WHEN $15 THEN clock_timestamp() END)",
+	(void) cvg_trusted_sql("INSERT INTO converge.resyncs "
+						   "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, "
+						   "CASE WHEN $15 THEN clock_timestamp() END)",
 						   "sssssyylllllltb", row->peer, stage_names[row->stage],
 						   reason_names[row->reason], row->peer_replica_id, row->own_replica_id,
 						   &row->known, &row->start, row->messages, row->rows_total,
-						   row->rows_received, row->bytes_received, row->rows_merged, row->conflicts,
-						   row->started_at, row->stage >= CVG_RESYNC_DONE);
+						   row->rows_received, row->bytes_received, row->rows_merged,
+						   row->conflicts, row->started_at, row->stage >= CVG_RESYNC_DONE);
 }
 
 List *
@@ -87,7 +89,8 @@ cvg_resyncs_unfinished(void)
 {
 	CvgTrusted	caller = cvg_trusted_begin();
 	uint64		n = cvg_sql("SELECT peer FROM converge.resyncs r WHERE ended_at IS NULL"
-							" OR EXISTS (SELECT FROM converge.resync_spool s WHERE s.peer = r.peer)", "");
+							" OR EXISTS (SELECT FROM converge.resync_spool s "
+							"WHERE s.peer = r.peer)", "");
 	List	   *peers = NIL;
 
 	MemoryContextSwitchTo(caller.mcxt);
@@ -130,6 +133,7 @@ cvg_spool_next(CvgSpoolCursor *cursor, CvgSlice *message)
 void
 cvg_spool_delete(const char *peer, CvgSpoolPass pass)
 {
-	(void) cvg_trusted_sql("DELETE FROM converge.resync_spool WHERE peer = $1 AND (pass = $2 OR $3)",
+	(void) cvg_trusted_sql("DELETE FROM converge.resync_spool "
+						   "WHERE peer = $1 AND (pass = $2 OR $3)",
 						   "sib", peer, (int32) pass, pass == CVG_SPOOL_ALL);
 }

@@ -28,7 +28,8 @@ enum
 	"   LEFT JOIN converge.roster r USING (node_name)" \
 	" WHERE n.node_name <> $2 AND n.stamp > coalesce(r.stamp, 0) AND n.stamp <= $3" \
 	"   AND n.state IS NOT NULL AND n.witness IS NOT NULL" \
-	"   AND (n.state, n.witness, n.voter, coalesce(n.number, r.number), coalesce(n.total, r.total))" \
+	"   AND (n.state, n.witness, n.voter, coalesce(n.number, r.number), coalesce(n.total, " \
+	"r.total))" \
 	"       IS DISTINCT FROM (r.state, r.witness, r.voter, r.number, r.total)"
 
 /* Writers take turns, so that they neither deadlock nor reserve a number twice. */
@@ -127,9 +128,10 @@ cvg_check_takes_writes(CvgDb *db)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 state == CVG_NODE_LEFT ?
-				 errmsg("cannot write on node \"%s\" because it has left its group", cvg_node_name) :
-				 errmsg("cannot write on node \"%s\" because it is leaving its group",
-						cvg_node_name),
+					 errmsg("cannot write on node \"%s\" because it has left its group",
+							cvg_node_name) :
+					 errmsg("cannot write on node \"%s\" because it is leaving its group",
+							cvg_node_name),
 				 errhint("Write on another node.")));
 }
 
@@ -205,8 +207,8 @@ cvg_roster_reserve(const char *name, int number, int total, CvgStamp stamp)
 						" AND node_name NOT IN (SELECT node_name FROM converge.stat_get_members()"
 						"   WHERE forgotten)", "si", name, number) > 0)
 		return false;
-	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, number, total, stamp)"
-						   " VALUES ($1, 'joining', $2, $3, $4) ON CONFLICT (node_name)"
+	(void) cvg_trusted_sql("INSERT INTO converge.roster AS r (node_name, state, number, total, "
+						   "stamp) VALUES ($1, 'joining', $2, $3, $4) ON CONFLICT (node_name)"
 						   " DO UPDATE SET number = $2, total = $3, stamp = greatest(r.stamp, $4)",
 						   "siil", name, number, total, Min(stamp, cvg_latest_stamp()));
 	return true;

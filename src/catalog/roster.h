@@ -38,8 +38,8 @@ extern void cvg_own_state_write(const char *name, CvgNodeState state);
 extern void cvg_check_takes_writes(CvgDb *db);
 
 /*
- * Would what clients write here reach the group?  Not if this node refuses writes, nor if members are
- * up, but none fetches what it has written.  Takes db->lock.
+ * Would what clients write here reach the group?  Not if this node refuses writes, nor if members
+ * are up, but none fetches what it has written.  Takes db->lock.
  */
 extern bool cvg_writes_reach_group(CvgDb *db);
 
@@ -65,8 +65,8 @@ extern bool cvg_shares_data_with(const char *name);
 extern List *cvg_roster_witnesses(void);
 
 /*
- * Has the node ever been in converge.peers?  Its address is learned only once, so that an entry that
- * somebody has removed stays out.
+ * Has the node ever been in converge.peers?  Its address is learned only once, so that an entry
+ * that somebody has removed stays out.
  */
 extern bool cvg_roster_was_listed(const char *name);
 extern void cvg_roster_note_listed(const char *name);

@@ -25,8 +25,9 @@
  *
  * The tombstone of a live row is not looked for by others before the transaction that deletes
  * the row has ended, for they wait for the row.  So it waits in memory (waiting.c), and is written
- * before the commit, or when this process is to change all tombstones of a table.  Many are written as packs (packs.c).
- * A search looks there first and prefers a single tombstone, so it cannot miss one that replaces a packed one meanwhile.
+ * before the commit, or when this process is to change all tombstones of a table.  Many are written
+ * as packs (packs.c).  A search looks there first and prefers a single tombstone, so it cannot miss
+ * one that replaces a packed one meanwhile.
  *
  * A row that was found is known by its tid, which VACUUM FULL and CLUSTER change.  So whoever is
  * given a tid keeps the lock on the shelf until the end of the transaction.
@@ -85,11 +86,16 @@ open_shelf(CvgShelf shelf, LOCKMODE lockmode)
  * ----------------------------------------------------------------
  */
 
-/* They have no row, so their tid has one of these offsets, which no page has, and a number for the block. */
+/*
+ * They have no row, so their tid has one of these offsets, which no page has, and a number for the
+ * block.
+ */
 #define WAITING_OFFSET		(SpecTokenOffsetNumber - 2)
 #define PACKED_OFFSET		(WAITING_OFFSET - CVG_PACK_ROWS)
 
-/* Fewer are written one by one, unless they follow a pack: a table has only so much room for packs. */
+/*
+ * Fewer are written one by one, unless they follow a pack: a table has only so much room for packs.
+ */
 #define WORTH_PACKING		1000
 
 #define WRITTEN_AT_ONCE		500
@@ -107,7 +113,9 @@ get_buried(const CvgBuried *row, BlockNumber number, OffsetNumber offset, CvgShe
 	CvgBuried	copy = *row;
 
 	copy.bytes = memcpy(palloc(len), row->bytes, len);
-	*out = (CvgShelved) {.key = cvg_buried_key(&copy),.state = cvg_buried_state(&copy),.image = cvg_buried_image(&copy)};
+	*out = (CvgShelved) {.key = cvg_buried_key(&copy),
+						.state = cvg_buried_state(&copy),
+						.image = cvg_buried_image(&copy)};
 	ItemPointerSet(&out->tid, number, offset);
 }
 
@@ -159,7 +167,10 @@ form_row(Relation rel, const CvgBuried *row)
 	return cvg_meta_form_tuple(rel, values, nulls, SHELF_IMAGE);
 }
 
-/* Write a pack if these rows begin with one, and all that come before it; returns how many that were. */
+/*
+ * Write a pack if these rows begin with one, and all that come before it; returns how many that
+ * were.
+ */
 static int
 write_some(Relation rel, CvgBuried **rows, int n, bool packing)
 {
@@ -200,12 +211,14 @@ cvg_tombstones_write(void)
 	}
 	cvg_packs_distrust_copies();
 	rel = open_shelf(CVG_TOMBSTONES, RowExclusiveLock);
-	context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge written tombstones", ALLOCSET_DEFAULT_SIZES);
+	context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge written tombstones",
+									ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(context);
 	for (int i = 0; i < n;)
 	{
 		CHECK_FOR_INTERRUPTS();
-		i += write_some(rel, rows + i, n - i, n >= WORTH_PACKING || cvg_packs_begun(rows[i]->relid));
+		i += write_some(rel, rows + i, n - i,
+						n >= WORTH_PACKING || cvg_packs_begun(rows[i]->relid));
 		MemoryContextReset(context);
 	}
 	MemoryContextSwitchTo(old);
@@ -266,7 +279,8 @@ shelf_take(ShelfProbe *probe, CvgShelved *out)
 	bool		isnull;
 
 	if (probe->key->others &&
-		TransactionIdIsCurrentTransactionId(DatumGetTransactionId(slot_getsysattr(slot, MinTransactionIdAttributeNumber, &isnull))))
+		TransactionIdIsCurrentTransactionId(
+			DatumGetTransactionId(slot_getsysattr(slot, MinTransactionIdAttributeNumber, &isnull))))
 		return false;
 	key = cvg_datum_slice_copy(slot_getattr(slot, SHELF_KEY, &isnull));
 	if (!probe->key->matches(key, probe->key->arg))
@@ -387,7 +401,8 @@ cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out)
 	if (!cvg_tombstone_is_row(tid))
 	{
 		/* that it is still there says nothing of a packed one: another may have come beside it */
-		return ((cvg_tombstone_at_hand(key, out, &found) && found) || cvg_shelf_search(CVG_TOMBSTONES, key, NULL, out)) &&
+		return ((cvg_tombstone_at_hand(key, out, &found) && found) ||
+				cvg_shelf_search(CVG_TOMBSTONES, key, NULL, out)) &&
 			ItemPointerEquals(tid, &out->tid);
 	}
 	probe.rel = open_shelf(CVG_TOMBSTONES, AccessShareLock);
@@ -420,7 +435,8 @@ cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key, CvgSlice s
 	if (reason != NULL)
 	{
 		values[SHELF_REASON - 1] = CStringGetTextDatum(reason);
-		values[SHELF_DETAIL - 1] = detail != NULL ? CStringGetTextDatum(detail) : (Datum) 0;	/* 0 is null */
+		/* 0 is null */
+		values[SHELF_DETAIL - 1] = detail != NULL ? CStringGetTextDatum(detail) : (Datum) 0;
 		values[SHELF_SINCE - 1] = TimestampTzGetDatum(GetCurrentTimestamp());
 	}
 	cvg_meta_insert(rel, values, NULL, reason != NULL ? SHELF_SINCE : SHELF_IMAGE);
@@ -437,11 +453,13 @@ cvg_shelf_delete(CvgShelf shelf, ItemPointer tid)
 	if (cvg_tombstone_waits(tid))
 		return cvg_waiting_take(ItemPointerGetBlockNumberNoCheck(tid));
 	if (!cvg_tombstone_is_row(tid))
-		return cvg_packed_take(ItemPointerGetBlockNumberNoCheck(tid), ItemPointerGetOffsetNumberNoCheck(tid) - PACKED_OFFSET);
+		return cvg_packed_take(ItemPointerGetBlockNumberNoCheck(tid),
+							   ItemPointerGetOffsetNumberNoCheck(tid) - PACKED_OFFSET);
 	rel = open_shelf(shelf, RowExclusiveLock);
 	result = cvg_heap_delete(rel, tid, GetCurrentCommandId(true), &tmfd);
 	table_close(rel, NoLock);
-	if (result != TM_Ok && result != TM_Deleted && result != TM_Updated && result != TM_SelfModified)
+	if (result != TM_Ok && result != TM_Deleted && result != TM_Updated &&
+		result != TM_SelfModified)
 		elog(ERROR, "unexpected result %d of heap_delete", (int) result);
 	return result == TM_Ok;
 }
@@ -476,25 +494,31 @@ cvg_shelf_begin_all(CvgShelfScan *s, CvgShelf shelf, Snapshot snapshot)
 {
 	s->rel = open_shelf(shelf, AccessShareLock);
 	s->scan = systable_beginscan(s->rel, InvalidOid, false, snapshot, 0, NULL);
-	s->packs = shelf == CVG_TOMBSTONES ? cvg_packs_begin(InvalidOid, PG_INT64_MIN, PG_INT64_MAX, snapshot) : NULL;
+	s->packs = shelf == CVG_TOMBSTONES ?
+		cvg_packs_begin(InvalidOid, PG_INT64_MIN, PG_INT64_MAX, snapshot) :
+		NULL;
 	s->in_packs = s->gave_tid = false;
 }
 
 void
-cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snapshot)
+cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 first, int64 last,
+				Snapshot snapshot)
 {
 	ScanKeyData keys[3];
 	int			n = 0;
 
 	ScanKeyInit(&keys[n++], SHELF_RELID, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
 	if (first == last)
-		ScanKeyInit(&keys[n++], SHELF_KEYHASH, BTEqualStrategyNumber, F_INT8EQ, Int64GetDatum(first));
+		ScanKeyInit(&keys[n++], SHELF_KEYHASH, BTEqualStrategyNumber, F_INT8EQ,
+					Int64GetDatum(first));
 	else
 	{
 		if (first != PG_INT64_MIN)
-			ScanKeyInit(&keys[n++], SHELF_KEYHASH, BTGreaterEqualStrategyNumber, F_INT8GE, Int64GetDatum(first));
+			ScanKeyInit(&keys[n++], SHELF_KEYHASH, BTGreaterEqualStrategyNumber, F_INT8GE,
+						Int64GetDatum(first));
 		if (last != PG_INT64_MAX)
-			ScanKeyInit(&keys[n++], SHELF_KEYHASH, BTLessEqualStrategyNumber, F_INT8LE, Int64GetDatum(last));
+			ScanKeyInit(&keys[n++], SHELF_KEYHASH, BTLessEqualStrategyNumber, F_INT8LE,
+						Int64GetDatum(last));
 	}
 	s->rel = open_shelf(shelf, AccessShareLock);
 	s->scan = systable_beginscan(s->rel, cvg_index_oid(tables[shelf]), true, snapshot, n, keys);
@@ -610,12 +634,16 @@ cvg_shelf_next_table(CvgShelf shelf, Oid after)
 	return cvg_rows_next_relid(tables[shelf], after);
 }
 
-/* Turn the packed tombstones of a table into single ones.  The caller's lock keeps its writers out. */
+/*
+ * Turn the packed tombstones of a table into single ones.  The caller's lock keeps its writers out.
+ */
 static void
 unpack(Oid relid)
 {
 	CvgPackScan *scan = cvg_packs_begin(relid, PG_INT64_MIN, PG_INT64_MAX, NULL);
-	MemoryContext context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge unpacked tombstone", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext context = AllocSetContextCreate(CurrentMemoryContext,
+												  "pg_converge unpacked tombstone",
+												  ALLOCSET_DEFAULT_SIZES);
 	Relation	rel = open_shelf(CVG_TOMBSTONES, RowExclusiveLock);
 	CvgPacked	packed;
 
@@ -638,7 +666,8 @@ unpack(Oid relid)
 void
 cvg_shelf_change_images(CvgShelf shelf, Oid rootid, CvgImageFn fn, void *arg)
 {
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge changed image", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge changed image",
+											   ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = CurrentMemoryContext;
 	CvgRows		rows;
 
@@ -736,7 +765,8 @@ cvg_tombstones_after(Oid relid, int64 keyhash, int max, uint64 *n)
 	CvgTombstone *tombstones;
 
 	*n = cvg_sql("SELECT ctid, relid, keyhash, state FROM converge.tombstones "
-				 "WHERE (relid, keyhash) > ($1, $2) ORDER BY relid, keyhash LIMIT $3", "oli", relid, keyhash, max);
+				 "WHERE (relid, keyhash) > ($1, $2) ORDER BY relid, keyhash LIMIT $3",
+				 "oli", relid, keyhash, max);
 	tombstones = palloc(sizeof(CvgTombstone) * (*n + 1));
 	for (uint64 i = 0; i < *n; i++)
 	{
@@ -778,5 +808,6 @@ bool
 cvg_quarantine_shows_key(Oid relid, const char *key)
 {
 	return cvg_trusted_sql("SELECT FROM converge.quarantine q WHERE q.relid = $1 "
-						   "AND converge.show_key(q.relid, q.key) @> $2::pg_catalog.jsonb", "os", relid, key) > 0;
+						   "AND converge.show_key(q.relid, q.key) @> $2::pg_catalog.jsonb",
+						   "os", relid, key) > 0;
 }

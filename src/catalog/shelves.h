@@ -44,7 +44,8 @@ typedef struct CvgShelved
  * answer about finished transactions and our own; waits for the one that is just
  * inserting or deleting the row of this key.
  */
-extern bool cvg_shelf_search(CvgShelf shelf, const CvgShelfKey *key, Snapshot snapshot, CvgShelved *out);
+extern bool cvg_shelf_search(CvgShelf shelf, const CvgShelfKey *key, Snapshot snapshot,
+							 CvgShelved *out);
 
 /* Is its tombstone still where it was found? */
 extern bool cvg_tombstone_at(ItemPointer tid, const CvgShelfKey *key, CvgShelved *out);
@@ -57,8 +58,8 @@ extern void cvg_shelf_put(CvgShelf shelf, Oid relid, int64 keyhash, CvgSlice key
 						  CvgSlice image, const char *reason, const char *detail);
 
 /*
- * Find a tombstone without a search: one that waits to be written, or one in a pack that was read before.  That
- * one may have been replaced since, unless *certain.
+ * Find a tombstone without a search: one that waits to be written, or one in a pack that was read
+ * before.  That one may have been replaced since, unless *certain.
  */
 extern bool cvg_tombstone_at_hand(const CvgShelfKey *key, CvgShelved *out, bool *certain);
 
@@ -101,7 +102,10 @@ extern void cvg_shelf_begin(CvgShelfScan *s, CvgShelf shelf, Oid relid, int64 fi
 extern bool cvg_shelf_next(CvgShelfScan *s);
 extern void cvg_shelf_end(CvgShelfScan *s);
 
-/* Of the row at hand: its table, and the hash of its key; the rest, copied into the current context. */
+/*
+ * Of the row at hand: its table, and the hash of its key; the rest, copied into the current
+ * context.
+ */
 extern Oid	cvg_shelf_place(const CvgShelfScan *s, int64 *keyhash);
 extern void cvg_shelf_row(CvgShelfScan *s, CvgShelved *out);
 
@@ -109,8 +113,8 @@ extern void cvg_shelf_row(CvgShelfScan *s, CvgShelved *out);
 extern bool cvg_shelf_has(CvgShelf shelf, Oid relid, int64 first, int64 last, Snapshot snapshot);
 
 /*
- * Pass the hashes of a table's written tombstones, committed or ours, to fn, from the hash "first" on.  Gives up and
- * returns false after the work of reading "most" packed ones.
+ * Pass the hashes of a table's written tombstones, committed or ours, to fn, from the hash "first"
+ * on.  Gives up and returns false after the work of reading "most" packed ones.
  */
 extern bool cvg_tombstones_survey(Oid relid, int64 first, int64 most, CvgBuriedFn fn, void *arg);
 
@@ -137,8 +141,8 @@ extern void cvg_shelves_forget(Oid relid);
 
 /* The table of single tombstones, or that of packs, for which it may be NULL. */
 extern Relation cvg_tombstones_open(bool packs);
-extern void cvg_tombstones_read_block(Relation rel, BlockNumber block, BufferAccessStrategy strategy,
-									  CvgBuriedFn fn, void *arg);
+extern void cvg_tombstones_read_block(Relation rel, BlockNumber block,
+									  BufferAccessStrategy strategy, CvgBuriedFn fn, void *arg);
 
 /* ---- with SPI connected, as the superuser ---- */
 

@@ -3,17 +3,19 @@
  * snapshot.c
  *	  Waiting in a function without holding back VACUUM.
  *
- * A SELECT holds a snapshot from start to end, and meanwhile neither VACUUM nor pruning can remove any row
- * version it might see, in any table.  A function that waits can thus slow down what it waits for: hot
- * rows grow chains of thousands of dead versions.  CREATE INDEX CONCURRENTLY also waits for old snapshots.
+ * A SELECT holds a snapshot from start to end, and meanwhile neither VACUUM nor pruning can remove
+ * any row version it might see, in any table.  A function that waits can thus slow down what it
+ * waits for: hot rows grow chains of thousands of dead versions.  CREATE INDEX CONCURRENTLY also
+ * waits for old snapshots.
  *
- * The server lets only procedures release their snapshot.  But if a statement's plan is a single call
- * without tables, nothing uses the snapshot again, so we can replace it while the function runs.  The
- * portal, the executor and the active snapshot stack each hold a reference; they get a snapshot that sees
- * nothing and retains nothing.  We also do this while sending a row to a client that is not reading.
+ * The server lets only procedures release their snapshot.  But if a statement's plan is a single
+ * call without tables, nothing uses the snapshot again, so we can replace it while the function
+ * runs.  The portal, the executor and the active snapshot stack each hold a reference; they get a
+ * snapshot that sees nothing and retains nothing.  We also do this while sending a row to a client
+ * that is not reading.
  *
- * All other callers keep their snapshot: statements that also read tables, functions, DO blocks, and
- * transactions that use one snapshot throughout.
+ * All other callers keep their snapshot: statements that also read tables, functions, DO blocks,
+ * and transactions that use one snapshot throughout.
  *
  *-------------------------------------------------------------------------
  */
@@ -45,7 +47,10 @@ plan_is_call(const PlannedStmt *stmt, Oid function)
 	return IsA(expr, FuncExpr) && ((FuncExpr *) expr)->funcid == function;
 }
 
-/* Replace the statement's snapshot, if we may: with a fresh one, or with one that sees and retains nothing. */
+/*
+ * Replace the statement's snapshot, if we may: with a fresh one, or with one that sees and retains
+ * nothing.
+ */
 static void
 replace_snapshot(FunctionCallInfo fcinfo, bool fresh)
 {

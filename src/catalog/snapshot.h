@@ -10,7 +10,9 @@
 
 #include "compat.h"
 
-/* Before a wait: if the statement only calls this function, replace its snapshot with an empty one. */
+/*
+ * Before a wait: if the statement only calls this function, replace its snapshot with an empty one.
+ */
 extern void cvg_snapshot_give_back(FunctionCallInfo fcinfo);
 
 /* After the last wait: give such a statement a fresh snapshot. */

@@ -3,13 +3,13 @@
  * versions.c
  *	  Which release of pg_converge each member runs.
  *
- * Entries pass unchanged through nodes of every release, so no node may write what a member cannot read.
- * Receivers call converge.versions() on their peers, which answer for themselves and for the nodes they
- * know, so indirectly connected nodes learn it too.  A peer without that function is older than any
- * release we ask about, and that is passed on as well.
+ * Entries pass unchanged through nodes of every release, so no node may write what a member cannot
+ * read.  Receivers call converge.versions() on their peers, which answer for themselves and for the
+ * nodes they know, so indirectly connected nodes learn it too.  A peer without that function is
+ * older than any release we ask about, and that is passed on as well.
  *
- * The releases are kept in shared memory, and in converge.member_versions across restarts, so an absent
- * node counts with its last known release.  An unknown node counts as old.
+ * The releases are kept in shared memory, and in converge.member_versions across restarts, so an
+ * absent node counts with its last known release.  An unknown node counts as old.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,7 +36,10 @@
 /* After this, sessions go on without the manager. */
 #define MANAGER_START_US	(5 * USECS_PER_SEC)
 
-/* The OID of converge.node, once the SQL objects are known to be up to date.  A recreated extension has another. */
+/*
+ * The OID of converge.node, once the SQL objects are known to be up to date.  A recreated extension
+ * has another.
+ */
 static Oid	up_to_date = InvalidOid;
 
 /* The older of the library and its SQL objects.  Needs a transaction. */
@@ -45,20 +48,23 @@ own_release(void)
 {
 	int			library = cvg_release_parse(CVG_VERSION);
 	Relation	rel = table_open(ExtensionRelationId, AccessShareLock);
-	HeapTuple	tuple = get_catalog_object_by_oid(rel, Anum_pg_extension_oid, get_extension_oid("pg_converge", true));
+	HeapTuple	tuple = get_catalog_object_by_oid(rel, Anum_pg_extension_oid,
+												  get_extension_oid("pg_converge", true));
 	int			release = 0;
 	bool		committed = false;
 
 	if (HeapTupleIsValid(tuple))
 	{
 		bool		isnull;
-		char	   *installed = TextDatumGetCString(heap_getattr(tuple, Anum_pg_extension_extversion, RelationGetDescr(rel), &isnull));
+		char	   *installed = TextDatumGetCString(
+			heap_getattr(tuple, Anum_pg_extension_extversion, RelationGetDescr(rel), &isnull));
 
 		release = Max(Min(library, cvg_release_parse(installed)), 0);
 		committed = !TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
 	}
 	table_close(rel, AccessShareLock);
-	up_to_date = release == library && committed && cvg_extension_exists() ? cvg_node_table() : InvalidOid;
+	up_to_date = release == library && committed && cvg_extension_exists() ? cvg_node_table() :
+																			 InvalidOid;
 	return release;
 }
 
@@ -113,7 +119,8 @@ saved_members_run(int release, char *laggard)
 	for (uint64 i = 0; i < n && all; i++)
 	{
 		all = members[i].forgotten ||
-			cvg_sql("SELECT FROM converge.member_versions WHERE node_name = $1 AND release >= $2", "si", members[i].node_name, release) > 0;
+			cvg_sql("SELECT FROM converge.member_versions WHERE node_name = $1 AND release >= $2",
+					"si", members[i].node_name, release) > 0;
 		if (!all && laggard != NULL)
 			strlcpy(laggard, members[i].node_name, CVG_NAME_LEN);
 	}
@@ -166,7 +173,8 @@ cvg_require_release(CvgDb *db, int release, const char *what)
 				 errmsg("%s before all nodes run pg_converge %d.%d.%d or later", what,
 						release / 1000000, release / 1000 % 1000, release % 1000),
 				 errdetail("Node \"%s\" does not, or has not been heard of.", laggard),
-				 errhint("Use ALTER EXTENSION pg_converge UPDATE there, or converge.forget_peer() if it has left for good.")));
+				 errhint("Use ALTER EXTENSION pg_converge UPDATE there, "
+						 "or converge.forget_peer() if it has left for good.")));
 }
 
 /* ----------------------------------------------------------------
@@ -174,7 +182,10 @@ cvg_require_release(CvgDb *db, int release, const char *what)
  * ----------------------------------------------------------------
  */
 
-/* Copy the known releases into CVG_MAX_MEMBERS + 1 elements, and return their number.  The first names this node. */
+/*
+ * Copy the known releases into CVG_MAX_MEMBERS + 1 elements, and return their number.  The first
+ * names this node.
+ */
 static int
 copy_known(CvgDb *db, CvgRuns *runs)
 {
@@ -185,7 +196,8 @@ copy_known(CvgDb *db, CvgRuns *runs)
 	for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
 	{
 		if (m->in_use && m->release_at != 0)
-			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),.release = m->release,.stamp = m->release_at};
+			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),.release = m->release,
+								  .stamp = m->release_at};
 	}
 	LWLockRelease(&db->lock);
 	return n;
@@ -236,7 +248,8 @@ cvg_versions_load(CvgDb *db)
 
 	for (uint64 i = 0; i < n; i++)
 	{
-		CvgRuns		runs = {cvg_slice_cstring(cvg_sql_text(i, 1)),.release = (int) cvg_sql_int64(i, 2),.stamp = cvg_sql_int64(i, 3)};
+		CvgRuns		runs = {cvg_slice_cstring(cvg_sql_text(i, 1)),
+							.release = (int) cvg_sql_int64(i, 2),.stamp = cvg_sql_int64(i, 3)};
 
 		cvg_versions_absorb(db, &runs, 1);
 	}
@@ -252,8 +265,8 @@ cvg_versions_save(CvgDb *db)
 		(void) cvg_sql("INSERT INTO converge.member_versions AS m (node_name, release, heard_at) "
 					   "VALUES ($1, $2, $3) ON CONFLICT (node_name) DO UPDATE SET "
 					   "release = excluded.release, heard_at = excluded.heard_at "
-					   "WHERE m.release <> excluded.release", "sil", cvg_slice_string(runs[i].node_name),
-					   runs[i].release, runs[i].stamp);
+					   "WHERE m.release <> excluded.release",
+					   "sil", cvg_slice_string(runs[i].node_name), runs[i].release, runs[i].stamp);
 }
 
 /* A role that may call converge.hello() may call the rest of the protocol. */
@@ -275,7 +288,8 @@ cvg_check_request(CvgStatus status, const char *what)
 {
 	if (status != CVG_OK)
 		ereport(ERROR,
-				(errcode(status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED : ERRCODE_PROTOCOL_VIOLATION),
+				(errcode(status == CVG_E_VERSION ? ERRCODE_FEATURE_NOT_SUPPORTED :
+												   ERRCODE_PROTOCOL_VIOLATION),
 				 errmsg("invalid %s", what),
 				 errdetail("Reason: %s.", cvg_status_message(status))));
 }

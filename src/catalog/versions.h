@@ -35,20 +35,23 @@
 #define CVG_RELEASE_INBOUND		CVG_RELEASE(0, 4, 0)
 
 /*
- * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is set to
- * one that is older or unknown.  Removed members do not count; an absent one counts with its last known
- * release.  Needs a transaction.
+ * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is
+ * set to one that is older or unknown.  Removed members do not count; an absent one counts with its
+ * last known release.  Needs a transaction.
  *
  * Check this before writing anything that an older node cannot apply.
  */
 extern bool cvg_all_run(CvgDb *db, int release, char *laggard);
 
-/* Like cvg_all_run(), but leaves out configured peers that have never answered: they may not exist yet. */
+/*
+ * Like cvg_all_run(), but leaves out configured peers that have never answered: they may not exist
+ * yet.
+ */
 extern bool cvg_known_nodes_run(CvgDb *db, int release, char *laggard);
 
 /*
- * Has the manager read the members?  In the first seconds after the start of the server this waits for it.  Unlike
- * cvg_await_members() it raises no error, for writes must work without a manager.
+ * Has the manager read the members?  In the first seconds after the start of the server this waits
+ * for it.  Unlike cvg_await_members() it raises no error, for writes must work without a manager.
  */
 extern bool cvg_members_known_soon(CvgDb *db);
 
@@ -56,8 +59,8 @@ extern bool cvg_members_known_soon(CvgDb *db);
 extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
 
 /*
- * ERROR unless the current role may connect as a peer.  Newer protocol functions use this, so that they
- * work for roles that were granted access before the function existed.
+ * ERROR unless the current role may connect as a peer.  Newer protocol functions use this, so that
+ * they work for roles that were granted access before the function existed.
  */
 extern void cvg_check_peer(const char *function);
 
@@ -65,8 +68,8 @@ extern void cvg_check_peer(const char *function);
 extern void cvg_check_request(CvgStatus status, const char *what);
 
 /*
- * Limit lock waits in a function that a peer calls: the peer may hold locks itself, and our users would
- * queue behind it.  Undo with AtEOXact_GUC(true, result).
+ * Limit lock waits in a function that a peer calls: the peer may hold locks itself, and our users
+ * would queue behind it.  Undo with AtEOXact_GUC(true, result).
  */
 extern int	cvg_limit_lock_waits(void);
 

@@ -29,8 +29,8 @@ get(void *arg, const char *name)
 
 	if (!cvg_table_exists(CVG_T_VOTES))
 		return cvg_slice(NULL, 0);	/* before ALTER EXTENSION UPDATE */
-	ScanKeyEntryInitialize(&key, 0, VOTES_NAME, BTEqualStrategyNumber, InvalidOid, DEFAULT_COLLATION_OID, F_TEXTEQ,
-						   CStringGetTextDatum(name));
+	ScanKeyEntryInitialize(&key, 0, VOTES_NAME, BTEqualStrategyNumber, InvalidOid,
+						   DEFAULT_COLLATION_OID, F_TEXTEQ, CStringGetTextDatum(name));
 	return cvg_rows_lookup(CVG_T_VOTES, &key, VOTES_VOTE);
 }
 
@@ -52,7 +52,8 @@ static int
 list(void *arg, char (**names)[CVG_MAX_VOTE_NAME + 1])
 {
 	char		letter[] = {CVG_VOTE_LEASE, '\0'};
-	uint64		n = cvg_sql("SELECT name FROM converge.votes WHERE pg_catalog.starts_with(name, $1)", "s", letter);
+	uint64		n = cvg_sql("SELECT name FROM converge.votes "
+							"WHERE pg_catalog.starts_with(name, $1)", "s", letter);
 
 	*names = palloc_extended(Max(n, 1) * sizeof(**names), MCXT_ALLOC_HUGE);
 	for (uint64 i = 0; i < n; i++)
@@ -91,7 +92,8 @@ find_bids(uint64 place, CvgBid **bids, int n)
 	{
 		*bids = cvg_grow(*bids, n, sizeof(CvgBid));
 		(*bids)[n] = (CvgBid) {place, DatumGetInt64(cvg_rows_get(&rows, BIDS_STAMP))};
-		text_to_cstring_buffer(DatumGetTextPP(cvg_rows_get(&rows, BIDS_REPLICA_ID)), (*bids)[n++].replica_id, CVG_MAX_REPLICA_ID + 1);
+		text_to_cstring_buffer(DatumGetTextPP(cvg_rows_get(&rows, BIDS_REPLICA_ID)),
+							   (*bids)[n++].replica_id, CVG_MAX_REPLICA_ID + 1);
 	}
 	cvg_rows_end(&rows);
 	return n;
@@ -107,8 +109,9 @@ put_bids(void *arg, const CvgBid *bids, int n)
 		int			nfound = find_bids(bids[i].place, &found, 0);
 
 		if (!cvg_bids_have(found, nfound, &bids[i]))
-			cvg_rows_add(CVG_T_BIDS, CVG_ROW(Int64GetDatum((int64) bids[i].place), Int64GetDatum(bids[i].stamp),
-											 CStringGetTextDatum(bids[i].replica_id)));
+			cvg_rows_add(CVG_T_BIDS,
+						 CVG_ROW(Int64GetDatum((int64) bids[i].place), Int64GetDatum(bids[i].stamp),
+								 CStringGetTextDatum(bids[i].replica_id)));
 	}
 }
 
@@ -131,7 +134,8 @@ get_bids(void *arg, const CvgBid *wanted, int n, CvgBid **found)
 	int			nfound = 0;
 
 	if (n == 0)
-		return take_result(cvg_sql("SELECT place, stamp, replica_id FROM converge.bids ORDER BY replica_id", ""), found);
+		return take_result(cvg_sql("SELECT place, stamp, replica_id FROM converge.bids "
+								   "ORDER BY replica_id", ""), found);
 	*found = NULL;
 	for (int i = 0; i < n; i++)
 		nfound = find_bids(wanted[i].place, found, nfound);
@@ -153,14 +157,15 @@ cvg_bids_exist(void)
 void
 cvg_bids_drop(const char *replica_id, CvgStamp upto)
 {
-	(void) cvg_sql("DELETE FROM converge.bids WHERE replica_id = $1 AND stamp <= $2", "sl", replica_id, upto);
+	(void) cvg_sql("DELETE FROM converge.bids WHERE replica_id = $1 AND stamp <= $2", "sl",
+				   replica_id, upto);
 }
 
 int
 cvg_bids_oldest(CvgBid **oldest)
 {
-	return take_result(cvg_sql("SELECT 0::pg_catalog.int8, pg_catalog.min(stamp), replica_id FROM converge.bids "
-							   "GROUP BY replica_id", ""), oldest);
+	return take_result(cvg_sql("SELECT 0::pg_catalog.int8, pg_catalog.min(stamp), replica_id "
+							   "FROM converge.bids GROUP BY replica_id", ""), oldest);
 }
 
 /* ----------------------------------------------------------------
@@ -204,14 +209,17 @@ bool
 cvg_guard_find(const char *index, CvgGuardRow *row, Oid *relid)
 {
 	RangeVar   *wanted = makeRangeVarFromNameList(cvg_name_list(index));
-	char	   *schema = wanted->schemaname != NULL ? wanted->schemaname : get_namespace_name(get_rel_namespace(RelnameGetRelid(wanted->relname)));
+	char	   *schema = wanted->schemaname != NULL ?
+		wanted->schemaname :
+		get_namespace_name(get_rel_namespace(RelnameGetRelid(wanted->relname)));
 
 	foreach_ptr(CvgGuardRow, guard, cvg_guard_rows(NULL))
 	{
 		RangeVar   *table = makeRangeVarFromNameList(cvg_name_list(guard->table));
 
 		*row = *guard;
-		if (strcmp(row->index, wanted->relname) == 0 && schema != NULL && strcmp(schema, table->schemaname) == 0)
+		if (strcmp(row->index, wanted->relname) == 0 && schema != NULL &&
+			strcmp(schema, table->schemaname) == 0)
 		{
 			*relid = RangeVarGetRelid(table, NoLock, true);
 			return true;
@@ -223,15 +231,17 @@ cvg_guard_find(const char *index, CvgGuardRow *row, Oid *relid)
 void
 cvg_guard_add(const char *table, const char *index, const char *definition)
 {
-	(void) cvg_sql("INSERT INTO converge.guards AS g (table_name, index_name, definition) VALUES ($1, $2, $3) "
-				   "ON CONFLICT (table_name, index_name) DO UPDATE SET definition = excluded.definition "
-				   "WHERE g.definition <> excluded.definition", "sss", table, index, definition);
+	(void) cvg_sql("INSERT INTO converge.guards AS g (table_name, index_name, definition) "
+				   "VALUES ($1, $2, $3) ON CONFLICT (table_name, index_name) DO UPDATE "
+				   "SET definition = excluded.definition WHERE g.definition <> excluded.definition",
+				   "sss", table, index, definition);
 }
 
 void
 cvg_guard_remove(const CvgGuardRow *row)
 {
-	(void) cvg_trusted_sql("DELETE FROM converge.guards WHERE table_name = $1 AND index_name = $2", "ss", row->table, row->index);
+	(void) cvg_trusted_sql("DELETE FROM converge.guards WHERE table_name = $1 AND index_name = $2",
+						   "ss", row->table, row->index);
 }
 
 Oid

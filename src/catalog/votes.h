@@ -16,7 +16,10 @@
 /* The store for core/majority/vote.h.  Use it as the superuser, with SPI connected. */
 extern CvgVoteStore cvg_votes(void);
 
-/* Serialize voting until the transaction ends, so that what a voter has read stays true until it answers. */
+/*
+ * Serialize voting until the transaction ends, so that what a voter has read stays true until it
+ * answers.
+ */
 extern void cvg_votes_lock(void);
 
 /* Is the table there?  Not before ALTER EXTENSION UPDATE. */
@@ -26,7 +29,10 @@ extern bool cvg_bids_exist(void);
 extern void cvg_bids_drop(const char *replica_id, CvgStamp upto);
 extern int	cvg_bids_oldest(CvgBid **oldest);
 
-/* A guarded index.  converge.guards is an ordinary replicated table, and names tables as cvg_table_name() does. */
+/*
+ * A guarded index.  converge.guards is an ordinary replicated table, and names tables as
+ * cvg_table_name() does.
+ */
 typedef struct CvgGuardRow
 {
 	char	   *table;
@@ -41,8 +47,8 @@ extern bool cvg_guards_exist(void);
 extern List *cvg_guard_rows(const char *table);
 
 /*
- * Find the guard of an index by its optionally qualified name; false if there is none.  *relid is set to
- * its table, or InvalidOid if that was dropped.
+ * Find the guard of an index by its optionally qualified name; false if there is none.  *relid is
+ * set to its table, or InvalidOid if that was dropped.
  */
 extern bool cvg_guard_find(const char *index, CvgGuardRow *row, Oid *relid);
 

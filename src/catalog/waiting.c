@@ -89,7 +89,10 @@ begin(void)
 	MemoryContextSwitchTo(old);
 }
 
-/* Keys that are numbers are their own hashes, and often come in order: neighbours get neighbouring buckets. */
+/*
+ * Keys that are numbers are their own hashes, and often come in order: neighbours get neighbouring
+ * buckets.
+ */
 static uint32 *
 bucket_of(int64 keyhash)
 {
@@ -128,7 +131,8 @@ mark_subxact(void)
 {
 	SubTransactionId subid = GetCurrentSubTransactionId();
 
-	if (subid == TopSubTransactionId || (waiting.nmarks > 0 && waiting.marks[waiting.nmarks - 1].subid >= subid))
+	if (subid == TopSubTransactionId ||
+		(waiting.nmarks > 0 && waiting.marks[waiting.nmarks - 1].subid >= subid))
 		return;
 	if (waiting.nmarks == waiting.max_marks)
 		waiting.marks = grow(waiting.marks, &waiting.max_marks, sizeof(Mark));
@@ -165,7 +169,10 @@ get_room(Size len)
 	return room;
 }
 
-/* Where a row belongs in the order of tables and hashes.  Sorting these spares a cache miss in each comparison. */
+/*
+ * Where a row belongs in the order of tables and hashes.  Sorting these spares a cache miss in each
+ * comparison.
+ */
 typedef struct Place
 {
 	int64		keyhash;
@@ -173,7 +180,8 @@ typedef struct Place
 	int			index;
 } Place;
 
-#define IS_AFTER(a, b)	((a)->relid != (b)->relid ? (a)->relid > (b)->relid : (a)->keyhash > (b)->keyhash)
+#define IS_AFTER(a, b) \
+	((a)->relid != (b)->relid ? (a)->relid > (b)->relid : (a)->keyhash > (b)->keyhash)
 
 #define ST_SORT sort_places
 #define ST_ELEMENT_TYPE Place
@@ -197,7 +205,8 @@ cvg_waiting_add(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, CvgSlice
 
 	if (waiting.mcxt == NULL)
 		begin();
-	if (waiting.n == PG_INT32_MAX / 2 || MemoryContextMemAllocated(waiting.mcxt, false) > cvg_tombstone_memory())
+	if (waiting.n == PG_INT32_MAX / 2 ||
+		MemoryContextMemAllocated(waiting.mcxt, false) > cvg_tombstone_memory())
 		return false;
 	if (waiting.n == waiting.max)
 		waiting.rows = grow(waiting.rows, &waiting.max, sizeof(CvgBuried));
@@ -327,13 +336,16 @@ undo(const Mark *mark)
 void
 cvg_waiting_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg)
 {
-	while (event == SUBXACT_EVENT_ABORT_SUB && waiting.nmarks > 0 && waiting.marks[waiting.nmarks - 1].subid >= subid)
+	while (event == SUBXACT_EVENT_ABORT_SUB && waiting.nmarks > 0 &&
+		   waiting.marks[waiting.nmarks - 1].subid >= subid)
 		undo(&waiting.marks[--waiting.nmarks]);
-	if (event != SUBXACT_EVENT_COMMIT_SUB || waiting.nmarks == 0 || waiting.marks[waiting.nmarks - 1].subid < subid)
+	if (event != SUBXACT_EVENT_COMMIT_SUB || waiting.nmarks == 0 ||
+		waiting.marks[waiting.nmarks - 1].subid < subid)
 		return;
 
 	/* the parent goes on from where its child began, unless it has begun before */
-	if (parent != TopSubTransactionId && (waiting.nmarks == 1 || waiting.marks[waiting.nmarks - 2].subid < parent))
+	if (parent != TopSubTransactionId &&
+		(waiting.nmarks == 1 || waiting.marks[waiting.nmarks - 2].subid < parent))
 		waiting.marks[waiting.nmarks - 1].subid = parent;
 	else if (--waiting.nmarks == 0)
 		waiting.ntaken = 0;

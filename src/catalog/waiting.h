@@ -32,7 +32,8 @@ typedef struct CvgBuried
 {
 	int64		keyhash;
 	Oid			relid;
-	uint32		next;			/* 1 + index of the next one of this hash; its highest bit: it is taken */
+	uint32		next;			/* 1 + index of the next one of this hash; its highest bit: it is
+								 * taken */
 	const uint8 *bytes;			/* key, state, image */
 	uint32		key_len;
 	uint32		state_len;
@@ -86,13 +87,20 @@ extern bool cvg_waiting_has(Oid relid, int64 first, int64 last);
 /* False if it has been taken before. */
 extern bool cvg_waiting_take(int i);
 
-/* Those that have not been taken, by table and hash; they live until the next call here.  *n may be 0. */
+/*
+ * Those that have not been taken, by table and hash; they live until the next call here.  *n may be
+ * 0.
+ */
 extern CvgBuried **cvg_waiting_all(int *n);
 
-/* All of them are in the table now, or taken: their memory goes, unless a savepoint may want them back. */
+/*
+ * All of them are in the table now, or taken: their memory goes, unless a savepoint may want them
+ * back.
+ */
 extern void cvg_waiting_written(void);
 
 /* A SubXactCallback. */
-extern void cvg_waiting_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent, void *arg);
+extern void cvg_waiting_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent,
+								void *arg);
 
 #endif							/* CVG_CATALOG_WAITING_H */

@@ -3,13 +3,14 @@
  * beside.c
  *	  What a joining node needs from its peer besides replicated rows.
  *
- * It needs the list of schemas whose future tables are replicated.  Otherwise it would lack the next such
- * table, and stop at its first row.  It also needs the bookkeeping tables of migration tools.  These are
- * local to each node, but a new node's definitions come from a dump, and an application that finds the
- * tables empty takes the database for a new one.  Tables that already have rows are left alone.
+ * It needs the list of schemas whose future tables are replicated.  Otherwise it would lack the
+ * next such table, and stop at its first row.  It also needs the bookkeeping tables of migration
+ * tools.  These are local to each node, but a new node's definitions come from a dump, and an
+ * application that finds the tables empty takes the database for a new one.  Tables that already
+ * have rows are left alone.
  *
- * The request of converge.beside() is the byte 1.  The answer is the byte 1; the schemas, each with its
- * excluded names; and the tables, each with its rows in JSON.
+ * The request of converge.beside() is the byte 1.  The answer is the byte 1; the schemas, each with
+ * its excluded names; and the tables, each with its rows in JSON.
  *
  *-------------------------------------------------------------------------
  */
@@ -104,7 +105,9 @@ put_tables(CvgBuf *out)
 
 		put_text(out, get_namespace_name(get_rel_namespace(relid)));
 		put_text(out, get_rel_name(relid));
-		(void) cvg_sql(psprintf("SELECT pg_catalog.json_agg(\"~row\") FROM ONLY %s \"~row\"", t.name), "");
+		(void) cvg_sql(psprintf("SELECT pg_catalog.json_agg(\"~row\") FROM ONLY %s \"~row\"",
+								t.name),
+					   "");
 		put_text(out, cvg_sql_text(0, 1));
 		close_table(&t);
 	}
@@ -180,11 +183,13 @@ take_rows(Oid relid, const char *rows)
 		Form_pg_attribute att = TupleDescAttr(desc, i);
 
 		if (!att->attisdropped && !att->attgenerated)
-			appendStringInfo(&columns, "%s%s", columns.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
+			appendStringInfo(&columns, "%s%s", columns.len > 0 ? ", " : "",
+							 quote_identifier(NameStr(att->attname)));
 	}
 	if (empty)
 		(void) cvg_sql(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s"
-								" FROM pg_catalog.json_populate_recordset(NULL::%s, $1::pg_catalog.json)",
+								" FROM pg_catalog.json_populate_recordset(NULL::%s, "
+								"$1::pg_catalog.json)",
 								t.name, columns.data, columns.data, t.name), "s", rows);
 
 	/* the tool's next note must not reuse the number of one that was copied */
@@ -194,10 +199,14 @@ take_rows(Oid relid, const char *rows)
 		const char *column = quote_identifier(name);
 
 		if (!TupleDescAttr(desc, i)->attisdropped &&
-			cvg_sql("SELECT WHERE pg_catalog.pg_get_serial_sequence($1, $2) IS NOT NULL", "ss", t.name, name) > 0)
-			(void) cvg_sql(psprintf("SELECT pg_catalog.setval(pg_catalog.pg_get_serial_sequence($1, $2), pg_catalog.max(%s))"
-									" FROM %s HAVING pg_catalog.max(%s) IS NOT NULL", column, t.name, column),
-						   "ss", t.name, name);
+			cvg_sql("SELECT WHERE pg_catalog.pg_get_serial_sequence($1, $2) IS NOT NULL", "ss",
+					t.name, name) > 0)
+			(void)
+				cvg_sql(psprintf("SELECT pg_catalog.setval(pg_catalog.pg_get_serial_sequence($1, "
+								 "$2), pg_catalog.max(%s))"
+								 " FROM %s HAVING pg_catalog.max(%s) IS NOT NULL",
+								 column, t.name, column),
+						"ss", t.name, name);
 	}
 	close_table(&t);
 }
@@ -215,9 +224,11 @@ take_table(CvgReader *r, const char *peer)
 	relid = cvg_relation_named(schema, table);
 	if (!OidIsValid(relid) || get_rel_relkind(relid) != RELKIND_RELATION)
 		ereport(WARNING,
-				(errmsg("table \"%s\" does not exist here, where peer \"%s\" notes which migrations it has had",
+				(errmsg("table \"%s\" does not exist here, "
+						"where peer \"%s\" notes which migrations it has had",
 						table, peer),
-				 errhint("Create it with the rows of that node before an application starts here.")));
+				 errhint("Create it with the rows of that node before an application starts "
+						 "here.")));
 	else if (!cvg_registration_find(relid, NULL))
 		take_rows(relid, rows);
 }

@@ -367,7 +367,9 @@ cvg_census_end_scan(CvgCensus *census)
  * ----------------------------------------------------------------
  */
 
-/* The relations of a table that the rest of a message names, or the table if it is not partitioned. */
+/*
+ * The relations of a table that the rest of a message names, or the table if it is not partitioned.
+ */
 static List *
 get_partitions(CvgReader *r, Oid root)
 {

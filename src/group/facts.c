@@ -1,16 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * facts.c
- *	  What a receiver periodically asks its peer: who runs which release, and the peer's tables, peers and
- *	  clock.
+ *	  What a receiver periodically asks its peer: who runs which release, and the peer's tables,
+ *	  peers and clock.
  *
- * converge.versions() and converge.facts() are separate calls because the messages of 0.1.0 have no room
- * for more; a peer of 0.1.0 has neither.  Releases are kept by catalog/versions.c.  Facts go to
- * converge.peer_facts, where converge.check() compares them with ours, and clocks go to the members'
- * slots.
+ * converge.versions() and converge.facts() are separate calls because the messages of 0.1.0 have no
+ * room for more; a peer of 0.1.0 has neither.  Releases are kept by catalog/versions.c.  Facts go
+ * to converge.peer_facts, where converge.check() compares them with ours, and clocks go to the
+ * members' slots.
  *
- * An error ends the link like any other.  So the time of a request for facts is first noted in shared
- * memory: the next receiver gets on with the changes, and asks again when that is due.
+ * An error ends the link like any other.  So the time of a request for facts is first noted in
+ * shared memory: the next receiver gets on with the changes, and asks again when that is due.
  *
  *-------------------------------------------------------------------------
  */
@@ -73,16 +73,19 @@ ask_versions(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	CvgRuns    *runs = &old;
 	int			n = 1;
 
-	if (!cvg_has_passed(asked->versions_at, now, cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
+	if (!cvg_has_passed(asked->versions_at, now,
+						cvg_heartbeat_interval_ms * (complete ? IDLE_HEARTBEATS : 1)))
 		return;
 	asked->versions_at = now;
 	old.stamp = cvg_stamp_draw(db);
-	asked->has_versions = asked->has_versions || cvg_conn_try_prepare(conn, "converge.versions", ANSWER_MS);
+	asked->has_versions = asked->has_versions ||
+		cvg_conn_try_prepare(conn, "converge.versions", ANSWER_MS);
 	if (asked->has_versions)
 	{
 		CvgSlice	answer = cvg_conn_call(conn, "converge.versions", own_knowledge(db), ANSWER_MS);
 
-		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name, "list of versions");
+		cvg_check_message(cvg_versions_decode(answer, &runs, &n, NULL), peer_name,
+						  "list of versions");
 	}
 	cvg_versions_absorb(db, runs, n);
 }
@@ -104,15 +107,18 @@ ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(peer_name));
 	due = member != NULL && member->release >= CVG_RELEASE_INBOUND &&
-		(member->server_pid == 0 || cvg_has_passed(member->pulled_at, GetCurrentTimestamp(), interval_ms));
+		(member->server_pid == 0 ||
+		 cvg_has_passed(member->pulled_at, GetCurrentTimestamp(), interval_ms));
 	LWLockRelease(&db->lock);
 	if (!due || cvg_dial_is_wanted(db, peer_name))
 		return;
 	asked->relay_at = now;
-	asked->has_relay = asked->has_relay || cvg_conn_try_prepare(conn, "converge.wants_relay", ANSWER_MS);
+	asked->has_relay = asked->has_relay ||
+		cvg_conn_try_prepare(conn, "converge.wants_relay", ANSWER_MS);
 	if (!asked->has_relay)
 		return;
-	r = cvg_reader(cvg_conn_call(conn, "converge.wants_relay", cvg_slice(request, sizeof(request)), ANSWER_MS));
+	r = cvg_reader(cvg_conn_call(conn, "converge.wants_relay", cvg_slice(request, sizeof(request)),
+								 ANSWER_MS));
 	cvg_get_version(&r, CVG_RELAY_VERSION);
 	wanted = cvg_get_u8(&r) != 0;
 	cvg_check_message(cvg_reader_finish(&r, NULL), peer_name, "answer");
@@ -168,7 +174,8 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 }
 
 void
-cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch)
+cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
+				   MemoryContext scratch)
 {
 	MemoryContext old = MemoryContextSwitchTo(scratch);
 	TimestampTz now = GetCurrentTimestamp();
@@ -181,10 +188,12 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		peer->facts_at = now;
 		LWLockRelease(&db->lock);
-		asked->has_roster = asked->has_roster || cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
+		asked->has_roster = asked->has_roster ||
+			cvg_conn_try_prepare(conn, "converge.membership", ANSWER_MS);
 		if (asked->has_roster)
 			cvg_roster_exchange(conn, db);
-		asked->has_facts = asked->has_facts || cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
+		asked->has_facts = asked->has_facts ||
+			cvg_conn_try_prepare(conn, "converge.facts", ANSWER_MS);
 		if (asked->has_facts)
 			ask_facts(conn, db, pstrdup(peer->name));
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
@@ -235,8 +244,10 @@ CVG_FUNCTION(facts)
 	cvg_check_request(cvg_facts_request_decode(PG_GETARG_CVG_SLICE(0), NULL), "request for facts");
 	nest = cvg_limit_lock_waits();
 	caller = cvg_trusted_begin();
-	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) pg_catalog.jsonb_build_object('definitions', $1::pg_catalog.jsonb))::pg_catalog.text "
-				   "FROM converge.own_facts", "s", cvg_own_definitions());
+	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) "
+				   "pg_catalog.jsonb_build_object('definitions', "
+				   "$1::pg_catalog.jsonb))::pg_catalog.text FROM converge.own_facts",
+				   "s", cvg_own_definitions());
 	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);
@@ -254,7 +265,8 @@ CVG_FUNCTION(versions)
 	int			n;
 
 	cvg_check_peer("versions");
-	cvg_check_request(cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, NULL), "list of versions");
+	cvg_check_request(cvg_versions_decode(PG_GETARG_CVG_SLICE(0), &runs, &n, NULL),
+					  "list of versions");
 	cvg_versions_absorb(db, runs, n);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_versions_known(db)));
 }

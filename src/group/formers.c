@@ -3,17 +3,17 @@
  * formers.c
  *	  What is kept for former incarnations of other nodes.
  *
- * A node that appears under a new replica id may be the same node, restored or promoted, whose former self
- * is gone for good.  Or it may be a copy that somebody started for an experiment while the original is
- * down for an hour.  Nobody can tell which.  So the log keeps for the former self what it would have kept
- * without the copy, within converge.max_hint_age and converge.max_log_size.  If it returns, it is the
- * member again.
+ * A node that appears under a new replica id may be the same node, restored or promoted, whose
+ * former self is gone for good.  Or it may be a copy that somebody started for an experiment while
+ * the original is down for an hour.  Nobody can tell which.  So the log keeps for the former self
+ * what it would have kept without the copy, within converge.max_hint_age and converge.max_log_size.
+ * If it returns, it is the member again.
  *
- * Only the log is kept.  The stable clock advances without the former self; converge.tombstone_retention
- * protects nodes that return from the past.
+ * Only the log is kept.  The stable clock advances without the former self;
+ * converge.tombstone_retention protects nodes that return from the past.
  *
- * Former ids are kept in shared memory, and in a table that survives a restart.  An installation of 0.1.0
- * lacks that table until ALTER EXTENSION UPDATE.
+ * Former ids are kept in shared memory, and in a table that survives a restart.  An installation of
+ * 0.1.0 lacks that table until ALTER EXTENSION UPDATE.
  *
  *-------------------------------------------------------------------------
  */
@@ -87,7 +87,8 @@ cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice later)
 	if (slot != NULL)
 		memset(slot, 0, sizeof(CvgFormerSlot));
 	/* until a member is reported, its slot has the node's name in place of a replica id */
-	if (cvg_slice_eq(former, later) || (member->generation <= 0 && cvg_origin_slot_by_name(db, former) == NULL))
+	if (cvg_slice_eq(former, later) ||
+		(member->generation <= 0 && cvg_origin_slot_by_name(db, former) == NULL))
 		return;
 	slot = make_former(db, member->replica_id, member->node_name, GetCurrentTimestamp());
 	memcpy(slot->progress, member->progress, sizeof(slot->progress));
@@ -132,7 +133,8 @@ cvg_formers_load(CvgDb *db)
 			continue;			/* we have heard something newer since startup */
 		slot = make_former(db, rows[i].replica_id, rows[i].node_name, rows[i].since);
 		for (int k = 0; k < db->norigins; k++)
-			slot->progress[k] = cvg_vclock_get(rows[i].progress, cvg_slice_cstring(db->origins[k].replica_id));
+			slot->progress[k] = cvg_vclock_get(rows[i].progress,
+											   cvg_slice_cstring(db->origins[k].replica_id));
 	}
 	LWLockRelease(&db->lock);
 	cvg_sql_end();
@@ -152,12 +154,17 @@ cvg_formers_save(CvgDb *db)
 	{
 		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(slot->node_name));
 
-		/* the log keeps nothing for one that is too old, or whose node was removed with forget_peer() */
+		/*
+		 * the log keeps nothing for one that is too old, or whose node was removed with
+		 * forget_peer()
+		 */
 		if (slot->since < oldest || (member != NULL && !cvg_member_counts(member)))
 			memset(slot, 0, sizeof(CvgFormerSlot));
 		if (!is_used(slot))
 			continue;
-		now = hash_combine64(now, hash_bytes_extended((unsigned char *) slot, offsetof(CvgFormerSlot, progress), 0));
+		now = hash_combine64(now,
+							 hash_bytes_extended((unsigned char *) slot,
+												 offsetof(CvgFormerSlot, progress), 0));
 		rows[n++] = (CvgFormerRow) {pstrdup(slot->replica_id), pstrdup(slot->node_name),
 									cvg_clock_by_origin(db, slot->progress), slot->since};
 	}

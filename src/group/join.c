@@ -3,25 +3,27 @@
  * join.c
  *	  Joining a group by copying all replicated rows of a peer: converge.join().
  *
- * Once a group's logs have been recycled, a new node, or one that was away too long, cannot catch up from
- * them.  So it takes a snapshot of a peer (serve/snapshot.c) and applies it like one very long entry:
- * rows, progress, the stable clock and the tail of the log, in one local transaction.  After that it is a
- * node like any other.
+ * Once a group's logs have been recycled, a new node, or one that was away too long, cannot catch
+ * up from them.  So it takes a snapshot of a peer (serve/snapshot.c) and applies it like one very
+ * long entry: rows, progress, the stable clock and the tail of the log, in one local transaction.
+ * After that it is a node like any other.
  *
  * The manager starts each step when the previous one is done:
- *	fencing		 Transactions that have written here end, new ones are refused, and the receivers exit, so
- *				 that nothing else advances progress.
- *	copying		 Only the receiver for that peer runs.  It replicates the tables that the peer replicates,
- *				 empties them and fills them.
- *	catching up	 All receivers run, but nothing may be written here until core/gossip/newcomer.h allows it.
+ *	fencing		 Transactions that have written here end, new ones are refused, and the receivers
+ *				 exit, so that nothing else advances progress.
+ *	copying		 Only the receiver for that peer runs.  It replicates the tables that the peer
+ *				 replicates, empties them and fills them.
+ *	catching up	 All receivers run, but nothing may be written here until
+ *				 core/gossip/newcomer.h allows it.
  *
- * Nothing that only this node has is lost: the peer answers only when it has all our entries, and its
- * progress must cover ours.
+ * Nothing that only this node has is lost: the peer answers only when it has all our entries, and
+ * its progress must cover ours.
  *
- * A join in progress is recorded in the catalog (catalog/node.h).  After a crash, that record is read with
- * the node's identity, without which nobody writes (log/identity.c).  Copying and the step to catching up
- * are one transaction, so a partial copy is rolled back.  The next attempt applies it again from a file, and
- * gets only the rest from the peer (download.c).  A peer that cannot do that sends all rows again.
+ * A join in progress is recorded in the catalog (catalog/node.h).  After a crash, that record is
+ * read with the node's identity, without which nobody writes (log/identity.c).  Copying and the
+ * step to catching up are one transaction, so a partial copy is rolled back.  The next attempt
+ * applies it again from a file, and gets only the rest from the peer (download.c).  A peer that
+ * cannot do that sends all rows again.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,7 +62,9 @@
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
-/* Even a peer that reads a large table, or waits for our entries, sends something within this time. */
+/*
+ * Even a peer that reads a large table, or waits for our entries, sends something within this time.
+ */
 #define ANSWER_MS		60000
 
 /* This long after its greeting, all members have heard of a new member, even over several links. */
@@ -86,7 +90,9 @@ set_state(CvgDb *db, CvgJoinState state)
 	cvg_tell_all(db);
 }
 
-/* Go on once the receivers, and all transactions that may write to replicated tables, have ended. */
+/*
+ * Go on once the receivers, and all transactions that may write to replicated tables, have ended.
+ */
 static void
 begin_copying(CvgDb *db)
 {
@@ -223,12 +229,15 @@ catch_up(CvgDb *db)
 {
 	static const CvgCatchUpOps ops = {kick_members, has_source, covers_members};
 
-	if (!cvg_newcomer_catch_up(&ops, db, cvg_has_passed(db->join.greeted_at, GetCurrentTimestamp(), HEARD_MS), &db->join.kick))
+	if (!cvg_newcomer_catch_up(&ops, db,
+							   cvg_has_passed(db->join.greeted_at, GetCurrentTimestamp(), HEARD_MS),
+							   &db->join.kick))
 		return;
 	follow_rows();
 	end_join(db, NULL);
 	ereport(LOG,
-			(errmsg("pg_converge: node \"%s\" has joined, with " INT64_FORMAT " rows of peer \"%s\"",
+			(errmsg("pg_converge: node \"%s\" has joined, with " INT64_FORMAT
+					" rows of peer \"%s\"",
 					db->node_name, db->join.rows, db->join.peer)));
 }
 
@@ -307,7 +316,8 @@ lock_tables(List *relids)
 
 		LockRelationOid(list_nth_oid(relids, first), AccessExclusiveLock);
 		while (held < n &&
-			   ConditionalLockRelationOid(list_nth_oid(relids, (first + held) % n), AccessExclusiveLock))
+			   ConditionalLockRelationOid(list_nth_oid(relids, (first + held) % n),
+										  AccessExclusiveLock))
 			held++;
 		if (held == n)
 			return;
@@ -324,7 +334,8 @@ lock_new_tables(List *tables)
 
 	foreach_ptr(CvgJoinTable, t, tables)
 	{
-		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema), cvg_slice_string(t->table));
+		Oid			relid = cvg_relation_named(cvg_slice_string(t->schema),
+											   cvg_slice_string(t->table));
 
 		if (OidIsValid(relid) && !cvg_registration_find(relid, NULL))
 			relids = list_concat(relids, cvg_table_tree(relid, NoLock));
@@ -361,7 +372,8 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 	fresh = !cvg_registration_find(relid, NULL);
 	*any_fresh |= fresh;
 	if (fresh)
-		(void) cvg_sql("SELECT converge.replicate(pg_catalog.to_regclass($1), $2::pg_catalog.name, $3, $4)", "ssss",
+		(void) cvg_sql("SELECT converge.replicate(pg_catalog.to_regclass($1), $2::pg_catalog.name, "
+					   "$3, $4)", "ssss",
 					   name, key, granularities[t->granularity], policies[t->on_delete]);
 	relid = cvg_replicated_oid(t->schema, t->table);
 	if (fresh && !cvg_history_told(relid, t->history))
@@ -377,11 +389,14 @@ prepare_table(const char *peer, const char *replica_id, const CvgJoinTable *t, S
 static void
 check_unlisted(const char *peer, Oid relid)
 {
-	if (strcmp(get_namespace_name(get_rel_namespace(relid)), CVG_SCHEMA) != 0 && cvg_has_rows(relid, "true"))
+	if (strcmp(get_namespace_name(get_rel_namespace(relid)), CVG_SCHEMA) != 0 &&
+		cvg_has_rows(relid, "true"))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has rows here, and peer \"%s\" does not replicate it", get_rel_name(relid), peer),
-				 errhint("Joining would empty it. Call converge.replicate() for it there, or converge.unreplicate() here.")));
+				 errmsg("table \"%s\" has rows here, and peer \"%s\" does not replicate it",
+						get_rel_name(relid), peer),
+				 errhint("Joining would empty it. Call converge.replicate() for it there, "
+						 "or converge.unreplicate() here.")));
 }
 
 static void
@@ -401,7 +416,8 @@ prepare_tables(const char *peer, const char *replica_id, List *tables)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
 				 errmsg("tables of peer \"%s\" do not exist here: %s", peer, missing.data),
-				 errhint("Load what \"pg_dump --schema-only\" writes of the peer's database, and call converge.join() again.")));
+				 errhint("Load what \"pg_dump --schema-only\" writes of the peer's database, "
+						 "and call converge.join() again.")));
 	foreach_oid(relid, list_difference_oid(cvg_registered_tables(), listed))
 		check_unlisted(peer, relid);
 	cvg_sql_end();
@@ -514,7 +530,8 @@ take_start(Taking *t, CvgSlice message)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("rows of peer \"%s\" are stamped in the future", t->peer),
-				 errdetail("Its clock, or that of another node, is further ahead than converge.max_clock_skew allows."),
+				 errdetail("Its clock, or that of another node, "
+						   "is further ahead than converge.max_clock_skew allows."),
 				 errhint("Correct the clocks, and call converge.join() again.")));
 	cvg_stamp_observe(t->db, t->start.latest);
 }
@@ -569,7 +586,9 @@ static void
 take_part(Taking *t, CvgReader *r)
 {
 	CvgEntryHeader header;
-	int			number = cvg_entry_header_decode(r, &header) == CVG_OK ? (int) cvg_get_varint_max(r, PG_INT32_MAX) : 0;
+	int			number = cvg_entry_header_decode(r, &header) == CVG_OK ?
+		(int) cvg_get_varint_max(r, PG_INT32_MAX) :
+		0;
 
 	cvg_check_message(r->status, t->peer, "entry");
 	if (number > 0 && !t->logged)
@@ -727,7 +746,8 @@ take_all(Taking *t)
 
 /*
  * Replicate the peer's tables, and have it take a snapshot, unless an earlier attempt has done
- * that.  What the peer has said before its snapshot is kept with it, since it may have changed by now.
+ * that.  What the peer has said before its snapshot is kept with it, since it may have changed by
+ * now.
  */
 static void
 begin_taking(Taking *t)
@@ -768,7 +788,8 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 {
 	Taking		t = {.db = db,.peer = peer,.replica_id = replica_id,.conn = conn};
 	MemoryContext old = CurrentMemoryContext;
-	MemoryContext all = AllocSetContextCreate(TopMemoryContext, "pg_converge join", ALLOCSET_SMALL_SIZES);
+	MemoryContext all = AllocSetContextCreate(TopMemoryContext, "pg_converge join",
+											  ALLOCSET_SMALL_SIZES);
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	db->join.greeted_at = GetCurrentTimestamp();
@@ -778,7 +799,8 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs an older release, whose rows cannot be taken over", peer),
-				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there; or join another peer.")));
+				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there; "
+						 "or join another peer.")));
 	t.mcxt = AllocSetContextCreate(all, "pg_converge rows of a peer", ALLOCSET_DEFAULT_SIZES);
 	MemoryContextSwitchTo(all);
 	cvg_invalid_allowed = invalid;
@@ -805,7 +827,8 @@ cvg_error_is_transient(int sqlerrcode)
 		case ERRCODE_OPERATOR_INTERVENTION:
 			return true;
 		default:
-			return sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE || (cvg_invalid_error(sqlerrcode) && !cvg_invalid_allowed);
+			return sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE ||
+				(cvg_invalid_error(sqlerrcode) && !cvg_invalid_allowed);
 	}
 }
 

@@ -4,10 +4,10 @@
  *	  Replica ids that nobody has any more.
  *
  * This node can take back one of its former ids if no member needs it.  To find out, it greets the
- * members under that id.  A member that has removed the id, serves another node with it, or has more
- * of its entries than we do, turns us away or shows that by its progress; this works with all releases.
- * A member that cannot be asked may need the id.  So all must be in converge.peers, and must answer
- * quickly, because sessions are waiting to write.
+ * members under that id.  A member that has removed the id, serves another node with it, or has
+ * more of its entries than we do, turns us away or shows that by its progress; this works with all
+ * releases.  A member that cannot be asked may need the id.  So all must be in converge.peers, and
+ * must answer quickly, because sessions are waiting to write.
  *
  *-------------------------------------------------------------------------
  */
@@ -34,7 +34,10 @@ is_former(CvgDb *db, const char *replica_id)
 	return found;
 }
 
-/* An id that we have never heard from may be later than the one we know of its node.  Only that node can tell. */
+/*
+ * An id that we have never heard from may be later than the one we know of its node.  Only that
+ * node can tell.
+ */
 static bool
 may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
 {
@@ -46,7 +49,8 @@ may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
 	if (origin == NULL || (origin->seq == 0 && origin->horizon == 0))
 	{
 		for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
-			unasked |= cvg_member_counts(m) && m->heard.kick < kick && strcmp(m->node_name, db->node_name) != 0 &&
+			unasked |= cvg_member_counts(m) && m->heard.kick < kick &&
+				strcmp(m->node_name, db->node_name) != 0 &&
 				cvg_is_incarnation(id, cvg_slice_cstring(m->node_name));
 	}
 	LWLockRelease(&db->lock);
@@ -70,14 +74,16 @@ cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
 		const CvgReport *r = &members[i].report;
 
 		if (cvg_slice_eq(r->replica_id, id))
-			return (r->flags & CVG_REPORT_FORGOTTEN) != 0 && cvg_member_settled(&members[i], members, nmembers, progress);
+			return (r->flags & CVG_REPORT_FORGOTTEN) != 0 &&
+				cvg_member_settled(&members[i], members, nmembers, progress);
 	}
 	for (int i = 0; i < nmembers; i++)
 	{
 		const CvgReport *r = &members[i].report;
 
 		if ((r->flags & CVG_REPORT_FORGOTTEN) == 0 &&
-			((r->flags & CVG_REPORT_PARTIAL) != 0 || cvg_vclock_get(r->progress, id) > cvg_vclock_get(progress, id)))
+			((r->flags & CVG_REPORT_PARTIAL) != 0 ||
+			 cvg_vclock_get(r->progress, id) > cvg_vclock_get(progress, id)))
 			return false;
 	}
 	return true;
@@ -97,7 +103,8 @@ know_all(const CvgPeerSpec *peers, int npeers)
 
 	for (uint64 i = 0; i < n; i++)
 	{
-		bool		found = members[i].forgotten || strcmp(members[i].node_name, cvg_node_name) == 0;
+		bool		found = members[i].forgotten ||
+			strcmp(members[i].node_name, cvg_node_name) == 0;
 
 		for (int j = 0; j < npeers && !found; j++)
 			found = strcmp(peers[j].name, members[i].node_name) == 0;
@@ -116,7 +123,9 @@ cvg_members_let_take_back(const CvgFormerQuestion *question)
 		.last_seq = question->former.seq,
 		.progress = question->progress
 	};
-	CvgSlice	greeting = cvg_member_greeting(&self, (uint64) MyProcPid << 32 | (uint32) MyStartTimestamp | 1, question->past);
+	CvgSlice	greeting =
+		cvg_member_greeting(&self, (uint64) MyProcPid << 32 | (uint32) MyStartTimestamp | 1,
+							question->past);
 	CvgPeerSpec *peers;
 	int			npeers = cvg_peers_now(&peers);
 	bool		all = true;
@@ -131,12 +140,16 @@ cvg_members_let_take_back(const CvgFormerQuestion *question)
 
 		if (strcmp(peers[i].name, cvg_node_name) == 0)
 			continue;
-		answer = cvg_ask_peer(peers[i].name, peers[i].conninfo, "pg_converge manager", "converge.hello", greeting, ANSWER_MS, &error);
-		all = cvg_hello_decode(answer, &hello, NULL) == CVG_OK && cvg_slice_eq(hello.node_name, cvg_slice_cstring(peers[i].name)) &&
-			cvg_former_is_done_at(&question->former, question->latest, hello.progress, question->progress);
+		answer = cvg_ask_peer(peers[i].name, peers[i].conninfo, "pg_converge manager",
+							  "converge.hello", greeting, ANSWER_MS, &error);
+		all = cvg_hello_decode(answer, &hello, NULL) == CVG_OK &&
+			cvg_slice_eq(hello.node_name, cvg_slice_cstring(peers[i].name)) &&
+			cvg_former_is_done_at(&question->former, question->latest, hello.progress,
+								  question->progress);
 		if (error != NULL)
 			ereport(LOG,
-					(errmsg("pg_converge: peer \"%s\" could not be asked whether a former replica id of this node is free",
+					(errmsg("pg_converge: peer \"%s\" could not be asked whether a former replica "
+							"id of this node is free",
 							peers[i].name),
 					 errdetail("Reason: %s.", error->message),
 					 errhint("The node takes another one.")));

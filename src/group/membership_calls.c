@@ -11,8 +11,8 @@
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
  *           address or password is reported at once.  With "dry_run" nothing is changed.
  * reserve   Keep this id share for me (core/gossip/id_shares.h).
- * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it asks
- *           for facts, so members that were down during a join catch up.
+ * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
+ *           asks for facts, so members that were down during a join catch up.
  * forget    I am leaving, and you have all my transactions.
  *
  * Each node is the authority on its own row of the roster, and stamps it whenever it tells it.
@@ -111,7 +111,8 @@ static void
 make_call(void *arg)
 {
 	Call	   *call = arg;
-	CvgConn    *conn = call->conn = cvg_conn_open(call->peer, call->conninfo, "pg_converge membership",
+	CvgConn    *conn = call->conn = cvg_conn_open(call->peer, call->conninfo,
+												  "pg_converge membership",
 												  cvg_connect_timeout_s * 1000);
 	const char *encoding = cvg_conn_encoding(conn);
 
@@ -316,7 +317,9 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
 	char	   *answer = cvg_membership_ask(name, conninfo,
 											cvg_membership_request("identify", db->node_name, NULL),
 											&error);
-	char	   *cause = error == NULL ? NULL : error->detail != NULL ? error->detail : error->message;
+	char	   *cause = error == NULL ? NULL :
+		error->detail != NULL ? error->detail :
+										error->message;
 
 	if (answer != NULL && strcmp(required(answer, "database"), required(request, "database")) == 0)
 		return;

@@ -3,8 +3,8 @@
  * membership_calls.h
  *	  converge.membership(): what nodes ask one another to join, to leave, and to keep the roster.
  *
- * Requests and answers are JSON objects, passed around as text.  Unless noted otherwise, the functions
- * need a transaction, and allocate their results in the current memory context.
+ * Requests and answers are JSON objects, passed around as text.  Unless noted otherwise, the
+ * functions need a transaction, and allocate their results in the current memory context.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,7 +38,9 @@ extern char *cvg_membership_ask(const char *peer, const char *conninfo, const ch
 /* The request "gossip", which tells our roster and location. */
 extern char *cvg_gossip_request(CvgDb *db);
 
-/* For a receiver, between two requests and outside a transaction: exchange rosters with its peer. */
+/*
+ * For a receiver, between two requests and outside a transaction: exchange rosters with its peer.
+ */
 extern void cvg_roster_exchange(CvgConn *conn, CvgDb *db);
 
 #endif							/* CVG_GROUP_MEMBERSHIP_CALLS_H */

@@ -3,9 +3,10 @@
  * peer_list.c
  *	  Editing converge.peers, and which addresses other nodes may add to it.
  *
- * A node applies whatever its peers send, and logs in to them with its own passwords and keys.  So a
- * role that may merely read our changes must not be able to make itself a peer.  It can only as far as
- * converge.accept_peers allows, and even then it chooses nothing but the location (peer/conninfo.h).
+ * A node applies whatever its peers send, and logs in to them with its own passwords and keys.  So
+ * a role that may merely read our changes must not be able to make itself a peer.  It can only as
+ * far as converge.accept_peers allows, and even then it chooses nothing but the location
+ * (peer/conninfo.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -217,7 +218,8 @@ item_covers(const char *item, const char *host, bool vouched)
 	if (is_socket(host))
 		return false;
 	if (item[0] == '.')
-		return host_addresses(host, AI_NUMERICHOST) == NIL && pg_strcasecmp(host + extra, item) == 0;
+		return host_addresses(host, AI_NUMERICHOST) == NIL &&
+			pg_strcasecmp(host + extra, item) == 0;
 	if (strchr(item, '/') != NULL && host_addresses(host, AI_NUMERICHOST) != NIL)
 		cvg_attempt_obey(cvg_attempt(test_network, &test));
 	return test.inside;

@@ -3,10 +3,10 @@
  * witness.c
  *	  A node that votes, but has no copy of the data.
  *
- * A witness never writes an entry and never asks for one.  So the other nodes leave it out of all that
- * concerns data (cvg_member_counts()): the log and tombstones do not wait for it, and no level of
- * consistency counts it.  They link to it as to any peer, which brings it their reports.  It passes
- * none of those on, since it keeps only part of their clocks.
+ * A witness never writes an entry and never asks for one.  So the other nodes leave it out of all
+ * that concerns data (cvg_member_counts()): the log and tombstones do not wait for it, and no level
+ * of consistency counts it.  They link to it as to any peer, which brings it their reports.  It
+ * passes none of those on, since it keeps only part of their clocks.
  *
  * Its own receivers only greet their peers, ask for facts, and keep the connection alive.
  *
@@ -24,7 +24,9 @@
 
 #define ANSWER_MS	10000
 
-/* Reports keep only the clocks of known origins, and we get no entries that would make them known. */
+/*
+ * Reports keep only the clocks of known origins, and we get no entries that would make them known.
+ */
 static void
 add_origin(CvgDb *db, const CvgPeerSlot *slot)
 {

@@ -3,14 +3,14 @@
  * comparer.c
  *	  The worker that automatically compares tables with peers.
  *
- * Each table is compared once per converge.compare_interval, with the peer it last differed from or else a
- * random one.  A new table waits a whole interval.  Differences that the clocks explain are rechecked and
- * repaired in batches; the rest stay in converge.differences.  The worker also compares a sample of the
- * rows that store_get() has read (shmem.h).
+ * Each table is compared once per converge.compare_interval, with the peer it last differed from or
+ * else a random one.  A new table waits a whole interval.  Differences that the clocks explain are
+ * rechecked and repaired in batches; the rest stay in converge.differences.  The worker also
+ * compares a sample of the rows that store_get() has read (shmem.h).
  *
- * The manager starts the worker when there is work, and it exits when none is left.  Between transactions
- * it sleeps nineteen times as long as it and the peer have worked, and it yields to commands that wait for
- * the table.
+ * The manager starts the worker when there is work, and it exits when none is left.  Between
+ * transactions it sleeps nineteen times as long as it and the peer have worked, and it yields to
+ * commands that wait for the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -81,7 +81,9 @@ start_worker(CvgDb *db)
 {
 	static bool complained = false;
 
-	if (cvg_worker_launch("cvg_comparer_main", "comparer", db->node_name, MyDatabaseId, NULL, &worker) || complained)
+	if (cvg_worker_launch("cvg_comparer_main", "comparer", db->node_name, MyDatabaseId, NULL,
+						  &worker) ||
+		complained)
 		return;
 	complained = true;
 	ereport(LOG,
@@ -148,10 +150,15 @@ do_job(void *arg)
 	more = cvg_auto_repair && found.known > 0;
 	if (found.rows > 0)
 		ereport(WARNING,
-				(errmsg_plural("table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " row",
-							   "table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT " rows",
+				(errmsg_plural("table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT
+							   " row",
+							   "table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT
+							   " rows",
 							   (unsigned long) found.rows, job->table, job->peer, found.rows),
-				 more ? errdetail("In " INT64_FORMAT " of them clocks prove what was lost; these are repaired.", found.known) : 0,
+				 more ? errdetail("In " INT64_FORMAT
+								  " of them clocks prove what was lost; these are repaired.",
+								  found.known) :
+						0,
 				 errhint("See converge.differences and converge.repair().")));
 	while (more)
 	{
@@ -208,7 +215,9 @@ compare_row(void *arg)
 	cvg_sql_end();
 }
 
-/* Compare at most one queue's worth of rows, since it may refill as fast.  False if it was empty. */
+/*
+ * Compare at most one queue's worth of rows, since it may refill as fast.  False if it was empty.
+ */
 static bool
 compare_read_rows(CvgDb *db)
 {
@@ -234,7 +243,8 @@ cvg_comparer_main(Datum arg)
 	cvg_worker_session(false);
 	db = cvg_db_find(MyDatabaseId);
 	mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge comparer", ALLOCSET_DEFAULT_SIZES);
-	while (db != NULL && db->dboid == MyDatabaseId && db->manager_pid != 0 && cvg_exchange && db->join.state == CVG_JOIN_NONE)
+	while (db != NULL && db->dboid == MyDatabaseId && db->manager_pid != 0 && cvg_exchange &&
+		   db->join.state == CVG_JOIN_NONE)
 	{
 		instr_time	started;
 		instr_time	took;
@@ -248,7 +258,8 @@ cvg_comparer_main(Datum arg)
 		/* use the monotonic clock, so that a clock step cannot make us sleep for days */
 		INSTR_TIME_SET_CURRENT(took);
 		INSTR_TIME_SUBTRACT(took, started);
-		(void) cvg_wait_latch((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR, CVG_WAIT_COMPARER);
+		(void) cvg_wait_latch((long) INSTR_TIME_GET_MILLISEC(took) * SLEEP_FACTOR,
+							  CVG_WAIT_COMPARER);
 		(void) cvg_worker_reload();
 	}
 }

@@ -19,11 +19,16 @@ extern void cvg_janitor_run(CvgDb *db);
 extern void cvg_listener_start(void);
 extern void cvg_listener_run(CvgDb *db);
 
-/* Start the comparer if a table is due (outside a transaction); tell it to stop, without waiting. */
+/*
+ * Start the comparer if a table is due (outside a transaction); tell it to stop, without waiting.
+ */
 extern void cvg_comparer_tend(CvgDb *db);
 extern void cvg_comparer_stop(void);
 
-/* Start a sender for one of CvgDb.peers if it needs one; tell all its senders to stop, without waiting. */
+/*
+ * Start a sender for one of CvgDb.peers if it needs one; tell all its senders to stop, without
+ * waiting.
+ */
 extern void cvg_dialer_tend(CvgDb *db, int peer);
 extern void cvg_dialer_stop(int peer);
 

@@ -3,13 +3,14 @@
  * listener.c
  *	  NOTIFY across nodes, through the table converge.notices.
  *
- * There is no hook for NOTIFY, and it mostly comes from pg_notify() in triggers.  So the manager listens
- * on converge.notify_channels like any client.  It is notified after the transaction commits, so what it
- * then writes follows that transaction on every node.  Having no client, it intercepts the server's
- * messages.  It ignores notifications from receivers, which came from other nodes.
+ * There is no hook for NOTIFY, and it mostly comes from pg_notify() in triggers.  So the manager
+ * listens on converge.notify_channels like any client.  It is notified after the transaction
+ * commits, so what it then writes follows that transaction on every node.  Having no client, it
+ * intercepts the server's messages.  It ignores notifications from receivers, which came from other
+ * nodes.
  *
- * converge.notices is an ordinary replicated table with one row per node and channel, so its rows never
- * conflict or pile up.  A trigger repeats the notifications wherever a row arrives.
+ * converge.notices is an ordinary replicated table with one row per node and channel, so its rows
+ * never conflict or pile up.  A trigger repeats the notifications wherever a row arrives.
  *
  *-------------------------------------------------------------------------
  */
@@ -90,7 +91,8 @@ add_payload(const char *name, const char *payload)
 		channel->name = pstrdup(name);
 		heard = lappend(heard, channel);
 	}
-	channel->payloads = accumArrayResult(channel->payloads, CStringGetTextDatum(payload), false, TEXTOID, heard_mcxt);
+	channel->payloads = accumArrayResult(channel->payloads, CStringGetTextDatum(payload), false,
+										 TEXTOID, heard_mcxt);
 }
 
 /* Intercept a notification meant for the client: process id, channel and payload. */
@@ -142,9 +144,11 @@ cvg_listener_start(void)
 	/* the check hook has validated the list */
 	if (!SplitIdentifierString(names, ',', &channels) || channels == NIL)
 		return;
-	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices", ALLOCSET_SMALL_SIZES);
+	heard_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge notices",
+									   ALLOCSET_SMALL_SIZES);
 	StartTransactionCommand();
-	cvg_worker_set("client_encoding", GetDatabaseEncodingName());	/* the server converts payloads to it */
+	/* the server converts payloads to it */
+	cvg_worker_set("client_encoding", GetDatabaseEncodingName());
 	foreach_ptr(char, channel, channels)
 		Async_Listen(channel);
 	CommitTransactionCommand();
@@ -155,9 +159,12 @@ static void
 send_notices(const char *node_name, const Channel *channel)
 {
 	(void) cvg_sql("INSERT INTO converge.notices AS n (node_name, channel, payloads, sent_at) "
-				   "VALUES ($1, $2, $3::pg_catalog.text[], clock_timestamp()) ON CONFLICT (node_name, channel) DO UPDATE "
-				   "SET payloads = excluded.payloads, sent_at = excluded.sent_at", "sss", node_name, channel->name,
-				   OidOutputFunctionCall(F_ARRAY_OUT, makeArrayResult(channel->payloads, CurrentMemoryContext)));
+				   "VALUES ($1, $2, $3::pg_catalog.text[], clock_timestamp()) "
+				   "ON CONFLICT (node_name, channel) DO UPDATE "
+				   "SET payloads = excluded.payloads, sent_at = excluded.sent_at",
+				   "sss", node_name, channel->name,
+				   OidOutputFunctionCall(F_ARRAY_OUT,
+										 makeArrayResult(channel->payloads, CurrentMemoryContext)));
 }
 
 void
@@ -199,7 +206,8 @@ CVG_FUNCTION(notice_arrived)
 	int			n;
 	bool		isnull;
 
-	if (!CALLED_AS_TRIGGER(fcinfo) || !TRIGGER_FIRED_FOR_ROW(event->tg_event) || TRIGGER_FIRED_BY_DELETE(event->tg_event))
+	if (!CALLED_AS_TRIGGER(fcinfo) || !TRIGGER_FIRED_FOR_ROW(event->tg_event) ||
+		TRIGGER_FIRED_BY_DELETE(event->tg_event))
 		cvg_report_not_trigger("notice_arrived");
 	desc = RelationGetDescr(event->tg_relation);
 	tuple = TRIGGER_FIRED_BY_UPDATE(event->tg_event) ? event->tg_newtuple : event->tg_trigtuple;

@@ -3,8 +3,8 @@
  * attach.c
  *	  How a process gets at the shared memory of its database.
  *
- * The first process that needs it reads the node's identity from the tables, or waits until the manager has
- * made one.  Only the manager reads which other nodes there are.
+ * The first process that needs it reads the node's identity from the tables, or waits until the
+ * manager has made one.  Only the manager reads which other nodes there are.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,14 +47,19 @@ check_committed(void)
 {
 	HeapTuple	node = SearchSysCacheCopy1(RELOID, ObjectIdGetDatum(cvg_node_table()));
 
-	if (HeapTupleIsValid(node) && TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(node->t_data)))
+	if (HeapTupleIsValid(node) &&
+		TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(node->t_data)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge cannot be used in the transaction that creates the extension"),
-				 errhint("Commit after CREATE EXTENSION; among migrations, give it one of its own.")));
+				 errhint("Commit after CREATE EXTENSION; among migrations, "
+						 "give it one of its own.")));
 }
 
-/* Wait until the manager has made the identity.  It may release the slot meanwhile, so the result may be another. */
+/*
+ * Wait until the manager has made the identity.  It may release the slot meanwhile, so the result
+ * may be another.
+ */
 static CvgDb *
 wait_until_ready(CvgDb *db)
 {
@@ -97,7 +102,8 @@ cvg_db(void)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("converge.node_name is not set"),
-				 errhint("Use ALTER DATABASE ... SET converge.node_name = '...', then reconnect.")));
+				 errhint("Use ALTER DATABASE ... SET converge.node_name = '...', "
+						 "then reconnect.")));
 	if (cvg_name_is_dumped())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

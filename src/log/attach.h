@@ -12,10 +12,16 @@
 
 #include "shmem.h"
 
-/* This database's slot, ready for use.  ERROR if preloading, the extension, the node name or the manager is missing. */
+/*
+ * This database's slot, ready for use.  ERROR if preloading, the extension, the node name or the
+ * manager is missing.
+ */
 extern CvgDb *cvg_db(void);
 
-/* Before counting other nodes: wait until the manager has read them after a start.  ERROR if it does not. */
+/*
+ * Before counting other nodes: wait until the manager has read them after a start.  ERROR if it
+ * does not.
+ */
 extern void cvg_await_members(CvgDb *db);
 
 #endif							/* CVG_LOG_ATTACH_H */

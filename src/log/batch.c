@@ -3,16 +3,18 @@
  * batch.c
  *	  Rows of the change log, which hold one entry or a batch of them.
  *
- * Many small entries of other nodes are applied in one transaction, and a row with an index entry for each takes
- * more WAL than the entry itself.  So they wait until a page is full, somebody looks for one, or the transaction
- * is about to commit; nobody else could see them sooner.  Those of one origin then become one compressed row.
+ * Many small entries of other nodes are applied in one transaction, and a row with an index entry
+ * for each takes more WAL than the entry itself.  So they wait until a page is full, somebody looks
+ * for one, or the transaction is about to commit; nobody else could see them sooner.  Those of one
+ * origin then become one compressed row.
  *
- * Such a row has the seq and stamp of its last entry, so that a search for a seq and for the end of the log find it, and
- * minus the number of its entries in the column "spill".  Its body:
+ * Such a row has the seq and stamp of its last entry, so that a search for a seq and for the end of
+ * the log find it, and minus the number of its entries in the column "spill".  Its body:
  *
  *	  u8 version | (varint seq | varint (seq - prev_seq) | varint stamp | slice sealed body)*
  *
- * where seq and stamp are differences from the entry before, modulo 2^64.  Written once all members run 0.3.0.
+ * where seq and stamp are differences from the entry before, modulo 2^64.  Written once all members
+ * run 0.3.0.
  *
  *-------------------------------------------------------------------------
  */
@@ -77,8 +79,10 @@ form_row(int first)
 		n++;
 	}
 	if (n == 1)
-		return cvg_log_form_tuple(waiting.rel, origin, last.seq, 0, last.prev_seq, last.stamp, 0, last.body);
-	return cvg_log_tuple_of(waiting.rel, origin, last.seq, 0, 0, last.stamp, -n, cvg_varlena_compress(cvg_varlena_finish(&body)));
+		return cvg_log_form_tuple(waiting.rel, origin, last.seq, 0, last.prev_seq, last.stamp, 0,
+								  last.body);
+	return cvg_log_tuple_of(waiting.rel, origin, last.seq, 0, 0, last.stamp, -n,
+							cvg_varlena_compress(cvg_varlena_finish(&body)));
 }
 
 bool
@@ -110,7 +114,8 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
 		(void) cvg_log_flush();
 	if (waiting.mcxt == NULL)
 	{
-		waiting.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge entries to write", ALLOCSET_DEFAULT_SIZES);
+		waiting.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge entries to write",
+											 ALLOCSET_DEFAULT_SIZES);
 		waiting.forget.func = forget_waiting;
 		MemoryContextRegisterResetCallback(TopTransactionContext, &waiting.forget);
 		waiting.batches = cvg_all_run(db, CVG_RELEASE(0, 3, 0), NULL);
@@ -187,7 +192,9 @@ cvg_batch_next(CvgBatchReader *reader)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("a row of the change log is damaged: %s", cvg_status_message(r->status)),
-				 errdetail("It holds several entries of another node, near number " INT64_FORMAT ".", entry->seq)));
+				 errdetail("It holds several entries of another node, near number " INT64_FORMAT
+						   ".",
+						   entry->seq)));
 	return true;
 }
 

@@ -26,10 +26,11 @@ typedef struct CvgLogRow
 } CvgLogRow;
 
 /*
- * Add an entry of another origin to the log.  It is written together with others, by cvg_log_flush() or at the
- * end of the transaction.  Not in a subtransaction.
+ * Add an entry of another origin to the log.  It is written together with others, by
+ * cvg_log_flush() or at the end of the transaction.  Not in a subtransaction.
  */
-extern void cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, CvgSlice body);
+extern void cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp,
+						CvgSlice body);
 
 /* False if none was waiting. */
 extern bool cvg_log_flush(void);

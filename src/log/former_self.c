@@ -3,14 +3,14 @@
  * former_self.c
  *	  This node's former replica ids: reusing an old one, and what a new one takes over.
  *
- * A database can know only so many replica ids, and each restore and promotion uses one up.  Once half
- * of them are taken, a node looks among its former ids for one that nobody needs any more
- * (core/gossip/incarnation.h has the rule).  Until then a new id costs nothing, and does not depend on
- * who can be reached.
+ * A database can know only so many replica ids, and each restore and promotion uses one up.  Once
+ * half of them are taken, a node looks among its former ids for one that nobody needs any more
+ * (core/gossip/incarnation.h has the rule).  Until then a new id costs nothing, and does not depend
+ * on who can be reached.
  *
  * Two incarnations that start at the same time, as when a copy runs beside the node, must not take
- * the same id.  Each starts its search at a random place, and the members that know the first refuse
- * the second.
+ * the same id.  Each starts its search at a random place, and the members that know the first
+ * refuse the second.
  *
  *-------------------------------------------------------------------------
  */
@@ -82,8 +82,9 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 		return NULL;
 
 	/*
-	 * A node that was heard from after this time may just be away, or be restored from a backup, and still use
-	 * the id in its old meaning.  With unlimited retention, that can happen after any time.
+	 * A node that was heard from after this time may just be away, or be restored from a backup,
+	 * and still use the id in its old meaning.  With unlimited retention, that can happen after any
+	 * time.
 	 */
 	oldest = cvg_tombstone_retention_s < 0 ? 0 : GetCurrentTimestamp() - seconds * USECS_PER_SEC;
 	if (last_logged(past->origin) <= moves_after)
@@ -93,7 +94,8 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 	{
 		const CvgOriginSlot *o = &origins[(first + i) % norigins];
 
-		if (o->id == node->origin || !cvg_is_incarnation(id_of(o), cvg_slice_cstring(cvg_node_name)))
+		if (o->id == node->origin ||
+			!cvg_is_incarnation(id_of(o), cvg_slice_cstring(cvg_node_name)))
 			continue;
 		question.former = (CvgFormerSelf) {
 			.replica_id = id_of(o),
@@ -114,15 +116,16 @@ cvg_former_self_find(const CvgOriginSlot *origins, int norigins, const CvgNodeRo
 /* ----------------------------------------------------------------
  *		Taking over the log of the former incarnation
  *
- * core/gossip/incarnation.h says which entries keep their number and which move.  This happens in the
- * transaction that makes the new incarnation (identity.c), before anybody can read or write the log.
+ * core/gossip/incarnation.h says which entries keep their number and which move.  This happens in
+ * the transaction that makes the new incarnation (identity.c), before anybody can read or write the
+ * log.
  *
- * Everything that no peer has had yet moves, which may be a lot, so entries are rewritten one at a time.  The
- * parts of spilled entries stay in their table and only change their origin.  Entries that move go to the
- * table with an index, because in the other one they would be out of order.
+ * Everything that no peer has had yet moves, which may be a lot, so entries are rewritten one at a
+ * time.  The parts of spilled entries stay in their table and only change their origin.  Entries
+ * that move go to the table with an index, because in the other one they would be out of order.
  *
- * Rows are deleted with heap functions: the server refuses an UPDATE or DELETE of a published table that has
- * no replica identity, and a publication FOR ALL TABLES includes ours.
+ * Rows are deleted with heap functions: the server refuses an UPDATE or DELETE of a published table
+ * that has no replica identity, and a publication FOR ALL TABLES includes ours.
  * ----------------------------------------------------------------
  */
 
@@ -161,8 +164,10 @@ move_entry(const CvgPast *past, const CvgLogRow *row, int64 kept, Relation rel)
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" in the log is damaged",
 						row->seq, past->replica_id)));
-	cvg_meta_insert_tuple(rel, cvg_log_form_tuple(rel, past->later, row->seq, 0, row->prev_seq, row->stamp,
-												  row->spill_key < 0 ? -row->spill_key : 0, cvg_buf_slice(&body)));
+	cvg_meta_insert_tuple(rel,
+						  cvg_log_form_tuple(rel, past->later, row->seq, 0, row->prev_seq,
+											 row->stamp, row->spill_key < 0 ? -row->spill_key : 0,
+											 cvg_buf_slice(&body)));
 }
 
 /* A scan of the former incarnation's rows in one table of the log. */
@@ -222,8 +227,9 @@ keep_certain(OldRows *old, HeapTuple tuple)
 	{
 		const CvgLogRow *row = cvg_batch_entry(&batch);
 
-		cvg_meta_insert_tuple(old->rel, cvg_log_form_tuple(old->rel, old->past->origin, row->seq, 0, row->prev_seq,
-														   row->stamp, 0, row->body));
+		cvg_meta_insert_tuple(old->rel,
+							  cvg_log_form_tuple(old->rel, old->past->origin, row->seq, 0,
+												 row->prev_seq, row->stamp, 0, row->body));
 	}
 	cvg_batch_close(&batch);
 }
@@ -254,7 +260,8 @@ move_part(OldRows *old, HeapTuple tuple, int64 seq)
 
 	if (seq >= 0 || bsearch(&seq, old->spills, old->nspills, sizeof(int64), cvg_int64_cmp) == NULL)
 		return;
-	moved = heap_modify_tuple_by_cols(tuple, RelationGetDescr(old->rel), 1, &column, &later, &isnull);
+	moved = heap_modify_tuple_by_cols(tuple, RelationGetDescr(old->rel), 1, &column, &later,
+									  &isnull);
 	cvg_meta_insert_tuple(old->rel, moved);
 	heap_freetuple(moved);
 	delete_row(old, tuple);
@@ -278,11 +285,15 @@ clear_entries(const CvgPast *past, int64 certain, Snapshot before)
 	CommandCounterIncrement();
 }
 
-/* Delete first, then copy through an older snapshot.  That reveals the last entry that stays: "certain" may have none. */
+/*
+ * Delete first, then copy through an older snapshot.  That reveals the last entry that stays:
+ * "certain" may have none.
+ */
 static void
 move_entries(const CvgPast *past, int64 certain, int64 last, int segment)
 {
-	MemoryContext one = AllocSetContextCreate(CurrentMemoryContext, "pg_converge entry", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext one = AllocSetContextCreate(CurrentMemoryContext, "pg_converge entry",
+											  ALLOCSET_DEFAULT_SIZES);
 	Snapshot	before = RegisterSnapshot(GetLatestSnapshot());
 	Relation	rel;
 	CvgLogScan *scan;
@@ -323,12 +334,15 @@ cvg_past_divide(const CvgPast *past, int segment)
 	if (past->claimed_seq != 0 && past->confirmed_seq > past->boot_seq)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("entries " INT64_FORMAT " to " INT64_FORMAT " of replica id \"%s\" were given to a peer in two versions",
+				 errmsg("entries " INT64_FORMAT " to " INT64_FORMAT
+						" of replica id \"%s\" were given to a peer in two versions",
 						past->boot_seq + 1, past->confirmed_seq, past->replica_id),
-				 errdetail("This node was set back without noticing it, and wrote before a peer that knew its later entries told it."),
+				 errdetail("This node was set back without noticing it, "
+						   "and wrote before a peer that knew its later entries told it."),
 				 errhint("Compare the tables of all nodes with converge.digest().")));
 
 	/* the former self becomes an origin like any other */
 	last = cvg_log_last_now(past->origin, &stamp);
-	cvg_progress_retire(past->origin, last, stamp, last > 0 ? horizon_at(past, last) : (CvgStamp) 0);
+	cvg_progress_retire(past->origin, last, stamp,
+						last > 0 ? horizon_at(past, last) : (CvgStamp) 0);
 }

@@ -26,7 +26,10 @@ typedef struct CvgPast
 	const char *later_id;
 } CvgPast;
 
-/* Move the entries that are not certain to the later incarnation, into this segment, and make the former an ordinary origin. */
+/*
+ * Move the entries that are not certain to the later incarnation, into this segment, and make the
+ * former an ordinary origin.
+ */
 extern void cvg_past_divide(const CvgPast *past, int segment);
 
 /* What the members are asked; clocks of seqs. */

@@ -3,8 +3,8 @@
  * owners.c
  *	  The members that own a key.
  *
- * The ring is built from this node, all members that were not removed, whether reachable or not, and
- * converge.topology.  A backend keeps it until one of them changes.
+ * The ring is built from this node, all members that were not removed, whether reachable or not,
+ * and converge.topology.  A backend keeps it until one of them changes.
  *
  *-------------------------------------------------------------------------
  */

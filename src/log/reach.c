@@ -3,19 +3,20 @@
  * reach.c
  *	  Making COMMIT wait until enough nodes have the transaction.
  *
- * With converge.write_consistency above "one", COMMIT returns once that many nodes have applied and flushed
- * the transaction, or after converge.consistency_timeout.  It is already committed here, and spreads whatever
- * the outcome of the wait.
+ * With converge.write_consistency above "one", COMMIT returns once that many nodes have applied and
+ * flushed the transaction, or after converge.consistency_timeout.  It is already committed here,
+ * and spreads whatever the outcome of the wait.
  *
- * We wait in a resource release callback, after the locks are released.  The rows are visible by then and
- * nobody waits for us, so applying, here or elsewhere, needs nothing that we hold.
+ * We wait in a resource release callback, after the locks are released.  The rows are visible by
+ * then and nobody waits for us, so applying, here or elsewhere, needs nothing that we hold.
  *
- * It is too late to abort, so an ERROR would bring the server down.  Like the server's wait for standbys, we
- * check the interrupt flags ourselves and allocate nothing.  We also avoid condition variables, which end the
- * process when the postmaster dies.
+ * It is too late to abort, so an ERROR would bring the server down.  Like the server's wait for
+ * standbys, we check the interrupt flags ourselves and allocate nothing.  We also avoid condition
+ * variables, which end the process when the postmaster dies.
  *
- * A member acknowledges entries by asking for later ones.  The backend that serves it sets the latches of the
- * sessions whose entries that covers (cvg_reach_tell()), and each of them counts the members for itself.
+ * A member acknowledges entries by asking for later ones.  The backend that serves it sets the
+ * latches of the sessions whose entries that covers (cvg_reach_tell()), and each of them counts the
+ * members for itself.
  *
  *-------------------------------------------------------------------------
  */
@@ -56,7 +57,8 @@ typedef struct Put
 typedef struct Puts
 {
 	int			n;
-	uint32		more;			/* a bit for each level of those that did not fit, as one level need not imply another */
+	uint32		more;			/* a bit for each level of those that did not fit, as one level need
+								 * not imply another */
 	bool		adaptive;		/* one of them was asked for as that */
 	Put			puts[MAX_PUTS];
 } Puts;
@@ -82,7 +84,8 @@ typedef enum Outcome
  */
 
 int
-cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters, const CvgMemberSlot **members)
+cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
+		   const CvgMemberSlot **members)
 {
 	int			n = 0;
 
@@ -208,7 +211,8 @@ cvg_reach_committed(CvgDb *db, int32 origin, int64 seq, int64 changes)
 	}
 	last_rest = put.n > 0 && put.more == 0 && changes <= 0 ? CVG_LEVEL_ANY : cvg_write_level;
 	cvg_last_write = (CvgLastWrite) {origin, seq, Max(strictest(last_rest), highest)};
-	if (cvg_last_write.asked == CVG_LEVEL_QUORUM && (last_rest == CVG_LEVEL_ADAPTIVE || put.adaptive))
+	if (cvg_last_write.asked == CVG_LEVEL_QUORUM &&
+		(last_rest == CVG_LEVEL_ADAPTIVE || put.adaptive))
 		cvg_last_write.asked = CVG_LEVEL_ADAPTIVE;	/* which learns from this wait */
 	due = last_rest > CVG_LEVEL_ONE || highest > CVG_LEVEL_ANY ? db : NULL;
 }
@@ -231,7 +235,10 @@ cvg_reach_tell(CvgDb *db, int64 progress)
 	}
 }
 
-/* The highest level that the last write has yet to reach, or "any".  "rest" is the one for changes other than puts. */
+/*
+ * The highest level that the last write has yet to reach, or "any".  "rest" is the one for changes
+ * other than puts.
+ */
 static CvgLevel
 missed_level(CvgDb *db, CvgLevel rest)
 {
@@ -243,11 +250,14 @@ missed_level(CvgDb *db, CvgLevel rest)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	nvoters = cvg_voters(db, cvg_has_write, &cvg_last_write, voters, members);
 	LWLockRelease(&db->lock);
-	while (missed > CVG_LEVEL_ANY && ((missed != rest && !(last.more >> missed & 1)) || cvg_level_reached(missed, voters, nvoters)))
+	while (missed > CVG_LEVEL_ANY &&
+		   ((missed != rest && !(last.more >> missed & 1)) ||
+			cvg_level_reached(missed, voters, nvoters)))
 		missed--;
 	for (Put *p = last.puts; p < last.puts + last.n; p++)
 	{
-		if (p->level > missed && !cvg_owners_reached(db, p->level, &p->owners, voters, members, nvoters))
+		if (p->level > missed &&
+			!cvg_owners_reached(db, p->level, &p->owners, voters, members, nvoters))
 			missed = p->level;
 	}
 	return missed;
@@ -327,14 +337,17 @@ warn(CvgDb *db, Outcome outcome, CvgLevel missed)
 	ereport(WARNING,
 			(errcode(CVG_ERRCODE_NOT_REACHED),
 			 outcome == TIMED_OUT ?
-			 errmsg("the commit has not reached consistency level \"%s\" within %d ms",
-					cvg_level_name(missed == strictest(cvg_last_write.asked) ? cvg_last_write.asked : missed),
-					cvg_consistency_timeout_ms) :
-			 outcome == CANCELED ?
-			 errmsg("canceled the wait for other nodes to have the commit") :
-			 errmsg("ended the wait for other nodes to have the commit, and the connection"),
+				 errmsg("the commit has not reached consistency level \"%s\" within %d ms",
+						cvg_level_name(missed == strictest(cvg_last_write.asked) ?
+										   cvg_last_write.asked :
+										   missed),
+						cvg_consistency_timeout_ms) :
+				 outcome == CANCELED ?
+				 errmsg("canceled the wait for other nodes to have the commit") :
+				 errmsg("ended the wait for other nodes to have the commit, and the connection"),
 			 errdetail("Nodes that have it: %s; that have not confirmed it: %s.", have, lack),
-			 errhint("The transaction is committed, and goes on spreading; see converge.last_write().")));
+			 errhint("The transaction is committed, and goes on spreading; "
+					 "see converge.last_write().")));
 }
 
 void
@@ -356,7 +369,8 @@ cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us)
 		ereport(LOG, (errmsg("consistency level \"adaptive\" is \"quorum\" again")));
 	else if (change != CVG_ADAPTIVE_STAYS)
 		ereport(LOG,
-				(errmsg("consistency level \"adaptive\" is \"one\" until other nodes answer as they did"),
+				(errmsg("consistency level \"adaptive\" is \"one\" until other nodes answer as "
+						"they did"),
 				 change == CVG_ADAPTIVE_FAILING ?
 				 errdetail("One wait in ten, or more, did not reach a quorum.") :
 				 errdetail("More than one wait in a hundred took above 100 ms.")));
@@ -403,11 +417,14 @@ await_members(CvgDb *db)
 		ConditionVariableBroadcast(&db->hurry);
 		ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
 	}
-	outcome = wait_for_members(db, level, TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms), &missed);
+	outcome = wait_for_members(db, level,
+							   TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms),
+							   &missed);
 	pg_atomic_fetch_sub_u32(&db->waiting, 1);
 	pg_atomic_write_u64(&slot->wait_seq, 0);
 
-	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED, GetCurrentTimestamp() - start);
+	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED,
+					GetCurrentTimestamp() - start);
 	if (outcome != REACHED && outcome != ABANDONED)
 		warn(db, outcome, missed);
 }

@@ -64,7 +64,8 @@ extern void cvg_reach_undone(int64 changes);
  * The transaction's changes after the first "from", up to "until", are to reach a level among the
  * owners of their key.  The session's level applies to all other changes.
  */
-extern void cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from, int64 until);
+extern void cvg_reach_put(CvgDb *db, CvgLevel asked, const CvgOwners *owners, int64 from,
+						  int64 until);
 
 /* Is the level reached among those voters (see cvg_voters()) that are owners? */
 extern bool cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owners,
@@ -77,8 +78,9 @@ extern void cvg_reach_tell(CvgDb *db, int64 progress);
 typedef bool (*CvgHasFn) (CvgDb *db, const CvgMemberSlot *member, const void *arg);
 
 /*
- * List this node, which counts as having it, and all members that were not removed: at most CVG_MAX_MEMBERS + 1.
- * If members is given, members[i] is the slot of voters[i], or NULL for this node.  The caller holds CvgDb.lock.
+ * List this node, which counts as having it, and all members that were not removed: at most
+ * CVG_MAX_MEMBERS + 1. If members is given, members[i] is the slot of voters[i], or NULL for this
+ * node.  The caller holds CvgDb.lock.
  */
 extern int	cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 					   const CvgMemberSlot **members);

@@ -3,9 +3,9 @@
  * asker.c
  *	  The worker that puts sessions' questions to the voters.
  *
- * A job is a question in progress (core/majority/ask.h).  Jobs run concurrently, but only one per lease,
- * so this node's view of a lease changes in one place.  There is also one job for bids: sessions that
- * arrive while it runs are batched into the next.
+ * A job is a question in progress (core/majority/ask.h).  Jobs run concurrently, but only one per
+ * lease, so this node's view of a lease changes in one place.  There is also one job for bids:
+ * sessions that arrive while it runs are batched into the next.
  *
  * A session that timed out or disconnected may have won a lease without knowing it.  So a lease is
  * "in doubt" from when we propose ourselves as its holder until this node has taken it.  Whenever
@@ -116,7 +116,8 @@ make_job(CvgDb *db, CvgAskWish wish, const char *name, int64 patience)
 		job++;
 	if (job == jobs + NJOBS)
 		return NULL;
-	job->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge question", ALLOCSET_DEFAULT_SIZES);
+	job->mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge question",
+									  ALLOCSET_DEFAULT_SIZES);
 	job->ask = MemoryContextAllocZero(job->mcxt, sizeof(CvgAsk));
 	job->started_at = cvg_boot_clock();
 	job->patience = patience;
@@ -221,7 +222,8 @@ take_up(CvgDb *db, CvgQuestion *question)
 	{
 		/* a later incarnation of that node would not know the bid */
 		if (question->wish == CVG_ASK_RIVAL)
-			strlcpy(job->ask->wanted.electors[0].replica_id, question->rival.replica_id, CVG_NAME_LEN);
+			strlcpy(job->ask->wanted.electors[0].replica_id, question->rival.replica_id,
+					CVG_NAME_LEN);
 		begin_job(job);
 	}
 	else
@@ -266,7 +268,9 @@ gather_bidders(Job *job, CvgBuf *list)
 static void
 take_up_bidders(CvgDb *db, int nplaces)
 {
-	Job		   *job = find_job(CVG_VOTE_BIDS) == NULL ? make_job(db, CVG_ASK_BID, CVG_VOTE_BIDS, BID_US) : NULL;
+	Job		   *job = find_job(CVG_VOTE_BIDS) == NULL ?
+		make_job(db, CVG_ASK_BID, CVG_VOTE_BIDS, BID_US) :
+		NULL;
 	MemoryContext old;
 	CvgBuf		list;
 
@@ -274,7 +278,8 @@ take_up_bidders(CvgDb *db, int nplaces)
 		return;
 	old = MemoryContextSwitchTo(job->mcxt);
 	cvg_buf_init(&list);
-	cvg_buf_reserve(&list, nplaces * BID_BYTES);	/* now, so that nothing is allocated under the lock */
+	cvg_buf_reserve(&list, nplaces * BID_BYTES);	/* now, so that nothing is allocated under the
+													 * lock */
 	if (gather_bidders(job, &list))
 	{
 		job->ask->bids = cvg_buf_slice(&list);
@@ -304,7 +309,8 @@ take_up_releases(CvgDb *db)
 		running += is_release(job);
 	while (running < MAX_RELEASES && cvg_own_lease_next_to_release(&position, name + 1))
 	{
-		Job		   *job = find_job(name) == NULL ? make_job(db, CVG_ASK_END, name, RELEASE_US) : NULL;
+		Job		   *job = find_job(name) == NULL ? make_job(db, CVG_ASK_END, name, RELEASE_US) :
+												   NULL;
 
 		if (job == NULL)
 			continue;
@@ -372,7 +378,8 @@ give_rivals(CvgBidderSlot *slot, CvgSlice rivals)
 		for (int i = 0; i < slot->bidder.nplaces && !ours; i++)
 			ours = slot->bidder.places[i] == bid.place;
 		for (int i = 0; i < slot->nrivals && ours; i++)
-			ours = slot->rivals[i].stamp != bid.stamp || strcmp(slot->rivals[i].replica_id, bid.replica_id) != 0;
+			ours = slot->rivals[i].stamp != bid.stamp ||
+				strcmp(slot->rivals[i].replica_id, bid.replica_id) != 0;
 		if (!cvg_reader_ok(&r) || !ours)
 			continue;
 		if (slot->nrivals < CVG_MAX_RIVALS)
@@ -526,7 +533,8 @@ ask_one(CvgDb *db, Job *job)
 		for (int i = 0; i < ask->targets.n; i++)
 		{
 			if (cvg_ask_wants(ask, i) &&
-				(strcmp(ask->targets.electors[i].node_name, ask->me.node_name) == 0) == (ours == 1) &&
+				(strcmp(ask->targets.electors[i].node_name, ask->me.node_name) == 0) ==
+					(ours == 1) &&
 				ask_target(db, job, i, ours == 1))
 				return true;
 		}
@@ -646,8 +654,8 @@ cvg_asker_main(Datum arg)
 	links = cvg_voter_links_create(db, "pg_converge asker", hear);
 	turn = AllocSetContextCreate(TopMemoryContext, "pg_converge asker", ALLOCSET_DEFAULT_SIZES);
 	/* a new manager means that settings changed, or that the database is being dropped */
-	while (db->dboid == MyDatabaseId && db->manager_wanted && cvg_boot_clock() - idle_since < IDLE_US &&
-		   (db->manager_pid == manager || busy))
+	while (db->dboid == MyDatabaseId && db->manager_wanted &&
+		   cvg_boot_clock() - idle_since < IDLE_US && (db->manager_pid == manager || busy))
 	{
 		MemoryContextReset(turn);
 		MemoryContextSwitchTo(turn);

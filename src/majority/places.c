@@ -3,8 +3,8 @@
  * places.c
  *	  Taking values of guarded indexes for the current transaction.
  *
- * We wait for a rival by watching its node's horizon, which comes with every report.  Other transactions
- * on that node can hold the horizon back, so we also ask the node directly.
+ * We wait for a rival by watching its node's horizon, which comes with every report.  Other
+ * transactions on that node can hold the horizon back, so we also ask the node directly.
  *
  *-------------------------------------------------------------------------
  */
@@ -21,7 +21,8 @@
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
-#define VOTE_US			INT64CONST(1000000)	/* after this we ask again, because others wait for the same round */
+#define VOTE_US			INT64CONST(1000000)	/* after this we ask again, because others wait for the
+											 * same round */
 #define RIVAL_US		INT64CONST(1000000)
 #define LOOK_MS			20
 #define NEWS_MS			1000
@@ -97,7 +98,8 @@ find_node(CvgDb *db, const char *replica_id, char *node_name)
 uint64
 cvg_places_await_news(CvgDb *db)
 {
-	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), Min(NEWS_MS, cvg_consistency_timeout_ms));
+	TimestampTz deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(),
+													   Min(NEWS_MS, cvg_consistency_timeout_ms));
 	uint64		kick = cvg_kick(db);
 
 	ConditionVariablePrepareToSleep(&db->changed);
@@ -107,7 +109,8 @@ cvg_places_await_news(CvgDb *db)
 
 		if (left <= 0)
 			break;
-		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_MS), cvg_wait_event(CVG_WAIT_MAJORITY));
+		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_MS),
+									cvg_wait_event(CVG_WAIT_MAJORITY));
 	}
 	ConditionVariableCancelSleep();
 	return kick;
@@ -132,7 +135,10 @@ report_rival(Taking *t, const char *hint)
 static void
 ask_about(Taking *t, Rival *rival)
 {
-	CvgQuestion question = {.wish = CVG_ASK_RIVAL, .patience = RIVAL_US, .rival = rival->bid, .session = t->slot - cvg_bidders};
+	CvgQuestion question = {.wish = CVG_ASK_RIVAL,
+							.patience = RIVAL_US,
+							.rival = rival->bid,
+							.session = t->slot - cvg_bidders};
 
 	if (!find_node(t->db, rival->bid.replica_id, question.voters[0]))
 	{
@@ -162,7 +168,8 @@ add_rival(Taking *t, const CvgBid *bid)
 {
 	for (int i = 0; i < t->n; i++)
 	{
-		if (t->rivals[i].bid.stamp == bid->stamp && strcmp(t->rivals[i].bid.replica_id, bid->replica_id) == 0)
+		if (t->rivals[i].bid.stamp == bid->stamp &&
+			strcmp(t->rivals[i].bid.replica_id, bid->replica_id) == 0)
 			return;
 	}
 	if (t->n < lengthof(t->rivals))
@@ -204,7 +211,10 @@ exchange_rivals(Taking *t, int left)
 		add_rival(t, &ahead[i]);
 }
 
-/* Wait for the entry in which a rival committed; ERROR if it cannot arrive.  False if there is none. */
+/*
+ * Wait for the entry in which a rival committed; ERROR if it cannot arrive.  False if there is
+ * none.
+ */
 static bool
 await_entries(Taking *t)
 {
@@ -254,7 +264,8 @@ await_rivals(Taking *t)
 		}
 		t->looks++;
 		if (sort_rivals(t) > 0 && !await_entries(t))
-			ConditionVariableTimedSleep(&t->db->changed, LOOK_MS, cvg_wait_event(CVG_WAIT_MAJORITY));
+			ConditionVariableTimedSleep(&t->db->changed, LOOK_MS,
+										cvg_wait_event(CVG_WAIT_MAJORITY));
 		ConditionVariableCancelSleep();
 	}
 }
@@ -263,7 +274,9 @@ await_rivals(Taking *t)
 static bool
 ask_voters(Taking *t)
 {
-	CvgQuestion question = {.wish = CVG_ASK_BID, .patience = VOTE_US, .session = t->slot - cvg_bidders};
+	CvgQuestion question = {.wish = CVG_ASK_BID,
+							.patience = VOTE_US,
+							.session = t->slot - cvg_bidders};
 
 	cvg_question(t->db, &question);
 	if (question.result == CVG_ASK_NO_VOTERS)
@@ -327,7 +340,8 @@ cvg_places_take(CvgDb *db, const uint64 *places, int n)
 static void
 places_xact_callback(XactEvent event, void *arg)
 {
-	if (!bids || (event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT && event != XACT_EVENT_PREPARE))
+	if (!bids ||
+		(event != XACT_EVENT_COMMIT && event != XACT_EVENT_ABORT && event != XACT_EVENT_PREPARE))
 		return;
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
 	cvg_bidders[CVG_MY_SLOT()].bidder.stamp = 0;

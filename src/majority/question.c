@@ -61,7 +61,8 @@ wake_asker(CvgDb *db)
 	else if (asker->pid != 0)
 		SetLatch(asker->latch);
 	LWLockRelease(&cvg_shared->majority.lock);
-	if (!start || cvg_worker_launch("cvg_asker_main", "asker", db->node_name, MyDatabaseId, NULL, NULL))
+	if (!start ||
+		cvg_worker_launch("cvg_asker_main", "asker", db->node_name, MyDatabaseId, NULL, NULL))
 		return true;
 	LWLockAcquire(&cvg_shared->majority.lock, LW_EXCLUSIVE);
 	asker->started_at = 0;
@@ -153,7 +154,8 @@ cvg_question(CvgDb *db, CvgQuestion *question)
 			strlcpy(question->problem, "Too many sessions ask other nodes.", CVG_ERROR_LEN);
 			return;
 		}
-		ConditionVariableTimedSleep(answered, Min(left, LOOK_MS), cvg_wait_event(CVG_WAIT_MAJORITY));
+		ConditionVariableTimedSleep(answered, Min(left, LOOK_MS),
+									cvg_wait_event(CVG_WAIT_MAJORITY));
 	}
 	ConditionVariableCancelSleep();
 	PG_ENSURE_ERROR_CLEANUP(give_up, PointerGetDatum(slot));
@@ -194,7 +196,8 @@ cvg_report_no_majority(const char *problem)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-			 errmsg("no majority of the voters has answered within %d ms", cvg_consistency_timeout_ms),
+			 errmsg("no majority of the voters has answered within %d ms",
+					cvg_consistency_timeout_ms),
 			 problem[0] != '\0' ? errdetail_internal("%s", problem) : 0,
 			 errhint("Try again; converge.consistency_timeout says how long to wait.")));
 }
@@ -202,8 +205,8 @@ cvg_report_no_majority(const char *problem)
 /* ----------------------------------------------------------------
  *		The leases that this node holds
  *
- * They are kept only in shared memory, because they must not survive a crash: their users are no longer
- * connected, but may still be working.  So the node acquires them again, with a new number.
+ * They are kept only in shared memory, because they must not survive a crash: their users are no
+ * longer connected, but may still be working.  So the node acquires them again, with a new number.
  * ----------------------------------------------------------------
  */
 
@@ -221,7 +224,10 @@ find_lease(const char *name)
 	return NULL;
 }
 
-/* A free slot; as a last resort, that of an old lease in doubt; or NULL.  The caller holds the lock. */
+/*
+ * A free slot; as a last resort, that of an old lease in doubt; or NULL.  The caller holds the
+ * lock.
+ */
 static CvgOwnLease *
 find_room(int64 now)
 {

@@ -3,8 +3,9 @@
  * question.h
  *	  How a session puts a question to the voters, and the leases that this node has won.
  *
- * This node's vote must be on disk before others hear of it, even if the requesting transaction aborts. So
- * a separate worker does the asking (asker.c).  It keeps the connections open, and exits when idle.
+ * This node's vote must be on disk before others hear of it, even if the requesting transaction
+ * aborts. So a separate worker does the asking (asker.c).  It keeps the connections open, and exits
+ * when idle.
  *
  *-------------------------------------------------------------------------
  */

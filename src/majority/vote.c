@@ -94,7 +94,8 @@ check_index(const char *table, const char *index, const char *definition)
 	(void) RangeVarGetRelid(name, ShareRowExclusiveLock, false);
 	name->relname = pstrdup(index);
 	indexid = RangeVarGetRelid(name, NoLock, false);
-	if (strcmp(cvg_guarded_check(indexid, &table_here), definition) != 0 || strcmp(table_here, table) != 0)
+	if (strcmp(cvg_guarded_check(indexid, &table_here), definition) != 0 ||
+		strcmp(table_here, table) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("index \"%s\" has another definition here", index)));
@@ -194,7 +195,8 @@ cvg_vote_here(CvgDb *db, CvgSlice request)
 	cvg_check_request(cvg_vote_request_decode(request, &req), "request for a vote");
 	cvg_duplicate_check_vote(db, cvg_slice_cstring(req.asker));
 	/* three kinds of requests do not concern the durable state of a voter */
-	if (req.kind != CVG_VOTE_DROP && req.kind != CVG_VOTE_RIVAL && req.kind != CVG_VOTE_GUARD && cvg_vote_may_write(&store, &req))
+	if (req.kind != CVG_VOTE_DROP && req.kind != CVG_VOTE_RIVAL && req.kind != CVG_VOTE_GUARD &&
+		cvg_vote_may_write(&store, &req))
 		cvg_votes_lock();
 	self = voter_self(db);		/* read the clock after waiting for the lock */
 	if (req.kind == CVG_VOTE_DROP)
@@ -226,8 +228,8 @@ CVG_FUNCTION(vote)
 	if (!db->manager_wanted)
 		cvg_end_peer_session();
 	/* flush at commit whatever the database's setting, so that the answer is durable */
-	(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION, GUC_ACTION_LOCAL,
-							 true, 0, false);
+	(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION,
+							 GUC_ACTION_LOCAL, true, 0, false);
 	nest = cvg_limit_lock_waits();
 	caller = cvg_trusted_begin();
 	bytes = cvg_vote_here(db, cvg_datum_slice(PG_GETARG_DATUM(0)));
@@ -262,7 +264,8 @@ set_mark(CvgDb *db)
 	MemoryContext old;
 
 	if (mark.mcxt == NULL)
-		mark.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge mark of bids", ALLOCSET_SMALL_SIZES);
+		mark.mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge mark of bids",
+										  ALLOCSET_SMALL_SIZES);
 	mark.at = 0;
 	MemoryContextReset(mark.mcxt);
 	old = MemoryContextSwitchTo(mark.mcxt);
@@ -281,12 +284,16 @@ all_have_it(CvgDb *db)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
-		all = !cvg_member_counts(&db->members[i]) || cvg_clock_is_there(db, &db->members[i], mark.entries);
+		all = !cvg_member_counts(&db->members[i]) ||
+			cvg_clock_is_there(db, &db->members[i], mark.entries);
 	LWLockRelease(&db->lock);
 	return all;
 }
 
-/* Forget the bids that the mark covers.  The note that they are forgotten commits before they are deleted. */
+/*
+ * Forget the bids that the mark covers.  The note that they are forgotten commits before they are
+ * deleted.
+ */
 static void
 forget_bids(CvgDb *db)
 {
@@ -307,7 +314,8 @@ forget_bids(CvgDb *db)
 		n = cvg_bids_oldest(&oldest);
 	}
 	for (int i = 0; i < n; i++)
-		cvg_bids_drop(oldest[i].replica_id, cvg_vclock_get(mark.stamps, cvg_slice_cstring(oldest[i].replica_id)));
+		cvg_bids_drop(oldest[i].replica_id,
+					  cvg_vclock_get(mark.stamps, cvg_slice_cstring(oldest[i].replica_id)));
 	cvg_sql_end();
 }
 
@@ -315,7 +323,8 @@ void
 cvg_bids_tend(CvgDb *db)
 {
 	if (mark.at != 0 && !all_have_it(db) &&
-		!TimestampDifferenceExceeds(mark.at, GetCurrentTimestamp(), Min(cvg_max_hint_age_s, INT_MAX / 1000) * 1000))
+		!TimestampDifferenceExceeds(mark.at, GetCurrentTimestamp(),
+									Min(cvg_max_hint_age_s, INT_MAX / 1000) * 1000))
 		return;
 	if (mark.at != 0)
 		forget_bids(db);

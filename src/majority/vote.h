@@ -17,13 +17,14 @@
 extern bool cvg_is_voter(const char *node_name);
 
 /*
- * Answer a request; the result is palloc'ed.  Call as the superuser, with SPI connected.  Do not use the
- * answer until the transaction has committed and is flushed.
+ * Answer a request; the result is palloc'ed.  Call as the superuser, with SPI connected.  Do not
+ * use the answer until the transaction has committed and is flushed.
  */
 extern CvgSlice cvg_vote_here(CvgDb *db, CvgSlice request);
 
 /* Encode the request to guard an index. */
-extern void cvg_guard_put(const char *table, const char *index, const char *definition, CvgBuf *out);
+extern void cvg_guard_put(const char *table, const char *index, const char *definition,
+						  CvgBuf *out);
 
 /* Forget old bids.  The manager calls this periodically, outside a transaction. */
 extern void cvg_bids_tend(CvgDb *db);

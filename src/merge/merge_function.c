@@ -38,7 +38,8 @@ find_function(CvgRel *rel, const char *name, int nargs, const Oid *args)
 	Oid			oid = LookupFuncName(names, nargs, args, true);
 
 	for (int i = 0; i < lengthof(schemas) && !OidIsValid(oid) && list_length(names) == 1; i++)
-		oid = LookupFuncName(list_make2(makeString(schemas[i]), linitial(names)), nargs, args, true);
+		oid = LookupFuncName(list_make2(makeString(schemas[i]), linitial(names)), nargs, args,
+							 true);
 	return oid;
 }
 
@@ -49,7 +50,10 @@ cvg_function_name(Oid function)
 									  get_func_name(function));
 }
 
-/* ERROR unless a function exists and may merge values of this type.  name and more_args are for messages. */
+/*
+ * ERROR unless a function exists and may merge values of this type.  name and more_args are for
+ * messages.
+ */
 static Oid
 check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char *more_args)
 {
@@ -58,7 +62,8 @@ check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_FUNCTION),
 				 errmsg("there is no function %s(%s, %s%s) returning %s", name,
-						format_type_be(type), format_type_be(type), more_args, format_type_be(type)),
+						format_type_be(type), format_type_be(type), more_args,
+						format_type_be(type)),
 				 errhint("Create it on every node first.")));
 	/* it is called without the executor, which would check this */
 	if (cvg_function_aclcheck(function, rel->owner) != ACLCHECK_OK)
@@ -92,11 +97,14 @@ cvg_row_function(CvgRel *rel, const char *name)
 	if (rel->desc->granularity != CVG_GRANULARITY_ROW)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("table \"%s\" is replicated by column and cannot be merged by a function over whole rows",
+				 errmsg("table \"%s\" is replicated by column and cannot be merged by a function "
+						"over whole rows",
 						get_rel_name(rel->rootid)),
-				 errdetail("Concurrent versions of a whole row are kept only of tables that are replicated by row."),
+				 errdetail("Concurrent versions of a whole row are kept only of tables that are "
+						   "replicated by row."),
 				 errhint("Replicate it with granularity => 'row'.")));
-	return check_function(rel, find_row_function(rel, name), get_rel_type_id(rel->rootid), name, ", jsonb");
+	return check_function(rel, find_row_function(rel, name), get_rel_type_id(rel->rootid), name,
+						  ", jsonb");
 }
 
 Oid
@@ -113,9 +121,12 @@ cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("function %s merges whole rows, not a column", name),
-				 by_row ? 0 : errdetail("Table \"%s\" is replicated by column: what the row was when a value was written is not known on every node.", table),
+				 by_row ? 0 : errdetail("Table \"%s\" is replicated by column: "
+										"what the row was when a value was written is not known on "
+										"every node.", table),
 				 by_row ? errhint("Use converge.set_strategy('%s', 'function:%s').", table, name) :
-				 errhint("Replicate it with granularity => 'row' and use converge.set_strategy('%s', 'function:%s').", table, name)));
+				 errhint("Replicate it with granularity => 'row' and use "
+						 "converge.set_strategy('%s', 'function:%s').", table, name)));
 	}
 	return check_function(rel, oid, type, name, "");
 }
@@ -143,7 +154,9 @@ get_version(CvgRel *rel, CvgSlice bytes, const Datum *keys)
 static int
 column_of(CvgRel *rel, Form_pg_attribute att)
 {
-	return att->attisdropped ? -1 : cvg_descriptor_column(rel->desc, cvg_slice_cstring(NameStr(att->attname)));
+	return att->attisdropped ?
+		-1 :
+		cvg_descriptor_column(rel->desc, cvg_slice_cstring(NameStr(att->attname)));
 }
 
 static Datum
@@ -179,7 +192,8 @@ from_row(CvgRel *rel, TupleDesc tupdesc, Datum row, const Datum *keys, NullableD
 		if (column >= 0 && rel->columns[column].unit >= 0)
 			v[column].value = heap_getattr(&tuple, i + 1, tupdesc, &v[column].isnull);
 		else if (column >= 0 && rel->desc->columns[column].keypos > 0)
-			key[rel->desc->columns[column].keypos - 1] = heap_getattr(&tuple, i + 1, tupdesc, &key_is_null);
+			key[rel->desc->columns[column].keypos - 1] = heap_getattr(&tuple, i + 1, tupdesc,
+																	  &key_is_null);
 	}
 	return !key_is_null && cvg_rel_key_equal(rel, key, unconstify(Datum *, keys));
 }
@@ -208,7 +222,9 @@ make_info(CvgRel *rel, CvgDot mine, CvgDot theirs)
 	put_writer(&out, "mine", mine);
 	put_writer(&out, "theirs", theirs);
 	appendStringInfoString(&out, "\"table\": ");
-	escape_json(&out, quote_qualified_identifier(cvg_slice_string(desc->schema), cvg_slice_string(desc->table)));
+	escape_json(&out,
+				quote_qualified_identifier(cvg_slice_string(desc->schema),
+										   cvg_slice_string(desc->table)));
 	appendStringInfoChar(&out, '}');
 	return DirectFunctionCall1(jsonb_in, CStringGetDatum(out.data));
 }
@@ -241,7 +257,8 @@ cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, co
 			if (!fcinfo->isnull && !from_row(rel, tupdesc, result, keys, theirs))
 				ereport(ERROR,
 						(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-						 errmsg("function %s returned a row of table \"%s\" with another key", name, get_rel_name(rel->rootid)),
+						 errmsg("function %s returned a row of table \"%s\" with another key", name,
+								get_rel_name(rel->rootid)),
 						 errdetail("It merges versions of one row."),
 						 errhint("Return the key of its arguments.")));
 		}

@@ -32,7 +32,10 @@ extern Oid	cvg_row_function(CvgRel *rel, const char *name);
 /* The name with its schema, which means the same in every session and on every node. */
 extern char *cvg_function_name(Oid function);
 
-/* Merge all versions of a row.  The result is by the descriptor's columns; keys are in key order. */
-extern NullableDatum *cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, const Datum *keys);
+/*
+ * Merge all versions of a row.  The result is by the descriptor's columns; keys are in key order.
+ */
+extern NullableDatum *cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view,
+											const Datum *keys);
 
 #endif							/* CVG_MERGE_MERGE_FUNCTION_H */

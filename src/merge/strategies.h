@@ -13,7 +13,9 @@
 #include "table/relcache.h"
 #include "table/relinfo.h"
 
-/* The strategy of that name for a column of that type, or an ERROR.  A function is not looked up. */
+/*
+ * The strategy of that name for a column of that type, or an ERROR.  A function is not looked up.
+ */
 extern CvgStrategy *cvg_strategy_parse(const char *text, Oid type, const char *column);
 pg_noreturn extern void cvg_strategy_unknown(const char *text);
 

@@ -77,7 +77,8 @@ get_value(CvgRelColumn *col, CvgValue value, bool *isnull)
 {
 	size_t		len = value.bytes.len;
 
-	if (value.kind != CVG_VALUE_BINARY || !cvg_is_integer_type(col->codec.base) || len == col->codec.typlen ||
+	if (value.kind != CVG_VALUE_BINARY || !cvg_is_integer_type(col->codec.base) ||
+		len == col->codec.typlen ||
 		(len != sizeof(int16) && len != sizeof(int32) && len != sizeof(int64)))
 		return cvg_codec_get_base(&col->codec, value, isnull);
 	*isnull = false;

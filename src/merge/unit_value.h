@@ -34,7 +34,9 @@ cvg_sent_integer(CvgSlice bytes)
 /* Bytes of the value of a unit in a row, as they are kept in a cell. */
 extern CvgSlice cvg_unit_value(CvgRel *rel, int unit, TupleTableSlot *slot);
 
-/* Those bytes, made from the values of a change or image, indexed by our columns; NULL is left out. */
+/*
+ * Those bytes, made from the values of a change or image, indexed by our columns; NULL is left out.
+ */
 extern CvgSlice cvg_unit_value_of(CvgRel *rel, int unit, const CvgValue **values);
 
 /* Value of one column of a unit whose value is these bytes. */
@@ -46,13 +48,17 @@ extern Datum cvg_nearest_int(Oid type, int128 sum);
 /* ---- json_paths.c ---- */
 
 /*
- * Record an update, or an insert if oldslot is NULL, by the paths that it changes.  The arguments are as for
- * cvg_strategy_record().  False if it has to count as a write of the whole document.
+ * Record an update, or an insert if oldslot is NULL, by the paths that it changes.  The arguments
+ * are as for cvg_strategy_record().  False if it has to count as a write of the whole document.
  */
-extern bool cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state, CvgSlice image,
-							TupleTableSlot *oldslot, TupleTableSlot *newslot, CvgCellWrite *out);
+extern bool cvg_json_record(CvgRel *rel, int column, const CvgCellView *view, CvgSlice old_state,
+							CvgSlice image, TupleTableSlot *oldslot, TupleTableSlot *newslot,
+							CvgCellWrite *out);
 
-/* The leaves of a document, in order; false if it is not an object.  And the document of some leaves. */
+/*
+ * The leaves of a document, in order; false if it is not an object.  And the document of some
+ * leaves.
+ */
 extern bool cvg_json_leaves(NullableDatum doc, CvgLeaves *out);
 extern NullableDatum cvg_json_document(const CvgLeaves *leaves);
 

@@ -1,16 +1,17 @@
 /*-------------------------------------------------------------------------
  *
  * command_text.c
- *	  The text of a replicated command: the settings it depends on, and what concurrent commands leave of it.
+ *	  The text of a replicated command: the settings it depends on, and what concurrent commands
+ *	  leave of it.
  *
- * A command carries some settings of the session that issued it, so that its names and constants mean the
- * same everywhere.  Only the settings listed below are accepted.
+ * A command carries some settings of the session that issued it, so that its names and constants
+ * mean the same everywhere.  Only the settings listed below are accepted.
  *
- * Two nodes may concurrently change one column's type, default or name, or replace one function.  The
- * command with the later stamp in its id wins, in whatever order they arrive.  If a command arrives after
- * a later one has run here, it was issued without knowledge of that one, or it would have come first.  So
- * whatever both set is removed from it.  On the other node the later command runs last and simply takes
- * effect, though the earlier one may have renamed its column.
+ * Two nodes may concurrently change one column's type, default or name, or replace one function.
+ * The command with the later stamp in its id wins, in whatever order they arrive.  If a command
+ * arrives after a later one has run here, it was issued without knowledge of that one, or it would
+ * have come first.  So whatever both set is removed from it.  On the other node the later command
+ * runs last and simply takes effect, though the earlier one may have renamed its column.
  *
  *-------------------------------------------------------------------------
  */
@@ -124,7 +125,8 @@ parse_error_context(void *arg)
 RawStmt *
 cvg_command_parse(const char *text)
 {
-	ErrorContextCallback callback = {error_context_stack, parse_error_context, unconstify(char *, text)};
+	ErrorContextCallback callback = {error_context_stack, parse_error_context,
+									 unconstify(char *, text)};
 	List	   *stmts;
 	RawStmt    *raw;
 	const char *why;
@@ -150,7 +152,8 @@ cvg_command_parse(const char *text)
 static void
 set_option(const char *name, const char *value)
 {
-	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE, true, 0, false);
+	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE, true, 0,
+							 false);
 }
 
 /* Only the settings that we know are adopted, whatever else a peer may send. */
@@ -163,7 +166,8 @@ cvg_command_enter(const CvgCommand *command)
 	{
 		size_t		len = strlen(setting_names[i]);
 
-		if (strncmp(command->settings[i], setting_names[i], len) == 0 && command->settings[i][len] == '=')
+		if (strncmp(command->settings[i], setting_names[i], len) == 0 &&
+			command->settings[i][len] == '=')
 			set_option(setting_names[i], command->settings[i] + len + 1);
 	}
 	/* the issuing node has checked them if it was to, and they may name its temporary tables */
@@ -192,10 +196,12 @@ column_named(Oid relid, const char *name)
 	past = cvg_history_columns(relid, &npast);
 	for (int i = 0; i < npast; i++)
 	{
-		if (cvg_slice_eq(past[i].name, cvg_slice_cstring(name)) && (last == NULL || last->since < past[i].since))
+		if (cvg_slice_eq(past[i].name, cvg_slice_cstring(name)) &&
+			(last == NULL || last->since < past[i].since))
 			last = &past[i];
 	}
-	return last != NULL && get_attname(relid, last->attnum, true) != NULL ? last->attnum : InvalidAttrNumber;
+	return last != NULL && get_attname(relid, last->attnum, true) != NULL ? last->attnum :
+																			InvalidAttrNumber;
 }
 
 /* A key for what an ALTER TABLE subcommand sets, or NULL if commands do not compete for it. */
@@ -220,7 +226,9 @@ replaced(Node *stmt)
 	if (IsA(stmt, RenameStmt))
 	{
 		const RenameStmt *rename = (RenameStmt *) stmt;
-		Oid			relid = rename->relation != NULL ? RangeVarGetRelid(rename->relation, NoLock, true) : InvalidOid;
+		Oid			relid = rename->relation != NULL ?
+			RangeVarGetRelid(rename->relation, NoLock, true) :
+			InvalidOid;
 
 		return rename->renameType == OBJECT_COLUMN && OidIsValid(relid) ?
 			psprintf("name of %u.%d", relid, column_named(relid, rename->subname)) : NULL;
@@ -233,7 +241,8 @@ replaced(Node *stmt)
 	if (!IsA(stmt, CreateFunctionStmt) || !((CreateFunctionStmt *) stmt)->replace)
 		return NULL;
 	initStringInfo(&key);
-	appendStringInfo(&key, "function %s", NameListToString(((CreateFunctionStmt *) stmt)->funcname));
+	appendStringInfo(&key, "function %s",
+					 NameListToString(((CreateFunctionStmt *) stmt)->funcname));
 	foreach_node(FunctionParameter, param, ((CreateFunctionStmt *) stmt)->parameters)
 	{
 		if (param->mode != FUNC_PARAM_OUT && param->mode != FUNC_PARAM_TABLE)
@@ -277,7 +286,8 @@ later_sets(const CvgCommand *command)
 	const char *colon = strrchr(command->id, ':');	/* its stamp follows */
 	List	   *sets = NIL;
 
-	foreach_ptr(CvgCommand, later, cvg_commands_after(colon != NULL ? strtoll(colon + 1, NULL, 10) : 0))
+	foreach_ptr(CvgCommand, later,
+				cvg_commands_after(colon != NULL ? strtoll(colon + 1, NULL, 10) : 0))
 	{
 		int			nest = cvg_command_enter(later);
 
@@ -291,7 +301,8 @@ later_sets(const CvgCommand *command)
 static bool
 follow_name(Oid relid, char **name)
 {
-	AttrNumber	attnum = *name != NULL && OidIsValid(relid) ? column_named(relid, *name) : InvalidAttrNumber;
+	AttrNumber	attnum = *name != NULL && OidIsValid(relid) ? column_named(relid, *name) :
+															  InvalidAttrNumber;
 	char	   *present = attnum > 0 ? get_attname(relid, attnum, true) : NULL;
 
 	if (present == NULL || strcmp(present, *name) == 0)

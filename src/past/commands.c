@@ -3,11 +3,12 @@
  * commands.c
  *	  Running replicated commands, and choosing the role they run as.
  *
- * A command is text from another node, which may be hostile.  It never runs as a superuser, it is always
- * security-restricted, and its settings are rolled back afterwards.  If converge.accept_ddl is "tables",
- * it may only alter a table that is replicated here, or create or drop an index on one, and it runs as the
- * table's owner.  With "all" it may be anything, and runs as the role with the issuer's name.  If that is
- * a superuser here, whatever "tables" allows still runs, as the owner.
+ * A command is text from another node, which may be hostile.  It never runs as a superuser, it is
+ * always security-restricted, and its settings are rolled back afterwards.  If converge.accept_ddl
+ * is "tables", it may only alter a table that is replicated here, or create or drop an index on
+ * one, and it runs as the table's owner.  With "all" it may be anything, and runs as the role with
+ * the issuer's name.  If that is a superuser here, whatever "tables" allows still runs, as the
+ * owner.
  *
  *-------------------------------------------------------------------------
  */
@@ -156,7 +157,10 @@ cvg_command_is_concurrent(Node *stmt)
 	return concurrent != NULL && *concurrent;
 }
 
-/* Run the parsed statement instead of the text, without CONCURRENTLY, which cannot run in a transaction. */
+/*
+ * Run the parsed statement instead of the text, without CONCURRENTLY, which cannot run in a
+ * transaction.
+ */
 static void
 execute_plainly(const char *text, RawStmt *raw)
 {
@@ -227,7 +231,8 @@ is_replicated(Oid table)
 
 	if (rel == NULL)
 		return false;
-	result = cvg_rel(rel) != NULL && RelationGetNamespace(rel) != get_namespace_oid(CVG_SCHEMA, true);
+	result = cvg_rel(rel) != NULL &&
+		RelationGetNamespace(rel) != get_namespace_oid(CVG_SCHEMA, true);
 	relation_close(rel, AccessShareLock);
 	return result;
 }
@@ -271,7 +276,8 @@ choose_role(const CvgCommand *command, Node *stmt, int accept)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("converge.accept_ddl does not allow this command"),
-				 errdetail("Allowed are ALTER TABLE, and commands about indexes and policies, on tables that are replicated here.")));
+				 errdetail("Allowed are ALTER TABLE, and commands about indexes and policies, "
+						   "on tables that are replicated here.")));
 	if (!OidIsValid(role))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
@@ -287,9 +293,9 @@ choose_role(const CvgCommand *command, Node *stmt, int accept)
 /* ----------------------------------------------------------------
  *		Comparing a command with what exists
  *
- * Two nodes may add the same column concurrently, and then each one's command fails on the other.  That is
- * harmless if the columns are alike; otherwise somebody has to decide.  We compare what rows depend on:
- * type, NOT NULL and default.
+ * Two nodes may add the same column concurrently, and then each one's command fails on the other.
+ * That is harmless if the columns are alike; otherwise somebody has to decide.  We compare what
+ * rows depend on: type, NOT NULL and default.
  * ----------------------------------------------------------------
  */
 
@@ -374,19 +380,22 @@ column_difference(Relation rel, const ColumnDef *def)
 	if (serial)
 		return NULL;
 	/* primary key columns are NOT NULL, whether the command says so or not */
-	if (!bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber, RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY)) &&
-		att->attnotnull != (def->is_not_null || find_constraint(def, CONSTR_NOTNULL) != NULL ||
-							find_constraint(def, CONSTR_IDENTITY) != NULL))
+	if (!bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber,
+					   RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY)) &&
+		att->attnotnull !=
+			(def->is_not_null || find_constraint(def, CONSTR_NOTNULL) != NULL ||
+			 find_constraint(def, CONSTR_IDENTITY) != NULL))
 		return psprintf("column \"%s\" is NOT NULL %s", def->colname,
-						att->attnotnull ? "here, and not in the command" : "in the command, and not here");
+						att->attnotnull ? "here, and not in the command" :
+										  "in the command, and not here");
 	if (!att->attgenerated && !same_default(rel, att, def))
 		return psprintf("column \"%s\" has another default here than in the command", def->colname);
 	return NULL;
 }
 
 /*
- * Describe whether the columns of an ALTER TABLE ADD COLUMN or CREATE TABLE agree with the existing ones
- * of the same names.  NULL for other commands; ERROR if the command makes no sense here.
+ * Describe whether the columns of an ALTER TABLE ADD COLUMN or CREATE TABLE agree with the existing
+ * ones of the same names.  NULL for other commands; ERROR if the command makes no sense here.
  */
 static char *
 compare_definitions(Node *stmt)
@@ -397,15 +406,19 @@ compare_definitions(Node *stmt)
 
 	if (!IsA(stmt, CreateStmt) && !IsA(stmt, AlterTableStmt))
 		return NULL;
-	parts = IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->tableElts : ((AlterTableStmt *) stmt)->cmds;
+	parts = IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->tableElts :
+									((AlterTableStmt *) stmt)->cmds;
 	rel = table_openrv(IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation :
 					   ((AlterTableStmt *) stmt)->relation, AccessShareLock);
 	foreach_ptr(Node, part, parts)
 	{
 		if (IsA(part, AlterTableCmd))
-			part = ((AlterTableCmd *) part)->subtype == AT_AddColumn ? ((AlterTableCmd *) part)->def : NULL;
+			part = ((AlterTableCmd *) part)->subtype == AT_AddColumn ?
+				((AlterTableCmd *) part)->def :
+				NULL;
 		/* a column of a partition or a typed table is named without its type */
-		if (part != NULL && IsA(part, ColumnDef) && ((ColumnDef *) part)->typeName != NULL && difference == NULL)
+		if (part != NULL && IsA(part, ColumnDef) && ((ColumnDef *) part)->typeName != NULL &&
+			difference == NULL)
 			difference = column_difference(rel, (ColumnDef *) part);
 	}
 	table_close(rel, AccessShareLock);
@@ -441,7 +454,8 @@ attempt_command(void *arg)
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
 	CvgAsOwner	outer = cvg_as_owner_begin(choose_role(command, raw->stmt, attempt->accept));
-	CvgLater	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) : CVG_LATER_NONE;
+	CvgLater	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) :
+															CVG_LATER_NONE;
 
 	new_table = cvg_command_says_of_table(command);
 	if (attempt->goal == COMPARE)
@@ -544,14 +558,19 @@ cvg_command_may_retry(const ErrorData *error)
 		category == ERRCODE_SYSTEM_ERROR || error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE;
 }
 
-/* The text to record for a failure.  If the object already exists, say whether its definition differs. */
+/*
+ * The text to record for a failure.  If the object already exists, say whether its definition
+ * differs.
+ */
 static char *
 describe(const CvgCommand *command, const ErrorData *error)
 {
 	Attempt		attempt = {command, cvg_accept_ddl, COMPARE};
-	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) : error->message;
+	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) :
+											   error->message;
 
-	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN && error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
+	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN &&
+		error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
 		return text;
 	if (cvg_attempt(attempt_command, &attempt) != NULL || attempt.compared == NULL)
 		return text;
@@ -581,5 +600,6 @@ cvg_command_arrived(const CvgCommand *command)
 	failure = MemoryContextStrdup(transaction_memory(), text);
 	ereport(LOG,
 			(errmsg("command \"%s\" of another node: %s", command->id, text),
-			 errhint("SELECT converge.run_ddl(%s) runs it by hand.", quote_literal_cstr(command->id))));
+			 errhint("SELECT converge.run_ddl(%s) runs it by hand.",
+					 quote_literal_cstr(command->id))));
 }

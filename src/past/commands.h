@@ -32,7 +32,10 @@ extern CvgNewTable cvg_command_says_of_table(const CvgCommand *command);
 /* ERROR unless the text is a single command, of a kind that can be sent. */
 extern RawStmt *cvg_command_parse(const char *text);
 
-/* Adopt the settings of the session that issued the command.  Undo with AtEOXact_GUC(false, result). */
+/*
+ * Adopt the settings of the session that issued the command.  Undo with AtEOXact_GUC(false,
+ * result).
+ */
 extern int	cvg_command_enter(const CvgCommand *command);
 
 typedef enum CvgLater
@@ -43,8 +46,8 @@ typedef enum CvgLater
 } CvgLater;
 
 /*
- * Prepare to run another node's command.  Removes from it whatever a later command has already set here,
- * and gives columns that were renamed meanwhile their current names.
+ * Prepare to run another node's command.  Removes from it whatever a later command has already set
+ * here, and gives columns that were renamed meanwhile their current names.
  */
 extern CvgLater cvg_later_look(const CvgCommand *command, RawStmt *raw);
 
@@ -56,7 +59,10 @@ extern bool cvg_command_runs_as_owner(Node *stmt);
 /* Does it say CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
 
-/* Is a replicated command running, ours or another node's?  Commands nested in it are not sent separately. */
+/*
+ * Is a replicated command running, ours or another node's?  Commands nested in it are not sent
+ * separately.
+ */
 extern bool cvg_command_running;
 
 /* Run it as the current role, in this transaction; CONCURRENTLY is ignored. */
@@ -69,8 +75,8 @@ extern void cvg_command_execute(const char *text, RawStmt *raw);
 extern void cvg_command_run(const CvgCommand *command, int accept);
 
 /*
- * Run a command that has just arrived, as converge.accept_ddl says, and record the result.  ERROR if it
- * should be retried.
+ * Run a command that has just arrived, as converge.accept_ddl says, and record the result.  ERROR
+ * if it should be retried.
  */
 extern void cvg_command_arrived(const CvgCommand *command);
 

@@ -3,24 +3,25 @@
  * first_value.c
  *	  The values that existing rows get in a column that is added, or whose type changes.
  *
- * Each node adds a column, or changes its type, separately.  If the column merges, the values that the
- * server computes from a default or a USING clause carry dots of the computing node.  The nodes would then
- * differ for good, and a merge would count all their values.  So such a value is rebuilt from its plain
- * reading, with dots that are the same on all nodes.  They belong to the replica that inserted the row,
- * and their stamps are a hash of the row's birth and the column's name, below any stamp that a clock
- * gives.  Thus no two rows or columns share a dot, every update has a larger one, and the rights of a
- * bounded counter are with one node.
+ * Each node adds a column, or changes its type, separately.  If the column merges, the values that
+ * the server computes from a default or a USING clause carry dots of the computing node.  The nodes
+ * would then differ for good, and a merge would count all their values.  So such a value is rebuilt
+ * from its plain reading, with dots that are the same on all nodes.  They belong to the replica
+ * that inserted the row, and their stamps are a hash of the row's birth and the column's name,
+ * below any stamp that a clock gives.  Thus no two rows or columns share a dot, every update has a
+ * larger one, and the rights of a bounded counter are with one node.
  *
  * To every version of the extension, values with such dots are ordinary values.
  *
  * Defaults such as now() and gen_random_uuid() would also give the existing rows different values
- * everywhere.  Instead, these rows get what they would have got if the column had existed when they were
- * inserted: now() is the time of the row's birth, and random values are a hash of the birth, the key and
- * the column's name, which all nodes know.  Such a "derived" default is kept as SQL in
+ * everywhere.  Instead, these rows get what they would have got if the column had existed when they
+ * were inserted: now() is the time of the row's birth, and random values are a hash of the birth,
+ * the key and the column's name, which all nodes know.  Such a "derived" default is kept as SQL in
  * converge.column_history, because a migration may drop it again at once.
  *
- * A row from a node without the column takes the default in the same way, and that node will compute the
- * same value when it adds the column.  So what counts is the name and the type that the column had at first.
+ * A row from a node without the column takes the default in the same way, and that node will
+ * compute the same value when it adds the column.  So what counts is the name and the type that the
+ * column had at first.
  *
  *-------------------------------------------------------------------------
  */
@@ -101,9 +102,11 @@ cvg_derived_text(Relation rel, AttrNumber attnum)
 	if (expr == NULL || !contain_mutable_functions(expr))
 		return NULL;
 	if (IsA(expr, NextValueExpr))	/* of an identity column */
-		return psprintf("nextval(%s)", quote_literal_cstr(cvg_qualified_name(((NextValueExpr *) expr)->seqid)));
+		return psprintf("nextval(%s)",
+						quote_literal_cstr(cvg_qualified_name(((NextValueExpr *) expr)->seqid)));
 	nest = cvg_codec_enter();
-	text = deparse_expression(expr, NIL, false, exprTypmod(expr) >= 0); /* only this records a precision */
+	/* only this records a precision */
+	text = deparse_expression(expr, NIL, false, exprTypmod(expr) >= 0);
 	cvg_codec_leave(nest);
 	return text;
 }
@@ -119,7 +122,8 @@ add_source(CvgDerived *derived, Oid type)
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("default of column \"%.*s\" has more than %d calls of volatile functions",
 						CVG_SLICE_ARGS(derived->name), MAX_SOURCES)));
-	params->params[params->numParams++] = (ParamExternData) {.pflags = PARAM_FLAG_CONST,.ptype = type};
+	params->params[params->numParams++] = (ParamExternData) {.pflags = PARAM_FLAG_CONST,
+															.ptype = type};
 	return cvg_make_param(params->numParams, type, -1, InvalidOid);
 }
 
@@ -135,27 +139,32 @@ replace_sources(Node *node, void *arg)
 	{
 		FuncExpr   *call = (FuncExpr *) node;
 
-		if (call->funcid == F_NOW || call->funcid == F_TRANSACTION_TIMESTAMP || call->funcid == F_STATEMENT_TIMESTAMP ||
-			call->funcid == F_CLOCK_TIMESTAMP || call->funcid == F_RANDOM)
+		if (call->funcid == F_NOW || call->funcid == F_TRANSACTION_TIMESTAMP ||
+			call->funcid == F_STATEMENT_TIMESTAMP || call->funcid == F_CLOCK_TIMESTAMP ||
+			call->funcid == F_RANDOM)
 			fresh = add_source(derived, call->funcresulttype);
-		else if (call->funcresulttype == UUIDOID && call->args == NIL && func_volatile(call->funcid) == PROVOLATILE_VOLATILE)
+		else if (call->funcresulttype == UUIDOID && call->args == NIL &&
+				 func_volatile(call->funcid) == PROVOLATILE_VOLATILE)
 		{
 			fresh = add_source(derived, UUIDOID);
-			derived->timed[derived->params->numParams - 1] = strchr(get_func_name(call->funcid), '7') != NULL;
+			derived->timed[derived->params->numParams - 1] = strchr(get_func_name(call->funcid),
+																	'7') != NULL;
 		}
 	}
-	else if (IsA(node, SQLValueFunction) && ((SQLValueFunction *) node)->op <= SVFOP_LOCALTIMESTAMP_N)
+	else if (IsA(node, SQLValueFunction) &&
+			 ((SQLValueFunction *) node)->op <= SVFOP_LOCALTIMESTAMP_N)
 	{
 		/* CURRENT_DATE and the like become a cast of the time */
-		fresh = coerce_to_target_type(NULL, add_source(derived, TIMESTAMPTZOID), TIMESTAMPTZOID, exprType(node),
-									  exprTypmod(node), COERCION_EXPLICIT, COERCE_EXPLICIT_CAST, -1);
+		fresh = coerce_to_target_type(NULL, add_source(derived, TIMESTAMPTZOID), TIMESTAMPTZOID,
+									  exprType(node), exprTypmod(node), COERCION_EXPLICIT,
+									  COERCE_EXPLICIT_CAST, -1);
 	}
 	return fresh != NULL ? fresh : expression_tree_mutator(node, replace_sources, derived);
 }
 
 /*
- * Prepare a default in the current context; name and codec are the column's.  If its values cannot be made
- * equal on all nodes, ERROR, or NULL if missing_ok.
+ * Prepare a default in the current context; name and codec are the column's.  If its values cannot
+ * be made equal on all nodes, ERROR, or NULL if missing_ok.
  */
 static CvgDerived *
 derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool missing_ok)
@@ -167,9 +176,15 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 	derived->name = name;
 	derived->params = makeParamList(MAX_SOURCES);
 	derived->params->numParams = 0;
-	/* in a history from a peer it is the present default (history.c), which may not fit a former type */
-	expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(text), InvalidOid, -1, NULL, '\0');
-	expr = coerce_to_target_type(NULL, expr, exprType(expr), codec->type, codec->typmod, COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
+
+	/*
+	 * in a history from a peer it is the present default (history.c), which may not fit a former
+	 * type
+	 */
+	expr = cookDefault(make_parsestate(NULL), cvg_parse_expression(text), InvalidOid, -1, NULL,
+					   '\0');
+	expr = coerce_to_target_type(NULL, expr, exprType(expr), codec->type, codec->typmod,
+								 COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
 	assign_expr_collations(NULL, expr);
 	expr = replace_sources(expr, derived);
 	if (expr == NULL || cvg_differs_by_node(expr, NULL))
@@ -177,10 +192,12 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 		if (!missing_ok)
 			ereport(ERROR,
 					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("the default of column \"%.*s\" would give each node other values for the rows that are there",
+					 errmsg("the default of column \"%.*s\" would give each node other values for "
+							"the rows that are there",
 							CVG_SLICE_ARGS(name)),
 					 errdetail("Its expression is %s.", text),
-					 errhint("Add the column without a default on every node, fill it by an UPDATE on one of them, and set the default then.")));
+					 errhint("Add the column without a default on every node, "
+							 "fill it by an UPDATE on one of them, and set the default then.")));
 		cvg_codec_leave(nest);
 		return NULL;
 	}
@@ -202,7 +219,8 @@ static Datum
 make_source(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
 {
 	uint64		halves[2] = {chance(derived, row, 2 * i), chance(derived, row, 2 * i + 1)};
-	int64		milliseconds = time / 1000 + (int64) (POSTGRES_EPOCH_JDATE - UNIX_EPOCH_JDATE) * SECS_PER_DAY * 1000;
+	int64		milliseconds = time / 1000 +
+		(int64) (POSTGRES_EPOCH_JDATE - UNIX_EPOCH_JDATE) * SECS_PER_DAY * 1000;
 	pg_uuid_t  *uuid;
 
 	if (derived->params->params[i].ptype == TIMESTAMPTZOID)
@@ -218,7 +236,10 @@ make_source(const CvgDerived *derived, int i, CvgSlice row, TimestampTz time)
 	return UUIDPGetDatum(uuid);
 }
 
-/* The value for the row with this state.  Rows may share a birth, so it also depends on the text of the key. */
+/*
+ * The value for the row with this state.  Rows may share a birth, so it also depends on the text of
+ * the key.
+ */
 static Datum
 derived_value(CvgDerived *derived, CvgRel *rel, CvgSlice state, CvgSlice key, bool *isnull)
 {
@@ -230,7 +251,8 @@ derived_value(CvgDerived *derived, CvgRel *rel, CvgSlice state, CvgSlice key, bo
 	cvg_rowstate_birth_bytes(state, &row);
 	cvg_put_bytes(&row, text.data, text.len);
 	for (int i = 0; i < derived->params->numParams; i++)
-		derived->params->params[i].value = make_source(derived, i, cvg_buf_slice(&row), cvg_rowstate_birth(state).stamp);
+		derived->params->params[i].value = make_source(derived, i, cvg_buf_slice(&row),
+													   cvg_rowstate_birth(state).stamp);
 	result = ExecEvalExpr(derived->expr, derived->econtext, isnull);
 	cvg_codec_leave(nest);
 	return result;
@@ -266,7 +288,8 @@ first_value(const CvgCrdtOps *ops, CvgSlice column, CvgSlice state, Datum datum,
 	/* a value with its own history is a literal, and the same everywhere */
 	if (value.len == 0 || !cvg_crdt_is_made(value) || birth.replica.len == 0)
 		return cvg_crdt_datum(value, &isnull);
-	dots.after = (CvgStamp) (XXH64(column.data, column.len, (uint64) birth.stamp) >> (64 - STAMP_BITS));
+	dots.after = (CvgStamp) (XXH64(column.data, column.len, (uint64) birth.stamp) >>
+							 (64 - STAMP_BITS));
 	dots.arg = &birth.replica;
 	cvg_buf_init(&start);
 	cvg_buf_init(&out);
@@ -287,11 +310,13 @@ cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum datum, bool isnull)
 }
 
 bool
-cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first, CvgCodec *codec)
+cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first,
+				 CvgCodec *codec)
 {
 	CvgReader	reader = cvg_reader(first->fill);
 
-	*fill = (CvgFill) {rel, column, first->name, codec,.value = cvg_get_value(&reader)};	/* null if there is none */
+	/* null if there is none */
+	*fill = (CvgFill) {rel, column, first->name, codec,.value = cvg_get_value(&reader)};
 	if (first->derived != NULL)
 		fill->derived = derived_prepare(first->derived, first->name, codec, true);
 	return first->derived == NULL || fill->derived != NULL;
@@ -358,7 +383,8 @@ settle_row(CvgRel *rel, TupleTableSlot *slot, void *arg)
 		made = cvg_crdt_slot_value(col, slot);
 		if (made.len == 0 || !cvg_crdt_is_made(made))
 			return true;
-		value = cvg_first_value(rel, settling->column, state, slot_getattr(slot, col->attnum, &isnull), isnull);
+		value = cvg_first_value(rel, settling->column, state,
+								slot_getattr(slot, col->attnum, &isnull), isnull);
 	}
 	cvg_replaced_init(&replaced, rel);
 	cvg_replaced_add(&replaced, col->attnum, value, isnull);
@@ -379,17 +405,20 @@ set_missing(Relation relation, AttrNumber attnum, Datum value)
 	Datum		array;
 
 	if (!HeapTupleIsValid(tuple))
-		elog(ERROR, "cache lookup failed for attribute %d of relation %u", attnum, RelationGetRelid(relation));
-	array = PointerGetDatum(construct_array(&value, 1, att->atttypid, att->attlen, att->attbyval, att->attalign));
-	tuple = heap_modify_tuple_by_cols(tuple, RelationGetDescr(attributes), 1, &column, &array, &isnull);
+		elog(ERROR, "cache lookup failed for attribute %d of relation %u", attnum,
+			 RelationGetRelid(relation));
+	array = PointerGetDatum(
+		construct_array(&value, 1, att->atttypid, att->attlen, att->attbyval, att->attalign));
+	tuple = heap_modify_tuple_by_cols(tuple, RelationGetDescr(attributes), 1, &column, &array,
+									  &isnull);
 	CatalogTupleUpdate(attributes, &tuple->t_self, tuple);
 	table_close(attributes, RowExclusiveLock);
 	CommandCounterIncrement();
 }
 
 /*
- * Must the rows be written to give them their values of a merging column?  If the server did not rewrite
- * them, it has one value for all, which will do if it is empty.
+ * Must the rows be written to give them their values of a merging column?  If the server did not
+ * rewrite them, it has one value for all, which will do if it is empty.
  */
 static bool
 must_write(Relation relation, const CvgRelColumn *col)
@@ -423,15 +452,19 @@ settle_relation(Oid relid, const char *column, const char *text)
 {
 	Relation	relation = table_open(relid, NoLock);
 	CvgRel	   *rel = relation->rd_rel->relkind == RELKIND_RELATION ? cvg_rel(relation) : NULL;
-	Settling	settling = {.column = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1};
+	Settling	settling = {
+		.column = rel != NULL ? cvg_descriptor_column(rel->desc, cvg_slice_cstring(column)) : -1};
 
 	if (settling.column >= 0 && text != NULL && !cvg_rel_each_row(rel, relation, is_there, NULL))
 	{
-		settling.derived = derived_prepare(text, cvg_slice_cstring(column), &rel->columns[settling.column].codec, false);
+		settling.derived = derived_prepare(text, cvg_slice_cstring(column),
+										   &rel->columns[settling.column].codec, false);
 		ereport(NOTICE,
-				(errmsg("existing rows of table \"%s\" get values of column \"%s\" that are derived from when and where each was inserted",
+				(errmsg("existing rows of table \"%s\" get values of column \"%s\" that are "
+						"derived from when and where each was inserted",
 						RelationGetRelationName(relation), column),
-				 errdetail("So they are equal on all nodes, and no secrets: anyone who can read the rows can compute them. The default is %s.",
+				 errdetail("So they are equal on all nodes, and no secrets: "
+						   "anyone who can read the rows can compute them. The default is %s.",
 						   text)));
 	}
 	if (settling.derived != NULL ||
@@ -462,7 +495,10 @@ settle_column(Oid relid, const char *column, bool added)
 		settle_relation(child, column, text);
 }
 
-/* Did the table have the column before that time?  Its history may be recorded in the middle of a command. */
+/*
+ * Did the table have the column before that time?  Its history may be recorded in the middle of a
+ * command.
+ */
 static bool
 existed_before(Oid relid, const char *column, CvgStamp began)
 {
@@ -492,7 +528,8 @@ cvg_first_values_wanted(const AlterTableStmt *stmt, CvgStamp began)
 			/* an existing column keeps its values: with IF NOT EXISTS, or in a child that had it */
 			if (cmd->subtype == AT_AlterColumnType ||
 				(column.added && !existed_before(relid, column.name, began)))
-				result = lappend(result, memcpy(palloc_object(CvgNewColumn), &column, sizeof(column)));
+				result = lappend(result,
+								 memcpy(palloc_object(CvgNewColumn), &column, sizeof(column)));
 		}
 	}
 	return result;

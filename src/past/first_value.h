@@ -17,7 +17,10 @@
 /* A column's default as SQL if it depends on time, chance or place; NULL if it is a constant. */
 extern char *cvg_derived_text(Relation rel, AttrNumber attnum);
 
-/* Turn a default into the value of column i for the row with this state.  The result is the same on every node. */
+/*
+ * Turn a default into the value of column i for the row with this state.  The result is the same on
+ * every node.
+ */
 extern Datum cvg_first_value(CvgRel *rel, int i, CvgSlice state, Datum value, bool isnull);
 
 /* A column that ALTER TABLE has added to a table or to one of its children, or given a new type. */
@@ -30,8 +33,8 @@ typedef struct CvgNewColumn
 
 /*
  * After ALTER TABLE, list the columns whose values are not yet the same on all nodes, and fix those
- * values.  Call the second after the table's history is recorded.  began is cvg_history_now() of when
- * the table was locked for the command.
+ * values.  Call the second after the table's history is recorded.  began is cvg_history_now() of
+ * when the table was locked for the command.
  */
 extern List *cvg_first_values_wanted(const AlterTableStmt *stmt, CvgStamp began);
 extern void cvg_first_values_give(List *wanted);
@@ -47,8 +50,12 @@ typedef struct CvgFill
 	CvgValue	value;
 } CvgFill;
 
-/* Prepare from the column's oldest record, as the table's owner.  False if each node would get other values. */
-extern bool cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first, CvgCodec *codec);
+/*
+ * Prepare from the column's oldest record, as the table's owner.  False if each node would get
+ * other values.
+ */
+extern bool cvg_fill_prepare(CvgFill *fill, CvgRel *rel, int column, const CvgPastColumn *first,
+							 CvgCodec *codec);
 
 /* The value for the row with this state and key, in the current context. */
 extern CvgValue cvg_fill_value(const CvgFill *fill, CvgSlice state, CvgSlice key);

@@ -3,21 +3,21 @@
  * history.c
  *	  The history of the definitions of replicated tables.
  *
- * An entry carries its table's definition from the time and place of writing.  Nodes are migrated one
- * after another, so it may arrive after the table has changed here.  The history tells what a name meant
- * back then.  It identifies a column by its number, which a table never reuses, and a table by its OID;
- * both are local to this node.
+ * An entry carries its table's definition from the time and place of writing.  Nodes are migrated
+ * one after another, so it may arrive after the table has changed here.  The history tells what a
+ * name meant back then.  It identifies a column by its number, which a table never reuses, and a
+ * table by its OID; both are local to this node.
  *
- * Whoever changes a table's definition records the result, under that command's lock.  The first record is
- * made by replicate(), or by the update from a version without a history.  Records outlive their table,
- * because an entry for it may be in transit for as long as any node is away.
+ * Whoever changes a table's definition records the result, under that command's lock.  The first
+ * record is made by replicate(), or by the update from a version without a history.  Records
+ * outlive their table, because an entry for it may be in transit for as long as any node is away.
  *
- * Adding a column gives the existing rows a value, and rows from a node that lacks the column must get it
- * too.  "fill" keeps that value, because the server forgets it when it rewrites the table.  If each row
- * got its own value, "derived" keeps the default.
+ * Adding a column gives the existing rows a value, and rows from a node that lacks the column must
+ * get it too.  "fill" keeps that value, because the server forgets it when it rewrites the table.
+ * If each row got its own value, "derived" keeps the default.
  *
- * A database restored from a dump gets the history of its tables with it.  Columns that were already
- * dropped by then get numbers that no real column can have.
+ * A database restored from a dump gets the history of its tables with it.  Columns that were
+ * already dropped by then get numbers that no real column can have.
  *
  *-------------------------------------------------------------------------
  */
@@ -42,9 +42,9 @@
 #include "varlena.h"
 
 /*
- * The value that existing rows got when the column was added, encoded as in a change.  The server keeps
- * it, except for partitioned tables and after a rewrite, which another column in the same command may have
- * caused.  Then we evaluate the default, which is the same for all rows.
+ * The value that existing rows got when the column was added, encoded as in a change.  The server
+ * keeps it, except for partitioned tables and after a rewrite, which another column in the same
+ * command may have caused.  Then we evaluate the default, which is the same for all rows.
  */
 static CvgSlice
 get_fill(Relation root, CvgRelColumn *column, bool added)
@@ -59,7 +59,8 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 	else if (added && !att->attgenerated && build_column_default(root, column->attnum) != NULL)
 	{
 		Expr	   *expr = expression_planner((Expr *) build_column_default(root, column->attnum));
-		Const	   *result = castNode(Const, evaluate_expr(expr, att->atttypid, att->atttypmod, att->attcollation));
+		Const	   *result =
+			castNode(Const, evaluate_expr(expr, att->atttypid, att->atttypmod, att->attcollation));
 
 		value = result->constvalue;
 		isnull = result->constisnull;
@@ -92,12 +93,17 @@ note_columns(Relation root, CvgRel *rel, CvgStamp since, const CvgPastColumn *pa
 		const CvgPastColumn *last = cvg_past_last(past, npast, attnum);
 		bool		anew;
 		char	   *derived = cvg_using_text(rel->rootid, attnum, &anew);
-		CvgPastColumn now = {
-			.attnum = attnum,.name = column->name,.type_name = column->type_name,.unit = column->unit,.since = since,
-			.number = counts ? cvg_past_next_number(past, npast, attnum, column->name, anew) : 0
-		};
+		CvgPastColumn now = {.attnum = attnum,
+							 .name = column->name,
+							 .type_name = column->type_name,
+							 .unit = column->unit,
+							 .since = since,
+							 .number = counts ?
+								 cvg_past_next_number(past, npast, attnum, column->name, anew) :
+								 0};
 
-		if (last != NULL && derived == NULL && last->unit == column->unit && cvg_slice_eq(last->name, column->name) &&
+		if (last != NULL && derived == NULL && last->unit == column->unit &&
+			cvg_slice_eq(last->name, column->name) &&
 			cvg_slice_eq(last->type_name, column->type_name))
 			continue;
 		if (last != NULL)
@@ -131,11 +137,12 @@ note_dropped(Relation root, CvgStamp since, const CvgPastColumn *past, int npast
 /* ----------------------------------------------------------------
  *		Encoded histories
  *
- * First come the table's names, each preceded by 1, or by 3 if its number follows.  Then comes 0, or 2 if
- * columns have numbers.  The rest are the records of the columns, each with the column's latest name.
+ * First come the table's names, each preceded by 1, or by 3 if its number follows.  Then comes 0,
+ * or 2 if columns have numbers.  The rest are the records of the columns, each with the column's
+ * latest name.
  *
- * Numbers are sent even while a member may be too old to read them: they exist only where all members have
- * run 0.3.0, and without them entries would go to the wrong table or column.
+ * Numbers are sent even while a member may be too old to read them: they exist only where all
+ * members have run 0.3.0, and without them entries would go to the wrong table or column.
  * ----------------------------------------------------------------
  */
 
@@ -206,7 +213,8 @@ decode_history(CvgSlice bytes)
 		name.schema = cvg_get_slice(&r, NAMEDATALEN - 1);
 		name.table = cvg_get_slice(&r, NAMEDATALEN - 1);
 		name.since = (CvgStamp) cvg_get_u64(&r);
-		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, PG_INT16_MAX) : cvg_history_counts();
+		name.number = marker == 3 ? (int) cvg_get_varint_max(&r, PG_INT16_MAX) :
+									cvg_history_counts();
 		h.names = cvg_grow(h.names, h.nnames, sizeof(name));
 		if (cvg_reader_ok(&r))
 			h.names[h.nnames++] = name;
@@ -252,7 +260,8 @@ is_valid_fill(Relation root, const CvgPastColumn *past)
 
 		if (ops != NULL && rel->columns[i].attnum == past->attnum &&
 			cvg_slice_eq(rel->desc->columns[i].type_name, past->type_name))
-			return value.kind == CVG_VALUE_BINARY && cvg_crdt_validate(ops, value.bytes, NULL) == CVG_OK;
+			return value.kind == CVG_VALUE_BINARY &&
+				cvg_crdt_validate(ops, value.bytes, NULL) == CVG_OK;
 	}
 	return cvg_reader_finish(&r, NULL) == CVG_OK;
 }
@@ -267,19 +276,24 @@ told_number(Oid relid, CvgSlice bytes)
 	for (int i = 0; i < h.nnames; i++)
 	{
 		if (cvg_slice_eq(h.names[i].table, cvg_slice_cstring(get_rel_name(relid))) &&
-			cvg_slice_eq(h.names[i].schema, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)))))
+			cvg_slice_eq(h.names[i].schema,
+						 cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)))))
 			number = Max(h.names[i].number, 1); /* it is 0 while tables are not numbered here */
 	}
 	return number;
 }
 
-/* Store the history of the table that ours was made from; false if it is damaged.  A peer's is not trusted. */
+/*
+ * Store the history of the table that ours was made from; false if it is damaged.  A peer's is not
+ * trusted.
+ */
 static bool
 read_history(Relation root, CvgSlice bytes, bool of_peer)
 {
 	Oid			relid = RelationGetRelid(root);
 	History		h = decode_history(bytes);
-	AttrNumber *numbers = palloc0_array(AttrNumber, PG_INT16_MAX + 1);	/* ours, by those of the original */
+	/* ours, by those of the original */
+	AttrNumber *numbers = palloc0_array(AttrNumber, PG_INT16_MAX + 1);
 	AttrNumber	last_gone = MaxHeapAttributeNumber;
 
 	for (int i = 0; i < h.nnames; i++)
@@ -293,7 +307,8 @@ read_history(Relation root, CvgSlice bytes, bool of_peer)
 		if (is_first && last_gone == PG_INT16_MAX)
 			return false;
 		if (is_first)
-			numbers[column->attnum] = exists ? get_attnum(relid, cvg_slice_string(h.latest[i])) : ++last_gone;
+			numbers[column->attnum] = exists ? get_attnum(relid, cvg_slice_string(h.latest[i])) :
+											   ++last_gone;
 		column->attnum = numbers[column->attnum];
 		if (column->attnum == 0)
 			continue;			/* the dump was changed: the column is still to come */
@@ -323,7 +338,8 @@ read_label(Relation root)
 	Oid			relid = RelationGetRelid(root);
 	CvgSlice	bytes;
 
-	if (cvg_dump_read_history(RelationRelationId, relid, &bytes) && !read_history(root, bytes, false))
+	if (cvg_dump_read_history(RelationRelationId, relid, &bytes) &&
+		!read_history(root, bytes, false))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("security label of table \"%s\" is damaged", get_rel_name(relid)),
@@ -357,7 +373,8 @@ cvg_history_note(Relation root)
 	note_columns(root, rel, name.since, past, npast);
 	note_dropped(root, name.since, past, npast);
 	(void) cvg_history_columns(rel->rootid, &n);
-	if ((npast > 0 && (n > npast || renamed)) || (renamed && cvg_history_table_number(rel->rootid) > 1))
+	if ((npast > 0 && (n > npast || renamed)) ||
+		(renamed && cvg_history_table_number(rel->rootid) > 1))
 		cvg_dump_label_history(RelationRelationId, rel->rootid, cvg_history_tell(rel->rootid));
 	cvg_states_follow(root, rel, name.since);
 	/* the meaning of former units may have changed: relcache.c */
@@ -398,9 +415,11 @@ cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes)
 		const CvgPastColumn *past = &h.columns[i];
 
 		/* each column once */
-		if (h.latest[i].len > 0 && cvg_past_first(h.columns, h.ncolumns, past->attnum) == past && began > past->since)
+		if (h.latest[i].len > 0 && cvg_past_first(h.columns, h.ncolumns, past->attnum) == past &&
+			began > past->since)
 			cvg_history_raise_number(relid, cvg_slice_string(h.latest[i]),
-									 cvg_past_next_number(h.columns, h.ncolumns, past->attnum, h.latest[i], false));
+									 cvg_past_next_number(h.columns, h.ncolumns, past->attnum,
+														  h.latest[i], false));
 	}
 }
 

@@ -1,8 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * history.h
- *	  The history of replicated tables: former names and types of their columns, and tables that were renamed,
- *	  moved, dropped or unreplicated.
+ *	  The history of replicated tables: former names and types of their columns, and tables that
+ *	  were renamed, moved, dropped or unreplicated.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,20 +22,21 @@ extern void cvg_history_note(Relation root);
 extern CvgSlice cvg_history_tell(Oid relid);
 
 /*
- * Give a newly replicated table the history of the peer whose rows it copies, unless a dump has brought
- * one. Defaults are taken from our own table, never from the peer.  False if the bytes are damaged.
+ * Give a newly replicated table the history of the peer whose rows it copies, unless a dump has
+ * brought one. Defaults are taken from our own table, never from the peer.  False if the bytes are
+ * damaged.
  */
 extern bool cvg_history_told(Oid relid, CvgSlice bytes);
 
 /*
- * Our table may have a shorter history than the peer's.  Adopt the peer's numbers for the columns that it
- * added before "began", the start of ours.
+ * Our table may have a shorter history than the peer's.  Adopt the peer's numbers for the columns
+ * that it added before "began", the start of ours.
  */
 extern void cvg_history_take_numbers(Oid relid, CvgStamp began, CvgSlice bytes);
 
 /*
- * Give a newly replicated table, whose rows will come from the logs, the longest history that any peer
- * has. False if that is damaged.
+ * Give a newly replicated table, whose rows will come from the logs, the longest history that any
+ * peer has. False if that is damaged.
  */
 extern bool cvg_history_hear(Oid relid, const CvgTableStory *heard, int nheard);
 

@@ -34,12 +34,12 @@ cvg_note_write_named(const char *schema, const char *table, const char *what,
 					 char *fact2, char *fact3, char *fact4)
 {
 	CvgDb	   *db = cvg_db();
-	CvgCommand	command = {
-		.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db)),
-		.text = psprintf("%s%s", what, quote_qualified_identifier(schema, table)),
-		.role = GetUserNameFromId(GetUserId(), false),
-		.settings = {psprintf("schema=%s", schema), psprintf("table=%s", table), fact2, fact3, fact4, ""}
-	};
+	CvgCommand	command = {.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db)),
+						   .text = psprintf("%s%s", what,
+											quote_qualified_identifier(schema, table)),
+						   .role = GetUserNameFromId(GetUserId(), false),
+						   .settings = {psprintf("schema=%s", schema), psprintf("table=%s", table),
+										fact2, fact3, fact4, ""}};
 	bool		joining = cvg_writes_while_joining;
 	bool		applying = cvg_applying;
 	int			nest = NewGUCNestLevel();
@@ -123,9 +123,11 @@ cvg_note_replicated_again(Oid relid)
 {
 	Oid			root = cvg_registered_root(relid);
 
-	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, NULL) || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NOTES, NULL) ||
+		SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		return false;
-	cvg_note_write(relid, REPLICATED_AGAIN, psprintf("root_schema=%s", get_namespace_name(get_rel_namespace(root))),
+	cvg_note_write(relid, REPLICATED_AGAIN,
+				   psprintf("root_schema=%s", get_namespace_name(get_rel_namespace(root))),
 				   psprintf("root=%s", get_rel_name(root)), "");
 	return true;
 }
@@ -137,7 +139,8 @@ cvg_note_changes_skipped(Oid relid, CvgSlice writer, uint64 descriptor)
 
 	foreach_ptr(CvgCommand, note, cvg_notes_about(relid, REPLICATED_AGAIN))
 	{
-		if (strcmp(note->settings[4], cause) == 0 && strcmp(cvg_note_author(note), cvg_db()->node_name) == 0)
+		if (strcmp(note->settings[4], cause) == 0 &&
+			strcmp(cvg_note_author(note), cvg_db()->node_name) == 0)
 			return;
 	}
 	cvg_note_write(relid, REPLICATED_AGAIN, "", "", cause);
@@ -153,7 +156,8 @@ cvg_is_replicated_again(const CvgCommand *command)
 static Oid
 replicated_by_name(const CvgCommand *command, int i)
 {
-	Oid			relid = cvg_relation_named(cvg_note_setting(command, i), cvg_note_setting(command, i + 1));
+	Oid			relid = cvg_relation_named(cvg_note_setting(command, i),
+										   cvg_note_setting(command, i + 1));
 
 	return OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) ? relid : InvalidOid;
 }

@@ -3,8 +3,8 @@
  * notes.h
  *	  Notes that nodes send each other about their tables.
  *
- * A note is a row of converge.commands that is not a command, so it arrives in order with the changes.
- * Its text is a comment for people, and its settings hold the facts.
+ * A note is a row of converge.commands that is not a command, so it arrives in order with the
+ * changes.  Its text is a comment for people, and its settings hold the facts.
  *
  *-------------------------------------------------------------------------
  */
@@ -16,8 +16,9 @@
 #include "past/commands.h"
 
 /*
- * Write a note, even while joining or applying another node's command.  Its text is "what" and the table's
- * name; its settings are the schema, the table, and three more facts, each "name=value" or "".
+ * Write a note, even while joining or applying another node's command.  Its text is "what" and the
+ * table's name; its settings are the schema, the table, and three more facts, each "name=value" or
+ * "".
  */
 extern void cvg_note_write(Oid relid, const char *what, char *fact2, char *fact3, char *fact4);
 
@@ -43,10 +44,11 @@ extern CvgNoteHook cvg_key_note_hook;
 extern const char *cvg_note_setting(const CvgCommand *command, int i);
 
 /*
- * Announce that an unreplicated table is replicated again, or that a partition is back after being written
- * to separately.  Other nodes' writes to it were skipped meanwhile, and its rows have new states here that
- * know nothing of theirs.  So all nodes are asked to send their rows again (table/relog.h); a node without
- * that partition sends the whole table.  Returns false, and does nothing, while there are older members.
+ * Announce that an unreplicated table is replicated again, or that a partition is back after being
+ * written to separately.  Other nodes' writes to it were skipped meanwhile, and its rows have new
+ * states here that know nothing of theirs.  So all nodes are asked to send their rows again
+ * (table/relog.h); a node without that partition sends the whole table.  Returns false, and does
+ * nothing, while there are older members.
  */
 extern bool cvg_note_replicated_again(Oid relid);
 

@@ -1,34 +1,37 @@
 /*-------------------------------------------------------------------------
  *
  * readded.c
- *	  Columns that were dropped and added again under the same name, in a group with members of 0.2.0.
+ *	  Columns that were dropped and added again under the same name, in a group with members of
+ *	  0.2.0.
  *
- * Since 0.3.0, descriptors number the columns that share a name (core/gossip/columns.h).  Once no node is
- * updated from 0.2.0 any more, this file can go, along with converge.former_columns, the checks of
- * cvg_history_counts(), and the field "readded" in messages.
+ * Since 0.3.0, descriptors number the columns that share a name (core/gossip/columns.h).  Once no
+ * node is updated from 0.2.0 any more, this file can go, along with converge.former_columns, the
+ * checks of cvg_history_counts(), and the field "readded" in messages.
  *
- * Descriptors of 0.2.0 do not say when a column was added, so to a migrated node, a write to the old
- * column looks like one to the new.  A node that adds a column again therefore announces that in a note
- * (past/notes.h), in the same transaction.  Nodes that have not done the same wait there, because what
- * follows is meant for a column that they lack.  "lives" counts the columns that ever had the name, which
- * is the same wherever the same migrations have run.
+ * Descriptors of 0.2.0 do not say when a column was added, so to a migrated node, a write to the
+ * old column looks like one to the new.  A node that adds a column again therefore announces that
+ * in a note (past/notes.h), in the same transaction.  Nodes that have not done the same wait there,
+ * because what follows is meant for a column that they lack.  "lives" counts the columns that ever
+ * had the name, which is the same wherever the same migrations have run.
  *
- * The node also records that all members may still have the former column, and skips their writes to it
- * until they announce the new one.  A member may have been unable to announce it, because some node ran an
- * older release then.  It counts as having the column once it has applied our own announcement.
+ * The node also records that all members may still have the former column, and skips their writes
+ * to it until they announce the new one.  A member may have been unable to announce it, because
+ * some node ran an older release then.  It counts as having the column once it has applied our own
+ * announcement.
  *
- * A joining node copies rows and never sees the earlier announcements.  So the peer tells it how often
- * each column was added, and who still has the former one.  The rows must belong to our columns: either
- * both nodes were migrated equally often, or the younger table was created after the migration.  The
- * message has the stamp since which the table has been replicated and, for each such column: its name, the
- * stamp at which it was added, its lives, the replica ids that have a former one, and those that have
- * announced this one.
+ * A joining node copies rows and never sees the earlier announcements.  So the peer tells it how
+ * often each column was added, and who still has the former one.  The rows must belong to our
+ * columns: either both nodes were migrated equally often, or the younger table was created after
+ * the migration.  The message has the stamp since which the table has been replicated and, for each
+ * such column: its name, the stamp at which it was added, its lives, the replica ids that have a
+ * former one, and those that have announced this one.
  *
- * A node that reads the logs instead gets the writes to the former column before the announcement.  It
- * asks all peers when it replicates the table, and skips each replica's writes until that replica's
- * announcement arrives.  If no peer could be asked, then at a node's announcement it resets the rows that
- * this node wrote earlier to what ADD COLUMN gave them.  It leaves alone rows that were written since, and
- * values that merge by type or strategy, which do not say who wrote what.
+ * A node that reads the logs instead gets the writes to the former column before the announcement.
+ * It asks all peers when it replicates the table, and skips each replica's writes until that
+ * replica's announcement arrives.  If no peer could be asked, then at a node's announcement it
+ * resets the rows that this node wrote earlier to what ADD COLUMN gave them.  It leaves alone rows
+ * that were written since, and values that merge by type or strategy, which do not say who wrote
+ * what.
  *
  *-------------------------------------------------------------------------
  */
@@ -105,7 +108,10 @@ count_lives(Oid relid, const char *column)
 	return 0;
 }
 
-/* Record that a column, which our table was created with, is the n-th with its name as other nodes count. */
+/*
+ * Record that a column, which our table was created with, is the n-th with its name as other nodes
+ * count.
+ */
 static void
 note_lives(Oid relid, const char *column, int n)
 {
@@ -130,8 +136,9 @@ note_lives(Oid relid, const char *column, int n)
 }
 
 /*
- * The attribute number of the n-th column with a name.  Columns that were already dropped when the table
- * was made from another have numbers that no real column can have (history.c), and come first.
+ * The attribute number of the n-th column with a name.  Columns that were already dropped when the
+ * table was made from another have numbers that no real column can have (history.c), and come
+ * first.
  */
 static AttrNumber
 column_of_life(Bitmapset *named, int n)
@@ -154,14 +161,16 @@ cvg_is_readded(const CvgCommand *command)
 }
 
 /*
- * Announce that a column is the latest of "lives" with its name; had_former means that we may have written
- * to the previous one.  Returns a stamp that other nodes cover only once they have the announcement.
+ * Announce that a column is the latest of "lives" with its name; had_former means that we may have
+ * written to the previous one.  Returns a stamp that other nodes cover only once they have the
+ * announcement.
  */
 static CvgStamp
 say(Oid relid, const char *column, int lives, bool had_former)
 {
-	cvg_note_write(relid, psprintf(READDED "%s of table ", quote_identifier(column)), psprintf("column=%s", column),
-				   psprintf("lives=%d", lives), had_former ? "former=written" : "former=none");
+	cvg_note_write(relid, psprintf(READDED "%s of table ", quote_identifier(column)),
+				   psprintf("column=%s", column), psprintf("lives=%d", lives),
+				   had_former ? "former=written" : "former=none");
 
 	/* our horizon stays below the note's first stamp, which may be later than the one in its id */
 	return cvg_stamp_draw(cvg_db());
@@ -240,11 +249,10 @@ static Said
 read_said(const CvgCommand *command)
 {
 	const char *colon = strrchr(command->id, ':');
-	Said		said = {
-		.relid = cvg_history_oid(cvg_slice_cstring(cvg_note_setting(command, 0)), cvg_slice_cstring(cvg_note_setting(command, 1))),
-		.column = cvg_note_setting(command, 2),
-		.had_former = strcmp(cvg_note_setting(command, 4), "none") != 0
-	};
+	Said		said = {.relid = cvg_history_oid(cvg_slice_cstring(cvg_note_setting(command, 0)),
+												 cvg_slice_cstring(cvg_note_setting(command, 1))),
+						.column = cvg_note_setting(command, 2),
+						.had_former = strcmp(cvg_note_setting(command, 4), "none") != 0};
 
 	if (colon == NULL)
 		return said;
@@ -316,7 +324,10 @@ cvg_readded_arrived(const CvgCommand *command)
  * ----------------------------------------------------------------
  */
 
-/* In a kept image, replace the value of the former column, which has the same name and type, with a fill. */
+/*
+ * In a kept image, replace the value of the former column, which has the same name and type, with a
+ * fill.
+ */
 static bool
 refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 {
@@ -335,7 +346,8 @@ refill_image(const CvgShelved *row, CvgBuf *out, void *arg)
 	cvg_image_start(out, image.hash, image.ncolumns);
 	for (int i = 0; i < image.ncolumns; i++)
 	{
-		CvgValue	value = image.cols[i] == column ? cvg_fill_value(fill, row->state, row->key) : image.values[i];
+		CvgValue	value = image.cols[i] == column ? cvg_fill_value(fill, row->state, row->key) :
+													  image.values[i];
 
 		cvg_put_varint(out, image.cols[i]);
 		cvg_put_value(out, value.kind, value.bytes.data, value.bytes.len);
@@ -389,7 +401,8 @@ cvg_readded_added(Oid relid, const char *column)
 		return;
 	refill_images(relid, column);
 	/* members of 0.1.0 would stop at the note; with them, old values come back */
-	if (SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA && cvg_all_run(cvg_db(), CVG_RELEASE_COMMANDS, NULL))
+	if (SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
+		cvg_all_run(cvg_db(), CVG_RELEASE_COMMANDS, NULL))
 		note_members(relid, column, say(relid, column, lives, true));
 }
 
@@ -536,15 +549,17 @@ find_told(Told *t, CvgSlice told)
 }
 
 /*
- * The column was added again here, but not at the peer.  That is fine if the peer's table is younger than
- * our column, or if we know that it has the former one, so that its values are skipped.
+ * The column was added again here, but not at the peer.  That is fine if the peer's table is
+ * younger than our column, or if we know that it has the former one, so that its values are
+ * skipped.
  */
 static bool
 may_lag(const Told *t, const char *replica_id)
 {
 	foreach_ptr(CvgFormer, former, cvg_formers(t->relid))
 	{
-		if (former->attnum == t->attnum && cvg_slice_eq(former->replica, cvg_slice_cstring(replica_id)))
+		if (former->attnum == t->attnum &&
+			cvg_slice_eq(former->replica, cvg_slice_cstring(replica_id)))
 			return true;
 	}
 	return cvg_history_first(t->relid, t->attnum)->since < t->began;
@@ -555,18 +570,20 @@ raise_differs(const Told *t, bool here)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 here ? errmsg("column \"%s\" of table \"%s\" was dropped and added again here, and not at peer \"%s\"",
+			 here ? errmsg("column \"%s\" of table \"%s\" was dropped and added again here, "
+						   "and not at peer \"%s\"",
 						   t->column, get_rel_name(t->relid), t->peer) :
-			 errmsg("column \"%s\" of table \"%s\" was dropped and added again at peer \"%s\", and not here",
+			 errmsg("column \"%s\" of table \"%s\" was dropped and added again at peer \"%s\", "
+					"and not here",
 					t->column, get_rel_name(t->relid), t->peer),
 			 here ? errhint("Migrate the peer, or join one that has been migrated.") :
 			 errhint("Do the same on this node, and call converge.join() again.")));
 }
 
 /*
- * Skip the writes of the replicas that have a former column.  Those among the sayers have the new one by
- * now, but their earlier writes are still to come.  They all assume that we have the former column too, so
- * we announce that we have the new one.
+ * Skip the writes of the replicas that have a former column.  Those among the sayers have the new
+ * one by now, but their earlier writes are still to come.  They all assume that we have the former
+ * column too, so we announce that we have the new one.
  */
 static void
 note_formers(const Told *t, List *formers, List *sayers)
@@ -577,14 +594,16 @@ note_formers(const Told *t, List *formers, List *sayers)
 	if (formers == NIL)
 		return;
 	nest = NewGUCNestLevel();
-	(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE,
-							 true, 0, false);
+	(void) set_config_option("session_replication_role", "origin", PGC_SUSET, PGC_S_SESSION,
+							 GUC_ACTION_SAVE, true, 0, false);
 	said = say(t->relid, t->column, t->lives, false);
 	AtEOXact_GUC(false, nest);
 	foreach_node(String, id, formers)
 	{
 		if (strcmp(strVal(id), cvg_db()->replica_id) != 0)
-			cvg_former_add(t->relid, &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said, list_member(sayers, id)});
+			cvg_former_add(t->relid,
+						   &(CvgFormer) {t->attnum, cvg_slice_cstring(strVal(id)), said,
+										list_member(sayers, id)});
 	}
 }
 
@@ -614,7 +633,8 @@ cvg_readded_told(Oid relid, const char *peer, const char *replica_id, CvgSlice t
 
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{
-		Told		t = {peer, relid, rel->columns[i].attnum, cvg_slice_string(rel->desc->columns[i].name)};
+		Told		t = {peer, relid, rel->columns[i].attnum,
+						 cvg_slice_string(rel->desc->columns[i].name)};
 
 		find_told(&t, told);
 		take_column(&t, replica_id);
@@ -665,7 +685,8 @@ cvg_readded_hear(Oid relid, CvgStamp began, const CvgTableStory *stories, int n)
 
 	for (int i = 0; rel != NULL && i < rel->desc->ncolumns; i++)
 	{
-		Told		t = {NULL, relid, rel->columns[i].attnum, cvg_slice_string(rel->desc->columns[i].name)};
+		Told		t = {NULL, relid, rel->columns[i].attnum,
+						 cvg_slice_string(rel->desc->columns[i].name)};
 
 		hear_column(&t, began, stories, n);
 	}
@@ -685,7 +706,9 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 		return false;
 	foreach_ptr(CvgFormer, former, cvg_formers(relid))
 	{
-		Told		t = {.peer = peer,.relid = relid,.column = get_attname(relid, former->attnum, true)};
+		Told		t = {.peer = peer,
+						 .relid = relid,
+						 .column = get_attname(relid, former->attnum, true)};
 
 		if (former->renewed || !cvg_slice_eq(former->replica, replica) || t.column == NULL)
 			continue;
@@ -693,7 +716,8 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 		if (t.lives < count_lives(relid, t.column))
 			continue;
 		cvg_former_end(relid, former->attnum, replica);
-		cvg_former_add(relid, &(CvgFormer) {former->attnum, replica, former->since,.renewed = true});
+		cvg_former_add(relid,
+					   &(CvgFormer) {former->attnum, replica, former->since,.renewed = true});
 		any = true;
 	}
 	if (any)
@@ -704,10 +728,10 @@ cvg_readded_seen(Oid relid, const char *peer, CvgSlice replica, CvgSlice told)
 /* ----------------------------------------------------------------
  *		Row states
  *
- * Without numbers, a state identifies a column's unit by its name.  After a RENAME, the table's history can
- * resolve that until another column takes the name.  From then on, writes to the two cannot be told apart
- * by time, because nodes that were migrated earlier wrote to the new column before it existed here.  So the
- * existing rows are updated at that moment.
+ * Without numbers, a state identifies a column's unit by its name.  After a RENAME, the table's
+ * history can resolve that until another column takes the name.  From then on, writes to the two
+ * cannot be told apart by time, because nodes that were migrated earlier wrote to the new column
+ * before it existed here.  So the existing rows are updated at that moment.
  * ----------------------------------------------------------------
  */
 

@@ -12,8 +12,8 @@
  * - When another node's note of our round arrives, we send our rows again, since that node may have
  *   applied them to the table that it then dropped.
  *
- * Neither rule waits for a note, so a table can still be re-created on one node alone.  The price is
- * that a row written to the old table elsewhere after our DROP survives, on all nodes.
+ * Neither rule waits for a note, so a table can still be re-created on one node alone.  The price
+ * is that a row written to the old table elsewhere after our DROP survives, on all nodes.
  *
  *-------------------------------------------------------------------------
  */

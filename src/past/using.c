@@ -3,10 +3,11 @@
  * using.c
  *	  How ALTER COLUMN TYPE turned old values into new ones.
  *
- * Nodes are migrated one after another.  A value from a node that still has the old type must be converted
- * just as the command will convert it there.  A single cast needs no record, unless it depends on settings
- * such as the time zone.  Anything else is kept in converge.column_history, as lines of text: the old
- * type, three settings of the session, and the expression, in which $1 is the old value.
+ * Nodes are migrated one after another.  A value from a node that still has the old type must be
+ * converted just as the command will convert it there.  A single cast needs no record, unless it
+ * depends on settings such as the time zone.  Anything else is kept in converge.column_history, as
+ * lines of text: the old type, three settings of the session, and the expression, in which $1 is
+ * the old value.
  *
  *-------------------------------------------------------------------------
  */
@@ -80,10 +81,10 @@ cvg_using_text(Oid relid, AttrNumber attnum, bool *anew)
  */
 
 /*
- * Might a function give different results on different nodes, given the same settings?  Built-in stable
- * functions that take a date, a time or a value of any type merely convert it, using settings that we pin.
- * Other stable functions, and all those of users, may depend on the session, the transaction or the
- * server.
+ * Might a function give different results on different nodes, given the same settings?  Built-in
+ * stable functions that take a date, a time or a value of any type merely convert it, using
+ * settings that we pin.  Other stable functions, and all those of users, may depend on the session,
+ * the transaction or the server.
  */
 static bool
 differs_by_node(Oid function, void *context)
@@ -93,15 +94,17 @@ differs_by_node(Oid function, void *context)
 
 	if (func_volatile(function) == PROVOLATILE_IMMUTABLE)
 		return false;
-	if (func_volatile(function) == PROVOLATILE_VOLATILE || get_func_namespace(function) != PG_CATALOG_NAMESPACE ||
-		function == F_AGE_TIMESTAMP || function == F_AGE_TIMESTAMPTZ)
+	if (func_volatile(function) == PROVOLATILE_VOLATILE ||
+		get_func_namespace(function) != PG_CATALOG_NAMESPACE || function == F_AGE_TIMESTAMP ||
+		function == F_AGE_TIMESTAMPTZ)
 		return true;
 	(void) get_func_signature(function, &types, &n);
 	for (int i = 0; i < n; i++)
 	{
 		TYPCATEGORY category = TypeCategory(types[i]);
 
-		if (category == TYPCATEGORY_DATETIME || category == TYPCATEGORY_TIMESPAN || category == TYPCATEGORY_PSEUDOTYPE)
+		if (category == TYPCATEGORY_DATETIME || category == TYPCATEGORY_TIMESPAN ||
+			category == TYPCATEGORY_PSEUDOTYPE)
 			return false;
 	}
 	return true;
@@ -139,7 +142,9 @@ cvg_make_param(int id, Oid type, int32 typmod, Oid collation)
 	return (Node *) param;
 }
 
-/* How many casts to another base type the expression consists of; -1 if it has anything but casts. */
+/*
+ * How many casts to another base type the expression consists of; -1 if it has anything but casts.
+ */
 static int
 count_casts(Node *expr)
 {
@@ -195,7 +200,8 @@ static Node *
 analyze_using(Relation rel, AttrNumber attnum, const ColumnDef *def, ParseState *pstate)
 {
 	Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), attnum - 1);
-	ParseNamespaceItem *item = addRangeTableEntryForRelation(pstate, rel, AccessShareLock, NULL, false, true);
+	ParseNamespaceItem *item = addRangeTableEntryForRelation(pstate, rel, AccessShareLock, NULL,
+															 false, true);
 	Node	   *expr;
 
 	addNSItemToQuery(pstate, item, false, true, true);
@@ -214,7 +220,8 @@ refuse_using(Relation rel, const char *column, const char *detail)
 			 errmsg("column \"%s\" of table \"%s\" would get other values on each node",
 					column, RelationGetRelationName(rel)),
 			 errdetail("%s", detail),
-			 errhint("Add a column on every node, fill it by an UPDATE on one of them, and drop the old one then.")));
+			 errhint("Add a column on every node, fill it by an UPDATE on one of them, "
+					 "and drop the old one then.")));
 }
 
 static char *
@@ -229,7 +236,8 @@ make_text(Relation rel, AttrNumber attnum, Node *expr)
 	for (int i = 0; i < lengthof(setting_names); i++)
 		appendStringInfo(&text, "\n%s", GetConfigOption(setting_names[i], false, false));
 	nest = cvg_codec_enter();
-	appendStringInfo(&text, "\n%s", deparse_expression(replace_column(expr, NULL), NIL, false, false));
+	appendStringInfo(&text, "\n%s",
+					 deparse_expression(replace_column(expr, NULL), NIL, false, false));
 	cvg_codec_leave(nest);
 	return text.data;
 }
@@ -248,21 +256,27 @@ look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 	int			casts;
 
 	typenameTypeIdAndMod(pstate, def->typeName, &type, &typmod);
-	converted = coerce_to_target_type(pstate, expr, exprType(expr), type, typmod, COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
+	converted = coerce_to_target_type(pstate, expr, exprType(expr), type, typmod,
+									  COERCION_ASSIGNMENT, COERCE_IMPLICIT_CAST, -1);
 	if (converted == NULL)
 		return;
 	casts = count_casts(converted);
 	if (!cvg_members_run(cvg_db(), PG_INT32_MAX, NULL))
 	{
 		if (uses_others(expr, attnum))
-			refuse_using(rel, cmd->name, "It would be computed of other columns, and nodes that are not migrated yet send changes without them.");
+			refuse_using(rel, cmd->name,
+						 "It would be computed of other columns, and nodes that are not migrated "
+						 "yet send changes without them.");
 		if (casts < 0 && cvg_differs_by_node(expr, NULL))
-			refuse_using(rel, cmd->name, "The expression depends on the node, the session or the time.");
+			refuse_using(rel, cmd->name,
+						 "The expression depends on the node, the session or the time.");
 	}
-	if (((casts == 0 || casts == 1) && !contain_mutable_functions(converted)) || uses_others(expr, attnum))
+	if (((casts == 0 || casts == 1) && !contain_mutable_functions(converted)) ||
+		uses_others(expr, attnum))
 		return;
 	if (using_mcxt == NULL)
-		using_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING", ALLOCSET_SMALL_SIZES);
+		using_mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge USING",
+										   ALLOCSET_SMALL_SIZES);
 	old = MemoryContextSwitchTo(using_mcxt);
 	item = palloc(sizeof(Using));
 	item->relid = RelationGetRelid(rel);
@@ -312,7 +326,8 @@ parse_using(const char *text)
 	Node	   *expr;
 
 	setup_parse_fixed_parameters(pstate, &takes, 1);
-	expr = transformExpr(pstate, cvg_parse_expression(after_lines(text, 1 + lengthof(setting_names))),
+	expr = transformExpr(pstate,
+						 cvg_parse_expression(after_lines(text, 1 + lengthof(setting_names))),
 						 EXPR_KIND_ALTER_COL_TRANSFORM);
 	assign_expr_collations(pstate, expr);
 	cvg_codec_leave(nest);
@@ -322,13 +337,16 @@ parse_using(const char *text)
 static bool
 is_unsafe(Oid function, void *context)
 {
-	return get_func_namespace(function) != PG_CATALOG_NAMESPACE || func_volatile(function) == PROVOLATILE_VOLATILE;
+	return get_func_namespace(function) != PG_CATALOG_NAMESPACE ||
+		func_volatile(function) == PROVOLATILE_VOLATILE;
 }
 
 static bool
 has_unsafe(Node *node, void *context)
 {
-	return node != NULL && (check_functions_in_node(node, is_unsafe, NULL) || expression_tree_walker(node, has_unsafe, context));
+	return node != NULL &&
+		(check_functions_in_node(node, is_unsafe, NULL) ||
+		 expression_tree_walker(node, has_unsafe, context));
 }
 
 char *
@@ -341,13 +359,15 @@ cvg_using_of_peer(const char *text)
 static Node *
 replace_param(Node *node, void *value)
 {
-	return node != NULL && IsA(node, Param) ? copyObject(value) : expression_tree_mutator(node, replace_param, value);
+	return node != NULL && IsA(node, Param) ? copyObject(value) :
+											  expression_tree_mutator(node, replace_param, value);
 }
 
 static Node *
 coerce_to(Node *value, Oid type, int32 typmod)
 {
-	return coerce_to_target_type(NULL, value, exprType(value), type, typmod, COERCION_PLPGSQL, COERCE_IMPLICIT_CAST, -1);
+	return coerce_to_target_type(NULL, value, exprType(value), type, typmod, COERCION_PLPGSQL,
+								 COERCE_IMPLICIT_CAST, -1);
 }
 
 Node *
@@ -360,7 +380,8 @@ cvg_using_apply(const CvgPastColumn *step, Node *value, const char **settings)
 		return NULL;
 	*settings = after_lines(step->derived, 1);
 	value = coerce_to(value, takes, -1);
-	return value != NULL ? coerce_to(replace_param(parse_using(step->derived), value), gives, -1) : NULL;
+	return value != NULL ? coerce_to(replace_param(parse_using(step->derived), value), gives, -1) :
+						   NULL;
 }
 
 int

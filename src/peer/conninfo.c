@@ -187,7 +187,8 @@ cvg_conninfo_check(const char *conninfo)
 	char		role[NAMEDATALEN];
 
 	if (after_inbound(conninfo) != NULL)
-		return cvg_conninfo_inbound_role(conninfo, role) ? CVG_CONNINFO_OK : CVG_CONNINFO_BAD_INBOUND;
+		return cvg_conninfo_inbound_role(conninfo, role) ? CVG_CONNINFO_OK :
+														   CVG_CONNINFO_BAD_INBOUND;
 	options = PQconninfoParse(conninfo, NULL);
 	result = options != NULL ? CVG_CONNINFO_OK : CVG_CONNINFO_INVALID;
 	for (PQconninfoOption *opt = options; opt != NULL && opt->keyword != NULL; opt++)

@@ -3,9 +3,9 @@
  * conninfo.h
  *	  Checking connection strings, taking them apart and putting them together.
  *
- * A connection string has two parts.  Its location says where a database is, and may be told to other
- * nodes.  Its login is everything else: user, files, TLS.  That never comes from another node.
- * All results are palloc'ed in the current memory context.
+ * A connection string has two parts.  Its location says where a database is, and may be told to
+ * other nodes.  Its login is everything else: user, files, TLS.  That never comes from another
+ * node.  All results are palloc'ed in the current memory context.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,13 +3,13 @@
  * lookup.c
  *	  Resolving host names without blocking.
  *
- * getaddrinfo() cannot be interrupted, so a process inside it would ignore shutdown and reload requests.
- * We call it in a thread and wait for that like any other event.  libpq gets both the addresses and the
- * names, which it still needs to check certificates and find passwords.
+ * getaddrinfo() cannot be interrupted, so a process inside it would ignore shutdown and reload
+ * requests.  We call it in a thread and wait for that like any other event.  libpq gets both the
+ * addresses and the names, which it still needs to check certificates and find passwords.
  *
- * The thread blocks all signals, calls no server code, and allocates with malloc().  It signals completion
- * by closing its end of a pipe.  A caller that gives up leaves it running; whichever finishes last frees
- * the shared state.  If no thread can be started, libpq resolves the name.
+ * The thread blocks all signals, calls no server code, and allocates with malloc().  It signals
+ * completion by closing its end of a pipe.  A caller that gives up leaves it running; whichever
+ * finishes last frees the shared state.  If no thread can be started, libpq resolves the name.
  *
  *-------------------------------------------------------------------------
  */

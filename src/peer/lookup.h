@@ -21,7 +21,9 @@ extern CvgLookup *cvg_lookup_start(const char *name);
 /* A descriptor that becomes readable when the lookup is complete. */
 extern int	cvg_lookup_fd(const CvgLookup *lookup);
 
-/* The addresses of a complete lookup, as palloc'ed strings.  If there are none, *problem says why. */
+/*
+ * The addresses of a complete lookup, as palloc'ed strings.  If there are none, *problem says why.
+ */
 extern List *cvg_lookup_addresses(const CvgLookup *lookup, const char **problem);
 
 /* Release a lookup, complete or not.  Never raises an error. */

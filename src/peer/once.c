@@ -48,12 +48,13 @@ connect_and_ask(void *arg)
 	asked->conn = cvg_conn_start(asked->name, asked->conninfo, asked->application_name,
 								 asked->function);
 	if (cvg_conn_await_start(asked->conn))
-		asked->answer = cvg_conn_call(asked->conn, asked->function, asked->request, asked->answer_ms);
+		asked->answer = cvg_conn_call(asked->conn, asked->function, asked->request,
+									  asked->answer_ms);
 }
 
 CvgSlice
-cvg_ask_peer(const char *name, const char *conninfo, const char *application_name, const char *function,
-			 CvgSlice request, int answer_ms, ErrorData **error)
+cvg_ask_peer(const char *name, const char *conninfo, const char *application_name,
+			 const char *function, CvgSlice request, int answer_ms, ErrorData **error)
 {
 	Asked		asked = {name, conninfo, application_name, function, request, answer_ms};
 

@@ -6,7 +6,8 @@
  * A row is as it is there now.  A column of it may have been dropped and added again since the
  * entries that are here (past/readded.h), and neither its old value may be taken for one of the new
  * column, nor its new one be passed over: the row's clock covers it.  So where that
- * is possible the peer is asked before and after, and for the row again if it was migrated in between.
+ * is possible the peer is asked before and after, and for the row again if it was migrated in
+ * between.
  *
  * Rows of other tables are fetched in batches (core/gossip/fetch_ahead.h), as calls in a pipeline,
  * which peers of all releases can answer.  A batch is kept until the next one, also across a retry
@@ -236,7 +237,8 @@ fetch_in_batch(CvgConn *conn, const char *peer, const CvgFetchRequest *req)
 
 /* Does the peer have other columns than we knew? */
 static bool
-see_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid, const CvgFetchRequest *req)
+see_columns(CvgConn *conn, const char *peer, CvgSlice replica, Oid relid,
+			const CvgFetchRequest *req)
 {
 	CvgBuf		buf;
 	CvgReader	r;
@@ -307,17 +309,17 @@ ask(CvgDb *db, const CvgPeerSpec *peer, CvgSlice question)
 
 	if (is_paused(db, peer->name))
 		return CVG_LIFE_UNKNOWN;
-	r = cvg_reader(cvg_ask_peer(peer->name, peer->conninfo, "pg_converge receiver", "converge.holds", question,
-									 LIFE_MS, &error));
+	r = cvg_reader(cvg_ask_peer(peer->name, peer->conninfo, "pg_converge receiver",
+								"converge.holds", question, LIFE_MS, &error));
 	(void) cvg_get_u8(&r);
 	answer = cvg_get_int64(&r);
 	return cvg_reader_finish(&r, NULL) == CVG_OK ? answer : CVG_LIFE_UNKNOWN;
 }
 
 /*
- * Somebody may have replicated a table by mistake, or dropped it since.  The node it comes from has to say so, and
- * no other peer that answers may have it.  Who is out of reach does not count: a node that has it, and that nobody
- * hears of, would hold up all tables of this one.
+ * Somebody may have replicated a table by mistake, or dropped it since.  The node it comes from has
+ * to say so, and no other peer that answers may have it.  Who is out of reach does not count: a
+ * node that has it, and that nobody hears of, would hold up all tables of this one.
  */
 CvgStamp
 cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)

@@ -18,7 +18,8 @@
 extern void cvg_fetching_begin(CvgConn *conn);
 
 /* The answer's bytes (CvgFetchAnswer), palloc'ed. */
-extern CvgSlice cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const CvgFetchRequest *req);
+extern CvgSlice cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id,
+							  const CvgFetchRequest *req);
 
 /* As a CvgGivenUpFn (apply/apply.h) answers, for entries that come from this peer. */
 extern CvgStamp cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table);

@@ -4,8 +4,8 @@
  *	  How a receiver waits for the locks of local transactions.
  *
  * A wait can begin anywhere in the executor or in a trigger, and the server calls no hook while it
- * lasts.  So a timer looks at our PGPROC.  Its handler takes no locks, and all that it reads is only
- * a hint: a wrong one costs a needless deadlock check, or one more attempt.
+ * lasts.  So a timer looks at our PGPROC.  Its handler takes no locks, and all that it reads is
+ * only a hint: a wrong one costs a needless deadlock check, or one more attempt.
  *
  * The victim of a deadlock is the process that runs the check, and a backend does that once for
  * each wait.  A receiver without priority checks all the time (peer/worker_main.c).  One with
@@ -110,7 +110,8 @@ cvg_lock_wait_begin(CvgDb *db, int peer)
 	watch.peer = peer;
 	cvg_stuck_set_priority(db, peer, 0);
 	cvg_worker_watch_locks(true);
-	enable_timeout_every(timer, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TICK_MS), TICK_MS);
+	enable_timeout_every(timer, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TICK_MS),
+						 TICK_MS);
 }
 
 /* Set a setting in milliseconds until the end of the transaction. */
@@ -120,7 +121,8 @@ set_local(const char *name, int ms)
 	char		value[16];
 
 	snprintf(value, sizeof(value), "%d", ms);
-	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_LOCAL, true, 0, false);
+	(void) set_config_option(name, value, PGC_SUSET, PGC_S_SESSION, GUC_ACTION_LOCAL, true, 0,
+							 false);
 }
 
 void

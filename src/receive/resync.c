@@ -353,9 +353,10 @@ cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack, const CvgBl
 	}
 
 	broken = withholds_entries(lack, blocks) || (rs->looks == 1 && state.faults >= DAMAGE_FAULTS);
-	suspect = broken || (rs->looks == 1 ? state.suspect :
-						 lack->origin[0] != '\0' &&
-						 cvg_has_passed(lack->since, GetCurrentTimestamp(), cvg_heartbeat_interval_ms));
+	suspect = broken ||
+		(rs->looks == 1 ? state.suspect :
+						  lack->origin[0] != '\0' &&
+				 cvg_has_passed(lack->since, GetCurrentTimestamp(), cvg_heartbeat_interval_ms));
 	if (rs->looks > 1 && !suspect && !rs->has_spool && state.requested == state.answered &&
 		state.gap.origin[0] == '\0')
 		return false;

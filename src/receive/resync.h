@@ -15,7 +15,9 @@
 #include "peer/conn.h"
 #include "shmem.h"
 
-/* One per receiver process.  The receiver sets the first five fields once it has greeted its peer. */
+/*
+ * One per receiver process.  The receiver sets the first five fields once it has greeted its peer.
+ */
 typedef struct CvgResync
 {
 	CvgDb	   *db;
@@ -48,7 +50,9 @@ extern bool cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack,
 /* The receiver ends with this error, which is already noted in its slot.  Never fails. */
 extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
 
-/* ---- both of these begin and commit transactions, and keep rs->row and its table row current ---- */
+/*
+ * ---- both of these begin and commit transactions, and keep rs->row and its table row current ----
+ */
 
 /* Fill the spool, or what is missing of it (resync_receive.c). */
 extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);

@@ -296,8 +296,10 @@ check_unapplied(Merge *m, CvgReader *r)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table %s is replicated here, but no longer on peer \"%s\"",
 						cvg_qualified_name(relid), m->rs->peer),
-				 errdetail("A resync with that peer would lose the changes that other nodes have made to the table."),
-				 errhint("Call converge.unreplicate() for it here, or converge.resync() with another peer.")));
+				 errdetail("A resync with that peer would lose the changes that other nodes have "
+						   "made to the table."),
+				 errhint("Call converge.unreplicate() for it here, "
+						 "or converge.resync() with another peer.")));
 }
 
 /* A CvgAttemptFn: adopt strategies, which needs closed tables, and make the origins known. */
@@ -383,7 +385,8 @@ take_progress(Merge *m)
 			continue;
 		cvg_apply_taken_over(entry.id, &reached, reached.seq);
 		if (m->entry.seq == 0 || reached.stamp > m->entry.stamp)
-			m->entry = (CvgEntryHeader) {.origin = entry.id,.seq = reached.seq,.stamp = reached.stamp};
+			m->entry =
+				(CvgEntryHeader) {.origin = entry.id,.seq = reached.seq,.stamp = reached.stamp};
 	}
 }
 
@@ -532,7 +535,8 @@ cvg_resync_merge(CvgResync *rs)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("rows of peer \"%s\" are stamped in the future", rs->peer),
-				 errdetail("Its clock, or that of another node, is further ahead than converge.max_clock_skew allows."),
+				 errdetail("Its clock, or that of another node, "
+						   "is further ahead than converge.max_clock_skew allows."),
 				 errhint("Correct the clocks; the resync is tried again.")));
 	cvg_stamp_observe(rs->db, m.start.latest);
 	each_message(&m, CVG_SPOOL_COMMANDS, run_command);

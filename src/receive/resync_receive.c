@@ -94,9 +94,11 @@ take_start(Transfer *t, CvgSlice message)
 	if (!t->census && needs_census(rs, t->start.progress, t->start.stable))
 		ereport(ERROR,
 				(errcode(rs->prepared ? ERRCODE_T_R_SERIALIZATION_FAILURE :
-						 ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" has forgotten deletes that this node has not applied", rs->peer),
-				 errdetail("This node was restored from a backup older than converge.tombstone_retention."),
+										ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("peer \"%s\" has forgotten deletes that this node has not applied",
+						rs->peer),
+				 errdetail("This node was restored from a backup older than "
+						   "converge.tombstone_retention."),
 				 rs->prepared ? 0 : errhint("Upgrade the peer, or call converge.join().")));
 	cvg_spool_delete(rs->peer, CVG_SPOOL_CENSUS);
 	cvg_spool_add(t->row, CVG_SPOOL_ROWS, 0, message);

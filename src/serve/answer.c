@@ -3,32 +3,35 @@
  * answer.c
  *	  The answers to a peer's request for entries: which entries, and in which order.
  *
- * Rows are made one by one, so a response is never held in memory as a whole.  Each row comes from a scan of its
- * own with a fresh snapshot, and the statement's snapshot is given back whenever we wait or return a row.  So a
- * slow reader holds back nothing.
+ * Rows are made one by one, so a response is never held in memory as a whole.  Each row comes from
+ * a scan of its own with a fresh snapshot, and the statement's snapshot is given back whenever we
+ * wait or return a row.  So a slow reader holds back nothing.
  *
- * What may be sent.  Our own entries go up to the watermark, which is read and flushed before the snapshot is
- * taken.  Entries of other origins go up to their committed progress here, after those commits are flushed: apply
- * commits asynchronously, and we must not hand out what a crash could take from us.
+ * What may be sent.  Our own entries go up to the watermark, which is read and flushed before the
+ * snapshot is taken.  Entries of other origins go up to their committed progress here, after those
+ * commits are flushed: apply commits asynchronously, and we must not hand out what a crash could
+ * take from us.
  *
- * Our own entries have no stored prev_seq, including those of earlier incarnations.  It is the entry sent before,
- * or the requester's position, which request.c has found in our history.
+ * Our own entries have no stored prev_seq, including those of earlier incarnations.  It is the
+ * entry sent before, or the requester's position, which request.c has found in our history.
  *
- * Entries of several origins are sent in the order of their stamps, so causes come before their effects.  Sent
- * origin by origin, an entry could depend on one that comes only with a later response.
+ * Entries of several origins are sent in the order of their stamps, so causes come before their
+ * effects.  Sent origin by origin, an entry could depend on one that comes only with a later
+ * response.
  *
- * The log may be cut while we read.  The janitor raises the floor before it truncates, and we check the floor
- * after each scan: a scan that began above it is complete.  Asking for an own entry below the floor is an error.
- * For other origins we just stop, and the requester sees from our progress that something is missing.
+ * The log may be cut while we read.  The janitor raises the floor before it truncates, and we check
+ * the floor after each scan: a scan that began above it is complete.  Asking for an own entry below
+ * the floor is an error.  For other origins we just stop, and the requester sees from our progress
+ * that something is missing.
  *
- * Waiting.  With nothing to send we sleep on db->news, holding no lock.  An empty response goes out when the
- * requester's time is up, or at once after a kick.  Applying an entry wakes only the backends whose peer asks us
- * for that origin (CvgDb.wants).  In a full mesh none does, so a commit costs in proportion to the number of
- * nodes and not to its square.
+ * Waiting.  With nothing to send we sleep on db->news, holding no lock.  An empty response goes out
+ * when the requester's time is up, or at once after a kick.  Applying an entry wakes only the
+ * backends whose peer asks us for that origin (CvgDb.wants).  In a full mesh none does, so a commit
+ * costs in proportion to the number of nodes and not to its square.
  *
- * Pacing.  Sending and applying an answer costs as much as ten transactions.  So under steady load answers are a
- * few milliseconds apart, and committing sessions need not wake us.  There is no delay for the first entry after a
- * pause, for a backlog, or while a commit waits for other nodes.
+ * Pacing.  Sending and applying an answer costs as much as ten transactions.  So under steady load
+ * answers are a few milliseconds apart, and committing sessions need not wake us.  There is no
+ * delay for the first entry after a pause, for a backlog, or while a commit waits for other nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -91,7 +94,10 @@ is_excepted(const CvgRequest *req, CvgSlice id)
 	return false;
 }
 
-/* Find the origins to send.  Doing this once per request keeps the wait cheap, however many nodes there are. */
+/*
+ * Find the origins to send.  Doing this once per request keeps the wait cheap, however many nodes
+ * there are.
+ */
 static void
 list_wanted(CvgAnswer *a)
 {
@@ -140,7 +146,8 @@ add_range(CvgAnswer *a, const CvgOriginSlot *slot, bool own, int64 position,
 
 	if (next > until)
 		return;
-	*range = (Range) {slot - a->db->origins, slot->id,.own = own,.next = next,.until = until,.prev = position};
+	*range = (Range) {slot - a->db->origins, slot->id,.own = own,
+					 .next = next,.until = until,.prev = position};
 	strlcpy(range->replica_id, slot->replica_id, CVG_NAME_LEN);
 	a->nranges++;
 }
@@ -239,7 +246,10 @@ add_entry(CvgAnswer *a, Range *range, const CvgLogRow *row, CvgBuf *out)
 	if (range->own)
 		a->last_own = (CvgSent) {range->origin, row->seq, row->stamp};
 
-	/* a response ends with a spilled entry, which keeps the requester busy; its parts follow if they were asked for */
+	/*
+	 * a response ends with a spilled entry, which keeps the requester busy; its parts follow if
+	 * they were asked for
+	 */
 	a->more |= parts.n > 0;
 	if (parts.n > 0 && a->parts_are_sent == NULL &&
 		cvg_vclock_get(a->req.parts, header.origin) == header.seq)
@@ -388,9 +398,11 @@ void
 cvg_answer_pace(CvgAnswer *a)
 {
 	CvgDb	   *db = a->db;
-	long		left = cvg_left_ms(cvg_serving.sent_at + cvg_serving.gap_us, GetCurrentTimestamp(), CVG_GAP_MAX_US / 1000);
+	long		left = cvg_left_ms(cvg_serving.sent_at + cvg_serving.gap_us, GetCurrentTimestamp(),
+								   CVG_GAP_MAX_US / 1000);
 
-	if (left == 0 || cvg_answer_is_urgent(a, true) || cvg_log_own_watermark(db) - own_position(a) >= PACE_ENTRIES)
+	if (left == 0 || cvg_answer_is_urgent(a, true) ||
+		cvg_log_own_watermark(db) - own_position(a) >= PACE_ENTRIES)
 		return;
 	cvg_snapshot_give_back(a->call);
 	ConditionVariablePrepareToSleep(&db->hurry);
@@ -411,7 +423,8 @@ prepare_descriptors(void)
 		s->descriptors = NULL;
 	}
 	if (s->descriptors == NULL)
-		s->descriptors = CVG_HASH_CREATE("pg_converge descriptors sent", uint64, uint64, TopMemoryContext);
+		s->descriptors = CVG_HASH_CREATE("pg_converge descriptors sent", uint64, uint64,
+										 TopMemoryContext);
 	s->responding = true;
 }
 

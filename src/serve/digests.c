@@ -4,8 +4,9 @@
  *	  What peers ask about the rows of a table.
  *
  * converge.digests(): a peer compares a table with ours (core/gossip/sums.h).  The sums of the
- * latest table are kept between calls.  They only lead to the rows that may differ, which are looked up
- * afresh.  If a pooler hands this session to another client meanwhile, the table is read once more.
+ * latest table are kept between calls.  They only lead to the rows that may differ, which are
+ * looked up afresh.  If a pooler hands this session to another client meanwhile, the table is read
+ * once more.
  *
  * converge.again(): the peer has lost rows that we have, so we log them again.
  *
@@ -117,7 +118,8 @@ send_keys(Answer *answer, CvgRel *rel, const CvgSumsRequest *req)
 	CvgSlice	descriptor = {NULL, 0};
 	uint64		none = 0;
 	int			nest = cvg_rel_codec_enter(rel);
-	MemoryContext row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row to compare",
+	MemoryContext row_mcxt = AllocSetContextCreate(CurrentMemoryContext,
+												   "pg_converge row to compare",
 												   ALLOCSET_DEFAULT_SIZES);
 
 	cvg_put_u8(&answer->buf, cvg_shelf_any_quarantined(rel->rootid, &none));
@@ -230,8 +232,9 @@ CVG_FUNCTION(digests)
 }
 
 /*
- * A stable tombstone counts as absent (table/lookup.h), so the answer says what is stable here: it may not be
- * yet at the peer.  The row may be newer than the entry that the peer is applying; it merges.
+ * A stable tombstone counts as absent (table/lookup.h), so the answer says what is stable here: it
+ * may not be yet at the peer.  The row may be newer than the entry that the peer is applying; it
+ * merges.
  */
 CVG_FUNCTION(converge_fetch)
 {
@@ -254,7 +257,8 @@ CVG_FUNCTION(converge_fetch)
 	cvg_codec_leave(nest);
 	AtEOXact_GUC(true, limit);
 	if (answer.state.len == 0)
-		answer.found = 0;		/* it was written while triggers were off, so others must not see it */
+		answer.found = 0;		/* it was written while triggers were off, so others must not see
+								 * it */
 
 	/* read this last, so that it covers every tombstone that counted as absent */
 	answer.stable = cvg_stable_clock(cvg_db());

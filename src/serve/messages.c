@@ -99,8 +99,8 @@ cvg_message_read_entry(const CvgEntryHeader *header, CvgSlice sealed, CvgBody *b
 }
 
 void
-cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed, const CvgBody *body,
-					  CvgBuf *out)
+cvg_message_add_entry(CvgMessages *m, const CvgEntryHeader *header, CvgSlice sealed,
+					  const CvgBody *body, CvgBuf *out)
 {
 	for (int i = 0; i < body->ndescriptors; i++)
 		cvg_message_put_descriptor(m, cvg_body_hash(body, i));

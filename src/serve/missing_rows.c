@@ -4,9 +4,9 @@
  *	  converge.log_bounds() and missing_rows(): what a peer needs to catch up without the log.
  *
  * core/gossip/resync.h has the rules and the messages.  An answer has two stages.  First all
- * replicated tables are read with one snapshot, and the rows that the peer lacks are sorted by their
- * position.  Then the snapshot and the locks are released, and the sorted rows are sent.  So a slow
- * link holds back neither VACUUM nor DDL here.
+ * replicated tables are read with one snapshot, and the rows that the peer lacks are sorted by
+ * their position.  Then the snapshot and the locks are released, and the sorted rows are sent.  So
+ * a slow link holds back neither VACUUM nor DDL here.
  *
  *-------------------------------------------------------------------------
  */

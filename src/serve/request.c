@@ -3,8 +3,9 @@
  * request.c
  *	  What a peer says when it asks for entries: who it is, and what it has.
  *
- * The last entry that it has of ours must be in our history, or one of us was restored from an older state.  We
- * look that entry up and compare its stamp, unless we have just sent it on this connection.
+ * The last entry that it has of ours must be in our history, or one of us was restored from an
+ * older state.  We look that entry up and compare its stamp, unless we have just sent it on this
+ * connection.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,9 +41,12 @@ cvg_request_removed(CvgDb *db, int64 position)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("requested entries were removed from the log of node \"%s\"", db->node_name),
-			 errdetail("The log begins after entry " INT64_FORMAT ", entries after " INT64_FORMAT " were requested.",
+			 errdetail("The log begins after entry " INT64_FORMAT ", entries after " INT64_FORMAT
+					   " were requested.",
 					   cvg_request_floor(db, db->origin), position),
-			 errhint("The requesting node catches up by a resync. If converge.auto_resync is off there, call converge.resync() or converge.join() on it.")));
+			 errhint("The requesting node catches up by a resync. "
+					 "If converge.auto_resync is off there, "
+					 "call converge.resync() or converge.join() on it.")));
 }
 
 /* Was the last own entry of an answer, or of one shortly before, this one? */
@@ -97,9 +101,11 @@ verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
 		cvg_note_fork(db, origin, progress);
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("history differs: node \"%s\" has no entry " INT64_FORMAT " as the requester knows it",
+				 errmsg("history differs: node \"%s\" has no entry " INT64_FORMAT
+						" as the requester knows it",
 						db->node_name, progress),
-				 errdetail("It was restored from an older state, and has written other entries since."),
+				 errdetail("It was restored from an older state, "
+						   "and has written other entries since."),
 				 errhint("It goes on with a new replica id by itself.")));
 	}
 	cvg_serving.verified_seq = req->anchor_stamp != 0 ? progress : 0;

@@ -17,7 +17,8 @@ extern void cvg_request_check(CvgDb *db, const CvgRequest *req);
  * The acknowledgement, and what else the requester reports.  wants: which origins it
  * takes from us, as in CvgDb.wants.  kick and head_at: as of the last answer that it had.
  */
-extern void cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, int64 head_at);
+extern void cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick,
+							 int64 head_at);
 
 /* The last own entry of an answer; seq 0: there was none. */
 extern void cvg_request_sent(const CvgSent *sent);

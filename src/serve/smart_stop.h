@@ -13,10 +13,16 @@
 /* Mark this session as serving a peer.  Every function of the protocol calls this. */
 extern void cvg_smart_stop_mark(void);
 
-/* For the launcher, every second: if the server waits for its clients, and only peers are left, end their sessions. */
+/*
+ * For the launcher, every second: if the server waits for its clients, and only peers are left, end
+ * their sessions.
+ */
 extern void cvg_smart_stop_look(void);
 
-/* Before a database is dropped or copied, end the peers' sessions that do not pull, such as those that ask for votes. */
+/*
+ * Before a database is dropped or copied, end the peers' sessions that do not pull, such as those
+ * that ask for votes.
+ */
 extern void cvg_end_askers(Oid dboid);
 
 #endif							/* CVG_SERVE_SMART_STOP_H */

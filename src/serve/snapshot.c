@@ -8,8 +8,9 @@
  * (group/join.c) applies it like one very long entry.  core/gossip/newcomer.h decides what
  * belongs to it.
  *
- * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are locked before it is
- * taken, since a command that rewrites one, or moves its states, would hide the rows from it.
+ * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are
+ * locked before it is taken, since a command that rewrites one, or moves its states, would hide the
+ * rows from it.
  *
  *-------------------------------------------------------------------------
  */
@@ -170,7 +171,8 @@ add_origin(Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members
 	clocks->progress[i] = (CvgClockEntry) {id, origin->seq};
 	clocks->stamps[i] = (CvgClockEntry) {id, origin->stamp};
 	clocks->horizon[i] = (CvgClockEntry) {id, origin->horizon};
-	clocks->floor[i] = (CvgClockEntry) {id, cvg_newcomer_log_after(acknowledged, origin->floor, origin->seq)};
+	clocks->floor[i] =
+		(CvgClockEntry) {id, cvg_newcomer_log_after(acknowledged, origin->floor, origin->seq)};
 }
 
 void
@@ -333,7 +335,10 @@ queue_entry(Copy *copy, Tail *tail, const CvgLogRow *row)
 	tail->after = row->seq;
 }
 
-/* Queue a part of a large entry, or a few more entries of an origin; false when all origins are done. */
+/*
+ * Queue a part of a large entry, or a few more entries of an origin; false when all origins are
+ * done.
+ */
 static bool
 queue_log(Copy *copy)
 {
@@ -352,14 +357,16 @@ queue_log(Copy *copy)
 		return false;
 	begin = tail->after;
 	scan = cvg_log_scan_begin(tail->origin, begin + 1, tail->until, copy->snapshot);
-	while (copy->ready.n < 64 && !cvg_message_has_parts(&copy->ready) && (more = cvg_log_scan_next(scan, &row)))
+	while (copy->ready.n < 64 && !cvg_message_has_parts(&copy->ready) &&
+		   (more = cvg_log_scan_next(scan, &row)))
 		queue_entry(copy, tail, &row);
 	cvg_log_scan_end(scan);
 	if (cvg_request_floor(copy->db, tail->origin) > begin)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("the log was cut while it was being sent"),
-				 errhint("It is tried again. Raise converge.max_log_size until the node has joined.")));
+				 errhint("It is tried again. Raise converge.max_log_size until the node has "
+						 "joined.")));
 	if (!more)
 		copy->tail++;
 	return true;
@@ -384,10 +391,13 @@ await_entries(CvgDb *db, int64 last_seq)
 		if (cvg_has_come(deadline, GetCurrentTimestamp(), ENTRIES_MS))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("node \"%s\" does not have all entries of node \"%s\"",
-							db->node_name, cvg_serving.node_name),
-					 errdetail("It has them up to " INT64_FORMAT ", and there are " INT64_FORMAT ".", seq, last_seq),
-					 errhint("Is \"%s\" in converge.peers of \"%s\"? See converge.stat_peers there.",
+					 errmsg("node \"%s\" does not have all entries of node \"%s\"", db->node_name,
+							cvg_serving.node_name),
+					 errdetail("It has them up to " INT64_FORMAT ", and there are " INT64_FORMAT
+							   ".",
+							   seq, last_seq),
+					 errhint("Is \"%s\" in converge.peers of \"%s\"? See converge.stat_peers "
+							 "there.",
 							 cvg_serving.node_name, db->node_name)));
 		(void) ConditionVariableTimedSleep(&db->changed, 100, cvg_wait_event(CVG_WAIT_PULL));
 	}
@@ -431,7 +441,8 @@ begin_copy(FuncCallContext *funcctx, CvgSlice request)
 	cvg_check_serving(db, true);
 	copy->db = db;
 	copy->ready.mcxt = funcctx->multi_call_memory_ctx;
-	copy->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a snapshot", uint64, uint64, funcctx->multi_call_memory_ctx);
+	copy->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a snapshot", uint64,
+											  uint64, funcctx->multi_call_memory_ctx);
 	if (req.tables)
 	{
 		take_snapshot(copy);

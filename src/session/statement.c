@@ -54,7 +54,8 @@ static ExecutorStart_hook_type next_start;
 static ExecutorRun_hook_type next_run;
 static ExecutorFinish_hook_type next_finish;
 
-static int	inside = 0;			/* while a statement that has waited is executed: its transaction's nesting level */
+static int	inside = 0;			/* while a statement that has waited is executed: its transaction's
+								 * nesting level */
 
 /* The settings for which the transaction's one snapshot is late enough. */
 typedef struct Begun
@@ -103,7 +104,8 @@ read_own_functions(void)
 		MemoryContext old = MemoryContextSwitchTo(TopMemoryContext);
 
 		if (form->classid == ProcedureRelationId && form->deptype == DEPENDENCY_EXTENSION)
-			hashes = lappend_oid(hashes, GetSysCacheHashValue1(PROCOID, ObjectIdGetDatum(form->objid)));
+			hashes = lappend_oid(hashes,
+								 GetSysCacheHashValue1(PROCOID, ObjectIdGetDatum(form->objid)));
 		MemoryContextSwitchTo(old);
 	}
 	systable_endscan(scan);
@@ -132,13 +134,15 @@ is_own_function(CvgDb *db, uint32 hash)
 static bool
 is_replicated(Oid relid)
 {
-	Relation	rel = relid >= FirstNormalObjectId ? try_relation_open(relid, AccessShareLock) : NULL;
+	Relation	rel = relid >= FirstNormalObjectId ? try_relation_open(relid, AccessShareLock) :
+													 NULL;
 	bool		replicated;
 
 	if (rel == NULL)
 		return false;
 	replicated = rel->rd_rel->relhastriggers &&
-		(rel->rd_rel->relkind == RELKIND_RELATION || rel->rd_rel->relkind == RELKIND_PARTITIONED_TABLE) &&
+		(rel->rd_rel->relkind == RELKIND_RELATION ||
+		 rel->rd_rel->relkind == RELKIND_PARTITIONED_TABLE) &&
 		cvg_rel(rel) != NULL;
 	relation_close(rel, AccessShareLock);
 	return replicated;
@@ -211,13 +215,15 @@ cvg_transaction_has_waited(CvgLevel level)
 	return begun.waited && IsolationUsesXactSnapshot() &&
 		(level <= CVG_LEVEL_ONE || level == begun.level || begun.level == CVG_LEVEL_ALL) &&
 		(cvg_guarantees & ~begun.guarantees) == 0 && begun.tokens_set == cvg_tokens_set &&
-		(cvg_max_staleness_ms < 0 || (begun.max_staleness_ms >= 0 && begun.max_staleness_ms <= cvg_max_staleness_ms));
+		(cvg_max_staleness_ms < 0 ||
+		 (begun.max_staleness_ms >= 0 && begun.max_staleness_ms <= cvg_max_staleness_ms));
 }
 
 static bool
 has_waited(Snapshot snapshot)
 {
-	return (snapshot != InvalidSnapshot && snapshot->speculativeToken == FRESH) || cvg_transaction_has_waited(cvg_read_level);
+	return (snapshot != InvalidSnapshot && snapshot->speculativeToken == FRESH) ||
+		cvg_transaction_has_waited(cvg_read_level);
 }
 
 /* ----------------------------------------------------------------
@@ -245,7 +251,9 @@ current_node(bool concerned)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("a standby cannot say what other nodes have"),
-				 errhint("Set converge.read_consistency to \"one\", and converge.session_guarantees and converge.max_staleness to their defaults, or go to the node itself.")));
+				 errhint("Set converge.read_consistency to \"one\", "
+						 "and converge.session_guarantees and converge.max_staleness to their "
+						 "defaults, or go to the node itself.")));
 	return cvg_db();
 }
 
@@ -281,7 +289,8 @@ await(CvgDb *db, bool reads, bool writes, Snapshot fixed)
 	if (wants.level > CVG_LEVEL_ONE || wants.clock.len > 0 || wants.max_staleness_ms >= 0)
 		cvg_level_await(db, cvg_read_level, &wants, fixed);
 	if (reads)
-		begun = (Begun) {IsolationUsesXactSnapshot(), cvg_read_level, cvg_guarantees, cvg_max_staleness_ms, cvg_tokens_set};
+		begun = (Begun) {IsolationUsesXactSnapshot(), cvg_read_level, cvg_guarantees,
+						cvg_max_staleness_ms, cvg_tokens_set};
 	cvg_token_use();
 }
 
@@ -393,7 +402,9 @@ before_command(Node *stmt)
 	}
 }
 
-/* Does the command begin a transaction, or may it change what the transaction asks of its snapshot? */
+/*
+ * Does the command begin a transaction, or may it change what the transaction asks of its snapshot?
+ */
 static bool
 may_begin(const Node *stmt)
 {
@@ -409,8 +420,8 @@ after_begin(void)
 {
 	CvgDb	   *db;
 
-	if (IsTransactionBlock() && IsolationUsesXactSnapshot() && !FirstSnapshotSet && !has_waited(InvalidSnapshot) &&
-		(db = current_node(false)) != NULL)
+	if (IsTransactionBlock() && IsolationUsesXactSnapshot() && !FirstSnapshotSet &&
+		!has_waited(InvalidSnapshot) && (db = current_node(false)) != NULL)
 		await(db, true, true, InvalidSnapshot);
 }
 

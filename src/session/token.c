@@ -129,12 +129,14 @@ catch_up(CvgDb *db)
 
 		strlcpy(names + i * CVG_NAME_LEN, slot->replica_id, CVG_NAME_LEN);
 		entries[i].id = cvg_slice_cstring(names + i * CVG_NAME_LEN);
-		entries[i].value = slot->id == db->origin ? own : cvg_token_seen(slot->seq, slot->pending_seq);
+		entries[i].value = slot->id == db->origin ? own :
+													cvg_token_seen(slot->seq, slot->pending_seq);
 		if (slot->id == cvg_last_write.origin)
 			written = i;
 	}
 	LWLockRelease(&db->lock);
-	if (written >= 0 && (cvg_last_write.origin != before.origin || cvg_last_write.seq != before.seq))
+	if (written >= 0 &&
+		(cvg_last_write.origin != before.origin || cvg_last_write.seq != before.seq))
 	{
 		CvgClockEntry last = {entries[written].id, cvg_last_write.seq};
 
@@ -162,11 +164,14 @@ check_token(char **newval, void **extra, GucSource source)
 	if (err.status == CVG_OK)
 		return true;
 	GUC_check_errdetail("At byte %zu: %s.", err.offset + 1, cvg_status_message(err.status));
-	GUC_check_errhint("It is what the client was told, or SHOW converge.session_token says, on another node.");
+	GUC_check_errhint("It is what the client was told, or SHOW converge.session_token says, "
+					  "on another node.");
 	return false;
 }
 
-/* A transaction's end may restore the setting, but that does not change what the session has seen. */
+/*
+ * A transaction's end may restore the setting, but that does not change what the session has seen.
+ */
 static void
 assign_token(const char *newval, void *extra)
 {
@@ -252,7 +257,8 @@ cvg_session_needs(bool reads, bool writes)
 
 	if (cvg_guarantees == 0)
 		return cvg_slice(NULL, 0);
-	(void) cvg_token_needs(cvg_guarantees, reads, writes, cvg_buf_slice(&wrote), cvg_buf_slice(&seen), emptied(&needs));
+	(void) cvg_token_needs(cvg_guarantees, reads, writes, cvg_buf_slice(&wrote),
+						   cvg_buf_slice(&seen), emptied(&needs));
 	return cvg_buf_slice(&needs);
 }
 
@@ -261,7 +267,8 @@ cvg_token_init(void)
 {
 	DefineCustomStringVariable("converge.session_token",
 							   "What this session has written and may have seen.",
-							   "Told to the client after each transaction while there are guarantees; to be set in a session on another node.",
+							   "Told to the client after each transaction while there are "
+							   "guarantees; to be set in a session on another node.",
 							   &token_text, "", PGC_USERSET, GUC_REPORT | GUC_NOT_IN_SAMPLE,
 							   check_token, assign_token, show_token);
 	if (process_shared_preload_libraries_in_progress)

@@ -82,7 +82,8 @@ read_applied(CvgDb *db, Applied *applied, bool fixed)
 
 		if (!fixed)
 			applied->seq[i] = origin->seq;
-		applied->seq[i] = origin->id == db->origin ? db->last_seq : Max(applied->seq[i], origin->moved_seq);
+		applied->seq[i] = origin->id == db->origin ? db->last_seq :
+													 Max(applied->seq[i], origin->moved_seq);
 	}
 }
 
@@ -129,13 +130,15 @@ is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 	const Wait *w = arg;
 
 	return w->poll.kick != 0 &&
-		cvg_poll_counts(w->poll, &(CvgReported) {&member->heard, member->flags, member->progress}, w->applied.seq, db->norigins);
+		cvg_poll_counts(w->poll, &(CvgReported) {&member->heard, member->flags, member->progress},
+						w->applied.seq, db->norigins);
 }
 
 static int64
 staleness_of(Applied *applied, const CvgMemberSlot *member)
 {
-	return cvg_heard_age(&member->heard, applied_of(cvg_slice_cstring(member->replica_id), applied), cvg_boot_clock());
+	return cvg_heard_age(&member->heard, applied_of(cvg_slice_cstring(member->replica_id), applied),
+						 cvg_boot_clock());
 }
 
 int64
@@ -217,7 +220,10 @@ look(Wait *w)
 	return w->level && w->clock && is_fresh(w);
 }
 
-/* Read progress as a snapshot shows it.  Our own commits are in it if they came before the statement. */
+/*
+ * Read progress as a snapshot shows it.  Our own commits are in it if they came before the
+ * statement.
+ */
 static void
 read_fixed(Wait *w, Snapshot snapshot)
 {
@@ -237,7 +243,10 @@ read_fixed(Wait *w, Snapshot snapshot)
 	pfree(rows);
 }
 
-/* Follow the receivers that wait for a lock to their blockers, and on.  A wait that ends meanwhile does no harm. */
+/*
+ * Follow the receivers that wait for a lock to their blockers, and on.  A wait that ends meanwhile
+ * does no harm.
+ */
 bool
 cvg_apply_waits_for_us(CvgDb *db)
 {
@@ -257,7 +266,8 @@ cvg_apply_waits_for_us(CvgDb *db)
 	}
 	for (int i = 0; i < Min(list_length(pids), MAX_WAITERS); i++)
 	{
-		ArrayType  *blockers = DatumGetArrayTypeP(DirectFunctionCall1(pg_blocking_pids, Int32GetDatum(list_nth_int(pids, i))));
+		ArrayType  *blockers = DatumGetArrayTypeP(
+			DirectFunctionCall1(pg_blocking_pids, Int32GetDatum(list_nth_int(pids, i))));
 		int32	   *items = (int32 *) ARR_DATA_PTR(blockers);
 		int			nitems = ArrayGetNItems(ARR_NDIM(blockers), ARR_DIMS(blockers));
 
@@ -276,7 +286,10 @@ cvg_apply_waits_for_us(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
-/* List the members that we have not caught up with: for each the reason, or else how stale its data is. */
+/*
+ * List the members that we have not caught up with: for each the reason, or else how stale its data
+ * is.
+ */
 static char *
 list_unseen(Wait *w, bool staleness)
 {
@@ -296,11 +309,13 @@ list_unseen(Wait *w, bool staleness)
 			continue;
 		if (!staleness)
 			appendStringInfo(&list, "%s\"%s\" %s", comma, m->node_name,
-							 has_answered(w->db, m, w) ? "has more than can be seen here" : "has not answered");
+							 has_answered(w->db, m, w) ? "has more than can be seen here" :
+														 "has not answered");
 		else if ((age = staleness_of(&w->applied, m)) < 0)
 			appendStringInfo(&list, "%snothing is known of \"%s\"", comma, m->node_name);
 		else if (age > w->wants.max_staleness_ms * INT64CONST(1000))
-			appendStringInfo(&list, "%sthat of \"%s\" is %.3f s old", comma, m->node_name, (double) age / USECS_PER_SEC);
+			appendStringInfo(&list, "%sthat of \"%s\" is %.3f s old", comma, m->node_name,
+							 (double) age / USECS_PER_SEC);
 	}
 	LWLockRelease(&w->db->lock);
 	return list.data;
@@ -320,7 +335,8 @@ list_lacking(Wait *w)
 		here = applied_of(entry.id, &w->applied);
 		LWLockRelease(&w->db->lock);
 		if (here < entry.value)
-			appendStringInfo(&list, "%sof \"%.*s\" those after " INT64_FORMAT " up to " INT64_FORMAT,
+			appendStringInfo(&list,
+							 "%sof \"%.*s\" those after " INT64_FORMAT " up to " INT64_FORMAT,
 							 list.len > 0 ? ", " : "", CVG_SLICE_ARGS(entry.id), here, entry.value);
 	}
 	return list.data;
@@ -344,7 +360,8 @@ report_lack(Wait *w)
 	if (!w->clock)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("what this session has written or seen on other nodes is not all here %s", when),
+				 errmsg("what this session has written or seen on other nodes is not all here %s",
+						when),
 				 errdetail("Entries are lacking: %s.", list_lacking(w)),
 				 errhint("Retry, or go on at a node that converge.nodes_with() names.")));
 	if (!w->level)
@@ -373,11 +390,15 @@ check_hopeless(Wait *w)
 	if (cvg_apply_waits_for_us(w->db))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("changes that this statement is to see wait for a lock of its own transaction"),
+				 errmsg("changes that this statement is to see wait for a lock of its own "
+						"transaction"),
 				 errhint("Retry the transaction.")));
 }
 
-/* Count the statement, and decide whether it waits for fresher data.  False if the data is fresh, or may be stale. */
+/*
+ * Count the statement, and decide whether it waits for fresher data.  False if the data is fresh,
+ * or may be stale.
+ */
 static bool
 judge_staleness(Wait *w)
 {
@@ -429,7 +450,8 @@ cvg_wants_await(CvgDb *db, const CvgWants *wants, Snapshot fixed)
 		check_hopeless(w);
 		if (left <= 0)
 			report_lack(w);
-		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_AGAIN_MS), cvg_wait_event(CVG_WAIT_STATEMENT));
+		ConditionVariableTimedSleep(&db->changed, Min(left, LOOK_AGAIN_MS),
+									cvg_wait_event(CVG_WAIT_STATEMENT));
 	}
 	ConditionVariableCancelSleep();
 	pfree(w);

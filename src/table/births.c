@@ -5,12 +5,12 @@
  *
  * Without a key, a row is identified by its birth.  But the rows that a table had when it was
  * replicated may all share one (states.c).  Every node drops the key by itself, and all must give a
- * row the same new birth.  So a shared birth is moved back by a hash of the row's key, which depends
- * on neither the order of the rows nor the node.  The few births that collide after that are moved
- * again, in further rounds, until all are distinct.
+ * row the same new birth.  So a shared birth is moved back by a hash of the row's key, which
+ * depends on neither the order of the rows nor the node.  The few births that collide after that
+ * are moved again, in further rounds, until all are distinct.
  *
- * Each round reads the table and sorts its births within maintenance_work_mem.  A table whose births
- * are distinct already is read once, and none of its rows changes.
+ * Each round reads the table and sorts its births within maintenance_work_mem.  A table whose
+ * births are distinct already is read once, and none of its rows changes.
  *
  * The caller holds AccessExclusiveLock on the table and its partitions, and the key is still there.
  *
@@ -61,14 +61,16 @@ separate_birth(const CvgBirths *births, CvgRel *rel, CvgSlice state, CvgSlice ke
 		CvgSlice	text;
 		CvgBuf		moved;
 
-		if (!bsearch(&birth, births->shared[round], births->nshared[round], sizeof(birth), compare_stamps))
+		if (!bsearch(&birth, births->shared[round], births->nshared[round], sizeof(birth),
+					 compare_stamps))
 			continue;
 		text = cvg_rel_key_text(rel, key);
 		cvg_buf_init(&moved);
 		if (cvg_rowstate_shift_birth(state, XXH64(text.data, text.len, round), &moved) != CVG_OK)
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
-					 errmsg("state of a row of table \"%s\" is damaged", get_rel_name(rel->relid))));
+					 errmsg("state of a row of table \"%s\" is damaged",
+							get_rel_name(rel->relid))));
 		state = cvg_buf_slice(&moved);
 	}
 	return state;

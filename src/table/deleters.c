@@ -3,11 +3,13 @@
  * deleters.c
  *	  Counting the transactions that write tombstones.
  *
- * A transaction is counted from before its first tombstone until its end is visible.  The low 32 bits of a counter are
- * the transactions that are running, the high 32 bits those that have ended.  So if a counter shows none running and
- * has not changed, what was found out about tombstones still holds, and need not be looked up again.
+ * A transaction is counted from before its first tombstone until its end is visible.  The low 32
+ * bits of a counter are the transactions that are running, the high 32 bits those that have ended.
+ * So if a counter shows none running and has not changed, what was found out about tombstones still
+ * holds, and need not be looked up again.
  *
- * Tables share a few counters, so that a queue that is emptied all day seldom slows down the load of another table.
+ * Tables share a few counters, so that a queue that is emptied all day seldom slows down the load
+ * of another table.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,8 +3,8 @@
  * earlier.c
  *	  Columns of earlier definitions of a table.
  *
- * Tombstones, quarantined rows and row states outlive migrations.  The name that a column has in them
- * may belong to another column by now, so it is followed through the history of the table.
+ * Tombstones, quarantined rows and row states outlive migrations.  The name that a column has in
+ * them may belong to another column by now, so it is followed through the history of the table.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,7 +38,9 @@ follow(const CvgRel *rel, const CvgDescriptor *earlier)
 	{
 		char	   *name = then[i] != NULL ? get_attname(rel->rootid, then[i]->attnum, true) : NULL;
 
-		followed.column[i] = cvg_descriptor_column(rel->desc, name != NULL ? cvg_slice_cstring(name) : earlier->columns[i].name);
+		followed.column[i] = cvg_descriptor_column(rel->desc,
+												   name != NULL ? cvg_slice_cstring(name) :
+																  earlier->columns[i].name);
 	}
 	followed.present = rel->desc->hash;
 	followed.earlier = earlier->hash;
@@ -53,14 +55,19 @@ cvg_earlier_value(const CvgRel *rel, int column, const CvgImage *image)
 
 	if (earlier == NULL)
 		return NULL;
-	if (!same && (followed.rootid != rel->rootid || followed.present != rel->desc->hash || followed.earlier != earlier->hash))
+	if (!same &&
+		(followed.rootid != rel->rootid || followed.present != rel->desc->hash ||
+		 followed.earlier != earlier->hash))
 		follow(rel, earlier);
 	for (int i = 0; i < image->ncolumns && image->cols[i] < earlier->ncolumns; i++)
 	{
 		int			then = image->cols[i];
 
 		if ((same ? then : followed.column[then]) == column)
-			return cvg_slice_eq(earlier->columns[then].type_name, rel->desc->columns[column].type_name) ? &image->values[i] : NULL;
+			return cvg_slice_eq(earlier->columns[then].type_name,
+								rel->desc->columns[column].type_name) ?
+				&image->values[i] :
+				NULL;
 	}
 	return NULL;
 }
@@ -145,8 +152,9 @@ cvg_history_moves(const CvgRel *rel, int *n)
 	}
 
 	/*
-	 * States are written back after moving, and then read again, so no move may begin where another ends.  If
-	 * two columns have exchanged names, earlier writes stay with the names until each column is written again.
+	 * States are written back after moving, and then read again, so no move may begin where another
+	 * ends.  If two columns have exchanged names, earlier writes stay with the names until each
+	 * column is written again.
 	 */
 	*n = 0;
 	for (int i = 0; i < found; i++)

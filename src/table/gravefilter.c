@@ -31,12 +31,13 @@
  * Place.  Keys that are numbers have these as hashes, and neighbours are often
  * written to together: 512 of them share a cache line, and have a bit each.
  *
- * Surveys.  After millions of deletes most bits are set, and so are those of keys that have come back.  A transaction
- * that has looked in vain very often therefore reads the table's tombstones into a larger filter of its own.  It gives
- * up when that costs more than its looks have, and tries again after twice as many.  New keys mostly lie above the old
- * ones, so the first survey leaves out what is below all keys so far.  A survey holds while no other transaction deletes
- * (deleters.c) and no subtransaction is rolled back, which may bring tombstones back.  Whoever rewrites a table's
- * tombstones has a lock that keeps its writers out.
+ * Surveys.  After millions of deletes most bits are set, and so are those of keys that have come
+ * back.  A transaction that has looked in vain very often therefore reads the table's tombstones
+ * into a larger filter of its own.  It gives up when that costs more than its looks have, and tries
+ * again after twice as many.  New keys mostly lie above the old ones, so the first survey leaves
+ * out what is below all keys so far.  A survey holds while no other transaction deletes
+ * (deleters.c) and no subtransaction is rolled back, which may bring tombstones back.  Whoever
+ * rewrites a table's tombstones has a lock that keeps its writers out.
  *
  * Crash: shared memory begins anew, without a filter.
  *
@@ -64,7 +65,10 @@
 /* The manager reads for so long at a time. */
 #define LEARN_BUDGET_MS	200
 
-/* Looks in vain before the first survey of a table, and how many tombstones can be read in the time of one look. */
+/*
+ * Looks in vain before the first survey of a table, and how many tombstones can be read in the time
+ * of one look.
+ */
 #define SURVEY_AFTER	256
 #define READ_PER_LOOK	64
 
@@ -76,7 +80,8 @@ typedef struct Survey
 {
 	Oid			relid;
 	uint64		calm;			/* cvg_deleters_calm() before the first of these looks */
-	int64		first;			/* the lowest hash of these looks, or with bits the lowest that they speak of */
+	int64		first;			/* the lowest hash of these looks, or with bits the lowest that they
+								 * speak of */
 	uint64		vain;
 	uint32		nbits;
 	uint32	   *bits;			/* NULL until the table has been read to its end */
@@ -119,7 +124,8 @@ bit_of(Oid relid, int64 keyhash, uint32 nbits)
 	uint64		high = (uint64) keyhash >> LINE_SHIFT;
 	uint64		line = hash_bytes_uint32_extended((uint32) high, (high >> 32) << 32 | relid);
 
-	return ((uint32) line * LINE_BITS + ((uint32) keyhash ^ (uint32) (line >> 32)) % LINE_BITS) & (nbits - 1);
+	return ((uint32) line * LINE_BITS + ((uint32) keyhash ^ (uint32) (line >> 32)) % LINE_BITS) &
+		(nbits - 1);
 }
 
 static uint32
@@ -177,7 +183,9 @@ begin_survey(Oid relid)
 
 	if (surveys.mcxt == NULL)
 	{
-		surveys.mcxt = AllocSetContextCreate(TopTransactionContext, "pg_converge surveys of tombstones", ALLOCSET_SMALL_SIZES);
+		surveys.mcxt = AllocSetContextCreate(TopTransactionContext,
+											 "pg_converge surveys of tombstones",
+											 ALLOCSET_SMALL_SIZES);
 		surveys.forget.func = forget_surveys;
 		MemoryContextRegisterResetCallback(surveys.mcxt, &surveys.forget);
 	}
@@ -226,7 +234,8 @@ survey_allows(const CvgShelfKey *key)
 	const Survey *survey = survey_of(key->relid);
 	uint32		bit;
 
-	if (survey == NULL || survey->bits == NULL || key->keyhash < survey->first || survey->calm != key->calm)
+	if (survey == NULL || survey->bits == NULL || key->keyhash < survey->first ||
+		survey->calm != key->calm)
 		return true;
 	bit = bit_of(key->relid, key->keyhash, survey->nbits);
 	return (survey->bits[bit / 32] & mask_of(bit)) != 0;
@@ -263,7 +272,8 @@ cvg_grave_possible(CvgDb *db, const CvgShelfKey *key)
 	version = pg_atomic_read_u32(&graves->version);
 	pg_read_barrier();
 	if (!is_complete(version) ||
-		(is_set(graves, table_bit_of(key->relid)) && is_set(graves, bit_of(key->relid, key->keyhash, CVG_GRAVE_BITS))))
+		(is_set(graves, table_bit_of(key->relid)) &&
+		 is_set(graves, bit_of(key->relid, key->keyhash, CVG_GRAVE_BITS))))
 		return survey_allows(key);
 	pg_read_barrier();
 	return pg_atomic_read_u32(&graves->version) != version;

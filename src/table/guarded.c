@@ -47,13 +47,15 @@ definition_of(Relation index)
 
 	/* so that functions which are not built in are qualified */
 	cvg_pin_setting(&nest, false, "search_path", "");
-	def = TextDatumGetCString(DirectFunctionCall1(pg_get_indexdef, ObjectIdGetDatum(RelationGetRelid(index))));
+	def = TextDatumGetCString(
+		DirectFunctionCall1(pg_get_indexdef, ObjectIdGetDatum(RelationGetRelid(index))));
 	cvg_codec_leave(nest);
 	using_at = strstr(def, " USING ");
 	initStringInfo(&out);
 	for (int i = 0; i < IndexRelationGetNumberOfKeyAttributes(index); i++)
 	{
-		CvgSlice	type = cvg_type_name(getBaseType(TupleDescAttr(RelationGetDescr(index), i)->atttypid));
+		CvgSlice	type =
+			cvg_type_name(getBaseType(TupleDescAttr(RelationGetDescr(index), i)->atttypid));
 
 		appendStringInfo(&out, "%.*s ", CVG_SLICE_ARGS(type));
 	}
@@ -65,8 +67,9 @@ definition_of(Relation index)
 static bool
 hashes_alike(Relation index, const IndexInfo *info, int column)
 {
-	TypeCacheEntry *entry = lookup_type_cache(TupleDescAttr(RelationGetDescr(index), column)->atttypid,
-											  TYPECACHE_EQ_OPR | TYPECACHE_HASH_EXTENDED_PROC);
+	TypeCacheEntry *entry =
+		lookup_type_cache(TupleDescAttr(RelationGetDescr(index), column)->atttypid,
+						  TYPECACHE_EQ_OPR | TYPECACHE_HASH_EXTENDED_PROC);
 	Oid			type = getBaseType(TupleDescAttr(RelationGetDescr(index), column)->atttypid);
 	Oid			collation = index->rd_indcollation[column];
 
@@ -92,7 +95,8 @@ check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 		if (col->crdt != NULL || (col->strategy != NULL && col->strategy->kind != CVG_STRATEGY_LWW))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("concurrent values of column \"%s\" are merged", get_attname(rel->relid, col->attnum, false)),
+					 errmsg("concurrent values of column \"%s\" are merged",
+							get_attname(rel->relid, col->attnum, false)),
 					 errdetail("What comes of that nobody has asked for."),
 					 errhint("Use converge.set_strategy() to have the latest write win.")));
 		if (col->unit < 0)
@@ -100,9 +104,12 @@ check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 		if (unit >= 0 && unit != col->unit)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("columns of index \"%s\" are written apart from each other", RelationGetRelationName(index)),
-					 errdetail("Two concurrent updates can make up a pair of values that nobody has asked for."),
-					 errhint("A CHECK constraint that names these columns, on every node, has them move together.")));
+					 errmsg("columns of index \"%s\" are written apart from each other",
+							RelationGetRelationName(index)),
+					 errdetail("Two concurrent updates can make up a pair of values that nobody "
+							   "has asked for."),
+					 errhint("A CHECK constraint that names these columns, on every node, "
+							 "has them move together.")));
 		unit = col->unit;
 	}
 }
@@ -128,31 +135,43 @@ cvg_guarded_check(Oid indexid, char **table_name)
 	char	   *definition = definition_of(index);
 
 	if (rel == NULL || rel->rootid != RelationGetRelid(table))
-		cvg_report_not_replicated(RelationGetRelationName(table), "Call converge.replicate() on every node.");
-	if (rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS || rel->desc->granularity != CVG_GRANULARITY_COLUMN)
+		cvg_report_not_replicated(RelationGetRelationName(table),
+								  "Call converge.replicate() on every node.");
+	if (rel->desc->on_delete != CVG_ON_DELETE_DELETE_WINS ||
+		rel->desc->granularity != CVG_GRANULARITY_COLUMN)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of table \"%s\" can come back with values that others have taken", RelationGetRelationName(table)),
-				 errdetail("It has to be replicated with on_delete => 'delete_wins' and granularity => 'column'."),
-				 errhint("On every node: converge.unreplicate(), then converge.replicate() with these options.")));
-	if (!info->ii_Unique || !index->rd_index->indisvalid || info->ii_ExclusionOps != NULL || indexid == rel->key_index)
+				 errmsg("rows of table \"%s\" can come back with values that others have taken",
+						RelationGetRelationName(table)),
+				 errdetail("It has to be replicated with on_delete => 'delete_wins' and "
+						   "granularity => 'column'."),
+				 errhint("On every node: converge.unreplicate(), "
+						 "then converge.replicate() with these options.")));
+	if (!info->ii_Unique || !index->rd_index->indisvalid || info->ii_ExclusionOps != NULL ||
+		indexid == rel->key_index)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("\"%s\" is no unique index beside the key of a table", RelationGetRelationName(index)),
+				 errmsg("\"%s\" is no unique index beside the key of a table",
+						RelationGetRelationName(index)),
 				 indexid == rel->key_index ?
-				 errhint("Keys are best made so that no two nodes give out the same: see converge.next_id().") : 0));
+					 errhint("Keys are best made so that no two nodes give out the same: "
+							 "see converge.next_id().") :
+					 0));
 	BuildSpeculativeIndexInfo(index, info);
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs; i++)
 	{
 		if (!hashes_alike(index, info, i))
 			ereport(ERROR,
 					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("values of type %s cannot be guarded", format_type_be(TupleDescAttr(RelationGetDescr(index), i)->atttypid)),
-					 errdetail("Column %d of index \"%s\" is of a type or collation whose values nodes do not know by the same number.",
+					 errmsg("values of type %s cannot be guarded",
+							format_type_be(TupleDescAttr(RelationGetDescr(index), i)->atttypid)),
+					 errdetail("Column %d of index \"%s\" is of a type or collation whose values "
+							   "nodes do not know by the same number.",
 							   i + 1, RelationGetRelationName(index))));
 	}
 	check_columns(rel, index, cvg_index_attrs(info));
-	*table_name = cvg_table_name(get_namespace_name(RelationGetNamespace(table)), RelationGetRelationName(table));
+	*table_name = cvg_table_name(get_namespace_name(RelationGetNamespace(table)),
+								 RelationGetRelationName(table));
 	table_close(table, NoLock);
 	index_close(index, NoLock);
 	return definition;
@@ -180,7 +199,9 @@ find_index(Relation relation, Oid rootid, const char *name)
 
 	foreach_oid(index, RelationGetIndexList(relation))
 	{
-		Oid			top = get_rel_relispartition(index) ? llast_oid(get_partition_ancestors(index)) : index;
+		Oid			top = get_rel_relispartition(index) ?
+			llast_oid(get_partition_ancestors(index)) :
+			index;
 
 		if (strcmp(get_rel_name(top), name) == 0 && IndexGetRelation(top, false) == rootid)
 			found = index;
@@ -189,7 +210,8 @@ find_index(Relation relation, Oid rootid, const char *name)
 }
 
 static void
-fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *table, const CvgGuardRow *row)
+fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *table,
+		const CvgGuardRow *row)
 {
 	CvgGuarded *guarded = &guards->indexes[guards->n++];
 	Relation	index;
@@ -198,20 +220,26 @@ fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *tab
 	if (!OidIsValid(guarded->index))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has no index \"%s\", whose values a majority guards", RelationGetRelationName(relation), row->index),
-				 errhint("Create it as on the other nodes, or give the guard up with converge.unique_here().")));
+				 errmsg("table \"%s\" has no index \"%s\", whose values a majority guards",
+						RelationGetRelationName(relation), row->index),
+				 errhint("Create it as on the other nodes, "
+						 "or give the guard up with converge.unique_here().")));
 	index = index_open(guarded->index, AccessShareLock);
 	if (!relation->rd_rel->relispartition && strcmp(definition_of(index), row->definition) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("index \"%s\" has another definition than when a majority began to guard its values", row->index),
+				 errmsg("index \"%s\" has another definition than when a majority began to guard "
+						"its values", row->index),
 				 errdetail("It was: %s.", row->definition),
-				 errhint("When it is the same on all nodes, call converge.unique_everywhere() again.")));
+				 errhint("When it is the same on all nodes, "
+						 "call converge.unique_everywhere() again.")));
 	guarded->info = index_info(index);
 	BuildSpeculativeIndexInfo(index, guarded->info);
 	guarded->attrs = cvg_index_attrs(guarded->info);
-	guarded->place = hash_combine64(hash_bytes_extended((const unsigned char *) table, strlen(table), 0),
-									hash_bytes_extended((const unsigned char *) row->index, strlen(row->index), 0));
+	guarded->place =
+		hash_combine64(hash_bytes_extended((const unsigned char *) table, strlen(table), 0),
+					   hash_bytes_extended((const unsigned char *) row->index, strlen(row->index),
+										   0));
 	index_close(index, NoLock);
 }
 
@@ -219,7 +247,8 @@ fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *tab
 static CvgGuards *
 build_guards(Relation relation, const CvgRel *rel)
 {
-	char	   *table = cvg_table_name(get_namespace_name(get_rel_namespace(rel->rootid)), get_rel_name(rel->rootid));
+	char	   *table = cvg_table_name(get_namespace_name(get_rel_namespace(rel->rootid)),
+									   get_rel_name(rel->rootid));
 	List	   *rows = cvg_guard_rows(table);
 	EState	   *estate;
 	MemoryContext old;
@@ -283,23 +312,29 @@ cvg_guards_verify(const char *renamed)
 		RangeVar   *name = makeRangeVarFromNameList(cvg_name_list(row->table));
 
 		/* the user need not have any privilege on its schema */
-		Relation	relation = try_table_open(cvg_relation_named(name->schemaname, name->relname), AccessShareLock);
+		Relation	relation = try_table_open(cvg_relation_named(name->schemaname, name->relname),
+											  AccessShareLock);
 
 		if (relation != NULL)
 		{
 			(void) cvg_guards_of(relation);
 			table_close(relation, NoLock);
 		}
-		else if (renamed != NULL && (strcmp(name->relname, renamed) == 0 || strcmp(name->schemaname, renamed) == 0))
+		else if (renamed != NULL &&
+				 (strcmp(name->relname, renamed) == 0 || strcmp(name->schemaname, renamed) == 0))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_IN_USE),
-					 errmsg("cannot rename \"%s\" while a majority guards the values of index \"%s\"", renamed, row->index),
-					 errhint("Use converge.unique_here() before, and converge.unique_everywhere() when all nodes have the new name.")));
+					 errmsg("cannot rename \"%s\" while a majority guards the values of index "
+							"\"%s\"", renamed, row->index),
+					 errhint("Use converge.unique_here() before, "
+							 "and converge.unique_everywhere() when all nodes have the new "
+							 "name.")));
 	}
 }
 
 bool
-cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot, uint64 *place)
+cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot,
+				  uint64 *place)
 {
 	Datum		values[INDEX_MAX_KEYS];
 	bool		nulls[INDEX_MAX_KEYS];
@@ -308,7 +343,8 @@ cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTable
 	if (!cvg_wanted_values(guarded->info, slot, guards->estate, values, nulls))
 		return false;
 	index = index_open(guarded->index, AccessShareLock);
-	*place = hash_combine64(guarded->place, (uint64) cvg_wanted_hash(index, guarded->info, values, nulls));
+	*place = hash_combine64(guarded->place,
+							(uint64) cvg_wanted_hash(index, guarded->info, values, nulls));
 	index_close(index, AccessShareLock);
 	return true;
 }

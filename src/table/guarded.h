@@ -3,9 +3,9 @@
  * guarded.h
  *	  Guarded indexes: each value belongs to one row at a time, across all nodes.
  *
- * Voters know a value by its *place*: a hash of the value and of the names of its table and index.  All
- * nodes must compute the same hash, so the guard also records the definition of the index, and an index
- * whose definition has changed is not used for it.
+ * Voters know a value by its *place*: a hash of the value and of the names of its table and index.
+ * All nodes must compute the same hash, so the guard also records the definition of the index, and
+ * an index whose definition has changed is not used for it.
  *
  *-------------------------------------------------------------------------
  */
@@ -39,12 +39,16 @@ extern bool cvg_guards_none;
 extern const CvgGuards *cvg_guards_of(Relation relation);
 
 /* The place of a row's value in a guarded index; false if the row excludes no others. */
-extern bool cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded, TupleTableSlot *slot, uint64 *place);
+extern bool cvg_guarded_place(const CvgGuards *guards, const CvgGuarded *guarded,
+							  TupleTableSlot *slot, uint64 *place);
 
 /* ERROR unless this index can be guarded.  Returns its definition, and the name of its table. */
 extern char *cvg_guarded_check(Oid index, char **table);
 
-/* After DDL: ERROR if a guarded index is gone or has changed.  renamed is the old name of a table or schema, or NULL. */
+/*
+ * After DDL: ERROR if a guarded index is gone or has changed.  renamed is the old name of a table
+ * or schema, or NULL.
+ */
 extern void cvg_guards_verify(const char *renamed);
 
 #endif							/* CVG_TABLE_GUARDED_H */

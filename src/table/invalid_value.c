@@ -66,7 +66,8 @@ cvg_invalid_add(CvgInvalid **list, CvgRel *rel, int column, CvgValue value, cons
 {
 	CvgInvalid *invalid = palloc(sizeof(CvgInvalid));
 
-	reason = psprintf("column \"%s\": %s", cvg_slice_string(rel->desc->columns[column].name), reason);
+	reason = psprintf("column \"%s\": %s", cvg_slice_string(rel->desc->columns[column].name),
+					  reason);
 	*invalid = (CvgInvalid) {column, value, reason, *list};
 	*list = invalid;
 }

@@ -33,18 +33,27 @@ typedef struct CvgInvalid
 
 extern bool cvg_invalid_allowed;
 
-/* Can a value or a row cause this error?  All errors of merge functions arrive as ERRCODE_EXTERNAL_ROUTINE_EXCEPTION. */
+/*
+ * Can a value or a row cause this error?  All errors of merge functions arrive as
+ * ERRCODE_EXTERNAL_ROUTINE_EXCEPTION.
+ */
 extern bool cvg_invalid_error(int sqlerrcode);
 
-/* Is the error about the server, and so transient?  Any other error of a merge function is blamed on the row. */
+/*
+ * Is the error about the server, and so transient?  Any other error of a merge function is blamed
+ * on the row.
+ */
 extern bool cvg_invalid_is_not(int sqlerrcode);
 
-/* Call fn(arg) in a subtransaction.  Returns NULL, or an error that a value can cause; others are rethrown. */
+/*
+ * Call fn(arg) in a subtransaction.  Returns NULL, or an error that a value can cause; others are
+ * rethrown.
+ */
 extern const ErrorData *cvg_invalid_attempt(CvgAttemptFn fn, void *arg);
 
 /*
- * Decode a column's value.  An invalid one is added to the list and returned as NULL, or is an ERROR if invalid
- * values are not allowed or there is no list.
+ * Decode a column's value.  An invalid one is added to the list and returned as NULL, or is an
+ * ERROR if invalid values are not allowed or there is no list.
  */
 extern Datum cvg_invalid_get(CvgInvalid **invalid, CvgRel *rel, int column, CvgValue value,
 							bool *isnull);

@@ -86,7 +86,8 @@ append_value(StringInfo out, CvgSlice type_form, CvgValue value)
 		appendStringInfoString(out, conversion.text);
 	else if (value.kind == CVG_VALUE_TEXT || conversion.type == TEXTOID ||
 			 conversion.type == VARCHAROID)
-		appendBinaryStringInfo(out, bytes, pg_encoding_verifymbstr(GetDatabaseEncoding(), bytes, len));
+		appendBinaryStringInfo(out, bytes,
+							   pg_encoding_verifymbstr(GetDatabaseEncoding(), bytes, len));
 	else
 	{
 		appendStringInfoString(out, "\\x");

@@ -71,7 +71,8 @@ cvg_row_written_since(Relation leaf, CvgRel *info, const CvgKey *key, CommandId 
 	{
 		HeapTupleHeader header = ExecFetchSlotHeapTuple(slot, false, NULL)->t_data;
 
-		if (!TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header)) || HeapTupleHeaderGetCmin(header) < command)
+		if (!TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(header)) ||
+			HeapTupleHeaderGetCmin(header) < command)
 			continue;
 		command = HeapTupleHeaderGetCmin(header);
 		last = cvg_copy_row(leaf, slot);
@@ -91,7 +92,9 @@ cvg_row_is_there(Relation leaf, CvgRel *info, const CvgKey *key, Snapshot snapsh
 	return found;
 }
 
-/* Look in one plain table or leaf, and fill in the answer.  True if it has the row, with a state. */
+/*
+ * Look in one plain table or leaf, and fill in the answer.  True if it has the row, with a state.
+ */
 static bool
 fetch_from_leaf(Oid relid, const CvgKey *key, Snapshot snapshot, CvgFetchAnswer *answer)
 {
@@ -128,7 +131,8 @@ fetch_shelved(CvgShelf shelf, CvgRel *root, const CvgKey *key,
 	answer->state = row.state;
 	answer->image = row.image;
 	reader = cvg_reader(row.image);
-	answer->descriptor = row.image.len > 0 ? cvg_descriptor_bytes(cvg_get_u64(&reader)) : cvg_slice(NULL, 0);
+	answer->descriptor = row.image.len > 0 ? cvg_descriptor_bytes(cvg_get_u64(&reader)) :
+											 cvg_slice(NULL, 0);
 	return true;
 }
 
@@ -156,7 +160,8 @@ cvg_row_lookup_with(CvgRel *root, CvgSlice bytes, CvgFetchAnswer *answer, CvgFet
 
 	foreach_oid(relid, unreadable ? NIL : cvg_table_tree(root->relid, AccessShareLock))
 	{
-		if (get_rel_relkind(relid) == RELKIND_RELATION && fetch_from_leaf(relid, &key, snapshot, answer))
+		if (get_rel_relkind(relid) == RELKIND_RELATION &&
+			fetch_from_leaf(relid, &key, snapshot, answer))
 			break;
 	}
 	/* a tombstone beside a row that does not know of it means that somebody has put the row back */

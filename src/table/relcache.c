@@ -52,7 +52,9 @@ static uint64 changes_heard = 0;	/* of tables, schemas and types */
 static void
 add_source(CvgRel *rel, int cacheid, Oid oid)
 {
-	rel->sources = list_append_unique_int(rel->sources, (int) GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid)));
+	rel->sources =
+		list_append_unique_int(rel->sources,
+							   (int) GetSysCacheHashValue1(cacheid, ObjectIdGetDatum(oid)));
 }
 
 /*
@@ -68,7 +70,8 @@ note_sources(CvgRel *rel, Relation root)
 	for (int i = 0; i < tupdesc->natts; i++)
 	{
 		Oid			type = TupleDescAttr(tupdesc, i)->atttypid; /* 0 if the column is dropped */
-		Oid			involved[] = {type, get_element_type(type), OidIsValid(type) ? getBaseType(type) : InvalidOid};
+		Oid			involved[] = {type, get_element_type(type),
+								  OidIsValid(type) ? getBaseType(type) : InvalidOid};
 
 		for (int j = 0; j < lengthof(involved); j++)
 		{
@@ -140,7 +143,8 @@ rel_xact_callback(XactEvent event, void *arg)
 static void
 init_cache(void)
 {
-	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info", ALLOCSET_SMALL_SIZES);
+	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info",
+										   ALLOCSET_SMALL_SIZES);
 	rel_cache = CVG_HASH_CREATE("pg_converge relations", Oid, RelEntry, TopMemoryContext);
 	CacheRegisterRelcacheCallback(rel_inval, (Datum) 0);
 	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_inval, (Datum) 0);
@@ -166,7 +170,8 @@ plain_column(CvgDescriptor *desc, const char *name)
 {
 	int			i = cvg_descriptor_column(desc, cvg_slice_cstring(name));
 
-	if (i < 0 || desc->columns[i].keypos > 0 || (desc->columns[i].flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
+	if (i < 0 || desc->columns[i].keypos > 0 ||
+		(desc->columns[i].flags & (CVG_COL_GENERATED | CVG_COL_MERGED)))
 		return NULL;
 	return &desc->columns[i];
 }
@@ -179,7 +184,8 @@ read_options(Oid relid, CvgDescriptor *desc)
 	int			n = cvg_column_strategies(relid, &rows);
 	CvgColumn  *col;
 
-	foreach_ptr(CvgGroupMember, member, desc->granularity == CVG_GRANULARITY_COLUMN ? cvg_groups_read(relid) : NIL)
+	foreach_ptr(CvgGroupMember, member,
+				desc->granularity == CVG_GRANULARITY_COLUMN ? cvg_groups_read(relid) : NIL)
 	{
 		if ((col = plain_column(desc, NameStr(member->attname))) != NULL)
 			col->unit = member->unit;
@@ -326,7 +332,8 @@ map_columns(CvgRel *rel, Relation relation)
 		int			j = column_of(rel->desc, att);
 		CvgRelColumn *col;
 
-		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 && att->atttypid == cvg_row_state_oid())
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
+			att->atttypid == cvg_row_state_oid())
 			rel->state_attnum = i + 1;
 		if (att->attisdropped || j < 0)
 			continue;
@@ -334,7 +341,8 @@ map_columns(CvgRel *rel, Relation relation)
 		col->attnum = i + 1;
 		cvg_codec_init(&col->codec, att->atttypid, att->atttypmod, rel->mcxt);
 		if (rel->desc->columns[j].flags & CVG_COL_STRATEGY)
-			col->strategy = cvg_strategy_known(rel->desc->columns[j].strategy, col->codec.base, rel->mcxt);
+			col->strategy = cvg_strategy_known(rel->desc->columns[j].strategy, col->codec.base,
+											   rel->mcxt);
 		if (rel->desc->columns[j].flags & CVG_COL_MERGED)
 			col->crdt = cvg_crdt_of_type(att->atttypid);
 		rel->has_strategies |= col->strategy != NULL;
@@ -371,7 +379,8 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 {
 	CvgRel	   *rel = palloc0(sizeof(CvgRel));
 	CvgDescriptor *desc;
-	Relation	root = rootid == RelationGetRelid(relation) ? relation : table_open(rootid, AccessShareLock);
+	Relation	root = rootid == RelationGetRelid(relation) ? relation :
+															  table_open(rootid, AccessShareLock);
 	CvgBuf		buf = cvg_new_buf();
 
 	rel->mcxt = CurrentMemoryContext;
@@ -383,11 +392,13 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	desc = build_descriptor(root, reg);
 	if (root != relation)
 		table_close(root, NoLock);
-	rel->key_index = rootid == rel->relid ? reg->key_index : index_of_partition(relation, rootid, reg->key_index);
+	rel->key_index = rootid == rel->relid ? reg->key_index :
+											index_of_partition(relation, rootid, reg->key_index);
 	if (!OidIsValid(rel->key_index))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("partition \"%s\" lacks the key index of its replicated root", RelationGetRelationName(relation))));
+				 errmsg("partition \"%s\" lacks the key index of its replicated root",
+						RelationGetRelationName(relation))));
 	cvg_descriptor_encode(desc, &buf);
 	rel->desc_bytes = cvg_buf_slice(&buf);
 	desc->hash = cvg_descriptor_hash(rel->desc_bytes);
@@ -403,7 +414,10 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	return rel;
 }
 
-/* Build an entry and cache it.  Without a rootid the relation is not replicated, and the result is NULL. */
+/*
+ * Build an entry and cache it.  Without a rootid the relation is not replicated, and the result is
+ * NULL.
+ */
 static CvgRel *
 add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored)
 {
@@ -414,7 +428,8 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 
 	if (OidIsValid(rootid))
 	{
-		MemoryContext mcxt = AllocSetContextCreate(stale_contexts, "pg_converge relation info", ALLOCSET_SMALL_SIZES);
+		MemoryContext mcxt = AllocSetContextCreate(stale_contexts, "pg_converge relation info",
+												   ALLOCSET_SMALL_SIZES);
 		MemoryContext old = MemoryContextSwitchTo(mcxt);
 
 		/* an error leaves mcxt to the end of the transaction */
@@ -469,7 +484,9 @@ CvgRel *
 cvg_rel_restored(Relation relation, const Trigger *trigger)
 {
 	Oid			relid = RelationGetRelid(relation);
-	Oid			rootid = relation->rd_rel->relispartition ? llast_oid(get_partition_ancestors(relid)) : relid;
+	Oid			rootid = relation->rd_rel->relispartition ?
+		llast_oid(get_partition_ancestors(relid)) :
+		relid;
 	RelEntry   *entry;
 	Relation	root;
 	CvgRegistration reg = {0};
@@ -479,7 +496,9 @@ cvg_rel_restored(Relation relation, const Trigger *trigger)
 	if (entry != NULL && entry->restored)
 		return entry->rel;
 	root = table_open(rootid, AccessShareLock);
-	reg.key_index = trigger != NULL && trigger->tgnargs > 0 ? cvg_key_named(rootid, trigger->tgargs, trigger->tgnargs) : cvg_primary_key(root);
+	reg.key_index = trigger != NULL && trigger->tgnargs > 0 ?
+		cvg_key_named(rootid, trigger->tgargs, trigger->tgnargs) :
+		cvg_primary_key(root);
 	table_close(root, NoLock);
 	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true) : NULL;
 }

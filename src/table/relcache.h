@@ -15,7 +15,10 @@
 
 #include "table/relinfo.h"
 
-/* Info of a locked relation; NULL if it is not replicated.  ERROR if it has lost its _converge column or its key. */
+/*
+ * Info of a locked relation; NULL if it is not replicated.  ERROR if it has lost its _converge
+ * column or its key.
+ */
 extern CvgRel *cvg_rel(Relation rel);
 extern CvgRel *cvg_rel_by_oid(Oid relid);
 
@@ -25,13 +28,19 @@ extern CvgRel *cvg_rel_if_cached(Oid relid);
 /* Like cvg_replicated_oid(), but faster for a table that is cached. */
 extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
 
-/* Of a relation that is not replicated, by the key that the trigger's arguments name, or the primary one.  NULL if it lacks that. */
+/*
+ * Of a relation that is not replicated, by the key that the trigger's arguments name, or the
+ * primary one.  NULL if it lacks that.
+ */
 extern CvgRel *cvg_rel_restored(Relation rel, const Trigger *trigger);
 
 /* Does the text name a strategy, for any type? */
 extern bool cvg_strategy_is_name(const char *text);
 
-/* The named strategy for a column of that type; lww if the name is unknown or does not suit the type. */
+/*
+ * The named strategy for a column of that type; lww if the name is unknown or does not suit the
+ * type.
+ */
 extern CvgStrategy *cvg_strategy_known(CvgSlice text, Oid type, MemoryContext mcxt);
 
 /* Can the counter strategy be used with this type? */

@@ -3,15 +3,16 @@
  * relkey.c
  *	  The key of a replicated table: bytes, values, hashing and comparing.
  *
- * We look a row up by its key before we know whether the column accepts that value.  So keys are read
- * without domain checks and declared lengths, and a row whose key violates these is found, merged and
- * quarantined like any other (invalid_value.h).
+ * We look a row up by its key before we know whether the column accepts that value.  So keys are
+ * read without domain checks and declared lengths, and a row whose key violates these is found,
+ * merged and quarantined like any other (invalid_value.h).
  *
- * An unreadable key has no value here at all: a number that is too large, say, or a label that an enum does not have
- * yet.  A row of the table can have it only in a former form (apply/sweep.c).  The shelves store it as a NULL, which no
- * other key contains, followed by the text of its values.  That text does not depend on the type, so whoever has a
- * value can check whether something arrived for its key while it was unreadable, without knowing when that changed. The
- * hashes of unreadable keys are adjacent.
+ * An unreadable key has no value here at all: a number that is too large, say, or a label that an
+ * enum does not have yet.  A row of the table can have it only in a former form (apply/sweep.c).
+ * The shelves store it as a NULL, which no other key contains, followed by the text of its values.
+ * That text does not depend on the type, so whoever has a value can check whether something arrived
+ * for its key while it was unreadable, without knowing when that changed. The hashes of unreadable
+ * keys are adjacent.
  *
  *-------------------------------------------------------------------------
  */
@@ -89,9 +90,11 @@ cvg_rel_init_key(CvgRel *rel)
 	{
 		CvgKeyColumn *kc = &rel->keys[i];
 		const CvgCodec *codec = &rel->columns[rel->desc->keycols[i]].codec;
-		Oid			hash = lookup_type_cache(codec->base, TYPECACHE_HASH_EXTENDED_PROC)->hash_extended_proc;
+		Oid			hash =
+			lookup_type_cache(codec->base, TYPECACHE_HASH_EXTENDED_PROC)->hash_extended_proc;
 		Oid			eq = scankeys[i].sk_func.fn_oid;
-		bool		has_length = codec->base == VARCHAROID || codec->base == BPCHAROID || codec->base == BITOID || codec->base == VARBITOID;
+		bool		has_length = codec->base == VARCHAROID || codec->base == BPCHAROID ||
+			codec->base == BITOID || codec->base == VARBITOID;
 
 		kc->eq = scankeys[i].sk_func;
 		kc->collation = scankeys[i].sk_collation;
@@ -151,8 +154,8 @@ hash_key_column(CvgRel *rel, int i, Datum value)
 }
 
 /*
- * Bulk work visits keys roughly in order, and its searches of the index on the hash should be in order too.
- * So a leading number also leads the hash, and a birth hashes to its stamp.
+ * Bulk work visits keys roughly in order, and its searches of the index on the hash should be in
+ * order too.  So a leading number also leads the hash, and a birth hashes to its stamp.
  */
 int64
 cvg_key_hash(CvgRel *rel, const CvgKey *k)
@@ -269,7 +272,8 @@ cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 
 		/* a renamed label keeps its hash */
 		if (!cvg_codec_is_lost(&kc->codec, value) &&
-			!DatumGetBool(FunctionCall2Coll(&kc->eq, kc->collation, cvg_rel_key_datum(rel, i, value), values[i])))
+			!DatumGetBool(FunctionCall2Coll(&kc->eq, kc->collation,
+											cvg_rel_key_datum(rel, i, value), values[i])))
 			return false;
 	}
 	return true;

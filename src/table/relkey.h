@@ -32,13 +32,19 @@ extern void cvg_rel_key_values(CvgRel *rel, TupleTableSlot *slot, Datum *values)
 /* Append the key values of a tuple (slot of this relation) as in a change. */
 extern void cvg_rel_put_key(CvgRel *rel, TupleTableSlot *slot, CvgBuf *out);
 
-/* A hash for finding tombstones and quarantined rows.  Keys that their operators call equal, like 1.0 and 1.00, share it. */
+/*
+ * A hash for finding tombstones and quarantined rows.  Keys that their operators call equal, like
+ * 1.0 and 1.00, share it.
+ */
 extern int64 cvg_key_hash(CvgRel *rel, const CvgKey *key);
 
 /* Hash stored key bytes; false if they contain an enum label that no longer exists. */
 extern bool cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash);
 
-/* Decode key bytes, or value i of a key, ignoring declared lengths and domains.  ERROR on bad bytes. */
+/*
+ * Decode key bytes, or value i of a key, ignoring declared lengths and domains.  ERROR on bad
+ * bytes.
+ */
 extern void cvg_rel_decode_key(CvgRel *rel, CvgSlice key, Datum *values);
 extern Datum cvg_rel_key_datum(CvgRel *rel, int i, CvgValue value);
 
@@ -61,7 +67,10 @@ cvg_rel_key_is_unreadable(const CvgRel *rel, CvgSlice key)
 	return !(rel->desc->flags & CVG_DESC_KEYLESS) && key.len > 0 && key.data[0] == 0;
 }
 
-/* Convert any key to the form of an unreadable one, and that form back to key bytes with text values. */
+/*
+ * Convert any key to the form of an unreadable one, and that form back to key bytes with text
+ * values.
+ */
 extern CvgSlice cvg_rel_unreadable_key(CvgRel *rel, CvgSlice key);
 extern CvgSlice cvg_rel_unreadable_key_values(CvgSlice key);
 

@@ -22,11 +22,13 @@
 #include "utils/snapmgr.h"
 
 static void
-log_row(const CvgRel *root, uint64 hash, CvgSlice descriptor, CvgSlice state, CvgSlice key, CvgSlice image)
+log_row(const CvgRel *root, uint64 hash, CvgSlice descriptor, CvgSlice state, CvgSlice key,
+		CvgSlice image)
 {
 	CvgBuf	   *out = cvg_xactlog_begin(hash, descriptor, CVG_OP_INSERT, state);
 
-	cvg_change_whole_row(out, root->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : key, image);
+	cvg_change_whole_row(out, root->desc->flags & CVG_DESC_KEYLESS ? cvg_slice(NULL, 0) : key,
+						 image);
 	cvg_xactlog_end();
 }
 
@@ -48,7 +50,9 @@ log_live_row(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 	*said = true;
 }
 
-/* A transaction that takes a row out of the quarantine holds this lock, so it ends before we look. */
+/*
+ * A transaction that takes a row out of the quarantine holds this lock, so it ends before we look.
+ */
 static bool
 log_shelved_row(CvgRel *root, CvgSlice key)
 {
@@ -90,7 +94,8 @@ relog_live_row(CvgRel *info, TupleTableSlot *slot, void *arg)
 static void
 relog_shelf(CvgRel *root, CvgShelf shelf)
 {
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row logged again", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row logged again",
+											   ALLOCSET_DEFAULT_SIZES);
 	CvgShelfScan scan;
 	CvgShelved	row;
 	Snapshot	snapshot;

@@ -28,7 +28,10 @@
  */
 extern bool cvg_relog_row(CvgRel *root, CvgSlice key);
 
-/* All rows of a table and its partitions: live, quarantined and deleted.  The caller's lock keeps writers out. */
+/*
+ * All rows of a table and its partitions: live, quarantined and deleted.  The caller's lock keeps
+ * writers out.
+ */
 extern void cvg_relog_table(Oid rootid);
 
 #endif							/* CVG_TABLE_RELOG_H */

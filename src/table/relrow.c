@@ -151,7 +151,9 @@ cvg_rel_scan(CvgRel *rel, Relation relation, Snapshot snapshot, CvgRowFn fn, voi
 {
 	TupleTableSlot *slot = table_slot_create(relation, NULL);
 	TableScanDesc scan = cvg_table_beginscan(relation, snapshot);
-	MemoryContext context = AllocSetContextCreate(CurrentMemoryContext, "pg_converge row of a table", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext context = AllocSetContextCreate(CurrentMemoryContext,
+												  "pg_converge row of a table",
+												  ALLOCSET_DEFAULT_SIZES);
 	bool		go_on = true;
 
 	while (go_on && table_scan_getnextslot(scan, ForwardScanDirection, slot))
@@ -184,8 +186,8 @@ cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg)
 }
 
 /*
- * The planner runs the constant parts of the table's indexes and statistics, which are the owner's code.  So only
- * the names are looked up as the superuser.
+ * The planner runs the constant parts of the table's indexes and statistics, which are the owner's
+ * code.  So only the names are looked up as the superuser.
  */
 char *
 cvg_ask_table(const char *query, Oid relid)
@@ -196,7 +198,8 @@ cvg_ask_table(const char *query, Oid relid)
 	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
 	char	   *answer;
 
-	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) != SPI_OK_SELECT)
+	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) !=
+		SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", query);
 	MemoryContextSwitchTo(caller.mcxt);
 	answer = cvg_sql_text(0, 1);
@@ -209,5 +212,8 @@ cvg_ask_table(const char *query, Oid relid)
 bool
 cvg_has_rows(Oid relid, const char *condition)
 {
-	return strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)", cvg_own_rows(relid), condition), relid), "t") == 0;
+	return strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s WHERE %s)",
+										 cvg_own_rows(relid), condition),
+								relid),
+				  "t") == 0;
 }

@@ -16,8 +16,9 @@
 #include "table/states.h"
 
 /*
- * The state of a row, in the present units; empty if it has none.  A state outside the table (states.h) is the
- * latest one, which stays valid only while the caller holds the row, or the one that the snapshot sees.
+ * The state of a row, in the present units; empty if it has none.  A state outside the table
+ * (states.h) is the latest one, which stays valid only while the caller holds the row, or the one
+ * that the snapshot sees.
  */
 extern CvgSlice cvg_rel_state(CvgRel *rel, TupleTableSlot *slot);
 extern CvgSlice cvg_rel_state_as_of(CvgRel *rel, TupleTableSlot *slot, Snapshot snapshot);
@@ -30,9 +31,13 @@ extern void cvg_rel_find_entry(CvgRel *rel, const CvgKey *key, Snapshot snapshot
 extern CvgSlice cvg_rel_present_state(const CvgRel *rel, CvgSlice state);
 
 /* Apply moves of units to a state.  Returns the input if nothing moves. */
-extern CvgSlice cvg_rel_move_units(const CvgRel *rel, CvgSlice state, const CvgUnitMove *moves, int n);
+extern CvgSlice cvg_rel_move_units(const CvgRel *rel, CvgSlice state, const CvgUnitMove *moves,
+								   int n);
 
-/* Set the state column of a virtual slot, if the table has one.  The state must live as long as the slot's values. */
+/*
+ * Set the state column of a virtual slot, if the table has one.  The state must live as long as the
+ * slot's values.
+ */
 extern void cvg_rel_set_state(const CvgRel *rel, TupleTableSlot *slot, Datum state);
 
 /* ---- rows that are written anew ---- */
@@ -48,7 +53,8 @@ typedef struct CvgReplaced
 
 /* Start an empty list, with room for the state and for all columns that merge. */
 extern void cvg_replaced_init(CvgReplaced *replaced, CvgRel *rel);
-extern void cvg_replaced_init_all(CvgReplaced *replaced, CvgRel *rel);	/* any column may be replaced */
+/* any column may be replaced */
+extern void cvg_replaced_init_all(CvgReplaced *replaced, CvgRel *rel);
 extern void cvg_replaced_add(CvgReplaced *replaced, AttrNumber attnum, Datum value,
 							 bool isnull);
 
@@ -57,21 +63,33 @@ extern void cvg_replaced_state(CvgReplaced *replaced, AttrNumber state_attnum, C
 
 /* ---- whole rows ---- */
 
-/* Append the image of a row: all stored columns, with the key.  The invalid values override those in the slot. */
+/*
+ * Append the image of a row: all stored columns, with the key.  The invalid values override those
+ * in the slot.
+ */
 struct CvgInvalid;
 extern void cvg_rel_put_image(CvgRel *rel, TupleTableSlot *slot, const struct CvgInvalid *invalid,
 							  CvgBuf *out);
 
-/* Called for each row, in a memory context that is reset afterwards.  Returns false to stop the scan. */
+/*
+ * Called for each row, in a memory context that is reset afterwards.  Returns false to stop the
+ * scan.
+ */
 typedef bool (*CvgRowFn) (CvgRel *rel, TupleTableSlot *slot, void *arg);
 
 /* Call fn for each row of one relation that the snapshot sees.  Returns false if fn stopped it. */
 extern bool cvg_rel_scan(CvgRel *rel, Relation relation, Snapshot snapshot, CvgRowFn fn, void *arg);
 
-/* Scan the latest rows, as the owner and inside cvg_codec_enter().  The caller's lock keeps writers out. */
+/*
+ * Scan the latest rows, as the owner and inside cvg_codec_enter().  The caller's lock keeps writers
+ * out.
+ */
 extern bool cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg);
 
-/* Run a query about all rows of a table ($1) as its owner, and return its one value as text, or NULL. */
+/*
+ * Run a query about all rows of a table ($1) as its owner, and return its one value as text, or
+ * NULL.
+ */
 extern char *cvg_ask_table(const char *query, Oid relid);
 
 /* Does it have a row for which this SQL condition holds? */
@@ -79,12 +97,18 @@ extern bool cvg_has_rows(Oid relid, const char *condition);
 
 /* ---- truncate.c ---- */
 
-/* TRUNCATE ONLY, whatever foreign keys refer to the table: the caller fills it again in this transaction. */
+/*
+ * TRUNCATE ONLY, whatever foreign keys refer to the table: the caller fills it again in this
+ * transaction.
+ */
 extern void cvg_truncate(Oid relid);
 
 /* ---- earlier.c ---- */
 
-/* The moves from former units to the present ones, or NULL.  Those with "before" come last: live rows do not need them. */
+/*
+ * The moves from former units to the present ones, or NULL.  Those with "before" come last: live
+ * rows do not need them.
+ */
 extern CvgUnitMove *cvg_history_moves(const CvgRel *rel, int *n);
 
 /*

@@ -72,23 +72,29 @@ order_value(CvgBuf *out, size_t start, CvgSlice form)
 	cvg_put_value(out, ordered.kind, ordered.bytes.data, ordered.bytes.len);
 }
 
-/* ERROR if a command waits for the table.  Only ALTER TABLE and the like have to wait for a reader. */
+/*
+ * ERROR if a command waits for the table.  Only ALTER TABLE and the like have to wait for a reader.
+ */
 static void
 give_way(Hashing *h)
 {
-	if (!h->gives_way || ++h->rows % LOOK_ROWS != 0 || !cvg_has_passed(h->looked_at, GetCurrentTimestamp(), LOOK_MS))
+	if (!h->gives_way || ++h->rows % LOOK_ROWS != 0 ||
+		!cvg_has_passed(h->looked_at, GetCurrentTimestamp(), LOOK_MS))
 		return;
 	h->looked_at = GetCurrentTimestamp();
 	if (cvg_trusted_sql("SELECT FROM pg_catalog.pg_locks l "
 						"WHERE l.locktype OPERATOR(pg_catalog.=) 'relation' AND NOT l.granted "
 						"AND l.mode OPERATOR(pg_catalog.=) 'AccessExclusiveLock' "
-						"AND l.relation OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid FROM pg_catalog.pg_partition_tree($1)) "
-						"AND l.database OPERATOR(pg_catalog.=) (SELECT d.oid FROM pg_catalog.pg_database d "
+						"AND l.relation OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid "
+						"FROM pg_catalog.pg_partition_tree($1)) "
+						"AND l.database OPERATOR(pg_catalog.=) (SELECT d.oid "
+						"FROM pg_catalog.pg_database d "
 						"WHERE d.datname OPERATOR(pg_catalog.=) pg_catalog.current_database())",
 						"o", RelationGetRelid(h->root)) > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
-				 errmsg("the comparison of table \"%s\" gives way to a command that waits for the table",
+				 errmsg("the comparison of table \"%s\" gives way to a command that waits for the "
+						"table",
 						RelationGetRelationName(h->root)),
 				 errhint("Compare again when it is done.")));
 }

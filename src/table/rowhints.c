@@ -41,7 +41,10 @@
 #define RUN_SHIFT		3
 #define RUN_KEYS		(1 << RUN_SHIFT)
 
-/* In a hint, from its low end: line pointer, which key of the run has it, some bits of the hash, block. */
+/*
+ * In a hint, from its low end: line pointer, which key of the run has it, some bits of the hash,
+ * block.
+ */
 #define OFFSET_BITS		13
 #define HASH_BITS		(32 - OFFSET_BITS - RUN_SHIFT)
 
@@ -52,7 +55,8 @@ static pg_atomic_uint64 *
 word_of(bool of_key, CvgHinted what, Oid relid, int64 keyhash, uint32 *mark)
 {
 	uint64		n = of_key ? (uint64) keyhash : (uint64) keyhash >> RUN_SHIFT;
-	uint64		seed = ((uint64) relid << 32 | MyDatabaseId) + (n >> 32) * UINT64CONST(0x9E3779B97F4A7C15);
+	uint64		seed = ((uint64) relid << 32 | MyDatabaseId) +
+		(n >> 32) * UINT64CONST(0x9E3779B97F4A7C15);
 	uint64		hash = hash_bytes_uint32_extended((uint32) n, seed + 2 * what + of_key);
 
 	*mark = (uint32) (hash >> 32) >> (32 - HASH_BITS);
@@ -89,7 +93,8 @@ cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places
 	for (int i = 0; cvg_row_hints != NULL && i < CVG_MAX_HINTS; i++)
 	{
 		uint32		mark;
-		pg_atomic_uint64 *word = word_of(i == 0, what, relid, keyhash, &mark);	/* the key's, then the run's */
+		/* the key's, then the run's */
+		pg_atomic_uint64 *word = word_of(i == 0, what, relid, keyhash, &mark);
 
 		if (read_hint(pg_atomic_read_u64(word), mark, keyhash, &places[n]))
 			n++;
@@ -103,7 +108,8 @@ cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size roo
 	Buffer		buffer;
 	bool		found;
 
-	if (rel->rd_tableam != GetHeapamTableAmRoutine() || !cvg_has_block(rel, ItemPointerGetBlockNumber(&place)))
+	if (rel->rd_tableam != GetHeapamTableAmRoutine() ||
+		!cvg_has_block(rel, ItemPointerGetBlockNumber(&place)))
 		return InvalidBuffer;
 	buffer = ReadBuffer(rel, ItemPointerGetBlockNumber(&place));
 	found = cvg_prune_page(rel, buffer, room);
@@ -119,7 +125,10 @@ cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size roo
 	return InvalidBuffer;
 }
 
-/* A run's hint follows its first key.  If another of its keys has moved, that key gets its own hint. */
+/*
+ * A run's hint follows its first key.  If another of its keys has moved, that key gets its own
+ * hint.
+ */
 void
 cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *place)
 {
@@ -132,7 +141,8 @@ cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPointerData *p
 		pg_atomic_uint64 *word = word_of(of_key, what, relid, keyhash, &mark);
 		ItemPointerData said;
 		bool		any = read_hint(pg_atomic_read_u64(word), mark, keyhash, &said);
-		uint32		low = (mark << RUN_SHIFT | nth_of_run(keyhash)) << OFFSET_BITS | ItemPointerGetOffsetNumber(place);
+		uint32		low = (mark << RUN_SHIFT | nth_of_run(keyhash)) << OFFSET_BITS |
+			ItemPointerGetOffsetNumber(place);
 
 		if (any && ItemPointerEquals(&said, unconstify(ItemPointerData *, place)))
 			continue;

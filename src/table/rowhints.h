@@ -29,8 +29,9 @@ typedef enum CvgHinted
 extern int	cvg_hints_find(CvgHinted what, Oid relid, int64 keyhash, ItemPointerData *places);
 
 /*
- * Find the version at that place that the snapshot sees, whatever its key, and return its pinned buffer or
- * InvalidBuffer.  The page is pruned if it has less free space than "room".  The caller has locked the table.
+ * Find the version at that place that the snapshot sees, whatever its key, and return its pinned
+ * buffer or InvalidBuffer.  The page is pruned if it has less free space than "room".  The caller
+ * has locked the table.
  */
 extern Buffer cvg_hint_follow(Relation rel, ItemPointerData place, Snapshot snapshot, Size room,
 							  HeapTuple tuple);
@@ -43,8 +44,8 @@ extern void cvg_hint_note(CvgHinted what, Oid relid, int64 keyhash, const ItemPo
  *
  * An index scan prunes each page that it moves to, as soon as the page has one dead version and is
  * as full as its fillfactor allows.  Where rows are updated all the time, that costs a fifth of
- * applying an UPDATE.  So we move the scan to the page beforehand, and prune only if the next version
- * has no room.
+ * applying an UPDATE.  So we move the scan to the page beforehand, and prune only if the next
+ * version has no room.
  */
 static inline void
 cvg_prune_if_full(IndexScanDesc scan, Size row)

@@ -31,10 +31,14 @@ add_column(List *members, Relation relation, AttrNumber attnum, Datum value, boo
 	Form_pg_attribute att = TupleDescAttr(RelationGetDescr(relation), attnum - 1);
 
 	return lappend(lappend(members, make_text(NameStr(att->attname))),
-				   makeConst(att->atttypid, att->atttypmod, att->attcollation, att->attlen, value, isnull, att->attbyval));
+				   makeConst(att->atttypid, att->atttypmod, att->attcollation, att->attlen, value,
+							 isnull, att->attbyval));
 }
 
-/* jsonb_build_object(...) takes the types of its arguments from the call's expression.  Returns 0 if there are none. */
+/*
+ * jsonb_build_object(...) takes the types of its arguments from the call's expression.  Returns 0
+ * if there are none.
+ */
 static Datum
 build_object(List *members)
 {
@@ -72,7 +76,10 @@ build(void *arg)
 	((Building *) arg)->result = build_object(((Building *) arg)->members);
 }
 
-/* Not all values fit jsonb: json may have \u0000, or a number beyond numeric.  Those are shown as text.  0 if even that fails. */
+/*
+ * Not all values fit jsonb: json may have \u0000, or a number beyond numeric.  Those are shown as
+ * text.  0 if even that fails.
+ */
 static Datum
 build_carefully(List *members)
 {
@@ -84,9 +91,11 @@ build_carefully(List *members)
 	{
 		Const	   *value = list_nth(members, i);
 
-		if (cvg_invalid_attempt(build, &(Building) {list_make2(list_nth(members, i - 1), value)}) == NULL)
+		if (cvg_invalid_attempt(build, &(Building) {list_make2(list_nth(members, i - 1), value)}) ==
+			NULL)
 			continue;
-		lfirst(list_nth_cell(members, i)) = make_text(OidOutputFunctionCall(cvg_type_row(value->consttype).typoutput, value->constvalue));
+		lfirst(list_nth_cell(members, i)) = make_text(
+			OidOutputFunctionCall(cvg_type_row(value->consttype).typoutput, value->constvalue));
 	}
 	(void) cvg_invalid_attempt(build, &all);
 	return all.result;
@@ -121,14 +130,16 @@ read_columns(void *arg)
 
 	for (int i = r->from; i < r->until; i++)
 	{
-		int			column = cvg_descriptor_column(r->rel->desc, r->descriptor->columns[r->image->cols[i]].name);
+		int			column = cvg_descriptor_column(r->rel->desc,
+												   r->descriptor->columns[r->image->cols[i]].name);
 		Datum		value;
 		bool		isnull;
 
 		if (column < 0)
 			continue;
 		value = cvg_codec_get(&r->rel->columns[column].codec, r->image->values[i], &isnull);
-		r->members = add_column(r->members, r->relation, r->rel->columns[column].attnum, value, isnull);
+		r->members = add_column(r->members, r->relation, r->rel->columns[column].attnum, value,
+								isnull);
 	}
 }
 
@@ -145,7 +156,8 @@ cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescript
 		(image->ncolumns > 0 && image->cols[image->ncolumns - 1] >= descriptor->ncolumns))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("a row of table \"%s\" does not fit its description", RelationGetRelationName(relation))));
+				 errmsg("a row of table \"%s\" does not fit its description",
+						RelationGetRelationName(relation))));
 	r.until = image->ncolumns;
 	nest = cvg_rel_codec_enter(rel);
 	if (cvg_invalid_attempt(read_columns, &r) != NULL)
@@ -158,8 +170,12 @@ cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescript
 
 			r.until = r.from + 1;
 			if (cvg_invalid_attempt(read_columns, &r) != NULL)
-				r.members = lappend(lappend(r.members, make_text(cvg_slice_string(descriptor->columns[image->cols[r.from]].name))),
-									make_text(value.kind == CVG_VALUE_TEXT ? cvg_slice_string(value.bytes) : NULL));
+				r.members = lappend(lappend(r.members,
+											make_text(cvg_slice_string(
+												descriptor->columns[image->cols[r.from]].name))),
+									make_text(value.kind == CVG_VALUE_TEXT ?
+												  cvg_slice_string(value.bytes) :
+												  NULL));
 		}
 	}
 	cvg_codec_leave(nest);
@@ -176,7 +192,8 @@ cvg_key_json(Relation relation, CvgRel *rel, CvgSlice key)
 
 	cvg_codec_leave(nest);
 	for (int i = 0; i < rel->desc->nkeys && !unreadable; i++)
-		members = add_column(members, relation, rel->columns[rel->desc->keycols[i]].attnum, values[i], false);
+		members = add_column(members, relation, rel->columns[rel->desc->keycols[i]].attnum,
+							 values[i], false);
 	return build_as_owner(rel, members);
 }
 

@@ -12,12 +12,16 @@
 
 #include "table/relinfo.h"
 
-/* Some columns of a row; 0 if none are included.  Runs the types' casts, so call it as the table's owner. */
+/*
+ * Some columns of a row; 0 if none are included.  Runs the types' casts, so call it as the table's
+ * owner.
+ */
 extern Datum cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include);
 
 /*
- * The columns of an image that the table still has; 0 if the image or its descriptor is missing.  An invalid value
- * is shown as text if it came as text.  This and the next function switch to the table's owner themselves.
+ * The columns of an image that the table still has; 0 if the image or its descriptor is missing.
+ * An invalid value is shown as text if it came as text.  This and the next function switch to the
+ * table's owner themselves.
  */
 extern Datum cvg_image_json(Relation relation, CvgRel *rel, CvgSlice image,
 							const CvgDescriptor *descriptor);

@@ -85,7 +85,8 @@ take_entry(const Wanted *wanted, HeapTuple tuple, TupleDesc desc, CvgStateEntry 
 	CvgSlice	key = get_bytes(tuple, STATE_KEY, desc, false);
 
 	if (!cvg_slice_eq(key, wanted->key->bytes) &&
-		(key.len == 0 || wanted->key->bytes.len == 0 || !cvg_rel_key_matches(wanted->rel, key, wanted->key->values)))
+		(key.len == 0 || wanted->key->bytes.len == 0 ||
+		 !cvg_rel_key_matches(wanted->rel, key, wanted->key->values)))
 		return false;
 	entry->tid = tuple->t_self;
 	entry->state = get_bytes(tuple, STATE_STATE, desc, true);
@@ -108,12 +109,14 @@ find_by_hints(Relation states, const Wanted *wanted, CvgStateEntry *entry)
 	{
 		HeapTupleData tuple;
 		bool		isnull;
-		Buffer		buffer = cvg_hint_follow(states, places[i], SnapshotSelf, 2 * MAXALIGN(length), &tuple);
+		Buffer		buffer = cvg_hint_follow(states, places[i], SnapshotSelf, 2 * MAXALIGN(length),
+											 &tuple);
 
 		if (!BufferIsValid(buffer))
 			continue;
 		length = tuple.t_len;
-		found = DatumGetObjectId(heap_getattr(&tuple, STATE_RELID, desc, &isnull)) == wanted->relid &&
+		found = DatumGetObjectId(heap_getattr(&tuple, STATE_RELID, desc, &isnull)) ==
+				wanted->relid &&
 			DatumGetInt64(heap_getattr(&tuple, STATE_KEYHASH, desc, &isnull)) == wanted->keyhash &&
 			take_entry(wanted, &tuple, desc, entry);
 		ReleaseBuffer(buffer);
@@ -146,7 +149,8 @@ find_by_index(Relation states, const Wanted *wanted, Snapshot snapshot, CvgState
 		if (!index_fetch_heap(scan, slot))
 			continue;
 		length = cvg_fetched_length(slot);
-		found = take_entry(wanted, ExecFetchSlotHeapTuple(slot, false, NULL), RelationGetDescr(states), entry);
+		found = take_entry(wanted, ExecFetchSlotHeapTuple(slot, false, NULL),
+						   RelationGetDescr(states), entry);
 		if (found && snapshot == SnapshotSelf)
 			cvg_hint_note(CVG_HINTED_STATE, wanted->relid, wanted->keyhash, &place);
 	}
@@ -166,7 +170,8 @@ find_entry(const Wanted *wanted, Snapshot snapshot, LOCKMODE lockmode, CvgStateE
 	ItemPointerSetInvalid(&entry->tid);
 	entry->ours = false;
 	found = snapshot != NULL ? find_by_index(states, wanted, snapshot, entry) :
-		(find_by_hints(states, wanted, entry) || find_by_index(states, wanted, SnapshotSelf, entry));
+							   (find_by_hints(states, wanted, entry) ||
+								find_by_index(states, wanted, SnapshotSelf, entry));
 	table_close(states, lockmode == AccessShareLock ? lockmode : NoLock);
 	return found;
 }
@@ -176,7 +181,8 @@ static void
 put_entry(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, ItemPointer tid)
 {
 	Relation	states = table_open(cvg_table_oid(CVG_T_STATES), RowExclusiveLock);
-	Datum		values[] = {Int64GetDatum(keyhash), ObjectIdGetDatum(relid), cvg_varlena_copy(key), cvg_varlena_copy(state)};
+	Datum		values[] = {Int64GetDatum(keyhash), ObjectIdGetDatum(relid), cvg_varlena_copy(key),
+							cvg_varlena_copy(state)};
 	bool		nulls[] = {false, false, false, state.len == 0};
 	HeapTuple	tuple = cvg_meta_form_tuple(states, values, nulls, lengthof(values));
 
@@ -193,7 +199,10 @@ put_entry(Oid relid, int64 keyhash, CvgSlice key, CvgSlice state, ItemPointer ti
 	table_close(states, NoLock);
 }
 
-/* A command cannot change what it has written itself.  A new one for each row would take memory, for combo command ids. */
+/*
+ * A command cannot change what it has written itself.  A new one for each row would take memory,
+ * for combo command ids.
+ */
 static void
 prepare_change(const CvgStateEntry *entry)
 {
@@ -253,7 +262,10 @@ cvg_states_begin(Oid relid, CvgSlice first)
 	CommandCounterIncrement();
 }
 
-/* A write to a restored table that is not replicated also calls this, and several may do so at once. */
+/*
+ * A write to a restored table that is not replicated also calls this, and several may do so at
+ * once.
+ */
 void
 cvg_states_end(Oid relid)
 {
@@ -289,7 +301,8 @@ cvg_states_each(Oid relid, CvgStateFn fn, void *arg)
 static bool
 look_at_hashes(CvgRel *rel, bool mend)
 {
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge key of a row", ALLOCSET_SMALL_SIZES);
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge key of a row",
+											   ALLOCSET_SMALL_SIZES);
 	CvgRows		rows;
 	bool		known = false;
 	bool		right = true;
@@ -376,14 +389,17 @@ cvg_states_replace(Oid relid)
 bool
 cvg_states_any_new(Oid relid)
 {
-	return cvg_trusted_sql("SELECT FROM converge.states s WHERE s.key OPERATOR(pg_catalog.<>) '' AND s.state IS NULL "
-						   "AND (s.relid OPERATOR(pg_catalog.=) $1 OR s.relid OPERATOR(pg_catalog.=) ANY "
-						   "(SELECT relid FROM pg_catalog.pg_partition_tree($1))) LIMIT 1", "o", relid) > 0;
+	return cvg_trusted_sql("SELECT FROM converge.states s "
+						   "WHERE s.key OPERATOR(pg_catalog.<>) '' AND s.state IS NULL "
+						   "AND (s.relid OPERATOR(pg_catalog.=) $1 "
+						   "OR s.relid OPERATOR(pg_catalog.=) ANY (SELECT relid "
+						   "FROM pg_catalog.pg_partition_tree($1))) LIMIT 1", "o", relid) > 0;
 }
 
 /* The condition that a relation is gone, or does not keep its states here. */
 #define HAS_NO_STATES(relid) \
-	"NOT (EXISTS (SELECT FROM pg_class c WHERE c.oid = " relid ") AND EXISTS (SELECT FROM converge.states d" \
+	"NOT (EXISTS (SELECT FROM pg_class c WHERE c.oid = " relid \
+	") AND EXISTS (SELECT FROM converge.states d" \
 	" WHERE d.relid::oid = " relid " AND d.keyhash = int8 '-9223372036854775808' AND d.key = ''))"
 
 /* A relation may start keeping its states here at any moment, so the DELETE checks again. */
@@ -391,12 +407,14 @@ void
 cvg_states_drop_left(int max)
 {
 	if (cvg_states_exist() &&
-		cvg_sql("WITH RECURSIVE t AS ((SELECT relid::oid FROM converge.states ORDER BY relid::oid LIMIT 1) UNION ALL"
-				" SELECT (SELECT s.relid::oid FROM converge.states s WHERE s.relid::oid > t.relid"
-				" ORDER BY s.relid::oid LIMIT 1) FROM t WHERE t.relid IS NOT NULL)"
-				" SELECT relid FROM t WHERE relid IS NOT NULL AND " HAS_NO_STATES("t.relid") " LIMIT 1", "") > 0)
-		(void) cvg_sql("DELETE FROM converge.states WHERE ctid = ANY (ARRAY(SELECT ctid FROM converge.states"
-					   " WHERE relid::oid = $1 AND " HAS_NO_STATES("$1") " LIMIT $2))",
+		cvg_sql("WITH RECURSIVE t AS ((SELECT relid::oid FROM converge.states "
+				"ORDER BY relid::oid LIMIT 1) UNION ALL SELECT (SELECT s.relid::oid "
+				"FROM converge.states s WHERE s.relid::oid > t.relid "
+				"ORDER BY s.relid::oid LIMIT 1) FROM t WHERE t.relid IS NOT NULL) SELECT relid "
+				"FROM t WHERE relid IS NOT NULL AND " HAS_NO_STATES("t.relid") " LIMIT 1", "") > 0)
+		(void) cvg_sql("DELETE FROM converge.states WHERE ctid = ANY (ARRAY(SELECT ctid "
+					   "FROM converge.states WHERE relid::oid = $1 AND " HAS_NO_STATES(
+						   "$1") " LIMIT $2))",
 					   "oi", (Oid) cvg_sql_int64(0, 1), max);
 }
 

@@ -26,12 +26,15 @@ typedef struct CvgStateEntry
 
 /* ---- tables ---- */
 
-/* Are the states of a relation kept here?  *first, if given, is set to the state of rows without an entry. */
+/*
+ * Are the states of a relation kept here?  *first, if given, is set to the state of rows without an
+ * entry.
+ */
 extern bool cvg_states_outside(Oid relid, CvgSlice *first);
 
 /*
- * Start or stop keeping them here.  The caller keeps writers out, and invalidates the relation's cache
- * entries.
+ * Start or stop keeping them here.  The caller keeps writers out, and invalidates the relation's
+ * cache entries.
  */
 extern void cvg_states_begin(Oid relid, CvgSlice first);
 extern void cvg_states_end(Oid relid);
@@ -44,9 +47,9 @@ typedef void (*CvgStateFn) (Datum state, void *arg);
 extern void cvg_states_each(Oid relid, CvgStateFn fn, void *arg);
 
 /*
- * Recompute the key hashes of entries that came with a dump: they are from another database, where enum
- * labels, for example, have other OIDs.  Call before the first lookup.  Unless "all" is set, nothing is
- * done if the first entry's hash is right.
+ * Recompute the key hashes of entries that came with a dump: they are from another database, where
+ * enum labels, for example, have other OIDs.  Call before the first lookup.  Unless "all" is set,
+ * nothing is done if the first entry's hash is right.
  */
 extern void cvg_states_hash_again(CvgRel *rel, bool all);
 
@@ -60,10 +63,16 @@ extern bool cvg_states_public(void);
 /* Revoke that right.  Call as the superuser, with SPI connected. */
 extern void cvg_states_hide(void);
 
-/* As the superuser, with SPI connected: drop a relation's states, before rows arrive from another node with theirs. */
+/*
+ * As the superuser, with SPI connected: drop a relation's states, before rows arrive from another
+ * node with theirs.
+ */
 extern void cvg_states_replace(Oid relid);
 
-/* As our own process, in cvg_sql_begin(): delete some entries of a table that does not keep them here any more. */
+/*
+ * As our own process, in cvg_sql_begin(): delete some entries of a table that does not keep them
+ * here any more.
+ */
 extern void cvg_states_drop_left(int max);
 
 /* For prefetching: the table, and its index on relation and key hash. */
@@ -72,12 +81,15 @@ extern Oid	cvg_states_index(void);
 
 /* ---- rows ---- */
 
-/* Find an entry and copy its state as stored.  A NULL snapshot finds the latest, including our own changes. */
+/*
+ * Find an entry and copy its state as stored.  A NULL snapshot finds the latest, including our own
+ * changes.
+ */
 extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, CvgStateEntry *entry);
 
 /*
- * This transaction must have inserted, updated or locked the row, and found the entry since.  The entry
- * can be used for another write afterwards.
+ * This transaction must have inserted, updated or locked the row, and found the entry since.  The
+ * entry can be used for another write afterwards.
  */
 extern void cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state);
 extern void cvg_state_delete(CvgStateEntry *entry);

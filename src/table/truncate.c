@@ -3,8 +3,9 @@
  * truncate.c
  *	  Emptying a user's table.
  *
- * A TRUNCATE statement would run triggers with the rights of its caller, and refuse a table that others
- * refer to unless they are truncated too.  So we take its steps ourselves, as the table's owner.
+ * A TRUNCATE statement would run triggers with the rights of its caller, and refuse a table that
+ * others refer to unless they are truncated too.  So we take its steps ourselves, as the table's
+ * owner.
  *
  *-------------------------------------------------------------------------
  */

@@ -3,9 +3,9 @@
  * typeform.c
  *	  Names and forms of types, and conversion of values between forms.
  *
- * A value of a composite type or an enum either does not name its members, or names them as they were
- * called when it was written.  So table descriptors contain the forms of such types (typeform.h), and a
- * value of another form is read by the names and numbers of its members.
+ * A value of a composite type or an enum either does not name its members, or names them as they
+ * were called when it was written.  So table descriptors contain the forms of such types
+ * (typeform.h), and a value of another form is read by the names and numbers of its members.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,10 +33,10 @@
 /* ----------------------------------------------------------------
  *		Former names of members: enum labels, and attributes of composite types
  *
- * The catalogs forget them, so we keep them in a security label on the type, which dumps include (catalog/dump.c).
- * It lists, in order, each name that a member gave up and that member's current name.  This lets us number
- * the members that had a name, as we do columns (core/gossip/columns.h): first those that gave it up, then
- * the one that has it.
+ * The catalogs forget them, so we keep them in a security label on the type, which dumps include
+ * (catalog/dump.c).  It lists, in order, each name that a member gave up and that member's current
+ * name.  This lets us number the members that had a name, as we do columns (core/gossip/columns.h):
+ * first those that gave it up, then the one that has it.
  * ----------------------------------------------------------------
  */
 
@@ -79,7 +79,8 @@ member_renamed(Oid type, const char *from, const char *to)
 	foreach_ptr(Former, former, lappend(read_formers(type), &last))
 	{
 		cvg_put_slice(&out, cvg_slice_cstring(former->name));
-		cvg_put_slice(&out, cvg_slice_cstring(strcmp(former->present, from) == 0 ? to : former->present));
+		cvg_put_slice(&out,
+					  cvg_slice_cstring(strcmp(former->present, from) == 0 ? to : former->present));
 	}
 	cvg_dump_label_history(TypeRelationId, type, cvg_buf_slice(&out));
 }
@@ -92,15 +93,18 @@ cvg_labels_note(Node *stmt)
 	const AlterTableStmt *alter = (AlterTableStmt *) stmt;
 
 	if (IsA(stmt, AlterEnumStmt) && label->oldVal != NULL)
-		member_renamed(typenameTypeId(NULL, makeTypeNameFromNameList(label->typeName)), label->oldVal, label->newVal);
+		member_renamed(typenameTypeId(NULL, makeTypeNameFromNameList(label->typeName)),
+					   label->oldVal, label->newVal);
 	else if (IsA(stmt, RenameStmt) && rename->renameType == OBJECT_ATTRIBUTE)
-		member_renamed(get_rel_type_id(RangeVarGetRelid(rename->relation, NoLock, false)), rename->subname, rename->newname);
+		member_renamed(get_rel_type_id(RangeVarGetRelid(rename->relation, NoLock, false)),
+					   rename->subname, rename->newname);
 	else if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TYPE)
 	{
 		foreach_node(AlterTableCmd, cmd, alter->cmds)
 		{
 			if (cmd->subtype == AT_DropColumn)
-				member_renamed(get_rel_type_id(RangeVarGetRelid(alter->relation, NoLock, false)), cmd->name, "");
+				member_renamed(get_rel_type_id(RangeVarGetRelid(alter->relation, NoLock, false)),
+							   cmd->name, "");
 		}
 	}
 }
@@ -113,7 +117,10 @@ cvg_type_has_member(Oid type, const char *name)
 	return get_attnum(get_typ_typrelid(type), name) != InvalidAttrNumber;
 }
 
-/* The current name of the n-th member that had this name: empty if it was dropped, NULL if there were fewer. */
+/*
+ * The current name of the n-th member that had this name: empty if it was dropped, NULL if there
+ * were fewer.
+ */
 static const char *
 member_named(Oid type, const char *name, int n)
 {
@@ -130,7 +137,10 @@ member_named(Oid type, const char *name, int n)
 			return former->present;
 		seen = lappend(seen, makeString(former->present));
 	}
-	return n == 1 && !list_member(seen, makeString(pstrdup(name))) && cvg_type_has_member(type, name) ? name : NULL;
+	return n == 1 && !list_member(seen, makeString(pstrdup(name))) &&
+			cvg_type_has_member(type, name) ?
+		name :
+		NULL;
 }
 
 /* The number of a current member among those that had its name. */
@@ -155,7 +165,8 @@ cvg_former_label(Oid type, const char *label)
 		present = member;
 	if (present == NULL)
 		return InvalidOid;
-	return GetSysCacheOid2(ENUMTYPOIDNAME, Anum_pg_enum_oid, ObjectIdGetDatum(type), CStringGetDatum(present));
+	return GetSysCacheOid2(ENUMTYPOIDNAME, Anum_pg_enum_oid, ObjectIdGetDatum(type),
+						   CStringGetDatum(present));
 }
 
 /* ----------------------------------------------------------------
@@ -170,7 +181,9 @@ cvg_former_label(Oid type, const char *label)
 static void
 append_name(StringInfo out, const char *name)
 {
-	const char *quote = strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == strlen(name) ? "" : "\"";
+	const char *quote = strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789_") == strlen(name) ?
+		"" :
+		"\"";
 
 	appendStringInfoString(out, quote);
 	for (; *name != '\0'; name++)
@@ -301,7 +314,8 @@ cvg_type_form(Oid type)
 	appendBinaryStringInfo(&out, (const char *) name.data, name.len);
 	if (base != single)
 	{
-		CvgSlice	form = cvg_type_form(OidIsValid(element) && OidIsValid(get_array_type(base)) ? get_array_type(base) : base);
+		CvgSlice	form = cvg_type_form(
+			OidIsValid(element) && OidIsValid(get_array_type(base)) ? get_array_type(base) : base);
 
 		appendStringInfoChar(&out, '=');
 		appendBinaryStringInfo(&out, (const char *) form.data, form.len);
@@ -326,14 +340,16 @@ cvg_type_of_form(CvgSlice form)
 {
 	CvgSlice	name = cvg_type_bare(cvg_type_base(form));
 	bool		array = name.len > 2 && memcmp(name.data + name.len - 2, "[]", 2) == 0;
-	text	   *bare = cstring_to_text_with_len((const char *) name.data, name.len - (array ? 2 : 0));
+	text	   *bare = cstring_to_text_with_len((const char *) name.data,
+												name.len - (array ? 2 : 0));
 	List	   *names = textToQualifiedNameList(bare);
 	Oid			schema = PG_CATALOG_NAMESPACE;
 	Oid			type;
 
 	if (list_length(names) > 1)
 		schema = get_namespace_oid(strVal(linitial(names)), true);
-	type = GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid, CStringGetDatum(strVal(llast(names))), ObjectIdGetDatum(schema));
+	type = GetSysCacheOid2(TYPENAMENSP, Anum_pg_type_oid, CStringGetDatum(strVal(llast(names))),
+						   ObjectIdGetDatum(schema));
 	return array && OidIsValid(type) ? get_array_type(type) : type;
 }
 
@@ -401,7 +417,10 @@ cvg_form_is_other(Oid whole, CvgSlice form, bool *known)
  * ----------------------------------------------------------------
  */
 
-/* The raw fields (char *) of a row literal.  NIL if it is malformed; record_in() will then refuse it. */
+/*
+ * The raw fields (char *) of a row literal.  NIL if it is malformed; record_in() will then refuse
+ * it.
+ */
 static List *
 split_fields(const char *literal)
 {
@@ -533,7 +552,8 @@ translate_value(Oid type, bool array, CvgSlice form, CvgValue value, TextFn fn)
 	if (value.kind == CVG_VALUE_NULL)
 		return value;
 	text = pnstrdup((const char *) value.bytes.data, value.bytes.len);
-	value.bytes = cvg_slice_cstring(array ? translate_array(type, members, text, fn) : fn(type, members, text));
+	value.bytes = cvg_slice_cstring(array ? translate_array(type, members, text, fn) :
+											fn(type, members, text));
 	return value;
 }
 
@@ -542,7 +562,8 @@ cvg_form_translate(Oid whole, CvgSlice form, CvgValue value)
 {
 	Oid			type = type_with_members(whole);
 
-	return translate_value(type, type != whole, form, value, type_is_enum(type) ? translate_label : translate_row);
+	return translate_value(type, type != whole, form, value,
+						   type_is_enum(type) ? translate_label : translate_row);
 }
 
 /* ----------------------------------------------------------------
@@ -594,7 +615,8 @@ cvg_form_order_value(CvgSlice form, CvgValue value)
 {
 	bool		array;
 
-	return has_order(form, &array) ? translate_value(InvalidOid, array, form, value, order_row) : value;
+	return has_order(form, &array) ? translate_value(InvalidOid, array, form, value, order_row) :
+									 value;
 }
 
 CvgSlice

@@ -28,7 +28,10 @@ extern bool cvg_type_has_member(Oid type, const char *name);
 /* The enum value that last had this label, or InvalidOid. */
 extern Oid	cvg_former_label(Oid type, const char *label);
 
-/* Names as every node spells them, palloc'ed.  A type is qualified unless it is built in; a table always. */
+/*
+ * Names as every node spells them, palloc'ed.  A type is qualified unless it is built in; a table
+ * always.
+ */
 extern CvgSlice cvg_type_name(Oid type);
 extern char *cvg_table_name(const char *schema, const char *table);
 
@@ -42,8 +45,8 @@ extern CvgSlice cvg_type_form(Oid type);
 extern Oid	cvg_type_of_form(CvgSlice form);
 
 /*
- * Is this a different form of the type, which may be an array but not a domain?  Then values are read by
- * the names of its members.  *known says whether all of those have been members here.
+ * Is this a different form of the type, which may be an array but not a domain?  Then values are
+ * read by the names of its members.  *known says whether all of those have been members here.
  */
 extern bool cvg_form_is_other(Oid type, CvgSlice form, bool *known);
 
@@ -51,13 +54,16 @@ extern bool cvg_form_is_other(Oid type, CvgSlice form, bool *known);
 extern CvgValue cvg_form_translate(Oid type, CvgSlice form, CvgValue value);
 
 /*
- * For comparing nodes whose attributes are in different orders: a form, or a value, with the attributes
- * sorted by name.
+ * For comparing nodes whose attributes are in different orders: a form, or a value, with the
+ * attributes sorted by name.
  */
 extern CvgSlice cvg_form_order(CvgSlice form);
 extern CvgValue cvg_form_order_value(CvgSlice form, CvgValue value);
 
-/* Pad a row literal from before 0.3.0 for attributes that were added since; palloc'ed if it changes. */
+/*
+ * Pad a row literal from before 0.3.0 for attributes that were added since; palloc'ed if it
+ * changes.
+ */
 extern const char *cvg_present_composite(Oid type, const char *literal);
 
 #endif							/* CVG_TABLE_TYPEFORM_H */

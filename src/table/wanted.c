@@ -20,7 +20,9 @@ cvg_index_attrs(const IndexInfo *info)
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs; i++)
 	{
 		if (info->ii_IndexAttrNumbers[i] != 0)
-			attrs = bms_add_member(attrs, info->ii_IndexAttrNumbers[i] - FirstLowInvalidHeapAttributeNumber);
+			attrs =
+				bms_add_member(attrs,
+							   info->ii_IndexAttrNumbers[i] - FirstLowInvalidHeapAttributeNumber);
 	}
 	pull_varattnos((Node *) info->ii_Expressions, 1, &attrs);
 	pull_varattnos((Node *) info->ii_Predicate, 1, &attrs);
@@ -49,19 +51,22 @@ cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *
 int64
 cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values, const bool *nulls)
 {
-	const Oid  *operators = info->ii_ExclusionOps != NULL ? info->ii_ExclusionOps : info->ii_UniqueOps;
+	const Oid  *operators = info->ii_ExclusionOps != NULL ? info->ii_ExclusionOps :
+															info->ii_UniqueOps;
 	uint64		hash = 0;
 
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs; i++)
 	{
 		Oid			type = TupleDescAttr(RelationGetDescr(index), i)->atttypid;
-		TypeCacheEntry *entry = lookup_type_cache(type, TYPECACHE_EQ_OPR | TYPECACHE_HASH_EXTENDED_PROC_FINFO);
+		TypeCacheEntry *entry =
+			lookup_type_cache(type, TYPECACHE_EQ_OPR | TYPECACHE_HASH_EXTENDED_PROC_FINFO);
 		uint64		part = 0;
 
 		/* values that are not equal may exclude each other, too */
 		if (!nulls[i] && operators[i] == entry->eq_opr && OidIsValid(entry->hash_extended_proc))
-			part = DatumGetUInt64(FunctionCall2Coll(&entry->hash_extended_proc_finfo, index->rd_indcollation[i],
-													values[i], Int64GetDatum(0)));
+			part = DatumGetUInt64(FunctionCall2Coll(&entry->hash_extended_proc_finfo,
+													index->rd_indcollation[i], values[i],
+													Int64GetDatum(0)));
 		hash = hash_combine64(hash, part);
 	}
 	return (int64) hash;
@@ -71,7 +76,8 @@ bool
 cvg_wanted_conflict(Relation index, const IndexInfo *info, const Datum *a, const bool *anull,
 					const Datum *b, const bool *bnull)
 {
-	const Oid  *procs = info->ii_ExclusionOps != NULL ? info->ii_ExclusionProcs : info->ii_UniqueProcs;
+	const Oid  *procs = info->ii_ExclusionOps != NULL ? info->ii_ExclusionProcs :
+														info->ii_UniqueProcs;
 
 	for (int i = 0; i < info->ii_NumIndexKeyAttrs; i++)
 	{

@@ -30,14 +30,21 @@ cvg_index_excludes(const IndexInfo *info)
 /* Columns that decide whether, and under which value, a row is in an index; numbered as in RTEs. */
 extern Bitmapset *cvg_index_attrs(const IndexInfo *info);
 
-/* A row's values in such an index, in the per-tuple context.  False if it is not in the index, or a NULL exempts it. */
-extern bool cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *values, bool *nulls);
+/*
+ * A row's values in such an index, in the per-tuple context.  False if it is not in the index, or a
+ * NULL exempts it.
+ */
+extern bool cvg_wanted_values(IndexInfo *info, TupleTableSlot *slot, EState *estate, Datum *values,
+							  bool *nulls);
 
-/* Hash those values.  The operators are those of BuildSpeculativeIndexInfo(), or of the constraint. */
-extern int64 cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values, const bool *nulls);
+/*
+ * Hash those values.  The operators are those of BuildSpeculativeIndexInfo(), or of the constraint.
+ */
+extern int64 cvg_wanted_hash(Relation index, const IndexInfo *info, const Datum *values,
+							 const bool *nulls);
 
 /* Do these values of two rows exclude each other? */
-extern bool cvg_wanted_conflict(Relation index, const IndexInfo *info, const Datum *a, const bool *anull,
-								const Datum *b, const bool *bnull);
+extern bool cvg_wanted_conflict(Relation index, const IndexInfo *info, const Datum *a,
+								const bool *anull, const Datum *b, const bool *bnull);
 
 #endif							/* CVG_TABLE_WANTED_H */

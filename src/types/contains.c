@@ -76,7 +76,8 @@ cvg_map_keys(CvgSlice map)
 	int			n = 0;
 	int			max = 0;
 
-	while (map.data[1] == CVG_CRDT_CART ? cvg_cart_next(&r, &e.key, &quantity) : cvg_map_next_visible(&r, &e))
+	while (map.data[1] == CVG_CRDT_CART ? cvg_cart_next(&r, &e.key, &quantity) :
+										  cvg_map_next_visible(&r, &e))
 		*CVG_PUSH(keys, n, max) = e.key;
 	return cvg_elements_iter(keys, n);
 }
@@ -169,7 +170,8 @@ CVG_FUNCTION(set_gin_extract_query)
 			return gin_query(fcinfo, SET_ARG(0), strategy == CONTAINS);
 		case CONTAINS_ARRAY:
 			/* no set contains a null */
-			return HAS_NULLS(0) ? gin_keys(fcinfo, cvg_elements_iter(NULL, 0)) : gin_query(fcinfo, ARRAY_ARG(0), true);
+			return HAS_NULLS(0) ? gin_keys(fcinfo, cvg_elements_iter(NULL, 0)) :
+								  gin_query(fcinfo, ARRAY_ARG(0), true);
 		case OVERLAPS_ARRAY:
 			return gin_keys(fcinfo, ARRAY_ARG(0));
 		case HAS:
@@ -235,5 +237,7 @@ set_needs_all(StrategyNumber strategy)
 
 CVG_EXPRESSION(set_gin_consistent, gin_consistent(fcinfo, set_needs_all(PG_GETARG_UINT16(1))));
 CVG_EXPRESSION(map_gin_consistent, gin_consistent(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY));
-CVG_EXPRESSION(set_gin_triconsistent, gin_triconsistent(fcinfo, set_needs_all(PG_GETARG_UINT16(1))));
-CVG_EXPRESSION(map_gin_triconsistent, gin_triconsistent(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY));
+CVG_EXPRESSION(set_gin_triconsistent,
+			   gin_triconsistent(fcinfo, set_needs_all(PG_GETARG_UINT16(1))));
+CVG_EXPRESSION(map_gin_triconsistent,
+			   gin_triconsistent(fcinfo, PG_GETARG_UINT16(1) != MAP_HAS_ANY));

@@ -36,9 +36,12 @@ compare_readings(CvgSlice a, CvgSlice b)
 	CvgOrder	order;
 
 	if (!cvg_is_extremum(a))
-		return DatumGetInt32(DirectFunctionCall2(jsonb_cmp, cvg_value_jsonb(a), cvg_value_jsonb(b)));
+		return DatumGetInt32(
+			DirectFunctionCall2(jsonb_cmp, cvg_value_jsonb(a), cvg_value_jsonb(b)));
 	order = cvg_crdt_compare(a, b);
-	return order == CVG_EQUAL ? 0 : (order == CVG_BEFORE) == (a.data[1] == CVG_CRDT_MAXREG) ? -1 : 1;
+	return order == CVG_EQUAL ? 0 :
+		(order == CVG_BEFORE) == (a.data[1] == CVG_CRDT_MAXREG) ? -1 :
+																  1;
 }
 
 static bool
@@ -116,12 +119,14 @@ states_equal(const SupportRequestSimplify *request)
 {
 	List	   *args = request->fcall->args;
 	Oid			type = exprType(linitial(args));
-	Oid			op = OpernameGetOprid(list_make2(makeString("converge"), makeString("=")), type, type);
+	Oid			op = OpernameGetOprid(list_make2(makeString("converge"), makeString("=")), type,
+									  type);
 	OpExpr	   *result;
 
 	if (!OidIsValid(op))
 		return NULL;
-	result = (OpExpr *) make_opclause(op, BOOLOID, false, linitial(args), lsecond(args), InvalidOid, InvalidOid);
+	result = (OpExpr *) make_opclause(op, BOOLOID, false, linitial(args), lsecond(args), InvalidOid,
+									  InvalidOid);
 	set_opfuncid(result);
 	return (Node *) result;
 }
@@ -194,7 +199,9 @@ sort_order(CvgSlice a, CvgSlice b)
 	int			c = cvg_crdt_eq(a, b) ? 0 : compare_readings(a, b);
 
 	MemoryContextDelete(MemoryContextSwitchTo(old));
-	return c != 0 ? c : cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
+	return c != 0 ?
+		c :
+		cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
 }
 
 CVG_SORT_FUNCTIONS(crdt, sort_order);

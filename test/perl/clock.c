@@ -19,7 +19,8 @@ open_clock(void)
 {
 	const char *path = getenv("CLOCK");
 	int			fd = path != NULL ? open(path, O_RDONLY) : -1;
-	void	   *shared = fd >= 0 ? mmap(NULL, sizeof(*ahead), PROT_READ, MAP_SHARED, fd, 0) : MAP_FAILED;
+	void	   *shared = fd >= 0 ? mmap(NULL, sizeof(*ahead), PROT_READ, MAP_SHARED, fd, 0) :
+								   MAP_FAILED;
 
 	if (shared == MAP_FAILED)
 		abort();

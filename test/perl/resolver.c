@@ -15,8 +15,8 @@
 typedef int (*Resolver) (const char *, const char *, const struct addrinfo *, struct addrinfo **);
 
 int
-getaddrinfo(const char *restrict name, const char *restrict service, const struct addrinfo *restrict hint,
-			struct addrinfo **restrict found)
+getaddrinfo(const char *restrict name, const char *restrict service,
+			const struct addrinfo *restrict hint, struct addrinfo **restrict found)
 {
 	Resolver	resolver = (Resolver) dlsym(RTLD_NEXT, "getaddrinfo");
 	int			numeric = hint != NULL && (hint->ai_flags & AI_NUMERICHOST) != 0;

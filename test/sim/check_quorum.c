@@ -90,7 +90,9 @@ check_reached(Node *node)
 		COUNT(quorums);
 		n = list_voters(node, row->entry, true, voters);
 		if (count(voters, n) * 2 <= n)
-			fail(-1, "%s was told that a quorum has its entry " INT64_FORMAT ", and it is not on their disks",
+			fail(-1,
+				 "%s was told that a quorum has its entry " INT64_FORMAT
+				 ", and it is not on their disks",
 				 node->name, seq);
 		if (!w.any_lost)
 			note_reached(node, seq, n);

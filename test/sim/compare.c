@@ -52,7 +52,8 @@ look_at_row(Look *look, Node *node, int key)
 	look->key = key;
 	read_horizon(look);
 	fetch_answer(node, key, &look->seen);
-	look->two_places = db->quarantined[key].row.present && (db->live[key].present || db->tomb[key].present);
+	look->two_places = db->quarantined[key].row.present &&
+		(db->live[key].present || db->tomb[key].present);
 }
 
 static CvgSight
@@ -146,8 +147,10 @@ write_to(Scene *s, char op, CvgSlice old, int id)
 	cvg_buf_reset(&out);
 	s->latest++;
 	if (op == 'I')
-		status = cvg_rowstate_insert(old, replica, s->latest, s->policy == CVG_ON_DELETE_DELETE_WINS &&
-									 cvg_rowstate_ever_deleted(old), &out);
+		status = cvg_rowstate_insert(old, replica, s->latest,
+									 s->policy == CVG_ON_DELETE_DELETE_WINS &&
+										 cvg_rowstate_ever_deleted(old),
+									 &out);
 	else if (op == 'D')
 		status = cvg_rowstate_delete(old, replica, s->latest, &out);
 	else
@@ -201,7 +204,8 @@ damage(Scene *s, Damage what, Copy *it)
 	else
 	{
 		it->value = 1;
-		it->state = what == PUT_BACK_BARE || what == BARE_FORGOTTEN ? (CvgSlice) {NULL, 0} : inserted;
+		it->state = what == PUT_BACK_BARE || what == BARE_FORGOTTEN ? (CvgSlice) {NULL, 0} :
+																	  inserted;
 	}
 	if (what == DELETE_LOST)
 		it->grave.len = 0;
@@ -278,15 +282,18 @@ mend(Scene *s, Copy *here, Copy *there)
 static void
 check_mended(const Scene *s, Damage what, int it)
 {
-	static const int expected[NDAMAGES][2] = {	/* there, and elsewhere */
-		[PUT_BACK] = {1, 1},[PUT_BACK_BARE] = {1, 1},[DELETE_LOST] = {0, 0},[DELETE_FORGOTTEN] = {1, 0},
-		[BARE_FORGOTTEN] = {1, 0},[ROW_LOST] = {2, 2},[UPDATE_LOST] = {2, 2}
-	};
+	static const int expected[NDAMAGES][2] =
+		{	/* there, and elsewhere */
+		 [PUT_BACK] = {1, 1},[PUT_BACK_BARE] = {1, 1},[DELETE_LOST] = {0, 0},
+		 [DELETE_FORGOTTEN] = {1, 0}, [BARE_FORGOTTEN] = {1, 0},[ROW_LOST] = {2, 2},
+		 [UPDATE_LOST] = {2, 2}};
 
 	for (int i = 0; i < NCOPIES; i++)
 	{
 		if (s->copies[i].value != expected[what][i != it])
-			fail(-1, "damage %d at node %d, on_delete %d: node %d has %d when all have compared the row, and should have %d",
+			fail(-1,
+				 "damage %d at node %d, on_delete %d: node %d has %d when all have compared the "
+				 "row, and should have %d",
 				 (int) what, it, (int) s->policy, i, s->copies[i].value, expected[what][i != it]);
 	}
 }

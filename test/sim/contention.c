@@ -3,8 +3,8 @@
  *
  * One node with row locks.  Clients lock two rows, the lower one first, so they never deadlock with
  * each other.  Receivers drive core/gossip/pass.h and contention.h, and lock the rows of their
- * entries in any order.  As in the server, the victim of a deadlock is whoever checks: a client does
- * once in a wait, and again when it is asked to.
+ * entries in any order.  As in the server, the victim of a deadlock is whoever checks: a client
+ * does once in a wait, and again when it is asked to.
  *
  * What must hold:
  *	- every entry is applied within a bound;
@@ -350,7 +350,8 @@ receiver_step(Receiver *r)
 		fail("an entry of " INT64_FORMAT " rows is never applied", r->unit.nchanges);
 	if (t->waiting_since != 0)
 		wait_step(r);
-	else if (w.now < t->busy_until || (r->awaited != NULL && r->awaited->number == r->awaited_number))
+	else if (w.now < t->busy_until ||
+			 (r->awaited != NULL && r->awaited->number == r->awaited_number))
 		return;
 	else if (!t->open)
 	{

@@ -1,12 +1,14 @@
 /*
  * copies.c: nodes call replicate() for a table that has rows, while the others write to it.
  *
- * The first node replicates the table with its rows.  The others begin with a copy of what some node had, or with no
- * rows, and core/gossip/copies.h decides what becomes of them.  Others come between all its steps.  Nodes are
- * linked in a mesh or a tree, peers fail to answer, clocks differ, and transactions stay open for a while.
+ * The first node replicates the table with its rows.  The others begin with a copy of what some
+ * node had, or with no rows, and core/gossip/copies.h decides what becomes of them.  Others come
+ * between all its steps.  Nodes are linked in a mesh or a tree, peers fail to answer, clocks
+ * differ, and transactions stay open for a while.
  *
- * Clients write a row only when their node has the latest write to it, so their writes never conflict.  What must
- * hold: in the end every node has the latest write to each row, as if there had been no copies.
+ * Clients write a row only when their node has the latest write to it, so their writes never
+ * conflict.  What must hold: in the end every node has the latest write to each row, as if there
+ * had been no copies.
  */
 #include "seeds.h"
 
@@ -16,7 +18,8 @@
 
 #define NODES		4
 #define SHARED		3			/* keys that clients write */
-#define KEYS		(SHARED + NODES)	/* and one that each node may write while its replicate() is under way */
+#define KEYS		(SHARED + NODES)	/* and one that each node may write while its replicate() is
+										 * under way */
 #define ENTRIES		200
 #define STEPS		500
 
@@ -144,16 +147,20 @@ begin_write(Node *node, int key)
 	Row		   *row = &open_entry(node)->rows[key];
 
 	if (truth[key].open || node->applied[node->index] == ENTRIES - 1 ||
-		(truth[key].dot.stamp != 0 && cvg_rowstate_latest(old->state, truth[key].dot.replica) < truth[key].dot.stamp))
+		(truth[key].dot.stamp != 0 &&
+		 cvg_rowstate_latest(old->state, truth[key].dot.replica) < truth[key].dot.stamp))
 		return;
 	row->value = old->value != 0 && below(3) == 0 ? 0 : ++last_value;
 	if (old->value == 0)
-		row->state = keep_state(cvg_rowstate_insert(old->state, node->id, draw(node), policy == CVG_ON_DELETE_DELETE_WINS &&
-													cvg_rowstate_ever_deleted(old->state), &out));
+		row->state = keep_state(cvg_rowstate_insert(old->state, node->id, draw(node),
+													policy == CVG_ON_DELETE_DELETE_WINS &&
+														cvg_rowstate_ever_deleted(old->state),
+													&out));
 	else if (row->value == 0)
 		row->state = keep_state(cvg_rowstate_delete(old->state, node->id, draw(node), &out));
 	else
-		row->state = keep_state(cvg_rowstate_update(old->state, node->id, draw(node), &unit, 1, &out));
+		row->state =
+			keep_state(cvg_rowstate_update(old->state, node->id, draw(node), &unit, 1, &out));
 	node->open_key = key;
 	truth[key].open = true;
 }
@@ -173,14 +180,19 @@ merge(Node *node, Row *row, const Row *change)
 	CvgSide		side;
 
 	observe(node, cvg_rowstate_last_dot(change->state).stamp);
-	row->state = keep_state(cvg_rowstate_merge_cells(row->state, change->state, &(CvgRowMerge) {&unit, 1, &side}, &out));
+	row->state = keep_state(
+		cvg_rowstate_merge_cells(row->state, change->state, &(CvgRowMerge) {&unit, 1, &side},
+								 &out));
 	if (!cvg_rowstate_alive(row->state, policy))
 		row->value = 0;
 	else if (side == CVG_SIDE_B || row->value == 0)
 		row->value = change->value;
 }
 
-/* The next entry of an origin, by way of a peer.  A node that does not replicate the table yet waits. */
+/*
+ * The next entry of an origin, by way of a peer.  A node that does not replicate the table yet
+ * waits.
+ */
 static bool
 apply(Node *node, const Node *peer, int origin)
 {
@@ -289,8 +301,10 @@ log_rows(Node *node)
 	for (int key = 0; key < KEYS; key++)
 	{
 		if (node->rows[key].value != 0)
-			open_entry(node)->rows[key] = (Row) {node->rows[key].value,
-			keep_state(cvg_rowstate_insert(cvg_slice(NULL, 0), node->id, node->first_stamp + key, false, &out))};
+			open_entry(node)->rows[key] =
+				(Row) {node->rows[key].value,
+					  keep_state(cvg_rowstate_insert(cvg_slice(NULL, 0), node->id,
+													 node->first_stamp + key, false, &out))};
 	}
 	commit(node);
 }
@@ -337,7 +351,10 @@ replicate(void *arg)
 	pfree(c->tables);
 }
 
-/* Rows count as new if no peer that answers has had any.  Users are told so, and do not try that here. */
+/*
+ * Rows count as new if no peer that answers has had any.  Users are told so, and do not try that
+ * here.
+ */
 static void
 begin_replicate(Node *node)
 {
@@ -486,7 +503,8 @@ run_history(void)
 	for (int i = 0; i < nnodes * KEYS; i++)
 	{
 		if (nodes[i / KEYS].rows[i % KEYS].value != truth[i % KEYS].value)
-			fail("on_delete %d: node %d has %d in row %d, and the latest write was %d", (int) policy, i / KEYS,
-				 nodes[i / KEYS].rows[i % KEYS].value, i % KEYS, truth[i % KEYS].value);
+			fail("on_delete %d: node %d has %d in row %d, and the latest write was %d",
+				 (int) policy, i / KEYS, nodes[i / KEYS].rows[i % KEYS].value, i % KEYS,
+				 truth[i % KEYS].value);
 	}
 }

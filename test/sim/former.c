@@ -82,8 +82,9 @@ former_id(Node *node, int64 certain)
 			continue;
 		for (i = 0; i < MAX_NODES; i++)
 		{
-			if (i != node->index && (db->member[i] || w.peers[node->index][i]) && !db->forgotten[i] &&
-				!MUTANT(M_TAKEN_UNASKED) && !is_done_at(node, &w.nodes[i], &former))
+			if (i != node->index && (db->member[i] || w.peers[node->index][i]) &&
+				!db->forgotten[i] && !MUTANT(M_TAKEN_UNASKED) &&
+				!is_done_at(node, &w.nodes[i], &former))
 				break;
 		}
 		if (i == MAX_NODES)

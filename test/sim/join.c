@@ -66,7 +66,8 @@ check_log(const Join *j, int id, int64 after)
 		const Node *member = &w.nodes[i];
 
 		if (j->from->shm.members[i].in_use && id != member->mem.self && member->mem.seq[id] < after)
-			fail(-1, "a node that joins does not get entry %s#" INT64_FORMAT ", which %s lacks", w.ids[id].name, after, member->name);
+			fail(-1, "a node that joins does not get entry %s#" INT64_FORMAT ", which %s lacks",
+				 w.ids[id].name, after, member->name);
 	}
 }
 
@@ -81,7 +82,8 @@ take_log(Join *j)
 	for (i = 0; i < w.nids; i++)
 	{
 		Log		   *log = &db->log[i];
-		int64		after = cvg_newcomer_log_after(members_acknowledged(j->from, i), db->floor[i], db->seq[i]);
+		int64		after = cvg_newcomer_log_after(members_acknowledged(j->from, i), db->floor[i],
+												   db->seq[i]);
 		int			kept = 0;
 
 		check_log(j, i, after);
@@ -167,7 +169,8 @@ covers_members(void *arg, uint64 kick)
 		const Member *m = &node->shm.members[i];
 
 		if (m->in_use &&
-			!cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress}, is_connected(node, i), kick, applied, w.nids))
+			!cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress},
+								   is_connected(node, i), kick, applied, w.nids))
 			return false;
 	}
 	return true;
@@ -200,7 +203,9 @@ check_caught_up(Node *node)
 		for (int id = 0; id < w.nids; id++)
 		{
 			if (id != node->mem.self && node->shm.seq[id] < node->owed[i].progress[id])
-				fail(-1, "%s has joined without entry %s#" INT64_FORMAT ", which %s had when it was asked",
+				fail(-1,
+					 "%s has joined without entry %s#" INT64_FORMAT
+					 ", which %s had when it was asked",
 					 node->name, w.ids[id].name, node->owed[i].progress[id], w.nodes[i].name);
 		}
 	}
@@ -240,7 +245,8 @@ end_join(Join *j)
 	to->join_id = j->from_id;
 	to->join_seq = j->start.last_seq;
 	to->joined_at = w.now;
-	TRACE("%s joins with the rows of %s, which show entries up to " INT64_FORMAT, to->name, j->from->name, to->join_seq);
+	TRACE("%s joins with the rows of %s, which show entries up to " INT64_FORMAT, to->name,
+		  j->from->name, to->join_seq);
 	connect_to_all(to);
 	start_node(to);
 	at(1, catch_up, to);

@@ -4,9 +4,10 @@
  *	majority -n SEEDS -s FIRST	so many histories from this seed on
  *	majority -s SEED -v 1		one of them, in words
  *
- * Nodes crash, lose machines and disks, are restored from a backup (and get a new replica id), join and leave; voters are
- * changed by anybody at any time.  Clocks are up to one part in two hundred wrong, those that say the time of day by anything.
- * Messages are late, doubled, lost and out of order.  What must hold, by true time:
+ * Nodes crash, lose machines and disks, are restored from a backup (and get a new replica id), join
+ * and leave; voters are changed by anybody at any time.  Clocks are up to one part in two hundred
+ * wrong, those that say the time of day by anything.  Messages are late, doubled, lost and out of
+ * order.  What must hold, by true time:
  *
  *	- while a node may believe that it has a lease, or did so when it crashed, no other node has it;
  *	- the numbers of a lease grow from holder to holder;
@@ -170,8 +171,8 @@ have(Node *n, int lease, int64 number, int64 until)
 	bool		renewed = n->held[lease].number == number;
 
 	n->believes[lease] = (int64) (((double) until - n->offset) / n->rate);
-	say("%s has lease %d, number " INT64_FORMAT ", for %.1f s, by voters " INT64_FORMAT, n->id, lease, number,
-		(double) (n->believes[lease] - now) / SECOND, n->known.number);
+	say("%s has lease %d, number " INT64_FORMAT ", for %.1f s, by voters " INT64_FORMAT, n->id,
+		lease, number, (double) (n->believes[lease] - now) / SECOND, n->known.number);
 	taken++;
 	if (number < best[lease] || (number == best[lease] && !renewed))
 		fail("%s has number " INT64_FORMAT " after " INT64_FORMAT, n->id, number, best[lease]);
@@ -180,7 +181,8 @@ have(Node *n, int lease, int64 number, int64 until)
 	for (int i = 0; i < NODES; i++)
 	{
 		if (&nodes[i] != n && nodes[i].believes[lease] > now)
-			fail("at %.3f s lease %d is held by %s and %s", (double) now / SECOND, lease, nodes[i].id, n->id);
+			fail("at %.3f s lease %d is held by %s and %s", (double) now / SECOND, lease,
+				 nodes[i].id, n->id);
 	}
 }
 
@@ -215,7 +217,11 @@ send_requests(Node *n, int which)
 
 	for (int i = 0; i < ask->targets.n; i++)
 	{
-		Message		m = {.from = n - nodes, .ask = which, .target = i, .turn = ask->turn, .start = n->start};
+		Message		m = {.from = n - nodes,
+						 .ask = which,
+						 .target = i,
+						 .turn = ask->turn,
+						 .start = n->start};
 		Node	   *to = find(ask->targets.electors[i].node_name);
 		CvgBuf		buf;
 
@@ -250,7 +256,8 @@ answer(Node *n, CvgSlice request)
 
 		if (mine)
 			let_go(n, atoi(req.name + 1), req.age);
-		say("%s lets go of lease %s up to " INT64_FORMAT " for %s", n->id, req.name + 1, req.age, req.asker);
+		say("%s lets go of lease %s up to " INT64_FORMAT " for %s", n->id, req.name + 1, req.age,
+			req.asker);
 		cvg_vote_say(mine ? CVG_VOTE_YES : CVG_VOTE_OTHER_LIFE, &out);
 	}
 	else if (req.kind == CVG_VOTE_RIVAL)
@@ -276,7 +283,8 @@ names_of(const CvgElectorate *e)
 
 	names[0] = '\0';
 	for (int i = 0; i < e->n; i++)
-		snprintf(names + strlen(names), sizeof(names) - strlen(names), " %s", e->electors[i].replica_id);
+		snprintf(names + strlen(names), sizeof(names) - strlen(names), " %s",
+				 e->electors[i].replica_id);
 	return names;
 }
 
@@ -298,14 +306,16 @@ take_result(Node *n, int which)
 		bool		vain = held_at[which] < now - PATIENCE;
 
 		refused += vain;
-		say("%s hears that %s has lease %d%s", n->id, ask->lease.holder.replica_id, which, vain ? ", in vain" : "");
+		say("%s hears that %s has lease %d%s", n->id, ask->lease.holder.replica_id, which,
+			vain ? ", in vain" : "");
 	}
 	else if (ask->result == CVG_ASK_ENDED)
 		say("%s has ended lease %d of %s", n->id, which, ask->lease.holder.replica_id);
 	else if (ask->result == CVG_ASK_CHANGED)
 	{
 		changed++;
-		say("%s has changed the voters to " INT64_FORMAT ": %s", n->id, ask->electorate.number, names_of(&ask->electorate));
+		say("%s has changed the voters to " INT64_FORMAT ": %s", n->id, ask->electorate.number,
+			names_of(&ask->electorate));
 	}
 	else if (ask->result == CVG_ASK_NOTED)
 		values_noted(n, which - FIRST_TXN, ask);
@@ -474,7 +484,10 @@ read_set(Node *n, const char *name, CvgElectorate *e)
 		(void) cvg_electorate_decode(value, e);
 }
 
-/* Would a majority of the voters be left without this node, who vote already, while no change is under way? */
+/*
+ * Would a majority of the voters be left without this node, who vote already, while no change is
+ * under way?
+ */
 static bool
 can_lose(const Node *lost)
 {
@@ -519,7 +532,8 @@ show_sets(void)
 	for (int i = 0; i < NODES; i++)
 	{
 		read_set(&nodes[i], CVG_VOTE_SET, &e);
-		say("%s%s votes in " INT64_FORMAT ":%s", nodes[i].id, nodes[i].there ? "" : " (gone)", e.number, names_of(&e));
+		say("%s%s votes in " INT64_FORMAT ":%s", nodes[i].id, nodes[i].there ? "" : " (gone)",
+			e.number, names_of(&e));
 		read_set(&nodes[i], CVG_VOTE_SUCCESSOR, &e);
 		if (e.n > 0)
 			say("  and has agreed to " INT64_FORMAT ":%s", e.number, names_of(&e));
@@ -551,7 +565,8 @@ fault(void)
 			if (n->there && !n->up)
 			{
 				if (below(2) == 0)
-					n->offset = -(double) now * n->rate + below(2) * 3000 * SECOND; /* on another machine */
+					/* on another machine */
+					n->offset = -(double) now * n->rate + below(2) * 3000 * SECOND;
 				start_node(n);
 				say("%s is up", n->id);
 			}
@@ -718,7 +733,8 @@ ask_some(Node *n, int which, CvgAskWish wish, int known, int reached)
 			Message		m = messages[i];
 
 			m.back = true;
-			m.bytes = (reached & (1 << m.to)) != 0 ? answer(&nodes[m.to], m.bytes) : cvg_slice(NULL, 0);
+			m.bytes = (reached & (1 << m.to)) != 0 ? answer(&nodes[m.to], m.bytes) :
+													 cvg_slice(NULL, 0);
 			deliver(m);
 		}
 		memmove(messages, messages + nsent, (nmessages - nsent) * sizeof(Message));
@@ -754,11 +770,15 @@ choose_twice(void)
 	begin_script();
 	ask_some(&nodes[0], LEASES, CVG_ASK_VOTERS, 7, 3);
 	ask_some(&nodes[3], LEASES, CVG_ASK_VOTERS, 14, 12);
-	if (nodes[0].known.n > 0 && nodes[3].known.n > 0 && !cvg_electorate_same(&nodes[0].known, &nodes[3].known))
+	if (nodes[0].known.n > 0 && nodes[3].known.n > 0 &&
+		!cvg_electorate_same(&nodes[0].known, &nodes[3].known))
 		fail("there are two first sets of voters");
 }
 
-/* n0 has a lease by itself and n1, and n2 has not heard of it.  Then something happens to n1, and n2 asks it. */
+/*
+ * n0 has a lease by itself and n1, and n2 has not heard of it.  Then something happens to n1, and
+ * n2 asks it.
+ */
 static void
 ask_after(const char *what)
 {
@@ -789,7 +809,9 @@ ask_after(const char *what)
 		fail("a lease is taken %d times where a voter %s", taken, what);
 }
 
-/* Deliver the requests that are under way to these nodes, and the answers of those; lose the rest. */
+/*
+ * Deliver the requests that are under way to these nodes, and the answers of those; lose the rest.
+ */
 static void
 exchange_once(int reached, int heard)
 {
@@ -955,8 +977,8 @@ main(int argc, char **argv)
 		close(done[1]);
 		failed += status != 0;
 	}
-	printf("majority: %d seeds, %d failed; leases taken %d times, refused in vain %d; values taken %d, after rivals %d; "
-		   "voters changed %d, nodes restored %d\n",
+	printf("majority: %d seeds, %d failed; leases taken %d times, refused in vain %d; "
+		   "values taken %d, after rivals %d; voters changed %d, nodes restored %d\n",
 		   n, failed, totals[0], totals[1], totals[4], totals[5], totals[2], totals[3]);
 	return failed > 0;
 }

@@ -61,7 +61,8 @@ typedef struct Node
 	Store		backup;
 	bool		has_backup;
 	CvgTenure		held[LEASES];
-	bool		in_doubt[LEASES];	/* it has claimed the lease, and neither taken nor released it */
+	bool		in_doubt[LEASES];	/* it has claimed the lease, and neither taken nor released
+									 * it */
 	int64		believes[LEASES];	/* until then at most, whatever has become of it */
 	CvgElectorate known;		/* voters, since it was started */
 	Asking		asks[ASKS];
@@ -119,7 +120,10 @@ extern void values_answer(Node *n, const CvgVoteRequest *req, CvgBuf *out);
 extern void values_put_bids(void *arg, const CvgBid *bids, int n);
 extern int	values_get_bids(void *arg, const CvgBid *wanted, int n, CvgBid **found);
 
-/* For scripts: three nodes are up; a voter forgets; does a node know that one has, as of its latest question? */
+/*
+ * For scripts: three nodes are up; a voter forgets; does a node know that one has, as of its latest
+ * question?
+ */
 extern void values_script(void);
 extern void values_forget(Node *n);
 extern bool values_heard_of_forgotten(const Node *n);

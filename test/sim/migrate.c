@@ -1,11 +1,12 @@
 /*
  * migrate.c: nodes are migrated one after the other while all of them write.
  *
- * Each node has one table, its history as past/history.c notes it, and the changes of the others, which it
- * reads by core/gossip/columns.h.  Two lists of commands about different names are run by all, each list in its
- * order, and at moments of each node's own.  A node may begin with a dump of another one.  What must hold:
- * a value gets into the column that it was written to, whatever that is called by then, and has become there what
- * it became where it was written; nothing waits for ever.
+ * Each node has one table, its history as past/history.c notes it, and the changes of the others,
+ * which it reads by core/gossip/columns.h.  Two lists of commands about different names are run by
+ * all, each list in its order, and at moments of each node's own.  A node may begin with a dump of
+ * another one.  What must hold: a value gets into the column that it was written to, whatever that
+ * is called by then, and has become there what it became where it was written; nothing waits for
+ * ever.
  */
 #include "seeds.h"
 
@@ -103,7 +104,8 @@ note(Node *node, int attnum, const char *derived)
 	record->since = ++now;
 	record->derived = derived != NULL ? pstrdup(derived) : NULL;
 	if (record->name.len > 0)
-		record->number = cvg_past_next_number(node->past, node->npast, attnum, record->name, derived != NULL);
+		record->number = cvg_past_next_number(node->past, node->npast, attnum, record->name,
+											  derived != NULL);
 	node->npast++;
 }
 
@@ -165,7 +167,8 @@ make_commands(int list)
 		snprintf(command->name, sizeof(command->name), "%c%d", 'a' + list, below(3));
 		snprintf(command->to, sizeof(command->to), "%c%d", 'a' + list, below(3));
 		attnum = find_name(&table, command->name);
-		if ((command->kind == ADD) != (attnum == 0) || (command->kind == RENAME && find_name(&table, command->to) != 0))
+		if ((command->kind == ADD) != (attnum == 0) ||
+			(command->kind == RENAME && find_name(&table, command->to) != 0))
 			continue;
 		if (command->kind >= RETYPE)
 			strcpy(command->to, types[below(lengthof(types))]);
@@ -201,7 +204,10 @@ static CvgSlice
 describe(const Node *node, int attnum, int *index)
 {
 	CvgColumn	columns[COLUMNS];
-	CvgDescriptor desc = {.schema = cvg_slice_cstring("public"),.table = cvg_slice_cstring("t"),.columns = columns,.flags = CVG_DESC_KEYLESS};
+	CvgDescriptor desc = {.schema = cvg_slice_cstring("public"),
+						  .table = cvg_slice_cstring("t"),
+						  .columns = columns,
+						  .flags = CVG_DESC_KEYLESS};
 	CvgBuf		out;
 
 	memset(columns, 0, sizeof(columns));
@@ -297,7 +303,8 @@ check_equal(const Node *a, const Node *b)
 
 		if (column->name[0] == '\0')
 			continue;
-		if (column->id != other->id || memcmp(column->value, other->value, sizeof(column->value)) != 0)
+		if (column->id != other->id ||
+			memcmp(column->value, other->value, sizeof(column->value)) != 0)
 			fail("column \"%s\" differs between two nodes", column->name);
 	}
 }
@@ -331,7 +338,8 @@ finish(Node *node)
 	}
 	for (int origin = 0; origin < NODES; origin++)
 	{
-		while (!has_failed() && &nodes[origin] != node && node->applied[origin] < nodes[origin].nwrites)
+		while (!has_failed() && &nodes[origin] != node &&
+			   node->applied[origin] < nodes[origin].nwrites)
 		{
 			if (!apply(node, origin))
 				fail("a change waits though all are migrated");

@@ -3,8 +3,8 @@
  * group/reports.c.
  *
  * A reader asks a quorum, or all nodes, or none, and brings the token of the reader before it from
- * another node.  It must see all that this one saw, and all that had reached a quorum when it asked one.
- * The age of data is compared with what really was committed at that time.
+ * another node.  It must see all that this one saw, and all that had reached a quorum when it asked
+ * one.  The age of data is compared with what really was committed at that time.
  */
 #include "sim.h"
 
@@ -13,13 +13,14 @@
 
 #define LATELY			(1500 * MS)
 #define PATIENCE		(1 * SECOND)
-#define WAY_THERE		(600 * MS)	/* and back, through all nodes, one message being late; less than a heartbeat */
+#define WAY_THERE		(600 * MS)	/* and back, through all nodes, one message being late; less
+									 * than a heartbeat */
 #define NSAMPLES		256
 
 /* Here quorums may be of different nodes, or what they had is gone. */
 #define NO_QUORUMS \
-	((1u << F_RESTORE) | (1u << F_SNAPSHOT) | (1u << F_PROMOTE) | (1u << F_CLONE) | (1u << F_LEAVE) | \
-	 (1u << F_RETURN) | (1u << F_CUT_LOG) | (1u << F_OLD_HINTS))
+	((1u << F_RESTORE) | (1u << F_SNAPSHOT) | (1u << F_PROMOTE) | (1u << F_CLONE) | \
+	 (1u << F_LEAVE) | (1u << F_RETURN) | (1u << F_CUT_LOG) | (1u << F_OLD_HINTS))
 
 typedef struct Reader
 {
@@ -114,7 +115,8 @@ with_echoes(CvgSlice horizon, const CvgStamp *echoes)
 	for (i = 0; i < MAX_NODES; i++)
 	{
 		if (echoes[i] != 0)
-			entries[n++] = (CvgClockEntry) {cvg_echo_id(cvg_slice_cstring(w.nodes[i].name), ids[i]), echoes[i]};
+			entries[n++] = (CvgClockEntry) {cvg_echo_id(cvg_slice_cstring(w.nodes[i].name), ids[i]),
+										   echoes[i]};
 	}
 	if (n == 0)
 		return horizon;
@@ -160,7 +162,8 @@ take_echoes(Node *node, int index, const CvgReport *report)
 	if (is_old(node) || report->generation != m->generation)
 		return;
 	for (i = 0; i < MAX_NODES; i++)
-		now[i] = cvg_vclock_get(report->horizon, cvg_echo_id(cvg_slice_cstring(w.nodes[i].name), id));
+		now[i] = cvg_vclock_get(report->horizon,
+								cvg_echo_id(cvg_slice_cstring(w.nodes[i].name), id));
 	tell(node, now, index);
 	memcpy(m->echoes, now, sizeof(now));
 	m->asks = now[index];
@@ -184,7 +187,8 @@ sample(Node *node)
 	if (node->epoch != reads.nodes[i].epoch)
 		memset(reads.nodes[i].samples, 0, sizeof(reads.nodes[i].samples));
 	reads.nodes[i].epoch = node->epoch;
-	reads.nodes[i].samples[reads.nodes[i].next] = (Sample) {w.now, node->mem.self, node->shm.last_committed_seq};
+	reads.nodes[i].samples[reads.nodes[i].next] = (Sample) {w.now, node->mem.self,
+														   node->shm.last_committed_seq};
 	reads.nodes[i].next = (reads.nodes[i].next + 1) % NSAMPLES;
 }
 
@@ -196,13 +200,16 @@ check_age(Node *node, int index)
 	int			i;
 
 	if (age < -1)
-		fail(-1, "%s takes what it has of %s for data of the future", node->name, w.nodes[index].name);
+		fail(-1, "%s takes what it has of %s for data of the future", node->name,
+			 w.nodes[index].name);
 	for (i = 0; i < NSAMPLES && age >= 0; i++)
 	{
 		const Sample *s = &reads.nodes[index].samples[i];
 
 		if (s->at != 0 && s->at < w.now - age && s->id == m->id && s->seq > node->shm.seq[m->id])
-			fail(-1, "%s takes what it has of %s for " INT64_FORMAT " ms old, and lacks its entry " INT64_FORMAT " of " INT64_FORMAT " ms ago",
+			fail(-1,
+				 "%s takes what it has of %s for " INT64_FORMAT
+				 " ms old, and lacks its entry " INT64_FORMAT " of " INT64_FORMAT " ms ago",
 				 node->name, w.nodes[index].name, age / MS, s->seq, (w.now - s->at) / MS);
 	}
 }
@@ -251,7 +258,11 @@ is_answered(Reader *r)
 		const Member *m = &node->shm.members[i];
 
 		if (m->in_use && (m->flags & CVG_REPORT_FORGOTTEN) == 0)
-			voters[n++] = (CvgVoter) {0, cvg_poll_counts(r->poll, &(CvgReported) {&m->heard, m->flags, m->progress}, here, w.nids)};
+			voters[n++] =
+				(CvgVoter) {0,
+						   cvg_poll_counts(r->poll,
+										   &(CvgReported) {&m->heard, m->flags, m->progress}, here,
+										   w.nids)};
 	}
 	return n == w.cfg.nnodes && cvg_level_reached(r->level, voters, n) &&
 		cvg_clock_is_applied(r->needs, applied, node);
@@ -268,7 +279,8 @@ is_settled(void)
 	{
 		for (id = 0; id < w.nids; id++)
 		{
-			if (applied(w.ids[id].slice, &w.nodes[i]) != applied(w.ids[id].slice, &w.nodes[w.ids[id].node]))
+			if (applied(w.ids[id].slice, &w.nodes[i]) !=
+				applied(w.ids[id].slice, &w.nodes[w.ids[id].node]))
 				return false;
 		}
 	}
@@ -290,7 +302,8 @@ take_token(Reader *r)
 	cvg_buf_reset(&seen);
 	cvg_buf_reset(&needs);
 	if (cvg_token_parse(reads.token, &wrote, &seen, NULL) != CVG_OK ||
-		cvg_token_needs(CVG_CAUSAL, true, false, cvg_buf_slice(&wrote), cvg_buf_slice(&seen), &needs) != CVG_OK)
+		cvg_token_needs(CVG_CAUSAL, true, false, cvg_buf_slice(&wrote), cvg_buf_slice(&seen),
+						&needs) != CVG_OK)
 		fail(-1, "a token cannot be read");
 	for (i = 0; i < w.nids; i++)
 		r->must_see[i] = Max(r->must_see[i], reads.saw[i]);
@@ -330,7 +343,8 @@ static void
 ask(Reader *r)
 {
 	Node	   *node = r->proc.node;
-	CvgLevel	level = chance(0.5) ? CVG_LEVEL_QUORUM : CVG_LEVEL_ONE;	/* at one, the token alone makes it wait */
+	/* at one, the token alone makes it wait */
+	CvgLevel	level = chance(0.5) ? CVG_LEVEL_QUORUM : CVG_LEVEL_ONE;
 
 	COUNT(questions);
 	for (int i = 0; i < MAX_IDS; i++)
@@ -368,7 +382,8 @@ look(Reader *r)
 		leave_token(node);
 	}
 	else if (r->settled && w.now - r->began > WAY_THERE)
-		fail(-1, "%s has asked all nodes, and they have not answered in the time of the way there", node->name);
+		fail(-1, "%s has asked all nodes, and they have not answered in the time of the way there",
+			 node->name);
 	else if (w.now - r->began > PATIENCE)
 		r->waits = false;
 }

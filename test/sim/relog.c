@@ -11,7 +11,8 @@ latest_op(int key, CvgSlice state)
 
 	for (i = w.nops[key] - 1; i >= 0; i--)
 	{
-		if (w.ops[key][i]->stamp == dot.stamp && cvg_slice_eq(w.ids[w.ops[key][i]->id].slice, dot.replica))
+		if (w.ops[key][i]->stamp == dot.stamp &&
+			cvg_slice_eq(w.ids[w.ops[key][i]->id].slice, dot.replica))
 			return w.ops[key][i];
 	}
 	return NULL;

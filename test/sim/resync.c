@@ -125,8 +125,10 @@ greet(Node *node, Node *peer)
 	progress_clock(node, ours);
 	progress_clock(peer, theirs);
 	return !is_claimed(peer, clock_bytes(ours)) && !is_claimed(node, clock_bytes(theirs)) &&
-		admit_member(peer, w.ids[node->mem.self].slice, clock_bytes(ours), past_clock(node)) == NULL &&
-		admit_member(node, w.ids[peer->mem.self].slice, clock_bytes(theirs), past_clock(peer)) == NULL;
+		admit_member(peer, w.ids[node->mem.self].slice, clock_bytes(ours), past_clock(node)) ==
+		NULL &&
+		admit_member(node, w.ids[peer->mem.self].slice, clock_bytes(theirs), past_clock(peer)) ==
+		NULL;
 }
 
 /* ---- the peer: a CvgResyncSource ---- */
@@ -138,7 +140,8 @@ read_horizon(void *arg)
 
 	await_peer(rs, 1 + below(2 * MS));
 	horizon_clock(rs->from, rs->horizon);
-	rs->horizon[rs->from->mem.self] = Min(rs->horizon[rs->from->mem.self], visible_horizon(rs->from));
+	rs->horizon[rs->from->mem.self] = Min(rs->horizon[rs->from->mem.self],
+										  visible_horizon(rs->from));
 }
 
 static int64
@@ -157,7 +160,8 @@ is_committing(const Node *node)
 {
 	for (const Txn *t = node->txns; t != NULL; t = t->next)
 	{
-		if (!txn_rows_visible(t) && (t->pending_set || (t->seq != 0 && t->seq < node->shm.last_committed_seq)))
+		if (!txn_rows_visible(t) &&
+			(t->pending_set || (t->seq != 0 && t->seq < node->shm.last_committed_seq)))
 			return true;
 	}
 	return false;
@@ -288,7 +292,8 @@ known_clock(Node *node)
 	CvgStamp	known[MAX_IDS];
 
 	for (int id = 0; id < w.nids; id++)
-		known[id] = Max(id == node->mem.self ? visible_horizon(node) : node->shm.horizon[id], node->shm.stable[id]);
+		known[id] = Max(id == node->mem.self ? visible_horizon(node) : node->shm.horizon[id],
+						node->shm.stable[id]);
 	return clock_bytes(known);
 }
 
@@ -318,12 +323,15 @@ static void
 receive_rows(Resyncer *rs, Spool *spool)
 {
 	Node	   *node = rs->proc.node;
-	CvgSlice	known = MUTANT(M_RESYNC_FRESH) ? resumed(spool->known, known_clock(node), PG_INT64_MAX) : spool->known;
+	CvgSlice	known = MUTANT(M_RESYNC_FRESH) ?
+		resumed(spool->known, known_clock(node), PG_INT64_MAX) :
+		spool->known;
 	CvgJoinStart start = begin_answer(rs);
 	Spooled    *sent = sim_alloc(sizeof(Spooled) * MAX_SENT);
 	int			n = list_rows(&rs->rows, &start, known, sent);
 
-	TRACE("%s: gets %d rows of %s, which has {%s}", node->name, n, rs->from->name, show_clock(rs->rows.seq));
+	TRACE("%s: gets %d rows of %s, which has {%s}", node->name, n, rs->from->name,
+		  show_clock(rs->rows.seq));
 	counters.resyncs_resumed += spool->first != NULL;
 	spool_add(spool, (Spooled) {.key = -1,.stable = start.stable});
 	for (int i = 0; i < n; i++)
@@ -411,8 +419,8 @@ check_merged(Txn *t, const Spool *spool)
 		{
 			const Op   *op = w.ops[k][i];
 
-			if (bit_test(&spool->seen[k], i) && !bit_test(&seen, i) && !is_confused(k, &spool->seen[k]) &&
-				!is_doubtful(op) && !is_redrawn(op))
+			if (bit_test(&spool->seen[k], i) && !bit_test(&seen, i) &&
+				!is_confused(k, &spool->seen[k]) && !is_doubtful(op) && !is_redrawn(op))
 				fail(k, "%s ends a resync without %s of row %d", t->node->name, show_op(op), k);
 		}
 	}
@@ -523,7 +531,8 @@ look_at_peer(Resyncer *rs, Node *peer)
 
 	progress_clock(peer, progress);
 	bounds = (CvgLogBounds) {clock_bytes(progress), clock_bytes(peer->shm.floor)};
-	return cvg_gap_look(&rs->gaps[peer->index], &bounds, w.ids[node->mem.self].slice, committed, node, w.now);
+	return cvg_gap_look(&rs->gaps[peer->index], &bounds, w.ids[node->mem.self].slice, committed,
+						node, w.now);
 }
 
 static bool
@@ -538,8 +547,9 @@ is_final(Resyncer *rs, int peer)
 	for (int i = 0; i < MAX_NODES; i++)
 	{
 		if (i != peer && w.peers[node->index][i])
-			rivals[n++] = (CvgGapRival) {is_linked(node, &w.nodes[i]), rs->gaps[i].origin[0] != '\0',
-			node->shm.members[i].progress[id] > gap->here};
+			rivals[n++] = (CvgGapRival) {is_linked(node, &w.nodes[i]),
+										 rs->gaps[i].origin[0] != '\0',
+										node->shm.members[i].progress[id] > gap->here};
 	}
 	return cvg_gap_is_final(gap, rivals, n, HEARTBEAT, w.now);
 }
@@ -590,7 +600,10 @@ resyncer_step(Proc *p)
 	}
 	if (rs->txn != NULL)
 		txn_abort(rs->txn);
-	schedule(p, rs->course != NULL ? around(50 * MS) : w.cfg.cuts ? around(HEARTBEAT / 4) : HEARTBEAT);
+	schedule(p,
+			 rs->course != NULL ? around(50 * MS) :
+				 w.cfg.cuts ? around(HEARTBEAT / 4) :
+								  HEARTBEAT);
 	rs->txn = NULL;
 	rs->course = NULL;
 	node->resyncs_with = NULL;

@@ -1,5 +1,6 @@
 /*
- * seeds.h: what the small simulators share (migrate.c, tables.c, copies.c): random numbers and main().
+ * seeds.h: what the small simulators share (migrate.c, tables.c, copies.c): random numbers and
+ * main().
  *
  *	PROGRAM -n SEEDS -s FIRST	so many histories, from this seed on
  */

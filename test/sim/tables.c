@@ -1,10 +1,12 @@
 /*
- * tables.c: tables are made, renamed and dropped on one node after the other while all of them write.
+ * tables.c: tables are made, renamed and dropped on one node after the other while all of them
+ * write.
  *
- * Each node notes the names of its tables as catalog/history.c does, and reads what the others write by
- * core/gossip/tables.h.  Commands are run by all in one order, at moments of each node's own.  A node may begin with a
- * dump of another one.  What must hold: a row gets into the table that it was written to, whatever that is
- * called by then; nothing waits for ever.  Names of a table that is dropped are not given to another one here.
+ * Each node notes the names of its tables as catalog/history.c does, and reads what the others
+ * write by core/gossip/tables.h.  Commands are run by all in one order, at moments of each node's
+ * own.  A node may begin with a dump of another one.  What must hold: a row gets into the table
+ * that it was written to, whatever that is called by then; nothing waits for ever.  Names of a
+ * table that is dropped are not given to another one here.
  */
 #include "seeds.h"
 
@@ -93,7 +95,9 @@ get_names(const Node *node, CvgSlice name, CvgPastName *found)
 static void
 note(Node *node, const Table *table)
 {
-	CvgPastName name = {.id = table->oid,.table = cvg_slice_cstring(names[table->name]),.since = ++now};
+	CvgPastName name = {.id = table->oid,
+						.table = cvg_slice_cstring(names[table->name]),
+						.since = ++now};
 	CvgPastName like[RECORDS];
 	int			n = get_names(node, name.table, like);
 
@@ -151,8 +155,10 @@ make_commands(void)
 
 		*command = (Command) {(Kind) (below(8) == 0 ? DROP : below(2)), below(NAMES), below(NAMES)};
 		table = find_table(&node, command->name);
-		if ((table < 0) != (command->kind == CREATE) || (command->kind == CREATE && retired[command->name]) ||
-			(command->kind == RENAME && (retired[command->to] || find_table(&node, command->to) >= 0)))
+		if ((table < 0) != (command->kind == CREATE) ||
+			(command->kind == CREATE && retired[command->name]) ||
+			(command->kind == RENAME &&
+			 (retired[command->to] || find_table(&node, command->to) >= 0)))
 			continue;
 		for (int i = 0; command->kind == DROP && i < node.nnames; i++)
 		{
@@ -203,7 +209,8 @@ write_row(Node *node)
 		return;
 	name = cvg_slice_cstring(names[table->name]);
 	n = get_names(node, name, like);
-	*write = (Write) {cvg_numbered_name(name, cvg_past_name_number(like, n, table->oid)), id, below(ROWS), ++now};
+	*write = (Write) {cvg_numbered_name(name, cvg_past_name_number(like, n, table->oid)), id,
+					 below(ROWS), ++now};
 	table->stamp[write->row] = write->stamp;
 	node->nwrites++;
 }
@@ -219,7 +226,8 @@ apply(Node *node, int origin)
 	CvgPastName like[RECORDS];
 	int			n = get_names(node, name, like);
 	int			present = find_table(node, name.data[0] - 'a');
-	const CvgPastName *found = cvg_past_name_find(like, n, present >= 0 ? node->tables[present].oid : 0, number);
+	const CvgPastName *found =
+		cvg_past_name_find(like, n, present >= 0 ? node->tables[present].oid : 0, number);
 
 	/* what the others have dropped, too, is passed over: receive/given_up.c */
 	if (found == NULL && (meant->name >= 0 || write->table >= node->done))
@@ -260,7 +268,8 @@ finish(Node *node)
 		run(node);
 	for (int origin = 0; origin < NODES; origin++)
 	{
-		while (!has_failed() && &nodes[origin] != node && node->applied[origin] < nodes[origin].nwrites)
+		while (!has_failed() && &nodes[origin] != node &&
+			   node->applied[origin] < nodes[origin].nwrites)
 		{
 			if (!apply(node, origin))
 				fail("a change waits though all are migrated");
@@ -292,7 +301,8 @@ run_history(void)
 			const Table *a = &nodes[0].tables[id];
 			const Table *b = &nodes[i].tables[id];
 
-			if (a->name != b->name || (a->name >= 0 && memcmp(a->stamp, b->stamp, sizeof(a->stamp)) != 0))
+			if (a->name != b->name ||
+				(a->name >= 0 && memcmp(a->stamp, b->stamp, sizeof(a->stamp)) != 0))
 				fail("table %d differs between two nodes", id);
 		}
 	}

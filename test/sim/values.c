@@ -1,10 +1,12 @@
 /*
- * values.c: in the histories of majority.c, transactions take values that one row at a time may have.
+ * values.c: in the histories of majority.c, transactions take values that one row at a time may
+ * have.
  *
- * Rows are inserted, renamed and deleted, several in a transaction, and travel in entries, each after all that its author had.
- * Transactions are rolled back, give up and ask again, and go with their node.  A node that is restored lacks rows, one that
- * joins copies some other node, however far behind that is.  What must hold: no two living rows with one value ever meet
- * on any node, and after the last fault each value is to be had.
+ * Rows are inserted, renamed and deleted, several in a transaction, and travel in entries, each
+ * after all that its author had.  Transactions are rolled back, give up and ask again, and go with
+ * their node.  A node that is restored lacks rows, one that joins copies some other node, however
+ * far behind that is.  What must hold: no two living rows with one value ever meet on any node, and
+ * after the last fault each value is to be had.
  */
 #include "majority.h"
 
@@ -170,7 +172,8 @@ static bool
 is_seen(const Node *n, const CvgBid *bid, int64 over_in)
 {
 	int			o = find_origin(bid->replica_id);
-	CvgBidFacts facts = {o == n->data->origin, n->data->horizon[o], has_ended(n, o), over_in, n->data->progress[o]};
+	CvgBidFacts facts = {o == n->data->origin, n->data->horizon[o], has_ended(n, o), over_in,
+						 n->data->progress[o]};
 
 	return cvg_bid_is_seen(bid, &facts);
 }
@@ -201,7 +204,8 @@ write_entry(Node *n, int origin, const Entry *e)
 		d->nkeys = Max(d->nkeys, op->key + 1);
 		if (op->kind == DELETE)
 			row->dead = true;
-		else if (op->kind == INSERT || e->stamp > row->stamp || (e->stamp == row->stamp && origin > row->origin))
+		else if (op->kind == INSERT || e->stamp > row->stamp ||
+				 (e->stamp == row->stamp && origin > row->origin))
 			*row = (Row) {true, row->dead, op->value, e->stamp, origin};
 	}
 	for (int v = 0; v < VALUES; v++)
@@ -210,8 +214,9 @@ write_entry(Node *n, int origin, const Entry *e)
 		int			other = k < 0 ? -1 : find_living(d, v, k);
 
 		if (other >= 0)
-			fail("at %.3f s rows %d of %s and %d of %s meet on %s: both have value %d", (double) now / SECOND, k,
-				 origins[d->rows[k].origin].id, other, origins[d->rows[other].origin].id, n->id, v);
+			fail("at %.3f s rows %d of %s and %d of %s meet on %s: both have value %d",
+				 (double) now / SECOND, k, origins[d->rows[k].origin].id, other,
+				 origins[d->rows[other].origin].id, n->id, v);
 	}
 	d->progress[origin]++;
 	d->last_stamp = Max(d->last_stamp, e->stamp);
@@ -264,8 +269,9 @@ values_put_bids(void *arg, const CvgBid *bids, int n)
 		int			o = find_origin(bids[i].replica_id);
 		int			j = 0;
 
-		while (j < s->nbids && (s->bids[j].stamp != bids[i].stamp || s->bids[j].place != (int16) bids[i].place ||
-								s->bids[j].origin != o))
+		while (j < s->nbids &&
+			   (s->bids[j].stamp != bids[i].stamp || s->bids[j].place != (int16) bids[i].place ||
+				s->bids[j].origin != o))
 			j++;
 		if (j == BIDS)
 			fail("too many bids");
@@ -293,7 +299,8 @@ values_get_bids(void *arg, const CvgBid *wanted, int n, CvgBid **found)
 			continue;
 		(*found)[nfound].place = s->bids[i].place;
 		(*found)[nfound].stamp = s->bids[i].stamp;
-		strlcpy((*found)[nfound++].replica_id, origins[s->bids[i].origin].id, sizeof((*found)->replica_id));
+		strlcpy((*found)[nfound++].replica_id, origins[s->bids[i].origin].id,
+				sizeof((*found)->replica_id));
 	}
 	return nfound;
 }
@@ -363,7 +370,12 @@ ask_about(Node *n, int txn, int rival)
 {
 	struct Txn *t = &n->txns[txn];
 	const CvgBid *bid = &t->rivals[rival].bid;
-	Message		m = {.from = n - nodes, .to = -1, .ask = ASKS + txn, .target = rival, .turn = t->serial, .start = n->start};
+	Message		m = {.from = n - nodes,
+					 .to = -1,
+					 .ask = ASKS + txn,
+					 .target = rival,
+					 .turn = t->serial,
+					 .start = n->start};
 	CvgVoteRequest req = {CVG_VOTE_RIVAL, .age = bid->stamp};
 	CvgBid		mine = {bid->place, t->bidder.stamp};
 	CvgBuf		list;
@@ -392,8 +404,8 @@ values_heard(Node *n, const Message *m)
 	struct Txn *t = &n->txns[m->ask - ASKS];
 	CvgVoteAnswer a;
 
-	if (t->serial != m->turn || t->state != ASKS_RIVALS || m->target >= t->nrivals || m->bytes.len == 0 ||
-		cvg_vote_answer_decode(m->bytes, &a) != CVG_OK)
+	if (t->serial != m->turn || t->state != ASKS_RIVALS || m->target >= t->nrivals ||
+		m->bytes.len == 0 || cvg_vote_answer_decode(m->bytes, &a) != CVG_OK)
 		return;
 	if (a.word == CVG_VOTE_YES)
 		t->rivals[m->target].over_in = a.agreed.age;
@@ -407,8 +419,9 @@ add_rival(struct Txn *t, const CvgBid *bid)
 {
 	int			i = 0;
 
-	while (i < t->nrivals && (t->rivals[i].bid.stamp != bid->stamp || t->rivals[i].bid.place != bid->place ||
-							  strcmp(t->rivals[i].bid.replica_id, bid->replica_id) != 0))
+	while (i < t->nrivals &&
+		   (t->rivals[i].bid.stamp != bid->stamp || t->rivals[i].bid.place != bid->place ||
+			strcmp(t->rivals[i].bid.replica_id, bid->replica_id) != 0))
 		i++;
 	if (i == RIVALS)
 		t->more = true;
@@ -569,7 +582,8 @@ index_allows(const struct Data *d, const struct Txn *t)
 		int			key = op->kind == DELETE ? -1 : find_living(d, op->value, op->key);
 		bool		leaves = false;
 
-		if (op->kind != INSERT && (d->rows[op->key].dead || (op->kind == RENAME && d->rows[op->key].value != op->before)))
+		if (op->kind != INSERT &&
+			(d->rows[op->key].dead || (op->kind == RENAME && d->rows[op->key].value != op->before)))
 			return false;
 		for (int j = 0; j < t->nops; j++)
 			leaves |= t->ops[j].kind == DELETE && t->ops[j].key == key;
@@ -605,7 +619,10 @@ commit_txn(Node *n, struct Txn *t)
 	memcpy(e->ops, t->ops, sizeof(e->ops));
 	for (int i = 0; i < t->nops; i++)
 	{
-		say("%s: %s row %d, value %d", n->id, t->ops[i].kind == INSERT ? "insert" : t->ops[i].kind == DELETE ? "delete" : "rename",
+		say("%s: %s row %d, value %d", n->id,
+			t->ops[i].kind == INSERT ? "insert" :
+				t->ops[i].kind == DELETE ? "delete" :
+										   "rename",
 			t->ops[i].key, t->ops[i].value);
 		if (t->ops[i].kind != DELETE)
 		{
@@ -628,7 +645,8 @@ go_on(Node *n, int txn)
 	else if (t->state == ASKS_RIVALS)
 		look_at_rivals(n, txn);
 	else if (t->state == ASKS_VOTERS && !n->asks[FIRST_TXN + txn].busy)
-		begin_ask(n, FIRST_TXN + txn, CVG_ASK_BID); /* no majority; the transaction has not ended with that */
+		begin_ask(n, FIRST_TXN + txn, CVG_ASK_BID); /* no majority; the transaction has not ended
+													 * with that */
 	else if (t->state == HOLDS && below(5) == 0)
 		end_txn(t, "rolls back", n);
 	else if (t->state == HOLDS && t->nasked < t->nops)
@@ -643,7 +661,8 @@ values_act(Node *n)
 	const Node *from = &nodes[below(NODES)];
 	int			txn = below(TXNS);
 
-	if (from != n && from->there && from->up && (!faults || Max(from->cut_until, n->cut_until) <= now))
+	if (from != n && from->there && from->up &&
+		(!faults || Max(from->cut_until, n->cut_until) <= now))
 		pull(n, from, faults ? below(8) : 1000);
 	for (int i = 0; i < TXNS; i++)
 	{

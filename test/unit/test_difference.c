@@ -69,7 +69,8 @@ test_difference(void)
 	CHECK(cvg_row_difference(&blind, &new) == CVG_LOST_FIRST, "b:20 was here");
 	CHECK(cvg_row_difference(&new, &blind) == CVG_LOST_SECOND);
 	CHECK(cvg_row_difference(&absent, &new) == CVG_LOST_FIRST, "no row, and nothing was forgotten");
-	CHECK(cvg_row_difference(&new, &elsewhere) == CVG_DIFFERS_YET, "a:30 is on its way, whatever is lost there");
+	CHECK(cvg_row_difference(&new, &elsewhere) == CVG_DIFFERS_YET,
+		  "a:30 is on its way, whatever is lost there");
 	new.horizon = elsewhere.horizon;
 	CHECK(cvg_row_difference(&new, &elsewhere) == CVG_LOST_BOTH);
 
@@ -93,8 +94,10 @@ test_difference(void)
 	new.stable = clock_of("{a:35,b:35}");
 	CHECK(cvg_row_difference(&dead, &new) == CVG_DIFFERS_YET, "it was written over the tombstone");
 	new.state = written(none, "b", 30);
-	CHECK(cvg_row_difference(&dead, &new) == CVG_DIFFERS_YET, "it was inserted after that was forgotten");
-	CHECK(cvg_row_difference(&new, &dead) == CVG_DIFFERS_YET, "it may have been deleted before the other one was");
+	CHECK(cvg_row_difference(&dead, &new) == CVG_DIFFERS_YET,
+		  "it was inserted after that was forgotten");
+	CHECK(cvg_row_difference(&new, &dead) == CVG_DIFFERS_YET,
+		  "it may have been deleted before the other one was");
 	new.state = first;
 	CHECK(cvg_row_difference(&dead, &new) == CVG_GONE, "it was deleted, and is still there");
 	CHECK(cvg_row_difference(&dead, &absent) == CVG_LOST_SECOND, "it lost the tombstone");
@@ -122,15 +125,18 @@ test_mend(void)
 	back = dead;
 	back.by_hand = bare.by_hand = old.vague = true;
 
-	CHECK(cvg_row_difference(&back, &dead) == CVG_LOST_SECOND && cvg_row_difference(&absent, &bare) == CVG_LOST_FIRST);
+	CHECK(cvg_row_difference(&back, &dead) == CVG_LOST_SECOND &&
+		  cvg_row_difference(&absent, &bare) == CVG_LOST_FIRST);
 	CHECK(cvg_row_difference(&back, &live) == CVG_DIFFERS_NOT, "both have the row: values decide");
 	live.state = written(none, "b", 30);
 	CHECK(cvg_row_difference(&bare, &live) == CVG_DIFFERS_YET, "b:30 is on its way");
 
 	/* nobody is asked */
 	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_PROVEN) == CVG_MEND_ASK);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_PROVEN) == CVG_MEND_SAY, "a delete was lost");
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &old, CVG_KEEP_PROVEN) == 0, "or the row was put back: an older release does not say");
+	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_PROVEN) == CVG_MEND_SAY,
+		  "a delete was lost");
+	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &old, CVG_KEEP_PROVEN) == 0,
+		  "or the row was put back: an older release does not say");
 	CHECK(cvg_row_mend(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_PROVEN) == CVG_MEND_WRITE);
 	CHECK(cvg_row_mend(CVG_LOST_FIRST, &dead, &bare, CVG_KEEP_PROVEN) == 0);
 	CHECK(cvg_row_mend(CVG_LOST_SECOND, &bare, &absent, CVG_KEEP_PROVEN) == 0, "nobody knows");
@@ -144,12 +150,15 @@ test_mend(void)
 
 	/* or for one side */
 	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_HERE) == CVG_MEND_SAY);
-	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_THERE) == CVG_MEND_THERE, "the row comes back");
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_HERE) == CVG_MEND_THERE, "the row goes");
+	CHECK(cvg_row_mend(CVG_LOST_SECOND, &dead, &live, CVG_KEEP_THERE) == CVG_MEND_THERE,
+		  "the row comes back");
+	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_HERE) == CVG_MEND_THERE,
+		  "the row goes");
 	CHECK(cvg_row_mend(CVG_LOST_FIRST, &absent, &live, CVG_KEEP_THERE) == CVG_MEND_ASK);
 	CHECK(cvg_row_mend(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_HERE) == CVG_MEND_WRITE);
 	CHECK(cvg_row_mend(CVG_LOST_SECOND, &back, &dead, CVG_KEEP_THERE) == CVG_MEND_REMOVE);
-	CHECK(cvg_row_mend(CVG_LOST_FIRST, &live, &live, CVG_KEEP_HERE) == CVG_MEND_WRITE, "over what was lost here");
+	CHECK(cvg_row_mend(CVG_LOST_FIRST, &live, &live, CVG_KEEP_HERE) == CVG_MEND_WRITE,
+		  "over what was lost here");
 	CHECK(cvg_row_mend(CVG_GONE, &live, &absent, CVG_KEEP_THERE) == CVG_MEND_REMOVE);
 	CHECK(cvg_row_mend(CVG_DIFFERS_CONTENT, &live, &live, CVG_KEEP_THERE) == CVG_MEND_THERE);
 }
@@ -184,7 +193,8 @@ test_requests(void)
 {
 	int			places[] = {0, 7, CVG_SUM_LEAVES - 1};
 	CvgSlice	keys[] = {{(const uint8 *) "k", 1}, {(const uint8 *) "key", 3}};
-	CvgSumsRequest req = {CVG_SUMS_ROWS, cvg_slice_cstring("public"), cvg_slice_cstring("t"), 3, places, NULL};
+	CvgSumsRequest req =
+		{CVG_SUMS_ROWS, cvg_slice_cstring("public"), cvg_slice_cstring("t"), 3, places, NULL};
 	CvgSumsRequest back;
 	CvgBuf	   *buf = keep();
 
@@ -195,18 +205,21 @@ test_requests(void)
 	places[1] = CVG_SUM_LEAVES;
 	cvg_buf_reset(buf);
 	cvg_sums_request_encode(&req, buf);
-	CHECK(cvg_sums_request_decode(cvg_buf_slice(buf), &back, NULL) != CVG_OK, "there is no such leaf");
+	CHECK(cvg_sums_request_decode(cvg_buf_slice(buf), &back, NULL) != CVG_OK,
+		  "there is no such leaf");
 	pfree(back.places);
 	req.what = CVG_SUMS_KEYS;
 	req.keys = keys;
 	req.n = 2;
 	cvg_buf_reset(buf);
 	cvg_sums_request_encode(&req, buf);
-	CHECK(cvg_sums_request_decode(cvg_buf_slice(buf), &back, NULL) == CVG_OK && cvg_slice_eq(back.keys[1], keys[1]));
+	CHECK(cvg_sums_request_decode(cvg_buf_slice(buf), &back, NULL) == CVG_OK &&
+		  cvg_slice_eq(back.keys[1], keys[1]));
 	pfree(back.keys);
 	for (size_t len = 0; len < buf->len; len++)
 	{
-		CHECK(cvg_sums_request_decode(cvg_slice(buf->data, len), &back, NULL) != CVG_OK, "%zu bytes", len);
+		CHECK(cvg_sums_request_decode(cvg_slice(buf->data, len), &back, NULL) != CVG_OK,
+			  "%zu bytes", len);
 		if (back.keys != NULL)
 			pfree(back.keys);
 	}

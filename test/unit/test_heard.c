@@ -83,7 +83,8 @@ test_news(void)
 
 	CHECK(tells(cvg_heard_news(0, none, old, asks, 7, 3), false, 0));
 	CHECK(tells(cvg_heard_news(0, old, now, asks, 7, 3), false, 2));	/* it answers member 1 */
-	CHECK(tells(cvg_heard_news(0, old, now, asks, 5, 3), true, 2));	/* which does not pull from us */
+	/* which does not pull from us */
+	CHECK(tells(cvg_heard_news(0, old, now, asks, 5, 3), true, 2));
 	CHECK(tells(cvg_heard_news(0, now, now, asks, 7, 3), false, 0));
 	CHECK(tells(cvg_heard_news(0, now, question, asks, 7, 3), true, 0));	/* and asks itself */
 	CHECK(tells(cvg_heard_news(0, question, question, asks, 7, 3), false, 0));
@@ -93,15 +94,19 @@ static void
 test_up_to(void)
 {
 	char		id[CVG_MAX_REPLICA_ID + 1];
-	CvgClockEntry entries[2] = {{cvg_slice_cstring("a~1"), 5}, {cvg_echo_id(cvg_slice_cstring("a"), id), 8}};
+	CvgClockEntry entries[2] = {{cvg_slice_cstring("a~1"), 5},
+								{cvg_echo_id(cvg_slice_cstring("a"), id), 8}};
 	CvgHeard	heard = {0};
 	CvgBuf		clock;
 
 	cvg_buf_init(&clock);
 	CHECK(cvg_vclock_from_entries(entries, 2, &clock) == CVG_OK);
-	heard.ours = cvg_heard_up_to(cvg_buf_slice(&clock), cvg_slice_cstring("a"), cvg_slice_cstring("a~1"));
-	CHECK(heard.ours == 8 && cvg_poll_answered((CvgPoll) {1, 8}, &heard) && !cvg_poll_answered((CvgPoll) {1, 9}, &heard));
-	CHECK(cvg_heard_up_to(cvg_buf_slice(&clock), cvg_slice_cstring("b"), cvg_slice_cstring("a~1")) == 5);
+	heard.ours = cvg_heard_up_to(cvg_buf_slice(&clock), cvg_slice_cstring("a"),
+								 cvg_slice_cstring("a~1"));
+	CHECK(heard.ours == 8 && cvg_poll_answered((CvgPoll) {1, 8}, &heard) &&
+		  !cvg_poll_answered((CvgPoll) {1, 9}, &heard));
+	CHECK(cvg_heard_up_to(cvg_buf_slice(&clock), cvg_slice_cstring("b"),
+						  cvg_slice_cstring("a~1")) == 5);
 	cvg_buf_free(&clock);
 }
 

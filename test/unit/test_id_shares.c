@@ -1,8 +1,8 @@
 /*
  * Which id share a joining node takes: core/gossip/id_shares.h.
  *
- * Newcomers reserve numbers one message at a time, interleaved at random, and each reaches only some
- * members.  No two may end with the same number.  Without the rule, two must.
+ * Newcomers reserve numbers one message at a time, interleaved at random, and each reaches only
+ * some members.  No two may end with the same number.  Without the rule, two must.
  */
 #include "unit.h"
 #include "core/gossip/id_shares.h"
@@ -83,7 +83,9 @@ race(bool with_rule)
 }
 
 #define CHOICE(total, ...) \
-	cvg_share_choose((CvgShareHolder[]) {__VA_ARGS__}, lengthof(((CvgShareHolder[]) {__VA_ARGS__})), total)
+	cvg_share_choose((CvgShareHolder[]) {__VA_ARGS__}, \
+					 lengthof(((CvgShareHolder[]) {__VA_ARGS__})), \
+					 total)
 #define UP(n)		{n, true, true}
 #define DOWN(n)		{n}
 #define REMOVED(n)	{n, false, false, true}

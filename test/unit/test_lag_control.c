@@ -121,7 +121,8 @@ test_pause(void)
 
 /* One commit, and the lag of a member that has so much. */
 static int64
-lag_after(CvgCommitTimes *times, CvgApplyPace *pace, CvgLagMark commit, int64 has, CvgLagRoute route)
+lag_after(CvgCommitTimes *times, CvgApplyPace *pace, CvgLagMark commit, int64 has,
+		  CvgLagRoute route)
 {
 	cvg_commit_times_add(times, commit, 0);
 	cvg_apply_pace_add(pace, (CvgLagMark) {has, commit.at}, SECOND);
@@ -147,7 +148,8 @@ test_who_counts(void)
 
 	/* one that applies nothing is given up */
 	CHECK(cvg_lag_of_member(&times, &pace, CVG_LAG_INDIRECT, now + 2 * SECOND, SECOND) == 0);
-	CHECK(cvg_lag_of_member(&times, &pace, CVG_LAG_CONNECTED, now + 50 * SECOND, SECOND) == 54 * SECOND);
+	CHECK(cvg_lag_of_member(&times, &pace, CVG_LAG_CONNECTED, now + 50 * SECOND, SECOND) ==
+		  54 * SECOND);
 	CHECK(cvg_lag_of_member(&times, &pace, CVG_LAG_CONNECTED, now + 60 * SECOND, SECOND) == 0);
 }
 

@@ -131,7 +131,8 @@ step(int failures)
 			cvg_pass_done(&pass, now);
 			break;
 		case CVG_PASS_LOOK:
-			(void) cvg_pass_tried(&pass, decide(committed, pass.at, &missing), &missing, false, now);
+			(void) cvg_pass_tried(&pass, decide(committed, pass.at, &missing), &missing, false,
+								  now);
 			break;
 		case CVG_PASS_AWAIT:
 			CHECK(pass.wait_ms > 0 && pass.wait_ms <= 200);
@@ -175,8 +176,10 @@ random_answer(void)
 		bool		blocked = cvg_blocks_find(&pass.blocks, units[i].header.origin) != NULL;
 
 		applied += units[i].state == CVG_UNIT_DONE;
-		CHECK(units[i].state == (blocked && units[i].state != CVG_UNIT_DONE ? CVG_UNIT_NEW : CVG_UNIT_DONE));
-		CHECK(units[i].state == CVG_UNIT_NEW || units[i].header.seq <= committed[origin_of(&units[i])],
+		CHECK(units[i].state ==
+			  (blocked && units[i].state != CVG_UNIT_DONE ? CVG_UNIT_NEW : CVG_UNIT_DONE));
+		CHECK(units[i].state == CVG_UNIT_NEW ||
+				  units[i].header.seq <= committed[origin_of(&units[i])],
 			  "what is done is committed");
 	}
 	for (i = 0; i < pass.blocks.n; i++)
@@ -211,7 +214,8 @@ test_order(void)
 	while (pass.step != CVG_PASS_AWAIT)
 		step(0);
 	cvg_pass_done(&pass, now);
-	CHECK(pass.step == CVG_PASS_BEGIN && pass.at == 1 && pass.blocks.n == 0, "a second pass: it is here now");
+	CHECK(pass.step == CVG_PASS_BEGIN && pass.at == 1 && pass.blocks.n == 0,
+		  "a second pass: it is here now");
 	while (pass.step != CVG_PASS_IDLE)
 		step(0);
 	CHECK(pass.applied == 4 && committed[1] == 2);
@@ -248,11 +252,14 @@ test_failures(void)
 	cvg_pass_start(&pass, now);
 	step(0);
 	CHECK(!pass.invalid && cvg_pass_failed(&pass, CVG_FAIL_VALUE, 0));
-	CHECK(pass.step == CVG_PASS_BEGIN && pass.invalid && pass.max_entries == 1, "at once, and alone");
+	CHECK(pass.step == CVG_PASS_BEGIN && pass.invalid && pass.max_entries == 1,
+		  "at once, and alone");
 	step(0);
-	CHECK(cvg_pass_failed(&pass, CVG_FAIL_CONFLICT, 0) && pass.step == CVG_PASS_PAUSE && pass.wait_ms > 0);
+	CHECK(cvg_pass_failed(&pass, CVG_FAIL_CONFLICT, 0) && pass.step == CVG_PASS_PAUSE &&
+		  pass.wait_ms > 0);
 	cvg_pass_done(&pass, now);
-	CHECK(pass.step == CVG_PASS_BEGIN && pass.invalid && pass.lock_timeout_ms == 1000, "a large one waits longer");
+	CHECK(pass.step == CVG_PASS_BEGIN && pass.invalid && pass.lock_timeout_ms == 1000,
+		  "a large one waits longer");
 	step(0);
 	try_it(false);
 	CHECK(pass.step == CVG_PASS_COMMIT && pass.nentries == 1);
@@ -310,7 +317,8 @@ test_large(void)
 		step(0);
 	CHECK(committed[0] == 2 && pass.step == CVG_PASS_BEGIN, "it has a transaction to itself");
 	step(0);
-	CHECK(cvg_pass_failed(&pass, CVG_FAIL_CONFLICT, 0) && pass.large, "it is repeated from the disk");
+	CHECK(cvg_pass_failed(&pass, CVG_FAIL_CONFLICT, 0) && pass.large,
+		  "it is repeated from the disk");
 	while (pass.step != CVG_PASS_IDLE)
 		step(0);
 	CHECK(pass.applied == 2 && committed[1] == 1 && !cvg_pass_has_dropped(&pass));

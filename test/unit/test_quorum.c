@@ -52,7 +52,8 @@ count(const Group *g, int datacenter, bool have)
 	int			i;
 
 	for (i = 0; i < g->n; i++)
-		n += (datacenter < 0 || g->voters[i].datacenter == datacenter) && (!have || g->voters[i].has);
+		n += (datacenter < 0 || g->voters[i].datacenter == datacenter) &&
+			(!have || g->voters[i].has);
 	return n;
 }
 
@@ -188,17 +189,23 @@ test_topology(void)
 	size_t		at;
 	int			eu;
 
-	CHECK(parse("paris=eu:r1, london=eu:r2, tokyo=asia:r1", &at) == CVG_OK && topology.nplaces == 3);
-	CHECK(strcmp(topology.places[1].rack, "r2") == 0 && strcmp(topology.places[2].datacenter, "asia") == 0);
+	CHECK(parse("paris=eu:r1, london=eu:r2, tokyo=asia:r1", &at) == CVG_OK &&
+		  topology.nplaces == 3);
+	CHECK(strcmp(topology.places[1].rack, "r2") == 0 &&
+		  strcmp(topology.places[2].datacenter, "asia") == 0);
 	eu = cvg_topology_datacenter(&topology, "paris");
 	CHECK(eu != 0 && eu == cvg_topology_datacenter(&topology, "london"));
-	CHECK(eu != cvg_topology_datacenter(&topology, "tokyo") && cvg_topology_datacenter(&topology, "tokyo") != 0);
+	CHECK(eu != cvg_topology_datacenter(&topology, "tokyo") &&
+		  cvg_topology_datacenter(&topology, "tokyo") != 0);
 	CHECK(cvg_topology_datacenter(&topology, "oslo") == 0, "not named");
 
 	CHECK(parse(" \"paris\" = 'eu' ,\n london=EU:r2,", &at) == CVG_OK && topology.nplaces == 2);
-	CHECK(cvg_topology_datacenter(&topology, "Paris") == cvg_topology_datacenter(&topology, "LONDON"), "cases");
+	CHECK(cvg_topology_datacenter(&topology, "Paris") ==
+			  cvg_topology_datacenter(&topology, "LONDON"),
+		  "cases");
 	CHECK(parse("A=x, a=y", &at) == CVG_OK &&
-		  cvg_topology_datacenter(&topology, "a") != cvg_topology_datacenter(&topology, "A"), "two nodes");
+			  cvg_topology_datacenter(&topology, "a") != cvg_topology_datacenter(&topology, "A"),
+		  "two nodes");
 	CHECK(parse("", &at) == CVG_OK && topology.nplaces == 0);
 
 	CHECK(parse("paris", &at) == CVG_E_SYNTAX && at == 5);
@@ -217,13 +224,18 @@ test_reached_by(void)
 	CvgVoter	v[3] = {{1, false}, {2, true}, {2, false}};
 
 	CHECK(cvg_level_reached_by(CVG_LEVEL_ANY, v, 1, 0), "this node has it");
-	CHECK(!cvg_level_reached_by(CVG_LEVEL_ONE, v, 1, 0) && cvg_level_reached_by(CVG_LEVEL_ONE, v, 2, 0), "one of them has");
+	CHECK(!cvg_level_reached_by(CVG_LEVEL_ONE, v, 1, 0) &&
+			  cvg_level_reached_by(CVG_LEVEL_ONE, v, 2, 0),
+		  "one of them has");
 	CHECK(!cvg_level_reached_by(CVG_LEVEL_QUORUM, v, 3, 0));
 	CHECK(!cvg_level_reached_by(CVG_LEVEL_LOCAL_QUORUM, v, 3, 2), "one of two is no majority");
-	CHECK(!cvg_level_reached_by(CVG_LEVEL_LOCAL_QUORUM, v, 3, 9), "none is in our datacenter: all count");
+	CHECK(!cvg_level_reached_by(CVG_LEVEL_LOCAL_QUORUM, v, 3, 9),
+		  "none is in our datacenter: all count");
 	v[0].has = true;
-	CHECK(cvg_level_reached_by(CVG_LEVEL_LOCAL_QUORUM, v, 3, 9) && cvg_level_reached_by(CVG_LEVEL_QUORUM, v, 3, 0));
-	CHECK(cvg_level_reached_by(CVG_LEVEL_LOCAL_QUORUM, v, 3, 1) && !cvg_level_reached_by(CVG_LEVEL_ALL, v, 3, 0));
+	CHECK(cvg_level_reached_by(CVG_LEVEL_LOCAL_QUORUM, v, 3, 9) &&
+		  cvg_level_reached_by(CVG_LEVEL_QUORUM, v, 3, 0));
+	CHECK(cvg_level_reached_by(CVG_LEVEL_LOCAL_QUORUM, v, 3, 1) &&
+		  !cvg_level_reached_by(CVG_LEVEL_ALL, v, 3, 0));
 }
 
 int

@@ -94,7 +94,8 @@ test_ahead(void)
 	CHECK(loop.step == CVG_RECEIVE_ASK && loop.ahead && applied == 0, "before it is applied");
 	done();
 	apply();
-	CHECK(applied == 2 && loop.step == CVG_RECEIVE_HEAR && loop.pass.ahead, "its answer is on the way");
+	CHECK(applied == 2 && loop.step == CVG_RECEIVE_HEAR && loop.pass.ahead,
+		  "its answer is on the way");
 	hear(2, 1, false);
 	apply();
 	CHECK(applied == 3 && loop.step == CVG_RECEIVE_ASK && !loop.ahead,

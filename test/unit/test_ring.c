@@ -27,7 +27,8 @@ make_ring(CvgRing *ring, int n, int first, int datacenters, int racks)
 		snprintf(names[i], sizeof(names[i]), "node%d", number);
 		snprintf(places[number], sizeof(places[number]), "%d", number);
 		nodes[i].name = cvg_slice_cstring(names[i]);
-		nodes[i].datacenter = cvg_slice_cstring(datacenters == 0 ? "" : places[number % datacenters]);
+		nodes[i].datacenter = cvg_slice_cstring(datacenters == 0 ? "" :
+																   places[number % datacenters]);
 		nodes[i].rack = cvg_slice_cstring(racks == 0 ? "" : places[number / datacenters % racks]);
 	}
 	cvg_ring_make(ring, nodes, n, points);
@@ -102,7 +103,8 @@ test_change(int n)
 		owners_of(&ring, k, COPIES, owners);
 		changed += memcmp(owners, &before[k * COPIES], sizeof(owners)) != 0;
 	}
-	CHECK(changed > 0 && changed <= 1.3 * COPIES * KEYS / (n + 1), "one more than %d changes %d of %d keys", n, changed, KEYS);
+	CHECK(changed > 0 && changed <= 1.3 * COPIES * KEYS / (n + 1),
+		  "one more than %d changes %d of %d keys", n, changed, KEYS);
 	pfree(before);
 }
 
@@ -118,7 +120,8 @@ test_places(void)
 		int			n = owners_of(&ring, k, 6, owners);
 
 		CHECK(n == 6);
-		CHECK(owners[0] % 3 != owners[1] % 3 && owners[1] % 3 != owners[2] % 3 && owners[0] % 3 != owners[2] % 3,
+		CHECK(owners[0] % 3 != owners[1] % 3 && owners[1] % 3 != owners[2] % 3 &&
+				  owners[0] % 3 != owners[2] % 3,
 			  "the first three are in three datacenters");
 		for (int i = 0; i < 3; i++)
 		{

@@ -48,7 +48,8 @@ test_token(void)
 	CHECK(comes_back(""));
 	CHECK(comes_back("1;{a:5};{a:5,b:9}"));
 	CHECK(comes_back("1;{};{b:9}"));
-	CHECK(parse("  1;{ a : 5 };{}  ", &at) == CVG_OK && cvg_vclock_get(cvg_buf_slice(&wrote), cvg_slice_cstring("a")) == 5);
+	CHECK(parse("  1;{ a : 5 };{}  ", &at) == CVG_OK &&
+		  cvg_vclock_get(cvg_buf_slice(&wrote), cvg_slice_cstring("a")) == 5);
 	CHECK(parse("2;{a:5};{}", &at) == CVG_E_VERSION && at == 0);
 	CHECK(parse("11;{a:5};{}", &at) == CVG_E_VERSION);
 	CHECK(parse("{a:5}", &at) == CVG_E_SYNTAX && at == 0);
@@ -78,7 +79,8 @@ needs(int guarantees, bool reads, bool writes, int64 wrote_a, int64 seen_b)
 	cvg_buf_init(&seen);
 	cvg_buf_init(&out);
 	CHECK(parse("1;{a:3};{b:5}", &at) == CVG_OK);
-	CHECK(cvg_token_needs(guarantees, reads, writes, cvg_buf_slice(&wrote), cvg_buf_slice(&seen), &out) == CVG_OK);
+	CHECK(cvg_token_needs(guarantees, reads, writes, cvg_buf_slice(&wrote), cvg_buf_slice(&seen),
+						  &out) == CVG_OK);
 	same = cvg_vclock_get(cvg_buf_slice(&out), cvg_slice_cstring("a")) == wrote_a &&
 		cvg_vclock_get(cvg_buf_slice(&out), cvg_slice_cstring("b")) == seen_b &&
 		cvg_clock_is_applied(cvg_buf_slice(&out), has_four, NULL) == (seen_b == 0);
@@ -92,10 +94,14 @@ static void
 test_needs(void)
 {
 	CHECK(needs(0, true, true, 0, 0));
-	CHECK(needs(CVG_READ_YOUR_WRITES, true, false, 3, 0) && needs(CVG_READ_YOUR_WRITES, false, true, 0, 0));
-	CHECK(needs(CVG_MONOTONIC_READS, true, false, 0, 5) && needs(CVG_MONOTONIC_READS, false, true, 0, 0));
-	CHECK(needs(CVG_MONOTONIC_WRITES, false, true, 3, 0) && needs(CVG_MONOTONIC_WRITES, true, false, 0, 0));
-	CHECK(needs(CVG_WRITES_FOLLOW_READS, false, true, 0, 5) && needs(CVG_WRITES_FOLLOW_READS, true, false, 0, 0));
+	CHECK(needs(CVG_READ_YOUR_WRITES, true, false, 3, 0) &&
+		  needs(CVG_READ_YOUR_WRITES, false, true, 0, 0));
+	CHECK(needs(CVG_MONOTONIC_READS, true, false, 0, 5) &&
+		  needs(CVG_MONOTONIC_READS, false, true, 0, 0));
+	CHECK(needs(CVG_MONOTONIC_WRITES, false, true, 3, 0) &&
+		  needs(CVG_MONOTONIC_WRITES, true, false, 0, 0));
+	CHECK(needs(CVG_WRITES_FOLLOW_READS, false, true, 0, 5) &&
+		  needs(CVG_WRITES_FOLLOW_READS, true, false, 0, 0));
 	CHECK(needs(CVG_CAUSAL, true, false, 3, 5));
 }
 
@@ -132,7 +138,8 @@ test_adaptive(void)
 
 	CHECK(waiting(&a, 100) == 100);
 	CHECK(add(&a, 1000, 500, false, &now) == CVG_ADAPTIVE_STAYS);
-	CHECK(add(&a, 2, 200000, false, &now) == CVG_ADAPTIVE_STAYS, "two of 200 are not more than one in a hundred");
+	CHECK(add(&a, 2, 200000, false, &now) == CVG_ADAPTIVE_STAYS,
+		  "two of 200 are not more than one in a hundred");
 	CHECK(add(&a, 1, 200000, false, &now) == CVG_ADAPTIVE_SLOW && a.one);
 	CHECK(waiting(&a, 100) == 2, "one in fifty is measured");
 	CHECK(add(&a, 150, 500, false, &now) == CVG_ADAPTIVE_STAYS, "not within ten seconds");
@@ -142,10 +149,12 @@ test_adaptive(void)
 	CHECK(add(&a, 19, SECOND, true, &now) == CVG_ADAPTIVE_STAYS, "too few to know");
 	CHECK(add(&a, 1, SECOND, true, &now) == CVG_ADAPTIVE_FAILING && a.one);
 	now += 10 * SECOND;
-	CHECK(add(&a, 300, 50000, false, &now) == CVG_ADAPTIVE_STAYS, "between the two it stays as it is");
+	CHECK(add(&a, 300, 50000, false, &now) == CVG_ADAPTIVE_STAYS,
+		  "between the two it stays as it is");
 	CHECK(add(&a, 200, 10000, false, &now) == CVG_ADAPTIVE_BACK);
 	CHECK(add(&a, 200, 50000, false, &now) == CVG_ADAPTIVE_STAYS);
-	CHECK(a.changes[CVG_ADAPTIVE_SLOW] == 1 && a.changes[CVG_ADAPTIVE_FAILING] == 1 && a.changes[CVG_ADAPTIVE_BACK] == 2);
+	CHECK(a.changes[CVG_ADAPTIVE_SLOW] == 1 && a.changes[CVG_ADAPTIVE_FAILING] == 1 &&
+		  a.changes[CVG_ADAPTIVE_BACK] == 2);
 }
 
 int

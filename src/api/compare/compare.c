@@ -4,10 +4,10 @@
  *	  SQL functions that compare a table with a peer and mend what differs: repair(), compare(),
  *	  row_on_nodes(), digest().
  *
- * differences.c finds the rows, and core/gossip/difference.h decides what is done about each.  If the clocks
- * prove that a write was lost, the node that has it logs the row again for all nodes (table/relog.h).
- * Otherwise one version is written anew (capture/anew.c) or deleted, and only on this node, because a peer
- * lets us do no more than read.
+ * differences.c finds the rows, and core/gossip/difference.h decides what is done about each.  If
+ * the clocks prove that a write was lost, the node that has it logs the row again for all nodes
+ * (table/relog.h).  Otherwise one version is written anew (capture/anew.c) or deleted, and only on
+ * this node, because a peer lets us do no more than read.
  *
  *-------------------------------------------------------------------------
  */
@@ -111,8 +111,8 @@ note_place(Relation leaf, CvgRel *info, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * Delete a row with an ordinary DELETE, so that foreign keys and the owner's triggers act, with the owner's rights.
- * A row without a clock gets one first, or no other node would hear of the delete.
+ * Delete a row with an ordinary DELETE, so that foreign keys and the owner's triggers act, with the
+ * owner's rights.  A row without a clock gets one first, or no other node would hear of the delete.
  */
 static bool
 remove_row(CvgRel *info, const Mend *row)
@@ -127,8 +127,9 @@ remove_row(CvgRel *info, const Mend *row)
 		return false;
 	if (!is_owner)
 		outer = cvg_as_owner_of_all_rows(info->owner);
-	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'", cvg_qualified_name(place.leaf),
-					ItemPointerGetBlockNumber(&place.tid), ItemPointerGetOffsetNumber(&place.tid));
+	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'",
+					cvg_qualified_name(place.leaf), ItemPointerGetBlockNumber(&place.tid),
+					ItemPointerGetOffsetNumber(&place.tid));
 	if (!is_owner)
 		cvg_as_owner_end(&outer);
 	return true;
@@ -156,7 +157,10 @@ mend_here(const Call *call, CvgRel *info)
 	return rows;
 }
 
-/* Tell about the rows that stay as they are.  All other findings of the automatic comparison are out of date. */
+/*
+ * Tell about the rows that stay as they are.  All other findings of the automatic comparison are
+ * out of date.
+ */
 static void
 settle_rest(const Call *call)
 {
@@ -175,13 +179,17 @@ settle_rest(const Call *call)
 		for (size_t i = 0; i < m->key.len; i++)
 			appendStringInfo(&keys, "%02x", m->key.data[i]);
 	}
-	cvg_comparison_settle(call->c.relid, call->c.peer, psprintf("{%s}", keys.data), left + elsewhere);
+	cvg_comparison_settle(call->c.relid, call->c.peer, psprintf("{%s}", keys.data),
+						  left + elsewhere);
 	if (left > 0)
 		ereport(NOTICE,
-				(errmsg_plural(INT64_FORMAT " row differs, and no clock says which version is right",
-							   INT64_FORMAT " rows differ, and no clock says which version is right",
+				(errmsg_plural(INT64_FORMAT
+							   " row differs, and no clock says which version is right",
+							   INT64_FORMAT
+							   " rows differ, and no clock says which version is right",
 							   (unsigned long) left, left),
-				 errhint("Look at them with converge.compare(), and call converge.repair() with keep => 'here' or 'there'.")));
+				 errhint("Look at them with converge.compare(), "
+						 "and call converge.repair() with keep => 'here' or 'there'.")));
 	if (elsewhere > 0)
 		ereport(NOTICE,
 				(errmsg_plural(INT64_FORMAT " row has to be written at peer \"%s\"",
@@ -275,7 +283,10 @@ CVG_FUNCTION(compare)
 	return (Datum) 0;
 }
 
-/* The last column says whether the row can be mended.  An error while mending also discards the result. */
+/*
+ * The last column says whether the row can be mended.  An error while mending also discards the
+ * result.
+ */
 static void
 put_finding(CvgComparison *c, const CvgDifferingRow *row)
 {
@@ -284,7 +295,8 @@ put_finding(CvgComparison *c, const CvgDifferingRow *row)
 	note_difference(c, row);
 	foreach_ptr(char, kind, kinds(row->difference))
 		cvg_put_row(call->fcinfo, cvg_col(cvg_varlena_copy(row->key)), cvg_col_text(kind),
-					clock_column(row->row_here), clock_column(row->row_there), cvg_col_bool(CAN_MEND((Mend *) llast(call->mends))));
+					clock_column(row->row_here), clock_column(row->row_there),
+					cvg_col_bool(CAN_MEND((Mend *) llast(call->mends))));
 }
 
 CVG_FUNCTION(compare_rows)
@@ -295,7 +307,8 @@ CVG_FUNCTION(compare_rows)
 	InitMaterializedSRF(fcinfo, 0);
 	if (!PG_ARGISNULL(2))
 	{
-		deconstruct_array(PG_GETARG_ARRAYTYPE_P(2), BYTEAOID, -1, false, TYPALIGN_INT, &keys, NULL, &call.c.nkeys);
+		deconstruct_array(PG_GETARG_ARRAYTYPE_P(2), BYTEAOID, -1, false, TYPALIGN_INT, &keys, NULL,
+						  &call.c.nkeys);
 		if (call.c.nkeys == 0)
 			return (Datum) 0;
 		call.c.keys = palloc_array(CvgSlice, call.c.nkeys);
@@ -320,7 +333,10 @@ CVG_FUNCTION(compare_rows)
  */
 #define ROW_PATIENCE_MS	(Min(cvg_heartbeat_interval_ms, 5000) + 1000)
 
-/* A query that reads the key columns from $1, a JSON object, or the bare value if the key has one column. */
+/*
+ * A query that reads the key columns from $1, a JSON object, or the bare value if the key has one
+ * column.
+ */
 static char *
 key_query(Relation rel, const CvgRel *info)
 {
@@ -330,16 +346,20 @@ key_query(Relation rel, const CvgRel *info)
 	initStringInfo(&columns);
 	for (int i = 0; i < info->desc->nkeys; i++)
 	{
-		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), info->columns[info->desc->keycols[i]].attnum - 1);
+		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel),
+											  info->columns[info->desc->keycols[i]].attnum - 1);
 
 		name = NameStr(att->attname);
 		appendStringInfo(&columns, "%s%s %s", i > 0 ? ", " : "", quote_identifier(name),
-						 format_type_extended(att->atttypid, att->atttypmod, FORMAT_TYPE_TYPEMOD_GIVEN | FORMAT_TYPE_FORCE_QUALIFY));
+						 format_type_extended(att->atttypid, att->atttypmod,
+											  FORMAT_TYPE_TYPEMOD_GIVEN |
+												  FORMAT_TYPE_FORCE_QUALIFY));
 	}
 	return psprintf("SELECT k.* FROM pg_catalog.jsonb_to_record(CASE WHEN %s "
 					"OR pg_catalog.jsonb_typeof($1) OPERATOR(pg_catalog.=) 'object' THEN $1 "
 					"ELSE pg_catalog.jsonb_build_object(%s, $1) END) AS k(%s)",
-					info->desc->nkeys > 1 ? "true" : "false", quote_literal_cstr(name), columns.data);
+					info->desc->nkeys > 1 ? "true" : "false", quote_literal_cstr(name),
+					columns.data);
 }
 
 /* Encode a key given as JSON the way that changes do. */
@@ -354,23 +374,27 @@ read_key(Relation rel, CvgRel *info, Datum json)
 	if (info->desc->flags & CVG_DESC_KEYLESS)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has no key to look for a row by", RelationGetRelationName(rel)),
+				 errmsg("table \"%s\" has no key to look for a row by",
+						RelationGetRelationName(rel)),
 				 errhint("See converge.compare().")));
 	outer = cvg_as_owner_begin(info->owner);
 	SPI_connect();
-	if (SPI_execute_with_args(key_query(rel, info), 1, &type, &json, NULL, true, 1) != SPI_OK_SELECT)
+	if (SPI_execute_with_args(key_query(rel, info), 1, &type, &json, NULL, true, 1) !=
+		SPI_OK_SELECT)
 		elog(ERROR, "could not read a key");
 	nest = cvg_codec_enter();
 	for (int i = 0; i < info->desc->nkeys; i++)
 	{
 		CvgRelColumn *col = &info->columns[info->desc->keycols[i]];
 		bool		isnull;
-		Datum		value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, i + 1, &isnull);
+		Datum		value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, i + 1,
+										  &isnull);
 
 		if (isnull)
 			ereport(ERROR,
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-					 errmsg("the key has no value for column \"%s\"", get_attname(info->relid, col->attnum, false)),
+					 errmsg("the key has no value for column \"%s\"",
+							get_attname(info->relid, col->attnum, false)),
 					 errhint("Give it as a JSON object with all columns of the key.")));
 		cvg_codec_put(&col->codec, value, false, &key);
 	}
@@ -414,8 +438,8 @@ put_peer(Call *call, const char *peer)
 }
 
 /*
- * Show one row as each node has it, and repair what the clocks prove.  Writes here come after the last peer
- * was asked, because a transaction that has written cannot compare rows.
+ * Show one row as each node has it, and repair what the clocks prove.  Writes here come after the
+ * last peer was asked, because a transaction that has written cannot compare rows.
  */
 CVG_FUNCTION(row_on_nodes)
 {
@@ -453,9 +477,10 @@ CVG_FUNCTION(row_on_nodes)
  */
 
 /*
- * A short text that is equal on two nodes exactly when a table's rows are, barring a 128-bit collision.  It
- * is the sum of the rows' hashes (table/rowhash.h), so it does not depend on their order, nor on indexes,
- * layout or collations.  The whole table is read with one snapshot, with the caller's rights.
+ * A short text that is equal on two nodes exactly when a table's rows are, barring a 128-bit
+ * collision.  It is the sum of the rows' hashes (table/rowhash.h), so it does not depend on their
+ * order, nor on indexes, layout or collations.  The whole table is read with one snapshot, with the
+ * caller's rights.
  */
 typedef struct Digest
 {
@@ -482,16 +507,18 @@ CVG_FUNCTION(converge_digest)
 	Digest		digest = {0, 0, 0};
 
 	if (acl != ACLCHECK_OK)
-		aclcheck_error(acl, get_relkind_objtype(rel->rd_rel->relkind), RelationGetRelationName(rel));
+		aclcheck_error(acl, get_relkind_objtype(rel->rd_rel->relkind),
+					   RelationGetRelationName(rel));
 	if (check_enable_rls(RelationGetRelid(rel), InvalidOid, false) == RLS_ENABLED)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("cannot compute the digest of table \"%s\": row-level security hides rows from you",
+				 errmsg("cannot compute the digest of table \"%s\": "
+						"row-level security hides rows from you",
 						RelationGetRelationName(rel))));
 	(void) cvg_check_replicated(rel);
 	cvg_rows_hash(rel, GetActiveSnapshot(), false, add_row, &digest);
 	table_close(rel, NoLock);
-	PG_RETURN_TEXT_P(cstring_to_text(psprintf("%016llx%016llx:%lld",
-											  (unsigned long long) digest.high, (unsigned long long) digest.low,
-											  (long long) digest.rows)));
+	PG_RETURN_TEXT_P(
+		cstring_to_text(psprintf("%016llx%016llx:%lld", (unsigned long long) digest.high,
+								 (unsigned long long) digest.low, (long long) digest.rows)));
 }

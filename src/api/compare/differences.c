@@ -3,12 +3,13 @@
  * differences.c
  *	  Finding the rows of a table that differ between this node and a peer.
  *
- * Sums lead to the rows that may differ (core/gossip/sums.h).  While the table is being written, most of
- * those differ only by changes in transit.  So each row is looked up on both sides, and its clocks say
- * whether a write was lost (core/gossip/difference.h).  Undecided rows are retried for some seconds.
+ * Sums lead to the rows that may differ (core/gossip/sums.h).  While the table is being written,
+ * most of those differ only by changes in transit.  So each row is looked up on both sides, and its
+ * clocks say whether a write was lost (core/gossip/difference.h).  Undecided rows are retried for
+ * some seconds.
  *
- * A quarantined key that was used again exists in two places until the next sweep of quarantined rows.  So
- * in a table with such rows, a difference counts only if it lasts longer than that.
+ * A quarantined key that was used again exists in two places until the next sweep of quarantined
+ * rows.  So in a table with such rows, a difference counts only if it lasts longer than that.
  *
  *-------------------------------------------------------------------------
  */
@@ -94,7 +95,8 @@ request(Compare *c, CvgSumsWhat what, int *places, CvgSlice *keys, int n)
 	CvgBuf		buf = cvg_new_buf();
 
 	req.schema = cvg_slice_cstring(get_namespace_name(RelationGetNamespace(rel)));
-	req.table = cvg_numbered_name(cvg_slice_cstring(RelationGetRelationName(rel)), cvg_rel(rel)->desc->number);
+	req.table = cvg_numbered_name(cvg_slice_cstring(RelationGetRelationName(rel)),
+								  cvg_rel(rel)->desc->number);
 	cvg_sums_request_encode(&req, &buf);
 	return cvg_buf_slice(&buf);
 }
@@ -219,7 +221,8 @@ add_mark(Marks *marks, uint64 hash, CvgSlice key)
 	if (marks->n == marks->size)
 	{
 		marks->size = Max(marks->size * 2, 1024);
-		marks->marks = marks->marks == NULL ? palloc_extended(sizeof(Mark) * marks->size, MCXT_ALLOC_HUGE) :
+		marks->marks = marks->marks == NULL ?
+			palloc_extended(sizeof(Mark) * marks->size, MCXT_ALLOC_HUGE) :
 			repalloc_huge(marks->marks, sizeof(Mark) * marks->size);
 	}
 	marks->marks[marks->n++] = (Mark) {hash, cvg_slice_copy(key)};
@@ -317,7 +320,9 @@ find_doubtful(Compare *c)
 		if (sums->differs[i])
 			leaves[n++] = i;
 	}
-	step = (int) Max(Min((int64) CVG_SUM_LEAVES * ROWS_AT_ONCE / Max(sums->rows, 1), CVG_SUM_LEAVES), 1);
+	step =
+		(int) Max(Min((int64) CVG_SUM_LEAVES * ROWS_AT_ONCE / Max(sums->rows, 1), CVG_SUM_LEAVES),
+				  1);
 	for (int i = 0; i < n; i += step)
 		look_at_leaves(c, leaves + i, Min(step, n - i));
 	qsort(c->doubtful.marks, c->doubtful.n, sizeof(Mark), compare_marks);
@@ -337,7 +342,8 @@ look_here(Compare *c, const Mark *marks, int n, Size limit, Side *side)
 	int			i = 0;
 	int			nest = cvg_rel_codec_enter(c->out->info);
 
-	side->unsettled = cvg_shelf_any_quarantined(c->out->info->rootid, &c->out->info->none_quarantined);
+	side->unsettled = cvg_shelf_any_quarantined(c->out->info->rootid,
+												&c->out->info->none_quarantined);
 	side->horizon = cvg_visible_clock(c->db);
 	side->rows = palloc0(sizeof(CvgFetchAnswer) * n);
 	side->beside = palloc0(sizeof(CvgFetchAnswer) * n);
@@ -375,7 +381,8 @@ look_there(Compare *c, const Mark *marks, int n, Side *side)
 		if (i == n)
 		{
 			side->stable = cvg_get_slice(&r, r.len);
-			cvg_reader_fail_if(&r, cvg_vclock_validate(side->stable, NULL) != CVG_OK, CVG_E_MALFORMED);
+			cvg_reader_fail_if(&r, cvg_vclock_validate(side->stable, NULL) != CVG_OK,
+							   CVG_E_MALFORMED);
 		}
 		while (i < n && cvg_reader_has_more(&r))
 			cvg_sums_get_row(&r, &descriptor, &side->rows[i++]);
@@ -395,7 +402,9 @@ cvg_answer_descriptor(const CvgFetchAnswer *row)
 {
 	CvgDescriptor *desc = palloc_object(CvgDescriptor);
 
-	return row->image.len > 0 && cvg_descriptor_decode(row->descriptor, desc, NULL) == CVG_OK ? desc : NULL;
+	return row->image.len > 0 && cvg_descriptor_decode(row->descriptor, desc, NULL) == CVG_OK ?
+		desc :
+		NULL;
 }
 
 static bool
@@ -467,16 +476,19 @@ judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool
 {
 	const CvgFetchAnswer *a = &here->rows[i];
 	const CvgFetchAnswer *b = &there->rows[i];
-	CvgDifferingRow row = {key, CVG_DIFFERS_NOT, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
+	CvgDifferingRow row =
+		{key, CVG_DIFFERS_NOT, sight_of(here, i, false), sight_of(there, i, c->vague), a, b};
 
-	row.difference = here_first ? cvg_row_difference(&row.here, &row.there) : cvg_row_difference(&row.there, &row.here);
+	row.difference = here_first ? cvg_row_difference(&row.here, &row.there) :
+								  cvg_row_difference(&row.there, &row.here);
 	if (!here_first && (row.difference == CVG_LOST_FIRST || row.difference == CVG_LOST_SECOND))
 		row.difference = row.difference == CVG_LOST_FIRST ? CVG_LOST_SECOND : CVG_LOST_FIRST;
 	if (row.difference == CVG_DIFFERS_YET ||
 		(row.difference != CVG_DIFFERS_NOT && (here->unsettled || there->unsettled) &&
 		 !looks_for_longer_than(c, TWO_PLACES_MS)))
 		return false;
-	if (row.difference == CVG_DIFFERS_NOT && a->found == 1 && b->found == 1 && contents_differ(a, b))
+	if (row.difference == CVG_DIFFERS_NOT && a->found == 1 && b->found == 1 &&
+		contents_differ(a, b))
 		row.difference = CVG_DIFFERS_CONTENT;
 	if (row.difference != CVG_DIFFERS_NOT)
 		c->out->found(c->out, &row);
@@ -484,9 +496,9 @@ judge(Compare *c, CvgSlice key, const Side *here, const Side *there, int i, bool
 }
 
 /*
- * Look at *of rows, or fewer if they are large, and add their size to *bytes.  Moves the undecided ones to
- * the front, and returns their number.  Only the node that was read last can prove that the other lacks a
- * write, so we read here both before and after the peer.
+ * Look at *of rows, or fewer if they are large, and add their size to *bytes.  Moves the undecided
+ * ones to the front, and returns their number.  Only the node that was read last can prove that the
+ * other lacks a write, so we read here both before and after the peer.
  */
 static int
 look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
@@ -525,7 +537,8 @@ look_at_some(Compare *c, Mark *marks, int *of, Size *bytes)
 static void
 look_until_settled(Compare *c)
 {
-	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to compare", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to compare",
+											   ALLOCSET_DEFAULT_SIZES);
 	Marks	   *marks = &c->doubtful;
 	int			step = 1;
 
@@ -546,7 +559,8 @@ look_until_settled(Compare *c)
 			memmove(marks->marks + kept, marks->marks + from, sizeof(Mark) * left);
 			kept += left;
 			/* assume that the next rows are as large as these */
-			step = (int) Min(Max(BYTES_AT_ONCE / (bytes / Max(n, 1) + 1), 1), Min(step * 8, KEYS_AT_ONCE));
+			step = (int) Min(Max(BYTES_AT_ONCE / (bytes / Max(n, 1) + 1), 1),
+							 Min(step * 8, KEYS_AT_ONCE));
 			MemoryContextSwitchTo(old);
 			MemoryContextReset(mcxt);
 		}
@@ -559,7 +573,8 @@ look_until_settled(Compare *c)
 		ereport(NOTICE,
 				(errmsg_plural("nothing can be said yet of " INT64_FORMAT " row of table \"%s\"",
 							   "nothing can be said yet of " INT64_FORMAT " rows of table \"%s\"",
-							   (unsigned long) marks->n, marks->n, RelationGetRelationName(c->out->rel)),
+							   (unsigned long) marks->n, marks->n,
+							   RelationGetRelationName(c->out->rel)),
 				 errdetail("Writes to them are on their way between the nodes."),
 				 errhint("Compare again later; see converge.stat_peers.")));
 }
@@ -578,7 +593,8 @@ ask_again(Compare *c)
 	{
 		for (n = 0; n < KEYS_AT_ONCE && i + n < list_length(again); n++)
 			keys[n] = *(CvgSlice *) list_nth(again, i + n);
-		r = cvg_reader(cvg_conn_call(c->conn, "converge.again", request(c, CVG_SUMS_KEYS, NULL, keys, n), AGAIN_MS));
+		r = cvg_reader(cvg_conn_call(c->conn, "converge.again",
+									 request(c, CVG_SUMS_KEYS, NULL, keys, n), AGAIN_MS));
 		c->out->logged += (int64) cvg_get_varint_max(&r, KEYS_AT_ONCE);
 	}
 }
@@ -599,7 +615,9 @@ cvg_open_to_compare(Oid relid)
 	info = cvg_rel(rel);
 	if (info == NULL || info->rootid != relid)
 		cvg_report_not_replicated(RelationGetRelationName(rel),
-								  info == NULL ? "See converge.replicate()." : "It is a partition: compare the table that was replicated.");
+								  info == NULL ?
+									  "See converge.replicate()." :
+									  "It is a partition: compare the table that was replicated.");
 	if (cvg_xactlog_has(info->desc->hash))
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
@@ -617,7 +635,8 @@ compare_connected(CvgConn *conn, void *arg)
 	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs an older release, which cannot compare tables", c->out->peer),
+				 errmsg("peer \"%s\" runs an older release, which cannot compare tables",
+						c->out->peer),
 				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there.")));
 	cvg_conn_prepare(c->conn, "converge.digests", ANSWER_MS);
 	if (c->out->keys == NULL)
@@ -643,6 +662,7 @@ cvg_compare(void *comparison)
 	member = cvg_member_slot(c.db, cvg_slice_cstring(out->peer));
 	c.vague = member == NULL || member->release < RELEASE_BESIDE;
 	LWLockRelease(&c.db->lock);
-	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()", compare_connected, &c);
+	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()",
+				 compare_connected, &c);
 	table_close(out->rel, NoLock);
 }

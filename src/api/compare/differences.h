@@ -38,7 +38,8 @@ typedef struct CvgComparison
 	void		(*found) (struct CvgComparison *c, const CvgDifferingRow *row);
 	/* Called with the peer's version each time a row is looked up; may be NULL. */
 	void		(*looked) (struct CvgComparison *c, const CvgFetchAnswer *there);
-	List	   *again;			/* found() adds the keys (CvgSlice *) of rows that the peer is to log again */
+	List	   *again;			/* found() adds the keys (CvgSlice *) of rows that the peer is to
+								 * log again */
 
 	/* set by cvg_compare() */
 	Relation	rel;			/* open during these calls */

@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * discard.c
- *	  Quarantined rows: how they are shown, and how converge.discard() and converge.unite() end them.
+ *	  Quarantined rows: how they are shown, and how converge.discard() and converge.unite() end
+ *	  them.
  *
  * Discarding a row is not a write: on nodes where it is visible, it stays.  It is logged as a
  * delete with the row's unchanged state, which no ordinary delete has.  A node that has the row
@@ -73,35 +74,49 @@ discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 }
 
 /*
- * Builds the condition that a visible row w and a quarantined row q have the same value in some unique
- * index.  Plain columns are compared directly, so that the index can be used.
+ * Builds the condition that a visible row w and a quarantined row q have the same value in some
+ * unique index.  Plain columns are compared directly, so that the index can be used.
  */
 static const char rivals_query[] =
 "SELECT pg_catalog.string_agg(CASE WHEN i.indexprs IS NULL AND i.indpred IS NULL THEN"
 "   (SELECT pg_catalog.string_agg(pg_catalog.format('w.%1$I = q.%1$I', a.attname), ' AND ')"
-"      FROM pg_catalog.pg_attribute a WHERE a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey[0:i.indnkeyatts - 1]))"
-"  ELSE (SELECT pg_catalog.format('(SELECT ROW(%1$s) FROM (SELECT w.*) x WHERE %2$s) = (SELECT ROW(%1$s) FROM (SELECT q.*) x WHERE %2$s)',"
-"           pg_catalog.string_agg(pg_catalog.pg_get_indexdef(i.indexrelid, n, false), ', ' ORDER BY n),"
+"      FROM pg_catalog.pg_attribute a WHERE a.attrelid = i.indrelid "
+"AND a.attnum = ANY (i.indkey[0:i.indnkeyatts - 1]))"
+"  ELSE (SELECT pg_catalog.format('(SELECT ROW(%1$s) FROM (SELECT w.*) x "
+"WHERE %2$s) = (SELECT ROW(%1$s) FROM (SELECT q.*) x WHERE %2$s)',"
+"           pg_catalog.string_agg(pg_catalog.pg_get_indexdef(i.indexrelid, n, false), ', ' "
+"ORDER BY n),"
 "           coalesce(pg_catalog.pg_get_expr(i.indpred, i.indrelid), 'true'))"
 "      FROM pg_catalog.generate_series(1, i.indnkeyatts) n) END, ' OR ')"
 "  FROM pg_catalog.pg_index i WHERE i.indrelid = $1 AND i.indisunique AND NOT i.indisprimary";
 
-/* Builds the UPDATEs that redirect references from q to w, for foreign keys and for the columns that were named. */
+/*
+ * Builds the UPDATEs that redirect references from q to w, for foreign keys and for the columns
+ * that were named.
+ */
 static const char references_query[] =
-"SELECT pg_catalog.format('UPDATE %s c SET (%s) = (SELECT %s FROM pg_catalog.jsonb_populate_record(NULL::%s, $2) w)"
-" FROM pg_catalog.jsonb_populate_record(NULL::%4$s, $1) q WHERE %s', r.child::pg_catalog.regclass,"
+"SELECT pg_catalog.format('UPDATE %s c SET (%s) = (SELECT %s "
+"FROM pg_catalog.jsonb_populate_record(NULL::%s, $2) w) "
+"FROM pg_catalog.jsonb_populate_record(NULL::%4$s, $1) q WHERE %s', r.child::pg_catalog.regclass,"
 "   pg_catalog.string_agg(pg_catalog.quote_ident(r.given), ', ' ORDER BY r.n),"
-"   pg_catalog.string_agg(pg_catalog.format('w.%I', r.wanted), ', ' ORDER BY r.n), $1::pg_catalog.regclass,"
+"   pg_catalog.string_agg(pg_catalog.format('w.%I', r.wanted), ', ' "
+"ORDER BY r.n), $1::pg_catalog.regclass,"
 "   pg_catalog.string_agg(pg_catalog.format('c.%I = q.%I', r.given, r.wanted), ' AND '))"
-"  FROM (SELECT k.oid::text AS name, k.conrelid AS child, ca.attname AS given, pa.attname AS wanted, u.n"
-"          FROM pg_catalog.pg_constraint k CROSS JOIN LATERAL ROWS FROM (pg_catalog.unnest(k.conkey), pg_catalog.unnest(k.confkey)) WITH ORDINALITY u(c, p, n)"
+"  FROM (SELECT k.oid::text AS name, k.conrelid AS child, ca.attname AS given, "
+"pa.attname AS wanted, u.n"
+"          FROM pg_catalog.pg_constraint k CROSS JOIN LATERAL ROWS "
+"FROM (pg_catalog.unnest(k.conkey), pg_catalog.unnest(k.confkey)) WITH ORDINALITY u(c, p, n)"
 "          JOIN pg_catalog.pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
 "          JOIN pg_catalog.pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
 "         WHERE k.contype = 'f' AND k.confrelid = $1 AND k.conparentid = 0"
-"        UNION ALL SELECT p.named, p.child, p.given, pa.attname, 1 FROM (SELECT named, i[pg_catalog.cardinality(i)] AS given,"
-"               (SELECT pg_catalog.string_agg(pg_catalog.quote_ident(x), '.' ORDER BY n)::pg_catalog.regclass"
-"                  FROM pg_catalog.unnest(i[:pg_catalog.cardinality(i) - 1]) WITH ORDINALITY y(x, n)) AS child"
-"            FROM pg_catalog.unnest($2) named, pg_catalog.parse_ident(named) i) p, pg_catalog.pg_index i"
+"        UNION ALL SELECT p.named, p.child, p.given, pa.attname, 1 "
+"FROM (SELECT named, i[pg_catalog.cardinality(i)] AS given,"
+"               (SELECT pg_catalog.string_agg(pg_catalog.quote_ident(x), '.' "
+"ORDER BY n)::pg_catalog.regclass"
+"                  FROM pg_catalog.unnest(i[:pg_catalog.cardinality(i) - 1]) WITH ORDINALITY y(x, "
+"n)) AS child"
+"            FROM pg_catalog.unnest($2) named, pg_catalog.parse_ident(named) i) p, "
+"pg_catalog.pg_index i"
 "          JOIN pg_catalog.pg_attribute pa ON pa.attrelid = i.indrelid AND pa.attnum = i.indkey[0]"
 "         WHERE i.indrelid = $1 AND i.indisprimary AND i.indnkeyatts = 1) r"
 " GROUP BY r.name, r.child";
@@ -118,7 +133,10 @@ run(const char *query, Oid type1, Datum arg1, Oid type2, Datum arg2)
 	return SPI_processed;
 }
 
-/* Redirect what refers to a quarantined row, given as JSON.  Returns how many referring rows were changed. */
+/*
+ * Redirect what refers to a quarantined row, given as JSON.  Returns how many referring rows were
+ * changed.
+ */
 static int64
 unite_row(Relation relation, Datum shown, Datum columns)
 {
@@ -133,26 +151,32 @@ unite_row(Relation relation, Datum shown, Datum columns)
 	(void) cvg_sql(rivals_query, "o", RelationGetRelid(relation));
 	rivals = cvg_sql_text(0, 1);
 	if (rivals == NULL ||
-		run(psprintf("SELECT pg_catalog.to_jsonb(w) FROM %s w, pg_catalog.jsonb_populate_record(NULL::%s, $1) q WHERE %s",
-					 cvg_own_rows(RelationGetRelid(relation)), table, rivals), JSONBOID, shown, InvalidOid, (Datum) 0) != 1)
+		run(psprintf("SELECT pg_catalog.to_jsonb(w) FROM %s w, "
+					 "pg_catalog.jsonb_populate_record(NULL::%s, $1) q WHERE %s",
+					 cvg_own_rows(RelationGetRelid(relation)), table, rivals),
+			JSONBOID, shown, InvalidOid, (Datum) 0) != 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("there is not one row of table \"%s\" that has a unique value of the quarantined one",
+				 errmsg("there is not one row of table \"%s\" that has a unique value of the "
+						"quarantined one",
 						RelationGetRelationName(relation)),
-				 errhint("converge.discard() ends the quarantined row without uniting it with another.")));
+				 errhint("converge.discard() ends the quarantined row without uniting it with "
+						 "another.")));
 	winner = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
-	(void) run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID, columns);
+	(void) run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID,
+			   columns);
 	updates = SPI_tuptable;
 	for (uint64 i = 0; i < updates->numvals; i++)
-		moved += run(SPI_getvalue(updates->vals[i], updates->tupdesc, 1), JSONBOID, shown, JSONBOID, winner);
+		moved += run(SPI_getvalue(updates->vals[i], updates->tupdesc, 1), JSONBOID, shown, JSONBOID,
+					 winner);
 	SPI_finish();
 	return moved;
 }
 
 /*
- * End the quarantined rows whose key contains this JSON; in a table without a key, whose row does.  Unless
- * columns is 0, unite them first.  Returns how many rows were discarded, or how many references were
- * changed.
+ * End the quarantined rows whose key contains this JSON; in a table without a key, whose row does.
+ * Unless columns is 0, unite them first.  Returns how many rows were discarded, or how many
+ * references were changed.
  */
 static int64
 end_rows(Oid relid, Datum key, Datum columns)
@@ -175,7 +199,8 @@ end_rows(Oid relid, Datum key, Datum columns)
 		Datum		shown;
 
 		cvg_shelf_row(&scan, row);
-		shown = rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->key) : show_image(relation, rel, row->image);
+		shown = rel->desc->nkeys > 0 ? cvg_key_json(relation, rel, row->key) :
+									   show_image(relation, rel, row->image);
 		if (shown != (Datum) 0 && DatumGetBool(DirectFunctionCall2(jsonb_contains, shown, key)))
 			rows = lappend(rows, row);
 	}
@@ -183,7 +208,9 @@ end_rows(Oid relid, Datum key, Datum columns)
 	UnregisterSnapshot(snapshot);
 	foreach_ptr(CvgShelved, row, rows)
 	{
-		n += columns == (Datum) 0 ? 1 : unite_row(relation, show_image(relation, rel, row->image), columns);
+		n += columns == (Datum) 0 ?
+			1 :
+			unite_row(relation, show_image(relation, rel, row->image), columns);
 		discard_row(cvg_db(), rel, row);
 	}
 	relation_close(relation, NoLock);
@@ -205,7 +232,10 @@ CVG_FUNCTION(unite)
  * ----------------------------------------------------------------
  */
 
-/* The arguments are the table and the rule's value, which is NULL to remove it.  out is the value's output function. */
+/*
+ * The arguments are the table and the rule's value, which is NULL to remove it.  out is the value's
+ * output function.
+ */
 static void
 change_rule(FunctionCallInfo fcinfo, void (*set) (Oid relid, const char *value), Oid out)
 {
@@ -242,7 +272,8 @@ end_row(void *arg)
 	const CvgEndedRow *row = arg;
 
 	if (row->columns != NULL)
-		(void) cvg_sql("SELECT converge.unite($1, $2::jsonb, $3::text[])", "oss", row->relid, row->key, row->columns);
+		(void) cvg_sql("SELECT converge.unite($1, $2::jsonb, $3::text[])", "oss", row->relid,
+					   row->key, row->columns);
 	else
 		(void) cvg_sql("SELECT converge.discard($1, $2::jsonb)", "os", row->relid, row->key);
 }
@@ -266,7 +297,8 @@ CVG_FUNCTION(end_quarantined)
 		else
 			ereport(DEBUG1,
 					(errcode(error->sqlerrcode),
-					 errmsg("a quarantined row of table \"%s\" cannot end: %s", get_rel_name(rows[i].relid), error->message)));
+					 errmsg("a quarantined row of table \"%s\" cannot end: %s",
+							get_rel_name(rows[i].relid), error->message)));
 	}
 	cvg_trusted_end(&caller);
 	PG_RETURN_INT32(ended);

@@ -3,13 +3,13 @@
  * orphans.c
  *	  Rows whose foreign key refers to no parent.
  *
- * A foreign key is checked only on the node where a statement runs.  While one node inserts a row, another
- * may delete its parent, or the parent may be quarantined.  The nodes then agree, and all have a row without
- * a parent.
+ * A foreign key is checked only on the node where a statement runs.  While one node inserts a row,
+ * another may delete its parent, or the parent may be quarantined.  The nodes then agree, and all
+ * have a row without a parent.
  *
- * A table is read as its owner, because casts of its values are run, to the type of the parent's key and to
- * json.  converge.check() reveals no rows, so anybody may call it.  It waits for no lock, and reads only
- * small tables whose owners may read the parents.
+ * A table is read as its owner, because casts of its values are run, to the type of the parent's
+ * key and to json.  converge.check() reveals no rows, so anybody may call it.  It waits for no
+ * lock, and reads only small tables whose owners may read the parents.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,13 +47,18 @@ typedef struct ForeignKey
 	bool		violated;		/* set by search_as_owner() */
 } ForeignKey;
 
-/* Foreign keys of one table, or of all if $1 is 0.  Temporal keys are left out: they use other operators. */
+/*
+ * Foreign keys of one table, or of all if $1 is 0.  Temporal keys are left out: they use other
+ * operators.
+ */
 static const char keys_query[] =
 "SELECT k.conname, k.conrelid::int8, k.confrelid::int8,"
 "       string_agg(format('c.%I IS NOT NULL', ca.attname), ' AND ' ORDER BY u.i),"
-"       string_agg(format('p.%I OPERATOR(%I.=) c.%I', pa.attname, n.nspname, ca.attname), ' AND ' ORDER BY u.i),"
+"       string_agg(format('p.%I OPERATOR(%I.=) c.%I', pa.attname, n.nspname, ca.attname), ' AND ' "
+"ORDER BY u.i),"
 "       string_agg(format('%L, c.%I', pa.attname, ca.attname), ', ' ORDER BY u.i)"
-"  FROM pg_constraint k CROSS JOIN LATERAL unnest(k.conkey, k.confkey, k.conpfeqop) WITH ORDINALITY u(c, p, op, i)"
+"  FROM pg_constraint k CROSS JOIN LATERAL unnest(k.conkey, k.confkey, "
+"k.conpfeqop) WITH ORDINALITY u(c, p, op, i)"
 "  JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.c"
 "  JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.p"
 "  JOIN pg_operator o ON o.oid = u.op JOIN pg_namespace n ON n.oid = o.oprnamespace"
@@ -77,8 +82,9 @@ find_keys(Oid relid)
 		if (!OidIsValid(relid) && !cvg_registration_find((Oid) cvg_sql_int64(i, 2), NULL))
 			continue;
 		key = palloc(sizeof(ForeignKey));
-		*key = (ForeignKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2), (Oid) cvg_sql_int64(i, 3),
-		cvg_sql_text(i, 4), cvg_sql_text(i, 5), cvg_sql_text(i, 6)};
+		*key = (ForeignKey) {cvg_sql_text(i, 1), (Oid) cvg_sql_int64(i, 2),
+							(Oid) cvg_sql_int64(i, 3), cvg_sql_text(i, 4),
+							cvg_sql_text(i, 5), cvg_sql_text(i, 6)};
 		result = lappend(result, key);
 	}
 	/* do this now, since the owner may not read the quarantine */
@@ -131,17 +137,25 @@ row_key(Oid relid)
 	char	   *columns;
 
 	(void) cvg_registration_find(relid, &reg);
-	columns = cvg_trusted_text("SELECT string_agg(format('%L, c.%I', a.attname, a.attname), ', ' ORDER BY u.i)"
-							   "  FROM pg_index x CROSS JOIN LATERAL unnest(x.indkey::int2[]) WITH ORDINALITY u(n, i)"
+	columns = cvg_trusted_text("SELECT string_agg(format('%L, c.%I', a.attname, a.attname), ', ' "
+							   "ORDER BY u.i)"
+							   "  FROM pg_index x CROSS JOIN LATERAL unnest(x.indkey::int2[]) WITH "
+							   "ORDINALITY u(n, i)"
 							   "  JOIN pg_attribute a ON a.attrelid = x.indrelid AND a.attnum = u.n"
-							   " WHERE x.indrelid = $1 AND u.i <= x.indnkeyatts AND x.indexrelid = coalesce("
+							   " WHERE x.indrelid = $1 AND u.i <= x.indnkeyatts "
+							   "AND x.indexrelid = coalesce("
 							   "       nullif($2, 0::oid),"
-							   "       (SELECT indexrelid FROM pg_index WHERE indrelid = $1 AND indisprimary))",
+							   "       (SELECT indexrelid FROM pg_index "
+							   "WHERE indrelid = $1 AND indisprimary))",
 							   "oo", relid, reg.key_index);
-	return columns == NULL ? "NULL::pg_catalog.jsonb" : psprintf("pg_catalog.jsonb_build_object(%s)", columns);
+	return columns == NULL ? "NULL::pg_catalog.jsonb" :
+							 psprintf("pg_catalog.jsonb_build_object(%s)", columns);
 }
 
-/* For each orphan of one foreign key: its key, its parent's key, and whether the parent is quarantined. */
+/*
+ * For each orphan of one foreign key: its key, its parent's key, and whether the parent is
+ * quarantined.
+ */
 static void
 put_orphans(FunctionCallInfo fcinfo, const ForeignKey *key, const char *own_key)
 {
@@ -149,9 +163,11 @@ put_orphans(FunctionCallInfo fcinfo, const ForeignKey *key, const char *own_key)
 	Datum		arg = CStringGetTextDatum(key->quarantined);
 	Datum		name = DirectFunctionCall1(namein, CStringGetDatum(key->name));
 	char	   *query = psprintf("SELECT %s, pg_catalog.jsonb_build_object(%s),"
-								 " CASE WHEN EXISTS (SELECT FROM pg_catalog.jsonb_array_elements($1::pg_catalog.jsonb) q"
-								 " WHERE q OPERATOR(pg_catalog.@>) pg_catalog.jsonb_build_object(%s))"
-								 " THEN 'quarantined' ELSE 'missing' END %s",
+								 " CASE WHEN EXISTS (SELECT "
+								 "FROM pg_catalog.jsonb_array_elements($1::pg_catalog.jsonb) q "
+								 "WHERE q OPERATOR(pg_catalog.@>) "
+								 "pg_catalog.jsonb_build_object(%s)) THEN 'quarantined' ELSE "
+								 "'missing' END %s",
 								 own_key, key->parent_key, key->parent_key, orphans_of(key));
 	Portal		portal = SPI_cursor_open_with_args(NULL, query, 1, &argtype, &arg, " ", true, 0);
 
@@ -164,8 +180,10 @@ put_orphans(FunctionCallInfo fcinfo, const ForeignKey *key, const char *own_key)
 			NullableDatum parent;
 
 			row.value = SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 1, &row.isnull);
-			parent.value = SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 2, &parent.isnull);
-			cvg_put_row(fcinfo, cvg_col(name), row, cvg_col(ObjectIdGetDatum(key->parent)), parent, cvg_col_text(cvg_sql_text(i, 3)));
+			parent.value = SPI_getbinval(SPI_tuptable->vals[i], SPI_tuptable->tupdesc, 2,
+										 &parent.isnull);
+			cvg_put_row(fcinfo, cvg_col(name), row, cvg_col(ObjectIdGetDatum(key->parent)), parent,
+						cvg_col_text(cvg_sql_text(i, 3)));
 		}
 		SPI_freetuptable(SPI_tuptable);
 	} while (SPI_processed > 0);
@@ -208,8 +226,12 @@ pages_of(Oid relid)
 	rel = RelationIdGetRelation(relid);
 	if (!RelationIsValid(rel))
 		return -1;
-	/* the size of a partitioned table is known only as of the last ANALYZE, so assume it is large */
-	pages = RELKIND_HAS_STORAGE(rel->rd_rel->relkind) ? RelationGetNumberOfBlocks(rel) : SMALL_PAGES + 1;
+
+	/*
+	 * the size of a partitioned table is known only as of the last ANALYZE, so assume it is large
+	 */
+	pages = RELKIND_HAS_STORAGE(rel->rd_rel->relkind) ? RelationGetNumberOfBlocks(rel) :
+														SMALL_PAGES + 1;
 	RelationClose(rel);
 	return pages;
 }
@@ -234,7 +256,8 @@ CVG_FUNCTION(tables_with_orphans)
 
 	InitMaterializedSRF(fcinfo, 0);
 	nest = cvg_codec_enter();	/* not under the caller's search_path */
-	cvg_pin_setting(&nest, false, "row_security", "off");	/* fail rather than see only some rows */
+	/* fail rather than see only some rows */
+	cvg_pin_setting(&nest, false, "row_security", "off");
 	foreach_ptr(ForeignKey, key, keys)
 	{
 		int64		pages = pages_of(key->table);
@@ -245,7 +268,8 @@ CVG_FUNCTION(tables_with_orphans)
 		pages_left -= pages + parents;
 		cvg_attempt_obey(cvg_attempt(search_as_owner, key));
 		if (key->violated)
-			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(key->table)), cvg_col(DirectFunctionCall1(namein, CStringGetDatum(key->name))),
+			cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(key->table)),
+						cvg_col(DirectFunctionCall1(namein, CStringGetDatum(key->name))),
 						cvg_col(ObjectIdGetDatum(key->parent)));
 	}
 	cvg_codec_leave(nest);

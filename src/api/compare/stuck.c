@@ -99,7 +99,8 @@ find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 	if (!entry->site.movable)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("entry " INT64_FORMAT " of replica id \"%s\" is not held up by a failing row change",
+				 errmsg("entry " INT64_FORMAT
+						" of replica id \"%s\" is not held up by a failing row change",
 						entry->seq, entry->origin),
 				 errdetail("The cause is: %s.", entry->error),
 				 errhint("See converge.check() for what to do.")));
@@ -129,7 +130,8 @@ CVG_FUNCTION(quarantine_stuck)
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("could not apply entry " INT64_FORMAT " of replica id \"%s\": %s",
 							entry.seq, entry.origin, slot.last_error),
-					 errdetail("Its failing changes will be quarantined once the link gets to them.")));
+					 errdetail("Its failing changes will be quarantined once the link gets to "
+							   "them.")));
 		cvg_stuck_order_quarantine(db, peer, &entry);
 		(void) ConditionVariableTimedSleep(&db->changed, POLL_MS, cvg_wait_event(CVG_WAIT_SYNC));
 	}

@@ -3,15 +3,16 @@
  * column_lists.c
  *	  INSERT and COPY without a column list, on a table that has the column _converge.
  *
- * Columns that were added after replicate() come after _converge.  Values given by position then land one
- * column too far to the left, and if one is null or an untyped parameter, nobody would notice.  So we refuse
- * an INSERT that gives _converge a value, unless that is a row state, as in a dump or when whole rows are
- * copied; such a state is ignored.  DEFAULT is refused unless a column list says that it is meant for
- * _converge.  We check when the statement is analyzed, because later the server has filled in what was left
- * out.
+ * Columns that were added after replicate() come after _converge.  Values given by position then
+ * land one column too far to the left, and if one is null or an untyped parameter, nobody would
+ * notice.  So we refuse an INSERT that gives _converge a value, unless that is a row state, as in a
+ * dump or when whole rows are copied; such a state is ignored.  DEFAULT is refused unless a column
+ * list says that it is meant for _converge.  We check when the statement is analyzed, because later
+ * the server has filled in what was left out.
  *
- * Files and programs from before replicate() know nothing of _converge, so "COPY t FROM" and "COPY t TO"
- * mean all columns but that one: a utility hook adds the list.  A list that names _converge gets it.
+ * Files and programs from before replicate() know nothing of _converge, so "COPY t FROM" and "COPY
+ * t TO" mean all columns but that one: a utility hook adds the list.  A list that names _converge
+ * gets it.
  *
  *-------------------------------------------------------------------------
  */
@@ -37,7 +38,10 @@ typedef struct Default
 	bool		listed;
 } Default;
 
-/* The statement itself, or the one inside PREPARE or EXPLAIN; NULL if the tree walker cannot handle it. */
+/*
+ * The statement itself, or the one inside PREPARE or EXPLAIN; NULL if the tree walker cannot handle
+ * it.
+ */
 static Node *
 statement_within(Node *stmt)
 {
@@ -93,8 +97,8 @@ is_default_by_place(const char *source, const SetToDefault *expr)
 }
 
 /*
- * Is this a row state, and not a value that happens to be in its position?  source is the text of the
- * statement, or NULL if that has a value for every column, including ours.
+ * Is this a row state, and not a value that happens to be in its position?  source is the text of
+ * the statement, or NULL if that has a value for every column, including ours.
  */
 static bool
 is_state(const Query *query, const Expr *expr, const char *source)
@@ -128,13 +132,16 @@ refuse_position(Relation rel, bool grown)
 	cvg_foreach_column(att, rel)
 	{
 		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) != 0)
-			appendStringInfo(&list, "%s%s", list.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
+			appendStringInfo(&list, "%s%s", list.len > 0 ? ", " : "",
+							 quote_identifier(NameStr(att->attname)));
 	}
 	ereport(ERROR,
 			(errcode(ERRCODE_DATATYPE_MISMATCH),
 			 errmsg("INSERT gives a value to column \"%s\" of table \"%s\"",
 					CVG_STATE_COLUMN, RelationGetRelationName(rel)),
-			 grown ? errdetail("Columns that were added after the table was replicated stand behind it, so values without a column list would go into the wrong columns.") :
+			 grown ? errdetail("Columns that were added after the table was replicated stand "
+							   "behind it, so values without a column list would go into the wrong "
+							   "columns.") :
 			 errdetail("It is maintained by triggers. Are there more values than columns?"),
 			 errhint("Name the columns: INSERT INTO %s (%s) ...",
 					 quote_identifier(RelationGetRelationName(rel)), list.data)));
@@ -158,9 +165,11 @@ check_insert(const Query *query, List *targets, const char *source)
 	columns = cvg_live_columns(rel);
 	grown = ((Form_pg_attribute) llast(columns))->attnum > state;
 	/* a value that the server has converted from another type was meant for another column */
-	converted = IsA(entry->expr, CoerceViaIO) && ((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
+	converted = IsA(entry->expr, CoerceViaIO) &&
+		((CoerceViaIO *) entry->expr)->coerceformat == COERCE_IMPLICIT_CAST;
 	if ((grown || converted) &&
-		!is_state(query, entry->expr, list_length(targets) == list_length(columns) ? NULL : source) &&
+		!is_state(query, entry->expr,
+				  list_length(targets) == list_length(columns) ? NULL : source) &&
 		cvg_check_state_column(rel) == state)
 		refuse_position(rel, grown);
 	table_close(rel, NoLock);
@@ -217,14 +226,16 @@ missing_column_list(Node *stmt)
 		!OidIsValid(cvg_row_state_oid()))
 		return NIL;
 	relid = RangeVarGetRelid(copy->relation, AccessShareLock, true);
-	if (get_rel_relkind(relid) != RELKIND_RELATION && get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
+	if (get_rel_relkind(relid) != RELKIND_RELATION &&
+		get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE)
 		return NIL;				/* if it is missing, COPY itself says so */
 	rel = table_open(relid, NoLock);
 	cvg_foreach_column(att, rel)
 	{
 		if (att->attgenerated)
 			continue;
-		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 && att->atttypid == cvg_row_state_oid())
+		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0 &&
+			att->atttypid == cvg_row_state_oid())
 			replicated = true;
 		else
 			columns = lappend(columns, makeString(pstrdup(NameStr(att->attname))));

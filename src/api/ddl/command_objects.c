@@ -406,7 +406,8 @@ add_default_dependencies(List *needs, Oid relid)
 static bool
 is_implied(const ObjectAddress *object)
 {
-	char		kind = object->classId == RelationRelationId ? get_rel_relkind(object->objectId) : 0;
+	char		kind = object->classId == RelationRelationId ? get_rel_relkind(object->objectId) :
+															   0;
 
 	return object->classId == ConstraintRelationId || object->classId == TriggerRelationId ||
 		kind == RELKIND_INDEX || kind == RELKIND_PARTITIONED_INDEX || kind == RELKIND_TOASTVALUE;

@@ -24,7 +24,9 @@ typedef struct CvgEffects
 	List	   *dropped;
 } CvgEffects;
 
-/* Record effects there from now on, or nowhere if NULL.  Returns where they were recorded before. */
+/*
+ * Record effects there from now on, or nowhere if NULL.  Returns where they were recorded before.
+ */
 extern CvgEffects *cvg_effects_record(CvgEffects *effects);
 
 /*
@@ -36,7 +38,9 @@ extern List *cvg_statement_targets(Node *stmt, bool *named);
 /* Objects that a statement names besides, where the catalogs may record no dependency. */
 extern List *cvg_statement_sources(Node *stmt);
 
-/* The objects on which a command has made others depend.  Those that it has created are left out. */
+/*
+ * The objects on which a command has made others depend.  Those that it has created are left out.
+ */
 extern List *cvg_effects_needs(const CvgEffects *effects, List *targets);
 
 /* Is it temporary, or part of pg_converge or of the server, so that no other node can mean it? */

@@ -12,7 +12,10 @@
 
 #include "nodes/parsenodes.h"
 
-/* partitions.c.  The first returns the partition that a subcommand attaches or detaches, or InvalidOid. */
+/*
+ * partitions.c.  The first returns the partition that a subcommand attaches or detaches, or
+ * InvalidOid.
+ */
 extern Oid	cvg_partition_named(const AlterTableCmd *cmd);
 extern void cvg_check_before_attach(Oid parent, Oid partition);
 extern void cvg_partition_attached(Oid partition);

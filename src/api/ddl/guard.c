@@ -3,15 +3,16 @@
  * guard.c
  *	  Refusing commands that would damage our tables, or the keys of replicated ones.
  *
- * Event triggers check most DDL after it has run, and roll it back if need be (ddl.c).  This file has what
- * cannot be rolled back, or fires no event trigger.
+ * Event triggers check most DDL after it has run, and roll it back if need be (ddl.c).  This file
+ * has what cannot be rolled back, or fires no event trigger.
  *
- * DROP INDEX CONCURRENTLY commits the index as dead before any trigger fires.  So we refuse it up front for
- * the key of a replicated table.  We also refuse any DROP INDEX on our own tables.
+ * DROP INDEX CONCURRENTLY commits the index as dead before any trigger fires.  So we refuse it up
+ * front for the key of a replicated table.  We also refuse any DROP INDEX on our own tables.
  *
- * The tables of our own log are in commit order (ownlog.c) and must stay so.  VACUUM FULL and a rewriting
- * ALTER TABLE copy a table with a scan that may start in the middle, to join another scan, so we turn
- * synchronized scans off for them.  CLUSTER would sort the rows by something else, and is refused.
+ * The tables of our own log are in commit order (ownlog.c) and must stay so.  VACUUM FULL and a
+ * rewriting ALTER TABLE copy a table with a scan that may start in the middle, to join another
+ * scan, so we turn synchronized scans off for them.  CLUSTER would sort the rows by something else,
+ * and is refused.
  *
  *-------------------------------------------------------------------------
  */
@@ -46,8 +47,12 @@ check_drop_index(List *names, bool concurrent)
 	if (concurrent)
 		LockRelationOid(relid, ShareUpdateExclusiveLock);
 
-	/* an ordinary drop is verified afterwards, but only that of the recorded key, which lags behind REINDEX CONCURRENTLY */
-	if ((concurrent || !OidIsValid(cvg_registration_by_key(indexid))) && cvg_registration_find(relid, &reg) && reg.key_index == indexid)
+	/*
+	 * an ordinary drop is verified afterwards, but only that of the recorded key, which lags behind
+	 * REINDEX CONCURRENTLY
+	 */
+	if ((concurrent || !OidIsValid(cvg_registration_by_key(indexid))) &&
+		cvg_registration_find(relid, &reg) && reg.key_index == indexid)
 		cvg_refuse_change(relid, "The index that identifies its rows is needed.");
 }
 
@@ -63,7 +68,8 @@ check_cluster(RangeVar *table)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot cluster table \"%s\"", get_rel_name(relid)),
-				 errdetail("The entries of this table are in the order in which they were committed."),
+				 errdetail("The entries of this table are in the order in which they were "
+						   "committed."),
 				 errhint("VACUUM FULL keeps that order.")));
 }
 
@@ -73,7 +79,8 @@ check(Node *stmt)
 {
 	RangeVar   *table;
 
-	if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX && !creating_extension && cvg_extension_exists())
+	if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX &&
+		!creating_extension && cvg_extension_exists())
 	{
 		foreach_ptr(List, names, ((DropStmt *) stmt)->objects)
 			check_drop_index(names, ((DropStmt *) stmt)->concurrent);

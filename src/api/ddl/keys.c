@@ -77,7 +77,8 @@ named_tables(Node *stmt)
 	List	   *relids = NIL;
 
 	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_INDEX)
-		return list_make1_oid(table_of_index(alter->relation)); /* ATTACH PARTITION makes it valid */
+		/* ATTACH PARTITION makes it valid */
+		return list_make1_oid(table_of_index(alter->relation));
 	if (IsA(stmt, AlterTableStmt) && alter->objtype == OBJECT_TABLE)
 	{
 		Oid			relid = RangeVarGetRelid(alter->relation, NoLock, true);
@@ -138,7 +139,8 @@ has_successor(Node *stmt, Oid relid, Oid key)
 	table_close(rel, AccessShareLock);
 	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
 	{
-		if (cmd->subtype == AT_AlterColumnType && index_has_column(key, get_attnum(relid, cmd->name)))
+		if (cmd->subtype == AT_AlterColumnType &&
+			index_has_column(key, get_attnum(relid, cmd->name)))
 			return false;		/* its values may change, and states outside would not be found */
 		found |= adds_same_key(cmd, key);
 	}
@@ -184,7 +186,8 @@ removes_key(Node *stmt, Oid relid, Oid key)
 
 		foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
 		{
-			if (!get_rel_relispartition(named) && subcommand_removes_key(stmt, cmd, relid, key, named == relid))
+			if (!get_rel_relispartition(named) &&
+				subcommand_removes_key(stmt, cmd, relid, key, named == relid))
 				return true;
 		}
 	}
@@ -238,7 +241,9 @@ look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
 	return found;
 }
 
-/* May a command take the key away?  One that the user has chosen is not replaced behind their back. */
+/*
+ * May a command take the key away?  One that the user has chosen is not replaced behind their back.
+ */
 static bool
 may_lose_key(const Target *target, Oid key, Oid best)
 {
@@ -399,7 +404,8 @@ needs_state_column(Node *stmt, Oid relid)
 
 	foreach_node(AlterTableCmd, cmd, subcommands(stmt))
 	{
-		if (cmd->subtype != AT_AlterColumnType || !(cvg_command_is_foreign() || cvg_command_is_sent()))
+		if (cmd->subtype != AT_AlterColumnType ||
+			!(cvg_command_is_foreign() || cvg_command_is_sent()))
 			continue;
 		LockRelationOid(relid, AccessExclusiveLock);
 		needed |= cvg_converts_outside_key(relid, cmd);
@@ -419,11 +425,15 @@ move_states(Oid relid, CvgStatePlace to)
 	cvg_invalidate_tree(relid);
 }
 
-/* Giving up a key takes the strongest lock, and writes, which DROP INDEX CONCURRENTLY does not allow. */
+/*
+ * Giving up a key takes the strongest lock, and writes, which DROP INDEX CONCURRENTLY does not
+ * allow.
+ */
 static void
 drop_plainly(CvgUtility *u)
 {
-	if (!IsA(u->statement->utilityStmt, DropStmt) || !((DropStmt *) u->statement->utilityStmt)->concurrent)
+	if (!IsA(u->statement->utilityStmt, DropStmt) ||
+		!((DropStmt *) u->statement->utilityStmt)->concurrent)
 		return;
 	u->statement = copyObject(u->statement);
 	((DropStmt *) u->statement->utilityStmt)->concurrent = false;
@@ -444,9 +454,11 @@ cvg_keys_utility(CvgUtility *u)
 
 		if (target->best_columns == NULL)
 			ereport(NOTICE,
-					(errmsg("an index that is built concurrently does not become the key of table \"%s\"",
+					(errmsg("an index that is built concurrently does not become the key of table "
+							"\"%s\"",
 							get_rel_name(target->relid)),
-					 errhint("If its columns are NOT NULL, converge.change_key(%s) makes it the key.",
+					 errhint("If its columns are NOT NULL, "
+							 "converge.change_key(%s) makes it the key.",
 							 quote_literal_cstr(cvg_qualified_name(target->relid)))));
 		targets = NIL;
 	}
@@ -459,7 +471,8 @@ cvg_keys_utility(CvgUtility *u)
 		}
 		target->moves_states = needs_state_column(stmt, target->relid);
 		if (target->moves_states ||
-			((changes_columns(stmt) || adds_primary_key(stmt)) && cvg_has_state_column(target->relid)))
+			((changes_columns(stmt) || adds_primary_key(stmt)) &&
+			 cvg_has_state_column(target->relid)))
 			target->publications = cvg_leave_publications(target->relid);
 		if (target->moves_states)
 			move_states(target->relid, CVG_STATES_IN_COLUMN);

@@ -3,18 +3,20 @@
  * make_way.c
  *	  Commands for which our processes must leave a database, or after which they must be woken.
  *
- * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a database without
- * sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after the other, and would deadlock with
- * processes of ours that use them in another order.
+ * DROP DATABASE, ALTER DATABASE RENAME and SET TABLESPACE, and CREATE DATABASE ... TEMPLATE need a
+ * database without sessions.  DROP EXTENSION and ALTER EXTENSION UPDATE lock our tables one after
+ * the other, and would deadlock with processes of ours that use them in another order.
  *
- * So before such a command we send our processes away: manager_wanted is cleared, the manager ends and takes its
- * receivers along, and backends that serve peers end at their next pull.  However the command ends, manager_wanted
- * is set again and the launcher does the rest.  Nothing is done for a role that may not give the command, so nobody
- * can disturb another's database.  If our processes have not left in time, the command goes ahead anyway.
+ * So before such a command we send our processes away: manager_wanted is cleared, the manager ends
+ * and takes its receivers along, and backends that serve peers end at their next pull.  However the
+ * command ends, manager_wanted is set again and the launcher does the rest.  Nothing is done for a
+ * role that may not give the command, so nobody can disturb another's database.  If our processes
+ * have not left in time, the command goes ahead anyway.
  *
- * After CREATE EXTENSION, and ALTER DATABASE or ROLE that changes our settings, we wake the launcher and the
- * manager.  That happens at commit, since they would see nothing before.  After DROP EXTENSION the manager
- * is woken and exits.  This only saves time: the manager also checks every few seconds.
+ * After CREATE EXTENSION, and ALTER DATABASE or ROLE that changes our settings, we wake the
+ * launcher and the manager.  That happens at commit, since they would see nothing before.  After
+ * DROP EXTENSION the manager is woken and exits.  This only saves time: the manager also checks
+ * every few seconds.
  *
  * All of this needs only shared memory, so it works in databases without the extension.
  *
@@ -129,7 +131,8 @@ hold(Oid dboid)
 	pg_atomic_fetch_add_u64(&db->kick, 1);
 	cvg_tell_all(db);
 	cvg_end_askers(dboid);
-	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) && !cvg_has_come(deadline, GetCurrentTimestamp(), HOLD_TIMEOUT_MS))
+	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) &&
+		   !cvg_has_come(deadline, GetCurrentTimestamp(), HOLD_TIMEOUT_MS))
 		(void) cvg_wait_latch(20, CVG_WAIT_ATTACH);
 }
 
@@ -165,10 +168,14 @@ run_alone(const Oid dboid, CvgUtility *u)
 static bool
 is_ours(const VariableSetStmt *set)
 {
-	return set->kind == VAR_RESET_ALL || (set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0);
+	return set->kind == VAR_RESET_ALL ||
+		(set->name != NULL && pg_strncasecmp(set->name, "converge.", 9) == 0);
 }
 
-/* Will the command change which databases take part, or how?  *dboid is the one whose manager must know. */
+/*
+ * Will the command change which databases take part, or how?  *dboid is the one whose manager must
+ * know.
+ */
 static bool
 is_news(Node *stmt, Oid *dboid)
 {
@@ -230,7 +237,8 @@ cvg_make_way_utility(CvgUtility *u)
 		registered = wake_pending = true;
 		wake_database = dboid;
 	}
-	if (OidIsValid(empty) && cvg_db_find(empty) != NULL && cvg_database_ownercheck(empty, GetUserId()))
+	if (OidIsValid(empty) && cvg_db_find(empty) != NULL &&
+		cvg_database_ownercheck(empty, GetUserId()))
 		run_alone(empty, u);
 	else
 		cvg_utility_go_on(u);

@@ -37,10 +37,10 @@
 /* ----------------------------------------------------------------
  *		Attaching and detaching
  *
- * The rows of a detached partition keep their states, so a row that is written meanwhile would look like the
- * one that all nodes have.  A trigger therefore clears its state, as in a table from a dump
- * (capture/restored.c), and it counts as a new write when the partition is attached again.  A deleted row
- * leaves no trace, so we only note that there was one, and warn then.
+ * The rows of a detached partition keep their states, so a row that is written meanwhile would look
+ * like the one that all nodes have.  A trigger therefore clears its state, as in a table from a
+ * dump (capture/restored.c), and it counts as a new write when the partition is attached again.  A
+ * deleted row leaves no trace, so we only note that there was one, and warn then.
  * ----------------------------------------------------------------
  */
 
@@ -49,7 +49,8 @@
 Oid
 cvg_partition_named(const AlterTableCmd *cmd)
 {
-	if (cmd->subtype != AT_AttachPartition && cmd->subtype != AT_DetachPartition && cmd->subtype != AT_DetachPartitionFinalize)
+	if (cmd->subtype != AT_AttachPartition && cmd->subtype != AT_DetachPartition &&
+		cmd->subtype != AT_DetachPartitionFinalize)
 		return InvalidOid;
 	return RangeVarGetRelid(castNode(PartitionCmd, cmd->def)->name, NoLock, true);
 }
@@ -69,13 +70,23 @@ detached_follow(AlterTableStmt *stmt)
 		if (cmd->subtype != AT_AttachPartition)
 		{
 			if (get_rel_relkind(relid) == RELKIND_RELATION)
-				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
-								TRIGGER_WRITTEN, cvg_states_outside(relid, NULL) ? "AFTER INSERT OR UPDATE OR DELETE" : "BEFORE INSERT OR UPDATE",
+				cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" %s "
+								"ON %s FOR EACH ROW EXECUTE FUNCTION converge.written_detached()",
+								TRIGGER_WRITTEN,
+								cvg_states_outside(relid, NULL) ?
+									"AFTER INSERT OR UPDATE OR DELETE" :
+									"BEFORE INSERT OR UPDATE",
 								cvg_qualified_name(relid));
 
-			/* this one fires only for the table that the statement names, which may be a partitioned one */
-			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE ON %s FOR EACH STATEMENT EXECUTE FUNCTION converge.written_detached(%s)",
-							CVG_TRIGGER_DELETED, cvg_qualified_name(relid), cvg_key_arguments(parent));
+			/*
+			 * this one fires only for the table that the statement names, which may be a
+			 * partitioned one
+			 */
+			cvg_run_command("CREATE OR REPLACE TRIGGER \"%s\" AFTER DELETE OR TRUNCATE "
+							"ON %s FOR EACH STATEMENT EXECUTE FUNCTION "
+							"converge.written_detached(%s)",
+							CVG_TRIGGER_DELETED, cvg_qualified_name(relid),
+							cvg_key_arguments(parent));
 		}
 		else if (OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_DELETED, true)))
 		{
@@ -84,10 +95,13 @@ detached_follow(AlterTableStmt *stmt)
 			if (cvg_uncaptured_forget(relid))
 				ereport(WARNING,
 						(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-						 errmsg("rows were deleted from table \"%s\" while it was detached", get_rel_name(relid)),
+						 errmsg("rows were deleted from table \"%s\" while it was detached",
+								get_rel_name(relid)),
 						 errdetail("The other nodes still have them."),
-						 errhint("converge.repair(%s, peer) brings them back here, and a DELETE is for all nodes then.",
-								 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
+						 errhint("converge.repair(%s, peer) brings them back here, "
+								 "and a DELETE is for all nodes then.",
+								 quote_literal_cstr(
+									 cvg_qualified_name(cvg_registered_root(parent))))));
 		}
 	}
 }
@@ -103,7 +117,10 @@ is_watched(Oid partition)
 	return watched;
 }
 
-/* INSERT ... SELECT * copies the states of rows, and nobody has seen what was done to the copies since. */
+/*
+ * INSERT ... SELECT * copies the states of rows, and nobody has seen what was done to the copies
+ * since.
+ */
 static void
 warn_of_copies(Oid parent, Oid partition)
 {
@@ -115,18 +132,21 @@ warn_of_copies(Oid parent, Oid partition)
 	if (OidIsValid(get_default_partition_oid(parent)))
 		LockRelationOid(get_default_partition_oid(parent), AccessExclusiveLock);
 	LockRelationOid(partition, AccessExclusiveLock);
-	if (!cvg_registration_find(partition, NULL) && !is_watched(partition) && cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
+	if (!cvg_registration_find(partition, NULL) && !is_watched(partition) &&
+		cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of table \"%s\" have row states, and count as unchanged copies", get_rel_name(partition)),
-				 errdetail("If they were changed in that table, the other nodes keep the old values."),
+				 errmsg("rows of table \"%s\" have row states, and count as unchanged copies",
+						get_rel_name(partition)),
+				 errdetail("If they were changed in that table, "
+						   "the other nodes keep the old values."),
 				 errhint("converge.repair(%s, peer, keep => 'here') sends such changes.",
 						 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
 }
 
 /*
- * The partition must keep its states where the parent does.  A replicated table is converted; of any other,
- * explain that before the server complains of the column.
+ * The partition must keep its states where the parent does.  A replicated table is converted; of
+ * any other, explain that before the server complains of the column.
  */
 void
 cvg_check_before_attach(Oid parent, Oid partition)
@@ -143,13 +163,15 @@ cvg_check_before_attach(Oid parent, Oid partition)
 	else if (outside)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("table \"%s\" has a column \"%s\", and replicated table \"%s\" has its row states outside",
+				 errmsg("table \"%s\" has a column \"%s\", "
+						"and replicated table \"%s\" has its row states outside",
 						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
 				 errhint("Drop the column, and attach the table then.")));
 	else
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("table \"%s\" has no column \"%s\", which partitions of replicated table \"%s\" need",
+				 errmsg("table \"%s\" has no column \"%s\", "
+						"which partitions of replicated table \"%s\" need",
 						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
 				 errhint("Use ALTER TABLE %s ADD COLUMN %s converge.row_state, and attach it then.",
 						 cvg_qualified_name(partition), CVG_STATE_COLUMN)));
@@ -164,7 +186,10 @@ cvg_partition_attached(Oid partition)
 	if (!OidIsValid(cvg_registered_root(partition)))
 		return;
 
-	/* rows written meanwhile get new states that know nothing of those elsewhere, so the others log theirs again */
+	/*
+	 * rows written meanwhile get new states that know nothing of those elsewhere, so the others log
+	 * theirs again
+	 */
 	if (is_watched(partition) && !cvg_command_is_foreign() && cvg_has_new_rows(partition))
 		(void) cvg_note_replicated_again(partition);
 	cvg_adopt_partition(partition);
@@ -182,7 +207,8 @@ cvg_widen_default_partitions(void)
 
 	SPI_connect();
 	n = cvg_sql("SELECT d.partrelid FROM pg_catalog.pg_partitioned_table p "
-				"JOIN pg_catalog.pg_partitioned_table d ON d.partrelid OPERATOR(pg_catalog.=) p.partdefid", "");
+				"JOIN pg_catalog.pg_partitioned_table d "
+				"ON d.partrelid OPERATOR(pg_catalog.=) p.partdefid", "");
 	for (uint64 i = 0; i < n; i++)
 	{
 		if (OidIsValid(cvg_registered_root((Oid) cvg_sql_int64(i, 1))))
@@ -191,7 +217,9 @@ cvg_widen_default_partitions(void)
 	SPI_finish();
 }
 
-/* The server removes the row triggers that it had cloned; the one for TRUNCATE is ours to remove. */
+/*
+ * The server removes the row triggers that it had cloned; the one for TRUNCATE is ours to remove.
+ */
 void
 cvg_partition_detached(Oid partition)
 {
@@ -206,15 +234,15 @@ cvg_partition_detached(Oid partition)
 /* ----------------------------------------------------------------
  *		Making room in the default partition
  *
- * Nodes create their partitions one after another, and what the first node writes to its new partition lands
- * in the default partition of the others.  There the server refuses to create the partition, and deleting
- * the rows that are in the way would delete them everywhere.  So we take them out before the command and put
- * them back after it, with their states and without logging anything.  If that is not possible, the command
- * fails as it would without us.
+ * Nodes create their partitions one after another, and what the first node writes to its new
+ * partition lands in the default partition of the others.  There the server refuses to create the
+ * partition, and deleting the rows that are in the way would delete them everywhere.  So we take
+ * them out before the command and put them back after it, with their states and without logging
+ * anything.  If that is not possible, the command fails as it would without us.
  *
- * A detached partition may come back with a row that another node has written meanwhile, and that has landed
- * in the default partition.  One of the two is quarantined, as it would have been without a default
- * partition, and is then merged with the other.
+ * A detached partition may come back with a row that another node has written meanwhile, and that
+ * has landed in the default partition.  One of the two is quarantined, as it would have been
+ * without a default partition, and is then merged with the other.
  * ----------------------------------------------------------------
  */
 
@@ -253,7 +281,10 @@ end_making(XactEvent event, void *arg)
 				 errmsg("event trigger \"converge_partition_end\" did not fire")));
 }
 
-/* Call work with SPI connected, without capturing what it writes.  Forced policies hide no row from it. */
+/*
+ * Call work with SPI connected, without capturing what it writes.  Forced policies hide no row from
+ * it.
+ */
 static void
 silently(void (*work) (Making *m), Making *m)
 {
@@ -264,8 +295,8 @@ silently(void (*work) (Making *m), Making *m)
 
 	GetUserIdAndSecContext(&user, &security);
 	SetUserIdAndSecContext(user, security | SECURITY_NOFORCE_RLS);
-	(void) set_config_option("session_replication_role", "replica", PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE,
-							 true, 0, false);
+	(void) set_config_option("session_replication_role", "replica", PGC_SUSET, PGC_S_SESSION,
+							 GUC_ACTION_SAVE, true, 0, false);
 	cvg_writes_while_joining = true;
 	PG_TRY();
 	{
@@ -292,7 +323,9 @@ describe_bound(Relation parent, PartitionBoundSpec *bound)
 
 	free_parsestate(pstate);
 	return deparse_expression((Node *) qual,
-							  deparse_context_for(RelationGetRelationName(parent), RelationGetRelid(parent)), false, false);
+							  deparse_context_for(RelationGetRelationName(parent),
+												  RelationGetRelid(parent)),
+							  false, false);
 }
 
 /* ERROR: a rule has rewritten our statement. */
@@ -301,14 +334,17 @@ refuse_rule(Oid relid)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("rows of the default partition cannot be moved, since table \"%s\" has a rule", get_rel_name(relid)),
+			 errmsg("rows of the default partition cannot be moved, since table \"%s\" has a rule",
+					get_rel_name(relid)),
 			 errhint("Drop the rule, or create it again afterwards.")));
 }
 
 static void
 take_out(Making *m)
 {
-	if (SPI_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual), false, 1) != SPI_OK_SELECT || SPI_processed == 0)
+	if (SPI_execute(psprintf("SELECT FROM %s WHERE %s", cvg_qualified_name(m->other), m->qual),
+					false, 1) != SPI_OK_SELECT ||
+		SPI_processed == 0)
 		return;
 	foreach_oid(leaf, find_all_inheritors(m->other, AccessExclusiveLock, NULL))
 	{
@@ -318,24 +354,33 @@ take_out(Making *m)
 
 		if (get_rel_relkind(leaf) != RELKIND_RELATION)
 			continue;
-		if (SPI_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone", cvg_qualified_name(leaf), m->qual), false, 0) != SPI_OK_DELETE_RETURNING)
+		if (SPI_execute(psprintf("DELETE FROM %s AS gone WHERE %s RETURNING gone",
+								 cvg_qualified_name(leaf), m->qual),
+						false, 0) != SPI_OK_DELETE_RETURNING)
 			refuse_rule(leaf);
 		old = MemoryContextSwitchTo(TopTransactionContext);
-		taken = MemoryContextAllocHuge(TopTransactionContext, offsetof(Taken, rows) + sizeof(Datum) * SPI_processed);
+		taken = MemoryContextAllocHuge(TopTransactionContext,
+									   offsetof(Taken, rows) + sizeof(Datum) * SPI_processed);
 		taken->leaf = leaf;
 		for (taken->nrows = 0; taken->nrows < SPI_processed; taken->nrows++)
-			taken->rows[taken->nrows] = datumCopy(SPI_getbinval(SPI_tuptable->vals[taken->nrows], SPI_tuptable->tupdesc, 1, &isnull), false, -1);
+			taken->rows[taken->nrows] = datumCopy(SPI_getbinval(SPI_tuptable->vals[taken->nrows],
+																SPI_tuptable->tupdesc, 1, &isnull),
+												  false, -1);
 		m->taken = lappend(m->taken, taken);
 		MemoryContextSwitchTo(old);
 	}
 }
 
-/* A CvgAttemptFn.  It takes the locks that the command will take, in the same order, so that no row arrives in between. */
+/*
+ * A CvgAttemptFn.  It takes the locks that the command will take, in the same order, so that no row
+ * arrives in between.
+ */
 static void
 make_room(void *arg)
 {
 	Making	   *m = arg;
-	Relation	parent = table_open(m->parent, m->attached ? ShareUpdateExclusiveLock : AccessExclusiveLock);
+	Relation	parent = table_open(m->parent,
+									m->attached ? ShareUpdateExclusiveLock : AccessExclusiveLock);
 
 	LockRelationOid(m->other, AccessExclusiveLock);
 	m->qual = describe_bound(parent, m->bound);
@@ -357,7 +402,9 @@ CVG_FUNCTION(partition_start)
 	static bool registered = false;
 	Node	   *stmt = user_command(fcinfo);
 	Making		m = {.attached = stmt != NULL && IsA(stmt, AlterTableStmt)};
-	const AlterTableCmd *cmd = m.attached ? linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds) : NULL;
+	const AlterTableCmd *cmd = m.attached ?
+		linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds) :
+		NULL;
 
 	if (stmt != NULL && IsA(stmt, CreateStmt))
 		m.bound = ((CreateStmt *) stmt)->partbound;
@@ -365,10 +412,12 @@ CVG_FUNCTION(partition_start)
 		m.bound = castNode(PartitionCmd, cmd->def)->bound;
 	if (m.bound == NULL || m.bound->is_default)
 		PG_RETURN_NULL();
-	m.parent = RangeVarGetRelid(m.attached ? ((AlterTableStmt *) stmt)->relation :
-								linitial_node(RangeVar, ((CreateStmt *) stmt)->inhRelations), NoLock, true);
-	if (get_rel_relkind(m.parent) == RELKIND_PARTITIONED_TABLE && OidIsValid(cvg_registered_root(m.parent)) &&
-		cvg_class_ownercheck(m.parent, GetUserId()))
+	m.parent = RangeVarGetRelid(m.attached ?
+									((AlterTableStmt *) stmt)->relation :
+									linitial_node(RangeVar, ((CreateStmt *) stmt)->inhRelations),
+								NoLock, true);
+	if (get_rel_relkind(m.parent) == RELKIND_PARTITIONED_TABLE &&
+		OidIsValid(cvg_registered_root(m.parent)) && cvg_class_ownercheck(m.parent, GetUserId()))
 		m.other = get_default_partition_oid(m.parent);
 	if (!OidIsValid(m.other) || making != NULL)
 		PG_RETURN_NULL();
@@ -406,7 +455,9 @@ leaf_with(Making *m, const CvgKey *key)
 
 /* Call fn for each row that was taken out, and keep those for which it returns true. */
 static void
-each_taken(Making *m, Taken *taken, bool (*fn) (Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state))
+each_taken(Making *m, Taken *taken,
+		   bool (*fn) (Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key,
+					  CvgSlice state))
 {
 	Relation	other = table_open(taken->leaf, AccessShareLock);
 	CvgRel	   *rel = cvg_rel(other);
@@ -438,7 +489,8 @@ has_no_twin(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, Cvg
 {
 	if (!OidIsValid(leaf_with(m, key)))
 		return true;
-	cvg_quarantine_absent(rel, slot, key, state, "partition", "came while its partition was detached");
+	cvg_quarantine_absent(rel, slot, key, state, "partition",
+						  "came while its partition was detached");
 	return false;
 }
 
@@ -452,19 +504,24 @@ put_back(Making *m)
 	cvg_foreach_column(att, parent)
 	{
 		if (!att->attgenerated)
-			appendStringInfo(&columns, "%s%s", columns.len > 0 ? ", " : "", quote_identifier(NameStr(att->attname)));
+			appendStringInfo(&columns, "%s%s", columns.len > 0 ? ", " : "",
+							 quote_identifier(NameStr(att->attname)));
 	}
 	table_close(parent, NoLock);
 	foreach_ptr(Taken, taken, m->taken)
 	{
 		Oid			type = get_rel_type_id(taken->leaf);
-		SPIPlanPtr	plan = SPI_prepare(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM (SELECT ($1).*) AS back",
-												cvg_qualified_name(m->parent), columns.data, columns.data), 1, &type);
+		SPIPlanPtr	plan = SPI_prepare(psprintf("INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE "
+												"SELECT %s FROM (SELECT ($1).*) AS back",
+												cvg_qualified_name(m->parent), columns.data,
+												columns.data),
+									   1, &type);
 
 		if (m->attached)
 			each_taken(m, taken, has_no_twin);
 		if (plan == NULL)
-			elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent), SPI_result_code_string(SPI_result));
+			elog(ERROR, "could not fill a partition of \"%s\": %s", get_rel_name(m->parent),
+				 SPI_result_code_string(SPI_result));
 		for (int i = 0; i < taken->nrows; i++)
 		{
 			CHECK_FOR_INTERRUPTS();
@@ -474,7 +531,10 @@ put_back(Making *m)
 	}
 }
 
-/* States that are kept outside are found by partition and key.  A row without an entry has its partition's first state. */
+/*
+ * States that are kept outside are found by partition and key.  A row without an entry has its
+ * partition's first state.
+ */
 static bool
 move_state(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {
@@ -501,8 +561,13 @@ CVG_FUNCTION(partition_end)
 	if (m == NULL || stmt == NULL)
 		PG_RETURN_NULL();
 	making = NULL;
-	m->partition = RangeVarGetRelid(IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation :
-									castNode(PartitionCmd, linitial_node(AlterTableCmd, castNode(AlterTableStmt, stmt)->cmds)->def)->name,
+	m->partition = RangeVarGetRelid(IsA(stmt, CreateStmt) ?
+										((CreateStmt *) stmt)->relation :
+										castNode(PartitionCmd,
+												 linitial_node(AlterTableCmd,
+															   castNode(AlterTableStmt, stmt)->cmds)
+													 ->def)
+											->name,
 									NoLock, false);
 	silently(put_back, m);
 	foreach_ptr(Taken, taken, m->taken)

@@ -3,15 +3,15 @@
  * schema_tables.c
  *	  converge.replicate_schema(): replicate the tables of a schema, including future ones.
  *
- * We leave out the tables in which migration tools record their work, or a node would consider itself
- * migrated as soon as another one is.  With converge.replicate_ddl on that is true, and they are included.
- * We also leave out the tables of extensions, whose rows come with the extension and differ between its
- * releases.  But a table that a peer already replicates must be replicated here too, or its changes would
- * wait for that.
+ * We leave out the tables in which migration tools record their work, or a node would consider
+ * itself migrated as soon as another one is.  With converge.replicate_ddl on that is true, and they
+ * are included.  We also leave out the tables of extensions, whose rows come with the extension and
+ * differ between its releases.  But a table that a peer already replicates must be replicated here
+ * too, or its changes would wait for that.
  *
- * converge.replicated_schemas lists the schemas whose future tables are replicated, with the names to
- * exclude.  An event trigger (ddl.c) reports each new table.  One that cannot be replicated is still
- * created, with a WARNING.
+ * converge.replicated_schemas lists the schemas whose future tables are replicated, with the names
+ * to exclude.  An event trigger (ddl.c) reports each new table.  One that cannot be replicated is
+ * still created, with a WARNING.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,13 +44,18 @@
  * ----------------------------------------------------------------
  */
 
-/* The table that an excluded name means: the one with exactly this name, or else with the name folded as in SQL. */
+/*
+ * The table that an excluded name means: the one with exactly this name, or else with the name
+ * folded as in SQL.
+ */
 static Oid
 excluded_table(const char *name, Oid schema)
 {
 	Oid			relid = get_relname_relid(name, schema);
 
-	return OidIsValid(relid) ? relid : get_relname_relid(downcase_truncate_identifier(name, strlen(name), false), schema);
+	return OidIsValid(relid) ?
+		relid :
+		get_relname_relid(downcase_truncate_identifier(name, strlen(name), false), schema);
 }
 
 static List *
@@ -74,8 +79,8 @@ names_of_array(ArrayType *array)
 }
 
 /*
- * Is the table to be left out?  Tells the user, unless it was excluded by name.  The peers' facts are fetched
- * on first use, and kept in *peers.
+ * Is the table to be left out?  Tells the user, unless it was excluded by name.  The peers' facts
+ * are fetched on first use, and kept in *peers.
  */
 static bool
 stays_out(Oid relid, List *exclude, char **peers)
@@ -91,13 +96,16 @@ stays_out(Oid relid, List *exclude, char **peers)
 		return false;			/* with replicate_ddl, migrations reach the other nodes too */
 	if (*peers == NULL)
 		*peers = cvg_ask_about_peers("which tables it replicates");
-	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2", "ss", *peers, cvg_qualified_name(relid)) > 0)
+	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2",
+						"ss", *peers, cvg_qualified_name(relid)) > 0)
 		return false;
 	ereport(NOTICE,
 			(OidIsValid(extension) ?
-			 errmsg("table \"%s\" is not replicated: it belongs to extension \"%s\", which fills it on each node",
+			 errmsg("table \"%s\" is not replicated: it belongs to extension \"%s\", "
+					"which fills it on each node",
 					get_rel_name(relid), get_extension_name(extension)) :
-			 errmsg("table \"%s\" is not replicated: each node notes there which migrations it has had", get_rel_name(relid)),
+			 errmsg("table \"%s\" is not replicated: "
+					"each node notes there which migrations it has had", get_rel_name(relid)),
 			 errhint("Call converge.replicate() to replicate it all the same.")));
 	return true;
 }
@@ -154,8 +162,8 @@ schema_tables(Oid schema, List *exclude)
 #define LOCKS_PER_TABLE		11
 
 /*
- * Fail now rather than after an hour.  Beyond the locks that the server has room for, half as many again and
- * a few more may fit into its spare memory.
+ * Fail now rather than after an hour.  Beyond the locks that the server has room for, half as many
+ * again and a few more may fit into its spare memory.
  */
 static void
 check_lock_space(Oid schema, List *tables)
@@ -168,11 +176,15 @@ check_lock_space(Oid schema, List *tables)
 	if (needed > room + room / 2 + 1000)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("schema \"%s\" has too many tables to replicate all of them in one transaction",
+				 errmsg("schema \"%s\" has too many tables to replicate all of them in one "
+						"transaction",
 						get_namespace_name(schema)),
-				 errdetail("For %d tables at least " INT64_FORMAT " locks are needed, and the server has room for about " INT64_FORMAT ".",
+				 errdetail("For %d tables at least " INT64_FORMAT
+						   " locks are needed, and the server has room for about " INT64_FORMAT ".",
 						   list_length(tables), needed, room),
-				 errhint("Call converge.replicate() for each table in a transaction of its own, or set max_locks_per_transaction to " INT64_FORMAT " and restart the server.",
+				 errhint("Call converge.replicate() for each table in a transaction of its own, "
+						 "or set max_locks_per_transaction to " INT64_FORMAT
+						 " and restart the server.",
 						 max_locks_per_xact * (needed / room + 1))));
 }
 
@@ -181,12 +193,14 @@ schema_error_context(void *arg)
 {
 	errcontext("replicating table \"%s\"", (char *) arg);
 	if (geterrcode() == ERRCODE_OUT_OF_MEMORY)
-		errhint("If there is no room for more locks, call converge.replicate() for each table in a transaction of its own, or increase max_locks_per_transaction.");
+		errhint("If there is no room for more locks, "
+				"call converge.replicate() for each table in a transaction of its own, "
+				"or increase max_locks_per_transaction.");
 }
 
 /*
- * The names to exclude: those of the call, or else the recorded ones.  Also records whether future tables
- * are replicated, unless "future" is NULL.
+ * The names to exclude: those of the call, or else the recorded ones.  Also records whether future
+ * tables are replicated, unless "future" is NULL.
  */
 static List *
 excluded_names(FunctionCallInfo fcinfo, Oid schema)
@@ -206,7 +220,8 @@ excluded_names(FunctionCallInfo fcinfo, Oid schema)
 			ereport(ERROR,
 					(errcode(ERRCODE_UNDEFINED_TABLE),
 					 errmsg("schema \"%s\" has no table \"%s\"", get_namespace_name(schema), name),
-					 errhint("Parameter \"exclude\" takes names without their schema, as in '{audit,\"Old Orders\"}'.")));
+					 errhint("Parameter \"exclude\" takes names without their schema, "
+							 "as in '{audit,\"Old Orders\"}'.")));
 	}
 	if (!given && !decided)
 		return note.exclude;
@@ -281,7 +296,8 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	bool		wanted;
 
 	if (!HeapTupleIsValid(tuple) || creating_extension ||
-		(get_rel_relkind(relid) != RELKIND_RELATION && get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE))
+		(get_rel_relkind(relid) != RELKIND_RELATION &&
+		 get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE))
 		return;
 	note = cvg_schema_note(get_rel_namespace(relid));
 	if (note.found && cvg_sends_commands() && get_rel_persistence(relid) == RELPERSISTENCE_UNLOGGED)
@@ -295,7 +311,8 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	{
 		/* its rows and triggers are still to come */
 		ereport(NOTICE,
-				(errmsg("table \"%s\" comes from a dump and is not replicated yet", get_rel_name(relid)),
+				(errmsg("table \"%s\" comes from a dump and is not replicated yet",
+						get_rel_name(relid)),
 				 errhint("Call converge.replicate() when it is restored.")));
 		return;
 	}
@@ -309,7 +326,8 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	if (error != NULL)
 		ereport(WARNING,
 				(errcode(error->sqlerrcode),
-				 errmsg("new table \"%s\" is not replicated: %s", get_rel_name(relid), error->message),
+				 errmsg("new table \"%s\" is not replicated: %s", get_rel_name(relid),
+						error->message),
 				 error->detail ? errdetail_internal("%s", error->detail) : 0,
 				 errhint("Call converge.replicate() when the cause is gone.")));
 }

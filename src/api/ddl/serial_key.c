@@ -78,7 +78,9 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 	return true;
 }
 
-/* Give the sorted rows their numbers.  Until the last, some are taken twice: indexes are left out. */
+/*
+ * Give the sorted rows their numbers.  Until the last, some are taken twice: indexes are left out.
+ */
 static void
 write_numbers(Relation relation, Numbering *n)
 {
@@ -147,8 +149,9 @@ is_serial_key(Oid relid, AttrNumber attnum)
 		bms_is_member(attnum, cvg_index_columns(cvg_primary_key(rel)));
 
 	table_close(rel, NoLock);
-	return fits && cvg_trusted_sql("SELECT WHERE pg_get_serial_sequence($1, $2) IS NOT NULL", "ss",
-								   cvg_qualified_name(relid), get_attname(relid, attnum, false)) > 0;
+	return fits &&
+		cvg_trusted_sql("SELECT WHERE pg_get_serial_sequence($1, $2) IS NOT NULL", "ss",
+						cvg_qualified_name(relid), get_attname(relid, attnum, false)) > 0;
 }
 
 /*

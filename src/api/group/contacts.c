@@ -47,7 +47,8 @@ cvg_contact_ask(CvgContact *contact, const char *request)
 {
 	char	   *name;
 
-	contact->answer = cvg_membership_ask(contact->name, contact->conninfo, request, &contact->error);
+	contact->answer = cvg_membership_ask(contact->name, contact->conninfo, request,
+										 &contact->error);
 	name = contact->answer != NULL ? cvg_json_get(contact->answer, "name") : NULL;
 
 	/* an address that leads to another node must not speak for this one */

@@ -4,7 +4,8 @@
  *	  create_group(): make a database, with the data that it has, the first node of a group.
  *
  * Tables can only be replicated once the manager has given the node an identity, for which the node
- * name must be committed.  All the rest is one transaction.  If that fails, the name is removed again.
+ * name must be committed.  All the rest is one transaction.  If that fails, the name is removed
+ * again.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,7 +30,9 @@
 	"     ELSE NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_namespace'::regclass" \
 	"       AND d.objid = n.oid AND d.deptype = 'e') END"
 
-/* A name means the object that has exactly this name, or else the one with the name in lower case. */
+/*
+ * A name means the object that has exactly this name, or else the one with the name in lower case.
+ */
 #define NAMED_SCHEMAS \
 	"SELECT coalesce((SELECT nspname::text FROM pg_namespace WHERE nspname IN (x, lower(x))" \
 	"     ORDER BY nspname <> x LIMIT 1), x)" \

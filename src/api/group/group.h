@@ -4,8 +4,8 @@
  *	  What the files behind create_group(), join_group() and leave_group() offer to one another.
  *
  * These calls need several transactions, so a background worker runs them (runner.c).  Unless noted
- * otherwise, a function here is for that worker, runs between cvg_step_begin() and cvg_step_commit(),
- * and allocates in TopMemoryContext.
+ * otherwise, a function here is for that worker, runs between cvg_step_begin() and
+ * cvg_step_commit(), and allocates in TopMemoryContext.
  *
  *-------------------------------------------------------------------------
  */
@@ -118,8 +118,9 @@ extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
 extern char *cvg_dump_schema(const char *peer, const char *conninfo);
 
 /*
- * Run such a script in place of the one that was loaded before, if any, and record the peer's schema
- * as of group, its converge.group_description.  Without a script, the user has loaded the schema.
+ * Run such a script in place of the one that was loaded before, if any, and record the peer's
+ * schema as of group, its converge.group_description.  Without a script, the user has loaded the
+ * schema.
  */
 extern void cvg_load_schema(const char *peer, const char *script, const char *group);
 

@@ -62,7 +62,8 @@ read_answers(CvgDb *db, List *contacts)
 	survey.holders = palloc(sizeof(CvgShareHolder) * (list_length(rows) + 1));
 	foreach_ptr(char *, row, rows)
 	{
-		CvgShareHolder holder = {atoi(row[1]), row[3][0] == 't', row[4][0] == 't', row[5][0] == 't'};
+		CvgShareHolder holder = {atoi(row[1]), row[3][0] == 't', row[4][0] == 't',
+								 row[5][0] == 't'};
 
 		if (strcmp(row[0], db->node_name) == 0)
 			continue;
@@ -96,8 +97,9 @@ report_no_share(const Survey *survey)
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("could not find an id share that is certain to be free"),
 			 errdetail("These nodes did not answer: %s.", names.data),
-			 errhint("Start them, or remove them with converge.forget_peer(). If no node has joined "
-					 "through them since, pass a free share, such as id_share => %d.",
+			 errhint("Start them, or remove them with converge.forget_peer(). "
+					 "If no node has joined through them since, pass a free share, "
+					 "such as id_share => %d.",
 					 Min(highest + 1, survey->total))));
 }
 
@@ -204,7 +206,8 @@ cvg_join_id_share(const char *args)
 	cvg_step_commit();
 	if (error != NULL)
 		ereport(WARNING,
-				(errmsg("this node has no id share, so its sequences repeat the ids of other nodes"),
+				(errmsg("this node has no id share, so its sequences repeat the ids of other "
+						"nodes"),
 				 errdetail_internal("%s%s%s", error->message, error->detail != NULL ? ": " : ".",
 									error->detail != NULL ? error->detail : ""),
 				 errhint("Call converge.own_sequences() with a free number before writing here.")));

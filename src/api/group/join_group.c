@@ -3,13 +3,14 @@
  * join_group.c
  *	  join_group(): make an empty database a node of the group that a member belongs to.
  *
- * 1. Ask the member about the group, and check all that can be checked, including that the member can
- *    log in here.  Nothing is changed but the grant that this takes.
+ * 1. Ask the member about the group, and check all that can be checked, including that the member
+ *    can log in here.  Nothing is changed but the grant that this takes.
  * 2. In one transaction: load the schema, name the node, take the group's settings, and record the
  *    node as joining.  From then on it takes no writes, also after a restart.
  * 3. Have the member add us to its peers, and reserve an id share.
  * 4. Copy the rows, as join() does.  The join is started before we have peers, since their logs may
- *    hold commands that the schema includes already.  schema_dump.c deals with migrations meanwhile.
+ *    hold commands that the schema includes already.  schema_dump.c deals with migrations
+ *    meanwhile.
  * 5. Move the sequences, refresh materialized views, and record the node as active.
  * 6. Tell all members, and report those that will not connect to us.
  *
@@ -77,8 +78,8 @@ ask_description(Newcomer *j)
 static void
 ask_admission(const Newcomer *j, bool dry_run)
 {
-	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', $2,"
-										  " 'witness', $3, 'dry_run', $4)", "ssbb",
+	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
+										  "$2, 'witness', $3, 'dry_run', $4)", "ssbb",
 										  cvg_conninfo_location(j->node.conninfo),
 										  cvg_database_identity(), j->witness, dry_run);
 
@@ -90,8 +91,8 @@ ask_admission(const Newcomer *j, bool dry_run)
 static List *
 tables_here(const Newcomer *j)
 {
-	return cvg_json_rows("SELECT to_regclass(t) FROM jsonb_array_elements_text($1::jsonb -> 'tables')"
-						 " t WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
+	return cvg_json_rows("SELECT to_regclass(t) FROM jsonb_array_elements_text($1::jsonb -> "
+						 "'tables') t WHERE to_regclass(t) IS NOT NULL ORDER BY t", j->group);
 }
 
 /* Is the schema still to be loaded?  A group without tables may have other objects. */
@@ -106,8 +107,8 @@ needs_schema(const Newcomer *j)
 						"     AND classid <> 'pg_extension'::regclass"
 						"   UNION ALL SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384"
 						"     AND nspname !~ '^(pg_|converge$|public$)'"
-						"   EXCEPT SELECT classid, objid FROM pg_depend WHERE deptype IN ('e', 'i'))"
-						" o LIMIT 1", "") == 0;
+						"   EXCEPT SELECT classid, objid FROM pg_depend "
+						"WHERE deptype IN ('e', 'i')) o LIMIT 1", "") == 0;
 }
 
 /* The tables stay locked, so that they are still empty when writes begin to be refused. */
@@ -148,7 +149,8 @@ check_requirements(Newcomer *j)
 	foreach_ptr(char *, row,
 				cvg_json_rows("SELECT r, quote_ident(r)"
 							  " FROM jsonb_array_elements_text($1::jsonb -> 'roles') r"
-							  " WHERE r NOT IN (SELECT rolname FROM pg_roles) ORDER BY 1", j->group))
+							  " WHERE r NOT IN (SELECT rolname FROM pg_roles) ORDER BY 1",
+							  j->group))
 	{
 		if (j->node.role == NULL || strcmp(row[0], j->node.role) != 0)
 			cvg_obstacle(&j->node, "Role \"%s\", which owns or may use objects of the group, "
@@ -162,7 +164,9 @@ check_requirements(Newcomer *j)
 		cvg_obstacle(&j->node, "Extension \"%s\" is not installed on this server.", row[0]);
 }
 
-/* Check the arguments, this database and the member.  Returns false if the node has joined already. */
+/*
+ * Check the arguments, this database and the member.  Returns false if the node has joined already.
+ */
 static bool
 check_all(Newcomer *j)
 {
@@ -225,8 +229,8 @@ static void
 take_settings(const Newcomer *j)
 {
 	foreach_ptr(char *, row,
-				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') s"
-							  " JOIN converge.group_settings() own ON own.name = s.key"
+				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') "
+							  "s JOIN converge.group_settings() own ON own.name = s.key"
 							  " WHERE own.is_copied AND s.value <> own.value", j->group))
 		cvg_new_node_set(row[0], row[1]);
 }
@@ -251,7 +255,8 @@ copy_schema(Newcomer *j)
 	}
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-			 errmsg("could not copy the schema of node \"%s\" because it keeps changing", j->member),
+			 errmsg("could not copy the schema of node \"%s\" because it keeps changing",
+					j->member),
 			 errhint("Call converge.join_group() again when the migration is over.")));
 }
 
@@ -346,7 +351,10 @@ schema_has_changed(Newcomer *j)
 	return changed;
 }
 
-/* Copy the rows and catch up, or go on where an earlier call has stopped.  Call outside a transaction. */
+/*
+ * Copy the rows and catch up, or go on where an earlier call has stopped.  Call outside a
+ * transaction.
+ */
 static void
 copy_rows(Newcomer *j, List *contacts)
 {
@@ -520,7 +528,8 @@ tell_members(Newcomer *j, List *contacts)
 					(errmsg("node \"%s\" has not agreed to connect to this node", contact->name),
 					 errdetail("It gets this node's changes only through other nodes."),
 					 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s);", contact->name,
-							 quote_literal_cstr(j->node.name), quote_literal_cstr(j->node.conninfo))));
+							 quote_literal_cstr(j->node.name),
+							 quote_literal_cstr(j->node.conninfo))));
 		if (contact->answer != NULL)
 			cvg_roster_merge(j->db, cvg_json_get(contact->answer, "roster"));
 	}
@@ -536,13 +545,15 @@ warn_of_limits(const Newcomer *j)
 		ereport(WARNING,
 				(errmsg("node \"%s\" replicates DDL, but this node has not agreed to run it",
 						j->member),
-				 errdetail("Replication to this node waits at each migration until it is run here."),
+				 errdetail("Replication to this node waits at each migration until it is run "
+						   "here."),
 				 errhint("Pass ddl => true, or now run ALTER DATABASE %s SET converge.accept_ddl "
 						 "= 'all';", quote_identifier(get_database_name(MyDatabaseId)))));
 	if (cvg_own_numbers().number == 0 && strcmp(cvg_json_get(j->group, "sequences"), "{}") != 0)
 		ereport(WARNING,
 				(errmsg("the group has no id shares, so the sequences of its nodes repeat ids"),
-				 errhint("Call converge.own_sequences() on every node, each with its own number.")));
+				 errhint("Call converge.own_sequences() on every node, "
+						 "each with its own number.")));
 }
 
 /* Ask for the peers once more: of two nodes that join at once, the later then finds the other. */

@@ -3,9 +3,10 @@
  * leave_group.c
  *	  leave_group(): take this node out of its group without losing a write.
  *
- * While the node waits for the others, it refuses writes by a flag in shared memory, so a call that is
- * canceled, or a crash, leaves it a full member.  Only when the others have everything does it record
- * that it has left, and ask them to forget it.  One member that does so is enough: gossip tells the rest.
+ * While the node waits for the others, it refuses writes by a flag in shared memory, so a call that
+ * is canceled, or a crash, leaves it a full member.  Only when the others have everything does it
+ * record that it has left, and ask them to forget it.  One member that does so is enough: gossip
+ * tells the rest.
  *
  *-------------------------------------------------------------------------
  */
@@ -44,7 +45,8 @@ check_may_leave(CvgDb *db, List *contacts)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("node \"%s\" cannot leave while it is a voter", db->node_name),
-				 errhint("Choose other voters first, for example with SELECT converge.set_voters(%s);",
+				 errhint("Choose other voters first, for example with SELECT "
+						 "converge.set_voters(%s);",
 						 cvg_trusted_text("SELECT quote_literal(array_agg(node_name))"
 										  " FROM (SELECT node_name FROM converge.nodes"
 										  "   WHERE node_name <> $1 ORDER BY NOT voter, 1"

@@ -77,7 +77,8 @@ cvg_address_problem(const char *conninfo)
 		return psprintf("has %s at byte %zu.", lookalike, offset + 1);
 	problem = cvg_conninfo_problem(conninfo);
 	if (problem != NULL)
-		return psprintf("is invalid: %s. Example: 'host=paris.example dbname=shop user=replicator'.",
+		return psprintf("is invalid: %s. Example: 'host=paris.example dbname=shop "
+						"user=replicator'.",
 						problem);
 	if (cvg_conninfo_check(conninfo) == CVG_CONNINFO_PASSWORD)
 		return "contains a password, which every user could read. "
@@ -97,7 +98,8 @@ check_role(CvgNewNode *node)
 					 "Add user= to it.");
 		return;
 	}
-	login = cvg_trusted_text("SELECT rolcanlogin FROM pg_roles WHERE rolname = $1", "s", node->role);
+	login = cvg_trusted_text("SELECT rolcanlogin FROM pg_roles WHERE rolname = $1", "s",
+							 node->role);
 	if (login == NULL)
 		cvg_obstacle(node, "Role \"%s\", as which peers log in, does not exist. "
 					 "Run CREATE ROLE %s LOGIN PASSWORD '...'.",

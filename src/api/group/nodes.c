@@ -21,7 +21,10 @@
 #include "session/wants.h"
 #include "utils/builtins.h"
 
-/* The first argument, which names a peer.  ERROR if it cannot be one, or the user may not edit peers. */
+/*
+ * The first argument, which names a peer.  ERROR if it cannot be one, or the user may not edit
+ * peers.
+ */
 static char *
 peer_name_argument(FunctionCallInfo fcinfo)
 {

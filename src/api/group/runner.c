@@ -3,10 +3,11 @@
  * runner.c
  *	  Running create_group(), join_group() and leave_group() in a background worker.
  *
- * Each of them commits, waits for our other processes, and goes on.  A function cannot commit, so it
- * starts a worker, which sends its notices and errors back over a queue as a parallel worker does.
- * Like a replication slot, the result outlives the caller's transaction, so that transaction must not
- * be one that the client could roll back, or that has changes which the worker could not see.
+ * Each of them commits, waits for our other processes, and goes on.  A function cannot commit, so
+ * it starts a worker, which sends its notices and errors back over a queue as a parallel worker
+ * does.  Like a replication slot, the result outlives the caller's transaction, so that transaction
+ * must not be one that the client could roll back, or that has changes which the worker could not
+ * see.
  *
  * Canceling the caller cancels the worker.  An advisory lock lets one worker run in a database at a
  * time.

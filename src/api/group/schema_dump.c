@@ -7,10 +7,11 @@
  * needs to lock them, which members allow (sessions.c).  The script is run as a superuser, like any
  * dump that is restored, and in one transaction.
  *
- * The rows are copied later than the schema, and count as including all replicated DDL up to then.  So
- * converge.dumped_schema records which commands the dump includes.  If the member's schema changes
- * before the copy, we drop what we have loaded and load it again.  Commands that slip in just before the
- * copy are run right after it, and newer ones wait until then (converge.held_commands).
+ * The rows are copied later than the schema, and count as including all replicated DDL up to then.
+ * So converge.dumped_schema records which commands the dump includes.  If the member's schema
+ * changes before the copy, we drop what we have loaded and load it again.  Commands that slip in
+ * just before the copy are run right after it, and newer ones wait until then
+ * (converge.held_commands).
  *
  * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
  * wait for join(), which skips them.
@@ -102,9 +103,9 @@ read_all(int fd, StringInfo text)
 {
 	for (ssize_t n = 1; n != 0;)
 	{
-		int			events = WaitLatchOrSocket(MyLatch,
-											   WL_LATCH_SET | WL_SOCKET_READABLE | WL_EXIT_ON_PM_DEATH,
-											   fd, -1, cvg_wait_event(CVG_WAIT_CONNECT));
+		int			events =
+			WaitLatchOrSocket(MyLatch, WL_LATCH_SET | WL_SOCKET_READABLE | WL_EXIT_ON_PM_DEATH, fd,
+							  -1, cvg_wait_event(CVG_WAIT_CONNECT));
 
 		ResetLatch(MyLatch);
 		CHECK_FOR_INTERRUPTS();

@@ -6,8 +6,8 @@
  * - They pick up the settings that create_group() and its like have stored (catalog/db_settings.c).
  * - While join_group() runs, the tables are not replicated yet, so their triggers cannot refuse
  *   writes.  We refuse them here.
- * - The role of the peers may lock any table in ACCESS SHARE mode.  That is all that pg_dump needs for
- *   the schema, and it does not let the role read anything.
+ * - The role of the peers may lock any table in ACCESS SHARE mode.  That is all that pg_dump needs
+ *   for the schema, and it does not let the role read anything.
  * - A session that restores the schema of a node without its data is noticed (schema_dump.c).
  *
  *-------------------------------------------------------------------------
@@ -92,7 +92,9 @@ lock_for_peer(CvgUtility *u)
 	SetUserIdAndSecContext(user, security);
 }
 
-/* Only a dump has a statement that creates our trigger.  A full one has filled our tables before. */
+/*
+ * Only a dump has a statement that creates our trigger.  A full one has filled our tables before.
+ */
 static bool
 restores_schema_alone(const CvgUtility *u)
 {

@@ -161,7 +161,8 @@ ask(CvgDb *db, CvgQuestion *question, const char *name)
 CVG_FUNCTION(lease)
 {
 	char	   *name = get_name(fcinfo);
-	CvgQuestion question = {.wish = CVG_ASK_LEASE, .length = cvg_interval_us(PG_GETARG_INTERVAL_P(1))};
+	CvgQuestion question = {.wish = CVG_ASK_LEASE,
+							.length = cvg_interval_us(PG_GETARG_INTERVAL_P(1))};
 	CvgDb	   *db;
 	CvgTenure	held;
 
@@ -169,7 +170,8 @@ CVG_FUNCTION(lease)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("a lease is for one second to one day"),
-				 errhint("Who needs it for longer calls converge.lease() again before its time is over.")));
+				 errhint("Who needs it for longer calls converge.lease() again before its time is "
+						 "over.")));
 	db = cvg_db();
 	held = cvg_own_lease(name);
 	if (held.until - cvg_boot_clock() > question.length / 2)
@@ -235,11 +237,12 @@ CVG_FUNCTION(leases)
 		Interval	left = {0};
 		CvgLease	lease;
 
-		if (cvg_lease_decode(item->agreed.value, &lease) != CVG_OK || cvg_lease_is_free(&lease, item->agreed.age, ""))
+		if (cvg_lease_decode(item->agreed.value, &lease) != CVG_OK ||
+			cvg_lease_is_free(&lease, item->agreed.age, ""))
 			continue;
 		left.time = Max(lease.length - item->agreed.age, 0);
-		cvg_put_row(fcinfo, cvg_col_text(item->name + 1), cvg_col_text(lease.holder.node_name), cvg_col_int8(lease.number),
-					cvg_col(IntervalPGetDatum(&left)));
+		cvg_put_row(fcinfo, cvg_col_text(item->name + 1), cvg_col_text(lease.holder.node_name),
+					cvg_col_int8(lease.number), cvg_col(IntervalPGetDatum(&left)));
 	}
 	return (Datum) 0;
 }
@@ -300,7 +303,9 @@ CVG_FUNCTION(set_voters)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("the voters could not be changed"),
-				 errdetail("The first ones need all nodes of the group, later ones a majority of the old and one of the new. %s", question.problem),
+				 errdetail("The first ones need all nodes of the group, "
+						   "later ones a majority of the old and one of the new. %s",
+						   question.problem),
 				 errhint("Try again when they can be reached.")));
 	PG_RETURN_VOID();
 }

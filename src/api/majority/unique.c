@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * unique.c
- *	  Who decides about unique values: a majority, with unique_everywhere(), or one node, with only_at().
+ *	  Who decides about unique values: a majority, with unique_everywhere(), or one node, with
+ *	  only_at().
  *
  *-------------------------------------------------------------------------
  */
@@ -38,7 +39,8 @@ CVG_FUNCTION(unique_everywhere)
 	if (!OidIsValid(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("\"%s\" is no index", get_rel_name(index) != NULL ? get_rel_name(index) : "?")));
+				 errmsg("\"%s\" is no index",
+						get_rel_name(index) != NULL ? get_rel_name(index) : "?")));
 	db = cvg_db();
 	cvg_check_owner(relid);
 	definition = cvg_guarded_check(index, &table);
@@ -63,8 +65,10 @@ CVG_FUNCTION(unique_everywhere)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("not all nodes guard the values of index \"%s\" yet", get_rel_name(index)),
-				 errdetail("Each member has to be reached from here, and to have an index like this one. %s", question.problem),
-				 errhint("Call the function again when that is so, outside of a transaction that has written to the table.")));
+				 errdetail("Each member has to be reached from here, "
+						   "and to have an index like this one. %s", question.problem),
+				 errhint("Call the function again when that is so, "
+						 "outside of a transaction that has written to the table.")));
 	PG_RETURN_VOID();
 }
 
@@ -79,7 +83,8 @@ CVG_FUNCTION(unique_here)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("no majority guards the values of an index \"%s\"", index),
-				 errhint("See converge.guards. Name its schema if it is not in the search path, or does not exist here.")));
+				 errhint("See converge.guards. Name its schema if it is not in the search path, "
+						 "or does not exist here.")));
 	if (OidIsValid(relid))
 		cvg_check_owner(relid);
 	cvg_guard_remove(&row);
@@ -92,8 +97,8 @@ CVG_FUNCTION(unique_here)
  */
 
 /*
- * Does the row claim no new value in the trigger's columns?  An UPDATE may leave them unchanged, since
- * applications like to set all columns, and an INSERT may leave them null.
+ * Does the row claim no new value in the trigger's columns?  An UPDATE may leave them unchanged,
+ * since applications like to set all columns, and an INSERT may leave them null.
  */
 static bool
 takes_nothing(TriggerData *trigdata)
@@ -107,7 +112,9 @@ takes_nothing(TriggerData *trigdata)
 		Form_pg_attribute att = TupleDescAttr(desc, trigger->tgattr[i] - 1);
 		bool		was_null = true;
 		bool		is_null;
-		Datum		was = is_update ? heap_getattr(trigdata->tg_trigtuple, att->attnum, desc, &was_null) : 0;
+		Datum		was = is_update ?
+			heap_getattr(trigdata->tg_trigtuple, att->attnum, desc, &was_null) :
+			0;
 		Datum		is = heap_getattr(is_update ? trigdata->tg_newtuple : trigdata->tg_trigtuple,
 									  att->attnum, desc, &is_null);
 
@@ -118,9 +125,9 @@ takes_nothing(TriggerData *trigdata)
 }
 
 /*
- * Two nodes can take the same unique or exclusive value at the same time.  If all such writes are made on
- * one node, its own index sees them all.  The trigger restricts only sessions; changes from that node are
- * applied as usual.
+ * Two nodes can take the same unique or exclusive value at the same time.  If all such writes are
+ * made on one node, its own index sees them all.  The trigger restricts only sessions; changes from
+ * that node are applied as usual.
  */
 CVG_FUNCTION(only_at)
 {
@@ -131,7 +138,8 @@ CVG_FUNCTION(only_at)
 		!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event) || trigdata->tg_trigger->tgnargs != 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("converge.only_at() can only be called as a trigger before each row, with the name of a node")));
+				 errmsg("converge.only_at() can only be called as a trigger before each row, "
+						"with the name of a node")));
 	node = trigdata->tg_trigger->tgargs[0];
 
 	/* a restored copy that is not a node has no name, and may write */
@@ -140,8 +148,8 @@ CVG_FUNCTION(only_at)
 				(errcode(ERRCODE_READ_ONLY_SQL_TRANSACTION),
 				 errmsg("this can be written on node \"%s\" only", node),
 				 errdetail("Trigger \"%s\" of table \"%s\" says so, and this is node \"%s\".",
-						   trigdata->tg_trigger->tgname, RelationGetRelationName(trigdata->tg_relation),
-						   cvg_node_name)));
+						   trigdata->tg_trigger->tgname,
+						   RelationGetRelationName(trigdata->tg_relation), cvg_node_name)));
 	return PointerGetDatum(TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ?
 						   trigdata->tg_newtuple : trigdata->tg_trigtuple);
 }

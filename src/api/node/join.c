@@ -1,8 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * join.c
- *	  join() and stat_get_join(): start copying a peer's rows, and show the progress.  The manager and a
- *	  receiver do the work (group/join.c).
+ *	  join() and stat_get_join(): start copying a peer's rows, and show the progress.  The manager
+ *	  and a receiver do the work (group/join.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -131,7 +131,8 @@ cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo)
 				 errhint("No rows have changed here. See the server log of both nodes.")));
 	if (fcinfo == NULL)
 		ereport(NOTICE,
-				(errmsg_plural("copied %lld row", "copied %lld rows", now.rows, (long long) now.rows)));
+				(errmsg_plural("copied %lld row", "copied %lld rows", now.rows,
+							   (long long) now.rows)));
 }
 
 /* libpq has no code for a refused login, but quotes the server's FATAL error. */
@@ -143,7 +144,8 @@ is_refused_login(const ErrorData *error)
 	return strstr(detail, "no password supplied") != NULL ||
 		(strstr(detail, "FATAL: ") != NULL &&
 		 (strstr(detail, "does not exist") != NULL || strstr(detail, "pg_hba.conf") != NULL ||
-		  strstr(detail, "authentication failed") != NULL || strstr(detail, "not permitted") != NULL));
+		  strstr(detail, "authentication failed") != NULL ||
+		  strstr(detail, "not permitted") != NULL));
 }
 
 typedef struct Login
@@ -162,7 +164,10 @@ log_in(void *arg)
 								 cvg_connect_timeout_s * 1000));
 }
 
-/* Try the login.  A refused one does not mend itself, so it is an error; a peer that is down is waited for. */
+/*
+ * Try the login.  A refused one does not mend itself, so it is an error; a peer that is down is
+ * waited for.
+ */
 static bool
 peer_answers(const char *peer, const char *conninfo, bool wait)
 {
@@ -214,9 +219,11 @@ CVG_FUNCTION(stat_get_join)
 	CvgJoin		join = join_now(cvg_db());
 	bool		any = join.peer[0] != '\0';
 
-	return cvg_return_row(fcinfo,
-						  cvg_col_text(join.peer),
-						  cvg_col_text(!any ? NULL : join.error[0] != '\0' && join.state == CVG_JOIN_NONE ? "failed" : state_names[join.state]),
+	return cvg_return_row(fcinfo, cvg_col_text(join.peer),
+						  cvg_col_text(!any ? NULL :
+										   join.error[0] != '\0' && join.state == CVG_JOIN_NONE ?
+											  "failed" :
+											  state_names[join.state]),
 						  cvg_col_text(any ? join.table_name : NULL),
 						  cvg_col_if(any, Int64GetDatum(join.rows)),
 						  cvg_col_if(any, Int64GetDatum(join.bytes)));

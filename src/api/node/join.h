@@ -12,15 +12,20 @@
 
 #include "shmem.h"
 
-/* Have the manager copy the rows of a peer; ERROR if it is copying those of another.  Takes db->lock. */
+/*
+ * Have the manager copy the rows of a peer; ERROR if it is copying those of another.  Takes
+ * db->lock.
+ */
 extern void cvg_join_request(CvgDb *db, const char *peer);
 
-/* Wait outside a transaction until the rows are committed, with notices.  False if the join failed. */
+/*
+ * Wait outside a transaction until the rows are committed, with notices.  False if the join failed.
+ */
 extern bool cvg_join_await_rows(CvgDb *db);
 
 /*
- * Wait until the join has ended; ERROR if it has failed.  A SQL function passes its call.  With NULL,
- * the caller is in no transaction, and notices report the progress.
+ * Wait until the join has ended; ERROR if it has failed.  A SQL function passes its call.  With
+ * NULL, the caller is in no transaction, and notices report the progress.
  */
 extern void cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo);
 

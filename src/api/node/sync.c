@@ -3,14 +3,14 @@
  * sync.c
  *	  wait_for_sync(): wait until the other nodes have our changes, and we have theirs.
  *
- * Every connected node is asked, whichever side pulls.  Its reports say how much of ours it has applied,
- * and its own last seq.  A working link in one direction proves nothing about the other, which may be
- * stuck on an error or a lock.
+ * Every connected node is asked, whichever side pulls.  Its reports say how much of ours it has
+ * applied, and its own last seq.  A working link in one direction proves nothing about the other,
+ * which may be stuck on an error or a lock.
  *
- * To get fresh reports we bump CvgDb.kick.  That ends every long poll that peers have open here, and their
- * next requests carry reports.  Peers that do not pull from us report with their next answers, within two
- * heartbeats.  We are done when every report made after the kick covers our commits, and we have what it
- * announced.
+ * To get fresh reports we bump CvgDb.kick.  That ends every long poll that peers have open here,
+ * and their next requests carry reports.  Peers that do not pull from us report with their next
+ * answers, within two heartbeats.  We are done when every report made after the kick covers our
+ * commits, and we have what it announced.
  *
  *-------------------------------------------------------------------------
  */
@@ -36,8 +36,8 @@ typedef enum Touch
 } Touch;
 
 /*
- * Is our link to a peer up?  A link that failed after the greeting counts: the peer is there, we lack some
- * of its changes, and we will retry.
+ * Is our link to a peer up?  A link that failed after the greeting counts: the peer is there, we
+ * lack some of its changes, and we will retry.
  */
 static Touch
 link_touch(const CvgPeerSlot *peer)
@@ -76,19 +76,24 @@ look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo beh
 	enlargeStringInfo(behind, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 64));
 	if ((!db->members_read || (int32) (orders - db->orders_read) > 0) && !RecoveryInProgress())
 	{
-		appendStringInfoString(behind, "the pg_converge manager of this node to read which peers there are");
+		appendStringInfoString(
+			behind, "the pg_converge manager of this node to read which peers there are");
 		return false;
 	}
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		const CvgMemberSlot *m = &db->members[i];
-		Touch		touch = !m->in_use ? TOUCH_NONE : m->server_pid != 0 ? TOUCH_YES : link_touch(cvg_peer_slot(db, m->node_name));
-		const char *why = touch == TOUCH_YES ? why_behind(db, m, own_seq, kick) : "is being connected to";
+		Touch		touch = !m->in_use ? TOUCH_NONE :
+			m->server_pid != 0 ? TOUCH_YES :
+										 link_touch(cvg_peer_slot(db, m->node_name));
+		const char *why = touch == TOUCH_YES ? why_behind(db, m, own_seq, kick) :
+											   "is being connected to";
 
 		reachable |= touch == TOUCH_YES;
 		if (touch != TOUCH_NONE && why != NULL)
-			appendStringInfo(behind, "%s\"%s\" (%s)", behind->len > 0 ? ", " : "", m->node_name, why);
+			appendStringInfo(behind, "%s\"%s\" (%s)", behind->len > 0 ? ", " : "", m->node_name,
+							 why);
 	}
 	LWLockRelease(&db->lock);
 	return reachable;
@@ -130,8 +135,10 @@ CVG_FUNCTION(wait_for_sync)
 	if (cvg_xactlog_pending())
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
-				 errmsg("cannot wait for peers in a transaction that has changed replicated tables"),
-				 errhint("Its changes are sent when it commits: call converge.wait_for_sync() after that.")));
+				 errmsg("cannot wait for peers in a transaction that has changed replicated "
+						"tables"),
+				 errhint("Its changes are sent when it commits: "
+						 "call converge.wait_for_sync() after that.")));
 	initStringInfo(&behind);
 	kick = cvg_kick(db);
 	ConditionVariablePrepareToSleep(&db->changed);

@@ -58,16 +58,20 @@ cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
 	foreach_oid(relid, relids)
 	{
 		cvg_put_slice(&buf, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))));
-		cvg_put_slice(&buf, cvg_numbered_name(cvg_slice_cstring(get_rel_name(relid)),
-											  cvg_history_counts() ? cvg_history_table_number(relid) : 1));
+		cvg_put_slice(&buf,
+					  cvg_numbered_name(cvg_slice_cstring(get_rel_name(relid)),
+										cvg_history_counts() ? cvg_history_table_number(relid) :
+															   1));
 	}
 	return cvg_buf_slice(&buf);
 }
 
 CvgSlice
-cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request, ErrorData **error)
+cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request,
+				  ErrorData **error)
 {
-	CvgSlice	answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge replicate()", function, request, DIGEST_MS, error);
+	CvgSlice	answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge replicate()",
+									  function, request, DIGEST_MS, error);
 
 	cvg_attempt_obey(*error);
 	return answer;
@@ -86,14 +90,16 @@ cvg_ask_about_peers(const char *unknown)
 	cvg_facts_request_encode(&request);
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
 	{
-		CvgSlice	answer = cvg_replicate_ask(peer, "converge.facts", cvg_buf_slice(&request), &error);
+		CvgSlice	answer = cvg_replicate_ask(peer, "converge.facts", cvg_buf_slice(&request),
+											   &error);
 
 		if (error != NULL)
 			ereport(NOTICE,
 					(errmsg("peer \"%s\" could not be asked %s", peer->name, unknown),
 					 errdetail_internal("%s", error->message)));
 		else if (answer.len > 0 && cvg_facts_decode(answer, &facts, &err) == CVG_OK)
-			appendStringInfo(&list, "%s%.*s", list.len > 0 ? "," : "", (int) facts.about.len, (const char *) facts.about.data);
+			appendStringInfo(&list, "%s%.*s", list.len > 0 ? "," : "", (int) facts.about.len,
+							 (const char *) facts.about.data);
 	}
 	return psprintf("[%s]", list.data);
 }
@@ -101,10 +107,10 @@ cvg_ask_about_peers(const char *unknown)
 /* ----------------------------------------------------------------
  *		The key of a table without a primary key
  *
- * A unique index on NOT NULL columns identifies rows just as well, but all nodes must choose the same one.
- * 0.2.0 chooses none, and a table that was replicated without a key stays that way.  So we ask the peers.
- * They answer with one of these bytes, followed by the names of the key's columns.
- * ----------------------------------------------------------------
+ * A unique index on NOT NULL columns identifies rows just as well, but all nodes must choose the
+ * same one.  0.2.0 chooses none, and a table that was replicated without a key stays that way.  So
+ * we ask the peers.  They answer with one of these bytes, followed by the names of the key's
+ * columns. ----------------------------------------------------------------
  */
 
 enum
@@ -125,7 +131,8 @@ cvg_ask_key(Oid relid)
 
 	if (rel == NULL)
 		return key;
-	if (rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) && !cvg_registration_find(relid, NULL))
+	if (rel->rd_rel->relkind != RELKIND_VIEW && !OidIsValid(cvg_primary_key(rel)) &&
+		!cvg_registration_find(relid, NULL))
 		request = cvg_table_question(CVG_ASK_KEY, 0, list_make1_oid(relid));
 	relation_close(rel, AccessShareLock);
 	if (request.len == 0)
@@ -180,27 +187,31 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
 		return InvalidOid;
 	if (peers->keyless == NULL && cvg_known_nodes_run(cvg_db(), CVG_RELEASE_NOTES, laggard))
 		return index;
-	ereport(NOTICE,
-			(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),
-			 peers->keyless != NULL ? errdetail("So it is on node \"%s\".", peers->keyless) :
-			 errdetail("Node \"%s\" runs a release that takes none but the primary key by itself.", laggard),
-			 errhint("Its unique index can be the key: converge.replicate(%s, key => %s), on all nodes, after converge.unreplicate() where the table is replicated.",
-					 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(rel))), quote_literal_cstr(get_rel_name(index)))));
+	ereport(
+		NOTICE,
+		(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),
+		 peers->keyless != NULL ?
+			 errdetail("So it is on node \"%s\".", peers->keyless) :
+			 errdetail("Node \"%s\" runs a release that takes none but the primary key by itself.",
+					   laggard),
+		 errhint("Its unique index can be the key: converge.replicate(%s, key => %s), "
+				 "on all nodes, after converge.unreplicate() where the table is replicated.",
+				 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(rel))),
+				 quote_literal_cstr(get_rel_name(index)))));
 	return InvalidOid;
 }
 
 /* ----------------------------------------------------------------
  *		A table's past on other nodes
  *
- * A node that does not join, but reads the change logs from their start, gets entries for definitions that
- * its table never had: a column had another name then, or was dropped and its name reused.  So it asks the
- * peers for their history of the table (past/history.c), and for who has which columns (past/readded.c).  A
- * peer that cannot be asked is skipped, since it may be the next to be set up.  One that was unreachable
- * just now is not even tried, since that could take long.
+ * A node that does not join, but reads the change logs from their start, gets entries for
+ * definitions that its table never had: a column had another name then, or was dropped and its name
+ * reused.  So it asks the peers for their history of the table (past/history.c), and for who has
+ * which columns (past/readded.c).  A peer that cannot be asked is skipped, since it may be the next
+ * to be set up.  One that was unreachable just now is not even tried, since that could take long.
  *
- * The answer has these two parts for each table.  They are empty if the table is missing or has never
- * changed.
- * ----------------------------------------------------------------
+ * The answer has these two parts for each table.  They are empty if the table is missing or has
+ * never changed. ----------------------------------------------------------------
  */
 
 struct CvgPasts
@@ -216,7 +227,8 @@ cvg_past_tell(Oid relid, CvgBuf *out)
 	int			n = 0;
 	CvgPastColumn *past = OidIsValid(relid) ? cvg_history_columns(relid, &n) : NULL;
 	CvgPastName *names;
-	bool		changed = OidIsValid(relid) && (cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1);
+	bool		changed = OidIsValid(relid) &&
+		(cvg_history_names(relid, &names) > 1 || cvg_history_table_number(relid) > 1);
 
 	for (int i = 1; i < n; i++)
 		changed |= past[i].since != past[0].since;
@@ -255,7 +267,8 @@ cvg_past_ask(List *relids)
 		(void) cvg_history_columns(relid, &npast);
 		if (npast > 0 || get_rel_name(relid) == NULL)
 			continue;
-		pasts->stories[list_length(pasts->relids)] = palloc0(sizeof(CvgTableStory) * list_length(peers));
+		pasts->stories[list_length(pasts->relids)] =
+			palloc0(sizeof(CvgTableStory) * list_length(peers));
 		pasts->relids = lappend_oid(pasts->relids, relid);
 	}
 	request = cvg_table_question(CVG_ASK_PAST, 0, pasts->relids);
@@ -287,9 +300,11 @@ cvg_past_take(const CvgPasts *pasts, Oid relid)
 {
 	for (int i = 0; pasts != NULL && i < list_length(pasts->relids); i++)
 	{
-		if (list_nth_oid(pasts->relids, i) == relid && !cvg_history_hear(relid, pasts->stories[i], pasts->n))
+		if (list_nth_oid(pasts->relids, i) == relid &&
+			!cvg_history_hear(relid, pasts->stories[i], pasts->n))
 			ereport(ERROR,
 					(errcode(ERRCODE_PROTOCOL_VIOLATION),
-					 errmsg("a peer sent an invalid history of table \"%s\"", get_rel_name(relid))));
+					 errmsg("a peer sent an invalid history of table \"%s\"",
+							get_rel_name(relid))));
 	}
 }

@@ -3,12 +3,13 @@
  * copies.c
  *	  Is a table that is to be replicated an old copy of what peers have?
  *
- * core/gossip/copies.h decides.  This file asks the peers for it, and takes over a peer's row states if it says
- * so.  It also has converge.holds(), which answers this and the other questions in core/gossip/wire.h.
+ * core/gossip/copies.h decides.  This file asks the peers for it, and takes over a peer's row
+ * states if it says so.  It also has converge.holds(), which answers this and the other questions
+ * in core/gossip/wire.h.
  *
  * Request: the kind of question; for CVG_ASK_ROWS_NOW a stamp; then the schema and name of each
- * table.  Answer: the kind of question, then what is said of each table; for CVG_ASK_ROWS_NOW then a
- * byte that says whether one of them has a strategy.
+ * table.  Answer: the kind of question, then what is said of each table; for CVG_ASK_ROWS_NOW then
+ * a byte that says whether one of them has a strategy.
  *
  *-------------------------------------------------------------------------
  */
@@ -47,17 +48,21 @@
 #define MAX_STAMPS	10000000	/* any further rows draw their stamps later */
 
 /*
- * A digest of a table's rows without their states, which does not depend on the order of rows and columns.
- * The argument points to an OID.
+ * A digest of a table's rows without their states, which does not depend on the order of rows and
+ * columns.  The argument points to an OID.
  */
 static CvgSlice
 digest(void *table)
 {
 	Oid			relid = *(Oid *) table;
-	char	   *columns = cvg_ask_table("SELECT string_agg(quote_ident(attname), ',' ORDER BY attname COLLATE \"C\") FROM pg_attribute "
-										"WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped AND attname <> '" CVG_STATE_COLUMN "'", relid);
+	char	   *columns = cvg_ask_table("SELECT string_agg(quote_ident(attname), ',' "
+										"ORDER BY attname COLLATE \"C\") FROM pg_attribute "
+										"WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped "
+										"AND attname <> '" CVG_STATE_COLUMN "'", relid);
 
-	return cvg_slice_cstring(cvg_ask_table(psprintf("SELECT concat_ws(' ', count(*), sum(hashtextextended(ROW(%s)::text COLLATE \"C\", 0))) FROM %s",
+	return cvg_slice_cstring(cvg_ask_table(psprintf("SELECT concat_ws(' ', count(*), "
+													"sum(hashtextextended(ROW(%s)::text COLLATE "
+													"\"C\", 0))) FROM %s",
 													columns, cvg_own_rows(relid)), relid));
 }
 
@@ -116,14 +121,15 @@ answer_for(uint8 format, CvgStamp stamp, CvgSlice schema, CvgSlice table, CvgBuf
 	CvgPastTable past;
 
 	/*
-	 * A new node knows nothing of earlier tables of this name, so its number may be smaller than ours.  A larger one
-	 * means a table that has not been renamed here yet.
+	 * A new node knows nothing of earlier tables of this name, so its number may be smaller than
+	 * ours.  A larger one means a table that has not been renamed here yet.
 	 */
 	if (OidIsValid(relid) && cvg_history_table_number(relid) < number)
 		relid = InvalidOid;
 	if (format == CVG_ASK_PAST)
 		cvg_past_tell(OidIsValid(relid) ? relid : cvg_history_oid(schema, table), out);
-	else if (format == CVG_ASK_LIFE)	/* tells a table that was given up from one that was never replicated */
+	else if (format == CVG_ASK_LIFE)	/* tells a table that was given up from one that was never
+										 * replicated */
 		cvg_put_varint(out, OidIsValid(cvg_history_oid(schema, table)) ? CVG_LIFE_REPLICATED :
 					   cvg_history_table(schema, table, &past) ? past.gone : CVG_LIFE_UNKNOWN);
 	else if (format == CVG_ASK_KEY)
@@ -155,10 +161,13 @@ CVG_FUNCTION(holds)
 	{
 		CvgSlice	schema = cvg_get_slice(&reader, NAMEDATALEN - 1);
 		CvgSlice	table = cvg_get_slice(&reader, CVG_MAX_NAME);
-		Oid			relid = cvg_reader_ok(&reader) ? answer_for(format, stamp, schema, table, &out) : InvalidOid;
+		Oid			relid = cvg_reader_ok(&reader) ?
+			answer_for(format, stamp, schema, table, &out) :
+			InvalidOid;
 		CvgStrategyRow *rows;
 
-		strategies |= format == CVG_ASK_ROWS_NOW && OidIsValid(relid) && cvg_column_strategies(relid, &rows) > 0;
+		strategies |= format == CVG_ASK_ROWS_NOW && OidIsValid(relid) &&
+			cvg_column_strategies(relid, &rows) > 0;
 	}
 	if (format == CVG_ASK_ROWS_NOW)
 		cvg_put_u8(&out, strategies);
@@ -184,8 +193,9 @@ cvg_has_new_rows(Oid relid)
 }
 
 /*
- * A table that was dropped and then restored from a dump has rows with states.  The group went on meanwhile: what it
- * has deleted would be deleted here again, although somebody has just restored it.
+ * A table that was dropped and then restored from a dump has rows with states.  The group went on
+ * meanwhile: what it has deleted would be deleted here again, although somebody has just restored
+ * it.
  */
 bool
 cvg_is_restored(Oid relid)
@@ -217,7 +227,8 @@ static bool
 ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 {
 	const CvgPeerSpec *peer = list_nth(((Asking *) c)->peers, i);
-	CvgSlice	request = cvg_table_question(c->stamp != 0 ? CVG_ASK_ROWS_NOW : CVG_ASK_ROWS, c->stamp, ((Asking *) c)->relids);
+	CvgSlice	request = cvg_table_question(c->stamp != 0 ? CVG_ASK_ROWS_NOW : CVG_ASK_ROWS,
+											 c->stamp, ((Asking *) c)->relids);
 	ErrorData  *error;
 	CvgReader	reader = cvg_reader(cvg_replicate_ask(peer, "converge.holds", request, &error));
 
@@ -226,12 +237,15 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
 				 errmsg("peer \"%s\" is in the middle of writing to the table", peer->name),
 				 errdetail("What it writes could be replaced by the rows that are here."),
-				 errhint("Try again when long transactions there have ended, or empty the table here: its rows come from the peer.")));
+				 errhint("Try again when long transactions there have ended, "
+						 "or empty the table here: its rows come from the peer.")));
 	if (error != NULL)
 		ereport(NOTICE,
-				(errmsg("peer \"%s\" could not be asked whether it has these rows already", peer->name),
+				(errmsg("peer \"%s\" could not be asked whether it has these rows already",
+						peer->name),
 				 errdetail_internal("%s", error->message),
-				 errhint("If it has, empty the table before it is replicated; the rows come from the peer.")));
+				 errhint("If it has, empty the table before it is replicated; "
+						 "the rows come from the peer.")));
 	(void) cvg_get_u8(&reader);
 	for (int k = 0; k < c->ntables; k++)
 		answers[k] = cvg_get_slice(&reader, reader.len);
@@ -252,7 +266,8 @@ count_members(const char *name)
 	{
 		const CvgMemberSlot *m = &db->members[i];
 
-		n += cvg_member_counts(m) && (name == NULL || (m->received_at != 0 && strcmp(m->node_name, name) == 0));
+		n += cvg_member_counts(m) &&
+			(name == NULL || (m->received_at != 0 && strcmp(m->node_name, name) == 0));
 	}
 	LWLockRelease(&db->lock);
 	return n;
@@ -271,8 +286,8 @@ own_digest(CvgCopies *c, int table)
 }
 
 /*
- * Each row takes a stamp of one microsecond.  We wait until they have passed, so that the peer's clock is
- * not pushed ahead.
+ * Each row takes a stamp of one microsecond.  We wait until they have passed, so that the peer's
+ * clock is not pushed ahead.
  */
 static CvgStamp
 reserve_stamps(CvgCopies *c)
@@ -282,7 +297,8 @@ reserve_stamps(CvgCopies *c)
 	long		ms;
 
 	foreach_oid(relid, ((Asking *) c)->relids)
-		n += strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM %s", cvg_own_rows(relid)), relid), NULL, 10);
+		n += strtoll(cvg_ask_table(psprintf("SELECT count(*) FROM %s", cvg_own_rows(relid)), relid),
+					 NULL, 10);
 	n = Min(n, MAX_STAMPS) + 1;
 	cvg_reserve_first_stamps(n);
 	passed = GetCurrentTimestamp() + n;
@@ -297,15 +313,24 @@ refuse_copy(Oid relid, const char *peer)
 	if (cvg_is_restored(relid) && OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" was restored, and has other rows here than at peer \"%s\"", get_rel_name(relid), peer),
-				 errdetail("The other nodes have gone on with it, and what they have deleted would be deleted here again."),
-				 errhint("Call converge.unreplicate(), TRUNCATE the table, and call converge.replicate(). Then, on another node, TRUNCATE it and load its rows with pg_restore --data-only.")));
+				 errmsg("table \"%s\" was restored, and has other rows here than at peer \"%s\"",
+						get_rel_name(relid), peer),
+				 errdetail("The other nodes have gone on with it, "
+						   "and what they have deleted would be deleted here again."),
+				 errhint("Call converge.unreplicate(), TRUNCATE the table, "
+						 "and call converge.replicate(). "
+						 "Then, on another node, TRUNCATE it and load its rows with pg_restore "
+						 "--data-only.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s\" has other rows here than at peer \"%s\", which replicates it already",
+			 errmsg("table \"%s\" has other rows here than at peer \"%s\", "
+					"which replicates it already",
 					get_rel_name(relid), peer),
-			 errdetail("Those here would replace newer ones of other nodes, and bring deleted ones back."),
-			 errhint("Empty the table and replicate it then: its rows come from the peer. What only this node has can be kept in another table and inserted afterwards, with ON CONFLICT DO NOTHING.")));
+			 errdetail("Those here would replace newer ones of other nodes, "
+					   "and bring deleted ones back."),
+			 errhint("Empty the table and replicate it then: its rows come from the peer. "
+					 "What only this node has can be kept in another table and inserted "
+					 "afterwards, with ON CONFLICT DO NOTHING.")));
 }
 
 void
@@ -329,9 +354,12 @@ cvg_refuse_copies(List *relids)
 	{
 		Asking	   *a = palloc_object(Asking);
 
-		*a = (Asking) {{&ops, count_members(NULL), list_length(peers), list_length(filled)}, filled, peers};
+		*a = (Asking) {{&ops, count_members(NULL), list_length(peers), list_length(filled)},
+					  filled,
+					  peers};
 		if (!cvg_copies_ask(&a->copies))
-			refuse_copy(list_nth_oid(filled, a->copies.other_table), peer_name(a, a->copies.other_peer));
+			refuse_copy(list_nth_oid(filled, a->copies.other_table),
+						peer_name(a, a->copies.other_peer));
 		asking = a;
 		asking_stamp = a->copies.stamp;
 	}
@@ -345,14 +373,19 @@ cvg_copied_from(Oid relid, CvgOnDelete policy)
 		return NULL;
 	for (int i = 0; i < asking->copies.ntables; i++)
 	{
-		CvgCopyFate fate = list_nth_oid(asking->relids, i) == relid ? cvg_copy_fate(&asking->copies, i, policy) : CVG_COPY_LOG;
+		CvgCopyFate fate = list_nth_oid(asking->relids, i) == relid ?
+			cvg_copy_fate(&asking->copies, i, policy) :
+			CVG_COPY_LOG;
 
 		if (fate == CVG_COPY_CHANGED)
 			ereport(ERROR,
 					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-					 errmsg("table \"%s\" was written to while its rows were compared with those of the peers", get_rel_name(relid)),
-					 errdetail("It was a copy of a peer's table, and what has been written since would be lost."),
-					 errhint("Let nobody write to the table on this node until it is replicated.")));
+					 errmsg("table \"%s\" was written to while its rows were compared with those "
+							"of the peers", get_rel_name(relid)),
+					 errdetail("It was a copy of a peer's table, "
+							   "and what has been written since would be lost."),
+					 errhint("Let nobody write to the table on this node until it is "
+							 "replicated.")));
 		if (fate == CVG_COPY_ADOPT)
 			return peer_name(asking, asking->copies.tables[i].peer);
 	}
@@ -362,8 +395,8 @@ cvg_copied_from(Oid relid, CvgOnDelete policy)
 /* ----------------------------------------------------------------
  *		Adopting the states of a peer
  *
- * Each row of a copy becomes what it now is at the peer, with its state, and rows that the peer has deleted
- * since it was asked are deleted.  Nothing is logged.
+ * Each row of a copy becomes what it now is at the peer, with its state, and rows that the peer has
+ * deleted since it was asked are deleted.  Nothing is logged.
  * ----------------------------------------------------------------
  */
 
@@ -393,10 +426,12 @@ take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
 	CvgDescriptor theirs;
 	CvgImage	image;
 
-	if (cvg_descriptor_decode(row->descriptor, &theirs, NULL) != CVG_OK || cvg_image_decode(row->image, &image, NULL) != CVG_OK)
+	if (cvg_descriptor_decode(row->descriptor, &theirs, NULL) != CVG_OK ||
+		cvg_image_decode(row->image, &image, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("a peer has sent a row of table \"%s\" that cannot be read", get_rel_name(rel->rootid))));
+				 errmsg("a peer has sent a row of table \"%s\" that cannot be read",
+						get_rel_name(rel->rootid))));
 	cvg_replaced_init_all(&replaced, rel);
 	for (int i = 0; i < image.ncolumns; i++)
 	{
@@ -412,13 +447,18 @@ take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
 		value = cvg_codec_get(&rel->columns[at].codec, image.values[i], &isnull);
 		was = slot_getattr(slot, rel->columns[at].attnum, &was_null);
 		if (was_null != isnull ||
-			(!isnull && !datum_image_eq(was, value, rel->columns[at].codec.typbyval, rel->columns[at].codec.typlen)))
+			(!isnull &&
+			 !datum_image_eq(was, value, rel->columns[at].codec.typbyval,
+							 rel->columns[at].codec.typlen)))
 			cvg_replaced_add(&replaced, rel->columns[at].attnum, value, isnull);
 	}
 	cvg_restamp_row(a->restamp, slot, row->state, &replaced);
 }
 
-/* The peer has deleted the row.  If all nodes have forgotten that delete, no tombstone is left either. */
+/*
+ * The peer has deleted the row.  If all nodes have forgotten that delete, no tombstone is left
+ * either.
+ */
 static void
 take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 {
@@ -483,7 +523,8 @@ adopt_batch(Adopting *a)
 	if (i < a->n)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("a peer has not told all rows of table \"%s\"", get_rel_name(a->rel->rootid))));
+				 errmsg("a peer has not told all rows of table \"%s\"",
+						get_rel_name(a->rel->rootid))));
 	a->n = 0;
 }
 
@@ -493,7 +534,8 @@ adopt_relation(Adopting *a)
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	TupleTableSlot *slot = table_slot_create(a->relation, NULL);
 	TableScanDesc scan = cvg_table_beginscan(a->relation, snapshot);
-	MemoryContext batch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to adopt", ALLOCSET_DEFAULT_SIZES);
+	MemoryContext batch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge rows to adopt",
+												ALLOCSET_DEFAULT_SIZES);
 	MemoryContext old = MemoryContextSwitchTo(batch);
 
 	while (table_scan_getnextslot(scan, ForwardScanDirection, slot))

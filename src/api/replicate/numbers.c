@@ -3,17 +3,17 @@
  * numbers.c
  *	  Ids that no two nodes both give out: per-node sequence values, next_id() and uuid7().
  *
- * converge.own_sequences(2, 8) makes sequences give out 2, 10, 18, ...: the increment is 8, and each value
- * leaves a remainder of 2.  That applies to the sequences behind columns of replicated tables, and to those
- * in the same schemas that belong to no column.
+ * converge.own_sequences(2, 8) makes sequences give out 2, 10, 18, ...: the increment is 8, and
+ * each value leaves a remainder of 2.  That applies to the sequences behind columns of replicated
+ * tables, and to those in the same schemas that belong to no column.
  *
- * Only the two numbers are stored, so a sequence that was set to something else is recognized by its value.
- * We check after each statement that calls setval(), as loading fixtures does, after CREATE and ALTER
- * SEQUENCE, and when a table becomes replicated.  The object access hook reports calls of setval(), however
- * deeply they are nested.
+ * Only the two numbers are stored, so a sequence that was set to something else is recognized by
+ * its value.  We check after each statement that calls setval(), as loading fixtures does, after
+ * CREATE and ALTER SEQUENCE, and when a table becomes replicated.  The object access hook reports
+ * calls of setval(), however deeply they are nested.
  *
- * The numbers are tied to the node's name: a copy of the node under another name has none until it is given
- * some.
+ * The numbers are tied to the node's name: a copy of the node under another name has none until it
+ * is given some.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,7 +35,9 @@
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
 
-#define NUMBERS_HINT	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, and so on."
+#define NUMBERS_HINT \
+	"Call converge.own_sequences(1, 16) on this node, converge.own_sequences(2, 16) on the next, " \
+	"and so on."
 
 static ExecutorEnd_hook_type prev_executor_end = NULL;
 static object_access_hook_type prev_object_access = NULL;
@@ -49,24 +51,31 @@ static bool setval_ready = false;
  */
 
 /*
- * The sequences behind columns of some tables, then those of no column in the schemas of these tables.  The values of
- * a sequence that counts down are negated, so that all count up.
+ * The sequences behind columns of some tables, then those of no column in the schemas of these
+ * tables.  The values of a sequence that counts down are negated, so that all count up.
  */
 static const char sequences_query[] =
 "SELECT format('%I.%I', n.nspname, s.relname), abs(x.increment), sign(x.increment)::int8,"
 "       CASE WHEN x.increment > 0 THEN x.min ELSE -x.max END,"
-"       CASE WHEN x.increment > 0 THEN x.max ELSE -greatest(x.min, -9223372036854775807) END, x.certain,"
-"       x.relid::int8, x.attnum::int8, (SELECT seqstart FROM pg_sequence WHERE seqrelid = x.sequence)"
+"       CASE WHEN x.increment > 0 THEN x.max ELSE -greatest(x.min, -9223372036854775807) END, "
+"x.certain,"
+"       x.relid::int8, x.attnum::int8, (SELECT seqstart FROM pg_sequence "
+"WHERE seqrelid = x.sequence)"
 "  FROM (SELECT sequence, relid, attnum, increment, min, max, certain FROM converge.drawn_sequences"
 "         WHERE relid = ANY ($1)"
-"        UNION ALL SELECT sequence, NULL, NULL, increment, min, max, false FROM converge.loose_sequences"
+"        UNION ALL SELECT sequence, NULL, NULL, increment, min, max, false "
+"FROM converge.loose_sequences"
 "         WHERE schema IN (SELECT relnamespace FROM pg_class WHERE oid = ANY ($1))) x"
 "  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
 " WHERE $2 IN (0::oid, x.sequence) ORDER BY x.relid IS NULL, s.oid";
 
-/* Until ALTER EXTENSION UPDATE, the views of 0.2.0 know only sequences of columns, and only those that count up. */
+/*
+ * Until ALTER EXTENSION UPDATE, the views of 0.2.0 know only sequences of columns, and only those
+ * that count up.
+ */
 static const char sequences_query_0_2[] =
-"SELECT format('%I.%I', n.nspname, s.relname), x.increment, 1::int8, x.min, q.seqmax, true, x.relid::int8, x.attnum::int8, q.seqstart"
+"SELECT format('%I.%I', n.nspname, s.relname), x.increment, 1::int8, x.min, q.seqmax, true, "
+"x.relid::int8, x.attnum::int8, q.seqstart"
 "  FROM converge.drawn_sequences x JOIN pg_sequence q ON q.seqrelid = x.sequence"
 "  JOIN pg_class s ON s.oid = x.sequence JOIN pg_namespace n ON n.oid = s.relnamespace"
 " WHERE x.relid = ANY ($1) AND $2 IN (0::oid, x.sequence) ORDER BY s.oid";
@@ -85,7 +94,10 @@ typedef struct DrawnSequence
 	bool		counts;			/* the column holds plain numbers */
 } DrawnSequence;
 
-/* The query may read whole catalogs, so run it once for all tables and never once for each.  "only" may name a sequence. */
+/*
+ * The query may read whole catalogs, so run it once for all tables and never once for each.  "only"
+ * may name a sequence.
+ */
 static List *
 find_sequences(List *tables, Oid only)
 {
@@ -131,24 +143,30 @@ align(int64 value, CvgOwnNumbers own)
 	return value + (own.total - over) % own.total;
 }
 
-/* The largest value given out so far.  The column tells, or, if it does not hold plain numbers, the peers do. */
+/*
+ * The largest value given out so far.  The column tells, or, if it does not hold plain numbers, the
+ * peers do.
+ */
 static int64
 largest_value(const DrawnSequence *seq, const char *peers)
 {
 	char	   *value = NULL;
 
 	if (seq->counts)
-		value = cvg_ask_table(psprintf("SELECT %s(%s) FROM %s", seq->sign > 0 ? "max" : "min", seq->column,
-									   cvg_qualified_name(seq->relid)), seq->relid);
+		value = cvg_ask_table(psprintf("SELECT %s(%s) FROM %s", seq->sign > 0 ? "max" : "min",
+									   seq->column, cvg_qualified_name(seq->relid)),
+							  seq->relid);
 	else if (peers != NULL)
-		value = cvg_trusted_text("SELECT $3 * max($3 * (p->'sequences'->>$2)::int8) FROM jsonb_array_elements($1::jsonb) p",
+		value = cvg_trusted_text("SELECT $3 * max($3 * (p->'sequences'->>$2)::int8) "
+								 "FROM jsonb_array_elements($1::jsonb) p",
 								 "ssl", peers, seq->name, seq->sign);
 	return value == NULL ? seq->low - 1 : seq->sign * pg_strtoint64(value);
 }
 
 /*
- * Make a sequence continue with this node's numbers.  With adopt, it may still have another increment, or another
- * node's start, and may be behind rows from other nodes, which some applications check when they start.
+ * Make a sequence continue with this node's numbers.  With adopt, it may still have another
+ * increment, or another node's start, and may be behind rows from other nodes, which some
+ * applications check when they start.
  */
 static void
 follow_sequence(const DrawnSequence *seq, CvgOwnNumbers own, bool adopt, const char *peers)
@@ -160,8 +178,10 @@ follow_sequence(const DrawnSequence *seq, CvgOwnNumbers own, bool adopt, const c
 	bool		called;
 
 	if (adopt && (seq->step != own.total || seq->start != start))
-		(void) cvg_sql(psprintf("ALTER SEQUENCE %s INCREMENT BY " INT64_FORMAT " START WITH " INT64_FORMAT,
-								seq->name, seq->sign * own.total, seq->sign * start), "");
+		(void) cvg_sql(psprintf("ALTER SEQUENCE %s INCREMENT BY " INT64_FORMAT
+								" START WITH " INT64_FORMAT,
+								seq->name, seq->sign * own.total, seq->sign * start),
+					   "");
 	(void) cvg_sql(psprintf("SELECT last_value, is_called FROM %s", seq->name), "");
 	last = seq->sign * cvg_sql_int64(0, 1);
 	called = cvg_sql_bool(0, 2);
@@ -199,19 +219,25 @@ do_sequences(void *arg)
 	foreach_ptr(DrawnSequence, seq, work->sequences)
 	{
 		/*
-		 * A sequence with another increment may hand out blocks of ids, as Hibernate's do.  With our increment the
-		 * application would use some ids twice.
+		 * A sequence with another increment may hand out blocks of ids, as Hibernate's do.  With
+		 * our increment the application would use some ids twice.
 		 */
 		bool		blocks = seq->step != 1 && seq->step != work->own.total && seq->step != former;
 
 		if (blocks && (work->assign || (work->adopt && seq->certain)))
 			ereport(WARNING,
 					(seq->certain ?
-					 errmsg("increment of sequence %s changes from " INT64_FORMAT " to %d", seq->name, seq->step, work->own.total) :
-					 errmsg("sequence %s keeps its increment of " INT64_FORMAT ", so other nodes can generate the same ids",
-							seq->name, seq->step),
-					 errhint("The application may take blocks of ids from it, as Hibernate does. Let it take one at a time (allocationSize = 1)%s.",
-							 seq->certain ? "" : psprintf(", then ALTER SEQUENCE %s INCREMENT BY 1, and call converge.own_sequences() again", seq->name))));
+						 errmsg("increment of sequence %s changes from " INT64_FORMAT " to %d",
+								seq->name, seq->step, work->own.total) :
+						 errmsg("sequence %s keeps its increment of " INT64_FORMAT
+								", so other nodes can generate the same ids",
+								seq->name, seq->step),
+					 errhint("The application may take blocks of ids from it, as Hibernate does. "
+							 "Let it take one at a time (allocationSize = 1)%s.",
+							 seq->certain ? "" :
+											psprintf(", then ALTER SEQUENCE %s INCREMENT BY 1, and "
+													 "call converge.own_sequences() again",
+													 seq->name))));
 		if (blocks && !seq->certain)
 			continue;
 		follow_sequence(seq, work->own, work->adopt, work->peers);
@@ -220,7 +246,10 @@ do_sequences(void *arg)
 	}
 }
 
-/* Where no column tells how far a new sequence has got, ask the peers first, before any sequence is locked. */
+/*
+ * Where no column tells how far a new sequence has got, ask the peers first, before any sequence is
+ * locked.
+ */
 static void
 adopt_sequences(SequenceWork *work, List *tables, Oid only)
 {
@@ -228,8 +257,8 @@ adopt_sequences(SequenceWork *work, List *tables, Oid only)
 
 	work->adopt = true;
 	work->sequences = find_sequences(tables, only);
-	foreach_ptr(DrawnSequence, seq, work->sequences)
-		ask |= !seq->counts && (seq->step != work->own.total || seq->start != align(seq->start, work->own));
+	foreach_ptr(DrawnSequence, seq, work->sequences) ask |= !seq->counts &&
+		(seq->step != work->own.total || seq->start != align(seq->start, work->own));
 	if (ask)
 	{
 		work->peers = cvg_ask_about_peers("which numbers it has given out");
@@ -250,7 +279,9 @@ cvg_numbers_follow(List *tables, Oid only)
 void
 cvg_numbers_advise(List *tables)
 {
-	List	   *sequences = cvg_own_numbers_exist() && cvg_own_numbers().number == 0 ? find_sequences(tables, InvalidOid) : NIL;
+	List	   *sequences = cvg_own_numbers_exist() && cvg_own_numbers().number == 0 ?
+		find_sequences(tables, InvalidOid) :
+		NIL;
 	List	   *told = NIL;
 	StringInfoData loose;
 
@@ -266,9 +297,12 @@ cvg_numbers_advise(List *tables)
 			continue;
 		told = lappend_oid(told, seq->relid);
 		ereport(WARNING,
-				(errmsg("column %s of table %s takes its values from a sequence, and other nodes can generate the same ones",
+				(errmsg("column %s of table %s takes its values from a sequence, "
+						"and other nodes can generate the same ones",
 						seq->column, cvg_qualified_name(seq->relid)),
-				 loose.len > 0 ? errdetail("So can these sequences, which belong to no column: %s.", loose.data) : 0,
+				 loose.len > 0 ? errdetail("So can these sequences, which belong to no column: %s.",
+										   loose.data) :
+								 0,
 				 errhint(NUMBERS_HINT)));
 	}
 }
@@ -278,7 +312,8 @@ static void
 warn_if_taken(int number)
 {
 	char	   *holder = !cvg_roster_exists() ? NULL :
-		cvg_trusted_text("SELECT node_name FROM converge.nodes WHERE id_share = $1 AND NOT is_local",
+		cvg_trusted_text("SELECT node_name FROM converge.nodes "
+						 "WHERE id_share = $1 AND NOT is_local",
 						 "i", number);
 
 	if (holder != NULL)
@@ -297,7 +332,9 @@ CVG_FUNCTION(own_sequences)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid id share %d of %d", work.own.number, work.own.total),
-				 errhint("The first number is between 1 and the second. The second is the same on all nodes: at least as many as there will ever be, and at most %d.",
+				 errhint("The first number is between 1 and the second. "
+						 "The second is the same on all nodes: "
+						 "at least as many as there will ever be, and at most %d.",
 						 CVG_MAX_ID_SHARES)));
 	if (cvg_node_name[0] == '\0')
 		ereport(ERROR,
@@ -309,7 +346,8 @@ CVG_FUNCTION(own_sequences)
 	if (work.n > 0 && (former.number != work.own.number || former.total != work.own.total))
 		ereport(NOTICE,
 				(errmsg("ids will not reflect the order in which rows arrive"),
-				 errhint("A program that polls for ids above the last one will miss rows. See \"New rows\" in docs/applications.md.")));
+				 errhint("A program that polls for ids above the last one will miss rows. "
+						 "See \"New rows\" in docs/applications.md.")));
 	PG_RETURN_INT32(work.n);
 }
 
@@ -344,8 +382,8 @@ follow_setval(void)
 }
 
 /*
- * Is setval() in the statement's select list?  Then statements in its arguments may already have cleared
- * setval_ready.
+ * Is setval() in the statement's select list?  Then statements in its arguments may already have
+ * cleared setval_ready.
  */
 static bool
 sets_sequence(const PlannedStmt *stmt)
@@ -365,7 +403,8 @@ sets_sequence(const PlannedStmt *stmt)
 static void
 numbers_executor_end(QueryDesc *queryDesc)
 {
-	bool		set = !cvg_running_command && (setval_ready || sets_sequence(queryDesc->plannedstmt)) &&
+	bool		set = !cvg_running_command &&
+		(setval_ready || sets_sequence(queryDesc->plannedstmt)) &&
 		(queryDesc->estate->es_top_eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0;
 
 	if (prev_executor_end)
@@ -380,7 +419,8 @@ numbers_executor_end(QueryDesc *queryDesc)
 void
 cvg_numbers_utility(CvgUtility *u)
 {
-	bool		code = IsA(u->statement->utilityStmt, DoStmt) || IsA(u->statement->utilityStmt, CallStmt);
+	bool		code = IsA(u->statement->utilityStmt, DoStmt) ||
+		IsA(u->statement->utilityStmt, CallStmt);
 
 	cvg_utility_go_on(u);
 	if (code && setval_ready && !cvg_running_command)
@@ -410,7 +450,8 @@ CVG_FUNCTION(next_id)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node has no id share"),
 				 errhint(NUMBERS_HINT)));
-	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << CVG_ID_SHARE_BITS | own.number);
+	PG_RETURN_INT64(cvg_stamps_draw(cvg_db(), GetCurrentTimestamp(), 1) << CVG_ID_SHARE_BITS |
+					own.number);
 }
 
 /*

@@ -3,8 +3,8 @@
  * obstacles.c
  *	  What keeps tables from being replicated, and what will limit them once they are.
  *
- * We look at all tables before any of them is changed, so that the user learns of everything at once.
- * The checks are those of replicate() itself (api/table_check.c), with their errors caught.
+ * We look at all tables before any of them is changed, so that the user learns of everything at
+ * once.  The checks are those of replicate() itself (api/table_check.c), with their errors caught.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,7 +29,9 @@ typedef struct Check
 	bool		keyless;		/* result */
 } Check;
 
-/* A CvgAttemptFn: raise the error that replicate() would raise because of the table's definition. */
+/*
+ * A CvgAttemptFn: raise the error that replicate() would raise because of the table's definition.
+ */
 static void
 check_table(void *arg)
 {
@@ -71,7 +73,10 @@ add_obstacle(List *obstacles, CvgObstacle obstacle)
 	return lappend(obstacles, memcpy(palloc_object(CvgObstacle), &obstacle, sizeof(obstacle)));
 }
 
-/* The limit of a table without a key.  The key of a partitioned table must include its partition key. */
+/*
+ * The limit of a table without a key.  The key of a partitioned table must include its partition
+ * key.
+ */
 static CvgObstacle
 keyless_limit(Oid relid)
 {
@@ -110,12 +115,15 @@ cvg_find_obstacles(List *relids, const char *key_name)
 			obstacles = add_obstacle(obstacles, keyless_limit(relid));
 	}
 	if (relids != NIL && max_prepared_xacts > 0)
-		obstacles = add_obstacle(obstacles, (CvgObstacle) {
-								 .sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
-								 .message = "transactions that write to replicated tables cannot be prepared",
-								 .detail = "This server allows two-phase commit: max_prepared_transactions is not 0.",
-								 .hint = "Do not replicate tables that are written with PREPARE TRANSACTION, "
-								 "as by XA transaction managers."});
+		obstacles = add_obstacle(
+			obstacles,
+			(CvgObstacle) {
+				.sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
+				.message = "transactions that write to replicated tables cannot be prepared",
+				.detail =
+					"This server allows two-phase commit: max_prepared_transactions is not 0.",
+				.hint = "Do not replicate tables that are written with PREPARE TRANSACTION, "
+						"as by XA transaction managers."});
 	return obstacles;
 }
 
@@ -201,8 +209,10 @@ CVG_FUNCTION(obstacles)
 			relids = lappend_oid(relids, DatumGetObjectId(elements[i]));
 	}
 	foreach_ptr(CvgObstacle, obstacle, cvg_find_obstacles(relids, NULL))
-		cvg_put_row(fcinfo, cvg_col_if(OidIsValid(obstacle->relid), ObjectIdGetDatum(obstacle->relid)),
-					cvg_col_bool(obstacle->refused), cvg_col_text(unpack_sql_state(obstacle->sqlerrcode)),
+		cvg_put_row(fcinfo,
+					cvg_col_if(OidIsValid(obstacle->relid), ObjectIdGetDatum(obstacle->relid)),
+					cvg_col_bool(obstacle->refused),
+					cvg_col_text(unpack_sql_state(obstacle->sqlerrcode)),
 					cvg_col_text(obstacle->message), cvg_col_text(obstacle->detail),
 					cvg_col_text(obstacle->hint));
 	return (Datum) 0;

@@ -5,10 +5,11 @@
  *
  * Each node decides this for itself: states travel with changes, wherever they are kept.
  *
- * A table that already has states comes from a dump of a replicated one.  They name writes of the dumped
- * node and are kept, so that its rows and ours are recognized as the same; rows without one are stamped.
- * The clock moves past them.  But states further in the future than converge.max_clock_skew are refused,
- * since the owner of a table could otherwise use up the clock of all nodes.
+ * A table that already has states comes from a dump of a replicated one.  They name writes of the
+ * dumped node and are kept, so that its rows and ours are recognized as the same; rows without one
+ * are stamped.  The clock moves past them.  But states further in the future than
+ * converge.max_clock_skew are refused, since the owner of a table could otherwise use up the clock
+ * of all nodes.
  *
  *-------------------------------------------------------------------------
  */
@@ -60,7 +61,8 @@ bool
 cvg_has_states(Oid relid)
 {
 	return cvg_states_outside(relid, NULL) ||
-		(cvg_has_state_column(relid) && (!cvg_inherits_state_column(relid) || cvg_uses_state_column(relid)));
+		(cvg_has_state_column(relid) &&
+		 (!cvg_inherits_state_column(relid) || cvg_uses_state_column(relid)));
 }
 
 void
@@ -68,7 +70,8 @@ cvg_refuse_outside(Oid relid)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s\" has no key, and its row states cannot be outside", get_rel_name(relid)),
+			 errmsg("table \"%s\" has no key, and its row states cannot be outside",
+					get_rel_name(relid)),
 			 errdetail("Without a key, a row is known by its state."),
 			 errhint("Give the table a primary key, or use state => 'column'.")));
 }
@@ -80,8 +83,8 @@ revoke_select(void *arg)
 }
 
 /*
- * Everybody may read converge.states while it is empty, because whoever dumps the database must.  Call this
- * before its first entry: the keys of rows are not public.
+ * Everybody may read converge.states while it is empty, because whoever dumps the database must.
+ * Call this before its first entry: the keys of rows are not public.
  */
 static void
 hide_keys(void)
@@ -115,7 +118,8 @@ cvg_put_first_state(CvgBuf *out)
 
 	if (reserved)
 		first_stamps--;
-	if (cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id), stamp, false, out) != CVG_OK)
+	if (cvg_rowstate_insert(cvg_slice(NULL, 0), cvg_slice_cstring(db->replica_id), stamp, false,
+							out) != CVG_OK)
 		elog(ERROR, "could not form the state of a new row");
 }
 
@@ -129,7 +133,8 @@ cvg_keep_outside(List *tree)
 
 		if (cvg_states_outside(RelationGetRelid(rel), NULL))
 			continue;
-		if (rel->rd_rel->relkind == RELKIND_RELATION && RelationGetNumberOfBlocks(rel) > 0 && !cvg_command_is_foreign())
+		if (rel->rd_rel->relkind == RELKIND_RELATION && RelationGetNumberOfBlocks(rel) > 0 &&
+			!cvg_command_is_foreign())
 			cvg_put_first_state(&state);
 		cvg_states_begin(RelationGetRelid(rel), cvg_buf_slice(&state));
 	}
@@ -141,21 +146,32 @@ may_round(Oid base, int32 old, int32 new)
 {
 	if (new == -1 || new == old)
 		return false;
-	return old == -1 || (base == NUMERICOID ? (uint16) new != (uint16) old : base == INTERVALOID || new < old);	/* numeric: the scale */
+	/* numeric: the scale */
+	return old == -1 ||
+		(base == NUMERICOID ? (uint16) new != (uint16) old : base == INTERVALOID || new < old);
 }
 
-/* A shorter varchar refuses a value that is too long, unless only by spaces.  So does an array of them. */
+/*
+ * A shorter varchar refuses a value that is too long, unless only by spaces.  So does an array of
+ * them.
+ */
 static bool
 cuts_spaces(Oid relid, const char *column, bool array, int32 typmod)
 {
 	const char *name = quote_identifier(column);
 
-	return cvg_has_rows(relid, psprintf("EXISTS (SELECT FROM unnest(%s) u(v) WHERE %d BETWEEN length(rtrim(v)) AND length(v) - 1)",
-										array ? psprintf("%s.%s", cvg_qualified_name(relid), name) :
-										psprintf("ARRAY[%s.%s]", cvg_qualified_name(relid), name), typmod - VARHDRSZ));
+	return cvg_has_rows(relid,
+						psprintf("EXISTS (SELECT FROM unnest(%s) u(v) "
+								 "WHERE %d BETWEEN length(rtrim(v)) AND length(v) - 1)",
+								 array ? psprintf("%s.%s", cvg_qualified_name(relid), name) :
+										 psprintf("ARRAY[%s.%s]", cvg_qualified_name(relid), name),
+								 typmod - VARHDRSZ));
 }
 
-/* Will the values of a column be what they are, and have the same hashes?  Those depend only on a collation that is not deterministic. */
+/*
+ * Will the values of a column be what they are, and have the same hashes?  Those depend only on a
+ * collation that is not deterministic.
+ */
 static bool
 keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 {
@@ -165,14 +181,17 @@ keeps_values(Oid relid, const AlterTableCmd *cmd, Oid type, int32 typmod)
 	int32		old_typmod;
 	Oid			old_collation;
 
-	get_atttypetypmodcoll(relid, get_attnum(relid, cmd->name), &old_type, &old_typmod, &old_collation);
+	get_atttypetypmodcoll(relid, get_attnum(relid, cmd->name), &old_type, &old_typmod,
+						  &old_collation);
 	old_type = getBaseTypeAndTypmod(old_type, &old_typmod);
 	type = getBaseTypeAndTypmod(type, &typmod);
 	return def->raw_default == NULL && cvg_type_is_readable(old_type, type) &&
 		(!may_round(type_is_array(type) ? get_element_type(type) : type, old_typmod, typmod) ||
 		 ((type == VARCHAROID || type == VARCHARARRAYOID) &&
 		  !cuts_spaces(relid, cmd->name, type == VARCHARARRAYOID, typmod))) &&
-		(collation == old_collation || (get_collation_isdeterministic(collation) && get_collation_isdeterministic(old_collation)));
+		(collation == old_collation ||
+		 (get_collation_isdeterministic(collation) &&
+		  get_collation_isdeterministic(old_collation)));
 }
 
 bool
@@ -202,10 +221,12 @@ cvg_check_key_type(Oid relid, const AlterTableCmd *cmd)
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_IN_USE),
-			 errmsg("cannot convert key column \"%s\" of table \"%s\" while its row states are outside",
+			 errmsg("cannot convert key column \"%s\" of table \"%s\" while its row states are "
+					"outside",
 					cmd->name, get_rel_name(relid)),
 			 errdetail("They are found by the key."),
-			 errhint("Call converge.move_state('%s', 'column') first.", cvg_qualified_name(relid))));
+			 errhint("Call converge.move_state('%s', 'column') first.",
+					 cvg_qualified_name(relid))));
 }
 
 /* ----------------------------------------------------------------
@@ -244,18 +265,21 @@ accept_state(Datum value, void *arg)
 	if (stamp > a->limit)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATETIME_VALUE_OUT_OF_RANGE),
-				 errmsg("table \"%s\" has row states from the future", RelationGetRelationName(a->rel)),
+				 errmsg("table \"%s\" has row states from the future",
+						RelationGetRelationName(a->rel)),
 				 cvg_has_state_column(RelationGetRelid(a->rel)) ?
-				 errhint("Drop its column \"%s\", or set the clock of this server right.", CVG_STATE_COLUMN) :
-				 errhint("Call converge.unreplicate() to forget them, or set the clock of this server right.")));
+					 errhint("Drop its column \"%s\", or set the clock of this server right.",
+							 CVG_STATE_COLUMN) :
+					 errhint("Call converge.unreplicate() to forget them, "
+							 "or set the clock of this server right.")));
 	cvg_stamp_observe(cvg_db(), stamp);
 	if ((Pointer) state != DatumGetPointer(value))
 		pfree(state);
 }
 
 /*
- * Take over the rows of one relation that already has a state column.  Rows without a state get one, except
- * in another node's command, where that is left to capture/left_over.c.
+ * Take over the rows of one relation that already has a state column.  Rows without a state get
+ * one, except in another node's command, where that is left to capture/left_over.c.
  */
 static void
 accept_rows(Relation rel)
@@ -296,8 +320,10 @@ cvg_accept_states(List *tree)
 	cvg_foreach_relation(rel, tree, NoLock)
 	{
 		if (cvg_states_outside(RelationGetRelid(rel), NULL))
-			cvg_states_each(RelationGetRelid(rel), accept_state, &(Accepting) {rel, cvg_latest_stamp()});
-		else if (rel->rd_rel->relkind == RELKIND_RELATION && cvg_has_state_column(RelationGetRelid(rel)))
+			cvg_states_each(RelationGetRelid(rel), accept_state,
+							&(Accepting) {rel, cvg_latest_stamp()});
+		else if (rel->rd_rel->relkind == RELKIND_RELATION &&
+				 cvg_has_state_column(RelationGetRelid(rel)))
 			accept_rows(rel);
 	}
 	CommandCounterIncrement();
@@ -386,7 +412,8 @@ cvg_move_states_in(Oid relid, List *tree)
 	{
 		if (rel->rd_rel->relkind == RELKIND_RELATION)
 		{
-			CvgRestamp *restamp = cvg_restamp_begin(rel, get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN), false);
+			CvgRestamp *restamp =
+				cvg_restamp_begin(rel, get_attnum(RelationGetRelid(rel), CVG_STATE_COLUMN), false);
 
 			(void) cvg_rel_each_row(cvg_rel(rel), rel, copy_back, restamp);
 			cvg_restamp_end(restamp);
@@ -396,8 +423,8 @@ cvg_move_states_in(Oid relid, List *tree)
 }
 
 /*
- * This keeps everybody else out of the table.  Moving out gives each row an entry in converge.states, and
- * DROP COLUMN rewrites nothing.  Moving back writes each row anew.
+ * This keeps everybody else out of the table.  Moving out gives each row an entry in
+ * converge.states, and DROP COLUMN rewrites nothing.  Moving back writes each row anew.
  */
 CVG_FUNCTION(move_state)
 {
@@ -411,7 +438,9 @@ CVG_FUNCTION(move_state)
 	cvg_check_registered(relid, &reg);
 	if (cvg_place_of(relid) == to)
 	{
-		ereport(NOTICE, (errmsg("the row states of table \"%s\" are there already, skipping", get_rel_name(relid))));
+		ereport(NOTICE,
+				(errmsg("the row states of table \"%s\" are there already, skipping",
+						get_rel_name(relid))));
 		PG_RETURN_VOID();
 	}
 	if (to == CVG_STATES_IN_COLUMN)
@@ -432,7 +461,10 @@ CVG_FUNCTION(move_state)
  * ----------------------------------------------------------------
  */
 
-/* A table that is not replicated may still have states from a dump.  This handles those kept outside. */
+/*
+ * A table that is not replicated may still have states from a dump.  This handles those kept
+ * outside.
+ */
 static CvgRel *
 rel_with_states(Relation rel)
 {
@@ -451,8 +483,10 @@ restored_state(Relation rel, TupleTableSlot *slot)
 	bool		isnull;
 	Datum		state;
 
-	if ((rel->rd_rel->relkind != RELKIND_RELATION && rel->rd_rel->relkind != RELKIND_PARTITIONED_TABLE) ||
-		attnum == InvalidAttrNumber || get_atttype(RelationGetRelid(rel), attnum) != cvg_row_state_oid())
+	if ((rel->rd_rel->relkind != RELKIND_RELATION &&
+		 rel->rd_rel->relkind != RELKIND_PARTITIONED_TABLE) ||
+		attnum == InvalidAttrNumber ||
+		get_atttype(RelationGetRelid(rel), attnum) != cvg_row_state_oid())
 		(void) cvg_check_replicated(rel);	/* it is not: ERROR */
 	state = slot_getattr(slot, attnum, &isnull);
 	return isnull ? cvg_slice(NULL, 0) : cvg_datum_slice(state);
@@ -519,10 +553,12 @@ find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot
 	/* a user who may not read the table must not learn about its rows here */
 	if (pg_class_aclcheck(info->relid, GetUserId(), ACL_SELECT) != ACLCHECK_OK &&
 		pg_attribute_aclcheck_all(info->relid, GetUserId(), ACL_SELECT, ACLMASK_ANY) != ACLCHECK_OK)
-		aclcheck_error(ACLCHECK_NO_PRIV, get_relkind_objtype(rel->rd_rel->relkind), RelationGetRelationName(rel));
+		aclcheck_error(ACLCHECK_NO_PRIV, get_relkind_objtype(rel->rd_rel->relkind),
+					   RelationGetRelationName(rel));
 
 	/* nor about a hidden row, by making up one with its key */
-	if (check_enable_rls(info->relid, InvalidOid, true) == RLS_ENABLED && !is_visible(rel, info, PG_GETARG_DATUM(0)))
+	if (check_enable_rls(info->relid, InvalidOid, true) == RLS_ENABLED &&
+		!is_visible(rel, info, PG_GETARG_DATUM(0)))
 		return state;
 	nest = cvg_rel_codec_enter(info);
 	cvg_key_of_row(info, slot, cvg_slice(NULL, 0), &key);
@@ -532,7 +568,8 @@ find_outside(FunctionCallInfo fcinfo, Relation rel, CvgRel *info, TupleTableSlot
 
 	/* queries mostly go through one partition after another, so try the last one first */
 	if (last == NULL)
-		last = fcinfo->flinfo->fn_extra = MemoryContextAllocZero(fcinfo->flinfo->fn_mcxt, sizeof(Oid));
+		last = fcinfo->flinfo->fn_extra = MemoryContextAllocZero(fcinfo->flinfo->fn_mcxt,
+																 sizeof(Oid));
 	if (OidIsValid(*last) && find_in_leaf(*last, &key, &state))
 		return state;
 	foreach_oid(member, cvg_table_tree(info->relid, AccessShareLock))
@@ -549,16 +586,19 @@ CVG_FUNCTION(state)
 {
 	HeapTupleHeader row = PG_GETARG_HEAPTUPLEHEADER(0);
 	Oid			relid = cvg_table_of_row(HeapTupleHeaderGetTypeId(row),
-										 "Call it with the table's name or alias, as in SELECT converge.state(t) FROM my_table AS t.");
+										 "Call it with the table's name or alias, "
+										 "as in SELECT converge.state(t) FROM my_table AS t.");
 	Relation	rel = relation_open(relid, AccessShareLock);
-	TupleTableSlot *slot = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(rel)), &TTSOpsHeapTuple);
+	TupleTableSlot *slot = MakeSingleTupleTableSlot(CreateTupleDescCopy(RelationGetDescr(rel)),
+													&TTSOpsHeapTuple);
 	HeapTupleData tuple = {.t_len = HeapTupleHeaderGetDatumLength(row),.t_data = row};
 	CvgRel	   *info = rel_with_states(rel);
 	CvgSlice	state;
 
 	ExecStoreHeapTuple(&tuple, slot, false);
 	if (info != NULL)
-		state = info->state_attnum != 0 ? cvg_rel_state(info, slot) : find_outside(fcinfo, rel, info, slot);
+		state = info->state_attnum != 0 ? cvg_rel_state(info, slot) :
+										  find_outside(fcinfo, rel, info, slot);
 	else
 		state = restored_state(rel, slot);
 	relation_close(rel, NoLock);

@@ -9,11 +9,12 @@
  * user's writes.
  *
  * The same is done while the key changes, when the column can come or go and rows are rewritten for
- * it.  A list that hides other columns too, or comes with a row filter, is the user's own, and stays.
+ * it.  A list that hides other columns too, or comes with a row filter, is the user's own, and
+ * stays.
  *
- * The table's owner need not own the publication, so the commands run as the superuser.  They publish
- * no column that was not published before, except that of a new primary key, and those of a table
- * that was published as a whole.
+ * The table's owner need not own the publication, so the commands run as the superuser.  They
+ * publish no column that was not published before, except that of a new primary key, and those of a
+ * table that was published as a whole.
  *
  *-------------------------------------------------------------------------
  */
@@ -50,13 +51,15 @@ typedef struct Work
  * missing at the end of a list.
  */
 static const char publications_query[] =
-"SELECT p.pubname, coalesce(l.last, 0)::int8 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = r.prpubid"
-" CROSS JOIN LATERAL (SELECT array_agg(n ORDER BY n) AS numbers, max(n) AS last FROM unnest(r.prattrs::int2[]) n) l"
-" CROSS JOIN LATERAL (SELECT EXISTS (SELECT FROM pg_attribute a WHERE a.attrelid = $1"
-"    AND a.attname = '" CVG_STATE_COLUMN "') AS has_column) c"
-" WHERE r.prrelid = $1 AND r.prqual IS NULL AND CASE WHEN r.prattrs IS NULL THEN NOT c.has_column"
-"  ELSE c.has_column AND l.numbers = ARRAY(SELECT a.attnum FROM pg_attribute a WHERE " PUBLISHED_COLUMN
-"    AND a.attnum <= l.last ORDER BY 1) END";
+	"SELECT p.pubname, coalesce(l.last, 0)::int8 FROM pg_publication_rel r "
+	"JOIN pg_publication p ON p.oid = r.prpubid CROSS JOIN LATERAL (SELECT array_agg(n "
+	"ORDER BY n) AS numbers, max(n) AS last FROM unnest(r.prattrs::int2[]) n) l "
+	"CROSS JOIN LATERAL (SELECT EXISTS (SELECT FROM pg_attribute a WHERE a.attrelid = $1"
+	"    AND a.attname = '" CVG_STATE_COLUMN "') AS has_column) c"
+	" WHERE r.prrelid = $1 AND r.prqual IS NULL AND CASE WHEN r.prattrs IS NULL THEN NOT "
+	"c.has_column"
+	"  ELSE c.has_column AND l.numbers = ARRAY(SELECT a.attnum FROM pg_attribute a "
+	"WHERE " PUBLISHED_COLUMN "    AND a.attnum <= l.last ORDER BY 1) END";
 
 /*
  * The list of the columns up to number $2, or of all if that is 0, and of those in the primary key,
@@ -67,7 +70,8 @@ static const char list_query[] =
 " FROM (SELECT a.attname, a.attnum, $2 = 0 OR a.attnum <= $2 OR EXISTS (SELECT FROM pg_index i"
 "    WHERE i.indrelid = $1 AND i.indisprimary AND a.attnum = ANY (i.indkey)) AS listed"
 "  FROM pg_attribute a WHERE " PUBLISHED_COLUMN ") c"
-" HAVING NOT bool_and(listed) OR EXISTS (SELECT FROM pg_attribute s JOIN pg_class c ON c.oid = s.attrelid"
+" HAVING NOT bool_and(listed) OR EXISTS (SELECT FROM pg_attribute s "
+"JOIN pg_class c ON c.oid = s.attrelid"
 "  WHERE c.oid = $1 AND s.attname = '" CVG_STATE_COLUMN "' AND c.relreplident <> 'f')";
 
 static void
@@ -112,10 +116,13 @@ come_back(void *arg)
 
 	foreach_ptr(Left, left, work->left)
 	{
-		char	   *list = cvg_sql(list_query, "oi", work->relid, left->last_column) > 0 ? cvg_sql_text(0, 1) : NULL;
+		char	   *list = cvg_sql(list_query, "oi", work->relid, left->last_column) > 0 ?
+			cvg_sql_text(0, 1) :
+			NULL;
 
 		cvg_run_command("ALTER PUBLICATION %s ADD TABLE ONLY %s%s", quote_identifier(left->name),
-						cvg_qualified_name(work->relid), list != NULL ? psprintf(" (%s)", list) : "");
+						cvg_qualified_name(work->relid),
+						list != NULL ? psprintf(" (%s)", list) : "");
 	}
 }
 

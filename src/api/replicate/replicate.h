@@ -22,13 +22,22 @@
 /* The configured peers (CvgPeerSpec *), or NIL if we must not contact them now. */
 extern List *cvg_peers_to_ask(void);
 
-/* A request for converge.holds(); what is one of CVG_ASK_*, and only CVG_ASK_ROWS_NOW has a stamp. */
+/*
+ * A request for converge.holds(); what is one of CVG_ASK_*, and only CVG_ASK_ROWS_NOW has a stamp.
+ */
 extern CvgSlice cvg_table_question(uint8 what, CvgStamp stamp, List *relids);
 
-/* Call a function at a peer.  The answer is empty if the peer is too old, or if it cannot be asked; then *error is set. */
-extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request, ErrorData **error);
+/*
+ * Call a function at a peer.  The answer is empty if the peer is too old, or if it cannot be asked;
+ * then *error is set.
+ */
+extern CvgSlice cvg_replicate_ask(const CvgPeerSpec *peer, const char *function, CvgSlice request,
+								  ErrorData **error);
 
-/* The peers' converge.own_facts, as a JSON array.  For one that cannot be asked, a NOTICE says what stays unknown. */
+/*
+ * The peers' converge.own_facts, as a JSON array.  For one that cannot be asked, a NOTICE says what
+ * stays unknown.
+ */
 extern char *cvg_ask_about_peers(const char *unknown);
 
 /* How the peers identify the rows of a table. */
@@ -39,14 +48,19 @@ typedef struct CvgPeerKey
 	bool		has_rows;		/* does such a peer have rows? */
 } CvgPeerKey;
 
-/* Ask them, if the table has no primary key and is not replicated here; and answer such a question. */
+/*
+ * Ask them, if the table has no primary key and is not replicated here; and answer such a question.
+ */
 extern CvgPeerKey cvg_ask_key(Oid relid);
 extern void cvg_tell_key(Oid relid, bool has_rows, CvgBuf *out);
 
 /* The unique index to use as the key; InvalidOid if rows are identified by their birth. */
 extern Oid	cvg_other_key(Relation rel, const CvgPeerKey *peers);
 
-/* Ask for the past of those tables that were never replicated here; and answer for one table, or InvalidOid. */
+/*
+ * Ask for the past of those tables that were never replicated here; and answer for one table, or
+ * InvalidOid.
+ */
 typedef struct CvgPasts CvgPasts;
 extern CvgPasts *cvg_past_ask(List *relids);
 extern void cvg_past_tell(Oid relid, CvgBuf *out);
@@ -65,12 +79,15 @@ extern void cvg_past_take(const CvgPasts *pasts, Oid relid);
 extern void cvg_table_becomes_partition(Oid relid, Oid root);
 
 /*
- * Replicate a table with default options; false if it was replicated already.  pasts is NULL for a table that was
- * just created, whose rows cannot be a copy of another node's.
+ * Replicate a table with default options; false if it was replicated already.  pasts is NULL for a
+ * table that was just created, whose rows cannot be a copy of another node's.
  */
 extern bool cvg_replicate_table(Oid relid, const CvgPasts *pasts);
 
-/* Adjust sequences and give advice for newly replicated tables.  This reads whole catalogs, so do it once for all tables. */
+/*
+ * Adjust sequences and give advice for newly replicated tables.  This reads whole catalogs, so do
+ * it once for all tables.
+ */
 extern void cvg_replicate_finish(List *tables);
 
 /*
@@ -79,14 +96,23 @@ extern void cvg_replicate_finish(List *tables);
  */
 extern void cvg_adopt_partition(Oid relid);
 
-/* A replicated table is locked, and has a new key or a column of a new name.  The arguments of our trigger follow (capture/restored.c). */
+/*
+ * A replicated table is locked, and has a new key or a column of a new name.  The arguments of our
+ * trigger follow (capture/restored.c).
+ */
 extern void cvg_key_columns_changed(Oid relid);
 
-/* Record, and ask, whether the user has named the key of a locked table.  Commands cannot drop such an index. */
+/*
+ * Record, and ask, whether the user has named the key of a locked table.  Commands cannot drop such
+ * an index.
+ */
 extern void cvg_mark_key_named(Oid relid, bool named);
 extern bool cvg_key_is_named(Oid relid);
 
-/* The index by which apply finds the rows of a table without a key.  It is created unless a dump has brought it. */
+/*
+ * The index by which apply finds the rows of a table without a key.  It is created unless a dump
+ * has brought it.
+ */
 extern Oid	cvg_ensure_birth_index(Oid relid);
 
 /* Forget all that is recorded about a table, except its strategies. */
@@ -138,22 +164,34 @@ extern CvgStatePlace cvg_parse_place(const char *name);
 extern bool cvg_has_states(Oid relid);
 extern CvgStatePlace cvg_place_of(Oid relid);
 
-/* Draw stamps now for the next n rows that get a first state, so that writes elsewhere in the meantime are later. */
+/*
+ * Draw stamps now for the next n rows that get a first state, so that writes elsewhere in the
+ * meantime are later.
+ */
 extern void cvg_reserve_first_stamps(int n);
 
 /* Append the state of a row that no node has stamped, as if this node inserted it now. */
 extern void cvg_put_first_state(CvgBuf *out);
 
-/* Give every row of a table and its partitions a state.  A table that has states keeps them where they are. */
+/*
+ * Give every row of a table and its partitions a state.  A table that has states keeps them where
+ * they are.
+ */
 extern void cvg_give_states(Oid relid, List *tree, CvgStatePlace place);
 
 /* Accept the states that these relations came with. */
 extern void cvg_accept_states(List *tree);
 
-/* Keep the states of these relations outside.  In one that has none there yet, all rows share a first state. */
+/*
+ * Keep the states of these relations outside.  In one that has none there yet, all rows share a
+ * first state.
+ */
 extern void cvg_keep_outside(List *tree);
 
-/* Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not change. */
+/*
+ * Before ALTER COLUMN TYPE.  States that are outside are found by the key, so its values must not
+ * change.
+ */
 extern bool cvg_converts_outside_key(Oid relid, const AlterTableCmd *cmd);
 extern void cvg_check_key_type(Oid relid, const AlterTableCmd *cmd);
 
@@ -178,22 +216,31 @@ extern void cvg_release_state_column(Oid relid);
 /* ---- copies.c ---- */
 
 /*
- * ERROR if one of these tables, which the current user must own, has rows without a state, and a peer that
- * replicates it has had other rows.  Call it before the tables are locked, because the peer may be asking us
- * the same.
+ * ERROR if one of these tables, which the current user must own, has rows without a state, and a
+ * peer that replicates it has had other rows.  Call it before the tables are locked, because the
+ * peer may be asking us the same.
  */
 extern void cvg_refuse_copies(List *relids);
 
-/* The peer whose states the rows of a table are to get, or NULL if they are logged.  The table is locked. */
+/*
+ * The peer whose states the rows of a table are to get, or NULL if they are logged.  The table is
+ * locked.
+ */
 extern const char *cvg_copied_from(Oid relid, CvgOnDelete policy);
 
-/* Are there rows that no node has stamped?  Those of a dump have states, if nobody has written them since. */
+/*
+ * Are there rows that no node has stamped?  Those of a dump have states, if nobody has written them
+ * since.
+ */
 extern bool cvg_has_new_rows(Oid relid);
 
 /* Does the table have rows, and the name of a replicated table that was dropped? */
 extern bool cvg_is_restored(Oid relid);
 
-/* Give all rows of a table and its partitions the states that they have at that peer.  Writers are locked out. */
+/*
+ * Give all rows of a table and its partitions the states that they have at that peer.  Writers are
+ * locked out.
+ */
 extern void cvg_adopt_rows(List *tree, const char *peer);
 
 /* ---- groups.c, numbers.c, advice.c, store.c ---- */
@@ -207,10 +254,16 @@ extern void cvg_check_column_ids(Relation root, Oid key_index);
 extern void cvg_numbers_hook_init(void);
 extern void cvg_numbers_utility(CvgUtility *u);	/* from _PG_init */
 
-/* Make the sequences of new or changed tables (NIL: of all), or only one of them, use this node's numbers if it has any. */
+/*
+ * Make the sequences of new or changed tables (NIL: of all), or only one of them, use this node's
+ * numbers if it has any.
+ */
 extern void cvg_numbers_follow(List *tables, Oid only);
 
-/* If this node has no numbers, give a NOTICE for each of these tables, all of one schema, that uses a sequence. */
+/*
+ * If this node has no numbers, give a NOTICE for each of these tables, all of one schema, that uses
+ * a sequence.
+ */
 extern void cvg_numbers_advise(List *tables);
 
 /* A WARNING for each column whose values may collide between nodes, or do not reach them. */

@@ -25,17 +25,22 @@
 #include "utils/syscache.h"
 
 /*
- * What depends on the state column.  Views are named instead of their rules; names follow the caller's
- * search_path.
+ * What depends on the state column.  Views are named instead of their rules; names follow the
+ * caller's search_path.
  */
 static const char dependents_query[] =
-"SELECT pg_catalog.string_agg(DISTINCT CASE WHEN v.oid IS NULL THEN pg_catalog.pg_describe_object(d.classid, d.objid, d.objsubid)"
-" ELSE pg_catalog.pg_describe_object(d.refclassid, v.ev_class, 0) END, ', ') FROM pg_catalog.pg_depend d"
-" JOIN pg_catalog.pg_attribute a ON a.attrelid OPERATOR(pg_catalog.=) d.refobjid AND a.attnum OPERATOR(pg_catalog.=) d.refobjsubid"
-" LEFT JOIN pg_catalog.pg_rewrite v ON d.classid OPERATOR(pg_catalog.=) 'pg_catalog.pg_rewrite'::pg_catalog.regclass AND v.oid OPERATOR(pg_catalog.=) d.objid"
-" WHERE d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass AND d.deptype OPERATOR(pg_catalog.=) 'n'"
-" AND d.refobjid OPERATOR(pg_catalog.=) ANY (SELECT $1 UNION SELECT relid FROM pg_catalog.pg_partition_tree($1))"
-" AND a.attname OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
+	"SELECT pg_catalog.string_agg(DISTINCT CASE WHEN v.oid IS NULL THEN "
+	"pg_catalog.pg_describe_object(d.classid, d.objid, "
+	"d.objsubid) ELSE pg_catalog.pg_describe_object(d.refclassid, v.ev_class, 0) END, ', ') "
+	"FROM pg_catalog.pg_depend d JOIN pg_catalog.pg_attribute a "
+	"ON a.attrelid OPERATOR(pg_catalog.=) d.refobjid AND a.attnum OPERATOR(pg_catalog.=) "
+	"d.refobjsubid "
+	"LEFT JOIN pg_catalog.pg_rewrite v ON d.classid OPERATOR(pg_catalog.=) "
+	"'pg_catalog.pg_rewrite'::pg_catalog.regclass AND v.oid OPERATOR(pg_catalog.=) d.objid "
+	"WHERE d.refclassid OPERATOR(pg_catalog.=) 'pg_catalog.pg_class'::pg_catalog.regclass "
+	"AND d.deptype OPERATOR(pg_catalog.=) 'n' AND d.refobjid OPERATOR(pg_catalog.=) ANY (SELECT $1 "
+	"UNION SELECT relid FROM pg_catalog.pg_partition_tree($1)) AND a.attname "
+	"OPERATOR(pg_catalog.=) '" CVG_STATE_COLUMN "' AND d.objid OPERATOR(pg_catalog.<>) $2";
 
 /* List what depends on the column, apart from key_index; NULL if nothing does. */
 char *

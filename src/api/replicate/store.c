@@ -3,12 +3,12 @@
  * store.c
  *	  Key-value stores: store_put(), store_get(), and which nodes own a key.
  *
- * A store is a replicated table (key text PRIMARY KEY, value converge.mvreg), accessed by plain statements
- * with the caller's privileges.  The type merges a value that is written back, so concurrent values that
- * the writer has not seen are kept.
+ * A store is a replicated table (key text PRIMARY KEY, value converge.mvreg), accessed by plain
+ * statements with the caller's privileges.  The type merges a value that is written back, so
+ * concurrent values that the writer has not seen are kept.
  *
- * All nodes keep all rows.  A key's owners (log/reach.h) are the nodes that must confirm a put and that a
- * get asks.  Their number is in converge.placement, an ordinary replicated table.
+ * All nodes keep all rows.  A key's owners (log/reach.h) are the nodes that must confirm a put and
+ * that a get asks.  Their number is in converge.placement, an ordinary replicated table.
  *
  *-------------------------------------------------------------------------
  */
@@ -41,8 +41,8 @@
 #include "varlena.h"
 
 /*
- * The prepared statements of a store.  After a rename we prepare new ones but never free the old, because
- * one of them may be running the trigger that called us.
+ * The prepared statements of a store.  After a rename we prepare new ones but never free the old,
+ * because one of them may be running the trigger that called us.
  */
 typedef struct Store
 {
@@ -86,7 +86,8 @@ check_store(Oid relid)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("table \"%s\" is not a store", get_rel_name(relid)),
-				 errhint("Make it as CREATE TABLE ... (key text PRIMARY KEY, value converge.mvreg), and replicate it.")));
+				 errhint("Make it as CREATE TABLE ... (key text PRIMARY KEY, "
+						 "value converge.mvreg), and replicate it.")));
 	return type;
 }
 
@@ -132,11 +133,14 @@ get_store(Oid relid)
 	if (store->name == NULL || store->type != types[2] || strcmp(store->name, name) != 0)
 	{
 		store->name = NULL;		/* until all is there */
-		store->put = prepare(psprintf("INSERT INTO %1$s AS s (key, value) VALUES ($1, converge.set(COALESCE($3, "
-									  "(SELECT o.value FROM %1$s o WHERE o.key OPERATOR(pg_catalog.=) $1), converge.mvreg()), $2)) "
-									  "ON CONFLICT (key) DO UPDATE SET value = converge.merge(s.value, excluded.value) "
+		store->put = prepare(psprintf("INSERT INTO %1$s AS s (key, value) "
+									  "VALUES ($1, converge.set(COALESCE($3, (SELECT o.value "
+									  "FROM %1$s o WHERE o.key OPERATOR(pg_catalog.=) $1), "
+									  "converge.mvreg()), $2)) ON CONFLICT (key) DO UPDATE "
+									  "SET value = converge.merge(s.value, excluded.value) "
 									  "RETURNING value", name), 3, types);
-		store->get = prepare(psprintf("SELECT s.value FROM %s s WHERE s.key OPERATOR(pg_catalog.=) $1", name), 1, types);
+		store->get = prepare(psprintf("SELECT s.value FROM %s s "
+									  "WHERE s.key OPERATOR(pg_catalog.=) $1", name), 1, types);
 		store->type = types[2];
 		store->name = MemoryContextStrdup(TopMemoryContext, name);
 	}
@@ -180,7 +184,8 @@ find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owne
 	if (!cvg_level_possible(level, owners->n))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("there are not enough nodes for consistency level \"%s\"", cvg_level_name(level)),
+				 errmsg("there are not enough nodes for consistency level \"%s\"",
+						cvg_level_name(level)),
 				 errdetail_plural("%d node answers for the key.", "%d nodes answer for the key.",
 								  owners->n, owners->n)));
 }
@@ -201,7 +206,8 @@ execute(SPIPlanPtr plan, Datum *args, const char *nulls)
 		elog(ERROR, "could not execute a statement of a store");
 	if (SPI_processed > 0)
 		value = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
-	return isnull ? (Datum) 0 : SPI_datumTransfer(PointerGetDatum(PG_DETOAST_DATUM(value)), false, -1);
+	return isnull ? (Datum) 0 :
+					SPI_datumTransfer(PointerGetDatum(PG_DETOAST_DATUM(value)), false, -1);
 }
 
 CVG_FUNCTION(store_put)
@@ -256,7 +262,8 @@ compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 	if (n == 0)
 		return;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	strlcpy(peer, db->members[others[pg_prng_uint32(&pg_global_prng_state) % n]].node_name, CVG_NAME_LEN);
+	strlcpy(peer, db->members[others[pg_prng_uint32(&pg_global_prng_state) % n]].node_name,
+			CVG_NAME_LEN);
 	LWLockRelease(&db->lock);
 	rel = table_open(relid, AccessShareLock);
 	info = cvg_rel(rel);
@@ -304,9 +311,11 @@ CVG_FUNCTION(store_get)
 	alone = wants.level == CVG_LEVEL_ANY || (wants.level == CVG_LEVEL_ONE && store->copies == 0);
 	if (!alone || compares)
 		find_owners(db, PG_GETARG_CVG_SLICE(1), store->copies, wants.level, &owners);
-	if (!alone && !answers_alone(wants.level, &owners) && !(store->copies == 0 && cvg_transaction_has_waited(level)))
+	if (!alone && !answers_alone(wants.level, &owners) &&
+		!(store->copies == 0 && cvg_transaction_has_waited(level)))
 	{
-		cvg_level_await(db, level, &wants, IsolationUsesXactSnapshot() ? GetActiveSnapshot() : InvalidSnapshot);
+		cvg_level_await(db, level, &wants,
+						IsolationUsesXactSnapshot() ? GetActiveSnapshot() : InvalidSnapshot);
 		value = execute(store->get, &key, NULL);
 	}
 	SPI_finish();
@@ -375,11 +384,15 @@ CVG_FUNCTION(set_copies)
 	PG_RETURN_VOID();
 }
 
-/* Move the placement of each table's former names, unless they are in use again, to its current name. */
+/*
+ * Move the placement of each table's former names, unless they are in use again, to its current
+ * name.
+ */
 void
 cvg_stores_follow(void)
 {
-	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA || !cvg_placement_any())
+	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+		!cvg_placement_any())
 		return;
 	foreach_oid(relid, cvg_registered_tables())
 	{

@@ -89,8 +89,8 @@ CVG_FUNCTION(facts_valid_since)
 }
 
 /*
- * Is it a table that the application may expect to be replicated?  Not if a migration tool keeps its
- * records there.  False also while it is locked: check() waits for no migration.
+ * Is it a table that the application may expect to be replicated?  Not if a migration tool keeps
+ * its records there.  False also while it is locked: check() waits for no migration.
  */
 CVG_FUNCTION(is_application_table)
 {

@@ -57,23 +57,23 @@ CVG_FUNCTION(stat_get_consistency)
 	{
 		const CvgLevelStats *s = &levels[i];
 
-		if (s->commits + s->statements + s->within_bound + s->waited_for_bound + s->beyond_bound > 0)
-			cvg_put_row(fcinfo,
-						cvg_col_text(cvg_level_name(i)),
-						cvg_col_int8(s->commits),
-						cvg_col_int8(s->statements),
-						cvg_col_int8(s->reached),
-						cvg_col_int8(s->timeouts),
-						cvg_col_quantiles(&s->waits),
-						cvg_col_int8(s->within_bound),
-						cvg_col_int8(s->waited_for_bound),
+		if (s->commits + s->statements + s->within_bound + s->waited_for_bound + s->beyond_bound >
+			0)
+			cvg_put_row(fcinfo, cvg_col_text(cvg_level_name(i)), cvg_col_int8(s->commits),
+						cvg_col_int8(s->statements), cvg_col_int8(s->reached),
+						cvg_col_int8(s->timeouts), cvg_col_quantiles(&s->waits),
+						cvg_col_int8(s->within_bound), cvg_col_int8(s->waited_for_bound),
 						cvg_col_int8(s->beyond_bound),
-						cvg_col_ms((double) s->staleness_us / Max(s->staleness_known, 1), s->staleness_known));
+						cvg_col_ms((double) s->staleness_us / Max(s->staleness_known, 1),
+								   s->staleness_known));
 	}
 	return (Datum) 0;
 }
 
-/* The level that "adaptive" stands for now, since when, and how often it has changed for each reason. */
+/*
+ * The level that "adaptive" stands for now, since when, and how often it has changed for each
+ * reason.
+ */
 CVG_FUNCTION(adaptive_level)
 {
 	CvgDb	   *db = cvg_db();

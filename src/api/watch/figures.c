@@ -24,9 +24,11 @@ put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
 
 	for (int i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
 		buckets[i] = Int64GetDatum(h->buckets[i]);
-	array = construct_array(buckets, CVG_HISTOGRAM_BUCKETS, INT8OID, sizeof(int64), true, TYPALIGN_DOUBLE);
-	cvg_put_row(fcinfo, cvg_col(CStringGetTextDatum(name)), cvg_col_int8(h->n), cvg_col_quantiles(h),
-				cvg_col_ms((double) h->max, h->n), cvg_col(PointerGetDatum(array)));
+	array = construct_array(buckets, CVG_HISTOGRAM_BUCKETS, INT8OID, sizeof(int64), true,
+							TYPALIGN_DOUBLE);
+	cvg_put_row(fcinfo, cvg_col(CStringGetTextDatum(name)), cvg_col_int8(h->n),
+				cvg_col_quantiles(h), cvg_col_ms((double) h->max, h->n),
+				cvg_col(PointerGetDatum(array)));
 }
 
 /* Does a current member write under this replica id? */
@@ -105,9 +107,10 @@ CVG_FUNCTION(staleness_probability)
  */
 
 /*
- * Rounds until each of n nodes has everyone's writes, when each pulls from f random others; docs/scale.md
- * has the measurements.  The terms are the rounds until someone picks the unluckiest writer, until most
- * nodes have its write (f + 1 times as many each round), and until the last node picks one of those.
+ * Rounds until each of n nodes has everyone's writes, when each pulls from f random others;
+ * docs/scale.md has the measurements.  The terms are the rounds until someone picks the unluckiest
+ * writer, until most nodes have its write (f + 1 times as many each round), and until the last node
+ * picks one of those.
  */
 static double
 random_rounds(int n, int f)
@@ -140,7 +143,8 @@ rounds(int n, const char *topology)
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			 errmsg("unknown topology \"%s\"", topology),
-			 errhint("It is \"mesh\", \"star\", \"ring\", \"chain\", or \"random 2\", where each node asks 2 others at a time.")));
+			 errhint("It is \"mesh\", \"star\", \"ring\", \"chain\", or \"random 2\", "
+					 "where each node asks 2 others at a time.")));
 }
 
 CVG_FUNCTION(estimate_convergence)

@@ -3,16 +3,17 @@
  * verdict.c
  *	  Is everything in sync?  The single answer behind converge.check() and sync_status().
  *
- * Silence proves nothing, so the answer is yes only if every member has reported recently, has all our
- * commits, and we have all of its own.  That is never true while others keep writing.  So a caller with
- * "patience" gets an answer about what was committed when it asked: members are asked as in sync.c, and
- * those with a direct link must have answered since.  So must a peer whose link is down, through others.
+ * Silence proves nothing, so the answer is yes only if every member has reported recently, has all
+ * our commits, and we have all of its own.  That is never true while others keep writing.  So a
+ * caller with "patience" gets an answer about what was committed when it asked: members are asked
+ * as in sync.c, and those with a direct link must have answered since.  So must a peer whose link
+ * is down, through others.
  *
- * At any one moment, entries in transit look like stuck ones.  The members' slots record when they last
- * made progress (figures.c).
+ * At any one moment, entries in transit look like stuck ones.  The members' slots record when they
+ * last made progress (figures.c).
  *
- * A patient caller also waits for the peers' facts (group/facts.c) from after they have applied those
- * commits, so that the facts include any table that came with them.
+ * A patient caller also waits for the peers' facts (group/facts.c) from after they have applied
+ * those commits, so that the facts include any table that came with them.
  *
  *-------------------------------------------------------------------------
  */
@@ -224,9 +225,9 @@ in_words(const Verdict *v)
 	if (v->stalled.n > 0)
 		return (CvgSyncFinding) {
 			"replication_stalled", "stalled",
-			psprintf("replication with %s is stalled: %s", list_nodes(&v->stalled), describe_lag(v)),
-			"See state, last_error and blocked_by in converge.stat_peers on both sides."
-		};
+			psprintf("replication with %s is stalled: %s", list_nodes(&v->stalled),
+					 describe_lag(v)),
+			"See state, last_error and blocked_by in converge.stat_peers on both sides."};
 	if (v->syncing.n > 0)
 		return (CvgSyncFinding) {
 			"replication_lag", "syncing",
@@ -270,8 +271,8 @@ CVG_FUNCTION(sync_verdict)
 	Verdict    *v = palloc0_object(Verdict);
 	CvgSyncFinding words = judge(cvg_interval_us(PG_GETARG_INTERVAL_P(0)), v);
 
-	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding), cvg_col_text(words.hint),
-						  cvg_col(Int32GetDatum(v->members)),
+	return cvg_return_row(fcinfo, cvg_col_text(words.state), cvg_col_text(words.finding),
+						  cvg_col_text(words.hint), cvg_col(Int32GetDatum(v->members)),
 						  cvg_col_names(&v->silent),
 						  cvg_col_names(v->stalled.n > 0 ? &v->stalled : &v->syncing),
 						  cvg_col_if(v->heard_at != 0, Int64GetDatum(v->here)),
@@ -285,9 +286,9 @@ CVG_FUNCTION(sync_verdict)
  */
 
 /*
- * The health check for load balancers.  It uses only the members' recent reports.  A silent member does
- * not count against this node, or one failure would make all nodes unready; but a node that hears nobody
- * is not ready.  A max_lag of -1 allows any lag.  The caller holds db->lock.
+ * The health check for load balancers.  It uses only the members' recent reports.  A silent member
+ * does not count against this node, or one failure would make all nodes unready; but a node that
+ * hears nobody is not ready.  A max_lag of -1 allows any lag.  The caller holds db->lock.
  */
 static bool
 keeps_up(CvgDb *db, int64 max_lag)
@@ -328,7 +329,8 @@ CVG_FUNCTION(ready)
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("parameter \"%s\" must not be negative", "max_lag")));
 	}
-	if (db == NULL || !db->ready || !db->members_read || !cvg_ready || !cvg_exchange || !cvg_writes_reach_group(db))
+	if (db == NULL || !db->ready || !db->members_read || !cvg_ready || !cvg_exchange ||
+		!cvg_writes_reach_group(db))
 		PG_RETURN_BOOL(false);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	ready = db->join.state == CVG_JOIN_NONE && keeps_up(db, max_lag);

@@ -111,8 +111,9 @@ read_base(const CvgDocOrder *order, Reader *r, int64 from, int64 to, CvgBuf *out
 		if (from >= end)
 			*r = (Reader) {r->span + 1};
 		else if (s->text != NULL)
-			cvg_print_slice(out, text_range(cvg_slice(s->text, s->nbytes), s->len, &r->pos,
-											(uint32) (from - s->number), (uint32) (end - s->number)));
+			cvg_print_slice(out,
+							text_range(cvg_slice(s->text, s->nbytes), s->len, &r->pos,
+									   (uint32) (from - s->number), (uint32) (end - s->number)));
 		from = Max(from, end);
 	}
 }
@@ -245,7 +246,8 @@ add_text(CvgOpenDoc *o, CvgDocInsertion *insertion, CvgSlice text, uint32 len)
 static CvgDocPiece
 new_insertion(CvgOpenDoc *o, CharId first, const CvgDocHunk *hunk, CvgSlice text, uint32 len)
 {
-	CvgDocInsertion new = {first.replica, first.stamp, first.offset, .goes_on = hunk == NULL, .text = cvg_new_buf()};
+	CvgDocInsertion new = {first.replica, first.stamp, first.offset, .goes_on = hunk == NULL,
+						   .text = cvg_new_buf()};
 	CvgDocInsertion *insertion = CVG_PUSH(o->insertions, o->ninsertions, o->max_insertions);
 
 	*insertion = new;
@@ -276,7 +278,8 @@ place_between(const CvgOpenDoc *o, const CvgDocPiece *last, const CvgDocPiece *r
 }
 
 static void
-insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position, CvgSlice text, uint32 len)
+insert_at(CvgOpenDoc *o, CvgDocVersion *v, Writer *writer, int64 position, CvgSlice text,
+		  uint32 len)
 {
 	const CvgDocPiece *left = NULL;
 	const CvgDocPiece *right = v->pieces;
@@ -404,7 +407,8 @@ static int
 cut_equal_ends(CvgSlice *a, CvgSlice *b)
 {
 	size_t		start = cvg_common_start(a->data, b->data, Min(a->len, b->len));
-	size_t		end = cvg_common_end(a->data + a->len, b->data + b->len, Min(a->len, b->len) - start);
+	size_t		end = cvg_common_end(a->data + a->len, b->data + b->len,
+									 Min(a->len, b->len) - start);
 	int			chars;
 
 	/* whole characters only */

@@ -65,8 +65,10 @@ collect_changes(Save *save, const CvgDocPiece *p)
 	{
 		CvgDocInsertion *insertion = &save->o->insertions[p->source];
 
-		add_change(save, (Change) {insertion->replica, insertion->stamp, insertion->offset + (uint32) p->from,
-				   insertion->offset + (uint32) p->to, p->dead, insertion});
+		add_change(save,
+				   (Change) {insertion->replica, insertion->stamp,
+							insertion->offset + (uint32) p->from,
+							insertion->offset + (uint32) p->to, p->dead, insertion});
 	}
 	else if (p->dead)
 		collect_deleted(save, p->from, p->to);
@@ -132,7 +134,8 @@ put_dead(Save *save, const CvgDocWrite *base, const Change *c, const Change *end
 static CvgSlice
 text_of(const Change *c)
 {
-	return cvg_doc_inserted(c->insertion, c->from - c->insertion->offset, c->to - c->insertion->offset);
+	return cvg_doc_inserted(c->insertion, c->from - c->insertion->offset,
+							c->to - c->insertion->offset);
 }
 
 static void

@@ -149,7 +149,8 @@ next_update(CvgRecent *it)
 	it->u.kind = (int) (code & WAS_RESET);
 	it->u.amount = cvg_get_signed(&it->r);
 	cvg_reader_fail_if(&it->r, step == 0 || it->u.amount == 0, CVG_E_NOT_CANONICAL);
-	cvg_reader_fail_if(&it->r, pg_add_s64_overflow(it->u.stamp, step, &it->u.stamp), CVG_E_OVERFLOW);
+	cvg_reader_fail_if(&it->r, pg_add_s64_overflow(it->u.stamp, step, &it->u.stamp),
+					   CVG_E_OVERFLOW);
 	return cvg_reader_ok(&it->r);
 }
 
@@ -336,7 +337,8 @@ counter_reset(CvgReader r, CvgBuf *out)
 		while (next_update(&it))
 			seen += it.u.amount;
 		cvg_put_slice(out, part.id);
-		last = put_totals(out, t.base, prefix_max(t.reset, (Prefix) {it.u.stamp, cvg_clamp_int64(seen)}));
+		last = put_totals(out, t.base,
+						  prefix_max(t.reset, (Prefix) {it.u.stamp, cvg_clamp_int64(seen)}));
 		for (it = part.recent; next_update(&it); last = it.u.stamp)
 		{
 			it.u.kind = WAS_RESET;
@@ -420,4 +422,5 @@ static const CvgCounterOps parts = {
 	.counter = &parts
 
 const CvgCrdtOps cvg_gcounter_ops = {CVG_CRDT_NAMED(CVG_CRDT_GCOUNTER, "gcounter", 0), COUNTER_OPS};
-const CvgCrdtOps cvg_pncounter_ops = {CVG_CRDT_NAMED(CVG_CRDT_PNCOUNTER, "pncounter", 0), COUNTER_OPS};
+const CvgCrdtOps cvg_pncounter_ops = {CVG_CRDT_NAMED(CVG_CRDT_PNCOUNTER, "pncounter", 0),
+									  COUNTER_OPS};

@@ -59,7 +59,8 @@ put_joined(CvgBuf *out, CvgPayload kind, const CvgDotted *a, const CvgDotted *b)
 }
 
 int
-cvg_dots_merge(CvgPayload kind, CvgReader a, CvgReader b, const CvgDead *dead_a, const CvgDead *dead_b, CvgBuf *out)
+cvg_dots_merge(CvgPayload kind, CvgReader a, CvgReader b, const CvgDead *dead_a,
+			   const CvgDead *dead_b, CvgBuf *out)
 {
 	CvgDotted	ia;
 	CvgDotted	ib;
@@ -99,7 +100,8 @@ cvg_dots_delta(CvgPayload kind, CvgReader old, CvgReader new, CvgBuf *out)
 
 		while (has_old && cvg_dot_id_cmp(io.dot, in.dot) < 0)
 			has_old = cvg_dots_next(&old, kind, &io);
-		c = has_old && cvg_dot_id_cmp(io.dot, in.dot) == 0 ? cvg_slice_cmp(io.payload, in.payload) : -1;
+		c = has_old && cvg_dot_id_cmp(io.dot, in.dot) == 0 ? cvg_slice_cmp(io.payload, in.payload) :
+															 -1;
 		if (c == 0 || (c > 0 && kind != CVG_PAYLOAD_SNAPSHOT))
 			continue;
 		cvg_dots_put(out, kind, &in);
@@ -210,7 +212,8 @@ dotted_check(CvgReader *r)
 
 	for (; cvg_dotted_next(r, &item); previous = item.dot)
 	{
-		if (item.dot.stamp == 0 || cvg_dot_id_cmp(previous, item.dot) >= 0 || cvg_is_dead(&dead, item.dot))
+		if (item.dot.stamp == 0 || cvg_dot_id_cmp(previous, item.dot) >= 0 ||
+			cvg_is_dead(&dead, item.dot))
 			cvg_reader_fail(r, CVG_E_NOT_CANONICAL);
 		cvg_reader_fail_if(r, !payload_valid(cvg_crdt_tag(r), item.payload), CVG_E_MALFORMED);
 	}
@@ -342,7 +345,8 @@ cvg_register_set(CvgSlice reg, CvgDot dot, CvgSlice payload, CvgBuf *out)
 
 	if (!cvg_replica_id_valid(dot.replica))
 		return CVG_E_BAD_ID;
-	if (lww ? cvg_register_get(reg, &old) && !is_later(old, new) : dot.stamp <= cvg_crdt_latest(reg))
+	if (lww ? cvg_register_get(reg, &old) && !is_later(old, new) :
+			  dot.stamp <= cvg_crdt_latest(reg))
 		return CVG_E_FORBIDDEN;
 	cvg_crdt_put_header_of(reg, out);
 	if (!lww)
@@ -358,8 +362,10 @@ register_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 	CvgDotted	wanted;
 
 	if (!cvg_register_get(new, &wanted))
-		return old.data[1] == CVG_CRDT_MVREG ? cvg_crdt_reset(old, out) : cvg_crdt_put_unchanged(old, out);
-	if (cvg_register_count(old) == 1 && cvg_register_get(old, &is) && cvg_slice_eq(is.payload, wanted.payload))
+		return old.data[1] == CVG_CRDT_MVREG ? cvg_crdt_reset(old, out) :
+											   cvg_crdt_put_unchanged(old, out);
+	if (cvg_register_count(old) == 1 && cvg_register_get(old, &is) &&
+		cvg_slice_eq(is.payload, wanted.payload))
 		return cvg_crdt_put_unchanged(old, out);
 	return cvg_register_set(old, cvg_next_dot(dots), wanted.payload, out);
 }
@@ -444,7 +450,8 @@ change_flag(CvgSlice flag, bool wanted, CvgDotSupply *dots, CvgBuf *out)
 {
 	if (cvg_flag_value(flag) == wanted)
 		return cvg_crdt_put_unchanged(flag, out);
-	return cvg_flag_set(flag, wanted || flag.data[1] == CVG_CRDT_DWFLAG ? cvg_next_dot(dots) : CVG_NO_DOT,
+	return cvg_flag_set(flag,
+						wanted || flag.data[1] == CVG_CRDT_DWFLAG ? cvg_next_dot(dots) : CVG_NO_DOT,
 						wanted, out);
 }
 
@@ -458,9 +465,11 @@ flag_assign(CvgSlice old, CvgSlice new, CvgDotSupply *dots, CvgBuf *out)
 static CvgStatus
 flag_parse_plain(const CvgCrdtOps *ops, CvgScanner *s, CvgDotSupply *dots, CvgBuf *out)
 {
-	bool		enabled = cvg_scan_word(s, "true") || cvg_scan_word(s, "t") || cvg_scan_word(s, "on");
+	bool		enabled = cvg_scan_word(s, "true") || cvg_scan_word(s, "t") ||
+		cvg_scan_word(s, "on");
 
-	if (!enabled && !cvg_scan_word(s, "false") && !cvg_scan_word(s, "f") && !cvg_scan_word(s, "off"))
+	if (!enabled && !cvg_scan_word(s, "false") && !cvg_scan_word(s, "f") &&
+		!cvg_scan_word(s, "off"))
 		return CVG_E_SYNTAX;
 	return cvg_scan_at_end(s) ? change_flag(ops->bottom, enabled, dots, out) : CVG_E_SYNTAX;
 }
@@ -522,5 +531,7 @@ const CvgCrdtOps cvg_mvreg_ops = {
 	.parse = dotted_parse,
 };
 
-const CvgCrdtOps cvg_ewflag_ops = {CVG_CRDT_NAMED(CVG_CRDT_EWFLAG, "ewflag", 1), DOTTED_OPS, FLAG_OPS};
-const CvgCrdtOps cvg_dwflag_ops = {CVG_CRDT_NAMED(CVG_CRDT_DWFLAG, "dwflag", 1), DOTTED_OPS, FLAG_OPS};
+const CvgCrdtOps cvg_ewflag_ops = {CVG_CRDT_NAMED(CVG_CRDT_EWFLAG, "ewflag", 1), DOTTED_OPS,
+								   FLAG_OPS};
+const CvgCrdtOps cvg_dwflag_ops = {CVG_CRDT_NAMED(CVG_CRDT_DWFLAG, "dwflag", 1), DOTTED_OPS,
+								   FLAG_OPS};

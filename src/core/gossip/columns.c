@@ -3,15 +3,18 @@
  * columns.c
  *	  Matching the columns of another definition of a table to ours.
  *
- * Records with number 0 are from before 0.3.0, or from a group with such members.  Descriptors of that
- * time have no numbers either, so such a record also matches number 1, which is never written.
+ * Records with number 0 are from before 0.3.0, or from a group with such members.  Descriptors of
+ * that time have no numbers either, so such a record also matches number 1, which is never written.
  *
  *-------------------------------------------------------------------------
  */
 #include "core/gossip/columns.h"
 #include "core/gossip/tables.h"
 
-/* A column that was already dropped when the table was restored from a dump has an impossible attnum. */
+/*
+ * A column that was already dropped when the table was restored from a dump has an impossible
+ * attnum.
+ */
 #define IS_GONE(attnum)		((attnum) > 1600)
 
 /* A column's first record with this name, or with any name if that is NULL. */
@@ -86,7 +89,8 @@ past_number(const CvgPastColumn *past, int npast, const CvgPastColumn *column)
 	for (int i = 0; i < npast; i++)
 	{
 		if (past[i].attnum != column->attnum && cvg_slice_eq(past[i].name, column->name) &&
-			&past[i] == first_named(past, npast, past[i].attnum, &column->name) && is_before(&past[i], first))
+			&past[i] == first_named(past, npast, past[i].attnum, &column->name) &&
+			is_before(&past[i], first))
 			number++;
 	}
 	return number;
@@ -165,10 +169,15 @@ cvg_type_same(CvgSlice a, CvgSlice b)
 		return true;
 	bare_a = cvg_type_bare(a);
 	bare_b = cvg_type_bare(b);
-	/* a bare name matches one with details, except for an enum, which has details only if labels were reused */
+
+	/*
+	 * a bare name matches one with details, except for an enum, which has details only if labels
+	 * were reused
+	 */
 	if (bare_a.len < a.len && bare_b.len < b.len)
 		return false;
-	if ((bare_a.len < a.len && a.data[bare_a.len] == '{') || (bare_b.len < b.len && b.data[bare_b.len] == '{'))
+	if ((bare_a.len < a.len && a.data[bare_a.len] == '{') ||
+		(bare_b.len < b.len && b.data[bare_b.len] == '{'))
 		return false;
 	return cvg_slice_eq(bare_a, bare_b);
 }
@@ -185,7 +194,8 @@ typedef struct Past
 	int			n;
 	int		   *number;			/* by record */
 	int		   *same;			/* by record: the first one of the same column */
-	const CvgPastColumn **valid;	/* at the moment looked at, by first record; NULL: was not there */
+	const CvgPastColumn **valid;	/* at the moment looked at, by first record; NULL: was not
+									 * there */
 	int			nvalid;
 } Past;
 
@@ -210,7 +220,8 @@ static bool
 answers(const Past *p, const CvgPastColumn *column, const CvgColumn *theirs)
 {
 	return cvg_slice_eq(column->name, theirs->name) &&
-		(p->number[column - p->records] == theirs->number || (column->number == 0 && theirs->number == 1));
+		(p->number[column - p->records] == theirs->number ||
+		 (column->number == 0 && theirs->number == 1));
 }
 
 /* Was the table at that moment what the definition says?  Fills in then[]. */
@@ -234,7 +245,9 @@ is_equal(const Past *p, const CvgDescriptor *theirs, const CvgPastColumn **then)
 	return true;
 }
 
-/* Find a column by name and number alone.  Prefer a record with the same type, and then the latest. */
+/*
+ * Find a column by name and number alone.  Prefer a record with the same type, and then the latest.
+ */
 static const CvgPastColumn *
 find_column(const Past *p, const CvgColumn *theirs)
 {
@@ -281,7 +294,8 @@ free_past(Past *p)
 }
 
 void
-cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs, const CvgPastColumn **then)
+cvg_past_find(const CvgPastColumn *past, int npast, const CvgDescriptor *theirs,
+			  const CvgPastColumn **then)
 {
 	CvgStamp	at = PG_INT64_MAX;
 	bool		equal = false;
@@ -326,7 +340,9 @@ has_key(const Past *p, const CvgDescriptor *theirs)
 	for (int i = 0; i < p->n; i++)
 	{
 		const CvgPastColumn *column = p->valid[i];
-		int			at = column != NULL && column->unit == 0 ? cvg_descriptor_column(theirs, column->name) : -1;
+		int			at = column != NULL && column->unit == 0 ?
+			cvg_descriptor_column(theirs, column->name) :
+			-1;
 
 		if (at < 0 || (theirs->columns[at].flags & CVG_COL_GENERATED))
 			continue;
@@ -381,7 +397,8 @@ cvg_past_had_key(const CvgPastColumn *past, int npast, const CvgDescriptor *thei
 }
 
 int
-cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then, const CvgPastColumn **steps)
+cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then,
+			   const CvgPastColumn **steps)
 {
 	int			n = 0;
 
@@ -389,7 +406,8 @@ cvg_past_steps(const CvgPastColumn *past, int npast, const CvgPastColumn *then, 
 	{
 		int			at = n;
 
-		if (past[i].attnum != then->attnum || past[i].derived == NULL || past[i].since <= then->since)
+		if (past[i].attnum != then->attnum || past[i].derived == NULL ||
+			past[i].since <= then->since)
 			continue;
 		for (; at > 0 && steps[at - 1]->since > past[i].since; at--)
 			steps[at] = steps[at - 1];

@@ -14,10 +14,10 @@
  * the question, which carries the latest of them, and the peer answers only when the transactions
  * that were writing to the table have ended.
  *
- * That is not enough if a member was not asked, for its writes may still be on their way.  Nor is it
- * with update_wins, where any write that a delete has not seen brings the row back, or with
- * strategies, where a counter would add the copy to what it has counted.  Then the
- * copy is not written at all: its rows are *adopted*, with the states that they have at the peer.
+ * That is not enough if a member was not asked, for its writes may still be on their way.  Nor is
+ * it with update_wins, where any write that a delete has not seen brings the row back, or with
+ * strategies, where a counter would add the copy to what it has counted.  Then the copy is not
+ * written at all: its rows are *adopted*, with the states that they have at the peer.
  *
  *-------------------------------------------------------------------------
  */
@@ -38,7 +38,8 @@ typedef struct CvgHoldsOps
 } CvgHoldsOps;
 
 /* The answer to a question with this stamp: a digest, or nothing if the table has no say. */
-extern CvgSlice cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replicated, CvgStamp stamp);
+extern CvgSlice cvg_copy_answer(const CvgHoldsOps *ops, void *table, bool replicated,
+								CvgStamp stamp);
 
 /* ---- the node that calls replicate() ---- */
 
@@ -84,7 +85,8 @@ typedef enum CvgCopyFate
 {
 	CVG_COPY_LOG,				/* the rows are inserts, with the reserved stamps */
 	CVG_COPY_ADOPT,				/* they take their values and states from CvgCopy.peer */
-	CVG_COPY_CHANGED			/* they were written here since the question: adopting would lose that */
+	CVG_COPY_CHANGED			/* they were written here since the question: adopting would lose
+								 * that */
 } CvgCopyFate;
 
 /* Call when the table is locked against writers. */

@@ -16,10 +16,11 @@ is_absent(const CvgSight *sight, const CvgSight *other)
 }
 
 /*
- * Could the node that has nothing have deleted the other's row and forgotten it?  Yes, if its own stable clock covers
- * the row.  The other's stable clock may be newer, and counts only if the tombstone can be this row's.  It cannot if
- * the row contains it: the row was written over it, and is on its way.  A row that was read last may also have been
- * inserted after the tombstone was forgotten there, so in that case the tombstone must contain the row.
+ * Could the node that has nothing have deleted the other's row and forgotten it?  Yes, if its own
+ * stable clock covers the row.  The other's stable clock may be newer, and counts only if the
+ * tombstone can be this row's.  It cannot if the row contains it: the row was written over it, and
+ * is on its way.  A row that was read last may also have been inserted after the tombstone was
+ * forgotten there, so in that case the tombstone must contain the row.
  */
 static bool
 may_be_forgotten(const CvgSight *absent, const CvgSight *other, bool row_was_last)
@@ -66,7 +67,8 @@ is_live(const CvgSight *sight)
 static CvgDifference
 difference_by_hand(const CvgSight *it, const CvgSight *other, CvgDifference lost_by_other)
 {
-	if (!other->by_hand && !is_absent(other, it) && !cvg_rowstate_covered(other->state, it->horizon))
+	if (!other->by_hand && !is_absent(other, it) &&
+		!cvg_rowstate_covered(other->state, it->horizon))
 		return CVG_DIFFERS_YET;
 	return is_live(other) ? CVG_DIFFERS_NOT : lost_by_other;
 }

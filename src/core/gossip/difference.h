@@ -32,7 +32,8 @@ typedef struct CvgSight
 {
 	CvgSlice	horizon;		/* vclock of stamps; read first */
 	bool		deleted;		/* there is a tombstone, and this is its state */
-	bool		by_hand;		/* there is a row without a state, written behind the extension's back */
+	bool		by_hand;		/* there is a row without a state, written behind the extension's
+								 * back */
 	bool		vague;			/* of an older release, which shows no tombstone beside a row */
 	CvgSlice	state;			/* empty: neither a tombstone nor a row with a clock */
 	CvgSlice	stable;			/* vclock of stamps; read last */
@@ -46,7 +47,8 @@ typedef enum CvgDifference
 	CVG_LOST_SECOND,
 	CVG_LOST_BOTH,				/* each has lost something that the other has */
 	CVG_GONE,					/* one has the row, the other had it or never got it */
-	CVG_DIFFERS_CONTENT			/* for callers that compare values: both have the row, and they are not the same */
+	CVG_DIFFERS_CONTENT			/* for callers that compare values: both have the row, and they are
+								 * not the same */
 } CvgDifference;
 
 /* The second view must have been taken after the first. */
@@ -55,13 +57,17 @@ extern CvgDifference cvg_row_difference(const CvgSight *first, const CvgSight *s
 /* Which version a repair keeps. */
 typedef enum CvgKeep
 {
-	CVG_KEEP_PROVEN,			/* automatic: repair only what clocks, or a tombstone beside the row, prove */
-	CVG_KEEP_KNOWN,				/* also keep rows without a state where the other node has nothing */
+	CVG_KEEP_PROVEN,			/* automatic: repair only what clocks, or a tombstone beside the
+								 * row, prove */
+	CVG_KEEP_KNOWN,				/* also keep rows without a state where the other node has
+								 * nothing */
 	CVG_KEEP_HERE,
 	CVG_KEEP_THERE
 } CvgKeep;
 
-/* Repairs for a row in which we differ from a peer, as bits.  None means that a person must decide. */
+/*
+ * Repairs for a row in which we differ from a peer, as bits.  None means that a person must decide.
+ */
 #define CVG_MEND_SAY		1	/* we log what we have of it again (table/relog.h), */
 #define CVG_MEND_ASK		2	/* the peer does; */
 #define CVG_MEND_WRITE		4	/* our row is written anew, over what the peer has, */
@@ -69,6 +75,7 @@ typedef enum CvgKeep
 #define CVG_MEND_THERE		16	/* the peer has to do that */
 
 /* "here" must have been the first argument of cvg_row_difference(). */
-extern int	cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *there, CvgKeep keep);
+extern int	cvg_row_mend(CvgDifference difference, const CvgSight *here, const CvgSight *there,
+						 CvgKeep keep);
 
 #endif							/* CVG_CORE_GOSSIP_DIFFERENCE_H */

@@ -77,7 +77,8 @@ cvg_facts_decode(CvgSlice bytes, CvgFacts *facts, CvgError *err)
 	cvg_get_version(&r, FACTS_VERSION);
 	facts->received = get_time(&r);
 	facts->sent = get_time(&r);
-	facts->nclocks = (int) cvg_get_varint_max(&r, Min(MAX_CLOCKS, (r.len - r.pos) / MIN_CLOCK_SIZE));
+	facts->nclocks = (int) cvg_get_varint_max(&r,
+											  Min(MAX_CLOCKS, (r.len - r.pos) / MIN_CLOCK_SIZE));
 	facts->clocks = facts->nclocks > 0 ? palloc0(sizeof(CvgClockOf) * facts->nclocks) : NULL;
 	for (int i = 0; i < facts->nclocks; i++)
 	{

@@ -59,9 +59,12 @@ cvg_needs_echoes(bool is_there, bool pulls)
 	return is_there && !pulls;
 }
 
-/* A question goes to all.  An answer goes to the node that asked if we serve it, and else to all. */
+/*
+ * A question goes to all.  An answer goes to the node that asked if we serve it, and else to all.
+ */
 CvgNews
-cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks, uint64 pulls, int nmembers)
+cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
+			   uint64 pulls, int nmembers)
 {
 	CvgNews		news = {.all = now[x] > Max(before[x], CVG_ASKS_NOTHING)};
 
@@ -126,7 +129,8 @@ note_answer(CvgHeard *heard, const CvgReport *report, int64 sent_at, int64 here)
 }
 
 bool
-cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks, int64 here)
+cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks,
+			   int64 here)
 {
 	bool		news = reply.kick > heard->kick || reply.heard > heard->ours;
 

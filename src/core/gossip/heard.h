@@ -3,16 +3,17 @@
  * heard.h
  *	  Knowing whether a member has answered a question, and how old our copy of its data is.
  *
- * A member that is linked with us answers a kick with its next message.  The others answer by echoes: a
- * node's reports say which report it has last heard from each node that wants to know, and what it has
- * asked itself.  New questions and their answers are passed on at once.
+ * A member that is linked with us answers a kick with its next message.  The others answer by
+ * echoes: a node's reports say which report it has last heard from each node that wants to know,
+ * and what it has asked itself.  New questions and their answers are passed on at once.
  *
  * Echoes are entries in the horizon clock of a report, under "~" and the node's name; no replica id
- * begins with "~".  An older release takes them for unknown origins and leaves them out.  Our horizon
- * at such a node says as much, but it stands still while we have quarantined rows or have never written.
+ * begins with "~".  An older release takes them for unknown origins and leaves them out.  Our
+ * horizon at such a node says as much, but it stands still while we have quarantined rows or have
+ * never written.
  *
- * Reports are numbered by stamps, which other nodes' clocks can push ahead.  So times come from marks,
- * which record when a stamp was drawn.  All times are by a clock that cannot be set.
+ * Reports are numbered by stamps, which other nodes' clocks can push ahead.  So times come from
+ * marks, which record when a stamp was drawn.  All times are by a clock that cannot be set.
  *
  *-------------------------------------------------------------------------
  */
@@ -61,7 +62,8 @@ extern bool cvg_poll_answered(CvgPoll poll, const CvgHeard *heard);
 extern bool cvg_report_is_here(const CvgReported *member, const int64 *applied, int norigins);
 
 /* Does the member count for a level?  It has answered, and we have all that it had. */
-extern bool cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied, int norigins);
+extern bool cvg_poll_counts(CvgPoll poll, const CvgReported *member, const int64 *applied,
+							int norigins);
 
 /* Do we need echoes to hear this member's answers?  One that pulls from us answers a kick. */
 extern bool cvg_needs_echoes(bool is_there, bool pulls);
@@ -77,8 +79,8 @@ typedef struct CvgNews
  * A report of member x has come.  before, now: its echoes of all members; asks: the latest
  * questions of all members, that of x as it was; pulls: the members that we serve, as bits.
  */
-extern CvgNews cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now, const CvgStamp *asks,
-							  uint64 pulls, int nmembers);
+extern CvgNews cvg_heard_news(int x, const CvgStamp *before, const CvgStamp *now,
+							  const CvgStamp *asks, uint64 pulls, int nmembers);
 
 /* ---- our own reports ---- */
 
@@ -94,10 +96,14 @@ typedef struct CvgMarks
 	}			marks[CVG_MARKS];
 } CvgMarks;
 
-/* Record that a stamp was drawn at this time or later, unless the last mark is less than "gap" old. */
+/*
+ * Record that a stamp was drawn at this time or later, unless the last mark is less than "gap" old.
+ */
 extern void cvg_marks_add(CvgMarks *marks, CvgStamp stamp, int64 at, int64 gap);
 
-/* A report that echoes this stamp of ours was made after the returned time; 0: too long ago to say. */
+/*
+ * A report that echoes this stamp of ours was made after the returned time; 0: too long ago to say.
+ */
 extern int64 cvg_marks_time(const CvgMarks *marks, CvgStamp heard);
 
 /* ---- how old is what is here ---- */
@@ -114,9 +120,12 @@ typedef struct CvgReply
  * Take in a report.  here: the last entry of its node that we have.  True if it may answer a
  * question that was open.
  */
-extern bool cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const CvgMarks *marks, int64 here);
+extern bool cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply,
+						   const CvgMarks *marks, int64 here);
 
-/* How long ago is the latest moment as of which we have all that the member committed?  -1: never. */
+/*
+ * How long ago is the latest moment as of which we have all that the member committed?  -1: never.
+ */
 extern int64 cvg_heard_age(const CvgHeard *heard, int64 here, int64 now);
 
 #endif							/* CVG_CORE_GOSSIP_HEARD_H */

@@ -3,9 +3,9 @@
  * lag_control.h
  *	  How long a commit pauses while other nodes are too far behind (converge.max_lag).
  *
- * A member's lag is the age of the oldest entry of ours that it lacks.  That alone is a poor signal,
- * since it reflects what was written a whole lag ago: writers would alternate between full speed
- * and a standstill.  So the lag counts only as far as the member also needs that long for its
+ * A member's lag is the age of the oldest entry of ours that it lacks.  That alone is a poor
+ * signal, since it reflects what was written a whole lag ago: writers would alternate between full
+ * speed and a standstill.  So the lag counts only as far as the member also needs that long for its
  * present backlog, at the rate at which it has been applying.  That responds at once.
  *
  * The pause is proportional to the excess over the setting, and bounded.  The lag therefore

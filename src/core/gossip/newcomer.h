@@ -51,9 +51,11 @@ extern int64 cvg_newcomer_log_after(int64 acknowledged, int64 floor, int64 seq);
 
 /* ---- the node that joins ---- */
 
-/* Does the member count as caught up with?  in_touch: it has a link with us, in either direction. */
-extern bool cvg_member_is_covered(const CvgReported *member, bool in_touch, uint64 kick, const int64 *applied,
-								  int norigins);
+/*
+ * Does the member count as caught up with?  in_touch: it has a link with us, in either direction.
+ */
+extern bool cvg_member_is_covered(const CvgReported *member, bool in_touch, uint64 kick,
+								  const int64 *applied, int norigins);
 
 typedef struct CvgCatchUpOps
 {

@@ -81,12 +81,15 @@ begin(CvgPass *p)
 	p->rows = 0;
 	p->nblocked = p->blocks.n;
 	p->large = p->units[p->at].nparts > 0;
-	p->lock_timeout_ms = cvg_pass_is_single(p) ? Min(CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits, LOCK_TIMEOUT_MAX_MS) :
+	p->lock_timeout_ms = cvg_pass_is_single(p) ?
+		Min(CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits, LOCK_TIMEOUT_MAX_MS) :
 		LOCK_TIMEOUT_SEVERAL_MS;
 	p->step = CVG_PASS_BEGIN;
 }
 
-/* Wait briefly for missing dependencies, which another link may bring.  Else the rest is dropped. */
+/*
+ * Wait briefly for missing dependencies, which another link may bring.  Else the rest is dropped.
+ */
 static void
 await(CvgPass *p, int64 now)
 {
@@ -172,7 +175,8 @@ cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 		{
 			p->nentries++;
 			p->rows += u->nchanges;
-			enough = awaited || p->rows >= p->rules.batch_rows || (p->max_entries > 0 && p->nentries >= p->max_entries);
+			enough = awaited || p->rows >= p->rules.batch_rows ||
+				(p->max_entries > 0 && p->nentries >= p->max_entries);
 		}
 		if (verdict == CVG_ADMIT || verdict == CVG_COVERED)
 			u->state = CVG_UNIT_TRIED;
@@ -236,11 +240,13 @@ cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random)
 	p->blocks.n = p->nblocked;
 	if (p->nentries == 0 && p->at < p->nunits)
 		rows = p->units[p->at].nchanges;	/* of the one that failed */
-	if (!p->large && p->max_entries == 1 && rows > CVG_LARGE_ENTRY_ROWS && CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
+	if (!p->large && p->max_entries == 1 && rows > CVG_LARGE_ENTRY_ROWS &&
+		CVG_LOCK_TIMEOUT_ONE_MS << p->longer_waits < LOCK_TIMEOUT_MAX_MS)
 		p->longer_waits++;
 	p->max_entries = Max(p->nentries, 1);
 	p->at = p->start;
-	p->wait_ms = p->retries > 0 ? cvg_backoff_ms(p->retries, RETRY_BASE_MS, RETRY_MAX_MS, random) : 0;
+	p->wait_ms = p->retries > 0 ? cvg_backoff_ms(p->retries, RETRY_BASE_MS, RETRY_MAX_MS, random) :
+								  0;
 	p->retries++;
 	if (p->wait_ms > 0)
 		p->step = CVG_PASS_PAUSE;

@@ -26,10 +26,10 @@
  * invalid value is final.
  *
  * The retry holds only the entries before the one that failed, which then comes first in the next
- * transaction.  Each success doubles the number of entries.  After an exchange that ended with an error we
- * begin with one entry, so that only the bad one stays unapplied.  Users go first, so we do not wait long for
- * a lock; but an entry of many rows waits twice as long with each retry.  contention.h sees to it that
- * every entry gets through in the end.
+ * transaction.  Each success doubles the number of entries.  After an exchange that ended with an
+ * error we begin with one entry, so that only the bad one stays unapplied.  Users go first, so we
+ * do not wait long for a lock; but an entry of many rows waits twice as long with each retry.
+ * contention.h sees to it that every entry gets through in the end.
  *
  * Large entries.  A spilled entry comes last, and is only tried once all its parts are stored
  * here (parts.h).  It has a transaction to itself, which is repeated like any other.  An older
@@ -158,9 +158,10 @@ extern void cvg_pass_reset(CvgPass *p, bool ahead);
 extern void cvg_pass_start(CvgPass *p, int64 now);
 
 /*
- * Report the verdict after CVG_PASS_TRY or CVG_PASS_LOOK; a descriptor is CVG_COVERED once it is known.  "missing"
- * goes with CVG_WAIT_DEPS, and "awaited" says that somebody waits for the transaction to end.  Returns what the
- * caller should report; after CVG_BLOCK_END there is no next step.
+ * Report the verdict after CVG_PASS_TRY or CVG_PASS_LOOK; a descriptor is CVG_COVERED once it is
+ * known.  "missing" goes with CVG_WAIT_DEPS, and "awaited" says that somebody waits for the
+ * transaction to end.  Returns what the caller should report; after CVG_BLOCK_END there is no next
+ * step.
  */
 extern CvgBlockKind cvg_pass_tried(CvgPass *p, CvgVerdict verdict, const CvgClockEntry *missing,
 								   bool awaited, int64 now);
@@ -178,9 +179,10 @@ extern bool cvg_pass_failed(CvgPass *p, CvgFailure why, uint32 random);
 extern bool cvg_pass_unblock(CvgPass *p, int64 now);
 
 /*
- * May the next request go out before this answer is applied?  Its position is what has been received, so
- * entries dropped from this answer come again only after a request without a position.  A peer that always
- * has more would postpone that for ever, so we do not ask ahead while an origin waits.
+ * May the next request go out before this answer is applied?  Its position is what has been
+ * received, so entries dropped from this answer come again only after a request without a position.
+ * A peer that always has more would postpone that for ever, so we do not ask ahead while an origin
+ * waits.
  */
 extern bool cvg_pass_may_ask_ahead(const CvgPass *p, bool more);
 

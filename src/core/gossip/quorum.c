@@ -22,14 +22,18 @@
 #define MEASURE_ONE_IN	50
 #define CHANGE_US		INT64CONST(10000000)
 
-/* Count the voters in a datacenter, or ANYWHERE: all of them, or only those that have what is asked about. */
+/*
+ * Count the voters in a datacenter, or ANYWHERE: all of them, or only those that have what is asked
+ * about.
+ */
 static int
 count_voters(const CvgVoter *voters, int nvoters, int datacenter, bool only_having)
 {
 	int			n = 0;
 
 	for (int i = 0; i < nvoters; i++)
-		n += (datacenter == ANYWHERE || voters[i].datacenter == datacenter) && (voters[i].has || !only_having);
+		n += (datacenter == ANYWHERE || voters[i].datacenter == datacenter) &&
+			(voters[i].has || !only_having);
 	return n;
 }
 
@@ -85,7 +89,9 @@ cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int da
 	if (level == CVG_LEVEL_ONE)
 		return count_voters(voters, nvoters, ANYWHERE, true) > 0;
 	if (level == CVG_LEVEL_LOCAL_QUORUM)
-		return has_majority(voters, nvoters, count_voters(voters, nvoters, datacenter, false) > 0 ? datacenter : ANYWHERE);
+		return has_majority(voters, nvoters,
+							count_voters(voters, nvoters, datacenter, false) > 0 ? datacenter :
+																				   ANYWHERE);
 	return cvg_level_reached(level, voters, nvoters);
 }
 
@@ -129,7 +135,9 @@ judge(const CvgAdaptive *a)
 
 	if (a->one)
 		return a->nwaits >= RARE_ONE_IN && failed * RARE_ONE_IN < a->nwaits &&
-			count_above(a, FAST_US) * RARE_ONE_IN <= a->nwaits ? CVG_ADAPTIVE_BACK : CVG_ADAPTIVE_STAYS;
+				count_above(a, FAST_US) * RARE_ONE_IN <= a->nwaits ?
+			CVG_ADAPTIVE_BACK :
+			CVG_ADAPTIVE_STAYS;
 	if (a->nwaits >= 2 * FAILING_ONE_IN && failed * FAILING_ONE_IN >= a->nwaits)
 		return CVG_ADAPTIVE_FAILING;
 	if (a->nwaits >= RARE_ONE_IN && count_above(a, SLOW_US) * RARE_ONE_IN > a->nwaits)
@@ -168,13 +176,20 @@ cvg_adaptive_add(CvgAdaptive *a, int64 us, bool failed, int64 now)
 
 #define SPACES	" \t\r\n"
 
-/* Read a name, quoted or not, with the spaces around it.  The text ends with a NUL, so *s->p may always be read. */
+/*
+ * Read a name, quoted or not, with the spaces around it.  The text ends with a NUL, so *s->p may
+ * always be read.
+ */
 static void
 scan_name(CvgScanner *s, char *name)
 {
 	const char *start = s->p + strspn(s->p, SPACES);
 	char		quote = *start == '"' || *start == '\'' ? *start++ : '\0';
-	CvgSlice	id = cvg_slice(start, strcspn(start, quote == '"' ? "\"" : quote == '\'' ? "'" : "=:,\"'" SPACES));
+	CvgSlice	id = cvg_slice(start,
+							   strcspn(start,
+									   quote == '"' ? "\"" :
+										   quote == '\'' ? "'" :
+														   "=:,\"'" SPACES));
 
 	if (id.len == 0 || (quote != '\0' && start[id.len] != quote))
 		(void) cvg_scan_fail(s, CVG_E_SYNTAX, start);

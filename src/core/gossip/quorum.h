@@ -11,10 +11,10 @@
  * each_quorum and local_quorum (of any datacenter), or all and any other.
  *
  * Level "adaptive" means quorum as long as that works.  It falls back to one when, of the last 200
- * waits, one in ten failed or more than one in a hundred took over 100 ms.  One commit in fifty then
- * still waits, as a probe.  It returns to quorum when fewer than one in a hundred fail, and as few take
- * over 20 ms.  Changes are at least ten seconds apart, and each one restarts the count.  A share is
- * judged only once there are enough waits to measure it.
+ * waits, one in ten failed or more than one in a hundred took over 100 ms.  One commit in fifty
+ * then still waits, as a probe.  It returns to quorum when fewer than one in a hundred fail, and as
+ * few take over 20 ms.  Changes are at least ten seconds apart, and each one restarts the count.  A
+ * share is judged only once there are enough waits to measure it.
  *
  *-------------------------------------------------------------------------
  */
@@ -33,7 +33,8 @@ typedef enum CvgLevel
 	CVG_LEVEL_LOCAL_QUORUM,		/* more than half of this node's datacenter */
 	CVG_LEVEL_EACH_QUORUM,		/* more than half of each datacenter */
 	CVG_LEVEL_ALL,
-	CVG_LEVEL_ADAPTIVE,			/* quorum or one; must be resolved before the functions below are called */
+	CVG_LEVEL_ADAPTIVE,			/* quorum or one; must be resolved before the functions below are
+								 * called */
 	CVG_NUM_LEVELS
 } CvgLevel;
 
@@ -64,11 +65,12 @@ extern bool cvg_has_acknowledged(int64 seq, int64 reported, int64 verified, int6
 extern bool cvg_level_possible(CvgLevel level, int nvoters);
 
 /*
- * Do they suffice, if only the nodes that answer for a key count?  This node need not be among them.
- * datacenter: this node's, for local_quorum; if none of them is there, more than half of all are needed.
- * Level "any" is always reached, because this node has the write.
+ * Do they suffice, if only the nodes that answer for a key count?  This node need not be among
+ * them. datacenter: this node's, for local_quorum; if none of them is there, more than half of all
+ * are needed.  Level "any" is always reached, because this node has the write.
  */
-extern bool cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters, int datacenter);
+extern bool cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters,
+								 int datacenter);
 
 /* ---- level "adaptive" ---- */
 

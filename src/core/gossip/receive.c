@@ -10,7 +10,9 @@
 /* After this many answers in a row with nothing new, there are pauses. */
 #define BARREN_FREE			8
 
-/* The pause after an empty answer, and the least limit for the pause after one with known entries. */
+/*
+ * The pause after an empty answer, and the least limit for the pause after one with known entries.
+ */
 #define EMPTY_PAUSE_US		250
 #define BARREN_PAUSE_MAX_MS	100
 
@@ -68,10 +70,11 @@ next_answer(CvgReceive *r, int heartbeat_ms, int64 now)
 }
 
 /*
- * How long after its request should the next answer be looked at?  A peer with nothing new waits before it
- * says so, unless somebody there waits for our next request, so an empty answer is always followed up quickly.
- * A peer that keeps sending entries that we have must not keep us busy, so those pauses grow.  Not in a stream,
- * where they are what another link has brought while they were in flight, and what follows them waits.
+ * How long after its request should the next answer be looked at?  A peer with nothing new waits
+ * before it says so, unless somebody there waits for our next request, so an empty answer is always
+ * followed up quickly.  A peer that keeps sending entries that we have must not keep us busy, so
+ * those pauses grow.  Not in a stream, where they are what another link has brought while they were
+ * in flight, and what follows them waits.
  */
 static int64
 pace_us(CvgReceive *r, int heartbeat_ms)
@@ -81,7 +84,8 @@ pace_us(CvgReceive *r, int heartbeat_ms)
 		return 0;
 	if (r->pass.nunits == 0 || r->streams)
 		return EMPTY_PAUSE_US;
-	return Min(1 << (r->barren - BARREN_FREE), Max(heartbeat_ms, BARREN_PAUSE_MAX_MS)) * INT64CONST(1000);
+	return Min(1 << (r->barren - BARREN_FREE), Max(heartbeat_ms, BARREN_PAUSE_MAX_MS)) *
+		INT64CONST(1000);
 }
 
 static void

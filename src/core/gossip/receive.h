@@ -4,8 +4,9 @@
  *	  The loop of a receiver: greet a peer, ask it for entries, apply what comes,
  *	  ask again.
  *
- * This is a state machine like pass.h, which is the part of it that applies an answer.  "step" says what to do
- * next, and the driver reports the result.  The server's receiver and the simulator's drive the same machine.
+ * This is a state machine like pass.h, which is the part of it that applies an answer.  "step" says
+ * what to do next, and the driver reports the result.  The server's receiver and the simulator's
+ * drive the same machine.
  *
  *	 greet -> ask -> hear -> check -> (ask ahead) -> apply -> take -> pause -+
  *			   ^	  ^														 |
@@ -19,26 +20,29 @@
  * follow ours, and are passed over.
  *
  * An older peer, or one behind a pooler, stops after an answer or a few.
- * If it has more than fits into an answer, the next request goes out before this answer is applied.  Its
- * position says where to continue, while its progress acknowledges only what is applied and flushed here.
- * Otherwise the request follows the application, so that the acknowledgement is prompt.  The peer then answers
- * when it has something, or after the heartbeat interval.
+ * If it has more than fits into an answer, the next request goes out before this answer is applied.
+ * Its position says where to continue, while its progress acknowledges only what is applied and
+ * flushed here.  Otherwise the request follows the application, so that the acknowledgement is
+ * prompt.  The peer then answers when it has something, or after the heartbeat interval.
  *
- * While entries come one after the other, a request and a flush for every few would cost more than they do.  So
- * a peer may *go on*: it answers one request several times, whenever it has something new.  It stops after a
- * short silence, after a while (pace.h), or when somebody there waits for an acknowledgement.  Each such answer
- * continues the previous one, so entries that were dropped come again only after the next request.
+ * While entries come one after the other, a request and a flush for every few would cost more than
+ * they do.  So a peer may *go on*: it answers one request several times, whenever it has something
+ * new.  It stops after a short silence, after a while (pace.h), or when somebody there waits for an
+ * acknowledgement.  Each such answer continues the previous one, so entries that were dropped come
+ * again only after the next request.
  *
- * Concurrency.  By the time an answer comes, other receivers may have applied its entries, or may not yet have
- * applied their dependencies.  Neither matters, since each entry is admitted when it is tried.  What an answer
- * says about members counts only once its entries are applied ("take"), because it was written after them.  The
- * peer may have changed its identity or been forgotten since the greeting, so each answer is checked ("check").
+ * Concurrency.  By the time an answer comes, other receivers may have applied its entries, or may
+ * not yet have applied their dependencies.  Neither matters, since each entry is admitted when it
+ * is tried.  What an answer says about members counts only once its entries are applied ("take"),
+ * because it was written after them.  The peer may have changed its identity or been forgotten
+ * since the greeting, so each answer is checked ("check").
  *
- * Crashes.  No state of this machine needs to survive.  Each commit records its progress, and a request
- * acknowledges only what is flushed.  A request whose answer is lost is made again, from progress.
+ * Crashes.  No state of this machine needs to survive.  Each commit records its progress, and a
+ * request acknowledges only what is flushed.  A request whose answer is lost is made again, from
+ * progress.
  *
- * Errors.  A failure that the pass does not retry ends the exchange.  The next one starts afresh, with one entry
- * per transaction, after a pause that grows with consecutive failures.
+ * Errors.  A failure that the pass does not retry ends the exchange.  The next one starts afresh,
+ * with one entry per transaction, after a pause that grows with consecutive failures.
  *
  *-------------------------------------------------------------------------
  */
@@ -63,7 +67,8 @@ typedef struct CvgReceive
 {
 	CvgReceiveStep step;
 	CvgPass		pass;
-	bool		ahead;			/* the latest request goes, or went, out before an answer was applied */
+	bool		ahead;			/* the latest request goes, or went, out before an answer was
+								 * applied */
 	int64		wait_us;
 	bool		more;			/* the peer has more than it has sent */
 	bool		goes_on;		/* it answers the latest request once more */

@@ -13,7 +13,8 @@ static uint64
 hash_point(CvgSlice name, int number)
 {
 	char		text[CVG_MAX_REPLICA_ID + 16];
-	int			len = snprintf(text, sizeof(text), "%.*s:%d", (int) name.len, (const char *) name.data, number);
+	int			len = snprintf(text, sizeof(text), "%.*s:%d", (int) name.len,
+							   (const char *) name.data, number);
 
 	return XXH3_64bits(text, len);
 }
@@ -60,7 +61,9 @@ find_point(const CvgRing *ring, uint64 at)
 	return low == ring->npoints ? 0 : low;
 }
 
-/* Count the chosen nodes in this node's datacenter, and then those in its rack.  Lower is better. */
+/*
+ * Count the chosen nodes in this node's datacenter, and then those in its rack.  Lower is better.
+ */
 static int
 crowd(const CvgRing *ring, int node, const int *owners, int n)
 {

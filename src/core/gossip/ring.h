@@ -3,10 +3,10 @@
  * ring.h
  *	  Which nodes answer for a key: consistent hashing.
  *
- * Each node has 150 points on a ring of 64-bit numbers, and a key has one.  The nodes that follow the
- * key's point answer for it, preferring a datacenter, and then a rack, that is not chosen yet.  Nodes that
- * know the same members and places have the same ring, and a new member changes the answer only for its
- * share of the keys.
+ * Each node has 150 points on a ring of 64-bit numbers, and a key has one.  The nodes that follow
+ * the key's point answer for it, preferring a datacenter, and then a rack, that is not chosen yet.
+ * Nodes that know the same members and places have the same ring, and a new member changes the
+ * answer only for its share of the keys.
  *
  * All nodes keep all rows.  The ring says who must confirm and who is asked.
  *
@@ -41,7 +41,8 @@ typedef struct CvgRing
 } CvgRing;
 
 /* points has room for CVG_RING_POINTS of each node; both arrays are the caller's. */
-extern void cvg_ring_make(CvgRing *ring, const CvgRingNode *nodes, int nnodes, CvgRingPoint *points);
+extern void cvg_ring_make(CvgRing *ring, const CvgRingNode *nodes, int nnodes,
+						  CvgRingPoint *points);
 
 /*
  * The nodes that answer for a key, as indexes, in the order of preference; returns how

@@ -3,14 +3,16 @@
  * sums.h
  *	  Where two copies of a table differ, without sending them.
  *
- * Each row has a hash, and belongs to one of 65,536 leaves by the hash of its key.  A leaf is the sum of its rows'
- * hashes, so their order does not matter, and 128 leaves form a group.  The node that compares asks for the total,
- * then for the leaves of the groups that differ, then for the rows of the leaves that differ, and last for the
- * contents of those rows.  Sums are computed on request, so writes pay nothing for them.
+ * Each row has a hash, and belongs to one of 65,536 leaves by the hash of its key.  A leaf is the
+ * sum of its rows' hashes, so their order does not matter, and 128 leaves form a group.  The node
+ * that compares asks for the total, then for the leaves of the groups that differ, then for the
+ * rows of the leaves that differ, and last for the contents of those rows.  Sums are computed on
+ * request, so writes pay nothing for them.
  *
- * The total comes with one byte of each group's sum.  So equal tables cost less than a kilobyte, and ten different
- * rows in a million take four round trips.  One differing group in 256 has the same byte on both sides.  Then the
- * groups that were found do not explain the difference of the totals, and the others are requested too.
+ * The total comes with one byte of each group's sum.  So equal tables cost less than a kilobyte,
+ * and ten different rows in a million take four round trips.  One differing group in 256 has the
+ * same byte on both sides.  Then the groups that were found do not explain the difference of the
+ * totals, and the others are requested too.
  *
  * converge.digests(): u8 version | u8 what | slice schema | slice table |
  * varint n | n varints, or n slices.  Answers:
@@ -19,8 +21,8 @@
  *	  'R' rows		 of the leaves named, in any number of messages: (u64 hash | slice key)*
  *	  'K' keys		 of each key named what there is of it, in any number of messages: first
  *					 u8 unsettled | clock horizon; then (u8 found | slice state | slice image |
- *					 slice descriptor)*, the descriptor empty if it is that of the row before; and last
- *					 clock stable
+ *					 slice descriptor)*, the descriptor empty if it is that of the row before; and
+ *					 last clock stable
  *
  *-------------------------------------------------------------------------
  */

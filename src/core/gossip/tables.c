@@ -38,7 +38,8 @@ cvg_past_name_find(const CvgPastName *names, int n, uint32 present, int number)
 	for (int i = 0; i < n; i++)
 	{
 		/* before there were numbers, a node could not say which one it meant */
-		if (cvg_past_name_number(names, n, names[i].id) != number && (number > 1 || names[i].number > 0))
+		if (cvg_past_name_number(names, n, names[i].id) != number &&
+			(number > 1 || names[i].number > 0))
 			continue;
 		if (names[i].id == present)
 			return &names[i];

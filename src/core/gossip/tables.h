@@ -3,9 +3,10 @@
  * tables.h
  *	  Which table of this node another one means.
  *
- * Tables of one name have numbers, as columns do (columns.h).  The first is 1.  A table that gets the name while
- * an earlier one still exists under a new name is 2.  A table that is created after a DROP takes the
- * place of the dropped one, as does a table that is restored from a dump on one node.
+ * Tables of one name have numbers, as columns do (columns.h).  The first is 1.  A table that gets
+ * the name while an earlier one still exists under a new name is 2.  A table that is created after
+ * a DROP takes the place of the dropped one, as does a table that is restored from a dump on one
+ * node.
  *
  *-------------------------------------------------------------------------
  */
@@ -22,7 +23,8 @@ typedef struct CvgPastName
 	CvgSlice	table;
 	CvgStamp	since;
 	CvgStamp	gone;			/* since when the table is not replicated; 0: it is */
-	int			number;			/* 0: noted while descriptions had none; below 0: and counted since */
+	int			number;			/* 0: noted while descriptions had none; below 0: and counted
+								 * since */
 } CvgPastName;
 
 /* In these functions, "names" are all records of one name. */
@@ -31,14 +33,15 @@ typedef struct CvgPastName
 extern int	cvg_past_name_number(const CvgPastName *names, int n, uint32 id);
 
 /*
- * The table that has, or had, the name under this number; present: the one that is called so now, or 0.
- * NULL: there is none, as with a number that is ahead of this node.
+ * The table that has, or had, the name under this number; present: the one that is called so now,
+ * or 0. NULL: there is none, as with a number that is ahead of this node.
  */
-extern const CvgPastName *cvg_past_name_find(const CvgPastName *names, int n, uint32 present, int number);
+extern const CvgPastName *cvg_past_name_find(const CvgPastName *names, int n, uint32 present,
+											 int number);
 
 /*
- * Join a name and a number as requests have them, and split them again.  Number 1 is the bare name; others
- * follow it after a zero byte.
+ * Join a name and a number as requests have them, and split them again.  Number 1 is the bare name;
+ * others follow it after a zero byte.
  */
 extern CvgSlice cvg_numbered_name(CvgSlice name, int number);
 extern int	cvg_name_number(CvgSlice *name);

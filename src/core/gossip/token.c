@@ -61,8 +61,10 @@ cvg_token_print(CvgSlice wrote, CvgSlice seen, CvgBuf *out)
 CvgStatus
 cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote, CvgSlice seen, CvgBuf *out)
 {
-	int			wants_wrote = (reads ? CVG_READ_YOUR_WRITES : 0) | (writes ? CVG_MONOTONIC_WRITES : 0);
-	int			wants_seen = (reads ? CVG_MONOTONIC_READS : 0) | (writes ? CVG_WRITES_FOLLOW_READS : 0);
+	int			wants_wrote = (reads ? CVG_READ_YOUR_WRITES : 0) |
+		(writes ? CVG_MONOTONIC_WRITES : 0);
+	int			wants_seen = (reads ? CVG_MONOTONIC_READS : 0) |
+		(writes ? CVG_WRITES_FOLLOW_READS : 0);
 
 	return cvg_vclock_join((guarantees & wants_wrote) != 0 ? wrote : cvg_slice(NULL, 0),
 						   (guarantees & wants_seen) != 0 ? seen : cvg_slice(NULL, 0), out);

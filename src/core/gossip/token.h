@@ -33,10 +33,13 @@ extern CvgStatus cvg_token_parse(const char *text, CvgBuf *wrote, CvgBuf *seen, 
 extern void cvg_token_print(CvgSlice wrote, CvgSlice seen, CvgBuf *out);
 
 /* What has to be here before a statement that reads or writes begins, appended as a clock. */
-extern CvgStatus cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote, CvgSlice seen,
-								 CvgBuf *out);
+extern CvgStatus cvg_token_needs(int guarantees, bool reads, bool writes, CvgSlice wrote,
+								 CvgSlice seen, CvgBuf *out);
 
-/* How much of an origin a session may have seen: rows become visible before their progress is published. */
+/*
+ * How much of an origin a session may have seen: rows become visible before their progress is
+ * published.
+ */
 static inline int64
 cvg_token_seen(int64 published, int64 pending)
 {

@@ -52,7 +52,8 @@ again(CvgAsk *ask, int64 now)
 	ask->random ^= ask->random << 17;
 	ask->phase = CVG_ASK_PAUSE;
 	ask->turn++;
-	ask->over_at = now + (int64) (ask->random % (uint64) (PAUSE_US << Min(ask->failures, MAX_DOUBLED)));
+	ask->over_at = now +
+		(int64) (ask->random % (uint64) (PAUSE_US << Min(ask->failures, MAX_DOUBLED)));
 	ask->failures++;
 }
 
@@ -87,7 +88,10 @@ join_clocks(CvgSlice a, CvgSlice b)
 	return cvg_vclock_join(a, b, &both) == CVG_OK ? cvg_buf_slice(&both) : a;
 }
 
-/* The latest ballot wins; if two voters accepted the same one, keep the greater age.  Returns how they compare. */
+/*
+ * The latest ballot wins; if two voters accepted the same one, keep the greater age.  Returns how
+ * they compare.
+ */
 static int
 merge_agreed(CvgAgreed *to, const CvgAgreed *from)
 {
@@ -100,7 +104,10 @@ merge_agreed(CvgAgreed *to, const CvgAgreed *from)
 	return cmp;
 }
 
-/* Merge a voter's list.  We keep the bids of all voters, and count as forgotten what any has forgotten. */
+/*
+ * Merge a voter's list.  We keep the bids of all voters, and count as forgotten what any has
+ * forgotten.
+ */
 static void
 merge_list(CvgAsk *ask, CvgSlice list)
 {
@@ -310,7 +317,10 @@ next_phase(CvgAsk *ask, int64 now)
 			finish(ask, CVG_ASK_NOTED);
 			break;
 		case CVG_ASK_TELL:
-			/* ask the members a second time; they agree once they have everything written before the guard */
+			/*
+			 * ask the members a second time; they agree once they have everything written before
+			 * the guard
+			 */
 			if (ask->told)
 				finish(ask, CVG_ASK_GUARDED);
 			else
@@ -345,7 +355,8 @@ want_same_nodes(CvgAsk *ask)
 	ask->wanted = ask->electorate;
 	for (int i = 0; i < ask->wanted.n; i++)
 	{
-		const CvgElector *member = cvg_electorate_find(&ask->members, ask->wanted.electors[i].node_name);
+		const CvgElector *member = cvg_electorate_find(&ask->members,
+													   ask->wanted.electors[i].node_name);
 
 		if (member != NULL && member->replica_id[0] != '\0')
 			ask->wanted.electors[i] = *member;
@@ -399,7 +410,8 @@ start(CvgAsk *ask, int64 now)
 static bool
 is_polite(const CvgAsk *ask)
 {
-	return ask->phase == CVG_ASK_PREPARE && ask->wish == CVG_ASK_LEASE && !ask->about_set && !ask->rude;
+	return ask->phase == CVG_ASK_PREPARE && ask->wish == CVG_ASK_LEASE && !ask->about_set &&
+		!ask->rude;
 }
 
 /* How many yes answers this phase needs. */
@@ -432,7 +444,8 @@ weigh(CvgAsk *ask, int64 now)
 		ask->rude = is_polite(ask) && ask->held.n > 0;
 		again(ask, now);
 	}
-	else if ((ask->wish == CVG_ASK_LIST || ask->wish == CVG_ASK_MEND) && ask->electorate.number == 0)
+	else if ((ask->wish == CVG_ASK_LIST || ask->wish == CVG_ASK_MEND) &&
+			 ask->electorate.number == 0)
 		finish(ask, CVG_ASK_NO_VOTERS);
 	else
 	{
@@ -583,7 +596,8 @@ cvg_ask_tick(CvgAsk *ask, int64 now)
 	else
 	{
 		/* whoever has not answered is not waited for */
-		ask->answered = ask->targets.n == 64 ? ~UINT64CONST(0) : (UINT64CONST(1) << ask->targets.n) - 1;
+		ask->answered = ask->targets.n == 64 ? ~UINT64CONST(0) :
+											   (UINT64CONST(1) << ask->targets.n) - 1;
 		weigh(ask, now);
 	}
 }
@@ -592,7 +606,8 @@ void
 cvg_ask_begin(CvgAsk *ask, int64 now)
 {
 	ask->random = ask->ballot.nonce | 1;
-	ask->turn = (int) (ask->ballot.nonce >> 34);	/* answers to another question do not count either */
+	ask->turn = (int) (ask->ballot.nonce >> 34);	/* answers to another question do not count
+													 * either */
 	start(ask, now);
 }
 

@@ -3,9 +3,9 @@
  * ask.h
  *	  The state machine of one question to a majority.
  *
- * The caller sends a request to each of ask.targets for which cvg_ask_wants() is true, and delivers the
- * answers in any order, or not at all.  If the voters have changed, or a change was left unfinished, the
- * question handles that first.  It never gives up; the caller does, on timeout.
+ * The caller sends a request to each of ask.targets for which cvg_ask_wants() is true, and delivers
+ * the answers in any order, or not at all.  If the voters have changed, or a change was left
+ * unfinished, the question handles that first.  It never gives up; the caller does, on timeout.
  *
  *-------------------------------------------------------------------------
  */
@@ -106,7 +106,8 @@ typedef struct CvgAsk
 	bool		rude;			/* ask for a promise even if the lease seems held */
 	bool		about_set;		/* we are deciding on the next set of voters */
 	bool		unfinished;		/* somebody has begun to change voters */
-	bool		told;			/* all members know the index; their earlier writes are in "forgotten" */
+	bool		told;			/* all members know the index; their earlier writes are in
+								 * "forgotten" */
 	bool		opened;			/* we have seen a majority of the electorate ready to vote */
 	CvgLatest	promised;		/* among voters that promised */
 	CvgLatest	held;			/* among voters that declined because the lease is held */
@@ -124,7 +125,10 @@ extern void cvg_ask_prolong(CvgAsk *ask, int64 now);
 /* Handle timeouts. */
 extern void cvg_ask_tick(CvgAsk *ask, int64 now);
 
-/* Should this target be asked now?  If so, cvg_ask_request() builds the request and marks it as asked. */
+/*
+ * Should this target be asked now?  If so, cvg_ask_request() builds the request and marks it as
+ * asked.
+ */
 extern bool cvg_ask_wants(const CvgAsk *ask, int target);
 extern void cvg_ask_request(CvgAsk *ask, int target, CvgBuf *out);
 

@@ -53,7 +53,8 @@ cvg_bidder_answer(CvgBidder *bidder, const char *replica_id, const CvgBid *asker
 	older = cvg_dot_cmp(asker->stamp, cvg_slice_cstring(asker->replica_id),
 						bidder->stamp, cvg_slice_cstring(replica_id)) < 0;
 	if (!older)
-		return cvg_bids_have(bidder->rivals, bidder->nrivals, asker) ? CVG_BID_CIRCLE : CVG_BID_STANDS;
+		return cvg_bids_have(bidder->rivals, bidder->nrivals, asker) ? CVG_BID_CIRCLE :
+																	   CVG_BID_STANDS;
 	if (cvg_bids_have(bidder->ahead, bidder->nahead, asker))
 		return CVG_BID_WAITS;
 	for (int i = 0; i < bidder->nplaces; i++)

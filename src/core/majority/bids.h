@@ -3,21 +3,23 @@
  * bids.h
  *	  Bidding for the values of guarded unique indexes.
  *
- * A value of a guarded index is a *place*.  Voters decide nothing about places: they record each bid and
- * return the other bids for that place, the *rivals*.  A transaction proceeds once a majority has recorded
- * its bid and each rival is *seen*: that transaction has ended, and its result is in this node's tables.
- * The local index then knows whether the value is free, as on a single server, and the new row depends on
- * everything it checked.  For any two bids, some voter recorded one after the other, so one sees the
- * other.
+ * A value of a guarded index is a *place*.  Voters decide nothing about places: they record each
+ * bid and return the other bids for that place, the *rivals*.  A transaction proceeds once a
+ * majority has recorded its bid and each rival is *seen*: that transaction has ended, and its
+ * result is in this node's tables.  The local index then knows whether the value is free, as on a
+ * single server, and the new row depends on everything it checked.  For any two bids, some voter
+ * recorded one after the other, so one sees the other.
  *
- * A transaction need not announce its end.  Its node answers when asked, and its horizon implies the
- * answer (gossip/horizon.h), so an abort or crash frees a place without any message having to arrive.
+ * A transaction need not announce its end.  Its node answers when asked, and its horizon implies
+ * the answer (gossip/horizon.h), so an abort or crash frees a place without any message having to
+ * arrive.
  *
- * Two simultaneous bids may each reach some voter first.  Then the older one goes ahead: when asked, the
- * younger one yields and waits, unless it already holds the place.  If two transactions each hold what the
- * other wants, the younger one is told to abort.
+ * Two simultaneous bids may each reach some voter first.  Then the older one goes ahead: when
+ * asked, the younger one yields and waits, unless it already holds the place.  If two transactions
+ * each hold what the other wants, the younger one is told to abort.
  *
- * A voter forgets bids that it has seen itself.  Later bidders must then have every entry it had (vote.h).
+ * A voter forgets bids that it has seen itself.  Later bidders must then have every entry it had
+ * (vote.h).
  *
  *-------------------------------------------------------------------------
  */
@@ -76,14 +78,14 @@ typedef enum CvgBidWord
 } CvgBidWord;
 
 /*
- * Answer a rival that asks about this transaction's bid.  bidder is NULL if no transaction has that stamp
- * any more.  The caller holds the lock that protects bidders.
+ * Answer a rival that asks about this transaction's bid.  bidder is NULL if no transaction has that
+ * stamp any more.  The caller holds the lock that protects bidders.
  */
 extern CvgBidWord cvg_bidder_answer(CvgBidder *bidder, const char *replica_id, const CvgBid *asker);
 
 /*
- * Take the requested places, once all rivals and the first nseen that we yielded to are seen.  Returns
- * false if we have yielded to more in the meantime.
+ * Take the requested places, once all rivals and the first nseen that we yielded to are seen.
+ * Returns false if we have yielded to more in the meantime.
  */
 extern bool cvg_bidder_hold(CvgBidder *bidder, int nseen);
 

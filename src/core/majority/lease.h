@@ -3,12 +3,12 @@
  * lease.h
  *	  A lease as the voters store it, and as its holder sees it.
  *
- * The holder counts from before it asked.  The next claimant counts from when a voter accepted, and waits
- * 1% longer to allow for clock drift.  Both use the time since boot, which cannot be set.  A restarted
- * voter counts from its restart.
+ * The holder counts from before it asked.  The next claimant counts from when a voter accepted, and
+ * waits 1% longer to allow for clock drift.  Both use the time since boot, which cannot be set.  A
+ * restarted voter counts from its restart.
  *
- * Lease numbers increase with each holder.  They are the holder's clock in microseconds, unless that is
- * behind, so they increase even if nobody remembers the previous number.
+ * Lease numbers increase with each holder.  They are the holder's clock in microseconds, unless
+ * that is behind, so they increase even if nobody remembers the previous number.
  *
  *-------------------------------------------------------------------------
  */

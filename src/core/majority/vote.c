@@ -90,7 +90,8 @@ cvg_vote_request_decode(CvgSlice bytes, CvgVoteRequest *req)
 
 	cvg_get_version(&r, VERSION);
 	req->kind = (CvgVoteKind) cvg_get_u8(&r);
-	cvg_reader_fail_if(&r, req->kind < CVG_VOTE_PREPARE || req->kind > CVG_VOTE_GUARD, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, req->kind < CVG_VOTE_PREPARE || req->kind > CVG_VOTE_GUARD,
+					   CVG_E_MALFORMED);
 	req->set = (int64) cvg_get_varint_max(&r, PG_INT64_MAX / 2);
 	cvg_get_name(&r, req->voter, sizeof(req->voter));
 	cvg_get_name(&r, req->asker, sizeof(req->asker));
@@ -121,7 +122,8 @@ cvg_vote_answer_decode(CvgSlice bytes, CvgVoteAnswer *answer)
 
 	cvg_get_version(&r, VERSION);
 	answer->word = (CvgVoteWord) cvg_get_u8(&r);
-	cvg_reader_fail_if(&r, answer->word < CVG_VOTE_YES || answer->word > CVG_VOTE_WAITS, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, answer->word < CVG_VOTE_YES || answer->word > CVG_VOTE_WAITS,
+					   CVG_E_MALFORMED);
 	answer->promised = get_ballot(&r);
 	get_agreed(&r, name, &answer->agreed);
 	answer->list = cvg_get_slice(&r, MAX_VALUE);
@@ -158,7 +160,10 @@ cvg_vote_say_clock(CvgSlice clock, CvgBuf *out)
  * ----------------------------------------------------------------
  */
 
-/* Decode a stored vote.  Its age is a clock reading, and *start is the server start that this belongs to. */
+/*
+ * Decode a stored vote.  Its age is a clock reading, and *start is the server start that this
+ * belongs to.
+ */
 static CvgListed
 decode_vote(CvgSlice bytes, uint64 *start)
 {
@@ -195,8 +200,8 @@ read_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name)
 }
 
 static void
-write_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name, CvgBallot promised,
-		   CvgAgreed agreed)
+write_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const char *name,
+		   CvgBallot promised, CvgAgreed agreed)
 {
 	CvgBuf		buf;
 
@@ -235,7 +240,10 @@ put_bids_item(const CvgVoteStore *store, CvgBuf *out)
 	cvg_buf_free(&value);
 }
 
-/* Append the state of all leases, optionally with the bids.  For a voter of the same set, include the successor. */
+/*
+ * Append the state of all leases, optionally with the bids.  For a voter of the same set, include
+ * the successor.
+ */
 static void
 put_list(const CvgVoterSelf *self, const CvgVoteStore *store, bool bids, bool same_set, CvgBuf *out)
 {
@@ -368,7 +376,9 @@ note_bids(const CvgVoteStore *store, CvgSlice list, const char *replica_id, CvgB
 	return n;
 }
 
-/* Join the expected set, now that an asker says a majority has it.  False if we do not expect it. */
+/*
+ * Join the expected set, now that an asker says a majority has it.  False if we do not expect it.
+ */
 static bool
 enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 {
@@ -404,7 +414,8 @@ enter_set(const CvgVoterSelf *self, const CvgVoteStore *store, int64 number)
 
 /* Returns YES if this voter may vote in the requested set, or else the answer to send. */
 static CvgVoteWord
-check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgSlice set)
+check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
+		  CvgSlice set)
 {
 	int64		number = set_number(set);
 	int64		asked = req->kind == CVG_VOTE_OPEN ? set_number(req->value) : req->set;
@@ -424,7 +435,8 @@ check_set(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequ
 bool
 cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *req)
 {
-	return req->kind != CVG_VOTE_LIST || req->set > set_number(cvg_vote_value(store->get(store->arg, CVG_VOTE_SET)));
+	return req->kind != CVG_VOTE_LIST ||
+		req->set > set_number(cvg_vote_value(store->get(store->arg, CVG_VOTE_SET)));
 }
 
 /* ----------------------------------------------------------------
@@ -439,7 +451,8 @@ is_closed(const CvgVoterSelf *self, const CvgVoteStore *store)
 }
 
 static CvgVoteWord
-answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgListed *vote)
+answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
+			 CvgListed *vote)
 {
 	CvgLease	lease;
 	int			cmp;
@@ -467,9 +480,13 @@ answer_about(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteR
 	return CVG_VOTE_YES;
 }
 
-/* Record bids and return their rivals.  Bids from the asker's node are omitted: its index orders those. */
+/*
+ * Record bids and return their rivals.  Bids from the asker's node are omitted: its index orders
+ * those.
+ */
 static CvgVoteWord
-answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgBuf *out)
+answer_bids(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
+			CvgBuf *out)
 {
 	CvgBid	   *bids;
 	CvgBid	   *others;
@@ -506,7 +523,8 @@ cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store, CvgSlice pr
 }
 
 CvgVoteWord
-cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req, CvgBuf *out)
+cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store, const CvgVoteRequest *req,
+		 CvgBuf *out)
 {
 	CvgListed	vote = read_vote(self, store, CVG_VOTE_SET);
 	CvgVoteWord word = check_set(self, store, req, vote.agreed.value);

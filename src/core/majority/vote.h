@@ -3,22 +3,24 @@
  * vote.h
  *	  A voter: its durable state, its requests and its answers.
  *
- * Sets of voters are numbered, and each has one successor, chosen by a majority of its voters.  Set 0 consists of
- * all members, and must be unanimous in choosing the first real set.
+ * Sets of voters are numbered, and each has one successor, chosen by a majority of its voters.  Set
+ * 0 consists of all members, and must be unanimous in choosing the first real set.
  *
- * A voter is one incarnation of a node, identified by its replica id.  A node restored from a backup has
- * lost its promises, so it returns with a new id and must be chosen again.
+ * A voter is one incarnation of a node, identified by its replica id.  A node restored from a
+ * backup has lost its promises, so it returns with a new id and must be chosen again.
  *
  * Each lease is a separate Paxos register, with successive decisions and no log.  An asker gets a
- * majority's promise for its ballot, along with the last accepted value, and then has a majority accept
- * the next value.  The successor of a set of voters is decided in the same way.
+ * majority's promise for its ballot, along with the last accepted value, and then has a majority
+ * accept the next value.  The successor of a set of voters is decided in the same way.
  *
- * A voter that has accepted a successor is closed: it takes part in nothing else for its set.  What a
- * majority reports at that point is final, and is handed to the new voters.  Once a majority of those has
- * it on disk, an asker that knows this may address them as the new set, which is how they learn it.
+ * A voter that has accepted a successor is closed: it takes part in nothing else for its set.  What
+ * a majority reports at that point is final, and is handed to the new voters.  Once a majority of
+ * those has it on disk, an asker that knows this may address them as the new set, which is how they
+ * learn it.
  *
- * A voter writes to disk before it answers.  One that missed the start of its set, or lost its state,
- * recovers from a majority of the others, since one of them also made every promise that mattered.
+ * A voter writes to disk before it answers.  One that missed the start of its set, or lost its
+ * state, recovers from a majority of the others, since one of them also made every promise that
+ * mattered.
  *
  *-------------------------------------------------------------------------
  */
@@ -52,11 +54,15 @@ extern CvgStatus cvg_electorate_decode(CvgSlice bytes, CvgElectorate *e);
 #define CVG_VOTE_SET		"voters"		/* the set that this voter is in */
 #define CVG_VOTE_SUCCESSOR	"next voters"
 #define CVG_VOTE_COMING		"coming voters" /* a later set, with its initial state */
-#define CVG_VOTE_FORGOTTEN	"forgotten bids" /* the entries a bidder needs in place of forgotten bids */
+#define CVG_VOTE_FORGOTTEN	"forgotten bids" /* the entries a bidder needs in place of forgotten
+											  * bids */
 #define CVG_VOTE_BIDS		"bids"	/* all bids, as one item of a list */
 #define CVG_MAX_VOTE_NAME	(CVG_MAX_REPLICA_ID + 1)
 
-/* Identifies an attempt.  Ballots are unique: the nonce is random, and each retry has a higher round. */
+/*
+ * Identifies an attempt.  Ballots are unique: the nonce is random, and each retry has a higher
+ * round.
+ */
 typedef struct CvgBallot
 {
 	int64		round;			/* 0: none */
@@ -118,8 +124,10 @@ typedef enum CvgVoteKind
 	CVG_VOTE_OPEN,				/* prepare to vote in the set "value", with state "list" */
 	CVG_VOTE_DROP,				/* to a lease's holder, voter or not: drop it */
 	CVG_VOTE_NOTE,				/* record the bids in "list", and return their rivals */
-	CVG_VOTE_RIVAL,				/* to a bidder's node: has the bid stamped "age" ended?  "list" is the asker's bid */
-	CVG_VOTE_GUARD				/* to members: guard the index "value"; yes if they have the entries in "list" */
+	CVG_VOTE_RIVAL,				/* to a bidder's node: has the bid stamped "age" ended?  "list" is
+								 * the asker's bid */
+	CVG_VOTE_GUARD				/* to members: guard the index "value"; yes if they have the entries
+								 * in "list" */
 } CvgVoteKind;
 
 typedef struct CvgVoteRequest
@@ -163,7 +171,10 @@ extern CvgStatus cvg_vote_answer_decode(CvgSlice bytes, CvgVoteAnswer *answer);
 /* Encode an answer that has only a word. */
 extern void cvg_vote_say(CvgVoteWord word, CvgBuf *out);
 
-/* Encode an answer about a bid, which ended by entry last_seq; and a yes with a clock of a member's writes. */
+/*
+ * Encode an answer about a bid, which ended by entry last_seq; and a yes with a clock of a member's
+ * writes.
+ */
 extern void cvg_vote_say_bid(CvgBidWord word, int64 last_seq, CvgBuf *out);
 extern void cvg_vote_say_clock(CvgSlice clock, CvgBuf *out);
 
@@ -175,8 +186,9 @@ extern void cvg_put_listed(CvgBuf *out, const CvgListed *item);
 extern void cvg_get_listed(CvgReader *r, CvgListed *item);
 
 /*
- * Record that bids this node has seen are about to be forgotten.  progress is a clock of entries that
- * covers their results; bidders need those entries in their place.  Commit this before deleting the bids.
+ * Record that bids this node has seen are about to be forgotten.  progress is a clock of entries
+ * that covers their results; bidders need those entries in their place.  Commit this before
+ * deleting the bids.
  */
 extern void cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store, CvgSlice progress);
 
@@ -184,8 +196,8 @@ extern void cvg_vote_forget(const CvgVoterSelf *self, const CvgVoteStore *store,
 extern bool cvg_vote_may_write(const CvgVoteStore *store, const CvgVoteRequest *req);
 
 /*
- * Answer a request other than DROP, RIVAL and GUARD.  Everything stored must be on disk before the answer
- * is sent.  After BEHIND or OTHER_LIFE, the caller should start a CVG_ASK_MEND question.
+ * Answer a request other than DROP, RIVAL and GUARD.  Everything stored must be on disk before the
+ * answer is sent.  After BEHIND or OTHER_LIFE, the caller should start a CVG_ASK_MEND question.
  */
 extern CvgVoteWord cvg_vote(const CvgVoterSelf *self, const CvgVoteStore *store,
 							const CvgVoteRequest *req, CvgBuf *out);

@@ -58,7 +58,9 @@ take_quarantined(CvgArrival *a)
  * ----------------------------------------------------------------
  */
 
-/* Take the lock for quarantining the row.  Has another transaction moved the row since we found it? */
+/*
+ * Take the lock for quarantining the row.  Has another transaction moved the row since we found it?
+ */
 static bool
 moved_meanwhile(CvgArrival *a)
 {
@@ -149,7 +151,11 @@ shelve(CvgArrival *a)
 	if (a->place != CVG_ROW_ABSENT && !a->ops->take(a, a->place, &a->found))
 		return false;
 	a->ops->bury(a);
-	/* we hold no row of the key: if a live one or another tombstone has appeared, take ours back and merge again */
+
+	/*
+	 * we hold no row of the key: if a live one or another tombstone has appeared, take ours back
+	 * and merge again
+	 */
 	if (a->ops->find(a, CVG_ROW_LIVE, &live) || a->ops->buried_twice(a))
 	{
 		(void) dig_up(a);
@@ -179,8 +185,9 @@ bring_in(CvgArrival *a)
 	}
 
 	/*
-	 * The key is ours now.  A tombstone that was written since we looked for one must be merged into the row.  It
-	 * need not be from whoever deleted the row: another delete replaces the tombstone that we have seen.
+	 * The key is ours now.  A tombstone that was written since we looked for one must be merged
+	 * into the row.  It need not be from whoever deleted the row: another delete replaces the
+	 * tombstone that we have seen.
 	 */
 	if (a->ops->buried_since(a) && dig_up(a))
 	{
@@ -218,8 +225,8 @@ move_row(CvgArrival *a)
  */
 
 /*
- * Does the row contain the change already?  A change without a dot is covered only if all its dots are, and so is
- * an insert, which may be a row that was logged again.
+ * Does the row contain the change already?  A change without a dot is covered only if all its dots
+ * are, and so is an insert, which may be a row that was logged again.
  */
 static bool
 is_here(const CvgArrival *a)
@@ -233,20 +240,21 @@ is_here(const CvgArrival *a)
 }
 
 /*
- * Is the change a tombstone that was logged again after we had forgotten it?  Then whatever is here now was
- * written since.  The stable clock must be read after the row.
+ * Is the change a tombstone that was logged again after we had forgotten it?  Then whatever is here
+ * now was written since.  The stable clock must be read after the row.
  */
 static bool
 is_old_news(CvgArrival *a)
 {
 	return a->is_insert && cvg_rowstate_ever_deleted(a->change) &&
 		!cvg_rowstate_alive(a->change, a->policy) &&
-		(cvg_rowstate_covered(a->change, a->stable) || cvg_rowstate_covered(a->change, a->ops->stable(a)));
+		(cvg_rowstate_covered(a->change, a->stable) ||
+		 cvg_rowstate_covered(a->change, a->ops->stable(a)));
 }
 
 /*
- * A delete whose state is alive says that a quarantined row was discarded.  Discard it here too, if it is
- * quarantined here and nobody has written to it since.
+ * A delete whose state is alive says that a quarantined row was discarded.  Discard it here too, if
+ * it is quarantined here and nobody has written to it since.
  */
 static bool
 discard(CvgArrival *a)
@@ -277,9 +285,10 @@ try_change(CvgArrival *a)
 	if (a->lacks && !a->fetched)
 	{
 		/*
-		 * The table and the shelves are searched separately, as are a row and a state that is kept outside.  A row
-		 * that a local transaction moves in between is missed, and values only seem to be missing.  A fetched row
-		 * would be ahead of the log, and local writes would travel without their dependencies, so search again first.
+		 * The table and the shelves are searched separately, as are a row and a state that is kept
+		 * outside.  A row that a local transaction moves in between is missed, and values only seem
+		 * to be missing.  A fetched row would be ahead of the log, and local writes would travel
+		 * without their dependencies, so search again first.
 		 */
 		if ((a->place != CVG_ROW_LIVE || a->apart) && a->looks++ < MAX_LOOKS)
 			return false;
@@ -299,7 +308,8 @@ try_change(CvgArrival *a)
 bool
 cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete policy)
 {
-	return !cvg_slice_eq(insert, grave) && cvg_rowstate_knows(insert, grave) && cvg_rowstate_alive(insert, policy);
+	return !cvg_slice_eq(insert, grave) && cvg_rowstate_knows(insert, grave) &&
+		cvg_rowstate_alive(insert, policy);
 }
 
 void
@@ -339,7 +349,8 @@ cvg_row_displace(CvgArrival *a, uint64 version)
 	CvgWrite	result;
 
 	/* if another row of this key is quarantined, merge the two first */
-	if (a->ops->find(a, CVG_ROW_QUARANTINED, &twin) && cvg_shelved_settle(a, CVG_ROW_QUARANTINED, &twin))
+	if (a->ops->find(a, CVG_ROW_QUARANTINED, &twin) &&
+		cvg_shelved_settle(a, CVG_ROW_QUARANTINED, &twin))
 		return false;
 	if (!a->ops->find(a, CVG_ROW_LIVE, &a->found) || a->found.version != version)
 		return false;

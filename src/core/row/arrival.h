@@ -3,14 +3,16 @@
  * arrival.h
  *	  Where a row goes when a change comes to it, or when its key is inserted here.
  *
- * A row is in one of four places: live in its table, among the tombstones, in quarantine, or absent.  A change
- * is applied by merging its state into the row's, wherever that is.  The merge says whose value of each unit is
- * current, and the merged state says whether the row is alive.  Then the row is put where it belongs.  A change
- * that has arrived before, by whatever way, finds its dot covered and does nothing.
+ * A row is in one of four places: live in its table, among the tombstones, in quarantine, or
+ * absent.  A change is applied by merging its state into the row's, wherever that is.  The merge
+ * says whose value of each unit is current, and the merged state says whether the row is alive.
+ * Then the row is put where it belongs.  A change that has arrived before, by whatever way, finds
+ * its dot covered and does nothing.
  *
- * Concurrency.  Local transactions write the same rows.  A step that finds the row changed starts over; either
- * it has written nothing yet, or what it wrote becomes a further input of the merge.  After writing a tombstone
- * without holding a live row we look for a live row again, and after an insert for a tombstone.
+ * Concurrency.  Local transactions write the same rows.  A step that finds the row changed starts
+ * over; either it has written nothing yet, or what it wrote becomes a further input of the merge.
+ * After writing a tombstone without holding a live row we look for a live row again, and after an
+ * insert for a tombstone.
  *
  * Crashes.  All of it happens in the transaction that records the entry's progress.
  *
@@ -36,7 +38,10 @@ typedef enum CvgFolding
 	CVG_FOLD_UNKNOWN			/* neither has all that the merged clock covers */
 } CvgFolding;
 
-/* A value is known if it has all that its state's clock covers.  order compares our clock with the other. */
+/*
+ * A value is known if it has all that its state's clock covers.  order compares our clock with the
+ * other.
+ */
 static inline CvgFolding
 cvg_fold_whole(bool known, bool other_known, CvgOrder order)
 {
@@ -53,7 +58,9 @@ cvg_fold_delta(CvgSlice here, CvgSlice change, CvgSlice origin, CvgStamp back, C
 {
 	if (order == CVG_AFTER || order == CVG_EQUAL)
 		return CVG_FOLD_KEEP;
-	return cvg_rowstate_has_base(here, change, cvg_rowstate_writer(change, origin), back) ? CVG_FOLD_MERGE : CVG_FOLD_UNKNOWN;
+	return cvg_rowstate_has_base(here, change, cvg_rowstate_writer(change, origin), back) ?
+		CVG_FOLD_MERGE :
+		CVG_FOLD_UNKNOWN;
 }
 
 /* ---- the course of a change ---- */
@@ -76,10 +83,16 @@ typedef struct CvgFound
 
 typedef struct CvgArrival CvgArrival;
 
-/* The storage, implemented by the server and by the simulator.  Each call may wait for other transactions. */
+/*
+ * The storage, implemented by the server and by the simulator.  Each call may wait for other
+ * transactions.
+ */
 typedef struct CvgArrivalOps
 {
-	/* Find the key's row in a place, waiting for whoever writes it.  A search for the live row sets "table". */
+	/*
+	 * Find the key's row in a place, waiting for whoever writes it.  A search for the live row sets
+	 * "table".
+	 */
 	bool		(*find) (CvgArrival *a, CvgRowPlace place, CvgFound *out);
 
 	/* Take a tombstone or quarantined row away; false if it has changed. */
@@ -112,7 +125,10 @@ typedef struct CvgArrivalOps
 	/* Before the commit, look at the rows that want the live row's old or new values. */
 	void		(*wake) (CvgArrival *a, bool had, bool has);
 
-	/* The key was absent.  Before the commit, look whether a row with it has been quarantined meanwhile. */
+	/*
+	 * The key was absent.  Before the commit, look whether a row with it has been quarantined
+	 * meanwhile.
+	 */
 	void		(*note_key) (CvgArrival *a);
 
 	/* A tombstone is about to be written: others have to look for it. */
@@ -166,15 +182,17 @@ struct CvgArrival
 extern void cvg_change_apply(CvgArrival *a);
 
 /*
- * Does a tombstone add nothing to an insert that has all columns?  Then it may be taken away beforehand, and the key
- * treated as absent.  Do that only where taking it locks nothing, or a local insert could deadlock with us.
+ * Does a tombstone add nothing to an insert that has all columns?  Then it may be taken away
+ * beforehand, and the key treated as absent.  Do that only where taking it locks nothing, or a
+ * local insert could deadlock with us.
  */
 extern bool cvg_insert_replaces(CvgSlice insert, CvgSlice grave, CvgOnDelete policy);
 
 /*
- * A key is in two places, because a local transaction has inserted it and perhaps deleted it again.  Merge
- * the quarantined row into the live row or tombstone, or the tombstone into the live row, like two inserts of
- * one key.  "shelved" was found in "place", and serves as the change.  False if there is no other row.
+ * A key is in two places, because a local transaction has inserted it and perhaps deleted it again.
+ * Merge the quarantined row into the live row or tombstone, or the tombstone into the live row,
+ * like two inserts of one key.  "shelved" was found in "place", and serves as the change.  False if
+ * there is no other row.
  */
 extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound *shelved);
 
@@ -182,8 +200,8 @@ extern bool cvg_shelved_settle(CvgArrival *a, CvgRowPlace place, const CvgFound 
 extern void cvg_shelved_merge(CvgArrival *a, CvgRowPlace place);
 
 /*
- * Move a row from the table to the quarantine, or back; false if something changed meanwhile.  This is not a
- * write: the row itself serves as the change.
+ * Move a row from the table to the quarantine, or back; false if something changed meanwhile.  This
+ * is not a write: the row itself serves as the change.
  */
 extern bool cvg_row_displace(CvgArrival *a, uint64 version);
 extern bool cvg_row_release(CvgArrival *a);
@@ -200,7 +218,10 @@ typedef struct CvgInsertedOps
 	/* May a tombstone have been written since the insert looked for one? */
 	bool		(*delete_possible) (CvgInserted *i);
 
-	/* Set "found" to a tombstone that still counts (*known: the one that the insert saw); and take it away. */
+	/*
+	 * Set "found" to a tombstone that still counts (*known: the one that the insert saw); and take
+	 * it away.
+	 */
 	bool		(*find_tombstone) (CvgInserted *i, bool *known);
 	bool		(*take_tombstone) (CvgInserted *i);
 
@@ -222,9 +243,10 @@ struct CvgInserted
 };
 
 /*
- * Reconcile an inserted row with what else exists under its key.  By now we hold the key, but a delete may have
- * been in progress when the insert looked for a tombstone, and a quarantined row is in no index of the table.
- * The new row is written over both, since it is what the user has now, and to other nodes they are all one row.
+ * Reconcile an inserted row with what else exists under its key.  By now we hold the key, but a
+ * delete may have been in progress when the insert looked for a tombstone, and a quarantined row is
+ * in no index of the table.  The new row is written over both, since it is what the user has now,
+ * and to other nodes they are all one row.
  */
 extern CvgStatus cvg_inserted_settle(CvgInserted *i);
 

@@ -50,7 +50,8 @@ cvg_row_reserve(CvgRowParts *parts, int nreplicas, int nunits)
 	if (nreplicas > parts->max_replicas)
 	{
 		parts->replicas = widen(parts->replicas, parts->inline_replicas,
-								sizeof(CvgRowReplica) * parts->nreplicas, sizeof(CvgRowReplica) * nreplicas);
+								sizeof(CvgRowReplica) * parts->nreplicas,
+								sizeof(CvgRowReplica) * nreplicas);
 		parts->max_replicas = nreplicas;
 	}
 	if (nunits > parts->max_units)
@@ -96,13 +97,15 @@ cvg_row_set_cell(CvgRowParts *parts, uint32 unit, CvgBuf *body)
 	if (found && parts->cells[at].owned != NULL)
 		pfree(parts->cells[at].owned);
 	if (found && body == NULL)
-		memmove(&parts->cells[at], &parts->cells[at + 1], sizeof(CvgRowCell) * (--parts->ncells - at));
+		memmove(&parts->cells[at], &parts->cells[at + 1],
+				sizeof(CvgRowCell) * (--parts->ncells - at));
 	if (body == NULL)
 		return;
 	if (!found)
 	{
 		parts->cells = resize(parts->cells, sizeof(CvgRowCell) * (parts->ncells + 1));
-		memmove(&parts->cells[at + 1], &parts->cells[at], sizeof(CvgRowCell) * (parts->ncells++ - at));
+		memmove(&parts->cells[at + 1], &parts->cells[at],
+				sizeof(CvgRowCell) * (parts->ncells++ - at));
 	}
 	parts->cells[at] = (CvgRowCell) {unit, cvg_buf_slice(body), body->data};
 }
@@ -142,7 +145,8 @@ cvg_row_enter_unit(CvgRowParts *parts, uint32 id, int room)
 	if (at == parts->nunits || parts->units[at].id != id)
 	{
 		cvg_row_reserve(parts, 0, parts->nunits + room);
-		memmove(&parts->units[at + 1], &parts->units[at], sizeof(CvgRowUnit) * (parts->nunits++ - at));
+		memmove(&parts->units[at + 1], &parts->units[at],
+				sizeof(CvgRowUnit) * (parts->nunits++ - at));
 		parts->units[at] = (CvgRowUnit) {.id = id};
 	}
 	return &parts->units[at];
@@ -172,7 +176,8 @@ cvg_row_is_over(const CvgRowParts *parts, CvgDot dot)
 {
 	const CvgRowReplica *rep = parts->ends ? cvg_row_replica(parts, dot.replica) : NULL;
 
-	return rep != NULL && dot.stamp <= rep->o && parts->birth.stamp > parts->replicas[parts->birth.replica].o;
+	return rep != NULL && dot.stamp <= rep->o &&
+		parts->birth.stamp > parts->replicas[parts->birth.replica].o;
 }
 
 void

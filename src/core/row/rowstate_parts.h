@@ -84,12 +84,17 @@ extern void cvg_row_free(CvgRowParts *parts);
 /* Make room for this many replicas and units in total, keeping what is there. */
 extern void cvg_row_reserve(CvgRowParts *parts, int nreplicas, int nunits);
 
-/* A unit's cell; its entry, if it has a dot of its own; a replica's entry.  NULL if there is none. */
+/*
+ * A unit's cell; its entry, if it has a dot of its own; a replica's entry.  NULL if there is none.
+ */
 extern const CvgRowCell *cvg_row_cell(const CvgRowParts *parts, uint32 unit);
 extern CvgRowUnit *cvg_row_unit(const CvgRowParts *parts, uint32 id);
 extern const CvgRowReplica *cvg_row_replica(const CvgRowParts *parts, CvgSlice id);
 
-/* A unit's entry, added with the null dot if it is new.  room: how many may be added, this one included. */
+/*
+ * A unit's entry, added with the null dot if it is new.  room: how many may be added, this one
+ * included.
+ */
 extern CvgRowUnit *cvg_row_enter_unit(CvgRowParts *parts, uint32 id, int room);
 
 /* Give a unit a cell, which takes over the memory of the body; NULL removes the cell. */
@@ -101,7 +106,10 @@ extern void cvg_row_add_end(CvgRowParts *parts, CvgRowEnd end);
 /* Does the row clock cover a dot? */
 extern bool cvg_row_covers(const CvgRowParts *parts, CvgDot dot);
 
-/* Is a write "over": a delete has seen it, and the row now lives by an insert that no delete has seen? */
+/*
+ * Is a write "over": a delete has seen it, and the row now lives by an insert that no delete has
+ * seen?
+ */
 extern bool cvg_row_is_over(const CvgRowParts *parts, CvgDot dot);
 
 /* The largest dot of one clock; "field" is its offset in CvgRowReplica. */
@@ -149,7 +157,10 @@ cvg_row_dot_cmp(CvgRowDot a, CvgRowDot b)
 #define ROW_FLAGS_MASK		0x1f
 #define ROW_FLAGS_KNOWN		(ROW_FLAG_DELETED | ROW_FLAG_CELLS | ROW_FLAG_ANEW | ROW_FLAG_ENDS)
 
-/* Most bytes of a dot, and of a replica with its stamp, and its dots in four clocks, but without its id. */
+/*
+ * Most bytes of a dot, and of a replica with its stamp, and its dots in four clocks, but without
+ * its id.
+ */
 #define ROW_MAX_DOT_BYTES		(3 + CVG_MAX_VARINT_SIZE)
 #define ROW_MAX_REPLICA_BYTES	(1 + CVG_MAX_VARINT_SIZE + 4 * ROW_MAX_DOT_BYTES)
 
@@ -162,7 +173,10 @@ extern CvgStatus cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err
 /* Like cvg_row_parse(), but an empty slice means "no row" and gives empty parts. */
 extern CvgStatus cvg_row_load(CvgSlice state, CvgRowParts *parts);
 
-/* Load only the flags, the row clock, the birth and the units.  An empty or invalid state gives no replicas. */
+/*
+ * Load only the flags, the row clock, the birth and the units.  An empty or invalid state gives no
+ * replicas.
+ */
 extern void cvg_row_load_clock(CvgSlice state, CvgRowParts *parts);
 
 extern void cvg_row_encode(const CvgRowParts *parts, CvgBuf *out);
@@ -170,10 +184,11 @@ extern void cvg_row_encode(const CvgRowParts *parts, CvgBuf *out);
 /* ---- rowstate_sole.c ---- */
 
 /*
- * Insert or delete a row that only this replica has written, without taking its state apart: that is nearly every
- * row of a reload.  The result is that of cvg_rowstate_write_at() for a write without a mark or cells.  False, with
- * nothing appended, if that function has to do it.
+ * Insert or delete a row that only this replica has written, without taking its state apart: that
+ * is nearly every row of a reload.  The result is that of cvg_rowstate_write_at() for a write
+ * without a mark or cells.  False, with nothing appended, if that function has to do it.
  */
-extern bool cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgBuf *out);
+extern bool cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp,
+							   CvgBuf *out);
 
 #endif							/* CVG_CORE_ROW_ROWSTATE_PARTS_H */

@@ -3,8 +3,8 @@
  * rowstate_sole.c
  *	  Inserts and deletes of rows that one replica has written alone.
  *
- * This is a shortcut through the format of rowstate_codec.c.  The rules are those of rowstate_write.c, and a
- * property test checks that both give the same bytes.
+ * This is a shortcut through the format of rowstate_codec.c.  The rules are those of
+ * rowstate_write.c, and a property test checks that both give the same bytes.
  *
  *-------------------------------------------------------------------------
  */
@@ -70,7 +70,8 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 	s->head = cvg_get_u8(&r);
 	shape = cvg_get_varint_max(&r, CVG_ROW_INLINE_UNITS * 8);
 	age = cvg_get_signed(&r);
-	if ((s->head != ROW_HEAD && (s->head & ~ROW_FLAG_ANEW) != (ROW_HEAD | ROW_FLAG_DELETED)) || shape % 8 != 0 || age < 0)
+	if ((s->head != ROW_HEAD && (s->head & ~ROW_FLAG_ANEW) != (ROW_HEAD | ROW_FLAG_DELETED)) ||
+		shape % 8 != 0 || age < 0)
 		return false;
 	s->nunits = shape / 8;
 	for (int i = 0; i < s->nunits; i++)
@@ -89,7 +90,8 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 		prev = id;
 	}
 	writer = cvg_get_slice(&r, replica.len);
-	if (writer.data == NULL || !cvg_slice_eq(writer, replica) || s->birth == 0 || pg_add_s64_overflow(s->birth, age, &rep->vc))
+	if (writer.data == NULL || !cvg_slice_eq(writer, replica) || s->birth == 0 ||
+		pg_add_s64_overflow(s->birth, age, &rep->vc))
 		return false;
 	s->lasting.len = state.data + r.pos - s->lasting.data;
 	rep->w = rep->vc;
@@ -99,7 +101,8 @@ get_sole(CvgSlice state, CvgSlice replica, Sole *s)
 		rep->d = get_sole_clock(&r, rep->vc);
 		rep->o = get_sole_clock(&r, rep->vc);
 		rep->e = get_sole_clock(&r, rep->vc);
-		if (rep->d == 0 || rep->e > rep->d || Max(rep->w, rep->d) != rep->vc || s->birth > rep->w || least < rep->vc - rep->w)
+		if (rep->d == 0 || rep->e > rep->d || Max(rep->w, rep->d) != rep->vc || s->birth > rep->w ||
+			least < rep->vc - rep->w)
 			return false;
 	}
 	return cvg_reader_ok(&r) && cvg_reader_at_end(&r);
@@ -116,16 +119,20 @@ cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, 
 	s.birth = 0;
 	s.lasting = cvg_slice(NULL, 0);
 	s.rep = (CvgRowReplica) {0};
-	if (!cvg_replica_id_valid(replica) || !(old.len == 0 ? insert : get_sole(old, replica, &s)) || stamp <= s.rep.vc)
+	if (!cvg_replica_id_valid(replica) || !(old.len == 0 ? insert : get_sole(old, replica, &s)) ||
+		stamp <= s.rep.vc)
 		return false;
-	cvg_buf_reserve(out, ROW_MAX_FIXED_BYTES + ROW_MAX_REPLICA_BYTES + replica.len + (insert ? 0 : s.nunits) * (ROW_MAX_DOT_BYTES + sizeof(uint32)));
+	cvg_buf_reserve(out,
+					ROW_MAX_FIXED_BYTES + ROW_MAX_REPLICA_BYTES + replica.len +
+						(insert ? 0 : s.nunits) * (ROW_MAX_DOT_BYTES + sizeof(uint32)));
 	p = out->data + out->len;
 	if (insert)
 	{
 		*p++ = s.head;
 		*p++ = 0;				/* no units */
 		*p++ = 0;				/* the birth is the latest write */
-		p = cvg_store_bytes(cvg_store_varint(cvg_store_varint(p, stamp), replica.len), replica.data, replica.len);
+		p = cvg_store_bytes(cvg_store_varint(cvg_store_varint(p, stamp), replica.len), replica.data,
+							replica.len);
 	}
 	else
 	{

@@ -53,7 +53,9 @@ open_without_paths(const CvgRowParts *parts, uint32 unit, CvgCell *cell)
 	cell->nmarks = 0;
 }
 
-/* Once a unit is counted in, its written value is the base of the count, and is stored in the cell. */
+/*
+ * Once a unit is counted in, its written value is the base of the count, and is stored in the cell.
+ */
 static void
 set_base(CvgCell *cell, CvgDot dot, CvgSlice value)
 {
@@ -76,8 +78,8 @@ settle_share(const CvgRowParts *seen, CvgCellShare *share)
 }
 
 /*
- * Write a new value, which replaces all others and takes back what was counted.  Here and below, "seen"
- * is the state before the write.
+ * Write a new value, which replaces all others and takes back what was counted.  Here and below,
+ * "seen" is the state before the write.
  */
 static void
 write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
@@ -91,7 +93,10 @@ write_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot,
 	{
 		const CvgRowReplica *rep = cvg_row_replica(seen, share->id);
 
-		/* an empty floor would replace one that others still have from before this node forgot the row */
+		/*
+		 * an empty floor would replace one that others still have from before this node forgot the
+		 * row
+		 */
 		if (share->last == 0 || rep == NULL)
 			continue;
 		share->fc = rep->vc;
@@ -132,8 +137,8 @@ count_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, CvgDot old_d
 }
 
 /*
- * Add marks to those that a document has.  In an insert, derived marks get the new birth as their dot,
- * and earlier deletes count as a whole write.
+ * Add marks to those that a document has.  In an insert, derived marks get the new birth as their
+ * dot, and earlier deletes count as a whole write.
  */
 static void
 mark_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
@@ -147,7 +152,8 @@ mark_cell(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, bool insert,
 	marks = palloc(sizeof(CvgMark) * (cell.nmarks + write->nmarks + 1));
 	cell.whole = cvg_row_whole_dot(seen, write->unit, &cell);
 	if (insert && seen->nended > 0)
-		cell.whole = cvg_dot_later(cell.whole, cvg_row_public_dot(seen, seen->ended[seen->nended - 1].dot));
+		cell.whole = cvg_dot_later(cell.whole,
+								   cvg_row_public_dot(seen, seen->ended[seen->nended - 1].dot));
 	cell.nmarks = cvg_marks_write(cell.marks, cell.nmarks, write->marks, write->nmarks,
 								  dot, cvg_row_unit_dot(seen, write->unit), cell.whole, marks);
 	if (cell.marks != NULL)
@@ -233,7 +239,9 @@ update_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 	return CVG_OK;
 }
 
-/* What is over must stay so, even if an update that has not seen this delete brings the row back. */
+/*
+ * What is over must stay so, even if an update that has not seen this delete brings the row back.
+ */
 static void
 settle_cell(CvgRowParts *parts, const CvgRowParts *seen, uint32 unit)
 {
@@ -281,7 +289,8 @@ delete_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 }
 
 CvgStatus
-cvg_rowstate_write_at(const CvgLocalWrite *write, CvgSlice old, CvgSlice replica, CvgStamp stamp, CvgBuf *out)
+cvg_rowstate_write_at(const CvgLocalWrite *write, CvgSlice old, CvgSlice replica, CvgStamp stamp,
+					  CvgBuf *out)
 {
 	CvgRowParts parts;
 	CvgRowDot	dot = {.stamp = stamp};
@@ -317,7 +326,8 @@ cvg_rowstate_write_at(const CvgLocalWrite *write, CvgSlice old, CvgSlice replica
 CvgStatus
 cvg_rowstate_insert(CvgSlice old, CvgSlice replica, CvgStamp stamp, bool anew, CvgBuf *out)
 {
-	return cvg_rowstate_write_at(&(CvgLocalWrite) {.op = CVG_OP_INSERT,.marked = anew}, old, replica, stamp, out);
+	return cvg_rowstate_write_at(&(CvgLocalWrite) {.op = CVG_OP_INSERT,.marked = anew}, old,
+								 replica, stamp, out);
 }
 
 CvgStatus
@@ -378,10 +388,11 @@ bring(CvgRowParts *parts, const CvgRowParts *old, const CvgUnitMove *move)
 }
 
 /*
- * Units are named after columns.  When a column is renamed, or joins a group, a state still has it under the
- * former name.  All moves start from the state as it was, so columns may have exchanged their names.  The clocks
- * are left alone, so a state compares equal to its conversion.  Where dots meet the larger one is taken, so it
- * does not matter whether states are merged before or after the conversion.
+ * Units are named after columns.  When a column is renamed, or joins a group, a state still has it
+ * under the former name.  All moves start from the state as it was, so columns may have exchanged
+ * their names.  The clocks are left alone, so a state compares equal to its conversion.  Where dots
+ * meet the larger one is taken, so it does not matter whether states are merged before or after the
+ * conversion.
  */
 CvgStatus
 cvg_rowstate_move_units(CvgSlice state, const CvgUnitMove *moves, int n,
