@@ -4,7 +4,7 @@
  *	  Settings.
  *
  * All but converge.exchange can be set for the server or for one database (ALTER DATABASE ... SET), and
- * our processes notice a change within seconds (keep/manager.c).  converge.exchange is for the whole
+ * our processes notice a change within seconds (worker/manager.c).  converge.exchange is for the whole
  * server, because it must isolate a copy of the server's files, which has the databases' settings.
  *
  * Everybody can read converge.peers: ALTER DATABASE stores it in the world-readable catalog

@@ -12,25 +12,25 @@
  */
 #include "compat.h"
 
-#include "api/replicate/replicate.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/dump.h"
-#include "catalog/shelves.h"
 #include "group/duplicates.h"
 #include "guc.h"
 #include "init.h"
+#include "log/commit_wait.h"
 #include "log/open_spills.h"
-#include "log/reach.h"
 #include "log/throttle.h"
 #include "log/xactlog.h"
-#include "majority/places.h"
+#include "majority/unique_values.h"
 #include "peer/inbound.h"
+#include "replicate/replicate.h"
 #include "serve/transfer.h"
 #include "shmem.h"
-#include "stuck.h"
+#include "stuck_entry.h"
 #include "table/crdt_column.h"
-#include "table/deleters.h"
-#include "table/gravefilter.h"
+#include "tombstone/deleters.h"
+#include "tombstone/filter.h"
+#include "tombstone/storage.h"
 
 /* 18: name and version of a module can be asked for. */
 #ifdef PG_MODULE_MAGIC_EXT

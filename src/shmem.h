@@ -181,11 +181,11 @@ cvg_member_counts(const CvgMemberSlot *m)
 /* This node's place in its group.  Each flag has one writer at a time, and is read without a lock. */
 typedef struct CvgStanding
 {
-	volatile bool leaving;		/* writes are refused: api/group/leave_group.c */
+	volatile bool leaving;		/* writes are refused: setup/leave_group.c */
 	volatile bool witness;		/* as converge.roster says */
 } CvgStanding;
 
-/* A replica id that a member had, and may be back with; see group/formers.c. */
+/* A replica id that a member had, and may be back with; see group/former_incarnations.c. */
 typedef struct CvgFormerSlot
 {
 	char		replica_id[CVG_NAME_LEN];	/* "": slot unused */
@@ -235,7 +235,7 @@ typedef struct CvgLevelStats
 } CvgLevelStats;
 
 /*
- * How well this node and the others keep up; see figures.h.  All under CvgDb.lock,
+ * How well this node and the others keep up; see latency_stats.h.  All under CvgDb.lock,
  * except that a commit starts a probe under commit_lock.
  */
 typedef struct CvgFigures
@@ -250,7 +250,7 @@ typedef struct CvgFigures
 	CvgHistogram here[CVG_MAX_ORIGINS]; /* from commit there to commit here; indexed like CvgDb.origins */
 } CvgFigures;
 
-/* A row that was read, and is to be compared with that of a peer: keep/comparer.c. */
+/* A row that was read, and is to be compared with that of a peer: worker/compare_worker.c. */
 #define CVG_READ_REPAIRS	64
 #define CVG_READ_KEY_LEN	128
 
@@ -317,7 +317,7 @@ typedef struct CvgDb
 	pg_atomic_uint64 kick;		/* bumped to make long polls answer at once */
 	pg_atomic_uint32 waiting;	/* commits that wait for other nodes: meanwhile nothing pauses */
 
-	/* Transactions that write tombstones: table/deleters.c. */
+	/* Transactions that write tombstones: tombstone/deleters.c. */
 	pg_atomic_uint64 deleters[CVG_DELETER_COUNTERS];
 
 	/*
@@ -390,7 +390,7 @@ typedef struct CvgInflight
 	int64		seq;			/* taken, not yet committed or aborted; 0 none */
 	TransactionId xid;			/* valid while seq is */
 
-	/* after the commit; written by its owner only, see log/reach.c */
+	/* after the commit; written by its owner only, see log/commit_wait.c */
 	int			wait_db;
 	pg_atomic_uint64 wait_seq;	/* other nodes are to have it; 0 none */
 	Latch	   *wait_latch;
@@ -411,7 +411,7 @@ typedef enum CvgQuestionState
 	CVG_QUESTION_GIVEN_UP		/* by the session; the asker frees it */
 } CvgQuestionState;
 
-/* A question that a session hands to the process that talks to the voters: majority/question.h. */
+/* A question that a session hands to the process that talks to the voters: majority/vote_request.h. */
 typedef struct CvgQuestion
 {
 	CvgQuestionState state;
@@ -427,7 +427,7 @@ typedef struct CvgQuestion
 	int			session;		/* index into cvg_bidders */
 	CvgBid		rival;			/* the bid that the question is about */
 	int			index_len;
-	uint8		index[CVG_GUARD_LEN];	/* to be guarded: majority/places.h */
+	uint8		index[CVG_GUARD_LEN];	/* to be guarded: majority/unique_values.h */
 	/* the answer */
 	int			result;			/* CvgAskResult; 0: there was no majority */
 	CvgLease	lease;
@@ -439,7 +439,7 @@ typedef struct CvgQuestion
 
 #define CVG_MAX_RIVALS		32
 
-/* Of a session: the places that its transaction takes, under CvgMajority.lock; majority/places.h. */
+/* Of a session: the places that its transaction takes, under CvgMajority.lock; majority/unique_values.h. */
 typedef struct CvgBidderSlot
 {
 	Oid			dboid;
@@ -449,7 +449,7 @@ typedef struct CvgBidderSlot
 	bool		more;			/* there was no room for all */
 } CvgBidderSlot;
 
-/* What a node has of a lease: majority/question.c. */
+/* What a node has of a lease: majority/vote_request.c. */
 typedef struct CvgOwnLease
 {
 	Oid			dboid;			/* InvalidOid: free */
@@ -459,7 +459,7 @@ typedef struct CvgOwnLease
 	int64		release_at;		/* not 0: voters may count it as ours beyond "held" */
 } CvgOwnLease;
 
-/* The process of a database: majority/asker.c. */
+/* The process of a database: majority/vote_worker.c. */
 typedef struct CvgAsker
 {
 	pid_t		pid;			/* 0: it does not run */
@@ -489,13 +489,13 @@ typedef struct CvgShared
 	CvgDb		db[CVG_MAX_DATABASES];
 	CvgFigures	figures[CVG_MAX_DATABASES]; /* separate, because a CvgDb is often copied */
 	CvgMajority majority;
-	pg_atomic_uint64 packers;	/* commits of packs (catalog/packs.c), counted as in table/deleters.c */
+	pg_atomic_uint64 packers;	/* commits of packs (tombstone/packs.c), counted as in tombstone/deleters.c */
 	pg_atomic_uint32 inflight_used; /* later slots were never used */
 	CvgInflight inflight[FLEXIBLE_ARRAY_MEMBER];
 } CvgShared;
 
 /*
- * Which keys may have a tombstone: table/gravefilter.c.  One for each of
+ * Which keys may have a tombstone: tombstone/filter.c.  One for each of
  * CvgShared.db, apart from it, so that memory is used only where there are some.
  */
 #define CVG_GRAVE_BITS		(2 * 1024 * 1024)
@@ -672,7 +672,7 @@ extern CvgSlice cvg_past_clock(CvgDb *db);
 
 /*
  * Have a row that was read compared with that of a peer.  The reader never waits: it leaves the
- * key in one of a few slots, for keep/comparer.c.  If none is free, or the key is long, nothing is
+ * key in one of a few slots, for worker/compare_worker.c.  If none is free, or the key is long, nothing is
  * compared.
  */
 extern void cvg_read_repair_ask(CvgDb *db, Oid relid, const char *peer, CvgSlice key);

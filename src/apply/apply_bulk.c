@@ -5,7 +5,7 @@
  *
  * During a load almost no row exists here yet.  So rows are inserted without looking for them
  * first, many per page visit, and the unique indexes report if one did exist or another row is in
- * its way.  In that case, or if a local transaction has buried one meanwhile (table/deleters.c), the
+ * its way.  In that case, or if a local transaction has buried one meanwhile (tombstone/deleters.c), the
  * whole batch is deleted again and applied row by row (apply_row.c); deleting our own new rows needs
  * no subtransaction.  The transaction then makes no more batches, because conflicts seldom come alone.
  *
@@ -22,8 +22,8 @@
 #include "apply/apply_int.h"
 #include "apply/prefetch.h"
 #include "core/row/arrival.h"
-#include "table/deleters.h"
 #include "table/relrow.h"
+#include "tombstone/deleters.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 

@@ -26,12 +26,12 @@
 #include "catalog/descriptors.h"
 #include "catalog/replicated.h"
 #include "catalog/roster.h"
+#include "legacy/readded_columns.h"
 #include "log/changelog.h"
 #include "merge/strategies.h"
-#include "past/commands.h"
-#include "past/notes.h"
-#include "past/readded.h"
-#include "past/recreated.h"
+#include "schema_history/commands.h"
+#include "schema_history/recreated.h"
+#include "schema_history/table_notes.h"
 #include "utils/snapmgr.h"
 
 /* Close all tables, including those of the log, as at the end of a transaction. */

@@ -16,7 +16,7 @@
 #include "core/gossip/entry.h"
 #include "core/gossip/progress.h"
 #include "core/row/claims.h"
-#include "table/tombstone.h"
+#include "tombstone/tombstone.h"
 
 /* An origin of which this transaction has applied something. */
 typedef struct CvgApplyOrigin
@@ -118,7 +118,7 @@ extern void cvg_apply_decoded(CvgApply *ap, CvgSlice bytes);
 /* Finish what is pending and close all tables.  They are opened again when a change needs them. */
 extern void cvg_apply_close_tables(CvgApply *ap);
 
-/* --- isolated.c --- */
+/* --- apply_subxact.c --- */
 
 /* Is ap->change to be applied with cvg_apply_or_quarantine()? */
 extern bool cvg_change_may_be_quarantined(CvgApply *ap);
@@ -130,7 +130,7 @@ extern bool cvg_apply_quarantined(CvgApply *ap, const CvgQuarantinedChange *chan
 /* ERROR: an isolated change needs values that a quarantined change has. */
 pg_noreturn extern void cvg_report_base_quarantined(void);
 
-/* --- context.c --- */
+/* --- apply_context.c --- */
 
 /* The qualified, quoted name of a descriptor's table; palloc'ed. */
 extern char *cvg_descriptor_table_name(const CvgDescriptor *desc);
@@ -193,7 +193,7 @@ extern CvgMap *cvg_map_loose(CvgApply *ap, const CvgDescriptor *desc, CvgStore *
 /* Decide about quarantined rows, count the changes that were passed over, and close all tables. */
 extern void cvg_maps_close(CvgApply *ap);
 
-/* --- order.c --- */
+/* --- index_order.c --- */
 
 /* ERROR if an index of the table does not find its rows any more. */
 extern void cvg_check_order(Oid rootid);
@@ -248,7 +248,7 @@ extern void cvg_bulk_flush(CvgApply *ap);
 /* Flush the batch before its tables are closed. */
 extern void cvg_bulk_close(CvgApply *ap);
 
-/* --- quarantine.c --- */
+/* --- rows.c --- */
 extern bool cvg_quarantine_any(CvgStore *store);
 
 /* Quarantine target->fresh; the caller has removed it from the table. */

@@ -22,11 +22,11 @@
 #include "catalog/history.h"
 #include "catalog/replicated.h"
 #include "errors.h"
+#include "legacy/readded_columns.h"
 #include "merge/strategies.h"
-#include "past/former_key.h"
-#include "past/notes.h"
-#include "past/readded.h"
-#include "past/recreated.h"
+#include "schema_history/former_key.h"
+#include "schema_history/recreated.h"
+#include "schema_history/table_notes.h"
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
 
@@ -182,7 +182,7 @@ make_map(CvgApply *ap, const CvgDescriptor *theirs, CvgStore *store, CvgTranslat
 
 /*
  * Make a map for what a replica has written in its entry seq.  If one description means different
- * columns to different replicas (past/readded.c), the map is for this replica alone.
+ * columns to different replicas (legacy/readded_columns.c), the map is for this replica alone.
  */
 static CvgMap *
 find_map(CvgApply *ap, const CvgDescriptor *desc, CvgStore *store, CvgSlice writer, int64 seq, bool strict)
@@ -222,7 +222,7 @@ is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
 /*
  * Changes to a table that this node has yet to replicate wait, unless the others have stopped
  * replicating it meanwhile.  If it is replicated here later, they send all its rows again
- * (past/notes.h).
+ * (schema_history/table_notes.h).
  */
 static void
 await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)

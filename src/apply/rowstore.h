@@ -192,10 +192,10 @@ extern CvgWrite cvg_row_delete(CvgTarget *target);
 extern bool cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n,
 							bool (*refuse) (void *arg), void *arg);
 
-/* Give a column that nobody sent a value for its default, or its first value (past/first_value.h). */
+/* Give a column that nobody sent a value for its default, or its first value (schema_history/first_value.h). */
 extern void cvg_row_set_default(CvgTarget *target, TupleTableSlot *slot, int column, CvgSlice state);
 
-/* Note that a user's trigger may fire in this transaction, so that context.c can explain its errors. */
+/* Note that a user's trigger may fire in this transaction, so that apply_context.c can explain its errors. */
 extern void cvg_firing_note(Relation rel, const Trigger *trigger);
 
 /* --- rowcheck.c: constraints other than the key --- */

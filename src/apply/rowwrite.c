@@ -26,7 +26,7 @@
 #include "apply/rowstore.h"
 #include "catalog/pg_trigger.h"
 #include "optimizer/optimizer.h"
-#include "past/first_value.h"
+#include "schema_history/first_value.h"
 #include "storage/lmgr.h"
 #include "table/relrow.h"
 #include "utils/snapmgr.h"

@@ -8,10 +8,11 @@
  * the history of this node's table (core/gossip/columns.h).  Then
  *	 - a column that was renamed since is followed,
  *	 - the values of one that was dropped since are passed over,
- *	 - values of a type that the column had are converted as ALTER TABLE has done it (past/using.h),
+ *	 - values of a type that the column had are converted as ALTER TABLE has done it
+ *	   (schema_history/alter_type_using.h),
  *	 - members of composite types and enums are found by their names (table/typeform.h),
  *	 - an insert, or an update of whole units, gets what the rows here got for a column that was
- *	   added since, or would have got (past/first_value.c),
+ *	   added since, or would have got (schema_history/first_value.c),
  *	 - what the state says about a column's former unit is moved to its present unit.
  * What comes out is a change of the present definition; nothing after this
  * knows of another one.
@@ -31,7 +32,7 @@
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
 #include "parser/parse_coerce.h"
-#include "past/using.h"
+#include "schema_history/alter_type_using.h"
 #include "table/typeform.h"
 #include "utils/lsyscache.h"
 

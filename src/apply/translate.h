@@ -11,7 +11,7 @@
 #include "compat.h"
 
 #include "apply/rowstore.h"
-#include "past/first_value.h"
+#include "schema_history/first_value.h"
 
 typedef struct CvgTranslation
 {

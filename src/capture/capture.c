@@ -7,14 +7,14 @@
  * deleted its key.  The new row then knows nothing of that tombstone, and its dot may even be older than the
  * delete's.  So if there is a tombstone that the row does not cover, the row's state is written again on top of
  * it.  Nobody else can write to the key meanwhile, because we hold it.  The second look is skipped if no delete has
- * been under way since the first (table/deleters.c).
+ * been under way since the first (tombstone/deleters.c).
  *
  * A quarantined row is in no index of its table either, and the insert may have waited for the very transaction that
  * quarantined it.  So we look there too (core/row/arrival.h), and wait for anyone who is changing such a row.
  * Whoever does so after that look finds our row before committing, and merges the two.
  *
  * Our triggers do nothing during apply, which writes states itself, and do not fire under
- * session_replication_role = replica.  COPY (load.c) and plain UPDATEs and DELETEs (execwritten.c) come here without them.
+ * session_replication_role = replica.  COPY (copy_from.c) and plain UPDATEs and DELETEs (execwritten.c) come here without them.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,8 +28,8 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "table/crdt_column.h"
-#include "table/deleters.h"
 #include "table/relcache.h"
+#include "tombstone/deleters.h"
 #include "utils/lsyscache.h"
 
 /* The state in a row just written must be the one that stamp() gave it.  In a load no trigger comes between. */

@@ -67,7 +67,7 @@ extern void cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSl
  */
 extern void cvg_capture_table(Relation rel, bool attached);
 
-/* --- restored.c --- */
+/* --- restored_tables.c --- */
 
 /* The arguments of our triggers on a replicated table, as SQL: the columns of its key, unless that is the primary one. */
 extern const char *cvg_key_arguments(Oid relid);
@@ -75,7 +75,7 @@ extern const char *cvg_key_arguments(Oid relid);
 /* For finding the states of a relation that is restored or detached.  NULL if its key is not known. */
 extern CvgRel *cvg_restored_rel(Relation relation);
 
-/* --- left_over.c --- */
+/* --- preexisting_rows.c --- */
 
 /*
  * After an entry whose command has replicated a table or attached a partition: log the

@@ -16,7 +16,7 @@
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
-#include "table/tombstone.h"
+#include "tombstone/tombstone.h"
 
 /* A table that this transaction writes to. */
 typedef struct CvgWriter
@@ -24,7 +24,7 @@ typedef struct CvgWriter
 	CvgDb	   *db;
 	Relation	relation;
 	CvgRel	   *rel;
-	bool		loading;		/* the statement has more rows to write (load.c) */
+	bool		loading;		/* the statement has more rows to write (copy_from.c) */
 } CvgWriter;
 
 static inline CvgSlice
@@ -136,7 +136,7 @@ extern void cvg_guard_written(Relation relation, TupleTableSlot *oldslot, TupleT
  */
 extern void cvg_uncaptured_check(Relation rel, const TriggerDesc *triggers);
 
-/* --- late.c --- */
+/* --- late_events.c --- */
 
 /* Has this transaction updated or deleted this version of a row? */
 extern bool cvg_is_replaced_here(TupleTableSlot *slot);
@@ -165,7 +165,7 @@ extern TupleTableSlot *cvg_captured_delete(const CvgWriter *w, TupleTableSlot *s
 extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot,
 									 TupleTableSlot *successor, const CvgKey *key, CvgSlice state);
 
-/* --- anew.c --- */
+/* --- rewrite_row.c --- */
 
 /*
  * Remove the tombstones of a key and return their states, joined with the given one.  *image is
@@ -178,7 +178,7 @@ extern CvgSlice cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSl
 extern void cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
 							   CvgSlice over);
 
-/* --- outside.c; oldslot is NULL for an insert --- */
+/* --- outside_states.c; oldslot is NULL for an insert --- */
 
 /* Before a row is written, its columns that merge by their type get their values. */
 extern void cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *newslot,
@@ -194,13 +194,13 @@ extern CvgSlice cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot,
 /* Like cvg_captured_delete(). */
 extern TupleTableSlot *cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot);
 
-/* --- restored.c --- */
+/* --- restored_tables.c --- */
 
 /* A row of a table from a dump that is not replicated: before and after it is written. */
 extern HeapTuple cvg_restored_stamp(Relation relation, HeapTuple tuple);
 extern void cvg_restored_written(TriggerData *trigdata);
 
-/* --- overtake.c --- */
+/* --- local_write.c --- */
 
 /*
  * Put a row that was just captured with this state ahead of quarantined rows that want its values.

@@ -22,8 +22,8 @@
 #include "log/xactlog.h"
 #include "optimizer/optimizer.h"
 #include "table/crdt_column.h"
-#include "table/deleters.h"
 #include "table/relcache.h"
+#include "tombstone/deleters.h"
 #include "utils/partcache.h"
 #include "utils/rel.h"
 

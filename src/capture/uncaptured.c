@@ -15,7 +15,7 @@
  * and what they wrote is on its way.
  *
  * Where the triggers are disabled the table is noted in converge.uncaptured, in
- * the same transaction, and whoever enables them is warned (api/ddl/ddl.c).  Under
+ * the same transaction, and whoever enables them is warned (ddl/ddl.c).  Under
  * session_replication_role = replica nobody enables anything afterwards: the
  * session is warned at once, one time per table.
  *

@@ -15,12 +15,12 @@
 #include "commands/trigger.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "past/commands.h"
+#include "schema_history/commands.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/restamp.h"
 #include "table/states.h"
-#include "table/tombstone.h"
+#include "tombstone/tombstone.h"
 #include "utils/rel.h"
 
 typedef struct Existing
@@ -86,7 +86,7 @@ capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	CvgSlice	state = cvg_rel_state(rel, slot);
 
 	if (state.len == 0 && cvg_command_is_foreign())
-		return true;			/* see left_over.c */
+		return true;			/* see preexisting_rows.c */
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);

@@ -8,8 +8,8 @@
  * which follows a rename.  replicate() reads it if the table has no strategies.
  *
  * Peers' logs may hold entries older than the dump, which use columns and names that the dump no
- * longer has.  A table's label records those (past/history.c), and a type's label its former
- * members (table/typeform.c).
+ * longer has.  A table's label records those (schema_history/history.c), and a type's label its
+ * former members (table/typeform.c).
  *
  * The labels cannot be restored without the extension, so they are dropped with it.
  *

@@ -4,7 +4,7 @@
  *	  The past of replicated tables and their columns.
  *
  * This file owns converge.column_history (former names and types of columns), former_columns (see
- * past/readded.c), table_history (former names of tables) and gone_tables.
+ * legacy/readded_columns.c), table_history (former names of tables) and gone_tables.
  *
  * table_history refers to tables by OID, which means nothing in another database.  A node restored
  * from a dump reads gone_tables instead, since its peers' logs may hold entries for those tables.

@@ -34,7 +34,7 @@ extern CvgMemberRow *cvg_member_rows(uint64 *n);
 extern void cvg_member_rows_lock(void);
 extern void cvg_member_row_write(const CvgMemberRow *member);
 
-/* A member's former replica id, for which the log is still kept (group/formers.c). */
+/* A member's former replica id, for which the log is still kept (group/former_incarnations.c). */
 typedef struct CvgFormerRow
 {
 	const char *replica_id;

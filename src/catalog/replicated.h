@@ -136,7 +136,7 @@ extern void cvg_uncaptured_note(Oid root);
 /* Delete the note; false if there was none.  The caller has locked out writers. */
 extern bool cvg_uncaptured_forget(Oid root);
 
-/* A schema whose future tables may be replicated (api/ddl/schema_tables.c). */
+/* A schema whose future tables may be replicated (ddl/schema_tables.c). */
 typedef struct CvgSchemaNote
 {
 	bool		found;			/* they are replicated */

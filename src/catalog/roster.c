@@ -10,8 +10,8 @@
 #include "catalog/meta.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
-#include "figures.h"
 #include "guc.h"
+#include "latency_stats.h"
 #include "utils/inval.h"
 
 enum

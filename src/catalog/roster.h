@@ -43,7 +43,7 @@ extern void cvg_check_takes_writes(CvgDb *db);
  */
 extern bool cvg_writes_reach_group(CvgDb *db);
 
-/* ERROR if this command of another node must wait for a join: see api/group/schema_dump.c. */
+/* ERROR if this command of another node must wait for a join: see setup/schema_dump.c. */
 extern void cvg_check_runs_command(const char *id);
 
 /* All rows, with this node's own as of now. */

@@ -30,17 +30,15 @@
 #include "compat.h"
 
 #include "apply/apply.h"
-#include "catalog/attempt.h"
 #include "catalog/commands.h"
 #include "catalog/descriptors.h"
 #include "catalog/history.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
-#include "catalog/reasons.h"
 #include "catalog/replicated.h"
-#include "catalog/shelves.h"
 #include "catalog/sql.h"
+#include "catalog/try_catch.h"
 #include "core/base/backoff.h"
 #include "core/gossip/entry.h"
 #include "core/gossip/newcomer.h"
@@ -48,15 +46,17 @@
 #include "group/download.h"
 #include "group/join.h"
 #include "group/reports.h"
+#include "legacy/readded_columns.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
 #include "merge/strategies.h"
-#include "past/history.h"
-#include "past/readded.h"
+#include "quarantine/reasons.h"
+#include "schema_history/history.h"
 #include "storage/lmgr.h"
 #include "table/invalid_value.h"
 #include "table/relrow.h"
 #include "table/states.h"
+#include "tombstone/storage.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
@@ -487,7 +487,7 @@ typedef struct Taking
 	CvgConn    *conn;
 	CvgDownload *download;		/* NULL: the messages come straight from conn */
 	List	   *tables;			/* CvgJoinTable: as they were listed, sorted by name */
-	CvgSlice	beside;			/* see beside.c */
+	CvgSlice	beside;			/* see join_extras.c */
 	MemoryContext mcxt;			/* reset after each message */
 	CvgJoinStart start;
 	uint64		messages;

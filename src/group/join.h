@@ -39,8 +39,8 @@ extern bool cvg_error_is_transient(int sqlerrcode);
 extern void cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text);
 
 /*
- * What a joining node needs besides rows (beside.c).  The answer is palloc'ed, and empty if the
- * peer runs an older release.  Store it in the transaction that copies the rows, with SPI
+ * What a joining node needs besides rows (join_extras.c).  The answer is palloc'ed, and empty if
+ * the peer runs an older release.  Store it in the transaction that copies the rows, with SPI
  * connected.
  */
 extern CvgSlice cvg_beside_ask(CvgConn *conn, int timeout_ms);

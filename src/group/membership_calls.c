@@ -23,11 +23,11 @@
 
 #include "access/xact.h"
 #include "access/xlog.h"
-#include "catalog/attempt.h"
 #include "catalog/db_settings.h"
 #include "catalog/members.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
+#include "catalog/try_catch.h"
 #include "catalog/versions.h"
 #include "group/membership_calls.h"
 #include "group/peer_list.h"

@@ -14,9 +14,9 @@
 
 #include <netdb.h>
 
-#include "catalog/attempt.h"
 #include "catalog/db_settings.h"
 #include "catalog/sql.h"
+#include "catalog/try_catch.h"
 #include "common/ip.h"
 #include "group/peer_list.h"
 #include "guc.h"

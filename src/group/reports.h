@@ -13,7 +13,7 @@
 #include "common/hashfn.h"
 #include "core/gossip/facts.h"
 #include "core/gossip/membership.h"
-#include "log/former_self.h"
+#include "log/former_identity.h"
 #include "peer/conn.h"
 #include "shmem.h"
 
@@ -92,7 +92,7 @@ extern CvgMember *cvg_members_known(CvgDb *db, int *nmembers);
 /* Have we applied all that the linked members had when they answered this cvg_kick()? */
 extern bool cvg_covers_members(CvgDb *db, uint64 kick);
 
-/* ---- formers.c ---- */
+/* ---- former_incarnations.c ---- */
 
 /*
  * A member is about to get this replica id.  Keep the log for its old id, and drop what was
@@ -116,7 +116,7 @@ extern void cvg_formers_save(CvgDb *db);
 /* A clock from an array that is indexed like db->origins; palloc'ed.  Under db->lock, or of a copy. */
 extern CvgSlice cvg_clock_by_origin(const CvgDb *db, const int64 *values);
 
-/* ---- lives.c ---- */
+/* ---- retired_replicas.c ---- */
 
 /*
  * Is this replica id gone for good, with no member holding entries of it that we lack?  A former incarnation

@@ -29,7 +29,7 @@
  * Certain entries (core/gossip/incarnation.h).  The log of a promoted standby or a restored backup may have
  * entry n + 1 but not n.  And after an unnoticed loss, an entry that no peer has confirmed may share its seq
  * with one that we have lost.  So the same transaction moves all entries after the certain ones to the new
- * origin (former_self.c): those that no peer has had yet, and those of the last seconds.  The first of them
+ * origin (former_identity.c): those that no peer has had yet, and those of the last seconds.  The first of them
  * depends on what stays, so that they follow it everywhere.
  *
  * One of our entries is confirmed once a peer has asked for later ones, or an entry of another origin depends

@@ -10,7 +10,7 @@
 
 #include "compat.h"
 
-#include "log/former_self.h"
+#include "log/former_identity.h"
 #include "shmem.h"
 
 /*

@@ -28,7 +28,7 @@
  * UPDATE would move a tuple out of order: nobody does, and identity.c, which
  * gives entries to another incarnation, moves them to a segment with an index.
  *
- * Whoever copies the table row by row must keep the order, and api/ddl/guard.c sees
+ * Whoever copies the table row by row must keep the order, and ddl/protect.c sees
  * to that.  0.1.0 did not: its VACUUM FULL could begin in the middle.  Such a
  * table is read as a whole and sorted, until the update of the extension has
  * moved its entries.

@@ -8,16 +8,17 @@
  * nothing while it is off, and needs no process.
  *
  * A session pauses in a resource release callback, after its commit is visible and its locks are
- * released, so nobody waits for it.  As in reach.c, it is too late for an ERROR there.  A cancel
- * request ends the pause and stays pending, so that it stops a procedure that commits in a loop.
+ * released, so nobody waits for it.  As in commit_wait.c, it is too late for an ERROR there.  A
+ * cancel request ends the pause and stays pending, so that it stops a procedure that commits in a
+ * loop.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "core/gossip/lag_control.h"
-#include "figures.h"
 #include "guc.h"
+#include "latency_stats.h"
 #include "log/throttle.h"
 #include "utils/resowner.h"
 #include "wait_event.h"

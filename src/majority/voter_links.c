@@ -14,7 +14,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
-#include "catalog/attempt.h"
+#include "catalog/try_catch.h"
 #include "guc.h"
 #include "majority/voter_links.h"
 #include "peer/conn.h"

@@ -32,7 +32,7 @@
 #include "libpq/libpq-be-fe-helpers.h"
 #include "mb/pg_wchar.h"
 #include "peer/connect.h"
-#include "peer/lookup.h"
+#include "peer/resolve_host.h"
 #include "shmem.h"
 #include "utils/memutils.h"
 

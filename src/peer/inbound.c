@@ -5,7 +5,8 @@
  *
  * A branch behind NAT can connect to the head office, but not the other way round.  The head office
  * lists it in converge.peers as "branch=inbound user=ROLE".  The branch's receiver learns that
- * (group/facts.c), and from then on the branch keeps one spare connection open (keep/dialer.c):
+ * (group/facts.c), and from then on the branch keeps one spare connection open
+ * (worker/inbound_dialer.c):
  *
  *	 head office										  branch
  *	 any process <-- shm_mq --> backend <-- socket --> worker --> functions of the protocol

@@ -4,10 +4,9 @@
  *	  What apply asks peers for: a whole row, and whether a table is still replicated anywhere.
  *
  * A row is as it is there now.  A column of it may have been dropped and added again since the
- * entries that are here (past/readded.h), and neither its old value may be taken for one of the new
- * column, nor its new one be passed over: the row's clock covers it.  So where that
- * is possible the peer is asked before and after, and for the row again if it was migrated in
- * between.
+ * entries that are here (legacy/readded_columns.h), and neither its old value may be taken for one
+ * of the new column, nor its new one be passed over: the row's clock covers it.  So where that is
+ * possible the peer is asked before and after, and for the row again if it was migrated in between.
  *
  * Rows of other tables are fetched in batches (core/gossip/fetch_ahead.h), as calls in a pipeline,
  * which peers of all releases can answer.  A batch is kept until the next one, also across a retry
@@ -26,7 +25,7 @@
 #include "core/gossip/peers.h"
 #include "core/gossip/tables.h"
 #include "guc.h"
-#include "past/readded.h"
+#include "legacy/readded_columns.h"
 #include "peer/conn.h"
 #include "receive/fetching.h"
 #include "table/relcache.h"

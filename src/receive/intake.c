@@ -10,7 +10,7 @@
  * give way at first, and less with each attempt (core/gossip/contention.h).  A
  * transaction that fails on a value that a column cannot hold is retried too, and the row is then quarantined
  * (table/invalid_value.h).  Any other error goes to the caller.  Either way it is noted for
- * converge.stuck_entries (stuck.h).
+ * converge.stuck_entries (stuck_entry.h).
  *
  * Contended rows.  Users wait for the rows of our open transaction, and it waits for theirs.  So it ends after the
  * current entry when somebody is waiting for it, and does not itself wait while it holds complete entries
@@ -31,8 +31,8 @@
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
 #include "errors.h"
-#include "figures.h"
 #include "guc.h"
+#include "latency_stats.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
 #include "merge/strategies.h"

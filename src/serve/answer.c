@@ -38,7 +38,7 @@
 #include "compat.h"
 
 #include "access/xlog.h"
-#include "catalog/snapshot.h"
+#include "catalog/release_snapshot.h"
 #include "core/base/backoff.h"
 #include "core/gossip/pace.h"
 #include "core/gossip/progress.h"

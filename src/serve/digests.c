@@ -33,7 +33,7 @@
 #include "table/relcache.h"
 #include "table/relog.h"
 #include "table/rowhash.h"
-#include "table/tombstone.h"
+#include "tombstone/tombstone.h"
 #include "types/types.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"

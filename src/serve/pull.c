@@ -16,7 +16,7 @@
  */
 #include "compat.h"
 
-#include "catalog/snapshot.h"
+#include "catalog/release_snapshot.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "core/gossip/pace.h"

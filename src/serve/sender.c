@@ -15,8 +15,8 @@
  */
 #include "compat.h"
 
-#include "catalog/attempt.h"
 #include "catalog/sql.h"
+#include "catalog/try_catch.h"
 #include "core/gossip/relay.h"
 #include "guc.h"
 #include "mb/pg_wchar.h"

@@ -16,13 +16,13 @@
  */
 #include "compat.h"
 
-#include "catalog/snapshot.h"
+#include "catalog/release_snapshot.h"
 #include "catalog/versions.h"
 #include "core/base/compress.h"
 #include "core/gossip/flight.h"
 #include "errors.h"
-#include "figures.h"
 #include "guc.h"
+#include "latency_stats.h"
 #include "log/changelog.h"
 #include "log/open_spills.h"
 #include "serve/answer.h"

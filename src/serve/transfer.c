@@ -19,8 +19,8 @@
 
 #include <signal.h>
 
-#include "catalog/attempt.h"
-#include "catalog/snapshot.h"
+#include "catalog/release_snapshot.h"
+#include "catalog/try_catch.h"
 #include "catalog/versions.h"
 #include "core/base/compress.h"
 #include "core/gossip/transfer.h"

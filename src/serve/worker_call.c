@@ -4,7 +4,8 @@
  *	  Calling a function of the peer protocol in a background worker, on behalf of a peer.
  *
  * The statement runs in a portal, as a client's does, and not through SPI.  So rows are handed on
- * one by one, and a function that waits can release the statement's snapshot (catalog/snapshot.c).
+ * one by one, and a function that waits can release the statement's snapshot
+ * (catalog/release_snapshot.c).
  *
  *-------------------------------------------------------------------------
  */

@@ -35,7 +35,7 @@
 #include "init.h"
 #include "log/attach.h"
 #include "log/identity.h"
-#include "session/wants.h"
+#include "session/read_wait.h"
 #include "table/relcache.h"
 #include "tcop/pquery.h"
 #include "utils/fmgroids.h"

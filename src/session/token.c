@@ -23,8 +23,8 @@
 #include "access/xact.h"
 #include "guc.h"
 #include "init.h"
-#include "log/reach.h"
-#include "session/wants.h"
+#include "log/commit_wait.h"
+#include "session/read_wait.h"
 #include "storage/procarray.h"
 
 uint64		cvg_tokens_set = 0;

@@ -19,7 +19,7 @@
 
 #include "compat.h"
 
-#include "catalog/attempt.h"
+#include "catalog/try_catch.h"
 #include "core/gossip/entry.h"
 #include "table/relinfo.h"
 

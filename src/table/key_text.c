@@ -7,9 +7,9 @@
  */
 #include "compat.h"
 
-#include "catalog/attempt.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
+#include "catalog/try_catch.h"
 #include "core/gossip/columns.h"
 #include "lib/stringinfo.h"
 #include "mb/pg_wchar.h"

@@ -17,7 +17,7 @@
 #include "table/relcache.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
-#include "table/tombstone.h"
+#include "tombstone/tombstone.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"

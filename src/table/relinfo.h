@@ -74,7 +74,7 @@ typedef struct CvgRel
 	int			nmoves;			/* from units of former definitions to the present ones */
 	int			nlive;			/* the first of them, which rows in the table need */
 	CvgUnitMove *moves;
-	bool		has_former;		/* others may still have a column that was dropped here: readded.h */
+	bool		has_former;		/* others may still have a column that was dropped here: readded_columns.h */
 	bool		has_holds;		/* another node may be changing its key: catalog/key_holds.h */
 	uint64		none_quarantined;		/* see cvg_shelf_any_quarantined() */
 	struct ExprContext *partition_context;	/* private to capture.c, once a row was inserted: */

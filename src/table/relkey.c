@@ -8,11 +8,11 @@
  * merged and quarantined like any other (invalid_value.h).
  *
  * An unreadable key has no value here at all: a number that is too large, say, or a label that an
- * enum does not have yet.  A row of the table can have it only in a former form (apply/sweep.c).
- * The shelves store it as a NULL, which no other key contains, followed by the text of its values.
- * That text does not depend on the type, so whoever has a value can check whether something arrived
- * for its key while it was unreadable, without knowing when that changed. The hashes of unreadable
- * keys are adjacent.
+ * enum does not have yet.  A row of the table can have it only in a former form
+ * (quarantine/sweep.c).  The shelves store it as a NULL, which no other key contains, followed by
+ * the text of its values.  That text does not depend on the type, so whoever has a value can check
+ * whether something arrived for its key while it was unreadable, without knowing when that changed.
+ * The hashes of unreadable keys are adjacent.
  *
  *-------------------------------------------------------------------------
  */

@@ -9,16 +9,16 @@
 
 #include "access/table.h"
 #include "catalog/replicated.h"
-#include "catalog/shelves.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "table/relog.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
 #include "table/relkey.h"
+#include "table/relog.h"
 #include "table/relrow.h"
-#include "table/tombstone.h"
+#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
 static void

@@ -103,7 +103,7 @@ extern bool cvg_has_rows(Oid relid, const char *condition);
  */
 extern void cvg_truncate(Oid relid);
 
-/* ---- earlier.c ---- */
+/* ---- earlier_columns.c ---- */
 
 /*
  * The moves from former units to the present ones, or NULL.  Those with "before" come last: live

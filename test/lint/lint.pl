@@ -100,26 +100,41 @@ my %may = (
 	'types' => [qw(core/base core/crdt core/row)],
 	'table' => [qw(catalog core/base core/crdt core/gossip core/row log types)],
 	'merge' => [qw(catalog core/gossip core/row log table)],
-	'past' => [qw(catalog core/base core/crdt core/row log table types)],
-	'capture' => [qw(catalog core/row log majority merge past table)],
+	'schema_history' => [qw(catalog core/base core/crdt core/row log table types)],
+	'capture' => [qw(catalog core/row log majority merge schema_history table)],
 	'peer' => [qw(catalog core/base core/gossip)],
-	'api' => [qw(capture catalog table)],
-	'api/compare' => [qw(api capture catalog core/gossip log peer table types)],
 	'session' => [qw(catalog core/base core/gossip log table)],
-	'api/replicate' => [qw(api capture catalog core/base core/gossip log merge past peer session table types)],
-	'api/ddl' => [qw(api api/replicate capture catalog core/base log merge past serve table)],
-	'api/node' => [qw(api api/group catalog core/base core/gossip group log majority peer types)],
-	'api/group' => [qw(api api/node capture catalog core/base core/gossip group log majority peer session)],
-	'api/watch' => [qw(api catalog core/base core/gossip log session)],
-	'apply' => [qw(catalog core/base core/gossip core/row log merge past table)],
-	'group' => [qw(apply catalog core/base core/gossip log merge past peer table types)],
-	'serve' => [qw(catalog core/base core/gossip group log past peer table types)],
-	'keep' => [qw(apply catalog core/base core/gossip group log majority peer serve table)],
-	'receive' => [qw(apply catalog core/base core/gossip group log merge past peer table)],
+	'compare' => [qw(capture catalog core/gossip log peer table types)],
+	'monitor' => [qw(catalog core/base core/gossip log session)],
+	'replicate' => [qw(capture catalog core/base core/gossip log merge schema_history peer session table types)],
+	'ddl' => [qw(capture catalog core/base log merge replicate schema_history serve table)],
+	'setup' => [qw(capture catalog core/base core/gossip group log majority peer session)],
+	'api/compare' => [qw(catalog log table)],
+	'api/replicate' => [qw(catalog log merge replicate session table types)],
+	'api/node' => [qw(catalog core/base core/gossip group log majority table)],
+	'api/group' => [qw(catalog group majority session setup table)],
+	'api/watch' => [qw(catalog core/base core/gossip log monitor session)],
+	'apply' => [qw(catalog core/base core/gossip core/row log merge schema_history table)],
+	'group' => [qw(apply catalog core/base core/gossip log merge schema_history peer table types)],
+	'serve' => [qw(catalog core/base core/gossip group log schema_history peer table types)],
+	'worker' => [qw(apply catalog core/base core/gossip group log majority peer serve table)],
+	'receive' => [qw(apply catalog core/base core/gossip group log merge schema_history peer table)],
 	'majority' => [qw(catalog core/base core/gossip core/majority group log peer serve session table)],
-	'api/majority' => [qw(api catalog core/base core/majority log majority peer table)],
+	'api/majority' => [qw(catalog core/base core/majority log majority peer table)],
 	'root' => [qw(core/base core/gossip core/majority peer)],
 );
+
+# Three folders gather a subject.  Each of their files is in the layer named here.
+my %layer_of = (
+	'tombstone' => 'table',
+	'quarantine' => 'table',
+	'quarantine/local_write' => 'capture',
+	'quarantine/rows' => 'apply',
+	'quarantine/sweep' => 'apply',
+	'legacy/readded_columns' => 'schema_history',
+	'legacy/trigger_arguments' => 'replicate',
+);
+
 my @core_server = (
 	qr{^postgres(_fe)?\.h$}, qr{^common/}, qr{^lib/(stringinfo|simplehash)\.h$},
 	qr{^port/pg_(bswap|crc32c|bitutils)\.h$}, qr{^utils/memutils\.h$}, qr{^varatt\.h$});
@@ -130,11 +145,12 @@ my $shimmed = join '|', qw(index_beginscan table_beginscan heap_delete table_tup
   pushJsonbValue CreateWaitEventSet FuncnameGetCandidates PQsetNoticeReceiver getIdentitySequence
   pg_attribute_noreturn);
 
-# The folder of a file below src/: "root" for one that is directly there.
+# The layer of a file below src/: its folder, or "root" for one that is directly there.
 sub folder
 {
 	my ($file) = @_;
-	return $file =~ m{^((?:core|api)/\w+|\w+)/} ? $1 : 'root';
+	my $folder = $file =~ m{^((?:core|api)/\w+|\w+)/} ? $1 : 'root';
+	return $layer_of{ $file =~ s/\.h$//r } // $layer_of{$folder} // $folder;
 }
 
 my (@direction, @core_backend, @libpq, @version, @unshimmed, %needs);

@@ -309,7 +309,7 @@ log_rows(Node *node)
 	commit(node);
 }
 
-/* As api/replicate/copies.c: each row becomes what it is at the peer by now. */
+/* As replicate/stale_copies.c: each row becomes what it is at the peer by now. */
 static void
 adopt_rows(Node *node, const Node *peer)
 {

@@ -1,12 +1,12 @@
 /*
  * migrate.c: nodes are migrated one after the other while all of them write.
  *
- * Each node has one table, its history as past/history.c notes it, and the changes of the others,
- * which it reads by core/gossip/columns.h.  Two lists of commands about different names are run by
- * all, each list in its order, and at moments of each node's own.  A node may begin with a dump of
- * another one.  What must hold: a value gets into the column that it was written to, whatever that
- * is called by then, and has become there what it became where it was written; nothing waits for
- * ever.
+ * Each node has one table, its history as schema_history/history.c notes it, and the changes of the
+ * others, which it reads by core/gossip/columns.h.  Two lists of commands about different names are
+ * run by all, each list in its order, and at moments of each node's own.  A node may begin with a
+ * dump of another one.  What must hold: a value gets into the column that it was written to,
+ * whatever that is called by then, and has become there what it became where it was written;
+ * nothing waits for ever.
  */
 #include "seeds.h"
 

@@ -1,5 +1,5 @@
 /*
- * quarantined.c: rows that are alive and cannot be visible: quarantine.c, and the
+ * quarantined.c: rows that are alive and cannot be visible: rows.c, and the
  * manager's sweep.
  *
  * In some runs a few rows exclude each other: no two of them may have the same

@@ -1,5 +1,5 @@
 /*
- * reads.c: statements that ask other nodes, and sessions that move: session/wants.c,
+ * reads.c: statements that ask other nodes, and sessions that move: session/read_wait.c,
  * group/reports.c.
  *
  * A reader asks a quorum, or all nodes, or none, and brings the token of the reader before it from

@@ -1,6 +1,6 @@
 /*-------------------------------------------------------------------------
  *
- * stuck.c
+ * stuck_entry.c
  *	  converge.stuck_entries, converge.quarantine_stuck() and converge.retry_quarantined().
  *
  * Only a receiver has the entry, and only the manager retries changes.  So both functions leave a
@@ -11,12 +11,12 @@
 #include "compat.h"
 
 #include "access/xact.h"
-#include "api/columns.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/pg_authid.h"
 #include "log/attach.h"
 #include "log/identity.h"
-#include "stuck.h"
+#include "result_rows.h"
+#include "stuck_entry.h"
 #include "table/key_text.h"
 #include "utils/builtins.h"
 #include "wait_event.h"

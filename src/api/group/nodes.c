@@ -7,18 +7,18 @@
  */
 #include "compat.h"
 
-#include "api/columns.h"
-#include "api/group/group.h"
-#include "api/tables.h"
 #include "catalog/db_settings.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
-#include "figures.h"
 #include "funcapi.h"
 #include "group/peer_list.h"
 #include "guc.h"
+#include "latency_stats.h"
 #include "majority/vote.h"
-#include "session/wants.h"
+#include "result_rows.h"
+#include "session/read_wait.h"
+#include "setup/setup.h"
+#include "table/user_tables.h"
 #include "utils/builtins.h"
 
 /*

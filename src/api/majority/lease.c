@@ -7,16 +7,16 @@
  */
 #include "compat.h"
 
-#include "api/columns.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "majority/question.h"
 #include "majority/vote.h"
+#include "majority/vote_request.h"
 #include "majority/voter_links.h"
+#include "result_rows.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

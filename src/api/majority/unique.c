@@ -8,7 +8,6 @@
  */
 #include "compat.h"
 
-#include "api/tables.h"
 #include "catalog/index.h"
 #include "catalog/versions.h"
 #include "catalog/votes.h"
@@ -16,10 +15,11 @@
 #include "errors.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "majority/question.h"
 #include "majority/vote.h"
+#include "majority/vote_request.h"
 #include "table/guarded.h"
-#include "table/tombstone.h"
+#include "table/user_tables.h"
+#include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/datum.h"
 

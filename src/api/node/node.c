@@ -10,8 +10,6 @@
 #include "compat.h"
 
 #include "access/xact.h"
-#include "api/columns.h"
-#include "api/tables.h"
 #include "catalog/members.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -19,6 +17,8 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "majority/vote.h"
+#include "result_rows.h"
+#include "table/user_tables.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"

@@ -8,11 +8,11 @@
  */
 #include "compat.h"
 
-#include "api/columns.h"
-#include "catalog/snapshot.h"
+#include "catalog/release_snapshot.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "result_rows.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
 #include "wait_event.h"

@@ -17,13 +17,13 @@
 #include "compat.h"
 
 #include "access/xlog.h"
-#include "api/columns.h"
-#include "catalog/snapshot.h"
+#include "catalog/release_snapshot.h"
 #include "core/base/backoff.h"
 #include "guc.h"
 #include "lib/stringinfo.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "result_rows.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
 

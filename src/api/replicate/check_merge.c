@@ -14,13 +14,13 @@
 #include "compat.h"
 
 #include "access/relation.h"
-#include "api/columns.h"
-#include "api/tables.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "funcapi.h"
 #include "nodes/parsenodes.h"
+#include "result_rows.h"
+#include "table/user_tables.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 

@@ -7,16 +7,14 @@
  * statements with the caller's privileges.  The type merges a value that is written back, so
  * concurrent values that the writer has not seen are kept.
  *
- * All nodes keep all rows.  A key's owners (log/reach.h) are the nodes that must confirm a put and
- * that a get asks.  Their number is in converge.placement, an ordinary replicated table.
+ * All nodes keep all rows.  A key's owners (log/commit_wait.h) are the nodes that must confirm a
+ * put and that a get asks.  Their number is in converge.placement, an ordinary replicated table.
  *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
 #include "access/xact.h"
-#include "api/columns.h"
-#include "api/replicate/replicate.h"
 #include "catalog/history.h"
 #include "catalog/pg_type.h"
 #include "catalog/versions.h"
@@ -27,9 +25,11 @@
 #include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "log/reach.h"
+#include "log/commit_wait.h"
 #include "log/xactlog.h"
-#include "session/wants.h"
+#include "replicate/replicate.h"
+#include "result_rows.h"
+#include "session/read_wait.h"
 #include "table/typeform.h"
 #include "types/types.h"
 #include "utils/builtins.h"

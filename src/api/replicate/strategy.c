@@ -11,13 +11,13 @@
 #include "compat.h"
 
 #include "access/relation.h"
-#include "api/tables.h"
 #include "catalog/pg_type.h"
 #include "executor/spi.h"
 #include "merge/merge_function.h"
 #include "merge/strategies.h"
 #include "merge/strategy.h"
 #include "table/relinfo.h"
+#include "table/user_tables.h"
 #include "utils/builtins.h"
 
 /* ----------------------------------------------------------------

@@ -7,14 +7,14 @@
  */
 #include "compat.h"
 
-#include "api/columns.h"
 #include "core/gossip/token.h"
 #include "errors.h"
 #include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "log/reach.h"
-#include "session/wants.h"
+#include "log/commit_wait.h"
+#include "result_rows.h"
+#include "session/read_wait.h"
 #include "utils/builtins.h"
 
 /* The session's last write, and the nodes that have and have not confirmed it. */

@@ -9,11 +9,11 @@
  */
 #include "compat.h"
 
-#include "api/columns.h"
 #include "catalog/pg_authid.h"
-#include "figures.h"
+#include "latency_stats.h"
 #include "log/ownlog.h"
-#include "session/wants.h"
+#include "result_rows.h"
+#include "session/read_wait.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

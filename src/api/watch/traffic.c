@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "api/columns.h"
+#include "result_rows.h"
 #include "shmem.h"
 
 CVG_FUNCTION(stat_get_traffic)

@@ -21,7 +21,7 @@
  * Deletes.  The peer cannot forget a tombstone that this node lacks, since this node is a member.
  * This node may forget one while the spool has the row from before the delete, so rows that our
  * stable clock covers are skipped.  Only a node that was restored from a backup can have rows that
- * the others have deleted and forgotten; census.h finds those.
+ * the others have deleted and forgotten; resync_census.h finds those.
  *
  *-------------------------------------------------------------------------
  */
@@ -130,12 +130,13 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
 /* ---- messages ---- */
 
 /*
- * converge.missing_rows().  Request: u8 version | clock known | the census, if any (census.h).
- * The answer has 'S', 'D', 'R' and 'Z' as for converge.snapshot() (wire.h), and:
+ * converge.missing_rows().  Request: u8 version | clock known | the census, if any
+ * (resync_census.h).  The answer has 'S', 'D', 'R' and 'Z' as for converge.snapshot() (wire.h),
+ * and:
  *	 'W' working	 varint rows found so far
  *	 'C' checkpoint	 u64 position: all rows up to it have been sent
  *	 'U' unapplied	 slice schema | slice table: the peer has skipped changes to that table
- *	 'K' keys		 census.h
+ *	 'K' keys		 resync_census.h
  * In 'R', a delete whose state is alive is a quarantined row that was discarded.
  */
 #define CVG_MESSAGE_WORKING		'W'

@@ -253,8 +253,8 @@ typedef struct CvgJoinTable
 	CvgSlice	key_index;		/* empty: the table has no key */
 	int			granularity;
 	int			on_delete;
-	CvgSlice	history;		/* what it was: past/history.c */
-	CvgSlice	readded;			/* columns dropped and added again: past/readded.c */
+	CvgSlice	history;		/* what it was: schema_history/history.c */
+	CvgSlice	readded;			/* columns dropped and added again: legacy/readded_columns.c */
 } CvgJoinTable;
 
 extern void cvg_join_request_encode(const CvgJoinRequest *req, CvgBuf *out);

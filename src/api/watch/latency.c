@@ -1,0 +1,163 @@
+/*-------------------------------------------------------------------------
+ *
+ * latency.c
+ *	  SQL functions for how long changes take: measurements (src/latency_stats.h) and estimates.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include <math.h>
+
+#include "catalog/pg_type.h"
+#include "log/attach.h"
+#include "result_rows.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/timestamp.h"
+
+static void
+put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
+{
+	Datum		buckets[CVG_HISTOGRAM_BUCKETS];
+	ArrayType  *array;
+
+	for (int i = 0; i < CVG_HISTOGRAM_BUCKETS; i++)
+		buckets[i] = Int64GetDatum(h->buckets[i]);
+	array = construct_array(buckets, CVG_HISTOGRAM_BUCKETS, INT8OID, sizeof(int64), true,
+							TYPALIGN_DOUBLE);
+	cvg_put_row(fcinfo, cvg_col(CStringGetTextDatum(name)), cvg_col_int8(h->n),
+				cvg_col_quantiles(h), cvg_col_ms((double) h->max, h->n),
+				cvg_col(PointerGetDatum(array)));
+}
+
+/* Does a current member write under this replica id? */
+static bool
+is_written(const CvgMemberSlot *members, const char *replica_id)
+{
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		if (cvg_member_counts(&members[i]) && strcmp(members[i].replica_id, replica_id) == 0)
+			return true;
+	}
+	return false;
+}
+
+CVG_FUNCTION(stat_get_convergence)
+{
+	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	CvgDb	   *now;
+	CvgFigures *figures;
+
+	if (db == NULL)
+		return (Datum) 0;
+	now = palloc(sizeof(CvgDb));
+	figures = palloc(sizeof(CvgFigures));
+	LWLockAcquire(&db->lock, LW_SHARED);
+	memcpy(now, db, sizeof(CvgDb));
+	memcpy(figures, cvg_figures(db), sizeof(CvgFigures));
+	LWLockRelease(&db->lock);
+	for (int i = 0; i < now->norigins; i++)
+	{
+		if (figures->here[i].n > 0 || is_written(now->members, now->origins[i].replica_id))
+			put_histogram(fcinfo, now->origins[i].replica_id, &figures->here[i]);
+	}
+	put_histogram(fcinfo, "everywhere", &figures->everywhere);
+	pfree(now);
+	pfree(figures);
+	return (Datum) 0;
+}
+
+CVG_FUNCTION(stat_reset)
+{
+	CvgDb	   *db = cvg_db();
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_figures_reset(db);
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+	{
+		CvgPeerSlot *p = &db->peers[i];
+
+		p->entries = p->rows = p->bytes = p->transactions = 0;
+		p->conflicts = p->fetches = p->retries = p->errors = 0;
+	}
+	LWLockRelease(&db->lock);
+	PG_RETURN_VOID();
+}
+
+CVG_FUNCTION(staleness_probability)
+{
+	int64		after = cvg_interval_us(PG_GETARG_INTERVAL_P(0));
+	CvgDb	   *db = cvg_db();
+	CvgFigures *f = cvg_figures(db);
+	CvgHistogram all = {0};
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < db->norigins; i++)
+		cvg_histogram_join(&all, &f->here[i]);
+	LWLockRelease(&db->lock);
+	if (all.n == 0)
+		PG_RETURN_NULL();
+	PG_RETURN_FLOAT8(after < 0 ? 1 : cvg_histogram_above(&all, (double) after));
+}
+
+/* ----------------------------------------------------------------
+ *		What to expect
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * Rounds until each of n nodes has everyone's writes, when each pulls from f random others;
+ * docs/scale.md has the measurements.  The terms are the rounds until someone picks the unluckiest
+ * writer, until most nodes have its write (f + 1 times as many each round), and until the last node
+ * picks one of those.
+ */
+static double
+random_rounds(int n, int f)
+{
+	double		ln = log(n);
+	double		growth = log(f + 1);
+
+	return ceil(ln / f + ln / growth + log(2 * ln) / growth);
+}
+
+static double
+rounds(int n, const char *topology)
+{
+	int			half = n / 2;
+	int			fanout = 0;
+	int			end = 0;
+
+	if (n == 1)
+		return 0;
+	if (strcmp(topology, "mesh") == 0 || n == 2)
+		return 1;
+	if (strcmp(topology, "star") == 0)
+		return 2;
+	if (strcmp(topology, "ring") == 0)
+		return half;
+	if (strcmp(topology, "chain") == 0)
+		return n - 1;
+	if (sscanf(topology, "random %d%n", &fanout, &end) == 1 && topology[end] == '\0' && fanout > 0)
+		return fanout >= n - 1 ? 1 : random_rounds(n, fanout);
+	ereport(ERROR,
+			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+			 errmsg("unknown topology \"%s\"", topology),
+			 errhint("It is \"mesh\", \"star\", \"ring\", \"chain\", or \"random 2\", "
+					 "where each node asks 2 others at a time.")));
+}
+
+CVG_FUNCTION(estimate_convergence)
+{
+	int32		nodes = PG_GETARG_INT32(0);
+	char	   *topology = text_to_cstring(PG_GETARG_TEXT_PP(1));
+	Datum		round;
+
+	if (nodes < 1)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("a group has at least one node, not %d", nodes)));
+	round = DirectFunctionCall2(interval_pl, PG_GETARG_DATUM(2), PG_GETARG_DATUM(3));
+	PG_RETURN_DATUM(DirectFunctionCall2(interval_mul, round,
+										Float8GetDatum(rounds(nodes, topology))));
+}

@@ -1,0 +1,303 @@
+/*-------------------------------------------------------------------------
+ *
+ * apply_context.c
+ *	  The role that a change is applied as, and the error context.
+ *
+ * Anything that may run users' code (input functions of domains, defaults, CHECKs, triggers) runs
+ * as the table's owner, in a security-restricted operation whose settings are rolled back
+ * afterwards.  Queued triggers are fired before we return to our own role.  A deferred trigger
+ * cannot be fired there and is an error, because at commit it would run as superuser.
+ *
+ * A receiver has no search_path for the unqualified names in a trigger's function, and must not
+ * have one: anybody who can create objects in a schema could make the function use theirs.  The
+ * resulting errors are explained here.  The explanation is prepared beforehand, as no catalog can
+ * be read while an error is raised.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "apply/apply_int.h"
+#include "catalog/meta.h"
+#include "errors.h"
+#include "lib/stringinfo.h"
+#include "merge/unit_value.h"
+#include "schema_history/commands.h"
+#include "table/key_text.h"
+#include "utils/array.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/syscache.h"
+
+/* Errors show this many bytes of a key value. */
+#define KEY_TEXT_LEN	200
+
+/* A trigger that may fire, and whose function has no search_path of its own. */
+typedef struct Firing
+{
+	const char *function;		/* its name, as error contexts have it */
+	const char *explanation;
+} Firing;
+
+static List *firing = NIL;		/* in TopTransactionContext */
+static const CvgChange *context_change = NULL;
+static CvgMap *context_map = NULL;
+static bool context_triggers = false;
+
+/* ----------------------------------------------------------------
+ *		Error context
+ * ----------------------------------------------------------------
+ */
+
+/* One key value for people, without calling any function of its type. */
+static void
+append_key_value(StringInfo out, const CvgValue *value, Oid type)
+{
+	const uint8 *p = value->bytes.data;
+	size_t		len = value->bytes.len;
+
+	if (value->kind == CVG_VALUE_TEXT || type == TEXTOID || type == VARCHAROID ||
+		type == BPCHAROID)
+		appendBinaryStringInfo(out, (const char *) p, Min(len, KEY_TEXT_LEN));
+	else if ((type == INT2OID && len == 2) ||
+			 ((type == INT4OID || type == INT8OID) && (len == 4 || len == 8)))
+		appendStringInfo(out, INT64_FORMAT, cvg_sent_integer(value->bytes));
+	else
+	{
+		appendStringInfoString(out, "\\x");
+		for (size_t i = 0; i < len && i < KEY_TEXT_LEN; i++)
+			appendStringInfo(out, "%02x", p[i]);
+	}
+}
+
+static char *
+key_text(const CvgChange *change, CvgRel *rel)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	for (int i = 0; i < change->nkeys; i++)
+	{
+		if (i > 0)
+			appendStringInfoString(&out, ", ");
+		append_key_value(&out, &change->keys[i],
+						 rel->columns[rel->desc->keycols[i]].codec.base);
+	}
+	return out.data;
+}
+
+static bool
+has_search_path(Oid function)
+{
+	HeapTuple	tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(function));
+	bool		isnull;
+	bool		found = false;
+	Datum		config;
+	Datum	   *settings;
+	int			n = 0;
+
+	if (!HeapTupleIsValid(tuple))
+		return false;
+	config = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_proconfig, &isnull);
+	if (!isnull)
+		deconstruct_array(DatumGetArrayTypeP(config), TEXTOID, -1, false, TYPALIGN_INT, &settings,
+						  NULL, &n);
+	for (int i = 0; i < n; i++)
+		found |= strncmp(TextDatumGetCString(settings[i]),
+						 "search_path=", strlen("search_path=")) == 0;
+	ReleaseSysCache(tuple);
+	return found;
+}
+
+void
+cvg_firing_note(Relation rel, const Trigger *trigger)
+{
+	const CvgApply *ap = cvg_apply_state();
+	MemoryContext old;
+	Firing	   *one;
+
+	if (has_search_path(trigger->tgfoid))
+		return;
+
+	/* an isolated change opens its table anew, and the list ends with that change */
+	old = MemoryContextSwitchTo(ap->isolated ? ap->xact_mcxt : TopTransactionContext);
+	one = palloc(sizeof(Firing));
+	one->function = get_func_name(trigger->tgfoid);
+	one->explanation = psprintf("Trigger \"%s\" fires for changes of other nodes, "
+								"where its function finds only what it names with a schema: "
+								"use ALTER FUNCTION %s SET search_path = %s.",
+								trigger->tgname, format_procedure_qualified(trigger->tgfoid),
+								quote_identifier(get_namespace_name(RelationGetNamespace(rel))));
+	firing = lappend(firing, one);
+	MemoryContextSwitchTo(old);
+}
+
+/*
+ * Explain the current error if it comes from such a trigger.  This is the detail, because
+ * stat_peers shows that.
+ */
+static void
+explain_firing(void)
+{
+	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+	const char *context = CopyErrorData()->context;
+
+	MemoryContextSwitchTo(old);
+	foreach_ptr(Firing, one, firing)
+	{
+		if (context != NULL && strstr(context, one->function) != NULL)
+		{
+			errdetail("%s", one->explanation);
+			return;
+		}
+	}
+}
+
+void
+cvg_apply_error_context(void *arg)
+{
+	CvgApply   *ap = arg;
+	const CvgDescriptor *desc = context_map != NULL ? context_map->desc : NULL;
+	int			code = geterrcode();
+
+	/* is something missing that the command was meant to create? */
+	if (cvg_command_failure() != NULL &&
+		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_COLUMN ||
+		 code == ERRCODE_INVALID_OBJECT_DEFINITION))
+		errdetail("A command that came before it has failed here: %s", cvg_command_failure());
+	if (context_triggers && code == ERRCODE_INSUFFICIENT_PRIVILEGE)
+		errhint("A deferred trigger that fires for replicated changes (ENABLE ALWAYS or REPLICA) "
+				"cannot be run with the rights of the table's owner. "
+				"Make it not deferrable, or let it fire for local changes only.");
+	if (ap->owner_of != NULL && firing != NIL &&
+		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_FUNCTION ||
+		 code == ERRCODE_UNDEFINED_OBJECT))
+		explain_firing();
+	if (ap->joining)
+	{
+		if (desc != NULL)
+			errcontext("taking over the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema),
+					   CVG_SLICE_ARGS(desc->table));
+	}
+	else if (context_triggers && !(ap->at_change && context_change != NULL))
+		errcontext("applying entry " INT64_FORMAT
+				   " of origin \"%.*s\": AFTER triggers of table \"%.*s.%.*s\"",
+				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),
+				   CVG_SLICE_ARGS(ap->owner_of->info->desc->schema),
+				   CVG_SLICE_ARGS(ap->owner_of->info->desc->table));
+	else if (context_change == NULL || desc == NULL)
+		errcontext("applying entry " INT64_FORMAT " of origin \"%.*s\"", ap->header.seq,
+				   CVG_SLICE_ARGS(ap->header.origin));
+	else
+		errcontext("applying entry " INT64_FORMAT
+				   " of origin \"%.*s\": %s of table \"%.*s.%.*s\"%s",
+				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),
+				   cvg_op_name(context_change->op), CVG_SLICE_ARGS(desc->schema),
+				   CVG_SLICE_ARGS(desc->table),
+				   (desc->flags & CVG_DESC_KEYLESS) ?
+					   "" :
+					   psprintf(", key (%s)", key_text(context_change, context_map->store->info)));
+}
+
+char *
+cvg_descriptor_table_name(const CvgDescriptor *desc)
+{
+	return quote_qualified_identifier(cvg_slice_string(desc->schema),
+									  cvg_slice_string(desc->table));
+}
+
+bool
+cvg_descriptor_is_commands(const CvgDescriptor *desc)
+{
+	return cvg_slice_eq(desc->table, cvg_slice_cstring("commands")) &&
+		cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA));
+}
+
+/* Queued triggers and batches of inserts belong to a table, but to no single change. */
+void
+cvg_context_error_site(const CvgApply *ap, CvgErrorSite *site)
+{
+	const CvgDescriptor *desc = NULL;
+	const CvgChange *change = NULL;
+
+	memset(site, 0, sizeof(*site));
+	if (ap->at_change)
+	{
+		change = &ap->change;
+		desc = ap->descs[change->descriptor];
+	}
+	else if (context_change != NULL && !context_triggers)
+	{
+		change = context_change;
+		desc = context_map->desc;
+	}
+	else if (ap->owner_of != NULL)
+		desc = ap->owner_of->info->desc;
+	if (desc == NULL)
+		return;
+	strlcpy(site->table, cvg_descriptor_table_name(desc), sizeof(site->table));
+	site->movable = !ap->fetching && !cvg_descriptor_is_commands(desc);
+	site->merging = ap->merging;
+	if (change != NULL)
+	{
+		site->op = change->op;
+		site->key_len = cvg_key_pack(desc, change, site->key, sizeof(site->key));
+	}
+}
+
+void
+cvg_apply_context(const CvgChange *change, CvgMap *map)
+{
+	context_change = change;
+	context_map = map;
+	context_triggers = false;
+}
+
+void
+cvg_apply_context_begin(void)
+{
+	firing = NIL;
+	cvg_apply_context(NULL, NULL);
+}
+
+/* ----------------------------------------------------------------
+ *		The table's owner
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_owner_enter(CvgApply *ap, CvgStore *store)
+{
+	if (ap->owner_of == store)
+		return;
+	cvg_owner_leave(ap);
+	ap->owner_of = store;
+	ap->outer = cvg_as_owner_of_all_rows(store->info->owner);
+	AfterTriggerBeginQuery();
+}
+
+void
+cvg_owner_leave(CvgApply *ap)
+{
+	if (ap->owner_of == NULL)
+		return;
+	context_triggers = true;
+	AfterTriggerEndQuery(ap->owner_of->estate);
+	context_triggers = false;
+	cvg_as_owner_end(&ap->outer);
+	ap->owner_of = NULL;
+}
+
+void
+cvg_owner_pause(CvgApply *ap)
+{
+	SetUserIdAndSecContext(ap->outer.user, ap->outer.security);
+}
+
+void
+cvg_owner_resume(CvgApply *ap)
+{
+	SetUserIdAndSecContext(ap->owner_of->info->owner,
+						   ap->outer.security | SECURITY_LOCAL_USERID_CHANGE |
+							   SECURITY_RESTRICTED_OPERATION);
+}

@@ -1,0 +1,113 @@
+/*-------------------------------------------------------------------------
+ *
+ * rewrite_row.c
+ *	  Write a row anew, as it is: then this version stays on all nodes.
+ *
+ * No trigger of the user's fires, for to him nothing has changed.  The row gets a state that comes
+ * after all that is known of it: its own, that of a tombstone beside it, and what a peer
+ * has.  It is inserted over these where no state says that it is alive, else all of its
+ * units are written; and it goes to the others whole.
+ *
+ * A row without a key is known by its birth.  Where that one was deleted, it is another row from
+ * now on.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "capture/capture.h"
+#include "capture/capture_int.h"
+#include "log/attach.h"
+#include "log/xactlog.h"
+#include "merge/strategy.h"
+#include "table/crdt_column.h"
+#include "table/lookup.h"
+#include "table/restamp.h"
+#include "varlena.h"
+
+CvgSlice
+cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice state, CvgSlice *image)
+{
+	CvgShelved	grave;
+
+	while (cvg_find_tombstone(w, key, &grave))
+	{
+		state = cvg_join_states(w->rel, state, grave.state);
+		*image = grave.image;
+		if (w->rel->desc->flags & CVG_DESC_KEYLESS)
+			break;				/* it stays with the former birth */
+		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+	}
+	return state;
+}
+
+static void
+write_all_units(const CvgWriter *w, CvgSlice *state, TupleTableSlot *slot, CvgReplaced *replaced)
+{
+	CvgRewriting outer = cvg_rewriting;
+
+	cvg_rewriting = (CvgRewriting) {CVG_REWRITE_ALL, w->rel->rootid, NULL};
+	PG_TRY();
+	{
+		*state = cvg_write_update(w, *state, slot, slot, slot, replaced);
+	}
+	PG_FINALLY();
+	{
+		cvg_rewriting = outer;
+	}
+	PG_END_TRY();
+}
+
+void
+cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over)
+{
+	CvgRel	   *rel = w->rel;
+	CvgSlice	state = cvg_rel_state(rel, slot);
+	CvgSlice	image = {NULL, 0};
+	CvgSlice	dead;
+	CvgReplaced replaced;
+	TupleTableSlot *written;
+	CvgKey		key;
+
+	cvg_key_of_row(rel, slot, state, &key);
+	dead = cvg_take_tombstones(w, &key, cvg_slice(NULL, 0), &image);
+	state = cvg_join_states(rel, cvg_join_states(rel, state, dead), over);
+	cvg_replaced_init(&replaced, rel);
+	if (state.len > 0 && dead.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))
+		write_all_units(w, &state, slot, &replaced);
+	else
+	{
+		if (rel->desc->flags & CVG_DESC_KEYLESS)
+			state = cvg_slice(NULL, 0);
+		if (rel->desc->merges)
+			cvg_crdt_insert_columns(rel, slot, image, false, &replaced);
+		state = cvg_write_insert(w, state, image, slot, &replaced);
+	}
+	written = cvg_with_values(w->relation, slot, &replaced);
+	cvg_rel_set_state(rel, written, cvg_varlena_copy(state));
+	cvg_restamp_row(restamp, slot, state, &replaced);
+	cvg_log_inserted(w, written, state);
+}
+
+/* A CvgLockedRowFn; arg is the state at the peer. */
+static void
+write_row(Relation leaf, CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	CvgRestamp *restamp = cvg_restamp_begin(leaf, rel->state_attnum, false);
+
+	cvg_write_row_anew(&(CvgWriter) {cvg_db(), leaf, rel}, restamp, slot, *(CvgSlice *) arg);
+	cvg_restamp_end(restamp);
+}
+
+bool
+cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
+{
+	int			nest = cvg_rel_codec_enter(root);
+	bool		written;
+
+	/* as table/relog.h has it: a stamp, then the lock */
+	(void) cvg_xactlog_stamp(cvg_db());
+	written = cvg_row_lock(root, key, write_row, &over);
+	cvg_codec_leave(nest);
+	return written;
+}

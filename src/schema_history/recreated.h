@@ -1,0 +1,28 @@
+/*-------------------------------------------------------------------------
+ *
+ * recreated.h
+ *	  Tables that are dropped and created again under the same name, on one node after the other.
+ *
+ * All functions need a transaction and allocate in the current memory context.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_PAST_RECREATED_H
+#define CVG_PAST_RECREATED_H
+
+#include "compat.h"
+
+#include "catalog/replicated.h"
+#include "schema_history/commands.h"
+
+/* Call this before an empty table is replicated.  Writes a note if it replaces a dropped table. */
+extern void cvg_note_if_recreated(Oid relid);
+
+/* Recognize such a note, and act on it.  The latter locks the table against writers. */
+extern bool cvg_is_recreated(const CvgCommand *command);
+extern void cvg_recreated_arrived(const CvgCommand *command);
+
+/* The dropped table that an origin's entry with this stamp was written to, or InvalidOid. */
+extern Oid	cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp stamp);
+
+#endif							/* CVG_PAST_RECREATED_H */

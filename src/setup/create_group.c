@@ -1,0 +1,183 @@
+/*-------------------------------------------------------------------------
+ *
+ * create_group.c
+ *	  create_group(): make a database, with the data that it has, the first node of a group.
+ *
+ * Tables can only be replicated once the manager has given the node an identity, for which the node
+ * name must be committed.  All the rest is one transaction.  If that fails, the name is removed
+ * again.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "catalog/db_settings.h"
+#include "catalog/node.h"
+#include "catalog/roster.h"
+#include "catalog/sql.h"
+#include "core/gossip/id_shares.h"
+#include "group/membership_calls.h"
+#include "guc.h"
+#include "log/attach.h"
+#include "peer/worker_main.h"
+#include "setup/setup.h"
+
+/* The schemas that the arguments in $1 name, or else all that belong to the application. */
+#define SCHEMAS \
+	"SELECT n.oid, n.nspname FROM pg_namespace n" \
+	" WHERE n.nspname !~ '^pg_' AND n.nspname NOT IN ('information_schema', 'converge')" \
+	"   AND CASE WHEN $1::jsonb ? 'schemas' THEN n.nspname IN (" NAMED_SCHEMAS ")" \
+	"     ELSE NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_namespace'::regclass" \
+	"       AND d.objid = n.oid AND d.deptype = 'e') END"
+
+/*
+ * A name means the object that has exactly this name, or else the one with the name in lower case.
+ */
+#define NAMED_SCHEMAS \
+	"SELECT coalesce((SELECT nspname::text FROM pg_namespace WHERE nspname IN (x, lower(x))" \
+	"     ORDER BY nspname <> x LIMIT 1), x)" \
+	" FROM unnest(($1::jsonb ->> 'schemas')::text[]) x"
+
+/* The tables of those schemas, each with the item of "exclude" that names it. */
+#define TABLES \
+	"SELECT c.oid, s.nspname, c.relname, (SELECT min(x)" \
+	"     FROM unnest(($1::jsonb ->> 'exclude')::text[]) x" \
+	"     WHERE ARRAY[x, lower(x)] && ARRAY[c.relname::text, s.nspname || '.' || c.relname," \
+	"       format('%I.%I', s.nspname, c.relname)]::text[] COLLATE \"default\") AS excluded_by" \
+	" FROM pg_class c JOIN (" SCHEMAS ") s ON s.oid = c.relnamespace" \
+	" WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition"
+
+static void
+check_names(CvgNewNode *node, const char *args)
+{
+	foreach_ptr(char *, row,
+				cvg_json_rows("SELECT x FROM (" NAMED_SCHEMAS ") named (x) WHERE NOT EXISTS"
+							  " (SELECT FROM (" SCHEMAS ") s WHERE s.nspname = x)", args))
+		cvg_obstacle(node, "Schema \"%s\" does not exist, or belongs to the system.",
+					 row[0] != NULL ? row[0] : "");
+	foreach_ptr(char *, row,
+				cvg_json_rows("SELECT x FROM unnest(($1::jsonb ->> 'exclude')::text[]) x"
+							  " EXCEPT SELECT excluded_by FROM (" TABLES ") t"
+							  " WHERE excluded_by IS NOT NULL", args))
+		cvg_obstacle(node, "Table \"%s\", which is to be excluded, does not exist.",
+					 row[0] != NULL ? row[0] : "");
+}
+
+/* Note each table that replicate_schema() would refuse. */
+static void
+check_tables(CvgNewNode *node, const char *args)
+{
+	List	   *rows = cvg_json_rows("SELECT \"table\", message, concat_ws(' ', detail, hint)"
+									 " FROM converge.obstacles(ARRAY(SELECT t.oid::regclass"
+									 "   FROM (" TABLES " AND c.relpersistence = 'p') t"
+									 "   WHERE excluded_by IS NULL AND NOT EXISTS (SELECT FROM"
+									 "     pg_depend d WHERE d.classid = 'pg_class'::regclass"
+									 "     AND d.objid = t.oid AND d.deptype = 'e')))"
+									 " WHERE refused ORDER BY \"table\"::text", args);
+
+	foreach_ptr(char *, row, rows)
+		cvg_obstacle(node, "Table %s: %s. %s%s", row[0], row[1], row[2],
+					 row == llast(rows) ?
+					 "\nTables can be left out with exclude => '{table,...}'." : "");
+}
+
+static void
+check_all(CvgNewNode *node, const char *args, int id_shares)
+{
+	if (cvg_own_state() != CVG_NODE_UNLISTED || cvg_has_members())
+		cvg_obstacle(node, "This database already is, or was, node \"%s\" of a group.",
+					 cvg_node_name);
+	else if (cvg_node_name[0] != '\0' && strcmp(cvg_node_name, node->name) != 0)
+		cvg_obstacle(node, "This database has the node name \"%s\" already. "
+					 "Use that, or reset converge.node_name.", cvg_node_name);
+	if (id_shares < 1 || id_shares > CVG_MAX_ID_SHARES)
+		cvg_obstacle(node, "Parameter \"id_shares\" must be between 1 and %d.", CVG_MAX_ID_SHARES);
+	check_names(node, args);
+	check_tables(node, args);
+	cvg_refuse_if_obstacles(node, "create a group");
+}
+
+/* Take the name away again, and the note that the manager has made of it. */
+static void
+remove_name(void)
+{
+	cvg_step_begin();
+	cvg_db_setting_store("converge.node_name", NULL);
+	cvg_db_setting_store("converge.node_database", NULL);
+	cvg_step_commit();
+}
+
+/* Returns the names of the schemas. */
+static char *
+replicate_schemas(const char *args)
+{
+	List	   *rows = cvg_json_rows("SELECT s.nspname, ARRAY(SELECT t.relname FROM (" TABLES ") t"
+									 "   WHERE t.nspname = s.nspname AND excluded_by IS NOT NULL)"
+									 " FROM (" SCHEMAS ") s ORDER BY 1", args);
+	StringInfoData names;
+
+	initStringInfo(&names);
+	foreach_ptr(char *, row, rows)
+	{
+		(void) cvg_trusted_sql("SELECT converge.replicate_schema($1::name, $2::name[], true)",
+							   "ss", row[0], row[1]);
+		appendStringInfo(&names, "%s%s", names.len > 0 ? ", " : "", row[0]);
+	}
+	return names.data;
+}
+
+void
+cvg_create_group(const char *args)
+{
+	CvgNewNode	node;
+	char	   *value;
+	int			id_shares;
+	char	   *schemas;
+	int			ntables;
+
+	cvg_step_begin();
+	node = cvg_new_node(args);
+	value = cvg_json_get(args, "id_shares");
+	id_shares = value != NULL ? atoi(value) : 0;
+	check_all(&node, args, id_shares);
+	if (cvg_node_name[0] == '\0')
+	{
+		cvg_step_on_failure(remove_name);
+		cvg_new_node_set("converge.node_name", node.name);
+	}
+	cvg_step_commit();
+
+	cvg_step_begin();
+	cvg_await_members(cvg_db());
+	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", node.role);
+	if (cvg_own_numbers().number == 0)
+		(void) cvg_trusted_sql("SELECT converge.own_sequences(1, $1)", "i", id_shares);
+	cvg_worker_set("converge.default_state", "outside");
+	/* this decides whether the tables of migration tools are replicated */
+	cvg_worker_set("converge.replicate_ddl", node.ddl ? "on" : "off");
+	schemas = replicate_schemas(args);
+	cvg_worker_set("converge.replicate_ddl", "off");
+	ntables = (int) cvg_trusted_sql("SELECT FROM converge.tables", "");
+
+	/* last, because it locks the settings of all databases */
+	cvg_db_setting_store("converge.default_state", "outside");
+	cvg_new_node_configure(&node);
+	cvg_own_state_write(node.name, CVG_NODE_ACTIVE);
+	cvg_step_commit();
+	cvg_step_on_failure(NULL);
+
+	ereport(NOTICE,
+			(errmsg_plural("created a group with node \"%s\" and %d replicated table",
+						   "created a group with node \"%s\" and %d replicated tables",
+						   ntables, node.name, ntables),
+			 schemas[0] != '\0' ?
+			 errdetail("New tables are replicated in these schemas: %s.", schemas) : 0,
+			 errhint("Add nodes with converge.join_group(). "
+					 "SELECT * FROM converge.advise() shows what can conflict between them.")));
+}
+
+CVG_FUNCTION(create_group)
+{
+	cvg_group_run(fcinfo, CVG_TASK_CREATE);
+	PG_RETURN_VOID();
+}

@@ -1,0 +1,233 @@
+/*-------------------------------------------------------------------------
+ *
+ * leave_group.c
+ *	  leave_group(): take this node out of its group without losing a write.
+ *
+ * While the node waits for the others, it refuses writes by a flag in shared memory, so a call that
+ * is canceled, or a crash, leaves it a full member.  Only when the others have everything does it
+ * record that it has left, and ask them to forget it.  One member that does so is enough: gossip
+ * tells the rest.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "catalog/db_settings.h"
+#include "catalog/roster.h"
+#include "catalog/sql.h"
+#include "group/membership_calls.h"
+#include "group/peer_list.h"
+#include "guc.h"
+#include "log/attach.h"
+#include "majority/vote.h"
+#include "session/read_wait.h"
+#include "setup/setup.h"
+#include "storage/ipc.h"
+#include "utils/builtins.h"
+#include "wait_event.h"
+
+#define LOOK_MS			50
+#define FIRST_NOTICE_MS	2000
+#define NOTICE_MS		30000
+
+static void
+check_may_leave(CvgDb *db, List *contacts)
+{
+	if (cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name <> $1 AND NOT witness",
+						"s", db->node_name) == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("node \"%s\" cannot leave, because no other node has the data",
+						db->node_name),
+				 errhint("To stop using pg_converge, call converge.unreplicate() for each table, "
+						 "and drop the extension.")));
+	if (cvg_is_voter(db->node_name))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_IN_USE),
+				 errmsg("node \"%s\" cannot leave while it is a voter", db->node_name),
+				 errhint("Choose other voters first, for example with SELECT "
+						 "converge.set_voters(%s);",
+						 cvg_trusted_text("SELECT quote_literal(array_agg(node_name))"
+										  " FROM (SELECT node_name FROM converge.nodes"
+										  "   WHERE node_name <> $1 ORDER BY NOT voter, 1"
+										  "   LIMIT (SELECT count(*) FROM converge.nodes"
+										  "     WHERE voter)) v", "s", db->node_name))));
+	if (cvg_contacts_ask(contacts, cvg_gossip_request(db)) > 0)
+		return;
+	ereport(ERROR,
+			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+			 errmsg("node \"%s\" cannot leave, because none of its peers answers", db->node_name),
+			 contacts != NIL && ((CvgContact *) linitial(contacts))->error != NULL ?
+			 errdetail("The first error was: %s.",
+					   ((CvgContact *) linitial(contacts))->error->message) : 0,
+			 errhint("See converge.stat_peers.")));
+}
+
+/* Members whose only peer we are would get nobody's changes any more. */
+static void
+check_nobody_is_cut_off(CvgDb *db, List *contacts)
+{
+	if (cvg_trusted_sql("SELECT FROM converge.nodes", "") <= 2)
+		return;
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (contact->answer != NULL &&
+			cvg_trusted_sql("SELECT WHERE ($1::jsonb -> 'peers') - $2 - $3 = '{}'", "sss",
+							contact->answer, db->node_name, contact->name) > 0)
+			ereport(ERROR,
+					(errcode(ERRCODE_OBJECT_IN_USE),
+					 errmsg("node \"%s\" cannot leave, because it is the only peer of node \"%s\"",
+							db->node_name, contact->name),
+					 errhint("Link that node to the others with converge.add_peer() first.")));
+	}
+}
+
+/* Take writes again unless the node has left.  Runs however the worker exits. */
+static void
+stay(int code, Datum arg)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+
+	if (db != NULL)
+		db->standing.leaving = false;
+}
+
+/* Has a transaction begun to write to replicated tables, and not ended yet? */
+static bool
+has_writers(CvgDb *db)
+{
+	pg_memory_barrier();
+	for (int i = cvg_inflight_used() - 1; i >= 0; i--)
+	{
+		CvgInflight *slot = &cvg_shared->inflight[i];
+
+		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && &cvg_shared->db[slot->db] == db)
+			return true;
+	}
+	return false;
+}
+
+/* List the members that lack some of these entries.  Takes db->lock. */
+static void
+list_lagging(CvgDb *db, CvgSlice entries, StringInfo names)
+{
+	resetStringInfo(names);
+	enlargeStringInfo(names, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 4));
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers; m++)
+	{
+		if (cvg_member_counts(m) && !cvg_clock_is_there(db, m, entries))
+			appendStringInfo(names, "%s\"%s\"", names->len > 0 ? ", " : "", m->node_name);
+	}
+	LWLockRelease(&db->lock);
+}
+
+static bool
+is_time_for_notice(int64 waited_ms)
+{
+	return waited_ms % NOTICE_MS == FIRST_NOTICE_MS;
+}
+
+/*
+ * Wait until every member has all that this node has.  That includes entries of other origins, of
+ * which this may be the last copy.  Call outside a transaction.
+ */
+static void
+hand_over(CvgDb *db)
+{
+	StringInfoData lagging;
+	CvgSlice	entries;
+	int64		waited = 0;
+
+	for (; has_writers(db); waited += LOOK_MS)
+	{
+		if (is_time_for_notice(waited))
+			ereport(NOTICE, (errmsg("waiting for open transactions on this node to end")));
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+	}
+	initStringInfo(&lagging);
+	entries = cvg_progress_clock(db);
+	(void) cvg_kick(db);
+	for (list_lagging(db, entries, &lagging); lagging.len > 0; waited += LOOK_MS)
+	{
+		if (is_time_for_notice(waited))
+			ereport(NOTICE,
+					(errmsg("waiting for these nodes to catch up: %s", lagging.data),
+					 errhint("If one is lost for good, call converge.forget_peer() for it. "
+							 "Cancel this statement to stay in the group.")));
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
+		list_lagging(db, entries, &lagging);
+	}
+}
+
+static void
+ask_to_be_forgotten(CvgDb *db, List *contacts)
+{
+	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('replica_id', $1,"
+										  " 'last_seq', $2)", "sl",
+										  db->replica_id, cvg_committed_seq(db));
+
+	if (cvg_contacts_ask(contacts, cvg_membership_request("forget", db->node_name, fields)) == 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+				 errmsg("could not tell any member that node \"%s\" has left", db->node_name),
+				 errdetail("The members have all of its changes, and it takes no more writes."),
+				 errhint("Call converge.leave_group() again.")));
+}
+
+void
+cvg_leave_group(const char *args)
+{
+	CvgDb	   *db;
+	List	   *contacts;
+	bool		has_left;
+
+	cvg_step_begin();
+	db = cvg_db();
+	cvg_await_members(db);
+	contacts = cvg_contacts();
+	has_left = cvg_own_state() == CVG_NODE_LEFT;
+	if (!has_left)
+	{
+		check_may_leave(db, contacts);
+		check_nobody_is_cut_off(db, contacts);
+	}
+	cvg_step_commit();
+	if (has_left && contacts == NIL)
+	{
+		ereport(NOTICE, (errmsg("node \"%s\" has already left, skipping", db->node_name)));
+		return;
+	}
+
+	if (!has_left)
+	{
+		before_shmem_exit(stay, (Datum) 0);
+		db->standing.leaving = true;
+		hand_over(db);
+
+		/* the flag stays set, for transactions that have read the node's state already */
+		cvg_step_begin();
+		cvg_own_state_write(db->node_name, CVG_NODE_LEFT);
+		HOLD_INTERRUPTS();
+		cvg_step_commit();
+		cancel_before_shmem_exit(stay, (Datum) 0);
+		RESUME_INTERRUPTS();
+	}
+
+	cvg_step_begin();
+	ask_to_be_forgotten(db, contacts);
+	cvg_db_setting_store("converge.peers", "");
+	cvg_db_setting_store("converge.accept_peers", "");
+	cvg_db_settings_announce();
+	cvg_step_commit();
+	ereport(NOTICE,
+			(errmsg("node \"%s\" has left its group", db->node_name),
+			 errdetail("The other nodes have all of its changes. Its replicated tables can still "
+					   "be read.")));
+}
+
+CVG_FUNCTION(leave_group)
+{
+	cvg_group_run(fcinfo, CVG_TASK_LEAVE);
+	PG_RETURN_VOID();
+}

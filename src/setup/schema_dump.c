@@ -1,0 +1,321 @@
+/*-------------------------------------------------------------------------
+ *
+ * schema_dump.c
+ *	  Copying the schema of a member with this server's pg_dump.
+ *
+ * pg_dump connects as the peers' role.  That role can read no table, but a dump of the schema only
+ * needs to lock them, which members allow (sessions.c).  The script is run as a superuser, like any
+ * dump that is restored, and in one transaction.
+ *
+ * The rows are copied later than the schema, and count as including all replicated DDL up to then.
+ * So converge.dumped_schema records which commands the dump includes.  If the member's schema
+ * changes before the copy, we drop what we have loaded and load it again.  Commands that slip in
+ * just before the copy are run right after it, and newer ones wait until then
+ * (converge.held_commands).
+ *
+ * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
+ * wait for join(), which skips them.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include <unistd.h>
+
+#include "catalog/commands.h"
+#include "catalog/objectaccess.h"
+#include "catalog/sql.h"
+#include "catalog/try_catch.h"
+#include "executor/spi.h"
+#include "guc.h"
+#include "mb/pg_wchar.h"
+#include "setup/setup.h"
+#include "storage/fd.h"
+#include "tcop/tcopprot.h"
+#include "utils/builtins.h"
+#include "wait_event.h"
+
+#define BY_HAND_HINT \
+	"You can load the output of pg_dump --schema-only yourself, and call join_group() again."
+
+/* The commands that drop the objects in $1, except those that go with another object. */
+static const char drop_commands_query[] =
+"SELECT coalesce(array_agg(format('DROP %s IF EXISTS %s CASCADE', replace(i.type, '-', ' '),"
+"     i.identity) ORDER BY o.place DESC), '{}')"
+" FROM unnest($1::text[]) WITH ORDINALITY o (address, place),"
+"   LATERAL (SELECT split_part(address, '/', 1)::oid, split_part(address, '/', 2)::oid)"
+"     a (classid, objid),"
+"   pg_identify_object(a.classid, a.objid, 0) i"
+" WHERE i.identity IS NOT NULL AND i.type NOT IN ('default acl', 'user mapping', 'toast table')"
+"   AND i.schema IS DISTINCT FROM 'converge'"
+"   AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = a.classid AND d.objid = a.objid"
+"     AND d.objsubid = 0 AND d.deptype IN ('a', 'i', 'e'))";
+
+static object_access_hook_type next_object_access = NULL;
+
+/* The objects that the script has created so far, each as "classid/objid", with commas between. */
+static StringInfoData created;
+
+/* Append a space and a word that the shell takes literally. */
+static void
+append_word(StringInfo command, const char *word)
+{
+	appendStringInfoString(command, " '");
+	for (const char *c = word; *c != '\0'; c++)
+	{
+		if (*c == '\'')
+			appendStringInfoString(command, "'\\''");
+		else
+			appendStringInfoChar(command, *c);
+	}
+	appendStringInfoChar(command, '\'');
+}
+
+static char *
+dump_command(const char *conninfo, const char *error_file)
+{
+	char		program[MAXPGPATH];
+	StringInfoData command;
+
+	strlcpy(program, my_exec_path, sizeof(program));
+	get_parent_directory(program);
+	strlcat(program, "/pg_dump", sizeof(program));
+	if (access(program, X_OK) != 0)
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not execute \"%s\": %m", program),
+				 errhint("Install the client programs of this server's version. " BY_HAND_HINT)));
+	initStringInfo(&command);
+	appendStringInfo(&command, "PGCONNECT_TIMEOUT=%d exec", cvg_connect_timeout_s);
+	append_word(&command, program);
+	appendStringInfoString(&command, " --schema-only --no-password --exclude-schema=converge"
+						   " --no-publications --no-subscriptions --no-tablespaces");
+	append_word(&command, psprintf("--encoding=%s", GetDatabaseEncodingName()));
+	append_word(&command, psprintf("--dbname=%s", conninfo));
+	appendStringInfoString(&command, " 2>");
+	append_word(&command, error_file);
+	return command.data;
+}
+
+/* Read a descriptor to its end, handling interrupts. */
+static void
+read_all(int fd, StringInfo text)
+{
+	for (ssize_t n = 1; n != 0;)
+	{
+		int			events =
+			WaitLatchOrSocket(MyLatch, WL_LATCH_SET | WL_SOCKET_READABLE | WL_EXIT_ON_PM_DEATH, fd,
+							  -1, cvg_wait_event(CVG_WAIT_CONNECT));
+
+		ResetLatch(MyLatch);
+		CHECK_FOR_INTERRUPTS();
+		if ((events & WL_SOCKET_READABLE) == 0)
+			continue;
+		enlargeStringInfo(text, BLCKSZ);
+		n = read(fd, text->data + text->len, BLCKSZ);
+		if (n < 0 && errno != EINTR)
+			ereport(ERROR,
+					(errcode_for_file_access(),
+					 errmsg("could not read the output of pg_dump: %m")));
+		text->len += Max(n, 0);
+		text->data[text->len] = '\0';
+	}
+}
+
+char *
+cvg_dump_schema(const char *peer, const char *conninfo)
+{
+	File		errors = OpenTemporaryFile(false);
+	FILE	   *pipe = OpenPipeStream(dump_command(conninfo, FilePathName(errors)), PG_BINARY_R);
+	char		message[2048] = {0};
+	StringInfoData script;
+	int			status;
+
+	if (pipe == NULL)
+		ereport(ERROR,
+				(errcode_for_file_access(),
+				 errmsg("could not execute pg_dump: %m")));
+	initStringInfo(&script);
+	read_all(fileno(pipe), &script);
+	status = ClosePipeStream(pipe);
+	CHECK_FOR_INTERRUPTS();
+	(void) FileRead(errors, message, sizeof(message) - 1, 0, PG_WAIT_EXTENSION);
+	FileClose(errors);
+	message[pg_encoding_verifymbstr(GetDatabaseEncoding(), message, strlen(message))] = '\0';
+	if (status != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_EXTERNAL_ROUTINE_EXCEPTION),
+				 errmsg("could not dump the schema of peer \"%s\"", peer),
+				 errdetail_internal("%s", message[0] != '\0' ? pchomp(message) :
+									wait_result_to_str(status)),
+				 errhint(BY_HAND_HINT)));
+	(void) pg_verifymbstr(script.data, script.len, false);
+	return script.data;
+}
+
+/* Blank out the psql commands \restrict and \unrestrict, which enclose the script with one key. */
+static void
+remove_restrict(char *script)
+{
+	char	   *begin = strstr(script, "\n\\restrict ");
+	char	   *first_statement = strstr(script, "\nSET ");
+	char	   *end;
+	size_t		len;
+
+	if (begin == NULL || first_statement == NULL || begin > first_statement)
+		return;
+	len = strcspn(++begin, "\n");
+	end = strstr(begin, psprintf("\n\\un%.*s\n", (int) len - 1, begin + 1));
+	memset(begin, ' ', len);
+	if (end != NULL)
+		memset(end + 1, ' ', len + 2);
+}
+
+static void
+load_error_context(void *arg)
+{
+	errcontext("loading the schema of peer \"%s\"", (const char *) arg);
+}
+
+static void
+note_created(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+{
+	if (next_object_access != NULL)
+		next_object_access(access, classid, objid, subid, arg);
+	if (access == OAT_POST_CREATE && subid == 0)
+		appendStringInfo(&created, "%s%u/%u", created.len > 0 ? "," : "", classid, objid);
+}
+
+/* Run the statements one by one, so that an error quotes its statement and not the whole script. */
+static void
+run_statements(const char *script)
+{
+	int			nest = NewGUCNestLevel();
+
+	SPI_connect();
+	foreach_node(RawStmt, statement, pg_parse_query(script))
+	{
+		const char *start = script + statement->stmt_location;
+		char	   *text = statement->stmt_len > 0 ? pnstrdup(start, statement->stmt_len) :
+			pstrdup(start);
+
+		if (SPI_execute(text, false, 0) < 0)
+			ereport(ERROR,
+					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+					 errmsg("could not run a statement of the dump"),
+					 errdetail_internal("%s", text),
+					 errhint(BY_HAND_HINT)));
+	}
+	SPI_finish();
+
+	/* undo the script's SET commands */
+	AtEOXact_GUC(false, nest);
+}
+
+/* Run a dump, and return the array of commands that drop its objects. */
+static char *
+run_dump(const char *peer, char *script)
+{
+	ErrorContextCallback callback = {error_context_stack, load_error_context, (void *) peer};
+
+	remove_restrict(script);
+	initStringInfo(&created);
+	error_context_stack = &callback;
+	next_object_access = object_access_hook;
+	object_access_hook = note_created;
+	PG_TRY();
+	{
+		run_statements(script);
+	}
+	PG_FINALLY();
+	{
+		object_access_hook = next_object_access;
+	}
+	PG_END_TRY();
+	error_context_stack = callback.previous;
+	return cvg_trusted_text(drop_commands_query, "s", psprintf("{%s}", created.data));
+}
+
+/* Drop what an earlier call has loaded.  The tables have no rows but those of other nodes. */
+static void
+drop_loaded_schema(void)
+{
+	char	   *script = cvg_trusted_text("SELECT array_to_string(drop_commands, ';')"
+										  " FROM converge.dumped_schema", "");
+
+	if (script != NULL)
+		run_statements(psprintf("SET client_min_messages = warning;"
+								"SELECT converge.unreplicate(\"table\")"
+								" FROM pg_catalog.unnest(ARRAY(SELECT \"table\""
+								"   FROM converge.tables)) \"table\"; %s", script));
+}
+
+void
+cvg_load_schema(const char *peer, const char *script, const char *group)
+{
+	char	   *drop_commands = NULL;
+
+	if (script != NULL)
+	{
+		drop_loaded_schema();
+		drop_commands = run_dump(peer, pstrdup(script));
+	}
+	(void) cvg_trusted_sql("DELETE FROM converge.dumped_schema", "");
+	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (version, commands, drop_commands)"
+						   " SELECT schema_version, commands, $2::text[]"
+						   " FROM jsonb_to_record($1::jsonb) g (schema_version text,"
+						   "   commands text[])", "ss", group, drop_commands);
+}
+
+bool
+cvg_schema_is_outdated(const char *group)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE drop_commands IS NOT NULL"
+						   " AND version <> $1::jsonb ->> 'schema_version'", "s", group) > 0;
+}
+
+bool
+cvg_schema_is_caught_up(void)
+{
+	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE caught_up", "") > 0;
+}
+
+/* A CvgAttemptFn. */
+static void
+run_command(void *id)
+{
+	(void) cvg_trusted_sql("SELECT converge.run_ddl($1)", "s", (char *) id);
+}
+
+void
+cvg_schema_catch_up(bool run)
+{
+	char	   *id;
+
+	while ((id = cvg_trusted_text("SELECT id FROM converge.missed_commands LIMIT 1", "")) != NULL)
+	{
+		ErrorData  *error = run ? cvg_attempt(run_command, id) : NULL;
+		const char *cause = error != NULL ? error->message : "converge.accept_ddl is not \"all\"";
+
+		cvg_attempt_obey(error);
+		if (!run || error != NULL)
+		{
+			cvg_command_note(id, cause);
+			ereport(WARNING,
+					(errmsg("could not run a command that was issued during the join: %s", cause),
+					 errhint("See converge.check().")));
+		}
+		(void) cvg_trusted_sql("UPDATE converge.dumped_schema SET commands = commands || $1",
+							   "s", id);
+	}
+	(void) cvg_trusted_sql("UPDATE converge.dumped_schema"
+						   " SET caught_up = true, commands = '{}', drop_commands = NULL", "");
+}
+
+void
+cvg_schema_note_restore(void)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (loaded_at)"
+						   " SELECT now() FROM converge.fresh_database"
+						   " WHERE NOT EXISTS (SELECT FROM converge.dumped_schema)", "");
+}

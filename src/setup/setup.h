@@ -1,0 +1,139 @@
+/*-------------------------------------------------------------------------
+ *
+ * setup.h
+ *	  What the files behind create_group(), join_group() and leave_group() offer to one another.
+ *
+ * These calls need several transactions, so a background worker runs them (runner.c).  Unless noted
+ * otherwise, a function here is for that worker, runs between cvg_step_begin() and
+ * cvg_step_commit(), and allocates in TopMemoryContext.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_SETUP_H
+#define CVG_SETUP_H
+
+#include "compat.h"
+
+#include "lib/stringinfo.h"
+#include "shmem.h"
+
+/* ---- runner.c ---- */
+
+typedef enum CvgGroupTask
+{
+	CVG_TASK_CREATE,
+	CVG_TASK_JOIN,
+	CVG_TASK_LEAVE,
+	CVG_TASK_ID_SHARE			/* for join() */
+} CvgGroupTask;
+
+/*
+ * For a session: have the worker carry out the SQL function that fcinfo calls, and pass on its
+ * messages.  The worker gets the named arguments as a JSON object.
+ */
+extern void cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task);
+
+extern PGDLLEXPORT void cvg_group_main(Datum arg);
+
+extern void cvg_step_begin(void);
+extern void cvg_step_commit(void);
+
+/* Have a function called outside a transaction if the task fails or is canceled.  NULL: none. */
+extern void cvg_step_on_failure(void (*undo) (void));
+
+/* ---- the tasks, called outside a transaction ---- */
+
+extern void cvg_create_group(const char *args);
+extern void cvg_join_group(const char *args);
+extern void cvg_leave_group(const char *args);
+extern void cvg_join_id_share(const char *args);
+
+/* ---- new_node.c: what create_group() and join_group() have in common ---- */
+
+typedef struct CvgNewNode
+{
+	char	   *name;
+	char	   *conninfo;		/* how others reach it */
+	char	   *role;			/* as which they log in */
+	char	   *accept_peers;
+	bool		ddl;
+	List	   *obstacles;		/* sentences (char *) */
+} CvgNewNode;
+
+/* Read the arguments that both have, and note what is wrong with them or with this server. */
+extern CvgNewNode cvg_new_node(const char *args);
+
+extern void cvg_obstacle(CvgNewNode *node, const char *format,...) pg_attribute_printf(2, 3);
+
+/* One ERROR that lists all obstacles, if there are any.  "what" follows "cannot". */
+extern void cvg_refuse_if_obstacles(const CvgNewNode *node, const char *what);
+
+/* The value of a boolean argument; false if it is null. */
+extern bool cvg_argument_is_true(const char *args, const char *name);
+
+/* Store a setting for the database, and use it in this process. */
+extern void cvg_new_node_set(const char *name, const char *value);
+
+/* Store the node's own address, and what it has agreed to. */
+extern void cvg_new_node_configure(const CvgNewNode *node);
+
+/* Does this database know other nodes? */
+extern bool cvg_has_members(void);
+
+/* Also for a session: what is wrong with a connection string, as a sentence; NULL if nothing is. */
+extern char *cvg_address_problem(const char *conninfo);
+
+/* ---- contacts.c ---- */
+
+/* Another node that we can call. */
+typedef struct CvgContact
+{
+	char	   *name;
+	char	   *conninfo;
+	char	   *answer;			/* its latest; NULL if it could not be asked */
+	ErrorData  *error;			/* why not */
+} CvgContact;
+
+/* The other nodes in converge.peers (CvgContact *), ordered by name. */
+extern List *cvg_contacts(void);
+
+/* Add a node, unless its name is there already. */
+extern List *cvg_contacts_add(List *contacts, const char *name, const char *conninfo);
+
+/* Send a request to one, or to all.  Returns whether it has answered, or how many have. */
+extern bool cvg_contact_ask(CvgContact *contact, const char *request);
+extern int	cvg_contacts_ask(List *contacts, const char *request);
+
+/* ---- id_share.c ---- */
+
+/*
+ * Reserve an id share at the contacts and give it to this node's sequences, unless the node has one
+ * or the group uses none.  wanted is a number that the user has chosen, or 0.
+ */
+extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
+
+/* ---- schema_dump.c ---- */
+
+/* The output of pg_dump --schema-only for the database of a peer. */
+extern char *cvg_dump_schema(const char *peer, const char *conninfo);
+
+/*
+ * Run such a script in place of the one that was loaded before, if any, and record the peer's
+ * schema as of group, its converge.group_description.  Without a script, the user has loaded the
+ * schema.
+ */
+extern void cvg_load_schema(const char *peer, const char *script, const char *group);
+
+/* Did we load the schema, and has the peer's changed since? */
+extern bool cvg_schema_is_outdated(const char *group);
+
+/* Has cvg_schema_catch_up() committed? */
+extern bool cvg_schema_is_caught_up(void);
+
+/* Once the rows are here: run the commands that the schema lacks, or record them as not run. */
+extern void cvg_schema_catch_up(bool run);
+
+/* For a session that is restoring a dump of the schema alone. */
+extern void cvg_schema_note_restore(void);
+
+#endif							/* CVG_SETUP_H */
