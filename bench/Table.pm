@@ -29,13 +29,11 @@ sub new
 # A row: values by name, as lists of which the median counts.
 sub medians
 {
-	my ($self, $figure, $format, $values, $wanted) = @_;
+	my ($self, $figure, $format, $values) = @_;
 	my %median = map { $_ => median(@{ $values->{$_} }) } keys %$values;
 	my @shown = map { defined $median{$_} ? sprintf($format, $median{$_}) : '' } @{ $self->{names} };
 	my @ratios = map { $median{plain} && defined $median{$_} ? sprintf('%.2f', $median{$_} / $median{plain}) : '' } grep { $_ ne 'plain' } @{ $self->{names} };
-	my $other = $median{ $self->{peer} // '' };
-	$wanted .= sprintf '; is %.2f', $median{pg_converge} / $other if $other && ($wanted // '') =~ / of \Q$self->{peer}\E$/;
-	push @{ $self->{rows} }, [ $figure, @shown, @ratios, $wanted // '' ];
+	push @{ $self->{rows} }, [ $figure, @shown, @ratios ];
 	$self->{ratios}{$figure} = \@ratios;
 	return;
 }
@@ -44,7 +42,7 @@ sub head
 {
 	my ($self) = @_;
 	my @names = @{ $self->{names} };
-	return ('figure', @names, (map { "$_ / plain" } @names[ 1 .. $#names ]), 'wanted');
+	return ('figure', @names, (map { "$_ / plain" } @names[ 1 .. $#names ]));
 }
 
 sub print_text { my ($self) = @_; return print_rows([ $self->head ], @{ $self->{rows} }) }
@@ -88,7 +86,7 @@ sub summary
 sub markdown
 {
 	my ($head, @rows) = @_;
-	my $text = sprintf "| %s |\n| --- |%s --- |\n", join(' | ', @$head), ' ---: |' x (@$head - 2);
+	my $text = sprintf "| %s |\n| --- |%s\n", join(' | ', @$head), ' ---: |' x (@$head - 1);
 	$text .= sprintf "| %s |\n", join(' | ', @$_) =~ s/^ +/&emsp;/r for @rows;
 	return $text;
 }
@@ -138,7 +136,7 @@ ${\ environment('plain', $other, $self->{load}) }
 
 "plain" is the same server without the library on the same machine in the same run; the others are two nodes on
 the same cores, each with shared_buffers = 256MB, no autovacuum and, unless a line says otherwise, fsync = off. 2 clients, prepared
-statements, tables of 100,000 rows. Figures are medians of rounds in which all take turns. What is wanted is a ratio to plain where it has no unit.
+statements, tables of 100,000 rows. Figures are medians of rounds in which all take turns.
 
 PAGE
 	print $f markdown([ $self->head ], @{ $self->{rows} });

@@ -76,20 +76,20 @@ sub run_load
 # The WAL of both nodes and what they send to one another.  That is counted in a run of its own, for counting slows them.
 sub written_in_all
 {
-	my ($title, $wanted, $runs, @args) = @_;
+	my ($title, $runs, @args) = @_;
 	my %bytes;
 	for my $pair (@pairs)
 	{
 		my $sent = bytes_sent(sub { pgbench($pair->here, '-c', 2, '-t', 2500, @args); $pair->synced }, $pair->here, $pair->there) // return;
 		$bytes{ $pair->name } = [ map { $_->{all} + $sent / 5000 } @{ $runs->{ $pair->name } } ];
 	}
-	$table->medians("$title, WAL of both nodes and what they send, bytes a transaction", '%.0f', \%bytes, $peer ? "<= $wanted of $peer" : '');
+	$table->medians("$title, WAL of both nodes and what they send, bytes a transaction", '%.0f', \%bytes);
 	return;
 }
 
 sub throughput
 {
-	my ($title, $wanted, $columns, @args) = @_;
+	my ($title, $columns, @args) = @_;
 	my %runs;
 	for my $round (1 .. $rounds)
 	{
@@ -97,11 +97,11 @@ sub throughput
 		note "$title, round $round: ", join ', ', map { sprintf '%s %.0f tps', $_, $runs{$_}[-1]{tps} } sort keys %runs;
 	}
 	my %names = (tps => 'tps', cpu => 'CPU of both nodes, us a transaction', wal => 'WAL of the writer, bytes a transaction');
-	for my $c (@$columns)
+	for my $c (grep { $names{$_} } @$columns)
 	{
-		$table->medians("$title, $names{$c}", '%.0f', { map { $_ => [ map { $_->{$c} } @{ $runs{$_} } ] } keys %runs }, $wanted->{$c});
+		$table->medians("$title, $names{$c}", '%.0f', { map { $_ => [ map { $_->{$c} } @{ $runs{$_} } ] } keys %runs });
 	}
-	written_in_all($title, $wanted->{all}, \%runs, @args) if $wanted->{all};
+	written_in_all($title, \%runs, @args) if grep { $_ eq 'all' } @$columns;
 	return;
 }
 
@@ -117,7 +117,7 @@ sub capture_alone
 	}
 	ctl($_->there, 'start') for @pairs;
 	$_->synced for @pairs;
-	$table->medians("$title, the other node down, tps", '%.0f', \%tps, '>= 0.8');
+	$table->medians("$title, the other node down, tps", '%.0f', \%tps);
 	return;
 }
 
@@ -131,7 +131,7 @@ sub count_syscalls
 		my $n = syscalls(sub { pgbench($here, '-c', 2, '-t', 1000, @args); $pair->synced if $pair }, $here, $pair ? $pair->there : ()) // return;
 		$calls{ $pair ? $pair->name : 'plain' } = [ $n / 2000 ];
 	}
-	$table->medians("$title, system calls of both nodes, a transaction", '%.1f', \%calls, '');
+	$table->medians("$title, system calls of both nodes, a transaction", '%.1f', \%calls);
 	return;
 }
 
@@ -153,18 +153,18 @@ if (wanted('update'))
 {
 	make_table('u', 'id int PRIMARY KEY, n int, filler text', "SELECT i, 0, $filler FROM generate_series(1, 100000) i");
 	my @load = ('-f', script('update', "\\set k random(1, 100000)\nUPDATE u SET n = n + 1 WHERE id = :k;\n"));
-	throughput('single-row UPDATE', { tps => '>= 0.8', cpu => '<= 1.8', all => 1.2 }, [qw(tps cpu wal)], @load);
+	throughput('single-row UPDATE', [qw(tps cpu wal all)], @load);
 	capture_alone('single-row UPDATE', @load);
 	count_syscalls('single-row UPDATE', @load);
 	set_fsync('on');
-	throughput('single-row UPDATE, fsync = on', { tps => '>= 0.8' }, ['tps'], @load);
+	throughput('single-row UPDATE, fsync = on', ['tps'], @load);
 	set_fsync('off');
 }
 if (wanted('insert'))
 {
 	q1($_, 'CREATE SEQUENCE ins_seq CACHE 1000') for 'plain', map { $_->here } @pairs;
 	make_table('i', 'id int8 PRIMARY KEY, n int, filler text');
-	throughput('single-row INSERT', { tps => '>= 0.65', cpu => '<= 1.8', all => 1.5 }, [qw(tps cpu wal)],
+	throughput('single-row INSERT', [qw(tps cpu wal all)],
 		'-f', script('insert', "INSERT INTO i VALUES (nextval('ins_seq'), 1, '" . 'f' x 84 . "');\n"));
 }
 
@@ -176,7 +176,7 @@ if (wanted('orders'))
 	make_table('articles', 'id int PRIMARY KEY, name text', "SELECT i, 'article ' || i FROM generate_series(1, 10000) i");
 	make_table('orders', 'id int8 PRIMARY KEY, customer int REFERENCES customers, article int REFERENCES articles, amount numeric, placed_at timestamptz');
 	q1($_, join ';', map { "CREATE INDEX ON orders ($_)" } qw(customer article placed_at)) for servers();
-	throughput('an order: INSERT and UPDATE with foreign keys, three indexes, RETURNING', {}, [qw(tps cpu wal)], '-f', script('orders', <<'SQL'));
+	throughput('an order: INSERT and UPDATE with foreign keys, three indexes, RETURNING', [qw(tps cpu wal)], '-f', script('orders', <<'SQL'));
 \set customer random(1, 100000)
 \set article random(1, 10000)
 BEGIN;
@@ -204,8 +204,8 @@ sub both_sides
 	}
 	my $sum = "SELECT sum(abalance) || ' ' || (SELECT count(*) FROM pgbench_history) FROM pgbench_accounts";
 	die "the nodes differ\n" unless q1('a', $sum) eq q1('b', $sum);
-	$table->medians('TPC-B on both nodes at once, one hot row, sum, tps', '%.0f', \%tps, '');
-	$table->medians('    until both have everything, s', '%.2f', { pg_converge => \@wait }, '');
+	$table->medians('TPC-B on both nodes at once, one hot row, sum, tps', '%.0f', \%tps);
+	$table->medians('    until both have everything, s', '%.2f', { pg_converge => \@wait });
 	return;
 }
 if (wanted('tpcb'))
@@ -225,8 +225,8 @@ if (wanted('tpcb'))
 		$other->replicate(@tables);
 	}
 	q1($_, 'VACUUM ANALYZE') for servers();
-	throughput('TPC-B', { tps => '', cpu => '<= 1.8', all => 1.3 }, [qw(tps cpu wal)], '-b', 'tpcb-like');
-	throughput('TPC-B, simple protocol', { tps => '>= 0.75' }, ['tps'], '-b', 'tpcb-like', '-M', 'simple');
+	throughput('TPC-B', [qw(tps cpu wal all)], '-b', 'tpcb-like');
+	throughput('TPC-B, simple protocol', ['tps'], '-b', 'tpcb-like', '-M', 'simple');
 	both_sides();
 }
 
@@ -249,10 +249,10 @@ sub stores
 			push @{ $tps{ $_ ? 'pg_converge' : 'plain' } }, (pgbench('a', '-c', 2, '-T', $seconds, '-f', $file{$_}))[0] for 0, 1;
 			$ours->synced;
 		}
-		$table->medians("store_$what() of one key at level one, and by a plain statement on the same table, tps", '%.0f', \%tps, '>= 0.8');
+		$table->medians("store_$what() of one key at level one, and by a plain statement on the same table, tps", '%.0f', \%tps);
 	}
 	my @us = map { my $start = time; q1('a', "SELECT count(o) FROM generate_series(1, 100000) k, converge.owners('key' || k) o"); (time - $start) * 10 } 1 .. $rounds;
-	$table->medians('converge.owners() of a key, us', '%.1f', { pg_converge => \@us }, '<= 5 us');
+	$table->medians('converge.owners() of a key, us', '%.1f', { pg_converge => \@us });
 	return;
 }
 if (wanted('store'))
@@ -272,7 +272,7 @@ my $elements = 100_000;
 # One edit after the other in one large value; jsonb where the server has no such type.
 sub edits
 {
-	my ($title, $wanted, $name, %set) = @_;
+	my ($title, $name, %set) = @_;
 	my %ms;
 	for my $round (1 .. $rounds)
 	{
@@ -283,7 +283,7 @@ sub edits
 		}
 		$ours->synced;
 	}
-	$table->medians($title, '%.1f', \%ms, $wanted);
+	$table->medians($title, '%.1f', \%ms);
 	return;
 }
 if (wanted('large'))
@@ -302,14 +302,14 @@ if (wanted('large'))
 		q1('plain', "INSERT INTO large_$what VALUES (1, ($object))");
 		q1('a', "INSERT INTO large_$what VALUES (1, " . ($what eq 'set' ? "converge.orset((SELECT array_agg('key ' || i) FROM generate_series(1, $elements) i))" : "($object)::converge.$type") . ')');
 		$ours->synced;
-		edits("edit of a $what of ${\ ($elements / 1000) } k elements, ms (plain: jsonb)", '<= 1.5', "large_$what", plain => $set, a => $edit);
+		edits("edit of a $what of ${\ ($elements / 1000) } k elements, ms (plain: jsonb)", "large_$what", plain => $set, a => $edit);
 
 		# what the server takes to store any change of so many bytes
 		next if q1('plain', "SELECT 'lz4' = ANY (enumvals) FROM pg_settings WHERE name = 'default_toast_compression'") ne 't';
 		q1('a', "COPY (SELECT id, v FROM large_$what) TO '$work/large.data' (FORMAT binary)");
 		q1('plain', "DROP TABLE large_$what; CREATE TABLE large_$what (id int PRIMARY KEY, v bytea COMPRESSION lz4)");
 		q1('plain', "COPY large_$what FROM '$work/large.data' (FORMAT binary)");
-		edits('    the same (plain: one byte of a bytea as large)', '', "large_$what", plain => 'set_byte(v, :k, :n % 256)', a => $edit);
+		edits('    the same (plain: one byte of a bytea as large)', "large_$what", plain => 'set_byte(v, :k, :n % 256)', a => $edit);
 	}
 
 	# 60 MB, of which the server leaves 20 when it compresses them
@@ -328,7 +328,7 @@ if (wanted('large'))
 		}
 		$ours->synced;
 	}
-	$table->medians('document of 60 MB stored, s (plain: text)', '%.2f', \%s, '<= 3');
+	$table->medians('document of 60 MB stored, s (plain: text)', '%.2f', \%s);
 }
 
 # --- COPY and memory ------------------------------------------------------------
@@ -390,12 +390,12 @@ if (wanted('copy'))
 		}
 	}
 	my $k = $copy_rows / 1000;
-	$table->medians("COPY of $k k narrow rows, s", '%.2f', \%copy, '<= 2');
-	$table->medians("COPY of $k k narrow rows until the other node has them, s", '%.2f', \%arrived, $quick ? '' : '<= 4 s');
+	$table->medians("COPY of $k k narrow rows, s", '%.2f', \%copy);
+	$table->medians("COPY of $k k narrow rows until the other node has them, s", '%.2f', \%arrived);
 }
 
 # Much at once: each statement on all servers in turn, and in each round on a new table.
-# A statement is [title, what is wanted, SQL, whether to show when the other node has it].
+# A statement is [title, SQL, whether to show when the other node has it].
 sub at_once
 {
 	my ($type, $key, @statements) = @_;
@@ -409,7 +409,7 @@ sub at_once
 			for my $pair (undef, @pairs)
 			{
 				my ($start, $who) = (time, $pair ? $pair->name : 'plain');
-				q1($pair ? $pair->here : 'plain', sprintf $statement->[2], $name);
+				q1($pair ? $pair->here : 'plain', sprintf $statement->[1], $name);
 				push @{ $s{$statement}{$who} }, time - $start;
 				$pair->synced if $pair;
 				push @{ $arrived{$statement}{$who} }, time - $start;
@@ -418,8 +418,8 @@ sub at_once
 	}
 	for (@statements)
 	{
-		$table->medians(sprintf($_->[0], $bulk_rows / 1000), '%.2f', $s{$_}, $_->[1]);
-		$table->medians('    until the other node has it, s', '%.2f', $arrived{$_}, '') if $_->[3];
+		$table->medians(sprintf($_->[0], $bulk_rows / 1000), '%.2f', $s{$_});
+		$table->medians('    until the other node has it, s', '%.2f', $arrived{$_}) if $_->[2];
 	}
 	return;
 }
@@ -427,15 +427,15 @@ if (wanted('bulk'))
 {
 	my %copy = map { $_ => "COPY %1\$s FROM '${\ copy_file($bulk_rows, $_) }'" } qw(first next uuid);
 	at_once('int', 'i',
-		[ 'UPDATE of %s k rows in one statement, s', '<= 3', 'UPDATE %1$s SET n = n + 1' ],
-		[ 'TRUNCATE and COPY of %s k rows in one transaction, s', '<= 2.5', "BEGIN; TRUNCATE %1\$s; $copy{first}; COMMIT", 1 ],
-		[ 'DELETE of %s k rows, s', '<= 3', 'DELETE FROM %1$s', 1 ],
-		[ 'COPY of %s k rows that were deleted, s', '<= 2', $copy{first}, 1 ],
-		[ 'TRUNCATE of %s k rows, s', '', 'TRUNCATE %1$s' ],
-		[ 'COPY of %s k new rows after all these deletes, s', '<= 2', $copy{next} ]);
+		[ 'UPDATE of %s k rows in one statement, s', 'UPDATE %1$s SET n = n + 1' ],
+		[ 'TRUNCATE and COPY of %s k rows in one transaction, s', "BEGIN; TRUNCATE %1\$s; $copy{first}; COMMIT", 1 ],
+		[ 'DELETE of %s k rows, s', 'DELETE FROM %1$s', 1 ],
+		[ 'COPY of %s k rows that were deleted, s', $copy{first}, 1 ],
+		[ 'TRUNCATE of %s k rows, s', 'TRUNCATE %1$s' ],
+		[ 'COPY of %s k new rows after all these deletes, s', $copy{next} ]);
 	at_once('uuid', 'md5(i::text)::uuid',
-		[ 'with uuids for keys, DELETE of %s k rows, s', '', 'DELETE FROM %1$s' ],
-		[ 'with uuids for keys, COPY of %s k rows that were deleted, s', '<= 2', $copy{uuid} ]);
+		[ 'with uuids for keys, DELETE of %s k rows, s', 'DELETE FROM %1$s' ],
+		[ 'with uuids for keys, COPY of %s k rows that were deleted, s', $copy{uuid} ]);
 }
 if (wanted('memory'))
 {
@@ -443,9 +443,9 @@ if (wanted('memory'))
 	make_table('m', 'id int PRIMARY KEY, n int, t text');
 	my %mib = (plain => [ (copy('plain', 'm', $file))[1] ], pg_converge => [ (copy('a', 'm', $file))[1] ]);
 	$ours->synced;
-	$table->medians("COPY of ${\ ($large / 1000) } k rows, memory of the backend at its largest, MiB", '%.0f', \%mib, '<= plain + 200');
+	$table->medians("COPY of ${\ ($large / 1000) } k rows, memory of the backend at its largest, MiB", '%.0f', \%mib);
 	my $pid = q1('b', "SELECT pid FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge receiver%' LIMIT 1");
-	$table->medians('    the same of the receiver, MiB', '%.0f', { pg_converge => [ peak(scalar `cat /proc/$pid/status`) ] }, '');
+	$table->medians('    the same of the receiver, MiB', '%.0f', { pg_converge => [ peak(scalar `cat /proc/$pid/status`) ] });
 	unlink $file;
 }
 
@@ -467,7 +467,7 @@ if (wanted('apply'))
 			push @{ $rate{ $pair->name } }, $backlog / (time - $start);
 		}
 	}
-	$table->medians('backlog of ' . $backlog / 1000 . ' k transactions applied, rows/s', '%.0f', \%rate, '>= 100,000/s');
+	$table->medians('backlog of ' . $backlog / 1000 . ' k transactions applied, rows/s', '%.0f', \%rate);
 }
 
 # --- latency and rest ----------------------------------------------------------------
@@ -492,7 +492,7 @@ if (wanted('latency'))
 				push @{ $figure{$_}{ $pair->name } }, shift(@us) / 1000 for qw(p50 p95 p99);
 			}
 		}
-		$table->medians("idle latency, $title, ms: $_", '%.2f', $figure{$_}, $peer ? "<= 1 of $peer" : '') for qw(p50 p95 p99);
+		$table->medians("idle latency, $title, ms: $_", '%.2f', $figure{$_}) for qw(p50 p95 p99);
 	}
 }
 if (wanted('idle'))
@@ -500,8 +500,8 @@ if (wanted('idle'))
 	my $xid = 'SELECT pg_snapshot_xmax(pg_current_snapshot())';
 	my ($start, $cpu) = (q1('a', $xid), cpu('a', 'b'));
 	sleep $idle_s;
-	$table->medians('idle node, transactions that write, per minute', '%.0f', { pg_converge => [ (q1('a', $xid) - $start) * 60 / $idle_s ] }, '');
-	$table->medians('    CPU of a node, ms per minute', '%.0f', { pg_converge => [ (cpu('a', 'b') - $cpu) / 2 * 1000 * 60 / $idle_s ] }, '');
+	$table->medians('idle node, transactions that write, per minute', '%.0f', { pg_converge => [ (q1('a', $xid) - $start) * 60 / $idle_s ] });
+	$table->medians('    CPU of a node, ms per minute', '%.0f', { pg_converge => [ (cpu('a', 'b') - $cpu) / 2 * 1000 * 60 / $idle_s ] });
 }
 
 # --- tables compared and taken over ------------------------------------------------------
@@ -522,24 +522,24 @@ if (wanted('compare'))
 		return (time - $start, $result, $relay->counted);
 	};
 	my $show = sub {
-		my ($title, $seconds, $kib, $trips, @runs) = @_;
-		my %figure = ('s' => [ '%.2f', 0, $seconds, 1 ], 'KiB' => [ '%.1f', 2, $kib, 1024 ], 'round trips' => [ '%.0f', 3, $trips, 1 ]);
+		my ($title, @runs) = @_;
+		my %figure = ('s' => [ '%.2f', 0, 1 ], 'KiB' => [ '%.1f', 2, 1024 ], 'round trips' => [ '%.0f', 3, 1 ]);
 		for ('s', 'KiB', 'round trips')
 		{
-			my ($format, $i, $target, $unit) = @{ $figure{$_} };
-			$table->medians("$title, $_", $format, { pg_converge => [ map { $_->[$i] / $unit } @runs ] }, $target);
+			my ($format, $i, $unit) = @{ $figure{$_} };
+			$table->medians("$title, $_", $format, { pg_converge => [ map { $_->[$i] / $unit } @runs ] });
 		}
 	};
 	my $count = "SELECT count(*) FROM converge.compare('cmp', 'b')";
-	$show->("two equal tables of $k k rows compared", '<= 1.5 s', '< 1 KiB', '1', map { [ $timed->($count) ] } 1 .. $rounds);
+	$show->("two equal tables of $k k rows compared", map { [ $timed->($count) ] } 1 .. $rounds);
 	q1('b', "SET session_replication_role = replica; DELETE FROM cmp WHERE id % ($rows / 10) = 0");
 	my @runs = map { [ $timed->($count) ] } 1 .. $rounds;
-	$show->("$runs[0][1] of $k k rows differ: found", '<= 3 s', '<= 16 KiB', '<= 4', @runs);
+	$show->("$runs[0][1] of $k k rows differ: found", @runs);
 	q1('b', 'SET session_replication_role = replica; DELETE FROM cmp WHERE id % 8 = 0');
 	my @repair = $timed->("SELECT converge.repair('cmp', 'b')");
 	$relay->end;
 	$ours->synced;
-	$table->medians("$repair[1] of $k k rows differ: found and repaired, s", '%.2f', { pg_converge => [ $repair[0] ] }, '');
+	$table->medians("$repair[1] of $k k rows differ: found and repaired, s", '%.2f', { pg_converge => [ $repair[0] ] });
 }
 
 # Tables are compared all the time, and the worker rests for as long as it does else.
@@ -564,7 +564,7 @@ if (wanted('comparing'))
 	die "the table was not compared\n" unless $compared eq 't';
 	q1('a', 'ALTER DATABASE postgres RESET converge.compare_interval');
 	$table->medians('single-row UPDATE without and with tables being compared all the time, tps', '%.0f',
-		{ plain => $tps{0}, pg_converge => $tps{'1s'} }, '>= 0.95');
+		{ plain => $tps{0}, pg_converge => $tps{'1s'} });
 }
 if (wanted('join'))
 {
@@ -590,7 +590,7 @@ if (wanted('join'))
 	my $join = time - $start;
 	die "not all rows have come\n" unless q1('j', 'SELECT count(*) FROM jo') == $rows;
 	$table->medians("${\ ($rows / 1000) } k narrow rows taken over by join(), and by COPY from server to server, s", '%.2f',
-		{ plain => [$copy], pg_converge => [$join] }, '<= 2');
+		{ plain => [$copy], pg_converge => [$join] });
 
 	# what follows is about two nodes, and this one would work on b's server
 	q1('b', 'DROP DATABASE joiner WITH (FORCE)');
@@ -608,7 +608,7 @@ if (wanted('check'))
 		PERFORM converge.replicate(format('many_%s', i)); END LOOP; END \$\$") for qw(a b);
 	$ours->synced;
 	my @s = map { my $start = time; q1('a', 'SELECT count(*) FROM converge.check()'); time - $start } 1 .. $rounds;
-	$table->medians("converge.check() with $tables tables, s", '%.2f', { pg_converge => \@s }, '<= 1');
+	$table->medians("converge.check() with $tables tables, s", '%.2f', { pg_converge => \@s });
 }
 
 # --- many tables -----------------------------------------------------------------
@@ -621,7 +621,7 @@ if (wanted('tables'))
 	q1($other->here, "SELECT pglogical.replication_set_add_all_tables('default', '{turns}')") if $other;
 	q1($_, $each->('INSERT INTO turns.t%s SELECT g, 0 FROM generate_series(1, 100) g')) for 'plain', map { $_->here } @pairs;
 	$_->synced for @pairs;
-	throughput('UPDATE of 1,000 tables in turn', { cpu => '<= 2' }, [qw(tps cpu)], '-M', 'simple',
+	throughput('UPDATE of 1,000 tables in turn', [qw(tps cpu)], '-M', 'simple',
 		'-f', script('tables', "\\set i random(1, 1000)\n\\set k random(1, 100)\nUPDATE turns.t:i SET v = v + 1 WHERE id = :k;\n"));
 }
 
@@ -643,8 +643,8 @@ if (wanted('sessions') && !$quick)
 		push @{ $left{$name} }, $tps{ $sessions[1] }{$name}[-1] / $tps{ $sessions[0] }{$name}[-1];
 	}
 	$ours->synced;
-	$table->medians("commits at quorum with $_ warm sessions (plain: without), tps", '%.0f', $tps{$_}, '') for @sessions;
-	$table->medians("    $sessions[1] sessions, of $sessions[0]", '%.2f', \%left, '>= 1');
+	$table->medians("commits at quorum with $_ warm sessions (plain: without), tps", '%.0f', $tps{$_}) for @sessions;
+	$table->medians("    $sessions[1] sessions, of $sessions[0]", '%.2f', \%left);
 }
 
 # --- row states in a column, and outside -------------------------------------
@@ -652,7 +652,7 @@ if (wanted('sessions') && !$quick)
 # One table for each place on a, and a plain one; they take turns.
 sub places
 {
-	my ($title, $width, $rows, $wanted) = @_;
+	my ($title, $width, $rows) = @_;
 	my (%file, %tps, %wal);
 	for my $place (qw(plain column outside))
 	{
@@ -682,10 +682,10 @@ sub places
 	}
 	for my $place (qw(column outside))
 	{
-		$table->medians("$title, row states $place, tps", '%.0f', { plain => $tps{plain}, pg_converge => $tps{$place} }, '');
-		$table->medians("$title, row states $place, WAL with full pages, bytes", '%.0f', { plain => $wal{plain}, pg_converge => $wal{$place} }, '');
+		$table->medians("$title, row states $place, tps", '%.0f', { plain => $tps{plain}, pg_converge => $tps{$place} });
+		$table->medians("$title, row states $place, WAL with full pages, bytes", '%.0f', { plain => $wal{plain}, pg_converge => $wal{$place} });
 	}
-	$table->medians("$title, row states in the column, and outside, tps", '%.0f', { plain => $tps{column}, pg_converge => $tps{outside} }, $wanted);
+	$table->medians("$title, row states in the column, and outside, tps", '%.0f', { plain => $tps{column}, pg_converge => $tps{outside} });
 	return;
 }
 
@@ -693,13 +693,13 @@ sub places
 if (wanted('state'))
 {
 	ctl('b', '-m', 'fast', 'stop');
-	places('UPDATE of 100-byte rows', 100, 100_000, '>= 0.9');
-	places('UPDATE of 1 kB rows', 1000, 50_000, '>= 1.1');
+	places('UPDATE of 100-byte rows', 100, 100_000);
+	places('UPDATE of 1 kB rows', 1000, 50_000);
 	if (!$quick)
 	{
 		ctl($_, '-m', 'fast', '-o', '-c shared_buffers=32MB', 'restart') for qw(plain a);
-		places('UPDATE of 100-byte rows, table larger than shared_buffers', 100, 400_000, '>= 0.9');
-		places('UPDATE of 1 kB rows, table larger than shared_buffers', 1000, 60_000, '>= 1.1');
+		places('UPDATE of 100-byte rows, table larger than shared_buffers', 100, 400_000);
+		places('UPDATE of 1 kB rows, table larger than shared_buffers', 1000, 60_000);
 	}
 }
 

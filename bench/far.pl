@@ -117,13 +117,13 @@ sub at_once
 	return \%figures;
 }
 
-# Add rows to the table: each is [figure, wanted], in the order of the lists.
+# Add rows to the table, with these titles, in the order of the lists.
 sub report
 {
 	my ($figures, @titles) = @_;
 	for my $i (0 .. $#titles)
 	{
-		push @rows, [ $titles[$i][0], (map { $figures->{ $_->name }[$i] // '' } @pairs), $titles[$i][1] // '' ];
+		push @rows, [ $titles[$i], map { $figures->{ $_->name }[$i] // '' } @pairs ];
 		note join ' | ', @{ $rows[-1] };
 	}
 	return;
@@ -150,8 +150,8 @@ sub long_line
 	});
 	my $packed = `$bin/psql -XqAt -d '${\ conninfo('a') }' -c 'COPY orders (id, items) TO STDOUT' | gzip -1 | wc -c`;
 	report($figures,
-		[ '150 ms, a backlog of 60 MB: from its first row to its last, s', 'less than the subscription' ],
-		[ '    MB on the line', sprintf '<= 1.5 times gzip -1, which is %s', megabytes($packed) ]);
+		'150 ms, a backlog of 60 MB: from its first row to its last, s',
+		sprintf('    MB on the line (the rows under gzip -1: %s)', megabytes($packed)));
 	return;
 }
 
@@ -182,9 +182,9 @@ SQL
 		return @ages, sprintf '%.0f', $latency - $late;
 	});
 	report($figures,
-		[ '150 ms, 500 commits a second: age of a row when it is applied, p50, ms', '<= 85' ],
-		[ '    p95, ms', '<= 100' ],
-		[ '    a commit that waits for the other node, ms', '<= 170' ]);
+		'150 ms, 500 commits a second: age of a row when it is applied, p50, ms',
+		'    p95, ms',
+		'    a commit that waits for the other node, ms');
 	return;
 }
 
@@ -228,9 +228,9 @@ sub slow_disk
 		return sprintf('%.0f', $written / 10), sprintf('%.0f', $applied / $seconds), seconds($done && $seconds, $limit);
 	});
 	report($figures,
-		[ 'a read takes 1 ms, 32 clients update for 10 s: written a second' ],
-		[ '    applied a second' ],
-		[ '    all is applied after, s', '<= 12' ]);
+		'a read takes 1 ms, 32 clients update for 10 s: written a second',
+		'    applied a second',
+		'    all is applied after, s');
 	return;
 }
 
@@ -253,8 +253,8 @@ sub line_that_breaks
 	shape(40, 1000);
 	report(
 		at_once(sub { q1($_[0]->here, 'INSERT INTO large ' . random_rows(1, 20_000)); despite_breaks($_[0], has_row('large', 1)) }),
-		[ '1 MB/s, broken every 12 s: a transaction of 20 MB, s', 'it ends' ],
-		[ '    MB on the line', 'little more than 20' ]);
+		'1 MB/s, broken every 12 s: a transaction of 20 MB, s',
+		'    MB on the line');
 	shape(0);
 	$_->synced for @pairs;
 
@@ -262,8 +262,8 @@ sub line_that_breaks
 	shape(40, 1000);
 	q1('b', "SELECT converge.join('a', false)");
 	report({ pg_converge => [ despite_breaks($ours, "(SELECT state = 'done' FROM converge.stat_join)") ] },
-		[ '    a join of these rows, s', 'it ends' ],
-		[ '    MB on the line', 'little more than 20' ]);
+		'    a join of these rows, s',
+		'    MB on the line');
 	shape(0);
 	until_is('b', 'SELECT state FROM converge.stat_join', 'done');
 	return;
@@ -280,7 +280,7 @@ sub behind_a_batch
 		q1($pair->here, 'INSERT INTO small VALUES (1)');
 		return seconds(seconds_until($pair->there, has_row('small', 1), 30), 30);
 	});
-	report($figures, [ '2 MB/s: a small commit after a long one of 40 MB arrives after, s', '<= 3' ]);
+	report($figures, '2 MB/s: a small commit after a long one of 40 MB arrives after, s');
 	return;
 }
 
@@ -300,8 +300,8 @@ sub thin_line
 		return seconds($done && time - $start, 40), join ', ', uniq sort @states;
 	});
 	report($figures,
-		[ '256 kbit/s, 300 ms: a transaction of 640 kB, s', 'the line needs 20.5' ],
-		[ '    what the nodes call it meanwhile', 'syncing' ]);
+		'256 kbit/s, 300 ms: a transaction of 640 kB (the line needs 20.5), s',
+		'    what the nodes call it meanwhile');
 	return;
 }
 
@@ -315,7 +315,7 @@ sub round_trips
 	shape(100);
 	commit_each('a', 300, 'UPDATE lost SET n = 1 WHERE id = k');
 	report({ pg_converge => [ seconds(seconds_until('b', has_row('lost', 299), 45), 45) ] },
-		[ '100 ms: updates of 300 rows that have to be fetched, s', '<= 5' ]);
+		'100 ms: updates of 300 rows that have to be fetched, s');
 	return;
 }
 
@@ -336,7 +336,7 @@ sub mesh_bytes
 	my $done = seconds_until('m4', has_row('t', 9999), 30);
 	sleep 2;    # for what is still under way
 	report({ pg_converge => [ $done ? sprintf('%.2f', (carried(@lines) - $before) / 10_240_000) : 'not in 30 s' ] },
-		[ '80 ms, a node returns to three peers: bytes on the lines for each that it lacks', '<= 1.2' ]);
+		'80 ms, a node returns to three peers: bytes on the lines for each that it lacks');
 	ctl($_, '-m', 'immediate', 'stop') for @nodes;
 	return;
 }
@@ -356,8 +356,8 @@ sub one_way
 		defined $seconds ? sprintf('%.0f', 1000 * $seconds) : 'not in 10 s';
 	} [ 'a', 'b', 1 ], [ 'b', 'a', 2 ];
 	report({ pg_converge => \@ms },
-		[ '80 ms, a branch that only dials out: a row reaches it, ms', 'it arrives' ],
-		[ '    a row of the branch reaches the other node, ms', 'it arrives' ]);
+		'80 ms, a branch that only dials out: a row reaches it, ms',
+		'    a row of the branch reaches the other node, ms');
 	return;
 }
 
@@ -413,6 +413,6 @@ for my $measurement (grep { $wanted{ $_->[0] } } @measurements)
 	$_->synced for @pairs;
 	note sprintf '%s took %.0f s', $measurement->[0], time - $start;
 }
-my @head = ('figure', (map { $_->name } @pairs), 'wanted');
+my @head = ('figure', map { $_->name } @pairs);
 Table::print_rows(\@head, @rows);
 write_page($results, $load, @head) if $results;
