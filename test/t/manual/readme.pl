@@ -19,7 +19,7 @@ ok($node{london}->wait_for($selects[0], qr/^17\|tea$/m), 'a row of one node is o
 ok($node{paris}->wait_for($selects[1], qr/^ok\|sync\|[^\n]*$/), 'and there is nothing to be done');
 is($node{paris}->sql($selects[2]), '', 'nor a conflict');
 ok($node{paris}->wait_for($selects[3], qr/^london\|f\|active.*\nparis\|t\|active/), 'both nodes are listed');
-is($node{paris}->sql(q{SELECT string_agg(DISTINCT usename, ' ') FROM pg_stat_activity WHERE query ~ 'converge.(follow|pull|hello)' AND pid <> pg_backend_pid()}),
+is($node{paris}->sql(q{SELECT string_agg(DISTINCT usename, ' ') FROM pg_stat_activity WHERE query ~ 'converge.(stream|hello)' AND pid <> pg_backend_pid()}),
 	'replicator', 'the other node is connected as its role');
 
 my ($table, $row, $one, $two, $sum) = map { 'SET ROLE shop; ' . s/--.*//r } split /^/m, $counter;
