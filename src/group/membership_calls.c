@@ -37,6 +37,7 @@
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
 #include "peer/conninfo.h"
+#include "peer/inbound.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 #include "varlena.h"
@@ -309,10 +310,28 @@ agreed_conninfo(CvgDb *db, const char *name, const char *location)
 	return shown;
 }
 
-/* ERROR unless the connection string leads to the newcomer's database. */
+/* A newcomer that only dials out is not in converge.peers. */
+pg_noreturn static void
+report_inbound_unlisted(CvgDb *db, const char *name)
+{
+	char	   *entry = cvg_conninfo_inbound(GetUserNameFromId(GetUserId(), false));
+
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 errmsg("node \"%s\" has not agreed to accept node \"%s\" as an inbound peer",
+					db->node_name, name),
+			 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s); then try again.",
+					 db->node_name, quote_literal_cstr(name), quote_literal_cstr(entry))));
+}
+
+/*
+ * ERROR unless the connection string leads to the newcomer's database.  An inbound one leads
+ * nowhere before the newcomer has joined, so it is enough that the caller has its role.
+ */
 static void
 check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *request)
 {
+	char		role[NAMEDATALEN];
 	ErrorData  *error;
 	char	   *answer = cvg_membership_ask(name, conninfo,
 											cvg_membership_request("identify", db->node_name, NULL),
@@ -323,6 +342,11 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
 
 	if (answer != NULL && strcmp(required(answer, "database"), required(request, "database")) == 0)
 		return;
+	if (answer == NULL && cvg_conninfo_inbound_role(conninfo, role))
+	{
+		cvg_inbound_check_role(db, name, role);
+		return;
+	}
 	if (acquaintance(db, name) == MEMBER)
 		report_name_taken(name, false, cause);
 	ereport(ERROR,
@@ -348,6 +372,8 @@ admit(CvgDb *db, const char *name, const char *request)
 
 	if (known == FORGOTTEN || (known == MEMBER && listed == NULL))
 		report_name_taken(name, known == FORGOTTEN, NULL);
+	if (listed == NULL && is_true(request, "inbound"))
+		report_inbound_unlisted(db, name);
 	if (listed == NULL)
 		conninfo = agreed_conninfo(db, name,
 								   location != NULL ? cvg_conninfo_location(location) : NULL);

@@ -85,7 +85,8 @@ cvg_conninfo_option(const char *conninfo, const char *keyword)
 char *
 cvg_conninfo_user(const char *conninfo)
 {
-	char	   *user = cvg_conninfo_option(conninfo, "user");
+	const char *inbound = after_inbound(conninfo);
+	char	   *user = cvg_conninfo_option(inbound != NULL ? inbound : conninfo, "user");
 
 	if (user != NULL || cvg_conninfo_option(conninfo, "service") != NULL)
 		return user;
@@ -140,6 +141,17 @@ cvg_conninfo_location(const char *conninfo)
 	initStringInfo(&out);
 	append_part(&out, conninfo, true);
 	return out.len > 0 ? out.data : NULL;
+}
+
+char *
+cvg_conninfo_inbound(const char *role)
+{
+	StringInfoData out;
+
+	initStringInfo(&out);
+	appendStringInfoString(&out, INBOUND);
+	append_option(&out, "user", role);
+	return out.data;
 }
 
 char *

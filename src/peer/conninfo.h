@@ -31,6 +31,9 @@ extern CvgConninfoCheck cvg_conninfo_check(const char *conninfo);
  */
 extern bool cvg_conninfo_inbound_role(const char *conninfo, char *role);
 
+/* The entry of an inbound peer that connects as this role; palloc'ed. */
+extern char *cvg_conninfo_inbound(const char *role);
+
 /* The value of one option; NULL if the string does not set it, or is invalid. */
 extern char *cvg_conninfo_option(const char *conninfo, const char *keyword);
 

@@ -20,6 +20,7 @@
  */
 #include "compat.h"
 
+#include "miscadmin.h"
 #include "peer/inbound.h"
 
 /* One for each of CvgDb.peers, under CvgDb.lock. */
@@ -81,6 +82,19 @@ cvg_inbound_role(CvgDb *db, const char *peer, char *role)
 	strlcpy(role, NameStr(lock_peer(db, peer, LW_SHARED)->role), NAMEDATALEN);
 	LWLockRelease(&db->lock);
 	return role[0] != '\0';
+}
+
+void
+cvg_inbound_check_role(CvgDb *db, const char *peer, const char *role)
+{
+	char	   *user = GetUserNameFromId(GetUserId(), false);
+
+	if (strcmp(user, role) != 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("permission denied to connect as inbound peer \"%s\"", peer),
+				 errdetail("The connection has role \"%s\", and converge.peers of node \"%s\" "
+						   "allows only role \"%s\".", user, db->node_name, role)));
 }
 
 void

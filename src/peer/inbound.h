@@ -27,6 +27,9 @@ extern void cvg_inbound_configure(CvgDb *db, const CvgPeerSlot *peer, const char
 /* Copy the role of an inbound peer into NAMEDATALEN bytes; false if it is no such peer. */
 extern bool cvg_inbound_role(CvgDb *db, const char *peer, char *role);
 
+/* ERROR unless the current role is the one that converge.peers names for an inbound peer. */
+extern void cvg_inbound_check_role(CvgDb *db, const char *peer, const char *role);
+
 /*
  * The segment of a relay has two queues of this size: the first for packets from the peer, the
  * second for those to it.

@@ -55,19 +55,12 @@ typedef struct Relay
 static void
 check_inbound(Relay *r)
 {
-	char	   *user = GetUserNameFromId(GetUserId(), false);
-
 	if (!cvg_inbound_role(r->db, r->peer, r->role))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("node \"%s\" is not an inbound peer of node \"%s\"",
 						r->peer, r->db->node_name)));
-	if (strcmp(user, r->role) != 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("permission denied to connect as inbound peer \"%s\"", r->peer),
-				 errdetail("The connection has role \"%s\", and converge.peers of node \"%s\" "
-						   "allows only role \"%s\".", user, r->db->node_name, r->role)));
+	cvg_inbound_check_role(r->db, r->peer, r->role);
 }
 
 /* Called when we leave the segment, however the session ends. */

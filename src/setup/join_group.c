@@ -78,10 +78,12 @@ ask_description(Newcomer *j)
 static void
 ask_admission(const Newcomer *j, bool dry_run)
 {
+	char		role[NAMEDATALEN];
 	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
-										  "$2, 'witness', $3, 'dry_run', $4)", "ssbb",
-										  cvg_conninfo_location(j->node.conninfo),
-										  cvg_database_identity(), j->witness, dry_run);
+										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5)",
+										  "ssbbb", cvg_conninfo_location(j->node.conninfo),
+										  cvg_database_identity(), j->witness, dry_run,
+										  cvg_conninfo_inbound_role(j->node.conninfo, role));
 
 	(void) cvg_membership_ask(j->member, j->member_conninfo,
 							  cvg_membership_request("admit", j->node.name, fields), NULL);
@@ -173,7 +175,10 @@ check_all(Newcomer *j)
 	CvgNodeState state = cvg_own_state();
 	bool		same_name = strcmp(cvg_node_name, j->node.name) == 0;
 	const char *problem = cvg_address_problem(j->member_conninfo);
+	char		role[NAMEDATALEN];
 
+	if (problem == NULL && cvg_conninfo_inbound_role(j->member_conninfo, role))
+		problem = "is inbound. Join through a member that accepts connections.";
 	if (problem != NULL)
 		cvg_obstacle(&j->node, "The member's address %s", problem);
 	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) && problem == NULL)

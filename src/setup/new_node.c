@@ -69,13 +69,17 @@ cvg_address_problem(const char *conninfo)
 	char	   *problem;
 	size_t		offset;
 	const char *lookalike;
+	char		role[NAMEDATALEN];
 
 	if (conninfo == NULL || conninfo[strspn(conninfo, " \t\r\n")] == '\0')
 		return "is empty.";
 	lookalike = cvg_find_lookalike(conninfo, &offset);
 	if (lookalike != NULL)
 		return psprintf("has %s at byte %zu.", lookalike, offset + 1);
-	problem = cvg_conninfo_problem(conninfo);
+	if (cvg_conninfo_check(conninfo) == CVG_CONNINFO_BAD_INBOUND)
+		return "is invalid: \"inbound\" must be followed by a role, and nothing else. "
+			"Example: 'inbound user=replicator'.";
+	problem = cvg_conninfo_inbound_role(conninfo, role) ? NULL : cvg_conninfo_problem(conninfo);
 	if (problem != NULL)
 		return psprintf("is invalid: %s. Example: 'host=paris.example dbname=shop "
 						"user=replicator'.",
