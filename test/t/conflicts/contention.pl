@@ -55,11 +55,13 @@ $idle->quit;
 # --- deadlocks ------------------------------------------------------------------------------------
 # Two sessions take turns, so that one of them always holds a late row and then wants the first.
 # They never check for deadlocks by themselves, like sessions that have waited long.
+# Returns how often the entry gave way; it can do so and win within one turn.
 sub outlast
 {
 	my ($bytes, $last) = @_;
 	my @sessions = map { [ session() ] } 0, 1;
-	my $lost = 0;
+	my $retries = 'SELECT retries FROM converge.stat_peers';
+	my $before = $b->sql($retries);
 	$_->[0]->query_safe("SET deadlock_timeout = '1h'") for @sessions;
 	$sessions[0][0]->query_safe("BEGIN; SELECT FROM t WHERE id = $last FOR KEY SHARE; SELECT FROM t WHERE id = $last FOR SHARE");
 	my $applied = backfill($bytes, 1, $last);
@@ -75,10 +77,9 @@ sub outlast
 			$next->query_safe('COMMIT');
 			last;
 		}
-		$lost++;
 	}
 	$_->[0]->quit for @sessions;
-	return $b->wait_for($applied) ? $lost : -1;
+	return $b->wait_for($applied) ? $b->sql($retries) - $before : -1;
 }
 
 cmp_ok(outlast(10, 2000), '>=', 1, 'a large entry gives way, and then wins');
