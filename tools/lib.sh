@@ -112,8 +112,9 @@ cvg_work_begin()
 cvg_copy_tree()
 {
 	mkdir -p "$1"
-	rsync -rlpc --delete --exclude=/.git --exclude='*.[od]' --exclude='*.bc' --exclude='*.so' \
-		--exclude='*.gcno' --exclude='*.gcda' --exclude='/pg_converge--*.sql' \
+	# -p: objects are neither copied nor deleted, but they go with a folder that has gone
+	rsync -rlpc --delete --exclude=/.git --filter='-p *.[od]' --filter='-p *.bc' --exclude='*.so' \
+		--filter='-p *.gcno' --filter='-p *.gcda' --exclude='/pg_converge--*.sql' \
 		--exclude='/tmp_check*' --exclude=/results --exclude=/output_iso --exclude=/log \
 		--exclude=/coverage --exclude=/dist --exclude=build --exclude='build-*' \
 		--exclude=/test/fuzz/corpus "$CVG_ROOT/" "$1/"
