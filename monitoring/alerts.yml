@@ -25,7 +25,7 @@ groups:
         labels: {severity: warn, code: link_failed}
         annotations:
           summary: '{{ $labels.node }} receives nothing from {{ $labels.peer }}'
-          runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; "Troubleshooting" in docs/operations.md has the messages.'
+          runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; docs/troubleshooting.md has the messages.'
 
       - alert: ConvergeLagHigh
         expr: converge_link_lag_seconds > 60 and converge_link_up == 1
