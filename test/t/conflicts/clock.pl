@@ -60,10 +60,10 @@ for my $ahead (20, 65, 185)
 	{
 		is($v, 'v', 'and held back');
 		is($b->sql("SELECT '$changed_at' < clock_timestamp() + interval '5 s'"), 't', 'with stamps of the present');
-		cmp_ok($came, '<', 500_000, 'without its parts, which are not sent before they can be applied');
 	}
 	ok($b->wait_for('SELECT v FROM t WHERE id = 3', 'from the future'), 'when its time has come it is applied');
-	cmp_ok($b->counted('bytes', 'a') - $had, '>', 2_000_000, 'parts and all');
+	cmp_ok($b->counted('bytes', 'a') - $had, '<', 1.5 * $came, 'from the parts that came before it was held back');
+	is($b->sql("SELECT count(*) FROM t WHERE w = 'large'"), '20000', 'all of them');
 	$g->converged_ok('and all are equal', 't');
 	last if $in_time;
 	isnt($ahead, 185, "its time has come before it was looked at: once more, further ahead");

@@ -10,10 +10,10 @@ my ($a, $entries, $head) = @$h{qw(a entries head)};
 my @before = @{ $h->{before} };
 
 # The receiver finds this function when it connects again, after the first error.
-# It cannot flush its answer, so table descriptions follow until the server's buffer is full.
+# It cannot flush its answer, so empty ones follow until the server's buffer is full.
 $h->{hostile}->sql(<<"SQL");
 CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea LANGUAGE sql AS \$\$
-	SELECT converge.pull(request) UNION ALL SELECT '\\x$before[0]'::bytea FROM generate_series(1, 400)
+	SELECT converge.pull(request) UNION ALL SELECT '\\x$head'::bytea FROM generate_series(1, 400)
 \$\$
 SQL
 $h->refused('an unknown message', qr/invalid message/, [ '58', $head ]);
