@@ -419,7 +419,7 @@ test_batch(void)
 	static CvgPass p;
 	int			i;
 
-	cvg_pass_init(&p, false, false);
+	cvg_pass_init(&p, false);
 	CHECK(p.max_entries == 0);
 	CHECK(fail(&p, 7, 5000, 0) == 0 && p.max_entries == 7 && p.lock_timeout_ms == 50, "what went well, at once");
 	CHECK(fail(&p, 0, 5000, 1) > 0 && p.max_entries == 1 && p.lock_timeout_ms == 500);
@@ -431,7 +431,7 @@ test_batch(void)
 	CHECK(p.max_entries == 2);
 	CHECK(fail(&p, 0, 1001, 0) == 0 && p.lock_timeout_ms == 500, "a success resets pauses and timeouts");
 
-	cvg_pass_init(&p, true, false);
+	cvg_pass_init(&p, true);
 	CHECK(p.max_entries == 1, "careful");
 	for (i = 0; i < 10; i++)
 		succeed(&p);
