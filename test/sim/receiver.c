@@ -274,6 +274,17 @@ arrive(void *arg)
 	server_hears(m->conn, m->n, m->bytes, m->call);
 }
 
+/* TCP has given up on a request.  Until then, answers may still have come. */
+static void
+give_up(void *arg)
+{
+	const Conn *conn = arg;
+	Receiver   *r = w.nodes[conn->from].receivers[conn->to];
+
+	if (r != NULL && r->conn == conn)
+		reset_receiver(r);
+}
+
 static void
 send(Receiver *r, CvgSlice bytes, Call call)
 {
@@ -286,9 +297,13 @@ send(Receiver *r, CvgSlice bytes, Call call)
 	r->deadline = w.now + HEARTBEAT + ANSWER;
 	if (call != CALL_STREAM)
 		deliver(r->conn->from, r->conn->to, arrive, m);
-	else if (!r->stream->broken)
-		r->stream->broken = !deliver_in_order(r->conn->from, r->conn->to, &r->conn->requested_at,
-											  w.cfg.line_delay, arrive, m);
+	else if (!r->stream->broken &&
+			 !deliver_in_order(r->conn->from, r->conn->to, &r->conn->requested_at, w.cfg.line_delay,
+							   arrive, m))
+	{
+		r->stream->broken = true;
+		at(HEARTBEAT + ANSWER, give_up, r->conn);
+	}
 }
 
 static CvgHello
@@ -364,7 +379,8 @@ hear_hello(Receiver *r)
 	}
 	r->peer_id = id_by_name(hello.replica_id);
 	note_dialed(node, r->peer_id);
-	r->loop.pass.rules = (CvgPassRules) {w.ids[r->peer_id].slice, committed, node, w.cfg.max_skew, BROKEN_RETRY, PG_INT64_MAX};
+	r->loop.pass.rules = (CvgPassRules) {w.ids[r->peer_id].slice, committed, node,
+										w.cfg.max_skew, BROKEN_RETRY, PG_INT64_MAX};
 	r->admitted = true;
 	r->connected_at = w.now;
 	loop_done(r);
@@ -436,7 +452,8 @@ encode_for_stream(Receiver *r, CvgRequest *req, CvgBuf *out)
 	memcpy(req->held, r->held, sizeof(r->held));
 	cvg_window_request(&st->window, st->taken, 40 * w.cfg.max_units, w.now, req);
 	st->taken = 0;
-	st->sent[(r->conn->nasked + 1) % lengthof(st->sent)] = (CvgFlightMark) {.kick = r->kick,.at = r->sent_at};
+	st->sent[(r->conn->nasked + 1) % lengthof(st->sent)] = (CvgFlightMark) {.kick = r->kick,
+																		   .at = r->sent_at};
 	cvg_stream_encode(req, out);
 }
 
@@ -456,7 +473,9 @@ send_pull(Receiver *r)
 	req.max_bytes = 1024 * 1024;
 	req.wait_ms = cvg_request_wait_ms(&r->loop.pass.blocks, HEARTBEAT / MS);
 	reports[0] = report_message(node, &r->job);
-	req.nreports = 1 + passed_reports(node, r->peer, r->conn->asked, &r->conn->asked_at, &r->conn->asked_told, reports + 1);
+	req.nreports = 1 +
+		passed_reports(node, r->peer, r->conn->asked, &r->conn->asked_at, &r->conn->asked_told,
+					   reports + 1);
 	req.reports = reports;
 	req.replica_id = reports[0].replica_id;
 	req.progress = reports[0].progress;
@@ -470,7 +489,10 @@ send_pull(Receiver *r)
 		encode_for_stream(r, &req, &buf);
 	else
 		(r->follows ? cvg_follow_encode : cvg_request_encode) (&req, &buf);
-	send(r, sim_keep(cvg_buf_slice(&buf)), r->loop.streams ? CALL_STREAM : r->follows ? CALL_FOLLOW : CALL_PULL);
+	send(r, sim_keep(cvg_buf_slice(&buf)),
+		 r->loop.streams ? CALL_STREAM :
+			 r->follows ? CALL_FOLLOW :
+						   CALL_PULL);
 	cvg_buf_free(&buf);
 }
 
@@ -544,7 +566,8 @@ receiver_hears(Conn *conn, int n, CvgSlice body, CvgSlice head, const char *erro
 static int
 stored_parts(Receiver *r, const CvgUnit *u)
 {
-	CvgReader	seal = cvg_reader(cvg_slice(u->bytes.data + u->bytes.len - sizeof(uint32), sizeof(uint32)));
+	CvgReader	seal =
+		cvg_reader(cvg_slice(u->bytes.data + u->bytes.len - sizeof(uint32), sizeof(uint32)));
 	CvgBody		body = {.nparts = u->nparts,.parts_seal = cvg_get_u32(&seal)};
 
 	for (int i = 0; i < CVG_PART_SLOTS && u->nparts > 0; i++)
@@ -569,7 +592,8 @@ store_pieces(Receiver *r, CvgReader *reader)
 		bool		first = piece.part == 1 && piece.offset == 0;
 
 		if (!cvg_held_add(&r->held[slot], &piece))
-			return fail(-1, "%s is sent a piece that does not follow what it has", node_of(r)->name);
+			return fail(-1, "%s is sent a piece that does not follow what it has",
+						node_of(r)->name);
 		if (first)
 			r->parts_len[slot] = 0;
 		memcpy(r->parts[slot] + r->parts_len[slot], piece.bytes.data, piece.bytes.len);
@@ -718,8 +742,12 @@ count_wait(Receiver *r, CvgVerdict verdict, const CvgClockEntry *missing)
 	const CvgUnit *u = &r->units[r->loop.pass.at];
 
 	TRACE("%s: entry %s#" INT64_FORMAT " has to wait (%s)", node_of(r)->name, w.ids[r->id].name,
-		  u->header.seq, verdict == CVG_WAIT_DEPS ? "dependency" : verdict == CVG_WAIT_CLOCK ?
-		  "clock" : verdict == CVG_WAIT_GAP ? "gap" : "forked");
+		  u->header.seq,
+		  verdict == CVG_WAIT_DEPS ? "dependency" :
+			  verdict == CVG_WAIT_CLOCK ? "clock" :
+			  verdict == CVG_WAIT_GAP ? "gap" :
+			  verdict == CVG_FORKED ? "forked" :
+										  "covered or busy");
 	if (verdict == CVG_WAIT_DEPS)
 	{
 		COUNT(waited_deps);
@@ -878,7 +906,8 @@ tell_tried(Receiver *r, CvgVerdict verdict, const CvgClockEntry *missing)
 		r->worked_at = wall_clock(node_of(r));
 	if (verdict == CVG_WAIT_GAP && r->loop.streams && !w.any_lost && !w.set_back)
 		fail(-1, "%s finds a gap in a stream", node_of(r)->name);
-	if (cvg_pass_tried(&r->loop.pass, verdict, missing, false, wall_clock(node_of(r))) == CVG_BLOCK_END)
+	if (cvg_pass_tried(&r->loop.pass, verdict, missing, false, wall_clock(node_of(r))) ==
+		CVG_BLOCK_END)
 		end_with_error(r, "the peer's history differs");
 	else
 		go(r, PC_PASS, verdict == CVG_ADMIT ? 1 + below(w.cfg.apply_pause) : 1);
@@ -900,8 +929,9 @@ try_unit(Receiver *r)
 {
 	const CvgUnit *u = &r->units[r->loop.pass.at];
 	Node	   *node = node_of(r);
-	CvgAdmission a = {w.ids[node->mem.self].slice, wall_clock(node), w.cfg.max_skew,
-	false, r->txn->origin_locks != 0, progress_of, last_own, try_lock, r->lock == LOCK_WAIT, refresh_stable, r->txn};
+	CvgAdmission a = {w.ids[node->mem.self].slice, wall_clock(node), w.cfg.max_skew, false,
+					  r->txn->origin_locks != 0, progress_of, last_own, try_lock,
+					  r->lock == LOCK_WAIT, refresh_stable, r->txn};
 	CvgClockEntry missing;
 	CvgVerdict	verdict;
 
@@ -1152,7 +1182,8 @@ take_head(Receiver *r)
 		if (st != NULL)
 			request = st->sent[st->pile[k]->n % lengthof(st->sent)];
 		for (int i = 0; i < head->nreports; i++)
-			absorb_report(node_of(r), &head->reports[i], i == 0 ? request.kick : 0, i == 0 ? request.at : 0);
+			absorb_report(node_of(r), &head->reports[i], i == 0 ? request.kick : 0,
+						  i == 0 ? request.at : 0);
 		pfree(head->reports);
 	}
 	r->head.reports = NULL;
