@@ -186,6 +186,44 @@ test_parts(void)
 	CHECK(!cvg_held_add(&held[slot], &(CvgPiece) {NPARTS + 2, 1, 0, cvg_slice(parts, 1)}));
 }
 
+/* Seal each part, as the writer does. */
+static void
+seal_parts(void)
+{
+	CvgBuf		buf = cvg_new_buf();
+	uint32		chain = 0;
+
+	for (uint8 *part = parts; part < parts + sizeof(parts); part += PART_SIZE)
+	{
+		cvg_buf_reset(&buf);
+		cvg_put_bytes(&buf, part, PART_SIZE - sizeof(chain));
+		cvg_seal(&buf, 0, &chain);
+		memcpy(part, buf.data, PART_SIZE);
+	}
+	cvg_buf_free(&buf);
+}
+
+/* A transaction is sent in part, and another one differs from it in a single byte. */
+static void
+test_similar_parts(void)
+{
+	CvgPartSource source = {NPARTS, read_part};
+	CvgPartSlots slots;
+	int			slot;
+
+	memset(held, 0, sizeof(held));
+	fill(parts, sizeof(parts), 256);
+	seal_parts();
+	reconnect(&slots);
+	(void) send(&slots, cvg_parts_choose(&slots, &source), &source, 1 + unit_below(6));
+	parts[unit_below(NPARTS) * PART_SIZE + unit_below(PART_SIZE - sizeof(uint32))] ^= 1;
+	seal_parts();
+	reconnect(&slots);
+	slot = cvg_parts_choose(&slots, &source);
+	(void) send(&slots, slot, &source, 1000);
+	CHECK(memcmp(stored[slot], parts, sizeof(parts)) == 0, "parts of two transactions are mixed");
+}
+
 /* ---- the window ---- */
 
 static void
@@ -242,6 +280,7 @@ main(void)
 	{
 		unit_start(seed + i);
 		test_parts();
+		test_similar_parts();
 	}
 	return unit_done();
 }

@@ -7,7 +7,7 @@
  */
 #include "core/gossip/parts.h"
 
-#include <xxhash.h>
+#include "port/pg_crc32c.h"
 
 #define SEAL_SIZE	((int64) sizeof(uint32))
 
@@ -19,8 +19,8 @@ cvg_held_encode(const CvgHeldParts *held, CvgBuf *out)
 		return;
 	cvg_put_varint(out, (uint64) held->size);
 	cvg_put_varint(out, (uint64) held->offset);
-	cvg_put_varint(out, (uint64) held->hashed);
-	cvg_put_u64(out, held->hash);
+	cvg_put_u32(out, held->previous_seal);
+	cvg_put_u32(out, held->crc);
 	cvg_put_u32(out, held->seal);
 }
 
@@ -32,10 +32,19 @@ cvg_held_decode(CvgReader *r, CvgHeldParts *held)
 		return;
 	held->size = (int64) cvg_get_varint_max(r, CVG_MAX_BODY);
 	held->offset = (int64) cvg_get_varint_max(r, (uint64) held->size);
-	held->hashed = (int64) cvg_get_varint_max(r, (uint64) held->offset);
-	held->hash = cvg_get_u64(r);
+	held->previous_seal = cvg_get_u32(r);
+	held->crc = cvg_get_u32(r);
 	held->seal = cvg_get_u32(r);
-	cvg_reader_fail_if(r, held->hashed == 0, CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, held->offset == 0, CVG_E_MALFORMED);
+}
+
+/* The last four bytes, after these were appended to what ended with "seal". */
+static uint32
+last_bytes(uint32 seal, CvgSlice bytes)
+{
+	for (size_t i = bytes.len - Min(bytes.len, SEAL_SIZE); i < bytes.len; i++)
+		seal = seal << 8 | bytes.data[i];
+	return seal;
 }
 
 bool
@@ -47,13 +56,16 @@ cvg_held_add(CvgHeldParts *held, const CvgPiece *piece)
 		piece->part != held->part || piece->offset != held->offset || piece->size != held->size :
 		piece->part != 1 && !cvg_held_reaches(held, piece->part - 1))
 		return false;
+	if (piece->offset == 0)
+	{
+		held->previous_seal = piece->part > 1 ? held->seal : 0;
+		INIT_CRC32C(held->crc);
+	}
 	held->part = piece->part;
 	held->size = piece->size;
 	held->offset = piece->offset + (int64) bytes.len;
-	held->hashed = (int64) bytes.len;
-	held->hash = XXH3_64bits(bytes.data, bytes.len);
-	for (size_t i = bytes.len - Min(bytes.len, SEAL_SIZE); i < bytes.len; i++)
-		held->seal = held->seal << 8 | bytes.data[i];
+	COMP_CRC32C(held->crc, bytes.data, bytes.len);
+	held->seal = last_bytes(held->seal, bytes);
 	return true;
 }
 
@@ -70,17 +82,24 @@ cvg_piece_next(CvgReader *r, CvgPiece *piece)
 	return cvg_reader_ok(r);
 }
 
-/* Does the slot end with what the source has at that place? */
+/* Do the source's parts begin with all that the slot has? */
 static bool
 begins(const CvgHeldParts *held, const CvgPartSource *source)
 {
 	CvgSlice	part;
+	pg_crc32c	crc;
 
 	if (held->part == 0 || held->part > source->nparts)
 		return false;
 	part = source->read(held->part, source->arg);
-	return (int64) part.len == held->size &&
-		XXH3_64bits(part.data + held->offset - held->hashed, held->hashed) == held->hash;
+	if ((int64) part.len != held->size)
+		return false;
+	INIT_CRC32C(crc);
+	COMP_CRC32C(crc, part.data, held->offset);
+	if (!EQ_CRC32C(crc, held->crc))
+		return false;
+	return held->part == 1 ||
+		last_bytes(0, source->read(held->part - 1, source->arg)) == held->previous_seal;
 }
 
 /* An empty slot is spared first, and then the one that was used longest ago. */

@@ -7,10 +7,12 @@
  * piece, and then sends the entry.  Parts that are written before their transaction commits can
  * travel the same way, since a slot belongs to no entry: it is recognized by its content.  When a
  * stream starts, the receiver says what each slot ends with, and the sender goes on from there if
- * its own parts have the same bytes at that place.
+ * its own parts begin with the same bytes.
  *
- * That is only a guess at the rest.  The seals of the parts (entry.h) are checked when they are
- * applied, and a slot that fails is emptied.
+ * To know that, it need not read them all: each seal covers all parts up to its own (entry.h).  So
+ * a slot is described by the seal of its last part but one, and a checksum of what follows.  The
+ * last bytes alone would not do, since a transaction that is repeated writes the same large values.
+ * Seals are checked when the parts are applied, and a slot that fails is emptied.
  *
  * Message:	'Q' | u8 slot | (varint part | varint size of the part | varint offset | slice bytes)*
  *
@@ -30,8 +32,8 @@ typedef struct CvgHeldParts
 	int64		part;
 	int64		size;			/* of that part */
 	int64		offset;			/* how much of it is there */
-	int64		hashed;			/* size of the last piece, */
-	uint64		hash;			/* and its hash */
+	uint32		previous_seal;	/* of the part before it; 0 for the first part */
+	uint32		crc;			/* CRC-32C of what is there, not finalized */
 	uint32		seal;			/* its last four bytes: the seal, if the part is complete */
 } CvgHeldParts;
 
