@@ -3,7 +3,7 @@
 PG_CONFIG ?= pg_config
 CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
-SIM = world.c store.c policy.c local.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
+SIM = world.c store.c policy.c local.c spills.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
 OPT ?= -O2
 CFLAGS := -std=gnu99 -g1 $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing -DFRONTEND \

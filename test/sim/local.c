@@ -585,6 +585,8 @@ begin_xact(Client *c)
 	COUNT(xacts);
 	c->txn = txn_begin(node, false);
 	c->nstatements = 1 + below(3) * below(2);
+	if (w.cfg.streams && chance(0.25))
+		c->txn->spill = sim_alloc(sizeof(Spill));
 	c->statement = 0;
 	c->sync = !(w.cfg.faults & (1u << F_ASYNC)) || chance(0.7);
 	c->rolls_back = (w.cfg.faults & (1u << F_ABORT)) && chance(0.1);
@@ -657,8 +659,9 @@ have_lock(Client *c, LockResult lock)
 static void
 next_statement(Client *c)
 {
+	spill_statement(c->txn);
 	c->proc.pc = PC_STATEMENT;
-	schedule(&c->proc, 1 + below(80));
+	schedule(&c->proc, c->txn->spill != NULL ? around(4 * MS) : 1 + below(80));
 }
 
 /*
@@ -802,6 +805,7 @@ take_seq(Client *c)
 	e->stamp = stamp_draw(node);
 	c->body.horizon_lag = e->stamp - horizon;
 	e->moved_from = -1;
+	e->spill = t->spill;
 	t->entry = e;
 	c->proc.pc = PC_TOOK_SEQ;
 	/* others may overtake it */
@@ -886,6 +890,7 @@ log_transaction(Client *c)
 static void
 end_xact(Client *c)
 {
+	spill_end_savepoint(c->txn);
 	if (c->rolls_back && chance(0.5))
 		roll_back(c);
 	else if (c->txn->nchanges == 0)

@@ -94,7 +94,7 @@ struct Receiver
 	Stream	   *stream;
 	/* parts outlive a connection */
 	CvgHeldParts held[CVG_PART_SLOTS];
-	uint8		parts[CVG_PART_SLOTS][8192];
+	uint8		parts[CVG_PART_SLOTS][MAX_PARTS * PART_BYTES];
 	size_t		parts_len[CVG_PART_SLOTS];
 };
 
@@ -562,20 +562,47 @@ receiver_hears(Conn *conn, int n, CvgSlice body, CvgSlice head, const char *erro
 
 /* ---- the response ---- */
 
+static Entry *
+find_entry(int id, const CvgUnit *u)
+{
+	Log		   *log = &w.history[id];
+	int			i;
+
+	for (i = 0; i < log->n; i++)
+	{
+		if (log->rows[i].seq == u->header.seq && log->rows[i].entry->stamp == u->header.stamp)
+			return log->rows[i].entry;
+	}
+	fail(-1, "an entry comes that nobody wrote");
+	return NULL;
+}
+
+/* The parts that an entry has in a stream, or NULL. */
+static const Spill *
+spill_of(Receiver *r, const CvgUnit *u)
+{
+	const Entry *e = r->loop.streams ? find_entry(id_by_name(u->header.origin), u) : NULL;
+
+	return e != NULL ? e->spill : NULL;
+}
+
 /* The slot that has all parts of an entry, or -1. */
 static int
 stored_parts(Receiver *r, const CvgUnit *u)
 {
-	CvgReader	seal =
-		cvg_reader(cvg_slice(u->bytes.data + u->bytes.len - sizeof(uint32), sizeof(uint32)));
-	CvgBody		body = {.nparts = u->nparts,.parts_seal = cvg_get_u32(&seal)};
+	const Spill *spill = u->nparts > 0 ? spill_of(r, u) : NULL;
 
-	for (int i = 0; i < CVG_PART_SLOTS && u->nparts > 0; i++)
+	for (int i = 0; i < CVG_PART_SLOTS && spill != NULL; i++)
 	{
+		CvgBody		body = {.nparts = spill->nparts,.parts_seal = spill->seals[spill->nparts - 1]};
+
 		if (!cvg_held_completes(&r->held[i], &body))
 			continue;
-		if (!cvg_slice_eq(cvg_slice(r->parts[i], r->parts_len[i]), u->bytes))
-			fail(-1, "%s has stored other parts than those of the entry", node_of(r)->name);
+		for (int k = 0; k < spill->nparts; k++)
+		{
+			if (!cvg_slice_eq(cvg_slice(r->parts[i] + k * PART_BYTES, PART_BYTES), spill->parts[k]))
+				fail(-1, "%s has stored other parts than those of the entry", node_of(r)->name);
+		}
 		return i;
 	}
 	return -1;
@@ -616,12 +643,14 @@ decode_units(Receiver *r)
 	while (r->loop.pass.nunits < MAX_UNITS && cvg_entries_next(&reader, &header, &bytes))
 	{
 		CvgUnit    *u = &r->units[r->loop.pass.nunits++];
+		const Spill *spill;
 
 		memset(u, 0, sizeof(*u));
 		u->header = header;
 		u->bytes = bytes;
 		u->nchanges = 1;
-		u->nparts = r->loop.streams && IS_SPILLED(header.stamp) ? SIM_PARTS : 0;
+		spill = spill_of(r, u);
+		u->nparts = spill != NULL ? spill->nparts : 0;
 		u->stored = stored_parts(r, u) >= 0;
 		if (u->nparts > 0 && !u->stored)
 			fail(-1, "%s is sent an entry before its parts", node_of(r)->name);
@@ -808,21 +837,6 @@ refresh_stable(void *arg)
 	Txn		   *t = arg;
 
 	adopt_stable(t, clock_bytes(t->node->shm.stable), false);
-}
-
-static Entry *
-find_entry(int id, const CvgUnit *u)
-{
-	Log		   *log = &w.history[id];
-	int			i;
-
-	for (i = 0; i < log->n; i++)
-	{
-		if (log->rows[i].seq == u->header.seq && log->rows[i].entry->stamp == u->header.stamp)
-			return log->rows[i].entry;
-	}
-	fail(-1, "an entry comes that nobody wrote");
-	return NULL;
 }
 
 /* What is not in the log any more, everybody has acknowledged. */

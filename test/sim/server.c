@@ -41,12 +41,22 @@ typedef struct Server
 	struct Stream *stream;		/* NULL: it answers one request */
 } Server;
 
+/* A transaction whose parts are being sent. */
+typedef struct Transfer
+{
+	int			slot;			/* of the receiver */
+	int			nparts;			/* 0: there is none */
+	const Entry *entry;			/* it has committed, ... */
+	Node	   *node;			/* ... or is running there */
+	uint64		serial;
+} Transfer;
+
 typedef struct Stream
 {
 	CvgFlight	flight;
 	CvgPartSlots slots;
-	const Entry *large;			/* whose parts go ... */
-	int			slot;			/* ... there */
+	Transfer	entry;
+	Transfer	running[OPEN_SPILLS];
 	int			arrived;		/* requests */
 	CvgSlice	requests[2 * CVG_MAX_IN_FLIGHT];
 	int64		sizes[CVG_MAX_IN_FLIGHT];	/* of answers, for the check of the window */
@@ -292,7 +302,8 @@ take_stream_request(Server *s)
 	{
 		memset(s->sent, 0, sizeof(s->sent));
 		memcpy(st->slots.held, s->req.held, sizeof(s->req.held));
-		st->large = NULL;
+		memset(st->running, 0, sizeof(st->running));
+		st->entry.nparts = 0;
 	}
 	return *cvg_flight_heard(&st->flight);
 }
@@ -464,14 +475,38 @@ earliest_row(Server *s, Range **from)
 	return earliest;
 }
 
-/* A CvgPartSource.read: the last part is the longest, so that it has the seal. */
+/* ---- parts ---- */
+
+/* A CvgPartSource.read. */
 static CvgSlice
 read_part(int64 part, void *arg)
 {
-	CvgSlice	body = ((const Entry *) arg)->body;
-	size_t		size = body.len / SIM_PARTS;
+	const Transfer *t = arg;
+	const Spill *spill = t->entry != NULL ? t->entry->spill : open_spill(t->node, t->serial);
 
-	return cvg_slice(body.data + (part - 1) * size, part < SIM_PARTS ? size : body.len - (SIM_PARTS - 1) * size);
+	return spill != NULL && part <= spill->nparts ? spill->parts[part - 1] : cvg_slice(NULL, 0);
+}
+
+/* Find the slot for a transfer, which no other one has from now on. */
+static void
+begin_transfer(Stream *st, Transfer *t)
+{
+	t->slot = cvg_parts_choose(&st->slots, &(CvgPartSource) {t->nparts, read_part, t});
+	counters.parts_resumed += st->slots.held[t->slot].part > 0;
+	for (int i = 0; i <= OPEN_SPILLS && !MUTANT(M_SPILL_SLOT_SHARED); i++)
+	{
+		Transfer   *other = i < OPEN_SPILLS ? &st->running[i] : &st->entry;
+
+		if (other != t && other->slot == t->slot)
+			other->nparts = 0;
+	}
+}
+
+static bool
+send_parts(Server *s, Transfer *t)
+{
+	return cvg_parts_send(&s->stream->slots, t->slot, &(CvgPartSource) {t->nparts, read_part, t},
+						  16 + below(2 * PART_BYTES), &s->out);
 }
 
 /* Have all parts of an entry been sent?  If not, an answer that is still empty gets some. */
@@ -479,24 +514,57 @@ static bool
 parts_are_sent(Server *s, const Entry *e)
 {
 	Stream	   *st = s->stream;
-	CvgPartSource source = {SIM_PARTS, read_part, (void *) e};
+	Transfer   *t = &st->entry;
 
-	if (st->large != e)
+	if (t->nparts == 0 || t->entry != e)
 	{
-		st->large = e;
-		st->slot = cvg_parts_choose(&st->slots, &source);
-		counters.parts_resumed += st->slots.held[st->slot].part > 0;
+		*t = (Transfer) {.nparts = e->spill->nparts,.entry = e};
+		begin_transfer(st, t);
+		counters.early_parts_used += cvg_held_reaches(&st->slots.held[t->slot], t->nparts);
 	}
-	if (!cvg_held_reaches(&st->slots.held[st->slot], SIM_PARTS))
+	if (!cvg_held_reaches(&st->slots.held[t->slot], t->nparts))
 	{
 		if (s->nsent == 0)
-			(void) cvg_parts_send(&st->slots, st->slot, &source, 16 + below(60), &s->out);
+			(void) send_parts(s, t);
 		return false;
 	}
-	st->slots.held[st->slot] = (CvgHeldParts) {0};
-	st->large = NULL;
+	st->slots.held[t->slot] = (CvgHeldParts) {0};
+	t->nparts = 0;
 	return true;
 }
+
+/* With nothing else to do, send parts of a transaction that is still running. */
+static void
+send_running(Server *s)
+{
+	Node	   *node = s->proc.node;
+
+	if (!cvg_flight_is_idle(&s->stream->flight) || is_excepted(&s->req, node->mem.self))
+		return;
+	for (int i = 0; i < OPEN_SPILLS; i++)
+	{
+		const Spill *spill = node->shm.spills[i];
+		Transfer   *t = &s->stream->running[i];
+
+		if (spill == NULL)
+			continue;
+		if (t->serial != spill->serial)
+		{
+			*t = (Transfer) {.nparts = spill->nparts,.node = node,.serial = spill->serial};
+			begin_transfer(s->stream, t);
+		}
+		if (t->nparts == 0)
+			continue;
+		t->nparts = spill->nparts;
+		if (send_parts(s, t))
+		{
+			COUNT(early_answers);
+			return;
+		}
+	}
+}
+
+/* ---- answers ---- */
 
 static void
 send_entries(Server *s)
@@ -508,7 +576,7 @@ send_entries(Server *s)
 	{
 		bool		unchained = range->id == s->proc.node->mem.self ||
 			(row->prev == 0 && !MUTANT(M_OLD_CHAIN));
-		bool		spilled = s->stream != NULL && IS_SPILLED(row->entry->stamp);
+		bool		spilled = s->stream != NULL && row->entry->spill != NULL;
 
 		if (s->more || s->nsent >= w.cfg.max_units || (s->stream != NULL && (int64) s->out.len >= s->req.max_bytes) ||
 			(spilled && !parts_are_sent(s, row->entry)))
@@ -607,6 +675,8 @@ read_entries(Server *s)
 	if (!drop_cut_ranges(s))
 		return refuse_removed(s);
 	send_entries(s);
+	if (s->out.len == 0 && s->stream != NULL)
+		send_running(s);
 	if (s->out.len == 0)
 	{
 		wait_for_news(s);

@@ -94,6 +94,8 @@ static const struct
 	{"join-younger", ~0u, false},
 	{"sent-once", ~0u, false},
 	{"packed-trusted", ~0u, false},
+	{"spill-serial-kept", ~0u, false},
+	{"spill-slot-shared", ~0u, false},
 	{"resync-unflushed", ~0u, false},
 	{"resync-visible-only", ~0u, false},
 	{"resync-fresh", ~0u, false, true},
@@ -556,7 +558,7 @@ try_mutants(bool rare)
 				add_rivals(&cfg);
 			if (m >= M_RESYNC_UNFLUSHED)
 				let_cut_anywhere(&cfg);
-			else if (m >= M_JOIN_HOLE)
+			else if (m >= M_JOIN_HOLE && m <= M_PACKED_TRUSTED)
 				let_join(&cfg);
 			respect_premise(&cfg);
 			why = run_one(&cfg);

@@ -13,6 +13,7 @@
  *	sim.h, world.c	ids, clocks, random numbers, the event queue, traces
  *	store.c			rows, transactions, locks, commit, flush, crash
  *	local.c			client transactions: capture and the log
+ *	spills.c		the parts of large transactions
  *	course.c		shipped code that waits
  *	rows.c			applying one change
  *	quarantined.c			rows that exclude each other
@@ -142,6 +143,8 @@ typedef enum Mutant
 	M_JOIN_YOUNGER,				/* tombstones are left out by a younger S than the one it gets */
 	M_SENT_ONCE,				/* what was sent is not sent again with the next request */
 	M_PACKED_TRUSTED,			/* an insert that has found a packed tombstone looks for no other */
+	M_SPILL_SERIAL_KEPT,		/* parts that a savepoint took back are continued */
+	M_SPILL_SLOT_SHARED,		/* a running transaction goes on in a slot that another has taken */
 	M_RESYNC_UNFLUSHED,			/* a resync gets rows that a crash can take back */
 	M_RESYNC_VISIBLE_ONLY,		/* ... gets no quarantined rows */
 	M_RESYNC_FRESH,				/* ... is resumed with what other links have brought meanwhile */
@@ -215,6 +218,20 @@ typedef struct Quarantined
 
 typedef struct Recheck Recheck;
 
+/* The parts of a large transaction: up to two for each statement, and two in a savepoint. */
+#define MAX_PARTS	8
+#define PART_BYTES	64
+#define OPEN_SPILLS	2			/* further transactions travel after their commit */
+
+typedef struct Spill
+{
+	uint64		serial;			/* 0: it is not shown to others */
+	int			nparts;
+	int			kept;			/* those after it are of a savepoint that will be rolled back */
+	CvgSlice	parts[MAX_PARTS];
+	uint32		seals[MAX_PARTS];
+} Spill;
+
 struct Entry
 {
 	int			id;				/* origin */
@@ -227,6 +244,7 @@ struct Entry
 	const Bits *said[MAX_CHANGES];	/* of a row that is said again: all writes in it */
 	int			moved_from;		/* replica id of its dots, if another; else -1 */
 	bool		told;			/* served to somebody */
+	const Spill *spill;			/* NULL: it is small */
 	Twin		quarantined;
 };
 
@@ -342,6 +360,8 @@ typedef struct Shm
 	uint64		join_kick;
 	CvgStamp	asked;
 	CvgMarks	marks;
+	Spill	   *spills[OPEN_SPILLS];
+	uint64		spill_serial;
 } Shm;
 
 /* A commit record. */
@@ -448,6 +468,7 @@ struct Txn
 	const Bits *said[MAX_CHANGES];	/* as of the entry */
 	Op		   *ops[MAX_CHANGES];
 	CvgBuf		changes;
+	Spill	   *spill;			/* NULL: it is small */
 	Entry	   *entry;
 	/* the transaction's part of apply_progress.c */
 	Receiver   *receiver;
@@ -730,6 +751,7 @@ extern bool tracing;
 	X(copies_refused) X(copies_accepted) \
 	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again) \
 	X(stream_restarts) X(stale_answers) X(piled_up) X(windows_full) X(pieces) X(parts_resumed) \
+	X(early_answers) X(early_parts_used) X(savepoints_undone) \
 	X(cuts_anywhere) X(resyncs) X(resyncs_resumed) X(rows_merged) X(inexact_snapshots) X(late_xacts)
 
 typedef struct Counters
@@ -907,9 +929,6 @@ extern void server_hears(Conn *conn, int n, CvgSlice bytes, Call call);
 /* In order after what arrives at *last, or never, which returns false. */
 extern bool deliver_in_order(int from, int to, int64 *last, int64 delay, void (*fn) (void *arg), void *arg);
 
-/* In a stream, some entries count as spilled: their bodies also travel as so many parts. */
-#define SIM_PARTS	3
-#define IS_SPILLED(stamp)	((stamp) % 4 == 0)
 extern void deliver(int from, int to, void (*fn) (void *arg), void *arg);
 extern bool can_reach(int from, int to);
 
@@ -948,6 +967,18 @@ extern void give_way(void);
 
 /* either may be empty */
 extern CvgSlice merge_counters(CvgSlice a, CvgSlice b);
+
+/* ---- spills.c; all do nothing for a small transaction ---- */
+
+/* Write the parts of a statement, and perhaps more in a savepoint. */
+extern void spill_statement(Txn *t);
+
+/* Roll that savepoint back. */
+extern void spill_end_savepoint(Txn *t);
+extern void spill_withdraw(Txn *t);
+
+/* The running transaction that has this serial number, or NULL. */
+extern const Spill *open_spill(const Node *node, uint64 serial);
 
 /* ---- quarantined.c ---- */
 extern const Quarantined *txn_quarantined(Txn *t, int key);

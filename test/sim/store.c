@@ -40,6 +40,7 @@ unlink_txn(Txn *t)
 	while (*at != t)
 		at = &(*at)->next;
 	*at = t->next;
+	spill_withdraw(t);
 	cvg_buf_free(&t->changes);
 }
 
