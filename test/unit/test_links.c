@@ -417,9 +417,11 @@ static void
 test_batch(void)
 {
 	static CvgPass p;
+	CvgUnit		small = {0};
 	int			i;
 
 	cvg_pass_init(&p, false);
+	p.units = &small;
 	CHECK(p.max_entries == 0);
 	CHECK(fail(&p, 7, 5000, 0) == 0 && p.max_entries == 7 && p.lock_timeout_ms == 50, "what went well, at once");
 	CHECK(fail(&p, 0, 5000, 1) > 0 && p.max_entries == 1 && p.lock_timeout_ms == 500);
@@ -432,6 +434,7 @@ test_batch(void)
 	CHECK(fail(&p, 0, 1001, 0) == 0 && p.lock_timeout_ms == 500, "a success resets pauses and timeouts");
 
 	cvg_pass_init(&p, true);
+	p.units = &small;
 	CHECK(p.max_entries == 1, "careful");
 	for (i = 0; i < 10; i++)
 		succeed(&p);
