@@ -103,6 +103,7 @@ main(void)
 	CHECK(CHOICE(16, UP(1), REMOVED(2)) == 3, "that of a removed node comes last");
 	CHECK(CHOICE(2, UP(1), REMOVED(2)) == 2, "and is used then");
 	CHECK(CHOICE(3, UP(1), REMOVED(2), DOWN(3)) == 0, "if all answer");
+	CHECK(CHOICE(16, UP(0)) == 0, "none if only another newcomer answers");
 	for (int i = 0; i < 20000; i++)
 	{
 		with += race(true);

@@ -23,6 +23,7 @@ bool
 cvg_share_is_safe(const CvgShareHolder *holders, int nholders, int number)
 {
 	bool		all = true;
+	bool		informed = false;
 	bool		dealer = false;
 
 	for (const CvgShareHolder *h = holders; h < holders + nholders; h++)
@@ -32,9 +33,10 @@ cvg_share_is_safe(const CvgShareHolder *holders, int nholders, int number)
 		if (h->number == number || h->number == CVG_SHARE_UNKNOWN)
 			return false;
 		all &= h->answered;
+		informed |= h->confirmed && h->number > 0;
 		dealer |= h->confirmed && number > 1 && h->number == number / 2;
 	}
-	return all || (dealer && !was_used(holders, nholders, number));
+	return (all && informed) || (dealer && !was_used(holders, nholders, number));
 }
 
 int

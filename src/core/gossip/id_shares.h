@@ -12,7 +12,8 @@
  *
  * - the node that has number k / 2, the dealer of k.  Every node deals two numbers, so a group
  *   usually has a free number whose dealer is up;
- * - all members, which includes the dealer if there is one.
+ * - all members, which includes the dealer if there is one.  Only a node that has its own number
+ *   knows who they are: another newcomer answers too, but may know nobody yet.
  *
  * The numbers of removed nodes are used last, and need all members.
  *
