@@ -3,7 +3,7 @@
 PG_CONFIG ?= pg_config
 CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
-SIM = world.c store.c policy.c local.c spills.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
+SIM = world.c store.c policy.c local.c spills.c course.c rows.c quarantined.c receiver.c server.c manager.c former.c duplicates.c witness.c fault.c leave.c join.c resync.c reads.c compare.c relog.c check.c check_row.c check_quarantined.c check_stable.c check_quorum.c check_fork.c check_end.c shrink.c scale.c sim.c
 OPT ?= -O2
 CFLAGS := -std=gnu99 -g1 $(OPT) -Wall -Wextra -Wno-unused-parameter -Wno-sign-compare \
 	-Wno-missing-field-initializers -fno-strict-aliasing -DFRONTEND \
@@ -12,7 +12,8 @@ LIBS := -L$(shell $(PG_CONFIG) --pkglibdir) -L$(shell $(PG_CONFIG) --libdir) -lp
 B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
-SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock
+SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
+	$(B)/id_shares
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -37,24 +38,28 @@ $(SMALL) $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CO
 
 # Each run is one test case, and make -j runs them side by side: all faults, narrow histories of
 # three nodes (the second with members that are forgotten and come back), rows that are said again,
-# logs that are cut, mutants that must be noticed at once, and a few histories with sanitizers.
+# logs that are cut, rows that are fetched, mutants that must be noticed at once, and a few
+# histories with sanitizers.
 run_faults = $(B)/sim -n 400 -s 1
 run_narrow = $(B)/sim -n 1000 -s 1 -x 1 -f 41
 run_forgotten = $(B)/sim -n $(call by_tier,50,500) -s 1 -x 1 -f 60004 -F 60004
 run_again = $(B)/sim -n $(call by_tier,20,200) -s 1 -a 1
 run_cut = $(B)/sim -n $(call by_tier,40,400) -s 1 -c 1
+run_fetch = $(B)/sim -n $(call by_tier,20,200) -s 1 -b 1
 run_migrate = $(B)/migrate -n 2000
 run_tables = $(B)/tables -n 2000
 run_copies = $(B)/copies -n 5000
 run_key_barrier = $(B)/key_barrier -n 2000
 run_contention = $(B)/contention -n 200
 run_wall_clock = $(B)/wall_clock -n 500
+run_id_shares = $(B)/id_shares -n 2000
 run_majority = $(B)/majority -n 100
 run_mutations = $(B)/sim -M 1
 run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || \
 	{ cat $(B)-san/log.*; false; }
 
-SHORT_RUNS = faults narrow forgotten again cut migrate tables copies key_barrier contention wall_clock majority
+SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
+	id_shares majority
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

@@ -48,7 +48,7 @@ list_voters(Node *node, const Entry *e, bool on_disk, CvgVoter *voters)
 		bool		has = cvg_has_acknowledged(e->seq, m->progress[e->id], shm->verified_seq,
 											   shm->claimed_seq);
 
-		if (!m->in_use || (m->flags & CVG_REPORT_FORGOTTEN) != 0)
+		if (!member_counts(node, i))
 			continue;
 		if (on_disk && !member->past_lost)
 			has = is_on_disk(member, e) ||
@@ -97,4 +97,21 @@ check_reached(Node *node)
 		if (!w.any_lost)
 			note_reached(node, seq, n);
 	}
+}
+
+/* When every copy has everything, a commit at level "all" has its answer. */
+void
+check_reached_all(Node *node)
+{
+	CvgVoter	voters[MAX_NODES + 1];
+	int64		seq = node->shm.last_committed_seq;
+	const LogRow *row = log_find(&node->disk.log[node->mem.self], seq);
+
+	/* a commit waits no longer than its server runs */
+	if (row == NULL || seq <= node->shm.boot_seq || w.any_lost)
+		return;
+	COUNT(reached_all);
+	if (!cvg_level_reached(CVG_LEVEL_ALL, voters, list_voters(node, row->entry, false, voters)))
+		fail(-1, "all nodes have entry " INT64_FORMAT " of %s, which still waits for some", seq,
+			 node->name);
 }

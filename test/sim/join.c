@@ -65,7 +65,8 @@ check_log(const Join *j, int id, int64 after)
 	{
 		const Node *member = &w.nodes[i];
 
-		if (j->from->shm.members[i].in_use && id != member->mem.self && member->mem.seq[id] < after)
+		if (j->from->shm.members[i].in_use && !is_witness(i) && id != member->mem.self &&
+			member->mem.seq[id] < after)
 			fail(-1, "a node that joins does not get entry %s#" INT64_FORMAT ", which %s lacks",
 				 w.ids[id].name, after, member->name);
 	}
@@ -168,7 +169,7 @@ covers_members(void *arg, uint64 kick)
 	{
 		const Member *m = &node->shm.members[i];
 
-		if (m->in_use &&
+		if (m->in_use && !is_witness(i) &&
 			!cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress},
 								   is_connected(node, i), kick, applied, w.nids))
 			return false;
@@ -195,9 +196,7 @@ check_caught_up(Node *node)
 {
 	for (int i = 0; i < MAX_NODES; i++)
 	{
-		const Member *m = &node->shm.members[i];
-
-		if (!m->in_use || (m->flags & CVG_REPORT_FORGOTTEN) != 0 || !is_connected(node, i) ||
+		if (!member_counts(node, i) || !is_connected(node, i) ||
 			node->owed[i].epoch != w.nodes[i].epoch)
 			continue;
 		for (int id = 0; id < w.nids; id++)

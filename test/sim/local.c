@@ -983,6 +983,6 @@ start_clients(Node *node)
 {
 	int			i;
 
-	for (i = 0; i < w.cfg.nclients; i++)
+	for (i = 0; i < w.cfg.nclients && node->index != w.cfg.lossy_node; i++)
 		schedule(new_proc(node, sizeof(Client), client_step), around(w.cfg.think));
 }

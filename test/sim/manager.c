@@ -160,7 +160,7 @@ load(Manager *m)
 	}
 	publish_load(node);
 	check_stable(node);
-	if (!m->started)
+	if (!m->started && !is_witness(node->index))
 	{
 		start_clients(node);
 		start_reader(node);
@@ -333,7 +333,7 @@ tend_receivers(Node *node)
 
 	for (i = 0; i < MAX_NODES; i++)
 	{
-		bool		wanted = w.peers[node->index][i];
+		bool		wanted = w.peers[node->index][i] && !is_witness(node->index);
 
 		if (wanted && node->receivers[i] == NULL)
 			start_receiver(node, i);

@@ -292,7 +292,7 @@ passed_reports(Node *node, int to, int64 *passed, int64 *passed_at, uint64 *told
 	int			n = 0;
 	int			i;
 
-	if (*passed_at != 0 && w.now - *passed_at < PASS_ON && now == *told)
+	if (is_witness(node->index) || (*passed_at != 0 && w.now - *passed_at < PASS_ON && now == *told))
 		return 0;
 	*passed_at = w.now;
 	*told = now;
@@ -468,7 +468,7 @@ list_members(Node *node, CvgMember *members)
 	{
 		Member	   *m = &node->shm.members[i];
 
-		if (!m->in_use)
+		if (!m->in_use || (is_witness(i) && !MUTANT(M_WITNESS_AWAITED)))
 			continue;
 		report_of(i, m, &members[n].report);
 		members[n++].taking = is_taking(node, i);

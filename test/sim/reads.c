@@ -90,7 +90,7 @@ own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 	{
 		const Member *m = &node->shm.members[i];
 
-		if (!m->in_use || (m->flags & CVG_REPORT_FORGOTTEN) != 0)
+		if (!member_counts(node, i))
 			continue;
 		wants |= cvg_needs_echoes(m->received_at != 0 && w.now - m->received_at < LATELY, pulls(m));
 		if (m->asks != 0)
@@ -202,11 +202,14 @@ check_age(Node *node, int index)
 	if (age < -1)
 		fail(-1, "%s takes what it has of %s for data of the future", node->name,
 			 w.nodes[index].name);
-	for (i = 0; i < NSAMPLES && age >= 0; i++)
+	for (i = NSAMPLES - 1; i >= 0 && age >= 0; i--)
 	{
-		const Sample *s = &reads.nodes[index].samples[i];
+		const Sample *s = &reads.nodes[index].samples[(reads.nodes[index].next + i) % NSAMPLES];
 
-		if (s->at != 0 && s->at < w.now - age && s->id == m->id && s->seq > node->shm.seq[m->id])
+		/* they come latest first, so the node has what all further ones had */
+		if (s->at == 0 || (s->id == m->id && s->seq <= node->shm.seq[m->id]))
+			break;
+		if (s->at < w.now - age && s->id == m->id && s->seq > node->shm.seq[m->id])
 			fail(-1,
 				 "%s takes what it has of %s for " INT64_FORMAT
 				 " ms old, and lacks its entry " INT64_FORMAT " of " INT64_FORMAT " ms ago",
@@ -257,7 +260,7 @@ is_answered(Reader *r)
 	{
 		const Member *m = &node->shm.members[i];
 
-		if (m->in_use && (m->flags & CVG_REPORT_FORGOTTEN) == 0)
+		if (member_counts(node, i))
 			voters[n++] =
 				(CvgVoter) {0,
 						   cvg_poll_counts(r->poll,

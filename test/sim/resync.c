@@ -318,6 +318,31 @@ resumed(CvgSlice known, CvgSlice horizon, CvgStamp position)
 	return sim_keep(cvg_buf_slice(&out));
 }
 
+/* Any request may be the last one, so it leaves out only what the node has, or its spool. */
+static void
+check_left_out(Resyncer *rs, const Spool *spool, const Spooled *sent, int n)
+{
+	Node	   *node = rs->proc.node;
+	Bits		has[MAX_KEYS];
+
+	memcpy(has, node->mem.seen, sizeof(has));
+	for (const Spooled *item = spool->first; item != NULL; item = item->next)
+	{
+		if (item->key >= 0)
+			bits_join(&has[item->key], &item->writes);
+	}
+	for (int i = 0; i < n; i++)
+		bits_join(&has[sent[i].key], &sent[i].writes);
+	for (int k = 0; k < w.cfg.nkeys && !w.any_lost; k++)
+	{
+		int			missing = bits_first_missing(&rs->rows.seen[k], &has[k]);
+
+		if (missing >= 0)
+			fail(k, "a resync of %s leaves out %s of row %d", node->name,
+				 show_op(w.ops[k][missing]), k);
+	}
+}
+
 /* Each row is followed by a checkpoint. */
 static void
 receive_rows(Resyncer *rs, Spool *spool)
@@ -332,6 +357,7 @@ receive_rows(Resyncer *rs, Spool *spool)
 
 	TRACE("%s: gets %d rows of %s, which has {%s}", node->name, n, rs->from->name,
 		  show_clock(rs->rows.seq));
+	check_left_out(rs, spool, sent, n);
 	counters.resyncs_resumed += spool->first != NULL;
 	spool_add(spool, (Spooled) {.key = -1,.stable = start.stable});
 	for (int i = 0; i < n; i++)
@@ -340,7 +366,10 @@ receive_rows(Resyncer *rs, Spool *spool)
 		spool_add(spool, sent[i]);
 		spool->known = resumed(known, start.horizon, sent[i].position - 1);
 		if (!w.quiet && chance(0.2))
+		{
+			course_wait(chance(0.5) ? around(300 * MS) : 1);	/* until the break is noticed */
 			course_fail();
+		}
 	}
 	spool->start = start;
 	spool->complete = true;

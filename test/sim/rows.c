@@ -773,11 +773,28 @@ clear_key(RowWork *rw)
 		COUNT(graves_replaced);
 }
 
+/*
+ * Somebody has removed the row past the extension, just before a change comes to it.  The change
+ * has seen all of the row, so the peer has it.
+ */
+static void
+lose_row(RowWork *rw)
+{
+	static const Row none;
+	const Row  *row = txn_live(rw->txn, rw->key);
+
+	if (rw->txn->node->index == w.cfg.lossy_node && !rw->at.is_insert && !rw->at.is_delete &&
+		row->present && cvg_rowstate_compare(rw->at.change, row->state) == CVG_AFTER &&
+		rw->txn->node->row_owner[rw->key] == NULL && lock_row(rw->txn, rw->key, true) == LOCKED)
+		txn_set_live(rw->txn, rw->key, &none);
+}
+
 static void
 apply_change(void *arg)
 {
 	RowWork    *rw = arg;
 
+	lose_row(rw);
 	clear_key(rw);
 	cvg_change_apply(&rw->at);
 	bits_join(&rw->txn->seen[rw->key], &rw->writes);

@@ -212,7 +212,9 @@ refuse_removed(Server *s)
 static void
 turn_away(Server *s, const char *why)
 {
-	turned_away(&w.nodes[s->conn->from], s->proc.node->name);
+	/* a witness has no entries to judge by; it changes its mind when the others have */
+	if (!is_witness(s->proc.node->index))
+		turned_away(&w.nodes[s->conn->from], s->proc.node->name);
 	refuse(s, why);
 }
 

@@ -7,10 +7,12 @@
  *		-j 1				a node joins in each of them
  *		-c 1				logs are cut at any point
  *		-a 1				rows are said again
+ *		-b 1				a node has to fetch rows
  *		-x 1 -N NODES		narrow runs; so many nodes, each connected with all
  *		-t 1				tell the whole history of each seed
  *		-v N -q 1			show so many failures; do not shorten the first
  *	sim -M 1 | -M 2			try the mutants, or also those that take long
+ *	sim -m MUTANT -n SEEDS -s FIRST -M 1	search for a seed that notices one
  *	sim -S FILE				dissemination among many nodes; the SVG goes to FILE
  */
 #include "sim.h"
@@ -31,6 +33,7 @@ static const struct
 	uint32		faults;
 	bool		narrow;
 	bool		rare;			/* takes thousands of seeds */
+	int			seed;			/* the search begins here: the last one that is known to notice */
 }			mutants[NMUTANTS] =
 {
 	{"none", 0, false},
@@ -96,6 +99,8 @@ static const struct
 	{"packed-trusted", ~0u, false},
 	{"spill-serial-kept", ~0u, false},
 	{"spill-slot-shared", ~0u, false},
+	{"witness-awaited", ~0u, false},
+	{"witness-is-copy", ~0u, false},
 	{"resync-unflushed", ~0u, false},
 	{"resync-visible-only", ~0u, false},
 	{"resync-fresh", ~0u, false, true},
@@ -128,6 +133,7 @@ log2_up(int n)
 static void
 respect_premise(Config *cfg)
 {
+	cfg->witness &= cfg->nnodes + cfg->nspare <= WITNESS;
 	/* so must a node that joins, if the deletes that it misses meanwhile may leave the logs */
 	if (cfg->joins && (cfg->cuts || (cfg->faults & (1u << F_OLD_HINTS)) != 0))
 		cfg->retention = 60 * SECOND;
@@ -166,6 +172,23 @@ let_say_again(Config *cfg)
 {
 	cfg->again = true;
 	cfg->faults &= ~FROM_THE_PAST;
+}
+
+/*
+ * One node loses rows, and has to fetch them.  They are then ahead of its log, so it must pass them
+ * on to nobody: it does not write, and is the source of no join or resync.
+ */
+static void
+let_fetch(Config *cfg)
+{
+	cfg->nnodes = Max(cfg->nnodes, 3);
+	cfg->lossy_node = cfg->nnodes - 1;
+	cfg->faults &= ~(FROM_THE_PAST | (1u << F_LEAVE) | (1u << F_RETURN) | (1u << F_OLD_HINTS));
+	cfg->cuts = cfg->joins = false;
+	cfg->nspare = 0;
+	cfg->rivals = 0;
+	cfg->check_node = -1;
+	cfg->hot = false;
 }
 
 /* A table without a key beside the others: all rows of it that there will ever be. */
@@ -261,7 +284,8 @@ config_from_seed(Config *cfg, uint64 seed)
 	cfg->keyless = MAX_KEYS;
 	if (chance(0.25))
 		add_keyless(cfg);
-	cfg->check_node = -1;
+	cfg->check_node = cfg->lossy_node = -1;
+	cfg->witness = cfg->streams && seed % 7 < 2;
 	if (chance(0.3))
 		add_rivals(cfg);
 	if (seed % 8 == 3 && cfg->nspare == 0)
@@ -408,6 +432,7 @@ make_world(const Config *cfg)
 	}
 	for (i = 0; i < cfg->nnodes; i++)
 		start_node(&w.nodes[i]);
+	start_witness();
 }
 
 /* ---- one run ---- */
@@ -524,47 +549,70 @@ make_narrow(Config *cfg)
 
 #define MUTANT_SEEDS	20000
 
+/* The run of a seed, with all that a mutant needs to be noticed. */
+static void
+config_for_mutant(Config *cfg, Mutant m, uint64 seed)
+{
+	config_from_seed(cfg, seed);
+	cfg->mutant = m;
+	if (mutants[m].faults != ~0u)
+		cfg->faults = mutants[m].faults;
+	if (m >= M_LAST_CLAIM && m <= M_BLIND_INSERT && cfg->rivals == 0)
+		add_rivals(cfg);
+	if (mutants[m].narrow)
+		make_narrow(cfg);
+	if (m == M_AGAIN_UNLOCKED)
+		let_say_again(cfg);
+	if (m == M_NOT_FETCHED)
+		let_fetch(cfg);
+	if (m == M_RESYNC_VISIBLE_ONLY && cfg->rivals == 0)
+		add_rivals(cfg);
+	if (m >= M_RESYNC_UNFLUSHED)
+		let_cut_anywhere(cfg);
+	else if (m >= M_JOIN_HOLE && m <= M_PACKED_TRUSTED)
+		let_join(cfg);
+	respect_premise(cfg);
+}
+
+/* Try so many seeds, until one notices the mutant and passes without it. */
+static bool
+try_mutant(Mutant m, uint64 first, int64 n)
+{
+	for (uint64 seed = first; seed < first + n; seed++)
+	{
+		char		why[sizeof(w.failure_text)];
+		Config		cfg;
+
+		config_for_mutant(&cfg, m, seed);
+		if (run_one(&cfg) == NULL)
+			continue;
+		strlcpy(why, w.failure, sizeof(why));
+		cfg.mutant = M_NONE;
+		if (run_one(&cfg) != NULL)
+		{
+			printf("%-20s seed %5d fails without it, too: %s\n", mutants[m].name, (int) seed, w.failure);
+			return false;
+		}
+		printf("%-20s seed %5d: %s\n", mutants[m].name, (int) seed, why);
+		return true;
+	}
+	printf("%-20s NOT NOTICED\n", mutants[m].name);
+	return false;
+}
+
 /* Each rule left out must be noticed; returns how many were not. */
 static int
 try_mutants(bool rare)
 {
 	int			tried = 0;
 	int			missed = 0;
-	int			m;
 
-	for (m = 1; m < NMUTANTS; m++)
+	for (Mutant m = M_NONE + 1; m < NMUTANTS; m++)
 	{
-		const char *why = NULL;
-		uint64		seed;
-
 		if (mutants[m].rare && !rare)
 			continue;
 		tried++;
-		for (seed = 1; seed <= MUTANT_SEEDS && why == NULL; seed++)
-		{
-			Config		cfg;
-
-			config_from_seed(&cfg, seed);
-			cfg.mutant = (Mutant) m;
-			if (mutants[m].faults != ~0u)
-				cfg.faults = mutants[m].faults;
-			if (m >= M_LAST_CLAIM && m <= M_BLIND_INSERT && cfg.rivals == 0)
-				add_rivals(&cfg);
-			if (mutants[m].narrow)
-				make_narrow(&cfg);
-			if (m == M_AGAIN_UNLOCKED)
-				let_say_again(&cfg);
-			if (m == M_RESYNC_VISIBLE_ONLY && cfg.rivals == 0)
-				add_rivals(&cfg);
-			if (m >= M_RESYNC_UNFLUSHED)
-				let_cut_anywhere(&cfg);
-			else if (m >= M_JOIN_HOLE && m <= M_PACKED_TRUSTED)
-				let_join(&cfg);
-			respect_premise(&cfg);
-			why = run_one(&cfg);
-		}
-		missed += why == NULL;
-		printf("%-20s %5d seeds: %s\n", mutants[m].name, (int) seed - 1, why ? why : "NOT NOTICED");
+		missed += !try_mutant(m, Max(mutants[m].seed, 1), MUTANT_SEEDS);
 	}
 	printf("%d passed, %d failed\n", tried - missed, missed);
 	return missed;
@@ -615,6 +663,7 @@ main(int argc, char **argv)
 	bool		joins = false;
 	bool		again = false;
 	bool		cuts = false;
+	bool		fetches = false;
 	bool		shorten = true;
 	double		start;
 	uint64		seed;
@@ -631,6 +680,8 @@ main(int argc, char **argv)
 			only = strtoul(argv[i + 1], NULL, 16);
 		else if (strcmp(argv[i], "-F") == 0)
 			more = strtoul(argv[i + 1], NULL, 16);
+		else if (strcmp(argv[i], "-M") == 0 && mutant != M_NONE)
+			return !try_mutant(mutant, first, n);
 		else if (strcmp(argv[i], "-M") == 0)
 			return try_mutants(atoi(argv[i + 1]) > 1) > 0;
 		else if (strcmp(argv[i], "-S") == 0)
@@ -645,6 +696,8 @@ main(int argc, char **argv)
 			cuts = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-a") == 0)
 			again = atoi(argv[i + 1]) != 0;
+		else if (strcmp(argv[i], "-b") == 0)
+			fetches = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-N") == 0)
 			nnodes = atoi(argv[i + 1]);
 		else if (strcmp(argv[i], "-t") == 0)
@@ -678,12 +731,14 @@ main(int argc, char **argv)
 			let_cut_anywhere(&cfg);
 		if (again)
 			let_say_again(&cfg);
-		respect_premise(&cfg);
+		if (fetches)
+			let_fetch(&cfg);
 		if (nnodes > 0)
 		{
 			cfg.nnodes = nnodes;
 			cfg.topology = 0;
 		}
+		respect_premise(&cfg);
 		why = run_one(&cfg);
 		if (why != NULL)
 		{

@@ -22,6 +22,7 @@
  *	manager.c		start, identity, stable clock, cutting the log
  *	former.c		a replica id that is taken back
  *	duplicates.c	two servers under one name
+ *	witness.c		a member without data
  *	fault.c			what goes wrong
  *	resync.c		logs are cut anywhere, and nodes catch up without them
  *	relog.c			rows that are said again
@@ -57,6 +58,7 @@
 #include "course.h"
 
 #define MAX_NODES	10
+#define WITNESS		(MAX_NODES - 1) /* in runs that have one */
 #define MAX_IDS		48			/* replica ids of one run */
 #define MAX_LIVES	16			/* of them of one node */
 #define MAX_KEYS	8
@@ -145,6 +147,8 @@ typedef enum Mutant
 	M_PACKED_TRUSTED,			/* an insert that has found a packed tombstone looks for no other */
 	M_SPILL_SERIAL_KEPT,		/* parts that a savepoint took back are continued */
 	M_SPILL_SLOT_SHARED,		/* a running transaction goes on in a slot that another has taken */
+	M_WITNESS_AWAITED,			/* tombstones and the log are kept for a witness */
+	M_WITNESS_IS_COPY,			/* levels of consistency count it */
 	M_RESYNC_UNFLUSHED,			/* a resync gets rows that a crash can take back */
 	M_RESYNC_VISIBLE_ONLY,		/* ... gets no quarantined rows */
 	M_RESYNC_FRESH,				/* ... is resumed with what other links have brought meanwhile */
@@ -667,6 +671,8 @@ typedef struct Config
 	int			keyless;		/* from this row on: of one table without a key */
 	uint32		rivals;			/* rows that exclude each other, as bits */
 	int			claims;			/* so many values for them */
+	int			lossy_node;		/* loses rows, and does not write; -1: none */
+	bool		witness;		/* there is one: WITNESS */
 	int			check_node;		/* has a CHECK that the others do not have; -1: none */
 } Config;
 
@@ -748,7 +754,7 @@ extern bool tracing;
 	X(renewals) X(taken_back) X(moved_entries) X(moved_known) X(claims) X(log_cuts) X(cut_refused) X(history_differs) \
 	X(gaps_copied) X(confused_rows) X(split_by_forks) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
 	X(quarantine) X(overtakes) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
-	X(copies_refused) X(copies_accepted) \
+	X(copies_refused) X(copies_accepted) X(witnesses) X(reached_all) \
 	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again) \
 	X(stream_restarts) X(stale_answers) X(piled_up) X(windows_full) X(pieces) X(parts_resumed) \
 	X(early_answers) X(early_parts_used) X(savepoints_undone) \
@@ -881,6 +887,7 @@ extern void make_visible(Node *node, const Record *r);
 extern void crash(Node *node);
 extern void log_add(Log *log, Entry *e, int64 prev, int segment);
 extern void check_reached(Node *node);
+extern void check_reached_all(Node *node);
 extern LogRow *log_find(Log *log, int64 seq);
 
 /* ---- shared memory: policy of the workers ---- */
@@ -1045,6 +1052,13 @@ extern int	former_id(Node *node, int64 certain);
 extern void note_dialed(Node *node, int id);
 extern bool is_duplicate(Node *node, CvgSlice replica_id);
 extern void start_copy(void);
+
+/* ---- witness.c ---- */
+extern void start_witness(void);
+extern bool is_witness(int index);
+
+/* Is the member a copy of the data, as this node sees it? */
+extern bool member_counts(const Node *node, int index);
 
 /* ---- leave.c ---- */
 extern void leave(Node *node);
