@@ -318,6 +318,27 @@ has_report_of_the_future(Node *node)
 	return false;
 }
 
+/* Has the time of some tombstone come only within the last "bound"?  Its clock may have been ahead. */
+bool
+has_tombstone_just_due(int64 bound)
+{
+	for (Node *node = w.nodes; node < w.nodes + MAX_NODES; node++)
+	{
+		for (int k = 0; k < w.cfg.nkeys && is_there(node); k++)
+		{
+			const Row  *tomb = &node->mem.tomb[k];
+			int64		overdue;
+
+			if (!tomb->present)
+				continue;
+			overdue = wall_clock(node) - w.cfg.retention - cvg_rowstate_last_dot(tomb->state).stamp;
+			if (overdue > 0 && overdue < bound)
+				return true;
+		}
+	}
+	return false;
+}
+
 static void
 check_forgotten(Node *node)
 {

@@ -519,6 +519,8 @@ run_one(const Config *cfg)
 	w.converged_at = w.now - quiet;
 	if (w.failure == NULL)
 		run_until(w.now + bound);
+	while (w.failure == NULL && has_tombstone_just_due(bound))
+		run_until(w.now + ROUND);
 	if (w.failure == NULL)
 		check_end(converged);
 	return w.failure;

@@ -1105,6 +1105,7 @@ extern void note_written(void);
 extern const char *lacks_written(void);
 extern bool check_converged(void);
 extern void check_differences(int rounds);
+extern bool has_tombstone_just_due(int64 bound);
 extern void check_end(bool converged);
 
 /* What a row must be after these writes; false: dead or absent.  claim: who wrote its first column. */
