@@ -153,6 +153,10 @@ turned_away(Node *node, const char *by)
 	}
 	if (!node->refused)
 		COUNT(turned_away);
+
+	/* it had been let in, so it has to be removed again */
+	if (!node->left)
+		at(500 * MS, forget, node);
 	node->refused = node->left = true;
 	lose_past(node);
 }

@@ -357,6 +357,16 @@ keep_known(Node *node, int64 *values)
 	}
 }
 
+static uint64
+known_obituaries(const Node *node)
+{
+	uint64		sum = 0;
+
+	for (const Member *m = node->shm.members; m < node->shm.members + MAX_NODES; m++)
+		sum += m->in_use ? cvg_obituary(w.ids[m->id].slice, m->flags, false) : 0;
+	return sum;
+}
+
 void
 absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 {
@@ -372,6 +382,8 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 	m = make_member(node, index);
 	if (supersedes(report, m))
 	{
+		bool		was_away = m->returning || (m->flags & CVG_REPORT_FORGOTTEN) != 0;
+
 		if (m->id != id)
 			m->heard.answered_at = 0;
 		m->id = id;
@@ -380,6 +392,7 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 		m->last_seq = report->last_seq;
 		m->flags = report->flags;
 		m->obituaries = report->obituaries;
+		m->returning = was_away && cvg_member_is_returning(report, known_obituaries(node));
 		get_clock(report->progress, m->progress);
 		get_clock(report->horizon, m->horizon);
 		keep_known(node, m->progress);
@@ -441,8 +454,9 @@ admit_member(Node *node, CvgSlice replica_id, CvgSlice progress, CvgSlice past)
 {
 	Newcomer	newcomer = {node, w.ids[id_by_name(replica_id)].node};
 	Member	   *m = make_member(node, newcomer.index);
+	uint8		flags = m->flags | (m->returning ? CVG_MEMBER_RETURNING : 0);
 
-	switch (cvg_member_admission(w.ids[m->id].slice, m->flags, replica_id, progress, past,
+	switch (cvg_member_admission(w.ids[m->id].slice, flags, replica_id, progress, past,
 								 node->shm.seq[m->id], is_unheard, &newcomer))
 	{
 		case CVG_WELCOME:

@@ -314,6 +314,7 @@ typedef struct Member
 	int64		generation;
 	int64		last_seq;
 	uint8		flags;
+	bool		returning;		/* see cvg_member_is_returning() */
 	uint64		obituaries;
 	int64		progress[MAX_IDS];
 	CvgStamp	horizon[MAX_IDS];

@@ -82,6 +82,9 @@ test_admission(void)
 		  "it brings what c wrote");
 	CHECK(cvg_member_admission(b, CVG_REPORT_FORGOTTEN, later, clock_of("{b:1,c:2}"), none, 1, unheard, &c_seq) == CVG_WELCOME,
 		  "no more than is here");
+	CHECK(cvg_member_admission(b, CVG_MEMBER_RETURNING, b, clock_of("{b:1,c:3}"), none, 1, unheard, &c_seq) == CVG_REMOVED_OTHERS,
+		  "nor may it fetch them after it was let in");
+	CHECK(cvg_member_admission(b, CVG_MEMBER_RETURNING, b, two, none, 1, unheard, &c_seq) == CVG_WELCOME);
 	CHECK(cvg_member_admission(b, 0, b, clock_of("{b:1,c:3}"), none, 1, unheard, &c_seq) == CVG_WELCOME,
 		  "a member passes on what it has");
 }

@@ -60,11 +60,13 @@ cvg_member_admission(CvgSlice member_id, uint8 flags, CvgSlice replica_id,
 					 CvgSlice progress, CvgSlice past, int64 have,
 					 CvgUnheardFn unheard, void *arg)
 {
-	if ((flags & CVG_REPORT_FORGOTTEN) == 0)
+	bool		forgotten = (flags & CVG_REPORT_FORGOTTEN) != 0;
+
+	if (!forgotten && (flags & CVG_MEMBER_RETURNING) == 0)
 		return CVG_WELCOME;
-	if (cvg_slice_eq(member_id, replica_id))
+	if (forgotten && cvg_slice_eq(member_id, replica_id))
 		return CVG_REMOVED;
-	if (Max(cvg_vclock_get(progress, member_id), cvg_vclock_get(past, member_id)) > have)
+	if (forgotten && Max(cvg_vclock_get(progress, member_id), cvg_vclock_get(past, member_id)) > have)
 		return CVG_REMOVED_BEFORE;
 	cvg_vclock_foreach(entry, progress)
 	{

@@ -66,6 +66,23 @@ typedef enum CvgWelcome
 typedef bool (*CvgUnheardFn)(CvgSlice origin, int64 seq, void *arg);
 
 /*
+ * A forgotten node that comes back under a new replica id is *returning* until it reports the
+ * obituaries that we know.  Before that it may still take entries from another forgotten node, for
+ * which the stable clock has long stopped waiting, so its admission is not final.
+ *
+ * Call this for a member that was forgotten or returning, when a report has superseded its last
+ * one.  "obituaries" is the sum of all that we know then, whether or not we still take entries.
+ */
+static inline bool
+cvg_member_is_returning(const CvgReport *report, uint64 obituaries)
+{
+	return (report->flags & CVG_REPORT_FORGOTTEN) == 0 && report->obituaries != obituaries;
+}
+
+/* Added to the flags of such a member for cvg_member_admission(); never sent. */
+#define CVG_MEMBER_RETURNING	0x80
+
+/*
  * May a node exchange entries with us?  member_id and flags are those of the member of its name, if any, and "have"
  * is our progress of that id.  replica_id, progress and past are from its greeting (CvgHello).
  */
