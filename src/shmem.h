@@ -136,6 +136,7 @@ typedef struct CvgMemberSlot
 	TimestampTz pulled_at;		/* its last direct request to us; 0 = never */
 	uint64		boot_id;		/* as of that request; 0 unknown */
 	pid_t		server_pid;		/* backend that serves it here, 0 if none */
+	bool		returning;		/* see cvg_member_is_returning() */
 	uint64		obituaries;		/* which members it knows to be forgotten */
 	CvgHeard	heard;
 	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0: wants no echoes */

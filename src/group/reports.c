@@ -250,6 +250,17 @@ progress_of(CvgDb *db, CvgSlice origin)
 	return slot != NULL ? slot->seq : 0;
 }
 
+/* The sum of all obituaries that this node knows.  The caller holds db->lock. */
+static uint64
+known_obituaries(const CvgDb *db)
+{
+	uint64		sum = 0;
+
+	for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+		sum += m->in_use ? cvg_obituary(cvg_slice_cstring(m->replica_id), m->flags, false) : 0;
+	return sum;
+}
+
 void
 cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 sent_at)
 {
@@ -275,6 +286,8 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		cvg_report_supersedes(report, cvg_slice_cstring(slot->replica_id),
 							  slot->generation, slot->flags))
 	{
+		bool		was_away = slot->returning || is_forgotten(slot);
+
 		if (!is_forgotten(slot))
 			cvg_former_keep(db, slot, report->replica_id);
 		if (!cvg_slice_eq(cvg_slice_cstring(slot->replica_id), report->replica_id))
@@ -289,6 +302,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		}
 		slot->flags = report->flags;
 		slot->obituaries = report->obituaries;
+		slot->returning = was_away && cvg_member_is_returning(report, known_obituaries(db));
 		slot->received_at = GetCurrentTimestamp();
 		copy_clocks(db, slot, report);
 		tell = take_echoes(db, slot, report);
@@ -358,8 +372,9 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 	if (slot != NULL)
 	{
 		CvgSlice	id = cvg_slice_cstring(slot->replica_id);
+		uint8		flags = slot->flags | (slot->returning ? CVG_MEMBER_RETURNING : 0);
 
-		admission = cvg_member_admission(id, slot->flags, replica_id, progress, past,
+		admission = cvg_member_admission(id, flags, replica_id, progress, past,
 										 progress_of(db, id), is_unheard, &newcomer);
 		strlcpy(dead, slot->replica_id, CVG_NAME_LEN);
 	}
