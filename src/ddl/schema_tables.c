@@ -262,7 +262,7 @@ CVG_FUNCTION(replicate_schema)
 			continue;			/* dropped meanwhile */
 		error_context_stack = &callback;
 		cvg_announce_replicate(relid, NULL, NULL, NULL, NULL);
-		if (cvg_replicate_table(relid, pasts))
+		if (cvg_replicate_table(relid, pasts, false))
 			done = lappend_oid(done, relid);
 		error_context_stack = callback.previous;
 		cvg_put_row(fcinfo, cvg_col(ObjectIdGetDatum(relid)));
@@ -282,7 +282,7 @@ static void
 replicate_new(void *arg)
 {
 	cvg_announce_new_table(*(Oid *) arg);
-	if (cvg_replicate_table(*(Oid *) arg, NULL))
+	if (cvg_replicate_table(*(Oid *) arg, NULL, cvg_command_is_sent()))
 		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
 }
 

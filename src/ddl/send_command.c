@@ -57,6 +57,7 @@ typedef struct Outgoing
 	const char *why_local;		/* set if it stays here; empty if that goes without saying */
 	const char *objection;		/* set if it is sent, but some node will not run it */
 	const char *hint;
+	CvgSought  *unverified;		/* an object that it uses, and that some node may lack */
 } Outgoing;
 
 /* The innermost such command, or NULL. */
@@ -223,22 +224,32 @@ is_sent_first(const Outgoing *c)
  * ----------------------------------------------------------------
  */
 
-/* The first object that some node lacks, or NULL.  Warns of extensions that cannot be verified. */
+/*
+ * The first object that some node lacks, or NULL.  Records one that could not be verified.  What
+ * some peer has is likely to be on all nodes, except for an extension.
+ */
 static CvgSought *
-find_lacking(List *objects)
+find_lacking(Outgoing *c, List *objects)
 {
 	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(objects))
 	{
 		if (is_lacking(doubt))
 			return doubt;
-		if (doubt->address.classId == ExtensionRelationId)
-			ereport(WARNING,
-					(errmsg("could not verify that node \"%s\" has %s", doubt->unknown_on,
-							getObjectDescription(&doubt->address, false)),
-					 errhint("If it does not, the command fails there, and replication may stop "
-							 "until you create the extension and call converge.run_ddl().")));
+		if (doubt->address.classId == ExtensionRelationId ||
+			(c->unverified == NULL && !doubt->found))
+			c->unverified = doubt;
 	}
 	return NULL;
+}
+
+static void
+warn_of_unverified(const CvgSought *doubt)
+{
+	ereport(WARNING,
+			(errmsg("could not verify that node \"%s\" has %s", doubt->unknown_on,
+					getObjectDescription(&doubt->address, false)),
+			 errhint("If it does not, the command fails there, and replication may stop until you "
+					 "create what is missing and call converge.run_ddl().")));
 }
 
 /* The command uses an object that some node lacks: keep it here, or refuse it. */
@@ -284,14 +295,11 @@ copies_rows(Node *stmt)
 
 /* Send the command, keep it here or refuse it.  relid is the table that it has created, if any. */
 static void
-decide(Outgoing *c, Oid relid, CvgNewTable new_table)
+make_decision(Outgoing *c, Oid relid, CvgNewTable new_table)
 {
 	CvgSought  *lack;
 	List	   *texts = NIL;
 
-	if (c->decided)
-		return;
-	c->decided = true;
 	CommandCounterIncrement();
 	if (c->why_local == NULL && c->id == NULL && (!c->named || IsA(c->stmt, IndexStmt)))
 		examine_effects(c);
@@ -301,15 +309,29 @@ decide(Outgoing *c, Oid relid, CvgNewTable new_table)
 	if (c->why_local != NULL)
 		return;
 
-	lack = find_lacking(c->sources);
+	lack = find_lacking(c, c->sources);
 	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || copies_rows(c->stmt)))
 		texts = cvg_table_commands(relid);
 	if ((lack == NULL || texts != NIL) && !is_by_owner(c->stmt))
-		lack = find_lacking(cvg_effects_needs(&c->effects, c->targets));
+		lack = find_lacking(c, cvg_effects_needs(&c->effects, c->targets));
 	if (lack != NULL)
 		handle_lack(c, lack);
 	else if (c->id == NULL)
 		send_command(c, texts, new_table);
+}
+
+/* Do that once, in the command's memory: an event trigger's is gone when we tell the user. */
+static void
+decide(Outgoing *c, Oid relid, CvgNewTable new_table)
+{
+	MemoryContext caller;
+
+	if (c->decided)
+		return;
+	c->decided = true;
+	caller = MemoryContextSwitchTo(c->effects.mcxt);
+	make_decision(c, relid, new_table);
+	MemoryContextSwitchTo(caller);
 }
 
 bool
@@ -348,6 +370,9 @@ finish(Outgoing *c)
 		cvg_effects_share(&c->effects, c->stmt);
 	else
 		cvg_common_objects_remove(c->effects.dropped);
+	if (c->id != NULL && c->unverified != NULL &&
+		(changes_table || c->unverified->address.classId == ExtensionRelationId))
+		warn_of_unverified(c->unverified);
 	if (c->objection != NULL)
 		ereport(WARNING,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),

@@ -22,6 +22,7 @@
 #include "replicate/replicate.h"
 #include "schema_history/commands.h"
 #include "schema_history/history.h"
+#include "schema_history/recreated.h"
 #include "shmem.h"
 #include "utils/builtins.h"
 
@@ -47,6 +48,19 @@ cvg_peers_to_ask(void)
 	return result;
 }
 
+/* The number that a table has or will get.  A peer that is behind may still have a dropped one. */
+static int
+table_number(Oid relid)
+{
+	CvgPastName *names;
+
+	if (!cvg_history_counts())
+		return 1;
+	if (cvg_history_names(relid, &names) > 0)
+		return cvg_history_table_number(relid);
+	return Max(cvg_history_table_number(relid), cvg_first_unretired_number(relid));
+}
+
 CvgSlice
 cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
 {
@@ -60,8 +74,7 @@ cvg_table_question(uint8 what, CvgStamp stamp, List *relids)
 		cvg_put_slice(&buf, cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))));
 		cvg_put_slice(&buf,
 					  cvg_numbered_name(cvg_slice_cstring(get_rel_name(relid)),
-										cvg_history_counts() ? cvg_history_table_number(relid) :
-															   1));
+										table_number(relid)));
 	}
 	return cvg_buf_slice(&buf);
 }

@@ -223,6 +223,9 @@ ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scrat
 
 	if (node != NULL)
 		return psprintf("Node \"%s\" is not reachable.", node);
+	/* the worker would not find the table's registration */
+	if (cvg_registered_since(barrier->relid) == GetCurrentTransactionStartTimestamp())
+		return "The table was not replicated before this transaction.";
 	if (unanswered != 0 && (node = find_silent(collect_replies(db, unanswered, &in_touch))) != NULL)
 	{
 		/* try again next time if it is there: it may have joined after that request */

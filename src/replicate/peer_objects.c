@@ -12,8 +12,8 @@
  *
  * Objects are named as for pg_get_object_address().  The answers are advice: a peer that is down,
  * slow or of an older release gives none, and DDL must not depend on its being up.  A session
- * remembers a peer's consent, or its silence, for a short time, so a migration of many commands
- * does not connect for each of them.  A refusal is never remembered.
+ * remembers a peer's consent or silence, and the objects that it has, for a short time, so a
+ * migration of many commands does not connect for each of them.  A refusal is never remembered.
  *
  *-------------------------------------------------------------------------
  */
@@ -135,6 +135,10 @@ typedef struct PeerAnswer
 /* By the peer's position in converge.peers. */
 static PeerAnswer answers[CVG_MAX_PEERS];
 
+/* Names (char *) of the objects that all peers have had since that time; in TopMemoryContext. */
+static List *confirmed = NIL;
+static TimestampTz confirmed_since = 0;
+
 static bool
 is_recent(const PeerAnswer *answer, const CvgPeerSpec *peer)
 {
@@ -191,8 +195,9 @@ ask_peer(const CvgPeerSpec *peer, PeerAnswer *answer, CvgSlice request)
 	return reader;
 }
 
-void
-cvg_peers_seek(List *sought)
+/* Ask the peers about these objects (CvgSought *). */
+static void
+ask_about_objects(List *sought)
 {
 	List	   *peers = sought != NIL ? cvg_peers_to_ask() : NIL;
 	CvgSlice	request = make_request(peers != NIL ? sought : NIL);
@@ -213,6 +218,88 @@ cvg_peers_seek(List *sought)
 			else
 				object->missing_on = peer->name;
 		}
+	}
+}
+
+static char *
+object_name(const CvgSought *object)
+{
+	return psprintf("%u %s", object->address.classId, getObjectIdentity(&object->address, false));
+}
+
+/* Have all peers said lately that they have the object? */
+static bool
+is_confirmed(const CvgSought *object)
+{
+	const char *name = object_name(object);
+
+	if (cvg_has_passed(confirmed_since, GetCurrentTimestamp(), REMEMBER_MS))
+	{
+		list_free_deep(confirmed);
+		confirmed = NIL;
+		confirmed_since = GetCurrentTimestamp();
+	}
+	foreach_ptr(char, known, confirmed)
+	{
+		if (strcmp(known, name) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Remember the object if all peers have it. */
+static void
+confirm(const CvgSought *object)
+{
+	char	   *name = object_name(object);
+	MemoryContext caller = MemoryContextSwitchTo(TopMemoryContext);
+
+	if (object->found && object->missing_on == NULL && object->unknown_on == NULL)
+		confirmed = lappend(confirmed, pstrdup(name));
+	MemoryContextSwitchTo(caller);
+}
+
+/* A member that cannot be asked because it is not a peer, or NULL.  Takes the database's lock. */
+static const char *
+find_indirect_member(void)
+{
+	CvgDb	   *db = cvg_db();
+	List	   *peers = cvg_peers_to_ask();
+	char		name[CVG_NAME_LEN] = "";
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	{
+		bool		indirect = cvg_member_counts(&db->members[i]);
+
+		foreach_ptr(CvgPeerSpec, peer, peers)
+			indirect = indirect && strcmp(peer->name, db->members[i].node_name) != 0;
+		if (indirect)
+			strlcpy(name, db->members[i].node_name, sizeof(name));
+	}
+	LWLockRelease(&db->lock);
+	return name[0] != '\0' ? pstrdup(name) : NULL;
+}
+
+void
+cvg_peers_seek(List *sought)
+{
+	const char *indirect = sought != NIL ? find_indirect_member() : NULL;
+	List	   *unconfirmed = NIL;
+
+	foreach_ptr(CvgSought, object, sought)
+	{
+		object->found = is_confirmed(object);
+		if (!object->found)
+			unconfirmed = lappend(unconfirmed, object);
+	}
+	ask_about_objects(unconfirmed);
+	foreach_ptr(CvgSought, object, unconfirmed)
+		confirm(object);
+	foreach_ptr(CvgSought, object, sought)
+	{
+		if (object->unknown_on == NULL)
+			object->unknown_on = indirect;
 	}
 }
 

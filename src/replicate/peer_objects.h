@@ -18,7 +18,7 @@ typedef struct CvgSought
 	ObjectAddress address;
 	bool		found;			/* some peer has it */
 	const char *missing_on;		/* a peer that does not have it */
-	const char *unknown_on;		/* a peer that could not tell */
+	const char *unknown_on;		/* a node that could not tell, or not be asked */
 } CvgSought;
 
 /*

@@ -80,9 +80,10 @@ extern void cvg_table_becomes_partition(Oid relid, Oid root);
 
 /*
  * Replicate a table with default options; false if it was replicated already.  pasts is NULL for a
- * table that was just created, whose rows cannot be a copy of another node's.
+ * table that was just created, whose rows cannot be a copy of another node's.  is_sent: the other
+ * nodes will create it by the same command, so they are not asked about its key.
  */
-extern bool cvg_replicate_table(Oid relid, const CvgPasts *pasts);
+extern bool cvg_replicate_table(Oid relid, const CvgPasts *pasts, bool is_sent);
 
 /*
  * Adjust sequences and give advice for newly replicated tables.  This reads whole catalogs, so do

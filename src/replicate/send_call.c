@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * send_call.c
- *	  Writing commands for other nodes, among them calls of replicate() and replicate_schema().
+ *	  Writing commands for other nodes, among them calls of replicate() and its kin.
  *
  * A migration that runs on one node may create a table and then replicate it.  The other nodes have
  * to do both, or the table's rows would wait there.  A table that was created on each node is left
@@ -19,6 +19,7 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "replicate/peer_objects.h"
 #include "replicate/replicate.h"
 #include "replicate/send_call.h"
 #include "schema_history/recreated.h"
@@ -38,7 +39,10 @@ const char *
 cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 {
 	CvgDb	   *db = cvg_db();
-	CvgCommand	sent = {.text = text,.role = GetUserNameFromId(role, false)};
+	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
+
+	/* a text that starts with a comment would be taken for a note (schema_history/table_notes.h) */
+	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
 
 	/* an older node would stop at the row: it does not have the table */
 	cvg_require_release(db, CVG_RELEASE_COMMANDS, "commands cannot be sent");
@@ -49,16 +53,27 @@ cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 	return sent.id;
 }
 
-/* Send a call about an object of this owner.  A superuser's call is made as the owner. */
-static void
+/* Send a call about an object of this owner, if called for.  A superuser's is made as the owner. */
+static bool
 send_call(Oid classid, Oid objid, Oid owner, const char *text)
 {
 	Oid			role = superuser() ? owner : GetUserId();
 
-	if (cvg_sends_commands() && SessionReplicationRole != SESSION_REPLICATION_ROLE_REPLICA &&
-		cvg_common_object_exists(classid, objid) && !superuser_arg(role))
-		(void) cvg_send_text(text, role, CVG_NEW_TABLE_UNSAID);
+	if (!cvg_sends_commands() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+		!cvg_common_object_exists(classid, objid) || superuser_arg(role))
+		return false;
+	(void) cvg_send_text(text, role, CVG_NEW_TABLE_UNSAID);
+	return true;
 }
+
+static bool
+send_table_call(Oid relid, const char *text)
+{
+	return send_call(RelationRelationId, relid,
+					 GetSysCacheOid1(RELOID, Anum_pg_class_relowner, ObjectIdGetDatum(relid)),
+					 text);
+}
+
 
 static const char *
 named_argument(const char *name, const char *value)
@@ -85,12 +100,27 @@ cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 		!cvg_class_ownercheck(relid, GetUserId()) || cvg_registration_find(relid, NULL))
 		return;
 	cvg_announce_new_table(relid);
-	send_call(RelationRelationId, relid,
-			  GetSysCacheOid1(RELOID, Anum_pg_class_relowner, ObjectIdGetDatum(relid)),
+	send_table_call(relid,
 			  psprintf("SELECT converge.replicate(%s%s%s%s%s)",
 					   quote_literal_cstr(cvg_qualified_name(relid)), named_argument("key", key),
 					   named_argument("granularity", granularity),
 					   named_argument("on_delete", on_delete), named_argument("state", state)));
+}
+
+/* For an older table the call concerns one node, as when that node is restored or leaves. */
+void
+cvg_announce_unreplicate(Oid relid)
+{
+	char	   *name = quote_literal_cstr(cvg_qualified_name(relid));
+
+	if (!cvg_sends_commands() || !cvg_has_other_nodes())
+		return;
+	if (!cvg_table_is_new(relid) ||
+		!send_table_call(relid, psprintf("SELECT converge.unreplicate(%s)", name)))
+		ereport(NOTICE,
+				(errmsg("replication of table \"%s\" stops on this node only", get_rel_name(relid)),
+				 errhint("To keep the table local, or before you replicate it with other options, "
+						 "call converge.unreplicate(%s) on each node.", name)));
 }
 
 void

@@ -30,6 +30,9 @@ extern void cvg_announce_new_table(Oid relid);
 extern void cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 								   const char *on_delete, const char *state);
 
+/* Have them stop replicating a table that this transaction has created, or say that they go on. */
+extern void cvg_announce_unreplicate(Oid relid);
+
 /* Likewise have them replicate the future tables of a schema, if this node does. */
 extern void cvg_send_schema_call(Oid schema);
 

@@ -288,10 +288,10 @@ check_empty(List *tree)
 	}
 }
 
-/* key and state are NULL unless the user has named them.  For pasts and the result see cvg_replicate_table(). */
+/* key and state are NULL unless the user has named them.  For the rest see cvg_replicate_table(). */
 static bool
 replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDelete on_delete,
-				const char *state, const CvgPasts *pasts)
+				const char *state, const CvgPasts *pasts, bool is_sent)
 {
 	CvgPeerKey	peers = {0};
 	LOCKMODE	lockmode;
@@ -303,7 +303,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	bool		forced_column = false;
 
 	(void) cvg_db();
-	if (key == NULL)
+	if (key == NULL && !is_sent)
 		peers = cvg_ask_key(relid);
 	place = state != NULL ? cvg_parse_place(state) : cvg_default_state;
 	/* adding a column rewrites the table; otherwise only writers have to wait */
@@ -359,9 +359,9 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 }
 
 bool
-cvg_replicate_table(Oid relid, const CvgPasts *pasts)
+cvg_replicate_table(Oid relid, const CvgPasts *pasts, bool is_sent)
 {
-	return replicate_table(relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts);
+	return replicate_table(relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts, is_sent);
 }
 
 CVG_FUNCTION(replicate)
@@ -382,7 +382,7 @@ CVG_FUNCTION(replicate)
 	cvg_report_obstacles(list_make1_oid(relid), key, state == NULL ? cvg_default_state : CVG_STATES_IN_COLUMN);
 	cvg_refuse_copies(list_make1_oid(relid));
 	cvg_announce_replicate(relid, key, granularities[granularity], delete_policies[on_delete], state);
-	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid))))
+	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid)), false))
 		cvg_replicate_finish(list_make1_oid(relid));
 	PG_RETURN_VOID();
 }
@@ -465,6 +465,8 @@ CVG_FUNCTION(unreplicate)
 	cvg_check_no_dependents(relid, reg.key_index, "unreplicate");
 	relation_close(rel, NoLock);
 
+	if (registered)
+		cvg_announce_unreplicate(relid);
 	take_down(relid, tree, registered ? &reg : NULL);
 	if (cvg_has_state_column(relid))
 		cvg_drop_state_column(relid);

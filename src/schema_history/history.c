@@ -35,6 +35,7 @@
 #include "schema_history/alter_type_using.h"
 #include "schema_history/first_value.h"
 #include "schema_history/history.h"
+#include "schema_history/recreated.h"
 #include "table/relcache.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
@@ -347,6 +348,20 @@ read_label(Relation root)
 	describe_anew(root);
 }
 
+/* A table has just got its name: keep it from the numbers of tables that were dropped. */
+static void
+avoid_retired_numbers(Relation root)
+{
+	Oid			relid = RelationGetRelid(root);
+	int			number = cvg_first_unretired_number(relid);
+
+	if (number > 1 && number > cvg_history_table_number(relid))
+	{
+		cvg_history_set_table_number(relid, number);
+		describe_anew(root);
+	}
+}
+
 void
 cvg_history_note(Relation root)
 {
@@ -369,6 +384,11 @@ cvg_history_note(Relation root)
 	name.table = cvg_slice_cstring(RelationGetRelationName(root));
 	name.since = cvg_history_now();
 	renamed = cvg_history_note_name(rel->rootid, &name);
+	if (renamed)
+	{
+		avoid_retired_numbers(root);
+		rel = cvg_rel(root);
+	}
 	past = cvg_history_columns(rel->rootid, &npast);
 	note_columns(root, rel, name.since, past, npast);
 	note_dropped(root, name.since, past, npast);

@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * recreated.c
- *	  Tables that are dropped and created again under the same name, on one node after the other.
+ *	  Tables that are dropped, and whose name is then given to another table.
  *
- * The new table takes the place of the dropped one (core/gossip/tables.h), so descriptors do not
- * tell them apart.  Instead, each node writes a note (table_notes.h) when it replicates the new,
+ * A replicated DROP retires the table's number (core/gossip/tables.h) with a note (table_notes.h).
+ * The next table of that name gets a higher one, so changes that were concurrent with the DROP are
+ * skipped on every node.  Notes are dumped and copied, so nodes that come later count alike.
+ *
+ * Where nodes are migrated one by one, the new table takes the number of the dropped one, and
+ * descriptors do not tell them apart.  Instead, each node writes a note when it replicates the new,
  * empty table.  The notes of one migration have the same round.  Two rules follow:
  *
  * - A change that was written before we dropped the table is skipped, unless its origin's note of
@@ -30,6 +34,10 @@
 #include "utils/hsearch.h"
 
 #define RECREATED	"-- created again: "
+#define DROPPED		"-- dropped on all nodes: "
+
+/* Histories store numbers in 16 bits, and renaming needs some.  Beyond this, numbers are reused. */
+#define MAX_RETIRED	30000
 
 /* The first release that knows these notes. */
 #define CVG_RELEASE_RECREATED	CVG_RELEASE(0, 4, 0)
@@ -39,7 +47,9 @@ enum
 {
 	NOTE_ROUND = 2,
 	NOTE_RELID,					/* of the new table, on the note's node */
-	NOTE_DROPPED				/* when the old one was dropped there, and its OID */
+	NOTE_DROPPED,				/* when the old one was dropped there, and its OID */
+
+	NOTE_NUMBER = NOTE_ROUND	/* in a DROPPED note: of the table */
 };
 
 /* What this node's note says about one of its tables; all zero if there is none. */
@@ -55,6 +65,35 @@ static int64
 note_number(const CvgCommand *note, int setting)
 {
 	return strtoll(cvg_note_setting(note, setting), NULL, 10);
+}
+
+/* Changes that are in transit may use any name that the table has had. */
+void
+cvg_retire_table_numbers(Oid relid)
+{
+	CvgPastName *names;
+	int			n;
+
+	if (!cvg_history_counts() || !cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+		return;
+	n = cvg_history_names(relid, &names);
+	for (int i = 0; i < n; i++)
+	{
+		cvg_note_write_named(cvg_slice_string(names[i].schema), cvg_slice_string(names[i].table),
+							 DROPPED, psprintf("number=%d", abs(names[i].number)), "", "");
+	}
+}
+
+/* If two nodes drop a table at once, each DROP also hits the other's new table: so count notes. */
+int
+cvg_first_unretired_number(Oid relid)
+{
+	List	   *notes = cvg_history_counts() ? cvg_notes_about(relid, DROPPED) : NIL;
+	int64		retired = list_length(notes);
+
+	foreach_ptr(CvgCommand, note, notes)
+		retired = Max(retired, note_number(note, NOTE_NUMBER));
+	return retired < MAX_RETIRED ? retired + 1 : 1;
 }
 
 /* Was the note written by the node that has this name or replica id? */
@@ -79,7 +118,7 @@ choose_round(Oid relid, const CvgPastName *dropped)
 	return latest + joined;
 }
 
-/* A replicated command re-creates the table in order with all changes, and needs no note. */
+/* Another node's command needs no note: its DROP has retired the number. */
 void
 cvg_note_if_recreated(Oid relid)
 {
@@ -144,7 +183,7 @@ cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp sta
 bool
 cvg_is_recreated(const CvgCommand *command)
 {
-	return cvg_note_is(command, RECREATED);
+	return cvg_note_is(command, RECREATED) || cvg_note_is(command, DROPPED);
 }
 
 void
@@ -153,6 +192,7 @@ cvg_recreated_arrived(const CvgCommand *command)
 	Oid			relid = cvg_replicated_oid(cvg_slice_cstring(cvg_note_setting(command, 0)),
 										   cvg_slice_cstring(cvg_note_setting(command, 1)));
 
-	if (OidIsValid(relid) && find_recreation(relid)->round == note_number(command, NOTE_ROUND))
+	if (cvg_note_is(command, RECREATED) && OidIsValid(relid) &&
+		find_recreation(relid)->round == note_number(command, NOTE_ROUND))
 		cvg_replicated_again_arrived(command);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * recreated.h
- *	  Tables that are dropped and created again under the same name, on one node after the other.
+ *	  Tables that are dropped, and whose name is then given to another table.
  *
  * All functions need a transaction and allocate in the current memory context.
  *
@@ -15,10 +15,16 @@
 #include "catalog/replicated.h"
 #include "schema_history/commands.h"
 
+/* Call this when a command that all nodes run has dropped a replicated table. */
+extern void cvg_retire_table_numbers(Oid relid);
+
+/* The lowest number that a table may get with its present name. */
+extern int	cvg_first_unretired_number(Oid relid);
+
 /* Call this before an empty table is replicated.  Writes a note if it replaces a dropped table. */
 extern void cvg_note_if_recreated(Oid relid);
 
-/* Recognize such a note, and act on it.  The latter locks the table against writers. */
+/* Recognize a note of either kind, and act on it.  The latter locks the table against writers. */
 extern bool cvg_is_recreated(const CvgCommand *command);
 extern void cvg_recreated_arrived(const CvgCommand *command);
 
