@@ -151,9 +151,19 @@ my @mutants = (
 	[ 'window-ignored', 'a stream sends whatever it has', 'src/core/gossip/flight.c',
 		'bytes_in_flight(f) < f->window;', 'true;', 'links/stream' ],
 	[ 'parts-begin-anew', 'parts that are stored are sent again after a break', 'src/core/gossip/parts.c',
-		'held->part == 0 || held->part > source->nparts', 'held->part >= 0', 'links/stream' ],
+		'held->part == 0 || held->part > source->nparts', 'held->part >= 0', 'links/stream', '', '-n 4' ],
 	[ 'parts-by-number', 'stored parts count for those of any transaction', 'src/core/gossip/parts.c',
-		'held->hashed) == held->hash;', 'held->hashed) != 0;', 'links/stream' ],
+		'!EQ_CRC32C(crc, held->crc)', 'EQ_CRC32C(crc, 0)', 'links/stream' ],
+	[ 'parts-after-others', 'a part is continued whatever came before it', 'src/core/gossip/parts.c',
+		') == held->previous_seal;', ') != 0;', 'links/stream' ],
+	[ 'fetched-early', 'rows that were fetched ahead serve entries that came later', 'src/core/gossip/fetch_ahead.h',
+		'header->origin.len > 0 &&', 'header->origin.len > 0 ? true :', 'replication/fetch_batches', '', '-n 400 -b 1' ],
+	[ 'share-of-any-dealer', 'any member may deal any id share', 'src/core/gossip/id_shares.c',
+		' && h->number == number / 2', '', 'group/join_group' ],
+	[ 'share-without-all', 'those that answer count as all members', 'src/core/gossip/id_shares.c',
+		'all &= h->answered;', '', 'group/join_group' ],
+	[ 'share-of-newcomers', 'newcomers that know no member count as all members', 'src/core/gossip/id_shares.c',
+		'h->confirmed && h->number > 0;', 'true;', 'group/join_group' ],
 	[ 'goes-on-for-ever', 'a peer that has more and more is not acknowledged to', 'src/core/gossip/pace.h',
 		'return now < *since + CVG_FOLLOW_MAX * gap;', 'return true;', 'links/follow' ],
 	[ 'pace-ignored', 'a peer that brings nothing new is asked as fast as it answers', 'src/core/gossip/receive.c',
@@ -253,7 +263,7 @@ my @mutants = (
 	[ 'forgotten-at-once', 'a member that was removed stops counting before all know what it wrote', 'src/core/gossip/membership.c',
 		"if (is_forgotten(&members[i]) &&\n\t\t\t!cvg_member_settled(&members[i], members, nmembers, progress))", 'if (false)', 'group/forget_peer group/forget_unsaved' ],
 	[ 'forgotten-admitted', 'a member that was removed may go on', 'src/core/gossip/membership.c',
-		'if ((flags & CVG_REPORT_FORGOTTEN) == 0)', 'if (true)', 'group/forget_peer group/forget_unsaved' ],
+		'if (!forgotten && (flags & CVG_MEMBER_RETURNING) == 0)', 'if (true)', 'group/forget_peer group/forget_unsaved' ],
 
 	[ 'heir-of-others', 'who comes back after having been forgotten may bring what another forgotten one wrote', 'src/core/gossip/membership.c',
 		'if (unheard(entry.id, entry.value, arg))', 'if (false)', 'group/forgotten_pair' ],
@@ -310,6 +320,8 @@ my @mutants = (
 		' && cvg_report_is_here(member, applied, norigins);', ';', 'consistency/sessions' ],
 	[ 'quorum-of-lost-entries', 'after a restore from a snapshot, progress of the lost entries counts for new ones', 'src/core/gossip/quorum.c',
 		' && seq <= verified', '', 'identity/snapshot_quorum', '', '-n 2000 -f 4004 -F 4004' ],
+	[ 'returning-trusted', 'a node that has come back may pass on what it then takes from another removed one', 'src/core/gossip/membership.c',
+		'!forgotten && (flags & CVG_MEMBER_RETURNING) == 0', '!forgotten', 'group/forgotten_pair', '', '-n 4000 -s 366' ],
 	[ 'copy-accepted', 'a copy of a running node is accepted', 'src/core/gossip/membership.c',
 		'contact->connected && silence', 'false && silence', 'identity/duplicate_nodes', '', '-n 200' ],
 	[ 'copy-slips-in', 'a known copy is accepted while the original restarts', 'src/core/gossip/membership.c',
@@ -537,7 +549,7 @@ sub table
 sub simulator
 {
 	my ($m) = @_;
-	my %by_file = (columns => 'migrate', tables => 'tables', copies => 'copies', key_barrier => 'key_barrier', contention => 'contention', wall_clock => 'wall_clock');
+	my %by_file = (columns => 'migrate', tables => 'tables', copies => 'copies', key_barrier => 'key_barrier', contention => 'contention', wall_clock => 'wall_clock', id_shares => 'id_shares');
 	return 'majority' if $m->[2] =~ /majority/;
 	return $m->[2] =~ m{core/\w+/(\w+)\.c$} && $by_file{$1} || 'sim';
 }
