@@ -24,21 +24,26 @@ build()
 	esac
 }
 
-# first_failure -n SEEDS OPTIONS...: in steps, so that most of them are not run; of $program
+# first_failure -n SEEDS [-s FIRST] OPTIONS...: in steps, so that most of them are not run; of $program.
+# FIRST is the last seed that is known to notice the mistake.
 first_failure()
 {
-	local seeds=$2 s
+	local seeds=$2 first=1 s
 
 	shift 2
-	for ((s = 1; s <= seeds; s += 20)); do
+	if [ "${1:-}" = -s ]; then
+		first=$2
+		shift 2
+	fi
+	for ((s = first; s < first + seeds; s += 4)); do
 		case $program in
-			sim) "$tree/test/sim/build/sim" -q 1 -v 1 -n 20 -s $s "$@" ;;
-			*) "$tree/test/sim/build/$program" -n 20 -s $s ;;
+			sim) "$tree/test/sim/build/sim" -q 1 -v 1 -n 4 -s $s "$@" ;;
+			*) "$tree/test/sim/build/$program" -n 4 -s $s ;;
 		esac || return 1
 	done
 }
 
-for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|flight|parts|links|membership|progress|quorum|difference|heard|token|newcomer|resync|copies|columns|tables|key_barrier|contention)[.]c|wall_clock|pace.h|token.h|majority|row/arrival[.]c')}; do
+for name in ${NAMES:-$(tool list 'src/core/gossip/(receive|pass|flight|parts|links|membership|progress|quorum|difference|heard|token|newcomer|resync|copies|columns|tables|key_barrier|contention|id_shares)[.]c|fetch_ahead|wall_clock|pace.h|token.h|majority|row/arrival[.]c')}; do
 	tool apply "$name" "$tree"
 	program=$(tool simulator "$name")
 	build "$program"

@@ -98,12 +98,12 @@ static const struct
 	{"sent-once", ~0u, false},
 	{"packed-trusted", ~0u, false},
 	{"spill-serial-kept", ~0u, false},
-	{"spill-slot-shared", ~0u, false},
+	{"spill-slot-shared", (1u << F_LONG_XACT) | (1u << F_ABORT), true},
 	{"witness-awaited", ~0u, false},
 	{"witness-is-copy", ~0u, false},
 	{"resync-unflushed", ~0u, false},
 	{"resync-visible-only", ~0u, false},
-	{"resync-fresh", ~0u, false, true},
+	{"resync-fresh", (1u << F_CUT) | (1u << F_RESET), false, true},
 	{"resync-unlocked", ~0u, false},
 	{"resync-no-floor", ~0u, false},
 	{"resync-no-stable", ~0u, false, true},
@@ -565,6 +565,16 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 		make_narrow(cfg);
 	if (m == M_AGAIN_UNLOCKED)
 		let_say_again(cfg);
+	if (m == M_SENT_ONCE)
+	{
+		cfg->older = 0;
+		cfg->streams = cfg->witness = false;
+	}
+	if (m == M_SPILL_SLOT_SHARED)
+	{
+		cfg->older = 0;
+		cfg->streams = true;
+	}
 	if (m == M_NOT_FETCHED)
 		let_fetch(cfg);
 	if (m == M_RESYNC_VISIBLE_ONLY && cfg->rivals == 0)
