@@ -311,7 +311,7 @@ cvg_numbers_advise(List *tables)
 static void
 warn_if_taken(int number)
 {
-	char	   *holder = !cvg_roster_exists() ? NULL :
+	char	   *holder = cvg_shared == NULL || !cvg_roster_exists() ? NULL :
 		cvg_trusted_text("SELECT node_name FROM converge.nodes "
 						 "WHERE id_share = $1 AND NOT is_local",
 						 "i", number);

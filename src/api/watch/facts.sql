@@ -142,10 +142,12 @@ CREATE FUNCTION converge.facts_valid_since() RETURNS timestamptz
 COMMENT ON FUNCTION converge.facts_valid_since() IS
     'internal: when the running check() asked the peers; outside of one, five seconds ago';
 
--- A peer that has not answered is not judged by what was true before.
+-- A peer that has not answered is not judged by what was true before.  But a link that is stuck
+-- on an entry asks only when it tries again, and its peer's last answer may explain why it is stuck.
 CREATE VIEW converge.current_facts AS
     SELECT f.node_name, f.about, f.heard_at, f.settled_since
     FROM converge.peer_facts f
     WHERE f.node_name IN (SELECT p.name FROM converge.stat_get_peers() p)
-        AND f.heard_at >= converge.facts_valid_since();
+        AND (f.heard_at >= converge.facts_valid_since()
+            OR f.node_name IN (SELECT s.peer FROM converge.stuck_entries s));
 COMMENT ON VIEW converge.current_facts IS 'internal: what peers have just reported';
