@@ -28,9 +28,7 @@
 #include "shmem.h"
 #include "stuck_entry.h"
 #include "table/crdt_column.h"
-#include "tombstone/deleters.h"
-#include "tombstone/filter.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 
 /* 18: name and version of a module can be asked for. */
 #ifdef PG_MODULE_MAGIC_EXT

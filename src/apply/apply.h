@@ -109,12 +109,6 @@ extern CvgApplyCounts cvg_apply_counts(void);
 /* Progress, commit, publish in shared memory.  Returns what was done. */
 extern CvgApplyCounts cvg_apply_commit(void);
 
-/*
- * Look again at quarantined rows of tables that local writes may have freed;
- * called now and then by the manager, in a transaction of its own.
- */
-extern void cvg_quarantine_sweep(void);
-
 /* Retry quarantined changes when it is time.  For the manager, outside a transaction. */
 extern void cvg_retry_changes(CvgDb *db);
 

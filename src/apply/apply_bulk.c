@@ -23,7 +23,7 @@
 #include "apply/prefetch.h"
 #include "core/row/arrival.h"
 #include "table/relrow.h"
-#include "tombstone/deleters.h"
+#include "tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 

@@ -23,7 +23,7 @@
 #include "core/gossip/tables.h"
 #include "errors.h"
 #include "guc.h"
-#include "tombstone/deleters.h"
+#include "tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
 static RowWork *

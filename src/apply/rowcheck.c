@@ -17,7 +17,7 @@
 #include "apply/rowstore.h"
 #include "executor/nodeModifyTable.h"
 #include "nodes/bitmapset.h"
-#include "quarantine/wanted_values.h"
+#include "quarantine/quarantine.h"
 #include "storage/lmgr.h"
 #include "utils/lsyscache.h"
 #include "utils/multirangetypes.h"

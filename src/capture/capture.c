@@ -29,7 +29,7 @@
 #include "log/xactlog.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
-#include "tombstone/deleters.h"
+#include "tombstone/tombstone.h"
 #include "utils/lsyscache.h"
 
 /* The state in a row just written must be the one that stamp() gave it.  In a load no trigger comes between. */

@@ -23,7 +23,7 @@
 #include "optimizer/optimizer.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
-#include "tombstone/deleters.h"
+#include "tombstone/tombstone.h"
 #include "utils/partcache.h"
 #include "utils/rel.h"
 

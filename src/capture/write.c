@@ -23,7 +23,7 @@
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/restamp.h"
-#include "tombstone/deleters.h"
+#include "tombstone/tombstone.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"

@@ -25,7 +25,7 @@
 #include "storage/lmgr.h"
 #include "table/relinfo.h"
 #include "table/user_tables.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/relcache.h"
 

@@ -50,7 +50,7 @@
 #include "table/relcache.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"

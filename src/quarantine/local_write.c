@@ -21,8 +21,7 @@
 #include "catalog/versions.h"
 #include "executor/executor.h"
 #include "log/xactlog.h"
-#include "quarantine/reasons.h"
-#include "quarantine/wanted_values.h"
+#include "quarantine/quarantine.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 

@@ -6,6 +6,16 @@
  * Entries are inserted and deleted, never updated.  An entry that is being
  * inserted or deleted by a transaction in progress counts as there.
  *
+ * converge.reasons lists the values that quarantined rows claim in unique indexes and exclusion
+ * constraints (wanted_values.c).  relid is the root table, keyhash the hash of the
+ * value, and quarantined the hash of the row's key, as in converge.quarantine.  It is indexed on
+ * (relid, keyhash).
+ *
+ * When a visible row changes, we look up the rows that wanted its old values and reconsider them
+ * (core/row/claims.h).  A stale entry only costs a lookup, and cvg_reasons_purge() removes it.
+ * Writers hold the table's quarantine lock; core/row/claims.h explains why no entry is missed.  The
+ * table is missing before ALTER EXTENSION UPDATE.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
@@ -13,8 +23,8 @@
 #include "access/xact.h"
 #include "catalog/meta.h"
 #include "catalog/sql.h"
-#include "quarantine/reasons.h"
-#include "tombstone/storage.h"
+#include "quarantine/quarantine.h"
+#include "tombstone/tombstone.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 

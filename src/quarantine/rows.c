@@ -11,7 +11,7 @@
  * Visible rows are found by the table's indexes, quarantined ones by the hashes of what they want.
  *
  * An applied transaction notes the rows that it quarantines, and those that want the old or new
- * values of a row that it changes (quarantine/reasons.h).  It looks at them before it commits.  The
+ * values of a row that it changes (quarantine/reasons.c).  It looks at them before it commits.  The
  * manager deals with the effects of local writes (sweep.c).  Moving a row into or out of the
  * quarantine is not a write: its state stays.
  *
@@ -33,8 +33,7 @@
 #include "lib/qunique.h"
 #include "log/attach.h"
 #include "nodes/nodeFuncs.h"
-#include "quarantine/reasons.h"
-#include "quarantine/wanted_values.h"
+#include "quarantine/quarantine.h"
 #include "table/relrow.h"
 #include "utils/datum.h"
 #include "utils/hsearch.h"

@@ -9,7 +9,7 @@
 
 #include "common/hashfn.h"
 #include "optimizer/optimizer.h"
-#include "quarantine/wanted_values.h"
+#include "quarantine/quarantine.h"
 #include "utils/typcache.h"
 
 Bitmapset *

@@ -30,7 +30,7 @@
 #include "commands/comment.h"
 #include "commands/tablecmds.h"
 #include "log/attach.h"
-#include "quarantine/reasons.h"
+#include "quarantine/quarantine.h"
 #include "replicate/key_notes.h"
 #include "replicate/replicate.h"
 #include "schema_history/history.h"
@@ -40,7 +40,7 @@
 #include "table/row_births.h"
 #include "table/states.h"
 #include "tcop/utility.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 
 /* Comments on the state column of a table without a key.  Dumps keep them too. */

@@ -28,7 +28,7 @@
 #include "replicate/replicate.h"
 #include "schema_history/table_notes.h"
 #include "storage/lmgr.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 
 #define REQUEST		"-- key barrier: "

@@ -35,8 +35,6 @@
 #include "table/relinfo.h"
 #include "table/restamp.h"
 #include "table/states.h"
-#include "tombstone/deleters.h"
-#include "tombstone/storage.h"
 #include "tombstone/tombstone.h"
 #include "types/types.h"
 #include "utils/datum.h"

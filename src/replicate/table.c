@@ -25,14 +25,14 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "merge/strategies.h"
-#include "quarantine/reasons.h"
+#include "quarantine/quarantine.h"
 #include "replicate/replicate.h"
 #include "replicate/send_call.h"
 #include "schema_history/commands.h"
 #include "schema_history/history.h"
 #include "schema_history/table_notes.h"
 #include "table/states.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 
 Oid

@@ -17,7 +17,7 @@
 #include "catalog/votes.h"
 #include "common/hashfn.h"
 #include "errors.h"
-#include "quarantine/wanted_values.h"
+#include "quarantine/quarantine.h"
 #include "table/guarded.h"
 #include "table/relcache.h"
 #include "table/typeform.h"

@@ -17,7 +17,6 @@
 #include "table/relkey.h"
 #include "table/relog.h"
 #include "table/relrow.h"
-#include "tombstone/storage.h"
 #include "tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 

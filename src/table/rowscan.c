@@ -16,7 +16,7 @@
 #include "table/relkey.h"
 #include "table/relrow.h"
 #include "table/rowscan.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"

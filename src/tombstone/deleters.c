@@ -17,7 +17,7 @@
 
 #include "access/xact.h"
 #include "common/hashfn.h"
-#include "tombstone/deleters.h"
+#include "tombstone/tombstone.h"
 
 /* Added to a counter: one fewer is running, and one more has ended. */
 #define ENDED	((UINT64CONST(1) << 32) - 1)

@@ -51,8 +51,8 @@
 #include "log/attach.h"
 #include "miscadmin.h"
 #include "storage/bufmgr.h"
-#include "tombstone/filter.h"
 #include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 

@@ -20,8 +20,6 @@
 #include "log/attach.h"
 #include "table/relrow.h"
 #include "table/states.h"
-#include "tombstone/deleters.h"
-#include "tombstone/filter.h"
 #include "tombstone/tombstone.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"

@@ -1,7 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * tombstone.h
- *	  Deleted and quarantined rows (tombstone/storage.h) by their keys.
+ *	  Tombstones: what is kept of deleted rows.  Other folders include only this header.
+ *
+ * tombstone.c	finding and adding tombstones by the keys of a replicated table
+ * storage.c	converge.tombstones, and converge.quarantine, which has the same form
+ * packs.c		converge.tombstone_packs: the tombstones of large transactions
+ * pending.c	tombstones of the current transaction that are not stored yet
+ * filter.c		a filter in shared memory that says which keys have none
+ * deleters.c	which transactions are writing tombstones
  *
  *-------------------------------------------------------------------------
  */
@@ -73,5 +80,57 @@ extern void cvg_quarantine_row(Relation relation, CvgRel *rel, TupleTableSlot *s
 /* One that is in no table any more. */
 extern void cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgSlice state,
 								  const char *reason, const char *detail);
+
+/* ----------------------------------------------------------------
+ *		filter.c: which keys have no tombstone, without a look at the table
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * A tombstone of this key is in its table, and nothing that relies on that has
+ * been done yet.
+ */
+extern void cvg_grave_note(CvgDb *db, Oid relid, int64 keyhash);
+extern bool cvg_grave_written(const CvgBuried *row, void *arg);	/* a CvgBuriedFn that calls it */
+
+/*
+ * May the key have one?  False covers all that were noted before, committed or not.
+ * Whoever then looks and finds none says so.
+ */
+extern bool cvg_grave_possible(CvgDb *db, const CvgShelfKey *key);
+extern void cvg_grave_missed(CvgDb *db, const CvgShelfKey *key);
+
+extern void cvg_graves_subxact(SubXactEvent event, SubTransactionId subid, SubTransactionId parent,
+							   void *arg);
+
+/* For the manager: make the filter if there is none, or a better one is worth it. */
+extern void cvg_graves_learn(CvgDb *db);
+
+/* ----------------------------------------------------------------
+ *		deleters.c: may somebody have written a tombstone since we looked for one?
+ *		Tables are named by the root of their partitions.
+ * ----------------------------------------------------------------
+ */
+
+/* This transaction, local or applying, is about to write a tombstone of the table. */
+extern void cvg_deleters_join(CvgDb *db, Oid relid);
+
+/*
+ * 0 while another transaction is writing tombstones of the table; else a number that stays the same
+ * until one does.
+ */
+extern uint64 cvg_deleters_calm(CvgDb *db, Oid relid);
+
+/* Is it certain that no other transaction has written one since that number was taken? */
+extern bool cvg_deleters_still_calm(CvgDb *db, Oid relid, uint64 calm);
+
+/*
+ * A local insert is about to look for a tombstone; and later: may any transaction, this one
+ * included, have written one since this transaction first looked?
+ */
+extern void cvg_deleters_note_look(CvgDb *db, Oid relid);
+extern bool cvg_deleters_since_look(CvgDb *db, Oid relid);
+
+extern void cvg_deleters_init(void);
 
 #endif							/* CVG_TABLE_TOMBSTONE_H */

@@ -168,6 +168,8 @@ for my $file (@c)
 			my $to = folder($name);
 			push @direction, "$file includes $name"
 			  if ($to eq 'root' ? $layer =~ /^core/ : !$allowed{$to}) && $module ne 'init';
+			push @direction, "$file includes $name instead of tombstone/tombstone.h"
+			  if $name =~ m{^tombstone/(?!tombstone\.h)} && $module !~ m{^tombstone/};
 			$needs{$module}{ $name =~ s/\.h$//r } = 1;
 		}
 		elsif ($quote eq '"')

@@ -23,7 +23,7 @@
 #include "table/rowjson.h"
 #include "table/typeform.h"
 #include "table/user_tables.h"
-#include "tombstone/storage.h"
+#include "tombstone/tombstone.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/fmgrprotos.h"
