@@ -19,13 +19,25 @@
 #include "init.h"
 #include "log/commit_wait.h"
 #include "log/open_spills.h"
+#include "log/ownlog.h"
 #include "log/throttle.h"
 #include "log/xactlog.h"
 #include "majority/unique_values.h"
 #include "peer/inbound.h"
+#include "quarantine/quarantine.h"
 #include "replicate/replicate.h"
 #include "serve/transfer.h"
 #include "shmem.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/own_past.h"
+#include "shmem/peer_slots.h"
+#include "shmem/read_repairs.h"
+#include "shmem/report_requests.h"
+#include "shmem/stamps.h"
 #include "stuck_entry.h"
 #include "table/crdt_column.h"
 #include "tombstone/tombstone.h"
@@ -58,6 +70,13 @@ static const CvgUtilityStep utility_steps[] = {
 /* The utility steps when only the data types are needed. */
 static const CvgUtilityStep types_only_steps[] = {cvg_dump_utility, NULL};
 
+/* Shared state of modules that have nothing else to set up. */
+static CvgDbArea *const db_areas[] = {
+	&cvg_asking_area, &cvg_commits_area, &cvg_join_area, &cvg_manager_area, &cvg_members_area,
+	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
+	&cvg_read_repairs_area, &cvg_stamps_area
+};
+
 void
 _PG_init(void)
 {
@@ -70,6 +89,8 @@ _PG_init(void)
 		return;
 
 	cvg_shmem_init();
+	for (int i = 0; i < lengthof(db_areas); i++)
+		cvg_db_area_add(db_areas[i]);
 	cvg_stuck_init();
 	cvg_open_spills_init();
 	cvg_duplicates_init();

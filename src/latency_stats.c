@@ -8,6 +8,9 @@
 #include "compat.h"
 
 #include "latency_stats.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
 
 void
 cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
@@ -27,9 +30,9 @@ is_everywhere(CvgDb *db, int64 seq)
 	int			own = cvg_own_slot(db);
 	bool		any = false;
 
-	for (int i = 0; i < db->nmembers && own >= 0; i++)
+	for (int i = 0; i < cvg_db_members(db)->n && own >= 0; i++)
 	{
-		CvgMemberSlot *m = &db->members[i];
+		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
 		if (!cvg_member_counts(m))
 			continue;
@@ -64,18 +67,19 @@ cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours)
 {
 	CvgGap		gap = {0};
 
-	for (int i = 0; i < db->norigins; i++)
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
 		/* the own seq is read without commit_lock: it only grows, and may be a moment old */
-		int64		here = db->origins[i].id == db->origin ? db->last_committed_seq :
-															 db->origins[i].seq;
+		int64		here = cvg_db_origins(db)->slots[i].id == db->origin ?
+			cvg_db_commits_unlocked(db)->last_committed_seq :
+			cvg_db_origins(db)->slots[i].seq;
 		int64		there = member->progress[i];
 
 		/* its own entries: those that it has just announced, too */
-		if (strcmp(db->origins[i].replica_id, member->replica_id) == 0)
+		if (strcmp(cvg_db_origins(db)->slots[i].replica_id, member->replica_id) == 0)
 			there = Max(there, member->last_seq);
 		gap.there += Max((ours != NULL ? ours[i] : here) - there, 0);
-		if (db->origins[i].id != db->origin)
+		if (cvg_db_origins(db)->slots[i].id != db->origin)
 			gap.here += Max(there - here, 0);
 		gap.sum_there += member->progress[i];
 		gap.sum_here += here;
@@ -104,11 +108,11 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 static const CvgMemberSlot *
 member_of(CvgDb *db, CvgSlice origin)
 {
-	for (int i = 0; i < db->nmembers; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
-		if (db->members[i].in_use &&
-			cvg_slice_eq(cvg_slice_cstring(db->members[i].replica_id), origin))
-			return &db->members[i];
+		if (cvg_db_members(db)->slots[i].in_use &&
+			cvg_slice_eq(cvg_slice_cstring(cvg_db_members(db)->slots[i].replica_id), origin))
+			return &cvg_db_members(db)->slots[i];
 	}
 	return NULL;
 }
@@ -141,7 +145,7 @@ cvg_figures_of(CvgDb *db, CvgSlice origin)
 
 	if (slot == NULL || m == NULL || m->clock_at == 0)
 		return of;
-	of.delays = &cvg_figures(db)->here[slot - db->origins];
+	of.delays = &cvg_figures(db)->here[cvg_origin_index(db, slot)];
 	of.clock = clock_of(m);
 	return of;
 }

@@ -23,6 +23,7 @@
 #include "core/gossip/facts.h"
 #include "guc.h"
 #include "shmem.h"
+#include "shmem/member_slots.h"
 #include "utils/timestamp.h"
 
 /* An own entry was committed at this time.  Under commit_lock; cannot fail. */
@@ -68,7 +69,7 @@ typedef struct CvgGap
 } CvgGap;
 
 /*
- * Compare with what a member has reported.  ours: by origin, indexed like CvgDb.origins, or
+ * Compare with what a member has reported.  ours: by origin, indexed like the origin slots, or
  * NULL for what we have now.  Under CvgDb.lock.
  */
 extern CvgGap cvg_figures_gap(CvgDb *db, const CvgMemberSlot *member, const int64 *ours);

@@ -7,6 +7,9 @@
  */
 #include "compat.h"
 
+#include "shmem/manager_state.h"
+#include "shmem/origin_slots.h"
+#include "shmem/peer_slots.h"
 #include "stuck_entry.h"
 
 typedef struct StuckLink
@@ -92,8 +95,8 @@ cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	entry = entry_of(db, peer);
-	stuck = entry->seq != 0 && db->peers[peer].in_use &&
-		strcmp(db->peers[peer].name, entry->peer) == 0;
+	stuck = entry->seq != 0 && cvg_db_peers(db)->slots[peer].in_use &&
+		strcmp(cvg_db_peers(db)->slots[peer].name, entry->peer) == 0;
 	if (stuck)
 	{
 		const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(entry->origin));
@@ -116,7 +119,7 @@ cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry)
 	if (is_same_entry(current, entry))
 	{
 		current->mode = CVG_APPLY_QUARANTINE;
-		db->peers[peer].retry_at = 0;
+		cvg_db_peers(db)->slots[peer].retry_at = 0;
 	}
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);
@@ -133,7 +136,7 @@ cvg_stuck_priority_of(CvgDb *db, pid_t pid)
 {
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		if (db->peers[i].pid == pid)
+		if (cvg_db_peers_unlocked(db)->slots[i].pid == pid)
 			return link_of(db, i)->priority_since;
 	}
 	return 0;

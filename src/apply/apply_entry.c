@@ -28,6 +28,8 @@
 #include "log/changelog.h"
 #include "log/xactlog.h"
 #include "port/pg_bswap.h"
+#include "shmem/origin_slots.h"
+#include "shmem/stamps.h"
 #include "storage/lock.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -330,22 +332,12 @@ static bool
 has_entry(CvgSlice origin, int64 seq, CvgStamp stamp, void *arg)
 {
 	CvgDb	   *db = arg;
-	CvgOriginSlot *slot;
+	CvgOriginSlot slot = cvg_origin_get_by_name(db, origin);
 	CvgStamp	here;
-	int32		id = 0;
-	int64		floor = 0;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	slot = cvg_origin_slot_by_name(db, origin);
-	if (slot != NULL)
-	{
-		id = slot->id;
-		floor = slot->floor;
-	}
-	LWLockRelease(&db->lock);
-	if (id == 0)
+	if (slot.id == 0)
 		return false;
-	return cvg_log_find(id, seq, &here) ? here == stamp : seq <= floor;
+	return cvg_log_find(slot.id, seq, &here) ? here == stamp : seq <= slot.floor;
 }
 
 /* Is it an entry of one of our former replica ids that we have moved to a later one? */
@@ -360,9 +352,10 @@ came_back(CvgDb *db, const CvgEntryHeader *header)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	former = cvg_origin_slot_by_name(db, header->origin);
-	for (int i = 0; former != NULL && header->seq <= former->moved_seq && i < db->norigins; i++)
+	for (int i = 0; former != NULL && header->seq <= former->moved_seq && i < cvg_db_origins(db)->n;
+		 i++)
 	{
-		CvgOriginSlot *slot = &db->origins[i];
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
 
 		if (slot != former && (slot->id == db->origin || slot->moved_seq > 0))
 			ids[n++] = slot->id;

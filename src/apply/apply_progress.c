@@ -35,6 +35,11 @@
 #include "errors.h"
 #include "guc.h"
 #include "log/identity.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/own_past.h"
 #include "utils/timestamp.h"
 
 /* What the commit or abort of the current transaction is to publish. */
@@ -54,7 +59,7 @@ static void
 note_growth(CvgDb *db, CvgOriginSlot *slot, int64 seq)
 {
 	if (seq > Max(slot->seq, slot->pending_seq))
-		slot->seq_version = pg_atomic_read_u64(&db->progress_version) + 1;
+		slot->seq_version = cvg_progress_version(db) + 1;
 }
 
 static void
@@ -73,15 +78,15 @@ publish_commit(CvgApply *ap)
 
 		if (slot == NULL)
 			continue;
-		now = (CvgReached) {slot->seq, slot->stamp, slot->horizon, db->confirmed_seq};
+		now = (CvgReached) {slot->seq, slot->stamp, slot->horizon, cvg_db_past(db)->confirmed_seq};
 		cvg_reached_publish(&now, &origin->reached);
-		moved |= cvg_origin_bit(slot - db->origins);
+		moved |= cvg_origin_bit(cvg_origin_index(db, slot));
 		note_growth(db, slot, now.seq);
 		slot->seq = slot->pending_seq = now.seq;
 		slot->stamp = now.stamp;
 		slot->horizon = now.horizon;
 		slot->floor = Max(slot->floor, origin->floor);
-		db->confirmed_seq = now.own_seq;
+		cvg_db_past(db)->confirmed_seq = now.own_seq;
 	}
 	if (ap->stable.grew)
 	{
@@ -90,15 +95,15 @@ publish_commit(CvgApply *ap)
 			CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
 
 			if (slot != NULL)
-				(void) cvg_stable_raise(db, slot - db->origins, entry.value);
+				(void) cvg_stable_raise(db, cvg_origin_index(db, slot), entry.value);
 		}
-		pg_atomic_fetch_add_u64(&db->stable_version, 1);
+		cvg_stable_version_bump(db);
 	}
-	db->apply_lsn = Max(db->apply_lsn, XactLastCommitEnd);
+	cvg_db_origins(db)->apply_lsn = Max(cvg_db_origins(db)->apply_lsn, XactLastCommitEnd);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-		wanted |= db->wants[i];
+		wanted |= cvg_db_members(db)->wants[i];
 	LWLockRelease(&db->lock);
-	pg_atomic_fetch_add_u64(&db->progress_version, 1);
+	cvg_progress_version_bump(db);
 	ConditionVariableBroadcast(&db->changed);
 	if (wanted & moved)
 		ConditionVariableBroadcast(&db->news);
@@ -124,7 +129,7 @@ set_pending(CvgApply *ap, bool ahead)
 	}
 	ap->pending_set = ahead;
 	LWLockRelease(&db->lock);
-	pg_atomic_fetch_add_u64(&db->progress_version, 1);
+	cvg_progress_version_bump(db);
 }
 
 static void
@@ -154,7 +159,7 @@ cvg_progress_begin(CvgApply *ap)
 	static bool registered = false;
 	MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
 
-	ap->stable_version = pg_atomic_read_u64(&ap->db->stable_version);
+	ap->stable_version = cvg_stable_version(ap->db);
 	ap->stable.clock = cvg_stable_clock(ap->db);
 	MemoryContextSwitchTo(old);
 	if (!registered)
@@ -238,7 +243,7 @@ static void
 refresh_stable(void *arg)
 {
 	CvgApply   *ap = arg;
-	uint64		version = pg_atomic_read_u64(&ap->db->stable_version);
+	uint64		version = cvg_stable_version(ap->db);
 
 	if (version == ap->stable_version)
 		return;

@@ -23,6 +23,10 @@
 #include "core/gossip/tables.h"
 #include "errors.h"
 #include "guc.h"
+#include "quarantine/quarantine.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/stamps.h"
 #include "tombstone/tombstone.h"
 #include "utils/snapmgr.h"
 
@@ -174,8 +178,8 @@ has_other_lives(CvgArrival *a)
 	bool		found = false;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->norigins && !found; i++)
-		found = cvg_is_other_life(cvg_slice_cstring(db->origins[i].replica_id), a->origin);
+	for (int i = 0; i < cvg_db_origins(db)->n && !found; i++)
+		found = cvg_is_other_life(cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id), a->origin);
 	LWLockRelease(&db->lock);
 	return found;
 }
@@ -593,7 +597,7 @@ change_key(CvgApply *ap, CvgStore *store, CvgShelved *row, CvgSlice key)
 	{
 		cvg_shelf_insert(CVG_QUARANTINE, store->info, &w->key, row->state, row->image,
 						 "value", w->unreadable);
-		pg_atomic_fetch_add_u64(&ap->db->quarantined, 1);
+		cvg_quarantine_version_bump(ap->db);
 		cvg_quarantine_note_key(store, &w->key);
 	}
 	pfree(w);

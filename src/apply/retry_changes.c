@@ -15,6 +15,7 @@
 
 #include "apply/apply_int.h"
 #include "catalog/sql.h"
+#include "shmem/manager_state.h"
 #include "utils/snapmgr.h"
 
 /* How long one transaction goes on, and how long it waits for a lock. */

@@ -20,6 +20,7 @@
 #include "log/identity.h"
 #include "log/xactlog.h"
 #include "merge/strategy.h"
+#include "shmem/stamps.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/restamp.h"

@@ -11,6 +11,8 @@
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
 
@@ -48,8 +50,8 @@ cvg_change_quarantine_any(CvgDb *db)
 	bool		any = false;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->norigins && !any; i++)
-		any = db->origins[i].horizon_limit != 0;
+	for (int i = 0; i < cvg_db_origins(db)->n && !any; i++)
+		any = cvg_db_origins(db)->slots[i].horizon_limit != 0;
 	LWLockRelease(&db->lock);
 	return any;
 }
@@ -107,7 +109,7 @@ cvg_change_quarantine_add(CvgDb *db, const CvgQuarantinedChange *change,
 
 	/* our lock on the table keeps the manager from lifting this before we commit */
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	limit_horizons(db->origins, db->norigins, limits);
+	limit_horizons(cvg_db_origins(db)->slots, cvg_db_origins(db)->n, limits);
 	LWLockRelease(&db->lock);
 }
 
@@ -200,14 +202,11 @@ cvg_change_quarantine_lift_limits(CvgDb *db)
 
 	if (OidIsValid(relid) && !ConditionalLockRelationOid(relid, ShareLock))
 		return;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	nslots = db->norigins;
-	memcpy(slots, db->origins, nslots * sizeof(CvgOriginSlot));
-	LWLockRelease(&db->lock);
+	nslots = cvg_origins_copy(db, slots);
 	cvg_change_quarantine_read_limits(slots, nslots);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (int i = 0; i < nslots; i++)
-		db->origins[i].horizon_limit = slots[i].horizon_limit;
+		cvg_db_origins(db)->slots[i].horizon_limit = slots[i].horizon_limit;
 	LWLockRelease(&db->lock);
 }
 

@@ -34,6 +34,7 @@
 
 #include "core/gossip/entry.h"
 #include "shmem.h"
+#include "shmem/origin_slots.h"
 
 /* What a retry needs. */
 typedef struct CvgQuarantinedChange

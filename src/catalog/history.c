@@ -23,6 +23,7 @@
 #include "catalog/versions.h"
 #include "errors.h"
 #include "shmem.h"
+#include "shmem/stamps.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"

@@ -12,6 +12,8 @@
 #include "catalog/meta.h"
 #include "catalog/versions.h"
 #include "shmem.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
@@ -78,12 +80,12 @@ is_over(const char *node, CvgStamp stamp)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(node));
 	is_member = member != NULL && cvg_member_counts(member);
-	for (int i = 0; i < db->norigins; i++)
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
-		const char *id = db->origins[i].replica_id;
+		const char *id = cvg_db_origins(db)->slots[i].replica_id;
 
 		if (strcspn(id, "~") == len && strncmp(id, node, len) == 0)
-			horizon = Max(horizon, db->origins[i].horizon);
+			horizon = Max(horizon, cvg_db_origins(db)->slots[i].horizon);
 	}
 	LWLockRelease(&db->lock);
 	return cvg_key_hold_is_over(stamp, horizon, is_member);

@@ -14,6 +14,7 @@
 #include "core/base/vclock.h"
 #include "errors.h"
 #include "guc.h"
+#include "shmem/join_state.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
 #include "varlena.h"
@@ -215,7 +216,7 @@ cvg_joining_end(const char *error)
 void
 cvg_joining_refuse_compare(CvgDb *db)
 {
-	if (db->join.state != CVG_JOIN_NONE)
+	if (cvg_join_state(db) != CVG_JOIN_NONE)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("a node that is joining cannot be compared with others yet"),

@@ -19,6 +19,9 @@
 #include "catalog/meta.h"
 #include "catalog/origins.h"
 #include "catalog/sql.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_past.h"
 #include "storage/bufmgr.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -67,16 +70,16 @@ finish_new_origins(XactEvent event, void *arg)
 		return;
 	new_origins_db = NULL;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (int i = db->norigins - 1; i >= 0; i--)
+	for (int i = cvg_db_origins(db)->n - 1; i >= 0; i--)
 	{
-		if (db->origins[i].uncommitted != MyProcPid)
+		if (cvg_db_origins(db)->slots[i].uncommitted != MyProcPid)
 			continue;
-		db->origins[i].uncommitted = 0;
+		cvg_db_origins(db)->slots[i].uncommitted = 0;
 		if (event == XACT_EVENT_ABORT)
 		{
 			/* the table lock made us the only one to append: these are last */
-			memset(&db->origins[i], 0, sizeof(CvgOriginSlot));
-			db->norigins = i;
+			memset(&cvg_db_origins(db)->slots[i], 0, sizeof(CvgOriginSlot));
+			cvg_db_origins(db)->n = i;
 		}
 	}
 	LWLockRelease(&db->lock);
@@ -114,8 +117,8 @@ next_number(CvgDb *db)
 {
 	int32		id = 0;
 
-	for (int i = 0; i < db->norigins; i++)
-		id = Max(id, db->origins[i].id);
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		id = Max(id, cvg_db_origins(db)->slots[i].id);
 	return id + 1;
 }
 
@@ -143,27 +146,27 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 	int			n;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (db->norigins < CVG_MAX_ORIGINS)
+	if (cvg_db_origins(db)->n < CVG_MAX_ORIGINS)
 	{
-		CvgOriginSlot *slot = &db->origins[db->norigins];
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[cvg_db_origins(db)->n];
 
 		id = next_number(db);
 		*slot = (CvgOriginSlot) {.id = id,.uncommitted = MyProcPid};
 		memcpy(slot->replica_id, replica_id.data, replica_id.len);
 		/* the slot may have been used by an insert that was rolled back */
-		db->stable[db->norigins] = 0;
+		cvg_db_origins(db)->stable[cvg_db_origins(db)->n] = 0;
 		for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 		{
-			db->members[i].progress[db->norigins] = 0;
-			db->members[i].horizon[db->norigins] = 0;
+			cvg_db_members(db)->slots[i].progress[cvg_db_origins(db)->n] = 0;
+			cvg_db_members(db)->slots[i].horizon[cvg_db_origins(db)->n] = 0;
 		}
 		for (int i = 0; i < CVG_MAX_FORMERS; i++)
-			db->formers[i].progress[db->norigins] = 0;
-		db->norigins++;
+			cvg_db_members(db)->formers[i].progress[cvg_db_origins(db)->n] = 0;
+		cvg_db_origins(db)->n++;
 		new_origins_db = db;
 	}
-	n = db->norigins;
-	db->out_of_ids = id == 0 && !db->ready;
+	n = cvg_db_origins(db)->n;
+	cvg_db_past(db)->out_of_ids = id == 0 && !db->ready;
 	LWLockRelease(&db->lock);
 	if (id == 0)
 		cvg_report_out_of_ids();

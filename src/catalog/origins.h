@@ -14,6 +14,7 @@
 #include "core/gossip/progress.h"
 #include "executor/tuptable.h"
 #include "shmem.h"
+#include "shmem/origin_slots.h"
 #include "utils/snapshot.h"
 
 /* Read all rows into CVG_MAX_ORIGINS slots, zeroing the other fields; returns their number. */

@@ -12,6 +12,10 @@
 #include "catalog/sql.h"
 #include "guc.h"
 #include "latency_stats.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/stamps.h"
 #include "utils/inval.h"
 
 enum
@@ -124,7 +128,7 @@ cvg_check_takes_writes(CvgDb *db)
 				 errmsg("cannot replicate changes from node \"%s\" because it is a witness",
 						cvg_node_name),
 				 errhint("Write on another node.")));
-	if (state == CVG_NODE_LEFT || (db != NULL && db->standing.leaving))
+	if (state == CVG_NODE_LEFT || (db != NULL && cvg_standing(db)->leaving))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 state == CVG_NODE_LEFT ?
@@ -144,11 +148,11 @@ cvg_writes_reach_group(CvgDb *db)
 	bool		fetched = false;
 	int			own;
 
-	if ((state != CVG_NODE_UNLISTED && state != CVG_NODE_ACTIVE) || db->standing.leaving)
+	if ((state != CVG_NODE_UNLISTED && state != CVG_NODE_ACTIVE) || cvg_standing(db)->leaving)
 		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	own = cvg_own_slot(db);
-	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers; m++)
+	cvg_foreach_member(m, db)
 	{
 		if (!cvg_member_counts(m) || !cvg_reported_lately(m->received_at))
 			continue;
@@ -234,7 +238,7 @@ cvg_shares_data_with(const char *name)
 		return true;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	member = cvg_member_slot(db, cvg_slice_cstring(name));
-	shares = !db->standing.witness && (member == NULL || !member->witness);
+	shares = !cvg_standing(db)->witness && (member == NULL || !member->witness);
 	LWLockRelease(&db->lock);
 	return shares;
 }

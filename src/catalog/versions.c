@@ -30,6 +30,9 @@
 #include "commands/extension.h"
 #include "miscadmin.h"
 #include "parser/parse_func.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/stamps.h"
 #include "utils/builtins.h"
 #include "wait_event.h"
 
@@ -71,15 +74,17 @@ own_release(void)
 bool
 cvg_members_known_soon(CvgDb *db)
 {
-	int64		until = db->reset_at + MANAGER_START_US;
+	int64		until = cvg_db_reset_at(db) + MANAGER_START_US;
 
-	if (likely(db->members_read) || db->manager_pid == MyProcPid || RecoveryInProgress())
-		return db->members_read;
+	if (likely(cvg_members_are_read(db)) || cvg_manager_pid(db) == MyProcPid ||
+		RecoveryInProgress())
+		return cvg_members_are_read(db);
 
 	/* a slot that is not ready may be that of a manager which is about to find no extension */
-	while (!db->members_read && db->ready && db->manager_wanted && cvg_boot_clock() < until)
+	while (!cvg_members_are_read(db) && db->ready && cvg_manager_wanted(db) &&
+		   cvg_boot_clock() < until)
 		(void) cvg_wait_latch(10, CVG_WAIT_ATTACH);
-	return db->members_read;
+	return cvg_members_are_read(db);
 }
 
 bool
@@ -95,9 +100,9 @@ cvg_members_run(CvgDb *db, int release, char *laggard)
 		return false;
 	}
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->nmembers && !found; i++)
+	for (int i = 0; i < cvg_db_members(db)->n && !found; i++)
 	{
-		CvgMemberSlot *slot = &db->members[i];
+		CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
 
 		found = cvg_member_votes(slot) && slot->release < release;
 		if (found && laggard != NULL)
@@ -149,11 +154,12 @@ cvg_known_nodes_run(CvgDb *db, int release, char *laggard)
 {
 	bool		all = cvg_all_run(db, release, laggard);
 
-	if (all || !db->members_read || strcmp(laggard, db->node_name) == 0)
+	if (all || !cvg_members_are_read(db) || strcmp(laggard, db->node_name) == 0)
 		return all;
 	all = true;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers && all; m++)
+	for (const CvgMemberSlot *m = cvg_db_members(db)->slots;
+		 m < cvg_db_members(db)->slots + cvg_db_members(db)->n && all; m++)
 	{
 		all = !cvg_member_counts(m) || m->expected || m->release >= release;
 		strlcpy(laggard, m->node_name, CVG_NAME_LEN);
@@ -193,7 +199,7 @@ copy_known(CvgDb *db, CvgRuns *runs)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	runs[0] = (CvgRuns) {cvg_slice_cstring(pstrdup(db->node_name))};
-	for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+	cvg_foreach_member(m, db)
 	{
 		if (m->in_use && m->release_at != 0)
 			runs[n++] = (CvgRuns) {cvg_slice_cstring(pstrdup(m->node_name)),.release = m->release,

@@ -25,6 +25,8 @@
 #include "log/xactlog.h"
 #include "peer/conn.h"
 #include "portability/instr_time.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
 #include "table/lookup.h"
 #include "table/rowhash.h"
 #include "table/typeform.h"
@@ -653,15 +655,12 @@ cvg_compare(void *comparison)
 {
 	CvgComparison *out = comparison;
 	Compare		c = {.out = out,.db = cvg_db(),.doubtful = {CurrentMemoryContext}};
-	const CvgMemberSlot *member;
+	CvgMemberSlot member;
 
 	cvg_joining_refuse_compare(c.db);
 	out->rel = cvg_open_to_compare(out->relid);
 	out->info = cvg_rel(out->rel);
-	LWLockAcquire(&c.db->lock, LW_SHARED);
-	member = cvg_member_slot(c.db, cvg_slice_cstring(out->peer));
-	c.vague = member == NULL || member->release < RELEASE_BESIDE;
-	LWLockRelease(&c.db->lock);
+	c.vague = !cvg_member_get(c.db, out->peer, &member) || member.release < RELEASE_BESIDE;
 	cvg_conn_use(out->peer, cvg_peer_conninfo(out->peer, false), "pg_converge compare()",
 				 compare_connected, &c);
 	table_close(out->rel, NoLock);

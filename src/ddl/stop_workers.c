@@ -32,6 +32,10 @@
 #include "nodes/parsenodes.h"
 #include "serve/smart_stop.h"
 #include "shmem.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "storage/ipc.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
@@ -99,21 +103,14 @@ processes_left(CvgDb *db)
 	bool		found;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	found = db->manager_pid != 0 || cvg_asker(db)->pid != 0;
+	found = cvg_manager_pid(db) != 0 || cvg_asker(db)->pid != 0;
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
-		found |= db->peers[i].pid != 0;
+		found |= cvg_db_peers(db)->slots[i].pid != 0;
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-		found |= db->members[i].in_use && db->members[i].server_pid != 0;
+		found |= cvg_db_members(db)->slots[i].in_use &&
+			cvg_db_members(db)->slots[i].server_pid != 0;
 	LWLockRelease(&db->lock);
 	return found;
-}
-
-static void
-set_wanted(CvgDb *db, bool wanted)
-{
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->manager_wanted = wanted;
-	LWLockRelease(&db->lock);
 }
 
 /* Send our processes out of a database, and wait until they have left. */
@@ -125,10 +122,10 @@ hold(Oid dboid)
 
 	if (db == NULL)
 		return;
-	set_wanted(db, false);
+	cvg_manager_set_wanted(db, false);
 	cvg_wake_manager(db);
 	/* long polls answer, and their backends end */
-	pg_atomic_fetch_add_u64(&db->kick, 1);
+	cvg_kicks_bump(db);
 	cvg_tell_all(db);
 	cvg_end_askers(dboid);
 	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) &&
@@ -142,7 +139,7 @@ release_hold(int code, Datum arg)
 	CvgDb	   *db = cvg_db_find(DatumGetObjectId(arg));
 
 	if (db != NULL)
-		set_wanted(db, true);
+		cvg_manager_set_wanted(db, true);
 	cvg_wake_launcher();
 }
 
@@ -212,9 +209,7 @@ wake_at_commit(XactEvent event, void *arg)
 		cvg_wake_launcher();
 		if (OidIsValid(wake_database) && db != NULL)
 		{
-			LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-			db->orders++;
-			LWLockRelease(&db->lock);
+			cvg_orders_give(db);
 			cvg_wake_manager(db);
 		}
 	}

@@ -23,6 +23,9 @@
 #include "errors.h"
 #include "group/download.h"
 #include "guc.h"
+#include "shmem/join_state.h"
+#include "shmem/own_commits.h"
+#include "shmem/peer_slots.h"
 #include "temp_file.h"
 #include "utils/memutils.h"
 
@@ -92,7 +95,7 @@ store_bytes(CvgDownload *d, CvgSlice bytes)
 	slot = cvg_peer_slot(d->db, d->peer);
 	if (slot != NULL)
 		slot->failures = 0;
-	d->db->join.bytes = d->req.offset;
+	cvg_db_join(d->db)->bytes = d->req.offset;
 	LWLockRelease(&d->db->lock);
 }
 

@@ -19,6 +19,10 @@
 #include "errors.h"
 #include "group/duplicates.h"
 #include "guc.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "utils/backend_status.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
@@ -49,7 +53,7 @@ cvg_duplicates_init(void)
 static MemberName *
 name_of(CvgDb *db, const CvgMemberSlot *member)
 {
-	MemberName *name = (MemberName *) cvg_db_area(&area, db) + (member - db->members);
+	MemberName *name = (MemberName *) cvg_db_area(&area, db) + (cvg_member_index(db, member));
 
 	Assert(LWLockHeldByMeInMode(&db->lock, LW_EXCLUSIVE));
 	if (strcmp(name->node_name, member->node_name) != 0)
@@ -199,9 +203,9 @@ cvg_duplicates(CvgDb *db, int *n)
 
 	*n = 0;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (int i = 0; i < db->nmembers; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
-		const MemberName *name = name_of(db, &db->members[i]);
+		const MemberName *name = name_of(db, &cvg_db_members(db)->slots[i]);
 
 		for (int k = 0; k < CVG_MAX_REFUSED; k++)
 		{

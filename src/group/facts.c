@@ -29,6 +29,9 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "peer/inbound.h"
+#include "shmem/member_slots.h"
+#include "shmem/peer_slots.h"
+#include "shmem/stamps.h"
 #include "storage/condition_variable.h"
 #include "types/types.h"
 #include "utils/memutils.h"
@@ -220,7 +223,7 @@ known_clocks(CvgDb *db, TimestampTz now, int *n)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		CvgMemberSlot *m = &db->members[i];
+		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
 		if (!cvg_member_counts(m) || m->clock_at == 0)
 			continue;

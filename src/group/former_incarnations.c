@@ -24,17 +24,20 @@
 #include "core/base/vclock.h"
 #include "group/reports.h"
 #include "guc.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/stamps.h"
 #include "utils/timestamp.h"
 
 CvgSlice
-cvg_clock_by_origin(const CvgDb *db, const int64 *values)
+cvg_clock_by_origin(const CvgOriginTable *origins, const int64 *values)
 {
 	CvgClockEntry entries[CVG_MAX_ORIGINS];
 	CvgBuf		out = cvg_new_buf();
 
-	for (int i = 0; i < db->norigins; i++)
-		entries[i] = (CvgClockEntry) {cvg_slice_cstring(db->origins[i].replica_id), values[i]};
-	if (cvg_vclock_from_entries(entries, db->norigins, &out) != CVG_OK)
+	for (int i = 0; i < origins->n; i++)
+		entries[i] = (CvgClockEntry) {cvg_slice_cstring(origins->slots[i].replica_id), values[i]};
+	if (cvg_vclock_from_entries(entries, origins->n, &out) != CVG_OK)
 		cvg_vclock_empty(&out);
 	return cvg_buf_slice(&out);
 }
@@ -50,8 +53,8 @@ find_former(CvgDb *db, CvgSlice replica_id)
 {
 	for (int i = 0; i < CVG_MAX_FORMERS; i++)
 	{
-		if (cvg_slice_eq(replica_id, cvg_slice_cstring(db->formers[i].replica_id)))
-			return &db->formers[i];
+		if (cvg_slice_eq(replica_id, cvg_slice_cstring(cvg_db_members(db)->formers[i].replica_id)))
+			return &cvg_db_members(db)->formers[i];
 	}
 	return NULL;
 }
@@ -64,11 +67,12 @@ make_former(CvgDb *db, const char *replica_id, const char *node_name, TimestampT
 
 	if (slot == NULL)
 	{
-		slot = &db->formers[0];
+		slot = &cvg_db_members(db)->formers[0];
 		for (int i = 0; i < CVG_MAX_FORMERS && is_used(slot); i++)
 		{
-			if (!is_used(&db->formers[i]) || db->formers[i].since < slot->since)
-				slot = &db->formers[i];
+			if (!is_used(&cvg_db_members(db)->formers[i]) ||
+				cvg_db_members(db)->formers[i].since < slot->since)
+				slot = &cvg_db_members(db)->formers[i];
 		}
 	}
 	memset(slot, 0, sizeof(CvgFormerSlot));
@@ -102,9 +106,10 @@ cvg_formers_acknowledged(CvgDb *db, int origin)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_FORMERS; i++)
 	{
-		CvgFormerSlot *slot = &db->formers[i];
+		CvgFormerSlot *slot = &cvg_db_members(db)->formers[i];
 
-		if (is_used(slot) && strcmp(slot->replica_id, db->origins[origin].replica_id) != 0)
+		if (is_used(slot) &&
+			strcmp(slot->replica_id, cvg_db_origins(db)->slots[origin].replica_id) != 0)
 			lowest = Min(lowest, slot->progress[origin]);
 	}
 	LWLockRelease(&db->lock);
@@ -132,9 +137,10 @@ cvg_formers_load(CvgDb *db)
 		if (find_former(db, cvg_slice_cstring(rows[i].replica_id)) != NULL)
 			continue;			/* we have heard something newer since startup */
 		slot = make_former(db, rows[i].replica_id, rows[i].node_name, rows[i].since);
-		for (int k = 0; k < db->norigins; k++)
-			slot->progress[k] = cvg_vclock_get(rows[i].progress,
-											   cvg_slice_cstring(db->origins[k].replica_id));
+		for (int k = 0; k < cvg_db_origins(db)->n; k++)
+			slot->progress[k] =
+				cvg_vclock_get(rows[i].progress,
+							   cvg_slice_cstring(cvg_db_origins(db)->slots[k].replica_id));
 	}
 	LWLockRelease(&db->lock);
 	cvg_sql_end();
@@ -150,7 +156,8 @@ cvg_formers_save(CvgDb *db)
 	int			n = 0;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (CvgFormerSlot *slot = db->formers; slot < db->formers + CVG_MAX_FORMERS; slot++)
+	for (CvgFormerSlot *slot = cvg_db_members(db)->formers;
+		 slot < cvg_db_members(db)->formers + CVG_MAX_FORMERS; slot++)
 	{
 		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(slot->node_name));
 
@@ -166,7 +173,8 @@ cvg_formers_save(CvgDb *db)
 							 hash_bytes_extended((unsigned char *) slot,
 												 offsetof(CvgFormerSlot, progress), 0));
 		rows[n++] = (CvgFormerRow) {pstrdup(slot->replica_id), pstrdup(slot->node_name),
-									cvg_clock_by_origin(db, slot->progress), slot->since};
+								   cvg_clock_by_origin(cvg_db_origins(db), slot->progress),
+								   slot->since};
 	}
 	LWLockRelease(&db->lock);
 	if (now == saved)

@@ -52,6 +52,15 @@
 #include "merge/strategies.h"
 #include "quarantine/quarantine.h"
 #include "schema_history/history.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/own_past.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
+#include "shmem/stamps.h"
 #include "storage/lmgr.h"
 #include "table/invalid_value.h"
 #include "table/relrow.h"
@@ -83,9 +92,9 @@ static void
 set_state(CvgDb *db, CvgJoinState state)
 {
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->join.state = state;
+	cvg_db_join(db)->state = state;
 	for (int n = 0; n < CVG_MAX_PEERS; n++)
-		db->peers[n].retry_at = 0;
+		cvg_db_peers(db)->slots[n].retry_at = 0;
 	LWLockRelease(&db->lock);
 	cvg_tell_all(db);
 }
@@ -108,13 +117,13 @@ begin_copying(CvgDb *db)
 	}
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
-		gone &= db->peers[i].pid == 0;
+		gone &= cvg_db_peers(db)->slots[i].pid == 0;
 	LWLockRelease(&db->lock);
 	if (!gone)
 		return;
 	cvg_download_discard();
 	cvg_sql_begin();
-	cvg_joining_begin(db->join.peer);
+	cvg_joining_begin(cvg_db_join_unlocked(db)->peer);
 	cvg_sql_end();
 	set_state(db, CVG_JOIN_COPYING);
 }
@@ -138,7 +147,7 @@ look_at_copy(CvgDb *db)
 	bool		copied;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	strlcpy(error, db->join.error, CVG_ERROR_LEN);
+	strlcpy(error, cvg_db_join(db)->error, CVG_ERROR_LEN);
 	LWLockRelease(&db->lock);
 	if (error[0] != '\0')
 	{
@@ -150,8 +159,8 @@ look_at_copy(CvgDb *db)
 	if (copied)
 	{
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		db->join.last_seq = joining.last_seq;
-		strlcpy(db->join.replica_id, joining.replica_id, CVG_NAME_LEN);
+		cvg_db_join(db)->last_seq = joining.last_seq;
+		strlcpy(cvg_db_join(db)->replica_id, joining.replica_id, CVG_NAME_LEN);
 		LWLockRelease(&db->lock);
 	}
 	cvg_sql_end();
@@ -171,11 +180,12 @@ has_source(void *arg)
 	bool		has = true;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	peer = cvg_origin_slot_by_name(db, cvg_slice_cstring(db->join.replica_id));
+	peer = cvg_origin_slot_by_name(db, cvg_slice_cstring(cvg_db_join(db)->replica_id));
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		if (db->members[i].in_use && strcmp(db->members[i].replica_id, db->join.replica_id) == 0)
-			has = (peer != NULL ? peer->seq : 0) >= db->join.last_seq;
+		if (cvg_db_members(db)->slots[i].in_use &&
+			strcmp(cvg_db_members(db)->slots[i].replica_id, cvg_db_join(db)->replica_id) == 0)
+			has = (peer != NULL ? peer->seq : 0) >= cvg_db_join(db)->last_seq;
 	}
 	LWLockRelease(&db->lock);
 	return has;
@@ -230,21 +240,23 @@ catch_up(CvgDb *db)
 	static const CvgCatchUpOps ops = {kick_members, has_source, covers_members};
 
 	if (!cvg_newcomer_catch_up(&ops, db,
-							   cvg_has_passed(db->join.greeted_at, GetCurrentTimestamp(), HEARD_MS),
-							   &db->join.kick))
+							   cvg_has_passed(cvg_db_join_unlocked(db)->greeted_at,
+											  GetCurrentTimestamp(), HEARD_MS),
+							   &cvg_db_join_unlocked(db)->kick))
 		return;
 	follow_rows();
 	end_join(db, NULL);
 	ereport(LOG,
 			(errmsg("pg_converge: node \"%s\" has joined, with " INT64_FORMAT
 					" rows of peer \"%s\"",
-					db->node_name, db->join.rows, db->join.peer)));
+					db->node_name, cvg_db_join_unlocked(db)->rows,
+					cvg_db_join_unlocked(db)->peer)));
 }
 
 bool
 cvg_join_tend(CvgDb *db)
 {
-	CvgJoinState state = db->join.state;
+	CvgJoinState state = cvg_join_state(db);
 
 	if (state == CVG_JOIN_FENCING)
 		begin_copying(db);
@@ -254,14 +266,14 @@ cvg_join_tend(CvgDb *db)
 		catch_up(db);
 
 	/* while rows are copied, the receiver wakes us */
-	return db->join.state == CVG_JOIN_FENCING || db->join.state == CVG_JOIN_CATCHING_UP;
+	return cvg_join_state(db) == CVG_JOIN_FENCING || cvg_join_state(db) == CVG_JOIN_CATCHING_UP;
 }
 
 bool
 cvg_join_blocks_peer(const CvgDb *db, const char *peer)
 {
-	return db->join.state == CVG_JOIN_FENCING ||
-		(db->join.state == CVG_JOIN_COPYING && strcmp(db->join.peer, peer) != 0);
+	return cvg_join_state(db) == CVG_JOIN_FENCING ||
+		(cvg_join_state(db) == CVG_JOIN_COPYING && strcmp(cvg_db_join(db)->peer, peer) != 0);
 }
 
 /* ----------------------------------------------------------------
@@ -275,7 +287,7 @@ cvg_join_is_due(CvgDb *db, const char *peer)
 	bool		due;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	due = db->join.state == CVG_JOIN_COPYING && strcmp(db->join.peer, peer) == 0;
+	due = cvg_join_state(db) == CVG_JOIN_COPYING && strcmp(cvg_db_join(db)->peer, peer) == 0;
 	LWLockRelease(&db->lock);
 	return due;
 }
@@ -556,12 +568,12 @@ take_rows(Taking *t, CvgReader *r, size_t len)
 	int64		rows = cvg_apply_rows(descriptor, cvg_get_bytes(r, r->len - r->pos));
 
 	LWLockAcquire(&t->db->lock, LW_EXCLUSIVE);
-	t->db->join.rows = rows;
+	cvg_db_join(t->db)->rows = rows;
 	if (t->download == NULL)
-		t->db->join.bytes += len;
+		cvg_db_join(t->db)->bytes += len;
 	if (desc != NULL)
-		snprintf(t->db->join.table_name, sizeof(t->db->join.table_name), "%.*s.%.*s",
-				 CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
+		snprintf(cvg_db_join(t->db)->table_name, sizeof(cvg_db_join(t->db)->table_name),
+				 "%.*s.%.*s", CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table));
 	LWLockRelease(&t->db->lock);
 }
 
@@ -692,9 +704,9 @@ take_progress(Taking *t)
 
 	/* it is also an error if we have entries of an origin of which the peer has none */
 	LWLockAcquire(&t->db->lock, LW_SHARED);
-	for (int i = 0; i < t->db->norigins; i++)
+	for (int i = 0; i < cvg_db_origins(t->db)->n; i++)
 	{
-		const CvgOriginSlot *slot = &t->db->origins[i];
+		const CvgOriginSlot *slot = &cvg_db_origins(t->db)->slots[i];
 
 		if (slot->id != t->db->origin && slot->seq > 0 &&
 			cvg_vclock_get(t->start.progress, cvg_slice_cstring(slot->replica_id)) == 0)
@@ -713,9 +725,9 @@ take_all(Taking *t)
 	CvgTrusted	caller;
 
 	LWLockAcquire(&t->db->lock, LW_EXCLUSIVE);
-	t->db->join.rows = 0;
+	cvg_db_join(t->db)->rows = 0;
 	if (t->download == NULL)
-		t->db->join.bytes = 0;
+		cvg_db_join(t->db)->bytes = 0;
 	LWLockRelease(&t->db->lock);
 	if (t->download == NULL)
 		ask(t->conn, false, cvg_committed_seq(t->db));
@@ -792,7 +804,7 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 											  ALLOCSET_SMALL_SIZES);
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->join.greeted_at = GetCurrentTimestamp();
+	cvg_db_join(db)->greeted_at = GetCurrentTimestamp();
 	LWLockRelease(&db->lock);
 
 	if (!cvg_conn_try_prepare(conn, "converge.snapshot", ANSWER_MS))
@@ -840,8 +852,8 @@ cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 
 	/* a node that has just learned of a lost past tries again with its next replica id */
-	if (db->join.state == CVG_JOIN_COPYING && db->claimed_seq == 0)
-		strlcpy(db->join.error, text, CVG_ERROR_LEN);
+	if (cvg_join_state(db) == CVG_JOIN_COPYING && cvg_db_past(db)->claimed_seq == 0)
+		strlcpy(cvg_db_join(db)->error, text, CVG_ERROR_LEN);
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);
 }

@@ -38,6 +38,7 @@
 #include "mb/pg_wchar.h"
 #include "peer/conninfo.h"
 #include "peer/inbound.h"
+#include "shmem/member_slots.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 #include "varlena.h"
@@ -224,19 +225,19 @@ is_true(const char *request, const char *key)
 static char *
 members_object(CvgDb *db)
 {
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(db, &nmembers);
 	StringInfoData out;
 
 	initStringInfo(&out);
-	enlargeStringInfo(&out, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 16));
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers; m++)
+	for (const CvgMemberSlot *m = members; m < members + nmembers; m++)
 	{
 		/* node names need no escapes */
-		if (m->in_use && !m->expected)
+		if (!m->expected)
 			appendStringInfo(&out, "%s\"%s\":%s", out.len > 0 ? "," : "", m->node_name,
 							 cvg_member_votes(m) ? "false" : "true");
 	}
-	LWLockRelease(&db->lock);
+	pfree(members);
 	return psprintf("{%s}", out.data);
 }
 
@@ -272,14 +273,11 @@ typedef enum Acquaintance
 static Acquaintance
 acquaintance(CvgDb *db, const char *name)
 {
-	const CvgMemberSlot *m;
-	Acquaintance result;
+	CvgMemberSlot member;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	m = cvg_member_slot(db, cvg_slice_cstring(name));
-	result = m == NULL || m->expected ? STRANGER : cvg_member_votes(m) ? MEMBER : FORGOTTEN;
-	LWLockRelease(&db->lock);
-	return result;
+	if (!cvg_member_get(db, name, &member) || member.expected)
+		return STRANGER;
+	return cvg_member_votes(&member) ? MEMBER : FORGOTTEN;
 }
 
 pg_noreturn static void
@@ -423,7 +421,8 @@ forget(CvgDb *db, const char *name, const char *request)
 
 	if (!cvg_is_incarnation(cvg_slice_cstring(replica_id), cvg_slice_cstring(name)))
 		report_invalid_request("replica_id");
-	if (cvg_intake_progress(cvg_slice_cstring(replica_id), db) < last_seq && !db->standing.witness)
+	if (cvg_intake_progress(cvg_slice_cstring(replica_id), db) < last_seq &&
+		!cvg_standing(db)->witness)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("node \"%s\" has not applied all transactions of node \"%s\"",

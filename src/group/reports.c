@@ -49,6 +49,13 @@
 #include "latency_stats.h"
 #include "log/commit_wait.h"
 #include "log/identity.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
+#include "shmem/stamps.h"
 #include "storage/condition_variable.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -67,16 +74,16 @@ make_slot(CvgDb *db, CvgSlice node_name, bool expected)
 
 	for (int i = 0; i < CVG_MAX_MEMBERS && slot == NULL; i++)
 	{
-		if (!db->members[i].in_use)
+		if (!cvg_db_members(db)->slots[i].in_use)
 		{
-			slot = &db->members[i];
-			db->nmembers = Max(db->nmembers, i + 1);
+			slot = &cvg_db_members(db)->slots[i];
+			cvg_db_members(db)->n = Max(cvg_db_members(db)->n, i + 1);
 			memset(slot, 0, sizeof(CvgMemberSlot));
 			slot->in_use = slot->expected = true;
 			cvg_id_copy(slot->node_name, node_name);
 			/* a guess, which is right for the first incarnation of a node */
 			cvg_id_copy(slot->replica_id, node_name);
-			pg_atomic_fetch_add_u64(&db->members_version, 1);
+			cvg_members_version_bump(db);
 		}
 	}
 	if (slot != NULL)
@@ -119,11 +126,9 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 
 	echoes->n = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	wants = db->asking.loud_until > at;
-	for (int i = 0; i < db->nmembers; i++)
+	wants = cvg_db_asking(db)->loud_until > at;
+	cvg_foreach_member(m, db)
 	{
-		const CvgMemberSlot *m = &db->members[i];
-
 		if (!cvg_member_counts(m))
 			continue;
 		wants |= cvg_needs_echoes(cvg_reported_lately(m->received_at), m->server_pid != 0);
@@ -131,12 +136,12 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 			add_echo(echoes, m->node_name, m->generation);
 	}
 	if (wants)
-		add_echo(echoes, db->node_name, Max(db->asking.latest, CVG_ASKS_NOTHING));
+		add_echo(echoes, db->node_name, Max(cvg_db_asking(db)->latest, CVG_ASKS_NOTHING));
 	LWLockRelease(&db->lock);
 	if (!wants)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	cvg_marks_add(&db->asking.marks, generation, at,
+	cvg_marks_add(&cvg_db_asking(db)->marks, generation, at,
 				  cvg_heartbeat_interval_ms * INT64CONST(1000) / MARKS_PER_HEARTBEAT);
 	LWLockRelease(&db->lock);
 }
@@ -159,7 +164,7 @@ join_echoes(Echoes *echoes, CvgSlice horizon)
 static bool
 take_echoes(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 {
-	int			x = member - db->members;
+	int			x = cvg_member_index(db, member);
 	CvgStamp	now[CVG_MAX_MEMBERS] = {0};	/* by the slots of their nodes */
 	CvgStamp	asks[CVG_MAX_MEMBERS];
 	uint64		pulls = 0;
@@ -170,27 +175,27 @@ take_echoes(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 		CvgMemberSlot *m = entry.id.data[0] != '~' ? NULL : cvg_member_slot(db, cvg_slice(entry.id.data + 1, entry.id.len - 1));
 
 		if (m != NULL)
-			now[m - db->members] = entry.value;
+			now[cvg_member_index(db, m)] = entry.value;
 	}
-	for (int i = 0; i < db->nmembers; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
-		asks[i] = db->members[i].in_use ? db->members[i].asks : 0;
-		pulls |= (uint64) (db->members[i].server_pid != 0) << i;
+		asks[i] = cvg_db_members(db)->slots[i].in_use ? cvg_db_members(db)->slots[i].asks : 0;
+		pulls |= (uint64) (cvg_db_members(db)->slots[i].server_pid != 0) << i;
 	}
-	news = cvg_heard_news(x, member->echoes, now, asks, pulls, db->nmembers);
+	news = cvg_heard_news(x, member->echoes, now, asks, pulls, cvg_db_members(db)->n);
 	memcpy(member->echoes, now, sizeof(now));
 	member->asks = now[x];
 	if (news.all)
-		pg_atomic_fetch_add_u64(&db->asking.told, 1);
-	for (int i = 0; i < db->nmembers; i++)
-		db->members[i].told += news.members >> i & 1;
+		pg_atomic_fetch_add_u64(&cvg_db_asking(db)->told, 1);
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
+		cvg_db_members(db)->slots[i].told += news.members >> i & 1;
 	return news.all || news.members != 0;
 }
 
 uint64
 cvg_echoes_told(CvgDb *db, const CvgMemberSlot *member)
 {
-	return pg_atomic_read_u64(&db->asking.told) + (member != NULL ? member->told : 0);
+	return pg_atomic_read_u64(&cvg_db_asking_unlocked(db)->told) + (member != NULL ? member->told : 0);
 }
 
 /* ----------------------------------------------------------------
@@ -215,9 +220,9 @@ is_known(CvgSlice origin, void *arg)
 static void
 copy_clocks(CvgDb *db, CvgMemberSlot *slot, const CvgReport *report)
 {
-	for (int i = 0; i < db->norigins; i++)
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
-		CvgSlice	id = cvg_slice_cstring(db->origins[i].replica_id);
+		CvgSlice	id = cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id);
 
 		slot->progress[i] = cvg_vclock_get(report->progress, id);
 		slot->horizon[i] = cvg_vclock_get(report->horizon, id);
@@ -256,7 +261,7 @@ known_obituaries(const CvgDb *db)
 {
 	uint64		sum = 0;
 
-	for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+	cvg_foreach_member(m, db)
 		sum += m->in_use ? cvg_obituary(cvg_slice_cstring(m->replica_id), m->flags, false) : 0;
 	return sum;
 }
@@ -297,7 +302,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		slot->last_seq = report->last_seq;
 		if ((slot->flags ^ report->flags) & CVG_REPORT_FORGOTTEN)
 		{
-			pg_atomic_fetch_add_u64(&db->members_version, 1);
+			cvg_members_version_bump(db);
 			has = PG_INT64_MAX; /* commits that wait count the members again */
 		}
 		slot->flags = report->flags;
@@ -314,7 +319,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		cvg_heard_up_to(report->horizon, cvg_slice_cstring(db->node_name), cvg_slice_cstring(db->replica_id))};
 
 		advance_horizon(db, report);
-		wake = cvg_heard_take(&slot->heard, report, reply, &db->asking.marks, progress_of(db, report->replica_id));
+		wake = cvg_heard_take(&slot->heard, report, reply, &cvg_db_asking(db)->marks, progress_of(db, report->replica_id));
 		own = cvg_own_slot(db);
 		has = own >= 0 ? slot->progress[own] : 0;
 	}
@@ -349,7 +354,7 @@ is_unheard(CvgSlice origin, int64 seq, void *arg)
 		return false;
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		CvgMemberSlot *slot = &db->members[i];
+		CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
 
 		if (slot->in_use && is_forgotten(slot) && !cvg_slice_eq(cvg_slice_cstring(slot->node_name), newcomer->name) &&
 			cvg_is_incarnation(origin, cvg_slice_cstring(slot->node_name)))
@@ -444,13 +449,21 @@ cvg_member_keep_past(CvgSlice *kept, CvgSlice past)
  * ----------------------------------------------------------------
  */
 
+/* See copy_members(). */
+typedef struct GroupCopy
+{
+	CvgOriginTable origins;
+	CvgPeerSlot peers[CVG_MAX_PEERS];
+	CvgMemberSlot members[CVG_MAX_MEMBERS];
+} GroupCopy;
+
 /* May our receiver still apply what comes from the node?  Under db->lock. */
 static bool
-takes_from(CvgDb *db, const CvgMemberSlot *slot)
+takes_from(const CvgPeerSlot *peers, const CvgMemberSlot *slot)
 {
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		if (db->peers[i].admitted && strcmp(db->peers[i].name, slot->node_name) == 0)
+		if (peers[i].admitted && strcmp(peers[i].name, slot->node_name) == 0)
 			return true;
 	}
 	return false;
@@ -468,10 +481,10 @@ own_report(CvgDb *db, CvgReport *report)
 	report->generation = cvg_stamp_draw(db);
 	own_echoes(db, report->generation, at, &echoes);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *slot = db->members; slot < db->members + db->nmembers; slot++)
+	for (const CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + cvg_db_members(db)->n; slot++)
 	{
 		if (slot->in_use)
-			report->obituaries += cvg_obituary(cvg_slice_cstring(slot->replica_id), slot->flags, takes_from(db, slot));
+			report->obituaries += cvg_obituary(cvg_slice_cstring(slot->replica_id), slot->flags, takes_from(cvg_db_peers(db)->slots, slot));
 	}
 	LWLockRelease(&db->lock);
 	report->horizon = join_echoes(&echoes, cvg_horizon_clock(db, &report->last_seq));
@@ -479,10 +492,10 @@ own_report(CvgDb *db, CvgReport *report)
 
 	/* the clocks were read before the positions, which cover them */
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	lsn = db->last_commit_lsn;
+	lsn = cvg_db_commits(db)->last_commit_lsn;
 	LWLockRelease(&db->commit_lock);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	lsn = Max(lsn, db->apply_lsn);
+	lsn = Max(lsn, cvg_db_origins(db)->apply_lsn);
 	report->node_name = cvg_slice_cstring(pstrdup(db->node_name));
 	report->replica_id = cvg_slice_cstring(pstrdup(db->replica_id));
 	LWLockRelease(&db->lock);
@@ -521,14 +534,14 @@ cvg_member_own_greeting(CvgDb *db)
 
 /* A member's report, from a copy of its slot. */
 static void
-report_of(CvgDb *db, const CvgMemberSlot *slot, CvgReport *report)
+report_of(const GroupCopy *copy, const CvgMemberSlot *slot, CvgReport *report)
 {
 	report->node_name = cvg_slice_cstring(pstrdup(slot->node_name));
 	report->replica_id = cvg_slice_cstring(pstrdup(slot->replica_id));
 	report->generation = slot->generation;
 	report->last_seq = slot->last_seq;
-	report->progress = cvg_clock_by_origin(db, slot->progress);
-	report->horizon = cvg_clock_by_origin(db, slot->horizon);
+	report->progress = cvg_clock_by_origin(&copy->origins, slot->progress);
+	report->horizon = cvg_clock_by_origin(&copy->origins, slot->horizon);
 	report->obituaries = slot->obituaries;
 	report->flags = slot->flags;
 }
@@ -539,29 +552,27 @@ StaticAssertDecl(CVG_MAX_MEMBERS <= 64, "a set of members has one bit for each s
  * A private copy of these members and of the origins, so that nothing that may fail is done under the
  * lock. The rest of the struct is large, and is left unset.
  */
-static CvgDb *
+static GroupCopy *
 copy_members(CvgDb *db, uint64 members)
 {
-	CvgDb	   *copy = palloc(sizeof(CvgDb));
+	GroupCopy  *copy = palloc(sizeof(GroupCopy));
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	copy->norigins = db->norigins;
-	copy->nmembers = db->nmembers;
-	memcpy(copy->origins, db->origins, sizeof(CvgOriginSlot) * db->norigins);
+	copy->origins.n = cvg_db_origins(db)->n;
+	memcpy(copy->origins.slots, cvg_db_origins(db)->slots, sizeof(CvgOriginSlot) * cvg_db_origins(db)->n);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		copy->peers[i].admitted = db->peers[i].admitted;
-		strlcpy(copy->peers[i].name, db->peers[i].name, CVG_NAME_LEN);
+		copy->peers[i].admitted = cvg_db_peers(db)->slots[i].admitted;
+		strlcpy(copy->peers[i].name, cvg_db_peers(db)->slots[i].name, CVG_NAME_LEN);
 	}
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		copy->members[i].in_use = db->members[i].in_use && (members >> i & 1) != 0;
+		copy->members[i].in_use = cvg_db_members(db)->slots[i].in_use && (members >> i & 1) != 0;
 		if (copy->members[i].in_use)
-			cvg_member_copy(&copy->members[i], &db->members[i], db->norigins);
+			cvg_member_copy(&copy->members[i], &cvg_db_members(db)->slots[i], cvg_db_origins(db)->n);
 		else
-			strlcpy(copy->members[i].node_name, db->members[i].node_name, CVG_NAME_LEN);
+			strlcpy(copy->members[i].node_name, cvg_db_members(db)->slots[i].node_name, CVG_NAME_LEN);
 	}
-	strlcpy(copy->node_name, db->node_name, CVG_NAME_LEN);
 	LWLockRelease(&db->lock);
 	return copy;
 }
@@ -573,9 +584,9 @@ find_news(CvgDb *db, const char *to, const CvgPassedOn *passed)
 	uint64		news = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->nmembers; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
-		const CvgMemberSlot *slot = &db->members[i];
+		const CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
 
 		/* one that never reported is passed on too: it is a member */
 		if (slot->in_use && !slot->expected && slot->generation >= passed->generation[i] &&
@@ -594,7 +605,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 	uint64		told;
 	Echoes		echoes;
 	uint64		news;
-	CvgDb	   *copy;
+	GroupCopy  *copy;
 	int			n = 1;
 
 	/* read this before the reports that it is about */
@@ -603,7 +614,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 	LWLockRelease(&db->lock);
 	own_report(db, &reports[0]);
 	*nreports = n;
-	if (db->standing.witness || (!cvg_has_passed(passed->at, now, PASS_ON_MS) && told == passed->told))
+	if (cvg_standing(db)->witness || (!cvg_has_passed(passed->at, now, PASS_ON_MS) && told == passed->told))
 		return reports;
 	passed->at = now;
 	passed->told = told;
@@ -660,7 +671,7 @@ load_member(CvgDb *db, const CvgMemberRow *row)
 		strcmp(slot->replica_id, row->replica_id) == 0)
 	{
 		slot->flags |= CVG_REPORT_FORGOTTEN;
-		pg_atomic_fetch_add_u64(&db->members_version, 1);
+		cvg_members_version_bump(db);
 		slot->generation = Max(generation, slot->generation + 1);
 	}
 	LWLockRelease(&db->lock);
@@ -673,10 +684,10 @@ cvg_members_mark_witnesses(CvgDb *db)
 	bool		changed = false;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->standing.witness = false;
+	cvg_standing(db)->witness = false;
 	foreach_ptr(char, name, witnesses)
-		db->standing.witness |= strcmp(name, db->node_name) == 0;
-	for (CvgMemberSlot *slot = db->members; slot < db->members + db->nmembers; slot++)
+		cvg_standing(db)->witness |= strcmp(name, db->node_name) == 0;
+	for (CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + cvg_db_members(db)->n; slot++)
 	{
 		bool		witness = false;
 
@@ -686,7 +697,7 @@ cvg_members_mark_witnesses(CvgDb *db)
 		slot->witness = witness;
 	}
 	if (changed)
-		pg_atomic_fetch_add_u64(&db->members_version, 1);
+		cvg_members_version_bump(db);
 	LWLockRelease(&db->lock);
 	if (changed)
 		cvg_reach_tell(db, PG_INT64_MAX);
@@ -705,12 +716,12 @@ cvg_members_load(CvgDb *db)
 
 	/* drop the expected members that are no longer configured as peers */
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (CvgMemberSlot *slot = db->members; slot < db->members + CVG_MAX_MEMBERS; slot++)
+	for (CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + CVG_MAX_MEMBERS; slot++)
 	{
 		if (!slot->in_use || !slot->expected || cvg_peer_slot(db, slot->node_name) != NULL)
 			continue;
 		memset(slot, 0, sizeof(CvgMemberSlot));
-		pg_atomic_fetch_add_u64(&db->members_version, 1);
+		cvg_members_version_bump(db);
 	}
 	LWLockRelease(&db->lock);
 	cvg_reach_tell(db, PG_INT64_MAX);	/* fewer may be enough now */
@@ -724,7 +735,7 @@ rows_to_save(CvgDb *db, CvgMemberRow *rows, int *nrows)
 	int			n = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *slot = db->members; slot < db->members + CVG_MAX_MEMBERS; slot++)
+	for (const CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + CVG_MAX_MEMBERS; slot++)
 	{
 		if (!slot->in_use || slot->expected)
 			continue;
@@ -783,7 +794,7 @@ CvgMember *
 cvg_members_known(CvgDb *db, int *nmembers)
 {
 	CvgMember  *members = palloc0(sizeof(CvgMember) * CVG_MAX_MEMBERS);
-	CvgDb	   *copy = copy_members(db, PG_UINT64_MAX);
+	GroupCopy  *copy = copy_members(db, PG_UINT64_MAX);
 	int			n = 0;
 
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
@@ -793,7 +804,7 @@ cvg_members_known(CvgDb *db, int *nmembers)
 		if (!slot->in_use || (slot->witness && !is_forgotten(slot)))
 			continue;
 		report_of(copy, slot, &members[n].report);
-		members[n++].taking = takes_from(copy, slot);
+		members[n++].taking = takes_from(copy->peers, slot);
 	}
 	pfree(copy);
 	*nmembers = n;
@@ -807,16 +818,16 @@ cvg_covers_members(CvgDb *db, uint64 kick)
 	bool		all = true;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->norigins; i++)
-		applied[i] = db->origins[i].id == db->origin ? PG_INT64_MAX : db->origins[i].seq;
-	for (int i = 0; i < db->nmembers && all; i++)
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		applied[i] = cvg_db_origins(db)->slots[i].id == db->origin ? PG_INT64_MAX : cvg_db_origins(db)->slots[i].seq;
+	for (int i = 0; i < cvg_db_members(db)->n && all; i++)
 	{
-		const CvgMemberSlot *m = &db->members[i];
+		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 		const CvgPeerSlot *peer = m->in_use ? cvg_peer_slot(db, m->node_name) : NULL;
 		bool		in_touch = m->server_pid != 0 || (peer != NULL && peer->state == CVG_PEER_STREAMING);
 
 		all = !m->in_use || m->witness ||
-			cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, db->norigins);
+			cvg_member_is_covered(&(CvgReported) {&m->heard, m->flags, m->progress}, in_touch, kick, applied, cvg_db_origins(db)->n);
 	}
 	LWLockRelease(&db->lock);
 	return all;

@@ -16,11 +16,14 @@
 #include "log/former_identity.h"
 #include "peer/conn.h"
 #include "shmem.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/peer_slots.h"
 
 /* ---- reports.c ---- */
 
 /*
- * Take in a report, direct or passed on.  fresh_kick is a value of db->kick that the report is known to be
+ * Take in a report, direct or passed on.  fresh_kick is a value of cvg_kicks() that the report is known to be
  * younger than, or 0.  sent_at is when we sent the message that it answers, or 0 if it was passed on.
  */
 extern void cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick,
@@ -113,8 +116,8 @@ extern int64 cvg_formers_acknowledged(CvgDb *db, int origin);
 extern void cvg_formers_load(CvgDb *db);
 extern void cvg_formers_save(CvgDb *db);
 
-/* A clock from an array that is indexed like db->origins; palloc'ed.  Under db->lock, or of a copy. */
-extern CvgSlice cvg_clock_by_origin(const CvgDb *db, const int64 *values);
+/* A clock from an array that is indexed like the origins; palloc'ed.  Under db->lock, or of a copy. */
+extern CvgSlice cvg_clock_by_origin(const CvgOriginTable *origins, const int64 *values);
 
 /* ---- retired_replicas.c ---- */
 

@@ -19,6 +19,9 @@
 #include "group/reports.h"
 #include "guc.h"
 #include "peer/conn.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
 
 #define ANSWER_MS	3000
 
@@ -29,7 +32,7 @@ is_former(CvgDb *db, const char *replica_id)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_FORMERS && !found; i++)
-		found = strcmp(db->formers[i].replica_id, replica_id) == 0;
+		found = strcmp(cvg_db_members(db)->formers[i].replica_id, replica_id) == 0;
 	LWLockRelease(&db->lock);
 	return found;
 }
@@ -48,7 +51,7 @@ may_be_new(CvgDb *db, CvgSlice id, uint64 kick)
 	origin = cvg_origin_slot_by_name(db, id);
 	if (origin == NULL || (origin->seq == 0 && origin->horizon == 0))
 	{
-		for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+		cvg_foreach_member(m, db)
 			unasked |= cvg_member_counts(m) && m->heard.kick < kick &&
 				strcmp(m->node_name, db->node_name) != 0 &&
 				cvg_is_incarnation(id, cvg_slice_cstring(m->node_name));

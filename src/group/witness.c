@@ -19,6 +19,9 @@
 #include "group/reports.h"
 #include "group/witness.h"
 #include "guc.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/peer_slots.h"
 #include "utils/memutils.h"
 #include "wait_event.h"
 

@@ -12,6 +12,7 @@
 
 #include "peer/conn.h"
 #include "shmem.h"
+#include "shmem/peer_slots.h"
 
 /*
  * For a witness's receiver, outside a transaction, in place of a request for changes: check that

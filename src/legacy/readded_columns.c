@@ -47,6 +47,9 @@
 #include "log/attach.h"
 #include "schema_history/first_value.h"
 #include "schema_history/table_notes.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/stamps.h"
 #include "table/relcache.h"
 #include "table/relrow.h"
 #include "table/restamp.h"
@@ -380,10 +383,8 @@ note_members(Oid relid, const char *column, CvgStamp stamp)
 	List	   *members = NIL;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	cvg_foreach_member(m, db)
 	{
-		const CvgMemberSlot *m = &db->members[i];
-
 		if (m->in_use && m->replica_id[0] != '\0' && strcmp(m->replica_id, db->replica_id) != 0)
 			members = lappend(members, pstrdup(m->replica_id));
 	}
@@ -417,7 +418,7 @@ had_applied(CvgDb *db, CvgSlice replica, CvgStamp stamp, int64 seq)
 	self = cvg_own_slot(db);
 	for (int i = 0; i < CVG_MAX_MEMBERS && self >= 0 && !result; i++)
 	{
-		const CvgMemberSlot *m = &db->members[i];
+		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
 		result = m->in_use && cvg_slice_eq(cvg_slice_cstring(m->replica_id), replica) &&
 			m->horizon[self] >= stamp && m->last_seq < seq;

@@ -12,6 +12,9 @@
 #include "compat.h"
 
 #include "log/acks.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_past.h"
 
 /* A session's last write can be followed through this many new replica ids. */
 #define MAX_RENEWALS	4
@@ -92,5 +95,6 @@ cvg_acks_member_has(CvgDb *db, const CvgMemberSlot *member, int32 origin, int64 
 		verified = Max(verified, own->verified);
 	slot = cvg_origin_slot(db, origin);
 	return slot != NULL &&
-		cvg_has_acknowledged(seq, member->progress[slot - db->origins], verified, db->claimed_seq);
+		cvg_has_acknowledged(seq, member->progress[cvg_origin_index(db, slot)], verified,
+							 cvg_db_past(db)->claimed_seq);
 }

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "shmem.h"
+#include "shmem/member_slots.h"
 
 /* Request the shared memory; called while the library is preloaded. */
 extern void cvg_acks_init(void);

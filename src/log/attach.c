@@ -18,6 +18,8 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
+#include "shmem/manager_state.h"
+#include "shmem/own_past.h"
 #include "storage/condition_variable.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
@@ -69,7 +71,7 @@ wait_until_ready(CvgDb *db)
 
 	check_committed();
 	cvg_wake_launcher();
-	while (!cvg_db_is_current(db) && left > 0 && !db->out_of_ids)
+	while (!cvg_db_is_current(db) && left > 0 && !cvg_db_past_unlocked(db)->out_of_ids)
 	{
 		/* if the slot is that of a dropped extension, have its manager notice and release it */
 		if (db->ready)
@@ -82,7 +84,7 @@ wait_until_ready(CvgDb *db)
 		db = cvg_db_acquire(MyDatabaseId);
 		left = cvg_left_ms(deadline, GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);
 	}
-	if (!cvg_db_is_current(db) && db->out_of_ids)
+	if (!cvg_db_is_current(db) && cvg_db_past_unlocked(db)->out_of_ids)
 		cvg_report_out_of_ids();
 	if (!cvg_db_is_current(db))
 		report_no_manager("made the node's identity");
@@ -123,17 +125,17 @@ cvg_await_members(CvgDb *db)
 	TimestampTz deadline;
 	long		left = ATTACH_TIMEOUT_MS;
 
-	if (likely(db->members_read))
+	if (likely(cvg_members_are_read(db)))
 		return;
 	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);
 	cvg_wake_launcher();
 	ConditionVariablePrepareToSleep(&db->changed);
-	while (!db->members_read && left > 0)
+	while (!cvg_members_are_read(db) && left > 0)
 	{
 		ConditionVariableTimedSleep(&db->changed, Min(left, 1000), cvg_wait_event(CVG_WAIT_ATTACH));
 		left = cvg_left_ms(deadline, GetCurrentTimestamp(), ATTACH_TIMEOUT_MS);
 	}
 	ConditionVariableCancelSleep();
-	if (!db->members_read)
+	if (!cvg_members_are_read(db))
 		report_no_manager("read which other nodes there are");
 }

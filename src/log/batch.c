@@ -25,6 +25,7 @@
 #include "catalog/log_tables.h"
 #include "catalog/versions.h"
 #include "log/batch.h"
+#include "shmem/own_commits.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "varlena.h"
@@ -122,7 +123,7 @@ cvg_log_add(CvgDb *db, int32 origin, int64 seq, int64 prev_seq, CvgStamp stamp, 
 	}
 	if (waiting.n == 0)
 	{
-		waiting.rel = cvg_log_open(db->log_segment, false, RowExclusiveLock);
+		waiting.rel = cvg_log_open(cvg_current_segment(db), false, RowExclusiveLock);
 		waiting.bytes = 0;
 	}
 	entry = &waiting.entries[waiting.n];

@@ -31,6 +31,7 @@
 #include "core/gossip/horizon.h"
 #include "log/changelog.h"
 #include "log/ownlog.h"
+#include "shmem/own_commits.h"
 #include "storage/bufmgr.h"
 #include "utils/fmgroids.h"
 #include "utils/rel.h"
@@ -60,7 +61,7 @@ void
 cvg_log_insert(CvgDb *db, int32 origin, int64 seq, int part, int64 prev_seq,
 			   CvgStamp stamp, int64 spill, CvgSlice body)
 {
-	Relation	rel = cvg_log_open(db->log_segment, false, RowExclusiveLock);
+	Relation	rel = cvg_log_open(cvg_current_segment(db), false, RowExclusiveLock);
 	HeapTuple	tuple = cvg_log_form_tuple(rel, origin, seq, part, prev_seq, stamp, spill, body);
 
 	cvg_meta_insert_tuple(rel, tuple);
@@ -336,7 +337,7 @@ cvg_log_own_watermark(CvgDb *db)
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	cvg_horizon_begin(&horizon, 0);
-	lsn = db->last_commit_lsn;
+	lsn = cvg_db_commits(db)->last_commit_lsn;
 	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
@@ -344,7 +345,7 @@ cvg_log_own_watermark(CvgDb *db)
 		if (pg_atomic_read_u64(&slot->first_stamp) != 0 && slot->db == dbno)
 			cvg_horizon_add(&horizon, 0, slot->seq);
 	}
-	watermark = cvg_horizon_watermark(&horizon, db->last_seq);
+	watermark = cvg_horizon_watermark(&horizon, cvg_db_commits(db)->last_seq);
 	LWLockRelease(&db->commit_lock);
 
 	if (!XLogRecPtrIsInvalid(lsn) && !RecoveryInProgress())

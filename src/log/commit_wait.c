@@ -29,6 +29,7 @@
 #include "log/attach.h"
 #include "log/commit_wait.h"
 #include "port/pg_bitutils.h"
+#include "shmem/member_slots.h"
 #include "storage/condition_variable.h"
 #include "tcop/tcopprot.h"
 #include "utils/resowner.h"
@@ -39,6 +40,16 @@
 #define NAMES_LEN	1024
 
 CvgLastWrite cvg_last_write;
+
+typedef struct CommitWaits
+{
+	pg_atomic_uint32 waiting;	/* commits that wait for other nodes; never reset */
+	CvgAdaptive adaptive;		/* under CvgDb.lock */
+} CommitWaits;
+
+static CvgDbArea area = {
+	"pg_converge commit waits", sizeof(CommitWaits), offsetof(CommitWaits, adaptive)
+};
 
 static CvgDb *due = NULL;		/* cvg_last_write is to be waited for */
 
@@ -78,6 +89,37 @@ typedef enum Outcome
 	ABANDONED					/* there is no server any more */
 } Outcome;
 
+static inline pg_atomic_uint32 *
+waiting_of(CvgDb *db)
+{
+	return &((CommitWaits *) cvg_db_area(&area, db))->waiting;
+}
+
+/* The caller holds CvgDb.lock. */
+static CvgAdaptive *
+adaptive_of(CvgDb *db)
+{
+	Assert(LWLockHeldByMe(&db->lock));
+	return &((CommitWaits *) cvg_db_area(&area, db))->adaptive;
+}
+
+bool
+cvg_commits_wait(CvgDb *db)
+{
+	return pg_atomic_read_u32(waiting_of(db)) != 0;
+}
+
+CvgAdaptive
+cvg_adaptive_get(CvgDb *db)
+{
+	CvgAdaptive copy;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	copy = *adaptive_of(db);
+	LWLockRelease(&db->lock);
+	return copy;
+}
+
 /* ----------------------------------------------------------------
  *		Counting nodes
  * ----------------------------------------------------------------
@@ -92,10 +134,8 @@ cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 	if (members != NULL)
 		members[n] = NULL;
 	voters[n++] = (CvgVoter) {cvg_topology_datacenter(&cvg_topology, db->node_name), true};
-	for (int i = 0; i < db->nmembers; i++)
+	cvg_foreach_member(m, db)
 	{
-		const CvgMemberSlot *m = &db->members[i];
-
 		if (!cvg_member_counts(m))
 			continue;
 		if (members != NULL)
@@ -153,7 +193,7 @@ cvg_owners_reached(CvgDb *db, CvgLevel level, const CvgOwners *owners, const Cvg
 
 	for (int i = 0; i < nvoters; i++)
 	{
-		int			member = members[i] == NULL ? CVG_SELF : (int) (members[i] - db->members);
+		int			member = members[i] == NULL ? CVG_SELF : cvg_member_index(db, members[i]);
 
 		for (int k = 0; k < owners->n; k++)
 		{
@@ -222,7 +262,7 @@ cvg_reach_tell(CvgDb *db, int64 progress)
 {
 	int			dbno = db - cvg_shared->db;
 
-	if (pg_atomic_read_u32(&db->waiting) == 0)
+	if (!cvg_commits_wait(db))
 		return;
 	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
@@ -363,7 +403,7 @@ cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us)
 	stats->timeouts += !reached;
 	cvg_histogram_add(&stats->waits, us);
 	if (asked == CVG_LEVEL_ADAPTIVE)
-		change = cvg_adaptive_add(&db->adaptive, us, !reached, GetCurrentTimestamp());
+		change = cvg_adaptive_add(adaptive_of(db), us, !reached, GetCurrentTimestamp());
 	LWLockRelease(&db->lock);
 	if (change == CVG_ADAPTIVE_BACK)
 		ereport(LOG, (errmsg("consistency level \"adaptive\" is \"quorum\" again")));
@@ -384,7 +424,7 @@ cvg_level_now(CvgDb *db, CvgLevel asked, bool commit)
 	if (asked != CVG_LEVEL_ADAPTIVE)
 		return asked;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	waits = cvg_adaptive_waits(&db->adaptive);
+	waits = cvg_adaptive_waits(adaptive_of(db));
 	if (!waits && commit)
 		cvg_figures(db)->levels[asked].commits++;
 	else if (!waits)
@@ -412,7 +452,7 @@ await_members(CvgDb *db)
 	slot->wait_latch = MyLatch;
 	pg_write_barrier();
 	pg_atomic_write_u64(&slot->wait_seq, (uint64) cvg_last_write.seq);
-	if (pg_atomic_fetch_add_u32(&db->waiting, 1) == 0)
+	if (pg_atomic_fetch_add_u32(waiting_of(db), 1) == 0)
 	{
 		ConditionVariableBroadcast(&db->hurry);
 		ConditionVariableBroadcast(&db->news);	/* backends that stream answers end their request */
@@ -420,7 +460,7 @@ await_members(CvgDb *db)
 	outcome = wait_for_members(db, level,
 							   TimestampTzPlusMilliseconds(start, cvg_consistency_timeout_ms),
 							   &missed);
-	pg_atomic_fetch_sub_u32(&db->waiting, 1);
+	pg_atomic_fetch_sub_u32(waiting_of(db), 1);
 	pg_atomic_write_u64(&slot->wait_seq, 0);
 
 	cvg_level_count(db, cvg_last_write.asked, true, outcome == REACHED,
@@ -446,6 +486,7 @@ reach_release_callback(ResourceReleasePhase phase, bool isCommit, bool isTopLeve
 void
 cvg_reach_init(void)
 {
+	cvg_db_area_add(&area);
 	cvg_acks_init();
 	RegisterResourceReleaseCallback(reach_release_callback, NULL);
 }

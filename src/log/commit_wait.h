@@ -13,13 +13,14 @@
 #include "core/gossip/quorum.h"
 #include "core/gossip/ring.h"
 #include "shmem.h"
+#include "shmem/member_slots.h"
 
 #define CVG_SELF	(-1)		/* this node, which has no slot among the members */
 
 typedef struct CvgOwners
 {
 	int			n;
-	int			members[CVG_MAX_MEMBERS + 1];	/* indexes in CvgDb.members, or CVG_SELF */
+	int			members[CVG_MAX_MEMBERS + 1];	/* indexes in CvgMemberTable, or CVG_SELF */
 } CvgOwners;
 
 /* ---- key_owners.c ---- */
@@ -46,6 +47,12 @@ extern CvgLastWrite cvg_last_write;
 extern bool cvg_last_write_reached(CvgDb *db);
 
 extern void cvg_reach_init(void);
+
+/* Does a commit wait for other nodes?  Meanwhile nothing pauses.  Needs no lock. */
+extern bool cvg_commits_wait(CvgDb *db);
+
+/* The state of level "adaptive".  Takes CvgDb.lock. */
+extern CvgAdaptive cvg_adaptive_get(CvgDb *db);
 
 /* ---- for xactlog.c ---- */
 

@@ -27,6 +27,8 @@
 #include "guc.h"
 #include "log/changelog.h"
 #include "log/former_identity.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"

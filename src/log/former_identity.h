@@ -12,6 +12,7 @@
 
 #include "catalog/node.h"
 #include "core/gossip/incarnation.h"
+#include "shmem/origin_slots.h"
 
 /* The incarnation that ends. */
 typedef struct CvgPast

@@ -63,6 +63,13 @@
 #include "log/acks.h"
 #include "log/changelog.h"
 #include "log/identity.h"
+#include "log/ownlog.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/own_past.h"
+#include "shmem/stamps.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
@@ -257,8 +264,8 @@ publish_origins(CvgDb *db, const Loaded *l)
 			slot = cvg_origin_slot_by_name(db, cvg_slice_cstring(l->origins[i].replica_id));
 		if (slot == NULL)
 		{
-			Assert(db->norigins < CVG_MAX_ORIGINS);
-			slot = &db->origins[db->norigins++];
+			Assert(cvg_db_origins(db)->n < CVG_MAX_ORIGINS);
+			slot = &cvg_db_origins(db)->slots[cvg_db_origins(db)->n++];
 		}
 		*slot = l->origins[i];
 	}
@@ -272,33 +279,33 @@ publish(CvgDb *db, const Loaded *l)
 
 	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (!db->ready && !db->renewing && db->dboid == MyDatabaseId)
+	if (!db->ready && !cvg_db_past(db)->renewing && db->dboid == MyDatabaseId)
 	{
 		publish_origins(db, l);
-		for (int i = 0; i < db->norigins; i++)
-			db->stable[i] = cvg_vclock_get(l->node.stable, cvg_slice_cstring(db->origins[i].replica_id));
+		for (int i = 0; i < cvg_db_origins(db)->n; i++)
+			cvg_db_origins(db)->stable[i] = cvg_vclock_get(l->node.stable, cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id));
 		strlcpy(db->replica_id, l->node.replica_id, CVG_NAME_LEN);
 		strlcpy(db->node_name, l->node.node_name, CVG_NAME_LEN);
 		db->origin = l->node.origin;
 		db->node_table = l->node_table;
 		db->boot_id = l->boot_id;
-		db->boot_seq = l->last_seq;
-		db->log_segment = l->node.log_segment;
-		db->last_seq = db->last_committed_seq = l->last_seq;
-		db->own_segment = -1;
-		db->claimed_seq = 0;
-		db->confirmed_seq = l->confirmed_seq;
-		pg_atomic_write_u64(&db->stamp_ceiling, (uint64) l->node.stamp_ceiling);
+		cvg_db_past(db)->boot_seq = l->last_seq;
+		cvg_current_segment_set(db, l->node.log_segment);
+		cvg_db_commits(db)->last_seq = cvg_db_commits(db)->last_committed_seq = l->last_seq;
+		cvg_ownlog_forget_segment(db);
+		cvg_db_past(db)->claimed_seq = 0;
+		cvg_db_past(db)->confirmed_seq = l->confirmed_seq;
+		cvg_stamp_ceiling_set(db, l->node.stamp_ceiling);
 		cvg_stamp_observe(db, l->hlc + l->boot_id % START_SPREAD_US);
 		/* what the log has of these may be from another incarnation */
-		db->deps_logged = db->stable_logged = 0;
+		cvg_db_commits(db)->deps_logged = cvg_db_commits(db)->stable_logged = 0;
 		/* sessions that see "ready" must also see that they may not write */
-		if (db->join.state == CVG_JOIN_NONE && l->join.state != CVG_JOIN_NONE)
-			db->join = l->join;
-		pg_atomic_fetch_add_u64(&db->progress_version, 1);
-		pg_atomic_fetch_add_u64(&db->stable_version, 1);
+		if (cvg_join_state(db) == CVG_JOIN_NONE && l->join.state != CVG_JOIN_NONE)
+			*cvg_db_join(db) = l->join;
+		cvg_progress_version_bump(db);
+		cvg_stable_version_bump(db);
 		db->ready = true;
-		db->out_of_ids = false;
+		cvg_db_past(db)->out_of_ids = false;
 	}
 	ready = db->ready;
 	LWLockRelease(&db->lock);
@@ -341,7 +348,7 @@ cvg_identity_load(CvgDb *db)
 				 errhint("A standby starts to take part when it is promoted.")));
 	if (is_loaded(db))
 		return true;
-	if (db->renewing)
+	if (cvg_db_past_unlocked(db)->renewing)
 		return false;
 
 	mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge identity",
@@ -478,14 +485,14 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	CvgPast		past = {0};
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	past.boot_seq = db->boot_seq;
-	past.confirmed_seq = db->confirmed_seq;
-	past.claimed_seq = db->ready ? db->claimed_seq : 0;
+	past.boot_seq = cvg_db_past(db)->boot_seq;
+	past.confirmed_seq = cvg_db_past(db)->confirmed_seq;
+	past.claimed_seq = db->ready ? cvg_db_past(db)->claimed_seq : 0;
 	LWLockRelease(&db->lock);
 
 	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->renewing = true;
+	cvg_db_past(db)->renewing = true;
 	db->ready = false;
 	LWLockRelease(&db->lock);
 	LWLockRelease(&db->commit_lock);
@@ -501,7 +508,7 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	PG_FINALLY();
 	{
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		db->renewing = false;
+		cvg_db_past(db)->renewing = false;
 		LWLockRelease(&db->lock);
 	}
 	PG_END_TRY();
@@ -528,8 +535,8 @@ ceiling_lead_us(CvgDb *db)
 void
 cvg_identity_extend_ceiling(CvgDb *db)
 {
-	CvgStamp	last = (CvgStamp) pg_atomic_read_u64(&db->hlc);
-	CvgStamp	ceiling = (CvgStamp) pg_atomic_read_u64(&db->stamp_ceiling);
+	CvgStamp	last = cvg_last_stamp(db);
+	CvgStamp	ceiling = cvg_stamp_ceiling(db);
 	TimestampTz now = cvg_believed_time(db);
 	int64		confirmed;
 
@@ -537,14 +544,14 @@ cvg_identity_extend_ceiling(CvgDb *db)
 		return;
 	ceiling = cvg_next_ceiling(last, now, ceiling_lead_us(db));
 	LWLockAcquire(&db->lock, LW_SHARED);
-	confirmed = db->confirmed_seq;
+	confirmed = cvg_db_past(db)->confirmed_seq;
 	LWLockRelease(&db->lock);
 	cvg_sql_begin();
 	cvg_node_write_ceiling(ceiling, confirmed);
 	cvg_sql_end();
 
 	/* only what is durable may be told */
-	pg_atomic_write_u64(&db->stamp_ceiling, (uint64) ceiling);
+	cvg_stamp_ceiling_set(db, ceiling);
 }
 
 bool
@@ -556,10 +563,10 @@ cvg_note_claim(CvgDb *db, CvgSlice progress, int64 *claimed)
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->ready)
 	{
-		db->claimed_seq = cvg_past_claim(cvg_vclock_get(progress, cvg_slice_cstring(db->replica_id)), last_seq, db->claimed_seq);
-		result = db->claimed_seq != 0;
+		cvg_db_past(db)->claimed_seq = cvg_past_claim(cvg_vclock_get(progress, cvg_slice_cstring(db->replica_id)), last_seq, cvg_db_past(db)->claimed_seq);
+		result = cvg_db_past(db)->claimed_seq != 0;
 	}
-	*claimed = db->claimed_seq;
+	*claimed = cvg_db_past(db)->claimed_seq;
 	LWLockRelease(&db->lock);
 	if (result)
 		cvg_wake_manager(db);
@@ -569,15 +576,7 @@ cvg_note_claim(CvgDb *db, CvgSlice progress, int64 *claimed)
 int64
 cvg_intake_progress(CvgSlice origin, void *db)
 {
-	CvgDb	   *d = db;
-	CvgOriginSlot *slot;
-	int64		seq;
-
-	LWLockAcquire(&d->lock, LW_SHARED);
-	slot = cvg_origin_slot_by_name(d, origin);
-	seq = slot != NULL ? slot->seq : 0;
-	LWLockRelease(&d->lock);
-	return seq;
+	return cvg_origin_get_by_name(db, origin).seq;
 }
 
 /* ----------------------------------------------------------------

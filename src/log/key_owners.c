@@ -13,6 +13,7 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "log/commit_wait.h"
+#include "shmem/member_slots.h"
 
 #define MAX_NODES	(CVG_MAX_MEMBERS + 1)
 
@@ -55,7 +56,7 @@ cvg_ring(CvgDb *db)
 	int			n = 0;
 
 	cvg_await_members(db);
-	version = pg_atomic_read_u64(&db->members_version);
+	version = cvg_members_version(db);
 	if (known != NULL && known->db == db && known->members_version == version &&
 		known->topology_version == cvg_topology_version)
 		return &known->ring;
@@ -66,8 +67,8 @@ cvg_ring(CvgDb *db)
 	add_node(n++, db->node_name, CVG_SELF);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		if (cvg_member_counts(&db->members[i]))
-			add_node(n++, db->members[i].node_name, i);
+		if (cvg_member_counts(&cvg_db_members(db)->slots[i]))
+			add_node(n++, cvg_db_members(db)->slots[i].node_name, i);
 	}
 	LWLockRelease(&db->lock);
 	cvg_ring_make(&known->ring, known->nodes, n, known->points);

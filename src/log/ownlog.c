@@ -53,10 +53,43 @@
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
 #include "log/ownlog.h"
+#include "shmem/own_commits.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
+
+/* Where the next own entry goes; under CvgDb.commit_lock. */
+typedef struct InsertPosition
+{
+	Oid			file;			/* file number of the table, 0 = begin anew */
+	uint32		block;			/* block that is being filled */
+	uint32		blocks;			/* number of blocks that exist */
+	uint32		room;			/* bytes that are left in that block */
+	int32		segment;		/* of the latest place, -1: none was given yet ... */
+	int64		since;			/* ... nor has it been another since this own seq */
+} InsertPosition;
+
+static void
+reset_position(void *state)
+{
+	((InsertPosition *) state)->segment = -1;
+}
+
+CvgDbArea	cvg_ownlog_area = {"pg_converge own log", sizeof(InsertPosition), 0, reset_position};
+
+static inline InsertPosition *
+position(CvgDb *db)
+{
+	Assert(LWLockHeldByMe(&db->commit_lock));
+	return cvg_db_area(&cvg_ownlog_area, db);
+}
+
+void
+cvg_ownlog_forget_segment(CvgDb *db)
+{
+	position(db)->segment = -1;
+}
 
 /* What a page offers to tuples and their line pointers. */
 #define PAGE_ROOM			(BLCKSZ - SizeOfPageHeaderData)
@@ -108,10 +141,11 @@ struct CvgOwnScan
 void
 cvg_ownlog_open(CvgDb *db, CvgOwnPlace *place)
 {
-	place->segment = db->log_segment;
+	place->segment = cvg_current_segment(db);
 	place->rel = cvg_log_open(place->segment, true, RowExclusiveLock);
 	place->existing = InvalidBlockNumber;
-	if (db->own_file != CVG_FILE_NUMBER(place->rel) || RelationGetTargetBlock(place->rel) == InvalidBlockNumber)
+	if (((InsertPosition *) cvg_db_area(&cvg_ownlog_area, db))->file != CVG_FILE_NUMBER(place->rel) ||
+		RelationGetTargetBlock(place->rel) == InvalidBlockNumber)
 		place->existing = RelationGetNumberOfBlocks(place->rel);
 }
 
@@ -142,33 +176,33 @@ cvg_ownlog_reserve(CvgDb *db, CvgOwnPlace *place, Size body_len, bool spilled)
 	uint32		room = entry_room(body_len, spilled);
 	bool		begins = false;
 
-	if (place->segment != db->log_segment)
+	if (place->segment != cvg_current_segment(db))
 		return false;
-	if (db->own_file != CVG_FILE_NUMBER(place->rel))
+	if (position(db)->file != CVG_FILE_NUMBER(place->rel))
 	{
 		if (place->existing == InvalidBlockNumber)
 			return false;
-		db->own_file = CVG_FILE_NUMBER(place->rel);
-		db->own_block = place->existing;
-		db->own_blocks = place->existing;
-		db->own_room = PAGE_ROOM;
+		position(db)->file = CVG_FILE_NUMBER(place->rel);
+		position(db)->block = place->existing;
+		position(db)->blocks = place->existing;
+		position(db)->room = PAGE_ROOM;
 	}
-	db->own_blocks = Min(db->own_blocks, place->existing);
-	if (db->own_room < room)
+	position(db)->blocks = Min(position(db)->blocks, place->existing);
+	if (position(db)->room < room)
 	{
-		db->own_block++;
-		db->own_room = PAGE_ROOM;
+		position(db)->block++;
+		position(db)->room = PAGE_ROOM;
 		begins = true;
 	}
-	db->own_room -= room;
-	if (db->own_segment != place->segment)
+	position(db)->room -= room;
+	if (position(db)->segment != place->segment)
 	{
-		db->own_segment = place->segment;
-		db->own_since = db->last_seq;
+		position(db)->segment = place->segment;
+		position(db)->since = cvg_db_commits(db)->last_seq;
 	}
-	place->block = db->own_block;
-	place->extend = db->own_block >= db->own_blocks ||
-		(begins && db->own_blocks - db->own_block == blocks_ahead(db->own_blocks) / 2);
+	place->block = position(db)->block;
+	place->extend = position(db)->block >= position(db)->blocks ||
+		(begins && position(db)->blocks - position(db)->block == blocks_ahead(position(db)->blocks) / 2);
 	return true;
 }
 
@@ -183,8 +217,8 @@ extend(CvgDb *db, CvgOwnPlace *place)
 	for (; nblocks <= last; nblocks++)
 		ReleaseBuffer(ReadBufferExtended(rel, MAIN_FORKNUM, P_NEW, RBM_NORMAL, NULL));
 	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
-	if (db->own_file == CVG_FILE_NUMBER(rel))
-		db->own_blocks = Max(db->own_blocks, nblocks);
+	if (position(db)->file == CVG_FILE_NUMBER(rel))
+		position(db)->blocks = Max(position(db)->blocks, nblocks);
 	LWLockRelease(&db->commit_lock);
 }
 
@@ -252,7 +286,7 @@ cvg_ownlog_segment(CvgDb *db, int32 origin, int64 from_seq)
 	int			segment;
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	segment = origin == db->origin && from_seq > db->own_since ? db->own_segment : -1;
+	segment = origin == db->origin && from_seq > position(db)->since ? position(db)->segment : -1;
 	LWLockRelease(&db->commit_lock);
 	return segment;
 }
@@ -458,8 +492,8 @@ cvg_ownlog_scan_begin(CvgDb *db, Relation rel, int32 origin, int64 from_seq, int
 	if (db != NULL)
 	{
 		LWLockAcquire(&db->commit_lock, LW_SHARED);
-		if (db->own_file == CVG_FILE_NUMBER(rel))
-			nblocks = db->own_block + 1;
+		if (position(db)->file == CVG_FILE_NUMBER(rel))
+			nblocks = position(db)->block + 1;
 		LWLockRelease(&db->commit_lock);
 	}
 	if (nblocks == 0 || !cvg_has_block(rel, nblocks - 1))

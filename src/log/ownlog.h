@@ -66,4 +66,9 @@ extern int64 cvg_ownlog_last(Relation rel, int32 origin, Snapshot snapshot, CvgS
  */
 extern int64 cvg_ownlog_size_from(int32 origin, int64 from_seq);
 
+extern CvgDbArea cvg_ownlog_area;
+
+/* A new incarnation has been given no place yet.  The caller holds commit_lock. */
+extern void cvg_ownlog_forget_segment(CvgDb *db);
+
 #endif							/* CVG_LOG_OWNLOG_H */

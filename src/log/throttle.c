@@ -20,6 +20,9 @@
 #include "guc.h"
 #include "latency_stats.h"
 #include "log/throttle.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
 #include "utils/resowner.h"
 #include "wait_event.h"
 
@@ -32,7 +35,7 @@ typedef struct LagControl
 	/* under CvgDb.lock */
 	int32		origin;			/* whose seqs the rest is about */
 	CvgCommitTimes commits;
-	CvgApplyPace paces[CVG_MAX_MEMBERS];	/* indexed like CvgDb.members */
+	CvgApplyPace paces[CVG_MAX_MEMBERS];	/* indexed like CvgMemberTable */
 } LagControl;
 
 static CvgDbArea area = {"pg_converge lag control", sizeof(LagControl)};
@@ -68,17 +71,19 @@ measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 		control->commits.n = 0;
 		memset(control->paces, 0, sizeof(control->paces));
 	}
-	for (int i = 0; i < db->nmembers; i++)
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
-		if (cvg_member_counts(&db->members[i]))
-			everywhere = Min(everywhere, db->members[i].progress[own]);
+		if (cvg_member_counts(&cvg_db_members(db)->slots[i]))
+			everywhere = Min(everywhere, cvg_db_members(db)->slots[i].progress[own]);
 	}
 
 	/* the seq is read without commit_lock: it only grows, and may be a moment old */
-	cvg_commit_times_add(&control->commits, (CvgLagMark) {db->last_committed_seq, now}, everywhere);
-	for (int i = 0; i < db->nmembers; i++)
+	cvg_commit_times_add(&control->commits,
+						 (CvgLagMark) {cvg_db_commits_unlocked(db)->last_committed_seq, now},
+						 everywhere);
+	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
-		const CvgMemberSlot *member = &db->members[i];
+		const CvgMemberSlot *member = &cvg_db_members(db)->slots[i];
 		int64		its_lag;
 
 		if (!cvg_member_counts(member))

@@ -51,6 +51,11 @@
 #include "log/ownlog.h"
 #include "log/throttle.h"
 #include "log/xactlog.h"
+#include "shmem/join_state.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/stamps.h"
 #include "storage/fd.h"
 #include "utils/memutils.h"
 #include "utils/resowner.h"
@@ -138,15 +143,12 @@ bool		cvg_writes_while_joining = false;
 static void
 refuse_while_joining(CvgDb *db)
 {
-	char		peer[CVG_NAME_LEN];
+	CvgJoin		join = cvg_join_get(db);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	strlcpy(peer, db->join.peer, CVG_NAME_LEN);
-	LWLockRelease(&db->lock);
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("this node is joining, and takes no writes to replicated tables yet"),
-			 errdetail("It is taking over the rows of peer \"%s\".", peer),
+			 errdetail("It is taking over the rows of peer \"%s\".", join.peer),
 			 errhint("Write on another node, or wait; converge.stat_join says how far it is.")));
 }
 
@@ -164,14 +166,14 @@ start_xactlog(CvgDb *db)
 	slot->db = db - cvg_shared->db;
 	slot->seq = 0;
 	pg_write_barrier();
-	pg_atomic_write_u64(&slot->first_stamp, pg_atomic_read_u64(&db->hlc) + 1);
+	pg_atomic_write_u64(&slot->first_stamp, cvg_last_stamp(db) + 1);
 	pg_memory_barrier();
 	xl.db = db;
 	xl.origin = db->origin;
 	xl.first_stamp = (CvgStamp) pg_atomic_read_u64(&slot->first_stamp);
 
 	/* looked at after publishing: who sets it looks at what is published after that */
-	if (db->join.state != CVG_JOIN_NONE && !cvg_writes_while_joining)
+	if (cvg_join_state(db) != CVG_JOIN_NONE && !cvg_writes_while_joining)
 		refuse_while_joining(db);
 	if (!cvg_writes_while_joining)
 		cvg_check_takes_writes(db);
@@ -380,7 +382,7 @@ insert_parts(int64 spill_key)
 	int64		position = 0;
 
 	spill();
-	rel = cvg_log_open(xl.db->log_segment, false, RowExclusiveLock);
+	rel = cvg_log_open(cvg_current_segment(xl.db), false, RowExclusiveLock);
 	for (int64 i = 1; i <= xl.spilled.nparts; i++)
 	{
 		varattrib_4b header;
@@ -409,10 +411,7 @@ dependencies(CvgDb *db, uint64 said)
 	int			norigins;
 	int			n = 0;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	norigins = db->norigins;
-	memcpy(slots, db->origins, norigins * sizeof(CvgOriginSlot));
-	LWLockRelease(&db->lock);
+	norigins = cvg_origins_copy(db, slots);
 	for (int i = 0; i < norigins; i++)
 	{
 		if (slots[i].id == db->origin || !cvg_is_unsaid(slots[i].seq_version, said))
@@ -431,10 +430,10 @@ dependencies(CvgDb *db, uint64 said)
 static void
 add_clocks(CvgDb *db, CvgBody *body)
 {
-	uint64		deps_version = pg_atomic_read_u64(&db->progress_version);
-	uint64		stable_version = pg_atomic_read_u64(&db->stable_version);
-	uint64		deps_said = db->deps_logged;
-	uint64		stable_said = db->stable_logged;
+	uint64		deps_version = cvg_progress_version(db);
+	uint64		stable_version = cvg_stable_version(db);
+	uint64		deps_said = cvg_db_commits_unlocked(db)->deps_logged;
+	uint64		stable_said = cvg_db_commits_unlocked(db)->stable_logged;
 
 	pg_memory_barrier();
 	if (deps_said < deps_version)
@@ -473,7 +472,7 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 					 errmsg("this node has got another replica id since the transaction began"),
 					 errhint("Retry the transaction.")));
 		}
-		slot->seq = db->last_seq + 1;
+		slot->seq = cvg_db_commits(db)->last_seq + 1;
 		slot->xid = xid;
 
 		/* own stamps up to the horizon are in this entry or an earlier one */
@@ -486,7 +485,7 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 		LWLockRelease(&db->commit_lock);
 		table_close(place->rel, NoLock);
 	}
-	xl.seq = ++db->last_seq;
+	xl.seq = ++cvg_db_commits(db)->last_seq;
 	strlcpy(xl.replica_id, db->replica_id, CVG_NAME_LEN);
 	LWLockRelease(&db->commit_lock);
 	header->seq = xl.seq;
@@ -563,10 +562,10 @@ end_xactlog(bool commit)
 		slot->seq = 0;
 		if (commit)
 		{
-			db->last_committed_seq = Max(db->last_committed_seq, xl.seq);
-			db->last_commit_lsn = Max(db->last_commit_lsn, XactLastCommitEnd);
-			db->deps_logged = Max(db->deps_logged, xl.deps_version);
-			db->stable_logged = Max(db->stable_logged, xl.stable_version);
+			cvg_db_commits(db)->last_committed_seq = Max(cvg_db_commits(db)->last_committed_seq, xl.seq);
+			cvg_db_commits(db)->last_commit_lsn = Max(cvg_db_commits(db)->last_commit_lsn, XactLastCommitEnd);
+			cvg_db_commits(db)->deps_logged = Max(cvg_db_commits(db)->deps_logged, xl.deps_version);
+			cvg_db_commits(db)->stable_logged = Max(cvg_db_commits(db)->stable_logged, xl.stable_version);
 			if (!cvg_figures_is_watching(db))
 				cvg_figures_watch(db, xl.seq, GetCurrentTransactionStopTimestamp());
 		}

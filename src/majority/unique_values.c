@@ -18,6 +18,10 @@
 #include "majority/unique_values.h"
 #include "majority/vote_request.h"
 #include "session/read_wait.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/report_requests.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
 

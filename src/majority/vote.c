@@ -21,6 +21,10 @@
 #include "majority/vote_request.h"
 #include "serve/smart_stop.h"
 #include "session/read_wait.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
+#include "shmem/own_commits.h"
 #include "table/guarded.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -127,7 +131,7 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	table = next_part(&r);
 	index = next_part(&r);
 	definition = next_part(&r);
-	if (db->standing.witness)
+	if (cvg_standing(db)->witness)
 	{
 		cvg_vote_say_clock(cvg_make_clock(&last, 0), out);	/* it has no tables, and no entries */
 		return;
@@ -145,7 +149,8 @@ guard_here(CvgDb *db, const CvgVoteRequest *req, CvgBuf *out)
 	if (ours)
 		cvg_guard_add(table, index, definition);
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id), db->last_committed_seq};
+	last = (CvgClockEntry) {cvg_slice_cstring(db->replica_id),
+						   cvg_db_commits(db)->last_committed_seq};
 	LWLockRelease(&db->commit_lock);
 	cvg_vote_say_clock(cvg_make_clock(&last, 1), out);
 }
@@ -225,7 +230,7 @@ CVG_FUNCTION(vote)
 
 	cvg_check_peer("vote");
 	cvg_smart_stop_mark();
-	if (!db->manager_wanted)
+	if (!cvg_manager_wanted(db))
 		cvg_end_peer_session();
 	/* flush at commit whatever the database's setting, so that the answer is durable */
 	(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION,
@@ -271,7 +276,7 @@ set_mark(CvgDb *db)
 	old = MemoryContextSwitchTo(mark.mcxt);
 	mark.stamps = cvg_visible_clock(db);
 	mark.entries = cvg_progress_clock(db);
-	if (db->standing.witness)
+	if (cvg_standing(db)->witness)
 		cvg_witness_clocks(db, &mark.stamps, &mark.entries);
 	mark.at = GetCurrentTimestamp();
 	MemoryContextSwitchTo(old);
@@ -284,8 +289,8 @@ all_have_it(CvgDb *db)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS && all; i++)
-		all = !cvg_member_counts(&db->members[i]) ||
-			cvg_clock_is_there(db, &db->members[i], mark.entries);
+		all = !cvg_member_counts(&cvg_db_members(db)->slots[i]) ||
+			cvg_clock_is_there(db, &cvg_db_members(db)->slots[i], mark.entries);
 	LWLockRelease(&db->lock);
 	return all;
 }

@@ -12,6 +12,7 @@
 #include "log/attach.h"
 #include "majority/vote_request.h"
 #include "peer/worker_main.h"
+#include "shmem/member_slots.h"
 #include "storage/ipc.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
@@ -36,7 +37,7 @@ cvg_all_members(CvgDb *db, CvgElectorate *members)
 	members->n = 1;
 	for (int i = 0; i < CVG_MAX_MEMBERS && members->n < CVG_MAX_ELECTORS; i++)
 	{
-		const CvgMemberSlot *m = &db->members[i];
+		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
 		if (!cvg_member_votes(m) || strcmp(m->node_name, db->node_name) == 0)
 			continue;

@@ -31,6 +31,8 @@
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "session/read_wait.h"
+#include "shmem/manager_state.h"
+#include "shmem/stamps.h"
 #include "storage/ipc.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -649,13 +651,13 @@ cvg_asker_main(Datum arg)
 	db = cvg_db_find(MyDatabaseId);
 	if (db == NULL || !enter(db))
 		return;
-	manager = db->manager_pid;
+	manager = cvg_manager_pid(db);
 	MemoryContextSwitchTo(TopMemoryContext);
 	links = cvg_voter_links_create(db, "pg_converge asker", hear);
 	turn = AllocSetContextCreate(TopMemoryContext, "pg_converge asker", ALLOCSET_DEFAULT_SIZES);
 	/* a new manager means that settings changed, or that the database is being dropped */
-	while (db->dboid == MyDatabaseId && db->manager_wanted &&
-		   cvg_boot_clock() - idle_since < IDLE_US && (db->manager_pid == manager || busy))
+	while (db->dboid == MyDatabaseId && cvg_manager_wanted(db) &&
+		   cvg_boot_clock() - idle_since < IDLE_US && (cvg_manager_pid(db) == manager || busy))
 	{
 		MemoryContextReset(turn);
 		MemoryContextSwitchTo(turn);

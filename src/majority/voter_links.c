@@ -18,6 +18,7 @@
 #include "guc.h"
 #include "majority/voter_links.h"
 #include "peer/conn.h"
+#include "shmem/peer_slots.h"
 
 #define FUNCTION		"converge.vote"
 
@@ -230,14 +231,10 @@ poll_call(void *arg)
 static void
 ask_receiver(const Link *link, bool *streaming, bool *failing)
 {
-	CvgDb	   *db = link->set->db;
-	const CvgPeerSlot *peer;
+	CvgPeerSlot peer = cvg_peer_get(link->set->db, link->node_name);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	peer = cvg_peer_slot(db, link->node_name);
-	*streaming = peer != NULL && peer->state == CVG_PEER_STREAMING;
-	*failing = peer != NULL && !peer->paused && peer->failures > 0 && !*streaming;
-	LWLockRelease(&db->lock);
+	*streaming = peer.state == CVG_PEER_STREAMING;
+	*failing = !peer.paused && peer.failures > 0 && !*streaming;
 }
 
 /* Start to connect a closed link, unless that has just failed or is bound to. */

@@ -42,6 +42,7 @@
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
 #include "parser/parse_func.h"
+#include "shmem/stamps.h"
 #include "storage/lmgr.h"
 #include "table/invalid_value.h"
 #include "table/relrow.h"

@@ -22,6 +22,9 @@
 #include "log/commit_wait.h"
 #include "mb/pg_wchar.h"
 #include "result_rows.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
 #include "utils/builtins.h"
 
 #define WIDTH		360
@@ -215,22 +218,24 @@ put_gaps(StringInfo out)
 	cvg_names_add(&nodes, db->node_name);
 	for (int i = 0; i < CVG_MAX_MEMBERS && nodes.n < MAX_NODES; i++)
 	{
-		if (!cvg_member_counts(&db->members[i]) || db->members[i].received_at == 0)
+		if (!cvg_member_counts(&cvg_db_members(db)->slots[i]) ||
+			cvg_db_members(db)->slots[i].received_at == 0)
 			continue;
-		members[nodes.n] = &db->members[i];
-		cvg_names_add(&nodes, db->members[i].node_name);
+		members[nodes.n] = &cvg_db_members(db)->slots[i];
+		cvg_names_add(&nodes, cvg_db_members(db)->slots[i].node_name);
 	}
 	for (int j = 0; j < nodes.n; j++)
 	{
 		CvgOriginSlot *origin = j == 0 ? cvg_origin_slot(db, db->origin) :
 			cvg_origin_slot_by_name(db, cvg_slice_cstring(members[j]->replica_id));
-		int64		written = j == 0 ? db->last_committed_seq : members[j]->last_seq;
+		int64		written = j == 0 ? cvg_db_commits_unlocked(db)->last_committed_seq :
+									   members[j]->last_seq;
 
 		for (int i = 0; i < nodes.n; i++)
 			lacks[i][j] = Max(written -
 								  (origin == NULL ? 0 :
 									   i == 0 ? origin->seq :
-													members[i]->progress[origin - db->origins]),
+												members[i]->progress[cvg_origin_index(db, origin)]),
 							  0);
 	}
 	LWLockRelease(&db->lock);

@@ -27,6 +27,13 @@
 #include "monitor/sync_status.h"
 #include "result_rows.h"
 #include "session/read_wait.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "storage/condition_variable.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
@@ -82,15 +89,14 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 	memset(v, 0, sizeof(*v));
 	LWLockAcquire(&db->lock, LW_SHARED);
 	now = GetCurrentTimestamp();	/* under the lock, so it is later than all times there */
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	cvg_foreach_member(m, db)
 	{
-		const CvgMemberSlot *m = &db->members[i];
 		CvgGap		gap;
 
 		if (!cvg_member_counts(m))
 			continue;
-		gap = cvg_figures_gap(db, m, q->norigins == db->norigins ? q->ours : NULL);
-		if (db->standing.witness)
+		gap = cvg_figures_gap(db, m, q->norigins == cvg_db_origins(db)->n ? q->ours : NULL);
+		if (cvg_standing(db)->witness)
 			gap.here = gap.there = 0;
 		v->heard_at = v->members++ == 0 ? m->received_at : Min(v->heard_at, m->received_at);
 		v->here += gap.here;
@@ -115,7 +121,7 @@ have_facts(CvgDb *db, TimestampTz since)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		const CvgPeerSlot *p = &db->peers[i];
+		const CvgPeerSlot *p = &cvg_db_peers(db)->slots[i];
 
 		all &= !p->in_use || p->state != CVG_PEER_STREAMING || p->facts_heard >= since;
 	}
@@ -160,9 +166,11 @@ find_verdict(CvgDb *db, int64 patience_us, Verdict *v)
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	q.norigins = db->norigins;
-	for (int i = 0; i < db->norigins; i++)
-		q.ours[i] = db->origins[i].id == db->origin ? db->last_committed_seq : db->origins[i].seq;
+	q.norigins = cvg_db_origins(db)->n;
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		q.ours[i] = cvg_db_origins(db)->slots[i].id == db->origin ?
+			cvg_db_commits(db)->last_committed_seq :
+			cvg_db_origins(db)->slots[i].seq;
 	LWLockRelease(&db->lock);
 	LWLockRelease(&db->commit_lock);
 	q.kick = patience_us > 0 ? cvg_kick(db) : 0;
@@ -296,9 +304,8 @@ keeps_up(CvgDb *db, int64 max_lag)
 	bool		alone = true;
 	bool		heard = false;
 
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	cvg_foreach_member(m, db)
 	{
-		const CvgMemberSlot *m = &db->members[i];
 		int64		age;
 
 		heard |= cvg_member_votes(m) && m->witness && cvg_reported_lately(m->received_at);
@@ -329,11 +336,11 @@ CVG_FUNCTION(ready)
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 					 errmsg("parameter \"%s\" must not be negative", "max_lag")));
 	}
-	if (db == NULL || !db->ready || !db->members_read || !cvg_ready || !cvg_exchange ||
+	if (db == NULL || !db->ready || !cvg_members_are_read(db) || !cvg_ready || !cvg_exchange ||
 		!cvg_writes_reach_group(db))
 		PG_RETURN_BOOL(false);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	ready = db->join.state == CVG_JOIN_NONE && keeps_up(db, max_lag);
+	ready = cvg_join_state(db) == CVG_JOIN_NONE && keeps_up(db, max_lag);
 	LWLockRelease(&db->lock);
 	PG_RETURN_BOOL(ready);
 }

@@ -34,6 +34,7 @@
 #include "peer/connect.h"
 #include "peer/resolve_host.h"
 #include "shmem.h"
+#include "shmem/peer_slots.h"
 #include "utils/memutils.h"
 
 /*
@@ -249,47 +250,22 @@ single_conninfo(const CvgConnector *c)
  * ----------
  */
 
-/* The route in a peer's slot, or NULL.  The caller holds db->lock. */
-static CvgRoute *
-find_route(CvgDb *db, const char *peer)
-{
-	CvgPeerSlot *slot = cvg_peer_slot(db, peer);
-
-	Assert(LWLockHeldByMe(&db->lock));
-	return slot != NULL ? &slot->route : NULL;
-}
-
 /* The route to a peer; all zero if none is known.  Takes CvgDb.lock. */
 static CvgRoute
 get_route(const char *peer)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-	CvgRoute	result = {0};
-	const CvgRoute *route;
 
-	if (db == NULL)
-		return result;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	route = find_route(db, peer);
-	if (route != NULL)
-		result = *route;
-	LWLockRelease(&db->lock);
-	return result;
+	return db != NULL ? cvg_peer_get(db, peer).route : (CvgRoute) {0};
 }
 
 void
 cvg_route_set(const char *peer, CvgRoute route)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-	CvgRoute   *shared;
 
-	if (db == NULL)
-		return;
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	shared = find_route(db, peer);
-	if (shared != NULL)
-		*shared = route;
-	LWLockRelease(&db->lock);
+	if (db != NULL)
+		cvg_peer_set_route(db, peer, route);
 }
 
 /* Identify a host for CvgRoute. */

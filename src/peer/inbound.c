@@ -22,6 +22,8 @@
 
 #include "miscadmin.h"
 #include "peer/inbound.h"
+#include "shmem/manager_state.h"
+#include "shmem/peer_slots.h"
 
 /* One for each of CvgDb.peers, under CvgDb.lock. */
 typedef struct InboundPeer
@@ -50,7 +52,7 @@ static InboundPeer *
 state_of(CvgDb *db, const CvgPeerSlot *peer)
 {
 	Assert(LWLockHeldByMe(&db->lock));
-	return (InboundPeer *) cvg_db_area(&area, db) + (peer - db->peers);
+	return (InboundPeer *) cvg_db_area(&area, db) + (cvg_peer_index(db, peer));
 }
 
 /* Take CvgDb.lock, and return the state of a peer; an empty one if there is no such peer. */

@@ -14,6 +14,7 @@
 #include "compat.h"
 
 #include "shmem.h"
+#include "shmem/peer_slots.h"
 #include "storage/dsm.h"
 
 /* Request the shared memory; called from _PG_init(). */

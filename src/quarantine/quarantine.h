@@ -8,6 +8,7 @@
  * sweep.c			the manager looks at quarantined rows again
  * discard.c		showing, discarding and uniting quarantined rows
  * wanted_values.c	the values that a row needs in unique indexes and exclusion constraints
+ * counter.c		whether there are any, in shared memory
  * reasons.c		converge.reasons and converge.quarantine_rules
  *
  * core/row/claims.h decides which of two rows is visible.  Quarantined rows are stored and found
@@ -23,7 +24,23 @@
 
 #include "core/row/claims.h"
 #include "nodes/execnodes.h"
+#include "shmem.h"
 #include "utils/timestamp.h"
+
+/* ----------------------------------------------------------------
+ *		counter.c; no lock is needed
+ * ----------------------------------------------------------------
+ */
+
+extern CvgDbArea cvg_quarantine_area;
+
+/* A number, never 0, that changes with every row that is quarantined, before that commits. */
+extern uint64 cvg_quarantine_version(CvgDb *db);
+extern void cvg_quarantine_version_bump(CvgDb *db);
+
+/* The manager has found no rows with this version; and the question whether it has. */
+extern void cvg_quarantine_found_empty(CvgDb *db, uint64 version);
+extern bool cvg_quarantine_was_empty(CvgDb *db, uint64 version);
 
 /* ----------------------------------------------------------------
  *		sweep.c

@@ -126,7 +126,7 @@ cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice state, const C
 	note_row(cvg_key_hash(store->info, key), store);
 
 	/* the row is inserted but not committed; whoever looks from now on finds it */
-	pg_atomic_fetch_add_u64(&cvg_db()->quarantined, 1);
+	cvg_quarantine_version_bump(cvg_db());
 }
 
 /* Did an update, from found to fresh, change what the row claims, or since when? */

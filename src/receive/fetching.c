@@ -28,6 +28,7 @@
 #include "legacy/readded_columns.h"
 #include "peer/conn.h"
 #include "receive/fetching.h"
+#include "shmem/peer_slots.h"
 #include "table/relcache.h"
 #include "table/relinfo.h"
 
@@ -288,14 +289,7 @@ cvg_fetch_row(CvgConn *conn, const char *peer, const char *replica_id, const Cvg
 static bool
 is_paused(CvgDb *db, const char *peer)
 {
-	const CvgPeerSlot *slot;
-	bool		paused;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	slot = cvg_peer_slot(db, peer);
-	paused = slot != NULL && slot->paused;
-	LWLockRelease(&db->lock);
-	return paused;
+	return cvg_peer_get(db, peer).paused;
 }
 
 /* One of 0.2.0 does not understand the question, and its error is no answer either. */

@@ -40,6 +40,9 @@
 #include "peer/worker_main.h"
 #include "receive/intake.h"
 #include "receive/lock_wait.h"
+#include "shmem/node_clocks.h"
+#include "shmem/peer_slots.h"
+#include "shmem/stamps.h"
 #include "storage/condition_variable.h"
 #include "table/invalid_value.h"
 #include "utils/memutils.h"
@@ -106,7 +109,7 @@ cvg_intake_note_work(CvgIntake *it, bool receiving)
 	if (!cvg_has_passed(it->worked_at, now, WORKED_MS))
 		return;
 	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
-	it->db->peers[it->peer].worked_at = it->worked_at = now;
+	cvg_db_peers(it->db)->slots[it->peer].worked_at = it->worked_at = now;
 	LWLockRelease(&it->db->lock);
 	if (receiving)
 		cvg_figures_moved(it->db, it->peer_name, false);
@@ -116,8 +119,8 @@ cvg_intake_note_work(CvgIntake *it, bool receiving)
 static void
 count_bytes(CvgIntake *it)
 {
-	it->db->peers[it->peer].bytes += it->bytes;
-	it->db->peers[it->peer].unpacked_bytes += it->unpacked_bytes;
+	cvg_db_peers(it->db)->slots[it->peer].bytes += it->bytes;
+	cvg_db_peers(it->db)->slots[it->peer].unpacked_bytes += it->unpacked_bytes;
 	it->bytes = it->unpacked_bytes = 0;
 }
 
@@ -133,7 +136,7 @@ static void
 note_waiting(CvgIntake *it)
 {
 	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
-	it->db->peers[it->peer].waits = it->pass->blocks.n > 0;
+	cvg_db_peers(it->db)->slots[it->peer].waits = it->pass->blocks.n > 0;
 	LWLockRelease(&it->db->lock);
 }
 
@@ -149,7 +152,7 @@ cvg_intake_unblock(CvgIntake *it)
 void
 cvg_intake_note_problem(CvgIntake *it, const char *text)
 {
-	CvgPeerSlot *slot = &it->db->peers[it->peer];
+	CvgPeerSlot *slot = &cvg_db_peers_unlocked(it->db)->slots[it->peer];
 
 	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
 	strlcpy(slot->last_error, text, CVG_ERROR_LEN);
@@ -269,7 +272,7 @@ count_delays(CvgIntake *it, TimestampTz now)
 static void
 count_commit(CvgIntake *it, const CvgApplyCounts *counts)
 {
-	CvgPeerSlot *slot = &it->db->peers[it->peer];
+	CvgPeerSlot *slot = &cvg_db_peers_unlocked(it->db)->slots[it->peer];
 	TimestampTz now = GetCurrentTimestamp();
 	double		elapsed;
 	double		keep;
@@ -582,7 +585,7 @@ run_transaction(CvgIntake *it)
 		return;
 	}
 	LWLockAcquire(&it->db->lock, LW_EXCLUSIVE);
-	it->db->peers[it->peer].retries++;
+	cvg_db_peers(it->db)->slots[it->peer].retries++;
 	LWLockRelease(&it->db->lock);
 }
 

@@ -39,6 +39,12 @@
 #include "receive/intake.h"
 #include "receive/resync.h"
 #include "receive/stream.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "storage/ipc.h"
 #include "table/invalid_value.h"
 #include "utils/memutils.h"
@@ -113,7 +119,7 @@ static bool
 slot_wants(Receiver *r)
 {
 	return r->db->dboid == r->dboid && r->db->ready &&
-		r->db->manager_pid != 0 && r->slot->in_use && !r->slot->paused &&
+		cvg_manager_pid(r->db) != 0 && r->slot->in_use && !r->slot->paused &&
 		strcmp(r->slot->name, r->name) == 0;
 }
 
@@ -240,7 +246,7 @@ links_now(Receiver *r)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		const CvgPeerSlot *peer = &db->peers[i];
+		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
 		const CvgMemberSlot *member = NULL;
 
 		items[i].starting = peer->in_use && !peer->paused && peer->failures == 0 &&
@@ -267,11 +273,8 @@ static int
 patience(Receiver *r)
 {
 	int64		timeout_ms = cvg_connect_timeout_s * INT64CONST(1000);
-	int			failures;
+	int			failures = cvg_peer_get_at(r->db, r->index).failures;
 
-	LWLockAcquire(&r->db->lock, LW_SHARED);
-	failures = r->slot->failures;
-	LWLockRelease(&r->db->lock);
 	return (int) (timeout_ms + Min(timeout_ms * failures, cvg_max_retry_interval_ms));
 }
 
@@ -308,7 +311,7 @@ check_duplicate(Receiver *r, const CvgHello *hello)
 	LWLockAcquire(&r->db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		CvgPeerSlot *p = &r->db->peers[i];
+		CvgPeerSlot *p = &cvg_db_peers(r->db)->slots[i];
 
 		if (i != r->index && p->in_use && p->state == CVG_PEER_STREAMING &&
 			cvg_slice_eq(hello->replica_id, cvg_slice_cstring(p->replica_id)))
@@ -492,15 +495,9 @@ static CvgStamp
 anchor_stamp(Receiver *r, CvgSlice progress)
 {
 	CvgSlice	id = cvg_slice_cstring(r->replica_id);
-	CvgOriginSlot *slot;
-	CvgStamp	stamp = 0;
+	CvgOriginSlot slot = cvg_origin_get_by_name(r->db, id);
 
-	LWLockAcquire(&r->db->lock, LW_SHARED);
-	slot = cvg_origin_slot_by_name(r->db, id);
-	if (slot != NULL && slot->seq == cvg_vclock_get(progress, id))
-		stamp = slot->stamp;
-	LWLockRelease(&r->db->lock);
-	return stamp;
+	return slot.seq == cvg_vclock_get(progress, id) ? slot.stamp : 0;
 }
 
 static void
@@ -532,12 +529,12 @@ send_request(Receiver *r)
 	CvgRequest	req = {0};
 
 	cvg_intake_unblock(&r->intake);
-	r->request = (CvgSentRequest) {r->loop.requests + 1, pg_atomic_read_u64(&r->db->kick), cvg_boot_clock()};
+	r->request = (CvgSentRequest) {r->loop.requests + 1, cvg_kicks(r->db), cvg_boot_clock()};
 	req.protocol = CVG_PROTOCOL_VERSION;
 	req.boot_id = r->db->boot_id;
 	req.max_bytes = (int64) cvg_pull_size_kb * 1024;
 	req.wait_ms = cvg_request_wait_ms(&r->loop.pass.blocks, cvg_heartbeat_interval_ms);
-	if (r->db->join.state != CVG_JOIN_NONE)
+	if (cvg_join_state(r->db) != CVG_JOIN_NONE)
 		req.wait_ms = Min(req.wait_ms, JOIN_WAIT_MS);
 	req.reports = cvg_member_reports(r->db, r->name, &r->passed, &req.nreports);
 	req.replica_id = req.reports[0].replica_id;
@@ -766,7 +763,7 @@ may_go_on(Receiver *r)
 	if (!wanted)
 		return false;
 	cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
-	if (r->db->standing.witness)
+	if (cvg_standing(r->db)->witness)
 		return true;
 	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
 							&r->lack, &r->loop.pass.blocks);
@@ -834,7 +831,7 @@ run(Receiver *r)
 		cvg_join_take(r->db, r->conn, r->name, r->replica_id, invalid);
 		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
 	}
-	if (r->db->standing.witness)
+	if (cvg_standing(r->db)->witness)
 	{
 		for (connect_to_peer(r); may_go_on(r);)
 			cvg_witness_turn(r->db, r->slot, r->conn, r->request_mcxt);
@@ -876,7 +873,7 @@ cvg_receiver_main(Datum arg)
 	r->index = ra.slot;
 	strlcpy(r->name, ra.name, CVG_NAME_LEN);
 	if (r->db != NULL)
-		r->slot = &r->db->peers[r->index];
+		r->slot = &cvg_db_peers_unlocked(r->db)->slots[r->index];
 	r->conninfo = cvg_peer_conninfo(r->name, true);
 	if (r->conninfo == NULL || r->db == NULL || !take_slot(r))
 		proc_exit(0);

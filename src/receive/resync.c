@@ -23,6 +23,10 @@
 #include "log/identity.h"
 #include "pgstat.h"
 #include "receive/resync.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/peer_slots.h"
 #include "utils/memutils.h"
 
 #define ANSWER_MS		10000
@@ -118,7 +122,8 @@ gap_is_final(CvgResync *rs, const CvgLogGap *gap)
 	CvgGapRival rivals[CVG_MAX_PEERS];
 	int			n = 0;
 
-	for (CvgPeerSlot *slot = db->peers; slot < db->peers + CVG_MAX_PEERS; slot++)
+	for (CvgPeerSlot *slot = cvg_db_peers(db)->slots;
+		 slot < cvg_db_peers(db)->slots + CVG_MAX_PEERS; slot++)
 	{
 		const CvgMemberSlot *member;
 
@@ -129,7 +134,7 @@ gap_is_final(CvgResync *rs, const CvgLogGap *gap)
 			.connected = slot->state == CVG_PEER_STREAMING,
 			.has_gap = cvg_resync_state(db, slot)->gap.origin[0] != '\0',
 			.has_more = member != NULL &&
-			(origin != NULL ? member->progress[origin - db->origins] > gap->here :
+			(origin != NULL ? member->progress[cvg_origin_index(db, origin)] > gap->here :
 			 (member->flags & CVG_REPORT_PARTIAL) != 0),
 		};
 	}
@@ -147,7 +152,8 @@ take_turn(CvgResync *rs, const CvgLogGap *gap, bool wanted, bool requested)
 	state = cvg_resync_state(db, rs->slot);
 	state->gap = *gap;
 	rs->running = requested || (wanted && gap_is_final(rs, gap));
-	for (CvgPeerSlot *slot = db->peers; slot < db->peers + CVG_MAX_PEERS; slot++)
+	for (CvgPeerSlot *slot = cvg_db_peers(db)->slots;
+		 slot < cvg_db_peers(db)->slots + CVG_MAX_PEERS; slot++)
 	{
 		if (slot != rs->slot && slot->in_use && cvg_resync_runs(db, slot))
 			rs->running = false;
@@ -283,7 +289,8 @@ run(CvgResync *rs, CvgResyncReason reason, bool requested, const CvgLogBounds *b
 	.answered = rs->request,.succeeded = rs->request};
 
 	/* the other links may work now, and need not wait for their next try */
-	for (CvgPeerSlot *slot = rs->db->peers; slot < rs->db->peers + CVG_MAX_PEERS; slot++)
+	for (CvgPeerSlot *slot = cvg_db_peers(rs->db)->slots;
+		 slot < cvg_db_peers(rs->db)->slots + CVG_MAX_PEERS; slot++)
 	{
 		if (slot->in_use && slot->greeted)
 			slot->retry_at = 0;

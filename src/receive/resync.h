@@ -14,6 +14,7 @@
 #include "core/gossip/links.h"
 #include "peer/conn.h"
 #include "shmem.h"
+#include "shmem/peer_slots.h"
 
 /*
  * One per receiver process.  The receiver sets the first five fields once it has greeted its peer.

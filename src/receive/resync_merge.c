@@ -41,6 +41,10 @@
 #include "receive/lock_wait.h"
 #include "receive/resync.h"
 #include "schema_history/table_notes.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/peer_slots.h"
+#include "shmem/stamps.h"
 #include "table/invalid_value.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -119,7 +123,7 @@ note_stuck(Merge *m, const ErrorData *error)
 		error->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED ||
 		ERRCODE_TO_CATEGORY(error->sqlerrcode) == ERRCODE_OPERATOR_INTERVENTION)
 		stuck.site.movable = false;
-	cvg_stuck_note(rs->db, rs->slot - rs->db->peers, &stuck);
+	cvg_stuck_note(rs->db, cvg_peer_index(rs->db, rs->slot), &stuck);
 }
 
 /* Run a transaction until it succeeds.  Errors other than lock conflicts are thrown on. */
@@ -139,7 +143,7 @@ run_transaction(Merge *m, CvgAttemptFn fn)
 
 		MemoryContextSwitchTo(rs->mcxt);
 		cvg_lock_wait_set_timeout(LOCK_TIMEOUT_MS);
-		cvg_lock_wait_begin(rs->db, rs->slot - rs->db->peers);
+		cvg_lock_wait_begin(rs->db, cvg_peer_index(rs->db, rs->slot));
 		error = cvg_worker_attempt(fn, m);
 		cvg_lock_wait_end();
 		if (error == NULL)
@@ -359,7 +363,7 @@ allow_quarantine(Merge *m)
 			horizons[n++] = (CvgClockEntry) {entry.id, Max(cvg_vclock_get(visible, entry.id), 1)};
 	}
 	cvg_apply_resync_may_quarantine(&m->entry, cvg_make_clock(horizons, n));
-	if (cvg_stuck_get(db, m->rs->slot - db->peers, &stuck) && stuck.seq == m->entry.seq &&
+	if (cvg_stuck_get(db, cvg_peer_index(db, m->rs->slot), &stuck) && stuck.seq == m->entry.seq &&
 		cvg_slice_eq(m->entry.origin, cvg_slice_cstring(stuck.origin)))
 		cvg_apply_set_mode(stuck.mode, stuck.sqlerrcode);
 }
@@ -397,7 +401,7 @@ take_progress(Merge *m)
 static void
 check_stable(Merge *m)
 {
-	if (pg_atomic_read_u64(&m->rs->db->stable_version) != m->stable_version)
+	if (cvg_stable_version(m->rs->db) != m->stable_version)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("tombstones were forgotten while the rows of a resync were merged")));
@@ -473,7 +477,7 @@ merge_all(Merge *m)
 	take_progress(m);
 	allow_quarantine(m);
 	cvg_apply_resyncing();
-	m->stable_version = pg_atomic_read_u64(&m->rs->db->stable_version);
+	m->stable_version = cvg_stable_version(m->rs->db);
 	m->stable = cvg_stable_clock(m->rs->db);
 	cvg_apply_stable(m->stable);
 	remove_forgotten(m);

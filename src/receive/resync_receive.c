@@ -25,6 +25,7 @@
 #include "guc.h"
 #include "log/identity.h"
 #include "receive/resync.h"
+#include "shmem/node_clocks.h"
 #include "utils/memutils.h"
 
 /* The peer sends nothing while it sorts the rows.  A dead link is noticed by its keepalives. */

@@ -18,7 +18,7 @@
 typedef struct CvgSentRequest
 {
 	int64		number;			/* see CvgReceive.requests */
-	uint64		kick;			/* CvgDb.kick before it was made, */
+	uint64		kick;			/* cvg_kicks() before it was made, */
 	int64		at;				/* and the time by cvg_boot_clock() */
 } CvgSentRequest;
 

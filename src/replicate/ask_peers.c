@@ -24,6 +24,8 @@
 #include "schema_history/history.h"
 #include "schema_history/recreated.h"
 #include "shmem.h"
+#include "shmem/join_state.h"
+#include "shmem/peer_slots.h"
 #include "utils/builtins.h"
 
 #define DIGEST_MS		600000	/* for the rows of all tables */
@@ -253,15 +255,9 @@ cvg_past_tell(Oid relid, CvgBuf *out)
 static bool
 is_out_of_reach(const char *peer)
 {
-	CvgDb	   *db = cvg_db();
-	const CvgPeerSlot *slot;
-	bool		result;
+	CvgPeerSlot slot = cvg_peer_get(cvg_db(), peer);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	slot = cvg_peer_slot(db, peer);
-	result = slot != NULL && slot->failures > 0 && !slot->greeted;
-	LWLockRelease(&db->lock);
-	return result;
+	return slot.failures > 0 && !slot.greeted;
 }
 
 CvgPasts *
@@ -273,7 +269,7 @@ cvg_past_ask(List *relids)
 	ErrorData  *error;
 	int			npast;
 
-	if (peers == NIL || cvg_db()->join.state != CVG_JOIN_NONE)
+	if (peers == NIL || cvg_join_state(cvg_db()) != CVG_JOIN_NONE)
 		return pasts;			/* a joining node gets the history with the rows */
 	pasts->stories = palloc(sizeof(CvgTableStory *) * list_length(relids));
 	foreach_oid(relid, relids)

@@ -27,6 +27,8 @@
 #include "replicate/peer_objects.h"
 #include "replicate/replicate.h"
 #include "session/read_wait.h"
+#include "shmem/member_slots.h"
+#include "shmem/peer_slots.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
 
@@ -124,9 +126,9 @@ collect_replies(CvgDb *db, CvgStamp stamp, bool *in_touch)
 		bool		counts;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
-		counts = cvg_member_counts(&db->members[i]);
-		heard_at = db->members[i].received_at;
-		strlcpy(name, db->members[i].node_name, sizeof(name));
+		counts = cvg_member_counts(&cvg_db_members(db)->slots[i]);
+		heard_at = cvg_db_members(db)->slots[i].received_at;
+		strlcpy(name, cvg_db_members(db)->slots[i].node_name, sizeof(name));
 		LWLockRelease(&db->lock);
 		if (!counts)
 			continue;
@@ -162,9 +164,8 @@ find_unreachable(CvgDb *db, bool or_paused)
 	char		name[CVG_NAME_LEN] = "";
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	cvg_foreach_member(m, db)
 	{
-		const CvgMemberSlot *m = &db->members[i];
 		const CvgPeerSlot *peer = cvg_member_counts(m) ? cvg_peer_slot(db, m->node_name) : NULL;
 
 		if (peer != NULL && (peer->paused ? or_paused : peer->failures > 0 && !peer->greeted) &&

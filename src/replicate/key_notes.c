@@ -27,6 +27,7 @@
 #include "replicate/key_notes.h"
 #include "replicate/replicate.h"
 #include "schema_history/table_notes.h"
+#include "shmem/member_slots.h"
 #include "storage/lmgr.h"
 #include "tombstone/tombstone.h"
 #include "utils/builtins.h"
@@ -206,15 +207,9 @@ possible_keys(Oid relid)
 static bool
 is_member(const char *node)
 {
-	CvgDb	   *db = cvg_db();
-	const CvgMemberSlot *member;
-	bool		result;
+	CvgMemberSlot member;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	member = cvg_member_slot(db, cvg_slice_cstring(node));
-	result = member != NULL && cvg_member_counts(member);
-	LWLockRelease(&db->lock);
-	return result;
+	return cvg_member_get(cvg_db(), node, &member) && cvg_member_counts(&member);
 }
 
 /* Hold the table if that is called for, and say so. */

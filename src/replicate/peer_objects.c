@@ -28,6 +28,7 @@
 #include "replicate/peer_objects.h"
 #include "replicate/replicate.h"
 #include "shmem.h"
+#include "shmem/member_slots.h"
 #include "types/types.h"
 #include "utils/fmgroids.h"
 #include "utils/timestamp.h"
@@ -270,12 +271,12 @@ find_indirect_member(void)
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		bool		indirect = cvg_member_counts(&db->members[i]);
+		bool		indirect = cvg_member_counts(&cvg_db_members(db)->slots[i]);
 
 		foreach_ptr(CvgPeerSpec, peer, peers)
-			indirect = indirect && strcmp(peer->name, db->members[i].node_name) != 0;
+			indirect = indirect && strcmp(peer->name, cvg_db_members(db)->slots[i].node_name) != 0;
 		if (indirect)
-			strlcpy(name, db->members[i].node_name, sizeof(name));
+			strlcpy(name, cvg_db_members(db)->slots[i].node_name, sizeof(name));
 	}
 	LWLockRelease(&db->lock);
 	return name[0] != '\0' ? pstrdup(name) : NULL;
@@ -346,12 +347,12 @@ cvg_peers_objection(bool as_owner, const char **hint)
 bool
 cvg_has_other_nodes(void)
 {
-	CvgDb	   *db = cvg_db();
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
 	bool		found = cvg_peers_to_ask() != NIL;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-		found |= cvg_member_counts(&db->members[i]);
-	LWLockRelease(&db->lock);
+	for (int i = 0; i < nmembers; i++)
+		found |= cvg_member_counts(&members[i]);
+	pfree(members);
 	return found;
 }

@@ -23,6 +23,7 @@
 #include "replicate/replicate.h"
 #include "replicate/send_call.h"
 #include "schema_history/recreated.h"
+#include "shmem/stamps.h"
 #include "table/user_tables.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"

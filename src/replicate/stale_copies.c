@@ -31,6 +31,8 @@
 #include "log/xactlog.h"
 #include "peer/conn.h"
 #include "replicate/replicate.h"
+#include "shmem/member_slots.h"
+#include "shmem/stamps.h"
 #include "storage/lmgr.h"
 #include "table/relinfo.h"
 #include "table/restamp.h"
@@ -256,18 +258,14 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 static int
 count_members(const char *name)
 {
-	CvgDb	   *db = cvg_db();
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
 	int			n = 0;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-	{
-		const CvgMemberSlot *m = &db->members[i];
-
+	for (const CvgMemberSlot *m = members; m < members + nmembers; m++)
 		n += cvg_member_counts(m) &&
 			(name == NULL || (m->received_at != 0 && strcmp(m->node_name, name) == 0));
-	}
-	LWLockRelease(&db->lock);
+	pfree(members);
 	return n;
 }
 

@@ -27,6 +27,7 @@
 #include "replicate/replicate.h"
 #include "schema_history/commands.h"
 #include "shmem.h"
+#include "shmem/stamps.h"
 #include "storage/bufmgr.h"
 #include "table/lookup.h"
 #include "table/relrow.h"

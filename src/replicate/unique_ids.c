@@ -29,6 +29,7 @@
 #include "log/attach.h"
 #include "replicate/replicate.h"
 #include "shmem.h"
+#include "shmem/stamps.h"
 #include "table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"

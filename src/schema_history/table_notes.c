@@ -13,6 +13,7 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "schema_history/table_notes.h"
+#include "shmem/stamps.h"
 #include "storage/lmgr.h"
 #include "table/relog.h"
 #include "utils/builtins.h"

@@ -26,8 +26,8 @@
  *
  * Waiting.  With nothing to send we sleep on db->news, holding no lock.  An empty response goes out
  * when the requester's time is up, or at once after a kick.  Applying an entry wakes only the
- * backends whose peer asks us for that origin (CvgDb.wants).  In a full mesh none does, so a commit
- * costs in proportion to the number of nodes and not to its square.
+ * backends whose peer asks us for that origin (CvgMemberTable.wants).  In a full mesh none does, so
+ * a commit costs in proportion to the number of nodes and not to its square.
  *
  * Pacing.  Sending and applying an answer costs as much as ten transactions.  So under steady load
  * answers are a few milliseconds apart, and committing sessions need not wake us.  There is no
@@ -44,9 +44,13 @@
 #include "core/gossip/progress.h"
 #include "log/attach.h"
 #include "log/changelog.h"
+#include "log/commit_wait.h"
 #include "serve/answer.h"
 #include "serve/request.h"
 #include "serve/smart_stop.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/report_requests.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -105,11 +109,11 @@ list_wanted(CvgAnswer *a)
 
 	a->wants = PG_UINT64_MAX;	/* those still to come, too */
 	LWLockAcquire(&db->lock, LW_SHARED);
-	a->norigins = db->norigins;
+	a->norigins = cvg_db_origins(db)->n;
 	for (int i = 0; i < a->norigins; i++)
 	{
 		if (i < CVG_OWN_BITS &&
-			is_excepted(&a->req, cvg_slice_cstring(db->origins[i].replica_id)))
+			is_excepted(&a->req, cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id)))
 			a->wants &= ~cvg_origin_bit(i);
 	}
 	LWLockRelease(&db->lock);
@@ -121,7 +125,7 @@ is_wanted(const CvgAnswer *a, int i)
 {
 	if (i < Min(a->norigins, CVG_OWN_BITS))
 		return (a->wants & cvg_origin_bit(i)) != 0;
-	return !is_excepted(&a->req, cvg_slice_cstring(a->db->origins[i].replica_id));
+	return !is_excepted(&a->req, cvg_slice_cstring(cvg_db_origins(a->db)->slots[i].replica_id));
 }
 
 /* What the requester has of the i-th origin, and this name. */
@@ -146,7 +150,7 @@ add_range(CvgAnswer *a, const CvgOriginSlot *slot, bool own, int64 position,
 
 	if (next > until)
 		return;
-	*range = (Range) {slot - a->db->origins, slot->id,.own = own,
+	*range = (Range) {cvg_origin_index(a->db, slot), slot->id,.own = own,
 					 .next = next,.until = until,.prev = position};
 	strlcpy(range->replica_id, slot->replica_id, CVG_NAME_LEN);
 	a->nranges++;
@@ -170,9 +174,9 @@ find_ranges(CvgAnswer *a, int64 watermark)
 
 	a->nranges = 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->norigins; i++)
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
-		CvgOriginSlot *slot = &db->origins[i];
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
 		int64		position;
 
 		if (slot->uncommitted != 0 || !is_wanted(a, i))
@@ -183,7 +187,7 @@ find_ranges(CvgAnswer *a, int64 watermark)
 		else if (a->req.want != CVG_WANT_OWN && cvg_floor_serves(slot->floor, position))
 		{
 			add_range(a, slot, false, position, position + 1, slot->seq);
-			lsn = db->apply_lsn;
+			lsn = cvg_db_origins(db)->apply_lsn;
 		}
 	}
 	LWLockRelease(&db->lock);
@@ -332,9 +336,10 @@ cvg_answer_is_urgent(CvgAnswer *a, bool have)
 {
 	CvgDb	   *db = a->db;
 
-	return pg_atomic_read_u64(&db->kick) != cvg_serving.kick ||
-		cvg_echoes_told(db, &db->members[cvg_serving.member]) != cvg_serving.passed.told ||
-		(have && pg_atomic_read_u32(&db->waiting) != 0);
+	return cvg_kicks(db) != cvg_serving.kick ||
+		cvg_echoes_told(db, &cvg_db_members_unlocked(db)->slots[cvg_serving.member]) !=
+		cvg_serving.passed.told ||
+		(have && cvg_commits_wait(db));
 }
 
 void
@@ -348,7 +353,7 @@ cvg_answer_put_head(CvgAnswer *a, bool more, bool goes_on)
 		cvg_serving.sent_at = head.now;
 	if (!goes_on)
 	{
-		cvg_serving.kick = pg_atomic_read_u64(&a->db->kick);
+		cvg_serving.kick = cvg_kicks(a->db);
 		cvg_serving.head_at = cvg_boot_clock();
 	}
 	head.reports = cvg_member_reports(a->db, cvg_serving.node_name, &cvg_serving.passed,

@@ -26,7 +26,7 @@ typedef struct CvgAnswer
 	FunctionCallInfo call;		/* the one at hand */
 	int32		own_origin;		/* ours when the request came */
 	int			norigins;		/* of those known then, ... */
-	uint64		wants;			/* ... it wants these; bits as in CvgDb.wants */
+	uint64		wants;			/* ... it wants these; bits as in CvgMemberTable.wants */
 	int			nranges;
 	CvgSent		last_own;		/* seq 0: none was sent */
 	bool		more;			/* a spilled entry has ended the answer, or stands in its way */

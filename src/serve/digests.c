@@ -29,6 +29,7 @@
 #include "serve/serve.h"
 #include "serve/smart_stop.h"
 #include "shmem.h"
+#include "shmem/node_clocks.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
 #include "table/relog.h"

@@ -33,6 +33,8 @@
 #include "serve/requester.h"
 #include "serve/serve.h"
 #include "serve/smart_stop.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
 #include "table/rowscan.h"
 #include "utils/hsearch.h"
 #include "utils/resowner.h"
@@ -131,9 +133,9 @@ take_snapshot(void *arg)
 	UnregisterSnapshot(a->snapshot);
 	a->snapshot = RegisterSnapshot(GetLatestSnapshot());
 	LWLockAcquire(&a->db->lock, LW_SHARED);
-	for (a->npending = 0; a->npending < a->db->norigins; a->npending++)
+	for (a->npending = 0; a->npending < cvg_db_origins(a->db)->n; a->npending++)
 	{
-		const CvgOriginSlot *slot = &a->db->origins[a->npending];
+		const CvgOriginSlot *slot = &cvg_db_origins(a->db)->slots[a->npending];
 
 		a->pending[a->npending] = slot->id != a->db->origin ? slot->pending_seq : 0;
 	}
@@ -168,7 +170,8 @@ has_dependencies(void *arg)
 		int64		shown = 0;
 
 		for (int k = 0; k < nrows; k++)
-			shown = rows[k].origin == a->db->origins[i].id ? rows[k].reached.seq : shown;
+			shown = rows[k].origin == cvg_db_origins(a->db)->slots[i].id ? rows[k].reached.seq :
+																		   shown;
 		has &= shown >= a->pending[i];
 	}
 	LWLockRelease(&a->db->lock);

@@ -9,7 +9,7 @@
  * Following.  A request costs more than an answer, because of its flush and its reports.  So under steady load
  * follow() gives several answers to one request.  Each ends with a head, and the requester applies it while we
  * wait for more.  It acknowledges when we end the series: soon (core/gossip/pace.h), and at once after a kick or
- * when a commit waits for other nodes (CvgDb.waiting).  The series also ends if this node gets another replica id,
+ * when a commit waits for other nodes (cvg_commits_wait()).  The series also ends if this node gets another replica id,
  * which the requester has to check first.
  *
  *-------------------------------------------------------------------------

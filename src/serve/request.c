@@ -20,19 +20,15 @@
 #include "serve/request.h"
 #include "serve/serve.h"
 #include "serve/transfer.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_past.h"
 #include "utils/timestamp.h"
 
 int64
 cvg_request_floor(CvgDb *db, int32 origin)
 {
-	CvgOriginSlot *slot;
-	int64		floor;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	slot = cvg_origin_slot(db, origin);
-	floor = slot != NULL ? slot->floor : 0;
-	LWLockRelease(&db->lock);
-	return floor;
+	return cvg_origin_get(db, origin).floor;
 }
 
 void
@@ -146,17 +142,17 @@ cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick, in
 		cvg_member_absorb(db, &req->reports[i], i == 0 ? kick : 0, i == 0 ? head_at : 0);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (s->verified_origin == db->origin)
-		db->confirmed_seq = Max(db->confirmed_seq, s->verified_seq);
-	slot = &db->members[s->member];
+		cvg_db_past(db)->confirmed_seq = Max(cvg_db_past(db)->confirmed_seq, s->verified_seq);
+	slot = &cvg_db_members(db)->slots[s->member];
 	if (slot->in_use && strcmp(slot->node_name, s->node_name) == 0)
 	{
 		slot->pulled_at = GetCurrentTimestamp();
 		slot->server_pid = MyProcPid;
 		slot->boot_id = s->boot_id;
-		db->wants[s->member] = wants;
+		cvg_db_members(db)->wants[s->member] = wants;
 	}
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-		served += db->wants[i] != 0;
+		served += cvg_db_members(db)->wants[i] != 0;
 	LWLockRelease(&db->lock);
 	s->gap_us = cvg_answer_gap_us(served);
 }

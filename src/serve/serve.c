@@ -26,6 +26,11 @@
 #include "log/identity.h"
 #include "serve/serve.h"
 #include "serve/smart_stop.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/own_past.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "storage/ipc.h"
 #include "utils/hsearch.h"
 #include "utils/timestamp.h"
@@ -78,8 +83,8 @@ cvg_check_serving(CvgDb *db, bool await)
 	for (;;)
 	{
 		LWLockAcquire(&db->lock, LW_SHARED);
-		wanted = db->manager_wanted || db->dboid != MyDatabaseId;
-		running = db->manager_pid != 0 && db->dboid == MyDatabaseId;
+		wanted = cvg_manager_wanted(db) || db->dboid != MyDatabaseId;
+		running = cvg_manager_pid(db) != 0 && db->dboid == MyDatabaseId;
 		LWLockRelease(&db->lock);
 		if (!await || !wanted || running || cvg_has_come(deadline, GetCurrentTimestamp(), MANAGER_WAIT_MS))
 			break;
@@ -94,7 +99,7 @@ cvg_check_serving(CvgDb *db, bool await)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge does not run in this database at the moment"),
 				 errhint("Look for messages of \"pg_converge manager\" in the server log.")));
-	if (!db->ready || db->claimed_seq != 0)
+	if (!db->ready || cvg_db_past_unlocked(db)->claimed_seq != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("this node is getting a new replica id")));
@@ -117,11 +122,11 @@ serving_exit(int code, Datum arg)
 	if (!cvg_serving.greeted || serving_db->dboid != serving_dboid)
 		return;
 	LWLockAcquire(&serving_db->lock, LW_EXCLUSIVE);
-	slot = &serving_db->members[cvg_serving.member];
+	slot = &cvg_db_members(serving_db)->slots[cvg_serving.member];
 	if (slot->in_use && strcmp(slot->node_name, cvg_serving.node_name) == 0 && slot->server_pid == MyProcPid)
 	{
 		slot->server_pid = 0;
-		serving_db->wants[cvg_serving.member] = 0;
+		cvg_db_members(serving_db)->wants[cvg_serving.member] = 0;
 	}
 	LWLockRelease(&serving_db->lock);
 }
@@ -137,7 +142,7 @@ served_elsewhere(CvgDb *db, const CvgHello *hello)
 	now = GetCurrentTimestamp();	/* no pull is later: who notes one has the lock */
 	for (int i = 0; i < CVG_MAX_MEMBERS && !other; i++)
 	{
-		CvgMemberSlot *m = &db->members[i];
+		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
 		other = m->in_use && m->server_pid != 0 && m->server_pid != MyProcPid &&
 			m->boot_id != 0 && m->boot_id != hello->boot_id &&
@@ -196,7 +201,7 @@ cvg_note_fork(CvgDb *db, int32 origin, int64 seq)
 {
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	if (db->ready && db->origin == origin)
-		db->claimed_seq = cvg_past_claim(seq, seq - 1, db->claimed_seq);
+		cvg_db_past(db)->claimed_seq = cvg_past_claim(seq, seq - 1, cvg_db_past(db)->claimed_seq);
 	LWLockRelease(&db->lock);
 	cvg_wake_manager(db);
 }
@@ -274,7 +279,7 @@ begin_serving(CvgDb *db, const CvgHello *hello)
 	slot = cvg_member_slot(db, hello->node_name);
 	if (slot != NULL)
 	{
-		s->member = slot - db->members;
+		s->member = cvg_member_index(db, slot);
 		slot->server_pid = MyProcPid;
 		slot->boot_id = hello->boot_id;
 		slot->pulled_at = GetCurrentTimestamp();

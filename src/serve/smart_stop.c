@@ -23,6 +23,7 @@
 #include "access/xact.h"
 #include "serve/smart_stop.h"
 #include "shmem.h"
+#include "shmem/member_slots.h"
 #include "storage/ipc.h"
 #include "storage/proc.h"
 #include "storage/procarray.h"
@@ -103,7 +104,8 @@ pulls(const CvgDb *db, int pid)
 {
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		if (db->members[i].in_use && db->members[i].server_pid == pid)
+		if (cvg_db_members_unlocked(db)->slots[i].in_use &&
+			cvg_db_members_unlocked(db)->slots[i].server_pid == pid)
 			return true;
 	}
 	return false;

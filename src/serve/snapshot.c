@@ -36,6 +36,9 @@
 #include "serve/request.h"
 #include "serve/serve.h"
 #include "serve/smart_stop.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/stamps.h"
 #include "table/rowscan.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
@@ -178,7 +181,7 @@ add_origin(Clocks *clocks, const CvgOriginSlot *origin, const CvgMember *members
 void
 cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStart *start)
 {
-	CvgOriginSlot *origins = palloc(sizeof(db->origins));
+	CvgOriginSlot *origins = palloc(sizeof(CvgOriginSlot) * CVG_MAX_ORIGINS);
 	Clocks	   *clocks = palloc0(sizeof(Clocks));
 	CvgNodeRow	node;
 	int			nmembers;
@@ -194,10 +197,7 @@ cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStar
 		if (!cvg_slice_eq(members[i].report.node_name, cvg_slice_cstring(cvg_serving.node_name)))
 			members[nothers++] = members[i];
 	}
-	LWLockAcquire(&db->lock, LW_SHARED);
-	norigins = db->norigins;
-	memcpy(origins, db->origins, norigins * sizeof(CvgOriginSlot));
-	LWLockRelease(&db->lock);
+	norigins = cvg_origins_copy(db, origins);
 	for (int i = 0; i < norigins; i++)
 	{
 		CvgOriginSlot *origin = &origins[i];
@@ -232,7 +232,7 @@ cvg_snapshot_describe(CvgDb *db, Snapshot snapshot, int64 watermark, CvgJoinStar
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("table \"converge.node\" is empty")));
 	start->stable = node.stable;
-	start->latest = (CvgStamp) pg_atomic_read_u64(&db->hlc);
+	start->latest = cvg_last_stamp(db);
 }
 
 /* Describe the snapshot, and list the entries that come along. */

@@ -28,6 +28,7 @@
 #include "serve/answer.h"
 #include "serve/request.h"
 #include "serve/requester.h"
+#include "shmem/report_requests.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
 
@@ -218,7 +219,7 @@ end_answer(Call *c, bool full)
 {
 	CvgAnswer  *a = &c->answer;
 	CvgFlightMark mark = {a->messages.bytes, c->part_bytes,
-	pg_atomic_read_u64(&a->db->kick), cvg_boot_clock()};
+	cvg_kicks(a->db), cvg_boot_clock()};
 	bool		ask;
 
 	stream.more = full || cvg_answer_has_more(a);

@@ -33,6 +33,7 @@
 #include "serve/smart_stop.h"
 #include "serve/transfer.h"
 #include "serve/worker_call.h"
+#include "shmem/member_slots.h"
 #include "storage/ipc.h"
 #include "storage/lock.h"
 #include "temp_file.h"
@@ -177,7 +178,8 @@ take_slot(Writer *w)
 	Transfers  *all = cvg_db_area(&area, w->db);
 
 	LWLockAcquire(&w->db->lock, LW_EXCLUSIVE);
-	strlcpy(cvg_serving.node_name, w->db->members[w->arg.member].node_name, CVG_NAME_LEN);
+	strlcpy(cvg_serving.node_name, cvg_db_members(w->db)->slots[w->arg.member].node_name,
+			CVG_NAME_LEN);
 	for (Transfer *t = all->slots; t < all->slots + MAX_TRANSFERS && w->slot == NULL; t++)
 	{
 		if (t->pid != 0)

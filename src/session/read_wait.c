@@ -26,6 +26,10 @@
 #include "lib/stringinfo.h"
 #include "log/attach.h"
 #include "session/read_wait.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/peer_slots.h"
 #include "storage/proc.h"
 #include "storage/procarray.h"
 #include "utils/array.h"
@@ -39,7 +43,7 @@
 /* The longest chain of waiting processes that we follow. */
 #define MAX_WAITERS		64
 
-/* What is here, by origin, indexed like CvgDb.origins. */
+/* What is here, by origin, indexed like the origin slots. */
 typedef struct Applied
 {
 	CvgDb	   *db;
@@ -76,13 +80,13 @@ static void
 read_applied(CvgDb *db, Applied *applied, bool fixed)
 {
 	applied->db = db;
-	for (int i = 0; i < db->norigins; i++)
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 	{
-		const CvgOriginSlot *origin = &db->origins[i];
+		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
 
 		if (!fixed)
 			applied->seq[i] = origin->seq;
-		applied->seq[i] = origin->id == db->origin ? db->last_seq :
+		applied->seq[i] = origin->id == db->origin ? cvg_db_commits_unlocked(db)->last_seq :
 													 Max(applied->seq[i], origin->moved_seq);
 	}
 }
@@ -94,7 +98,7 @@ applied_of(CvgSlice replica_id, void *arg)
 	const Applied *applied = arg;
 	const CvgOriginSlot *slot = cvg_origin_slot_by_name(applied->db, replica_id);
 
-	return slot != NULL ? applied->seq[slot - applied->db->origins] : 0;
+	return slot != NULL ? applied->seq[cvg_origin_index(applied->db, slot)] : 0;
 }
 
 bool
@@ -111,7 +115,7 @@ cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock)
 {
 	Applied		there = {db};
 
-	memcpy(there.seq, member->progress, sizeof(int64) * db->norigins);
+	memcpy(there.seq, member->progress, sizeof(int64) * cvg_db_origins(db)->n);
 	return cvg_clock_is_applied(clock, applied_of, &there);
 }
 
@@ -131,7 +135,7 @@ is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 
 	return w->poll.kick != 0 &&
 		cvg_poll_counts(w->poll, &(CvgReported) {&member->heard, member->flags, member->progress},
-						w->applied.seq, db->norigins);
+						w->applied.seq, cvg_db_origins(db)->n);
 }
 
 static int64
@@ -160,9 +164,9 @@ worst_staleness(Wait *w)
 	CvgDb	   *db = w->db;
 	int64		worst = 0;
 
-	for (int i = 0; i < db->nmembers && worst >= 0; i++)
+	for (int i = 0; i < cvg_db_members(db)->n && worst >= 0; i++)
 	{
-		const CvgMemberSlot *m = &db->members[i];
+		const CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 		int64		age;
 
 		if (!cvg_member_counts(m) || is_seen(db, m, w))
@@ -236,7 +240,7 @@ read_fixed(Wait *w, Snapshot snapshot)
 		CvgOriginSlot *slot = cvg_origin_slot(w->db, rows[i].origin);
 
 		if (slot != NULL)
-			w->applied.seq[slot - w->db->origins] = rows[i].reached.seq;
+			w->applied.seq[cvg_origin_index(w->db, slot)] = rows[i].reached.seq;
 	}
 	LWLockRelease(&w->db->lock);
 	w->fixed = true;
@@ -255,7 +259,7 @@ cvg_apply_waits_for_us(CvgDb *db)
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
-		receivers[i] = db->peers[i].in_use ? db->peers[i].pid : 0;
+		receivers[i] = cvg_db_peers(db)->slots[i].in_use ? cvg_db_peers(db)->slots[i].pid : 0;
 	LWLockRelease(&db->lock);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
@@ -301,7 +305,7 @@ list_unseen(Wait *w, bool staleness)
 	LWLockAcquire(&w->db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		const CvgMemberSlot *m = &w->db->members[i];
+		const CvgMemberSlot *m = &cvg_db_members(w->db)->slots[i];
 		const char *comma = list.len > 0 ? ", " : "";
 		int64		age;
 

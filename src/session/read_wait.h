@@ -13,6 +13,7 @@
 #include "core/base/vclock.h"
 #include "log/commit_wait.h"
 #include "shmem.h"
+#include "shmem/member_slots.h"
 #include "utils/snapshot.h"
 
 typedef struct CvgWants

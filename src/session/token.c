@@ -25,6 +25,8 @@
 #include "init.h"
 #include "log/commit_wait.h"
 #include "session/read_wait.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
 #include "storage/procarray.h"
 
 uint64		cvg_tokens_set = 0;
@@ -79,7 +81,7 @@ last_visible(CvgDb *db)
 	int			n = 0;
 
 	LWLockAcquire(&db->commit_lock, LW_SHARED);
-	last = db->last_committed_seq;
+	last = cvg_db_commits(db)->last_committed_seq;
 	for (int i = 0; i < cvg_inflight_used(); i++)
 	{
 		CvgInflight *slot = &cvg_shared->inflight[i];
@@ -122,10 +124,10 @@ catch_up(CvgDb *db)
 	int			n;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	n = db->norigins;
+	n = cvg_db_origins(db)->n;
 	for (int i = 0; i < n; i++)
 	{
-		CvgOriginSlot *slot = &db->origins[i];
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
 
 		strlcpy(names + i * CVG_NAME_LEN, slot->replica_id, CVG_NAME_LEN);
 		entries[i].id = cvg_slice_cstring(names + i * CVG_NAME_LEN);

@@ -16,6 +16,7 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "setup/setup.h"
+#include "shmem/stamps.h"
 
 /*
  * From the answers in $1, one row for each number that anybody has named for a node, and for each

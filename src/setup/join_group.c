@@ -34,6 +34,8 @@
 #include "peer/conninfo.h"
 #include "setup/setup.h"
 #include "setup/start_join.h"
+#include "shmem/join_state.h"
+#include "shmem/peer_slots.h"
 #include "utils/builtins.h"
 #include "wait_event.h"
 
@@ -331,7 +333,7 @@ store_peers(const Newcomer *j, List *contacts)
 static void
 start_copy(Newcomer *j)
 {
-	if (j->db->join.state != CVG_JOIN_NONE)
+	if (cvg_join_state(j->db) != CVG_JOIN_NONE)
 		return;
 	cvg_step_begin();
 	if (cvg_schema_is_outdated(j->group))
@@ -339,7 +341,7 @@ start_copy(Newcomer *j)
 	cvg_step_commit();
 	ereport(NOTICE, (errmsg("copying rows from node \"%s\"", j->member)));
 	cvg_join_request(j->db, j->member);
-	while (j->db->join.state == CVG_JOIN_FENCING)
+	while (cvg_join_state(j->db) == CVG_JOIN_FENCING)
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 }
 
@@ -491,17 +493,14 @@ become_voter(void)
 static bool
 links_are_tried(CvgDb *db, List *contacts)
 {
-	bool		tried = true;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
 	foreach_ptr(CvgContact, contact, contacts)
 	{
-		const CvgPeerSlot *link = cvg_peer_slot(db, contact->name);
+		CvgPeerSlot link = cvg_peer_get(db, contact->name);
 
-		tried &= link != NULL && (link->last_contact != 0 || link->failures > 0 || link->paused);
+		if (link.last_contact == 0 && link.failures == 0 && !link.paused)
+			return false;
 	}
-	LWLockRelease(&db->lock);
-	return tried;
+	return true;
 }
 
 /* A node listens to our gossip once we have greeted it.  Call outside a transaction. */

@@ -22,6 +22,10 @@
 #include "majority/vote.h"
 #include "session/read_wait.h"
 #include "setup/setup.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
+#include "shmem/own_commits.h"
+#include "shmem/report_requests.h"
 #include "storage/ipc.h"
 #include "utils/builtins.h"
 #include "wait_event.h"
@@ -89,7 +93,7 @@ stay(int code, Datum arg)
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
 	if (db != NULL)
-		db->standing.leaving = false;
+		cvg_standing(db)->leaving = false;
 }
 
 /* Has a transaction begun to write to replicated tables, and not ended yet? */
@@ -114,7 +118,7 @@ list_lagging(CvgDb *db, CvgSlice entries, StringInfo names)
 	resetStringInfo(names);
 	enlargeStringInfo(names, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 4));
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers; m++)
+	cvg_foreach_member(m, db)
 	{
 		if (cvg_member_counts(m) && !cvg_clock_is_there(db, m, entries))
 			appendStringInfo(names, "%s\"%s\"", names->len > 0 ? ", " : "", m->node_name);
@@ -202,7 +206,7 @@ cvg_leave_group(const char *args)
 	if (!has_left)
 	{
 		before_shmem_exit(stay, (Datum) 0);
-		db->standing.leaving = true;
+		cvg_standing(db)->leaving = true;
 		hand_over(db);
 
 		/* the flag stays set, for transactions that have read the node's state already */

@@ -21,6 +21,9 @@
 #include "result_rows.h"
 #include "setup/setup.h"
 #include "setup/start_join.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/peer_slots.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
 #include "wait_event.h"
@@ -34,31 +37,11 @@ static const char *const state_names[] = {
 	[CVG_JOIN_CATCHING_UP] = "catching up",
 };
 
-static CvgJoin
-join_now(CvgDb *db)
-{
-	CvgJoin		now;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	now = db->join;
-	LWLockRelease(&db->lock);
-	return now;
-}
-
 void
 cvg_join_request(CvgDb *db, const char *peer)
 {
-	CvgJoin		now;
+	CvgJoin		now = cvg_join_begin_fencing(db, peer);
 
-	/* writes are refused from now on */
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	now = db->join;
-	if (now.state == CVG_JOIN_NONE)
-	{
-		db->join = (CvgJoin) {.state = CVG_JOIN_FENCING};
-		strlcpy(db->join.peer, peer, CVG_NAME_LEN);
-	}
-	LWLockRelease(&db->lock);
 	if (now.state != CVG_JOIN_NONE && now.peer[0] != '\0' && strcmp(now.peer, peer) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
@@ -71,14 +54,9 @@ cvg_join_request(CvgDb *db, const char *peer)
 static void
 report_progress(CvgDb *db, const CvgJoin *join)
 {
-	char		problem[CVG_ERROR_LEN] = "";
-	const CvgPeerSlot *link;
+	CvgPeerSlot link = cvg_peer_get(db, join->peer);
+	const char *problem = link.state == CVG_PEER_FAILED ? link.last_error : "";
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	link = cvg_peer_slot(db, join->peer);
-	if (link != NULL && link->state == CVG_PEER_FAILED)
-		strlcpy(problem, link->last_error, CVG_ERROR_LEN);
-	LWLockRelease(&db->lock);
 	ereport(NOTICE,
 			(problem[0] != '\0' ? errmsg("retrying after an error: %s", problem) :
 			 join->state == CVG_JOIN_CATCHING_UP ? errmsg("catching up with the other nodes") :
@@ -95,7 +73,7 @@ await_state(CvgDb *db, CvgJoinState state, FunctionCallInfo fcinfo)
 	CvgJoin		now;
 
 	ConditionVariablePrepareToSleep(&db->changed);
-	while ((now = join_now(db)).state != CVG_JOIN_NONE && now.state != state)
+	while ((now = cvg_join_get(db)).state != CVG_JOIN_NONE && now.state != state)
 	{
 		if (fcinfo != NULL)
 			cvg_snapshot_give_back(fcinfo);
@@ -216,7 +194,7 @@ CVG_FUNCTION(join)
 
 CVG_FUNCTION(stat_get_join)
 {
-	CvgJoin		join = join_now(cvg_db());
+	CvgJoin		join = cvg_join_get(cvg_db());
 	bool		any = join.peer[0] != '\0';
 
 	return cvg_return_row(fcinfo, cvg_col_text(join.peer),

@@ -37,6 +37,7 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "shmem.h"
+#include "shmem/stamps.h"
 #include "table/crdt_column.h"
 #include "types/crdt_type.h"
 #include "utils/lsyscache.h"

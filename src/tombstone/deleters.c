@@ -22,7 +22,14 @@
 /* Added to a counter: one fewer is running, and one more has ended. */
 #define ENDED	((UINT64CONST(1) << 32) - 1)
 
+#define CVG_DELETER_COUNTERS	64
+
 StaticAssertDecl(CVG_DELETER_COUNTERS <= 64, "each counter has a bit");
+
+/* The counters are never reset, since a transaction may still be counted in one. */
+#define AREA_SIZE	(CVG_DELETER_COUNTERS * sizeof(pg_atomic_uint64))
+
+static CvgDbArea area = {"pg_converge deleters", AREA_SIZE, AREA_SIZE};
 
 /* The current transaction. */
 static struct
@@ -32,6 +39,12 @@ static struct
 	uint64		looked;			/* and for each that is in "seen" */
 	uint64		seen[CVG_DELETER_COUNTERS];
 }			own;
+
+static inline pg_atomic_uint64 *
+counters(CvgDb *db)
+{
+	return cvg_db_area(&area, db);
+}
 
 static int
 counter_of(Oid relid)
@@ -46,7 +59,7 @@ read_counter(CvgDb *db, int i)
 	uint64		count;
 
 	pg_memory_barrier();
-	count = pg_atomic_read_u64(&db->deleters[i]);
+	count = pg_atomic_read_u64(&counters(db)[i]);
 	pg_read_barrier();
 	return count;
 }
@@ -58,7 +71,7 @@ cvg_deleters_join(CvgDb *db, Oid relid)
 
 	if (own.joined >> i & 1)
 		return;
-	pg_atomic_fetch_add_u64(&db->deleters[i], 1);
+	pg_atomic_fetch_add_u64(&counters(db)[i], 1);
 	own.db = db;
 	own.joined |= UINT64CONST(1) << i;
 }
@@ -106,7 +119,7 @@ deleters_xact_callback(XactEvent event, void *arg)
 	for (int i = 0; own.joined != 0; i++, own.joined >>= 1)
 	{
 		if (own.joined & 1)
-			pg_atomic_fetch_add_u64(&own.db->deleters[i], ENDED);
+			pg_atomic_fetch_add_u64(&counters(own.db)[i], ENDED);
 	}
 	own.looked = 0;
 }
@@ -114,5 +127,6 @@ deleters_xact_callback(XactEvent event, void *arg)
 void
 cvg_deleters_init(void)
 {
+	cvg_db_area_add(&area);
 	RegisterXactCallback(deleters_xact_callback, NULL);
 }

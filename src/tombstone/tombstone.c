@@ -18,6 +18,9 @@
 #include "catalog/descriptors.h"
 #include "catalog/meta.h"
 #include "log/attach.h"
+#include "quarantine/quarantine.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
 #include "table/relrow.h"
 #include "table/states.h"
 #include "tombstone/tombstone.h"
@@ -103,7 +106,7 @@ cvg_shelf_insert(CvgShelf shelf, CvgRel *rel, const CvgKey *key, CvgSlice state,
 	if (shelf == CVG_TOMBSTONES)
 		cvg_grave_note(cvg_db(), rel->rootid, keyhash);
 	if (cvg_rel_key_is_unreadable(rel, key->bytes))
-		pg_atomic_fetch_add_u64(&cvg_db()->quarantined, 1);
+		cvg_quarantine_version_bump(cvg_db());
 
 	/* the same transaction may want to delete it again */
 	CommandCounterIncrement();
@@ -257,7 +260,7 @@ cvg_shelf_maybe_quarantined(Oid relid, const int64 *keyhash)
 bool
 cvg_shelf_any_quarantined(Oid relid, uint64 *none)
 {
-	uint64		quarantined = pg_atomic_read_u64(&cvg_db()->quarantined);
+	uint64		quarantined = cvg_quarantine_version(cvg_db());
 
 	/* the number changes after a row was put in, and before that is committed */
 	pg_memory_barrier();
@@ -280,7 +283,7 @@ cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgS
 	cvg_descriptor_store(rel->desc_bytes);
 	cvg_rel_put_image(rel, slot, NULL, &image);
 	cvg_shelf_insert(CVG_QUARANTINE, rel, key, state, cvg_buf_slice(&image), reason, detail);
-	pg_atomic_fetch_add_u64(&cvg_db()->quarantined, 1);
+	cvg_quarantine_version_bump(cvg_db());
 	if (rel->state_attnum == 0)
 	{
 		CvgStateEntry entry;
@@ -313,7 +316,7 @@ cvg_tombstone_forgotten(CvgDb *db, Oid relid, int64 keyhash, CvgSlice state)
 {
 	static CvgBuf stable;
 	static uint64 version = 0;
-	uint64		now = pg_atomic_read_u64(&db->stable_version);
+	uint64		now = cvg_stable_version(db);
 
 	if (stable.data == NULL || version != now)
 	{
@@ -331,6 +334,6 @@ cvg_tombstone_forgotten(CvgDb *db, Oid relid, int64 keyhash, CvgSlice state)
 		version = now;
 	}
 	return cvg_rowstate_covered(state, cvg_buf_slice(&stable)) &&
-		(pg_atomic_read_u64(&db->quarantined) == pg_atomic_read_u64(&db->none_quarantined) ||
+		(cvg_quarantine_was_empty(db, cvg_quarantine_version(db)) ||
 		 !cvg_shelf_maybe_quarantined(relid, &keyhash));
 }

@@ -53,7 +53,7 @@ extern bool cvg_shelf_maybe_quarantined(Oid relid, const int64 *keyhash);
 /*
  * May rows of a table be quarantined, or buried under an odd key (relkey.h),
  * uncommitted ones of others included?
- * *none remembers the value of CvgDb.quarantined with which there were none; 0 at first.
+ * *none remembers the value of cvg_quarantine_version() with which there were none; 0 at first.
  */
 extern bool cvg_shelf_any_quarantined(Oid relid, uint64 *none);
 

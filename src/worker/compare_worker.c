@@ -26,6 +26,11 @@
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "portability/instr_time.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/peer_slots.h"
+#include "shmem/read_repairs.h"
 #include "utils/builtins.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -55,12 +60,12 @@ choose_peer(CvgDb *db, const char *wanted, char *name)
 {
 	int			n = 0;
 
-	if (db->join.state != CVG_JOIN_NONE)
+	if (cvg_join_state(db) != CVG_JOIN_NONE)
 		return false;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		const CvgPeerSlot *peer = &db->peers[i];
+		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
 		const CvgMemberSlot *member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
 		bool		is_wanted = wanted != NULL && strcmp(peer->name, wanted) == 0;
 
@@ -106,9 +111,9 @@ cvg_comparer_tend(CvgDb *db)
 		pfree(worker);
 		worker = NULL;
 	}
-	if (worker != NULL || db->join.state != CVG_JOIN_NONE)
+	if (worker != NULL || cvg_join_state(db) != CVG_JOIN_NONE)
 		return;
-	if (db->nread_repairs > 0)
+	if (cvg_read_repairs_wait(db))
 		start_worker(db);
 	else if (cvg_compare_interval_s > 0 &&
 			 cvg_has_passed(looked_at, now, Min(cvg_compare_interval_s, LOOK_MAX_S) * 1000) &&
@@ -243,8 +248,8 @@ cvg_comparer_main(Datum arg)
 	cvg_worker_session(false);
 	db = cvg_db_find(MyDatabaseId);
 	mcxt = AllocSetContextCreate(TopMemoryContext, "pg_converge comparer", ALLOCSET_DEFAULT_SIZES);
-	while (db != NULL && db->dboid == MyDatabaseId && db->manager_pid != 0 && cvg_exchange &&
-		   db->join.state == CVG_JOIN_NONE)
+	while (db != NULL && db->dboid == MyDatabaseId && cvg_manager_pid(db) != 0 && cvg_exchange &&
+		   cvg_join_state(db) == CVG_JOIN_NONE)
 	{
 		instr_time	started;
 		instr_time	took;

@@ -19,6 +19,7 @@
 #include "guc.h"
 #include "peer/inbound.h"
 #include "serve/sender.h"
+#include "shmem/peer_slots.h"
 #include "worker/workers.h"
 
 #define RETRY_BASE_MS	200
@@ -26,7 +27,7 @@
 /* A repeated failure is logged only once in this many times. */
 #define LOG_EVERY		20
 
-/* The senders for one of CvgDb.peers. */
+/* The senders for one peer slot. */
 typedef struct Senders
 {
 	BackgroundWorkerHandle *spare;	/* or NULL */
@@ -129,16 +130,15 @@ void
 cvg_dialer_tend(CvgDb *db, int peer)
 {
 	Senders    *s = &all_senders[peer];
-	const char *name = db->peers[peer].name;	/* only the manager changes it */
+	/* only the manager changes it */
+	const char *name = cvg_db_peers_unlocked(db)->slots[peer].name;
 	TimestampTz connected_at;
 
 	Assert(CurrentMemoryContext == TopMemoryContext);
 	watch_senders(db, name, s);
 	if (s->spare != NULL || !cvg_dial_is_wanted(db, name))
 		return;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	connected_at = db->peers[peer].connected_at;
-	LWLockRelease(&db->lock);
+	connected_at = cvg_peer_get_at(db, peer).connected_at;
 	if (connected_at != s->connected_at || cvg_boot_clock() >= s->retry_at)
 		start_spare(db, name, s);
 	s->connected_at = connected_at;

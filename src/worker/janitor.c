@@ -53,6 +53,9 @@
 #include "majority/vote.h"
 #include "majority/vote_request.h"
 #include "quarantine/quarantine.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/stamps.h"
 #include "table/states.h"
 #include "tombstone/tombstone.h"
 #include "utils/inval.h"
@@ -113,11 +116,11 @@ publish_stable(CvgDb *db, CvgSlice stable)
 	bool		grew = false;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	for (int i = 0; i < db->norigins; i++)
-		grew |= cvg_stable_raise(db, i, cvg_vclock_get(stable, cvg_slice_cstring(db->origins[i].replica_id)));
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		grew |= cvg_stable_raise(db, i, cvg_vclock_get(stable, cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id)));
 	/* before unlocking: a writer that relies on the new clock must announce it in its entry */
 	if (grew)
-		pg_atomic_fetch_add_u64(&db->stable_version, 1);
+		cvg_stable_version_bump(db);
 	LWLockRelease(&db->lock);
 }
 
@@ -126,7 +129,7 @@ advance_stable(CvgDb *db)
 {
 	static uint64 saved_version = 0;
 	static TimestampTz advanced_at = 0;
-	uint64		version = pg_atomic_read_u64(&db->stable_version);
+	uint64		version = cvg_stable_version(db);
 	TimestampTz now = GetCurrentTimestamp();
 	CvgSlice	stable;
 	CvgStamp	limit;
@@ -208,7 +211,7 @@ drop_tombstone_batch(CvgDb *db)
 static void
 drop_tombstones(CvgDb *db)
 {
-	uint64		version = pg_atomic_read_u64(&db->stable_version);
+	uint64		version = cvg_stable_version(db);
 	TimestampTz enough = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), TOMBSTONE_BUDGET_MS);
 
 	/* a quarantined change may yet meet any of them */
@@ -247,9 +250,9 @@ look_at_segment(CvgDb *db, int segment, Held *held)
 	int			n = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	norigins = db->norigins;
+	norigins = cvg_db_origins(db)->n;
 	for (int i = 0; i < norigins; i++)
-		ids[i] = db->origins[i].id;
+		ids[i] = cvg_db_origins(db)->slots[i].id;
 	LWLockRelease(&db->lock);
 
 	for (int i = 0; i < norigins; i++)
@@ -263,7 +266,7 @@ look_at_segment(CvgDb *db, int segment, Held *held)
 		/* our own entries elsewhere, also those of a former replica id, may have their parts in this segment */
 		parts.last = cvg_log_last_with_parts(segment, ids[i], &parts.stamp);
 		if (entries.last > 0 || parts.last > 0)
-			held[n++] = (Held) {i, ids[i], cvg_slice_cstring(db->origins[i].replica_id), parts.last > entries.last ? parts : entries};
+			held[n++] = (Held) {i, ids[i], cvg_slice_cstring(cvg_db_origins_unlocked(db)->slots[i].replica_id), parts.last > entries.last ? parts : entries};
 	}
 	return n;
 }
@@ -315,7 +318,7 @@ empty_segment(CvgDb *db, int segment, bool too_large, char *laggards)
 		return false;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (int i = 0; i < n; i++)
-		db->origins[held[i].index].floor = Max(db->origins[held[i].index].floor, held[i].held.last);
+		cvg_db_origins(db)->slots[held[i].index].floor = Max(cvg_db_origins(db)->slots[held[i].index].floor, held[i].held.last);
 	LWLockRelease(&db->lock);
 	for (int i = 0; i < n; i++)
 		cvg_progress_raise_floor(held[i].origin, held[i].held.last);
@@ -328,7 +331,7 @@ static void
 rotate_log(CvgDb *db)
 {
 	static TimestampTz turned_at = 0;
-	int			current = db->log_segment;
+	int			current = cvg_current_segment(db);
 	int			next = (current + 1) % CVG_LOG_SEGMENTS;
 	int64		size = 0;
 	bool		too_large;
@@ -349,7 +352,7 @@ rotate_log(CvgDb *db)
 	if (!ready)
 		return;
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	db->log_segment = next;
+	cvg_current_segment_set(db, next);
 	LWLockRelease(&db->lock);
 	turned_at = GetCurrentTimestamp();
 	if (laggards[0] != '\0')
@@ -403,7 +406,7 @@ sweep_quarantine(CvgDb *db)
 static void
 end_quarantined(CvgDb *db)
 {
-	if (pg_atomic_read_u64(&db->quarantined) == pg_atomic_read_u64(&db->none_quarantined))
+	if (cvg_quarantine_was_empty(db, cvg_quarantine_version(db)))
 		return;
 	cvg_sql_begin();
 
@@ -413,21 +416,21 @@ end_quarantined(CvgDb *db)
 	cvg_sql_end();
 }
 
-/* Are there still quarantined rows?  See CvgDb.quarantined. */
+/* Are there still quarantined rows?  See quarantine/counter.c. */
 static void
 look_for_quarantine(CvgDb *db)
 {
-	uint64		quarantined = pg_atomic_read_u64(&db->quarantined);
+	uint64		quarantined = cvg_quarantine_version(db);
 	bool		empty;
 
-	if (quarantined == pg_atomic_read_u64(&db->none_quarantined))
+	if (cvg_quarantine_was_empty(db, quarantined))
 		return;
 	pg_memory_barrier();
 	StartTransactionCommand();
 	empty = !cvg_shelf_any(CVG_QUARANTINE);
 	CommitTransactionCommand();
 	if (empty)
-		pg_atomic_write_u64(&db->none_quarantined, quarantined);
+		cvg_quarantine_found_empty(db, quarantined);
 }
 
 /* Delete a batch of the states of one table that no longer keeps them outside. */

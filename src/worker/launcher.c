@@ -31,6 +31,7 @@
 #include "peer/worker_main.h"
 #include "pgstat.h"
 #include "serve/smart_stop.h"
+#include "shmem/manager_state.h"
 #include "storage/ipc.h"
 #include "utils/hsearch.h"
 #include "utils/memutils.h"
@@ -184,11 +185,7 @@ manager_ended(Watched *w, TimestampTz now)
 	pfree(w->handle);
 	w->handle = NULL;
 	if (db != NULL)
-	{
-		LWLockAcquire(&db->lock, LW_SHARED);
-		on_purpose = db->manager_retry_at >= w->started_at;
-		LWLockRelease(&db->lock);
-	}
+		on_purpose = cvg_manager_restart_asked_at(db) >= w->started_at;
 	if (on_purpose || cvg_has_passed(w->started_at, now, STEADY_MS))
 		w->failures = 0;
 	if (on_purpose)
@@ -203,16 +200,8 @@ manager_ended(Watched *w, TimestampTz now)
 static bool
 has_manager(CvgDb *db, bool *wanted)
 {
-	bool		running;
-
 	*wanted = true;
-	if (db == NULL)
-		return false;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	running = db->manager_pid != 0;
-	*wanted = db->manager_wanted;
-	LWLockRelease(&db->lock);
-	return running;
+	return db != NULL && cvg_manager_runs(db, wanted);
 }
 
 static void

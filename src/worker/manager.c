@@ -44,6 +44,11 @@
 #include "peer/part_store.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
+#include "shmem/join_state.h"
+#include "shmem/manager_state.h"
+#include "shmem/own_past.h"
+#include "shmem/peer_slots.h"
+#include "shmem/stamps.h"
 #include "storage/ipc.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -166,7 +171,7 @@ stop_receiver(Manager *m, int i)
 	if (m->receivers[i].handle == NULL)
 		return;
 	if (m->db->dboid == m->dboid)
-		m->db->peers[i].stopping = true;
+		cvg_db_peers_unlocked(m->db)->slots[i].stopping = true;
 	TerminateBackgroundWorker(m->receivers[i].handle);
 }
 
@@ -196,13 +201,7 @@ manager_exit(int code, Datum arg)
 	/* a released slot may belong to another database by now */
 	if (m->db->dboid != m->dboid)
 		return;
-	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
-	if (m->db->manager_pid == MyProcPid)
-	{
-		m->db->manager_pid = 0;
-		m->db->manager_latch = NULL;
-	}
-	LWLockRelease(&m->db->lock);
+	cvg_manager_unregister(m->db);
 	cvg_tell_all(m->db);
 }
 
@@ -214,14 +213,7 @@ take_office(Manager *m)
 	bool		taken;
 
 	m->db = db;
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	taken = db->manager_pid == 0 && db->manager_wanted;
-	if (taken)
-	{
-		db->manager_pid = MyProcPid;
-		db->manager_latch = MyLatch;
-	}
-	LWLockRelease(&db->lock);
+	taken = cvg_manager_register(db);
 	if (taken)
 		before_shmem_exit(manager_exit, (Datum) 0);
 	return taken;
@@ -231,9 +223,7 @@ take_office(Manager *m)
 static void
 end_for_restart(Manager *m, const char *why)
 {
-	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
-	m->db->manager_retry_at = GetCurrentTimestamp();
-	LWLockRelease(&m->db->lock);
+	cvg_manager_ask_restart(m->db);
 	ereport(LOG,
 			(errmsg("pg_converge manager ends because %s", why)));
 	proc_exit(0);
@@ -290,9 +280,9 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 	slot = cvg_peer_slot(db, spec->name);
 	for (int i = 0; slot == NULL && i < CVG_MAX_PEERS; i++)
 	{
-		if (db->peers[i].in_use || db->peers[i].pid != 0)
+		if (cvg_db_peers(db)->slots[i].in_use || cvg_db_peers(db)->slots[i].pid != 0)
 			continue;
-		slot = &db->peers[i];
+		slot = &cvg_db_peers(db)->slots[i];
 		*slot = (CvgPeerSlot) {.in_use = true};
 		strlcpy(slot->name, spec->name, CVG_NAME_LEN);
 	}
@@ -311,11 +301,11 @@ configure_peer(Manager *m, const CvgPeerSpec *spec, bool starting)
 	LWLockRelease(&db->lock);
 	if (slot == NULL)
 		return;					/* until an old slot's receiver has ended */
-	m->receivers[slot - db->peers].configured = true;
+	m->receivers[cvg_peer_index(db, slot)].configured = true;
 	if (changed)
 	{
-		stop_receiver(m, slot - db->peers);
-		cvg_dialer_stop(slot - db->peers);
+		stop_receiver(m, cvg_peer_index(db, slot));
+		cvg_dialer_stop(cvg_peer_index(db, slot));
 	}
 	cvg_member_expect(db, spec->name);
 }
@@ -351,21 +341,21 @@ read_orders(CvgDb *db)
 
 		CHECK_FOR_INTERRUPTS();
 		LWLockAcquire(&db->lock, LW_SHARED);
-		orders = db->orders;
+		orders = cvg_orders_given(db);
 		LWLockRelease(&db->lock);
 		cvg_sql_begin();
 		cvg_members_load(db);
 		foreach_ptr(char, name, cvg_peer_state_paused())
 		{
 			for (int i = 0; i < CVG_MAX_PEERS; i++)
-				paused[i] |= strcmp(db->peers[i].name, name) == 0;
+				paused[i] |= strcmp(cvg_db_peers_unlocked(db)->slots[i].name, name) == 0;
 		}
 		cvg_sql_end();
 
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-		current = orders == db->orders;
+		current = orders == cvg_orders_given(db);
 		for (int i = 0; current && i < CVG_MAX_PEERS; i++)
-			db->peers[i].paused = paused[i];
+			cvg_db_peers(db)->slots[i].paused = paused[i];
 		LWLockRelease(&db->lock);
 	}
 }
@@ -373,7 +363,7 @@ read_orders(CvgDb *db)
 static void
 start_receiver(Manager *m, int i)
 {
-	CvgPeerSlot *slot = &m->db->peers[i];
+	CvgPeerSlot *slot = &cvg_db_peers_unlocked(m->db)->slots[i];
 	CvgReceiverArg arg = {.slot = i};
 	bool		complain;
 
@@ -399,7 +389,7 @@ start_receiver(Manager *m, int i)
 static void
 tend_peer(Manager *m, int i, TimestampTz now)
 {
-	CvgPeerSlot *slot = &m->db->peers[i];
+	CvgPeerSlot *slot = &cvg_db_peers_unlocked(m->db)->slots[i];
 	Receiver   *r = &m->receivers[i];
 	bool		start = false;
 	bool		stop = false;
@@ -449,7 +439,7 @@ static void
 reap_receiver(Manager *m, int i, TimestampTz now)
 {
 	Receiver   *r = &m->receivers[i];
-	CvgPeerSlot *slot = &m->db->peers[i];
+	CvgPeerSlot *slot = &cvg_db_peers_unlocked(m->db)->slots[i];
 	pid_t		pid;
 
 	if (r->handle == NULL || GetBackgroundWorkerPid(r->handle, &pid) != BGWH_STOPPED)
@@ -457,7 +447,7 @@ reap_receiver(Manager *m, int i, TimestampTz now)
 	pfree(r->handle);
 	r->handle = NULL;
 	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
-	if (!slot->stopping && m->db->join.state == CVG_JOIN_NONE)
+	if (!slot->stopping && cvg_join_state(m->db) == CVG_JOIN_NONE)
 		slot->retry_at = Max(slot->retry_at, TimestampTzPlusMilliseconds(now, RESTART_GAP_MS));
 	LWLockRelease(&m->db->lock);
 }
@@ -472,11 +462,11 @@ static void
 check_foundations(Manager *m)
 {
 	TimestampTz now = GetCurrentTimestamp();
-	uint32		orders = m->db->orders;
+	uint32		orders = cvg_orders_given(m->db);
 	bool		gone;
 	bool		changed;
 
-	if (orders == m->db->orders_read && !cvg_has_passed(m->checked_at, now, m->woken ? CHECK_GAP_MS : CHECK_MS))
+	if (orders == cvg_orders_followed(m->db) && !cvg_has_passed(m->checked_at, now, m->woken ? CHECK_GAP_MS : CHECK_MS))
 		return;
 	m->checked_at = now;
 	m->woken = false;
@@ -490,7 +480,7 @@ check_foundations(Manager *m)
 	if (changed)
 		end_for_restart(m, "settings were changed");
 	read_orders(m->db);
-	m->db->orders_read = orders;
+	cvg_orders_set_followed(m->db, orders);
 	ConditionVariableBroadcast(&m->db->changed);
 	m->name_noted = m->name_noted || cvg_name_note();
 }
@@ -502,7 +492,7 @@ check_claims(Manager *m)
 	bool		past_lost;
 
 	LWLockAcquire(&m->db->lock, LW_SHARED);
-	past_lost = m->db->claimed_seq > 0;
+	past_lost = cvg_db_past(m->db)->claimed_seq > 0;
 	LWLockRelease(&m->db->lock);
 	if (!past_lost)
 		return;
@@ -524,12 +514,12 @@ turn(Manager *m, bool reloaded)
 	if (reloaded)
 		configure_peers(m, false);
 	LWLockAcquire(&m->db->lock, LW_SHARED);
-	wanted = m->db->manager_wanted;
+	wanted = cvg_manager_wanted(m->db);
 	LWLockRelease(&m->db->lock);
 	if (!wanted)
 	{
 		/* the database may be dropped, and then nobody would remove the file of a join */
-		if (m->db->join.state == CVG_JOIN_COPYING)
+		if (cvg_join_state(m->db) == CVG_JOIN_COPYING)
 		{
 			stop_receivers_and_wait(m);
 			cvg_download_discard();
@@ -581,7 +571,7 @@ look_around(Manager *m)
 static void
 warn_of_stamps(Manager *m)
 {
-	int64		ahead_us = (int64) pg_atomic_read_u64(&m->db->hlc) - GetCurrentTimestamp();
+	int64		ahead_us = cvg_last_stamp(m->db) - GetCurrentTimestamp();
 
 	if (ahead_us > cvg_max_clock_skew_ms * INT64CONST(1000))
 		ereport(WARNING,
@@ -609,9 +599,7 @@ make_ready(Manager *m)
 	cvg_identity_extend_ceiling(m->db);
 	configure_peers(m, true);
 	read_orders(m->db);
-	LWLockAcquire(&m->db->lock, LW_EXCLUSIVE);
-	m->db->members_read = true;
-	LWLockRelease(&m->db->lock);
+	cvg_members_set_read(m->db);
 	cvg_tell_all(m->db);
 	cvg_formers_load(m->db);
 	m->name_noted = cvg_name_note();

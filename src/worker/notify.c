@@ -32,6 +32,8 @@
 #include "mb/pg_wchar.h"
 #include "peer/worker_main.h"
 #include "port/pg_bswap.h"
+#include "shmem/join_state.h"
+#include "shmem/peer_slots.h"
 #include "tcop/dest.h"
 #include "tcop/tcopprot.h"
 #include "utils/array.h"
@@ -174,7 +176,7 @@ cvg_listener_run(CvgDb *db)
 		return;
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		pid_t		pid = db->peers[i].pid;
+		pid_t		pid = cvg_db_peers_unlocked(db)->slots[i].pid;
 
 		if (pid != 0 && !is_receiver(pid))
 			receivers[next_receiver++ % RECEIVERS_KEPT] = pid;
@@ -182,7 +184,7 @@ cvg_listener_run(CvgDb *db)
 	if (!notifyInterruptPending)
 		return;
 	hear();
-	if (heard != NIL && db->join.state == CVG_JOIN_NONE)
+	if (heard != NIL && cvg_join_state(db) == CVG_JOIN_NONE)
 	{
 		cvg_sql_begin();
 		if (cvg_all_run(db, CVG_RELEASE_NOTICES, NULL))

@@ -26,7 +26,7 @@ extern void cvg_comparer_tend(CvgDb *db);
 extern void cvg_comparer_stop(void);
 
 /*
- * Start a sender for one of CvgDb.peers if it needs one; tell all its senders to stop, without
+ * Start a sender for one peer slot if it needs one; tell all its senders to stop, without
  * waiting.
  */
 extern void cvg_dialer_tend(CvgDb *db, int peer);

@@ -124,8 +124,9 @@ my %may = (
 	'root' => [qw(core/base core/gossip core/majority peer)],
 );
 
-# Three folders gather a subject.  Each of their files is in the layer named here.
+# Some folders gather a subject.  Each of their files is in the layer named here.
 my %layer_of = (
+	'shmem' => 'root',
 	'tombstone' => 'table',
 	'quarantine' => 'table',
 	'quarantine/local_write' => 'capture',

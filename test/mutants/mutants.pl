@@ -306,7 +306,7 @@ my @mutants = (
 	[ 'commit-not-awaited', 'COMMIT returns at once, whatever the level', 'src/log/commit_wait.c',
 		'if (db != NULL && isCommit)', 'if (false)', 'consistency/write_levels', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'alone-at-first', 'a node that has just started takes itself for all', 'src/log/attach.c',
-		'if (likely(db->members_read))', 'if (true)', 'consistency/write_levels', '--faults restore,promote,clock_back,clock_step,pair_cut' ],
+		'if (likely(cvg_members_are_read(db)))', 'if (true)', 'consistency/write_levels', '--faults restore,promote,clock_back,clock_step,pair_cut' ],
 	[ 'old-answer-counts', 'a statement that asks a quorum takes what the nodes had said before', 'src/core/gossip/heard.c',
 		'return heard->kick >= poll.kick ||', 'return true ||', 'consistency/sessions', '--faults pair_cut,node_cut,delay_jitter' ],
 	[ 'snapshot-kept', 'a statement that has waited goes on with its snapshot from before', 'src/session/statement.c',

@@ -16,6 +16,8 @@
 #include "log/attach.h"
 #include "log/identity.h"
 #include "result_rows.h"
+#include "shmem/manager_state.h"
+#include "shmem/peer_slots.h"
 #include "stuck_entry.h"
 #include "table/key_text.h"
 #include "utils/builtins.h"
@@ -26,18 +28,6 @@
 /* The attempt that is under way may fail, having begun before the request; the next must not. */
 #define ALLOWED_ERRORS		1
 
-/* Copy the slot of a peer. */
-static CvgPeerSlot
-read_peer(CvgDb *db, int peer)
-{
-	CvgPeerSlot slot;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	slot = db->peers[peer];
-	LWLockRelease(&db->lock);
-	return slot;
-}
-
 CVG_FUNCTION(stat_get_stuck)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
@@ -46,7 +36,7 @@ CVG_FUNCTION(stat_get_stuck)
 	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
 	{
 		CvgStuckEntry e;
-		pid_t		pid = read_peer(db, i).pid;
+		pid_t		pid = cvg_peer_get_at(db, i).pid;
 		char	   *key;
 
 		if (!cvg_stuck_get(db, i, &e))
@@ -81,17 +71,14 @@ check_nothing_written(const char *function)
 static int
 find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 {
-	const CvgPeerSlot *slot;
+	int			peer = cvg_peer_find(db, name);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	slot = cvg_peer_slot(db, name);
-	LWLockRelease(&db->lock);
-	if (slot == NULL)
+	if (peer < 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("peer \"%s\" does not exist", name),
 				 errhint("See converge.stuck_entries for the peers whose links are stuck.")));
-	if (!cvg_stuck_get(db, slot - db->peers, entry))
+	if (!cvg_stuck_get(db, peer, entry))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("link to peer \"%s\" is not stuck on an entry", name),
@@ -104,7 +91,7 @@ find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 						entry->seq, entry->origin),
 				 errdetail("The cause is: %s.", entry->error),
 				 errhint("See converge.check() for what to do.")));
-	return (int) (slot - db->peers);
+	return peer;
 }
 
 CVG_FUNCTION(quarantine_stuck)
@@ -113,12 +100,12 @@ CVG_FUNCTION(quarantine_stuck)
 	CvgDb	   *db = cvg_db();
 	CvgStuckEntry entry;
 	int			peer = find_stuck(db, name, &entry);
-	int64		errors = read_peer(db, peer).errors;
+	int64		errors = cvg_peer_get_at(db, peer).errors;
 
 	check_nothing_written("converge.quarantine_stuck()");
 	while (cvg_intake_progress(cvg_slice_cstring(entry.origin), db) < entry.seq)
 	{
-		CvgPeerSlot slot = read_peer(db, peer);
+		CvgPeerSlot slot = cvg_peer_get_at(db, peer);
 
 		if (slot.paused || !slot.in_use)
 			ereport(ERROR,
@@ -155,7 +142,7 @@ CVG_FUNCTION(retry_quarantined)
 
 		LWLockAcquire(&db->lock, LW_SHARED);
 		done = cvg_retry_requests(db)->done >= request;
-		running = db->manager_pid != 0;
+		running = cvg_manager_pid(db) != 0;
 		LWLockRelease(&db->lock);
 		if (done)
 			break;

@@ -18,6 +18,9 @@
 #include "result_rows.h"
 #include "session/read_wait.h"
 #include "setup/setup.h"
+#include "shmem/join_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
 #include "table/user_tables.h"
 #include "utils/builtins.h"
 
@@ -113,7 +116,7 @@ read_members(CvgDb *db, NodeRow *rows)
 	int			n = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgMemberSlot *m = db->members; m < db->members + db->nmembers; m++)
+	cvg_foreach_member(m, db)
 	{
 		const CvgOriginSlot *origin;
 		NodeRow    *row = &rows[n];
@@ -124,7 +127,7 @@ read_members(CvgDb *db, NodeRow *rows)
 		strlcpy(row->name, m->node_name, CVG_NAME_LEN);
 		row->reachable = cvg_reported_lately(m->received_at);
 		row->release = m->release_at != 0 ? Max(m->release, CVG_RELEASE(0, 1, 0)) : -1;
-		if (m->witness || db->standing.witness)
+		if (m->witness || cvg_standing(db)->witness)
 			row->lag_us = -1;
 		else if (row->reachable && (origin != NULL ? origin->seq : 0) >= m->last_seq)
 			row->lag_us = 0;
@@ -143,9 +146,9 @@ own_state_name(CvgDb *db)
 
 	if (state == CVG_NODE_LEFT)
 		return "left";
-	if (db->standing.leaving)
+	if (cvg_standing(db)->leaving)
 		return "leaving";
-	return state == CVG_NODE_JOINING || db->join.state != CVG_JOIN_NONE ? "joining" : "active";
+	return state == CVG_NODE_JOINING || cvg_join_state(db) != CVG_JOIN_NONE ? "joining" : "active";
 }
 
 static NullableDatum
@@ -170,7 +173,7 @@ CVG_FUNCTION(stat_get_nodes)
 	voter = cvg_is_voter(db->node_name);
 	cvg_put_row(fcinfo, cvg_col_text(db->node_name), cvg_col_bool(true),
 				cvg_col_text(own_state_name(db)), cvg_col_text(CVG_VERSION),
-				lag_column(db->standing.witness ? -1 : 0), cvg_col_bool(voter));
+				lag_column(cvg_standing(db)->witness ? -1 : 0), cvg_col_bool(voter));
 	n = cvg_own_state() != CVG_NODE_LEFT ? read_members(db, rows) : 0;
 	for (const NodeRow *row = rows; row < rows + n; row++)
 	{

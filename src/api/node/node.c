@@ -18,6 +18,13 @@
 #include "log/attach.h"
 #include "majority/vote.h"
 #include "result_rows.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/peer_slots.h"
+#include "shmem/stamps.h"
 #include "table/user_tables.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
@@ -35,7 +42,7 @@ CVG_FUNCTION(node_info)
 
 	return cvg_return_row(fcinfo, cvg_col_text(db->node_name), cvg_col_text(db->replica_id), cvg_col_int8(seq),
 						  cvg_col(progress), cvg_col(horizon), cvg_col(stable),
-						  cvg_col(TimestampTzGetDatum((TimestampTz) pg_atomic_read_u64(&db->hlc))),
+						  cvg_col(TimestampTzGetDatum(cvg_last_stamp(db))),
 						  cvg_col_text(CVG_VERSION));
 }
 
@@ -70,7 +77,7 @@ node_xact_callback(XactEvent event, void *arg)
 			if (peer != NULL)
 				peer->paused = pending[i].paused;
 		}
-		db->orders++;
+		cvg_orders_give_locked(db);
 		LWLockRelease(&db->lock);
 		ConditionVariableBroadcast(&db->changed);
 		cvg_wake_manager(db);
@@ -120,7 +127,7 @@ CVG_FUNCTION(peer_resume)
 static bool
 is_connected(CvgDb *db, const CvgMemberSlot *m)
 {
-	for (const CvgPeerSlot *peer = db->peers; peer < db->peers + CVG_MAX_PEERS; peer++)
+	for (const CvgPeerSlot *peer = cvg_db_peers(db)->slots; peer < cvg_db_peers(db)->slots + CVG_MAX_PEERS; peer++)
 	{
 		if (peer->in_use && peer->state == CVG_PEER_STREAMING && strcmp(peer->replica_id, m->replica_id) == 0)
 			return true;
@@ -164,10 +171,10 @@ last_surviving_entry(CvgDb *db, const CvgMemberSlot *lost)
 	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(lost->replica_id));
 	int64		seq = origin != NULL ? origin->seq : 0;
 
-	for (const CvgMemberSlot *m = db->members; origin != NULL && m < db->members + db->nmembers; m++)
+	for (const CvgMemberSlot *m = cvg_db_members(db)->slots; origin != NULL && m < cvg_db_members(db)->slots + cvg_db_members(db)->n; m++)
 	{
 		if (m != lost && cvg_member_counts(m))
-			seq = Max(seq, m->progress[origin - db->origins]);
+			seq = Max(seq, m->progress[cvg_origin_index(db, origin)]);
 	}
 	return seq;
 }

@@ -13,6 +13,8 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "result_rows.h"
+#include "shmem/manager_state.h"
+#include "shmem/peer_slots.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
 #include "wait_event.h"
@@ -121,7 +123,8 @@ CVG_FUNCTION(stat_get_resync)
 	if (db == NULL)
 		return (Datum) 0;
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (const CvgPeerSlot *slot = db->peers; slot < db->peers + CVG_MAX_PEERS; slot++)
+	for (const CvgPeerSlot *slot = cvg_db_peers(db)->slots;
+		 slot < cvg_db_peers(db)->slots + CVG_MAX_PEERS; slot++)
 	{
 		if (!slot->in_use || !cvg_resync_runs(db, slot))
 			continue;

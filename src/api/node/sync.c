@@ -7,7 +7,7 @@
  * applied, and its own last seq.  A working link in one direction proves nothing about the other,
  * which may be stuck on an error or a lock.
  *
- * To get fresh reports we bump CvgDb.kick.  That ends every long poll that peers have open here,
+ * To get fresh reports we call cvg_kick().  That ends every long poll that peers have open here,
  * and their next requests carry reports.  Peers that do not pull from us report with their next
  * answers, within two heartbeats.  We are done when every report made after the kick covers our
  * commits, and we have what it announced.
@@ -24,6 +24,12 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "result_rows.h"
+#include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "utils/timestamp.h"
 #include "wait_event.h"
 
@@ -56,7 +62,7 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 	const CvgOriginSlot *origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 	int			own = cvg_own_slot(db);
 
-	if (m->witness || db->standing.witness)
+	if (m->witness || cvg_standing(db)->witness)
 		return NULL;			/* no changes pass between the two */
 	if (own >= 0 && m->progress[own] < own_seq)
 		return "has not applied all changes of this node";
@@ -74,16 +80,16 @@ look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo beh
 	resetStringInfo(behind);
 	/* room for everything that may be appended: no allocation under the lock */
 	enlargeStringInfo(behind, CVG_MAX_MEMBERS * (CVG_NAME_LEN + 64));
-	if ((!db->members_read || (int32) (orders - db->orders_read) > 0) && !RecoveryInProgress())
+	if ((!cvg_members_are_read(db) || (int32) (orders - cvg_orders_followed(db)) > 0) &&
+		!RecoveryInProgress())
 	{
 		appendStringInfoString(
 			behind, "the pg_converge manager of this node to read which peers there are");
 		return false;
 	}
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	cvg_foreach_member(m, db)
 	{
-		const CvgMemberSlot *m = &db->members[i];
 		Touch		touch = !m->in_use ? TOUCH_NONE :
 			m->server_pid != 0 ? TOUCH_YES :
 										 link_touch(cvg_peer_slot(db, m->node_name));
@@ -110,7 +116,7 @@ report_unreachable(CvgDb *db)
 		bool		served;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
-		peer = db->peers[i];
+		peer = cvg_db_peers(db)->slots[i];
 		m = cvg_member_slot(db, cvg_slice_cstring(peer.name));
 		served = m != NULL && m->server_pid != 0;
 		LWLockRelease(&db->lock);
@@ -127,7 +133,7 @@ CVG_FUNCTION(wait_for_sync)
 	int64		timeout_ms = cvg_interval_us(PG_GETARG_INTERVAL_P(0)) / 1000;
 	TimestampTz deadline = GetCurrentTimestamp() + timeout_ms * 1000;
 	int64		own_seq = cvg_committed_seq(db);	/* peers must have our commits up to this */
-	uint32		orders = db->orders;	/* a peer that was added just now counts */
+	uint32		orders = cvg_orders_given(db);	/* a peer that was added just now counts */
 	uint64		kick;			/* their reports must be made after this */
 	StringInfoData behind;
 	bool		reachable;

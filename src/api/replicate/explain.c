@@ -20,6 +20,9 @@
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
 #include "result_rows.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
 #include "table/rowjson.h"
 #include "table/typeform.h"
 #include "table/user_tables.h"
@@ -400,11 +403,11 @@ is_everywhere(CvgDb *db, CvgSlice clock)
 	{
 		const CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
 
-		for (const CvgMemberSlot *m = db->members; m < db->members + CVG_MAX_MEMBERS; m++)
+		cvg_foreach_member(m, db)
 		{
 			if (cvg_member_counts(m))
-				everywhere &= slot != NULL && (m->horizon[slot - db->origins] >= entry.value ||
-											   m->progress[slot - db->origins] >= (slot->id == db->origin ? last_own : slot->seq));
+				everywhere &= slot != NULL && (m->horizon[cvg_origin_index(db, slot)] >= entry.value ||
+											   m->progress[cvg_origin_index(db, slot)] >= (slot->id == db->origin ? last_own : slot->seq));
 		}
 	}
 	LWLockRelease(&db->lock);

@@ -30,6 +30,8 @@
 #include "replicate/replicate.h"
 #include "result_rows.h"
 #include "session/read_wait.h"
+#include "shmem/member_slots.h"
+#include "shmem/read_repairs.h"
 #include "table/typeform.h"
 #include "types/types.h"
 #include "utils/builtins.h"
@@ -249,7 +251,7 @@ compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 {
 	int			others[CVG_MAX_MEMBERS + 1];
 	int			n = 0;
-	char		peer[CVG_NAME_LEN];
+	CvgMemberSlot peer;
 	Relation	rel;
 	CvgRel	   *info;
 	CvgBuf		bytes = cvg_new_buf();
@@ -261,16 +263,13 @@ compare_later(CvgDb *db, Oid relid, Datum key, const CvgOwners *owners)
 	}
 	if (n == 0)
 		return;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	strlcpy(peer, db->members[others[pg_prng_uint32(&pg_global_prng_state) % n]].node_name,
-			CVG_NAME_LEN);
-	LWLockRelease(&db->lock);
+	cvg_member_get_at(db, others[pg_prng_uint32(&pg_global_prng_state) % n], &peer);
 	rel = table_open(relid, AccessShareLock);
 	info = cvg_rel(rel);
 	if (info != NULL && info->desc->nkeys == 1)
 	{
 		cvg_codec_put(&info->columns[info->desc->keycols[0]].codec, key, false, &bytes);
-		cvg_read_repair_ask(db, relid, peer, cvg_buf_slice(&bytes));
+		cvg_read_repair_ask(db, relid, peer.node_name, cvg_buf_slice(&bytes));
 	}
 	table_close(rel, AccessShareLock);
 }

@@ -15,6 +15,8 @@
 #include "log/commit_wait.h"
 #include "result_rows.h"
 #include "session/read_wait.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
 #include "utils/builtins.h"
 
 /* The session's last write, and the nodes that have and have not confirmed it. */
@@ -77,11 +79,8 @@ CVG_FUNCTION(stat_get_consistency)
 CVG_FUNCTION(adaptive_level)
 {
 	CvgDb	   *db = cvg_db();
-	CvgAdaptive now;
+	CvgAdaptive now = cvg_adaptive_get(db);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	now = db->adaptive;
-	LWLockRelease(&db->lock);
 	return cvg_return_row(fcinfo,
 						  cvg_col_text(cvg_level_name(now.one ? CVG_LEVEL_ONE : CVG_LEVEL_QUORUM)),
 						  cvg_col_time(now.changed_at),
@@ -124,7 +123,7 @@ CVG_FUNCTION(nodes_with)
 		cvg_names_add(&having, db->node_name);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		CvgMemberSlot *m = &db->members[i];
+		CvgMemberSlot *m = &cvg_db_members(db)->slots[i];
 
 		if (cvg_member_counts(m) && cvg_clock_is_there(db, m, clock))
 			cvg_names_add(&having, m->node_name);
@@ -142,7 +141,7 @@ CVG_FUNCTION(staleness)
 	InitMaterializedSRF(fcinfo, 0);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
-		CvgMemberSlot *m = &db->members[i];
+		CvgMemberSlot *m = &cvg_db_members_unlocked(db)->slots[i];
 		char		name[CVG_NAME_LEN];
 		CvgOriginSlot *origin;
 		bool		counts;
@@ -155,7 +154,7 @@ CVG_FUNCTION(staleness)
 		age = cvg_member_staleness(db, m);
 		origin = cvg_origin_slot_by_name(db, cvg_slice_cstring(m->replica_id));
 		if (origin != NULL)
-			lacking = Max(m->progress[origin - db->origins] - origin->seq, 0);
+			lacking = Max(m->progress[cvg_origin_index(db, origin)] - origin->seq, 0);
 		LWLockRelease(&db->lock);
 		if (counts)
 			cvg_put_row(fcinfo,

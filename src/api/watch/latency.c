@@ -12,6 +12,9 @@
 #include "catalog/pg_type.h"
 #include "log/attach.h"
 #include "result_rows.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/peer_slots.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
@@ -33,9 +36,9 @@ put_histogram(FunctionCallInfo fcinfo, const char *name, const CvgHistogram *h)
 
 /* Does a current member write under this replica id? */
 static bool
-is_written(const CvgMemberSlot *members, const char *replica_id)
+is_written(const CvgMemberSlot *members, int nmembers, const char *replica_id)
 {
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (int i = 0; i < nmembers; i++)
 	{
 		if (cvg_member_counts(&members[i]) && strcmp(members[i].replica_id, replica_id) == 0)
 			return true;
@@ -46,24 +49,29 @@ is_written(const CvgMemberSlot *members, const char *replica_id)
 CVG_FUNCTION(stat_get_convergence)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
-	CvgDb	   *now;
+	CvgOriginSlot *origins;
+	CvgMemberSlot *members;
 	CvgFigures *figures;
+	int			norigins;
+	int			nmembers;
 
 	if (db == NULL)
 		return (Datum) 0;
-	now = palloc(sizeof(CvgDb));
+	origins = palloc(sizeof(CvgOriginSlot) * CVG_MAX_ORIGINS);
 	figures = palloc(sizeof(CvgFigures));
+	norigins = cvg_origins_copy(db, origins);
+	members = cvg_members_get(db, &nmembers);
 	LWLockAcquire(&db->lock, LW_SHARED);
-	memcpy(now, db, sizeof(CvgDb));
 	memcpy(figures, cvg_figures(db), sizeof(CvgFigures));
 	LWLockRelease(&db->lock);
-	for (int i = 0; i < now->norigins; i++)
+	for (int i = 0; i < norigins; i++)
 	{
-		if (figures->here[i].n > 0 || is_written(now->members, now->origins[i].replica_id))
-			put_histogram(fcinfo, now->origins[i].replica_id, &figures->here[i]);
+		if (figures->here[i].n > 0 || is_written(members, nmembers, origins[i].replica_id))
+			put_histogram(fcinfo, origins[i].replica_id, &figures->here[i]);
 	}
 	put_histogram(fcinfo, "everywhere", &figures->everywhere);
-	pfree(now);
+	pfree(origins);
+	pfree(members);
 	pfree(figures);
 	return (Datum) 0;
 }
@@ -76,7 +84,7 @@ CVG_FUNCTION(stat_reset)
 	cvg_figures_reset(db);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
-		CvgPeerSlot *p = &db->peers[i];
+		CvgPeerSlot *p = &cvg_db_peers(db)->slots[i];
 
 		p->entries = p->rows = p->bytes = p->transactions = 0;
 		p->conflicts = p->fetches = p->retries = p->errors = 0;
@@ -93,7 +101,7 @@ CVG_FUNCTION(staleness_probability)
 	CvgHistogram all = {0};
 
 	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < db->norigins; i++)
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
 		cvg_histogram_join(&all, &f->here[i]);
 	LWLockRelease(&db->lock);
 	if (all.n == 0)

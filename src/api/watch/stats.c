@@ -14,6 +14,10 @@
 #include "log/ownlog.h"
 #include "result_rows.h"
 #include "session/read_wait.h"
+#include "shmem/member_slots.h"
+#include "shmem/origin_slots.h"
+#include "shmem/own_commits.h"
+#include "shmem/peer_slots.h"
 #include "utils/acl.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"
@@ -85,7 +89,7 @@ CVG_FUNCTION(stat_get_peers)
 		Lag			lag;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
-		peer = db->peers[i];
+		peer = cvg_db_peers(db)->slots[i];
 		lag = find_lag(db, &peer);
 		LWLockRelease(&db->lock);
 		if (!peer.in_use)
@@ -130,7 +134,7 @@ CVG_FUNCTION(stat_get_links)
 		int64		lacks;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
-		peer = db->peers[i];
+		peer = cvg_db_peers(db)->slots[i];
 		slot = peer.in_use ? cvg_member_slot(db, cvg_slice_cstring(peer.name)) : NULL;
 		*m = slot != NULL ? *slot : (CvgMemberSlot) {0};
 		own = cvg_own_slot(db);
@@ -171,12 +175,12 @@ put_hints(FunctionCallInfo fcinfo, bool sizes)
 		CvgStamp	horizon;
 
 		LWLockAcquire(&db->lock, LW_SHARED);
-		*m = db->members[i];
+		*m = cvg_db_members(db)->slots[i];
 		peer = cvg_peer_slot(db, m->node_name);
 		answers = peer != NULL && peer->state == CVG_PEER_STREAMING && cvg_reported_lately(peer->last_contact);
 		own = cvg_member_counts(m) ? cvg_own_slot(db) : -1;
 		if (own >= 0)
-			ours = db->origins[own];
+			ours = cvg_db_origins(db)->slots[own];
 		LWLockRelease(&db->lock);
 		if (!m->in_use)
 			continue;

@@ -9,6 +9,7 @@
 
 #include "result_rows.h"
 #include "shmem.h"
+#include "shmem/peer_slots.h"
 
 CVG_FUNCTION(stat_get_traffic)
 {
@@ -16,11 +17,8 @@ CVG_FUNCTION(stat_get_traffic)
 
 	for (int i = 0; db != NULL && i < CVG_MAX_PEERS; i++)
 	{
-		CvgPeerSlot peer;
+		CvgPeerSlot peer = cvg_peer_get_at(db, i);
 
-		LWLockAcquire(&db->lock, LW_SHARED);
-		peer = db->peers[i];
-		LWLockRelease(&db->lock);
 		if (peer.in_use)
 			cvg_put_row(fcinfo, cvg_col_text(peer.name), cvg_col_int8(peer.bytes),
 						cvg_col_int8(peer.unpacked_bytes));

@@ -1,0 +1,39 @@
+/*-------------------------------------------------------------------------
+ *
+ * join_state.c
+ *	  How far this node is in copying the rows of a peer.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "shmem/join_state.h"
+
+CvgDbArea	cvg_join_area = {"pg_converge join", sizeof(CvgJoin)};
+
+CvgJoin
+cvg_join_get(CvgDb *db)
+{
+	CvgJoin		copy;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	copy = *cvg_db_join(db);
+	LWLockRelease(&db->lock);
+	return copy;
+}
+
+CvgJoin
+cvg_join_begin_fencing(CvgDb *db, const char *peer)
+{
+	CvgJoin		before;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	before = *cvg_db_join(db);
+	if (before.state == CVG_JOIN_NONE)
+	{
+		*cvg_db_join(db) = (CvgJoin) {.state = CVG_JOIN_FENCING};
+		strlcpy(cvg_db_join(db)->peer, peer, CVG_NAME_LEN);
+	}
+	LWLockRelease(&db->lock);
+	return before;
+}
