@@ -15,21 +15,28 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/pg_tablespace_d.h"
 #include "common/file_utils.h"
 #include "miscadmin.h"
 #include "storage/fd.h"
 #include "temp_file.h"
 #include "utils/wait_event.h"
 
+#define DIRECTORY	"base/" PG_TEMP_FILES_DIR
+#define PREFIX		PG_TEMP_FILE_PREFIX "_converge_"
+
+void
+cvg_temp_file_format(char *path, const char *name)
+{
+	snprintf(path, MAXPGPATH, DIRECTORY "/" PREFIX "%s_%u", name, MyDatabaseId);
+}
+
 char *
 cvg_temp_file_path(const char *name)
 {
-	char		directory[MAXPGPATH];
+	char		path[MAXPGPATH];
 
-	TempTablespacePath(directory, DEFAULTTABLESPACE_OID);
-	(void) MakePGDirectory(directory);	/* a failure shows when the file is written */
-	return psprintf("%s/%s_converge_%u_%s", directory, PG_TEMP_FILE_PREFIX, MyDatabaseId, name);
+	cvg_temp_file_format(path, name);
+	return pstrdup(path);
 }
 
 int64
@@ -56,12 +63,17 @@ close_failed(int fd, ssize_t result, int otherwise)
 	errno = saved;
 }
 
-void
-cvg_temp_file_write(const char *path, int64 offset, CvgSlice bytes)
+bool
+cvg_temp_file_try_write(const char *path, int64 offset, CvgSlice bytes)
 {
 	int			fd = OpenTransientFile(path, O_WRONLY | O_CREAT | PG_BINARY);
 	size_t		done = 0;
 
+	if (fd < 0 && errno == ENOENT)
+	{
+		(void) MakePGDirectory(DIRECTORY);	/* a failure shows at the next step */
+		fd = OpenTransientFile(path, O_WRONLY | O_CREAT | PG_BINARY);
+	}
 	while (fd >= 0 && done < bytes.len)
 	{
 		ssize_t		n;
@@ -77,20 +89,24 @@ cvg_temp_file_write(const char *path, int64 offset, CvgSlice bytes)
 			fd = -1;
 		}
 	}
-	if (fd < 0 || CloseTransientFile(fd) != 0)
+	return fd >= 0 && CloseTransientFile(fd) == 0;
+}
+
+void
+cvg_temp_file_write(const char *path, int64 offset, CvgSlice bytes)
+{
+	if (!cvg_temp_file_try_write(path, offset, bytes))
 		ereport(ERROR,
 				(errcode_for_file_access(),
 				 errmsg("could not write to file \"%s\": %m", path)));
 }
 
 bool
-cvg_temp_file_read(const char *path, int64 offset, void *into, size_t len)
+cvg_temp_file_try_read(const char *path, int64 offset, void *into, size_t len)
 {
 	int			fd = OpenTransientFile(path, O_RDONLY | PG_BINARY);
 	size_t		done = 0;
 
-	if (fd < 0 && errno == ENOENT)
-		return false;
 	while (fd >= 0 && done < len)
 	{
 		ssize_t		n;
@@ -106,11 +122,19 @@ cvg_temp_file_read(const char *path, int64 offset, void *into, size_t len)
 			fd = -1;
 		}
 	}
-	if (fd < 0 || CloseTransientFile(fd) != 0)
+	return fd >= 0 && CloseTransientFile(fd) == 0;
+}
+
+bool
+cvg_temp_file_read(const char *path, int64 offset, void *into, size_t len)
+{
+	if (cvg_temp_file_try_read(path, offset, into, len))
+		return true;
+	if (errno != ENOENT)
 		ereport(ERROR,
 				(errcode_for_file_access(),
 				 errmsg("could not read file \"%s\": %m", path)));
-	return true;
+	return false;
 }
 
 void
@@ -120,4 +144,25 @@ cvg_temp_file_remove(const char *path)
 		ereport(LOG,
 				(errcode_for_file_access(),
 				 errmsg("could not remove file \"%s\": %m", path)));
+}
+
+void
+cvg_temp_files_sweep(const char *kind, int age_s)
+{
+	DIR		   *dir = AllocateDir(DIRECTORY);
+	struct dirent *de;
+
+	while (dir != NULL && (de = ReadDirExtended(dir, DIRECTORY, LOG)) != NULL)
+	{
+		char		path[MAXPGPATH * 2];
+		struct stat st;
+
+		if (strncmp(de->d_name, PREFIX, strlen(PREFIX)) != 0 ||
+			strncmp(de->d_name + strlen(PREFIX), kind, strlen(kind)) != 0)
+			continue;
+		snprintf(path, sizeof(path), DIRECTORY "/%s", de->d_name);
+		if (stat(path, &st) == 0 && time(NULL) - st.st_mtime > age_s)
+			cvg_temp_file_remove(path);
+	}
+	(void) FreeDir(dir);
 }

@@ -10,48 +10,56 @@
  */
 #include "compat.h"
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include "common/file_utils.h"
-#include "miscadmin.h"
 #include "peer/part_store.h"
 #include "shmem.h"
+#include "temp_file.h"
 #include "utils/timestamp.h"
 #include "varlena.h"
-#include "wait_event.h"
 
-#define DIRECTORY		"base/" PG_TEMP_FILES_DIR
-#define PREFIX			PG_TEMP_FILE_PREFIX ".converge_parts."
+#define KIND			"parts_"
 
 #define EXPIRE_US		(30 * USECS_PER_MINUTE)
 #define SWEEP_AFTER_S	(7 * SECS_PER_DAY)
 
+/* The result lasts until the next call. */
 static const char *
 path_of(int peer, int slot)
 {
 	static char path[MAXPGPATH];
+	char		name[NAMEDATALEN];
 
-	snprintf(path, sizeof(path), DIRECTORY "/" PREFIX "%u.%d.%d", MyDatabaseId, peer, slot);
+	snprintf(name, sizeof(name), KIND "%d_%d", peer, slot);
+	cvg_temp_file_format(path, name);
 	return path;
 }
 
 static void
-write_at(CvgPartFile *f, const void *data, size_t len, int64 position)
+write_at(CvgPartStore *store, int slot, const void *data, size_t len, int64 position)
 {
-	errno = 0;
-	if (FileWrite(f->file, (char *) data, len, position, WAIT_EVENT_BUFFILE_WRITE) != len)
+	const char *path = path_of(store->peer, slot);
+
+	if (!cvg_temp_file_try_write(path, position, cvg_slice(data, len)))
 		ereport(ERROR,
 				(errcode_for_file_access(),
-				 errmsg("could not write to file \"%s\": %m", FilePathName(f->file)),
+				 errmsg("could not write to file \"%s\": %m", path),
 				 errdetail("A large transaction of a peer is stored there until it is complete.")));
 }
 
 static bool
-read_at(CvgPartFile *f, void *data, size_t len, int64 position)
+read_at(CvgPartStore *store, int slot, void *data, size_t len, int64 position)
 {
-	return FileRead(f->file, data, len, position, WAIT_EVENT_BUFFILE_READ) == len;
+	return cvg_temp_file_try_read(path_of(store->peer, slot), position, data, len);
+}
+
+/* Empty a slot whose file is damaged or gone, and raise an ERROR. */
+static void
+report_lost(CvgPartStore *store, int slot)
+{
+	cvg_part_store_drop(store, slot);
+	ereport(ERROR,
+			(errcode(ERRCODE_IO_ERROR),
+			 errmsg("could not read file \"%s\"", path_of(store->peer, slot)),
+			 errdetail("The transaction that was stored there is requested again.")));
 }
 
 void
@@ -61,11 +69,10 @@ cvg_part_store_open(CvgPartStore *store, int peer)
 	for (int i = 0; i < CVG_PART_SLOTS; i++)
 	{
 		CvgPartFile *f = &store->slots[i];
-		File		file = PathNameOpenFile(path_of(peer, i), O_RDWR | PG_BINARY);
 
-		f->file = Max(file, 0);
+		f->in_use = true;
 		f->used_at = cvg_boot_clock();
-		if (f->file != 0 && (!read_at(f, &f->head, sizeof(f->head), 0) || f->head.held.part == 0))
+		if (!read_at(store, i, &f->head, sizeof(f->head), 0) || f->head.held.part == 0)
 			cvg_part_store_drop(store, i);
 	}
 }
@@ -73,31 +80,19 @@ cvg_part_store_open(CvgPartStore *store, int peer)
 void
 cvg_part_store_drop(CvgPartStore *store, int slot)
 {
-	CvgPartFile *f = &store->slots[slot];
-
-	if (f->file == 0)
-		return;
-	FileClose(f->file);
-	(void) unlink(path_of(store->peer, slot));
-	*f = (CvgPartFile) {0};
+	if (store->slots[slot].in_use)
+		cvg_temp_file_remove(path_of(store->peer, slot));
+	store->slots[slot] = (CvgPartFile) {0};
 }
 
+/* Its file is made by the first write. */
 static void
 begin_slot(CvgPartStore *store, int slot)
 {
 	CvgPartFile *f = &store->slots[slot];
-	const char *path;
-	File		file;
 
 	cvg_part_store_drop(store, slot);
-	(void) MakePGDirectory(DIRECTORY);
-	path = path_of(store->peer, slot);
-	file = PathNameOpenFile(path, O_RDWR | O_CREAT | O_TRUNC | PG_BINARY);
-	if (file <= 0)
-		ereport(ERROR,
-				(errcode_for_file_access(),
-				 errmsg("could not create file \"%s\": %m", path)));
-	f->file = file;
+	f->in_use = true;
 	f->head.end = sizeof(f->head);
 }
 
@@ -126,9 +121,13 @@ cvg_part_store_add(CvgPartStore *store, int slot, const CvgPiece *pieces, int n)
 	}
 	if (buf.len > 0)
 	{
-		write_at(f, buf.data, buf.len, f->head.end);
+		/* a write would make a removed file anew, with a hole */
+		if (f->head.end > sizeof(f->head) &&
+			cvg_temp_file_size(path_of(store->peer, slot)) < f->head.end)
+			report_lost(store, slot);
+		write_at(store, slot, buf.data, buf.len, f->head.end);
 		f->head.end += (int64) buf.len;
-		write_at(f, &f->head, sizeof(f->head), 0);
+		write_at(store, slot, &f->head, sizeof(f->head), 0);
 		f->used_at = cvg_boot_clock();
 	}
 	cvg_buf_free(&buf);
@@ -140,7 +139,7 @@ cvg_part_store_find(CvgPartStore *store, const CvgBody *body)
 {
 	for (int i = 0; i < CVG_PART_SLOTS; i++)
 	{
-		if (store->slots[i].file != 0 && cvg_held_completes(&store->slots[i].head.held, body))
+		if (store->slots[i].in_use && cvg_held_completes(&store->slots[i].head.held, body))
 		{
 			store->slots[i].used_at = cvg_boot_clock();
 			return i;
@@ -156,19 +155,16 @@ cvg_part_store_read(CvgPartStore *store, int slot, int64 *position)
 	int64		at = Max(*position, sizeof(f->head)) + sizeof(uint32);
 	uint32		size;
 
-	if (read_at(f, &size, sizeof(size), at - sizeof(size)) && size <= f->head.end - at)
+	if (read_at(store, slot, &size, sizeof(size), at - sizeof(size)) && size <= f->head.end - at)
 	{
 		void	   *part = palloc(size);
 
 		*position = at + size;
-		if (read_at(f, part, size, at))
+		if (read_at(store, slot, part, size, at))
 			return cvg_slice(part, size);
 	}
-	cvg_part_store_drop(store, slot);
-	ereport(ERROR,
-			(errcode(ERRCODE_IO_ERROR),
-			 errmsg("could not read file \"%s\"", path_of(store->peer, slot)),
-			 errdetail("The transaction that was stored there is requested again.")));
+	report_lost(store, slot);
+	pg_unreachable();
 }
 
 void
@@ -176,7 +172,7 @@ cvg_part_store_expire(CvgPartStore *store)
 {
 	for (int i = 0; i < CVG_PART_SLOTS; i++)
 	{
-		if (store->slots[i].file != 0 && cvg_boot_clock() - store->slots[i].used_at > EXPIRE_US)
+		if (store->slots[i].in_use && cvg_boot_clock() - store->slots[i].used_at > EXPIRE_US)
 			cvg_part_store_drop(store, i);
 	}
 }
@@ -185,24 +181,11 @@ void
 cvg_part_store_remove(int peer)
 {
 	for (int i = 0; i < CVG_PART_SLOTS; i++)
-		(void) unlink(path_of(peer, i));
+		cvg_temp_file_remove(path_of(peer, i));
 }
 
 void
 cvg_part_store_sweep(void)
 {
-	DIR		   *dir = AllocateDir(DIRECTORY);
-	struct dirent *de;
-
-	while (dir != NULL && (de = ReadDirExtended(dir, DIRECTORY, LOG)) != NULL)
-	{
-		char		path[MAXPGPATH * 2];
-		struct stat st;
-
-		snprintf(path, sizeof(path), DIRECTORY "/%s", de->d_name);
-		if (strncmp(de->d_name, PREFIX, strlen(PREFIX)) == 0 && stat(path, &st) == 0 &&
-			time(NULL) - st.st_mtime > SWEEP_AFTER_S)
-			(void) unlink(path);
-	}
-	(void) FreeDir(dir);
+	cvg_temp_files_sweep(KIND, SWEEP_AFTER_S);
 }

@@ -15,11 +15,10 @@
 #include "compat.h"
 
 #include "core/gossip/parts.h"
-#include "storage/fd.h"
 
 typedef struct CvgPartFile
 {
-	File		file;			/* 0: the slot is empty */
+	bool		in_use;
 	int64		used_at;		/* by cvg_boot_clock() */
 
 	/* the file begins with this */
