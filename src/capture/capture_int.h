@@ -167,12 +167,14 @@ extern TupleTableSlot *cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot,
 
 /* --- rewrite_row.c --- */
 
-/*
- * Remove the tombstones of a key and return their states, joined with the given one.  *image is
- * that of the last.
- */
-extern CvgSlice cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice state,
-									CvgSlice *image);
+typedef struct CvgTaken
+{
+	CvgSlice	state;			/* the join of their states; empty if there were none */
+	CvgSlice	image;			/* that of the last one */
+} CvgTaken;
+
+/* Remove the tombstones of a key.  The result is in the current memory context. */
+extern CvgTaken cvg_take_tombstones(const CvgWriter *w, const CvgKey *key);
 
 /* Write a locked row over its tombstones and over another state, which may be empty; and log it. */
 extern void cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,

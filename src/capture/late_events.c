@@ -178,9 +178,7 @@ TupleTableSlot *
 cvg_bury_both(const CvgWriter *w, TupleTableSlot *slot, TupleTableSlot *successor,
 			  const CvgKey *key, CvgSlice state)
 {
-	CvgSlice	image;
-
-	state = cvg_take_tombstones(w, key, state, &image);
+	state = cvg_join_states(w->rel, state, cvg_take_tombstones(w, key).state);
 	cvg_bury(w, merge_rows(w, slot, successor), state);
 	return cvg_is_replaced_here(successor) ? NULL : successor;
 }

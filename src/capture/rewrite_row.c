@@ -25,20 +25,21 @@
 #include "table/restamp.h"
 #include "varlena.h"
 
-CvgSlice
-cvg_take_tombstones(const CvgWriter *w, const CvgKey *key, CvgSlice state, CvgSlice *image)
+CvgTaken
+cvg_take_tombstones(const CvgWriter *w, const CvgKey *key)
 {
+	CvgTaken	taken = {0};
 	CvgShelved	grave;
 
 	while (cvg_find_tombstone(w, key, &grave))
 	{
-		state = cvg_join_states(w->rel, state, grave.state);
-		*image = grave.image;
+		taken.state = cvg_join_states(w->rel, taken.state, grave.state);
+		taken.image = grave.image;
 		if (w->rel->desc->flags & CVG_DESC_KEYLESS)
 			break;				/* it stays with the former birth */
 		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
 	}
-	return state;
+	return taken;
 }
 
 static void
@@ -63,25 +64,24 @@ cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot
 {
 	CvgRel	   *rel = w->rel;
 	CvgSlice	state = cvg_rel_state(rel, slot);
-	CvgSlice	image = {NULL, 0};
-	CvgSlice	dead;
+	CvgTaken	dead;
 	CvgReplaced replaced;
 	TupleTableSlot *written;
 	CvgKey		key;
 
 	cvg_key_of_row(rel, slot, state, &key);
-	dead = cvg_take_tombstones(w, &key, cvg_slice(NULL, 0), &image);
-	state = cvg_join_states(rel, cvg_join_states(rel, state, dead), over);
+	dead = cvg_take_tombstones(w, &key);
+	state = cvg_join_states(rel, cvg_join_states(rel, state, dead.state), over);
 	cvg_replaced_init(&replaced, rel);
-	if (state.len > 0 && dead.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))
+	if (state.len > 0 && dead.state.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))
 		write_all_units(w, &state, slot, &replaced);
 	else
 	{
 		if (rel->desc->flags & CVG_DESC_KEYLESS)
 			state = cvg_slice(NULL, 0);
 		if (rel->desc->merges)
-			cvg_crdt_insert_columns(rel, slot, image, false, &replaced);
-		state = cvg_write_insert(w, state, image, slot, &replaced);
+			cvg_crdt_insert_columns(rel, slot, dead.image, false, &replaced);
+		state = cvg_write_insert(w, state, dead.image, slot, &replaced);
 	}
 	written = cvg_with_values(w->relation, slot, &replaced);
 	cvg_rel_set_state(rel, written, cvg_varlena_copy(state));

@@ -225,8 +225,7 @@ cvg_key_of_row(CvgRel *rel, TupleTableSlot *slot, CvgSlice state, CvgKey *key)
 	if (rel->desc->flags & CVG_DESC_KEYLESS)
 		cvg_rowstate_birth_bytes(state, &bytes);
 	cvg_rel_key_values(rel, slot, key->values);
-	for (int i = 0; i < rel->desc->nkeys; i++)
-		cvg_codec_put(&rel->columns[rel->desc->keycols[i]].codec, key->values[i], false, &bytes);
+	cvg_rel_put_key(rel, slot, &bytes);
 	key->bytes = cvg_buf_slice(&bytes);
 }
 

@@ -20,6 +20,7 @@ change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice
 	CvgSlice	sku = PG_GETARG_CVG_SLICE(1);
 	int64		n = PG_GETARG_INT64(2);
 	CvgBuf		buf = cvg_new_varlena();
+	CvgDraw		draw = {cart, 1};
 	CvgStatus	status;
 
 	if (n < 0)
@@ -29,9 +30,10 @@ change_quantity(FunctionCallInfo fcinfo, CvgStatus (*change) (CvgSlice, CvgSlice
 	cvg_check_map_key(sku);
 	if (n == 0)
 		return cvg_crdt_unchanged(cart);
-	status = change(cart, sku, n, cvg_dots_after(0, 1), &buf);
-	if (status == CVG_E_FORBIDDEN)
-		status = change(cart, sku, n, cvg_draw_dots(cart, 1), &buf);
+	draw.dot = cvg_dots_after(0, 1);
+	do
+		status = change(cart, sku, n, draw.dot, &buf);
+	while (cvg_draw_again(&draw, status));
 	return cvg_crdt_result(status, cart, &buf);
 }
 

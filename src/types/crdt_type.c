@@ -221,11 +221,12 @@ canonize_register(CvgSlice reg, void *from_text, CvgBuf *out)
 	cvg_put_bytes(out, reg.data, r.pos);
 	while (cvg_dotted_next(&r, &item))
 	{
-		MemoryContext old = cvg_scratch_begin();
+		MemoryContext scratch = cvg_scratch_context();
+		MemoryContext old = MemoryContextSwitchTo(scratch);
 		CvgSlice	canonical = cvg_jsonb_text(DatumGetJsonbP(cvg_text_jsonb(item.payload)));
-		MemoryContext scratch = MemoryContextSwitchTo(old);
 		CvgError	err = {CVG_E_NOT_CANONICAL, item.payload.data - reg.data};
 
+		MemoryContextSwitchTo(old);
 		if (!*(bool *) from_text && !cvg_slice_eq(item.payload, canonical))
 			cvg_report_input_error(&err, cvg_crdt_type_name(reg), NULL, NULL);
 		item.payload = canonical;
@@ -396,4 +397,14 @@ cvg_crdt_hash_arg(FunctionCallInfo fcinfo, uint64 seed)
 
 	return DatumGetUInt64(hash_any_extended(value.data + CVG_CRDT_HEADER, (int) (value.len - CVG_CRDT_HEADER),
 											seed + value.data[1]));
+}
+
+bool
+cvg_draw_again(CvgDraw *draw, CvgStatus status)
+{
+	if (status != CVG_E_FORBIDDEN || draw->again)
+		return false;
+	draw->dot = cvg_draw_dots(draw->value, draw->n);
+	draw->again = true;
+	return true;
 }

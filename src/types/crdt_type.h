@@ -52,6 +52,17 @@ extern CvgDot cvg_dots_after(CvgStamp after, int n);
 
 #define cvg_draw_dots(value, n)	cvg_dots_after(cvg_crdt_latest(value), n)
 
+/* Such a try: do status = update(..., draw.dot); while (cvg_draw_again(&draw, status)); */
+typedef struct CvgDraw
+{
+	CvgSlice	value;
+	int			n;
+	CvgDot		dot;
+	bool		again;
+} CvgDraw;
+
+extern bool cvg_draw_again(CvgDraw *draw, CvgStatus status);
+
 /* Raise the error of a failed operation on a value; CVG_OK returns. */
 extern void cvg_crdt_check_status(CvgStatus status, CvgSlice value);
 
@@ -66,11 +77,11 @@ extern Datum cvg_crdt_flagged(Datum value, uint8 flags);
 
 #define cvg_crdt_plain(value)	cvg_crdt_flagged(value, CVG_CRDT_PLAIN)
 
-/* Switch to a new context, for conversions that leave kilobytes behind.  Returns the old one. */
+/* A child of the current context, for conversions that leave kilobytes behind. */
 static inline MemoryContext
-cvg_scratch_begin(void)
+cvg_scratch_context(void)
 {
-	return MemoryContextSwitchTo(AllocSetContextCreate(CurrentMemoryContext, "pg_converge scratch", ALLOCSET_DEFAULT_SIZES));
+	return AllocSetContextCreate(CurrentMemoryContext, "pg_converge scratch", ALLOCSET_DEFAULT_SIZES);
 }
 
 static inline bool

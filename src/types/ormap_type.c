@@ -130,12 +130,14 @@ update_path(CvgSlice map, Path path, const CvgCrdtOps *ops, CvgStamp after,
 			CvgMapChange change, void *arg)
 {
 	CvgBuf		buf = cvg_new_varlena();
+	CvgDraw		draw = {map, 1};
 	CvgStatus	status;
 
 	require_keys(path);
-	status = cvg_map_update(map, path.keys, path.n, ops, cvg_dots_after(after, 1), change, arg, &buf);
-	if (status == CVG_E_FORBIDDEN)
-		status = cvg_map_update(map, path.keys, path.n, ops, cvg_draw_dots(map, 1), change, arg, &buf);
+	draw.dot = cvg_dots_after(after, 1);
+	do
+		status = cvg_map_update(map, path.keys, path.n, ops, draw.dot, change, arg, &buf);
+	while (cvg_draw_again(&draw, status));
 	check_update(status, map, path, ops);
 	return cvg_varlena_finish(&buf);
 }

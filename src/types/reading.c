@@ -195,13 +195,18 @@ CVG_ORDERING(extremum, text, compare_extremum);
 static int
 sort_order(CvgSlice a, CvgSlice b)
 {
-	MemoryContext old = cvg_scratch_begin();
-	int			c = cvg_crdt_eq(a, b) ? 0 : compare_readings(a, b);
+	if (!cvg_crdt_eq(a, b))
+	{
+		MemoryContext scratch = cvg_scratch_context();
+		MemoryContext old = MemoryContextSwitchTo(scratch);
+		int			c = compare_readings(a, b);
 
-	MemoryContextDelete(MemoryContextSwitchTo(old));
-	return c != 0 ?
-		c :
-		cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
+		MemoryContextSwitchTo(old);
+		MemoryContextDelete(scratch);
+		if (c != 0)
+			return c;
+	}
+	return cvg_slice_cmp(cvg_reader_rest(cvg_crdt_body(a)), cvg_reader_rest(cvg_crdt_body(b)));
 }
 
 CVG_SORT_FUNCTIONS(crdt, sort_order);

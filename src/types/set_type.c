@@ -23,10 +23,13 @@ static Datum
 set_change(CvgSlice set, const CvgSetChange *changes, int n)
 {
 	CvgBuf		buf = cvg_new_varlena();
-	CvgStatus	status = cvg_set_change(set, cvg_set_needs_dots(set, changes, n) ? cvg_dots_after(0, n) : CVG_NO_DOT, changes, n, &buf);
+	CvgDraw		draw = {set, n};
+	CvgStatus	status;
 
-	if (status == CVG_E_FORBIDDEN)
-		status = cvg_set_change(set, cvg_draw_dots(set, n), changes, n, &buf);
+	draw.dot = cvg_set_needs_dots(set, changes, n) ? cvg_dots_after(0, n) : CVG_NO_DOT;
+	do
+		status = cvg_set_change(set, draw.dot, changes, n, &buf);
+	while (cvg_draw_again(&draw, status));
 	return cvg_crdt_result(status, set, &buf);
 }
 
