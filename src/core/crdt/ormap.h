@@ -153,7 +153,7 @@ typedef struct CvgMapWriter
 {
 	CvgBuf		entries;
 	CvgBuf		dead;			/* an array of CvgDot */
-	CvgSlice	before;			/* old entries that precede those */
+	CvgSlice	before;			/* old entries that precede "entries" */
 	CvgStamp	stamp;			/* if not 0, all old presence dots must be earlier */
 } CvgMapWriter;
 

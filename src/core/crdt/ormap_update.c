@@ -171,9 +171,12 @@ change_key(const PathUpdate *u, int level, const CvgMapKey *key, CvgMapWriter *w
 	CvgMapEntry e;
 	bool		found = cvg_map_key_entry(key, ops, &e);
 	CvgSlice	old = found ? cvg_map_entry_value(&e, &scratch) : ops->bottom;
-	CvgStatus	status = !last ? update_map(u, level + 1, old, &new) :
-		cvg_crdt_latest(old) < u->dot.stamp ? u->change(old, u->dot, u->arg, &new) : CVG_E_FORBIDDEN;
+	CvgStatus	status = CVG_E_FORBIDDEN;
 
+	if (!last)
+		status = update_map(u, level + 1, old, &new);
+	else if (cvg_crdt_latest(old) < u->dot.stamp)
+		status = u->change(old, u->dot, u->arg, &new);
 	if (status == CVG_OK && last && ops == &cvg_ormap_ops && u->n + cvg_map_depth(cvg_buf_slice(&new)) > CVG_MAP_MAX_DEPTH)
 		status = CVG_E_LIMIT;
 	if (status == CVG_OK && key->visible.ndots > 0 && !(found && e.ndots > 0))
