@@ -264,6 +264,8 @@ typedef struct Making
 	Oid			partition;		/* known after the command */
 	bool		attached;		/* by ATTACH, so it may have rows of its own */
 	List	   *taken;
+	List	   *tree;			/* the partition and its descendants */
+	Snapshot	snapshot;		/* during each_taken() */
 } Making;
 
 static Making *making = NULL;	/* allocated in TopTransactionContext */
@@ -441,15 +443,13 @@ CVG_FUNCTION(partition_start)
 static Oid
 leaf_with(Making *m, const CvgKey *key)
 {
-	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	Oid			found = InvalidOid;
 
-	cvg_foreach_leaf(leaf, find_all_inheritors(m->partition, NoLock, NULL), AccessShareLock)
+	cvg_foreach_leaf(leaf, m->tree, AccessShareLock)
 	{
-		if (cvg_rel(leaf) != NULL && cvg_row_is_there(leaf, cvg_rel(leaf), key, snapshot))
+		if (cvg_rel(leaf) != NULL && cvg_row_is_there(leaf, cvg_rel(leaf), key, m->snapshot))
 			found = RelationGetRelid(leaf);
 	}
-	UnregisterSnapshot(snapshot);
 	return found;
 }
 
@@ -465,6 +465,7 @@ each_taken(Making *m, Taken *taken,
 	int			nest = cvg_codec_enter();
 	int			n = 0;
 
+	m->snapshot = RegisterSnapshot(GetLatestSnapshot());
 	for (int i = 0; i < taken->nrows; i++)
 	{
 		CvgSlice	state;
@@ -477,6 +478,7 @@ each_taken(Making *m, Taken *taken,
 		if (state.len == 0 || fn(m, rel, slot, &key, state))
 			taken->rows[n++] = taken->rows[i];
 	}
+	UnregisterSnapshot(m->snapshot);
 	taken->nrows = n;
 	cvg_codec_leave(nest);
 	ExecDropSingleTupleTableSlot(slot);
@@ -569,6 +571,7 @@ CVG_FUNCTION(partition_end)
 													 ->def)
 											->name,
 									NoLock, false);
+	m->tree = find_all_inheritors(m->partition, NoLock, NULL);
 	silently(put_back, m);
 	foreach_ptr(Taken, taken, m->taken)
 	{
