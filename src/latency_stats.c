@@ -23,7 +23,9 @@ cvg_figures_watch(CvgDb *db, int64 seq, TimestampTz at)
 	pg_atomic_write_u64(&f->probe_seq, (uint64) seq);
 }
 
-/* Do all members have our entry seq?  False if there are no members. */
+/*
+ * Do all members have our entry seq?  False if there are no members.  The caller holds CvgDb.lock.
+ */
 static bool
 is_everywhere(CvgDb *db, int64 seq)
 {
@@ -43,6 +45,7 @@ is_everywhere(CvgDb *db, int64 seq)
 	return any;
 }
 
+/* The caller holds CvgDb.lock. */
 static void
 end_watch(CvgDb *db, TimestampTz now)
 {
@@ -104,7 +107,7 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 	end_watch(db, now);
 }
 
-/* The member that writes under this replica id now. */
+/* The member that writes under this replica id now.  The caller holds CvgDb.lock. */
 static const CvgMemberSlot *
 member_of(CvgDb *db, CvgSlice origin)
 {

@@ -345,22 +345,10 @@ static bool
 came_back(CvgDb *db, const CvgEntryHeader *header)
 {
 	int32		ids[CVG_MAX_ORIGINS];
-	CvgOriginSlot *former;
 	CvgStamp	stamp;
 	bool		found = false;
-	int			n = 0;
+	int			n = cvg_origins_moved_to(db, header->origin, header->seq, ids);
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	former = cvg_origin_slot_by_name(db, header->origin);
-	for (int i = 0; former != NULL && header->seq <= former->moved_seq && i < cvg_db_origins(db)->n;
-		 i++)
-	{
-		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
-
-		if (slot != former && (slot->id == db->origin || slot->moved_seq > 0))
-			ids[n++] = slot->id;
-	}
-	LWLockRelease(&db->lock);
 	for (int i = 0; i < n && !found; i++)
 		found = cvg_log_find(ids[i], header->seq, &stamp) && stamp == header->stamp;
 	return found;

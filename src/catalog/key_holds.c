@@ -13,6 +13,7 @@
 #include "catalog/versions.h"
 #include "shmem.h"
 #include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -70,24 +71,12 @@ static bool
 is_over(const char *node, CvgStamp stamp)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
-	size_t		len = strlen(node);
-	CvgStamp	horizon = 0;
-	const CvgMemberSlot *member;
+	CvgStamp	horizon;
 	bool		is_member;
 
 	if (db == NULL || !cvg_members_known_soon(db))
 		return false;
-	LWLockAcquire(&db->lock, LW_SHARED);
-	member = cvg_member_slot(db, cvg_slice_cstring(node));
-	is_member = member != NULL && cvg_member_counts(member);
-	for (int i = 0; i < cvg_db_origins(db)->n; i++)
-	{
-		const char *id = cvg_db_origins(db)->slots[i].replica_id;
-
-		if (strcspn(id, "~") == len && strncmp(id, node, len) == 0)
-			horizon = Max(horizon, cvg_db_origins(db)->slots[i].horizon);
-	}
-	LWLockRelease(&db->lock);
+	horizon = cvg_horizon_of_node(db, node, &is_member);
 	return cvg_key_hold_is_over(stamp, horizon, is_member);
 }
 

@@ -97,22 +97,6 @@ database_to_empty(Node *stmt)
 	return name != NULL ? get_database_oid(name, true) : InvalidOid;
 }
 
-static bool
-processes_left(CvgDb *db)
-{
-	bool		found;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	found = cvg_manager_pid(db) != 0 || cvg_asker(db)->pid != 0;
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-		found |= cvg_db_peers(db)->slots[i].pid != 0;
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
-		found |= cvg_db_members(db)->slots[i].in_use &&
-			cvg_db_members(db)->slots[i].server_pid != 0;
-	LWLockRelease(&db->lock);
-	return found;
-}
-
 /* Send our processes out of a database, and wait until they have left. */
 static void
 hold(Oid dboid)
@@ -128,7 +112,7 @@ hold(Oid dboid)
 	cvg_kicks_bump(db);
 	cvg_tell_all(db);
 	cvg_end_askers(dboid);
-	while ((db = cvg_db_find(dboid)) != NULL && processes_left(db) &&
+	while ((db = cvg_db_find(dboid)) != NULL && cvg_db_has_processes(db) &&
 		   !cvg_has_come(deadline, GetCurrentTimestamp(), HOLD_TIMEOUT_MS))
 		(void) cvg_wait_latch(20, CVG_WAIT_ATTACH);
 }

@@ -87,16 +87,9 @@ cvg_download_discard(void)
 static void
 store_bytes(CvgDownload *d, CvgSlice bytes)
 {
-	CvgPeerSlot *slot;
-
 	cvg_temp_file_write(d->path, d->header_len + d->req.offset, bytes);
 	d->req.offset += bytes.len;
-	LWLockAcquire(&d->db->lock, LW_EXCLUSIVE);
-	slot = cvg_peer_slot(d->db, d->peer);
-	if (slot != NULL)
-		slot->failures = 0;
-	cvg_db_join(d->db)->bytes = d->req.offset;
-	LWLockRelease(&d->db->lock);
+	cvg_join_note_download(d->db, d->peer, d->req.offset);
 }
 
 /* Act on a row of the answer. */

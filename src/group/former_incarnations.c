@@ -48,6 +48,7 @@ is_used(const CvgFormerSlot *slot)
 	return slot->replica_id[0] != '\0';
 }
 
+/* The caller holds CvgDb.lock. */
 static CvgFormerSlot *
 find_former(CvgDb *db, CvgSlice replica_id)
 {
@@ -59,7 +60,10 @@ find_former(CvgDb *db, CvgSlice replica_id)
 	return NULL;
 }
 
-/* Set up a slot: the one that has this id, or a free one, or the one that was made first. */
+/*
+ * Set up a slot: the one that has this id, or a free one, or the one that was made first.  The
+ * caller holds CvgDb.lock.
+ */
 static CvgFormerSlot *
 make_former(CvgDb *db, const char *replica_id, const char *node_name, TimestampTz since)
 {

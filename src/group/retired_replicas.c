@@ -25,18 +25,6 @@
 
 #define ANSWER_MS	3000
 
-static bool
-is_former(CvgDb *db, const char *replica_id)
-{
-	bool		found = false;
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_FORMERS && !found; i++)
-		found = strcmp(cvg_db_members(db)->formers[i].replica_id, replica_id) == 0;
-	LWLockRelease(&db->lock);
-	return found;
-}
-
 /*
  * An id that we have never heard from may be later than the one we know of its node.  Only that
  * node can tell.
@@ -68,7 +56,8 @@ cvg_life_has_ended(CvgDb *db, const char *replica_id, uint64 kick)
 	CvgMember  *members;
 	CvgSlice	progress;
 
-	if (is_former(db, replica_id) || !cvg_covers_members(db, kick) || may_be_new(db, id, kick))
+	if (cvg_is_former_id(db, replica_id) || !cvg_covers_members(db, kick) ||
+		may_be_new(db, id, kick))
 		return false;
 	members = cvg_members_known(db, &nmembers);
 	progress = cvg_progress_clock(db);

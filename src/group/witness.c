@@ -33,17 +33,12 @@
 static void
 add_origin(CvgDb *db, const CvgPeerSlot *slot)
 {
-	char		replica_id[CVG_NAME_LEN];
-	bool		known;
+	CvgSlice	replica_id = cvg_slice_cstring(slot->replica_id);	/* only this process sets it */
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	strlcpy(replica_id, slot->replica_id, CVG_NAME_LEN);
-	known = cvg_origin_slot_by_name(db, cvg_slice_cstring(replica_id)) != NULL;
-	LWLockRelease(&db->lock);
-	if (known)
+	if (cvg_origin_get_by_name(db, replica_id).id != 0)
 		return;
 	cvg_sql_begin();
-	(void) cvg_origin_id(db, cvg_slice_cstring(replica_id));
+	(void) cvg_origin_id(db, replica_id);
 	cvg_sql_end();
 }
 
@@ -57,12 +52,7 @@ cvg_witness_turn(CvgDb *db, CvgPeerSlot *slot, CvgConn *conn, MemoryContext scra
 	(void) cvg_conn_has_function(conn, "converge.vote(pg_catalog.bytea)", ANSWER_MS);
 	MemoryContextSwitchTo(mcxt);
 	MemoryContextReset(scratch);
-	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	slot->state = CVG_PEER_STREAMING;
-	slot->failures = 0;
-	slot->last_contact = slot->heard_at = GetCurrentTimestamp();
-	slot->head_seq = 0;
-	LWLockRelease(&db->lock);
+	cvg_peer_note_witness_contact(db, slot);
 	ConditionVariablePrepareToSleep(&db->hurry);
 	(void) ConditionVariableTimedSleep(&db->hurry, cvg_heartbeat_interval_ms,
 									   cvg_wait_event(CVG_WAIT_RECEIVER_MAIN));

@@ -125,6 +125,7 @@ cvg_adaptive_get(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* The caller holds CvgDb.lock. */
 int
 cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 		   const CvgMemberSlot **members)
@@ -146,6 +147,7 @@ cvg_voters(CvgDb *db, CvgHasFn has, const void *arg, CvgVoter *voters,
 	return n;
 }
 
+/* The caller holds CvgDb.lock. */
 bool
 cvg_has_write(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {

@@ -54,7 +54,10 @@ route_of(const CvgMemberSlot *member)
 	return cvg_reported_lately(member->pulled_at) ? CVG_LAG_UNREACHABLE : CVG_LAG_INDIRECT;
 }
 
-/* Note how far this node and the members are, and return the largest lag. */
+/*
+ * Note how far this node and the members are, and return the largest lag.  The caller holds
+ * CvgDb.lock.
+ */
 static int64
 measure_lag(CvgDb *db, LagControl *control, int64 now, int64 max_lag)
 {

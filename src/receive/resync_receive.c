@@ -26,6 +26,7 @@
 #include "log/identity.h"
 #include "receive/resync.h"
 #include "shmem/node_clocks.h"
+#include "shmem/peer_slots.h"
 #include "utils/memutils.h"
 
 /* The peer sends nothing while it sorts the rows.  A dead link is noticed by its keepalives. */
@@ -165,10 +166,7 @@ take_checkpoint(Transfer *t, CvgStamp position)
 	t->row->known = t->known;
 
 	/* if the link breaks now, it has not failed in vain, and is tried again soon */
-	LWLockAcquire(&rs->db->lock, LW_EXCLUSIVE);
-	rs->slot->failures = 0;
-	rs->slot->heard_at = GetCurrentTimestamp();
-	LWLockRelease(&rs->db->lock);
+	cvg_peer_note_data(rs->db, rs->slot);
 }
 
 static void

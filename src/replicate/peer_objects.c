@@ -264,22 +264,22 @@ confirm(const CvgSought *object)
 static const char *
 find_indirect_member(void)
 {
-	CvgDb	   *db = cvg_db();
 	List	   *peers = cvg_peers_to_ask();
-	char		name[CVG_NAME_LEN] = "";
+	int			nmembers;
+	CvgMemberSlot *members = cvg_members_get(cvg_db(), &nmembers);
+	const char *name = NULL;
 
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+	for (const CvgMemberSlot *m = members; m < members + nmembers; m++)
 	{
-		bool		indirect = cvg_member_counts(&cvg_db_members(db)->slots[i]);
+		bool		indirect = cvg_member_counts(m);
 
 		foreach_ptr(CvgPeerSpec, peer, peers)
-			indirect = indirect && strcmp(peer->name, cvg_db_members(db)->slots[i].node_name) != 0;
+			indirect = indirect && strcmp(peer->name, m->node_name) != 0;
 		if (indirect)
-			strlcpy(name, cvg_db_members(db)->slots[i].node_name, sizeof(name));
+			name = pstrdup(m->node_name);
 	}
-	LWLockRelease(&db->lock);
-	return name[0] != '\0' ? pstrdup(name) : NULL;
+	pfree(members);
+	return name;
 }
 
 void

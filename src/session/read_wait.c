@@ -30,6 +30,7 @@
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
 #include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "storage/proc.h"
 #include "storage/procarray.h"
 #include "utils/array.h"
@@ -91,7 +92,7 @@ read_applied(CvgDb *db, Applied *applied, bool fixed)
 	}
 }
 
-/* A CvgProgressFn. */
+/* A CvgProgressFn.  The caller holds CvgDb.lock. */
 static int64
 applied_of(CvgSlice replica_id, void *arg)
 {
@@ -119,6 +120,7 @@ cvg_clock_is_there(CvgDb *db, const CvgMemberSlot *member, CvgSlice clock)
 	return cvg_clock_is_applied(clock, applied_of, &there);
 }
 
+/* The caller holds CvgDb.lock. */
 static bool
 has_answered(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
@@ -127,7 +129,7 @@ has_answered(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 	return cvg_poll_answered(w->poll, &member->heard);
 }
 
-/* A CvgHasFn. */
+/* A CvgHasFn.  The caller holds CvgDb.lock. */
 static bool
 is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 {
@@ -138,6 +140,7 @@ is_seen(CvgDb *db, const CvgMemberSlot *member, const void *arg)
 						w->applied.seq, cvg_db_origins(db)->n);
 }
 
+/* The caller holds CvgDb.lock. */
 static int64
 staleness_of(Applied *applied, const CvgMemberSlot *member)
 {
@@ -157,6 +160,7 @@ cvg_member_staleness(CvgDb *db, const CvgMemberSlot *member)
 /*
  * The age of the stalest member's data.  A member whose answer to this very wait is covered
  * counts as fresh, however tight the limit.
+ * The caller holds CvgDb.lock.
  */
 static int64
 worst_staleness(Wait *w)

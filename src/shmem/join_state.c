@@ -8,6 +8,7 @@
 #include "compat.h"
 
 #include "shmem/join_state.h"
+#include "shmem/peer_slots.h"
 
 CvgDbArea	cvg_join_area = {"pg_converge join", sizeof(CvgJoin)};
 
@@ -36,4 +37,17 @@ cvg_join_begin_fencing(CvgDb *db, const char *peer)
 	}
 	LWLockRelease(&db->lock);
 	return before;
+}
+
+void
+cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes)
+{
+	CvgPeerSlot *slot;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot = cvg_peer_slot(db, peer);
+	if (slot != NULL)
+		slot->failures = 0;
+	cvg_db_join(db)->bytes = bytes;
+	LWLockRelease(&db->lock);
 }

@@ -71,4 +71,7 @@ extern CvgJoin cvg_join_get(CvgDb *db);
  */
 extern CvgJoin cvg_join_begin_fencing(CvgDb *db, const char *peer);
 
+/* So many bytes of the snapshot of a peer are here, and its link works.  Takes CvgDb.lock. */
+extern void cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes);
+
 #endif							/* CVG_SHMEM_JOIN_STATE_H */

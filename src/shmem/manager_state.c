@@ -8,6 +8,8 @@
 #include "compat.h"
 
 #include "shmem/manager_state.h"
+#include "shmem/member_slots.h"
+#include "shmem/peer_slots.h"
 
 typedef struct ManagerState
 {
@@ -185,4 +187,20 @@ void
 cvg_orders_set_followed(CvgDb *db, uint32 orders)
 {
 	peek(db)->orders_followed = orders;
+}
+
+bool
+cvg_db_has_processes(CvgDb *db)
+{
+	bool		found;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	found = cvg_manager_pid(db) != 0 || cvg_asker(db)->pid != 0;
+	for (int i = 0; i < CVG_MAX_PEERS; i++)
+		found |= cvg_db_peers(db)->slots[i].pid != 0;
+	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
+		found |= cvg_db_members(db)->slots[i].in_use &&
+			cvg_db_members(db)->slots[i].server_pid != 0;
+	LWLockRelease(&db->lock);
+	return found;
 }

@@ -75,4 +75,10 @@ extern uint32 cvg_orders_followed(const CvgDb *db);
 /* For the manager only. */
 extern void cvg_orders_set_followed(CvgDb *db, uint32 orders);
 
+/*
+ * Does a manager, a receiver, a backend that serves a peer or the vote worker run?  Takes
+ * CvgDb.lock.
+ */
+extern bool cvg_db_has_processes(CvgDb *db);
+
 #endif							/* CVG_SHMEM_MANAGER_STATE_H */

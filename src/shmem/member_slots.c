@@ -75,3 +75,15 @@ cvg_members_get(CvgDb *db, int *n)
 		pfree(copies);
 	}
 }
+
+bool
+cvg_is_former_id(CvgDb *db, const char *replica_id)
+{
+	bool		found = false;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	for (int i = 0; i < CVG_MAX_FORMERS && !found; i++)
+		found = strcmp(cvg_db_members(db)->formers[i].replica_id, replica_id) == 0;
+	LWLockRelease(&db->lock);
+	return found;
+}

@@ -170,4 +170,7 @@ extern void cvg_member_get_at(CvgDb *db, int i, CvgMemberSlot *copy);
  */
 extern CvgMemberSlot *cvg_members_get(CvgDb *db, int *n);
 
+/* Is this a replica id that a member had, and may be back with?  Takes CvgDb.lock. */
+extern bool cvg_is_former_id(CvgDb *db, const char *replica_id);
+
 #endif							/* CVG_SHMEM_MEMBER_SLOTS_H */

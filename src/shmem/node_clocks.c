@@ -9,6 +9,7 @@
 
 #include "core/base/vclock.h"
 #include "core/gossip/progress.h"
+#include "shmem/member_slots.h"
 #include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
@@ -173,4 +174,49 @@ CvgSlice
 cvg_stable_clock(CvgDb *db)
 {
 	return cvg_stable_news(db, 0);
+}
+
+CvgStamp
+cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member)
+{
+	size_t		len = strlen(node);
+	CvgStamp	horizon = 0;
+	const CvgMemberSlot *member;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(node));
+	*is_member = member != NULL && cvg_member_counts(member);
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+	{
+		const char *id = cvg_db_origins(db)->slots[i].replica_id;
+
+		if (strcspn(id, "~") == len && strncmp(id, node, len) == 0)
+			horizon = Max(horizon, cvg_db_origins(db)->slots[i].horizon);
+	}
+	LWLockRelease(&db->lock);
+	return horizon;
+}
+
+bool
+cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock)
+{
+	int64		last_own = cvg_committed_seq(db);
+	bool		everywhere = true;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_vclock_foreach(entry, clock)
+	{
+		const CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
+
+		cvg_foreach_member(m, db)
+		{
+			if (cvg_member_counts(m))
+				everywhere &= slot != NULL &&
+					(m->horizon[cvg_origin_index(db, slot)] >= entry.value ||
+					 m->progress[cvg_origin_index(db, slot)] >=
+						 (slot->id == db->origin ? last_own : slot->seq));
+		}
+	}
+	LWLockRelease(&db->lock);
+	return everywhere;
 }

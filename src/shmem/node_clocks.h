@@ -56,4 +56,15 @@ extern CvgSlice cvg_visible_clock(CvgDb *db);
  */
 extern CvgSlice cvg_past_clock(CvgDb *db);
 
+/*
+ * The highest horizon among the replica ids of a node, and whether it is a member with data.  Takes
+ * CvgDb.lock.
+ */
+extern CvgStamp cvg_horizon_of_node(CvgDb *db, const char *node, bool *is_member);
+
+/*
+ * Has every member the writes that a clock of stamps covers?  Takes commit_lock, then CvgDb.lock.
+ */
+extern bool cvg_clock_is_everywhere(CvgDb *db, CvgSlice clock);
+
 #endif							/* CVG_SHMEM_NODE_CLOCKS_H */

@@ -106,3 +106,23 @@ cvg_stable_raise(CvgDb *db, int slot, CvgStamp value)
 	cvg_db_origins(db)->slots[slot].stable_version = cvg_stable_version(db) + 1;
 	return true;
 }
+
+int
+cvg_origins_moved_to(CvgDb *db, CvgSlice replica_id, int64 seq, int32 *ids)
+{
+	CvgOriginSlot *former;
+	int			n = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	former = cvg_origin_slot_by_name(db, replica_id);
+	for (int i = 0; former != NULL && seq <= former->moved_seq && i < cvg_db_origins(db)->n;
+		 i++)
+	{
+		CvgOriginSlot *slot = &cvg_db_origins(db)->slots[i];
+
+		if (slot != former && (slot->id == db->origin || slot->moved_seq > 0))
+			ids[n++] = slot->id;
+	}
+	LWLockRelease(&db->lock);
+	return n;
+}

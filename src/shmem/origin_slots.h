@@ -131,4 +131,10 @@ extern CvgOriginSlot cvg_origin_get_by_name(CvgDb *db, CvgSlice replica_id);
  */
 extern bool cvg_stable_raise(CvgDb *db, int slot, CvgStamp value);
 
+/*
+ * If an entry of a former replica id of ours was moved, the origins that it may be under now.  ids
+ * has room for CVG_MAX_ORIGINS; returns their number.  Takes CvgDb.lock.
+ */
+extern int cvg_origins_moved_to(CvgDb *db, CvgSlice replica_id, int64 seq, int32 *ids);
+
 #endif							/* CVG_SHMEM_ORIGIN_SLOTS_H */

@@ -68,3 +68,23 @@ cvg_peer_set_route(CvgDb *db, const char *name, CvgRoute route)
 		slot->route = route;
 	LWLockRelease(&db->lock);
 }
+
+void
+cvg_peer_note_data(CvgDb *db, CvgPeerSlot *slot)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot->failures = 0;
+	slot->heard_at = GetCurrentTimestamp();
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_peer_note_witness_contact(CvgDb *db, CvgPeerSlot *slot)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	slot->state = CVG_PEER_STREAMING;
+	slot->failures = 0;
+	slot->last_contact = slot->heard_at = GetCurrentTimestamp();
+	slot->head_seq = 0;
+	LWLockRelease(&db->lock);
+}

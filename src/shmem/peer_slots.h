@@ -114,4 +114,10 @@ extern int cvg_peer_find(CvgDb *db, const char *name);
 /* The route to a peer is now this one.  Takes CvgDb.lock. */
 extern void cvg_peer_set_route(CvgDb *db, const char *name, CvgRoute route);
 
+/* Data has come over this link, so its failures are no longer in a row.  Takes CvgDb.lock. */
+extern void cvg_peer_note_data(CvgDb *db, CvgPeerSlot *slot);
+
+/* The peer has answered this node, which is a witness and pulls nothing.  Takes CvgDb.lock. */
+extern void cvg_peer_note_witness_contact(CvgDb *db, CvgPeerSlot *slot);
+
 #endif							/* CVG_SHMEM_PEER_SLOTS_H */

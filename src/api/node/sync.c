@@ -55,7 +55,10 @@ link_touch(const CvgPeerSlot *peer)
 	return peer->failures == 0 && peer->last_error_at == 0 ? TOUCH_UNDECIDED : TOUCH_NONE;
 }
 
-/* Why we still wait for a member that is in touch; NULL if each of us has the other's changes. */
+/*
+ * Why we still wait for a member that is in touch; NULL if each of us has the other's changes.  The
+ * caller holds CvgDb.lock.
+ */
 static const char *
 why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 {

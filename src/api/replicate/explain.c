@@ -21,6 +21,7 @@
 #include "merge/unit_value.h"
 #include "result_rows.h"
 #include "shmem/member_slots.h"
+#include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
 #include "table/rowjson.h"
@@ -393,25 +394,8 @@ has_siblings(FoundRow *row)
 static bool
 is_everywhere(CvgDb *db, CvgSlice clock)
 {
-	bool		everywhere = true;
-	int64		last_own;
-
 	cvg_await_members(db);
-	last_own = cvg_committed_seq(db);
-	LWLockAcquire(&db->lock, LW_SHARED);
-	cvg_vclock_foreach(entry, clock)
-	{
-		const CvgOriginSlot *slot = cvg_origin_slot_by_name(db, entry.id);
-
-		cvg_foreach_member(m, db)
-		{
-			if (cvg_member_counts(m))
-				everywhere &= slot != NULL && (m->horizon[cvg_origin_index(db, slot)] >= entry.value ||
-											   m->progress[cvg_origin_index(db, slot)] >= (slot->id == db->origin ? last_own : slot->seq));
-		}
-	}
-	LWLockRelease(&db->lock);
-	return everywhere;
+	return cvg_clock_is_everywhere(db, clock);
 }
 
 CVG_FUNCTION(row_status)
