@@ -16,6 +16,7 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
+/* Needs SPI. */
 CvgMemberRow *
 cvg_member_rows(uint64 *n)
 {
@@ -47,6 +48,7 @@ cvg_member_row_write(const CvgMemberRow *member)
 						   "ssb", member->node_name, member->replica_id, member->forgotten);
 }
 
+/* Needs SPI. */
 CvgFormerRow *
 cvg_former_rows(uint64 *n)
 {
@@ -80,6 +82,7 @@ cvg_former_rows_write(const CvgFormerRow *rows, int n)
 	}
 }
 
+/* Needs SPI. */
 List *
 cvg_peer_state_paused(void)
 {

@@ -45,17 +45,20 @@ typedef struct CvgFormerRow
 
 extern CvgFormerRow *cvg_former_rows(uint64 *n);
 
-/* Replace all rows. */
+/* Replace all rows.  Needs SPI. */
 extern void cvg_former_rows_write(const CvgFormerRow *rows, int n);
 
 /* The names (char *) of paused peers.  Any session may call the second function. */
 extern List *cvg_peer_state_paused(void);
 extern void cvg_peer_state_write(const char *peer, bool paused);
 
-/* Store what a peer reported about itself (group/facts.c), given as jsonb text. */
+/* Store what a peer reported about itself (group/facts.c), given as jsonb text.  Needs SPI. */
 extern void cvg_peer_facts_write(const char *node_name, const char *about);
 
-/* The definitions of our replicated tables, as jsonb text that lives until the next call. */
+/*
+ * The definitions of our replicated tables, as jsonb text that lives until the next call.  Needs
+ * SPI.
+ */
 extern const char *cvg_own_definitions(void);
 
 #endif							/* CVG_CATALOG_MEMBERS_H */

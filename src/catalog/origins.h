@@ -30,7 +30,7 @@ pg_noreturn extern void cvg_report_out_of_ids(void);
 /*
  * Give a new, highest number to an origin that has no entries in the log, when a node reuses that
  * replica id.  Its new entries continue after its old ones.  The shared slot keeps the old number
- * until the identity is loaded.
+ * until the identity is loaded.  Takes CvgDb.lock.
  */
 extern int32 cvg_origin_renumber(CvgDb *db, int32 id);
 

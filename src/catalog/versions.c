@@ -222,7 +222,9 @@ cvg_versions_known(CvgDb *db)
 	return cvg_buf_slice(&out);
 }
 
-/* Nodes that are not members here yet are skipped; we will hear of them again. */
+/*
+ * Nodes that are not members here yet are skipped; we will hear of them again.  Takes CvgDb.lock.
+ */
 void
 cvg_versions_absorb(CvgDb *db, const CvgRuns *runs, int n)
 {

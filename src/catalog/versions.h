@@ -45,7 +45,7 @@ extern bool cvg_all_run(CvgDb *db, int release, char *laggard);
 
 /*
  * Like cvg_all_run(), but leaves out configured peers that have never answered: they may not exist
- * yet.
+ * yet.  Takes CvgDb.lock.
  */
 extern bool cvg_known_nodes_run(CvgDb *db, int release, char *laggard);
 
@@ -55,7 +55,7 @@ extern bool cvg_known_nodes_run(CvgDb *db, int release, char *laggard);
  */
 extern bool cvg_members_known_soon(CvgDb *db);
 
-/* Like cvg_all_run(), but ignores this node and needs no transaction. */
+/* Like cvg_all_run(), but ignores this node and needs no transaction.  Takes CvgDb.lock. */
 extern bool cvg_members_run(CvgDb *db, int release, char *laggard);
 
 /*

@@ -125,6 +125,7 @@ cvg_formers_acknowledged(CvgDb *db, int origin)
  * ----------------------------------------------------------------
  */
 
+/* Takes CvgDb.lock. */
 void
 cvg_formers_load(CvgDb *db)
 {
@@ -150,6 +151,7 @@ cvg_formers_load(CvgDb *db)
 	cvg_sql_end();
 }
 
+/* Takes CvgDb.lock. */
 void
 cvg_formers_save(CvgDb *db)
 {

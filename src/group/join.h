@@ -19,10 +19,12 @@ extern bool cvg_join_tend(CvgDb *db);
 /* Must the receiver for a peer not run at the moment?  Under db->lock. */
 extern bool cvg_join_blocks_peer(const CvgDb *db, const char *peer);
 
-/* For a connected receiver: should it copy its peer's rows? */
+/* For a connected receiver: should it copy its peer's rows?  Takes CvgDb.lock. */
 extern bool cvg_join_is_due(CvgDb *db, const char *peer);
 
-/* Copy them.  With invalid, rows whose values do not fit here are quarantined. */
+/*
+ * Copy them.  With invalid, rows whose values do not fit here are quarantined.  Takes CvgDb.lock.
+ */
 extern void cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id,
 						  bool invalid);
 
@@ -35,7 +37,7 @@ extern void cvg_check_end(const char *peer, CvgSlice message, uint64 messages);
  */
 extern bool cvg_error_is_transient(int sqlerrcode);
 
-/* Copying has failed.  Ends the join, unless a retry may help. */
+/* Copying has failed.  Ends the join, unless a retry may help.  Takes CvgDb.lock. */
 extern void cvg_join_failed(CvgDb *db, int sqlerrcode, const char *text);
 
 /*

@@ -105,7 +105,7 @@ extern void cvg_former_keep(CvgDb *db, const CvgMemberSlot *member, CvgSlice lat
 
 /*
  * The highest seq of an origin, given by its index, that all former incarnations other than itself have;
- * PG_INT64_MAX if there are none.
+ * PG_INT64_MAX if there are none.  Takes CvgDb.lock.
  */
 extern int64 cvg_formers_acknowledged(CvgDb *db, int origin);
 
@@ -144,7 +144,7 @@ typedef struct CvgAsked
 	TimestampTz relay_at;
 } CvgAsked;
 
-/* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset. */
+/* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset.  Takes CvgDb.lock. */
 extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch);
 
 #endif							/* CVG_GROUP_REPORTS_H */

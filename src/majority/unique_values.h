@@ -23,7 +23,7 @@ extern void cvg_places_take(CvgDb *db, const uint64 *places, int n);
 
 /*
  * Is the transaction of this bid over, and are its rows here?  over_in is its node's last entry
- * when it was, or -1.
+ * when it was, or -1.  Takes CvgDb.lock.
  */
 extern bool cvg_bid_is_here(CvgDb *db, const CvgBid *bid, int64 over_in);
 

@@ -23,7 +23,7 @@ extern void cvg_question(CvgDb *db, CvgQuestion *question);
 /* Start repairing this node's state as a voter, in the background.  Never raises an error. */
 extern void cvg_mend_voters(CvgDb *db);
 
-/* All known members as an electorate, with this node first. */
+/* All known members as an electorate, with this node first.  Takes CvgDb.lock. */
 extern void cvg_all_members(CvgDb *db, CvgElectorate *members);
 
 /* ERROR: no voters have been chosen. */

@@ -186,7 +186,8 @@ drop_spool(CvgResyncRow *row)
 
 /*
  * Read this peer's unfinished resync, if there is one.  Those of nodes that are no peers any more
- * are dropped.  Returns false if the extension has not been updated yet.
+ * are dropped.  Returns false if the extension has not been updated yet.  Switches to rs->mcxt, and
+ * does not switch back.
  */
 static bool
 load_spool(CvgResync *rs)
@@ -211,7 +212,10 @@ load_spool(CvgResync *rs)
 	return exists;
 }
 
-/* Finish with this peer's spool, whether it was merged or not. */
+/*
+ * Finish with this peer's spool, whether it was merged or not.  Switches to rs->mcxt, and does not
+ * switch back.
+ */
 static void
 end_spool(CvgResync *rs)
 {

@@ -43,12 +43,15 @@ typedef struct CvgResync
 /*
  * Call between an answer and the next request, outside a transaction.  Runs a resync if one is
  * due, and then returns true; the connection cannot be used after that.  "theirs" is the peer's
- * latest progress.
+ * latest progress.  Takes CvgDb.lock.
  */
 extern bool cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack,
 							const CvgBlocks *blocks);
 
-/* The receiver ends with this error, which is already noted in its slot.  Never fails. */
+/*
+ * The receiver ends with this error, which is already noted in its slot.  Never fails.  Takes
+ * CvgDb.lock.
+ */
 extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
 
 /*
@@ -58,10 +61,16 @@ extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
 /* Fill the spool, or what is missing of it (resync_receive.c). */
 extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);
 
-/* Run the spool's commands, merge its rows and take over its progress (resync_merge.c). */
+/*
+ * Run the spool's commands, merge its rows and take over its progress (resync_merge.c).  Switches
+ * to rs->mcxt, and does not switch back.
+ */
 extern void cvg_resync_merge(CvgResync *rs);
 
-/* After that: run the commands again that failed for lack of the rows. */
+/*
+ * After that: run the commands again that failed for lack of the rows.  Switches to rs->mcxt, and
+ * does not switch back.
+ */
 extern void cvg_resync_retry_commands(CvgResync *rs);
 
 #endif							/* CVG_RECEIVE_RESYNC_H */

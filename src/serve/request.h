@@ -16,6 +16,7 @@ extern void cvg_request_check(CvgDb *db, const CvgRequest *req);
 /*
  * The acknowledgement, and what else the requester reports.  wants: which origins it
  * takes from us, as in CvgMemberTable.wants.  kick and head_at: as of the last answer that it had.
+ * Takes CvgDb.lock.
  */
 extern void cvg_request_take(CvgDb *db, const CvgRequest *req, uint64 wants, uint64 kick,
 							 int64 head_at);

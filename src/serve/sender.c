@@ -174,7 +174,10 @@ list_functions(Sender *s)
 	MemoryContextSwitchTo(old);
 }
 
-/* Connect, take on the role, and offer the connection to the peer's processes. */
+/*
+ * Connect, take on the role, and offer the connection to the peer's processes.  Switches to
+ * TopMemoryContext, and does not switch back.
+ */
 static void
 dial(Sender *s)
 {

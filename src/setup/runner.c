@@ -263,6 +263,7 @@ cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
 
 static void (*undo_task) (void) = NULL;
 
+/* Switches to TopMemoryContext, and does not switch back. */
 void
 cvg_step_begin(void)
 {
@@ -272,6 +273,7 @@ cvg_step_begin(void)
 	MemoryContextSwitchTo(TopMemoryContext);
 }
 
+/* Switches to TopMemoryContext, and does not switch back. */
 void
 cvg_step_commit(void)
 {

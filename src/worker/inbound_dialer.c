@@ -126,6 +126,7 @@ start_spare(CvgDb *db, const char *name, Senders *s)
 				 errhint("Increase max_worker_processes.")));
 }
 
+/* Call it in TopMemoryContext. */
 void
 cvg_dialer_tend(CvgDb *db, int peer)
 {

@@ -137,6 +137,7 @@ hear(void)
 	PG_END_TRY();
 }
 
+/* Switches to TopMemoryContext, and does not switch back. */
 void
 cvg_listener_start(void)
 {
