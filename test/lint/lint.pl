@@ -154,6 +154,17 @@ sub folder
 	return $layer_of{ $file =~ s/\.h$//r } // $layer_of{$folder} // $folder;
 }
 
+# A .c file and its header count as one, unless the header only declares functions of other files.
+sub unit
+{
+	my ($file) = @_;
+	my ($name) = $file =~ m{^src/(.+)\.[ch]$};
+	my @declared = $file =~ /\.h$/ ? $text{$file} =~ /^extern [^;(]*\b(\w+)\(/mg : ();
+	my $source = $text{"src/$name.c"} // '';
+	return @declared && !grep({ $source =~ /^$_\(/m } @declared) ? "$name.h" : $name;
+}
+my %unit = map { $_ => unit($_) } @c;
+
 my (@direction, @core_backend, @libpq, @version, @unshimmed, %needs);
 for my $file (@c)
 {
@@ -171,7 +182,7 @@ for my $file (@c)
 			  if ($to eq 'root' ? $layer =~ /^core/ : !$allowed{$to}) && $module ne 'init';
 			push @direction, "$file includes $name instead of tombstone/tombstone.h"
 			  if $name =~ m{^tombstone/(?!tombstone\.h)} && $module !~ m{^tombstone/};
-			$needs{$module}{ $name =~ s/\.h$//r } = 1;
+			$needs{ $unit{$file} }{ $unit{"src/$name"} } = 1;
 		}
 		elsif ($quote eq '"')
 		{
