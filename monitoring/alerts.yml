@@ -9,7 +9,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: '{{ $labels.instance }} does not answer the exporter'
-          runbook: 'Is the server up? If it is, the log of the exporter says which query fails; all other alerts about this node are blind until then.'
+          runbook: 'Check that the server is running. If it is, the exporter log shows which query fails. No other alert fires for this node until then.'
 
       - alert: ConvergeNodeSilent
         expr: max by (member) (converge_member_available) == 0
@@ -17,7 +17,7 @@ groups:
         labels: {severity: page, code: node_unreachable}
         annotations:
           summary: '{{ $labels.member }} is unreachable from all nodes'
-          runbook: 'Start it, or repair its network: it catches up by itself. If it is gone for good, SELECT converge.forget_peer(...) on one node, so that the others do not keep their logs for it.'
+          runbook: 'Start the node or repair its network; it catches up automatically. If it is permanently gone, run SELECT converge.forget_peer(...) on one node, so that the others stop retaining changes for it.'
 
       - alert: ConvergeLinkDown
         expr: converge_link_up == 0
@@ -25,7 +25,7 @@ groups:
         labels: {severity: warn, code: link_failed}
         annotations:
           summary: '{{ $labels.node }} receives nothing from {{ $labels.peer }}'
-          runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; docs/troubleshooting.md has the messages.'
+          runbook: 'SELECT state, last_error FROM converge.stat_peers on {{ $labels.node }}; docs/troubleshooting.md explains the messages.'
 
       - alert: ConvergeLagHigh
         expr: converge_link_lag_seconds > 60 and converge_link_up == 1
@@ -33,7 +33,7 @@ groups:
         labels: {severity: warn, code: replication_lag}
         annotations:
           summary: '{{ $labels.node }} is {{ $value | humanizeDuration }} behind {{ $labels.peer }}'
-          runbook: 'SELECT blocked_by, last_error, apply_rate FROM converge.stat_peers on {{ $labels.node }}: end the sessions that are in the way; without any, it is working on a backlog.'
+          runbook: 'SELECT blocked_by, last_error, apply_rate FROM converge.stat_peers on {{ $labels.node }}. Terminate any blocking sessions. If there are none, apply is working through a backlog.'
 
       - alert: ConvergeLogNearBound
         expr: converge_node_log_bytes > 0.8 * converge_node_log_limit_bytes
@@ -41,7 +41,7 @@ groups:
         labels: {severity: page, code: log_nearly_full}
         annotations:
           summary: 'The change log of {{ $labels.node }} is nearly full'
-          runbook: 'SELECT * FROM converge.hints ORDER BY bytes DESC on {{ $labels.node }}: bring the first one back, forget it, or increase converge.max_log_size. Above that, changes that it has not received are dropped, and it needs a resync.'
+          runbook: 'SELECT * FROM converge.hints ORDER BY bytes DESC on {{ $labels.node }}. Reconnect or forget the first node listed, or increase converge.max_log_size. Above that limit, changes that the node has not received are removed, and it needs a resync.'
 
       - alert: ConvergeConflictsJump
         expr: |
@@ -50,7 +50,7 @@ groups:
         labels: {severity: warn}
         annotations:
           summary: '{{ $labels.node }} has resolved {{ $value | humanize }} conflicts in ten minutes, far more than usual'
-          runbook: 'SELECT "table", conflict_type, count(*) FROM converge.conflicts GROUP BY 1, 2 ORDER BY 3 DESC: has a job begun to run on two nodes? docs/strategies.md helps where both writes count.'
+          runbook: 'SELECT "table", conflict_type, count(*) FROM converge.conflicts GROUP BY 1, 2 ORDER BY 3 DESC. Check whether a job has started to run on two nodes. If both writes must be kept, see docs/strategies.md.'
 
       - alert: ConvergeRowsQuarantined
         expr: converge_node_quarantined_rows > 0
@@ -58,7 +58,7 @@ groups:
         labels: {severity: warn, code: rows_quarantined}
         annotations:
           summary: '{{ $value }} rows are quarantined on {{ $labels.node }}'
-          runbook: 'SELECT "table", key, reason, detail FROM converge.quarantined_rows: two nodes took the same unique value, or a migration is missing. They come back when nothing is in their way.'
+          runbook: 'SELECT "table", key, reason, detail FROM converge.quarantined_rows. Two nodes wrote the same unique value, or a migration is missing. The rows are restored when they no longer violate a constraint.'
 
       - alert: ConvergeTablesDiffer
         expr: converge_compare_different_rows > 0
@@ -66,7 +66,7 @@ groups:
         labels: {severity: warn, code: rows_differ}
         annotations:
           summary: '{{ $value }} rows of {{ $labels.node }} differ from those of a peer'
-          runbook: 'SELECT * FROM converge.differences, then converge.repair(table, peer, keep) with the side that is right. Something has written past the extension: a restore with triggers off, a damaged page?'
+          runbook: 'SELECT * FROM converge.differences, then converge.repair(table, peer, keep) with the side that is correct. A write bypassed replication, for example a restore with triggers disabled, or a page is damaged.'
 
       - alert: ConvergeClockDrift
         expr: converge_node_clock_ahead_seconds > 1
@@ -74,7 +74,7 @@ groups:
         labels: {severity: warn, code: clock_skew}
         annotations:
           summary: 'A clock in the group is {{ $value | humanizeDuration }} ahead of that of {{ $labels.node }}'
-          runbook: 'Run "chronyc tracking" on each machine and correct the one that is off. Its writes win until the others are there; see "Clocks" in docs/operations.md.'
+          runbook: 'Run "chronyc tracking" on each machine and correct the one that is off. Its writes win conflicts until the other clocks catch up; see "Clocks" in docs/operations.md.'
 
       # All findings that have no alert of their own above.
       - alert: ConvergeCheckFails

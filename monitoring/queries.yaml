@@ -11,9 +11,9 @@ converge_node:
   metrics:
     - node: {usage: LABEL, description: Name of the node}
     - log_bytes: {usage: GAUGE, description: Size of the change log}
-    - log_limit_bytes: {usage: GAUGE, description: "converge.max_log_size: above it, changes are dropped that a node has not taken"}
-    - tombstone_bytes: {usage: GAUGE, description: Size of what is kept of deleted rows}
-    - quarantined_rows: {usage: GAUGE, description: Rows that violate a constraint here}
+    - log_limit_bytes: {usage: GAUGE, description: "converge.max_log_size: above it, changes are removed even if a node has not fetched them"}
+    - tombstone_bytes: {usage: GAUGE, description: Size of the tombstones of deleted rows}
+    - quarantined_rows: {usage: GAUGE, description: Rows quarantined because they violate a constraint}
     - clock_ahead_seconds: {usage: GAUGE, description: How far the fastest clock of the group is ahead of this machine's}
 
 converge_link:
@@ -23,15 +23,15 @@ converge_link:
       p.conflicts AS conflicts_total, p.retries AS retries_total
     FROM converge.node_info() i, converge.stat_peers p
   metrics:
-    - node: {usage: LABEL, description: Name of the node that takes}
-    - peer: {usage: LABEL, description: Name of the node that it takes from}
+    - node: {usage: LABEL, description: Name of the receiving node}
+    - peer: {usage: LABEL, description: Name of the sending peer}
     - up: {usage: GAUGE, description: 1 if the link is connected}
-    - lag_seconds: {usage: GAUGE, description: Up to how long ago everything that the peer wrote is here}
-    - lag_entries: {usage: GAUGE, description: Transactions of the peer that are not here yet}
+    - lag_seconds: {usage: GAUGE, description: Replication lag from the peer}
+    - lag_entries: {usage: GAUGE, description: Transactions of the peer that are not applied yet}
     - rows_total: {usage: COUNTER, description: Rows applied}
     - bytes_total: {usage: COUNTER, description: Bytes received}
     - conflicts_total: {usage: COUNTER, description: Conflicts resolved}
-    - retries_total: {usage: COUNTER, description: Changes that were tried again}
+    - retries_total: {usage: COUNTER, description: Changes that were retried}
 
 converge_member:
   query: |
@@ -39,11 +39,11 @@ converge_member:
       h.kept_entries, h.bytes AS kept_bytes
     FROM converge.node_info() i, converge.hints h WHERE NOT h.forgotten
   metrics:
-    - node: {usage: LABEL, description: Name of the node that is asked}
+    - node: {usage: LABEL, description: Name of the reporting node}
     - member: {usage: LABEL, description: Name of another node of the group}
-    - available: {usage: GAUGE, description: 1 if that was heard of in the last seconds}
-    - kept_entries: {usage: GAUGE, description: Transactions of the node that the other one has still to take}
-    - kept_bytes: {usage: GAUGE, description: What these take in the log}
+    - available: {usage: GAUGE, description: 1 if the member was in contact in the last few seconds}
+    - kept_entries: {usage: GAUGE, description: Transactions retained for the member}
+    - kept_bytes: {usage: GAUGE, description: Size of the change log retained for the member}
 
 converge_compare:
   query: |
@@ -52,7 +52,7 @@ converge_compare:
   metrics:
     - node: {usage: LABEL, description: Name of the node that compares}
     - different_rows: {usage: GAUGE, description: "Rows that differ from a peer's, and are not repaired"}
-    - repaired_rows_total: {usage: COUNTER, description: Rows that were lost on a node and came back}
+    - repaired_rows_total: {usage: COUNTER, description: Rows that were repaired}
 
 # converge.check() asks the peers and reads some tables, so its answer is kept for a minute.
 converge_finding:
@@ -64,7 +64,7 @@ converge_finding:
     - node: {usage: LABEL, description: Name of the node}
     - code: {usage: LABEL, description: "Kind of finding: see docs/findings.md"}
     - level: {usage: LABEL, description: "ok, warn or fail"}
-    - count: {usage: GAUGE, description: Lines of converge.check() with that code and level}
+    - count: {usage: GAUGE, description: Rows of converge.check() with that code and level}
 
 # How long changes take, as a histogram.  origin is who wrote them; "everywhere" are
 # those of this node until all have them.
@@ -78,5 +78,5 @@ converge_delay:
     FROM converge.node_info() i, converge.stat_get_convergence() c
   metrics:
     - node: {usage: LABEL, description: Name of the node}
-    - origin: {usage: LABEL, description: "Who wrote, or \"everywhere\""}
-    - seconds: {usage: HISTOGRAM, description: From the commit of a transaction until it is here}
+    - origin: {usage: LABEL, description: "Origin of the transactions, or \"everywhere\""}
+    - seconds: {usage: HISTOGRAM, description: Time from commit on the origin to commit on this node}

@@ -47,7 +47,7 @@ $views
 lines AS (
 	SELECT severity, places, COALESCE("table"::text || COALESCE(' (' || column_name || ')', ''), 'database') AS place, finding, hint, commands
 	FROM grouped_advice
-	UNION ALL SELECT 1, 1, 'setting ' || name, name || ' is off, so a crash of the machine can lose or corrupt data', 'Set it to on.', NULL
+	UNION ALL SELECT 1, 1, 'setting ' || name, name || ' is off, so an operating system crash can lose or corrupt data', 'Set it to on.', NULL
 	FROM pg_settings WHERE name IN ('fsync', 'full_page_writes') AND setting = 'off'
 	UNION ALL SELECT 4, 1, 'setting ' || name, 'pg_converge is not listed', 'Add it, and restart the server.', NULL
 	FROM pg_settings WHERE name = 'shared_preload_libraries' AND setting !~ 'pg_converge'

@@ -102,7 +102,7 @@ for i in 0 1 2; do
 done
 set_peers proxied
 if [ -n "${COUNTERS:-}" ]; then
-	say "set_strategy(..., 'counter') for the three balances on ${names[0]}; it tells the others ..."
+	say "set_strategy(..., 'counter') for the three balances on ${names[0]}, which replicates it ..."
 	for c in accounts,abalance tellers,tbalance branches,bbalance; do
 		q "${ports[0]}" $db "SELECT converge.set_strategy('pgbench_${c%,*}', '${c#*,}', 'counter')" >/dev/null
 	done
@@ -131,7 +131,7 @@ wait_equal()
 }
 trouble()
 {
-	say "The nodes did not become equal within $1 s. What they say of their peers:"
+	say "The nodes are not in sync after $1 s. Their peer statistics:"
 	for i in 0 1 2; do
 		say "--- ${names[i]}"
 		as_user "$CVG_BIN/psql" -X -x -h "$CVG_WORK" -p "${ports[i]}" -U postgres -d $db \
@@ -177,7 +177,7 @@ done
 for p in "${pids[@]}"; do wait "$p" || die "pgbench failed: $(cat "$CVG_WORK"/bench?.err | grep -v progress)"; done
 ended=$(now_ms)
 say ""
-say "The load has ended; waiting until all are equal ..."
+say "The load has finished; waiting until all nodes are in sync ..."
 wait_equal 300 || trouble 300
 done_at=$(now_ms)
 
@@ -223,7 +223,7 @@ if [ -n "${KEEP:-}" ]; then
 	done
 	CVG_KEEP=1
 	say ""
-	say "The nodes stay up. Play with them:"
+	say "The nodes are still running. Connect with:"
 	prefix=
 	[ -z "$CVG_USER" ] || prefix="setpriv --reuid=$CVG_USER --regid=$(id -g "$CVG_USER") --clear-groups "
 	for i in 0 1 2; do

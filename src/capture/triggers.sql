@@ -3,7 +3,7 @@
 CREATE FUNCTION converge.stamp() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'stamp';
 COMMENT ON FUNCTION converge.stamp() IS
-    'trigger: gives a row its new state before it is written';
+    'trigger: sets the row state before a row is written';
 
 CREATE FUNCTION converge.capture() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'capture';
@@ -18,4 +18,4 @@ COMMENT ON FUNCTION converge.capture_truncate() IS
 CREATE FUNCTION converge.copied(anyelement) RETURNS anyelement
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'copied';
 COMMENT ON FUNCTION converge.copied(anyelement) IS
-    'marks a value of another row that is assigned to a column; put into statements by itself';
+    'marks a value that is copied from another row; added to statements automatically';

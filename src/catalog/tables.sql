@@ -23,8 +23,10 @@ CREATE TABLE converge.origins (
     replica_id text NOT NULL,
     moved_seq int8 NOT NULL
 );
-COMMENT ON TABLE converge.origins IS 'replica ids known here, by local number';
-COMMENT ON COLUMN converge.origins.moved_seq IS 'entries of a former identity of this node, up to this one, go on under a later one; 0: none';
+COMMENT ON TABLE converge.origins IS 'replica ids known to this node, by local number';
+COMMENT ON COLUMN converge.origins.moved_seq IS
+    'entries of a former replica id of this node up to this one continue under a later replica '
+    'id; 0 if none';
 
 CREATE TABLE converge.progress (
     origin int4 PRIMARY KEY,
@@ -34,7 +36,7 @@ CREATE TABLE converge.progress (
     floor int8 NOT NULL,
     own_seq int8 NOT NULL
 ) WITH (fillfactor = 50);
-COMMENT ON TABLE converge.progress IS 'last entry of each origin that is applied here';
+COMMENT ON TABLE converge.progress IS 'last applied entry of each origin';
 
 CREATE TABLE converge.descriptors (
     hash int8 NOT NULL,
@@ -51,7 +53,7 @@ CREATE TABLE converge.tombstones (
     image bytea NOT NULL
 );
 CREATE INDEX tombstones_key_idx ON converge.tombstones (relid, keyhash);
-COMMENT ON TABLE converge.tombstones IS 'deleted rows that a concurrent write may still reach';
+COMMENT ON TABLE converge.tombstones IS 'deleted rows that a concurrent write can still affect';
 
 -- A row with a body is a pack; one without says which of its tombstones were taken (src/catalog/packs.c).
 CREATE TABLE converge.tombstone_packs (
@@ -65,7 +67,8 @@ CREATE TABLE converge.tombstone_packs (
     body bytea
 ) WITH (toast_tuple_target = 8160);
 CREATE INDEX tombstone_packs_idx ON converge.tombstone_packs (relid, layer, last_hash, id, taken);
-COMMENT ON TABLE converge.tombstone_packs IS 'tombstones of transactions that deleted many rows, up to 64 to a row';
+COMMENT ON TABLE converge.tombstone_packs IS
+    'tombstones of transactions that deleted many rows, up to 64 per row';
 
 CREATE TABLE converge.quarantine (
     relid oid NOT NULL,
@@ -78,7 +81,8 @@ CREATE TABLE converge.quarantine (
     since timestamptz NOT NULL DEFAULT pg_catalog.now()
 );
 CREATE INDEX quarantine_key_idx ON converge.quarantine (relid, keyhash);
-COMMENT ON TABLE converge.quarantine IS 'rows quarantined because they violate a constraint here';
+COMMENT ON TABLE converge.quarantine IS
+    'rows quarantined because they violate a constraint on this node';
 
 CREATE TABLE converge.reasons (
     relid oid NOT NULL,
@@ -87,7 +91,8 @@ CREATE TABLE converge.reasons (
 );
 CREATE INDEX reasons_key_idx ON converge.reasons (relid, keyhash);
 ALTER TABLE converge.reasons REPLICA IDENTITY FULL;
-COMMENT ON TABLE converge.reasons IS 'visible rows that are in the way of quarantined rows, both by the hash of the key';
+COMMENT ON TABLE converge.reasons IS
+    'visible rows that conflict with quarantined rows, both identified by key hash';
 
 CREATE TABLE converge.replicated (
     relid oid PRIMARY KEY,
@@ -111,7 +116,8 @@ CREATE TABLE converge.replicated_columns (
     unit int8 NOT NULL
 );
 CREATE INDEX replicated_columns_relid_idx ON converge.replicated_columns (relid);
-COMMENT ON TABLE converge.replicated_columns IS 'columns that move as a group: unit is shared';
+COMMENT ON TABLE converge.replicated_columns IS
+    'columns that are merged together; the columns of a group have the same unit';
 
 CREATE TABLE converge.column_strategies (
     relid oid NOT NULL,
@@ -122,13 +128,15 @@ CREATE TABLE converge.column_strategies (
     attnum int2 NOT NULL
 );
 CREATE INDEX column_strategies_relid_idx ON converge.column_strategies (relid);
-COMMENT ON TABLE converge.column_strategies IS 'what set_strategy() was told, by which node and when; the latest is valid';
+COMMENT ON TABLE converge.column_strategies IS
+    'strategies set by set_strategy(), with node and time; the latest one applies';
 
 CREATE TABLE converge.peer_state (
     name text PRIMARY KEY,
     paused bool NOT NULL
 );
-COMMENT ON TABLE converge.peer_state IS 'what peer_pause() and peer_resume() have set';
+COMMENT ON TABLE converge.peer_state IS
+    'pause state of each peer, set by peer_pause() and peer_resume()';
 
 CREATE TABLE converge.members (
     node_name text PRIMARY KEY,
@@ -136,7 +144,8 @@ CREATE TABLE converge.members (
     forgotten bool NOT NULL DEFAULT false,
     since timestamptz NOT NULL DEFAULT pg_catalog.now()
 );
-COMMENT ON TABLE converge.members IS 'all nodes heard of, each with its latest replica id; forgotten ones hold nothing back';
+COMMENT ON TABLE converge.members IS
+    'all known nodes with their latest replica ids; nothing is retained for forgotten ones';
 
 CREATE TABLE converge.conflict_log (
     id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,

@@ -5,14 +5,16 @@ CREATE TABLE converge.member_versions (
     release int4 NOT NULL,
     heard_at int8 NOT NULL
 );
-COMMENT ON TABLE converge.member_versions IS 'what other nodes run, as last heard: 0.2.0 as 2000; 0: an older one';
+COMMENT ON TABLE converge.member_versions IS
+    'last reported version of each other node; 0.2.0 is stored as 2000, older versions as 0';
 
 CREATE FUNCTION converge.versions(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'versions';
 COMMENT ON FUNCTION converge.versions(bytea) IS
-    'peer protocol: who runs which version';
+    'peer protocol: exchange the versions that the nodes run';
 
 CREATE FUNCTION converge.all_run(version text) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'all_run';
 COMMENT ON FUNCTION converge.all_run(text) IS
-    'does every member run at least this version of pg_converge?  One that has not been heard of counts as old';
+    'whether all members run at least this version of pg_converge; an unknown version counts as '
+    'older';

@@ -3,24 +3,24 @@
 CREATE FUNCTION converge.hello(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'hello';
 COMMENT ON FUNCTION converge.hello(bytea) IS
-    'peer protocol: who is speaking';
+    'peer protocol: handshake that identifies both nodes';
 
 CREATE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'pull';
 COMMENT ON FUNCTION converge.pull(bytea) IS
-    'peer protocol: acknowledge, and get entries of the change log';
+    'peer protocol: acknowledge entries and fetch new ones from the change log';
 
 REVOKE ALL ON FUNCTION converge.hello(bytea), converge.pull(bytea) FROM PUBLIC;
 
 CREATE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'follow';
 COMMENT ON FUNCTION converge.follow(bytea) IS
-    'peer protocol: as pull(), and then what else is committed within a moment';
+    'peer protocol: like pull(), and also send entries that commit shortly afterwards';
 
 CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'converge_stream';
 COMMENT ON FUNCTION converge.stream(bytea) IS
-    'peer protocol: acknowledge, and get entries of the change log until the next call arrives';
+    'peer protocol: acknowledge entries and stream new ones until the next call arrives';
 
 CREATE FUNCTION converge.wants_relay(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'wants_relay';
@@ -30,16 +30,17 @@ COMMENT ON FUNCTION converge.wants_relay(bytea) IS
 CREATE PROCEDURE converge.relay(request bytea)
     LANGUAGE C AS 'MODULE_PATHNAME', 'relay';
 COMMENT ON PROCEDURE converge.relay(bytea) IS
-    'peer protocol: let this node call an inbound peer over the connection that the peer has opened';
+    'peer protocol: let this node call an inbound peer over the connection that the peer has '
+    'opened';
 
 CREATE FUNCTION converge.grant_peer(role name) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'grant_peer';
 COMMENT ON FUNCTION converge.grant_peer(name) IS
-    'let a role connect as a peer: it can then read all changes of replicated tables, and no more';
+    'let a role connect as a peer, which allows it to read all changes of replicated tables';
 
 CREATE FUNCTION converge.revoke_peer(role name) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'revoke_peer';
 COMMENT ON FUNCTION converge.revoke_peer(name) IS
-    'undo grant_peer()';
+    'revoke the privileges granted by grant_peer()';
 
 REVOKE ALL ON FUNCTION converge.grant_peer(name), converge.revoke_peer(name) FROM PUBLIC;

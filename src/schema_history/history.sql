@@ -13,7 +13,8 @@ CREATE TABLE converge.column_history (
     number int4 NOT NULL DEFAULT 0
 );
 CREATE INDEX column_history_relid_idx ON converge.column_history (relid);
-COMMENT ON TABLE converge.column_history IS 'names and types that columns of replicated tables have had';
+COMMENT ON TABLE converge.column_history IS
+    'names and types that columns of replicated tables have had';
 
 CREATE TABLE converge.former_columns (
     relid oid NOT NULL,
@@ -24,8 +25,10 @@ CREATE TABLE converge.former_columns (
 );
 CREATE INDEX former_columns_relid_idx ON converge.former_columns (relid);
 COMMENT ON TABLE converge.former_columns IS
-    'columns that were dropped and added again, and whose changes may still be of the former one';
-COMMENT ON COLUMN converge.former_columns.renewed IS 'the replica has the new column by now, and changes from before are on their way';
+    'columns that were dropped and added again, and for which changes to the former column can '
+    'still arrive';
+COMMENT ON COLUMN converge.former_columns.renewed IS
+    'whether the replica has the new column, while its earlier changes are still in transit';
 
 CREATE TABLE converge.table_history (
     relid oid NOT NULL,
@@ -38,8 +41,11 @@ CREATE TABLE converge.table_history (
 );
 CREATE INDEX table_history_relid_idx ON converge.table_history (relid);
 COMMENT ON TABLE converge.table_history IS 'names that replicated tables have had';
-COMMENT ON COLUMN converge.table_history.number IS 'which table of the name it is; 0 or below: noted while descriptions did not say so';
-COMMENT ON COLUMN converge.table_history.passed IS 'changes of other nodes that were passed over since the table was dropped or unreplicated here';
+COMMENT ON COLUMN converge.table_history.number IS
+    'generation of the table with this name; 0 or less if recorded before table descriptions '
+    'included it';
+COMMENT ON COLUMN converge.table_history.passed IS
+    'remote changes skipped since the table was dropped or unreplicated on this node';
 
 -- Dumped, and so readable by all who may dump the database.
 CREATE TABLE converge.gone_tables (
@@ -49,6 +55,6 @@ CREATE TABLE converge.gone_tables (
     PRIMARY KEY (schema_name, table_name)
 );
 COMMENT ON TABLE converge.gone_tables IS
-    'replicated tables that were dropped: what others wrote to them is passed over, where a dump of this node is loaded, too';
+    'dropped replicated tables, for which remote changes are skipped, even after restoring a dump';
 GRANT SELECT ON converge.gone_tables TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.gone_tables', '');

@@ -15,7 +15,8 @@ CREATE TYPE converge.relation (
     OUTPUT = converge.relation_out,
     LIKE = pg_catalog.oid
 );
-COMMENT ON TYPE converge.relation IS 'a table by its name, as regclass; one that does not exist is 0';
+COMMENT ON TYPE converge.relation IS
+    'table name, like regclass, except that a nonexistent table is 0';
 
 CREATE CAST (converge.relation AS pg_catalog.oid) WITHOUT FUNCTION AS IMPLICIT;
 COMMENT ON CAST (converge.relation AS pg_catalog.oid) IS 'OID of the table';
@@ -29,13 +30,14 @@ CREATE TABLE converge.states (
 CREATE INDEX states_key_idx ON converge.states (relid, keyhash);
 ALTER TABLE converge.states REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.states IS
-    'states of rows, of tables without a column for them; the empty key stands for all rows that have no entry';
+    'row states of tables that have no column for them; the empty key applies to all rows without '
+    'an entry';
 GRANT SELECT ON converge.states TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.states', '');
 
 CREATE FUNCTION converge.load_state() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'load_state';
 COMMENT ON FUNCTION converge.load_state() IS
-    'trigger: takes row states from a dump, for tables that are there and not replicated yet';
+    'trigger: restores row states from a dump for existing tables that are not replicated yet';
 CREATE TRIGGER load_state BEFORE INSERT ON converge.states
     FOR EACH ROW EXECUTE FUNCTION converge.load_state();

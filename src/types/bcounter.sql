@@ -11,7 +11,7 @@ COMMENT ON TYPE converge.bcounter IS
 CREATE FUNCTION converge.bcounter(bound bigint) RETURNS converge.bcounter
 	AS 'MODULE_PATHNAME', 'bcounter_new' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.bcounter(bigint) IS
-	'a counter that never goes below this bound, from which it starts';
+	'new bounded counter that starts at this lower bound';
 
 CREATE FUNCTION converge.bcounter_plus(counter converge.bcounter, n bigint) RETURNS converge.bcounter
 	AS 'MODULE_PATHNAME', 'bcounter_plus' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
@@ -26,12 +26,12 @@ COMMENT ON FUNCTION converge.bcounter_minus(converge.bcounter, bigint) IS
 CREATE FUNCTION converge.to_bcounter(bigint) RETURNS converge.bcounter
 	AS 'MODULE_PATHNAME', 'bcounter_from_bigint' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.to_bcounter(bigint) IS
-	'convert a number to a bounded counter: with the bound 0, and this node holds all rights';
+	'convert a number to a bounded counter with bound 0 and all rights held by this node';
 
 CREATE FUNCTION converge.to_bcounter(integer) RETURNS converge.bcounter
 	AS 'MODULE_PATHNAME', 'bcounter_from_integer' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.to_bcounter(integer) IS
-	'convert a number to a bounded counter: with the bound 0, and this node holds all rights';
+	'convert a number to a bounded counter with bound 0 and all rights held by this node';
 
 CREATE OPERATOR converge.+ (
 	FUNCTION = converge.bcounter_plus,
@@ -39,7 +39,7 @@ CREATE OPERATOR converge.+ (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR converge.+ (converge.bcounter, bigint) IS
-	'count up: this node gets the rights to what it adds';
+	'increment; this node gets the rights to the amount added';
 
 CREATE OPERATOR converge.- (
 	FUNCTION = converge.bcounter_minus,
@@ -47,12 +47,12 @@ CREATE OPERATOR converge.- (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR converge.- (converge.bcounter, bigint) IS
-	'count down, as far as this node holds rights';
+	'decrement, limited by the rights that this node holds';
 
 CREATE FUNCTION converge.transfer(counter converge.bcounter, replica text, n bigint) RETURNS converge.bcounter
 	AS 'MODULE_PATHNAME', 'bcounter_transfer' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.transfer(converge.bcounter, text, bigint) IS
-	'the counter with rights of this node handed over to another';
+	'transfer rights from this node to another node';
 
 -- Reads
 
@@ -69,7 +69,7 @@ COMMENT ON FUNCTION converge.bound(converge.bcounter) IS
 CREATE FUNCTION converge.rights(counter converge.bcounter, OUT replica text, OUT amount bigint) RETURNS SETOF record
 	AS 'MODULE_PATHNAME', 'bcounter_rights' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE ROWS 10;
 COMMENT ON FUNCTION converge.rights(converge.bcounter) IS
-	'how much each replica may take away without asking';
+	'amount that each replica can subtract without coordination';
 
 CREATE CAST (converge.bcounter AS bigint)
 	WITH FUNCTION converge.value(converge.bcounter) AS ASSIGNMENT;
@@ -92,7 +92,7 @@ CREATE OPERATOR pg_catalog.- (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR pg_catalog.- (converge.bcounter, bigint) IS
-	'count down';
+	'decrement';
 
 CREATE OPERATOR pg_catalog.+ (
 	FUNCTION = converge.bcounter_plus,
@@ -100,7 +100,7 @@ CREATE OPERATOR pg_catalog.+ (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR pg_catalog.+ (converge.bcounter, bigint) IS
-	'count up';
+	'increment';
 
 -- Comparison with plain values
 

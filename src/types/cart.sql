@@ -13,59 +13,59 @@ COMMENT ON TYPE converge.cart IS
 CREATE FUNCTION converge.cart(jsonb) RETURNS converge.cart
 	AS 'MODULE_PATHNAME', 'cart_from_jsonb' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.cart(jsonb) IS
-	'a new cart with these quantities, put in by this node';
+	'new cart with these quantities, added by this node';
 
 CREATE FUNCTION converge.assign(cart converge.cart, value jsonb) RETURNS converge.cart
 	AS 'MODULE_PATHNAME', 'cart_assign' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.assign(converge.cart, jsonb) IS
-	'the cart after the updates that lead to these quantities';
+	'update the cart to these quantities';
 
 CREATE FUNCTION converge.add(cart converge.cart, sku text, n bigint DEFAULT 1) RETURNS converge.cart
 	AS 'MODULE_PATHNAME', 'cart_add' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.add(converge.cart, text, bigint) IS
-	'the cart with n more of an article';
+	'increase the quantity of an article';
 
 CREATE FUNCTION converge.remove(cart converge.cart, sku text) RETURNS converge.cart
 	AS 'MODULE_PATHNAME', 'cart_remove_all' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.remove(converge.cart, text) IS
-	'the cart without an article, as far as it was seen here';
+	'remove an article; concurrent additions on other nodes are kept';
 
 CREATE FUNCTION converge.remove(cart converge.cart, sku text, n bigint) RETURNS converge.cart
 	AS 'MODULE_PATHNAME', 'cart_remove' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.remove(converge.cart, text, bigint) IS
-	'the cart with n less of an article, or with none of it if there are not more';
+	'decrease the quantity of an article, removing it at zero';
 
 CREATE FUNCTION converge.reset(cart converge.cart) RETURNS converge.cart
 	AS 'MODULE_PATHNAME', 'cart_reset' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.reset(converge.cart) IS
-	'the cart without anything that this node has seen; what other nodes do at the same time stays';
+	'empty the cart; concurrent changes on other nodes are kept';
 
 -- Reads
 
 CREATE FUNCTION converge.value(cart converge.cart) RETURNS jsonb
 	AS 'MODULE_PATHNAME', 'cart_to_jsonb' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.value(converge.cart) IS
-	'an object of quantities';
+	'quantities as a JSON object';
 
 CREATE FUNCTION converge.quantity(cart converge.cart, sku text) RETURNS bigint
 	AS 'MODULE_PATHNAME', 'cart_quantity' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.quantity(converge.cart, text) IS
-	'how many of an article are in the cart, 0 if none';
+	'quantity of an article, 0 if it is not in the cart';
 
 CREATE FUNCTION converge.items(cart converge.cart, OUT sku text, OUT quantity bigint) RETURNS SETOF record
 	AS 'MODULE_PATHNAME', 'cart_items' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE ROWS 10;
 COMMENT ON FUNCTION converge.items(converge.cart) IS
-	'what is in the cart, in order of the bytes of the articles';
+	'articles and quantities, in byte order of the articles';
 
 CREATE CAST (converge.cart AS jsonb)
 	WITH FUNCTION converge.value(converge.cart) AS ASSIGNMENT;
 COMMENT ON CAST (converge.cart AS jsonb) IS
-	'an object of quantities';
+	'quantities as a JSON object';
 
 CREATE CAST (jsonb AS converge.cart)
 	WITH FUNCTION converge.cart(jsonb) AS ASSIGNMENT;
 COMMENT ON CAST (jsonb AS converge.cart) IS
-	'a new cart with these quantities, put in by this node';
+	'new cart with these quantities, added by this node';
 
 -- Keys
 

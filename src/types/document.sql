@@ -16,17 +16,17 @@ COMMENT ON FUNCTION converge.document(text) IS
 CREATE FUNCTION converge.insert(document converge.document, "position" integer, inserted text) RETURNS converge.document
 	AS 'MODULE_PATHNAME', 'document_insert' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.insert(converge.document, integer, text) IS
-	'the document with a text inserted, so that it begins at this position (from 1)';
+	'insert text at this position, counting from 1';
 
 CREATE FUNCTION converge.delete(document converge.document, "position" integer, length integer) RETURNS converge.document
 	AS 'MODULE_PATHNAME', 'document_delete' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.delete(converge.document, integer, integer) IS
-	'the document without so many characters from this position (from 1) on';
+	'delete characters starting at this position, counting from 1';
 
 CREATE FUNCTION converge.edit(document converge.document, new_text text) RETURNS converge.document
 	AS 'MODULE_PATHNAME', 'document_edit' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.edit(converge.document, text) IS
-	'the document with this text, by the fewest insertions and deletions';
+	'change the document to this text with the fewest insertions and deletions';
 
 -- Reads
 
@@ -43,7 +43,7 @@ COMMENT ON FUNCTION converge.length(converge.document) IS
 CREATE FUNCTION converge.authors(document converge.document, OUT replica text, OUT "position" integer, OUT length integer, OUT content text, OUT written timestamptz) RETURNS SETOF record
 	AS 'MODULE_PATHNAME', 'document_authors' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE ROWS 100;
 COMMENT ON FUNCTION converge.authors(converge.document) IS
-	'who wrote which part of the text, and when the latest of it';
+	'author and latest write time of each part of the text';
 
 CREATE CAST (converge.document AS text)
 	WITH FUNCTION converge.value(converge.document) AS ASSIGNMENT;

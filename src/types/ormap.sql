@@ -14,62 +14,62 @@ COMMENT ON TYPE converge.ormap IS
 CREATE FUNCTION converge.ormap(jsonb) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_from_jsonb' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.ormap(jsonb) IS
-	'a new map, with registers and maps for what is in the object, written by this node';
+	'new map from a JSON object, with registers and nested maps written by this node';
 
 CREATE FUNCTION converge.assign(map converge.ormap, value jsonb) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_assign' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.assign(converge.ormap, jsonb) IS
-	'the map after the updates that make it read as the object';
+	'update the map to match a JSON object';
 
 CREATE FUNCTION converge.set_path(map converge.ormap, path text[], value jsonb) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_set_path' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.set_path(converge.ormap, text[], jsonb) IS
-	'the map after the updates that make this key read as the value; a new key is a register, or a map for an object';
+	'set the value at this key; a new key becomes a register, or a map for an object';
 
 CREATE FUNCTION converge.add(map converge.ormap, path text[], n bigint) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_add_number' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.add(converge.ormap, text[], bigint) IS
-	'the map with n added to the counter at this key; a new key is a pncounter';
+	'add n to the counter at this key; a new key becomes a pncounter';
 
 CREATE FUNCTION converge.add(map converge.ormap, path text[], element text) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_add_element' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.add(converge.ormap, text[], text) IS
-	'the map with the element added to the set at this key; a new key is an orset';
+	'add an element to the set at this key; a new key becomes an orset';
 
 CREATE FUNCTION converge.remove(map converge.ormap, path text[], element text) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_remove_element' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.remove(converge.ormap, text[], text) IS
-	'the map with the element removed from the set at this key; a new key is an orset';
+	'remove an element from the set at this key; a new key becomes an orset';
 
 CREATE FUNCTION converge.enable(map converge.ormap, path text[]) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_enable' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.enable(converge.ormap, text[]) IS
-	'the map with the flag at this key enabled; a new key is an ewflag';
+	'enable the flag at this key; a new key becomes an ewflag';
 
 CREATE FUNCTION converge.disable(map converge.ormap, path text[]) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_disable' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.disable(converge.ormap, text[]) IS
-	'the map with the flag at this key disabled; a new key is an ewflag';
+	'disable the flag at this key; a new key becomes an ewflag';
 
 CREATE FUNCTION converge.reset(map converge.ormap, path text[]) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_reset_path' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.reset(converge.ormap, text[]) IS
-	'the map with the value at this key reset; the key stays';
+	'reset the value at this key, keeping the key';
 
 CREATE FUNCTION converge.reset(map converge.ormap) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_reset' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.reset(converge.ormap) IS
-	'the map without anything that this node has seen; what other nodes do at the same time stays';
+	'empty the map; concurrent changes on other nodes are kept';
 
 CREATE FUNCTION converge.put(map converge.ormap, path text[], value anyelement) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_put' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.put(converge.ormap, text[], anyelement) IS
-	'the map with a value of any type that merges merged into the key';
+	'merge a value of any mergeable type into this key';
 
 CREATE FUNCTION converge.remove(map converge.ormap, path text[]) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_remove_path' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.remove(converge.ormap, text[]) IS
-	'the map without this key, as far as it was seen here';
+	'remove a key; concurrent updates on other nodes are kept';
 
 CREATE FUNCTION converge.ormap_remove(converge.ormap, text) RETURNS converge.ormap
 	AS 'MODULE_PATHNAME', 'ormap_remove_key' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
@@ -82,7 +82,7 @@ CREATE OPERATOR converge.- (
 	RIGHTARG = text
 );
 COMMENT ON OPERATOR converge.- (converge.ormap, text) IS
-	'the map without this key, as far as it was seen here';
+	'remove a key; concurrent updates on other nodes are kept';
 
 CREATE OPERATOR converge.#- (
 	FUNCTION = converge.remove,
@@ -90,7 +90,7 @@ CREATE OPERATOR converge.#- (
 	RIGHTARG = text[]
 );
 COMMENT ON OPERATOR converge.#- (converge.ormap, text[]) IS
-	'the map without the key at the end of this path, as far as it was seen here';
+	'remove the key at this path; concurrent updates on other nodes are kept';
 
 -- Reads
 
@@ -125,7 +125,7 @@ CREATE OPERATOR converge.-> (
 	RIGHTARG = text
 );
 COMMENT ON OPERATOR converge.-> (converge.ormap, text) IS
-	'what this key reads as';
+	'get the value of a key';
 
 CREATE OPERATOR converge.->> (
 	FUNCTION = converge.ormap_get_text,
@@ -133,7 +133,7 @@ CREATE OPERATOR converge.->> (
 	RIGHTARG = text
 );
 COMMENT ON OPERATOR converge.->> (converge.ormap, text) IS
-	'what this key reads as, as text';
+	'get the value of a key as text';
 
 CREATE OPERATOR converge.#> (
 	FUNCTION = converge.ormap_get_path,
@@ -141,7 +141,7 @@ CREATE OPERATOR converge.#> (
 	RIGHTARG = text[]
 );
 COMMENT ON OPERATOR converge.#> (converge.ormap, text[]) IS
-	'what the key at the end of this path reads as';
+	'get the value at a path';
 
 CREATE OPERATOR converge.#>> (
 	FUNCTION = converge.ormap_get_path_text,
@@ -149,22 +149,23 @@ CREATE OPERATOR converge.#>> (
 	RIGHTARG = text[]
 );
 COMMENT ON OPERATOR converge.#>> (converge.ormap, text[]) IS
-	'what the key at the end of this path reads as, as text';
+	'get the value at a path as text';
 
 CREATE FUNCTION converge.get(map converge.ormap, path text[], of_type anyelement) RETURNS anyelement
 	AS 'MODULE_PATHNAME', 'ormap_get' LANGUAGE C IMMUTABLE PARALLEL SAFE;
 COMMENT ON FUNCTION converge.get(converge.ormap, text[], anyelement) IS
-	'the value at this key that is of the type of the third argument, NULL if there is none';
+	'get the value of a key that has the type of the third argument; null if there is none';
 
 CREATE FUNCTION converge.keys(map converge.ormap) RETURNS SETOF text
 	AS 'MODULE_PATHNAME', 'ormap_keys' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE ROWS 100;
 COMMENT ON FUNCTION converge.keys(converge.ormap) IS
-	'the keys, in order of their bytes';
+	'keys in byte order';
 
 CREATE FUNCTION converge.entries(map converge.ormap, OUT key text, OUT type text, OUT value jsonb, OUT visible boolean, OUT replica text, OUT stamp bigint) RETURNS SETOF record
 	AS 'MODULE_PATHNAME', 'ormap_entries' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE ROWS 100;
 COMMENT ON FUNCTION converge.entries(converge.ormap) IS
-	'all values, also those of other types under one key, with who wrote them last and when (microseconds since 2000-01-01)';
+	'all values, including those of different types under one key, with their last writer and '
+	'time (microseconds since 2000-01-01)';
 
 CREATE CAST (converge.ormap AS jsonb)
 	WITH FUNCTION converge.value(converge.ormap) AS ASSIGNMENT;
@@ -174,7 +175,7 @@ COMMENT ON CAST (converge.ormap AS jsonb) IS
 CREATE CAST (jsonb AS converge.ormap)
 	WITH FUNCTION converge.ormap(jsonb) AS ASSIGNMENT;
 COMMENT ON CAST (jsonb AS converge.ormap) IS
-	'a new map, with registers and maps for what is in the object, written by this node';
+	'new map from a JSON object, with registers and nested maps written by this node';
 
 -- Keys
 

@@ -21,7 +21,7 @@ CREATE OPERATOR converge.- (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR converge.- (converge.pncounter, bigint) IS
-	'count down';
+	'decrement';
 
 CREATE OPERATOR pg_catalog.- (
 	FUNCTION = converge.pncounter_minus,
@@ -29,7 +29,7 @@ CREATE OPERATOR pg_catalog.- (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR pg_catalog.- (converge.pncounter, bigint) IS
-	'count down';
+	'decrement';
 
 -- Comparison with plain values
 

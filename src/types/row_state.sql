@@ -10,19 +10,19 @@
 @sorting type=row_state sort=row_state order="some total order, without a meaning"
 @same_value type=row_state c=row_state support=row_state_eq
 COMMENT ON TYPE converge.row_state IS
-	'who wrote which part of a replicated row, and when';
+	'replication metadata of a row: which node wrote each part, and when';
 
 -- Functions
 
 CREATE FUNCTION converge.describe(state converge.row_state) RETURNS text
 	AS 'MODULE_PATHNAME', 'row_state_describe' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.describe(converge.row_state) IS
-	'row state in words';
+	'row state in readable form';
 
 CREATE FUNCTION converge.clock(state converge.row_state) RETURNS converge.vclock
 	AS 'MODULE_PATHNAME', 'row_state_clock' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.clock(converge.row_state) IS
-	'row clock: stamp of the latest write of each replica';
+	'row clock: timestamp of the latest write of each replica';
 
 CREATE FUNCTION converge.writer(state converge.row_state) RETURNS text
 	AS 'MODULE_PATHNAME', 'row_state_writer' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
@@ -32,7 +32,7 @@ COMMENT ON FUNCTION converge.writer(converge.row_state) IS
 CREATE FUNCTION converge.changed_at(state converge.row_state) RETURNS timestamptz
 	AS 'MODULE_PATHNAME', 'row_state_changed_at' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.changed_at(converge.row_state) IS
-	'stamp of the latest write';
+	'timestamp of the latest write';
 
 CREATE FUNCTION converge.birth(state converge.row_state) RETURNS bytea
 	AS 'MODULE_PATHNAME', 'row_state_birth' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

@@ -4,7 +4,8 @@
 
 @crdt type=twopset what=values in="IMMUTABLE STRICT PARALLEL SAFE"
 COMMENT ON TYPE converge.twopset IS
-	'two-phase set of text: what was removed never comes back, as in {apple} removed {pear}';
+	'two-phase set of text, in which a removed element cannot be added again, as in {apple} '
+	'removed {pear}';
 
 @set type=twopset
 @set_with_removal type=twopset

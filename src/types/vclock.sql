@@ -15,7 +15,7 @@ COMMENT ON TYPE converge.vclock IS
 CREATE FUNCTION converge.increment(clock converge.vclock, replica_id text, by bigint DEFAULT 1) RETURNS converge.vclock
 	AS 'MODULE_PATHNAME', 'vclock_increment' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.increment(converge.vclock, text, bigint) IS
-	'the clock with one entry incremented';
+	'increment one entry of the clock';
 
 CREATE FUNCTION converge.merge(a converge.vclock, b converge.vclock) RETURNS converge.vclock
 	AS 'MODULE_PATHNAME', 'vclock_merge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

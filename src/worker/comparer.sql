@@ -1,11 +1,12 @@
 -- Tables compared by themselves, and what was found.
 
-CREATE FUNCTION converge.row_on_nodes("table" regclass, key jsonb, OUT node text, OUT "exists" boolean,
+CREATE FUNCTION converge.row_on_nodes("table" regclass, key jsonb, OUT node text,
+    OUT "exists" boolean,
     OUT "row" jsonb, OUT clock converge.vclock)
     RETURNS SETOF record
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 5 AS 'MODULE_PATHNAME', 'row_on_nodes';
 COMMENT ON FUNCTION converge.row_on_nodes(regclass, jsonb) IS
-    'a row as each node has it; what clocks prove to be lost is repaired';
+    'show a row as each node has it, and repair it where row clocks show a lost change';
 
 CREATE TABLE converge.comparisons (
     relid oid PRIMARY KEY,
@@ -17,7 +18,8 @@ CREATE TABLE converge.comparisons (
     repaired int8 NOT NULL DEFAULT 0,
     last_error text
 );
-COMMENT ON TABLE converge.comparisons IS 'when replicated tables were compared; see the view converge.stat_compare';
+COMMENT ON TABLE converge.comparisons IS
+    'when replicated tables were compared; see the view converge.stat_compare';
 
 CREATE TABLE converge.found_differences (
     relid oid NOT NULL,
@@ -33,22 +35,28 @@ ALTER TABLE converge.found_differences REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.found_differences IS 'see the view converge.differences';
 
 CREATE VIEW converge.stat_compare AS
-    SELECT c.relid::pg_catalog.regclass AS "table", c.peer, CASE WHEN c.peer IS NOT NULL THEN c.compared_at END AS compared_at,
+    SELECT c.relid::pg_catalog.regclass AS "table", c.peer, CASE WHEN c.peer IS NOT NULL
+        THEN c.compared_at END AS compared_at,
         c.seconds, c.differences, c.repaired, c.last_error
     FROM converge.comparisons c JOIN pg_catalog.pg_class t ON t.oid OPERATOR(pg_catalog.=) c.relid;
 COMMENT ON VIEW converge.stat_compare IS
-    'how each table was compared last by itself (converge.compare_interval), and how many rows were repaired in all';
+    'latest automatic comparison of each table (converge.compare_interval), and the total of '
+    'repaired rows';
 GRANT SELECT ON converge.stat_compare TO pg_monitor;
 
 CREATE VIEW converge.differences AS
-    SELECT t.oid::pg_catalog.regclass AS "table", d.peer, converge.show_key(d.relid, d.key) AS key, d.kind,
+    SELECT t.oid::pg_catalog.regclass AS "table", d.peer, converge.show_key(d.relid, d.key) AS key,
+        d.kind,
         d.here_clock, d.there_clock, d.found_at
-    FROM converge.found_differences d JOIN pg_catalog.pg_class t ON t.oid OPERATOR(pg_catalog.=) d.relid;
+    FROM converge.found_differences d JOIN pg_catalog.pg_class t
+        ON t.oid OPERATOR(pg_catalog.=) d.relid;
 COMMENT ON VIEW converge.differences IS
-    'rows in which a peer was found to differ, and that are not repaired; converge.compare() shows them as they are now';
+    'unrepaired rows that were found to differ from a peer; converge.compare() shows their '
+    'current state';
 
 CREATE FUNCTION converge.compare_rows("table" regclass, peer text, keys bytea[], mend boolean,
-    OUT key bytea, OUT kind text, OUT here_clock converge.vclock, OUT there_clock converge.vclock, OUT mended boolean)
+    OUT key bytea, OUT kind text, OUT here_clock converge.vclock, OUT there_clock converge.vclock,
+        OUT mended boolean)
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'compare_rows';
 COMMENT ON FUNCTION converge.compare_rows(regclass, text, bytea[], boolean) IS

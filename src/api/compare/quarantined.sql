@@ -13,4 +13,4 @@ CREATE VIEW converge.quarantined_rows AS
         converge.show_row(q.relid, q.image) AS "row", q.reason, q.detail, q.since
     FROM converge.quarantine q JOIN pg_catalog.pg_class c ON c.oid OPERATOR(pg_catalog.=) q.relid;
 COMMENT ON VIEW converge.quarantined_rows IS
-    'rows that violate a constraint here, and wait until they do not';
+    'rows that are quarantined because they violate a constraint on this node';

@@ -21,14 +21,14 @@ CREATE TABLE converge.change_quarantine (
 );
 CREATE INDEX change_quarantine_table_idx ON converge.change_quarantine (table_name, sqlstate);
 COMMENT ON TABLE converge.change_quarantine IS
-    'changes of peers that failed here; see the view converge.quarantined_changes';
+    'replicated changes that failed on this node; see the view converge.quarantined_changes';
 
 CREATE VIEW converge.quarantined_changes AS
     SELECT q.id, q.origin, q.seq, q.table_name AS "table", q.operation, q.key, q.sqlstate,
         q.error, q.since
     FROM converge.change_quarantine q;
 COMMENT ON VIEW converge.quarantined_changes IS
-    'changes of peers that failed here and are retried, with the latest error of each';
+    'replicated changes that failed on this node and will be retried, with the latest error';
 
 CREATE FUNCTION converge.stat_get_stuck(
     OUT peer text, OUT origin text, OUT seq int8, OUT committed_at timestamptz,
@@ -50,20 +50,20 @@ CREATE VIEW converge.stuck_entries AS
     FROM converge.stat_get_stuck() s,
         LATERAL (SELECT pg_catalog.pg_blocking_pids(s.pid) AS blocked_by) b;
 COMMENT ON VIEW converge.stuck_entries IS
-    'one row per link that cannot apply an entry: which change fails, and why';
+    'one row per peer whose next entry cannot be applied, with the failing change and its error';
 COMMENT ON COLUMN converge.stuck_entries.key IS
-    'key of the failing row; null if the row is not known, or the table has no key';
+    'key of the failing row; null if the row is unknown or the table has no key';
 COMMENT ON COLUMN converge.stuck_entries.command IS
-    'a command that gets the link going without a repair of the cause, if there is one';
+    'command that resumes replication without correcting the cause, if there is one';
 GRANT SELECT ON converge.stuck_entries TO PUBLIC;
 
 CREATE FUNCTION converge.quarantine_stuck(peer text) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'quarantine_stuck';
 COMMENT ON FUNCTION converge.quarantine_stuck(text) IS
-    'apply the entry that the link to a peer is stuck on, and quarantine its failing changes; returns their number';
+    'apply the stuck entry of a peer and quarantine its failing changes; returns their number';
 
 CREATE FUNCTION converge.retry_quarantined() RETURNS int8
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'retry_quarantined';
 COMMENT ON FUNCTION converge.retry_quarantined() IS
-    'retry all quarantined changes now; returns how many are still quarantined';
+    'retry all quarantined changes now; returns the number that are still quarantined';
 REVOKE ALL ON FUNCTION converge.quarantine_stuck(text), converge.retry_quarantined() FROM PUBLIC;

@@ -10,9 +10,10 @@ CREATE TABLE converge.commands (
     issued_at timestamptz NOT NULL,
     _converge converge.row_state
 );
-COMMENT ON TABLE converge.commands IS 'commands for all nodes: see converge.execute_ddl()';
-COMMENT ON COLUMN converge.commands.role IS 'who issued it';
-COMMENT ON COLUMN converge.commands.settings IS 'what names and constants in it depend on: name=value';
+COMMENT ON TABLE converge.commands IS 'replicated commands; see converge.execute_ddl()';
+COMMENT ON COLUMN converge.commands.role IS 'role that issued the command';
+COMMENT ON COLUMN converge.commands.settings IS
+    'settings that affect the meaning of the command, as name=value';
 @replicated_table table=commands keys=1
 
 CREATE TABLE converge.command_results (
@@ -20,13 +21,14 @@ CREATE TABLE converge.command_results (
     done_at timestamptz NOT NULL,
     error text
 );
-COMMENT ON TABLE converge.command_results IS 'what came of the commands on this node';
-COMMENT ON COLUMN converge.command_results.error IS 'why it was not run or has failed; NULL: it was run';
+COMMENT ON TABLE converge.command_results IS 'results of replicated commands on this node';
+COMMENT ON COLUMN converge.command_results.error IS
+    'why the command was skipped or failed; null if it succeeded';
 
 -- Dumped, and so readable by all who may dump the database.
 CREATE TABLE converge.seen_commands (id text PRIMARY KEY);
 COMMENT ON TABLE converge.seen_commands IS
-    'commands that have come here: none is run again, where a dump of this node is loaded neither';
+    'replicated commands already received, which are not run again, even after restoring a dump';
 GRANT SELECT ON converge.seen_commands TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.seen_commands', '');
 
@@ -48,11 +50,12 @@ COMMENT ON FUNCTION converge.has_objects(bytea) IS
 CREATE FUNCTION converge.execute_ddl(command text) RETURNS text
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'execute_ddl';
 COMMENT ON FUNCTION converge.execute_ddl(text) IS
-    'run a command here and send it to all nodes, which decide by converge.accept_ddl; returns its id';
+    'run a command on this node and replicate it, subject to converge.accept_ddl on each peer; '
+    'returns its id';
 
 CREATE FUNCTION converge.run_ddl(id text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'run_ddl';
 COMMENT ON FUNCTION converge.run_ddl(text) IS
-    'run a command of another node here that was not run or has failed';
+    'run a replicated command that was skipped or failed on this node';
 
 REVOKE ALL ON FUNCTION converge.execute_ddl(text), converge.run_ddl(text) FROM PUBLIC;

@@ -3,58 +3,63 @@
 CREATE FUNCTION converge.ddl_start() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ddl_start';
 COMMENT ON FUNCTION converge.ddl_start() IS
-    'event trigger: checks what a replicated table is about to become: partitions, types of columns with a strategy';
+    'event trigger: checks new partitions and column type changes of replicated tables';
 
 CREATE FUNCTION converge.ddl_end() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ddl_end';
 COMMENT ON FUNCTION converge.ddl_end() IS
-    'event trigger: follows and checks DDL on replicated tables';
+    'event trigger: tracks and checks DDL on replicated tables';
 
 CREATE FUNCTION converge.ddl_drop() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ddl_drop';
 COMMENT ON FUNCTION converge.ddl_drop() IS
-    'event trigger: forgets dropped tables, protects parts of replicated ones';
+    'event trigger: unregisters dropped tables and protects objects that replication requires';
 
 CREATE EVENT TRIGGER converge_ddl_start ON ddl_command_start
     WHEN TAG IN ('ALTER TABLE')
     EXECUTE FUNCTION converge.ddl_start();
-COMMENT ON EVENT TRIGGER converge_ddl_start IS 'checks ATTACH PARTITION to, and types of columns of, a replicated table';
+COMMENT ON EVENT TRIGGER converge_ddl_start IS
+    'checks ATTACH PARTITION and column type changes on replicated tables';
 ALTER EVENT TRIGGER converge_ddl_start ENABLE ALWAYS;
 
 CREATE EVENT TRIGGER converge_ddl_end ON ddl_command_end
     WHEN TAG IN ('ALTER TABLE', 'ALTER FOREIGN TABLE', 'ALTER TRIGGER', 'CREATE FOREIGN TABLE',
         'CREATE SCHEMA', 'CREATE TABLE', 'CREATE TRIGGER')
     EXECUTE FUNCTION converge.ddl_end();
-COMMENT ON EVENT TRIGGER converge_ddl_end IS 'follows and checks DDL on replicated tables';
+COMMENT ON EVENT TRIGGER converge_ddl_end IS 'tracks and checks DDL on replicated tables';
 ALTER EVENT TRIGGER converge_ddl_end ENABLE ALWAYS;
 
 CREATE EVENT TRIGGER converge_ddl_drop ON sql_drop
     EXECUTE FUNCTION converge.ddl_drop();
-COMMENT ON EVENT TRIGGER converge_ddl_drop IS 'forgets dropped tables, protects parts of replicated ones';
+COMMENT ON EVENT TRIGGER converge_ddl_drop IS
+    'unregisters dropped tables and protects objects that replication requires';
 ALTER EVENT TRIGGER converge_ddl_drop ENABLE ALWAYS;
 
 CREATE EVENT TRIGGER converge_ddl_names ON ddl_command_end
     WHEN TAG IN ('ALTER DOMAIN', 'ALTER SCHEMA', 'ALTER SEQUENCE', 'ALTER TYPE')
     EXECUTE FUNCTION converge.ddl_end();
-COMMENT ON EVENT TRIGGER converge_ddl_names IS 'follows names of schemas and types that replicated tables are known by';
+COMMENT ON EVENT TRIGGER converge_ddl_names IS
+    'tracks renames of schemas and types that replicated tables use';
 ALTER EVENT TRIGGER converge_ddl_names ENABLE ALWAYS;
 
 CREATE EVENT TRIGGER converge_ddl_made ON ddl_command_end
     WHEN TAG IN ('CREATE TABLE AS', 'SELECT INTO')
     EXECUTE FUNCTION converge.ddl_end();
-COMMENT ON EVENT TRIGGER converge_ddl_made IS 'replicates new tables of schemas that are replicated as a whole';
+COMMENT ON EVENT TRIGGER converge_ddl_made IS
+    'replicates new tables of schemas that are replicated as a whole';
 ALTER EVENT TRIGGER converge_ddl_made ENABLE ALWAYS;
 
 CREATE EVENT TRIGGER converge_ddl_sequences ON ddl_command_end
     WHEN TAG IN ('CREATE SEQUENCE')
     EXECUTE FUNCTION converge.ddl_end();
-COMMENT ON EVENT TRIGGER converge_ddl_sequences IS 'has new sequences give out this node''s numbers';
+COMMENT ON EVENT TRIGGER converge_ddl_sequences IS
+    'applies the id share of this node to new sequences';
 ALTER EVENT TRIGGER converge_ddl_sequences ENABLE ALWAYS;
 
 CREATE FUNCTION converge.pglogical_tables(OUT subscription text, OUT relid oid) RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'pglogical_tables';
 COMMENT ON FUNCTION converge.pglogical_tables() IS
-    'internal: subscriptions of pglogical with the tables whose rows they have copied, or without one';
+    'internal: pglogical subscriptions and the tables that they have copied, if any';
 
 CREATE VIEW converge.subscribed_tables AS
     SELECT r.relid::pg_catalog.regclass AS "table", w.subscription,
@@ -74,15 +79,17 @@ CREATE VIEW converge.subscribed_tables AS
         WHERE t.tgname OPERATOR(pg_catalog.=) '!converge_capture' AND t.tgenabled OPERATOR(pg_catalog.=) 'A')
     FROM converge.pglogical_tables() p WHERE p.relid IS NULL;
 COMMENT ON VIEW converge.subscribed_tables IS
-    'replicated tables that a subscription writes to, and whether that is captured; without a table where pglogical does not tell';
+    'replicated tables that a subscription writes to, and whether those writes are captured; the '
+    'table is null if pglogical does not report it';
 
 CREATE FUNCTION converge.ddl_subscription() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ddl_subscription';
 COMMENT ON FUNCTION converge.ddl_subscription() IS
-    'event trigger: warns of subscriptions that write to replicated tables';
+    'event trigger: warns about subscriptions that write to replicated tables';
 
 CREATE EVENT TRIGGER converge_ddl_subscription ON ddl_command_end
     WHEN TAG IN ('CREATE SUBSCRIPTION', 'ALTER SUBSCRIPTION')
     EXECUTE FUNCTION converge.ddl_subscription();
-COMMENT ON EVENT TRIGGER converge_ddl_subscription IS 'warns of subscriptions that write to replicated tables';
+COMMENT ON EVENT TRIGGER converge_ddl_subscription IS
+    'warns about subscriptions that write to replicated tables';
 ALTER EVENT TRIGGER converge_ddl_subscription ENABLE ALWAYS;

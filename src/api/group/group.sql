@@ -12,10 +12,13 @@ CREATE TABLE converge.roster (
     stamp int8 NOT NULL DEFAULT 0,
     was_listed bool NOT NULL DEFAULT false
 );
-COMMENT ON TABLE converge.roster IS 'what each node has said about itself; see the view converge.nodes';
-COMMENT ON COLUMN converge.roster.number IS 'its id share, or the one reserved for it';
-COMMENT ON COLUMN converge.roster.stamp IS 'when it said so, by its clock; 0 if it has not';
-COMMENT ON COLUMN converge.roster.was_listed IS 'it has been in converge.peers of this node';
+COMMENT ON TABLE converge.roster IS
+    'status that each node has reported; see the view converge.nodes';
+COMMENT ON COLUMN converge.roster.number IS 'id share of the node, or the one reserved for it';
+COMMENT ON COLUMN converge.roster.stamp IS
+    'time of the report by the clock of the node; 0 if there is none';
+COMMENT ON COLUMN converge.roster.was_listed IS
+    'whether the node has ever been in converge.peers of this node';
 
 CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT false,
     schemas text[] DEFAULT NULL, exclude text[] DEFAULT NULL, id_shares int4 DEFAULT 16,
@@ -34,7 +37,7 @@ COMMENT ON FUNCTION converge.join_group(text, text, text, boolean, boolean, int4
 CREATE FUNCTION converge.leave_group() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'leave_group';
 COMMENT ON FUNCTION converge.leave_group() IS
-    'refuse writes, wait until the other nodes have all changes, and leave the group';
+    'reject writes, wait until the other nodes have all changes, and leave the group';
 
 CREATE FUNCTION converge.add_peer(name text, conninfo text) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_peer';
@@ -59,7 +62,7 @@ CREATE FUNCTION converge.stat_get_nodes(OUT node_name text, OUT is_local bool, O
     OUT version text, OUT lag interval, OUT voter bool) RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 5 AS 'MODULE_PATHNAME', 'stat_get_nodes';
 COMMENT ON FUNCTION converge.stat_get_nodes() IS
-    'internal: what shared memory knows of the nodes; see the view converge.nodes';
+    'internal: node status from shared memory; see the view converge.nodes';
 
 -- Releases before 0.4.0 tell their id share only among their facts.
 CREATE VIEW converge.roster_now AS
@@ -75,7 +78,7 @@ CREATE VIEW converge.roster_now AS
         GREATEST(r.stamp, CASE WHEN f.about IS NULL THEN 0 ELSE 1 END)
     FROM converge.roster r FULL JOIN converge.peer_facts f USING (node_name)
     WHERE node_name NOT IN (SELECT own.node_name FROM own);
-COMMENT ON VIEW converge.roster_now IS 'internal: the roster as this node tells it to others';
+COMMENT ON VIEW converge.roster_now IS 'internal: the roster that this node reports to others';
 
 CREATE VIEW converge.nodes AS
     SELECT n.node_name, n.is_local, COALESCE(n.state, r.state, 'active') AS state, n.version,
@@ -84,14 +87,16 @@ CREATE VIEW converge.nodes AS
     FROM converge.stat_get_nodes() n LEFT JOIN converge.roster_now r USING (node_name)
     ORDER BY n.node_name;
 COMMENT ON VIEW converge.nodes IS 'one row for each member of the group, including this node';
-COMMENT ON COLUMN converge.nodes.state IS 'joining, active, unreachable, leaving or left';
-COMMENT ON COLUMN converge.nodes.version IS 'its release of pg_converge';
+COMMENT ON COLUMN converge.nodes.state IS 'joining, active, unreachable, leaving, or left';
+COMMENT ON COLUMN converge.nodes.version IS 'pg_converge version of the node';
 COMMENT ON COLUMN converge.nodes.lag IS
-    'how far this node is behind its changes; zero when in sync, null if unknown';
+    'replication lag from the node to this node; zero if in sync, null if unknown';
 COMMENT ON COLUMN converge.nodes.id_share IS
-    'its sequences generate this number, plus multiples of id_shares';
-COMMENT ON COLUMN converge.nodes.voter IS 'it votes on leases and globally unique values';
-COMMENT ON COLUMN converge.nodes.witness IS 'it has no copy of the data';
+    'the sequences of the node generate this number plus multiples of id_shares';
+COMMENT ON COLUMN converge.nodes.voter IS
+    'whether the node votes on leases and globally unique values';
+COMMENT ON COLUMN converge.nodes.witness IS
+    'whether the node is a witness, which has no copy of the data';
 GRANT SELECT ON converge.nodes TO PUBLIC;
 
 CREATE FUNCTION converge.sequence_position(sequence oid) RETURNS int8
@@ -133,7 +138,8 @@ CREATE VIEW converge.group_description AS
                         WHERE e.classid = s.classid AND e.objid = s.objid AND e.deptype = 'e')
             UNION SELECT pg_get_userbyid(relowner) FROM relations
                 JOIN converge.replicated r ON r.relid = oid
-            UNION SELECT rolname FROM pg_roles r WHERE r.oid = d.datdba AND NOT r.rolsuper) AS roles,
+            UNION SELECT rolname FROM pg_roles r
+                WHERE r.oid = d.datdba AND NOT r.rolsuper) AS roles,
         ARRAY(SELECT extname FROM pg_extension) AS extensions
     FROM pg_database d,
         (SELECT ARRAY(SELECT id FROM converge.ddl_commands ORDER BY id) AS commands) c
@@ -151,9 +157,9 @@ CREATE TABLE converge.dumped_schema (
 );
 COMMENT ON TABLE converge.dumped_schema IS 'has a row if the schema of this node comes from a dump';
 COMMENT ON COLUMN converge.dumped_schema.commands IS
-    'the replicated DDL that it includes; null unless converge.join_group() has asked';
+    'replicated DDL that the dump includes; null unless loaded by converge.join_group()';
 COMMENT ON COLUMN converge.dumped_schema.drop_commands IS
-    'how to drop it, if converge.join_group() has loaded it';
+    'commands that drop the schema, if converge.join_group() loaded it';
 
 CREATE VIEW converge.fresh_database AS
     SELECT WHERE NOT EXISTS (SELECT FROM converge.replicated_names)

@@ -5,4 +5,4 @@ CREATE FUNCTION converge.duplicate_nodes(OUT node_name text, OUT accepted_replic
     OUT last_refused timestamptz) RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 1 AS 'MODULE_PATHNAME', 'duplicate_nodes';
 COMMENT ON FUNCTION converge.duplicate_nodes() IS
-    'servers that this node refuses because another running server has their node name';
+    'servers that this node rejects because another running server has their node name';

@@ -7,28 +7,29 @@ CREATE FUNCTION converge.node_info(
     RETURNS record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'node_info';
 COMMENT ON FUNCTION converge.node_info() IS
-    'this node: its replica id, last own transaction, what it has of each origin, how fresh, what is stable';
+    'replica id, last local transaction, apply progress per origin, and stable clock of this node';
 
 CREATE FUNCTION converge.wait_for_sync("timeout" interval DEFAULT '10s')
     RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'wait_for_sync';
 COMMENT ON FUNCTION converge.wait_for_sync(interval) IS
-    'wait until every reachable peer has all that is committed here, and this node all that was committed there; false if no peer is reachable';
+    'wait until this node and all reachable peers have applied each other''s committed changes; '
+    'returns false if no peer is reachable';
 
 CREATE FUNCTION converge.peer_pause(name text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'peer_pause';
 COMMENT ON FUNCTION converge.peer_pause(text) IS
-    'stop taking changes from a peer, across restarts, until peer_resume()';
+    'pause replication from a peer until peer_resume() is called, even across restarts';
 
 CREATE FUNCTION converge.peer_resume(name text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'peer_resume';
 COMMENT ON FUNCTION converge.peer_resume(text) IS
-    'go on taking changes from a peer where peer_pause() stopped';
+    'resume replication from a peer after peer_pause()';
 
 CREATE FUNCTION converge.forget_peer(name text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'forget_peer';
 COMMENT ON FUNCTION converge.forget_peer(text) IS
-    'a node has left for good: keep nothing for it any more; spreads to all nodes';
+    'permanently remove a node from the group and stop retaining changes for it, on all nodes';
 
 REVOKE ALL ON FUNCTION converge.peer_pause(text), converge.peer_resume(text),
     converge.forget_peer(text) FROM PUBLIC;
@@ -39,4 +40,5 @@ CREATE TABLE converge.former_members (
     progress converge.vclock NOT NULL,
     since timestamptz NOT NULL
 );
-COMMENT ON TABLE converge.former_members IS 'replica ids that other nodes had until lately: the change log keeps what they have not taken, should one be back';
+COMMENT ON TABLE converge.former_members IS
+    'recent former replica ids of other nodes, for which the change log is still retained';

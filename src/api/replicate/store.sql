@@ -6,7 +6,8 @@ CREATE TABLE converge.placement (
     copies int4 NOT NULL,
     _converge converge.row_state
 );
-COMMENT ON TABLE converge.placement IS 'how many nodes answer for each key of a store: see converge.set_copies()';
+COMMENT ON TABLE converge.placement IS
+    'number of nodes that own each key of a store; see converge.set_copies()';
 CREATE TRIGGER invalidate AFTER INSERT OR UPDATE OR DELETE ON converge.placement
     FOR EACH ROW EXECUTE FUNCTION converge.invalidate();
 ALTER TABLE converge.placement ENABLE ALWAYS TRIGGER invalidate;
@@ -16,27 +17,32 @@ GRANT SELECT ON converge.placement TO PUBLIC;
 CREATE FUNCTION converge.set_copies(store regclass, copies int4) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_copies';
 COMMENT ON FUNCTION converge.set_copies(regclass, int4) IS
-    'how many nodes answer for each key of a store, on all nodes; without it all do';
+    'set the number of nodes that own each key of a store, on all nodes; the default is all nodes';
 
 CREATE FUNCTION converge.owners(key text, copies int4 DEFAULT 3) RETURNS SETOF text
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE ROWS 3 AS 'MODULE_PATHNAME', 'owners';
 COMMENT ON FUNCTION converge.owners(text, int4) IS
-    'the nodes that answer for a key, in the order of preference';
+    'nodes that own a key, in order of preference';
 
-CREATE FUNCTION converge.stat_get_ring(OUT node text, OUT datacenter text, OUT rack text, OUT share float8, OUT points int4)
+CREATE FUNCTION converge.stat_get_ring(OUT node text, OUT datacenter text, OUT rack text,
+    OUT share float8, OUT points int4)
     RETURNS SETOF record
     LANGUAGE C STABLE PARALLEL UNSAFE ROWS 5 AS 'MODULE_PATHNAME', 'stat_get_ring';
 COMMENT ON FUNCTION converge.stat_get_ring() IS 'see the view converge.ring';
 CREATE VIEW converge.ring AS SELECT * FROM converge.stat_get_ring();
-COMMENT ON VIEW converge.ring IS 'the nodes by which keys are shared out, and the part of all keys that each answers for first';
+COMMENT ON VIEW converge.ring IS
+    'nodes of the hash ring, and the fraction of keys that each owns first';
 
-CREATE FUNCTION converge.store_put(store regclass, key text, value jsonb, context converge.mvreg DEFAULT NULL,
+CREATE FUNCTION converge.store_put(store regclass, key text, value jsonb,
+    context converge.mvreg DEFAULT NULL,
     level text DEFAULT NULL) RETURNS converge.mvreg
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'store_put';
 COMMENT ON FUNCTION converge.store_put(regclass, text, jsonb, converge.mvreg, text) IS
-    'write a value, in place of those in the context; COMMIT waits for the level among the nodes that answer for the key';
+    'write a value that replaces those in the context; commit waits for the consistency level '
+    'among the owners of the key';
 
-CREATE FUNCTION converge.store_get(store regclass, key text, level text DEFAULT NULL) RETURNS converge.mvreg
+CREATE FUNCTION converge.store_get(store regclass, key text, level text DEFAULT NULL)
+    RETURNS converge.mvreg
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'store_get';
 COMMENT ON FUNCTION converge.store_get(regclass, text, text) IS
-    'all values of a key that no later one has replaced; the context of the next store_put()';
+    'read all concurrent values of a key, and the context for the next store_put()';

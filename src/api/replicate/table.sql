@@ -4,18 +4,21 @@ CREATE FUNCTION converge.replicate("table" regclass, key name DEFAULT NULL,
     granularity text DEFAULT 'column', on_delete text DEFAULT 'lww', state text DEFAULT NULL) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate';
 COMMENT ON FUNCTION converge.replicate(regclass, name, text, text, text) IS
-    'replicate a table; key: name of the unique index that identifies rows, if not the primary key; state: column or outside, where row states are kept, if not as converge.default_state says';
+    'replicate a table; "key" names the unique index that identifies rows (default: the primary '
+    'key), "state" is column or outside (default: converge.default_state)';
 
 CREATE FUNCTION converge.obstacles(tables regclass[], OUT "table" regclass, OUT refused boolean,
     OUT sqlstate text, OUT message text, OUT detail text, OUT hint text) RETURNS SETOF record
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'obstacles';
 COMMENT ON FUNCTION converge.obstacles(regclass[]) IS
-    'why replicate() would refuse these tables, and which limits they would have; changes nothing';
+    'list why replicate() would reject these tables and which limitations would apply; changes '
+    'nothing';
 
 CREATE FUNCTION converge.change_key("table" regclass, key name DEFAULT NULL) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'change_key';
 COMMENT ON FUNCTION converge.change_key(regclass, name) IS
-    'identify the rows of a replicated table by another unique index, by default its primary key, on all nodes';
+    'change the key of a replicated table on all nodes to another unique index, by default the '
+    'primary key';
 
 CREATE TABLE converge.key_holds (
     relid oid NOT NULL,
@@ -24,45 +27,46 @@ CREATE TABLE converge.key_holds (
     PRIMARY KEY (relid, stamp, node)
 );
 COMMENT ON TABLE converge.key_holds IS
-    'tables that take no writes here until a migration on another node, which changes their key, has ended';
+    'tables that reject writes on this node while another node is changing their key';
 
 CREATE FUNCTION converge.move_state("table" regclass, place text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'move_state';
 COMMENT ON FUNCTION converge.move_state(regclass, text) IS
-    'keep the row states of a replicated table elsewhere on this node: column or outside';
+    'move the row states of a replicated table on this node to a column or outside the table';
 
 CREATE FUNCTION converge.state("row" anyelement) RETURNS converge.row_state
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'state';
 COMMENT ON FUNCTION converge.state(anyelement) IS
-    'state of a row of a replicated table, wherever it is kept, as in SELECT converge.state(t) FROM t';
+    'row state of a row of a replicated table, as in SELECT converge.state(t) FROM t';
 
 CREATE TABLE converge.replicated_schemas (
     schema oid PRIMARY KEY,
     exclude name[] NOT NULL
 );
 COMMENT ON TABLE converge.replicated_schemas IS
-    'schemas whose new tables are replicated, and the names of those that are not';
+    'schemas whose new tables are replicated, and the tables that are excluded';
 
 CREATE FUNCTION converge.replicate_schema(schema name, exclude name[] DEFAULT NULL,
     future boolean DEFAULT NULL) RETURNS SETOF regclass
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate_schema';
 COMMENT ON FUNCTION converge.replicate_schema(name, name[], boolean) IS
-    'replicate every permanent table of a schema that is not replicated yet; exclude: names of tables that are not; future: those that are created later, too';
+    'replicate all permanent tables of a schema except those in "exclude"; "future" includes '
+    'tables created later';
 
 CREATE FUNCTION converge.unreplicate("table" regclass) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'unreplicate';
 COMMENT ON FUNCTION converge.unreplicate(regclass) IS
-    'stop replicating a table on this node; its rows and strategies stay';
+    'stop replicating a table on this node; its rows and strategies are kept';
 
 CREATE FUNCTION converge.set_strategy("table" regclass, column_name name, strategy text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_strategy';
 COMMENT ON FUNCTION converge.set_strategy(regclass, name, text) IS
-    'how concurrent writes to a column are merged';
+    'set how concurrent writes to a column are merged';
 
 CREATE FUNCTION converge.initial_state() RETURNS converge.row_state
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'initial_state';
 COMMENT ON FUNCTION converge.initial_state() IS
-    'internal: state of a row that replicate() finds in a table';
+    'internal: row state of a row that exists when replicate() is called';
 
 CREATE VIEW converge.tables AS
     SELECT r.relid::pg_catalog.regclass AS "table",
@@ -89,54 +93,62 @@ CREATE VIEW converge.tables AS
     WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_class c WHERE c.oid OPERATOR(pg_catalog.=) r.relid
         AND c.relnamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace);
 COMMENT ON VIEW converge.tables IS 'replicated tables of this node';
-COMMENT ON COLUMN converge.tables."table" IS 'the table';
-COMMENT ON COLUMN converge.tables.key IS 'unique index that identifies rows, NULL if keyless';
-COMMENT ON COLUMN converge.tables.keyless IS 'rows are identified by their first write';
-COMMENT ON COLUMN converge.tables.granularity IS 'what the latest write wins: each column, or the whole row';
-COMMENT ON COLUMN converge.tables.on_delete IS 'what a delete does to concurrent updates';
-COMMENT ON COLUMN converge.tables.column_groups IS 'columns that move together because a constraint ties them';
-COMMENT ON COLUMN converge.tables.capturing IS 'false when triggers are disabled: local changes do not spread';
-COMMENT ON COLUMN converge.tables.since IS 'when replicate() was called here';
-COMMENT ON COLUMN converge.tables.rows_set_aside IS 'rows that violate a constraint here, see converge.quarantine';
-COMMENT ON COLUMN converge.tables.state IS 'where row states are kept: column, or outside of the table';
+COMMENT ON COLUMN converge.tables."table" IS 'replicated table';
+COMMENT ON COLUMN converge.tables.key IS
+    'unique index that identifies rows; null if the table has no key';
+COMMENT ON COLUMN converge.tables.keyless IS
+    'whether rows are identified by their first write instead of a key';
+COMMENT ON COLUMN converge.tables.granularity IS 'unit of conflict resolution: column or row';
+COMMENT ON COLUMN converge.tables.on_delete IS
+    'how a conflict between a delete and an update is resolved';
+COMMENT ON COLUMN converge.tables.column_groups IS
+    'columns that are merged together because they share a constraint';
+COMMENT ON COLUMN converge.tables.capturing IS
+    'false if the triggers are disabled, so that local changes are not replicated';
+COMMENT ON COLUMN converge.tables.since IS 'time when replicate() was called on this node';
+COMMENT ON COLUMN converge.tables.rows_set_aside IS
+    'number of quarantined rows; see converge.quarantined_rows';
+COMMENT ON COLUMN converge.tables.state IS 'where row states are stored: column or outside';
 
 CREATE FUNCTION converge.holds(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'holds';
 COMMENT ON FUNCTION converge.holds(bytea) IS
-    'peer protocol: what rows these tables have, or what they have been';
+    'peer protocol: summary of the rows or the history of the given tables';
 
 -- Partitions.
 
 CREATE FUNCTION converge.partition_start() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'partition_start';
 COMMENT ON FUNCTION converge.partition_start() IS
-    'event trigger: takes rows that belong in a new partition out of the default one';
+    'event trigger: removes rows that belong in a new partition from the default partition';
 
 CREATE FUNCTION converge.partition_end() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'partition_end';
 COMMENT ON FUNCTION converge.partition_end() IS
-    'event trigger: puts these rows into the new partition, and watches partitions that are detached';
+    'event trigger: inserts those rows into the new partition, and tracks detached partitions';
 
 CREATE EVENT TRIGGER converge_partition_start ON ddl_command_start
     WHEN TAG IN ('ALTER TABLE', 'CREATE TABLE')
     EXECUTE FUNCTION converge.partition_start();
-COMMENT ON EVENT TRIGGER converge_partition_start IS 'makes room for a new partition of a replicated table';
+COMMENT ON EVENT TRIGGER converge_partition_start IS
+    'prepares the default partition for a new partition of a replicated table';
 ALTER EVENT TRIGGER converge_partition_start ENABLE ALWAYS;
 
 CREATE EVENT TRIGGER converge_partition_end ON ddl_command_end
     WHEN TAG IN ('ALTER TABLE', 'CREATE TABLE')
     EXECUTE FUNCTION converge.partition_end();
-COMMENT ON EVENT TRIGGER converge_partition_end IS 'follows partitions of replicated tables that are made, attached and detached';
+COMMENT ON EVENT TRIGGER converge_partition_end IS
+    'tracks partitions of replicated tables that are created, attached, or detached';
 ALTER EVENT TRIGGER converge_partition_end ENABLE ALWAYS;
 
 CREATE FUNCTION converge.written_detached() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'written_detached';
 COMMENT ON FUNCTION converge.written_detached() IS
-    'trigger: what is written to a detached partition is new when it is attached again';
+    'trigger: marks rows written to a detached partition, to be replicated when it is attached';
 
 -- Subscriptions of the server.
 
 CREATE FUNCTION converge.capture_subscriptions("table" regclass, capture boolean DEFAULT true) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'capture_subscriptions';
 COMMENT ON FUNCTION converge.capture_subscriptions(regclass, boolean) IS
-    'send what subscriptions of this server write to a replicated table to the other nodes, or do not';
+    'set whether writes of local subscriptions to a replicated table are sent to the other nodes';

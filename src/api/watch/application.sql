@@ -157,7 +157,8 @@ CREATE VIEW converge.local_constraints AS
                 AND g.tgtype & 23 = 23 AND g.tgqual IS NULL
                 AND (g.tgattr::text = ''
                     OR NOT i.indnullsnotdistinct AND g.tgattr::int2[] @> i.attnums));
-COMMENT ON VIEW converge.local_constraints IS 'internal: constraints that each node checks alone';
+COMMENT ON VIEW converge.local_constraints IS
+    'internal: constraints that each node checks only locally';
 
 CREATE VIEW converge.judged_triggers AS
     SELECT j.relid, j."table", g.tgname AS name, g.tgtype & 1 = 1 AS is_for_rows,
@@ -192,7 +193,8 @@ CREATE VIEW converge.column_writes AS
         -- n = n + 1 for a range of rows renumbers them, and is no counter
         WHERE s.tail IS NULL OR s.tail !~ '\mwhere\M' OR s.tail !~ '[<>]'
             OR EXISTS (SELECT FROM converge.judged_columns k WHERE k.relid = c.relid AND k.in_key
-                AND s.tail ~ concat('\m', regexp_replace(lower(k.name), '\W', '.', 'g'), '\M"?\s*='))
+                AND s.tail ~ concat('\m', regexp_replace(lower(k.name), '\W', '.', 'g'),
+                    '\M"?\s*='))
         GROUP BY c.relid, c.attnum),
     overwritten AS (
         SELECT f."table", e.key AS name, count(*) AS conflicts,

@@ -49,7 +49,8 @@ COMMENT ON FUNCTION converge.is_application_table(regclass) IS
 -- Tables that are not replicated, although nobody has excluded them.
 CREATE VIEW converge.local_tables AS
     WITH candidates AS MATERIALIZED (
-        SELECT j.relid, j.relnamespace, format('%s.%I', j.relnamespace::regnamespace, j.relname) AS name
+        SELECT j.relid, j.relnamespace, format('%s.%I', j.relnamespace::regnamespace, j.relname)
+            AS name
         FROM converge.judged_tables j
         WHERE NOT j.replicated
             AND NOT EXISTS (SELECT FROM converge.replicated_schemas s, unnest(s.exclude) x
@@ -79,7 +80,7 @@ COMMENT ON VIEW converge.duplicate_rows IS 'internal: quarantined rows that can 
 CREATE FUNCTION converge.unite_commands("table" regclass) RETURNS text
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'unite_commands';
 COMMENT ON FUNCTION converge.unite_commands(regclass) IS
-    'internal: calls of converge.unite() for the oldest duplicates, if the table is yours';
+    'internal: calls of converge.unite() for the oldest duplicates, if the caller owns the table';
 
 -- A view, so that users who may not read our tables can see the findings.  The hint follows the
 -- command as a comment, on one line, so that all of what_to_do can be pasted into psql.
@@ -96,7 +97,7 @@ CREATE VIEW converge.findings AS
     SELECT f.level, f.subject, f.finding COLLATE "C" AS finding, f.what_to_do
     FROM converge.current_findings f;
 COMMENT ON VIEW converge.findings IS
-    'the findings of converge.check() without its first line, and without asking the peers';
+    'findings of converge.check() without the summary row, and without contacting the peers';
 GRANT SELECT ON converge.findings TO PUBLIC;
 
 CREATE FUNCTION converge.diagnose(OUT code text, OUT level text, OUT subject text, OUT finding text,
@@ -107,11 +108,11 @@ COMMENT ON FUNCTION converge.diagnose() IS 'internal: see the view converge.diag
 
 CREATE VIEW converge.diagnostics AS SELECT * FROM converge.diagnose();
 COMMENT ON VIEW converge.diagnostics IS
-    'the lines of converge.check(), each with a stable code and its command, for alerts and scripts';
-COMMENT ON COLUMN converge.diagnostics.code IS 'kind of finding; unlike the texts, it never changes';
-COMMENT ON COLUMN converge.diagnostics.level IS 'ok, warn or fail';
+    'rows of converge.check(), each with a stable code and a command, for alerts and scripts';
+COMMENT ON COLUMN converge.diagnostics.code IS 'stable identifier of the kind of finding';
+COMMENT ON COLUMN converge.diagnostics.level IS 'ok, warn, or fail';
 COMMENT ON COLUMN converge.diagnostics.command IS
-    'the SQL in what_to_do, to be run on this node; null if there is none';
+    'SQL command from what_to_do, to be run on this node; null if there is none';
 GRANT SELECT ON converge.diagnostics TO PUBLIC;
 
 CREATE FUNCTION converge.check(OUT level text, OUT subject text, OUT finding text,
@@ -120,4 +121,4 @@ CREATE FUNCTION converge.check(OUT level text, OUT subject text, OUT finding tex
     LANGUAGE sql VOLATILE PARALLEL UNSAFE ROWS 10
     AS $$ SELECT d.level, d.subject, d.finding, d.what_to_do FROM converge.diagnose() d $$;
 COMMENT ON FUNCTION converge.check() IS
-    'whether all nodes are in sync, then all other problems and what to do about them';
+    'report whether all nodes are in sync, followed by any problems and how to correct them';

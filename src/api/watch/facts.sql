@@ -128,7 +128,7 @@ CREATE TABLE converge.peer_facts (
     settled text,
     settled_since timestamptz
 );
-COMMENT ON TABLE converge.peer_facts IS 'what peers have reported about themselves';
+COMMENT ON TABLE converge.peer_facts IS 'status and settings that peers have reported';
 COMMENT ON COLUMN converge.peer_facts.settled IS
     'hash of the table definitions on both nodes; it changes during a migration';
 

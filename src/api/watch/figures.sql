@@ -6,39 +6,44 @@ CREATE FUNCTION converge.stat_get_convergence(OUT origin text, OUT entries int8,
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'stat_get_convergence';
 COMMENT ON FUNCTION converge.stat_get_convergence() IS
-    'the view converge.stat_convergence, and how many entries took 2^0, 2^1, ... 2^31 microseconds or more';
+    'statistics for the view converge.stat_convergence, with a histogram in powers of two of '
+    'microseconds';
 
 CREATE VIEW converge.stat_convergence AS
     SELECT c.origin, c.entries, c.mean_ms, c.p50_ms, c.p95_ms, c.p99_ms, c.max_ms
     FROM converge.stat_get_convergence() c;
 COMMENT ON VIEW converge.stat_convergence IS
-    'how long transactions take from their commit on another node to their commit here, and, as "everywhere", from here to all nodes';
+    'replication latency from commit on each origin to commit on this node; "everywhere" is from '
+    'this node to all nodes';
 COMMENT ON COLUMN converge.stat_convergence.entries IS
-    'how many were measured since converge.stat_reset() or the start of the server';
+    'transactions measured since converge.stat_reset() or server start';
 GRANT SELECT ON converge.stat_convergence TO PUBLIC;
 
 CREATE FUNCTION converge.stat_reset() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'stat_reset';
 COMMENT ON FUNCTION converge.stat_reset() IS
-    'begin to count and measure anew, in converge.stat_convergence, stat_consistency and stat_peers';
+    'reset the statistics in converge.stat_convergence, stat_consistency, and stat_peers';
 REVOKE ALL ON FUNCTION converge.stat_reset() FROM PUBLIC;
 
 CREATE FUNCTION converge.staleness_probability(after interval) RETURNS float8
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'staleness_probability';
 COMMENT ON FUNCTION converge.staleness_probability(interval) IS
-    'how likely a read here misses a write of another node that was committed so long ago, 0 to 1, as measured; null if nothing was';
+    'measured probability that a read on this node misses a remote write of the given age; null '
+    'without measurements';
 
 CREATE FUNCTION converge.estimate_convergence(nodes int4, topology text DEFAULT 'mesh',
     rtt interval DEFAULT '1ms', apply interval DEFAULT '1ms') RETURNS interval
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'estimate_convergence';
 COMMENT ON FUNCTION converge.estimate_convergence(int4, text, interval, interval) IS
-    'how long until all nodes have a change: rounds of the topology (mesh, star, ring, chain, random 2), each of a round trip and the time to apply it';
+    'estimate the time until all nodes have a change, from the topology (mesh, star, ring, chain, '
+    'random 2), round-trip time, and apply time';
 
 CREATE VIEW converge.stat_conflicts AS
-    SELECT c."table" AS table_name, c.conflict_type AS kind, c.decision, pg_catalog.count(*) AS count,
+    SELECT c."table" AS table_name, c.conflict_type AS kind, c.decision,
+        pg_catalog.count(*) AS count,
         pg_catalog.count(DISTINCT c.key) AS keys, pg_catalog.max(c.at) AS last_at
     FROM converge.conflicts c GROUP BY c."table", c.conflict_type, c.decision;
 COMMENT ON VIEW converge.stat_conflicts IS
-    'how many conflicts there were on tables that you own, by table, kind and decision, as long as they are kept';
-COMMENT ON COLUMN converge.stat_conflicts.keys IS 'how many different rows';
+    'number of logged conflicts on tables that you own, by table, conflict type, and decision';
+COMMENT ON COLUMN converge.stat_conflicts.keys IS 'number of distinct rows';
 GRANT SELECT ON converge.stat_conflicts TO PUBLIC;

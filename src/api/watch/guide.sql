@@ -12,7 +12,7 @@ COMMENT ON FUNCTION converge.orphans(regclass) IS
 CREATE FUNCTION converge.only_at() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'only_at';
 COMMENT ON FUNCTION converge.only_at() IS
-    'as a BEFORE INSERT OR UPDATE trigger: allow writes only on the node of this name';
+    'BEFORE INSERT OR UPDATE trigger that allows writes only on the named node';
 
 -- As in check(), the hint follows the command as a comment, so that a suggestion can be pasted.
 CREATE FUNCTION converge.advise("table" regclass)
@@ -25,15 +25,16 @@ CREATE FUNCTION converge.advise("table" regclass)
         SELECT severity, column_name, full_finding, hint, command
         FROM converge.current_advice WHERE relid = $1
         UNION ALL
-        SELECT 3, NULL, format('%s: %s', k.object, k.finding), 'This shows what to write instead.',
+        SELECT 3, NULL, format('%s: %s', k.object, k.finding), 'This command shows a replacement.',
             format('SELECT * FROM converge.table_risks(%L);', $1)
         FROM converge.table_risks($1) k
-        WHERE NOT EXISTS (SELECT FROM converge.tables t WHERE t."table" = $1 AND t.state = 'outside')
+        WHERE NOT EXISTS (SELECT FROM converge.tables t
+            WHERE t."table" = $1 AND t.state = 'outside')
     ) a LEFT JOIN pg_attribute c ON c.attrelid = $1 AND c.attname::text = a.column_name
     ORDER BY a.severity, c.attnum NULLS FIRST, a.full_finding
     $$;
 COMMENT ON FUNCTION converge.advise(regclass) IS
-    'what can go wrong when several nodes write to a table, by column, and what to do about it';
+    'list the risks of writing to a table on several nodes, by column, with suggestions';
 
 CREATE FUNCTION converge.advice_details(code text)
     RETURNS TABLE ("table" regclass, column_name text, finding text, suggestion text)
@@ -44,7 +45,7 @@ CREATE FUNCTION converge.advice_details(code text)
     FROM converge.current_advice a WHERE a.code = $1 ORDER BY a.place
     $$;
 COMMENT ON FUNCTION converge.advice_details(text) IS
-    'all tables that one line of converge.advise() is about, each with its command';
+    'list all tables that a row of converge.advise() refers to, each with its command';
 
 CREATE FUNCTION converge.advise()
     RETURNS TABLE ("table" regclass, column_name text, finding text, suggestion text)
@@ -57,37 +58,50 @@ CREATE FUNCTION converge.advise()
     ORDER BY a.severity, a.places DESC, a.finding
     $$;
 COMMENT ON FUNCTION converge.advise() IS
-    'what can go wrong in the tables that are or could be replicated, most serious first';
+    'list the risks in all tables that are or could be replicated, most serious first';
 
 CREATE VIEW converge.help AS
     WITH topics AS (
-        SELECT 1 AS number, 'look' AS topic, '{check,diagnostics,nodes,stat_peers,stat_convergence,stat_conflicts,stat_node,stat_join,stat_resync,hints,tables,node_info,sync_verdict,ready,wait_for_sync,staleness_probability,estimate_convergence,stat_reset,all_run}'::pg_catalog.text[] AS names
-        UNION ALL SELECT 2, 'set up', '{create_group,join_group,replicate,replicate_schema,unreplicate,join,grant_peer,revoke_peer,own_sequences,next_id,uuid7,unique_everywhere,unique_here,only_at,advise,obstacles}'
-        UNION ALL SELECT 3, 'nodes', '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
-        UNION ALL SELECT 4, 'conflicts', '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,conflicts}'
+        SELECT 1 AS number, 'look' AS topic,
+            '{check,diagnostics,nodes,stat_peers,stat_convergence,stat_conflicts,stat_node,'
+            'stat_join,stat_resync,hints,tables,node_info,sync_verdict,ready,wait_for_sync,'
+            'staleness_probability,estimate_convergence,stat_reset,all_run}'::text[] AS names
+        UNION ALL SELECT 2, 'set up',
+            '{create_group,join_group,replicate,replicate_schema,unreplicate,join,grant_peer,'
+            'revoke_peer,own_sequences,next_id,uuid7,unique_everywhere,unique_here,only_at,'
+            'advise,obstacles}'
+        UNION ALL SELECT 3, 'nodes',
+            '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
+        UNION ALL SELECT 4, 'conflicts',
+            '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,'
+            'conflicts}'
         UNION ALL SELECT 5, 'differences', '{compare,repair,digest,orphans,quarantined_rows}'
         UNION ALL SELECT 6, 'definitions', '{execute_ddl,run_ddl}'
-        UNION ALL SELECT 7, 'one node at a time', '{lease,fence,end_lease,revoke_lease,leases,set_voters,voters}'
+        UNION ALL SELECT 7, 'one node at a time',
+            '{lease,fence,end_lease,revoke_lease,leases,set_voters,voters}'
         UNION ALL SELECT 8, 'rows', '{writer,changed_at,clock,describe,birth}'
     ),
     objects AS (
-        SELECT p.proname AS name, pg_catalog.format('%s(%s)', p.proname,
-                pg_catalog.regexp_replace(pg_catalog.pg_get_function_identity_arguments(p.oid), '(, )?OUT .*', '')) AS call,
-            pg_catalog.obj_description(p.oid, 'pg_proc') AS what,
-            EXISTS (SELECT FROM pg_catalog.pg_type t WHERE t.typnamespace OPERATOR(pg_catalog.=) p.pronamespace
-                AND (t.oid OPERATOR(pg_catalog.=) p.prorettype OR t.oid OPERATOR(pg_catalog.=) ANY (p.proargtypes))) AS of_type
-        FROM pg_catalog.pg_proc p WHERE p.pronamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace
+        SELECT p.proname AS name,
+            format('%s(%s)', p.proname,
+                regexp_replace(pg_get_function_identity_arguments(p.oid), '(, )?OUT .*', ''))
+                AS call,
+            obj_description(p.oid, 'pg_proc') AS what,
+            EXISTS (SELECT FROM pg_type t WHERE t.typnamespace = p.pronamespace
+                AND (t.oid = p.prorettype OR t.oid = ANY (p.proargtypes))) AS of_type
+        FROM pg_proc p WHERE p.pronamespace = 'converge'::regnamespace
         UNION ALL
-        SELECT c.relname, c.relname::pg_catalog.text, pg_catalog.obj_description(c.oid, 'pg_class'), false
-        FROM pg_catalog.pg_class c WHERE c.relnamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace
-            AND c.relkind OPERATOR(pg_catalog.=) 'v'
+        SELECT c.relname, c.relname::text, obj_description(c.oid, 'pg_class'), false
+        FROM pg_class c WHERE c.relnamespace = 'converge'::regnamespace AND c.relkind = 'v'
     )
     SELECT COALESCE(t.topic, 'more') AS topic, o.call AS name, o.what
-    FROM objects o LEFT JOIN topics t ON o.name::pg_catalog.text OPERATOR(pg_catalog.=) ANY (t.names)
-    WHERE (t.topic OPERATOR(pg_catalog.=) 'rows' OR NOT o.of_type) AND o.name NOT IN ('help', 'findings', 'advice_details', 'table_risks',
-            'end_quarantined', 'subscribed_tables')
-        AND o.name::pg_catalog.text OPERATOR(pg_catalog.!~) '^stat_get_'
-        AND o.what OPERATOR(pg_catalog.!~*) '^(peer protocol|for peers|internal|implementation|(event )?trigger|marks a value|support)|for the view'
-    ORDER BY t.number, pg_catalog.array_position(t.names, o.name::pg_catalog.text), o.call;
-COMMENT ON VIEW converge.help IS 'the functions and views for people, by topic';
+    FROM objects o LEFT JOIN topics t ON o.name::text = ANY (t.names)
+    WHERE (t.topic = 'rows' OR NOT o.of_type)
+        AND o.name NOT IN ('help', 'findings', 'advice_details', 'table_risks',
+            'end_quarantined', 'subscribed_tables', 'duplicate_nodes')
+        AND o.name::text !~ '^stat_get_'
+        AND o.what !~* '^(peer protocol|for peers|internal|implementation|(event )?trigger|'
+            'marks a value|support)|for the view'
+    ORDER BY t.number, array_position(t.names, o.name::text), o.call;
+COMMENT ON VIEW converge.help IS 'user-facing functions and views, by topic';
 GRANT SELECT ON converge.help TO PUBLIC;

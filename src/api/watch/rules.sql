@@ -12,7 +12,8 @@
 --   command      SQL that runs on this node as printed, whatever other advice is followed; or NULL
 --
 -- tools/assess.sh runs these views on a server without the extension.  So they call none of our
--- functions, name other views right after FROM or JOIN, and use only tables that it has stand-ins for.
+-- functions, name other views right after FROM or JOIN, and use only tables that it has stand-ins
+-- for.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 

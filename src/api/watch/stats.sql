@@ -26,29 +26,31 @@ CREATE VIEW converge.stat_peers AS
     FROM converge.stat_get_peers() p
     LEFT JOIN converge.stat_get_links() l ON l.name OPERATOR(pg_catalog.=) p.name;
 COMMENT ON VIEW converge.stat_peers IS
-    'one row per entry of converge.peers: state of the link, how far behind, last error';
+    'one row per entry of converge.peers, with its connection state, lag, and last error';
 COMMENT ON COLUMN converge.stat_peers.state IS
-    'off, connecting, streaming, paused or failed';
+    'off, connecting, streaming, paused, or failed';
 COMMENT ON COLUMN converge.stat_peers.apply_rate IS
-    'rows applied per second, average of the last seconds';
+    'rows applied per second, averaged over the last few seconds';
 COMMENT ON COLUMN converge.stat_peers.lag_entries IS
-    'transactions of the peer that are not applied here yet, at least; seqs of aborted ones count; null if that is not known';
+    'lower bound of the peer''s transactions not yet applied on this node, including aborted '
+    'ones; null if unknown';
 COMMENT ON COLUMN converge.stat_peers.lag_seconds IS
-    'up to how long ago everything the peer wrote is applied here';
+    'replication lag: all writes of the peer that are older than this are applied on this node';
 COMMENT ON COLUMN converge.stat_peers.last_error IS
-    'what holds the link up, and the next step; null once all that comes is applied, while last_error_at says when the latest error was; for members of pg_read_all_stats';
+    'error that blocks replication, with its hint; null once apply succeeds again (see '
+    'last_error_at); visible to pg_read_all_stats';
 COMMENT ON COLUMN converge.stat_peers.blocked_by IS
-    'sessions that hold a lock the receiver waits for';
+    'sessions that hold a lock that the receiver is waiting for';
 COMMENT ON COLUMN converge.stat_peers.clock_ahead IS
-    'seconds by which its clock is ahead of the one here; null if that is not known';
+    'seconds by which the clock of the peer is ahead of the local clock; null if unknown';
 COMMENT ON COLUMN converge.stat_peers.errors IS
-    'how often the link has ended with an error';
+    'number of times the connection has ended with an error';
 COMMENT ON COLUMN converge.stat_peers.lacks_entries IS
-    'transactions of this node that the peer has not applied yet, as last heard; null if that is not known';
+    'transactions of this node that the peer has not applied, as last reported; null if unknown';
 COMMENT ON COLUMN converge.stat_peers.lacks_since IS
     'writes of this node up to this time are known to have reached the peer';
 COMMENT ON COLUMN converge.stat_peers.stats_reset IS
-    'since when entries, rows, bytes and other counts are counted';
+    'time when these statistics were last reset';
 
 CREATE FUNCTION converge.stat_get_members(
     OUT node_name text, OUT replica_id text, OUT forgotten bool,
@@ -57,7 +59,7 @@ CREATE FUNCTION converge.stat_get_members(
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'stat_get_members';
 COMMENT ON FUNCTION converge.stat_get_members() IS
-    'what stat_get_hints() says, without its last columns';
+    'subset of the columns of stat_get_hints()';
 
 CREATE FUNCTION converge.stat_get_hints(
     OUT node_name text, OUT replica_id text, OUT forgotten bool,
@@ -67,24 +69,25 @@ CREATE FUNCTION converge.stat_get_hints(
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'stat_get_hints';
 COMMENT ON FUNCTION converge.stat_get_hints() IS
-    'what the log keeps for whom; see the view converge.hints';
+    'change log retention per node; see the view converge.hints';
 
 CREATE VIEW converge.hints AS
     SELECT * FROM converge.stat_get_hints();
 COMMENT ON VIEW converge.hints IS
-    'one row per other node heard of: how many entries of this node it still has to take, and since when';
+    'one row per known node, with the entries of this node that are retained for it';
 COMMENT ON COLUMN converge.hints.forgotten IS
-    'removed with forget_peer(): nothing is kept for it';
+    'whether the node was removed with forget_peer(), so that nothing is retained for it';
 COMMENT ON COLUMN converge.hints.kept_entries IS
-    'own transactions in the log that the node has not acknowledged, as last heard';
+    'transactions of this node in the change log that the node has not acknowledged';
 COMMENT ON COLUMN converge.hints.oldest IS
-    'own writes up to this time are known to have reached the node';
+    'writes of this node up to this time are known to have reached the node';
 COMMENT ON COLUMN converge.hints.bytes IS
-    'what these transactions take in the log, without the changes of large ones';
+    'size of these transactions in the change log, excluding the changes of large ones';
 COMMENT ON COLUMN converge.hints.expires_at IS
-    'they are kept until then at least, if the log stays below converge.max_log_size; null if there are none';
+    'they are retained at least until this time, unless the log exceeds converge.max_log_size; '
+    'null if there are none';
 COMMENT ON COLUMN converge.hints.available IS
-    'the node was heard of within the heartbeat and five seconds';
+    'whether the node was in contact within the heartbeat interval plus five seconds';
 
 CREATE VIEW converge.stat_node AS
     SELECT n.replica_id, n.node_name,
@@ -99,4 +102,4 @@ CREATE VIEW converge.stat_node AS
            n.stable
     FROM converge.node n;
 COMMENT ON VIEW converge.stat_node IS
-    'sizes of what this node keeps: change log, tombstones, quarantined rows, conflicts';
+    'sizes of the change log, tombstones, quarantined rows, and conflict log of this node';

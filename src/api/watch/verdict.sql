@@ -6,9 +6,11 @@ CREATE FUNCTION converge.sync_verdict(patience interval DEFAULT '0',
     OUT heard_at timestamptz)
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'sync_verdict';
 COMMENT ON FUNCTION converge.sync_verdict(interval) IS
-    'converged, syncing, stalled or partitioned; with patience, as of the commits before the call';
+    'sync state of the group: converged, syncing, stalled, or partitioned; with "patience", waits '
+    'for the commits before the call';
 
 CREATE FUNCTION converge.ready(max_lag interval DEFAULT '10s') RETURNS boolean
     LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'ready';
 COMMENT ON FUNCTION converge.ready(interval) IS
-    'for load balancers: whether this node is connected, lags at most max_lag, and is in service';
+    'whether this node is connected, lags by at most max_lag, and is in service; for load '
+    'balancers';

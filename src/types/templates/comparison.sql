@@ -1,5 +1,5 @@
--- One operator between a type and a plain one, either way.  {plain}: the plain type, {p}: its short name,
--- {c}: the type in the names of C functions, {word}: what the operator says, {how}: of what.
+-- One operator between a type and a plain one, either way.  {plain}: the plain type, {p}: its short
+-- name, {c}: the type in the names of C functions, {word}: what the operator says, {how}: of what.
 
 CREATE FUNCTION converge.{type}_{name}_{p}(converge.{type}, {plain}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{c}_{name}_{p}' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

@@ -1,4 +1,5 @@
--- As comparison, with the operators in schema converge, too: what is written OPERATOR(converge.=) finds them.
+-- As comparison, with the operators in schema converge, too: what is written OPERATOR(converge.=)
+-- finds them.
 
 @comparison
 @operator schema=converge function={type}_{name}_{p} left=converge.{type} right="{plain}" as="value {word}"

@@ -21,22 +21,23 @@ CREATE OPERATOR converge.+ (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR converge.+ (converge.{type}, bigint) IS
-	'count up';
+	'increment';
 
 CREATE FUNCTION converge.reset(counter converge.{type}) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', 'counter_reset' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.reset(converge.{type}) IS
-	'the counter at zero; what other nodes add at the same time stays';
+	'reset the counter to zero; concurrent additions on other nodes are kept';
 
 CREATE FUNCTION converge.value(counter converge.{type}) RETURNS bigint
 	AS 'MODULE_PATHNAME', 'counter_value' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.value(converge.{type}) IS
 	'the value of the counter';
 
-CREATE FUNCTION converge.contributions(counter converge.{type}, OUT replica text, OUT amount bigint) RETURNS SETOF record
+CREATE FUNCTION converge.contributions(counter converge.{type}, OUT replica text, OUT amount bigint)
+	RETURNS SETOF record
 	AS 'MODULE_PATHNAME', 'counter_contributions' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE ROWS 10;
 COMMENT ON FUNCTION converge.contributions(converge.{type}) IS
-	'what each replica has contributed since the last reset';
+	'contribution of each replica since the last reset';
 
 CREATE CAST (converge.{type} AS bigint)
 	WITH FUNCTION converge.value(converge.{type}) AS ASSIGNMENT;
@@ -59,4 +60,4 @@ CREATE OPERATOR pg_catalog.+ (
 	RIGHTARG = bigint
 );
 COMMENT ON OPERATOR pg_catalog.+ (converge.{type}, bigint) IS
-	'count up';
+	'increment';

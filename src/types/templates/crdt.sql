@@ -1,4 +1,5 @@
--- What every type that merges has.  {in}: attributes of its input function, {what}: what a user sees of it.
+-- What every type that merges has.  {in}: attributes of its input function, {what}: what a user
+-- sees of it.
 
 @type storage=extended
 
@@ -10,12 +11,12 @@ COMMENT ON FUNCTION converge.{type}() IS
 CREATE FUNCTION converge.merge(a converge.{type}, b converge.{type}) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', '{type}_merge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.merge(converge.{type}, converge.{type}) IS
-	'least value that contains both: every update that either has seen';
+	'merge two values into one that contains the updates of both';
 
 CREATE FUNCTION converge.delta(old converge.{type}, new converge.{type}) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', '{type}_delta' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.delta(converge.{type}, converge.{type}) IS
-	'what the new value has beyond the old: merged into the old it gives the new';
+	'difference between two values; merging it into the old value gives the new one';
 
 CREATE AGGREGATE converge.merge(converge.{type}) (
 	SFUNC = converge.merge,

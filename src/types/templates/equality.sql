@@ -1,4 +1,5 @@
--- Equality of the bytes of a type: {equal} and {equality} say of what, {options} are those of the operator.
+-- Equality of the bytes of a type: {equal} and {equality} say of what, {options} are those of the
+-- operator.
 
 CREATE FUNCTION converge.{type}_eq(converge.{type}, converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{type}_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

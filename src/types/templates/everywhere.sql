@@ -1,6 +1,7 @@
--- An operator of schema converge for sessions that do not have it in their search_path.  It takes any type beside
--- ours: one for text would be chosen where other types have operators of this name, and a literal beside it.
--- The planner puts the operator of schema converge in its place, and so finds its indexes.
+-- An operator of schema converge for sessions that do not have it in their search_path.  It takes
+-- any type beside ours: one for text would be chosen where other types have operators of this name,
+-- and a literal beside it. The planner puts the operator of schema converge in its place, and so
+-- finds its indexes.
 
 CREATE FUNCTION converge.{type}_{name}_everywhere({left}, {right}) RETURNS {returns}
 	LANGUAGE sql {in} AS '{as}';

@@ -23,12 +23,13 @@ COMMENT ON FUNCTION converge.{type}(timestamp with time zone) IS
 CREATE FUNCTION converge.set(register converge.{type}, value numeric) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', 'extremum_set_numeric' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.set(converge.{type}, numeric) IS
-	'the register after having seen this value: it keeps the {largest}';
+	'write a value to the register, which keeps the {largest}';
 
-CREATE FUNCTION converge.set(register converge.{type}, value timestamp with time zone) RETURNS converge.{type}
+CREATE FUNCTION converge.set(register converge.{type}, value timestamp with time zone)
+	RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', 'extremum_set_timestamptz' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.set(converge.{type}, timestamp with time zone) IS
-	'the register after having seen this value: it keeps the {largest}';
+	'write a value to the register, which keeps the {largest}';
 
 CREATE FUNCTION converge.{type}_to_numeric(converge.{type}) RETURNS numeric
 	AS 'MODULE_PATHNAME', 'extremum_to_numeric' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

@@ -8,12 +8,12 @@ COMMENT ON FUNCTION converge.{type}(boolean) IS
 CREATE FUNCTION converge.enable(flag converge.{type}) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', 'flag_enable' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.enable(converge.{type}) IS
-	'the flag enabled';
+	'enable the flag';
 
 CREATE FUNCTION converge.disable(flag converge.{type}) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', 'flag_disable' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.disable(converge.{type}) IS
-	'the flag disabled';
+	'disable the flag';
 
 CREATE FUNCTION converge.value(flag converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', 'flag_value' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

@@ -20,17 +20,23 @@ CREATE FUNCTION converge.{type}_gin_extract_value(converge.{type}, internal) RET
 COMMENT ON FUNCTION converge.{type}_gin_extract_value(converge.{type}, internal) IS
 	'support of GIN indexes';
 
-CREATE FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal, internal, internal, internal) RETURNS internal
+CREATE FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal,
+	internal, internal, internal) RETURNS internal
 	AS 'MODULE_PATHNAME', 'map_gin_extract_query' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal, internal, internal, internal) IS
+COMMENT ON FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal,
+	internal, internal, internal) IS
 	'support of GIN indexes';
 
-CREATE FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal, internal, internal, internal) RETURNS boolean
+CREATE FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal,
+	internal, internal, internal) RETURNS boolean
 	AS 'MODULE_PATHNAME', 'map_gin_consistent' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal, internal, internal, internal) IS
+COMMENT ON FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal,
+	internal, internal, internal) IS
 	'support of GIN indexes';
 
-CREATE FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal, internal, internal) RETURNS "char"
+CREATE FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal,
+	internal, internal) RETURNS "char"
 	AS 'MODULE_PATHNAME', 'map_gin_triconsistent' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal, internal, internal) IS
+COMMENT ON FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4,
+	internal, internal, internal) IS
 	'support of GIN indexes';

@@ -8,7 +8,7 @@ COMMENT ON FUNCTION converge.{type}(text[]) IS
 CREATE FUNCTION converge.reset(set converge.{type}) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', 'set_reset' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.reset(converge.{type}) IS
-	'the set without anything that this node has seen; what other nodes add at the same time stays';
+	'empty the set; concurrent additions on other nodes are kept';
 
 CREATE CAST (text[] AS converge.{type})
 	WITH FUNCTION converge.{type}(text[]) AS ASSIGNMENT;

@@ -8,17 +8,18 @@ COMMENT ON FUNCTION converge.{type}(jsonb) IS
 CREATE FUNCTION converge.set(register converge.{type}, value jsonb) RETURNS converge.{type}
 	AS 'MODULE_PATHNAME', '{type}_set' LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED;
 COMMENT ON FUNCTION converge.set(converge.{type}, jsonb) IS
-	'the register with this value written: it replaces what was seen here';
+	'write a value that replaces all values seen on this node';
 
 CREATE FUNCTION converge.value(register converge.{type}) RETURNS jsonb
 	AS 'MODULE_PATHNAME', '{type}_value' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.value(converge.{type}) IS
 	'{value} while none was written';
 
-CREATE FUNCTION converge.values(register converge.{type}, OUT value jsonb, OUT replica text, OUT stamp bigint) RETURNS SETOF record
+CREATE FUNCTION converge.values(register converge.{type}, OUT value jsonb, OUT replica text,
+	OUT stamp bigint) RETURNS SETOF record
 	AS 'MODULE_PATHNAME', '{type}_values' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE ROWS 10;
 COMMENT ON FUNCTION converge.values(converge.{type}) IS
-	'all values, with who wrote them and when (microseconds since 2000-01-01)';
+	'all values with their writer and time (microseconds since 2000-01-01)';
 
 CREATE FUNCTION converge.is_conflicted(register converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{type}_is_conflicted' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

@@ -1,5 +1,7 @@
--- Replicates one of our own tables, as converge.replicate() would; {keys}: the attribute numbers of its primary key.
-ALTER TABLE converge.{table} ALTER COLUMN _converge SET STORAGE MAIN, ALTER COLUMN _converge SET STATISTICS 0;
+-- Replicates one of our own tables, as converge.replicate() would; {keys}: the attribute numbers of
+-- its primary key.
+ALTER TABLE converge.{table} ALTER COLUMN _converge SET STORAGE MAIN,
+	ALTER COLUMN _converge SET STATISTICS 0;
 CREATE TRIGGER "~~converge_stamp" BEFORE INSERT OR UPDATE OR DELETE ON converge.{table}
     FOR EACH ROW EXECUTE FUNCTION converge.stamp();
 CREATE TRIGGER "!converge_capture" AFTER INSERT OR UPDATE OR DELETE ON converge.{table}
@@ -7,4 +9,5 @@ CREATE TRIGGER "!converge_capture" AFTER INSERT OR UPDATE OR DELETE ON converge.
 CREATE TRIGGER "~~converge_truncate" BEFORE TRUNCATE ON converge.{table}
     FOR EACH STATEMENT EXECUTE FUNCTION converge.capture_truncate();
 INSERT INTO converge.replicated (relid, key_index, on_delete, granularity, key_columns)
-    VALUES ('converge.{table}'::pg_catalog.regclass, 'converge.{table}_pkey'::pg_catalog.regclass, 0, 1, '{{keys}}');
+    VALUES ('converge.{table}'::pg_catalog.regclass, 'converge.{table}_pkey'::pg_catalog.regclass,
+    	0, 1, '{{keys}}');

@@ -1,4 +1,5 @@
--- Do two values of a type read the same?  {c}: of the C functions, {support}: the planner's support function.
+-- Do two values of a type read the same?  {c}: of the C functions, {support}: the planner's support
+-- function.
 
 CREATE FUNCTION converge.{type}_value_eq(converge.{type}, converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{c}_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE

@@ -16,7 +16,7 @@ CREATE OPERATOR converge.+ (
 	RIGHTARG = text
 );
 COMMENT ON OPERATOR converge.+ (converge.{type}, text) IS
-	'the set with this element';
+	'add an element';
 
 CREATE OPERATOR converge.+ (
 	FUNCTION = converge.{type}_add,
@@ -24,7 +24,7 @@ CREATE OPERATOR converge.+ (
 	RIGHTARG = text[]
 );
 COMMENT ON OPERATOR converge.+ (converge.{type}, text[]) IS
-	'the set with these elements';
+	'add elements';
 
 CREATE FUNCTION converge.value(set converge.{type}) RETURNS text[]
 	AS 'MODULE_PATHNAME', 'set_value' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
@@ -115,7 +115,7 @@ CREATE OPERATOR converge.@> (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.@> (converge.{type}, converge.{type}) IS
-	'has all elements of';
+	'contains';
 
 CREATE OPERATOR converge.@> (
 	FUNCTION = converge.{type}_contains,
@@ -126,7 +126,7 @@ CREATE OPERATOR converge.@> (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.@> (converge.{type}, text[]) IS
-	'has all elements of';
+	'contains';
 
 CREATE OPERATOR converge.@> (
 	FUNCTION = converge.{type}_contains,
@@ -137,7 +137,7 @@ CREATE OPERATOR converge.@> (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.@> (text[], converge.{type}) IS
-	'has all elements of';
+	'contains';
 
 CREATE OPERATOR converge.<@ (
 	FUNCTION = converge.{type}_contained,
@@ -148,7 +148,7 @@ CREATE OPERATOR converge.<@ (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.<@ (converge.{type}, converge.{type}) IS
-	'has no other elements than';
+	'is contained by';
 
 CREATE OPERATOR converge.<@ (
 	FUNCTION = converge.{type}_contained,
@@ -159,7 +159,7 @@ CREATE OPERATOR converge.<@ (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.<@ (converge.{type}, text[]) IS
-	'has no other elements than';
+	'is contained by';
 
 CREATE OPERATOR converge.<@ (
 	FUNCTION = converge.{type}_contained,
@@ -170,7 +170,7 @@ CREATE OPERATOR converge.<@ (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.<@ (text[], converge.{type}) IS
-	'has no other elements than';
+	'is contained by';
 
 CREATE OPERATOR converge.&& (
 	FUNCTION = converge.{type}_overlaps,
@@ -181,7 +181,7 @@ CREATE OPERATOR converge.&& (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.&& (converge.{type}, converge.{type}) IS
-	'has an element in common with';
+	'overlaps';
 
 CREATE OPERATOR converge.&& (
 	FUNCTION = converge.{type}_overlaps,
@@ -192,7 +192,7 @@ CREATE OPERATOR converge.&& (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.&& (converge.{type}, text[]) IS
-	'has an element in common with';
+	'overlaps';
 
 CREATE OPERATOR converge.&& (
 	FUNCTION = converge.{type}_overlaps,
@@ -203,26 +203,32 @@ CREATE OPERATOR converge.&& (
 	JOIN = contjoinsel
 );
 COMMENT ON OPERATOR converge.&& (text[], converge.{type}) IS
-	'has an element in common with';
+	'overlaps';
 
 CREATE FUNCTION converge.{type}_gin_extract_value(converge.{type}, internal) RETURNS internal
 	AS 'MODULE_PATHNAME', 'set_gin_extract_value' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.{type}_gin_extract_value(converge.{type}, internal) IS
 	'support of GIN indexes';
 
-CREATE FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal, internal, internal, internal) RETURNS internal
+CREATE FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal,
+	internal, internal, internal) RETURNS internal
 	AS 'MODULE_PATHNAME', 'set_gin_extract_query' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal, internal, internal, internal) IS
+COMMENT ON FUNCTION converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal,
+	internal, internal, internal) IS
 	'support of GIN indexes';
 
-CREATE FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal, internal, internal, internal) RETURNS boolean
+CREATE FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal,
+	internal, internal, internal) RETURNS boolean
 	AS 'MODULE_PATHNAME', 'set_gin_consistent' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal, internal, internal, internal) IS
+COMMENT ON FUNCTION converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal,
+	internal, internal, internal) IS
 	'support of GIN indexes';
 
-CREATE FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal, internal, internal) RETURNS "char"
+CREATE FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal,
+	internal, internal) RETURNS "char"
 	AS 'MODULE_PATHNAME', 'set_gin_triconsistent' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal, internal, internal) IS
+COMMENT ON FUNCTION converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4,
+	internal, internal, internal) IS
 	'support of GIN indexes';
 
 CREATE OPERATOR CLASS converge.{type}_gin_ops DEFAULT FOR TYPE converge.{type} USING gin AS
@@ -233,9 +239,12 @@ CREATE OPERATOR CLASS converge.{type}_gin_ops DEFAULT FOR TYPE converge.{type} U
 	OPERATOR 5 converge.? (converge.{type}, text),
 	FUNCTION 1 pg_catalog.byteacmp(bytea, bytea),
 	FUNCTION 2 converge.{type}_gin_extract_value(converge.{type}, internal),
-	FUNCTION 3 converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal, internal, internal, internal),
-	FUNCTION 4 converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal, internal, internal, internal),
-	FUNCTION 6 converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal, internal, internal),
+	FUNCTION 3 converge.{type}_gin_extract_query(converge.{type}, internal, int2, internal,
+		internal, internal, internal),
+	FUNCTION 4 converge.{type}_gin_consistent(internal, int2, converge.{type}, int4, internal,
+		internal, internal, internal),
+	FUNCTION 6 converge.{type}_gin_triconsistent(internal, int2, converge.{type}, int4, internal,
+		internal, internal),
 	STORAGE bytea;
 COMMENT ON OPERATOR CLASS converge.{type}_gin_ops USING gin IS
 	'elements of sets, for the operators ?, @> and &&';

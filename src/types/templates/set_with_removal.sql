@@ -16,7 +16,7 @@ CREATE OPERATOR converge.- (
 	RIGHTARG = text
 );
 COMMENT ON OPERATOR converge.- (converge.{type}, text) IS
-	'the set without this element';
+	'remove an element';
 
 CREATE OPERATOR converge.- (
 	FUNCTION = converge.{type}_remove,
@@ -24,6 +24,6 @@ CREATE OPERATOR converge.- (
 	RIGHTARG = text[]
 );
 COMMENT ON OPERATOR converge.- (converge.{type}, text[]) IS
-	'the set without these elements';
+	'remove elements';
 
 @everywhere name=remove op=- left=converge.{type} right=anycompatiblenonarray returns=converge.{type} in="VOLATILE PARALLEL RESTRICTED" as="SELECT $1 OPERATOR(converge.-) $2::pg_catalog.text"

@@ -1,4 +1,5 @@
--- A total order for btree; {sort}: what the names of its C functions begin with, {order}: its meaning.
+-- A total order for btree; {sort}: what the names of its C functions begin with, {order}: its
+-- meaning.
 
 CREATE FUNCTION converge.{type}_sort_lt(converge.{type}, converge.{type}) RETURNS boolean
 	AS 'MODULE_PATHNAME', '{sort}_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;

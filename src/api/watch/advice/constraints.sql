@@ -3,10 +3,10 @@
 -- A majority can guard a column of a simple type, in a table where deleted rows stay deleted.
 -- code: unique_constraint
 SELECT 2 AS severity, i.relid, i.names AS column_name,
-    'two nodes can take the same unique value, and the later row is quarantined' AS finding,
+    'two nodes can write the same unique value, and the later row is quarantined' AS finding,
     CASE WHEN i.has_expression THEN i.name END AS detail,
-    'If that is too late, let one node decide with a trigger converge.only_at() on every node, or '
-        || 'a majority with converge.unique_everywhere(), which needs voters and on_delete => '
+    'To prevent this, restrict writes to one node with a converge.only_at() trigger on every '
+        || 'node, or use converge.unique_everywhere(), which needs voters and on_delete => '
         || '''delete_wins''. Generated values can come from converge.next_id() instead.' AS hint,
     CASE WHEN i.on_delete = 'delete_wins' AND i.granularity = 'column' AND i.indnkeyatts = 1
             AND EXISTS (SELECT FROM converge.nodes n WHERE n.voter)
@@ -34,7 +34,7 @@ WHERE i.indisunique
 SELECT 2 AS severity, i.relid, i.names AS column_name,
     'two nodes can write rows that exclude each other, and the later row is quarantined' AS finding,
     CASE WHEN i.has_expression THEN i.name END AS detail,
-    'If that is too late, let one node decide with a trigger converge.only_at() on every node.'
+    'To prevent this, restrict writes to one node with a converge.only_at() trigger on every node.'
         AS hint,
     i.only_at AS command
 FROM converge.local_constraints i
@@ -63,7 +63,7 @@ SELECT 2 AS severity, j.relid, NULL AS column_name,
     NULL AS command
 FROM converge.judged_tables j
 WHERE (SELECT bool_or(a.attname
-                ~* '^(lock(ed)?_?(by|at|until|token|id)|(attempted|picked|claimed)_by|reserved_at)$')
+            ~* '^(lock(ed)?_?(by|at|until|token|id)|(attempted|picked|claimed)_by|reserved_at)$')
             AND bool_or(a.attname
                 ~* '^((run|scheduled)_at|(max_)?attempts|priority|queue(_name)?|retry_?count)$')
         FROM pg_attribute a WHERE a.attrelid = j.relid)
@@ -75,7 +75,7 @@ WHERE (SELECT bool_or(a.attname
 SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     'application takes advisory locks, which are local to a node' AS finding,
     NULL AS detail,
-    'For a lock of the whole group, use converge.lease(): see docs/queues.md.' AS hint,
+    'For a lock across all nodes, use converge.lease(): see docs/queues.md.' AS hint,
     NULL AS command
 WHERE EXISTS (SELECT FROM converge.seen_code s
     WHERE s.code ~* '\mpg_(try_)?advisory_(xact_)?lock\M');

@@ -23,7 +23,7 @@ SELECT 1 AS severity, c.relid, c.name AS column_name,
     CASE WHEN EXISTS (SELECT FROM converge.own_numbers)
         THEN 'It is divided among the nodes when the table is replicated.'
         ELSE 'Rows with equal keys are merged. converge.create_group() gives each node an id '
-            || 'share; for nodes that were set up by hand, converge.check() prints the command.'
+            || 'share; for nodes that were set up manually, converge.check() prints the command.'
         END AS hint,
     NULL AS command
 FROM converge.judged_columns c
@@ -32,8 +32,8 @@ WHERE (c.relid, c.attnum) IN (
 
 -- code: sequence_in_blocks
 SELECT 1 AS severity, c.relid, c.name AS column_name,
-    'sequence hands out blocks of ids, which cannot be divided among nodes' AS finding,
-    format('%s counts by %s', s.sequence::regclass, s.increment) AS detail,
+    'sequence allocates blocks of ids, which cannot be divided among nodes' AS finding,
+    format('%s increments by %s', s.sequence::regclass, s.increment) AS detail,
     'Let the application take one id at a time, set the increment to 1, and call '
         || 'converge.own_sequences() again.' AS hint,
     NULL AS command
@@ -54,7 +54,7 @@ WHERE abs(s.increment) = 1 AND s.schema IN (SELECT j.relnamespace FROM converge.
 -- The widest of the other indexes is our guess at the natural key.
 -- code: rows_replaced
 SELECT 2 AS severity, j.relid, NULL AS column_name,
-    'rows are deleted and inserted under new ids, so a row that two nodes replace is doubled'
+    'rows are deleted and inserted under new ids, so a row that two nodes replace is duplicated'
         AS finding,
     (SELECT format('natural key may be (%s)', i.quoted) FROM converge.judged_indexes i
         WHERE i.relid = j.relid AND NOT i.indisunique AND i.is_plain

@@ -43,7 +43,7 @@ SELECT 1 AS severity, NULL::oid AS relid, NULL AS column_name,
     'two-phase commit is enabled, but transactions that write to replicated tables cannot be '
         || 'prepared' AS finding,
     NULL AS detail,
-    'Keep the tables local that the application writes in two phases, as with XA.' AS hint,
+    'Do not replicate tables that are written with two-phase commit, as with XA.' AS hint,
     NULL AS command
 WHERE current_setting('max_prepared_transactions') <> '0';
 
@@ -61,6 +61,6 @@ SELECT 4 AS severity, NULL::oid AS relid, NULL AS column_name,
     'statements of the application are unknown, so counters and lists may have been missed'
         AS finding,
     NULL AS detail,
-    'Install the extension pg_stat_statements, and ask again after a day.' AS hint,
+    'Install the extension pg_stat_statements, and run this again after a day.' AS hint,
     NULL AS command
 WHERE NOT EXISTS (SELECT FROM converge.seen_statements);

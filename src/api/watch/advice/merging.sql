@@ -3,7 +3,7 @@
 -- code: needs_strategy
 SELECT c.severity, c.relid, c.name AS column_name, s.finding, c.detail,
     concat(CASE WHEN c.meaning = 'counter' AND '=' = ANY (c.how)
-            THEN 'It is also set to values; go on only if two nodes never do that at once. ' END,
+            THEN 'It is also assigned directly; proceed only if no two nodes do that at once. ' END,
         format('Give it the strategy "%s" with converge.set_strategy()', c.meaning),
         CASE WHEN NOT c.replicated THEN ', once the table is replicated' END,
         '. See docs/strategies.md.') AS hint,
@@ -39,7 +39,7 @@ WHERE c.meaning = 'bounded';
 SELECT c.severity, c.relid, c.name AS column_name,
     'column is a list, and one of two concurrent changes is lost' AS finding,
     c.detail,
-    'Keep the elements in a table of their own, with one row for each.' AS hint,
+    'Store the elements in a separate table, with one row for each.' AS hint,
     NULL AS command
 FROM converge.column_meanings c
 WHERE c.meaning = 'list';

@@ -5,7 +5,7 @@ SELECT 'warn' AS level,
     'sequences' AS subject,
     format('other nodes can generate the same ids for %s',
         converge.some_of(array_agg(DISTINCT c.name))) AS finding,
-    'Every node needs an id share of its own, from converge.own_sequences().' AS hint,
+    'Give each node its own id share with converge.own_sequences().' AS hint,
     (SELECT f.command FROM converge.free_id_share f) AS command
 FROM converge.sequence_columns c
 WHERE c.is_undivided
@@ -27,7 +27,7 @@ SELECT 'fail' AS level,
         || 'and this node has %s of %s', o.number, o.total, s.number, s.total) AS finding,
     CASE WHEN s.is_valid THEN format('Run converge.check() on node "%s" for the command.',
             o.node_name)
-        ELSE 'Every node needs an id share of its own, from converge.own_sequences().' END AS hint,
+        ELSE 'Give each node its own id share with converge.own_sequences().' END AS hint,
     (SELECT f.command FROM converge.free_id_share f) AS command
 FROM converge.id_shares s JOIN converge.id_shares o ON o.number = s.number OR o.total <> s.total
 WHERE s.is_local AND NOT o.is_local;
@@ -39,7 +39,7 @@ SELECT 'fail' AS level,
     format('%s because sequences of two nodes generated the same id',
         converge.counted(count(DISTINCT l.key), 'row was overwritten', 'rows were overwritten'))
         AS finding,
-    'Give every node an id share of its own. Restore the lost rows from converge.conflicts '
+    'Give each node its own id share. Restore the lost rows from converge.conflicts '
         || '(conflict_type "insert_exists"), and check the rows that refer to them.' AS hint,
     (SELECT f.command FROM converge.free_id_share f) AS command
 FROM converge.conflict_log l

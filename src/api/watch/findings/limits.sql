@@ -3,11 +3,11 @@
 -- code: log_nearly_full
 SELECT 'warn' AS level,
     'change log' AS subject,
-    format('change log uses %s of %s, beyond which changes are dropped before all nodes have them',
+    format('change log uses %s of %s; above that, changes are removed before all nodes have them',
         pg_size_pretty(n.log_bytes), current_setting('converge.max_log_size')) AS finding,
     COALESCE(
-        (SELECT format('Node "%s" lags most. Bring it back, remove it with converge.forget_peer() '
-                || 'if it is gone for good, or increase converge.max_log_size.', h.node_name)
+        (SELECT format('Node "%s" lags most. Reconnect it, remove it with converge.forget_peer() '
+                || 'if it is permanently gone, or increase converge.max_log_size.', h.node_name)
             FROM converge.hints h WHERE NOT h.forgotten ORDER BY h.kept_entries DESC LIMIT 1),
         'Increase converge.max_log_size.') AS hint,
     NULL AS command
@@ -18,9 +18,9 @@ WHERE n.log_bytes > 0.8 * pg_size_bytes(current_setting('converge.max_log_size')
 -- code: log_expires
 SELECT 'warn' AS level,
     format('node %s', h.node_name) AS subject,
-    format('changes kept for it can be dropped after %s',
+    format('changes retained for the node can be removed after %s',
         date_trunc('second', h.expires_at)) AS finding,
-    'Bring it back before then, remove it with converge.forget_peer() if it is gone for good, '
+    'Reconnect it before then, remove it with converge.forget_peer() if it is permanently gone, '
         || 'or increase converge.max_hint_age.' AS hint,
     NULL AS command
 FROM converge.hints h

@@ -4,7 +4,7 @@
 SELECT 'fail' AS level,
     format('peer %s', p.name) AS subject,
     concat('could not receive changes', ': ' || p.last_error) AS finding,
-    'Remove the cause, and the link reconnects by itself. '
+    'Correct the problem; the connection is retried automatically. '
         || 'See docs/troubleshooting.md.' AS hint,
     NULL AS command
 FROM converge.stat_peers p
@@ -14,7 +14,7 @@ WHERE p.state = 'failed';
 SELECT 'fail' AS level,
     format('peer %s', p.name) AS subject,
     format('could not apply all changes: %s', p.last_error) AS finding,
-    'Remove the cause, and the changes are retried. '
+    'Correct the problem; apply is retried automatically. '
         || 'See also blocked_by in converge.stat_peers.' AS hint,
     NULL AS command
 FROM converge.stat_peers p
@@ -32,7 +32,8 @@ WHERE p.state = 'paused' AND current_setting('converge.exchange', true) = 'on';
 -- code: link_one_way
 SELECT 'warn' AS level,
     format('peer %s', f.node_name) AS subject,
-    'peer has no link to this node, and gets its changes only through other nodes' AS finding,
+    'peer does not connect to this node, and receives its changes only through other nodes'
+        AS finding,
     format('On node "%s", call converge.add_peer() for "%s".', f.node_name, n.node_name) AS hint,
     NULL AS command
 FROM converge.current_facts f, converge.node n
@@ -44,7 +45,8 @@ SELECT CASE WHEN abs(p.clock_ahead) * 1000 > s.setting::float8 THEN 'fail' ELSE 
     format('clock is %s s %s the local clock', round(abs(p.clock_ahead)::numeric, 1),
         CASE WHEN p.clock_ahead > 0 THEN 'ahead of' ELSE 'behind' END) AS finding,
     'Run NTP on both servers. '
-        || 'Beyond converge.max_clock_skew, changes of the faster one are held back.' AS hint,
+        || 'Beyond converge.max_clock_skew, changes from the node that is ahead are delayed.'
+            AS hint,
     NULL AS command
 FROM converge.stat_peers p, pg_settings s
 WHERE s.name = 'converge.max_clock_skew' AND abs(p.clock_ahead) > 1;
@@ -55,8 +57,9 @@ SELECT 'fail' AS level,
     format('entry %s of %s', s.seq, s.origin) AS subject,
     concat_ws(': ', format('could not apply transaction from peer "%s"', s.peer),
         NULLIF(concat_ws(' ', s.operation, s."table", s.key), ''), s.error) AS finding,
-    concat(CASE WHEN s.command IS NOT NULL THEN 'This is the last resort. ' END,
-        'Remove the cause (see converge.stuck_entries), and the transaction is retried.') AS hint,
+    concat(CASE WHEN s.command IS NOT NULL THEN 'Use this command only as a last resort. ' END,
+        'Correct the problem (see converge.stuck_entries); apply is retried automatically.')
+            AS hint,
     s.command || ';' AS command
 FROM converge.stuck_entries s
 WHERE s.sqlstate <> '40P01' OR s.attempts > 1;
@@ -66,7 +69,7 @@ SELECT 'warn' AS level,
     format('peer %s', r.peer) AS subject,
     format('resync is %s rows: %s of %s received, %s merged',
         r.state, r.rows_received, r.rows_total, r.rows_merged) AS finding,
-    'Wait for it: see converge.stat_resync.' AS hint,
+    'Wait for it to finish; see converge.stat_resync.' AS hint,
     NULL AS command
 FROM converge.stat_resync r
 WHERE r.active;
@@ -75,7 +78,7 @@ WHERE r.active;
 SELECT 'fail' AS level,
     format('peer %s', r.peer) AS subject,
     format('could not continue resync: %s', r.last_error) AS finding,
-    'Remove the cause, and it is retried. See also converge.stuck_entries.' AS hint,
+    'Correct the problem; the resync is then retried. See also converge.stuck_entries.' AS hint,
     NULL AS command
 FROM converge.stat_resync r
 WHERE r.ended_at IS NULL AND NOT r.active AND r.last_error IS NOT NULL;

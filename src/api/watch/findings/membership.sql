@@ -14,7 +14,7 @@ WHERE n.is_local AND n.state = 'joining';
 SELECT 'warn' AS level,
     format('node %s', n.node_name) AS subject,
     'node has left its group, and rejects writes' AS finding,
-    'To take part again, join with a new database and a new name.' AS hint,
+    'To rejoin, use a new database and a new name.' AS hint,
     NULL AS command
 FROM converge.nodes n
 WHERE n.is_local AND n.state = 'left';

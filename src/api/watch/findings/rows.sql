@@ -5,8 +5,8 @@ SELECT 'warn' AS level,
     format('table %s', q.relid::regclass) AS subject,
     converge.counted(q.rows, 'row is quarantined', 'rows are quarantined') AS finding,
     CASE WHEN u.commands IS NOT NULL THEN 'This merges each duplicate into the visible row with '
-            || 'the same unique value. If they are different things, change that value instead.'
-        ELSE 'See converge.quarantined_rows. A row returns by itself once it violates no '
+            || 'the same unique value. If the rows are unrelated, change that value instead.'
+        ELSE 'See converge.quarantined_rows. A row is restored as soon as it violates no '
             || 'constraint, and converge.discard() removes it.' END AS hint,
     u.commands AS command
 FROM (SELECT relid, count(*) AS rows FROM converge.quarantine GROUP BY relid) q,
@@ -28,7 +28,7 @@ SELECT 'warn' AS level,
     format('table %s', o."table") AS subject,
     format('rows violate foreign key "%s": their parent is not in table %s',
         o.foreign_key, o.parent) AS finding,
-    'Insert the parents again, or delete the rows that this lists.' AS hint,
+    'Insert the parent rows again, or delete the rows that this command lists.' AS hint,
     format('SELECT * FROM converge.orphans(%L);', converge.qualified(o."table")) AS command
 FROM converge.tables_with_orphans() o;
 
@@ -40,7 +40,7 @@ SELECT 'fail' AS level,
         q.seq, q.origin, q.operation,
         CASE WHEN pg_has_role('pg_read_all_stats', 'USAGE') THEN concat_ws(': ', q.key, q.error)
             ELSE '<insufficient privilege>' END) AS finding,
-    'Remove the cause first: see converge.quarantined_changes. They are also retried '
+    'Correct the problem first; see converge.quarantined_changes. They are also retried '
         || 'automatically.' AS hint,
     'SELECT converge.retry_quarantined();' AS command
 FROM (SELECT min(id) AS id, count(*) AS changes FROM converge.quarantined_changes

@@ -4,7 +4,7 @@
 SELECT 'fail' AS level,
     'setting converge.exchange' AS subject,
     'replication is turned off for all databases of this server' AS finding,
-    'Unless this server is a copy for experiments, set it to on and reload.' AS hint,
+    'Unless this server is a test copy, set it to on and reload.' AS hint,
     NULL AS command
 WHERE current_setting('converge.exchange', true) = 'off';
 
@@ -12,7 +12,7 @@ WHERE current_setting('converge.exchange', true) = 'off';
 SELECT 'warn' AS level,
     'setting converge.ready' AS subject,
     'load balancers are told to send clients to other nodes' AS finding,
-    'Turn it on when the maintenance is over.' AS hint,
+    'Turn it on after the maintenance.' AS hint,
     format(CASE WHEN s.source = 'database' THEN 'ALTER DATABASE %I RESET converge.ready;'
             ELSE 'ALTER DATABASE %I SET converge.ready = on;' END,
         current_database()) AS command
@@ -22,7 +22,7 @@ WHERE s.name = 'converge.ready' AND s.setting = 'off';
 -- code: durability_off
 SELECT 'warn' AS level,
     format('setting %s', s.name) AS subject,
-    format('%s is off, so a crash of the machine can lose or corrupt data', s.name) AS finding,
+    format('%s is off, so an operating system crash can lose or corrupt data', s.name) AS finding,
     'Set it to on and reload.' AS hint,
     NULL AS command
 FROM pg_settings s
@@ -46,7 +46,7 @@ WHERE (s.setdatabase = 0 OR d.datname = current_database())
 -- code: worker_slots_exhausted
 SELECT 'warn' AS level,
     'setting max_worker_processes' AS subject,
-    format('%s of %s background worker slots are in use, so a link cannot be restarted',
+    format('%s of %s background worker slots are in use, so a receiver cannot be restarted',
         w.used, current_setting('max_worker_processes')) AS finding,
     'Increase it and restart the server.' AS hint,
     NULL AS command
@@ -64,8 +64,8 @@ SELECT 'warn' AS level,
     format('%s is "%s" on this node, but "%s" on %s %s', s.name, s.value, t.value ->> 0,
         CASE count(*) WHEN 1 THEN 'peer' ELSE 'peers' END,
         converge.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name))) AS finding,
-    CASE WHEN t.value -> 1 = 'true' THEN 'It has the default value there: set it there, too.'
-        ELSE 'This takes over the value of the peer. All nodes should have the same.' END AS hint,
+    CASE WHEN t.value -> 1 = 'true' THEN 'The peer uses the default. Set it there as well.'
+        ELSE 'This adopts the value of the peer. All nodes should use the same value.' END AS hint,
     CASE WHEN t.value -> 1 = 'false' THEN format('ALTER DATABASE %I SET %s = %L;',
         current_database(), s.name, t.value ->> 0) END AS command
 FROM converge.current_facts f

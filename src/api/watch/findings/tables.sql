@@ -4,7 +4,7 @@
 SELECT 'fail' AS level,
     format('table %s', t."table") AS subject,
     'replication triggers are disabled, so local writes are not replicated' AS finding,
-    'Then converge.repair() sends the rows that were written meanwhile.' AS hint,
+    'Then call converge.repair() to send the rows that were written in the meantime.' AS hint,
     format('ALTER TABLE %s ENABLE TRIGGER %I, ENABLE TRIGGER %I, ENABLE TRIGGER %I;',
         converge.qualified(t."table"),
         '~~converge_stamp', '!converge_capture', '~~converge_truncate') AS command
@@ -42,7 +42,7 @@ SELECT 'fail' AS level,
     format('peer %s', f.node_name) AS subject,
     format('peer replicates %s, but this node does not',
         converge.some_of(array_agg(t.name ORDER BY t.name))) AS finding,
-    'Create what is missing and call converge.replicate(); a table that has other rows here must '
+    'Create what is missing and call converge.replicate(); a table that has different rows must '
         || 'be emptied first. Until then, a write to such a table stops replication.' AS hint,
     string_agg(format('SELECT converge.replicate(%L%s);', l.name,
             (SELECT string_agg(format(', %I => %L', o.key, o.value), '' ORDER BY o.key)
@@ -63,7 +63,7 @@ SELECT CASE WHEN l.relnamespace IN (SELECT s.schema FROM converge.replicated_sch
     format('%s not replicated: %s', converge.counted(count(*), 'table is', 'tables are'),
         converge.some_of(array_agg(l.name ORDER BY l.name))) AS finding,
     concat(CASE WHEN NOT bool_and(l.can_be_replicated)
-            THEN 'Some cannot be: see converge.advise(). ' END,
+            THEN 'Some cannot be replicated; see converge.advise(). ' END,
         'Replicate them on every node, or list them under "exclude" of '
             || 'converge.replicate_schema() with future => true.') AS hint,
     string_agg(format('SELECT converge.replicate(%L);', l.name), ' ' ORDER BY l.name)
@@ -78,7 +78,7 @@ SELECT 'warn' AS level,
     format('schema %s', n.oid::regnamespace) AS subject,
     format('new tables are replicated on peer "%s", but not on this node', min(f.node_name))
         AS finding,
-    'Add parameter "exclude" if tables of the schema are to stay local.' AS hint,
+    'Add parameter "exclude" if some tables of the schema should stay local.' AS hint,
     CASE WHEN NOT EXISTS (SELECT FROM converge.local_tables l
             WHERE l.relnamespace = n.oid AND NOT l.can_be_replicated)
         THEN format('SELECT converge.replicate_schema(%L, future => true);', n.nspname)
@@ -93,7 +93,7 @@ GROUP BY n.oid, n.nspname;
 SELECT 'warn' AS level,
     format('table %s', d.name) AS subject,
     format('definition differs on peer "%s": %s', f.node_name, d.kinds) AS finding,
-    'Compare what \d shows in psql on both nodes, and make the missing changes.' AS hint,
+    'Compare the output of \d in psql on both nodes, and apply the missing changes.' AS hint,
     NULL AS command
 FROM converge.current_facts f, converge.defined_otherwise(f.about -> 'definitions') d
 WHERE f.settled_since
