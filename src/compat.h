@@ -23,9 +23,9 @@
 #include "postgres.h"
 
 #if PG_VERSION_NUM < 150000
-#error "pg_converge needs PostgreSQL 15 or later"
+#error "pg_converge requires PostgreSQL 15 or later"
 #elif PG_VERSION_NUM >= 200000
-#error "pg_converge does not know this version of PostgreSQL; 19 is the latest"
+#error "pg_converge does not support PostgreSQL versions after 19"
 #endif
 
 #include "access/amapi.h"

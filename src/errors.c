@@ -76,7 +76,7 @@ cvg_end_peer_session(void)
 {
 	ereport(FATAL,
 			(errcode(ERRCODE_ADMIN_SHUTDOWN),
-			 errmsg("terminating connection of a peer because a command needs the database alone")));
+			 errmsg("terminating peer connection because a command requires exclusive access to the database")));
 }
 
 void
@@ -92,5 +92,5 @@ cvg_report_damaged_state(void)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_DATA_CORRUPTED),
-			 errmsg("metadata of the row is damaged")));
+			 errmsg("row metadata is damaged")));
 }

@@ -97,7 +97,7 @@ check_peer(const CvgPeerSpec *peer)
 	if (strlen(peer->name) > CVG_MAX_NODE_NAME)
 	{
 		GUC_check_errmsg("peer name in converge.peers is too long");
-		GUC_check_errdetail("A node name has at most %d bytes.", CVG_MAX_NODE_NAME);
+		GUC_check_errdetail("A node name can be at most %d bytes long.", CVG_MAX_NODE_NAME);
 		return false;
 	}
 	switch (cvg_conninfo_check(peer->conninfo))
@@ -106,14 +106,14 @@ check_peer(const CvgPeerSpec *peer)
 			return true;
 		case CVG_CONNINFO_PASSWORD:
 			GUC_check_errmsg("converge.peers must not contain a password");
-			GUC_check_errdetail("The connection string of peer \"%s\" has one, and every user can read this setting.",
+			GUC_check_errdetail("The connection string of peer \"%s\" contains a password, and every user can read this setting.",
 								peer->name);
 			GUC_check_errhint("Use a password file (passfile), a connection service file (service), "
 							  "or a client certificate (sslcert, sslkey).");
 			return false;
 		case CVG_CONNINFO_BAD_INBOUND:
 			GUC_check_errmsg("invalid inbound peer in converge.peers");
-			GUC_check_errdetail("The entry of peer \"%s\" must name a role, and nothing else.", peer->name);
+			GUC_check_errdetail("The entry for peer \"%s\" must specify a role and nothing else.", peer->name);
 			GUC_check_errhint("Write %s=inbound user=ROLE, with the role that this peer connects as.", peer->name);
 			return false;
 		case CVG_CONNINFO_INVALID:
@@ -158,8 +158,8 @@ cvg_peer_conninfo(const char *name, bool missing_ok)
 	if (conninfo == NULL && !missing_ok)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("there is no peer \"%s\"", name),
-				 errhint("The names are those in converge.peers; see converge.stat_peers.")));
+				 errmsg("peer \"%s\" is not in converge.peers", name),
+				 errhint("See converge.stat_peers for the configured peers.")));
 	return conninfo;
 }
 
@@ -181,7 +181,7 @@ check_peers(char **newval, void **extra, GucSource source)
 	{
 		GUC_check_errmsg("invalid list in converge.peers");
 		GUC_check_errdetail("At byte %zu: %s.", err.offset + 1, lookalike);
-		GUC_check_errhint("It looks like an ordinary character and is none, as in text copied from a page; type it anew.");
+		GUC_check_errhint("This character resembles an ordinary one and often comes from copied text. Type the value again.");
 		return false;
 	}
 	if (cvg_peers_parse(*newval, &peers, &npeers, &err) != CVG_OK)
@@ -194,7 +194,7 @@ check_peers(char **newval, void **extra, GucSource source)
 	if (npeers > CVG_MAX_PEERS)
 	{
 		GUC_check_errmsg("too many peers in converge.peers");
-		GUC_check_errdetail("There are %d, and at most %d can be.", npeers, CVG_MAX_PEERS);
+		GUC_check_errdetail("The list has %d peers, but the maximum is %d.", npeers, CVG_MAX_PEERS);
 		ok = false;
 	}
 	for (int i = 0; i < npeers && ok; i++)
@@ -212,7 +212,7 @@ check_channels(char **newval, void **extra, GucSource source)
 	bool		ok = SplitIdentifierString(names, ',', &list);
 
 	if (!ok)
-		GUC_check_errdetail("It is a list of names, separated by commas.");
+		GUC_check_errdetail("The value must be a comma-separated list of names.");
 	list_free(list);
 	pfree(names);
 	return ok;
@@ -290,7 +290,8 @@ check_guarantees(char **newval, void **extra, GucSource source)
 
 	if (read_guarantees(*newval, &unknown, &len) >= 0)
 		return true;
-	GUC_check_errdetail("\"%.*s\" is none of read_your_writes, monotonic_reads, monotonic_writes, writes_follow_reads and causal.",
+	GUC_check_errdetail("Unrecognized guarantee \"%.*s\". Available values: read_your_writes, "
+						"monotonic_reads, monotonic_writes, writes_follow_reads, causal.",
 						len, unknown);
 	return false;
 }
@@ -316,7 +317,7 @@ check_topology(char **newval, void **extra, GucSource source)
 	GUC_check_errmsg("invalid list in converge.topology");
 	GUC_check_errdetail("At byte %zu: %s.", err.offset + 1,
 						what != NULL ? what : cvg_status_message(err.status));
-	GUC_check_errhint("The form is node=datacenter, node=datacenter:rack, ...");
+	GUC_check_errhint("Specify a comma-separated list of node=datacenter or node=datacenter:rack.");
 	return false;
 }
 
@@ -345,37 +346,37 @@ static const struct
 }			integers[] =
 {
 	{"converge.apply_batch_rows", &cvg_apply_batch_rows, 1, 1000000, 0,
-		"Rows after which several remote transactions are committed together."},
+		"Sets the number of rows after which a batch of remote transactions is committed."},
 	{"converge.apply_rate_limit", &cvg_apply_rate_limit, 0, INT_MAX, 0,
-		"Rows per second that are applied from one peer at most.",
+		"Sets the maximum number of rows per second to apply from one peer.",
 		"0 means no limit."},
 	{"converge.compare_interval", &cvg_compare_interval_s, 0, INT_MAX, GUC_UNIT_S,
-		"How often each table is compared with that of a peer.",
-		"0 means never."},
+		"Sets the time between comparisons of each table with a peer.",
+		"0 disables automatic comparisons."},
 	{"converge.conflict_limit", &cvg_conflict_limit, 0, INT_MAX, 0,
-		"Rows that the log of conflicts keeps at most."},
+		"Sets the maximum number of rows in the conflict log."},
 	{"converge.conflict_retention", &cvg_conflict_retention_s, 0, INT_MAX, GUC_UNIT_S,
-		"How long a conflict stays in the log of conflicts."},
+		"Sets the time for which conflicts are kept in the conflict log."},
 	{"converge.connect_timeout", &cvg_connect_timeout_s, 1, 3600, GUC_UNIT_S,
-		"How long connecting to a peer may take."},
+		"Sets the maximum time to wait for a connection to a peer."},
 	{"converge.heartbeat_interval", &cvg_heartbeat_interval_ms, 10, 3600000, GUC_UNIT_MS,
-		"How long a peer with nothing new waits before it answers.",
-		"Bounds how stale an idle node's view of the others can be."},
+		"Sets the time after which an idle peer sends a heartbeat.",
+		"This limits how stale an idle node's view of the other nodes can be."},
 	{"converge.log_segment_size", &cvg_log_segment_size_mb, 1, 1024 * 1024, GUC_UNIT_MB,
-		"Size at which the change log goes on in its next segment."},
+		"Sets the size at which the change log switches to its next segment."},
 	{"converge.max_hint_age", &cvg_max_hint_age_s, 1, INT_MAX, GUC_UNIT_S,
-		"How long changes are kept for a node that does not fetch them."},
+		"Sets the maximum time for which changes are retained for a node that has not fetched them."},
 	{"converge.max_log_size", &cvg_max_log_size_mb, 8, INT_MAX, GUC_UNIT_MB,
-		"Size of the change log above which changes are dropped that a node has not fetched."},
+		"Sets the maximum size of the change log retained for nodes that have not fetched it."},
 	{"converge.max_retry_interval", &cvg_max_retry_interval_ms, 10, 3600000, GUC_UNIT_MS,
-		"Longest pause between attempts to reach a peer."},
+		"Sets the maximum time between attempts to connect to a peer."},
 	{"converge.pull_size", &cvg_pull_size_kb, 16, MAX_PULL_SIZE_KB, GUC_UNIT_KB,
-		"How much to ask of a peer at a time."},
+		"Sets the amount of data to request from a peer at a time."},
 	{"converge.repair_rate", &cvg_repair_rate, 1, 1000000, 0,
-		"Rows per second that are repaired at most."},
+		"Sets the maximum number of rows to repair per second."},
 	{"converge.tombstone_retention", &cvg_tombstone_retention_s, -1, INT_MAX, GUC_UNIT_S,
-		"How long a deleted row is remembered at least.",
-		"It is forgotten when it is older and no concurrent write can still reach it. -1 remembers it for ever."},
+		"Sets the minimum time for which the tombstone of a deleted row is kept.",
+		"An older tombstone is removed when no concurrent write can still affect it. -1 keeps tombstones forever."},
 };
 
 static const struct
@@ -388,27 +389,29 @@ static const struct
 }			booleans[] =
 {
 	{"converge.auto_repair", &cvg_auto_repair, PGC_SUSET,
-		"Repairs rows that a comparison finds to be lost on a node.",
-		"Only where clocks prove it; the rest waits in converge.differences."},
+		"Automatically repairs rows that a comparison finds to be lost on a node.",
+		"Only differences that row clocks can decide are repaired. The others are listed in "
+		"converge.differences."},
 	{"converge.auto_resync", &cvg_auto_resync, PGC_SUSET,
-		"Merges the rows of a peer when no log has the changes that this node lacks.",
+		"Automatically resyncs with a peer when no change log has the changes that this node "
+		"is missing.",
 		"If this is off, the node waits for converge.resync() or converge.join()."},
 	{"converge.compression", &cvg_compression, PGC_SUSET,
 		"Asks peers to compress the changes that they send."},
 	{"converge.exchange", &cvg_exchange, PGC_SIGHUP,
-		"Exchanges changes with other nodes.",
-		"Off: every database of this server goes on by itself, as a copy to test something should."},
+		"Enables the exchange of changes with other nodes.",
+		"If this is off, no database of this server replicates, which is useful for a test copy."},
 	{"converge.log_conflicts", &cvg_log_conflicts, PGC_SUSET,
 		"Records conflicts in converge.conflicts."},
 	{"converge.mark_origins", &cvg_mark_origins, PGC_SUSET,
-		"Gives transactions of other nodes a replication origin with the name of the node.",
-		"For those who decode the WAL of this node."},
+		"Marks applied transactions with a replication origin named after their node.",
+		"This is useful for logical decoding on this node."},
 	{"converge.ready", &cvg_ready, PGC_SUSET,
-		"Whether converge.ready() may tell load balancers to use this node.",
-		"Off: before maintenance. Everything else goes on."},
+		"Allows converge.ready() to report this node as ready to load balancers.",
+		"Turn this off before maintenance. Replication is not affected."},
 	{"converge.replicate_ddl", &cvg_replicate_ddl, PGC_SUSET,
-		"Sends definitions of tables, indexes, types and sequences to the other nodes.",
-		"They are run where converge.accept_ddl is \"all\"."},
+		"Replicates DDL for tables, indexes, types, and sequences to the other nodes.",
+		"The commands run on nodes where converge.accept_ddl is \"all\"."},
 };
 
 /* A real setting, because an integer one ends at 24 days, and a clock may have been years ahead. */
@@ -450,80 +453,90 @@ cvg_guc_init(void)
 		DefineCustomBoolVariable(booleans[i].name, booleans[i].what, booleans[i].more, booleans[i].var, *booleans[i].var,
 								 booleans[i].context, 0, NULL, NULL, NULL);
 	DefineCustomRealVariable("converge.max_clock_skew",
-							 "Changes stamped further in the future than this wait until they no longer are.",
+							 "Sets how far in the future the timestamp of a change can be before its apply is delayed.",
 							 NULL, &max_clock_skew, max_clock_skew, 1, MAX_CLOCK_SKEW_MS, PGC_SUSET, GUC_UNIT_MS,
 							 NULL, assign_max_clock_skew, NULL);
 	DefineCustomEnumVariable("converge.accept_ddl",
-							 "Which commands of other nodes are run here.",
-							 "\"tables\": ALTER TABLE, CREATE INDEX, DROP INDEX on replicated tables, as their owner; \"all\": any, as the role that issued it. Never as a superuser.",
+							 "Sets which replicated DDL commands this node runs.",
+							 "\"tables\" runs ALTER TABLE, CREATE INDEX, and DROP INDEX on replicated tables as their owner. \"all\" runs any command as the role that issued it. Commands never run as a superuser.",
 							 &cvg_accept_ddl, CVG_ACCEPT_OFF, accept, PGC_SUSET, 0, NULL, NULL, NULL);
 	DefineCustomStringVariable("converge.accept_peers",
-							   "Hosts that other nodes may add to converge.peers of this node.",
-							   "A list of host names, domains such as \".example.com\", networks, \"caller\" and \"all\". Empty: none.",
+							   "Sets the hosts that other nodes can add to converge.peers of this node.",
+							   "This is a list of host names, domains such as \".example.com\", "
+							   "networks, \"caller\", and \"all\". An empty string allows none.",
 							   &cvg_accept_peers, "", PGC_SUSET, GUC_LIST_INPUT, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.consistency_timeout",
-							"How long a COMMIT or a statement waits for other nodes.",
-							"Then the COMMIT gives a warning, and the statement fails.",
+							"Sets the maximum time that a commit or a statement waits for "
+							"other nodes.",
+							"On timeout, a commit reports a warning and a statement fails.",
 							&cvg_consistency_timeout_ms, 1000, 1, 3600000, PGC_USERSET,
 							GUC_UNIT_MS, NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.default_state",
-							 "Where converge.replicate() keeps the states of a table's rows.",
-							 "\"column\": in a column of the table; \"outside\": in converge.states, and the table stays as it is.",
+							 "Sets where converge.replicate() stores row states by default.",
+							 "\"column\" adds a column to the table. \"outside\" uses converge.states and adds no column.",
 							 &cvg_default_state, CVG_STATES_IN_COLUMN, places, PGC_USERSET, 0, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.max_lag",
-							"Slows commits down while a reachable node lags by more than this.",
-							"0 turns lag control off.",
+							"Sets the replication lag of a reachable node above which commits are delayed.",
+							"0 disables lag control.",
 							&cvg_max_lag_ms, 0, 0, INT_MAX, PGC_USERSET,
 							GUC_UNIT_MS, NULL, NULL, NULL);
 	DefineCustomIntVariable("converge.max_staleness",
-							"How old what a statement sees of any other node may be.",
-							"-1 means any age.",
+							"Sets the maximum replication lag that a statement accepts from "
+							"any other node.",
+							"-1 means no limit.",
 							&cvg_max_staleness_ms, -1, -1, INT_MAX, PGC_USERSET,
 							GUC_UNIT_MS, NULL, NULL, NULL);
 	DefineCustomStringVariable("converge.node_database",
-							   "Set by the node: which database has the node name.",
-							   "A copy made with pg_dump --create, which has it too, does not take part under that name.",
+							   "Identifies the database that owns the node name.",
+							   "This is set automatically. It keeps a copy made with pg_dump "
+							   "--create from replicating under the same name.",
 							   &cvg_node_database, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, NULL, NULL, NULL);
 	DefineCustomStringVariable("converge.node_name",
-							   "Name of this database among its peers.",
-							   "Empty: this database does not take part.",
+							   "Sets the name of this database in its replication group.",
+							   "An empty string disables replication for this database.",
 							   &cvg_node_name, "", PGC_SUSET, 0, check_node_name, NULL, NULL);
 	DefineCustomStringVariable("converge.notify_channels",
-							   "Channels on which NOTIFY is heard on all nodes.",
-							   "It comes after what its transaction has written.",
+							   "Sets the channels whose notifications are delivered on all nodes.",
+							   "A notification is delivered after the changes of its "
+							   "transaction are applied.",
 							   &cvg_notify_channels, "", PGC_SUSET, GUC_LIST_INPUT, check_channels, NULL, NULL);
 	DefineCustomStringVariable("converge.peers",
-							   "The other nodes: name=conninfo, name=conninfo, ...",
+							   "Sets the nodes to replicate from, as a comma-separated list of "
+							   "name=conninfo.",
 							   "An entry with this node's own name is ignored, so that one list can serve all nodes.",
 							   &peers_text, "", PGC_SUSET,
 							   GUC_SUPERUSER_ONLY | GUC_NOT_IN_SAMPLE, check_peers, NULL, NULL);
 	DefineCustomEnumVariable("converge.read_consistency",
-							 "Of how many nodes a statement sees all that they had when it began.",
+							 "Sets the number of nodes whose committed changes a statement must see.",
 							 NULL,
 							 &cvg_read_level, CVG_LEVEL_ONE, read_levels, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
 	DefineCustomRealVariable("converge.read_repair_chance",
-							 "How many of the rows that store_get() reads are compared with those of another node.",
-							 "From 0 to 1. It is done afterwards, and nobody waits for it.",
+							 "Sets the fraction of rows read by store_get() that are compared with another node.",
+							 "Use a value between 0.0 (never) and 1.0 (always). The comparison "
+							 "runs in the background.",
 							 &cvg_read_repair_chance, 0.1, 0, 1, PGC_USERSET, 0, NULL, NULL, NULL);
 	DefineCustomStringVariable("converge.session_guarantees",
-							   "What a session can rely on when it goes from node to node.",
-							   "A list of read_your_writes, monotonic_reads, monotonic_writes and writes_follow_reads; \"causal\" is all of them.",
+							   "Sets the consistency guarantees of a session that moves between nodes.",
+							   "This is a list of read_your_writes, monotonic_reads, monotonic_writes, and writes_follow_reads. \"causal\" selects all of them.",
 							   &guarantees_text, "", PGC_USERSET, GUC_LIST_INPUT,
 							   check_guarantees, assign_guarantees, NULL);
 	DefineCustomEnumVariable("converge.staleness_action",
-							 "What a statement does that would see older data than converge.max_staleness.",
+							 "Sets the action to take when replication lag exceeds converge.max_staleness.",
 							 NULL,
 							 &cvg_staleness_action, CVG_STALENESS_WAIT, actions, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
 	DefineCustomStringVariable("converge.topology",
-							   "Where nodes are: node=datacenter:rack, node=datacenter, ...",
-							   "One list for all nodes. Those that it does not name are in one datacenter together.",
+							   "Sets the locations of the nodes, as a list of node=datacenter "
+							   "or node=datacenter:rack.",
+							   "Use the same list on all nodes. Nodes that are not listed share one datacenter.",
 							   &topology_text, "", PGC_SUSET, GUC_LIST_INPUT,
 							   check_topology, assign_topology, NULL);
 	DefineCustomEnumVariable("converge.write_consistency",
-							 "How many nodes have a transaction when its COMMIT returns.",
-							 "Applied and flushed. \"any\" and \"one\": this node.",
+							 "Sets the number of nodes that must confirm a transaction before "
+							 "its commit returns.",
+							 "A node confirms a transaction when it is applied and flushed. "
+							 "\"any\" and \"one\" wait only for this node.",
 							 &cvg_write_level, CVG_LEVEL_ONE, write_levels, PGC_USERSET, 0,
 							 NULL, NULL, NULL);
 	MarkGUCPrefixReserved("converge");

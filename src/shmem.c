@@ -239,8 +239,8 @@ cvg_db_acquire(Oid dboid)
 	if (result == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("too many databases of this server use pg_converge"),
-				 errdetail("At most %d databases can.", CVG_MAX_DATABASES)));
+				 errmsg("too many databases on this server use pg_converge"),
+				 errdetail("The maximum is %d databases.", CVG_MAX_DATABASES)));
 	return result;
 }
 

@@ -126,7 +126,7 @@ apply_singly(CvgApply *ap)
 		CvgReader	reader = cvg_reader(bulk.changes[i]);
 
 		if (cvg_change_decode(&reader, ap->descs, ap->body.ndescriptors, &again, NULL) != CVG_OK)
-			elog(ERROR, "change that was decoded before cannot be decoded");
+			elog(ERROR, "could not decode a change that was decoded before");
 		cvg_apply_change(ap, bulk.map, &again);
 	}
 }

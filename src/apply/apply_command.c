@@ -116,7 +116,7 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	if (ap->counts.entries > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("a command of another node is run in a transaction of its own")));
+				 errmsg("replicated command must run in a transaction of its own")));
 	cvg_bulk_close(ap);
 	id = MemoryContextStrdup(ap->xact_mcxt, cvg_slice_string(change->keys[0].bytes));
 	cvg_apply_change(ap, map, change);

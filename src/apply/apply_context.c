@@ -123,9 +123,10 @@ cvg_firing_note(Relation rel, const Trigger *trigger)
 	old = MemoryContextSwitchTo(ap->isolated ? ap->xact_mcxt : TopTransactionContext);
 	one = palloc(sizeof(Firing));
 	one->function = get_func_name(trigger->tgfoid);
-	one->explanation = psprintf("Trigger \"%s\" fires for changes of other nodes, "
-								"where its function finds only what it names with a schema: "
-								"use ALTER FUNCTION %s SET search_path = %s.",
+	one->explanation = psprintf("Trigger \"%s\" fires for replicated changes, "
+								"which are applied with a restricted search path. "
+								"Schema-qualify the names in its function, "
+								"or run ALTER FUNCTION %s SET search_path = %s.",
 								trigger->tgname, format_procedure_qualified(trigger->tgfoid),
 								quote_identifier(get_namespace_name(RelationGetNamespace(rel))));
 	firing = lappend(firing, one);
@@ -164,11 +165,11 @@ cvg_apply_error_context(void *arg)
 	if (cvg_command_failure() != NULL &&
 		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_COLUMN ||
 		 code == ERRCODE_INVALID_OBJECT_DEFINITION))
-		errdetail("A command that came before it has failed here: %s", cvg_command_failure());
+		errdetail("An earlier replicated command failed on this node: %s", cvg_command_failure());
 	if (context_triggers && code == ERRCODE_INSUFFICIENT_PRIVILEGE)
 		errhint("A deferred trigger that fires for replicated changes (ENABLE ALWAYS or REPLICA) "
-				"cannot be run with the rights of the table's owner. "
-				"Make it not deferrable, or let it fire for local changes only.");
+				"cannot run with the privileges of the table owner. "
+				"Make it not deferrable, or enable it for local changes only.");
 	if (ap->owner_of != NULL && firing != NIL &&
 		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_FUNCTION ||
 		 code == ERRCODE_UNDEFINED_OBJECT))
@@ -176,7 +177,7 @@ cvg_apply_error_context(void *arg)
 	if (ap->joining)
 	{
 		if (desc != NULL)
-			errcontext("taking over the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema),
+			errcontext("copying the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema),
 					   CVG_SLICE_ARGS(desc->table));
 	}
 	else if (context_triggers && !(ap->at_change && context_change != NULL))

@@ -71,7 +71,7 @@ give_way(void)
 		(apply.counts.rows <= CHEAP_ROWS || cvg_apply_is_awaited()))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("changes of a peer gave way to a local transaction")));
+				 errmsg("canceling apply due to conflict with a local transaction")));
 }
 
 void
@@ -183,8 +183,9 @@ check_stamps(CvgApply *ap)
 	if (stamp > ap->latest)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("row in a peer's entry is stamped in the future"),
-				 errdetail("Its stamp is %s, further ahead than converge.max_clock_skew allows.",
+				 errmsg("row received from peer has a timestamp in the future"),
+				 errdetail("Its timestamp is %s, which is further ahead than "
+						   "converge.max_clock_skew allows.",
 						   timestamptz_to_str(stamp))));
 }
 
@@ -305,10 +306,10 @@ static void
 finish_entry(CvgApply *ap)
 {
 	if (ap->changes_done != ap->body.nchanges || ap->rest.len > 0)
-		protocol_error("a peer's entry has " UINT64_FORMAT " changes instead of " UINT64_FORMAT,
+		protocol_error("peer's entry has " UINT64_FORMAT " changes instead of " UINT64_FORMAT,
 					   ap->changes_done, ap->body.nchanges);
 	if (ap->parts_seal != ap->body.parts_seal)
-		protocol_error("the parts of a peer's entry are those of another one");
+		protocol_error("parts of a peer's entry belong to a different entry");
 	cvg_reached_entry(&ap->origin->reached, &ap->header, &ap->body,
 					  cvg_slice_cstring(ap->db->replica_id));
 	ap->counts.entries++;
@@ -383,7 +384,7 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 			return;
 	}
 	if (apply_changes(ap, ap->body.changes) != ap->body.changes.len)
-		protocol_error("a peer's entry ends in the middle of a change");
+		protocol_error("peer's entry ends in the middle of a change");
 	finish_entry(ap);
 }
 
@@ -435,7 +436,7 @@ cvg_apply_part(int part, CvgSlice bytes)
 
 	begin_context(&callback);
 	if (!ap->incomplete || part != ap->parts_done + 1)
-		protocol_error("part %d of a peer's entry came out of order", part);
+		protocol_error("part %d of a peer's entry arrived out of order", part);
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_log_only(&ap->header, part, bytes);
 	if (cvg_unseal(&bytes, &ap->parts_seal, &err) != CVG_OK)
@@ -487,7 +488,7 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	look_up_descriptors(ap);
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
-		protocol_error("a peer's rows end in the middle of one");
+		protocol_error("data from peer ends in the middle of a row");
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	return ap->counts.rows;

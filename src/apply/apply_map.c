@@ -36,15 +36,15 @@ raise_not_replicated(const CvgDescriptor *theirs)
 	if (OidIsValid(cvg_replicated_oid(theirs->schema, theirs->table)))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
-				 errmsg("table \"%.*s.%.*s\" is another one at the origin",
+				 errmsg("table \"%.*s.%.*s\" is a different table on the origin node",
 						CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
-				 errdetail("There or here it got its name while another one that had been called so was kept under a new name."),
+				 errdetail("On one of the nodes, the table of this name was renamed and another table took its name."),
 				 errhint("Run the same commands on this node, and call converge.replicate() on both tables.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_UNDEFINED_TABLE),
-			 errmsg("table \"%.*s.%.*s\" is not replicated here",
+			 errmsg("table \"%.*s.%.*s\" is not replicated on this node",
 					CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
-			 errhint("Create the table if it does not exist, and call converge.replicate() on it. If it is not meant to be replicated, call converge.unreplicate() where it is.")));
+			 errhint("Create the table if it does not exist, and call converge.replicate() on it. If it should not be replicated, call converge.unreplicate() on the nodes that replicate it.")));
 }
 
 pg_noinline static void
@@ -67,7 +67,7 @@ check_key(const CvgDescriptor *ours, const CvgDescriptor *theirs, const CvgTrans
 		same = translation != NULL ? translation->to[theirs->keycols[i]] == ours->keycols[i] :
 			cvg_slice_eq(ours->columns[ours->keycols[i]].name, theirs->columns[theirs->keycols[i]].name);
 	if (!same)
-		raise_setting_differs(theirs, "the key",
+		raise_setting_differs(theirs, "key",
 							  "Give both tables the same primary key columns in the same order, or name the same key index in converge.replicate().");
 }
 
@@ -77,11 +77,11 @@ check_options(const CvgDescriptor *ours, const CvgDescriptor *theirs)
 	const char *hint = "Call converge.unreplicate() and converge.replicate() with the same options on all nodes.";
 
 	if (ours->on_delete != theirs->on_delete)
-		raise_setting_differs(theirs, "the option on_delete", hint);
+		raise_setting_differs(theirs, "option on_delete", hint);
 	if (ours->granularity != theirs->granularity)
-		raise_setting_differs(theirs, "the option granularity", hint);
+		raise_setting_differs(theirs, "option granularity", hint);
 	if ((ours->flags ^ theirs->flags) & CVG_DESC_KEYLESS)
-		raise_setting_differs(theirs, "the key", hint);
+		raise_setting_differs(theirs, "key", hint);
 }
 
 /*
@@ -94,9 +94,9 @@ check_strategies(CvgRel *rel, const CvgDescriptor *theirs)
 	if (cvg_strategies_differ(theirs, rel))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("strategies of table \"%.*s.%.*s\" were set while it was not replicated here",
+				 errmsg("merge strategies of table \"%.*s.%.*s\" were set while it was not replicated on this node",
 						CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table)),
-				 errdetail("They are adopted when the peer is connected to again, which happens by itself.")));
+				 errdetail("They are adopted automatically when this node reconnects to the peer.")));
 }
 
 /* Our column with the name and meaning of their column i.  If there is none: ERROR if strict, else -1. */
@@ -121,7 +121,8 @@ match_column(const CvgDescriptor *desc, const CvgDescriptor *theirs, int i, bool
 	if (!same_kind)
 		cvg_raise_column_differs(theirs, col, "kind", cvg_slice_cstring(generated ? "plain" : "generated"),
 								 cvg_slice_cstring(generated ? "generated" : "plain"));
-	cvg_raise_column_differs(theirs, col, "column group", cvg_slice_cstring("another"), cvg_slice_cstring("another"));
+	cvg_raise_column_differs(theirs, col, "column group", cvg_slice_cstring("defined one way"),
+							 cvg_slice_cstring("another way"));
 }
 
 static CvgMap *

@@ -214,7 +214,7 @@ lock_origin(CvgSlice replica_id, bool wait, void *arg)
 		return false;
 	ap->locked = true;
 	if (ap->norigins >= CVG_MAX_ORIGINS)
-		elog(ERROR, "more origins in one transaction than there are");
+		elog(ERROR, "too many origins in one transaction");
 	name = MemoryContextAlloc(ap->xact_mcxt, replica_id.len);
 	memcpy(name, replica_id.data, replica_id.len);
 	origin = &ap->origins[ap->norigins];
@@ -353,13 +353,14 @@ cvg_progress_take_over(CvgApply *ap, CvgSlice replica_id, const CvgReached *reac
 	if (!lock_origin(replica_id, !ap->locked, ap))
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
-				 errmsg("entries of replica id \"%.*s\" are being applied at the same time",
+				 errmsg("entries of replica id \"%.*s\" are being applied concurrently",
 						CVG_SLICE_ARGS(replica_id))));
 	if (origin->reached.seq > reached->seq)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("the peer does not have all entries that this node has"),
-				 errdetail("Of replica id \"%.*s\" it has those up to " INT64_FORMAT ", and this node up to " INT64_FORMAT ".",
+				 errmsg("peer does not have all entries that this node has"),
+				 errdetail("For replica id \"%.*s\", the peer has entries up to "
+						   INT64_FORMAT ", and this node has entries up to " INT64_FORMAT ".",
 						   CVG_SLICE_ARGS(replica_id),
 						   reached->seq, origin->reached.seq)));
 	origin->reached = *reached;
@@ -379,7 +380,7 @@ cvg_progress_write(CvgApply *ap)
 	if (!cvg_db_is_current(ap->db))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("extension \"pg_converge\" was created anew meanwhile")));
+				 errmsg("extension \"pg_converge\" was concurrently dropped and created again")));
 	if (ap->stable.grew)
 		cvg_node_join_stable(ap->stable.clock);
 	set_pending(ap, true);

@@ -244,9 +244,10 @@ fetch(CvgArrival *a)
 	if (last.stamp > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("row fetched from the peer is stamped in the future"),
-				 errdetail("Its writer's clock is further ahead than converge.max_clock_skew allows."),
-				 errhint("Correct the clocks; the row is asked for again.")));
+				 errmsg("row fetched from peer has a timestamp in the future"),
+				 errdetail("The clock of the node that wrote it is further ahead than "
+						   "converge.max_clock_skew allows."),
+				 errhint("Correct the system clocks. The row will be fetched again.")));
 	cvg_check_stable(answer.stable, cvg_latest_stamp());
 	cvg_stamp_observe(ap->db, last.stamp);
 

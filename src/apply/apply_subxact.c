@@ -39,7 +39,7 @@ cvg_report_base_quarantined(void)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_BASE_QUARANTINED),
-			 errmsg("change depends on an earlier change of the row, which is quarantined")));
+			 errmsg("change depends on an earlier change to the row that is quarantined")));
 }
 
 /* Does the table have quarantined changes?  The answer is kept for the transaction. */

@@ -48,14 +48,14 @@ cvg_values_of_image(CvgApply *ap, CvgStore *store, CvgSlice state, CvgSlice byte
 	if (desc == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("stored row image refers to table description %016llx, which is not known",
+				 errmsg("stored row image refers to unknown table description %016llx",
 						(unsigned long long) image->hash)));
 	for (int i = 0; i < image->ncolumns; i++)
 	{
 		if (image->cols[i] >= desc->ncolumns)
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
-					 errmsg("stored row image does not fit its table description")));
+					 errmsg("stored row image does not match its table description")));
 	}
 	in.map = cvg_map_loose(ap, desc, store, fetched);
 	if (in.map->translation != NULL)
@@ -76,7 +76,7 @@ cvg_values_add_image(RowWork *w, CvgSlice state, CvgSlice bytes, bool fetched)
 	if (w->ninputs >= MAX_INPUTS)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("row is being changed by too many transactions at once")));
+				 errmsg("could not apply a change to a row due to concurrent updates")));
 	*in = cvg_values_of_image(w->ap, w->map->store, state, bytes, fetched);
 	if (in->map == NULL)
 	{

@@ -94,12 +94,12 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 			if (!finds(lookup, keys, row, found))
 				ereport(ERROR,
 						(errcode(ERRCODE_INDEX_CORRUPTED),
-						 errmsg("rows of table \"%s\" are not found by its index \"%s\"",
+						 errmsg("could not find rows of table \"%s\" through index \"%s\"",
 								RelationGetRelationName(rel), RelationGetRelationName(index)),
-						 errdetail("Text is sorted in another way than when the index was made, "
-								   "as after an upgrade of the system."),
+						 errdetail("The sort order of text has changed since the index was built, "
+								   "for example due to an operating system upgrade."),
 						 errhint("Use REINDEX DATABASE, or REINDEX TABLE for each table with an "
-								 "index on text. Changes of other nodes wait for it.")));
+								 "index on text. Apply is blocked until then.")));
 		}
 		table_endscan(scan);
 	}

@@ -107,7 +107,7 @@ open_key_index(CvgTarget *target)
 	if (index == NULL || !index->rd_index->indisvalid)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("replicated table \"%s\" has lost the index of its key",
+				 errmsg("key index of replicated table \"%s\" is missing",
 						RelationGetRelationName(target->rel)),
 				 errhint("Call converge.unreplicate() and converge.replicate() on the table.")));
 
@@ -145,7 +145,7 @@ open_target(CvgStore *store, Relation rel)
 	if (rel->rd_rel->relkind != RELKIND_RELATION)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("cannot apply changes to \"%s\": it is not a table",
+				 errmsg("cannot apply changes to \"%s\" because it is not a table",
 						RelationGetRelationName(rel))));
 	target = make_target(store, rel);
 	target->info = cvg_rel(rel);

@@ -165,7 +165,7 @@ take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 													GetActiveSnapshot());
 
 		if (result != TM_Ok)
-			elog(ERROR, "unexpected result %d of taking back a row", (int) result);
+			elog(ERROR, "unexpected result %d while removing a speculatively written row", (int) result);
 	}
 	CommandCounterIncrement();
 }
@@ -224,10 +224,10 @@ write_result(CvgTarget *target, TM_Result result)
 	if (result == TM_SelfModified)
 		ereport(ERROR,
 				(errcode(ERRCODE_TRIGGERED_DATA_CHANGE_VIOLATION),
-				 errmsg("row of table \"%s\" was modified by a trigger that its replicated change fired",
+				 errmsg("row of table \"%s\" was modified by a trigger fired by its replicated change",
 						RelationGetRelationName(target->rel))));
 	if (result != TM_Ok && result != TM_Updated && result != TM_Deleted)
-		elog(ERROR, "unexpected result %d of writing a row", (int) result);
+		elog(ERROR, "unexpected result %d while writing a row", (int) result);
 	return result == TM_Ok ? CVG_WRITE_OK : CVG_WRITE_RETRY;
 }
 

@@ -102,10 +102,11 @@ cvg_raise_column_missing(const CvgDescriptor *theirs, const CvgColumn *col)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_UNDEFINED_COLUMN),
-			 errmsg("table \"%.*s.%.*s\" has no column \"%.*s\" here",
+			 errmsg("table \"%.*s.%.*s\" has no column \"%.*s\" on this node",
 					CVG_SLICE_ARGS(theirs->schema), CVG_SLICE_ARGS(theirs->table),
 					CVG_SLICE_ARGS(col->name)),
-			 errdetail("The origin has it with type %.*s.", CVG_SLICE_ARGS(col->type_name)),
+			 errdetail("On the origin node, the column has type %.*s.",
+					   CVG_SLICE_ARGS(col->type_name)),
 			 errhint("Add the column to the table on this node.")));
 }
 
@@ -119,9 +120,10 @@ cvg_raise_column_differs(const CvgDescriptor *theirs, const CvgColumn *col,
 					"origin",
 					CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema),
 					CVG_SLICE_ARGS(theirs->table)),
-			 errdetail("Its %s is %.*s here and %.*s at the origin.", what, CVG_SLICE_ARGS(here),
+			 errdetail("Its %s is %.*s on this node and %.*s on the origin node.", what,
+					   CVG_SLICE_ARGS(here),
 					   CVG_SLICE_ARGS(there)),
-			 errhint("Make the table definitions equal.")));
+			 errhint("Make the table definitions match.")));
 }
 
 pg_noinline static void
@@ -130,11 +132,12 @@ raise_ahead(const CvgDescriptor *theirs, const CvgColumn *col)
 	if (col->number > 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
-				 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" is another one at the origin",
+				 errmsg("column \"%.*s\" of table \"%.*s.%.*s\" is a different column on the "
+						"origin node",
 						CVG_SLICE_ARGS(col->name), CVG_SLICE_ARGS(theirs->schema),
 						CVG_SLICE_ARGS(theirs->table)),
-				 errdetail("It was added, or got its name or its values, "
-						   "after another one had been called so."),
+				 errdetail("It was added, renamed, or rewritten after another column had this "
+						   "name."),
 				 errhint("Run the same ALTER TABLE on this node.")));
 	cvg_raise_column_missing(theirs, col);
 }

@@ -43,7 +43,7 @@ own_state(const CvgWriter *w, TupleTableSlot *slot)
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("column \"%s\" of table \"%s\" was not set by pg_converge",
 						CVG_STATE_COLUMN, get_rel_name(w->rel->relid)),
-				 errdetail("Another BEFORE trigger changed it, or the converge trigger did not fire."),
+				 errdetail("Another BEFORE trigger changed it, or the pg_converge trigger did not fire."),
 				 errhint("BEFORE ROW triggers must sort by name before \"~~converge_stamp\".")));
 	return state;
 }
@@ -204,8 +204,8 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("cannot write to replicated table \"%s\" while it is being truncated", RelationGetRelationName(relation)),
-				 errdetail("The change would vanish on this node and stay on the others."),
-				 errhint("Name this table last in TRUNCATE, or use an AFTER TRUNCATE trigger.")));
+				 errdetail("The change would be lost on this node but kept on the others."),
+				 errhint("List this table last in TRUNCATE, or use an AFTER TRUNCATE trigger.")));
 	}
 	w.db = cvg_db();
 	if (newslot != NULL)

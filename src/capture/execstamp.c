@@ -89,7 +89,7 @@ cvg_standin_find(const void *node)
 		dlist_move_head(&standins, iter.cur);
 		return standin;
 	}
-	elog(ERROR, "node of the executor is not known");
+	elog(ERROR, "unrecognized executor node");
 	return NULL;
 }
 

@@ -101,7 +101,7 @@ explain_refusal(MemoryContext mcxt)
 		strcmp(error->constraint_name, holder_index) != 0)
 		return;
 	FlushErrorState();
-	error->hint = psprintf("It was taken on node \"%s\".", holder);
+	error->hint = psprintf("The value is already in use on node \"%s\".", holder);
 	holder[0] = '\0';
 	ReThrowError(error);
 }
@@ -315,7 +315,7 @@ check_quarantine(Relation relation, const CvgGuards *guards, const CvgGuarded *g
 				(errcode(ERRCODE_UNIQUE_VIOLATION),
 				 errmsg("duplicate key value violates unique constraint \"%s\"",
 						get_rel_name(guarded->index)),
-				 errdetail("A quarantined row has it."),
+				 errdetail("The value belongs to a quarantined row."),
 				 errhint("See converge.quarantined_rows."),
 				 errtableconstraint(relation, get_rel_name(guarded->index))));
 }

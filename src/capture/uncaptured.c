@@ -50,9 +50,9 @@ warn_once(Relation rel)
 	MemoryContextSwitchTo(old);
 	ereport(WARNING,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("changes of table \"%s\" do not reach other nodes",
+			 errmsg("changes to table \"%s\" are not replicated",
 					RelationGetRelationName(rel)),
-			 errdetail("Its converge triggers do not fire while session_replication_role is "
+			 errdetail("Its pg_converge triggers do not fire while session_replication_role is "
 					   "\"replica\".")));
 }
 
@@ -66,13 +66,13 @@ handle_write(Relation rel)
 	if (cvg_applying)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("cannot write to replicated table \"%s\" while a change of another node is "
-						"applied",
+				 errmsg("cannot write to replicated table \"%s\" while applying a change from "
+						"another node",
 						RelationGetRelationName(rel)),
-				 errdetail("What a trigger writes then would stay on this node."),
-				 errhint("Use ALTER TABLE ... ENABLE TRIGGER without ALWAYS or REPLICA: "
-						 "the trigger fires where the statement runs, "
-						 "and what it writes there travels.")));
+				 errdetail("Changes that a trigger makes during apply would not be replicated."),
+				 errhint("Use ALTER TABLE ... ENABLE TRIGGER without ALWAYS or REPLICA. "
+						 "The trigger then fires only on the origin node, "
+						 "and its changes are replicated.")));
 	if (SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		warn_once(rel);
 	else

@@ -41,7 +41,8 @@ cvg_trigger_rel(FunctionCallInfo fcinfo, const char *function)
 	rel = cvg_rel(trigdata->tg_relation);
 	if (rel == NULL && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
 		cvg_report_not_replicated(RelationGetRelationName(trigdata->tg_relation),
-								  "It comes from a dump: call converge.replicate(), "
+								  "It was restored from a dump. "
+								  "Call converge.replicate(), "
 								  "or converge.unreplicate() to make it an ordinary table.");
 	return rel;
 }

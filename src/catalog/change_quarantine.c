@@ -218,6 +218,6 @@ cvg_change_quarantine_check_empty(CvgDb *db)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot take a snapshot of node \"%s\" while it has quarantined changes",
 						db->node_name),
-				 errhint("Use another peer, or remove the causes that converge.quarantined_changes "
-						 "shows on that node.")));
+				 errhint("Use another peer, or correct the errors that "
+						 "converge.quarantined_changes shows on that node.")));
 }

@@ -92,7 +92,7 @@ cvg_conflict_log(const CvgConflict *conflict)
 uint64
 cvg_conflicts_in_words(Oid relid, const char *key, const char *equal)
 {
-	return cvg_sql(psprintf("SELECT at, pg_catalog.format(': a write of %%s (%%s) %%s met %%s here: %%s', origin,"
+	return cvg_sql(psprintf("SELECT at, pg_catalog.format(': a write from %%s (%%s) %%s conflicted with %%s on this node: %%s', origin,"
 							" conflict_type, COALESCE(remote_row::text, 'nothing'), COALESCE(local_row::text, 'no row'), decision)"
 							" FROM converge.conflict_log WHERE relid = $1 AND %s ORDER BY at, id",
 							equal != NULL ? "jsonb_hash_extended(key, 0) IN (jsonb_hash_extended($2::jsonb, 0), jsonb_hash_extended($3::jsonb, 0))"

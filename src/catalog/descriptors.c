@@ -150,6 +150,6 @@ cvg_descriptor_store(CvgSlice bytes)
 	/* cache it now, so that it is still known after a rollback */
 	entry = find_descriptor(hash);
 	if (entry == NULL)
-		elog(ERROR, "descriptor just stored is not there");
+		elog(ERROR, "could not find the table description that was just stored");
 	entry->stored_in = generation;
 }

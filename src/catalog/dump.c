@@ -84,7 +84,7 @@ check_label(const ObjectAddress *object, const char *label)
 		(cvg_extension_exists() && OidIsValid(cvg_registered_root(object->objectId))))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("security labels of pg_converge are made by dumps only"),
+				 errmsg("security labels of pg_converge can only be set by restoring a dump"),
 				 errhint("Use converge.set_strategy().")));
 }
 

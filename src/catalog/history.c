@@ -456,8 +456,8 @@ cvg_replicated_table(CvgSlice schema, CvgSlice table)
 	if (!OidIsValid(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
-				 errmsg("table \"%.*s.%.*s\" is not replicated here", CVG_SLICE_ARGS(schema),
-						CVG_SLICE_ARGS(table))));
+				 errmsg("table \"%.*s.%.*s\" is not replicated on this node",
+						CVG_SLICE_ARGS(schema), CVG_SLICE_ARGS(table))));
 	return relid;
 }
 

@@ -146,10 +146,11 @@ cvg_key_holds_check(Oid rootid)
 	if (holder != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("cannot change table \"%s\" while node \"%s\" is changing its key",
+				 errmsg("cannot modify table \"%s\" while node \"%s\" is changing its key",
 						get_rel_name(rootid), holder),
-				 errdetail("This lasts until the end of that node's migration has arrived here."),
-				 errhint("Retry the transaction. If that node is lost for good, remove it with "
-						 "converge.forget_peer().")));
+				 errdetail("The table is writable again when this node has applied the end of that "
+						   "node's migration."),
+				 errhint("Retry the transaction. If that node is permanently lost, "
+						 "remove it with converge.forget_peer().")));
 	return any;
 }

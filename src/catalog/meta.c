@@ -208,8 +208,8 @@ find_index(CvgTable table)
 	}
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s.%s\" has lost its index", CVG_SCHEMA, table_name(table)),
-			 errhint("Use REINDEX TABLE %s.%s; if the index was dropped, create it again as in a new database with the extension.",
+			 errmsg("index of table \"%s.%s\" is missing", CVG_SCHEMA, table_name(table)),
+			 errhint("Run REINDEX TABLE %s.%s. If the index was dropped, create it again as defined in a new installation of the extension.",
 					 CVG_SCHEMA, table_name(table))));
 }
 

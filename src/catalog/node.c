@@ -219,6 +219,6 @@ cvg_joining_refuse_compare(CvgDb *db)
 	if (cvg_join_state(db) != CVG_JOIN_NONE)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("a node that is joining cannot be compared with others yet"),
-				 errhint("Wait until converge.stat_join says that it has joined.")));
+				 errmsg("cannot compare this node with others while it is joining"),
+				 errhint("Wait until converge.stat_join shows that the join has finished.")));
 }

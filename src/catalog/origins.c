@@ -91,9 +91,9 @@ cvg_report_out_of_ids(void)
 	ereport(ERROR,
 			(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 			 errmsg("too many replica ids are known to this node"),
-			 errdetail("At most %d can be; each incarnation of each node is one.",
+			 errdetail("The limit is %d, and each incarnation of each node uses one.",
 					   CVG_MAX_ORIGINS),
-			 errhint("Start the nodes that are down, or set the group up anew; "
+			 errhint("Start the nodes that are down, or rebuild the group; "
 					 "see \"Replica ids\" in docs/operations.md.")));
 }
 
@@ -172,13 +172,13 @@ append_origin(CvgDb *db, CvgSlice replica_id)
 		cvg_report_out_of_ids();
 	if (n > CVG_MAX_ORIGINS / 4 * 3)
 		ereport(WARNING,
-				(errmsg("%d of %d replica ids that this node can know are in use", n,
+				(errmsg("%d of the %d available replica ids are in use", n,
 						CVG_MAX_ORIGINS),
-				 errdetail("Each restore, promotion or change of name of a node takes one; "
-						   "it takes a former one back if all others can be reached and nobody "
-						   "needs that."),
-				 errhint("See that all nodes run when one is restored or promoted; "
-						 "\"Replica ids\" in docs/operations.md has more.")));
+				 errdetail("Each restore, promotion, or rename of a node uses one. "
+						   "A node reuses a former replica id only if all other nodes are "
+						   "reachable and none of them needs it."),
+				 errhint("Make sure that all nodes are running when a node is restored or "
+						 "promoted; see \"Replica ids\" in docs/operations.md.")));
 	return id;
 }
 

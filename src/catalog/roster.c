@@ -121,7 +121,8 @@ cvg_check_takes_writes(CvgDb *db)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot write on node \"%s\" before it has joined its group",
 						cvg_node_name),
-				 errhint("Wait for converge.join_group(), or call it again if it has failed.")));
+				 errhint("Wait for converge.join_group() to finish, "
+						 "or call it again if it has failed.")));
 	if (state == CVG_NODE_WITNESS)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -172,9 +173,11 @@ cvg_check_runs_command(const char *id)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot run replicated DDL before this node has joined"),
-				 errdetail("Its schema comes from a dump, which may include the command already."),
+				 errdetail("Its schema was loaded from a dump, "
+						   "which might already include the command."),
 				 cvg_own_state() == CVG_NODE_JOINING ?
-				 errhint("Wait for converge.join_group(), or call it again if it has failed.") :
+				 errhint("Wait for converge.join_group() to finish, "
+						 "or call it again if it has failed.") :
 				 errhint("Call converge.join(). If the dump is older than all replicated DDL, "
 						 "delete the row of converge.dumped_schema instead.")));
 }

@@ -176,11 +176,12 @@ cvg_require_release(CvgDb *db, int release, const char *what)
 	if (!cvg_all_run(db, release, laggard))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("%s before all nodes run pg_converge %d.%d.%d or later", what,
+				 errmsg("%s until all nodes run pg_converge %d.%d.%d or later", what,
 						release / 1000000, release / 1000 % 1000, release % 1000),
-				 errdetail("Node \"%s\" does not, or has not been heard of.", laggard),
-				 errhint("Use ALTER EXTENSION pg_converge UPDATE there, "
-						 "or converge.forget_peer() if it has left for good.")));
+				 errdetail("Node \"%s\" runs an older release or has not been in contact.",
+						   laggard),
+				 errhint("Run ALTER EXTENSION pg_converge UPDATE on that node, "
+						 "or call converge.forget_peer() if it is permanently gone.")));
 }
 
 /* ----------------------------------------------------------------
@@ -288,7 +289,8 @@ cvg_check_peer(const char *function)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("permission denied for function %s", function),
-				 errhint("It is for peers: converge.grant_peer() lets a role connect as one.")));
+				 errhint("This function is reserved for peers. "
+						 "Use converge.grant_peer() to let a role connect as a peer.")));
 }
 
 void

@@ -115,7 +115,7 @@ check_reader(Compare *c, const CvgReader *r)
 	if (!cvg_reader_ok(r))
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("invalid digest of peer \"%s\"", c->out->peer),
+				 errmsg("invalid digest received from peer \"%s\"", c->out->peer),
 				 errdetail("Reason: %s.", cvg_status_message(r->status))));
 }
 
@@ -182,9 +182,9 @@ get_totals(Compare *c, Sums *sums)
 	if (columns != cvg_columns_hash(c->out->rel))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has other columns at peer \"%s\"",
+				 errmsg("table \"%s\" has different columns on peer \"%s\"",
 						RelationGetRelationName(c->out->rel), c->out->peer),
-				 errhint("Compare the table when its definition is the same on both.")));
+				 errhint("Compare the table after its definition is the same on both nodes.")));
 }
 
 /* Find the leaves that differ, in the groups that are "asked" or in all others. */
@@ -573,12 +573,14 @@ look_until_settled(Compare *c)
 	}
 	if (marks->n > 0)
 		ereport(NOTICE,
-				(errmsg_plural("nothing can be said yet of " INT64_FORMAT " row of table \"%s\"",
-							   "nothing can be said yet of " INT64_FORMAT " rows of table \"%s\"",
-							   (unsigned long) marks->n, marks->n,
-							   RelationGetRelationName(c->out->rel)),
-				 errdetail("Writes to them are on their way between the nodes."),
-				 errhint("Compare again later; see converge.stat_peers.")));
+				(errmsg_plural(INT64_FORMAT " row was not compared because changes are in transit",
+							   INT64_FORMAT
+							   " rows were not compared because changes are in transit",
+							   (unsigned long) marks->n, marks->n),
+				 errdetail("Writes to these rows of table \"%s\" have not been applied on both "
+						   "nodes yet.",
+						   RelationGetRelationName(c->out->rel)),
+				 errhint("Compare the table again later; see converge.stat_peers.")));
 }
 
 /* Ask the peer to log some rows again. */
@@ -619,11 +621,11 @@ cvg_open_to_compare(Oid relid)
 		cvg_report_not_replicated(RelationGetRelationName(rel),
 								  info == NULL ?
 									  "See converge.replicate()." :
-									  "It is a partition: compare the table that was replicated.");
+									  "It is a partition. Compare the partitioned table instead.");
 	if (cvg_xactlog_has(info->desc->hash))
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
-				 errmsg("cannot compare a table in a transaction that has changed it")));
+				 errmsg("cannot compare a table in a transaction that has modified it")));
 	return rel;
 }
 
@@ -637,9 +639,9 @@ compare_connected(CvgConn *conn, void *arg)
 	if (!cvg_conn_has_function(c->conn, "converge.digests(pg_catalog.bytea)", ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs an older release, which cannot compare tables",
+				 errmsg("peer \"%s\" runs an older release that does not support comparing tables",
 						c->out->peer),
-				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there.")));
+				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
 	cvg_conn_prepare(c->conn, "converge.digests", ANSWER_MS);
 	if (c->out->keys == NULL)
 		find_doubtful(c);

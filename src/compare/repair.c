@@ -182,20 +182,21 @@ settle_rest(const Call *call)
 	cvg_comparison_settle(call->c.relid, call->c.peer, psprintf("{%s}", keys.data),
 						  left + elsewhere);
 	if (left > 0)
-		ereport(NOTICE,
-				(errmsg_plural(INT64_FORMAT
-							   " row differs, and no clock says which version is right",
-							   INT64_FORMAT
-							   " rows differ, and no clock says which version is right",
-							   (unsigned long) left, left),
-				 errhint("Look at them with converge.compare(), "
-						 "and call converge.repair() with keep => 'here' or 'there'.")));
+		ereport(
+			NOTICE,
+			(errmsg_plural(INT64_FORMAT
+						   " row differs, and row clocks cannot determine which version is correct",
+						   INT64_FORMAT
+						   " rows differ, and row clocks cannot determine which version is correct",
+						   (unsigned long) left, left),
+			 errhint("Inspect them with converge.compare(), "
+					 "then call converge.repair() with keep => 'here' or 'there'.")));
 	if (elsewhere > 0)
 		ereport(NOTICE,
-				(errmsg_plural(INT64_FORMAT " row has to be written at peer \"%s\"",
-							   INT64_FORMAT " rows have to be written at peer \"%s\"",
+				(errmsg_plural(INT64_FORMAT " row must be repaired on peer \"%s\"",
+							   INT64_FORMAT " rows must be repaired on peer \"%s\"",
 							   (unsigned long) elsewhere, elsewhere, call->c.peer),
-				 errhint("Call converge.repair() there, for this node as the peer.")));
+				 errhint("Call converge.repair() on that node, with this node as the peer.")));
 }
 
 static CvgKeep
@@ -209,8 +210,8 @@ parse_keep(const char *text)
 		return CVG_KEEP_THERE;
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-			 errmsg("invalid value for \"keep\": \"%s\"", text),
-			 errhint("It is known, here or there.")));
+			 errmsg("invalid value for parameter \"keep\": \"%s\"", text),
+			 errhint("Available values: known, here, there.")));
 }
 
 CVG_FUNCTION(repair)
@@ -374,7 +375,7 @@ read_key(Relation rel, CvgRel *info, Datum json)
 	if (info->desc->flags & CVG_DESC_KEYLESS)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has no key to look for a row by",
+				 errmsg("cannot look up a row of table \"%s\" because the table has no key",
 						RelationGetRelationName(rel)),
 				 errhint("See converge.compare().")));
 	outer = cvg_as_owner_begin(info->owner);
@@ -393,9 +394,9 @@ read_key(Relation rel, CvgRel *info, Datum json)
 		if (isnull)
 			ereport(ERROR,
 					(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-					 errmsg("the key has no value for column \"%s\"",
+					 errmsg("key has no value for column \"%s\"",
 							get_attname(info->relid, col->attnum, false)),
-					 errhint("Give it as a JSON object with all columns of the key.")));
+					 errhint("Specify the key as a JSON object that contains all key columns.")));
 		cvg_codec_put(&col->codec, value, false, &key);
 	}
 	cvg_codec_leave(nest);
@@ -512,8 +513,8 @@ CVG_FUNCTION(converge_digest)
 	if (check_enable_rls(RelationGetRelid(rel), InvalidOid, false) == RLS_ENABLED)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("cannot compute the digest of table \"%s\": "
-						"row-level security hides rows from you",
+				 errmsg("cannot compute the digest of table \"%s\" because row-level security "
+						"hides rows from the current user",
 						RelationGetRelationName(rel))));
 	(void) cvg_check_replicated(rel);
 	cvg_rows_hash(rel, GetActiveSnapshot(), false, add_row, &digest);

@@ -137,13 +137,14 @@ refuse_position(Relation rel, bool grown)
 	}
 	ereport(ERROR,
 			(errcode(ERRCODE_DATATYPE_MISMATCH),
-			 errmsg("INSERT gives a value to column \"%s\" of table \"%s\"",
+			 errmsg("cannot insert a value into column \"%s\" of table \"%s\"",
 					CVG_STATE_COLUMN, RelationGetRelationName(rel)),
-			 grown ? errdetail("Columns that were added after the table was replicated stand "
-							   "behind it, so values without a column list would go into the wrong "
+			 grown ? errdetail("Columns that were added after the table was replicated follow this "
+							   "column, so values without a column list would go into the wrong "
 							   "columns.") :
-			 errdetail("It is maintained by triggers. Are there more values than columns?"),
-			 errhint("Name the columns: INSERT INTO %s (%s) ...",
+			 errdetail("The column is maintained by pg_converge. "
+					   "The statement might have more values than the table has other columns."),
+			 errhint("Specify a column list, as in INSERT INTO %s (%s).",
 					 quote_identifier(RelationGetRelationName(rel)), list.data)));
 }
 

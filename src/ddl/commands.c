@@ -41,13 +41,14 @@ CVG_FUNCTION(execute_ddl)
 	if (cvg_applying || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("a command cannot be sent from here"),
-				 cvg_applying ? errdetail("It is run by a command of another node.") :
+				 errmsg("cannot replicate a command in this context"),
+				 cvg_applying ? errdetail("It was called by a replicated command from another "
+										  "node.") :
 				 errdetail(REPLICA_ROLE)));
 	if (cvg_command_is_concurrent(raw->stmt))
 		ereport(NOTICE,
-				(errmsg("CONCURRENTLY is left out"),
-				 errdetail("The command is part of a transaction, here and on the other nodes.")));
+				(errmsg("ignoring CONCURRENTLY in a replicated command"),
+				 errdetail("The command runs inside a transaction on all nodes.")));
 	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
 }
 
@@ -59,8 +60,8 @@ CVG_FUNCTION(run_ddl)
 	if (!cvg_command_find(id, &command))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("there is no command \"%s\"", id),
-				 errhint("The table converge.commands has all of them.")));
+				 errmsg("replicated command \"%s\" does not exist", id),
+				 errhint("See converge.commands for the known commands.")));
 	cvg_command_run(&command, CVG_ACCEPT_ALL);
 	cvg_command_note(id, NULL);
 	PG_RETURN_VOID();
@@ -89,11 +90,11 @@ typedef struct Decision
 #define SENT			SEND, NULL
 #define SENT_SINCE_0_3	SEND_SINCE_0_3, NULL
 #define INSTALLED		KEEP_LOCAL, \
-	"Extensions, and what only a superuser can create, are installed on each node."
-#define LABELS			KEEP_LOCAL, "Security labels belong to a module of one server."
+	"Extensions and superuser-only objects must be installed on each node."
+#define LABELS			KEEP_LOCAL, "Security labels are specific to one server."
 #define LARGE_OBJECTS	KEEP_LOCAL, "Large objects are not replicated."
-#define LINKS			KEEP_LOCAL, "Connections to other servers belong to one node."
-#define ROLES			KEEP_LOCAL, "Roles belong to a server, and are managed on each node."
+#define LINKS			KEEP_LOCAL, "Connections to foreign servers are specific to each node."
+#define ROLES			KEEP_LOCAL, "Roles belong to a server and must be managed on each node."
 #define CONTAINER		PASS, NULL	/* the statements that it runs are decided one by one */
 #define MAINTENANCE		PASS, NULL	/* changes only how this node stores its data */
 #define ROWS			PASS, NULL	/* the changed rows are replicated */
@@ -268,7 +269,7 @@ why_table_stays(const AlterTableStmt *stmt)
 			case AT_DisableTrigAll:
 			case AT_EnableTrigUser:
 			case AT_DisableTrigUser:
-				why = "Triggers are enabled and disabled on each node.";
+				why = "Triggers must be enabled and disabled on each node.";
 				break;
 			case AT_ClusterOn:
 			case AT_DropCluster:
@@ -293,7 +294,7 @@ why_sequence_stays(const AlterSeqStmt *stmt)
 	foreach_ptr(DefElem, option, stmt->options)
 	{
 		if (strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0)
-			return "Each node has its own values for a sequence.";
+			return "Sequence values are specific to each node.";
 	}
 	return NULL;
 }
@@ -337,7 +338,7 @@ why_form_stays(Node *stmt)
 		case T_RefreshMatViewStmt:
 			/* within the transaction that applies it, it would lock out the view's readers */
 			return ((RefreshMatViewStmt *) stmt)->concurrent ?
-				"Each node refreshes its materialized views concurrently on its own." : NULL;
+				"Materialized views must be refreshed concurrently on each node." : NULL;
 		default:
 			return NULL;
 	}
@@ -355,9 +356,11 @@ why_local(const Decision *decision, Node *stmt)
 	if (decision->handling == SEND)
 		return NULL;
 	if (!cvg_all_run(cvg_db(), CVG_RELEASE_NUMBERS, NULL))
-		return "Commands of this kind are sent once all nodes run pg_converge 0.3.0 or later.";
+		return "Commands of this kind are replicated only if all nodes run pg_converge 0.3.0 or "
+			   "later.";
 	if (superuser() && !cvg_command_runs_as_owner(stmt))
-		return "Other nodes run nothing as a superuser. Use SET ROLE for what is meant for them.";
+		return "Replicated commands never run as a superuser. Use SET ROLE for commands that "
+			   "should be replicated.";
 	return NULL;
 }
 

@@ -75,14 +75,14 @@ verify_triggers(Relation rel)
 		Trigger    *trigger = cvg_find_trigger(rel->trigdesc, name);
 
 		if (trigger == NULL)
-			cvg_refuse_change(RelationGetRelid(rel), psprintf("Trigger \"%s\" is needed.", name));
+			cvg_refuse_change(RelationGetRelid(rel), psprintf("Replication requires trigger \"%s\".", name));
 		fire &= trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN || trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
 	}
 	if (!fire)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("changes of table \"%s\" do not reach other nodes", RelationGetRelationName(rel)),
-				 errdetail("Its converge triggers are disabled.")));
+				 errmsg("changes to table \"%s\" are not replicated", RelationGetRelationName(rel)),
+				 errdetail("Its pg_converge triggers are disabled.")));
 }
 
 /* Check that a replicated table, or a partition of one, still meets all requirements. */
@@ -95,16 +95,16 @@ verify_relation(Oid relid)
 	if (cvg_check_state_column(rel) == InvalidAttrNumber && !cvg_states_outside(relid, NULL))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("column \"%s\" of replicated table \"%s\" is needed",
+				 errmsg("column \"%s\" of replicated table \"%s\" is required for replication",
 						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
-				 errdetail("It says which node wrote what of a row."),
-				 errhint("Leave it out of the application's model: docs/applications.md says how for common tools. To stop replicating the table, use converge.unreplicate().")));
+				 errdetail("It stores the row state that is used to resolve conflicts."),
+				 errhint("Exclude the column from the application's model; see docs/applications.md. To stop replicating the table, use converge.unreplicate().")));
 	verify_triggers(rel);
 	cvg_check_member(rel);
 	if (cvg_registration_find(relid, &reg))
 	{
 		if (get_rel_relkind(reg.key_index) == '\0')
-			cvg_refuse_change(relid, "The index that identifies its rows is needed.");
+			cvg_refuse_change(relid, "Replication requires the index that identifies its rows.");
 		cvg_check_root(rel);
 		cvg_check_key_index(rel, reg.key_index);
 		cvg_strategies_follow(rel);
@@ -227,10 +227,10 @@ triggers_enabled(Oid relid)
 	if (fires && cvg_uncaptured_forget(root))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" was written to while its converge triggers were disabled",
+				 errmsg("table \"%s\" was modified while its pg_converge triggers were disabled",
 						get_rel_name(root)),
-				 errdetail("These changes are on this node only, and stay so."),
-				 errhint("Rows travel when they are written with the triggers enabled: delete those that were restored, and restore them without --disable-triggers.")));
+				 errdetail("These changes exist only on this node and will not be replicated."),
+				 errhint("Delete the restored rows, and restore them again without --disable-triggers.")));
 	table_close(rel, NoLock);
 }
 

@@ -318,7 +318,7 @@ follow_command(const Target *target)
 		if (target->loses_key)
 			ereport(NOTICE,
 					(errmsg("table \"%s\" is now replicated without a key", name),
-					 errdetail("Its row states are in column \"%s\".", CVG_STATE_COLUMN)));
+					 errdetail("Its row states are stored in column \"%s\".", CVG_STATE_COLUMN)));
 		return;
 	}
 	if (strcmp(cvg_key_names(index), cvg_present_key(target->relid)) == 0)
@@ -334,7 +334,7 @@ follow_command(const Target *target)
 				(errmsg("index \"%s\" is not the key of replicated table \"%s\" yet",
 						get_rel_name(index), name),
 				 errdetail("%s", objection),
-				 errhint("%s converge.change_key(%s) on one node when all are in sync.",
+				 errhint("%s converge.change_key(%s) on one node when all nodes are in sync.",
 						 is_sent ? "Call" :
 						 "It becomes the key when the last node is migrated. If it does not, call",
 						 quote_literal_cstr(cvg_qualified_name(target->relid)))));
@@ -454,11 +454,10 @@ cvg_keys_utility(CvgUtility *u)
 
 		if (target->best_columns == NULL)
 			ereport(NOTICE,
-					(errmsg("an index that is built concurrently does not become the key of table "
-							"\"%s\"",
+					(errmsg("index built concurrently does not become the key of table \"%s\"",
 							get_rel_name(target->relid)),
 					 errhint("If its columns are NOT NULL, "
-							 "converge.change_key(%s) makes it the key.",
+							 "call converge.change_key(%s) to make it the key.",
 							 quote_literal_cstr(cvg_qualified_name(target->relid)))));
 		targets = NIL;
 	}

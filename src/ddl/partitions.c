@@ -97,9 +97,9 @@ detached_follow(AlterTableStmt *stmt)
 						(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 						 errmsg("rows were deleted from table \"%s\" while it was detached",
 								get_rel_name(relid)),
-						 errdetail("The other nodes still have them."),
-						 errhint("converge.repair(%s, peer) brings them back here, "
-								 "and a DELETE is for all nodes then.",
+						 errdetail("The rows still exist on the other nodes."),
+						 errhint("Call converge.repair(%s, peer) to restore them on this node, "
+								 "then use DELETE to remove them on all nodes.",
 								 quote_literal_cstr(
 									 cvg_qualified_name(cvg_registered_root(parent))))));
 		}
@@ -136,11 +136,13 @@ warn_of_copies(Oid parent, Oid partition)
 		cvg_has_rows(partition, CVG_STATE_COLUMN " IS NOT NULL"))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of table \"%s\" have row states, and count as unchanged copies",
+				 errmsg("rows of table \"%s\" already have row states and are treated as unchanged "
+						"copies",
 						get_rel_name(partition)),
-				 errdetail("If they were changed in that table, "
+				 errdetail("If they were modified in that table, "
 						   "the other nodes keep the old values."),
-				 errhint("converge.repair(%s, peer, keep => 'here') sends such changes.",
+				 errhint("Call converge.repair(%s, peer, "
+						 "keep => 'here') to replicate such changes.",
 						 quote_literal_cstr(cvg_qualified_name(cvg_registered_root(parent))))));
 }
 
@@ -164,16 +166,17 @@ cvg_check_before_attach(Oid parent, Oid partition)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
 				 errmsg("table \"%s\" has a column \"%s\", "
-						"and replicated table \"%s\" has its row states outside",
+						"but replicated table \"%s\" stores its row states outside the table",
 						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
-				 errhint("Drop the column, and attach the table then.")));
+				 errhint("Drop the column before attaching the table.")));
 	else
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("table \"%s\" has no column \"%s\", "
-						"which partitions of replicated table \"%s\" need",
+				 errmsg("table \"%s\" is missing column \"%s\", "
+						"which partitions of replicated table \"%s\" require",
 						get_rel_name(partition), CVG_STATE_COLUMN, get_rel_name(parent)),
-				 errhint("Use ALTER TABLE %s ADD COLUMN %s converge.row_state, and attach it then.",
+				 errhint("Run ALTER TABLE %s ADD COLUMN %s converge.row_state before attaching the "
+						 "table.",
 						 cvg_qualified_name(partition), CVG_STATE_COLUMN)));
 }
 
@@ -336,9 +339,9 @@ refuse_rule(Oid relid)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("rows of the default partition cannot be moved, since table \"%s\" has a rule",
+			 errmsg("cannot move rows of the default partition because table \"%s\" has a rule",
 					get_rel_name(relid)),
-			 errhint("Drop the rule, or create it again afterwards.")));
+			 errhint("Drop the rule first, and create it again afterwards if it is needed.")));
 }
 
 static void
@@ -492,7 +495,7 @@ has_no_twin(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, Cvg
 	if (!OidIsValid(leaf_with(m, key)))
 		return true;
 	cvg_quarantine_absent(rel, slot, key, state, "partition",
-						  "came while its partition was detached");
+						  "received while its partition was detached");
 	return false;
 }
 

@@ -53,7 +53,7 @@ check_drop_index(List *names, bool concurrent)
 	 */
 	if ((concurrent || !OidIsValid(cvg_registration_by_key(indexid))) &&
 		cvg_registration_find(relid, &reg) && reg.key_index == indexid)
-		cvg_refuse_change(relid, "The index that identifies its rows is needed.");
+		cvg_refuse_change(relid, "Replication requires the index that identifies its rows.");
 }
 
 static void
@@ -68,9 +68,8 @@ check_cluster(RangeVar *table)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot cluster table \"%s\"", get_rel_name(relid)),
-				 errdetail("The entries of this table are in the order in which they were "
-						   "committed."),
-				 errhint("VACUUM FULL keeps that order.")));
+				 errdetail("The rows of this table must stay in commit order."),
+				 errhint("Use VACUUM FULL, which preserves the order.")));
 }
 
 /* Refuse what must not run.  Returns whether the command may copy a table row by row. */

@@ -95,18 +95,19 @@ stays_out(Oid relid, List *exclude, char **peers)
 	if (!OidIsValid(extension) && (cvg_replicate_ddl || !cvg_is_migration_table(relid)))
 		return false;			/* with replicate_ddl, migrations reach the other nodes too */
 	if (*peers == NULL)
-		*peers = cvg_ask_about_peers("which tables it replicates");
+		*peers = cvg_ask_about_peers("for its replicated tables");
 	if (cvg_trusted_sql("SELECT FROM jsonb_array_elements($1::jsonb) p WHERE p->'tables' ? $2",
 						"ss", *peers, cvg_qualified_name(relid)) > 0)
 		return false;
-	ereport(NOTICE,
-			(OidIsValid(extension) ?
-			 errmsg("table \"%s\" is not replicated: it belongs to extension \"%s\", "
-					"which fills it on each node",
+	ereport(
+		NOTICE,
+		(OidIsValid(extension) ?
+			 errmsg("table \"%s\" is not replicated because extension \"%s\" populates it on each "
+					"node",
 					get_rel_name(relid), get_extension_name(extension)) :
-			 errmsg("table \"%s\" is not replicated: "
-					"each node notes there which migrations it has had", get_rel_name(relid)),
-			 errhint("Call converge.replicate() to replicate it all the same.")));
+			 errmsg("table \"%s\" is not replicated because it records the migrations of each node",
+					get_rel_name(relid)),
+		 errhint("Call converge.replicate() to replicate it anyway.")));
 	return true;
 }
 
@@ -176,13 +177,12 @@ check_lock_space(Oid schema, List *tables)
 	if (needed > room + room / 2 + 1000)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("schema \"%s\" has too many tables to replicate all of them in one "
-						"transaction",
+				 errmsg("schema \"%s\" has too many tables to replicate in one transaction",
 						get_namespace_name(schema)),
-				 errdetail("For %d tables at least " INT64_FORMAT
-						   " locks are needed, and the server has room for about " INT64_FORMAT ".",
+				 errdetail("Replicating %d tables requires at least " INT64_FORMAT
+						   " locks, but the lock table has room for about " INT64_FORMAT ".",
 						   list_length(tables), needed, room),
-				 errhint("Call converge.replicate() for each table in a transaction of its own, "
+				 errhint("Call converge.replicate() for each table in a separate transaction, "
 						 "or set max_locks_per_transaction to " INT64_FORMAT
 						 " and restart the server.",
 						 max_locks_per_xact * (needed / room + 1))));
@@ -193,9 +193,8 @@ schema_error_context(void *arg)
 {
 	errcontext("replicating table \"%s\"", (char *) arg);
 	if (geterrcode() == ERRCODE_OUT_OF_MEMORY)
-		errhint("If there is no room for more locks, "
-				"call converge.replicate() for each table in a transaction of its own, "
-				"or increase max_locks_per_transaction.");
+		errhint("If the lock table is full, call converge.replicate() for each table in a separate "
+				"transaction, or increase max_locks_per_transaction.");
 }
 
 /*
@@ -220,7 +219,7 @@ excluded_names(FunctionCallInfo fcinfo, Oid schema)
 			ereport(ERROR,
 					(errcode(ERRCODE_UNDEFINED_TABLE),
 					 errmsg("schema \"%s\" has no table \"%s\"", get_namespace_name(schema), name),
-					 errhint("Parameter \"exclude\" takes names without their schema, "
+					 errhint("Parameter \"exclude\" takes unqualified names, "
 							 "as in '{audit,\"Old Orders\"}'.")));
 	}
 	if (!given && !decided)
@@ -311,9 +310,9 @@ cvg_schema_table_made(Oid relid, bool dumped)
 	{
 		/* its rows and triggers are still to come */
 		ereport(NOTICE,
-				(errmsg("table \"%s\" comes from a dump and is not replicated yet",
+				(errmsg("table \"%s\" was restored from a dump and is not replicated yet",
 						get_rel_name(relid)),
-				 errhint("Call converge.replicate() when it is restored.")));
+				 errhint("Call converge.replicate() after the restore has finished.")));
 		return;
 	}
 	/* states that were copied from another table describe that table's rows */
@@ -329,5 +328,5 @@ cvg_schema_table_made(Oid relid, bool dumped)
 				 errmsg("new table \"%s\" is not replicated: %s", get_rel_name(relid),
 						error->message),
 				 error->detail ? errdetail_internal("%s", error->detail) : 0,
-				 errhint("Call converge.replicate() when the cause is gone.")));
+				 errhint("Correct the problem, then call converge.replicate().")));
 }

@@ -248,8 +248,9 @@ warn_of_unverified(const CvgSought *doubt)
 	ereport(WARNING,
 			(errmsg("could not verify that node \"%s\" has %s", doubt->unknown_on,
 					getObjectDescription(&doubt->address, false)),
-			 errhint("If it does not, the command fails there, and replication may stop until you "
-					 "create what is missing and call converge.run_ddl().")));
+			 errhint("If it does not, the command fails on that node, "
+					 "and replication might stop until you create the missing object and call "
+					 "converge.run_ddl().")));
 }
 
 /* The command uses an object that some node lacks: keep it here, or refuse it. */
@@ -378,14 +379,14 @@ finish(Outgoing *c)
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("the other nodes will not run this command"),
 				 changes_table ?
-				 errdetail("%s Replication stops there at the next write to the table, until the "
-						   "change is made by hand or with converge.run_ddl('%s').",
+				 errdetail("%s Replication to them stops at the next write to the table, "
+						   "until the change is made manually or with converge.run_ddl('%s').",
 						   c->objection, c->id) :
 				 errdetail("%s", c->objection),
 				 errhint("%s", c->hint)));
 	else if (c->why_local != NULL && c->why_local[0] != '\0')
 		ereport(NOTICE,
-				(errmsg("this command was run on this node only"),
+				(errmsg("command was run on this node only"),
 				 errdetail("%s", c->why_local)));
 }
 
@@ -436,7 +437,7 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
 	}
 	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
-		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "commands cannot be sent");
+		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
 	MemoryContextSwitchTo(old);
 
 	current = c;

@@ -57,9 +57,10 @@ sort_row(CvgRel *rel, TupleTableSlot *row, void *arg)
 	if (state.len == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot number the rows of table \"%s\" alike on all nodes",
+				 errmsg("cannot number the rows of table \"%s\" consistently on all nodes",
 						get_rel_name(rel->relid)),
-				 errdetail("Some were written while its converge triggers were disabled.")));
+				 errdetail("Some rows were written while its pg_converge triggers were "
+						   "disabled.")));
 	n->min = Min(n->min, value);
 	n->max = Max(n->max, value);
 	n->rows++;

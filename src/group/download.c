@@ -110,7 +110,7 @@ take_row(CvgDownload *d, CvgSlice row)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("peer \"%s\" no longer has the snapshot for this join", d->peer),
-				 errdetail("It was restarted, or this node was away for too long. "
+				 errdetail("The peer was restarted, or this node was disconnected for too long. "
 						   "The join starts over.")));
 	}
 	else

@@ -147,7 +147,7 @@ report_refusal(CvgDb *db, CvgSlice node_name, const CvgRefusal *refusal)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("another server is running as node \"%.*s\"", CVG_SLICE_ARGS(node_name)),
-			 errdetail("Node \"%s\" is in contact with replica id \"%s\", and refuses \"%s\".",
+			 errdetail("Node \"%s\" is connected to replica id \"%s\" and rejects \"%s\".",
 					   db->node_name, refusal->holder, refusal->replica_id),
 			 errhint("On a copy of a node, turn converge.exchange off, or choose another "
 					 "converge.node_name. After a failover, stop the old primary.")));

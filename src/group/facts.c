@@ -132,7 +132,7 @@ ask_relay(CvgConn *conn, CvgDb *db, const char *peer_name, CvgAsked *asked)
 static void
 facts_error_context(void *arg)
 {
-	errcontext("what peer \"%s\" says of itself", (const char *) arg);
+	errcontext("reading the status reported by peer \"%s\"", (const char *) arg);
 }
 
 static void

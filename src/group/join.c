@@ -229,7 +229,7 @@ follow_rows(void)
 	cvg_sql_end();
 	if (error != NULL)
 		ereport(WARNING,
-				(errmsg("sequences may give out ids that are taken"),
+				(errmsg("sequences might generate ids that are already in use"),
 				 errdetail_internal("%s", error->message),
 				 errhint("Call converge.own_sequences(%d, %d).", own.number, own.total)));
 }
@@ -247,8 +247,8 @@ catch_up(CvgDb *db)
 	follow_rows();
 	end_join(db, NULL);
 	ereport(LOG,
-			(errmsg("pg_converge: node \"%s\" has joined, with " INT64_FORMAT
-					" rows of peer \"%s\"",
+			(errmsg("pg_converge: node \"%s\" has joined after copying " INT64_FORMAT
+					" rows from peer \"%s\"",
 					db->node_name, cvg_db_join_unlocked(db)->rows,
 					cvg_db_join_unlocked(db)->peer)));
 }
@@ -405,10 +405,12 @@ check_unlisted(const char *peer, Oid relid)
 		cvg_has_rows(relid, "true"))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has rows here, and peer \"%s\" does not replicate it",
+				 errmsg("table \"%s\" is not empty on this node, "
+						"and peer \"%s\" does not replicate it",
 						get_rel_name(relid), peer),
-				 errhint("Joining would empty it. Call converge.replicate() for it there, "
-						 "or converge.unreplicate() here.")));
+				 errhint("Joining would empty the table. "
+						 "Call converge.replicate() for it on the peer, "
+						 "or converge.unreplicate() on this node.")));
 }
 
 static void
@@ -427,8 +429,8 @@ prepare_tables(const char *peer, const char *replica_id, List *tables)
 	if (missing.len > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),
-				 errmsg("tables of peer \"%s\" do not exist here: %s", peer, missing.data),
-				 errhint("Load what \"pg_dump --schema-only\" writes of the peer's database, "
+				 errmsg("tables of peer \"%s\" do not exist on this node: %s", peer, missing.data),
+				 errhint("Load the output of pg_dump --schema-only for the peer's database, "
 						 "and call converge.join() again.")));
 	foreach_oid(relid, list_difference_oid(cvg_registered_tables(), listed))
 		check_unlisted(peer, relid);
@@ -541,10 +543,10 @@ take_start(Taking *t, CvgSlice message)
 	if (t->start.latest > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of peer \"%s\" are stamped in the future", t->peer),
-				 errdetail("Its clock, or that of another node, "
-						   "is further ahead than converge.max_clock_skew allows."),
-				 errhint("Correct the clocks, and call converge.join() again.")));
+				 errmsg("rows of peer \"%s\" have timestamps in the future", t->peer),
+				 errdetail("The clock of the peer or of another node is further ahead than "
+						   "converge.max_clock_skew allows."),
+				 errhint("Correct the system clocks, and call converge.join() again.")));
 	cvg_stamp_observe(t->db, t->start.latest);
 }
 
@@ -643,9 +645,9 @@ take_table(Taking *t, CvgSlice message)
 	cvg_download_discard();
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-			 errmsg("table \"%.*s\" was changed at peer \"%s\" before its rows were read",
+			 errmsg("table \"%.*s\" was altered on peer \"%s\" before its rows were copied",
 					CVG_SLICE_ARGS(table.table), t->peer),
-			 errdetail("Its rows are asked for again.")));
+			 errdetail("Its rows will be requested again.")));
 }
 
 static void
@@ -790,7 +792,7 @@ begin_taking(Taking *t)
 	ereport(LOG,
 			(errmsg("peer \"%s\" has no free background worker, so this join cannot be resumed",
 					t->peer),
-			 errdetail("It starts over if the connection breaks."),
+			 errdetail("The join starts over if the connection is lost."),
 			 errhint("Increase max_worker_processes on the peer.")));
 	t->download = NULL;
 }
@@ -810,9 +812,9 @@ cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id
 	if (!cvg_conn_try_prepare(conn, "converge.snapshot", ANSWER_MS))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" runs an older release, whose rows cannot be taken over", peer),
-				 errhint("Upgrade it, and call ALTER EXTENSION pg_converge UPDATE there; "
-						 "or join another peer.")));
+				 errmsg("cannot copy data from peer \"%s\" because it runs an older release", peer),
+				 errhint("Upgrade the peer and run ALTER EXTENSION pg_converge UPDATE on it, "
+						 "or join through another peer.")));
 	t.mcxt = AllocSetContextCreate(all, "pg_converge rows of a peer", ALLOCSET_DEFAULT_SIZES);
 	MemoryContextSwitchTo(all);
 	cvg_invalid_allowed = invalid;

@@ -224,11 +224,11 @@ take_table(CvgReader *r, const char *peer)
 	relid = cvg_relation_named(schema, table);
 	if (!OidIsValid(relid) || get_rel_relkind(relid) != RELKIND_RELATION)
 		ereport(WARNING,
-				(errmsg("table \"%s\" does not exist here, "
-						"where peer \"%s\" notes which migrations it has had",
+				(errmsg("table \"%s\", in which peer \"%s\" records its migrations, "
+						"does not exist on this node",
 						table, peer),
-				 errhint("Create it with the rows of that node before an application starts "
-						 "here.")));
+				 errhint("Create it with the rows from that node before starting an application on "
+						 "this node.")));
 	else if (!cvg_registration_find(relid, NULL))
 		take_rows(relid, rows);
 }

@@ -128,7 +128,7 @@ make_call(void *arg)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs a release of pg_converge before 0.4.0", call->peer),
-				 errhint("Upgrade it, and run ALTER EXTENSION pg_converge UPDATE there.")));
+				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
 	call->answer = checked_text(cvg_conn_call(conn, FUNCTION, cvg_slice_cstring(call->request),
 											  ANSWER_MS));
 }
@@ -300,9 +300,9 @@ agreed_conninfo(CvgDb *db, const char *name, const char *location)
 	if (location == NULL || !cvg_peer_list_accepts(location, false))
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("node \"%s\" has not agreed to connect to the address of node \"%s\"",
+				 errmsg("node \"%s\" is not configured to connect to the address of node \"%s\"",
 						db->node_name, name),
-				 errdetail("Its converge.accept_peers does not cover that host."),
+				 errdetail("The host does not match converge.accept_peers on that node."),
 				 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s); then try again.",
 						 db->node_name, quote_literal_cstr(name), quote_literal_cstr(shown))));
 	return shown;
@@ -316,7 +316,7 @@ report_inbound_unlisted(CvgDb *db, const char *name)
 
 	ereport(ERROR,
 			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-			 errmsg("node \"%s\" has not agreed to accept node \"%s\" as an inbound peer",
+			 errmsg("node \"%s\" is not configured to accept node \"%s\" as an inbound peer",
 					db->node_name, name),
 			 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s); then try again.",
 					 db->node_name, quote_literal_cstr(name), quote_literal_cstr(entry))));
@@ -351,7 +351,7 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
 			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
 			 errmsg("could not connect back to node \"%s\"", name),
 			 cause != NULL ? errdetail_internal("%s", cause) :
-			 errdetail("Its address leads to another database."),
+			 errdetail("Its address points to a different database."),
 			 errhint("Check the new node's own address, its listen_addresses and pg_hba.conf, "
 					 "and the password file of node \"%s\".", db->node_name)));
 }
@@ -466,8 +466,9 @@ answer_as_member(const char *action, const char *name, const char *request)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("database is not a member of a group"),
 				 !cvg_exchange ? errdetail("Its converge.exchange is off.") :
-				 cvg_node_name[0] == '\0' ? errhint("Call converge.create_group() there first.") :
-				 errdetail("It has left its group.")));
+					 cvg_node_name[0] == '\0' ?
+								 errhint("Call converge.create_group() in that database first.") :
+								 errdetail("It has left its group.")));
 	db = cvg_db();
 	cvg_await_members(db);
 	if (strcmp(name, db->node_name) == 0)

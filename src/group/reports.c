@@ -391,15 +391,15 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("too many members"),
-				 errdetail("A node can know at most %d others.", CVG_MAX_MEMBERS)));
+				 errdetail("A node can have at most %d other members.", CVG_MAX_MEMBERS)));
 	if (admission != CVG_WELCOME)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("node \"%.*s\" was removed by converge.forget_peer()", CVG_SLICE_ARGS(node_name)),
 				 admission == CVG_REMOVED ? 0 : admission == CVG_REMOVED_OTHERS ?
-				 errdetail("It brings changes of another node that was removed.") :
-				 errdetail("It brings changes of its earlier replica id \"%s\" that no other node has.", dead),
-				 errhint("To join again, it needs an empty database and another converge.node_name.")));
+				 errdetail("It has changes from another node that was removed.") :
+				 errdetail("It has changes from its former replica id \"%s\" that no other node has.", dead),
+				 errhint("To rejoin, use an empty database and a different converge.node_name.")));
 }
 
 /*

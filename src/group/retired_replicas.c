@@ -140,11 +140,11 @@ cvg_members_let_take_back(const CvgFormerQuestion *question)
 								  question->progress);
 		if (error != NULL)
 			ereport(LOG,
-					(errmsg("pg_converge: peer \"%s\" could not be asked whether a former replica "
-							"id of this node is free",
+					(errmsg("pg_converge: could not ask peer \"%s\" whether a former replica id of "
+							"this node can be reused",
 							peers[i].name),
 					 errdetail("Reason: %s.", error->message),
-					 errhint("The node takes another one.")));
+					 errhint("The node uses a different replica id.")));
 	}
 	return all;
 }

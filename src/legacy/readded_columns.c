@@ -307,9 +307,10 @@ cvg_readded_arrived(const CvgCommand *command)
 	if (bms_num_members(named) < said.lives)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
-				 errmsg("column \"%s\" of table \"%s\" was dropped and added again at the origin",
+				 errmsg("column \"%s\" of table \"%s\" was dropped and added again on the origin "
+						"node",
 						said.column, cvg_note_setting(command, 1)),
-				 errhint("Do the same on this node.")));
+				 errhint("Drop and add the column on this node as well.")));
 	attnum = column_of_life(named, said.lives);
 	if (was_dropped(past, npast, attnum))
 		return;
@@ -571,14 +572,15 @@ raise_differs(const Told *t, bool here)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 here ? errmsg("column \"%s\" of table \"%s\" was dropped and added again here, "
-						   "and not at peer \"%s\"",
+			 here ? errmsg("column \"%s\" of table \"%s\" was dropped and added again on this "
+						   "node, but not on peer \"%s\"",
 						   t->column, get_rel_name(t->relid), t->peer) :
-			 errmsg("column \"%s\" of table \"%s\" was dropped and added again at peer \"%s\", "
-					"and not here",
+			 errmsg("column \"%s\" of table \"%s\" was dropped and added again on peer \"%s\", "
+					"but not on this node",
 					t->column, get_rel_name(t->relid), t->peer),
-			 here ? errhint("Migrate the peer, or join one that has been migrated.") :
-			 errhint("Do the same on this node, and call converge.join() again.")));
+			 here ? errhint("Migrate the peer, or join through a peer that has been migrated.") :
+			 errhint("Drop and add the column on this node as well, "
+					 "and call converge.join() again.")));
 }
 
 /*

@@ -39,8 +39,8 @@ report_no_manager(const char *lack)
 			 errmsg("pg_converge has not started in this database yet"),
 			 errdetail("The manager process has not %s within %d seconds.", lack,
 					   ATTACH_TIMEOUT_MS / 1000),
-			 errhint("Look for messages of \"pg_converge manager\" in the server log; "
-					 "max_worker_processes may be too low.")));
+			 errhint("Check the server log for messages from \"pg_converge manager\". "
+					 "You might need to increase max_worker_processes.")));
 }
 
 /* The manager cannot see the extension before the transaction that makes it has committed. */
@@ -54,8 +54,8 @@ check_committed(void)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge cannot be used in the transaction that creates the extension"),
-				 errhint("Commit after CREATE EXTENSION; among migrations, "
-						 "give it one of its own.")));
+				 errhint("Commit after CREATE EXTENSION. "
+						 "With a migration tool, put it in a separate migration.")));
 }
 
 /*
@@ -87,7 +87,7 @@ wait_until_ready(CvgDb *db)
 	if (!cvg_db_is_current(db) && cvg_db_past_unlocked(db)->out_of_ids)
 		cvg_report_out_of_ids();
 	if (!cvg_db_is_current(db))
-		report_no_manager("made the node's identity");
+		report_no_manager("initialized the node's identity");
 	return db;
 }
 
@@ -109,7 +109,7 @@ cvg_db(void)
 	if (cvg_name_is_dumped())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("converge.node_name is that of another database"),
+				 errmsg("converge.node_name belongs to another database"),
 				 errdetail("%s", cvg_name_dumped_detail()),
 				 errhint("%s", cvg_name_dumped_hint())));
 	db = cvg_db_acquire(MyDatabaseId);
@@ -137,5 +137,5 @@ cvg_await_members(CvgDb *db)
 	}
 	ConditionVariableCancelSleep();
 	if (!cvg_members_are_read(db))
-		report_no_manager("read which other nodes there are");
+		report_no_manager("read the list of members");
 }

@@ -192,8 +192,8 @@ cvg_batch_next(CvgBatchReader *reader)
 	if ((reader->left == 0 ? cvg_reader_finish(r, NULL) : r->status) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("a row of the change log is damaged: %s", cvg_status_message(r->status)),
-				 errdetail("It holds several entries of another node, near number " INT64_FORMAT
+				 errmsg("row of the change log is damaged: %s", cvg_status_message(r->status)),
+				 errdetail("It contains several entries from another node, near entry " INT64_FORMAT
 						   ".",
 						   entry->seq)));
 	return true;

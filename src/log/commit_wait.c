@@ -176,7 +176,7 @@ cvg_reach_check(CvgDb *db)
 	if (!cvg_level_possible(cvg_write_level, nvoters))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("there are not enough nodes for converge.write_consistency = '%s'",
+				 errmsg("not enough nodes for converge.write_consistency = '%s'",
 						cvg_level_name(cvg_write_level)),
 				 errdetail_plural("There is %d node.", "There are %d nodes.", nvoters, nvoters)));
 }
@@ -379,16 +379,16 @@ warn(CvgDb *db, Outcome outcome, CvgLevel missed)
 	ereport(WARNING,
 			(errcode(CVG_ERRCODE_NOT_REACHED),
 			 outcome == TIMED_OUT ?
-				 errmsg("the commit has not reached consistency level \"%s\" within %d ms",
+				 errmsg("commit did not reach consistency level \"%s\" within %d ms",
 						cvg_level_name(missed == strictest(cvg_last_write.asked) ?
 										   cvg_last_write.asked :
 										   missed),
 						cvg_consistency_timeout_ms) :
 				 outcome == CANCELED ?
-				 errmsg("canceled the wait for other nodes to have the commit") :
-				 errmsg("ended the wait for other nodes to have the commit, and the connection"),
-			 errdetail("Nodes that have it: %s; that have not confirmed it: %s.", have, lack),
-			 errhint("The transaction is committed, and goes on spreading; "
+				 errmsg("canceling wait for replication due to user request") :
+				 errmsg("terminating connection while waiting for replication"),
+			 errdetail("Confirmed by: %s; not confirmed by: %s.", have, lack),
+			 errhint("The transaction has already committed locally and will still be replicated; "
 					 "see converge.last_write().")));
 }
 
@@ -408,14 +408,14 @@ cvg_level_count(CvgDb *db, CvgLevel asked, bool commit, bool reached, int64 us)
 		change = cvg_adaptive_add(adaptive_of(db), us, !reached, GetCurrentTimestamp());
 	LWLockRelease(&db->lock);
 	if (change == CVG_ADAPTIVE_BACK)
-		ereport(LOG, (errmsg("consistency level \"adaptive\" is \"quorum\" again")));
+		ereport(LOG, (errmsg("consistency level \"adaptive\" has returned to \"quorum\"")));
 	else if (change != CVG_ADAPTIVE_STAYS)
 		ereport(LOG,
-				(errmsg("consistency level \"adaptive\" is \"one\" until other nodes answer as "
-						"they did"),
+				(errmsg("consistency level \"adaptive\" has fallen back to \"one\" until the other "
+						"nodes recover"),
 				 change == CVG_ADAPTIVE_FAILING ?
-				 errdetail("One wait in ten, or more, did not reach a quorum.") :
-				 errdetail("More than one wait in a hundred took above 100 ms.")));
+				 errdetail("At least 10%% of the waits did not reach a quorum.") :
+				 errdetail("More than 1%% of the waits took longer than 100 ms.")));
 }
 
 CvgLevel

@@ -214,7 +214,8 @@ delete_row(OldRows *old, HeapTuple tuple)
 	TM_FailureData failure;
 
 	if (cvg_heap_delete(old->rel, &tuple->t_self, GetCurrentCommandId(true), &failure) != TM_Ok)
-		elog(ERROR, "a row of table \"%s\" was changed while the node got a new replica id",
+		elog(ERROR,
+			 "row of table \"%s\" was modified while the node was switching to a new replica id",
 			 RelationGetRelationName(old->rel));
 }
 
@@ -337,10 +338,10 @@ cvg_past_divide(const CvgPast *past, int segment)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("entries " INT64_FORMAT " to " INT64_FORMAT
-						" of replica id \"%s\" were given to a peer in two versions",
+						" of replica id \"%s\" were sent to peers in two different versions",
 						past->boot_seq + 1, past->confirmed_seq, past->replica_id),
-				 errdetail("This node was set back without noticing it, "
-						   "and wrote before a peer that knew its later entries told it."),
+				 errdetail("This node was restored to an earlier state without detecting it, "
+						   "and accepted writes before a peer reported its later entries."),
 				 errhint("Compare the tables of all nodes with converge.digest().")));
 
 	/* the former self becomes an origin like any other */

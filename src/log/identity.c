@@ -134,11 +134,11 @@ misfit(const CvgNodeRow *node)
 
 	get_fingerprint(&here);
 	if (node->where.system_identifier != here.system_identifier)
-		return "the database cluster is another one";
+		return "the system identifier has changed";
 	if (node->where.database_oid != here.database_oid)
 		return "the database is a copy";
 	if (node->where.timeline != here.timeline)
-		return "the timeline is another one";
+		return "the timeline has changed";
 	if (node->where.file_id != here.file_id)
 		return "the data directory was copied or restored";
 	if (strcmp(node->node_name, cvg_node_name) != 0)
@@ -345,7 +345,7 @@ cvg_identity_load(CvgDb *db)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge is not active during recovery"),
-				 errhint("A standby starts to take part when it is promoted.")));
+				 errhint("A standby starts to replicate when it is promoted.")));
 	if (is_loaded(db))
 		return true;
 	if (cvg_db_past_unlocked(db)->renewing)
@@ -465,11 +465,11 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	cvg_progress_add(next.origin);
 	cvg_node_write(&next, have_node);
 	ereport(LOG,
-			(errmsg("pg_converge: node \"%s\" goes on with replica id \"%s\"",
+			(errmsg("pg_converge: node \"%s\" now uses replica id \"%s\"",
 					cvg_node_name, next.replica_id),
-			 errdetail("Reason: %s.", reason != NULL ? reason : "the identity does not fit"),
+			 errdetail("Reason: %s.", reason != NULL ? reason : "the stored identity does not match"),
 			 have_node && strcmp(l->node.node_name, cvg_node_name) != 0 ?
-			 errhint("To the others \"%s\" is a node that is away. If this is what became of it, call converge.forget_peer('%s') on one of them.",
+			 errhint("The other nodes consider \"%s\" to be unreachable. If this node replaces it, call converge.forget_peer('%s') on one of them.",
 					 l->node.node_name, l->node.node_name) : 0));
 	cvg_sql_end();
 	if (have_node)
@@ -515,7 +515,7 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 
 	StartTransactionCommand();
 	if (!cvg_identity_load(db))
-		elog(ERROR, "could not load the identity that was just made");
+		elog(ERROR, "could not load the identity that was just created");
 	CommitTransactionCommand();
 }
 
@@ -609,14 +609,14 @@ cvg_name_is_dumped(void)
 const char *
 cvg_name_dumped_detail(void)
 {
-	return psprintf("This database is a copy of node \"%s\", made with pg_dump, and takes no part.", cvg_node_name);
+	return psprintf("This database is a copy of node \"%s\" made with pg_dump, so it does not replicate.", cvg_node_name);
 }
 
 const char *
 cvg_name_dumped_hint(void)
 {
-	return "If it goes on in place of that node, as after an upgrade by dump and restore, see \"A new major version\" in the manual. "
-		"Otherwise set converge.node_name to a name of its own.";
+	return "If it replaces that node, as after an upgrade by dump and restore, see \"A new "
+		   "major version\" in the manual. Otherwise set converge.node_name to a different name.";
 }
 
 /* The lock prevents a concurrent change of the database's settings, which would make one of us fail. */

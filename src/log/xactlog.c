@@ -147,9 +147,9 @@ refuse_while_joining(CvgDb *db)
 
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("this node is joining, and takes no writes to replicated tables yet"),
-			 errdetail("It is taking over the rows of peer \"%s\".", join.peer),
-			 errhint("Write on another node, or wait; converge.stat_join says how far it is.")));
+			 errmsg("cannot write to replicated tables while this node is joining"),
+			 errdetail("It is copying data from peer \"%s\".", join.peer),
+			 errhint("Write on another node, or wait. See converge.stat_join for the progress.")));
 }
 
 static void
@@ -238,7 +238,7 @@ descriptor_index(uint64 hash, CvgSlice bytes)
 	if (xl.ndescriptors == CVG_MAX_DESCRIPTORS)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("transaction changes more than %d replicated tables",
+				 errmsg("cannot modify more than %d replicated tables in one transaction",
 						CVG_MAX_DESCRIPTORS)));
 	old = MemoryContextSwitchTo(xl.mcxt);
 	bytes = cvg_slice_copy(bytes);
@@ -469,7 +469,7 @@ take_seq(CvgDb *db, CvgBuf *body, bool spilled, CvgOwnPlace *place, CvgEntryHead
 			LWLockRelease(&db->commit_lock);
 			ereport(ERROR,
 					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-					 errmsg("this node has got another replica id since the transaction began"),
+					 errmsg("replica id of this node has changed since the transaction began"),
 					 errhint("Retry the transaction.")));
 		}
 		slot->seq = cvg_db_commits(db)->last_seq + 1;
@@ -597,8 +597,8 @@ xactlog_callback(XactEvent event, void *arg)
 			if (cvg_xactlog_pending())
 				ereport(ERROR,
 						(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-						 errmsg("cannot PREPARE a transaction that has changed replicated tables"),
-						 errhint("Use COMMIT, or leave replicated tables out of two-phase transactions.")));
+						 errmsg("cannot PREPARE a transaction that has modified replicated tables"),
+						 errhint("Use COMMIT, or do not modify replicated tables in two-phase transactions.")));
 			close_file();
 			break;
 		case XACT_EVENT_COMMIT:

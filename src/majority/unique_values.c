@@ -129,9 +129,10 @@ report_rival(Taking *t, const char *hint)
 
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-			 errmsg("another transaction is taking the same value, and has not ended"),
-			 there ? errdetail("It is one of node \"%s\".", node_name) :
-			 errdetail("It was one of \"%s\", and nobody knows yet what came of it.", id),
+			 errmsg("could not reserve a unique value due to a concurrent transaction"),
+			 there ? errdetail("The transaction is running on node \"%s\".", node_name) :
+			 errdetail("The transaction ran under replica id \"%s\", "
+					   "and its outcome is not known yet.", id),
 			 errhint("%s", hint)));
 }
 
@@ -159,7 +160,7 @@ ask_about(Taking *t, Rival *rival)
 	else if (question.word == CVG_VOTE_WAITS)
 		rival->waits = true;
 	else if (question.word == CVG_VOTE_REFUSED)
-		report_rival(t, "Both wait for each other.  Retry the transaction.");
+		report_rival(t, "The transactions are waiting for each other. Retry the transaction.");
 }
 
 /* ----------------------------------------------------------------
@@ -292,8 +293,8 @@ ask_voters(Taking *t)
 		if (is_late(t))
 			ereport(ERROR,
 					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-					 errmsg("this node lacks rows that all others have seen"),
-					 errhint("Retry when it has caught up.")));
+					 errmsg("this node is missing rows that all other nodes have applied"),
+					 errhint("Retry after it has caught up.")));
 		ConditionVariableTimedSleep(&t->db->changed, LOOK_MS, cvg_wait_event(CVG_WAIT_MAJORITY));
 		ConditionVariableCancelSleep();
 	}

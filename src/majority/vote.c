@@ -102,7 +102,7 @@ check_index(const char *table, const char *index, const char *definition)
 		strcmp(table_here, table) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("index \"%s\" has another definition here", index)));
+				 errmsg("index \"%s\" has a different definition on this node", index)));
 }
 
 static bool

@@ -77,7 +77,7 @@ need_asker(CvgDb *db)
 	if (!wake_asker(db))
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_RESOURCES),
-				 errmsg("no background worker slot is free to ask other nodes"),
+				 errmsg("no background worker slot is free to contact the voters"),
 				 errhint("Increase max_worker_processes.")));
 }
 
@@ -152,7 +152,8 @@ cvg_question(CvgDb *db, CvgQuestion *question)
 		if (left <= 0)
 		{
 			ConditionVariableCancelSleep();
-			strlcpy(question->problem, "Too many sessions ask other nodes.", CVG_ERROR_LEN);
+			strlcpy(question->problem, "Too many sessions are waiting for the voters.",
+					CVG_ERROR_LEN);
 			return;
 		}
 		ConditionVariableTimedSleep(answered, Min(left, LOOK_MS),
@@ -188,8 +189,8 @@ cvg_report_no_voters(void)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("there are no voters who could decide"),
-			 errhint("Choose some, once, on any node: SELECT converge.set_voters('{...}');")));
+			 errmsg("no voters are configured"),
+			 errhint("Call converge.set_voters('{...}') once, on any node.")));
 }
 
 void
@@ -197,10 +198,10 @@ cvg_report_no_majority(const char *problem)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-			 errmsg("no majority of the voters has answered within %d ms",
+			 errmsg("could not reach a quorum of voters within %d ms",
 					cvg_consistency_timeout_ms),
 			 problem[0] != '\0' ? errdetail_internal("%s", problem) : 0,
-			 errhint("Try again; converge.consistency_timeout says how long to wait.")));
+			 errhint("Try again, or increase converge.consistency_timeout.")));
 }
 
 /* ----------------------------------------------------------------
@@ -283,7 +284,7 @@ cvg_own_lease_reserve(const char *name)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("too many leases"),
-				 errdetail("This server can have %d at a time.", CVG_MAX_LEASES)));
+				 errdetail("This server can hold at most %d leases at a time.", CVG_MAX_LEASES)));
 }
 
 bool

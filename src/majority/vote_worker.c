@@ -230,7 +230,7 @@ take_up(CvgDb *db, CvgQuestion *question)
 	}
 	else
 	{
-		answer_question(question, NULL, "One of the nodes is not known here yet.");
+		answer_question(question, NULL, "One of the nodes is not known to this node yet.");
 		end_job(job);
 	}
 }
@@ -597,9 +597,11 @@ leave(int code, Datum arg)
 	for (Job *job = jobs; job < jobs + NJOBS; job++)
 	{
 		if (job->question != NULL)
-			answer_question(job->question, NULL, "The process that asks was ended.");
+			answer_question(job->question, NULL,
+							"The background worker that contacts the voters was terminated.");
 		for (int i = 0; i < job->nbidders; i++)
-			answer_question(job->bidders[i], NULL, "The process that asks was ended.");
+			answer_question(job->bidders[i], NULL,
+							"The background worker that contacts the voters was terminated.");
 	}
 }
 

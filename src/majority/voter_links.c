@@ -223,7 +223,7 @@ poll_call(void *arg)
 		cvg_conn_note_hung(link->conn);
 		ereport(ERROR,
 				(errcode(ERRCODE_CONNECTION_FAILURE),
-				 errmsg("peer \"%s\" does not answer", link->node_name)));
+				 errmsg("peer \"%s\" did not respond", link->node_name)));
 	}
 }
 
@@ -248,7 +248,7 @@ open_link(Link *link)
 		return;
 	ask_receiver(link, &streaming, &failing);
 	if (failing)
-		strlcpy(link->problem, "it is not connected", CVG_ERROR_LEN);
+		strlcpy(link->problem, "not connected", CVG_ERROR_LEN);
 	else
 		(void) try_link(link, connect_link);
 }

@@ -61,7 +61,7 @@ check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char
 		get_func_prokind(function) != PROKIND_FUNCTION || get_func_retset(function))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_FUNCTION),
-				 errmsg("there is no function %s(%s, %s%s) returning %s", name,
+				 errmsg("function %s(%s, %s%s) returning %s does not exist", name,
 						format_type_be(type), format_type_be(type), more_args,
 						format_type_be(type)),
 				 errhint("Create it on every node first.")));
@@ -70,14 +70,14 @@ check_function(CvgRel *rel, Oid function, Oid type, const char *name, const char
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("permission denied for function %s", name),
-				 errdetail("The owner of table \"%s\" must be allowed to execute it.",
+				 errdetail("The owner of table \"%s\" must have EXECUTE privilege on it.",
 						   get_rel_name(rel->rootid))));
 	if (func_volatile(function) != PROVOLATILE_IMMUTABLE)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_FUNCTION_DEFINITION),
 				 errmsg("function %s is not immutable", name),
-				 errdetail("It must give the same result on every node."),
-				 errhint("Declare it IMMUTABLE if it is so.")));
+				 errdetail("It must return the same result on every node."),
+				 errhint("Mark it IMMUTABLE if its result depends only on its arguments.")));
 	return function;
 }
 
@@ -97,10 +97,10 @@ cvg_row_function(CvgRel *rel, const char *name)
 	if (rel->desc->granularity != CVG_GRANULARITY_ROW)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("table \"%s\" is replicated by column and cannot be merged by a function "
-						"over whole rows",
+				 errmsg("cannot use a row merge function for table \"%s\" because it is replicated "
+						"by column",
 						get_rel_name(rel->rootid)),
-				 errdetail("Concurrent versions of a whole row are kept only of tables that are "
+				 errdetail("Concurrent versions of a whole row are kept only for tables that are "
 						   "replicated by row."),
 				 errhint("Replicate it with granularity => 'row'.")));
 	return check_function(rel, find_row_function(rel, name), get_rel_type_id(rel->rootid), name,
@@ -121,9 +121,9 @@ cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("function %s merges whole rows, not a column", name),
-				 by_row ? 0 : errdetail("Table \"%s\" is replicated by column: "
-										"what the row was when a value was written is not known on "
-										"every node.", table),
+				 by_row ? 0 : errdetail("Table \"%s\" is replicated by column, "
+										"so not every node knows the whole row for each written "
+										"value.", table),
 				 by_row ? errhint("Use converge.set_strategy('%s', 'function:%s').", table, name) :
 				 errhint("Replicate it with granularity => 'row' and use "
 						 "converge.set_strategy('%s', 'function:%s').", table, name)));
@@ -257,10 +257,11 @@ cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, co
 			if (!fcinfo->isnull && !from_row(rel, tupdesc, result, keys, theirs))
 				ereport(ERROR,
 						(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-						 errmsg("function %s returned a row of table \"%s\" with another key", name,
+						 errmsg("function %s returned a row of table \"%s\" with a different key",
+								name,
 								get_rel_name(rel->rootid)),
-						 errdetail("It merges versions of one row."),
-						 errhint("Return the key of its arguments.")));
+						 errdetail("A merge function combines versions of the same row."),
+						 errhint("Return a row with the same key as the arguments.")));
 		}
 		mine = theirs;
 		latest = i;

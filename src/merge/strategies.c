@@ -90,8 +90,8 @@ cvg_strategy_unknown(const char *text)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-			 errmsg("unknown strategy \"%s\"", text),
-			 errhint("Available are: lww, counter, max, min, union, jsonb_merge, siblings, function:schema.name.")));
+			 errmsg("unrecognized strategy \"%s\"", text),
+			 errhint("Available strategies: lww, counter, max, min, union, jsonb_merge, siblings, function:schema.name.")));
 }
 
 CvgStrategy *
@@ -106,14 +106,16 @@ cvg_strategy_parse(const char *text, Oid type, const char *column)
 	if (s->kind == CVG_STRATEGY_LWW && strcmp(text, "lww") != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("strategy \"%s\" does not fit column \"%s\" of type %s",
+				 errmsg("strategy \"%s\" cannot be used for column \"%s\" of type %s",
 						text, column, format_type_be(type)),
-				 errhint("A counter is smallint, integer, bigint, numeric or double precision; union is for arrays, jsonb_merge for jsonb.")));
+				 errhint("Strategy counter requires smallint, integer, bigint, numeric, or "
+						 "double precision; union requires an array; jsonb_merge requires "
+						 "jsonb.")));
 	if ((s->kind == CVG_STRATEGY_MAX || s->kind == CVG_STRATEGY_MIN) &&
 		!OidIsValid(lookup_type_cache(base, TYPECACHE_CMP_PROC)->cmp_proc))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("strategy \"%s\" does not fit column \"%s\": type %s has no order",
+				 errmsg("strategy \"%s\" cannot be used for column \"%s\" because type %s has no ordering",
 						text, column, format_type_be(type))));
 	return s;
 }
@@ -181,9 +183,10 @@ cvg_strategies_check_units(Relation root)
 		name = get_attname(rel->relid, rel->columns[i].attnum, false);
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\" and cannot move together with other columns",
+				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\" and cannot be merged together with other columns",
 						name, RelationGetRelationName(root), cvg_slice_string(rel->desc->columns[i].strategy)),
-				 errdetail("A CHECK, a foreign key or the partition key would tie them."),
+				 errdetail("The columns would share a check constraint, a foreign key, or the "
+						   "partition key."),
 				 errhint("Use converge.set_strategy('%s', '%s', 'lww') first.",
 						 RelationGetRelationName(root), name)));
 	}
@@ -246,7 +249,7 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 		!fits_type(rel, rel->desc->columns[at].strategy, type))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", which does not fit type %s",
+				 errmsg("column \"%s\" of table \"%s\" has strategy \"%s\", which cannot be used for type %s",
 						column, table, cvg_slice_string(rel->desc->columns[at].strategy), format_type_be(type)),
 				 errhint("Use converge.set_strategy('%s', '%s', 'lww') first.", table, column)));
 	if (!cvg_type_is_readable(rel->columns[at].codec.type, type) && tree_keeps_values(relid, at))
@@ -254,8 +257,8 @@ cvg_strategies_check_type(Oid relid, const char *column, Oid type)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot change column \"%s\" of table \"%s\" to type %s", column, table,
 						format_type_be(type)),
-				 errdetail("Concurrent values, or contributions to a counter, are kept in row states in the old type."),
-				 errhint("End conflicts with converge.resolve(); for a counter, call converge.unreplicate() and converge.replicate() on all nodes.")));
+				 errdetail("Row states store concurrent values or counter contributions in the old type."),
+				 errhint("Resolve conflicts with converge.resolve(). For a counter, call converge.unreplicate() and converge.replicate() on all nodes.")));
 }
 
 /* ----------------------------------------------------------------
@@ -335,7 +338,7 @@ row_error_context(void *arg)
 
 		appendStringInfo(&key, "%s%s", i > 0 ? ", " : "", OidOutputFunctionCall(cvg_type_row(col->codec.type).typoutput, value));
 	}
-	errcontext("computing what a row of table \"%.*s.%.*s\" shows under its new strategy, key (%s)",
+	errcontext("recomputing a row of table \"%.*s.%.*s\" for its new strategy, key (%s)",
 			   CVG_SLICE_ARGS(desc->schema), CVG_SLICE_ARGS(desc->table), key.data);
 }
 
@@ -487,12 +490,12 @@ revives(CvgRel *rel, const CvgStrategyRow *row, const char *table)
 	{
 		if (rel->columns[i].strategy->kind != CVG_STRATEGY_LWW) /* the default */
 			ereport(NOTICE,
-					(errmsg("column \"%s\" of table \"%s\" has strategy \"%.*s\" as before", row->column,
+					(errmsg("column \"%s\" of table \"%s\" keeps its previous strategy \"%.*s\"", row->column,
 							table, CVG_SLICE_ARGS(row->strategy))));
 		return true;
 	}
 	ereport(NOTICE,
-			(errmsg("strategy \"%.*s\" does not fit column \"%s\" of table \"%s\" any more and is forgotten",
+			(errmsg("dropping strategy \"%.*s\" because it can no longer be used for column \"%s\" of table \"%s\"",
 					CVG_SLICE_ARGS(row->strategy), row->column, table)));
 	return false;
 }
@@ -602,8 +605,8 @@ adopt_column(Oid relid, const CvgColumn *col)
 	if (col->set_at > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("strategy of column \"%s\" was set in the future", name),
-				 errdetail("A peer says that it was set %s, further ahead than converge.max_clock_skew allows.",
+				 errmsg("strategy of column \"%s\" has a timestamp in the future", name),
+				 errdetail("A peer reports that it was set at %s, which is further ahead than converge.max_clock_skew allows.",
 						   timestamptz_to_str(col->set_at))));
 	cvg_stamp_observe(cvg_db(), col->set_at);
 	write_row(relid, name, col->strategy, col->set_by, col->set_at);

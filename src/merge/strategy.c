@@ -97,7 +97,7 @@ bytes_amount(Oid type, CvgSlice bytes)
 		if (cvg_reader_finish(&r, NULL) != CVG_OK)
 			ereport(ERROR,
 					(errcode(ERRCODE_DATA_CORRUPTED),
-					 errmsg("an amount in the state of a row is damaged")));
+					 errmsg("counter amount in a row state is damaged")));
 		return Int64GetDatum(n);
 	}
 	initStringInfo(&buf);
@@ -128,7 +128,7 @@ check_amount(Oid type, Datum amount, CvgSlice column)
 								numeric_is_inf(DatumGetNumeric(amount)))))
 		ereport(ERROR,
 				(errcode(ERRCODE_NUMERIC_VALUE_OUT_OF_RANGE),
-				 errmsg("column \"%.*s\" is a counter and takes no infinity or NaN", CVG_SLICE_ARGS(column))));
+				 errmsg("counter column \"%.*s\" cannot be infinity or NaN", CVG_SLICE_ARGS(column))));
 }
 
 /* Base and all contributions. */

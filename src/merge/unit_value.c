@@ -103,7 +103,7 @@ cvg_unit_column(CvgRel *rel, int column, CvgSlice bytes, bool *isnull)
 	if (!cvg_reader_ok(&r))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("a value in the state of a row is damaged")));
+				 errmsg("value in a row state is damaged")));
 	*isnull = true;
 	return (Datum) 0;
 }

@@ -164,9 +164,9 @@ static const char links_query[] =
 	"    ELSE format('lag %s days', round(p.lag_seconds / 86400)) END,"
 	"   CASE WHEN p.lag_entries > 0 THEN format(', %s to apply', p.lag_entries) END) END,"
 	" CASE WHEN h.reported_at IS NULL THEN 'no contact yet'"
-	"  ELSE concat(CASE WHEN NOT h.alive THEN format('silent since %s, ', to_char(h.reported_at, "
-	"'Mon DD HH24:MI')) END,"
-	"   CASE WHEN h.kept_entries = 0 THEN 'has applied all our changes' ELSE format('%s behind "
+	"  ELSE concat(CASE WHEN NOT h.alive THEN format('no contact since %s, ', "
+	"to_char(h.reported_at, 'Mon DD HH24:MI')) END,"
+	"   CASE WHEN h.kept_entries = 0 THEN 'has applied all changes' ELSE format('%s behind "
 	"this node', h.kept_entries) END) END"
 	/* a node without a link is judged by its relayed reports */
 	" FROM converge.stat_peers p FULL JOIN (SELECT *, available OR reported_at > clock_timestamp()"
@@ -180,7 +180,7 @@ put_links(StringInfo out, const char *node)
 {
 	uint64		n = cvg_sql(links_query, "");
 
-	begin_section(out, "Links from here", 42 + 62 * (int) n);
+	begin_section(out, "Connections of this node", 42 + 62 * (int) n);
 	for (int i = n - 1; i >= 0; i--)
 	{
 		int			y = 62 * (i + 1);
@@ -287,7 +287,7 @@ put_bars(StringInfo out, int y, const int64 *counts)
 	if (last < 0)
 	{
 		appendStringInfo(
-			out, "<text x=\"0\" y=\"%d\" class=\"quiet\">Nothing was measured yet.</text>\n",
+			out, "<text x=\"0\" y=\"%d\" class=\"quiet\">No measurements yet.</text>\n",
 			y + 20);
 		return;
 	}
@@ -333,17 +333,17 @@ put_convergence(StringInfo out)
 	}
 	if (n == 0 || cvg_sql("SELECT 1 FROM converge.stat_convergence WHERE entries > 0", "") == 0)
 	{
-		begin_section(out, "How long changes take", 0);
+		begin_section(out, "Replication latency", 0);
 		appendStringInfoString(out,
-							   "<p class=\"quiet\">Nothing was measured yet.</p>\n</section>\n");
+							   "<p class=\"quiet\">No measurements yet.</p>\n</section>\n");
 		return;
 	}
-	begin_section(out, "How long changes take", 250);
+	begin_section(out, "Replication latency", 250);
 	appendStringInfoString(
-		out, "<text x=\"0\" y=\"14\">from a commit elsewhere to its commit here</text>\n");
+		out, "<text x=\"0\" y=\"14\">from commit on the origin to commit on this node</text>\n");
 	put_bars(out, 24, counts[0]);
 	appendStringInfoString(
-		out, "<text x=\"0\" y=\"144\">from a commit here until all nodes have it</text>\n");
+		out, "<text x=\"0\" y=\"144\">from commit on this node until all nodes confirm</text>\n");
 	put_bars(out, 154, counts[1]);
 	appendStringInfoString(out,
 						   "</svg>\n<table><tr><th>ms<th>50 %<th>95 %<th>99 %<th>longest</tr>\n");
@@ -374,7 +374,7 @@ put_conflicts(StringInfo out)
 	double		width = (double) WIDTH / HOURS;
 	int64		place = 0;
 
-	begin_section(out, "Conflicts of the last 24 hours",
+	begin_section(out, "Conflicts in the last 24 hours",
 				  n == 0 ? 0 : 18 + 44 * (int) cvg_sql_int64(n - 1, 6));
 	if (n == 0)
 	{
@@ -528,10 +528,10 @@ put_ring(StringInfo out)
 		put_arcs(out, ring, i, y + 20);
 	}
 	appendStringInfo(out,
-					 "<text y=\"%d\" class=\"quiet\" font-size=\"11\">keys by hash; coloured are "
-					 "those that a node answers for first</text>\n</svg>\n",
+					 "<text y=\"%d\" class=\"quiet\" font-size=\"11\">keys by hash; "
+					 "color marks those that a node owns first</text>\n</svg>\n",
 					 46 * ring->nnodes + 6);
-	appendStringInfoString(out, "<table><tr><th>store<th>nodes for each key</tr>\n");
+	appendStringInfoString(out, "<table><tr><th>store<th>copies per key</tr>\n");
 	for (uint64 i = 0; i < n; i++)
 		put_row(out, i, "<tr><td>$1</td><td>$2</td></tr>\n");
 	appendStringInfoString(out, "</table>\n</section>\n");

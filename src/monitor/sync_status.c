@@ -205,7 +205,7 @@ list_nodes(const CvgNames *list)
 static char *
 describe_lag(const Verdict *v)
 {
-	char	   *here = psprintf(INT64_FORMAT " %s not applied here", v->here,
+	char	   *here = psprintf(INT64_FORMAT " %s not applied on this node", v->here,
 								v->here == 1 ? "transaction is" : "transactions are");
 	char	   *there = psprintf(INT64_FORMAT " %s not applied on other nodes", v->there,
 								 v->there == 1 ? "transaction is" : "transactions are");
@@ -228,7 +228,7 @@ in_words(const Verdict *v)
 			"node_unreachable", "partitioned",
 			psprintf("%s %s unreachable", list_nodes(&v->silent), v->silent.n == 1 ? "is" : "are"),
 			"Check that it is running, and see last_error in converge.stat_peers on both sides. "
-			"If it is gone for good, remove it with converge.forget_peer()."
+			"If it is permanently gone, remove it with converge.forget_peer()."
 		};
 	if (v->stalled.n > 0)
 		return (CvgSyncFinding) {
@@ -260,7 +260,7 @@ judge(int64 patience_us, Verdict *v)
 		};
 	if (db == NULL || !db->ready || !cvg_members_known_soon(db))
 		return (CvgSyncFinding) {
-			"not_running", "stalled", "pg_converge does not run in this database",
+			"not_running", "stalled", "pg_converge is not running in this database",
 			"Call converge.create_group() or converge.join_group(). If converge.node_name is set "
 			"already, see the server log."
 		};

@@ -244,7 +244,7 @@ cvg_channel_poll_open(CvgChannel *c, bool *has_function)
 		ereport(ERROR,
 				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
 				 errmsg("could not connect to peer \"%s\"", c->name),
-				 errdetail("It is an inbound peer, and has no connection open that is free."),
+				 errdetail("It is an inbound peer and has no idle connection to this node."),
 				 errhint("It must run pg_converge 0.4.0 or later, have this node in "
 						 "converge.peers, and connect as role \"%s\". See its server log.",
 						 c->role)));
@@ -343,8 +343,9 @@ cvg_channel_next(CvgChannel *c, int64 last, int timeout_ms, CvgSlice *row, int64
 				if (left_ms <= 0)
 					ereport(ERROR,
 							(errcode(ERRCODE_CONNECTION_FAILURE),
-							 errmsg("peer \"%s\" does not answer", c->name),
-							 errdetail("Nothing was heard from it for %d ms.", timeout_ms)));
+							 errmsg("peer \"%s\" did not respond", c->name),
+							 errdetail("No data was received from the peer for %d ms.",
+									   timeout_ms)));
 				(void) cvg_wait_latch((long) left_ms, CVG_WAIT_RECEIVER_MAIN);
 				break;
 			default:

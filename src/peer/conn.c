@@ -115,7 +115,7 @@ cvg_report_bad_answer(const char *peer, const char *detail)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_PROTOCOL_VIOLATION),
-			 errmsg("peer \"%s\" sent an invalid answer", peer),
+			 errmsg("peer \"%s\" sent an invalid response", peer),
 			 detail != NULL ? errdetail_internal("%s", detail) : 0));
 }
 
@@ -160,7 +160,7 @@ report_remote_error(CvgConn *conn, PGresult *res)
 							 sqlstate[3], sqlstate[4]);
 	/* we only call our own functions, so a privilege error is about those */
 	if (hint == NULL && code == ERRCODE_INSUFFICIENT_PRIVILEGE)
-		hint = psprintf("On the peer, a superuser lets this role connect: SELECT converge.grant_peer('%s');", PQuser(conn->pg));
+		hint = psprintf("On the peer, run as a superuser: SELECT converge.grant_peer('%s');", PQuser(conn->pg));
 	ereport(ERROR,
 			(errcode(code),
 			 errmsg("peer \"%s\": %s", conn->name, primary),
@@ -337,8 +337,8 @@ wait_socket(CvgConn *conn, uint32 io, int timeout_ms)
 		cvg_conn_note_hung(conn);
 		ereport(ERROR,
 				(errcode(ERRCODE_CONNECTION_FAILURE),
-				 errmsg("peer \"%s\" does not answer", conn->name),
-				 errdetail("Nothing was heard from it for %d ms.", timeout_ms)));
+				 errmsg("peer \"%s\" did not respond", conn->name),
+				 errdetail("No data was received from the peer for %d ms.", timeout_ms)));
 	}
 	if (event.events & WL_LATCH_SET)
 	{
@@ -358,8 +358,8 @@ check_pace(CvgConn *conn, int timeout_ms)
 	if (conn->heard * 1000 < (int64) timeout_ms * MIN_BYTES_PER_S)
 		ereport(ERROR,
 				(errcode(ERRCODE_CONNECTION_FAILURE),
-				 errmsg("peer \"%s\" does not answer", conn->name),
-				 errdetail("Only " INT64_FORMAT " bytes were heard from it in %d ms.",
+				 errmsg("peer \"%s\" did not respond", conn->name),
+				 errdetail("Only " INT64_FORMAT " bytes were received from the peer in %d ms.",
 						   conn->heard, (int) conn->waited_ms - UNCOUNTED_MS)));
 	conn->waited_ms = 0;
 	conn->heard = 0;
@@ -385,7 +385,7 @@ await_input(CvgConn *conn, int timeout_ms)
 			conn->on_input(conn->on_input_arg);
 	}
 	if (conn->notices > MAX_NOTICES)
-		cvg_report_bad_answer(conn->name, psprintf("There are more than %d notices in it.", MAX_NOTICES));
+		cvg_report_bad_answer(conn->name, psprintf("The response contains more than %d notices.", MAX_NOTICES));
 }
 
 /* Flush a query that libpq has queued, and get ready for its answer. */
@@ -545,7 +545,7 @@ take_value(CvgConn *conn, PGresult *res)
 		ereport(ERROR,
 				(errcode(ERRCODE_OUT_OF_MEMORY),
 				 errmsg("out of memory"),
-				 errdetail("A message from peer \"%s\" has %d bytes.", conn->name, len)));
+				 errdetail("Failed on a message from peer \"%s\" of %d bytes.", conn->name, len)));
 	return cvg_slice(copy, len);
 }
 
@@ -730,7 +730,7 @@ read_early_rows(CvgConn *conn, int64 last, int timeout_ms)
 		conn->early = lappend(conn->early, memcpy(palloc(sizeof(early)), &early, sizeof(early)));
 		bytes += early.row.len + sizeof(early);
 		if (bytes > MAX_EARLY_BYTES)
-			cvg_report_bad_answer(conn->name, "It goes on for longer than it was asked for.");
+			cvg_report_bad_answer(conn->name, "The response is longer than requested.");
 	}
 	MemoryContextSwitchTo(old);
 }

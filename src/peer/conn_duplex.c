@@ -83,8 +83,8 @@ await_socket(CvgDuplex *d, int events, long timeout_ms)
 	d->broken = true;
 	ereport(ERROR,
 			(errcode(ERRCODE_CONNECTION_FAILURE),
-			 errmsg("peer \"%s\" does not answer", d->name),
-			 errdetail("Nothing was heard from it for %d ms.", CVG_RELAY_SILENCE_MS)));
+			 errmsg("peer \"%s\" did not respond", d->name),
+			 errdetail("No data was received from the peer for %d ms.", CVG_RELAY_SILENCE_MS)));
 }
 
 /* Send all that libpq has queued; "queued" is what its function has returned. */
@@ -117,8 +117,8 @@ cvg_duplex_open(const char *name, const char *conninfo, const char *application_
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot send changes to peer \"%s\" through a connection pooler", name),
-				 errdetail("This node is an inbound peer there."),
-				 errhint("Connect to the server itself in converge.peers.")));
+				 errdetail("This node is an inbound peer of that node."),
+				 errhint("Specify a direct connection to the server in converge.peers.")));
 	d->name = pstrdup(name);
 	d->pg = session.pg;
 #ifdef TCP_USER_TIMEOUT

@@ -148,11 +148,11 @@ explain_no_password(PGconn *pg)
 	if (!S_ISREG(st.st_mode))
 		return psprintf("\nPassword file \"%s\" is not a plain file.", file);
 	if (st.st_mode & (S_IRWXG | S_IRWXO))
-		return psprintf("\nPassword file \"%s\" is ignored because others than its owner"
-						" have rights on it; chmod 0600 it.", file);
+		return psprintf("\nPassword file \"%s\" is ignored because it has group or world access; "
+						"permissions should be u=rw (0600) or less.", file);
 	if (access(file, R_OK) != 0)
 		return psprintf("\nPassword file \"%s\" cannot be read: %s.", file, strerror(errno));
-	return psprintf("\nPassword file \"%s\" has no line for this host, port, database and user.",
+	return psprintf("\nPassword file \"%s\" has no entry for this host, port, database, and user.",
 					file);
 }
 
@@ -378,10 +378,10 @@ static void
 fail_by_timeout(CvgConnector *c)
 {
 	if (c->step == STEP_LOOKUP)
-		fail_attempt(c, psprintf("The address of host \"%s\" was not found within %d ms.",
+		fail_attempt(c, psprintf("The lookup of host \"%s\" timed out after %d ms.",
 								 c->host->host, c->timeout_ms));
 	else
-		fail_attempt(c, psprintf("There was no answer within %d ms from \"%s\", port %s.",
+		fail_attempt(c, psprintf("No response was received within %d ms from \"%s\", port %s.",
 								 c->timeout_ms, PQhost(c->session.pg), PQport(c->session.pg)));
 }
 
@@ -725,7 +725,8 @@ cvg_report_no_extension(const char *peer, PGconn *pg)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("peer \"%s\" does not have the extension pg_converge yet", peer),
-			 errdetail("There is no schema \"converge\" in its database \"%s\".", PQdb(pg)),
-			 errhint("Use CREATE EXTENSION pg_converge there; all else happens by itself.")));
+			 errmsg("peer \"%s\" does not have extension \"pg_converge\" installed", peer),
+			 errdetail("Schema \"converge\" does not exist in its database \"%s\".", PQdb(pg)),
+			 errhint("Run CREATE EXTENSION pg_converge on the peer. "
+					 "Replication then starts automatically.")));
 }

@@ -95,8 +95,9 @@ cvg_inbound_check_role(CvgDb *db, const char *peer, const char *role)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("permission denied to connect as inbound peer \"%s\"", peer),
-				 errdetail("The connection has role \"%s\", and converge.peers of node \"%s\" "
-						   "allows only role \"%s\".", user, db->node_name, role)));
+				 errdetail("The connection uses role \"%s\", "
+						   "but converge.peers of node \"%s\" allows only role \"%s\".",
+						   user, db->node_name, role)));
 }
 
 void

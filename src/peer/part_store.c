@@ -42,7 +42,8 @@ write_at(CvgPartStore *store, int slot, const void *data, size_t len, int64 posi
 		ereport(ERROR,
 				(errcode_for_file_access(),
 				 errmsg("could not write to file \"%s\": %m", path),
-				 errdetail("A large transaction of a peer is stored there until it is complete.")));
+				 errdetail("The file holds a large transaction from a peer until it is received "
+						   "completely.")));
 }
 
 static bool
@@ -59,7 +60,7 @@ report_lost(CvgPartStore *store, int slot)
 	ereport(ERROR,
 			(errcode(ERRCODE_IO_ERROR),
 			 errmsg("could not read file \"%s\"", path_of(store->peer, slot)),
-			 errdetail("The transaction that was stored there is requested again.")));
+			 errdetail("The transaction that was stored in the file will be requested again.")));
 }
 
 void

@@ -59,7 +59,7 @@ discard_row(CvgDb *db, CvgRel *rel, const CvgShelved *row)
 	(void) cvg_xactlog_stamp(db);
 	cvg_deleters_join(db, rel->rootid);
 	if (!cvg_shelf_delete(CVG_QUARANTINE, &tid))
-		elog(ERROR, "quarantined row has disappeared under its lock");
+		elog(ERROR, "quarantined row disappeared while it was locked");
 	cvg_shelf_insert(CVG_TOMBSTONES, rel, &key, row->state, row->image, NULL, NULL);
 
 	change = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, CVG_OP_DELETE, row->state);
@@ -127,7 +127,7 @@ run(const char *query, Oid type1, Datum arg1, Oid type2, Datum arg2)
 	Datum		args[2] = {arg1, arg2};
 
 	if (SPI_execute_with_args(query, OidIsValid(type2) ? 2 : 1, types, args, NULL, false, 0) < 0)
-		elog(ERROR, "could not run: %s", query);
+		elog(ERROR, "could not execute query: %s", query);
 	return SPI_processed;
 }
 
@@ -155,11 +155,10 @@ unite_row(Relation relation, Datum shown, Datum columns)
 			JSONBOID, shown, InvalidOid, (Datum) 0) != 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("there is not one row of table \"%s\" that has a unique value of the "
-						"quarantined one",
+				 errmsg("quarantined row does not conflict with exactly one row of table \"%s\"",
 						RelationGetRelationName(relation)),
-				 errhint("converge.discard() ends the quarantined row without uniting it with "
-						 "another.")));
+				 errhint("Use converge.discard() to remove the quarantined row without uniting it "
+						 "with another row.")));
 	winner = SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
 	(void) run(references_query, OIDOID, ObjectIdGetDatum(RelationGetRelid(relation)), TEXTARRAYOID,
 			   columns);
@@ -187,7 +186,7 @@ end_rows(Oid relid, Datum key, Datum columns)
 	CvgShelfScan scan;
 
 	cvg_check_owner_of_all_rows(relid);
-	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "rows cannot be discarded");
+	cvg_require_release(cvg_db(), CVG_RELEASE_CLAIMS, "cannot discard rows");
 	cvg_shelf_lock_quarantined(rel->rootid);
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	cvg_shelf_begin(&scan, CVG_QUARANTINE, rel->rootid, PG_INT64_MIN, PG_INT64_MAX, snapshot);
@@ -295,7 +294,7 @@ CVG_FUNCTION(end_quarantined)
 		else
 			ereport(DEBUG1,
 					(errcode(error->sqlerrcode),
-					 errmsg("a quarantined row of table \"%s\" cannot end: %s",
+					 errmsg("could not remove a quarantined row of table \"%s\": %s",
 							get_rel_name(rows[i].relid), error->message)));
 	}
 	cvg_trusted_end(&caller);

@@ -197,7 +197,7 @@ report_broken_history(CvgIntake *it, const CvgUnit *u, CvgVerdict verdict, bool 
 {
 	CvgSlice	origin = u->header.origin;
 	const char *what = verdict == CVG_FORKED ?
-		"has a history of replica id \"%.*s\" that differs from ours at entry " INT64_FORMAT :
+		"has a history of replica id \"%.*s\" that diverges from this node's at entry " INT64_FORMAT :
 		"no longer has all entries of replica id \"%.*s\" before entry " INT64_FORMAT;
 	char	   *text = psprintf(what, (int) origin.len, (const char *) origin.data, u->header.seq);
 
@@ -205,7 +205,8 @@ report_broken_history(CvgIntake *it, const CvgUnit *u, CvgVerdict verdict, bool 
 	ereport(end ? ERROR : WARNING,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("peer \"%s\" %s", it->peer_name, text),
-			 errdetail("Its entry follows " INT64_FORMAT ", we have " INT64_FORMAT ".",
+			 errdetail("Its entry follows entry " INT64_FORMAT ", but this node has applied up "
+					   "to entry " INT64_FORMAT ".",
 					   u->header.prev_seq, cvg_intake_progress(origin, it->db))));
 }
 
@@ -215,7 +216,7 @@ report_fast_clock(CvgIntake *it, const CvgUnit *u)
 	TimestampTz now = GetCurrentTimestamp();
 	TimestampTz until = u->header.stamp - cvg_max_clock_skew_ms * INT64CONST(1000);
 	int64		ahead_s = (u->header.stamp - now) / USECS_PER_SEC + 1;
-	char	   *text = psprintf("changes of replica id \"%.*s\" are stamped " INT64_FORMAT " s in the future, and wait until %s",
+	char	   *text = psprintf("changes of replica id \"%.*s\" have timestamps " INT64_FORMAT " s in the future and are delayed until %s",
 								(int) u->header.origin.len, (const char *) u->header.origin.data,
 								ahead_s, timestamptz_to_str(until));
 
@@ -225,9 +226,11 @@ report_fast_clock(CvgIntake *it, const CvgUnit *u)
 	it->clock_warned_at = now;
 	ereport(WARNING,
 			(errmsg("%s", text),
-			 errdetail("They came from peer \"%s\". The clock of the node that wrote them is or was ahead: its stamps go on from there.",
+			 errdetail("They were received from peer \"%s\". The clock of the node that wrote them is or was ahead, and its timestamps never go back.",
 					   it->peer_name),
-			 errhint("Correct its clock. To avoid the wait, set converge.max_clock_skew to more than " INT64_FORMAT " s on all nodes until then, and reload.",
+			 errhint("Correct that node's clock. To avoid the delay, temporarily set "
+					 "converge.max_clock_skew to more than " INT64_FORMAT " s on all nodes and "
+					 "reload the configuration.",
 					 ahead_s)));
 }
 
@@ -466,7 +469,7 @@ why_failed(CvgIntake *it, int sqlerrcode)
 static void
 report_retries(CvgIntake *it, const CvgUnit *u, const char *error)
 {
-	char	   *text = psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" has failed %d times, and is tried again: %s",
+	char	   *text = psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" has failed %d times and will be retried: %s",
 								u->header.seq, CVG_SLICE_ARGS(u->header.origin), it->pass->retries, error);
 
 	cvg_intake_note_problem(it, text);
@@ -520,7 +523,7 @@ await_lock(CvgIntake *it, const CvgUnit *u, const CvgAwaitedLock *lock)
 {
 	if (lock->mode == NoLock)
 		return;
-	cvg_intake_note_problem(it, psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" waits for a lock that another transaction holds",
+	cvg_intake_note_problem(it, psprintf("entry " INT64_FORMAT " of replica id \"%.*s\" is waiting for a lock that another transaction holds",
 										 u->header.seq, CVG_SLICE_ARGS(u->header.origin)));
 	cvg_lock_wait_for_release(lock);
 }
@@ -705,7 +708,7 @@ add_entries(CvgIntake *it, CvgReader *r)
 		CvgBody		body;
 
 		if (cvg_pass_ends_large(it->pass))
-			cvg_report_bad_answer(it->peer_name, "It goes on after a large transaction.");
+			cvg_report_bad_answer(it->peer_name, "The response continues after a large transaction.");
 		u = new_unit(it);
 		cvg_check_message(cvg_sealed_body_decode(&header, bytes, &body, NULL), it->peer_name, "entry");
 		u->header = header;
@@ -742,7 +745,7 @@ add_part(CvgIntake *it, CvgReader *r)
 	if (!u->stored)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("the parts of a peer's entry are those of another one")));
+				 errmsg("parts of a peer's entry belong to a different entry")));
 }
 
 /* Store a message of pieces; false if they do not follow what their slot has. */

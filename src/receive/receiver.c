@@ -291,10 +291,10 @@ check_claim(Receiver *r, CvgSlice progress)
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("a peer has entry " INT64_FORMAT " of this node, and this node does not have it",
+			 errmsg("peer has entry " INT64_FORMAT " of this node, which this node has lost",
 					claimed),
-			 errdetail("This database was restored from an older state."),
-			 errhint("The node goes on with a new replica id by itself.")));
+			 errdetail("This database was restored to an earlier state."),
+			 errhint("The node switches to a new replica id automatically.")));
 }
 
 /* ERROR if the replica id is ours, or that of a peer that is connected. */
@@ -324,7 +324,7 @@ check_duplicate(Receiver *r, const CvgHello *hello)
 				 errmsg("replica id \"%.*s\" of peer \"%s\" is in use by peer \"%s\"",
 						(int) hello->replica_id.len, (const char *) hello->replica_id.data,
 						r->name, other),
-				 errhint("Give each node its own converge.node_name, and each an entry in converge.peers of its own.")));
+				 errhint("Give each node its own converge.node_name and its own entry in converge.peers.")));
 }
 
 /*
@@ -339,9 +339,9 @@ check_encoding(Receiver *r)
 	if (theirs != NULL && strcmp(theirs, GetDatabaseEncodingName()) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("the database of peer \"%s\" has encoding %s, and this one has %s",
+				 errmsg("database of peer \"%s\" has encoding %s, but this database has %s",
 						r->name, theirs, GetDatabaseEncodingName()),
-				 errhint("All nodes must have the same encoding; create the database of one of them anew.")));
+				 errhint("All nodes must use the same encoding. Create one of the databases again.")));
 }
 
 static void
@@ -354,12 +354,12 @@ check_hello(Receiver *r, const CvgHello *hello)
 	if (!cvg_slice_eq(hello->node_name, cvg_slice_cstring(r->name)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("peer \"%s\" is a node with the name \"%.*s\"", r->name,
+				 errmsg("peer \"%s\" identifies itself as node \"%.*s\"", r->name,
 						(int) hello->node_name.len, (const char *) hello->node_name.data),
 				 errhint("Use its converge.node_name in converge.peers, or correct the connection string.")));
 	if (Max(skew_us, -skew_us) > (int64) cvg_max_clock_skew_ms * 1000)
 		ereport(WARNING,
-				(errmsg("the clock of peer \"%s\" is %.3f s %s ours", r->name,
+				(errmsg("clock of peer \"%s\" is %.3f s %s the local clock", r->name,
 						(double) Max(skew_us, -skew_us) / USECS_PER_SEC,
 						skew_us > 0 ? "ahead of" : "behind"),
 				 errhint("Check the clocks of both servers; see converge.max_clock_skew.")));
@@ -393,9 +393,9 @@ say_hello(Receiver *r)
 	if (cvg_hello_decode(answer, &hello, &err) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an invalid greeting", r->name),
+				 errmsg("peer \"%s\" sent an invalid handshake", r->name),
 				 err.status == CVG_E_VERSION ?
-				 errdetail("It speaks protocol %u, we speak protocol %u.",
+				 errdetail("The peer uses protocol version %u, but this node uses version %u.",
 						   hello.protocol, CVG_PROTOCOL_VERSION) :
 				 errdetail("Reason: %s.", cvg_status_message(err.status))));
 	check_hello(r, &hello);
@@ -561,7 +561,7 @@ check_peer(Receiver *r)
 			!cvg_slice_eq(h->head.reports[0].replica_id, cvg_slice_cstring(r->replica_id)))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("peer \"%s\" has got another replica id", r->name)));
+					 errmsg("peer \"%s\" has switched to a new replica id", r->name)));
 	}
 	note_head(r);
 	check_claim(r, r->head.progress);
@@ -603,14 +603,14 @@ receive_answer(Receiver *r, CvgArrival *arrival, bool any, int64 *bytes)
 		/* a peer must not fill our memory; an entry says how many parts an older peer may send */
 		*bytes += message.data[0] == CVG_MESSAGE_PART ? 0 : message.len;
 		if (*bytes > ((int64) cvg_pull_size_kb * 2 + RESPONSE_SLACK_KB) * 1024)
-			cvg_report_bad_answer(r->name, psprintf("It is much longer than the %d kB that were asked for.", cvg_pull_size_kb));
+			cvg_report_bad_answer(r->name, psprintf("The response is much longer than the requested %d kB.", cvg_pull_size_kb));
 		if (!cvg_intake_add(&r->intake, message, arrival->size, stale))
 			r->loop.restart = true;
 	}
 	if (!any)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("peer \"%s\" sent an incomplete answer", r->name)));
+				 errmsg("peer \"%s\" sent an incomplete response", r->name)));
 	*bytes += arrival->message.len;
 	cvg_check_message(cvg_head_decode(arrival->message, &h->head, NULL), r->name, "answer");
 	h->request = arrival->request;
@@ -630,7 +630,7 @@ end_older_answer(Receiver *r)
 
 	/* a peer that never ends its answers would never hear how far we are */
 	if (r->head.goes_on && (!r->follows || cvg_boot_clock() - r->request.at > timeout_us))
-		cvg_report_bad_answer(r->name, "It goes on for longer than it was asked for.");
+		cvg_report_bad_answer(r->name, "The response is longer than requested.");
 	if (r->intake.next_part > 1)
 		cvg_report_bad_answer(r->name, "Parts of a large transaction are missing.");
 }
@@ -670,10 +670,10 @@ warn_of_lack(Receiver *r, const CvgLack *lack, const char *text)
 	ereport(WARNING,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("peer \"%s\": %s", r->name, text),
-			 has ? errdetail("It has applied them up to " INT64_FORMAT ", and has sent none for %s.",
+			 has ? errdetail("The peer has applied them up to entry " INT64_FORMAT ", but has sent none for %s.",
 							 lack->there, age) :
-			 errdetail("It does not have them either, and none has come for %s.", age),
-			 errhint("They come by themselves if another node that has them in its log is connected. Otherwise this node catches up by a resync with a peer that has applied them. If converge.auto_resync is off, call converge.resync() or converge.join().")));
+			 errdetail("The peer does not have them either, and none has arrived for %s.", age),
+			 errhint("They are fetched automatically from any connected node that has them in its log. Otherwise this node resyncs with a peer that has applied them. If converge.auto_resync is off, call converge.resync() or converge.join().")));
 }
 
 /*
@@ -693,7 +693,7 @@ check_lack(Receiver *r)
 		return;
 	if (lack->waiter[0] != '\0')
 		snprintf(text, sizeof(text),
-				 "entry " INT64_FORMAT " of replica id \"%s\" waits for entries of replica id \"%s\" after " INT64_FORMAT " up to " INT64_FORMAT ", which do not come",
+				 "entry " INT64_FORMAT " of replica id \"%s\" is waiting for entries of replica id \"%s\" after " INT64_FORMAT " up to " INT64_FORMAT ", which have not arrived",
 				 lack->waiter_seq, lack->waiter, lack->origin, lack->here, lack->needed);
 	else
 		snprintf(text, sizeof(text),

@@ -215,7 +215,7 @@ command_id(CvgSlice message)
 	(void) cvg_get_u8(&r);
 	desc = cvg_descriptor_lookup(cvg_get_u64(&r));
 	if (cvg_change_decode(&r, &desc, 1, change, NULL) != CVG_OK)
-		elog(ERROR, "change that was decoded before cannot be decoded");
+		elog(ERROR, "could not decode a change that was decoded before");
 	return cvg_slice_string(change->keys[0].bytes);
 }
 
@@ -298,11 +298,11 @@ check_unapplied(Merge *m, CvgReader *r)
 	if (OidIsValid(relid) && advances_third_node(m))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table %s is replicated here, but no longer on peer \"%s\"",
+				 errmsg("table %s is replicated on this node, but no longer on peer \"%s\"",
 						cvg_qualified_name(relid), m->rs->peer),
 				 errdetail("A resync with that peer would lose the changes that other nodes have "
 						   "made to the table."),
-				 errhint("Call converge.unreplicate() for it here, "
+				 errhint("Call converge.unreplicate() for it on this node, "
 						 "or converge.resync() with another peer.")));
 }
 
@@ -404,7 +404,7 @@ check_stable(Merge *m)
 	if (cvg_stable_version(m->rs->db) != m->stable_version)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("tombstones were forgotten while the rows of a resync were merged")));
+				 errmsg("tombstones were removed while a resync was merging rows")));
 }
 
 /* A CvgCensusFn. */
@@ -538,10 +538,10 @@ cvg_resync_merge(CvgResync *rs)
 	if (m.start.latest > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of peer \"%s\" are stamped in the future", rs->peer),
-				 errdetail("Its clock, or that of another node, "
-						   "is further ahead than converge.max_clock_skew allows."),
-				 errhint("Correct the clocks; the resync is tried again.")));
+				 errmsg("rows of peer \"%s\" have timestamps in the future", rs->peer),
+				 errdetail("The clock of the peer or of another node is further ahead than "
+						   "converge.max_clock_skew allows."),
+				 errhint("Correct the system clocks. The resync will be retried.")));
 	cvg_stamp_observe(rs->db, m.start.latest);
 	each_message(&m, CVG_SPOOL_COMMANDS, run_command);
 	run_transaction(&m, prepare_tables);

@@ -91,13 +91,15 @@ take_start(Transfer *t, CvgSlice message)
 	if (cvg_note_claim(rs->db, t->start.progress, &claimed))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("resync with peer \"%s\" waits for this node to get a new replica id",
+				 errmsg("resync with peer \"%s\" is waiting for this node to switch to a new "
+						"replica id",
 						rs->peer)));
 	if (!t->census && needs_census(rs, t->start.progress, t->start.stable))
 		ereport(ERROR,
 				(errcode(rs->prepared ? ERRCODE_T_R_SERIALIZATION_FAILURE :
 										ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("peer \"%s\" has forgotten deletes that this node has not applied",
+				 errmsg("peer \"%s\" has removed tombstones of deletes that this node has not "
+						"applied",
 						rs->peer),
 				 errdetail("This node was restored from a backup older than "
 						   "converge.tombstone_retention."),
@@ -242,7 +244,7 @@ send_request(Transfer *t)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("peer \"%s\" runs a release that is too old for a resync", rs->peer),
-				 errhint("Upgrade it, and run ALTER EXTENSION pg_converge UPDATE there.")));
+				 errhint("Upgrade the peer, and run ALTER EXTENSION pg_converge UPDATE on it.")));
 	cvg_join_request_encode(&(CvgJoinRequest) {0}, &buf);
 	cvg_conn_send(rs->conn, "converge.snapshot", cvg_buf_slice(&buf), ANSWER_MS);
 }

@@ -35,7 +35,7 @@ cvg_stream_next(CvgStream *s, int timeout_ms, CvgArrival *arrival)
 	if (!cvg_conn_next(s->conn, timeout_ms, &row, &call))
 		return false;
 	if (s->last_call - call >= lengthof(s->sent))
-		cvg_report_bad_answer(s->peer, "It goes on for longer than it was asked for.");
+		cvg_report_bad_answer(s->peer, "The response is longer than requested.");
 	*arrival = (CvgArrival) {row, row.len, s->sent[call % lengthof(s->sent)]};
 	if (cvg_is_frame(row))
 	{

@@ -44,9 +44,9 @@ cvg_advise_rows(List *tables)
 	PG_END_TRY();
 	for (uint64 i = 0; i < SPI_processed; i++)
 		ereport(WARNING,
-				(errmsg("column \"%s\" of table \"%s\" is not fit for several nodes",
+				(errmsg("column \"%s\" of table \"%s\" is not safe for writes on several nodes",
 						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
-				 errdetail("In short: %s.", cvg_sql_text(i, 2)),
+				 errdetail("Reason: %s.", cvg_sql_text(i, 2)),
 				 errhint("%s", cvg_sql_text(i, 3))));
 	cvg_trusted_end(&caller);
 }
@@ -72,10 +72,10 @@ cvg_advise_tables(List *tables)
 				"converge.table_risks(t) k ORDER BY t", "O", with_column);
 	for (uint64 i = 0; i < n; i++)
 		ereport(WARNING,
-				(errmsg("%s will not work with the replicated table \"%s\" as before",
+				(errmsg("%s will not work as before with replicated table \"%s\"",
 						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
-				 errdetail("In short: %s.", cvg_sql_text(i, 2)),
-				 errhint("Write instead: %s", cvg_sql_text(i, 3))));
+				 errdetail("Reason: %s.", cvg_sql_text(i, 2)),
+				 errhint("Suggested change: %s", cvg_sql_text(i, 3))));
 	SPI_finish();
 }
 
@@ -132,14 +132,13 @@ cvg_warn_of_subscriptions(List *tables)
 	for (uint64 i = 0; i < n; i++)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows that subscription \"%s\" writes to table \"%s\" do not reach other "
-						"nodes",
+				 errmsg("rows that subscription \"%s\" writes to table \"%s\" are not replicated",
 						cvg_sql_text(i, 2), cvg_sql_text(i, 1)),
-				 errdetail("The server applies them without the triggers that replicate the "
-						   "table."),
+				 errdetail("Logical replication applies them without firing the pg_converge "
+						   "triggers."),
 				 errhint("Call converge.capture_subscriptions() for the table, "
-						 "unless each node has such a subscription; "
-						 "converge.repair() sends the rows that are there.")));
+						 "unless every node has such a subscription. "
+						 "Use converge.repair() to send the existing rows.")));
 	cvg_trusted_end(&caller);
 }
 

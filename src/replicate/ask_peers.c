@@ -110,7 +110,7 @@ cvg_ask_about_peers(const char *unknown)
 
 		if (error != NULL)
 			ereport(NOTICE,
-					(errmsg("peer \"%s\" could not be asked %s", peer->name, unknown),
+					(errmsg("could not ask peer \"%s\" %s", peer->name, unknown),
 					 errdetail_internal("%s", error->message)));
 		else if (answer.len > 0 && cvg_facts_decode(answer, &facts, &err) == CVG_OK)
 			appendStringInfo(&list, "%s%.*s", list.len > 0 ? "," : "", (int) facts.about.len,
@@ -206,11 +206,13 @@ cvg_other_key(Relation rel, const CvgPeerKey *peers)
 		NOTICE,
 		(errmsg("table \"%s\" is replicated without a key", RelationGetRelationName(rel)),
 		 peers->keyless != NULL ?
-			 errdetail("So it is on node \"%s\".", peers->keyless) :
-			 errdetail("Node \"%s\" runs a release that takes none but the primary key by itself.",
+			 errdetail("Node \"%s\" already replicates it without a key.", peers->keyless) :
+			 errdetail("Node \"%s\" runs an older release that chooses only a primary key "
+					   "automatically.",
 					   laggard),
-		 errhint("Its unique index can be the key: converge.replicate(%s, key => %s), "
-				 "on all nodes, after converge.unreplicate() where the table is replicated.",
+		 errhint("To use its unique index as the key, call converge.replicate(%s, "
+				 "key => %s) on all nodes, after converge.unreplicate() where the table is already "
+				 "replicated.",
 				 quote_literal_cstr(cvg_qualified_name(RelationGetRelid(rel))),
 				 quote_literal_cstr(get_rel_name(index)))));
 	return InvalidOid;
@@ -314,7 +316,7 @@ cvg_past_take(const CvgPasts *pasts, Oid relid)
 			!cvg_history_hear(relid, pasts->stories[i], pasts->n))
 			ereport(ERROR,
 					(errcode(ERRCODE_PROTOCOL_VIOLATION),
-					 errmsg("a peer sent an invalid history of table \"%s\"",
+					 errmsg("peer sent an invalid history of table \"%s\"",
 							get_rel_name(relid))));
 	}
 }

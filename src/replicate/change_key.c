@@ -146,9 +146,9 @@ take_key(Oid relid, List *tree, Oid index)
 		ereport(NOTICE,
 				(errmsg("table \"%s\" keeps column \"%s\" because other objects depend on it",
 						get_rel_name(relid), CVG_STATE_COLUMN),
-				 errdetail("These are: %s.", dependents),
-				 errhint("Define them without that column, and call "
-						 "converge.move_state(%s, 'outside').",
+				 errdetail("Dependent objects: %s.", dependents),
+				 errhint("Redefine them without that column, and call converge.move_state(%s, "
+						 "'outside').",
 						 quote_literal_cstr(cvg_qualified_name(relid)))));
 		return;
 	}
@@ -176,8 +176,8 @@ identify_rows_anew(Oid relid, Oid index)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("cannot change the key of table \"%s\" while it has quarantined rows",
 						get_rel_name(relid)),
-				 errhint("See converge.quarantined_rows; converge.unite() and converge.discard() "
-						 "remove them.")));
+				 errhint("See converge.quarantined_rows, "
+						 "and remove them with converge.unite() or converge.discard().")));
 	cvg_tombstones_write();
 	CommandCounterIncrement();
 	cvg_shelves_forget(relid);
@@ -269,7 +269,7 @@ cvg_change_key(Oid relid, Oid index, bool named, bool is_sent)
 		return NULL;
 	}
 	if (cvg_key_changes_were_missed(relid))
-		return "The other nodes have changed the key in another way.";
+		return "The other nodes have changed the key differently.";
 	cvg_raise_key_barrier(relid, OidIsValid(index) && !is_sent, is_sent);
 	LockRelationOid(relid, AccessExclusiveLock);
 	objection = cvg_key_objection(relid, OidIsValid(index) && !is_sent ? columns : NULL,
@@ -291,7 +291,7 @@ cvg_refuse_key_change(Oid relid, const char *objection)
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("cannot change the key of replicated table \"%s\" now", get_rel_name(relid)),
 			 errdetail("%s", objection),
-			 errhint("All nodes must be up and in sync for this; see converge.check().")));
+			 errhint("All nodes must be running and in sync; see converge.check().")));
 }
 
 /* The index that change_key() means.  Keeps no lock on the table. */
@@ -307,7 +307,8 @@ wanted_key(Oid relid, const char *name)
 	if (!OidIsValid(index))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has no index that can be its key", get_rel_name(relid)),
+				 errmsg("table \"%s\" has no index that can be used as its key",
+						get_rel_name(relid)),
 				 errhint("Add a primary key that is not deferrable.")));
 	return index;
 }

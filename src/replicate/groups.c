@@ -201,7 +201,7 @@ cvg_check_column_ids(Relation root, Oid key_index)
 						(errcode(ERRCODE_DUPLICATE_COLUMN),
 						 errmsg("columns \"%s\" and \"%s\" of table \"%s\" have the same hash",
 								get_attname(relid, j, false), get_attname(relid, i, false), RelationGetRelationName(root)),
-						 errdetail("Columns are told apart in row states by a hash of their names."),
+						 errdetail("Row states identify columns by a hash of their names."),
 						 errhint("Rename one of them, or use granularity => 'row'.")));
 		}
 	}

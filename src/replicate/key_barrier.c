@@ -209,10 +209,10 @@ await_replies(CvgDb *db, CvgStamp stamp, bool patient, MemoryContext scratch)
 		if (!cvg_apply_waits_for_us(db))
 			unblocked_at = GetCurrentTimestamp();
 		else if (cvg_has_passed(unblocked_at, GetCurrentTimestamp(), BLOCKED_MS))
-			return "Changes from other nodes wait for a lock that this transaction holds.";
+			return "Changes from other nodes are waiting for a lock that this transaction holds.";
 	} while (keep_waiting(began, patient && in_touch ? BUSY_WAIT_MS : WAIT_MS));
 	unanswered = stamp;
-	return psprintf("Node \"%s\" has not answered in time.", silent);
+	return psprintf("Node \"%s\" did not answer in time.", silent);
 }
 
 /* Send the request and wait.  Returns why not all members have answered, or NULL. */
@@ -235,7 +235,8 @@ ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scrat
 	}
 	unanswered = 0;
 	if (!send_request(barrier))
-		return "No background worker slot is free to ask them; see max_worker_processes.";
+		return "No background worker slot is free to contact the other nodes; see "
+			   "max_worker_processes.";
 	return await_replies(db, barrier->stamp, patient, scratch);
 }
 
@@ -352,7 +353,7 @@ describe_reply(const CvgKeyReply *reply)
 		case CVG_KEY_QUARANTINED:
 			return psprintf("Node \"%s\" has quarantined rows of the table.", reply->node);
 		default:
-			return psprintf("Node \"%s\" has not answered in time.", reply->node);
+			return psprintf("Node \"%s\" did not answer in time.", reply->node);
 	}
 }
 
@@ -370,7 +371,7 @@ cvg_key_objection(Oid relid, const char *columns, bool needs_table)
 	if (barrier->failure != NULL)
 		return barrier->failure;
 	if (holder != NULL)
-		return psprintf("Node \"%s\" is changing the key of the table, too.", holder);
+		return psprintf("Node \"%s\" is also changing the key of the table.", holder);
 	if (barrier->is_new && columns != NULL && cvg_has_other_nodes())
 		return "The other nodes do not have such an index yet.";
 	foreach_ptr(CvgKeyReply, reply, barrier->replies)

@@ -275,7 +275,7 @@ change_key(const CvgCommand *note, Oid relid)
 	if (columns[0] != '\0' && !OidIsValid(index))
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_OBJECT_DEFINITION),
-				 errmsg("table \"%s\" lacks the index that node \"%s\" has made its key",
+				 errmsg("table \"%s\" does not have the index that node \"%s\" uses as its key",
 						RelationGetRelationName(rel), cvg_note_author(note)),
 				 errhint("Create a unique index on (%s), and make these columns NOT NULL.",
 						 columns)));
@@ -294,7 +294,7 @@ follow_change(const CvgCommand *note)
 	if (concerns(note, relid))
 		change_key(note, relid);
 	else if (!OidIsValid(relid) || !has_key_of(relid, note))
-		return "the table was not replicated here yet: its key changes when it is migrated";
+		return "table was not replicated on this node yet; its key changes when it is migrated";
 	return NULL;
 }
 

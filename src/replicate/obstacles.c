@@ -84,7 +84,7 @@ keyless_limit(Oid relid)
 	return (CvgObstacle) {
 		.relid = relid,
 		.sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
-		.message = psprintf("table \"%s\" has no key, so its row states are in a column",
+		.message = psprintf("table \"%s\" has no key, so its row states are stored in a column",
 							get_rel_name(relid)),
 		.detail = "Column \"" CVG_STATE_COLUMN "\" shows in SELECT *, and changes the results of "
 			"DISTINCT *, EXCEPT and NATURAL JOIN.",
@@ -122,9 +122,10 @@ cvg_find_obstacles(List *relids, const char *key_name)
 				.sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
 				.message = "transactions that write to replicated tables cannot be prepared",
 				.detail =
-					"This server allows two-phase commit: max_prepared_transactions is not 0.",
-				.hint = "Do not replicate tables that are written with PREPARE TRANSACTION, "
-						"as by XA transaction managers."});
+					"This server allows two-phase commit because max_prepared_transactions is not "
+					"0.",
+				.hint = "Do not replicate tables that are written with PREPARE TRANSACTION, for "
+						"example by an XA transaction manager."});
 	return obstacles;
 }
 
@@ -158,7 +159,7 @@ refuse_all(List *refused)
 			(errcode(((CvgObstacle *) linitial(refused))->sqlerrcode),
 			 errmsg("%d tables cannot be replicated", list_length(refused)),
 			 errdetail_internal("%s", lines.data),
-			 errhint("Change them, or leave them out with parameter \"exclude\".")));
+			 errhint("Correct these tables, or skip them with parameter \"exclude\".")));
 }
 
 /*

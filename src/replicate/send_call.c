@@ -46,7 +46,7 @@ cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
 
 	/* an older node would stop at the row: it does not have the table */
-	cvg_require_release(db, CVG_RELEASE_COMMANDS, "commands cannot be sent");
+	cvg_require_release(db, CVG_RELEASE_COMMANDS, "cannot replicate commands");
 	sent.id = psprintf("%s:" INT64_FORMAT, db->replica_id, cvg_stamp_draw(db));
 	cvg_command_settings(sent.settings, new_table);
 	cvg_command_write(&sent);
@@ -120,8 +120,8 @@ cvg_announce_unreplicate(Oid relid)
 		!send_table_call(relid, psprintf("SELECT converge.unreplicate(%s)", name)))
 		ereport(NOTICE,
 				(errmsg("replication of table \"%s\" stops on this node only", get_rel_name(relid)),
-				 errhint("To keep the table local, or before you replicate it with other options, "
-						 "call converge.unreplicate(%s) on each node.", name)));
+				 errhint("To keep the table local, or before replicating it with different "
+						 "options, call converge.unreplicate(%s) on each node.", name)));
 }
 
 void

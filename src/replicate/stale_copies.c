@@ -235,17 +235,18 @@ ask_peer(CvgCopies *c, int i, CvgSlice *answers)
 	if (error != NULL && error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
-				 errmsg("peer \"%s\" is in the middle of writing to the table", peer->name),
-				 errdetail("What it writes could be replaced by the rows that are here."),
-				 errhint("Try again when long transactions there have ended, "
-						 "or empty the table here: its rows come from the peer.")));
+				 errmsg("peer \"%s\" has an open transaction that writes to the table", peer->name),
+				 errdetail("Its changes could be overwritten by the rows on this node."),
+				 errhint("Try again after that transaction has finished, "
+						 "or empty the table on this node so that its rows are copied from the "
+						 "peer.")));
 	if (error != NULL)
 		ereport(NOTICE,
-				(errmsg("peer \"%s\" could not be asked whether it has these rows already",
+				(errmsg("could not ask peer \"%s\" whether it already has these rows",
 						peer->name),
 				 errdetail_internal("%s", error->message),
-				 errhint("If it has, empty the table before it is replicated; "
-						 "the rows come from the peer.")));
+				 errhint("If it does, empty the table before replicating it; "
+						 "the rows are then copied from the peer.")));
 	(void) cvg_get_u8(&reader);
 	for (int k = 0; k < c->ntables; k++)
 		answers[k] = cvg_get_slice(&reader, reader.len);
@@ -309,24 +310,25 @@ refuse_copy(Oid relid, const char *peer)
 	if (cvg_is_restored(relid) && OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_STAMP, true)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" was restored, and has other rows here than at peer \"%s\"",
+				 errmsg("restored table \"%s\" has different rows than on peer \"%s\"",
 						get_rel_name(relid), peer),
-				 errdetail("The other nodes have gone on with it, "
-						   "and what they have deleted would be deleted here again."),
+				 errdetail("The other nodes have modified the table since the dump, "
+						   "and rows that they deleted would be deleted again on this node."),
 				 errhint("Call converge.unreplicate(), TRUNCATE the table, "
 						 "and call converge.replicate(). "
 						 "Then, on another node, TRUNCATE it and load its rows with pg_restore "
 						 "--data-only.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s\" has other rows here than at peer \"%s\", "
-					"which replicates it already",
+			 errmsg("table \"%s\" has different rows than on peer \"%s\", "
+					"which already replicates it",
 					get_rel_name(relid), peer),
-			 errdetail("Those here would replace newer ones of other nodes, "
-					   "and bring deleted ones back."),
-			 errhint("Empty the table and replicate it then: its rows come from the peer. "
-					 "What only this node has can be kept in another table and inserted "
-					 "afterwards, with ON CONFLICT DO NOTHING.")));
+			 errdetail("The rows on this node would overwrite newer versions and restore deleted "
+					   "rows on other nodes."),
+			 errhint("Empty the table before replicating it, "
+					 "so that its rows are copied from the peer. "
+					 "Save rows that only this node has in another table, "
+					 "and insert them afterwards with ON CONFLICT DO NOTHING.")));
 }
 
 void
@@ -376,12 +378,11 @@ cvg_copied_from(Oid relid, CvgOnDelete policy)
 		if (fate == CVG_COPY_CHANGED)
 			ereport(ERROR,
 					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-					 errmsg("table \"%s\" was written to while its rows were compared with those "
-							"of the peers", get_rel_name(relid)),
+					 errmsg("table \"%s\" was modified while its rows were being compared with the "
+							"peers", get_rel_name(relid)),
 					 errdetail("It was a copy of a peer's table, "
-							   "and what has been written since would be lost."),
-					 errhint("Let nobody write to the table on this node until it is "
-							 "replicated.")));
+							   "and the new changes would be lost."),
+					 errhint("Do not write to the table on this node until it is replicated.")));
 		if (fate == CVG_COPY_ADOPT)
 			return peer_name(asking, asking->copies.tables[i].peer);
 	}
@@ -426,7 +427,7 @@ take_over(Adopting *a, TupleTableSlot *slot, const CvgFetchAnswer *row)
 		cvg_image_decode(row->image, &image, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("a peer has sent a row of table \"%s\" that cannot be read",
+				 errmsg("peer sent an invalid row of table \"%s\"",
 						get_rel_name(rel->rootid))));
 	cvg_replaced_init_all(&replaced, rel);
 	for (int i = 0; i < image.ncolumns; i++)
@@ -519,7 +520,7 @@ adopt_batch(Adopting *a)
 	if (i < a->n)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("a peer has not told all rows of table \"%s\"",
+				 errmsg("peer sent an incomplete list of the rows of table \"%s\"",
 						get_rel_name(a->rel->rootid))));
 	a->n = 0;
 }

@@ -68,8 +68,8 @@ cvg_check_no_dependents(Oid relid, Oid key_index, const char *what)
 				(errcode(ERRCODE_DEPENDENT_OBJECTS_STILL_EXIST),
 				 errmsg("cannot %s table \"%s\" because other objects depend on its column \"%s\"",
 						what, get_rel_name(relid), CVG_STATE_COLUMN),
-				 errdetail("These are: %s.", names),
-				 errhint("Drop them, or define them without that column, and try again.")));
+				 errdetail("Dependent objects: %s.", names),
+				 errhint("Drop them, or redefine them without that column, and try again.")));
 }
 
 /* Does the table have the column from a parent, other than as a partition? */

@@ -71,10 +71,11 @@ cvg_refuse_outside(Oid relid)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("table \"%s\" has no key, and its row states cannot be outside",
+			 errmsg("cannot store the row states of table \"%s\" outside the table because it has "
+					"no key",
 					get_rel_name(relid)),
-			 errdetail("Without a key, a row is known by its state."),
-			 errhint("Give the table a primary key, or use state => 'column'.")));
+			 errdetail("Rows of a table without a key are identified by their row state."),
+			 errhint("Add a primary key, or use state => 'column'.")));
 }
 
 static void
@@ -93,7 +94,8 @@ hide_keys(void)
 	if (!cvg_states_exist())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("row states cannot be kept outside of their table yet"),
+				 errmsg("installed extension version does not support storing row states outside "
+						"the table"),
 				 errhint("Use ALTER EXTENSION pg_converge UPDATE.")));
 	if (cvg_states_public())
 		cvg_run_trusted(revoke_select, NULL);
@@ -223,9 +225,9 @@ cvg_check_key_type(Oid relid, const AlterTableCmd *cmd)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_IN_USE),
 			 errmsg("cannot convert key column \"%s\" of table \"%s\" while its row states are "
-					"outside",
+					"stored outside the table",
 					cmd->name, get_rel_name(relid)),
-			 errdetail("They are found by the key."),
+			 errdetail("The row states are looked up by key."),
 			 errhint("Call converge.move_state('%s', 'column') first.",
 					 cvg_qualified_name(relid))));
 }
@@ -243,7 +245,7 @@ CVG_FUNCTION(initial_state)
 	if (!cvg_running_command)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("converge.initial_state() is for the use of converge.replicate()")));
+				 errmsg("converge.initial_state() can only be called by converge.replicate()")));
 	cvg_varlena_begin(&buf);
 	cvg_put_first_state(&buf);
 	PG_RETURN_DATUM(cvg_varlena_finish(&buf));
@@ -266,13 +268,13 @@ accept_state(Datum value, void *arg)
 	if (stamp > a->limit)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATETIME_VALUE_OUT_OF_RANGE),
-				 errmsg("table \"%s\" has row states from the future",
+				 errmsg("table \"%s\" has row states with timestamps in the future",
 						RelationGetRelationName(a->rel)),
 				 cvg_has_state_column(RelationGetRelid(a->rel)) ?
-					 errhint("Drop its column \"%s\", or set the clock of this server right.",
+					 errhint("Drop its column \"%s\", or correct the system clock.",
 							 CVG_STATE_COLUMN) :
-					 errhint("Call converge.unreplicate() to forget them, "
-							 "or set the clock of this server right.")));
+					 errhint("Call converge.unreplicate() to discard them, "
+							 "or correct the system clock.")));
 	cvg_stamp_observe(cvg_db(), stamp);
 	if ((Pointer) state != DatumGetPointer(value))
 		pfree(state);
@@ -440,7 +442,8 @@ CVG_FUNCTION(move_state)
 	if (cvg_place_of(relid) == to)
 	{
 		ereport(NOTICE,
-				(errmsg("the row states of table \"%s\" are there already, skipping",
+				(errmsg("row states of table \"%s\" are already in the requested location, "
+						"skipping",
 						get_rel_name(relid))));
 		PG_RETURN_VOID();
 	}

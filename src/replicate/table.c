@@ -202,13 +202,13 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 		is->granularity != wanted->granularity)
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
-				 errmsg("table \"%s\" is already replicated with other options",
+				 errmsg("table \"%s\" is already replicated with different options",
 						RelationGetRelationName(rel)),
-				 errhint("Use converge.unreplicate() first, on every node.")));
+				 errhint("Call converge.unreplicate() on every node first.")));
 	if (state != NULL && cvg_parse_place(state) != cvg_place_of(RelationGetRelid(rel)))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
-				 errmsg("table \"%s\" is already replicated and has its row states elsewhere",
+				 errmsg("table \"%s\" is already replicated with a different row state storage",
 						RelationGetRelationName(rel)),
 				 errhint("Use converge.move_state().")));
 	ereport(NOTICE,
@@ -242,7 +242,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 	 */
 	if ((cvg_history_left(relid, &missed) || cvg_is_restored(relid)) && !cvg_note_replicated_again(relid) && missed > 0)
 		ereport(WARNING,
-				(errmsg("changes of other nodes to table \"%s\" were passed over while it was not replicated here: %lld",
+				(errmsg("changes from other nodes to table \"%s\" were skipped while it was not replicated on this node: %lld",
 						get_rel_name(relid), (long long) missed),
 				 errhint("Call converge.repair() for this table and a peer.")));
 	/* do this first: rows are logged with a descriptor that has their columns' numbers */
@@ -282,9 +282,9 @@ check_empty(List *tree)
 		if (get_rel_relkind(member) == RELKIND_RELATION && cvg_has_new_rows(member))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("table \"%s\" has rows here and no key", get_rel_name(linitial_oid(tree))),
-					 errdetail("Nobody knows which of the rows that come are there already."),
-					 errhint("Empty the table on this node: its rows come from the other one.")));
+					 errmsg("table \"%s\" has no key and is not empty", get_rel_name(linitial_oid(tree))),
+					 errdetail("Without a key, incoming rows cannot be matched with existing rows."),
+					 errhint("Empty the table on this node; its rows are then copied from the peer.")));
 	}
 }
 
@@ -325,8 +325,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 			cvg_refuse_outside(relid);
 		if (pasts == NULL)		/* else cvg_report_obstacles() has said it */
 			ereport(NOTICE,
-					(errmsg("table \"%s\" has no key, so its row states are in a column", RelationGetRelationName(rel)),
-					 errhint("Add a primary key, and the column is dropped.")));
+					(errmsg("table \"%s\" has no key, so its row states are stored in a column", RelationGetRelationName(rel)),
+					 errhint("The column is dropped when you add a primary key.")));
 		place = CVG_STATES_IN_COLUMN;
 		forced_column = true;
 	}
@@ -353,7 +353,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		cvg_mark_key_named(relid, true);
 	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)
 		ereport(NOTICE,
-				(errmsg("table \"%s\" has its row states where they came with it", get_rel_name(relid)),
+				(errmsg("table \"%s\" keeps its existing row state storage", get_rel_name(relid)),
 				 errhint("Use converge.move_state().")));
 	return true;
 }

@@ -57,7 +57,7 @@ cvg_check_owner_of_all_rows(Oid relid)
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("row-level security hides rows of table \"%s\" from the current user",
 						get_rel_name(relid)),
-				 errdetail("This function works on all rows, whatever the policies say."),
+				 errdetail("This function must process all rows, regardless of policies."),
 				 errhint("Call it as a superuser, or as a member of the owning role that has BYPASSRLS.")));
 }
 
@@ -136,7 +136,7 @@ cvg_table_of_row(Oid type, const char *hint)
 	if (!OidIsValid(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("%s is not a row of a table", format_type_be(type)),
+				 errmsg("type %s is not the row type of a table", format_type_be(type)),
 				 hint != NULL ? errhint("%s", hint) : 0));
 	return relid;
 }
@@ -174,22 +174,22 @@ cvg_check_root(Relation rel)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("cannot replicate system table \"%s\"", name),
-				 errhint("Run the commands that change system tables on every node.")));
+				 errhint("Run commands that change system catalogs on every node.")));
 	if (RelationGetNamespace(rel) == get_namespace_oid(CVG_SCHEMA, false))
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("cannot replicate table \"%s\" of extension \"pg_converge\"", name),
-				 errhint("Every node keeps its own tables in schema \"%s\".", CVG_SCHEMA)));
+				 errhint("Each node maintains its own tables in schema \"%s\".", CVG_SCHEMA)));
 	if (rel->rd_rel->relispartition)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("cannot replicate partition \"%s\" alone", name),
+				 errmsg("cannot replicate partition \"%s\" on its own", name),
 				 errhint("Replicate the partitioned table %s.", cvg_qualified_name(llast_oid(get_partition_ancestors(relid))))));
 	if (OidIsValid(rel->rd_rel->reloftype))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot replicate typed table \"%s\"", name),
-				 errdetail("Replication adds a column, which a table of a type cannot have."),
+				 errdetail("Replication adds a column, which is not possible for a typed table."),
 				 errhint("Use ALTER TABLE ... NOT OF.")));
 }
 
@@ -205,7 +205,7 @@ check_trigger(Relation rel, const Trigger *trigger)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("trigger \"%s\" on table \"%s\" would fire after trigger \"%s\"",
 						trigger->tgname, RelationGetRelationName(rel), CVG_TRIGGER_STAMP),
-				 errdetail("Row triggers fire in the order of their names, and a replicated row must not change after it was stamped."),
+				 errdetail("Row triggers fire in name order, and a replicated row must not change after its row state is set."),
 				 errhint("Rename the trigger.")));
 
 	if (trigger->tginitdeferred &&
@@ -215,7 +215,7 @@ check_trigger(Relation rel, const Trigger *trigger)
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("deferred trigger \"%s\" on table \"%s\" fires for replicated changes",
 						trigger->tgname, RelationGetRelationName(rel)),
-				 errdetail("It would have to run with the rights of the owner after those are given up."),
+				 errdetail("It would fire after apply has stopped running with the privileges of the table owner."),
 				 errhint("Make it INITIALLY IMMEDIATE, or use ALTER TABLE ... ENABLE TRIGGER without ALWAYS or REPLICA.")));
 }
 
@@ -235,7 +235,7 @@ cvg_check_member(Relation rel)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot replicate unlogged table \"%s\"", name),
-				 errdetail("It would be empty after a crash, and the other nodes would not know."),
+				 errdetail("The table would be emptied by a crash without the other nodes noticing."),
 				 errhint("Use ALTER TABLE ... SET LOGGED.")));
 	for (int i = 0; triggers != NULL && i < triggers->numtriggers; i++)
 		check_trigger(rel, &triggers->triggers[i]);
@@ -253,13 +253,13 @@ cvg_check_state_column(Relation rel)
 				(errcode(ERRCODE_DUPLICATE_COLUMN),
 				 errmsg("column \"%s\" of table \"%s\" is not a plain column of type converge.row_state",
 						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
-				 errhint("Rename that column: the name is needed for the state of each row.")));
+				 errhint("Rename the column. The name is reserved for the row state.")));
 	if (att == NULL && tupdesc->natts >= MaxHeapAttributeNumber)
 		ereport(ERROR,
 				(errcode(ERRCODE_TOO_MANY_COLUMNS),
 				 errmsg("table \"%s\" has no room for column \"%s\"",
 						RelationGetRelationName(rel), CVG_STATE_COLUMN),
-				 errdetail("Tables can have at most %d columns, dropped ones included.",
+				 errdetail("Tables can have at most %d columns, including dropped columns.",
 						   MaxHeapAttributeNumber)));
 	return attnum;
 }
@@ -274,7 +274,9 @@ check_key(Relation rel, Relation index, const char *fault)
 				 errmsg("index \"%s\" cannot be the key of table \"%s\"",
 						RelationGetRelationName(index), RelationGetRelationName(rel)),
 				 errdetail("%s", fault),
-				 errhint("A key is a valid unique index, not deferrable, without predicate and expressions, on columns that are NOT NULL and not generated.")));
+				 errhint("A key must be a valid unique index that is not deferrable or "
+						 "partial, has no expressions, and covers only columns that are NOT "
+						 "NULL and not generated.")));
 }
 
 /* Why an index cannot be the key; NULL if it can. */
@@ -290,20 +292,20 @@ find_key_fault(Relation rel, Relation index)
 	if (!form->indisvalid || !form->indisready || !form->indislive)
 		return "It is not valid.";
 	if (!heap_attisnull(index->rd_indextuple, Anum_pg_index_indpred, NULL))
-		return "It has a predicate.";
+		return "It is a partial index.";
 	for (int i = 0; i < form->indnkeyatts; i++)
 	{
 		Form_pg_attribute att;
 
 		if (form->indkey.values[i] <= 0)
-			return "It has an expression or a system column.";
+			return "It contains an expression or a system column.";
 		att = TupleDescAttr(RelationGetDescr(rel), form->indkey.values[i] - 1);
 		if (!att->attnotnull)
-			return psprintf("Column \"%s\" can be null.", NameStr(att->attname));
+			return psprintf("Column \"%s\" is nullable.", NameStr(att->attname));
 		if (att->attgenerated)
 			return psprintf("Column \"%s\" is generated.", NameStr(att->attname));
 		if (strcmp(NameStr(att->attname), CVG_STATE_COLUMN) == 0)
-			return psprintf("Column \"%s\" is the state of the row.", NameStr(att->attname));
+			return psprintf("Column \"%s\" holds the row state.", NameStr(att->attname));
 	}
 	return NULL;
 }
@@ -341,7 +343,7 @@ cvg_choose_key(Relation rel, const char *index_name)
 	if (index->rd_index->indisunique && index->rd_index->indisexclusion)
 	{
 		if (index_name != NULL)
-			check_key(rel, index, "It is of a constraint WITHOUT OVERLAPS.");
+			check_key(rel, index, "It belongs to a constraint that uses WITHOUT OVERLAPS.");
 		result = InvalidOid;
 	}
 	else

@@ -233,8 +233,9 @@ do_sequences(void *arg)
 						 errmsg("sequence %s keeps its increment of " INT64_FORMAT
 								", so other nodes can generate the same ids",
 								seq->name, seq->step),
-					 errhint("The application may take blocks of ids from it, as Hibernate does. "
-							 "Let it take one at a time (allocationSize = 1)%s.",
+					 errhint("The application might allocate blocks of ids from it, "
+							 "as Hibernate does. Configure it to allocate one at a time "
+							 "(allocationSize = 1)%s.",
 							 seq->certain ? "" :
 											psprintf(", then ALTER SEQUENCE %s INCREMENT BY 1, and "
 													 "call converge.own_sequences() again",
@@ -262,7 +263,7 @@ adopt_sequences(SequenceWork *work, List *tables, Oid only)
 		(seq->step != work->own.total || seq->start != align(seq->start, work->own));
 	if (ask)
 	{
-		work->peers = cvg_ask_about_peers("which numbers it has given out");
+		work->peers = cvg_ask_about_peers("for the ids it has generated");
 		work->sequences = find_sequences(tables, only);	/* that may have taken long */
 	}
 	cvg_run_trusted(do_sequences, work);
@@ -298,10 +299,11 @@ cvg_numbers_advise(List *tables)
 			continue;
 		told = lappend_oid(told, seq->relid);
 		ereport(WARNING,
-				(errmsg("column %s of table %s takes its values from a sequence, "
-						"and other nodes can generate the same ones",
+				(errmsg("column %s of table %s uses a sequence that can generate the same values "
+						"on other nodes",
 						seq->column, cvg_qualified_name(seq->relid)),
-				 loose.len > 0 ? errdetail("So can these sequences, which belong to no column: %s.",
+				 loose.len > 0 ? errdetail("The same applies to these sequences, "
+										   "which are not owned by a column: %s.",
 										   loose.data) :
 								 0,
 				 errhint(NUMBERS_HINT)));
@@ -319,8 +321,8 @@ warn_if_taken(int number)
 
 	if (holder != NULL)
 		ereport(WARNING,
-				(errmsg("node \"%s\" has reported id share %d as its own", holder, number),
-				 errhint("converge.check() prints the command for a free one.")));
+				(errmsg("node \"%s\" already uses id share %d", holder, number),
+				 errhint("See converge.check() for a command that uses a free share.")));
 }
 
 CVG_FUNCTION(own_sequences)
@@ -333,22 +335,22 @@ CVG_FUNCTION(own_sequences)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid id share %d of %d", work.own.number, work.own.total),
-				 errhint("The first number is between 1 and the second. "
-						 "The second is the same on all nodes: "
-						 "at least as many as there will ever be, and at most %d.",
+				 errhint("The first number must be between 1 and the second. "
+						 "The second must be the same on all nodes, "
+						 "no less than the number of nodes there will ever be, and at most %d.",
 						 CVG_MAX_ID_SHARES)));
 	if (cvg_node_name[0] == '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this database has no \"converge.node_name\"")));
+				 errmsg("converge.node_name is not set")));
 	if (former.number != work.own.number)
 		warn_if_taken(work.own.number);
 	adopt_sequences(&work, cvg_registered_tables(), InvalidOid);
 	if (work.n > 0 && (former.number != work.own.number || former.total != work.own.total))
 		ereport(NOTICE,
 				(errmsg("ids will not reflect the order in which rows arrive"),
-				 errhint("A program that polls for ids above the last one will miss rows. "
-						 "See \"New rows\" in docs/applications.md.")));
+				 errhint("An application that polls for ids above the last one it has seen will "
+						 "miss rows. See \"New rows\" in docs/applications.md.")));
 	PG_RETURN_INT32(work.n);
 }
 

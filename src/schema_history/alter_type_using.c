@@ -217,11 +217,11 @@ refuse_using(Relation rel, const char *column, const char *detail)
 {
 	ereport(ERROR,
 			(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-			 errmsg("column \"%s\" of table \"%s\" would get other values on each node",
+			 errmsg("column \"%s\" of table \"%s\" would get different values on each node",
 					column, RelationGetRelationName(rel)),
 			 errdetail("%s", detail),
-			 errhint("Add a column on every node, fill it by an UPDATE on one of them, "
-					 "and drop the old one then.")));
+			 errhint("Add a new column on every node, fill it with an UPDATE on one node, "
+					 "and then drop the old column.")));
 }
 
 static char *
@@ -265,11 +265,11 @@ look_at_column(Relation rel, AttrNumber attnum, const AlterTableCmd *cmd)
 	{
 		if (uses_others(expr, attnum))
 			refuse_using(rel, cmd->name,
-						 "It would be computed of other columns, and nodes that are not migrated "
-						 "yet send changes without them.");
+						 "It would be computed from other columns, "
+						 "which are missing from the changes of nodes that are not migrated yet.");
 		if (casts < 0 && cvg_differs_by_node(expr, NULL))
 			refuse_using(rel, cmd->name,
-						 "The expression depends on the node, the session or the time.");
+						 "The expression depends on the node, the session, or the time.");
 	}
 	if (((casts == 0 || casts == 1) && !contain_mutable_functions(converted)) ||
 		uses_others(expr, attnum))
@@ -313,7 +313,8 @@ after_lines(const char *text, int n)
 	if (text == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("what ALTER COLUMN TYPE has done to a column is not known")));
+				 errmsg("could not find the conversion that ALTER COLUMN TYPE applied to a "
+						"column")));
 	return text;
 }
 

@@ -91,7 +91,8 @@ why_not(Node *stmt)
 	if ((IsA(stmt, SelectStmt) && ((SelectStmt *) stmt)->intoClause != NULL) ||
 		(IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE &&
 		 !((CreateTableAsStmt *) stmt)->into->skipData))
-		return "Each node would copy rows of its own. Create the table, and then insert them.";
+		return "Each node would insert its own copy of the rows. Create the table first, then "
+			   "insert the rows.";
 	switch (nodeTag(stmt))
 	{
 		case T_InsertStmt:
@@ -100,10 +101,10 @@ why_not(Node *stmt)
 		case T_MergeStmt:
 		case T_TruncateStmt:
 		case T_CopyStmt:
-			return "Changed rows are replicated without it.";
+			return "Row changes are replicated automatically.";
 		case T_TransactionStmt:
 		case T_VariableSetStmt:
-			return "It would have no effect there.";
+			return "It would have no effect on the other nodes.";
 		default:
 			return NULL;
 	}
@@ -137,14 +138,14 @@ cvg_command_parse(const char *text)
 	if (list_length(stmts) != 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("one command is expected, and there are %d", list_length(stmts)),
-				 errhint("Call converge.execute_ddl() for each.")));
+				 errmsg("expected one command, but found %d", list_length(stmts)),
+				 errhint("Call converge.execute_ddl() once for each command.")));
 	raw = linitial_node(RawStmt, stmts);
 	why = why_not(raw->stmt);
 	if (why != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("this command cannot be sent to other nodes"),
+				 errmsg("cannot replicate this command"),
 				 errdetail("%s", why)));
 	return raw;
 }

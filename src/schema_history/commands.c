@@ -186,7 +186,7 @@ execute_text(const char *text)
 	if (rc < 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("this command cannot be run by another one"),
+				 errmsg("cannot run this command from within another replicated command"),
 				 errdetail_internal("%s", SPI_result_code_string(rc))));
 	SPI_finish();
 }
@@ -249,10 +249,10 @@ table_owner(const CvgCommand *command, Oid table)
 	if (superuser_arg(owner))
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("commands of other nodes do not run as a superuser"),
+				 errmsg("replicated commands cannot run as a superuser"),
 				 errdetail("Role \"%s\" owns table \"%s\".", GetUserNameFromId(owner, false),
 						   get_rel_name(table)),
-				 errhint("Let a role that is not a superuser own it.")));
+				 errhint("Change the owner to a role that is not a superuser.")));
 	if (OidIsValid(issuer) && !has_privs_of_role(issuer, owner))
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
@@ -276,17 +276,17 @@ choose_role(const CvgCommand *command, Node *stmt, int accept)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("converge.accept_ddl does not allow this command"),
-				 errdetail("Allowed are ALTER TABLE, and commands about indexes and policies, "
-						   "on tables that are replicated here.")));
+				 errdetail("Only ALTER TABLE and commands for indexes and policies are allowed, "
+						   "on tables that are replicated on this node.")));
 	if (!OidIsValid(role))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("role \"%s\" does not exist", command->role),
-				 errdetail("It issued the command.")));
+				 errdetail("The command was issued by this role.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-			 errmsg("commands of other nodes do not run as a superuser"),
-			 errdetail("Role \"%s\" issued it.", command->role),
+			 errmsg("replicated commands cannot run as a superuser"),
+			 errdetail("The command was issued by role \"%s\".", command->role),
 			 errhint("Use SET ROLE before converge.execute_ddl().")));
 }
 
@@ -369,12 +369,12 @@ column_difference(Relation rel, const ColumnDef *def)
 	Form_pg_attribute att;
 
 	if (attnum <= 0)
-		return psprintf("column \"%s\" does not exist here", def->colname);
+		return psprintf("column \"%s\" does not exist on this node", def->colname);
 	att = TupleDescAttr(RelationGetDescr(rel), attnum - 1);
 	if (!serial)
 		typenameTypeIdAndMod(NULL, def->typeName, &type, &typmod);
 	if (type != att->atttypid || typmod != att->atttypmod)
-		return psprintf("column \"%s\" is %s here, and %s in the command", def->colname,
+		return psprintf("column \"%s\" is %s on this node, but %s in the command", def->colname,
 						format_type_with_typemod(att->atttypid, att->atttypmod),
 						format_type_with_typemod(type, typmod));
 	if (serial)
@@ -386,10 +386,11 @@ column_difference(Relation rel, const ColumnDef *def)
 			(def->is_not_null || find_constraint(def, CONSTR_NOTNULL) != NULL ||
 			 find_constraint(def, CONSTR_IDENTITY) != NULL))
 		return psprintf("column \"%s\" is NOT NULL %s", def->colname,
-						att->attnotnull ? "here, and not in the command" :
-										  "in the command, and not here");
+						att->attnotnull ? "on this node, but not in the command" :
+										  "in the command, but not on this node");
 	if (!att->attgenerated && !same_default(rel, att, def))
-		return psprintf("column \"%s\" has another default here than in the command", def->colname);
+		return psprintf("column \"%s\" has a different default on this node than in the command",
+						def->colname);
 	return NULL;
 }
 
@@ -422,7 +423,7 @@ compare_definitions(Node *stmt)
 			difference = column_difference(rel, (ColumnDef *) part);
 	}
 	table_close(rel, AccessShareLock);
-	return difference != NULL ? difference : pstrdup("the definitions agree");
+	return difference != NULL ? difference : pstrdup("the definitions match");
 }
 
 /* ----------------------------------------------------------------
@@ -586,7 +587,7 @@ cvg_command_arrived(const CvgCommand *command)
 	ErrorData  *error;
 
 	if (cvg_accept_ddl == CVG_ACCEPT_OFF)
-		text = "it was not run: converge.accept_ddl is off";
+		text = "command skipped: converge.accept_ddl is off";
 	else if ((error = cvg_attempt(attempt_command, &attempt)) != NULL)
 	{
 		left = list_truncate(left, nleft);
@@ -599,7 +600,7 @@ cvg_command_arrived(const CvgCommand *command)
 		return;
 	failure = MemoryContextStrdup(transaction_memory(), text);
 	ereport(LOG,
-			(errmsg("command \"%s\" of another node: %s", command->id, text),
-			 errhint("SELECT converge.run_ddl(%s) runs it by hand.",
+			(errmsg("could not apply replicated command \"%s\": %s", command->id, text),
+			 errhint("To run it manually, use SELECT converge.run_ddl(%s).",
 					 quote_literal_cstr(command->id))));
 }

@@ -192,12 +192,12 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 		if (!missing_ok)
 			ereport(ERROR,
 					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("the default of column \"%.*s\" would give each node other values for "
-							"the rows that are there",
+					 errmsg("default of column \"%.*s\" would give existing rows different values "
+							"on each node",
 							CVG_SLICE_ARGS(name)),
-					 errdetail("Its expression is %s.", text),
+					 errdetail("The default expression is %s.", text),
 					 errhint("Add the column without a default on every node, "
-							 "fill it by an UPDATE on one of them, and set the default then.")));
+							 "fill it with an UPDATE on one node, and then set the default.")));
 		cvg_codec_leave(nest);
 		return NULL;
 	}
@@ -299,7 +299,7 @@ first_value(const CvgCrdtOps *ops, CvgSlice column, CvgSlice state, Datum datum,
 	else
 		cvg_crdt_bottom(ops, &start);
 	if (cvg_crdt_assign(cvg_buf_slice(&start), value, true, &dots, &out) != CVG_OK)
-		elog(ERROR, "value of type %s cannot be made anew", ops->name);
+		elog(ERROR, "could not regenerate a value of type %s", ops->name);
 	return cvg_crdt_datum(cvg_buf_slice(&out), &isnull);
 }
 
@@ -460,10 +460,10 @@ settle_relation(Oid relid, const char *column, const char *text)
 		settling.derived = derived_prepare(text, cvg_slice_cstring(column),
 										   &rel->columns[settling.column].codec, false);
 		ereport(NOTICE,
-				(errmsg("existing rows of table \"%s\" get values of column \"%s\" that are "
-						"derived from when and where each was inserted",
+				(errmsg("existing rows of table \"%s\" get values for column \"%s\" that are "
+						"derived from their insertion time and node",
 						RelationGetRelationName(relation), column),
-				 errdetail("So they are equal on all nodes, and no secrets: "
+				 errdetail("The values are the same on all nodes but are not secret: "
 						   "anyone who can read the rows can compute them. The default is %s.",
 						   text)));
 	}

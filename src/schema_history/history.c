@@ -344,7 +344,7 @@ read_label(Relation root)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
 				 errmsg("security label of table \"%s\" is damaged", get_rel_name(relid)),
-				 errhint("Remove it: SECURITY LABEL FOR pg_converge ON TABLE ... IS NULL.")));
+				 errhint("Remove it with SECURITY LABEL FOR pg_converge ON TABLE ... IS NULL.")));
 	describe_anew(root);
 }
 

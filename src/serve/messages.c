@@ -51,7 +51,7 @@ put_descriptor(CvgMessages *m, uint64 hash, CvgSlice bytes)
 	if (bytes.len == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("a table description that the log refers to is missing")));
+				 errmsg("table description referenced by the change log is missing")));
 	buf = cvg_message_begin(CVG_MESSAGE_DESCRIPTOR);
 	cvg_put_bytes(&buf, bytes.data, bytes.len);
 	cvg_seal(&buf, 1, &seal);
@@ -86,7 +86,7 @@ cvg_report_missing_part(int part, int64 seq)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("part %d of entry " INT64_FORMAT " is not in the log", part, seq),
-			 errdetail("The log was cut while the entry was being sent.")));
+			 errdetail("The log was truncated while the entry was being sent.")));
 }
 
 void

@@ -37,11 +37,11 @@ cvg_request_removed(CvgDb *db, int64 position)
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("requested entries were removed from the log of node \"%s\"", db->node_name),
-			 errdetail("The log begins after entry " INT64_FORMAT ", entries after " INT64_FORMAT
-					   " were requested.",
+			 errdetail("The log begins after entry " INT64_FORMAT
+					   ", but entries after " INT64_FORMAT " were requested.",
 					   cvg_request_floor(db, db->origin), position),
-			 errhint("The requesting node catches up by a resync. "
-					 "If converge.auto_resync is off there, "
+			 errhint("The requesting node will resync. "
+					 "If converge.auto_resync is off on that node, "
 					 "call converge.resync() or converge.join() on it.")));
 }
 
@@ -97,12 +97,12 @@ verify_history(CvgDb *db, const CvgRequest *req, int64 progress)
 		cvg_note_fork(db, origin, progress);
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("history differs: node \"%s\" has no entry " INT64_FORMAT
-						" as the requester knows it",
+				 errmsg("history has diverged: node \"%s\" has a different entry " INT64_FORMAT
+						" than the requesting node",
 						db->node_name, progress),
-				 errdetail("It was restored from an older state, "
-						   "and has written other entries since."),
-				 errhint("It goes on with a new replica id by itself.")));
+				 errdetail("The node was restored to an earlier state and has written other "
+						   "entries since."),
+				 errhint("It switches to a new replica id automatically.")));
 	}
 	cvg_serving.verified_seq = req->anchor_stamp != 0 ? progress : 0;
 	cvg_serving.verified_origin = origin;
@@ -120,7 +120,7 @@ cvg_request_check(CvgDb *db, const CvgRequest *req)
 		!cvg_slice_eq(req->reports[0].replica_id, req->replica_id))
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("the requester is not the node that greeted on this connection")));
+				 errmsg("requesting node does not match the handshake of this connection")));
 	cvg_duplicate_check_request(db, cvg_slice_cstring(s->node_name), req->replica_id);
 	cvg_transfer_cancel(db, s->node_name);	/* it is not copying rows any more */
 	cvg_member_admit(db, cvg_slice_cstring(s->node_name), req->replica_id, req->progress,

@@ -146,10 +146,10 @@ consenting_role(const Sender *s)
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("permission denied to send changes to peer \"%s\"", s->arg.peer),
-				 errdetail("This node is an inbound peer there, and connects as role \"%s\". "
-						   "That role must be a peer on this node, too.", name),
+				 errdetail("This node is an inbound peer of that node and connects as role \"%s\". "
+						   "That role must also be a peer role on this node.", name),
 				 errhint("%s SELECT converge.grant_peer(%s);",
-						 OidIsValid(role) ? "Run" : "Create the role here, and run",
+						 OidIsValid(role) ? "Run" : "Create the role on this node, and run",
 						 quote_literal_cstr(name))));
 	return role;
 }

@@ -58,7 +58,7 @@ cvg_report_bad_request(const char *what, CvgStatus status, uint32 protocol)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("protocol version %u is not supported", protocol),
-				 errdetail("This node speaks version %d.", CVG_PROTOCOL_VERSION),
+				 errdetail("This node supports version %d.", CVG_PROTOCOL_VERSION),
 				 errhint("Install the same major version of pg_converge on all nodes.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_PROTOCOL_VIOLATION),
@@ -76,7 +76,7 @@ cvg_check_serving(CvgDb *db, bool await)
 	if (!cvg_exchange)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this server exchanges nothing with other nodes"),
+				 errmsg("replication is disabled on this server"),
 				 errdetail("Its converge.exchange is off.")));
 
 	/* a manager that ended because of changed settings is back in a moment */
@@ -97,12 +97,12 @@ cvg_check_serving(CvgDb *db, bool await)
 	if (await && !running)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("pg_converge does not run in this database at the moment"),
-				 errhint("Look for messages of \"pg_converge manager\" in the server log.")));
+				 errmsg("pg_converge is not currently running in this database"),
+				 errhint("Check the server log for messages from \"pg_converge manager\".")));
 	if (!db->ready || cvg_db_past_unlocked(db)->claimed_seq != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this node is getting a new replica id")));
+				 errmsg("this node is switching to a new replica id")));
 }
 
 void
@@ -111,7 +111,7 @@ cvg_check_greeted(const char *function)
 	if (!cvg_serving.greeted)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("converge.%s() without converge.hello() before it", function)));
+				 errmsg("converge.%s() cannot be called before converge.hello()", function)));
 }
 
 static void
@@ -186,8 +186,8 @@ check_duplicate(CvgDb *db, const CvgHello *hello)
 	if (self && hello->boot_id == db->boot_id)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("the connection string leads back to node \"%s\" itself", db->node_name),
-				 errhint("Correct the host, port or database of this peer in converge.peers.")));
+				 errmsg("connection string points back to node \"%s\" itself", db->node_name),
+				 errhint("Correct the host, port, or database of this peer in converge.peers.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("replica id \"%.*s\" is in use by %s",
@@ -217,8 +217,8 @@ cvg_check_claim(CvgDb *db, CvgSlice progress)
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("node \"%s\" does not have its own entry " INT64_FORMAT,
 					db->node_name, claimed),
-			 errdetail("It was restored from an older state."),
-			 errhint("It goes on with a new replica id by itself.")));
+			 errdetail("It was restored to an earlier state."),
+			 errhint("It switches to a new replica id automatically.")));
 }
 
 static void
@@ -229,7 +229,7 @@ warn_of_clock(const CvgHello *hello)
 	if (Max(skew_us, -skew_us) <= (int64) cvg_max_clock_skew_ms * 1000)
 		return;
 	ereport(LOG,
-			(errmsg("the clock of node \"%.*s\" is %.3f s %s ours",
+			(errmsg("clock of node \"%.*s\" is %.3f s %s the local clock",
 					CVG_SLICE_ARGS(hello->node_name),
 					(double) Max(skew_us, -skew_us) / USECS_PER_SEC,
 					skew_us > 0 ? "ahead of" : "behind"),

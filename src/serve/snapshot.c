@@ -364,9 +364,9 @@ queue_log(Copy *copy)
 	if (cvg_request_floor(copy->db, tail->origin) > begin)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("the log was cut while it was being sent"),
-				 errhint("It is tried again. Raise converge.max_log_size until the node has "
-						 "joined.")));
+				 errmsg("change log was truncated while it was being sent"),
+				 errhint("The join will be retried. Increase converge.max_log_size until the node "
+						 "has joined.")));
 	if (!more)
 		copy->tail++;
 	return true;
@@ -393,11 +393,11 @@ await_entries(CvgDb *db, int64 last_seq)
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("node \"%s\" does not have all entries of node \"%s\"", db->node_name,
 							cvg_serving.node_name),
-					 errdetail("It has them up to " INT64_FORMAT ", and there are " INT64_FORMAT
-							   ".",
+					 errdetail("It has entries up to " INT64_FORMAT
+							   ", but the latest is " INT64_FORMAT ".",
 							   seq, last_seq),
-					 errhint("Is \"%s\" in converge.peers of \"%s\"? See converge.stat_peers "
-							 "there.",
+					 errhint("Check that \"%s\" is in converge.peers of node \"%s\", "
+							 "and see converge.stat_peers on that node.",
 							 cvg_serving.node_name, db->node_name)));
 		(void) ConditionVariableTimedSleep(&db->changed, 100, cvg_wait_event(CVG_WAIT_PULL));
 	}

@@ -166,7 +166,7 @@ parts_are_sent(CvgAnswer *a, const CvgParts *parts, const CvgBody *body)
 	if (((Call *) a)->blocked)
 		return false;
 	if (!cvg_held_completes(held, body))
-		cvg_report_damaged_entry(&parts->header, "its parts are those of another one");
+		cvg_report_damaged_entry(&parts->header, "its parts belong to a different entry");
 
 	/* the receiver empties the slot when it has applied the entry, or else restarts the stream */
 	*held = (CvgHeldParts) {0};

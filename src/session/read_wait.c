@@ -317,12 +317,13 @@ list_unseen(Wait *w, bool staleness)
 			continue;
 		if (!staleness)
 			appendStringInfo(&list, "%s\"%s\" %s", comma, m->node_name,
-							 has_answered(w->db, m, w) ? "has more than can be seen here" :
-														 "has not answered");
+							 has_answered(w->db, m, w) ?
+								 "has changes that are not visible on this node" :
+								 "has not answered");
 		else if ((age = staleness_of(&w->applied, m)) < 0)
-			appendStringInfo(&list, "%snothing is known of \"%s\"", comma, m->node_name);
+			appendStringInfo(&list, "%sunknown for node \"%s\"", comma, m->node_name);
 		else if (age > w->wants.max_staleness_ms * INT64CONST(1000))
-			appendStringInfo(&list, "%sthat of \"%s\" is %.3f s old", comma, m->node_name,
+			appendStringInfo(&list, "%sbehind node \"%s\" by %.3f s", comma, m->node_name,
 							 (double) age / USECS_PER_SEC);
 	}
 	LWLockRelease(&w->db->lock);
@@ -344,7 +345,7 @@ list_lacking(Wait *w)
 		LWLockRelease(&w->db->lock);
 		if (here < entry.value)
 			appendStringInfo(&list,
-							 "%sof \"%.*s\" those after " INT64_FORMAT " up to " INT64_FORMAT,
+							 "%sreplica id \"%.*s\" after " INT64_FORMAT " up to " INT64_FORMAT,
 							 list.len > 0 ? ", " : "", CVG_SLICE_ARGS(entry.id), here, entry.value);
 	}
 	return list.data;
@@ -355,8 +356,8 @@ report_stale(Wait *w, int elevel)
 {
 	ereport(elevel,
 			(errcode(elevel == ERROR ? ERRCODE_T_R_SERIALIZATION_FAILURE : ERRCODE_WARNING),
-			 errmsg("what is here of other nodes is older than converge.max_staleness"),
-			 errdetail("Of the data of other nodes, %s.", list_unseen(w, true))));
+			 errmsg("replication lag exceeds converge.max_staleness"),
+			 errdetail("Lag: %s.", list_unseen(w, true))));
 }
 
 static void
@@ -368,17 +369,18 @@ report_lack(Wait *w)
 	if (!w->clock)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("what this session has written or seen on other nodes is not all here %s",
+				 errmsg("changes that this session wrote or saw on other nodes were not applied %s",
 						when),
-				 errdetail("Entries are lacking: %s.", list_lacking(w)),
-				 errhint("Retry, or go on at a node that converge.nodes_with() names.")));
+				 errdetail("Missing entries: %s.", list_lacking(w)),
+				 errhint("Retry, or continue on a node that converge.nodes_with() returns.")));
 	if (!w->level)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("consistency level \"%s\" was not reached %s",
 						cvg_level_name(w->wants.level), when),
-				 errdetail("Of the other nodes, %s.", list_unseen(w, false)),
-				 w->fixed ? errhint("Retry; BEGIN waits before the snapshot is taken.") : 0));
+				 errdetail("Node status: %s.", list_unseen(w, false)),
+				 w->fixed ? errhint("Retry the transaction. BEGIN waits for other nodes before the "
+									"snapshot is taken.") : 0));
 	report_stale(w, ERROR);
 }
 
@@ -398,8 +400,8 @@ check_hopeless(Wait *w)
 	if (cvg_apply_waits_for_us(w->db))
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("changes that this statement is to see wait for a lock of its own "
-						"transaction"),
+				 errmsg("changes that this statement must see are waiting for a lock held by its "
+						"own transaction"),
 				 errhint("Retry the transaction.")));
 }
 

@@ -250,10 +250,10 @@ current_node(bool concerned)
 	if (RecoveryInProgress())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("a standby cannot say what other nodes have"),
-				 errhint("Set converge.read_consistency to \"one\", "
-						 "and converge.session_guarantees and converge.max_staleness to their "
-						 "defaults, or go to the node itself.")));
+				 errmsg("cannot check consistency with other nodes during recovery"),
+				 errhint("Set converge.read_consistency to \"one\" and reset "
+						 "converge.session_guarantees and converge.max_staleness, "
+						 "or connect to the primary.")));
 	return cvg_db();
 }
 

@@ -166,8 +166,8 @@ check_token(char **newval, void **extra, GucSource source)
 	if (err.status == CVG_OK)
 		return true;
 	GUC_check_errdetail("At byte %zu: %s.", err.offset + 1, cvg_status_message(err.status));
-	GUC_check_errhint("It is what the client was told, or SHOW converge.session_token says, "
-					  "on another node.");
+	GUC_check_errhint("Use the value that another node reported to the client or returned for SHOW "
+					  "converge.session_token.");
 	return false;
 }
 
@@ -268,9 +268,11 @@ void
 cvg_token_init(void)
 {
 	DefineCustomStringVariable("converge.session_token",
-							   "What this session has written and may have seen.",
-							   "Told to the client after each transaction while there are "
-							   "guarantees; to be set in a session on another node.",
+							   "Identifies the changes that this session has written or might have "
+							   "seen.",
+							   "While session guarantees are enabled, "
+							   "this is reported to the client after each transaction. "
+							   "Set it to continue the session on another node.",
 							   &token_text, "", PGC_USERSET, GUC_REPORT | GUC_NOT_IN_SAMPLE,
 							   check_token, assign_token, show_token);
 	if (process_shared_preload_libraries_in_progress)

@@ -53,13 +53,13 @@ check_names(CvgNewNode *node, const char *args)
 	foreach_ptr(char *, row,
 				cvg_json_rows("SELECT x FROM (" NAMED_SCHEMAS ") named (x) WHERE NOT EXISTS"
 							  " (SELECT FROM (" SCHEMAS ") s WHERE s.nspname = x)", args))
-		cvg_obstacle(node, "Schema \"%s\" does not exist, or belongs to the system.",
+		cvg_obstacle(node, "Schema \"%s\" does not exist or is a system schema.",
 					 row[0] != NULL ? row[0] : "");
 	foreach_ptr(char *, row,
 				cvg_json_rows("SELECT x FROM unnest(($1::jsonb ->> 'exclude')::text[]) x"
 							  " EXCEPT SELECT excluded_by FROM (" TABLES ") t"
 							  " WHERE excluded_by IS NOT NULL", args))
-		cvg_obstacle(node, "Table \"%s\", which is to be excluded, does not exist.",
+		cvg_obstacle(node, "Excluded table \"%s\" does not exist.",
 					 row[0] != NULL ? row[0] : "");
 }
 
@@ -85,11 +85,13 @@ static void
 check_all(CvgNewNode *node, const char *args, int id_shares)
 {
 	if (cvg_own_state() != CVG_NODE_UNLISTED || cvg_has_members())
-		cvg_obstacle(node, "This database already is, or was, node \"%s\" of a group.",
+		cvg_obstacle(node, "This database is or was node \"%s\" of a group.",
 					 cvg_node_name);
 	else if (cvg_node_name[0] != '\0' && strcmp(cvg_node_name, node->name) != 0)
-		cvg_obstacle(node, "This database has the node name \"%s\" already. "
-					 "Use that, or reset converge.node_name.", cvg_node_name);
+		cvg_obstacle(node,
+					 "This database already has the node name \"%s\". Use that name, or reset "
+					 "converge.node_name.",
+					 cvg_node_name);
 	if (id_shares < 1 || id_shares > CVG_MAX_ID_SHARES)
 		cvg_obstacle(node, "Parameter \"id_shares\" must be between 1 and %d.", CVG_MAX_ID_SHARES);
 	check_names(node, args);
@@ -172,8 +174,8 @@ cvg_create_group(const char *args)
 						   ntables, node.name, ntables),
 			 schemas[0] != '\0' ?
 			 errdetail("New tables are replicated in these schemas: %s.", schemas) : 0,
-			 errhint("Add nodes with converge.join_group(). "
-					 "SELECT * FROM converge.advise() shows what can conflict between them.")));
+			 errhint("Add nodes with converge.join_group(). Run SELECT * "
+					 "FROM converge.advise() to see which writes can conflict.")));
 }
 
 CVG_FUNCTION(create_group)

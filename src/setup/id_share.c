@@ -92,11 +92,11 @@ report_no_share(const Survey *survey)
 		ereport(ERROR,
 				(errcode(ERRCODE_CONFIGURATION_LIMIT_EXCEEDED),
 				 errmsg("all %d id shares of the group are in use", survey->total),
-				 errhint("Remove a node, or call converge.own_sequences() on every node with its "
-						 "number and a larger total while nobody writes.")));
+				 errhint("Remove a node, or stop all writes and call converge.own_sequences() on "
+						 "every node with its number and a larger total.")));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("could not find an id share that is certain to be free"),
+			 errmsg("could not determine a free id share"),
 			 errdetail("These nodes did not answer: %s.", names.data),
 			 errhint("Start them, or remove them with converge.forget_peer(). "
 					 "If no node has joined through them since, pass a free share, "
@@ -171,7 +171,7 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 	if (cvg_contacts_ask(contacts, cvg_gossip_request(db)) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-				 errmsg("could not ask any member for an id share")));
+				 errmsg("could not request an id share from any member")));
 	survey = read_answers(db, contacts);
 	total = survey.total;
 	if (total == 0)
@@ -207,9 +207,10 @@ cvg_join_id_share(const char *args)
 	cvg_step_commit();
 	if (error != NULL)
 		ereport(WARNING,
-				(errmsg("this node has no id share, so its sequences repeat the ids of other "
-						"nodes"),
+				(errmsg("this node has no id share, so its sequences can generate the same ids as "
+						"other nodes"),
 				 errdetail_internal("%s%s%s", error->message, error->detail != NULL ? ": " : ".",
 									error->detail != NULL ? error->detail : ""),
-				 errhint("Call converge.own_sequences() with a free number before writing here.")));
+				 errhint("Call converge.own_sequences() with a free number before writing on this "
+						 "node.")));
 }

@@ -123,7 +123,7 @@ check_tables_empty(Newcomer *j)
 	{
 		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
 		if (cvg_trusted_sql(psprintf("SELECT FROM %s LIMIT 1", row[0]), "") > 0)
-			cvg_obstacle(&j->node, "Table %s has rows here. A node joins with empty tables.",
+			cvg_obstacle(&j->node, "Table %s is not empty. A node must join with empty tables.",
 						 row[0]);
 	}
 }
@@ -137,7 +137,7 @@ check_requirements(Newcomer *j)
 		cvg_obstacle(&j->node, "Node \"%s\" is %s. Join through another member.", j->member,
 					 state != NULL ? state : "not active");
 	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
-		cvg_obstacle(&j->node, "A witness needs pg_converge 0.4.0 or later on all nodes.");
+		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
 	if (j->witness || cvg_own_state() == CVG_NODE_JOINING)
 		return;
 	check_tables_empty(j);
@@ -157,9 +157,11 @@ check_requirements(Newcomer *j)
 							  j->group))
 	{
 		if (j->node.role == NULL || strcmp(row[0], j->node.role) != 0)
-			cvg_obstacle(&j->node, "Role \"%s\", which owns or may use objects of the group, "
-						 "does not exist. Run CREATE ROLE %s, with its options on node \"%s\".",
-						 row[0], row[1], j->member);
+			cvg_obstacle(
+				&j->node,
+				"Role \"%s\", which owns or has privileges on objects of the group, does not "
+				"exist. Run CREATE ROLE %s, with the options that it has on node \"%s\".",
+				row[0], row[1], j->member);
 	}
 	foreach_ptr(char *, row,
 				cvg_json_rows("SELECT e FROM jsonb_array_elements_text($1::jsonb -> 'extensions') e"
@@ -190,15 +192,21 @@ check_all(Newcomer *j)
 			return false;
 	}
 	if (state == CVG_NODE_JOINING && (!same_name || j->witness))
-		cvg_obstacle(&j->node, "This database has begun to join as node \"%s\". Use that name, "
-					 "or start again with a new database.", cvg_node_name);
+		cvg_obstacle(&j->node,
+					 "This database has already started to join as node \"%s\". Use that name, or "
+					 "start again with a new database.",
+					 cvg_node_name);
 	else if (state != CVG_NODE_JOINING &&
 			 (state != CVG_NODE_UNLISTED || cvg_trusted_sql("SELECT FROM converge.tables", "") > 0))
-		cvg_obstacle(&j->node, "This database already is, or was, node \"%s\" of a group. "
-					 "A node joins with a new database.", cvg_node_name);
+		cvg_obstacle(
+			&j->node,
+			"This database is or was node \"%s\" of a group. A node must join with a new database.",
+			cvg_node_name);
 	else if (cvg_node_name[0] != '\0' && !same_name)
-		cvg_obstacle(&j->node, "This database has the node name \"%s\" already. "
-					 "Use that, or reset converge.node_name.", cvg_node_name);
+		cvg_obstacle(&j->node,
+					 "This database already has the node name \"%s\". Use that name, or reset "
+					 "converge.node_name.",
+					 cvg_node_name);
 	if (problem == NULL && cvg_node_name_problem(j->node.name) == NULL)
 	{
 		ask_description(j);
@@ -228,7 +236,8 @@ take_owner(const Newcomer *j)
 									quote_identifier(get_database_name(MyDatabaseId)),
 									quote_identifier(owner)), "");
 	ereport(NOTICE,
-			(errmsg("database now belongs to role \"%s\", as on node \"%s\"", owner, j->member)));
+			(errmsg("changed the owner of the database to role \"%s\", as on node \"%s\"", owner,
+					j->member)));
 }
 
 /* The member's word counts only for the settings that we would tell a newcomer ourselves. */
@@ -264,7 +273,7 @@ copy_schema(Newcomer *j)
 			(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 			 errmsg("could not copy the schema of node \"%s\" because it keeps changing",
 					j->member),
-			 errhint("Call converge.join_group() again when the migration is over.")));
+			 errhint("Call converge.join_group() again after the migration has finished.")));
 }
 
 static void
@@ -484,7 +493,7 @@ become_voter(void)
 				 errhint("When all nodes are up, call converge.set_voters() with their names.")));
 	else
 		ereport(NOTICE,
-				(errmsg("the voters are now %s",
+				(errmsg("voters are now %s",
 						cvg_trusted_text("SELECT string_agg(v, ', ' ORDER BY v)"
 										 " FROM converge.voters() v", ""))));
 }
@@ -522,15 +531,15 @@ tell_members(Newcomer *j, List *contacts)
 	{
 		if (contact->answer == NULL)
 			ereport(NOTICE,
-					(errmsg("node \"%s\" could not be reached, and will hear of this node later",
+					(errmsg("could not reach node \"%s\", which will learn of this node later",
 							contact->name),
 					 contact->error != NULL && contact->error->detail != NULL ?
 					 errdetail_internal("%s", contact->error->detail) : 0));
 		else if (cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'peers' ? $2", "ss",
 								 contact->answer, j->node.name) == 0)
 			ereport(WARNING,
-					(errmsg("node \"%s\" has not agreed to connect to this node", contact->name),
-					 errdetail("It gets this node's changes only through other nodes."),
+					(errmsg("node \"%s\" is not configured to connect to this node", contact->name),
+					 errdetail("It receives the changes of this node only through other nodes."),
 					 errhint("On node \"%s\", run SELECT converge.add_peer(%s, %s);", contact->name,
 							 quote_literal_cstr(j->node.name),
 							 quote_literal_cstr(j->node.conninfo))));
@@ -547,15 +556,16 @@ warn_of_limits(const Newcomer *j)
 	if (!j->node.ddl && cvg_accept_ddl == CVG_ACCEPT_OFF &&
 		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0)
 		ereport(WARNING,
-				(errmsg("node \"%s\" replicates DDL, but this node has not agreed to run it",
+				(errmsg("node \"%s\" replicates DDL, but this node does not accept it",
 						j->member),
-				 errdetail("Replication to this node waits at each migration until it is run "
-						   "here."),
-				 errhint("Pass ddl => true, or now run ALTER DATABASE %s SET converge.accept_ddl "
-						 "= 'all';", quote_identifier(get_database_name(MyDatabaseId)))));
+				 errdetail("Replication to this node stops at each migration until the migration "
+						   "is run on this node."),
+				 errhint("Pass ddl => true, or run ALTER DATABASE %s "
+						 "SET converge.accept_ddl = 'all';",
+						 quote_identifier(get_database_name(MyDatabaseId)))));
 	if (cvg_own_numbers().number == 0 && strcmp(cvg_json_get(j->group, "sequences"), "{}") != 0)
 		ereport(WARNING,
-				(errmsg("the group has no id shares, so the sequences of its nodes repeat ids"),
+				(errmsg("group has no id shares, so its nodes can generate the same ids"),
 				 errhint("Call converge.own_sequences() on every node, "
 						 "each with its own number.")));
 }

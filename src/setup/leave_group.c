@@ -41,7 +41,7 @@ check_may_leave(CvgDb *db, List *contacts)
 						"s", db->node_name) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("node \"%s\" cannot leave, because no other node has the data",
+				 errmsg("node \"%s\" cannot leave because no other node has the data",
 						db->node_name),
 				 errhint("To stop using pg_converge, call converge.unreplicate() for each table, "
 						 "and drop the extension.")));
@@ -60,10 +60,12 @@ check_may_leave(CvgDb *db, List *contacts)
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-			 errmsg("node \"%s\" cannot leave, because none of its peers answers", db->node_name),
+			 errmsg("node \"%s\" cannot leave because none of its peers is reachable",
+					db->node_name),
 			 contacts != NIL && ((CvgContact *) linitial(contacts))->error != NULL ?
-			 errdetail("The first error was: %s.",
-					   ((CvgContact *) linitial(contacts))->error->message) : 0,
+				 errdetail("The first error was: %s.",
+						   ((CvgContact *) linitial(contacts))->error->message) :
+				 0,
 			 errhint("See converge.stat_peers.")));
 }
 
@@ -80,9 +82,9 @@ check_nobody_is_cut_off(CvgDb *db, List *contacts)
 							contact->answer, db->node_name, contact->name) > 0)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_IN_USE),
-					 errmsg("node \"%s\" cannot leave, because it is the only peer of node \"%s\"",
+					 errmsg("node \"%s\" cannot leave because it is the only peer of node \"%s\"",
 							db->node_name, contact->name),
-					 errhint("Link that node to the others with converge.add_peer() first.")));
+					 errhint("Connect that node to the others with converge.add_peer() first.")));
 	}
 }
 
@@ -146,7 +148,7 @@ hand_over(CvgDb *db)
 	for (; has_writers(db); waited += LOOK_MS)
 	{
 		if (is_time_for_notice(waited))
-			ereport(NOTICE, (errmsg("waiting for open transactions on this node to end")));
+			ereport(NOTICE, (errmsg("waiting for open transactions on this node to finish")));
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 	}
 	initStringInfo(&lagging);
@@ -157,7 +159,7 @@ hand_over(CvgDb *db)
 		if (is_time_for_notice(waited))
 			ereport(NOTICE,
 					(errmsg("waiting for these nodes to catch up: %s", lagging.data),
-					 errhint("If one is lost for good, call converge.forget_peer() for it. "
+					 errhint("If a node is permanently lost, call converge.forget_peer() for it. "
 							 "Cancel this statement to stay in the group.")));
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 		list_lagging(db, entries, &lagging);
@@ -174,8 +176,8 @@ ask_to_be_forgotten(CvgDb *db, List *contacts)
 	if (cvg_contacts_ask(contacts, cvg_membership_request("forget", db->node_name, fields)) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-				 errmsg("could not tell any member that node \"%s\" has left", db->node_name),
-				 errdetail("The members have all of its changes, and it takes no more writes."),
+				 errmsg("could not notify any member that node \"%s\" has left", db->node_name),
+				 errdetail("The members have all of its changes, and it no longer accepts writes."),
 				 errhint("Call converge.leave_group() again.")));
 }
 

@@ -85,8 +85,8 @@ cvg_address_problem(const char *conninfo)
 						"user=replicator'.",
 						problem);
 	if (cvg_conninfo_check(conninfo) == CVG_CONNINFO_PASSWORD)
-		return "contains a password, which every user could read. "
-			"Put it into the password file of the server's system user.";
+		return "contains a password, which every user could read. Put it in the password file of "
+			   "the server's operating system user.";
 	return NULL;
 }
 
@@ -98,19 +98,20 @@ check_role(CvgNewNode *node)
 
 	if (node->role == NULL)
 	{
-		cvg_obstacle(node, "The node's own address does not say as which role peers log in. "
-					 "Add user= to it.");
+		cvg_obstacle(node,
+					 "The node's own address does not specify the role that peers connect as. Add "
+					 "user= to it.");
 		return;
 	}
 	login = cvg_trusted_text("SELECT rolcanlogin FROM pg_roles WHERE rolname = $1", "s",
 							 node->role);
 	if (login == NULL)
-		cvg_obstacle(node, "Role \"%s\", as which peers log in, does not exist. "
-					 "Run CREATE ROLE %s LOGIN PASSWORD '...'.",
+		cvg_obstacle(node,
+					 "Peer role \"%s\" does not exist. Run CREATE ROLE %s LOGIN PASSWORD '...'.",
 					 node->role, quote_identifier(node->role));
 	else if (login[0] != 't')
-		cvg_obstacle(node, "Role \"%s\", as which peers log in, may not log in. "
-					 "Run ALTER ROLE %s LOGIN.", node->role, quote_identifier(node->role));
+		cvg_obstacle(node, "Peer role \"%s\" is not permitted to log in. Run ALTER ROLE %s LOGIN.",
+					 node->role, quote_identifier(node->role));
 }
 
 CvgNewNode
@@ -138,7 +139,7 @@ cvg_new_node(const char *args)
 		check_role(&node);
 	}
 	if (!cvg_exchange)
-		cvg_obstacle(&node, "This server has converge.exchange off.");
+		cvg_obstacle(&node, "Parameter converge.exchange is off on this server.");
 	if (cvg_trusted_sql("SELECT FROM pg_database WHERE datname = current_database()"
 						" AND datistemplate", "") > 0)
 		cvg_obstacle(&node, "A template database cannot be a node.");

@@ -172,9 +172,9 @@ check_deadlock(const Run *run)
 			if (data->locks[i].pid == MyProcPid && data->locks[i].holdMask != 0)
 				ereport(ERROR,
 						(errcode(ERRCODE_T_R_DEADLOCK_DETECTED),
-						 errmsg("converge.%s() needs a lock that the calling transaction holds",
+						 errmsg("converge.%s() requires a lock that the calling transaction holds",
 								run->function),
-						 errhint("Call it in a statement of its own.")));
+						 errhint("Call it in a separate statement.")));
 		}
 	}
 }
@@ -235,7 +235,7 @@ cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("converge.%s() cannot run inside a transaction block", run.function),
-				 errhint("Call it in a statement of its own, with autocommit on.")));
+				 errhint("Call it in a separate statement, with autocommit on.")));
 	start_worker(&run, task, arguments_as_json(fcinfo));
 	PG_ENSURE_ERROR_CLEANUP(cancel_worker, PointerGetDatum(&run));
 	{
@@ -300,7 +300,7 @@ exclude_other_workers(void)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
 				 errmsg("another session is changing the membership of this database"),
-				 errhint("Wait for it, or cancel it.")));
+				 errhint("Wait for that session to finish, or cancel it.")));
 	cvg_step_commit();
 }
 

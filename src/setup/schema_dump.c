@@ -202,7 +202,7 @@ run_statements(const char *script)
 		if (SPI_execute(text, false, 0) < 0)
 			ereport(ERROR,
 					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("could not run a statement of the dump"),
+					 errmsg("could not execute a statement of the schema dump"),
 					 errdetail_internal("%s", text),
 					 errhint(BY_HAND_HINT)));
 	}
@@ -302,7 +302,8 @@ cvg_schema_catch_up(bool run)
 		{
 			cvg_command_note(id, cause);
 			ereport(WARNING,
-					(errmsg("could not run a command that was issued during the join: %s", cause),
+					(errmsg("could not execute a command that was issued during the join: %s",
+							cause),
 					 errhint("See converge.check().")));
 		}
 		(void) cvg_trusted_sql("UPDATE converge.dumped_schema SET commands = commands || $1",

@@ -59,10 +59,11 @@ report_progress(CvgDb *db, const CvgJoin *join)
 
 	ereport(NOTICE,
 			(problem[0] != '\0' ? errmsg("retrying after an error: %s", problem) :
-			 join->state == CVG_JOIN_CATCHING_UP ? errmsg("catching up with the other nodes") :
-			 join->rows == 0 ? errmsg("waiting for the first rows") :
-			 errmsg("copied %lld rows (%lld MB) so far, now at table %s", (long long) join->rows,
-					(long long) (join->bytes >> 20), join->table_name)));
+				 join->state == CVG_JOIN_CATCHING_UP ? errmsg("catching up with the other nodes") :
+				 join->rows == 0 ? errmsg("waiting for the first rows") :
+								   errmsg("copied %lld rows (%lld MB) so far, now copying table %s",
+										  (long long) join->rows, (long long) (join->bytes >> 20),
+										  join->table_name)));
 }
 
 /* Wait until the join has ended or is in that state.  Without fcinfo, report the progress. */
@@ -106,7 +107,7 @@ cvg_join_await(CvgDb *db, const char *peer, FunctionCallInfo fcinfo)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("could not copy data from peer \"%s\"", peer),
 				 errdetail("%s", now.error),
-				 errhint("No rows have changed here. See the server log of both nodes.")));
+				 errhint("No rows were changed on this node. See the server logs of both nodes.")));
 	if (fcinfo == NULL)
 		ereport(NOTICE,
 				(errmsg_plural("copied %lld row", "copied %lld rows", now.rows,
@@ -160,7 +161,7 @@ peer_answers(const char *peer, const char *conninfo, bool wait)
 			(errcode(error->sqlerrcode),
 			 errmsg_internal("%s", error->message),
 			 error->detail != NULL ? errdetail_internal("%s", error->detail) : 0,
-			 errhint("The join waits for the peer; see converge.stat_join.")));
+			 errhint("The join is waiting for the peer; see converge.stat_join.")));
 	return false;
 }
 
@@ -177,7 +178,7 @@ CVG_FUNCTION(join)
 	if (cvg_xactlog_pending())
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
-				 errmsg("cannot join in a transaction that has changed replicated tables")));
+				 errmsg("cannot join in a transaction that has modified replicated tables")));
 	if (cvg_own_state() == CVG_NODE_WITNESS || cvg_own_state() == CVG_NODE_LEFT)
 		cvg_check_takes_writes(db);
 	conninfo = cvg_peer_conninfo(peer, false);

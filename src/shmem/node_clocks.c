@@ -21,7 +21,7 @@ cvg_make_clock(CvgClockEntry *entries, int n)
 	CvgBuf		out = cvg_new_buf();
 
 	if (cvg_vclock_from_entries(entries, n, &out) != CVG_OK)
-		elog(ERROR, "could not form a clock of the node");
+		elog(ERROR, "could not build the vector clock of the node");
 	return cvg_buf_slice(&out);
 }
 

@@ -124,8 +124,8 @@ cvg_wall_clock_check(CvgDb *db)
 		ereport(WARNING,
 				(errmsg("system clock has jumped ahead by " INT64_FORMAT " s",
 						(after.doubted_offset - after.offset) / USECS_PER_SEC),
-				 errdetail("Node \"%s\" keeps stamping its writes as if it had not, "
-						   "until its peers confirm the new time.",
+				 errdetail("Node \"%s\" ignores the jump in the timestamps of its writes until its "
+						   "peers confirm the new time.",
 						   db->node_name)));
 }
 

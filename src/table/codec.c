@@ -286,7 +286,7 @@ check_length(CvgCodec *codec, CvgSlice bytes, size_t len)
 	if (bytes.len != len)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_BINARY_REPRESENTATION),
-				 errmsg("invalid bytes for a value of type %s", format_type_be(codec->type))));
+				 errmsg("invalid binary data for a value of type %s", format_type_be(codec->type))));
 }
 
 static inline uint64
@@ -540,7 +540,7 @@ cvg_codec_get_base(CvgCodec *codec, CvgValue value, bool *isnull)
 	if (value.kind == CVG_VALUE_BINARY && codec->text)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROTOCOL_VIOLATION),
-				 errmsg("value of type %s came in binary form, which is not portable",
+				 errmsg("value of type %s was received in a binary format that is not portable",
 						format_type_be(codec->type))));
 	if (*isnull)
 		return (Datum) 0;

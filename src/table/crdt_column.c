@@ -100,7 +100,7 @@ check_status(CvgStatus status, const CvgCrdtOps *ops, CvgSlice column)
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("value of column \"%.*s\" would be too large",
 						CVG_SLICE_ARGS(column)),
-				 errdetail("A value of type converge.%s has at most %zu bytes.",
+				 errdetail("A value of type converge.%s can be at most %zu bytes.",
 						   ops->name, CVG_CRDT_MAX_BYTES)));
 	if (status == CVG_E_OVERFLOW)
 		ereport(ERROR,
@@ -109,7 +109,7 @@ check_status(CvgStatus status, const CvgCrdtOps *ops, CvgSlice column)
 	ereport(ERROR,
 			(errcode(ERRCODE_CHECK_VIOLATION),
 			 errmsg("column \"%.*s\" cannot be set to this value", CVG_SLICE_ARGS(column)),
-			 errdetail("No update that is allowed on this node leads there from the value that the row has, by the rules of type converge.%s.",
+			 errdetail("Type converge.%s has no update that is allowed on this node and turns the current value into the new one.",
 					   ops->name)));
 }
 
@@ -125,13 +125,13 @@ cvg_crdt_merge_values(CvgCrdtValue a, CvgCrdtValue b)
 	if (a.data[1] != b.data[1])
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("values of different types cannot be merged")));
+				 errmsg("cannot merge values of different types")));
 	cvg_buf_init(&buf);
 	if (cvg_crdt_merge(a, b, &buf) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("merged value of type %s would be too large", cvg_crdt_type_name(a)),
-				 errdetail("A value has at most %zu bytes.", CVG_CRDT_MAX_BYTES),
+				 errdetail("A value can be at most %zu bytes.", CVG_CRDT_MAX_BYTES),
 				 errhint("Make the value smaller on this node.")));
 	return cvg_buf_slice(&buf);
 }
@@ -412,8 +412,8 @@ draw_dots(CvgStamp after, int n, CvgDot *dot)
 	if (after > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("value was updated in the future"),
-				 errdetail("Its latest update is of %s, which is more than converge.max_clock_skew ahead of this node's clock.",
+				 errmsg("value has a timestamp in the future"),
+				 errdetail("It was last updated at %s, which is more than converge.max_clock_skew ahead of this node's clock.",
 						   timestamptz_to_str(after)),
 				 errhint("Check the clocks of the nodes.")));
 	cvg_stamp_observe(db, after);

@@ -95,21 +95,22 @@ check_columns(CvgRel *rel, Relation index, Bitmapset *attrs)
 		if (col->crdt != NULL || (col->strategy != NULL && col->strategy->kind != CVG_STRATEGY_LWW))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("concurrent values of column \"%s\" are merged",
+					 errmsg("cannot enforce global uniqueness on column \"%s\" because its "
+							"concurrent values are merged",
 							get_attname(rel->relid, col->attnum, false)),
-					 errdetail("What comes of that nobody has asked for."),
-					 errhint("Use converge.set_strategy() to have the latest write win.")));
+					 errdetail("A merge could produce a value that no transaction has reserved."),
+					 errhint("Use converge.set_strategy() to choose strategy \"lww\".")));
 		if (col->unit < 0)
 			continue;
 		if (unit >= 0 && unit != col->unit)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("columns of index \"%s\" are written apart from each other",
+					 errmsg("columns of index \"%s\" are merged independently of each other",
 							RelationGetRelationName(index)),
-					 errdetail("Two concurrent updates can make up a pair of values that nobody "
-							   "has asked for."),
-					 errhint("A CHECK constraint that names these columns, on every node, "
-							 "has them move together.")));
+					 errdetail("Two concurrent updates could produce a combination of values that "
+							   "no transaction has reserved."),
+					 errhint("Add a check constraint that references these columns on every node, "
+							 "so that they are merged together.")));
 		unit = col->unit;
 	}
 }
@@ -141,20 +142,21 @@ cvg_guarded_check(Oid indexid, char **table_name)
 		rel->desc->granularity != CVG_GRANULARITY_COLUMN)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("rows of table \"%s\" can come back with values that others have taken",
+				 errmsg("table \"%s\" must use on_delete => 'delete_wins' and granularity => "
+						"'column'",
 						RelationGetRelationName(table)),
-				 errdetail("It has to be replicated with on_delete => 'delete_wins' and "
-						   "granularity => 'column'."),
-				 errhint("On every node: converge.unreplicate(), "
+				 errdetail("Otherwise a concurrent update could bring back a value that another "
+						   "row has taken."),
+				 errhint("On every node, call converge.unreplicate(), "
 						 "then converge.replicate() with these options.")));
 	if (!info->ii_Unique || !index->rd_index->indisvalid || info->ii_ExclusionOps != NULL ||
 		indexid == rel->key_index)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("\"%s\" is no unique index beside the key of a table",
+				 errmsg("\"%s\" is not a secondary unique index",
 						RelationGetRelationName(index)),
 				 indexid == rel->key_index ?
-					 errhint("Keys are best made so that no two nodes give out the same: "
+					 errhint("For keys, generate values that cannot collide between nodes; "
 							 "see converge.next_id().") :
 					 0));
 	BuildSpeculativeIndexInfo(index, info);
@@ -163,10 +165,10 @@ cvg_guarded_check(Oid indexid, char **table_name)
 		if (!hashes_alike(index, info, i))
 			ereport(ERROR,
 					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("values of type %s cannot be guarded",
+					 errmsg("cannot enforce global uniqueness for values of type %s",
 							format_type_be(TupleDescAttr(RelationGetDescr(index), i)->atttypid)),
-					 errdetail("Column %d of index \"%s\" is of a type or collation whose values "
-							   "nodes do not know by the same number.",
+					 errdetail("Column %d of index \"%s\" has a type or collation whose values do "
+							   "not hash the same on all nodes.",
 							   i + 1, RelationGetRelationName(index))));
 	}
 	check_columns(rel, index, cvg_index_attrs(info));
@@ -220,19 +222,19 @@ fill_in(CvgGuards *guards, Relation relation, const CvgRel *rel, const char *tab
 	if (!OidIsValid(guarded->index))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("table \"%s\" has no index \"%s\", whose values a majority guards",
+				 errmsg("table \"%s\" is missing globally unique index \"%s\"",
 						RelationGetRelationName(relation), row->index),
 				 errhint("Create it as on the other nodes, "
-						 "or give the guard up with converge.unique_here().")));
+						 "or stop enforcing global uniqueness with converge.unique_here().")));
 	index = index_open(guarded->index, AccessShareLock);
 	if (!relation->rd_rel->relispartition && strcmp(definition_of(index), row->definition) != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("index \"%s\" has another definition than when a majority began to guard "
-						"its values", row->index),
-				 errdetail("It was: %s.", row->definition),
-				 errhint("When it is the same on all nodes, "
-						 "call converge.unique_everywhere() again.")));
+				 errmsg("definition of index \"%s\" has changed since it was made globally unique",
+						row->index),
+				 errdetail("The previous definition was: %s.", row->definition),
+				 errhint("Call converge.unique_everywhere() again when the definition is the same "
+						 "on all nodes.")));
 	guarded->info = index_info(index);
 	BuildSpeculativeIndexInfo(index, guarded->info);
 	guarded->attrs = cvg_index_attrs(guarded->info);
@@ -324,9 +326,9 @@ cvg_guards_verify(const char *renamed)
 				 (strcmp(name->relname, renamed) == 0 || strcmp(name->schemaname, renamed) == 0))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_IN_USE),
-					 errmsg("cannot rename \"%s\" while a majority guards the values of index "
-							"\"%s\"", renamed, row->index),
-					 errhint("Use converge.unique_here() before, "
+					 errmsg("cannot rename \"%s\" while index \"%s\" is globally unique", renamed,
+							row->index),
+					 errhint("Call converge.unique_here() first, "
 							 "and converge.unique_everywhere() when all nodes have the new "
 							 "name.")));
 	}

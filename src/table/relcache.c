@@ -397,7 +397,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	if (!OidIsValid(rel->key_index))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("partition \"%s\" lacks the key index of its replicated root",
+				 errmsg("partition \"%s\" is missing the key index of its replicated table",
 						RelationGetRelationName(relation))));
 	cvg_descriptor_encode(desc, &buf);
 	rel->desc_bytes = cvg_buf_slice(&buf);

@@ -135,10 +135,10 @@ complete_row(CvgRestamp *restamp)
 		!ExecPartitionCheck(restamp->rri, restamp->slot, restamp->estate, false))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("a row of partition \"%s\" would have to move to another partition",
+				 errmsg("row of partition \"%s\" would have to move to another partition",
 						RelationGetRelationName(restamp->rel)),
-				 errdetail("Its concurrent versions are in different partitions, and the new strategy shows another one."),
-				 errhint("End its conflict with converge.resolve() first.")));
+				 errdetail("Its concurrent versions belong to different partitions, and the new strategy selects a different version."),
+				 errhint("Resolve its conflict with converge.resolve() first.")));
 }
 
 /* May these new values change a column of one of the table's foreign keys? */

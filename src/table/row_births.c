@@ -187,7 +187,8 @@ cvg_births_plan(List *tree)
 			return births;
 		births->nrounds++;
 	}
-	elog(ERROR, "could not tell the rows of table \"%s\" apart", get_rel_name(linitial_oid(tree)));
+	elog(ERROR, "could not assign distinct identities to the rows of table \"%s\"",
+		 get_rel_name(linitial_oid(tree)));
 }
 
 /* A CvgRowFn. */

@@ -93,10 +93,10 @@ give_way(Hashing *h)
 						"o", RelationGetRelid(h->root)) > 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
-				 errmsg("the comparison of table \"%s\" gives way to a command that waits for the "
-						"table",
+				 errmsg("canceling comparison of table \"%s\" because another command is waiting "
+						"for a lock on it",
 						RelationGetRelationName(h->root)),
-				 errhint("Compare again when it is done.")));
+				 errhint("Compare the table again after that command has finished.")));
 }
 
 /* A CvgRowFn: hash the portable form of a row. */

@@ -156,7 +156,7 @@ cvg_image_json(Relation relation, CvgRel *rel, CvgSlice bytes, const CvgDescript
 		(image->ncolumns > 0 && image->cols[image->ncolumns - 1] >= descriptor->ncolumns))
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("a row of table \"%s\" does not fit its description",
+				 errmsg("row of table \"%s\" does not match its table description",
 						RelationGetRelationName(relation))));
 	r.until = image->ncolumns;
 	nest = cvg_rel_codec_enter(rel);

@@ -463,7 +463,7 @@ CVG_FUNCTION(load_state)
 		!TRIGGER_FIRED_BY_INSERT(trigdata->tg_event))
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("converge.load_state() can only be called as a trigger before INSERT")));
+				 errmsg("converge.load_state() can only be called as a BEFORE INSERT trigger")));
 	relid = DatumGetObjectId(heap_getattr(trigdata->tg_trigtuple, STATE_RELID,
 										  RelationGetDescr(trigdata->tg_relation), &isnull));
 	return PointerGetDatum(OidIsValid(relid) && !OidIsValid(cvg_registered_root(relid)) ?

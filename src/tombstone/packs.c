@@ -220,7 +220,7 @@ open_body(Pack *pack, HeapTuple tuple, TupleDesc desc)
 	if (cvg_reader_finish(&r, NULL) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATA_CORRUPTED),
-				 errmsg("a row of table \"converge.tombstone_packs\" is damaged: %s",
+				 errmsg("row of table \"converge.tombstone_packs\" is damaged: %s",
 						cvg_status_message(r.status)),
 				 errdetail("Its id is " INT64_FORMAT ".", pack->name.id)));
 }

@@ -57,11 +57,11 @@ require_rights(CvgSlice counter, CvgSlice replica, int64 n)
 		return;
 	ereport(ERROR,
 			(errcode(ERRCODE_CHECK_VIOLATION),
-			 errmsg("node \"%.*s\" cannot take " INT64_FORMAT " from the bounded counter, as it holds rights to " INT64_FORMAT,
+			 errmsg("node \"%.*s\" cannot subtract " INT64_FORMAT " from the bounded counter because it holds rights to only " INT64_FORMAT,
 					CVG_SLICE_ARGS(replica), n, cvg_clamp_int64(held)),
-			 errdetail("The bound is " INT64_FORMAT ". Rights to what is above it are held by: %s.",
+			 errdetail("The bound is " INT64_FORMAT ". The rights to the amount above it are held by: %s.",
 					   cvg_bcounter_bound(counter), describe_holders(counter)),
-			 errhint("A node that holds rights can hand some over with converge.transfer().")));
+			 errhint("Use converge.transfer() on a node that holds rights to move some to this node.")));
 }
 
 static int64
@@ -83,7 +83,7 @@ counter_add(CvgSlice counter, int64 n)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("cannot add a negative number to a grow-only counter"),
-				 errhint("Use type converge.pncounter for a counter that goes down.")));
+				 errhint("Use type converge.pncounter for a counter that can decrease.")));
 	if (n == 0)
 		return cvg_crdt_unchanged(counter);
 	dot = cvg_draw_dots(counter, 1);

@@ -61,7 +61,7 @@ cvg_dots_after(CvgStamp after, int n)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("pg_converge must be loaded via shared_preload_libraries"),
-				 errdetail("An update of a replicated data type needs the identity and the clock of this node."),
+				 errdetail("Updating a mergeable data type requires the identity and the clock of this node."),
 				 errhint("Add pg_converge to shared_preload_libraries and restart the server.")));
 	cvg_dot_source(after, n, &dot);
 	return dot;
@@ -92,13 +92,13 @@ cvg_crdt_check_status(CvgStatus status, CvgSlice value)
 		ereport(ERROR,
 				(errcode(cvg_errcode_input(status)),
 				 errmsg("value of type %s would be too large", cvg_crdt_type_name(value)),
-				 errdetail("A value has at most %zu bytes.", CVG_CRDT_MAX_BYTES)));
+				 errdetail("A value can be at most %zu bytes.", CVG_CRDT_MAX_BYTES)));
 	if (status == CVG_E_MALFORMED)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("value of type %s contradicts itself", cvg_crdt_type_name(value)),
+				 errmsg("value of type %s is inconsistent", cvg_crdt_type_name(value)),
 				 errdetail("Two of its parts claim to come from the same write."),
-				 errhint("Make the value anew from its content.")));
+				 errhint("Create a new value from its content.")));
 	if (status != CVG_OK)
 		elog(ERROR, "unexpected status %d of an operation on type %s", (int) status, cvg_crdt_type_name(value));
 }
@@ -188,7 +188,7 @@ cvg_require_utf8(void)
 	if (GetDatabaseEncoding() != PG_UTF8)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("type %s needs a database with encoding UTF8",
+				 errmsg("type %s requires database encoding UTF8",
 						"converge.document"),
 				 errdetail("The encoding of this database is %s.",
 						   GetDatabaseEncodingName())));

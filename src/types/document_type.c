@@ -210,8 +210,8 @@ edit(FunctionCallInfo fcinfo, Edit kind, int32 position, int32 len, CvgSlice new
 	if (status == CVG_E_OVERFLOW)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("position %d is not in the document", position),
-				 errdetail("Its text has %lld characters, and the first is at position 1.",
+				 errmsg("position %d is out of range for the document", position),
+				 errdetail("The text has %lld characters, and positions start at 1.",
 						   (long long) cvg_doc_length(&d.version))));
 	cvg_crdt_check_status(status, doc->document);
 	if (d.shared->context != NULL)

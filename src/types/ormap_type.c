@@ -37,7 +37,7 @@ cvg_check_map_key(CvgSlice key)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("key is too long"),
-				 errdetail("A key of a map has at most %d bytes.", CVG_MAP_MAX_KEY)));
+				 errdetail("A map key can be at most %d bytes long.", CVG_MAP_MAX_KEY)));
 }
 
 /* For an update, the keys must be neither too long nor too many. */
@@ -69,7 +69,7 @@ get_path(ArrayType *array, bool update)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("path is too long"),
-				 errdetail("Maps nest at most %d deep.", CVG_MAP_MAX_DEPTH)));
+				 errdetail("Maps can be nested at most %d levels deep.", CVG_MAP_MAX_DEPTH)));
 	return path;
 }
 
@@ -110,14 +110,15 @@ check_update(CvgStatus status, CvgSlice map, Path path, const CvgCrdtOps *ops)
 	if (status == CVG_E_FORBIDDEN)
 		ereport(ERROR,
 				(errcode(ERRCODE_CHECK_VIOLATION),
-				 errmsg("value in a map cannot be changed this way"),
-				 errdetail("No update that is allowed on this node leads there, by the rules of type converge.%s.",
+				 errmsg("cannot change a map value in this way"),
+				 errdetail("Type converge.%s has no update that is allowed on this node and produces the new value.",
 						   ops->name)));
 	if (status == CVG_E_LIMIT)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("value of type %s would be too large", cvg_crdt_type_name(map)),
-				 errdetail("A value has at most %zu bytes, and maps nest at most %d deep.",
+				 errdetail("A value can be at most %zu bytes, and maps can be nested at most "
+						   "%d levels deep.",
 						   CVG_CRDT_MAX_BYTES, CVG_MAP_MAX_DEPTH)));
 	cvg_crdt_check_status(status, map);
 }
@@ -230,8 +231,8 @@ CVG_FUNCTION(ormap_reset_path)
 	if (ops->reset == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("values of type converge.%s cannot be reset", ops->name),
-				 errhint("Remove the key.")));
+				 errmsg("cannot reset a value of type converge.%s", ops->name),
+				 errhint("Remove the key instead.")));
 	return update_path(map, path, ops, 0, change_reset, NULL);
 }
 
@@ -271,14 +272,15 @@ value_from_json(const CvgCrdtOps *ops, CvgSlice json, CvgDotSupply *dots,
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("value is too large for type converge.%s", ops->name),
-				 errdetail("A key has at most %d bytes, maps nest at most %d deep, and a value has at most %zu bytes.",
+				 errdetail("A key can be at most %d bytes, maps can be nested at most %d "
+						   "levels deep, and a value can be at most %zu bytes.",
 						   CVG_MAP_MAX_KEY, CVG_MAP_MAX_DEPTH, CVG_CRDT_MAX_BYTES)));
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-			 errmsg("jsonb cannot be made a value of type converge.%s", ops->name),
+			 errmsg("cannot convert jsonb to type converge.%s", ops->name),
 			 ops == &cvg_ormap_ops ?
-			 errdetail("It must be an object.") :
-			 errdetail("It must be an object whose values are integers that are not negative.")));
+			 errdetail("The value must be an object.") :
+			 errdetail("The value must be an object whose values are non-negative integers.")));
 }
 
 Datum
@@ -428,7 +430,7 @@ type_ops(Oid type)
 	if (ops == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_DATATYPE_MISMATCH),
-				 errmsg("type %s is none of the data types that merge",
+				 errmsg("type %s is not a mergeable data type",
 						OidIsValid(type) ? format_type_be(type) : "unknown")));
 	return ops;
 }

@@ -74,7 +74,8 @@ report_bad_id(CvgSlice id)
 			(errcode(cvg_errcode_input(CVG_E_BAD_ID)),
 			 errmsg("invalid replica id \"%.*s\"",
 					CVG_SLICE_ARGS(id)),
-			 errdetail("A replica id has 1 to %d bytes: letters, digits, \"_\", \"-\", \".\" and \"~\".",
+			 errdetail("A replica id must be 1 to %d bytes long and contain only letters, "
+					   "digits, \"_\", \"-\", \".\", and \"~\".",
 					   CVG_MAX_REPLICA_ID)));
 }
 
@@ -84,7 +85,7 @@ report_too_large(void)
 	ereport(ERROR,
 			(errcode(cvg_errcode_input(CVG_E_LIMIT)),
 			 errmsg("vector clock would have too many entries"),
-			 errdetail("A vector clock has at most %d entries.",
+			 errdetail("A vector clock can have at most %d entries.",
 					   CVG_MAX_CLOCK)));
 }
 
@@ -109,7 +110,7 @@ CVG_FUNCTION(vclock_increment)
 		ereport(ERROR,
 				(errcode(cvg_errcode_input(status)),
 				 errmsg("cannot increment a vector clock by a negative number"),
-				 errdetail("Entry \"%s\" was to be incremented by %lld.", cvg_slice_string(id), (long long) by)));
+				 errdetail("The increment for entry \"%s\" was %lld.", cvg_slice_string(id), (long long) by)));
 	if (status != CVG_OK)
 		elog(ERROR, "unexpected vector clock status %d", (int) status);
 	return cvg_varlena_finish(&buf);

@@ -155,13 +155,11 @@ do_job(void *arg)
 	more = cvg_auto_repair && found.known > 0;
 	if (found.rows > 0)
 		ereport(WARNING,
-				(errmsg_plural("table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT
-							   " row",
-							   "table \"%s\" differs from that of peer \"%s\" in " INT64_FORMAT
-							   " rows",
+				(errmsg_plural("table \"%s\" differs from peer \"%s\" in " INT64_FORMAT " row",
+							   "table \"%s\" differs from peer \"%s\" in " INT64_FORMAT " rows",
 							   (unsigned long) found.rows, job->table, job->peer, found.rows),
-				 more ? errdetail("In " INT64_FORMAT
-								  " of them clocks prove what was lost; these are repaired.",
+				 more ? errdetail("Row clocks determine the correct version for " INT64_FORMAT
+								  " of them, which will be repaired.",
 								  found.known) :
 						0,
 				 errhint("See converge.differences and converge.repair().")));

@@ -357,12 +357,12 @@ rotate_log(CvgDb *db)
 	turned_at = GetCurrentTimestamp();
 	if (laggards[0] != '\0')
 		ereport(WARNING,
-				(errmsg("changes were dropped from the log that some nodes have not fetched: %s", laggards),
+				(errmsg("removed changes from the log that some nodes have not fetched: %s", laggards),
 				 too_large ?
 				 errdetail("The log is larger than converge.max_log_size (%d MB).", cvg_max_log_size_mb) :
 				 errdetail("They are older than converge.max_hint_age (%d s).", cvg_max_hint_age_s),
-				 errhint("A node that cannot get them from others catches up by a resync when it is back. "
-						 "If it is gone for good, call converge.forget_peer().")));
+				 errhint("A node that cannot get them from other nodes will resync when it "
+						 "returns. If it is permanently gone, call converge.forget_peer().")));
 }
 
 /* ----------------------------------------------------------------
@@ -468,22 +468,22 @@ begin_to_count(CvgDb *db)
 static Task tasks[] = {
 	{"check the system clock", cvg_wall_clock_check, 0},
 	{"save the list of members", cvg_members_save, 1000},
-	{"save what is kept for former members", cvg_formers_save, 1000},
+	{"save the state of former members", cvg_formers_save, 1000},
 	{"advance the stable clock", advance_stable, 1000},
 	{"describe tables with numbers", begin_to_count, 1000},
-	{"drop old tombstones", drop_tombstones, 1000},
-	{"learn which keys have tombstones", cvg_graves_learn, 500},
-	{"go on in the next log segment", rotate_log, 2000},
-	{"trim the log of conflicts", trim_conflicts, 5000},
+	{"remove old tombstones", drop_tombstones, 1000},
+	{"build the tombstone filter", cvg_graves_learn, 500},
+	{"switch to the next log segment", rotate_log, 2000},
+	{"trim the conflict log", trim_conflicts, 5000},
 	{"look for quarantined rows", look_for_quarantine, 1000},
-	{"compare tables with those of peers", cvg_comparer_tend, 1000},
-	{"note new key indexes", note_key_indexes, 5000},
-	{"look again at quarantined rows", sweep_quarantine, 5000},
+	{"compare tables with peers", cvg_comparer_tend, 1000},
+	{"record new key indexes", note_key_indexes, 5000},
+	{"recheck quarantined rows", sweep_quarantine, 5000},
 	{"retry quarantined changes", cvg_retry_changes, 0},
-	{"end quarantined rows", end_quarantined, 5000},
-	{"drop row states of former tables", drop_row_states, 5000},
-	{"forget bids for guarded values", cvg_bids_tend, 10000},
-	{"release leases that nobody holds", cvg_own_leases_tend, 5000},
+	{"remove quarantined rows", end_quarantined, 5000},
+	{"remove row states of former tables", drop_row_states, 5000},
+	{"remove old bids for globally unique values", cvg_bids_tend, 10000},
+	{"release unused leases", cvg_own_leases_tend, 5000},
 };
 
 /*

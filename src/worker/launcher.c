@@ -155,7 +155,7 @@ start_manager(Launcher *l, Watched *w, TimestampTz now)
 		if (l->starting == 0)
 		{
 			w->probe_due = false;
-			complain(l, now, "too many databases of this server use pg_converge",
+			complain(l, now, "too many databases on this server use pg_converge",
 					 "Drop the extension in databases that do not need it.");
 		}
 		return;

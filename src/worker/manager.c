@@ -225,7 +225,7 @@ end_for_restart(Manager *m, const char *why)
 {
 	cvg_manager_ask_restart(m->db);
 	ereport(LOG,
-			(errmsg("pg_converge manager ends because %s", why)));
+			(errmsg("pg_converge manager is stopping because %s", why)));
 	proc_exit(0);
 }
 
@@ -497,7 +497,7 @@ check_claims(Manager *m)
 	if (!past_lost)
 		return;
 	stop_receivers_and_wait(m);
-	cvg_identity_renew(m->db, "a peer has entries of this node that this node has lost",
+	cvg_identity_renew(m->db, "a peer has entries that this node wrote and has lost",
 					   cvg_members_let_take_back);
 }
 
@@ -524,7 +524,7 @@ turn(Manager *m, bool reloaded)
 			stop_receivers_and_wait(m);
 			cvg_download_discard();
 		}
-		end_for_restart(m, "somebody needs the database alone");
+		end_for_restart(m, "a command requires exclusive access to the database");
 	}
 	check_foundations(m);
 	cvg_identity_extend_ceiling(m->db);
@@ -560,7 +560,7 @@ look_around(Manager *m)
 	if (dumped)
 		ereport(LOG,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("pg_converge does not run in database \"%s\"", get_database_name(MyDatabaseId)),
+				 errmsg("pg_converge is not running in database \"%s\"", get_database_name(MyDatabaseId)),
 				 errdetail("%s", cvg_name_dumped_detail()),
 				 errhint("%s", cvg_name_dumped_hint())));
 	CommitTransactionCommand();
@@ -575,10 +575,12 @@ warn_of_stamps(Manager *m)
 
 	if (ahead_us > cvg_max_clock_skew_ms * INT64CONST(1000))
 		ereport(WARNING,
-				(errmsg("the stamps of node \"%s\" are " INT64_FORMAT " s ahead of its clock",
+				(errmsg("timestamps of node \"%s\" are " INT64_FORMAT " s ahead of its system clock",
 						m->db->node_name, ahead_us / USECS_PER_SEC),
-				 errdetail("The clock was ahead before, or it is behind now. Other nodes hold back what is written here for that long."),
-				 errhint("If the clock is right, wait, or set converge.max_clock_skew to more than that on all nodes for as long, and reload.")));
+				 errdetail("The clock was ahead earlier or is behind now. Other nodes delay applying this node's changes by that amount."),
+				 errhint("If the clock is correct, wait, or temporarily raise "
+						 "converge.max_clock_skew above that amount on all nodes and reload "
+						 "the configuration.")));
 }
 
 static void
@@ -610,7 +612,7 @@ make_ready(Manager *m)
 	ereport(LOG,
 			(errmsg("pg_converge: node \"%s\" is ready", m->db->node_name),
 			 cvg_exchange ? 0 :
-			 errdetail("It exchanges nothing with other nodes, because converge.exchange is off.")));
+			 errdetail("Replication is disabled because converge.exchange is off.")));
 }
 
 void

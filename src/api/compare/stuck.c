@@ -64,7 +64,7 @@ check_nothing_written(const char *function)
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("cannot call %s in a transaction that has made changes", function),
-				 errhint("Commit first.")));
+				 errhint("Commit the transaction first.")));
 }
 
 /* Find the link to a peer and the entry that it is stuck on, or raise an error. */
@@ -77,19 +77,19 @@ find_stuck(CvgDb *db, const char *name, CvgStuckEntry *entry)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
 				 errmsg("peer \"%s\" does not exist", name),
-				 errhint("See converge.stuck_entries for the peers whose links are stuck.")));
+				 errhint("See converge.stuck_entries for the peers whose replication is stuck.")));
 	if (!cvg_stuck_get(db, peer, entry))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("link to peer \"%s\" is not stuck on an entry", name),
-				 errhint("For errors of the connection, see last_error in converge.stat_peers.")));
+				 errmsg("replication from peer \"%s\" is not stuck on an entry", name),
+				 errhint("For connection errors, see last_error in converge.stat_peers.")));
 	if (!entry->site.movable)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("entry " INT64_FORMAT
-						" of replica id \"%s\" is not held up by a failing row change",
+						" of replica id \"%s\" is not blocked by a failing row change",
 						entry->seq, entry->origin),
-				 errdetail("The cause is: %s.", entry->error),
+				 errdetail("The last error was: %s.", entry->error),
 				 errhint("See converge.check() for what to do.")));
 	return peer;
 }
@@ -110,14 +110,14 @@ CVG_FUNCTION(quarantine_stuck)
 		if (slot.paused || !slot.in_use)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("link to peer \"%s\" is not running", name),
+					 errmsg("replication from peer \"%s\" is not running", name),
 					 errhint("If it is paused, call converge.peer_resume() first.")));
 		if (slot.errors > errors + ALLOWED_ERRORS)
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("could not apply entry " INT64_FORMAT " of replica id \"%s\": %s",
 							entry.seq, entry.origin, slot.last_error),
-					 errdetail("Its failing changes will be quarantined once the link gets to "
+					 errdetail("Its failing changes will be quarantined when apply reaches "
 							   "them.")));
 		cvg_stuck_order_quarantine(db, peer, &entry);
 		(void) ConditionVariableTimedSleep(&db->changed, POLL_MS, cvg_wait_event(CVG_WAIT_SYNC));

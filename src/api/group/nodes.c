@@ -56,7 +56,7 @@ edit_peers(const char *name, const char *conninfo)
 	if (cvg_db_setting("converge.peers") == NULL && cvg_peer_list() != NIL)
 		ereport(NOTICE,
 				(errmsg("converge.peers is now set for this database"),
-				 errdetail("It overrides the list of the server, from which it was copied.")));
+				 errdetail("It overrides the server-wide list, from which it was copied.")));
 	cvg_peer_list_set(name, conninfo);
 	if (strcmp(name, cvg_node_name) != 0)
 		cvg_roster_note_listed(name);
@@ -84,15 +84,15 @@ CVG_FUNCTION(remove_peer)
 	if (cvg_peer_list_find(name) == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("there is no peer \"%s\"", name),
-				 errhint("The names are those in converge.peers; see converge.stat_peers.")));
+				 errmsg("peer \"%s\" is not in converge.peers", name),
+				 errhint("See converge.stat_peers for the configured peers.")));
 	edit_peers(name, NULL);
 	if (cvg_trusted_sql("SELECT FROM converge.stat_get_members() WHERE node_name = $1"
 						" AND NOT forgotten AND reported_at IS NOT NULL", "s", name) > 0)
 		ereport(NOTICE,
 				(errmsg("node \"%s\" is still a member of the group", name),
-				 errhint("To remove it, call converge.leave_group() there, or "
-						 "converge.forget_peer() if it is lost.")));
+				 errhint("To remove it, call converge.leave_group() on that node, "
+						 "or converge.forget_peer() if it is lost.")));
 	PG_RETURN_VOID();
 }
 

@@ -140,8 +140,8 @@ get_name(FunctionCallInfo fcinfo)
 	if (name[0] == '\0' || strlen(name) > CVG_MAX_REPLICA_ID)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("invalid name of a lease: \"%s\"", name),
-				 errdetail("It has 1 to %d bytes.", CVG_MAX_REPLICA_ID)));
+				 errmsg("invalid lease name: \"%s\"", name),
+				 errdetail("A lease name must be 1 to %d bytes long.", CVG_MAX_REPLICA_ID)));
 	return name;
 }
 
@@ -169,9 +169,9 @@ CVG_FUNCTION(lease)
 	if (question.length < USECS_PER_SEC || question.length > USECS_PER_DAY)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("a lease is for one second to one day"),
-				 errhint("Who needs it for longer calls converge.lease() again before its time is "
-						 "over.")));
+				 errmsg("lease duration must be between one second and one day"),
+				 errhint("To hold a lease for longer, call converge.lease() again before it "
+						 "expires.")));
 	db = cvg_db();
 	held = cvg_own_lease(name);
 	if (held.until - cvg_boot_clock() > question.length / 2)
@@ -196,8 +196,8 @@ CVG_FUNCTION(fence)
 	if (!cvg_tenure_lasts(&held, cvg_boot_clock()))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("this node does not have lease \"%s\"", name),
-				 held.number > 0 ? errdetail("Its time is over, or it was taken away.") : 0));
+				 errmsg("this node does not hold lease \"%s\"", name),
+				 held.number > 0 ? errdetail("The lease has expired or was revoked.") : 0));
 	PG_RETURN_INT64(held.number);
 }
 
@@ -271,8 +271,8 @@ get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
 		if (cvg_electorate_find(&members, name) == NULL)
 			ereport(ERROR,
 					(errcode(ERRCODE_UNDEFINED_OBJECT),
-					 errmsg("no node \"%s\" is known", name),
-					 errhint("Voters are nodes of the group, as in {paris,london,tokyo}.")));
+					 errmsg("node \"%s\" is not a known member of the group", name),
+					 errhint("Voters must be nodes of the group, as in {paris,london,tokyo}.")));
 		for (int k = 0; k < question->nvoters; k++)
 			again |= strcmp(question->voters[k], name) == 0;
 		if (again)
@@ -280,14 +280,15 @@ get_voters(ArrayType *array, CvgDb *db, CvgQuestion *question)
 		if (question->nvoters == CVG_MAX_VOTERS)
 			ereport(ERROR,
 					(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-					 errmsg("there can be %d voters at most", CVG_MAX_VOTERS),
-					 errdetail("More than half of them have to answer each question.")));
+					 errmsg("cannot have more than %d voters", CVG_MAX_VOTERS),
+					 errdetail("Every decision requires an answer from a majority of the "
+							   "voters.")));
 		strlcpy(question->voters[question->nvoters++], name, CVG_NAME_LEN);
 	}
 	if (question->nvoters == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("there has to be a voter")));
+				 errmsg("list of voters must not be empty")));
 }
 
 CVG_FUNCTION(set_voters)
@@ -296,17 +297,18 @@ CVG_FUNCTION(set_voters)
 	CvgQuestion question = {.wish = CVG_ASK_VOTERS};
 
 	get_voters(PG_GETARG_ARRAYTYPE_P(0), db, &question);
-	cvg_require_release(db, CVG_RELEASE_VOTES, "voters cannot be chosen");
+	cvg_require_release(db, CVG_RELEASE_VOTES, "cannot set voters");
 	question.patience = Max(CHANGE_US, cvg_consistency_timeout_ms * INT64CONST(1000));
 	cvg_question(db, &question);
 	if (question.result != CVG_ASK_CHANGED)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("the voters could not be changed"),
-				 errdetail("The first ones need all nodes of the group, "
-						   "later ones a majority of the old and one of the new. %s",
+				 errmsg("could not change the voters"),
+				 errdetail("Setting the first voters requires all nodes of the group; "
+						   "changing them requires a majority of both the old and the new voters. "
+						   "%s",
 						   question.problem),
-				 errhint("Try again when they can be reached.")));
+				 errhint("Try again when these nodes are reachable.")));
 	PG_RETURN_VOID();
 }
 

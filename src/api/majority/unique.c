@@ -39,7 +39,7 @@ CVG_FUNCTION(unique_everywhere)
 	if (!OidIsValid(relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("\"%s\" is no index",
+				 errmsg("\"%s\" is not an index",
 						get_rel_name(index) != NULL ? get_rel_name(index) : "?")));
 	db = cvg_db();
 	cvg_check_owner(relid);
@@ -49,13 +49,13 @@ CVG_FUNCTION(unique_everywhere)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" has quarantined rows", get_rel_name(relid)),
-				 errhint("See converge.quarantined_rows; solve these first.")));
-	cvg_require_release(db, CVG_RELEASE_VOTES, "a majority cannot guard values");
+				 errhint("Resolve the rows in converge.quarantined_rows first.")));
+	cvg_require_release(db, CVG_RELEASE_VOTES, "cannot enforce global uniqueness");
 	cvg_guard_put(table, get_rel_name(index), definition, &told);
 	if (told.len > CVG_GUARD_LEN)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("the definition of index \"%s\" is too long", get_rel_name(index))));
+				 errmsg("definition of index \"%s\" is too long", get_rel_name(index))));
 	memcpy(question.index, told.data, told.len);
 	question.index_len = told.len;
 	cvg_question(db, &question);
@@ -64,11 +64,13 @@ CVG_FUNCTION(unique_everywhere)
 	if (question.result != CVG_ASK_GUARDED)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-				 errmsg("not all nodes guard the values of index \"%s\" yet", get_rel_name(index)),
-				 errdetail("Each member has to be reached from here, "
-						   "and to have an index like this one. %s", question.problem),
-				 errhint("Call the function again when that is so, "
-						 "outside of a transaction that has written to the table.")));
+				 errmsg("global uniqueness of index \"%s\" is not enforced on all nodes yet",
+						get_rel_name(index)),
+				 errdetail("Every member must be reachable from this node and have an identical "
+						   "index. %s",
+						   question.problem),
+				 errhint("Correct the problem, and call the function again in a transaction that "
+						 "has not modified the table.")));
 	PG_RETURN_VOID();
 }
 
@@ -82,9 +84,9 @@ CVG_FUNCTION(unique_here)
 	if (!cvg_guard_find(index, &row, &relid))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("no majority guards the values of an index \"%s\"", index),
-				 errhint("See converge.guards. Name its schema if it is not in the search path, "
-						 "or does not exist here.")));
+				 errmsg("index \"%s\" is not globally unique", index),
+				 errhint("See converge.guards. Qualify the name if the index is not in the search "
+						 "path or does not exist on this node.")));
 	if (OidIsValid(relid))
 		cvg_check_owner(relid);
 	cvg_guard_remove(&row);
@@ -138,16 +140,16 @@ CVG_FUNCTION(only_at)
 		!TRIGGER_FIRED_FOR_ROW(trigdata->tg_event) || trigdata->tg_trigger->tgnargs != 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("converge.only_at() can only be called as a trigger before each row, "
-						"with the name of a node")));
+				 errmsg("converge.only_at() must be called as a BEFORE ROW trigger with a node "
+						"name as its argument")));
 	node = trigdata->tg_trigger->tgargs[0];
 
 	/* a restored copy that is not a node has no name, and may write */
 	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 && !takes_nothing(trigdata))
 		ereport(ERROR,
 				(errcode(ERRCODE_READ_ONLY_SQL_TRANSACTION),
-				 errmsg("this can be written on node \"%s\" only", node),
-				 errdetail("Trigger \"%s\" of table \"%s\" says so, and this is node \"%s\".",
+				 errmsg("write is only allowed on node \"%s\"", node),
+				 errdetail("Trigger \"%s\" on table \"%s\" rejects it on node \"%s\".",
 						   trigdata->tg_trigger->tgname,
 						   RelationGetRelationName(trigdata->tg_relation), cvg_node_name)));
 	return PointerGetDatum(TRIGGER_FIRED_BY_UPDATE(trigdata->tg_event) ?

@@ -159,8 +159,8 @@ id_of_departed(CvgDb *db, const char *name)
 	if (replica_id == NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_OBJECT),
-				 errmsg("no node \"%s\" is known", name),
-				 errhint("See converge.hints for the nodes heard of.")));
+				 errmsg("node \"%s\" is not a known member of the group", name),
+				 errhint("See converge.hints for the known nodes.")));
 	return replica_id;
 }
 
@@ -201,15 +201,15 @@ warn_of_loss(CvgDb *db, const char *name)
 	LWLockRelease(&db->lock);
 	if (lost > 0)
 		ereport(WARNING,
-				(errmsg_plural("giving up %lld transaction of node \"%s\" that no other node has",
-							   "giving up %lld transactions of node \"%s\" that no other node has",
+				(errmsg_plural("discarding %lld transaction of node \"%s\" that no other node has",
+							   "discarding %lld transactions of node \"%s\" that no other node has",
 							   lost, (long long) lost, name),
-				 errdetail("Any that it has committed since its last contact are lost as well."),
-				 errhint("If that node can be started, roll back and call converge.leave_group() there.")));
+				 errdetail("Transactions that it has committed since its last contact are lost as well."),
+				 errhint("If that node can be started, roll back and call converge.leave_group() on it.")));
 	else if (unknown)
 		ereport(WARNING,
-				(errmsg("giving up any transactions of node \"%s\" that no other node has", name),
-				 errdetail("Their number is unknown: it has not been heard from since this server started.")));
+				(errmsg("discarding any transactions of node \"%s\" that no other node has", name),
+				 errdetail("Their number is unknown because the node has not been in contact since this server started.")));
 }
 
 /* We only update the table.  The manager then marks the member's slot, and gossip tells the other nodes. */
@@ -221,12 +221,12 @@ CVG_FUNCTION(forget_peer)
 	if (strcmp(name, db->node_name) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("a node cannot forget itself")));
+				 errmsg("cannot forget the local node")));
 	if (cvg_is_voter(name))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("node \"%s\" is one of the voters", name),
-				 errhint("Choose others before: SELECT converge.set_voters('{...}'); If most voters are lost for good, empty converge.votes on all remaining nodes instead.")));
+				 errmsg("node \"%s\" is a voter", name),
+				 errhint("Choose other voters with converge.set_voters() first. If a majority of the voters is permanently lost, empty converge.votes on all remaining nodes instead.")));
 	cvg_await_members(db);
 	cvg_member_rows_lock();
 	cvg_member_row_write(&(CvgMemberRow) {name, id_of_departed(db, name), true});
@@ -244,7 +244,7 @@ CVG_FUNCTION(all_run)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid version: \"%s\"", version),
-				 errhint("A version of pg_converge looks like 0.2.0.")));
+				 errhint("Specify a version in the form 0.2.0.")));
 	PG_RETURN_BOOL(cvg_all_run(cvg_db(), release, NULL));
 }
 
@@ -263,7 +263,7 @@ change_grants(const char *role, bool grant)
 	if (!superuser())
 		ereport(ERROR,
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("must be superuser to choose who may connect as a peer")));
+				 errmsg("must be superuser to grant or revoke peer access")));
 	(void) get_role_oid(role, false);
 	SPI_connect();
 	cvg_sql(psprintf("%s EXECUTE ON FUNCTION converge.hello(pg_catalog.bytea), "
@@ -293,14 +293,14 @@ CVG_FUNCTION(revoke_peer)
 
 /* What is wrong, and what to do about it. */
 static const char faults_query[] =
-"SELECT format('It belongs to role \"%s\", which is not a superuser.', r.rolname), 'Rename or drop the schema; CREATE EXTENSION makes it anew.'"
+"SELECT format('It belongs to role \"%s\", which is not a superuser.', r.rolname), 'Rename or drop the schema; CREATE EXTENSION creates it again.'"
 "  FROM pg_namespace n JOIN pg_roles r ON r.oid = n.nspowner WHERE n.nspname = 'converge' AND NOT r.rolsuper"
 " UNION ALL"
-" SELECT format('%s may create objects in it.', coalesce('Role \"' || r.rolname || '\"', 'Everybody')), 'Use REVOKE CREATE ON SCHEMA converge.'"
+" SELECT format('%s can create objects in it.', coalesce('Role \"' || r.rolname || '\"', 'Every role')), 'Use REVOKE CREATE ON SCHEMA converge.'"
 "  FROM pg_namespace n CROSS JOIN LATERAL aclexplode(n.nspacl) a LEFT JOIN pg_roles r ON r.oid = a.grantee"
 "  WHERE n.nspname = 'converge' AND a.privilege_type = 'CREATE' AND r.rolsuper IS NOT TRUE"
 " UNION ALL"
-" SELECT format('There is %s \"%s\" of role \"%s\" in it.', o.kind, o.name, r.rolname), 'Drop it, or move it to another schema.'"
+" SELECT format('It contains %s \"%s\", which is owned by role \"%s\".', o.kind, o.name, r.rolname), 'Drop it, or move it to another schema.'"
 "  FROM (SELECT 'function', 'pg_proc'::regclass, oid, proname, pronamespace, proowner FROM pg_proc"
 "        UNION ALL SELECT 'operator', 'pg_operator'::regclass, oid, oprname, oprnamespace, oprowner FROM pg_operator"
 "        UNION ALL SELECT 'type', 'pg_type'::regclass, oid, typname, typnamespace, typowner FROM pg_type"
@@ -323,7 +323,7 @@ CVG_FUNCTION(check_schema)
 	if (cvg_shared == NULL)
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("pg_converge was not loaded when the server started, so nothing can be replicated"),
+				 errmsg("pg_converge was not loaded at server start, so tables cannot be replicated"),
 				 errhint("Add \"pg_converge\" to shared_preload_libraries and restart the server.")));
 	caller = cvg_trusted_begin();
 	if (cvg_sql(faults_query, "") > 0)
@@ -364,7 +364,7 @@ CVG_FUNCTION(publish)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("there is no table to publish"),
-				 errhint("It must be replicated, and have a primary key or another replica identity.")));
+				 errhint("A table must be replicated and have a primary key or another replica identity.")));
 	if (SearchSysCacheExists1(PUBLICATIONNAME, CStringGetDatum(name)))
 		cvg_run_command("ALTER PUBLICATION %s SET TABLE %s", quote_identifier(name), tables);
 	else
@@ -372,8 +372,8 @@ CVG_FUNCTION(publish)
 						quote_identifier(name), tables);
 	if (left_out != NULL)
 		ereport(NOTICE,
-				(errmsg("not published are %s", left_out),
-				 errdetail("They have no replica identity, and the server would refuse to update them."),
-				 errhint("See ALTER TABLE ... REPLICA IDENTITY.")));
+				(errmsg("some tables were not published: %s", left_out),
+				 errdetail("They have no replica identity, so publishing them would make updates fail."),
+				 errhint("Use ALTER TABLE ... REPLICA IDENTITY to set one.")));
 	PG_RETURN_INT32((int32) n);
 }

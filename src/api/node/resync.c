@@ -92,7 +92,7 @@ CVG_FUNCTION(resync)
 	if (wait && cvg_xactlog_pending())
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
-				 errmsg("cannot wait for a resync in a transaction that has changed replicated "
+				 errmsg("cannot wait for a resync in a transaction that has modified replicated "
 						"tables")));
 
 	ConditionVariablePrepareToSleep(&db->changed);

@@ -70,7 +70,7 @@ why_behind(CvgDb *db, const CvgMemberSlot *m, int64 own_seq, uint64 kick)
 	if (own >= 0 && m->progress[own] < own_seq)
 		return "has not applied all changes of this node";
 	if ((origin != NULL ? origin->seq : 0) < m->last_seq)
-		return "has changes that are not applied here";
+		return "has changes that this node has not applied";
 	return m->heard.kick < kick ? "has not answered yet" : NULL;
 }
 
@@ -87,7 +87,7 @@ look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo beh
 		!RecoveryInProgress())
 	{
 		appendStringInfoString(
-			behind, "the pg_converge manager of this node to read which peers there are");
+			behind, "the pg_converge manager of this node to read the list of peers");
 		return false;
 	}
 	LWLockAcquire(&db->lock, LW_SHARED);
@@ -97,7 +97,7 @@ look_around(CvgDb *db, uint32 orders, int64 own_seq, uint64 kick, StringInfo beh
 			m->server_pid != 0 ? TOUCH_YES :
 										 link_touch(cvg_peer_slot(db, m->node_name));
 		const char *why = touch == TOUCH_YES ? why_behind(db, m, own_seq, kick) :
-											   "is being connected to";
+											   "connection in progress";
 
 		reachable |= touch == TOUCH_YES;
 		if (touch != TOUCH_NONE && why != NULL)
@@ -144,10 +144,10 @@ CVG_FUNCTION(wait_for_sync)
 	if (cvg_xactlog_pending())
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
-				 errmsg("cannot wait for peers in a transaction that has changed replicated "
+				 errmsg("cannot wait for peers in a transaction that has modified replicated "
 						"tables"),
-				 errhint("Its changes are sent when it commits: "
-						 "call converge.wait_for_sync() after that.")));
+				 errhint("Changes are sent at commit. Call converge.wait_for_sync() after "
+						 "committing.")));
 	initStringInfo(&behind);
 	kick = cvg_kick(db);
 	ConditionVariablePrepareToSleep(&db->changed);

@@ -142,7 +142,7 @@ CVG_FUNCTION(check_merge)
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	SPI_connect();
 	if (SPI_execute(sql, true, 0) != SPI_OK_SELECT)
-		elog(ERROR, "could not run the check of a merge function");
+		elog(ERROR, "could not test the merge function");
 	for (uint64 i = 0; i < SPI_processed; i++)
 		cvg_put_row(fcinfo, cvg_col_text(cvg_sql_text(i, 1)), cvg_col_text(cvg_sql_text(i, 2)));
 	SPI_finish();

@@ -134,7 +134,7 @@ find_row(Oid relid, Datum key)
 	if (SPI_processed > 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_TOO_MANY_ROWS),
-				 errmsg("the key matches more than one row")));
+				 errmsg("key matches more than one row")));
 	MemoryContextSwitchTo(caller);
 	if (SPI_processed == 1)
 	{
@@ -265,10 +265,10 @@ why_text(const CvgStrategy *s)
 		case CVG_STRATEGY_MIN:
 			return "the smallest";
 		case CVG_STRATEGY_UNION:
-			return "the elements of all";
+			return "the union of all elements";
 		case CVG_STRATEGY_FUNCTION:
 		case CVG_STRATEGY_ROW_FUNCTION:
-			return psprintf("what %s() makes of them, in this order", s->function);
+			return psprintf("computed from them by %s(), in this order", s->function);
 		default:
 			return "the latest write";
 	}
@@ -287,7 +287,7 @@ explain_column(const FoundRow *row, int column)
 	if (cvg_rowstate_cell(row->state, unit, &view) && (view.nmarks > 0 || view.by_path))
 		return psprintf("%s merged path by path: %s written by %s%s", shown, view.by_path ? "first" : "last as a whole",
 						dot_text(cvg_rowstate_unit_dot(row->state, unit)),
-						view.nmarks > 0 ? psprintf(", parts of it by other writes, the latest by %s", dot_text(view.latest_mark)) : "");
+						view.nmarks > 0 ? psprintf(", with parts updated by other writes, the latest by %s", dot_text(view.latest_mark)) : "");
 	if (view.npairs < 2 && !view.counted)
 		return psprintf("%s written by %s, the latest write", shown, dot_text(cvg_rowstate_unit_dot(row->state, unit)));
 
@@ -300,7 +300,7 @@ explain_column(const FoundRow *row, int column)
 				appendStringInfo(&list, "%s%s (%s)", list.len > 0 ? ", " : "", cvg_slice_string(view.replicas[i]),
 								 cvg_strategy_share_text(col->codec.base, &view, i));
 		}
-		return psprintf("counted in by %s; shown is %s, the sum", list.data, shown);
+		return psprintf("contributions from %s; the result is %s, the sum", list.data, shown);
 	}
 	for (int i = 0; i < view.npairs; i++)
 	{
@@ -309,7 +309,7 @@ explain_column(const FoundRow *row, int column)
 
 		appendStringInfo(&list, "%s%s written by %s", i > 0 ? ", " : "", value_text(col, value, isnull), dot_text(view.dots[i]));
 	}
-	return psprintf("concurrent values %s; shown is %s, %s", list.data, shown, why_text(cvg_unit_strategy(row->rel, col->unit)));
+	return psprintf("concurrent values %s; the result is %s, %s", list.data, shown, why_text(cvg_unit_strategy(row->rel, col->unit)));
 }
 
 /* Add the row's entries in the conflict log, if the caller may see them in converge.conflicts. */
@@ -346,7 +346,7 @@ CVG_FUNCTION(explain_conflict)
 	InitMaterializedSRF(fcinfo, MAT_SRF_USE_EXPECTED_DESC);
 	row = find_row(PG_GETARG_OID(0), PG_GETARG_DATUM(1));
 	if (row.values == NULL)
-		cvg_put_row(fcinfo, cvg_col_text("there is no such row here: it never came, was deleted, or is quarantined"));
+		cvg_put_row(fcinfo, cvg_col_text("row does not exist on this node: it was never received, was deleted, or is quarantined"));
 	else if (row.state.len > 0)
 	{
 		nestlevel = cvg_codec_enter();
@@ -359,7 +359,7 @@ CVG_FUNCTION(explain_conflict)
 
 			if (col->crdt != NULL || col->unit >= 0)
 				cvg_put_row(fcinfo, cvg_col_text(psprintf("column \"%s\": %s", get_attname(row.rel->relid, col->attnum, false),
-														  col->crdt != NULL ? "merges by its type; all writes are in it" : explain_column(&row, i))));
+														  col->crdt != NULL ? "merged by its type, including all writes" : explain_column(&row, i))));
 		}
 		cvg_codec_leave(nestlevel);
 	}

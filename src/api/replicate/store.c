@@ -88,7 +88,7 @@ check_store(Oid relid)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("table \"%s\" is not a store", get_rel_name(relid)),
-				 errhint("Make it as CREATE TABLE ... (key text PRIMARY KEY, "
+				 errhint("Create it with CREATE TABLE ... (key text PRIMARY KEY, "
 						 "value converge.mvreg), and replicate it.")));
 	return type;
 }
@@ -175,7 +175,7 @@ get_level(FunctionCallInfo fcinfo, int arg, int session_level)
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 			 errmsg("invalid consistency level: \"%s\"", name),
-			 errhint("It is one of those of converge.write_consistency.")));
+			 errhint("The valid levels are those of converge.write_consistency.")));
 }
 
 /* copies is 0 if all nodes own all keys. */
@@ -186,9 +186,9 @@ find_owners(CvgDb *db, CvgSlice key, int copies, CvgLevel level, CvgOwners *owne
 	if (!cvg_level_possible(level, owners->n))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("there are not enough nodes for consistency level \"%s\"",
+				 errmsg("not enough nodes for consistency level \"%s\"",
 						cvg_level_name(level)),
-				 errdetail_plural("%d node answers for the key.", "%d nodes answer for the key.",
+				 errdetail_plural("The key is owned by %d node.", "The key is owned by %d nodes.",
 								  owners->n, owners->n)));
 }
 
@@ -335,7 +335,7 @@ get_copies(FunctionCallInfo fcinfo)
 	if (PG_GETARG_INT32(1) < 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("\"copies\" must be at least 1")));
+				 errmsg("parameter \"copies\" must be at least 1")));
 	return PG_GETARG_INT32(1);
 }
 
@@ -378,7 +378,7 @@ CVG_FUNCTION(set_copies)
 	(void) check_store(relid);
 	cvg_check_owner(relid);
 	copies = get_copies(fcinfo);
-	cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "the number of copies cannot be set");
+	cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot set the number of copies");
 	cvg_placement_set(placement_name(relid), copies);
 	PG_RETURN_VOID();
 }

@@ -41,10 +41,11 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 	if (info->columns[at].crdt != NULL)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("column \"%s\" of table \"%s\" merges by its type, %s", column,
+				 errmsg("cannot set a strategy for column \"%s\" of table \"%s\" because it is "
+						"merged by its type %s", column,
 						RelationGetRelationName(rel),
 						format_type_be(info->columns[at].codec.type)),
-				 errhint("Strategies are for columns of ordinary types.")));
+				 errhint("Strategies apply only to columns of ordinary types.")));
 	s = cvg_strategy_parse(strategy, info->columns[at].codec.type, column);
 	if (s->kind == CVG_STRATEGY_FUNCTION)
 		function = cvg_merge_function(info, s->function, info->columns[at].codec.type);
@@ -56,10 +57,12 @@ check_strategy(Relation rel, const char *column, const char *strategy)
 	if (!cvg_strategy_fits_unit(info, at, s->kind))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("column \"%s\" of table \"%s\" cannot have strategy \"%s\": it moves together with others",
+				 errmsg("column \"%s\" of table \"%s\" cannot have strategy \"%s\" because it is "
+						"merged together with other columns",
 						column, RelationGetRelationName(rel), strategy),
-				 errdetail("The table is replicated by row, or a CHECK, a foreign key or the partition key ties them."),
-				 errhint("Available are: lww, siblings.")));
+				 errdetail("The table is replicated by row, or the columns share a check "
+						   "constraint, a foreign key, or the partition key."),
+				 errhint("Available strategies: lww, siblings.")));
 	return OidIsValid(function) ? psprintf("function:%s", cvg_function_name(function)) : strategy;
 }
 
@@ -81,8 +84,8 @@ CVG_FUNCTION(set_strategy)
 		bms_is_member(attnum, cvg_index_columns(reg.key_index)) || get_attgenerated(relid, attnum) != '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("column \"%s\" of table \"%s\" is not merged", column, get_rel_name(relid)),
-				 errdetail("Key columns, generated columns and \"%s\" have no strategy.", CVG_STATE_COLUMN)));
+				 errmsg("column \"%s\" of table \"%s\" cannot have a strategy", column, get_rel_name(relid)),
+				 errdetail("Key columns, generated columns, and \"%s\" are not merged.", CVG_STATE_COLUMN)));
 	cvg_strategy_set(rel, list_make1(column), check_strategy(rel, column, strategy));
 	relation_close(rel, NoLock);
 	PG_RETURN_VOID();
@@ -106,8 +109,8 @@ CVG_FUNCTION(set_table_strategy)
 	else if (strcmp(strategy, "siblings") != 0 && strcmp(strategy, "lww") != 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("\"%s\" is not a strategy for a whole table", strategy),
-				 errhint("Available are: siblings, lww, function:schema.name.")));
+				 errmsg("strategy \"%s\" cannot be used for a whole table", strategy),
+				 errhint("Available strategies: siblings, lww, function:schema.name.")));
 	key = cvg_index_columns(reg.key_index);
 	cvg_foreach_column(att, rel)
 	{
@@ -163,8 +166,8 @@ CVG_FUNCTION(reset_counter)
 	if (!counter)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
-				 errmsg("\"%s\" is not a column with strategy \"counter\"", column),
-				 errhint("A column of a counter type is reset with UPDATE ... SET c = converge.reset(c).")));
+				 errmsg("column \"%s\" does not have strategy \"counter\"", column),
+				 errhint("To reset a column of a counter type, use UPDATE ... SET c = converge.reset(c).")));
 	rows = run_rewrite((CvgRewriting) {CVG_REWRITE_RESET, info->rootid, column},
 					   psprintf("UPDATE %s AS t SET %s = 0 WHERE pg_catalog.to_jsonb(t.*) OPERATOR(pg_catalog.@>) $1",
 								cvg_own_rows(relid), quote_identifier(column)),
@@ -211,6 +214,6 @@ CVG_FUNCTION(resolve)
 	if (run_rewrite((CvgRewriting) {CVG_REWRITE_RESOLVE, info->rootid}, command, type, PG_GETARG_DATUM(0)) == 0)
 		ereport(ERROR,
 				(errcode(ERRCODE_NO_DATA_FOUND),
-				 errmsg("there is no row with this key in table \"%s\"", get_rel_name(info->relid))));
+				 errmsg("table \"%s\" has no row with this key", get_rel_name(info->relid))));
 	PG_RETURN_VOID();
 }

@@ -102,11 +102,11 @@ read_token(const char *text)
 				(errcode(cvg_errcode_input(err.status)),
 				 errmsg("invalid session token"),
 				 errdetail("At byte %zu: %s.", err.offset + 1, cvg_status_message(err.status)),
-				 errhint("It is what SHOW converge.session_token says.")));
+				 errhint("Use a value returned by SHOW converge.session_token.")));
 	if (cvg_vclock_join(cvg_buf_slice(&wrote), cvg_buf_slice(&seen), &both) != CVG_OK)
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
-				 errmsg("the session token has too many entries")));
+				 errmsg("session token has too many entries")));
 	return cvg_buf_slice(&both);
 }
 

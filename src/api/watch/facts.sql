@@ -143,7 +143,8 @@ COMMENT ON FUNCTION converge.facts_valid_since() IS
     'internal: when the running check() asked the peers; outside of one, five seconds ago';
 
 -- A peer that has not answered is not judged by what was true before.  But a link that is stuck
--- on an entry asks only when it tries again, and its peer's last answer may explain why it is stuck.
+-- on an entry asks only when it tries again, and its peer's last answer may explain why it is
+-- stuck.
 CREATE VIEW converge.current_facts AS
     SELECT f.node_name, f.about, f.heard_at, f.settled_since
     FROM converge.peer_facts f

@@ -150,9 +150,9 @@ rounds(int n, const char *topology)
 		return fanout >= n - 1 ? 1 : random_rounds(n, fanout);
 	ereport(ERROR,
 			(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-			 errmsg("unknown topology \"%s\"", topology),
-			 errhint("It is \"mesh\", \"star\", \"ring\", \"chain\", or \"random 2\", "
-					 "where each node asks 2 others at a time.")));
+			 errmsg("unrecognized topology \"%s\"", topology),
+			 errhint("Valid topologies are \"mesh\", \"star\", \"ring\", \"chain\", "
+					 "and \"random N\", in which each node pulls from N others at a time.")));
 }
 
 CVG_FUNCTION(estimate_convergence)
@@ -164,7 +164,7 @@ CVG_FUNCTION(estimate_convergence)
 	if (nodes < 1)
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
-				 errmsg("a group has at least one node, not %d", nodes)));
+				 errmsg("number of nodes must be at least 1, not %d", nodes)));
 	round = DirectFunctionCall2(interval_pl, PG_GETARG_DATUM(2), PG_GETARG_DATUM(3));
 	PG_RETURN_DATUM(DirectFunctionCall2(interval_mul, round,
 										Float8GetDatum(rounds(nodes, topology))));

@@ -15,18 +15,18 @@ cvg_status_message(CvgStatus status)
 {
 	static const char *const messages[] = {
 		[CVG_OK] = "no error",
-		[CVG_E_TRUNCATED] = "data ends too early",
+		[CVG_E_TRUNCATED] = "unexpected end of data",
 		[CVG_E_TRAILING] = "unexpected data after the end",
 		[CVG_E_VERSION] = "unknown format version",
 		[CVG_E_MALFORMED] = "malformed data",
 		[CVG_E_NOT_CANONICAL] = "data is not in canonical form",
-		[CVG_E_LIMIT] = "a size limit is exceeded",
+		[CVG_E_LIMIT] = "size limit exceeded",
 		[CVG_E_OVERFLOW] = "value out of range",
 		[CVG_E_BAD_ID] = "invalid replica id",
 		[CVG_E_SYNTAX] = "syntax error",
-		[CVG_E_DUPLICATE] = "the same name appears twice",
+		[CVG_E_DUPLICATE] = "duplicate name",
 		[CVG_E_FORBIDDEN] = "not allowed here",
-		[CVG_E_CHECKSUM] = "checksum does not match"
+		[CVG_E_CHECKSUM] = "checksum mismatch"
 	};
 
 	return (size_t) status < lengthof(messages) ? messages[status] : "unknown status";

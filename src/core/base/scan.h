@@ -15,7 +15,7 @@
 #include "core/base/buf.h"
 
 #ifndef HAVE_INT128
-#error "pg_converge needs a compiler with 128-bit integers"
+#error "pg_converge requires a compiler with 128-bit integers"
 #endif
 
 typedef struct CvgScanner

@@ -205,7 +205,7 @@ static const struct
 	{"\xC2\xA0", "a no-break space"},
 	{"\xE2\x80\xAF", "a no-break space"},
 	{"\xE2\x81\xA0", "a word joiner"},
-	{"\xE2\x80\x8B", "a space of no width"},
+	{"\xE2\x80\x8B", "a zero-width space"},
 	{"\xEF\xBB\xBF", "a byte order mark"},
 	{"\xE3\x80\x80", "an ideographic space"},
 	{"\xE2\x80\x98", "a typographic quote"},
@@ -249,7 +249,7 @@ cvg_find_lookalike(const char *text, size_t *offset)
  * ----------
  */
 
-#define NO_NAME		"Each entry begins with the name of a node and \"=\"."
+#define NO_NAME		"Each entry must begin with a node name and \"=\"."
 
 const char *
 cvg_node_name_problem(const char *name)
@@ -257,7 +257,7 @@ cvg_node_name_problem(const char *name)
 	if (strlen(name) > CVG_MAX_NODE_NAME)
 		return "A node name has at most " CppAsString2(CVG_MAX_NODE_NAME) " bytes.";
 	if (strchr(name, '~') != NULL || !cvg_replica_id_valid(cvg_slice_cstring(name)))
-		return "A node name consists of letters, digits, \"_\", \"-\" and \".\".";
+		return "A node name can contain only letters, digits, \"_\", \"-\", and \".\".";
 	return NULL;
 }
 
@@ -272,13 +272,13 @@ cvg_peers_mistake(const char *text, const CvgError *err)
 	if (has_prefix(at, "postgresql://") || has_prefix(at, "postgres://"))
 		return NO_NAME;
 	if (*at == '"' || *at == '\'')
-		return "A quote is out of place, or is not closed.";
+		return "A quote is misplaced or unterminated.";
 	if (uri != NULL && uri < at && strchr(uri, ',') != NULL && strchr(uri, ',') < at)
-		return "A URI with several hosts needs double quotes around it.";
+		return "A URI with several hosts must be enclosed in double quotes.";
 	if (err->status == CVG_E_BAD_ID)
 		return cvg_node_name_problem("~");
-	return NO_NAME " Entries are separated by one comma, and a connection string "
-		"that contains a comma needs double quotes around it.";
+	return NO_NAME "Separate entries with one comma, and enclose a connection string that "
+				   "contains a comma in double quotes.";
 }
 
 const char *
@@ -292,7 +292,7 @@ cvg_peer_mistake(const CvgPeerSpec *peer)
 			return NO_NAME;
 	}
 	if (peer->conninfo[0] == '\'')
-		return "A whole connection string is put in double quotes, not in single ones.";
+		return "Enclose a whole connection string in double quotes, not in single quotes.";
 	for (const char *word = peer->conninfo; *word != '\0'; word += strspn(word, SPACES))
 	{
 		size_t		len = strcspn(word, SPACES);
@@ -305,7 +305,7 @@ cvg_peer_mistake(const CvgPeerSpec *peer)
 		if (word > peer->conninfo && starts_entry)
 			return "A comma is missing between two entries.";
 		if (key < len && strcspn(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") < Min(key, strcspn(word, ":")))
-			return "Keywords such as host and dbname are written in lower case.";
+			return "Keywords such as host and dbname must be in lower case.";
 		word += len;
 	}
 	return NULL;

@@ -21,7 +21,7 @@ $g->converged_ok('tables', qw(item sale keyless outside));
 # --- a publication -----------------------------------------------------------------------------
 my (undef, $n, $said) = $a->try(q{SELECT converge.publish('Feed')});
 is($n, 3, 'tables are published');
-like($said, qr/NOTICE:  not published are public.keyless/, 'but for one that could not be updated then');
+like($said, qr/NOTICE:  some tables were not published: public.keyless/, 'but for one that could not be updated then');
 is($a->sql(q{SELECT string_agg(tablename || ':' || attnames::text, ' ' ORDER BY tablename) FROM pg_publication_tables WHERE pubname = 'Feed'}),
 	'item:{id,Name} outside:{id,v} sale:{year,id}', 'without what is our own');
 $a->sql('ALTER TABLE item ADD price int');

@@ -22,7 +22,7 @@ sub warned
 	my @lines = PostgreSQL::Test::Utils::slurp_file($a->server->logfile, $from) =~ /WARNING:  (rows that subscription .*)/g;
 	return join "\n", @lines;
 }
-my $expected = 'rows that subscription "of ""shop""" writes to table "public.price" do not reach other nodes' =~ s/""/"/gr;
+my $expected = 'rows that subscription "of ""shop""" writes to table "public.price" are not replicated' =~ s/""/"/gr;
 
 my $conninfo = $shop->connstr('shop') =~ s/'/''/gr;
 $a->sql(qq{CREATE SUBSCRIPTION "of ""shop""" CONNECTION '$conninfo' PUBLICATION prices WITH (slot_name = prices)});

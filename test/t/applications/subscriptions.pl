@@ -17,7 +17,7 @@ $g->replicate('item', '"Sale"');
 
 my $subscription = sprintf q{CREATE SUBSCRIPTION s CONNECTION 'host=%s port=%s dbname=shop' PUBLICATION p}, $shop->host, $shop->port;
 my $said = ($a->try($subscription))[2];
-like($said, qr/WARNING:  rows that subscription "s" writes to table "(public\.)?$_" do not reach other nodes.*capture_subscriptions/s, "CREATE SUBSCRIPTION tells of $_") for 'item', '"Sale"';
+like($said, qr/WARNING:  rows that subscription "s" writes to table "(public\.)?$_" are not replicated.*capture_subscriptions/s, "CREATE SUBSCRIPTION tells of $_") for 'item', '"Sale"';
 ok($a->wait_for('SELECT count(*) FROM item', '1'), 'rows come in');
 $a->wait_synced;
 is($b->sql('SELECT count(*) FROM item'), '0', 'and stay');

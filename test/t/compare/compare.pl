@@ -37,11 +37,11 @@ sub differences
 is(differences($a, 'b', @tables), "\n\n\n", 'equal tables do not differ');
 
 # --- what is refused -------------------------------------------------------------------------
-$a->fails_ok("SELECT * FROM converge.compare('t', 'nobody')", '42704', qr/there is no peer "nobody"/, 'there must be such a peer');
+$a->fails_ok("SELECT * FROM converge.compare('t', 'nobody')", '42704', qr/peer "nobody" is not in converge.peers/, 'there must be such a peer');
 $a->fails_ok("SELECT * FROM converge.compare('other', 'b')", '55000', qr/"other" is not replicated/, 'and such a table');
 $a->fails_ok("SELECT * FROM converge.compare('parted_eu', 'b')", '55000', qr/"parted_eu" is not replicated/, 'a partition is a part of one');
 $a->fails_ok("BEGIN; UPDATE t SET v = v WHERE id = 1; SELECT * FROM converge.compare('t', 'b')", '25001',
-	qr/in a transaction that has changed/, 'own changes cannot be compared yet');
+	qr/in a transaction that has modified/, 'own changes cannot be compared yet');
 $a->sql('CREATE ROLE somebody');
 $a->fails_ok("SET ROLE somebody; SELECT * FROM converge.compare('t', 'b')", '42501', qr/must be owner of table t|permission denied/, 'it is for the owner');
 
@@ -78,7 +78,7 @@ TXT
 $_->stop_load(shift @loads) for $g->nodes;
 
 # --- repair -------------------------------------------------------------------------------------------
-$a->fails_ok("SELECT converge.repair('t', 'b', 'mine')", '22023', qr/invalid value for "keep": "mine"/, 'who is to keep what must be said');
+$a->fails_ok("SELECT converge.repair('t', 'b', 'mine')", '22023', qr/invalid value for parameter "keep": "mine"/, 'who is to keep what must be said');
 # version, schema, table, key: the row 9999, which has no state
 is($b->sql(q{SELECT get_byte(converge.fetch('\x01067075626c696301740511'::bytea || int4send(9999)), 1)}), 0, 'a row without a clock is none to who fetches it');
 $a->sql("INSERT INTO t (id, v) VALUES (8000, 'dead')");
@@ -130,7 +130,7 @@ is(differences($a, 'b', 'floats'), '', 'is the same as the one that is read from
 
 # --- an older peer, and another definition --------------------------------------------------------------
 $b->sql('ALTER TABLE u ADD COLUMN more int');
-$a->fails_ok("SELECT * FROM converge.compare('u', 'b')", '55000', qr/has other columns at peer "b"/, 'tables must have the same columns');
+$a->fails_ok("SELECT * FROM converge.compare('u', 'b')", '55000', qr/has different columns on peer "b"/, 'tables must have the same columns');
 $b->sql('ALTER EXTENSION pg_converge DROP FUNCTION converge.digests(bytea); DROP FUNCTION converge.digests(bytea)');
 $a->fails_ok("SELECT * FROM converge.compare('t', 'b')", '0A000', qr/peer "b" runs an older release/, 'an older peer is named');
 

@@ -33,8 +33,8 @@ ok($b->wait_for('SELECT v FROM t WHERE id = 5', 'v5'), 'is there again');
 damage($a, 'DELETE FROM t WHERE id = 6');
 is($a->sql("$row('t', '6')"), qq(a|f||f\nb|t|{"v": "v6", "id": 6}|t), 'one that is lost here');
 ok($a->wait_for('SELECT v FROM t WHERE id = 6', 'v6'), 'comes from b');
-$a->fails_ok("$row('two', '{\"x\": 1}')", '22023', qr/the key has no value for column "y"/, 'half a key is none');
-$a->fails_ok("$row('keyless', '1')", '55000', qr/table "keyless" has no key/, 'nor has such a table one');
+$a->fails_ok("$row('two', '{\"x\": 1}')", '22023', qr/key has no value for column "y"/, 'half a key is none');
+$a->fails_ok("$row('keyless', '1')", '55000', qr/table "keyless" because the table has no key/, 'nor has such a table one');
 $a->sql('CREATE TABLE plain (id int PRIMARY KEY)');
 $a->fails_ok("$row('plain', '1')", '55000', qr/not replicated/, 'a table of one node');
 $a->fails_ok(q{SELECT converge.compare_rows('t', NULL, NULL, false)}, '22004', qr/parameter "peer" must not be null/, 'the function of the worker needs a peer');
@@ -51,7 +51,7 @@ ok($a->wait_for(q{SELECT string_agg(format('%s %s %s', "table", kind, n), ', ' O
 is($a->sql(q{SELECT key FROM converge.differences WHERE kind = 'content'}), '{"id": 7}', 'and can be read');
 is($a->sql(q{SELECT differences, repaired, last_error FROM converge.stat_compare WHERE "table" = 't'::regclass}), '22|0|', 'and counted');
 is($b->sql('SELECT count(*) FROM t WHERE id % 100 = 0'), '0', 'nothing is changed');
-like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/WARNING:.*table "public.t" differs from that of peer "b" in 22 rows/, 'the log says so');
+like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/WARNING:.*table "public.t" differs from peer "b" in 22 rows/, 'the log says so');
 $a->set('converge.auto_repair', 'on');
 ok($b->wait_for('SELECT count(*) FROM t WHERE id % 100 = 0', '20'), 'what was lost comes back');
 ok($b->wait_for('SELECT count(*) FROM keyless', '2'), 'also without a key');
@@ -79,7 +79,7 @@ $altering->query_until(qr/begins/, "\\echo begins\nBEGIN; LOCK TABLE slow; COMMI
 ok($b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'slow'::regclass AND NOT granted", '1'), 'and a command waits');
 $holder->query_safe('ROLLBACK');
 $comparing->query('SELECT 1');
-like($comparing->{stderr}, qr/gives way to a command/, 'but not for the whole comparison');
+like($comparing->{stderr}, qr/canceling comparison .* another command is waiting/, 'but not for the whole comparison');
 $_->quit for $holder, $altering, $comparing;
 
 done_testing();

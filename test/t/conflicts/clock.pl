@@ -20,7 +20,7 @@ my $stamp = "SELECT converge.changed_at(converge.state(t)) FROM t WHERE id = 1";
 $a->sql("UPDATE t SET v = 'before' WHERE id = 1");
 my $old = $a->sql($stamp);
 $b->sql("UPDATE t SET v = 'b' WHERE id = 2");
-$g->converged_ok('a has a write of b', 't');
+$g->converged_ok('a has a write from b', 't');
 Clock::restart($a, -3600);
 cmp_ok(now($b) - now($a), '>', 3000, 'a now lives an hour in the past');
 $a->sql("UPDATE t SET v = 'after' WHERE id = 1");
@@ -80,11 +80,11 @@ is($b->sql("SELECT converge.changed_at(converge.state(t)) < clock_timestamp() + 
 $b->sql("UPDATE t SET w = 'b' WHERE id = 5");
 ok($c->wait_for('SELECT w FROM t WHERE id = 5', 'b'), 'b and c talk');
 ok($a->wait_for('SELECT w FROM t WHERE id = 5', 'b'), 'a hears them');
-like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/stamps of node "a" are \d+ s ahead of its clock/, 'a says at its start what is to come');
+like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/timestamps of node "a" are \d+ s ahead of its system clock/, 'a says at its start what is to come');
 
 # Its stamps go on from where they were, and others may be told to take them.
 $a->sql("UPDATE t SET v = 'in time again' WHERE id = 6");
-ok($b->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'a'", qr/ s in the future, and wait until 2/), 'how long it is held back is said');
+ok($b->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'a'", qr/ s in the future and are delayed until 2/), 'how long it is held back is said');
 for my $node ($b, $c)
 {
 	$node->sql("ALTER SYSTEM SET converge.max_clock_skew = '2h'");

@@ -75,7 +75,7 @@ reads('SELECT k, money, note, twice, trace FROM t', '1|15|nine|30|((a + 1:1,a:b,
 	'are merged as whole rows, in the order of the writes');
 reads('SELECT count(*) FROM converge.siblings(NULL::t, $${"k": 1}$$)', '3', 'and are all kept');
 like($c->sql(q{SELECT string_agg(l, E'\n') FROM converge.explain_conflict('t', '{"k": 1}') l}),
-	qr/column "money": concurrent values '5' .* '9' .* '1' .*; shown is '15', what public\.pool\(\) makes of them/, 'explained');
+	qr/column "money": concurrent values '5' .* '9' .* '1' .*; the result is '15', computed from them by public\.pool\(\)/, 'explained');
 $b->sql("UPDATE t SET money = 2, note = 'two', trace = '' WHERE k = 1");
 $g->converged_ok('a later write', 't', 'u');
 reads('SELECT money, note, twice FROM t', '2|two|4', 'replaces what it has seen');
@@ -102,7 +102,7 @@ $g->all('ALTER TABLE t ADD COLUMN later int DEFAULT 1');
 apart('a column that is added later', "UPDATE t SET later = 5, money = 1 WHERE k = 1", "UPDATE t SET later = 6, money = 1 WHERE k = 1");
 reads('SELECT later, money FROM t WHERE k = 1', '5|2', 'is the function\'s too');
 like($b->sql(q{SELECT string_agg(l, E'\n') FROM converge.explain_conflict('t', '{"k": 1}') l}),
-	qr/column "later": concurrent values '5' .* '6' .*; shown is '5', what public\.pool\(\) makes of them/, 'and explained so');
+	qr/column "later": concurrent values '5' .* '6' .*; the result is '5', computed from them by public\.pool\(\)/, 'and explained so');
 {
 	$g->cut(@$_) for [ 'a', 'b' ], [ 'b', 'c' ], [ 'a', 'c' ];
 	$a->sql("SELECT converge.set_strategy('t', 'siblings')");
@@ -142,7 +142,7 @@ $g->converged_ok('a single version', 't', 'u');
 strategy('u', 'function:public.refuse');
 my $join = "mine.x := mine.x || theirs.x; RETURN mine;";
 mended("RAISE EXCEPTION 'no way to merge %', mine.id;", qr/no way to merge 1/, $join, '11|pq', 'an error in it');
-mended('mine.id := 2; RETURN mine;', qr/refuse returned a row of table "u" with another key/, $join, '12|pq', 'another key');
+mended('mine.id := 2; RETURN mine;', qr/refuse returned a row of table "u" with a different key/, $join, '12|pq', 'another key');
 
 # --- a result that violates a constraint --------------------------------------------------
 $g->all(q{CREATE OR REPLACE FUNCTION refuse(mine u, theirs u, info jsonb) RETURNS u IMMUTABLE LANGUAGE plpgsql AS

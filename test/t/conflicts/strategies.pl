@@ -60,7 +60,7 @@ concurrently('UPDATE t SET s = 32000', 'UPDATE t SET s = s + 32000', 'more than 
 reads('SELECT s FROM t', '32767', 'shows the largest value of the type');
 $a->sql('UPDATE t SET s = s - 1');
 $g->converged_ok('and goes on', 't');
-$a->fails_ok("UPDATE t SET f = 'Infinity'", '22003', qr/takes no infinity/, 'infinity is refused');
+$a->fails_ok("UPDATE t SET f = 'Infinity'", '22003', qr/cannot be infinity/, 'infinity is refused');
 $b->sql('UPDATE t SET n = NULL');
 $g->converged_ok('NULL in a counter', 't');
 reads('SELECT n FROM t', '0', 'is 0');
@@ -175,7 +175,7 @@ reads('SELECT j FROM t WHERE id = 60', '{"a": 3, "b": 2, "x": {"p": 1, "q": 2}}'
 concurrently(q{UPDATE t SET j = j - 'b' WHERE id = 60}, q{UPDATE t SET j = jsonb_set(j, '{x,p}', '9') WHERE id = 60}, 'changed afterwards');
 reads('SELECT j FROM t WHERE id = 60', '{"a": 3, "x": {"p": 9, "q": 2}}', 'path by path');
 like($_->sql(q{SELECT string_agg(l, E'\n') FROM converge.explain_conflict('t', '{"id": 60}') l}),
-	qr/column "j": .* merged path by path: first written by b at .*, parts of it by other writes, the latest by b at /,
+	qr/column "j": .* merged path by path: first written by b at .*, with parts updated by other writes, the latest by b at /,
 	'explained on ' . $_->name)
   for $a, $b;
 
@@ -231,7 +231,7 @@ reads(q{SELECT (sibling).sib || ' ' || writer FROM converge.siblings(NULL::t, '{
 	'are listed with their writers');
 reads(q{SELECT count(*) FROM converge.siblings(NULL::t, '{"id": 50}') WHERE written_at > now() - interval '1 hour'}, '2', 'and times');
 like($_->sql(q{SELECT string_agg(l, E'\n') FROM converge.explain_conflict('t', '{"id": 50}') l}),
-	qr/column "sib": concurrent values 'left' written by a at .*, 'right' written by b at .*; shown is 'right', the latest write/,
+	qr/column "sib": concurrent values 'left' written by a at .*, 'right' written by b at .*; the result is 'right', the latest write/,
 	'explained on ' . $_->name)
   for $g->nodes;
 like($b->sql(q{SELECT string_agg(l, E'\n') FROM converge.explain_conflict('t', '{"id": 50}') l}),
@@ -284,7 +284,7 @@ $a->sql('INSERT INTO moved VALUES (1, 10, 1, 1)');
 $g->converged_ok('a table with strategies', 'moved');
 $a->sql('ALTER TABLE moved RENAME n TO count; ALTER TABLE moved DROP COLUMN gone');
 $a->sql('UPDATE moved SET count = count + 5');
-ok($b->wait_for(q{SELECT string_agg(last_error, ' ') FROM converge.stat_peers}, qr/has no column "count" here/), 'the other node waits for the column');
+ok($b->wait_for(q{SELECT string_agg(last_error, ' ') FROM converge.stat_peers}, qr/has no column "count" on this node/), 'the other node waits for the column');
 $b->sql('ALTER TABLE moved RENAME n TO count; ALTER TABLE moved DROP COLUMN gone');
 $g->converged_ok('renamed and dropped on both', 'moved');
 reads($strategies, 'count counter a', 'the strategy goes with the column');
@@ -321,10 +321,10 @@ sub conflict
 	reads('SELECT n, m, sib FROM typed', $want, $what);
 }
 conflict("n = n + 1, m = 9, sib = 'one'", "n = n + 2, m = 7, sib = 'two'", '13|9|two', 'integers');
-$_->fails_ok('ALTER TABLE typed ALTER n TYPE text', '42804', qr/strategy "counter", which does not fit type text/, 'a type that a strategy cannot have') for $g->nodes;
+$_->fails_ok('ALTER TABLE typed ALTER n TYPE text', '42804', qr/strategy "counter", which cannot be used for type text/, 'a type that a strategy cannot have') for $g->nodes;
 $_->fails_ok('ALTER TABLE typed ALTER sib TYPE int USING 1', '55000', qr/cannot change column "sib"/, 'a type that cannot read what is kept') for $g->nodes;
 $_->fails_ok('ALTER TABLE typed ALTER n TYPE numeric', '55000', qr/cannot change column "n"/, 'one in which contributions are counted differently') for $g->nodes;
-$_->fails_ok('ALTER TABLE typed ADD CHECK (n > m)', '55000', qr/cannot move together/, 'a CHECK over columns that merge on their own') for $g->nodes;
+$_->fails_ok('ALTER TABLE typed ADD CHECK (n > m)', '55000', qr/cannot be merged together/, 'a CHECK over columns that merge on their own') for $g->nodes;
 $g->all('ALTER TABLE typed ALTER n TYPE bigint, ALTER m TYPE bigint, ALTER sib TYPE varchar(100)');
 reads('SELECT n, m, sib FROM typed', '13|9|two', 'wider types change nothing');
 conflict("n = n + 5000000000, m = 5000000000", "n = n + 1, sib = 'three'", '5000000014|5000000000|three', 'wider values');
@@ -382,7 +382,7 @@ concurrently("UPDATE t SET x = 'r' WHERE id = 1", "UPDATE t SET x = 's' WHERE id
 $a->sql($both);
 strategy('x', 'function:public.joined');
 is($a->sql('SELECT x FROM t WHERE id = 1'), 'rsr', 'a function merges them');
-ok($b->wait_for(q{SELECT reason || ' ' || detail FROM converge.quarantine WHERE relid = 't'::regclass}, qr/value column "x": there is no function public.joined/),
+ok($b->wait_for(q{SELECT reason || ' ' || detail FROM converge.quarantine WHERE relid = 't'::regclass}, qr/value column "x": function public.joined.* does not exist/),
 	'where it is missing, the row is quarantined');
 $a->sql("UPDATE t SET x = 'goes on' WHERE id = 2");
 ok($b->wait_for('SELECT x FROM t WHERE id = 2', 'goes on'), 'and no other');

@@ -62,7 +62,7 @@ sub sees_ok
 hold();
 is($b->sql('SELECT v FROM t WHERE id = 1'), $value - 1, 'level one does not wait');
 $b->fails_ok("SET converge.read_consistency = 'all'; SET converge.consistency_timeout = '200ms'; SELECT v FROM t", '40001',
-	qr/level "all" was not reached within 200 ms.*"a" has more than can be seen here/s, 'at the timeout it is an error that says who');
+	qr/level "all" was not reached within 200 ms.*"a" has changes that are not visible on this node/s, 'at the timeout it is an error that says who');
 is($b->sql("SET converge.read_consistency = 'all'; SELECT 1; SELECT count(*) FROM converge.staleness()"), "1\n2", 'what is not about replicated tables does not wait');
 $b->sql('CREATE TABLE refers (id int REFERENCES t)');
 is($b->sql("SET converge.read_consistency = 'all'; SET converge.consistency_timeout = '200ms'; INSERT INTO refers VALUES (2) RETURNING id"), '2', 'nor does the check of a foreign key');
@@ -117,7 +117,7 @@ $reader->query_safe('BEGIN; UPDATE t SET w = 1 WHERE id = 2');
 $a->sql('UPDATE t SET v = 7 WHERE id = 2');
 $b->wait_for("SELECT $reader_pid = ANY (blocked_by) FROM converge.stat_peers WHERE name = 'a'");
 $reader->query("\\set ON_ERROR_STOP 0\nSELECT v FROM t;\nROLLBACK");
-like($reader->{stderr}, qr/wait for a lock of its own transaction/, 'a writer does not wait for what its own lock holds up');
+like($reader->{stderr}, qr/waiting for a lock held by its own transaction/, 'a writer does not wait for what its own lock holds up');
 $reader->{stderr} = '';
 $g->converged_ok('and then it comes', 't');
 $g->all('CREATE ROLE app; CREATE TABLE owned (id int PRIMARY KEY); ALTER TABLE owned OWNER TO app; '
@@ -126,7 +126,7 @@ $g->replicate('owned');
 $reader->query_safe('BEGIN; LOCK TABLE owned IN ACCESS SHARE MODE');
 $a->sql(q{SET ROLE app; SELECT converge.execute_ddl('ALTER TABLE owned ADD COLUMN more int')});
 $reader->query("SELECT v FROM t;\nROLLBACK");
-like($reader->{stderr}, qr/wait for a lock of its own transaction/, 'nor does a reader wait for a definition that its table lock holds up');
+like($reader->{stderr}, qr/waiting for a lock held by its own transaction/, 'nor does a reader wait for a definition that its table lock holds up');
 $reader->{stderr} = '';
 $g->converged_ok('and then that comes', 'owned');
 
@@ -139,12 +139,12 @@ like($token, qr/^1;\{a:\d+\};\{.*a:\d+/, 'a token');
 is($c->wait_for('SELECT w FROM t WHERE id = 1', '5') && $a->wait_for("SELECT string_agg(n, ',' ORDER BY n) FROM converge.nodes_with('$token') n", 'a,c'), 1, 'nodes_with() knows who has it');
 is($b->sql($causal . 'SELECT w FROM t WHERE id = 1'), '0', 'without the token the other node shows what it has');
 $b->fails_ok($causal . "SET converge.session_token = '$token'; SET converge.consistency_timeout = '100ms'; SELECT w FROM t", '40001',
-	qr/not all here within 100 ms.*of "a" those after \d+ up to \d+/s, 'with it, it waits, and says what is lacking');
+	qr/not applied within 100 ms.*replica id "a" after \d+ up to \d+/s, 'with it, it waits, and says what is lacking');
 
 for my $set ("SET LOCAL converge.session_token = '$token'", "SELECT set_config('converge.session_token', '$token', true)")
 {
 	$b->fails_ok("$causal SET converge.consistency_timeout = '100ms'; BEGIN ISOLATION LEVEL REPEATABLE READ; $set; SELECT w FROM t", '40001',
-		qr/of "a" those after/, 'also if it comes after BEGIN, by ' . substr $set, 0, 17);
+		qr/replica id "a" after/, 'also if it comes after BEGIN, by ' . substr $set, 0, 17);
 }
 
 # what each guarantee looks at: of a token what was written or what was seen, before statements that read or write
@@ -161,7 +161,7 @@ for my $case ([qw(read_your_writes wrote reads)], [qw(monotonic_reads seen reads
 		{
 			my ($rc, undef, $err) = $b->try("SET converge.session_guarantees = '$guarantee'; SET converge.session_token = '$part{$part}'; SET converge.consistency_timeout = '100ms'; $statement{$does}");
 			my $waits = $part eq $looks_at && $does eq $before;
-			ok($waits ? $err =~ /not all here within 100 ms/ : $rc == 0, "$guarantee: who $does " . ($waits ? 'waits for' : 'does not wait for') . " what the session $part") or diag $err;
+			ok($waits ? $err =~ /not applied within 100 ms/ : $rc == 0, "$guarantee: who $does " . ($waits ? 'waits for' : 'does not wait for') . " what the session $part") or diag $err;
 		}
 	}
 }
@@ -175,7 +175,7 @@ is($a->sql("BEGIN; SET converge.session_token = '$later'; ROLLBACK; SHOW converg
 $a->fails_ok("SET converge.session_token = '2;{a:1};{}'", '22023', qr/version/, 'a token of a later release');
 $a->fails_ok("SET converge.session_token = 'a:1'", '22023', qr/At byte 1: /, 'no token');
 $a->fails_ok("SELECT converge.nodes_with('1;{a')", '22P02', qr/invalid session token/, 'nor here');
-$a->fails_ok("SET converge.session_guarantees = 'reads'", '22023', qr/"reads" is none of read_your_writes/, 'an unknown guarantee');
+$a->fails_ok("SET converge.session_guarantees = 'reads'", '22023', qr/Unrecognized guarantee "reads"\. Available values: read_your_writes/, 'an unknown guarantee');
 $a->fails_ok("SET converge.read_consistency = 'any'", '22023', qr/invalid value/, 'a statement sees what its node has in any case');
 is($a->sql("SELECT string_agg(boot_val, ',' ORDER BY name) FROM pg_settings WHERE name ~ '^converge.*(consistency|guarantees|session_token|stale|topology)'"),
 	'1000,-1,one,,,wait,,one', 'by default nobody waits for anything');
@@ -188,10 +188,10 @@ is($b->sql("SET converge.max_staleness = '1min'; SELECT v FROM t WHERE id = 3; S
 is($b->sql("SET converge.max_staleness = 1000; SELECT v FROM t WHERE id = 3"), '3', 'what is not is made fresh');
 ok($a->wait_for("SELECT converge.row_status('t', '{\"id\": 3}')", 'everywhere'), 'a row that all have');
 $c->server->stop;
-$b->fails_ok("SET converge.max_staleness = 0; SET converge.consistency_timeout = '300ms'; SELECT v FROM t", '40001', qr/older than converge.max_staleness.*that of "c" is/s, 'a node that is down stays as old as it is');
-$b->fails_ok("SET converge.max_staleness = 0; SET converge.staleness_action = 'error'; SELECT v FROM t", '40001', qr/that of "c" is/, 'an error at once');
+$b->fails_ok("SET converge.max_staleness = 0; SET converge.consistency_timeout = '300ms'; SELECT v FROM t", '40001', qr/replication lag exceeds converge.max_staleness.*behind node "c" by/s, 'a node that is down stays as old as it is');
+$b->fails_ok("SET converge.max_staleness = 0; SET converge.staleness_action = 'error'; SELECT v FROM t", '40001', qr/behind node "c" by/, 'an error at once');
 my ($rc, $out, $err) = $b->try("SET converge.max_staleness = 0; SET converge.staleness_action = 'warn'; SELECT v FROM t WHERE id = 3");
-ok($rc == 0 && $out eq '3' && $err =~ /WARNING:.*older/, 'or a warning');
+ok($rc == 0 && $out eq '3' && $err =~ /WARNING:.*replication lag exceeds/, 'or a warning');
 $b->fails_ok("SET converge.read_consistency = 'all'; SET converge.consistency_timeout = '300ms'; SELECT v FROM t", '40001', qr/"c" has not answered/, 'a level says who does not answer');
 is($b->sql("SET converge.read_consistency = 'quorum'; SELECT v FROM t WHERE id = 3"), '3', 'a quorum is still there');
 $a->sql('UPDATE t SET v = 4 WHERE id = 3');

@@ -39,7 +39,7 @@ $w->pause('x');
 $z->sql("DELETE FROM t WHERE id = 4");
 ok($w->wait_for("SELECT count(*) FROM converge.staleness() WHERE seconds > 2", '3'), 'data grows old while nothing comes');
 $w->fails_ok("SET converge.max_staleness = '2s'; SET converge.staleness_action = 'error'; SELECT count(*) FROM t", '40001',
-	qr/that of "z" is/, 'and does not pass for new');
+	qr/behind node "z" by/, 'and does not pass for new');
 $w->resume('x');
 ok($w->wait_for("SELECT count(*) FROM t", '4'), 'it is made new by what comes');
 

@@ -48,7 +48,7 @@ my ($rc, $out, $err) = notices($a, $topology . at('local_quorum') . "INSERT INTO
 is("$rc$err", '0', 'a quorum of the own datacenter does not need another one');
 ($rc, $out, $err) = notices($a, $topology . at('each_quorum') . "SET converge.consistency_timeout = '50ms'; INSERT INTO t VALUES (102, 'x');\nSELECT reached, missing FROM converge.last_write()");
 is($rc, 0, 'each_quorum: the commit is no error');
-like($err, qr/WARNING:  01C01: .*"each_quorum" within 50 ms.*DETAIL:  Nodes that have it: "a"(, "b")?; that have not confirmed it: ("b", )?"c"/s, 'but a warning, which says who has it');
+like($err, qr/WARNING:  01C01: .*"each_quorum" within 50 ms.*DETAIL:  Confirmed by: "a"(, "b")?; not confirmed by: ("b", )?"c"/s, 'but a warning, which says who has it');
 like($out, qr/^f\|\{(b,)?c\}$/, 'and so does last_write()');
 $a->fails_ok("SET converge.topology = 'a=eu, a=asia'", '22023', qr/invalid list in converge.topology.*At byte 7: /s, 'a node that is named twice');
 $a->sql('CREATE ROLE somebody');
@@ -74,7 +74,7 @@ $c->pause('a', 'b');
 	(map { "INSERT INTO t VALUES ($_, 'x');" } 301 .. 325), 'SELECT level, failing, slow, back FROM converge.adaptive_level()');
 is($out, 'one|1|0|0', 'adaptive is one while there is no quorum');
 like($err, qr/01C01/, 'which was noticed by waiting');
-like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/"adaptive" is "one" until other nodes answer.*\n.*One wait in ten/, 'and is logged');
+like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/"adaptive" has fallen back to "one" until the other nodes recover.*\n.*At least 10% of the waits/, 'and is logged');
 
 # A session that waits in COMMIT with a row of this id; returns it and its process id.
 sub waiting_session
@@ -93,7 +93,7 @@ $a->sql("UPDATE t SET v = 'free' WHERE id = 200");
 $a->sql("SELECT pg_cancel_backend($pid)");
 $session->query_until(qr/done/, '');
 $session->query('SELECT 1');	# all that was said has come then
-like($session->{stderr}, qr/WARNING:  canceled the wait.*committed, and goes on spreading/s, 'cancel ends the wait with a warning');
+like($session->{stderr}, qr/WARNING:  canceling wait for replication.*committed locally and will still be replicated/s, 'cancel ends the wait with a warning');
 $session->{stderr} = '';
 is($session->query_safe('SELECT v FROM t WHERE id = 200'), 'free', 'and the session goes on');
 $session->quit;

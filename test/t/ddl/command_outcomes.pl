@@ -78,7 +78,7 @@ $b->resume('a');
 arrives_ok('objects that a lagging peer has yet to get', q{INSERT INTO moody (id, t) VALUES (1, 'ok')}, 'SELECT t FROM moody', 'ok');
 
 # --- local --------------------------------------------------------------------------------------
-my $local = qr/NOTICE:  this command was run on this node only/;
+my $local = qr/NOTICE:  command was run on this node only/;
 my $count = $b->sql('SELECT count(*) FROM converge.commands');
 my @unsent = ('SELECT count(*) FROM converge.commands', $count);
 is(arrives_ok('temporary objects', q{CREATE TEMP TABLE t (id int); CREATE INDEX i ON t (id); COMMENT ON INDEX i IS 'x'; GRANT ALL ON t TO PUBLIC;
@@ -110,7 +110,7 @@ arrives_ok('DISABLE TRIGGER USER', q{CREATE FUNCTION skip() RETURNS trigger LANG
 $b->set('converge.accept_ddl', 'off');
 refused_ok('a peer that runs no commands', "$app ALTER TABLE news ADD note text", qr/On node "b", converge.accept_ddl is "off"/);
 my (undef, $id, $said) = $a->try(q{SELECT converge.execute_ddl('ALTER TABLE news ADD note text')});
-like($said, qr/WARNING:.*converge.accept_ddl is "off". Replication stops there.*run_ddl\('$id'\)/s, 'execute_ddl() leaves the command to be approved there');
+like($said, qr/WARNING:.*converge.accept_ddl is "off". Replication to them stops.*run_ddl\('$id'\)/s, 'execute_ddl() leaves the command to be approved there');
 $a->wait_synced;
 $b->sql("SELECT converge.run_ddl('$id')");
 like(($a->try(q{SELECT converge.execute_ddl('CREATE INDEX ON bill (percent)')}))[2], qr/WARNING:.*converge.accept_ddl is "off"/s, 'what no row depends on is sent with a warning');

@@ -54,21 +54,21 @@ $g->converged_ok('and so in the same transaction', 't');
 is($c->sql('SELECT m FROM t WHERE id = 2'), 'y', 'with its value');
 
 my (undef, $out, $notice) = $a->try(q{SET ROLE app; SET search_path = shop, public; SELECT converge.execute_ddl('CREATE INDEX CONCURRENTLY t_v ON t (v)')});
-like($notice, qr/CONCURRENTLY is left out/, 'CONCURRENTLY is left out');
+like($notice, qr/ignoring CONCURRENTLY/, 'CONCURRENTLY is left out');
 result_ok($c, $out, 'run', 'an index is made with the names of the session');
 result_ok($c, execute($a, 'DROP INDEX CONCURRENTLY t_v'), 'run', 'and dropped');
 is($c->sql(q{SELECT to_regclass('t_v') IS NULL}), 't', 'everywhere');
 
 # --- what cannot be sent ----------------------------------------------------------
-$a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABLE x (); CREATE TABLE y ()')}, '22023', qr/one command is expected, and there are 2/, 'one command at a time');
-$a->fails_ok(qq{SELECT converge.execute_ddl('$_')}, '0A000', qr/cannot be sent to other nodes/, "not $_")
+$a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABLE x (); CREATE TABLE y ()')}, '22023', qr/expected one command, but found 2/, 'one command at a time');
+$a->fails_ok(qq{SELECT converge.execute_ddl('$_')}, '0A000', qr/cannot replicate this command/, "not $_")
   for 'DELETE FROM t', 'COMMIT', 'CREATE TABLE x AS SELECT 1 AS i', 'SELECT 1 AS i INTO x';
 $a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABEL t ()')}, '42601', qr/QUERY:  CREATE TABEL t/, 'nor what is no command');
 $a->fails_ok(q{SELECT converge.execute_ddl('VACUUM t')}, '25001', qr/VACUUM cannot be executed from a function/, 'nor what is no part of a transaction');
 $a->fails_ok(q{SET ROLE other; SELECT converge.execute_ddl('CREATE TABLE x ()')}, '42501', qr/permission denied/, 'not everybody may');
 $a->fails_ok(q{SET session_replication_role = replica; SELECT converge.execute_ddl('CREATE TABLE x ()')},
-	'55000', qr/a command cannot be sent from here/, 'nor while nothing is captured');
-$a->fails_ok(q{SELECT converge.run_ddl('a:1')}, '42704', qr/there is no command "a:1"/, 'nor can what nobody issued be run');
+	'55000', qr/cannot replicate a command in this context/, 'nor while nothing is captured');
+$a->fails_ok(q{SELECT converge.run_ddl('a:1')}, '42704', qr/replicated command "a:1" does not exist/, 'nor can what nobody issued be run');
 
 # --- rights -------------------------------------------------------------------------
 # What a hostile peer can write into its log.
@@ -85,7 +85,7 @@ accept_ddl('all', $b);
 $id = execute($a, 'CREATE TABLE made (id int PRIMARY KEY)');
 result_ok($b, $id, 'run', 'a table is made where all is accepted');
 is($b->sql(q{SELECT tableowner FROM pg_tables WHERE tablename = 'made'}), 'app', 'it belongs to who made it');
-result_ok($c, $id, qr/^converge.accept_ddl does not allow this command: Allowed are ALTER TABLE/, 'and not where tables are');
+result_ok($c, $id, qr/^converge.accept_ddl does not allow this command: Only ALTER TABLE/, 'and not where tables are');
 $c->sql("SELECT converge.run_ddl('$id')");
 result_ok($c, $id, 'run', 'there it is made by hand');
 is($c->sql(q{SELECT tableowner FROM pg_tables WHERE tablename = 'made'}), 'app', 'with the same rights');
@@ -95,17 +95,17 @@ result_ok($_, $id, qr/^must be owner of table t/, 'a table is its owner\'s, says
 $id = forge('nobody', 'CREATE TABLE x ()');
 result_ok($b, $id, qr/^role "nobody" does not exist/, 'somebody has to be responsible');
 $id = forge('postgres', 'CREATE ROLE evil SUPERUSER');
-result_ok($b, $id, qr/^commands of other nodes do not run as a superuser/, 'that is no superuser');
+result_ok($b, $id, qr/^replicated commands cannot run as a superuser/, 'that is no superuser');
 $id = forge('app', 'DO $$ BEGIN SET SESSION AUTHORIZATION postgres; CREATE ROLE evil SUPERUSER; END $$');
 result_ok($b, $id, qr/^cannot set parameter "session_authorization"|permission denied/, 'and does not become one');
 $id = forge('postgres', 'ALTER TABLE top ADD x int');
-result_ok($_, $id, qr/^commands of other nodes do not run as a superuser: Role "postgres" owns table "top"/, 'nor by a table, says ' . $_->name) for $b, $c;
+result_ok($_, $id, qr/^replicated commands cannot run as a superuser: Role "postgres" owns table "top"/, 'nor by a table, says ' . $_->name) for $b, $c;
 $id = forge('app', 'DO $$ BEGIN CREATE TABLE lure (id int); CREATE FUNCTION evil() RETURNS trigger LANGUAGE plpgsql AS '
 	  . q{'BEGIN CREATE ROLE evil SUPERUSER; RETURN NULL; END'; CREATE CONSTRAINT TRIGGER t AFTER INSERT ON lure DEFERRABLE INITIALLY DEFERRED}
 	  . ' FOR EACH ROW EXECUTE FUNCTION evil(); INSERT INTO lure VALUES (1); END $$');
 result_ok($b, $id, qr/^cannot fire deferred trigger within security-restricted operation/, 'nor at the end of the transaction');
 $id = forge('postgres', 'ALTER TABLE converge.node ADD x int');
-result_ok($b, $id, qr/^commands of other nodes do not run as a superuser: Role "postgres" issued it/, 'nor for our tables');
+result_ok($b, $id, qr/^replicated commands cannot run as a superuser: The command was issued by role "postgres"/, 'nor for our tables');
 $id = forge('app', 'ALTER TABLE converge.commands ADD x int');
 result_ok($_, $id, qr/^(must be owner of table commands|converge.accept_ddl does not allow)/, 'our tables are not to be altered on ' . $_->name) for $b, $c;
 is($b->sql(q{SELECT count(*) FROM pg_roles WHERE rolname = 'evil'}), '0', 'nothing came of it');
@@ -136,7 +136,7 @@ result_ok($b, $id, 'run', 'it is run when there is room');
 accept_ddl('off', $c);
 $id = execute($a, 'ALTER TABLE t ADD late int');
 $a->sql('INSERT INTO t (id, late) VALUES (11, 11)');
-result_ok($c, $id, 'it was not run: converge.accept_ddl is off', 'nothing is run where nothing is accepted');
+result_ok($c, $id, 'command skipped: converge.accept_ddl is off', 'nothing is run where nothing is accepted');
 $c->wait_for('SELECT last_error FROM converge.stat_peers', qr/late/);
 $c->sql("SELECT converge.run_ddl('$id')");
 $g->converged_ok('what needs it waits until it is run by hand', 't');
@@ -149,10 +149,10 @@ my %same = map { $_->name => execute($_, 'ALTER TABLE t ADD same numeric(10,2) N
 my %other = ($a->name => execute($a, 'ALTER TABLE made ADD other int'), $b->name => execute($b, 'ALTER TABLE made ADD other text'));
 $a->resume('b');
 $b->resume('a');
-result_ok($a, $same{b}, qr/^column "same" of relation "t" already exists; the definitions agree$/, 'two nodes add the same column');
-result_ok($b, $same{a}, qr/^column "same" of relation "t" already exists; the definitions agree$/, 'and both say so');
-result_ok($a, $other{b}, qr/already exists; column "other" is integer here, and text in the command$/, 'or one that differs');
-result_ok($b, $other{a}, qr/already exists; column "other" is text here, and integer in the command$/, 'and both say that');
+result_ok($a, $same{b}, qr/^column "same" of relation "t" already exists; the definitions match$/, 'two nodes add the same column');
+result_ok($b, $same{a}, qr/^column "same" of relation "t" already exists; the definitions match$/, 'and both say so');
+result_ok($a, $other{b}, qr/already exists; column "other" is integer on this node, but text in the command$/, 'or one that differs');
+result_ok($b, $other{a}, qr/already exists; column "other" is text on this node, but integer in the command$/, 'and both say that');
 
 # --- the later command holds ----------------------------------------------------------
 $_->wait_for(q{SELECT converge.all_run('0.3.0')}) for $g->nodes;
@@ -256,7 +256,7 @@ my $made = q{SELECT (SELECT count(*) FROM pg_constraint WHERE contypid = 'shop.p
 	(SELECT count(*) FROM pg_policy), has_table_privilege('other', 'shop.cheap', 'SELECT'), obj_description('shop.cheap'::regclass), to_regproc('shop.vain') IS NULL};
 ok($_->wait_for($made, '1|t|t|city code land|1|1|t|cheap|t'), 'domains, attributes, triggers, policies, views and grants are there on ' . $_->name) for $g->nodes;
 my (undef, undef, $stays) = $a->try(q{SET ROLE app; CREATE TABLE copied AS SELECT 1 AS i});
-like($stays, qr/NOTICE:  this command was run on this node only/, 'it is said of what stays here');
+like($stays, qr/NOTICE:  command was run on this node only/, 'it is said of what stays here');
 $a->sql('SET ROLE app; DROP TABLE shop.shop_item CASCADE');
 ok($c->wait_for(q{SELECT to_regclass('shop.shop_item') IS NULL}), 'so do tables that are dropped');
 is($_->sql(q{SELECT count(*) FROM converge.command_results r JOIN converge.commands c USING (id) WHERE error IS NOT NULL AND command LIKE '%shop%'}), '0', 'nothing failed on ' . $_->name) for $g->nodes;

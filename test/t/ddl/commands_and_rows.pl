@@ -59,7 +59,7 @@ for my $table (map { $_->[0] } @old)
 # A command that fails is named where its rows cannot go in.
 $g->all('SET converge.replicate_ddl = off; CREATE TABLE old.keyless (v text); ALTER TABLE old.keyless OWNER TO app; INSERT INTO old.keyless VALUES ($$x$$)');
 $a->sql(q{SET ROLE app; SELECT converge.execute_ddl('SELECT converge.replicate(''old.keyless'')')});
-ok($b->wait_for(q{SELECT last_error ~ 'is not replicated here: A command .* has failed here: table "keyless" has rows here and no key' FROM converge.stat_peers}), 'it is said why rows cannot go in');
+ok($b->wait_for(q{SELECT last_error ~ 'is not replicated on this node: An earlier replicated command failed on this node: table "keyless" has no key and is not empty' FROM converge.stat_peers}), 'it is said why rows cannot go in');
 $b->sql('DELETE FROM old.keyless');
 $g->converged_ok('and they do when the cause is gone', 'old.keyless');
 is($b->sql('SELECT count(*) FROM old.keyless'), '1', 'once');

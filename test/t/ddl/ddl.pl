@@ -83,12 +83,12 @@ $b->sql('ALTER TABLE digits ALTER COLUMN v TYPE int USING length(v) * 100');
 $a->sql("INSERT INTO digits VALUES (4, 'four'), (5, NULL)");
 ok($b->wait_for('SELECT v FROM digits WHERE id = 4', '400'), 'what comes from before becomes what the command makes of it');
 $b->sql('INSERT INTO digits VALUES (6, 6)');
-ok($a->wait_for(last_error(), qr/column "v" of table "public.digits" is another one at the origin/), 'and the other way round it waits');
+ok($a->wait_for(last_error(), qr/column "v" of table "public.digits" is a different column on the origin node/), 'and the other way round it waits');
 $a->sql('ALTER TABLE digits ALTER COLUMN v TYPE int USING length(v) * 100');
 $g->converged_ok('until both have done the same', 'digits');
 is($a->sql('SELECT v FROM (SELECT * FROM digits ORDER BY id) d'), "400\n400\n\n6", 'with the same values');
 $a->fails_ok("ALTER TABLE digits ALTER COLUMN v TYPE int USING $_->[0]", '0A000', $_->[1], "refused: USING $_->[0]")
-  for [ 'v + id', qr/computed of other columns/ ], [ 'v + pg_backend_pid()', qr/depends on the node/ ];
+  for [ 'v + id', qr/computed from other columns/ ], [ 'v + pg_backend_pid()', qr/depends on the node/ ];
 $g->all('CREATE TABLE short (id int PRIMARY KEY, v varchar(100))');
 $g->replicate('short');
 $b->sql('ALTER TABLE short ALTER COLUMN v TYPE varchar(10)');

@@ -45,13 +45,13 @@ is($a->sql('SELECT id, created, token FROM t ORDER BY id'), $before, 'IF NOT EXI
 # --- numbers ---------------------------------------------------------------------------------
 for my $type ('serial', 'int GENERATED ALWAYS AS IDENTITY')
 {
-	$a->fails_ok("ALTER TABLE t ADD n $type", '0A000', qr/default of column "n" would give each node other values/,
+	$a->fails_ok("ALTER TABLE t ADD n $type", '0A000', qr/default of column "n" would give existing rows different values/,
 		"$type would number the rows otherwise on each node");
 }
 
 # --- what depends on the node, the session or the transaction -----------------------------------
 $g->all(q{CREATE FUNCTION clock() RETURNS text STABLE LANGUAGE sql AS 'SELECT now()::text'});
-$a->fails_ok("ALTER TABLE t ADD n text DEFAULT $_", '0A000', qr/default of column "n" would give each node other values/, "refused: $_")
+$a->fails_ok("ALTER TABLE t ADD n text DEFAULT $_", '0A000', qr/default of column "n" would give existing rows different values/, "refused: $_")
   for q{current_setting('port')}, 'pg_backend_pid()', 'txid_current()', 'inet_server_port()', 'clock()', q{'by ' || current_user}, 'age(now())';
 my $stable = q{ADD year text DEFAULT to_char(now(), 'YYYY'), ADD hour timestamptz DEFAULT date_trunc('hour', now()) + interval '1 day', ADD said text DEFAULT concat('at ', now())};
 $_->sql("ALTER TABLE t $stable") for $g->nodes;

@@ -90,7 +90,7 @@ $session = $a->server->background_psql($a->dbname, on_error_stop => 0);
 $session->query_safe('BEGIN; LOCK crash');
 $b->sql(q{DELETE FROM crash WHERE name = '1'});
 $session->query('ALTER TABLE crash DROP CONSTRAINT crash_pkey');
-like($session->{stderr}, qr/cannot change the key.*wait for a lock that this transaction holds/s, 'writes that cannot be applied');
+like($session->{stderr}, qr/cannot change the key.*waiting for a lock that this transaction holds/s, 'writes that cannot be applied');
 $session->quit;
 writes_ok($b, 'crash', 'the refusal ends the hold');
 
@@ -108,7 +108,7 @@ key_ok('away', 'away_pkey outside', 'until that node is back');
 $g->all(q{SELECT converge.replicate_schema('public', future => true)});
 my $install = 'CREATE TABLE later (name text PRIMARY KEY, note text); ALTER TABLE later DROP CONSTRAINT later_pkey';
 said($a, "$install; INSERT INTO later VALUES ('x')");
-ok($b->wait_for(q{SELECT count(*) FROM converge.command_results WHERE error LIKE '%not replicated here yet%'}, '1'), 'a node without the table notes the change');
+ok($b->wait_for(q{SELECT count(*) FROM converge.command_results WHERE error LIKE '%not replicated on this node yet%'}, '1'), 'a node without the table notes the change');
 said($b, $install);
 key_ok('later', 'none column', 'and makes up for it');
 

@@ -154,9 +154,9 @@ $g->converged_ok('and neither is a change that is rolled back', 'pref');
 
 $a->sql(q{SELECT converge.change_key('users', 'users_mail')});
 key_ok('users', 'users_mail outside', 'a key by name');
-$c->fails_ok('DROP INDEX users_mail', '55006', qr/identifies its rows is needed/, 'a key that was chosen by name stays');
+$c->fails_ok('DROP INDEX users_mail', '55006', qr/requires the index that identifies its rows/, 'a key that was chosen by name stays');
 $g->all(q{CREATE TABLE loose (id int); SET client_min_messages = warning; SELECT converge.replicate('loose')});
-$a->fails_ok(q{SELECT converge.change_key('loose')}, '55000', qr/has no index that can be its key/, 'change_key() needs an index');
+$a->fails_ok(q{SELECT converge.change_key('loose')}, '55000', qr/has no index that can be used as its key/, 'change_key() needs an index');
 $a->fails_ok(q{CREATE ROLE other; SET ROLE other; SELECT converge.change_key('users')}, '42501', qr/must be owner/, 'and the owner');
 
 $b->sql(q{ALTER TABLE pref ADD CHECK (value <> 'bad')});

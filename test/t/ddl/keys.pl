@@ -72,9 +72,9 @@ is($a->sql(q{SELECT string_agg(value, ',' ORDER BY "Name") || (SELECT count(*) F
 $a->sql('INSERT INTO late VALUES (1, 1)');
 $g->converged_ok('a table without a key', 'late');
 $b->sql("SELECT converge.unreplicate('late'); CREATE UNIQUE INDEX late_v ON late (v)");
-$b->fails_ok("SELECT converge.replicate('late')", '55000', qr/table "late" has rows here and no key/, 'equal rows without a key would be there twice');
+$b->fails_ok("SELECT converge.replicate('late')", '55000', qr/table "late" has no key and is not empty/, 'equal rows without a key would be there twice');
 like(($b->try("TRUNCATE late; SELECT converge.replicate('late')"))[2],
-	qr/NOTICE:  table "late" is replicated without a key.*So it is on node "a".*key => 'late_v'/s, 'what a peer replicates without a key stays so, and it is said how to give it one');
+	qr/NOTICE:  table "late" is replicated without a key.*Node "a" already replicates it without a key.*key => 'late_v'/s, 'what a peer replicates without a key stays so, and it is said how to give it one');
 $g->converged_ok('and goes on', 'late');
 
 # --- text is sorted in another way than before -------------------------------------------------------------
@@ -93,7 +93,7 @@ ok($b->wait_for('SELECT count(*) FROM stay', '1'), 'tables with other keys go on
 for my $table ('city', 'visit')
 {
 	$a->sql("UPDATE $table SET n = 1");
-	ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/rows of table "$table\w*" are not found by its index/), "changes of $table wait where its rows are not found");
+	ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/could not find rows of table "$table\w*" through index/), "changes of $table wait where its rows are not found");
 	is($b->sql("SELECT count(*) FROM $table"), 500, 'and no row comes in twice');
 	$b->sql("REINDEX TABLE $table");
 	$g->converged_ok('after REINDEX they go on', $table);
@@ -111,7 +111,7 @@ is($a->sql("SELECT key_index::regclass FROM converge.replicated WHERE relid = 'w
 # --- more tables than the server has room for locks -----------------------------------------------------
 $a->sql('CREATE SCHEMA many');
 $a->sql("DO \$\$ BEGIN FOR i IN 1..400 LOOP EXECUTE format('CREATE TABLE many.t%s (id int PRIMARY KEY)', i); COMMIT; END LOOP; END \$\$");
-$a->fails_ok("SELECT converge.replicate_schema('many')", '54000', qr/transaction of its own, or set max_locks_per_transaction to \d+/,
+$a->fails_ok("SELECT converge.replicate_schema('many')", '54000', qr/separate transaction, or set max_locks_per_transaction to \d+/,
 	'replicate_schema() says before it begins that they are too many');
 $a->sql("SELECT format('SELECT converge.replicate(%L)', c.oid::regclass) FROM pg_class c WHERE relnamespace = 'many'::regnamespace AND relkind = 'r' \\gexec");
 is($a->sql("SELECT count(*) FROM converge.tables WHERE \"table\"::text LIKE 'many.%'"), 400, 'what it advises works');

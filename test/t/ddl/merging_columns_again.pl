@@ -129,7 +129,7 @@ my $dump = PostgreSQL::Test::Utils::tempdir() . '/met.sql';
 $a->server->command_ok([ 'pg_dump', '--schema-only', '-t', 'met', '-f', $dump, '-d', $a->connstr ], 'the third gets one from a dump');
 $c->server->command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $dump, '-d', $c->connstr ], '... that is loaded');
 $c->sql((split /; /, $define)[1]);
-$c->fails_ok("SELECT converge.join('b')", '55000', qr/column "n" of table "met" was dropped and added again here, and not at peer "b"/,
+$c->fails_ok("SELECT converge.join('b')", '55000', qr/column "n" of table "met" was dropped and added again on this node, but not on peer "b"/,
 	'a node that has not been migrated has other rows') if $release;
 is($c->sql("SELECT converge.join('a')"), 't', 'it joins a node that has been migrated');
 $b->sql("UPDATE $_ SET n = n + 5, v = 'b' WHERE id = 1; INSERT INTO $_ VALUES (3, 5, 'b')") for @met;
@@ -156,7 +156,7 @@ $c->sql($define);
 $c->sql("SELECT converge.join('b', false)");
 ok($c->wait_for('SELECT n::bigint, v FROM turn', '10|old'), 'a node joins one that has not been migrated');
 $b->resume('a');
-my $waits = $release ? qr/column "n" of table "turn" was dropped and added again/ : qr/column "n" of table "public.turn" is another one at the origin/;
+my $waits = $release ? qr/column "n" of table "turn" was dropped and added again/ : qr/column "n" of table "public.turn" is a different column on the origin node/;
 ok($_->wait_for('SELECT last_error FROM converge.stat_peers', $waits), 'so it is the turn of ' . $_->name) for $b, $c;
 $_->sql($again) for $b, $c;
 $g->converged_ok('then all are equal', 'turn');

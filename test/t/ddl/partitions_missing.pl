@@ -140,7 +140,7 @@ is($a->sql('SELECT count(*) FROM shop'), 5, 'as have those who refer to them');
 $a->fails_ok("CREATE TABLE region_twice PARTITION OF region FOR VALUES IN ('s', 'e')", '42P17', qr/would overlap/, 'a partition that cannot be is refused');
 is($a->sql("SELECT count(*) FROM region WHERE code = 'e'"), 1, 'and takes no row along');
 $a->sql('CREATE RULE keep AS ON INSERT TO region DO INSTEAD NOTHING; ALTER TABLE region ENABLE ALWAYS RULE keep');
-$a->fails_ok("CREATE TABLE region_east PARTITION OF region FOR VALUES IN ('e')", '55000', qr/cannot be moved, since table "region" has a rule/, 'as is one whose rows a rule would lose');
+$a->fails_ok("CREATE TABLE region_east PARTITION OF region FOR VALUES IN ('e')", '55000', qr/cannot move rows of the default partition because table "region" has a rule/, 'as is one whose rows a rule would lose');
 $a->sql('DROP RULE keep ON region');
 $b->sql("UPDATE region SET note = 'b' WHERE code = 's'; DELETE FROM region WHERE code = 'S'");
 $a->sql("UPDATE region SET note = 'a' WHERE code = 'w'");

@@ -40,7 +40,7 @@ $g->all(q{CREATE EXTENSION pg_trgm; CREATE SCHEMA geo; CREATE TABLE geo.systems 
 $_->sql(sprintf q{INSERT INTO geo.systems VALUES (1, '%s'); INSERT INTO geo.version VALUES (%d)}, $_->name, $_ == $a ? 1 : 2) for $a, $b;
 ($rc, undef, $notices) = $a->try(q{SELECT converge.replicate_schema('geo')});
 is(replicated($a, 'geo'), 'place', 'tables of extensions and notes of migration tools stay out');
-like($notices, qr/"systems" is not replicated: it belongs to extension "pg_trgm"/, 'which is said of an extension, too');
+like($notices, qr/"systems" is not replicated because extension "pg_trgm"/, 'which is said of an extension, too');
 $b->sql(q{SELECT converge.replicate_schema('geo')});
 $a->sql(q{INSERT INTO geo.place VALUES (1, 'Ulm')});
 $g->converged_ok('so the others work', 'geo.place');
@@ -97,8 +97,8 @@ sub queries_for
 	my ($n) = @_;
 	$a->sql(join ';', "CREATE SCHEMA many$n", map { "CREATE TABLE many$n.t$_ (id serial PRIMARY KEY, picture oid)" } 1 .. $n);
 	my $said = ($a->try("SET debug_print_rewritten = on; SET debug_pretty_print = off; SET client_min_messages = log; SELECT converge.replicate_schema('many$n')"))[2];
-	is(scalar(() = $said =~ /WARNING:  column id of table many$n\.t\d+ takes its values from a sequence/g), $n, "each of $n tables has its notice");
-	is(scalar(() = $said =~ /WARNING:  column "picture" of table "t\d+" is not fit/g), $n, 'and its warning');
+	is(scalar(() = $said =~ /WARNING:  column id of table many$n\.t\d+ uses a sequence that can generate the same values/g), $n, "each of $n tables has its notice");
+	is(scalar(() = $said =~ /WARNING:  column "picture" of table "t\d+" is not safe/g), $n, 'and its warning');
 	return scalar grep { /:relid\s+\d{4}\s/ } split /^.*LOG:  rewritten parse tree/m, $said;
 }
 my $few = queries_for(2);

@@ -23,7 +23,7 @@ $b->sql("UPDATE ord SET v = 'old' WHERE id = 1; INSERT INTO ord VALUES (2, 'old'
 ok($a->wait_for('SELECT count(*) FROM ord_old', '2'), 'what is written to the table before it is renamed there stays with it');
 is($a->sql('SELECT count(*) FROM ord'), '0', '... and the new one has nothing of it');
 $a->sql("INSERT INTO ord VALUES (1, 'new'); UPDATE ord_old SET v = 'older' WHERE id = 2");
-ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/"public.ord" is another one at the origin/), 'rows of the new one wait for it');
+ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/"public.ord" is a different table on the origin node/), 'rows of the new one wait for it');
 $b->sql($migration);
 $b->sql("INSERT INTO ord VALUES (3, 'new')");
 $g->converged_ok('both are migrated', 'ord', 'ord_old');

@@ -62,7 +62,7 @@ like($g->create('paris', "ddl => true, exclude => '{CACHE}'"), qr/node "paris" a
 is($paris->sql('SELECT * FROM person WHERE id = 1'), '1|p1', 'SELECT * is as it was');
 is($app->query_safe("INSERT INTO person (name) VALUES ('Ann') RETURNING id % 16"), '1',
 	'a session from before writes at once, with ids of the first share');
-$paris->fails_ok($g->create_call('paris'), '55000', qr/already is, or was, node "paris"/, 'a node creates no second group');
+$paris->fails_ok($g->create_call('paris'), '55000', qr/database is or was node "paris"/, 'a node creates no second group');
 $paris->fails_ok('SET ROLE replicator; SELECT * FROM person', '42501', qr/permission denied/, 'the peers can read no table');
 $paris->fails_ok('SET ROLE replicator; BEGIN; LOCK person IN SHARE MODE', '42501', qr/permission denied/, 'nor keep writers out');
 $paris->fails_ok("SET ROLE reader; BEGIN; LOCK sale IN ACCESS SHARE MODE", '42501', qr/permission denied/, 'other roles lock nothing more');
@@ -89,7 +89,7 @@ like(($london->try($g->join_call('london', 'paris')))[2], qr/already joined, ski
 
 # --- the third joins through the second --------------------------------------------------------------
 my $tokyo = $g->database('tokyo');
-like($g->join('tokyo', 'london'), qr/WARNING:  node "london" replicates DDL, but this node has not agreed/, 'consent to DDL is not inherited');
+like($g->join('tokyo', 'london'), qr/WARNING:  node "london" replicates DDL, but this node does not accept it/, 'consent to DDL is not inherited');
 is($tokyo->sql('SHOW converge.accept_ddl'), 'off', 'so it runs none');
 for my $node ($g->nodes)
 {

@@ -15,9 +15,9 @@ $g->converged_ok('four nodes', 't');
 my $graves = "SELECT count(*) FROM converge.tombstones WHERE relid = 't'::regclass";
 
 # --- what is refused ----------------------------------------------------------------
-$a->fails_ok("SELECT converge.forget_peer('a')", '22023', qr/a node cannot forget itself/, 'oneself');
+$a->fails_ok("SELECT converge.forget_peer('a')", '22023', qr/cannot forget the local node/, 'oneself');
 $a->fails_ok("SELECT converge.forget_peer('b')", '55006', qr/node "b" is connected/, 'a node that is there');
-$a->fails_ok("SELECT converge.forget_peer('x')", '42704', qr/no node "x" is known/, 'a node that nobody has heard of');
+$a->fails_ok("SELECT converge.forget_peer('x')", '42704', qr/node "x" is not a known member/, 'a node that nobody has heard of');
 
 # --- a node writes for the last time; only b hears of it, and a hears nothing of b -------------
 sub leaves

@@ -34,7 +34,7 @@ sub comes_and_goes
 	$node->server->stop;
 	ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name IN ('$name', 'pg_converge receiver $name')", '0'), '... which leaves');
 	$session->query("SELECT converge.forget_peer('$name'); COMMIT");
-	my $warning = qr/\S+ WARNING:  giving up any transactions.*\nDETAIL: .*\n?/;
+	my $warning = qr/\S+ WARNING:  discarding any transactions.*\nDETAIL: .*\n?/;
 	is($session->{stderr} =~ s/$warning//r, '', '... and can be forgotten at once');
 	$session->quit;
 	ok($a->wait_for("SELECT forgotten $hint", 't', 30), '... which takes effect');

@@ -34,7 +34,7 @@ $c->server->stop;
 $c = $c->on_copy('c_moved', 'c');
 $c->wait_ready;
 $c->set('converge.peers', join ', ', map { $_->name . '=host=' . $_->server->host . ' port=' . $_->server->port . ' dbname=postgres application_name=c' } $a, $b);
-ok($c->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = '$_'", qr/node "c" was removed.*changes of another node that was removed/),
+ok($c->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = '$_'", qr/node "c" was removed.*changes from another node that was removed/),
 	"$_ does not take what d has written since") for qw(a b);
 $a->sql("INSERT INTO t VALUES (200, 'going on')");
 ok($g->wait_converged('t', { nodes => [qw(a b)] }), 'the others are equal');

@@ -60,7 +60,7 @@ $c->wait_ready;
 like($c->sql('SELECT replica_id FROM converge.node_info()'), qr/^c~\w+$/, 'c has another replica id now');
 my $peers = join ', ', map { $_->name . '=host=' . $_->server->host . ' port=' . $_->server->port . ' dbname=postgres application_name=c' } $a, $b;
 $c->set('converge.peers', $peers);
-ok($c->wait_for("${error}'$_'", qr/$removed.*earlier replica id "c"/), "$_ does not take what nobody else has") for qw(a b);
+ok($c->wait_for("${error}'$_'", qr/$removed.*former replica id "c"/), "$_ does not take what nobody else has") for qw(a b);
 $c->sql("INSERT INTO t VALUES (102, 'too late')");
 $a->sql("INSERT INTO t VALUES (200, 'going on')");
 ok($g->wait_converged('t', { nodes => [qw(a b)] }), 'the others are equal');

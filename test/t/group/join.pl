@@ -38,8 +38,8 @@ my @tables = qw(t u keyless parted);
 $g->converged_ok('the first two', @tables, { nodes => [qw(a b)] });
 
 # --- a new one ---------------------------------------------------------------------------------
-$c->fails_ok("SELECT converge.join('nobody')", '42704', qr/there is no peer "nobody"/, 'nobody has no rows');
-$c->fails_ok("SELECT converge.join('a')", '55000', qr/do not exist here: public.t/, 'without the tables there is nothing to fill');
+$c->fails_ok("SELECT converge.join('nobody')", '42704', qr/peer "nobody" is not in converge.peers/, 'nobody has no rows');
+$c->fails_ok("SELECT converge.join('a')", '55000', qr/do not exist on this node: public.t/, 'without the tables there is nothing to fill');
 is($c->sql('SELECT state FROM converge.stat_join'), 'failed', 'and it has ended');
 my $schema = PostgreSQL::Test::Utils::tempdir() . '/schema.sql';
 $a->server->command_ok([ 'pg_dump', '--schema-only', '-f', $schema, '-d', $a->connstr ], 'the tables of a');
@@ -55,11 +55,11 @@ my $session = $c->server->background_psql($c->dbname);
 $session->query_safe('BEGIN; LOCK TABLE numbered IN ROW EXCLUSIVE MODE');
 $c->sql("SELECT converge.join('a', false)");
 ok($c->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 'numbered'::regclass AND NOT granted", '1'), 'the tables of the peer are known');
-$c->fails_ok('SELECT * FROM converge.compare(\'numbered\', \'a\')', '55000', qr/a node that is joining cannot be compared/, 'nothing is compared with it before it has all');
+$c->fails_ok('SELECT * FROM converge.compare(\'numbered\', \'a\')', '55000', qr/cannot compare this node with others while it is joining/, 'nothing is compared with it before it has all');
 $_->sql($again) for $a, $b;
 $session->query_safe('COMMIT');
 $session->quit;
-ok($c->wait_for('SELECT state, last_error FROM converge.stat_join', qr/failed.*column "v" of table "public.numbered" is another one at the origin/),
+ok($c->wait_for('SELECT state, last_error FROM converge.stat_join', qr/failed.*column "v" of table "public.numbered" is a different column on the origin node/),
 	'rows of other columns are not taken');
 $c->sql($again);
 is($c->sql("SELECT converge.join('a')"), 't', 'a new node joins');
@@ -101,7 +101,7 @@ $g->converged_ok('it writes as before', @tables);
 
 # --- meanwhile ---------------------------------------------------------------------------------------
 is($c->sql("SELECT converge.join('b', false)"), 'f', 'join() need not wait');
-$c->fails_ok("INSERT INTO t VALUES (-1, 'too early')", '55000', qr/joining.*rows of peer "b"/s, 'until it is done nothing is written there');
+$c->fails_ok("INSERT INTO t VALUES (-1, 'too early')", '55000', qr/joining.*data from peer "b"/s, 'until it is done nothing is written there');
 $c->kill9;
 $c->start;
 ok($c->wait_for('SELECT state FROM converge.stat_join', 'done'), 'it goes on after a crash');
@@ -134,9 +134,9 @@ $new->replicate('t');
 $x->pause('y', 'z');
 $y->sql("INSERT INTO t VALUES (1, 'of y')");
 ok($z->wait_for('SELECT count(*) FROM t', '1'), 'x has not heard of a node that has written');
-$z->fails_ok("SELECT converge.join('x')", '55000', qr/does not have all entries that this node has.*Of replica id "y"/s, 'so it has not all that z has');
+$z->fails_ok("SELECT converge.join('x')", '55000', qr/does not have all entries that this node has.*For replica id "y"/s, 'so it has not all that z has');
 $z->sql("INSERT INTO t VALUES (2, 'of z')");
-$z->fails_ok("SELECT converge.join('x')", '55000', qr/does not have all entries of node "z".*up to 0, and there are 1\./s, 'nor what z has written');
+$z->fails_ok("SELECT converge.join('x')", '55000', qr/does not have all entries of node "z".*up to 0, but the latest is 1\./s, 'nor what z has written');
 is($z->sql('SELECT v FROM t ORDER BY id'), "of y\nof z", 'all is still there');
 $x->resume('y', 'z');
 $new->converged_ok('and comes to the others', 't');

@@ -76,7 +76,7 @@ definitions_ok('c', 'and has the index');
 
 $finish = held_join('d');
 $a->sql('SET ROLE shop; CREATE INDEX t_v ON t (v)');
-like($finish->(), qr/WARNING:  could not run a command that was issued during the join/, 'without consent to DDL it warns');
+like($finish->(), qr/WARNING:  could not execute a command that was issued during the join/, 'without consent to DDL it warns');
 my $d = $g->node('d');
 $d->sql($d->sql("SELECT command FROM converge.diagnostics WHERE code = 'ddl_failed'"));
 definitions_ok('d', 'and check() has the command');
@@ -101,11 +101,11 @@ $g->count_out('e');
 # --- a member is down ------------------------------------------------------------------------------------
 $g->take_down('c');
 my $f = $g->database('f');
-$f->fails_ok($g->join_call('f', 'a'), '55000', qr/certain to be free.*did not answer: "c".*id_share => 6/s,
+$f->fails_ok($g->join_call('f', 'a'), '55000', qr/could not determine a free id share.*did not answer: "c".*id_share => 6/s,
 	'no id share is taken that a member which is down could give away');
 $g->bring_up('c');
 $g->take_down('b');
-like($g->join('f', 'a', 'ddl => true'), qr/node "b" could not be reached.*has joined/s, 'a node joins while a member is down');
+like($g->join('f', 'a', 'ddl => true'), qr/could not reach node "b".*has joined/s, 'a node joins while a member is down');
 $f->sql("INSERT INTO t (v) VALUES ('f')");
 $g->bring_up('b');
 ok($b->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'f'", 'streaming'), 'which connects to it when it returns');
@@ -129,7 +129,7 @@ ok($a->wait_for('SELECT lacking_here FROM converge.sync_verdict()', '2'), 'a nod
 $g->take_down('f');
 $g->count_out('f');
 ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge receiver f'", '0'), 'and goes down');
-like(($a->try("SELECT converge.forget_peer('f')"))[2], qr/WARNING:  giving up 2 transactions of node "f"/, 'forget_peer() says what is lost');
+like(($a->try("SELECT converge.forget_peer('f')"))[2], qr/WARNING:  discarding 2 transactions of node "f"/, 'forget_peer() says what is lost');
 
 # --- a dump of the schema, and replicate_schema() in place of join() ---------------------------------------------
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/schema.sql';

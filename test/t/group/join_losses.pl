@@ -53,7 +53,7 @@ is($_->sql('SELECT v FROM parted'), 'new', 'its old row replaces no newer one, o
 # --- a table that the peer does not replicate any more -------------------------------------------------
 $a->sql("SELECT converge.unreplicate('t')");
 $b->sql("INSERT INTO t VALUES (4, 'only here')");
-$b->fails_ok("SELECT converge.join('a')", '55000', qr/table "t" has rows here, and peer "a" does not replicate it/, 'is not emptied');
+$b->fails_ok("SELECT converge.join('a')", '55000', qr/table "t" is not empty on this node, and peer "a" does not replicate it/, 'is not emptied');
 is($b->sql("SELECT converge.unreplicate('t'); SELECT converge.join('a'); SELECT count(*) FROM t"), "\nt\n2", 'the hint helps');
 
 done_testing();

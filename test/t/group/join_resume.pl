@@ -97,7 +97,7 @@ like(slurp_file($b->server->logfile), qr/no free background worker, so this join
 my $request = q{'\x010000000000000001000001'};
 $a->fails_ok(q{SELECT converge.transfer('\x01')}, '08P01', qr/invalid request for a transfer/,
 	'a request that is cut short');
-$a->fails_ok("SELECT converge.transfer($request)", '08P01', qr/without converge.hello/,
+$a->fails_ok("SELECT converge.transfer($request)", '08P01', qr/cannot be called before converge.hello/,
 	'one without a greeting');
 $a->fails_ok(
 	"CREATE ROLE nobody; GRANT USAGE ON SCHEMA converge TO nobody; SET ROLE nobody;

@@ -63,7 +63,7 @@ $c->sql("UPDATE converge.joining SET state = 'catching up', ended_at = NULL");
 $c->server->stop('immediate');
 $c->server->append_conf('postgresql.conf', "max_worker_processes = 1\nmax_logical_replication_workers = 0");
 $c->start;
-$c->fails_ok("INSERT INTO t VALUES ('too early')", '55000', qr/joining.*rows of peer "a"/s, 'after a crash nothing is written, either, before the node has joined');
+$c->fails_ok("INSERT INTO t VALUES ('too early')", '55000', qr/joining.*data from peer "a"/s, 'after a crash nothing is written, either, before the node has joined');
 $c->server->append_conf('postgresql.conf', 'max_worker_processes = 32');
 $c->server->restart;
 ok($c->wait_for('SELECT state FROM converge.stat_join', 'done'), 'which it does when its processes run');

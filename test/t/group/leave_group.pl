@@ -11,19 +11,19 @@ $g->create('a', "accept_peers => '.example.com, 10.0.0.0/8'");
 
 my $b = $g->database('b');
 $b->fails_ok($g->join_call('b', 'a') =~ s/replicator'\)/nobody')/r, '08001', qr/role "nobody" does not exist/, 'a wrong login fails at once');
-$b->fails_ok($g->join_call('b', 'a'), '42501', qr/has not agreed.*add_peer\('b'/s, 'a member dials only what it has agreed to');
+$b->fails_ok($g->join_call('b', 'a'), '42501', qr/is not configured to connect.*add_peer\('b'/s, 'a member dials only what it has agreed to');
 is($a->sql('SELECT count(*) FROM converge.stat_peers') . $b->sql("SELECT to_regclass('t')"), '0', 'and nothing has changed');
 $a->set('converge.accept_peers', 'caller');
-$b->fails_ok($g->join_call('b', 'a') =~ s/dbname=b/dbname=a/r, '08001', qr/leads to another database/, 'a wrong own address');
+$b->fails_ok($g->join_call('b', 'a') =~ s/dbname=b/dbname=a/r, '08001', qr/points to a different database/, 'a wrong own address');
 $b->sql('CREATE TABLE t (id serial PRIMARY KEY, v text); INSERT INTO t DEFAULT VALUES');
-$b->fails_ok($g->join_call('b', 'a'), '55000', qr/Table public.t has rows here/, 'rows are not overwritten');
+$b->fails_ok($g->join_call('b', 'a'), '55000', qr/Table public.t is not empty/, 'rows are not overwritten');
 $b->sql('DELETE FROM t');
 $g->join('b', 'a');
 is($b->sql("INSERT INTO t (v) VALUES ('b') RETURNING id % 16"), '2', 'a schema that is loaded already is fine');
 
 # --- a witness ---
 my $w = $g->database('w');
-like($g->join('w', 'a', 'witness => true'), qr/the voters are now a, b, w/, 'a witness votes');
+like($g->join('w', 'a', 'witness => true'), qr/voters are now a, b, w/, 'a witness votes');
 is($w->sql("SELECT to_regclass('t')"), '', 'it has no tables');
 is(($a->try("SET converge.write_consistency = 'all'; INSERT INTO t (v) VALUES ('a')"))[2], '', 'no commit waits for it');
 $a->fails_ok("SET converge.write_consistency = 'three'; INSERT INTO t (v) VALUES ('a')", '55000', qr/There are 2 nodes/, 'it is no copy');
@@ -37,7 +37,7 @@ $_->sql("CREATE SCHEMA site; CREATE TABLE site.login (id serial PRIMARY KEY, nam
 	SELECT converge.replicate('site.login', on_delete => 'delete_wins')") for $a, $b;
 $a->sql("SELECT converge.unique_everywhere('site.login_name_key')");
 $b->sql("INSERT INTO site.login (name) VALUES ('bob')");
-$a->fails_ok("INSERT INTO site.login (name) VALUES ('bob')", '23505', qr/taken on node "b"/, 'an index is guarded with its vote');
+$a->fails_ok("INSERT INTO site.login (name) VALUES ('bob')", '23505', qr/in use on node "b"/, 'an index is guarded with its vote');
 $g->converged_ok('the two sites are in sync', 'site.login');
 $g->take_down('b');
 ok($a->wait_for("SELECT converge.lease('x', '1 min')"), 'with the witness, one site has a majority');
@@ -75,9 +75,9 @@ $a->sql("SELECT converge.remove_peer('d')");
 $a->sql("SELECT converge.add_peer('x', 'host=/nowhere/a,/nowhere/b')");
 like($a->sql('SHOW converge.peers'), qr/\A(?!.*\bd=).*x="host=\S+,\S+"$/, 'the list is edited by hand');
 $a->fails_ok("ALTER DATABASE a SET converge.peers = '$_->[0]'", '22023', qr/$_->[1].*Example/s, "a mistyped list: $_->[0]")
-  for [ 'postgresql://h/d', 'begins with the name' ], [ 'host=h dbname=d', 'begins with the name' ],
-  [ 'x=postgresql://h,i/d', 'needs double quotes' ], [ 'x=HOST=h', 'lower case' ],
-  [ 'x=host=h y=host=i', 'comma is missing' ], [ "x=''host=h port=1''", 'not in single ones' ];
+  for [ 'postgresql://h/d', 'must begin with a node name' ], [ 'host=h dbname=d', 'must begin with a node name' ],
+  [ 'x=postgresql://h,i/d', 'must be enclosed in double quotes' ], [ 'x=HOST=h', 'lower case' ],
+  [ 'x=host=h y=host=i', 'comma is missing' ], [ "x=''host=h port=1''", 'not in single quotes' ];
 
 # --- a group that has no tables or sequences yet ---
 $g->database($_) for qw(e f);

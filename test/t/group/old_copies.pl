@@ -17,7 +17,7 @@ $b->sql("INSERT INTO t VALUES (3, 'only here'); INSERT INTO nobodys VALUES (1)")
 $a->sql("SELECT converge.replicate(c) FROM unnest('{t,gone,\"\\\"Mixed \\\"\\\"x\\\"\\\"\\\"\"}'::regclass[]) c");
 $a->sql("UPDATE t SET v = 'newer' WHERE id = 1; DELETE FROM t WHERE id = 2; DELETE FROM gone");
 
-my $refused = qr/table "\w+.*" has other rows here than at peer "a"/;
+my $refused = qr/table "\w+.*" has different rows than on peer "a"/;
 $b->fails_ok("SELECT converge.replicate('t')", '55000', $refused, 'an old copy is refused');
 $b->fails_ok("SELECT converge.replicate('gone')", '55000', $refused, 'also where the peer has deleted all');
 $b->fails_ok(q{SELECT converge.replicate('"Mixed ""x"""')}, '55000', $refused, 'whatever the name');
@@ -93,7 +93,7 @@ for my $place (qw(column outside))
 	$writer->query_safe('COMMIT');
 	$writer->quit;
 	$waiting->finish;
-	like($output, qr/40001: table "written" was written to while its rows were compared/, 'and fails');
+	like($output, qr/40001: table "written" was modified while its rows were being compared/, 'and fails');
 	is($b->sql('SELECT count(*) FROM written'), '2', 'rather than lose what it has written');
 	$b->sql("TRUNCATE written; $replicate");
 }
@@ -113,7 +113,7 @@ $_->sql(q{INSERT INTO "Local" VALUES ('} . $_->name . q{')}) for $a, $b;
 $a->sql(q{SELECT converge.replicate('"Local"'); CREATE TABLE only_a (id int PRIMARY KEY); SELECT converge.replicate('only_a'); INSERT INTO only_a VALUES (1)});
 $g->replicate('real');
 $a->sql('INSERT INTO real VALUES (1)');
-ok($b->wait_for("SELECT last_error ~ 'Local.* is not replicated here' FROM converge.stat_peers", 't'), 'the other node waits for the table');
+ok($b->wait_for("SELECT last_error ~ 'Local.* is not replicated on this node' FROM converge.stat_peers", 't'), 'the other node waits for the table');
 $a->sql(q{SELECT converge.unreplicate('"Local"'); DROP TABLE only_a});
 ok($b->wait_for('SELECT count(*) FROM real', '1'), 'and goes on when it is taken back, or dropped');
 is($b->sql('SELECT * FROM "Local"'), 'b', 'whose table is as it was');
@@ -125,7 +125,7 @@ is($b->sql('SELECT note FROM "Local"'), 'a', 'with the rows that were there firs
 # --- a peer that cannot be asked ---------------------------------------------------
 $a->server->stop;
 $b->sql('CREATE TABLE later (id int PRIMARY KEY); INSERT INTO later VALUES (1)');
-like(($b->try("SELECT converge.replicate('later')"))[2], qr/NOTICE:  peer "a" could not be asked whether it has these rows already/, 'one that is down does not stand in the way');
+like(($b->try("SELECT converge.replicate('later')"))[2], qr/NOTICE:  could not ask peer "a" whether it already has these rows/, 'one that is down does not stand in the way');
 
 $b->server->stop;
 

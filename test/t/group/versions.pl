@@ -20,7 +20,7 @@ ok($a->wait_for('SELECT string_agg(node_name, $$ $$ ORDER BY node_name) FROM con
 ok($a->wait_for(q{SELECT converge.all_run('0.0.0')}), 'and run some version');
 is($a->sql(q{SELECT converge.all_run('0.2.0')}), 'f', 'one has objects of an older version');
 $a->fails_ok(q{SELECT converge.execute_ddl('CREATE TABLE t ()')}, '55000',
-	qr/commands cannot be sent before all nodes run pg_converge 0\.2\.0.*Node "c" does not/s, 'so nothing may be sent that it cannot read');
+	qr/cannot replicate commands until all nodes run pg_converge 0\.2\.0.*Node "c" runs an older release/s, 'so nothing may be sent that it cannot read');
 $c->sql('ALTER EXTENSION pg_converge UPDATE');
 ok($_->wait_for(q{SELECT converge.all_run('0.2.0')}), 'after its update all run this one, says ' . $_->name) for $g->nodes;
 is($a->sql(q{SELECT converge.all_run('99.0.0')}), 'f', 'and nobody runs a later one');
@@ -45,7 +45,7 @@ $a->fails_ok(q{SELECT converge.versions('\x0105')}, '08P01', qr/invalid list of 
 my $before = Converge->new_group(names => [qw(x y)], version => '0.2.0');
 my ($x, $y) = $before->nodes;
 $before->all('CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more; CREATE TABLE more.u (id serial PRIMARY KEY)');
-like(($x->try(q{SELECT converge.replicate('t')}))[2], qr/^[^\n]*WARNING:  column id of table public.t takes its values from a sequence/, 'replicate() gives its advice');
+like(($x->try(q{SELECT converge.replicate('t')}))[2], qr/^[^\n]*WARNING:  column id of table public.t uses a sequence that can generate the same values/, 'replicate() gives its advice');
 $y->sql(q{SELECT converge.replicate('t')});
 $x->sql('SELECT converge.own_sequences(1, 2)');
 $y->sql('SELECT converge.own_sequences(2, 2)');

@@ -113,7 +113,7 @@ is($copy->sql("SELECT converge.wait_for_sync('1s')"), 'f', 'and has nobody to wa
 $copy->fails_ok("ALTER DATABASE postgres SET converge.exchange = on", '55P02', qr/cannot be changed now/, 'no setting of a database overrules that');
 my $peers = 'a=' . $g->conninfo('b', 'a');
 $b->set('converge.peers', 'a=host=' . $server->host . ' port=' . $server->port . ' dbname=postgres');
-ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/exchanges nothing.*converge.exchange is off/s), 'nor does it serve who asks it');
+ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/replication is disabled.*converge.exchange is off/s), 'nor does it serve who asks it');
 $b->set('converge.peers', $peers);
 is($b->sql('SELECT replica_id FROM converge.hints'), $before, 'nobody has heard of it');
 

@@ -15,7 +15,7 @@ $a->sql("INSERT INTO t VALUES (1, 5, 'x'); INSERT INTO keyless VALUES ('k')");
 $a->sql('ALTER TABLE t RENAME n TO counted');
 $b->sql('ALTER TABLE t RENAME n TO counted');
 $g->converged_ok('two nodes', 't', 'keyless');
-$a->fails_ok("SECURITY LABEL FOR pg_converge ON COLUMN t.v IS '1 a counter'", '0A000', qr/made by dumps only/, 'strategies are set in one way only');
+$a->fails_ok("SECURITY LABEL FOR pg_converge ON COLUMN t.v IS '1 a counter'", '0A000', qr/can only be set by restoring a dump/, 'strategies are set in one way only');
 $a->fails_ok("SECURITY LABEL ON COLUMN t.v IS '1 a counter'", '22023', qr/no security label providers have been loaded/,
 	'a label for no provider in particular is none of ours');
 
@@ -46,7 +46,7 @@ $staging->fails_ok("SELECT converge.unreplicate('t')", '55000', qr/"t" is not re
 my $node = load('node');
 $node->set('converge.node_name', 'node');
 $node->wait_ready;
-$node->fails_ok('UPDATE t SET v = v', '55000', qr/call converge.replicate\(\), or converge.unreplicate\(\)/, 'a node is told to replicate the tables');
+$node->fails_ok('UPDATE t SET v = v', '55000', qr/Call converge.replicate\(\), or converge.unreplicate\(\)/, 'a node is told to replicate the tables');
 $node->sql("SELECT converge.replicate('t')");
 is($node->sql('SELECT column_name, strategy, set_by FROM converge.strategies'), 'counted|counter|a', 'strategies come along');
 $node->sql('UPDATE t SET counted = counted + 1');
@@ -58,7 +58,7 @@ is($copy->sql('SHOW converge.node_name'), 'a', 'a dump with --create has the set
 $copy->sql("UPDATE t SET v = 'copy'");
 is($copy->sql('SELECT count(*) FROM converge.node'), '0', 'the copy is no node for all that');
 is($copy->sql("SELECT count(*) FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge receiver%'"), '0', 'and connects to nobody');
-$copy->fails_ok("SELECT converge.replicate('t')", '55000', qr/converge.node_name is that of another database/, 'the error says so');
+$copy->fails_ok("SELECT converge.replicate('t')", '55000', qr/converge.node_name belongs to another database/, 'the error says so');
 $copy->set('converge.peers', '');
 $copy->set('converge.node_name', 'copy');
 $copy->wait_ready;

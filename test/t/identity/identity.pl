@@ -32,7 +32,7 @@ is($a->sql('SELECT replica_id FROM converge.node_info()'), 'a', 'the first incar
 	# and when b is pointed at the twin, b says it too
 	my $peers = 'a=' . $g->conninfo('b', 'a');
 	$b->set('converge.peers', $peers . ', twin=host=' . $twin->server->host . ' port=' . $twin->server->port . ' dbname=postgres');
-	ok($b->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'twin'", qr/replica id|the name "a"/i), 'both sides say it');
+	ok($b->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'twin'", qr/replica id|itself as node "a"/i), 'both sides say it');
 	$b->set('converge.peers', $peers);
 	$twin->server->stop;
 }
@@ -163,7 +163,7 @@ $back->start;
 $g->{nodes}{a} = $a = Converge::Node->new('a', $back, 'postgres');
 $a->wait_ready;
 $id_before = $a->sql('SELECT replica_id FROM converge.node_info()');
-$a->fails_ok("$causal '100ms'; SET converge.session_token = '$token'; SELECT count(*) FROM t", '40001', qr/of "\Q$id_before\E" those after [1-9]\d* up to/,
+$a->fails_ok("$causal '100ms'; SET converge.session_token = '$token'; SELECT count(*) FROM t", '40001', qr/replica id "\Q$id_before\E" after [1-9]\d* up to/,
 	'a session that wrote before does not take for its writes what is left');
 $a->sql("INSERT INTO t VALUES (465, 'written meanwhile')");
 $back->restart;

@@ -78,7 +78,7 @@ is($b->sql('SELECT count(*) FROM big'), '5000', 'with all rows');
 my ($last) = $token =~ /^1;\{"?\Q$id\E"?:(\d+)\}/;
 is($a->sql($causal . "SET converge.session_token = '$token'; SELECT count(*) FROM big"), '5000', 'where they were written, its token goes on to count');
 $b->fails_ok($causal . "SET converge.session_token = '$token'; SELECT count(*) FROM big", '40001',
-	qr/not all here within 100 ms.*of "\Q$id\E" those after \d+ up to $last\b/s, 'elsewhere nobody can tell, and it says of whom how much is lacking');
+	qr/not applied within 100 ms.*replica id "\Q$id\E" after \d+ up to $last\b/s, 'elsewhere nobody can tell, and it says of whom how much is lacking');
 is($a->sql("SELECT string_agg(n, ',') FROM converge.nodes_with('$token') n"), 'a', 'and nodes_with() there names it alone');
 
 # --- when replica ids are few -------------------------------------------------------------------
@@ -117,7 +117,7 @@ $b->server->stop;
 $last = $a->sql('SELECT last_seq FROM converge.node_info()');
 move_a('unasked', "UPDATE converge.node SET confirmed_seq = $last");
 isnt($a->sql($ids), $former, 'while a member is away, a takes a new one');
-like(slurp_file($a->server->logfile), qr/peer "b" could not be asked whether a former replica id of this node is free/, 'and says why');
+like(slurp_file($a->server->logfile), qr/could not ask peer "b" whether a former replica id of this node can be reused/, 'and says why');
 $b->start;
 $g->set_peers('b', 'a');
 $g->converged_ok('both are equal in the end', 't', 'big');

@@ -43,14 +43,14 @@ cmp_ok($a->sql('SELECT octet_length(body) FROM converge.log WHERE origin = (SELE
 	'<', 200, 'an entry does not name them all');
 $b->server->stop;
 
-unlike(slurp_file($a->server->logfile), qr/replica ids that this node can know/, 'nothing is said of many replica ids');
+unlike(slurp_file($a->server->logfile), qr/available replica ids are in use/, 'nothing is said of many replica ids');
 rename_node('c');
 $a->wait_ready;
-like(slurp_file($a->server->logfile), qr/WARNING:  769 of 1024 replica ids that this node can know are in use/, 'until one more is taken');
+like(slurp_file($a->server->logfile), qr/WARNING:  769 of the 1024 available replica ids are in use/, 'until one more is taken');
 
 know($a, 2000, 255);
 rename_node('e');
-$a->fails_ok('INSERT INTO t VALUES (1)', '54000', qr/too many replica ids.*At most 1024.*set the group up anew/s, 'when there is none left, who writes is told');
+$a->fails_ok('INSERT INTO t VALUES (1)', '54000', qr/too many replica ids.*The limit is 1024.*rebuild the group/s, 'when there is none left, who writes is told');
 rename_node('c');
 $a->wait_ready;
 $a->sql('INSERT INTO t VALUES (1)');

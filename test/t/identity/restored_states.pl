@@ -78,7 +78,7 @@ $copy->sql("UPDATE $_ SET v = 'since' WHERE id = 1") for qw(named unnamed);
 $copy->set('converge.node_name', 'copy');
 $copy->wait_ready;
 my $asks = "SET converge.peers = 'a=${\ $g->conninfo('copy', 'a') }'; SELECT converge.replicate";
-$copy->fails_ok("$asks('$_')", '55000', qr/"$_" has other rows here than at peer "a"/, "rows of $_ that were written since are new to the group") for qw(o c p);
+$copy->fails_ok("$asks('$_')", '55000', qr/"$_" has different rows than on peer "a"/, "rows of $_ that were written since are new to the group") for qw(o c p);
 $copy->sql("$asks('untouched')");
 
 # --- and if it is another group -----------------------------------------------------------------

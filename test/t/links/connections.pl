@@ -128,7 +128,7 @@ my $error = "SELECT last_error FROM converge.stat_peers WHERE name = 'late'";
 my $b_conninfo = 'b=' . $g->conninfo('a', 'b');
 $a->sql('CREATE DATABASE late');
 $a->set('converge.peers', "$b_conninfo,\r\n\tlate = host=$host  port=$port\tdbname=late,\r\n");
-ok($a->wait_for($error, qr/^peer "late" does not have the extension pg_converge yet/), 'the peer is not ready yet');
+ok($a->wait_for($error, qr/^peer "late" does not have extension "pg_converge" installed/), 'the peer is not ready yet');
 ok(slurp_file($server->logfile) !~ /schema "converge" does not exist/, 'and its log is not full of that');
 my $late = Converge::Node->new('late', $server, 'late');
 $late->set('converge.node_name', 'late');
@@ -139,9 +139,9 @@ ok($a->wait_for("SELECT state, last_error IS NULL, last_error_at IS NULL FROM co
 # a peer under a wrong name, and a connection string that leads home
 (my $wrong = $b_conninfo) =~ s/^b=/bee=/;
 $a->set('converge.peers', $wrong);
-ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'bee'", qr/^peer "bee" is a node with the name "b"\. Use its converge\.node_name/), 'a name that was typed wrong, and what to do');
+ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'bee'", qr/^peer "bee" identifies itself as node "b"\. Use its converge\.node_name/), 'a name that was typed wrong, and what to do');
 $a->set('converge.peers', "$b_conninfo, me=" . $g->conninfo('a', 'a'));
-ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'me'", qr/leads back to node "a" itself\. Correct the host/), 'a peer that is this node');
+ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'me'", qr/points back to node "a" itself\. Correct the host/), 'a peer that is this node');
 ok($a->wait_for("SELECT string_agg(node_name, ',' ORDER BY node_name) FROM converge.hints WHERE node_name <> 'me'", 'b,late'), 'the wrong name is forgotten');
 is($b->sql("SELECT count(*) FROM converge.hints WHERE node_name IN ('bee', 'me')"), '0', 'and nobody else has heard of it');
 
@@ -150,7 +150,7 @@ my $dir = PostgreSQL::Test::Utils::tempdir_short();
 my $mute = IO::Socket::UNIX->new(Local => "$dir/.s.PGSQL.1", Listen => 50) or die;
 $a->set('converge.connect_timeout', '1s');
 $a->set('converge.peers', "$b_conninfo, late=host=$dir port=1 dbname=late");
-ok($a->wait_for($error, qr/no answer within 2000 ms/), 'who has not been answered in time gives it more time');
+ok($a->wait_for($error, qr/No response was received within 2000 ms/), 'who has not been answered in time gives it more time');
 close $mute;
 
 # names of hosts
@@ -162,7 +162,7 @@ $a->set('converge.peers', qq($b_conninfo, late="host=nowhere.test,here.test,$hos
 ok($a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'late'", 'streaming'), 'the last one of several hosts');
 my $silent = "$b_conninfo, late=host=silent.test dbname=late";
 $a->set('converge.peers', $silent);
-ok($a->wait_for($error, qr/address of host "silent\.test" was not found within \d+ ms/), 'a resolver that does not answer');
+ok($a->wait_for($error, qr/lookup of host "silent\.test" timed out after \d+ ms/), 'a resolver that does not answer');
 $a->set('converge.connect_timeout', '10min');
 my $waits = sub {
 	unlink $asked;
@@ -193,9 +193,9 @@ $a->set('converge.peers', "$b_conninfo, late=host=$host port=$port dbname=late u
 ok($a->wait_for($error, qr/\Q$file\E" cannot be read: No such file/), 'a password file that is not there');
 append_to_file($file, "elsewhere:*:*:replicator:secret\n");
 chmod 0644, $file;
-ok($a->wait_for($error, qr/\Q$file\E" is ignored because others/), 'one that others can read');
+ok($a->wait_for($error, qr/\Q$file\E" is ignored because it has group or world access/), 'one that others can read');
 chmod 0600, $file;
-ok($a->wait_for($error, qr/\Q$file\E" has no line for this/), 'one without the right line');
+ok($a->wait_for($error, qr/\Q$file\E" has no entry for this/), 'one without the right line');
 append_to_file($file, "*:*:*:replicator:secret\n");
 ok($a->wait_for("SELECT state FROM converge.stat_peers WHERE name = 'late'", 'streaming'), 'one that is right');
 ok(slurp_file($server->logfile) !~ /password=|:secret/, 'no password in the log');
@@ -220,10 +220,10 @@ my $create = 'CREATE EXTENSION pg_converge';
 $three->sql('CREATE SCHEMA converge AUTHORIZATION mallory');
 $three->fails_ok($create, '55000', qr/belongs to role "mallory"/, 'the schema was made by another role');
 $three->sql('ALTER SCHEMA converge OWNER TO CURRENT_USER; GRANT USAGE, CREATE ON SCHEMA converge TO mallory');
-$three->fails_ok($create, '55000', qr/Role "mallory" may create/, 'another role may create objects in it');
+$three->fails_ok($create, '55000', qr/Role "mallory" can create/, 'another role may create objects in it');
 $three->sql(q{SET ROLE mallory; CREATE FUNCTION converge.quote_ident(name) RETURNS text LANGUAGE sql AS 'SELECT $1::text'});
 $three->sql('REVOKE CREATE ON SCHEMA converge FROM mallory');
-$three->fails_ok($create, '55000', qr/function "quote_ident" of role "mallory"/, 'another role has put a function there');
+$three->fails_ok($create, '55000', qr/function "quote_ident", which is owned by role "mallory"/, 'another role has put a function there');
 $three->sql('DROP FUNCTION converge.quote_ident');
 $three->sql($create);
 is($three->sql('SELECT count(*) FROM converge.tables'), '0', 'a schema that is ours is taken, as after a restore');

@@ -26,12 +26,12 @@ sub refused { $h->refused(@_) }
 sub flip { my ($hex, $at) = @_; substr($hex, 2 * $at, 2) = sprintf '%02x', hex(substr $hex, 2 * $at, 2) ^ 0xff; return $hex }
 my $length = length($entries) / 2;
 
-refused('no head', qr/incomplete answer/, [ @before, $entries ]);
-refused('nothing at all', qr/incomplete answer/, []);
-refused('a message behind the head', qr/invalid answer/, [ @before, $head, $entries ]);
-refused('two heads', qr/invalid answer/, [ $head, $head ]);
-refused('an answer that goes on unasked', qr/invalid answer: It goes on/, [ @before, $entries, '47' . substr($head, 2), $entries, $head ]);
-refused('an empty message', qr/invalid answer/, [ '', $head ]);
+refused('no head', qr/incomplete response/, [ @before, $entries ]);
+refused('nothing at all', qr/incomplete response/, []);
+refused('a message behind the head', qr/invalid response/, [ @before, $head, $entries ]);
+refused('two heads', qr/invalid response/, [ $head, $head ]);
+refused('an answer that goes on unasked', qr/invalid response: The response is longer than requested/, [ @before, $entries, '47' . substr($head, 2), $entries, $head ]);
+refused('an empty message', qr/invalid response/, [ '', $head ]);
 refused('an unknown message', qr/invalid message/, [ '58' . $entries, $head ]);
 refused('a request instead of an answer', qr/invalid/, [ $request ]);
 refused('a greeting instead of an answer', qr/invalid|incomplete/, [ $hello ]);
@@ -94,10 +94,10 @@ sub greeted
 	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", $like), "$what: the error says so");
 }
 my $of_c = $c->sql("SELECT encode(converge.hello('\\x$greeting'), 'hex')");
-greeted('somebody else', qr/is a node with the name "c"|replica id "c" of peer "b" is in use/, $of_c);
+greeted('somebody else', qr/identifies itself as node "c"|replica id "c" of peer "b" is in use/, $of_c);
 greeted('our own greeting', qr/same replica id as this node/, $greeting);
-greeted('no greeting', qr/answer|greeting|hello/, undef);
-greeted('a greeting that is cut off', qr/invalid|truncated|greeting|hello/i, substr $hello, 0, length($hello) / 2 & ~1);
+greeted('no greeting', qr/response|handshake|hello/, undef);
+greeted('a greeting that is cut off', qr/invalid|truncated|handshake|hello/i, substr $hello, 0, length($hello) / 2 & ~1);
 
 # --- a byte a second -------------------------------------------------------------------------------------
 {
@@ -120,7 +120,7 @@ greeted('a greeting that is cut off', qr/invalid|truncated|greeting|hello/i, sub
 		POSIX::_exit(0);
 	}
 	$a->set('converge.peers', "b=host=$dir port=1 dbname=x, c=" . $g->conninfo('a', 'c'));
-	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/could not connect to peer "b"|does not answer/),
+	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/could not connect to peer "b"|did not respond/),
 		'a byte a second is no answer');
 	$h->others_go_on('a byte a second');
 	kill 9, $pid;
@@ -130,6 +130,6 @@ greeted('a greeting that is cut off', qr/invalid|truncated|greeting|hello/i, sub
 # --- the real one again -----------------------------------------------------------------------------------
 $h->mend;
 is($a->sql("SELECT count(*) FROM t WHERE v LIKE 'of b%'"), '15', 'what b wrote is there');
-like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/ERROR:  peer "b" sent an in(valid|complete) answer/, 'the log names the peer');
+like(PostgreSQL::Test::Utils::slurp_file($a->server->logfile), qr/ERROR:  peer "b" sent an in(valid|complete) response/, 'the log names the peer');
 
 done_testing();

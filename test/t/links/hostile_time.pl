@@ -44,11 +44,11 @@ sub link_anew
 }
 
 # --- from the future ----------------------------------------------------------------
-$h->refused('entries of a time to come', qr/changes of replica id "b" are stamped \d+ s in the future/,
+$h->refused('entries of a time to come', qr/changes of replica id "b" have timestamps \d+ s in the future/,
 	changed(stamp => $row->{stamp} + $five_hours));
 clock_of_a_ok('entries of a time to come');
 link_anew();
-$h->refused('the end of time', qr/changes of replica id "b" are stamped \d+ s in the future/,
+$h->refused('the end of time', qr/changes of replica id "b" have timestamps \d+ s in the future/,
 	changed(stamp => 9223372036854775807));
 clock_of_a_ok('the end of time');
 link_anew();
@@ -58,7 +58,7 @@ my $born = Hostile::varint($b->sql('SELECT extract(epoch FROM converge.changed_a
 my $later = Hostile::varint($b->sql('SELECT extract(epoch FROM converge.changed_at(converge.state(t)) - \'2000-01-01 00:00 UTC\') * 1000000 FROM t WHERE id = 1000') + $five_hours);
 is(length $later, length $born, 'the stamps have the same length');
 (my $body = $row->{body}) =~ s/\Q$born\E/$later/ or die 'no stamp';
-$h->refused('a row of a time to come', qr/row in a peer's entry is stamped in the future/, changed(body => $body));
+$h->refused('a row of a time to come', qr/row received from peer has a timestamp in the future/, changed(body => $body));
 clock_of_a_ok('a row of a time to come');
 
 # a stable clock ahead of all clocks would have every deleted row forgotten
@@ -79,7 +79,7 @@ clock_of_a_ok('a row of a time to come');
 	my $instead = Hostile::varint($b->sql("SELECT extract(epoch FROM set_at - '2000-01-01 00:00 UTC') * 1000000 FROM converge.strategies") + $five_hours);
 	my @told = map { my $m = substr pack('H*', $_), 1, -4; $m =~ s/\Q$set\E/$instead/; unpack 'H*', 'D' . Hostile::sealed($m) } @before;
 	isnt("@told", "@before", 'a table description says when a strategy was set');
-	$h->refused('a strategy of a time to come', qr/strategy of column "n" was set in the future/, [ @told, $h->{entries}, $h->{head} ]);
+	$h->refused('a strategy of a time to come', qr/strategy of column "n" has a timestamp in the future/, [ @told, $h->{entries}, $h->{head} ]);
 	is($a->sql('SELECT count(*) FROM converge.strategies WHERE set_at > now()'), '0', 'it is not set');
 	clock_of_a_ok('a strategy of a time to come');
 }
@@ -113,7 +113,7 @@ is($a->sql("SELECT count(*) FROM t WHERE v = 'of b'"), '1', 'entries that came a
 	my $was = $hostile->sql("SELECT pg_get_functiondef('converge.pull(bytea)'::regprocedure)");
 	$hostile->sql('CREATE OR REPLACE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea LANGUAGE plpgsql AS $$
 		BEGIN LOOP RAISE NOTICE \'and another thing\'; END LOOP; END $$');
-	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/invalid answer: There are more than 1000 notices in it/),
+	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", qr/invalid response: The response contains more than 1000 notices/),
 		'notices for ever: refused');
 	$h->others_go_on('notices for ever');
 	$hostile->sql($was);
@@ -153,7 +153,7 @@ $_->server->stop for $a, $b, $c;
 	$slow->fault('trickle', 'x', 'y', 1000);
 	$y->sql("INSERT INTO t VALUES (2, 'by another way')");
 	ok($x->wait_for('SELECT count(*) FROM t WHERE id = 2', '1'), 'what a peer sends a byte a second comes by way of others');
-	ok($x->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'y'", qr/peer "y" does not answer: Only \d+ bytes were heard from it in \d+ ms/),
+	ok($x->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'y'", qr/peer "y" did not respond: Only \d+ bytes were received from the peer in \d+ ms/),
 		'a byte a second is no answer');
 	$slow->heal('x', 'y');
 	$slow->converged_ok('when the line is mended', 't');

@@ -55,7 +55,7 @@ is($branch->sql("SELECT converge.lease('job', '1 min')"), 'f', 'and knows the re
 $g->all('CREATE TABLE u (id int PRIMARY KEY)');
 $branch->sql("SELECT converge.replicate('u'); INSERT INTO u VALUES (1)");
 $office->fails_ok("BEGIN; INSERT INTO u VALUES (2); SELECT converge.replicate('u')",
-	'55000', qr/has other rows here than at peer "branch"/, 'replicate() asks it');
+	'55000', qr/has different rows than on peer "branch"/, 'replicate() asks it');
 $office->sql("SELECT converge.replicate('u')");
 
 # --- much data, and a line that breaks ---------------------------------------------------------
@@ -69,7 +69,7 @@ ok($g->wait_converged('t'), 'more than the queues hold arrives, and a row that i
 $g->fault('cut', 'branch', 'office');
 ok( $office->wait_for(
 		'SELECT last_error FROM converge.stat_peers',
-		qr/It is an inbound peer, and has no connection.*connect as role "courier"/),
+		qr/It is an inbound peer and has no idle connection.*connect as role "courier"/),
 	'the office says why it does not reach the branch');
 ok($branch->wait_for("SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'pg_converge sender'", 0),
 	'no sender stays behind');

@@ -88,7 +88,7 @@ for my $conninfo ("postgresql://$encoded/db_b",
 is($b->sql(q{SELECT count(*) > 0 FROM pg_stat_activity WHERE application_name = 'it''s ' || chr(92) || ' us'}), 't',
 	'quotes and backslashes arrive as they were meant');
 peer_b("host=/nowhere,$dir port=2,1 dbname=db_b");
-ok($a->wait_for($error, qr{could not connect to peer "b".*/nowhere.*no answer within \d+ ms from "\Q$dir\E", port 1}s),
+ok($a->wait_for($error, qr{could not connect to peer "b".*/nowhere.*No response was received within \d+ ms from "\Q$dir\E", port 1}s),
 	'if no host works, the error names each');
 peer_b("host=$dir,$host port=1,2,3 dbname=db_b");
 ok($a->wait_for($error, qr/could not match 3 port numbers to 2 hosts/), 'lists that do not match');

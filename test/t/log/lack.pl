@@ -17,8 +17,8 @@ $g->converged_ok('three nodes', 't');
 
 sub seq_of { my ($node, $of) = @_; return $node->sql("SELECT converge.value(progress, '$of') FROM converge.node_info()") }
 my $error = "SELECT last_error FROM converge.stat_peers WHERE name = 'a'";
-my $hint = 'HINT:  They come by themselves if another node that has them in its log is connected\. '
-  . 'Otherwise this node catches up by a resync with a peer that has applied them\. '
+my $hint = 'HINT:  They are fetched automatically from any connected node that has them in its log\. '
+  . 'Otherwise this node resyncs with a peer that has applied them\. '
   . 'If converge\.auto_resync is off, call converge\.resync\(\) or converge\.join\(\)\.';
 sub said
 {
@@ -43,7 +43,7 @@ is(said($gone), 1, 'in the log too');
 
 $a->sql("INSERT INTO t SELECT 2, v || ', seen by a' FROM t WHERE id = 1");
 my $waiter = seq_of($a, 'a');
-my $waits = qq{entry $waiter of replica id "a" waits for entries of replica id "c" after $here up to $there, which do not come};
+my $waits = qq{entry $waiter of replica id "a" is waiting for entries of replica id "c" after $here up to $there, which have not arrived};
 ok($b->wait_for($error, qr/^$waits$/), 'and what waits for it');
 is(said($waits), 1, 'in the log too');
 is($b->sql('SELECT count(*) FROM t WHERE id IN (1, 2)'), '0', 'nothing is applied before what it depends on');

@@ -155,8 +155,8 @@ $b->set('converge.auto_resync', 'off');
 $g->cut('a', 'b');
 $a->set('converge.max_log_size', '8MB');
 my $deadline = time + $Converge::timeout;
-write_some(500) while slurp_file($a->server->logfile) !~ /WARNING:.*changes were dropped/ && time < $deadline;
-like(slurp_file($a->server->logfile), qr/changes were dropped from the log that some nodes have not fetched: .*"b".*\n.*larger than converge\.max_log_size \(8 MB\)/,
+write_some(500) while slurp_file($a->server->logfile) !~ /WARNING:.*removed changes from the log/ && time < $deadline;
+like(slurp_file($a->server->logfile), qr/removed changes from the log that some nodes have not fetched: .*"b".*\n.*larger than converge\.max_log_size \(8 MB\)/,
 	'the log says for whom changes are not kept any more');
 $g->heal('a', 'b');
 ok($b->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'a'", qr/removed from the log/), 'and that node, what it lacks');

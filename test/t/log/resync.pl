@@ -85,7 +85,7 @@ $a->fails_ok("BEGIN; INSERT INTO keyless VALUES ('x'); SELECT converge.resync('b
 $a->sql('CREATE ROLE someone');
 $a->fails_ok("SET ROLE someone; SELECT converge.$_", '42501', qr/permission denied/, "not everybody may call $_")
   for "resync('b')", "missing_rows('')", "log_bounds('')";
-$a->fails_ok("SELECT converge.missing_rows('')", '08P01', qr/without converge\.hello/, 'nor a peer that has not greeted');
+$a->fails_ok("SELECT converge.missing_rows('')", '08P01', qr/cannot be called before converge\.hello/, 'nor a peer that has not greeted');
 $a->resume('b');
 ok($a->wait_for("SELECT errors > 3 AND last_error ~ 'removed from the log.*converge.resync' FROM converge.stat_peers"),
 	'with the setting off the link fails, and says what to call');

@@ -78,7 +78,7 @@ $c->sql("INSERT INTO created VALUES (2, 'skipped by a')");
 $g->converged_ok('two go on', { nodes => [qw(a c)] });
 cut_log($a, $c);
 $b->resume('a');
-ok($b->wait_for(resync_of('a', 'last_error'), qr/table public\.created is replicated here, but no longer on peer "a"/),
+ok($b->wait_for(resync_of('a', 'last_error'), qr/table public\.created is replicated on this node, but no longer on peer "a"/),
 	'progress is not taken over from a peer that has skipped changes');
 $b->resume('c');
 ok($b->wait_for('SELECT v FROM created WHERE id = 2', 'skipped by a'), 'but from one that has them');

@@ -38,7 +38,7 @@ $holder->quit;
 ok($b->wait_for(resync_of('a', 'state, active, rows_total, rows_received < 10000'), 'receiving|f|10002|t'), 'the view says how far it has come');
 is($b->sql("SELECT count(*), sum(n), ($progress) FROM t"), "3|0|$before", 'readers see nothing of it, and progress has not moved');
 $b->fails_ok("$causal SET converge.consistency_timeout = '100ms'; SET converge.session_token = '$token'; SELECT count(*) FROM t",
-	'40001', qr/not all here within/, 'a session token waits');
+	'40001', qr/not applied within/, 'a session token waits');
 
 # Rows that have arrived are changed and deleted at the peer, and written here.
 $a->sql("UPDATE t SET v = 'changed meanwhile' WHERE id = 1; DELETE FROM t WHERE id = 2");

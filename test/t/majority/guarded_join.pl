@@ -27,7 +27,7 @@ $rome->sql("SELECT converge.join('paris')");
 ok($rome->wait_for("SELECT state FROM converge.stat_join", 'done'), 'rome has joined');
 $rome->fails_ok("INSERT INTO users (name) VALUES ('u1000')", '23505', qr/users_name_key/, 'it takes nothing that somebody has');
 $rome->sql("INSERT INTO users (name) VALUES ('rome')");
-$london->fails_ok("INSERT INTO users (name) VALUES ('rome')", '23505', qr/taken on node "rome"/, 'and what it takes nobody else gets');
+$london->fails_ok("INSERT INTO users (name) VALUES ('rome')", '23505', qr/in use on node "rome"/, 'and what it takes nobody else gets');
 $g->converged_ok('all nodes have the same', 'users', 'converge.guards');
 
 # The process that asks the voters lives as long as there are questions, so it must not grow with them.
@@ -55,6 +55,6 @@ my $insert = IPC::Run::start(
 $paris->wait_for("SELECT count(*) > 0 FROM pg_stat_activity WHERE backend_type = 'pg_converge asker'");
 Clock::set($paris, -3600);
 $insert->finish;
-like($err, qr/no majority of the voters has answered within 2000 ms/, 'a clock that is set back does not prolong the wait for voters');
+like($err, qr/could not reach a quorum of voters within 2000 ms/, 'a clock that is set back does not prolong the wait for voters');
 
 done_testing();

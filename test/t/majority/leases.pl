@@ -33,14 +33,14 @@ sub ask_all
 }
 
 # --- voters -------------------------------------------------------------------------------------
-$paris->fails_ok("SELECT converge.lease('digest', '9 min')", '55000', qr/no voters who could decide.*set_voters/s, 'nobody has chosen voters');
-$paris->fails_ok("SELECT converge.set_voters('{paris,rome}')", '42704', qr/no node "rome" is known/, 'a voter that is no node');
-$paris->fails_ok("SELECT converge.set_voters('{}')", '22023', qr/there has to be a voter/, 'no voter');
+$paris->fails_ok("SELECT converge.lease('digest', '9 min')", '55000', qr/no voters are configured.*set_voters/s, 'nobody has chosen voters');
+$paris->fails_ok("SELECT converge.set_voters('{paris,rome}')", '42704', qr/node "rome" is not a known member/, 'a voter that is no node');
+$paris->fails_ok("SELECT converge.set_voters('{}')", '22023', qr/list of voters must not be empty/, 'no voter');
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $london->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 is($tokyo->sql('SELECT string_agg(v, \',\' ORDER BY v) FROM converge.voters() v'), 'london,paris,tokyo', 'who votes is known everywhere');
 
-$paris->fails_ok("SELECT converge.forget_peer('tokyo')", '55006', qr/one of the voters.*set_voters/s, 'a voter is not forgotten');
+$paris->fails_ok("SELECT converge.forget_peer('tokyo')", '55006', qr/is a voter.*set_voters/s, 'a voter is not forgotten');
 
 # --- one holder ---------------------------------------------------------------------------------
 is($paris->sql("SELECT converge.lease('digest', '9 min')"), 't', 'the first one gets it');
@@ -49,7 +49,7 @@ is($tokyo->sql("SELECT converge.lease('digest', '1 day')"), 'f', 'for however lo
 my $fence = $paris->sql("SELECT converge.fence('digest')");
 is($paris->sql("SELECT converge.lease('digest', '20 min'), converge.fence('digest')"), "t|$fence", 'for longer it is the same lease');
 is($tokyo->sql("SELECT name, node_name, fence, \"left\" BETWEEN '15 min' AND '20 min' FROM converge.leases()"), "digest|paris|$fence|t", 'who has it can be seen anywhere');
-$london->fails_ok("SELECT converge.fence('digest')", '55000', qr/this node does not have lease "digest"/, 'who does not have it has no number');
+$london->fails_ok("SELECT converge.fence('digest')", '55000', qr/this node does not hold lease "digest"/, 'who does not have it has no number');
 is($paris->sql("BEGIN; SELECT converge.lease('other', '1 min'); ROLLBACK; SELECT converge.fence('other') > 0"), "t\nt", 'it is no part of the transaction');
 for my $i (1 .. 5)
 {
@@ -62,13 +62,13 @@ is($london->sql("SELECT converge.end_lease('digest')"), 'f', 'only who has it ca
 is($paris->sql("SELECT converge.end_lease('digest')"), 't', 'it is given back');
 is($london->sql("SELECT converge.lease('digest', '9 min'), converge.fence('digest') > $fence"), 't|t', 'and had at once, under a larger number');
 is($tokyo->sql("SELECT converge.revoke_lease('digest')"), 'london', 'it is taken away');
-$london->fails_ok("SELECT converge.fence('digest')", '55000', qr/Its time is over, or it was taken away/, 'and its holder knows');
+$london->fails_ok("SELECT converge.fence('digest')", '55000', qr/The lease has expired or was revoked/, 'and its holder knows');
 is($tokyo->sql("SELECT converge.revoke_lease('digest') IS NULL"), 't', 'nobody has it now');
 
 # --- bad input, and who may -----------------------------------------------------------------------
-$paris->fails_ok("SELECT converge.lease('', '9 min')", '22023', qr/invalid name of a lease/, 'a name has to be there');
-$paris->fails_ok("SELECT converge.lease(repeat('x', 64), '9 min')", '22023', qr/It has 1 to 63 bytes/, 'and is not too long');
-$paris->fails_ok("SELECT converge.lease('x', '-1 min')", '22023', qr/one second to one day/, 'no time');
+$paris->fails_ok("SELECT converge.lease('', '9 min')", '22023', qr/invalid lease name/, 'a name has to be there');
+$paris->fails_ok("SELECT converge.lease(repeat('x', 64), '9 min')", '22023', qr/must be 1 to 63 bytes long/, 'and is not too long');
+$paris->fails_ok("SELECT converge.lease('x', '-1 min')", '22023', qr/between one second and one day/, 'no time');
 $paris->fails_ok("SELECT converge.vote('\\x01')", '08P01', qr/invalid request for a vote/, 'bytes that say nothing');
 is($paris->sql(q{SELECT converge.lease('it''s "ours" %s', '5 s')}), 't', 'a name is text');
 $paris->sql('CREATE ROLE worker');
@@ -82,9 +82,9 @@ is($paris->sql("SELECT converge.lease('long', '1 day')"), 't', 'paris has a long
 is($paris->sql("SELECT converge.lease('apart', '4 s')"), 't', 'and a short one');
 $g->cut('paris');
 is($paris->sql("SELECT converge.lease('long', '1 day')"), 't', 'with more than half of its time left nobody is asked');
-$paris->fails_ok("$short SELECT converge.lease('apart', '1 min')", '40001', qr/no majority of the voters/, 'who is cut off cannot have it for longer');
+$paris->fails_ok("$short SELECT converge.lease('apart', '1 min')", '40001', qr/could not reach a quorum of voters/, 'who is cut off cannot have it for longer');
 ok($london->wait_for("SELECT converge.lease('apart', '1 min')", 't', 60), 'the others have it when its time is over');
-$paris->fails_ok("SELECT converge.fence('apart')", '55000', qr/does not have/, 'when paris has it no more');
+$paris->fails_ok("SELECT converge.fence('apart')", '55000', qr/does not hold lease/, 'when paris has it no more');
 $g->heal('paris');
 ok($paris->wait_for("SELECT converge.lease('apart', '1 min')", 'f'), 'paris is back, and hears that somebody has it');
 
@@ -139,7 +139,7 @@ is("$rc$err", '0', 'and goes when its database does');
 
 # --- two of three voters never come back: the steps of the manual ----------------------------------------
 $london->server->stop;
-$paris->fails_ok("SELECT converge.forget_peer('london')", '55006', qr/is one of the voters.*lost for good, empty converge.votes/s, 'a lost voter');
+$paris->fails_ok("SELECT converge.forget_peer('london')", '55006', qr/is a voter.*permanently lost, empty converge.votes/s, 'a lost voter');
 $g->set_peers('paris');
 $paris->wait_for('SELECT count(*) FROM converge.stat_peers', '0');
 $paris->sql('DELETE FROM converge.votes');

@@ -62,11 +62,11 @@ is($a->sql("SELECT converge.lease('renewed', '5 s')"), 't', 'a short lease');
 lose_answer('renewed');
 heal();
 ok($b->wait_for("SELECT converge.lease('renewed', '1 hour')"), 'is released after a renewal has failed');
-$a->fails_ok("SELECT converge.fence('renewed')", '55000', qr/does not have/, 'but not before its own time is over');
+$a->fails_ok("SELECT converge.fence('renewed')", '55000', qr/does not hold lease/, 'but not before its own time is over');
 
 is($a->sql("SELECT converge.lease('ended', '1 hour')"), 't', 'a long lease');
 $g->cut('a');
-$a->fails_ok("SET converge.consistency_timeout = '100ms'; SELECT converge.end_lease('ended')", '40001', qr/no majority/,
+$a->fails_ok("SET converge.consistency_timeout = '100ms'; SELECT converge.end_lease('ended')", '40001', qr/could not reach a quorum/,
 	'is ended while the voters cannot be told');
 heal();
 ok($b->wait_for("SELECT converge.lease('ended', '1 hour')"), 'they are told later');

@@ -39,15 +39,15 @@ $paris->fails_ok("SELECT converge.unique_everywhere('users_name')", '55000', qr/
 $_->sql("SELECT converge.replicate('users', on_delete => 'delete_wins')") for $g->nodes;
 $g->all('CREATE TABLE plain (id int PRIMARY KEY, name text UNIQUE)');
 $g->replicate('plain');
-$paris->fails_ok("SELECT converge.unique_everywhere('plain_name_key')", '55000', qr/can come back.*delete_wins.*converge\.unreplicate/s, 'a table whose deleted rows come back');
-$paris->fails_ok("SELECT converge.unique_everywhere('users_pkey')", '42809', qr/no unique index beside the key/, 'the key');
-$paris->fails_ok("SELECT converge.unique_everywhere('users')", '42809', qr/"users" is no index/, 'a table');
-$paris->fails_ok("SELECT converge.unique_everywhere('users_kind_key')", '0A000', qr/values of type kind cannot be guarded/, 'a type whose values have other numbers elsewhere');
-$paris->fails_ok("SELECT converge.unique_everywhere('users_a_b_key')", '55000', qr/written apart.*CHECK/s, 'columns that are not written together');
+$paris->fails_ok("SELECT converge.unique_everywhere('plain_name_key')", '55000', qr/must use on_delete => 'delete_wins'.*converge\.unreplicate/s, 'a table whose deleted rows come back');
+$paris->fails_ok("SELECT converge.unique_everywhere('users_pkey')", '42809', qr/is not a secondary unique index/, 'the key');
+$paris->fails_ok("SELECT converge.unique_everywhere('users')", '42809', qr/"users" is not an index/, 'a table');
+$paris->fails_ok("SELECT converge.unique_everywhere('users_kind_key')", '0A000', qr/cannot enforce global uniqueness for values of type kind/, 'a type whose values have other numbers elsewhere');
+$paris->fails_ok("SELECT converge.unique_everywhere('users_a_b_key')", '55000', qr/merged independently.*check constraint/s, 'columns that are not written together');
 $paris->sql('CREATE ROLE worker; GRANT ALL ON users TO worker');
 $paris->fails_ok("SET ROLE worker; SELECT converge.unique_everywhere('users_name')", '42501', qr/must be owner/, 'a table of somebody else');
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
-$paris->fails_ok("SELECT converge.unique_everywhere('users_name')", '55000', qr/no voters who could decide.*set_voters/s, 'nobody has chosen voters');
+$paris->fails_ok("SELECT converge.unique_everywhere('users_name')", '55000', qr/no voters are configured.*set_voters/s, 'nobody has chosen voters');
 $london->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 $paris->sql("SELECT converge.unique_everywhere('users_name')");
 is($tokyo->sql('SELECT table_name, index_name, definition FROM converge.guards'), 'public.users|users_name|text USING btree (lower(name))', 'all nodes know of it');
@@ -57,7 +57,7 @@ is($paris->sql("SELECT count(*) FROM converge.advise('plain') WHERE suggestion ~
 
 # --- a value is taken ------------------------------------------------------------------------------------
 $paris->sql("INSERT INTO users (name) VALUES ('ann')");
-$london->fails_ok("INSERT INTO users (name) VALUES ('Ann')", '23505', qr/users_name.*already exists.*taken on node "paris"/s, 'nobody else gets it, and hears who has it');
+$london->fails_ok("INSERT INTO users (name) VALUES ('Ann')", '23505', qr/users_name.*already exists.*in use on node "paris"/s, 'nobody else gets it, and hears who has it');
 $tokyo->fails_ok("SET ROLE worker; INSERT INTO users (name) VALUES ('ann')", '42501', qr/denied/, 'who may not write is not helped') if $tokyo->sql('CREATE ROLE worker') eq '';
 is($london->sql("INSERT INTO users (name) VALUES ('ann') ON CONFLICT DO NOTHING RETURNING 1"), '', 'ON CONFLICT finds the row');
 is($tokyo->sql("INSERT INTO users (name) VALUES ('ann') ON CONFLICT (lower(name)) DO UPDATE SET bio = 'x' RETURNING name || bio"), 'annx', 'and changes it');
@@ -66,7 +66,7 @@ is($london->sql("INSERT INTO users (name) VALUES ('ann') ON CONFLICT (lower(name
 $g->heal('london');
 $london->sql("UPDATE users SET name = 'bob' WHERE name = 'ann'");
 $paris->sql("INSERT INTO users (name) VALUES ('ann')");
-$tokyo->fails_ok("UPDATE users SET name = 'BOB' WHERE name = 'ann'", '23505', qr/taken on node "london"/, 'a row that is renamed takes a value, and gives one back');
+$tokyo->fails_ok("UPDATE users SET name = 'BOB' WHERE name = 'ann'", '23505', qr/in use on node "london"/, 'a row that is renamed takes a value, and gives one back');
 $_->sql('INSERT INTO users (name) VALUES (NULL), (NULL)') for $g->nodes;
 for my $i (1 .. 5)
 {
@@ -105,7 +105,7 @@ begin($two, "INSERT INTO users (name) VALUES ('dora')");
 ok(waits($london), 'he waits again');
 begin($one, 'COMMIT');
 end($one);
-like(end($two), qr/duplicate key.*users_name.*taken on node "paris"/s, 'and hears who has got it');
+like(end($two), qr/duplicate key.*users_name.*in use on node "paris"/s, 'and hears who has got it');
 begin($one, "BEGIN; INSERT INTO users (name) VALUES ('eve'); SAVEPOINT s; INSERT INTO users (name) VALUES ('fay'); ROLLBACK TO s; INSERT INTO users (name) VALUES ('fay'), ('gus')");
 is(end($one), '', 'several values in a transaction, and one of them twice');
 begin($two, "BEGIN; INSERT INTO users (name) VALUES ('hal')");
@@ -114,7 +114,7 @@ begin($one, "INSERT INTO users (name) VALUES ('hal')");
 waits($paris);
 begin($two, "INSERT INTO users (name) VALUES ('eve')");
 my $errors = end($one) . end($two);
-like($errors, qr/^(?!.*ERROR.*ERROR).*another transaction is taking the same value.*wait for each other/s, 'of two that wait for each other one gives up');
+like($errors, qr/^(?!.*ERROR.*ERROR).*could not reserve a unique value due to a concurrent transaction.*waiting for each other/s, 'of two that wait for each other one gives up');
 begin($_, 'ROLLBACK') for $one, $two;
 end($_) for $one, $two;
 begin($three, "BEGIN; INSERT INTO users (name) VALUES ('ida')");
@@ -131,32 +131,32 @@ $tokyo->fails_ok("INSERT INTO users (name) SELECT 'm' || i FROM generate_series(
 is($tokyo->sql("INSERT INTO users (name) SELECT 'm' || i FROM generate_series(900, 2000) i ON CONFLICT DO NOTHING RETURNING 1") =~ tr/1//, '1000', 'the others are free');
 
 # --- what has to stay as it is ----------------------------------------------------------------------------
-$paris->fails_ok('DROP INDEX users_name', '55000', qr/has no index "users_name", whose values a majority guards.*unique_here/s, 'the index is needed');
-$paris->fails_ok('ALTER INDEX users_name RENAME TO other', '55000', qr/has no index "users_name"/, 'under its name');
-$paris->fails_ok('ALTER TABLE users RENAME TO people', '55006', qr/cannot rename "users" while a majority guards.*unique_here/s, 'and that of the table');
-$paris->fails_ok('ALTER TABLE users ALTER name TYPE varchar(80)', '55000', qr/another definition.*It was: text USING/s, 'and for the same type');
+$paris->fails_ok('DROP INDEX users_name', '55000', qr/is missing globally unique index "users_name".*unique_here/s, 'the index is needed');
+$paris->fails_ok('ALTER INDEX users_name RENAME TO other', '55000', qr/is missing globally unique index "users_name"/, 'under its name');
+$paris->fails_ok('ALTER TABLE users RENAME TO people', '55006', qr/cannot rename "users" while index .* is globally unique.*unique_here/s, 'and that of the table');
+$paris->fails_ok('ALTER TABLE users ALTER name TYPE varchar(80)', '55000', qr/definition of index .* has changed.*previous definition was: text USING/s, 'and for the same type');
 $paris->fails_ok("UPDATE users SET bio = 'x', name = 'ann' WHERE name = 'bob'", '23505', qr/users_name/, 'and it goes on');
-$paris->fails_ok("SELECT converge.unique_here('other')", '42704', qr/no majority guards.*converge\.guards/s, 'an index that is not guarded');
+$paris->fails_ok("SELECT converge.unique_here('other')", '42704', qr/is not globally unique.*converge\.guards/s, 'an index that is not guarded');
 $paris->fails_ok("SET ROLE worker; SELECT converge.unique_here('users_name')", '42501', qr/must be owner/, 'the owner ends it');
 
 # --- quarantined rows -------------------------------------------------------------------------------------
 $london->sql("ALTER TABLE users ADD CHECK (bio <> 'bad')");
 $paris->sql("INSERT INTO users (name, bio) VALUES ('quinn', 'bad')");
 ok($london->wait_for('SELECT count(*) FROM converge.quarantine', '1'), 'a row is quarantined on one node');
-$london->fails_ok("INSERT INTO users (name) VALUES ('Quinn')", '23505', qr/A quarantined row has it.*quarantined_rows/s, 'and keeps its name there');
+$london->fails_ok("INSERT INTO users (name) VALUES ('Quinn')", '23505', qr/The value belongs to a quarantined row.*quarantined_rows/s, 'and keeps its name there');
 $paris->sql("DELETE FROM users WHERE name = 'quinn'");
 ok($london->wait_for('SELECT count(*) FROM converge.quarantine', '0'), 'it is deleted');
 $london->sql("INSERT INTO users (name) VALUES ('quinn'); ALTER TABLE users DROP CONSTRAINT users_bio_check");
 
 # --- apart -------------------------------------------------------------------------------------------------
 $g->cut('paris');
-$paris->fails_ok("$short INSERT INTO users (name) VALUES ('jim')", '40001', qr/no majority of the voters/, 'who is cut off takes nothing');
+$paris->fails_ok("$short INSERT INTO users (name) VALUES ('jim')", '40001', qr/could not reach a quorum of voters/, 'who is cut off takes nothing');
 is($paris->sql("UPDATE users SET bio = 'still' WHERE name = 'ann' RETURNING name"), 'ann', 'and writes all else');
 is($paris->sql("SELECT count(*) FROM users WHERE name = 'jim'"), '0', 'nothing is written');
 $london->sql("INSERT INTO users (name) VALUES ('jim')");
 $g->heal('paris');
 ok($paris->wait_for("SELECT count(*) FROM users WHERE name = 'jim'", '1'), 'paris is back');
-$paris->fails_ok("INSERT INTO users (name) VALUES ('jim')", '23505', qr/taken on node "london"/, 'and hears that somebody has it');
+$paris->fails_ok("INSERT INTO users (name) VALUES ('jim')", '23505', qr/in use on node "london"/, 'and hears that somebody has it');
 
 # --- killed ------------------------------------------------------------------------------------------------
 $two = session($london);
@@ -165,7 +165,7 @@ end($two);
 $london->kill9;
 $paris->sql("INSERT INTO users (name) VALUES ('leo')");
 pass('two of three voters decide');
-$tokyo->fails_ok("$short INSERT INTO users (name) VALUES ('kim')", '40001', qr/another transaction is taking the same value.*"london"/s, 'what a node was taking when it went away stays blocked');
+$tokyo->fails_ok("$short INSERT INTO users (name) VALUES ('kim')", '40001', qr/could not reserve a unique value due to a concurrent transaction.*"london"/s, 'what a node was taking when it went away stays blocked');
 $london->start;
 $london->wait_ready;
 $tokyo->sql("INSERT INTO users (name) VALUES ('kim')");
@@ -185,15 +185,15 @@ sub new_life
 new_life();
 $london->fails_ok("INSERT INTO users (name) VALUES ('leo')", '23505', qr/users_name/, 'in which it takes nothing that others have');
 $london->sql("INSERT INTO users (name) VALUES ('max')");
-$paris->fails_ok("INSERT INTO users (name) VALUES ('max')", '23505', qr/taken on node "london"/, 'but all else');
+$paris->fails_ok("INSERT INTO users (name) VALUES ('max')", '23505', qr/in use on node "london"/, 'but all else');
 
 $g->converged_ok('all know of that life', 'users');
 $g->pause;
 new_life();
 $london->sql("INSERT INTO users (name) VALUES ('mia')");
-$paris->fails_ok("$short INSERT INTO users (name) VALUES ('mia')", '40001', qr/nobody knows yet/, 'a life that nobody has heard of keeps what it takes');
+$paris->fails_ok("$short INSERT INTO users (name) VALUES ('mia')", '40001', qr/its outcome is not known yet/, 'a life that nobody has heard of keeps what it takes');
 $g->resume;
-$paris->fails_ok("INSERT INTO users (name) VALUES ('mia')", '23505', qr/taken on node "london"/, 'and its rows come');
+$paris->fails_ok("INSERT INTO users (name) VALUES ('mia')", '23505', qr/in use on node "london"/, 'and its rows come');
 
 $g->converged_ok('all know of that life, too', 'users');
 $g->pause;

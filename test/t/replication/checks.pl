@@ -155,7 +155,7 @@ sub says
 	my ($rc, $out, $err) = $a->try($sql);
 	ok($rc == 0 && (defined $like ? $err =~ $like : $err eq ''), $name) or diag "got exit code $rc:\n$err";
 }
-my $on_again = qr/WARNING:  table "ord" was written to while its converge triggers were disabled/;
+my $on_again = qr/WARNING:  table "ord" was modified while its pg_converge triggers were disabled/;
 my $dump = $a->server->basedir . '/ord.dump';
 my @at = ('-d', $a->connstr);
 command_ok([ 'pg_dump', @at, '-Fc', '--data-only', '-t', 'ord', '-f', $dump ], 'a dump');
@@ -173,14 +173,14 @@ for my $case (
 {
 	my ($name, $sql) = @$case;
 	$sql =~ s/^COPY ord/COPY ord (id, s)/;
-	says("ALTER TABLE ord DISABLE TRIGGER ALL", qr/do not reach other nodes/, 'triggers are disabled');
+	says("ALTER TABLE ord DISABLE TRIGGER ALL", qr/changes to table .* are not replicated/, 'triggers are disabled');
 	says($sql, undef, "$name without triggers");
 	says("ALTER TABLE ord ENABLE TRIGGER ALL", $on_again, "$name is remembered");
 }
-says('ALTER TABLE ord DISABLE TRIGGER ALL', qr/do not reach other nodes/, 'triggers are disabled');
+says('ALTER TABLE ord DISABLE TRIGGER ALL', qr/changes to table .* are not replicated/, 'triggers are disabled');
 says('BEGIN; DELETE FROM ord; ROLLBACK', undef, 'a write that is rolled back');
 says('ALTER TABLE ord ENABLE TRIGGER ALL', undef, 'is none');
 (undef, undef, $err) = $a->try("SET session_replication_role = replica; INSERT INTO ord VALUES (21, 'x'); INSERT INTO ord VALUES (22, 'x')");
-is(scalar(() = $err =~ /WARNING:  changes of table "ord" do not reach other nodes/g), 1, 'session_replication_role = replica says so, once');
+is(scalar(() = $err =~ /WARNING:  changes to table "ord" are not replicated/g), 1, 'session_replication_role = replica says so, once');
 
 done_testing();

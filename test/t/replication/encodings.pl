@@ -37,7 +37,7 @@ for my $name (sort keys %encoding)
 			next;
 		}
 		ok($node{$name}->wait_for($peers,
-				qr/the database of peer "$peer" has encoding $encoding{$peer}, and this one has $encoding{$name}/),
+				qr/database of peer "$peer" has encoding $encoding{$peer}, but this database has $encoding{$name}/),
 			"$name refuses $peer");
 	}
 }

@@ -306,7 +306,7 @@ is($a->sql('SELECT count(*) FROM arch WHERE _converge IS NULL'), '0', 'and has o
 # --- values by their place, into a table that has grown --------------------------------------------
 $g->all('ALTER TABLE c ADD e int, ADD f int DEFAULT 6');
 my $merge = "MERGE INTO c USING (VALUES (19)) n(id) ON c.id = n.id WHEN NOT MATCHED THEN INSERT";
-$a->fails_ok($_, "42804", qr/Name the columns: INSERT INTO c \(id, v, d, e, f\)/, "refused: $_")
+$a->fails_ok($_, "42804", qr/Specify a column list, as in INSERT INTO c \(id, v, d, e, f\)/, "refused: $_")
   for "INSERT INTO c VALUES (20, 'v', 'd', DEFAULT, 5)", "INSERT INTO c VALUES (20, 'v', 'd', DEFAULT, 5), (21, 'v', 'd', DEFAULT, 5)",
   "SELECT 1; PREPARE grown AS INSERT INTO c VALUES (\$1, 'v', 'd', DEFAULT, \$2)", "$merge VALUES (id, 'v', 'd', DEFAULT, 5)",
   "WITH i AS (INSERT INTO c VALUES (20, 'v', 'd', DEFAULT, 5) RETURNING id) SELECT * FROM i";

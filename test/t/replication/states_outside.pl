@@ -213,12 +213,12 @@ $b->fails_ok('ALTER TABLE m ALTER id TYPE text', '55006', qr/cannot convert key 
 
 # --- refusals --------------------------------------------------------------------------------------
 $g->all('CREATE TABLE nokey (v text)');
-$a->fails_ok("SELECT converge.replicate('nokey', state => 'outside')", '55000', qr/"nokey" has no key, and its row states cannot be outside/, 'a table without a key needs the column');
+$a->fails_ok("SELECT converge.replicate('nokey', state => 'outside')", '55000', qr/row states of table "nokey" outside the table because it has no key/, 'a table without a key needs the column');
 $a->sql("SET converge.default_state = outside; SELECT converge.replicate('nokey')");
 is($a->sql("SELECT state FROM converge.tables WHERE \"table\" = 'nokey'::regclass"), 'column', 'and gets it');
 $a->fails_ok("SELECT converge.move_state('nokey', 'outside')", '55000', qr/has no key/, 'and keeps it');
 $a->fails_ok("SELECT converge.move_state('t', 'there')", '22023', qr/invalid value for parameter "state": "there"/, 'there are two places');
-$a->fails_ok("SELECT converge.replicate('t', state => 'outside')", '42710', qr/has its row states elsewhere/, 'replicate() does not move them');
+$a->fails_ok("SELECT converge.replicate('t', state => 'outside')", '42710', qr/with a different row state storage/, 'replicate() does not move them');
 $b->sql('CREATE ROLE nobody');
 $b->fails_ok("SET ROLE nobody; SELECT converge.state(ROW(1, 'x', 1, NULL)::t)", '42501', qr/permission denied for table t/, 'state() says nothing of a table that one may not read');
 $b->fails_ok('SET ROLE nobody; SELECT * FROM converge.states', '42501', qr/permission denied/, 'nor does converge.states');

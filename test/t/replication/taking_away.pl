@@ -58,7 +58,7 @@ $b->server->append_conf('postgresql.conf', "shared_preload_libraries = ''\n");
 $b->server->restart;
 $b->fails_ok("INSERT INTO t (v) VALUES ('z')", '55000', qr/must be loaded via shared_preload_libraries/, 'writes fail, and say why');
 $b->server->safe_psql('postgres', 'CREATE DATABASE another');
-like((Converge::Node->new('b', $b->server, 'another')->try('CREATE EXTENSION pg_converge'))[2], qr/was not loaded when the server started.*shared_preload_libraries/s, 'and who installs the extension there is told so at once');
+like((Converge::Node->new('b', $b->server, 'another')->try('CREATE EXTENSION pg_converge'))[2], qr/was not loaded at server start.*shared_preload_libraries/s, 'and who installs the extension there is told so at once');
 $b->fails_ok('DROP EXTENSION pg_converge', '2BP01', qr/other objects depend on it/, 'the extension is in use');
 $b->sql(q{SELECT converge.own_sequences(1, 1); SELECT converge.unreplicate("table") FROM converge.tables; ALTER TABLE merging ALTER likes TYPE int8 USING likes::int8;
 	DROP EXTENSION pg_converge; DROP SCHEMA converge; ALTER DATABASE postgres RESET ALL});

@@ -38,6 +38,6 @@ $a->sql('ALTER TABLE m DISABLE TRIGGER USER; TRUNCATE m; ALTER TABLE m ENABLE TR
 $a->wait_synced;
 is($b->sql('SELECT count(*) FROM m'), 3, 'with triggers disabled, TRUNCATE stays on its node as other changes do');
 $a->sql('ALTER TABLE m1 DISABLE TRIGGER USER');
-like(($a->try('ALTER TABLE m ENABLE TRIGGER USER'))[2], qr/WARNING: .*changes of table "m1" do not reach other nodes/, 'a partition that is left disabled is named');
+like(($a->try('ALTER TABLE m ENABLE TRIGGER USER'))[2], qr/WARNING: .*changes to table "m1" are not replicated/, 'a partition that is left disabled is named');
 
 done_testing();

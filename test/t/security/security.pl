@@ -164,9 +164,9 @@ $b->sql('SET ROLE mallory; ALTER TABLE m.guarded ADD CHECK (id <> 1)');
 only_owner_ok('a value that a quarantined row has', sub {
 	$a->sql('SET ROLE mallory; INSERT INTO m.guarded VALUES (1, 5)');
 	$b->wait_for('SELECT count(*) FROM converge.quarantine', '1');
-	$b->fails_ok('SET ROLE mallory; INSERT INTO m.guarded VALUES (2, 5)', '23505', qr/A quarantined row has it/, 'is refused');
+	$b->fails_ok('SET ROLE mallory; INSERT INTO m.guarded VALUES (2, 5)', '23505', qr/The value belongs to a quarantined row/, 'is refused');
 	$a->sql('SET ROLE mallory; DELETE FROM m.guarded') });
-$a->fails_ok("BEGIN; CREATE TABLE elsewhere (v int); CREATE INDEX once ON elsewhere (v); SELECT converge.unique_here('once')", '42704', qr/no majority guards/,
+$a->fails_ok("BEGIN; CREATE TABLE elsewhere (v int); CREATE INDEX once ON elsewhere (v); SELECT converge.unique_here('once')", '42704', qr/is not globally unique/,
 	'a namesake in another schema does not end the guard');
 $a->sql("SET search_path = m; SELECT converge.unique_here('once')");
 $_->wait_synced for $g->nodes;

@@ -77,8 +77,8 @@ is($b->sql($path . 'SELECT seats::bigint, bound(seats), n::bigint, c::jsonb FROM
 # what a bounded counter begins with is sold once
 $a->sql($path . 'UPDATE added SET seats = seats - 100 WHERE id = 1');
 $g->converged_ok('all is sold', 'added');
-$b->fails_ok($path . 'UPDATE added SET seats = seats - 1 WHERE id = 1', '23514', qr/holds rights to 0/, 'and not a second time on another node');
-$a->fails_ok($path . 'UPDATE added SET seats = seats - 1 WHERE id = 3', '23514', qr/holds rights to 0/, 'the node that inserted a row has the rights');
+$b->fails_ok($path . 'UPDATE added SET seats = seats - 1 WHERE id = 1', '23514', qr/holds rights to only 0/, 'and not a second time on another node');
+$a->fails_ok($path . 'UPDATE added SET seats = seats - 1 WHERE id = 3', '23514', qr/holds rights to only 0/, 'the node that inserted a row has the rights');
 
 # --- a plain column becomes one that merges ------------------------------------------------
 $g->all('CREATE TABLE made (id int, k int DEFAULT 0, ' . each_type('v_%1$s %2$s') . ', PRIMARY KEY (id, k)) PARTITION BY LIST (k); CREATE TABLE made_0 PARTITION OF made DEFAULT');

@@ -140,7 +140,7 @@ $g->converged_ok('a row with rights on one node', $stock);
 $b->sql("DELETE FROM $stock WHERE id >= 200; INSERT INTO $stock VALUES (200, 3), (201, NULL)");
 $g->converged_ok('deleted and inserted on the other', $stock);
 is($a->sql("SELECT string_agg(v::bigint::text, ' ' ORDER BY id) FROM $stock WHERE id >= 200"), '3 0', 'begins anew');
-$a->fails_ok($path . "UPDATE $stock SET v = v - 4 WHERE id = 200", '23514', qr/holds rights to 3/, 'what is gone is not sold');
+$a->fails_ok($path . "UPDATE $stock SET v = v - 4 WHERE id = 200", '23514', qr/holds rights to only 3/, 'what is gone is not sold');
 $a->sql($path . "UPDATE $stock SET v = v - 3 WHERE id = 200");
 $g->converged_ok('but the rest', $stock);
 is($b->sql("SELECT v::bigint FROM $stock WHERE id = 200"), '0', 'down to the bound');

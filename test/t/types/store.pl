@@ -60,36 +60,36 @@ for my $case ([ a => 'one', 1 ], [ c => 'one', 1 ], [ c => 'all', 1 ], [ b => 'a
 {
 	my ($owner, $level, $reached) = @$case;
 	my (undef, undef, $err) = $a->server->psql($a->dbname, ($reached ? "" : $timeout) . "SELECT converge.store_put('cart', '$key{$owner}', '1', level => '$level')");
-	my $is = $reached ? '^$' : 'has not reached consistency level';
+	my $is = $reached ? '^$' : 'did not reach consistency level';
 	like($err, qr/$is/, "level $level of a key of $owner: " . ($reached ? 'reached' : 'not reached, as that one does not answer'));
 }
 is($a->sql("SET converge.write_consistency = 'all'; SELECT converge.store_put('cart', '$key{b}', '1', level => 'any')::jsonb;\nSELECT asked, reached FROM converge.last_write()"),
 	"1\nany|t", 'the level of a put counts, and not that of the session');
 like($a->sql("$timeout SELECT converge.store_put('cart', '$key{b}', '1', level => 'one')::jsonb;\nSELECT asked, reached, acknowledged, missing FROM converge.last_write()"), qr/one\|f\|\{.*b/, 'last_write() asks the same nodes');
 my (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "BEGIN; SELECT converge.store_put('cart', '$key{a}', '2', level => 'one'), converge.store_put('cart', '$key{b}', '2', level => 'one'); COMMIT");
-like($err, qr/has not reached/, 'in one transaction each key has its own nodes');
+like($err, qr/did not reach/, 'in one transaction each key has its own nodes');
 for my $rest ("SELECT converge.store_put('cart', '$key{b}', '2', level => 'one')", "SET converge.write_consistency = 'three'; INSERT INTO cart (key) VALUES ('mixed')")
 {
 	my ($missed) = $rest =~ /'(one|three)'/;
 	(undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "BEGIN; SELECT converge.store_put('cart', '$key{a}', '2', level => 'all'); $rest; COMMIT");
-	like($err, qr/has not reached consistency level "$missed"/, "the warning names the level that was missed, $missed, and not the one that was reached");
+	like($err, qr/did not reach consistency level "$missed"/, "the warning names the level that was missed, $missed, and not the one that was reached");
 }
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = 'all'; BEGIN; SAVEPOINT s; SELECT converge.store_put('cart', '$key{a}', '3', level => 'one'); ROLLBACK TO s; INSERT INTO cart (key) VALUES ('plain'); COMMIT");
-like($err, qr/has not reached consistency level "all"/, 'a put that was rolled back takes no other write out of the session\'s level');
+like($err, qr/did not reach consistency level "all"/, 'a put that was rolled back takes no other write out of the session\'s level');
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SELECT converge.store_put('cart', k, '1', level => 'all') FROM (SELECT 'key' || k AS k FROM generate_series(1, 200) k) x, converge.owners(k, 1) o WHERE o = 'a' LIMIT 17");
-like($err, qr/has not reached/, 'with more than 16 keys all nodes count');
+like($err, qr/did not reach/, 'with more than 16 keys all nodes count');
 for my $levels ([qw(all adaptive)], [qw(adaptive all)])
 {
 	(undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = '$levels->[0]'; "
 		  . "SELECT converge.store_put('cart', 'many' || k, '1', level => '$levels->[1]') FROM generate_series(1, 17) k");
-	like($err, qr/has not reached consistency level "all"/, "and \"all\" is more than \"adaptive\": @$levels");
+	like($err, qr/did not reach consistency level "all"/, "and \"all\" is more than \"adaptive\": @$levels");
 }
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = 'three'; BEGIN; INSERT INTO cart (key) VALUES ('beside'); "
 	  . "SELECT converge.store_put('cart', '$key{a}', '1', level => 'quorum') FROM generate_series(1, 17); COMMIT");
-like($err, qr/has not reached/, 'the level of so many puts does not take the place of the session\'s');
+like($err, qr/did not reach/, 'the level of so many puts does not take the place of the session\'s');
 (undef, undef, $err) = $a->server->psql($a->dbname, $timeout . "SET converge.write_consistency = 'all'; BEGIN; INSERT INTO cart (key) VALUES ('before'); SAVEPOINT s; "
 	  . "SELECT converge.store_put('cart', '$key{a}', '1', level => 'any') FROM generate_series(1, 17); ROLLBACK TO s; COMMIT");
-like($err, qr/has not reached/, 'nor when they are rolled back');
+like($err, qr/did not reach/, 'nor when they are rolled back');
 $_->pause('b') for $a, $c;
 $a->fails_ok("${timeout}SELECT converge.store_get('cart', '$key{b}', level => 'one')", '40001', qr/was not reached/, 'a get asks the node that answers');
 is($a->sql("SELECT converge.store_get('cart', '$key{c}', level => 'all')::jsonb"), '1', 'and no other');
@@ -115,7 +115,7 @@ is($old_session->query_safe("SELECT converge.store_get('cart', 'ann', level => '
 $old_session->quit;
 
 # --- what is refused --------------------------------------------------------------------------------
-$a->fails_ok("SELECT converge.store_put('cart', 'x', '1', level => 'three')", '55000', qr/not enough nodes for consistency level "three".*2 nodes answer/s, 'a level that so few nodes cannot reach')
+$a->fails_ok("SELECT converge.store_put('cart', 'x', '1', level => 'three')", '55000', qr/not enough nodes for consistency level "three".*owned by 2 nodes/s, 'a level that so few nodes cannot reach')
   if $a->wait_for('SELECT copies FROM converge.placement', '2');
 $a->fails_ok("SELECT converge.store_put('cart', 'x', '1', level => 'most')", '22023', qr/invalid consistency level: "most"/, 'a level that there is not');
 $a->fails_ok("SELECT converge.set_copies('cart', 0)", '22023', qr/must be at least 1/, 'no copies');

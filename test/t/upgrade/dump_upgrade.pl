@@ -41,8 +41,8 @@ $g->{nodes}{a} = $a = Converge::Node->new('a', $new, 'shop');
 is($a->sql('SELECT count(*) FROM t'), '21', 'the rows are there');
 $a->sql(q{UPDATE t SET v = 'not noticed' WHERE id = 7; INSERT INTO "Outside" VALUES (31, 'not noticed')});
 my ($level, $subject, $finding) = split /\|/, $a->sql('SELECT * FROM converge.check() LIMIT 1');
-is("$level $subject: $finding", 'fail sync: This database is a copy of node "a", made with pg_dump, and takes no part.', 'check() says what is the matter');
-like(slurp_file($new->logfile), qr/LOG: .*pg_converge does not run in database "shop".*HINT: .*see "A new major version"/s, 'the log does, too');
+is("$level $subject: $finding", 'fail sync: This database is a copy of node "a" made with pg_dump, so it does not replicate.', 'check() says what is the matter');
+like(slurp_file($new->logfile), qr/LOG: .*pg_converge is not running in database "shop".*HINT: .*see "A new major version"/s, 'the log does, too');
 
 # --- and comes back, as docs/major_versions.md says --------------------------------------------------
 my %since = ('t' => 't_since', '"Outside"' => 'o_since');

@@ -187,7 +187,7 @@ for my $node ($g->nodes)
 	wait_written();
 	is($node->sql(q{SELECT version, extversion FROM converge.node_info(), pg_extension WHERE extname = 'pg_converge'}), "$version|$release",
 		"$name writes with the new library and the old objects");
-	$node->fails_ok(q{SELECT converge.forget_peer('nobody')}, '42704', qr/no node "nobody" is known/, 'forget_peer() works with them');
+	$node->fails_ok(q{SELECT converge.forget_peer('nobody')}, '42704', qr/node "nobody" is not a known member/, 'forget_peer() works with them');
 	$node->sql('ALTER EXTENSION pg_converge UPDATE');
 	is($node->sql(q{SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'}), $version, 'and then the new ones');
 	wait_written();

@@ -67,7 +67,7 @@ for my $column (@columns)
 	$a->sql("UPDATE thing SET $_ WHERE $where") for map { s/\$/$name/gr } @how;
 }
 my %said = map { split /\|/, $_, 2 } split /\n/, $a->sql(q{SELECT column_name,
-	CASE WHEN suggestion LIKE '%It is also set%' THEN 'set' WHEN suggestion LIKE 'Keep %' THEN 'own'
+	CASE WHEN suggestion LIKE '%It is also assigned%' THEN 'set' WHEN suggestion LIKE 'Store the elements %' THEN 'own'
 	ELSE coalesce(substring(suggestion, 'the strategy "(\w+)"'), substring(suggestion, 'TYPE converge\.(\w+)')) END FROM converge.advise('thing')});
 is($said{ $_->[0] } // '', $_->[3], "$_->[0]: " . ($_->[3] || 'nothing to be said')) for @columns;
 is(scalar(grep { !$said{$_} } keys %said), 0, 'nor of the table');
@@ -95,7 +95,7 @@ CREATE FUNCTION desk.next_receipt() RETURNS int LANGUAGE sql AS 'SELECT coalesce
 ALTER TABLE desk.receipt ALTER no SET DEFAULT desk.next_receipt();
 SQL
 my %warned = map { $_ => ($a->try("SELECT converge.replicate('desk.$_')"))[2] } qw(letter receipt numbers);
-like($warned{numbers}, qr/WARNING:  column "next_value" of table "numbers" is not fit .*holds the next id/s, 'replicate() warns of ids from a table');
+like($warned{numbers}, qr/WARNING:  column "next_value" of table "numbers" is not safe .*holds the next id/s, 'replicate() warns of ids from a table');
 like($warned{letter}, qr/column "scan" .*large objects.*TYPE bytea/s, 'and of large objects');
 like($warned{receipt}, qr/column "no" .*value is computed from max/s, 'and of the largest number and one');
 like($a->sql("SELECT column_name, finding FROM converge.advise('desk.letter')"), qr/^id\|key has no default, and may come from a table of next ids: desk\.numbers/m,
@@ -183,7 +183,7 @@ my $table = '"Order lines"';
 is(join("\n", sort keys %{ advice($table) }), <<'LINES' =~ s/\n$//r, 'what is to be said of a table');
 customer_id: another node can del
 during: two nodes can write
-email: two nodes can take t
+email: two nodes can write
 id: sequence generates t
 LINES
 is(join(', ', keys %{ advice('keyless') }), ': table has no key, so', 'of one without a key');
@@ -203,11 +203,11 @@ for my $node ($a, $b) { $node->sql($_) for @deciding }
 is(join(', ', keys %{ advice($table) }), 'customer_id: another node can del', 'what was followed is gone');
 $a->sql(qq{INSERT INTO $table (stock, email, during) VALUES (5, 'a', '[1,3)')});
 $b->wait_for(qq{SELECT count(*) FROM $table}, 1);
-$b->fails_ok(qq{INSERT INTO $table (email) VALUES ('b')}, '25006', qr/this can be written on node "a" only/, 'the other node does not');
-$b->fails_ok(qq{UPDATE $table SET during = '[5,6)'}, '25006', qr/"a" only/, 'nor change what is excluded');
+$b->fails_ok(qq{INSERT INTO $table (email) VALUES ('b')}, '25006', qr/write is only allowed on node "a"/, 'the other node does not');
+$b->fails_ok(qq{UPDATE $table SET during = '[5,6)'}, '25006', qr/only allowed on node "a"/, 'nor change what is excluded');
 $b->sql(qq{UPDATE $table SET email = email, during = NULL, room = 1});
 $b->fails_ok("CREATE TABLE other (id int); CREATE TRIGGER t AFTER INSERT ON other FOR EACH ROW EXECUTE FUNCTION converge.only_at('a'); INSERT INTO other VALUES (1)",
-	'39P01', qr/trigger before each row/, 'it is a trigger before each row');
+	'39P01', qr/must be called as a BEFORE ROW trigger/, 'it is a trigger before each row');
 $g->converged_ok('and the table works', $table);
 
 # --- conflicts tell, too ----------------------------------------------------------------------------------------

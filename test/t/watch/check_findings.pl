@@ -73,7 +73,7 @@ $a->sql(advice($a, 'paused'));
 well_ok('the link goes on');
 my $others = $b->sql('SHOW converge.peers');
 $b->set('converge.peers', '');
-found_ok($a, 'a peer that does not take our changes', qr/^warn peer b: peer has no link to this node/m);
+found_ok($a, 'a peer that does not take our changes', qr/^warn peer b: peer does not connect to this node/m);
 $b->set('converge.peers', $others);
 well_ok('it does');
 
@@ -176,7 +176,7 @@ is($a->sql('SELECT state, behind, lacking_elsewhere FROM converge.sync_verdict()
 $a->pause('b');
 server_set('converge.max_hint_age', '1s');
 found_ok($a, 'a node that is silent', qr/^fail sync: node "b" is unreachable/m);
-found_ok($a, 'changes that are not kept much longer', qr/^warn node b: changes kept for it can be dropped after /m);
+found_ok($a, 'changes that are not kept much longer', qr/^warn node b: changes retained for the node can be removed after /m);
 is($a->sql('SELECT state, silent FROM converge.sync_verdict()'), 'partitioned|{b}', 'as values');
 server_set('converge.max_hint_age');
 $g->resume;
@@ -185,7 +185,7 @@ well_ok('they are together again');
 # --- no node --------------------------------------------------------------------------------------------------
 $server->safe_psql('postgres', 'CREATE DATABASE plain');
 $server->safe_psql('plain', 'CREATE EXTENSION pg_converge');
-like($server->safe_psql('plain', 'SELECT * FROM converge.check()'), qr/^fail\|sync\|pg_converge does not run in this database\|/, 'a database without a node name');
+like($server->safe_psql('plain', 'SELECT * FROM converge.check()'), qr/^fail\|sync\|pg_converge is not running in this database\|/, 'a database without a node name');
 
 # --- processes ------------------------------------------------------------------------------------------------
 my $used = $a->sql("SELECT count(*) FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge%' OR backend_type = 'logical replication launcher'");

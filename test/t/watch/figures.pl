@@ -117,9 +117,9 @@ ok($b->wait_for("SELECT max(query_start - backend_start) > '1 s' FROM pg_stat_ac
 Clock::set($a, -7000);
 ok($a->wait_for('SELECT state, silent FROM converge.sync_verdict()', 'partitioned|{b}'), 'who is silent is not taken for one who was heard of lately');
 $_->{psql}->finish for values %run;
-like($run{compare}{err}, qr/nothing can be said yet of \d rows?/, 'a comparison ends');
+like($run{compare}{err}, qr/\d (row was|rows were) not compared because changes are in transit/, 'a comparison ends');
 is($run{compare}{out}, '', 'and finds no difference');
-like($run{commit}{err}, qr/has not reached consistency level "all"/, 'a commit that waits for all nodes does not wait for the clock');
+like($run{commit}{err}, qr/did not reach consistency level "all"/, 'a commit that waits for all nodes does not wait for the clock');
 $g->resume;
 $g->converged_ok('in touch again', 't');
 
@@ -145,7 +145,7 @@ while (my $line = <$page>)
 }
 is("@off", 'a line', 'rounds are those that were measured, of random peers within three');
 is($a->sql('SELECT converge.estimate_convergence(3), converge.estimate_convergence(1)'), '00:00:00.002|00:00:00', 'defaults');
-$a->fails_ok("SELECT converge.estimate_convergence(3, 'tree')", '22023', qr/unknown topology "tree"/, 'another topology');
-$a->fails_ok('SELECT converge.estimate_convergence(0)', '22023', qr/at least one node/, 'no node');
+$a->fails_ok("SELECT converge.estimate_convergence(3, 'tree')", '22023', qr/unrecognized topology "tree"/, 'another topology');
+$a->fails_ok('SELECT converge.estimate_convergence(0)', '22023', qr/number of nodes must be at least 1/, 'no node');
 
 done_testing();

@@ -127,7 +127,7 @@ is($p->sql("SET ROLE replicator; SELECT command IS NULL FROM converge.diagnostic
 followed_ok('collisions', qr/^fail ids_collided, warn ids_not_divided, ok in_sync, warn rows_quarantined$/);
 
 $q->sql('SELECT converge.own_sequences(3, 16)');
-like(($q->try('SELECT converge.own_sequences(1, 16)'))[2], qr/WARNING:  node "p" has reported id share 1/, 'a share that is taken');
+like(($q->try('SELECT converge.own_sequences(1, 16)'))[2], qr/WARNING:  node "p" already uses id share 1/, 'a share that is taken');
 like($p->sql($codes), qr/fail id_shares_overlap/, 'check() sees it at once');
 followed_ok('equal shares', qr/fail id_shares_overlap/);
 

@@ -20,7 +20,7 @@ $a->sql("INSERT INTO t VALUES ($_, 0, 0)") for 1 .. 3;
 ok($b->wait_for($error, qr/"public\.t"|public\.t/), 'the error names the table');
 ok($b->wait_for("SELECT lag_entries >= 3 FROM converge.stat_peers WHERE name = 'a'"), 'and three transactions lack at least');
 like(synced($a, '2s'), qr/timeout while waiting.*"b" \(has not applied all changes of this node\)/s, 'the writer is told that b lacks them');
-like(synced($b, '2s'), qr/timeout while waiting.*"a" \(has changes that are not applied here\)/s, 'and so is b');
+like(synced($b, '2s'), qr/timeout while waiting.*"a" \(has changes that this node has not applied\)/s, 'and so is b');
 $b->sql("SELECT converge.replicate('t')");
 is($a->wait_synced, 't', 'once it is replicated there, all is well');
 is($b->sql('SELECT count(*) FROM t'), '3', 'and that is true');
@@ -34,7 +34,7 @@ CREATE TRIGGER conflict BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION conflic
 ALTER TABLE t ENABLE ALWAYS TRIGGER conflict;
 SQL
 $a->sql('INSERT INTO t VALUES (4, 0, 0)');
-ok($b->wait_for($error, qr/entry \d+ of replica id "a" has failed \d+ times, and is tried again: never/), 'it is said that it fails');
+ok($b->wait_for($error, qr/entry \d+ of replica id "a" has failed \d+ times and will be retried: never/), 'it is said that it fails');
 is($b->sql("SELECT retries < 200 FROM converge.stat_peers WHERE name = 'a'"), 't', 'and the pauses are as long as they are to be');
 $b->sql('DROP TRIGGER conflict ON t');
 is($b->wait_synced, 't', 'then it succeeds');

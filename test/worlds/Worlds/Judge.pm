@@ -263,9 +263,9 @@ sub join_group
 
 # What nodes may refuse although a plain server does not, and where the manual says so.
 my @REFUSALS = (
-	[ 'a strategy that does not fit the new type (strategies.md)', '42804', qr/has strategy .* does not fit/ ],
+	[ 'a strategy that does not fit the new type (strategies.md)', '42804', qr/has strategy .* cannot be used for type/ ],
 	[ 'another key for a table with quarantined rows (applications.md)', '55000', qr/cannot change the key.*quarantined rows/s ],
-	[ 'other rows than the peer has (replication.md)', '55000', qr/has other rows here than at peer/ ],
+	[ 'other rows than the peer has (replication.md)', '55000', qr/has different rows than on peer/ ],
 	[ 'another type for a key whose states are outside (applications.md)', '0A000', qr/cannot convert key column/ ]);
 
 # Returns the name of the refusal, if the error is one.
