@@ -333,6 +333,34 @@ for my $file (@c)
 }
 check('no comment begins with "The same"', @leaning);
 
+# --- messages -----------------------------------------------------------
+# What can be checked of the server's Error Message Style Guide.  A text that begins or ends with an
+# argument is not judged at that end.
+my (@primary, @sentences, @wording);
+for my $file (@c)
+{
+	my $code = $text{$file} =~ s{("(?:[^"\\\n]|\\.)*"|'(?:[^'\\]|\\.)')|/\*.*?\*/}{$1 // ''}gser;
+	while ($code =~ /\b(?:GUC_check_)?err(msg|context|detail|hint)(?:_plural)?\(\s*
+		((?:"(?:[^"\\]|\\.)*"\s*|\w+_FORMAT\s*)+)[,)]/gx)
+	{
+		my ($kind, $literals) = ($1, $2);
+		my $message = join '', map { s/^"|"$//gr } $literals =~ /"(?:[^"\\]|\\.)*"|\w+/g;
+		if ($kind eq 'msg' || $kind eq 'context')
+		{
+			push @primary, "$file: $message" if $message =~ /^[A-Z][a-z]|[.!?]$|\\n/;
+		}
+		elsif ($message !~ /^[A-Z%\\]/ || $message !~ /(?:[.;]|%s)$/)
+		{
+			push @sentences, "$file: $message";
+		}
+		push @wording, "$file: $message"
+		  if $message =~ /n't\b|\b(?:can not|unable|illegal|bad|we|our|ours|takes? over)\b/i;
+	}
+}
+check('primary messages begin in lower case and have no final period', @primary);
+check('details and hints are complete sentences', @sentences);
+check('messages avoid the words that the style guide advises against', @wording);
+
 # --- names in SQL ---------------------------------------------------------
 # A function or an operator of somebody else's can be a better match for an
 # unqualified name than the one meant, and is called by whoever reads a view.
