@@ -132,7 +132,7 @@ $g->converged_ok('a wrong DELETE', 'doc');
 # it complains of parts that the extension has made or keeps
 PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $a->connstr, $dump ]);
 is($a->sql('SELECT count(*) FROM doc'), '8', 'the table is restored');
-$a->fails_ok("SELECT converge.replicate('doc')", '55000', qr/"doc" was restored, and has other rows here than at peer "b".*TRUNCATE.*--data-only/s,
+$a->fails_ok("SELECT converge.replicate('doc')", '55000', qr/restored table "doc" has different rows than on peer "b".*TRUNCATE.*--data-only/s,
 	'the group has gone on without it');
 for my $place (qw(column outside))
 {
@@ -144,7 +144,7 @@ for my $place (qw(column outside))
 	$a->sql("DELETE FROM $table WHERE id = 1; INSERT INTO $table VALUES (3)");
 	$g->converged_ok('a wrong DELETE', $table);
 	PostgreSQL::Test::Utils::run_log([ 'pg_restore', '--clean', '-d', $a->connstr, $dump ]);
-	$a->fails_ok($replicate, '55000', qr/was restored.*on another node, TRUNCATE/s, 'the hint says what to do');
+	$a->fails_ok($replicate, '55000', qr/restored table.*on another node, TRUNCATE/s, 'the hint says what to do');
 	$a->sql("SELECT converge.unreplicate('$table'); TRUNCATE $table; $replicate");
 	$b->sql("TRUNCATE $table");
 	command_ok([ 'pg_restore', '--data-only', '-d', $b->connstr, $dump ], 'which can be done');

@@ -24,7 +24,7 @@ $b->sql("UPDATE $_ SET c = 'old' WHERE id < 5; INSERT INTO $_ (id, c) VALUES (7,
 ok($a->wait_for('SELECT count(*) FROM u WHERE id = 7', '1'), 'the node that was migrated first takes what the other writes');
 $a->sql("UPDATE $_ SET c = 'a' WHERE id = 2; INSERT INTO $_ (id, c) VALUES (8, 'a')") for @tables;
 ok($b->wait_for('SELECT last_error FROM converge.stat_peers',
-		$release ? qr/column "c" of table "t" was dropped and added again at the origin/ : qr/column "c" of table "public.t" is another one at the origin/),
+		$release ? qr/column "c" of table "t" was dropped and added again on the origin node/ : qr/column "c" of table "public.t" is a different column on the origin node/),
 	'values of the new column wait for it');
 $b->sql($migration);
 $b->sql("UPDATE $_ SET c = 'b' WHERE id = 3") for @tables;
