@@ -25,6 +25,9 @@ extern void cvg_widen_default_partitions(void);
 /* keys.c: before a command is sent, raise the barriers that it will need. */
 extern void cvg_keys_foresee(Node *stmt);
 
+/* keys.c: is this session running a script of pg_dump or pg_restore? */
+extern bool cvg_session_restores_dump(void);
+
 /* serial_key.c */
 extern List *cvg_number_new_keys(List *columns);
 

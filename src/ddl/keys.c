@@ -35,9 +35,11 @@
 #include "ddl/send_command.h"
 #include "init.h"
 #include "replicate/replicate.h"
+#include "replicate/send_call.h"
 #include "schema_history/commands.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
+#include "utils/guc.h"
 
 /* A replicated table that the command concerns, as it was before. */
 typedef struct Target
@@ -241,6 +243,25 @@ look_at_keys(Target *target, CvgRegistration *reg, Oid *best)
 	return found;
 }
 
+/* Every such script starts by making these settings. */
+bool
+cvg_session_restores_dump(void)
+{
+	return namespace_search_path[0] == '\0' && !check_function_bodies && !cvg_command_running;
+}
+
+/*
+ * pg_restore --clean drops the key before it drops the table and restores it, key included.  Unless
+ * the other nodes run all of that, they must keep their key.
+ */
+static void
+check_not_restoring(Oid relid)
+{
+	if (cvg_session_restores_dump() && (!cvg_sends_commands() || superuser()))
+		cvg_refuse_change(relid,
+						  "Restoring a dump on one node must not drop its key on all nodes.");
+}
+
 /*
  * May a command take the key away?  One that the user has chosen is not replaced behind their back.
  */
@@ -281,6 +302,8 @@ find_targets(Node *stmt)
 		target->has_key = !cvg_is_birth_index(reg.key_index);
 		target->loses_key = target->has_key && removes_key(stmt, root, reg.key_index) &&
 			may_lose_key(target, reg.key_index, best);
+		if (target->loses_key)
+			check_not_restoring(root);
 		targets = lappend(targets, target);
 	}
 	return targets;

@@ -21,6 +21,7 @@
 #include "access/htup_details.h"
 #include "access/twophase.h"
 #include "catalog/dependency.h"
+#include "catalog/history.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
@@ -285,6 +286,15 @@ replicate_new(void *arg)
 		cvg_replicate_finish(list_make1_oid(*(Oid *) arg));
 }
 
+/* Is a dump bringing back a table that was replicated, on this node alone? */
+static bool
+is_being_restored(Oid relid)
+{
+	return cvg_session_restores_dump() && !cvg_command_is_sent() &&
+		cvg_gone_was_here(cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
+						  cvg_slice_cstring(get_rel_name(relid)));
+}
+
 void
 cvg_schema_table_made(Oid relid, bool dumped)
 {
@@ -306,9 +316,9 @@ cvg_schema_table_made(Oid relid, bool dumped)
 		!stays_out(relid, note.exclude, &peers);
 	if (!cvg_command_made_table(relid, wanted))
 		return;
-	if (cvg_has_state_column(relid) && dumped)
+	if ((cvg_has_state_column(relid) && dumped) || is_being_restored(relid))
 	{
-		/* its rows and triggers are still to come */
+		/* its rows, key and triggers are still to come */
 		ereport(NOTICE,
 				(errmsg("table \"%s\" was restored from a dump and is not replicated yet",
 						get_rel_name(relid)),
