@@ -215,11 +215,25 @@ is_behind_logs(const Db *db)
 	return false;
 }
 
+/*
+ * After a crash, stamps and horizons are some seconds ahead of the clock.  A copy from before that
+ * cannot know what they promised, so putting it in place has to take longer than that.
+ */
+static bool
+has_promised_ahead(Node *node, const Db *copy)
+{
+	CvgStamp	promised = node->shm.ready ? node->shm.hlc : node->disk.ceiling;
+
+	return promised > Max(wall_clock(node), copy->ceiling + 10 * MS);
+}
+
 static void
 replace_disk(Node *node, Db *with, bool noticed)
 {
 	/* it would be told so, for ever */
 	if (is_behind_logs(with) || !may_get_new_id(node) || with->noted_at < node->took_back_at)
+		return;
+	if (!noticed && has_promised_ahead(node, with))
 		return;
 	crash(node);
 	check_replaced(node, with, noticed);

@@ -576,7 +576,7 @@ is_final(Resyncer *rs, int peer)
 	for (int i = 0; i < MAX_NODES; i++)
 	{
 		if (i != peer && w.peers[node->index][i])
-			rivals[n++] = (CvgGapRival) {is_linked(node, &w.nodes[i]),
+			rivals[n++] = (CvgGapRival) {is_linked(node, &w.nodes[i]) && takes_from(node, i),
 										 rs->gaps[i].origin[0] != '\0',
 										node->shm.members[i].progress[id] > gap->here};
 	}
