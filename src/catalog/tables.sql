@@ -55,7 +55,7 @@ CREATE TABLE converge.tombstones (
 CREATE INDEX tombstones_key_idx ON converge.tombstones (relid, keyhash);
 COMMENT ON TABLE converge.tombstones IS 'deleted rows that a concurrent write can still affect';
 
--- A row with a body is a pack; one without says which of its tombstones were taken (src/catalog/packs.c).
+-- A row with a body is a pack; one without says which of its tombstones were taken (src/tombstone/packs.c).
 CREATE TABLE converge.tombstone_packs (
     relid oid NOT NULL,
     layer int2 NOT NULL,

@@ -1,5 +1,5 @@
 -- What the replicated tables of this node were: entries keep the definition
--- of their time, and are read with it (src/past/history.c).
+-- of their time, and are read with it (src/schema_history/history.c).
 
 CREATE TABLE converge.column_history (
     relid oid NOT NULL,

@@ -6,7 +6,8 @@
  * finds them.  Where both are visible and take the same types, these are used.
  *
  * An operator belongs there only if no statement over other types can come to
- * mean it: a literal of unknown type can be anything.  test/t/types/values_as_operands.pl asks the server.
+ * mean it: a literal of unknown type can be anything.
+ * test/t/types/values_as_operands.pl asks the server.
  * Those of sets and maps are weaker than others of their name: templates/everywhere.sql.
  */
 

@@ -132,7 +132,7 @@ leave(int n)
 	nodes[heir].view.rows[n].removed = true;
 }
 
-/* ---- newcomers: api/group/id_share.c ---- */
+/* ---- newcomers: setup/id_share.c ---- */
 
 /* One holder for each answer that names a node's number, or the node without one. */
 static int
