@@ -124,7 +124,7 @@ find_path(CvgDb *db, uint64 serial, char *path)
 static void *
 read_value(int fd, int64 part, CvgSpillCursor *cursor)
 {
-	struct varlena header;
+	varattrib_4b header;
 	void	   *value;
 
 	for (;; cursor->part++, cursor->position += VARSIZE(&header))
