@@ -19,6 +19,9 @@
 /* A member of a JSON object as text; NULL if it is missing or null. */
 extern char *cvg_json_get(const char *object, const char *key);
 
+/* For loops over rows of text: the foreach_ptr() of PostgreSQL 17 and later takes no "char *". */
+typedef char *CvgTextColumn;
+
 /* The rows of a query about a JSON value, $1.  Each is an array of its columns as text. */
 extern List *cvg_json_rows(const char *query, const char *json);
 

@@ -50,12 +50,12 @@
 static void
 check_names(CvgNewNode *node, const char *args)
 {
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT x FROM (" NAMED_SCHEMAS ") named (x) WHERE NOT EXISTS"
 							  " (SELECT FROM (" SCHEMAS ") s WHERE s.nspname = x)", args))
 		cvg_obstacle(node, "Schema \"%s\" does not exist or is a system schema.",
 					 row[0] != NULL ? row[0] : "");
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT x FROM unnest(($1::jsonb ->> 'exclude')::text[]) x"
 							  " EXCEPT SELECT excluded_by FROM (" TABLES ") t"
 							  " WHERE excluded_by IS NOT NULL", args))
@@ -75,7 +75,7 @@ check_tables(CvgNewNode *node, const char *args)
 									 "     AND d.objid = t.oid AND d.deptype = 'e')))"
 									 " WHERE refused ORDER BY \"table\"::text", args);
 
-	foreach_ptr(char *, row, rows)
+	foreach_ptr(CvgTextColumn, row, rows)
 		cvg_obstacle(node, "Table %s: %s. %s%s", row[0], row[1], row[2],
 					 row == llast(rows) ?
 					 "\nTables can be left out with exclude => '{table,...}'." : "");
@@ -119,7 +119,7 @@ replicate_schemas(const char *args)
 	StringInfoData names;
 
 	initStringInfo(&names);
-	foreach_ptr(char *, row, rows)
+	foreach_ptr(CvgTextColumn, row, rows)
 	{
 		(void) cvg_trusted_sql("SELECT converge.replicate_schema($1::name, $2::name[], true)",
 							   "ss", row[0], row[1]);

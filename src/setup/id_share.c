@@ -61,7 +61,7 @@ read_answers(CvgDb *db, List *contacts)
 	}
 	rows = cvg_json_rows(holders_query, psprintf("[%s]", answers.data));
 	survey.holders = palloc(sizeof(CvgShareHolder) * (list_length(rows) + 1));
-	foreach_ptr(char *, row, rows)
+	foreach_ptr(CvgTextColumn, row, rows)
 	{
 		CvgShareHolder holder = {atoi(row[1]), row[3][0] == 't', row[4][0] == 't',
 								 row[5][0] == 't'};

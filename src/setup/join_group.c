@@ -119,7 +119,7 @@ needs_schema(const Newcomer *j)
 static void
 check_tables_empty(Newcomer *j)
 {
-	foreach_ptr(char *, row, tables_here(j))
+	foreach_ptr(CvgTextColumn, row, tables_here(j))
 	{
 		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
 		if (cvg_trusted_sql(psprintf("SELECT FROM %s LIMIT 1", row[0]), "") > 0)
@@ -143,14 +143,14 @@ check_requirements(Newcomer *j)
 	check_tables_empty(j);
 	if (!needs_schema(j))
 	{
-		foreach_ptr(char *, row,
+		foreach_ptr(CvgTextColumn, row,
 					cvg_json_rows("SELECT t FROM jsonb_array_elements_text($1::jsonb -> 'tables') t"
 								  " WHERE to_regclass(t) IS NULL ORDER BY 1", j->group))
 			cvg_obstacle(&j->node, "Table %s is missing. Load the whole schema, or none of it.",
 						 row[0]);
 		return;
 	}
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT r, quote_ident(r)"
 							  " FROM jsonb_array_elements_text($1::jsonb -> 'roles') r"
 							  " WHERE r NOT IN (SELECT rolname FROM pg_roles) ORDER BY 1",
@@ -163,7 +163,7 @@ check_requirements(Newcomer *j)
 				"exist. Run CREATE ROLE %s, with the options that it has on node \"%s\".",
 				row[0], row[1], j->member);
 	}
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT e FROM jsonb_array_elements_text($1::jsonb -> 'extensions') e"
 							  " WHERE e NOT IN (SELECT name FROM pg_available_extensions)"
 							  " ORDER BY 1", j->group))
@@ -244,7 +244,7 @@ take_owner(const Newcomer *j)
 static void
 take_settings(const Newcomer *j)
 {
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT s.key, s.value FROM jsonb_each_text($1::jsonb -> 'settings') "
 							  "s JOIN converge.group_settings() own ON own.name = s.key"
 							  " WHERE own.is_copied AND s.value <> own.value", j->group))
@@ -307,7 +307,7 @@ known_nodes(const Newcomer *j)
 
 	foreach_ptr(CvgContact, contact, cvg_contacts())
 		contacts = cvg_contacts_add(contacts, contact->name, contact->conninfo);
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT key, value FROM jsonb_each_text($1::jsonb -> 'peers')"
 							  " WHERE $1::jsonb -> 'members' ->> key IS DISTINCT FROM 'true'",
 							  j->answer))
@@ -439,14 +439,14 @@ refresh_views(const Newcomer *j)
 									  "   FROM jsonb_array_elements_text($1::jsonb -> 'views') v)"
 									  " ORDER BY c.oid", j->group);
 
-	foreach_ptr(char *, row, views)
+	foreach_ptr(CvgTextColumn, row, views)
 		(void) cvg_trusted_sql(psprintf("REFRESH MATERIALIZED VIEW %s WITH NO DATA", row[0]), "");
 	for (int before = list_length(views) + 1; views != NIL && list_length(views) < before;)
 	{
 		List	   *failed = NIL;
 
 		before = list_length(views);
-		foreach_ptr(char *, row, views)
+		foreach_ptr(CvgTextColumn, row, views)
 		{
 			ErrorData  *error = cvg_attempt(refresh_view, row[0]);
 
@@ -461,7 +461,7 @@ refresh_views(const Newcomer *j)
 		}
 		views = failed;
 	}
-	foreach_ptr(char *, row, views)
+	foreach_ptr(CvgTextColumn, row, views)
 		ereport(WARNING,
 				(errmsg("could not refresh materialized view %s: %s", row[0], row[1]),
 				 errhint("Run REFRESH MATERIALIZED VIEW %s.", row[0])));
