@@ -122,7 +122,7 @@ start_worker(Run *run, CvgGroupTask task, const char *args)
 	queue = shm_mq_create(dsm_segment_address(run->segment), QUEUE_SIZE);
 	order = (Order *) ((char *) queue + QUEUE_SIZE);
 	order->task = task;
-	strcpy(order->args, args);
+	memcpy((char *) order + offsetof(Order, args), args, strlen(args) + 1);
 	shm_mq_set_receiver(queue, MyProc);
 
 	cvg_worker_init(&worker, "cvg_group_main", "setup", run->function, MyDatabaseId);

@@ -43,7 +43,7 @@ check_write(Oid relid)
 static bool
 refuses_all_writes(void)
 {
-	return !IsBackgroundWorker && cvg_own_state() == CVG_NODE_JOINING;
+	return MyBackendType != B_BG_WORKER && cvg_own_state() == CVG_NODE_JOINING;
 }
 
 static void
@@ -51,7 +51,7 @@ group_executor_start(QueryDesc *query, int eflags)
 {
 	const PlannedStmt *plan = query->plannedstmt;
 
-	if (!IsBackgroundWorker)
+	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
 	if ((plan->commandType != CMD_SELECT || plan->hasModifyingCTE) &&
 		(eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && refuses_all_writes())
@@ -119,7 +119,7 @@ cvg_group_utility(CvgUtility *u)
 	Node	   *stmt = u->statement->utilityStmt;
 	bool		restoring = restores_schema_alone(u);
 
-	if (!IsBackgroundWorker)
+	if (MyBackendType != B_BG_WORKER)
 		cvg_db_settings_follow();
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from && refuses_all_writes())
 		check_write(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, false));
