@@ -33,7 +33,6 @@
 #include "commands/extension.h"
 #include "commands/trigger.h"
 #include "ddl/ddl.h"
-#include "ddl/send_command.h"
 #include "legacy/readded_columns.h"
 #include "merge/strategies.h"
 #include "parser/parse_type.h"
@@ -41,7 +40,6 @@
 #include "schema_history/alter_type_using.h"
 #include "schema_history/first_value.h"
 #include "schema_history/history.h"
-#include "schema_history/recreated.h"
 #include "storage/lmgr.h"
 #include "table/guarded.h"
 #include "table/states.h"
@@ -398,8 +396,6 @@ relation_dropped(Oid relid, AttrNumber attnum)
 	cvg_states_end(relid);
 	if (!cvg_registration_find(relid, NULL))
 		return cvg_registration_by_key(relid);
-	if (cvg_command_is_sent())
-		cvg_retire_table_numbers(relid);
 	cvg_registration_delete(relid);
 	return InvalidOid;
 }
