@@ -232,13 +232,18 @@ triggers_enabled(Oid relid)
 	table_close(rel, NoLock);
 }
 
-/* Record the current definitions of all replicated tables (schema_history/history.h). */
+/*
+ * Record the current definitions of all replicated tables (schema_history/history.h).  A user's
+ * command does not change ours, and their first record would look as if it had.
+ */
 static void
-note_all_definitions(void)
+note_all_definitions(bool with_ours)
 {
+	Oid			skipped = with_ours ? InvalidOid : get_namespace_oid(CVG_SCHEMA, false);
+
 	foreach_oid(relid, cvg_registered_tables())
 	{
-		Relation	rel = try_relation_open(relid, AccessShareLock);
+		Relation	rel = get_rel_namespace(relid) == skipped ? NULL : try_relation_open(relid, AccessShareLock);
 
 		if (rel == NULL)
 			continue;
@@ -253,7 +258,7 @@ note_all_definitions(void)
 /* For the update from 0.1.0, which recorded no definitions. */
 CVG_FUNCTION(note_definitions)
 {
-	note_all_definitions();
+	note_all_definitions(true);
 	PG_RETURN_VOID();
 }
 
@@ -283,7 +288,7 @@ examine_relation(Oid relid, const EventTriggerData *event)
 	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
 		cvg_numbers_follow(NIL, relid);
 	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
-		note_all_definitions();
+		note_all_definitions(false);
 	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))
 		return;					/* our update script */
 	else if (OidIsValid(root))
@@ -364,7 +369,7 @@ CVG_FUNCTION(ddl_end)
 		if (classid == RelationRelationId)
 			examine_with_children((Oid) cvg_sql_int64(i, 2), (EventTriggerData *) fcinfo->context);
 		else if ((classid == NamespaceRelationId && !IsA(stmt, CreateSchemaStmt)) || classid == TypeRelationId)
-			note_all_definitions();
+			note_all_definitions(false);
 	}
 	SPI_finish();
 	if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt))

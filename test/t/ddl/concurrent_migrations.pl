@@ -46,6 +46,9 @@ sub race_ok
 	return rows_ok($what, 'token', $want);
 }
 
+my ($rc, undef, $said) = $a->try('SET converge.replicate_ddl = on; ALTER SCHEMA public OWNER TO app');
+like("$rc $said", qr/^0 .*run on this node only/s, "a superuser's first command about a schema is not refused");
+
 # --- a table is replaced while another node writes to it ------------------------------------------
 my $make = 'CREATE TABLE token (id int PRIMARY KEY, v text)';
 migrate($a, "$make; INSERT INTO token VALUES (1, 'old')");
