@@ -420,6 +420,9 @@ merge_input(RowWork *rw, int number, CvgSlice *state, int *source)
 			source[column[i]] = missing[i] ? FROM_NOWHERE : FROM_STATE;
 			rw->kept = sides[i] == CVG_SIDE_VALUE ? int_value((CvgValue) {CVG_VALUE_BINARY, values[i]}) : 0;
 		}
+		if (sides[i] == CVG_SIDE_A && source[column[i]] == FROM_NOWHERE &&
+			cvg_rowstate_same_write(*state, in->state, units[i]) && !MUTANT(M_SAME_WRITE_IGNORED))
+			sides[i] = CVG_SIDE_B;
 		if (sides[i] != CVG_SIDE_B)
 			continue;
 		for (j = by_row ? 0 : column[i]; j < (by_row ? NCOLS : column[i] + 1); j++)

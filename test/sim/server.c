@@ -495,7 +495,7 @@ begin_transfer(Stream *st, Transfer *t)
 {
 	t->slot = cvg_parts_choose(&st->slots, &(CvgPartSource) {t->nparts, read_part, t});
 	counters.parts_resumed += st->slots.held[t->slot].part > 0;
-	for (int i = 0; i <= OPEN_SPILLS && !MUTANT(M_SPILL_SLOT_SHARED); i++)
+	for (int i = 0; i <= OPEN_SPILLS; i++)
 	{
 		Transfer   *other = i < OPEN_SPILLS ? &st->running[i] : &st->entry;
 

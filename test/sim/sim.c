@@ -85,6 +85,7 @@ static const struct
 	{"reason-once", ~0u, false, true},
 	{"beside-quarantined", ~0u, false, true},
 	{"not-ahead", ~0u, false},
+	{"same-write-ignored", ~0u, false, false, 170},
 	{"blind-insert", ~0u, true},
 	{"late-horizon", ~0u, false},
 	{"again-unlocked", ~0u, false},
@@ -98,7 +99,6 @@ static const struct
 	{"sent-once", ~0u, false, false, 41},
 	{"packed-trusted", ~0u, false, false, 85},
 	{"spill-serial-kept", ~0u, false},
-	{"spill-slot-shared", (1u << F_LONG_XACT) | (1u << F_ABORT), true},
 	{"witness-awaited", ~0u, false},
 	{"witness-is-copy", ~0u, false},
 	{"resync-unflushed", ~0u, false},
@@ -569,11 +569,6 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 	{
 		cfg->older = 0;
 		cfg->streams = cfg->witness = false;
-	}
-	if (m == M_SPILL_SLOT_SHARED)
-	{
-		cfg->older = 0;
-		cfg->streams = true;
 	}
 	if (m == M_NOT_FETCHED)
 		let_fetch(cfg);

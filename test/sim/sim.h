@@ -133,6 +133,7 @@ typedef enum Mutant
 	M_REASON_ONCE,				/* the reason is not looked at again once it is noted */
 	M_BESIDE_QUARANTINED,				/* a row comes in: nobody looks whether it has been quarantined meanwhile */
 	M_NOT_AHEAD,				/* who takes a value is later than those that waited for it */
+	M_SAME_WRITE_IGNORED,		/* a tombstone without a value does not take it from a row with the same dot */
 	M_BLIND_INSERT,				/* an insert does not look whether a row with its key is quarantined */
 	M_LATE_HORIZON,				/* who compares rows asks how far a node is after it has read the row */
 	M_AGAIN_UNLOCKED,			/* who says a row again does not lock it */
@@ -146,7 +147,6 @@ typedef enum Mutant
 	M_SENT_ONCE,				/* what was sent is not sent again with the next request */
 	M_PACKED_TRUSTED,			/* an insert that has found a packed tombstone looks for no other */
 	M_SPILL_SERIAL_KEPT,		/* parts that a savepoint took back are continued */
-	M_SPILL_SLOT_SHARED,		/* a running transaction goes on in a slot that another has taken */
 	M_WITNESS_AWAITED,			/* tombstones and the log are kept for a witness */
 	M_WITNESS_IS_COPY,			/* levels of consistency count it */
 	M_RESYNC_UNFLUSHED,			/* a resync gets rows that a crash can take back */
