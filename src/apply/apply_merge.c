@@ -365,7 +365,7 @@ keep_document(RowWork *w, int unit, const CvgLeaves *leaves)
 
 /* Whose value of each unit is current after an input was merged? */
 static void
-note_sources(RowWork *w, int number, const CvgRowMerge *merge)
+note_sources(RowWork *w, int number, CvgSlice before, const CvgRowMerge *merge)
 {
 	RowInput   *in = &w->inputs[number];
 
@@ -374,6 +374,9 @@ note_sources(RowWork *w, int number, const CvgRowMerge *merge)
 		switch (w->sides[i])
 		{
 			case CVG_SIDE_A:
+				if (w->source[i] == FROM_NOWHERE && in->carries[i] &&
+					cvg_rowstate_same_write(before, in->state, w->rel->units[i]))
+					w->source[i] = number;
 				break;
 			case CVG_SIDE_B:
 				if (in->carries[i])
@@ -481,7 +484,7 @@ merge_input(RowWork *w, int number)
 	w->state_datum = cvg_varlena_finish(&out);
 	w->state = cvg_slice(out.data + VARHDRSZ, out.len - VARHDRSZ);
 	w->order = merge.order;
-	note_sources(w, number, &merge);
+	note_sources(w, number, before, &merge);
 	fold_merged(w, in, before, &merge);
 	if (in->has_keys && cvg_dots_cmp(cvg_rowstate_birth(w->state), cvg_rowstate_birth(before)) != 0)
 		w->key_from = number;
