@@ -224,6 +224,8 @@ has_promised_ahead(Node *node, const Db *copy)
 {
 	CvgStamp	promised = node->shm.ready ? node->shm.hlc : node->disk.ceiling;
 
+	for (int seq = 0; seq <= MAX_LOG; seq++)
+		promised = Max(promised, w.claim_horizon[copy->self][seq]);
 	return promised > Max(wall_clock(node), copy->ceiling + 10 * MS);
 }
 
