@@ -134,8 +134,9 @@ static void
 respect_premise(Config *cfg)
 {
 	cfg->witness &= cfg->nnodes + cfg->nspare <= WITNESS;
-	/* so must a node that joins, if the deletes that it misses meanwhile may leave the logs */
-	if (cfg->joins && (cfg->cuts || (cfg->faults & (1u << F_OLD_HINTS)) != 0))
+	/* so must a node that joins or returns, if the deletes that it misses may leave the logs */
+	if ((cfg->joins || (cfg->faults & (1u << F_RETURN)) != 0) &&
+		(cfg->cuts || (cfg->faults & (1u << F_OLD_HINTS)) != 0))
 		cfg->retention = 60 * SECOND;
 	if ((cfg->faults & FROM_THE_PAST) == 0)
 		return;
