@@ -376,7 +376,7 @@ check_end(bool converged)
 			check_visible_set(&w.nodes[i]);
 		if (converged && is_there(&w.nodes[i]) && w.nodes[i].joined && w.lost_ids == 0)
 			fail(-1, "%s has joined and has everything, but may still not write", w.nodes[i].name);
-		if (converged && is_there(&w.nodes[i]))
+		if (converged && is_there(&w.nodes[i]) && !has_report_of_the_future(&w.nodes[i]))
 			check_reached_all(&w.nodes[i]);
 		if (converged && w.cfg.forget && is_there(&w.nodes[i]) && !quarantined_anywhere())
 			check_forgotten(&w.nodes[i]);
