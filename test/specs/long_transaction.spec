@@ -5,8 +5,10 @@ setup
 {
 	CREATE TABLE t (id int PRIMARY KEY, v text);
 	SELECT converge.replicate('t') IS NOT NULL AS ok;
-	CREATE TABLE mark AS SELECT coalesce(max(seq), 0) AS seq FROM converge.log;
 }
+
+# after the note that replicate() logs for a table that is created again
+setup { CREATE TABLE mark AS SELECT coalesce(max(seq), 0) AS seq FROM converge.log; }
 
 teardown { DROP TABLE t, mark; }
 
