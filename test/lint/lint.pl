@@ -280,10 +280,10 @@ for my $file (@c)
 check('no source file over 900 lines', @long_files);
 check('no function over 100 lines', @long_functions);
 
-# Files of release 0.1.0 are left as they are.  "make format" wraps the lines of the others.
+# Files of release 0.1.0 are left as they are.  "make format" wraps the lines of the other C files.
 my %released = map { $_ => 1 } split /\n/, slurp('test/lint/released.txt');
 my @wide;
-for my $file (grep { !$released{$_} } files(qr/\.[ch]$/, qw(src test bench)))
+for my $file (grep { !$released{$_} } files(qr/\.[ch]$/, qw(src test bench)), files(qr/\.sql$/, 'src'))
 {
 	my $n = 0;
 	for my $line (split /\n/, slurp($file))
