@@ -549,6 +549,20 @@ take_value(CvgConn *conn, PGresult *res)
 	return cvg_slice(copy, len);
 }
 
+/* Wait for the next result; NULL at the end of a statement's. */
+static PGresult *
+next_result(CvgConn *conn, int timeout_ms)
+{
+	PGresult   *res;
+
+	while (PQisBusy(conn->pg))
+		await_input(conn, timeout_ms);
+	res = PQgetResult(conn->pg);
+	if (res == NULL && PQstatus(conn->pg) == CONNECTION_BAD)
+		report_connection_error(conn);
+	return res;
+}
+
 /* Take in a result and free it; true if it is a row.  ERROR if it is an error. */
 static bool
 take_result(CvgConn *conn, PGresult *res, CvgSlice *row)
@@ -571,15 +585,10 @@ cvg_conn_recv(CvgConn *conn, int timeout_ms, CvgSlice *row)
 		return read_queued(conn, conn->queued, timeout_ms, row, &(int64) {0});
 	for (;;)
 	{
-		PGresult   *res;
+		PGresult   *res = next_result(conn, timeout_ms);
 
-		while (PQisBusy(conn->pg))
-			await_input(conn, timeout_ms);
-		res = PQgetResult(conn->pg);
 		if (res == NULL)
 		{
-			if (PQstatus(conn->pg) == CONNECTION_BAD)
-				report_connection_error(conn);
 			if (conn->calling)
 			{
 				conn->calling = false;
@@ -678,21 +687,14 @@ read_queued(CvgConn *conn, int64 last, int timeout_ms, CvgSlice *row, int64 *cal
 		if (timeout_ms == 0 && PQisBusy(conn->pg) &&
 			(PQconsumeInput(conn->pg) == 0 || PQisBusy(conn->pg)))
 			return false;
-		while (PQisBusy(conn->pg))
-			await_input(conn, timeout_ms);
-		res = PQgetResult(conn->pg);
-		if (res == NULL)
-		{
-			if (PQstatus(conn->pg) == CONNECTION_BAD)
-				report_connection_error(conn);
-		}
-		else if (PQresultStatus(res) == PGRES_PIPELINE_SYNC)
+		res = next_result(conn, timeout_ms);
+		if (res != NULL && PQresultStatus(res) == PGRES_PIPELINE_SYNC)
 		{
 			PQclear(res);
 			conn->ended++;
 			conn->by_row = false;
 		}
-		else if (take_result(conn, res, row))
+		else if (res != NULL && take_result(conn, res, row))
 		{
 			*call = conn->ended + 1;
 			return true;

@@ -19,13 +19,16 @@ SET LOCAL enable_indexscan = off;
 SET LOCAL enable_indexonlyscan = off;
 SET LOCAL enable_bitmapscan = off;
 DELETE FROM converge.progress AS p USING converge.progress AS q
-	WHERE p.origin OPERATOR(pg_catalog.=) q.origin AND (p.seq, p.ctid) OPERATOR(pg_catalog.<) (q.seq, q.ctid);
+	WHERE p.origin OPERATOR(pg_catalog.=) q.origin
+		AND (p.seq, p.ctid) OPERATOR(pg_catalog.<) (q.seq, q.ctid);
 DELETE FROM converge.replicated AS p USING converge.replicated AS q
-	WHERE p.relid OPERATOR(pg_catalog.=) q.relid AND (p.since, p.ctid) OPERATOR(pg_catalog.<) (q.since, q.ctid);
+	WHERE p.relid OPERATOR(pg_catalog.=) q.relid
+		AND (p.since, p.ctid) OPERATOR(pg_catalog.<) (q.since, q.ctid);
 DELETE FROM converge.tombstones AS p USING converge.tombstones AS q
 	WHERE p.relid OPERATOR(pg_catalog.=) q.relid AND p.keyhash OPERATOR(pg_catalog.=) q.keyhash
 	AND p.key OPERATOR(pg_catalog.=) q.key
-	AND (converge.changed_at(p.state), p.ctid) OPERATOR(pg_catalog.<) (converge.changed_at(q.state), q.ctid);
+	AND (converge.changed_at(p.state), p.ctid)
+		OPERATOR(pg_catalog.<) (converge.changed_at(q.state), q.ctid);
 REINDEX TABLE converge.tombstones;
 REINDEX TABLE converge.quarantine;
 REINDEX TABLE converge.replicated;
@@ -44,50 +47,66 @@ REINDEX TABLE converge.log_5;
 REINDEX TABLE converge.log_6;
 REINDEX TABLE converge.log_7;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_0 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_0
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_0 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_0 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_1 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_1
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_1 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_1 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_2 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_2
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_2 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_2 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_3 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_3
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_3 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_3 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_4 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_4
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_4 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_4 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_5 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_5
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_5 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_5 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_6 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_6
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_6 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_6 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
 WITH back AS MATERIALIZED (SELECT FROM
-		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before, pg_catalog.lag(seq) OVER w AS seq_before
-			FROM converge.own_7 WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
+		(SELECT origin, seq, pg_catalog.lag(origin) OVER w AS origin_before,
+			pg_catalog.lag(seq) OVER w AS seq_before
+			FROM converge.own_7
+			WINDOW w AS (ORDER BY (ctid::pg_catalog.text::pg_catalog.point)[0], origin, seq)) AS o
 		WHERE (origin, seq) OPERATOR(pg_catalog.<) (origin_before, seq_before) LIMIT 1),
 	moved AS (DELETE FROM converge.own_7 WHERE EXISTS (SELECT FROM back) RETURNING *)
 	INSERT INTO converge.log_7 SELECT seq, stamp, origin, 0, prev_seq, spill, body FROM moved;
@@ -99,13 +118,15 @@ RESET enable_bitmapscan;
 -- Two functions have got further arguments.  They are changed where they are, for functions and
 -- views of users may call them, and rights on them were given and taken.
 CREATE FUNCTION converge.new_replicate("table" regclass, key name DEFAULT NULL,
-    granularity text DEFAULT 'column', on_delete text DEFAULT 'lww', state text DEFAULT NULL) RETURNS void
+    granularity text DEFAULT 'column', on_delete text DEFAULT 'lww',
+    state text DEFAULT NULL) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate';
 CREATE FUNCTION converge.new_replicate_schema(schema name, exclude name[] DEFAULT NULL,
     future boolean DEFAULT NULL) RETURNS SETOF regclass
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replicate_schema';
 UPDATE pg_catalog.pg_proc AS p SET pronargs = n.pronargs, pronargdefaults = n.pronargdefaults,
-	proargtypes = n.proargtypes, proargnames = n.proargnames, proargdefaults = n.proargdefaults, proisstrict = n.proisstrict
+	proargtypes = n.proargtypes, proargnames = n.proargnames,
+	proargdefaults = n.proargdefaults, proisstrict = n.proisstrict
 	FROM pg_catalog.pg_proc AS n
 	WHERE p.pronamespace OPERATOR(pg_catalog.=) n.pronamespace
 	AND n.pronamespace OPERATOR(pg_catalog.=) 'converge'::pg_catalog.regnamespace

@@ -281,6 +281,7 @@ check('no source file over 900 lines', @long_files);
 check('no function over 100 lines', @long_functions);
 
 # Files of release 0.1.0 are left as they are.  "make format" wraps the lines of the other C files.
+# A directive of the SQL templates cannot be wrapped.
 my %released = map { $_ => 1 } split /\n/, slurp('test/lint/released.txt');
 my @wide;
 for my $file (grep { !$released{$_} } files(qr/\.[ch]$/, qw(src test bench)), files(qr/\.sql$/, 'src'))
@@ -290,7 +291,7 @@ for my $file (grep { !$released{$_} } files(qr/\.[ch]$/, qw(src test bench)), fi
 	{
 		$n++;
 		1 while $line =~ s/\t+/' ' x (4 * length($&) - $-[0] % 4)/e;
-		push @wide, "$file:$n" if length $line > 100;
+		push @wide, "$file:$n" if length $line > 100 && $line !~ /^@/;
 	}
 }
 check('test/lint/released.txt lists files that exist', grep { !-e } sort keys %released);
