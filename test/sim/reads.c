@@ -280,6 +280,9 @@ is_settled(void)
 
 	for (i = 0; i < w.cfg.nnodes && w.quiet && w.cfg.older == 0; i++)
 	{
+		/* its next entry would have to wait for the clocks of the others */
+		if (w.nodes[i].shm.hlc > w.now + w.cfg.max_skew)
+			return false;
 		for (id = 0; id < w.nids; id++)
 		{
 			if (applied(w.ids[id].slice, &w.nodes[i]) !=

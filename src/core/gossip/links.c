@@ -100,6 +100,25 @@ brings_itself(const CvgLinks *links, int i, const CvgBlocks *blocks)
 	return link->streaming && links->now - Max(link->last_contact, link->worked_at) < links->healthy;
 }
 
+static bool
+is_brought(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice origin)
+{
+	for (int i = 0; i < links->n; i++)
+	{
+		if (cvg_slice_eq(links->items[i].replica_id, origin) && brings_itself(links, i, blocks))
+			return true;
+	}
+	return false;
+}
+
+/* Is a blocked origin requested together with the one that it waits for? */
+static bool
+follows_dependency(const CvgLinks *links, const CvgBlocks *blocks, const CvgBlocked *b)
+{
+	return b->why == CVG_WAIT_DEPS && b->drops == 1 &&
+		!cvg_links_leave_out(links, blocks, cvg_slice_cstring(b->missing));
+}
+
 int
 cvg_links_except(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice *except)
 {
@@ -111,19 +130,17 @@ cvg_links_except(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice *excep
 			except[n++] = links->items[i].replica_id;
 	}
 	for (int i = 0; i < blocks->n; i++)
-		except[n++] = cvg_slice_cstring(blocks->items[i].origin);
+	{
+		if (!follows_dependency(links, blocks, &blocks->items[i]))
+			except[n++] = cvg_slice_cstring(blocks->items[i].origin);
+	}
 	return n;
 }
 
 bool
 cvg_links_leave_out(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice origin)
 {
-	for (int i = 0; i < links->n; i++)
-	{
-		if (cvg_slice_eq(links->items[i].replica_id, origin) && brings_itself(links, i, blocks))
-			return true;
-	}
-	return cvg_blocks_find(blocks, origin) != NULL;
+	return is_brought(links, blocks, origin) || cvg_blocks_find(blocks, origin) != NULL;
 }
 
 /* ----------------------------------------------------------------

@@ -8,10 +8,12 @@
  * since we do not know who has them.  A link that is still connecting is given a moment, and one
  * that is busy with a long transfer works even though it completes no answer.
  *
- * An origin whose next entry has to wait is *blocked*: none of its entries is requested or applied from this
- * peer, since they are useless without that one.  The origin that it waits for is requested from the same peer,
- * unless its own link is busy: a peer that has applied the entry has its dependencies, while a link may
- * bring nothing and still count as healthy.  A block is lifted
+ * An origin whose next entry has to wait is *blocked*: none of its entries is requested or applied
+ * from this peer, since they are useless without that one.  The origin that it waits for is requested
+ * from the same peer, unless its own link is busy: a peer that has applied the entry has its
+ * dependencies, while a link may bring nothing and still count as healthy.  The blocked origin is
+ * then requested too, once.  The peer sends both in causal order, whereas asking for one at a time
+ * would take a round trip for each change of origin.  A block is lifted
  *
  *	 * if the entry waits for a dependency: when that has been applied, whoever brought it;
  *	 * if it waits for the clock: when it is no longer too far ahead;
@@ -44,6 +46,7 @@ typedef struct CvgBlocked
 	CvgVerdict	why;
 	char		missing[CVG_MAX_REPLICA_ID + 1];	/* CVG_WAIT_DEPS: whose entry ... */
 	int64		missing_seq;	/* ... up to which seq */
+	int			drops;			/* answers whose entries of this origin were dropped, up to 2 */
 	int64		until;			/* CVG_WAIT_CLOCK: the entry's stamp; otherwise when to ask again */
 } CvgBlocked;
 

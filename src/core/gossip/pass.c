@@ -9,8 +9,12 @@
 
 #include "core/base/backoff.h"
 
-/* How long to wait for a dependency that another link may bring. */
+/*
+ * How long to wait for a dependency that another link may bring.  In the backlog of a stream, to
+ * give up is to discard all that is in flight, and the other link may be as slow as this one.
+ */
 #define DEPENDENCY_WAIT_MS	200
+#define BACKLOG_WAIT_MS		4000
 
 /* How long a transaction waits for a lock: with several entries, and at most. */
 #define LOCK_TIMEOUT_SEVERAL_MS	50
@@ -87,6 +91,23 @@ begin(CvgPass *p)
 	p->step = CVG_PASS_BEGIN;
 }
 
+/* The rest of the answer is dropped: count that for each blocked origin that has entries there. */
+static void
+drop_rest(CvgPass *p)
+{
+	for (CvgBlocked *b = p->blocks.items; b < p->blocks.items + p->blocks.n; b++)
+	{
+		CvgSlice	origin = cvg_slice_cstring(b->origin);
+		bool		dropped = false;
+
+		for (const CvgUnit *u = p->units; u < p->units + p->nunits && !dropped; u++)
+			dropped = !u->is_descriptor && u->state == CVG_UNIT_NEW &&
+				cvg_slice_eq(u->header.origin, origin);
+		b->drops = Min(b->drops + dropped, 2);
+	}
+	p->step = CVG_PASS_IDLE;
+}
+
 /*
  * Wait briefly for missing dependencies, which another link may bring.  Else the rest is dropped.
  */
@@ -99,9 +120,10 @@ await(CvgPass *p, int64 now)
 	if (p->waiting_since == 0 || p->waiting_since > now)
 		p->waiting_since = now;
 	waited = (now - p->waiting_since) / 1000;
-	p->wait_ms = DEPENDENCY_WAIT_MS - waited;
+	p->wait_ms = p->backlog && cvg_pass_has_dropped(p) ? BACKLOG_WAIT_MS : DEPENDENCY_WAIT_MS;
+	p->wait_ms -= waited;
 	if (cvg_blocks_awaiting(&p->blocks) == 0 || p->wait_ms <= 0)
-		p->step = CVG_PASS_IDLE;
+		drop_rest(p);
 	else
 		p->step = CVG_PASS_AWAIT;
 }

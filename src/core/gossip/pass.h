@@ -117,6 +117,7 @@ typedef struct CvgPass
 	CvgUnit    *units;
 	int			nunits;
 	bool		ahead;			/* it was asked for while another was applied */
+	bool		backlog;		/* its stream has more */
 	int64		applied;		/* entries that were new */
 
 	/* what the step is about */
