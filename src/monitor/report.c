@@ -164,10 +164,10 @@ static const char links_query[] =
 	"    ELSE format('lag %s days', round(p.lag_seconds / 86400)) END,"
 	"   CASE WHEN p.lag_entries > 0 THEN format(', %s to apply', p.lag_entries) END) END,"
 	" CASE WHEN h.reported_at IS NULL THEN 'no contact yet'"
-	"  ELSE concat(CASE WHEN NOT h.alive THEN format('no contact since %s, ', "
+	"  ELSE concat(CASE WHEN NOT h.alive THEN format('last seen %s, ', "
 	"to_char(h.reported_at, 'Mon DD HH24:MI')) END,"
-	"   CASE WHEN h.kept_entries = 0 THEN 'has applied all changes' ELSE format('%s behind "
-	"this node', h.kept_entries) END) END"
+	"   CASE WHEN h.kept_entries = 0 THEN 'up to date'"
+	"    ELSE format('%s to send', h.kept_entries) END) END"
 	/* a node without a link is judged by its relayed reports */
 	" FROM converge.stat_peers p FULL JOIN (SELECT *, available OR reported_at > clock_timestamp()"
 	"   - current_setting('converge.heartbeat_interval')::interval - interval '5 s' AS alive"

@@ -32,7 +32,7 @@ $paris->sql('CREATE TABLE bad1 (id int PRIMARY KEY DEFERRABLE); CREATE TABLE bad
 my ($rc, $out, $err) = $paris->try("SELECT converge.create_group('a b', 'host=x user=nobody', schemas => '{Public,none}',
 	exclude => '{typo}', id_shares => 0)");
 like($err, qr/cannot create a group because of 7 problems/, 'one error has all obstacles');
-like($err, $_, "it names $_") for qr/"a b" is invalid/, qr/CREATE ROLE nobody/, qr/Schema "none"/, qr/Table "typo"/,
+like($err, $_, "it names $_") for qr/"a b" is invalid/, qr/CREATE ROLE nobody/, qr/Schema "none"/, qr/Excluded table "typo"/,
   qr/id_shares/, qr/public\.bad1/, qr/public\.bad2/;
 $paris->fails_ok("SELECT converge.create_group('a', 'host=x password=sesame')", '55000',
 	qr/\A(?!.*sesame).*contains a password/s, 'a password is refused, and not repeated');

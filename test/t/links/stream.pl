@@ -77,9 +77,9 @@ $b->sql("SET lock_timeout = '1s'; UPDATE t SET v = 'local' WHERE id = 1");
 $a->sql("INSERT INTO t VALUES (0, 'beside it')");
 ok($b->wait_for('SELECT count(*) FROM t WHERE id = 0', '1'), 'it locks no row there, and holds up nobody');
 $batch->query_safe('ROLLBACK TO s; ' . noise(6001, 9000, 'instead'));
-ok($b->wait_for(sprintf $stored, 5_000_000), 'and so does what replaces a part of it');
+ok($b->wait_for("SELECT count(*) $files AND size > 4000000", '2'), 'and travels again when a part of it is replaced');
 ($bytes) = costs(sub { $batch->query_safe('COMMIT') });
-cmp_ok($bytes, '<', 3_000_000, 'less than half is left to send at the commit');
+cmp_ok($bytes, '<', 2_750_000, 'less than half is left to send at the commit');
 is($b->sql('SELECT count(*) FILTER (WHERE id BETWEEN 3001 AND 5000), count(*) FILTER (WHERE id > 6000) FROM t'),
 	'0|3000', 'what was rolled back is not applied');
 

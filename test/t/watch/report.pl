@@ -17,7 +17,7 @@ $g->pause;
 $_->sql("UPDATE $table SET v = '" . $_->name . "'; INSERT INTO $table VALUES (ascii('" . $_->name . "'), 'both')") for $g->nodes;
 $paris->wait_for(q{SELECT state FROM converge.sync_verdict()}, 'partitioned');
 my $away = $paris->sql('SELECT converge.report()');
-like($away, qr/>paused, lag .*>no contact since \w+ \d+ \d+:\d+, 2 behind this node</s, 'a node that is away');
+like($away, qr/>paused, lag .*>last seen \w+ \d+ \d+:\d+, 2 to send</s, 'a node that is away');
 like($away, qr{<td>\d tokyo</td><td class="lacks">2</td>}, 'and what it lacks of each other one');
 $g->resume;
 $g->wait_converged;
