@@ -256,10 +256,11 @@ extern void cvg_numbers_hook_init(void);
 extern void cvg_numbers_utility(CvgUtility *u);	/* from _PG_init */
 
 /*
- * Make the sequences of new or changed tables (NIL: of all), or only one of them, use this node's
- * numbers if it has any.
+ * Make the sequences of new or changed tables, or one new or changed sequence, use this node's
+ * numbers if it has any.  unused: no other node can have drawn from it yet.
  */
-extern void cvg_numbers_follow(List *tables, Oid only);
+extern void cvg_numbers_follow(List *tables);
+extern void cvg_numbers_follow_sequence(Oid sequence, bool unused);
 
 /*
  * If this node has no numbers, give a NOTICE for each of these tables, all of one schema, that uses

@@ -267,7 +267,7 @@ cvg_replicate_finish(List *tables)
 	if (tables == NIL || cvg_writes_while_joining)
 		return;
 	cvg_advise_rows(tables);
-	cvg_numbers_follow(tables, InvalidOid);
+	cvg_numbers_follow(tables);
 	cvg_numbers_advise(tables);
 	cvg_warn_of_subscriptions(tables);
 	cvg_advise_tables(tables);

@@ -204,6 +204,7 @@ typedef struct SequenceWork
 	CvgOwnNumbers own;
 	bool		adopt;			/* see follow_sequence() */
 	bool		assign;			/* the numbers are new */
+	bool		unused;			/* so are the sequences, on all nodes */
 	const char *peers;			/* the peers' facts, or NULL */
 	int			n;				/* result: how many sequences use our numbers */
 } SequenceWork;
@@ -259,9 +260,12 @@ adopt_sequences(SequenceWork *work, List *tables, Oid only)
 
 	work->adopt = true;
 	work->sequences = find_sequences(tables, only);
-	foreach_ptr(DrawnSequence, seq, work->sequences) ask |= !seq->counts &&
-		(seq->step != work->own.total || seq->start != align(seq->start, work->own));
-	if (ask)
+	foreach_ptr(DrawnSequence, seq, work->sequences)
+	{
+		ask |= !seq->counts &&
+			(seq->step != work->own.total || seq->start != align(seq->start, work->own));
+	}
+	if (ask && !work->unused)
 	{
 		work->peers = cvg_ask_about_peers("for the ids it has generated");
 		work->sequences = find_sequences(tables, only);	/* that may have taken long */
@@ -269,13 +273,43 @@ adopt_sequences(SequenceWork *work, List *tables, Oid only)
 	cvg_run_trusted(do_sequences, work);
 }
 
+/*
+ * A row if there may be something to do for the tables $1, or for the sequence $2: a sequence does
+ * not have our numbers, or a table has rows that it could be behind of.  This is much cheaper than
+ * find_sequences(), which would otherwise run for each statement of a large schema.
+ */
+static const char doubt_query[] =
+"SELECT FROM pg_sequence q, sign(q.seqincrement::numeric) s WHERE $2 IN (0::oid, q.seqrelid)"
+"  AND (abs(q.seqincrement::numeric) <> $4 OR (s * q.seqstart - $3) % $4 <> 0"
+"    OR CASE WHEN $2 <> 0 THEN (s * converge.sequence_position($2) - $3) % $4 <> 0 END)"
+" UNION ALL SELECT FROM pg_class c WHERE c.oid = ANY ($1 || ARRAY(SELECT refobjid FROM pg_depend"
+"    WHERE classid = 'pg_class'::regclass AND objid = $2 AND refclassid = classid))"
+"  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1";
+
+static bool
+is_in_doubt(List *tables, Oid sequence, CvgOwnNumbers own)
+{
+	/* sequence_position() is as new as the roster */
+	return !cvg_roster_exists() ||
+		cvg_trusted_sql(doubt_query, "Ooii", tables, sequence, own.number, own.total) > 0;
+}
+
 void
-cvg_numbers_follow(List *tables, Oid only)
+cvg_numbers_follow(List *tables)
 {
 	SequenceWork work = {.own = cvg_own_numbers()};
 
-	if (work.own.number != 0)
-		adopt_sequences(&work, tables != NIL ? tables : cvg_registered_tables(), only);
+	if (work.own.number != 0 && is_in_doubt(tables, InvalidOid, work.own))
+		adopt_sequences(&work, tables, InvalidOid);
+}
+
+void
+cvg_numbers_follow_sequence(Oid sequence, bool unused)
+{
+	SequenceWork work = {.own = cvg_own_numbers(),.unused = unused};
+
+	if (work.own.number != 0 && is_in_doubt(NIL, sequence, work.own))
+		adopt_sequences(&work, cvg_registered_tables(), sequence);
 }
 
 void

@@ -23,8 +23,9 @@
  * loop early.
  */
 #define cvg_foreach_relation(rel, oids, lockmode) \
-	foreach_oid(rel##_oid, oids) for (Relation rel = table_open(rel##_oid, lockmode); rel != NULL; \
-									  table_close(rel, NoLock), rel = NULL)
+	foreach_oid(rel##_oid, oids) \
+		for (Relation rel = table_open(rel##_oid, lockmode); rel != NULL; \
+			 table_close(rel, NoLock), rel = NULL)
 
 /* Like cvg_foreach_relation(), but skips those that store no rows. */
 #define cvg_foreach_leaf(rel, oids, lockmode) \
