@@ -39,7 +39,6 @@
 #include "parser/parse_type.h"
 #include "replicate/replicate.h"
 #include "schema_history/alter_type_using.h"
-#include "schema_history/commands.h"
 #include "schema_history/first_value.h"
 #include "schema_history/history.h"
 #include "storage/lmgr.h"
@@ -289,7 +288,7 @@ examine_relation(Oid relid, const EventTriggerData *event)
 
 	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
 		cvg_numbers_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt) &&
-									(cvg_command_is_foreign() || cvg_command_is_sent()));
+									cvg_command_may_be_sent());
 	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
 		note_all_definitions(false);
 	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))

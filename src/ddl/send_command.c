@@ -336,6 +336,12 @@ decide(Outgoing *c, Oid relid, CvgNewTable new_table)
 }
 
 bool
+cvg_command_may_be_sent(void)
+{
+	return current != NULL && current->why_local == NULL && current->objection == NULL;
+}
+
+bool
 cvg_command_is_sent(void)
 {
 	return current != NULL && current->id != NULL && current->objection == NULL;

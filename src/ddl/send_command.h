@@ -20,6 +20,9 @@ extern void cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 /* Run and send a command for execute_ddl(), and return its id.  ERROR if it cannot be sent. */
 extern const char *cvg_send_explicit(const char *text, RawStmt *raw);
 
+/* Is the running command one for all nodes, as far as is known yet? */
+extern bool cvg_command_may_be_sent(void);
+
 /* Has the running command been sent, and will the other nodes run it? */
 extern bool cvg_command_is_sent(void);
 

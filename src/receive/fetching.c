@@ -334,7 +334,7 @@ cvg_given_up(CvgDb *db, const char *peer, CvgSlice schema, CvgSlice table)
 	replicated = since == CVG_LIFE_REPLICATED;
 	for (int i = 0; i < nspecs && since != CVG_LIFE_UNKNOWN && !replicated; i++)
 	{
-		if (strcmp(specs[i].name, peer) != 0)
+		if (strcmp(specs[i].name, peer) != 0 && strcmp(specs[i].name, cvg_node_name) != 0)
 			replicated = ask(db, &specs[i], cvg_buf_slice(&question)) == CVG_LIFE_REPLICATED;
 	}
 	cvg_peers_free(specs, nspecs);

@@ -44,7 +44,7 @@ cvg_peers_to_ask(void)
 	n = cvg_peers_now(&peers);
 	for (int i = 0; i < n; i++)
 	{
-		if (cvg_shares_data_with(peers[i].name))
+		if (strcmp(peers[i].name, cvg_node_name) != 0 && cvg_shares_data_with(peers[i].name))
 			result = lappend(result, &peers[i]);
 	}
 	return result;

@@ -282,6 +282,7 @@ static const char doubt_query[] =
 "SELECT FROM pg_sequence q, sign(q.seqincrement::numeric) s WHERE $2 IN (0::oid, q.seqrelid)"
 "  AND (abs(q.seqincrement::numeric) <> $4 OR (s * q.seqstart - $3) % $4 <> 0"
 "    OR CASE WHEN $2 <> 0 THEN (s * converge.sequence_position($2) - $3) % $4 <> 0 END)"
+"  AND (SELECT relnamespace <> 'converge'::regnamespace FROM pg_class WHERE oid = q.seqrelid)"
 " UNION ALL SELECT FROM pg_class c WHERE c.oid = ANY ($1 || ARRAY(SELECT refobjid FROM pg_depend"
 "    WHERE classid = 'pg_class'::regclass AND objid = $2 AND refclassid = classid))"
 "  AND (c.relkind <> 'r' OR pg_relation_size(c.oid) > 0) LIMIT 1";
