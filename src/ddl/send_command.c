@@ -34,6 +34,7 @@
 #include "log/attach.h"
 #include "replicate/send_call.h"
 #include "schema_history/commands.h"
+#include "schema_history/recreated.h"
 #include "table/user_tables.h"
 #include "tcop/cmdtag.h"
 
@@ -363,6 +364,18 @@ cvg_command_made_table(Oid relid, bool wanted)
 	return wanted;
 }
 
+/* Record what a command that all nodes run has created and dropped. */
+static void
+share_effects(const Outgoing *c)
+{
+	cvg_effects_share(&c->effects, c->stmt);
+	foreach_ptr(ObjectAddress, object, c->effects.dropped)
+	{
+		if (object->classId == RelationRelationId)
+			cvg_retire_table_numbers(object->objectId);
+	}
+}
+
 /* After the command has run: verify the outcome, and tell the user. */
 static void
 finish(Outgoing *c)
@@ -374,7 +387,7 @@ finish(Outgoing *c)
 	if (changes_table && !cvg_command_is_concurrent(c->stmt))
 		require_everywhere(c);
 	if (c->id != NULL && c->objection == NULL)
-		cvg_effects_share(&c->effects, c->stmt);
+		share_effects(c);
 	else
 		cvg_common_objects_remove(c->effects.dropped);
 	if (c->id != NULL && c->unverified != NULL &&

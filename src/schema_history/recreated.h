@@ -15,7 +15,7 @@
 #include "catalog/replicated.h"
 #include "schema_history/commands.h"
 
-/* Call this when a command that all nodes run has dropped a replicated table. */
+/* Call this when a command that all nodes run has dropped a relation of any kind. */
 extern void cvg_retire_table_numbers(Oid relid);
 
 /* The lowest number that a table may get with its present name. */

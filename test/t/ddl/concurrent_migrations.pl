@@ -104,7 +104,7 @@ rows_ok('a leading comment', 'tag', '2new 3wide');
 my $offset = -s $b->server->logfile;
 migrate($a, join ';', map { "CREATE TABLE many$_ (id int); GRANT SELECT ON many$_ TO reader" } 1 .. 12);
 my $log = PostgreSQL::Test::Utils::slurp_file($b->server->logfile, $offset);
-my $connections = () = $log =~ /authorized: .*application_name=pg_converge (?:DDL|replicate)/g;
+my $connections = () = $log =~ /authorized: .*application_name=a$/mg;
 ok($connections > 0 && $connections < 12, 'a migration does not connect for each command')
   or diag $connections;
 
