@@ -358,7 +358,8 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
 
 /*
  * A member's name can be taken by the database that its entry in converge.peers leads to.  That is
- * a join that is tried again, or a node that has lost its disk.
+ * a join that is tried again, or a node that has lost its disk.  A join that is tried
+ * again may also be known here only by gossip, from the member that it has tried first.
  */
 static void
 admit(CvgDb *db, const char *name, const char *request)
@@ -368,7 +369,7 @@ admit(CvgDb *db, const char *name, const char *request)
 	char	   *conninfo = listed;
 	Acquaintance known = acquaintance(db, name);
 
-	if (known == FORGOTTEN || (known == MEMBER && listed == NULL))
+	if (known == FORGOTTEN || (known == MEMBER && listed == NULL && !is_true(request, "joining")))
 		report_name_taken(name, known == FORGOTTEN, NULL);
 	if (listed == NULL && is_true(request, "inbound"))
 		report_inbound_unlisted(db, name);

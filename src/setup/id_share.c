@@ -159,6 +159,22 @@ reserve_number(CvgDb *db, List *contacts, Survey *survey, int wanted)
 	report_no_share(survey);
 }
 
+/* A node that is joining may not know yet that the group has shares. */
+static bool
+member_has_answered(List *contacts)
+{
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (contact->answer != NULL &&
+			cvg_trusted_sql("SELECT FROM jsonb_to_recordset($1::jsonb -> 'roster')"
+							" r (node_name text, state text)"
+							" WHERE node_name = $2 AND state = 'joining'",
+							"ss", contact->answer, contact->name) == 0)
+			return true;
+	}
+	return false;
+}
+
 void
 cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 {
@@ -168,7 +184,8 @@ cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 
 	if (cvg_own_numbers().number != 0)
 		return;
-	if (cvg_contacts_ask(contacts, cvg_gossip_request(db)) == 0)
+	(void) cvg_contacts_ask(contacts, cvg_gossip_request(db));
+	if (!member_has_answered(contacts))
 		ereport(ERROR,
 				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
 				 errmsg("could not request an id share from any member")));

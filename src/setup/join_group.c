@@ -82,10 +82,12 @@ ask_admission(const Newcomer *j, bool dry_run)
 {
 	char		role[NAMEDATALEN];
 	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
-										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5)",
-										  "ssbbb", cvg_conninfo_location(j->node.conninfo),
+										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5, "
+										  "'joining', $6)",
+										  "ssbbbb", cvg_conninfo_location(j->node.conninfo),
 										  cvg_database_identity(), j->witness, dry_run,
-										  cvg_conninfo_inbound_role(j->node.conninfo, role));
+										  cvg_conninfo_inbound_role(j->node.conninfo, role),
+										  cvg_own_state() == CVG_NODE_JOINING);
 
 	(void) cvg_membership_ask(j->member, j->member_conninfo,
 							  cvg_membership_request("admit", j->node.name, fields), NULL);
