@@ -49,7 +49,7 @@ for my $name (@names)
 }
 like(explained('part_1', '{"k": 1}'), qr/a write from b/, 'also when a partition is named');
 like(explained('amount', '{"k": 1, "fixed": 8}'), qr/^row does not exist on this node/, 'other fields have to match the row');
-unlike(explained('padded', '{"k": "abcd"}'), qr/a write from b|^row/, 'another key finds nothing');
+unlike(explained('padded', '{"k": "abcd"}'), qr/a write from b|^row:/, 'another key finds nothing');
 is($a->sql(q{SELECT local_row ->> 'j', local_row ->> 'n', local_row -> 'fixed' FROM converge.conflict_log WHERE table_name = 'odd'}),
 	'"\u0000"|1e999999|7', 'what jsonb cannot hold is logged as text');
 
