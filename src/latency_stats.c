@@ -100,6 +100,8 @@ cvg_figures_reported(CvgDb *db, CvgMemberSlot *member, TimestampTz now)
 	/* does anything move?  See monitor/sync_status.c */
 	if (gap.there == 0 || gap.sum_there > member->taken)
 		member->took_at = now;
+	if (gap.there == 0)
+		member->large_answer = 0;
 	if (gap.here == 0 || gap.sum_here > member->given)
 		member->gave_at = now;
 	member->taken = gap.sum_there;
@@ -158,6 +160,18 @@ cvg_figures_applied(CvgOriginFigures *of, CvgStamp stamp, TimestampTz sent, Time
 {
 	if (of->delays != NULL)
 		cvg_histogram_add(of->delays, cvg_clock_age(&of->clock, stamp, sent, now));
+}
+
+void
+cvg_figures_large_answer(CvgDb *db, const char *node_name, int64 bytes)
+{
+	CvgMemberSlot *member;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	member = cvg_member_slot(db, cvg_slice_cstring(node_name));
+	if (member != NULL)
+		member->large_answer = bytes;
+	LWLockRelease(&db->lock);
 }
 
 void

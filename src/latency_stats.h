@@ -93,4 +93,7 @@ cvg_reported_lately(TimestampTz at)
  */
 extern void cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it);
 
+/* A member is sent an answer that it may take long to acknowledge.  Takes CvgDb.lock. */
+extern void cvg_figures_large_answer(CvgDb *db, const char *node_name, int64 bytes);
+
 #endif							/* CVG_LATENCY_STATS_H */

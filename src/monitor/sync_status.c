@@ -41,6 +41,9 @@
 /* Without progress for a heartbeat plus this long, a member is stalled. */
 #define STALLED_MS	10000
 
+/* We hear nothing of an answer until it has arrived: allow for 128 kbit/s, up to a minute. */
+#define TRAVEL_MS(bytes)	((int) Min((bytes) / 16, 60000))
+
 /* Facts normally take one round trip, but a busy or older peer may need this long. */
 #define FACTS_MS	3000
 
@@ -103,7 +106,8 @@ look_around(CvgDb *db, const Question *q, Verdict *v)
 		v->there += gap.there;
 		if (!cvg_reported_lately(m->received_at))
 			cvg_names_add(&v->silent, m->node_name);
-		else if ((gap.there > 0 && cvg_has_passed(m->took_at, now, limit_ms)) ||
+		else if ((gap.there > 0 &&
+				  cvg_has_passed(m->took_at, now, limit_ms + TRAVEL_MS(m->large_answer))) ||
 				 (gap.here > 0 && cvg_has_passed(m->gave_at, now, limit_ms)))
 			cvg_names_add(&v->stalled, m->node_name);
 		else if (gap.there > 0 || gap.here > 0 || owes_answer(db, m, q))

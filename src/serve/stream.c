@@ -35,6 +35,9 @@
 /* With no deadline, we still look at this interval whether we are wanted. */
 #define IDLE_MS		10000
 
+/* On a thin line an answer of this size takes seconds. */
+#define LARGE_ANSWER	(64 * 1024)
+
 /* A transaction whose parts are being sent. */
 typedef struct Transfer
 {
@@ -222,6 +225,8 @@ end_answer(Call *c, bool full)
 	cvg_kicks(a->db), cvg_boot_clock()};
 	bool		ask;
 
+	if (mark.bytes >= LARGE_ANSWER)
+		cvg_figures_large_answer(a->db, cvg_serving.node_name, mark.bytes);
 	stream.more = full || cvg_answer_has_more(a);
 	ask = stream.more || a->db->origin != a->own_origin || cvg_answer_is_urgent(a, true);
 	cvg_answer_put_head(a, stream.more,

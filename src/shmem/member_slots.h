@@ -44,6 +44,7 @@ typedef struct CvgMemberSlot
 	TimestampTz clock_at;		/* ... as of then; 0 = unknown */
 	int64		taken;			/* sum of its progress, ... */
 	TimestampTz took_at;		/* ... when that grew last, or it had all that we have */
+	int64		large_answer;	/* size of the last one since it had all that we have, or 0 */
 	int64		given;			/* and of ours ... */
 	TimestampTz gave_at;		/* ... when that grew last, or we had all that it has */
 	/* by origin, indexed like the origin slots */

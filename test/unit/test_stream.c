@@ -236,9 +236,9 @@ test_window(void)
 
 	cvg_window_request(&window, 0, pull, now, &req);
 	CHECK(req.window == pull);
-	for (int trip = 0; trip < 4; trip++)
+	for (int trip = 0; trip < 2; trip++)
 		cvg_window_request(&window, req.window, pull, now += 150000, &req);
-	CHECK(req.window == 32 * pull && req.max_bytes == pull, "a long line is full after four trips");
+	CHECK(req.window == 32 * pull && req.max_bytes == pull, "a long line is full after two trips");
 	for (int i = 0; i < 20; i++)
 		cvg_window_request(&window, pull / 100, pull, now += 1000000, &req);
 	CHECK(req.window < pull * 11 / 10, "little is queued before a thin one");

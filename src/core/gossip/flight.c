@@ -21,6 +21,7 @@
 
 #define WINDOW_MEMORY_US	2000000.0
 #define ANSWERS_PER_WINDOW	8
+#define MAX_GROWTH			12
 
 #define MARK(f, answer)		((f)->marks[(answer) % lengthof((f)->marks)])
 
@@ -90,13 +91,19 @@ cvg_flight_answered(CvgFlight *f, CvgFlightMark answer, bool ask, int64 gap)
 	return goes_on;
 }
 
-/* Each answer that is taken makes room for itself and two more, so the window opens quickly. */
+/*
+ * Each answer that is taken makes room for itself and two more.  If it has come quickly it makes
+ * room for as many as come in two seconds at that pace, so a long line is full after two trips.
+ */
 void
 cvg_window_request(CvgWindow *w, int64 taken, int64 pull_size, int64 now, CvgRequest *req)
 {
-	w->taken = w->taken * Max(1 - (double) (now - w->at) / WINDOW_MEMORY_US, 0) + (double) taken;
+	double		elapsed = (double) Max(now - w->at, 1);
+	double		at_pace = (double) taken * Min(WINDOW_MEMORY_US / elapsed, MAX_GROWTH);
+
+	w->taken = w->taken * Max(1 - elapsed / WINDOW_MEMORY_US, 0) + (double) taken;
 	w->at = now;
-	req->window = pull_size + 2 * (int64) w->taken;
+	req->window = pull_size + (int64) Max(2 * w->taken, at_pace);
 	req->window = Min(req->window, Min(pull_size * MAX_WINDOW_PULLS, MAX_WINDOW));
 	req->max_bytes = Min(req->window / ANSWERS_PER_WINDOW, pull_size);
 }
