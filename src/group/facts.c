@@ -46,6 +46,9 @@
 /* A peer that has not asked us for entries for so many heartbeats may be unable to connect. */
 #define RELAY_HEARTBEATS 4
 
+/* A question makes the stream run dry for a round trip, so in a backlog it is put off this long. */
+#define BACKLOG_HEARTBEATS 10
+
 /* ----------------------------------------------------------------
  *		Asking
  * ----------------------------------------------------------------
@@ -176,6 +179,14 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 		keep(peer_name, facts.about);
 }
 
+bool
+cvg_asking_is_urgent(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked)
+{
+	return cvg_figures(db)->facts_wanted_at > peer->facts_at ||
+		cvg_has_passed(asked->looked_at, GetCurrentTimestamp(),
+					   cvg_heartbeat_interval_ms * (int64) BACKLOG_HEARTBEATS);
+}
+
 void
 cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 				   MemoryContext scratch)
@@ -183,6 +194,7 @@ cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked,
 	MemoryContext old = MemoryContextSwitchTo(scratch);
 	TimestampTz now = GetCurrentTimestamp();
 
+	asked->looked_at = now;
 	ask_versions(conn, db, peer->name, asked);
 	ask_relay(conn, db, peer->name, asked);
 	if (cvg_has_passed(peer->facts_at, now, cvg_figures(db)->facts_wanted_at > peer->facts_at ?

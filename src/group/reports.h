@@ -142,9 +142,13 @@ typedef struct CvgAsked
 	TimestampTz versions_at;
 	bool		has_relay;
 	TimestampTz relay_at;
+	TimestampTz looked_at;		/* whether any question is due */
 } CvgAsked;
 
 /* Ask a peer for the facts that are due.  Call between requests, outside a transaction; scratch is reset.  Takes CvgDb.lock. */
 extern void cvg_ask_about_peer(CvgConn *conn, CvgDb *db, CvgPeerSlot *peer, CvgAsked *asked, MemoryContext scratch);
+
+/* Should that be done even while the peer has a backlog to send?  Takes no lock. */
+extern bool cvg_asking_is_urgent(CvgDb *db, const CvgPeerSlot *peer, const CvgAsked *asked);
 
 #endif							/* CVG_GROUP_REPORTS_H */

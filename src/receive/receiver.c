@@ -88,6 +88,7 @@ typedef struct Receiver
 	CvgSlice	past;			/* what it brings along, as it greeted */
 	CvgConn    *conn;
 	CvgAsked	asked_about;
+	bool		asking;			/* that waits behind what the stream has in flight */
 	CvgConn    *fetch;			/* second connection, once it is needed */
 	bool		failed;			/* the last exchange ended with an error */
 	CvgReceive	loop;			/* what is next */
@@ -733,7 +734,7 @@ note_input(void *arg)
 {
 	Receiver   *r = arg;
 
-	if (r->loop.step == CVG_RECEIVE_HEAR && r->slot->failures == 0)
+	if ((r->loop.step == CVG_RECEIVE_HEAR || r->asking) && r->slot->failures == 0)
 		cvg_intake_note_work(&r->intake, true);
 }
 
@@ -762,7 +763,10 @@ may_go_on(Receiver *r)
 	LWLockRelease(&r->db->lock);
 	if (!wanted)
 		return false;
-	cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
+	r->asking = true;
+	if (!r->loop.pass.backlog || cvg_asking_is_urgent(r->db, r->slot, &r->asked_about))
+		cvg_ask_about_peer(r->conn, r->db, r->slot, &r->asked_about, r->request_mcxt);
+	r->asking = false;
 	if (cvg_standing(r->db)->witness)
 		return true;
 	return !cvg_resync_tend(&r->resync, r->head.nreports > 0 ? r->head.progress : r->greeted_with,
