@@ -73,7 +73,7 @@ typedef struct Call
 	CvgAnswer	answer;
 	bool		answering;		/* an answer has begun */
 	bool		blocked;		/* it has come to stream.entry, whose parts go first */
-	int64		part_bytes;		/* of that entry, in this answer */
+	int64		part_bytes;		/* in this answer */
 	bool		ended;
 } Call;
 
@@ -205,6 +205,7 @@ send_running(Call *c)
 		t->nparts = spills[i].nparts;
 		bytes = send_parts(c, t);
 		t->sent += bytes;
+		c->part_bytes += bytes;
 		if (bytes > 0)
 			return true;
 	}
@@ -292,7 +293,7 @@ go_on(Call *c)
 		await_answer(c);
 	else if (c->blocked)
 	{
-		c->part_bytes = send_parts(c, &stream.entry);
+		c->part_bytes += send_parts(c, &stream.entry);
 		end_answer(c, false);
 	}
 	else if (a->more || a->messages.bytes >= a->req.max_bytes ||

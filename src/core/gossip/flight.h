@@ -32,7 +32,7 @@
 typedef struct CvgFlightMark
 {
 	int64		bytes;			/* all that was sent, */
-	int64		part_bytes;		/* and how much of it was parts of committed entries */
+	int64		part_bytes;		/* and how much of it was parts of entries */
 	uint64		kick;			/* a request that follows the answer is younger than this kick, */
 	int64		at;				/* and than this time */
 } CvgFlightMark;
