@@ -150,6 +150,8 @@ my @mutants = (
 		'return &MARK(f, f->heard);', 'return &MARK(f, f->answers);', 'consistency/sessions', '', '-n 400 -s 46' ],
 	[ 'window-ignored', 'a stream sends whatever it has', 'src/core/gossip/flight.c',
 		'bytes_in_flight(f) < f->window;', 'true;', 'links/stream' ],
+	[ 'origins-in-turns', 'a blocked origin is not requested with the one that it waits for', 'src/core/gossip/links.c',
+		'b->drops == 1', 'b->drops < 0', 'links/stream', '', '-n 4 -s 86 -b 1' ],
 	[ 'parts-begin-anew', 'parts that are stored are sent again after a break', 'src/core/gossip/parts.c',
 		'held->part == 0 || held->part > source->nparts', 'held->part >= 0', 'links/stream', '', '-n 4' ],
 	[ 'parts-by-number', 'stored parts count for those of any transaction', 'src/core/gossip/parts.c',
