@@ -226,8 +226,6 @@ end_answer(Call *c, bool full)
 	cvg_kicks(a->db), cvg_boot_clock()};
 	bool		ask;
 
-	if (mark.bytes >= LARGE_ANSWER)
-		cvg_figures_large_answer(a->db, cvg_serving.node_name, mark.bytes);
 	stream.more = full || cvg_answer_has_more(a);
 	ask = stream.more || a->db->origin != a->own_origin || cvg_answer_is_urgent(a, true);
 	cvg_answer_put_head(a, stream.more,
@@ -373,6 +371,8 @@ CVG_FUNCTION(converge_stream)
 		cvg_serving.responding = false;
 		SRF_RETURN_DONE(funcctx);
 	}
+	if (c->answer.messages.bytes >= LARGE_ANSWER)
+		cvg_figures_large_answer(c->answer.db, cvg_serving.node_name, c->answer.messages.bytes);
 	if (c->answer.req.compress)
 		message = cvg_message_compress(&compressor, message);
 	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
