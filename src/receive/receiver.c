@@ -266,6 +266,14 @@ links_now(Receiver *r)
 	return links;
 }
 
+static bool
+is_brought(CvgSlice origin, void *receiver)
+{
+	CvgLinks	links = links_now(receiver);
+
+	return cvg_links_bring(&links, origin);
+}
+
 /*
  * A busy server accepts connections in turn, and a client that gives up and retries only makes the queue longer.
  * So after failures we wait longer, by at most converge.max_retry_interval.
@@ -743,6 +751,8 @@ greet(Receiver *r)
 {
 	connect_to_peer(r);
 	cvg_intake_init(&r->intake, &r->loop.pass, r->db, r->index, r->name, r->replica_id);
+	r->loop.pass.rules.is_brought = is_brought;
+	r->loop.pass.rules.receiver = r;
 	cvg_conn_watch_input(r->conn, note_input, r);
 	cvg_apply_init(fetch_row, given_up, r, r->replica_id);
 	r->resync = (CvgResync) {r->db, r->slot, r->conn, r->name, r->replica_id};

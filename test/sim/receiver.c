@@ -346,6 +346,8 @@ say_hello(Receiver *r)
 	go(r, PC_HELLO, HEARTBEAT + ANSWER);
 }
 
+static bool is_brought(CvgSlice origin, void *receiver);
+
 static void
 hear_hello(Receiver *r)
 {
@@ -380,7 +382,7 @@ hear_hello(Receiver *r)
 	r->peer_id = id_by_name(hello.replica_id);
 	note_dialed(node, r->peer_id);
 	r->loop.pass.rules = (CvgPassRules) {w.ids[r->peer_id].slice, committed, node,
-										w.cfg.max_skew, BROKEN_RETRY, PG_INT64_MAX};
+										w.cfg.max_skew, BROKEN_RETRY, PG_INT64_MAX, is_brought, r};
 	r->admitted = true;
 	r->connected_at = w.now;
 	loop_done(r);
@@ -410,6 +412,15 @@ current_links(Receiver *r, CvgLink *items)
 		items[i].starting = !other->streaming && other->failures == 0;
 	}
 	return links;
+}
+
+static bool
+is_brought(CvgSlice origin, void *receiver)
+{
+	CvgLink		items[MAX_NODES];
+	CvgLinks	links = current_links(receiver, items);
+
+	return cvg_links_bring(&links, origin);
 }
 
 static void

@@ -92,8 +92,10 @@ brings_itself(const CvgLinks *links, int i, const CvgBlocks *blocks)
 		return links->age < CVG_LINK_START_US;
 	if (idle >= 0 && idle < CVG_LINK_BUSY_US)
 		return true;
-	for (const CvgBlocked *b = blocks->items; b < blocks->items + blocks->n; b++)
+	for (int k = 0; blocks != NULL && k < blocks->n; k++)
 	{
+		const CvgBlocked *b = &blocks->items[k];
+
 		if (b->why == CVG_WAIT_DEPS && cvg_slice_eq(cvg_slice_cstring(b->missing), link->replica_id))
 			return false;
 	}
@@ -109,6 +111,12 @@ is_brought(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice origin)
 			return true;
 	}
 	return false;
+}
+
+bool
+cvg_links_bring(const CvgLinks *links, CvgSlice origin)
+{
+	return is_brought(links, NULL, origin);
 }
 
 /* Is a blocked origin requested together with the one that it waits for? */

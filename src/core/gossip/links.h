@@ -122,6 +122,9 @@ typedef struct CvgLinks
 /* List the origins that a request leaves out, and return how many.  except has room for all links and blocks. */
 extern int	cvg_links_except(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice *except);
 
+/* Does this origin's own link bring its entries, if no entry waits for them? */
+extern bool cvg_links_bring(const CvgLinks *links, CvgSlice origin);
+
 /* Does a request leave out this one? */
 extern bool cvg_links_leave_out(const CvgLinks *links, const CvgBlocks *blocks, CvgSlice origin);
 

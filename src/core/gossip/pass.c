@@ -9,10 +9,7 @@
 
 #include "core/base/backoff.h"
 
-/*
- * How long to wait for a dependency that another link may bring.  In the backlog of a stream, to
- * give up is to discard all that is in flight, and the other link may be as slow as this one.
- */
+/* How long to wait for a dependency: briefly, and if another link is bringing a backlog. */
 #define DEPENDENCY_WAIT_MS	200
 #define BACKLOG_WAIT_MS		4000
 
@@ -109,19 +106,38 @@ drop_rest(CvgPass *p)
 }
 
 /*
+ * In the backlog of a stream, to give up is to discard all that is in flight, and the other link
+ * may be as slow as this one.  But an answer of which nothing is left must not hold up the next.
+ */
+static int
+patience_ms(const CvgPass *p)
+{
+	if (!p->backlog)
+		return DEPENDENCY_WAIT_MS;
+	if (!cvg_pass_has_dropped(p))
+		return 0;
+	for (const CvgBlocked *b = p->blocks.items; b < p->blocks.items + p->blocks.n; b++)
+	{
+		if (b->why == CVG_WAIT_DEPS &&
+			p->rules.is_brought(cvg_slice_cstring(b->missing), p->rules.receiver))
+			return BACKLOG_WAIT_MS;
+	}
+	return DEPENDENCY_WAIT_MS;
+}
+
+/*
  * Wait briefly for missing dependencies, which another link may bring.  Else the rest is dropped.
  */
 static void
 await(CvgPass *p, int64 now)
 {
-	int64		waited;
-
 	/* a clock that was set back does not make it longer */
 	if (p->waiting_since == 0 || p->waiting_since > now)
+	{
 		p->waiting_since = now;
-	waited = (now - p->waiting_since) / 1000;
-	p->wait_ms = p->backlog && cvg_pass_has_dropped(p) ? BACKLOG_WAIT_MS : DEPENDENCY_WAIT_MS;
-	p->wait_ms -= waited;
+		p->patience_ms = patience_ms(p);
+	}
+	p->wait_ms = p->patience_ms - (now - p->waiting_since) / 1000;
 	if (cvg_blocks_awaiting(&p->blocks) == 0 || p->wait_ms <= 0)
 		drop_rest(p);
 	else

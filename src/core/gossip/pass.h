@@ -106,6 +106,10 @@ typedef struct CvgPassRules
 	int64		max_skew;
 	int64		broken_retry;	/* interval between requests for a broken history */
 	int64		batch_rows;		/* rows per transaction, roughly */
+
+	/* in a stream: does another link bring the entries of this origin? */
+	bool		(*is_brought) (CvgSlice origin, void *receiver);
+	void	   *receiver;
 } CvgPassRules;
 
 typedef struct CvgPass
@@ -134,6 +138,7 @@ typedef struct CvgPass
 	bool		large;			/* it is for a spilled entry */
 
 	int64		waiting_since;
+	int			patience_ms;
 
 	/* a large entry that is to come with its parts; 0: none is known */
 	char		parts_origin[CVG_MAX_REPLICA_ID + 1];

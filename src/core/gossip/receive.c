@@ -51,7 +51,7 @@ cvg_receive_answered(CvgReceive *r, bool more, bool goes_on)
 {
 	Assert(r->step == CVG_RECEIVE_HEAR);
 	r->more = more;
-	r->pass.backlog = r->streams && more;
+	r->pass.backlog = r->streams && (more || r->stale);
 	r->goes_on = goes_on;
 	r->step = CVG_RECEIVE_CHECK;
 }
