@@ -262,6 +262,12 @@ extern void cvg_quarantine_put(CvgTarget *target, const CvgKey *key, CvgSlice st
 extern void cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgSlice *before, const CvgSlice *after);
 
 /*
+ * Call before a quarantined row is changed or removed, with the lock on quarantined rows.
+ * Overwrites the slots "fresh" and "other" of the row's target.
+ */
+extern void cvg_quarantine_wake_contest(CvgApply *ap, CvgStore *store, const CvgShelved *row);
+
+/*
  * A key that was absent now has a row or tombstone.  If another transaction has quarantined a row
  * with that key meanwhile, the two are merged before the commit.
  */

@@ -452,6 +452,14 @@ wake(CvgArrival *a, bool had, bool has)
 }
 
 static void
+wake_contest(CvgArrival *a)
+{
+	RowWork    *w = work_of(a);
+
+	cvg_quarantine_wake_contest(w->ap, w->map->store, &w->shelved[CVG_ROW_QUARANTINED]);
+}
+
+static void
 note_key(CvgArrival *a)
 {
 	cvg_quarantine_note_key(work_of(a)->map->store, &work_of(a)->key);
@@ -491,6 +499,7 @@ static const CvgArrivalOps ops = {
 	.keep = keep,
 	.quarantine = quarantine,
 	.wake = wake,
+	.wake_contest = wake_contest,
 	.note_key = note_key,
 	.note_delete = note_delete,
 	.buried_since = buried_since,

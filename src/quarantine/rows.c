@@ -202,6 +202,43 @@ cvg_quarantine_wake(CvgTarget *target, const CvgKey *key, const CvgSlice *before
 		wake_wanting(target, target->fresh);
 }
 
+/* Put a quarantined row into "fresh" of its target.  NULL if it fails a constraint of its own. */
+static CvgTarget *
+load_contender(CvgApply *ap, CvgStore *store, const CvgShelved *row)
+{
+	CvgTarget  *target;
+	CvgViolation violation;
+
+	if (!cvg_row_from_image(ap, store, row->key, row->state, row->image, &target) ||
+		!cvg_row_complete(target, false, &violation) ||
+		cvg_row_failed_check(target, target->fresh) != NULL || target->invalid != NULL)
+		return NULL;
+	return target;
+}
+
+static void
+wake_wanting_other(void *arg)
+{
+	CvgTarget  *target = arg;
+
+	wake_wanting(target, target->other);
+}
+
+/* What is left of the contest has quarantined rows next to this one, or next to its rivals. */
+void
+cvg_quarantine_wake_contest(CvgApply *ap, CvgStore *store, const CvgShelved *row)
+{
+	CvgTarget  *target;
+
+	/* a circle takes two constraints */
+	if ((store->plain != NULL && store->plain->nrivals < 2) ||
+		(target = load_contender(ap, store, row)) == NULL || target->nrivals < 2)
+		return;
+	wake_wanting(target, target->fresh);
+	for (int i = 0; i < target->nrivals; i++)
+		(void) cvg_rival_find(target, &target->rivals[i], NULL, wake_wanting_other, target);
+}
+
 void
 cvg_quarantine_note_key(CvgStore *store, const CvgKey *key)
 {
@@ -592,7 +629,6 @@ begin(CvgVisible *v, CvgSlice bytes)
 	CvgStore   *store = c->store;
 	CvgTarget  *target;
 	CvgShelved	row;
-	CvgViolation violation;
 	CvgKey		key;
 	int64		keyhash;
 
@@ -606,9 +642,7 @@ begin(CvgVisible *v, CvgSlice bytes)
 		return false;			/* a local transaction had used the key again, or attached a partition */
 	}
 	ResetPerTupleExprContext(store->estate);
-	if (!cvg_row_from_image(c->ap, store, bytes, row.state, row.image, &target) ||
-		!cvg_row_complete(target, false, &violation) ||
-		cvg_row_failed_check(target, target->fresh) != NULL || target->invalid != NULL)
+	if ((target = load_contender(c->ap, store, &row)) == NULL)
 		return false;
 	c->target = target;
 	v->by_column = differ_in_age(c->ap->db, target);

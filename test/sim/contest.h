@@ -34,4 +34,9 @@ extern void check_is_ahead(Txn *t, int key, const Row *row, Op *op);
 /* A visible row has changed: who wants what it had, or has now, is looked at. */
 extern void wake_wanting(Txn *t, const Row *row);
 
+/*
+ * A quarantined row is about to change: so are those that want what it or its visible rivals have.
+ */
+extern void wake_contest_of(Txn *t, int key);
+
 #endif							/* CVG_SIM_CONTEST_H */

@@ -275,6 +275,30 @@ wake_wanting(Txn *t, const Row *row)
 		t->noted |= wanting(t, hash_of(c, row->values[c]));
 }
 
+void
+wake_contest_of(Txn *t, int key)
+{
+	const Row	row = txn_quarantined(t, key)->row;
+	int			rival = 0;
+
+	if (unique_columns() < 2 || fails_check(t->node, key, &row) || MUTANT(M_CIRCLE_STAYS))
+		return;
+	wake_wanting(t, &row);
+	for (;; rival++)
+	{
+		LockResult	lock;
+
+		while ((lock = find_rival(t, key, &row, ~0u, rival, &rival)) != LOCKED)
+		{
+			await(lock);
+			rival = 0;
+		}
+		if (rival < 0)
+			return;
+		wake_wanting(t, txn_live(t, rival));
+	}
+}
+
 static void
 note_wants(Txn *t, int key)
 {

@@ -682,6 +682,13 @@ wake(CvgArrival *a, bool had, bool has)
 		wake_rivals(rw, txn_live(rw->txn, rw->key));
 }
 
+static void
+wake_contest(CvgArrival *a)
+{
+	if (RIVAL(work_of(a)->key))
+		wake_contest_of(work_of(a)->txn, work_of(a)->key);
+}
+
 /*
  * A key that was nowhere has a row or tombstone now.  Another transaction may have
  * quarantined a row of it since we looked: before the commit they become one.
@@ -735,6 +742,7 @@ static const CvgArrivalOps ops = {
 	.keep = keep,
 	.quarantine = quarantine,
 	.wake = wake,
+	.wake_contest = wake_contest,
 	.note_key = note_key,
 	.note_delete = note_delete,
 	.buried_since = buried_since,

@@ -82,6 +82,7 @@ static const struct
 	{"quarantined-cached", ~0u, true, false, 83},
 	{"no-wake", ~0u, false},
 	{"wake-first", ~0u, false, true},
+	{"circle-stays", 1u << F_CUT, false, false, 215},
 	{"reason-once", ~0u, false, true},
 	{"beside-quarantined", ~0u, false, true},
 	{"not-ahead", ~0u, false},
@@ -562,6 +563,13 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 		cfg->faults = mutants[m].faults;
 	if (m >= M_LAST_CLAIM && m <= M_BLIND_INSERT && cfg->rivals == 0)
 		add_rivals(cfg);
+	if (m == M_CIRCLE_STAYS)
+	{
+		cfg->keyless = MAX_KEYS;
+		cfg->nkeys = MAX_KEYS;
+		add_rivals(cfg);
+		cfg->claims = 4;
+	}
 	if (mutants[m].narrow)
 		make_narrow(cfg);
 	if (m == M_AGAIN_UNLOCKED)

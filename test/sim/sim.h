@@ -130,6 +130,7 @@ typedef enum Mutant
 	M_QUARANTINED_CACHED,				/* whether rows are quarantined is looked at once per transaction */
 	M_NO_WAKE,					/* who changes a row does not ask for whom it is the reason */
 	M_WAKE_FIRST,				/* ... or asks before the change */
+	M_CIRCLE_STAYS,				/* ... or not when a quarantined row leaves a circle */
 	M_REASON_ONCE,				/* the reason is not looked at again once it is noted */
 	M_BESIDE_QUARANTINED,				/* a row comes in: nobody looks whether it has been quarantined meanwhile */
 	M_NOT_AHEAD,				/* who takes a value is later than those that waited for it */

@@ -141,6 +141,15 @@ dig_up(CvgArrival *a)
 	return found;
 }
 
+/* Take away the tombstone or quarantined row that was found, to replace it. */
+static bool
+take_found(CvgArrival *a)
+{
+	if (a->place == CVG_ROW_QUARANTINED)
+		a->ops->wake_contest(a);
+	return a->ops->take(a, a->place, &a->found);
+}
+
 /* Write the tombstone of a row that is not in the table. */
 static bool
 shelve(CvgArrival *a)
@@ -148,7 +157,7 @@ shelve(CvgArrival *a)
 	CvgFound	live;
 
 	a->ops->note_delete(a);
-	if (a->place != CVG_ROW_ABSENT && !a->ops->take(a, a->place, &a->found))
+	if (a->place != CVG_ROW_ABSENT && !take_found(a))
 		return false;
 	a->ops->bury(a);
 
@@ -212,7 +221,7 @@ move_row(CvgArrival *a)
 		return bring_in(a);
 
 	/* it stays quarantined until the visible rows are decided */
-	if (!a->ops->take(a, CVG_ROW_QUARANTINED, &a->found))
+	if (!take_found(a))
 		return false;
 	a->ops->quarantine(a);
 	a->ops->applied(a, false);
@@ -264,7 +273,7 @@ discard(CvgArrival *a)
 	if (a->place != CVG_ROW_QUARANTINED || (order != CVG_EQUAL && order != CVG_BEFORE))
 		return true;
 	a->ops->note_delete(a);
-	if (!a->ops->take(a, CVG_ROW_QUARANTINED, &a->found))
+	if (!take_found(a))
 		return false;
 	a->ops->keep(a);
 	a->ops->bury(a);

@@ -126,6 +126,12 @@ typedef struct CvgArrivalOps
 	void		(*wake) (CvgArrival *a, bool had, bool has);
 
 	/*
+	 * The quarantined row that was found is about to change or go.  Before the commit, look at the
+	 * contest that it was in: it may have closed a circle there (claims.h).
+	 */
+	void		(*wake_contest) (CvgArrival *a);
+
+	/*
 	 * The key was absent.  Before the commit, look whether a row with it has been quarantined
 	 * meanwhile.
 	 */

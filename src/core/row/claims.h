@@ -17,7 +17,8 @@
  *
  * Rows can be in each other's way in a circle, each first in one constraint and later in
  * another.  Then the row whose latest claim is earliest comes first, and the rest follows
- * from that (cvg_claims_decide()).
+ * from that (cvg_claims_decide()).  Only in a circle does a quarantined row affect others, so that
+ * they must be decided again when it changes or goes.
  *
  * That latest claim is the row's *rank*.  If all constraints have the same claims (there is
  * only one, or rows are written as a whole), rank alone orders the rows, and there is no need

@@ -44,6 +44,8 @@ $g->converged_ok('values that are claimed in a circle', 'ring');
 my %seen = map { $_->sql("SELECT string_agg(id::text, ' ' ORDER BY id) FROM ring") => 1 } $g->nodes;
 is_deeply([ keys %seen ], ['2'], 'one row comes first, and it is the same on both nodes');
 rows_ok("SELECT count(*) FROM converge.quarantine WHERE relid = 'ring'::regclass", '2', 'the others wait');
+$a->sql(q{SELECT converge.discard('ring', '{"id": 3}')});
+rows_ok("SELECT string_agg(id::text, ' ' ORDER BY id) FROM ring", '1', 'without one of them, the older claim wins');
 
 # --- who writes a value and knows of those that want it comes first ---------------------------
 for my $state (qw(column outside))
