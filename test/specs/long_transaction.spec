@@ -4,7 +4,7 @@
 setup
 {
 	CREATE TABLE t (id int PRIMARY KEY, v text);
-	SELECT converge.replicate('t') IS NOT NULL AS ok;
+	DO $$ BEGIN PERFORM converge.replicate('t'); END $$;
 }
 
 # after the note that replicate() logs for a table that is created again
