@@ -108,6 +108,13 @@ $g->replicate('desk.letter');
 $b->wait_for(q{SELECT convert_from(scan, 'UTF8') FROM desk.letter}, 'seen');
 ok(1, 'as it says, the document travels');
 
+$g->all('CREATE TABLE desk.paper (id uuid PRIMARY KEY); CREATE TABLE desk.memo (PRIMARY KEY (id)) INHERITS (desk.paper)');
+$g->replicate('desk.paper');
+my $children = q{SELECT "table", finding FROM converge.advice_details('inheritance')};
+like($a->sql($children), qr/^desk\.paper\|table has inheritance children.*: desk\.memo$/, 'a child that stays local is named');
+$g->replicate('desk.memo');
+is($a->sql($children), '', 'until it is replicated');
+
 # New rows, for a program that cannot go by the last id: as the manual has it.
 $g->all(<<'SQL');
 CREATE TABLE messages (id serial PRIMARY KEY, body text);

@@ -38,6 +38,18 @@ FROM converge.judged_tables j
 WHERE j.key IS NULL
     AND NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = j.relid AND i.indisprimary);
 
+-- code: inheritance
+SELECT 2 AS severity, j.relid, NULL AS column_name,
+    'table has inheritance children, which are not replicated with it' AS finding,
+    string_agg(i.inhrelid::regclass::text, ', ' ORDER BY i.inhrelid::regclass::text) AS detail,
+    'Replicate each child too, or queries on the parent return different rows on each node.'
+        AS hint,
+    NULL AS command
+FROM converge.judged_tables j JOIN pg_inherits i ON i.inhparent = j.relid
+WHERE j.relkind = 'r' AND j.is_meant
+    AND NOT EXISTS (SELECT FROM converge.tables c WHERE c."table" = i.inhrelid)
+GROUP BY j.relid;
+
 -- code: two_phase_commit
 SELECT 1 AS severity, NULL::oid AS relid, NULL AS column_name,
     'two-phase commit is enabled, but transactions that write to replicated tables cannot be '
