@@ -31,6 +31,7 @@
 #include "merge/strategies.h"
 #include "schema_history/commands.h"
 #include "schema_history/recreated.h"
+#include "schema_history/removed_partitions.h"
 #include "schema_history/table_notes.h"
 #include "utils/snapmgr.h"
 
@@ -79,6 +80,13 @@ obey(const char *id)
 		cvg_command_note(id, NULL);
 		return false;
 	}
+	if (cvg_is_partition_removed(&command))
+	{
+		cvg_partition_removed_arrived(&command);
+		cvg_command_note(id, NULL);
+		return false;
+	}
+	cvg_watch_partition_drops();
 	cvg_command_arrived(&command);
 	return true;
 }

@@ -41,6 +41,7 @@
 #include "schema_history/alter_type_using.h"
 #include "schema_history/first_value.h"
 #include "schema_history/history.h"
+#include "schema_history/removed_partitions.h"
 #include "storage/lmgr.h"
 #include "table/guarded.h"
 #include "table/states.h"
@@ -351,7 +352,10 @@ CVG_FUNCTION(ddl_end)
 		else if (is_table(partition) && cmd->subtype == AT_AttachPartition)
 			cvg_partition_attached(partition);
 		else if (is_table(partition))
+		{
 			cvg_partition_detached(partition);
+			cvg_partition_removed(RangeVarGetRelid(altered->relation, NoLock, true));
+		}
 	}
 	if (altered != NULL)
 		wanted = cvg_first_values_wanted(altered, adding_began);

@@ -521,9 +521,16 @@ cvg_command_new_table(void)
 void
 cvg_command_leave(void (*work) (Oid relid), Oid relid)
 {
-	MemoryContext old = MemoryContextSwitchTo(transaction_memory());
-	Left	   *item = palloc(sizeof(Left));
+	MemoryContext old;
+	Left	   *item;
 
+	foreach_ptr(Left, other, left)
+	{
+		if (other->work == work && other->relid == relid)
+			return;
+	}
+	old = MemoryContextSwitchTo(transaction_memory());
+	item = palloc(sizeof(Left));
 	*item = (Left) {work, relid};
 	left = lappend(left, item);
 	MemoryContextSwitchTo(old);

@@ -89,7 +89,7 @@ extern bool cvg_command_is_foreign(void);
 /* What such a command says about the table that it creates. */
 extern CvgNewTable cvg_command_new_table(void);
 
-/* For such a command: defer some work on a table until the rest of its entry is applied. */
+/* For such a command: defer some work on a table, once, until the rest of its entry is applied. */
 extern void cvg_command_leave(void (*work) (Oid relid), Oid relid);
 
 /* Do the deferred work, and return the OIDs of its tables. */

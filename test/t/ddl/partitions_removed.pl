@@ -1,0 +1,52 @@
+# A replicated command drops or detaches a partition while another node writes to it.
+use strict;
+use warnings;
+use Converge;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b c)], one_server => 1, conf => "converge.accept_ddl = all\n");
+my ($a, $b, $c) = $g->nodes;
+$g->all(q{DO $$ BEGIN CREATE ROLE app; EXCEPTION WHEN duplicate_object THEN NULL; END $$;
+	DO $$ BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO app', current_database()); END $$;
+	GRANT CREATE ON SCHEMA public TO app; SELECT converge.replicate_schema('public', future => true)});
+$_->wait_for(q{SELECT converge.all_run('0.4.0')}) for $g->nodes;
+
+sub migrate { my ($sql) = @_; return $a->sql("SET converge.replicate_ddl = on; SET ROLE app; $sql") }
+
+my $low = 'FOR VALUES FROM (0) TO (100)';
+my $n = 0;
+for my $case (
+	[ 'created again', "DROP TABLE T_1; CREATE TABLE T_1 PARTITION OF T $low" ],
+	[ 'in one transaction', "BEGIN; DROP TABLE T_1; CREATE TABLE T_1 PARTITION OF T $low; COMMIT" ],
+	[ 'without a key', "DROP TABLE T_1; CREATE TABLE T_1 PARTITION OF T $low", '' ],
+	[ 'exchanged', "ALTER TABLE T DETACH PARTITION T_1; CREATE TABLE T_new PARTITION OF T $low" ],
+	[ 'with its schema', "CREATE SCHEMA s_T; ALTER TABLE T_1 SET SCHEMA s_T; DROP SCHEMA s_T CASCADE; CREATE TABLE T_1 PARTITION OF T $low" ],
+	[ 'beside a default partition', 'CREATE TABLE T_rest PARTITION OF T DEFAULT; DROP TABLE T_1' ],
+	[ 'created much later', 'DROP TABLE T_1', undef, "CREATE TABLE T_1 PARTITION OF T $low" ])
+{
+	my $table = 't' . ++$n;
+	my ($what, $command, $key, $later) = map { defined ? s/(?<![A-Z])T(?![A-Z])/$table/gr : undef } @$case;
+
+	migrate("CREATE TABLE $table (id int " . ($key // 'PRIMARY KEY') . ", v text) PARTITION BY RANGE (id);
+		CREATE TABLE ${table}_1 PARTITION OF $table $low;
+		CREATE TABLE ${table}_2 PARTITION OF $table FOR VALUES FROM (100) TO (200)");
+	$a->wait_synced;
+	$b->sql("INSERT INTO $table VALUES (1, 'old'), (101, 'kept')");
+	$b->wait_synced;
+	$g->pause;
+	$b->sql("INSERT INTO $table VALUES (2, 'b')");
+	$c->sql("INSERT INTO $table VALUES (3, 'c')");
+	migrate($command);
+	$g->resume;
+	if ($later)
+	{
+		ok($_->wait_for('SELECT count(*) FROM converge.quarantine', '2'), "$what: the rows wait on " . $_->name) for $g->nodes;
+		migrate($later);
+	}
+	ok($_->wait_for("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $table", '2b 3c 101kept'), "$what: the late rows are on " . $_->name)
+	  for $g->nodes;
+	$g->converged_ok($what, $table);
+}
+is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'), '', 'no command has failed on ' . $_->name) for $g->nodes;
+
+done_testing();
