@@ -31,8 +31,8 @@ typedef struct Existing
 
 /*
  * Log a row of an attached partition whose key has a tombstone; false if it has none.  A later row
- * is written over it.  Else another node has deleted the row while there was no partition for it,
- * and whoever looks at quarantined rows merges the two.
+ * is written over it, as is one that has only now got its state.  Else another node has deleted the
+ * row while there was no partition for it, and whoever looks at quarantined rows merges the two.
  */
 static bool
 capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot,
@@ -46,7 +46,8 @@ capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
-	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE)
+	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE ||
+		cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_slice_cstring(w->db->replica_id))))
 		cvg_write_row_anew(w, restamp, slot, cvg_slice(NULL, 0));
 	else
 	{

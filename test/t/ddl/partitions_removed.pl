@@ -4,7 +4,8 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1, conf => "converge.accept_ddl = all\n");
+my $g = Converge->new_group(names => [qw(a b c)], one_server => 1,
+	conf => "converge.accept_ddl = all\nconverge.tombstone_retention = '1d'\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all(q{DO $$ BEGIN CREATE ROLE app; EXCEPTION WHEN duplicate_object THEN NULL; END $$;
 	DO $$ BEGIN EXECUTE format('GRANT CREATE ON DATABASE %I TO app', current_database()); END $$;
@@ -46,6 +47,20 @@ for my $case (
 	ok($_->wait_for("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $table", '2b 3c 101kept'), "$what: the late rows are on " . $_->name)
 	  for $g->nodes;
 	$g->converged_ok($what, $table);
+}
+
+# --- a row that is written to a detached partition is later than a delete that has arrived -----
+for my $state (qw(column outside))
+{
+	my $table = "own_$state";
+	$g->all("CREATE SCHEMA $table; CREATE TABLE $table.t (id int PRIMARY KEY, v text) PARTITION BY RANGE (id);
+		CREATE TABLE $table.part PARTITION OF $table.t $low;
+		SELECT converge.replicate('$table.t', on_delete => 'delete_wins', state => '$state')");
+	$b->sql("INSERT INTO $table.t VALUES (1, 'b'); DELETE FROM $table.t");
+	$b->wait_synced;
+	is($a->sql("ALTER TABLE $table.t DETACH PARTITION $table.part; INSERT INTO $table.part VALUES (1, 'a');
+		BEGIN; ALTER TABLE $table.t ATTACH PARTITION $table.part $low; SELECT v FROM $table.t; COMMIT"), 'a', "$state: it is visible at once");
+	ok($_->wait_for("SELECT v FROM $table.t", 'a'), "$state: and stays on " . $_->name) for $g->nodes;
 }
 is($_->sql('SELECT string_agg(error, $$; $$) FROM converge.command_results'), '', 'no command has failed on ' . $_->name) for $g->nodes;
 
