@@ -66,7 +66,8 @@ sub reduce
 		sub { map { $_->{number} } steps(@_) },
 		sub { my %left = map { $_->{number} => 1 } steps(@_); map { my $item = $_; map { "$item->{number}.$_" } 0 .. $#{ $item->{do} } } grep { $left{ $_->{number} } && @{ $_->{do} // [] } > 1 } steps($world) },
 		sub { my %left = map { $_->{number} => 1 } definitions(@_); map { "c$_" } map { words($_) =~ /\x01(\d+)/g } grep { $left{ $_->{number} } && words($_) =~ /CREATE TABLE/ } definitions($world) },
-		sub { map { $_->{number} } reverse definitions(@_) });
+		# a table that is not replicated would differ, too
+		sub { map { $_->{number} } grep { words($_) !~ /converge[.]replicate/ } reverse definitions(@_) });
 	for my $list (@lists)
 	{
 		my @units = grep { !$without{$_} } $list->(without($world, \%without));
