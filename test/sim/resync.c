@@ -482,6 +482,15 @@ commit_merge(Resyncer *rs)
 	rs->txn = NULL;
 }
 
+/* A resync would hide that a log was cut too early, so it must have a reason. */
+static bool
+may_need_resync(void)
+{
+	const uint32 harmless = 1u << F_SLOW_DISK | 1u << F_CUT | 1u << F_RESET | 1u << F_CUT_LOG;
+
+	return (w.cfg.faults & ~harmless) != 0 || w.cfg.cuts || w.cfg.joins || w.cfg.nspare > 0;
+}
+
 static void
 merge_spool(Resyncer *rs, const Spool *spool)
 {
@@ -509,6 +518,8 @@ merge_spool(Resyncer *rs, const Spool *spool)
 	check_merged(rs->txn, spool);
 	commit_merge(rs);
 	COUNT(resyncs);
+	if (!may_need_resync())
+		fail(-1, "%s has needed a resync, though logs are cut only where all have them", node->name);
 	TRACE("%s has merged the rows of %s", node->name, rs->from->name);
 }
 
