@@ -32,13 +32,18 @@ pg_config_of()
 # run VARIABLE=VALUE... LEVELS: these levels of the short tier
 run()
 {
-	local p f
+	local p f logs
 
 	# shellcheck disable=SC2086
 	env -u CVG_WORK TIER=short BUILD="$build" "${@:1:$#-1}" bash "$CVG_ROOT/test/run.sh" ${!#} 2>&1 |
 		tee "$CVG_WORK/out" | sed -E 's/^[0-9]+ passed, /# &/' || true
 	read -r p f < <(sed -nE '$s/^([0-9]+) passed, ([0-9]+) failed.*/\1 \2/p' "$CVG_WORK/out") || p=0 f=1
 	passed=$((passed + p)) failed=$((failed + f))
+	if [ "$f" -gt 0 ] && [ -d "$CVG_ROOT/tmp_check" ]; then
+		logs=$(mktemp -d "$CVG_ROOT/tmp_check_servers.XXXX")
+		mv "$CVG_ROOT/tmp_check"/* "$logs"
+		say "# the logs are now in $logs"
+	fi
 }
 
 usual=$(cvg_find_pg_config)
