@@ -304,6 +304,7 @@ fetch(CvgArrival *a)
 		return false;
 	}
 	stamp_observe(rw->txn->node, cvg_rowstate_last_dot(rw->answer->row.state).stamp);
+	w.fetched_keys |= 1u << rw->key;
 	add_image(rw, &rw->answer->row);
 	bits_join(&rw->txn->seen[rw->key], &rw->answer->seen);
 	bits_join(&rw->taken, &rw->answer->seen);

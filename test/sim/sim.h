@@ -722,6 +722,7 @@ typedef struct World
 	bool		set_back;		/* without the node knowing: histories may fork */
 	uint64		former_ids;		/* of set back nodes, that have told what they do not know */
 	uint64		forked_ids;		/* of them, those that have two histories */
+	uint32		fetched_keys;	/* as bits: rows that may have come ahead of the log */
 } World;
 
 extern World w;

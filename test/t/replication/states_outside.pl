@@ -256,10 +256,14 @@ cmp_ok($a->sql(q{BEGIN; INSERT INTO twice SELECT generate_series(1, 10000); UPDA
 $g->converged_ok('and the rows arrive', 'twice');
 
 # --- a collation by which other keys are equal has other hashes ---------------------------------------
-$g->all(q{CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false); CREATE TABLE mail (address text PRIMARY KEY)});
-replicate('mail');
-$a->fails_ok('ALTER TABLE mail ALTER address TYPE text COLLATE any_case', '55006', qr/cannot convert key column "address"/, 'a key cannot get one');
-is(($a->try('BEGIN; ALTER TABLE mail ALTER address TYPE text COLLATE "C"; ROLLBACK'))[0], 0, 'a deterministic one it can');
+SKIP:
+{
+	skip 'the server was built without ICU', 2 if !$a->sql(q{SELECT count(*) FROM pg_collation WHERE collprovider = 'i' AND collname <> 'unicode'});
+	$g->all(q{CREATE COLLATION any_case (provider = icu, locale = 'und-u-ks-level2', deterministic = false); CREATE TABLE mail (address text PRIMARY KEY)});
+	replicate('mail');
+	$a->fails_ok('ALTER TABLE mail ALTER address TYPE text COLLATE any_case', '55006', qr/cannot convert key column "address"/, 'a key cannot get one');
+	is(($a->try('BEGIN; ALTER TABLE mail ALTER address TYPE text COLLATE "C"; ROLLBACK'))[0], 0, 'a deterministic one it can');
+}
 
 # --- a key that would be rounded --------------------------------------------------------------------------
 $g->all('CREATE DOMAIN whole AS numeric(9, 0); CREATE TABLE price (amount numeric(6, 2), at timestamp(3), PRIMARY KEY (amount, at))');
