@@ -311,7 +311,7 @@ check_entry(Node *node, const Entry *e)
 		if (!bit_test(&node->mem.seen[op->key], op->index) && !is_redrawn(op))
 			fail(op->key, "%s: entry %s#" INT64_FORMAT " is there in part", node->name,
 				 w.ids[e->id].name, e->seq);
-		if (!bits_subset(&needed, &node->mem.seen[op->key]) && !(w.fetched_keys & (1u << op->key)))
+		if (!bits_subset(&needed, &node->mem.seen[op->key]))
 			fail(op->key, "%s: %s is there before what it had seen, %s", node->name, show_op(op),
 				 show_op(w.ops[op->key][bits_first_missing(&needed, &node->mem.seen[op->key])]));
 	}

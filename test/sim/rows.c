@@ -828,6 +828,9 @@ row_begin(Txn *t, const CvgChange *change, int key, const Entry *e, int nchange)
 	if (nchange < e->nops)
 	{
 		bit_set(&rw->writes, e->ops[nchange]->index);
+		/* its state brings what its writer had fetched, which may not be here yet */
+		if (w.fetched_keys & (1u << key))
+			bits_join(&rw->writes, &e->ops[nchange]->context);
 		if (is_again(e, nchange))
 			bits_join(&rw->writes, e->said[nchange]);
 	}
