@@ -37,6 +37,7 @@
 #include "pgstat.h"
 #include "receive/fetching.h"
 #include "receive/intake.h"
+#include "receive/link_states.h"
 #include "receive/resync.h"
 #include "receive/stream.h"
 #include "shmem/join_state.h"
@@ -231,45 +232,11 @@ see_fatal(ErrorData *edata)
  * ----------------------------------------------------------------
  */
 
-/* A link is healthy if it brought a response within the heartbeat and this. */
-#define HEALTHY_MS			5000
-
-/* The links of this node to its peers, for who decides whom to ask for what. */
-static CvgLinks
-links_now(Receiver *r)
-{
-	CvgDb	   *db = r->db;
-	CvgLink    *items = palloc0(sizeof(CvgLink) * CVG_MAX_PEERS);
-	char		(*names)[CVG_NAME_LEN] = palloc(CVG_MAX_PEERS * CVG_NAME_LEN);
-	CvgLinks	links = {items, CVG_MAX_PEERS, r->index, GetCurrentTimestamp(),
-	(cvg_heartbeat_interval_ms + HEALTHY_MS) * INT64CONST(1000)};
-
-	LWLockAcquire(&db->lock, LW_SHARED);
-	for (int i = 0; i < CVG_MAX_PEERS; i++)
-	{
-		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
-		const CvgMemberSlot *member = NULL;
-
-		items[i].starting = peer->in_use && !peer->paused && peer->failures == 0 &&
-			peer->state != CVG_PEER_STREAMING;
-		if (items[i].starting)
-			member = cvg_member_slot(db, cvg_slice_cstring(peer->name));
-		strlcpy(names[i], member != NULL ? member->replica_id : peer->replica_id, CVG_NAME_LEN);
-		items[i].replica_id = cvg_slice_cstring(names[i]);
-		items[i].streaming = peer->in_use && peer->state == CVG_PEER_STREAMING;
-		items[i].last_contact = peer->last_contact;
-		if (items[i].streaming)
-			items[i].worked_at = Max(peer->worked_at, peer->connected_at);
-	}
-	links.age = links.now - r->slot->connected_at;
-	LWLockRelease(&db->lock);
-	return links;
-}
-
 static bool
-is_brought(CvgSlice origin, void *receiver)
+is_brought(CvgSlice origin, void *arg)
 {
-	CvgLinks	links = links_now(receiver);
+	Receiver   *r = arg;
+	CvgLinks	links = cvg_link_states(r->db, r->index);
 
 	return cvg_links_bring(&links, origin);
 }
@@ -492,7 +459,7 @@ given_up(CvgSlice schema, CvgSlice table, void *arg)
 static void
 list_exceptions(Receiver *r, CvgRequest *req)
 {
-	CvgLinks	links = links_now(r);
+	CvgLinks	links = cvg_link_states(r->db, r->index);
 
 	req->want = CVG_WANT_EXCEPT;
 	req->except = palloc(sizeof(CvgSlice) * (CVG_MAX_PEERS + CVG_MAX_BLOCKED));
@@ -692,7 +659,7 @@ warn_of_lack(Receiver *r, const CvgLack *lack, const char *text)
 static void
 check_lack(Receiver *r)
 {
-	CvgLinks	links = links_now(r);
+	CvgLinks	links = cvg_link_states(r->db, r->index);
 	CvgLack    *lack = &r->lack;
 	int64		limit = LACK_HEARTBEATS * cvg_heartbeat_interval_ms * INT64CONST(1000);
 	char		text[CVG_ERROR_LEN];

@@ -519,7 +519,8 @@ merge_spool(Resyncer *rs, const Spool *spool)
 	commit_merge(rs);
 	COUNT(resyncs);
 	if (!may_need_resync())
-		fail(-1, "%s has needed a resync, though logs are cut only where all have them", node->name);
+		fail(-1, "%s has needed a resync, though logs are cut only where all have them",
+			 node->name);
 	TRACE("%s has merged the rows of %s", node->name, rs->from->name);
 }
 
