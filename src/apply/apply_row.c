@@ -456,7 +456,9 @@ wake_contest(CvgArrival *a)
 {
 	RowWork    *w = work_of(a);
 
-	cvg_quarantine_wake_contest(w->ap, w->map->store, &w->shelved[CVG_ROW_QUARANTINED]);
+	/* a circle takes two constraints, and rows whose keys can be read */
+	if (w->unreadable == NULL && (w->target == NULL || w->target->nrivals > 1))
+		cvg_quarantine_wake_contest(w->ap, w->map->store, &w->shelved[CVG_ROW_QUARANTINED]);
 }
 
 static void

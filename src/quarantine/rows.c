@@ -228,11 +228,9 @@ wake_wanting_other(void *arg)
 void
 cvg_quarantine_wake_contest(CvgApply *ap, CvgStore *store, const CvgShelved *row)
 {
-	CvgTarget  *target;
+	CvgTarget  *target = load_contender(ap, store, row);
 
-	/* a circle takes two constraints */
-	if ((store->plain != NULL && store->plain->nrivals < 2) ||
-		(target = load_contender(ap, store, row)) == NULL || target->nrivals < 2)
+	if (target == NULL || target->nrivals < 2)
 		return;
 	wake_wanting(target, target->fresh);
 	for (int i = 0; i < target->nrivals; i++)
