@@ -289,7 +289,7 @@ if [ "$total_failed" -gt 0 ]; then
 	rm -rf "$CVG_ROOT/tmp_check"
 	mkdir -p "$CVG_ROOT/tmp_check"
 	for f in "$CVG_SRC"/tmp_check/log "$CVG_SRC"/results "$CVG_SRC"/regression.diffs \
-		"$CVG_SRC"/output_iso "$CVG_SRC"/tmp_check/regress.log "$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
+		"$CVG_SRC"/output_iso "$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
 		"$CVG_WORK"/*.out "$CVG_WORK"/found; do
 		[ ! -e "$f" ] || cp -a "$f" "$CVG_ROOT/tmp_check/" 2>/dev/null || true
 	done
