@@ -75,20 +75,17 @@ obey(const char *id)
 	}
 	cvg_check_runs_command(id);
 	if (cvg_is_recreated(&command))
-	{
 		cvg_recreated_arrived(&command);
-		cvg_command_note(id, NULL);
-		return false;
-	}
-	if (cvg_is_partition_removed(&command))
-	{
+	else if (cvg_is_partition_removed(&command))
 		cvg_partition_removed_arrived(&command);
-		cvg_command_note(id, NULL);
-		return false;
+	else
+	{
+		cvg_watch_partition_drops();
+		cvg_command_arrived(&command);
+		return true;
 	}
-	cvg_watch_partition_drops();
-	cvg_command_arrived(&command);
-	return true;
+	cvg_command_note(id, NULL);
+	return false;
 }
 
 void

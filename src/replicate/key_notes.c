@@ -62,12 +62,6 @@ write_note(Oid relid, const char *what, const char *value, bool flag)
 				   psprintf("value=%s", value), psprintf("flag=%d", flag));
 }
 
-static int64
-note_integer(const CvgCommand *note, int setting)
-{
-	return strtoll(cvg_note_setting(note, setting), NULL, 10);
-}
-
 void
 cvg_key_note_request(Oid relid, CvgStamp stamp, bool if_ready)
 {
@@ -95,7 +89,7 @@ cvg_key_replies(CvgStamp stamp)
 	{
 		CvgKeyReply *reply = palloc_object(CvgKeyReply);
 
-		*reply = (CvgKeyReply) {cvg_note_author(note), note_integer(note, ANSWER_CODE),
+		*reply = (CvgKeyReply) {cvg_note_author(note), cvg_note_number(note, ANSWER_CODE),
 		cvg_note_setting(note, ANSWER_KEYS)};
 		replies = lappend(replies, reply);
 	}
@@ -162,7 +156,7 @@ table_of(const CvgCommand *note)
 {
 	return cvg_history_oid(cvg_slice_cstring(cvg_note_setting(note, NOTE_SCHEMA)),
 						   cvg_numbered_name(cvg_slice_cstring(cvg_note_setting(note, NOTE_TABLE)),
-											 (int) note_integer(note, NOTE_NUMBER)));
+											 (int) cvg_note_number(note, NOTE_NUMBER)));
 }
 
 /*
@@ -217,12 +211,12 @@ static CvgKeyAnswer
 hold_table(const CvgCommand *request, Oid relid, char **keys)
 {
 	*keys = possible_keys(relid);
-	if (note_integer(request, NOTE_FLAG) != 0 && **keys == '\0')
+	if (cvg_note_number(request, NOTE_FLAG) != 0 && **keys == '\0')
 		return CVG_KEY_NO_INDEX;
 	lock_tree(relid, ShareLock);
 	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL))
 		return CVG_KEY_QUARANTINED;
-	cvg_key_hold_add(relid, cvg_note_author(request), note_integer(request, NOTE_VALUE));
+	cvg_key_hold_add(relid, cvg_note_author(request), cvg_note_number(request, NOTE_VALUE));
 	cvg_invalidate_tree(relid);
 	return CVG_KEY_HELD;
 }
@@ -242,7 +236,7 @@ answer_request(const CvgCommand *request)
 		answer = hold_table(request, relid, &keys);
 	cvg_note_write_named(cvg_note_setting(request, NOTE_SCHEMA),
 						 cvg_note_setting(request, NOTE_TABLE),
-						 psprintf(ANSWER, node, note_integer(request, NOTE_VALUE)),
+						 psprintf(ANSWER, node, cvg_note_number(request, NOTE_VALUE)),
 						 psprintf("answer=%d", answer), psprintf("keys=\n%s", keys), "");
 }
 
@@ -253,9 +247,9 @@ release_table(const CvgCommand *note)
 
 	if (!concerns(note, relid))
 		return;
-	cvg_key_hold_remove(relid, cvg_note_author(note), note_integer(note, NOTE_VALUE));
-	if (note_integer(note, NOTE_FLAG) != 0)
-		cvg_key_barrier_completed(relid, note_integer(note, NOTE_VALUE));
+	cvg_key_hold_remove(relid, cvg_note_author(note), cvg_note_number(note, NOTE_VALUE));
+	if (cvg_note_number(note, NOTE_FLAG) != 0)
+		cvg_key_barrier_completed(relid, cvg_note_number(note, NOTE_VALUE));
 }
 
 /* Change the key as another node has. */
@@ -281,7 +275,7 @@ change_key(const CvgCommand *note, Oid relid)
 						 columns)));
 	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
 	table_close(rel, NoLock);
-	cvg_switch_key(relid, index, note_integer(note, NOTE_FLAG) != 0);
+	cvg_switch_key(relid, index, cvg_note_number(note, NOTE_FLAG) != 0);
 	cvg_as_owner_end(&outer);
 }
 

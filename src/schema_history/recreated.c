@@ -61,12 +61,6 @@ typedef struct Recreation
 	int64		round;
 } Recreation;
 
-static int64
-note_number(const CvgCommand *note, int setting)
-{
-	return strtoll(cvg_note_setting(note, setting), NULL, 10);
-}
-
 /* Changes that are in transit may use any name that the table has had. */
 void
 cvg_retire_table_numbers(Oid relid)
@@ -92,7 +86,7 @@ cvg_first_unretired_number(Oid relid)
 	int64		retired = list_length(notes);
 
 	foreach_ptr(CvgCommand, note, notes)
-		retired = Max(retired, note_number(note, NOTE_NUMBER));
+		retired = Max(retired, cvg_note_number(note, NOTE_NUMBER));
 	return retired < MAX_RETIRED ? retired + 1 : 1;
 }
 
@@ -112,9 +106,10 @@ choose_round(Oid relid, const CvgPastName *dropped)
 	bool		joined = notes == NIL;
 
 	foreach_ptr(CvgCommand, note, notes)
-		latest = Max(latest, note_number(note, NOTE_ROUND));
+		latest = Max(latest, cvg_note_number(note, NOTE_ROUND));
 	foreach_ptr(CvgCommand, note, notes)
-		joined |= note_number(note, NOTE_ROUND) == latest && cvg_note_stamp(note) <= dropped->since;
+		joined |= cvg_note_number(note, NOTE_ROUND) == latest &&
+			cvg_note_stamp(note) <= dropped->since;
 	return latest + joined;
 }
 
@@ -153,9 +148,9 @@ find_recreation(Oid relid)
 	{
 		char	   *rest;
 
-		if (!is_from(note, cvg_node_name) || note_number(note, NOTE_RELID) != relid)
+		if (!is_from(note, cvg_node_name) || cvg_note_number(note, NOTE_RELID) != relid)
 			continue;
-		found.round = note_number(note, NOTE_ROUND);
+		found.round = cvg_note_number(note, NOTE_ROUND);
 		found.dropped = strtoll(cvg_note_setting(note, NOTE_DROPPED), &rest, 10);
 		found.predecessor = strtoul(rest, NULL, 10);
 	}
@@ -174,7 +169,8 @@ cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp sta
 		return InvalidOid;
 	foreach_ptr(CvgCommand, note, cvg_notes_about(relid, RECREATED))
 	{
-		if (is_from(note, cvg_slice_string(origin)) && note_number(note, NOTE_ROUND) >= own->round)
+		if (is_from(note, cvg_slice_string(origin)) &&
+			cvg_note_number(note, NOTE_ROUND) >= own->round)
 			return InvalidOid;
 	}
 	return own->predecessor;
@@ -189,10 +185,9 @@ cvg_is_recreated(const CvgCommand *command)
 void
 cvg_recreated_arrived(const CvgCommand *command)
 {
-	Oid			relid = cvg_replicated_oid(cvg_slice_cstring(cvg_note_setting(command, 0)),
-										   cvg_slice_cstring(cvg_note_setting(command, 1)));
+	Oid			relid = cvg_note_table(command);
 
 	if (cvg_note_is(command, RECREATED) && OidIsValid(relid) &&
-		find_recreation(relid)->round == note_number(command, NOTE_ROUND))
+		find_recreation(relid)->round == cvg_note_number(command, NOTE_ROUND))
 		cvg_replicated_again_arrived(command);
 }

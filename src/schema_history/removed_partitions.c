@@ -226,10 +226,9 @@ cvg_is_partition_removed(const CvgCommand *command)
 void
 cvg_partition_removed_arrived(const CvgCommand *note)
 {
-	Oid			root = cvg_replicated_oid(cvg_slice_cstring(cvg_note_setting(note, 0)),
-										  cvg_slice_cstring(cvg_note_setting(note, 1)));
+	Oid			root = cvg_note_table(note);
 	LateRows	late = {cvg_slice(note->id, strcspn(note->id, ":")),
-		strtoll(cvg_note_setting(note, NOTE_SEEN), NULL, 10), CurrentMemoryContext};
+		cvg_note_number(note, NOTE_SEEN), CurrentMemoryContext};
 	List	   *tree;
 
 	if (!OidIsValid(root))

@@ -119,6 +119,19 @@ cvg_note_setting(const CvgCommand *command, int i)
 	return value != NULL ? value + 1 : "";
 }
 
+int64
+cvg_note_number(const CvgCommand *note, int i)
+{
+	return strtoll(cvg_note_setting(note, i), NULL, 10);
+}
+
+Oid
+cvg_note_table(const CvgCommand *note)
+{
+	return cvg_replicated_oid(cvg_slice_cstring(cvg_note_setting(note, 0)),
+							  cvg_slice_cstring(cvg_note_setting(note, 1)));
+}
+
 bool
 cvg_note_replicated_again(Oid relid)
 {

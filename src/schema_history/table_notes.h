@@ -42,6 +42,10 @@ extern CvgNoteHook cvg_key_note_hook;
 
 /* The i-th setting of a note, without its name. */
 extern const char *cvg_note_setting(const CvgCommand *command, int i);
+extern int64 cvg_note_number(const CvgCommand *note, int i);
+
+/* The replicated table that a note is about, or InvalidOid. */
+extern Oid	cvg_note_table(const CvgCommand *note);
 
 /*
  * Announce that an unreplicated table is replicated again, or that a partition is back after being
