@@ -222,6 +222,21 @@ find_rival(Txn *t, int key, const Row *wants, uint32 columns, int from, int *riv
 	return LOCKED;
 }
 
+/* find_rival() in all columns, for a course: after a wait it begins again.  -1 if there is none. */
+static int
+await_rival(Txn *t, int key, const Row *wants, int from)
+{
+	LockResult	lock;
+	int			rival;
+
+	while ((lock = find_rival(t, key, wants, ~0u, from, &rival)) != LOCKED)
+	{
+		await(lock);
+		from = 0;
+	}
+	return rival;
+}
+
 /* Must the row not be visible? */
 LockResult
 violates(Txn *t, int key, const Row *row, const Row *old, bool *result)
@@ -279,24 +294,12 @@ void
 wake_contest_of(Txn *t, int key)
 {
 	const Row	row = txn_quarantined(t, key)->row;
-	int			rival = 0;
 
 	if (unique_columns() < 2 || fails_check(t->node, key, &row) || MUTANT(M_CIRCLE_STAYS))
 		return;
 	wake_wanting(t, &row);
-	for (;; rival++)
-	{
-		LockResult	lock;
-
-		while ((lock = find_rival(t, key, &row, ~0u, rival, &rival)) != LOCKED)
-		{
-			await(lock);
-			rival = 0;
-		}
-		if (rival < 0)
-			return;
-		wake_wanting(t, txn_live(t, rival));
-	}
+	for (int k = await_rival(t, key, &row, 0); k >= 0; k = await_rival(t, key, &row, k + 1))
+		wake_wanting(t, txn_live(t, k));
 }
 
 static void
@@ -443,25 +446,15 @@ static void
 add_visible(CvgVisible *v, const Row *wants)
 {
 	Txn		   *t = recheck_of(v)->txn;
-	LockResult	lock;
-	int			key = 0;
-	bool		is_there;
 
-	for (;;)
+	for (int key = await_rival(t, -1, wants, 0); key >= 0; key = await_rival(t, -1, wants, key + 1))
 	{
-		while ((lock = find_rival(t, -1, wants, ~0u, key, &key)) != LOCKED)
-		{
-			await(lock);
-			key = 0;
-		}
-		if (key < 0)
-			return;
-		is_there = false;
+		bool		is_there = false;
+
 		for (int i = 0; i < v->n; i++)
 			is_there |= v->rows[i].visible && ((Rival *) v->rows[i].row)->key == key;
 		if (!is_there)
 			add_rival(v, key, txn_live(t, key), true);
-		key++;
 	}
 }
 
