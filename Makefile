@@ -20,7 +20,7 @@ UPDATE_SQL = $(EXTENSION)--0.1.0--0.2.0.sql $(EXTENSION)--0.2.0--0.3.0.sql \
 
 DATA = $(wildcard sql/$(EXTENSION)--*.sql)
 DATA_built = $(INSTALL_SQL) $(UPDATE_SQL)
-EXTRA_CLEAN = $(wildcard $(EXTENSION)--*.sql) $(OBJS:.o=.d) build \
+EXTRA_CLEAN = $(wildcard $(EXTENSION)--*.sql) $(OBJS:.o=.d) build tmp_check_regress \
 	$(wildcard src/*/*.gcno src/*/*/*.gcno src/*/*.gcda src/*/*/*.gcda) dist
 
 PG_CONFIG ?= pg_config

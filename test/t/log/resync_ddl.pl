@@ -54,8 +54,8 @@ is($b->sql("SELECT string_agg(concat_ws(':', id, v, m, filled), ' ' ORDER BY id)
 	'1:written under its old name:fine:10 3:row 3:great:30', 'with the rows that they have written');
 ok($b->wait_for("SELECT attnotnull FROM pg_attribute WHERE attrelid = 't'::regclass AND attname = 'filled'"),
 	'a command that needs the rows runs after them');
-ok($b->wait_for("SELECT count(*), count(error), to_regclass('dropped')
-	FROM converge.command_results JOIN converge.commands USING (id) WHERE command !~ '^-- '", '6|0|'), 'every command has run');
+ok($b->wait_for("SELECT count(*) FILTER (WHERE command !~ '^-- '), count(error), to_regclass('dropped')
+	FROM converge.command_results LEFT JOIN converge.commands USING (id)", '6|0|'), 'every command has run');
 is($b->sql("SELECT count(*) FROM converge.stat_resync WHERE state = 'done'"), 1, 'one resync has closed the gaps of both links');
 
 # --- a migration by hand ------------------------------------------------------------------------------
