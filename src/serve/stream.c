@@ -31,6 +31,7 @@
 #include "shmem/report_requests.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
+#include "wait_event.h"
 
 /* With no deadline, we still look at this interval whether we are wanted. */
 #define IDLE_MS		10000
@@ -268,8 +269,12 @@ await_answer(Call *c)
 	{
 		int64		left_us = IDLE_MS * INT64CONST(1000);
 
-		/* scans may use condition variables too, so prepare every time */
-		ConditionVariablePrepareToSleep(&db->news);
+		/*
+		 * Get into the queue: for the first time, after a wakeup, or after a scan has used another
+		 * condition variable.  To prepare again would not do.  In 15 that hands our wakeup on to
+		 * the next in the queue, and the senders would wake one another for ever.
+		 */
+		(void) ConditionVariableTimedSleep(&db->news, 0, cvg_wait_event(CVG_WAIT_PULL));
 		cvg_check_serving(db, false);
 		if (begin_answer(c))
 			break;
