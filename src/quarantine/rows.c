@@ -432,16 +432,14 @@ static bool
 add_quarantined(Contest *c, CvgShelved *row)
 {
 	CvgStore   *store = c->store;
-	CvgTarget  *target = NULL;
-	CvgViolation violation;
 
 	if (!cvg_row_settle_key(c->ap, store, row))
 		return true;
 	if (cvg_row_merge_quarantined(c->ap, store, row))
 		return false;
-	if (cvg_row_from_image(c->ap, store, row->key, row->state, row->image, &target) && target == c->target &&
-		cvg_row_complete(target, false, &violation) && cvg_row_failed_check(target, target->fresh) == NULL)
-		add_row(c, row->key, cvg_rel_present_state(store->info, row->state), target->fresh, NULL);
+	if (load_contender(c->ap, store, row) == c->target)
+		add_row(c, row->key, cvg_rel_present_state(store->info, row->state), c->target->fresh,
+				NULL);
 	return true;
 }
 
@@ -534,6 +532,7 @@ is_writable(CvgVisible *v, int at)
 	CvgViolation violation;
 
 	ExecForceStoreHeapTuple(((const Claimant *) v->rows[at].row)->tuple, target->fresh, false);
+	target->invalid = NULL;		/* that was of the last row that was loaded, perhaps in vain */
 	return cvg_row_complete(target, true, &violation);
 }
 
