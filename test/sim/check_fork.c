@@ -120,6 +120,15 @@ note_ghost(Node *node, Entry *e)
 	w.forked_ids |= w.former_ids & BIT(e->id);
 }
 
+/* An entry stays under the id that the node gives up.  Peers take its number for another entry. */
+void
+check_kept(Node *node, const Entry *e)
+{
+	if (e->quarantined == TWIN_GHOST && !e->told)
+		fail(-1, "%s leaves entry " INT64_FORMAT ", which nobody else has, to its former self",
+			 node->name, e->seq);
+}
+
 /* ---- what no clock tells apart ---- */
 
 bool

@@ -114,22 +114,25 @@ mend_cut(void *arg)
 }
 
 static void
+cut_for_a_while(int a, int b, bool one_way)
+{
+	Cut		   *c = sim_alloc(sizeof(Cut));
+
+	*c = (Cut) {a, b};
+	w.cut[a][b] = true;
+	w.cut[b][a] |= !one_way;
+	at(around(1500 * MS), mend_cut, c);
+}
+
+static void
 do_cut(Node *node, bool one_way)
 {
-	Cut		   *c;
 	int			i;
 
 	for (i = 0; i < MAX_NODES; i++)
 	{
-		if (i == node->index || !w.nodes[i].exists || chance(0.4))
-			continue;
-		w.cut[node->index][i] = true;
-		if (!one_way)
-			w.cut[i][node->index] = true;
-		c = sim_alloc(sizeof(Cut));
-		c->a = node->index;
-		c->b = i;
-		at(around(1500 * MS), mend_cut, c);
+		if (i != node->index && w.nodes[i].exists && !chance(0.4))
+			cut_for_a_while(node->index, i, one_way);
 	}
 	if (one_way)
 		COUNT(one_way_cuts);
@@ -230,6 +233,27 @@ has_promised_ahead(Node *node, const Db *copy)
 }
 
 static void
+crash_again(void *arg)
+{
+	Node	   *node = arg;
+
+	if (node->running && !node->left && !w.quiet)
+		do_crash(node);
+}
+
+/* What it writes under the numbers of its lost past is then older than its last start. */
+static void
+leave_alone(Node *node)
+{
+	for (int i = 0; i < MAX_NODES; i++)
+	{
+		if (i != node->index && w.nodes[i].exists)
+			cut_for_a_while(node->index, i, false);
+	}
+	at(around(500 * MS), crash_again, node);
+}
+
+static void
 replace_disk(Node *node, Db *with, bool noticed)
 {
 	/* it would be told so, for ever */
@@ -246,6 +270,8 @@ replace_disk(Node *node, Db *with, bool noticed)
 	lose_past(node);
 	w.set_back |= !noticed;
 	node->set_back |= !noticed;
+	if (!noticed && w.cfg.set_back_alone)
+		leave_alone(node);
 	at(around(200 * MS), restart, node);
 }
 

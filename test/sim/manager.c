@@ -262,6 +262,7 @@ fill_renewal(Node *node, Renewal *rn, bool past_lost)
 		if (log->rows[i].seq <= rn->certain)
 		{
 			kept = Max(kept, log->rows[i].seq);
+			check_kept(node, log->rows[i].entry);
 			continue;
 		}
 		e = move_entry(log->rows[i].entry, rn->new_id, kept, rn->nmoved == 0, past_lost);

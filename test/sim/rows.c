@@ -785,9 +785,24 @@ clear_key(RowWork *rw)
 		COUNT(graves_replaced);
 }
 
+/* Have all nodes applied the writes to a row that this transaction sees? */
+static bool
+is_everywhere(Txn *t, int key)
+{
+	Bits		here = txn_table_seen(t, key);
+
+	for (int i = 0; i < w.cfg.nnodes; i++)
+	{
+		if (!bits_subset(&here, &w.nodes[i].disk.seen[key]))
+			return false;
+	}
+	return true;
+}
+
 /*
  * Somebody has removed the row past the extension, just before a change comes to it.  The change
- * has seen all of the row, so the peer has it.
+ * has seen all of the row, so the peer has it.  A delete leaves a tombstone without values, which
+ * an update from any other node may need.
  */
 static void
 lose_row(RowWork *rw)
@@ -795,8 +810,9 @@ lose_row(RowWork *rw)
 	static const Row none;
 	const Row  *row = txn_live(rw->txn, rw->key);
 
-	if (rw->txn->node->index == w.cfg.lossy_node && !rw->at.is_insert && !rw->at.is_delete &&
+	if (rw->txn->node->index == w.cfg.lossy_node && !rw->at.is_insert &&
 		row->present && cvg_rowstate_compare(rw->at.change, row->state) == CVG_AFTER &&
+		(!rw->at.is_delete || is_everywhere(rw->txn, rw->key)) &&
 		rw->txn->node->row_owner[rw->key] == NULL && lock_row(rw->txn, rw->key, true) == LOCKED)
 		txn_set_live(rw->txn, rw->key, &none);
 }

@@ -65,7 +65,7 @@ static const struct
 	{"moved-deps", (1u << F_PROMOTE) | (1u << F_RESTORE) | (1u << F_SNAPSHOT), false, true},
 	{"moved-twice", (1u << F_LEAVE) | (1u << F_RETURN), true, false, 380},
 	{"moved-past", (1u << F_LEAVE) | (1u << F_RETURN), true, false, 65},
-	{"boot-cut", (1u << F_CRASH) | (1u << F_SNAPSHOT), false, true},
+	{"boot-cut", (1u << F_CRASH) | (1u << F_SNAPSHOT), false, false, 25},
 	{"partial", (1u << F_RESTORE) | (1u << F_PROMOTE), true, false, 136},
 	{"new-birth", ~0u, false},
 	{"last-dot", ~0u, false},
@@ -86,7 +86,7 @@ static const struct
 	{"reason-once", ~0u, false, true},
 	{"beside-quarantined", ~0u, false, true},
 	{"not-ahead", ~0u, false},
-	{"same-write-ignored", ~0u, false, true},
+	{"same-write-ignored", ~0u, false, false, 30},
 	{"blind-insert", ~0u, true},
 	{"late-horizon", ~0u, false},
 	{"again-unlocked", ~0u, false, false, 281},
@@ -581,8 +581,9 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 		cfg->older = 0;
 		cfg->streams = cfg->witness = false;
 	}
-	if (m == M_NOT_FETCHED)
+	if (m == M_NOT_FETCHED || m == M_SAME_WRITE_IGNORED)
 		let_fetch(cfg);
+	cfg->set_back_alone |= m == M_BOOT_CUT;
 	if (m == M_RESYNC_VISIBLE_ONLY && cfg->rivals == 0)
 		add_rivals(cfg);
 	if (m >= M_RESYNC_UNFLUSHED)

@@ -651,6 +651,7 @@ typedef struct Config
 	bool		joins;			/* a node joins by a snapshot */
 	bool		cuts;			/* logs are cut at any point */
 	bool		again;			/* rows are said again */
+	bool		set_back_alone; /* after a snapshot is put back, a node writes and crashes unheard */
 	int			max_units;		/* entries in a response */
 	int64		max_skew;
 	int64		disk;			/* mean time of a flush */
@@ -1098,6 +1099,7 @@ extern void check_durable_row(Node *node, int key);
 /* ---- check_fork.c ---- */
 extern void check_replaced(Node *node, Db *with, bool noticed);
 extern void note_ghost(Node *node, Entry *e);
+extern void check_kept(Node *node, const Entry *e);
 extern bool is_doubtful(const Op *op);
 extern bool is_confused(int key, const Bits *set);
 extern bool is_redrawn(const Op *op);
