@@ -301,14 +301,18 @@ check_crash(Node *node)
 static void
 check_entry(Node *node, const Entry *e)
 {
+	bool		redrawn = false;
 	int			i;
 
+	/* then all of it may be taken for the other entry of its number and stamp */
+	for (i = 0; i < e->nops; i++)
+		redrawn |= is_redrawn(e->ops[i]);
 	for (i = 0; i < e->nops; i++)
 	{
 		const Op   *op = e->ops[i];
 		Bits		needed = without_doubtful(op->key, &op->context);
 
-		if (!bit_test(&node->mem.seen[op->key], op->index) && !is_redrawn(op))
+		if (!bit_test(&node->mem.seen[op->key], op->index) && !redrawn)
 			fail(op->key, "%s: entry %s#" INT64_FORMAT " is there in part", node->name,
 				 w.ids[e->id].name, e->seq);
 		if (!bits_subset(&needed, &node->mem.seen[op->key]))

@@ -184,10 +184,11 @@ check_visible_set(Node *node)
 		Op		   *last;
 		Row			row = {0};
 
+		/* such a row may be in the way of others even if it should be dead */
+		if (RIVAL(k) && is_confused(k, &node->mem.seen[k]))
+			return;
 		if (!RIVAL(k) || !oracle(k, &node->mem.seen[k], values, &last, rows[n].claims))
 			continue;
-		if (is_confused(k, &node->mem.seen[k]))
-			return;
 		memcpy(row.values, values, sizeof(values));
 		memcpy(rows[n].values, values, sizeof(values));
 		rows[n].key = k;

@@ -242,6 +242,34 @@ test_adopt(void)
 	cvg_buf_free(&two);
 }
 
+/* What becomes of a client at this second: 'a'ccepted, 'r'efused, or taken for a 'd'uplicate. */
+static char
+claim(CvgNameUse *use, const char *replica_id, int64 second)
+{
+	const CvgRefusal *refusal;
+
+	use->served.connected = true;
+	refusal = cvg_name_claim(use, cvg_slice_cstring(replica_id), true, second * 1000000, 1000000);
+	return refusal == NULL ? 'a' : refusal->duplicate ? 'd' : 'r';
+}
+
+static void
+test_names(void)
+{
+	static CvgNameUse copied;
+	static CvgNameUse reused;
+
+	CHECK(claim(&copied, "n", 1) == 'a' && claim(&copied, "n~copy", 2) == 'r');
+	CHECK(claim(&copied, "n", 5) == 'a' && claim(&copied, "n~copy", 6) == 'd', "both go on");
+	CHECK(claim(&copied, "n~b", 20) == 'a' && claim(&copied, "n~copy", 21) == 'd',
+		  "a copy stays known after a failover of the original");
+
+	CHECK(claim(&reused, "n", 1) == 'a' && claim(&reused, "n~b", 2) == 'r');
+	CHECK(claim(&reused, "n~c", 100) == 'a' && claim(&reused, "n~b", 101) == 'r',
+		  "an id that was refused long ago is taken back");
+	CHECK(claim(&reused, "n~b", 104) == 'a');
+}
+
 int
 main(void)
 {
@@ -255,6 +283,7 @@ main(void)
 	test_log();
 	test_reached();
 	test_adopt();
+	test_names();
 	while (nclocks > 0)
 		cvg_buf_free(&clocks[--nclocks]);
 	return unit_done();

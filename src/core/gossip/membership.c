@@ -135,7 +135,9 @@ cvg_name_claim(CvgNameUse *use, CvgSlice replica_id, bool serves, int64 now, int
 		}
 		return NULL;
 	}
-	if (!again)
+
+	/* if the name has changed hands since, this may be a later life that has taken the id back */
+	if (!again || (!duplicate && strcmp(refusal->holder, holder->replica_id) != 0))
 	{
 		*refusal = (CvgRefusal) {.since = now};
 		cvg_id_copy(refusal->replica_id, replica_id);
