@@ -27,7 +27,11 @@ sub sleeps
 }
 
 my @before = sleeps();
-$b->sql("INSERT INTO t VALUES ($_); SELECT pg_sleep(0.2)") for 1 .. 10;
+for my $id (1 .. 10)
+{
+	$b->sql("INSERT INTO t VALUES ($id)");
+	$e->wait_for('SELECT max(id) FROM t', $id);
+}
 my @after = sleeps();
 cmp_ok(($after[0] - $before[0]) / (10 + $after[1] - $before[1]), '<', 10, 'it wakes a few times for a change or a heartbeat');
 $e->resume('b');
