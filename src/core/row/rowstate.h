@@ -226,17 +226,10 @@ extern CvgStamp cvg_rowstate_born_at(CvgSlice state);
 extern CvgDot cvg_rowstate_unit_dot(CvgSlice state, uint32 unit);
 
 /*
- * Is the unit's value that of the same write in both states?  A merge then says CVG_SIDE_A, but a
+ * Is the unit's value that of the same writes in both states?  A merge then says CVG_SIDE_A, but a
  * tombstone that lacks the value can take it from the other side.
  */
-static inline bool
-cvg_rowstate_same_write(CvgSlice a, CvgSlice b, uint32 unit)
-{
-	CvgCellView view;
-
-	return cvg_dots_cmp(cvg_rowstate_unit_dot(a, unit), cvg_rowstate_unit_dot(b, unit)) == 0 &&
-		!cvg_rowstate_cell(a, unit, &view) && !cvg_rowstate_cell(b, unit, &view);
-}
+extern bool cvg_rowstate_same_write(CvgSlice a, CvgSlice b, uint32 unit);
 
 /* Return a replica's latest stamp, or 0, and say which of these units (ascending) were last written with it. */
 extern CvgStamp cvg_rowstate_written(CvgSlice state, CvgSlice replica, const uint32 *units,

@@ -136,6 +136,27 @@ cvg_rowstate_unit_dot(CvgSlice state, uint32 unit)
 	return dot;
 }
 
+/* Cells have one encoding, so equal ones have equal bytes. */
+bool
+cvg_rowstate_same_write(CvgSlice a, CvgSlice b, uint32 unit)
+{
+	CvgRowParts pa;
+	CvgRowParts pb;
+	const CvgRowCell *ca;
+	const CvgRowCell *cb;
+	bool		same;
+
+	(void) cvg_row_load(a, &pa);
+	(void) cvg_row_load(b, &pb);
+	ca = cvg_row_cell(&pa, unit);
+	cb = cvg_row_cell(&pb, unit);
+	same = cvg_dots_cmp(cvg_row_unit_dot(&pa, unit), cvg_row_unit_dot(&pb, unit)) == 0 &&
+		(ca == NULL || cb == NULL ? ca == cb : cvg_slice_eq(ca->body, cb->body));
+	cvg_row_free(&pa);
+	cvg_row_free(&pb);
+	return same;
+}
+
 /* Both lists are in id order, so one pass is enough. */
 CvgStamp
 cvg_rowstate_written(CvgSlice state, CvgSlice replica, const uint32 *units, int nunits,
