@@ -27,7 +27,39 @@ typedef struct Existing
 {
 	CvgWriter	w;
 	CvgRestamp *restamp;		/* NULL unless the table is a partition that was attached */
+	bool		replaces;		/* see replaces_rows() */
 } Existing;
+
+static bool
+is_new_state(const CvgWriter *w, CvgSlice state)
+{
+	return cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_writer_id(w)));
+}
+
+/*
+ * Do rows that were written while the partition was detached count as deleted and inserted again?
+ * They have lost their states.  Under delete_wins the row of the other nodes may be one that was
+ * inserted anew, which beats every write that has not seen it, except a later one of its kind.  But
+ * that would discard what others have added to merging columns meanwhile.
+ */
+static bool
+replaces_rows(Relation relation, const CvgRel *rel)
+{
+	return cvg_find_trigger(relation->trigdesc, CVG_TRIGGER_DELETED) != NULL &&
+		rel->desc->on_delete == CVG_ON_DELETE_DELETE_WINS &&
+		!(rel->desc->flags & CVG_DESC_KEYLESS) && !rel->desc->merges && !rel->has_strategies;
+}
+
+static void
+capture_replacing(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state)
+{
+	CvgBuf		dead = cvg_new_buf();
+
+	cvg_check_state(cvg_rowstate_write_at(&(CvgLocalWrite) {.op = CVG_OP_DELETE}, state,
+										  cvg_writer_id(w), cvg_xactlog_stamp(w->db), &dead),
+					w->rel);
+	cvg_write_row_anew(w, restamp, slot, cvg_buf_slice(&dead));
+}
 
 /*
  * Log a row of an attached partition whose key has a tombstone; false if it has none.  A later row
@@ -46,8 +78,7 @@ capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
-	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE ||
-		cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_slice_cstring(w->db->replica_id))))
+	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE || is_new_state(w, state))
 		cvg_write_row_anew(w, restamp, slot, cvg_slice(NULL, 0));
 	else
 	{
@@ -91,8 +122,10 @@ capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
-	if (existing->restamp == NULL ||
-		!capture_over_tombstone(&existing->w, existing->restamp, slot, state))
+	if (existing->replaces && is_new_state(&existing->w, state))
+		capture_replacing(&existing->w, existing->restamp, slot, state);
+	else if (existing->restamp == NULL ||
+			 !capture_over_tombstone(&existing->w, existing->restamp, slot, state))
 		cvg_log_inserted(&existing->w, slot, state);
 	return true;
 }
@@ -131,6 +164,7 @@ cvg_capture_table(Relation relation, bool attached)
 	(void) cvg_xactlog_stamp(cvg_db());
 	if (attached)
 		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
+	existing.replaces = attached && replaces_rows(relation, rel);
 	(void) cvg_rel_each_row(rel, relation, capture_existing, &existing);
 	if (attached)
 		cvg_restamp_end(existing.restamp);
