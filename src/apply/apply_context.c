@@ -180,7 +180,7 @@ cvg_apply_error_context(void *arg)
 			errcontext("copying the rows of table \"%.*s.%.*s\"", CVG_SLICE_ARGS(desc->schema),
 					   CVG_SLICE_ARGS(desc->table));
 	}
-	else if (context_triggers && !(ap->at_change && context_change != NULL))
+	else if (context_triggers && ap->owner_of != NULL && !(ap->at_change && context_change != NULL))
 		errcontext("applying entry " INT64_FORMAT
 				   " of origin \"%.*s\": AFTER triggers of table \"%.*s.%.*s\"",
 				   ap->header.seq, CVG_SLICE_ARGS(ap->header.origin),

@@ -363,7 +363,7 @@ CvgPrefetchRel *
 cvg_prefetch_route(CvgPrefetchRel *root, const Datum *key)
 {
 	CvgPrefetchRel *table = root;
-	Datum		values[PARTITION_MAX_KEYS];
+	Datum		values[PARTITION_MAX_KEYS] = {0};
 
 	while (table != NULL && table->rel->rd_rel->relkind == RELKIND_PARTITIONED_TABLE)
 	{

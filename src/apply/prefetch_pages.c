@@ -464,7 +464,7 @@ cvg_prefetch_batch_add(const CvgDescriptor *desc, const CvgChange *change)
 {
 	const Source *source = find_source(desc);
 	CvgPrefetchRel *table;
-	CvgKey		key;
+	CvgKey		key = {0};
 	int64		keyhash;
 
 	if (source->root == NULL || !decode_key(source->root->info, change, &key))

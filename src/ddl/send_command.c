@@ -73,9 +73,11 @@ static Outgoing *current = NULL;
 static void
 send_command(Outgoing *c, List *texts, CvgNewTable new_table)
 {
+	ListCell   *lc;
+
 	c->id = cvg_send_text(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table);
-	for (int i = 1; i < list_length(texts); i++)
-		(void) cvg_send_text(list_nth(texts, i), GetUserId(), CVG_NEW_TABLE_UNSAID);
+	for_each_from(lc, texts, 1)
+		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
 	if (superuser() && !c->as_owner)
 	{
 		c->objection = psprintf("Replicated commands never run as a superuser, such as \"%s\".",

@@ -322,7 +322,7 @@ lock_tables(List *relids)
 	int			n = list_length(relids);
 	int			first = 0;
 
-	while (n > 0)
+	while (relids != NIL)
 	{
 		int			held = 1;
 

@@ -134,7 +134,7 @@ take_rows(Transfer *t, CvgSlice message)
 	(void) cvg_get_u8(&hash);
 	desc = cvg_descriptor_lookup(cvg_get_u64(&hash));
 	cvg_check_message(desc != NULL ? r.status : CVG_E_MALFORMED, t->rs->peer, "row");
-	commands = cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
+	commands = desc != NULL && cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
 		cvg_slice_eq(desc->table, cvg_slice_cstring("commands"));
 	cvg_put_bytes(&kept, head.data, head.len);
 	while (cvg_resync_next_row(&r, &row))

@@ -200,6 +200,8 @@ cvg_resync_next_row(CvgReader *r, CvgSpooledRow *row)
 	if (!cvg_reader_has_more(r))
 		return false;
 	change = cvg_reader(cvg_get_slice(r, r->len));
+	if (!cvg_reader_ok(r))
+		return false;
 	row->bytes = cvg_slice(r->data + start, r->pos - start);
 	row->discarded = cvg_get_varint(&change) != 0;
 	row->state = cvg_get_slice(&change, change.len);
