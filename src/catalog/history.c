@@ -394,7 +394,7 @@ cvg_history_predecessor(Oid relid, CvgPastName *dropped)
 							   cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid))),
 							   cvg_slice_cstring(get_rel_name(relid)), &names);
 
-	dropped->gone = 0;
+	*dropped = (CvgPastName) {0};
 	for (int i = 0; i < n; i++)
 	{
 		if (names[i].id == relid)

@@ -190,9 +190,12 @@ $a->sql($path . sprintf $edit, 'one');
 $g->converged_ok('an edit', 'large');
 $b->sql($path . "BEGIN; INSERT INTO large (id) VALUES (1) ON CONFLICT (id) DO UPDATE SET s = large.s + 'two'::text; COMMIT");
 $g->converged_ok('and one by the trigger', 'large');
-my $fast = $a->sql("SELECT 'lz4' = ANY (enumvals) FROM pg_settings WHERE name = 'default_toast_compression'") eq 't' ? 'lz4' : 'pglz';
-reads('SELECT pg_column_compression(s), pg_column_compression(d), pg_column_compression(chosen), pg_column_compression(plain), cardinality(s::text[]) FROM large',
-	"$fast|$fast|pglz||5002", 'are stored as the columns say');
+for my $node ($g->nodes)
+{
+	my $fast = $node->sql("SELECT 'lz4' = ANY (enumvals) FROM pg_settings WHERE name = 'default_toast_compression'") eq 't' ? 'lz4' : 'pglz';
+	is($node->sql($path . 'SELECT pg_column_compression(s), pg_column_compression(d), pg_column_compression(chosen), pg_column_compression(plain), cardinality(s::text[]) FROM large'),
+		"$fast|$fast|pglz||5002", 'are stored as the columns say, on ' . $node->name);
+}
 
 # the delta of an edit is kept until it is captured: for that edit alone
 $g->all('CREATE TABLE edited (id int PRIMARY KEY, s converge.orset, n int CHECK (n >= 0))');
