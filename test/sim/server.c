@@ -828,7 +828,8 @@ stream_hears(Conn *conn, int n, CvgSlice bytes)
 		s->proc.pc = PC_LOOK;
 		cvg_buf_init(&s->out);
 	}
-	if (s->proc.dead)
+	/* a request that was refused has ended the connection, though the client may not know yet */
+	if (s->proc.dead || (s->stream->arrived != 0 && n != s->stream->arrived + 1))
 		return;
 	s->stream->arrived = n;
 	s->stream->requests[n % lengthof(s->stream->requests)] = bytes;
