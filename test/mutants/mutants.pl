@@ -135,7 +135,7 @@ my @mutants = (
 	[ 'waiting-origin-tried', 'entries after one that waits are tried all the same', 'src/core/gossip/pass.c',
 		'return !u->is_descriptor && cvg_blocks_find(&p->blocks, u->header.origin) != NULL;', 'return false;', 'replication/topologies' ],
 	[ 'one-pass', 'what waited for an entry of the same answer is dropped', 'src/core/gossip/pass.c',
-		"if (cvg_pass_unblock(p, now))\n\t\t\t\tbegin_pass(p, now);", "if (cvg_pass_unblock(p, now))\n\t\t\t\tfinish(p);", 'replication/topologies' ],
+		"if (cvg_pass_unblock(p, now))\n\t\t\t\tbegin_pass(p, now);", "if (cvg_pass_unblock(p, now))\n\t\t\t\tdrop_rest(p);", 'replication/topologies' ],
 	[ 'ahead-of-what-waits', 'more is asked for while what was dropped would have to come first', 'src/core/gossip/pass.c',
 		'p->nunits > 0 && p->blocks.n == 0', 'p->nunits > 0', 'replication/topologies' ],
 	[ 'lack-after-ahead', 'what was dropped counts as kept back by the peer', 'src/core/gossip/receive.c',
