@@ -38,7 +38,7 @@ own_state(const CvgWriter *w, TupleTableSlot *slot)
 {
 	CvgSlice	state = cvg_rel_state(w->rel, slot);
 
-	if (state.len == 0 || !(w->loading || cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_writer_id(w)))))
+	if (state.len == 0 || !(w->loading || cvg_is_own_state(w, state)))
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("column \"%s\" of table \"%s\" was not set by pg_converge",

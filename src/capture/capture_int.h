@@ -12,6 +12,7 @@
 
 #include "commands/trigger.h"
 #include "lib/ilist.h"
+#include "log/xactlog.h"
 #include "shmem.h"
 #include "table/relkey.h"
 #include "table/relrow.h"
@@ -31,6 +32,13 @@ static inline CvgSlice
 cvg_writer_id(const CvgWriter *w)
 {
 	return cvg_slice_cstring(w->db->replica_id);
+}
+
+/* Has this transaction written the row that has this state? */
+static inline bool
+cvg_is_own_state(const CvgWriter *w, CvgSlice state)
+{
+	return cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_writer_id(w)));
 }
 
 /* --- write.c --- */

@@ -30,12 +30,6 @@ typedef struct Existing
 	bool		replaces;		/* see replaces_rows() */
 } Existing;
 
-static bool
-is_new_state(const CvgWriter *w, CvgSlice state)
-{
-	return cvg_xactlog_is_own(cvg_rowstate_latest(state, cvg_writer_id(w)));
-}
-
 /*
  * Do rows that were written while the partition was detached count as deleted and inserted again?
  * They have lost their states.  Under delete_wins the row of the other nodes may be one that was
@@ -78,7 +72,7 @@ capture_over_tombstone(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
-	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE || is_new_state(w, state))
+	if (cvg_rowstate_compare(grave.state, state) == CVG_BEFORE || cvg_is_own_state(w, state))
 		cvg_write_row_anew(w, restamp, slot, cvg_slice(NULL, 0));
 	else
 	{
@@ -122,7 +116,7 @@ capture_existing(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 && rel->state_attnum == 0)
 		state = begin_state(rel, slot);
 	cvg_check_state(cvg_rowstate_validate(state, NULL), rel);
-	if (existing->replaces && is_new_state(&existing->w, state))
+	if (existing->replaces && cvg_is_own_state(&existing->w, state))
 		capture_replacing(&existing->w, existing->restamp, slot, state);
 	else if (existing->restamp == NULL ||
 			 !capture_over_tombstone(&existing->w, existing->restamp, slot, state))
