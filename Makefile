@@ -16,7 +16,7 @@ INSTALL_SQL = $(EXTENSION)--$(EXTVERSION).sql
 # What leads from one release to the next one is made from their install scripts,
 # and src/update/ has what no comparison can know.
 UPDATE_SQL = $(EXTENSION)--0.1.0--0.2.0.sql $(EXTENSION)--0.2.0--0.3.0.sql \
-	$(EXTENSION)--0.3.0--0.4.0.sql
+	$(EXTENSION)--0.3.0--0.4.0.sql $(EXTENSION)--0.4.0--0.5.0.sql
 
 DATA = $(wildcard sql/$(EXTENSION)--*.sql)
 DATA_built = $(INSTALL_SQL) $(UPDATE_SQL)
@@ -59,7 +59,8 @@ $(INSTALL_SQL): $(SQL_PARTS) $(wildcard $(SQL_TEMPLATES)/* src/api/watch/*/*.sql
 
 $(EXTENSION)--0.1.0--0.2.0.sql: src/update/0.2.0.sql sql/$(EXTENSION)--0.1.0.sql sql/$(EXTENSION)--0.2.0.sql
 $(EXTENSION)--0.2.0--0.3.0.sql: src/update/0.3.0.sql sql/$(EXTENSION)--0.2.0.sql sql/$(EXTENSION)--0.3.0.sql
-$(EXTENSION)--0.3.0--0.4.0.sql: src/update/0.4.0.sql sql/$(EXTENSION)--0.3.0.sql $(INSTALL_SQL)
+$(EXTENSION)--0.3.0--0.4.0.sql: src/update/0.4.0.sql sql/$(EXTENSION)--0.3.0.sql sql/$(EXTENSION)--0.4.0.sql
+$(EXTENSION)--0.4.0--0.5.0.sql: src/update/0.5.0.sql sql/$(EXTENSION)--0.4.0.sql $(INSTALL_SQL)
 $(UPDATE_SQL): src/update/update.awk
 	awk -f src/update/update.awk $(filter %.sql,$^) > $@ || { rm -f $@; exit 1; }
 
