@@ -15,6 +15,9 @@ sub here  { return $_[0]{here} }
 sub there { return $_[0]{there} }
 sub name  { return $_[0]{name} }
 
+# Change the schema of both nodes.
+sub migrate { my ($self, $sql) = @_; q1($_, $sql) for $self->here, $self->there; return }
+
 package Pair::Converge;
 
 use parent -norequire, 'Pair';
@@ -22,38 +25,57 @@ use Servers;
 
 sub set_up { my ($self) = @_; return set_up_nodes($self->here, $self->there) }
 
-# Make these servers peers of one another.
+sub address { my ($from, $to) = @_; return route($from, $to) . ' user=replicator' }
+
+# Make a group of these databases as the README does.  Their servers need the roles of lib.sh.
 sub set_up_nodes
 {
 	my @nodes = @_;
+	my ($first, @others) = @nodes;
+	local $ENV{PGOPTIONS} = '-c client_min_messages=warning';
+	prepare_node($_) for @nodes;
+	q1($first, "SELECT converge.create_group('$first', '${\ address($others[0], $first) }', ddl => true)");
+	join_node($_, $first) for @others;
 	for my $node (@nodes)
 	{
-		my $peers = join ', ', map { "$_=" . route($node, $_) } grep { $_ ne $node } @nodes;
-		q1($node, "ALTER DATABASE postgres SET converge.node_name = '$node'");
-		q1($node, "ALTER DATABASE postgres SET converge.peers = '$peers'");
-		q1($node, 'CREATE EXTENSION pg_converge');
+		q1($node, "SELECT converge.add_peer('$_', '${\ address($node, $_) }')") for grep { $port{"$node>$_"} } @nodes;
+		until_is($node, "SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", scalar @others);
 	}
-	until_is($_, 'SELECT node_name FROM converge.node_info()', $_) for @nodes;
 	return;
 }
 
-sub replicate
+sub prepare_node
 {
-	my ($self, @tables) = @_;
-	for my $table (@tables)
-	{
-		q1($_, "SELECT converge.replicate('$table')") for $self->here, $self->there;
-	}
-	return;
+	my ($node) = @_;
+	q1($node, 'ALTER DATABASE ' . ($database{$node} // 'postgres') . ' OWNER TO app');
+	return q1($node, 'CREATE EXTENSION pg_converge');
 }
 
-# From now on the nodes have no other replicated table.
-sub replicate_only
+sub join_node
+{
+	my ($node, $member) = @_;
+	local $ENV{PGOPTIONS} = '-c client_min_messages=warning';
+	return q1($node, "SELECT converge.join_group('$node', '${\ address($member, $node) }', '${\ address($node, $member) }', ddl => true)");
+}
+
+sub migrate
+{
+	my ($self, $sql) = @_;
+	as_app($self->here, $sql);
+	return $self->synced;
+}
+
+# A group replicates new tables by itself.
+sub replicate { return }
+
+# Drop all other replicated tables.
+sub keep_only
 {
 	my ($self, $table) = @_;
-	my @others = grep { $_ ne $table } split /\n/, q1($self->here, "SELECT relid::regclass FROM converge.replicated
-		WHERE relid <> 'converge.commands'::regclass AND relid NOT IN (SELECT c.oid FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = 'converge')");
-	q1($_, join ';', map { "SELECT converge.unreplicate('$_')" } @others) for @others ? ($self->here, $self->there) : ();
+	my $others = q1($self->here, "SELECT string_agg(c.oid::regclass::text, ', ') FROM converge.replicated r JOIN pg_class c ON c.oid = r.relid
+		WHERE c.relowner = 'app'::regrole AND c.oid <> '$table'::regclass");
+	$self->migrate("DROP TABLE $others") if $others;
+	q1($_, 'VACUUM converge.states') for $self->here, $self->there;
 	return;
 }
 

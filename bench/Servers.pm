@@ -8,7 +8,7 @@ use warnings;
 use Exporter 'import';
 use Time::HiRes qw(time);
 
-our @EXPORT = qw($bin $work %port %database q1 ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
+our @EXPORT = qw($bin $work %port %database q1 as_app ctl until_is median script note cpu lsn pgbench start_pgbench finish_pgbench
   steady_tps conninfo route syscalls bytes_sent);
 
 our ($bin, $work) = @ENV{qw(CVG_BIN CVG_WORK)};
@@ -31,6 +31,14 @@ sub q1
 	close $p or die "failed on $server: $sql\n";
 	$out =~ s/\n\z//;
 	return $out;
+}
+
+# As the role that owns the tables of a group.
+sub as_app
+{
+	my ($server, $sql) = @_;
+	local $ENV{PGOPTIONS} = '-c role=app -c client_min_messages=error';
+	return q1($server, $sql);
 }
 
 sub ctl

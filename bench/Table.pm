@@ -136,7 +136,8 @@ ${\ environment('plain', $other, $self->{load}) }
 
 "plain" is the same server without the library on the same machine in the same run; the others are two nodes on
 the same cores, each with shared_buffers = 256MB, no autovacuum and, unless a line says otherwise, fsync = off. 2 clients, prepared
-statements, tables of 100,000 rows. Figures are medians of rounds in which all take turns.
+statements, tables of 100,000 rows. Figures are medians of rounds in which all take turns. Our nodes are made as in the README, by
+`create_group()` and `join_group()`.
 
 PAGE
 	print $f markdown([ $self->head ], @{ $self->{rows} });

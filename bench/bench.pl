@@ -1,6 +1,6 @@
 #!/usr/bin/perl
 # The measurements of "make bench"; started by run.sh with the servers up:
-# plain (without the library), a and b (peers of each other), and p and q, which
+# plain (without the library), a and b (a group as in the README), and p and q, which
 # do the same with another extension, if one was asked for.
 #
 # Throughput: pgbench, 2 clients, tables of 100,000 rows, fsync = off unless a line
@@ -46,12 +46,13 @@ $_->set_up for @pairs;
 
 sub wanted { my ($name) = @_; return !%only || $only{$name} }
 sub servers { return ('plain', map { ($_->here, $_->there) } @pairs) }
+sub migrate { my ($sql) = @_; q1('plain', $sql); $_->migrate($sql) for @pairs; return }
 
 # Make a table everywhere, fill it where it is written to, replicate it.
 sub make_table
 {
 	my ($name, $columns, $fill) = @_;
-	q1($_, "CREATE TABLE $name ($columns)") for servers();
+	migrate("CREATE TABLE $name ($columns)");
 	$_->replicate($name) for @pairs;
 	q1($_, "INSERT INTO $name $fill") for $fill ? ('plain', map { $_->here } @pairs) : ();
 	$_->synced for $fill ? @pairs : ();
@@ -162,7 +163,7 @@ if (wanted('update'))
 }
 if (wanted('insert'))
 {
-	q1($_, 'CREATE SEQUENCE ins_seq CACHE 1000') for 'plain', map { $_->here } @pairs;
+	migrate('CREATE SEQUENCE ins_seq CACHE 1000');
 	make_table('i', 'id int8 PRIMARY KEY, n int, filler text');
 	throughput('single-row INSERT', [qw(tps cpu wal all)],
 		'-f', script('insert', "INSERT INTO i VALUES (nextval('ins_seq'), 1, '" . 'f' x 84 . "');\n"));
@@ -171,11 +172,11 @@ if (wanted('insert'))
 # As applications write: foreign keys, three indexes besides the key, RETURNING.
 if (wanted('orders'))
 {
-	q1($_, 'CREATE SEQUENCE order_ids CACHE 1000') for 'plain', map { $_->here } @pairs;
+	migrate('CREATE SEQUENCE order_ids CACHE 1000');
 	make_table('customers', 'id int PRIMARY KEY, name text, balance numeric', "SELECT i, 'customer ' || i, 0 FROM generate_series(1, 100000) i");
 	make_table('articles', 'id int PRIMARY KEY, name text', "SELECT i, 'article ' || i FROM generate_series(1, 10000) i");
 	make_table('orders', 'id int8 PRIMARY KEY, customer int REFERENCES customers, article int REFERENCES articles, amount numeric, placed_at timestamptz');
-	q1($_, join ';', map { "CREATE INDEX ON orders ($_)" } qw(customer article placed_at)) for servers();
+	migrate(join ';', map { "CREATE INDEX ON orders ($_)" } qw(customer article placed_at));
 	throughput('an order: INSERT and UPDATE with foreign keys, three indexes, RETURNING', [qw(tps cpu wal)], '-f', script('orders', <<'SQL'));
 \set customer random(1, 100000)
 \set article random(1, 10000)
@@ -211,12 +212,13 @@ sub both_sides
 if (wanted('tpcb'))
 {
 	my @tables = map { "pgbench_$_" } qw(accounts branches tellers history);
-	for my $server (servers())
+	for my $server (grep { $_ ne $ours->there } servers())
 	{
-		my $steps = grep({ $_->there eq $server } @pairs) ? '-I dtp' : '';
-		system("$bin/pgbench -h $work -p $port{$server} -U postgres -i -q $steps postgres >/dev/null 2>&1") == 0 or die;
+		my $steps = grep({ $_->there eq $server } @pairs) ? 'tp' : 'tpg';
+		my $role = $server eq $ours->here ? 'app' : 'postgres';
+		my $out = `$bin/pgbench -h $work -p $port{$server} -U $role -i -q -I $steps postgres 2>&1`;
+		die "pgbench: $out" if $?;
 	}
-	$ours->replicate(@tables);
 	$ours->synced;
 	if ($other)
 	{
@@ -257,8 +259,7 @@ sub stores
 }
 if (wanted('store'))
 {
-	q1($_, 'CREATE TABLE kv (key text PRIMARY KEY, value converge.mvreg)') for $ours->here, $ours->there;
-	$ours->replicate('kv');
+	$ours->migrate('CREATE TABLE kv (key text PRIMARY KEY, value converge.mvreg)');
 	q1('a', "INSERT INTO kv SELECT 'key' || i, converge.set(converge.mvreg(), '1') FROM generate_series(1, 100000) i");
 	$ours->synced;
 	q1($_, 'VACUUM ANALYZE kv') for $ours->here, $ours->there;
@@ -297,8 +298,7 @@ if (wanted('large'))
 	{
 		my ($what, $type, $edit) = @$_;
 		q1('plain', "CREATE TABLE large_$what (id int PRIMARY KEY, v jsonb)");
-		q1($_, "CREATE TABLE large_$what (id int PRIMARY KEY, v converge.$type)") for $ours->here, $ours->there;
-		$ours->replicate("large_$what");
+		$ours->migrate("CREATE TABLE large_$what (id int PRIMARY KEY, v converge.$type)");
 		q1('plain', "INSERT INTO large_$what VALUES (1, ($object))");
 		q1('a', "INSERT INTO large_$what VALUES (1, " . ($what eq 'set' ? "converge.orset((SELECT array_agg('key ' || i) FROM generate_series(1, $elements) i))" : "($object)::converge.$type") . ')');
 		$ours->synced;
@@ -316,8 +316,7 @@ if (wanted('large'))
 	my $text = "SELECT repeat(string_agg(md5(i::text), ' '), 10) FROM generate_series(1, 180000) i";
 	my %s;
 	q1('plain', 'CREATE TABLE large_text (id int PRIMARY KEY, v text)');
-	q1($_, 'CREATE TABLE large_text (id int PRIMARY KEY, v converge.document)') for $ours->here, $ours->there;
-	$ours->replicate('large_text');
+	$ours->migrate('CREATE TABLE large_text (id int PRIMARY KEY, v converge.document)');
 	for my $round (1 .. $rounds)
 	{
 		for my $server (qw(plain a))
@@ -475,7 +474,7 @@ if (wanted('apply'))
 if (wanted('latency'))
 {
 	make_table('lat', 'id int8 PRIMARY KEY');
-	q1($_->there, 'CREATE FUNCTION await(bigint) RETURNS int LANGUAGE plpgsql AS $$ BEGIN LOOP PERFORM FROM lat WHERE id = $1; '
+	$_->migrate('CREATE FUNCTION await(bigint) RETURNS int LANGUAGE plpgsql AS $$ BEGIN LOOP PERFORM FROM lat WHERE id = $1; '
 		  . 'IF FOUND THEN RETURN 1; END IF; END LOOP; END $$') for @pairs;
 	my $id = 1;
 	for my $way ([ 'client', 5, 5, 'rows 5 ms apart, asked by a client' ], [ 'server', 20, 60, 'commit included, rows 20 to 60 ms apart, asked by a loop in the server' ])
@@ -518,7 +517,7 @@ if (wanted('compare'))
 	my $timed = sub {
 		my ($sql) = @_;
 		my $start = time;
-		my $result = q1('a', "SET converge.peers = 'b=${\ conninfo('relay') }'; $sql");
+		my $result = q1('a', "SET converge.peers = 'b=${\ conninfo('relay') } user=replicator'; $sql");
 		return (time - $start, $result, $relay->counted);
 	};
 	my $show = sub {
@@ -546,7 +545,7 @@ if (wanted('compare'))
 if (wanted('comparing'))
 {
 	make_table('cmping', 'id int PRIMARY KEY, n int, filler text', "SELECT i, 0, $filler FROM generate_series(1, 100000) i");
-	$ours->replicate_only('cmping');
+	$ours->keep_only('cmping');
 	my $file = script('comparing', "\\set k random(1, 100000)\nUPDATE cmping SET n = n + 1 WHERE id = :k;\n");
 	my %tps;
 	for my $round (1 .. $rounds)
@@ -561,10 +560,10 @@ if (wanted('comparing'))
 		}
 	}
 	my $compared = q1('a', "SELECT compared_at IS NOT NULL FROM converge.stat_compare WHERE \"table\" = 'cmping'::regclass");
-	die "the table was not compared\n" unless $compared eq 't';
+	note 'no comparison has ended in that time, so there is no figure' if $compared ne 't';
 	q1('a', 'ALTER DATABASE postgres RESET converge.compare_interval');
 	$table->medians('single-row UPDATE without and with tables being compared all the time, tps', '%.0f',
-		{ plain => $tps{0}, pg_converge => $tps{'1s'} });
+		{ plain => $tps{0}, pg_converge => $tps{'1s'} }) if $compared eq 't';
 }
 if (wanted('join'))
 {
@@ -579,23 +578,18 @@ if (wanted('join'))
 	my $start = time;
 	system("$bin/psql -XqAt -d '${\ conninfo('plain') }' -c 'COPY jo TO STDOUT' | $bin/psql -Xq -d '${\ conninfo('c') }' -c 'COPY jo FROM STDIN'") == 0 or die;
 	my $copy = time - $start;
-	$ours->replicate_only('jo');
-	q1('j', "ALTER DATABASE joiner SET converge.node_name = 'j'");
-	q1('j', "ALTER DATABASE joiner SET converge.peers = 'a=${\ conninfo('a') }'");
-	q1('j', 'CREATE EXTENSION pg_converge');
-	q1('j', "CREATE TABLE jo ($columns)");
-	until_is('j', 'SELECT node_name FROM converge.node_info()', 'j');
+	$ours->keep_only('jo');
+	Pair::Converge::prepare_node('j');
 	$start = time;
-	q1('j', "SELECT converge.join('a')");
+	Pair::Converge::join_node('j', 'a');
 	my $join = time - $start;
 	die "not all rows have come\n" unless q1('j', 'SELECT count(*) FROM jo') == $rows;
-	$table->medians("${\ ($rows / 1000) } k narrow rows taken over by join(), and by COPY from server to server, s", '%.2f',
+	$table->medians("${\ ($rows / 1000) } k narrow rows taken over by join_group(), and by COPY from server to server, s", '%.2f',
 		{ plain => [$copy], pg_converge => [$join] });
 
 	# what follows is about two nodes, and this one would work on b's server
+	q1('j', 'SELECT converge.leave_group()');
 	q1('b', 'DROP DATABASE joiner WITH (FORCE)');
-	until_is('a', "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge receiver j'", 0);
-	until_is('a', "SELECT true FROM converge.forget_peer('j')", 't');
 	$ours->synced;
 }
 
@@ -603,10 +597,9 @@ if (wanted('join'))
 if (wanted('check'))
 {
 	my $tables = 500;
-	q1($_, "DO \$\$ BEGIN FOR i IN 1 .. $tables LOOP
+	$ours->migrate("DO \$\$ BEGIN FOR i IN 1 .. $tables LOOP
 		EXECUTE format('CREATE TABLE many_%s (id int PRIMARY KEY, other int REFERENCES many_%s, v text)', i, i);
-		PERFORM converge.replicate(format('many_%s', i)); END LOOP; END \$\$") for qw(a b);
-	$ours->synced;
+		COMMIT; END LOOP; END \$\$");
 	my @s = map { my $start = time; q1('a', 'SELECT count(*) FROM converge.check()'); time - $start } 1 .. $rounds;
 	$table->medians("converge.check() with $tables tables, s", '%.2f', { pg_converge => \@s });
 }
@@ -615,9 +608,9 @@ if (wanted('check'))
 if (wanted('tables'))
 {
 	my $each = sub { my ($sql) = @_; return "DO \$\$ BEGIN FOR i IN 1 .. 1000 LOOP EXECUTE format(\$q\$$sql\$q\$, i); COMMIT; END LOOP; END \$\$" };
-	q1($_, 'CREATE SCHEMA turns') for servers();
-	q1($_, $each->('CREATE TABLE turns.t%s (id int PRIMARY KEY, v int)')) for servers();
-	q1($_, "SELECT count(*) FROM converge.replicate_schema('turns')") for $ours->here, $ours->there;
+	migrate('CREATE SCHEMA turns');
+	as_app($ours->here, "SELECT converge.replicate_schema('turns', future => true)");
+	migrate($each->('CREATE TABLE turns.t%s (id int PRIMARY KEY, v int)'));
 	q1($other->here, "SELECT pglogical.replication_set_add_all_tables('default', '{turns}')") if $other;
 	q1($_, $each->('INSERT INTO turns.t%s SELECT g, 0 FROM generate_series(1, 100) g')) for 'plain', map { $_->here } @pairs;
 	$_->synced for @pairs;
@@ -659,9 +652,10 @@ sub places
 		my $server = $place eq 'plain' ? 'plain' : 'a';
 		my $name = "${place}_${width}_$rows";
 		my $text = $width - 36;
-		q1($server, "CREATE TABLE $name (id int PRIMARY KEY, n int, filler text)");
+		my $create = "CREATE TABLE $name (id int PRIMARY KEY, n int, filler text)";
+		$server eq 'a' ? as_app('a', $create) : q1($server, $create);
+		q1('a', "SELECT converge.move_state('$name', 'column')") if $place eq 'column';
 		q1($server, "INSERT INTO $name SELECT i, 0, repeat('f', $text) FROM generate_series(1, $rows) i");
-		q1('a', "SELECT converge.replicate('$name', state => '$place')") if $server eq 'a';
 		q1($server, "UPDATE $name SET n = 1");    # outside, each row has an entry of its own now
 		q1($server, "VACUUM ANALYZE $name");
 		$file{$place} = script($name, "\\set k random(1, $rows)\nUPDATE $name SET n = n + 1 WHERE id = :k;\n");
@@ -689,7 +683,7 @@ sub places
 	return;
 }
 
-# The last part: b does not have these tables, and does not come back.
+# The last part: b does not come back.
 if (wanted('state'))
 {
 	ctl('b', '-m', 'fast', 'stop');

@@ -53,7 +53,7 @@ sub make_table
 	my ($name, $definition, @for) = @_;
 	for my $pair (@for ? @for : @pairs)
 	{
-		q1($_, "CREATE TABLE $name $definition") for $pair->here, $pair->there;
+		$pair->migrate("CREATE TABLE $name $definition");
 		$pair->replicate($name);
 		$pair->synced;
 	}
@@ -159,7 +159,9 @@ sub busy_line
 {
 	make_table('events', '(id uuid PRIMARY KEY DEFAULT gen_random_uuid(), at timestamptz DEFAULT clock_timestamp())');
 	q1($_->there, <<'SQL') for @pairs;
-CREATE TABLE ages (ms float8);
+SET converge.replicate_ddl = off;
+CREATE UNLOGGED TABLE ages (ms float8);
+GRANT INSERT ON ages TO app;
 CREATE FUNCTION note_age() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
 	INSERT INTO public.ages VALUES (1000 * extract(epoch FROM clock_timestamp() - NEW.at));
 	RETURN NULL;
@@ -258,7 +260,7 @@ sub line_that_breaks
 	shape(0);
 	$_->synced for @pairs;
 
-	$ours->replicate_only('large');
+	$ours->keep_only('large');
 	shape(40, 1000);
 	q1('b', "SELECT converge.join('a', false)");
 	report({ pg_converge => [ despite_breaks($ours, "(SELECT state = 'done' FROM converge.stat_join)") ] },
@@ -325,8 +327,7 @@ sub mesh_bytes
 	start_servers(@nodes);
 	my @lines = @line{ grep { /^m/ } keys %line };
 	Pair::Converge::set_up_nodes(@nodes);
-	q1($_, "CREATE TABLE t (id int PRIMARY KEY, v bytea); SELECT converge.replicate('t')") for @nodes;
-	until_is($_, "SELECT bool_and(state = 'streaming') FROM converge.stat_peers", 't') for @nodes;
+	Pair::Converge->new('mesh', 'm1', 'm4')->migrate('CREATE TABLE t (id int PRIMARY KEY, v bytea)');
 	ctl('m4', '-m', 'fast', 'stop');
 	commit_each('m1', 500, 'INSERT INTO t ' . random_rows('20 * k', '20 * k + 19'));
 	seconds_until($_, has_row('t', 9999), 30) for qw(m2 m3);
@@ -345,7 +346,7 @@ sub mesh_bytes
 sub one_way
 {
 	make_table('branch', '(id int PRIMARY KEY)', $ours);
-	q1('a', "ALTER DATABASE postgres SET converge.peers = 'b=inbound user=postgres'");
+	q1('a', "SELECT converge.add_peer('b', 'inbound user=replicator')");
 	until_is('b', "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pg_converge receiver a' AND backend_type = 'client backend'", 0);
 	$ours->synced;
 	shape(80);
@@ -375,7 +376,7 @@ Written by `make bench-far BENCH=--results`; do not edit.
 
 ${\ Table::markdown(\@head, @rows) }
 All servers and lines run on one machine, with fsync = off. Delays are round trips. The lines and the slow disk are simulated: a line loses no packets
-and has no slow start, and the disk serves any number of reads at once. pg_converge replicates in both directions, the others in one. The subscription
+and has no slow start, and the disk serves any number of reads at once. pg_converge, set up as in the README, replicates in both directions, the others in one. The subscription
 has `binary = true` and no `streaming`, which would not begin below `logical_decoding_work_mem`. A commit that waits is at level `all`, or has the
 subscriber as its synchronous standby. Each figure is from one run; an empty cell was not measured.
 

@@ -7,6 +7,7 @@ use strict;
 use warnings;
 use FindBin;
 use lib $FindBin::Bin;
+use Pair;
 use Servers;
 
 my $seconds = $ENV{SECONDS_EACH} || 5;
@@ -27,23 +28,16 @@ sub sizes { my ($what) = @_; return @{ $sizes{$what} // [] } }
 
 $| = 1;
 
-# Databases n1 to nK, each a node and a peer of all others, with what this SQL makes.
+# A group of the databases n1 to nK, with what this SQL makes.
 sub make_mesh
 {
 	my ($n, $sql) = @_;
 	my @names = map { "n$_" } 1 .. $n;
 	@port{@names} = ($port{a}) x @names;
 	@database{@names} = @names;
-	my $peers = join ', ', map { "$_=${\ conninfo($_) }" } @names;
-	for (@names)
-	{
-		q1('a', "CREATE DATABASE $_");
-		q1('a', "ALTER DATABASE $_ SET converge.node_name = '$_'");
-		q1('a', "ALTER DATABASE $_ SET converge.peers = '$peers'");
-		q1($_, 'CREATE EXTENSION pg_converge');
-		q1($_, $sql);
-	}
-	until_is($_, "SELECT count(*) FROM converge.stat_peers WHERE state = 'streaming'", $n - 1) for @names;
+	q1('a', "CREATE DATABASE $_") for @names;
+	Pair::Converge::set_up_nodes(@names);
+	as_app($names[0], $sql);
 	return @names;
 }
 
@@ -80,9 +74,8 @@ sub line
 # The same in two nodes and in a database without us.
 sub compare
 {
-	my ($what, $size, $make, $fill, $replicate, @args) = @_;
+	my ($what, $size, $make, $fill, @args) = @_;
 	my @names = make_mesh(2, $make);
-	q1($_, $replicate) for @names;
 	q1($names[0], $fill);
 	synced($names[0]);
 	q1('plain', "CREATE DATABASE p");
@@ -106,7 +99,6 @@ my $plain = cost('plain', 'plain', '-f', $update);
 for my $n (sizes('nodes'))
 {
 	my @names = make_mesh($n, 'CREATE TABLE t (id int PRIMARY KEY, v int)');
-	q1($_, "SELECT converge.replicate('t')") for @names;
 	q1($names[0], $rows);
 	synced($names[0]);
 	line('nodes, each a peer of all others; plain writes as often as there are nodes', $n, $plain * $n, cost('a', $names[0], '-f', $update));
@@ -120,18 +112,18 @@ for my $n (sizes('tables'))
 	my $each = sub { my ($sql) = @_; return "DO \$\$ BEGIN FOR i IN 1 .. $n LOOP EXECUTE format(\$q\$$sql\$q\$, i); END LOOP; END \$\$" };
 	compare('tables', $n, $each->('CREATE TABLE t%1$s (id int PRIMARY KEY, v int)'),
 		$each->('INSERT INTO t%1$s SELECT g, 0 FROM generate_series(1, 100) g'),
-		"SELECT converge.replicate_schema('public')", '-M', 'simple', '-f', script("tables$n", $text));
+		'-M', 'simple', '-f', script("tables$n", $text));
 }
 
 for my $n (sizes('columns'))
 {
 	my $columns = join ', ', map { "c$_ int" } 2 .. $n;
 	compare('columns, of which one is written', $n, "CREATE TABLE t (id int PRIMARY KEY, v int, $columns)",
-		'INSERT INTO t (id, v) SELECT i, 0 FROM generate_series(1, 10000) i', "SELECT converge.replicate('t')", '-f', $update);
+		'INSERT INTO t (id, v) SELECT i, 0 FROM generate_series(1, 10000) i', '-f', $update);
 }
 
 for my $n (sizes('rows'))
 {
 	compare('rows', $n, 'CREATE TABLE t (id int PRIMARY KEY, v int)', "INSERT INTO t SELECT i, 0 FROM generate_series(1, $n) i",
-		"SELECT converge.replicate('t')", '-f', script("rows$n", "\\set i random(1, $n)\nUPDATE t SET v = v + 1 WHERE id = :i;\n"));
+		'-f', script("rows$n", "\\set i random(1, $n)\nUPDATE t SET v = v + 1 WHERE id = :i;\n"));
 }

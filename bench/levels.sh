@@ -6,28 +6,17 @@
 # each transaction as pgbench logs it.  Everything happens in a temporary folder.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
+. "$CVG_ROOT/bench/lib.sh"
 seconds=${SECONDS_EACH:-5}
 
 cvg_begin_built
 
-peers=
-for n in 1 2 3; do peers+="n$n=host=$CVG_WORK port=$n dbname=postgres user=postgres, "; done
-for n in 1 2 3; do
-	cvg_initdb "$CVG_WORK/n$n" $n
-	as_user tee -a "$CVG_WORK/n$n/postgresql.conf" >/dev/null <<-CONF
-		shared_preload_libraries = 'pg_converge'
-		converge.node_name = 'n$n'
-		converge.peers = '${peers%, }'
-	CONF
-	cvg_start "$CVG_WORK/n$n"
-	q $n postgres "CREATE EXTENSION pg_converge"
-	q $n postgres "CREATE TABLE t (id int PRIMARY KEY, v int, pad text)"
-	q $n postgres "SELECT converge.replicate('t')" >/dev/null
-done
-for n in 1 2 3; do
-	q $n postgres "CREATE TABLE names (id uuid PRIMARY KEY DEFAULT converge.uuid7(), name text, guarded text UNIQUE)"
-	q $n postgres "SELECT converge.replicate('names', on_delete => 'delete_wins')" >/dev/null
-done
+bench_group 1 2 3
+q 1 postgres "SET ROLE app; CREATE TABLE t (id int PRIMARY KEY, v int, pad text);
+	CREATE TABLE names (id uuid PRIMARY KEY DEFAULT converge.uuid7(), name text, guarded text UNIQUE)"
+q 1 postgres "SELECT converge.wait_for_sync('1min')" >/dev/null
+for n in 1 2 3; do q $n postgres "SET client_min_messages = warning; SELECT converge.unreplicate('names')" >/dev/null; done
+q 1 postgres "SET ROLE app; SELECT converge.replicate('names', on_delete => 'delete_wins')" >/dev/null
 q 1 postgres "INSERT INTO t SELECT i, 0, repeat('x', 100) FROM generate_series(1, 10000) i"
 for n in 1 2 3; do q $n postgres "SELECT converge.wait_for_sync('1min')" >/dev/null; done
 

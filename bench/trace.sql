@@ -4,7 +4,7 @@
 \set QUIET on
 \set ON_ERROR_STOP on
 SET client_min_messages = warning;
-SET search_path = public, converge;
+SET search_path = public, app, converge;
 
 CREATE TABLE bench_trace AS
 SELECT row_number() OVER (ORDER BY t.i, p.i) AS n, (edit ->> 0)::int + 1 AS pos, (edit ->> 1)::int AS deleted, edit ->> 2 AS inserted
@@ -25,10 +25,9 @@ END $$;
 
 CREATE TABLE bench_replayed (edits int, seconds numeric, characters int, bytes int, d document);
 CREATE TABLE bench_merged (edits int, ms numeric);
-CREATE TABLE bench_text (id int PRIMARY KEY, t text);
-CREATE TABLE bench_document (id int PRIMARY KEY, d document);
-CREATE TABLE bench_once (id int PRIMARY KEY, d document);
-SELECT count(replicate(t)) FROM unnest(ARRAY['bench_text', 'bench_document', 'bench_once']::regclass[]) t \g /dev/null
+CREATE TABLE app.bench_text (id int PRIMARY KEY, t text);
+CREATE TABLE app.bench_document (id int PRIMARY KEY, d document);
+CREATE TABLE app.bench_once (id int PRIMARY KEY, d document);
 
 -- The fastest of some executions, in milliseconds.
 CREATE FUNCTION bench_fastest(statement text, OUT ms numeric) LANGUAGE plpgsql AS $$

@@ -4,9 +4,11 @@
 # TRACE=file.json.gz adds a recorded editing session: trace.sql.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
+. "$CVG_ROOT/bench/lib.sh"
 
 cvg_begin_built
 cvg_initdb "$CVG_WORK/node" 1
+bench_roles "$CVG_WORK/node"
 as_user tee -a "$CVG_WORK/node/postgresql.conf" >/dev/null <<-CONF
 	shared_preload_libraries = 'pg_converge'
 	shared_buffers = '128MB'
@@ -14,7 +16,11 @@ as_user tee -a "$CVG_WORK/node/postgresql.conf" >/dev/null <<-CONF
 CONF
 cvg_start "$CVG_WORK/node"
 q 1 postgres "CREATE EXTENSION pg_converge"
-q 1 postgres "ALTER DATABASE postgres SET converge.node_name = 'london'"
+# the scratch tables are in "public", and stay local
+export PGOPTIONS='-c client_min_messages=warning -c converge.replicate_ddl=off'
+q 1 postgres "CREATE SCHEMA app AUTHORIZATION app"
+q 1 postgres "SELECT converge.create_group('london', 'host=$CVG_WORK port=1 dbname=postgres user=replicator',
+	ddl => true, schemas => '{app}')" >/dev/null
 q 1 postgres "CREATE EXTENSION hstore" 2>/dev/null || say "# without hstore, which is not installed"
 cat <<-HEAD
 	# Results of \`make bench-types\`

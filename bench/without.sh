@@ -7,6 +7,7 @@
 # change builds, so that it does not matter which pair is the luckier one.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
+. "$CVG_ROOT/bench/lib.sh"
 turns=${TURNS:-20}
 
 cvg_begin_built
@@ -25,18 +26,8 @@ start_pair()
 stop_pair() { for port in "$1" $(($1 + 1)); do cvg_stop "$CVG_WORK/n$port"; done; }
 
 for first in 1 3; do
-	for n in $first $((first + 1)); do
-		cvg_initdb "$CVG_WORK/n$n" "$n"
-		as_user tee -a "$CVG_WORK/n$n/postgresql.conf" >/dev/null <<-CONF
-			shared_preload_libraries = 'pg_converge'
-			converge.node_name = 'n$n'
-			converge.peers = 'n$first=host=$CVG_WORK port=$first dbname=postgres user=postgres, n$((first + 1))=host=$CVG_WORK port=$((first + 1)) dbname=postgres user=postgres'
-		CONF
-		cvg_start "$CVG_WORK/n$n"
-		q "$n" postgres "CREATE EXTENSION pg_converge"
-		q "$n" postgres "CREATE TABLE t (id int PRIMARY KEY, v int, pad text)"
-		q "$n" postgres "SELECT converge.replicate('t')" >/dev/null
-	done
+	bench_group $first $((first + 1))
+	q $first postgres "SET ROLE app; CREATE TABLE t (id int PRIMARY KEY, v int, pad text)"
 	q $first postgres "INSERT INTO t SELECT i, 0, repeat('x', 100) FROM generate_series(1, 10000) i"
 	q $first postgres "SET client_min_messages = warning; SELECT converge.wait_for_sync('1min')" >/dev/null
 	stop_pair $first
