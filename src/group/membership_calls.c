@@ -14,6 +14,8 @@
  * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
  *           asks for facts, so members that were down during a join catch up.
  * forget    I am leaving, and you have all my transactions.
+ * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
+ *           the last of them.
  *
  * Each node is the authority on its own row of the roster, and stamps it whenever it tells it.
  *
@@ -23,6 +25,7 @@
 
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/db_settings.h"
 #include "catalog/members.h"
 #include "catalog/roster.h"
@@ -39,6 +42,7 @@
 #include "peer/conninfo.h"
 #include "peer/inbound.h"
 #include "shmem/member_slots.h"
+#include "shmem/peer_slots.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 #include "varlena.h"
@@ -241,26 +245,32 @@ members_object(CvgDb *db)
 	return psprintf("{%s}", out.data);
 }
 
-/* What every answer has: who we are, the roster, the members, and the locations of our peers. */
-static char *
-own_view(CvgDb *db)
+char *
+cvg_own_view(CvgDb *db)
 {
 	StringInfoData locations;
+	StringInfoData links;
 
 	initStringInfo(&locations);
+	initStringInfo(&links);
 	foreach_ptr(CvgPeerSpec, peer, cvg_peer_list())
 	{
 		char	   *location = cvg_conninfo_location(peer->conninfo);
+		CvgPeerSlot link = cvg_peer_get(db, peer->name);
 
 		appendStringInfoString(&locations, locations.len > 0 ? "," : "");
 		escape_json(&locations, peer->name);
 		appendStringInfoChar(&locations, ':');
 		escape_json(&locations, location != NULL ? location : "");
+		if (link.greeted)
+			appendStringInfo(&links, "%s\"%s\"", links.len > 0 ? "," : "", peer->name);
 	}
 	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
-							" 'peers', $3::jsonb, 'members', $4::jsonb)", "ssss", db->node_name,
+							" 'peers', $3::jsonb, 'members', $4::jsonb, 'links', $5::jsonb,"
+							" 'quarantined', $6)", "sssssb", db->node_name,
 							cvg_roster_read(db), psprintf("{%s}", locations.data),
-							members_object(db));
+							members_object(db), psprintf("[%s]", links.data),
+							cvg_change_quarantine_count(NULL, 0) > 0);
 }
 
 typedef enum Acquaintance
@@ -432,7 +442,7 @@ forget(CvgDb *db, const char *name, const char *request)
 	cvg_member_row_write(&(CvgMemberRow) {name, replica_id, true});
 
 	/* the manager reads the row when the list changes, or else within a few seconds */
-	if (cvg_accept_peers[0] != '\0' && cvg_peer_list_find(name) != NULL)
+	if (cvg_db_setting("converge.peers") != NULL && cvg_peer_list_find(name) != NULL)
 		cvg_peer_list_set(name, NULL);
 }
 
@@ -453,7 +463,31 @@ reserve(CvgDb *db, const char *name, const char *request)
 	if (number < 1 || number > total)
 		report_invalid_request("number");
 	granted = cvg_roster_reserve(name, number, total, pg_strtoint64(required(request, "stamp")));
-	return with_field(own_view(db), "granted", granted ? "true" : "false");
+	return with_field(cvg_own_view(db), "granted", granted ? "true" : "false");
+}
+
+/*
+ * The next node sees our role and address, which it may trust further than the caller's.  So gossip
+ * is replaced by our own, and the caller can only reserve a number, as it can here.
+ */
+static char *
+forward(CvgDb *db, const char *request)
+{
+	List	   *route = cvg_json_rows("SELECT jsonb_array_elements_text($1::jsonb)",
+									  required(request, "route"));
+	char	   *next = route != NIL ? ((char **) linitial(route))[0] : NULL;
+	char	   *conninfo = next != NULL ? cvg_peer_list_find(next) : NULL;
+	char	   *passed = required(request, "request");
+
+	if (conninfo == NULL || list_length(route) > CVG_MAX_HOPS)
+		report_invalid_request("route");
+	if (list_length(route) > 1)
+		passed = cvg_trusted_text("SELECT $1::jsonb #- '{route, 0}'", "s", request);
+	else if (strcmp(required(passed, "action"), "gossip") == 0)
+		passed = cvg_gossip_request(db);
+	else if (strcmp(required(passed, "action"), "reserve") != 0)
+		report_invalid_request("request");
+	return cvg_membership_ask(next, conninfo, passed, NULL);
 }
 
 /* Carry out a request to this node as a member, and return the answer. */
@@ -475,11 +509,13 @@ answer_as_member(const char *action, const char *name, const char *request)
 	if (strcmp(name, db->node_name) == 0)
 		report_name_taken(name, false, NULL);
 	if (strcmp(action, "describe") == 0)
-		return with_field(own_view(db), "group",
+		return with_field(cvg_own_view(db), "group",
 						  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d",
 										   ""));
 	if (strcmp(action, "reserve") == 0)
 		return reserve(db, name, request);
+	if (strcmp(action, "forward") == 0)
+		return forward(db, request);
 	if (strcmp(action, "admit") == 0)
 		admit(db, name, request);
 	else if (strcmp(action, "forget") == 0)
@@ -491,7 +527,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 		learn_location(db, name, cvg_json_get(request, "location"));
 		take_roster(db, request);
 	}
-	return own_view(db);
+	return cvg_own_view(db);
 }
 
 CVG_FUNCTION(membership)

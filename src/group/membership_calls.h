@@ -16,6 +16,9 @@
 #include "peer/conn.h"
 #include "shmem.h"
 
+/* How often a request may be forwarded.  Each time takes a connection. */
+#define CVG_MAX_HOPS	8
+
 /* A member of a JSON object as text; NULL if it is missing or null. */
 extern char *cvg_json_get(const char *object, const char *key);
 
@@ -37,6 +40,12 @@ extern char *cvg_membership_request(const char *action, const char *name, const 
  */
 extern char *cvg_membership_ask(const char *peer, const char *conninfo, const char *request,
 								ErrorData **error);
+
+/*
+ * What every answer has: our "name", the "roster", the "members", and the locations of our "peers".
+ * Since 0.5.0 also the peers to which our "links" work, and whether we have "quarantined" changes.
+ */
+extern char *cvg_own_view(CvgDb *db);
 
 /* The request "gossip", which tells our roster and location. */
 extern char *cvg_gossip_request(CvgDb *db);

@@ -172,11 +172,14 @@ start_xactlog(CvgDb *db)
 	xl.origin = db->origin;
 	xl.first_stamp = (CvgStamp) pg_atomic_read_u64(&slot->first_stamp);
 
+	/* the fence is for users: a node that joins or leaves still has to follow migrations */
+	if (cvg_applying || cvg_writes_while_joining)
+		return;
+
 	/* looked at after publishing: who sets it looks at what is published after that */
-	if (cvg_join_state(db) != CVG_JOIN_NONE && !cvg_writes_while_joining)
+	if (cvg_join_state(db) != CVG_JOIN_NONE)
 		refuse_while_joining(db);
-	if (!cvg_writes_while_joining)
-		cvg_check_takes_writes(db);
+	cvg_check_takes_writes(db);
 }
 
 CvgStamp

@@ -31,6 +31,7 @@
 #include "group/peer_list.h"
 #include "guc.h"
 #include "log/attach.h"
+#include "log/xactlog.h"
 #include "peer/conninfo.h"
 #include "setup/setup.h"
 #include "setup/start_join.h"
@@ -113,6 +114,7 @@ needs_schema(const Newcomer *j)
 						"     AND classid <> 'pg_extension'::regclass"
 						"   UNION ALL SELECT tableoid, oid FROM pg_namespace WHERE oid >= 16384"
 						"     AND nspname !~ '^(pg_|converge$|public$)'"
+						"     AND oid NOT IN (SELECT extnamespace FROM pg_extension)"
 						"   EXCEPT SELECT classid, objid FROM pg_depend "
 						"WHERE deptype IN ('e', 'i')) o LIMIT 1", "") == 0;
 }
@@ -301,7 +303,22 @@ become_node(Newcomer *j)
 	cvg_step_commit();
 }
 
-/* The member, our own peers, and those of the member's peers that we agree to connect to. */
+/*
+ * Should we link to a peer of the member?  A node behind NAT has a login of its own, and may have
+ * no route to the others, so it takes only links that work.
+ */
+static bool
+should_link(const Newcomer *j, const char *name, const char *location)
+{
+	char		role[NAMEDATALEN];
+	CvgContact	contact = {pstrdup(name), cvg_conninfo_combine(location, j->member_conninfo)};
+
+	return cvg_peer_list_accepts(location, true) &&
+		(!cvg_conninfo_inbound_role(j->node.conninfo, role) ||
+		 (strcmp(name, j->member) != 0 && cvg_contact_ask(&contact, cvg_gossip_request(j->db))));
+}
+
+/* The member, our own peers, and those of the member's peers that we should link to. */
 static List *
 known_nodes(const Newcomer *j)
 {
@@ -317,7 +334,7 @@ known_nodes(const Newcomer *j)
 		char	   *location = row[1] != NULL ? cvg_conninfo_location(row[1]) : NULL;
 
 		if (strcmp(row[0], j->node.name) != 0 && cvg_node_name_problem(row[0]) == NULL &&
-			location != NULL && cvg_peer_list_accepts(location, true) &&
+			location != NULL && should_link(j, row[0], location) &&
 			list_length(contacts) < CVG_MAX_PEERS - 1)
 			contacts = cvg_contacts_add(contacts, row[0],
 										cvg_conninfo_combine(location, j->member_conninfo));
@@ -393,7 +410,9 @@ copy_rows(Newcomer *j, List *contacts)
 			cvg_join_await(j->db, j->member, NULL); /* reports the error */
 	}
 	cvg_step_begin();
+	cvg_writes_while_joining = true;
 	cvg_schema_catch_up(j->node.ddl || cvg_accept_ddl == CVG_ACCEPT_ALL);
+	cvg_writes_while_joining = false;
 	cvg_step_commit();
 	cvg_join_await(j->db, j->member, NULL);
 }
@@ -639,7 +658,7 @@ cvg_join_group(const char *args)
 	if (j.witness)
 		store_peers(&j, contacts);
 	else
-		cvg_take_id_share(j.db, contacts, j.id_share);
+		cvg_take_id_share(j.db, cvg_contacts_reach(j.db, contacts), j.id_share);
 	cvg_step_commit();
 
 	if (!j.witness)

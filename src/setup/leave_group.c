@@ -19,7 +19,6 @@
 #include "group/peer_list.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "majority/vote.h"
 #include "session/read_wait.h"
 #include "setup/setup.h"
 #include "shmem/member_slots.h"
@@ -33,60 +32,6 @@
 #define LOOK_MS			50
 #define FIRST_NOTICE_MS	2000
 #define NOTICE_MS		30000
-
-static void
-check_may_leave(CvgDb *db, List *contacts)
-{
-	if (cvg_trusted_sql("SELECT FROM converge.nodes WHERE node_name <> $1 AND NOT witness",
-						"s", db->node_name) == 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("node \"%s\" cannot leave because no other node has the data",
-						db->node_name),
-				 errhint("To stop using pg_converge, call converge.unreplicate() for each table, "
-						 "and drop the extension.")));
-	if (cvg_is_voter(db->node_name))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("node \"%s\" cannot leave while it is a voter", db->node_name),
-				 errhint("Choose other voters first, for example with SELECT "
-						 "converge.set_voters(%s);",
-						 cvg_trusted_text("SELECT quote_literal(array_agg(node_name))"
-										  " FROM (SELECT node_name FROM converge.nodes"
-										  "   WHERE node_name <> $1 ORDER BY NOT voter, 1"
-										  "   LIMIT (SELECT count(*) FROM converge.nodes"
-										  "     WHERE voter)) v", "s", db->node_name))));
-	if (cvg_contacts_ask(contacts, cvg_gossip_request(db)) > 0)
-		return;
-	ereport(ERROR,
-			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-			 errmsg("node \"%s\" cannot leave because none of its peers is reachable",
-					db->node_name),
-			 contacts != NIL && ((CvgContact *) linitial(contacts))->error != NULL ?
-				 errdetail("The first error was: %s.",
-						   ((CvgContact *) linitial(contacts))->error->message) :
-				 0,
-			 errhint("See converge.stat_peers.")));
-}
-
-/* Members whose only peer we are would get nobody's changes any more. */
-static void
-check_nobody_is_cut_off(CvgDb *db, List *contacts)
-{
-	if (cvg_trusted_sql("SELECT FROM converge.nodes", "") <= 2)
-		return;
-	foreach_ptr(CvgContact, contact, contacts)
-	{
-		if (contact->answer != NULL &&
-			cvg_trusted_sql("SELECT WHERE ($1::jsonb -> 'peers') - $2 - $3 = '{}'", "sss",
-							contact->answer, db->node_name, contact->name) > 0)
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_IN_USE),
-					 errmsg("node \"%s\" cannot leave because it is the only peer of node \"%s\"",
-							db->node_name, contact->name),
-					 errhint("Connect that node to the others with converge.add_peer() first.")));
-	}
-}
 
 /* Take writes again unless the node has left.  Runs however the worker exits. */
 static void
@@ -179,6 +124,16 @@ ask_to_be_forgotten(CvgDb *db, List *contacts)
 				 errmsg("could not notify any member that node \"%s\" has left", db->node_name),
 				 errdetail("The members have all of its changes, and it no longer accepts writes."),
 				 errhint("Call converge.leave_group() again.")));
+	foreach_ptr(CvgContact, contact, contacts)
+	{
+		if (cvg_trusted_sql("SELECT WHERE $1::jsonb -> 'peers' ? $2", "ss", contact->answer,
+							db->node_name) > 0)
+			ereport(WARNING,
+					(errmsg("node \"%s\" still lists this node as a peer", contact->name),
+					 errhint("On node \"%s\", edit converge.peers, or run SELECT "
+							 "converge.remove_peer(%s);",
+							 contact->name, quote_literal_cstr(db->node_name))));
+	}
 }
 
 void
@@ -194,10 +149,7 @@ cvg_leave_group(const char *args)
 	contacts = cvg_contacts();
 	has_left = cvg_own_state() == CVG_NODE_LEFT;
 	if (!has_left)
-	{
-		check_may_leave(db, contacts);
-		check_nobody_is_cut_off(db, contacts);
-	}
+		cvg_check_may_leave(db, contacts);
 	cvg_step_commit();
 	if (has_left && contacts == NIL)
 	{
@@ -211,8 +163,11 @@ cvg_leave_group(const char *args)
 		cvg_standing(db)->leaving = true;
 		hand_over(db);
 
-		/* the flag stays set, for transactions that have read the node's state already */
+		/* our last changes may be quarantined by now, or another node may be leaving, too */
 		cvg_step_begin();
+		cvg_check_may_leave(db, contacts);
+
+		/* the flag stays set, for transactions that have read the node's state already */
 		cvg_own_state_write(db->node_name, CVG_NODE_LEFT);
 		HOLD_INTERRUPTS();
 		cvg_step_commit();

@@ -90,6 +90,8 @@ typedef struct CvgContact
 {
 	char	   *name;
 	char	   *conninfo;
+	char	   *via;			/* the node that conninfo leads to, if that is another one, */
+	char	   *route;			/* and the JSON array of the nodes after it */
 	char	   *answer;			/* its latest; NULL if it could not be asked */
 	ErrorData  *error;			/* why not */
 } CvgContact;
@@ -103,6 +105,17 @@ extern List *cvg_contacts_add(List *contacts, const char *name, const char *conn
 /* Send a request to one, or to all.  Returns whether it has answered, or how many have. */
 extern bool cvg_contact_ask(CvgContact *contact, const char *request);
 extern int	cvg_contacts_ask(List *contacts, const char *request);
+
+/*
+ * Gossip with the contacts, and through them with the nodes that we cannot connect to.  Returns all
+ * that have answered, ordered by name.  Only "gossip" and "reserve" can be sent to these.
+ */
+extern List *cvg_contacts_reach(CvgDb *db, List *contacts);
+
+/* ---- may_leave.c ---- */
+
+/* ERROR if the other nodes cannot do without this one.  Asks the contacts, and commits. */
+extern void cvg_check_may_leave(CvgDb *db, List *contacts);
 
 /* ---- id_share.c ---- */
 

@@ -1,0 +1,57 @@
+# A node that refuses writes, because it joins or leaves, still follows migrations.
+use strict;
+use warnings;
+use Group;
+use Test::More;
+
+my $g = Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "converge.max_retry_interval = '1s'\n");
+my $first = $g->database('first', 'OWNER shop');
+$first->sql('SET ROLE shop; CREATE TABLE part (id int PRIMARY KEY) PARTITION BY LIST (id)');
+$g->create('first', 'ddl => true');
+
+# Start a call, and return the function that waits for its messages.
+sub start
+{
+	my ($name, $call) = @_;
+	my $caller = $g->server->background_psql($name, on_error_stop => 0);
+	$caller->query_until(qr/started/, "\\echo started\n$call;\n");
+	return sub { $caller->query('SELECT 1'); my $said = $caller->{stderr}; $caller->quit; return $said };
+}
+
+# Join, and migrate while the join waits for a lock on this table.
+sub join_beside
+{
+	my ($name, $table, $migration) = @_;
+	my $node = $g->database($name, 'OWNER shop');
+	my $holder = $g->server->background_psql($name);
+	$holder->query_safe("BEGIN; LOCK $table IN SHARE MODE");
+	my $finish = start($name, $g->join_call($name, 'first', 'ddl => true'));
+	ok($node->wait_for("SELECT count(*) > 0 FROM pg_locks WHERE relation = '$table'::regclass AND NOT granted"), "$name is joining");
+	$first->sql("SET ROLE shop; $migration");
+	$holder->quit;
+	$g->count_in($name);
+	like($finish->(), qr/\A(?!.*WARNING).*has joined the group/s, 'the join ends without a warning');
+	return $node;
+}
+
+sub partition { my ($n) = @_; return "CREATE TABLE part_$n PARTITION OF part FOR VALUES IN ($n); INSERT INTO part VALUES ($n)" }
+
+my $during = join_beside('during', 'converge.seen_commands',
+	'CREATE TABLE note (id serial PRIMARY KEY); INSERT INTO note DEFAULT VALUES; ' . partition(1));
+$during->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
+$g->converged_ok('a table and a partition that are newer than the copied rows', 'note', 'part');
+is($during->sql('SELECT count(*) FROM note, part_1'), '2', 'have their rows');
+
+my $early = join_beside('early', 'converge.joining', partition(2));
+ok($early->wait_for('SELECT id FROM part_2', '2'), 'so has a partition that is newer than the schema only');
+
+$_->pause('early') for $first, $during;
+$early->sql('SET ROLE shop; INSERT INTO note DEFAULT VALUES');
+my $finish = start('early', 'SELECT converge.leave_group()');
+ok($early->wait_for('SELECT state FROM converge.nodes WHERE is_local', 'leaving'), 'a node waits to leave');
+$first->sql('SET ROLE shop; CREATE TABLE late (id int PRIMARY KEY); INSERT INTO late VALUES (1)');
+ok($early->wait_for('SELECT id FROM late', '1'), 'and gets a new table meanwhile');
+$_->resume('early') for $first, $during;
+like($finish->(), qr/has left its group/, 'then it leaves');
+
+done_testing();
