@@ -191,7 +191,7 @@ sub migration_in_turn
 	my $strict = chance(0.25);
 	my @before = $self->insert($t);
 	my ($changed, @commands) = $self->commands($strict ? $STRICT{ pick(sort keys %STRICT) } : any_way(), $t) or return;
-	my %item = (first => $node, migrate => \@commands, $self->{role} && chance(0.5) ? (travels => 1) : ());
+	my %item = (first => $node, migrate => \@commands, $self->travels);
 	# rows that are written before the other nodes have had their turn
 	if (!$strict && chance(0.4))
 	{
@@ -212,7 +212,7 @@ sub attaching
 	my ($create, $attach) = ("CREATE TABLE $part (LIKE $t->{name} INCLUDING DEFAULTS INCLUDING CONSTRAINTS INCLUDING GENERATED)", "ALTER TABLE $t->{name} ATTACH PARTITION $part FOR VALUES IN (900)");
 	my $key = { %{ $self->new_key($t) }, part => 900 };
 	my $fill = "INSERT INTO $part (" . join(', ', @{ $t->{key} }) . ') VALUES (' . join(', ', @$key{ @{ $t->{key} } }) . ')';
-	return $self->item(first => $node, migrate => [ $create, $fill, $attach ], others => [ $create, $attach ]);
+	return $self->item(first => $node, migrate => [ $create, $fill, $attach ], $self->{group} ? $self->travels : (others => [ $create, $attach ]));
 }
 
 # Two independent migrations, which the other nodes run in the opposite order.

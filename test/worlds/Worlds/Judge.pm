@@ -40,10 +40,13 @@ sub run
 	@$self{qw(world seen reached quarantined ended)} = ($world, {}, {}, 0, 0);
 	my $failure;
 	eval {
-		$servers->begin(@{ $world->{nodes} });
+		my @nodes = @{ $world->{nodes} };
+		my @joining = $world->{group} ? splice @nodes, 1 : ();
+		$servers->begin($world->{group}, @nodes);
 		for my $item (@{ $world->{items} })
 		{
 			last if $self->{ended};
+			$self->join_group($_) for $item->{way} ? splice @joining : ();
 			$item->{way} ? $self->round($item) : $self->define($item);
 		}
 		$self->count('ended early') if $self->{ended};
@@ -210,7 +213,7 @@ sub migrate
 	$servers->run($first, 'SET converge.replicate_ddl = on') if $item->{travels};
 	my @sql = $self->statements($item, $first);
 	my @came = $self->run_there($first, $item);
-	$servers->run($first, 'RESET converge.replicate_ddl') if $item->{travels};
+	$servers->run($first, 'SET converge.replicate_ddl = off') if $item->{travels};
 	$self->on_plain($item, $first, \@came);
 	$self->count($item->{travels} ? 'migration that travels' : 'migration');
 	return if $item->{travels};
@@ -254,9 +257,7 @@ sub tend
 sub join_group
 {
 	my ($self, $name) = @_;
-	my $servers = $self->{servers};
-	my $came = $servers->add($name, 'a');
-	$came = $servers->run($name, 'SELECT converge.own_sequences(3, 16)') if !$came->[0];
+	my $came = $self->{servers}->add($name, 'a');
 	wrong("joining $came->[0]", $came->[2]) if $came->[0];
 	return;
 }

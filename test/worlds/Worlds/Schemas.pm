@@ -63,7 +63,7 @@ sub rekeying
 	my ($self, $t) = @_;
 	return if $t->{keyless} || $t->{by_index} || $self->is_related($t);
 	my $name = ($t->{name} =~ s/n+$//r) . '_pkey';
-	my $migrate = sub { $self->item(first => pick(@{ $self->{nodes} }), migrate => ["ALTER TABLE $t->{name} $_[0]"], $self->{role} && chance(0.5) ? (travels => 1) : ()) };
+	my $migrate = sub { $self->item(first => pick(@{ $self->{nodes} }), migrate => ["ALTER TABLE $t->{name} $_[0]"], $self->travels) };
 	my $write = sub { map { $self->item(on => pick(@{ $self->{nodes} }), do => [$_]) } $self->update($t), $self->delete($t) };
 	return $migrate->("DROP CONSTRAINT $name"), $write->(), $migrate->("ADD CONSTRAINT $name PRIMARY KEY (" . join(', ', reverse @{ $t->{key} }) . ')'), $write->();
 }

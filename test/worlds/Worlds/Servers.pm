@@ -31,9 +31,9 @@ sub start
 	{
 		my $conf = $name eq 'plain' ? "shared_preload_libraries = ''\n"
 		  : "converge.heartbeat_interval = '100ms'\ndeadlock_timeout = '1s'\nconverge.accept_ddl = 'all'\n";
-		$self->{server}{$name} = Converge::new_server($name, conf => $conf . "timezone = 'UTC'\nrestart_after_crash = on\nfull_page_writes = off\nshared_buffers = '32MB'\n");
+		$self->{server}{$name} = Converge::new_server($name, conf => $conf . "timezone = 'UTC'\nclient_min_messages = error\nrestart_after_crash = on\nfull_page_writes = off\nshared_buffers = '32MB'\n");
 		$self->{server}{$name}->start;
-		$self->{server}{$name}->safe_psql('postgres', 'CREATE ROLE app; CREATE ROLE guest; CREATE DATABASE template_world');
+		$self->{server}{$name}->safe_psql('postgres', 'CREATE ROLE replicator LOGIN; CREATE ROLE app; CREATE ROLE guest; CREATE DATABASE template_world');
 		# the plain server has plain forms of the types that merge, and of the functions that give out ids
 		my $ours = $name ne 'plain' ? 'CREATE EXTENSION pg_converge'
 		  : join '; ', 'CREATE SCHEMA converge', 'GRANT USAGE ON SCHEMA converge TO PUBLIC', 'CREATE SEQUENCE converge.ids', 'GRANT ALL ON converge.ids TO PUBLIC',
@@ -63,30 +63,51 @@ sub at_once
 	return map { defined $_->pg_result ? () : $_->errstr } @admins;
 }
 
-# New databases, connected to one another.
+# New databases: the first node of a group, or nodes that are connected by hand.
 sub begin
 {
-	my ($self, @nodes) = @_;
+	my ($self, $group, @nodes) = @_;
 	my $dbname = 'w' . ++$self->{number};
+	$self->{group} = $group;
 	$self->{nodes} = [@nodes];
 	$self->{dbname} = $dbname;
 	$self->start(@nodes, 'plain');
-	my @failed = $self->at_once("CREATE DATABASE $dbname TEMPLATE template_world");
+	my @failed = $self->at_once("CREATE DATABASE $dbname TEMPLATE template_world" . ($group ? ' OWNER app' : ''));
 	die "@failed\n" if @failed;
-	$self->connect_nodes;
+	$group ? $self->create_group(@nodes) : $self->connect_nodes;
 	return $self->await_links;
+}
+
+sub conninfo { my ($self, $name) = @_; return Converge::Node->new($name, $self->{server}{$name}, $self->{dbname})->conninfo }
+sub address { my ($self, $name) = @_; return $self->conninfo($name) . ' user=replicator' }
+
+sub create_group
+{
+	my ($self, $name) = @_;
+	$self->reconnect($_) for $name, 'plain';
+	$self->column($name, "SELECT converge.create_group('$name', '${\ $self->address($name) }', ddl => true)");
+	return $self->reconnect($name);
+}
+
+sub join_group
+{
+	my ($self, $name, $member) = @_;
+	push @{ $self->{nodes} }, $name;
+	$self->reconnect($name);
+	$self->run($name, 'CREATE EXTENSION pg_converge');
+	my $came = $self->run($name, sprintf "SELECT converge.join_group('$name', '%s', '%s', ddl => true)", map { $self->address($_) } $name, $member);
+	$self->reconnect($name);
+	return $came;
 }
 
 # Makes each node a peer of all others.
 sub connect_nodes
 {
 	my ($self) = @_;
-	for my $name ($self->nodes, 'plain')
+	for my $name ($self->nodes)
 	{
 		my $admin = $self->{admin}{$name};
-		$admin->do("ALTER DATABASE $self->{dbname} SET client_min_messages = error");
-		next if $name eq 'plain';
-		my @peers = map { my $server = $self->{server}{$_}; "$_=host=" . $server->host . ' port=' . $server->port . " dbname=$self->{dbname}" } $self->others($name);
+		my @peers = map { "$_=" . $self->conninfo($_) } $self->others($name);
 		$admin->do("ALTER DATABASE $self->{dbname} SET converge.node_name = '$name'");
 		$admin->do("ALTER DATABASE $self->{dbname} SET converge.peers = '" . join(', ', @peers) . q('));
 	}
@@ -110,19 +131,22 @@ sub add
 	my ($self, $name, $from) = @_;
 	$self->start($name);
 	$self->{admin}{$name}->do("CREATE DATABASE $self->{dbname}") or die $self->{admin}{$name}->errstr . "\n";
+	return $self->join_group($name, $from) if $self->{group};
 	my ($dump, $psql) = map { $self->{server}{$from}->installed_command($_) } qw(pg_dump psql);
 	my ($there, $here) = map { '-h ' . $_->host . ' -p ' . $_->port . " $self->{dbname}" } @{ $self->{server} }{ $from, $name };
 	system("$dump --schema-only $there | $psql -XqAt -v ON_ERROR_STOP=1 $here >/dev/null") and die "definitions of $from cannot be loaded\n";
 	push @{ $self->{nodes} }, $name;
 	$self->connect_nodes;
-	return $self->run($name, "SELECT converge.join('$from')");
+	my $came = $self->run($name, "SELECT converge.join('$from')");
+	return $came->[0] ? $came : $self->run($name, 'SELECT converge.own_sequences(3, 16)');
 }
 
+# Commands travel only where a world says so: others are run on each node, or are meant for one.
 sub reconnect
 {
 	my ($self, $name) = @_;
 	$self->{db}{$name} = $self->open_session($name, $self->{dbname});
-	$self->{db}{$name}->do("SET statement_timeout = '100s'");
+	$self->{db}{$name}->do("SET statement_timeout = '100s'; SET converge.replicate_ddl = off");
 	return;
 }
 
@@ -282,6 +306,7 @@ sub client
 {
 	my ($self, $name, $program, @arguments) = @_;
 	my ($server, $said) = ($self->{server}{$name}, '');
+	local $ENV{PGOPTIONS} = '-c converge.replicate_ddl=off';
 	return IPC::Run::run([ $server->installed_command($program), '-h', $server->host, '-p', $server->port, @arguments ], '>&', \$said) ? '' : $said || 'failed';
 }
 

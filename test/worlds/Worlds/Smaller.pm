@@ -42,6 +42,21 @@ sub guesses
 	return @guesses;
 }
 
+# Offers ever smaller runs of the units to a function, which returns true if it can do without them.
+sub leave_out
+{
+	my ($try, @units) = @_;
+	for (my $size = int((@units + 1) / 2); $size > 0; $size = int($size / 2))
+	{
+		for (my $i = 0; $i < @units;)
+		{
+			my @part = @units[ $i .. ($i + $size > @units ? $#units : $i + $size - 1) ];
+			$try->(@part) ? splice(@units, $i, scalar @part) : ($i += $size);
+		}
+	}
+	return;
+}
+
 # Leaves out whatever it can while the world fails in the same way.  Returns the smaller world and its failure.
 sub reduce
 {
@@ -68,18 +83,7 @@ sub reduce
 		sub { my %left = map { $_->{number} => 1 } definitions(@_); map { "c$_" } map { words($_) =~ /\x01(\d+)/g } grep { $left{ $_->{number} } && words($_) =~ /CREATE TABLE/ } definitions($world) },
 		# a table that is not replicated would differ, too
 		sub { map { $_->{number} } grep { words($_) !~ /converge[.]replicate/ } reverse definitions(@_) });
-	for my $list (@lists)
-	{
-		my @units = grep { !$without{$_} } $list->(without($world, \%without));
-		for (my $size = int((@units + 1) / 2); $size > 0; $size = int($size / 2))
-		{
-			for (my $i = 0; $i < @units;)
-			{
-				my @part = @units[ $i .. ($i + $size > @units ? $#units : $i + $size - 1) ];
-				$try->(@part) ? splice(@units, $i, scalar @part) : ($i += $size);
-			}
-		}
-	}
+	leave_out($try, grep { !$without{$_} } $_->(without($world, \%without))) for @lists;
 	return (without($world, \%without), $failure);
 }
 
@@ -105,7 +109,7 @@ sub script
 	my ($world, $failure) = @_;
 	return "# World $world->{seed}: $failure->{kind}\n" . (substr($failure->{text}, 0, 2000) =~ s/\s+\z//r =~ s/^/# /gmr) . "\n"
 	  . "use strict;\nuse warnings;\nuse lib 'test/worlds';\nuse Worlds::Judge;\n\n"
-	  . 'Worlds::Judge::alone(' . join(', ', map { "$_ => " . source($world->{$_}, '') } qw(nodes role items)) . ");\n";
+	  . 'Worlds::Judge::alone(' . join(', ', map { "$_ => " . source($world->{$_}, '') } qw(group nodes role items)) . ");\n";
 }
 
 1;
