@@ -11,6 +11,9 @@
 # nodes, the topology, the faults and when, and what each client does; the
 # machine decides how these meet.  Ends with "N passed, N failed".
 #
+# The nodes are a group as in the README; with SETUP=hand in the environment they are
+# set up by hand, and have their row states in a column.
+#
 # With --forget deleted rows are forgotten as soon as no concurrent write can
 # meet them any more, and not after a day.  A backup or a standby is older than
 # that, so there is none then.
@@ -94,28 +97,16 @@ END
 	}
 }
 
-$lab->init;
-for my $node ($lab->nodes)
-{
-	my @others = grep { $_ != $node } $lab->nodes;
-	@others = grep { my $gap = abs($_->{number} - $node->{number}); $gap == 1 || $gap == $nodes - 1 } @others if $topology eq 'ring';
-	$node->{peers} = \@others;
-	$lab->sql($node, 'CREATE DATABASE torture', dbname => 'postgres');
-	$lab->sql($node, "ALTER DATABASE torture SET converge.node_name = '$node->{name}'");
-	$lab->sql($node, "ALTER DATABASE torture SET converge.peers = '"
-		. join(', ', map { "$_->{name}=" . $lab->conninfo($node, $_) } @others) . "'");
-	$lab->sql($node, 'CREATE EXTENSION pg_converge');
-	$lab->sql($node, $Torture::Client::SCHEMA);
-}
-ok($lab->wait_up($_), "$_->{name} is up") for $lab->nodes;
-my ($first) = $lab->nodes;
-$lab->sql($first, "INSERT INTO reg SELECT i, 'init' FROM generate_series(1, $Torture::Client::REGISTERS) i;
+my ($first, @later) = $lab->nodes;
+my $first_rows = "INSERT INTO reg SELECT i, 'init' FROM generate_series(1, $Torture::Client::REGISTERS) i;
 	INSERT INTO ctr SELECT i, 0 FROM generate_series(1, 4) i;
 	INSERT INTO account SELECT i, 0, 0 FROM generate_series(1, $Torture::Client::ACCOUNTS) i;
-	INSERT INTO told SELECT i, 0 FROM generate_series(1, $nodes) i");
-for my $node ($lab->nodes)
+	INSERT INTO told SELECT i, 0 FROM generate_series(1, $nodes) i";
+
+sub replicate
 {
-	for my $table (@Torture::Client::TABLES, 'account')
+	my ($node, @tables) = @_;
+	for my $table (@tables)
 	{
 		my $o = $Torture::Client::ROWS{$table};
 		$lab->sql($node, "SELECT converge.replicate('$table'"
@@ -123,6 +114,44 @@ for my $node ($lab->nodes)
 	}
 	$lab->sql($node, "SELECT converge.set_strategy('ctr', 'n', 'counter')");
 }
+
+sub make_group
+{
+	$lab->sql($first, "$Torture::Client::SCHEMA $first_rows", user => 'app');
+	$lab->sql($first, $lab->create_call($first));
+	$lab->sql($first, "SELECT converge.unreplicate('$_')") for @Torture::Client::ROWS;
+	replicate($first, @Torture::Client::ROWS);
+	$lab->sql($_, $lab->join_call($_, $first), settings => { statement_timeout => 0 }) for @later;
+	for my $node ($lab->nodes)
+	{
+		my %stays = map { $_ => 1 } $node, @{ $node->{peers} };
+		$lab->sql($node, "SELECT converge.remove_peer('$_->{name}')") for grep { !$stays{$_} } $lab->nodes;
+	}
+}
+
+sub set_up_by_hand
+{
+	for my $node ($lab->nodes)
+	{
+		$lab->sql($node, "ALTER DATABASE torture SET converge.node_name = '$node->{name}'");
+		$lab->sql($node, "ALTER DATABASE torture SET converge.peers = '"
+			. join(', ', map { "$_->{name}=" . $lab->conninfo($_) } @{ $node->{peers} }) . "'");
+		$lab->sql($node, "SELECT converge.grant_peer('replicator'); $Torture::Client::SCHEMA");
+	}
+	$lab->wait_up($_) or die "$_->{name} does not come up\n" for $lab->nodes;
+	$lab->sql($first, $first_rows);
+	replicate($_, @Torture::Client::TABLES, 'account') for $lab->nodes;
+}
+
+for my $node ($lab->nodes)
+{
+	my @others = grep { $_ != $node } $lab->nodes;
+	@others = grep { my $gap = abs($_->{number} - $node->{number}); $gap == 1 || $gap == $nodes - 1 } @others if $topology eq 'ring';
+	$node->{peers} = \@others;
+	$lab->install($node);
+}
+($ENV{SETUP} // '') eq 'hand' ? set_up_by_hand() : make_group();
+ok($lab->wait_up($_), "$_->{name} is up") for $lab->nodes;
 for my $table (@Torture::Client::TABLES)
 {
 	my ($rows, $unique) = ($Torture::Client::ROWS{$table}, $Torture::Client::UNIQUE{$table});
@@ -174,7 +203,7 @@ sub links
 	{
 		my $c = $lab->connect($node) or next;
 		for my $sql ('SELECT name, state, lag_entries, lag_seconds, last_error_at, last_error FROM converge.stat_peers',
-			"SELECT backend_type, application_name, state, wait_event_type, wait_event, left(query, 50) FROM pg_stat_activity WHERE backend_type ~ 'receiver' OR application_name ~ '^n'",
+			"SELECT backend_type, application_name, state, wait_event_type, wait_event, left(query, 50) FROM pg_stat_activity WHERE backend_type ~ 'receiver' OR usename = 'replicator'",
 			'SELECT now(), replica_id, last_seq, progress, horizon FROM converge.node_info()')
 		{
 			say_line($node->{name}, join ' | ', map { $_ // '' } @$_) for @{ $c->query($sql)->{results}[0] || [] };

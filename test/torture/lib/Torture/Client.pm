@@ -27,7 +27,7 @@ our $KEYS = 40;
 our $REGISTERS = 12;
 our $ACCOUNTS = 2000;
 
-# Everything the nodes need; run on each of them.
+# Everything the nodes need.
 our $SCHEMA = <<'SQL';
 CREATE TABLE kv (k int PRIMARY KEY, a text, b text, c text);
 CREATE TABLE kr (k int PRIMARY KEY, a text, b text, c text);

@@ -29,24 +29,31 @@ sub new
 {
 	my ($class, %opt) = @_;
 	my $self = bless {%opt}, $class;
-	my $n = $self->{nodes};
-	$self->{node} = [ undef, map { { number => $_, name => "n$_", port => 5400 + $_ } } 1 .. $n ];
+	$self->{node} = [undef];
 	mkdir "$self->{work}/s";
 	$self->_give("$self->{work}/s");
-	for my $node ($self->nodes)
-	{
-		$node->{dir}  = "$self->{work}/$node->{name}";
-		$node->{log}  = "$self->{work}/$node->{name}.log";
-		$node->{data} = "$node->{dir}/data";
-		$node->{shim} = "$self->{work}/$node->{name}.shim";
-		$node->{clock} = { offset => 0, rate => 1000, base => 0 };
-		mkdir $node->{dir};
-		$self->run_root('mount', '-t', 'tmpfs', '-o', 'size=' . ($self->{disk_mb} || DISK_MB) . 'm', 'tmpfs', $node->{dir}) if $self->{netns};
-		$self->_give($node->{dir});
-		$self->_write_shim($node);
-	}
-	$self->{netns} ? $self->_network : $self->_proxy;
+	$self->_proxy if !$self->{netns};
+	$self->add_node($_) for 1 .. $self->{nodes};
+	$self->_network if $self->{netns};
 	return $self;
+}
+
+# A machine without a server.  Only on loopback can one be added later.
+sub add_node
+{
+	my ($self, $number) = @_;
+	my $node = $self->{node}[$number] = { number => $number, name => "n$number", port => 5400 + $number };
+	$node->{dir}  = "$self->{work}/$node->{name}";
+	$node->{log}  = "$self->{work}/$node->{name}.log";
+	$node->{data} = "$node->{dir}/data";
+	$node->{shim} = "$self->{work}/$node->{name}.shim";
+	$node->{clock} = { offset => 0, rate => 1000, base => 0 };
+	mkdir $node->{dir};
+	$self->run_root('mount', '-t', 'tmpfs', '-o', 'size=' . ($self->{disk_mb} || DISK_MB) . 'm', 'tmpfs', $node->{dir}) if $self->{netns};
+	$self->_give($node->{dir});
+	$self->_write_shim($node);
+	$self->_link($node) if !$self->{netns};
+	return $node;
 }
 
 sub nodes { my $self = shift; return grep { defined } @{ $self->{node} } }
@@ -92,22 +99,42 @@ sub run_in
 
 # --- servers ----------------------------------------------------------------
 
-sub init
+# A new server for a node, with the README's roles and an empty database that has the extension.
+sub install
 {
-	my ($self) = @_;
-	for my $node ($self->nodes)
-	{
-		$self->run_in($node, "$self->{bin}/initdb", '-D', $node->{data}, '-A', 'trust', '-U', 'postgres',
-			'-E', 'UTF8', '--no-locale', '--no-sync', '--wal-segsize=1')
-		  or die "initdb of $node->{name} failed\n" . $self->tail("$node->{log}.commands");
-		open my $conf, '>>', "$node->{data}/postgresql.conf" or die "$node->{data}: $!\n";
-		print $conf $self->_conf($node);
-		close $conf;
-		open my $hba, '>>', "$node->{data}/pg_hba.conf" or die;
-		print $hba "host all all 10.99.0.0/24 trust\nhost replication all 10.99.0.0/24 trust\n";
-		close $hba;
-		$self->start($node) or die "$node->{name} did not start\n" . $self->tail($node->{log});
-	}
+	my ($self, $node) = @_;
+	$self->run_in($node, "$self->{bin}/initdb", '-D', $node->{data}, '-A', 'trust', '-U', 'postgres',
+		'-E', 'UTF8', '--no-locale', '--no-sync', '--wal-segsize=1')
+	  or die "initdb of $node->{name} failed\n" . $self->tail("$node->{log}.commands");
+	open my $hba, '>>', "$node->{data}/pg_hba.conf" or die;
+	print $hba "host all all 10.99.0.0/24 trust\nhost replication all 10.99.0.0/24 trust\n";
+	close $hba;
+	$self->first_start($node);
+	$self->sql($node, $_, dbname => 'postgres')
+	  for 'CREATE ROLE replicator LOGIN; CREATE ROLE app LOGIN', 'CREATE DATABASE torture OWNER app';
+	$self->sql($node, 'CREATE EXTENSION pg_converge');
+}
+
+sub first_start
+{
+	my ($self, $node) = @_;
+	open my $conf, '>>', "$node->{data}/postgresql.conf" or die "$node->{data}: $!\n";
+	print $conf $self->_conf($node);
+	close $conf;
+	$self->start($node) or die "$node->{name} did not start\n" . $self->tail($node->{log});
+}
+
+sub create_call
+{
+	my ($self, $node) = @_;
+	return "SELECT converge.create_group('$node->{name}', '${\ $self->conninfo($node) }', ddl => true)";
+}
+
+sub join_call
+{
+	my ($self, $node, $member, $options) = @_;
+	return sprintf "SELECT converge.join_group('%s', '%s', '%s', %s)", $node->{name}, $self->conninfo($node),
+	  $self->conninfo($member), $options // 'ddl => true';
 }
 
 sub _conf
@@ -296,26 +323,28 @@ sub _proxy
 	my ($self) = @_;
 	$self->{control}{pid} = open2(my $out, my $in, $^X, $self->{proxy});
 	@{ $self->{control} }{qw(in out)} = ($in, $out);
-	my $port = 5500;
-	for my $from ($self->nodes)
+}
+
+# Each node has a socket of the proxy for each node, beside its data directory.
+sub _link
+{
+	my ($self, $node) = @_;
+	for my $pair (map { ([ $node, $_ ], [ $_, $node ]) } $self->nodes)
 	{
-		for my $to ($self->nodes)
-		{
-			next if $from == $to;
-			$self->{link}{"$from->{name}>$to->{name}"} = ++$port;
-			$self->control("link $from->{name}>$to->{name} $self->{work}/s/.s.PGSQL.$port $self->{work}/s/.s.PGSQL.$to->{port}");
-		}
+		my ($from, $to) = @$pair;
+		my $name = "$from->{name}>$to->{name}";
+		next if $self->{link}{$name}++;
+		$self->control("link $name $from->{dir}/.s.PGSQL.$to->{port} $self->{work}/s/.s.PGSQL.$to->{port}");
 	}
 }
 
-# How $from reaches $to.
+# The address of a node.  Members pass it on, so it has to be the same for all.  On loopback it is
+# relative to the data directory of whoever connects, and so leads each to a link of its own.
 sub conninfo
 {
-	my ($self, $from, $to) = @_;
-	my ($host, $port) = $self->{netns}
-	  ? ($self->address($to), $to->{port})
-	  : ("$self->{work}/s", $self->{link}{"$from->{name}>$to->{name}"});
-	return "host=$host port=$port dbname=torture user=postgres application_name=$from->{name} "
+	my ($self, $to, $user) = @_;
+	my $host = $self->{netns} ? $self->address($to) : '/proc/self/cwd/..';
+	return "host=$host port=$to->{port} dbname=torture user=" . ($user // 'replicator') . ' '
 	  . 'keepalives_idle=2 keepalives_interval=1 keepalives_count=2 tcp_user_timeout=4000';
 }
 
@@ -367,7 +396,7 @@ sub _pairs
 	my ($self, $from, $to) = @_;
 	return grep {
 		my ($a, $b) = /^n(\d+)>n(\d+)$/;
-		($from == 0 || $a == $from) && ($to == 0 || $b == $to)
+		$a != $b && ($from == 0 || $a == $from) && ($to == 0 || $b == $to)
 	} sort keys %{ $self->{link} };
 }
 
@@ -451,6 +480,19 @@ sub fill_disk
 		1 while (syswrite($f, $bytes) // 0) == $size;
 	}
 	close $f;
+}
+
+# The log loses its beginning, up to so many entries before the end of each origin.  A server takes
+# the floors of its log from this table when it starts, and serves nothing below them.
+sub cut_log
+{
+	my ($self, $node, $back) = @_;
+	my $done = $self->value($node, "WITH cut AS (UPDATE converge.progress p SET floor = greatest(floor,
+		(SELECT l.seq FROM converge.log l WHERE l.origin = p.origin AND l.seq > 0 ORDER BY l.seq DESC OFFSET $back LIMIT 1))
+		RETURNING floor) SELECT max(floor) FROM cut");
+	$self->stop($node, 'immediate');
+	$self->start($node);
+	return defined $done;
 }
 
 # --- backups and standbys ------------------------------------------------------------

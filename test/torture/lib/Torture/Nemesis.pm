@@ -143,7 +143,7 @@ sub a_worker
 {
 	my ($self, $node) = @_;
 	my $kind = (qw(receiver receiver manager launcher server))[ int rand 5 ];
-	my ($pid) = $self->pids($node, $kind eq 'server' ? "application_name ~ '^n[0-9]' AND backend_type = 'client backend'"
+	my ($pid) = $self->pids($node, $kind eq 'server' ? "usename = 'replicator' AND backend_type = 'client backend'"
 		: "backend_type LIKE 'pg_converge $kind%'");
 	$self->note($kind, $pid // 'none');
 	return $pid;
@@ -406,7 +406,6 @@ sub fault_flush_fails
 # --- logs --------------------------------------------------------------------------
 
 # While a node is cut off, logs on both sides lose their beginning, up to any entry of each origin.
-# A server takes the floors of its log from this table when it starts, and serves nothing below them.
 sub fault_log_cut
 {
 	my ($self, $lab, $node, $hold) = @_;
@@ -414,12 +413,7 @@ sub fault_log_cut
 	for my $victim (grep { rand() < 0.7 } $lab->nodes)
 	{
 		my $back = (0, 0, 5, 50)[ int rand 4 ];
-		my $done = $lab->value($victim, "WITH cut AS (UPDATE converge.progress p SET floor = greatest(floor,
-			(SELECT l.seq FROM converge.log l WHERE l.origin = p.origin AND l.seq > 0 ORDER BY l.seq DESC OFFSET $back LIMIT 1))
-			RETURNING floor) SELECT max(floor) FROM cut");
-		$self->note('the log of', $victim->{name}, defined $done ? "is cut $back entries before its end" : 'could not be cut');
-		$lab->stop($victim, 'immediate');
-		$lab->start($victim);
+		$self->note('the log of', $victim->{name}, $lab->cut_log($victim, $back) ? "is cut $back entries before its end" : 'could not be cut');
 	}
 }
 

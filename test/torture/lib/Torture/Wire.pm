@@ -14,6 +14,7 @@
 #   $r->{results}     one list of rows per statement that returns rows
 #   $r->{tags}        command tags
 #   $r->{warnings}    SQLSTATEs of warnings
+#   $r->{advice}      detail and hint of an error
 package Torture::Wire;
 
 use strict;
@@ -31,7 +32,7 @@ sub connect
 		Type => SOCK_STREAM,
 		Peer => "$self->{dir}/.s.PGSQL.$self->{port}") or return undef;
 	my $parameters = join "\0", user => $self->{user}, database => $self->{dbname},
-	  application_name => $self->{application_name} // 'torture', '', '';
+	  application_name => $self->{application_name} // 'torture', %{ $self->{settings} // {} }, '', '';
 	$self->_send(pack('NN', 8 + length $parameters, 196608) . $parameters);
 	my $r = $self->_answer;
 	return $r->{status} eq 'ok' ? $self : undef;
@@ -40,12 +41,33 @@ sub connect
 sub query
 {
 	my ($self, $sql, %opt) = @_;
-	local $SIG{PIPE} = 'IGNORE';
 	return { status => 'lost', sqlstate => '', message => 'not connected', results => [], tags => [], warnings => [] }
 	  unless $self->{sock};
 	$self->{copy} = $opt{copy};
-	$self->_send('Q' . pack('N', 5 + length $sql) . "$sql\0");
+	$self->start($sql);
 	return $self->_answer($opt{timeout});
+}
+
+# Send a query without waiting for it.
+sub start
+{
+	my ($self, $sql) = @_;
+	local $SIG{PIPE} = 'IGNORE';
+	$self->_send('Q' . pack('N', 5 + length $sql) . "$sql\0");
+	return $self;
+}
+
+# The answer to that query, or nothing while it is still running.
+sub poll
+{
+	my ($self) = @_;
+	while ($self->{sock} && $self->{in} !~ /Z\0\0\0\x05[ITE]\z/)
+	{
+		vec(my $bits = '', fileno $self->{sock}, 1) = 1;
+		return if select($bits, undef, undef, 0) <= 0;
+		sysread $self->{sock}, $self->{in}, 262144, length $self->{in} or $self->close;
+	}
+	return $self->_answer;
 }
 
 # The single value of a query, undef if there is none.
@@ -146,6 +168,7 @@ sub _answer
 		{
 			my %field = fields($body);
 			@r{qw(status sqlstate message)} = ('error', $field{C}, $field{M});
+			$r{advice} = join ' ', grep { defined } @field{qw(D H)};
 			# after a FATAL nothing follows
 			if ($field{V} ne 'ERROR') { $self->close; $r{status} = 'lost'; return \%r }
 		}
