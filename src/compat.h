@@ -60,6 +60,7 @@
 #include "utils/acl.h"
 #include "utils/backend_status.h"
 #include "utils/guc.h"
+#include "utils/guc_tables.h"
 #include "utils/jsonb.h"
 #include "utils/memutils.h"
 #include "utils/regproc.h"
@@ -74,6 +75,7 @@
 #define cvg_namespace_ownercheck(oid, role) object_ownercheck(NamespaceRelationId, oid, role)
 #define cvg_class_ownercheck(oid, role)		object_ownercheck(RelationRelationId, oid, role)
 #define cvg_function_aclcheck(oid, role)	object_aclcheck(ProcedureRelationId, oid, role, ACL_EXECUTE)
+#define cvg_member_can_set_role(who, role)	member_can_set_role(who, role)
 #define cvg_name_list(name)					stringToQualifiedNameList(name, NULL)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id, 0)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenumber(rel, (rel)->rd_rel->relpersistence)
@@ -90,12 +92,36 @@
 #define cvg_namespace_ownercheck(oid, role) pg_namespace_ownercheck(oid, role)
 #define cvg_class_ownercheck(oid, role)		pg_class_ownercheck(oid, role)
 #define cvg_function_aclcheck(oid, role)	pg_proc_aclcheck(oid, role, ACL_EXECUTE)
+#define cvg_member_can_set_role(who, role)	is_member_of_role(who, role)
 #define cvg_name_list(name)					stringToQualifiedNameList(name)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenode(rel, (rel)->rd_rel->relpersistence)
 #define CVG_FILE_NUMBER(rel)				((rel)->rd_node.relNode)
 #define CVG_NEW_FILE_SUBID(rel)				((rel)->rd_newRelfilenodeSubid)
 #define cvg_index_summarizes(index)			((void) (index), false)
+#endif
+
+/* 16: find_option() is exported. */
+static inline struct config_generic *
+cvg_find_option(const char *name)
+{
+#if PG_VERSION_NUM >= 160000
+	return find_option(name, false, false, ERROR);
+#else
+	for (int i = 0; i < GetNumConfigOptions(); i++)
+	{
+		if (pg_strcasecmp(get_guc_variables()[i]->name, name) == 0)
+			return get_guc_variables()[i];
+	}
+	elog(ERROR, "unrecognized configuration parameter \"%s\"", name);
+#endif
+}
+
+/* 18: a NOT NULL constraint can be NOT VALID. */
+#if PG_VERSION_NUM >= 180000
+#define cvg_not_null_is_valid(desc, i)		(TupleDescCompactAttr(desc, i)->attnullability != ATTNULLABLE_INVALID)
+#else
+#define cvg_not_null_is_valid(desc, i)		true
 #endif
 
 /*

@@ -14,6 +14,7 @@
 
 #include "catalog/change_quarantine.h"
 #include "catalog/dump.h"
+#include "catalog/user_settings.h"
 #include "group/duplicates.h"
 #include "guc.h"
 #include "init.h"
@@ -54,6 +55,7 @@ extern PGDLLEXPORT void _PG_init(void);
 /* The steps that a utility statement goes through.  The first sees it first, and sees its end last. */
 static const CvgUtilityStep utility_steps[] = {
 	cvg_group_utility,			/* picks up settings; lets peers dump the schema */
+	cvg_tools_utility,			/* adapts statements of pg_dump and other tools */
 	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
 	cvg_numbers_utility,		/* hears of setval() in blocks of code */
 	cvg_keys_utility,			/* follows commands that change a key */
@@ -84,6 +86,7 @@ _PG_init(void)
 
 	cvg_token_init();
 	cvg_guc_init();
+	cvg_user_settings_init();
 	cvg_utility_init(whole ? utility_steps : types_only_steps);
 	if (!whole)
 		return;

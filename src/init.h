@@ -12,6 +12,7 @@
 
 #include "utility.h"
 
+extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
 extern void cvg_key_notes_init(void);

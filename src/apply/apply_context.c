@@ -8,10 +8,8 @@
  * afterwards.  Queued triggers are fired before we return to our own role.  A deferred trigger
  * cannot be fired there and is an error, because at commit it would run as superuser.
  *
- * A receiver has no search_path for the unqualified names in a trigger's function, and must not
- * have one: anybody who can create objects in a schema could make the function use theirs.  The
- * resulting errors are explained here.  The explanation is prepared beforehand, as no catalog can
- * be read while an error is raised.
+ * If the table has such code, it gets the owner's settings (catalog/user_settings.c) for as long as
+ * changes to that table follow each other.  Names that it does not find are explained here.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,22 +22,12 @@
 #include "merge/unit_value.h"
 #include "schema_history/commands.h"
 #include "table/key_text.h"
-#include "utils/array.h"
 #include "utils/builtins.h"
-#include "utils/lsyscache.h"
-#include "utils/syscache.h"
 
 /* Errors show this many bytes of a key value. */
 #define KEY_TEXT_LEN	200
 
-/* A trigger that may fire, and whose function has no search_path of its own. */
-typedef struct Firing
-{
-	const char *function;		/* its name, as error contexts have it */
-	const char *explanation;
-} Firing;
-
-static List *firing = NIL;		/* in TopTransactionContext */
+static int	paused_nest = 0;	/* of our own settings, until cvg_owner_resume() */
 static const CvgChange *context_change = NULL;
 static CvgMap *context_map = NULL;
 static bool context_triggers = false;
@@ -86,74 +74,6 @@ key_text(const CvgChange *change, CvgRel *rel)
 	return out.data;
 }
 
-static bool
-has_search_path(Oid function)
-{
-	HeapTuple	tuple = SearchSysCache1(PROCOID, ObjectIdGetDatum(function));
-	bool		isnull;
-	bool		found = false;
-	Datum		config;
-	Datum	   *settings;
-	int			n = 0;
-
-	if (!HeapTupleIsValid(tuple))
-		return false;
-	config = SysCacheGetAttr(PROCOID, tuple, Anum_pg_proc_proconfig, &isnull);
-	if (!isnull)
-		deconstruct_array(DatumGetArrayTypeP(config), TEXTOID, -1, false, TYPALIGN_INT, &settings,
-						  NULL, &n);
-	for (int i = 0; i < n; i++)
-		found |= strncmp(TextDatumGetCString(settings[i]),
-						 "search_path=", strlen("search_path=")) == 0;
-	ReleaseSysCache(tuple);
-	return found;
-}
-
-void
-cvg_firing_note(Relation rel, const Trigger *trigger)
-{
-	const CvgApply *ap = cvg_apply_state();
-	MemoryContext old;
-	Firing	   *one;
-
-	if (has_search_path(trigger->tgfoid))
-		return;
-
-	/* an isolated change opens its table anew, and the list ends with that change */
-	old = MemoryContextSwitchTo(ap->isolated ? ap->xact_mcxt : TopTransactionContext);
-	one = palloc(sizeof(Firing));
-	one->function = get_func_name(trigger->tgfoid);
-	one->explanation = psprintf("Trigger \"%s\" fires for replicated changes, "
-								"which are applied with a restricted search path. "
-								"Schema-qualify the names in its function, "
-								"or run ALTER FUNCTION %s SET search_path = %s.",
-								trigger->tgname, format_procedure_qualified(trigger->tgfoid),
-								quote_identifier(get_namespace_name(RelationGetNamespace(rel))));
-	firing = lappend(firing, one);
-	MemoryContextSwitchTo(old);
-}
-
-/*
- * Explain the current error if it comes from such a trigger.  This is the detail, because
- * stat_peers shows that.
- */
-static void
-explain_firing(void)
-{
-	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	const char *context = CopyErrorData()->context;
-
-	MemoryContextSwitchTo(old);
-	foreach_ptr(Firing, one, firing)
-	{
-		if (context != NULL && strstr(context, one->function) != NULL)
-		{
-			errdetail("%s", one->explanation);
-			return;
-		}
-	}
-}
-
 void
 cvg_apply_error_context(void *arg)
 {
@@ -170,10 +90,13 @@ cvg_apply_error_context(void *arg)
 		errhint("A deferred trigger that fires for replicated changes (ENABLE ALWAYS or REPLICA) "
 				"cannot run with the privileges of the table owner. "
 				"Make it not deferrable, or enable it for local changes only.");
-	if (ap->owner_of != NULL && firing != NIL &&
+
+	/* this is the detail and not the hint, because stat_peers shows that */
+	if (cvg_explain_user_path() != NULL &&
 		(code == ERRCODE_UNDEFINED_TABLE || code == ERRCODE_UNDEFINED_FUNCTION ||
 		 code == ERRCODE_UNDEFINED_OBJECT))
-		explain_firing();
+		errdetail("%s Schema-qualify the name, or use ALTER FUNCTION ... SET search_path.",
+				  cvg_explain_user_path());
 	if (ap->joining)
 	{
 		if (desc != NULL)
@@ -254,13 +177,6 @@ cvg_apply_context(const CvgChange *change, CvgMap *map)
 	context_triggers = false;
 }
 
-void
-cvg_apply_context_begin(void)
-{
-	firing = NIL;
-	cvg_apply_context(NULL, NULL);
-}
-
 /* ----------------------------------------------------------------
  *		The table's owner
  * ----------------------------------------------------------------
@@ -274,6 +190,8 @@ cvg_owner_enter(CvgApply *ap, CvgStore *store)
 	cvg_owner_leave(ap);
 	ap->owner_of = store;
 	ap->outer = cvg_as_owner_of_all_rows(store->info->owner);
+	if (store->runs_code)
+		cvg_pin_user_settings(&ap->outer.nest, RelationGetNamespace(store->rel));
 	AfterTriggerBeginQuery();
 }
 
@@ -293,11 +211,13 @@ void
 cvg_owner_pause(CvgApply *ap)
 {
 	SetUserIdAndSecContext(ap->outer.user, ap->outer.security);
+	paused_nest = cvg_codec_enter();
 }
 
 void
 cvg_owner_resume(CvgApply *ap)
 {
+	cvg_codec_leave(paused_nest);
 	SetUserIdAndSecContext(ap->owner_of->info->owner,
 						   ap->outer.security | SECURITY_LOCAL_USERID_CHANGE |
 							   SECURITY_RESTRICTED_OPERATION);

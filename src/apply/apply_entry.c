@@ -77,7 +77,7 @@ give_way(void)
 void
 cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *peer)
 {
-	/* the settings of cvg_codec_enter(), so that it has nothing to change */
+	/* the settings of cvg_codec_enter(), so that it has nothing to change; defaults are kept */
 	static const char *const settings[][2] = {
 		{"search_path", "pg_catalog, pg_temp"},
 		{"datestyle", "ISO"},
@@ -102,7 +102,7 @@ cvg_apply_init(CvgFetchFn fetch, CvgGivenUpFn given_up, void *arg, const char *p
 		return;
 	done = true;
 	for (int i = 0; i < lengthof(settings); i++)
-		SetConfigOption(settings[i][0], settings[i][1], PGC_SUSET, PGC_S_OVERRIDE);
+		SetConfigOption(settings[i][0], settings[i][1], PGC_SUSET, PGC_S_SESSION);
 }
 
 /* ----------------------------------------------------------------
@@ -116,7 +116,7 @@ cvg_apply_begin(void)
 	CvgApply   *ap = &apply;
 
 	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
-	cvg_apply_context_begin();
+	cvg_apply_context(NULL, NULL);
 	StartTransactionCommand();
 	XactIsoLevel = XACT_READ_COMMITTED;
 	XactReadOnly = false;
@@ -127,6 +127,7 @@ cvg_apply_begin(void)
 										 ALLOCSET_DEFAULT_SIZES);
 	ap->any_quarantined = cvg_change_quarantine_any(ap->db);
 	cvg_open_stores = NULL;
+	cvg_rows_are_live = false;
 	cvg_progress_begin(ap);
 	cvg_bulk_begin();
 	cvg_lookahead_clear();
@@ -224,6 +225,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 	CvgMap	  **map = &ap->entry_maps[ap->change.descriptor];
 	bool		singly = ap->mode == CVG_APPLY_ROW_BY_ROW || ap->isolated;
 
+	if (*map == NULL && ap->owner_of != NULL && ap->owner_of->runs_code)
+		cvg_owner_leave(ap);	/* its settings are not meant for another table */
 	ap->at_change = true;
 	if (*map == NULL)
 		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
@@ -489,6 +492,7 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
 		protocol_error("data from peer ends in the middle of a row");
+	cvg_rows_are_live = inserts.len == 0 && !ap->resyncing; /* see serve/snapshot.c */
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	return ap->counts.rows;

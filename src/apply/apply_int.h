@@ -153,7 +153,6 @@ extern void cvg_owner_resume(CvgApply *ap);
 
 /* Set the change that the error context names; with NULL it names only the entry. */
 extern void cvg_apply_context(const CvgChange *change, CvgMap *map);
-extern void cvg_apply_context_begin(void);	/* for each transaction */
 extern void cvg_apply_error_context(void *ap);
 
 /* --- apply_progress.c --- */

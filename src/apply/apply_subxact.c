@@ -118,7 +118,7 @@ attempt_change(CvgApply *ap, CvgSlice bytes)
 	cvg_invalid_allowed = invalid_allowed;
 	ap->isolated = false;
 	ap->xact_mcxt = xact_mcxt;
-	cvg_apply_context_begin();
+	cvg_apply_context(NULL, NULL);
 	if (error != NULL)
 	{
 		/* the rollback has closed the tables, and restored our role */

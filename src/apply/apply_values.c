@@ -475,6 +475,7 @@ cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision de
 	bool	   *in_remote = palloc0(sizeof(bool) * desc->natts);
 	bool	   *in_local = palloc0(sizeof(bool) * desc->natts);
 	CvgConflict conflict = {.relid = rel->rootid,.type = type,.decision = decision,.local_state = w->at.found.state};
+	int			nest = cvg_codec_enter();	/* explain_conflict() looks for the key in this form */
 
 	for (int i = 0; i < rel->desc->nkeys; i++)
 	{
@@ -508,6 +509,7 @@ cvg_values_log_conflict(RowWork *w, CvgConflictType type, CvgConflictDecision de
 		conflict.local_row = cvg_conflict_row(w->target->rel, slot, in_local);
 	}
 	ExecDropSingleTupleTableSlot(slot);
+	cvg_codec_leave(nest);
 
 	cvg_owner_pause(w->ap);
 	cvg_conflict_log(&conflict);

@@ -112,7 +112,7 @@ check_index(Relation rel, Relation index, Snapshot snapshot)
 static void
 check_relation(Relation rel)
 {
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of(rel);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 
 	foreach_oid(oid, RelationGetIndexList(rel))

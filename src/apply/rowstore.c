@@ -77,7 +77,6 @@ filter_triggers(CvgTarget *target)
 			continue;
 		}
 		any = true;
-		cvg_firing_note(target->rel, trigger);
 		/* the executor would put this, and what the function caches, into the current row's context */
 		fmgr_info_cxt(trigger->tgfoid, &target->rri->ri_TrigFunctions[i],
 					  target->estate->es_query_cxt);
@@ -193,12 +192,13 @@ make_store(Oid relid)
 				(errcode(ERRCODE_UNDEFINED_TABLE),
 				 errmsg("table with OID %u is no longer replicated", relid)));
 
-	outer = cvg_as_owner_begin(info->owner);
+	outer = cvg_as_owner_of(rel);
 	mcxt = AllocSetContextCreate(CurTransactionContext, "pg_converge open table",
 								 ALLOCSET_DEFAULT_SIZES);
 	old = MemoryContextSwitchTo(mcxt);
 	store = palloc(sizeof(CvgStore));
 	*store = (CvgStore) {.relid = relid,.rel = rel,.info = info,.mcxt = mcxt,.estate = cvg_create_estate(rel)};
+	store->runs_code = cvg_table_runs_code(relid);
 	if (info->partitioned)
 		open_routing(store);
 	else

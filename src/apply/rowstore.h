@@ -101,6 +101,7 @@ typedef struct CvgTarget
 
 struct CvgStore
 {
+	bool		runs_code;		/* see table/user_code.h */
 	Oid			relid;			/* of the root */
 	Relation	rel;
 	CvgRel	   *info;			/* of the root */
@@ -128,7 +129,7 @@ struct CvgStore
 static inline int
 cvg_store_codec_enter(const CvgStore *store)
 {
-	return store->info->has_text || cvg_invalid_allowed ? cvg_codec_enter() : 0;
+	return (store->info->has_text || cvg_invalid_allowed) && !store->runs_code ? cvg_codec_enter() : 0;
 }
 
 /* Why a row cannot be visible. */
@@ -194,9 +195,6 @@ extern bool cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const Cvg
 
 /* Give a column that nobody sent a value for its default, or its first value (schema_history/first_value.h). */
 extern void cvg_row_set_default(CvgTarget *target, TupleTableSlot *slot, int column, CvgSlice state);
-
-/* Note that a user's trigger may fire in this transaction, so that apply_context.c can explain its errors. */
-extern void cvg_firing_note(Relation rel, const Trigger *trigger);
 
 /* --- rowcheck.c: constraints other than the key --- */
 

@@ -25,7 +25,6 @@
 #include "access/xact.h"
 #include "apply/rowstore.h"
 #include "catalog/pg_trigger.h"
-#include "optimizer/optimizer.h"
 #include "schema_history/first_value.h"
 #include "storage/lmgr.h"
 #include "table/relrow.h"
@@ -332,11 +331,17 @@ cvg_row_set_default(CvgTarget *target, TupleTableSlot *slot, int column, CvgSlic
 		Expr	   *expr = (Expr *) build_column_default(target->rel, att + 1);
 
 		if (expr != NULL)
-			target->defaults[att] = ExecInitExpr(expression_planner(expr), NULL);
+			target->defaults[att] = ExecInitExpr(cvg_plan_expression(expr), NULL);
 		MemoryContextSwitchTo(old);
 	}
 	slot->tts_isnull[att] = true;
 	if (target->defaults[att] != NULL)
-		value = ExecEvalExpr(target->defaults[att], GetPerTupleExprContext(target->estate), &slot->tts_isnull[att]);
+	{
+		int			nest = 0;
+
+		cvg_pin_formats(&nest); /* the same value on every node */
+		value = cvg_run_expression(target->defaults[att], GetPerTupleExprContext(target->estate), &slot->tts_isnull[att]);
+		cvg_codec_leave(nest);
+	}
 	slot->tts_values[att] = cvg_first_value(target->info, column, state, value, slot->tts_isnull[att]);
 }

@@ -234,7 +234,7 @@ make_retype(CvgStore *store, CvgTranslation *t, CvgSlice type_name, int column,
 	if (cast == NULL)
 		return NULL;
 	cvg_codec_init(&retype->from, type, -1, CurrentMemoryContext);
-	retype->cast = ExecInitExpr(expression_planner((Expr *) cast), NULL);
+	retype->cast = ExecInitExpr(cvg_plan_expression((Expr *) cast), NULL);
 	retype->econtext = GetPerTupleExprContext(store->estate);
 	return retype;
 }
@@ -268,7 +268,7 @@ convert_value(void *arg)
 	c->retype->econtext->caseValue_datum = datum;
 	c->retype->econtext->caseValue_isNull = isnull;
 	nest = cvg_using_enter(c->retype->settings);
-	datum = ExecEvalExpr(c->retype->cast, c->retype->econtext, &isnull);
+	datum = cvg_run_expression(c->retype->cast, c->retype->econtext, &isnull);
 	cvg_codec_leave(nest);
 	cvg_buf_init(&buf);
 	cvg_codec_put(c->to, datum, isnull, &buf);

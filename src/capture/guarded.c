@@ -275,12 +275,12 @@ is_quarantined(Relation relation, const CvgGuards *guards, const CvgGuarded *gua
 	Datum		args[] = {(Datum) 0,
 						  CStringGetTextDatum(cvg_quarantine_shown(cvg_rel(relation)->rootid))};
 	/* domains and the index run the owner's code */
-	CvgAsOwner	outer = cvg_as_owner_begin(relation->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of(relation);
 	bool		found = false;
 
-	(void) SPI_execute_with_args("SELECT jsonb_populate_record($1, r) "
-								 "FROM jsonb_array_elements($2::jsonb) r "
-								 "WHERE jsonb_typeof(r) = 'object'",
+	(void) SPI_execute_with_args("SELECT pg_catalog.jsonb_populate_record($1, r) "
+								 "FROM pg_catalog.jsonb_array_elements($2::pg_catalog.jsonb) r "
+								 "WHERE pg_catalog.jsonb_typeof(r) OPERATOR(pg_catalog.=) 'object'",
 								 2, types, args, "n ", true, 0);
 	for (uint64 i = 0, n = SPI_processed; i < n && !found; i++)
 	{

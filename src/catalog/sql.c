@@ -47,26 +47,57 @@ cvg_pin_setting(int *nestlevel, bool already, const char *name, const char *valu
 							 GUC_ACTION_SAVE, true, 0, false);
 }
 
+void
+cvg_lift_temp_file_limit(int *nestlevel)
+{
+	if (*nestlevel == 0)
+		*nestlevel = NewGUCNestLevel();
+	(void) set_config_option("temp_file_limit", "-1", PGC_SUSET, PGC_S_SESSION, GUC_ACTION_SAVE, true, 0, false);
+}
+
+bool
+cvg_path_is_pinned(void)
+{
+	/* workers and the sessions of peers have an empty one, which SET stores in quotes */
+	return strcmp(namespace_search_path, SEARCH_PATH) == 0 || namespace_search_path[0] == '\0' ||
+		strcmp(namespace_search_path, "\"\"") == 0;
+}
+
+void
+cvg_pin_path(int *nestlevel)
+{
+	cvg_pin_setting(nestlevel, strcmp(namespace_search_path, SEARCH_PATH) == 0, "search_path", SEARCH_PATH);
+}
+
+void
+cvg_pin_input_formats(int *nestlevel)
+{
+	cvg_pin_setting(nestlevel, Array_nulls, "array_nulls", "on");
+	cvg_pin_setting(nestlevel, xmloption == XMLOPTION_CONTENT, "xmloption", "content");
+	cvg_pin_setting(nestlevel, strcmp(locale_monetary, "C") == 0, "lc_monetary", "C");
+}
+
+void
+cvg_pin_formats(int *nestlevel)
+{
+	cvg_pin_input_formats(nestlevel);
+	cvg_pin_setting(nestlevel, DateStyle == USE_ISO_DATES, "datestyle", "ISO");
+	cvg_pin_setting(nestlevel, IntervalStyle == INTSTYLE_POSTGRES, "intervalstyle", "postgres");
+	cvg_pin_setting(nestlevel, extra_float_digits == 1, "extra_float_digits", "1");
+	cvg_pin_setting(nestlevel, bytea_output == BYTEA_OUTPUT_HEX, "bytea_output", "hex");
+	cvg_pin_setting(nestlevel, !quote_all_identifiers, "quote_all_identifiers", "off");
+	cvg_pin_setting(nestlevel,
+					session_timezone != NULL && strcmp(pg_get_timezone_name(session_timezone), "UTC") == 0,
+					"timezone", "UTC");
+}
+
 int
 cvg_codec_enter(void)
 {
 	int			nestlevel = 0;
 
-	cvg_pin_setting(&nestlevel, strcmp(namespace_search_path, SEARCH_PATH) == 0,
-				"search_path", SEARCH_PATH);
-	cvg_pin_setting(&nestlevel, DateStyle == USE_ISO_DATES, "datestyle", "ISO");
-	cvg_pin_setting(&nestlevel, IntervalStyle == INTSTYLE_POSTGRES,
-				"intervalstyle", "postgres");
-	cvg_pin_setting(&nestlevel, extra_float_digits == 1, "extra_float_digits", "1");
-	cvg_pin_setting(&nestlevel, bytea_output == BYTEA_OUTPUT_HEX, "bytea_output", "hex");
-	cvg_pin_setting(&nestlevel, !quote_all_identifiers, "quote_all_identifiers", "off");
-	cvg_pin_setting(&nestlevel, Array_nulls, "array_nulls", "on");
-	cvg_pin_setting(&nestlevel, xmloption == XMLOPTION_CONTENT, "xmloption", "content");
-	cvg_pin_setting(&nestlevel, strcmp(locale_monetary, "C") == 0, "lc_monetary", "C");
-	cvg_pin_setting(&nestlevel,
-				session_timezone != NULL &&
-				strcmp(pg_get_timezone_name(session_timezone), "UTC") == 0,
-				"timezone", "UTC");
+	cvg_pin_path(&nestlevel);
+	cvg_pin_formats(&nestlevel);
 	return nestlevel;
 }
 

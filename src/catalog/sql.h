@@ -26,6 +26,17 @@ extern void cvg_codec_leave(int nestlevel);
 /* Pin another setting unless it is already right.  Opens the nest level if it is still 0. */
 extern void cvg_pin_setting(int *nestlevel, bool already, const char *name, const char *value);
 
+/* Pin temp_file_limit to none, for a sort of ours that is no larger than the tables it reads. */
+extern void cvg_lift_temp_file_limit(int *nestlevel);
+
+/* Parts of cvg_codec_enter(): search_path; all the rest; those that reading its output depends on. */
+extern void cvg_pin_path(int *nestlevel);
+extern void cvg_pin_formats(int *nestlevel);
+extern void cvg_pin_input_formats(int *nestlevel);
+
+/* Is search_path our own, without any schema of users? */
+extern bool cvg_path_is_pinned(void);
+
 /* Start a transaction with a snapshot and connect to SPI; cvg_sql_end() commits it. */
 extern void cvg_sql_begin(void);
 extern void cvg_sql_end(void);

@@ -119,6 +119,7 @@ begin_as_owner(Oid relid)
 	Relation	rel = relation_open(relid, AccessShareLock);
 	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
 
+	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));	/* for expressions of indexes */
 	relation_close(rel, NoLock);
 	SPI_connect();
 	return outer;

@@ -34,6 +34,7 @@
 #include "utils/acl.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
+#include "utils/lsyscache.h"
 #include "utils/rls.h"
 #include "utils/snapmgr.h"
 #include "varlena.h"
@@ -126,7 +127,10 @@ remove_row(CvgRel *info, const Mend *row)
 	if (!cvg_row_lock(info, row->key, note_place, &place))
 		return false;
 	if (!is_owner)
+	{
 		outer = cvg_as_owner_of_all_rows(info->owner);
+		cvg_pin_user_settings(&outer.nest, get_rel_namespace(info->rootid));
+	}
 	cvg_run_command("DELETE FROM ONLY %s WHERE ctid OPERATOR(pg_catalog.=) '(%u,%u)'",
 					cvg_qualified_name(place.leaf), ItemPointerGetBlockNumber(&place.tid),
 					ItemPointerGetOffsetNumber(&place.tid));
@@ -379,6 +383,7 @@ read_key(Relation rel, CvgRel *info, Datum json)
 						RelationGetRelationName(rel)),
 				 errhint("See converge.compare().")));
 	outer = cvg_as_owner_begin(info->owner);
+	cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
 	SPI_connect();
 	if (SPI_execute_with_args(key_query(rel, info), 1, &type, &json, NULL, true, 1) !=
 		SPI_OK_SELECT)

@@ -122,7 +122,9 @@ number_rows(Oid relid, AttrNumber attnum)
 	Relation	relation = table_open(relid, NoLock);
 	TupleDesc	desc = CreateTemplateTupleDesc(2);
 	Numbering	n = {attnum, get_atttype(relid, attnum),.min = PG_INT64_MAX,.max = PG_INT64_MIN};
+	int			nest = 0;
 
+	cvg_lift_temp_file_limit(&nest);
 	TupleDescInitEntry(desc, 1, "identity", BYTEAOID, -1, 0);
 	TupleDescInitEntry(desc, 2, "tid", TIDOID, -1, 0);
 	n.slot = MakeSingleTupleTableSlot(desc, &TTSOpsMinimalTuple);
@@ -135,9 +137,10 @@ number_rows(Oid relid, AttrNumber attnum)
 		write_numbers(relation, &n);
 	ExecDropSingleTupleTableSlot(n.slot);
 	tuplesort_end(n.sort);
+	cvg_codec_leave(nest);
 	table_close(relation, NoLock);
 	if (n.rows > 1)
-		cvg_run_command("REINDEX TABLE %s", cvg_qualified_name(relid));
+		cvg_run_rebuild(relid, psprintf("REINDEX TABLE %s", cvg_qualified_name(relid)));
 }
 
 /* Is it a column of the primary key with a sequence of its own, in a table of one relation? */

@@ -131,6 +131,16 @@ cvg_merge_function(CvgRel *rel, const char *name, Oid type)
 	return check_function(rel, oid, type, name, "");
 }
 
+int
+cvg_merge_function_enter(const CvgRel *rel)
+{
+	int			nest = 0;
+
+	cvg_pin_user_path(&nest, get_rel_namespace(rel->rootid));
+	cvg_pin_formats(&nest);
+	return nest;
+}
+
 /* --- whole rows ---------------------------------------------------------- */
 
 /* A version of the row, by the descriptor's columns.  Empty bytes give NULL for all but the key. */
@@ -249,11 +259,14 @@ cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view, co
 		theirs = get_version(rel, view->values[i], keys);
 		if (mine != NULL)
 		{
+			int			nest = cvg_merge_function_enter(rel);
+
 			InitFunctionCallInfoData(*fcinfo, &fn, 3, C_COLLATION_OID, NULL, NULL);
 			fcinfo->args[0] = (NullableDatum) {to_row(rel, tupdesc, mine)};
 			fcinfo->args[1] = (NullableDatum) {to_row(rel, tupdesc, theirs)};
 			fcinfo->args[2] = (NullableDatum) {make_info(rel, view->dots[latest], view->dots[i])};
 			result = FunctionCallInvoke(fcinfo);
+			cvg_codec_leave(nest);
 			if (!fcinfo->isnull && !from_row(rel, tupdesc, result, keys, theirs))
 				ereport(ERROR,
 						(errcode(ERRCODE_INVALID_PARAMETER_VALUE),

@@ -38,4 +38,10 @@ extern char *cvg_function_name(Oid function);
 extern NullableDatum *cvg_row_function_fold(CvgRel *rel, const char *name, const CvgCellView *view,
 											const Datum *keys);
 
+/*
+ * Pin the settings for calling one, until cvg_codec_leave().  It gets the user's search path, but
+ * runs in UTC, because nodes in different time zones must come to the same result.
+ */
+extern int	cvg_merge_function_enter(const CvgRel *rel);
+
 #endif							/* CVG_MERGE_MERGE_FUNCTION_H */

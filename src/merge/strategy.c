@@ -448,9 +448,11 @@ call_function(CvgRel *rel, const CvgRelColumn *col, const NullableDatum *v, int 
 {
 	LOCAL_FCINFO(fcinfo, 2);
 	FmgrInfo	fn;
+	int			nest;
 	NullableDatum result = v[0];
 
 	fmgr_info(cvg_merge_function(rel, col->strategy->function, col->codec.type), &fn);
+	nest = cvg_merge_function_enter(rel);
 	for (int i = 1; i < n; i++)
 	{
 		/* a strict function is not called with NULL: the other value is the result */
@@ -465,6 +467,7 @@ call_function(CvgRel *rel, const CvgRelColumn *col, const NullableDatum *v, int 
 		result.value = FunctionCallInvoke(fcinfo);
 		result.isnull = fcinfo->isnull;
 	}
+	cvg_codec_leave(nest);
 	return result;
 }
 

@@ -88,7 +88,6 @@ static const struct
 }			pinned[] =
 {
 	{"role", "none"},
-	{"search_path", ""},
 	{"default_transaction_isolation", "read committed"},
 	{"default_transaction_read_only", "off"},
 	{"default_transaction_deferrable", "off"},
@@ -127,6 +126,9 @@ cvg_worker_start(Oid dboid)
 		if (GetConfigOption(pinned[i].name, true, false) != NULL)
 			cvg_worker_set(pinned[i].name, pinned[i].value);
 	}
+
+	/* this keeps the default, which users' code and the scripts of extensions need */
+	SetConfigOption("search_path", "", PGC_SUSET, PGC_S_SESSION);
 }
 
 void

@@ -37,6 +37,7 @@
 #include "types/types.h"
 #include "utils/fmgroids.h"
 #include "utils/fmgrprotos.h"
+#include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 
 static Datum
@@ -286,8 +287,10 @@ CVG_FUNCTION(end_quarantined)
 	for (int i = 0; i < nrows; i++)
 	{
 		CvgAsOwner	outer = cvg_as_owner_of_all_rows(rows[i].owner);
-		ErrorData  *error = cvg_attempt(end_row, &rows[i]);
+		ErrorData  *error;
 
+		cvg_pin_user_path(&outer.nest, get_rel_namespace(rows[i].relid));	/* for triggers */
+		error = cvg_attempt(end_row, &rows[i]);
 		cvg_as_owner_end(&outer);
 		if (error == NULL)
 			ended++;

@@ -273,7 +273,7 @@ change_key(const CvgCommand *note, Oid relid)
 						RelationGetRelationName(rel), cvg_note_author(note)),
 				 errhint("Create a unique index on (%s), and make these columns NOT NULL.",
 						 columns)));
-	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	outer = cvg_as_owner_of(rel);
 	table_close(rel, NoLock);
 	cvg_switch_key(relid, index, cvg_note_number(note, NOTE_FLAG) != 0);
 	cvg_as_owner_end(&outer);

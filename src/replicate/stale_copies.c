@@ -60,7 +60,7 @@ digest(void *table)
 										"WHERE attrelid = $1 AND attnum > 0 AND NOT attisdropped "
 										"AND attname <> '" CVG_STATE_COLUMN "'", relid);
 
-	return cvg_slice_cstring(cvg_ask_table(psprintf("SELECT concat_ws(' ', count(*), "
+	return cvg_slice_cstring(cvg_ask_table(psprintf("SELECT pg_catalog.concat_ws(' ', count(*), "
 													"sum(hashtextextended(ROW(%s)::text COLLATE "
 													"\"C\", 0))) FROM %s",
 													columns, cvg_own_rows(relid)), relid));

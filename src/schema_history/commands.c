@@ -455,9 +455,10 @@ attempt_command(void *arg)
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
 	CvgAsOwner	outer = cvg_as_owner_begin(choose_role(command, raw->stmt, attempt->accept));
-	CvgLater	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) :
-															CVG_LATER_NONE;
+	CvgLater	later;
 
+	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
+	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) : CVG_LATER_NONE;
 	new_table = cvg_command_says_of_table(command);
 	if (attempt->goal == COMPARE)
 		attempt->compared = compare_definitions(raw->stmt);

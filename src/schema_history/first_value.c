@@ -203,7 +203,7 @@ derived_prepare(const char *text, CvgSlice name, const CvgCodec *codec, bool mis
 	}
 	derived->econtext = CreateStandaloneExprContext();
 	derived->econtext->ecxt_param_list_info = derived->params;
-	derived->expr = ExecInitExprWithParams(expression_planner((Expr *) expr), derived->params);
+	derived->expr = ExecInitExprWithParams(cvg_plan_expression((Expr *) expr), derived->params);
 	cvg_codec_leave(nest);
 	return derived;
 }
@@ -253,7 +253,7 @@ derived_value(CvgDerived *derived, CvgRel *rel, CvgSlice state, CvgSlice key, bo
 	for (int i = 0; i < derived->params->numParams; i++)
 		derived->params->params[i].value = make_source(derived, i, cvg_buf_slice(&row),
 													   cvg_rowstate_birth(state).stamp);
-	result = ExecEvalExpr(derived->expr, derived->econtext, isnull);
+	result = cvg_run_expression(derived->expr, derived->econtext, isnull);
 	cvg_codec_leave(nest);
 	return result;
 }

@@ -59,7 +59,7 @@ get_fill(Relation root, CvgRelColumn *column, bool added)
 		value = getmissingattr(RelationGetDescr(root), column->attnum, &isnull);
 	else if (added && !att->attgenerated && build_column_default(root, column->attnum) != NULL)
 	{
-		Expr	   *expr = expression_planner((Expr *) build_column_default(root, column->attnum));
+		Expr	   *expr = cvg_plan_expression((Expr *) build_column_default(root, column->attnum));
 		Const	   *result =
 			castNode(Const, evaluate_expr(expr, att->atttypid, att->atttypmod, att->attcollation));
 

@@ -9,8 +9,8 @@
  *				those of the type's send function.
  *	 binary		the type's send and receive functions.
  *	 text		its output and input functions, if it has no binary form, or one that holds OIDs of this
- *				database (arrays, ranges and composites of users' types, reg* types).  cvg_codec_enter()
- *				pins the settings that these depend on.
+ *				database (arrays, ranges and composites of users' types, reg* types).  We pin the settings
+ *				that these depend on, but check domains under the user's.
  *
  * Characters are sent as UTF-8, whatever the encodings of the database and the client: keys are compared by
  * their bytes, so a row must give the same ones on every node.  Inlined and text values are converted here.
@@ -34,6 +34,7 @@
 #include "port/pg_bswap.h"
 #include "table/codec.h"
 #include "table/typeform.h"
+#include "table/user_code.h"
 #include "utils/builtins.h"
 #include "utils/date.h"
 #include "utils/datum.h"
@@ -46,6 +47,8 @@
 /* Arithmetic yields NaNs with other bits than these, which a dump does not keep.  They are all the same value. */
 #define NAN_FLOAT4	0x7fc00000
 #define NAN_FLOAT8	UINT64CONST(0x7ff8000000000000)
+
+bool		cvg_rows_are_live = false;
 
 /* How a type travels, from best to worst. */
 typedef enum Travel
@@ -272,8 +275,10 @@ cvg_codec_put(CvgCodec *codec, Datum value, bool isnull, CvgBuf *out)
 		cvg_put_value(out, CVG_VALUE_NULL, NULL, 0);
 	else if (codec->text)
 	{
+		int			nestlevel = cvg_codec_enter();
 		CvgSlice	text = to_wire(cvg_slice_cstring(OutputFunctionCall(&codec->out, value)));
 
+		cvg_codec_leave(nestlevel);
 		cvg_put_value(out, CVG_VALUE_TEXT, text.data, text.len);
 	}
 	else
@@ -446,18 +451,33 @@ blame_value(void *arg)
 		errcode(ERRCODE_INVALID_TEXT_REPRESENTATION);
 }
 
+/* If our own settings are in effect, change to the user's for a domain that needs them. */
+static int
+enter_domains(Oid type)
+{
+	int			nestlevel = 0;
+
+	if (cvg_type_runs_code(type) && cvg_path_is_pinned())
+		cvg_pin_user_settings(&nestlevel, cvg_type_row(type).typnamespace);
+	return nestlevel;
+}
+
+/* For a type that travels in binary, the text is that of a former type, and may lack a time zone. */
 static Datum
 get_text(CvgCodec *codec, CvgSlice bytes)
 {
 	const char *str = get_string(bytes);
 	ErrorContextCallback callback = {error_context_stack, blame_value};
+	int			nestlevel = codec->text ? enter_domains(codec->base) : cvg_codec_enter();
 	Datum		value;
 
+	cvg_pin_input_formats(&nestlevel);
 	if (codec->typtype == TYPTYPE_COMPOSITE)
 		str = cvg_present_composite(codec->base, str);
 	error_context_stack = &callback;
 	value = InputFunctionCall(&codec->in_text, unconstify(char *, str), codec->ioparam, codec->typmod);
 	error_context_stack = callback.previous;
+	cvg_codec_leave(nestlevel);
 	return value;
 }
 
@@ -518,11 +538,14 @@ CvgValue
 cvg_codec_as_text(CvgCodec *codec, CvgValue value)
 {
 	const char *str;
+	int			nestlevel;
 	bool		isnull;
 
 	if (value.kind != CVG_VALUE_BINARY)
 		return value;
+	nestlevel = cvg_codec_enter();
 	str = OidOutputFunctionCall(cvg_type_row(codec->base).typoutput, cvg_codec_get(codec, value, &isnull));
+	cvg_codec_leave(nestlevel);
 	return (CvgValue) {CVG_VALUE_TEXT, to_wire(cvg_slice_cstring(str))};
 }
 
@@ -553,7 +576,12 @@ cvg_codec_get(CvgCodec *codec, CvgValue value, bool *isnull)
 	Datum		result = cvg_codec_get_base(codec, value, isnull);
 
 	/* The domain may be stricter here than where the value was written. */
-	if (codec->type != codec->base)
+	if (codec->type != codec->base && !(cvg_rows_are_live && cvg_domain_may_be_violated(codec->type)))
+	{
+		int			nestlevel = enter_domains(codec->type);
+
 		domain_check(result, *isnull, codec->type, &codec->domain_cache, codec->mcxt);
+		cvg_codec_leave(nestlevel);
+	}
 	return result;
 }

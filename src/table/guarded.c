@@ -120,8 +120,10 @@ static IndexInfo *
 index_info(Relation index)
 {
 	CvgAsOwner	outer = cvg_as_owner_begin(index->rd_rel->relowner);
-	IndexInfo  *info = BuildIndexInfo(index);
+	IndexInfo  *info;
 
+	cvg_pin_table_settings(&outer.nest, index->rd_index->indrelid);
+	info = BuildIndexInfo(index);
 	cvg_as_owner_end(&outer);
 	return info;
 }

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "table/codec.h"
+#include "table/user_code.h"
 
 typedef enum CvgStrategyKind
 {
@@ -69,7 +70,7 @@ typedef struct CvgRel
 	Oid			key_index;		/* of this relation; the birth index if it has no key */
 	struct CvgKeyColumn *keys;	/* private to relkey.c */
 	bool		has_strategies;
-	bool		has_text;		/* some column travels as text: use cvg_codec_enter */
+	bool		has_text;		/* some column travels as text */
 	bool		partitioned;
 	int			nmoves;			/* from units of former definitions to the present ones */
 	int			nlive;			/* the first of them, which rows in the table need */
@@ -87,17 +88,21 @@ typedef struct CvgRel
 	MemoryContext mcxt;			/* private */
 } CvgRel;
 
-/* cvg_codec_enter(), if the table has columns that travel as text. */
+/*
+ * Save the codec from pinning its settings for each value that travels as text, unless the table has code
+ * that would notice them.
+ */
 static inline int
 cvg_rel_codec_enter(const CvgRel *rel)
 {
-	return rel->has_text ? cvg_codec_enter() : 0;
+	return rel->has_text && !cvg_table_runs_code(rel->relid) ? cvg_codec_enter() : 0;
 }
 
 /*
  * Reading or writing a row can run the table owner's code: domain checks, index expressions and predicates.
  * That code must not get more rights than its owner, or leave anything behind that later runs with others'.
- * So, as in VACUUM, it runs as the owner in a security-restricted operation.
+ * So, as in VACUUM, it runs as the owner in a security-restricted operation, and without the caller's
+ * search_path.  Pin the owner's own settings (user_code.h) at the level "nest".
  */
 typedef struct CvgAsOwner
 {
@@ -115,6 +120,17 @@ cvg_as_owner_begin(Oid owner)
 	GetUserIdAndSecContext(&outer.user, &outer.security);
 	SetUserIdAndSecContext(owner, outer.security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
 	outer.nest = NewGUCNestLevel();
+	cvg_pin_path(&outer.nest);
+	return outer;
+}
+
+/* cvg_as_owner_begin(), with the owner's settings if the table runs code. */
+static inline CvgAsOwner
+cvg_as_owner_of(Relation rel)
+{
+	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+
+	cvg_pin_table_settings(&outer.nest, RelationGetRelid(rel));
 	return outer;
 }
 

@@ -187,7 +187,8 @@ cvg_rel_each_row(CvgRel *rel, Relation relation, CvgRowFn fn, void *arg)
 
 /*
  * The planner runs the constant parts of the table's indexes and statistics, which are the owner's
- * code.  So only the names are looked up as the superuser.
+ * code.  So only the names are looked up as the superuser.  Such code needs the owner's schemas,
+ * which come after pg_catalog: qualify a function unless its argument types match exactly.
  */
 char *
 cvg_ask_table(const char *query, Oid relid)
@@ -198,6 +199,8 @@ cvg_ask_table(const char *query, Oid relid)
 	CvgAsOwner	outer = cvg_as_owner_of_all_rows(rel->rd_rel->relowner);
 	char	   *answer;
 
+	if (cvg_table_runs_code(relid))
+		cvg_pin_user_path(&outer.nest, RelationGetNamespace(rel));
 	if (SPI_execute_plan(plan, (Datum[]) {ObjectIdGetDatum(relid)}, NULL, false, 0) !=
 		SPI_OK_SELECT)
 		elog(ERROR, "could not run \"%s\"", query);

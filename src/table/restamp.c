@@ -78,7 +78,7 @@ cvg_restamp_begin(Relation rel, AttrNumber state_attnum, bool in_trigger)
 	InitResultRelInfo(restamp->rri, rel, 0, NULL, 0);
 	keep_checks(restamp->rri);
 	restamp->estate->es_opened_result_relations = list_make1(restamp->rri);
-	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	outer = cvg_as_owner_of(rel);
 	ExecOpenIndices(restamp->rri, false);	/* simplifies expressions, which may run them */
 	cvg_as_owner_end(&outer);
 	restamp->in_trigger = in_trigger;
@@ -169,6 +169,7 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 	List	   *recheck;
 	Oid			user;
 	int			security;
+	int			nest = 0;
 
 	if (restamp->outside != NULL && state.len > 0)
 	{
@@ -188,12 +189,14 @@ cvg_restamp_row(CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice state,
 
 	GetUserIdAndSecContext(&user, &security);
 	SetUserIdAndSecContext(restamp->rel->rd_rel->relowner, security | SECURITY_LOCAL_USERID_CHANGE | SECURITY_RESTRICTED_OPERATION);
+	cvg_pin_table_settings(&nest, RelationGetRelid(restamp->rel));
 	if (others)
 		complete_row(restamp);
 	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	recheck = cvg_update_row(restamp->rri, restamp->estate, &slot->tts_tid, restamp->slot,
 							 snapshot);
 	UnregisterSnapshot(snapshot);
+	cvg_codec_leave(nest);
 	SetUserIdAndSecContext(user, security);
 	if (restamp->checks_pending || (others && (recheck != NIL || changes_reference(restamp->rel, replaced))))
 		ExecARUpdateTriggers(restamp->estate, restamp->rri, NULL, NULL, &slot->tts_tid, NULL,

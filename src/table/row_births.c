@@ -145,7 +145,9 @@ find_shared(const CvgBirths *births, List *tree, CvgStamp **shared)
 	Pass		pass = {births};
 	CvgStamp	previous = 0;
 	int			n = 0;
+	int			nest = 0;
 
+	cvg_lift_temp_file_limit(&nest);
 	TupleDescInitEntry(desc, 1, "birth", INT8OID, -1, 0);
 	pass.slot = MakeSingleTupleTableSlot(desc, &TTSOpsMinimalTuple);
 	pass.sort = tuplesort_begin_heap(desc, 1, (AttrNumber[]) {1}, (Oid[]) {Int8LessOperator},
@@ -169,6 +171,7 @@ find_shared(const CvgBirths *births, List *tree, CvgStamp **shared)
 	}
 	ExecDropSingleTupleTableSlot(pass.slot);
 	tuplesort_end(pass.sort);
+	cvg_codec_leave(nest);
 	return n;
 }
 

@@ -16,6 +16,7 @@
 #include "table/typeform.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
+#include "utils/syscache.h"
 
 static Const *
 make_text(const char *value)
@@ -45,6 +46,8 @@ build_object(List *members)
 	int			n = list_length(members);
 	FunctionCallInfo fcinfo = palloc(SizeForFunctionCallInfo(n));
 	FmgrInfo	flinfo;
+	int			nest = 0;
+	Datum		result;
 
 	if (n == 0)
 		return (Datum) 0;
@@ -59,8 +62,16 @@ build_object(List *members)
 
 		fcinfo->args[i].value = member->constvalue;
 		fcinfo->args[i].isnull = member->constisnull;
+
+		/* a cast to json is users' code */
+		if (member->consttype >= FirstNormalObjectId &&
+			SearchSysCacheExists2(CASTSOURCETARGET, ObjectIdGetDatum(member->consttype),
+								  ObjectIdGetDatum(JSONOID)))
+			cvg_pin_user_path(&nest, cvg_type_row(member->consttype).typnamespace);
 	}
-	return FunctionCallInvoke(fcinfo);
+	result = FunctionCallInvoke(fcinfo);
+	cvg_codec_leave(nest);
+	return result;
 }
 
 typedef struct Building

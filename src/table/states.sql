@@ -35,6 +35,17 @@ COMMENT ON TABLE converge.states IS
 GRANT SELECT ON converge.states TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.states', '');
 
+CREATE VIEW converge.readable_states WITH (security_barrier) AS
+    SELECT s.keyhash, s.relid, s.key, s.state FROM converge.states s
+    WHERE s.relid::pg_catalog.oid OPERATOR(pg_catalog.=) ANY (
+        SELECT c.oid FROM pg_catalog.pg_class c
+        WHERE pg_catalog.has_schema_privilege(c.relnamespace, 'USAGE')
+            AND pg_catalog.has_table_privilege(c.oid, 'SELECT')
+            AND NOT pg_catalog.row_security_active(c.oid));
+COMMENT ON VIEW converge.readable_states IS
+    'internal: row states of the tables that the user can read in full, for pg_dump';
+GRANT SELECT ON converge.readable_states TO PUBLIC;
+
 CREATE FUNCTION converge.load_state() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'load_state';
 COMMENT ON FUNCTION converge.load_state() IS

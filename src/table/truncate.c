@@ -59,7 +59,7 @@ void
 cvg_truncate(Oid relid)
 {
 	Relation	rel = table_open(relid, AccessExclusiveLock);
-	CvgAsOwner	outer = cvg_as_owner_begin(rel->rd_rel->relowner);
+	CvgAsOwner	outer = cvg_as_owner_of(rel);
 	EState	   *estate = CreateExecutorState();
 	ResultRelInfo *info = makeNode(ResultRelInfo);
 

@@ -177,9 +177,7 @@ $g->all(q{SET ROLE mallory; SET search_path = m; CREATE TABLE said (id int);
 	CREATE FUNCTION tell() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO said VALUES (NEW.id); RETURN NEW; END';
 	CREATE TRIGGER teller AFTER INSERT ON code FOR EACH ROW EXECUTE FUNCTION tell(); ALTER TABLE code ENABLE ALWAYS TRIGGER teller});
 $a->sql('SET ROLE mallory; SET search_path = m; INSERT INTO code (id, v) VALUES (50, 50)');
-ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/"said" does not exist.*"teller".*ALTER FUNCTION m\.tell\(\) SET search_path = m/s), 'the error names the trigger, and what helps');
-$b->sql('ALTER FUNCTION m.tell() SET search_path = m');
-$g->converged_ok('which it does', 'm.code');
+$g->converged_ok('a trigger finds names in the schema of its table', 'm.code');
 is($b->sql('SELECT * FROM m.said'), '50', 'and the trigger has fired');
 
 # --- search_path and operators of the owner do not matter -------------------------------
