@@ -9,8 +9,8 @@
  *
  * A session pauses in a resource release callback, after its commit is visible and its locks are
  * released, so nobody waits for it.  As in commit_wait.c, it is too late for an ERROR there.  A
- * cancel request ends the pause and stays pending, so that it stops a procedure that commits in a
- * loop.
+ * cancel request ends the pause.  Inside a procedure it stays pending, to stop one that commits in
+ * a loop.  Otherwise it is dropped, or the client could be told that a committed write has failed.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,6 +23,7 @@
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
+#include "tcop/pquery.h"
 #include "utils/resowner.h"
 #include "wait_event.h"
 
@@ -41,6 +42,7 @@ typedef struct LagControl
 static CvgDbArea area = {"pg_converge lag control", sizeof(LagControl)};
 
 static CvgDb *committing = NULL;	/* the current transaction may have to pause */
+static bool in_procedure = false;	/* it is committed by a procedure, which goes on */
 static int64 owed_us = 0;		/* pauses add up until they are worth a sleep */
 
 /* How does a member get our entries?  The caller holds CvgDb.lock. */
@@ -127,6 +129,8 @@ pay_pause(void)
 {
 	int64		until = cvg_boot_clock() + owed_us;
 
+	if (owed_us < 1000)
+		return;
 	while (owed_us >= 1000)
 	{
 		ResetLatch(MyLatch);
@@ -135,6 +139,13 @@ pay_pause(void)
 					   cvg_wait_event(CVG_WAIT_LAG)) & WL_POSTMASTER_DEATH))
 			until = 0;
 		owed_us = Max(until - cvg_boot_clock(), 0);
+	}
+	if (QueryCancelPending && !in_procedure)
+	{
+		QueryCancelPending = false;
+		ereport(WARNING,
+				(errmsg("canceling the pause for converge.max_lag due to user request"),
+				 errdetail("The transaction has already committed.")));
 	}
 }
 
@@ -163,6 +174,7 @@ cvg_throttle_commit(CvgDb *db)
 	/* registering a wait event can fail, so do it before the commit */
 	(void) cvg_wait_event(CVG_WAIT_LAG);
 	committing = db;
+	in_procedure = ActivePortal != NULL;
 }
 
 void

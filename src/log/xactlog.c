@@ -57,6 +57,7 @@
 #include "shmem/own_commits.h"
 #include "shmem/stamps.h"
 #include "storage/fd.h"
+#include "temp_file.h"
 #include "utils/memutils.h"
 #include "utils/resowner.h"
 #include "varlena.h"
@@ -268,7 +269,10 @@ part_length(size_t from, size_t to, size_t *change_end)
 	return Min(*change_end - from, CVG_PART_MAX_BYTES);
 }
 
-/* Append a range of the tail to the file, as the values of parts. */
+/*
+ * Append a range of the tail to the file, as the values of parts.  They are the transaction's data and not a
+ * query's scratch space, so we avoid FileWrite(), which would count them towards temp_file_limit.
+ */
 static void
 write_parts(size_t from, size_t to, Spilled *spilled)
 {
@@ -283,7 +287,7 @@ write_parts(size_t from, size_t to, Spilled *spilled)
 		cvg_put_bytes(&buf, xl.tail.data + from, len);
 		cvg_seal(&buf, VARHDRSZ, &spilled->seal);
 		part = DatumGetPointer(cvg_log_part_value(cvg_varlena_finish(&buf)));
-		if (FileWrite(xl.file, part, VARSIZE(part), spilled->file_bytes, WAIT_EVENT_BUFFILE_WRITE) != VARSIZE(part))
+		if (!cvg_temp_file_try_write(FilePathName(xl.file), spilled->file_bytes, cvg_slice(part, VARSIZE(part))))
 			ereport(ERROR,
 					(errcode_for_file_access(),
 					 errmsg("could not write to temporary file of captured changes: %m")));

@@ -19,6 +19,7 @@
  */
 #include "compat.h"
 
+#include "access/xlog.h"
 #include "catalog/roster.h"
 #include "catalog/versions.h"
 #include "guc.h"
@@ -258,6 +259,12 @@ judge(int64 patience_us, Verdict *v)
 {
 	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 
+	if (RecoveryInProgress() && cvg_node_name[0] != '\0' && !cvg_name_is_dumped())
+		return (CvgSyncFinding) {
+			"standby", "stalled",
+			psprintf("this server is a standby of node \"%s\"", cvg_node_name),
+			"Call converge.check() on the primary. A standby has no links until it is promoted."
+		};
 	if (cvg_name_is_dumped())
 		return (CvgSyncFinding) {
 			"node_name_copied", "stalled", cvg_name_dumped_detail(), cvg_name_dumped_hint()

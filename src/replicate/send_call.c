@@ -18,6 +18,7 @@
 #include "commands/extension.h"
 #include "guc.h"
 #include "log/attach.h"
+#include "log/identity.h"
 #include "log/xactlog.h"
 #include "replicate/peer_objects.h"
 #include "replicate/replicate.h"
@@ -33,7 +34,7 @@ cvg_sends_commands(void)
 {
 	return cvg_replicate_ddl && IsTransactionState() && !XactReadOnly && !cvg_applying &&
 		!cvg_running_command && !cvg_command_running && !creating_extension &&
-		cvg_node_name[0] != '\0' && cvg_extension_exists();
+		cvg_node_name[0] != '\0' && cvg_extension_exists() && !cvg_name_is_dumped();
 }
 
 const char *

@@ -37,6 +37,7 @@
  */
 #include "compat.h"
 
+#include "access/xact.h"
 #include "access/xlog.h"
 #include "catalog/release_snapshot.h"
 #include "core/base/backoff.h"
@@ -452,6 +453,13 @@ cvg_answer_begin(CvgAnswer *a, FunctionCallInfo call, CvgRequestDecoder decode)
 	list_wanted(a);
 	prepare_descriptors();
 	a->messages.descriptors = cvg_serving.descriptors;
+}
+
+/* log_min_duration_statement and its like measure from this time. */
+void
+cvg_answer_end(void)
+{
+	SetCurrentStatementStartTimestamp();
 }
 
 void

@@ -44,6 +44,9 @@ extern void cvg_answer_begin(CvgAnswer *a, FunctionCallInfo call, CvgRequestDeco
 /* From now on, send all that the request does not cover, even if it was sent before. */
 extern void cvg_answer_restart(void);
 
+/* A call has ended.  It has waited for news on purpose, so keep it out of the slow query log. */
+extern void cvg_answer_end(void);
+
 /* Is it a request for our own entries? */
 extern bool cvg_answer_wants_own(const CvgAnswer *a);
 

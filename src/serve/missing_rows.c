@@ -330,6 +330,7 @@ read_rows(Answer *a)
 	int			nest = cvg_codec_enter();
 	CvgScannedRow *row;
 
+	cvg_lift_temp_file_limit(&nest);
 	cvg_requester->flush();
 	CurrentResourceOwner = a->reading;
 	for (uint64 n = 1; (row = cvg_row_scan_next(a->scan)) != NULL; n++)
@@ -344,12 +345,13 @@ read_rows(Answer *a)
 	if (row == NULL)
 		end_scan(a);
 	CurrentResourceOwner = outer;
-	cvg_codec_leave(nest);
 	queue_working(a);
-	if (a->stage != SEND_ROWS)
-		return;
-	end_reading(a);
-	tuplesort_performsort(a->sort);
+	if (a->stage == SEND_ROWS)
+	{
+		end_reading(a);
+		tuplesort_performsort(a->sort);
+	}
+	cvg_codec_leave(nest);
 }
 
 /* ----------------------------------------------------------------

@@ -169,7 +169,10 @@ answer(FunctionCallInfo fcinfo, bool follows)
 	/* the client may take its time to read it */
 	cvg_snapshot_give_back(fcinfo);
 	if (message == NULL)
+	{
+		cvg_answer_end();
 		SRF_RETURN_DONE(funcctx);
+	}
 	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
 }
 

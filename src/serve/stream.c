@@ -374,6 +374,7 @@ CVG_FUNCTION(converge_stream)
 	{
 		cvg_serving.streaming = true;
 		cvg_serving.responding = false;
+		cvg_answer_end();
 		SRF_RETURN_DONE(funcctx);
 	}
 	if (c->answer.messages.bytes >= LARGE_ANSWER)

@@ -19,6 +19,7 @@
 #include "group/membership_calls.h"
 #include "guc.h"
 #include "log/attach.h"
+#include "log/identity.h"
 #include "peer/worker_main.h"
 #include "setup/setup.h"
 
@@ -109,6 +110,15 @@ remove_name(void)
 	cvg_step_commit();
 }
 
+/* The name has come with a dump.  The peers that came with it belong to another group. */
+static void
+take_over_name(void)
+{
+	cvg_step_on_failure(remove_name);
+	cvg_new_node_set("converge.node_database", "");
+	cvg_new_node_set("converge.peers", "");
+}
+
 /* Returns the names of the schemas. */
 static char *
 replicate_schemas(const char *args)
@@ -142,7 +152,9 @@ cvg_create_group(const char *args)
 	value = cvg_json_get(args, "id_shares");
 	id_shares = value != NULL ? atoi(value) : 0;
 	check_all(&node, args, id_shares);
-	if (cvg_node_name[0] == '\0')
+	if (cvg_name_is_dumped())
+		take_over_name();
+	else if (cvg_node_name[0] == '\0')
 	{
 		cvg_step_on_failure(remove_name);
 		cvg_new_node_set("converge.node_name", node.name);

@@ -15,6 +15,7 @@
 #include "errors.h"
 #include "guc.h"
 #include "log/attach.h"
+#include "log/identity.h"
 #include "majority/vote.h"
 #include "majority/vote_request.h"
 #include "table/guarded.h"
@@ -145,7 +146,8 @@ CVG_FUNCTION(only_at)
 	node = trigdata->tg_trigger->tgargs[0];
 
 	/* a restored copy that is not a node has no name, and may write */
-	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 && !takes_nothing(trigdata))
+	if (cvg_node_name[0] != '\0' && strcmp(node, cvg_node_name) != 0 && !takes_nothing(trigdata) &&
+		!cvg_name_is_dumped())
 		ereport(ERROR,
 				(errcode(ERRCODE_READ_ONLY_SQL_TRANSACTION),
 				 errmsg("write is only allowed on node \"%s\"", node),

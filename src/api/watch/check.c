@@ -63,13 +63,17 @@ CVG_FUNCTION(diagnose)
 	TimestampTz start = GetCurrentTimestamp();
 	CvgSyncFinding sync;
 	const char *level;
+	bool		on_standby;
 
 	InitMaterializedSRF(fcinfo, 0);
 	sync = cvg_sync_finding(PATIENCE_US);
-	level = strcmp(sync.state, "converged") == 0 ? "ok" :
+	on_standby = strcmp(sync.code, "standby") == 0;
+	level = on_standby || strcmp(sync.state, "converged") == 0 ? "ok" :
 		strcmp(sync.state, "syncing") == 0 ? "warn" : "fail";
 	cvg_put_row(fcinfo, cvg_col_text(sync.code), cvg_col_text(level), cvg_col_text("sync"),
 				cvg_col_text(sync.finding), cvg_col_text(sync.hint), cvg_col_text(NULL));
+	if (on_standby)
+		return (Datum) 0;		/* findings need the primary's shared memory */
 	asked_at = start;
 	PG_TRY();
 	{

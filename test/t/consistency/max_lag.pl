@@ -74,6 +74,19 @@ $writer->{stderr} = '';
 is($a->sql("SET converge.max_lag = '10ms'; UPDATE t SET n = 1 WHERE id = 2 RETURNING n"),
 	'1', 'a statement that pauses succeeds');
 
+# The slow query log looks for interrupts after the commit.
+$writer->query_safe('SET log_min_duration_statement = 0');
+for (1 .. 50)
+{
+	$writer->{stderr} = '';
+	$writer->query_until(qr/started/, "\\echo started\nUPDATE t SET n = n + 1 WHERE id = 2;\n");
+	$a->sql("SELECT pg_cancel_backend($pid) WHERE ($pauses)");
+	$writer->query('RESET application_name');
+	last if $writer->{stderr} =~ /already committed/;
+}
+like($writer->{stderr}, qr/\A(?!.*ERROR).*WARNING: +canceling the pause/s, 'also if its pause is canceled');
+$writer->{stderr} = '';
+
 my $is_served = "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND application_name = 'b'";
 start_writer('10ms');
 ok($a->wait_for($pauses, 't'), 'commits pause again');

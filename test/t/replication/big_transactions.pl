@@ -114,14 +114,17 @@ ok($g->wait_converged('big'), 'leaves nothing behind');
 is($b->sql('SELECT count(*) FROM big WHERE id <= 0'), '1', 'at the peer');
 
 # --- no room for the captured changes ---------------------------------------------------
-# The file cannot be closed either, for that writes what is left.
+# A transaction fills its file a little, and then makes it read-only.
+my $spill = "INSERT INTO big SELECT i, repeat('e', 1000) FROM generate_series(-203000, -200000) i";
+sub file_mode { return "COPY (SELECT WHERE false) TO PROGRAM 'chmod $_[0] base/pgsql_tmp/pgsql_tmp[0-9]*'" }
+my ($no_room, $room) = map { file_mode($_) } 400, 600;
 my ($server_pid) = $a->sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'");
 my $err;
-($rc, undef, $err) = $a->try("SET temp_file_limit = '1MB'; INSERT INTO big SELECT i, repeat('f', 100) FROM (SELECT generate_series(-100000, -2) i) x");
+($rc, undef, $err) = $a->try("BEGIN; $spill; $no_room; INSERT INTO big SELECT i, repeat('f', 100) FROM (SELECT generate_series(-100000, -2) i) x");
 isnt($rc, 0, 'more captured changes than there is room for');
-like($err, qr/temp_file_limit/, 'are an error of that transaction');
+like($err, qr/could not write to temporary file of captured changes/, 'are an error of that transaction');
 is($a->sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'"), $server_pid, 'and not of the server');
-$a->sql("SET temp_file_limit = '1MB'; BEGIN; SAVEPOINT s; INSERT INTO big SELECT i, repeat('g', 1000) FROM generate_series(-900, -2) i;
+$a->sql("BEGIN; SAVEPOINT s; INSERT INTO big SELECT i, repeat('g', 1000) FROM generate_series(-900, -2) i;
 	ROLLBACK TO s; INSERT INTO big VALUES (-2, 'after'); COMMIT");
 ok($g->wait_converged('big'), 'what comes next arrives');
 is($b->sql('SELECT count(*) FROM big WHERE id <= 0'), '2', 'and nothing else');
@@ -140,9 +143,9 @@ for my $step (1 .. 150)
 	$sql .= $end ? (rand() < 0.5 ? 'ROLLBACK TO s; ' : '') . "RELEASE s;\n" : "SAVEPOINT s;\n";
 	$depth += $end ? -1 : 1;
 	$sql .= "$insert;\n";
-	$sql .= "DO \$\$ BEGIN SET LOCAL temp_file_limit = 0;
+	$sql .= "DO \$\$ BEGIN $spill; $no_room;
 		INSERT INTO nested SELECT -i, repeat(md5(i::text), 60) FROM (SELECT generate_series(1, 1000) i) x;
-		RAISE 'there was room'; EXCEPTION WHEN configuration_limit_exceeded THEN END \$\$;\n" if $step == 1;
+		RAISE 'there was room'; EXCEPTION WHEN insufficient_privilege THEN $room; END \$\$;\n" if $step == 1;
 }
 $a->sql("$sql COMMIT");
 cmp_ok($a->sql('SELECT count(*) FROM nested'), '>', 5000, 'a transaction with many savepoints');
