@@ -90,7 +90,7 @@ packaging()
 # Tests that are skipped without these: packages, linters, fuzzing, worlds, queues, histories, Django, Alembic, ActiveRecord, pages.
 optional_packages()
 {
-	local c
+	local c v
 
 	[ -n "$want_short" ] || return 0
 	command -v npm >/dev/null || echo npm
@@ -102,6 +102,12 @@ optional_packages()
 	perl -MDBD::Pg -e 1 2>/dev/null || echo libdbd-pg-perl
 	[ -n "$want_long" ] || return 0
 	packaging
+	for v in /usr/share/postgresql/*/extension; do
+		[ -d "$v" ] || continue
+		for c in postgis:postgis-3 postgis:postgis-3-scripts pg_partman:partman pg_cron:cron; do
+			[ -e "$v/${c%:*}.control" ] || echo "postgresql-$(basename "${v%/*}")-${c#*:}"
+		done
+	done
 	command -v unzip >/dev/null || echo unzip
 	command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
 	perl -MMinion -MMojo::Pg -e 1 2>/dev/null || echo libminion-perl libmojo-pg-perl

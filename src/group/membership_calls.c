@@ -8,6 +8,7 @@
  *
  * identify  Which database are you?  Works before the database has a node name.
  * describe  All that a newcomer needs to know: converge.group_description.
+ * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
  *           address or password is reported at once.  With "dry_run" nothing is changed.
  * reserve   Keep this id share for me (core/gossip/id_shares.h).
@@ -35,6 +36,7 @@
 #include "group/membership_calls.h"
 #include "group/peer_list.h"
 #include "group/reports.h"
+#include "group/undumped.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
@@ -512,6 +514,8 @@ answer_as_member(const char *action, const char *name, const char *request)
 		return with_field(cvg_own_view(db), "group",
 						  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d",
 										   ""));
+	if (strcmp(action, "undumped") == 0 && cvg_undumped_exists())
+		return cvg_undumped_describe();
 	if (strcmp(action, "reserve") == 0)
 		return reserve(db, name, request);
 	if (strcmp(action, "forward") == 0)

@@ -285,12 +285,27 @@ end_rows(Copy *copy, CvgBuf *out)
 	*out = cvg_new_buf();
 }
 
+/*
+ * A message without rows says that those of the next one are visible here.  Older nodes ignore it.
+ */
+static void
+announce_live_rows(Copy *copy, uint64 descriptor)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_put_u8(&buf, CVG_MESSAGE_ROWS);
+	cvg_put_u64(&buf, descriptor);
+	cvg_message_put(&copy->ready, &buf);
+}
+
 /* Queue some rows, each with the description that it was made with; false after the last. */
 static bool
 queue_rows(Copy *copy)
 {
 	CvgBuf		buf = cvg_new_buf();
+	int			announced = 0;
 	uint64		descriptor = 0;
+	bool		live = false;
 	CvgScannedRow *row = NULL;
 
 	while (buf.len < MESSAGE_BYTES && (row = cvg_row_scan_next(copy->rows)) != NULL)
@@ -298,16 +313,22 @@ queue_rows(Copy *copy)
 		if (row->place == CVG_ROW_TOMBSTONE &&
 			!cvg_newcomer_needs(&copy->start, row->state, row->info->desc->on_delete))
 			continue;
-		if (row->descriptor != descriptor)
+		if (row->descriptor != descriptor || live != (row->place == CVG_ROW_LIVE))
 		{
 			end_rows(copy, &buf);
 			descriptor = row->descriptor;
+			live = row->place == CVG_ROW_LIVE;
 			cvg_message_put_described(&copy->ready, row->info, descriptor);
+			if (live)
+			{
+				announce_live_rows(copy, descriptor);
+				announced++;
+			}
 			cvg_put_u8(&buf, CVG_MESSAGE_ROWS);
 			cvg_put_u64(&buf, descriptor);
 		}
 		cvg_row_scan_put_insert(copy->rows, &buf);
-		if (copy->ready.n > 0)
+		if (copy->ready.n > announced)
 			break;
 	}
 	end_rows(copy, &buf);

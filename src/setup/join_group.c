@@ -33,6 +33,7 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "peer/conninfo.h"
+#include "setup/owner_code.h"
 #include "setup/setup.h"
 #include "setup/start_join.h"
 #include "shmem/join_state.h"
@@ -126,7 +127,7 @@ check_tables_empty(Newcomer *j)
 	foreach_ptr(CvgTextColumn, row, tables_here(j))
 	{
 		(void) cvg_trusted_sql(psprintf("LOCK TABLE %s IN SHARE MODE", row[0]), "");
-		if (cvg_trusted_sql(psprintf("SELECT FROM %s LIMIT 1", row[0]), "") > 0)
+		if (cvg_owner_finds_rows(row[0]))
 			cvg_obstacle(&j->node, "Table %s is not empty. A node must join with empty tables.",
 						 row[0]);
 	}
@@ -366,6 +367,7 @@ start_copy(Newcomer *j)
 	cvg_step_begin();
 	if (cvg_schema_is_outdated(j->group))
 		copy_schema(j);
+	cvg_copy_undumped(j->member, j->member_conninfo);
 	cvg_step_commit();
 	ereport(NOTICE, (errmsg("copying rows from node \"%s\"", j->member)));
 	cvg_join_request(j->db, j->member);
@@ -444,13 +446,6 @@ advance_sequences(const Newcomer *j)
 	(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", own.number, own.total);
 }
 
-/* A CvgAttemptFn. */
-static void
-refresh_view(void *name)
-{
-	(void) cvg_trusted_sql(psprintf("REFRESH MATERIALIZED VIEW %s", (char *) name), "");
-}
-
 /* A view fails until those that it reads are populated, so repeat while any succeeds. */
 static void
 refresh_views(const Newcomer *j)
@@ -469,7 +464,7 @@ refresh_views(const Newcomer *j)
 		before = list_length(views);
 		foreach_ptr(CvgTextColumn, row, views)
 		{
-			ErrorData  *error = cvg_attempt(refresh_view, row[0]);
+			ErrorData  *error = cvg_attempt(cvg_refresh_as_owner, row[0]);
 
 			cvg_attempt_obey(error);
 			if (error == NULL)

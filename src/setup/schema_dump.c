@@ -4,8 +4,8 @@
  *	  Copying the schema of a member with this server's pg_dump.
  *
  * pg_dump connects as the peers' role.  That role can read no table, but a dump of the schema only
- * needs to lock them, which members allow (sessions.c).  The script is run as a superuser, like any
- * dump that is restored, and in one transaction.
+ * needs to lock them, which members allow (sessions.c).  The script is run in one transaction
+ * (dump_script.c).  What that role cannot dump is the subject of group/undumped.c.
  *
  * The rows are copied later than the schema, and count as including all replicated DDL up to then.
  * So converge.dumped_schema records which commands the dump includes.  If the member's schema
@@ -26,17 +26,15 @@
 #include "catalog/objectaccess.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
-#include "executor/spi.h"
+#include "group/membership_calls.h"
+#include "group/undumped.h"
 #include "guc.h"
 #include "mb/pg_wchar.h"
+#include "setup/dump_script.h"
 #include "setup/setup.h"
 #include "storage/fd.h"
-#include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 #include "wait_event.h"
-
-#define BY_HAND_HINT \
-	"You can load the output of pg_dump --schema-only yourself, and call join_group() again."
 
 /* The commands that drop the objects in $1, except those that go with another object. */
 static const char drop_commands_query[] =
@@ -84,12 +82,15 @@ dump_command(const char *conninfo, const char *error_file)
 		ereport(ERROR,
 				(errcode_for_file_access(),
 				 errmsg("could not execute \"%s\": %m", program),
-				 errhint("Install the client programs of this server's version. " BY_HAND_HINT)));
+				 errhint("Install the client programs of this server's version. "
+						 CVG_LOAD_BY_HAND_HINT)));
 	initStringInfo(&command);
 	appendStringInfo(&command, "PGCONNECT_TIMEOUT=%d exec", cvg_connect_timeout_s);
 	append_word(&command, program);
+
+	/* even with --schema-only it would read the sequences that extensions have marked for dumps */
 	appendStringInfoString(&command, " --schema-only --no-password --exclude-schema=converge"
-						   " --no-publications --no-subscriptions --no-tablespaces");
+						   " --no-subscriptions '--exclude-table-data=*.*'");
 	append_word(&command, psprintf("--encoding=%s", GetDatabaseEncodingName()));
 	append_word(&command, psprintf("--dbname=%s", conninfo));
 	appendStringInfoString(&command, " 2>");
@@ -148,27 +149,9 @@ cvg_dump_schema(const char *peer, const char *conninfo)
 				 errmsg("could not dump the schema of peer \"%s\"", peer),
 				 errdetail_internal("%s", message[0] != '\0' ? pchomp(message) :
 									wait_result_to_str(status)),
-				 errhint(BY_HAND_HINT)));
+				 errhint(CVG_LOAD_BY_HAND_HINT)));
 	(void) pg_verifymbstr(script.data, script.len, false);
 	return script.data;
-}
-
-/* Blank out the psql commands \restrict and \unrestrict, which enclose the script with one key. */
-static void
-remove_restrict(char *script)
-{
-	char	   *begin = strstr(script, "\n\\restrict ");
-	char	   *first_statement = strstr(script, "\nSET ");
-	char	   *end;
-	size_t		len;
-
-	if (begin == NULL || first_statement == NULL || begin > first_statement)
-		return;
-	len = strcspn(++begin, "\n");
-	end = strstr(begin, psprintf("\n\\un%.*s\n", (int) len - 1, begin + 1));
-	memset(begin, ' ', len);
-	if (end != NULL)
-		memset(end + 1, ' ', len + 2);
 }
 
 static void
@@ -186,46 +169,19 @@ note_created(ObjectAccessType access, Oid classid, Oid objid, int subid, void *a
 		appendStringInfo(&created, "%s%u/%u", created.len > 0 ? "," : "", classid, objid);
 }
 
-/* Run the statements one by one, so that an error quotes its statement and not the whole script. */
-static void
-run_statements(const char *script)
-{
-	int			nest = NewGUCNestLevel();
-
-	SPI_connect();
-	foreach_node(RawStmt, statement, pg_parse_query(script))
-	{
-		const char *start = script + statement->stmt_location;
-		char	   *text = statement->stmt_len > 0 ? pnstrdup(start, statement->stmt_len) :
-			pstrdup(start);
-
-		if (SPI_execute(text, false, 0) < 0)
-			ereport(ERROR,
-					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-					 errmsg("could not execute a statement of the schema dump"),
-					 errdetail_internal("%s", text),
-					 errhint(BY_HAND_HINT)));
-	}
-	SPI_finish();
-
-	/* undo the script's SET commands */
-	AtEOXact_GUC(false, nest);
-}
-
 /* Run a dump, and return the array of commands that drop its objects. */
 static char *
 run_dump(const char *peer, char *script)
 {
 	ErrorContextCallback callback = {error_context_stack, load_error_context, (void *) peer};
 
-	remove_restrict(script);
 	initStringInfo(&created);
 	error_context_stack = &callback;
 	next_object_access = object_access_hook;
 	object_access_hook = note_created;
 	PG_TRY();
 	{
-		run_statements(script);
+		cvg_run_dump_script(script);
 	}
 	PG_FINALLY();
 	{
@@ -244,10 +200,10 @@ drop_loaded_schema(void)
 										  " FROM converge.dumped_schema", "");
 
 	if (script != NULL)
-		run_statements(psprintf("SET client_min_messages = warning;"
-								"SELECT converge.unreplicate(\"table\")"
-								" FROM pg_catalog.unnest(ARRAY(SELECT \"table\""
-								"   FROM converge.tables)) \"table\"; %s", script));
+		cvg_run_dump_script(psprintf("SET client_min_messages = warning;"
+									 "SELECT converge.unreplicate(\"table\")"
+									 " FROM pg_catalog.unnest(ARRAY(SELECT \"table\""
+									 "   FROM converge.tables)) \"table\"; %s", script));
 }
 
 void
@@ -265,6 +221,23 @@ cvg_load_schema(const char *peer, const char *script, const char *group)
 						   " SELECT schema_version, commands, $2::text[]"
 						   " FROM jsonb_to_record($1::jsonb) g (schema_version text,"
 						   "   commands text[])", "ss", group, drop_commands);
+}
+
+void
+cvg_copy_undumped(const char *peer, const char *conninfo)
+{
+	ErrorData  *error;
+	char	   *answer;
+
+	if (!cvg_undumped_exists())
+		return;
+	answer = cvg_membership_ask(peer, conninfo,
+								cvg_membership_request("undumped", cvg_node_name, NULL), &error);
+
+	/* an older release does not know the request */
+	if (error != NULL && error->sqlerrcode != ERRCODE_PROTOCOL_VIOLATION)
+		ReThrowError(error);
+	cvg_undumped_take(peer, answer);
 }
 
 bool

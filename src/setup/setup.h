@@ -137,6 +137,9 @@ extern char *cvg_dump_schema(const char *peer, const char *conninfo);
  */
 extern void cvg_load_schema(const char *peer, const char *script, const char *group);
 
+/* Copy or name what the dump lacks, before the rows, whose constraints may need it. */
+extern void cvg_copy_undumped(const char *peer, const char *conninfo);
+
 /* Did we load the schema, and has the peer's changed since? */
 extern bool cvg_schema_is_outdated(const char *group);
 
