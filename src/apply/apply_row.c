@@ -7,9 +7,9 @@
  *
  * Values.  A change carries the units that it wrote.  If the merge takes
  * another unit from it, the base of the change is missing here, and the whole
- * row is fetched from the peer and merged first.  A dead row need not have
- * values: units that are not known are left out of its image, and fetched
- * if it ever comes back.
+ * row is fetched from the peer and merged first.  Units of a dead row that the
+ * peer does not know either are left out of its image, and fetched if it ever
+ * comes back.
  *
  *-------------------------------------------------------------------------
  */
@@ -159,12 +159,7 @@ merge(CvgArrival *a)
 	w->ap->merging = true;
 	cvg_values_merge(w);
 	w->ap->merging = false;
-
-	/*
-	 * A local transaction may insert over a tombstone, and goes on from the
-	 * values of its merged columns: they are fetched for dead rows too.
-	 */
-	a->lacks = w->incomplete && (a->alive || w->merged_unknown);
+	a->lacks = w->incomplete && cvg_needs_values(a, w->merged_unknown);
 
 	/* the peer may have quarantined the same change as we have */
 	if (a->lacks && a->alive && a->fetched && w->ap->isolated)

@@ -518,9 +518,8 @@ merge(CvgArrival *a)
 	if (CELLS(rw->key) && MUTANT(M_LARGER) && a->place == CVG_ROW_LIVE)
 		rw->merged.values[NCOLS - 1] = Max(rw->merged.values[NCOLS - 1], local->values[NCOLS - 1]);
 	a->alive = cvg_rowstate_alive(state, a->policy);
-
-	/* whoever inserts over a dead row goes on from its counter */
-	a->lacks = incomplete && (a->alive || (w.cfg.counter[rw->key] && !rw->merged.n_known));
+	a->lacks = incomplete && cvg_needs_values(a, w.cfg.counter[rw->key] && !rw->merged.n_known);
+	a->lacks &= !(w.cfg.bare_deletes && a->is_delete && !a->alive && !w.cfg.counter[rw->key]);
 	a->lacks &= !MUTANT(M_NOT_FETCHED);
 	if (!a->alive && MUTANT(M_BARE_TOMBSTONE))
 		memset(rw->merged.values, 0, sizeof(rw->merged.values));
@@ -801,8 +800,8 @@ is_everywhere(Txn *t, int key)
 
 /*
  * Somebody has removed the row past the extension, just before a change comes to it.  The change
- * has seen all of the row, so the peer has it.  A delete leaves a tombstone without values, which
- * an update from any other node may need.
+ * has seen all of the row, so the peer has it.  A tombstone without values depends on the node
+ * that updates the row next, which may be any.
  */
 static void
 lose_row(RowWork *rw)
@@ -812,7 +811,7 @@ lose_row(RowWork *rw)
 
 	if (rw->txn->node->index == w.cfg.lossy_node && !rw->at.is_insert &&
 		row->present && cvg_rowstate_compare(rw->at.change, row->state) == CVG_AFTER &&
-		(!rw->at.is_delete || is_everywhere(rw->txn, rw->key)) &&
+		(!rw->at.is_delete || !w.cfg.bare_deletes || is_everywhere(rw->txn, rw->key)) &&
 		rw->txn->node->row_owner[rw->key] == NULL && lock_row(rw->txn, rw->key, true) == LOCKED)
 		txn_set_live(rw->txn, rw->key, &none);
 }

@@ -583,6 +583,7 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 	}
 	if (m == M_NOT_FETCHED || m == M_SAME_WRITE_IGNORED)
 		let_fetch(cfg);
+	cfg->bare_deletes = m == M_SAME_WRITE_IGNORED;
 	cfg->set_back_alone |= m == M_BOOT_CUT;
 	if (m == M_RESYNC_VISIBLE_ONLY && cfg->rivals == 0)
 		add_rivals(cfg);

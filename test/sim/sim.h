@@ -675,6 +675,7 @@ typedef struct Config
 	uint32		rivals;			/* rows that exclude each other, as bits */
 	int			claims;			/* so many values for them */
 	int			lossy_node;		/* loses rows, and does not write; -1: none */
+	bool		bare_deletes;	/* it fetches no values for a delete, like 0.4.0 */
 	bool		witness;		/* there is one: WITNESS */
 	int			check_node;		/* has a CHECK that the others do not have; -1: none */
 } Config;

@@ -184,6 +184,17 @@ struct CvgArrival
 	bool		lacks;			/* values that it needs are not known */
 };
 
+/*
+ * Does a merged row need the values that it has not got?  A dead one does if they merge, since a
+ * local insert goes on from them.  It also does when it is being deleted: this peer has them, while
+ * the one whose concurrent write brings the row back may never have seen them.
+ */
+static inline bool
+cvg_needs_values(const CvgArrival *a, bool they_merge)
+{
+	return a->alive || they_merge || a->is_delete;
+}
+
 /* Apply a change.  All fields but those of the change must be zero. */
 extern void cvg_change_apply(CvgArrival *a);
 
