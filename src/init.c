@@ -38,6 +38,7 @@
 #include "shmem/peer_slots.h"
 #include "shmem/read_repairs.h"
 #include "shmem/report_requests.h"
+#include "shmem/saved_stamps.h"
 #include "shmem/stamps.h"
 #include "stuck_entry.h"
 #include "table/crdt_column.h"
@@ -92,6 +93,7 @@ _PG_init(void)
 		return;
 
 	cvg_shmem_init();
+	cvg_saved_stamps_init();
 	for (int i = 0; i < lengthof(db_areas); i++)
 		cvg_db_area_add(db_areas[i]);
 	cvg_stuck_init();

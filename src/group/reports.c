@@ -42,6 +42,7 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
+#include "core/gossip/horizon.h"
 #include "core/gossip/newcomer.h"
 #include "errors.h"
 #include "group/peer_list.h"
@@ -118,6 +119,17 @@ add_echo(Echoes *echoes, const char *node_name, CvgStamp value)
 	echoes->entries[echoes->n++].value = value;
 }
 
+/* The largest stamp that is known to be on disk when the next report is sent.  Under db->lock. */
+static CvgStamp
+stored_stamp(CvgDb *db)
+{
+	CvgStamp	stored = cvg_stamp_ceiling(db);
+
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		stored = Max(stored, cvg_db_origins(db)->slots[i].stamp);
+	return stored;
+}
+
 /* The echoes of our next report, whose generation was drawn at "at" or later.  Call before its clocks are read. */
 static void
 own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
@@ -135,6 +147,7 @@ own_echoes(CvgDb *db, CvgStamp generation, int64 at, Echoes *echoes)
 		if (m->asks != 0)
 			add_echo(echoes, m->node_name, m->generation);
 	}
+	wants = wants && cvg_stamp_lasts(generation, stored_stamp(db), GetCurrentTimestamp());
 	if (wants)
 		add_echo(echoes, db->node_name, Max(cvg_db_asking(db)->latest, CVG_ASKS_NOTHING));
 	LWLockRelease(&db->lock);
@@ -316,7 +329,8 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	if (slot != NULL && !is_forgotten(slot))
 	{
 		CvgReply	reply = {fresh_kick, sent_at,
-		cvg_heard_up_to(report->horizon, cvg_slice_cstring(db->node_name), cvg_slice_cstring(db->replica_id))};
+		cvg_heard_up_to(report->horizon, cvg_slice_cstring(db->node_name), cvg_slice_cstring(db->replica_id)),
+		cvg_last_stamp(db)};
 
 		advance_horizon(db, report);
 		wake = cvg_heard_take(&slot->heard, report, reply, &cvg_db_asking(db)->marks, progress_of(db, report->replica_id));

@@ -17,8 +17,9 @@
  *	 and flushed before a crash was told to nobody, and is used again.
  *	 hlc starts above every stamp that we may have drawn or told.  Stamps of lost transactions may be above
  *	 those in the log, but any that a reported horizon covers are below stamp_ceiling.  So new stamps start
- *	 above the ceiling, even if the wall clock went back an hour.  The distance is random, so that a state
- *	 that is started twice, after the files were set back, does not draw the same stamps for other writes.
+ *	 above the ceiling, even if the wall clock went back an hour, unless the postmaster has saved the last one
+ *	 (shmem/saved_stamps.h).  If that is ahead of the clock, a random distance is added, so that a state that is
+ *	 started twice, after the files were set back, does not draw the same stamps for other writes.
  *
  * Renewal.  The manager does it with its receivers stopped.  The flags "renewing" and "ready" keep others from
  * loading and from taking seqs, and it waits for the seqs in flight.  One transaction then makes the new
@@ -69,6 +70,7 @@
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
 #include "shmem/own_past.h"
+#include "shmem/saved_stamps.h"
 #include "shmem/stamps.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
@@ -77,14 +79,12 @@
 #include "wait_event.h"
 
 /*
- * How far ahead of the wall clock the durable ceiling is moved; after a restart, stamps may be that far ahead.
- * An idle node moves it further, since that is its only commit, but stays well within the skew that peers accept.
+ * How far ahead of the wall clock the durable ceiling is moved; after a crash, stamps may be that far ahead.
+ * It is moved when half of that is left, which must last for a turn of the manager and its commit.
  */
 #define CEILING_LEAD_US		(2 * USECS_PER_SEC)
-#define CEILING_LEAD_IDLE_US	(10 * USECS_PER_SEC)
-#define CEILING_SKEW_PART	4
 
-StaticAssertDecl(CEILING_LEAD_IDLE_US <= CVG_NOTE_LAG_US,
+StaticAssertDecl(CEILING_LEAD_US <= CVG_NOTE_LAG_US,
 				 "what is confirmed is noted when the ceiling is moved");
 
 /* Shorter than a restart, so that repeated restarts do not push stamps ahead of the clock. */
@@ -101,7 +101,7 @@ typedef struct Loaded
 	CvgOriginSlot origins[CVG_MAX_ORIGINS];
 	int64		last_seq;
 	int64		confirmed_seq;	/* the highest in converge.node and converge.progress */
-	CvgStamp	hlc;
+	CvgStamp	stored_stamp;
 	uint64		boot_id;
 	CvgJoin		join;			/* that was under way when the server stopped */
 } Loaded;
@@ -182,12 +182,10 @@ read_origins(Snapshot snapshot, Loaded *l)
 	}
 }
 
-/* Larger than every stamp that we may have drawn, seen or told. */
+/* The largest stamp in the tables, apart from the ceiling, and at least the given one. */
 static CvgStamp
-highest_stamp(Loaded *l, CvgStamp last_own)
+highest_stamp(Loaded *l, CvgStamp highest)
 {
-	CvgStamp	highest = Max(l->node.stamp_ceiling, last_own);
-
 	/* unlike entries, the horizons of others are taken however far ahead their clocks are */
 	for (int i = 0; i < l->norigins; i++)
 	{
@@ -239,7 +237,7 @@ read_all(Loaded *l)
 					 errmsg("converge.origins has no row for this node")));
 		l->last_seq = cvg_log_last(l->node.origin, snapshot, &last_stamp);
 		l->last_seq = Max(l->last_seq, own->floor);
-		l->hlc = highest_stamp(l, last_stamp);
+		l->stored_stamp = highest_stamp(l, last_stamp);
 		read_join(&l->join);
 	}
 	UnregisterSnapshot(snapshot);
@@ -271,6 +269,19 @@ publish_origins(CvgDb *db, const Loaded *l)
 	}
 }
 
+/* The caller holds db->lock. */
+static void
+resume_stamps(CvgDb *db, const Loaded *l)
+{
+	CvgStamp	ceiling = l->node.stamp_ceiling;
+	CvgStamp	last = cvg_resume_stamp(l->stored_stamp, ceiling, cvg_saved_stamp_take(db, ceiling));
+
+	if (last >= GetCurrentTimestamp())
+		last += l->boot_id % START_SPREAD_US;
+	cvg_stamp_ceiling_set(db, ceiling);
+	cvg_stamp_observe(db, last);
+}
+
 /* Returns whether the database is ready now, by us or by somebody else. */
 static bool
 publish(CvgDb *db, const Loaded *l)
@@ -295,8 +306,7 @@ publish(CvgDb *db, const Loaded *l)
 		cvg_ownlog_forget_segment(db);
 		cvg_db_past(db)->claimed_seq = 0;
 		cvg_db_past(db)->confirmed_seq = l->confirmed_seq;
-		cvg_stamp_ceiling_set(db, l->node.stamp_ceiling);
-		cvg_stamp_observe(db, l->hlc + l->boot_id % START_SPREAD_US);
+		resume_stamps(db, l);
 		/* what the log has of these may be from another incarnation */
 		cvg_db_commits(db)->deps_logged = cvg_db_commits(db)->stable_logged = 0;
 		/* sessions that see "ready" must also see that they may not write */
@@ -461,7 +471,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 
 	strlcpy(next.node_name, cvg_node_name, CVG_NAME_LEN);
 	get_fingerprint(&next.where);
-	next.stamp_ceiling = Max(highest_stamp(l, 0), GetCurrentTimestamp());
+	next.stamp_ceiling = Max(highest_stamp(l, l->node.stamp_ceiling), GetCurrentTimestamp());
 	cvg_progress_add(next.origin);
 	cvg_node_write(&next, have_node);
 	ereport(LOG,
@@ -519,19 +529,6 @@ cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask)
 	CommitTransactionCommand();
 }
 
-/* How far to move the ceiling: farther when nothing was written since the last move. */
-static int64
-ceiling_lead_us(CvgDb *db)
-{
-	static int64 seq_before = 0;
-	int64		limit = (int64) cvg_max_clock_skew_ms * 1000 / CEILING_SKEW_PART;
-	int64		seq = cvg_last_seq(db);
-	bool		idle = seq == seq_before;
-
-	seq_before = seq;
-	return idle ? Max(Min(CEILING_LEAD_IDLE_US, limit), CEILING_LEAD_US) : CEILING_LEAD_US;
-}
-
 void
 cvg_identity_extend_ceiling(CvgDb *db)
 {
@@ -542,7 +539,7 @@ cvg_identity_extend_ceiling(CvgDb *db)
 
 	if (cvg_ceiling_holds(ceiling, last, now, CEILING_LEAD_US / 2))
 		return;
-	ceiling = cvg_next_ceiling(last, now, ceiling_lead_us(db));
+	ceiling = cvg_next_ceiling(last, now, CEILING_LEAD_US);
 	LWLockAcquire(&db->lock, LW_SHARED);
 	confirmed = cvg_db_past(db)->confirmed_seq;
 	LWLockRelease(&db->lock);

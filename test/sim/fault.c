@@ -30,6 +30,11 @@ restart(void *arg)
 static void
 do_crash(Node *node)
 {
+	if (w.cfg.saves_stamps && node->shm.ready && chance(0.5))
+	{
+		node->saved_stamp = node->shm.hlc;
+		node->saved_ceiling = node->shm.ceiling;
+	}
 	crash(node);
 	at(around(300 * MS), restart, node);
 }
@@ -266,6 +271,7 @@ replace_disk(Node *node, Db *with, bool noticed)
 	db_copy(&node->disk, with);
 	db_copy(&node->mem, with);
 	node->backup_boot = noticed;
+	node->saved_stamp = 0;
 	memset(node->told_progress, 0, sizeof(node->told_progress));
 	lose_past(node);
 	w.set_back |= !noticed;

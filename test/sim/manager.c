@@ -70,9 +70,8 @@ commit_step(Manager *m)
 /* ---- identity ---- */
 
 static CvgStamp
-highest_stamp(const Db *db, CvgStamp last_own)
+highest_stamp(const Db *db, CvgStamp highest)
 {
-	CvgStamp	highest = MUTANT(M_NO_CEILING) ? last_own : Max(db->ceiling, last_own);
 	int			i;
 
 	for (i = 0; i < w.nids && !MUTANT(M_NO_CEILING); i++)
@@ -139,7 +138,10 @@ publish_load(Node *node)
 	memcpy(shm->floor, db->floor, sizeof(shm->floor));
 	memcpy(shm->stable, db->stable, sizeof(shm->stable));
 	shm->ceiling = db->ceiling;
-	stamp_observe(node, highest_stamp(db, last_stamp));
+	stamp_observe(node, cvg_resume_stamp(highest_stamp(db, last_stamp), MUTANT(M_NO_CEILING) ? 0 : db->ceiling,
+										 node->saved_ceiling == db->ceiling ? node->saved_stamp : 0));
+	if (!MUTANT(M_SAVED_STAMP_KEPT))
+		node->saved_stamp = 0;
 	shm->deps_logged = shm->stable_logged = 0;
 	shm->progress_version++;
 	shm->stable_version++;
@@ -254,7 +256,7 @@ fill_renewal(Node *node, Renewal *rn, bool past_lost)
 	if (rn->new_id < 0)
 		rn->new_id = new_id(node->index);
 	rn->fingerprint = node->mem.fingerprint;
-	rn->ceiling = Max(highest_stamp(&node->mem, 0), wall_clock(node));
+	rn->ceiling = Max(highest_stamp(&node->mem, node->mem.ceiling), wall_clock(node));
 	for (i = 0; i < log->n; i++)
 	{
 		Entry	   *e;

@@ -413,7 +413,8 @@ absorb_report(Node *node, const CvgReport *report, uint64 kick, int64 sent_at)
 	if ((m->flags & CVG_REPORT_FORGOTTEN) == 0)
 	{
 		CvgReply	reply = {kick, sent_at,
-		cvg_heard_up_to(report->horizon, cvg_slice_cstring(node->name), w.ids[node->mem.self].slice)};
+		cvg_heard_up_to(report->horizon, cvg_slice_cstring(node->name), w.ids[node->mem.self].slice),
+		node->shm.hlc};
 
 		(void) cvg_heard_take(&m->heard, report, reply, &node->shm.marks, node->shm.seq[id]);
 	}

@@ -8,6 +8,7 @@
  */
 #include "sim.h"
 
+#include "core/gossip/horizon.h"
 #include "core/gossip/quorum.h"
 #include "core/gossip/token.h"
 
@@ -80,6 +81,7 @@ pulls(const Member *m)
 void
 own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 {
+	CvgStamp	stored = node->shm.ceiling;
 	bool		wants = false;
 	int			i;
 
@@ -96,7 +98,9 @@ own_echoes(Node *node, CvgStamp generation, CvgStamp *echoes)
 		if (m->asks != 0)
 			echoes[i] = m->generation;
 	}
-	if (!wants)
+	for (i = 0; i < w.nids; i++)
+		stored = Max(stored, node->shm.stamp[i]);
+	if (!wants || !cvg_stamp_lasts(generation, stored, wall_clock(node)))
 		return;
 	echoes[node->index] = Max(node->shm.asked, CVG_ASKS_NOTHING);
 	cvg_marks_add(&node->shm.marks, generation, w.now, 100 * MS);

@@ -45,6 +45,7 @@ static const struct
 	{"ack-before-flush", 1u << F_CRASH, false},
 	{"serve-before-flush", (1u << F_CRASH) | (1u << F_ASYNC) | (1u << F_SLOW_DISK), true},
 	{"no-ceiling", (1u << F_CRASH) | (1u << F_CLOCK_JUMP) | (1u << F_ASYNC), false},
+	{"saved-stamp-kept", (1u << F_CRASH) | (1u << F_CLOCK_JUMP), false},
 	{"no-deps", ~0u, false},
 	{"said-early", ~0u, false, false, 131},
 	{"cut-early", (1u << F_SLOW_DISK) | (1u << F_CUT_LOG), true},
@@ -270,6 +271,7 @@ config_from_seed(Config *cfg, uint64 seed)
 	cfg->streams = seed % 4 >= 2;
 	cfg->line_delay = seed % 3 == 0 ? 40 * MS : 0;
 	cfg->bandwidth = seed % 5 < 2 ? 30000 : 0;
+	cfg->saves_stamps = seed % 11 % 2 == 1;
 	cfg->hot = chance(0.5);
 	if (cfg->hot)
 		cfg->nkeys = 1 + below(2);
@@ -584,6 +586,7 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 	if (m == M_NOT_FETCHED || m == M_SAME_WRITE_IGNORED)
 		let_fetch(cfg);
 	cfg->bare_deletes = m == M_SAME_WRITE_IGNORED;
+	cfg->saves_stamps |= m == M_SAVED_STAMP_KEPT;
 	cfg->set_back_alone |= m == M_BOOT_CUT;
 	if (m == M_RESYNC_VISIBLE_ONLY && cfg->rivals == 0)
 		add_rivals(cfg);

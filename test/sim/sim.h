@@ -93,6 +93,7 @@ typedef enum Mutant
 	M_ACK_BEFORE_FLUSH,
 	M_SERVE_BEFORE_FLUSH,
 	M_NO_CEILING,				/* stamps after a crash start at the wall clock */
+	M_SAVED_STAMP_KEPT,			/* the last stamp of one run counts for the next one, too */
 	M_NO_DEPS,
 	M_SAID_EARLY,				/* what an entry says counts as said before it has committed */
 	M_CUT_EARLY,				/* the log is cut unacknowledged */
@@ -272,7 +273,7 @@ typedef struct Log
 #define NSEGMENTS	4
 
 /*
- * The ceiling is moved ahead by one or five leads; the log keeps what has come
+ * The ceiling is moved ahead by one lead, or five as up to 0.4.0; the log keeps what has come
  * in for at least NSEGMENTS - 1 turns.
  */
 #define LEAD_IDLE	5
@@ -627,6 +628,8 @@ struct Node
 	Spool	   *spools[MAX_NODES];	/* by peer; on disk */
 	Db		   *backup;
 	int			backup_boot;
+	CvgStamp	saved_stamp;	/* see shmem/saved_stamps.h; 0: none */
+	CvgStamp	saved_ceiling;
 	int64		took_back_at;	/* a former replica id */
 	Db		   *copying;		/* a copy of the disk is wanted, */
 	int64		copy_until;		/* a bad one if there is one till then */
@@ -651,6 +654,7 @@ typedef struct Config
 	bool		joins;			/* a node joins by a snapshot */
 	bool		cuts;			/* logs are cut at any point */
 	bool		again;			/* rows are said again */
+	bool		saves_stamps;	/* the postmaster survives half of the crashes */
 	bool		set_back_alone; /* after a snapshot is put back, a node writes and crashes unheard */
 	int			max_units;		/* entries in a response */
 	int64		max_skew;

@@ -288,6 +288,10 @@ test_horizon(void)
 	CHECK(cvg_ceiling_holds(30, 30, 19, 10) && !cvg_ceiling_holds(30, 30, 20, 10) &&
 		  !cvg_ceiling_holds(30, 31, 19, 10), "moved in time");
 	CHECK(cvg_next_ceiling(5, 20, 10) == 30 && cvg_next_ceiling(40, 20, 10) == 40, "ahead of the clock, not of stamps");
+	CHECK(cvg_resume_stamp(5, 30, 12) == 12 && cvg_resume_stamp(15, 30, 12) == 15, "a stop leaves no lead");
+	CHECK(cvg_resume_stamp(5, 30, PG_INT64_MAX) == cvg_resume_stamp(5, 30, 0), "and never more than a crash");
+	CHECK(cvg_stamp_lasts(1030, 30, 0) && !cvg_stamp_lasts(cvg_resume_stamp(5, 30, 0) + 1, 30, 0) &&
+		  !cvg_stamp_lasts(cvg_resume_stamp(30, 5, 0) + 1, 30, 0), "a stamp that lasts is not drawn again");
 }
 
 /* What is above the limit stays remembered; what was stable stays stable. */

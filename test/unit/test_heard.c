@@ -66,6 +66,22 @@ test_age(void)
 	CHECK(cvg_heard_age(&heard, 8, 1000) == 500);
 }
 
+/* A member still echoes a report that we made before a crash, by a clock that was ahead. */
+static void
+test_outdated_echo(void)
+{
+	CvgHeard	heard = {0};
+	CvgReport	report = report_with(7, 0);
+
+	memset(&marks, 0, sizeof(marks));
+	cvg_marks_add(&marks, 50, 500, 100);
+	(void) cvg_heard_take(&heard, &report, (CvgReply) {.heard = 80,.last = 50}, &marks, 7);
+	(void) cvg_heard_take(&heard, &report, (CvgReply) {.heard = 80,.last = 90}, &marks, 7);
+	CHECK(!cvg_poll_answered((CvgPoll) {1, 50}, &heard) && cvg_heard_age(&heard, 7, 1000) == -1);
+	(void) cvg_heard_take(&heard, &report, (CvgReply) {.heard = 90,.last = 90}, &marks, 7);
+	CHECK(cvg_poll_answered((CvgPoll) {1, 50}, &heard) && cvg_heard_age(&heard, 7, 1000) == 500);
+}
+
 static bool
 tells(CvgNews news, bool all, uint64 members)
 {
@@ -116,6 +132,7 @@ main(void)
 	unit_start(1);
 	test_marks();
 	test_age();
+	test_outdated_echo();
 	test_news();
 	test_up_to();
 	return unit_done();

@@ -135,7 +135,9 @@ cvg_heard_take(CvgHeard *heard, const CvgReport *report, CvgReply reply, const C
 	bool		news = reply.kick > heard->kick || reply.heard > heard->ours;
 
 	heard->kick = Max(heard->kick, reply.kick);
-	if (reply.heard > heard->ours)
+	if (reply.heard > reply.last)
+		heard->outdated = reply.heard;
+	if (reply.heard > Max(heard->ours, heard->outdated))
 	{
 		heard->ours = reply.heard;
 		reply.sent_at = Max(reply.sent_at, cvg_marks_time(marks, reply.heard));

@@ -15,6 +15,10 @@
  * Reports are numbered by stamps, which other nodes' clocks can push ahead.  So times come from
  * marks, which record when a stamp was drawn.  All times are by a clock that cannot be set.
  *
+ * Echoes outlive a crash of the node that they are for, and must not pass for answers to its later
+ * reports.  So a report asks for echoes only if its stamp will not be drawn again
+ * (cvg_stamp_lasts()).  Should the wall clock be set back too, such an echo is told by being ahead.
+ *
  *-------------------------------------------------------------------------
  */
 #ifndef CVG_CORE_GOSSIP_HEARD_H
@@ -30,6 +34,7 @@ typedef struct CvgHeard
 {
 	uint64		kick;			/* it has sent us a message after this kick */
 	CvgStamp	ours;			/* its report was made after it had heard our stamps up to this */
+	CvgStamp	outdated;		/* its echoes up to this are from before our start */
 	int64		answered_at;	/* when we sent the question that it has answered, */
 	int64		answered_seq;	/* and its last entry at that answer */
 	int64		fresh_at;		/* we have everything that it had at this time */
@@ -114,6 +119,7 @@ typedef struct CvgReply
 	uint64		kick;			/* its message was made after this kick, ... */
 	int64		sent_at;		/* ... and answers what we sent then; both 0 if it was passed on */
 	CvgStamp	heard;			/* cvg_heard_up_to() */
+	CvgStamp	last;			/* our last stamp */
 } CvgReply;
 
 /*

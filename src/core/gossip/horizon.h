@@ -75,7 +75,7 @@ cvg_horizon_cap(CvgHorizon *h, CvgStamp ceiling)
 
 /*
  * The ceiling is kept "margin" ahead of the wall clock, but not ahead of stamps that are already ahead of it.  Stamps
- * resume at the ceiling after a restart, and a server that keeps restarting must not run away from the clock.
+ * resume at the ceiling after a crash, and a server that keeps crashing must not run away from the clock.
  */
 static inline bool
 cvg_ceiling_holds(CvgStamp ceiling, CvgStamp last, CvgStamp now, int64 margin)
@@ -87,6 +87,32 @@ static inline CvgStamp
 cvg_next_ceiling(CvgStamp last, CvgStamp now, int64 lead)
 {
 	return last > now + lead ? last : now + lead;
+}
+
+/*
+ * Stamps that are ahead of the wall clock count on from the last one that is stored, be it the ceiling.  This
+ * many are skipped after a crash.  No server restarts in so many microseconds.
+ */
+#define CVG_STAMP_RESERVE	10000
+
+/* Is this stamp below all those after a crash, unless the wall clock is set back as well? */
+static inline bool
+cvg_stamp_lasts(CvgStamp stamp, CvgStamp stored, CvgStamp now)
+{
+	return stamp <= Max(stored, now) + CVG_STAMP_RESERVE;
+}
+
+/*
+ * Where stamps resume after a start.  stored: the largest one in the tables, apart from the ceiling.
+ * stopped_at: the last one before the stop, or 0 if that is not known.  Only then is the ceiling needed, at the
+ * price that writes beat later ones of other nodes until the wall clock has reached it.
+ */
+static inline CvgStamp
+cvg_resume_stamp(CvgStamp stored, CvgStamp ceiling, CvgStamp stopped_at)
+{
+	CvgStamp	safe = Max(stored, ceiling) + CVG_STAMP_RESERVE;
+
+	return stopped_at == 0 ? safe : Min(Max(stored, stopped_at), safe);
 }
 
 #endif							/* CVG_CORE_GOSSIP_HORIZON_H */

@@ -1,0 +1,49 @@
+# After a restart a node's writes do not beat later ones, and its stamps never go back.
+use strict;
+use warnings;
+use Clock;
+use Converge;
+use PostgreSQL::Test::Utils;
+use Test::More;
+
+my $g = Converge->new_group(conf => "restart_after_crash = on\n");
+my ($one, $other) = $g->nodes;
+my $file = $one->server->data_dir . '/pg_stat/pg_converge.stamps';
+$g->all('CREATE TABLE t (id text PRIMARY KEY, v text)');
+$g->replicate('t');
+$one->pause('b');
+$other->pause('a');
+
+my %restart = (
+	fast      => sub { $one->server->stop('fast');      $one->start },
+	immediate => sub { $one->server->stop('immediate'); $one->start },
+	process   => sub { $one->kill9_process("backend_type = 'walwriter'") or die "no restart\n" });
+for my $how (sort keys %restart)
+{
+	$restart{$how}->();
+	$one->sql("INSERT INTO t VALUES ('$how', 'earlier')");
+	$other->sql("INSERT INTO t VALUES ('$how', 'later')");
+}
+ok(!-e $file, 'saved stamps serve one start');
+
+# The postmaster has no chance to save anything.
+my $ceiling = $one->sql(q{SELECT timestamptz '2000-01-01 UTC' + stamp_ceiling / 1000 * interval '1ms' FROM converge.node});
+$one->kill9;
+my $bound = $other->sql(q{SELECT clock_timestamp() + interval '2.2s'});
+append_to_file($file, "\1\0\0\0" . 'torn' x 200);
+$one->start;
+$one->sql("INSERT INTO t VALUES ('postmaster', 'earlier')");
+is($one->sql("SELECT clock > '$ceiling' FROM converge.node_info()"), 't', 'without them, stamps resume above all that was promised');
+ok($other->wait_for("SELECT clock_timestamp() > '$bound'"), 'which is over 2.2 seconds after the crash');
+$other->sql("INSERT INTO t VALUES ('postmaster', 'later')");
+
+$one->resume('b');
+$other->resume('a');
+$g->converged_ok('the nodes agree', 't');
+is($one->sql('SELECT id, v FROM t ORDER BY id'), "fast|later\nimmediate|later\npostmaster|later\nprocess|later", 'on the later writes');
+
+my $stamp = $one->sql(q{BEGIN; INSERT INTO t VALUES ('in no log'); ROLLBACK; SELECT clock FROM converge.node_info()});
+Clock::restart($one, -3600);
+is($one->sql("SELECT clock >= '$stamp' FROM converge.node_info()"), 't', 'a clock that is set back during a stop does not take stamps along');
+
+done_testing();
