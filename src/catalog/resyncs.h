@@ -58,7 +58,7 @@ extern void cvg_resync_write(const CvgResyncRow *row);
 
 extern const char *cvg_resync_reason_name(CvgResyncReason reason);
 
-/* The parts of a spool, in the order in which they are used. */
+/* The parts of a spool.  Their numbers are stored. */
 typedef enum CvgSpoolPass
 {
 	CVG_SPOOL_COMMANDS,			/* 'R', each with one row of converge.commands */
@@ -66,6 +66,7 @@ typedef enum CvgSpoolPass
 	CVG_SPOOL_CENSUS,			/* 'K' */
 	CVG_SPOOL_ROWS,				/* 'S' and 'R' */
 	CVG_SPOOL_RETRIES,			/* ids of commands that failed before the rows were merged */
+	CVG_SPOOL_CENSUS_BASE,		/* clock known | clock progress, when rows were counted */
 	CVG_SPOOL_ALL
 } CvgSpoolPass;
 

@@ -15,6 +15,7 @@
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
+#include "core/gossip/census.h"
 #include "core/gossip/resync.h"
 #include "group/resync_census.h"
 #include "peer/conn.h"
@@ -37,15 +38,10 @@
 typedef struct Table
 {
 	Oid			relid;			/* here */
-	CvgSlice	schema;			/* as the restored node calls it */
-	CvgSlice	name;
 	uint64		key_form;
-	CvgStamp	born_until;
-	int			nbuckets;
-	uint64	   *sums;			/* at the peer: less its own, so 0 where they agree */
+	CvgTally	tally;
 	bool		doubtful;		/* the peer has a row with a key of another form */
-	CvgSlice	differs;		/* from the answer */
-	List	   *partitions;		/* likewise: OIDs of those that the peer has too */
+	List	   *partitions;		/* from the answer: OIDs of those that the peer has too */
 } Table;
 
 struct CvgCensus
@@ -62,8 +58,8 @@ struct CvgCensus
 	CvgBuf		message;
 
 	/* the restored node */
-	uint64	   *hashes;
-	size_t		nhashes;
+	bool		requesting;		/* the latest births are not known yet */
+	CvgListed	theirs;
 };
 
 CvgCensus *
@@ -73,7 +69,7 @@ cvg_census_new(CvgSlice replica_id)
 
 	census->replica_id = cvg_slice_copy(replica_id);
 	census->tables = CVG_HASH_CREATE("pg_converge census", Oid, Table, CurrentMemoryContext);
-	census->hashes = palloc(0);
+	census->theirs.hashes = palloc(0);
 	cvg_buf_init(&census->scratch);
 	cvg_buf_init(&census->message);
 	return census;
@@ -99,12 +95,10 @@ static Table *
 counted_in(CvgCensus *census, const CvgScannedRow *row)
 {
 	Table	   *table = hash_search(census->tables, &row->info->rootid, HASH_FIND, NULL);
-	CvgDot		birth;
 
-	if (table == NULL || row->place == CVG_ROW_TOMBSTONE)
-		return NULL;
-	birth = cvg_rowstate_birth(row->state);
-	if (birth.stamp > table->born_until || cvg_slice_eq(birth.replica, census->replica_id))
+	if (table == NULL || row->place == CVG_ROW_TOMBSTONE ||
+		!cvg_tally_counts(row->state, census->replica_id,
+						  census->requesting ? PG_INT64_MAX : table->tally.born_until))
 		return NULL;
 	return table;
 }
@@ -118,24 +112,17 @@ has_key_form(const Table *table, CvgRowScan *scan)
 static uint64
 hash_row(CvgCensus *census, const Table *table, CvgRowScan *scan, const CvgScannedRow *row)
 {
-	CvgBuf	   *buf = &census->scratch;
-
-	cvg_buf_reset(buf);
-	cvg_put_slice(buf, table->schema);
-	cvg_put_slice(buf, table->name);
-	cvg_put_slice(buf, cvg_row_scan_key(scan));
-	cvg_rowstate_birth_bytes(row->state, buf);
-	return XXH3_64bits(buf->data, buf->len);
+	return cvg_tally_hash(&table->tally, cvg_row_scan_key(scan), row->state, &census->scratch);
 }
 
 static void
 put_table(CvgBuf *out, const Table *table)
 {
-	cvg_put_slice(out, table->schema);
-	cvg_put_slice(out, table->name);
+	cvg_put_slice(out, table->tally.schema);
+	cvg_put_slice(out, table->tally.name);
 	cvg_put_u64(out, table->key_form);
-	cvg_put_u64(out, (uint64) table->born_until);
-	cvg_put_varint(out, (uint64) table->nbuckets);
+	cvg_put_u64(out, (uint64) table->tally.born_until);
+	cvg_put_varint(out, (uint64) table->tally.nbuckets);
 }
 
 static Table
@@ -143,12 +130,12 @@ get_table(CvgReader *r)
 {
 	Table		table = {InvalidOid};
 
-	table.schema = cvg_slice_copy(cvg_get_object_name(r));
-	table.name = cvg_slice_copy(cvg_get_object_name(r));
+	table.tally.schema = cvg_slice_copy(cvg_get_object_name(r));
+	table.tally.name = cvg_slice_copy(cvg_get_object_name(r));
 	table.key_form = cvg_get_u64(r);
-	table.born_until = (CvgStamp) cvg_get_u64(r);
-	table.nbuckets = (int) cvg_get_varint_max(r, MAX_BUCKETS);
-	cvg_reader_fail_if(r, table.nbuckets == 0, CVG_E_MALFORMED);
+	table.tally.born_until = (CvgStamp) cvg_get_u64(r);
+	table.tally.nbuckets = (int) cvg_get_varint_max(r, MAX_BUCKETS);
+	cvg_reader_fail_if(r, table.tally.nbuckets == 0, CVG_E_MALFORMED);
 	return table;
 }
 
@@ -160,7 +147,7 @@ add_table(CvgCensus *census, Table table)
 	Table	   *added;
 	bool		found;
 
-	table.relid = cvg_history_oid(table.schema, table.name);
+	table.relid = cvg_history_oid(table.tally.schema, table.tally.name);
 	root = OidIsValid(table.relid) ? cvg_rel_by_oid(table.relid) : NULL;
 	if (root == NULL || key_form(root->desc) != table.key_form)
 		return;
@@ -217,31 +204,25 @@ cvg_census_request(CvgDb *db)
 	foreach_oid(relid, cvg_registered_tables())
 	{
 		CvgRel	   *root = cvg_rel_by_oid(relid);
-		Table		table = {.born_until = PG_INT64_MAX};
+		Table		table = {InvalidOid};
 
 		if (root == NULL)
 			continue;
-		table.schema = cvg_slice_copy(root->desc->schema);
-		table.name = cvg_slice_copy(cvg_numbered_name(root->desc->table, root->desc->number));
+		table.tally.schema = cvg_slice_copy(root->desc->schema);
+		table.tally.name = cvg_slice_copy(cvg_numbered_name(root->desc->table, root->desc->number));
 		table.key_form = key_form(root->desc);
-		table.nbuckets = count_buckets(relid);
-
-		/* the element after the buckets collects the latest birth */
-		table.sums = palloc0(sizeof(uint64) * (table.nbuckets + 1));
+		table.tally.nbuckets = count_buckets(relid);
+		table.tally.sums = palloc0(sizeof(uint64) * table.tally.nbuckets);
 		add_table(census, table);
 	}
+	census->requesting = true;
 	scan = scan_tables(census, &snapshot);
 	while ((row = cvg_row_scan_next(scan)) != NULL)
 	{
 		Table	   *table = counted_in(census, row);
-		uint64		hash;
 
-		if (table == NULL || !has_key_form(table, scan))
-			continue;
-		hash = hash_row(census, table, scan, row);
-		table->sums[hash % table->nbuckets] += hash;
-		table->sums[table->nbuckets] = Max(table->sums[table->nbuckets],
-										   (uint64) cvg_rowstate_born_at(row->state));
+		if (table != NULL && has_key_form(table, scan))
+			cvg_tally_add(&table->tally, hash_row(census, table, scan, row), row->state);
 	}
 	UnregisterSnapshot(snapshot);
 	cvg_codec_leave(nest);
@@ -249,12 +230,11 @@ cvg_census_request(CvgDb *db)
 	cvg_put_slice(&out, census->replica_id);
 	foreach_ptr(Table, table, census->listed)
 	{
-		table->born_until = (CvgStamp) table->sums[table->nbuckets];
-		if (table->born_until == 0)
+		if (table->tally.born_until == 0)
 			continue;
 		put_table(&out, table);
-		for (int i = 0; i < table->nbuckets; i++)
-			cvg_put_u64(&out, table->sums[i]);
+		for (int i = 0; i < table->tally.nbuckets; i++)
+			cvg_put_u64(&out, table->tally.sums[i]);
 	}
 	return cvg_buf_slice(&out);
 }
@@ -276,11 +256,11 @@ cvg_census_begin(CvgSlice request, CvgCensusFn fn, void *arg)
 	{
 		Table		table = get_table(&r);
 
-		if (!cvg_reader_need(&r, sizeof(uint64) * table.nbuckets))
+		if (!cvg_reader_need(&r, sizeof(uint64) * table.tally.nbuckets))
 			break;
-		table.sums = palloc(sizeof(uint64) * table.nbuckets);
-		for (int i = 0; i < table.nbuckets; i++)
-			table.sums[i] = cvg_get_u64(&r);
+		table.tally.sums = palloc(sizeof(uint64) * table.tally.nbuckets);
+		for (int i = 0; i < table.tally.nbuckets; i++)
+			table.tally.sums[i] = cvg_get_u64(&r);
 		add_table(census, table);
 	}
 	cvg_check_request(cvg_reader_finish(&r, NULL), "request for missing rows");
@@ -312,8 +292,8 @@ cvg_census_count(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row)
 		table->doubtful = true;
 	hash = hash_row(census, table, scan, row);
 	if (!census->listing)
-		table->sums[hash % table->nbuckets] -= hash;
-	else if (table->sums[hash % table->nbuckets] != 0)
+		cvg_tally_subtract(&table->tally, hash);
+	else if (cvg_tally_lists(&table->tally, hash))
 		cvg_put_u64(&census->message, hash);
 	if (census->message.len >= MESSAGE_BYTES)
 		send_hashes(census);
@@ -329,11 +309,11 @@ send_table(CvgCensus *census, const Table *table)
 	cvg_put_u8(&buf, CVG_MESSAGE_KEYS);
 	cvg_put_u8(&buf, KEYS_TABLE);
 	put_table(&buf, table);
-	cvg_put_varint(&buf, (uint64) table->nbuckets);
-	for (int i = 0; i < table->nbuckets; i++)
+	cvg_put_varint(&buf, (uint64) table->tally.nbuckets);
+	for (int i = 0; i < table->tally.nbuckets; i++)
 	{
-		cvg_put_u8(&buf, table->sums[i] != 0);
-		any |= table->sums[i] != 0;
+		cvg_put_u8(&buf, table->tally.sums[i] != 0);
+		any |= table->tally.sums[i] != 0;
 	}
 	if (!any || table->doubtful)
 		return false;
@@ -398,31 +378,25 @@ cvg_census_take(CvgCensus *census, CvgSlice message, const char *peer)
 	(void) cvg_get_u8(&r);
 	if (cvg_get_u8(&r) == KEYS_HASHES)
 	{
-		census->hashes = repalloc_huge(census->hashes,
-									   pg_nextpower2_64(census->nhashes * sizeof(uint64) + r.len));
+		CvgListed  *theirs = &census->theirs;
+
+		theirs->hashes = repalloc_huge(theirs->hashes,
+									   pg_nextpower2_64(theirs->n * sizeof(uint64) + r.len));
 		while (cvg_reader_has_more(&r))
-			census->hashes[census->nhashes++] = cvg_get_u64(&r);
+			theirs->hashes[theirs->n++] = cvg_get_u64(&r);
 	}
 	else
 	{
 		Table		table = get_table(&r);
 
-		table.differs = cvg_slice_copy(cvg_get_slice(&r, MAX_BUCKETS));
-		cvg_reader_fail_if(&r, table.differs.len != table.nbuckets, CVG_E_MALFORMED);
+		table.tally.differs = cvg_slice_copy(cvg_get_slice(&r, MAX_BUCKETS));
+		cvg_reader_fail_if(&r, table.tally.differs.len != table.tally.nbuckets, CVG_E_MALFORMED);
 		cvg_check_message(r.status, peer, "list of keys");
-		table.partitions = get_partitions(&r, cvg_history_oid(table.schema, table.name));
+		table.partitions = get_partitions(&r,
+										  cvg_history_oid(table.tally.schema, table.tally.name));
 		add_table(census, table);
 	}
 	cvg_check_message(cvg_reader_finish(&r, NULL), peer, "list of keys");
-}
-
-static int
-compare_hashes(const void *a, const void *b)
-{
-	uint64		x = *(const uint64 *) a;
-	uint64		y = *(const uint64 *) b;
-
-	return (x > y) - (x < y);
 }
 
 /* Has the peer deleted the row at hand? */
@@ -430,27 +404,21 @@ static bool
 is_deleted(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row, CvgSlice stable)
 {
 	Table	   *table = counted_in(census, row);
-	uint64		hash;
 
-	if (table == NULL || !cvg_rowstate_covered(row->state, stable) || !has_key_form(table, scan))
-		return false;
-	hash = hash_row(census, table, scan, row);
-	return table->differs.data[hash % table->nbuckets] != 0 &&
-		bsearch(&hash, census->hashes, census->nhashes, sizeof(uint64), compare_hashes) == NULL &&
+	return table != NULL && has_key_form(table, scan) &&
+		cvg_tally_removes(&table->tally, &census->theirs, hash_row(census, table, scan, row),
+						  row->state, stable) &&
 		(row->place != CVG_ROW_LIVE || list_member_oid(table->partitions, row->info->relid));
 }
 
-/* Append a delete of the row at hand, as if its last writer had made one right after its write. */
+/* Append a delete of the row at hand. */
 static void
-put_delete(CvgCensus *census, CvgRowScan *scan, const CvgScannedRow *row, CvgBuf *out)
+put_delete(CvgCensus *census, CvgRowScan *scan, CvgSlice state, CvgSlice stable, CvgBuf *out)
 {
-	CvgDot		last = cvg_rowstate_last_dot(row->state);
-
 	cvg_buf_reset(&census->scratch);
-	if (cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_DELETE}, row->state, last.replica,
-							  last.stamp + 1, &census->scratch) != CVG_OK)
+	if (cvg_census_tombstone(state, stable, &census->scratch) != CVG_OK)
 		elog(ERROR, "could not compute the state of a deleted row");
-	cvg_row_scan_put_delete(scan, cvg_buf_slice(&census->scratch), 1, out);
+	cvg_row_scan_put_delete(scan, cvg_buf_slice(&census->scratch), 0, out);
 }
 
 void
@@ -462,7 +430,7 @@ cvg_census_remove(CvgCensus *census, CvgSlice stable, CvgCensusFn fn, void *arg)
 	CvgRowScan *scan = scan_tables(census, &snapshot);
 	CvgScannedRow *row;
 
-	qsort(census->hashes, census->nhashes, sizeof(uint64), compare_hashes);
+	cvg_listed_sort(&census->theirs);
 	while ((row = cvg_row_scan_next(scan)) != NULL)
 	{
 		if (!is_deleted(census, scan, row, stable))
@@ -480,7 +448,7 @@ cvg_census_remove(CvgCensus *census, CvgSlice stable, CvgCensusFn fn, void *arg)
 			cvg_put_u8(&buf, CVG_MESSAGE_ROWS);
 			cvg_put_u64(&buf, descriptor);
 		}
-		put_delete(census, scan, row, &buf);
+		put_delete(census, scan, row->state, stable, &buf);
 	}
 	if (buf.len > 0)
 		fn(&buf, arg);

@@ -3,12 +3,7 @@
  * resync_census.h
  *	  Finding rows that the other nodes have deleted and forgotten, during a resync.
  *
- * A tombstone is kept until every member has applied its delete.  A node that is then restored from
- * an older backup has the row again, and no tombstone tells it better.  So such a node counts the
- * rows of each table into buckets, by a hash of key and birth, and sends the sums with its request.
- * The peer does the same with its snapshot, and lists the hashes that it has in the buckets that
- * differ.  A row that is not listed, and that the peer's stable clock covers, has been deleted
- * there.  Rows that were born after all of ours, or here since the restore, are not counted.
+ * core/gossip/census.h decides; here are the scans and the messages.
  *
  * Absence proves nothing if the peer cannot have the row, so only tables with the same key on both
  * sides are counted, and only partitions that the peer has too.

@@ -30,6 +30,7 @@
 #include "catalog/try_catch.h"
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
+#include "core/gossip/census.h"
 #include "core/gossip/incarnation.h"
 #include "group/resync_census.h"
 #include "guc.h"
@@ -368,10 +369,43 @@ allow_quarantine(Merge *m)
 		cvg_apply_set_mode(stuck.mode, stuck.sqlerrcode);
 }
 
-/*
- * Lock the origins, and take over the progress of those that the snapshot has more of.  Whoever has
- * one of these locks never waits for another, so waiting for all is safe.
- */
+/* Whoever has one of these locks never waits for another, so waiting for all is safe. */
+static void
+lock_origins(Merge *m)
+{
+	cvg_vclock_foreach(entry, m->start.progress)
+		(void) cvg_lock(CVG_LOCK_ORIGIN, (uint32) cvg_origin_id(m->rs->db, entry.id), true);
+}
+
+/* Have other links brought rows that the census should have counted?  The origins are locked. */
+static bool
+census_is_outdated(Merge *m)
+{
+	CvgSpoolCursor cursor = {m->rs->peer, CVG_SPOOL_CENSUS_BASE};
+	CvgCensusBase base;
+	CvgSlice	message;
+	CvgReader	r;
+
+	if (!cvg_spool_next(&cursor, &message))
+		return false;
+	r = cvg_reader(message);
+	base.known = cvg_get_clock(&r);
+	base.progress = cvg_get_clock(&r);
+	return !cvg_reader_ok(&r) ||
+		cvg_census_outdated(&base, cvg_progress_clock(m->rs->db), m->start.progress,
+							m->start.stable);
+}
+
+/* Have the transfer go on from its last checkpoint, with a new request. */
+static void
+reopen_spool(CvgResync *rs)
+{
+	(void) cvg_resync_read(rs->peer, rs->mcxt, &rs->row);
+	rs->row.stage = CVG_RESYNC_RECEIVING;
+	cvg_resync_write(&rs->row);
+}
+
+/* Take over the progress of the origins that the snapshot has more of. */
 static void
 take_progress(Merge *m)
 {
@@ -383,7 +417,6 @@ take_progress(Merge *m)
 	{
 		CvgReached	reached;
 
-		(void) cvg_lock(CVG_LOCK_ORIGIN, (uint32) cvg_origin_id(db, entry.id), true);
 		if (!cvg_resync_advances(&m->start, entry.id, self, cvg_intake_progress(entry.id, db),
 								 &reached))
 			continue;
@@ -474,6 +507,13 @@ merge_all(Merge *m)
 
 	cvg_apply_begin();
 	cvg_lock_wait_insist(LOCK_TIMEOUT_MS << Min(m->timeouts, MAX_DOUBLINGS), m->priority_since);
+	lock_origins(m);
+	if (census_is_outdated(m))
+	{
+		reopen_spool(m->rs);
+		(void) cvg_apply_commit();
+		return;
+	}
 	take_progress(m);
 	allow_quarantine(m);
 	cvg_apply_resyncing();
@@ -547,6 +587,12 @@ cvg_resync_merge(CvgResync *rs)
 	run_transaction(&m, prepare_tables);
 	run_transaction(&m, attempt_merge);
 	MemoryContextSwitchTo(rs->mcxt);
+	if (rs->row.stage != CVG_RESYNC_DONE)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("resync with peer \"%s\" has to compare keys again", rs->peer),
+				 errdetail("Another peer has meanwhile sent old rows, "
+						   "which might have been deleted since.")));
 }
 
 void

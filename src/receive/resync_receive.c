@@ -19,6 +19,7 @@
 #include "catalog/origins.h"
 #include "catalog/sql.h"
 #include "core/base/compress.h"
+#include "core/gossip/census.h"
 #include "errors.h"
 #include "group/join.h"
 #include "group/resync_census.h"
@@ -38,34 +39,46 @@ typedef struct Transfer
 	CvgResyncRow *row;
 	CvgSlice	known;			/* as in the request */
 	bool		census;			/* the request has one */
+	CvgCensusBase base;			/* what we had before the request */
 	CvgJoinStart start;
 	int64		rows_before;	/* that earlier transfers have received */
 	uint64		messages;
 	bool		ended;
 } Transfer;
 
-/*
- * Only a node that has had another identity can have applied less than it once reported, and only
- * until it has caught up with what was written before this one began.  Elsewhere the peer's stable
- * clock may be ahead of our horizon merely because a restart has set that back.  With SPI.
- */
-static bool
-needs_census(CvgResync *rs, CvgSlice progress, CvgSlice stable)
+static CvgCensusBase
+read_base(CvgDb *db)
 {
-	CvgDb	   *db = rs->db;
-	CvgSlice	horizon = cvg_visible_clock(db);
-	CvgSlice	ours = cvg_stable_clock(db);
-	TimestampTz since = db->origin > 1 ? cvg_node_since() : 0;
-	bool		needed = false;
+	CvgBuf		known = cvg_new_buf();
 
-	cvg_vclock_foreach(entry, stable)
-	{
-		CvgStamp	known = Max(cvg_vclock_get(horizon, entry.id), cvg_vclock_get(ours, entry.id));
+	if (cvg_vclock_join(cvg_visible_clock(db), cvg_stable_clock(db), &known) != CVG_OK)
+		cvg_report_stable_too_large();
+	return (CvgCensusBase) {cvg_buf_slice(&known), cvg_progress_clock(db)};
+}
 
-		needed |= entry.value > known && known < since &&
-			cvg_vclock_get(progress, entry.id) > cvg_intake_progress(entry.id, db);
-	}
-	return needed;
+/* With SPI. */
+static bool
+needs_census(Transfer *t, CvgSlice progress, CvgSlice stable)
+{
+	CvgDb	   *db = t->rs->db;
+	CvgCensusBase now = read_base(db);
+
+	return cvg_census_needed(&now, db->origin > 1 ? cvg_node_since() : 0, progress, stable);
+}
+
+/* Only the census of the last request counts. */
+static void
+replace_census(Transfer *t)
+{
+	CvgBuf		base = cvg_new_buf();
+
+	cvg_spool_delete(t->rs->peer, CVG_SPOOL_CENSUS);
+	cvg_spool_delete(t->rs->peer, CVG_SPOOL_CENSUS_BASE);
+	if (!t->census)
+		return;
+	cvg_put_clock(&base, t->base.known);
+	cvg_put_clock(&base, t->base.progress);
+	cvg_spool_add(t->row, CVG_SPOOL_CENSUS_BASE, 0, cvg_buf_slice(&base));
 }
 
 /* Commit what has been spooled, and begin the next transaction. */
@@ -94,7 +107,7 @@ take_start(Transfer *t, CvgSlice message)
 				 errmsg("resync with peer \"%s\" is waiting for this node to switch to a new "
 						"replica id",
 						rs->peer)));
-	if (!t->census && needs_census(rs, t->start.progress, t->start.stable))
+	if (!t->census && needs_census(t, t->start.progress, t->start.stable))
 		ereport(ERROR,
 				(errcode(rs->prepared ? ERRCODE_T_R_SERIALIZATION_FAILURE :
 										ERRCODE_FEATURE_NOT_SUPPORTED),
@@ -104,7 +117,7 @@ take_start(Transfer *t, CvgSlice message)
 				 errdetail("This node was restored from a backup older than "
 						   "converge.tombstone_retention."),
 				 rs->prepared ? 0 : errhint("Upgrade the peer, or call converge.join().")));
-	cvg_spool_delete(rs->peer, CVG_SPOOL_CENSUS);
+	replace_census(t);
 	cvg_spool_add(t->row, CVG_SPOOL_ROWS, 0, message);
 }
 
@@ -258,8 +271,10 @@ cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds)
 	CvgDecompressor decompressor = {0};
 	CvgSlice	message;
 
+	MemoryContextSwitchTo(rs->mcxt);
+	t.base = read_base(rs->db);
 	cvg_sql_begin();
-	t.census = needs_census(rs, bounds->progress, bounds->stable);
+	t.census = needs_census(&t, bounds->progress, bounds->stable);
 	commit_spool(&t);
 	send_request(&t);
 	commit_spool(&t);

@@ -21,7 +21,7 @@
  * Deletes.  The peer cannot forget a tombstone that this node lacks, since this node is a member.
  * This node may forget one while the spool has the row from before the delete, so rows that our
  * stable clock covers are skipped.  Only a node that was restored from a backup can have rows that
- * the others have deleted and forgotten; resync_census.h finds those.
+ * the others have deleted and forgotten; census.h finds those.
  *
  *-------------------------------------------------------------------------
  */
