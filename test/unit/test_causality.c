@@ -451,12 +451,62 @@ test_newcomer_tombstones(void)
 	cvg_buf_free(&dead);
 }
 
+/* The progress by the time that the origin is locked. */
+static const char *progress_when_locked;
+static int	refreshes;
+
+static bool
+lock_origin(CvgSlice origin, bool wait, void *arg)
+{
+	*(CvgSlice *) arg = clock_of(progress_when_locked);
+	return true;
+}
+
+static void
+refresh(void *arg)
+{
+	refreshes++;
+}
+
+static void
+test_admit_locked(void)
+{
+	CvgSlice	progress = clock_of("{b:1}");
+	CvgAdmission a = {cvg_slice_cstring("a"), NOW,.progress = progress_of,.lock = lock_origin,.refresh = refresh,.arg = &progress};
+	CvgEntryHeader header = {cvg_slice_cstring("b"), 2, 1, NOW};
+
+	progress_when_locked = "{b:1}";
+	CHECK(cvg_admission_decide(&a, &header, clock_of("{}"), NULL) == CVG_ADMIT && refreshes == 1);
+	a.holds = true;
+	CHECK(cvg_admission_decide(&a, &header, clock_of("{}"), NULL) == CVG_ADMIT && refreshes == 2, "S is read for each entry");
+	a.holds = false;
+	progress_when_locked = "{b:2}";
+	CHECK(cvg_admission_decide(&a, &header, clock_of("{}"), NULL) == CVG_COVERED, "another link was first");
+}
+
+static void
+test_newcomer_waits(void)
+{
+	CvgHeard	heard = {.kick = 3};
+	int64		seqs[] = {7, 6};
+	CvgReported member = {&heard, 0, seqs};
+
+	CHECK(cvg_member_is_covered(&member, true, 3, seqs, 1));
+	CHECK(!cvg_member_is_covered(&member, true, 3, seqs + 1, 1), "for an entry");
+	CHECK(!cvg_member_is_covered(&member, true, 4, seqs, 1), "for an answer");
+	member.flags = CVG_REPORT_PARTIAL;
+	CHECK(!cvg_member_is_covered(&member, true, 3, seqs, 1), "for an origin that it has not heard of");
+	CHECK(cvg_member_is_covered(&member, false, 4, seqs, 1), "but not for a member that is away");
+}
+
 int
 main(void)
 {
 	unit_start(unit_env_seed());
 	test_supersedes();
 	test_newcomer_tombstones();
+	test_newcomer_waits();
+	test_admit_locked();
 	test_admit_rules();
 	test_admit_order();
 	test_admit_random();

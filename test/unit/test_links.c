@@ -82,6 +82,26 @@ test_dependency(void)
 	CHECK(!lift(&blocks, 0), "only once");
 }
 
+/* Requested in turns, two origins that depend on each other take a round trip for each entry. */
+static void
+test_together(void)
+{
+	CvgLink		items[] = {{cvg_slice_cstring("p")}, {cvg_slice_cstring("m")}};
+	CvgLinks	links = {items, lengthof(items), 0, NOW, HEALTHY};
+	CvgBlocks	blocks = {0};
+	CvgSlice	except[3];
+
+	(void) block(&blocks, "b", 9, CVG_WAIT_DEPS, false);
+	CHECK(cvg_links_except(&links, &blocks, except) == 1, "its entries are still at hand");
+	blocks.items[0].drops = 1;
+	CHECK(cvg_links_except(&links, &blocks, except) == 0, "dropped: requested with what they wait for");
+	items[1].worked_at = NOW;
+	CHECK(cvg_links_except(&links, &blocks, except) == 2, "unless another link is bringing that");
+	items[1].worked_at = 0;
+	blocks.items[0].drops = 2;
+	CHECK(cvg_links_except(&links, &blocks, except) == 1 && cvg_slice_eq(except[0], id_of(1)), "only once");
+}
+
 static void
 test_until(void)
 {
@@ -505,6 +525,7 @@ main(void)
 {
 	unit_start(1);
 	test_dependency();
+	test_together();
 	test_until();
 	test_full();
 	test_random();

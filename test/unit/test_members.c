@@ -258,6 +258,7 @@ test_names(void)
 {
 	static CvgNameUse copied;
 	static CvgNameUse reused;
+	static CvgNameUse slipped;
 
 	CHECK(claim(&copied, "n", 1) == 'a' && claim(&copied, "n~copy", 2) == 'r');
 	CHECK(claim(&copied, "n", 5) == 'a' && claim(&copied, "n~copy", 6) == 'd', "both go on");
@@ -268,6 +269,11 @@ test_names(void)
 	CHECK(claim(&reused, "n~c", 100) == 'a' && claim(&reused, "n~b", 101) == 'r',
 		  "an id that was refused long ago is taken back");
 	CHECK(claim(&reused, "n~b", 104) == 'a');
+
+	CHECK(claim(&copied, "n~copy", 30) == 'd', "also while the original restarts");
+	CHECK(claim(&slipped, "n~copy", 1) == 'a');
+	slipped.dialed = (CvgContact) {"n", 2000000, true};
+	CHECK(claim(&slipped, "n", 2) == 'a', "who answers at the node's address gets its name back");
 }
 
 int

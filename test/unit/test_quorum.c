@@ -238,6 +238,14 @@ test_reached_by(void)
 		  !cvg_level_reached_by(CVG_LEVEL_ALL, v, 3, 0));
 }
 
+static void
+test_acknowledged(void)
+{
+	CHECK(cvg_has_acknowledged(5, 5, 5, 0) && !cvg_has_acknowledged(5, 4, 5, 0));
+	CHECK(!cvg_has_acknowledged(5, 9, 4, 0), "its entry 5 may be of a past that we have lost");
+	CHECK(!cvg_has_acknowledged(5, 9, 5, 9), "we know that we have lost one");
+}
+
 int
 main(void)
 {
@@ -246,5 +254,6 @@ main(void)
 	test_meet();
 	test_topology();
 	test_reached_by();
+	test_acknowledged();
 	return unit_done();
 }
