@@ -115,7 +115,7 @@ my @mutants = (
 	[ 'covered-applied-again', 'an entry that is applied already is applied again', 'src/core/gossip/progress.c',
 		'if (header->seq <= applied)', 'if (header->seq < applied)', 'replication/topologies', '--faults pair_cut,reset,kill_worker,oneway_cut,delay_jitter' ],
 	[ 'base-check-dropped', 'a change whose base is missing is applied without it', 'src/apply/apply_row.c',
-		'a->lacks = w->incomplete && (a->alive || w->merged_unknown);', 'a->lacks = false;', 'conflicts/conflicts', '--faults restore,pair_cut' ],
+		'a->lacks = w->incomplete && cvg_needs_values(a, w->merged_unknown);', 'a->lacks = false;', 'conflicts/conflicts', '--faults restore,pair_cut' ],
 
 	# --- the receive loop
 	[ 'block-never-lifted', 'a dependency that has arrived goes on blocking', 'src/core/gossip/links.c',
