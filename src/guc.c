@@ -19,6 +19,7 @@
  */
 #include "compat.h"
 
+#include "core/gossip/contention.h"
 #include "guc.h"
 #include "peer/conninfo.h"
 #include "utils/varlena.h"
@@ -41,6 +42,7 @@ char	   *cvg_accept_peers = NULL;
 int			cvg_heartbeat_interval_ms = 1000;
 int64		cvg_max_clock_skew_ms = 60000;
 int			cvg_connect_timeout_s = 5;
+int			cvg_deadlock_patience_ms = CVG_CONTENTION_PATIENCE_MS;
 int			cvg_max_retry_interval_ms = 30000;
 int			cvg_pull_size_kb = 1024;
 int			cvg_apply_batch_rows = 1000;
@@ -359,6 +361,8 @@ static const struct
 		"Sets the time for which conflicts are kept in the conflict log."},
 	{"converge.connect_timeout", &cvg_connect_timeout_s, 1, 3600, GUC_UNIT_S,
 		"Sets the maximum time to wait for a connection to a peer."},
+	{"converge.deadlock_patience", &cvg_deadlock_patience_ms, 0, INT_MAX, GUC_UNIT_MS,
+		"Sets the time for which small remote transactions lose all deadlocks with local ones."},
 	{"converge.heartbeat_interval", &cvg_heartbeat_interval_ms, 10, 3600000, GUC_UNIT_MS,
 		"Sets the time after which an idle peer sends a heartbeat.",
 		"This limits how stale an idle node's view of the other nodes can be."},

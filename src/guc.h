@@ -25,6 +25,7 @@ extern char *cvg_accept_peers;
 extern int	cvg_heartbeat_interval_ms;
 extern int64 cvg_max_clock_skew_ms;
 extern int	cvg_connect_timeout_s;
+extern int	cvg_deadlock_patience_ms;
 extern int	cvg_max_retry_interval_ms;
 extern int	cvg_pull_size_kb;
 extern int	cvg_apply_batch_rows;

@@ -494,7 +494,8 @@ note_error(CvgIntake *it, const CvgUnit *u, const ErrorData *edata)
 	if (!cvg_pass_is_single(it->pass) && why_failed(it, edata->sqlerrcode) != CVG_FAIL_ERROR)
 		return awaited;
 	if (edata->sqlerrcode == ERRCODE_T_R_DEADLOCK_DETECTED)
-		cvg_contention_deadlocked(&it->contention, &it->losses, u, cvg_boot_clock());
+		cvg_contention_deadlocked(&it->contention, &it->losses, u, cvg_boot_clock(),
+								  cvg_deadlock_patience_ms);
 	else if (edata->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE)
 	{
 		cvg_contention_timed_out(&it->contention, u);

@@ -280,7 +280,8 @@ note_deadlock(Receiver *r)
 	if (is_large(r) && !receivers_too && (priority == 0 || !outranked) &&
 		++r->lost_to_clients > 1)
 		fail("a large entry loses a second deadlock to clients");
-	cvg_contention_deadlocked(&r->contention, &r->losses, &r->unit, w.now);
+	cvg_contention_deadlocked(&r->contention, &r->losses, &r->unit, w.now,
+							  CVG_CONTENTION_PATIENCE_MS);
 }
 
 /* Roll back, and arrange the next attempt. */

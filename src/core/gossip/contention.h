@@ -25,7 +25,7 @@
 
 #include "core/gossip/pass.h"
 
-/* Small entries get priority after the link has lost deadlocks for this long. */
+/* Small entries get priority after the link has lost deadlocks for this long, by default. */
 #define CVG_CONTENTION_PATIENCE_MS	10000
 
 /* What one entry has been through. */
@@ -51,7 +51,7 @@ extern const CvgContention *cvg_contention_of(const CvgContention *c, const CvgE
 /* Note why a transaction of this one entry has failed.  The history of any other is forgotten. */
 extern void cvg_contention_timed_out(CvgContention *c, const CvgUnit *entry);
 extern void cvg_contention_deadlocked(CvgContention *c, CvgLosses *losses, const CvgUnit *entry,
-									  int64 now);
+									  int64 now, int patience_ms);
 
 /* How long may a transaction of one entry wait for a lock, after working for worked_ms? */
 extern int	cvg_contention_lock_timeout_ms(const CvgContention *c, const CvgPass *pass,
