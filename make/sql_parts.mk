@@ -61,5 +61,6 @@ SQL_PARTS += src/api/watch/guide.sql
 SQL_PARTS += src/api/watch/report.sql
 SQL_PARTS += src/api/replicate/store.sql
 SQL_PARTS += src/worker/notices.sql
+SQL_PARTS += src/ids/ids.sql
 SQL_PARTS += src/api/watch/check.sql
 SQL_PARTS += src/post.sql

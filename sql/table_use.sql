@@ -67,6 +67,7 @@ SELECT nextval('asking_seq'), nextval('asking_seq');
 -- wherever a sequence is named: a text, a function, a trigger, a domain, nowhere; and one that counts down
 CREATE SCHEMA "My shop";
 SET search_path = "My shop", public;
+CREATE TABLE scratch (); -- in a schema without tables they would be shared at once
 CREATE SEQUENCE "Texts"; CREATE SEQUENCE codes; CREATE SEQUENCE by_trigger; CREATE SEQUENCE slips; CREATE SEQUENCE receipts;
 CREATE SEQUENCE turn MAXVALUE 3 CYCLE; CREATE SEQUENCE pooled INCREMENT BY 50;
 CREATE FUNCTION next_code() RETURNS text LANGUAGE plpgsql AS $$ BEGIN RETURN 'C' || lpad(nextval('codes')::text, 4, '0'); END $$;

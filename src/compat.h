@@ -79,6 +79,8 @@
 #define cvg_name_list(name)					stringToQualifiedNameList(name, NULL)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id, 0)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenumber(rel, (rel)->rd_rel->relpersistence)
+#define CVG_COPY_DEFAULTS_BY_COLUMN			true	/* the index of CopyFromState.defexprs */
+#define CVG_FILE_LOCATOR(rel)				((rel)->rd_locator)
 #define CVG_FILE_NUMBER(rel)				((rel)->rd_locator.relNumber)
 #define CVG_NEW_FILE_SUBID(rel)				((rel)->rd_newRelfilelocatorSubid)
 #define cvg_index_summarizes(index)			((index)->rd_indam->amsummarizing)	/* wants entries for HOT updates */
@@ -96,6 +98,8 @@
 #define cvg_name_list(name)					stringToQualifiedNameList(name)
 #define cvg_replorigin_setup(id)			replorigin_session_setup(id)
 #define cvg_set_new_file(rel)				RelationSetNewRelfilenode(rel, (rel)->rd_rel->relpersistence)
+#define CVG_COPY_DEFAULTS_BY_COLUMN			false
+#define CVG_FILE_LOCATOR(rel)				((rel)->rd_node)
 #define CVG_FILE_NUMBER(rel)				((rel)->rd_node.relNode)
 #define CVG_NEW_FILE_SUBID(rel)				((rel)->rd_newRelfilenodeSubid)
 #define cvg_index_summarizes(index)			((void) (index), false)
@@ -175,6 +179,7 @@ cvg_find_option(const char *name)
  * cvg_table_beginscan() scans all rows.  cvg_heap_delete() waits for other writers.
  */
 #if PG_VERSION_NUM >= 190000
+#include "commands/sequence_xlog.h"	/* was in commands/sequence.h */
 #define CVG_PLANNER_PARAM					, struct ExplainState *es
 #define CVG_PLANNER_ARG						, es
 #define CVG_JUMBLE							const JumbleState

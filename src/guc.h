@@ -73,6 +73,7 @@ extern int	cvg_write_level;	/* CvgLevel */
 extern int	cvg_read_level;		/* CvgLevel */
 extern int	cvg_consistency_timeout_ms;
 extern int	cvg_guarantees;		/* CvgGuarantee */
+extern int	cvg_id_margin;
 extern int	cvg_max_lag_ms;
 extern int	cvg_max_staleness_ms;	/* -1: any */
 extern int	cvg_staleness_action;	/* CvgStalenessAction */

@@ -17,6 +17,7 @@
 #include "catalog/user_settings.h"
 #include "group/duplicates.h"
 #include "guc.h"
+#include "ids/ids.h"
 #include "init.h"
 #include "log/commit_wait.h"
 #include "log/open_spills.h"
@@ -58,7 +59,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_group_utility,			/* picks up settings; lets peers dump the schema */
 	cvg_tools_utility,			/* adapts statements of pg_dump and other tools */
 	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
-	cvg_numbers_utility,		/* hears of setval() in blocks of code */
+	cvg_ids_utility,			/* follows commands that move a sequence */
 	cvg_keys_utility,			/* follows commands that change a key */
 	cvg_guard_utility,			/* refuses what would put the log out of order */
 	cvg_copy_utility,			/* COPY means no column of ours */
@@ -66,6 +67,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_make_way_utility,		/* for DROP DATABASE and the like */
 	cvg_statement_utility,		/* waits for what it must see */
 	cvg_dump_utility,			/* labels in dumps */
+	cvg_ids_copy_utility,		/* keeps the defaults of COPY in the id share */
 	cvg_load_utility,			/* does COPY FROM itself */
 	NULL
 };
@@ -115,7 +117,7 @@ _PG_init(void)
 	cvg_copied_init();
 	cvg_dot_source_init();
 	cvg_position_hook_init();
-	cvg_numbers_hook_init();
+	cvg_ids_init();
 	cvg_key_notes_init();
 	cvg_group_sessions_init();	/* last, so that the other hooks see new settings */
 	cvg_launcher_register();

@@ -24,6 +24,7 @@
 #include "catalog/origins.h"
 #include "core/gossip/incarnation.h"
 #include "errors.h"
+#include "ids/ids.h"
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
@@ -131,6 +132,7 @@ cvg_apply_begin(void)
 	cvg_progress_begin(ap);
 	cvg_bulk_begin();
 	cvg_lookahead_clear();
+	cvg_ids_entry_stamp = 0;
 	cvg_applying = true;
 }
 
@@ -401,6 +403,7 @@ cvg_apply_entry(const CvgEntryHeader *header, CvgSlice body, CvgClockEntry *miss
 	if (ap->incomplete)
 		protocol_error("peer did not send all parts of an entry");
 	ap->header = *header;
+	cvg_ids_entry_stamp = header->stamp;
 	begin_context(&callback);
 	decode_body(header, body, &ap->body);
 	verdict = cvg_progress_admit(ap, missing);

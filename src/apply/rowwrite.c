@@ -25,6 +25,7 @@
 #include "access/xact.h"
 #include "apply/rowstore.h"
 #include "catalog/pg_trigger.h"
+#include "ids/ids.h"
 #include "schema_history/first_value.h"
 #include "storage/lmgr.h"
 #include "table/relrow.h"
@@ -128,6 +129,7 @@ insert_speculatively(CvgTarget *target)
 CvgWrite
 cvg_row_insert(CvgTarget *target, CvgViolation *violation)
 {
+	cvg_ids_row_arrived(target->rel, target->info->rootid, NULL, target->fresh);
 	begin_write(target);
 	if (TRIGGER_FOR_INSERT(target->fires_before) &&
 		!ExecBRInsertTriggers(target->estate, target->rri, target->fresh))
@@ -193,6 +195,8 @@ cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *state
 {
 	bool		ok = true;
 
+	for (int i = 0; i < n; i++)
+		cvg_ids_row_arrived(target->rel, target->info->rootid, NULL, slots[i]);
 	begin_write(target);
 	for (int i = 0; i < n; i++)
 	{
@@ -253,6 +257,7 @@ cvg_row_update(CvgTarget *target, Bitmapset *changed, CvgViolation *violation)
 	List	   *recheck = NIL;
 	CvgWrite	result;
 
+	cvg_ids_row_arrived(target->rel, target->info->rootid, target->found, target->fresh);
 	begin_write(target);
 	if (target->rri->ri_TrigDesc != NULL)
 		cvg_set_updated_cols(target->estate, changed);

@@ -25,6 +25,7 @@
 #include "capture/capture_int.h"
 #include "catalog/meta.h"
 #include "core/row/arrival.h"
+#include "ids/ids.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "table/crdt_column.h"
@@ -209,7 +210,10 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	}
 	w.db = cvg_db();
 	if (newslot != NULL)
+	{
 		cvg_guard_written(relation, oldslot, newslot);
+		cvg_ids_row_written(relation, w.rel->rootid, oldslot, newslot);
+	}
 	nestlevel = cvg_rel_codec_enter(w.rel);
 
 	/* a change of the key is a delete and an insert */

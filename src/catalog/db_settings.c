@@ -26,6 +26,7 @@
 #include "commands/dbcommands.h"
 #include "guc.h"
 #include "nodes/makefuncs.h"
+#include "relcache_watch.h"
 #include "storage/lmgr.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
@@ -45,7 +46,7 @@ notice_announcement(Datum arg, Oid relid)
 void
 cvg_db_settings_init(void)
 {
-	CacheRegisterRelcacheCallback(notice_announcement, (Datum) 0);
+	cvg_watch_relcache(notice_announcement);
 }
 
 /* Our settings for this database, as a list of DefElem. */

@@ -12,6 +12,7 @@
 #include "catalog/sql.h"
 #include "core/base/buf.h"
 #include "core/base/vclock.h"
+#include "relcache_watch.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
@@ -141,7 +142,7 @@ cvg_own_definitions(void)
 		return "null";
 	if (!registered)
 	{
-		CacheRegisterRelcacheCallback(forget_definitions_of_table, 0);
+		cvg_watch_relcache(forget_definitions_of_table);
 		CacheRegisterSyscacheCallback(PROCOID, forget_definitions, 0);
 		registered = true;
 	}

@@ -25,6 +25,7 @@
 #include "commands/extension.h"
 #include "miscadmin.h"
 #include "nodes/execnodes.h"
+#include "relcache_watch.h"
 #include "storage/lock.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -67,6 +68,8 @@ static const char *const table_names[] = {
 	[CVG_T_BIDS] = "bids",
 	[CVG_T_GUARDS] = "guards",
 	[CVG_T_KEY_HOLDS] = "key_holds",
+	[CVG_T_SHARED_SEQUENCES] = "shared_sequences",
+	[CVG_T_SEQUENCE_MARKS] = "sequence_marks",
 	[CVG_T_QUARANTINE_RULES] = "quarantine_rules"
 };
 
@@ -113,7 +116,7 @@ lookup_schema(void)
 	static bool registered = false;
 
 	if (!registered)
-		CacheRegisterRelcacheCallback(meta_inval, (Datum) 0);
+		cvg_watch_relcache(meta_inval);
 	registered = true;
 	return get_namespace_oid(CVG_SCHEMA, true);
 }

@@ -54,7 +54,7 @@ extern TimestampTz cvg_node_since(void);
 /* The table's OID; if it changes, the extension was recreated. */
 extern Oid	cvg_node_table(void);
 
-/* The numbers from which this node generates ids (replicate/unique_ids.c). */
+/* The numbers from which this node generates ids (ids/adopt.c). */
 typedef struct CvgOwnNumbers
 {
 	int32		number;			/* 0: none assigned */

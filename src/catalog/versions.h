@@ -34,6 +34,9 @@
 /* The first release that can have inbound peers (peer/inbound.c). */
 #define CVG_RELEASE_INBOUND		CVG_RELEASE(0, 4, 0)
 
+/* The first release with converge.sequence_marks, and with ids in blocks. */
+#define CVG_RELEASE_MARKS		CVG_RELEASE(0, 5, 0)
+
 /*
  * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is
  * set to one that is older or unknown.  Removed members do not count; an absent one counts with its

@@ -287,14 +287,17 @@ why_table_stays(const AlterTableStmt *stmt)
 	return why;
 }
 
-/* Each node has its own values for a sequence.  Only its type and owning column are sent. */
+/* Older nodes keep their id share in the definition.  They get only type and owning column. */
 static const char *
 why_sequence_stays(const AlterSeqStmt *stmt)
 {
+	if (cvg_all_run(cvg_db(), CVG_RELEASE_MARKS, NULL))
+		return NULL;
 	foreach_ptr(DefElem, option, stmt->options)
 	{
 		if (strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0)
-			return "Sequence values are specific to each node.";
+			return "Such changes of a sequence are replicated only if all nodes run pg_converge "
+				"0.5.0 or later.";
 	}
 	return NULL;
 }

@@ -34,6 +34,7 @@
 #include "commands/trigger.h"
 #include "ddl/ddl.h"
 #include "ddl/send_command.h"
+#include "ids/ids.h"
 #include "legacy/readded_columns.h"
 #include "merge/strategies.h"
 #include "parser/parse_type.h"
@@ -116,7 +117,7 @@ verify_relation(Oid relid)
 			cvg_strategies_check_units(rel);
 		}
 		cvg_history_note(rel);
-		cvg_numbers_follow(list_make1_oid(relid));
+		cvg_ids_follow(list_make1_oid(relid));
 	}
 	table_close(rel, NoLock);
 }
@@ -288,8 +289,8 @@ examine_relation(Oid relid, const EventTriggerData *event)
 	Oid			root = is_table(relid) ? cvg_registered_root(relid) : InvalidOid;
 
 	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
-		cvg_numbers_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt) &&
-									cvg_command_may_be_sent());
+		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt) &&
+								cvg_command_may_be_sent());
 	else if (get_rel_relkind(relid) == RELKIND_COMPOSITE_TYPE)
 		note_all_definitions(false);
 	else if (creating_extension && get_rel_namespace(relid) == get_namespace_oid(CVG_SCHEMA, false))

@@ -92,6 +92,8 @@ StaticAssertDecl(CEILING_LEAD_US <= CVG_NOTE_LAG_US,
 
 #define SUFFIX_LEN			4
 
+void		(*cvg_new_life_hook) (void) = NULL;
+
 /* Everything that goes into shared memory. */
 typedef struct Loaded
 {
@@ -467,7 +469,10 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	past->later = next.origin;
 	past->later_id = pstrdup(next.replica_id);
 	if (have_node)
+	{
 		cvg_past_divide(past, l->node.log_segment);
+		cvg_new_life_hook();
+	}
 
 	strlcpy(next.node_name, cvg_node_name, CVG_NAME_LEN);
 	get_fingerprint(&next.where);

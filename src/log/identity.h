@@ -22,6 +22,9 @@ extern bool cvg_identity_load(CvgDb *db);
 /* Manager, outside a transaction: make a new incarnation and load it.  ask is called before an id is reused. */
 extern void cvg_identity_renew(CvgDb *db, const char *reason, CvgAskMembersFn ask);
 
+/* Called in the transaction that replaces a former identity (ids/sequence.c). */
+extern void (*cvg_new_life_hook) (void);
+
 /* Manager: extend the durable stamp ceiling; call outside a transaction. */
 extern void cvg_identity_extend_ceiling(CvgDb *db);
 

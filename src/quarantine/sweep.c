@@ -20,6 +20,7 @@
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "quarantine/quarantine.h"
+#include "relcache_watch.h"
 #include "table/relcache.h"
 #include "utils/inval.h"
 #include "utils/snapmgr.h"
@@ -148,7 +149,7 @@ begin_sweep(void)
 		cvg_has_passed(sweep.began, now, SWEEP_INTERVAL_MS);
 
 	if (sweep.began == 0)
-		CacheRegisterRelcacheCallback(table_changed, (Datum) 0);
+		cvg_watch_relcache(table_changed);
 	for (int i = 0; i < lengthof(caches) && sweep.began == 0; i++)
 		CacheRegisterSyscacheCallback(caches[i], object_changed, (Datum) 0);
 	if (!both && sweep.written == written && sweep.by_column == by_column)

@@ -244,29 +244,13 @@ extern bool cvg_is_restored(Oid relid);
  */
 extern void cvg_adopt_rows(List *tree, const char *peer);
 
-/* ---- groups.c, unique_ids.c, advice.c, store.c ---- */
+/* ---- groups.c, advice.c, store.c ---- */
 
 /* Record the column groups that follow from a table's current definition. */
 extern void cvg_groups_update(Relation root, Oid key_index);
 
 /* ERROR when two columns have the same unit id. */
 extern void cvg_check_column_ids(Relation root, Oid key_index);
-
-extern void cvg_numbers_hook_init(void);
-extern void cvg_numbers_utility(CvgUtility *u);	/* from _PG_init */
-
-/*
- * Make the sequences of new or changed tables, or one new or changed sequence, use this node's
- * numbers if it has any.  unused: no other node can have drawn from it yet.
- */
-extern void cvg_numbers_follow(List *tables);
-extern void cvg_numbers_follow_sequence(Oid sequence, bool unused);
-
-/*
- * If this node has no numbers, give a NOTICE for each of these tables, all of one schema, that uses
- * a sequence.
- */
-extern void cvg_numbers_advise(List *tables);
 
 /* A WARNING for each column whose values may collide between nodes, or do not reach them. */
 extern void cvg_advise_rows(List *tables);

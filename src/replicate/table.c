@@ -22,6 +22,7 @@
 #include "commands/defrem.h"
 #include "commands/trigger.h"
 #include "errors.h"
+#include "ids/ids.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "merge/strategies.h"
@@ -267,8 +268,8 @@ cvg_replicate_finish(List *tables)
 	if (tables == NIL || cvg_writes_while_joining)
 		return;
 	cvg_advise_rows(tables);
-	cvg_numbers_follow(tables);
-	cvg_numbers_advise(tables);
+	cvg_ids_follow(tables);
+	cvg_ids_advise(tables);
 	cvg_warn_of_subscriptions(tables);
 	cvg_advise_tables(tables);
 }

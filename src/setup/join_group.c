@@ -30,6 +30,7 @@
 #include "group/membership_calls.h"
 #include "group/peer_list.h"
 #include "guc.h"
+#include "ids/ids.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "peer/conninfo.h"
@@ -424,28 +425,6 @@ copy_rows(Newcomer *j, List *contacts)
  * ----------------------------------------------------------------
  */
 
-/*
- * The rows do not show all ids that were given out before the group existed: some were deleted, and
- * some sequences belong to no column.  So continue after the member's sequences.
- */
-static void
-advance_sequences(const Newcomer *j)
-{
-	CvgOwnNumbers own = cvg_own_numbers();
-
-	if (own.number == 0)
-		return;
-	(void) cvg_trusted_sql("SELECT setval(q.seqrelid, s.value::int8)"
-						   " FROM jsonb_each_text($1::jsonb -> 'sequences') s"
-						   " JOIN pg_sequence q ON q.seqrelid = to_regclass(s.key)"
-						   " WHERE abs(q.seqincrement) = $2"
-						   "   AND s.value::int8 BETWEEN q.seqmin AND q.seqmax"
-						   "   AND sign(q.seqincrement::numeric) * (s.value::numeric"
-						   "     - converge.sequence_position(q.seqrelid)) > 0",
-						   "si", j->group, own.total);
-	(void) cvg_trusted_sql("SELECT converge.own_sequences($1, $2)", "ii", own.number, own.total);
-}
-
 /* A view fails until those that it reads are populated, so repeat while any succeeds. */
 static void
 refresh_views(const Newcomer *j)
@@ -660,7 +639,7 @@ cvg_join_group(const char *args)
 	{
 		copy_rows(&j, contacts);
 		cvg_step_begin();
-		advance_sequences(&j);
+		cvg_ids_joined(cvg_json_get(j.group, "sequences"));
 		refresh_views(&j);
 		cvg_own_state_write(j.node.name, CVG_NODE_ACTIVE);
 		cvg_step_commit();

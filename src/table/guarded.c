@@ -18,6 +18,7 @@
 #include "common/hashfn.h"
 #include "errors.h"
 #include "quarantine/quarantine.h"
+#include "relcache_watch.h"
 #include "table/guarded.h"
 #include "table/relcache.h"
 #include "table/typeform.h"
@@ -284,7 +285,7 @@ cvg_guards_of(Relation relation)
 	if (rel != NULL && rel->guards_version == changes)
 		return rel->guards;
 	if (!registered)
-		CacheRegisterRelcacheCallback(guards_inval, (Datum) 0);
+		cvg_watch_relcache(guards_inval);
 	registered = true;
 	table_oid = cvg_guards_oid();
 	if (!cvg_guards_exist())

@@ -25,6 +25,7 @@
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
+#include "relcache_watch.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/relkey.h"
@@ -146,7 +147,7 @@ init_cache(void)
 	stale_contexts = AllocSetContextCreate(CacheMemoryContext, "pg_converge dropped relation info",
 										   ALLOCSET_SMALL_SIZES);
 	rel_cache = CVG_HASH_CREATE("pg_converge relations", Oid, RelEntry, TopMemoryContext);
-	CacheRegisterRelcacheCallback(rel_inval, (Datum) 0);
+	cvg_watch_relcache(rel_inval);
 	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_inval, (Datum) 0);
 	CacheRegisterSyscacheCallback(TYPEOID, catalog_inval, (Datum) 0);
 	RegisterXactCallback(rel_xact_callback, NULL);

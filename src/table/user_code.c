@@ -25,6 +25,7 @@
 #include "commands/trigger.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
+#include "relcache_watch.h"
 #include "table/user_code.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -241,7 +242,7 @@ make_caches(void)
 	types = hash_create("pg_converge code of types", 64,
 						&(HASHCTL) {.keysize = sizeof(Oid),.entrysize = sizeof(TypeEntry)},
 						HASH_ELEM | HASH_BLOBS);
-	CacheRegisterRelcacheCallback(relation_changed, (Datum) 0);
+	cvg_watch_relcache(relation_changed);
 	CacheRegisterSyscacheCallback(CONSTROID, constraint_changed, (Datum) 0);
 }
 

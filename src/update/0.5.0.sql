@@ -7,3 +7,8 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 --- end
+-- Earlier releases kept no list of the sequences that they share, and left some out.
+CREATE FUNCTION converge.list_sequences() RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'list_sequences';
+SELECT converge.list_sequences();
+DROP FUNCTION converge.list_sequences();

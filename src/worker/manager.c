@@ -38,6 +38,7 @@
 #include "group/join.h"
 #include "group/reports.h"
 #include "guc.h"
+#include "ids/ids.h"
 #include "log/identity.h"
 #include "peer/conninfo.h"
 #include "peer/inbound.h"
@@ -542,6 +543,7 @@ turn(Manager *m, bool reloaded)
 			cvg_dialer_stop(i);
 	}
 	cvg_listener_run(m->db);
+	cvg_ids_tend(m->db);
 	cvg_janitor_run(m->db);
 }
 

@@ -127,6 +127,11 @@ my %may = (
 # Some folders gather a subject.  Each of their files is in the layer named here.
 my %layer_of = (
 	'shmem' => 'root',
+	'ids' => 'table',
+	'ids/adopt' => 'replicate',
+	'ids/commands' => 'ddl',
+	'ids/time_ids' => 'replicate',
+	'ids/ids' => 'root',
 	'tombstone' => 'table',
 	'quarantine' => 'table',
 	'quarantine/local_write' => 'capture',

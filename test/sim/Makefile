@@ -13,7 +13,7 @@ B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
-	$(B)/census $(B)/id_shares
+	$(B)/census $(B)/id_shares $(B)/id_values
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -53,6 +53,7 @@ run_key_barrier = $(B)/key_barrier -n 2000
 run_contention = $(B)/contention -n 200
 run_wall_clock = $(B)/wall_clock -n 500
 run_id_shares = $(B)/id_shares -n 2000
+run_id_values = $(B)/id_values -n 500
 run_majority = $(B)/majority -n 100
 run_census = $(B)/census -n $(call by_tier,2000,20000)
 run_mended = $(B)/sim -n 1 -s 1957 -b 1 && $(B)/sim -n 1 -s 1146 -b 1 && $(B)/sim -n 1 -s 763 -f 4001 -F 4001

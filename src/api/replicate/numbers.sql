@@ -122,7 +122,7 @@ CREATE VIEW converge.loose_sequences AS
     SELECT s.oid AS sequence, s.relnamespace AS schema,
         q.seqincrement AS increment, q.seqmin AS min, q.seqmax AS max
     FROM pg_class s JOIN pg_sequence q ON q.seqrelid = s.oid
-    WHERE s.relpersistence <> 't' AND NOT q.seqcycle
+    WHERE s.relpersistence <> 't'
         AND s.oid NOT IN (SELECT d.sequence FROM converge.drawn_sequences d)
         AND NOT EXISTS (SELECT FROM pg_depend d
             WHERE d.classid = 'pg_class'::regclass AND d.objid = s.oid AND d.deptype = 'e');

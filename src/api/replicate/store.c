@@ -27,6 +27,7 @@
 #include "log/attach.h"
 #include "log/commit_wait.h"
 #include "log/xactlog.h"
+#include "relcache_watch.h"
 #include "replicate/replicate.h"
 #include "result_rows.h"
 #include "session/read_wait.h"
@@ -122,7 +123,7 @@ get_store(Oid relid)
 	if (stores == NULL)
 	{
 		stores = CVG_HASH_CREATE("pg_converge stores", Oid, Store, TopMemoryContext);
-		CacheRegisterRelcacheCallback(relation_changed, (Datum) 0);
+		cvg_watch_relcache(relation_changed);
 		CacheRegisterSyscacheCallback(NAMESPACEOID, schema_changed, (Datum) 0);
 	}
 	store = hash_search(stores, &relid, HASH_ENTER, &found);

@@ -139,6 +139,7 @@ static const struct
 {
 	{"converge.accept_ddl", lower_case, true, false},
 	{"converge.default_state", lower_case, false, true},
+	{"converge.id_margin", lower_case, true, true},
 	{"converge.max_clock_skew", duration, true, true},
 	{"converge.notify_channels", channel_list, true, true},
 	{"converge.tombstone_retention", duration, true, true},

@@ -32,15 +32,13 @@ WHERE (c.relid, c.attnum) IN (
 
 -- code: sequence_in_blocks
 SELECT 1 AS severity, c.relid, c.name AS column_name,
-    'sequence allocates blocks of ids, which cannot be divided among nodes' AS finding,
+    'sequence allocates blocks of ids, and the same ones on every node' AS finding,
     format('%s increments by %s', s.sequence::regclass, s.increment) AS detail,
-    'Let the application take one id at a time, set the increment to 1, and call '
-        || 'converge.own_sequences() again.' AS hint,
+    'The blocks are divided among the nodes once they have id shares.' AS hint,
     NULL AS command
 FROM converge.judged_columns c
     JOIN converge.drawn_sequences s ON s.relid = c.relid AND s.attnum = c.attnum
-WHERE NOT s.certain
-    AND abs(s.increment) NOT IN (1, COALESCE((SELECT o.total FROM converge.own_numbers o), 1));
+WHERE NOT s.certain AND abs(s.increment) <> 1 AND NOT EXISTS (SELECT FROM converge.own_numbers);
 
 -- code: loose_sequence
 SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
@@ -48,7 +46,7 @@ SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     s.sequence::regclass AS detail,
     'It is divided once the node has an id share, and a table of its schema is replicated.' AS hint,
     NULL AS command
-FROM converge.loose_sequences s
+FROM converge.loose_sequences s JOIN pg_sequence q ON q.seqrelid = s.sequence AND NOT q.seqcycle
 WHERE abs(s.increment) = 1 AND s.schema IN (SELECT j.relnamespace FROM converge.judged_tables j);
 
 -- The widest of the other indexes is our guess at the natural key.

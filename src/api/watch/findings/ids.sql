@@ -48,3 +48,61 @@ WHERE l.conflict_type = 'insert_exists' AND l.local_row IS DISTINCT FROM l.remot
         WHERE c.in_key AND (c.is_undivided OR (SELECT count(s.number) > 0
             AND NOT bool_and(s.is_valid) FROM converge.id_shares s)))
 GROUP BY l.relid;
+
+-- Two lives of one id share have inserted the same key.  A role that may not read the table is not
+-- told the keys.
+-- code: ids_reused
+SELECT 'fail' AS level,
+    format('table %s', l.relid::regclass) AS subject,
+    format('%s because a restored, promoted or replaced node generated the same id again%s',
+        converge.counted(count(DISTINCT l.key), 'row was overwritten', 'rows were overwritten'),
+        CASE WHEN has_table_privilege(l.relid, 'SELECT') AND NOT row_security_active(l.relid)
+            THEN ': ' || converge.some_of(array_agg(DISTINCT l.key::text)) END) AS finding,
+    'Restore the lost rows from converge.conflicts (conflict_type "insert_exists"), check the '
+        || 'rows that refer to them, and raise converge.id_margin.' AS hint,
+    NULL AS command
+FROM converge.conflict_log l
+WHERE l.conflict_type = 'insert_exists'
+    AND l.relid IN (SELECT c.relid FROM converge.sequence_columns c WHERE c.in_key)
+    AND EXISTS (SELECT FROM jsonb_object_keys(converge.vclock_to_jsonb(l.local_clock)) here,
+            jsonb_object_keys(converge.vclock_to_jsonb(l.remote_clock)) there
+        WHERE here <> there AND (split_part(here, '~', 1) = split_part(there, '~', 1)
+            OR EXISTS (SELECT FROM converge.sequence_marks a JOIN converge.sequence_marks b
+                    ON b.sequence = a.sequence AND b.share = a.share
+                WHERE a.replica_id = here AND b.replica_id = there AND a.kind = 'joined')))
+GROUP BY l.relid;
+
+-- The values may be in any column, or in none.  Nodes that have one share at the same time are
+-- reported above.
+-- code: sequence_values_reused
+SELECT 'fail' AS level,
+    format('sequence %s', s.oid::regclass) AS subject,
+    format('%s and %s generated the same values%s', a.replica_id, b.replica_id,
+        CASE WHEN has_table_privilege(s.oid, 'SELECT')
+            THEN format(', from about %s to %s', min(o.low), max(o.high)) END) AS finding,
+    'Look for duplicates in the rows that have these values, and raise converge.id_margin. '
+        || 'This finding ends after a week.' AS hint,
+    NULL AS command
+FROM converge.sequence_marks a
+    JOIN converge.sequence_marks b ON b.sequence = a.sequence AND b.share = a.share
+        AND b.kind = a.kind AND b.replica_id > a.replica_id
+    CROSS JOIN LATERAL (SELECT GREATEST(LEAST(a.first, a.last), LEAST(b.first, b.last)) AS low,
+        LEAST(GREATEST(a.first, a.last), GREATEST(b.first, b.last)) AS high) o
+    JOIN (pg_class s JOIN pg_namespace n ON n.oid = s.relnamespace) ON s.relkind = 'S'
+        AND a.sequence = format('"%s"."%s"', replace(n.nspname, '"', '""'),
+            replace(s.relname, '"', '""'))
+WHERE a.kind = 'drawn' AND o.low <= o.high
+    AND LEAST(a.stamp, b.stamp)
+        > 1e6 * extract(epoch FROM now() - interval '7 days' - timestamptz '2000-01-01 00:00+00')
+    AND (SELECT count(*) FROM converge.stat_get_nodes() m WHERE m.node_name
+        IN (split_part(a.replica_id, '~', 1), split_part(b.replica_id, '~', 1))) < 2
+GROUP BY s.oid, a.replica_id, b.replica_id;
+
+-- code: ids_running_out
+SELECT CASE WHEN s.percent >= 95 THEN 'fail' ELSE 'warn' END AS level,
+    format('sequence %s', s.sequence) AS subject,
+    format('%s%% of its ids are used', s.percent) AS finding,
+    'Widen it and its columns, which rewrites their tables. Without replicated DDL, do so on '
+        || 'every node.' AS hint,
+    s.command
+FROM converge.scarce_sequences() s;

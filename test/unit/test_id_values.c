@@ -1,0 +1,96 @@
+/*
+ * Which values of a sequence a node may draw: core/gossip/id_values.h.
+ */
+#include "unit.h"
+#include "core/gossip/id_values.h"
+
+#define MARGIN	250000
+
+static CvgIdShare
+share_of(int64 low, int64 high, int64 step, int number, int total)
+{
+	CvgIdShare	share = {0};
+
+	CHECK(cvg_id_share_init(&share, low, high, low, step, number, total), "a usual step");
+	return share;
+}
+
+/* Each value of a small sequence belongs to one share, and so does each id in its blocks. */
+static void
+check_partition(void)
+{
+	int			low = unit_below(200) - 100;
+	int			high = low + 1 + unit_below(300);
+	int			step = 1 + unit_below(2) * unit_below(12);
+	int			total = 1 + unit_below(6);
+
+	for (int value = low - 20; value < high + 20; value++)
+	{
+		bool		exists = value >= low + (step > 1) && value <= high &&
+			(value - low) % step == 0;
+		int			owners = 0;
+
+		for (int number = 1; number <= total; number++)
+		{
+			CvgIdShare	share = share_of(low, high, step, number, total);
+
+			if (cvg_id_next(&share, value) != value)
+				continue;
+			owners++;
+			for (int id = step > 1 ? value - step : value; id < value + step; id++)
+				CHECK(cvg_id_is_in_share(&share, id) && cvg_id_after_row(&share, id) > value,
+					  "id %d of value %d, step %d", id, value, step);
+		}
+		CHECK(owners == exists, "%d shares have %d, from %d by %d", owners, value, low, step);
+	}
+}
+
+/* Nothing overflows or moves back at the ends of bigint. */
+static void
+check_extremes(int64 step)
+{
+	static const int64 values[] = {PG_INT64_MIN, -PG_INT64_MAX, -1, 0,
+								   PG_INT64_MAX - 1, PG_INT64_MAX};
+	CvgIdShare	share = share_of(PG_INT64_MIN, PG_INT64_MAX, step, 4095, 4095);
+
+	for (int i = 0; i < lengthof(values); i++)
+	{
+		int64		v = values[i];
+
+		CHECK(cvg_id_next(&share, v) >= v && cvg_id_after_row(&share, v) >= v &&
+			  cvg_id_after_mark(&share, v, v, PG_INT32_MAX, -1) >= v &&
+			  cvg_id_plausible(&share, v) >= Min(v, share.high), "at " INT64_FORMAT, v);
+	}
+	CHECK(!cvg_id_is_in_share(&share, PG_INT64_MAX) || step > 1, "the last value is nobody's");
+}
+
+int
+main(void)
+{
+	CvgIdShare	serial;
+	CvgIdShare	small;
+	CvgIdShare	pooled;
+
+	unit_start(unit_env_seed());
+	serial = share_of(1, PG_INT32_MAX, 1, 2, 16);
+	small = share_of(1, PG_INT16_MAX, 1, 2, 16);
+	pooled = share_of(1, PG_INT64_MAX, 50, 1, 16);
+	CHECK(cvg_id_next(&serial, 3) == 18, "the values that earlier releases gave a share");
+	CHECK(cvg_id_next(&pooled, 1) == 801, "no block at the start value");
+	CHECK(!cvg_id_is_in_share(&serial, 17), "the rows of other nodes move nothing");
+	CHECK(cvg_id_leap(&serial, 2, 2, MARGIN, 0) == 4000002, "the shortest leap");
+	CHECK(cvg_id_leap(&serial, 2, 2, MARGIN, CVG_LEAP_PERIOD_MS / 2) == 6000002, "a later one");
+	CHECK(cvg_id_leap(&serial, 4000002, 2, MARGIN, 500) == 4000002, "no second one");
+	CHECK(cvg_id_leap(&pooled, 801, 801, MARGIN, 0) == 4000801, "the margin counts ids");
+	CHECK(cvg_id_leap(&small, 2, 2, MARGIN, 0) == 2 + 127 * 16, "a small sequence is spared");
+	CHECK(cvg_id_plausible(&serial, 2) < PG_INT32_MAX, "a lone id at the end");
+	CHECK(cvg_id_plausible(&small, 32002) == PG_INT16_MAX, "unless the end is near");
+	CHECK(cvg_id_continues(&serial, 2, cvg_id_covered(&serial, 2, MARGIN) + 16, MARGIN) &&
+		  !cvg_id_continues(&serial, 2, 4000002, MARGIN), "a leap begins another run");
+	CHECK(!cvg_id_share_init(&small, 1, PG_INT64_MAX, 1, PG_INT64_MAX / 4, 1, 16), "a huge step");
+	for (int i = 0; i < 200; i++)
+		check_partition();
+	check_extremes(1);
+	check_extremes(INT64CONST(1) << 49);
+	return unit_done();
+}
