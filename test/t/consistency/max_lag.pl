@@ -75,7 +75,7 @@ is($a->sql("SET converge.max_lag = '10ms'; UPDATE t SET n = 1 WHERE id = 2 RETUR
 	'1', 'a statement that pauses succeeds');
 
 # The slow query log looks for interrupts after the commit.
-$writer->query_safe('SET log_min_duration_statement = 0');
+$writer->query('SET log_min_duration_statement = 0');
 for (1 .. 50)
 {
 	$writer->{stderr} = '';
