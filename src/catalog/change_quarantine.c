@@ -8,6 +8,8 @@
 #include "compat.h"
 
 #include "catalog/change_quarantine.h"
+#include "catalog/descriptors.h"
+#include "catalog/history.h"
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
@@ -63,6 +65,25 @@ cvg_change_quarantine_has(const char *table, int sqlerrcode)
 						   " WHERE table_name = $1 AND ($2 IS NULL OR sqlstate = $2) LIMIT 1",
 						   "ss", table,
 						   sqlerrcode != 0 ? pstrdup(unpack_sql_state(sqlerrcode)) : NULL) > 0;
+}
+
+bool
+cvg_change_quarantine_concerns(Oid rootid)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	uint64		n = !cvg_change_quarantine_exists() ? 0 :
+		cvg_sql("SELECT DISTINCT descriptor FROM converge.change_quarantine", "");
+	bool		found = false;
+
+	for (uint64 i = 0; i < n && !found; i++)
+	{
+		const CvgDescriptor *desc = cvg_descriptor_lookup((uint64) cvg_sql_int64(i, 1));
+
+		found = desc != NULL &&
+			cvg_history_oid(desc->schema, cvg_numbered_name(desc->table, desc->number)) == rootid;
+	}
+	cvg_trusted_end(&caller);
+	return found;
 }
 
 int64

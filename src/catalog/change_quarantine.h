@@ -77,6 +77,9 @@ extern bool cvg_change_quarantine_any(CvgDb *db);
 /* Is there one of this table, with this error (0: any)? */
 extern bool cvg_change_quarantine_has(const char *table, int sqlerrcode);
 
+/* Is there one of this replicated table, under any of its names? */
+extern bool cvg_change_quarantine_concerns(Oid rootid);
+
 /* How many are there: of one entry, or in all if origin is NULL? */
 extern int64 cvg_change_quarantine_count(const char *origin, int64 seq);
 

@@ -154,3 +154,13 @@ cvg_key_holds_check(Oid rootid)
 						 "remove it with converge.forget_peer().")));
 	return any;
 }
+
+CVG_FUNCTION(key_holder)
+{
+	bool		any;
+	const char *holder = cvg_key_holder(PG_GETARG_OID(0), &any);
+
+	if (holder == NULL)
+		PG_RETURN_NULL();
+	PG_RETURN_TEXT_P(cstring_to_text(holder));
+}

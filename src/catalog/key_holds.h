@@ -15,6 +15,9 @@
 
 #include "core/gossip/key_barrier.h"
 
+/* In place of a table: the hold keeps join_group() from ending. */
+#define CVG_HOLD_ON_JOIN	InvalidOid
+
 /* Add a hold.  The caller's locks keep writers out, and it invalidates the partitions. */
 extern void cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp);
 

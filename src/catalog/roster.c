@@ -97,6 +97,13 @@ cvg_own_state(void)
 	return state;
 }
 
+CvgNodeState
+cvg_own_state_lock(void)
+{
+	lock_roster();
+	return read_own_state();
+}
+
 void
 cvg_own_state_write(const char *name, CvgNodeState state)
 {

@@ -31,6 +31,9 @@ typedef enum CvgNodeState
 /* The state of the node with the current converge.node_name; cached until it changes. */
 extern CvgNodeState cvg_own_state(void);
 
+/* Read it, and keep others from changing it until the transaction ends. */
+extern CvgNodeState cvg_own_state_lock(void);
+
 /* Record the state of this node, which has or is about to get this name. */
 extern void cvg_own_state_write(const char *name, CvgNodeState state);
 

@@ -15,6 +15,7 @@
  * gossip    Here is my roster and my location; tell me yours.  Every receiver sends this when it
  *           asks for facts, so members that were down during a join catch up.
  * forget    I am leaving, and you have all my transactions.
+ * hold      I am changing a key: do not finish joining before that (core/gossip/key_barrier.h).
  * forward   Pass this "gossip" or "reserve" on along a "route" of peers, since I cannot connect to
  *           the last of them.
  *
@@ -28,6 +29,7 @@
 #include "access/xlog.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/db_settings.h"
+#include "catalog/key_holds.h"
 #include "catalog/members.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
@@ -45,6 +47,7 @@
 #include "peer/inbound.h"
 #include "shmem/member_slots.h"
 #include "shmem/peer_slots.h"
+#include "shmem/stamps.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 #include "varlena.h"
@@ -492,6 +495,19 @@ forward(CvgDb *db, const char *request)
 	return cvg_membership_ask(next, conninfo, passed, NULL);
 }
 
+/* The hold of a node that is not known as a member would count as over. */
+static char *
+hold_join(CvgDb *db, const char *name, const char *request)
+{
+	CvgStamp	stamp = pg_strtoint64(required(request, "stamp"));
+
+	if (cvg_own_state_lock() != CVG_NODE_JOINING || acquaintance(db, name) != MEMBER ||
+		stamp > cvg_latest_stamp())
+		return "{}";
+	cvg_key_hold_add(CVG_HOLD_ON_JOIN, name, stamp);
+	return psprintf("{\"held\": \"%s\"}", db->node_name);
+}
+
 /* Carry out a request to this node as a member, and return the answer. */
 static char *
 answer_as_member(const char *action, const char *name, const char *request)
@@ -520,6 +536,8 @@ answer_as_member(const char *action, const char *name, const char *request)
 		return reserve(db, name, request);
 	if (strcmp(action, "forward") == 0)
 		return forward(db, request);
+	if (strcmp(action, "hold") == 0)
+		return hold_join(db, name, request);
 	if (strcmp(action, "admit") == 0)
 		admit(db, name, request);
 	else if (strcmp(action, "forget") == 0)

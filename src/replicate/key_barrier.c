@@ -15,13 +15,16 @@
 
 #include "access/relation.h"
 #include "access/xact.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/commands.h"
 #include "catalog/key_holds.h"
 #include "catalog/sql.h"
+#include "catalog/try_catch.h"
 #include "core/base/backoff.h"
 #include "latency_stats.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "peer/conn.h"
 #include "peer/worker_main.h"
 #include "replicate/key_notes.h"
 #include "replicate/peer_objects.h"
@@ -51,7 +54,8 @@ typedef struct Barrier
 	bool		if_ready;		/* members without a fit index were not asked to hold */
 	bool		is_new;			/* this transaction has created the table for all nodes */
 	bool		complete;		/* all members hold */
-	List	   *replies;		/* CvgKeyReply *, one for each member */
+	List	   *joining;		/* String: the members that hold their joins instead */
+	List	   *replies;		/* CvgKeyReply *, one for each other member */
 	const char *failure;		/* why not all have answered, as a sentence; or NULL */
 	SubTransactionId released_in;	/* where the note that ends it was last written */
 	MemoryContextCallback forget;
@@ -105,6 +109,39 @@ send_request(const Barrier *barrier)
 	return RegisterDynamicBackgroundWorker(&worker, NULL);
 }
 
+/* Ask the peers that are joining to hold their joins.  Returns the names of those that do. */
+static List *
+hold_joins(CvgDb *db, CvgStamp stamp)
+{
+	char	   *request = psprintf("{\"action\": \"hold\", \"name\": \"%s\", \"stamp\": "
+								   INT64_FORMAT "}", db->node_name, stamp);
+	List	   *names = NIL;
+
+	foreach_ptr(CvgPeerSpec, peer, cvg_peers_to_ask())
+	{
+		ErrorData  *error;
+		CvgSlice	answer;
+
+		if (cvg_trusted_sql("SELECT FROM converge.roster_now WHERE node_name = $1"
+							" AND state = 'joining'", "s", peer->name) == 0)
+			continue;
+		answer = cvg_ask_peer(peer->name, peer->conninfo, "pg_converge key barrier",
+							  "converge.membership", cvg_slice_cstring(request), WAIT_MS, &error);
+		cvg_attempt_obey(error);
+		if (answer.len > 0 && cvg_trusted_sql("SELECT WHERE $1::jsonb ->> 'held' = $2", "ss",
+											  cvg_slice_string(answer), peer->name) > 0)
+			names = lappend(names, makeString(peer->name));
+	}
+	return names;
+}
+
+/* Needs no memory, so it can be called under a lock. */
+static bool
+is_among(List *names, const char *name)
+{
+	return list_member(names, &(String) {T_String, unconstify(char *, name)});
+}
+
 /* ----------------------------------------------------------------
  *		The answers
  * ----------------------------------------------------------------
@@ -112,7 +149,7 @@ send_request(const Barrier *barrier)
 
 /* One reply for each present member; *in_touch says whether all silent ones were heard lately. */
 static List *
-collect_replies(CvgDb *db, CvgStamp stamp, bool *in_touch)
+collect_replies(CvgDb *db, CvgStamp stamp, List *joining, bool *in_touch)
 {
 	List	   *arrived = cvg_key_replies(stamp);
 	List	   *replies = NIL;
@@ -130,7 +167,7 @@ collect_replies(CvgDb *db, CvgStamp stamp, bool *in_touch)
 		heard_at = cvg_db_members(db)->slots[i].received_at;
 		strlcpy(name, cvg_db_members(db)->slots[i].node_name, sizeof(name));
 		LWLockRelease(&db->lock);
-		if (!counts)
+		if (!counts || is_among(joining, name))
 			continue;
 		foreach_ptr(CvgKeyReply, answer, arrived)
 			reply = strcmp(answer->node, name) == 0 ? answer : reply;
@@ -159,7 +196,7 @@ find_silent(List *replies)
 
 /* A member that has not been heard of lately, and whose link fails or is paused; or NULL. */
 static const char *
-find_unreachable(CvgDb *db, bool or_paused)
+find_unreachable(CvgDb *db, List *joining, bool or_paused)
 {
 	char		name[CVG_NAME_LEN] = "";
 
@@ -169,7 +206,7 @@ find_unreachable(CvgDb *db, bool or_paused)
 		const CvgPeerSlot *peer = cvg_member_counts(m) ? cvg_peer_slot(db, m->node_name) : NULL;
 
 		if (peer != NULL && (peer->paused ? or_paused : peer->failures > 0 && !peer->greeted) &&
-			!cvg_reported_lately(m->received_at))
+			!cvg_reported_lately(m->received_at) && !is_among(joining, m->node_name))
 			strlcpy(name, m->node_name, sizeof(name));
 	}
 	LWLockRelease(&db->lock);
@@ -190,7 +227,7 @@ keep_waiting(TimestampTz began, int limit_ms)
 
 /* Wait for all answers.  Returns why they did not come, or NULL.  Allocates in scratch. */
 static const char *
-await_replies(CvgDb *db, CvgStamp stamp, bool patient, MemoryContext scratch)
+await_replies(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scratch)
 {
 	TimestampTz began = GetCurrentTimestamp();
 	TimestampTz unblocked_at = began;
@@ -201,17 +238,17 @@ await_replies(CvgDb *db, CvgStamp stamp, bool patient, MemoryContext scratch)
 	do
 	{
 		MemoryContextReset(scratch);
-		silent = find_silent(collect_replies(db, stamp, &in_touch));
+		silent = find_silent(collect_replies(db, barrier->stamp, barrier->joining, &in_touch));
 		if (silent == NULL)
 			return NULL;
-		if ((lost = find_unreachable(db, false)) != NULL)
+		if ((lost = find_unreachable(db, barrier->joining, false)) != NULL)
 			return psprintf("Node \"%s\" is not reachable.", lost);
 		if (!cvg_apply_waits_for_us(db))
 			unblocked_at = GetCurrentTimestamp();
 		else if (cvg_has_passed(unblocked_at, GetCurrentTimestamp(), BLOCKED_MS))
 			return "Changes from other nodes are waiting for a lock that this transaction holds.";
 	} while (keep_waiting(began, patient && in_touch ? BUSY_WAIT_MS : WAIT_MS));
-	unanswered = stamp;
+	unanswered = barrier->stamp;
 	return psprintf("Node \"%s\" did not answer in time.", silent);
 }
 
@@ -219,7 +256,7 @@ await_replies(CvgDb *db, CvgStamp stamp, bool patient, MemoryContext scratch)
 static const char *
 ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scratch)
 {
-	const char *node = find_unreachable(db, true);
+	const char *node = find_unreachable(db, barrier->joining, true);
 	bool		in_touch;
 
 	if (node != NULL)
@@ -227,7 +264,8 @@ ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scrat
 	/* the worker would not find the table's registration */
 	if (cvg_registered_since(barrier->relid) == GetCurrentTransactionStartTimestamp())
 		return "The table was not replicated before this transaction.";
-	if (unanswered != 0 && (node = find_silent(collect_replies(db, unanswered, &in_touch))) != NULL)
+	if (unanswered != 0 &&
+		(node = find_silent(collect_replies(db, unanswered, barrier->joining, &in_touch))) != NULL)
 	{
 		/* try again next time if it is there: it may have joined after that request */
 		unanswered = in_touch && patient ? 0 : unanswered;
@@ -237,7 +275,7 @@ ask_members(CvgDb *db, const Barrier *barrier, bool patient, MemoryContext scrat
 	if (!send_request(barrier))
 		return "No background worker slot is free to contact the other nodes; see "
 			   "max_worker_processes.";
-	return await_replies(db, barrier->stamp, patient, scratch);
+	return await_replies(db, barrier, patient, scratch);
 }
 
 /* ----------------------------------------------------------------
@@ -281,16 +319,19 @@ raise_barrier(Oid relid, bool if_ready, bool patient)
 	CvgDb	   *db = cvg_db();
 	MemoryContext scratch = AllocSetContextCreate(CurrentMemoryContext, "pg_converge key barrier",
 												  ALLOCSET_DEFAULT_SIZES);
-	MemoryContext caller = MemoryContextSwitchTo(scratch);
+	MemoryContext caller = MemoryContextSwitchTo(TopTransactionContext);
 	Barrier		b = {relid, cvg_xactlog_stamp(db), if_ready, cvg_table_is_new(relid)};
 	bool		asks = !b.is_new && cvg_has_other_nodes();
-	const char *failure = asks ? ask_members(db, &b, patient, scratch) : NULL;
+	const char *failure;
 	Barrier    *barrier;
 	bool		in_touch;
 
+	b.joining = asks ? hold_joins(db, b.stamp) : NIL;
+	MemoryContextSwitchTo(scratch);
+	failure = asks ? ask_members(db, &b, patient, scratch) : NULL;
 	MemoryContextSwitchTo(TopTransactionContext);
 	b.failure = failure != NULL ? pstrdup(failure) : NULL;
-	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, &in_touch) : NIL;
+	b.replies = asks && failure == NULL ? collect_replies(db, b.stamp, b.joining, &in_touch) : NIL;
 	b.complete = failure == NULL;
 	foreach_ptr(CvgKeyReply, reply, b.replies)
 		b.complete &= cvg_key_answer_allows(reply->answer, true);
@@ -351,7 +392,8 @@ describe_reply(const CvgKeyReply *reply)
 		case CVG_KEY_HELD:
 			return psprintf("Node \"%s\" does not have such an index yet.", reply->node);
 		case CVG_KEY_QUARANTINED:
-			return psprintf("Node \"%s\" has quarantined rows of the table.", reply->node);
+			return psprintf("Node \"%s\" has quarantined rows or changes of the table.",
+							reply->node);
 		default:
 			return psprintf("Node \"%s\" did not answer in time.", reply->node);
 	}
@@ -372,6 +414,8 @@ cvg_key_objection(Oid relid, const char *columns, bool needs_table)
 		return barrier->failure;
 	if (holder != NULL)
 		return psprintf("Node \"%s\" is also changing the key of the table.", holder);
+	if (cvg_change_quarantine_concerns(relid))
+		return "This node has quarantined changes of the table.";
 	if (barrier->is_new && columns != NULL && cvg_has_other_nodes())
 		return "The other nodes do not have such an index yet.";
 	foreach_ptr(CvgKeyReply, reply, barrier->replies)

@@ -19,6 +19,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "catalog/change_quarantine.h"
 #include "catalog/history.h"
 #include "catalog/key_holds.h"
 #include "catalog/versions.h"
@@ -214,7 +215,8 @@ hold_table(const CvgCommand *request, Oid relid, char **keys)
 	if (cvg_note_number(request, NOTE_FLAG) != 0 && **keys == '\0')
 		return CVG_KEY_NO_INDEX;
 	lock_tree(relid, ShareLock);
-	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL))
+	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL) ||
+		cvg_change_quarantine_concerns(relid))
 		return CVG_KEY_QUARANTINED;
 	cvg_key_hold_add(relid, cvg_note_author(request), cvg_note_number(request, NOTE_VALUE));
 	cvg_invalidate_tree(relid);
@@ -247,6 +249,14 @@ release_table(const CvgCommand *note)
 
 	if (!concerns(note, relid))
 		return;
+
+	/* a write that was on its way when we answered; it could never be applied under another key */
+	if (cvg_note_number(note, NOTE_FLAG) != 0 && cvg_change_quarantine_concerns(relid))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot change the key of table \"%s\" while it has quarantined changes",
+						get_rel_name(relid)),
+				 errhint("Correct the errors in converge.quarantined_changes.")));
 	cvg_key_hold_remove(relid, cvg_note_author(note), cvg_note_number(note, NOTE_VALUE));
 	if (cvg_note_number(note, NOTE_FLAG) != 0)
 		cvg_key_barrier_completed(relid, cvg_note_number(note, NOTE_VALUE));

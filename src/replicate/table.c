@@ -32,6 +32,7 @@
 #include "schema_history/commands.h"
 #include "schema_history/history.h"
 #include "schema_history/table_notes.h"
+#include "shmem/join_state.h"
 #include "table/states.h"
 #include "tombstone/tombstone.h"
 #include "utils/builtins.h"
@@ -303,22 +304,24 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	List	   *tree;
 	bool		forced_column = false;
 
-	(void) cvg_db();
-	if (key == NULL && !is_sent)
+	/* a join names the member's key; its table may have none in spite of a primary key */
+	bool		keyless = cvg_join_state(cvg_db()) == CVG_JOIN_COPYING && key == NULL;
+
+	if (key == NULL && !is_sent && !keyless)
 		peers = cvg_ask_key(relid);
 	place = state != NULL ? cvg_parse_place(state) : cvg_default_state;
 	/* adding a column rewrites the table; otherwise only writers have to wait */
 	lockmode = (cvg_has_states(relid) ? cvg_place_of(relid) : place) == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
 	rel = cvg_open_own_table(relid, lockmode);
 	cvg_check_root(rel);
-	reg.key_index = cvg_choose_key(rel, key);
+	reg.key_index = keyless ? InvalidOid : cvg_choose_key(rel, key);
 	if (cvg_registration_find(relid, &old))
 	{
 		check_same_options(rel, &old, &reg, state);
 		relation_close(rel, NoLock);
 		return false;
 	}
-	if (!OidIsValid(reg.key_index))
+	if (!OidIsValid(reg.key_index) && !keyless)
 		reg.key_index = cvg_other_key(rel, &peers);
 	if (place == CVG_STATES_OUTSIDE && !OidIsValid(reg.key_index))
 	{

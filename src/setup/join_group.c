@@ -21,6 +21,7 @@
 #include "compat.h"
 
 #include "catalog/db_settings.h"
+#include "catalog/key_holds.h"
 #include "catalog/node.h"
 #include "catalog/replicated.h"
 #include "catalog/roster.h"
@@ -43,6 +44,7 @@
 #include "wait_event.h"
 
 #define LOOK_MS			20
+#define HOLD_MS			200		/* between two looks at a hold on the join */
 #define LINKS_MS		30000	/* for the first answers of all peers */
 #define VOTER_TRIES		3
 #define SCHEMA_TRIES	5		/* while migrations change the schema of the member */
@@ -462,6 +464,33 @@ refresh_views(const Newcomer *j)
 				 errhint("Run REFRESH MATERIALIZED VIEW %s.", row[0])));
 }
 
+/* Take writes, after the key changes that have not waited for us.  Call outside a transaction. */
+static void
+become_active(const Newcomer *j)
+{
+	for (bool told = false;; told = true)
+	{
+		const char *holder;
+		bool		any;
+
+		cvg_step_begin();
+		(void) cvg_own_state_lock();
+		holder = cvg_key_holder(CVG_HOLD_ON_JOIN, &any);
+		if (holder == NULL)
+			break;
+		cvg_step_commit();
+		if (!told)
+			ereport(NOTICE,
+					(errmsg("waiting for node \"%s\" to finish changing a key", holder),
+					 errhint("If that takes long, see converge.check().")));
+		(void) cvg_wait_latch(HOLD_MS, CVG_WAIT_SYNC);
+	}
+	cvg_key_holds_forget(CVG_HOLD_ON_JOIN);
+	cvg_ids_joined(cvg_json_get(j->group, "sequences"));
+	cvg_own_state_write(j->node.name, CVG_NODE_ACTIVE);
+	cvg_step_commit();
+}
+
 /* A CvgAttemptFn.  The first voters are all nodes. */
 static void
 add_to_voters(void *arg)
@@ -639,10 +668,9 @@ cvg_join_group(const char *args)
 	{
 		copy_rows(&j, contacts);
 		cvg_step_begin();
-		cvg_ids_joined(cvg_json_get(j.group, "sequences"));
 		refresh_views(&j);
-		cvg_own_state_write(j.node.name, CVG_NODE_ACTIVE);
 		cvg_step_commit();
+		become_active(&j);
 	}
 	finish(&j);
 }

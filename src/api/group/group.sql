@@ -123,7 +123,9 @@ CREATE VIEW converge.group_description AS
         converge.all_run('0.4.0') AS knows_witnesses,
         (SELECT jsonb_object_agg(name, value) FROM converge.group_settings()) AS settings,
         c.commands,
-        md5(c.commands::text || converge.definitions()::text) AS schema_version,
+        md5(c.commands::text || converge.definitions()::text
+            || ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.key_index = oid
+                ORDER BY 1)::text) AS schema_version,
         ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
         ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND relispopulated) AS views,
         (SELECT COALESCE(jsonb_object_agg(name, converge.sequence_position(oid)), '{}')

@@ -29,6 +29,11 @@ CREATE TABLE converge.key_holds (
 COMMENT ON TABLE converge.key_holds IS
     'tables that reject writes on this node while another node is changing their key';
 
+CREATE FUNCTION converge.key_holder("table" oid) RETURNS text
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'key_holder';
+COMMENT ON FUNCTION converge.key_holder(oid) IS
+    'internal: the node that is changing the key of a table, if any';
+
 CREATE FUNCTION converge.move_state("table" regclass, place text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'move_state';
 COMMENT ON FUNCTION converge.move_state(regclass, text) IS

@@ -15,7 +15,10 @@
  *  4. A hold ends with that entry.  If the transaction aborts or its node crashes, the hold ends
  *     when the node's horizon has passed the stamp.
  *
- * Everything travels in the change log, so members need not be peers, and a crash loses nothing.
+ * A member that is joining may be unable to read the log for hours.  It has written nothing, so it
+ * is asked directly to put the hold on its join instead, which cannot end before the hold does.
+ *
+ * All else travels in the change log, so members need not be peers, and a crash loses nothing.
  * If two nodes raise a barrier at once, the earlier one goes first.  test/sim/key_barrier.c has a
  * model of this, and replicate/key_barrier.c the server's side.
  *

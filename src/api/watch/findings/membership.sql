@@ -19,6 +19,15 @@ SELECT 'warn' AS level,
 FROM converge.nodes n
 WHERE n.is_local AND n.state = 'left';
 
+-- code: peer_removed
+SELECT 'warn' AS level,
+    format('peer %s', p.name) AS subject,
+    'peer is no longer a member of the group, but is still in converge.peers' AS finding,
+    NULL AS hint,
+    format('SELECT converge.remove_peer(%L);', p.name) AS command
+FROM converge.stat_get_peers() p JOIN converge.stat_get_members() m ON m.node_name = p.name
+WHERE m.forgotten;
+
 -- code: node_duplicated
 SELECT 'fail' AS level,
     format('node %s', d.node_name) AS subject,

@@ -1,0 +1,23 @@
+-- Changes of keys that are not finished.
+
+-- code: key_pending
+SELECT 'warn' AS level,
+    format('table %s', t."table") AS subject,
+    'table has a primary key, but is still replicated without a key' AS finding,
+    'Run this on one node, when all nodes have the primary key and are in sync.' AS hint,
+    format('SELECT converge.change_key(%L);', converge.qualified(t."table")) AS command
+FROM converge.tables t
+WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
+    WHERE i.indrelid = t."table" AND i.indisprimary AND i.indimmediate AND i.indisvalid
+        AND NOT i.indisexclusion);
+
+-- code: key_changing
+SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
+    format('table %s', h.relid::regclass) AS subject,
+    format('table rejects writes while node "%s" is changing its key', n.node_name) AS finding,
+    CASE n.state WHEN 'unreachable'
+        THEN 'Start that node, or call converge.forget_peer() if it is permanently lost.'
+        ELSE 'Wait for the migration on that node, or cancel it.' END AS hint,
+    NULL AS command
+FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0) h
+    JOIN converge.nodes n ON n.node_name = converge.key_holder(h.relid);
