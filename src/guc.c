@@ -20,6 +20,7 @@
 #include "compat.h"
 
 #include "core/gossip/contention.h"
+#include "core/gossip/group_id.h"
 #include "guc.h"
 #include "peer/conninfo.h"
 #include "utils/varlena.h"
@@ -39,6 +40,7 @@ bool		cvg_compression = true;
 char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
 char	   *cvg_accept_peers = NULL;
+char	   *cvg_group_id = NULL;
 int			cvg_heartbeat_interval_ms = 1000;
 int64		cvg_max_clock_skew_ms = 60000;
 int			cvg_connect_timeout_s = 5;
@@ -90,6 +92,16 @@ check_node_name(char **newval, void **extra, GucSource source)
 	if (name == NULL || name[0] == '\0' || cvg_node_name_problem(name) == NULL)
 		return true;
 	GUC_check_errdetail("%s", cvg_node_name_problem(name));
+	return false;
+}
+
+static bool
+check_group_id(char **newval, void **extra, GucSource source)
+{
+	if (*newval == NULL || cvg_group_id_is_valid(*newval))
+		return true;
+	GUC_check_errdetail("A group id consists of %d lower-case hexadecimal digits.",
+						CVG_GROUP_ID_DIGITS);
 	return false;
 }
 
@@ -495,6 +507,10 @@ cvg_guc_init(void)
 							"-1 means no limit.",
 							&cvg_max_staleness_ms, -1, -1, INT_MAX, PGC_USERSET,
 							GUC_UNIT_MS, NULL, NULL, NULL);
+	DefineCustomStringVariable("converge.group_id",
+							   "Identifies the group that this node belongs to.",
+							   "This is set automatically. Nodes of different groups do not connect.",
+							   &cvg_group_id, "", PGC_SUSET, GUC_NOT_IN_SAMPLE, check_group_id, NULL, NULL);
 	DefineCustomStringVariable("converge.node_database",
 							   "Identifies the database that owns the node name.",
 							   "This is set automatically. It keeps a copy made with pg_dump "

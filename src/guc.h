@@ -21,6 +21,7 @@ extern bool cvg_mark_origins;
 extern bool cvg_compression;
 extern char *cvg_notify_channels;
 extern char *cvg_node_database;
+extern char *cvg_group_id;
 extern char *cvg_accept_peers;
 extern int	cvg_heartbeat_interval_ms;
 extern int64 cvg_max_clock_skew_ms;

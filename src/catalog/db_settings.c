@@ -10,7 +10,7 @@
  * same transaction has changed.
  *
  * A database that was configured by hand has no converge.accept_peers.  Its sessions follow only
- * converge.peers.
+ * converge.peers and converge.group_id.
  *
  *-------------------------------------------------------------------------
  */
@@ -153,7 +153,8 @@ cvg_db_settings_follow(void)
 		/* a session keeps the name that it has worked with */
 		if (pg_strcasecmp(setting->defname, "converge.node_name") == 0 && cvg_node_name[0] != '\0')
 			continue;
-		if (managed || pg_strcasecmp(setting->defname, "converge.peers") == 0)
+		if (managed || pg_strcasecmp(setting->defname, "converge.peers") == 0 ||
+			pg_strcasecmp(setting->defname, "converge.group_id") == 0)
 			use_setting(setting->defname, strVal(setting->arg));
 	}
 }

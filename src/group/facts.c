@@ -25,6 +25,7 @@
 #include "core/gossip/facts.h"
 #include "core/gossip/relay.h"
 #include "group/membership_calls.h"
+#include "group/own_group.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "log/attach.h"
@@ -139,14 +140,13 @@ facts_error_context(void *arg)
 }
 
 static void
-keep(const char *peer_name, CvgSlice about)
+keep(const char *peer_name, const char *about)
 {
 	ErrorContextCallback callback = {error_context_stack, facts_error_context, (void *) peer_name};
-	char	   *text = cvg_slice_string(about);
 
 	error_context_stack = &callback;
 	cvg_sql_begin();
-	cvg_peer_facts_write(peer_name, text);
+	cvg_peer_facts_write(peer_name, about);
 	cvg_sql_end();
 	error_context_stack = callback.previous;
 }
@@ -160,6 +160,7 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 	CvgSlice	answer;
 	TimestampTz heard_at;
 	CvgClockOf	there;
+	char	   *about;
 
 	cvg_facts_request_encode(&request);
 	asked_at = GetCurrentTimestamp();
@@ -175,8 +176,10 @@ ask_facts(CvgConn *conn, CvgDb *db, const char *peer_name)
 		facts.clocks[i].error += there.error;
 		cvg_member_note_clock(db, &facts.clocks[i]);
 	}
+	about = cvg_slice_string(facts.about);
 	if (cvg_shares_data_with(peer_name))
-		keep(peer_name, facts.about);
+		keep(peer_name, about);
+	cvg_group_id_agree(about);
 }
 
 bool

@@ -272,10 +272,10 @@ cvg_own_view(CvgDb *db)
 	}
 	return cvg_trusted_text("SELECT jsonb_build_object('name', $1, 'roster', $2::jsonb,"
 							" 'peers', $3::jsonb, 'members', $4::jsonb, 'links', $5::jsonb,"
-							" 'quarantined', $6)", "sssssb", db->node_name,
+							" 'quarantined', $6, 'group_id', $7)", "sssssbs", db->node_name,
 							cvg_roster_read(db), psprintf("{%s}", locations.data),
 							members_object(db), psprintf("[%s]", links.data),
-							cvg_change_quarantine_count(NULL, 0) > 0);
+							cvg_change_quarantine_count(NULL, 0) > 0, cvg_group_id);
 }
 
 typedef enum Acquaintance

@@ -43,7 +43,8 @@ extern char *cvg_membership_ask(const char *peer, const char *conninfo, const ch
 
 /*
  * What every answer has: our "name", the "roster", the "members", and the locations of our "peers".
- * Since 0.5.0 also the peers to which our "links" work, and whether we have "quarantined" changes.
+ * Since 0.5.0 also the "group_id", the peers to which our "links" work, and whether we have
+ * "quarantined" changes.
  */
 extern char *cvg_own_view(CvgDb *db);
 

@@ -54,6 +54,7 @@ struct CvgConn
 	WaitEventSet *wait_set;		/* latch, postmaster, socket */
 	int			socket_pos;
 	char	   *name;			/* of the peer */
+	char		group_id[NAMEDATALEN];	/* its converge.group_id */
 	double		silent_ms;		/* time waited without socket activity */
 	double		waited_ms;		/* time waited since the last pace check */
 	int64		heard;			/* bytes received in that time */
@@ -232,6 +233,7 @@ cvg_conn_poll_start(CvgConn *conn, bool *has_function)
 	conn->pg = session.pg;
 	conn->pooled = session.pooled;
 	conn->route = session.route;
+	strlcpy(conn->group_id, session.group_id, sizeof(conn->group_id));
 	*has_function = session.has_function;
 	PQsetNoticeProcessor(conn->pg, receive_notice, conn);
 	conn->wait_set = cvg_create_wait_event_set(3);
@@ -296,6 +298,12 @@ cvg_conn_close(CvgConn *conn)
 	list_free_deep(conn->early);
 	pfree(conn->name);
 	pfree(conn);
+}
+
+const char *
+cvg_conn_group_id(CvgConn *conn)
+{
+	return conn->group_id;
 }
 
 const char *
@@ -433,6 +441,13 @@ run_sql(CvgConn *conn, const char *sql, int timeout_ms)
 	leave_pipeline(conn, timeout_ms);
 	finish_sending(conn, PQsendQuery(conn->pg, sql) && PQsetSingleRowMode(conn->pg), timeout_ms);
 	return read_answer(conn, timeout_ms);
+}
+
+char *
+cvg_conn_query(CvgConn *conn, const char *sql, int timeout_ms)
+{
+	Assert(conn->channel == NULL);
+	return run_sql(conn, sql, timeout_ms);
 }
 
 /* Asking first avoids an error in the log of an older peer. */

@@ -39,12 +39,18 @@ extern void cvg_conn_use(const char *name, const char *conninfo, const char *app
 extern CvgSlice cvg_ask_peer(const char *name, const char *conninfo, const char *application_name, const char *function,
 							 CvgSlice request, int answer_ms, ErrorData **error);
 
+/* The peer's converge.group_id when we connected; "" if it had none, or is inbound. */
+extern const char *cvg_conn_group_id(CvgConn *conn);
+
 /* Encoding of the peer's database, by name; NULL if it has not said so. */
 extern const char *cvg_conn_encoding(CvgConn *conn);
 
 /* Behind a pooler, each call starts with converge.hello().  The callback returns its argument, palloc'ed. */
 typedef CvgSlice (*CvgGreeting) (void *arg);
 extern void cvg_conn_greet(CvgConn *conn, CvgGreeting greeting, void *arg);
+
+/* The first value of a query, which must not be null; palloc'ed.  Not for an inbound peer. */
+extern char *cvg_conn_query(CvgConn *conn, const char *sql, int timeout_ms);
 
 /* Does the peer have a function?  signature as for regprocedure, without quotes. */
 extern bool cvg_conn_has_function(CvgConn *conn, const char *signature, int timeout_ms);

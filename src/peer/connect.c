@@ -33,6 +33,7 @@
 #include "mb/pg_wchar.h"
 #include "peer/connect.h"
 #include "peer/resolve_host.h"
+#include "peer/same_group.h"
 #include "shmem.h"
 #include "shmem/peer_slots.h"
 #include "utils/memutils.h"
@@ -75,6 +76,7 @@ typedef enum Step
 	STEP_LOOKUP,				/* resolve a host name */
 	STEP_CONNECT,				/* TCP, TLS and authentication */
 	STEP_PROBE,					/* ask what is at the other end */
+	STEP_ASK_PEERS,				/* rarely: ask whether it lists this node */
 	STEP_SET_UP,				/* send our settings, and prepare the function */
 	STEP_DONE
 } Step;
@@ -110,6 +112,7 @@ struct CvgConnector
 	uint32		events;			/* what the step waits for: WL_SOCKET_* */
 	int64		since;			/* start of the timeout, by cvg_boot_clock() */
 	bool		has_extension;
+	bool		stranger;		/* see core/gossip/group_id.h */
 	CvgSession	session;
 };
 
@@ -526,7 +529,8 @@ continue_connection(CvgConnector *c)
 		c->session.route.needs_ms = (int) Min((cvg_boot_clock() - c->since) / 500, c->timeout_ms);
 		send_query(c, STEP_PROBE,
 				   psprintf("SELECT pg_catalog.pg_backend_pid(),"
-							" pg_catalog.to_regnamespace('converge'), %s", function));
+							" pg_catalog.to_regnamespace('converge'), %s,"
+							" pg_catalog.current_setting('converge.group_id', true)", function));
 	}
 }
 
@@ -554,6 +558,15 @@ set_up_session(CvgConnector *c)
 
 	if (!c->has_extension)
 		cvg_report_no_extension(c->name, c->session.pg);
+	if (c->step == STEP_PROBE && cvg_may_be_stranger(c->name, c->session.group_id))
+	{
+		/* node names need no escapes */
+		send_query(c, STEP_ASK_PEERS,
+				   psprintf("SELECT FROM converge.stat_get_peers()"
+							" WHERE name OPERATOR(pg_catalog.=) '%s'", cvg_node_name));
+		return;
+	}
+	cvg_check_same_group(c->name, c->session.group_id, c->stranger);
 	if (c->session.pooled)
 	{
 		succeed(c);
@@ -580,18 +593,22 @@ continue_query(CvgConnector *c)
 
 		if (res == NULL)
 		{
-			if (c->step == STEP_PROBE)
+			if (c->step != STEP_SET_UP)
 				set_up_session(c);
 			else
 				succeed(c);
 			return;
 		}
-		if (c->step == STEP_PROBE && PQntuples(res) == 1 && PQnfields(res) == 3)
+		if (c->step == STEP_PROBE && PQntuples(res) == 1 && PQnfields(res) == 4)
 		{
 			c->session.pooled = atoi(PQgetvalue(res, 0, 0)) != PQbackendPID(pg);
 			c->has_extension = !PQgetisnull(res, 0, 1);
 			c->session.has_function = !PQgetisnull(res, 0, 2);
+			strlcpy(c->session.group_id, PQgetvalue(res, 0, 3), sizeof(c->session.group_id));
+			c->stranger = false;
 		}
+		else if (c->step == STEP_ASK_PEERS && PQresultStatus(res) == PGRES_TUPLES_OK)
+			c->stranger = PQntuples(res) == 0;
 		else
 			ok = c->step == STEP_SET_UP && PQresultStatus(res) == PGRES_COMMAND_OK;
 		PQclear(res);

@@ -21,6 +21,7 @@ typedef struct CvgSession
 	PGconn	   *pg;
 	bool		pooled;			/* a pooler shares its sessions, so nothing was set up */
 	bool		has_function;	/* the function exists, and is prepared unless pooled */
+	char		group_id[NAMEDATALEN];	/* converge.group_id there */
 	CvgRoute	route;
 } CvgSession;
 

@@ -27,6 +27,7 @@
 #include "core/gossip/receive.h"
 #include "core/gossip/wire.h"
 #include "group/join.h"
+#include "group/own_group.h"
 #include "group/reports.h"
 #include "group/witness.h"
 #include "guc.h"
@@ -407,6 +408,7 @@ connect_to_peer(Receiver *r)
 
 	r->conn = cvg_conn_open(r->name, r->conninfo, r->application_name, patience(r));
 	say_hello(r);
+	cvg_group_id_learn(cvg_conn_group_id(r->conn));
 	r->stream = (CvgStream) {r->conn, r->name};
 	r->loop.streams = cvg_conn_can_queue(r->conn) && cvg_conn_try_prepare(r->conn, "converge.stream", ANSWER_MS);
 	r->follows = r->loop.streams || cvg_conn_try_prepare(r->conn, "converge.follow", ANSWER_MS);

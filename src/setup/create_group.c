@@ -17,6 +17,7 @@
 #include "catalog/sql.h"
 #include "core/gossip/id_shares.h"
 #include "group/membership_calls.h"
+#include "group/own_group.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
@@ -100,6 +101,14 @@ check_all(CvgNewNode *node, const char *args, int id_shares)
 	cvg_refuse_if_obstacles(node, "create a group");
 }
 
+static void
+remove_group_id(void)
+{
+	cvg_step_begin();
+	cvg_db_setting_store("converge.group_id", NULL);
+	cvg_step_commit();
+}
+
 /* Take the name away again, and the note that the manager has made of it. */
 static void
 remove_name(void)
@@ -108,6 +117,7 @@ remove_name(void)
 	cvg_db_setting_store("converge.node_name", NULL);
 	cvg_db_setting_store("converge.node_database", NULL);
 	cvg_step_commit();
+	remove_group_id();
 }
 
 /* The name has come with a dump.  The peers that came with it belong to another group. */
@@ -152,6 +162,10 @@ cvg_create_group(const char *args)
 	value = cvg_json_get(args, "id_shares");
 	id_shares = value != NULL ? atoi(value) : 0;
 	check_all(&node, args, id_shares);
+
+	/* no later than the name: the nodes of a former group may be trying to connect */
+	cvg_step_on_failure(remove_group_id);
+	cvg_new_node_set("converge.group_id", cvg_group_id_draw());
 	if (cvg_name_is_dumped())
 		take_over_name();
 	else if (cvg_node_name[0] == '\0')

@@ -28,6 +28,7 @@
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "commands/dbcommands.h"
+#include "core/gossip/group_id.h"
 #include "group/membership_calls.h"
 #include "group/peer_list.h"
 #include "guc.h"
@@ -287,6 +288,8 @@ copy_schema(Newcomer *j)
 static void
 become_node(Newcomer *j)
 {
+	char	   *group_id;
+
 	cvg_step_begin();
 	if (cvg_own_state() != CVG_NODE_JOINING && !j->witness)
 	{
@@ -301,6 +304,9 @@ become_node(Newcomer *j)
 			cvg_load_schema(j->member, NULL, j->group);
 	}
 	take_settings(j);
+	group_id = cvg_json_get(j->answer, "group_id");
+	if (group_id != NULL && cvg_group_meet(cvg_group_id, group_id, false) == CVG_GROUP_ADOPT)
+		cvg_new_node_set("converge.group_id", group_id);
 	cvg_new_node_set("converge.node_name", j->node.name);
 	cvg_new_node_configure(&j->node);
 	cvg_own_state_write(j->node.name, j->witness ? CVG_NODE_WITNESS : CVG_NODE_JOINING);
@@ -637,6 +643,8 @@ cvg_join_group(const char *args)
 	j.witness = cvg_argument_is_true(args, "witness");
 	id_share = cvg_json_get(args, "id_share");
 	j.id_share = id_share != NULL ? atoi(id_share) : 0;
+	if (cvg_own_state() == CVG_NODE_UNLISTED && cvg_group_id[0] != '\0')
+		cvg_new_node_set("converge.group_id", "");	/* it has come with a dump */
 	is_new = check_all(&j);
 	if (is_new)
 		(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", j.node.role);

@@ -99,6 +99,14 @@ COMMENT ON COLUMN converge.nodes.witness IS
     'whether the node is a witness, which has no copy of the data';
 GRANT SELECT ON converge.nodes TO PUBLIC;
 
+CREATE VIEW converge.group_ids AS
+    SELECT m.node_name, COALESCE(f.about ->> 'group_id', '') AS group_id
+    FROM converge.stat_get_members() m LEFT JOIN converge.peer_facts f USING (node_name)
+    WHERE NOT m.forgotten
+        AND m.node_name NOT IN (SELECT r.node_name FROM converge.roster r WHERE r.witness);
+COMMENT ON VIEW converge.group_ids IS
+    'internal: the converge.group_id that each other member with data has reported';
+
 CREATE FUNCTION converge.sequence_position(sequence oid) RETURNS int8
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
 COMMENT ON FUNCTION converge.sequence_position(oid) IS

@@ -20,6 +20,11 @@ COMMENT ON FUNCTION converge.group_settings() IS
 
 CREATE VIEW converge.own_facts AS
     SELECT jsonb_build_object(
+        'group_id', COALESCE((SELECT split_part(c, '=', 2)
+            FROM pg_db_role_setting s JOIN pg_database d ON d.oid = s.setdatabase,
+                unnest(s.setconfig) c
+            WHERE d.datname = current_database() AND s.setrole = 0
+                AND starts_with(c, 'converge.group_id=')), ''),
         'peers', (SELECT COALESCE(jsonb_agg(p.name), '[]') FROM converge.stat_get_peers() p),
         'tables', (SELECT COALESCE(jsonb_agg(r.name), '[]') FROM converge.replicated_names r),
         -- the arguments of replicate(), for the tables that do not have the defaults
