@@ -36,6 +36,7 @@
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
 #include "group/membership_calls.h"
+#include "group/obituaries.h"
 #include "group/peer_list.h"
 #include "group/reports.h"
 #include "group/undumped.h"
@@ -236,6 +237,8 @@ members_object(CvgDb *db)
 {
 	int			nmembers;
 	CvgMemberSlot *members = cvg_members_get(db, &nmembers);
+	int			nremoved;
+	CvgObituary *removed = cvg_obituaries_get(db, &nremoved);
 	StringInfoData out;
 
 	initStringInfo(&out);
@@ -246,6 +249,8 @@ members_object(CvgDb *db)
 			appendStringInfo(&out, "%s\"%s\":%s", out.len > 0 ? "," : "", m->node_name,
 							 cvg_member_votes(m) ? "false" : "true");
 	}
+	for (int i = 0; i < nremoved; i++)
+		appendStringInfo(&out, "%s\"%s\":true", out.len > 0 ? "," : "", removed[i].node_name);
 	pfree(members);
 	return psprintf("{%s}", out.data);
 }
@@ -288,11 +293,17 @@ typedef enum Acquaintance
 static Acquaintance
 acquaintance(CvgDb *db, const char *name)
 {
-	CvgMemberSlot member;
+	const CvgMemberSlot *member;
+	Acquaintance known = STRANGER;
 
-	if (!cvg_member_get(db, name, &member) || member.expected)
-		return STRANGER;
-	return cvg_member_votes(&member) ? MEMBER : FORGOTTEN;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	member = cvg_member_slot(db, cvg_slice_cstring(name));
+	if (member != NULL && !member->expected)
+		known = cvg_member_votes(member) ? MEMBER : FORGOTTEN;
+	else if (cvg_obituary_find(db, cvg_slice_cstring(name)) != NULL)
+		known = FORGOTTEN;
+	LWLockRelease(&db->lock);
+	return known;
 }
 
 pg_noreturn static void

@@ -45,6 +45,7 @@
 #include "core/gossip/horizon.h"
 #include "core/gossip/newcomer.h"
 #include "errors.h"
+#include "group/obituaries.h"
 #include "group/peer_list.h"
 #include "group/reports.h"
 #include "latency_stats.h"
@@ -66,31 +67,6 @@
 
 /* At this rate, the marks that are kept reach further back than a report is on its way. */
 #define MARKS_PER_HEARTBEAT	4
-
-/* Find or create a node's slot; NULL if all are taken.  expected: it is only known as a configured peer. */
-static CvgMemberSlot *
-make_slot(CvgDb *db, CvgSlice node_name, bool expected)
-{
-	CvgMemberSlot *slot = cvg_member_slot(db, node_name);
-
-	for (int i = 0; i < CVG_MAX_MEMBERS && slot == NULL; i++)
-	{
-		if (!cvg_db_members(db)->slots[i].in_use)
-		{
-			slot = &cvg_db_members(db)->slots[i];
-			cvg_db_members(db)->n = Max(cvg_db_members(db)->n, i + 1);
-			memset(slot, 0, sizeof(CvgMemberSlot));
-			slot->in_use = slot->expected = true;
-			cvg_id_copy(slot->node_name, node_name);
-			/* a guess, which is right for the first incarnation of a node */
-			cvg_id_copy(slot->replica_id, node_name);
-			cvg_members_version_bump(db);
-		}
-	}
-	if (slot != NULL)
-		slot->expected &= expected;
-	return slot;
-}
 
 /* ----------------------------------------------------------------
  *		Echoes
@@ -272,7 +248,7 @@ progress_of(CvgDb *db, CvgSlice origin)
 static uint64
 known_obituaries(const CvgDb *db)
 {
-	uint64		sum = 0;
+	uint64		sum = cvg_db_members(db)->obituaries.sum;
 
 	cvg_foreach_member(m, db)
 		sum += m->in_use ? cvg_obituary(cvg_slice_cstring(m->replica_id), m->flags, false) : 0;
@@ -294,12 +270,13 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		(void) cvg_note_claim(db, report->progress, &claimed);
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	if (cvg_slice_eq(cvg_slice_cstring(db->node_name), report->node_name))
+	if (cvg_slice_eq(cvg_slice_cstring(db->node_name), report->node_name) ||
+		cvg_obituaries_take(db, report))
 	{
 		LWLockRelease(&db->lock);
 		return;
 	}
-	slot = make_slot(db, report->node_name, false);
+	slot = cvg_member_slot_make(db, report->node_name, false);
 	if (slot != NULL &&
 		cvg_report_supersedes(report, cvg_slice_cstring(slot->replica_id),
 							  slot->generation, slot->flags))
@@ -374,6 +351,11 @@ is_unheard(CvgSlice origin, int64 seq, void *arg)
 			cvg_is_incarnation(origin, cvg_slice_cstring(slot->node_name)))
 			return true;
 	}
+	for (int i = 0; i < cvg_db_members(db)->obituaries.n; i++)
+	{
+		if (cvg_is_incarnation(origin, cvg_slice_cstring(cvg_db_members(db)->obituaries.items[i].node_name)))
+			return true;
+	}
 	return false;
 }
 
@@ -387,7 +369,7 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 	char		dead[CVG_NAME_LEN] = "";
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	slot = make_slot(db, node_name, false);
+	slot = cvg_member_slot_make(db, node_name, false);
 	if (slot != NULL)
 	{
 		CvgSlice	id = cvg_slice_cstring(slot->replica_id);
@@ -405,7 +387,8 @@ cvg_member_admit(CvgDb *db, CvgSlice node_name, CvgSlice replica_id,
 		ereport(ERROR,
 				(errcode(ERRCODE_PROGRAM_LIMIT_EXCEEDED),
 				 errmsg("too many members"),
-				 errdetail("A node can have at most %d other members.", CVG_MAX_MEMBERS)));
+				 errdetail("A node can have at most %d other members, and remember %d removed ones besides.",
+						   CVG_MAX_MEMBERS, CVG_MAX_OBITUARIES)));
 	if (admission != CVG_WELCOME)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
@@ -469,6 +452,7 @@ typedef struct GroupCopy
 	CvgOriginTable origins;
 	CvgPeerSlot peers[CVG_MAX_PEERS];
 	CvgMemberSlot members[CVG_MAX_MEMBERS];
+	CvgObituaries obituaries;
 } GroupCopy;
 
 /* May our receiver still apply what comes from the node?  Under db->lock. */
@@ -495,6 +479,7 @@ own_report(CvgDb *db, CvgReport *report)
 	report->generation = cvg_stamp_draw(db);
 	own_echoes(db, report->generation, at, &echoes);
 	LWLockAcquire(&db->lock, LW_SHARED);
+	report->obituaries = cvg_db_members(db)->obituaries.sum;
 	for (const CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + cvg_db_members(db)->n; slot++)
 	{
 		if (slot->in_use)
@@ -572,6 +557,8 @@ copy_members(CvgDb *db, uint64 members)
 	GroupCopy  *copy = palloc(sizeof(GroupCopy));
 
 	LWLockAcquire(&db->lock, LW_SHARED);
+	memcpy(&copy->obituaries, &cvg_db_members(db)->obituaries,
+		   offsetof(CvgObituaries, items) + sizeof(CvgObituary) * cvg_db_members(db)->obituaries.n);
 	copy->origins.n = cvg_db_origins(db)->n;
 	memcpy(copy->origins.slots, cvg_db_origins(db)->slots, sizeof(CvgOriginSlot) * cvg_db_origins(db)->n);
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
@@ -593,11 +580,15 @@ copy_members(CvgDb *db, uint64 members)
 
 /* Whose reports have not been passed on yet?  The recipient's own is left out. */
 static uint64
-find_news(CvgDb *db, const char *to, const CvgPassedOn *passed)
+find_news(CvgDb *db, const char *to, CvgPassedOn *passed, bool *obituaries)
 {
 	uint64		news = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
+	*obituaries = passed->obituaries != cvg_db_members(db)->obituaries.version;
+	passed->obituaries = cvg_db_members(db)->obituaries.version;
+	if (*obituaries)
+		memset(passed->generation, 0, sizeof(passed->generation));
 	for (int i = 0; i < cvg_db_members(db)->n; i++)
 	{
 		const CvgMemberSlot *slot = &cvg_db_members(db)->slots[i];
@@ -619,6 +610,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 	uint64		told;
 	Echoes		echoes;
 	uint64		news;
+	bool		obituaries;
 	GroupCopy  *copy;
 	int			n = 1;
 
@@ -632,10 +624,14 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 		return reports;
 	passed->at = now;
 	passed->told = told;
-	news = find_news(db, to, passed);
-	if (news == 0)
+	news = find_news(db, to, passed, &obituaries);
+	if (news == 0 && !obituaries)
 		return reports;
 	copy = copy_members(db, news);
+	if (obituaries)
+		reports = repalloc(reports, sizeof(CvgReport) * CVG_MAX_REPORTS);
+	for (int i = 0; obituaries && i < copy->obituaries.n; i++)
+		reports[n++] = cvg_obituary_report(&copy->obituaries.items[i]);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &copy->members[i];
@@ -664,14 +660,17 @@ static void
 load_member(CvgDb *db, const CvgMemberRow *row)
 {
 	CvgStamp	generation = cvg_stamp_draw(db);
+	CvgReport	saved = {.node_name = cvg_slice_cstring(row->node_name),.replica_id = cvg_slice_cstring(row->replica_id),
+	.generation = generation,.flags = row->forgotten ? CVG_REPORT_FORGOTTEN : 0};
 	CvgMemberSlot *slot;
 
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	slot = cvg_member_slot(db, cvg_slice_cstring(row->node_name));
 	if (slot == NULL && strlen(row->node_name) < CVG_NAME_LEN &&
-		strlen(row->replica_id) < CVG_NAME_LEN && strcmp(row->node_name, db->node_name) != 0)
+		strlen(row->replica_id) < CVG_NAME_LEN && strcmp(row->node_name, db->node_name) != 0 &&
+		cvg_obituary_find(db, saved.node_name) == NULL && !cvg_obituaries_take(db, &saved))
 	{
-		slot = make_slot(db, cvg_slice_cstring(row->node_name), false);
+		slot = cvg_member_slot_make(db, cvg_slice_cstring(row->node_name), false);
 		if (slot != NULL)
 			cvg_id_copy(slot->replica_id, cvg_slice_cstring(row->replica_id));
 	}
@@ -758,6 +757,13 @@ rows_to_save(CvgDb *db, CvgMemberRow *rows, int *nrows)
 		hash = hash_combine64(hash, slot->release);
 		rows[n++] = (CvgMemberRow) {pstrdup(slot->node_name), pstrdup(slot->replica_id), is_forgotten(slot)};
 	}
+	hash = hash_combine64(hash, cvg_db_members(db)->obituaries.sum);
+	for (int i = 0; i < cvg_db_members(db)->obituaries.n; i++)
+	{
+		const CvgObituary *dead = &cvg_db_members(db)->obituaries.items[i];
+
+		rows[n++] = (CvgMemberRow) {pstrdup(dead->node_name), pstrdup(dead->replica_id), true};
+	}
 	LWLockRelease(&db->lock);
 	*nrows = n;
 	return hash;
@@ -767,8 +773,8 @@ void
 cvg_members_save(CvgDb *db)
 {
 	static uint64 saved = 0;
-	CvgMemberRow rows[CVG_MAX_MEMBERS];
-	const char *forgotten[CVG_MAX_MEMBERS];
+	CvgMemberRow rows[CVG_MAX_MEMBERS + CVG_MAX_OBITUARIES];
+	const char *forgotten[lengthof(rows)];
 	int			nforgotten = 0;
 	uint64		hash;
 	int			n;
@@ -795,7 +801,7 @@ void
 cvg_member_expect(CvgDb *db, const char *node_name)
 {
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
-	(void) make_slot(db, cvg_slice_cstring(node_name), true);
+	(void) cvg_member_slot_make(db, cvg_slice_cstring(node_name), true);
 	LWLockRelease(&db->lock);
 }
 
@@ -807,10 +813,12 @@ cvg_member_expect(CvgDb *db, const char *node_name)
 CvgMember *
 cvg_members_known(CvgDb *db, int *nmembers)
 {
-	CvgMember  *members = palloc0(sizeof(CvgMember) * CVG_MAX_MEMBERS);
 	GroupCopy  *copy = copy_members(db, PG_UINT64_MAX);
+	CvgMember  *members = palloc0(sizeof(CvgMember) * (CVG_MAX_MEMBERS + copy->obituaries.n));
 	int			n = 0;
 
+	for (int i = 0; i < copy->obituaries.n; i++)
+		members[n++].report = cvg_obituary_report(&copy->obituaries.items[i]);
 	for (int i = 0; i < CVG_MAX_MEMBERS; i++)
 	{
 		CvgMemberSlot *slot = &copy->members[i];

@@ -57,6 +57,7 @@ typedef struct CvgPassedOn
 {
 	TimestampTz at;
 	uint64		told;			/* cvg_echoes_told() as of then */
+	uint64		obituaries;		/* CvgObituaries.version as of then */
 	int64		generation[CVG_MAX_MEMBERS];	/* by member slot, plus 1 */
 } CvgPassedOn;
 

@@ -64,8 +64,8 @@ cvg_witness_clocks(CvgDb *db, CvgSlice *stamps, CvgSlice *entries)
 {
 	int			nmembers;
 	CvgMember  *members = cvg_members_known(db, &nmembers);
-	CvgClockEntry horizons[CVG_MAX_MEMBERS];
-	CvgClockEntry seqs[CVG_MAX_MEMBERS];
+	CvgClockEntry *horizons = palloc(sizeof(CvgClockEntry) * nmembers);
+	CvgClockEntry *seqs = palloc(sizeof(CvgClockEntry) * nmembers);
 
 	for (int i = 0; i < nmembers; i++)
 	{

@@ -76,6 +76,19 @@ cvg_members_get(CvgDb *db, int *n)
 	}
 }
 
+CvgObituary *
+cvg_obituaries_get(CvgDb *db, int *n)
+{
+	CvgObituary *copies;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	*n = cvg_db_members(db)->obituaries.n;
+	copies = palloc(*n * sizeof(CvgObituary));
+	memcpy(copies, cvg_db_members(db)->obituaries.items, *n * sizeof(CvgObituary));
+	LWLockRelease(&db->lock);
+	return copies;
+}
+
 bool
 cvg_is_former_id(CvgDb *db, const char *replica_id)
 {

@@ -93,6 +93,25 @@ typedef struct CvgFormerSlot
 	int64		progress[CVG_MAX_ORIGINS];	/* what it had, indexed like the origin slots */
 } CvgFormerSlot;
 
+/* A removed member whose slot was needed for another node; see group/obituaries.c. */
+typedef struct CvgObituary
+{
+	char		node_name[CVG_NAME_LEN];
+	char		replica_id[CVG_NAME_LEN];
+	int64		generation;
+} CvgObituary;
+
+/* One message has room for these, the members' reports, and our own. */
+#define CVG_MAX_OBITUARIES	(CVG_MAX_REPORTS - CVG_MAX_MEMBERS - 1)
+
+typedef struct CvgObituaries
+{
+	int			n;
+	uint64		sum;			/* of cvg_obituary() */
+	uint64		version;		/* changes with the list, and so when a slot changes hands */
+	CvgObituary items[CVG_MAX_OBITUARIES];
+} CvgObituaries;
+
 typedef struct CvgMemberTable
 {
 	pg_atomic_uint64 version;	/* never reset, for processes cache what depends on it */
@@ -105,6 +124,7 @@ typedef struct CvgMemberTable
 	uint64		wants[CVG_MAX_MEMBERS];
 	CvgMemberSlot slots[CVG_MAX_MEMBERS];
 	CvgFormerSlot formers[CVG_MAX_FORMERS];
+	CvgObituaries obituaries;
 } CvgMemberTable;
 
 extern CvgDbArea cvg_members_area;
@@ -170,6 +190,9 @@ extern void cvg_member_get_at(CvgDb *db, int i, CvgMemberSlot *copy);
  * current memory context.  Takes CvgDb.lock.
  */
 extern CvgMemberSlot *cvg_members_get(CvgDb *db, int *n);
+
+/* Likewise for the removed members that have no slot. */
+extern CvgObituary *cvg_obituaries_get(CvgDb *db, int *n);
 
 /* Is this a replica id that a member had, and may be back with?  Takes CvgDb.lock. */
 extern bool cvg_is_former_id(CvgDb *db, const char *replica_id);

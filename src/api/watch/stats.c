@@ -162,6 +162,8 @@ static Datum
 put_hints(FunctionCallInfo fcinfo, bool sizes)
 {
 	CvgDb	   *db = cvg_begin_stats(fcinfo);
+	int			nremoved = 0;
+	CvgObituary *removed = db != NULL ? cvg_obituaries_get(db, &nremoved) : NULL;
 	CvgMemberSlot *m = palloc_object(CvgMemberSlot);
 
 	for (int i = 0; db != NULL && i < CVG_MAX_MEMBERS; i++)
@@ -198,6 +200,10 @@ put_hints(FunctionCallInfo fcinfo, bool sizes)
 					cvg_col_time(had == own_seq || horizon == 0 ? 0 : horizon + (int64) cvg_max_hint_age_s * USECS_PER_SEC),
 					cvg_col_bool(cvg_member_votes(m) && (cvg_reported_lately(m->pulled_at) || answers)));
 	}
+	for (int i = 0; i < nremoved; i++)
+		cvg_put_row(fcinfo, cvg_col_text(removed[i].node_name), cvg_col_text(removed[i].replica_id),
+					cvg_col_bool(true), cvg_col_time(0), cvg_col_time(0), cvg_col_int8(0),
+					cvg_col_time(0), cvg_col_int8(0), cvg_col_time(0), cvg_col_bool(false));
 	return (Datum) 0;
 }
 
