@@ -23,6 +23,7 @@
 #include "core/gossip/group_id.h"
 #include "guc.h"
 #include "peer/conninfo.h"
+#include "peer/host_list.h"
 #include "utils/varlena.h"
 
 #define PEERS_EXAMPLE \
@@ -93,6 +94,20 @@ check_node_name(char **newval, void **extra, GucSource source)
 		return true;
 	GUC_check_errdetail("%s", cvg_node_name_problem(name));
 	return false;
+}
+
+/* Only a warning, and only when a list is stored: older releases have taken any text. */
+static bool
+check_accept_peers(char **newval, void **extra, GucSource source)
+{
+	char	   *problem = source == PGC_S_TEST && *newval != NULL ? cvg_host_list_problem(*newval) : NULL;
+
+	if (problem != NULL)
+		ereport(WARNING,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("converge.accept_peers has an invalid item"),
+				 errdetail_internal("%s", problem)));
+	return true;
 }
 
 static bool
@@ -481,7 +496,7 @@ cvg_guc_init(void)
 							   "Sets the hosts that other nodes can add to converge.peers of this node.",
 							   "This is a list of host names, domains such as \".example.com\", "
 							   "networks, \"caller\", and \"all\". An empty string allows none.",
-							   &cvg_accept_peers, "", PGC_SUSET, GUC_LIST_INPUT, NULL, NULL, NULL);
+							   &cvg_accept_peers, "", PGC_SUSET, GUC_LIST_INPUT, check_accept_peers, NULL, NULL);
 	DefineCustomIntVariable("converge.consistency_timeout",
 							"Sets the maximum time that a commit or a statement waits for "
 							"other nodes.",

@@ -314,7 +314,9 @@ report_name_taken(const char *name, bool forgotten, const char *detail)
 			 forgotten ? errmsg("node name \"%s\" belongs to a node that was removed", name) :
 			 errmsg("node name \"%s\" is already in use", name),
 			 detail != NULL ? errdetail_internal("%s", detail) : 0,
-			 errhint("Choose another name.")));
+			 forgotten ? errhint("Choose another name.") :
+			 errhint("Choose another name. To replace a lost node at a new address, first call "
+					 "converge.add_peer() with that address on the members.")));
 }
 
 /* How we may connect to a newcomer that is not in converge.peers; ERROR if we may not. */

@@ -22,6 +22,7 @@
 #include "guc.h"
 #include "libpq/pqcomm.h"
 #include "peer/conninfo.h"
+#include "peer/host_list.h"
 
 /* ----------------------------------------------------------------
  *		The list
@@ -228,15 +229,10 @@ item_covers(const char *item, const char *host, bool vouched)
 static bool
 accepts_host(const char *host, bool vouched)
 {
-	const char *between = ", \t\r\n\"'";
-
-	for (const char *item = cvg_accept_peers; *item != '\0';)
+	foreach_ptr(char, item, cvg_host_list_items(cvg_accept_peers))
 	{
-		size_t		len = strcspn(item, between);
-
-		if (len > 0 && item_covers(pnstrdup(item, len), host, vouched))
+		if (item_covers(item, host, vouched))
 			return true;
-		item += len + strspn(item + len, between);
 	}
 	return false;
 }

@@ -32,20 +32,27 @@
 	"     ELSE NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_namespace'::regclass" \
 	"       AND d.objid = n.oid AND d.deptype = 'e') END"
 
-/*
- * A name means the object that has exactly this name, or else the one with the name in lower case.
- */
+/* Item x of a list, without white space at its ends, and without the quotes of SQL. */
+#define TRIMMED		"btrim(x, E' \\t\\r\\n')"
+#define UNQUOTED \
+	"CASE WHEN x ~ '^[[:space:]]*(\"([^\"]|\"\")+\"|[[:alpha:]_][[:alnum:]_]*)" \
+	"([.](\"([^\"]|\"\")+\"|[[:alpha:]_][[:alnum:]_]*))?[[:space:]]*$'" \
+	" THEN array_to_string(parse_ident(x), '.') END"
+
+/* An item means the object that has exactly this name, or else the one that it would in SQL. */
+#define SPELLINGS	"ARRAY[x, " TRIMMED ", lower(" TRIMMED "), " UNQUOTED "]"
+
 #define NAMED_SCHEMAS \
-	"SELECT coalesce((SELECT nspname::text FROM pg_namespace WHERE nspname IN (x, lower(x))" \
-	"     ORDER BY nspname <> x LIMIT 1), x)" \
+	"SELECT coalesce((SELECT nspname::text FROM pg_namespace WHERE nspname = ANY (" SPELLINGS ")" \
+	"     ORDER BY nspname <> " TRIMMED " LIMIT 1), x)" \
 	" FROM unnest(($1::jsonb ->> 'schemas')::text[]) x"
 
-/* The tables of those schemas, each with the item of "exclude" that names it. */
+/* The tables of those schemas, each with the items of "exclude" that name it. */
 #define TABLES \
-	"SELECT c.oid, s.nspname, c.relname, (SELECT min(x)" \
+	"SELECT c.oid, s.nspname, c.relname, (SELECT array_agg(x)" \
 	"     FROM unnest(($1::jsonb ->> 'exclude')::text[]) x" \
-	"     WHERE ARRAY[x, lower(x)] && ARRAY[c.relname::text, s.nspname || '.' || c.relname," \
-	"       format('%I.%I', s.nspname, c.relname)]::text[] COLLATE \"default\") AS excluded_by" \
+	"     WHERE " SPELLINGS " && ARRAY[c.relname::text," \
+	"       s.nspname || '.' || c.relname]::text[] COLLATE \"default\") AS excluded_by" \
 	" FROM pg_class c JOIN (" SCHEMAS ") s ON s.oid = c.relnamespace" \
 	" WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition"
 
@@ -59,10 +66,17 @@ check_names(CvgNewNode *node, const char *args)
 					 row[0] != NULL ? row[0] : "");
 	foreach_ptr(CvgTextColumn, row,
 				cvg_json_rows("SELECT x FROM unnest(($1::jsonb ->> 'exclude')::text[]) x"
-							  " EXCEPT SELECT excluded_by FROM (" TABLES ") t"
-							  " WHERE excluded_by IS NOT NULL", args))
+							  " EXCEPT SELECT unnest(excluded_by) FROM (" TABLES ") t", args))
 		cvg_obstacle(node, "Excluded table \"%s\" does not exist.",
 					 row[0] != NULL ? row[0] : "");
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT item, string_agg(DISTINCT t.oid::regclass::text, ', ')"
+							  " FROM (" TABLES ") t, unnest(excluded_by) item"
+							  " GROUP BY 1 HAVING count(DISTINCT t.oid) > 1", args))
+		ereport(WARNING,
+				(errmsg("name \"%s\" excludes several tables", row[0]),
+				 errdetail("These tables stay local: %s.", row[1]),
+				 errhint("Call converge.replicate() for those that were not meant.")));
 }
 
 /* Note each table that replicate_schema() would refuse. */
@@ -193,6 +207,10 @@ cvg_create_group(const char *args)
 	cvg_own_state_write(node.name, CVG_NODE_ACTIVE);
 	cvg_step_commit();
 	cvg_step_on_failure(NULL);
+
+	cvg_step_begin();
+	cvg_try_own_address(node.name, node.conninfo);
+	cvg_step_commit();
 
 	ereport(NOTICE,
 			(errmsg_plural("created a group with node \"%s\" and %d replicated table",

@@ -141,10 +141,18 @@ static void
 check_requirements(Newcomer *j)
 {
 	char	   *state = cvg_json_get(j->group, "state");
+	char	   *twin = cvg_trusted_text("SELECT min(n) FROM (SELECT $1::jsonb ->> 'name' UNION"
+										"   SELECT key FROM jsonb_each($1::jsonb -> 'members')"
+										"   WHERE value = 'false') m (n)"
+										" WHERE lower(n) = lower($2) HAVING every(n <> $2)",
+										"ss", j->answer, j->node.name);
 
 	if (state == NULL || strcmp(state, "active") != 0)
 		cvg_obstacle(&j->node, "Node \"%s\" is %s. Join through another member.", j->member,
 					 state != NULL ? state : "not active");
+	if (twin != NULL)
+		cvg_obstacle(&j->node, "Node name \"%s\" differs only in case from that of node \"%s\".",
+					 j->node.name, twin);
 	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
 		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
 	if (j->witness || cvg_own_state() == CVG_NODE_JOINING)
@@ -192,6 +200,9 @@ check_all(Newcomer *j)
 
 	if (problem == NULL && cvg_conninfo_inbound_role(j->member_conninfo, role))
 		problem = "is inbound. Join through a member that accepts connections.";
+	if (problem == NULL && state == CVG_NODE_UNLISTED &&
+		cvg_try_address("member", j->member_conninfo).is_self)
+		problem = "leads to this database. Give the node's own address first, then a member's.";
 	if (problem != NULL)
 		cvg_obstacle(&j->node, "The member's address %s", problem);
 	if (same_name && state == (j->witness ? CVG_NODE_WITNESS : CVG_NODE_ACTIVE) && problem == NULL)
@@ -639,7 +650,7 @@ cvg_join_group(const char *args)
 
 	cvg_step_begin();
 	j.node = cvg_new_node(args);
-	j.member_conninfo = cvg_json_get(args, "member_conninfo");
+	j.member_conninfo = cvg_trimmed(cvg_json_get(args, "member_conninfo"));
 	j.witness = cvg_argument_is_true(args, "witness");
 	id_share = cvg_json_get(args, "id_share");
 	j.id_share = id_share != NULL ? atoi(id_share) : 0;

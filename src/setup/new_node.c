@@ -13,8 +13,10 @@
 #include "group/membership_calls.h"
 #include "group/peer_list.h"
 #include "guc.h"
+#include "parser/scansup.h"
 #include "peer/conn.h"
 #include "peer/conninfo.h"
+#include "peer/host_list.h"
 #include "setup/setup.h"
 #include "utils/builtins.h"
 
@@ -61,6 +63,23 @@ cvg_argument_is_true(const char *args, const char *name)
 	char	   *value = cvg_json_get(args, name);
 
 	return value != NULL && value[0] == 't';
+}
+
+char *
+cvg_trimmed(const char *text)
+{
+	size_t		len;
+
+	if (text == NULL)
+		return pstrdup("");
+	while (scanner_isspace(*text))
+		text++;
+
+	/* in a connection string, a backslash makes a space part of the value */
+	len = strlen(text);
+	while (len > 1 && scanner_isspace(text[len - 1]) && text[len - 2] != '\\')
+		len--;
+	return pnstrdup(text, len);
 }
 
 char *
@@ -118,15 +137,16 @@ CvgNewNode
 cvg_new_node(const char *args)
 {
 	CvgNewNode	node = {
-		.name = cvg_json_get(args, "name"),
-		.conninfo = cvg_json_get(args, "conninfo"),
-		.accept_peers = cvg_json_get(args, "accept_peers"),
+		.name = cvg_trimmed(cvg_json_get(args, "name")),
+		.conninfo = cvg_trimmed(cvg_json_get(args, "conninfo")),
+		.accept_peers = cvg_trimmed(cvg_json_get(args, "accept_peers")),
 		.ddl = cvg_argument_is_true(args, "ddl")
 	};
 	const char *problem;
 
-	node.name = node.name != NULL ? node.name : "";
-	node.accept_peers = node.accept_peers != NULL ? node.accept_peers : "";
+	problem = cvg_host_list_problem(node.accept_peers);
+	if (problem != NULL)
+		cvg_obstacle(&node, "%s", problem);
 	problem = cvg_node_name_problem(node.name);
 	if (problem != NULL)
 		cvg_obstacle(&node, "Node name \"%s\" is invalid. %s", node.name, problem);

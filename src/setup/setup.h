@@ -83,6 +83,29 @@ extern bool cvg_has_members(void);
 /* Also for a session: what is wrong with a connection string, as a sentence; NULL if nothing is. */
 extern char *cvg_address_problem(const char *conninfo);
 
+/* Also for a session: a copy without white space at its ends.  NULL gives "". */
+extern char *cvg_trimmed(const char *text);
+
+/* ---- try_address.c; also for a session ---- */
+
+/* Where an address leads. */
+typedef struct CvgDestination
+{
+	char	   *problem;		/* why nowhere that we could use, as sentences; or NULL */
+	bool		is_self;		/* to this database */
+	char	   *node_name;		/* "" if the database is no node */
+	bool		is_peer_role;	/* our role there may call the peer protocol */
+} CvgDestination;
+
+/* Log in with a valid connection string that is not inbound.  name is for messages. */
+extern CvgDestination cvg_try_address(const char *name, const char *conninfo);
+
+/* WARNING unless an address leads to this database. */
+extern void cvg_try_own_address(const char *name, const char *conninfo);
+
+/* WARNING unless it leads to that peer; ERROR if it would then replace one that works. */
+extern void cvg_try_peer_address(const char *name, const char *conninfo);
+
 /* ---- contacts.c ---- */
 
 /* Another node that we can call. */

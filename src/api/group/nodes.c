@@ -39,7 +39,7 @@ peer_name_argument(FunctionCallInfo fcinfo)
 				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
 				 errmsg("must be superuser to change converge.peers")));
 	cvg_check_argument(fcinfo, 0, "name");
-	name = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	name = cvg_trimmed(text_to_cstring(PG_GETARG_TEXT_PP(0)));
 	problem = cvg_node_name_problem(name);
 	if (problem != NULL)
 		ereport(ERROR,
@@ -65,7 +65,8 @@ edit_peers(const char *name, const char *conninfo)
 CVG_FUNCTION(add_peer)
 {
 	char	   *name = peer_name_argument(fcinfo);
-	char	   *conninfo = PG_ARGISNULL(1) ? NULL : text_to_cstring(PG_GETARG_TEXT_PP(1));
+	char	   *conninfo = PG_ARGISNULL(1) ? "" :
+											 cvg_trimmed(text_to_cstring(PG_GETARG_TEXT_PP(1)));
 	char	   *problem = cvg_address_problem(conninfo);
 
 	if (problem != NULL)
@@ -73,6 +74,16 @@ CVG_FUNCTION(add_peer)
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid address for peer \"%s\"", name),
 				 errdetail("The connection string %s", problem)));
+	if (strcmp(name, cvg_node_name) != 0)
+		cvg_try_peer_address(name, conninfo);
+	else
+	{
+		cvg_try_own_address(name, conninfo);
+		if (cvg_has_members())
+			ereport(NOTICE,
+					(errmsg("other nodes keep the address that they have for node \"%s\"", name),
+					 errhint("Make the same call on each of them.")));
+	}
 	edit_peers(name, conninfo);
 	PG_RETURN_VOID();
 }
