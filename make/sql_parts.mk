@@ -51,6 +51,7 @@ SQL_PARTS += src/worker/comparer.sql
 SQL_PARTS += src/api/watch/consistency.sql
 SQL_PARTS += src/api/watch/figures.sql
 SQL_PARTS += src/api/watch/verdict.sql
+SQL_PARTS += src/api/watch/properties.sql
 SQL_PARTS += src/api/watch/facts.sql
 SQL_PARTS += src/api/group/group.sql
 SQL_PARTS += src/group/undumped.sql

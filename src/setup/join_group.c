@@ -4,7 +4,8 @@
  *	  join_group(): make an empty database a node of the group that a member belongs to.
  *
  * 1. Ask the member about the group, and check all that can be checked, including that the member
- *    can log in here.  Nothing is changed but the grant that this takes.
+ *    can log in here.  Nothing is changed but the grant that this takes.  Then copy the properties
+ *    of the database, on which the schema and the code in it may rely.
  * 2. In one transaction: load the schema, name the node, take the group's settings, and record the
  *    node as joining.  From then on it takes no writes, also after a restart.
  * 3. Have the member add us to its peers, and reserve an id share.
@@ -158,6 +159,7 @@ check_requirements(Newcomer *j)
 	if (j->witness || cvg_own_state() == CVG_NODE_JOINING)
 		return;
 	check_tables_empty(j);
+	cvg_check_locale(&j->node, j->group, !needs_schema(j));
 	if (!needs_schema(j))
 	{
 		foreach_ptr(CvgTextColumn, row,
@@ -241,25 +243,6 @@ check_all(Newcomer *j)
  * ----------------------------------------------------------------
  */
 
-/* Schema "public" belongs to the owner of the database, who could create no table otherwise. */
-static void
-take_owner(const Newcomer *j)
-{
-	char	   *owner = cvg_json_get(j->group, "owner");
-
-	if (cvg_trusted_sql("SELECT FROM pg_database d, pg_roles here, pg_roles there"
-						" WHERE d.datname = current_database() AND here.oid = d.datdba"
-						" AND there.rolname = $1 AND here.rolsuper AND NOT there.rolsuper",
-						"s", owner) == 0)
-		return;
-	(void) cvg_trusted_sql(psprintf("ALTER DATABASE %s OWNER TO %s",
-									quote_identifier(get_database_name(MyDatabaseId)),
-									quote_identifier(owner)), "");
-	ereport(NOTICE,
-			(errmsg("changed the owner of the database to role \"%s\", as on node \"%s\"", owner,
-					j->member)));
-}
-
 /* The member's word counts only for the settings that we would tell a newcomer ourselves. */
 static void
 take_settings(const Newcomer *j)
@@ -307,10 +290,7 @@ become_node(Newcomer *j)
 		check_tables_empty(j);
 		cvg_refuse_if_obstacles(&j->node, "join the group");
 		if (needs_schema(j))
-		{
 			copy_schema(j);
-			take_owner(j);
-		}
 		else
 			cvg_load_schema(j->member, NULL, j->group);
 	}
@@ -594,6 +574,7 @@ warn_of_limits(const Newcomer *j)
 {
 	if (j->witness)
 		return;
+	cvg_name_missing_properties(j->member, j->group);
 	if (!j->node.ddl && cvg_accept_ddl == CVG_ACCEPT_OFF &&
 		strcmp(cvg_json_get(j->group, "ddl"), "true") == 0)
 		ereport(WARNING,
@@ -667,6 +648,8 @@ cvg_join_group(const char *args)
 	}
 	cvg_step_begin();
 	ask_admission(&j, true);
+	if (!j.witness && cvg_own_state() != CVG_NODE_JOINING)
+		cvg_copy_properties(&j.node, j.member, j.group);
 	cvg_step_commit();
 
 	become_node(&j);

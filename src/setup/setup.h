@@ -148,6 +148,17 @@ extern void cvg_check_may_leave(CvgDb *db, List *contacts);
  */
 extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
 
+/* ---- properties.c: "group" is the member's converge.group_description ---- */
+
+/* Another locale is an obstacle, or with "tolerate" a warning. */
+extern void cvg_check_locale(CvgNewNode *node, const char *group, bool tolerate);
+
+/* Give this database the owner, privileges and settings of the member's.  Locks all settings. */
+extern void cvg_copy_properties(const CvgNewNode *node, const char *member, const char *group);
+
+/* Warn of those that were not copied, with their commands. */
+extern void cvg_name_missing_properties(const char *member, const char *group);
+
 /* ---- schema_dump.c ---- */
 
 /* The output of pg_dump --schema-only for the database of a peer. */

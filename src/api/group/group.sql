@@ -150,7 +150,8 @@ CREATE VIEW converge.group_description AS
                 JOIN converge.replicated r ON r.relid = oid
             UNION SELECT rolname FROM pg_roles r
                 WHERE r.oid = d.datdba AND NOT r.rolsuper) AS roles,
-        ARRAY(SELECT extname FROM pg_extension) AS extensions
+        ARRAY(SELECT extname FROM pg_extension) AS extensions,
+        converge.properties() AS properties
     FROM pg_database d,
         (SELECT ARRAY(SELECT id FROM converge.ddl_commands ORDER BY id) AS commands) c
     WHERE d.datname = current_database();

@@ -11,13 +11,6 @@ CREATE VIEW converge.replicated_names AS
     WHERE n.nspname <> 'converge' AND NOT c.relispartition;
 COMMENT ON VIEW converge.replicated_names IS 'internal: replicated tables, by their full names';
 
-CREATE FUNCTION converge.group_settings(OUT name text, OUT value text, OUT is_default boolean,
-    OUT is_compared boolean, OUT is_copied boolean)
-    RETURNS SETOF record
-    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 6 AS 'MODULE_PATHNAME', 'group_settings';
-COMMENT ON FUNCTION converge.group_settings() IS
-    'internal: settings that nodes compare or copy, as a new session would have them';
-
 CREATE VIEW converge.own_facts AS
     SELECT jsonb_build_object(
         'group_id', COALESCE((SELECT split_part(c, '=', 2)
@@ -40,6 +33,7 @@ CREATE VIEW converge.own_facts AS
             FROM converge.replicated_schemas s JOIN pg_namespace n ON n.oid = s.schema),
         'settings', (SELECT jsonb_object_agg(s.name, jsonb_build_array(s.value, s.is_default))
             FROM converge.group_settings() s WHERE s.is_compared),
+        'properties', converge.properties(),
         'numbers', (SELECT jsonb_build_array(o.number, o.total)
             FROM converge.own_numbers o JOIN converge.node n ON n.node_name = o.node_name),
         -- the last values of sequences that belong to no column, which no rows can tell

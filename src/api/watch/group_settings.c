@@ -170,3 +170,17 @@ CVG_FUNCTION(group_settings)
 	cvg_trusted_end(&caller);
 	return (Datum) 0;
 }
+
+/* Only superusers may read the configuration files, but any session can see these values. */
+CVG_FUNCTION(server_defaults)
+{
+	static const char query[] =
+		"SELECT json_object_agg(name, value) FROM (SELECT DISTINCT ON (s.name) s.name,"
+		"   coalesce(f.setting, s.boot_val) AS value FROM pg_settings s"
+		"   LEFT JOIN pg_file_settings f ON lower(f.name) = lower(s.name) AND f.error IS NULL"
+		" WHERE s.name IN ('TimeZone', 'DateStyle', 'IntervalStyle', 'search_path',"
+		"   'default_text_search_config', 'default_transaction_isolation',"
+		"   'standard_conforming_strings') ORDER BY s.name, f.seqno DESC) d";
+
+	PG_RETURN_TEXT_P(cstring_to_text(cvg_trusted_text(query, "")));
+}

@@ -1,0 +1,25 @@
+-- Properties of the database in which peers differ from this node.
+
+-- There is a command only where the peer has left the default, so that none undoes a REVOKE.  What
+-- only tunes a server may well differ.
+-- code: database_differs
+SELECT CASE WHEN d.kind IN ('comment', 'connection limit') OR d.name IN (SELECT s.name
+            FROM pg_settings s WHERE s.category ~ '^(Resource|Query Tuning|Reporting|Statistics)')
+        THEN 'ok' ELSE 'warn' END AS level,
+    d.subject,
+    format('%s is %s on this node, but %s on %s %s', d.subject,
+        COALESCE('"' || d.here || '"', 'the default'),
+        COALESCE('"' || d.there || '"', 'the default'),
+        CASE count(*) WHEN 1 THEN 'peer' ELSE 'peers' END,
+        converge.some_of(array_agg(format('"%s"', f.node_name) ORDER BY f.node_name))) AS finding,
+    CASE WHEN d.kind = 'locale' THEN 'Text can be sorted and converted differently. '
+            || 'Replace one node with a database that has the locale of the others.'
+        WHEN d.there IS NULL THEN 'Call converge.check() on the peer, or undo it on this node.'
+        WHEN d.missing_role IS NOT NULL
+            THEN format('Create role %I, and run %s', d.missing_role, d.command)
+        WHEN d.is_secret THEN format('With the value that the peer has, run %s', d.command)
+        ELSE 'This adopts the value of the peer.' END AS hint,
+    CASE WHEN d.missing_role IS NULL AND NOT d.is_secret THEN d.command END AS command
+FROM converge.current_facts f, converge.property_differences(f.about -> 'properties') d
+WHERE d.is_compared
+GROUP BY d.kind, d.name, d.subject, d.here, d.there, d.command, d.is_secret, d.missing_role;

@@ -1,0 +1,88 @@
+# A node on another server gets the settings and privileges of the database, or is told their commands.
+use strict;
+use warnings;
+use Group;
+use PostgreSQL::Test::Utils;
+use Test::More;
+
+my $roles = 'CREATE ROLE shop LOGIN; CREATE ROLE "Mi grator"; CREATE ROLE web LOGIN';
+my $g = Group->new(roles => $roles, conf => "timezone = 'Europe/Paris'\n");
+my $locale = "TEMPLATE template0 ENCODING 'UTF8' LOCALE";
+my $paris = $g->database('shop', "OWNER shop $locale 'C.UTF-8'");
+$paris->sql(<<'SQL');
+CREATE ROLE analyst;
+CREATE ROLE unrelated IN ROLE pg_monitor;
+GRANT "Mi grator" TO web;
+ALTER ROLE web SET statement_timeout = '7s';
+ALTER DATABASE shop SET app.motto = 'it''s a=b; -- "c"';
+SET ROLE shop;
+CREATE SCHEMA "Sales, EU";
+CREATE TABLE "Sales, EU".sale (id int PRIMARY KEY);
+ALTER DATABASE shop SET search_path = "$user", "Sales, EU", public;
+ALTER DATABASE shop SET datestyle = 'ISO, DMY';
+ALTER DATABASE shop CONNECTION LIMIT 50;
+ALTER ROLE shop IN DATABASE shop SET timezone = 'Asia/Tokyo';
+COMMENT ON DATABASE shop IS 'the shop''s';
+REVOKE ALL ON DATABASE shop FROM PUBLIC;
+GRANT CONNECT ON DATABASE shop TO replicator;
+GRANT CREATE, CONNECT ON DATABASE shop TO "Mi grator" WITH GRANT OPTION;
+SET ROLE "Mi grator";
+GRANT CONNECT ON DATABASE shop TO web;
+RESET ROLE;
+GRANT CONNECT ON DATABASE shop TO analyst;
+ALTER ROLE web IN DATABASE shop SET search_path = '';
+ALTER DATABASE shop SET lo_compat_privileges = on;
+ALTER DATABASE shop SET app.jwt_secret = 'sesame';
+SQL
+$g->create('shop', 'ddl => true');
+
+my $server = Converge::new_server('london', conf => "timezone = 'Europe/London'\ndatestyle = 'iso, dmy'\n");
+$server->start;
+$server->safe_psql('postgres', "CREATE ROLE replicator LOGIN; $roles; CREATE DATABASE shop $locale 'C'");
+my $london = Converge::Node->new('london', $server, 'shop');
+my $join = sprintf "CREATE EXTENSION pg_converge; SELECT converge.join_group('london', '%s user=replicator', '%s', ddl => true)",
+  $london->conninfo, $g->address('shop');
+
+my ($create) = ($london->try($join))[2] =~ /ERROR.*different locale.*(CREATE DATABASE .*?;)/s;
+like($create, qr/LC_CTYPE 'C.UTF-8'/, 'another locale is refused, with the command');
+$server->safe_psql('postgres', "DROP DATABASE shop WITH (FORCE); $create");
+my $said = ($london->try($join))[2];
+like($said, qr/has joined the group/, 'after which the node joins');
+is($server->safe_psql('shop', "SELECT count(*), current_setting('timezone') FROM sale", extra_params => [ '-U', 'shop' ]),
+	'0|Asia/Tokyo', 'the application finds its tables and its time zone');
+is(join("\n", $said =~ /^((?:ALTER|GRANT) .*)/mg) . "\n", <<'END', 'what is not copied is named');
+GRANT "Mi grator" TO web;
+GRANT CONNECT ON DATABASE shop TO analyst; -- after creating the role
+ALTER ROLE web SET statement_timeout = '7s';
+ALTER DATABASE shop SET "TimeZone" = 'Europe/Paris';
+ALTER DATABASE shop SET "app.jwt_secret" = '...'; -- with its value
+ALTER DATABASE shop SET lo_compat_privileges = 'on';
+END
+
+my $findings = "FROM converge.diagnostics WHERE code = 'database_differs'";
+is($london->sql("SET ROLE web; SELECT count(*), count(command) $findings"), '6|4', 'check() names it, too');
+unlike($_->sql("SELECT * $findings; TABLE converge.peer_facts"), qr/sesame/, $_->name . ' shows no secret') for $paris, $london;
+$london->sql('CREATE ROLE analyst');
+$london->sql($london->sql("SELECT command $findings") . "ALTER DATABASE shop SET app.jwt_secret = 'sesame'");
+is($_->sql("SELECT finding $findings"), '', 'after its commands, nothing differs on ' . $_->name) for $paris, $london;
+
+sub dumped
+{
+	my ($node) = @_;
+	my ($dump) = run_command([ 'pg_dump', '--create', '--schema-only', '-d', $node->connstr ]);
+	return join "\n", grep { /DATABASE|SESSION AUTH/ && !/converge\.|Europe/ } split /\n/, $dump;
+}
+like(dumped($paris), qr/SET SESSION AUTHORIZATION "Mi grator"/, 'a dump has the properties');
+is(dumped($london), dumped($paris), 'and both nodes have the same');
+
+$london->sql("GRANT CONNECT ON DATABASE shop TO PUBLIC; ALTER DATABASE shop SET work_mem = '9MB'");
+is($london->sql("SELECT command $findings AND level = 'warn'"), 'REVOKE CONNECT ON DATABASE shop FROM PUBLIC;', 'check() goes on comparing');
+is($paris->sql("SELECT level, command $findings ORDER BY 1"), "ok|ALTER DATABASE shop SET work_mem = '9MB';\nwarn|",
+	'tuning may differ, and no command undoes a REVOKE');
+
+my $other = $g->database('other', "$locale 'C'");
+$other->sql('CREATE SCHEMA "Sales, EU"; CREATE TABLE "Sales, EU".sale (id int PRIMARY KEY)');
+like($g->join('other', 'shop', 'ddl => true'), qr/WARNING.*different locale/, 'with a schema that is loaded by hand, a locale is a warning');
+ok($other->wait_for("SELECT count(*) $findings AND subject ~ '^locale'", '2'), 'which check() repeats');
+
+done_testing();
