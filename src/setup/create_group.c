@@ -56,6 +56,9 @@
 	" FROM pg_class c JOIN (" SCHEMAS ") s ON s.oid = c.relnamespace" \
 	" WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition"
 
+#define OF_EXTENSIONS \
+	"SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e'"
+
 static void
 check_names(CvgNewNode *node, const char *args)
 {
@@ -143,6 +146,34 @@ take_over_name(void)
 	cvg_new_node_set("converge.peers", "");
 }
 
+/* Take the locks that replicating will need.  A table without a key gets a column. */
+static void
+lock_relations(const char *args)
+{
+	List	   *locks = NIL;
+
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT m.oid, NOT EXISTS (SELECT FROM pg_index i"
+							  "     WHERE i.indrelid = t.oid AND (i.indisprimary OR i.indisunique"
+							  "       AND i.indimmediate AND i.indpred IS NULL"
+							  "       AND i.indkey::int2[] <@ ARRAY(SELECT attnum FROM pg_attribute"
+							  "         WHERE attrelid = t.oid AND attnotnull)))"
+							  " FROM (" TABLES " AND c.relpersistence = 'p') t JOIN pg_class m"
+							  "   ON coalesce(pg_partition_root(m.oid), m.oid) = t.oid"
+							  " WHERE excluded_by IS NULL AND t.oid NOT IN (" OF_EXTENSIONS ")"
+							  " UNION ALL SELECT q.oid, false FROM pg_class q JOIN (" SCHEMAS ") s"
+							  "   ON s.oid = q.relnamespace"
+							  " WHERE q.relkind = 'S' AND q.oid NOT IN (" OF_EXTENSIONS ")", args))
+	{
+		CvgWantedLock *lock = palloc_object(CvgWantedLock);
+
+		lock->relid = atooid(row[0]);
+		lock->mode = row[1][0] == 't' ? AccessExclusiveLock : ShareRowExclusiveLock;
+		locks = lappend(locks, lock);
+	}
+	cvg_lock_politely(locks);
+}
+
 /* Returns the names of the schemas. */
 static char *
 replicate_schemas(const char *args)
@@ -191,6 +222,7 @@ cvg_create_group(const char *args)
 
 	cvg_step_begin();
 	cvg_await_members(cvg_db());
+	lock_relations(args);
 	(void) cvg_trusted_sql("SELECT converge.grant_peer($1::name)", "s", node.role);
 	if (cvg_own_numbers().number == 0)
 		(void) cvg_trusted_sql("SELECT converge.own_sequences(1, $1)", "i", id_shares);

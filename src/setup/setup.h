@@ -16,6 +16,7 @@
 
 #include "lib/stringinfo.h"
 #include "shmem.h"
+#include "storage/lockdefs.h"
 
 /* ---- runner.c ---- */
 
@@ -105,6 +106,17 @@ extern void cvg_try_own_address(const char *name, const char *conninfo);
 
 /* WARNING unless it leads to that peer; ERROR if it would then replace one that works. */
 extern void cvg_try_peer_address(const char *name, const char *conninfo);
+
+/* ---- lock_tables.c ---- */
+
+typedef struct CvgWantedLock
+{
+	Oid			relid;
+	LOCKMODE	mode;
+} CvgWantedLock;
+
+/* Take all locks of a list, which is used up, and give way where that would deadlock. */
+extern void cvg_lock_politely(List *locks);
 
 /* ---- contacts.c ---- */
 

@@ -45,8 +45,8 @@ ask_destination(CvgConn *conn, void *arg)
 	CvgDestination *found = arg;
 	char	   *there = cvg_conn_query(conn, destination_query, ANSWER_MS);
 
-	found->is_self = cvg_trusted_sql("SELECT WHERE $1::json ->> 'database' = $2::json ->> "
-									 "'database'",
+	found->is_self = cvg_trusted_sql("SELECT WHERE $1::json ->> 'database'"
+									 " = $2::json ->> 'database'",
 									 "ss", there, cvg_trusted_text(destination_query, "")) > 0;
 	found->node_name = cvg_trimmed(cvg_json_get(there, "name"));
 	found->is_peer_role = cvg_argument_is_true(there, "peer");
