@@ -29,6 +29,8 @@ typedef struct Entry
 typedef struct Node
 {
 	bool		lost;			/* for good, and removed from the group */
+	bool		joining;
+	CvgStamp	join_holds[NODES];	/* the latest of each node; 0: none */
 	int			key;			/* counts the changes */
 	Entry		log[ENTRIES];
 	int			applied[NODES]; /* by origin; of itself, what it has committed */
@@ -75,6 +77,16 @@ is_held(const Node *node, CvgStamp own)
 	return false;
 }
 
+/* A join can end at any time, however little the node has applied, unless a hold is on it. */
+static void
+step_join(Node *node)
+{
+	node->joining = false;
+	for (int m = 0; m < NODES; m++)
+		node->joining |= node->join_holds[m] != 0 &&
+			!cvg_key_hold_is_over(node->join_holds[m], node->horizon[m], !nodes[m].lost);
+}
+
 /* ---- sessions ---- */
 
 static void
@@ -92,7 +104,8 @@ all_hold(int n)
 {
 	for (int m = 0; m < NODES; m++)
 	{
-		if (m != n && !nodes[m].lost && !cvg_key_answer_allows(nodes[n].answers[m], true))
+		if (m != n && !nodes[m].lost && nodes[m].join_holds[n] != nodes[n].barrier &&
+			!cvg_key_answer_allows(nodes[n].answers[m], true))
 			return false;
 	}
 	return true;
@@ -117,6 +130,11 @@ step_migration(int n)
 		end_migration(node);	/* it times out, is rolled back, or its server crashes */
 	else if (!node->requested)
 	{
+		for (int m = 0; m < NODES; m++)
+		{
+			if (nodes[m].joining && below(4) != 0)
+				nodes[m].join_holds[n] = node->barrier;
+		}
 		commit(n, REQUEST, node->barrier);
 		node->requested = true;
 	}
@@ -221,6 +239,7 @@ run_history(void)
 {
 	memset(nodes, 0, sizeof(nodes));
 	now = 0;
+	nodes[NODES - 1].joining = below(2) == 0;
 	for (int i = 0; i < STEPS && !has_failed(); i++)
 	{
 		int			n = below(NODES);
@@ -230,6 +249,13 @@ run_history(void)
 			continue;
 		if (below(300) == 0)
 			lose(n);
+		else if (nodes[n].joining)
+		{
+			if (below(40) == 0)
+				step_join(&nodes[n]);
+			else if (what == 0)
+				(void) step_receiver(n, below(NODES - 1));
+		}
 		else if (what == 0)
 			step_writer(n);
 		else if (what == 1)
@@ -240,7 +266,8 @@ run_history(void)
 	settle();
 	for (int n = 0; n < NODES && !has_failed(); n++)
 	{
-		if (!nodes[n].lost && is_held(&nodes[n], 0))
+		step_join(&nodes[n]);
+		if (!nodes[n].lost && (nodes[n].joining || is_held(&nodes[n], 0)))
 			fail("node %d takes no writes for ever", n);
 	}
 }
