@@ -111,8 +111,8 @@ optional_packages()
 	command -v unzip >/dev/null || echo unzip
 	command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
 	perl -MMinion -MMojo::Pg -e 1 2>/dev/null || echo libminion-perl libmojo-pg-perl
-	{ command -v javac && ls /usr/share/java/{hibernate3,postgresql}.jar; } >/dev/null 2>&1 ||
-		echo default-jdk-headless libhibernate3-java libpostgresql-jdbc-java
+	{ command -v javac && ls /usr/share/java/{hibernate3,javassist,postgresql}.jar; } >/dev/null 2>&1 ||
+		echo default-jdk-headless libhibernate3-java libjavassist-java libpostgresql-jdbc-java
 	command -v clojure >/dev/null || echo clojure
 	/usr/bin/python3 -c 'import django, psycopg2' 2>/dev/null || echo python3-django python3-psycopg2
 	/usr/bin/python3 -c 'import alembic, psycopg2' 2>/dev/null || echo python3-alembic python3-psycopg2

@@ -31,7 +31,7 @@ static object_access_hook_type next_object_access = NULL;
 static List **truncated = NULL;
 
 static DefElem *
-find_option(const AlterSeqStmt *stmt, const char *name)
+sequence_option(const AlterSeqStmt *stmt, const char *name)
 {
 	foreach_node(DefElem, option, stmt->options)
 	{
@@ -66,7 +66,7 @@ static void
 alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 {
 	CvgSequence *seq = cvg_sequence(RangeVarGetRelid(stmt->sequence, NoLock, true));
-	DefElem    *restart = find_option(stmt, "restart");
+	DefElem    *restart = sequence_option(stmt, "restart");
 	DefElem    *low;
 	CvgSequence before;
 	int64		next;
@@ -85,7 +85,7 @@ alter_sequence(CvgUtility *u, const AlterSeqStmt *stmt)
 	}
 
 	/* the node that has sent the command was past the new bound, and we may not be */
-	low = find_option(stmt, seq->descends ? "maxvalue" : "minvalue");
+	low = sequence_option(stmt, seq->descends ? "maxvalue" : "minvalue");
 	if (low != NULL && low->arg != NULL && cvg_command_is_foreign())
 		cvg_sequence_move(seq, cvg_upward(seq->descends, defGetInt64(low)));
 	next = cvg_sequence_next(seq, NULL);

@@ -7,8 +7,8 @@ use PostgreSQL::Test::Utils;
 use Test::More;
 
 my @jars = map { "/usr/share/java/$_.jar" } qw(hibernate3 postgresql hibernate-commons-annotations dom4j antlr javassist
-  commons-collections3 slf4j-api slf4j-nop geronimo-jta-1.2-spec geronimo-jpa-2.0-spec);
-plan skip_all => 'needs default-jdk-headless, libhibernate3-java and libpostgresql-jdbc-java'
+  commons-collections3 slf4j-api slf4j-nop geronimo-jta-1.2-spec geronimo-jpa_2.0_spec);
+plan skip_all => 'needs default-jdk-headless, libhibernate3-java, libjavassist-java and libpostgresql-jdbc-java'
   if grep { !-e } '/usr/bin/javac', @jars;
 
 my $g = Group->new(roles => 'CREATE ROLE shop LOGIN', conf => "listen_addresses = '127.0.0.1'\n");
