@@ -4,7 +4,6 @@
 #   my $g = Converge->new_group(names => [qw(paris london tokyo)],
 #                               topology => 'mesh');
 #   $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
-#   $g->replicate('t');
 #   $g->node('paris')->sql("INSERT INTO t VALUES (1, 'x')");
 #   $g->converged_ok('the row is everywhere', 't');
 #
@@ -14,7 +13,16 @@
 # delay, truncate, garble work), one_server (all nodes are databases of one
 # server), installs ({ node => installation of PostgreSQL }), version (of the SQL objects).
 #
-# STATE=outside in the environment: tables have their row states outside.
+# The group is the README's: create_group() and join_group() with ddl => true, peers that log in
+# as "replicator", and a database of the ordinary role "application".  Statements for one node run
+# as a superuser, or as that role with $node->as_owner->sql().  A test that needs less says so:
+#
+#   local_ddl => 1     the superuser has converge.replicate_ddl off, and can change a single node
+#   exclude => [...]   likewise, and these tables are local until replicate() is called; or 'all'
+#   ddl => 0           a group without replicated DDL, which is migrated node by node
+#   by_hand => 1       nodes configured by hand: states in columns, and a superuser does it all
+#
+# SETUP=hand in the environment has all groups configured by hand.
 package Converge;
 
 use strict;
@@ -29,6 +37,7 @@ use PostgreSQL::Test::Utils;
 use Test::More;
 use Time::HiRes qw(time);
 
+our $owner = 'application';
 my $proxy_number = 0;
 
 # A server that crashed fails its own test file and not the whole run.
@@ -66,6 +75,19 @@ END
 	diag "SEED=$seed" if defined $seed && !Test::More->builder->is_passing;
 }
 
+# Poll until the function returns true.
+sub wait_until
+{
+	my ($what, $condition) = @_;
+	my ($deadline, $pause) = (time + $timeout);
+	until ($condition->())
+	{
+		croak "waited in vain until $what" if time > $deadline;
+		Pace::rest($pause);
+	}
+	return 1;
+}
+
 sub new_group
 {
 	my ($class, %opt) = @_;
@@ -74,8 +96,10 @@ sub new_group
 		topology => $opt{topology} || 'mesh',
 		dbname   => $opt{dbname} || 'postgres',
 		proxied  => $opt{proxied},
+		by_hand  => $opt{by_hand} || $opt{version} || by_hand(),
 		nodes    => {},
 	}, $class;
+	$self->{ddl} = !$self->{by_hand} && ($opt{ddl} // 1);
 
 	my $server;
 	for my $name (@{ $self->{names} })
@@ -83,15 +107,38 @@ sub new_group
 		my $dbname = $opt{one_server} ? "db_$name" : $self->{dbname};
 		if (!$server || !$opt{one_server})
 		{
-			$server = new_server($opt{one_server} ? "server_$name" : $name, %opt,
+			$server = new_server($opt{one_server} ? "server_$name" : $name, %opt, extension => !$self->{by_hand},
 				$opt{installs} ? (cluster => { install_path => $opt{installs}{$name} }) : ());
 			$server->start;
+			create_roles($server) if !$self->{by_hand};
 		}
-		$server->safe_psql('postgres', qq{CREATE DATABASE "$dbname"}) if $dbname ne 'postgres';
+		$server->safe_psql('postgres', qq{CREATE DATABASE "$dbname" TEMPLATE postgres STRATEGY file_copy}) if $dbname ne 'postgres';
 		$self->{nodes}{$name} = Converge::Node->new($name, $server, $dbname);
 	}
 	$self->{links} = $self->_links($self->{topology});
 	$self->_start_proxy if $self->{proxied};
+	$self->{by_hand} ? $self->_configure(%opt) : $self->_create(%opt);
+	return $self;
+}
+
+sub by_hand
+{
+	my $setup = $ENV{SETUP} || 'group';
+	$setup =~ /^(group|hand)$/ or die "SETUP is group or hand, not \"$setup\"\n";
+	return 1 if grep { $0 =~ m{\bt/\Q$_\E\.pl$} } split ' ', slurp_file(dirname(__FILE__) . '/not_moved.txt');
+	return $setup eq 'hand';
+}
+
+# Also for a server that joins later, or loads a dump.
+sub create_roles
+{
+	my ($server) = @_;
+	return Converge::Node->new($server->name, $server, 'postgres')->sql("CREATE ROLE replicator LOGIN; CREATE ROLE $owner LOGIN");
+}
+
+sub _configure
+{
+	my ($self, %opt) = @_;
 	for my $node ($self->nodes)
 	{
 		$node->set('converge.node_name', $node->name);
@@ -99,7 +146,68 @@ sub new_group
 		$node->sql('CREATE EXTENSION pg_converge' . ($opt{version} ? " VERSION '$opt{version}'" : ''));
 	}
 	$_->wait_ready for $self->nodes;
-	return $self;
+	return;
+}
+
+sub _create
+{
+	my ($self, %opt) = @_;
+	my ($first) = $self->nodes;
+	my $ddl = $self->{ddl} ? 'true' : 'false';
+	my $exclude = $opt{exclude} // '';
+	for my $node ($self->nodes)
+	{
+		my ($name, $dbname) = ($node->name, $node->dbname);
+		my ($own, $member) =
+		  map { $_->conninfo . ' user=replicator application_name=' . ($self->{proxied} ? 'unproxied' : $name) } $node, $first;
+		my @sql = (qq{ALTER DATABASE "$dbname" OWNER TO $owner}, 'CREATE EXTENSION IF NOT EXISTS pg_converge');
+		if ($node == $first)
+		{
+			# for the triggers that a superuser adds: apply runs them as the owner
+			push @sql, map { "ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT ALL ON $_ TO $owner" } qw(TABLES SEQUENCES) if $exclude;
+			push @sql, "SELECT converge.create_group('$name', '$own', ddl => $ddl" . ($exclude eq 'all' ? ", schemas => '{}')" : ')');
+			push @sql, sprintf "SELECT converge.replicate_schema('public', '{%s}', future => true)", join ',', @$exclude if ref $exclude;
+		}
+		else
+		{
+			push @sql, "SELECT converge.join_group('$name', '$own', '$member', ddl => $ddl)";
+		}
+		push @sql, qq{ALTER ROLE CURRENT_USER IN DATABASE "$dbname" SET converge.replicate_ddl = off}
+		  if $self->{ddl} && ($opt{local_ddl} || $exclude);
+		$node->sql(join ";\n", @sql);
+	}
+	$self->_relink if $self->{proxied} || $self->{topology} ne 'mesh';
+	$self->_await_links;
+	return;
+}
+
+# join_group() links all nodes directly.
+sub _relink
+{
+	my ($self) = @_;
+	for my $name ($self->names)
+	{
+		my %linked = map { $_ => 1 } @{ $self->{links}{$name} };
+		my @calls = map { $linked{$_} ? "add_peer('$_', '" . $self->conninfo($name, $_) . "')" : "remove_peer('$_')" }
+		  grep { $_ ne $name } $self->names;
+		$self->node($name)->sql('SELECT ' . join ', ', map { "converge.$_" } @calls);
+	}
+	$_->wait_for("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'unproxied'", '0') for $self->nodes;
+	return;
+}
+
+sub _await_links
+{
+	my ($self) = @_;
+	# an idle link is "connecting" until its first heartbeat
+	my $up = "state = 'streaming' OR replica_id IS NOT NULL AND current_setting('converge.heartbeat_interval')::interval > '10 s'";
+	for my $node ($self->nodes)
+	{
+		my $peers = @{ $self->{links}{ $node->name } };
+		$node->wait_for("SELECT count(*), count(*) FILTER (WHERE $up) FROM converge.stat_peers", "$peers|$peers");
+		$node->wait_for('SELECT converge.all_run(version) FROM converge.node_info()');
+	}
+	return;
 }
 
 # A server with the library loaded and nothing else of ours.  CVG_INSTALLS names
@@ -116,7 +224,7 @@ sub new_server
 		push @installs, $cluster{install_path};
 	}
 	my $server = PostgreSQL::Test::Cluster->new($name, %cluster);
-	Initdb::init($server, extra => [ '-E', 'UTF8', '--no-locale' ], %{ $opt{init} || {} });
+	Initdb::init($server, extension => $opt{extension}, extra => [ '-E', 'UTF8', '--no-locale' ], %{ $opt{init} || {} });
 	$server->append_conf('postgresql.conf', settings() . ($opt{conf} || ''));
 	Pace::begin();
 	return $server;
@@ -137,8 +245,7 @@ sub built_release
 # level of consistency is reached.
 sub settings
 {
-	my $state = $ENV{STATE} ? "converge.default_state = '$ENV{STATE}'\n" : '';
-	return $state . <<'CONF';
+	return <<'CONF';
 deadlock_timeout = '20s'
 shared_preload_libraries = 'pg_converge'
 max_worker_processes = 32
@@ -189,7 +296,7 @@ sub conninfo
 		my $link = $self->{proxy}{links}{"$from>$to"} or croak "no proxied link $from>$to";
 		($host, $port) = @$link{qw(dir port)};
 	}
-	return "host=$host port=$port dbname=" . $node->dbname . " application_name=$from";
+	return "host=$host port=$port dbname=" . $node->dbname . ($self->{by_hand} ? '' : ' user=replicator') . " application_name=$from";
 }
 
 sub set_peers
@@ -283,26 +390,51 @@ logfile = $dir/log
 pidfile = $dir/pid
 INI
 	my $pooler = IPC::Run::start([ 'pgbouncer', '-q', "$dir/ini" ], '<', \undef, '>', "$dir/out", '2>&1');
-	my $deadline = time + $timeout;
-	select undef, undef, undef, 0.05 while !-S "$dir/.s.PGSQL.6432" && time < $deadline;
+	wait_until('pgbouncer listens', sub { -S "$dir/.s.PGSQL.6432" });
 	return ($pooler, "host=$dir port=6432 user=$user");
 }
 
 # --- all nodes ------------------------------------------------------------
 
+# Has a script take effect on all nodes.  One that begins with DDL is a migration, unless it
+# needs a superuser.  Any other runs on each node, and the answers are returned.
 sub all
 {
 	my ($self, $sql) = @_;
+	return $self->migrate($sql)
+	  if defined $self->{ddl}
+	  && $sql =~ /\A\s*(SET [^;]*;\s*)*(CREATE|ALTER|DROP)\b/
+	  && $sql !~ /\b(ROLE|OWNER TO|AUTHORIZATION|EXTENSION|PUBLICATION|DATABASE|SYSTEM|replicate_ddl)\b/;
 	return map { $_->sql($sql) } $self->nodes;
 }
 
+# Runs DDL as the owner: on the first node if it is replicated, and else on each.  Returns when
+# all have run it.
+sub migrate
+{
+	my ($self, $sql) = @_;
+	return map { $_->sql($sql) } $self->nodes if $self->{by_hand};
+	return map { $_->as_owner->sql($sql) } $self->nodes if !$self->{ddl};
+	my ($first, @others) = $self->nodes;
+	my $last = q{SELECT progress, ARRAY(SELECT id FROM converge.command_results WHERE done_at >= '%s') FROM converge.node_info()};
+	my ($began) = split /\n/, $first->as_owner->sql("SELECT now(); $sql");
+	my ($clock, $ids) = split /\|/, $first->sql(sprintf $last, $began);
+	for my $node (@others)
+	{
+		$node->wait_for("SELECT progress OPERATOR(converge.>=) '$clock' FROM converge.node_info()");
+		my $errors = $node->sql("SELECT error FROM converge.command_results WHERE id = ANY ('$ids') AND error IS NOT NULL");
+		croak 'the migration has failed on ' . $node->name . ": $errors" if $errors ne '';
+	}
+	return;
+}
+
+# For tables that are not replicated when they are created: by hand, excluded, or in a new schema.
 sub replicate
 {
 	my ($self, @tables) = @_;
-	for my $node ($self->nodes)
-	{
-		$node->sql("SELECT converge.replicate('$_')") for @tables;
-	}
+	my $local = $self->{ddl} ? 'SET converge.replicate_ddl = off; ' : '';
+	$_->sql($local . join '; ', map { "SELECT converge.replicate('$_')" } @tables) for $self->nodes;
+	return;
 }
 
 # No node takes anything more from another one, until resume().
@@ -343,8 +475,14 @@ sub difference
 }
 
 # Wait until all nodes (or those of nodes => [...]) have all entries and equal
-# digests.  On timeout says what a DBA would look at.
+# digests.  On timeout says what a DBA would look at, and dies.
 sub wait_converged
+{
+	my ($self, @tables) = @_;
+	return $self->_converges(@tables) || croak 'the nodes have not converged';
+}
+
+sub _converges
 {
 	my ($self, @tables) = @_;
 	my %opt = ref $tables[-1] ? %{ pop @tables } : ();
@@ -387,7 +525,7 @@ sub converged_ok
 	my ($self, $what, @tables) = @_;
 	my %opt = ref $tables[-1] ? %{ $tables[-1] } : ();
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	my $ok = $self->wait_converged(@tables);
+	my $ok = $self->_converges(@tables);
 	pop @tables if ref $tables[-1];
 	my @names = @{ $opt{nodes} || $self->{names} };
 	my $first = shift @names;
@@ -462,7 +600,14 @@ sub on_copy
 sub name   { $_[0]{name} }
 sub server { $_[0]{server} }
 sub dbname { $_[0]{dbname} }
-sub connstr { $_[0]{server}->connstr($_[0]{dbname}) }
+sub connstr { $_[0]{server}->connstr($_[0]{dbname}) . ($_[0]{user} ? " user=$_[0]{user}" : '') }
+
+# The same node, for statements of the role that owns the database.
+sub as_owner
+{
+	my ($self) = @_;
+	return Converge::by_hand() ? $self : bless { %$self, user => $Converge::owner }, ref $self;
+}
 
 # The same without quotes, to stand in a quoted text.
 sub conninfo { my ($self) = @_; return sprintf 'host=%s port=%s dbname=%s', $self->{server}->host, $self->{server}->port, $self->{dbname} }
@@ -471,7 +616,7 @@ sub sql
 {
 	my ($self, $sql, %opt) = @_;
 	Pace::wait_a_moment();
-	return $self->{server}->safe_psql($self->{dbname}, $sql, %opt) if %opt || needs_psql($sql);
+	return $self->{server}->safe_psql($self->{dbname}, $sql, connstr => $self->connstr, %opt) if %opt || needs_psql($sql);
 	my ($rc, $out, $err) = $self->_run($sql, 1);
 	print STDERR "$err\n" if $err ne '';
 	die "error running SQL: '$err'\nwith sql '$sql' on $self->{name}\n" if $rc != 0;
@@ -502,7 +647,7 @@ sub _psql
 	Pace::wait_a_moment();
 	my $stop_at_error = delete $opt{on_error_stop} // 1;
 	return $self->_run($sql, $stop_at_error) if !%opt && !needs_psql($sql);
-	my @answer = eval { $self->{server}->psql($self->{dbname}, $sql, on_error_stop => $stop_at_error, %opt) };
+	my @answer = eval { $self->{server}->psql($self->{dbname}, $sql, connstr => $self->connstr, on_error_stop => $stop_at_error, %opt) };
 	return @answer unless $@;
 	die $@ unless $@ =~ /Broken pipe/;
 	return (2, '', $@);
@@ -516,6 +661,15 @@ sub fails_ok
 	my ($rc, $out, $err) = $self->try("\\set VERBOSITY verbose\n$sql");
 	ok($rc != 0 && $err =~ /\b\Q$sqlstate\E: / && $err =~ $like, $what)
 	  or diag "wanted $sqlstate $like, got exit code $rc:\n$err$out";
+}
+
+# The statement must succeed.
+sub runs_ok
+{
+	my ($self, $sql, $what) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	my ($rc, undef, $err) = $self->try($sql);
+	return is($rc, 0, $what) || diag $err;
 }
 
 # ALTER DATABASE SET; needs no restart.
@@ -539,8 +693,26 @@ sub allow_output_plugin
 	return;
 }
 
-# Poll until the query prints the text, or matches the pattern.
+# Poll until the query prints the text, or matches the pattern.  Dies on a timeout.
 sub wait_for
+{
+	my ($self, @what) = @_;
+	my $failure = $self->_poll(@what);
+	croak $failure if $failure;
+	return 1;
+}
+
+# The same for what need not happen: false on a timeout.
+sub happens
+{
+	my ($self, @what) = @_;
+	croak 'the result of happens() is ignored' if !defined wantarray;
+	my $failure = $self->_poll(@what);
+	note $failure if $failure;
+	return !$failure;
+}
+
+sub _poll
 {
 	my ($self, $query, $want, $seconds) = @_;
 	my $deadline = time + ($seconds || $Converge::timeout);
@@ -549,27 +721,28 @@ sub wait_for
 	while (1)
 	{
 		($rc, $out, $err) = $self->_psql($query);
-		return 1 if $rc == 0 && (ref $want ? $out =~ $want : $out eq $want);
+		return '' if $rc == 0 && (ref $want ? $out =~ $want : $out eq $want);
 		last if time > $deadline;
 		Pace::rest($pause);
 	}
-	diag $self->{name} . ": waited in vain for \"$want\" from: $query\n"
+	return $self->{name} . ": waited in vain for \"$want\" from: $query\n"
 	  . "last answer: $out" . (defined $err && $err ne '' ? "\nlast error: $err" : '');
-	return 0;
 }
 
 # Until the workers of the database run.
 sub wait_ready
 {
 	my ($self) = @_;
-	return $self->wait_for('SELECT replica_id IS NOT NULL FROM converge.node_info()')
-	  || croak $self->{name} . ' did not become ready';
+	return $self->wait_for('SELECT replica_id IS NOT NULL FROM converge.node_info()');
 }
 
+# What wait_for_sync() says: false if no peer is reachable.  A caller that does not look waits for one.
 sub wait_synced
 {
 	my ($self) = @_;
-	return $self->sql("SELECT converge.wait_for_sync('$Converge::timeout s')");
+	my $call = "SELECT converge.wait_for_sync('$Converge::timeout s')";
+	return $self->sql($call) if defined wantarray;
+	return Converge::wait_until("$self->{name} reaches a peer", sub { $self->sql($call) eq 't' });
 }
 
 # Takes nothing more from these peers.
@@ -579,8 +752,7 @@ sub pause
 	for my $peer (@peers)
 	{
 		$self->sql("SELECT converge.peer_pause('$peer')");
-		$self->wait_for("SELECT state FROM converge.stat_peers WHERE name = '$peer'", 'paused')
-		  || croak "$self->{name} did not pause $peer";
+		$self->wait_for("SELECT state FROM converge.stat_peers WHERE name = '$peer'", 'paused');
 	}
 	return;
 }
@@ -599,8 +771,7 @@ sub counted
 	my ($self, $column, $peer) = @_;
 	my $which = defined $peer ? "WHERE name = '$peer'" : '';
 	my $now = $self->sql('SELECT clock_timestamp()');
-	$self->wait_for("SELECT bool_and(last_contact > '$now') FROM converge.stat_peers $which")
-	  || croak "$self->{name} has lost contact";
+	$self->wait_for("SELECT bool_and(last_contact > '$now') FROM converge.stat_peers $which");
 	return $self->sql("SELECT sum($column) FROM converge.stat_peers $which");
 }
 
@@ -692,7 +863,7 @@ sub freeze
 	my $deadline = time + $Converge::timeout;
 	while (time < $deadline)
 	{
-		$self->wait_for($idle) || last;
+		$self->wait_for($idle);
 		Pace::freeze($pid);
 		return $pid if $self->sql($idle) eq 't';
 		Pace::thaw($pid);
@@ -721,7 +892,7 @@ sub kill9_process
 			next;
 		}
 		# it may have come to its end just before
-		return 1 if $self->wait_for("SELECT pid <> $before FROM $checkpointer x", 't', 20);
+		return 1 if $self->happens("SELECT pid <> $before FROM $checkpointer x", 't', 20);
 	}
 	return 0;
 }

@@ -1,4 +1,5 @@
-# Nodes that are set up with create_group() and join_group(), as databases of one server.
+# Nodes that are set up with create_group() and join_group(), as databases of one server, for tests
+# that make these calls themselves.  Converge->new_group returns a finished group.
 #
 #   my $g = Group->new(roles => 'CREATE ROLE shop LOGIN');
 #   my $paris = $g->database('paris');

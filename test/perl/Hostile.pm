@@ -109,7 +109,7 @@ sub refused
 	# the answers first: an error of the one before must not be taken for theirs
 	$self->serve(@answers);
 	my $id = $self->c_writes;
-	ok($self->{hostile}->wait_for('SELECT last_value >= ' . (@answers + 1) . ' FROM converge.served'), "$what: every one of them was asked for")
+	ok($self->{hostile}->happens('SELECT last_value >= ' . (@answers + 1) . ' FROM converge.served'), "$what: every one of them was asked for")
 	  or diag $a->sql('SELECT * FROM converge.stat_peers');
 	ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'b'", $like), "$what: the error says so");
 	ok($a->wait_for("SELECT count(*) FROM t WHERE id = $id", '1'), "$what: another peer's rows go on coming");

@@ -8,7 +8,7 @@ use Test::More;
 
 plan skip_all => 'there is no Minion' unless eval { require Minion; require Mojo::Pg; 1 };
 
-my $g = Converge->new_group(names => [qw(paris london tokyo)], proxied => 1);
+my $g = Converge->new_group(names => [qw(paris london tokyo)], ddl => 0, exclude => 'all', proxied => 1);
 my ($paris, $london, $tokyo) = $g->nodes;
 my $stop = PostgreSQL::Test::Utils::tempdir() . '/stop';
 
@@ -17,7 +17,7 @@ sub url
 	my ($node) = @_;
 	my ($host, $port) = ($node->server->host, $node->server->port);
 	$host =~ s{/}{%2F}g;
-	return "postgresql://$host:$port/" . $node->{dbname};
+	return "postgresql://$Converge::owner\@$host:$port/" . $node->{dbname};
 }
 my %minion = map { $_->name => Minion->new(Pg => Mojo::Pg->new(url($_))) } $g->nodes;
 
@@ -25,8 +25,6 @@ my %minion = map { $_->name => Minion->new(Pg => Mojo::Pg->new(url($_))) } $g->n
 $minion{ $_->name }->stats for $g->nodes;
 $g->all('CREATE TABLE ran (task text); ALTER TABLE minion_workers SET LOGGED');
 $g->replicate('minion_jobs', 'minion_workers');
-my $number = 0;
-$_->sql(sprintf 'SELECT converge.own_sequences(%d, 4)', ++$number) for $g->nodes;
 $_->wait_for("SELECT converge.all_run('0.3.0')") for $g->nodes;
 $paris->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
 

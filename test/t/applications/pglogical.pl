@@ -5,7 +5,7 @@ use Converge;
 use Test::More;
 
 my $conf = "wal_level = logical\nmax_wal_senders = 10\nmax_replication_slots = 10\ntrack_commit_timestamp = on\nmax_worker_processes = 30\n";
-my $g = Converge->new_group(names => [qw(a b)], conf => $conf);
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, conf => $conf);
 my ($a, $b) = $g->nodes;
 plan skip_all => 'there is no pglogical' unless -e $a->server->config_data('--pkglibdir') . '/pglogical.so';
 

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "wal_level = logical\nmax_wal_senders = 4\nmax_replication_slots = 4\nmax_worker_processes = 24\n");
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(other)], conf => "wal_level = logical\nmax_wal_senders = 4\nmax_replication_slots = 4\nmax_worker_processes = 24\n");
 my ($a, $b) = $g->nodes;
 my $shop = $b->server;
 $shop->safe_psql('postgres', 'CREATE DATABASE shop');

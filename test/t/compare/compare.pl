@@ -4,11 +4,9 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], conf => "converge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(names => [qw(a b c)], exclude => [qw(other copy copy_states)], conf => "converge.tombstone_retention = '1d'\n");
 my ($a, $b, $c) = $g->nodes;
-for my $node ($g->nodes)
-{
-	$node->sql(<<'SQL');
+$g->all(<<'SQL');
 CREATE TABLE t (id int PRIMARY KEY, v text, n converge.pncounter NOT NULL DEFAULT 0);
 CREATE TABLE keyless (v text);
 CREATE TABLE parted (id int, region text, PRIMARY KEY (id, region)) PARTITION BY LIST (region);
@@ -18,7 +16,6 @@ CREATE TABLE u (id int PRIMARY KEY, name varchar(20) UNIQUE);
 CREATE TABLE other (id int PRIMARY KEY);
 SELECT converge.replicate('t'), converge.replicate('keyless'), converge.replicate('parted'), converge.replicate('u');
 SQL
-}
 $a->sql("INSERT INTO t SELECT i, 'v' || i FROM generate_series(1, 5000) i");
 $a->sql("INSERT INTO parted SELECT i, CASE i % 2 WHEN 0 THEN 'eu' ELSE 'us' END FROM generate_series(1, 100) i");
 $a->sql("INSERT INTO keyless VALUES ('x'), ('x'), ('y')");

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], proxied => 1);
+my $g = Converge->new_group(names => [qw(a b)], exclude => 'all', proxied => 1);
 my ($a, $b) = $g->nodes;
 
 # Run statements on both sides of a cut, $first before $second by the clock,

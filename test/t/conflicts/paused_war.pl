@@ -7,7 +7,7 @@ use Converge;
 use Test::More;
 use PostgreSQL::Test::Utils;
 
-my $g = Converge->new_group(names => [qw(north south)]);
+my $g = Converge->new_group(names => [qw(north south)], exclude => 'all');
 my ($north, $south) = $g->nodes;
 
 my $rounds = $ENV{ROUNDS} || 1;

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], proxied => 1);
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, proxied => 1);
 my ($a, $b) = $g->nodes;
 
 sub concurrently
@@ -48,7 +48,7 @@ $a->sql("INSERT INTO t VALUES (1, 10, 1, 1.5, 0.5, 5, 'm', '{a}', 'xx', 's')");
 $g->converged_ok('a row from before there were strategies', 't');
 strategy(@$_) for [ 'n', 'counter' ], [ 's', 'counter' ], [ 'd', 'counter' ], [ 'f', 'counter' ], [ 'hi', 'max' ],
   [ 'lo', 'min' ], [ 'u', 'union' ], [ 'x', 'function:public.longer' ], [ 'sib', 'siblings' ];
-pass('every strategy has reached the other node');
+is($b->sql('SELECT count(*) FROM converge.column_strategies'), '9', 'every strategy has reached the other node');
 
 # --- counters ------------------------------------------------------------------
 concurrently('UPDATE t SET n = n + 5, s = s + 1, d = d + 0.25, f = f * 2', 'UPDATE t SET n = n - 2, s = s + 2, d = d + 1, f = f + 1',

@@ -15,8 +15,6 @@ use Test::More;
 # (JDBC has no sockets of Unix)
 my $g = Converge->new_group(names => [qw(a b)], conf => "listen_addresses = '127.0.0.1'\n");
 my ($a, $b) = $g->nodes;
-$a->sql('SELECT converge.own_sequences(1, 16)');
-$b->sql('SELECT converge.own_sequences(2, 16)');
 $g->all('CREATE TABLE notes (id bigint PRIMARY KEY DEFAULT converge.next_id(), text text)');
 $g->replicate('notes');
 $a->sql(q{INSERT INTO notes VALUES (1, 'first')});
@@ -153,7 +151,7 @@ sub driver_ok
 	my @url = map { "${scheme}postgresql://127.0.0.1:" . $_->server->port . "/postgres?user=$user" } $a, $b;
 	hold();
 	my $run = IPC::Run::start([ @command, @url, "by $what" ], '<', \undef, '>', \$out, '2>&1', $timer);
-	ok($b->wait_for(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'}, '1'), "$what: the other node waits") or diag $out;
+	ok($b->happens(q{SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE 'SELECT text FROM notes%'}, '1'), "$what: the other node waits") or diag $out;
 	let_go();
 	$run->finish;
 	like($out, qr/^by \Q$what\E$/m, "$what: and shows what was saved");

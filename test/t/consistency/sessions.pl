@@ -9,7 +9,7 @@ use Converge;
 use FindBin;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], conf => "converge.accept_ddl = all\n");
+my $g = Converge->new_group(names => [qw(a b c)], exclude => [qw(local ruled refers)], conf => "converge.accept_ddl = all\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v int, w int)');
 $g->replicate('t');

@@ -59,7 +59,7 @@ $a->fails_ok("SET converge.write_consistency = 'most'", '22023', qr/invalid valu
 $c->resume('a', 'b');
 my $alone = Converge->new_group(names => ['x']);
 my ($x) = $alone->nodes;
-$x->sql("CREATE TABLE t (id int PRIMARY KEY); SELECT converge.replicate('t')");
+$x->as_owner->sql("CREATE TABLE t (id int PRIMARY KEY); SELECT converge.replicate('t')");
 $x->fails_ok(at('two') . 'INSERT INTO t VALUES (1)', '55000', qr/not enough nodes for converge.write_consistency = 'two'.*There is 1 node\./s, 'two nodes, and there is one');
 $x->fails_ok("BEGIN; INSERT INTO t VALUES (2); SET LOCAL converge.write_consistency = 'three'; COMMIT", '55000', qr/not enough nodes/, 'also if that is asked for late');
 is($x->sql('SELECT count(*) FROM t'), '0', 'nothing was done');

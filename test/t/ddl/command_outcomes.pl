@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.accept_ddl = all\n");
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, conf => "converge.accept_ddl = all\n");
 my ($a, $b) = $g->nodes;
 $g->all(q{CREATE ROLE app; GRANT CREATE ON SCHEMA public TO app; GRANT CREATE ON DATABASE postgres TO app;
 	GRANT EXECUTE ON FUNCTION converge.execute_ddl(text) TO app;

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], topology => 'chain');
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, topology => 'chain');
 my ($a, $b, $c) = $g->nodes;
 
 # What came of a command: 'run', or the error.

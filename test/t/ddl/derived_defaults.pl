@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => [qw(p1)]);
 my ($a, $b) = $g->nodes;
 my $columns = 'ADD created timestamptz NOT NULL DEFAULT now(), ADD day date DEFAULT CURRENT_DATE, '
 	. 'ADD token uuid DEFAULT gen_random_uuid(), ADD ordered uuid DEFAULT converge.uuid7(), ADD dice int DEFAULT 1 + random() * 5';

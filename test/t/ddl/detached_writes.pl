@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_server => 1);
 my ($a, $b) = $g->nodes;
 my $all = 'FOR VALUES FROM (0) TO (100)';
 

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils qw(command_ok);
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
 my ($a, $b) = $g->nodes;
 
 sub rows { my ($n, $table) = @_; return $n->sql("SELECT string_agg(id || v, ' ' ORDER BY id) FROM $table") }
@@ -56,6 +56,7 @@ for my $options ([], ['--no-security-labels'])
 	command_ok([ 'pg_dump', '--schema-only', @$options, '-f', $dump, '-d', $a->connstr ], "a dump @$options");
 	my $server = Converge::new_server($name);
 	$server->start;
+	Converge::create_roles($server);
 	$server->psql('postgres', undef, extra_params => [ '-f', $dump ], on_error_stop => 0);
 	my $late = Converge::Node->new($name, $server, 'postgres');
 	$late->set('converge.node_name', $name);

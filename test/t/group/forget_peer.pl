@@ -76,6 +76,7 @@ for my $peer ($a, $b)
 	ok($c->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = '" . $peer->name . "'", qr/node "c" was removed by converge\.forget_peer\(\)/),
 		$peer->name . ' tells it that it was removed');
 }
+$a->set('converge.accept_peers', '');    # or the address of a forgotten node is removed
 $g->set_peers('a', 'b', 'c');
 ok($a->wait_for("SELECT last_error FROM converge.stat_peers WHERE name = 'c'", qr/node "c" was removed by converge\.forget_peer\(\)/),
 	'a node that has it among its peers again is told so too');

@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], by_hand => 1);
 my ($a, $b) = $g->nodes;
 ok($a->wait_for(q{SELECT replica_id FROM converge.members WHERE node_name = 'b'}, 'b'), 'a has saved its first member');
 

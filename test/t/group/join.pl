@@ -6,7 +6,7 @@ use Converge;
 use Gaps;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)]);
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1);
 my ($a, $b, $c) = $g->nodes;
 
 # --- two nodes that have been up for a while -----------------------------------------------
@@ -127,7 +127,7 @@ $b->start;
 ok($b->wait_for('SELECT v FROM t WHERE id = -2', 'b does not know'), 'what that one lacks the new node hands on');
 
 # --- what nobody else has is not given up ----------------------------------------------------------------
-my $new = Converge->new_group(names => [qw(x y z)], one_server => 1);
+my $new = Converge->new_group(names => [qw(x y z)], by_hand => 1, one_server => 1);
 my ($x, $y, $z) = $new->nodes;
 $new->all("CREATE TABLE t (id int PRIMARY KEY, v text) PARTITION BY RANGE (id); CREATE TABLE t_1 PARTITION OF t DEFAULT");
 $new->replicate('t');

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(one_server => 1);
+my $g = Converge->new_group(by_hand => 1, one_server => 1);
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE first (id int PRIMARY KEY); CREATE TABLE second (id int PRIMARY KEY)');
 $a->sql("SELECT converge.replicate('first'), converge.replicate('second')");

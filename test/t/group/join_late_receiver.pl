@@ -13,12 +13,15 @@ $a->sql('INSERT INTO t VALUES (1)');
 
 # New processes are slow to start, and the manager cannot note that copying begins.
 my ($session, $locker) = map { $b->server->background_psql('postgres') } 1, 2;
+$session->query_safe(sprintf "SET statement_timeout = '%d s'", $Converge::timeout * 0.9);
 sub await
 {
 	my ($condition) = @_;
 	return $session->query_safe("DO \$\$ BEGIN WHILE NOT EXISTS ($condition) LOOP PERFORM pg_stat_clear_snapshot(); END LOOP; END \$\$");
 }
-my $starting = 'SELECT pid FROM pg_locks WHERE pid NOT IN (SELECT pid FROM pg_stat_activity)';
+# Before PostgreSQL 18, pg_stat_activity does not show such a process.
+my $starting = "SELECT pid FROM pg_locks WHERE pid NOT IN (SELECT pid FROM pg_stat_activity WHERE state IS DISTINCT FROM 'starting')";
+await("SELECT WHERE NOT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge receiver%')");
 $locker->query_safe('BEGIN; LOCK converge.joining IN SHARE MODE');
 $session->query_safe($_) for 'ALTER SYSTEM SET post_auth_delay = 2', 'SELECT pg_reload_conf()', "SELECT converge.peer_resume('a')";
 await($starting);

@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1, conf => 'converge.compression = off');
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, one_server => 1, conf => 'converge.compression = off');
 my ($a, $b, $c) = $g->nodes;
 
 # --- deleted rows are forgotten while the others are on their way --------------------------------
@@ -71,7 +71,7 @@ $c->sql("INSERT INTO t VALUES ('in time')");
 $g->converged_ok('then it writes', 't');
 
 # --- what is not in replicated rows -----------------------------------------------------------------------
-my $new = Converge->new_group(names => [qw(x y)], one_server => 1);
+my $new = Converge->new_group(names => [qw(x y)], by_hand => 1, one_server => 1);
 my ($x, $y) = $new->nodes;
 $x->sql(<<'SQL');
 CREATE SCHEMA "Shop";

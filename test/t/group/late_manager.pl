@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "max_prepared_transactions = 1\n");
+my $g = Converge->new_group(names => [qw(a b)], by_hand => 1, conf => "max_prepared_transactions = 1\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY)');
 $g->replicate('t');
@@ -25,7 +25,7 @@ ok($a->wait_for('SELECT converge.ready()'), 'then it is ready');
 $g->converged_ok('and the nodes are equal', 't');
 
 # --- nor does it go by the peers that it had a moment ago ---------------------------------------
-my $c = Converge->new_group(names => ['c'], topology => 'none')->node('c');
+my $c = Converge->new_group(names => ['c'], by_hand => 1, topology => 'none')->node('c');
 $c->sql('CREATE TABLE t (id int PRIMARY KEY)');
 $c->sql(q{SELECT converge.replicate('t')});
 my $peers = ('a=' . $a->conninfo) =~ s/'/''/gr;

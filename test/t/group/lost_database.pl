@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], dbname => 'shop');
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, dbname => 'shop');
 my ($a, $b, $c) = $g->nodes;
 my $define = 'CREATE TABLE t (id int PRIMARY KEY, v text)';
 $g->all($define);

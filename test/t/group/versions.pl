@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], topology => 'none');
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, topology => 'none');
 my ($a, $b, $c) = $g->nodes;
 
 $c->sql('DROP EXTENSION pg_converge CASCADE');
@@ -42,7 +42,7 @@ $a->fails_ok(q{SELECT converge.versions('\x0200')}, '0A000', qr/invalid list of 
 $a->fails_ok(q{SELECT converge.versions('\x0105')}, '08P01', qr/invalid list of versions/, 'and a damaged one');
 
 # --- the functions of the last release, between the restart and the update --------------------------
-my $before = Converge->new_group(names => [qw(x y)], version => '0.2.0');
+my $before = Converge->new_group(names => [qw(x y)], by_hand => 1, version => '0.2.0');
 my ($x, $y) = $before->nodes;
 $before->all('CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more; CREATE TABLE more.u (id serial PRIMARY KEY)');
 like(($x->try(q{SELECT converge.replicate('t')}))[2], qr/^[^\n]*WARNING:  column id of table public.t uses a sequence that can generate the same values/, 'replicate() gives its advice');

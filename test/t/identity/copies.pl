@@ -9,7 +9,7 @@ use File::Find ();
 use PostgreSQL::Test::Cluster;
 use PostgreSQL::Test::Utils;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.log_segment_size = '1MB'\n");
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, conf => "converge.log_segment_size = '1MB'\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text, w text); CREATE TABLE keyless (v text)');
 $g->replicate('t', 'keyless');

@@ -7,7 +7,7 @@ use Test::More;
 use PostgreSQL::Test::Cluster;
 use PostgreSQL::Test::Utils;
 
-my $g = Converge->new_group(names => [qw(a b)], cluster => {}, init => { allows_streaming => 1 });
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, cluster => {}, init => { allows_streaming => 1 });
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
@@ -202,6 +202,7 @@ my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
 $a->server->command_ok([ 'pg_dump', '-f', $dump, '-d', $a->connstr ], 'pg_dump works');
 my $loaded = Converge::Node->new('loaded', Converge::new_server('loaded'), 'postgres');
 $loaded->server->start;
+Converge::create_roles($loaded->server);
 $loaded->set('converge.node_name', 'loaded');
 my ($rc, $out, $err) = $loaded->server->psql('postgres', undef, extra_params => [ '-f', $dump ], on_error_stop => 1);
 is($rc, 0, 'the dump loads into another server') or diag $err;

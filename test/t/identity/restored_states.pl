@@ -7,7 +7,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => ['a']);
+my $g = Converge->new_group(names => ['a'], ddl => 0, exclude => 'all');
 my $a = $g->node('a');
 my %place = (e => 'outside', o => 'outside', c => 'column', p => 'outside', late => 'outside', untouched => 'outside');
 $a->sql(<<'SQL');
@@ -38,6 +38,7 @@ my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
 command_ok([ 'pg_dump', '-f', $dump, '-d', $a->connstr ], 'a dump');
 my $server = Converge::new_server('copy');
 $server->start;
+Converge::create_roles($server);
 $server->safe_psql('postgres', "CREATE TYPE other AS ENUM ('so', 'labels', 'have', 'other', 'numbers')");
 my ($rc, $out, $err) = $server->psql('postgres', undef, extra_params => [ '-f', $dump ], on_error_stop => 0);
 unlike($err, qr/ERROR/, 'is loaded');

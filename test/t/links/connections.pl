@@ -8,7 +8,7 @@ use Test::More;
 use PostgreSQL::Test::Cluster;
 use PostgreSQL::Test::Utils;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1);
+my $g = Converge->new_group(names => [qw(a b)], by_hand => 1, one_server => 1);
 my ($a, $b) = $g->nodes;
 my $server = $a->server;
 my ($host, $port) = ($server->host, $server->port);

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)]);
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1);
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');

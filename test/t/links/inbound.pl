@@ -8,7 +8,7 @@ use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $g = Converge->new_group(
-	names => [qw(office branch)],
+	names => [qw(office branch)], by_hand => 1,
 	topology => { office => [], branch => [] },
 	proxied => 1);
 my ($office, $branch) = $g->nodes;

@@ -6,7 +6,7 @@ use PostgreSQL::Test::Utils;
 use Test::More;
 
 my $g = Converge->new_group(
-	names => [qw(office branch)],
+	names => [qw(office branch)], by_hand => 1,
 	topology => { office => [], branch => [] },
 	one_server => 1,
 	conf => "converge.heartbeat_interval = '100ms'\n");

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], conf => "converge.log_segment_size = '1MB'\n");
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, conf => "converge.log_segment_size = '1MB'\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');

@@ -20,8 +20,7 @@ CREATE TABLE outside (id int PRIMARY KEY, v text);
 CREATE TABLE mails (id int PRIMARY KEY, mail text UNIQUE);
 CREATE TABLE scores (id int PRIMARY KEY, best int);
 SELECT converge.replicate(t) FROM unnest('{t,parted,keyless,mails,scores}'::regclass[]) t;
-SET converge.default_state = 'outside';
-SELECT converge.replicate('outside');
+SELECT converge.replicate('outside', state => 'outside');
 SQL
 $a->sql(<<'SQL');
 SELECT converge.set_strategy('t', 'n', 'counter');

@@ -6,7 +6,7 @@ use Converge;
 use Gaps;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], topology => 'chain');
+my $g = Converge->new_group(names => [qw(a b c)], exclude => [qw(users refused)], topology => 'chain');
 my ($a, $b, $c) = $g->nodes;
 $g->all(<<'SQL');
 CREATE TABLE purchase (id int PRIMARY KEY, quantity int, sold int NOT NULL DEFAULT 0);

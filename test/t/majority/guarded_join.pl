@@ -5,7 +5,7 @@ use Clock;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(paris london rome)], topology => { paris => ['london'], london => ['paris'], rome => [] });
+my $g = Converge->new_group(names => [qw(paris london rome)], by_hand => 1, topology => { paris => ['london'], london => ['paris'], rome => [] });
 my ($paris, $london, $rome) = $g->nodes;
 my $table = 'CREATE TABLE users (id uuid PRIMARY KEY DEFAULT converge.uuid7(), name text UNIQUE)';
 for my $node ($paris, $london)

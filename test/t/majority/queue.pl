@@ -6,7 +6,7 @@ use Converge;
 use File::Basename;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(paris london tokyo)], proxied => 1);
+my $g = Converge->new_group(names => [qw(paris london tokyo)], exclude => [qw(ran my_job)], proxied => 1);
 my ($paris, $london, $tokyo) = $g->nodes;
 
 # As the manual has it.

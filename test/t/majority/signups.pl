@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(paris london tokyo)], proxied => 1);
+my $g = Converge->new_group(names => [qw(paris london tokyo)], exclude => [qw(users)], proxied => 1);
 my ($paris, $london, $tokyo) = $g->nodes;
 $g->all('CREATE TABLE users (id uuid PRIMARY KEY DEFAULT converge.uuid7(), name text UNIQUE, guest bool)');
 $_->sql("SELECT converge.replicate('users', on_delete => 'delete_wins')") for $g->nodes;

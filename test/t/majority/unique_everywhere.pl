@@ -5,7 +5,7 @@ use Converge;
 use File::Copy;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(paris london tokyo)], proxied => 1, conf => "converge.consistency_timeout = '60s'\n");
+my $g = Converge->new_group(names => [qw(paris london tokyo)], exclude => [qw(users)], proxied => 1, conf => "converge.consistency_timeout = '60s'\n");
 my ($paris, $london, $tokyo) = $g->nodes;
 my $short = "SET converge.consistency_timeout = '2s'; ";
 
@@ -72,18 +72,17 @@ for my $i (1 .. 5)
 {
 	for my $node ($london, $tokyo, $paris)
 	{
+		$node->wait_synced;
 		$node->sql("DELETE FROM users WHERE name = 'ann'");
 		my ($next) = grep { $_ ne $node } $g->nodes;
-		$next->sql("INSERT INTO users (name, bio) VALUES ('ann', '$i')");
+		$next->runs_ok("INSERT INTO users (name, bio) VALUES ('ann', '$i')", 'a deleted name can be taken at once on ' . $next->name);
 	}
 }
-pass('a deleted name can be taken at once, on any node');
 begin(my $long = session($paris), "BEGIN; INSERT INTO users (bio) VALUES ('long')");
 end($long);
 $paris->sql("INSERT INTO users (name) VALUES ('abe')");
 $paris->sql("DELETE FROM users WHERE name = 'abe'");
-$london->sql("$short INSERT INTO users (name) VALUES ('abe')");
-pass('whatever other transactions are in progress there');
+$london->runs_ok("$short INSERT INTO users (name) VALUES ('abe')", 'whatever other transactions are in progress there');
 begin($long, 'COMMIT');
 end($long);
 $paris->sql("UPDATE users SET id = converge.uuid7() WHERE name = 'ann'");
@@ -120,8 +119,7 @@ end($_) for $one, $two;
 begin($three, "BEGIN; INSERT INTO users (name) VALUES ('ida')");
 end($three);
 $tokyo->sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction'");
-$paris->sql("INSERT INTO users (name) VALUES ('ida')");
-pass('what a session was taking is free when it has gone');
+$paris->runs_ok("INSERT INTO users (name) VALUES ('ida')", 'what a session was taking is free when it has gone');
 
 # --- many rows --------------------------------------------------------------------------------------------
 $paris->sql("INSERT INTO users (name) SELECT 'm' || i FROM generate_series(1, 1000) i");
@@ -163,13 +161,11 @@ $two = session($london);
 begin($two, "BEGIN; INSERT INTO users (name) VALUES ('kim')");
 end($two);
 $london->kill9;
-$paris->sql("INSERT INTO users (name) VALUES ('leo')");
-pass('two of three voters decide');
+$paris->runs_ok("INSERT INTO users (name) VALUES ('leo')", 'two of three voters decide');
 $tokyo->fails_ok("$short INSERT INTO users (name) VALUES ('kim')", '40001', qr/could not reserve a unique value due to a concurrent transaction.*"london"/s, 'what a node was taking when it went away stays blocked');
 $london->start;
 $london->wait_ready;
-$tokyo->sql("INSERT INTO users (name) VALUES ('kim')");
-pass('until it is back');
+$tokyo->runs_ok("INSERT INTO users (name) VALUES ('kim')", 'until it is back');
 
 # --- restored, and new ------------------------------------------------------------------------------------
 # another file is what tells the node that it is a copy

@@ -6,7 +6,7 @@ use Converge;
 use Test::More;
 
 my $conf = "wal_level = logical\nmax_wal_senders = 10\nmax_replication_slots = 10\ntrack_commit_timestamp = on\n";
-my $g = Converge->new_group(names => [qw(a b)], conf => $conf);
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(visit)], conf => $conf);
 my ($a, $b) = $g->nodes;
 my $has_pglogical = -e $a->server->config_data('--pkglibdir') . '/pglogical.so';
 
@@ -18,7 +18,8 @@ $plain->start;
 my $shop = Converge::Node->new('shop', $plain, 'postgres');
 
 my $define = 'CREATE TABLE item (id int PRIMARY KEY, stock int NOT NULL DEFAULT 0); CREATE TABLE visit (id int PRIMARY KEY, v text)';
-$_->sql($define) for $shop, $a, $b;
+$shop->sql($define);
+$g->all($define);
 $shop->sql('INSERT INTO item SELECT i FROM generate_series(1, 20) i; CREATE PUBLICATION out FOR TABLE item');
 
 my $rows = q{SELECT string_agg(concat(id, '=', stock), ' ' ORDER BY id) FROM item};

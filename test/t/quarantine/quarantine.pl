@@ -6,7 +6,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], proxied => 1);
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, proxied => 1);
 my ($a, $b, $c) = $g->nodes;
 
 # The rows that are visible, the same everywhere.

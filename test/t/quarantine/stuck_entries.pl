@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.max_retry_interval = '500ms'\nconverge.tombstone_retention = 0\n");
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(fired refused Log stray)], conf => "converge.max_retry_interval = '500ms'\nconverge.tombstone_retention = 0\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE purchase (id int PRIMARY KEY, quantity int, note text); CREATE TABLE news (id int PRIMARY KEY)');
 $g->replicate('purchase', 'news');
@@ -149,7 +149,7 @@ $b->pause('a');
 $b->fails_ok($quarantine, '55000', qr/is not running/, 'the call does not wait for a paused link');
 $b->resume('a');
 is($b->sql($quarantine), '1', 'it is quarantined as well');
-my $newcomer = Converge->new_group(names => ['c'], topology => 'none');
+my $newcomer = Converge->new_group(names => ['c'], by_hand => 1, topology => 'none');
 my $c = $newcomer->node('c');
 $c->sql("$table; CREATE TABLE purchase (id int PRIMARY KEY, quantity int, note text, price int); CREATE TABLE news (id int PRIMARY KEY)");
 $c->set('converge.peers', 'b=' . $b->conninfo);

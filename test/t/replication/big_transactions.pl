@@ -7,7 +7,7 @@ use Test::More;
 
 my $rows = $ENV{ROWS} || 1_000_000;
 my $limit_kb = 200 * 1024;
-my $g = Converge->new_group(names => [qw(a b)], conf => "shared_buffers = '64MB'\nmax_wal_size = '4GB'\nconverge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(plain)], conf => "shared_buffers = '64MB'\nmax_wal_size = '4GB'\nconverge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 
 # Largest memory of a process so far, without shared buffers, kB.

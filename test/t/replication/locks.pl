@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)]);
+my $g = Converge->new_group(names => [qw(a b c)], exclude => [qw(k staging)], conf => "converge.deadlock_patience = '1d'\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text, w text)');
 $g->replicate('t');
@@ -34,12 +34,10 @@ is($b->sql('SELECT v, w FROM t WHERE id = 1'), 'remote|local', 'with both change
 # --- deadlock -----------------------------------------------------------------------------
 my $retries = "SELECT retries FROM converge.stat_peers WHERE name = 'a'";
 my $before = $b->sql($retries);
-my $first_deadlock = time;
 $session->query_safe("BEGIN; UPDATE t SET w = 'dead' WHERE id = 20");
 $a->sql("BEGIN; UPDATE t SET v = 'lock' WHERE id = 21; UPDATE t SET v = 'lock' WHERE id = 20; COMMIT");
 ok($b->wait_for("SELECT $pid = ANY (blocked_by) FROM converge.stat_peers WHERE name = 'a'"), 'apply holds one row and waits for the other');
-$session->query_safe("UPDATE t SET w = 'dead' WHERE id = 21; COMMIT");
-pass('the user transaction was not the victim');
+is($session->query_safe("UPDATE t SET w = 'dead' WHERE id = 21 RETURNING id; COMMIT"), '21', 'the user transaction was not the victim');
 $g->converged_ok('apply tries again and gets through', 't');
 cmp_ok($b->sql($retries), '>', $before, 'it has lost the deadlock');
 is($b->sql("SELECT count(*) FROM t WHERE v = 'lock' AND w = 'dead'"), '2', 'with the changes of both');
@@ -59,13 +57,42 @@ for (@hot)
 for (@loads)
 {
 	my ($node, $load) = @$_;
-	my $done = $node->finish_load($load);
-
-	# On a slow machine this takes so long that apply stops giving way (conflicts/contention.pl).
-	my $patient = time - $first_deadlock < 10;
-	cmp_ok($done, '>=', $patient ? 600 : 1, 'no user lost a deadlock early on ' . $node->name) or diag $load->{err};
+	is($node->finish_load($load), 600, 'no user loses a deadlock on ' . $node->name) or diag $load->{err};
 }
 $g->converged_ok('and apply gets through', 't');
+
+# --- the same deadlock again and again ------------------------------------------------------
+# Two sessions take turns, so that one always holds the second row of an entry and then wants the
+# first.  That ends when apply has given way eight times, or a session fails.  Returns the sessions' errors.
+sub duel
+{
+	my ($patience) = @_;
+	$b->pause('a');
+	$b->set('converge.deadlock_patience', $patience);
+	$a->sql("BEGIN; UPDATE t SET v = '$patience' WHERE id = 80; UPDATE t SET v = '$patience' WHERE id = 81; COMMIT");
+	my @sessions = map { $b->server->background_psql('postgres', on_error_stop => 0) } 0, 1;
+	$_->query_safe("SET deadlock_timeout = '1h'") for @sessions;
+	my $hold = 'BEGIN; SELECT pg_backend_pid() FROM t WHERE id = 81 FOR SHARE';
+	my $holder = $sessions[0]->query_safe($hold);
+	my ($enough, @errors) = $b->sql($retries) + 8;
+	$b->resume('a');
+	Converge::wait_until('the duel ends', sub {
+		$b->wait_for("SELECT $holder = ANY (blocked_by) FROM converge.stat_peers WHERE name = 'a'");
+		$holder = $sessions[1]->query_safe($hold);
+		$sessions[0]->query("UPDATE t SET w = 'duel' WHERE id = 80; COMMIT");
+		push @errors, $sessions[0]{stderr} =~ /ERROR: +(.*)/g;
+		@sessions = reverse @sessions;
+		return @errors || $b->sql($retries) >= $enough;
+	});
+	$_->quit for @sessions;
+	$g->converged_ok("with a patience of $patience the entry is applied in the end", 't');
+	return \@errors;
+}
+
+$b->pause('c');
+is_deeply(duel('0'), ['deadlock detected'], 'when its patience is over, apply makes one user the victim');
+is_deeply(duel('1d'), [], 'and until then none');
+$b->resume('c');
 
 # --- a lock on the table ---------------------------------------------------------------------
 $session->query_safe('BEGIN; LOCK TABLE t IN ACCESS EXCLUSIVE MODE');

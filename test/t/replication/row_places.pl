@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1);
 my ($a, $b) = $g->nodes;
 
 # On b all rows are found where they were, and then they are moved, there alone.

@@ -5,7 +5,7 @@ use Converge;
 use Test::More;
 use PostgreSQL::Test::Utils;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(part_us uq audit dpk plain arch)]);
 my ($a, $b) = $g->nodes;
 
 # --- partitioned tables ---------------------------------------------------------
@@ -304,6 +304,7 @@ is($a->sql('SELECT count(*) FROM arch x JOIN m USING (id) WHERE converge.state(x
 is($a->sql('SELECT count(*) FROM arch WHERE _converge IS NULL'), '0', 'and has one');
 
 # --- values by their place, into a table that has grown --------------------------------------------
+$a->sql("SELECT converge.move_state('c', 'column')");
 $g->all('ALTER TABLE c ADD e int, ADD f int DEFAULT 6');
 my $merge = "MERGE INTO c USING (VALUES (19)) n(id) ON c.id = n.id WHEN NOT MATCHED THEN INSERT";
 $a->fails_ok($_, "42804", qr/Specify a column list, as in INSERT INTO c \(id, v, d, e, f\)/, "refused: $_")

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1);
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, one_server => 1);
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id numeric PRIMARY KEY, u int UNIQUE, v text)');
 $g->replicate('t');

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
 my ($a, $b) = $g->nodes;
 
 sub replicate
@@ -232,6 +232,7 @@ my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
 command_ok([ 'pg_dump', '-T', 'tree', '-f', $dump, '-d', $b->connstr ], 'a dump that leaves a table out');
 my $server = Converge::new_server('copy');
 $server->start;
+Converge::create_roles($server);
 ($schema, my $out, $err) = $server->psql('postgres', undef, extra_params => [ '-f', $dump ], on_error_stop => 0);
 unlike($err, qr/ERROR/, 'can be loaded');
 my $copy = Converge::Node->new('copy', $server, 'postgres');

@@ -5,7 +5,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], by_hand => 1);
 my ($a, $b) = $g->nodes;
 
 my $define = <<'SQL';

@@ -6,12 +6,12 @@ use Converge;
 use Test::More;
 use PostgreSQL::Test::Utils;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
 my ($a, $b) = $g->nodes;
 $g->all(<<'SQL');
 CREATE ROLE mallory LOGIN;
 CREATE ROLE alice LOGIN;
-CREATE ROLE replicator LOGIN;
+CREATE ROLE courier LOGIN;
 CREATE SCHEMA m AUTHORIZATION mallory;
 SQL
 
@@ -142,7 +142,7 @@ only_owner_ok('a default that was added while the table was not replicated', sub
 	$g->all("SELECT converge.unreplicate('m.late')");
 	$g->all(q{SET ROLE mallory; ALTER TABLE m.late ADD n int DEFAULT m.low('fill'), ALTER v TYPE bigint});
 	$g->replicate('m.late') });
-$g->all('DROP TABLE m.late');
+$g->all('SET ROLE mallory; DROP TABLE m.late');
 
 # Whether a table has rows, and its largest id, is found by queries.
 $g->all(q{SET ROLE mallory; CREATE TABLE m.numbered (id serial PRIMARY KEY, v int); CREATE INDEX ON m.numbered ((v + m.low('index')));
@@ -150,7 +150,7 @@ $g->all(q{SET ROLE mallory; CREATE TABLE m.numbered (id serial PRIMARY KEY, v in
 only_owner_ok('replicate() and own_sequences()', sub {
 	$g->replicate('m.numbered');
 	$a->sql("SELECT converge.own_sequences(1, 16)") });
-$g->all('DROP TABLE m.numbered');
+$g->all('SET ROLE mallory; DROP TABLE m.numbered');
 
 # A guarded index is looked at by voters, after commands of others, and for quarantined rows.
 $g->all(q{SET ROLE mallory; CREATE DOMAIN m.number int CHECK (m.same(VALUE, 'domain') > 0); CREATE TABLE m.guarded (id int PRIMARY KEY, v m.number);
@@ -170,7 +170,7 @@ $a->fails_ok("BEGIN; CREATE TABLE elsewhere (v int); CREATE INDEX once ON elsewh
 	'a namesake in another schema does not end the guard');
 $a->sql("SET search_path = m; SELECT converge.unique_here('once')");
 $_->wait_synced for $g->nodes;
-$g->all('DROP TABLE m.guarded');
+$g->all('SET ROLE mallory; DROP TABLE m.guarded');
 
 # --- a trigger function that names a table without its schema ------------------------------------
 $g->all(q{SET ROLE mallory; SET search_path = m; CREATE TABLE said (id int);
@@ -284,17 +284,17 @@ $a->fails_ok("ALTER DATABASE postgres SET converge.node_name = 'a b~c'", '22023'
 # --- the peers' role -----------------------------------------------------------------------------------
 my $host = $a->server->host;
 my $port = $a->server->port;
-$b->set('converge.peers', "a=host=$host port=$port dbname=postgres user=replicator");
+$b->set('converge.peers', "a=host=$host port=$port dbname=postgres user=courier");
 ok($b->wait_for('SELECT last_error FROM converge.stat_peers', qr/permission denied/), 'a role without the grant cannot pull');
 $a->sql("INSERT INTO m.t VALUES (60, 'needs a grant')");
 my $failed_at = $b->sql('SELECT last_error_at FROM converge.stat_peers');
 ok($b->wait_for("SELECT last_error_at > '$failed_at' FROM converge.stat_peers", qr/^t$/), 'nor at the next attempt');
-like($b->sql('SELECT last_error FROM converge.stat_peers'), qr/SELECT converge\.grant_peer\('replicator'\)/, 'and the DBA reads what to do');
+like($b->sql('SELECT last_error FROM converge.stat_peers'), qr/SELECT converge\.grant_peer\('courier'\)/, 'and the DBA reads what to do');
 is($b->sql('SELECT count(*) FROM m.t WHERE id = 60'), '0', 'nothing came');
-$a->sql("SELECT converge.grant_peer('replicator')");
+$a->sql("SELECT converge.grant_peer('courier')");
 $g->converged_ok('with converge.grant_peer() it can', 'm.t');
-denied($a, 'replicator', 'SELECT * FROM m.t', 'the grant gives no rights on tables');
-denied($a, 'replicator', "SELECT converge.peer_pause('b')", 'nor on administration');
+denied($a, 'courier', 'SELECT * FROM m.t', 'the grant gives no rights on tables');
+denied($a, 'courier', "SELECT converge.peer_pause('b')", 'nor on administration');
 $a->fails_ok("SELECT converge.grant_peer('nobody_of_that_name')", '42704', qr/nobody_of_that_name/, 'an unknown role is named');
 
 done_testing();

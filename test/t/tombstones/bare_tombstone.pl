@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1);
+my $g = Converge->new_group(names => [qw(a b c)], exclude => [qw(t)], one_server => 1);
 my ($a, $b, $c) = $g->nodes;
 $g->all(q{CREATE TABLE t (id int PRIMARY KEY, x text, y text, top int, n int, doc jsonb);
 		  SELECT converge.replicate('t', on_delete => 'update_wins')});

@@ -99,7 +99,8 @@ $g->converged_ok('after that', 'words');
 $a->fails_ok("BEGIN; UPDATE converge.tombstone_packs SET body = substr(body, 1, 100) WHERE relid = 't'::regclass; " . fill(-100, -100, 'x'),
 	'XX001', qr/tombstone_packs" is damaged/, 'a pack that is cut short');
 
-# --- a long DELETE writes packs as it goes ---------------------------------------------------------------
+# --- a long DELETE writes packs as it goes, if the states are in the column ----------------------------
+$a->sql("SELECT converge.move_state('t', 'column')");
 $before = $a->tombstones('t');
 $a->sql(fill(100001, 130000, 'many'));
 is($a->sql("BEGIN; DELETE FROM t WHERE id > 100000; SELECT sum(tombstones) > 25000 FROM converge.tombstone_packs WHERE relid = 't'::regclass AND first_hash > 100000; "
@@ -130,7 +131,7 @@ $g->converged_ok('after that', 'swept');
 $g->all('DROP TABLE swept');
 
 # --- a node that joins gets those that were not taken ---------------------------------------------------
-my $j = Converge->new_group(names => ['j'], topology => 'none', conf => "converge.tombstone_retention = '1d'\n")->node('j');
+my $j = Converge->new_group(names => ['j'], by_hand => 1, topology => 'none', conf => "converge.tombstone_retention = '1d'\n")->node('j');
 $j->sql($tables);
 $j->set('converge.peers', 'a=' . $a->conninfo);
 $j->sql("SELECT converge.join('a')");

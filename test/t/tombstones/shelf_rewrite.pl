@@ -7,8 +7,10 @@ use Test::More;
 my $g = Converge->new_group(names => ['a'], topology => 'none',
 	conf => "converge.tombstone_retention = '1h'");
 my ($a) = $g->nodes;
-$a->sql('CREATE TABLE t (id int PRIMARY KEY, v text)');
+$g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
+# With states outside, an INSERT looks for tombstones only at its end.
+$a->sql("SELECT converge.move_state('t', 'column')");
 $a->sql($_) for 'INSERT INTO t SELECT generate_series(1, 900)', 'DELETE FROM t', 'INSERT INTO t SELECT generate_series(1, 890)';
 
 # The INSERT has found the tombstone of its first row, and stops before the second.

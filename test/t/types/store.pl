@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], conf => "converge.tombstone_retention = '1h'\nconverge.read_repair_chance = 0\nconverge.accept_ddl = tables\n");
+my $g = Converge->new_group(names => [qw(a b c)], exclude => [qw(old whole other)], conf => "converge.tombstone_retention = '1h'\nconverge.read_repair_chance = 0\nconverge.accept_ddl = tables\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE cart (key text PRIMARY KEY, value converge.mvreg)');
 $g->replicate('cart');

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], dbname => 'shop', conf => "converge.tombstone_retention = '1h'\n");
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, dbname => 'shop', conf => "converge.tombstone_retention = '1h'\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, n int NOT NULL DEFAULT 0, v text); CREATE TABLE "Outside" (id int PRIMARY KEY, v text)');
 $g->all(q{SELECT converge.replicate('t'); SELECT converge.replicate('"Outside"', state => 'outside')});

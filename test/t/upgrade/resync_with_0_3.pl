@@ -18,7 +18,7 @@ for my $name (qw(a b))
 	  for [ 'cp', '-al', $ENV{CVG_PG}, "$dir/$name" ], [ 'find', "$dir/$name", '-name', 'pg_converge*', '-delete' ],
 	  [ 'cp', '-r', "$built/.", "$dir/$name" ];
 }
-my $g = Converge->new_group(installs => { map { $_ => "$dir/$_" . dirname($bin) } qw(a b) });
+my $g = Converge->new_group(by_hand => 1, installs => { map { $_ => "$dir/$_" . dirname($bin) } qw(a b) });
 my ($a, $b) = $g->nodes;
 
 sub install_library

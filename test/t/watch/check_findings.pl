@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1,
+my $g = Converge->new_group(names => [qw(a b)], by_hand => 1, one_server => 1,
 	conf => "fsync = on\nconverge.heartbeat_interval = '100ms'\nmax_worker_processes = 20\n");
 my ($a, $b) = $g->nodes;
 my $server = $a->server;
