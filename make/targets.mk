@@ -49,6 +49,11 @@ sim-scale:
 worlds:
 	@MINUTES="$(or $(MINUTES),10)" SEED="$(SEED)" WORLDS="$(WORLDS)" WAYS="$(WAYS)" COMMIT="$(COMMIT)" TIER=long bash test/run.sh worlds
 
+# A group through years of operation; docs/years.md has the options.
+.PHONY: years
+years:
+	@TIER=long BUILD="$(or $(BUILD),quick)" bash test/run.sh years
+
 .PHONY: torture soak mutants
 torture:
 	@MINUTES="$(or $(MINUTES),3)" SEED="$(SEED)" FAULTS="$(FAULTS)" SOAK="$(SOAK)" LOOPBACK="$(LOOPBACK)" FORGET="$(FORGET)" TIER=long bash test/run.sh torture

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # test/run.sh [LEVEL...]: the tests of a tier, or the levels named.
 #
-#   TIER=short  (make test)       lint unit sim regress isolation tap outside worlds
+#   TIER=short  (make test)       lint unit sim regress isolation tap outside worlds years
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
 #                                 fuzz package torture servers
 #   named only: build, containers, sim-mutants, and laws, the laws of every CRDT type and
@@ -25,12 +25,12 @@ set -euo pipefail
 export TIER=${TIER:-short}
 case $TIER in
 	short)
-		levels=${*:-lint unit sim tap regress isolation outside worlds}
+		levels=${*:-lint unit sim tap regress isolation outside worlds years}
 		: "${BUILD:=quick}" "${ROWS:=100000}" "${BIG_VALUE_MB:=5}"
 		export ROWS BIG_VALUE_MB
 		;;
 	long)
-		levels=${*:-lint unit sim fuzz regress isolation tap outside worlds package torture servers}
+		levels=${*:-lint unit sim fuzz regress isolation tap outside worlds years package torture servers}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -212,6 +212,23 @@ run_worlds()
 		perl -I "$(cvg_test_modules)" -I test/perl -I test/worlds test/worlds/run.pl "${options[@]}" 2>&1
 }
 
+# A group through years of operation: the scripts of the tier, and in the long one some seeds.
+run_years()
+{
+	local scripts=("$CVG_SRC"/test/years/scripts/*) histories=${HISTORIES:-$(by_tier 0 20)}
+
+	[ "$TIER" = long ] || scripts=("$CVG_SRC/test/years/scripts/first-year")
+	[ -z "${SEED:-}${HISTORIES:-}" ] || scripts=()
+	if [ -n "${SCRIPT:-}" ]; then
+		scripts=("$CVG_WORK/script") histories=0
+		install -m 644 "$SCRIPT" "${scripts[0]}" || return 1
+	fi
+	cd "$CVG_SRC"
+	as_user perl test/years/run.pl --work "$CVG_WORK" --bin "$CVG_BIN" --seed "${SEED:-1}" --histories "$histories" \
+		--on "${ON:-}" --reduce "${REDUCE:-$(by_tier 0 600)}" ${STEPS:+--steps "$STEPS"} \
+		${PATIENCE:+--patience "$PATIENCE"} "${scripts[@]}"
+}
+
 # First the checkers on histories that are known to be bad, then a real one.
 run_torture()
 {
@@ -250,6 +267,7 @@ run_level()
 		tap) level tap run_tap ;;
 		outside) level outside run_outside ;;
 		worlds) level worlds run_worlds ;;
+		years) level years run_years ;;
 		package) level package bash "$CVG_ROOT/test/package.sh" ;;
 		containers) level containers bash "$CVG_ROOT/test/containers.sh" ;;
 		torture) level torture run_torture ;;
@@ -264,7 +282,7 @@ in_turn='' beside='' build=''
 for l in $levels; do
 	case $TIER.$l in
 		*.build) build=1 ;;
-		*.regress | *.isolation | *.tap | *.outside | *.worlds | *.torture) build=1 in_turn+=" $l" ;;
+		*.regress | *.isolation | *.tap | *.outside | *.worlds | *.years | *.torture) build=1 in_turn+=" $l" ;;
 		short.lint | short.unit | short.sim) beside+=" $l" ;;
 		*) in_turn+=" $l" ;;
 	esac

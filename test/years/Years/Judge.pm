@@ -1,0 +1,205 @@
+# What must hold at the end of a history, when all nodes run and all lines work.  Each check
+# returns lines that say what is wrong.
+package Years::Judge;
+
+use strict;
+use warnings;
+use List::Util qw(uniq);
+
+# The manual leaves these findings to a person, who runs the command that check() prints.
+my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined')};
+
+# What an application has to expect: a transaction to be retried, or a node that is leaving.
+my $RETRY = qr/^40001|^40P01|\b(is leaving|has left)\b/;
+
+sub new
+{
+	my ($class, $site, $patience) = @_;
+	return bless { site => $site, application => $site->{application}, patience => $patience }, $class;
+}
+
+# Returns pairs of a check's name and its lines, for those that fail.
+sub verdict
+{
+	my ($self, $version) = @_;
+	my $site = $self->{site};
+	$self->{version} = $version;
+	my @wrong = $self->eventually('calls');
+	$self->{first_late} = $self->{application}->ledger;
+	push @wrong, $self->eventually('writes');
+	$site->{open} = 0;
+	$site->wait_for(60, sub { $self->{application}->is_idle }) or push @wrong, [ 'writes', 'a transaction does not end' ];
+	push @wrong, $self->eventually($_) for qw(check rows schemas options);
+	push @wrong, map { [ $_, $self->$_ ] } qw(ledger ids refusals crashes);
+	return grep { @$_ > 1 } @wrong;
+}
+
+# Once a check has run out of patience, the others have had their time too.
+sub eventually
+{
+	my ($self, $check) = @_;
+	my @lines;
+	my $holds = sub { (@lines = $self->$check) or return 1; $self->{site}->pause(0.25) for 1, 2; return 0 };
+	$self->{site}->wait_for($self->{patience}, $holds) or $self->{patience} = 5;
+	return [ $check, @lines ];
+}
+
+sub calls
+{
+	my ($self) = @_;
+	return map { "$_->{name} cannot $_->{owes}: " . ($_->{refusal} // 'the call does not return') } grep { $_->{owes} } $self->{site}->present;
+}
+
+sub writes
+{
+	my ($self) = @_;
+	my %done = map { ("$_->{node} $_->{kind}" => 1) } grep { $_->{number} > $self->{first_late} && $_->{status} eq 'ok' } $self->{application}->ledger;
+	my @missing = grep { !$done{"@$_"} } map { ([ $_->{name}, 'order' ], [ $_->{name}, 'stock' ]) } grep { !$_->{owes} } $self->{site}->writable;
+	$self->{site}->let_time_pass if @missing;
+	return map { "$_->[0] commits no $_->[1]" } @missing;
+}
+
+sub check
+{
+	my ($self) = @_;
+	my $site = $self->{site};
+	my @lines;
+	for my $node ($site->members)
+	{
+		my $found = $site->sql($node, "SELECT d::text, code, level, CASE WHEN $DECISIONS THEN command END FROM converge.diagnostics d");
+		for (@{ $found->{results}[0] })
+		{
+			my ($text, $code, $level, $command) = @$_;
+			my ($lost) = grep { $_->{lost} && $code eq 'node_unreachable' && $text =~ /\b$_->{name}\b/ } $site->nodes;
+			$command = "SELECT converge.forget_peer('$lost->{name}')" if $lost;
+			push @lines, "$node->{name}: $text" if $level eq 'fail' || $command;
+			$site->value($node, $command) if $command;
+		}
+		last if @lines;
+	}
+	return @lines;
+}
+
+# The lines that a function returns for some nodes, but not for all.
+sub differences
+{
+	my ($self, $lines_of) = @_;
+	my @nodes = $self->{site}->with_tables;
+	my %on;
+	for my $node (@nodes)
+	{
+		my %seen;
+		push @{ $on{ $_ . ($seen{$_}++ ? " ($seen{$_} times)" : '') } }, $node->{name} for $lines_of->($node);
+	}
+	return map { "only on @{ $on{$_} }: $_" } grep { @{ $on{$_} } != @nodes } sort keys %on;
+}
+
+sub tables
+{
+	my ($self, $node) = @_;
+	return $self->{site}->column($node, q{SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'});
+}
+
+sub rows
+{
+	my ($self) = @_;
+	return $self->differences(sub {
+		$self->{site}->column($_[0], join ' UNION ALL ', map { "SELECT '$_ ' || (to_jsonb(t) - '_converge')::text FROM $_ t" } $self->tables($_[0]));
+	});
+}
+
+# The statements of pg_dump, without what is each node's own: the roles of its peers, and the labels
+# that say when it has changed a table.
+sub definitions
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	open my $dump, '-|', "$site->{bin}/pg_dump", qw(-s -N converge -U postgres -h), "$site->{work}/s", '-p', $node->{port}, 'torture' or die "pg_dump: $!\n";
+	my $text = join '', grep { !/^(--|\\)/ } <$dump>;
+	close $dump or die "pg_dump of $node->{name} has failed\n";
+	return grep { !/^GRANT .* converge\.|^SECURITY LABEL FOR pg_converge .* IS 'history / } map { join ' ', split } split /;\n/, $text;
+}
+
+sub schemas { my ($self) = @_; return $self->differences(sub { $self->definitions(@_) }) }
+
+sub options
+{
+	my ($self) = @_;
+	return $self->differences(sub {
+		$self->{site}->column($_[0], q{SELECT (to_jsonb(t) - '{since,rows_set_aside}'::text[])::text FROM converge.tables t
+			UNION ALL SELECT concat_ws(' ', "table", column_name, strategy) FROM converge.strategies});
+	});
+}
+
+# The rows that these transactions have to leave, given what each was about.
+sub expected_rows
+{
+	my ($about, @entries) = @_;
+	my (%of, %price);
+	push @{ $of{ $_->{kind} } }, $_->{token} for @entries;
+	my @orders = @{ $of{order} // [] };
+	my %canceled = map { $about->{$_} => 1 } @{ $of{cancel} };
+	for my $entry (@entries)
+	{
+		my $token = $entry->{token};
+		my %priced = (stock => [$token], reprice => [ $about->{$token} || () ], import => [ map { "$token.$_" } 1 .. 40 ]);
+		$price{$_} = $entry->{number} for @{ $priced{ $entry->{kind} } // [] };
+	}
+	return (map { ("audit $_", "event $_", $canceled{$_} ? () : ("orders $_", "line $_ $_")) } @orders),
+	  (map { "item $_ $price{$_}" } keys %price), (uniq map { "person $about->{$_}" } @{ $of{sign_up} }),
+	  join ' ', 'tally', (scalar @orders) x 2;
+}
+
+my $ROWS = <<'SQL';
+SELECT 'audit ' || token FROM audit UNION ALL SELECT 'event ' || token FROM event
+UNION ALL SELECT 'orders ' || token FROM orders UNION ALL SELECT 'person ' || email FROM person
+UNION ALL SELECT concat_ws(' ', 'line', l.token, o.token) FROM line l LEFT JOIN orders o ON o.id = order_id
+UNION ALL SELECT concat_ws(' ', 'item', token, to_jsonb(i) ->> 'price') FROM item i
+UNION ALL SELECT concat_ws(' ', 'tally', by_type::bigint, by_strategy) FROM tally
+UNION ALL SELECT 'migration ' || version FROM schema_migrations
+UNION ALL SELECT concat_ws(' ', 'rate', id, value - (SELECT count(*) FROM schema_migrations WHERE name = 'convert')) FROM rate
+SQL
+
+sub ledger
+{
+	my ($self) = @_;
+	my ($site, @entries) = ($self->{site}, $self->{application}->ledger);
+	my ($node) = $site->with_tables;
+	my %about = map { @$_ } @{ $site->sql($node, q{SELECT token, coalesce(about, '') FROM mark})->{results}[0] };
+	my @there = grep { exists $about{ $_->{token} } } @entries;
+	my %surplus;
+	$surplus{$_}++ for $site->column($node, $ROWS);
+	$surplus{$_}-- for expected_rows(\%about, @there), 'rate 1 1', 'rate 2 2', map { "migration $_" } 1 .. $self->{version};
+	return (map { "lost: $_->{kind} $_->{token}" } grep { $_->{status} eq 'ok' && !$_->{at_risk} && !exists $about{ $_->{token} } } @entries),
+	  (map { "refused, but committed: $_->{token}" } grep { $_->{status} eq 'error' } @there),
+	  map { ($surplus{$_} < 0 ? 'missing: ' : 'not written: ') . $_ } grep { $surplus{$_} } sort keys %surplus;
+}
+
+# Also the ids of transactions that were lost with a disk count: somebody has that invoice.
+sub ids
+{
+	my ($self) = @_;
+	my (%first, %example);
+	for my $entry ($self->{application}->ledger)
+	{
+		my @again = grep { ($first{"@$_"} //= $entry->{token}) ne $entry->{token} } @{ $entry->{ids} };
+		$example{ $_->[0] } //= "@$_ for $first{qq{@$_}} and $entry->{token}" for $entry->{kind} eq 'import' ? () : @again;
+		$example{ $entry->{message} } //= "$entry->{token}: $entry->{message}" if ($entry->{sqlstate} // '') eq '23505';
+	}
+	return @example{ sort keys %example };
+}
+
+sub refusals
+{
+	my ($self) = @_;
+	return uniq grep { !/^23505|$RETRY/ } map { "$_->{sqlstate} $_->{message} ($_->{kind} on $_->{node})" }
+	  grep { $_->{status} eq 'error' } $self->{application}->ledger;
+}
+
+sub crashes
+{
+	my ($self) = @_;
+	return map { $self->{site}->tail($_->{log}, 1e9) =~ /^(.*(?:TRAP: |PANIC: |terminated by signal).*)/mg } $self->{site}->nodes;
+}
+
+1;

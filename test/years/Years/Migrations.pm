@@ -1,0 +1,53 @@
+# The migrations of the application.  Each is one transaction, in which # stands for its version.
+# The application's statements work before and after each of them.
+package Years::Migrations;
+
+use strict;
+use warnings;
+
+my %CLASSES = (
+	# these need no rows
+	plain => {
+		add_column => 'ALTER TABLE item ADD extra# int DEFAULT #',
+		renew_column => 'ALTER TABLE item RENAME spare TO spare#; ALTER TABLE item ADD spare text',
+		add_index => 'CREATE INDEX orders_# ON orders (invoice)',
+		add_table => q{CREATE TABLE side# (id serial PRIMARY KEY, n int); SELECT converge.unreplicate('side#');
+			SELECT converge.replicate('side#', on_delete => 'delete_wins');
+			SELECT converge.set_strategy('side#', 'n', 'max'); INSERT INTO side# (n) VALUES (#)},
+		add_partition => 'CREATE TABLE event_# PARTITION OF event FOR VALUES IN (#); INSERT INTO month VALUES (#)' },
+
+	# these change a key
+	key => {
+		key_by_token => 'ALTER TABLE item DROP CONSTRAINT item_pkey, ADD CONSTRAINT item_pkey PRIMARY KEY (token)',
+		key_by_both => 'ALTER TABLE item DROP CONSTRAINT item_pkey, ADD CONSTRAINT item_pkey PRIMARY KEY (id, token)',
+		first_key => 'CREATE UNIQUE INDEX IF NOT EXISTS audit_token ON audit (token)' },
+
+	# these move rows to which nobody else writes
+	quiet => {
+		convert => 'ALTER TABLE rate ALTER value TYPE bigint USING value + 1',
+		clean_and_convert => q{UPDATE rate SET note = NULL WHERE note = 'n/a'; ALTER TABLE rate ALTER note TYPE int USING note::int;
+			ALTER TABLE rate RENAME note TO note#; ALTER TABLE rate ADD note text DEFAULT 'n/a'},
+		lookup_table => 'CREATE TABLE kind# (id int PRIMARY KEY); INSERT INTO kind# VALUES (1), (2);
+			ALTER TABLE rate ADD kind# int NOT NULL DEFAULT 1 REFERENCES kind#; UPDATE rate SET kind# = 2 WHERE id = 2',
+		rebuild_table => 'CREATE TABLE rate# (id int PRIMARY KEY, value bigint, note text);
+			INSERT INTO rate# SELECT id, value, note FROM rate; DROP TABLE rate; ALTER TABLE rate# RENAME TO rate' },
+
+	# these move rows to which all nodes write
+	busy => {
+		replace_column => 'ALTER TABLE item ADD wide bigint; UPDATE item SET wide = price;
+			ALTER TABLE item DROP price; ALTER TABLE item RENAME wide TO price',
+		fill_column => q{ALTER TABLE item ADD slug# text; UPDATE item SET slug# = token;
+			ALTER TABLE item ALTER slug# SET NOT NULL, ALTER slug# SET DEFAULT ''} });
+my %SQL = map { %$_ } values %CLASSES;
+
+sub names { my (@classes) = @_; return map { sort keys %{ $CLASSES{$_} } } @classes }
+
+# As a tool runs it: under a lock, and with a row in its table of versions.  The COMMIT is left to the caller.
+sub sql
+{
+	my ($name, $version) = @_;
+	my $commands = $SQL{$name} // die "there is no migration \"$name\"\n";
+	return "BEGIN; SELECT pg_advisory_xact_lock(1); $commands; INSERT INTO schema_migrations VALUES (#, '$name')" =~ s/#/$version/gr;
+}
+
+1;

@@ -1,0 +1,342 @@
+# Carries out the steps of a plan as the manual says.  The step "down n2 fast" calls do_down() with
+# that node and that word.  An action returns why it was passed over or refused, or nothing.
+#
+# A step that ends with & is still under way during the next one.  So is any call that cannot
+# finish yet: Site.pm pursues it.
+package Years::Operator;
+
+use strict;
+use warnings;
+use File::Path qw(remove_tree);
+use List::Util qw(all any max);
+use Years::Application;
+use Years::Migrations;
+
+sub new
+{
+	my ($class, $site, $patience) = @_;
+	return bless { site => $site, patience => $patience, version => 0 }, $class;
+}
+
+sub new_node
+{
+	my ($self, $name, %more) = @_;
+	my $node = $self->{site}->add_node(substr $name, 1);
+	%$node = (%$node, kind => 'full', owes => '', %more);
+	$self->{site}->install($node);
+	return $node;
+}
+
+sub found_group
+{
+	my ($self) = @_;
+	my $site = $self->{site};
+	my $first = $self->new_node('n1');
+	$site->sql($first, $Years::Application::SCHEMA, user => 'app');
+	$site->sql($first, $site->create_call($first));
+	$site->sql($first, $Years::Application::IN_THE_GROUP, user => 'app');
+	$site->sql($_, $site->join_call($_, $first)) for map { $self->new_node($_) } qw(n2 n3);
+	$site->{open} = 1;
+	return;
+}
+
+sub step
+{
+	my ($self, $step) = @_;
+	my $site = $self->{site};
+	local $self->{overlaps} = $step =~ s/\s*&$//;
+	my ($action, @words) = split ' ', $step;
+	my $method = $self->can("do_$action") or die "there is no action \"$action\"\n";
+	my @new = $action =~ /^(join|witness|inbound)$/ ? shift @words : ();
+	my @arguments = map { /^n(\d+)$/ ? $site->node($1) // { gone => 1 } : $_ } @words;
+	my $held = delete $self->{held};
+	my $why = (any { ref && $_->{gone} } @arguments) ? 'no such node' : $self->$method(@new, @arguments);
+	$site->control("heal $held") if $held;
+	$site->let_time_pass if !$self->{overlaps};
+	return $why;
+}
+
+sub at_work { my (@nodes) = @_; return all { $_->{up} && !$_->{owes} } @nodes }
+sub can_admit { my ($node) = @_; return at_work($node) && $node->{kind} eq 'full' }
+
+# --- outages --------------------------------------------------------------------------
+
+# Note the transactions and the last migration that a node has, and see that they are on its disk.
+sub take_stock
+{
+	my ($self, $node) = @_;
+	return if !$node->{up} || !any { $_ == $node } $self->{site}->with_tables;
+	my ($marks, $version) = @{ $self->{site}->sql($node, q{SELECT token FROM mark;
+		SELECT coalesce(max(version), 0) FROM schema_migrations; SELECT pg_logical_emit_message(true, 'flush', '')})->{results} };
+	@$node{qw(marks version)} = ([ map { @$_ } @$marks ], $version->[0][0]);
+	$self->{version} = max($self->{version}, $node->{version});
+	return;
+}
+
+sub do_down
+{
+	my ($self, $node, $mode) = @_;
+	$self->take_stock($node);
+	$self->{troubled} = 1;
+	return $self->{site}->stop($node, $mode);
+}
+
+sub do_crash
+{
+	my ($self, $node) = @_;
+	$self->{site}->stop($node, 'immediate');
+	$self->{site}->start($node);
+	return;
+}
+
+sub do_cut
+{
+	my ($self, $node, $other) = @_;
+	my @ends = ($node->{number}, $other ? $other->{number} : 0);
+	$self->{site}->link_quality(@$_, loss => 1000) for [@ends], [ reverse @ends ];
+	$self->{troubled} = 1;
+	return;
+}
+
+sub do_pause
+{
+	my ($self, $node) = @_;
+	return 'not at work' if !at_work($node);
+	$self->{troubled} = $node->{was_paused} = 1;
+	return $self->try($node, 'SELECT converge.peer_pause(name) FROM converge.stat_peers');
+}
+
+sub do_mend
+{
+	my ($self) = @_;
+	my $site = $self->{site};
+	$site->heal_network;
+	$site->start($_) for $site->present;
+	for my $node (grep { $_->{was_paused} } $site->members)
+	{
+		$site->wait_for($self->{patience}, sub { !$node->{up} || !$self->try($node, 'SELECT converge.peer_resume(name) FROM converge.stat_peers') })
+		  or die "$node->{name} cannot resume its links\n";
+	}
+	$self->{troubled} = 0;
+	return;
+}
+
+# The logs lose what they have, as after converge.max_hint_age.
+sub do_age
+{
+	my ($self) = @_;
+	$self->{site}->cut_log($_, 0) for grep { at_work($_) } $self->{site}->with_tables;
+	return;
+}
+
+# --- calls ----------------------------------------------------------------------------
+
+# Run a statement in each session at once, while life goes on.  Returns an error or '' for each.
+sub ask
+{
+	my ($self, $sql, @sessions) = @_;
+	my @answers;
+	$_->start($sql) for @sessions;
+	$self->{site}->wait_for(2 * $self->{patience}, sub { all { $answers[$_] //= $sessions[$_]->poll } 0 .. $#sessions })
+	  or die "no answer to: $sql\n";
+	return map { $_->{status} eq 'ok' ? '' : "$_->{sqlstate} $_->{message}" } @answers;
+}
+
+# The operator does not wait long for nodes that are known to be away.
+sub seconds { my ($self) = @_; return $self->{troubled} ? 3 : 30 }
+
+sub session
+{
+	my ($self, $node, %opt) = @_;
+	return $self->{site}->connect($node, settings => { statement_timeout => $self->seconds . 's' }, %opt) // die "$node->{name} does not answer\n";
+}
+
+sub try { my ($self, $node, $sql) = @_; return ($self->ask($sql, $self->session($node)))[0] }
+
+sub await_call
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	$site->pursue($node);
+	return $node->{owes} eq 'join' ? $self->hold_copy($node) : () if $self->{overlaps};
+	$site->wait_for($self->seconds, sub { !$node->{owes} || $node->{owes} ne 'sync' && $node->{refusal} });
+	return;
+}
+
+# Let a join come to its copy of the rows, and stop its line there until the next step is over.
+sub hold_copy
+{
+	my ($self, $node) = @_;
+	my ($site, $link) = ($self->{site}, "$node->{name}>$node->{member}{name}");
+	my $until = sub {
+		my ($where, $sql) = @_;
+		return $site->wait_for($self->seconds, sub { !$node->{call} || $site->value($where, $sql) }) && $node->{call};
+	};
+	return if !$until->($node, q{SELECT to_regclass('mark')});
+	$site->control("delay $link 100");
+	$site->control("hang $link") if $until->($node->{member}, q{SELECT pid FROM pg_stat_activity WHERE backend_type ~ '^pg_converge transfer'});
+	$self->{held} = $link;
+	return;
+}
+
+# --- disks ----------------------------------------------------------------------------
+
+sub is_needed
+{
+	my ($self, $node) = @_;
+	return any { ($_->{office} // $_->{owes} eq 'join' && $_->{member} || 0) == $node } $self->{site}->present;
+}
+
+# Stop a node and destroy its data.  Transactions that no other node has may be lost with it.
+sub destroy
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	my @others = grep { $_ != $node } $site->with_tables;
+	$self->take_stock($_) for $node, @others;
+	return 'it has the only copy of a migration' if !any { $_->{version} == $self->{version} } @others;
+	$site->stop($node, 'immediate');
+	$site->{application}->work($site);
+	$self->take_stock($_) for @others;
+	$site->{application}->only_safe(map { @{ $_->{marks} } } @others);
+	remove_tree($node->{data});
+	return;
+}
+
+sub do_backup
+{
+	my ($self, $node, $folder) = @_;
+	return 'not at work' if !at_work($node);
+	remove_tree(my $target = "$node->{dir}/" . ($folder // 'backup'));
+	$self->{site}->base_backup($node, $target, '--no-manifest') or die "no backup of $node->{name}\n";
+	return;
+}
+
+sub do_restore
+{
+	my ($self, $node) = @_;
+	return 'busy with a call' if $node->{owes};
+	return 'no backup' if !-d "$node->{dir}/backup";
+	if (my $why = $self->destroy($node)) { return $why }
+	$self->{site}->run_root('cp', '-a', "$node->{dir}/backup", $node->{data});
+	$node->{owes} = 'sync';
+	$self->{site}->start($node);
+	return $self->await_call($node);
+}
+
+# A standby that has missed the last writes takes over, and the application goes on at once.
+sub do_promote
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	if (my $why = $self->do_backup($node, 'standby')) { return $why }
+	$site->let_time_pass for 1, 2;
+	if (my $why = $self->destroy($node)) { return $why }
+	$site->run_root('mv', "$node->{dir}/standby", $node->{data});
+	$site->run_root('touch', "$node->{data}/standby.signal");
+	$site->start($node);
+	$site->sql($node, 'SELECT pg_promote()');
+	return;
+}
+
+sub do_lose_disk
+{
+	my ($self, $node, $member) = @_;
+	return 'not at work' if $node->{owes} || !can_admit($member);
+	return 'it is at one end of a join or an inbound link' if $node->{office} || $self->is_needed($node);
+	if (my $why = $self->destroy($node)) { return $why }
+	remove_tree("$node->{dir}/backup");
+	@$node{qw(owes member)} = ('join', $member);
+	$self->{site}->install($node);
+	return $self->await_call($node);
+}
+
+# --- members --------------------------------------------------------------------------
+
+sub do_join
+{
+	my ($self, $name, $member, $kind) = @_;
+	return 'not at work' if !can_admit($member);
+	return $self->await_call($self->new_node($name, kind => $kind // 'full', owes => 'join', member => $member));
+}
+
+sub do_witness { my ($self, $name, $member) = @_; return $self->do_join($name, $member, 'witness') }
+
+sub do_inbound
+{
+	my ($self, $name, $office) = @_;
+	my $site = $self->{site};
+	return 'not at work' if !can_admit($office);
+	my $node = $self->new_node($name, kind => 'inbound', owes => 'join', member => $office, office => $office);
+	$site->link_quality(0, $node->{number}, loss => 1000);
+	$site->sql($_, 'CREATE ROLE courier LOGIN') for $node, $office;
+	$site->sql($office, "SELECT converge.$_") for "grant_peer('courier')", "add_peer('$name', 'inbound user=courier')";
+	$self->do_backup($office) if -d "$office->{dir}/backup";    # an older one lacks the role
+	return $self->await_call($node);
+}
+
+# Before a node goes, the others become the voters if it is one.
+sub relieve
+{
+	my ($self, $node, $on) = @_;
+	my $site = $self->{site};
+	my @staying = grep { $_ != $node && $_->{owes} ne 'leave' && !$_->{office} } $site->members;
+	return 'not at work' if $node->{owes} || !at_work($on);
+	return 'it is needed' if $self->is_needed($node) || 2 > grep { $_->{kind} eq 'full' } @staying;
+	return 'the voters are being chosen' if any { $_->{kind} eq 'witness' && $_->{owes} } $site->present;
+	return if !any { $_->{kind} eq 'witness' } $site->nodes;
+	return $self->try($on, "SELECT converge.set_voters('{" . join(',', map { $_->{name} } @staying) . "}')");
+}
+
+sub do_leave
+{
+	my ($self, $node) = @_;
+	if (my $why = $self->relieve($node, $node)) { return $why }
+	$node->{owes} = 'leave';
+	return $self->await_call($node);
+}
+
+sub do_forget
+{
+	my ($self, $node, $on) = @_;
+	if (my $why = $self->relieve($node, $on) || $self->destroy($node)) { return $why }
+	$node->{gone} = $node->{lost} = 1;
+	return $self->try($on, "SELECT converge.forget_peer('$node->{name}')");
+}
+
+# --- the application's own ------------------------------------------------------------
+
+# On one node, or on two at once.  Migrations come in order: a node must have had the earlier ones.
+sub do_migrate
+{
+	my ($self, $name, @nodes) = @_;
+	my $site = $self->{site};
+	return 'not at work' if !at_work(@nodes);
+	$site->wait_for($self->seconds, sub { all { $self->take_stock($_); $_->{version} == $self->{version} } @nodes })
+	  or return 'it lacks a migration';
+	my @sessions = map { $self->session($_, user => 'app') } @nodes;
+	my @errors = $self->ask(Years::Migrations::sql($name, $self->{version} + 1), @sessions);
+	$site->let_time_pass;
+	push @errors, $self->ask('COMMIT', @sessions);
+	$self->take_stock($_) for @nodes;
+	return join '; ', grep { $_ } @errors;
+}
+
+# Rows come with their ids, and setval() follows.  As on one server, nobody else inserts meanwhile.
+sub do_import
+{
+	my ($self, $node) = @_;
+	my ($site, $application) = ($self->{site}, $self->{site}{application});
+	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
+	local $site->{open} = 0;
+	my $settled = sub {
+		my %counts = map { $site->value($_, 'SELECT count(*) FROM mark') => 1 } $site->with_tables;
+		return $application->is_idle && keys %counts == 1;
+	};
+	$site->wait_for($self->seconds, $settled) or return 'not in sync';
+	$application->begin($site, $node, 'import');
+	$site->wait_for($self->{patience}, $settled) or die "the import does not arrive\n";
+	return;
+}
+
+1;

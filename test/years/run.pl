@@ -1,0 +1,133 @@
+#!/usr/bin/perl
+# Years: the life of a group on real servers, with an application and an operator.  Started by
+# "make years"; the last line is "N passed, N failed".
+#	--work DIR, --bin DIR   where servers run, and their programs
+#	--seed N        the first history (1)
+#	--histories N   how many (10)
+#	--steps N       the length of each (14)
+#	--on LIST       switches of Plan.pm to turn on, or "all"
+#	--reduce N      seconds for making a failure smaller (600)
+#	--patience N    seconds to wait for the nodes in the end (120)
+#	FILE...         scripts to run first: one step a line
+# A history that fails leaves its script and its servers' logs in DIR/found.
+use strict;
+use warnings;
+use FindBin;
+use lib $FindBin::Bin, "$FindBin::Bin/../torture/lib", "$FindBin::Bin/../worlds";
+use File::Basename qw(basename);
+use File::Path qw(make_path remove_tree);
+use Getopt::Long;
+use List::Util qw(any head);
+use POSIX qw(strftime);
+use Worlds::Smaller;
+use Years::Application;
+use Years::Judge;
+use Years::Operator;
+use Years::Plan;
+use Years::Site;
+
+my %opt = (seed => 1, histories => 10, steps => 14, on => '', reduce => 600, patience => 120);
+GetOptions(\%opt, qw(work=s bin=s seed=i histories=i steps=i on=s reduce=i patience=i)) or exit 2;
+my %off = map { $_ => 0 } keys %Years::Plan::SWITCHES;
+for my $name (lc($opt{on}) =~ /\w+/g)
+{
+	die "there is no switch \"$name\"; there are: all @{[ sort keys %Years::Plan::SWITCHES ]}\n" if $name ne 'all' && !$Years::Plan::SWITCHES{$name};
+	delete @off{ $name eq 'all' ? keys %off : $name };
+}
+my $servers = "$opt{work}/years";
+my ($passed, $failed, %done) = (0, 0);
+$| = 1;
+
+# Returns { wrong => what the judge says, told => the steps with their outcomes, done => those carried out, commits }.
+sub live
+{
+	my ($seed, @steps) = @_;
+	srand $seed;
+	remove_tree($servers);
+	make_path($servers, "$opt{work}/templates");
+	my $site = Years::Site->new(work => $servers, templates => "$opt{work}/templates", bin => $opt{bin},
+		proxy => "$FindBin::Bin/../perl/proxy.pl", application => Years::Application->new);
+	my $operator = Years::Operator->new($site, $opt{patience});
+	my (@told, @done, @wrong);
+	eval {
+		$operator->found_group;
+		for my $step (@steps)
+		{
+			push @told, sprintf '%-36s # %s', $step, strftime('%T', localtime);
+			my $why = $operator->step($step);
+			$why ? ($told[-1] .= " $why") : push @done, $step;
+		}
+		$operator->step('mend');
+		@wrong = Years::Judge->new($site, $opt{patience})->verdict($operator->{version});
+		1;
+	} or @wrong = [ 'unfinished', split /\n/, $@ ];
+	eval { $site->stop($_, 'immediate'); 1 } or push @wrong, [ 'unfinished', split /\n/, $@ ] for $site->nodes;
+	$site->finish;
+	return { wrong => \@wrong, told => \@told, done => \@done, commits => scalar grep { $_->{status} eq 'ok' } $site->{application}->ledger };
+}
+
+sub script
+{
+	my ($history) = @_;
+	my @findings = map { my ($check, @lines) = @$_; map { "# $check: " . substr s/\s+/ /gr, 0, 600 } head 6, @lines } @{ $history->{wrong} };
+	return join '', map { "$_\n" } @findings, @{ $history->{told} };
+}
+
+sub keep
+{
+	my ($name, $history) = @_;
+	remove_tree(my $dir = "$opt{work}/found/$name");
+	make_path($dir);
+	rename $_, "$dir/" . basename($_) for glob "$servers/*.log";
+	open my $file, '>', "$dir/script" or die "$dir/script: $!\n";
+	print $file script($history);
+	close $file or die "$dir/script: $!\n";
+	return $history;
+}
+
+# Leave out steps as long as the same check fails.
+sub reduce
+{
+	my ($name, $history, $seed, @steps) = @_;
+	my ($check, $until, %without) = ($history->{wrong}[0][0], time + $opt{reduce});
+	my $try = sub {
+		return 0 if time >= $until;
+		my %now = (%without, map { $_ => 1 } @_);
+		my $smaller = live($seed, @steps[ grep { !$now{$_} } 0 .. $#steps ]);
+		return 0 if !any { $_->[0] eq $check } @{ $smaller->{wrong} };
+		%without = %now;
+		return $history = keep($name, $smaller);
+	};
+	Worlds::Smaller::leave_out($try, 0 .. $#steps);
+	return $history;
+}
+
+sub test
+{
+	my ($name, $seed, @steps) = @_;
+	my $began = time;
+	my $history = live($seed, @steps);
+	my @checks = map { $_->[0] } @{ $history->{wrong} };
+	$done{ (split)[0] }++ for @{ $history->{done} };
+	@checks ? $failed++ : $passed++;
+	printf "%s - %s: %d of %d steps, %d commits, %d s%s\n", @checks ? 'not ok' : 'ok', $name, scalar @{ $history->{done} },
+	  scalar @steps, $history->{commits}, time - $began, @checks ? "; wrong: @checks" : '';
+	print script(reduce($name, keep($name, $history), $seed, @steps)) =~ s/^/    /gmr if @checks;
+	return;
+}
+
+for my $path (@ARGV)
+{
+	open my $file, '<', $path or die "$path: $!\n";
+	my @steps = grep { length } map { join ' ', split ' ', s/#.*//r } <$file>;
+	close $file;
+	test(basename($path), $opt{seed}, @steps);
+}
+for my $seed ($opt{seed} .. $opt{seed} + $opt{histories} - 1)
+{
+	test("seed-$seed", $seed, Years::Plan::without_switched_off(\%off, Years::Plan::steps($seed, $opt{steps})));
+}
+print '# steps carried out: ', join(', ', map { "$_ $done{$_}" } sort keys %done), "\n";
+print "# skipped in part: $_ is switched off, $off{$_} steps\n" for $opt{histories} ? sort keys %off : ();
+print "$passed passed, $failed failed\n";
+exit($failed ? 1 : 0);
