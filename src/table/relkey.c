@@ -236,6 +236,37 @@ cvg_key_of_bytes(CvgRel *rel, CvgSlice bytes, CvgKey *key)
 	cvg_rel_decode_key(rel, bytes, key->values);
 }
 
+/* An attempt to read one value of a key. */
+typedef struct ValueReading
+{
+	CvgRel	   *rel;
+	int			i;
+	CvgValue	value;
+} ValueReading;
+
+static void
+read_value(void *arg)
+{
+	ValueReading *reading = arg;
+
+	(void) cvg_rel_key_datum(reading->rel, reading->i, reading->value);
+}
+
+/*
+ * Is a stored value a name that nothing has any more?  Labels are stored by name, and so are
+ * regclass and its like, which are passed by value but travel as text.
+ */
+static bool
+is_lost(CvgRel *rel, int i, CvgValue value)
+{
+	CvgCodec   *codec = &rel->keys[i].codec;
+	ValueReading reading = {rel, i, value};
+
+	if (codec->text && codec->typbyval)
+		return cvg_invalid_attempt(read_value, &reading) != NULL;
+	return cvg_codec_is_lost(codec, value);
+}
+
 bool
 cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash)
 {
@@ -247,7 +278,7 @@ cvg_key_hash_again(CvgRel *rel, CvgSlice bytes, int64 *hash)
 		r = cvg_reader(bytes);
 		for (int i = 0; i < rel->desc->nkeys; i++)
 		{
-			if (cvg_codec_is_lost(&rel->keys[i].codec, next_key_value(rel, &r)))
+			if (is_lost(rel, i, next_key_value(rel, &r)))
 				return false;
 		}
 		cvg_rel_decode_key(rel, bytes, key.values);
@@ -269,8 +300,8 @@ cvg_rel_key_matches(CvgRel *rel, CvgSlice key, const Datum *values)
 		CvgKeyColumn *kc = &rel->keys[i];
 		CvgValue	value = next_key_value(rel, &r);
 
-		/* a renamed label keeps its hash */
-		if (!cvg_codec_is_lost(&kc->codec, value) &&
+		/* a renamed label or object keeps its hash */
+		if (!is_lost(rel, i, value) &&
 			!DatumGetBool(FunctionCall2Coll(&kc->eq, kc->collation,
 											cvg_rel_key_datum(rel, i, value), values[i])))
 			return false;

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => [qw(former)]);
 my ($a, $b) = $g->nodes;
 my @tables = qw(e c k);
 
