@@ -5,7 +5,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], conf => "wal_level = logical\nmax_wal_senders = 5\nmax_replication_slots = 8\n");
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, conf => "wal_level = logical\nmax_wal_senders = 5\nmax_replication_slots = 8\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all(<<'SQL');
 CREATE TABLE item (id int PRIMARY KEY, "Name" text, twice int GENERATED ALWAYS AS (id * 2) STORED);
@@ -15,7 +15,7 @@ CREATE TABLE sale_1 PARTITION OF sale FOR VALUES IN (1);
 CREATE TABLE keyless (v text);
 SQL
 $g->replicate(qw(item sale keyless));
-$g->all(q{SELECT converge.replicate('outside', state => 'outside')});
+$g->all(q{SELECT converge.replicate('outside', state => 'outside'), converge.move_state('item', 'column')});
 $g->converged_ok('tables', qw(item sale keyless outside));
 
 # --- a publication -----------------------------------------------------------------------------

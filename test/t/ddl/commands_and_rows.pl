@@ -87,6 +87,7 @@ my $dump = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
 $a->server->command_ok([ 'pg_dump', '-f', $dump, '-d', $a->connstr ], 'pg_dump works');
 my $c = Converge::Node->new('c', Converge::new_server('c', conf => "converge.accept_ddl = all\n"), 'postgres');
 $c->server->start;
+Converge::create_roles($c->server);
 $c->set('converge.node_name', 'c');
 $c->sql('CREATE ROLE app');
 my ($rc, undef, $err) = $c->server->psql('postgres', undef, extra_params => [ '-f', $dump ], on_error_stop => 1);

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], dbname => 'shop');
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', dbname => 'shop');
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE other (id int PRIMARY KEY, v text)');
 $g->replicate('t', 'other');
@@ -154,15 +154,11 @@ $a->server->safe_psql('postgres', 'ALTER DATABASE shop RENAME TO store');
 $a = $g->{nodes}{a} = Converge::Node->new('a', $a->server, 'store');
 ok($a->wait_for('SELECT node_name FROM converge.node_info()', 'a'), 'ALTER DATABASE RENAME works while workers run');
 ok($a->wait_for("SELECT count(*) > 0 FROM pg_stat_activity WHERE backend_type LIKE 'pg_converge manager%' AND datname = 'store'"), 'and they come back');
-$a->server->safe_psql('postgres', 'CREATE DATABASE copy TEMPLATE store');
-pass('CREATE DATABASE TEMPLATE works while workers run');
-$a->server->safe_psql('postgres', 'DROP DATABASE copy');
-pass('DROP DATABASE of it works');
-$b->server->safe_psql('postgres', 'DROP DATABASE shop WITH (FORCE)');
-pass('DROP DATABASE WITH (FORCE) works');
+is(scalar $a->server->psql('postgres', 'CREATE DATABASE copy TEMPLATE store'), 0, 'CREATE DATABASE TEMPLATE works while workers run');
+is(scalar $a->server->psql('postgres', 'DROP DATABASE copy'), 0, 'DROP DATABASE of it works');
+is(scalar $b->server->psql('postgres', 'DROP DATABASE shop WITH (FORCE)'), 0, 'DROP DATABASE WITH (FORCE) works');
 is($b->server->safe_psql('postgres', "SELECT count(*) FROM pg_stat_activity WHERE backend_type ~ 'pg_converge (manager|receiver)'"), '0', 'no worker is left');
-$a->server->safe_psql('postgres', 'ALTER DATABASE store OWNER TO CURRENT_USER; DROP DATABASE store');
-pass('DROP DATABASE without FORCE works too');
+is(scalar $a->server->psql('postgres', 'ALTER DATABASE store OWNER TO CURRENT_USER; DROP DATABASE store'), 0, 'DROP DATABASE without FORCE works too');
 $_->safe_psql('postgres', 'SELECT 1') for $a->server, $b->server;
 my $log = PostgreSQL::Test::Utils::slurp_file($b->server->logfile);
 # by a process of its own, that is: of clients, as a is one, the prefix says more

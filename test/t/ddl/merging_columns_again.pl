@@ -6,7 +6,7 @@ use Converge;
 use Test::More;
 
 our $release;    # of the SQL objects, if they are old ones
-my $g = Converge->new_group(version => $release, names => [qw(a b c)]);
+my $g = Converge->new_group(ddl => 0, exclude => 'all', version => $release, names => [qw(a b c)]);
 my ($a, $b, $c) = $g->nodes;
 my $columns = "n converge.pncounter DEFAULT 0, s converge.gset DEFAULT '{}', m converge.orset DEFAULT '{}', k int DEFAULT 0";
 

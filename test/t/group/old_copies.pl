@@ -6,7 +6,7 @@ use Clock;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
 my ($a, $b) = $g->nodes;
 
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE gone (id int PRIMARY KEY); CREATE TABLE "Mixed ""x""" (id int PRIMARY KEY); CREATE TABLE nobodys (id int PRIMARY KEY)');
@@ -130,7 +130,7 @@ like(($b->try("SELECT converge.replicate('later')"))[2], qr/NOTICE:  could not a
 $b->server->stop;
 
 # --- a member that is no peer is not asked: what it has written is still on its way -------------
-my $chain = Converge->new_group(names => [qw(x y z)], one_server => 1, topology => { x => ['y'], y => [qw(x z)], z => ['y'] });
+my $chain = Converge->new_group(names => [qw(x y z)], ddl => 0, exclude => 'all', one_server => 1, topology => { x => ['y'], y => [qw(x z)], z => ['y'] });
 my ($x, $y, $z) = $chain->nodes;
 my @tables = qw(column_lww column_delete_wins outside_lww outside_delete_wins);
 my $replicate = join ' ', map { my ($state, $policy) = split /_/, $_, 2; "SELECT converge.replicate('$_', state => '$state', on_delete => '$policy');" } @tables;

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0);
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, n int, v text); CREATE TABLE keyless (v text)');
 $g->replicate('t', 'keyless');
@@ -26,6 +26,7 @@ sub load
 	command_ok([ 'pg_dump', @options, '-f', $file, '-d', $a->connstr ], "a dump for $name");
 	my $server = Converge::new_server($name);
 	$server->start;
+	Converge::create_roles($server);
 	my ($rc, $out, $err) = $server->psql('postgres', undef, extra_params => [ '-f', $file ], on_error_stop => 0);
 	is(join("\n", grep { /ERROR/ && !/database "postgres" already exists/ } split /\n/, $err), '', 'which loads');
 	return Converge::Node->new($name, $server, 'postgres');

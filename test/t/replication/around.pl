@@ -6,7 +6,7 @@ use Converge;
 use Test::More;
 use PostgreSQL::Test::Utils;
 
-my $g = Converge->new_group;
+my $g = Converge->new_group(local_ddl => 1);
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
@@ -95,19 +95,16 @@ $b->sql("INSERT INTO t VALUES (4, 'welcome')");
 $g->converged_ok('they come back when it is up again', 't');
 
 # connections are refused with "the database system is shutting down"
-sub wait_refused { return wait_until(sub { ($_[0]->_psql('SELECT 1'))[2] =~ /shutting down/ }, @_) }
-sub wait_stopped { return wait_until(sub { !-e $_[0]->server->data_dir . '/postmaster.pid' }, @_) }
-
-sub wait_until
+sub wait_refused
 {
-	my ($condition, @args) = @_;
-	my $deadline = time + $Converge::timeout;
-	while (time < $deadline)
-	{
-		return 1 if $condition->(@args);
-		select undef, undef, undef, 0.05;
-	}
-	return 0;
+	my ($node) = @_;
+	return Converge::wait_until('connections are refused', sub { ($node->_psql('SELECT 1'))[2] =~ /shutting down/ });
+}
+
+sub wait_stopped
+{
+	my ($node) = @_;
+	return Converge::wait_until('the server stops', sub { !-e $node->server->data_dir . '/postmaster.pid' });
 }
 
 done_testing();

@@ -6,7 +6,7 @@ use Converge;
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
 my ($a, $b) = $g->nodes;
 
 # an index whose function waits: a row is held up after others were looked at

@@ -37,7 +37,7 @@ for my $round (1 .. $rounds)
 	my $deadline = time + $Converge::timeout;
 	until (!grep { (-s "$dir/$_" || 0) <= $before{$_} } $g->names)
 	{
-		last if time > $deadline;
+		die 'a node takes no writes' if time > $deadline;
 		select undef, undef, undef, 0.05 + rand 0.5;
 	}
 	my $node = ($g->nodes)[ int rand 3 ];
@@ -46,8 +46,7 @@ for my $round (1 .. $rounds)
 	if ($kind eq 'the postmaster')
 	{
 		$node->kill9;
-		$node->start;
-		pass("round $round: killed the postmaster of " . $node->name);
+		ok($node->start, "round $round: killed the postmaster of " . $node->name . ', which starts again');
 		next;
 	}
 	my %where = (

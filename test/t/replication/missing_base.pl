@@ -6,7 +6,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(older older_states)]);
 my ($a, $b) = $g->nodes;
 my $path = 'SET search_path = public, converge; ';
 

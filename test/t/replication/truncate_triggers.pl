@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1);
 my ($a, $b) = $g->nodes;
 $g->all(<<'SQL');
 CREATE TABLE audit (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), what text);

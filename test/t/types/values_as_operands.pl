@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(s)]);
 my ($a, $b) = $g->nodes;
 
 # --- operators in pg_catalog -----------------------------------------------------------

@@ -8,7 +8,7 @@ use Test::More;
 
 my @installs = split ' ', $ENV{CVG_INSTALLS} // '';
 my $first = shift @installs;
-my $g = Converge->new_group(names => [qw(a b)], $first ? (installs => { a => $first, b => $first }) : ());
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, $first ? (installs => { a => $first, b => $first }) : ());
 my ($a, $b) = $g->nodes;
 
 # --- tables of all kinds, none of which is as it was made -------------------------------------

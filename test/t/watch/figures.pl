@@ -49,7 +49,7 @@ sub measure
 		{
 			my $began = time;
 			$from->sql("UPDATE t SET v = v + 1 WHERE id = $n");
-			$to->wait_for("SELECT entries FROM converge.stat_convergence WHERE origin = '$origin'", $n) || last;
+			$to->wait_for("SELECT entries FROM converge.stat_convergence WHERE origin = '$origin'", $n);
 			$longest = max($longest, 1000 * (time - $began));
 		}
 		my ($n, @ms) = figures($to, $origin);
