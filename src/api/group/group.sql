@@ -133,7 +133,7 @@ CREATE VIEW converge.group_description AS
         c.commands,
         md5(c.commands::text || converge.definitions()::text
             || ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.key_index = oid
-                ORDER BY 1)::text) AS schema_version,
+                ORDER BY 1)::text) COLLATE "default" AS schema_version,
         ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
         ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND relispopulated) AS views,
         (SELECT COALESCE(jsonb_object_agg(name, converge.sequence_position(oid)), '{}')
