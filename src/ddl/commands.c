@@ -23,6 +23,7 @@
 #include "init.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
+#include "replicate/peer_objects.h"
 #include "replicate/replicate.h"
 #include "replicate/send_call.h"
 #include "schema_history/commands.h"
@@ -31,6 +32,8 @@
 #include "tcop/utility.h"
 #include "utils/builtins.h"
 
+#define SUPERUSER		"Replicated commands never run as a superuser. Use SET ROLE for commands " \
+	"that should be replicated."
 #define REPLICA_ROLE	"Nothing is replicated while session_replication_role is \"replica\"."
 
 CVG_FUNCTION(execute_ddl)
@@ -287,19 +290,24 @@ why_table_stays(const AlterTableStmt *stmt)
 	return why;
 }
 
-/* Older nodes keep their id share in the definition.  They get only type and owning column. */
+/*
+ * Type and owning column are always sent.  The rest is sent if the other nodes will run it; the
+ * value of a RESTART WITH reaches them in any case.
+ */
 static const char *
 why_sequence_stays(const AlterSeqStmt *stmt)
 {
-	if (cvg_all_run(cvg_db(), CVG_RELEASE_MARKS, NULL))
-		return NULL;
+	const char *hint;
+	bool		more = false;
+
 	foreach_ptr(DefElem, option, stmt->options)
-	{
-		if (strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0)
-			return "Such changes of a sequence are replicated only if all nodes run pg_converge "
-				"0.5.0 or later.";
-	}
-	return NULL;
+		more |= strcmp(option->defname, "owned_by") != 0 && strcmp(option->defname, "as") != 0;
+	if (!more)
+		return NULL;
+	if (!cvg_all_run(cvg_db(), CVG_RELEASE_MARKS, NULL))
+		return "Such changes of a sequence are replicated only if all nodes run pg_converge 0.5.0 "
+			   "or later.";
+	return superuser() ? SUPERUSER : cvg_peers_objection(false, &hint);
 }
 
 /* Is there a relation of this name in the schema of the given table? */
@@ -362,8 +370,7 @@ why_local(const Decision *decision, Node *stmt)
 		return "Commands of this kind are replicated only if all nodes run pg_converge 0.3.0 or "
 			   "later.";
 	if (superuser() && !cvg_command_runs_as_owner(stmt))
-		return "Replicated commands never run as a superuser. Use SET ROLE for commands that "
-			   "should be replicated.";
+		return SUPERUSER;
 	return NULL;
 }
 

@@ -45,7 +45,8 @@ find_sequences(Node *node, void *arg)
 	if (seq == NULL)
 		return expression_tree_walker(node, find_sequences, arg);
 	defaults->sequences = lappend(defaults->sequences, seq);
-	defaults->reroute |= seq->cycles || seq->caches || seq->increment != seq->share.stride;
+	defaults->reroute |= seq->cycles || seq->caches || seq->may_be_reset ||
+		seq->increment != seq->share.stride;
 	return false;
 }
 

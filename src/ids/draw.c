@@ -85,6 +85,8 @@ draw(Oid relid, bool check_privileges)
 	CvgSequence *seq = sequence_to_write(relid);
 
 	cvg_forget_setval(relid);
+	if (seq != NULL && unlikely(seq->may_be_reset))
+		cvg_marks_recover(seq);
 	for (;;)
 	{
 		int64		bound = seq != NULL && seq->caches && !seq->cycles ?

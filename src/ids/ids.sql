@@ -11,6 +11,14 @@ CREATE TABLE converge.shared_sequences (
 COMMENT ON TABLE converge.shared_sequences IS
     'sequences that generate only values of the id share of this node, with their declared steps';
 
+CREATE VIEW converge.sequence_blocks AS
+    SELECT s.sequence, format('%I.%I', n.nspname, c.relname) COLLATE "default" AS name,
+        jsonb_build_array(s.step, s.anchor) AS blocks
+    FROM converge.shared_sequences s
+        JOIN pg_class c ON c.oid = s.sequence
+        JOIN pg_namespace n ON n.oid = c.relnamespace;
+COMMENT ON VIEW converge.sequence_blocks IS 'internal: what nodes must agree on for each sequence';
+
 CREATE VIEW converge.unshared_sequences AS
     SELECT q.seqrelid AS sequence
     FROM pg_sequence q LEFT JOIN converge.shared_sequences s ON s.sequence = q.seqrelid

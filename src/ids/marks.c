@@ -145,6 +145,12 @@ is_kind(const Mark *mark, const char *kind)
 	return strcmp(mark->kind, kind) == 0;
 }
 
+static bool
+is_own(const Mark *mark, const char *kind)
+{
+	return is_kind(mark, kind) && mark->share == cvg_own_numbers().number;
+}
+
 static List *
 read_marks(const char *name)
 {
@@ -256,6 +262,28 @@ cvg_marks_obey(CvgSequence *seq)
 {
 	foreach_ptr(Mark, mark, marks_of(seq->relid))
 		obey(seq, mark);
+}
+
+void
+cvg_marks_recover(CvgSequence *seq)
+{
+	List	   *marks = marks_of(seq->relid);
+	int64		next = cvg_sequence_next(seq, NULL);
+
+	for (const Pending *p = pending; p < pending + npending; p++)
+	{
+		if (p->relid == seq->relid && OidIsValid(p->restarted_file))
+			return;
+	}
+	foreach_ptr(Mark, mark, marks)
+	{
+		int64		last = cvg_upward(seq->descends, mark->last);
+
+		if (is_own(mark, DRAWN) && next <= last)
+			cvg_sequence_leap(seq, last);
+	}
+	cvg_marks_obey(seq);
+	seq->may_be_reset = false;
 }
 
 void
@@ -424,12 +452,6 @@ add_mark(Changes *changes, const CvgSequence *seq, const char *kind, int64 first
 		kind, cvg_own_numbers().number, cvg_upward(descends, first), cvg_upward(descends, last)};
 	if (mark->sequence != NULL)
 		changes->added = lappend(changes->added, mark);
-}
-
-static bool
-is_own(const Mark *mark, const char *kind)
-{
-	return is_kind(mark, kind) && mark->share == cvg_own_numbers().number;
 }
 
 static void

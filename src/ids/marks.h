@@ -45,6 +45,9 @@ extern bool cvg_marks_know_share(void);
 /* The bound after all floors, and with "drawn" after all that any node has drawn. */
 extern int64 cvg_marks_bound(const CvgSequence *seq, bool drawn);
 
+/* Put an unlogged sequence back where it was, if a crash or a promotion has reset it. */
+extern void cvg_marks_recover(CvgSequence *seq);
+
 /* Move a sequence as the marks that are here demand, or as one that arrives. */
 extern void cvg_marks_obey(CvgSequence *seq);
 extern void cvg_mark_arrived(TupleTableSlot *row);

@@ -158,6 +158,7 @@ load(CvgSequence *seq)
 	own = cvg_own_numbers();
 	seq->descends = down = form.seqincrement < 0;
 	seq->cycles = form.seqcycle;
+	seq->may_be_reset = get_rel_persistence(seq->relid) == RELPERSISTENCE_UNLOGGED;
 	seq->caches = form.seqcache > 1;
 	seq->increment = cvg_upward(down, form.seqincrement);
 	seq->start = cvg_upward(down, form.seqstart);

@@ -24,6 +24,7 @@ typedef struct CvgSequence
 	bool		shared;
 	bool		descends;
 	bool		cycles;
+	bool		may_be_reset;	/* it is unlogged, and was not compared with its marks yet */
 	bool		caches;			/* sessions take several values at a time */
 	int64		increment;		/* by which the server counts */
 	int64		start;

@@ -36,6 +36,8 @@ CREATE VIEW converge.own_facts AS
         'properties', converge.properties(),
         'numbers', (SELECT jsonb_build_array(o.number, o.total)
             FROM converge.own_numbers o JOIN converge.node n ON n.node_name = o.node_name),
+        'blocks', (SELECT COALESCE(jsonb_object_agg(b.name, b.blocks), '{}')
+            FROM converge.sequence_blocks b WHERE b.blocks <> '[1, 1]'),
         -- the last values of sequences that belong to no column, which no rows can tell
         'sequences', (SELECT jsonb_object_agg(format('%I.%I', n.nspname, s.relname),
                 pg_sequence_last_value(s.oid))

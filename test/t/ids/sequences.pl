@@ -117,6 +117,10 @@ $london->wait_synced;
 migrate('BEGIN; DROP SEQUENCE numbers."a.""b"; CREATE SEQUENCE numbers."a.""b"; COMMIT');
 is(marks('"numbers"."a.""b"') . ' ' . draw('numbers."a.""b"'), '0 1 / 2', 'and go with their sequence');
 
+like(($paris->try('ALTER SEQUENCE used INCREMENT 20'))[2], qr/NOTICE: .*never run as a superuser/s, "a superuser's change stays local");
+like($london->sql("SELECT level, finding FROM converge.diagnostics WHERE code = 'sequence_differs'"), qr/^fail.*"paris", where the increment is 20$/, 'and is found');
+$london->sql('ALTER SEQUENCE used INCREMENT 20');
+
 my $scarce = "FROM converge.diagnostics WHERE code = 'ids_running_out'";
 migrate(q{CREATE TABLE branch (id smallserial PRIMARY KEY); CREATE TABLE desk (id int PRIMARY KEY, branch int2 REFERENCES branch);
 	INSERT INTO branch SELECT FROM generate_series(1, 1640)});
@@ -129,6 +133,10 @@ my @definitions = map { $_->sql('SELECT * FROM information_schema.sequences ORDE
 is($definitions[0], $definitions[1], 'definitions are equal');
 
 # --- costs ---
+migrate('CREATE SEQUENCE busy');
+is(app($paris, q{RESET ROLE; SET default_transaction_isolation = serializable; SET converge.id_margin = 100;
+	DO $$BEGIN FOR i IN 1..50 LOOP PERFORM nextval('busy'); COMMIT; END LOOP; END$$;
+	SELECT first, last FROM converge.sequence_marks WHERE sequence ~ 'busy'}), '1|785', 'a mark replaces the one before');
 migrate('CREATE SEQUENCE lonely');
 $g->take_down('london');
 is(join('|', $paris->try(q{SET converge.write_consistency = 'all'; SET converge.read_consistency = 'all';

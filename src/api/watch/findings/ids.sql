@@ -49,8 +49,8 @@ WHERE l.conflict_type = 'insert_exists' AND l.local_row IS DISTINCT FROM l.remot
             AND NOT bool_and(s.is_valid) FROM converge.id_shares s)))
 GROUP BY l.relid;
 
--- Two lives of one id share have inserted the same key.  A role that may not read the table is not
--- told the keys.
+-- Two lives of one id share have inserted the same key, or a new life has drawn one of an import
+-- that it had missed.  A role that may not read the table is not told the keys.
 -- code: ids_reused
 SELECT 'fail' AS level,
     format('table %s', l.relid::regclass) AS subject,
@@ -69,7 +69,11 @@ WHERE l.conflict_type = 'insert_exists'
         WHERE here <> there AND (split_part(here, '~', 1) = split_part(there, '~', 1)
             OR EXISTS (SELECT FROM converge.sequence_marks a JOIN converge.sequence_marks b
                     ON b.sequence = a.sequence AND b.share = a.share
-                WHERE a.replica_id = here AND b.replica_id = there AND a.kind = 'joined')))
+                WHERE a.replica_id = here AND b.replica_id = there AND a.kind = 'joined')
+            OR EXISTS (SELECT FROM converge.sequence_marks m, jsonb_each(l.key) k
+                WHERE m.replica_id IN (here, there) AND m.replica_id ~ '~' AND m.kind = 'drawn'
+                    AND k.value BETWEEN SYMMETRIC to_jsonb(m.first) AND to_jsonb(m.last
+                        + sign(m.last::numeric) * current_setting('converge.id_margin')::int4))))
 GROUP BY l.relid;
 
 -- The values may be in any column, or in none.  Nodes that have one share at the same time are
@@ -97,6 +101,18 @@ WHERE a.kind = 'drawn' AND o.low <= o.high
     AND (SELECT count(*) FROM converge.stat_get_nodes() m WHERE m.node_name
         IN (split_part(a.replica_id, '~', 1), split_part(b.replica_id, '~', 1))) < 2
 GROUP BY s.oid, a.replica_id, b.replica_id;
+
+-- code: sequence_differs
+SELECT 'fail' AS level,
+    format('sequence %s', b.sequence::regclass) AS subject,
+    format('ids can overlap with those of peer "%s", where the %s', f.node_name,
+        CASE WHEN t.value -> 0 = b.blocks -> 0 THEN 'start differs'
+            ELSE format('increment is %s', t.value -> 0) END) AS finding,
+    'Run the same ALTER SEQUENCE on every node.' AS hint,
+    NULL AS command
+FROM converge.current_facts f
+    CROSS JOIN jsonb_each(f.about -> 'blocks') t
+    JOIN converge.sequence_blocks b ON b.name = t.key AND b.blocks <> t.value;
 
 -- code: ids_running_out
 SELECT CASE WHEN s.percent >= 95 THEN 'fail' ELSE 'warn' END AS level,
