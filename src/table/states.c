@@ -453,6 +453,17 @@ cvg_state_delete(CvgStateEntry *entry)
 		elog(ERROR, "unexpected result %d of deleting a row state", (int) result);
 }
 
+/* A dump revokes the privilege after its rows, or not at all. */
+static void
+hide_loaded_keys(void)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+
+	cvg_pin_setting(&caller.nest, false, "converge.replicate_ddl", "off");
+	cvg_states_hide();
+	cvg_trusted_end(&caller);
+}
+
 CVG_FUNCTION(load_state)
 {
 	TriggerData *trigdata = (TriggerData *) fcinfo->context;
@@ -464,6 +475,8 @@ CVG_FUNCTION(load_state)
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_TRIGGER_PROTOCOL_VIOLATED),
 				 errmsg("converge.load_state() can only be called as a BEFORE INSERT trigger")));
+	if (cvg_states_public())
+		hide_loaded_keys();
 	relid = DatumGetObjectId(heap_getattr(trigdata->tg_trigtuple, STATE_RELID,
 										  RelationGetDescr(trigdata->tg_relation), &isnull));
 	return PointerGetDatum(OidIsValid(relid) && !OidIsValid(cvg_registered_root(relid)) ?

@@ -55,8 +55,9 @@ for my $create (1, 0)
 	$g->server->safe_psql('postgres', "DROP DATABASE $_ WITH (FORCE)") for qw(a b);
 	$g->count_out($_) for qw(a b);
 	$g->server->safe_psql('postgres', 'CREATE DATABASE a OWNER shop') if !$create;
-	run_client($a, 'pg_restore', $create ? qw(--create -d postgres) : qw(-d a), "$dir/app.dump");
+	run_client($a, 'pg_restore', $create ? qw(--create -d postgres) : qw(--no-acl -d a), "$dir/app.dump");
 	is($a->sql($rows), $before, "a dump is restored $how");
+	is($a->sql(q{SELECT has_table_privilege('clerk', 'converge.states', 'SELECT')}), 'f', 'its keys are not public');
 	is(($a->try(q{SET ROLE shop; CREATE TABLE later (id serial PRIMARY KEY); ALTER TABLE orders ADD note text;
 		INSERT INTO orders (n) VALUES (3); TRUNCATE photo; DELETE FROM salary; UPDATE visits SET page = 'start';
 		SELECT setval('later_id_seq', 5); DROP TABLE salary}))[2], '', 'it is an ordinary database');
