@@ -140,7 +140,7 @@ number_rows(Oid relid, AttrNumber attnum)
 	cvg_codec_leave(nest);
 	table_close(relation, NoLock);
 	if (n.rows > 1)
-		cvg_run_rebuild(relid, psprintf("REINDEX TABLE %s", cvg_qualified_name(relid)));
+		cvg_run_command("REINDEX TABLE %s", cvg_qualified_name(relid));
 }
 
 /* Is it a column of the primary key with a sequence of its own, in a table of one relation? */

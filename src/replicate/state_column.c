@@ -102,10 +102,8 @@ cvg_add_state_column(Oid relid, bool filled)
 	char	   *name = cvg_qualified_name(relid);
 
 	if (!cvg_has_state_column(relid))
-		cvg_run_rebuild(relid,
-						psprintf("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name,
-								 CVG_STATE_COLUMN,
-								 filled ? " DEFAULT converge.initial_state()" : ""));
+		cvg_run_command("ALTER TABLE %s ADD COLUMN %s converge.row_state%s", name, CVG_STATE_COLUMN,
+						filled ? " DEFAULT converge.initial_state()" : "");
 
 	/* values are nearly unique and never searched for */
 	cvg_run_command("ALTER TABLE %1$s ALTER COLUMN %2$s DROP DEFAULT, "

@@ -33,6 +33,7 @@
 #include "schema_history/history.h"
 #include "schema_history/table_notes.h"
 #include "shmem/join_state.h"
+#include "table/owner_calls.h"
 #include "table/states.h"
 #include "tombstone/tombstone.h"
 #include "utils/builtins.h"
@@ -262,6 +263,22 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStatePlace place, const Cv
 	create_truncate_triggers(tree);
 }
 
+typedef struct Enrolment
+{
+	List	   *tree;
+	CvgRegistration *reg;
+	CvgStatePlace place;
+	const CvgPasts *pasts;
+} Enrolment;
+
+static void
+run_enrolment(void *arg)
+{
+	Enrolment  *e = arg;
+
+	enrol(linitial_oid(e->tree), e->tree, e->reg, e->place, e->pasts);
+}
+
 void
 cvg_replicate_finish(List *tables)
 {
@@ -350,7 +367,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		foreach_oid(member, tree)
 			cvg_states_end(member); /* in case it had a key when it was dumped */
 	}
-	enrol(relid, tree, &reg, place, pasts);
+	cvg_alter_for_owner(relid, run_enrolment, &(Enrolment) {tree, &reg, place, pasts});
 	if (forced_column)
 		cvg_mark_state_column(relid);
 	if (key != NULL && !cvg_writes_while_joining)	/* join() names every key */

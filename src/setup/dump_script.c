@@ -5,7 +5,7 @@
  *
  * The statements run one by one, so that an error quotes its statement and not the whole script.
  * Unlike psql we cannot go on after an error, so we skip those that are known not to fit this
- * server.  Code in a definition runs as the object's owner (owner_code.c).
+ * server.  Code in a definition runs as the object's owner (table/owner_calls.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -16,7 +16,7 @@
 #include "commands/defrem.h"
 #include "commands/tablespace.h"
 #include "setup/dump_script.h"
-#include "setup/owner_code.h"
+#include "table/owner_calls.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
 

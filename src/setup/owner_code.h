@@ -10,12 +10,6 @@
 
 #include "compat.h"
 
-/*
- * Call fn(arg), which defines an object as the superuser.  Functions that this evaluates run as
- * the object's owner, or raise an ERROR.
- */
-extern void cvg_define_for_owner(const char *owner, void (*fn) (void *), void *arg);
-
 /* Has the table with this qualified name any row?  Even planning that runs its owner's code. */
 extern bool cvg_owner_finds_rows(const char *name);
 

@@ -12,7 +12,6 @@
 #include "commands/trigger.h"
 #include "errors.h"
 #include "lib/stringinfo.h"
-#include "table/relinfo.h"
 #include "table/user_tables.h"
 #include "utils/inval.h"
 
@@ -50,24 +49,6 @@ cvg_run_command(const char *format,...)
 	PG_END_TRY();
 	SPI_finish();
 	pfree(command.data);
-}
-
-void
-cvg_run_rebuild(Oid relid, const char *command)
-{
-	Relation	rel;
-	CvgAsOwner	outer;
-
-	if (!cvg_path_is_pinned() || !cvg_table_runs_code(relid))
-	{
-		cvg_run_command("%s", command);
-		return;
-	}
-	rel = table_open(relid, NoLock);
-	outer = cvg_as_owner_of(rel);
-	table_close(rel, NoLock);
-	cvg_run_command("%s", command);
-	cvg_as_owner_end(&outer);
 }
 
 void

@@ -45,9 +45,6 @@ extern List *cvg_live_columns(Relation rel);
  * set.
  */
 extern void cvg_run_command(const char *format,...) pg_attribute_printf(1, 2);
-
-/* Run a command that rebuilds the indexes of a locked table, as its owner if they need settings. */
-extern void cvg_run_rebuild(Oid relid, const char *command);
 extern bool cvg_running_command;
 
 /* Call work inside cvg_trusted_begin() (catalog/sql.h), also without our event triggers. */

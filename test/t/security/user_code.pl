@@ -30,6 +30,9 @@ CREATE TABLE visit (id int PRIMARY KEY, at timestamptz, CHECK (id < digits('9-9-
 CREATE TABLE visit_1 PARTITION OF visit (CHECK (extract(hour FROM at) BETWEEN 9 AND 17)) FOR VALUES FROM (0) TO (500);
 CREATE TABLE booking (slot slot PRIMARY KEY, who phone);
 CREATE TABLE "x; Owner: postgres" (id int PRIMARY KEY, p phone[] DEFAULT '{119}');
+CREATE TABLE area (phone text) PARTITION BY LIST ((plain('+81') || plain(phone)));
+CREATE TABLE area_rest PARTITION OF area DEFAULT;
+INSERT INTO area VALUES ('1-1');
 CREATE TABLE sale (id int PRIMARY KEY, at timestamptz);
 INSERT INTO contact (phone) VALUES ('1-1-1');
 INSERT INTO call_log VALUES ('1-1-1', 1);
@@ -45,7 +48,7 @@ sub same_rows
 {
 	my ($what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	my $rows = join '', map { "SELECT t::text FROM $_ t ORDER BY 1;" } qw(contact call_log visit booking sale);
+	my $rows = join '', map { "SELECT t::text FROM $_ t ORDER BY 1;" } qw(contact call_log visit booking area sale);
 	$_->wait_synced for $a, $b;
 	return is(shop($b, $rows), shop($a, $rows), $what);
 }
@@ -57,7 +60,7 @@ is(shop($b, 'TABLE daily'), '20260302|1', 'a materialized view is filled as by i
 
 shop($b, q{INSERT INTO contact (phone) SELECT '2-2-' || i FROM generate_series(1, 50) i;
 	BEGIN; INSERT INTO call_log VALUES ('2-2-2', 1); INSERT INTO visit VALUES (2, '2026-03-02 09:30');
-	INSERT INTO sale VALUES (2, now()); UPDATE booking SET who = '222'; COMMIT});
+	INSERT INTO sale VALUES (2, now()); UPDATE booking SET who = '222'; UPDATE area SET phone = '2'; COMMIT});
 same_rows('so does replication');
 is($a->sql(q{SELECT count(*) FROM converge.compare('booking', 'b')}), '0', 'keys are encoded alike');
 is($a->sql(q{SELECT count(*) FROM converge.states WHERE relid = 'booking'::regclass AND key <> ''}),
