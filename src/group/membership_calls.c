@@ -260,6 +260,7 @@ cvg_own_view(CvgDb *db)
 {
 	StringInfoData locations;
 	StringInfoData links;
+	char	   *group_id = pstrdup(cvg_group_id);	/* a query may replace the setting */
 
 	initStringInfo(&locations);
 	initStringInfo(&links);
@@ -280,7 +281,7 @@ cvg_own_view(CvgDb *db)
 							" 'quarantined', $6, 'group_id', $7)", "sssssbs", db->node_name,
 							cvg_roster_read(db), psprintf("{%s}", locations.data),
 							members_object(db), psprintf("[%s]", links.data),
-							cvg_change_quarantine_count(NULL, 0) > 0, cvg_group_id);
+							cvg_change_quarantine_count(NULL, 0) > 0, group_id);
 }
 
 typedef enum Acquaintance

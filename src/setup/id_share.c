@@ -175,20 +175,33 @@ member_has_answered(List *contacts)
 	return false;
 }
 
+pg_noreturn static void
+report_no_answer(List *contacts)
+{
+	ErrorData  *first = contacts != NIL ? ((CvgContact *) linitial(contacts))->error : NULL;
+
+	ereport(ERROR,
+			(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
+			 errmsg("could not request an id share from any member"),
+			 first == NULL ? 0 : errdetail("The first error was: %s%s%s", first->message,
+										   first->detail != NULL ? ": " : ".",
+										   first->detail != NULL ? first->detail : "")));
+}
+
 void
 cvg_take_id_share(CvgDb *db, List *contacts, int wanted)
 {
 	Survey		survey;
+	List	   *reached;
 	int			total;
 	int			number;
 
 	if (cvg_own_numbers().number != 0)
 		return;
-	(void) cvg_contacts_ask(contacts, cvg_gossip_request(db));
-	if (!member_has_answered(contacts))
-		ereport(ERROR,
-				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-				 errmsg("could not request an id share from any member")));
+	reached = cvg_contacts_reach(db, contacts);
+	if (!member_has_answered(reached))
+		report_no_answer(contacts);
+	contacts = reached;
 	survey = read_answers(db, contacts);
 	total = survey.total;
 	if (total == 0)

@@ -663,7 +663,7 @@ cvg_join_group(const char *args)
 	if (j.witness)
 		store_peers(&j, contacts);
 	else
-		cvg_take_id_share(j.db, cvg_contacts_reach(j.db, contacts), j.id_share);
+		cvg_take_id_share(j.db, contacts, j.id_share);
 	cvg_step_commit();
 
 	if (!j.witness)
