@@ -1,0 +1,88 @@
+-- What the examples of each page take for granted.  examples.pl runs it as a migration.
+
+-- README.md
+CREATE TABLE cart (id serial PRIMARY KEY, item text);
+
+-- applications.md
+CREATE TABLE login (name text PRIMARY KEY);
+INSERT INTO login VALUES ('ann');
+CREATE TABLE messages (id serial PRIMARY KEY, body text);
+CREATE TABLE search (id int PRIMARY KEY, words tsvector);
+CREATE TABLE letters (id int PRIMARY KEY, document oid);
+CREATE TABLE orders (id serial PRIMARY KEY, amount int);
+CREATE TABLE t (id int PRIMARY KEY);
+
+-- consistency.md
+CREATE TABLE orders (id int PRIMARY KEY, amount int);
+CREATE TABLE stock (id int PRIMARY KEY);
+CREATE TABLE profile (id int PRIMARY KEY, name text);
+INSERT INTO profile VALUES (1);
+
+-- ddl.md
+CREATE TABLE cart (id serial PRIMARY KEY, item text);
+
+-- feeds.md
+CREATE TABLE price (id int PRIMARY KEY);
+
+-- major_versions.md
+CREATE TABLE customer (id int PRIMARY KEY, name text);
+INSERT INTO customer VALUES (1, 'ann');
+
+-- moving.md
+CREATE TABLE item (id int PRIMARY KEY, stock int);
+
+-- operations.md
+CREATE TABLE t (id int PRIMARY KEY);
+CREATE TABLE customer (id int PRIMARY KEY, orders int);
+CREATE TABLE orders (id int PRIMARY KEY, customer_id int REFERENCES customer);
+INSERT INTO t VALUES (5);
+INSERT INTO customer VALUES (1, 0);
+
+-- quarantine.md
+CREATE TABLE report (region text, day date, PRIMARY KEY (region, day));
+CREATE TABLE address (id int PRIMARY KEY, mail text UNIQUE);
+CREATE TABLE member (id int PRIMARY KEY, address int REFERENCES address);
+CREATE TABLE log (id int PRIMARY KEY, address int);
+
+-- queues.md
+CREATE FUNCTION send_digest() RETURNS int RETURN 1;
+CREATE FUNCTION do_task(text) RETURNS int RETURN 1;
+CREATE TABLE report (id int PRIMARY KEY, body text, fence bigint);
+
+-- regions.md
+CREATE TABLE product (id int PRIMARY KEY, name text);
+
+-- replication.md
+CREATE TABLE cart (id serial PRIMARY KEY, item text);
+
+-- strategies.md
+CREATE TABLE stock (id int PRIMARY KEY, quantity int);
+CREATE TABLE doc (id int PRIMARY KEY, j jsonb);
+SELECT converge.set_strategy('doc', 'j', 'jsonb_merge');
+INSERT INTO doc VALUES (0, '{"size": 1, "color": "red"}');
+CREATE SCHEMA app;
+SELECT converge.replicate_schema('app', future => true);
+CREATE FUNCTION app.newest_price(int, int) RETURNS int IMMUTABLE RETURN ($1 + $2) / 2;
+CREATE TABLE offer (price int PRIMARY KEY);
+INSERT INTO offer VALUES (0), (4);
+CREATE TABLE app.booking (id int PRIMARY KEY, state text, guests int);
+CREATE TABLE customer (id int PRIMARY KEY, address text);
+INSERT INTO customer VALUES (7);
+
+-- types.md
+SET search_path = public, converge;
+CREATE TABLE seats (id int PRIMARY KEY, free bcounter);
+CREATE TABLE sensor (id int PRIMARY KEY, hottest maxreg);
+CREATE TABLE doc (id int PRIMARY KEY, title lwwreg, owner mvreg);
+CREATE TABLE users (id int PRIMARY KEY, m ormap, active ewflag, banned dwflag);
+CREATE TABLE t (id int PRIMARY KEY, m ormap);
+CREATE TABLE carts (id int PRIMARY KEY, c cart);
+INSERT INTO sensor VALUES (1, 20);
+INSERT INTO doc VALUES (1, lwwreg(), mvreg());
+INSERT INTO users VALUES (0, ormap(), false, false);
+INSERT INTO t VALUES (1, put(ormap(), '{stock}', bcounter(0) + 5));
+INSERT INTO carts VALUES (1, '{"book": 1, "pen": 1}');
+
+-- unique.md
+CREATE TABLE users (id serial PRIMARY KEY, name text);
+CREATE UNIQUE INDEX users_name ON users (name);
