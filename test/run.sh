@@ -1,36 +1,39 @@
 #!/usr/bin/env bash
 # test/run.sh [LEVEL...]: the tests of a tier, or the levels named.
 #
-#   TIER=short  (make test)       lint unit sim regress isolation tap outside worlds years
+#   TIER=short  (make test)       lint unit sim regress isolation tap worlds years
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
-#                                 fuzz package torture servers
+#                                 hand fuzz package torture servers
 #   named only: build, containers, sim-mutants, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
 # Each level prints "N passed, N failed", counting test cases; the last line of all is their sum.
 # What failed or was skipped is named again at the end.  A failure leaves its logs and diffs in
-# tmp_check/ of the tree.  With CI set, whatever could not run has failed.
+# tmp_check/ of the tree, and so does an interruption; LOGS=dir keeps them there in any case.
+# With CI set, whatever could not run has failed.
 #
 # TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
+# SHARE=n adds so many long files, chosen by the commit or by SHARE_OF=id; all of "make test" has 3.
 # JOBS=n runs so many at a time, LAG=test or LAG=server has the test or the servers lag
 # behind (test/perl/Pace.pm).
 # MINUTES=n is how long torture lasts, or each target of fuzz; SEED=n what torture
 # does; SOAK=1 draws its curves; LOOPBACK=1 does without network namespaces;
 # WAYS="rivals" and WORLDS=n choose worlds, and COMMIT=id tries them on another commit.
-# FORGET=1 has deleted rows forgotten at once.  STATE=outside has isolation tests,
-# TAP files and torture keep row states outside of their tables.
+# FORGET=1 has deleted rows forgotten at once.  SETUP=hand has isolation tests, TAP files,
+# worlds and torture run on nodes that are configured by hand, with row states in columns.
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
 
 export TIER=${TIER:-short}
 case $TIER in
 	short)
-		levels=${*:-lint unit sim tap regress isolation outside worlds years}
+		levels=${*:-lint unit sim tap regress isolation worlds years}
 		: "${BUILD:=quick}" "${ROWS:=100000}" "${BIG_VALUE_MB:=5}"
 		export ROWS BIG_VALUE_MB
+		[ -n "$*${TESTS:-}" ] || : "${SHARE:=3}"
 		;;
 	long)
-		levels=${*:-lint unit sim fuzz regress isolation tap outside worlds years package torture servers}
+		levels=${*:-lint unit sim fuzz regress isolation tap hand worlds years package torture servers}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -47,6 +50,21 @@ fi
 pc=$(cvg_find_pg_config) || die "no PostgreSQL 15 to 18 with server headers; run tools/setup.sh"
 cvg_work_begin
 cvg_private_install "$pc"
+
+keep_logs()
+{
+	local f logs=${LOGS:-$CVG_ROOT/tmp_check}
+
+	[ -n "${LOGS:-}" ] || rm -rf "$logs"
+	mkdir -p "$logs"
+	for f in "$CVG_SRC"/tmp_check/log "$CVG_SRC"/results "$CVG_SRC"/regression.diffs \
+		"$CVG_SRC"/output_iso "$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
+		"$CVG_WORK"/*.out "$CVG_WORK"/found; do
+		[ ! -e "$f" ] || cp -a "$f" "$logs/" 2>/dev/null || true
+	done
+	say "# logs of this run: $logs"
+}
+trap 'keep_logs; exit 130' HUP INT TERM
 
 # level NAME COMMAND...: run it, and add its counts to $CVG_WORK/levels
 level()
@@ -154,6 +172,24 @@ run_regress()
 		PG_CONFIG="$PG_CONFIG" "$1" 2>&1 | perl "$CVG_SRC/test/regress.pl"
 }
 
+# The long TAP files whose turn it is, but for those whose packages cannot be installed.
+share_of_long()
+{
+	local commit chosen file packages
+
+	commit=${SHARE_OF:-$(git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" rev-parse HEAD 2>/dev/null || echo none)}
+	commit=${commit:0:8}
+	chosen=$(perl test/choose.pl share "$SHARE" "$commit") || return 1
+	while read -r file packages; do
+		if [ -z "$packages" ] || "$CVG_ROOT/tools/setup.sh" --packages "$packages" </dev/null >&2; then
+			say "# tap: from the long tier (SHARE_OF=$commit): $file" | tee -a "$CVG_WORK/remarks" >&2
+			say "$file"
+		else
+			say "# tap: $file misses its turn for lack of $packages" >>"$CVG_WORK/remarks"
+		fi
+	done <<<"$chosen"
+}
+
 run_tap()
 {
 	local pgxs files release
@@ -162,6 +198,9 @@ run_tap()
 	cd "$CVG_SRC"
 	# shellcheck disable=SC2086
 	files=$(set -f; perl test/choose.pl "$TIER" ${TESTS:-}) || return 1
+	if [ "${SHARE:-0}" != 0 ]; then
+		files=$({ share_of_long && say "$files"; } | awk '!seen[$0]++') || return 1
+	fi
 	# shellcheck disable=SC2013,SC2086
 	for release in $(sed -n "s/.*built_release('\([0-9.]*\)').*/\1/p" $files | sort -u); do
 		cvg_has_commit "${CVG_RELEASES[$release]}" || continue
@@ -175,15 +214,22 @@ run_tap()
 
 run_isolation()
 {
-	PGOPTIONS="${PGOPTIONS:-}${STATE:+ -c converge.default_state=$STATE}" run_regress isolationcheck
+	local state=outside
+
+	[ "${SETUP:-}" != hand ] || state=column
+	PGOPTIONS="${PGOPTIONS:-} -c converge.default_state=$state" run_regress isolationcheck
 }
 
-# Isolation tests and some TAP files once more, with row states outside of their tables.
-run_outside()
+# Isolation tests and some TAP files once more, on nodes that are configured by hand.
+run_hand()
 {
-	export STATE=outside
+	export SETUP=hand
 	run_isolation
-	TESTS=${TESTS:-conflicts/conflicts $(by_tier '' 'quarantine/quarantine.pl crdt_columns strategies')} run_tap
+	TESTS=${TESTS:-conflicts/conflicts conflicts/strategies quarantine/quarantine.pl crdt_columns
+		replication/shapes big_transactions replication/crash compare/compare.pl log/resync.pl
+		resync_restored restored_rows two_nodes replication/checks large_and_wide prefetch
+		keys_used_again ddl/ddl ddl/migrations partitions_missing types_change identity/dumps
+		applications/feeds manual/moving _upgrade after_large_deletes} run_tap
 }
 
 # An application and its life on nodes and on a plain server.
@@ -241,7 +287,6 @@ run_torture()
 	[ -z "${FAULTS:-}" ] || options+=(--faults "$FAULTS")
 	[ -z "${FORGET:-}" ] || options+=(--forget)
 	[ -z "${SOAK:-}" ] || options+=(--soak "$CVG_WORK/soak.tsv")
-	[ -z "${STATE:-}" ] || options+=(--set "converge.default_state=$STATE")
 	CVG_USER=$CVG_USER bash "$CVG_SRC/test/torture/torture.sh" "$CVG_WORK/torture" "$CVG_BIN" $((${MINUTES:-2} * 60)) "${options[@]}" || rc=1
 	if [ -s "$CVG_WORK/soak.tsv" ]; then
 		mkdir -p "$CVG_ROOT/tmp_check_soak"
@@ -265,7 +310,7 @@ run_level()
 		regress) level regress run_regress regresscheck ;;
 		isolation) level isolation run_isolation ;;
 		tap) level tap run_tap ;;
-		outside) level outside run_outside ;;
+		hand) level hand run_hand ;;
 		worlds) level worlds run_worlds ;;
 		years) level years run_years ;;
 		package) level package bash "$CVG_ROOT/test/package.sh" ;;
@@ -282,7 +327,7 @@ in_turn='' beside='' build=''
 for l in $levels; do
 	case $TIER.$l in
 		*.build) build=1 ;;
-		*.regress | *.isolation | *.tap | *.outside | *.worlds | *.years | *.torture) build=1 in_turn+=" $l" ;;
+		*.regress | *.isolation | *.tap | *.hand | *.worlds | *.years | *.torture) build=1 in_turn+=" $l" ;;
 		short.lint | short.unit | short.sim) beside+=" $l" ;;
 		*) in_turn+=" $l" ;;
 	esac
@@ -303,16 +348,7 @@ fi
 read -r total_passed total_failed total_skipped < <(awk '{ p += $2; f += $4; s += $6 }
 	END { print p + 0, f + 0, s + 0 }' "$CVG_WORK/levels")
 
-if [ "$total_failed" -gt 0 ]; then
-	rm -rf "$CVG_ROOT/tmp_check"
-	mkdir -p "$CVG_ROOT/tmp_check"
-	for f in "$CVG_SRC"/tmp_check/log "$CVG_SRC"/results "$CVG_SRC"/regression.diffs \
-		"$CVG_SRC"/output_iso "$CVG_WORK"/torture/history "$CVG_WORK"/torture/*.log \
-		"$CVG_WORK"/*.out "$CVG_WORK"/found; do
-		[ ! -e "$f" ] || cp -a "$f" "$CVG_ROOT/tmp_check/" 2>/dev/null || true
-	done
-	say "# logs of this run: $CVG_ROOT/tmp_check"
-fi
+[ "$total_failed" -eq 0 ] && [ -z "${LOGS:-}" ] || keep_logs
 say ""
 cat "$CVG_WORK/levels" "$CVG_WORK/remarks"
 say "# $SECONDS s in all"

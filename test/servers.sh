@@ -5,6 +5,7 @@
 #
 # A version is taken from Debian's packages if they are installed, and otherwise from conda-forge,
 # by micromamba, into a temporary folder.  SERVERS_BUILD=quick uses the build with assertions.
+# The logs of each version stay in tmp_check_servers/, also those of a run that is interrupted.
 # Last line: "N passed, N failed".
 set -euo pipefail
 . "$(dirname "$0")/../tools/lib.sh"
@@ -29,21 +30,18 @@ pg_config_of()
 		say "$CVG_WORK/$1/bin/pg_config"
 }
 
-# run VARIABLE=VALUE... LEVELS: these levels of the short tier
+# run NAME VARIABLE=VALUE... LEVELS: these levels of the short tier; NAME is that of their logs
 run()
 {
-	local p f logs
+	local p f logs=$CVG_ROOT/tmp_check_servers/$1
 
+	shift
+	rm -rf "$logs"
 	# shellcheck disable=SC2086
-	env -u CVG_WORK TIER=short BUILD="$build" "${@:1:$#-1}" bash "$CVG_ROOT/test/run.sh" ${!#} 2>&1 |
+	env -u CVG_WORK TIER=short BUILD="$build" LOGS="$logs" "${@:1:$#-1}" bash "$CVG_ROOT/test/run.sh" ${!#} 2>&1 |
 		tee "$CVG_WORK/out" | sed -E 's/^[0-9]+ passed, /# &/' || true
 	read -r p f < <(sed -nE '$s/^([0-9]+) passed, ([0-9]+) failed.*/\1 \2/p' "$CVG_WORK/out") || p=0 f=1
 	passed=$((passed + p)) failed=$((failed + f))
-	if [ "$f" -gt 0 ] && [ -d "$CVG_ROOT/tmp_check" ]; then
-		logs=$(mktemp -d "$CVG_ROOT/tmp_check_servers.XXXX")
-		mv "$CVG_ROOT/tmp_check"/* "$logs"
-		say "# the logs are now in $logs"
-	fi
 }
 
 usual=$(cvg_find_pg_config)
@@ -55,7 +53,7 @@ for server in ${SERVERS:-16 17 18}; do
 	say "--- $("$config" --version)"
 	in_place=${IN_PLACE:-}
 	[[ $config != "$CVG_WORK"/* ]] || in_place=1
-	run PG_CONFIG="$config" IN_PLACE="$in_place" 'regress isolation tap'
+	run "$("$config" --version | cut -d' ' -f2)" PG_CONFIG="$config" IN_PLACE="$in_place" 'regress isolation tap'
 	IN_PLACE=$in_place cvg_private_install "$config"
 	CVG_STRICT=1 cvg_install "$build" || continue
 	installs+=" $(dirname "$CVG_BIN")"
@@ -65,7 +63,7 @@ if [ -n "$installs" ]; then
 	say "--- one group with nodes of all these versions"
 	IN_PLACE='' cvg_private_install "$usual"
 	CVG_STRICT=1 cvg_install "$build"
-	run PG_CONFIG="$usual" IN_PLACE= CVG_INSTALLS="$(dirname "$CVG_BIN")$installs" \
+	run mixed PG_CONFIG="$usual" IN_PLACE= CVG_INSTALLS="$(dirname "$CVG_BIN")$installs" \
 		TESTS="${TESTS:-topologies conflicts/conflicts value_types crdt_columns}" tap
 fi
 say "$passed passed, $failed failed"

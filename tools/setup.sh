@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME]:
+# tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME] [--packages LIST]:
 # install what building, a TAP file, "make test", all tests, the coverage figure, the Debian package, or a benchmark beside another
 # extension needs.
 #
@@ -10,8 +10,8 @@
 set -euo pipefail
 . "$(dirname "$0")/lib.sh"
 
-usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME]"
-want_test= want_short= want_long= want_coverage= want_deb= want_peer=
+usage="usage: tools/setup.sh [--tap | --short-tests | --test] [--coverage] [--deb] [--peer NAME] [--packages LIST]"
+want_test= want_short= want_long= want_coverage= want_deb= want_peer= want_packages=
 while [ $# -gt 0 ]; do
 	case $1 in
 		--tap) want_test=1 ;;
@@ -22,6 +22,11 @@ while [ $# -gt 0 ]; do
 		--peer)
 			[ $# -gt 1 ] || die "$usage"
 			want_peer=$2
+			shift
+			;;
+		--packages)
+			[ $# -gt 1 ] || die "$usage"
+			want_packages=$2
 			shift
 			;;
 		*) die "$usage" ;;
@@ -62,6 +67,8 @@ missing_packages()
 		command -v lcov >/dev/null || echo lcov
 	fi
 	[ -z "$want_deb" ] || packaging
+	# shellcheck disable=SC2086
+	not_installed $want_packages
 	[ -z "$want_peer" ] || peer "$v" "$pc"
 }
 
@@ -80,9 +87,14 @@ peer()
 # What "make deb" needs.
 packaging()
 {
+	not_installed build-essential dpkg-dev debhelper postgresql-server-dev-all libpq-dev libxxhash-dev libzstd-dev
+}
+
+not_installed()
+{
 	local p
 
-	for p in build-essential dpkg-dev debhelper postgresql-server-dev-all libpq-dev libxxhash-dev libzstd-dev; do
+	for p in "$@"; do
 		[ "$(dpkg-query -W -f '${db:Status-Status}' "$p" 2>/dev/null)" = installed ] || echo "$p"
 	done
 }
