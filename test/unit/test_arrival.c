@@ -17,6 +17,8 @@ static struct
 	bool		violates;		/* the merged row may not be visible */
 	CvgRowPlace rival_place;	/* another transaction puts a row there, just before we write */
 	CvgSlice	rival;
+	bool		noted;			/* a quarantined row of the key is looked for before the commit */
+	uint64		woken_at;		/* the version when those that want its values were looked for */
 }			key;
 
 static const CvgSlice none;
@@ -149,8 +151,15 @@ note(CvgArrival *a)
 }
 
 static void
+note_key(CvgArrival *a)
+{
+	key.noted = true;
+}
+
+static void
 wake(CvgArrival *a, bool had, bool has)
 {
+	key.woken_at = key.version;
 }
 
 static void
@@ -164,7 +173,7 @@ static const CvgArrivalOps ops = {
 	.bury = bury,.quarantine = quarantine,.lock_quarantine = let_rival_write,
 	.buried_since = perhaps,.buried_twice = buried_twice,
 	.has_other_lives = perhaps,.stable = stable,
-	.wake = wake,.wake_contest = note,.note_key = note,.note_delete = note,.applied = applied,
+	.wake = wake,.wake_contest = note,.note_key = note_key,.note_delete = note,.applied = applied,
 };
 
 /* ---- cases ---- */
@@ -223,6 +232,15 @@ test_quarantine(CvgSlice row, CvgSlice twin)
 	put(CVG_ROW_LIVE, row);
 	CHECK(!cvg_row_displace(&a, key.version) && is_only(CVG_ROW_LIVE, both(row, twin)),
 		  "two rows of a key become one first");
+
+	a = arrival(row, CVG_ROW_QUARANTINED, twin);
+	cvg_change_apply(&a);
+	CHECK(key.noted, "also if one is quarantined just before the other comes in");
+
+	a = arrival(local, CVG_ROW_ABSENT, none);
+	put(CVG_ROW_LIVE, row);
+	cvg_change_apply(&a);
+	CHECK(key.woken_at == key.version, "until the write, rows may be quarantined because of it");
 }
 
 static void

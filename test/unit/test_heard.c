@@ -97,6 +97,8 @@ test_news(void)
 	CvgStamp	now[3] = {CVG_ASKS_NOTHING, 50, 0};
 	CvgStamp	question[3] = {60, 50, 0};
 
+	CHECK(cvg_needs_echoes(true, false), "a member that does not pull from us hears no kick");
+	CHECK(!cvg_needs_echoes(true, true) && !cvg_needs_echoes(false, false));
 	CHECK(tells(cvg_heard_news(0, none, old, asks, 7, 3), false, 0));
 	CHECK(tells(cvg_heard_news(0, old, now, asks, 7, 3), false, 2));	/* it answers member 1 */
 	/* which does not pull from us */

@@ -699,6 +699,9 @@ check_forgotten_count(void)
 	cvg_buf_init(&both);
 	CHECK(cvg_rowstate_merge(at_a, at_b, &both) == CVG_OK, "merge");
 	CHECK(counted_in(cvg_buf_slice(&both), units[0]) == 7 + 9, "only the two last inserts count");
+	cvg_buf_reset(&both);
+	CHECK(cvg_rowstate_merge(after(none, 'I', "c", 30, 4), at_b, &both) == CVG_OK, "merge");
+	CHECK(counted_in(cvg_buf_slice(&both), units[0]) == 7 + 4, "a reset takes nothing from a count that began after it");
 	cvg_buf_free(&both);
 }
 
