@@ -38,7 +38,7 @@ sim:
 	@SEEDS="$(or $(SEEDS),1000)" SEED="$(or $(SEED),1)" bash test/run.sh sim
 
 sim-mutants:
-	@bash test/run.sh sim-mutants
+	@KINDS="sim model" bash test/mutants/run.sh
 
 # Writes docs/scale.md and docs/scale.svg.
 sim-scale:

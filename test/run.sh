@@ -3,8 +3,8 @@
 #
 #   TIER=short  (make test)       lint unit sim regress isolation tap worlds years
 #   TIER=long   (make test-long)  those at full size on the build that ships, and
-#                                 hand fuzz package torture servers
-#   named only: build, containers, sim-mutants, and laws, the laws of every CRDT type and
+#                                 hand fuzz package torture servers mutants
+#   named only: build, containers, and laws, the laws of every CRDT type and
 #   every strategy on LAWS (a million) random states each, without sanitizers.
 #
 # Each level prints "N passed, N failed", counting test cases; the last line of all is their sum.
@@ -33,7 +33,7 @@ case $TIER in
 		[ -n "$*${TESTS:-}" ] || : "${SHARE:=3}"
 		;;
 	long)
-		levels=${*:-lint unit sim fuzz regress isolation tap hand worlds years package torture servers}
+		levels=${*:-lint unit sim fuzz regress isolation tap hand worlds years package torture servers mutants}
 		: "${BUILD:=ship}"
 		;;
 	*) die "TIER is short or long, not \"$TIER\"" ;;
@@ -304,7 +304,7 @@ run_level()
 		build) level build run_build ;;
 		unit) level unit run_unit ;;
 		sim) level sim run_sim "$([ -n "${SEEDS:-}" ] && echo seeds || by_tier check-short check)" ;;
-		sim-mutants) level sim-mutants run_sim mutants ;;
+		mutants) level mutants bash "$CVG_ROOT/test/mutants/run.sh" ;;
 		fuzz) level fuzz run_fuzz ;;
 		laws) level laws run_laws ;;
 		regress) level regress run_regress regresscheck ;;

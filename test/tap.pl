@@ -1,6 +1,7 @@
 #!/usr/bin/perl
 # Runs TAP test files and counts each as one test case.
 # usage: tap.pl [-j N] file.pl...     last line: "N passed, N failed"
+# FAIL_FAST=1 in the environment ends each file at its first failure.
 use strict;
 use warnings;
 use Getopt::Long;
@@ -13,6 +14,7 @@ my $harness = TAP::Harness->new({
 	jobs => $jobs,
 	verbosity => $verbose,
 	lib => \@lib,
+	switches => $ENV{FAIL_FAST} ? [qw(-Itest/mutants -MFailFast)] : [],
 	timer => 1,
 	failures => 1,
 	color => 0,

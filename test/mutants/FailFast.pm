@@ -1,4 +1,4 @@
-# Loaded by PERL5OPT into TAP tests: the first failure ends the file.  A broken
+# Loaded by tap.pl into TAP tests: the first failure ends the file.  A broken
 # build makes most of what follows wait in vain.
 package FailFast;
 

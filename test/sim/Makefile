@@ -1,5 +1,5 @@
 # The simulator: src/core compiled alone (FRONTEND), a model of the rest.
-#	make -C test/sim check | seeds SEEDS=n SEED=n | mutants | scale
+#	make -C test/sim check | seeds SEEDS=n SEED=n | scale
 PG_CONFIG ?= pg_config
 CC = gcc
 CORE = $(sort $(wildcard ../../src/core/*/*.c))
@@ -38,7 +38,7 @@ $(SMALL) $(B)/majority: $(B)/%: $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CO
 
 # Each run is one test case, and make -j runs them side by side: all faults, narrow histories of
 # three nodes (the second with members that are forgotten and come back), rows that are said again,
-# logs that are cut, rows that are fetched, mutants that must be noticed at once, and a few
+# logs that are cut, rows that are fetched, histories that once failed, and a few
 # histories with sanitizers.
 run_faults = $(B)/sim -n 400 -s 1
 run_narrow = $(B)/sim -n 1000 -s 1 -x 1 -f 41
@@ -58,7 +58,6 @@ run_id_values = $(B)/id_values -n 500
 run_majority = $(B)/majority -n 100
 run_census = $(B)/census -n $(call by_tier,2000,20000)
 run_mended = $(B)/sim -n 1 -s 1957 -b 1 && $(B)/sim -n 1 -s 1146 -b 1 && $(B)/sim -n 1 -s 763 -f 4001 -F 4001
-run_mutations = $(B)/sim -M 1
 run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || \
 	{ cat $(B)-san/log.*; false; }
 
@@ -67,7 +66,7 @@ SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_b
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))
-check: $(addprefix run-,mutations sanitized $(SHORT_RUNS))
+check: $(addprefix run-,sanitized $(SHORT_RUNS))
 run-sanitized: $(B)-san/sim
 
 run-%: all
@@ -79,10 +78,6 @@ run-%: all
 
 seeds: all
 	@$(B)/sim -n $(SEEDS) -s $(or $(SEED),1)
-
-mutants: all
-	@$(B)/sim -M 2
-	@PG_CONFIG=$(PG_CONFIG) ./mutants.sh
 
 scale: all
 	@$(B)/sim -S ../../docs/scale.svg > ../../docs/scale.md
@@ -96,4 +91,4 @@ $(B)-san/sim: $(SIM) $(CORE) $(wildcard *.h ../../src/core/*/*.h)
 clean:
 	rm -rf $(B) $(B)-san
 
-.PHONY: all check check-short seeds mutants scale clean
+.PHONY: all check check-short seeds scale clean

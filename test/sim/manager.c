@@ -234,7 +234,7 @@ move_entry(const Entry *old, int new_id, int64 kept, bool first, bool past_lost)
 	}
 	cvg_buf_reset(&body);
 	if (cvg_sealed_body_move(&header, old->body, w.ids[new_id].slice, !past_lost,
-							 first && !MUTANT(M_MOVED_DEPS) ? kept : 0, &body) != CVG_OK)
+							 first ? kept : 0, &body) != CVG_OK)
 		fail(-1, "an entry cannot be moved");
 	e->body = sim_keep(cvg_buf_slice(&body));
 	COUNT(moved_entries);

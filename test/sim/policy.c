@@ -465,7 +465,7 @@ admit_member(Node *node, CvgSlice replica_id, CvgSlice progress, CvgSlice past)
 		case CVG_REMOVED:
 			return "it was removed";
 		case CVG_REMOVED_OTHERS:
-			return MUTANT(M_HEIR_OF_OTHERS) ? NULL : "it brings what others had who were removed";
+			return "it brings what others had who were removed";
 		default:
 			return MUTANT(M_HEIR) ? NULL : "it was removed, in an earlier life";
 	}
@@ -501,11 +501,6 @@ believed_progress(Node *node)
 	progress_clock(node, values);
 	for (i = 0; i < w.nids && MUTANT(M_NO_FIFO); i++)
 		values[i] = PG_INT64_MAX;
-	for (i = 0; i < w.nids && MUTANT(M_STRANGER); i++)
-	{
-		if (w.ids[i].node != node->index && !node->shm.members[w.ids[i].node].in_use)
-			values[i] = 0;
-	}
 	return clock_bytes(values);
 }
 

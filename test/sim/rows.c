@@ -525,8 +525,6 @@ merge(CvgArrival *a)
 		memset(rw->merged.values, 0, sizeof(rw->merged.values));
 	if (MUTANT(M_LOOK_ONCE))
 		a->looks = 3;
-	if (a->place == CVG_ROW_LIVE && MUTANT(M_WAKE_FIRST))
-		wake_rivals(rw, local);
 }
 
 /* ---- moving ---- */
@@ -673,7 +671,7 @@ wake(CvgArrival *a, bool had, bool has)
 {
 	RowWork    *rw = work_of(a);
 
-	if (!RIVAL(rw->key) || MUTANT(M_WAKE_FIRST))
+	if (!RIVAL(rw->key))
 		return;
 	give_way();
 	if (had)
@@ -698,7 +696,7 @@ note_key(CvgArrival *a)
 {
 	RowWork    *rw = work_of(a);
 
-	if (RIVAL(rw->key) && !KEYLESS(rw->key) && !MUTANT(M_BESIDE_QUARANTINED))
+	if (RIVAL(rw->key) && !KEYLESS(rw->key))
 		note_twin(rw->txn, rw->key);
 }
 

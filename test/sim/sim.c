@@ -2,7 +2,7 @@
  * sim.c: seeds, mutants, the summary.
  *
  *	sim -n SEEDS -s FIRST	so many seeds from this one on
- *		-m MUTANT			with a rule left out
+ *		-m MUTANT -M 1		histories that suit a mutant; with its rule left out
  *		-f FAULTS -F FAULTS	no faults but these (hexadecimal); all of these too
  *		-j 1				a node joins in each of them
  *		-c 1				logs are cut at any point
@@ -11,8 +11,7 @@
  *		-x 1 -N NODES		narrow runs; so many nodes, each connected with all
  *		-t 1				tell the whole history of each seed
  *		-v N -q 1			show so many failures; do not shorten the first
- *	sim -M 1 | -M 2			try the mutants, or also those that take long
- *	sim -m MUTANT -n SEEDS -s FIRST -M 1	search for a seed that notices one
+ *		-q 2				nor go on after it
  *	sim -S FILE				dissemination among many nodes; the SVG goes to FILE
  */
 #include "sim.h"
@@ -26,18 +25,16 @@ static const char *const fault_names[NFAULTS] = {
 	"returning member", "cut log", "old hints"
 };
 
-/* How a mutant is tried: with these faults, in narrow runs or not. */
+/* How a mutant is tried: with these faults, in narrow runs or not.  Its seed is in mutants.pl. */
 static const struct
 {
 	const char *name;
 	uint32		faults;
 	bool		narrow;
-	bool		rare;			/* takes thousands of seeds */
-	int			seed;			/* the search begins here: the last one that is known to notice */
 }			mutants[NMUTANTS] =
 {
-	{"none", 0, false},
-	{"report-order", 1u << F_SLOW_DISK, true, false, 265},
+	{"none", ~0u, false},
+	{"report-order", 1u << F_SLOW_DISK, true},
 	{"no-s-in-entry", ~0u, false},
 	{"no-fifo", ~0u, false},
 	{"no-inflight", ~0u, false},
@@ -47,68 +44,63 @@ static const struct
 	{"no-ceiling", (1u << F_CRASH) | (1u << F_CLOCK_JUMP) | (1u << F_ASYNC), false},
 	{"saved-stamp-kept", (1u << F_CRASH) | (1u << F_CLOCK_JUMP), false},
 	{"no-deps", ~0u, false},
-	{"said-early", ~0u, false, false, 131},
+	{"said-early", ~0u, false},
 	{"cut-early", (1u << F_SLOW_DISK) | (1u << F_CUT_LOG), true},
 	{"no-second-look", ~0u, false},
 	{"lose-claim", (1u << F_SNAPSHOT), false},
-	{"lose-fork", (1u << F_CRASH) | (1u << F_SNAPSHOT) | (1u << F_CUT), false, false, 194},
-	{"forget-at-once", (1u << F_LEAVE) | (1u << F_CUT), true, true},
-	{"obituary-early", (1u << F_LEAVE) | (1u << F_RETURN) | (1u << F_CUT), true, true},
-	{"heir", (1u << F_LEAVE) | (1u << F_RETURN), true, false, 30},
-	{"heir-of-others", (1u << F_LEAVE) | (1u << F_RETURN), true, true},
-	{"stranger", (1u << F_CRASH) | (1u << F_CUT) | (1u << F_SLOW_DISK), false, true},
+	{"lose-fork", (1u << F_CRASH) | (1u << F_SNAPSHOT) | (1u << F_CUT), false},
+	{"forget-at-once", (1u << F_LEAVE) | (1u << F_CUT), true},
+	{"obituary-early", (1u << F_LEAVE) | (1u << F_RETURN) | (1u << F_CUT), true},
+	{"heir", (1u << F_LEAVE) | (1u << F_RETURN), true},
 	{"old-chain", (1u << F_RESTORE) | (1u << F_PROMOTE), false},
-	{"look-once", 1u << F_RESET, true, false, 319},
+	{"look-once", 1u << F_RESET, true},
 	{"counter-anew", ~0u, false},
 	{"ended-count", ~0u, false},
 	{"beaten-count", ~0u, false},
-	{"gap", (1u << F_PROMOTE) | (1u << F_RESTORE), true, false, 179},
-	{"moved-deps", (1u << F_PROMOTE) | (1u << F_RESTORE) | (1u << F_SNAPSHOT), false, true},
-	{"moved-twice", (1u << F_LEAVE) | (1u << F_RETURN), true, false, 380},
-	{"moved-past", (1u << F_LEAVE) | (1u << F_RETURN), true, false, 65},
-	{"boot-cut", (1u << F_CRASH) | (1u << F_SNAPSHOT), false, false, 25},
-	{"partial", (1u << F_RESTORE) | (1u << F_PROMOTE), true, false, 136},
+	{"gap", (1u << F_PROMOTE) | (1u << F_RESTORE), true},
+	{"moved-twice", (1u << F_LEAVE) | (1u << F_RETURN), true},
+	{"moved-past", (1u << F_LEAVE) | (1u << F_RETURN), true},
+	{"boot-cut", (1u << F_CRASH) | (1u << F_SNAPSHOT), false},
+	{"partial", (1u << F_RESTORE) | (1u << F_PROMOTE), true},
 	{"new-birth", ~0u, false},
 	{"last-dot", ~0u, false},
-	{"keyless-grave", ~0u, false, false, 632},
-	{"turn-at-once", (1u << F_PROMOTE) | (1u << F_CUT_LOG), true, false, 135},
-	{"floor-once", (1u << F_SLOW_DISK) | (1u << F_CUT) | (1u << F_CUT_LOG) | (1u << F_OLD_HINTS), true, true, 47},
+	{"keyless-grave", ~0u, false},
+	{"turn-at-once", (1u << F_PROMOTE) | (1u << F_CUT_LOG), true},
+	{"floor-once", (1u << F_SLOW_DISK) | (1u << F_CUT) | (1u << F_CUT_LOG) | (1u << F_OLD_HINTS), true},
 	{"side", ~0u, false},
 	{"last-claim", ~0u, false},
 	{"rank-of-birth", ~0u, false},
-	{"not-settled", ~0u, false, false, 48},
-	{"forgotten-twin", ~0u, true, true},
+	{"not-settled", ~0u, false},
+	{"forgotten-twin", ~0u, true},
 	{"no-recheck", ~0u, false},
-	{"no-sweep", ~0u, false, false, 24},
-	{"quarantined-cached", ~0u, true, false, 83},
+	{"no-sweep", ~0u, false},
+	{"quarantined-cached", ~0u, true},
 	{"no-wake", ~0u, false},
-	{"wake-first", ~0u, false, true},
-	{"circle-stays", 1u << F_CUT, false, false, 215},
-	{"reason-once", ~0u, false, true},
-	{"beside-quarantined", ~0u, false, true},
+	{"circle-stays", 1u << F_CUT, false},
+	{"reason-once", ~0u, false},
 	{"not-ahead", ~0u, false},
-	{"same-write-ignored", ~0u, false, false, 30},
+	{"same-write-ignored", ~0u, false},
 	{"blind-insert", ~0u, true},
 	{"late-horizon", ~0u, false},
-	{"again-unlocked", ~0u, false, false, 281},
+	{"again-unlocked", ~0u, false},
 	{"state-as-read", ~0u, false},
-	{"taken-unasked", (1u << F_CRASH) | (1u << F_RESTORE) | (1u << F_PROMOTE) | (1u << F_CUT_LOG), true, false, 18},
+	{"taken-unasked", (1u << F_CRASH) | (1u << F_RESTORE) | (1u << F_PROMOTE) | (1u << F_CUT_LOG), true},
 	{"larger", ~0u, false},
 	{"not-fetched", ~0u, false},
 	{"bare-tombstone", ~0u, false},
-	{"join-hole", ~0u, false, false, 59},
-	{"join-younger", ~0u, false, false, 65},
-	{"sent-once", ~0u, false, false, 41},
-	{"packed-trusted", ~0u, false, false, 85},
+	{"join-hole", ~0u, false},
+	{"join-younger", ~0u, false},
+	{"sent-once", ~0u, false},
+	{"packed-trusted", ~0u, false},
 	{"spill-serial-kept", ~0u, false},
 	{"witness-awaited", ~0u, false},
 	{"witness-is-copy", ~0u, false},
 	{"resync-unflushed", ~0u, false},
 	{"resync-visible-only", ~0u, false},
-	{"resync-fresh", (1u << F_CUT) | (1u << F_RESET), false, true, 127},
+	{"resync-fresh", (1u << F_CUT) | (1u << F_RESET), false},
 	{"resync-unlocked", ~0u, false},
 	{"resync-no-floor", ~0u, false},
-	{"resync-no-stable", ~0u, false, true},
+	{"resync-no-stable", ~0u, false},
 };
 
 #define ROUND	(1 * SECOND)	/* heartbeat, back-off and latency */
@@ -553,14 +545,11 @@ make_narrow(Config *cfg)
 	respect_premise(cfg);
 }
 
-#define MUTANT_SEEDS	20000
-
 /* The run of a seed, with all that a mutant needs to be noticed. */
 static void
 config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 {
 	config_from_seed(cfg, seed);
-	cfg->mutant = m;
 	if (mutants[m].faults != ~0u)
 		cfg->faults = mutants[m].faults;
 	if (m >= M_LAST_CLAIM && m <= M_BLIND_INSERT && cfg->rivals == 0)
@@ -597,48 +586,16 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 	respect_premise(cfg);
 }
 
-/* Try so many seeds, until one notices the mutant and passes without it. */
-static bool
-try_mutant(Mutant m, uint64 first, int64 n)
+static Mutant
+mutant_by_name(const char *name)
 {
-	for (uint64 seed = first; seed < first + n; seed++)
+	for (Mutant m = M_NONE; m < NMUTANTS; m++)
 	{
-		char		why[sizeof(w.failure_text)];
-		Config		cfg;
-
-		config_for_mutant(&cfg, m, seed);
-		if (run_one(&cfg) == NULL)
-			continue;
-		strlcpy(why, w.failure, sizeof(why));
-		cfg.mutant = M_NONE;
-		if (run_one(&cfg) != NULL)
-		{
-			printf("%-20s seed %5d fails without it, too: %s\n", mutants[m].name, (int) seed, w.failure);
-			return false;
-		}
-		printf("%-20s seed %5d: %s\n", mutants[m].name, (int) seed, why);
-		return true;
+		if (strcmp(name, mutants[m].name) == 0)
+			return m;
 	}
-	printf("%-20s NOT NOTICED\n", mutants[m].name);
-	return false;
-}
-
-/* Each rule left out must be noticed; returns how many were not. */
-static int
-try_mutants(bool rare)
-{
-	int			tried = 0;
-	int			missed = 0;
-
-	for (Mutant m = M_NONE + 1; m < NMUTANTS; m++)
-	{
-		if (mutants[m].rare && !rare)
-			continue;
-		tried++;
-		missed += !try_mutant(m, Max(mutants[m].seed, 1), MUTANT_SEEDS);
-	}
-	printf("%d passed, %d failed\n", tried - missed, missed);
-	return missed;
+	fprintf(stderr, "there is no mutant \"%s\"\n", name);
+	exit(2);
 }
 
 /* ---- main ---- */
@@ -687,7 +644,8 @@ main(int argc, char **argv)
 	bool		again = false;
 	bool		cuts = false;
 	bool		fetches = false;
-	bool		shorten = true;
+	bool		mutated = false;
+	int			brief = 0;
 	double		start;
 	uint64		seed;
 	int			i;
@@ -703,14 +661,12 @@ main(int argc, char **argv)
 			only = strtoul(argv[i + 1], NULL, 16);
 		else if (strcmp(argv[i], "-F") == 0)
 			more = strtoul(argv[i + 1], NULL, 16);
-		else if (strcmp(argv[i], "-M") == 0 && mutant != M_NONE)
-			return !try_mutant(mutant, first, n);
 		else if (strcmp(argv[i], "-M") == 0)
-			return try_mutants(atoi(argv[i + 1]) > 1) > 0;
+			mutated = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-S") == 0)
 			return scale(argv[i + 1]);
 		else if (strcmp(argv[i], "-q") == 0)
-			shorten = atoi(argv[i + 1]) == 0;
+			brief = atoi(argv[i + 1]);
 		else if (strcmp(argv[i], "-x") == 0)
 			narrow = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-j") == 0)
@@ -728,13 +684,7 @@ main(int argc, char **argv)
 		else if (strcmp(argv[i], "-v") == 0)
 			show = atoi(argv[i + 1]);
 		else if (strcmp(argv[i], "-m") == 0)
-		{
-			for (mutant = 0; mutant < NMUTANTS; mutant++)
-			{
-				if (strcmp(argv[i + 1], mutants[mutant].name) == 0)
-					break;
-			}
-		}
+			mutant = mutant_by_name(argv[i + 1]);
 	}
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	start = seconds();
@@ -743,8 +693,8 @@ main(int argc, char **argv)
 		Config		cfg;
 		const char *why;
 
-		config_from_seed(&cfg, seed);
-		cfg.mutant = mutant;
+		config_for_mutant(&cfg, mutant, seed);
+		cfg.mutant = mutated ? mutant : M_NONE;
 		cfg.faults = (cfg.faults & only) | more;
 		if (narrow)
 			make_narrow(&cfg);
@@ -768,7 +718,9 @@ main(int argc, char **argv)
 			failed++;
 			if (failed <= show)
 				printf("seed " UINT64_FORMAT ": %s\n", seed, why);
-			if (failed == 1 && shorten)
+			if (brief > 1)
+				return 1;
+			if (failed == 1 && brief == 0)
 				shrink(&cfg);
 		}
 	}

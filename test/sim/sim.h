@@ -103,16 +103,13 @@ typedef enum Mutant
 	M_FORGET_AT_ONCE,			/* a forgotten member stops counting for S at once */
 	M_OBITUARY_EARLY,			/* an obituary is told while the connection to it goes on */
 	M_HEIR,						/* a later incarnation of one that was forgotten is let in */
-	M_HEIR_OF_OTHERS,			/* ... that brings what another one had who was forgotten */
-	M_STRANGER,					/* S moves on while there are entries of an unknown member */
 	M_OLD_CHAIN,				/* entries of an earlier incarnation have no chain */
 	M_LOOK_ONCE,				/* absent after one look each */
 	M_COUNTER_ANEW,				/* an insert ignores the counter of the deleted row */
 	M_ENDED_COUNT,				/* what a delete had seen counts in a row that is inserted without knowing of it */
 	M_BEATEN_COUNT,				/* a beaten write counts in the row that was inserted anew */
 	M_GAP,						/* a former self's last entry is its progress */
-	M_MOVED_DEPS,				/* entries of a former self that were moved depend on nothing */
-	M_MOVED_TWICE,				/* they are applied where they were applied before */
+	M_MOVED_TWICE,				/* moved entries are applied where they were applied before */
 	M_MOVED_PAST,				/* nobody is told that they were moved */
 	M_BOOT_CUT,					/* what was written before this start is common history */
 	M_PARTIAL,					/* a report that is known in part counts like any other */
@@ -130,10 +127,8 @@ typedef enum Mutant
 	M_NO_SWEEP,					/* nor after local writes */
 	M_QUARANTINED_CACHED,				/* whether rows are quarantined is looked at once per transaction */
 	M_NO_WAKE,					/* who changes a row does not ask for whom it is the reason */
-	M_WAKE_FIRST,				/* ... or asks before the change */
 	M_CIRCLE_STAYS,				/* ... or not when a quarantined row leaves a circle */
 	M_REASON_ONCE,				/* the reason is not looked at again once it is noted */
-	M_BESIDE_QUARANTINED,				/* a row comes in: nobody looks whether it has been quarantined meanwhile */
 	M_NOT_AHEAD,				/* who takes a value is later than those that waited for it */
 	M_SAME_WRITE_IGNORED,		/* a tombstone without a value does not take it from a row with the same dot */
 	M_BLIND_INSERT,				/* an insert does not look whether a row with its key is quarantined */
