@@ -533,12 +533,14 @@ plan_ddl(Changes *changes, const Pending *p)
 	return kept;
 }
 
+/* Without a manager that is unknown, and a mark too many does no harm. */
 static bool
 has_members(CvgDb *db)
 {
 	bool		found = false;
 
-	(void) cvg_members_known_soon(db);
+	if (!cvg_members_known_soon(db))
+		return true;
 	LWLockAcquire(&db->lock, LW_SHARED);
 	for (int i = 0; i < cvg_db_members(db)->n && !found; i++)
 		found = cvg_member_counts(&cvg_db_members(db)->slots[i]) &&
