@@ -254,6 +254,10 @@ take_settings(const Newcomer *j)
 		cvg_new_node_set(row[0], row[1]);
 }
 
+static const char stored_settings_query[] =
+"SELECT ARRAY(SELECT unnest(setconfig) FROM pg_db_role_setting, pg_database d"
+"   WHERE setdatabase = d.oid AND datname = current_database() AND setrole = 0)";
+
 /* Load a dump during which the member's schema did not change, so that we know what it includes. */
 static void
 copy_schema(Newcomer *j)
@@ -267,7 +271,13 @@ copy_schema(Newcomer *j)
 		ask_description(j);
 		if (strcmp(version, cvg_json_get(j->group, "schema_version")) == 0)
 		{
+			char	   *before = cvg_trusted_text(stored_settings_query, "");
+
 			cvg_load_schema(j->member, script, j->group);
+
+			/* the scripts of some extensions change the search_path of the database */
+			if (strcmp(before, cvg_trusted_text(stored_settings_query, "")) != 0)
+				cvg_copy_properties(&j->node, j->member, j->group);
 			return;
 		}
 		pfree(script);
