@@ -17,6 +17,7 @@
 
 #include "apply/apply_int.h"
 #include "catalog/meta.h"
+#include "catalog/receiver_settings.h"
 #include "errors.h"
 #include "lib/stringinfo.h"
 #include "merge/unit_value.h"
@@ -182,6 +183,22 @@ cvg_apply_context(const CvgChange *change, CvgMap *map)
  * ----------------------------------------------------------------
  */
 
+static void
+pin_owner_settings(CvgApply *ap, CvgStore *store)
+{
+	Oid			schema = RelationGetNamespace(store->rel);
+	bool		has_money = false;
+
+	if (ap->fetch == NULL)		/* the manager */
+	{
+		cvg_pin_user_settings(&ap->outer.nest, schema);
+		return;
+	}
+	for (int i = 0; i < store->info->desc->ncolumns; i++)
+		has_money |= store->info->columns[i].codec.base == CASHOID;
+	cvg_pin_receiver_settings(&ap->outer.nest, schema, has_money);
+}
+
 void
 cvg_owner_enter(CvgApply *ap, CvgStore *store)
 {
@@ -191,7 +208,7 @@ cvg_owner_enter(CvgApply *ap, CvgStore *store)
 	ap->owner_of = store;
 	ap->outer = cvg_as_owner_of_all_rows(store->info->owner);
 	if (store->runs_code)
-		cvg_pin_user_settings(&ap->outer.nest, RelationGetNamespace(store->rel));
+		pin_owner_settings(ap, store);
 	AfterTriggerBeginQuery();
 }
 

@@ -26,6 +26,7 @@
 #include "catalog/pg_db_role_setting.h"
 #include "catalog/pg_namespace.h"
 #include "catalog/pg_type.h"
+#include "catalog/receiver_settings.h"
 #include "catalog/sql.h"
 #include "catalog/user_settings.h"
 #include "nodes/makefuncs.h"
@@ -53,6 +54,8 @@ typedef struct Profile
 	char	   *path;
 	char	   *problem;		/* why a schema is left out, or NULL */
 	List	   *settings;		/* DefElem, without search_path */
+	bool		compared;
+	List	   *differing;		/* those of them that a receiver has to set */
 } Profile;
 
 static List *profiles = NIL;	/* in TopTransactionContext */
@@ -262,7 +265,7 @@ make_path(Profile *profile, const char *configured)
 	profile->path = psprintf("%s, pg_temp", path);
 }
 
-static const Profile *
+static Profile *
 get_profile(Oid role, Oid schema)
 {
 	uint64		before = invalidations;
@@ -290,21 +293,58 @@ get_profile(Oid role, Oid schema)
 	return profile;
 }
 
-void
-cvg_pin_user_settings(int *nestlevel, Oid schema)
+static List *
+differing_settings(const Profile *profile)
 {
-	const Profile *profile = get_profile(GetUserId(), schema);
+	List	   *differing = NIL;
 
-	cvg_pin_setting(nestlevel, false, "search_path", profile->path);
 	foreach_node(DefElem, setting, profile->settings)
 	{
 		const char *present = GetConfigOption(setting->defname, true, false);
 
-		/* like a new session, go on if a stored value has become invalid */
 		if (present == NULL || strcmp(present, strVal(setting->arg)) != 0)
+			differing = lappend(differing, setting);
+	}
+	return differing;
+}
+
+/* Like a new session, we go on if a stored value has become invalid. */
+static void
+pin_settings(int *nestlevel, const char *path, List *settings, bool monetary)
+{
+	cvg_pin_setting(nestlevel, false, "search_path", path);
+	foreach_node(DefElem, setting, settings)
+	{
+		if (monetary || strcmp(setting->defname, "lc_monetary") != 0)
 			(void) set_config_option(setting->defname, strVal(setting->arg), PGC_USERSET,
 									 PGC_S_SESSION, GUC_ACTION_SAVE, true, DEBUG1, false);
 	}
+}
+
+void
+cvg_pin_user_settings(int *nestlevel, Oid schema)
+{
+	const Profile *profile = get_profile(GetUserId(), schema);
+	List	   *settings = differing_settings(profile);
+
+	pin_settings(nestlevel, profile->path, settings, true);
+	list_free(settings);
+}
+
+void
+cvg_pin_receiver_settings(int *nestlevel, Oid schema, bool monetary)
+{
+	Profile    *profile = get_profile(GetUserId(), schema);
+
+	if (!profile->compared)
+	{
+		MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
+
+		profile->differing = differing_settings(profile);
+		profile->compared = true;
+		MemoryContextSwitchTo(old);
+	}
+	pin_settings(nestlevel, profile->path, profile->differing, monetary);
 }
 
 const char *
