@@ -179,8 +179,8 @@ cvg_alter_for_owner(Oid relid, void (*fn) (void *), void *arg)
 	CvgAsOwner	outer;
 	char	   *owner;
 
-	if (!IsBackgroundWorker || object_owner != NULL || !superuser() || !cvg_path_is_pinned() ||
-		!cvg_table_runs_code(relid))
+	if (MyBackendType != B_BG_WORKER || object_owner != NULL || !superuser() ||
+		!cvg_path_is_pinned() || !cvg_table_runs_code(relid))
 	{
 		fn(arg);
 		return;
