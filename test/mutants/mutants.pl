@@ -395,6 +395,14 @@ my @mutants = (
 	[ 'join-unknown-origin', 'a node that has joined does not wait for origins that it has never heard of', 'src/core/gossip/newcomer.c',
 		'cvg_report_is_here(member, applied', 'cvg_report_is_here(&(CvgReported) {member->heard, 0, member->progress}, applied', 'test_causality' ],
 
+	# --- the id of a group
+	[ 'stranger-adopted', 'a node that is no member is accepted with another group id', 'src/core/gossip/group_id.c',
+		'stranger && order != 0', 'false', 'group_id -s 4' ],
+	[ 'group-agreed-alone', 'a group id becomes final though members have another', 'src/core/gossip/group_id.c',
+		'agreed &= strcmp(told[i], ours) == 0', 'agreed &= true', 'group_id -s 1' ],
+	[ 'other-group-accepted', 'a node of another group is accepted', 'src/core/gossip/group_id.c',
+		'cvg_group_id_is_final(theirs) && order != 0', 'false', 'group_id -s 3' ],
+
 	# --- resync
 	[ 'resync-never', 'a node waits for ever for a peer that is away to close a gap', 'src/core/gossip/resync.c',
 		'return now - gap->since >= heartbeats * heartbeat;', 'return heartbeats == 0 && now - gap->since >= heartbeat;', 'test_resync' ],
