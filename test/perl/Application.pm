@@ -42,26 +42,18 @@ sub test
 	return;
 }
 
-# Two databases whose tables belong to the role "shop", as whom the application
-# connects.
+# Databases of one server.  The application connects as their owner.
 sub new_group
 {
 	my (%opt) = @_;
-	my $g = Converge->new_group(one_server => 1, %opt);
-	my ($a, $b) = $g->nodes;
-	$a->sql('CREATE ROLE shop LOGIN');
-	$g->all('ALTER SCHEMA public OWNER TO shop');
-	$a->sql('SELECT converge.own_sequences(1, 16)');
-	$b->sql('SELECT converge.own_sequences(2, 16)');
-	$g->all(q{SELECT converge.replicate_schema('public', future => true)});
-	return $g;
+	return Converge->new_group(one_server => 1, %opt);
 }
 
 sub on_each_node
 {
 	my (%app) = @_;
 	my ($first, $second) = @{ $app{migrations} };
-	my $g = new_group(names => [qw(a b)]);
+	my $g = new_group(names => [qw(a b)], ddl => 0);
 	my ($a, $b) = $g->nodes;
 
 	run_ok("the first migration on " . $_->name, \%app, $_, @{ $app{first} }) for $a, $b;
@@ -84,7 +76,7 @@ sub on_one_node
 {
 	my (%app) = @_;
 	my ($first, $second) = @{ $app{migrations} };
-	my $g = new_group(names => [qw(c d)], conf => "converge.replicate_ddl = on\nconverge.accept_ddl = all\n");
+	my $g = new_group(names => [qw(c d)]);
 	my ($c, $d) = $g->nodes;
 
 	run_ok('the first migration on one node', \%app, $c, @{ $app{first} });
@@ -109,21 +101,19 @@ sub joins_between
 {
 	my (%app) = @_;
 	my ($first, $second) = @{ $app{migrations} };
-	my $g = new_group(names => [qw(e f h)]);
-	my ($e, $f, $h) = $g->nodes;
-	my $schema = PostgreSQL::Test::Utils::tempdir() . '/schema.sql';
+	my $g = new_group(names => [qw(e f)], ddl => 0);
+	my ($e, $f) = $g->nodes;
 
 	run_ok('the first migration on ' . $_->name, \%app, $_, @{ $app{first} }) for $e, $f;
 	my @work = map { start(\%app, $_, $first) } $e, $f;
 	hears_of_other($_, 'item') for $e, $f;
 	run_ok('all migrations on one of them', \%app, $e, @{ $app{migrate} });
 	push @work, start(\%app, $e, $second);
-	$h->sql('DROP EXTENSION pg_converge CASCADE; DROP SCHEMA IF EXISTS converge');
-	command_ok([ 'pg_dump', '--schema-only', '-f', $schema, '-d', $e->connstr ], 'its tables');
-	command_ok([ 'psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', $schema, '-d', $h->connstr ], 'are loaded on a third one');
-	$h->wait_ready;
-	$h->sql('SELECT converge.own_sequences(3, 16)');
-	is($h->sql("SELECT converge.join('e')"), 't', 'which joins');
+	$e->sql('CREATE DATABASE db_h');
+	my $h = $g->{nodes}{h} = Converge::Node->new('h', $e->server, 'db_h');
+	push @{ $g->{names} }, 'h';
+	$h->sql('CREATE EXTENSION pg_converge');
+	$h->runs_ok(sprintf("SELECT converge.join_group('h', '%s', '%s')", map { $g->conninfo('h', $_) } qw(h e)), 'a third one joins');
 	push @work, start(\%app, $h, $second);
 	hears_of_other($h, 'item');
 	run_ok('all migrations on the other one', \%app, $f, @{ $app{migrate} });
@@ -148,7 +138,7 @@ sub start
 		PGHOST     => $node->server->host,
 		PGPORT     => $node->server->port,
 		PGDATABASE => $node->dbname,
-		PGUSER     => 'shop');
+		PGUSER     => $Converge::owner);
 	$run->{harness} = IPC::Run::start(
 		\@command,
 		'<', \$run->{in}, '>', \$run->{out}, '2>', \$run->{err},
@@ -180,7 +170,7 @@ sub hears_of_other
 	my $own = $node->sql('SELECT number FROM converge.own_numbers');
 	my $count = "SELECT count(*) FROM $table WHERE id % 16 <> $own";
 	my $before = $node->sql($count);
-	return $node->wait_for("SELECT ($count) > $before + 3") || die "nothing comes to " . $node->name . "\n";
+	return $node->wait_for("SELECT ($count) > $before + 3");
 }
 
 sub same_ok

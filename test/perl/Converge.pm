@@ -172,9 +172,11 @@ sub _create
 		{
 			push @sql, "SELECT converge.join_group('$name', '$own', '$member', ddl => $ddl)";
 		}
-		push @sql, qq{ALTER ROLE CURRENT_USER IN DATABASE "$dbname" SET converge.replicate_ddl = off}
-		  if $self->{ddl} && ($opt{local_ddl} || $exclude);
 		$node->sql(join ";\n", @sql);
+	}
+	if ($self->{ddl} && ($opt{local_ddl} || $exclude))
+	{
+		$_->sql(sprintf 'ALTER ROLE CURRENT_USER IN DATABASE "%s" SET converge.replicate_ddl = off', $_->dbname) for $self->nodes;
 	}
 	$self->_relink if $self->{proxied} || $self->{topology} ne 'mesh';
 	$self->_await_links;

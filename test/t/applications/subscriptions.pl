@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "wal_level = logical\nmax_wal_senders = 5\nmax_replication_slots = 5\n");
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(plain)], conf => "wal_level = logical\nmax_wal_senders = 5\nmax_replication_slots = 5\n");
 my ($a, $b) = $g->nodes;
 my $define = 'CREATE TABLE item (id int PRIMARY KEY, v text); CREATE TABLE "Sale" (year int, id int, v text, PRIMARY KEY (year, id)) PARTITION BY LIST (year);
 	CREATE TABLE sale_1 PARTITION OF "Sale" FOR VALUES IN (1)';

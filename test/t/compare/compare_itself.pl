@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.tombstone_retention = '1h'\n");
+my $g = Converge->new_group(names => [qw(a b)], exclude => 'all', conf => "converge.tombstone_retention = '1h'\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE two (x int, y text, v int, PRIMARY KEY (y, x)); CREATE TABLE keyless (v int)');
 $g->replicate('t', 'two', 'keyless');

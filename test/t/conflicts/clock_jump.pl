@@ -26,7 +26,7 @@ sub written_ok
 sub idle_a_while
 {
 	my $ceiling = $a->sql('SELECT stamp_ceiling FROM converge.node');
-	$a->wait_for("SELECT stamp_ceiling > $ceiling FROM converge.node") or die;
+	$a->wait_for("SELECT stamp_ceiling > $ceiling FROM converge.node");
 	return $b->counted('entries');
 }
 

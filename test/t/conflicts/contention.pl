@@ -69,7 +69,7 @@ sub outlast
 	{
 		my ($session, $pid) = @{ $sessions[$turn] };
 		my $next = $sessions[ 1 - $turn ][0];
-		$b->wait_for(blocks($pid)) or last;
+		$b->wait_for(blocks($pid));
 		$next->query_safe("BEGIN; SELECT FROM t WHERE id = $last FOR SHARE");
 		$session->query('UPDATE t SET n = n + 1 WHERE id = 1; COMMIT');
 		if ($session->{stderr} =~ /deadlock detected/)
@@ -79,7 +79,8 @@ sub outlast
 		}
 	}
 	$_->[0]->quit for @sessions;
-	return $b->wait_for($applied) ? $b->sql($retries) - $before : -1;
+	$b->wait_for($applied);
+	return $b->sql($retries) - $before;
 }
 
 cmp_ok(outlast(10, 2000), '>=', 1, 'a large entry gives way, and then wins');

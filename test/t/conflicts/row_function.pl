@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], proxied => 1);
+my $g = Converge->new_group(names => [qw(a b c)], exclude => 'all', proxied => 1);
 my ($a, $b, $c) = $g->nodes;
 
 sub reads

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)]);
+my $g = Converge->new_group(names => [qw(a b c)], ddl => 0, exclude => [qw(t_whole_rows)]);
 my ($a, $b, $c) = $g->nodes;
 my %kind = (
 	plain         => [ 'ADD a int', '' ],

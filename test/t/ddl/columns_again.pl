@@ -7,7 +7,7 @@ use PostgreSQL::Test::Utils qw(command_ok);
 use Test::More;
 
 our $release;    # of the SQL objects, if they are old ones
-my $g = Converge->new_group(version => $release, names => [qw(a b)]);
+my $g = Converge->new_group(ddl => 0, exclude => 'all', version => $release, names => [qw(a b)]);
 my ($a, $b) = $g->nodes;
 my @tables = qw(t u);
 

@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], topology => 'chain',
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, topology => 'chain',
 	conf => "converge.accept_ddl = all\nlog_connections = on\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all(q{CREATE ROLE app; CREATE ROLE reader; GRANT CREATE ON SCHEMA public TO app;

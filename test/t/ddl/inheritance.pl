@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_server => 1);
 my ($a, $b) = $g->nodes;
 
 sub rows { return $_[0]->sql("SELECT string_agg(tableoid::regclass || ':' || id || v, ' ' ORDER BY tableoid::regclass::text, id) FROM $_[1]") }

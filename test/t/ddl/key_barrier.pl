@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.default_state = 'outside'");
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', conf => "converge.default_state = 'outside'");
 my ($a, $b) = $g->nodes;
 $_->wait_for(q{SELECT converge.all_run('0.4.0')}, 't') for $g->nodes;
 

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], topology => 'chain', one_server => 1,
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, topology => 'chain', one_server => 1,
 	conf => "converge.accept_ddl = 'all'\nconverge.default_state = 'outside'");
 my ($a, $b, $c) = $g->nodes;
 $a->sql('CREATE ROLE app');

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], dbname => 'shop', conf => "max_locks_per_transaction = 10\nconverge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', dbname => 'shop', conf => "max_locks_per_transaction = 10\nconverge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 
 # --- DROP INDEX CONCURRENTLY ------------------------------------------------------------------

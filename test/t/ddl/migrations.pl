@@ -6,7 +6,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)]);
+my $g = Converge->new_group(names => [qw(a b c)], ddl => 0);
 my ($a, $b, $c) = $g->nodes;
 
 # T is the table.  new: a write with the new definition, old: further ones with the old one.

@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1, conf => "wal_level = logical\nmax_prepared_transactions = 1");
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_server => 1, conf => "wal_level = logical\nmax_prepared_transactions = 1");
 my ($a, $b) = $g->nodes;
 $a->wait_for(q{SELECT converge.all_run('0.4.0')}, 't');
 
@@ -23,7 +23,7 @@ like($said, qr/NOTICE: +transactions that write to replicated tables cannot be p
 my ($command) = $said =~ /"bare" has no key.*Give it a key: (.*?)\.$/ms;
 $a->sql('INSERT INTO s.bare VALUES (1), (1)');
 $g->wait_converged('s.bare');
-$g->all($command);
+$_->sql($command) for $g->nodes;
 $g->converged_ok('the command for a table without a key', 's.bare');
 is($b->sql(q{SELECT state, (SELECT count(*) FROM s.bare) FROM converge.tables WHERE "table" = 's.bare'::regclass}), 'outside|2',
 	'makes the column go');
@@ -43,7 +43,7 @@ $a->sql('INSERT INTO t (k, y) VALUES (1, 1); UPDATE t SET y = 2');
 $g->converged_ok('so the table can be updated', 't');
 $a->sql('CREATE PUBLICATION own FOR TABLE t (k, z)');
 $a->fails_ok('ALTER TABLE t DROP z', '2BP01', qr/publication own/, 'a list that the user has made is left alone');
-$g->all('ALTER TABLE s.good DROP CONSTRAINT good_pkey');
+$_->sql('ALTER TABLE s.good DROP CONSTRAINT good_pkey') for $g->nodes;
 is(published('good'), '{id}', 'a table that gets the column does not publish it');
 
 # --- a key that is an array of strings -----------------------------------------------------------------

@@ -6,7 +6,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', conf => "converge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 
 sub month { my ($m) = @_; return sprintf "FOR VALUES FROM ('2026-%02d-01') TO ('2026-%02d-01')", $m, $m + 1 }
@@ -189,7 +189,7 @@ is($b->sql('SELECT count(*) FROM early'), 2, 'so that a delete is for all nodes'
 # --- changes that nobody has seen are warned of ---------------------------------------------------------
 $g->all('CREATE TABLE deep (y int, id int, v text, PRIMARY KEY (y, id)) PARTITION BY LIST (y); CREATE TABLE deep_1 PARTITION OF deep FOR VALUES IN (1);
 	CREATE TABLE deep_2 PARTITION OF deep FOR VALUES IN (2) PARTITION BY RANGE (id); CREATE TABLE deep_2_all PARTITION OF deep_2 DEFAULT');
-$g->replicate('deep');
+$g->all("SELECT converge.replicate('deep', state => 'column')");
 $a->sql("INSERT INTO deep VALUES (1, 1, 'old'), (2, 1, 'old'), (2, 2, 'old')");
 $g->converged_ok('two levels of partitions', 'deep');
 my $swap = 'BEGIN; ALTER TABLE deep DETACH PARTITION deep_1; ALTER TABLE deep ATTACH PARTITION deep_new FOR VALUES IN (1); DROP TABLE deep_1; ALTER TABLE deep_new RENAME TO deep_1; COMMIT';

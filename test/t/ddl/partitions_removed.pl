@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1,
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, one_server => 1,
 	conf => "converge.accept_ddl = all\nconverge.tombstone_retention = '1d'\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all(q{DO $$ BEGIN CREATE ROLE app; EXCEPTION WHEN duplicate_object THEN NULL; END $$;

@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0);
 my ($a, $b) = $g->nodes;
 my $make = q{CREATE TABLE token (id int PRIMARY KEY, v text); SELECT converge.replicate('token')};
 my $again = "DROP TABLE token; $make";

@@ -5,7 +5,7 @@ use Converge;
 use PostgreSQL::Test::Utils qw(command_ok run_log);
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)],
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1,
 	conf => "converge.accept_ddl = all\nconverge.default_state = outside\n");
 my ($a, $b) = $g->nodes;
 ok($_->wait_for(q{SELECT converge.all_run('0.4.0')}), $_->name . ' knows the other') for $a, $b;

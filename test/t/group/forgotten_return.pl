@@ -9,6 +9,7 @@ use Test::More;
 
 my $g = Converge->new_group(names => [qw(a b c)], proxied => 1);
 my ($a, $b, $c) = $g->nodes;
+$_->set('converge.accept_peers', '') for $g->nodes;    # or the address of a forgotten node is removed
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text)');
 $g->replicate('t');
 $a->sql("INSERT INTO t SELECT i, 'first' FROM generate_series(1, 20) i");

@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1, conf => "converge.tombstone_retention = '1h'\nconverge.compression = off\n");
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, one_server => 1, conf => "converge.tombstone_retention = '1h'\nconverge.compression = off\n");
 my ($a, $b) = $g->nodes;
 
 # --- a discarded row ------------------------------------------------------------------------------
@@ -31,7 +31,7 @@ $b->sql("SELECT converge.join('a', false)");
 ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.transfer%' AND wait_event = 'ClientWrite'", '1'),
 	'the peer has begun to send');
 $a->set('temp_file_limit', '-1');
-$a->fails_ok("SET lock_timeout = '100ms'; SELECT converge.move_state('t', 'outside')", '55P03', qr/lock timeout/, 'its tables stay as they are');
+$a->fails_ok("SET lock_timeout = '100ms'; SELECT converge.move_state('t', 'column')", '55P03', qr/lock timeout/, 'its tables stay as they are');
 $reader->query_safe('COMMIT');
 $reader->quit;
 ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the node has joined');

@@ -70,6 +70,7 @@ refused('bytes behind the last entry', qr/invalid/, [ @before, $entries . 'ffff'
 		$seen++ if $now ne $last;
 		$last = $now;
 	}
+	cmp_ok($seen, '>=', 3, 'the answer is refused again and again');
 	cmp_ok($most, '>', 0, 'the receiver was there to look at');
 	cmp_ok($most, '<', 300 * 1024, 'and takes no more memory than that');
 }

@@ -7,7 +7,7 @@ use Test::More;
 use PostgreSQL::Test::Utils;
 
 my $g = Converge->new_group(
-	names   => [qw(a b)],
+	names   => [qw(a b)], local_ddl => 1,
 	proxied => 1,
 	conf    => "converge.log_segment_size = '1MB'\n");
 my ($a, $b) = $g->nodes;
@@ -48,7 +48,7 @@ sub next_segment
 	while ($a->sql($current) == $segment && time < $deadline)
 	{
 		if ($a->sql($size) < 1024 * 1024) { write_some(100) }
-		else { $a->wait_for("$current WHERE log_segment <> $segment", qr/./, 5) }
+		else { $a->wait_for("$current WHERE log_segment <> $segment", qr/./) }
 	}
 	is($a->sql($current), ($segment + 1) % 8, $what);
 	return $segment;

@@ -5,7 +5,7 @@ use Converge;
 use Gaps;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1, conf => "converge.accept_ddl = 'all'\n");
+my $g = Converge->new_group(names => [qw(a b c)], local_ddl => 1, one_server => 1, conf => "converge.accept_ddl = 'all'\n");
 my ($a, $b, $c) = $g->nodes;
 $a->sql('CREATE ROLE app');
 $g->all(<<'SQL');

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], one_server => 1, proxied => 1,
+my $g = Converge->new_group(names => [qw(a b c)], exclude => [qw(t)], one_server => 1, proxied => 1,
 	conf => "converge.connect_timeout = '1min'\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, u int UNIQUE)');
@@ -40,7 +40,7 @@ sub lose_answer
 	my $pid = $session->query_safe('SELECT pg_backend_pid()');
 	delay(2000);
 	$session->query_until(qr/asking/, "\\echo asking\nSELECT converge.lease('$name', '1 hour');\n");
-	$b->wait_for("SELECT \"left\" > '30 min' FROM converge.leases() WHERE name = '$name'") or die 'not accepted';
+	$b->wait_for("SELECT \"left\" > '30 min' FROM converge.leases() WHERE name = '$name'");
 	$g->cut('a');
 	$a->sql("SELECT pg_terminate_backend($pid, 100000)");
 	$session->{run}->kill_kill;

@@ -67,7 +67,7 @@ is_deeply([ map { $_->[0] } @{ $answer->{known} } ],
 is_deeply([ @{ $answer->{known}[3] }[ 1 .. 3 ] ], [ '3 columns in 2 tables have one; in all others the later write wins.', 0, 5 ], 'it is shown where it belongs');
 
 # --- the same on two nodes ---------------------------------------------------------------
-my $g = Converge->new_group(names => [qw(paris london)], one_server => 1);
+my $g = Converge->new_group(names => [qw(paris london)], exclude => 'all', one_server => 1);
 my ($paris, $london) = $g->nodes;
 
 sub literal { my ($value) = @_; $value =~ s/'/''/g; return "'$value'" }

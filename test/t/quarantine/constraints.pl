@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], proxied => 1);
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1, proxied => 1);
 my ($a, $b) = $g->nodes;
 
 sub quarantined

@@ -6,7 +6,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], local_ddl => 1);
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, u text UNIQUE, v text, n converge.pncounter)');
 $g->all('CREATE TABLE o (id int PRIMARY KEY)');

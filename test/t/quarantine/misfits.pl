@@ -6,7 +6,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], proxied => 1);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => [qw(only_here)], proxied => 1);
 my ($a, $b) = $g->nodes;
 
 sub quarantined_ok
@@ -120,7 +120,7 @@ is($a->sql('SELECT id, s, n, c FROM o ORDER BY id, s'), "1|s|5000000000|a\n1|l|3
 # --- names of things that only the other node has ---------------------------------------
 $g->all('CREATE TABLE audit (id int PRIMARY KEY, rel regclass, types regtype[], fn regprocedure); CREATE TABLE settings (rel regclass PRIMARY KEY, n int)');
 $g->replicate('audit', 'settings');
-my $things = 'CREATE SCHEMA own; CREATE TABLE own.t (); CREATE TABLE only_here (); CREATE FUNCTION own_fn() RETURNS int RETURN 1';
+my $things = 'CREATE SCHEMA own; GRANT USAGE ON SCHEMA own TO PUBLIC; CREATE TABLE own.t (); CREATE TABLE only_here (); CREATE FUNCTION own_fn() RETURNS int RETURN 1';
 $a->sql($things);
 $a->sql("INSERT INTO audit VALUES (1, 'own.t', NULL, NULL), (2, NULL, '{int4,only_here}', NULL), (3, NULL, NULL, 'own_fn()'), (4, 'audit', '{int4}', 'now()');
 	INSERT INTO settings VALUES ('only_here', 1), ('audit', 1); UPDATE settings SET n = 2");

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], proxied => 1);
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(talk_column talk_outside)], proxied => 1);
 my ($a, $b) = $g->nodes;
 
 sub rows_ok

@@ -6,7 +6,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], dbname => 'shop',
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', dbname => 'shop',
 	conf => "shared_buffers = 1MB\nmax_connections = 30\nconverge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE keyless (v int)');

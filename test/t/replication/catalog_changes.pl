@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
 my ($a, $b) = $g->nodes;
 $g->all(<<'SQL');
 CREATE SCHEMA shop;
@@ -62,6 +62,7 @@ $g->all(<<'SQL');
 DROP EXTENSION pg_converge CASCADE;
 TRUNCATE "the Shop".t;
 CREATE EXTENSION pg_converge;
+SELECT converge.grant_peer('replicator');
 SQL
 $_->sql(qq{SELECT converge.replicate('"the Shop".t')}) for $a, $b;
 $id = 0;
@@ -69,7 +70,7 @@ written_ok('the extension was made again', "'fine', '{ok}', 'l', 1, '(1,2,3)'");
 is($_->sql('SELECT count(*) > 0 FROM converge.descriptors'), 't', 'the new one describes the table on ' . $_->name) for $a, $b;
 
 # on one node only: it goes on as somebody new, and gets what it had given
-$a->sql(q{DROP EXTENSION pg_converge CASCADE; TRUNCATE "the Shop".t; CREATE EXTENSION pg_converge});
+$a->sql(q{DROP EXTENSION pg_converge CASCADE; TRUNCATE "the Shop".t; CREATE EXTENSION pg_converge; SELECT converge.grant_peer('replicator')});
 $a->sql(qq{SELECT converge.replicate('"the Shop".t')});
 written_ok('the extension was made again on one node', "'fine', '{ok}', 'l', 1, '(1,2,3)'");
 

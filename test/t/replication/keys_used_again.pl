@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', conf => "converge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 
 my $put = sub { "CREATE FUNCTION put_$_[0](i int) RETURNS int LANGUAGE plpgsql AS \$\$ BEGIN INSERT INTO $_[0] VALUES (i, 'again'); RETURN i; END \$\$" };

@@ -92,7 +92,7 @@ sub work
 	$writer{a}->query_safe("CALL work($from, " . ($from + $half) . ')');
 	$load->finish or die 'psql failed';
 	$writer{b}->query_safe('CALL work(' . ($from + $half) . ", $to)");
-	$g->wait_converged('t', 'h', 'u') or die 'not converged';
+	$g->wait_converged('t', 'h', 'u');
 }
 
 # A process may be asked in the middle of something, so the least of several
@@ -124,9 +124,7 @@ sub pause_all
 		my ($peer) = grep { $_ ne $node->name } $g->names;
 		$node->sql('SELECT converge.' . ($paused ? 'peer_pause' : 'peer_resume') . "('$peer')");
 	}
-	$_->wait_for('SELECT state FROM converge.stat_peers', $paused ? 'paused' : 'streaming')
-	  or die 'the manager of ' . $_->name . " does not read its orders\n"
-	  for $a, $b;
+	$_->wait_for('SELECT state FROM converge.stat_peers', $paused ? 'paused' : 'streaming') for $a, $b;
 }
 
 # The manager fills its caches as its tasks come round, some once a minute and
@@ -141,7 +139,7 @@ sub managers_have_done_all
 	$a->sql('INSERT INTO u VALUES (1000, 999)');
 	$b->sql('INSERT INTO u VALUES (1001, 999)');
 	pause_all(0);
-	$g->wait_converged('t', 'u') or die 'not converged';
+	$g->wait_converged('t', 'u');
 	for my $node ($a, $b)
 	{
 		my ($old) = $node->worker_pids('manager');
@@ -158,9 +156,9 @@ sub managers_have_done_all
 	pause_all(0);
 	$a->sql('DELETE FROM t WHERE id > 1000');
 	$a->sql('DELETE FROM u WHERE code = 999');
-	$g->wait_converged('t', 'u') or die 'not converged';
+	$g->wait_converged('t', 'u');
 	$a->sql('DELETE FROM u WHERE code = 999');
-	$g->wait_converged('u') or die 'not converged';
+	$g->wait_converged('u');
 	is($_->sql('SELECT count(*) FROM u WHERE code = 999'), '0', 'nothing is left of that on ' . $_->name) for $a, $b;
 }
 
@@ -183,7 +181,7 @@ while ($done < $transactions / 4 || grep { $_->sql($segment) == $segment{ $_->na
 for my $node ($a, $b)
 {
 	my $now = $node->sql('SELECT clock_timestamp() FROM (SELECT count(*) FROM converge.check()) c');
-	$node->wait_for("SELECT heard_at > '$now' FROM converge.peer_facts") or die 'nothing is told to ' . $node->name;
+	$node->wait_for("SELECT heard_at > '$now' FROM converge.peer_facts");
 }
 # caches that were emptied meanwhile are filled again
 work($done + 1, $done + 100);

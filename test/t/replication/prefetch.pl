@@ -9,7 +9,7 @@ use PostgreSQL::Test::Utils;
 use SlowDisk;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], exclude => 'all');
 my ($a, $b) = $g->nodes;
 my $disk = SlowDisk->new(PostgreSQL::Test::Utils::tempdir(), 'b');
 $b->server->append_conf('postgresql.conf', "shared_buffers = 4MB\nautovacuum = off");
@@ -59,7 +59,7 @@ sub apply_cold
 	$disk->start(sub { $b->server->start });
 	$b->wait_ready;
 	$b->resume('a');
-	$b->wait_for('SELECT progress FROM converge.node_info()', $a->clock) or die "b has not caught up\n";
+	$b->wait_for('SELECT progress FROM converge.node_info()', $a->clock);
 	my $counters = $disk->counters;
 	$disk->fast;
 	$g->converged_ok("the rows of $table are equal", $table);

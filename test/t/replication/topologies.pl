@@ -7,7 +7,7 @@ use Test::More;
 for my $topology (qw(mesh chain ring))
 {
 	my @names = map { "$topology$_" } $topology eq 'ring' ? (1 .. 4) : (1 .. 3);
-	my $g = Converge->new_group(names => \@names, topology => $topology);
+	my $g = Converge->new_group(local_ddl => 1, names => \@names, topology => $topology);
 	$g->all('CREATE TABLE t (id int PRIMARY KEY, who text, n int)');
 	$g->replicate('t');
 
@@ -49,7 +49,7 @@ for my $topology (qw(mesh chain ring))
 # y's sessions for x and z sleep until there is something for their peer: what
 # is written on y, and what y applies.
 {
-	my $chain = Converge->new_group(names => [qw(x y z)], topology => 'chain', conf => "converge.heartbeat_interval = '1h'\n");
+	my $chain = Converge->new_group(names => [qw(x y z)], local_ddl => 1, topology => 'chain', conf => "converge.heartbeat_interval = '1h'\n");
 	$chain->all('CREATE TABLE t (id int PRIMARY KEY)');
 	$chain->replicate('t');
 	my $i = 0;
@@ -66,7 +66,7 @@ for my $topology (qw(mesh chain ring))
 # both from b alone.  In the order of causes that is a matter of a few local
 # transactions, not of one for each entry.
 {
-	my $chain = Converge->new_group(names => [qw(a b c)], topology => 'chain');
+	my $chain = Converge->new_group(names => [qw(a b c)], local_ddl => 1, topology => 'chain');
 	my ($a, $b, $c) = $chain->nodes;
 	$chain->all('CREATE TABLE t (id int PRIMARY KEY, v int)');
 	$chain->replicate('t');
@@ -77,7 +77,7 @@ for my $topology (qw(mesh chain ring))
 	{
 		my ($from, $to) = $i % 2 ? ($b, $c) : ($c, $b);
 		$from->sql("UPDATE t SET v = $i WHERE id = 1");
-		$to->wait_for('SELECT v FROM t WHERE id = 1', $i) or last;
+		$to->wait_for('SELECT v FROM t WHERE id = 1', $i);
 	}
 	my $before = $a->sql('SELECT sum(transactions) FROM converge.stat_peers');
 	$a->resume('b');

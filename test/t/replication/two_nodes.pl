@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(paris london)]);
+my $g = Converge->new_group(names => [qw(paris london)], exclude => [qw(cart)]);
 my ($paris, $london) = $g->nodes;
 
 # --- a table is born on both, replicated on both ----------------------------

@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all');
 my ($a, $b) = $g->nodes;
 
 # The function writes to the log, which works in any transaction and outlasts a failed one.

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], conf => "converge.tombstone_retention = '1d'\n");
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(judge)], conf => "converge.tombstone_retention = '1d'\n");
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE many (id int PRIMARY KEY, n int)');
 $g->replicate('t', 'many');

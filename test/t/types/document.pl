@@ -133,8 +133,7 @@ for my $round (1 .. 4)
 	for (1 .. 25)
 	{
 		my ($node, $way) = (($g->nodes)[ below(3) ], below(5));
-		my $deadline = time + $Converge::timeout;
-		1 until write_words($node, $way) || time > $deadline;
+		Converge::wait_until('an edit succeeds', sub { write_words($node, $way) });
 	}
 	$g->heal(@$cut) if $round % 2;
 }

@@ -5,7 +5,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group;
+my $g = Converge->new_group(exclude => [qw(t)]);
 my ($a, $b) = $g->nodes;
 my $lag = "SELECT lag_entries FROM converge.stat_peers WHERE name = 'a'";
 my $error = "SELECT last_error FROM converge.stat_peers WHERE name = 'a'";
@@ -78,8 +78,7 @@ $session = $a->server->background_psql('postgres');
 $session->query_safe('BEGIN; LOCK TABLE t IN ACCESS EXCLUSIVE MODE');
 $b->resume('a');
 ok($b->wait_for($error, qr/^peer "a": .*lock timeout.*public\.t/), 'the attempt ends, and the error says where');
-$b->sql("SET lock_timeout = '60s'; UPDATE t SET w = 2 WHERE id = 2");
-pass('a user gets the row that apply had changed meanwhile');
+$b->runs_ok("SET lock_timeout = '60s'; UPDATE t SET w = 2 WHERE id = 2", 'a user gets the row that apply had changed meanwhile');
 is($a->sql("SELECT count(*) < 3 FROM pg_locks WHERE relation = 't'::regclass AND NOT granted"), 't', 'given up requests do not pile up at the peer');
 $session->query_safe('COMMIT');
 $session->quit;
