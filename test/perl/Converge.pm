@@ -125,7 +125,6 @@ sub by_hand
 {
 	my $setup = $ENV{SETUP} || 'group';
 	$setup =~ /^(group|hand)$/ or die "SETUP is group or hand, not \"$setup\"\n";
-	return 1 if grep { $0 =~ m{\bt/\Q$_\E\.pl$} } split ' ', slurp_file(dirname(__FILE__) . '/not_moved.txt');
 	return $setup eq 'hand';
 }
 

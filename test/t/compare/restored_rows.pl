@@ -6,7 +6,8 @@ use Converge;
 use PostgreSQL::Test::Utils qw(command_ok);
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b c)], conf => "converge.tombstone_retention = '1d'\n");
+# The rows are put back together with their states, which takes the column.
+my $g = Converge->new_group(names => [qw(a b c)], by_hand => 1, conf => "converge.tombstone_retention = '1d'\n");
 my ($a, $b, $c) = $g->nodes;
 $g->all(<<'SQL');
 CREATE ROLE clerk;

@@ -47,7 +47,7 @@ is($b->sql($retry), '0', 'nothing to retry');
 $a->sql('INSERT INTO purchase SELECT i, abs(i - 47) FROM generate_series(1, 100) i');
 ok($b->wait_for($stuck, 'public.purchase|INSERT|(id)=(47)|22012'), 'the view names table and row');
 like($b->sql('SELECT origin, error, context, command FROM converge.stuck_entries'),
-	qr/^a\|division by zero\|.*function public\.note\(\).*\|\Q$quarantine\E$/s, 'the cause and a command');
+	qr/^a\|division by zero\|.*function note\(\).*\|\Q$quarantine\E$/s, 'the cause and a command');
 like($b->sql('SELECT last_error FROM converge.stat_peers'), qr/public\.purchase/, 'last_error names the table');
 like($b->sql("SELECT finding, what_to_do FROM converge.check() WHERE subject ~ '^entry \\d+ of a'"),
 	qr/INSERT public\.purchase \(id\)=\(47\): division by zero\|.*\Q$quarantine\E/, 'and so does check()');

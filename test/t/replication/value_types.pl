@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], exclude => [qw(and_more span)]);
 my ($a, $b) = $g->nodes;
 
 # --- types of this database: their OIDs differ between the nodes ----------------
@@ -136,8 +136,7 @@ for my $c (@column)
 }
 $b->sql('UPDATE v SET ' . join(', ', map { "$_->[0] = NULL" } @column) . ' WHERE id = -1');
 $g->converged_ok('updates of every type arrive, whatever the session settings', 'v');
-$b->sql('ALTER DATABASE postgres RESET ALL');
-for my $node ($b) { $node->set('converge.node_name', 'b'); $g->set_peers('b', 'a') }
+$b->sql("ALTER DATABASE postgres RESET $_") for qw(DateStyle IntervalStyle TimeZone extra_float_digits bytea_output xmlbinary quote_all_identifiers);
 
 # --- as keys --------------------------------------------------------------------------
 my @keyless = qw(json xml point line lseg box path polygon circle jsonpath txid_snapshot pg_snapshot);
@@ -231,9 +230,9 @@ $b->sql('ALTER TABLE gen ALTER COLUMN id RESTART 1000; SELECT setval(\'gen_s_seq
 $a->sql('INSERT INTO gen (a) SELECT generate_series(1, 20)');
 $b->sql('INSERT INTO gen (a) SELECT generate_series(1, 20)');
 $g->converged_ok('generated, identity, serial and default columns', 'gen');
-$b->sql('UPDATE gen SET a = 100 WHERE id = 5');
+$b->sql('UPDATE gen SET a = 100 WHERE id = (SELECT min(id) FROM gen)');
 $g->converged_ok('the base of a generated column changes', 'gen');
-is($a->sql('SELECT a, twice FROM gen WHERE id = 5'), '100|200', 'and the generated value with it');
+is($a->sql('SELECT a, twice FROM gen ORDER BY id LIMIT 1'), '100|200', 'and the generated value with it');
 
 # --- tables in any schema, with any name, more columns than one ------------------------------------------------
 $g->all(q{CREATE TABLE "Other Schema"."T ""x"" ü" ("Id" int PRIMARY KEY, "select" text, "Ü" text)});

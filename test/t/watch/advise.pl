@@ -6,7 +6,7 @@ use Converge;
 use File::Basename;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], one_server => 1,
+my $g = Converge->new_group(names => [qw(a b)], by_hand => 1, one_server => 1,
 	conf => "converge.heartbeat_interval = '100ms'\nshared_preload_libraries = 'pg_converge, pg_stat_statements'\n");
 my ($a, $b) = $g->nodes;
 
@@ -105,8 +105,7 @@ $a->sql(q{INSERT INTO desk.letter VALUES (1, lo_from_bytea(0, 'seen'))});
 my ($recipe) = commands('desk.letter', qr/TYPE bytea/);
 $_->sql($recipe) for $a, $b;
 $g->replicate('desk.letter');
-$b->wait_for(q{SELECT convert_from(scan, 'UTF8') FROM desk.letter}, 'seen');
-ok(1, 'as it says, the document travels');
+ok($b->wait_for(q{SELECT convert_from(scan, 'UTF8') FROM desk.letter}, 'seen'), 'as it says, the document travels');
 
 $g->all('CREATE TABLE desk.paper (id uuid PRIMARY KEY); CREATE TABLE desk.memo (PRIMARY KEY (id)) INHERITS (desk.paper)');
 $g->replicate('desk.paper');
