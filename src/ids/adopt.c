@@ -357,6 +357,12 @@ adopt_sequence(Adoption *a, const Found *found)
 	cvg_sequence_move(seq, bound);
 	if (is_new && cvg_applying)
 		cvg_sequence_follow(seq, Max(bound, seq->start));
+	if (cvg_shared == NULL)
+	{
+		/* not preloaded, so neither our replica id nor the other nodes are known */
+		cvg_sequence_move(seq, cvg_marks_bound(seq, true));
+		return;
+	}
 	if (is_new || a->all)
 		cvg_marks_obey(seq);
 	if (was.step != 0 && (now.step != was.step || now.anchor != was.anchor ||

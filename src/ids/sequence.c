@@ -117,12 +117,22 @@ catalog_changed(Datum arg, int cache, uint32 hash)
 static void
 relation_changed(Datum arg, Oid relid)
 {
-	CvgSequence *seq = sequences != NULL ? hash_search(sequences, &relid, HASH_FIND, NULL) : NULL;
+	CvgSequence *seq = hash_search(sequences, &relid, HASH_FIND, NULL);
 
 	if (seq != NULL)
 		seq->version = 0;
 	else if (!OidIsValid(relid))
 		cvg_sequences_version++;
+}
+
+/* Also where the library is not preloaded: own_sequences() is a step in removing the extension. */
+static void
+create_cache(void)
+{
+	sequences = CVG_HASH_CREATE("pg_converge sequences", Oid, CvgSequence, TopMemoryContext);
+	cvg_watch_relcache(relation_changed);
+	CacheRegisterSyscacheCallback(SEQRELID, catalog_changed, (Datum) 0);
+	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_changed, (Datum) 0);
 }
 
 bool
@@ -148,7 +158,7 @@ load(CvgSequence *seq)
 	int64		step;
 	bool		down;
 
-	if (cvg_shared == NULL || !cvg_extension_exists() ||
+	if (IsBinaryUpgrade || !cvg_extension_exists() ||
 		!cvg_sequence_definition(seq->relid, &form) ||
 		get_rel_persistence(seq->relid) == RELPERSISTENCE_TEMP)
 		return false;
@@ -182,8 +192,7 @@ cvg_sequence(Oid relid)
 		bool		found;
 
 		if (sequences == NULL)
-			sequences = CVG_HASH_CREATE("pg_converge sequences", Oid, CvgSequence,
-										TopMemoryContext);
+			create_cache();
 		last = seq = hash_search(sequences, &relid, HASH_ENTER, &found);
 		if (!found)
 			*seq = (CvgSequence) {relid};
@@ -370,7 +379,8 @@ cvg_sequence_move(CvgSequence *seq, int64 bound)
 		write_position(rel, &at, cvg_upward(seq->descends, next), false);
 	UnlockReleaseBuffer(at.buffer);
 	relation_close(rel, RowExclusiveLock);
-	if (seq->caches && bound != CVG_ID_NO_BOUND && (db = cvg_db_find(MyDatabaseId)) != NULL)
+	if (seq->caches && bound != CVG_ID_NO_BOUND && cvg_shared != NULL &&
+		(db = cvg_db_find(MyDatabaseId)) != NULL)
 		pg_atomic_fetch_add_u32(move_counter(db, seq), 1);
 }
 
@@ -479,8 +489,6 @@ void
 cvg_sequences_init(void)
 {
 	cvg_db_area_add(&moves_area);
-	cvg_watch_relcache(relation_changed);
-	CacheRegisterSyscacheCallback(SEQRELID, catalog_changed, (Datum) 0);
-	CacheRegisterSyscacheCallback(NAMESPACEOID, catalog_changed, (Datum) 0);
+	create_cache();
 	cvg_new_life_hook = begin_life;
 }
