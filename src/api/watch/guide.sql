@@ -98,7 +98,7 @@ CREATE VIEW converge.help AS
     FROM objects o LEFT JOIN topics t ON o.name::text = ANY (t.names)
     WHERE (t.topic = 'rows' OR NOT o.of_type)
         AND o.name NOT IN ('help', 'findings', 'advice_details', 'table_risks',
-            'end_quarantined', 'subscribed_tables', 'duplicate_nodes')
+            'end_quarantined', 'subscribed_tables', 'duplicate_nodes', 'owner_search_path')
         AND o.name::text !~ '^stat_get_'
         AND o.what !~* '^(peer protocol|for peers|internal|implementation|(event )?trigger|'
             'marks a value|support)|for the view'
