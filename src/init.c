@@ -41,7 +41,7 @@
 #include "shmem/report_requests.h"
 #include "shmem/saved_stamps.h"
 #include "shmem/stamps.h"
-#include "stuck_entry.h"
+#include "shmem/stuck_entry.h"
 #include "table/crdt_column.h"
 #include "tombstone/tombstone.h"
 

@@ -10,7 +10,7 @@
 
 #include "compat.h"
 
-#include "utility.h"
+#include "backend/utility.h"
 
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);

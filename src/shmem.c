@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "errors.h"
+#include "backend/errors.h"
 #include "shmem.h"
 #include "storage/ipc.h"
 #include "storage/shmem.h"

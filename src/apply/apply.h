@@ -24,7 +24,7 @@
 #include "core/gossip/progress.h"
 #include "core/gossip/wire.h"
 #include "shmem.h"
-#include "stuck_entry.h"
+#include "shmem/stuck_entry.h"
 
 /*
  * How apply gets the whole state of a row when the entry does not carry all

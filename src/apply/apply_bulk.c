@@ -21,11 +21,11 @@
 
 #include "apply/apply_int.h"
 #include "apply/prefetch.h"
+#include "backend/varlena.h"
 #include "core/row/arrival.h"
 #include "table/relrow.h"
 #include "tombstone/tombstone.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 /* Entries with fewer changes are not worth it. */
 #define MIN_CHANGES		32

@@ -16,9 +16,9 @@
 #include "compat.h"
 
 #include "apply/apply_int.h"
+#include "backend/errors.h"
 #include "catalog/meta.h"
 #include "catalog/receiver_settings.h"
-#include "errors.h"
 #include "lib/stringinfo.h"
 #include "merge/unit_value.h"
 #include "schema_history/commands.h"

@@ -19,9 +19,9 @@
 
 #include "apply/apply_int.h"
 #include "apply/translate.h"
+#include "backend/errors.h"
 #include "catalog/history.h"
 #include "catalog/replicated.h"
-#include "errors.h"
 #include "legacy/readded_columns.h"
 #include "merge/strategies.h"
 #include "schema_history/former_key.h"

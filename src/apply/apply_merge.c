@@ -17,9 +17,9 @@
 #include "compat.h"
 
 #include "apply/apply_values.h"
-#include "errors.h"
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "merge/unit_value.h"
-#include "varlena.h"
 
 /* Read the image of a shelved row, and note the units whose values it lacks. */
 static void

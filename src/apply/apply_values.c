@@ -10,10 +10,10 @@
 
 #include "apply/apply_values.h"
 #include "apply/translate.h"
+#include "backend/varlena.h"
 #include "catalog/descriptors.h"
 #include "table/relrow.h"
 #include "table/rowjson.h"
-#include "varlena.h"
 
 void
 cvg_values_note_carried(RowInput *in)

@@ -15,6 +15,7 @@
 #include "access/relation.h"
 #include "apply/prefetch_open.h"
 #include "apply/rowstore.h"
+#include "backend/varlena.h"
 #include "catalog/pg_enum.h"
 #include "catalog/pg_type.h"
 #include "mb/pg_wchar.h"
@@ -26,7 +27,6 @@
 #include "utils/lsyscache.h"
 #include "utils/partcache.h"
 #include "utils/syscache.h"
-#include "varlena.h"
 
 /* The binary form of numeric: see numeric_recv(). */
 #define NUMERIC_HEADER_BYTES	8

@@ -28,17 +28,17 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "apply/rowstore.h"
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_trigger.h"
-#include "errors.h"
 #include "executor/execPartition.h"
 #include "storage/lmgr.h"
 #include "table/relcache.h"
 #include "table/rowhints.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 #define SEARCHES_PER_SCAN	1000
 

@@ -24,13 +24,13 @@
 
 #include "access/xact.h"
 #include "apply/rowstore.h"
+#include "backend/varlena.h"
 #include "catalog/pg_trigger.h"
 #include "ids/ids.h"
 #include "schema_history/first_value.h"
 #include "storage/lmgr.h"
 #include "table/relrow.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 static void
 begin_write(CvgTarget *target)

@@ -26,8 +26,8 @@
 #include "compat.h"
 
 #include "apply/translate.h"
+#include "backend/errors.h"
 #include "catalog/history.h"
-#include "errors.h"
 #include "merge/unit_value.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"

@@ -19,6 +19,7 @@
 #include "compat.h"
 
 #include "access/table.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_proc.h"
@@ -33,7 +34,6 @@
 #include "table/relcache.h"
 #include "utils/builtins.h"
 #include "utils/syscache.h"
-#include "varlena.h"
 
 static planner_hook_type prev_planner_hook = NULL;
 

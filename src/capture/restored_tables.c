@@ -20,11 +20,11 @@
 #include "compat.h"
 
 #include "access/table.h"
+#include "backend/errors.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
-#include "errors.h"
 #include "table/lookup.h"
 #include "table/relcache.h"
 #include "table/states.h"

@@ -15,6 +15,7 @@
  */
 #include "compat.h"
 
+#include "backend/varlena.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "log/attach.h"
@@ -23,7 +24,6 @@
 #include "table/crdt_column.h"
 #include "table/lookup.h"
 #include "table/restamp.h"
-#include "varlena.h"
 
 CvgTaken
 cvg_take_tombstones(const CvgWriter *w, const CvgKey *key)

@@ -10,12 +10,12 @@
 
 #include "access/htup_details.h"
 #include "access/tableam.h"
+#include "backend/errors.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
 #include "catalog/key_holds.h"
 #include "catalog/meta.h"
 #include "catalog/versions.h"
-#include "errors.h"
 #include "guc.h"
 #include "log/identity.h"
 #include "log/xactlog.h"

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "access/table.h"
+#include "backend/varlena.h"
 #include "catalog/conflictlog.h"
 #include "catalog/meta.h"
 #include "catalog/sql.h"
@@ -19,7 +20,6 @@
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 static const char *const type_names[] = {
 	[CVG_CT_INSERT_EXISTS] = "insert_exists",

@@ -12,11 +12,11 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/descriptors.h"
 #include "catalog/meta.h"
 #include "utils/fmgroids.h"
 #include "utils/hsearch.h"
-#include "varlena.h"
 
 /* Columns. */
 enum

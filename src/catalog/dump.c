@@ -20,6 +20,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/errors.h"
 #include "catalog/dump.h"
 #include "catalog/indexing.h"
 #include "catalog/meta.h"
@@ -29,7 +30,6 @@
 #include "catalog/replicated.h"
 #include "commands/extension.h"
 #include "commands/seclabel.h"
-#include "errors.h"
 #include "utils/builtins.h"
 
 #define PROVIDER	"pg_converge"

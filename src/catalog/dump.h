@@ -8,7 +8,7 @@
 #ifndef CVG_CATALOG_DUMP_H
 #define CVG_CATALOG_DUMP_H
 
-#include "utility.h"
+#include "backend/utility.h"
 
 #include "core/base/buf.h"
 

@@ -15,13 +15,14 @@
 
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "catalog/catalog.h"
 #include "catalog/history.h"
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
-#include "errors.h"
 #include "shmem.h"
 #include "shmem/stamps.h"
 #include "utils/builtins.h"
@@ -29,7 +30,6 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 static uint64 changes_recorded = 0;
 

@@ -9,10 +9,10 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "backend/varlena.h"
 #include "catalog/log_tables.h"
 #include "catalog/sql.h"
 #include "utils/rel.h"
-#include "varlena.h"
 
 Relation
 cvg_log_open(int segment, bool own, LOCKMODE lockmode)

@@ -7,12 +7,12 @@
  */
 #include "compat.h"
 
+#include "backend/relcache_watch.h"
 #include "catalog/members.h"
 #include "catalog/meta.h"
 #include "catalog/sql.h"
 #include "core/base/buf.h"
 #include "core/base/vclock.h"
-#include "relcache_watch.h"
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"

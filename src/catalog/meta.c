@@ -18,6 +18,8 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/relcache_watch.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "catalog/pg_am.h"
 #include "catalog/pg_index.h"
@@ -25,7 +27,6 @@
 #include "commands/extension.h"
 #include "miscadmin.h"
 #include "nodes/execnodes.h"
-#include "relcache_watch.h"
 #include "storage/lock.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
@@ -33,7 +34,6 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
-#include "varlena.h"
 
 static const char *const table_names[] = {
 	[CVG_T_NODE] = "node",

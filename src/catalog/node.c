@@ -8,16 +8,16 @@
 #include "compat.h"
 
 #include "access/table.h"
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/sql.h"
 #include "core/base/vclock.h"
-#include "errors.h"
 #include "guc.h"
 #include "shmem/join_state.h"
 #include "utils/builtins.h"
 #include "utils/inval.h"
-#include "varlena.h"
 
 enum
 {

@@ -16,6 +16,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "catalog/origins.h"
 #include "catalog/sql.h"
@@ -26,7 +27,6 @@
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 /* Columns. */
 enum

@@ -14,6 +14,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "catalog/partition.h"
 #include "catalog/pg_index.h"
@@ -27,7 +28,6 @@
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 /* ----------------------------------------------------------------
  *		The index that identifies rows

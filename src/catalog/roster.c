@@ -11,7 +11,7 @@
 #include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "guc.h"
-#include "latency_stats.h"
+#include "shmem/latency_stats.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"

@@ -8,6 +8,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
@@ -20,7 +21,6 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 #include "utils/xml.h"
-#include "varlena.h"
 
 /* ----------------------------------------------------------------
  *		Settings that affect how values are encoded

@@ -19,6 +19,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "backend/wait_event.h"
 #include "catalog/members.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
@@ -34,7 +35,6 @@
 #include "shmem/member_slots.h"
 #include "shmem/stamps.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 /* After this, sessions go on without the manager. */
 #define MANAGER_START_US	(5 * USECS_PER_SEC)

@@ -15,10 +15,11 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/wait_event.h"
 #include "catalog/node.h"
 #include "compare/differences.h"
 #include "core/gossip/tables.h"
-#include "errors.h"
 #include "guc.h"
 #include "lib/qunique.h"
 #include "log/attach.h"
@@ -33,7 +34,6 @@
 #include "tombstone/tombstone.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
-#include "wait_event.h"
 
 /* The first release that also reports the tombstone of a row that was put back by hand. */
 #define RELEASE_BESIDE	CVG_RELEASE(0, 3, 0)

@@ -16,11 +16,11 @@
 #include "compat.h"
 
 #include "access/relation.h"
+#include "backend/result_rows.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "funcapi.h"
-#include "result_rows.h"
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
 #include "table/relinfo.h"

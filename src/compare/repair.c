@@ -14,6 +14,8 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/result_rows.h"
+#include "backend/varlena.h"
 #include "capture/capture.h"
 #include "catalog/comparisons.h"
 #include "catalog/conflictlog.h"
@@ -26,7 +28,6 @@
 #include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
-#include "result_rows.h"
 #include "table/lookup.h"
 #include "table/relog.h"
 #include "table/rowhash.h"
@@ -37,7 +38,6 @@
 #include "utils/lsyscache.h"
 #include "utils/rls.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 #define PATIENCE_MS		10000
 

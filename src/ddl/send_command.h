@@ -8,7 +8,7 @@
 #ifndef CVG_API_DDL_SEND_COMMAND_H
 #define CVG_API_DDL_SEND_COMMAND_H
 
-#include "utility.h"
+#include "backend/utility.h"
 
 /*
  * Run a utility statement under converge.replicate_ddl.  It is sent if why_local is NULL and

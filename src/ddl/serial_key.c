@@ -12,6 +12,7 @@
 #include "compat.h"
 
 #include "access/tableam.h"
+#include "backend/varlena.h"
 #include "catalog/dependency.h"
 #include "catalog/key_holds.h"
 #include "catalog/pg_operator.h"
@@ -27,7 +28,6 @@
 #include "table/user_tables.h"
 #include "utils/memutils.h"
 #include "utils/tuplesort.h"
-#include "varlena.h"
 
 typedef struct Numbering
 {

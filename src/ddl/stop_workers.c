@@ -25,6 +25,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/wait_event.h"
 #include "commands/dbcommands.h"
 #include "commands/defrem.h"
 #include "core/base/backoff.h"
@@ -38,7 +39,6 @@
 #include "shmem/report_requests.h"
 #include "storage/ipc.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /* How long a command waits for our processes to go. */
 #define HOLD_TIMEOUT_MS		5000

@@ -18,15 +18,15 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/temp_file.h"
 #include "core/base/compress.h"
 #include "core/gossip/transfer.h"
-#include "errors.h"
 #include "group/download.h"
 #include "guc.h"
 #include "shmem/join_state.h"
 #include "shmem/own_commits.h"
 #include "shmem/peer_slots.h"
-#include "temp_file.h"
 #include "utils/memutils.h"
 
 #define FUNCTION	"converge.transfer"

@@ -14,9 +14,10 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/wait_event.h"
 #include "common/ip.h"
 #include "core/gossip/membership.h"
-#include "errors.h"
 #include "group/duplicates.h"
 #include "guc.h"
 #include "shmem/manager_state.h"
@@ -25,7 +26,6 @@
 #include "shmem/report_requests.h"
 #include "utils/backend_status.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /* How long a backend may take to notice that its client is gone. */
 #define DEAD_CLIENT_US	INT64CONST(1000000)

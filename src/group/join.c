@@ -30,6 +30,7 @@
 #include "compat.h"
 
 #include "apply/apply.h"
+#include "backend/errors.h"
 #include "catalog/commands.h"
 #include "catalog/descriptors.h"
 #include "catalog/history.h"
@@ -42,7 +43,6 @@
 #include "core/base/backoff.h"
 #include "core/gossip/entry.h"
 #include "core/gossip/newcomer.h"
-#include "errors.h"
 #include "group/download.h"
 #include "group/join.h"
 #include "group/reports.h"

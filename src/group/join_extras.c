@@ -16,6 +16,7 @@
  */
 #include "compat.h"
 
+#include "backend/varlena.h"
 #include "catalog/namespace.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
@@ -26,7 +27,6 @@
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
-#include "varlena.h"
 
 #define FORMAT		1
 

@@ -27,6 +27,7 @@
 
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "backend/varlena.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/db_settings.h"
 #include "catalog/key_holds.h"
@@ -51,7 +52,6 @@
 #include "shmem/stamps.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
-#include "varlena.h"
 
 #define FUNCTION	"converge.membership"
 #define ANSWER_MS	60000

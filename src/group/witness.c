@@ -14,6 +14,7 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "catalog/origins.h"
 #include "catalog/sql.h"
 #include "group/reports.h"
@@ -23,7 +24,6 @@
 #include "shmem/origin_slots.h"
 #include "shmem/peer_slots.h"
 #include "utils/memutils.h"
-#include "wait_event.h"
 
 #define ANSWER_MS	10000
 

@@ -10,7 +10,7 @@
 
 #include "compat.h"
 
-#include "utility.h"
+#include "backend/utility.h"
 
 /* How a call that stands for an identity column is written.  No user can write ours that way. */
 #define CVG_IDENTITY_CALL	COERCE_SQL_SYNTAX

@@ -20,8 +20,8 @@
 
 #include "compat.h"
 
+#include "backend/utility.h"
 #include "shmem.h"
-#include "utility.h"
 
 /* From _PG_init; after all else that acts before a commit, so that marks are written first. */
 extern void cvg_ids_init(void);

@@ -14,11 +14,11 @@
  */
 #include "compat.h"
 
+#include "backend/relcache_watch.h"
 #include "catalog/pg_type.h"
 #include "ids/calls.h"
 #include "ids/ids.h"
 #include "ids/marks.h"
-#include "relcache_watch.h"
 #include "table/user_tables.h"
 #include "utils/fmgrprotos.h"
 #include "utils/inval.h"

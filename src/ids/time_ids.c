@@ -7,9 +7,9 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
 #include "catalog/node.h"
 #include "core/gossip/id_shares.h"
-#include "errors.h"
 #include "ids/adopt.h"
 #include "log/attach.h"
 #include "shmem/stamps.h"

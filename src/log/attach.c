@@ -12,6 +12,7 @@
 
 #include "access/htup_details.h"
 #include "access/xact.h"
+#include "backend/wait_event.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
 #include "core/base/backoff.h"
@@ -23,7 +24,6 @@
 #include "storage/condition_variable.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /* How long a backend waits for the manager to make the node's identity. */
 #define ATTACH_TIMEOUT_MS	30000

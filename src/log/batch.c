@@ -22,13 +22,13 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "backend/varlena.h"
 #include "catalog/log_tables.h"
 #include "catalog/versions.h"
 #include "log/batch.h"
 #include "shmem/own_commits.h"
 #include "utils/memutils.h"
 #include "utils/rel.h"
-#include "varlena.h"
 
 #define BATCH_VERSION	1
 

@@ -26,6 +26,7 @@
 #include "access/table.h"
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "backend/varlena.h"
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
 #include "core/gossip/horizon.h"
@@ -36,7 +37,6 @@
 #include "utils/fmgroids.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 /* One table's part of a merge scan. */
 typedef struct TableScan

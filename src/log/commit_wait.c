@@ -22,8 +22,9 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/wait_event.h"
 #include "core/base/backoff.h"
-#include "errors.h"
 #include "guc.h"
 #include "log/acks.h"
 #include "log/attach.h"
@@ -34,7 +35,6 @@
 #include "tcop/tcopprot.h"
 #include "utils/resowner.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /* Names of nodes in a warning; what does not fit is cut off. */
 #define NAMES_LEN	1024

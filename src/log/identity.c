@@ -50,6 +50,8 @@
 
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "backend/errors.h"
+#include "backend/wait_event.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
@@ -59,7 +61,6 @@
 #include "commands/dbcommands.h"
 #include "core/gossip/horizon.h"
 #include "core/gossip/incarnation.h"
-#include "errors.h"
 #include "guc.h"
 #include "log/acks.h"
 #include "log/changelog.h"
@@ -76,7 +77,6 @@
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /*
  * How far ahead of the wall clock the durable ceiling is moved; after a crash, stamps may be that far ahead.

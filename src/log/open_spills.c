@@ -10,11 +10,11 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "backend/varlena.h"
 #include "log/open_spills.h"
 #include "miscadmin.h"
 #include "storage/fd.h"
 #include "utils/memutils.h"
-#include "varlena.h"
 
 typedef struct SpillSlot
 {

@@ -16,16 +16,16 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "core/gossip/lag_control.h"
 #include "guc.h"
-#include "latency_stats.h"
 #include "log/throttle.h"
+#include "shmem/latency_stats.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
 #include "tcop/pquery.h"
 #include "utils/resowner.h"
-#include "wait_event.h"
 
 /* Of one database, in shared memory. */
 typedef struct LagControl

@@ -11,6 +11,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/wait_event.h"
 #include "core/base/backoff.h"
 #include "group/reports.h"
 #include "guc.h"
@@ -23,7 +24,6 @@
 #include "shmem/own_commits.h"
 #include "shmem/report_requests.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 #define VOTE_US			INT64CONST(1000000)	/* after this we ask again, because others wait for the
 											 * same round */

@@ -7,11 +7,12 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "catalog/namespace.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "catalog/votes.h"
-#include "errors.h"
 #include "group/duplicates.h"
 #include "group/witness.h"
 #include "guc.h"
@@ -28,7 +29,6 @@
 #include "table/guarded.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 /* This node's current identity as a voter; palloc'ed. */
 static CvgVoterSelf

@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "core/base/backoff.h"
 #include "guc.h"
 #include "log/attach.h"
@@ -15,7 +16,6 @@
 #include "shmem/member_slots.h"
 #include "storage/ipc.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 #define LOOK_MS		100			/* how often to check that the asker runs */
 #define MEND_US		INT64CONST(5000000)

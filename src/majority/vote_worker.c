@@ -19,10 +19,10 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
-#include "errors.h"
 #include "guc.h"
 #include "majority/unique_values.h"
 #include "majority/vote.h"

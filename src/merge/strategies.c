@@ -31,11 +31,11 @@
 
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/errors.h"
 #include "catalog/dump.h"
 #include "catalog/history.h"
 #include "catalog/replicated.h"
 #include "catalog/try_catch.h"
-#include "errors.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "merge/strategies.h"

@@ -19,8 +19,9 @@
 
 #include <math.h>
 
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "catalog/pg_collation.h"
-#include "errors.h"
 #include "merge/merge_function.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
@@ -35,7 +36,6 @@
 #include "utils/lsyscache.h"
 #include "utils/numeric.h"
 #include "utils/typcache.h"
-#include "varlena.h"
 
 static const CvgCellView no_cell = {0};
 

@@ -16,12 +16,12 @@
 
 #include <math.h>
 
+#include "backend/result_rows.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "log/attach.h"
 #include "log/commit_wait.h"
 #include "mb/pg_wchar.h"
-#include "result_rows.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"

@@ -10,7 +10,7 @@
  * is down, through others.
  *
  * At any one moment, entries in transit look like stuck ones.  The members' slots record when they
- * last made progress (latency_stats.c).
+ * last made progress (shmem/latency_stats.c).
  *
  * A patient caller also waits for the peers' facts (group/facts.c) from after they have applied
  * those commits, so that the facts include any table that came with them.
@@ -20,15 +20,16 @@
 #include "compat.h"
 
 #include "access/xlog.h"
+#include "backend/result_rows.h"
+#include "backend/wait_event.h"
 #include "catalog/roster.h"
 #include "catalog/versions.h"
 #include "guc.h"
-#include "latency_stats.h"
 #include "log/identity.h"
 #include "monitor/sync_status.h"
-#include "result_rows.h"
 #include "session/read_wait.h"
 #include "shmem/join_state.h"
+#include "shmem/latency_stats.h"
 #include "shmem/manager_state.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
@@ -37,7 +38,6 @@
 #include "shmem/report_requests.h"
 #include "storage/condition_variable.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /* Without progress for a heartbeat plus this long, a member is stalled. */
 #define STALLED_MS	10000

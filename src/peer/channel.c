@@ -11,6 +11,7 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "core/gossip/relay.h"
 #include "guc.h"
 #include "mb/pg_wchar.h"
@@ -18,7 +19,6 @@
 #include "peer/inbound.h"
 #include "storage/shm_mq.h"
 #include "utils/memutils.h"
-#include "wait_event.h"
 
 struct CvgChannel
 {

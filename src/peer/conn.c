@@ -28,6 +28,7 @@
 
 #include <sys/ioctl.h>
 
+#include "backend/varlena.h"
 #include "libpq/libpq-be-fe-helpers.h"
 #include "peer/channel.h"
 #include "peer/conn.h"
@@ -36,7 +37,6 @@
 #include "portability/instr_time.h"
 #include "storage/latch.h"
 #include "utils/memutils.h"
-#include "varlena.h"
 
 /* A peer slower than this, which is far below any modem, counts as hung.  What comes promptly is not worth counting. */
 #define MIN_BYTES_PER_S		128

@@ -13,8 +13,8 @@
 
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "core/base/base.h"
-#include "wait_event.h"
 
 typedef struct CvgConn CvgConn;
 

@@ -15,12 +15,12 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
+#include "backend/wait_event.h"
 #include "core/gossip/relay.h"
 #include "peer/conn_duplex.h"
 #include "peer/connect.h"
 #include "shmem.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 struct CvgDuplex
 {

@@ -10,11 +10,11 @@
  */
 #include "compat.h"
 
+#include "backend/temp_file.h"
+#include "backend/varlena.h"
 #include "peer/part_store.h"
 #include "shmem.h"
-#include "temp_file.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 #define KIND			"parts_"
 

@@ -10,9 +10,9 @@
 
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "postmaster/bgworker.h"
 #include "shmem.h"
-#include "wait_event.h"
 
 /* Passed to a receiver in bgw_extra. */
 typedef struct CvgReceiverArg

@@ -15,12 +15,12 @@
 
 #include "access/xact.h"
 #include "apply/apply_int.h"
+#include "backend/relcache_watch.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "quarantine/quarantine.h"
-#include "relcache_watch.h"
 #include "table/relcache.h"
 #include "utils/inval.h"
 #include "utils/snapmgr.h"

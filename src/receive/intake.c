@@ -10,7 +10,7 @@
  * give way at first, and less with each attempt (core/gossip/contention.h).  A
  * transaction that fails on a value that a column cannot hold is retried too, and the row is then quarantined
  * (table/invalid_value.h).  Any other error goes to the caller.  Either way it is noted for
- * converge.stuck_entries (stuck_entry.h).
+ * converge.stuck_entries (shmem/stuck_entry.h).
  *
  * Contended rows.  Users wait for the rows of our open transaction, and it waits for theirs.  So it ends after the
  * current entry when somebody is waiting for it, and does not itself wait while it holds complete entries
@@ -27,12 +27,11 @@
 
 #include "apply/apply.h"
 #include "apply/lookahead.h"
+#include "backend/errors.h"
 #include "catalog/descriptors.h"
 #include "common/pg_prng.h"
 #include "core/base/backoff.h"
-#include "errors.h"
 #include "guc.h"
-#include "latency_stats.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
 #include "merge/strategies.h"
@@ -40,6 +39,7 @@
 #include "peer/worker_main.h"
 #include "receive/intake.h"
 #include "receive/lock_wait.h"
+#include "shmem/latency_stats.h"
 #include "shmem/node_clocks.h"
 #include "shmem/peer_slots.h"
 #include "shmem/stamps.h"

@@ -15,7 +15,7 @@
 #include "core/gossip/pass.h"
 #include "peer/part_store.h"
 #include "shmem.h"
-#include "stuck_entry.h"
+#include "shmem/stuck_entry.h"
 
 typedef struct CvgIntake
 {

@@ -12,7 +12,7 @@
 
 #include "compat.h"
 
-#include "stuck_entry.h"
+#include "shmem/stuck_entry.h"
 
 /* Call before a transaction of the receiver in this peer slot.  It will lose all deadlocks. */
 extern void cvg_lock_wait_begin(CvgDb *db, int peer);

@@ -15,9 +15,9 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
 #include "catalog/sql.h"
 #include "core/base/backoff.h"
-#include "errors.h"
 #include "group/join.h"
 #include "guc.h"
 #include "log/identity.h"

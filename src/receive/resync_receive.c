@@ -13,6 +13,7 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
 #include "catalog/descriptors.h"
 #include "catalog/meta.h"
 #include "catalog/node.h"
@@ -20,7 +21,6 @@
 #include "catalog/sql.h"
 #include "core/base/compress.h"
 #include "core/gossip/census.h"
-#include "errors.h"
 #include "group/join.h"
 #include "group/resync_census.h"
 #include "guc.h"

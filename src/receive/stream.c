@@ -7,9 +7,9 @@
  */
 #include "compat.h"
 
+#include "backend/varlena.h"
 #include "guc.h"
 #include "receive/stream.h"
-#include "varlena.h"
 
 void
 cvg_stream_request(CvgStream *s, CvgRequest *req, const CvgSentRequest *sent, int timeout_ms)

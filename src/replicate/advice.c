@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "backend/result_rows.h"
 #include "catalog/dependency.h"
 #include "catalog/pg_class.h"
 #include "catalog/sql.h"
@@ -15,7 +16,6 @@
 #include "nodes/value.h"
 #include "parser/parse_func.h"
 #include "replicate/replicate.h"
-#include "result_rows.h"
 #include "utils/builtins.h"
 
 /* There may be many statements and many tables, so replicate() judges by definitions alone. */

@@ -13,12 +13,12 @@
 
 #include "access/relation.h"
 #include "access/twophase.h"
+#include "backend/result_rows.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "funcapi.h"
 #include "replicate/replicate.h"
-#include "result_rows.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 

@@ -19,6 +19,7 @@
  */
 #include "compat.h"
 
+#include "backend/varlena.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
@@ -32,7 +33,6 @@
 #include "types/types.h"
 #include "utils/fmgroids.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 #define REQUEST_VERSION		1
 #define ANSWER_MS			5000

@@ -10,12 +10,12 @@
 
 #include "compat.h"
 
+#include "backend/utility.h"
 #include "capture/capture.h"
 #include "core/gossip/peers.h"
 #include "core/gossip/wire.h"
 #include "guc.h"
 #include "table/user_tables.h"
-#include "utility.h"
 
 /* ---- ask_peers.c ---- */
 

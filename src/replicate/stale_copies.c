@@ -18,6 +18,7 @@
 #include "access/genam.h"
 #include "access/relation.h"
 #include "access/tableam.h"
+#include "backend/wait_event.h"
 #include "catalog/descriptors.h"
 #include "catalog/history.h"
 #include "catalog/sql.h"
@@ -43,7 +44,6 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 #define MAX_STAMPS	10000000	/* any further rows draw their stamps later */
 

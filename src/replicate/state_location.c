@@ -18,6 +18,7 @@
 #include "access/relation.h"
 #include "access/tableam.h"
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/pg_class.h"
 #include "catalog/sql.h"
 #include "log/attach.h"
@@ -38,7 +39,6 @@
 #include "utils/rls.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
-#include "varlena.h"
 
 CvgStatePlace
 cvg_parse_place(const char *name)

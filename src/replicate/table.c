@@ -14,6 +14,7 @@
 
 #include "access/relation.h"
 #include "access/xact.h"
+#include "backend/errors.h"
 #include "catalog/history.h"
 #include "catalog/key_holds.h"
 #include "catalog/pg_trigger.h"
@@ -21,7 +22,6 @@
 #include "commands/comment.h"
 #include "commands/defrem.h"
 #include "commands/trigger.h"
-#include "errors.h"
 #include "ids/ids.h"
 #include "log/attach.h"
 #include "log/xactlog.h"

@@ -31,6 +31,8 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "catalog/heap.h"
 #include "catalog/indexing.h"
 #include "catalog/pg_class.h"
@@ -39,7 +41,6 @@
 #include "catalog/replicated.h"
 #include "core/crdt/bcounter.h"
 #include "core/row/rowstate.h"
-#include "errors.h"
 #include "executor/executor.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
@@ -62,7 +63,6 @@
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
-#include "varlena.h"
 
 /* Stamps below this one are of 2004 and before. */
 #define STAMP_BITS	47

@@ -26,6 +26,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/dump.h"
 #include "catalog/history.h"
 #include "catalog/pg_class.h"
@@ -40,7 +41,6 @@
 #include "utils/inval.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
-#include "varlena.h"
 
 /*
  * The value that existing rows got when the column was added, encoded as in a change.  The server

@@ -7,9 +7,9 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
-#include "errors.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "schema_history/table_notes.h"

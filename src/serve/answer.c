@@ -39,6 +39,8 @@
 
 #include "access/xact.h"
 #include "access/xlog.h"
+#include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "catalog/release_snapshot.h"
 #include "core/base/backoff.h"
 #include "core/gossip/pace.h"
@@ -56,8 +58,6 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
-#include "wait_event.h"
 
 /* Responses with fewer entries than this are kept apart. */
 #define PACE_ENTRIES	64

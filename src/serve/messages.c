@@ -7,12 +7,12 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/varlena.h"
 #include "catalog/descriptors.h"
-#include "errors.h"
 #include "log/changelog.h"
 #include "serve/serve.h"
 #include "utils/hsearch.h"
-#include "varlena.h"
 
 CvgBuf
 cvg_message_begin(CvgMessage letter)

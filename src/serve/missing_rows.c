@@ -13,6 +13,8 @@
 #include "compat.h"
 
 #include "access/xlog.h"
+#include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/history.h"
 #include "catalog/origins.h"
@@ -41,8 +43,6 @@
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 #include "utils/tuplesort.h"
-#include "varlena.h"
-#include "wait_event.h"
 
 /* Rows between two checkpoints; a broken link loses about this much. */
 #define CHUNK_BYTES		(64 * 1024)

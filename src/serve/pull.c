@@ -16,6 +16,8 @@
  */
 #include "compat.h"
 
+#include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "catalog/release_snapshot.h"
 #include "catalog/versions.h"
 #include "core/base/backoff.h"
@@ -25,8 +27,6 @@
 #include "serve/requester.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
-#include "wait_event.h"
 
 /* A requester cannot make us wait longer than this. */
 #define MAX_WAIT_MS		3600000

@@ -20,6 +20,8 @@
 #undef USE_OPENSSL
 #undef USE_SSL
 
+#include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "catalog/versions.h"
 #include "core/gossip/relay.h"
 #include "executor/spi.h"
@@ -32,8 +34,6 @@
 #include "storage/ipc.h"
 #include "storage/shm_mq.h"
 #include "tcop/tcopprot.h"
-#include "varlena.h"
-#include "wait_event.h"
 
 /* Messages of the frontend/backend protocol. */
 #define COPY_BOTH_RESPONSE	'W'

@@ -14,12 +14,12 @@
 #undef USE_OPENSSL
 #undef USE_SSL
 
+#include "backend/wait_event.h"
 #include "libpq/libpq.h"
 #include "miscadmin.h"
 #include "serve/requester.h"
 #include "storage/ipc.h"
 #include "tcop/tcopprot.h"
-#include "wait_event.h"
 
 static void
 flush_client(void)

@@ -17,9 +17,11 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "core/base/backoff.h"
 #include "core/gossip/incarnation.h"
-#include "errors.h"
 #include "group/duplicates.h"
 #include "guc.h"
 #include "log/attach.h"
@@ -34,8 +36,6 @@
 #include "storage/ipc.h"
 #include "utils/hsearch.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
-#include "wait_event.h"
 
 /* A connection that was used within the heartbeat and this is alive. */
 #define ALIVE_MS		2000

@@ -17,6 +17,8 @@
 #include "compat.h"
 
 #include "access/xlog.h"
+#include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
@@ -44,8 +46,6 @@
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
-#include "wait_event.h"
 
 /* A message is sent once it has reached this size. */
 #define MESSAGE_BYTES	(64 * 1024)

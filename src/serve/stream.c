@@ -16,22 +16,22 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "catalog/release_snapshot.h"
 #include "catalog/versions.h"
 #include "core/base/compress.h"
 #include "core/gossip/flight.h"
-#include "errors.h"
 #include "guc.h"
-#include "latency_stats.h"
 #include "log/changelog.h"
 #include "log/open_spills.h"
 #include "serve/answer.h"
 #include "serve/request.h"
 #include "serve/requester.h"
+#include "shmem/latency_stats.h"
 #include "shmem/report_requests.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
-#include "wait_event.h"
 
 /* With no deadline, we still look at this interval whether we are wanted. */
 #define IDLE_MS		10000

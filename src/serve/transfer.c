@@ -19,6 +19,8 @@
 
 #include <signal.h>
 
+#include "backend/temp_file.h"
+#include "backend/varlena.h"
 #include "catalog/release_snapshot.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
@@ -36,9 +38,7 @@
 #include "shmem/member_slots.h"
 #include "storage/ipc.h"
 #include "storage/lock.h"
-#include "temp_file.h"
 #include "utils/guc.h"
-#include "varlena.h"
 
 #define MAX_TRANSFERS	8		/* at a time, of one database */
 

@@ -12,6 +12,7 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/pg_type.h"
 #include "peer/worker_main.h"
 #include "pgstat.h"
@@ -19,7 +20,6 @@
 #include "tcop/pquery.h"
 #include "tcop/tcopprot.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 typedef struct RowReceiver
 {

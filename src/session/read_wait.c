@@ -19,9 +19,10 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/wait_event.h"
 #include "catalog/origins.h"
 #include "core/base/backoff.h"
-#include "errors.h"
 #include "guc.h"
 #include "lib/stringinfo.h"
 #include "log/attach.h"
@@ -36,7 +37,6 @@
 #include "utils/array.h"
 #include "utils/fmgrprotos.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /* Nobody tells us that a receiver waits for a lock, or has heard of somebody through others. */
 #define LOOK_AGAIN_MS	20

@@ -21,6 +21,7 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "catalog/db_settings.h"
 #include "catalog/key_holds.h"
 #include "catalog/node.h"
@@ -43,7 +44,6 @@
 #include "shmem/join_state.h"
 #include "shmem/peer_slots.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 #define LOOK_MS			20
 #define HOLD_MS			200		/* between two looks at a hold on the join */

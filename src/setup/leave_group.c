@@ -12,6 +12,7 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "catalog/db_settings.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
@@ -27,7 +28,6 @@
 #include "shmem/report_requests.h"
 #include "storage/ipc.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 #define LOOK_MS			50
 #define FIRST_NOTICE_MS	2000

@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
 #include "core/gossip/topology.h"
@@ -14,7 +15,6 @@
 #include "majority/vote.h"
 #include "setup/setup.h"
 #include "shmem/member_slots.h"
-#include "wait_event.h"
 
 /* A link may be about to work, as after a restart or add_peer(). */
 #define LINK_TRIES		5

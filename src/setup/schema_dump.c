@@ -22,6 +22,7 @@
 
 #include <unistd.h>
 
+#include "backend/wait_event.h"
 #include "catalog/commands.h"
 #include "catalog/objectaccess.h"
 #include "catalog/sql.h"
@@ -34,7 +35,6 @@
 #include "setup/setup.h"
 #include "storage/fd.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 /* The commands that drop the objects in $1, except those that go with another object. */
 static const char drop_commands_query[] =

@@ -9,6 +9,8 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/result_rows.h"
+#include "backend/wait_event.h"
 #include "catalog/node.h"
 #include "catalog/release_snapshot.h"
 #include "catalog/roster.h"
@@ -18,7 +20,6 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "peer/conn.h"
-#include "result_rows.h"
 #include "setup/setup.h"
 #include "setup/start_join.h"
 #include "shmem/join_state.h"
@@ -26,7 +27,6 @@
 #include "shmem/peer_slots.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 #define NOTICE_MS	5000		/* between two notices about the progress */
 

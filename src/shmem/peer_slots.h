@@ -13,8 +13,8 @@
 #include "compat.h"
 
 #include "peer/route.h"
-#include "resync_state.h"
 #include "shmem.h"
+#include "shmem/resync_state.h"
 
 typedef enum CvgPeerState
 {

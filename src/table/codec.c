@@ -27,6 +27,7 @@
 #include "compat.h"
 
 #include "access/transam.h"
+#include "backend/varlena.h"
 #include "catalog/pg_type.h"
 #include "datatype/timestamp.h"
 #include "lib/stringinfo.h"
@@ -42,7 +43,6 @@
 #include "utils/lsyscache.h"
 #include "utils/timestamp.h"
 #include "utils/uuid.h"
-#include "varlena.h"
 
 /* Arithmetic yields NaNs with other bits than these, which a dump does not keep.  They are all the same value. */
 #define NAN_FLOAT4	0x7fc00000

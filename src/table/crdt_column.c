@@ -31,9 +31,9 @@
 
 #include "access/detoast.h"
 #include "access/toast_compression.h"
+#include "backend/errors.h"
 #include "catalog/pg_type.h"
 #include "core/crdt/bcounter.h"
-#include "errors.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "shmem.h"

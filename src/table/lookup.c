@@ -10,6 +10,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/descriptors.h"
 #include "catalog/replicated.h"
 #include "log/attach.h"
@@ -20,7 +21,6 @@
 #include "tombstone/tombstone.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 /* Scan the key index of a plain table or leaf for one key. */
 static IndexScanDesc

@@ -7,13 +7,13 @@
  */
 #include "compat.h"
 
+#include "backend/varlena.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "table/invalid_value.h"
 #include "table/relrow.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 CvgSlice
 cvg_rel_move_units(const CvgRel *rel, CvgSlice state, const CvgUnitMove *moves, int n)

@@ -36,6 +36,7 @@
 #include "access/stratnum.h"
 #include "access/table.h"
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
@@ -44,7 +45,6 @@
 #include "table/states.h"
 #include "utils/fmgroids.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 /* The columns, in an order that needs no padding. */
 enum

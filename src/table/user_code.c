@@ -13,6 +13,7 @@
 
 #include "access/htup_details.h"
 #include "access/table.h"
+#include "backend/relcache_watch.h"
 #include "catalog/meta.h"
 #include "catalog/pg_attrdef.h"
 #include "catalog/pg_constraint.h"
@@ -25,7 +26,6 @@
 #include "commands/trigger.h"
 #include "nodes/nodeFuncs.h"
 #include "optimizer/optimizer.h"
-#include "relcache_watch.h"
 #include "table/user_code.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"

@@ -8,9 +8,9 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/errors.h"
 #include "catalog/sql.h"
 #include "commands/trigger.h"
-#include "errors.h"
 #include "lib/stringinfo.h"
 #include "table/user_tables.h"
 #include "utils/inval.h"

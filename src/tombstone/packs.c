@@ -44,6 +44,7 @@
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/tableam.h"
+#include "backend/varlena.h"
 #include "catalog/meta.h"
 #include "common/pg_prng.h"
 #include "miscadmin.h"
@@ -54,7 +55,6 @@
 #include "utils/memutils.h"
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
-#include "varlena.h"
 
 #define PACK_VERSION	1
 #define LAYERS			4

@@ -44,6 +44,7 @@
 #include "access/table.h"
 #include "access/tableam.h"
 #include "access/xact.h"
+#include "backend/varlena.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/meta.h"
 #include "catalog/sql.h"
@@ -55,7 +56,6 @@
 #include "utils/rel.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 /* Columns of both, then those of the quarantine. */
 enum

@@ -22,8 +22,8 @@
 #include "utils/syscache.h"
 #include "utils/tuplestore.h"
 
+#include "backend/errors.h"
 #include "core/crdt/ormap.h"
-#include "errors.h"
 #include "types/crdt_type.h"
 
 const CvgCrdtOps *

@@ -15,9 +15,9 @@
 #include "catalog/pg_type.h"
 #include "utils/builtins.h"
 
+#include "backend/errors.h"
 #include "core/crdt/counter.h"
 #include "core/crdt/ormap.h"
-#include "errors.h"
 #include "types/crdt_type.h"
 
 CVG_CRDT_TYPE(ormap);

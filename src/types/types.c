@@ -11,7 +11,7 @@
 #include "mb/pg_wchar.h"
 #include "utils/builtins.h"
 
-#include "errors.h"
+#include "backend/errors.h"
 #include "types/types.h"
 
 /* At most this much of bad input is quoted in an error message. */

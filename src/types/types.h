@@ -15,8 +15,8 @@
 #include "nodes/nodes.h"
 #include "utils/fmgrprotos.h"
 
+#include "backend/varlena.h"
 #include "core/base/buf.h"
-#include "varlena.h"
 
 #define PG_GETARG_CVG_SLICE(n)	cvg_datum_slice(PG_GETARG_DATUM(n))
 

@@ -19,8 +19,8 @@
 #include "utils/jsonb.h"
 #include "utils/numeric.h"
 
+#include "backend/errors.h"
 #include "core/base/vclock.h"
-#include "errors.h"
 #include "types/types.h"
 
 #define TYPE_NAME "converge.vclock"

@@ -32,6 +32,7 @@
 
 #include "access/xact.h"
 #include "apply/apply.h"
+#include "backend/errors.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/conflictlog.h"
 #include "catalog/history.h"
@@ -46,7 +47,6 @@
 #include "core/base/backoff.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/progress.h"
-#include "errors.h"
 #include "group/reports.h"
 #include "guc.h"
 #include "log/changelog.h"

@@ -22,11 +22,11 @@
 #undef USE_SSL
 
 #include "access/htup_details.h"
+#include "backend/errors.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "commands/async.h"
 #include "commands/trigger.h"
-#include "errors.h"
 #include "guc.h"
 #include "libpq/libpq.h"
 #include "mb/pg_wchar.h"

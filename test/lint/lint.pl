@@ -126,6 +126,7 @@ my %may = (
 
 # Some folders gather a subject.  Each of their files is in the layer named here.
 my %layer_of = (
+	'backend' => 'root',
 	'shmem' => 'root',
 	'ids' => 'table',
 	'ids/adopt' => 'replicate',

@@ -11,17 +11,17 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/result_rows.h"
+#include "backend/wait_event.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/pg_authid.h"
 #include "log/attach.h"
 #include "log/identity.h"
-#include "result_rows.h"
 #include "shmem/manager_state.h"
 #include "shmem/peer_slots.h"
-#include "stuck_entry.h"
+#include "shmem/stuck_entry.h"
 #include "table/key_text.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 #define POLL_MS				200
 

@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "backend/result_rows.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -16,7 +17,6 @@
 #include "majority/vote.h"
 #include "majority/vote_request.h"
 #include "majority/voter_links.h"
-#include "result_rows.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

@@ -8,11 +8,11 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
 #include "catalog/index.h"
 #include "catalog/versions.h"
 #include "catalog/votes.h"
 #include "commands/trigger.h"
-#include "errors.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"

@@ -7,10 +7,10 @@
  */
 #include "compat.h"
 
+#include "backend/result_rows.h"
 #include "catalog/pg_authid.h"
 #include "group/duplicates.h"
 #include "miscadmin.h"
-#include "result_rows.h"
 #include "utils/acl.h"
 
 CVG_FUNCTION(duplicate_nodes)

@@ -10,6 +10,8 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/result_rows.h"
+#include "backend/varlena.h"
 #include "catalog/members.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
@@ -17,7 +19,6 @@
 #include "guc.h"
 #include "log/attach.h"
 #include "majority/vote.h"
-#include "result_rows.h"
 #include "shmem/manager_state.h"
 #include "shmem/member_slots.h"
 #include "shmem/node_clocks.h"
@@ -30,7 +31,6 @@
 #include "utils/builtins.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
-#include "varlena.h"
 
 CVG_FUNCTION(node_info)
 {

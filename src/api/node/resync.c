@@ -8,16 +8,16 @@
  */
 #include "compat.h"
 
+#include "backend/result_rows.h"
+#include "backend/wait_event.h"
 #include "catalog/release_snapshot.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "result_rows.h"
 #include "shmem/manager_state.h"
 #include "shmem/peer_slots.h"
 #include "storage/condition_variable.h"
 #include "utils/builtins.h"
-#include "wait_event.h"
 
 typedef enum Outcome
 {

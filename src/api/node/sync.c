@@ -17,13 +17,14 @@
 #include "compat.h"
 
 #include "access/xlog.h"
+#include "backend/result_rows.h"
+#include "backend/wait_event.h"
 #include "catalog/release_snapshot.h"
 #include "core/base/backoff.h"
 #include "guc.h"
 #include "lib/stringinfo.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "result_rows.h"
 #include "shmem/manager_state.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
@@ -31,7 +32,6 @@
 #include "shmem/peer_slots.h"
 #include "shmem/report_requests.h"
 #include "utils/timestamp.h"
-#include "wait_event.h"
 
 /* Are we in touch with a node? */
 typedef enum Touch

@@ -14,12 +14,12 @@
 #include "compat.h"
 
 #include "access/relation.h"
+#include "backend/result_rows.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
 #include "funcapi.h"
 #include "nodes/parsenodes.h"
-#include "result_rows.h"
 #include "table/user_tables.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"

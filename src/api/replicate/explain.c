@@ -11,6 +11,8 @@
 
 #include "access/htup_details.h"
 #include "access/relation.h"
+#include "backend/result_rows.h"
+#include "backend/varlena.h"
 #include "catalog/conflictlog.h"
 #include "catalog/pg_type.h"
 #include "catalog/sql.h"
@@ -19,7 +21,6 @@
 #include "log/attach.h"
 #include "merge/strategy.h"
 #include "merge/unit_value.h"
-#include "result_rows.h"
 #include "shmem/member_slots.h"
 #include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
@@ -34,7 +35,6 @@
 #include "utils/jsonb.h"
 #include "utils/timestamp.h"
 #include "utils/typcache.h"
-#include "varlena.h"
 
 /* A row that was looked for by its key. */
 typedef struct FoundRow

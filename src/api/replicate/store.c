@@ -15,21 +15,22 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/errors.h"
+#include "backend/relcache_watch.h"
+#include "backend/result_rows.h"
+#include "backend/varlena.h"
 #include "catalog/history.h"
 #include "catalog/pg_type.h"
 #include "catalog/versions.h"
 #include "catalog/votes.h"
 #include "common/pg_prng.h"
-#include "errors.h"
 #include "executor/spi.h"
 #include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/commit_wait.h"
 #include "log/xactlog.h"
-#include "relcache_watch.h"
 #include "replicate/replicate.h"
-#include "result_rows.h"
 #include "session/read_wait.h"
 #include "shmem/member_slots.h"
 #include "shmem/read_repairs.h"
@@ -41,7 +42,6 @@
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
-#include "varlena.h"
 
 /*
  * The prepared statements of a store.  After a rename we prepare new ones but never free the old,

@@ -12,11 +12,11 @@
 #include "compat.h"
 
 #include "access/xact.h"
+#include "backend/result_rows.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "funcapi.h"
 #include "monitor/sync_status.h"
-#include "result_rows.h"
 #include "storage/lmgr.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"

@@ -7,13 +7,13 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
+#include "backend/result_rows.h"
 #include "core/gossip/token.h"
-#include "errors.h"
 #include "funcapi.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/commit_wait.h"
-#include "result_rows.h"
 #include "session/read_wait.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"

@@ -11,11 +11,11 @@
  */
 #include "compat.h"
 
+#include "backend/result_rows.h"
 #include "catalog/sql.h"
 #include "core/gossip/quorum.h"
 #include "funcapi.h"
 #include "parser/scansup.h"
-#include "result_rows.h"
 #include "utils/builtins.h"
 #include "utils/guc.h"
 #include "utils/varlena.h"

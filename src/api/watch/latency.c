@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * latency.c
- *	  SQL functions for how long changes take: measurements (src/latency_stats.h) and estimates.
+ *	  SQL functions for how long changes take: measurements (src/shmem/latency_stats.h) and estimates.
  *
  *-------------------------------------------------------------------------
  */
@@ -9,9 +9,9 @@
 
 #include <math.h>
 
+#include "backend/result_rows.h"
 #include "catalog/pg_type.h"
 #include "log/attach.h"
-#include "result_rows.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/peer_slots.h"

@@ -9,11 +9,11 @@
  */
 #include "compat.h"
 
+#include "backend/result_rows.h"
 #include "catalog/pg_authid.h"
-#include "latency_stats.h"
 #include "log/ownlog.h"
-#include "result_rows.h"
 #include "session/read_wait.h"
+#include "shmem/latency_stats.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"

@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "result_rows.h"
+#include "backend/result_rows.h"
 #include "shmem.h"
 #include "shmem/peer_slots.h"
 

@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_TEMP_FILE_H
-#define CVG_TEMP_FILE_H
+#ifndef CVG_BACKEND_TEMP_FILE_H
+#define CVG_BACKEND_TEMP_FILE_H
 
 #include "compat.h"
 
@@ -35,4 +35,4 @@ extern void cvg_temp_files_sweep(const char *kind, int age_s);
 /* Remove it if it exists.  Never raises an error. */
 extern void cvg_temp_file_remove(const char *path);
 
-#endif							/* CVG_TEMP_FILE_H */
+#endif							/* CVG_BACKEND_TEMP_FILE_H */

@@ -12,8 +12,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_STUCK_ENTRY_H
-#define CVG_STUCK_ENTRY_H
+#ifndef CVG_SHMEM_STUCK_ENTRY_H
+#define CVG_SHMEM_STUCK_ENTRY_H
 
 #include "compat.h"
 
@@ -86,4 +86,4 @@ extern int64 cvg_stuck_priority_of(CvgDb *db, pid_t pid);
 /* "INSERT", "UPDATE" or "DELETE"; NULL for 0. */
 extern const char *cvg_op_name(CvgOp op);
 
-#endif							/* CVG_STUCK_ENTRY_H */
+#endif							/* CVG_SHMEM_STUCK_ENTRY_H */

@@ -6,8 +6,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_WAIT_EVENT_H
-#define CVG_WAIT_EVENT_H
+#ifndef CVG_BACKEND_WAIT_EVENT_H
+#define CVG_BACKEND_WAIT_EVENT_H
 
 #include "compat.h"
 
@@ -38,4 +38,4 @@ extern uint32 cvg_wait_event(CvgWaitEvent event);
 /* Sleep until our latch is set, which returns true, or the time is up.  Then serve interrupts. */
 extern bool cvg_wait_latch(long timeout_ms, CvgWaitEvent event);
 
-#endif							/* CVG_WAIT_EVENT_H */
+#endif							/* CVG_BACKEND_WAIT_EVENT_H */

@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "relcache_watch.h"
+#include "backend/relcache_watch.h"
 
 static RelcacheCallbackFunction callbacks[16];
 static int	ncallbacks = 0;

@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "latency_stats.h"
+#include "shmem/latency_stats.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"

@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_VARLENA_H
-#define CVG_VARLENA_H
+#ifndef CVG_BACKEND_VARLENA_H
+#define CVG_BACKEND_VARLENA_H
 
 #include "compat.h"
 
@@ -92,4 +92,4 @@ cvg_varlena_compress(Datum value)
 	return compressed;
 }
 
-#endif							/* CVG_VARLENA_H */
+#endif							/* CVG_BACKEND_VARLENA_H */

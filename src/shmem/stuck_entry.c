@@ -10,7 +10,7 @@
 #include "shmem/manager_state.h"
 #include "shmem/origin_slots.h"
 #include "shmem/peer_slots.h"
-#include "stuck_entry.h"
+#include "shmem/stuck_entry.h"
 
 typedef struct StuckLink
 {

@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_RELCACHE_WATCH_H
-#define CVG_RELCACHE_WATCH_H
+#ifndef CVG_BACKEND_RELCACHE_WATCH_H
+#define CVG_BACKEND_RELCACHE_WATCH_H
 
 #include "compat.h"
 
@@ -15,4 +15,4 @@
 /* Like CacheRegisterRelcacheCallback(), of which the server allows ten for all its libraries. */
 extern void cvg_watch_relcache(RelcacheCallbackFunction callback);
 
-#endif							/* CVG_RELCACHE_WATCH_H */
+#endif							/* CVG_BACKEND_RELCACHE_WATCH_H */

@@ -12,8 +12,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_UTILITY_H
-#define CVG_UTILITY_H
+#ifndef CVG_BACKEND_UTILITY_H
+#define CVG_BACKEND_UTILITY_H
 
 #include "compat.h"
 
@@ -44,4 +44,4 @@ extern bool cvg_utility_is_last(void);
 /* From _PG_init; the list ends with NULL. */
 extern void cvg_utility_init(const CvgUtilityStep *steps);
 
-#endif							/* CVG_UTILITY_H */
+#endif							/* CVG_BACKEND_UTILITY_H */

@@ -15,10 +15,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backend/temp_file.h"
 #include "common/file_utils.h"
 #include "miscadmin.h"
 #include "storage/fd.h"
-#include "temp_file.h"
 #include "utils/wait_event.h"
 
 #define DIRECTORY	"base/" PG_TEMP_FILES_DIR

@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "utility.h"
+#include "backend/utility.h"
 
 static const CvgUtilityStep *first_step = NULL;
 static ProcessUtility_hook_type next_hook = NULL;

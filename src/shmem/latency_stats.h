@@ -14,8 +14,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_LATENCY_STATS_H
-#define CVG_LATENCY_STATS_H
+#ifndef CVG_SHMEM_LATENCY_STATS_H
+#define CVG_SHMEM_LATENCY_STATS_H
 
 #include "compat.h"
 
@@ -96,4 +96,4 @@ extern void cvg_figures_moved(CvgDb *db, const char *node_name, bool to_it);
 /* A member is sent an answer that it may take long to acknowledge.  Takes CvgDb.lock. */
 extern void cvg_figures_large_answer(CvgDb *db, const char *node_name, int64 bytes);
 
-#endif							/* CVG_LATENCY_STATS_H */
+#endif							/* CVG_SHMEM_LATENCY_STATS_H */

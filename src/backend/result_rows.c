@@ -10,9 +10,9 @@
 #include <math.h>
 
 #include "access/htup_details.h"
+#include "backend/result_rows.h"
 #include "catalog/pg_type.h"
 #include "funcapi.h"
-#include "result_rows.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 #include "utils/timestamp.h"

@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_RESULT_ROWS_H
-#define CVG_RESULT_ROWS_H
+#ifndef CVG_BACKEND_RESULT_ROWS_H
+#define CVG_BACKEND_RESULT_ROWS_H
 
 #include "compat.h"
 
@@ -70,4 +70,4 @@ typedef struct CvgNames
 extern void cvg_names_add(CvgNames *list, const char *name);
 extern NullableDatum cvg_col_names(const CvgNames *list);	/* text[] */
 
-#endif							/* CVG_RESULT_ROWS_H */
+#endif							/* CVG_BACKEND_RESULT_ROWS_H */

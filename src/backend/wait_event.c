@@ -7,9 +7,9 @@
  */
 #include "compat.h"
 
+#include "backend/wait_event.h"
 #include "miscadmin.h"
 #include "storage/latch.h"
-#include "wait_event.h"
 
 /* The server keeps the names in shared memory, so whoever asks for one gets the same number. */
 uint32

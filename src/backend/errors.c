@@ -7,7 +7,7 @@
  */
 #include "compat.h"
 
-#include "errors.h"
+#include "backend/errors.h"
 
 int
 cvg_errcode_input(CvgStatus status)

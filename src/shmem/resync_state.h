@@ -8,8 +8,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_RESYNC_STATE_H
-#define CVG_RESYNC_STATE_H
+#ifndef CVG_SHMEM_RESYNC_STATE_H
+#define CVG_SHMEM_RESYNC_STATE_H
 
 #include "compat.h"
 
@@ -40,4 +40,4 @@ typedef struct CvgResyncState
 #define cvg_resync_runs(db, slot) \
 	((slot)->pid != 0 && cvg_resync_state(db, slot)->pid == (slot)->pid)
 
-#endif							/* CVG_RESYNC_STATE_H */
+#endif							/* CVG_SHMEM_RESYNC_STATE_H */

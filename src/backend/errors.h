@@ -22,8 +22,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_ERRORS_H
-#define CVG_ERRORS_H
+#ifndef CVG_BACKEND_ERRORS_H
+#define CVG_BACKEND_ERRORS_H
 
 #include "compat.h"
 
@@ -49,4 +49,4 @@ pg_noreturn extern void cvg_end_peer_session(void);
 pg_noreturn extern void cvg_report_stable_too_large(void);
 pg_noreturn extern void cvg_report_damaged_state(void);
 
-#endif							/* CVG_ERRORS_H */
+#endif							/* CVG_BACKEND_ERRORS_H */
