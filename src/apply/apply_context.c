@@ -21,7 +21,7 @@
 #include "catalog/receiver_settings.h"
 #include "lib/stringinfo.h"
 #include "merge/unit_value.h"
-#include "schema_history/commands.h"
+#include "migration/run_command.h"
 #include "table/key_text.h"
 #include "utils/builtins.h"
 

@@ -495,7 +495,7 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 	PushActiveSnapshot(GetTransactionSnapshot());
 	if (apply_changes(ap, inserts) != inserts.len)
 		protocol_error("data from peer ends in the middle of a row");
-	cvg_rows_are_live = inserts.len == 0 && !ap->resyncing; /* see serve/snapshot.c */
+	cvg_rows_are_live = inserts.len == 0 && !ap->resyncing; /* see copy/snapshot.c */
 	PopActiveSnapshot();
 	error_context_stack = callback.previous;
 	return ap->counts.rows;

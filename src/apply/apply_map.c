@@ -24,9 +24,9 @@
 #include "catalog/replicated.h"
 #include "legacy/readded_columns.h"
 #include "merge/strategies.h"
+#include "migration/recreated.h"
+#include "migration/table_notes.h"
 #include "schema_history/former_key.h"
-#include "schema_history/recreated.h"
-#include "schema_history/table_notes.h"
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
 
@@ -223,7 +223,7 @@ is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
 /*
  * Changes to a table that this node has yet to replicate wait, unless the others have stopped
  * replicating it meanwhile.  If it is replicated here later, they send all its rows again
- * (schema_history/table_notes.h).
+ * (migration/table_notes.h).
  */
 static void
 await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)

@@ -15,7 +15,7 @@
 #include "commands/trigger.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "schema_history/commands.h"
+#include "migration/run_command.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/restamp.h"

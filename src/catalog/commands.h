@@ -50,8 +50,8 @@ extern bool cvg_command_has_failed(const char *id);
 extern void cvg_commands_note_all(void);
 
 /*
- * converge.common_objects (ddl/command_objects.c).  The table is missing before ALTER EXTENSION
- * UPDATE; then it counts as empty and stays so.  Lists hold ObjectAddress pointers.
+ * converge.common_objects (migration/command_objects.c).  The table is missing before ALTER
+ * EXTENSION UPDATE; then it counts as empty and stays so.  Lists hold ObjectAddress pointers.
  */
 extern bool cvg_common_objects_known(void);
 extern bool cvg_common_object_exists(Oid classid, Oid objid);

@@ -70,7 +70,7 @@ extern CvgOwnNumbers cvg_own_numbers(void);
 /* As the superuser, with SPI connected. */
 extern void cvg_own_numbers_write(CvgOwnNumbers own);
 
-/* The progress of a join, which copies a peer's rows (group/join.c). */
+/* The progress of a join, which copies a peer's rows (copy/join.c). */
 typedef struct CvgJoining
 {
 	const char *peer;

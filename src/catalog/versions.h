@@ -22,7 +22,7 @@
 /* The first release that can read the state of a reinserted row (core/row/rowstate.h). */
 #define CVG_RELEASE_ANEW		CVG_RELEASE(0, 2, 0)
 
-/* The first release that knows the notes of schema_history/table_notes.h. */
+/* The first release that knows the notes of migration/table_notes.h. */
 #define CVG_RELEASE_NOTES		CVG_RELEASE(0, 3, 0)
 
 /* The first release with converge.notices. */

@@ -27,7 +27,7 @@
 #include "ids/marks.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
-#include "replicate/peer_objects.h"
+#include "migration/peer_objects.h"
 #include "replicate/replicate.h"
 #include "shmem/member_slots.h"
 #include "storage/lmgr.h"

@@ -16,13 +16,13 @@
 #include "catalog/objectaccess.h"
 #include "commands/defrem.h"
 #include "commands/tablecmds.h"
-#include "ddl/send_command.h"
 #include "ids/adopt.h"
 #include "ids/calls.h"
 #include "ids/ids.h"
 #include "ids/marks.h"
 #include "log/attach.h"
-#include "schema_history/commands.h"
+#include "migration/run_command.h"
+#include "migration/send_command.h"
 #include "table/user_tables.h"
 
 static object_access_hook_type next_object_access = NULL;

@@ -10,7 +10,7 @@
  *
  * Descriptors of 0.2.0 do not say when a column was added, so to a migrated node, a write to the
  * old column looks like one to the new.  A node that adds a column again therefore announces that
- * in a note (schema_history/table_notes.h), in the same transaction.  Nodes that have not done the
+ * in a note (migration/table_notes.h), in the same transaction.  Nodes that have not done the
  * same wait there, because what follows is meant for a column that they lack.  "lives" counts the
  * columns that ever had the name, which is the same wherever the same migrations have run.
  *
@@ -45,8 +45,8 @@
 #include "catalog/versions.h"
 #include "legacy/readded_columns.h"
 #include "log/attach.h"
+#include "migration/table_notes.h"
 #include "schema_history/first_value.h"
-#include "schema_history/table_notes.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/stamps.h"

@@ -13,8 +13,8 @@
 
 #include "core/base/buf.h"
 #include "core/row/rowstate.h"
+#include "migration/run_command.h"
 #include "nodes/bitmapset.h"
-#include "schema_history/commands.h"
 #include "table/relinfo.h"
 #include "utils/relcache.h"
 

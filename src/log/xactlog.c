@@ -140,7 +140,7 @@ bool		cvg_writes_while_joining = false;
  * ----------------------------------------------------------------
  */
 
-/* A node that joins takes no writes before it has what the others have: group/join.c. */
+/* A node that joins takes no writes before it has what the others have: copy/join.c. */
 static void
 refuse_while_joining(CvgDb *db)
 {

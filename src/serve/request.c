@@ -11,6 +11,7 @@
  */
 #include "compat.h"
 
+#include "copy/transfer.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/pace.h"
 #include "core/gossip/progress.h"
@@ -19,7 +20,6 @@
 #include "log/changelog.h"
 #include "serve/request.h"
 #include "serve/serve.h"
-#include "serve/transfer.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
 #include "shmem/own_past.h"

@@ -2,7 +2,7 @@
  *
  * start_join.c
  *	  join() and stat_get_join(): start copying a peer's rows, and show the progress.  The manager
- *	  and a receiver do the work (group/join.c).
+ *	  and a receiver do the work (copy/join.c).
  *
  *-------------------------------------------------------------------------
  */

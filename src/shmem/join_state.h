@@ -3,7 +3,7 @@
  * join_state.h
  *	  How far this node is in copying the rows of a peer.
  *
- * Covered by CvgDb.lock.  group/join.c takes a join through its states.
+ * Covered by CvgDb.lock.  copy/join.c takes a join through its states.
  *
  *-------------------------------------------------------------------------
  */
@@ -14,7 +14,7 @@
 
 #include "shmem.h"
 
-/* How far this node is in taking over the rows of a peer: group/join.c. */
+/* How far this node is in taking over the rows of a peer: copy/join.c. */
 typedef enum CvgJoinState
 {
 	CVG_JOIN_NONE = 0,			/* in all other states, replicated tables cannot be written */

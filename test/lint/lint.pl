@@ -138,6 +138,13 @@ my %layer_of = (
 	'quarantine/local_write' => 'capture',
 	'quarantine/rows' => 'apply',
 	'quarantine/sweep' => 'apply',
+	(map { ("copy/$_" => 'group') } qw(download join join_extras resync_census)),
+	(map { ("copy/$_" => 'serve') } qw(missing_rows snapshot transfer)),
+	'copy' => 'receive',
+	'migration' => 'schema_history',
+	(map { ("migration/$_" => 'ddl') } qw(command_objects decisions send_command table_text)),
+	(map { ("migration/$_" => 'replicate') } qw(ask_peers barrier key_notes peer_objects send_call)),
+	'migration/apply_command' => 'apply',
 	'legacy/readded_columns' => 'schema_history',
 	'legacy/trigger_arguments' => 'replicate',
 );

@@ -2,7 +2,7 @@
  *
  * resync.c
  *	  resync() and stat_get_resync(): start merging a peer's rows, and show the progress.  The
- *	  peer's receiver does the work (receive/resync.c).
+ *	  peer's receiver does the work (copy/resync.c).
  *
  *-------------------------------------------------------------------------
  */

@@ -1,7 +1,8 @@
 /*-------------------------------------------------------------------------
  *
  * latency.c
- *	  SQL functions for how long changes take: measurements (src/shmem/latency_stats.h) and estimates.
+ *	  SQL functions for how long changes take: measurements (src/shmem/latency_stats.h) and
+ *	  estimates.
  *
  *-------------------------------------------------------------------------
  */

@@ -13,7 +13,7 @@
  * The answer says nothing of a row that another link has brought since we counted.  If that may be
  * a forgotten one, the census is taken again.
  *
- * group/resync_census.h has the scans and the messages.
+ * copy/resync_census.h has the scans and the messages.
  *
  *-------------------------------------------------------------------------
  */

@@ -20,7 +20,7 @@
  *
  * All else travels in the change log, so members need not be peers, and a crash loses nothing.
  * If two nodes raise a barrier at once, the earlier one goes first.  test/sim/key_barrier.c has a
- * model of this, and replicate/key_barrier.c the server's side.
+ * model of this, and migration/barrier.c the server's side.
  *
  *-------------------------------------------------------------------------
  */

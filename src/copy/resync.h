@@ -1,0 +1,76 @@
+/*-------------------------------------------------------------------------
+ *
+ * resync.h
+ *	  A receiver's part in catching up without the log (core/gossip/resync.h).
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_COPY_RESYNC_H
+#define CVG_COPY_RESYNC_H
+
+#include "compat.h"
+
+#include "catalog/resyncs.h"
+#include "core/gossip/links.h"
+#include "peer/conn.h"
+#include "shmem.h"
+#include "shmem/peer_slots.h"
+
+/*
+ * One per receiver process.  The receiver sets the first five fields once it has greeted its peer.
+ */
+typedef struct CvgResync
+{
+	CvgDb	   *db;
+	CvgPeerSlot *slot;
+	CvgConn    *conn;
+	const char *peer;
+	const char *replica_id;		/* the peer's */
+
+	MemoryContext mcxt;			/* reset with each look */
+	int			looks;
+	int64		looked_at;		/* by cvg_boot_clock() */
+	bool		prepared;		/* the peer has the functions of a resync */
+	bool		all_rows;		/* it is older, and can only send all its rows */
+	bool		has_spool;
+	bool		running;
+	uint32		request;		/* the latest call of converge.resync() that this run answers */
+	CvgResyncRow row;			/* in mcxt */
+} CvgResync;
+
+/* ---- resync.c ---- */
+
+/*
+ * Call between an answer and the next request, outside a transaction.  Runs a resync if one is
+ * due, and then returns true; the connection cannot be used after that.  "theirs" is the peer's
+ * latest progress.  Takes CvgDb.lock.
+ */
+extern bool cvg_resync_tend(CvgResync *rs, CvgSlice theirs, const CvgLack *lack,
+							const CvgBlocks *blocks);
+
+/*
+ * The receiver ends with this error, which is already noted in its slot.  Never fails.  Takes
+ * CvgDb.lock.
+ */
+extern void cvg_resync_failed(CvgResync *rs, const ErrorData *error);
+
+/*
+ * ---- both of these begin and commit transactions, and keep rs->row and its table row current ----
+ */
+
+/* Fill the spool, or what is missing of it (resync_receive.c). */
+extern void cvg_resync_receive(CvgResync *rs, const CvgLogBounds *bounds);
+
+/*
+ * Run the spool's commands, merge its rows and take over its progress (resync_merge.c).  Switches
+ * to rs->mcxt, and does not switch back.
+ */
+extern void cvg_resync_merge(CvgResync *rs);
+
+/*
+ * After that: run the commands again that failed for lack of the rows.  Switches to rs->mcxt, and
+ * does not switch back.
+ */
+extern void cvg_resync_retry_commands(CvgResync *rs);
+
+#endif							/* CVG_COPY_RESYNC_H */

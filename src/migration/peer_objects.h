@@ -1,0 +1,39 @@
+/*-------------------------------------------------------------------------
+ *
+ * peer_objects.h
+ *	  Asking the peers whether a command could run there, before it is sent.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MIGRATION_PEER_OBJECTS_H
+#define CVG_MIGRATION_PEER_OBJECTS_H
+
+#include "compat.h"
+
+#include "catalog/objectaddress.h"
+
+/* An object of this node, and what the peers say about it.  Peers are given by name, or NULL. */
+typedef struct CvgSought
+{
+	ObjectAddress address;
+	bool		found;			/* some peer has it */
+	const char *missing_on;		/* a peer that does not have it */
+	const char *unknown_on;		/* a node that could not tell, or not be asked */
+} CvgSought;
+
+/*
+ * Fill in what the peers say about these objects (CvgSought *).  Never fails because of a peer.
+ * Needs a transaction; allocates in the current memory context.
+ */
+extern void cvg_peers_seek(List *sought);
+
+/*
+ * Why some peer would not run a command of the current role, as a sentence; NULL if none is known
+ * to refuse it.  as_owner says that the command can run as the owner of a replicated table.
+ */
+extern char *cvg_peers_objection(bool as_owner, const char **hint);
+
+/* Has this node any peer or member? */
+extern bool cvg_has_other_nodes(void);
+
+#endif							/* CVG_MIGRATION_PEER_OBJECTS_H */

@@ -1,0 +1,193 @@
+/*-------------------------------------------------------------------------
+ *
+ * recreated.c
+ *	  Tables that are dropped, and whose name is then given to another table.
+ *
+ * A replicated DROP retires the table's number (core/gossip/tables.h) with a note (table_notes.h).
+ * The next table of that name gets a higher one, so changes that were concurrent with the DROP are
+ * skipped on every node.  Notes are dumped and copied, so nodes that come later count alike.
+ *
+ * Where nodes are migrated one by one, the new table takes the number of the dropped one, and
+ * descriptors do not tell them apart.  Instead, each node writes a note when it replicates the new,
+ * empty table.  The notes of one migration have the same round.  Two rules follow:
+ *
+ * - A change that was written before we dropped the table is skipped, unless its origin's note of
+ *   our round has preceded it.  Had it arrived in time, it would have been dropped with the table.
+ * - When another node's note of our round arrives, we send our rows again, since that node may have
+ *   applied them to the table that it then dropped.
+ *
+ * Neither rule waits for a note, so a table can still be re-created on one node alone.  The price
+ * is that a row written to the old table elsewhere after our DROP survives, on all nodes.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "catalog/history.h"
+#include "catalog/replicated.h"
+#include "catalog/versions.h"
+#include "guc.h"
+#include "log/attach.h"
+#include "migration/recreated.h"
+#include "migration/table_notes.h"
+#include "table/relcache.h"
+#include "utils/hsearch.h"
+
+#define RECREATED	"-- created again: "
+#define DROPPED		"-- dropped on all nodes: "
+
+/* Histories store numbers in 16 bits, and renaming needs some.  Beyond this, numbers are reused. */
+#define MAX_RETIRED	30000
+
+/* The first release that knows these notes. */
+#define CVG_RELEASE_RECREATED	CVG_RELEASE(0, 4, 0)
+
+/* The settings of a note, after the table's schema and name. */
+enum
+{
+	NOTE_ROUND = 2,
+	NOTE_RELID,					/* of the new table, on the note's node */
+	NOTE_DROPPED,				/* when the old one was dropped there, and its OID */
+
+	NOTE_NUMBER = NOTE_ROUND	/* in a DROPPED note: of the table */
+};
+
+/* What this node's note says about one of its tables; all zero if there is none. */
+typedef struct Recreation
+{
+	Oid			relid;			/* hash key */
+	Oid			predecessor;
+	CvgStamp	dropped;
+	int64		round;
+} Recreation;
+
+/* Changes that are in transit may use any name that the table has had. */
+void
+cvg_retire_table_numbers(Oid relid)
+{
+	CvgPastName *names;
+	int			n;
+
+	if (!cvg_history_counts() || !cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+		return;
+	n = cvg_history_names(relid, &names);
+	for (int i = 0; i < n; i++)
+	{
+		cvg_note_write_named(cvg_slice_string(names[i].schema), cvg_slice_string(names[i].table),
+							 DROPPED, psprintf("number=%d", abs(names[i].number)), "", "");
+	}
+}
+
+/* If two nodes drop a table at once, each DROP also hits the other's new table: so count notes. */
+int
+cvg_first_unretired_number(Oid relid)
+{
+	List	   *notes = cvg_history_counts() ? cvg_notes_about(relid, DROPPED) : NIL;
+	int64		retired = list_length(notes);
+
+	foreach_ptr(CvgCommand, note, notes)
+		retired = Max(retired, cvg_note_number(note, NOTE_NUMBER));
+	return retired < MAX_RETIRED ? retired + 1 : 1;
+}
+
+/* Was the note written by the node that has this name or replica id? */
+static bool
+is_from(const CvgCommand *note, const char *node)
+{
+	return strcmp(cvg_note_author(note), pnstrdup(node, strcspn(node, "~"))) == 0;
+}
+
+/* We join the latest round, unless the dropped table was already a result of it. */
+static int64
+choose_round(Oid relid, const CvgPastName *dropped)
+{
+	List	   *notes = cvg_notes_about(relid, RECREATED);
+	int64		latest = 0;
+	bool		joined = notes == NIL;
+
+	foreach_ptr(CvgCommand, note, notes)
+		latest = Max(latest, cvg_note_number(note, NOTE_ROUND));
+	foreach_ptr(CvgCommand, note, notes)
+		joined |= cvg_note_number(note, NOTE_ROUND) == latest &&
+			cvg_note_stamp(note) <= dropped->since;
+	return latest + joined;
+}
+
+/* Another node's command needs no note: its DROP has retired the number. */
+void
+cvg_note_if_recreated(Oid relid)
+{
+	CvgPastName dropped;
+
+	if (cvg_command_is_foreign() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
+		!cvg_history_predecessor(relid, &dropped) ||
+		!cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
+		return;
+	cvg_note_write(relid, RECREATED, psprintf("round=" INT64_FORMAT, choose_round(relid, &dropped)),
+				   psprintf("relid=%u", relid),
+				   psprintf("dropped=" INT64_FORMAT " %u", dropped.gone, dropped.id));
+}
+
+/* The note commits together with the table's registration, so the answer can be kept. */
+static const Recreation *
+find_recreation(Oid relid)
+{
+	static HTAB *known = NULL;
+	Recreation	found = {relid};
+	Recreation *entry;
+
+	if (known == NULL)
+		known = hash_create("pg_converge re-created tables", 64,
+							&(HASHCTL) {.keysize = sizeof(Oid),.entrysize = sizeof(Recreation)},
+							HASH_ELEM | HASH_BLOBS);
+	entry = hash_search(known, &relid, HASH_FIND, NULL);
+	if (entry != NULL)
+		return entry;
+	foreach_ptr(CvgCommand, note,
+				cvg_history_has_columns() ? cvg_notes_about(relid, RECREATED) : NIL)
+	{
+		char	   *rest;
+
+		if (!is_from(note, cvg_node_name) || cvg_note_number(note, NOTE_RELID) != relid)
+			continue;
+		found.round = cvg_note_number(note, NOTE_ROUND);
+		found.dropped = strtoll(cvg_note_setting(note, NOTE_DROPPED), &rest, 10);
+		found.predecessor = strtoul(rest, NULL, 10);
+	}
+	entry = hash_search(known, &relid, HASH_ENTER, NULL);
+	*entry = found;
+	return entry;
+}
+
+Oid
+cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp stamp)
+{
+	Oid			relid = cvg_rel_named(desc->schema, desc->table);
+	const Recreation *own = OidIsValid(relid) ? find_recreation(relid) : NULL;
+
+	if (own == NULL || stamp >= own->dropped || cvg_history_table_number(relid) != desc->number)
+		return InvalidOid;
+	foreach_ptr(CvgCommand, note, cvg_notes_about(relid, RECREATED))
+	{
+		if (is_from(note, cvg_slice_string(origin)) &&
+			cvg_note_number(note, NOTE_ROUND) >= own->round)
+			return InvalidOid;
+	}
+	return own->predecessor;
+}
+
+bool
+cvg_is_recreated(const CvgCommand *command)
+{
+	return cvg_note_is(command, RECREATED) || cvg_note_is(command, DROPPED);
+}
+
+void
+cvg_recreated_arrived(const CvgCommand *command)
+{
+	Oid			relid = cvg_note_table(command);
+
+	if (cvg_note_is(command, RECREATED) && OidIsValid(relid) &&
+		find_recreation(relid)->round == cvg_note_number(command, NOTE_ROUND))
+		cvg_replicated_again_arrived(command);
+}

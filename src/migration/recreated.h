@@ -1,0 +1,34 @@
+/*-------------------------------------------------------------------------
+ *
+ * recreated.h
+ *	  Tables that are dropped, and whose name is then given to another table.
+ *
+ * All functions need a transaction and allocate in the current memory context.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MIGRATION_RECREATED_H
+#define CVG_MIGRATION_RECREATED_H
+
+#include "compat.h"
+
+#include "catalog/replicated.h"
+#include "migration/run_command.h"
+
+/* Call this when a command that all nodes run has dropped a relation of any kind. */
+extern void cvg_retire_table_numbers(Oid relid);
+
+/* The lowest number that a table may get with its present name. */
+extern int	cvg_first_unretired_number(Oid relid);
+
+/* Call this before an empty table is replicated.  Writes a note if it replaces a dropped table. */
+extern void cvg_note_if_recreated(Oid relid);
+
+/* Recognize a note of either kind, and act on it.  The latter locks the table against writers. */
+extern bool cvg_is_recreated(const CvgCommand *command);
+extern void cvg_recreated_arrived(const CvgCommand *command);
+
+/* The dropped table that an origin's entry with this stamp was written to, or InvalidOid. */
+extern Oid	cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp stamp);
+
+#endif							/* CVG_MIGRATION_RECREATED_H */

@@ -1,0 +1,250 @@
+/*-------------------------------------------------------------------------
+ *
+ * removed_partitions.c
+ *	  Rows that are written to a partition while another node drops or detaches it.
+ *
+ * Such a write is lost with the partition on its own node.  But it reaches the node that issued the
+ * command afterwards, and lands there in a new partition, in the default one, or in quarantine.  To
+ * make the nodes equal, the write counts as later than the command everywhere:
+ *
+ * - A node that has run the command writes a note (table_notes.h).  The note follows all of its
+ *   writes to the old partition.  It has the node's entry in the stable clock, up to which the
+ *   issuer had seen those writes, and lists the partitions that cannot have taken the later ones.
+ * - The other nodes look for those later writes in all other partitions and in quarantine, and log
+ *   the rows again (table/relog.h).  Usually there is nothing to read.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include <xxhash.h>
+
+#include "access/xact.h"
+#include "catalog/objectaccess.h"
+#include "catalog/partition.h"
+#include "catalog/replicated.h"
+#include "catalog/versions.h"
+#include "log/attach.h"
+#include "migration/removed_partitions.h"
+#include "migration/table_notes.h"
+#include "shmem/node_clocks.h"
+#include "table/relcache.h"
+#include "table/relkey.h"
+#include "table/relog.h"
+#include "table/relrow.h"
+#include "table/user_tables.h"
+#include "tombstone/tombstone.h"
+#include "utils/memutils.h"
+#include "utils/snapmgr.h"
+#include "utils/syscache.h"
+
+#define REMOVED		"-- partition removed: "
+
+/* The first release that knows the note. */
+#define CVG_RELEASE_REMOVED		CVG_RELEASE(0, 4, 0)
+
+/* The settings of the note, after the table's schema and name. */
+enum
+{
+	NOTE_SEEN = 2,				/* a stamp */
+	NOTE_KEPT					/* words made by partition_word() */
+};
+
+static object_access_hook_type prev_object_access = NULL;
+
+/* A short stand-in for the name, which is the same on all machines. */
+static char *
+partition_word(Oid relid)
+{
+	char	   *name = cvg_qualified_name(relid);
+
+	return psprintf("%08x,", XXH32(name, strlen(name), 0));
+}
+
+/* ----------------------------------------------------------------
+ *		The node that runs the command
+ * ----------------------------------------------------------------
+ */
+
+/* Is it, or a table above it, a default partition or one that this transaction may have added? */
+static bool
+may_take_late_rows(Oid relid)
+{
+	for (; get_rel_relispartition(relid); relid = get_partition_parent(relid, true))
+	{
+		HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(relid));
+		bool		is_new =
+			TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
+
+		ReleaseSysCache(tuple);
+		if (is_new || get_default_partition_oid(get_partition_parent(relid, true)) == relid)
+			return true;
+	}
+	return false;
+}
+
+static void
+write_note(Oid root)
+{
+	CvgDb	   *db = cvg_db();
+	StringInfoData kept;
+
+	if (cvg_registered_root(root) != root)
+		return;
+	initStringInfo(&kept);
+	appendStringInfoString(&kept, "kept=");
+	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
+	{
+		if (get_rel_relkind(relid) == RELKIND_RELATION && !may_take_late_rows(relid))
+			appendStringInfoString(&kept, partition_word(relid));
+	}
+	cvg_note_write(root, REMOVED,
+				   psprintf("seen=" INT64_FORMAT,
+							cvg_vclock_get(cvg_stable_clock(db),
+										   cvg_slice_cstring(db->replica_id))),
+				   kept.data, "");
+}
+
+void
+cvg_partition_removed(Oid relid)
+{
+	Oid			root = cvg_command_is_foreign() ? cvg_registered_root(relid) : InvalidOid;
+
+	if (OidIsValid(root) && cvg_all_run(cvg_db(), CVG_RELEASE_REMOVED, NULL))
+		cvg_command_leave(write_note, root);
+}
+
+static void
+object_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
+{
+	if (prev_object_access)
+		prev_object_access(access, classid, objid, subid, arg);
+	if (access == OAT_DROP && classid == RelationRelationId && subid == 0 &&
+		get_rel_relkind(objid) == RELKIND_RELATION && get_rel_relispartition(objid))
+		cvg_partition_removed(objid);
+}
+
+void
+cvg_watch_partition_drops(void)
+{
+	static bool installed = false;
+
+	if (installed)
+		return;
+	prev_object_access = object_access_hook;
+	object_access_hook = object_access;
+	installed = true;
+}
+
+/* ----------------------------------------------------------------
+ *		The other nodes
+ * ----------------------------------------------------------------
+ */
+
+typedef struct LateRows
+{
+	CvgSlice	writer;			/* a replica id */
+	CvgStamp	seen;
+	MemoryContext mcxt;
+	List	   *keys;			/* of CvgSlice */
+} LateRows;
+
+static bool
+is_late(const LateRows *late, CvgSlice state)
+{
+	return state.len > 0 && cvg_rowstate_latest(state, late->writer) > late->seen;
+}
+
+static void
+add_key(LateRows *late, CvgSlice key)
+{
+	MemoryContext old = MemoryContextSwitchTo(late->mcxt);
+	CvgSlice   *copy = palloc(sizeof(CvgSlice));
+
+	*copy = cvg_slice_copy(key);
+	late->keys = lappend(late->keys, copy);
+	MemoryContextSwitchTo(old);
+}
+
+/* A CvgRowFn. */
+static bool
+look_at_row(CvgRel *info, TupleTableSlot *slot, void *arg)
+{
+	CvgSlice	state = cvg_rel_state(info, slot);
+	CvgKey		key;
+
+	if (is_late(arg, state))
+	{
+		cvg_key_of_row(info, slot, state, &key);
+		add_key(arg, key.bytes);
+	}
+	return true;
+}
+
+static void
+look_at_quarantine(LateRows *late, Oid root)
+{
+	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	CvgShelfScan scan;
+	CvgShelved	row;
+
+	cvg_shelf_begin(&scan, CVG_QUARANTINE, root, PG_INT64_MIN, PG_INT64_MAX, snapshot);
+	while (cvg_shelf_next(&scan))
+	{
+		CHECK_FOR_INTERRUPTS();
+		cvg_shelf_row(&scan, &row);
+		if (is_late(late, row.state))
+			add_key(late, row.key);
+	}
+	cvg_shelf_end(&scan);
+	UnregisterSnapshot(snapshot);
+}
+
+static void
+log_again(Oid root, List *keys)
+{
+	MemoryContext mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge late row",
+											   ALLOCSET_DEFAULT_SIZES);
+	MemoryContext old = MemoryContextSwitchTo(mcxt);
+
+	foreach_ptr(CvgSlice, key, keys)
+	{
+		CHECK_FOR_INTERRUPTS();
+		(void) cvg_relog_row(cvg_rel_by_oid(root), *key);
+		MemoryContextReset(mcxt);
+	}
+	MemoryContextSwitchTo(old);
+	MemoryContextDelete(mcxt);
+}
+
+bool
+cvg_is_partition_removed(const CvgCommand *command)
+{
+	return cvg_note_is(command, REMOVED);
+}
+
+void
+cvg_partition_removed_arrived(const CvgCommand *note)
+{
+	Oid			root = cvg_note_table(note);
+	LateRows	late = {cvg_slice(note->id, strcspn(note->id, ":")),
+		cvg_note_number(note, NOTE_SEEN), CurrentMemoryContext};
+	List	   *tree;
+
+	if (!OidIsValid(root))
+		return;
+	tree = cvg_table_tree(root, AccessShareLock);
+	if (cvg_rel_by_oid(root) == NULL)
+		return;
+
+	/* in this order, a row that leaves the quarantine meanwhile is not missed */
+	look_at_quarantine(&late, root);
+	cvg_foreach_leaf(leaf, tree, NoLock)
+	{
+		if (cvg_rel(leaf) != NULL &&
+			strstr(cvg_note_setting(note, NOTE_KEPT), partition_word(RelationGetRelid(leaf))) ==
+				NULL)
+			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, look_at_row, &late);
+	}
+	log_again(root, late.keys);
+}

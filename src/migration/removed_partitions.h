@@ -1,0 +1,29 @@
+/*-------------------------------------------------------------------------
+ *
+ * removed_partitions.h
+ *	  Rows that are written to a partition while another node drops or detaches it.
+ *
+ * All of these are called inside a transaction, and allocate in the current memory context.
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MIGRATION_REMOVED_PARTITIONS_H
+#define CVG_MIGRATION_REMOVED_PARTITIONS_H
+
+#include "compat.h"
+
+#include "migration/run_command.h"
+
+/* Call before running another node's command, to notice the partitions that it drops. */
+extern void cvg_watch_partition_drops(void);
+
+/*
+ * The running command takes a partition from the tree that this table, which it has locked, is in.
+ */
+extern void cvg_partition_removed(Oid relid);
+
+/* Recognize another node's note that it has run such a command, and act on it. */
+extern bool cvg_is_partition_removed(const CvgCommand *command);
+extern void cvg_partition_removed_arrived(const CvgCommand *note);
+
+#endif							/* CVG_MIGRATION_REMOVED_PARTITIONS_H */

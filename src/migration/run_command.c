@@ -1,0 +1,614 @@
+/*-------------------------------------------------------------------------
+ *
+ * run_command.c
+ *	  Running replicated commands, and choosing the role they run as.
+ *
+ * A command is text from another node, which may be hostile.  It never runs as a superuser, it is
+ * always security-restricted, and its settings are rolled back afterwards.  If converge.accept_ddl
+ * is "tables", it may only alter a table that is replicated here, or create or drop an index on
+ * one, and it runs as the table's owner.  With "all" it may be anything, and runs as the role with
+ * the issuer's name.  If that is a superuser here, whatever "tables" allows still runs, as the
+ * owner.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/sysattr.h"
+#include "access/table.h"
+#include "access/xact.h"
+#include "backend/errors.h"
+#include "catalog/heap.h"
+#include "catalog/index.h"
+#include "catalog/meta.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_class.h"
+#include "catalog/pg_type.h"
+#include "catalog/replicated.h"
+#include "catalog/try_catch.h"
+#include "executor/spi.h"
+#include "guc.h"
+#include "log/xactlog.h"
+#include "migration/run_command.h"
+#include "parser/parse_node.h"
+#include "parser/parse_type.h"
+#include "table/relcache.h"
+#include "table/relinfo.h"
+#include "tcop/dest.h"
+#include "tcop/utility.h"
+#include "utils/acl.h"
+#include "utils/builtins.h"
+#include "utils/lsyscache.h"
+#include "utils/memutils.h"
+#include "utils/rel.h"
+#include "utils/syscache.h"
+
+bool		cvg_command_running = false;
+
+/* Of the last command of another node that was started. */
+static CvgNewTable new_table = CVG_NEW_TABLE_UNSAID;
+
+/* ----------------------------------------------------------------
+ *		What a command is about
+ * ----------------------------------------------------------------
+ */
+
+/* The table of a DROP INDEX, if all its indexes belong to the same one. */
+static Oid
+dropped_index_table(const DropStmt *drop)
+{
+	Oid			result = InvalidOid;
+
+	foreach_ptr(List, name, drop->objects)
+	{
+		Oid			index = RangeVarGetRelid(makeRangeVarFromNameList(name), NoLock, true);
+		Oid			table = OidIsValid(index) ? IndexGetRelation(index, true) : InvalidOid;
+
+		if (!OidIsValid(table) || (OidIsValid(result) && table != result))
+			return InvalidOid;
+		result = table;
+	}
+	return result;
+}
+
+/* The table that a command alters, or whose index or policy it concerns; otherwise InvalidOid. */
+static Oid
+command_table(Node *stmt)
+{
+	RangeVar   *table = NULL;
+
+	if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->objtype == OBJECT_TABLE)
+		table = ((AlterTableStmt *) stmt)->relation;
+	else if (IsA(stmt, RenameStmt))
+	{
+		const RenameStmt *rename = (RenameStmt *) stmt;
+
+		if (rename->renameType == OBJECT_TABLE || rename->renameType == OBJECT_TABCONSTRAINT ||
+			rename->renameType == OBJECT_POLICY ||
+			(rename->renameType == OBJECT_COLUMN && rename->relationType == OBJECT_TABLE))
+			table = rename->relation;
+	}
+	else if (IsA(stmt, AlterObjectSchemaStmt) &&
+			 ((AlterObjectSchemaStmt *) stmt)->objectType == OBJECT_TABLE)
+		table = ((AlterObjectSchemaStmt *) stmt)->relation;
+	else if (IsA(stmt, IndexStmt))
+		table = ((IndexStmt *) stmt)->relation;
+	else if (IsA(stmt, CreatePolicyStmt))
+		table = ((CreatePolicyStmt *) stmt)->table;
+	else if (IsA(stmt, AlterPolicyStmt))
+		table = ((AlterPolicyStmt *) stmt)->table;
+	else if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX)
+		return dropped_index_table((DropStmt *) stmt);
+	else if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_POLICY)
+	{
+		List	   *policy = linitial_node(List, ((DropStmt *) stmt)->objects);
+
+		table = makeRangeVarFromNameList(list_truncate(list_copy(policy), list_length(policy) - 1));
+	}
+	return table != NULL ? RangeVarGetRelid(table, NoLock, true) : InvalidOid;
+}
+
+/* InvalidOid if there is no such table. */
+static Oid
+owner_of(Oid table)
+{
+	HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(table));
+	Oid			owner;
+
+	if (!HeapTupleIsValid(tuple))
+		return InvalidOid;
+	owner = ((Form_pg_class) GETSTRUCT(tuple))->relowner;
+	ReleaseSysCache(tuple);
+	return owner;
+}
+
+bool
+cvg_command_runs_as_owner(Node *stmt)
+{
+	Oid			table = command_table(stmt);
+	Oid			owner = owner_of(table);
+
+	return OidIsValid(owner) && !superuser_arg(owner) && OidIsValid(cvg_registered_root(table));
+}
+
+/* Where a statement says CONCURRENTLY, NULL if it cannot. */
+static bool *
+concurrency(Node *stmt)
+{
+	if (IsA(stmt, IndexStmt))
+		return &((IndexStmt *) stmt)->concurrent;
+	if (IsA(stmt, DropStmt))
+		return &((DropStmt *) stmt)->concurrent;
+	if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->cmds != NIL)
+	{
+		AlterTableCmd *cmd = linitial_node(AlterTableCmd, ((AlterTableStmt *) stmt)->cmds);
+
+		if (cmd->subtype == AT_DetachPartition)
+			return &castNode(PartitionCmd, cmd->def)->concurrent;
+	}
+	return NULL;
+}
+
+bool
+cvg_command_is_concurrent(Node *stmt)
+{
+	const bool *concurrent = concurrency(stmt);
+
+	return concurrent != NULL && *concurrent;
+}
+
+/*
+ * Run the parsed statement instead of the text, without CONCURRENTLY, which cannot run in a
+ * transaction.
+ */
+static void
+execute_plainly(const char *text, RawStmt *raw)
+{
+	PlannedStmt *wrapper = makeNode(PlannedStmt);
+
+	if (concurrency(raw->stmt) != NULL)
+		*concurrency(raw->stmt) = false;
+	wrapper->commandType = CMD_UTILITY;
+	wrapper->utilityStmt = raw->stmt;
+	wrapper->stmt_location = raw->stmt_location;
+	wrapper->stmt_len = raw->stmt_len;
+	ProcessUtility(wrapper, text, false, PROCESS_UTILITY_QUERY, NULL, NULL, None_Receiver, NULL);
+	CommandCounterIncrement();
+}
+
+static void
+execute_text(const char *text)
+{
+	int			rc;
+
+	SPI_connect();
+	rc = SPI_execute(text, false, 0);
+	if (rc < 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot run this command from within another replicated command"),
+				 errdetail_internal("%s", SPI_result_code_string(rc))));
+	SPI_finish();
+}
+
+static void
+execute_changed(const char *text, RawStmt *raw, bool changed)
+{
+	bool		outer = cvg_command_running;
+
+	cvg_command_running = true;
+	PG_TRY();
+	{
+		if (changed || cvg_command_is_concurrent(raw->stmt))
+			execute_plainly(text, raw);
+		else
+			execute_text(text);
+	}
+	PG_FINALLY();
+	{
+		cvg_command_running = outer;
+	}
+	PG_END_TRY();
+}
+
+void
+cvg_command_execute(const char *text, RawStmt *raw)
+{
+	execute_changed(text, raw, false);
+}
+
+/* ----------------------------------------------------------------
+ *		Rights
+ * ----------------------------------------------------------------
+ */
+
+/* Is it a user's replicated table?  The command will lock it again. */
+static bool
+is_replicated(Oid table)
+{
+	Relation	rel = OidIsValid(table) ? try_relation_open(table, AccessShareLock) : NULL;
+	bool		result;
+
+	if (rel == NULL)
+		return false;
+	result = cvg_rel(rel) != NULL &&
+		RelationGetNamespace(rel) != get_namespace_oid(CVG_SCHEMA, true);
+	relation_close(rel, AccessShareLock);
+	return result;
+}
+
+/* The owner of a table; ERROR unless the command's issuer may alter it. */
+static Oid
+table_owner(const CvgCommand *command, Oid table)
+{
+	Oid			issuer = get_role_oid(command->role, true);
+	Oid			owner = owner_of(table);
+
+	if (!OidIsValid(owner))
+		cvg_report_no_relation(table);
+	if (superuser_arg(owner))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("replicated commands cannot run as a superuser"),
+				 errdetail("Role \"%s\" owns table \"%s\".", GetUserNameFromId(owner, false),
+						   get_rel_name(table)),
+				 errhint("Change the owner to a role that is not a superuser.")));
+	if (OidIsValid(issuer) && !has_privs_of_role(issuer, owner))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("must be owner of table %s", get_rel_name(table)),
+				 errdetail("The command was issued by role \"%s\".", command->role)));
+	return owner;
+}
+
+static Oid
+choose_role(const CvgCommand *command, Node *stmt, int accept)
+{
+	Oid			role = get_role_oid(command->role, true);
+	Oid			table;
+
+	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) && !superuser_arg(role))
+		return role;
+	table = command_table(stmt);
+	if (is_replicated(table))
+		return table_owner(command, table);
+	if (accept != CVG_ACCEPT_ALL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("converge.accept_ddl does not allow this command"),
+				 errdetail("Only ALTER TABLE and commands for indexes and policies are allowed, "
+						   "on tables that are replicated on this node.")));
+	if (!OidIsValid(role))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("role \"%s\" does not exist", command->role),
+				 errdetail("The command was issued by this role.")));
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 errmsg("replicated commands cannot run as a superuser"),
+			 errdetail("The command was issued by role \"%s\".", command->role),
+			 errhint("Use SET ROLE before converge.execute_ddl().")));
+}
+
+/* ----------------------------------------------------------------
+ *		Comparing a command with what exists
+ *
+ * Two nodes may add the same column concurrently, and then each one's command fails on the other.
+ * That is harmless if the columns are alike; otherwise somebody has to decide.  We compare what
+ * rows depend on: type, NOT NULL and default.
+ * ----------------------------------------------------------------
+ */
+
+/* serial is not a type, but an integer with its own sequence. */
+static Oid
+serial_type(const TypeName *name)
+{
+	static const struct
+	{
+		const char *name;
+		Oid			type;
+	}			serials[] = {
+		{"smallserial", INT2OID}, {"serial2", INT2OID}, {"serial", INT4OID},
+		{"serial4", INT4OID}, {"bigserial", INT8OID}, {"serial8", INT8OID}
+	};
+
+	for (int i = 0; list_length(name->names) == 1 && i < lengthof(serials); i++)
+	{
+		if (strcmp(strVal(linitial(name->names)), serials[i].name) == 0)
+			return serials[i].type;
+	}
+	return InvalidOid;
+}
+
+static Constraint *
+find_constraint(const ColumnDef *def, ConstrType type)
+{
+	foreach_node(Constraint, constraint, def->constraints)
+	{
+		if (constraint->contype == type)
+			return constraint;
+	}
+	return NULL;
+}
+
+/* A column's default from the catalog, or NULL. */
+static Node *
+present_default(Relation rel, AttrNumber attnum)
+{
+	const TupleConstr *constr = RelationGetDescr(rel)->constr;
+
+	for (int i = 0; constr != NULL && i < constr->num_defval; i++)
+	{
+		if (constr->defval[i].adnum == attnum)
+			return stringToNode(constr->defval[i].adbin);
+	}
+	return NULL;
+}
+
+static bool
+same_default(Relation rel, Form_pg_attribute att, const ColumnDef *def)
+{
+	Constraint *given = find_constraint(def, CONSTR_DEFAULT);
+	Node	   *here = present_default(rel, att->attnum);
+	ParseState *pstate;
+
+	if (given == NULL || here == NULL)
+		return given == NULL && here == NULL;
+	pstate = make_parsestate(NULL);
+	return equal(here, cookDefault(pstate, copyObject(given->raw_expr), att->atttypid,
+								   att->atttypmod, NameStr(att->attname), '\0'));
+}
+
+static char *
+column_difference(Relation rel, const ColumnDef *def)
+{
+	AttrNumber	attnum = get_attnum(RelationGetRelid(rel), def->colname);
+	Oid			type = serial_type(def->typeName);
+	bool		serial = OidIsValid(type);
+	int32		typmod = -1;
+	Form_pg_attribute att;
+
+	if (attnum <= 0)
+		return psprintf("column \"%s\" does not exist on this node", def->colname);
+	att = TupleDescAttr(RelationGetDescr(rel), attnum - 1);
+	if (!serial)
+		typenameTypeIdAndMod(NULL, def->typeName, &type, &typmod);
+	if (type != att->atttypid || typmod != att->atttypmod)
+		return psprintf("column \"%s\" is %s on this node, but %s in the command", def->colname,
+						format_type_with_typemod(att->atttypid, att->atttypmod),
+						format_type_with_typemod(type, typmod));
+	if (serial)
+		return NULL;
+	/* primary key columns are NOT NULL, whether the command says so or not */
+	if (!bms_is_member(attnum - FirstLowInvalidHeapAttributeNumber,
+					   RelationGetIndexAttrBitmap(rel, INDEX_ATTR_BITMAP_PRIMARY_KEY)) &&
+		att->attnotnull !=
+			(def->is_not_null || find_constraint(def, CONSTR_NOTNULL) != NULL ||
+			 find_constraint(def, CONSTR_IDENTITY) != NULL))
+		return psprintf("column \"%s\" is NOT NULL %s", def->colname,
+						att->attnotnull ? "on this node, but not in the command" :
+										  "in the command, but not on this node");
+	if (!att->attgenerated && !same_default(rel, att, def))
+		return psprintf("column \"%s\" has a different default on this node than in the command",
+						def->colname);
+	return NULL;
+}
+
+/*
+ * Describe whether the columns of an ALTER TABLE ADD COLUMN or CREATE TABLE agree with the existing
+ * ones of the same names.  NULL for other commands; ERROR if the command makes no sense here.
+ */
+static char *
+compare_definitions(Node *stmt)
+{
+	Relation	rel;
+	List	   *parts;
+	char	   *difference = NULL;
+
+	if (!IsA(stmt, CreateStmt) && !IsA(stmt, AlterTableStmt))
+		return NULL;
+	parts = IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->tableElts :
+									((AlterTableStmt *) stmt)->cmds;
+	rel = table_openrv(IsA(stmt, CreateStmt) ? ((CreateStmt *) stmt)->relation :
+					   ((AlterTableStmt *) stmt)->relation, AccessShareLock);
+	foreach_ptr(Node, part, parts)
+	{
+		if (IsA(part, AlterTableCmd))
+			part = ((AlterTableCmd *) part)->subtype == AT_AddColumn ?
+				((AlterTableCmd *) part)->def :
+				NULL;
+		/* a column of a partition or a typed table is named without its type */
+		if (part != NULL && IsA(part, ColumnDef) && ((ColumnDef *) part)->typeName != NULL &&
+			difference == NULL)
+			difference = column_difference(rel, (ColumnDef *) part);
+	}
+	table_close(rel, AccessShareLock);
+	return difference != NULL ? difference : pstrdup("the definitions match");
+}
+
+/* ----------------------------------------------------------------
+ *		Commands that arrive
+ * ----------------------------------------------------------------
+ */
+
+typedef enum Goal
+{
+	RUN_AS_IT_IS,
+	RUN_WHAT_IS_LEFT,			/* after the later commands that have run here */
+	COMPARE
+} Goal;
+
+typedef struct Attempt
+{
+	const CvgCommand *command;
+	int			accept;			/* a value of converge.accept_ddl */
+	Goal		goal;
+	char	   *compared;		/* result of compare_definitions() */
+} Attempt;
+
+/* A CvgAttemptFn: pursue the goal with the command's settings and role. */
+static void
+attempt_command(void *arg)
+{
+	Attempt    *attempt = arg;
+	const CvgCommand *command = attempt->command;
+	int			nest = cvg_command_enter(command);
+	RawStmt    *raw = cvg_command_parse(command->text);
+	CvgAsOwner	outer = cvg_as_owner_begin(choose_role(command, raw->stmt, attempt->accept));
+	CvgLater	later;
+
+	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
+	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) : CVG_LATER_NONE;
+	new_table = cvg_command_says_of_table(command);
+	if (attempt->goal == COMPARE)
+		attempt->compared = compare_definitions(raw->stmt);
+	else if (later != CVG_LATER_ALL)
+		execute_changed(command->text, raw, later == CVG_LATER_CHANGED);
+	cvg_as_owner_end(&outer);
+	AtEOXact_GUC(false, nest);
+}
+
+void
+cvg_command_run(const CvgCommand *command, int accept)
+{
+	attempt_command(&(Attempt) {command, accept, RUN_AS_IT_IS});
+}
+
+/* Work on a table that a command has deferred. */
+typedef struct Left
+{
+	void		(*work) (Oid relid);
+	Oid			relid;
+} Left;
+
+/* These live in the transaction's memory. */
+static List *left = NIL;
+static const char *failure = NULL;
+
+static void
+forget(void *arg)
+{
+	left = NIL;
+	failure = NULL;
+}
+
+/* That memory, after arranging to forget them when it is reset. */
+static MemoryContext
+transaction_memory(void)
+{
+	if (left == NIL && failure == NULL)
+	{
+		MemoryContextCallback *callback = MemoryContextAllocZero(TopTransactionContext,
+																 sizeof(MemoryContextCallback));
+
+		callback->func = forget;
+		MemoryContextRegisterResetCallback(TopTransactionContext, callback);
+	}
+	return TopTransactionContext;
+}
+
+bool
+cvg_command_is_foreign(void)
+{
+	return cvg_applying && cvg_command_running;
+}
+
+CvgNewTable
+cvg_command_new_table(void)
+{
+	return new_table;
+}
+
+void
+cvg_command_leave(void (*work) (Oid relid), Oid relid)
+{
+	MemoryContext old;
+	Left	   *item;
+
+	foreach_ptr(Left, other, left)
+	{
+		if (other->work == work && other->relid == relid)
+			return;
+	}
+	old = MemoryContextSwitchTo(transaction_memory());
+	item = palloc(sizeof(Left));
+	*item = (Left) {work, relid};
+	left = lappend(left, item);
+	MemoryContextSwitchTo(old);
+}
+
+List *
+cvg_command_finish(void)
+{
+	List	   *done = left;
+	List	   *tables = NIL;
+
+	left = NIL;
+	foreach_ptr(Left, item, done)
+	{
+		item->work(item->relid);
+		tables = lappend_oid(tables, item->relid);
+	}
+	return tables;
+}
+
+const char *
+cvg_command_failure(void)
+{
+	return failure;
+}
+
+bool
+cvg_command_may_retry(const ErrorData *error)
+{
+	int			category = ERRCODE_TO_CATEGORY(error->sqlerrcode);
+
+	return category == ERRCODE_TRANSACTION_ROLLBACK || category == ERRCODE_INSUFFICIENT_RESOURCES ||
+		category == ERRCODE_SYSTEM_ERROR || error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE;
+}
+
+/*
+ * The text to record for a failure.  If the object already exists, say whether its definition
+ * differs.
+ */
+static char *
+describe(const CvgCommand *command, const ErrorData *error)
+{
+	Attempt		attempt = {command, cvg_accept_ddl, COMPARE};
+	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) :
+											   error->message;
+
+	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN &&
+		error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
+		return text;
+	if (cvg_attempt(attempt_command, &attempt) != NULL || attempt.compared == NULL)
+		return text;
+	return psprintf("%s; %s", text, attempt.compared);
+}
+
+void
+cvg_command_arrived(const CvgCommand *command)
+{
+	Attempt		attempt = {command, cvg_accept_ddl, RUN_WHAT_IS_LEFT};
+	int			nleft = list_length(left);
+	const char *text = NULL;
+	ErrorData  *error;
+
+	if (cvg_accept_ddl == CVG_ACCEPT_OFF)
+		text = "command skipped: converge.accept_ddl is off";
+	else if ((error = cvg_attempt(attempt_command, &attempt)) != NULL)
+	{
+		left = list_truncate(left, nleft);
+		if (cvg_command_may_retry(error))
+			ThrowErrorData(error);
+		text = describe(command, error);
+	}
+	cvg_command_note(command->id, text);
+	if (text == NULL)
+		return;
+	failure = MemoryContextStrdup(transaction_memory(), text);
+	ereport(LOG,
+			(errmsg("could not apply replicated command \"%s\": %s", command->id, text),
+			 errhint("To run it manually, use SELECT converge.run_ddl(%s).",
+					 quote_literal_cstr(command->id))));
+}

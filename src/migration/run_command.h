@@ -1,0 +1,101 @@
+/*-------------------------------------------------------------------------
+ *
+ * run_command.h
+ *	  Running replicated commands (catalog/commands.h).
+ *
+ *-------------------------------------------------------------------------
+ */
+#ifndef CVG_MIGRATION_RUN_COMMAND_H
+#define CVG_MIGRATION_RUN_COMMAND_H
+
+#include "compat.h"
+
+#include "catalog/commands.h"
+#include "nodes/parsenodes.h"
+
+/* ---- command_text.c ---- */
+
+/* What the issuing node did with the table that a command creates. */
+typedef enum CvgNewTable
+{
+	CVG_NEW_TABLE_UNSAID,		/* each node follows its own converge.replicate_schema() */
+	CVG_NEW_TABLE_REPLICATED,
+	CVG_NEW_TABLE_LOCAL
+} CvgNewTable;
+
+/* This session's settings that the meaning of a command depends on, palloc'ed. */
+extern void cvg_command_settings(char **settings, CvgNewTable new_table);
+
+/* What a command's settings say about its new table. */
+extern CvgNewTable cvg_command_says_of_table(const CvgCommand *command);
+
+/* ERROR unless the text is a single command, of a kind that can be sent. */
+extern RawStmt *cvg_command_parse(const char *text);
+
+/*
+ * Adopt the settings of the session that issued the command.  Undo with AtEOXact_GUC(false,
+ * result).
+ */
+extern int	cvg_command_enter(const CvgCommand *command);
+
+typedef enum CvgLater
+{
+	CVG_LATER_NONE,				/* run it as it is */
+	CVG_LATER_CHANGED,			/* run the changed statement instead of the text */
+	CVG_LATER_ALL				/* nothing is left to be done */
+} CvgLater;
+
+/*
+ * Prepare to run another node's command.  Removes from it whatever a later command has already set
+ * here, and gives columns that were renamed meanwhile their current names.
+ */
+extern CvgLater cvg_later_look(const CvgCommand *command, RawStmt *raw);
+
+/* ---- commands.c ---- */
+
+/* Can other nodes run it as the owner of a replicated table, whoever has issued it? */
+extern bool cvg_command_runs_as_owner(Node *stmt);
+
+/* Does it say CONCURRENTLY? */
+extern bool cvg_command_is_concurrent(Node *stmt);
+
+/*
+ * Is a replicated command running, ours or another node's?  Commands nested in it are not sent
+ * separately.
+ */
+extern bool cvg_command_running;
+
+/* Run it as the current role, in this transaction; CONCURRENTLY is ignored. */
+extern void cvg_command_execute(const char *text, RawStmt *raw);
+
+/*
+ * Run another node's command with the privileges that it may have here.  accept is a value of
+ * converge.accept_ddl; ERROR if that does not allow the command.
+ */
+extern void cvg_command_run(const CvgCommand *command, int accept);
+
+/*
+ * Run a command that has just arrived, as converge.accept_ddl says, and record the result.  ERROR
+ * if it should be retried.
+ */
+extern void cvg_command_arrived(const CvgCommand *command);
+
+/* Is the error transient, such as a lock conflict or a full disk? */
+extern bool cvg_command_may_retry(const ErrorData *error);
+
+/* Is another node's command running? */
+extern bool cvg_command_is_foreign(void);
+
+/* What such a command says about the table that it creates. */
+extern CvgNewTable cvg_command_new_table(void);
+
+/* For such a command: defer some work on a table, once, until the rest of its entry is applied. */
+extern void cvg_command_leave(void (*work) (Oid relid), Oid relid);
+
+/* Do the deferred work, and return the OIDs of its tables. */
+extern List *cvg_command_finish(void);
+
+/* The error of the last command that failed in this transaction, or NULL. */
+extern const char *cvg_command_failure(void);
+
+#endif							/* CVG_MIGRATION_RUN_COMMAND_H */

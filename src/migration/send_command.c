@@ -1,0 +1,545 @@
+/*-------------------------------------------------------------------------
+ *
+ * send_command.c
+ *	  Running a command here, and sending it to the other nodes if they can run it.
+ *
+ * A command that fails on another node stops replication once a row depends on it.  So a command
+ * has one of three outcomes:
+ *
+ * - It is sent.  If its text names something that only this node has (a temporary table in a DROP
+ *   list or in LIKE, the query of CREATE TABLE AS), an equivalent text is sent.
+ * - It stays on this node, because it concerns or uses objects that the others lack.  The user is
+ *   told, unless the command concerns only temporary objects.
+ * - It is refused, if it cannot run on all nodes but changes an object that they all have, or
+ *   creates a table that is to be replicated.
+ *
+ * A command is sent as a row of converge.commands, which must precede the rows that the command
+ * writes.  One that may write to an existing table is sent before it runs and verified afterwards;
+ * an error rolls the row back.  Any other is decided when its effects are known: at its end, before
+ * its new table is replicated, or before an event trigger runs another command.  A command that
+ * runs CONCURRENTLY has several transactions; it is decided in the last one and cannot be refused.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/xact.h"
+#include "catalog/history.h"
+#include "catalog/pg_authid.h"
+#include "catalog/pg_extension.h"
+#include "catalog/versions.h"
+#include "ddl/ddl.h"
+#include "log/attach.h"
+#include "migration/command_objects.h"
+#include "migration/recreated.h"
+#include "migration/run_command.h"
+#include "migration/send_call.h"
+#include "migration/send_command.h"
+#include "table/user_tables.h"
+#include "tcop/cmdtag.h"
+
+#define EACH_NODE_HINT \
+	"To run it on each node yourself, set converge.replicate_ddl to off and use plain SQL."
+
+/* A command that is running in this session. */
+typedef struct Outgoing
+{
+	Node	   *stmt;
+	const char *text;
+	bool		is_explicit;	/* from execute_ddl() */
+	bool		as_owner;		/* other nodes can run it as the owner of a replicated table */
+	bool		named;			/* statements of its kind name their targets */
+	List	   *targets;		/* those that other nodes have, too */
+	List	   *sources;		/* see cvg_statement_sources() */
+	CvgEffects	effects;
+	uint64		definitions;	/* cvg_history_changes() before it ran */
+	bool		decided;
+	const char *id;				/* set once it is sent */
+	const char *why_local;		/* set if it stays here; empty if that goes without saying */
+	const char *objection;		/* set if it is sent, but some node will not run it */
+	const char *hint;
+	CvgSought  *unverified;		/* an object that it uses, and that some node may lack */
+} Outgoing;
+
+/* The innermost such command, or NULL. */
+static Outgoing *current = NULL;
+
+/* ----------------------------------------------------------------
+ *		Sending
+ * ----------------------------------------------------------------
+ */
+
+/* Send the command, or the given texts in its place, and find out who will not run it. */
+static void
+send_command(Outgoing *c, List *texts, CvgNewTable new_table)
+{
+	ListCell   *lc;
+
+	c->id = cvg_send_text(texts != NIL ? linitial(texts) : c->text, GetUserId(), new_table);
+	for_each_from(lc, texts, 1)
+		(void) cvg_send_text(lfirst(lc), GetUserId(), CVG_NEW_TABLE_UNSAID);
+	if (superuser() && !c->as_owner)
+	{
+		c->objection = psprintf("Replicated commands never run as a superuser, such as \"%s\".",
+								GetUserNameFromId(GetUserId(), false));
+		c->hint = "Use SET ROLE, and let a role that is not a superuser own the tables.";
+	}
+	else
+		c->objection = cvg_peers_objection(c->as_owner, &c->hint);
+}
+
+static void
+refuse(const char *detail, const char *hint)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("cannot replicate this command"),
+			 errdetail("%s", detail),
+			 errhint("%s%s%s", hint != NULL ? hint : "", hint != NULL ? " " : "", EACH_NODE_HINT)));
+}
+
+/*
+ * ERROR unless all nodes will run the command, which creates or changes a replicated table.
+ * execute_ddl() only warns: a node may accept no commands so as to approve each with run_ddl().
+ */
+static void
+require_everywhere(const Outgoing *c)
+{
+	const char *why = c->why_local != NULL ? c->why_local : c->objection;
+
+	if (why != NULL && !c->is_explicit && cvg_has_other_nodes())
+		refuse(psprintf("It creates or changes a replicated table, but would not run on all nodes."
+						"%s%s", why[0] != '\0' ? " " : "", why), c->hint);
+}
+
+/* ----------------------------------------------------------------
+ *		Before the command runs
+ * ----------------------------------------------------------------
+ */
+
+/* Is it known that this object is temporary, or that some peer lacks it? */
+static bool
+is_lacking(const CvgSought *doubt)
+{
+	return doubt->missing_on != NULL || doubt->unknown_on == NULL;
+}
+
+static char *
+describe_lack(const CvgSought *doubt)
+{
+	char	   *object = getObjectDescription(&doubt->address, false);
+
+	if (doubt->missing_on == NULL)
+		return psprintf("It uses %s, which is temporary.", object);
+	return psprintf("Node \"%s\" does not have %s.", doubt->missing_on, object);
+}
+
+/* Why a command about this object concerns no other node; NULL if it does. */
+static const char *
+why_only_here(ObjectAddress *target)
+{
+	List	   *doubts;
+
+	if (cvg_object_is_private(target))
+		return "";
+	doubts = cvg_objects_in_doubt(list_make1(target));
+	if (doubts == NIL || ((CvgSought *) linitial(doubts))->found || !is_lacking(linitial(doubts)))
+		return NULL;
+	return describe_lack(linitial(doubts));
+}
+
+/* A DROP of only these objects. */
+static char *
+drop_text(const DropStmt *stmt, List *targets)
+{
+	StringInfoData text;
+
+	initStringInfo(&text);
+	appendStringInfoString(&text, GetCommandTagName(CreateCommandTag((Node *) stmt)));
+	foreach_ptr(ObjectAddress, target, targets)
+	{
+		appendStringInfo(&text, "%s %s", target != linitial(targets) ? "," : "",
+						 getObjectIdentity(target, false));
+	}
+	if (stmt->behavior == DROP_CASCADE)
+		appendStringInfoString(&text, " CASCADE");
+	return text.data;
+}
+
+/* Look up the targets, and keep the command here if the other nodes have none of them. */
+static void
+examine_targets(Outgoing *c)
+{
+	List	   *all = cvg_statement_targets(c->stmt, &c->named);
+	const char *why = "";
+
+	foreach_ptr(ObjectAddress, target, all)
+	{
+		const char *why_here = why_only_here(target);
+
+		if (why_here == NULL)
+			c->targets = lappend(c->targets, target);
+		else if (why_here[0] != '\0')
+			why = why_here;
+	}
+	if (c->named && c->targets == NIL && !c->is_explicit)
+		c->why_local = why;
+	else if (list_length(c->targets) == list_length(all))
+		return;
+	else if (IsA(c->stmt, DropStmt) && c->targets != NIL)
+		c->text = drop_text((DropStmt *) c->stmt, c->targets);
+	else if (why[0] != '\0')
+		refuse(why, NULL);
+	else if (c->targets != NIL || cvg_object_is_temporary(linitial(all)))
+		refuse("It names an object that exists only on this node.", NULL);
+}
+
+/* Is it about all that some roles own, which may be other objects on each node? */
+static bool
+is_by_owner(Node *stmt)
+{
+	return IsA(stmt, DropOwnedStmt) || IsA(stmt, ReassignOwnedStmt);
+}
+
+/* Does the command only add something to its target, which works as well without it? */
+static bool
+only_adds(Node *stmt)
+{
+	return IsA(stmt, IndexStmt) || IsA(stmt, CreateTrigStmt) || IsA(stmt, CreatePolicyStmt) ||
+		IsA(stmt, RuleStmt) || IsA(stmt, GrantStmt) || IsA(stmt, CommentStmt);
+}
+
+/* Must the command be sent before it runs?  A unique index may become the key of its table. */
+static bool
+is_sent_first(const Outgoing *c)
+{
+	if (c->is_explicit)
+		return true;
+	if (cvg_command_is_concurrent(c->stmt))
+		return false;
+	if (IsA(c->stmt, IndexStmt))
+		return c->as_owner && ((IndexStmt *) c->stmt)->unique;
+	return c->named && !only_adds(c->stmt);
+}
+
+/* ----------------------------------------------------------------
+ *		When its effects are known
+ * ----------------------------------------------------------------
+ */
+
+/*
+ * The first object that some node lacks, or NULL.  Records one that could not be verified.  What
+ * some peer has is likely to be on all nodes, except for an extension.
+ */
+static CvgSought *
+find_lacking(Outgoing *c, List *objects)
+{
+	foreach_ptr(CvgSought, doubt, cvg_objects_in_doubt(objects))
+	{
+		if (is_lacking(doubt))
+			return doubt;
+		if (doubt->address.classId == ExtensionRelationId ||
+			(c->unverified == NULL && !doubt->found))
+			c->unverified = doubt;
+	}
+	return NULL;
+}
+
+static void
+warn_of_unverified(const CvgSought *doubt)
+{
+	ereport(WARNING,
+			(errmsg("could not verify that node \"%s\" has %s", doubt->unknown_on,
+					getObjectDescription(&doubt->address, false)),
+			 errhint("If it does not, the command fails on that node, "
+					 "and replication might stop until you create the missing object and call "
+					 "converge.run_ddl().")));
+}
+
+/* The command uses an object that some node lacks: keep it here, or refuse it. */
+static void
+handle_lack(Outgoing *c, const CvgSought *lack)
+{
+	bool		per_node = lack->address.classId == ExtensionRelationId ||
+		(lack->address.classId == AuthIdRelationId && !IsA(c->stmt, GrantStmt) &&
+		 !IsA(c->stmt, DropOwnedStmt));
+	bool		alters = c->targets != NIL && !only_adds(c->stmt);
+
+	if (lack->missing_on != NULL)
+		c->hint = "Create it on that node first.";
+	if (c->id != NULL || ((per_node || alters) && !cvg_command_is_concurrent(c->stmt)))
+		refuse(describe_lack(lack), c->hint);
+	c->why_local = describe_lack(lack);
+}
+
+/* For a statement that names no target: find out from its effects whether it concerns others. */
+static void
+examine_effects(Outgoing *c)
+{
+	List	   *made = c->effects.created;
+	List	   *altered = c->effects.altered;
+
+	if (strncmp(GetCommandTagName(CreateCommandTag(c->stmt)), "CREATE ", 7) == 0)
+	{
+		if (made == NIL || cvg_object_is_private(linitial(made)))
+			c->why_local = "";
+	}
+	else if (altered != NIL && !IsA(c->stmt, AlterDefaultPrivilegesStmt) && !is_by_owner(c->stmt))
+	{
+		c->why_local = why_only_here(linitial(altered));
+		c->targets = list_make1(linitial(altered));
+	}
+}
+
+static bool
+copies_rows(Node *stmt)
+{
+	return IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE;
+}
+
+/* Send the command, keep it here or refuse it.  relid is the table that it has created, if any. */
+static void
+make_decision(Outgoing *c, Oid relid, CvgNewTable new_table)
+{
+	CvgSought  *lack;
+	List	   *texts = NIL;
+
+	CommandCounterIncrement();
+	if (c->why_local == NULL && c->id == NULL && (!c->named || IsA(c->stmt, IndexStmt)))
+		examine_effects(c);
+	if (c->why_local == NULL && c->id == NULL && copies_rows(c->stmt) &&
+		new_table != CVG_NEW_TABLE_REPLICATED)
+		c->why_local = "The new table is not replicated, so its rows stay on this node.";
+	if (c->why_local != NULL)
+		return;
+
+	lack = find_lacking(c, c->sources);
+	if (c->id == NULL && OidIsValid(relid) && (lack != NULL || copies_rows(c->stmt)))
+		texts = cvg_table_commands(relid);
+	if ((lack == NULL || texts != NIL) && !is_by_owner(c->stmt))
+		lack = find_lacking(c, cvg_effects_needs(&c->effects, c->targets));
+	if (lack != NULL)
+		handle_lack(c, lack);
+	else if (c->id == NULL)
+		send_command(c, texts, new_table);
+}
+
+/* Do that once, in the command's memory: an event trigger's is gone when we tell the user. */
+static void
+decide(Outgoing *c, Oid relid, CvgNewTable new_table)
+{
+	MemoryContext caller;
+
+	if (c->decided)
+		return;
+	c->decided = true;
+	caller = MemoryContextSwitchTo(c->effects.mcxt);
+	make_decision(c, relid, new_table);
+	MemoryContextSwitchTo(caller);
+}
+
+bool
+cvg_command_may_be_sent(void)
+{
+	return current != NULL && current->why_local == NULL && current->objection == NULL;
+}
+
+bool
+cvg_command_is_sent(void)
+{
+	return current != NULL && current->id != NULL && current->objection == NULL;
+}
+
+bool
+cvg_command_made_table(Oid relid, bool wanted)
+{
+	if (cvg_command_is_foreign() && cvg_command_new_table() != CVG_NEW_TABLE_UNSAID)
+		return cvg_command_new_table() == CVG_NEW_TABLE_REPLICATED;
+	if (current == NULL)
+		return wanted;
+	if (IsA(current->stmt, CreateStmt) || copies_rows(current->stmt))
+		decide(current, relid, wanted ? CVG_NEW_TABLE_REPLICATED : CVG_NEW_TABLE_LOCAL);
+	else
+		decide(current, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	if (wanted)
+		require_everywhere(current);
+	return wanted;
+}
+
+/* Record what a command that all nodes run has created and dropped. */
+static void
+share_effects(const Outgoing *c)
+{
+	cvg_effects_share(&c->effects, c->stmt);
+	foreach_ptr(ObjectAddress, object, c->effects.dropped)
+	{
+		if (object->classId == RelationRelationId)
+			cvg_retire_table_numbers(object->objectId);
+	}
+}
+
+/* After the command has run: verify the outcome, and tell the user. */
+static void
+finish(Outgoing *c)
+{
+	bool		changes_table;
+
+	decide(c, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	changes_table = cvg_history_changes() != c->definitions;
+	if (changes_table && !cvg_command_is_concurrent(c->stmt))
+		require_everywhere(c);
+	if (c->id != NULL && c->objection == NULL)
+		share_effects(c);
+	else
+		cvg_common_objects_remove(c->effects.dropped);
+	if (c->id != NULL && c->unverified != NULL &&
+		(changes_table || c->unverified->address.classId == ExtensionRelationId))
+		warn_of_unverified(c->unverified);
+	if (c->objection != NULL)
+		ereport(WARNING,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("the other nodes will not run this command"),
+				 changes_table ?
+				 errdetail("%s Replication to them stops at the next write to the table, "
+						   "until the change is made manually or with converge.run_ddl('%s').",
+						   c->objection, c->id) :
+				 errdetail("%s", c->objection),
+				 errhint("%s", c->hint)));
+	else if (c->why_local != NULL && c->why_local[0] != '\0')
+		ereport(NOTICE,
+				(errmsg("command was run on this node only"),
+				 errdetail("%s", c->why_local)));
+}
+
+/* ----------------------------------------------------------------
+ *		Running
+ * ----------------------------------------------------------------
+ */
+
+/* EXPLAIN ANALYZE fires no event trigger for the table that it creates. */
+static void
+follow_explained(const Outgoing *c)
+{
+	CommandCounterIncrement();
+	if (c->effects.created != NIL && copies_rows(c->stmt))
+	{
+		foreach_ptr(ObjectAddress, object, list_copy(c->effects.created))
+		{
+			if (object->classId == RelationRelationId &&
+				get_rel_relkind(object->objectId) == RELKIND_RELATION)
+				cvg_schema_table_made(object->objectId, false);
+		}
+	}
+}
+
+/* Run the command, by the utility hook if u is given.  c's memory must outlive the command. */
+static void
+run(Outgoing *c, CvgUtility *u, RawStmt *raw)
+{
+	Outgoing   *outer = current;
+	bool		explained = u != NULL && IsA(u->statement->utilityStmt, ExplainStmt);
+	const char *text = c->text;
+	MemoryContext old = MemoryContextSwitchTo(c->effects.mcxt);
+	CvgEffects *outer_effects;
+
+	/* an event trigger runs this command after the outer one, so that one has to be sent first */
+	if (outer != NULL && outer->effects.created != NIL && !copies_rows(outer->stmt))
+		decide(outer, InvalidOid, CVG_NEW_TABLE_UNSAID);
+	c->definitions = cvg_history_changes();
+	if (c->why_local == NULL)
+	{
+		c->as_owner = cvg_command_runs_as_owner(c->stmt);
+		c->sources = cvg_statement_sources(c->stmt);
+		examine_targets(c);
+	}
+	if (c->why_local == NULL && is_sent_first(c))
+	{
+		cvg_keys_foresee(c->stmt);
+		send_command(c, NIL, CVG_NEW_TABLE_UNSAID);
+	}
+	else if (c->why_local == NULL && cvg_command_is_concurrent(c->stmt))
+		cvg_require_release(cvg_db(), CVG_RELEASE_COMMANDS, "cannot replicate commands");
+	MemoryContextSwitchTo(old);
+
+	current = c;
+	outer_effects = cvg_effects_record(&c->effects);
+	PG_TRY();
+	{
+		if (u != NULL)
+			cvg_utility_go_on(u);
+		else
+			cvg_command_execute(text, raw);
+		if (explained)
+			follow_explained(c);
+	}
+	PG_FINALLY();
+	{
+		(void) cvg_effects_record(outer_effects);
+		current = outer;
+	}
+	PG_END_TRY();
+	if (cvg_extension_exists())
+		finish(c);
+}
+
+/* This statement's part of the query string. */
+static char *
+own_text(const CvgUtility *u)
+{
+	const char *text = u->text + Max(u->statement->stmt_location, 0);
+	int			len = u->statement->stmt_len;
+
+	while (isspace((unsigned char) *text))
+	{
+		text++;
+		len--;
+	}
+	return len > 0 ? pnstrdup(text, len) : pstrdup(text);
+}
+
+void
+cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
+{
+	/* CONCURRENTLY commits, which frees the transaction's memory */
+	bool		commits = cvg_command_is_concurrent(stmt) && PortalContext != NULL;
+	MemoryContext old = MemoryContextSwitchTo(commits ? PortalContext : CurrentMemoryContext);
+	Outgoing   *c = palloc0_object(Outgoing);
+
+	c->stmt = copyObject(stmt);
+	c->text = own_text(u);
+	c->why_local = why_local;
+	c->effects.mcxt = CurrentMemoryContext;
+	MemoryContextSwitchTo(old);
+	run(c, u, NULL);
+}
+
+const char *
+cvg_send_explicit(const char *text, RawStmt *raw)
+{
+	Outgoing	c = {.stmt = copyObject(raw->stmt),.text = text,.is_explicit = true};
+
+	c.effects.mcxt = CurrentMemoryContext;
+	run(&c, NULL, raw);
+	return c.id;
+}
+
+void
+cvg_run_received(CvgUtility *u)
+{
+	CvgEffects *effects = palloc0_object(CvgEffects);
+	Node	   *stmt = copyObject(u->statement->utilityStmt);
+	CvgEffects *outer;
+
+	effects->mcxt = CurrentMemoryContext;
+	outer = cvg_effects_record(effects);
+	PG_TRY();
+	{
+		cvg_utility_go_on(u);
+	}
+	PG_FINALLY();
+	{
+		(void) cvg_effects_record(outer);
+	}
+	PG_END_TRY();
+	cvg_effects_share(effects, stmt);
+}
