@@ -23,6 +23,7 @@
 #include "log/attach.h"
 #include "log/xactlog.h"
 #include "migration/peer_objects.h"
+#include "migration/rights.h"
 #include "migration/run_command.h"
 #include "migration/send_call.h"
 #include "migration/send_command.h"

@@ -53,9 +53,6 @@ extern CvgLater cvg_later_look(const CvgCommand *command, RawStmt *raw);
 
 /* ---- commands.c ---- */
 
-/* Can other nodes run it as the owner of a replicated table, whoever has issued it? */
-extern bool cvg_command_runs_as_owner(Node *stmt);
-
 /* Does it say CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
 

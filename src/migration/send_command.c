@@ -32,6 +32,7 @@
 #include "log/attach.h"
 #include "migration/command_objects.h"
 #include "migration/recreated.h"
+#include "migration/rights.h"
 #include "migration/run_command.h"
 #include "migration/send_call.h"
 #include "migration/send_command.h"

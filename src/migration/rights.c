@@ -1,0 +1,174 @@
+/*-------------------------------------------------------------------------
+ *
+ * rights.c
+ *	  The role that a command of another node runs as.
+ *
+ * It never runs as a superuser.  If converge.accept_ddl is "tables", it may only alter a table that
+ * is replicated here, or create or drop an index on one, and it runs as the table's owner.  With
+ * "all" it may be anything, and runs as the role with the issuer's name.  If that is a superuser
+ * here, whatever "tables" allows still runs, as the owner.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "access/relation.h"
+#include "backend/errors.h"
+#include "catalog/index.h"
+#include "catalog/meta.h"
+#include "catalog/namespace.h"
+#include "catalog/pg_class.h"
+#include "catalog/replicated.h"
+#include "guc.h"
+#include "migration/rights.h"
+#include "table/relcache.h"
+#include "utils/acl.h"
+#include "utils/lsyscache.h"
+#include "utils/rel.h"
+#include "utils/syscache.h"
+
+/* The table of a DROP INDEX, if all its indexes belong to the same one. */
+static Oid
+dropped_index_table(const DropStmt *drop)
+{
+	Oid			result = InvalidOid;
+
+	foreach_ptr(List, name, drop->objects)
+	{
+		Oid			index = RangeVarGetRelid(makeRangeVarFromNameList(name), NoLock, true);
+		Oid			table = OidIsValid(index) ? IndexGetRelation(index, true) : InvalidOid;
+
+		if (!OidIsValid(table) || (OidIsValid(result) && table != result))
+			return InvalidOid;
+		result = table;
+	}
+	return result;
+}
+
+/* The table that a command alters, or whose index or policy it concerns; otherwise InvalidOid. */
+static Oid
+command_table(Node *stmt)
+{
+	RangeVar   *table = NULL;
+
+	if (IsA(stmt, AlterTableStmt) && ((AlterTableStmt *) stmt)->objtype == OBJECT_TABLE)
+		table = ((AlterTableStmt *) stmt)->relation;
+	else if (IsA(stmt, RenameStmt))
+	{
+		const RenameStmt *rename = (RenameStmt *) stmt;
+
+		if (rename->renameType == OBJECT_TABLE || rename->renameType == OBJECT_TABCONSTRAINT ||
+			rename->renameType == OBJECT_POLICY ||
+			(rename->renameType == OBJECT_COLUMN && rename->relationType == OBJECT_TABLE))
+			table = rename->relation;
+	}
+	else if (IsA(stmt, AlterObjectSchemaStmt) &&
+			 ((AlterObjectSchemaStmt *) stmt)->objectType == OBJECT_TABLE)
+		table = ((AlterObjectSchemaStmt *) stmt)->relation;
+	else if (IsA(stmt, IndexStmt))
+		table = ((IndexStmt *) stmt)->relation;
+	else if (IsA(stmt, CreatePolicyStmt))
+		table = ((CreatePolicyStmt *) stmt)->table;
+	else if (IsA(stmt, AlterPolicyStmt))
+		table = ((AlterPolicyStmt *) stmt)->table;
+	else if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_INDEX)
+		return dropped_index_table((DropStmt *) stmt);
+	else if (IsA(stmt, DropStmt) && ((DropStmt *) stmt)->removeType == OBJECT_POLICY)
+	{
+		List	   *policy = linitial_node(List, ((DropStmt *) stmt)->objects);
+
+		table = makeRangeVarFromNameList(list_truncate(list_copy(policy), list_length(policy) - 1));
+	}
+	return table != NULL ? RangeVarGetRelid(table, NoLock, true) : InvalidOid;
+}
+
+/* InvalidOid if there is no such table. */
+static Oid
+owner_of(Oid table)
+{
+	HeapTuple	tuple = SearchSysCache1(RELOID, ObjectIdGetDatum(table));
+	Oid			owner;
+
+	if (!HeapTupleIsValid(tuple))
+		return InvalidOid;
+	owner = ((Form_pg_class) GETSTRUCT(tuple))->relowner;
+	ReleaseSysCache(tuple);
+	return owner;
+}
+
+bool
+cvg_command_runs_as_owner(Node *stmt)
+{
+	Oid			table = command_table(stmt);
+	Oid			owner = owner_of(table);
+
+	return OidIsValid(owner) && !superuser_arg(owner) && OidIsValid(cvg_registered_root(table));
+}
+
+/* Is it a user's replicated table?  The command will lock it again. */
+static bool
+is_replicated(Oid table)
+{
+	Relation	rel = OidIsValid(table) ? try_relation_open(table, AccessShareLock) : NULL;
+	bool		result;
+
+	if (rel == NULL)
+		return false;
+	result = cvg_rel(rel) != NULL &&
+		RelationGetNamespace(rel) != get_namespace_oid(CVG_SCHEMA, true);
+	relation_close(rel, AccessShareLock);
+	return result;
+}
+
+/* The owner of a table; ERROR unless the command's issuer may alter it. */
+static Oid
+table_owner(const CvgCommand *command, Oid table)
+{
+	Oid			issuer = get_role_oid(command->role, true);
+	Oid			owner = owner_of(table);
+
+	if (!OidIsValid(owner))
+		cvg_report_no_relation(table);
+	if (superuser_arg(owner))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("replicated commands cannot run as a superuser"),
+				 errdetail("Role \"%s\" owns table \"%s\".", GetUserNameFromId(owner, false),
+						   get_rel_name(table)),
+				 errhint("Change the owner to a role that is not a superuser.")));
+	if (OidIsValid(issuer) && !has_privs_of_role(issuer, owner))
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("must be owner of table %s", get_rel_name(table)),
+				 errdetail("The command was issued by role \"%s\".", command->role)));
+	return owner;
+}
+
+Oid
+cvg_command_role(const CvgCommand *command, Node *stmt, int accept)
+{
+	Oid			role = get_role_oid(command->role, true);
+	Oid			table;
+
+	if (accept == CVG_ACCEPT_ALL && OidIsValid(role) && !superuser_arg(role))
+		return role;
+	table = command_table(stmt);
+	if (is_replicated(table))
+		return table_owner(command, table);
+	if (accept != CVG_ACCEPT_ALL)
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("converge.accept_ddl does not allow this command"),
+				 errdetail("Only ALTER TABLE and commands for indexes and policies are allowed, "
+						   "on tables that are replicated on this node.")));
+	if (!OidIsValid(role))
+		ereport(ERROR,
+				(errcode(ERRCODE_UNDEFINED_OBJECT),
+				 errmsg("role \"%s\" does not exist", command->role),
+				 errdetail("The command was issued by this role.")));
+	ereport(ERROR,
+			(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+			 errmsg("replicated commands cannot run as a superuser"),
+			 errdetail("The command was issued by role \"%s\".", command->role),
+			 errhint("Use SET ROLE before converge.execute_ddl().")));
+}
