@@ -40,7 +40,7 @@ sim:
 sim-mutants:
 	@KINDS="sim model" bash test/mutants/run.sh
 
-# Writes docs/scale.md and docs/scale.svg.
+# Writes docs/development/scale.md and docs/development/scale.svg.
 sim-scale:
 	@$(MAKE) --no-print-directory -s -C test/sim scale
 
@@ -49,7 +49,7 @@ sim-scale:
 worlds:
 	@MINUTES="$(or $(MINUTES),10)" SEED="$(SEED)" WORLDS="$(WORLDS)" WAYS="$(WAYS)" COMMIT="$(COMMIT)" TIER=long bash test/run.sh worlds
 
-# A group through years of operation; docs/years.md has the options.
+# A group through years of operation; docs/development/years.md has the options.
 .PHONY: years
 years:
 	@TIER=long BUILD="$(or $(BUILD),quick)" bash test/run.sh years

@@ -456,6 +456,13 @@ for my $page ('README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', files(qr/\.md$/, q
 }
 check('links and names of files on pages lead somewhere', @lost);
 
+my @unwritten;
+for my $file (grep { !m{^sql/} } @all, files(qr/./, qw(monitoring examples)))
+{
+	push @unwritten, map { "$file: $_" } grep { !-e } slurp($file) =~ m{\b(docs/[\w/]+\.md)}g;
+}
+check('pages that messages and comments name exist', @unwritten);
+
 # --- mutants ------------------------------------------------------------
 check('every mutant can still be made', split /\n/, `perl test/mutants/mutants.pl check`);
 check('the short tier has the tests that notice mutants', split /\n/, `perl test/mutants/mutants.pl unseen`);

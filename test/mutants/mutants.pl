@@ -671,7 +671,7 @@ sub changed
 sub page
 {
 	my $text = "# Which test notices which mistake\n\n"
-	  . "`perl test/mutants/mutants.pl page` writes this page. [`make mutants`](../../docs/testing.md#mutants) checks that\n"
+	  . "`perl test/mutants/mutants.pl page` writes this page. [`make mutants`](../../docs/development/testing.md#mutants) checks that\n"
 	  . "each test fails with its mistake, and passes without it.\n";
 	for my $kind (@kinds)
 	{

@@ -80,8 +80,8 @@ seeds: all
 	@$(B)/sim -n $(SEEDS) -s $(or $(SEED),1)
 
 scale: all
-	@$(B)/sim -S ../../docs/scale.svg > ../../docs/scale.md
-	@cat ../../docs/scale.md
+	@$(B)/sim -S ../../docs/development/scale.svg > ../../docs/development/scale.md
+	@cat ../../docs/development/scale.md
 
 $(B)-san/sim: $(SIM) $(CORE) $(wildcard *.h ../../src/core/*/*.h)
 	@$(MAKE) --no-print-directory -s B=$(B)-san OPT="-O1 -fsanitize=address,undefined -fno-sanitize-recover=undefined" $@

@@ -1,6 +1,6 @@
 #!/usr/bin/perl
 # Histories as other checkers read them: edn.pl FILE... prints what clients did with registers, and with
-# rows at level quorum, as Jepsen's operations in EDN, one a line.  docs/torture.md says what to do with them.
+# rows at level quorum, as Jepsen's operations in EDN, one a line.  docs/development/torture.md says what to do with them.
 use strict;
 use warnings;
 use FindBin;

@@ -117,9 +117,9 @@ CVG_FUNCTION(staleness_probability)
 
 /*
  * Rounds until each of n nodes has everyone's writes, when each pulls from f random others;
- * docs/scale.md has the measurements.  The terms are the rounds until someone picks the unluckiest
- * writer, until most nodes have its write (f + 1 times as many each round), and until the last node
- * picks one of those.
+ * docs/development/scale.md has the measurements.  The terms are the rounds until someone picks the
+ * unluckiest writer, until most nodes have its write (f + 1 times as many each round), and until
+ * the last node picks one of those.
  */
 static double
 random_rounds(int n, int f)

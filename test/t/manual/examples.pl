@@ -3,7 +3,7 @@
 #
 # A statement runs in paris, unless its prompt or comment names another place.  It runs as the owner
 # of the database, or as a superuser if the owner is denied.  The tables that a page takes for
-# granted are in examples.sql.  PAGES="types.md ddl.md" picks pages.
+# granted are in examples.sql.  PAGES="types.md ids.md" picks pages.
 use strict;
 use warnings;
 use Converge;

@@ -4,13 +4,8 @@
 CREATE TABLE cart (id serial PRIMARY KEY, item text);
 
 -- applications.md
-CREATE TABLE login (name text PRIMARY KEY);
-INSERT INTO login VALUES ('ann');
-CREATE TABLE messages (id serial PRIMARY KEY, body text);
-CREATE TABLE search (id int PRIMARY KEY, words tsvector);
 CREATE TABLE letters (id int PRIMARY KEY, document oid);
 CREATE TABLE orders (id serial PRIMARY KEY, amount int);
-CREATE TABLE t (id int PRIMARY KEY);
 
 -- consistency.md
 CREATE TABLE orders (id int PRIMARY KEY, amount int);
@@ -18,15 +13,17 @@ CREATE TABLE stock (id int PRIMARY KEY);
 CREATE TABLE profile (id int PRIMARY KEY, name text);
 INSERT INTO profile VALUES (1);
 
--- ddl.md
-CREATE TABLE cart (id serial PRIMARY KEY, item text);
-
 -- feeds.md
 CREATE TABLE price (id int PRIMARY KEY);
 
--- major_versions.md
-CREATE TABLE customer (id int PRIMARY KEY, name text);
-INSERT INTO customer VALUES (1, 'ann');
+-- ids.md
+CREATE TABLE messages (id serial PRIMARY KEY, body text);
+CREATE TABLE search (id int PRIMARY KEY, words tsvector);
+
+-- migrations.md
+CREATE TABLE cart (id serial PRIMARY KEY, item text);
+CREATE TABLE login (name text PRIMARY KEY);
+INSERT INTO login VALUES ('ann');
 
 -- moving.md
 CREATE TABLE item (id int PRIMARY KEY, stock int);
@@ -54,6 +51,9 @@ CREATE TABLE product (id int PRIMARY KEY, name text);
 
 -- replication.md
 CREATE TABLE cart (id serial PRIMARY KEY, item text);
+
+-- row_states.md
+CREATE TABLE t (id int PRIMARY KEY);
 
 -- strategies.md
 CREATE TABLE stock (id int PRIMARY KEY, quantity int);
@@ -86,3 +86,7 @@ INSERT INTO carts VALUES (1, '{"book": 1, "pen": 1}');
 -- unique.md
 CREATE TABLE users (id serial PRIMARY KEY, name text);
 CREATE UNIQUE INDEX users_name ON users (name);
+
+-- upgrade.md
+CREATE TABLE customer (id int PRIMARY KEY, name text);
+INSERT INTO customer VALUES (1, 'ann');

@@ -1,5 +1,5 @@
 # How long changes take: slow networks are seen in the percentiles, and wrong clocks are
-# not.  What to expect is what docs/scale.md has measured.
+# not.  What to expect is what docs/development/scale.md has measured.
 use strict;
 use warnings;
 use Clock;
@@ -131,7 +131,7 @@ $g->converged_ok('concurrent updates', 't');
 is($a->sql("SELECT table_name, sum(count), sum(keys), bool_and(last_at > now() - interval '1 h') FROM converge.stat_conflicts GROUP BY 1"), 't|2|2|t', 'are counted');
 
 # --- what to expect ---------------------------------------------------------------------------
-open my $page, '<', "$FindBin::Bin/../../../docs/scale.md" or die;
+open my $page, '<', "$FindBin::Bin/../../../docs/development/scale.md" or die;
 my @off;
 while (my $line = <$page>)
 {

@@ -265,9 +265,9 @@ sub join_group
 # What nodes may refuse although a plain server does not, and where the manual says so.
 my @REFUSALS = (
 	[ 'a strategy that does not fit the new type (strategies.md)', '42804', qr/has strategy .* cannot be used for type/ ],
-	[ 'another key for a table with quarantined rows (applications.md)', '55000', qr/cannot change the key.*quarantined rows/s ],
+	[ 'another key for a table with quarantined rows (migrations.md)', '55000', qr/cannot change the key.*quarantined rows/s ],
 	[ 'other rows than the peer has (replication.md)', '55000', qr/has different rows than on peer/ ],
-	[ 'another type for a key whose states are outside (applications.md)', '0A000', qr/cannot convert key column/ ]);
+	[ 'another type for a key whose states are outside (row_states.md)', '0A000', qr/cannot convert key column/ ]);
 
 # Returns the name of the refusal, if the error is one.
 sub refusal
@@ -279,7 +279,7 @@ sub refusal
 	{
 		my ($grown) = $self->{servers}->column($name, q{SELECT bool_or(b.attnum > a.attnum) FROM pg_attribute a JOIN pg_attribute b USING (attrelid)
 			WHERE attrelid = to_regclass(?) AND a.attname = '_converge' AND NOT b.attisdropped}, "$1");
-		$found = 'values by position in a table that has grown (applications.md)' if $grown;
+		$found = 'values by position in a table that has grown (row_states.md)' if $grown;
 	}
 	$self->count("refused: $found") if $found;
 	return $found;

@@ -1,5 +1,5 @@
 # Histories: what every client did and saw, one line an event, fields
-# separated by tabs.  docs/torture.md has the format; this file writes it, and
+# separated by tabs.  docs/development/torture.md has the format; this file writes it, and
 # reads it into the structure that the checkers work on.
 package Torture::History;
 
