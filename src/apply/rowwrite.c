@@ -81,7 +81,7 @@ write_state(CvgTarget *target, TupleTableSlot *old, bool deleted)
 		return;
 	look_up_state(target, old != NULL ? old : target->fresh, &key);
 	if (deleted)
-		cvg_state_delete(&target->entry);
+		cvg_state_delete(target->info, &key, &target->entry);
 	else
 		cvg_state_write(target->info, &key, &target->entry, target->state);
 	target->looked_up = false;
@@ -171,24 +171,6 @@ take_back(CvgTarget *target, TupleTableSlot **slots, int n)
 	CommandCounterIncrement();
 }
 
-/* For tables whose states are outside. */
-static void
-write_states(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *states, int n)
-{
-	int			nest = cvg_rel_codec_enter(rel);
-
-	for (int i = 0; i < n; i++)
-	{
-		CvgStateEntry entry;
-		CvgKey		key;
-
-		cvg_key_of_row(rel, slots[i], cvg_slice(NULL, 0), &key);
-		cvg_state_find(rel, &key, NULL, &entry);
-		cvg_state_write(rel, &key, &entry, states[i]);
-	}
-	cvg_codec_leave(nest);
-}
-
 bool
 cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *states, int n,
 				bool (*refuse) (void *arg), void *arg)
@@ -216,7 +198,7 @@ cvg_rows_insert(CvgTarget *target, TupleTableSlot **slots, const CvgSlice *state
 	if (!ok)
 		take_back(target, slots, n);
 	else if (target->info->state_attnum == 0)
-		write_states(target->info, slots, states, n);
+		cvg_states_write_rows(target->info, slots, states, n);
 	return ok;
 }
 

@@ -109,7 +109,7 @@ row_begins(const CvgWriter *w, TupleTableSlot **slot)
 
 	cvg_key_of_row(w->rel, *slot, old, &key);
 	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
-	if (ItemPointerIsValid(&entry.tid))
+	if (entry.exists)
 		old = entry.state;
 	if (take_tombstone(w, &key, &other, &seen))
 	{
@@ -139,7 +139,7 @@ is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const Cvg
 	CvgShelved	grave;
 
 	return entry->state.len == 0 ||
-		(!ItemPointerIsValid(&entry->tid) &&
+		(!entry->exists &&
 		 (is_written_here(oldslot) || cvg_find_tombstone(w, key, &grave)));
 }
 
@@ -150,7 +150,7 @@ is_new(const CvgWriter *w, TupleTableSlot *oldslot, const CvgKey *key, const Cvg
 static TupleTableSlot *
 deleted_late(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key, CvgStateEntry *entry)
 {
-	CvgSlice	state = ItemPointerIsValid(&entry->tid) ? entry->state : cvg_slice(NULL, 0);
+	CvgSlice	state = entry->exists ? entry->state : cvg_slice(NULL, 0);
 	TupleTableSlot *successor;
 
 	if (!w->rel->desc->merges || !cvg_is_replaced_here(slot))
@@ -160,7 +160,7 @@ deleted_late(const CvgWriter *w, TupleTableSlot *slot, const CvgKey *key, CvgSta
 										  ExecFetchSlotHeapTuple(slot, false, NULL)->t_data));
 	if (successor == NULL)
 		return NULL;
-	cvg_state_delete(entry);
+	cvg_state_delete(w->rel, key, entry);
 	return cvg_bury_both(w, slot, successor, key, state);
 }
 
@@ -173,12 +173,12 @@ cvg_outside_deleted(const CvgWriter *w, TupleTableSlot *slot)
 
 	cvg_key_of_row(w->rel, slot, cvg_slice(NULL, 0), &key);
 	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
-	if ((!ItemPointerIsValid(&entry.tid) && cvg_find_tombstone(w, &key, &grave)) ||
+	if ((!entry.exists && cvg_find_tombstone(w, &key, &grave)) ||
 		(entry.ours && cvg_row_is_there(w->relation, w->rel, &key, SnapshotSelf)))
 		return deleted_late(w, slot, &key, &entry);
 	if (entry.state.len == 0)
 		return NULL;
-	cvg_state_delete(&entry);
+	cvg_state_delete(w->rel, &key, &entry);
 	cvg_bury(w, slot, entry.state);
 	return NULL;
 }
@@ -197,7 +197,7 @@ cvg_outside_written(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot 
 		return row_begins(w, last);
 	cvg_key_of_row(w->rel, *last, cvg_slice(NULL, 0), &key);
 	cvg_rel_find_entry(w->rel, &key, NULL, &entry);
-	if (!ItemPointerIsValid(&entry.tid))
+	if (!entry.exists)
 		keep_values(w, last);
 	if (is_new(w, oldslot, &key, &entry))
 		return row_begins(w, last);

@@ -82,8 +82,8 @@ give_away(Relation relation, CvgRel *rel, TupleTableSlot *slot)
 	cvg_key_of_row(rel, slot, cvg_slice(NULL, 0), &key);
 	cvg_state_find(rel, &key, NULL, &entry);
 	if (!cvg_row_is_there(relation, rel, &key, SnapshotSelf))
-		cvg_state_delete(&entry);
-	else if (!ItemPointerIsValid(&entry.tid) || entry.state.len > 0)
+		cvg_state_delete(rel, &key, &entry);
+	else if (!entry.exists || entry.state.len > 0)
 		cvg_state_write(rel, &key, &entry, cvg_slice(NULL, 0));
 }
 

@@ -552,7 +552,7 @@ move_state(Making *m, CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgS
 	cvg_state_find(now, key, NULL, &entry);
 	cvg_state_write(now, key, &entry, state);
 	cvg_state_find(rel, key, NULL, &entry);
-	cvg_state_delete(&entry);
+	cvg_state_delete(rel, key, &entry);
 	return true;
 }
 

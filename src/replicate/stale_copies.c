@@ -468,7 +468,7 @@ take_away(Adopting *a, TupleTableSlot *slot, const CvgKey *key, CvgSlice state)
 	if (a->rel->state_attnum == 0)
 	{
 		cvg_state_find(a->rel, key, NULL, &entry);
-		cvg_state_delete(&entry);
+		cvg_state_delete(a->rel, key, &entry);
 	}
 	if (state.len == 0)
 		return;

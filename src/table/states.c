@@ -88,6 +88,7 @@ take_entry(const Wanted *wanted, HeapTuple tuple, TupleDesc desc, CvgStateEntry 
 		(key.len == 0 || wanted->key->bytes.len == 0 ||
 		 !cvg_rel_key_matches(wanted->rel, key, wanted->key->values)))
 		return false;
+	entry->exists = true;
 	entry->tid = tuple->t_self;
 	entry->state = get_bytes(tuple, STATE_STATE, desc, true);
 	entry->ours = TransactionIdIsCurrentTransactionId(HeapTupleHeaderGetXmin(tuple->t_data));
@@ -168,7 +169,7 @@ find_entry(const Wanted *wanted, Snapshot snapshot, LOCKMODE lockmode, CvgStateE
 	bool		found;
 
 	ItemPointerSetInvalid(&entry->tid);
-	entry->ours = false;
+	entry->exists = entry->ours = false;
 	found = snapshot != NULL ? find_by_index(states, wanted, snapshot, entry) :
 							   (find_by_hints(states, wanted, entry) ||
 								find_by_index(states, wanted, SnapshotSelf, entry));
@@ -221,7 +222,7 @@ delete_entry(CvgStateEntry *entry)
 	result = cvg_heap_delete(states, &entry->tid, GetCurrentCommandId(true), &tmfd);
 	table_close(states, NoLock);
 	ItemPointerSetInvalid(&entry->tid);
-	entry->ours = false;
+	entry->exists = entry->ours = false;
 	return result;
 }
 
@@ -295,6 +296,21 @@ cvg_states_each(Oid relid, CvgStateFn fn, void *arg)
 		if (state != (Datum) 0)
 			fn(state, arg);
 	}
+}
+
+bool
+cvg_states_any(Oid relid, Snapshot snapshot)
+{
+	ScanKeyData key;
+	CvgRows		rows;
+	bool		any = false;
+
+	ScanKeyInit(&key, STATE_RELID, BTEqualStrategyNumber, F_OIDEQ, ObjectIdGetDatum(relid));
+	cvg_rows_scan(&rows, CVG_T_STATES, snapshot, 1, &key, AccessShareLock);
+	while (!any && cvg_rows_next(&rows))
+		any = get_bytes(rows.tuple, STATE_KEY, RelationGetDescr(rows.rel), false).len > 0;
+	cvg_rows_end(&rows);
+	return any;
 }
 
 /* Does the first entry have the right hash for its key?  With "mend", correct all entries. */
@@ -440,12 +456,30 @@ cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice s
 	prepare_change(entry);
 	put_entry(rel->relid, cvg_key_hash(rel, key), key->bytes, state, &entry->tid);
 	entry->state = state;
-	entry->ours = true;
+	entry->exists = entry->ours = true;
 	entry->command = GetCurrentCommandId(false);
 }
 
 void
-cvg_state_delete(CvgStateEntry *entry)
+cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *states, int n)
+{
+	int			nest = cvg_rel_codec_enter(rel);
+
+	for (int i = 0; i < n; i++)
+	{
+		CvgStateEntry entry;
+		CvgKey		key;
+
+		cvg_key_of_row(rel, slots[i], cvg_slice(NULL, 0), &key);
+		cvg_state_find(rel, &key, NULL, &entry);
+		if (entry.exists || !cvg_slice_eq(states[i], rel->first_state))
+			cvg_state_write(rel, &key, &entry, states[i]);
+	}
+	cvg_codec_leave(nest);
+}
+
+void
+cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry)
 {
 	TM_Result	result = ItemPointerIsValid(&entry->tid) ? delete_entry(entry) : TM_Ok;
 

@@ -18,7 +18,8 @@
 /* What is known of one row. */
 typedef struct CvgStateEntry
 {
-	ItemPointerData tid;		/* invalid if the row has no entry */
+	bool		exists;			/* the row has an entry */
+	ItemPointerData tid;
 	CvgSlice	state;			/* or else the relation's default, which may be empty */
 	bool		ours;			/* this transaction has written it */
 	CommandId	command;		/* and by which command, if so */
@@ -56,6 +57,9 @@ extern void cvg_states_hash_again(CvgRel *rel, bool all);
 /* Is there a row of the table or its partitions that has an entry and no state? */
 extern bool cvg_states_any_new(Oid relid);
 
+/* Does the snapshot see an entry for some row of this relation? */
+extern bool cvg_states_any(Oid relid, Snapshot snapshot);
+
 /* Does the table exist?  Not before ALTER EXTENSION UPDATE.  May everybody read it? */
 extern bool cvg_states_exist(void);
 extern bool cvg_states_public(void);
@@ -92,6 +96,13 @@ extern void cvg_state_find(CvgRel *rel, const CvgKey *key, Snapshot snapshot, Cv
  * entry can be used for another write afterwards.
  */
 extern void cvg_state_write(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry, CvgSlice state);
-extern void cvg_state_delete(CvgStateEntry *entry);
+extern void cvg_state_delete(CvgRel *rel, const CvgKey *key, CvgStateEntry *entry);
+
+/*
+ * Store the states of rows that this transaction has just inserted into one relation.  A row that
+ * has the relation's default gets no entry.  The relation's indexes are not used.
+ */
+extern void cvg_states_write_rows(CvgRel *rel, TupleTableSlot **slots, const CvgSlice *states,
+								  int n);
 
 #endif							/* CVG_TABLE_STATES_H */

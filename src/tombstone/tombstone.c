@@ -289,7 +289,7 @@ cvg_quarantine_absent(CvgRel *rel, TupleTableSlot *slot, const CvgKey *key, CvgS
 		CvgStateEntry entry;
 
 		cvg_state_find(rel, key, NULL, &entry);
-		cvg_state_delete(&entry);
+		cvg_state_delete(rel, key, &entry);
 	}
 }
 
