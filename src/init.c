@@ -118,7 +118,7 @@ _PG_init(void)
 	cvg_dot_source_init();
 	cvg_position_hook_init();
 	cvg_ids_init();
-	cvg_key_notes_init();
+	cvg_note_handlers_init();
 	cvg_group_sessions_init();	/* last, so that the other hooks see new settings */
 	cvg_launcher_register();
 }

@@ -15,7 +15,7 @@
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
-extern void cvg_key_notes_init(void);
+extern void cvg_note_handlers_init(void);
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_guard_utility(CvgUtility *u);
 extern void cvg_make_way_utility(CvgUtility *u);

@@ -112,4 +112,7 @@ extern CvgApplyCounts cvg_apply_commit(void);
 /* Retry quarantined changes when it is time.  For the manager, outside a transaction. */
 extern void cvg_retry_changes(CvgDb *db);
 
+/* Is it a descriptor of converge.commands or converge.notes, whose rows are obeyed as they come? */
+extern bool cvg_descriptor_is_commands(const CvgDescriptor *desc);
+
 #endif							/* CVG_APPLY_APPLY_H */

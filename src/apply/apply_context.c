@@ -134,8 +134,9 @@ cvg_descriptor_table_name(const CvgDescriptor *desc)
 bool
 cvg_descriptor_is_commands(const CvgDescriptor *desc)
 {
-	return cvg_slice_eq(desc->table, cvg_slice_cstring("commands")) &&
-		cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA));
+	return cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
+		(cvg_slice_eq(desc->table, cvg_slice_cstring("commands")) ||
+		 cvg_slice_eq(desc->table, cvg_slice_cstring("notes")));
 }
 
 /* Queued triggers and batches of inserts belong to a table, but to no single change. */

@@ -135,9 +135,6 @@ pg_noreturn extern void cvg_report_base_quarantined(void);
 /* The qualified, quoted name of a descriptor's table; palloc'ed. */
 extern char *cvg_descriptor_table_name(const CvgDescriptor *desc);
 
-/* Is it a descriptor of converge.commands? */
-extern bool cvg_descriptor_is_commands(const CvgDescriptor *desc);
-
 /* See cvg_apply_error_site(). */
 extern void cvg_context_error_site(const CvgApply *ap, CvgErrorSite *site);
 
@@ -228,7 +225,7 @@ extern bool cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key,
 
 /* --- apply_command.c --- */
 
-/* Apply a new row of converge.commands and run its command, before anything that comes after it. */
+/* Apply a new command or note and obey it, before anything that comes after it. */
 extern void cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change);
 
 /* Before the commit: do what the entry's commands have put off until its end. */

@@ -25,7 +25,7 @@
 #include "legacy/readded_columns.h"
 #include "merge/strategies.h"
 #include "migration/recreated.h"
-#include "migration/table_notes.h"
+#include "migration/replicated_again.h"
 #include "schema_history/former_key.h"
 #include "table/relcache.h"
 #include "utils/lsyscache.h"
@@ -223,7 +223,7 @@ is_gone(const CvgDescriptor *theirs, const CvgPastTable *past)
 /*
  * Changes to a table that this node has yet to replicate wait, unless the others have stopped
  * replicating it meanwhile.  If it is replicated here later, they send all its rows again
- * (migration/table_notes.h).
+ * (migration/replicated_again.h).
  */
 static void
 await_table(CvgApply *ap, const CvgDescriptor *theirs, CvgPastTable *past)

@@ -10,6 +10,7 @@
 #include "access/xact.h"
 #include "catalog/commands.h"
 #include "catalog/meta.h"
+#include "catalog/notes.h"
 #include "catalog/objectaddress.h"
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
@@ -106,18 +107,37 @@ cvg_commands_after(CvgStamp stamp)
 						 psprintf(INT64_FORMAT, stamp));
 }
 
-bool
-cvg_command_is_new(const char *id, CvgCommand *command)
+char *
+cvg_command_author(const char *id)
 {
-	return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) == 0 &&
-		cvg_command_find(id, command);
+	return pnstrdup(id, strcspn(id, "~:"));
+}
+
+CvgStamp
+cvg_command_stamp(const char *id)
+{
+	const char *colon = strrchr(id, ':');
+
+	return colon != NULL ? strtoll(colon + 1, NULL, 10) : 0;
+}
+
+bool
+cvg_command_was_seen(const char *id)
+{
+	return cvg_trusted_sql("SELECT FROM converge.seen_commands WHERE id = $1", "s", id) > 0;
+}
+
+void
+cvg_command_seen(const char *id)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.seen_commands VALUES ($1) ON CONFLICT DO NOTHING",
+						   "s", id);
 }
 
 void
 cvg_command_note(const char *id, const char *error)
 {
-	(void) cvg_trusted_sql("INSERT INTO converge.seen_commands VALUES ($1) ON CONFLICT DO NOTHING",
-						   "s", id);
+	cvg_command_seen(id);
 	(void) cvg_trusted_sql("INSERT INTO converge.command_results AS r (id, done_at, error) "
 						   "VALUES ($1, clock_timestamp(), $2) ON CONFLICT (id) DO UPDATE "
 						   "SET done_at = excluded.done_at, error = excluded.error",
@@ -135,8 +155,8 @@ cvg_command_has_failed(const char *id)
 void
 cvg_commands_note_all(void)
 {
-	(void) cvg_sql("INSERT INTO converge.seen_commands SELECT id "
-				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
+	(void) cvg_sql(psprintf("INSERT INTO converge.seen_commands SELECT id FROM converge.commands "
+							"UNION ALL %s ON CONFLICT DO NOTHING", cvg_note_ids_query()), "");
 	(void) cvg_sql("INSERT INTO converge.command_results SELECT id, pg_catalog.now() "
 				   "FROM converge.commands ON CONFLICT DO NOTHING", "");
 }

@@ -28,11 +28,13 @@ extern void cvg_command_write(const CvgCommand *command);
 /* Read a command from the table; false if it is not there. */
 extern bool cvg_command_find(const char *id, CvgCommand *command);
 
-/*
- * Like cvg_command_find(), but false if it has already run here, or on the node that this is a copy
- * of.
- */
-extern bool cvg_command_is_new(const char *id, CvgCommand *command);
+/* The name of the node that has issued a command or written a note, and when it did. */
+extern char *cvg_command_author(const char *id);
+extern CvgStamp cvg_command_stamp(const char *id);
+
+/* Has the command or note been dealt with here, or on the node that this is a copy of? */
+extern bool cvg_command_was_seen(const char *id);
+extern void cvg_command_seen(const char *id);
 
 /* The commands (CvgCommand *) whose text starts with prefix. */
 extern List *cvg_commands_like(const char *prefix);
@@ -46,7 +48,7 @@ extern void cvg_command_note(const char *id, const char *error);
 /* Is an error recorded as its result? */
 extern bool cvg_command_has_failed(const char *id);
 
-/* Mark all commands as run.  Call as the superuser, with SPI connected. */
+/* Mark all commands and notes as done.  Call as the superuser, with SPI connected. */
 extern void cvg_commands_note_all(void);
 
 /*

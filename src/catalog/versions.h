@@ -22,7 +22,7 @@
 /* The first release that can read the state of a reinserted row (core/row/rowstate.h). */
 #define CVG_RELEASE_ANEW		CVG_RELEASE(0, 2, 0)
 
-/* The first release that knows the notes of migration/table_notes.h. */
+/* The first release that knows the notes of legacy/text_notes.c. */
 #define CVG_RELEASE_NOTES		CVG_RELEASE(0, 3, 0)
 
 /* The first release with converge.notices. */
@@ -36,6 +36,9 @@
 
 /* The first release with converge.sequence_marks, and with ids in blocks. */
 #define CVG_RELEASE_MARKS		CVG_RELEASE(0, 5, 0)
+
+/* The first release with converge.notes, and in which nodes take turns to migrate. */
+#define CVG_RELEASE_MIGRATIONS	CVG_RELEASE(0, 5, 0)
 
 /*
  * Does every member run at least this release?  If not, laggard (CVG_NAME_LEN bytes, or NULL) is

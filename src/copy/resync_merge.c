@@ -35,10 +35,12 @@
 #include "core/gossip/census.h"
 #include "core/gossip/incarnation.h"
 #include "guc.h"
+#include "legacy/text_notes.h"
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
 #include "merge/strategies.h"
-#include "migration/table_notes.h"
+#include "migration/notes.h"
+#include "migration/run_command.h"
 #include "peer/worker_main.h"
 #include "receive/intake.h"
 #include "receive/lock_wait.h"
@@ -227,13 +229,16 @@ run_command(void *arg)
 	Merge	   *m = arg;
 	CvgResyncRow row = m->rs->row;
 	CvgCommand	command;
+	CvgNote		note;
 	char	   *id;
 
 	cvg_apply_begin();
 	cvg_apply_resyncing();
 	(void) apply_message(m->message);
 	id = command_id(m->message);
-	m->renewed |= cvg_command_find(id, &command) && cvg_is_replicated_again(&command);
+	if (cvg_command_find(id, &command) ? cvg_text_note_read(&command, &note) :
+		cvg_note_find(id, &note))
+		m->renewed |= note.kind == CVG_NOTE_REPLICATED_AGAIN;
 	if (cvg_command_failure() != NULL && cvg_accept_ddl != CVG_ACCEPT_OFF)
 	{
 		cvg_spool_add(&row, CVG_SPOOL_RETRIES, 0, cvg_slice_cstring(id));

@@ -13,6 +13,7 @@
  */
 #include "compat.h"
 
+#include "apply/apply.h"
 #include "backend/errors.h"
 #include "catalog/descriptors.h"
 #include "catalog/meta.h"
@@ -147,8 +148,7 @@ take_rows(Transfer *t, CvgSlice message)
 	(void) cvg_get_u8(&hash);
 	desc = cvg_descriptor_lookup(cvg_get_u64(&hash));
 	cvg_check_message(desc != NULL ? r.status : CVG_E_MALFORMED, t->rs->peer, "row");
-	commands = desc != NULL && cvg_slice_eq(desc->schema, cvg_slice_cstring(CVG_SCHEMA)) &&
-		cvg_slice_eq(desc->table, cvg_slice_cstring("commands"));
+	commands = desc != NULL && cvg_descriptor_is_commands(desc);
 	cvg_put_bytes(&kept, head.data, head.len);
 	while (cvg_resync_next_row(&r, &row))
 	{

@@ -10,7 +10,7 @@
  *
  * Descriptors of 0.2.0 do not say when a column was added, so to a migrated node, a write to the
  * old column looks like one to the new.  A node that adds a column again therefore announces that
- * in a note (migration/table_notes.h), in the same transaction.  Nodes that have not done the
+ * in a note (migration/note_kinds.h), in the same transaction.  Nodes that have not done the
  * same wait there, because what follows is meant for a column that they lack.  "lives" counts the
  * columns that ever had the name, which is the same wherever the same migrations have run.
  *
@@ -45,7 +45,7 @@
 #include "catalog/versions.h"
 #include "legacy/readded_columns.h"
 #include "log/attach.h"
-#include "migration/table_notes.h"
+#include "migration/notes.h"
 #include "schema_history/first_value.h"
 #include "shmem/member_slots.h"
 #include "shmem/origin_slots.h"
@@ -57,9 +57,6 @@
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
-
-/* The text of such a note starts with this. */
-#define READDED		"-- another column: "
 
 /* One column of one relation, and whose writes to it are undone. */
 typedef struct Reborn
@@ -157,12 +154,6 @@ column_of_life(Bitmapset *named, int n)
 	return attnum;
 }
 
-bool
-cvg_is_readded(const CvgCommand *command)
-{
-	return strncmp(command->text, READDED, strlen(READDED)) == 0;
-}
-
 /*
  * Announce that a column is the latest of "lives" with its name; had_former means that we may have
  * written to the previous one.  Returns a stamp that other nodes cover only once they have the
@@ -171,9 +162,12 @@ cvg_is_readded(const CvgCommand *command)
 static CvgStamp
 say(Oid relid, const char *column, int lives, bool had_former)
 {
-	cvg_note_write(relid, psprintf(READDED "%s of table ", quote_identifier(column)),
-				   psprintf("column=%s", column), psprintf("lives=%d", lives),
-				   had_former ? "former=written" : "former=none");
+	CvgNote		note = cvg_note_about(CVG_NOTE_READDED, relid);
+
+	note.readded.column = column;
+	note.readded.lives = lives;
+	note.readded.had_former = had_former;
+	cvg_note_write(&note);
 
 	/* our horizon stays below the note's first stamp, which may be later than the one in its id */
 	return cvg_stamp_draw(cvg_db());
@@ -249,19 +243,19 @@ typedef struct Said
 } Said;
 
 static Said
-read_said(const CvgCommand *command)
+read_said(const CvgNote *note)
 {
-	const char *colon = strrchr(command->id, ':');
-	Said		said = {.relid = cvg_history_oid(cvg_slice_cstring(cvg_note_setting(command, 0)),
-												 cvg_slice_cstring(cvg_note_setting(command, 1))),
-						.column = cvg_note_setting(command, 2),
-						.had_former = strcmp(cvg_note_setting(command, 4), "none") != 0};
+	const char *colon = strrchr(note->id, ':');
+	Said		said = {.relid = cvg_history_oid(cvg_slice_cstring(note->schema),
+												 cvg_slice_cstring(note->table)),
+						.column = note->readded.column,
+						.had_former = note->readded.had_former};
 
 	if (colon == NULL)
 		return said;
-	said.origin = cvg_slice(command->id, colon - command->id);
+	said.origin = cvg_slice(note->id, colon - note->id);
 	said.since = strtoll(colon + 1, NULL, 10);
-	said.lives = Max(atoi(cvg_note_setting(command, 3)), 0);
+	said.lives = Max((int) note->readded.lives, 0);
 	return said;
 }
 
@@ -273,7 +267,7 @@ sayers_of(Oid relid, AttrNumber attnum, int lives)
 	int			npast;
 	CvgPastColumn *past = cvg_history_columns(relid, &npast);
 
-	foreach_ptr(CvgCommand, note, cvg_commands_like(READDED))
+	foreach_ptr(CvgNote, note, cvg_notes_like(&(CvgNote) {CVG_NOTE_READDED}))
 	{
 		Said		said = read_said(note);
 
@@ -284,10 +278,10 @@ sayers_of(Oid relid, AttrNumber attnum, int lives)
 	return result;
 }
 
-void
-cvg_readded_arrived(const CvgCommand *command)
+const char *
+cvg_readded_arrived(const CvgNote *note)
 {
-	Said		said = read_said(command);
+	Said		said = read_said(note);
 	int			npast = 0;
 	CvgPastColumn *past = OidIsValid(said.relid) ? cvg_history_columns(said.relid, &npast) : NULL;
 	Bitmapset  *named = columns_named(past, npast, said.column);
@@ -296,31 +290,32 @@ cvg_readded_arrived(const CvgCommand *command)
 	const char *column;
 
 	if (said.lives < 1)
-		return;
+		return NULL;
 	/* a younger table was created with the column */
 	if (cvg_past_began(past, npast) >= said.since)
 	{
 		if (OidIsValid(said.relid))
 			note_lives(said.relid, said.column, said.lives);
-		return;
+		return NULL;
 	}
 	if (bms_num_members(named) < said.lives)
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_COLUMN),
 				 errmsg("column \"%s\" of table \"%s\" was dropped and added again on the origin "
 						"node",
-						said.column, cvg_note_setting(command, 1)),
+						said.column, note->table),
 				 errhint("Drop and add the column on this node as well.")));
 	attnum = column_of_life(named, said.lives);
 	if (was_dropped(past, npast, attnum))
-		return;
+		return NULL;
 	cvg_former_end(said.relid, attnum, said.origin);
 	if (!said.had_former)
-		return;
+		return NULL;
 	readded.first = cvg_past_first(past, npast, attnum);
 	column = get_attname(said.relid, attnum, false);
 	foreach_oid(child, cvg_table_tree(said.relid, ShareRowExclusiveLock))
 		take_back_in(child, column, &readded);
+	return NULL;
 }
 
 /* ----------------------------------------------------------------

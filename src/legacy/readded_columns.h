@@ -13,16 +13,14 @@
 
 #include "core/base/buf.h"
 #include "core/row/rowstate.h"
+#include "migration/note_kinds.h"
 #include "migration/run_command.h"
 #include "nodes/bitmapset.h"
 #include "table/relinfo.h"
 #include "utils/relcache.h"
 
-/* Is this row of converge.commands a note about such a column? */
-extern bool cvg_is_readded(const CvgCommand *command);
-
-/* Another node has added a column again: undo what it wrote to its old one. */
-extern void cvg_readded_arrived(const CvgCommand *command);
+/* A CvgNoteHandler.  Another node has added a column again: undo its writes to the old one. */
+extern const char *cvg_readded_arrived(const CvgNote *note);
 
 /* A column was added here, perhaps again: tell the others. */
 extern void cvg_readded_added(Oid relid, const char *column);

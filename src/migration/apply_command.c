@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * apply_command.c
- *	  Running a command that arrives as a row of converge.commands.  It runs between
+ *	  Obeying a command or a note that arrives as a row.  That happens between
  *	  the changes before it and those after it, which may need what it creates.
  *
  * The command, its row, its outcome and the entry's progress are one local transaction that has no
@@ -26,13 +26,12 @@
 #include "catalog/descriptors.h"
 #include "catalog/replicated.h"
 #include "catalog/roster.h"
-#include "legacy/readded_columns.h"
+#include "legacy/text_notes.h"
 #include "log/changelog.h"
 #include "merge/strategies.h"
-#include "migration/recreated.h"
+#include "migration/notes.h"
 #include "migration/removed_partitions.h"
 #include "migration/run_command.h"
-#include "migration/table_notes.h"
 #include "utils/snapmgr.h"
 
 /* Close all tables, including those of the log, as at the end of a transaction. */
@@ -59,32 +58,38 @@ adopt_strategies(CvgApply *ap)
 	}
 }
 
-/* Do what a row of converge.commands says; false if no command was run. */
+static void
+obey_note(const CvgNote *note)
+{
+	CvgNoteHandler handler = cvg_note_handlers[note->kind];
+	const char *error = handler != NULL ? handler(note) : NULL;
+
+	if (error != NULL || note->is_text)
+		cvg_command_note(note->id, error);
+	else
+		cvg_command_seen(note->id);
+}
+
+/* Do what a row of converge.commands or converge.notes says; false if no command was run. */
 static bool
 obey(const char *id)
 {
 	CvgCommand	command;
+	CvgNote		note;
+	bool		is_command;
 
-	if (!cvg_command_is_new(id, &command) || cvg_key_note_hook(&command))
+	if (cvg_command_was_seen(id))
 		return false;
-	if (cvg_is_readded(&command) || cvg_is_replicated_again(&command))
+	is_command = cvg_command_find(id, &command);
+	if (is_command ? cvg_text_note_read(&command, &note) : cvg_note_find(id, &note))
+		obey_note(&note);
+	else if (is_command)
 	{
-		(cvg_is_readded(&command) ? cvg_readded_arrived : cvg_replicated_again_arrived) (&command);
-		cvg_command_note(id, NULL);
-		return false;
-	}
-	cvg_check_runs_command(id);
-	if (cvg_is_recreated(&command))
-		cvg_recreated_arrived(&command);
-	else if (cvg_is_partition_removed(&command))
-		cvg_partition_removed_arrived(&command);
-	else
-	{
+		cvg_check_runs_command(id);
 		cvg_watch_partition_drops();
 		cvg_command_arrived(&command);
 		return true;
 	}
-	cvg_command_note(id, NULL);
 	return false;
 }
 

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * key_notes.h
- *	  The notes (migration/table_notes.h) with which nodes change the key of a table together.
+ *	  The notes (note_kinds.h) with which nodes change the key of a table together.
  *
  * All functions need a transaction and allocate in the current memory context.  A key is given by
  * its columns, as cvg_key_names() lists them; the empty string means that there is none.
@@ -14,6 +14,7 @@
 #include "compat.h"
 
 #include "core/gossip/key_barrier.h"
+#include "migration/note_kinds.h"
 
 /* What a member has answered. */
 typedef struct CvgKeyReply
@@ -41,5 +42,10 @@ extern bool cvg_key_change_was_missed(Oid relid, const char *columns);
 
 /* Record that such changes are made up for, if the table has the group's key by now. */
 extern void cvg_key_changes_caught_up(Oid relid);
+
+/* These are CvgNoteHandler functions. */
+extern const char *cvg_key_request_arrived(const CvgNote *request);
+extern const char *cvg_key_release_arrived(const CvgNote *note);
+extern const char *cvg_key_change_arrived(const CvgNote *note);
 
 #endif							/* CVG_MIGRATION_KEY_NOTES_H */

@@ -3,7 +3,7 @@
  * recreated.c
  *	  Tables that are dropped, and whose name is then given to another table.
  *
- * A replicated DROP retires the table's number (core/gossip/tables.h) with a note (table_notes.h).
+ * A replicated DROP retires the table's number (core/gossip/tables.h) with a note (note_kinds.h).
  * The next table of that name gets a higher one, so changes that were concurrent with the DROP are
  * skipped on every node.  Notes are dumped and copied, so nodes that come later count alike.
  *
@@ -28,29 +28,17 @@
 #include "catalog/versions.h"
 #include "guc.h"
 #include "log/attach.h"
+#include "migration/notes.h"
 #include "migration/recreated.h"
-#include "migration/table_notes.h"
+#include "migration/replicated_again.h"
 #include "table/relcache.h"
 #include "utils/hsearch.h"
-
-#define RECREATED	"-- created again: "
-#define DROPPED		"-- dropped on all nodes: "
 
 /* Histories store numbers in 16 bits, and renaming needs some.  Beyond this, numbers are reused. */
 #define MAX_RETIRED	30000
 
 /* The first release that knows these notes. */
 #define CVG_RELEASE_RECREATED	CVG_RELEASE(0, 4, 0)
-
-/* The settings of a note, after the table's schema and name. */
-enum
-{
-	NOTE_ROUND = 2,
-	NOTE_RELID,					/* of the new table, on the note's node */
-	NOTE_DROPPED,				/* when the old one was dropped there, and its OID */
-
-	NOTE_NUMBER = NOTE_ROUND	/* in a DROPPED note: of the table */
-};
 
 /* What this node's note says about one of its tables; all zero if there is none. */
 typedef struct Recreation
@@ -73,8 +61,9 @@ cvg_retire_table_numbers(Oid relid)
 	n = cvg_history_names(relid, &names);
 	for (int i = 0; i < n; i++)
 	{
-		cvg_note_write_named(cvg_slice_string(names[i].schema), cvg_slice_string(names[i].table),
-							 DROPPED, psprintf("number=%d", abs(names[i].number)), "", "");
+		cvg_note_write(&(CvgNote) {CVG_NOTE_DROPPED,.schema = cvg_slice_string(names[i].schema),
+								   .table = cvg_slice_string(names[i].table),
+								   .number = abs(names[i].number)});
 	}
 }
 
@@ -82,34 +71,38 @@ cvg_retire_table_numbers(Oid relid)
 int
 cvg_first_unretired_number(Oid relid)
 {
-	List	   *notes = cvg_history_counts() ? cvg_notes_about(relid, DROPPED) : NIL;
-	int64		retired = list_length(notes);
+	int64		retired = 0;
+	int			counted = 0;
 
-	foreach_ptr(CvgCommand, note, notes)
-		retired = Max(retired, cvg_note_number(note, NOTE_NUMBER));
+	foreach_ptr(CvgNote, note,
+				cvg_history_counts() ? cvg_notes_about(relid, CVG_NOTE_DROPPED) : NIL)
+	{
+		counted++;
+		retired = Max(retired, Max(counted, note->number));
+	}
 	return retired < MAX_RETIRED ? retired + 1 : 1;
 }
 
 /* Was the note written by the node that has this name or replica id? */
 static bool
-is_from(const CvgCommand *note, const char *node)
+is_from(const CvgNote *note, const char *node)
 {
-	return strcmp(cvg_note_author(note), pnstrdup(node, strcspn(node, "~"))) == 0;
+	return strcmp(cvg_command_author(note->id), pnstrdup(node, strcspn(node, "~"))) == 0;
 }
 
 /* We join the latest round, unless the dropped table was already a result of it. */
 static int64
 choose_round(Oid relid, const CvgPastName *dropped)
 {
-	List	   *notes = cvg_notes_about(relid, RECREATED);
+	List	   *notes = cvg_notes_about(relid, CVG_NOTE_RECREATED);
 	int64		latest = 0;
 	bool		joined = notes == NIL;
 
-	foreach_ptr(CvgCommand, note, notes)
-		latest = Max(latest, cvg_note_number(note, NOTE_ROUND));
-	foreach_ptr(CvgCommand, note, notes)
-		joined |= cvg_note_number(note, NOTE_ROUND) == latest &&
-			cvg_note_stamp(note) <= dropped->since;
+	foreach_ptr(CvgNote, note, notes)
+		latest = Max(latest, note->recreated.round);
+	foreach_ptr(CvgNote, note, notes)
+		joined |= note->recreated.round == latest &&
+			cvg_command_stamp(note->id) <= dropped->since;
 	return latest + joined;
 }
 
@@ -117,15 +110,18 @@ choose_round(Oid relid, const CvgPastName *dropped)
 void
 cvg_note_if_recreated(Oid relid)
 {
+	CvgNote		note = cvg_note_about(CVG_NOTE_RECREATED, relid);
 	CvgPastName dropped;
 
 	if (cvg_command_is_foreign() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
 		!cvg_history_predecessor(relid, &dropped) ||
 		!cvg_all_run(cvg_db(), CVG_RELEASE_RECREATED, NULL))
 		return;
-	cvg_note_write(relid, RECREATED, psprintf("round=" INT64_FORMAT, choose_round(relid, &dropped)),
-				   psprintf("relid=%u", relid),
-				   psprintf("dropped=" INT64_FORMAT " %u", dropped.gone, dropped.id));
+	note.recreated.round = choose_round(relid, &dropped);
+	note.recreated.relid = relid;
+	note.recreated.predecessor = dropped.id;
+	note.recreated.dropped = dropped.gone;
+	cvg_note_write(&note);
 }
 
 /* The note commits together with the table's registration, so the answer can be kept. */
@@ -143,16 +139,14 @@ find_recreation(Oid relid)
 	entry = hash_search(known, &relid, HASH_FIND, NULL);
 	if (entry != NULL)
 		return entry;
-	foreach_ptr(CvgCommand, note,
-				cvg_history_has_columns() ? cvg_notes_about(relid, RECREATED) : NIL)
+	foreach_ptr(CvgNote, note,
+				cvg_history_has_columns() ? cvg_notes_about(relid, CVG_NOTE_RECREATED) : NIL)
 	{
-		char	   *rest;
-
-		if (!is_from(note, cvg_node_name) || cvg_note_number(note, NOTE_RELID) != relid)
+		if (!is_from(note, cvg_node_name) || note->recreated.relid != relid)
 			continue;
-		found.round = cvg_note_number(note, NOTE_ROUND);
-		found.dropped = strtoll(cvg_note_setting(note, NOTE_DROPPED), &rest, 10);
-		found.predecessor = strtoul(rest, NULL, 10);
+		found.round = note->recreated.round;
+		found.dropped = note->recreated.dropped;
+		found.predecessor = (Oid) note->recreated.predecessor;
 	}
 	entry = hash_search(known, &relid, HASH_ENTER, NULL);
 	*entry = found;
@@ -167,27 +161,20 @@ cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp sta
 
 	if (own == NULL || stamp >= own->dropped || cvg_history_table_number(relid) != desc->number)
 		return InvalidOid;
-	foreach_ptr(CvgCommand, note, cvg_notes_about(relid, RECREATED))
+	foreach_ptr(CvgNote, note, cvg_notes_about(relid, CVG_NOTE_RECREATED))
 	{
-		if (is_from(note, cvg_slice_string(origin)) &&
-			cvg_note_number(note, NOTE_ROUND) >= own->round)
+		if (is_from(note, cvg_slice_string(origin)) && note->recreated.round >= own->round)
 			return InvalidOid;
 	}
 	return own->predecessor;
 }
 
-bool
-cvg_is_recreated(const CvgCommand *command)
+const char *
+cvg_recreated_arrived(const CvgNote *note)
 {
-	return cvg_note_is(command, RECREATED) || cvg_note_is(command, DROPPED);
-}
+	Oid			relid = cvg_note_table(note);
 
-void
-cvg_recreated_arrived(const CvgCommand *command)
-{
-	Oid			relid = cvg_note_table(command);
-
-	if (cvg_note_is(command, RECREATED) && OidIsValid(relid) &&
-		find_recreation(relid)->round == cvg_note_number(command, NOTE_ROUND))
-		cvg_replicated_again_arrived(command);
+	if (OidIsValid(relid) && find_recreation(relid)->round == note->recreated.round)
+		cvg_send_rows_again(relid);
+	return NULL;
 }

@@ -13,6 +13,7 @@
 #include "compat.h"
 
 #include "catalog/replicated.h"
+#include "migration/note_kinds.h"
 #include "migration/run_command.h"
 
 /* Call this when a command that all nodes run has dropped a relation of any kind. */
@@ -24,9 +25,8 @@ extern int	cvg_first_unretired_number(Oid relid);
 /* Call this before an empty table is replicated.  Writes a note if it replaces a dropped table. */
 extern void cvg_note_if_recreated(Oid relid);
 
-/* Recognize a note of either kind, and act on it.  The latter locks the table against writers. */
-extern bool cvg_is_recreated(const CvgCommand *command);
-extern void cvg_recreated_arrived(const CvgCommand *command);
+/* A CvgNoteHandler.  It may lock the table against writers. */
+extern const char *cvg_recreated_arrived(const CvgNote *note);
 
 /* The dropped table that an origin's entry with this stamp was written to, or InvalidOid. */
 extern Oid	cvg_dropped_predecessor(const CvgDescriptor *desc, CvgSlice origin, CvgStamp stamp);

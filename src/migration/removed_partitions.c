@@ -7,7 +7,7 @@
  * command afterwards, and lands there in a new partition, in the default one, or in quarantine.  To
  * make the nodes equal, the write counts as later than the command everywhere:
  *
- * - A node that has run the command writes a note (table_notes.h).  The note follows all of its
+ * - A node that has run the command writes a note (note_kinds.h).  The note follows all of its
  *   writes to the old partition.  It has the node's entry in the stable clock, up to which the
  *   issuer had seen those writes, and lists the partitions that cannot have taken the later ones.
  * - The other nodes look for those later writes in all other partitions and in quarantine, and log
@@ -25,8 +25,8 @@
 #include "catalog/replicated.h"
 #include "catalog/versions.h"
 #include "log/attach.h"
+#include "migration/notes.h"
 #include "migration/removed_partitions.h"
-#include "migration/table_notes.h"
 #include "shmem/node_clocks.h"
 #include "table/relcache.h"
 #include "table/relkey.h"
@@ -38,17 +38,8 @@
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
 
-#define REMOVED		"-- partition removed: "
-
 /* The first release that knows the note. */
 #define CVG_RELEASE_REMOVED		CVG_RELEASE(0, 4, 0)
-
-/* The settings of the note, after the table's schema and name. */
-enum
-{
-	NOTE_SEEN = 2,				/* a stamp */
-	NOTE_KEPT					/* words made by partition_word() */
-};
 
 static object_access_hook_type prev_object_access = NULL;
 
@@ -88,21 +79,21 @@ write_note(Oid root)
 {
 	CvgDb	   *db = cvg_db();
 	StringInfoData kept;
+	CvgNote		note;
 
 	if (cvg_registered_root(root) != root)
 		return;
 	initStringInfo(&kept);
-	appendStringInfoString(&kept, "kept=");
 	foreach_oid(relid, cvg_table_tree(root, AccessShareLock))
 	{
 		if (get_rel_relkind(relid) == RELKIND_RELATION && !may_take_late_rows(relid))
 			appendStringInfoString(&kept, partition_word(relid));
 	}
-	cvg_note_write(root, REMOVED,
-				   psprintf("seen=" INT64_FORMAT,
-							cvg_vclock_get(cvg_stable_clock(db),
-										   cvg_slice_cstring(db->replica_id))),
-				   kept.data, "");
+	note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
+	note.partition_removed.seen = cvg_vclock_get(cvg_stable_clock(db),
+												 cvg_slice_cstring(db->replica_id));
+	note.partition_removed.kept = kept.data;
+	cvg_note_write(&note);
 }
 
 void
@@ -217,34 +208,28 @@ log_again(Oid root, List *keys)
 	MemoryContextDelete(mcxt);
 }
 
-bool
-cvg_is_partition_removed(const CvgCommand *command)
-{
-	return cvg_note_is(command, REMOVED);
-}
-
-void
-cvg_partition_removed_arrived(const CvgCommand *note)
+const char *
+cvg_partition_removed_arrived(const CvgNote *note)
 {
 	Oid			root = cvg_note_table(note);
 	LateRows	late = {cvg_slice(note->id, strcspn(note->id, ":")),
-		cvg_note_number(note, NOTE_SEEN), CurrentMemoryContext};
+		note->partition_removed.seen, CurrentMemoryContext};
 	List	   *tree;
 
 	if (!OidIsValid(root))
-		return;
+		return NULL;
 	tree = cvg_table_tree(root, AccessShareLock);
 	if (cvg_rel_by_oid(root) == NULL)
-		return;
+		return NULL;
 
 	/* in this order, a row that leaves the quarantine meanwhile is not missed */
 	look_at_quarantine(&late, root);
 	cvg_foreach_leaf(leaf, tree, NoLock)
 	{
 		if (cvg_rel(leaf) != NULL &&
-			strstr(cvg_note_setting(note, NOTE_KEPT), partition_word(RelationGetRelid(leaf))) ==
-				NULL)
+			strstr(note->partition_removed.kept, partition_word(RelationGetRelid(leaf))) == NULL)
 			(void) cvg_rel_each_row(cvg_rel(leaf), leaf, look_at_row, &late);
 	}
 	log_again(root, late.keys);
+	return NULL;
 }

@@ -12,6 +12,7 @@
 
 #include "compat.h"
 
+#include "migration/note_kinds.h"
 #include "migration/run_command.h"
 
 /* Call before running another node's command, to notice the partitions that it drops. */
@@ -22,8 +23,7 @@ extern void cvg_watch_partition_drops(void);
  */
 extern void cvg_partition_removed(Oid relid);
 
-/* Recognize another node's note that it has run such a command, and act on it. */
-extern bool cvg_is_partition_removed(const CvgCommand *command);
-extern void cvg_partition_removed_arrived(const CvgCommand *note);
+/* A CvgNoteHandler: another node has run such a command. */
+extern const char *cvg_partition_removed_arrived(const CvgNote *note);
 
 #endif							/* CVG_MIGRATION_REMOVED_PARTITIONS_H */

@@ -43,7 +43,7 @@ cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 	CvgDb	   *db = cvg_db();
 	CvgCommand	sent = {.role = GetUserNameFromId(role, false)};
 
-	/* a text that starts with a comment would be taken for a note (migration/table_notes.h) */
+	/* a text that starts with a comment would be taken for a note (legacy/text_notes.c) */
 	sent.text = text[0] == '-' ? psprintf(" %s", text) : text;
 
 	/* an older node would stop at the row: it does not have the table */

@@ -6,7 +6,7 @@
  * A barrier (core/gossip/key_barrier.h) rules these out among the members.  They can still come
  * from a node that was restored from a backup or set up later, and a new node meets them when it
  * reads the log from its start.  Such a change cannot be translated.  It is skipped, and all nodes
- * are asked to send their rows again (table_notes.h), which they do under the present key.
+ * are asked to send their rows again (replicated_again.h), which they do under the present key.
  *
  *-------------------------------------------------------------------------
  */

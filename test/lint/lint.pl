@@ -142,9 +142,10 @@ my %layer_of = (
 	(map { ("copy/$_" => 'serve') } qw(missing_rows snapshot transfer)),
 	'copy' => 'receive',
 	'migration' => 'schema_history',
-	(map { ("migration/$_" => 'ddl') } qw(command_objects decisions send_command table_text)),
+	(map { ("migration/$_" => 'ddl') } qw(command_objects decisions note_handlers send_command table_text)),
 	(map { ("migration/$_" => 'replicate') } qw(ask_peers barrier key_notes peer_objects send_call)),
 	'migration/apply_command' => 'apply',
+	'legacy/text_notes' => 'schema_history',
 	'legacy/readded_columns' => 'schema_history',
 	'legacy/trigger_arguments' => 'replicate',
 );

@@ -16,6 +16,18 @@ COMMENT ON COLUMN converge.commands.settings IS
     'settings that affect the meaning of the command, as name=value';
 @replicated_table table=commands keys=1
 
+-- Likewise replicated.  The kinds and their facts are in migration/note_kinds.h.
+CREATE TABLE converge.notes (
+    id text PRIMARY KEY,
+    kind text NOT NULL,
+    facts jsonb NOT NULL,
+    _converge converge.row_state
+);
+CREATE INDEX notes_facts_idx ON converge.notes USING gin (facts pg_catalog.jsonb_path_ops)
+    WITH (fastupdate = off);
+COMMENT ON TABLE converge.notes IS 'what nodes tell each other about their tables and migrations';
+@replicated_table table=notes keys=1
+
 CREATE TABLE converge.command_results (
     id text PRIMARY KEY,
     done_at timestamptz NOT NULL,

@@ -66,7 +66,7 @@ new_table('race', 'site, name');
 my @sessions = map { $_->server->background_psql($_->dbname) } $g->nodes;
 $g->pause;
 $_->query_until(qr/started/, "SET client_min_messages = warning;\n\\echo started\nALTER TABLE race DROP CONSTRAINT race_pkey;\n") for @sessions;
-$_->wait_for(q{SELECT count(*) FROM converge.commands WHERE command = '-- key barrier: public.race'}, '1') for $g->nodes;
+$_->wait_for(q{SELECT count(*) FROM converge.notes WHERE kind = 'key_request' AND facts ->> 'table' = 'race'}, '1') for $g->nodes;
 $g->resume;
 $_->query_safe('SELECT 1'), $_->quit for @sessions;
 key_ok('race', 'none column', 'barriers that cross');
@@ -109,6 +109,7 @@ $g->all(q{SELECT converge.replicate_schema('public', future => true)});
 my $install = 'CREATE TABLE later (name text PRIMARY KEY, note text); ALTER TABLE later DROP CONSTRAINT later_pkey';
 said($a, "$install; INSERT INTO later VALUES ('x')");
 ok($b->wait_for(q{SELECT count(*) FROM converge.command_results WHERE error LIKE '%not replicated on this node yet%'}, '1'), 'a node without the table notes the change');
+is($b->sql(q{SELECT subject FROM converge.diagnostics WHERE code = 'key_change_missed'}), 'table public.later', 'and check() says so');
 said($b, $install);
 key_ok('later', 'none column', 'and makes up for it');
 

@@ -21,3 +21,12 @@ SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
     NULL AS command
 FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0) h
     JOIN converge.nodes n ON n.node_name = converge.key_holder(h.relid);
+
+-- code: key_change_missed
+SELECT 'fail' AS level,
+    format('table %I.%I', n.facts ->> 'schema', n.facts ->> 'table') AS subject,
+    'the other nodes changed the key before the table was replicated on this node' AS finding,
+    'Run the same migration on this node.' AS hint,
+    NULL AS command
+FROM converge.command_results r JOIN converge.notes n ON n.id = r.id
+WHERE r.error IS NOT NULL AND n.kind = 'key_change';

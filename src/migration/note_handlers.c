@@ -1,0 +1,33 @@
+/*-------------------------------------------------------------------------
+ *
+ * note_handlers.c
+ *	  What is done when another node's note arrives.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "compat.h"
+
+#include "init.h"
+#include "legacy/readded_columns.h"
+#include "migration/key_notes.h"
+#include "migration/notes.h"
+#include "migration/recreated.h"
+#include "migration/removed_partitions.h"
+#include "migration/replicated_again.h"
+
+/* The kinds that are missing are only looked up later. */
+static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
+	[CVG_NOTE_KEY_REQUEST] = cvg_key_request_arrived,
+	[CVG_NOTE_KEY_RELEASE] = cvg_key_release_arrived,
+	[CVG_NOTE_KEY_CHANGE] = cvg_key_change_arrived,
+	[CVG_NOTE_REPLICATED_AGAIN] = cvg_replicated_again_arrived,
+	[CVG_NOTE_RECREATED] = cvg_recreated_arrived,
+	[CVG_NOTE_PARTITION_REMOVED] = cvg_partition_removed_arrived,
+	[CVG_NOTE_READDED] = cvg_readded_arrived,
+};
+
+void
+cvg_note_handlers_init(void)
+{
+	cvg_note_handlers = handlers;
+}
