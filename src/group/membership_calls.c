@@ -6,7 +6,8 @@
  * A request has an "action" and the "name" of the node that asks.  Readers ignore keys that they do
  * not know.
  *
- * identify  Which database are you?  Works before the database has a node name.
+ * identify  Which database are you?  Works before the database has a node name.  With "as_member",
+ *           fails unless the node that asks would be served.
  * describe  All that a newcomer needs to know: converge.group_description.
  * undumped  What a dump of the schema lacks (undumped.c).  Since 0.5.0.
  * admit     Add me to converge.peers.  The member first logs in to the newcomer, so that a wrong
@@ -28,6 +29,7 @@
 #include "access/xact.h"
 #include "access/xlog.h"
 #include "backend/varlena.h"
+#include "backend/wait_event.h"
 #include "catalog/change_quarantine.h"
 #include "catalog/db_settings.h"
 #include "catalog/key_holds.h"
@@ -36,6 +38,7 @@
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
+#include "core/base/backoff.h"
 #include "group/membership_calls.h"
 #include "group/obituaries.h"
 #include "group/peer_list.h"
@@ -49,12 +52,16 @@
 #include "peer/inbound.h"
 #include "shmem/member_slots.h"
 #include "shmem/peer_slots.h"
+#include "shmem/report_requests.h"
 #include "shmem/stamps.h"
 #include "utils/builtins.h"
 #include "utils/json.h"
 
 #define FUNCTION	"converge.membership"
 #define ANSWER_MS	60000
+
+/* How long the news may take that another member has admitted a node. */
+#define NEWS_MS		3000
 
 /* ----------------------------------------------------------------
  *		Asking
@@ -305,6 +312,30 @@ acquaintance(CvgDb *db, const char *name)
 		known = FORGOTTEN;
 	LWLockRelease(&db->lock);
 	return known;
+}
+
+void
+cvg_check_admitted(CvgDb *db, const char *name)
+{
+	TimestampTz deadline;
+
+	if (acquaintance(db, name) != STRANGER || cvg_peer_list_admits(name))
+		return;
+	cvg_await_members(db);
+	(void) cvg_kick(db);
+	deadline = TimestampTzPlusMilliseconds(GetCurrentTimestamp(), NEWS_MS);
+	while (acquaintance(db, name) == STRANGER)
+	{
+		if (cvg_has_come(deadline, GetCurrentTimestamp(), NEWS_MS))
+			ereport(ERROR,
+					(errcode(ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION),
+					 errmsg("node \"%s\" has not admitted node \"%s\"", db->node_name, name),
+					 errdetail("It is not in converge.peers there, no member has told of it, and "
+							   "converge.accept_peers does not cover its address."),
+					 errhint("To admit it, call converge.add_peer() with its address on node "
+							 "\"%s\".", db->node_name)));
+		(void) cvg_wait_latch(50, CVG_WAIT_PULL);
+	}
 }
 
 pg_noreturn static void
@@ -585,7 +616,11 @@ CVG_FUNCTION(membership)
 		(void) set_config_option("synchronous_commit", "local", PGC_USERSET, PGC_S_SESSION,
 								 GUC_ACTION_LOCAL, true, 0, false);
 	if (strcmp(action, "identify") == 0)
+	{
+		if (is_true(request, "as_member"))
+			cvg_check_admitted(cvg_db(), name);
 		answer = psprintf("{\"database\": \"%s\"}", cvg_database_identity());
+	}
 	else
 		answer = answer_as_member(action, name, request);
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice_cstring(answer)));

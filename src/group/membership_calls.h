@@ -48,6 +48,13 @@ extern char *cvg_membership_ask(const char *peer, const char *conninfo, const ch
  */
 extern char *cvg_own_view(CvgDb *db);
 
+/*
+ * ERROR unless this node serves a caller of that name: a member, or one that it may admit.  The
+ * name is the caller's word, so this keeps nodes out of the group, but not the peers' role away
+ * from the rows.
+ */
+extern void cvg_check_admitted(CvgDb *db, const char *name);
+
 /* The request "gossip", which tells our roster and location. */
 extern char *cvg_gossip_request(CvgDb *db);
 

@@ -171,11 +171,18 @@ host_addresses(const char *host, int flags)
 	return addresses;
 }
 
+/* Where the client of this session is connected from; "" for a socket. */
+static char *
+caller_address(void)
+{
+	return cvg_trusted_text("SELECT coalesce(host(inet_client_addr()), '')", "");
+}
+
 /* Is the client of this session connected from that host? */
 static bool
 is_caller(const char *host)
 {
-	char	   *caller = cvg_trusted_text("SELECT coalesce(host(inet_client_addr()), '')", "");
+	char	   *caller = caller_address();
 	bool		local = is_socket(caller) || is_loopback(caller);
 
 	if (is_socket(host))
@@ -263,4 +270,12 @@ cvg_peer_list_accepts(const char *location, bool vouched)
 	if (host == NULL)
 		return accepts_hosts(hostaddr != NULL ? hostaddr : "", vouched);
 	return accepts_hosts(host, vouched) && (hostaddr == NULL || accepts_hosts(hostaddr, vouched));
+}
+
+bool
+cvg_peer_list_admits(const char *name)
+{
+	if (cvg_accept_peers[0] == '\0' && cvg_db_setting("converge.accept_peers") == NULL)
+		return true;
+	return cvg_peer_list_find(name) != NULL || accepts_host(caller_address(), true);
 }

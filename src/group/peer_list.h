@@ -33,6 +33,12 @@ extern char *cvg_peer_list_conninfo(const char *location);
 extern bool cvg_peer_list_accepts(const char *location, bool vouched);
 
 /*
+ * May the client of this session become a member under that name?  Yes if the name is listed, if
+ * converge.accept_peers covers the client's address, or if the database is configured by hand.
+ */
+extern bool cvg_peer_list_admits(const char *name);
+
+/*
  * Remove the entries of forgotten members, unless the list is kept by hand.  For the manager.
  * Returns false if it must be tried again, because somebody is changing settings.
  */

@@ -23,6 +23,7 @@
 #include "core/base/backoff.h"
 #include "core/gossip/incarnation.h"
 #include "group/duplicates.h"
+#include "group/membership_calls.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/identity.h"
@@ -298,13 +299,15 @@ CVG_FUNCTION(hello)
 		cvg_report_bad_request("greeting", status, hello.protocol);
 	cvg_smart_stop_mark();
 	cvg_check_serving(db, true);
+	if (!cvg_slice_eq(hello.node_name, cvg_slice_cstring(db->node_name)))
+		cvg_check_admitted(db, cvg_slice_string(hello.node_name));
 	check_duplicate(db, &hello);
 	cvg_duplicate_check_greeting(db, hello.node_name, hello.replica_id);
 	cvg_check_claim(db, hello.progress);
 	if (cvg_slice_eq(hello.node_name, cvg_slice_cstring(db->node_name)))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("node name \"%s\" is in use by this node", db->node_name),
+				 errmsg("cannot replicate between two nodes that are both named \"%s\"", db->node_name),
 				 errhint("Give each node its own converge.node_name.")));
 	warn_of_clock(&hello);
 	cvg_member_admit(db, hello.node_name, hello.replica_id, hello.progress,

@@ -16,6 +16,7 @@
 #include "catalog/roster.h"
 #include "catalog/try_catch.h"
 #include "core/base/backoff.h"
+#include "group/membership_calls.h"
 #include "guc.h"
 #include "log/attach.h"
 #include "log/xactlog.h"
@@ -120,7 +121,8 @@ is_refused_login(const ErrorData *error)
 {
 	const char *detail = error->detail != NULL ? error->detail : "";
 
-	return strstr(detail, "no password supplied") != NULL ||
+	return error->sqlerrcode == ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION ||
+		strstr(detail, "no password supplied") != NULL ||
 		(strstr(detail, "FATAL: ") != NULL &&
 		 (strstr(detail, "does not exist") != NULL || strstr(detail, "pg_hba.conf") != NULL ||
 		  strstr(detail, "authentication failed") != NULL ||
@@ -138,9 +140,17 @@ static void
 log_in(void *arg)
 {
 	Login	   *login = arg;
+	char	   *request = cvg_membership_request("identify", cvg_node_name,
+												 "{\"as_member\": true}");
+	ErrorData  *error;
 
 	cvg_conn_close(cvg_conn_open(login->peer, login->conninfo, "pg_converge join()",
 								 cvg_connect_timeout_s * 1000));
+
+	/* other errors, such as that of an old release, are the link's to report */
+	(void) cvg_membership_ask(login->peer, login->conninfo, request, &error);
+	if (error != NULL && error->sqlerrcode == ERRCODE_INVALID_AUTHORIZATION_SPECIFICATION)
+		ReThrowError(error);
 }
 
 /*
