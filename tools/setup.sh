@@ -62,6 +62,7 @@ missing_packages()
 	fi
 	if [ -n "$want_test" ]; then
 		perl -MIPC::Run -e 1 2>/dev/null || echo libipc-run-perl
+		command -v openssl >/dev/null || echo openssl
 	fi
 	if [ -n "$want_coverage" ]; then
 		command -v lcov >/dev/null || echo lcov

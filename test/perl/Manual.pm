@@ -1,4 +1,4 @@
-# Servers that are set up as a page of the manual says: passwords, and roles that are no superusers.
+# Servers that are prepared as the README says: TLS, passwords, and roles that are no superusers.
 package Manual;
 
 use strict;
@@ -14,43 +14,47 @@ sub blocks
 	return $text =~ /^```\w*\n(.*?)^```/gms;
 }
 
-# All servers are on this machine, and reached by sockets.  The first has an application's database.
+# Only the addresses differ from the README: all servers listen on loopback.  Each has a home
+# folder of its own.
 sub new
 {
-	my ($class, $conf, $role, $hba, $pgpass, @names) = @_;
-	my $passfile = PostgreSQL::Test::Utils::tempdir() . '/pgpass';
+	my ($class, @names) = @_;
+	my ($conf, $hba, $shell) = blocks('README.md', 'Use');
 	my $self = bless {}, $class;
-	append_to_file($passfile, $pgpass);
-	chmod 0600, $passfile;
-	local $ENV{PGPASSFILE} = $passfile;
-	$conf =~ s/^listen_addresses.*\n//m or die 'servers do not listen to others';
-	$hba =~ s/^host (.*) samenet/local $1/ or die 'no line for pg_hba.conf';
+	$conf =~ s/^listen_addresses = '\*'/listen_addresses = '127.0.0.1'/m or die 'servers do not listen to others';
 	for my $name (@names)
 	{
 		my $server = $self->{$name} = PostgreSQL::Test::Cluster->new($name);
-		$server->init;
-		$server->append_conf('postgresql.conf', "fsync = on\n$conf");
-		my $file = $server->data_dir . '/pg_hba.conf';
-		my $rest = slurp_file($file);
-		unlink $file;
-		append_to_file($file, "$hba$rest");
+		Initdb::init($server);
+		my $data = $server->data_dir;
+		unlink "$data/pg_hba.conf";
+		append_to_file("$data/pg_hba.conf", "local all all trust\n");
 		$server->start;
-		$server->safe_psql('postgres', $role);
+
+		$server->append_conf('postgresql.conf', "fsync = on\n$conf");
+		$server->append_conf('pg_hba.conf', $hba);
+		local @ENV{qw(HOME PGDATA)} = (PostgreSQL::Test::Utils::tempdir(), $data);
+		delete local $ENV{PGPASSFILE};
+		my $failed = system 'sh', '-ec', "exec >>\"\$0\" 2>&1\n$shell", $server->logfile;
+		$server->_update_pid(-1);
+		die "the shell commands have failed on $name" if $failed;
 	}
-	$self->{ $names[0] }->safe_psql('postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop OWNER shop');
-	$self->node($names[0])->sql("SET ROLE shop; CREATE TABLE cart (id serial PRIMARY KEY, item text);
-		INSERT INTO cart (item) VALUES ('milk')");
 	return $self;
 }
 
 sub node { my ($self, $name) = @_; return Converge::Node->new($name, $self->{$name}, 'shop') }
 
-# Run a block, with only the hosts replaced.
+# A block with only the hosts replaced.
+sub fill_in
+{
+	my ($self, $text) = @_;
+	return $text =~ s/host=(\w+)\.example/'host=127.0.0.1 port=' . $self->{$1}->port/ger;
+}
+
 sub type
 {
 	my ($self, $name, $database, $sql) = @_;
-	$sql =~ s/host=(\w+)\.example/'host=' . $self->{$1}->host . ' port=' . $self->{$1}->port/ge;
-	return $self->{$name}->safe_psql($database, $sql);
+	return $self->{$name}->safe_psql($database, $self->fill_in($sql));
 }
 
 1;

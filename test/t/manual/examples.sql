@@ -1,8 +1,5 @@
 -- What the examples of each page take for granted.  examples.pl runs it as a migration.
 
--- README.md
-CREATE TABLE cart (id serial PRIMARY KEY, item text);
-
 -- applications.md
 CREATE TABLE letters (id int PRIMARY KEY, document oid);
 CREATE TABLE orders (id serial PRIMARY KEY, amount int);

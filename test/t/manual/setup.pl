@@ -6,8 +6,12 @@ use Test::More;
 
 sub block { return Manual::blocks('docs/setup.md', $_[0]) }
 
-my $servers = Manual->new(block('Preparing each server'), qw(paris london oslo));
+my $servers = Manual->new(qw(paris london oslo));
 my ($paris, $london, $oslo) = map { $servers->node($_) } qw(paris london oslo);
+my ($replicator) = (Manual::blocks('README.md', 'Use'))[3] =~ /^(CREATE ROLE replicator .*)/m;
+$servers->type($_, 'postgres', $replicator) for qw(paris london oslo);
+$servers->type('paris', 'postgres', 'CREATE ROLE shop LOGIN; CREATE DATABASE shop OWNER shop');
+$paris->sql("SET ROLE shop; CREATE TABLE cart (id serial PRIMARY KEY, item text); INSERT INTO cart (item) VALUES ('milk')");
 $servers->type('paris', 'shop', block('The first node'));
 $paris->sql('CREATE ROLE "Auditor"; GRANT SELECT ON cart TO "Auditor"');
 $servers->type('london', 'postgres', 'CREATE DATABASE early');
