@@ -158,6 +158,8 @@ static const char links_query[] =
 	" CASE WHEN p.name IS NULL THEN 'no direct link; its changes are relayed'"
 	"  ELSE concat(CASE WHEN p.state <> 'streaming' THEN p.state || ', ' END,"
 	"   CASE WHEN p.lag_seconds IS NULL THEN 'lag unknown'"
+	"    WHEN p.lag_seconds < 5 AND p.lag_entries = 0 AND p.state = 'streaming'"
+	"     THEN 'nothing to apply'"
 	"    WHEN p.lag_seconds < 60 THEN format('lag %s s', round(p.lag_seconds::numeric, 1))"
 	"    WHEN p.lag_seconds < 7200 THEN format('lag %s min', round(p.lag_seconds / 60))"
 	"    WHEN p.lag_seconds < 172800 THEN format('lag %s h', round(p.lag_seconds / 3600))"
@@ -166,7 +168,7 @@ static const char links_query[] =
 	" CASE WHEN h.reported_at IS NULL THEN 'no contact yet'"
 	"  ELSE concat(CASE WHEN NOT h.alive THEN format('last seen %s, ', "
 	"to_char(h.reported_at, 'Mon DD HH24:MI')) END,"
-	"   CASE WHEN h.kept_entries = 0 THEN 'up to date'"
+	"   CASE WHEN h.kept_entries = 0 THEN 'nothing to send'"
 	"    ELSE format('%s to send', h.kept_entries) END) END"
 	/* a node without a link is judged by its relayed reports */
 	" FROM converge.stat_peers p FULL JOIN (SELECT *, available OR reported_at > clock_timestamp()"
@@ -205,6 +207,9 @@ put_links(StringInfo out, const char *node)
 
 /* ---- And the other links? ---- */
 
+/* The characters that fit above the columns.  Nodes with longer names are numbered. */
+#define HEADINGS_WIDTH	30
+
 /* A table with a row for each node, showing how many transactions it lacks from each other node. */
 static void
 put_gaps(StringInfo out)
@@ -213,6 +218,7 @@ put_gaps(StringInfo out)
 	const CvgMemberSlot *members[MAX_NODES] = {NULL};	/* the first stands for this node */
 	CvgNames	nodes = {0};
 	int64		lacks[MAX_NODES][MAX_NODES];
+	size_t		width = 0;
 
 	LWLockAcquire(&db->lock, LW_SHARED);
 	cvg_names_add(&nodes, db->node_name);
@@ -242,14 +248,19 @@ put_gaps(StringInfo out)
 
 	if (nodes.n < 3)
 		return;					/* the links from here say it all */
+	for (int i = 0; i < nodes.n; i++)
+		width += strlen(nodes.names[i]) + 2;
 	begin_section(out, "Lag between all nodes", 0);
 	appendStringInfoString(out, "<table><tr><th>transactions of");
 	for (int i = 0; i < nodes.n; i++)
-		appendStringInfo(out, "<th>%d", i + 1);
+		appendStringInfo(out, "<th>%s",
+						 width <= HEADINGS_WIDTH ? escaped(nodes.names[i]) : psprintf("%d", i + 1));
 	appendStringInfoString(out, "</tr>\n");
 	for (int i = 0; i < nodes.n; i++)
 	{
-		appendStringInfo(out, "<tr><td>%d %s</td>", i + 1, escaped(nodes.names[i]));
+		appendStringInfo(out, "<tr><td>%s%s</td>",
+						 width <= HEADINGS_WIDTH ? "" : psprintf("%d ", i + 1),
+						 escaped(nodes.names[i]));
 		for (int j = 0; j < nodes.n; j++)
 		{
 			if (i == j)

@@ -18,10 +18,10 @@ $_->sql("UPDATE $table SET v = '" . $_->name . "'; INSERT INTO $table VALUES (as
 $paris->wait_for(q{SELECT state FROM converge.sync_verdict()}, 'partitioned');
 my $away = $paris->sql('SELECT converge.report()');
 like($away, qr/>paused, lag .*>last seen \w+ \d+ \d+:\d+, 2 to send</s, 'a node that is away');
-like($away, qr{<td>\d tokyo</td><td class="lacks">2</td>}, 'and what it lacks of each other one');
+like($away, qr{<td>tokyo</td><td class="lacks">2</td>}, 'and what it lacks of each other one');
 $g->resume;
 $g->wait_converged;
-ok($paris->wait_for(q{SELECT converge.report() LIKE '%<td>3 %' AND converge.report() NOT LIKE '%class="lacks"%'}), 'in touch again nobody lacks anything');
+ok($paris->wait_for(q{SELECT converge.report() ~ '<th>paris<th>[a-z]+<th>[a-z]+</tr>' AND converge.report() NOT LIKE '%class="lacks"%'}), 'in touch again nobody lacks anything');
 
 my $report = $paris->sql('SELECT converge.report()');
 unlike($report, qr/Key owners/, 'no ring where all nodes answer for all keys');
