@@ -576,7 +576,9 @@ CVG_FUNCTION(own_sequences)
 	if (cvg_node_name[0] == '\0')
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("converge.node_name is not set")));
+				 errmsg("converge.node_name is not set"),
+				 errhint("Make this database a node with converge.create_group() or "
+						 "converge.join_group().")));
 	if (former.number != a.own.number)
 		warn_if_taken(a.own.number);
 	a.tables = cvg_registered_tables();

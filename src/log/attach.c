@@ -104,8 +104,8 @@ cvg_db(void)
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("converge.node_name is not set"),
-				 errhint("Use ALTER DATABASE ... SET converge.node_name = '...', "
-						 "then reconnect.")));
+				 errhint("Make this database a node with converge.create_group() or "
+						 "converge.join_group().")));
 	if (cvg_name_is_dumped())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

@@ -293,8 +293,9 @@ ask_voters(Taking *t)
 		if (is_late(t))
 			ereport(ERROR,
 					(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
-					 errmsg("this node is missing rows that all other nodes have applied"),
-					 errhint("Retry after it has caught up.")));
+					 errmsg("could not check a globally unique value"),
+					 errdetail("This node is missing rows that all other nodes have applied."),
+					 errhint("Retry the transaction when the node has caught up.")));
 		ConditionVariableTimedSleep(&t->db->changed, LOOK_MS, cvg_wait_event(CVG_WAIT_MAJORITY));
 		ConditionVariableCancelSleep();
 	}

@@ -21,6 +21,13 @@
 /* There may be many statements and many tables, so replicate() judges by definitions alone. */
 static bool definitions_only = false;
 
+/* Findings are clauses, as they are shown in a column. */
+static char *
+as_sentence(const char *finding)
+{
+	return psprintf("%c%s.", pg_ascii_toupper(finding[0]), finding + 1);
+}
+
 void
 cvg_advise_rows(List *tables)
 {
@@ -46,7 +53,7 @@ cvg_advise_rows(List *tables)
 		ereport(WARNING,
 				(errmsg("column \"%s\" of table \"%s\" is not safe for writes on several nodes",
 						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
-				 errdetail("Reason: %s.", cvg_sql_text(i, 2)),
+				 errdetail_internal("%s", as_sentence(cvg_sql_text(i, 2))),
 				 errhint("%s", cvg_sql_text(i, 3))));
 	cvg_trusted_end(&caller);
 }
@@ -74,7 +81,7 @@ cvg_advise_tables(List *tables)
 		ereport(WARNING,
 				(errmsg("%s will not work as before with replicated table \"%s\"",
 						cvg_sql_text(i, 1), get_rel_name((Oid) cvg_sql_int64(i, 4))),
-				 errdetail("Reason: %s.", cvg_sql_text(i, 2)),
+				 errdetail_internal("%s", as_sentence(cvg_sql_text(i, 2))),
 				 errhint("Suggested change: %s", cvg_sql_text(i, 3))));
 	SPI_finish();
 }

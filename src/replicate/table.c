@@ -211,7 +211,7 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 	if (state != NULL && cvg_parse_place(state) != cvg_place_of(RelationGetRelid(rel)))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
-				 errmsg("table \"%s\" is already replicated with a different row state storage",
+				 errmsg("table \"%s\" is already replicated, with its row states in another place",
 						RelationGetRelationName(rel)),
 				 errhint("Use converge.move_state().")));
 	ereport(NOTICE,
@@ -374,7 +374,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		cvg_mark_key_named(relid, true);
 	if (state != NULL && cvg_has_states(relid) && cvg_place_of(relid) != place)
 		ereport(NOTICE,
-				(errmsg("table \"%s\" keeps its existing row state storage", get_rel_name(relid)),
+				(errmsg("table \"%s\" keeps its row states where they are", get_rel_name(relid)),
 				 errhint("Use converge.move_state().")));
 	return true;
 }

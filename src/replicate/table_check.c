@@ -189,7 +189,7 @@ cvg_check_root(Relation rel)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("cannot replicate typed table \"%s\"", name),
-				 errdetail("Replication adds a column, which is not possible for a typed table."),
+				 errdetail("A replicated table may need the column \"_converge\", which a typed table cannot have."),
 				 errhint("Use ALTER TABLE ... NOT OF.")));
 }
 

@@ -412,7 +412,7 @@ draw_dots(CvgStamp after, int n, CvgDot *dot)
 	if (after > cvg_latest_stamp())
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("value has a timestamp in the future"),
+				 errmsg("cannot update a value that has a timestamp in the future"),
 				 errdetail("It was last updated at %s, which is more than converge.max_clock_skew ahead of this node's clock.",
 						   timestamptz_to_str(after)),
 				 errhint("Check the clocks of the nodes.")));

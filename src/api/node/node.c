@@ -225,7 +225,7 @@ CVG_FUNCTION(forget_peer)
 	if (cvg_is_voter(name))
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("node \"%s\" is a voter", name),
+				 errmsg("cannot forget node \"%s\" while it is a voter", name),
 				 errhint("Choose other voters with converge.set_voters() first. If a majority of the voters is permanently lost, empty converge.votes on all remaining nodes instead.")));
 	cvg_await_members(db);
 	cvg_member_rows_lock();

@@ -63,23 +63,32 @@ COMMENT ON FUNCTION converge.advise() IS
 CREATE VIEW converge.help AS
     WITH topics AS (
         SELECT 1 AS number, 'look' AS topic,
-            '{check,diagnostics,nodes,stat_peers,stat_convergence,stat_conflicts,stat_node,'
-            'stat_join,stat_resync,hints,tables,node_info,sync_verdict,ready,wait_for_sync,'
-            'staleness_probability,estimate_convergence,stat_reset,all_run}'::text[] AS names
+            '{check,report,diagnostics,nodes,stat_peers,stuck_entries,stat_convergence,'
+            'stat_conflicts,stat_node,stat_traffic,stat_join,stat_resync,hints,tables,node_info,'
+            'sync_verdict,sync_status,ready,wait_for_sync,staleness_probability,'
+            'estimate_convergence,stat_reset,all_run}'::text[] AS names
         UNION ALL SELECT 2, 'set up',
-            '{create_group,join_group,replicate,replicate_schema,unreplicate,join,grant_peer,'
-            'revoke_peer,own_sequences,next_id,uuid7,unique_everywhere,unique_here,only_at,'
-            'advise,obstacles}'
+            '{create_group,join_group,advise,obstacles,replicate,replicate_schema,unreplicate,'
+            'move_state,join,grant_peer,revoke_peer,own_sequences,next_id,uuid7}'
         UNION ALL SELECT 3, 'nodes',
             '{leave_group,add_peer,remove_peer,peer_pause,peer_resume,forget_peer,resync}'
         UNION ALL SELECT 4, 'conflicts',
             '{set_strategy,strategies,reset,siblings,resolve,explain_conflict,check_merge,'
             'conflicts}'
-        UNION ALL SELECT 5, 'differences', '{compare,repair,digest,orphans,quarantined_rows}'
-        UNION ALL SELECT 6, 'definitions', '{execute_ddl,run_ddl}'
-        UNION ALL SELECT 7, 'one node at a time',
-            '{lease,fence,end_lease,revoke_lease,leases,set_voters,voters}'
-        UNION ALL SELECT 8, 'rows', '{writer,changed_at,clock,describe,birth}'
+        UNION ALL SELECT 5, 'quarantine',
+            '{quarantined_rows,discard,discard_after,unite,unite_always,quarantine_stuck,'
+            'quarantined_changes,retry_quarantined}'
+        UNION ALL SELECT 6, 'differences',
+            '{compare,repair,differences,stat_compare,row_on_nodes,digest,orphans}'
+        UNION ALL SELECT 7, 'definitions', '{change_key,execute_ddl,run_ddl}'
+        UNION ALL SELECT 8, 'consistency',
+            '{last_write,row_status,staleness,nodes_with,adaptive_level,stat_consistency,'
+            'set_copies,owners,ring}'
+        UNION ALL SELECT 9, 'one node at a time',
+            '{lease,fence,end_lease,revoke_lease,leases,set_voters,voters,unique_everywhere,'
+            'unique_here,only_at}'
+        UNION ALL SELECT 10, 'feeds', '{publish,capture_subscriptions}'
+        UNION ALL SELECT 11, 'rows', '{writer,changed_at,clock,describe,birth}'
     ),
     objects AS (
         SELECT p.proname AS name,

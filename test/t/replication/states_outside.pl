@@ -218,7 +218,7 @@ $a->sql("SET converge.default_state = outside; SELECT converge.replicate('nokey'
 is($a->sql("SELECT state FROM converge.tables WHERE \"table\" = 'nokey'::regclass"), 'column', 'and gets it');
 $a->fails_ok("SELECT converge.move_state('nokey', 'outside')", '55000', qr/has no key/, 'and keeps it');
 $a->fails_ok("SELECT converge.move_state('t', 'there')", '22023', qr/invalid value for parameter "state": "there"/, 'there are two places');
-$a->fails_ok("SELECT converge.replicate('t', state => 'outside')", '42710', qr/with a different row state storage/, 'replicate() does not move them');
+$a->fails_ok("SELECT converge.replicate('t', state => 'outside')", '42710', qr/with its row states in another place/, 'replicate() does not move them');
 $b->sql('CREATE ROLE nobody');
 $b->fails_ok("SET ROLE nobody; SELECT converge.state(ROW(1, 'x', 1, NULL)::t)", '42501', qr/permission denied for table t/, 'state() says nothing of a table that one may not read');
 $b->fails_ok('SET ROLE nobody; SELECT * FROM converge.states', '42501', qr/permission denied/, 'nor does converge.states');
