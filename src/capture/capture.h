@@ -78,6 +78,13 @@ extern CvgRel *cvg_restored_rel(Relation relation);
 /* --- preexisting_rows.c --- */
 
 /*
+ * Have the present rows of these tables reach other nodes by a copy, and not through the log.  The
+ * transaction must go on to replicate the tables, and then call this with NIL.
+ */
+extern void cvg_leave_rows_unlogged(List *tables);
+extern bool cvg_rows_stay_unlogged(const CvgRel *rel);
+
+/*
  * After an entry whose command has replicated a table or attached a partition: log the
  * rows that were there before and that it has not brought.  They get this state.
  */

@@ -1,10 +1,14 @@
 /*-------------------------------------------------------------------------
  *
  * preexisting_rows.c
- *	  Rows that were in a table when a command of another node replicated it.
+ *	  Rows that were in a table when create_group(), or a command of another node, replicated it.
  *
- * Rows that are there when replicate() is called are new to the group, and win over what
- * others have written before.  Not so here: the command comes later than it was issued, and
+ * The first node of a group has nobody to send its rows to, so they are neither read nor logged.
+ * Instead its log begins with an entry that is missing.  A node that joins copies the rows anyway,
+ * and one that is added by hand finds the gap, and resyncs.
+ *
+ * Rows that are there when replicate() is called are new to the group, and win over what others
+ * have written before.  Not so with another node's command: it comes later than it was issued, and
  * meanwhile the other node may have changed or deleted its rows.  So the rows here get no
  * state at first.  The entry that has the command has the other node's rows, too; they take
  * the place of those with their keys, and what was written to them since comes after them.
@@ -19,11 +23,29 @@
 #include "capture/capture_int.h"
 #include "catalog/replicated.h"
 #include "log/attach.h"
+#include "log/changelog.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
 #include "table/restamp.h"
 #include "utils/lsyscache.h"
 #include "utils/rel.h"
+
+/* The tables of cvg_leave_rows_unlogged(), in the memory of its caller. */
+static List *unlogged = NIL;
+
+void
+cvg_leave_rows_unlogged(List *tables)
+{
+	unlogged = tables;
+	if (tables != NIL)
+		cvg_log_skip_entry(cvg_db());
+}
+
+bool
+cvg_rows_stay_unlogged(const CvgRel *rel)
+{
+	return list_member_oid(unlogged, rel->rootid);
+}
 
 typedef struct LeftOver
 {

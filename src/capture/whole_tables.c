@@ -156,6 +156,8 @@ cvg_capture_table(Relation relation, bool attached)
 
 	/* takes part in the log, even if none of the rows needed a stamp */
 	(void) cvg_xactlog_stamp(cvg_db());
+	if (cvg_rows_stay_unlogged(rel))
+		return;
 	if (attached)
 		existing.restamp = cvg_restamp_begin(relation, rel->state_attnum, false);
 	existing.replaces = attached && replaces_rows(relation, rel);

@@ -35,6 +35,9 @@
 #include "utils/builtins.h"
 #include "utils/inval.h"
 
+/* Reading this much takes a few milliseconds. */
+#define SMALL_TABLE_BYTES	(1024 * 1024)
+
 /* ----------------------------------------------------------------
  *		Finding
  * ----------------------------------------------------------------
@@ -158,6 +161,14 @@ has_older_nodes(void)
 	return !cvg_sharing_is_recorded();
 }
 
+/* Is this create_group()? */
+static bool
+is_founding(void)
+{
+	return cvg_own_state() == CVG_NODE_UNLISTED && MyBackendType == B_BG_WORKER &&
+		!cvg_has_other_nodes();
+}
+
 /*
  * An increment that equals the number of shares is mostly ours, and has come with a dump.  It is
  * the size of blocks if create_group() finds it or a member declares it, and no default uses it.
@@ -165,16 +176,12 @@ has_older_nodes(void)
 static bool
 has_blocks_of_total(const Adoption *a, const Found *found, CvgSharing was)
 {
-	CvgNodeState state = cvg_own_state();
-	bool		founding = state == CVG_NODE_UNLISTED && MyBackendType == B_BG_WORKER &&
-		!cvg_has_other_nodes();
-
 	if (found->certain)
 		return false;
 	if (magnitude(was.step) == a->own.total || cvg_marks_say_blocks(found->relid))
 		return true;
 	if (was.step != 0 || has_older_nodes() ||
-		!(founding || (state == CVG_NODE_ACTIVE && OidIsValid(a->only))))
+		!(is_founding() || (cvg_own_state() == CVG_NODE_ACTIVE && OidIsValid(a->only))))
 		return false;
 	cvg_mark_blocks(found->relid);
 	return true;
@@ -307,6 +314,23 @@ read_told(const Adoption *a)
 	}
 }
 
+/*
+ * Can a column be asked for its last id now?  In create_group() all writers would wait for a large
+ * table to be read.  There the sequence is as far ahead of the rows as it was without a group.
+ */
+static bool
+may_be_read(const Column *column)
+{
+	return !is_founding() ||
+		cvg_sql("SELECT WHERE (SELECT sum(pg_relation_size(relid)) FROM (SELECT $1 UNION"
+				"     SELECT relid FROM pg_partition_tree($1)) p (relid)) <= $3"
+				" OR EXISTS (SELECT FROM pg_index i, pg_attribute a WHERE i.indrelid = $1"
+				"   AND a.attrelid = $1 AND a.attnum = i.indkey[0] AND quote_ident(a.attname) = $2"
+				"   AND i.indisvalid AND i.indpred IS NULL"
+				"   AND pg_index_column_has_property(i.indexrelid, 1, 'orderable'))",
+				"osi", column->relid, column->name, SMALL_TABLE_BYTES) > 0;
+}
+
 /* The bound after all rows, and after the positions of other nodes. */
 static int64
 bound_after_use(CvgSequence *seq, const Found *found)
@@ -316,7 +340,8 @@ bound_after_use(CvgSequence *seq, const Found *found)
 
 	foreach_ptr(Column, column, found->columns)
 	{
-		int64		after = column->counts ? bound_after_column(seq, column) : CVG_ID_NO_BOUND;
+		int64		after = column->counts && may_be_read(column) ?
+			bound_after_column(seq, column) : CVG_ID_NO_BOUND;
 
 		bound = Max(bound, after);
 	}

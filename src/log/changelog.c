@@ -29,9 +29,12 @@
 #include "backend/varlena.h"
 #include "catalog/log_tables.h"
 #include "catalog/meta.h"
+#include "catalog/origins.h"
+#include "catalog/sql.h"
 #include "core/gossip/horizon.h"
 #include "log/changelog.h"
 #include "log/ownlog.h"
+#include "shmem/origin_slots.h"
 #include "shmem/own_commits.h"
 #include "storage/bufmgr.h"
 #include "utils/fmgroids.h"
@@ -351,4 +354,23 @@ cvg_log_own_watermark(CvgDb *db)
 	if (!XLogRecPtrIsInvalid(lsn) && !RecoveryInProgress())
 		XLogFlush(lsn);
 	return watermark;
+}
+
+void
+cvg_log_skip_entry(CvgDb *db)
+{
+	CvgTrusted	caller;
+	int64		seq;
+
+	LWLockAcquire(&db->commit_lock, LW_EXCLUSIVE);
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	seq = ++cvg_db_commits(db)->last_seq;
+	cvg_db_commits(db)->last_committed_seq = seq;
+	cvg_origin_slot(db, db->origin)->floor = seq;
+	LWLockRelease(&db->lock);
+	LWLockRelease(&db->commit_lock);
+
+	caller = cvg_trusted_begin();
+	cvg_progress_raise_floor(db->origin, seq);
+	cvg_trusted_end(&caller);
 }

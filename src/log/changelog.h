@@ -79,4 +79,10 @@ extern int64 cvg_log_last_now(int32 origin, CvgStamp *stamp);
  */
 extern int64 cvg_log_own_watermark(CvgDb *db);
 
+/*
+ * Go on as if an own entry had been written and the log cut after it, so that whoever reads the log
+ * has to resync.  If the transaction aborts, that holds until the next restart, and does no harm.
+ */
+extern void cvg_log_skip_entry(CvgDb *db);
+
 #endif							/* CVG_LOG_CHANGELOG_H */

@@ -7,11 +7,17 @@
  * name must be committed.  All the rest is one transaction.  If that fails, the name is removed
  * again.
  *
+ * Writers wait for that transaction, so its work must not grow with the tables.  Rows share the
+ * first state of their table, and are not logged (capture/preexisting_rows.c).  Two kinds of tables
+ * take longer: one without a key is rewritten, and one from the dump of a node has states to check.
+ *
  *-------------------------------------------------------------------------
  */
 #include "compat.h"
 
+#include "capture/capture.h"
 #include "catalog/db_settings.h"
+#include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/roster.h"
 #include "catalog/sql.h"
@@ -23,6 +29,8 @@
 #include "log/identity.h"
 #include "peer/worker_main.h"
 #include "setup/setup.h"
+#include "table/states.h"
+#include "table/user_tables.h"
 
 /* The schemas that the arguments in $1 name, or else all that belong to the application. */
 #define SCHEMAS \
@@ -58,6 +66,19 @@
 
 #define OF_EXTENSIONS \
 	"SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'e'"
+
+/* Those of the tables that are to be replicated, each with whether it lacks a key. */
+#define WANTED_TABLES \
+	"SELECT t.oid, NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = t.oid" \
+	"     AND (i.indisprimary OR i.indisunique AND i.indimmediate AND i.indpred IS NULL" \
+	"       AND i.indkey::int2[] <@ ARRAY(SELECT attnum FROM pg_attribute" \
+	"         WHERE attrelid = t.oid AND attnotnull))) AS keyless" \
+	" FROM (" TABLES " AND c.relpersistence = 'p') t" \
+	" WHERE excluded_by IS NULL AND t.oid NOT IN (" OF_EXTENSIONS ")"
+
+/* Each of those as "t", with itself and its partitions as "m". */
+#define WANTED_RELATIONS \
+	"(" WANTED_TABLES ") t JOIN pg_class m ON coalesce(pg_partition_root(m.oid), m.oid) = t.oid"
 
 static void
 check_names(CvgNewNode *node, const char *args)
@@ -146,6 +167,51 @@ take_over_name(void)
 	cvg_new_node_set("converge.peers", "");
 }
 
+/* Has the table come with the dump of a node? */
+static bool
+has_states(Oid relid)
+{
+	return cvg_states_outside(relid, NULL) || cvg_has_state_column(relid);
+}
+
+/* Say what will keep writers waiting, while the call can still be canceled without harm. */
+static void
+announce_rewrites(const char *args)
+{
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT t.oid, pg_size_pretty(sum(pg_total_relation_size(m.oid)))"
+							  " FROM " WANTED_RELATIONS " WHERE keyless GROUP BY 1"
+							  " HAVING sum(pg_relation_size(m.oid)) > 0 ORDER BY 1", args))
+	{
+		if (!has_states(atooid(row[0])))
+			ereport(NOTICE,
+					(errmsg("table %s (%s) will be rewritten because it has no key",
+							cvg_qualified_name(atooid(row[0])), row[1]),
+					 errdetail("Its readers, and the writers of all tables, wait until then."),
+					 errhint("To avoid that, cancel this call, and give the table a primary key "
+							 "or name it in \"exclude\".")));
+	}
+}
+
+/*
+ * The tables whose rows need not be logged.  States from a dump have dots that a later node may take
+ * for known, so a resync would miss their rows.  The tables are locked.
+ */
+static List *
+tables_with_new_rows(const char *args)
+{
+	List	   *tables = NIL;
+
+	foreach_ptr(CvgTextColumn, row,
+				cvg_json_rows("SELECT DISTINCT t.oid FROM " WANTED_RELATIONS
+							  " WHERE pg_relation_size(m.oid) > 0", args))
+	{
+		if (!has_states(atooid(row[0])))
+			tables = lappend_oid(tables, atooid(row[0]));
+	}
+	return tables;
+}
+
 /* Take the locks that replicating will need.  A table without a key gets a column. */
 static void
 lock_relations(const char *args)
@@ -153,14 +219,7 @@ lock_relations(const char *args)
 	List	   *locks = NIL;
 
 	foreach_ptr(CvgTextColumn, row,
-				cvg_json_rows("SELECT m.oid, NOT EXISTS (SELECT FROM pg_index i"
-							  "     WHERE i.indrelid = t.oid AND (i.indisprimary OR i.indisunique"
-							  "       AND i.indimmediate AND i.indpred IS NULL"
-							  "       AND i.indkey::int2[] <@ ARRAY(SELECT attnum FROM pg_attribute"
-							  "         WHERE attrelid = t.oid AND attnotnull)))"
-							  " FROM (" TABLES " AND c.relpersistence = 'p') t JOIN pg_class m"
-							  "   ON coalesce(pg_partition_root(m.oid), m.oid) = t.oid"
-							  " WHERE excluded_by IS NULL AND t.oid NOT IN (" OF_EXTENSIONS ")"
+				cvg_json_rows("SELECT m.oid, keyless FROM " WANTED_RELATIONS
 							  " UNION ALL SELECT q.oid, false FROM pg_class q JOIN (" SCHEMAS ") s"
 							  "   ON s.oid = q.relnamespace"
 							  " WHERE q.relkind = 'S' AND q.oid NOT IN (" OF_EXTENSIONS ")", args))
@@ -207,6 +266,7 @@ cvg_create_group(const char *args)
 	value = cvg_json_get(args, "id_shares");
 	id_shares = value != NULL ? atoi(value) : 0;
 	check_all(&node, args, id_shares);
+	announce_rewrites(args);
 
 	/* no later than the name: the nodes of a former group may be trying to connect */
 	cvg_step_on_failure(remove_group_id);
@@ -229,7 +289,9 @@ cvg_create_group(const char *args)
 	cvg_worker_set("converge.default_state", "outside");
 	/* this decides whether the tables of migration tools are replicated */
 	cvg_worker_set("converge.replicate_ddl", node.ddl ? "on" : "off");
+	cvg_leave_rows_unlogged(tables_with_new_rows(args));
 	schemas = replicate_schemas(args);
+	cvg_leave_rows_unlogged(NIL);
 	cvg_worker_set("converge.replicate_ddl", "off");
 	ntables = (int) cvg_trusted_sql("SELECT FROM converge.tables", "");
 
