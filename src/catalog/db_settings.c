@@ -142,6 +142,7 @@ void
 cvg_db_settings_follow(void)
 {
 	bool		managed;
+	bool		renamed = false;
 
 	if (likely(!announced) || !OidIsValid(MyDatabaseId) || !IsTransactionState() ||
 		IsInParallelMode())
@@ -150,11 +151,14 @@ cvg_db_settings_follow(void)
 	managed = cvg_db_setting("converge.accept_peers") != NULL;
 	foreach_node(DefElem, setting, stored_settings())
 	{
-		/* a session keeps the name that it has worked with */
-		if (pg_strcasecmp(setting->defname, "converge.node_name") == 0 && cvg_node_name[0] != '\0')
-			continue;
+		/* join_group() renames a copy, and what the session has cached is about the original */
+		if (pg_strcasecmp(setting->defname, "converge.node_name") == 0)
+			renamed = managed && cvg_node_name[0] != '\0' &&
+				strcmp(cvg_node_name, strVal(setting->arg)) != 0;
 		if (managed || pg_strcasecmp(setting->defname, "converge.peers") == 0 ||
 			pg_strcasecmp(setting->defname, "converge.group_id") == 0)
 			use_setting(setting->defname, strVal(setting->arg));
 	}
+	if (renamed)
+		InvalidateSystemCaches();
 }

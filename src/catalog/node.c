@@ -161,6 +161,14 @@ cvg_own_numbers(void)
 }
 
 void
+cvg_own_numbers_forget(void)
+{
+	(void) cvg_trusted_sql("DELETE FROM converge.own_numbers", "");
+	CacheInvalidateRelcacheByRelid(cvg_table_oid(CVG_T_OWN_NUMBERS));
+	numbers_version = 0;
+}
+
+void
 cvg_own_numbers_write(CvgOwnNumbers own)
 {
 	(void) cvg_sql("DELETE FROM converge.own_numbers", "");

@@ -70,6 +70,9 @@ extern CvgOwnNumbers cvg_own_numbers(void);
 /* As the superuser, with SPI connected. */
 extern void cvg_own_numbers_write(CvgOwnNumbers own);
 
+/* For a copy of a node that takes another name. */
+extern void cvg_own_numbers_forget(void);
+
 /* The progress of a join, which copies a peer's rows (copy/join.c). */
 typedef struct CvgJoining
 {

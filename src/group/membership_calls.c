@@ -262,6 +262,25 @@ members_object(CvgDb *db)
 	return psprintf("{%s}", out.data);
 }
 
+/* The replica ids under which members were last heard of.  Takes db->lock. */
+static char *
+replica_ids_object(CvgDb *db)
+{
+	int			n;
+	CvgMemberSlot *members = cvg_members_get(db, &n);
+	StringInfoData out;
+
+	initStringInfo(&out);
+	for (const CvgMemberSlot *m = members; m < members + n; m++)
+	{
+		if (!m->expected && m->replica_id[0] != '\0')
+			appendStringInfo(&out, "%s\"%s\":\"%s\"", out.len > 0 ? "," : "", m->node_name,
+							 m->replica_id);
+	}
+	pfree(members);
+	return psprintf("{%s}", out.data);
+}
+
 char *
 cvg_own_view(CvgDb *db)
 {
@@ -572,7 +591,8 @@ answer_as_member(const char *action, const char *name, const char *request)
 	if (strcmp(name, db->node_name) == 0)
 		report_name_taken(name, false, NULL);
 	if (strcmp(action, "describe") == 0)
-		return with_field(cvg_own_view(db), "group",
+		return with_field(with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db)),
+						  "group",
 						  cvg_trusted_text("SELECT to_jsonb(d) FROM converge.group_description d",
 										   ""));
 	if (strcmp(action, "undumped") == 0 && cvg_undumped_exists())

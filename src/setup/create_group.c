@@ -194,8 +194,8 @@ announce_rewrites(const char *args)
 }
 
 /*
- * The tables whose rows need not be logged.  States from a dump have dots that a later node may take
- * for known, so a resync would miss their rows.  The tables are locked.
+ * The tables whose rows need not be logged.  States from a dump have dots that a later node may
+ * take for known, so a resync would miss their rows.  The tables are locked.
  */
 static List *
 tables_with_new_rows(const char *args)

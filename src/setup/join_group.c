@@ -15,7 +15,8 @@
  * 5. Move the sequences, refresh materialized views, and record the node as active.
  * 6. Tell all members, and report those that will not connect to us.
  *
- * Each step notices if it was done before, so the call can be repeated after any failure.
+ * Each step notices if it was done before, so the call can be repeated after any failure.  A copy
+ * of a member's files has the schema and the rows already: see physical_copy.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -55,6 +56,7 @@ typedef struct Newcomer
 {
 	CvgNewNode	node;
 	bool		witness;
+	bool		is_copy;		/* of a member's files */
 	int			id_share;		/* that the user has chosen, or 0 */
 	char	   *member;			/* name of the member that we join through */
 	char	   *member_conninfo;
@@ -156,7 +158,9 @@ check_requirements(Newcomer *j)
 					 j->node.name, twin);
 	if (j->witness && strcmp(cvg_json_get(j->group, "knows_witnesses"), "true") != 0)
 		cvg_obstacle(&j->node, "A witness requires pg_converge 0.4.0 or later on all nodes.");
-	if (j->witness || cvg_own_state() == CVG_NODE_JOINING)
+	if (j->is_copy)
+		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
+	if (j->witness || j->is_copy || cvg_own_state() == CVG_NODE_JOINING)
 		return;
 	check_tables_empty(j);
 	cvg_check_locale(&j->node, j->group, !needs_schema(j));
@@ -202,7 +206,7 @@ check_all(Newcomer *j)
 
 	if (problem == NULL && cvg_conninfo_inbound_role(j->member_conninfo, role))
 		problem = "is inbound. Join through a member that accepts connections.";
-	if (problem == NULL && state == CVG_NODE_UNLISTED &&
+	if (problem == NULL && (state == CVG_NODE_UNLISTED || j->is_copy) &&
 		cvg_try_address("member", j->member_conninfo).is_self)
 		problem = "leads to this database. Give the node's own address first, then a member's.";
 	if (problem != NULL)
@@ -218,13 +222,13 @@ check_all(Newcomer *j)
 					 "This database has already started to join as node \"%s\". Use that name, or "
 					 "start again with a new database.",
 					 cvg_node_name);
-	else if (state != CVG_NODE_JOINING &&
+	else if (state != CVG_NODE_JOINING && !j->is_copy &&
 			 (state != CVG_NODE_UNLISTED || cvg_trusted_sql("SELECT FROM converge.tables", "") > 0))
 		cvg_obstacle(
 			&j->node,
 			"This database is or was node \"%s\" of a group. A node must join with a new database.",
 			cvg_node_name);
-	else if (cvg_node_name[0] != '\0' && !same_name)
+	else if (cvg_node_name[0] != '\0' && !same_name && !j->is_copy)
 		cvg_obstacle(&j->node,
 					 "This database already has the node name \"%s\". Use that name, or reset "
 					 "converge.node_name.",
@@ -295,7 +299,9 @@ become_node(Newcomer *j)
 	char	   *group_id;
 
 	cvg_step_begin();
-	if (cvg_own_state() != CVG_NODE_JOINING && !j->witness)
+	if (cvg_own_state() != CVG_NODE_JOINING && j->is_copy)
+		cvg_copy_leave_original();
+	else if (cvg_own_state() != CVG_NODE_JOINING && !j->witness)
 	{
 		check_tables_empty(j);
 		cvg_refuse_if_obstacles(&j->node, "join the group");
@@ -312,6 +318,8 @@ become_node(Newcomer *j)
 	cvg_new_node_configure(&j->node);
 	cvg_own_state_write(j->node.name, j->witness ? CVG_NODE_WITNESS : CVG_NODE_JOINING);
 	cvg_step_commit();
+	if (j->is_copy)
+		cvg_copy_await_identity();
 }
 
 /*
@@ -645,7 +653,8 @@ cvg_join_group(const char *args)
 	j.witness = cvg_argument_is_true(args, "witness");
 	id_share = cvg_json_get(args, "id_share");
 	j.id_share = id_share != NULL ? atoi(id_share) : 0;
-	if (cvg_own_state() == CVG_NODE_UNLISTED && cvg_group_id[0] != '\0')
+	j.is_copy = !j.witness && cvg_joins_as_copy(j.node.name);
+	if (cvg_own_state() == CVG_NODE_UNLISTED && !j.is_copy && cvg_group_id[0] != '\0')
 		cvg_new_node_set("converge.group_id", "");	/* it has come with a dump */
 	is_new = check_all(&j);
 	if (is_new)
@@ -658,7 +667,7 @@ cvg_join_group(const char *args)
 	}
 	cvg_step_begin();
 	ask_admission(&j, true);
-	if (!j.witness && cvg_own_state() != CVG_NODE_JOINING)
+	if (!j.witness && !j.is_copy && cvg_own_state() != CVG_NODE_JOINING)
 		cvg_copy_properties(&j.node, j.member, j.group);
 	cvg_step_commit();
 
@@ -670,13 +679,18 @@ cvg_join_group(const char *args)
 	ask_admission(&j, false);
 	ask_description(&j);
 	contacts = known_nodes(&j);
-	if (j.witness)
-		store_peers(&j, contacts);
-	else
+	if (!j.witness)
 		cvg_take_id_share(j.db, contacts, j.id_share);
+	if (j.witness || j.is_copy)
+		store_peers(&j, contacts);
 	cvg_step_commit();
 
-	if (!j.witness)
+	if (j.is_copy)
+	{
+		cvg_copy_catch_up(j.db, j.member);
+		become_active(&j);
+	}
+	else if (!j.witness)
 	{
 		copy_rows(&j, contacts);
 		cvg_step_begin();

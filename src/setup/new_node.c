@@ -158,7 +158,7 @@ cvg_new_node(const char *args)
 		node.role = cvg_conninfo_user(node.conninfo);
 		check_role(&node);
 	}
-	if (!cvg_exchange)
+	if (!cvg_exchange && !cvg_joins_as_copy(node.name))
 		cvg_obstacle(&node, "Parameter converge.exchange is off on this server.");
 	if (cvg_trusted_sql("SELECT FROM pg_database WHERE datname = current_database()"
 						" AND datistemplate", "") > 0)

@@ -160,6 +160,23 @@ extern void cvg_check_may_leave(CvgDb *db, List *contacts);
  */
 extern void cvg_take_id_share(CvgDb *db, List *contacts, int wanted);
 
+/* ---- physical_copy.c ---- */
+
+/*
+ * Would a join under this name be that of a copy of a node's files?  It may yet prove to be none.
+ */
+extern bool cvg_joins_as_copy(const char *name);
+
+/* Note what speaks against such a join.  "answer" is that of the member to "describe". */
+extern void cvg_check_copy(CvgNewNode *node, const char *member_conninfo, const char *answer);
+
+/* In the transaction that changes the name: drop what belongs to the original alone. */
+extern void cvg_copy_leave_original(void);
+
+/* After it, outside a transaction: wait for the identity; later, for all that the member has. */
+extern void cvg_copy_await_identity(void);
+extern void cvg_copy_catch_up(CvgDb *db, const char *member);
+
 /* ---- properties.c: "group" is the member's converge.group_description ---- */
 
 /* Another locale is an obstacle, or with "tolerate" a warning. */

@@ -47,7 +47,7 @@ sub step
 	local $self->{overlaps} = $step =~ s/\s*&$//;
 	my ($action, @words) = split ' ', $step;
 	my $method = $self->can("do_$action") or die "there is no action \"$action\"\n";
-	my @new = $action =~ /^(join|witness|inbound)$/ ? shift @words : ();
+	my @new = $action =~ /^(join|clone|witness|inbound)$/ ? shift @words : ();
 	my @arguments = map { /^n(\d+)$/ ? $site->node($1) // { gone => 1 } : $_ } @words;
 	my $held = delete $self->{held};
 	my $why = (any { ref && $_->{gone} } @arguments) ? 'no such node' : $self->$method(@new, @arguments);
@@ -258,6 +258,21 @@ sub do_join
 	my ($self, $name, $member, $kind) = @_;
 	return 'not at work' if !can_admit($member);
 	return $self->await_call($self->new_node($name, kind => $kind // 'full', owes => 'join', member => $member));
+}
+
+# A base backup of one node, which lacks the last writes, joins through that node or another one.
+sub do_clone
+{
+	my ($self, $name, $original, $member) = @_;
+	my $site = $self->{site};
+	return 'not at work' if !can_admit($original) || !can_admit($member);
+	if (my $why = $self->do_backup($original, 'clone')) { return $why }
+	$site->let_time_pass;
+	my $node = $site->add_node(substr $name, 1);
+	%$node = (%$node, kind => 'full', owes => 'join', member => $member);
+	$site->run_root('mv', "$original->{dir}/clone", $node->{data});
+	$site->first_start($node);
+	return $self->await_call($node);
 }
 
 sub do_witness { my ($self, $name, $member) = @_; return $self->do_join($name, $member, 'witness') }

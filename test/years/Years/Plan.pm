@@ -59,12 +59,13 @@ sub overlapped
 
 sub newcomer
 {
-	my ($self, undef, $member) = @_;
-	my $kind = pick('join', 'join', grep { !$self->{had}{$_} } qw(witness inbound));
+	my ($self, undef, $member, $other) = @_;
+	my $kind = pick('join', 'join', 'clone', grep { !$self->{had}{$_} } qw(witness inbound));
 	return if @{ $self->{nodes} } > 4;
 	my $name = 'n' . ++$self->{made};
 	push @{ $self->{nodes} }, $name;
 	$self->{had}{$kind} = $name;
+	return "clone $name " . pick($member, $other) . " $member" if $kind eq 'clone';
 	return $kind eq 'join' ? overlapped("join $name $member", $name, $member) : "$kind $name $member";
 }
 
