@@ -42,6 +42,7 @@ char	   *cvg_notify_channels = NULL;
 char	   *cvg_node_database = NULL;
 char	   *cvg_accept_peers = NULL;
 char	   *cvg_group_id = NULL;
+int			cvg_ddl_level = CVG_LEVEL_ONE;
 int			cvg_heartbeat_interval_ms = 1000;
 int64		cvg_max_clock_skew_ms = 60000;
 int			cvg_connect_timeout_s = 5;
@@ -252,6 +253,14 @@ check_channels(char **newval, void **extra, GucSource source)
  *		Consistency
  * ----------------------------------------------------------------
  */
+
+static const struct config_enum_entry ddl_levels[] = {
+	{"one", CVG_LEVEL_ONE, false},
+	{"quorum", CVG_LEVEL_QUORUM, false},
+	{"majority", CVG_LEVEL_QUORUM, true},
+	{"all", CVG_LEVEL_ALL, false},
+	{NULL, 0, false}
+};
 
 static const struct config_enum_entry write_levels[] = {
 	{"any", CVG_LEVEL_ANY, false},
@@ -503,6 +512,11 @@ cvg_guc_init(void)
 							"On timeout, a commit reports a warning and a statement fails.",
 							&cvg_consistency_timeout_ms, 1000, 1, 3600000, PGC_USERSET,
 							GUC_UNIT_MS, NULL, NULL, NULL);
+	DefineCustomEnumVariable("converge.ddl_consistency",
+							 "Sets the number of nodes that must take part in a migration.",
+							 "With \"one\", a migration goes on without the nodes that do not answer.",
+							 &cvg_ddl_level, CVG_LEVEL_ONE, ddl_levels, PGC_USERSET, 0,
+							 NULL, NULL, NULL);
 	DefineCustomEnumVariable("converge.default_state",
 							 "Sets where converge.replicate() stores row states by default.",
 							 "\"column\" adds a column to the table. \"outside\" uses converge.states and adds no column.",

@@ -72,6 +72,7 @@ typedef enum CvgStalenessAction
 
 extern int	cvg_write_level;	/* CvgLevel */
 extern int	cvg_read_level;		/* CvgLevel */
+extern int	cvg_ddl_level;
 extern int	cvg_consistency_timeout_ms;
 extern int	cvg_guarantees;		/* CvgGuarantee */
 extern int	cvg_id_margin;

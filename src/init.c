@@ -42,6 +42,7 @@
 #include "shmem/saved_stamps.h"
 #include "shmem/stamps.h"
 #include "shmem/stuck_entry.h"
+#include "shmem/turn_state.h"
 #include "table/crdt_column.h"
 #include "tombstone/tombstone.h"
 
@@ -58,6 +59,8 @@ extern PGDLLEXPORT void _PG_init(void);
 static const CvgUtilityStep utility_steps[] = {
 	cvg_group_utility,			/* picks up settings; lets peers dump the schema */
 	cvg_tools_utility,			/* adapts statements of pg_dump and other tools */
+	cvg_held_writers_utility,	/* waits for migrations of other nodes */
+	cvg_statement_holds_utility,	/* has other nodes hold what a migration locks */
 	cvg_auto_ddl_utility,		/* sends DDL to the other nodes */
 	cvg_ids_utility,			/* follows commands that move a sequence */
 	cvg_keys_utility,			/* follows commands that change a key */
@@ -79,7 +82,7 @@ static const CvgUtilityStep types_only_steps[] = {cvg_dump_utility, NULL};
 static CvgDbArea *const db_areas[] = {
 	&cvg_asking_area, &cvg_commits_area, &cvg_join_area, &cvg_manager_area, &cvg_members_area,
 	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
-	&cvg_read_repairs_area, &cvg_stamps_area
+	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area
 };
 
 void
@@ -105,6 +108,7 @@ _PG_init(void)
 	cvg_inbound_init();
 	cvg_change_quarantine_init();
 	cvg_places_init();			/* before the next one */
+	cvg_turn_init();			/* likewise */
 	cvg_xactlog_init();
 	cvg_deleters_init();
 	cvg_shelves_init(cvg_grave_written);	/* the later one hears of the commit first, before there is a seq */
@@ -117,6 +121,9 @@ _PG_init(void)
 	cvg_copied_init();
 	cvg_dot_source_init();
 	cvg_position_hook_init();
+	cvg_held_writers_init();
+	cvg_statement_holds_init();
+	cvg_stale_reads_init();
 	cvg_ids_init();
 	cvg_note_handlers_init();
 	cvg_group_sessions_init();	/* last, so that the other hooks see new settings */

@@ -15,7 +15,8 @@
 extern void cvg_tools_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
-extern void cvg_note_handlers_init(void);
+extern void cvg_held_writers_utility(CvgUtility *u);
+extern void cvg_statement_holds_utility(CvgUtility *u);
 extern void cvg_group_utility(CvgUtility *u);
 extern void cvg_guard_utility(CvgUtility *u);
 extern void cvg_make_way_utility(CvgUtility *u);
@@ -31,6 +32,11 @@ extern void cvg_statement_init(void);
 extern void cvg_token_init(void);
 extern void cvg_guard_init(void);
 extern void cvg_group_sessions_init(void);
+extern void cvg_note_handlers_init(void);
+extern void cvg_turn_init(void);
+extern void cvg_held_writers_init(void);
+extern void cvg_statement_holds_init(void);
+extern void cvg_stale_reads_init(void);
 extern void cvg_launcher_register(void);
 
 #endif							/* CVG_INIT_H */

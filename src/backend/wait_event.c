@@ -32,6 +32,7 @@ cvg_wait_event(CvgWaitEvent event)
 		[CVG_WAIT_MAJORITY] = "ConvergeMajority",
 		[CVG_WAIT_TRANSFER] = "ConvergeTransfer",
 		[CVG_WAIT_RELAY] = "ConvergeRelay",
+		[CVG_WAIT_MIGRATION] = "ConvergeMigration",
 	};
 	static uint32 numbers[CVG_NUM_WAIT_EVENTS];
 

@@ -30,6 +30,7 @@ typedef enum CvgWaitEvent
 	CVG_WAIT_MAJORITY,			/* for voters to answer, or for a question to them */
 	CVG_WAIT_TRANSFER,			/* for bytes of a snapshot, or for room to write them */
 	CVG_WAIT_RELAY,				/* on the connection of a node that only dials out */
+	CVG_WAIT_MIGRATION,			/* for the turn to migrate, or for a migration of another node */
 	CVG_NUM_WAIT_EVENTS
 } CvgWaitEvent;
 

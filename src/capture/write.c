@@ -13,13 +13,13 @@
 #include "backend/errors.h"
 #include "capture/capture.h"
 #include "capture/capture_int.h"
-#include "catalog/key_holds.h"
 #include "catalog/meta.h"
 #include "catalog/versions.h"
 #include "guc.h"
 #include "log/identity.h"
 #include "log/xactlog.h"
 #include "merge/strategy.h"
+#include "migration/held_writers.h"
 #include "shmem/stamps.h"
 #include "table/crdt_column.h"
 #include "table/relcache.h"
@@ -281,7 +281,7 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 	CvgBuf	   *out;
 
 	if (unlikely(rel->has_holds) && !cvg_applying)
-		rel->has_holds = cvg_key_holds_check(rel->rootid);
+		rel->has_holds = cvg_holds_check(rel->rootid);
 	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
 	if (key == NULL || (rel->desc->flags & CVG_DESC_KEYLESS))
 		cvg_rel_put_key(rel, slot, out);

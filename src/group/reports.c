@@ -58,6 +58,7 @@
 #include "shmem/peer_slots.h"
 #include "shmem/report_requests.h"
 #include "shmem/stamps.h"
+#include "shmem/turn_state.h"
 #include "storage/condition_variable.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -261,6 +262,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	CvgMemberSlot *slot;
 	bool		wake = false;
 	bool		tell = false;
+	bool		turned = false;
 	int64		has = 0;
 	int			own;
 	int64		claimed;
@@ -301,6 +303,7 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 		slot->received_at = GetCurrentTimestamp();
 		copy_clocks(db, slot, report);
 		tell = take_echoes(db, slot, report);
+		turned = cvg_turn_absorb(db, slot, report->horizon);
 		cvg_figures_reported(db, slot, slot->received_at);
 	}
 	if (slot != NULL && !is_forgotten(slot))
@@ -317,6 +320,8 @@ cvg_member_absorb(CvgDb *db, const CvgReport *report, uint64 fresh_kick, int64 s
 	LWLockRelease(&db->lock);
 
 	cvg_reach_tell(db, has);
+	if (turned)
+		cvg_turn_announce(db);
 	if (tell)
 	{
 		ConditionVariableBroadcast(&db->news);
@@ -473,12 +478,14 @@ own_report(CvgDb *db, CvgReport *report)
 {
 	int64		at = cvg_boot_clock();
 	Echoes		echoes;
+	CvgTurn		turn;
 	XLogRecPtr	lsn;
 
 	memset(report, 0, sizeof(*report));
 	report->generation = cvg_stamp_draw(db);
 	own_echoes(db, report->generation, at, &echoes);
 	LWLockAcquire(&db->lock, LW_SHARED);
+	turn = cvg_turn_to_report(db);
 	report->obituaries = cvg_db_members(db)->obituaries.sum;
 	for (const CvgMemberSlot *slot = cvg_db_members(db)->slots; slot < cvg_db_members(db)->slots + cvg_db_members(db)->n; slot++)
 	{
@@ -487,6 +494,7 @@ own_report(CvgDb *db, CvgReport *report)
 	}
 	LWLockRelease(&db->lock);
 	report->horizon = join_echoes(&echoes, cvg_horizon_clock(db, &report->last_seq));
+	report->horizon = cvg_turn_encode(&turn, report->horizon);
 	report->progress = cvg_progress_clock(db);
 
 	/* the clocks were read before the positions, which cover them */
@@ -642,7 +650,7 @@ cvg_member_reports(CvgDb *db, const char *to, CvgPassedOn *passed, int *nreports
 		echoes.n = 0;
 		for (int k = 0; k < CVG_MAX_MEMBERS; k++)
 			add_echo(&echoes, copy->members[k].node_name, slot->echoes[k]);
-		reports[n].horizon = join_echoes(&echoes, reports[n].horizon);
+		reports[n].horizon = cvg_turn_encode(&slot->turn, join_echoes(&echoes, reports[n].horizon));
 		n++;
 		passed->generation[i] = slot->generation + 1;
 	}

@@ -17,12 +17,17 @@
  */
 #include "compat.h"
 
+#include <xxhash.h>
+
 #include "catalog/history.h"
 #include "catalog/namespace.h"
+#include "common/keywords.h"
 #include "migration/run_command.h"
 #include "parser/parse_type.h"
+#include "parser/scanner.h"
 #include "tcop/tcopprot.h"
 #include "utils/builtins.h"
+#include "utils/formatting.h"
 #include "utils/lsyscache.h"
 
 /* How long users may have to wait behind a command that waits for a lock. */
@@ -148,6 +153,32 @@ cvg_command_parse(const char *text)
 				 errmsg("cannot replicate this command"),
 				 errdetail("%s", why)));
 	return raw;
+}
+
+/* The scanner ends the token at hand with a NUL, in its own copy of the text. */
+uint64
+cvg_command_digest(const char *text)
+{
+	const char *path = present_path();
+	uint64		digest = XXH64(path, strlen(path), 0);
+	core_yy_extra_type extra;
+	core_yyscan_t scanner = scanner_init(text, &extra, &ScanKeywords, ScanKeywordTokens);
+	core_YYSTYPE value;
+	YYLTYPE		place;
+	int			token;
+
+	extra.escape_string_warning = false;
+	while ((token = core_yylex(&value, &place, scanner)) != 0)
+	{
+		const char *word = extra.scanbuf + place;
+
+		if (strpbrk(word, "'\"$") == NULL)
+			word = asc_tolower(word, strlen(word));
+		if (token != ';')
+			digest = XXH64(word, strlen(word), digest);
+	}
+	scanner_finish(scanner);
+	return digest;
 }
 
 static void

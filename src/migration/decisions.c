@@ -27,6 +27,7 @@
 #include "migration/run_command.h"
 #include "migration/send_call.h"
 #include "migration/send_command.h"
+#include "migration/statement_holds.h"
 #include "replicate/replicate.h"
 #include "table/user_tables.h"
 #include "tcop/cmdtag.h"
@@ -53,6 +54,7 @@ CVG_FUNCTION(execute_ddl)
 		ereport(NOTICE,
 				(errmsg("ignoring CONCURRENTLY in a replicated command"),
 				 errdetail("The command runs inside a transaction on all nodes.")));
+	cvg_migration_prepare(raw->stmt, command, true);
 	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
 }
 
@@ -459,7 +461,12 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	/* the update of an extension, ours included, is a matter of its scripts */
 	if (decision == NULL || decision->handling == PASS || IsA(stmt, AlterExtensionStmt) ||
 		!cvg_sends_commands())
+	{
 		cvg_utility_go_on(u);
-	else
-		cvg_send_statement(u, stmt, why_local(decision, stmt));
+		return;
+	}
+	/* another node's migration may change the answer while we wait for it */
+	if (why_local(decision, stmt) == NULL)
+		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);
+	cvg_send_statement(u, stmt, why_local(decision, stmt));
 }

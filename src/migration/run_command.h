@@ -33,6 +33,12 @@ extern CvgNewTable cvg_command_says_of_table(const CvgCommand *command);
 extern RawStmt *cvg_command_parse(const char *text);
 
 /*
+ * A hash of what a command means in this session: its search path and its words, whatever their
+ * spacing, case and comments.  All nodes and releases compute the same.
+ */
+extern uint64 cvg_command_digest(const char *text);
+
+/*
  * Adopt the settings of the session that issued the command.  Undo with AtEOXact_GUC(false,
  * result).
  */

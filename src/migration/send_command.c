@@ -483,9 +483,8 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 		finish(c);
 }
 
-/* This statement's part of the query string. */
-static char *
-own_text(const CvgUtility *u)
+char *
+cvg_own_text(const CvgUtility *u)
 {
 	const char *text = u->text + Max(u->statement->stmt_location, 0);
 	int			len = u->statement->stmt_len;
@@ -507,7 +506,7 @@ cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 	Outgoing   *c = palloc0_object(Outgoing);
 
 	c->stmt = copyObject(stmt);
-	c->text = own_text(u);
+	c->text = cvg_own_text(u);
 	c->why_local = why_local;
 	c->effects.mcxt = CurrentMemoryContext;
 	MemoryContextSwitchTo(old);

@@ -36,4 +36,7 @@ extern void cvg_run_received(CvgUtility *u);
  */
 extern bool cvg_command_made_table(Oid relid, bool wanted);
 
+/* This statement's part of the query string. */
+extern char *cvg_own_text(const CvgUtility *u);
+
 #endif							/* CVG_MIGRATION_SEND_COMMAND_H */

@@ -13,6 +13,7 @@
 #include "compat.h"
 
 #include "core/gossip/heard.h"
+#include "core/gossip/turns.h"
 #include "shmem.h"
 
 /* Latest report of a member (possibly via others); see core/gossip/wire.h. */
@@ -37,6 +38,7 @@ typedef struct CvgMemberSlot
 	CvgStamp	echoes[CVG_MAX_MEMBERS];	/* what it had heard of others, by slot; what it asks is
 											 * its own */
 	uint64		told;			/* changes when there is an answer for it */
+	CvgTurn		turn;
 	int			release;		/* what it runs (catalog/versions.h), 0 old or unknown ... */
 	CvgStamp	release_at;		/* ... as of then; 0 = unknown */
 	int64		clock_ahead;	/* its clock less ours, in microseconds ... */

@@ -40,6 +40,7 @@
 #include "guc.h"
 #include "ids/ids.h"
 #include "log/identity.h"
+#include "migration/holds.h"
 #include "peer/conninfo.h"
 #include "peer/inbound.h"
 #include "peer/part_store.h"
@@ -64,6 +65,7 @@
 #define CHECK_MS			5000	/* interval for checking settings and extension */
 #define CHECK_GAP_MS		200		/* shortest such interval, when we are woken */
 #define JOIN_TURN_MS		20		/* while a join waits for something that does not wake us */
+#define HOLD_TURN_MS		10		/* likewise for a hold on writers */
 #define RESTART_GAP_MS		500		/* after a receiver that ended without an error */
 #define NO_SLOT_RETRY_MS	5000
 
@@ -533,6 +535,8 @@ turn(Manager *m, bool reloaded)
 	if (cvg_join_tend(m->db))
 		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(GetCurrentTimestamp(), JOIN_TURN_MS));
 	now = GetCurrentTimestamp();
+	if (cvg_holds_tend(m->db))
+		m->wake_at = Min(m->wake_at, TimestampTzPlusMilliseconds(now, HOLD_TURN_MS));
 	for (int i = 0; i < CVG_MAX_PEERS; i++)
 	{
 		reap_receiver(m, i, now);

@@ -13,7 +13,7 @@ B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
-	$(B)/census $(B)/group_id $(B)/id_shares $(B)/id_values
+	$(B)/census $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -50,6 +50,8 @@ run_migrate = $(B)/migrate -n 2000
 run_tables = $(B)/tables -n 2000
 run_copies = $(B)/copies -n 5000
 run_key_barrier = $(B)/key_barrier -n 2000
+run_turns = $(B)/turns -n 100
+run_migrations = $(B)/migrations -n 3000
 run_contention = $(B)/contention -n 200
 run_wall_clock = $(B)/wall_clock -n 500
 run_group_id = $(B)/group_id -n 2000
@@ -62,7 +64,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 	{ cat $(B)-san/log.*; false; }
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
-	census mended group_id id_shares id_values majority
+	census mended group_id id_shares id_values majority turns migrations
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

@@ -120,8 +120,8 @@ for my $t (sort keys %migration)
 	migrate("UPDATE $t SET n = n + 10 WHERE name = '1'");
 	my $session = $a->server->background_psql($a->dbname);
 	$session->query_until(qr/started/, "\\echo started\n$as_app $migration{$t}; DELETE FROM $t WHERE name = '3';\n");
-	ok($c->wait_for("SELECT count(*) FROM converge.key_holds WHERE relid = '$t'::regclass", '1'), "$t: the barrier is raised");
-	$c->fails_ok("DELETE FROM $t", '40001', qr/while node "a" is changing its key/, "$t: it stops writers");
+	ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Extension' AND query LIKE '%ALTER TABLE $t %'", '1'),
+		"$t: the migration waits for the late node");
 	$b->resume('c');
 	$session->query_safe('SELECT 1');
 	$session->quit;
