@@ -2,7 +2,7 @@
 # that installs what is missing where it may, builds in build/, works in a
 # temporary folder and changes nothing on this machine besides.
 
-.PHONY: test test-long demo bench bench-far bench-types bench-levels bench-without bench-growth coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
+.PHONY: test test-long demo bench bench-far bench-large bench-types bench-levels bench-without bench-growth coverage versions leaks valgrind lint unitcheck fuzz regresscheck isolationcheck
 
 test:
 	@TIER=short bash test/run.sh $(LEVELS)
@@ -83,6 +83,9 @@ bench:
 
 bench-far:
 	@bash bench/far.sh $(BENCH)
+
+bench-large:
+	@bash bench/large.sh $(BENCH)
 
 bench-types:
 	@bash bench/types.sh

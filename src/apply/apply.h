@@ -91,6 +91,9 @@ extern void cvg_apply_log_only(const CvgEntryHeader *header, int part, CvgSlice 
 extern void cvg_apply_taken_over(CvgSlice origin, const CvgReached *reached, int64 floor);
 extern void cvg_apply_stable(CvgSlice stable);
 
+/* ERROR unless cvg_apply_rows() could match a descriptor with a table here. */
+extern void cvg_apply_check_table(uint64 descriptor);
+
 /*
  * Call after cvg_apply_begin() if the rows are those of a resync, which meet rows that are here:
  * commands among them are run, and conflicts are named as if the peer had made the change.

@@ -502,6 +502,16 @@ cvg_apply_rows(uint64 descriptor, CvgSlice inserts)
 }
 
 void
+cvg_apply_check_table(uint64 descriptor)
+{
+	(void) cvg_apply_rows(descriptor, cvg_slice("", 0));
+	cvg_rows_are_live = false;
+	PushActiveSnapshot(GetTransactionSnapshot());
+	(void) cvg_map(&apply, apply.descs[0]);
+	PopActiveSnapshot();
+}
+
+void
 cvg_apply_resyncing(void)
 {
 	apply.resyncing = true;

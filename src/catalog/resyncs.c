@@ -13,7 +13,7 @@
 #include "catalog/sql.h"
 
 static const char *const stage_names[] = {"receiving", "merging", "done", "canceled"};
-static const char *const reason_names[] = {"gap in the log", "damaged log", "requested"};
+static const char *const reason_names[] = {"gap in the log", "damaged log", "join", "requested"};
 
 bool
 cvg_resyncs_exist(void)

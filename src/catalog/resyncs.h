@@ -28,6 +28,7 @@ typedef enum CvgResyncReason
 {
 	CVG_RESYNC_GAP,
 	CVG_RESYNC_DAMAGE,
+	CVG_RESYNC_JOIN,			/* it completes a copy in parts */
 	CVG_RESYNC_REQUESTED
 } CvgResyncReason;
 

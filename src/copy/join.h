@@ -22,11 +22,11 @@ extern bool cvg_join_blocks_peer(const CvgDb *db, const char *peer);
 /* For a connected receiver: should it copy its peer's rows?  Takes CvgDb.lock. */
 extern bool cvg_join_is_due(CvgDb *db, const char *peer);
 
-/*
- * Copy them.  With invalid, rows whose values do not fit here are quarantined.  Takes CvgDb.lock.
- */
-extern void cvg_join_take(CvgDb *db, CvgConn *conn, const char *peer, const char *replica_id,
-						  bool invalid);
+/* Move the sequences past the ids that have arrived.  Outside a transaction. */
+extern void cvg_join_follow_rows(void);
+
+/* Forget a copy in parts, if there is one, and its spool.  In a transaction. */
+extern void cvg_join_drop_parts(const char *peer);
 
 /* ERROR unless the last message of a peer's rows says that this many came before it. */
 extern void cvg_check_end(const char *peer, CvgSlice message, uint64 messages);

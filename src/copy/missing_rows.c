@@ -2,6 +2,7 @@
  *
  * missing_rows.c
  *	  converge.log_bounds() and missing_rows(): what a peer needs to catch up without the log.
+ *	  copy_rest() leaves out the rows that a joining node has got ahead (core/gossip/bulk_copy.h).
  *
  * core/gossip/resync.h has the rules and the messages.  An answer has two stages.  First all
  * replicated tables are read with one snapshot, and the rows that the peer lacks are sorted by
@@ -12,6 +13,7 @@
  */
 #include "compat.h"
 
+#include "access/transam.h"
 #include "access/xlog.h"
 #include "backend/varlena.h"
 #include "backend/wait_event.h"
@@ -25,19 +27,19 @@
 #include "catalog/sql.h"
 #include "catalog/versions.h"
 #include "copy/resync_census.h"
+#include "copy/send.h"
 #include "core/base/backoff.h"
 #include "core/gossip/newcomer.h"
 #include "core/gossip/resync.h"
 #include "executor/executor.h"
 #include "funcapi.h"
-#include "log/attach.h"
 #include "log/changelog.h"
 #include "serve/requester.h"
 #include "serve/serve.h"
-#include "serve/smart_stop.h"
 #include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
 #include "table/rowscan.h"
+#include "utils/builtins.h"
 #include "utils/hsearch.h"
 #include "utils/resowner.h"
 #include "utils/snapmgr.h"
@@ -74,6 +76,9 @@ typedef struct Answer
 {
 	CvgDb	   *db;
 	CvgResyncRequest req;
+	CvgCopyBasis basis;			/* of copy_rest(), */
+	Oid		   *complete;		/* and the relations that it names, ascending */
+	int			ncomplete;
 	CvgJoinStart start;
 	Stage		stage;
 	CvgMessages ready;
@@ -82,6 +87,7 @@ typedef struct Answer
 	/* while tables are read */
 	ResourceOwner reading;		/* has the snapshot and the locks */
 	Snapshot	snapshot;
+	uint64		next_xid;		/* after it was taken */
 	CvgSlice	horizon;
 	int64	   *pending;		/* by origin slot: what own entries may depend on */
 	int			npending;
@@ -107,16 +113,12 @@ typedef struct RowsMessage
  * ----------------------------------------------------------------
  */
 
-/* The horizon that we report is the one that holds after a crash. */
 static void
 read_horizon(void *arg)
 {
 	Answer	   *a = arg;
-	CvgSlice	reported = cvg_horizon_clock(a->db, NULL);
-	CvgBuf		both = cvg_new_buf();
 
-	if (cvg_vclock_meet(reported, cvg_visible_clock(a->db), &both) == CVG_OK)
-		a->horizon = cvg_buf_slice(&both);
+	a->horizon = cvg_send_horizon(a->db);
 }
 
 static int64
@@ -132,6 +134,7 @@ take_snapshot(void *arg)
 
 	UnregisterSnapshot(a->snapshot);
 	a->snapshot = RegisterSnapshot(GetLatestSnapshot());
+	a->next_xid = U64FromFullTransactionId(ReadNextFullTransactionId());
 	LWLockAcquire(&a->db->lock, LW_SHARED);
 	for (a->npending = 0; a->npending < cvg_db_origins(a->db)->n; a->npending++)
 	{
@@ -249,6 +252,16 @@ begin_sort(Answer *a)
 								   maintenance_work_mem, NULL, TUPLESORT_NONE);
 }
 
+/* Has the row at hand been sent ahead? */
+static bool
+is_held(Answer *a, const CvgScannedRow *row)
+{
+	return row->place == CVG_ROW_LIVE && a->ncomplete > 0 &&
+		bsearch(&row->info->relid, a->complete, a->ncomplete, sizeof(Oid), oid_cmp) != NULL &&
+		cvg_copy_is_held(&a->basis, cvg_send_is_settled(a->scan, &a->basis, a->next_xid),
+						 row->state, a->start.progress);
+}
+
 /* Add the row at hand to the sort, if the peer needs it.  "outer" is to own the sort's files. */
 static void
 sort_row(Answer *a, const CvgScannedRow *row, ResourceOwner outer)
@@ -337,7 +350,7 @@ read_rows(Answer *a)
 	{
 		if (a->census != NULL)
 			cvg_census_count(a->census, a->scan, row);
-		if (a->stage == READ_ROWS)
+		if (a->stage == READ_ROWS && !is_held(a, row))
 			sort_row(a, row, outer);
 		if (n % 256 == 0 && cvg_has_passed(began, GetCurrentTimestamp(), WORKING_MS))
 			break;
@@ -421,30 +434,14 @@ queue_chunk(Answer *a)
  * ----------------------------------------------------------------
  */
 
-/* ERROR unless a peer may call the function now.  Returns the database. */
-static CvgDb *
-begin_call(const char *function)
-{
-	CvgDb	   *db = cvg_db();
-
-	cvg_check_peer(function);
-	cvg_smart_stop_mark();
-	cvg_check_greeted(function);
-	cvg_check_serving(db, true);
-	return db;
-}
-
 /* Called in the memory context that lives as long as the answer. */
 static Answer *
-begin_answer(CvgSlice request)
+begin_answer(Answer *a, CvgSlice request)
 {
-	Answer	   *a = palloc0(sizeof(Answer));
 	ResourceOwner outer = CurrentResourceOwner;
-	CvgStatus	status;
+	CvgStatus	status = cvg_resync_request_decode(request, &a->req);
 	int			nest;
 
-	a->db = begin_call("missing_rows");
-	status = cvg_resync_request_decode(request, &a->req);
 	if (status != CVG_OK)
 		cvg_report_bad_request("request for missing rows", status, CVG_PROTOCOL_VERSION);
 	a->ready.mcxt = CurrentMemoryContext;
@@ -466,41 +463,70 @@ begin_answer(CvgSlice request)
 	return a;
 }
 
-CVG_FUNCTION(missing_rows)
+/* A CvgSendBeginFn. */
+static void *
+begin_missing_rows(CvgSlice request)
 {
-	static CvgCompressor compressor;	/* kept, since an error would leak it */
-	FuncCallContext *funcctx;
-	Answer	   *a;
+	Answer	   *a = palloc0_object(Answer);
+
+	a->db = cvg_send_begin_call("missing_rows");
+	return begin_answer(a, request);
+}
+
+/* A CvgSendBeginFn. */
+static void *
+begin_copy_rest(CvgSlice request)
+{
+	Answer	   *a = palloc0_object(Answer);
+	CvgReader	r = cvg_reader(request);
+	CvgSlice	inner;
+	int			max = 0;
+
+	a->db = cvg_send_begin_call("copy_rest");
+	cvg_get_version(&r, CVG_COPY_VERSION);
+	inner = cvg_get_slice(&r, r.len);
+	a->basis = cvg_get_basis(&r);
+	while (cvg_reader_has_more(&r))
+	{
+		a->complete = cvg_array_reserve(a->complete, a->ncomplete, &max, 1, sizeof(Oid));
+		a->complete[a->ncomplete++] = (Oid) cvg_get_varint_max(&r, PG_UINT32_MAX);
+	}
+	cvg_check_request(cvg_reader_finish(&r, NULL), "request for the rest of a copy");
+	if (a->ncomplete > 0)
+		qsort(a->complete, a->ncomplete, sizeof(Oid), oid_cmp);
+	return begin_answer(a, inner);
+}
+
+/* A CvgSendNextFn. */
+static bytea *
+next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
+{
+	Answer	   *a = arg;
 	bytea	   *message;
 
-	if (SRF_IS_FIRSTCALL())
-	{
-		MemoryContext old;
-
-		funcctx = SRF_FIRSTCALL_INIT();
-		old = MemoryContextSwitchTo(funcctx->multi_call_memory_ctx);
-		funcctx->user_fctx = begin_answer(cvg_datum_slice_copy(PG_GETARG_DATUM(0)));
-		MemoryContextSwitchTo(old);
-		compressor.begun = false;
-	}
-	funcctx = SRF_PERCALL_SETUP();
-	a = funcctx->user_fctx;
 	while ((message = cvg_message_take(&a->ready)) == NULL && a->stage != SENT)
 		(a->stage == SEND_ROWS ? queue_chunk : read_rows) (a);
 	if (a->stage >= SEND_ROWS)
 		cvg_snapshot_give_back(fcinfo);
-	if (message == NULL)
-		SRF_RETURN_DONE(funcctx);
 	a->messages++;
-	if (a->req.compress)
-		message = cvg_message_compress(&compressor, message);
-	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
+	*compress = a->req.compress;
+	return message;
+}
+
+CVG_FUNCTION(missing_rows)
+{
+	return cvg_send_answer(fcinfo, begin_missing_rows, next_message);
+}
+
+CVG_FUNCTION(copy_rest)
+{
+	return cvg_send_answer(fcinfo, begin_copy_rest, next_message);
 }
 
 /* The floors are read last, so an entry that is above its floor can be served. */
 CVG_FUNCTION(log_bounds)
 {
-	CvgDb	   *db = begin_call("log_bounds");
+	CvgDb	   *db = cvg_send_begin_call("log_bounds");
 	CvgLogBounds bounds = {.progress = cvg_progress_clock(db),.stable = cvg_stable_clock(db)};
 	CvgClockEntry *floors = palloc(sizeof(CvgClockEntry) * CVG_MAX_ORIGINS);
 	int			n = 0;

@@ -36,6 +36,7 @@ typedef struct CvgResync
 	bool		running;
 	uint32		request;		/* the latest call of converge.resync() that this run answers */
 	CvgResyncRow row;			/* in mcxt */
+	CvgSlice	sent_ahead;		/* for a join: the end of the request of copy_rest(); or empty */
 } CvgResync;
 
 /* ---- resync.c ---- */

@@ -24,6 +24,7 @@
 #include "copy/resync.h"
 #include "copy/resync_census.h"
 #include "core/base/compress.h"
+#include "core/gossip/bulk_copy.h"
 #include "core/gossip/census.h"
 #include "guc.h"
 #include "log/identity.h"
@@ -64,7 +65,9 @@ needs_census(Transfer *t, CvgSlice progress, CvgSlice stable)
 	CvgDb	   *db = t->rs->db;
 	CvgCensusBase now = read_base(db);
 
-	return cvg_census_needed(&now, db->origin > 1 ? cvg_node_since() : 0, progress, stable);
+	/* a join has a rule of its own: cvg_copy_is_outdated() */
+	return t->rs->sent_ahead.len == 0 &&
+		cvg_census_needed(&now, db->origin > 1 ? cvg_node_since() : 0, progress, stable);
 }
 
 /* Only the census of the last request counts. */
@@ -237,6 +240,19 @@ take_message(Transfer *t, CvgSlice message)
 	t->messages++;
 }
 
+/* Send the request of a resync that completes a join. */
+static void
+ask_for_rest(CvgResync *rs, CvgSlice request)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	cvg_put_u8(&buf, CVG_COPY_VERSION);
+	cvg_put_slice(&buf, request);
+	cvg_put_bytes(&buf, rs->sent_ahead.data, rs->sent_ahead.len);
+	cvg_conn_prepare(rs->conn, "converge.copy_rest", ANSWER_MS);
+	cvg_conn_send(rs->conn, "converge.copy_rest", cvg_buf_slice(&buf), ANSWER_MS);
+}
+
 /* In a transaction. */
 static void
 send_request(Transfer *t)
@@ -250,7 +266,10 @@ send_request(Transfer *t)
 		if (t->census)
 			req.census = cvg_census_request(rs->db);
 		cvg_resync_request_encode(&req, &buf);
-		cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), ANSWER_MS);
+		if (rs->sent_ahead.len > 0)
+			ask_for_rest(rs, cvg_buf_slice(&buf));
+		else
+			cvg_conn_send(rs->conn, "converge.missing_rows", cvg_buf_slice(&buf), ANSWER_MS);
 		return;
 	}
 	if (!rs->all_rows)

@@ -1,12 +1,16 @@
 /*-------------------------------------------------------------------------
  *
  * snapshot.c
- *	  converge.snapshot(): all replicated rows, for a node that joins.
+ *	  converge.copy_start() and snapshot(): the first snapshot for a node that joins.
  *
  * Everything comes from one snapshot: rows, tombstones, the progress of each origin, the
  * stable clock, and the end of the log that not every member has yet.  The receiver
- * (copy/join.c) applies it like one very long entry.  core/gossip/newcomer.h decides what
+ * (join_rows.c) applies it like one very long entry.  core/gossip/newcomer.h decides what
  * belongs to it.
+ *
+ * Of a large database copy_start() sends only the list of tables and the rows of our own schema.
+ * The rest is copied in parts (core/gossip/bulk_copy.h).  snapshot() always sends all rows, for
+ * older nodes; it also lists the definitions of the tables.
  *
  * The snapshot is held until the last message, and holds back VACUUM that long.  The tables are
  * locked before it is taken, since a command that rewrites one, or moves its states, would hide the
@@ -16,32 +20,38 @@
  */
 #include "compat.h"
 
+#include "access/table.h"
+#include "access/transam.h"
 #include "access/xlog.h"
-#include "backend/varlena.h"
+#include "backend/errors.h"
 #include "backend/wait_event.h"
 #include "catalog/change_quarantine.h"
+#include "catalog/log_tables.h"
+#include "catalog/meta.h"
 #include "catalog/node.h"
 #include "catalog/origins.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
 #include "catalog/versions.h"
+#include "copy/send.h"
 #include "core/base/backoff.h"
 #include "core/gossip/newcomer.h"
 #include "core/gossip/wire.h"
-#include "funcapi.h"
 #include "group/reports.h"
 #include "legacy/readded_columns.h"
-#include "log/attach.h"
 #include "log/changelog.h"
 #include "log/identity.h"
 #include "schema_history/history.h"
 #include "serve/request.h"
 #include "serve/serve.h"
-#include "serve/smart_stop.h"
 #include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
 #include "shmem/stamps.h"
+#include "storage/bufmgr.h"
+#include "table/relcache.h"
+#include "table/relrow.h"
 #include "table/rowscan.h"
+#include "tombstone/tombstone.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
@@ -49,6 +59,9 @@
 
 /* A message is sent once it has reached this size. */
 #define MESSAGE_BYTES	(64 * 1024)
+
+/* A database up to this size is sent at once, and again if the connection breaks. */
+#define AT_ONCE_BYTES	(4 * 1024 * 1024)
 
 /* How long we wait for entries of the newcomer that we lack. */
 #define ENTRIES_MS		10000
@@ -77,6 +90,7 @@ typedef struct Copy
 	CvgJoinStart start;
 	Snapshot	snapshot;
 	Phase		phase;
+	bool		compress;
 	uint64		messages;		/* how many were sent */
 	CvgMessages ready;
 
@@ -336,6 +350,95 @@ queue_rows(Copy *copy)
 }
 
 /* ----------------------------------------------------------------
+ *		What there is to copy
+ * ----------------------------------------------------------------
+ */
+
+/* The size of a relation with its TOAST table. */
+static int64
+size_of(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	int64		bytes = (int64) RelationGetNumberOfBlocks(rel) * BLCKSZ;
+
+	if (bytes > 0 && OidIsValid(rel->rd_rel->reltoastrelid))
+		bytes += size_of(rel->rd_rel->reltoastrelid);
+	table_close(rel, AccessShareLock);
+	return bytes;
+}
+
+/* Queue a message about a table or partition, unless it is empty.  Returns its size. */
+static int64
+queue_leaf(Copy *copy, Oid relid)
+{
+	CvgRel	   *info = get_rel_relkind(relid) == RELKIND_RELATION ? cvg_rel_by_oid(relid) : NULL;
+	CvgCopyLeaf leaf = {relid,.bytes = info != NULL ? size_of(relid) : 0};
+	CvgBuf		buf;
+
+	if (leaf.bytes == 0)
+		return 0;
+	leaf.schema = cvg_slice_cstring(get_namespace_name(get_rel_namespace(relid)));
+	leaf.name = cvg_slice_cstring(get_rel_name(relid));
+	leaf.descriptor = info->desc->hash;
+	leaf.first_state = cvg_rel_move_units(info, info->first_state, info->moves, info->nlive);
+	buf = cvg_message_begin(CVG_MESSAGE_LEAF);
+	cvg_put_leaf(&buf, &leaf);
+	cvg_message_put(&copy->ready, &buf);
+	return leaf.bytes;
+}
+
+/* Describe the users' tables, and return their size.  *own gets the tables of our schema. */
+static int64
+queue_leaves(Copy *copy, List **own)
+{
+	int			nest = cvg_codec_enter();
+	int64		bytes = 0;
+
+	foreach_oid(root, cvg_registered_tables())
+	{
+		List	   *tree = cvg_table_tree(root, AccessShareLock);
+		CvgRel	   *info = cvg_rel_by_oid(root);
+
+		if (info == NULL)
+			continue;
+		if (cvg_slice_eq(info->desc->schema, cvg_slice_cstring(CVG_SCHEMA)))
+		{
+			*own = lappend_oid(*own, root);
+			continue;
+		}
+		begin_table(info, copy);
+		foreach_oid(relid, tree)
+			bytes += queue_leaf(copy, relid);
+	}
+	cvg_codec_leave(nest);
+	return bytes;
+}
+
+/* At most this much would be sent besides the rows of tables. */
+static int64
+other_bytes(const Copy *copy)
+{
+	CvgTrusted	caller = cvg_trusted_begin();
+	int64		bytes = 0;
+
+	foreach_oid(relid, cvg_shelves_tables())
+		bytes += size_of(relid);
+	for (int i = 0; i < CVG_LOG_SEGMENTS && copy->ntails > 0; i++)
+		bytes += cvg_log_segment_size(i);
+	cvg_trusted_end(&caller);
+	return bytes;
+}
+
+/* A transaction id of a current snapshot, with its epoch. */
+static uint64
+full_xid(TransactionId xid)
+{
+	uint64		next = U64FromFullTransactionId(ReadNextFullTransactionId());
+
+	return next - (uint32) ((uint32) next - xid);
+}
+
+/* ----------------------------------------------------------------
  *		The end of the log
  * ----------------------------------------------------------------
  */
@@ -394,7 +497,7 @@ queue_log(Copy *copy)
 }
 
 /* ----------------------------------------------------------------
- *		The function
+ *		The functions
  * ----------------------------------------------------------------
  */
 
@@ -443,44 +546,90 @@ flush_all(void *arg)
 	XLogFlush(cvg_log_message("pg_converge", "", 0));
 }
 
+/* Check the caller.  The result is in the current context, which lasts as long as the answer. */
 static Copy *
-begin_copy(FuncCallContext *funcctx, CvgSlice request)
+begin_copy(const char *function)
+{
+	Copy	   *copy = palloc0(sizeof(Copy));
+
+	copy->db = cvg_send_begin_call(function);
+	copy->ready.mcxt = CurrentMemoryContext;
+	copy->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a snapshot", uint64,
+											  uint64, CurrentMemoryContext);
+	return copy;
+}
+
+/* Take the snapshot and queue its description.  Returns up to where it has all writes. */
+static CvgSlice
+queue_start(Copy *copy, int64 last_seq)
 {
 	static const CvgHandoverOps ops = {read_watermark, take_snapshot, describe_snapshot, flush_all};
-	Copy	   *copy = palloc0(sizeof(Copy));
-	CvgDb	   *db = cvg_db();
+	CvgBuf		buf = cvg_new_buf();
+	CvgSlice	horizon;
+
+	await_entries(copy->db, last_seq);
+	cvg_row_scan_lock(cvg_registered_tables());
+	horizon = cvg_send_horizon(copy->db);
+	cvg_handover_begin(&ops, copy, &copy->start);
+	cvg_change_quarantine_check_empty(copy->db);
+	cvg_join_start_encode(&copy->start, &buf);
+	cvg_message_put(&copy->ready, &buf);
+	return horizon;
+}
+
+/* A CvgSendBeginFn. */
+static void *
+begin_snapshot(CvgSlice request)
+{
 	CvgJoinRequest req;
-	CvgStatus	status;
-	CvgBuf		buf;
+	CvgStatus	status = cvg_join_request_decode(request, &req, NULL);
+	Copy	   *copy;
 
 	cvg_check_peer("snapshot");
-	cvg_smart_stop_mark();
-	status = cvg_join_request_decode(request, &req, NULL);
 	if (status != CVG_OK)
 		cvg_report_bad_request("request for all rows", status, CVG_PROTOCOL_VERSION);
-	cvg_check_greeted("snapshot");
-	cvg_check_serving(db, true);
-	copy->db = db;
-	copy->ready.mcxt = funcctx->multi_call_memory_ctx;
-	copy->ready.descriptors = CVG_HASH_CREATE("pg_converge descriptors of a snapshot", uint64,
-											  uint64, funcctx->multi_call_memory_ctx);
+	copy = begin_copy("snapshot");
 	if (req.tables)
 	{
 		take_snapshot(copy);
 		list_tables(copy);
+		copy->phase = SEND_END;
+		return copy;
 	}
-	else
-	{
-		await_entries(db, req.last_seq);
-		cvg_row_scan_lock(cvg_registered_tables());
-		cvg_handover_begin(&ops, copy, &copy->start);
-		cvg_change_quarantine_check_empty(db);
-		cvg_buf_init(&buf);
-		cvg_join_start_encode(&copy->start, &buf);
-		cvg_message_put(&copy->ready, &buf);
-		copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, begin_table, copy);
-	}
-	copy->phase = req.tables ? SEND_END : SEND_ROWS;
+	(void) queue_start(copy, req.last_seq);
+	copy->rows = cvg_row_scan_begin(cvg_registered_tables(), copy->snapshot, begin_table, copy);
+	return copy;
+}
+
+/* A CvgSendBeginFn. */
+static void *
+begin_copy_start(CvgSlice request)
+{
+	Copy	   *copy = begin_copy("copy_start");
+	CvgReader	r = cvg_reader(request);
+	CvgBuf		buf = cvg_message_begin(CVG_MESSAGE_BASIS);
+	CvgBuf		known = cvg_new_buf();
+	List	   *own = NIL;
+	int64		last_seq;
+	CvgSlice	horizon;
+	bool		in_parts;
+
+	cvg_get_version(&r, CVG_COPY_VERSION);
+	last_seq = cvg_get_int64(&r);
+	copy->compress = cvg_get_u8(&r) != 0;
+	cvg_check_request(cvg_reader_finish(&r, NULL), "request for a copy");
+	horizon = queue_start(copy, last_seq);
+	if (cvg_vclock_join(horizon, copy->start.stable, &known) != CVG_OK)
+		cvg_report_stable_too_large();
+	in_parts = queue_leaves(copy, &own) + other_bytes(copy) > AT_ONCE_BYTES;
+	cvg_put_u8(&buf, in_parts);
+	cvg_put_basis(&buf, &(CvgCopyBasis) {full_xid(copy->snapshot->xmin), cvg_buf_slice(&known),
+										 copy->start.progress});
+	cvg_message_put(&copy->ready, &buf);
+	if (in_parts)
+		copy->ntails = 0;
+	copy->rows = cvg_row_scan_begin(in_parts ? own : cvg_registered_tables(), copy->snapshot,
+									begin_table, copy);
 	return copy;
 }
 
@@ -513,27 +662,26 @@ go_on(Copy *copy)
 	cvg_codec_leave(nest);
 }
 
-CVG_FUNCTION(snapshot)
+/* A CvgSendNextFn. */
+static bytea *
+next_message(void *arg, FunctionCallInfo fcinfo, bool *compress)
 {
-	FuncCallContext *funcctx;
-	Copy	   *copy;
+	Copy	   *copy = arg;
 	bytea	   *message;
 
-	if (SRF_IS_FIRSTCALL())
-	{
-		MemoryContext old;
-
-		funcctx = SRF_FIRSTCALL_INIT();
-		old = MemoryContextSwitchTo(funcctx->multi_call_memory_ctx);
-		funcctx->user_fctx = begin_copy(funcctx, cvg_datum_slice(PG_GETARG_DATUM(0)));
-		MemoryContextSwitchTo(old);
-	}
-	funcctx = SRF_PERCALL_SETUP();
-	copy = funcctx->user_fctx;
 	while ((message = cvg_message_take(&copy->ready)) == NULL && copy->phase != SENT)
 		go_on(copy);
-	if (message == NULL)
-		SRF_RETURN_DONE(funcctx);
 	copy->messages++;
-	SRF_RETURN_NEXT(funcctx, PointerGetDatum(message));
+	*compress = copy->compress;
+	return message;
+}
+
+CVG_FUNCTION(snapshot)
+{
+	return cvg_send_answer(fcinfo, begin_snapshot, next_message);
+}
+
+CVG_FUNCTION(copy_start)
+{
+	return cvg_send_answer(fcinfo, begin_copy_start, next_message);
 }

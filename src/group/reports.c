@@ -51,6 +51,7 @@
 #include "log/commit_wait.h"
 #include "log/identity.h"
 #include "shmem/latency_stats.h"
+#include "shmem/join_state.h"
 #include "shmem/member_slots.h"
 #include "shmem/node_clocks.h"
 #include "shmem/origin_slots.h"
@@ -231,7 +232,8 @@ advance_horizon(CvgDb *db, const CvgReport *report)
 	CvgOriginSlot *origin = cvg_origin_slot_by_name(db, report->replica_id);
 	CvgStamp	horizon = cvg_vclock_get(report->horizon, report->replica_id);
 
-	if (origin != NULL && origin->id != db->origin &&
+	/* no tombstone is to be forgotten while we copy rows: core/gossip/bulk_copy.h */
+	if (origin != NULL && origin->id != db->origin && cvg_join_state(db) != CVG_JOIN_COPYING &&
 		cvg_horizon_is_ours(origin->seq, report->last_seq) && horizon > origin->horizon)
 		origin->horizon = horizon;
 }

@@ -22,6 +22,7 @@
 #include "apply/apply.h"
 #include "common/pg_prng.h"
 #include "copy/join.h"
+#include "copy/join_copy.h"
 #include "copy/resync.h"
 #include "core/base/backoff.h"
 #include "core/gossip/links.h"
@@ -811,7 +812,8 @@ run(Receiver *r)
 	if (cvg_join_is_due(r->db, r->name))
 	{
 		greet(r);
-		cvg_join_take(r->db, r->conn, r->name, r->replica_id, invalid);
+		if (!cvg_join_copy(&r->resync, invalid))
+			return;
 		cvg_receive_done(&r->loop, cvg_heartbeat_interval_ms, GetCurrentTimestamp());
 	}
 	if (cvg_standing(r->db)->witness)

@@ -322,7 +322,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	bool		forced_column = false;
 
 	/* a join names the member's key; its table may have none in spite of a primary key */
-	bool		keyless = cvg_join_state(cvg_db()) == CVG_JOIN_COPYING && key == NULL;
+	bool		keyless = cvg_join_names_keys && key == NULL;
 
 	if (key == NULL && !is_sent && !keyless)
 		peers = cvg_ask_key(relid);

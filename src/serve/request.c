@@ -11,11 +11,11 @@
  */
 #include "compat.h"
 
-#include "copy/transfer.h"
 #include "core/gossip/incarnation.h"
 #include "core/gossip/pace.h"
 #include "core/gossip/progress.h"
 #include "group/duplicates.h"
+#include "legacy/transfer.h"
 #include "log/acks.h"
 #include "log/changelog.h"
 #include "serve/request.h"

@@ -22,8 +22,10 @@
  */
 #include "compat.h"
 
+#include "access/twophase.h"
 #include "backend/wait_event.h"
 #include "catalog/db_settings.h"
+#include "catalog/dumped_schema.h"
 #include "catalog/key_holds.h"
 #include "catalog/node.h"
 #include "catalog/replicated.h"
@@ -44,6 +46,7 @@
 #include "setup/start_join.h"
 #include "shmem/join_state.h"
 #include "shmem/peer_slots.h"
+#include "storage/lock.h"
 #include "utils/builtins.h"
 
 #define LOOK_MS			20
@@ -140,6 +143,25 @@ check_tables_empty(Newcomer *j)
 	}
 }
 
+/*
+ * All tables are created in one transaction, and replicated in another, which takes half as many
+ * locks.  Half as many again as the lock table is made for fit into the server's spare memory.
+ */
+static void
+check_lock_space(Newcomer *j)
+{
+	char	   *locks = cvg_json_get(j->group, "locks");
+	int64		needed = locks != NULL ? atoi(locks) / (needs_schema(j) ? 1 : 2) : 0;
+	int64		sessions = MaxBackends + max_prepared_xacts;
+	int64		room = max_locks_per_xact * sessions;
+
+	if (needed > room + room / 2)
+		cvg_obstacle(&j->node,
+					 "The tables of the group require about " INT64_FORMAT " locks at once. "
+					 "Set max_locks_per_transaction to " INT64_FORMAT ", and restart the server.",
+					 needed, (int64) TYPEALIGN(64, needed / sessions + 1));
+}
+
 static void
 check_requirements(Newcomer *j)
 {
@@ -162,6 +184,7 @@ check_requirements(Newcomer *j)
 		cvg_check_copy(&j->node, j->member_conninfo, j->answer);
 	if (j->witness || j->is_copy || cvg_own_state() == CVG_NODE_JOINING)
 		return;
+	check_lock_space(j);
 	check_tables_empty(j);
 	cvg_check_locale(&j->node, j->group, !needs_schema(j));
 	if (!needs_schema(j))

@@ -5,16 +5,8 @@
  *
  * pg_dump connects as the peers' role.  That role can read no table, but a dump of the schema only
  * needs to lock them, which members allow (sessions.c).  The script is run in one transaction
- * (dump_script.c).  What that role cannot dump is the subject of group/undumped.c.
- *
- * The rows are copied later than the schema, and count as including all replicated DDL up to then.
- * So converge.dumped_schema records which commands the dump includes.  If the member's schema
- * changes before the copy, we drop what we have loaded and load it again.  Commands that slip in
- * just before the copy are run right after it, and newer ones wait until then
- * (converge.held_commands).
- *
- * For a dump that a user restores we only know the time.  Older commands may be part of it, so they
- * wait for join(), which skips them.
+ * (dump_script.c).  What that role cannot dump is the subject of group/undumped.c, and
+ * migrations meanwhile are that of catalog/dumped_schema.c.
  *
  *-------------------------------------------------------------------------
  */
@@ -23,7 +15,7 @@
 #include <unistd.h>
 
 #include "backend/wait_event.h"
-#include "catalog/commands.h"
+#include "catalog/dumped_schema.h"
 #include "catalog/objectaccess.h"
 #include "catalog/sql.h"
 #include "catalog/try_catch.h"
@@ -196,8 +188,7 @@ run_dump(const char *peer, char *script)
 static void
 drop_loaded_schema(void)
 {
-	char	   *script = cvg_trusted_text("SELECT array_to_string(drop_commands, ';')"
-										  " FROM converge.dumped_schema", "");
+	char	   *script = cvg_schema_drop_script();
 
 	if (script != NULL)
 		cvg_run_dump_script(psprintf("SET client_min_messages = warning;"
@@ -216,11 +207,7 @@ cvg_load_schema(const char *peer, const char *script, const char *group)
 		drop_loaded_schema();
 		drop_commands = run_dump(peer, pstrdup(script));
 	}
-	(void) cvg_trusted_sql("DELETE FROM converge.dumped_schema", "");
-	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (version, commands, drop_commands)"
-						   " SELECT schema_version, commands, $2::text[]"
-						   " FROM jsonb_to_record($1::jsonb) g (schema_version text,"
-						   "   commands text[])", "ss", group, drop_commands);
+	cvg_schema_note_load(group, drop_commands);
 }
 
 void
@@ -238,58 +225,4 @@ cvg_copy_undumped(const char *peer, const char *conninfo)
 	if (error != NULL && error->sqlerrcode != ERRCODE_PROTOCOL_VIOLATION)
 		ReThrowError(error);
 	cvg_undumped_take(peer, answer);
-}
-
-bool
-cvg_schema_is_outdated(const char *group)
-{
-	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE drop_commands IS NOT NULL"
-						   " AND version <> $1::jsonb ->> 'schema_version'", "s", group) > 0;
-}
-
-bool
-cvg_schema_is_caught_up(void)
-{
-	return cvg_trusted_sql("SELECT FROM converge.dumped_schema WHERE caught_up", "") > 0;
-}
-
-/* A CvgAttemptFn. */
-static void
-run_command(void *id)
-{
-	(void) cvg_trusted_sql("SELECT converge.run_ddl($1)", "s", (char *) id);
-}
-
-void
-cvg_schema_catch_up(bool run)
-{
-	char	   *id;
-
-	while ((id = cvg_trusted_text("SELECT id FROM converge.missed_commands LIMIT 1", "")) != NULL)
-	{
-		ErrorData  *error = run ? cvg_attempt(run_command, id) : NULL;
-		const char *cause = error != NULL ? error->message : "converge.accept_ddl is not \"all\"";
-
-		cvg_attempt_obey(error);
-		if (!run || error != NULL)
-		{
-			cvg_command_note(id, cause);
-			ereport(WARNING,
-					(errmsg("could not execute a command that was issued during the join: %s",
-							cause),
-					 errhint("See converge.check().")));
-		}
-		(void) cvg_trusted_sql("UPDATE converge.dumped_schema SET commands = commands || $1",
-							   "s", id);
-	}
-	(void) cvg_trusted_sql("UPDATE converge.dumped_schema"
-						   " SET caught_up = true, commands = '{}', drop_commands = NULL", "");
-}
-
-void
-cvg_schema_note_restore(void)
-{
-	(void) cvg_trusted_sql("INSERT INTO converge.dumped_schema (loaded_at)"
-						   " SELECT now() FROM converge.fresh_database"
-						   " WHERE NOT EXISTS (SELECT FROM converge.dumped_schema)", "");
 }

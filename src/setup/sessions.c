@@ -18,6 +18,7 @@
 #include "access/xact.h"
 #include "capture/capture.h"
 #include "catalog/db_settings.h"
+#include "catalog/dumped_schema.h"
 #include "catalog/meta.h"
 #include "catalog/pg_authid.h"
 #include "catalog/pg_type.h"

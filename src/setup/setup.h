@@ -203,16 +203,4 @@ extern void cvg_load_schema(const char *peer, const char *script, const char *gr
 /* Copy or name what the dump lacks, before the rows, whose constraints may need it. */
 extern void cvg_copy_undumped(const char *peer, const char *conninfo);
 
-/* Did we load the schema, and has the peer's changed since? */
-extern bool cvg_schema_is_outdated(const char *group);
-
-/* Has cvg_schema_catch_up() committed? */
-extern bool cvg_schema_is_caught_up(void);
-
-/* Once the rows are here: run the commands that the schema lacks, or record them as not run. */
-extern void cvg_schema_catch_up(bool run);
-
-/* For a session that is restoring a dump of the schema alone. */
-extern void cvg_schema_note_restore(void);
-
 #endif							/* CVG_SETUP_H */

@@ -14,6 +14,7 @@
 #include "catalog/node.h"
 #include "catalog/release_snapshot.h"
 #include "catalog/roster.h"
+#include "catalog/sql.h"
 #include "catalog/try_catch.h"
 #include "core/base/backoff.h"
 #include "group/membership_calls.h"
@@ -30,6 +31,9 @@
 #include "utils/builtins.h"
 
 #define NOTICE_MS	5000		/* between two notices about the progress */
+
+/* A caller stops waiting for a copy that keeps its rows after this many errors in a row. */
+#define MAX_FAULTS	3
 
 static const char *const state_names[] = {
 	[CVG_JOIN_NONE] = "done",
@@ -57,14 +61,34 @@ report_progress(CvgDb *db, const CvgJoin *join)
 {
 	CvgPeerSlot link = cvg_peer_get(db, join->peer);
 	const char *problem = link.state == CVG_PEER_FAILED ? link.last_error : "";
+	char	   *detail;
 
+	cvg_step_begin();
+	detail = cvg_trusted_text("SELECT format('%s of %s tables are complete.', tables_done, tables)"
+							  " || coalesce(' About ' || time_left || ' to go.', '')"
+							  " FROM converge.stat_join WHERE tables > 0", "");
+	cvg_step_commit();
 	ereport(NOTICE,
 			(problem[0] != '\0' ? errmsg("retrying after an error: %s", problem) :
 				 join->state == CVG_JOIN_CATCHING_UP ? errmsg("catching up with the other nodes") :
 				 join->rows == 0 ? errmsg("waiting for the first rows") :
 								   errmsg("copied %lld rows (%lld MB) so far, now copying table %s",
 										  (long long) join->rows, (long long) (join->bytes >> 20),
-										  join->table_name)));
+										  join->table_name),
+			 detail != NULL && problem[0] == '\0' ? errdetail_internal("%s", detail) : 0));
+}
+
+pg_noreturn static void
+report_stuck(CvgDb *db, const CvgJoin *join)
+{
+	CvgPeerSlot link = cvg_peer_get(db, join->peer);
+
+	ereport(ERROR,
+			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+			 errmsg("could not finish copying data from peer \"%s\"", join->peer),
+			 errdetail("%s", link.last_error),
+			 errhint("The copy keeps what it has, and is retried in the background. "
+					 "Remove the cause, and call the function again.")));
 }
 
 /* Wait until the join has ended or is in that state.  Without fcinfo, report the progress. */
@@ -74,9 +98,13 @@ await_state(CvgDb *db, CvgJoinState state, FunctionCallInfo fcinfo)
 	TimestampTz told_at = GetCurrentTimestamp();
 	CvgJoin		now;
 
+	if (cvg_join_get(db).faults > 0)
+		cvg_join_keep_rows(db); /* their cause may be gone */
 	ConditionVariablePrepareToSleep(&db->changed);
 	while ((now = cvg_join_get(db)).state != CVG_JOIN_NONE && now.state != state)
 	{
+		if (now.state == CVG_JOIN_COPYING && now.faults >= MAX_FAULTS)
+			report_stuck(db, &now);
 		if (fcinfo != NULL)
 			cvg_snapshot_give_back(fcinfo);
 		else if (cvg_has_passed(told_at, GetCurrentTimestamp(), NOTICE_MS))

@@ -7,10 +7,13 @@
  */
 #include "compat.h"
 
+#include "backend/errors.h"
 #include "shmem/join_state.h"
 #include "shmem/peer_slots.h"
 
 CvgDbArea	cvg_join_area = {"pg_converge join", sizeof(CvgJoin)};
+
+bool		cvg_join_names_keys = false;
 
 CvgJoin
 cvg_join_get(CvgDb *db)
@@ -37,6 +40,43 @@ cvg_join_begin_fencing(CvgDb *db, const char *peer)
 	}
 	LWLockRelease(&db->lock);
 	return before;
+}
+
+void
+cvg_join_keep_rows(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_db_join(db)->keeps_rows = true;
+	cvg_db_join(db)->faults = 0;
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_join_set_counts(CvgDb *db, int64 rows, int64 bytes)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	cvg_db_join(db)->rows = rows;
+	cvg_db_join(db)->bytes = bytes;
+	LWLockRelease(&db->lock);
+}
+
+void
+cvg_join_note_rows(CvgDb *db, CvgSlice schema, CvgSlice table, int64 rows, int64 bytes)
+{
+	CvgPeerSlot *slot;
+	CvgJoin    *join;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	join = cvg_db_join(db);
+	slot = cvg_peer_slot(db, join->peer);
+	if (slot != NULL)
+		slot->failures = 0;
+	join->faults = 0;
+	join->rows += rows;
+	join->bytes += bytes;
+	snprintf(join->table_name, sizeof(join->table_name), "%.*s.%.*s", CVG_SLICE_ARGS(schema),
+			 CVG_SLICE_ARGS(table));
+	LWLockRelease(&db->lock);
 }
 
 void

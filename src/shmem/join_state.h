@@ -31,6 +31,8 @@ typedef struct CvgJoin
 	int64		rows;
 	int64		bytes;
 	char		error[CVG_ERROR_LEN];	/* why it has ended without success; or "" */
+	bool		keeps_rows;		/* tables are partly filled, so no error ends it */
+	int			faults;			/* errors since its last progress that would have ended it */
 	char		replica_id[CVG_NAME_LEN];	/* catching up: the peer's when it gave its rows, */
 	int64		last_seq;		/* and its latest entry that they show */
 	TimestampTz greeted_at;		/* when that peer was greeted; since then others hear of this
@@ -39,6 +41,9 @@ typedef struct CvgJoin
 } CvgJoin;
 
 extern CvgDbArea cvg_join_area;
+
+/* Set while this process replicates tables with the keys that they have on the peer. */
+extern bool cvg_join_names_keys;
 
 /* The caller holds CvgDb.lock. */
 static inline CvgJoin *
@@ -70,6 +75,15 @@ extern CvgJoin cvg_join_get(CvgDb *db);
  * Takes CvgDb.lock.
  */
 extern CvgJoin cvg_join_begin_fencing(CvgDb *db, const char *peer);
+
+/* From now on no error ends the join.  Also forgets its faults.  Takes CvgDb.lock. */
+extern void cvg_join_keep_rows(CvgDb *db);
+
+/* Set what has been copied so far.  Takes CvgDb.lock. */
+extern void cvg_join_set_counts(CvgDb *db, int64 rows, int64 bytes);
+
+/* More of a table is committed, and the link to the peer works.  Takes CvgDb.lock. */
+extern void cvg_join_note_rows(CvgDb *db, CvgSlice schema, CvgSlice table, int64 rows, int64 bytes);
 
 /* So many bytes of the snapshot of a peer are here, and its link works.  Takes CvgDb.lock. */
 extern void cvg_join_note_download(CvgDb *db, const char *peer, int64 bytes);

@@ -7,6 +7,7 @@
  */
 #include "compat.h"
 
+#include "access/heapam.h"
 #include "access/table.h"
 #include "access/tableam.h"
 #include "catalog/descriptors.h"
@@ -37,6 +38,7 @@ struct CvgRowScan
 	Relation	rel;
 	TableScanDesc heap;
 	TupleTableSlot *slot;
+	bool		all_first;		/* no row of it has a state of its own */
 	CvgShelfScan shelf;			/* its scan is NULL until it has begun */
 	CvgShelved	shelved;
 
@@ -91,6 +93,29 @@ next_table(CvgRowScan *scan)
 	MemoryContextSwitchTo(scan->mcxt);
 }
 
+/* Open a relation for reading, without starting its scan. */
+static void
+open_rows(CvgRowScan *scan, Oid relid)
+{
+	scan->rel = table_open(relid, NoLock);
+	scan->slot = table_slot_create(scan->rel, NULL);
+	scan->row.info = cvg_rel(scan->rel);
+	scan->all_first = scan->row.info->state_attnum == 0 && !cvg_states_any(relid, scan->snapshot);
+}
+
+CvgRowScan *
+cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block)
+{
+	CvgRowScan *scan = cvg_row_scan_begin(NIL, snapshot, NULL, NULL);
+	BlockNumber nblocks;
+
+	open_rows(scan, relid);
+	scan->heap = table_beginscan_strat(scan->rel, snapshot, 0, NULL, true, false);
+	nblocks = ((HeapScanDesc) scan->heap)->rs_nblocks;
+	heap_setscanlimits(scan->heap, block < nblocks ? block : 0, nblocks - Min(block, nblocks));
+	return scan;
+}
+
 /* Open the next relation that can have rows; false after the last.  In the scan's context. */
 static bool
 open_relation(CvgRowScan *scan)
@@ -107,10 +132,8 @@ open_relation(CvgRowScan *scan)
 		scan->leaves = list_delete_first(scan->leaves);
 		if (get_rel_relkind(relid) == RELKIND_RELATION && cvg_rel_by_oid(relid) != NULL)
 		{
-			scan->rel = table_open(relid, NoLock);
-			scan->slot = table_slot_create(scan->rel, NULL);
+			open_rows(scan, relid);
 			scan->heap = cvg_table_beginscan(scan->rel, scan->snapshot);
-			scan->row.info = cvg_rel(scan->rel);
 			return true;
 		}
 	}
@@ -124,7 +147,7 @@ read_live(CvgRowScan *scan)
 
 	if (scan->rel == NULL && !open_relation(scan))
 	{
-		row->place = CVG_ROW_TOMBSTONE;
+		row->place = scan->ntables > 0 ? CVG_ROW_TOMBSTONE : CVG_ROW_ABSENT;
 		return false;
 	}
 	if (!table_scan_getnextslot(scan->heap, ForwardScanDirection, scan->slot))
@@ -136,7 +159,11 @@ read_live(CvgRowScan *scan)
 		return false;
 	}
 	MemoryContextSwitchTo(scan->row_mcxt);
-	row->state = cvg_rel_state_as_of(row->info, scan->slot, scan->snapshot);
+	if (scan->all_first)
+		row->state = cvg_rel_move_units(row->info, row->info->first_state, row->info->moves,
+										row->info->nlive);
+	else
+		row->state = cvg_rel_state_as_of(row->info, scan->slot, scan->snapshot);
 	row->descriptor = row->info->desc->hash;
 	return row->state.len > 0;
 }
@@ -188,6 +215,14 @@ cvg_row_scan_next(CvgRowScan *scan)
 	}
 	MemoryContextSwitchTo(old);
 	return found ? &scan->row : NULL;
+}
+
+HeapTuple
+cvg_row_scan_tuple(CvgRowScan *scan)
+{
+	if (scan->row.place != CVG_ROW_LIVE || scan->rel->rd_tableam != GetHeapamTableAmRoutine())
+		return NULL;
+	return ExecFetchSlotHeapTuple(scan->slot, false, NULL);
 }
 
 const CvgDescriptor *

@@ -41,11 +41,17 @@ extern void cvg_row_scan_lock(List *tables);
 extern CvgRowScan *cvg_row_scan_begin(List *tables, Snapshot snapshot, CvgTableFn begin_table,
 									  void *arg);
 
+/* Begin a scan of the live rows of one locked heap relation, in their order, from a block on. */
+extern CvgRowScan *cvg_row_scan_begin_at(Oid relid, Snapshot snapshot, BlockNumber block);
+
 /*
  * The next row, or NULL after the last, when all is closed again but for the locks.  Rows that were
  * written while triggers were off have no state, and are left out.
  */
 extern CvgScannedRow *cvg_row_scan_next(CvgRowScan *scan);
+
+/* The tuple of the row at hand; NULL unless it is live, in a heap relation. */
+extern HeapTuple cvg_row_scan_tuple(CvgRowScan *scan);
 
 /* The description that the row at hand goes by. */
 extern const CvgDescriptor *cvg_row_scan_descriptor(CvgRowScan *scan);

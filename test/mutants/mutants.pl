@@ -422,6 +422,26 @@ my @mutants = (
 	[ 'resync-sets-back', 'progress that other links have made during a resync is set back', 'src/core/gossip/resync.c',
 		'reached->seq > here;', 'reached->seq != here;', 'test_resync' ],
 
+	# --- a copy in parts
+	[ 'ahead-unsettled', 'rows that were written during a copy are sent ahead', 'src/core/gossip/bulk_copy.c',
+		'>= next_xid - basis->xid', '>= 0', 'bulk_copy -s 8' ],
+	[ 'ahead-xid-circle', 'a row becomes settled when transaction ids come round', 'src/core/gossip/bulk_copy.c',
+		'(uint32) (xmin - (uint32) basis->xid) >= next_xid - basis->xid', '(int32) (xmin - (uint32) basis->xid) < 0', 'bulk_copy -s 614' ],
+	[ 'ahead-other-file', 'a table that was rewritten goes on from its old place', 'src/core/gossip/bulk_copy.c',
+		'position->file == file ? position->row : 0', 'position->row', 'bulk_copy -s 8' ],
+	[ 'held-by-state', 'a row that has only moved counts as sent ahead', 'src/core/gossip/bulk_copy.c',
+		'return settled;', 'return settled || cvg_rowstate_covered(state, basis->known);', 'bulk_copy -s 3' ],
+	[ 'held-by-version', 'a row whose state has changed in place counts as sent ahead', 'src/core/gossip/bulk_copy.c',
+		'if (!settled || cvg_rowstate_covered(state, basis->known))', 'if (true)', 'bulk_copy -s 15' ],
+	[ 'held-never-dumped', 'rows with the states of a dump are sent twice', 'src/core/gossip/bulk_copy.c',
+		'cvg_vclock_get(progress, dot.id) == 0', 'false', 'bulk_copy -s 5' ],
+	[ 'first-with-stable', 'a node with a stable clock takes a first copy', 'src/core/gossip/bulk_copy.c',
+		'if (!cvg_slice_eq(entry.id, self) || cvg_vclock_get(basis->progress, self) > 0)', 'if (false)', 'bulk_copy -s 496' ],
+	[ 'ahead-forgotten', 'a row that was sent ahead outlives its forgotten delete', 'src/core/gossip/bulk_copy.c',
+		'entry.value > cvg_vclock_get(basis->known, entry.id) &&', 'false &&', 'bulk_copy -s 2' ],
+	[ 'ahead-set-back', 'a copy goes on from a peer that was set back', 'src/core/gossip/bulk_copy.c',
+		'!cvg_vclock_covered(basis->progress, start->progress)', 'false', 'bulk_copy -s 324' ],
+
 	# --- the census of a resync
 	[ 'census-never', 'a restored node keeps rows whose deletes are forgotten', 'src/core/gossip/census.c',
 		'entry.id) < since', 'entry.id) < 0', 'census -s 1' ],

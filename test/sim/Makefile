@@ -13,7 +13,7 @@ B ?= build
 OBJS = $(patsubst ../../src/core/%.c,$(B)/core_%.o,$(CORE)) $(patsubst %.c,$(B)/%.o,$(SIM))
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
-	$(B)/census $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations
+	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -59,12 +59,13 @@ run_id_shares = $(B)/id_shares -n 2000
 run_id_values = $(B)/id_values -n 500
 run_majority = $(B)/majority -n 100
 run_census = $(B)/census -n $(call by_tier,2000,20000)
+run_bulk_copy = $(B)/bulk_copy -n $(call by_tier,5000,100000)
 run_mended = $(B)/sim -n 1 -s 1957 -b 1 && $(B)/sim -n 1 -s 1146 -b 1 && $(B)/sim -n 1 -s 763 -f 4001 -F 4001
 run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -n 40 -s 1000 || \
 	{ cat $(B)-san/log.*; false; }
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
-	census mended group_id id_shares id_values majority turns migrations
+	census bulk_copy mended group_id id_shares id_values majority turns migrations
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

@@ -151,7 +151,11 @@ CREATE VIEW converge.group_description AS
             UNION SELECT rolname FROM pg_roles r
                 WHERE r.oid = d.datdba AND NOT r.rolsuper) AS roles,
         ARRAY(SELECT extname FROM pg_extension) AS extensions,
-        converge.properties() AS properties
+        converge.properties() AS properties,
+        -- that loading the schema takes: one for each relation, and two more for each table
+        (SELECT count(*) + 2 * count(*) FILTER (WHERE relkind IN ('r', 'p')) FROM pg_class
+            WHERE oid >= 16384 AND relpersistence <> 't'
+                AND relnamespace <> 'converge'::regnamespace) AS locks
     FROM pg_database d,
         (SELECT ARRAY(SELECT id FROM converge.ddl_commands ORDER BY id) AS commands) c
     WHERE d.datname = current_database();

@@ -26,11 +26,9 @@ $a->sql("INSERT INTO big SELECT i, repeat('x', 100000) FROM generate_series(1, 3
 $g->converged_ok('rows that take a while to send', 'big');
 my $reader = $b->server->background_psql($b->dbname);
 $reader->query_safe('BEGIN; SELECT count(*) FROM big');
-$a->set('temp_file_limit', '1MB');    # or it would read all rows ahead
 $b->sql("SELECT converge.join('a', false)");
-ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.transfer%' AND wait_event = 'ClientWrite'", '1'),
+ok($a->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.copy_start%' AND wait_event = 'ClientWrite'", '1'),
 	'the peer has begun to send');
-$a->set('temp_file_limit', '-1');
 $a->fails_ok("SET lock_timeout = '100ms'; SELECT converge.move_state('t', 'column')", '55P03', qr/lock timeout/, 'its tables stay as they are');
 $reader->query_safe('COMMIT');
 $reader->quit;

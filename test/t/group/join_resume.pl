@@ -1,106 +1,62 @@
-# A join whose connection breaks goes on where it was, from the same snapshot, and compressed.
+# A large node that joins again keeps its rows until all of the peer's have arrived, and goes on
+# where it was after a broken connection, and after a restart of either server.
 use strict;
 use warnings;
 use Converge;
-use PostgreSQL::Test::Utils;
 use Test::More;
 
-my $g = Converge->new_group(proxied => 1);
+my $g = Converge->new_group(proxied => 1, local_ddl => 1);
 my ($a, $b) = $g->nodes;
 $g->all('CREATE TABLE t (id int PRIMARY KEY, noise bytea, filler text)');
 $g->replicate('t');
 
-# 8 MB that cannot be compressed, and 6 MB that can; the peer's ring is much smaller
-my $noise = 8000 * 1024;
+# 8 MB that cannot be compressed, and 6 MB that can
 $a->sql("INSERT INTO t SELECT i, (SELECT string_agg(sha512((i || '.' || j)::bytea), '')
 	FROM generate_series(1, 16) j), repeat('filler ', 110) FROM generate_series(1, 8000) i");
-ok($g->wait_converged('t'), 'both have the rows');
-$a->sql("ALTER SYSTEM SET temp_file_limit = '1MB'; SELECT pg_reload_conf()");
+$g->all('ALTER TABLE t ADD CHECK (id <> 7) NOT VALID');
+$g->wait_converged('t');
+$b->sql('SET session_replication_role = replica; INSERT INTO t VALUES (-1)');
 
-my $holder = $b->server->background_psql($b->dbname);
-my $files = "SELECT count(*) FROM pg_ls_tmpdir() WHERE name LIKE '%converge%'";
-my $workers = "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'pg_converge transfer'";
+# The line breaks once, and the copy is then held up at about 6,000 rows.
+$b->sql(<<'SQL');
+CREATE FUNCTION shut() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE serialization_failure; END';
+CREATE TRIGGER shut BEFORE UPDATE ON converge.copy_positions FOR EACH ROW WHEN (new.rows > 6000) EXECUTE FUNCTION shut();
+ALTER TABLE converge.copy_positions ENABLE ALWAYS TRIGGER shut;
+SQL
+$g->fault('truncate', 'b', 'a', 3_000_000);
+$b->sql("SELECT converge.join('a', false)");
+ok($b->wait_for("SELECT rows > 5000, last_error ~ 'serialization' FROM converge.stat_join", 't|t'), 'a join comes some way');
+is($g->fault('pending', 'b', 'a'), 0, 'although its connection has broken');
+is($b->sql("SET lock_timeout = '1ms'; SELECT count(*) FROM t"), 8001, 'meanwhile the old rows can be read');
+cmp_ok($b->sql('SELECT sum(length(message)) FROM converge.resync_spool'), '<', 14_000_000 * 0.8, 'and nothing has arrived twice');
 
-# Begin a join, and cut the line when a part of the rows has arrived.
-sub break_off
-{
-	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	$holder->query_safe('BEGIN; SELECT count(*) FROM t');
-	$b->sql("SELECT converge.join('a', false)");
-	$b->wait_for("SELECT count(*) FROM pg_locks WHERE relation = 't'::regclass AND NOT granted", 1);
-	$g->fault('cut', 'b', 'a');
-	$holder->query_safe('COMMIT');
-	ok( $b->wait_for(
-			"SELECT state, bytes BETWEEN 1 AND $noise - 1, last_error ~ 'could not connect'
-			FROM converge.stat_join", 'copying|t|t'),
-		'a join breaks off');
-}
-
-sub ends_ok
-{
-	my ($what) = @_;
-	local $Test::Builder::Level = $Test::Builder::Level + 1;
-	ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), $what);
-	ok($g->wait_converged('t'), 'with all rows');
-	ok($a->wait_for("SELECT ($files), ($workers)", '0|0') && $b->wait_for($files, 0),
-		'and leaves nothing behind');
-}
-
-# --- it resumes --------------------------------------------------------------------------------
-my $before = $g->fault('count', 'b', 'a');
-break_off();
-my ($worker) = $a->worker_pids('transfer');
-ok($a->wait_for("SELECT size FROM pg_ls_tmpdir() WHERE name LIKE '%converge%'", 1024 * 1024),
-	'the peer keeps no more than temp_file_limit');
+my $spooled = 'SELECT xmin FROM converge.resync_spool ORDER BY number LIMIT 1';
+my $first = $b->sql($spooled);
 $a->sql("DELETE FROM t WHERE id IN (1, 8000); UPDATE t SET filler = 'later' WHERE id IN (2, 7999);
 	INSERT INTO t SELECT generate_series(8001, 8010)");
-$a->freeze($worker);
-my $bytes = $b->sql('SELECT bytes FROM converge.stat_join');
-$g->fault('heal', 'b', 'a');
-ok($b->wait_for("SELECT bytes > $bytes FROM converge.stat_join"), 'more arrives');
-is($b->sql("SET lock_timeout = '1ms'; SELECT count(*) FROM t"), 8000,
-	'no table is locked while the rest is awaited');
-$g->fault('truncate', 'b', 'a', 2_000_000);
-$a->thaw($worker);
-ends_ok('it ends after another break');
-is($g->fault('pending', 'b', 'a'), 0, 'which has happened');
-is($b->sql('SELECT rows FROM converge.stat_join'), 8000 + $b->sql('SELECT count(*) FROM converge.commands'), 'the rows were those of the first snapshot');
-cmp_ok($g->fault('count', 'b', 'a') - $before, '<', 1.25 * $noise, 'little was sent twice');
-
-# --- it starts over ----------------------------------------------------------------------------
-break_off();
 $a->server->restart;
-my $offset = -s $b->server->logfile;
-$g->fault('heal', 'b', 'a');
-ends_ok('a join ends after a restart of the peer');
-like(slurp_file($b->server->logfile, $offset), qr/no longer has the snapshot.*starts over/s,
-	'and says that it has started over');
+$b->server->restart;
+$b->wait_for("SELECT last_error ~ 'serialization' FROM converge.stat_join");
+is($b->sql($spooled), $first, 'what has arrived survives a restart of both servers');
+$b->sql('DROP FUNCTION shut CASCADE');
+ok($b->wait_for('SELECT state FROM converge.stat_join', 'done'), 'the join ends');
+is($b->sql('SELECT count(*), min(id), bool_or(id = 7) FROM t'), '8008|2|t', 'with the rows of the peer in place of its own');
+$g->converged_ok('and the same states', 't');
+is($b->sql('SELECT (SELECT count(*) FROM converge.resync_spool), (SELECT count(*) FROM converge.copy_positions)'),
+	'0|0', 'nothing is left behind');
 
-break_off();
-$a->sql('BEGIN; LOCK TABLE t; COMMIT');
-like(slurp_file($a->server->logfile), qr/discarding the snapshot.*a command is waiting/s,
-	'the snapshot of a node that stays away makes way for a command');
-$g->fault('heal', 'b', 'a');
-ends_ok('that join ends too');
-
-# --- without a worker --------------------------------------------------------------------------
-# one each for the launcher, the manager, the receiver and the server's own launcher
-$a->server->append_conf('postgresql.conf', 'max_worker_processes = 4');
-$a->server->restart;
-ok($a->wait_for('SELECT state FROM converge.stat_peers', 'streaming'), 'the peer has no free worker');
-$b->sql("SELECT converge.join('a', false)");
-ends_ok('a join works all the same');
-like(slurp_file($b->server->logfile), qr/no free background worker, so this join cannot be resumed/,
-	'and says what is different');
+# --- a join that fails leaves the node as it was -----------------------------------------------
+$a->sql('ALTER TABLE t ADD extra int');
+$b->fails_ok("SELECT converge.join('a')", '55000', qr/column "extra".*No rows were changed/s,
+	'a table that cannot take the rows is noticed before they are sent');
+$b->runs_ok('INSERT INTO t (id) VALUES (9000)', 'and the node takes writes again');
 
 # --- requests that no node makes ---------------------------------------------------------------
-my $request = q{'\x010000000000000001000001'};
-$a->fails_ok(q{SELECT converge.transfer('\x01')}, '08P01', qr/invalid request for a transfer/,
-	'a request that is cut short');
-$a->fails_ok("SELECT converge.transfer($request)", '08P01', qr/cannot be called before converge.hello/,
-	'one without a greeting');
-$a->fails_ok(
-	"CREATE ROLE nobody; GRANT USAGE ON SCHEMA converge TO nobody; SET ROLE nobody;
-	SELECT converge.transfer($request)", '42501', qr/permission denied/, 'one of another role');
-$holder->quit;
+for my $function (qw(copy_start copy_tables copy_rest))
+{
+	$a->fails_ok("SELECT converge.$function('\\x01')", '08P01', qr/cannot be called before converge.hello/,
+		"$function() needs a greeting");
+	$a->fails_ok("SET ROLE application; SELECT converge.$function('\\x01')", '42501', qr/permission denied/,
+		'and the role of a peer');
+}
 done_testing();

@@ -19,11 +19,9 @@ $b->sql("INSERT INTO t SELECT 'row ' || i, 'of b' FROM generate_series(1, 7) i; 
 $_->wait_for('SELECT count(*) FROM converge.tombstones', '6') for $a, $c;
 my $reader = $c->server->background_psql($c->dbname);
 $reader->query_safe('BEGIN; SELECT count(*) FROM big');
-$b->set('temp_file_limit', '1MB');    # or it would read all rows ahead
 $c->sql("SELECT converge.join('b', false)");
-ok($b->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.transfer%' AND wait_event = 'ClientWrite'", '1'),
+ok($b->wait_for("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE '%converge.copy_start%' AND wait_event = 'ClientWrite'", '1'),
 	'the peer has begun to send');
-$b->set('temp_file_limit', '-1');
 $b->resume('a');
 ok($b->wait_for('SELECT count(*) FROM converge.tombstones', '4'), 'and forgets deleted rows');
 $reader->query_safe('COMMIT');

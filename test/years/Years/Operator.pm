@@ -174,7 +174,7 @@ sub hold_copy
 	};
 	return if !$until->($node, q{SELECT to_regclass('mark')});
 	$site->control("delay $link 100");
-	$site->control("hang $link") if $until->($node->{member}, q{SELECT pid FROM pg_stat_activity WHERE backend_type ~ '^pg_converge transfer'});
+	$site->control("hang $link") if $until->($node->{member}, q{SELECT pid FROM pg_stat_activity WHERE query ~ '^SELECT converge.(beside|copy_)'});
 	$self->{held} = $link;
 	return;
 }

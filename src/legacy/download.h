@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_COPY_DOWNLOAD_H
-#define CVG_COPY_DOWNLOAD_H
+#ifndef CVG_LEGACY_DOWNLOAD_H
+#define CVG_LEGACY_DOWNLOAD_H
 
 #include "compat.h"
 
@@ -43,4 +43,4 @@ extern void cvg_download_end(CvgDownload *d);
 /* Remove the file, so that the next attempt starts over.  Never raises an error. */
 extern void cvg_download_discard(void);
 
-#endif							/* CVG_COPY_DOWNLOAD_H */
+#endif							/* CVG_LEGACY_DOWNLOAD_H */

@@ -6,7 +6,7 @@
  * A background worker calls converge.snapshot() for the node, and writes the compressed messages
  * to a temporary file.  Whichever backend serves the node at the moment reads them from there.  So
  * a join still has one snapshot, however often the connection breaks.  core/gossip/transfer.h has
- * the format, and copy/download.c is the other side.
+ * the format, and legacy/download.c is the other side.
  *
  * The file is a ring: the worker waits when it is a whole ring ahead of what the node has
  * confirmed.  It holds its snapshot and its table locks until the last message is written.  After
@@ -24,10 +24,10 @@
 #include "catalog/release_snapshot.h"
 #include "catalog/try_catch.h"
 #include "catalog/versions.h"
-#include "copy/transfer.h"
 #include "core/base/compress.h"
 #include "core/gossip/transfer.h"
 #include "funcapi.h"
+#include "legacy/transfer.h"
 #include "log/attach.h"
 #include "mb/pg_wchar.h"
 #include "peer/worker_main.h"

@@ -3,7 +3,7 @@
  * download.c
  *	  The snapshot of a peer, received into a file so that a join can resume.
  *
- * All bytes of converge.transfer() (copy/transfer.c) are appended to a temporary file, and the
+ * All bytes of converge.transfer() (legacy/transfer.c) are appended to a temporary file, and the
  * messages are read from there.  The size of the file says where to resume, so the receiver may end
  * at any moment.  A restart of either server loses the transfer, and the join starts over.
  *
@@ -20,10 +20,10 @@
 
 #include "backend/errors.h"
 #include "backend/temp_file.h"
-#include "copy/download.h"
 #include "core/base/compress.h"
 #include "core/gossip/transfer.h"
 #include "guc.h"
+#include "legacy/download.h"
 #include "shmem/join_state.h"
 #include "shmem/own_commits.h"
 #include "shmem/peer_slots.h"

@@ -5,8 +5,8 @@
  *
  *-------------------------------------------------------------------------
  */
-#ifndef CVG_COPY_TRANSFER_H
-#define CVG_COPY_TRANSFER_H
+#ifndef CVG_LEGACY_TRANSFER_H
+#define CVG_LEGACY_TRANSFER_H
 
 #include "compat.h"
 
@@ -20,4 +20,4 @@ extern void cvg_transfer_cancel(CvgDb *db, const char *node_name);
 
 extern PGDLLEXPORT void cvg_transfer_main(Datum arg);
 
-#endif							/* CVG_COPY_TRANSFER_H */
+#endif							/* CVG_LEGACY_TRANSFER_H */
