@@ -8,7 +8,6 @@ use Test::More;
 my $g = Converge->new_group(names => [qw(eu us)], dbname => 'common');
 my ($eu, $us) = $g->nodes;
 $g->all('CREATE TABLE product (id int PRIMARY KEY, name text)');
-$g->all(q{SELECT converge.replicate('product', state => 'outside')});
 
 # as docs/regions.md has it
 my $define = <<'SQL';
