@@ -4,7 +4,7 @@ use warnings;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], by_hand => 1, topology => { a => ['b'], b => [] }, proxied => 1, conf => "converge.connect_timeout = 100\n");
+my $g = Converge->new_group(names => [qw(a b)], topology => { a => ['b'], b => [] }, proxied => 1, conf => "converge.connect_timeout = 100\n");
 my ($a, $b) = $g->nodes;
 ok($a->wait_for('SELECT state FROM converge.stat_peers', 'streaming'), 'a link');
 $g->hang('a', 'b');

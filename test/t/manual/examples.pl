@@ -86,7 +86,7 @@ sub take_tokyo_out
 	return $tokyo;
 }
 
-# Only addresses and names of databases are replaced, and values that a reader copies from an earlier answer.
+# Only addresses and names of databases and roles are replaced, and values that a reader copies from an earlier answer.
 sub fill_in
 {
 	my ($sql) = @_;
@@ -96,6 +96,7 @@ sub fill_in
 	$sql =~ s/host=($names)(\.example(\.com)?)? /"host=$host port=" . $server{$1}->port . ' '/ge;
 	$sql =~ s{host '/var/run/postgresql', dbname 'common'}{host '$host', port '$port', dbname 'shop'};
 	$sql =~ s/DATABASE app /DATABASE shop /;
+	$sql =~ s/ROLE shop;/ROLE $owner;/;
 	$sql =~ s/(run_ddl\(|run_job\(|session_token = )'.*?'/$1'$printed'/;
 	die "this address is of none of our servers: $sql\n" if $sql =~ m{\b(host|hostaddr|service)(\s*=|\s+')(?!\Q$host\E[ '])|postgres(ql)?://};
 	return $sql;

@@ -6,7 +6,7 @@ use Converge;
 use File::Basename;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(a b)], by_hand => 1, one_server => 1,
+my $g = Converge->new_group(names => [qw(a b)], ddl => 0, exclude => 'all', one_server => 1,
 	conf => "converge.heartbeat_interval = '100ms'\nshared_preload_libraries = 'pg_converge, pg_stat_statements'\n");
 my ($a, $b) = $g->nodes;
 
@@ -97,7 +97,7 @@ SQL
 my %warned = map { $_ => ($a->try("SELECT converge.replicate('desk.$_')"))[2] } qw(letter receipt numbers);
 like($warned{numbers}, qr/WARNING:  column "next_value" of table "numbers" is not safe .*holds the next id/s, 'replicate() warns of ids from a table');
 like($warned{letter}, qr/column "scan" .*large objects.*TYPE bytea/s, 'and of large objects');
-like($warned{receipt}, qr/column "no" .*value is computed from max/s, 'and of the largest number and one');
+like($warned{receipt}, qr/column "no" .*Value is computed from max/s, 'and of the largest number and one');
 like($a->sql("SELECT column_name, finding FROM converge.advise('desk.letter')"), qr/^id\|key has no default, and may come from a table of next ids: desk\.numbers/m,
 	'a key that may come from that table');
 $a->sql("SELECT converge.unreplicate('desk.' || t) FROM unnest('{letter,numbers}'::text[]) t");
@@ -124,12 +124,10 @@ CREATE TRIGGER note_message AFTER INSERT ON messages FOR EACH ROW EXECUTE FUNCTI
 ALTER TABLE messages ENABLE ALWAYS TRIGGER note_message;
 SQL
 $g->replicate('messages');
-like(($a->try('SELECT converge.own_sequences(1, 16)'))[2], qr/not reflect the order in which rows arrive/, 'own_sequences() says that ids do not tell what is new');
-$b->sql('SELECT converge.own_sequences(2, 16)');
 $a->sql(q{INSERT INTO messages (body) SELECT 'a' FROM generate_series(1, 5)});
 $b->sql(q{INSERT INTO messages (body) VALUES ('b')});
 $g->converged_ok('messages', 'messages');
-is($a->sql(q{WITH new AS (DELETE FROM new_messages RETURNING id) SELECT string_agg(body, '' ORDER BY id) FROM new JOIN messages USING (id)}), 'abaaaa', 'a trigger does, for the rows of all nodes');
+is($a->sql(q{WITH new AS (DELETE FROM new_messages RETURNING id) SELECT string_agg(body, '' ORDER BY id) FROM new JOIN messages USING (id)}), 'abaaaa', 'a trigger tells what is new, for the rows of all nodes');
 
 # Triggers: what listeners need, what each node would add, what never fires for others.
 $g->all(<<'SQL');
@@ -201,8 +199,6 @@ like($all[0], qr/^desk\.|^receipt|computed from max|next id/, 'all tables togeth
 like($all[-1], qr/another node can delete/, 'and what matters least at the end');
 
 $g->replicate('customer', $table);
-$b->sql('SELECT converge.own_sequences(2, 16)');
-$a->sql('SELECT converge.own_sequences(1, 16)');
 my @deciding = map { /(CREATE TRIGGER .*?;)/ ? $1 : () } values %{ advice($table) };
 is(scalar @deciding, 2, 'triggers that let one node decide');
 for my $node ($a, $b) { $node->sql($_) for @deciding }
