@@ -252,6 +252,7 @@ shared_preload_libraries = 'pg_converge'
 max_worker_processes = 32
 max_connections = 60
 autovacuum_naptime = 60
+jit = off
 log_min_messages = info
 log_statement = none
 converge.heartbeat_interval = '500ms'
@@ -460,17 +461,28 @@ sub difference
 	my ($self, $names, @tables) = @_;
 	my @what = ('progress', map { "digest of $_" } @tables);
 	my $sql = join ";\n", 'SELECT progress FROM converge.node_info()', map { "SELECT converge.digest('$_')" } @tables;
-	# clocks first: digests are work
-	for my $query (@tables ? ('SELECT progress FROM converge.node_info()', $sql) : $sql)
+	my %answer = map { $_ => [ split /\n/, $self->node($_)->sql($sql) ] } @$names;
+	for my $i (0 .. $#what)
 	{
-		my %answer = map { $_ => [ split /\n/, $self->node($_)->sql($query) ] } @$names;
-		my $count = @{ $answer{ $names->[0] } };
-		for my $i (0 .. $count - 1)
-		{
-			my %seen;
-			push @{ $seen{ $answer{$_}[$i] // '' } }, $_ for @$names;
-			return "$what[$i]: " . join '; ', map { "@{$seen{$_}}: $_" } sort keys %seen if keys %seen > 1;
-		}
+		my %seen;
+		push @{ $seen{ $answer{$_}[$i] // '' } }, $_ for @$names;
+		return "$what[$i]: " . join '; ', map { "@{$seen{$_}}: $_" } sort keys %seen if keys %seen > 1;
+	}
+	return '';
+}
+
+# Gives the nodes a moment to get the entries that any of them has now, which is cheaper than to
+# compare them over and over.  Returns an empty string, or who is still behind.
+sub _catch_up
+{
+	my ($self, $names) = @_;
+	my %clock = map { $_ => $self->node($_)->clock } @$names;
+	for my $name (@$names)
+	{
+		my @others = grep { $_ ne $clock{$name} } values %clock or next;
+		my $has_them = join ' AND ', map { "progress OPERATOR(converge.>=) '$_'" } @others;
+		return 'progress: ' . join '; ', map { "$_: $clock{$_}" } @$names
+		  if $self->node($name)->_poll("SELECT $has_them FROM converge.node_info()", 't', 3);
 	}
 	return '';
 }
@@ -492,7 +504,8 @@ sub _converges
 	my ($difference, $pause);
 	while (1)
 	{
-		$difference = eval { $self->difference($names, @tables) };
+		# clocks first: digests are work
+		$difference = eval { $self->_catch_up($names) || $self->difference($names, @tables) };
 		$difference = "error: $@" unless defined $difference;
 		return 1 if $difference eq '';
 		last if time > $deadline;
@@ -630,7 +643,7 @@ sub needs_psql { return $_[0] =~ /\\/ }
 sub _run
 {
 	my ($self, $sql, $stop_at_error) = @_;
-	return Psql::run($self->{server}->installed_command('psql'), $self->connstr, $sql, $stop_at_error);
+	return Psql::run($self->{server}->installed_command('psql'), $self->connstr, $sql, $stop_at_error, $self->{polls});
 }
 
 # (exit code, stdout, stderr) of a statement that may fail
@@ -713,17 +726,23 @@ sub happens
 	return !$failure;
 }
 
+# A new session costs ten times as much as a look, so it serves for several.  But not for all: some
+# changes show only in a new session, and some wait for all sessions to end.
 sub _poll
 {
 	my ($self, $query, $want, $seconds) = @_;
 	my $deadline = time + ($seconds || $Converge::timeout);
 	my ($rc, $out, $err, $pause);
+	local $self->{polls} = 1;
 	$want = 't' unless defined $want;
-	while (1)
+	for (my $looks = 1;; $looks++)
 	{
 		($rc, $out, $err) = $self->_psql($query);
-		return '' if $rc == 0 && (ref $want ? $out =~ $want : $out eq $want);
-		last if time > $deadline;
+		my $happened = $rc == 0 && (ref $want ? $out =~ $want : $out eq $want);
+		my $late = time > $deadline;
+		Psql::leave() if $happened || $late || $looks % 6 == 0;
+		return '' if $happened;
+		last if $late;
 		Pace::rest($pause);
 	}
 	return $self->{name} . ": waited in vain for \"$want\" from: $query\n"
@@ -804,7 +823,7 @@ sub content
 {
 	my ($self, @tables) = @_;
 	# 0.1.0 has all states in the tables
-	my $anywhere = $self->sql("SELECT EXISTS (SELECT FROM pg_proc WHERE proname = 'state' AND pronamespace = 'converge'::regnamespace)") eq 't';
+	my $anywhere = $self->{has_state} ||= $self->sql("SELECT EXISTS (SELECT FROM pg_proc WHERE proname = 'state' AND pronamespace = 'converge'::regnamespace)") eq 't';
 	my $row = $anywhere ? q{to_jsonb(x.*) - '_converge' || jsonb_build_object('_converge', converge.state(x.*))} : 'to_jsonb(x)';
 	return $self->sql(join "\n",
 		"SET extra_float_digits = 1; SET TimeZone = 'UTC'; SET DateStyle = 'ISO'; SET IntervalStyle = 'postgres'; SET bytea_output = 'hex'; SET quote_all_identifiers = off;",

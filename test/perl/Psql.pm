@@ -15,7 +15,7 @@ use IPC::Open3;
 use PostgreSQL::Test::Utils ();
 use Symbol 'gensym';
 
-my ($pid, $in, $started_with);
+my ($pid, $in, $started_with, $stays_at);
 my %from;    # its standard output and error
 my ($begin, $end) = map { "\x01$_\x01\n" } qw(begin end);
 
@@ -94,7 +94,7 @@ sub stop
 	close $_ for values %from;
 	local $?;
 	waitpid $pid, 0;
-	undef $pid;
+	undef $_ for $pid, $stays_at;
 	return $? >> 8;
 }
 END { stop() }
@@ -120,18 +120,23 @@ sub hear
 	return $marked == 2;
 }
 
-# Exit code, output and errors of a script without commands of psql itself.
+sub mark { my ($text) = @_; return join '', map { "\\$_ $text" } qw(echo warn) }
+
+# Exit code, output and errors of a script without commands of psql itself.  With $stay the session
+# is kept for the next such call, until leave().
 sub run
 {
-	my ($psql, $connstr, $sql, $stop_at_error) = @_;
+	my ($psql, $connstr, $sql, $stop_at_error, $stay) = @_;
 	stop() if $pid && $started_with ne surroundings();
 	start($psql) if !$pid;
 	$sql .= ';' if $sql !~ /;\s*\z/;
 	my %said = (out => '', err => '');
-	my $mark = sub { return join '', map { "\\$_ " . $_[0] } qw(echo warn) };
+	my $arrive = $stay && ($stays_at // '') eq $connstr ? '' : qq{\\connect "$connstr"\n};
+	my $depart = $stay ? '' : qq{\\connect "$lounge"\n};
+	$stays_at = $stay ? $connstr : undef;
 	local $SIG{PIPE} = 'IGNORE';
-	print $in $mark->($begin), qq{\\set ON_ERROR_STOP 1\n\\connect "$connstr"\n\\set ON_ERROR_STOP $stop_at_error\n$sql\n},
-	  qq{\\set ON_ERROR_STOP 1\n\\connect "$lounge"\n}, $mark->($end);
+	print $in mark($begin), "\\set ON_ERROR_STOP 1\n$arrive\\set ON_ERROR_STOP $stop_at_error\n$sql\n",
+	  "\\set ON_ERROR_STOP 1\n$depart", mark($end);
 	$in->flush;
 	my $rc = hear(\%said, $end) ? 0 : stop();
 	for (values %said)
@@ -142,6 +147,17 @@ sub run
 	}
 	$rc = 2 if $said{err} =~ s/^psql:<stdin>:\d+: error: \\connect: /psql: error: /m;
 	return ($rc, @said{qw(out err)});
+}
+
+sub leave
+{
+	return if !$stays_at;
+	undef $stays_at;
+	local $SIG{PIPE} = 'IGNORE';
+	print $in qq{\\connect "$lounge"\n}, mark($end);
+	$in->flush;
+	stop() if !hear({ out => '', err => '' }, $end);
+	return;
 }
 
 1;
