@@ -114,7 +114,7 @@ cvg_copy_tree()
 	mkdir -p "$1"
 	# -p: objects are neither copied nor deleted, but they go with a folder that has gone
 	rsync -rlpc --delete --exclude=/.git --filter='-p *.[od]' --filter='-p *.bc' --exclude='*.so' \
-		--filter='-p *.gcno' --filter='-p *.gcda' --exclude='/pg_converge--*.sql' \
+		--filter='-p *.gch' --filter='-p *.gcno' --filter='-p *.gcda' --exclude='/pg_converge--*.sql' \
 		--exclude='/tmp_check*' --exclude=/results --exclude=/output_iso --exclude=/log \
 		--exclude=/coverage --exclude=/dist --exclude=build --exclude='build-*' \
 		--exclude=/test/fuzz/corpus "$CVG_ROOT/" "$1/"
@@ -231,6 +231,7 @@ cvg_locked()
 
 # Arguments of make for a build that is quickly made.
 CVG_QUICK=(WHOLE_PROGRAM= "CVG_CFLAGS=-O0 -g1 -U_FORTIFY_SOURCE")
+CVG_PRECOMPILED=(-f Makefile -f "$CVG_ROOT/make/precompiled.mk")
 
 # cvg_install KIND: bring a build of build/ up to date, and install it into the private copy of
 # the server.  Sets CVG_BUILD to its folder.
@@ -250,6 +251,7 @@ cvg_install()
 	esac
 	flags[-1]+=${CVG_STRICT:+ -Werror}
 	CVG_BUILD=$(cvg_kept "$1" "${flags[@]}" "$(grep -E 'FLAGS|LINK' "$CVG_ROOT/Makefile")")
+	[ "$1" != quick ] || flags+=("${CVG_PRECOMPILED[@]}")
 	cvg_locked "$CVG_BUILD" cvg_update_build "${flags[@]}"
 }
 
@@ -282,7 +284,7 @@ cvg_build_commit()
 			git -c safe.directory="$CVG_ROOT" -C "$CVG_ROOT" archive "$1" | tar -x -C "$2.new" &&
 			mv "$2.new" "$2" || return 1
 	fi
-	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}"
+	cvg_make_install "$2" "$3" "${CVG_QUICK[@]}" "${CVG_PRECOMPILED[@]}"
 }
 
 # All of that for a benchmark, and what the machine lacks before; arguments go to setup.sh.  Sets pc.

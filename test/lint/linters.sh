@@ -18,7 +18,7 @@ newer()
 # check PROGRAM FILES COMMAND...: its output are the findings
 check()
 {
-	local program=$1 files=$2 found rc=0
+	local program=$1 files=$2 found rc=0 each
 
 	shift 2
 	if ! command -v "$program" >/dev/null; then
@@ -26,7 +26,9 @@ check()
 		return 0
 	fi
 	[ -n "$files" ] || die "no files for $program"
-	found=$(printf '%s\n' "$files" | xargs -r -P "$(nproc)" -n 4 "$@" 2>/dev/null) || rc=$?
+	# starting some of them takes as long as checking a dozen files
+	each=$(($(grep -c '' <<<"$files") / (4 * $(nproc)) + 4))
+	found=$(printf '%s\n' "$files" | xargs -r -P "$(nproc)" -n "$each" "$@" 2>/dev/null) || rc=$?
 	if [ -n "$found" ] || [ $rc != 0 ]; then
 		failed=$((failed + 1))
 		say "not ok - $program (exit code of xargs: $rc)"

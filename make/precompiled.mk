@@ -1,0 +1,11 @@
+# Read after the Makefile, also that of an earlier release, for builds that are not optimized.  Most of
+# their time goes into the server's headers, which compat.h gathers: the compiler takes compat.h.gch
+# in their place.
+
+$(OBJS): | src/compat.h.gch
+
+src/compat.h.gch: src/compat.h
+	$(CC) $(CFLAGS) $(filter-out -MMD -MP,$(CPPFLAGS)) -x c-header $< -o $@
+
+# with a precompiled header, the compiler no longer says that it has read this one
+$(OBJS): src/compat.h
