@@ -264,11 +264,13 @@ $a->sql("SELECT converge.set_strategy('lists', c, 'union') FROM unnest('{amounts
 $g->converged_ok('a table of lists', 'lists');
 
 # comparing each element with each would take minutes
-my $lists = q{INSERT INTO lists SELECT 1, array_agg(i * %s), '%s', array_agg(to_json(i)) FROM generate_series(%d, 400000) i};
-concurrently(sprintf($lists, '1', '{1,2,1}', 100001), sprintf($lists, '1.0', '{3,2}', 1), 'long lists');
+my $lists = q{INSERT INTO lists SELECT 1, array_agg(i * %s), '%s', array_agg(to_json(i)) FROM generate_series(%d, %d) i};
+my $length = $ENV{ROWS} || 400_000;
+my $second = int($length / 4) + 1;
+concurrently(sprintf($lists, '1', '{1,2,1}', $second, $length), sprintf($lists, '1.0', '{3,2}', 1, $length), 'long lists');
 $g->converged_ok('are merged', 'lists');
-reads('SELECT cardinality(amounts), amounts[1], amounts[300001], prices::numeric[], cardinality(notes) FROM lists',
-	'400000|100001|1.0|{1.00,2.00,3.00}|400000', 'by their equality, whether it has a hash or not');
+reads("SELECT cardinality(amounts), amounts[1], amounts[$length - $second + 2], prices::numeric[], cardinality(notes) FROM lists",
+	"$length|$second|1.0|{1.00,2.00,3.00}|$length", 'by their equality, whether it has a hash or not');
 concurrently(("SELECT converge.reset('parted_1', 'n')") x 2, 'two resets of a partition');
 $g->converged_ok('are merged', 'parted');
 reads('SELECT n FROM parted', '0', 'into one');
