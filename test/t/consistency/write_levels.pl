@@ -116,8 +116,9 @@ $g->converged_ok('in the end all have all', 't');
 
 # --- right after a start ------------------------------------------------------------------------------
 # A node that has not read yet which others there are must not take itself for all of them.
-$a->sql("BEGIN; LOCK TABLE converge.node IN SHARE MODE; PREPARE TRANSACTION 'unread'");
+$a->sql("BEGIN; LOCK TABLE converge.members; PREPARE TRANSACTION 'unread'");
 $a->server->restart;
+$a->wait_ready;
 my @early = map { $a->server->background_psql('postgres') } 1, 2;
 my $early = join ',', map { $_->query_safe('SELECT pg_backend_pid()') } @early;
 $_->query_safe(at('all') . "SET converge.read_consistency = 'all'") for @early;

@@ -167,4 +167,16 @@ $g->heal('a', 'b'); $g->heal('a', 'c');
 visible_ok('two', '1:first 3:wanted', 'a row between two others');
 is($b->sql('SELECT ctid FROM two WHERE id = 3'), $version, 'the later one was not taken out and put back');
 
+# --- a partition is attached that has the key of a quarantined row -----------------------------------
+$g->all('CREATE TABLE p (id int PRIMARY KEY, u text) PARTITION BY RANGE (id)');
+$g->replicate('p');
+$_->sql('CREATE TABLE p1 (LIKE p)') for $g->nodes;
+my $attach = 'ALTER TABLE p ATTACH PARTITION p1 FOR VALUES FROM (0) TO (10)';
+$_->sql($attach) for $a, $c;
+$a->sql("INSERT INTO p VALUES (1, 'by a')");
+$b->wait_for("SELECT reason FROM converge.quarantine WHERE relid = 'p'::regclass", 'partition');
+$b->sql("INSERT INTO p1 (id, u) VALUES (1, 'by b'); $attach");
+ok($b->wait_for("SELECT count(*) FROM converge.quarantine WHERE relid = 'p'::regclass", '0'), 'two rows of one key are merged');
+visible_ok('p', '1:by b', 'into the later one');
+
 done_testing();
