@@ -37,6 +37,7 @@ extern void cvg_turn_init(void);
 extern void cvg_held_writers_init(void);
 extern void cvg_statement_holds_init(void);
 extern void cvg_stale_reads_init(void);
+extern void cvg_own_steps_init(void);
 extern void cvg_launcher_register(void);
 
 #endif							/* CVG_INIT_H */

@@ -76,6 +76,15 @@ extern CvgVerdict cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSli
 extern void cvg_apply_part(int part, CvgSlice bytes);
 
 /*
+ * The record of a migration has to be known before its commands (migration/rulings.h).  If the first
+ * of these is true for a spilled entry, pass all its parts to the second before applying them.  In a
+ * resync, pass all rows of converge.notes to the third before applying any command.
+ */
+extern bool cvg_apply_wants_foresight(void);
+extern void cvg_apply_foresee_part(int part, CvgSlice bytes);
+extern void cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts);
+
+/*
  * Should the open transaction commit now?  True if somebody waits for it, say for a row that it
  * has written, or if it has run a command.
  */

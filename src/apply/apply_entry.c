@@ -24,14 +24,17 @@
 #include "catalog/descriptors.h"
 #include "catalog/origins.h"
 #include "core/gossip/incarnation.h"
+#include "guc.h"
 #include "ids/ids.h"
 #include "log/attach.h"
 #include "log/changelog.h"
 #include "log/xactlog.h"
+#include "migration/dropped_values.h"
 #include "port/pg_bswap.h"
 #include "shmem/origin_slots.h"
 #include "shmem/stamps.h"
 #include "storage/lock.h"
+#include "utils/lsyscache.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
 
@@ -203,10 +206,26 @@ translate_change(CvgApply *ap, CvgMap *map)
 	cvg_owner_enter(ap, map->store);
 	old = MemoryContextSwitchTo(ap->row_mcxt);
 	nest = cvg_codec_enter();
+	if (map->translation->drops && cvg_log_conflicts && !ap->joining && !ap->twinned)
+		cvg_keep_late_values(map->store->relid, map->theirs, &ap->change, map->translation->to,
+							 ap->header.origin);
 	cvg_translate_change(map->translation, &ap->change, &ap->translated);
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);
 	return &ap->translated;
+}
+
+/* The table of the current change is not replicated any more. */
+static void
+pass_over_change(CvgApply *ap, CvgMap *map)
+{
+	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
+
+	map->passed++;
+	if (cvg_log_conflicts && !ap->joining && !ap->twinned && get_rel_name(map->gone) == NULL)
+		cvg_keep_late_values(map->gone, map->theirs, &ap->change, NULL, ap->header.origin);
+	MemoryContextSwitchTo(old);
+	MemoryContextReset(ap->row_mcxt);
 }
 
 void
@@ -234,7 +253,7 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 		*map = cvg_map(ap, ap->descs[ap->change.descriptor]);
 	ap->at_change = singly;
 	if (OidIsValid((*map)->gone))
-		(*map)->passed++;
+		pass_over_change(ap, *map);
 	else if ((*map)->translation != NULL)
 		cvg_apply_change(ap, *map, translate_change(ap, *map));
 	else if ((!ap->joining || ap->resyncing) && ap->change.op == CVG_OP_INSERT &&
@@ -376,6 +395,9 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 	ap->parts_done = 0;
 	ap->parts_seal = 0;
 	ap->rest.len = 0;
+	ap->foreseeing = false;
+	for (int i = 0; i < ap->body.ndescriptors && !ap->known; i++)
+		ap->foreseeing |= cvg_descriptor_is_commands(ap->descs[i]);
 	if (ap->body.flags & CVG_BODY_SPILLED)
 	{
 		MemoryContext old = MemoryContextSwitchTo(ap->xact_mcxt);
@@ -388,6 +410,8 @@ apply_admitted(CvgApply *ap, CvgSlice bytes)
 		if (ap->body.nparts > 0)
 			return;
 	}
+	if (ap->foreseeing)
+		(void) cvg_foresee_changes(ap, ap->body.changes);
 	if (apply_changes(ap, ap->body.changes) != ap->body.changes.len)
 		protocol_error("peer's entry ends in the middle of a change");
 	finish_entry(ap);
@@ -431,36 +455,58 @@ cvg_apply_look(CvgDb *db, const CvgEntryHeader *header, CvgSlice body, CvgClockE
 	return cvg_admission_look(&admission, header, decoded.deps, missing);
 }
 
+/* Call fn for the changes that a part completes. */
+static void
+read_part(CvgApply *ap, CvgSlice bytes, size_t (*fn) (CvgApply *ap, CvgSlice bytes))
+{
+	CvgError	err;
+	size_t		used;
+
+	if (cvg_unseal(&bytes, &ap->parts_seal, &err) != CVG_OK)
+		protocol_error("invalid part of a peer's entry: %s", cvg_status_message(err.status));
+	if (ap->rest.len > 0)
+	{
+		cvg_put_bytes(&ap->rest, bytes.data, bytes.len);
+		used = fn(ap, cvg_buf_slice(&ap->rest));
+		memmove(ap->rest.data, ap->rest.data + used, ap->rest.len - used);
+		ap->rest.len -= used;
+	}
+	else
+	{
+		used = fn(ap, bytes);
+		cvg_put_bytes(&ap->rest, bytes.data + used, bytes.len - used);
+	}
+}
+
+bool
+cvg_apply_wants_foresight(void)
+{
+	return apply.foreseeing;
+}
+
+void
+cvg_apply_foresee_part(int part, CvgSlice bytes)
+{
+	read_part(&apply, bytes, cvg_foresee_changes);
+	if (part < apply.body.nparts)
+		return;
+	apply.foreseeing = false;
+	apply.parts_seal = 0;
+	apply.rest.len = 0;
+}
+
 void
 cvg_apply_part(int part, CvgSlice bytes)
 {
 	CvgApply   *ap = &apply;
 	ErrorContextCallback callback;
-	CvgSlice	input;
-	CvgError	err;
-	size_t		used;
 
 	begin_context(&callback);
 	if (!ap->incomplete || part != ap->parts_done + 1)
 		protocol_error("part %d of a peer's entry arrived out of order", part);
 	PushActiveSnapshot(GetTransactionSnapshot());
 	cvg_apply_log_only(&ap->header, part, bytes);
-	if (cvg_unseal(&bytes, &ap->parts_seal, &err) != CVG_OK)
-		protocol_error("invalid part of a peer's entry: %s", cvg_status_message(err.status));
-	input = bytes;
-	if (ap->rest.len > 0)
-	{
-		cvg_put_bytes(&ap->rest, bytes.data, bytes.len);
-		input = cvg_buf_slice(&ap->rest);
-	}
-	used = apply_changes(ap, input);
-	if (ap->rest.len > 0)
-	{
-		memmove(ap->rest.data, ap->rest.data + used, ap->rest.len - used);
-		ap->rest.len -= used;
-	}
-	else
-		cvg_put_bytes(&ap->rest, bytes.data + used, bytes.len - used);
+	read_part(ap, bytes, apply_changes);
 	ap->parts_done = part;
 	PopActiveSnapshot();
 	if (part == ap->body.nparts)
@@ -509,6 +555,16 @@ cvg_apply_check_table(uint64 descriptor)
 	PushActiveSnapshot(GetTransactionSnapshot());
 	(void) cvg_map(&apply, apply.descs[0]);
 	PopActiveSnapshot();
+}
+
+void
+cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts)
+{
+	uint64		hash = pg_hton64(descriptor);
+
+	apply.body = (CvgBody) {.ndescriptors = 1,.hashes = (const uint8 *) &hash};
+	look_up_descriptors(&apply);
+	(void) cvg_foresee_changes(&apply, inserts);
 }
 
 void

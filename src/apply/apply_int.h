@@ -83,6 +83,9 @@ typedef struct CvgApply
 	bool		any_quarantined;	/* there may be quarantined changes */
 	List	   *quarantined;	/* descriptors whose tables are known to have some, ... */
 	List	   *not_quarantined;	/* ... and to have none */
+	bool		sifting;		/* rows pass through the quarantine: migration/late_rows.c */
+	bool		foreseeing;		/* the current entry has notes, and was not looked through yet */
+	bool		twinned;		/* the last command had been run here already */
 	bool		isolated;		/* the change runs in a subtransaction of its own */
 	bool		at_change;		/* any error now is due to "change" */
 	bool		merging;		/* values are being merged */
@@ -227,6 +230,9 @@ extern bool cvg_row_from_image(CvgApply *ap, CvgStore *store, CvgSlice key,
 
 /* Apply a new command or note and obey it, before anything that comes after it. */
 extern void cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change);
+
+/* Look through changes for notes.  Returns the number of bytes in complete changes. */
+extern size_t cvg_foresee_changes(CvgApply *ap, CvgSlice bytes);
 
 /* Before the commit: do what the entry's commands have put off until its end. */
 extern void cvg_apply_finish_commands(CvgApply *ap);

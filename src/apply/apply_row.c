@@ -348,7 +348,7 @@ applied(CvgArrival *a, bool refused)
 		type = CVG_CT_MULTIPLE_UNIQUE_CONFLICTS;
 	else
 		type = a->is_insert ? CVG_CT_INSERT_EXISTS : CVG_CT_UPDATE_EXISTS;
-	if (type == CVG_CT_NONE)
+	if (type == CVG_CT_NONE || w->ap->sifting)
 		return;
 	w->ap->counts.conflicts++;
 	if (cvg_log_conflicts && w->target != NULL)

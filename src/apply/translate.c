@@ -375,6 +375,7 @@ map_columns(CvgTranslation *t, CvgStore *store, const Bitmapset *foreign, bool s
 		t->to[i] = then[i] != NULL ? present_column(t->ours, then[i]->attnum) : -1;
 		if (t->to[i] >= 0 && bms_is_member(t->ours->columns[t->to[i]].attnum, foreign))
 			t->to[i] = FOREIGN;
+		t->drops |= t->to[i] < 0;
 		if (t->to[i] < 0)
 			continue;
 		here = &t->ours->desc->columns[t->to[i]];

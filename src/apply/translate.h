@@ -18,6 +18,7 @@ typedef struct CvgTranslation
 	const CvgDescriptor *theirs;
 	CvgRel	   *ours;			/* of the root */
 	int		   *to;				/* column there -> column here; negative: dropped here */
+	bool		drops;			/* is there such a column? */
 	struct Retype **retype;		/* by column there; NULL: the type is the same */
 	bool	   *lacks;			/* by column here: nothing is known of it */
 	CvgFill    *fills;			/* by column here: what rows got when it was added, */

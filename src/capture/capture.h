@@ -93,4 +93,7 @@ extern void cvg_capture_left_over(Oid relid, CvgSlice state);
 /* Write a row anew as it is.  over: its state at a peer, or empty.  False if there is no such row. */
 extern bool cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over);
 
+/* Write one column of all rows anew as it is.  The caller's lock keeps writers out. */
+extern void cvg_write_column_anew(Oid rootid, AttrNumber attnum);
+
 #endif							/* CVG_CAPTURE_CAPTURE_H */

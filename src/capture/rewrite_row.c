@@ -23,7 +23,11 @@
 #include "merge/strategy.h"
 #include "table/crdt_column.h"
 #include "table/lookup.h"
+#include "table/relcache.h"
+#include "table/relrow.h"
 #include "table/restamp.h"
+#include "table/user_tables.h"
+#include "utils/lsyscache.h"
 
 CvgTaken
 cvg_take_tombstones(const CvgWriter *w, const CvgKey *key)
@@ -43,11 +47,12 @@ cvg_take_tombstones(const CvgWriter *w, const CvgKey *key)
 }
 
 static void
-write_all_units(const CvgWriter *w, CvgSlice *state, TupleTableSlot *slot, CvgReplaced *replaced)
+write_units(const CvgWriter *w, const char *column, CvgSlice *state, TupleTableSlot *slot,
+			CvgReplaced *replaced)
 {
 	CvgRewriting outer = cvg_rewriting;
 
-	cvg_rewriting = (CvgRewriting) {CVG_REWRITE_ALL, w->rel->rootid, NULL};
+	cvg_rewriting = (CvgRewriting) {CVG_REWRITE_ALL, w->rel->rootid, column};
 	PG_TRY();
 	{
 		*state = cvg_write_update(w, *state, slot, slot, slot, replaced);
@@ -59,8 +64,10 @@ write_all_units(const CvgWriter *w, CvgSlice *state, TupleTableSlot *slot, CvgRe
 	PG_END_TRY();
 }
 
-void
-cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over)
+/* column is NULL for all of them. */
+static void
+write_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over,
+		   const char *column)
 {
 	CvgRel	   *rel = w->rel;
 	CvgSlice	state = cvg_rel_state(rel, slot);
@@ -74,7 +81,7 @@ cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot
 	state = cvg_join_states(rel, cvg_join_states(rel, state, dead.state), over);
 	cvg_replaced_init(&replaced, rel);
 	if (state.len > 0 && dead.state.len == 0 && cvg_rowstate_alive(state, rel->desc->on_delete))
-		write_all_units(w, &state, slot, &replaced);
+		write_units(w, column, &state, slot, &replaced);
 	else
 	{
 		if (rel->desc->flags & CVG_DESC_KEYLESS)
@@ -87,6 +94,12 @@ cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot
 	cvg_rel_set_state(rel, written, cvg_varlena_copy(state));
 	cvg_restamp_row(restamp, slot, state, &replaced);
 	cvg_log_inserted(w, written, state);
+}
+
+void
+cvg_write_row_anew(const CvgWriter *w, CvgRestamp *restamp, TupleTableSlot *slot, CvgSlice over)
+{
+	write_anew(w, restamp, slot, over, NULL);
 }
 
 /* A CvgLockedRowFn; arg is the state at the peer. */
@@ -110,4 +123,40 @@ cvg_write_anew(CvgRel *root, CvgSlice key, CvgSlice over)
 	written = cvg_row_lock(root, key, write_row, &over);
 	cvg_codec_leave(nest);
 	return written;
+}
+
+typedef struct ColumnWriter
+{
+	CvgWriter	writer;
+	CvgRestamp *restamp;
+	const char *column;
+} ColumnWriter;
+
+/* A CvgRowFn. */
+static bool
+write_column(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	const ColumnWriter *w = arg;
+
+	if (cvg_rel_state(rel, slot).len > 0)
+		write_anew(&w->writer, w->restamp, slot, cvg_slice(NULL, 0), w->column);
+	return true;
+}
+
+void
+cvg_write_column_anew(Oid rootid, AttrNumber attnum)
+{
+	const char *column = get_attname(rootid, attnum, true);
+	List	   *tree = column != NULL ? cvg_table_tree(rootid, NoLock) : NIL;
+
+	(void) cvg_xactlog_stamp(cvg_db());
+	cvg_foreach_leaf(leaf, tree, NoLock)
+	{
+		CvgRel	   *rel = cvg_rel(leaf);
+		ColumnWriter w = {{cvg_db(), leaf, rel}, cvg_restamp_begin(leaf, rel->state_attnum, false),
+		column};
+
+		(void) cvg_rel_each_row(rel, leaf, write_column, &w);
+		cvg_restamp_end(w.restamp);
+	}
 }

@@ -153,6 +153,20 @@ cvg_command_has_failed(const char *id)
 }
 
 void
+cvg_command_settle(const char *id)
+{
+	(void) cvg_trusted_sql("INSERT INTO converge.settled_commands "
+						   "VALUES ($1) ON CONFLICT DO NOTHING",
+						   "s", id);
+}
+
+bool
+cvg_command_is_settled(const char *id)
+{
+	return cvg_trusted_sql("SELECT FROM converge.settled_commands WHERE id = $1", "s", id) > 0;
+}
+
+void
 cvg_commands_note_all(void)
 {
 	(void) cvg_sql(psprintf("INSERT INTO converge.seen_commands SELECT id FROM converge.commands "

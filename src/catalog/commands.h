@@ -48,6 +48,10 @@ extern void cvg_command_note(const char *id, const char *error);
 /* Is an error recorded as its result? */
 extern bool cvg_command_has_failed(const char *id);
 
+/* Consent to the settling of a command's conflicts on this node, and ask whether somebody has. */
+extern void cvg_command_settle(const char *id);
+extern bool cvg_command_is_settled(const char *id);
+
 /* Mark all commands and notes as done.  Call as the superuser, with SPI connected. */
 extern void cvg_commands_note_all(void);
 

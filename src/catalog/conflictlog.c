@@ -29,7 +29,9 @@ static const char *const type_names[] = {
 	[CVG_CT_UPDATE_DELETED] = "update_deleted",
 	[CVG_CT_DELETE_ORIGIN_DIFFERS] = "delete_origin_differs",
 	[CVG_CT_DELETE_MISSING] = "delete_missing",
-	[CVG_CT_MULTIPLE_UNIQUE_CONFLICTS] = "multiple_unique_conflicts"
+	[CVG_CT_MULTIPLE_UNIQUE_CONFLICTS] = "multiple_unique_conflicts",
+	[CVG_CT_COLUMN_DROPPED] = "column_dropped",
+	[CVG_CT_TABLE_DROPPED] = "table_dropped"
 };
 
 static const char *const decision_names[] = {
@@ -71,13 +73,16 @@ void
 cvg_conflict_log(const CvgConflict *conflict)
 {
 	Relation	rel = table_open(cvg_table_oid(CVG_T_CONFLICT_LOG), RowExclusiveLock);
+	char	   *table = get_rel_name(conflict->relid);
+	char	   *schema = table != NULL ? get_namespace_name(get_rel_namespace(conflict->relid)) :
+		cvg_slice_string(conflict->gone->schema);
 	bool		isnull;
 
 	cvg_meta_insert(rel, CVG_ROW(next_id(rel),
 								 TimestampTzGetDatum(GetCurrentTimestamp()),
 								 ObjectIdGetDatum(conflict->relid),
-								 CStringGetTextDatum(get_namespace_name(get_rel_namespace(conflict->relid))),
-								 CStringGetTextDatum(get_rel_name(conflict->relid)),
+								 CStringGetTextDatum(schema),
+								 CStringGetTextDatum(table != NULL ? table : cvg_slice_string(conflict->gone->table)),
 								 CStringGetTextDatum(type_names[conflict->type]),
 								 CStringGetTextDatum(decision_names[conflict->decision]),
 								 conflict->key,

@@ -10,7 +10,7 @@
 
 #include "compat.h"
 
-#include "core/base/base.h"
+#include "core/gossip/entry.h"
 
 /* Kinds of conflicts, named as in the server's logical replication where it has them. */
 typedef enum CvgConflictType
@@ -23,7 +23,9 @@ typedef enum CvgConflictType
 	CVG_CT_UPDATE_DELETED,
 	CVG_CT_DELETE_ORIGIN_DIFFERS,
 	CVG_CT_DELETE_MISSING,
-	CVG_CT_MULTIPLE_UNIQUE_CONFLICTS
+	CVG_CT_MULTIPLE_UNIQUE_CONFLICTS,
+	CVG_CT_COLUMN_DROPPED,
+	CVG_CT_TABLE_DROPPED
 } CvgConflictType;
 
 typedef enum CvgConflictDecision
@@ -45,6 +47,7 @@ typedef struct CvgConflict
 	Datum		remote_row;
 	CvgSlice	local_state;	/* empty: no row was here */
 	CvgSlice	remote_state;
+	const CvgDescriptor *gone;	/* names the table if that has been dropped; may be NULL */
 } CvgConflict;
 
 /* The row clock of a state as a converge.vclock; NULL if there is no state. */

@@ -150,6 +150,67 @@ cvg_history_raise_number(Oid rootid, const char *column, int number)
 	CommandCounterIncrement();
 }
 
+/* The dropped one gets an attribute number that no real column can have. */
+AttrNumber
+cvg_history_renumber_column(Oid rootid, const char *column)
+{
+	CvgSlice	name = cvg_slice_cstring(column);
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
+	CvgPastColumn dropped = {0};
+	AttrNumber	unused = MaxHeapAttributeNumber + 1;
+	AttrNumber	attnum;
+
+	for (int i = 0; i < npast; i++)
+	{
+		unused = Max(unused, past[i].attnum + 1);
+		if (cvg_slice_eq(past[i].name, name) && past[i].number > dropped.number)
+			dropped = past[i];
+	}
+	attnum = dropped.attnum;
+	cvg_foreach_row(rows, CVG_T_COLUMN_HISTORY, rootid, RowExclusiveLock)
+	{
+		if (DatumGetInt16(cvg_rows_get(&rows, COLUMN_ATTNUM)) == attnum &&
+			cvg_slice_eq(cvg_rows_get_name(&rows, COLUMN_ATTNAME), name))
+			cvg_rows_delete(&rows);
+	}
+	for (CvgPastColumn *record = past; record < past + npast; record++)
+	{
+		if (record->attnum != attnum || !cvg_slice_eq(record->name, name))
+			continue;
+		dropped = (CvgPastColumn) {unused++, name, record->type_name, record->unit, record->number,
+		record->since - 2};
+		cvg_history_add_column(rootid, &dropped);
+		cvg_history_add_column(rootid,
+							   &(CvgPastColumn) {.attnum = dropped.attnum,
+												.since = dropped.since + 1});
+		record->number++;
+		record->unit = cvg_unit_id(cvg_numbered_name(name, record->number));
+		cvg_history_add_column(rootid, record);
+	}
+	CommandCounterIncrement();
+	return attnum;
+}
+
+void
+cvg_history_admit_type(Oid rootid, AttrNumber attnum, CvgSlice type_name)
+{
+	int			npast;
+	CvgPastColumn *past = cvg_history_columns(rootid, &npast);
+	const CvgPastColumn *last = cvg_past_last(past, npast, attnum);
+	CvgPastColumn record;
+
+	if (last == NULL || cvg_type_same(last->type_name, type_name))
+		return;
+	record = (CvgPastColumn) {attnum, last->name, type_name, last->unit, last->number,
+	last->since + 1};
+	cvg_history_add_column(rootid, &record);
+	record.type_name = last->type_name;
+	record.since++;
+	cvg_history_add_column(rootid, &record);
+	CommandCounterIncrement();
+}
+
 /* ----------------------------------------------------------------
  *		Nodes that may still use a dropped column whose name was reused
  * ----------------------------------------------------------------
@@ -562,4 +623,17 @@ cvg_history_table(CvgSlice schema, CvgSlice table, CvgPastTable *past)
 		return !OidIsValid(present) && adopt_gone(schema, table, past);
 	*past = (CvgPastTable) {found->id, found->gone == 0, found->gone};
 	return true;
+}
+
+void
+cvg_history_renumber_table(Oid rootid)
+{
+	int			number = cvg_history_table_number(rootid);
+	CvgPastTable dropped;
+
+	cvg_history_set_table_number(rootid, number + 1);
+	cvg_history_pass_over(cvg_slice_cstring(get_namespace_name(get_rel_namespace(rootid))),
+						  cvg_numbered_name(cvg_slice_cstring(get_rel_name(rootid)), number),
+						  cvg_history_now(), &dropped);
+	CommandCounterIncrement();
 }

@@ -38,6 +38,15 @@ extern bool cvg_history_counts(void);
  */
 extern void cvg_history_raise_number(Oid rootid, const char *column, int number);
 
+/*
+ * Give the last column that has had a name the next number, as if one with its present number had
+ * been dropped before.  Returns its attribute number, or 0.
+ */
+extern AttrNumber cvg_history_renumber_column(Oid rootid, const char *column);
+
+/* Record that a column has had another type for a moment, so that values of that are converted. */
+extern void cvg_history_admit_type(Oid rootid, AttrNumber attnum, CvgSlice type_name);
+
 /* Add one record. */
 extern void cvg_history_add_column(Oid rootid, const CvgPastColumn *column);
 
@@ -80,6 +89,9 @@ extern bool cvg_history_note_name(Oid rootid, const CvgPastName *name);
  */
 extern int	cvg_history_table_number(Oid rootid);
 extern void cvg_history_set_table_number(Oid rootid, int number);
+
+/* Like cvg_history_renumber_column(), for the table's present name. */
+extern void cvg_history_renumber_table(Oid rootid);
 
 /* Permanently number the existing records, once descriptors start to carry the numbers. */
 extern void cvg_history_count_tables(void);

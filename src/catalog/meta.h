@@ -130,7 +130,8 @@ typedef enum CvgLock
 	CVG_LOCK_QUARANTINE,		/* deciding which rows of a table are quarantined */
 	CVG_LOCK_VOTES,
 	CVG_LOCK_PACKS,				/* packing the tombstones of a table */
-	CVG_LOCK_MEMBERS
+	CVG_LOCK_MEMBERS,
+	CVG_LOCK_MIGRATIONS			/* writing a migration's record, or ruling on one */
 } CvgLock;
 
 /* Take one until the end of the transaction.  False if that needs a wait, and none is wanted. */

@@ -13,6 +13,7 @@
 #include "catalog/pg_type.h"
 #include "catalog/replicated.h"
 #include "catalog/sql.h"
+#include "core/base/vclock.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 
@@ -29,9 +30,9 @@ cvg_note_row_add(const char *id, const char *kind, const char *facts)
 						   "VALUES ($1, $2, $3::jsonb)", "sss", id, kind, facts);
 }
 
-/* The condition refers to the two texts as $1 and $2. */
+/* The source refers to the two texts as $1 and $2. */
 static List *
-find_rows(const char *condition, const char *first, const char *second)
+find_rows(const char *source, const char *first, const char *second)
 {
 	List	   *rows = NIL;
 	CvgTrusted	caller;
@@ -41,8 +42,7 @@ find_rows(const char *condition, const char *first, const char *second)
 	caller = cvg_trusted_begin();
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
-	if (SPI_execute_with_args(psprintf("SELECT id, kind, facts FROM converge.notes WHERE %s",
-									   condition),
+	if (SPI_execute_with_args(psprintf("SELECT id, kind, facts FROM %s", source),
 							  2, (Oid[]) {TEXTOID, TEXTOID},
 							  (Datum[]) {CStringGetTextDatum(first), CStringGetTextDatum(second)},
 							  NULL, true, 0) != SPI_OK_SELECT)
@@ -67,7 +67,7 @@ find_rows(const char *condition, const char *first, const char *second)
 CvgNoteRow *
 cvg_note_row_find(const char *id)
 {
-	List	   *rows = find_rows("id = $1", id, "");
+	List	   *rows = find_rows("converge.notes WHERE id = $1", id, "");
 
 	return rows != NIL ? linitial(rows) : NULL;
 }
@@ -75,8 +75,22 @@ cvg_note_row_find(const char *id)
 List *
 cvg_note_rows(const char *kind, const char *patterns)
 {
-	return find_rows("kind = $1 AND facts @> ANY (ARRAY(SELECT jsonb_array_elements($2::jsonb)))",
+	return find_rows("converge.notes WHERE kind = $1 AND "
+					 "facts @> ANY (ARRAY(SELECT jsonb_array_elements($2::jsonb)))",
 					 kind, patterns);
+}
+
+Jsonb *
+cvg_notes_latest(const char *kind)
+{
+	CvgNoteRow *row =
+		linitial(find_rows("(SELECT $2 AS id, $1 AS kind, "
+						   "jsonb_build_object('latest', jsonb_object_agg(replica, "
+						   "stamp)) AS facts FROM (SELECT split_part(id, ':', 1) AS replica, "
+						   "max(substring(id, '[0-9]{1,18}$')::int8) AS stamp "
+						   "FROM converge.notes WHERE kind = $1 GROUP BY 1) s) latest", kind, ""));
+
+	return row->facts;
 }
 
 const char *
@@ -122,4 +136,68 @@ cvg_facts_string(JsonbContainer *facts, const char *name)
 	JsonbValue *value = find_fact(facts, name, jbvString);
 
 	return value != NULL ? pnstrdup(value->val.string.val, value->val.string.len) : pstrdup("");
+}
+
+/* The elements of an array (JsonbValue *) that have this type. */
+static List *
+find_elements(JsonbContainer *facts, const char *name, enum jbvType type)
+{
+	JsonbValue *value = find_fact(facts, name, jbvBinary);
+	JsonbContainer *array = value != NULL ? value->val.binary.data : NULL;
+	List	   *elements = NIL;
+
+	for (uint32 i = 0; array != NULL && JsonContainerIsArray(array) && i < JsonContainerSize(array);
+		 i++)
+	{
+		value = getIthJsonbValueFromContainer(array, i);
+		if (value->type == type)
+			elements = lappend(elements, value);
+	}
+	return elements;
+}
+
+List *
+cvg_facts_objects(JsonbContainer *facts, const char *name)
+{
+	List	   *objects = NIL;
+
+	foreach_ptr(JsonbValue, value, find_elements(facts, name, jbvBinary))
+		objects = lappend(objects, value->val.binary.data);
+	return objects;
+}
+
+List *
+cvg_facts_strings(JsonbContainer *facts, const char *name)
+{
+	List	   *strings = NIL;
+
+	foreach_ptr(JsonbValue, value, find_elements(facts, name, jbvString))
+		strings = lappend(strings,
+						  makeString(pnstrdup(value->val.string.val, value->val.string.len)));
+	return strings;
+}
+
+/* One that is no valid clock counts as empty. */
+CvgSlice
+cvg_facts_stamps(JsonbContainer *facts, const char *name)
+{
+	JsonbValue *object = find_fact(facts, name, jbvBinary);
+	JsonbIterator *it = object != NULL ? JsonbIteratorInit(object->val.binary.data) : NULL;
+	CvgBuf		clock = cvg_new_buf();
+	CvgClockEntry *entries = NULL;
+	JsonbIteratorToken token;
+	JsonbValue	key;
+	int			n = 0;
+	int			size = 0;
+
+	while ((token = JsonbIteratorNext(&it, &key, true)) != WJB_DONE)
+	{
+		char	   *id = token == WJB_KEY ? pnstrdup(key.val.string.val, key.val.string.len) : NULL;
+		int64		stamp = id != NULL ? cvg_facts_integer(object->val.binary.data, id) : 0;
+
+		if (stamp > 0)
+			*CVG_PUSH(entries, n, size) = (CvgClockEntry) {cvg_slice_cstring(id), stamp};
+	}
+	return n > 0 && cvg_vclock_from_entries(entries, n, &clock) == CVG_OK ? cvg_buf_slice(&clock) :
+		cvg_slice(NULL, 0);
 }

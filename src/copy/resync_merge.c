@@ -39,6 +39,7 @@
 #include "log/identity.h"
 #include "mb/pg_wchar.h"
 #include "merge/strategies.h"
+#include "migration/arrival.h"
 #include "migration/notes.h"
 #include "migration/run_command.h"
 #include "peer/worker_main.h"
@@ -263,7 +264,7 @@ retry_command(void *arg)
 		due = due && strcmp(done->id, command.id) != 0;
 	if (due)
 	{
-		cvg_command_arrived(&command);
+		cvg_command_is_due(&command);
 		(void) cvg_command_finish();
 	}
 	PopActiveSnapshot();

@@ -249,6 +249,8 @@ int
 cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits)
 {
 	bool		every = cvg_rewriting.mode == CVG_REWRITE_ALL;
+	int			only = every && cvg_rewriting.column != NULL ?
+		cvg_descriptor_column(rel->desc, cvg_slice_cstring(cvg_rewriting.column)) : -1;
 	CvgCellView *views;
 	uint32	   *all;
 	int			at = 0;
@@ -260,7 +262,7 @@ cvg_strategy_add_kept(CvgRel *rel, CvgSlice state, uint32 *units, int nunits)
 	views = every ? NULL : cvg_rowstate_cells(state, rel->units, rel->nunits);
 	for (int u = 0; u < rel->nunits; u++)
 	{
-		if (every || contains(units, nunits, &at, rel->units[u]) || (views != NULL && views[u].npairs > 1))
+		if ((every && (only < 0 || rel->columns[only].unit == u)) || contains(units, nunits, &at, rel->units[u]) || (views != NULL && views[u].npairs > 1))
 			all[n++] = rel->units[u];
 	}
 	memcpy(units, all, sizeof(uint32) * n);

@@ -29,9 +29,14 @@
 #include "legacy/text_notes.h"
 #include "log/changelog.h"
 #include "merge/strategies.h"
+#include "migration/arrival.h"
 #include "migration/notes.h"
 #include "migration/removed_partitions.h"
+#include "migration/rulings.h"
 #include "migration/run_command.h"
+#include "migration/stale_reads.h"
+#include "table/relcache.h"
+#include "utils/builtins.h"
 #include "utils/snapmgr.h"
 
 /* Close all tables, including those of the log, as at the end of a transaction. */
@@ -58,12 +63,90 @@ adopt_strategies(CvgApply *ap)
 	}
 }
 
-static void
-obey_note(const CvgNote *note)
+/* A row of converge.notes, from the change that inserts it; false if a column is missing. */
+static bool
+read_note_row(const CvgDescriptor *desc, const CvgChange *change, CvgNoteRow *row)
 {
-	CvgNoteHandler handler = cvg_note_handlers[note->kind];
+	*row = (CvgNoteRow) {cvg_slice_string(change->keys[0].bytes)};
+	for (int i = 0; i < change->ncolumns; i++)
+	{
+		CvgSlice	name = desc->columns[change->cols[i]].name;
+		CvgCodec	codec;
+		bool		isnull;
+
+		if (cvg_slice_eq(name, cvg_slice_cstring("kind")))
+			row->kind = cvg_slice_string(change->values[i].bytes);
+		if (!cvg_slice_eq(name, cvg_slice_cstring("facts")) ||
+			change->values[i].kind == CVG_VALUE_NULL)
+			continue;
+		cvg_codec_init(&codec, JSONBOID, -1, CurrentMemoryContext);
+		row->facts = DatumGetJsonbP(cvg_codec_get(&codec, change->values[i], &isnull));
+	}
+	return row->kind != NULL && row->facts != NULL;
+}
+
+/* What is wrong with a change is reported when it is applied. */
+size_t
+cvg_foresee_changes(CvgApply *ap, CvgSlice bytes)
+{
+	MemoryContext old = MemoryContextSwitchTo(ap->row_mcxt);
+	size_t		used = 0;
+
+	while (used < bytes.len)
+	{
+		CvgSlice	left = cvg_slice(bytes.data + used, bytes.len - used);
+		size_t		size = cvg_change_size(left);
+		CvgReader	reader = cvg_reader(left);
+		CvgNoteRow	row;
+		CvgError	err;
+
+		if (size == 0 || size > left.len)
+			break;
+		used += size;
+		if (cvg_change_decode(&reader, ap->descs, ap->body.ndescriptors, &ap->change, &err) ==
+				CVG_OK &&
+			ap->change.op == CVG_OP_INSERT && ap->change.nkeys == 1 &&
+			cvg_descriptor_is_commands(ap->descs[ap->change.descriptor]) &&
+			read_note_row(ap->descs[ap->change.descriptor], &ap->change, &row))
+			cvg_foresee_note(&row);
+		MemoryContextReset(ap->row_mcxt);
+	}
+	MemoryContextSwitchTo(old);
+	return used;
+}
+
+/* Let this node's sessions know what has become outdated.  A resync does not say who wrote what. */
+static void
+announce_migration(CvgApply *ap, const char *id)
+{
+	const CvgRecord *record = cvg_note_has_arrived(id);
+
+	if (record == NULL || ap->resyncing)
+		cvg_stale_note_arrival(0);
+	for (int i = 0; record != NULL && i < record->migration.nsteps; i++)
+		cvg_stale_note_arrival(record->migration.steps[i].digest);
+	for (int i = 0; i < ap->body.ndescriptors; i++)
+	{
+		Oid			relid = cvg_rel_named(ap->descs[i]->schema, ap->descs[i]->table);
+
+		if (OidIsValid(relid) && !cvg_descriptor_is_commands(ap->descs[i]))
+			cvg_stale_note_arrival(relid);
+	}
+}
+
+/* The key that a twin has given its new table is that of ours, or an earlier one. */
+static void
+obey_note(CvgApply *ap, const CvgNote *note)
+{
+	CvgNoteHandler handler = ap->twinned && note->kind == CVG_NOTE_KEY_CHANGE ? NULL :
+		cvg_note_handlers[note->kind];
 	const char *error = handler != NULL ? handler(note) : NULL;
 
+	if (note->kind == CVG_NOTE_MIGRATION)
+	{
+		announce_migration(ap, note->id);
+		ap->twinned = false;
+	}
 	if (error != NULL || note->is_text)
 		cvg_command_note(note->id, error);
 	else
@@ -72,7 +155,7 @@ obey_note(const CvgNote *note)
 
 /* Do what a row of converge.commands or converge.notes says; false if no command was run. */
 static bool
-obey(const char *id)
+obey(CvgApply *ap, const char *id)
 {
 	CvgCommand	command;
 	CvgNote		note;
@@ -82,12 +165,12 @@ obey(const char *id)
 		return false;
 	is_command = cvg_command_find(id, &command);
 	if (is_command ? cvg_text_note_read(&command, &note) : cvg_note_find(id, &note))
-		obey_note(&note);
+		obey_note(ap, &note);
 	else if (is_command)
 	{
 		cvg_check_runs_command(id);
 		cvg_watch_partition_drops();
-		cvg_command_arrived(&command);
+		ap->twinned = !cvg_command_arrived(&command);
 		return true;
 	}
 	return false;
@@ -136,7 +219,7 @@ cvg_apply_command(CvgApply *ap, CvgMap *map, const CvgChange *change)
 	UpdateActiveSnapshotCommandId();
 
 	old = MemoryContextSwitchTo(ap->xact_mcxt);
-	ran = obey(id);
+	ran = obey(ap, id);
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
 	if (ran)

@@ -30,6 +30,7 @@
 #include "catalog/pg_event_trigger.h"
 #include "catalog/pg_extension.h"
 #include "catalog/pg_largeobject.h"
+#include "catalog/pg_proc.h"
 #include "catalog/pg_shdepend.h"
 #include "catalog/pg_tablespace.h"
 #include "catalog/pg_trigger.h"
@@ -37,6 +38,7 @@
 #include "commands/extension.h"
 #include "commands/tablespace.h"
 #include "migration/command_objects.h"
+#include "migration/things.h"
 #include "nodes/makefuncs.h"
 #include "storage/lmgr.h"
 #include "table/user_tables.h"
@@ -80,6 +82,17 @@ static CvgEffects *recording = NULL;
 static object_access_hook_type prev_object_access = NULL;
 
 static void
+record_name(const ObjectAddress *object)
+{
+	MemoryContext old = MemoryContextSwitchTo(recording->mcxt);
+	CvgThing   *thing = palloc_object(CvgThing);
+
+	if (cvg_thing_of(object, thing))
+		recording->gone = lappend(recording->gone, thing);
+	MemoryContextSwitchTo(old);
+}
+
+static void
 record_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *arg)
 {
 	MemoryContext old;
@@ -89,6 +102,9 @@ record_access(ObjectAccessType access, Oid classid, Oid objid, int subid, void *
 		prev_object_access(access, classid, objid, subid, arg);
 	if (recording == NULL || cvg_running_command)
 		return;
+	if (access == OAT_DROP && (classid == RelationRelationId || classid == ProcedureRelationId) &&
+		!(((ObjectAccessDrop *) arg)->dropflags & PERFORM_DELETION_INTERNAL))
+		record_name(&(ObjectAddress) {classid, objid, subid});
 	/* the hook names a default by its table and column */
 	if (classid == AttrDefaultRelationId && subid != 0)
 		classid = RelationRelationId;

@@ -22,6 +22,7 @@ typedef struct CvgEffects
 	List	   *created;
 	List	   *altered;
 	List	   *dropped;
+	List	   *gone;			/* names (CvgThing *) of dropped things, columns included */
 } CvgEffects;
 
 /*

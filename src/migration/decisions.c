@@ -25,10 +25,12 @@
 #include "migration/peer_objects.h"
 #include "migration/rights.h"
 #include "migration/run_command.h"
+#include "migration/run_step.h"
 #include "migration/send_call.h"
 #include "migration/send_command.h"
 #include "migration/statement_holds.h"
 #include "replicate/replicate.h"
+#include "shmem/stuck_entry.h"
 #include "table/user_tables.h"
 #include "tcop/cmdtag.h"
 #include "tcop/utility.h"
@@ -69,6 +71,34 @@ CVG_FUNCTION(run_ddl)
 				 errmsg("replicated command \"%s\" does not exist", id),
 				 errhint("See converge.commands for the known commands.")));
 	cvg_command_run(&command, CVG_ACCEPT_ALL);
+	cvg_command_note(id, NULL);
+	PG_RETURN_VOID();
+}
+
+/* A command whose entry waits is not in converge.commands yet. */
+CVG_FUNCTION(settle_migration)
+{
+	char	   *id = text_to_cstring(PG_GETARG_TEXT_PP(0));
+	const CvgArrivedStep *arrived;
+	CvgCommand	command;
+
+	if (cvg_command_stamp(id) <= 0)
+		ereport(ERROR,
+				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
+				 errmsg("invalid id of a replicated command: \"%s\"", id),
+				 errhint("See converge.check() for the conflicts, and the call for each.")));
+	cvg_records_lock();			/* so that the entry waits for our commit */
+	cvg_command_settle(id);
+	cvg_stuck_retry_now(cvg_db());
+	if (!cvg_command_has_failed(id) || !cvg_command_find(id, &command))
+		PG_RETURN_VOID();
+	arrived = cvg_ruling_again(id);
+	if (arrived == NULL || arrived->ruling.rival == NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("replicated command \"%s\" does not conflict with another", id),
+				 errhint("To run it, use converge.run_ddl().")));
+	cvg_step_run(&command, arrived, CVG_ACCEPT_ALL);
 	cvg_command_note(id, NULL);
 	PG_RETURN_VOID();
 }

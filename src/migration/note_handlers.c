@@ -14,6 +14,7 @@
 #include "migration/recreated.h"
 #include "migration/removed_partitions.h"
 #include "migration/replicated_again.h"
+#include "migration/won_columns.h"
 
 /* The kinds that are missing are only looked up later. */
 static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
@@ -24,6 +25,7 @@ static const CvgNoteHandler handlers[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_RECREATED] = cvg_recreated_arrived,
 	[CVG_NOTE_PARTITION_REMOVED] = cvg_partition_removed_arrived,
 	[CVG_NOTE_READDED] = cvg_readded_arrived,
+	[CVG_NOTE_MIGRATION] = cvg_migration_arrived,
 };
 
 void

@@ -26,8 +26,11 @@ typedef enum CvgNoteKind
 	CVG_NOTE_DROPPED,
 	CVG_NOTE_PARTITION_REMOVED, /* removed_partitions.c */
 	CVG_NOTE_READDED,			/* legacy/readded_columns.c */
+	CVG_NOTE_MIGRATION,			/* record.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
+
+#define CVG_MIGRATION_NOTE	"migration"
 
 /* In a note that was read, no string is NULL. */
 typedef struct CvgNote
@@ -43,6 +46,8 @@ typedef struct CvgNote
 
 	union
 	{
+		const char *facts;		/* of a migration that is to be written, as JSON */
+
 		struct
 		{
 			CvgStamp	barrier;

@@ -71,6 +71,7 @@ static const Kind kinds[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_READDED] = {"readded", {
 		FIELD(readded, column, STRING), FIELD(readded, lives, INTEGER),
 		FIELD(readded, had_former, BOOLEAN)}},
+	[CVG_NOTE_MIGRATION] = {CVG_MIGRATION_NOTE},
 };
 
 static const Field common_fields[] = {
@@ -184,7 +185,9 @@ cvg_note_about(CvgNoteKind kind, Oid relid)
 static void
 write_row(const CvgNote *note)
 {
-	if (cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
+	if (note->kind == CVG_NOTE_MIGRATION)
+		cvg_note_row_add(note->id, CVG_MIGRATION_NOTE, note->facts);
+	else if (cvg_all_run(cvg_db(), CVG_RELEASE_MIGRATIONS, NULL))
 		cvg_note_row_add(note->id, kinds[note->kind].name, encode_fields(note));
 	else
 		cvg_text_note_write(note);

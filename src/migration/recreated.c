@@ -67,7 +67,10 @@ cvg_retire_table_numbers(Oid relid)
 	}
 }
 
-/* If two nodes drop a table at once, each DROP also hits the other's new table: so count notes. */
+/*
+ * Among older releases, if two nodes drop a table at once, each DROP also hits the other's new
+ * table.  So their notes are counted as well.
+ */
 int
 cvg_first_unretired_number(Oid relid)
 {
@@ -77,7 +80,7 @@ cvg_first_unretired_number(Oid relid)
 	foreach_ptr(CvgNote, note,
 				cvg_history_counts() ? cvg_notes_about(relid, CVG_NOTE_DROPPED) : NIL)
 	{
-		counted++;
+		counted += note->is_text;
 		retired = Max(retired, Max(counted, note->number));
 	}
 	return retired < MAX_RETIRED ? retired + 1 : 1;

@@ -276,39 +276,37 @@ compare_definitions(Node *stmt)
  * ----------------------------------------------------------------
  */
 
-typedef enum Goal
+/* Foreign keys are not checked for replicated rows, whose parents may be yet to come. */
+static bool
+skip_foreign_key_checks(Node *stmt)
 {
-	RUN_AS_IT_IS,
-	RUN_WHAT_IS_LEFT,			/* after the later commands that have run here */
-	COMPARE
-} Goal;
+	bool		any = false;
 
-typedef struct Attempt
-{
-	const CvgCommand *command;
-	int			accept;			/* a value of converge.accept_ddl */
-	Goal		goal;
-	char	   *compared;		/* result of compare_definitions() */
-} Attempt;
+	foreach_node(AlterTableCmd, cmd,
+				 IsA(stmt, AlterTableStmt) ? ((AlterTableStmt *) stmt)->cmds : NIL)
+	{
+		Constraint *constraint = cmd->subtype == AT_AddConstraint ? (Constraint *) cmd->def : NULL;
 
-/* A CvgAttemptFn: pursue the goal with the command's settings and role. */
-static void
-attempt_command(void *arg)
+		if (constraint != NULL && constraint->contype == CONSTR_FOREIGN)
+			any = constraint->skip_validation = true;
+	}
+	return any;
+}
+
+void
+cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit, void *arg)
 {
-	Attempt    *attempt = arg;
-	const CvgCommand *command = attempt->command;
 	int			nest = cvg_command_enter(command);
 	RawStmt    *raw = cvg_command_parse(command->text);
-	CvgAsOwner	outer = cvg_as_owner_begin(cvg_command_role(command, raw->stmt, attempt->accept));
-	CvgLater	later;
+	CvgAsOwner	outer = cvg_as_owner_begin(cvg_command_role(command, raw->stmt, accept));
+	CvgEdited	edited;
 
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
-	later = attempt->goal == RUN_WHAT_IS_LEFT ? cvg_later_look(command, raw) : CVG_LATER_NONE;
+	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
 	new_table = cvg_command_says_of_table(command);
-	if (attempt->goal == COMPARE)
-		attempt->compared = compare_definitions(raw->stmt);
-	else if (later != CVG_LATER_ALL)
-		execute_changed(command->text, raw, later == CVG_LATER_CHANGED);
+	if (edited != CVG_EDITED_AWAY)
+		execute_changed(command->text, raw,
+						skip_foreign_key_checks(raw->stmt) || edited == CVG_EDITED_SOME);
 	cvg_as_owner_end(&outer);
 	AtEOXact_GUC(false, nest);
 }
@@ -316,7 +314,39 @@ attempt_command(void *arg)
 void
 cvg_command_run(const CvgCommand *command, int accept)
 {
-	attempt_command(&(Attempt) {command, accept, RUN_AS_IT_IS});
+	cvg_command_run_edited(command, accept, NULL, NULL);
+}
+
+/* Looking at a command, without running it. */
+typedef struct Look
+{
+	const CvgCommand *command;
+	bool		compares;
+	char	   *compared;		/* result of compare_definitions() */
+} Look;
+
+/* A CvgEditFn. */
+static CvgEdited
+look_at_statement(RawStmt *raw, void *arg)
+{
+	Look	   *look = arg;
+
+	if (look->compares)
+		look->compared = compare_definitions(raw->stmt);
+	return CVG_EDITED_AWAY;
+}
+
+/* A CvgAttemptFn. */
+static void
+look_at_command(void *arg)
+{
+	cvg_command_run_edited(((Look *) arg)->command, cvg_accept_ddl, look_at_statement, arg);
+}
+
+bool
+cvg_command_is_accepted(const CvgCommand *command)
+{
+	return cvg_attempt(look_at_command, &(Look) {command}) == NULL;
 }
 
 /* Work on a table that a command has deferred. */
@@ -382,6 +412,18 @@ cvg_command_leave(void (*work) (Oid relid), Oid relid)
 	MemoryContextSwitchTo(old);
 }
 
+int
+cvg_command_left(void)
+{
+	return list_length(left);
+}
+
+void
+cvg_command_take_back(int count)
+{
+	left = list_truncate(left, count);
+}
+
 List *
 cvg_command_finish(void)
 {
@@ -412,48 +454,30 @@ cvg_command_may_retry(const ErrorData *error)
 		category == ERRCODE_SYSTEM_ERROR || error->sqlerrcode == ERRCODE_LOCK_NOT_AVAILABLE;
 }
 
-/*
- * The text to record for a failure.  If the object already exists, say whether its definition
- * differs.
- */
-static char *
-describe(const CvgCommand *command, const ErrorData *error)
+char *
+cvg_command_describe_error(const CvgCommand *command, const ErrorData *error)
 {
-	Attempt		attempt = {command, cvg_accept_ddl, COMPARE};
+	Look		look = {command, true};
 	char	   *text = error->detail != NULL ? psprintf("%s: %s", error->message, error->detail) :
 											   error->message;
 
 	if (error->sqlerrcode != ERRCODE_DUPLICATE_COLUMN &&
 		error->sqlerrcode != ERRCODE_DUPLICATE_TABLE)
 		return text;
-	if (cvg_attempt(attempt_command, &attempt) != NULL || attempt.compared == NULL)
+	if (cvg_attempt(look_at_command, &look) != NULL || look.compared == NULL)
 		return text;
-	return psprintf("%s; %s", text, attempt.compared);
+	return psprintf("%s; %s", text, look.compared);
 }
 
 void
-cvg_command_arrived(const CvgCommand *command)
+cvg_command_record(const CvgCommand *command, const char *error)
 {
-	Attempt		attempt = {command, cvg_accept_ddl, RUN_WHAT_IS_LEFT};
-	int			nleft = list_length(left);
-	const char *text = NULL;
-	ErrorData  *error;
-
-	if (cvg_accept_ddl == CVG_ACCEPT_OFF)
-		text = "command skipped: converge.accept_ddl is off";
-	else if ((error = cvg_attempt(attempt_command, &attempt)) != NULL)
-	{
-		left = list_truncate(left, nleft);
-		if (cvg_command_may_retry(error))
-			ThrowErrorData(error);
-		text = describe(command, error);
-	}
-	cvg_command_note(command->id, text);
-	if (text == NULL)
+	cvg_command_note(command->id, error);
+	if (error == NULL)
 		return;
-	failure = MemoryContextStrdup(transaction_memory(), text);
+	failure = MemoryContextStrdup(transaction_memory(), error);
 	ereport(LOG,
-			(errmsg("could not apply replicated command \"%s\": %s", command->id, text),
+			(errmsg("could not apply replicated command \"%s\": %s", command->id, error),
 			 errhint("To run it manually, use SELECT converge.run_ddl(%s).",
 					 quote_literal_cstr(command->id))));
 }

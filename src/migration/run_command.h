@@ -44,20 +44,17 @@ extern uint64 cvg_command_digest(const char *text);
  */
 extern int	cvg_command_enter(const CvgCommand *command);
 
-typedef enum CvgLater
+typedef enum CvgEdited
 {
-	CVG_LATER_NONE,				/* run it as it is */
-	CVG_LATER_CHANGED,			/* run the changed statement instead of the text */
-	CVG_LATER_ALL				/* nothing is left to be done */
-} CvgLater;
+	CVG_EDITED_NOTHING,			/* run it as it is */
+	CVG_EDITED_SOME,			/* run the changed statement instead of the text */
+	CVG_EDITED_AWAY				/* nothing is left to be done */
+} CvgEdited;
 
-/*
- * Prepare to run another node's command.  Removes from it whatever a later command has already set
- * here, and gives columns that were renamed meanwhile their current names.
- */
-extern CvgLater cvg_later_look(const CvgCommand *command, RawStmt *raw);
+/* Prepare the statement of another node's command.  Called with the command's role and settings. */
+typedef CvgEdited (*CvgEditFn) (RawStmt *raw, void *arg);
 
-/* ---- commands.c ---- */
+/* ---- run_command.c ---- */
 
 /* Does it say CONCURRENTLY? */
 extern bool cvg_command_is_concurrent(Node *stmt);
@@ -77,11 +74,20 @@ extern void cvg_command_execute(const char *text, RawStmt *raw);
  */
 extern void cvg_command_run(const CvgCommand *command, int accept);
 
+/* Likewise, after its statement has been edited. */
+extern void cvg_command_run_edited(const CvgCommand *command, int accept, CvgEditFn edit,
+								   void *arg);
+
+/* Does converge.accept_ddl allow the command, and is there a role to run it as? */
+extern bool cvg_command_is_accepted(const CvgCommand *command);
+
 /*
- * Run a command that has just arrived, as converge.accept_ddl says, and record the result.  ERROR
- * if it should be retried.
+ * The text to record for its failure.  If what it creates exists, this says whether that differs.
  */
-extern void cvg_command_arrived(const CvgCommand *command);
+extern char *cvg_command_describe_error(const CvgCommand *command, const ErrorData *error);
+
+/* Record its result; error is NULL on success. */
+extern void cvg_command_record(const CvgCommand *command, const char *error);
 
 /* Is the error transient, such as a lock conflict or a full disk? */
 extern bool cvg_command_may_retry(const ErrorData *error);
@@ -94,6 +100,10 @@ extern CvgNewTable cvg_command_new_table(void);
 
 /* For such a command: defer some work on a table, once, until the rest of its entry is applied. */
 extern void cvg_command_leave(void (*work) (Oid relid), Oid relid);
+
+/* How much work is deferred; and forget what has been added since there was so much. */
+extern int	cvg_command_left(void);
+extern void cvg_command_take_back(int count);
 
 /* Do the deferred work, and return the OIDs of its tables. */
 extern List *cvg_command_finish(void);

@@ -20,9 +20,11 @@
 #include "log/attach.h"
 #include "log/identity.h"
 #include "log/xactlog.h"
+#include "migration/own_steps.h"
 #include "migration/peer_objects.h"
 #include "migration/recreated.h"
 #include "migration/send_call.h"
+#include "migration/things.h"
 #include "replicate/replicate.h"
 #include "shmem/stamps.h"
 #include "table/user_tables.h"
@@ -52,6 +54,7 @@ cvg_send_text(const char *text, Oid role, CvgNewTable new_table)
 	cvg_command_settings(sent.settings, new_table);
 	cvg_command_write(&sent);
 	cvg_command_note(sent.id, NULL);
+	cvg_step_sent(sent.id, text);
 	return sent.id;
 }
 
@@ -60,11 +63,15 @@ static bool
 send_call(Oid classid, Oid objid, Oid owner, const char *text)
 {
 	Oid			role = superuser() ? owner : GetUserId();
+	CvgTouch	touch = {CVG_USES,.detail = "",.element = CVG_WHOLE_COMMAND};
+	const char *id;
 
 	if (!cvg_sends_commands() || SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA ||
 		!cvg_common_object_exists(classid, objid) || superuser_arg(role))
 		return false;
-	(void) cvg_send_text(text, role, CVG_NEW_TABLE_UNSAID);
+	id = cvg_send_text(text, role, CVG_NEW_TABLE_UNSAID);
+	if (cvg_thing_of(&(ObjectAddress) {classid, objid}, &touch.thing))
+		cvg_step_touched(id, list_make1(&touch));
 	return true;
 }
 

@@ -31,11 +31,13 @@
 #include "ddl/ddl.h"
 #include "log/attach.h"
 #include "migration/command_objects.h"
+#include "migration/own_steps.h"
 #include "migration/recreated.h"
 #include "migration/rights.h"
 #include "migration/run_command.h"
 #include "migration/send_call.h"
 #include "migration/send_command.h"
+#include "migration/touches.h"
 #include "table/user_tables.h"
 #include "tcop/cmdtag.h"
 
@@ -53,6 +55,7 @@ typedef struct Outgoing
 	List	   *targets;		/* those that other nodes have, too */
 	List	   *sources;		/* see cvg_statement_sources() */
 	CvgEffects	effects;
+	List	   *touches;
 	uint64		definitions;	/* cvg_history_changes() before it ran */
 	bool		decided;
 	const char *id;				/* set once it is sent */
@@ -389,6 +392,8 @@ finish(Outgoing *c)
 	changes_table = cvg_history_changes() != c->definitions;
 	if (changes_table && !cvg_command_is_concurrent(c->stmt))
 		require_everywhere(c);
+	if (c->id != NULL)
+		cvg_step_touched(c->id, cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects));
 	if (c->id != NULL && c->objection == NULL)
 		share_effects(c);
 	else
@@ -452,6 +457,7 @@ run(Outgoing *c, CvgUtility *u, RawStmt *raw)
 		c->as_owner = cvg_command_runs_as_owner(c->stmt);
 		c->sources = cvg_statement_sources(c->stmt);
 		examine_targets(c);
+		c->touches = cvg_touches_before(c->stmt, c->targets);
 	}
 	if (c->why_local == NULL && is_sent_first(c))
 	{

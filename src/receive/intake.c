@@ -384,9 +384,9 @@ drop_parts(CvgIntake *it, const CvgUnit *u)
 		cvg_part_store_drop(&it->parts, slot);
 }
 
-/* Apply the parts of the large entry that was just admitted. */
+/* Call fn for the parts of the large entry that was just admitted. */
 static void
-apply_parts(CvgIntake *it, const CvgUnit *u)
+read_parts(CvgIntake *it, const CvgUnit *u, void (*fn) (int part, CvgSlice bytes))
 {
 	MemoryContext old = CurrentMemoryContext;
 	int			slot = stored_parts(it, u);
@@ -400,7 +400,7 @@ apply_parts(CvgIntake *it, const CvgUnit *u)
 		MemoryContextSwitchTo(it->row_mcxt);
 		MemoryContextReset(it->row_mcxt);
 		contend(it, u);
-		cvg_apply_part(part, cvg_part_store_read(&it->parts, slot, &position));
+		fn(part, cvg_part_store_read(&it->parts, slot, &position));
 		cvg_intake_note_work(it, false);
 	}
 	MemoryContextSwitchTo(old);
@@ -426,8 +426,10 @@ try_unit(CvgIntake *it)
 		cvg_apply_set_mode(stuck ? it->stuck.mode : CVG_APPLY_NORMAL, it->stuck.sqlerrcode);
 		cvg_lookahead_expect(u + 1, it->pass->nunits - it->pass->at - 1);
 		verdict = cvg_apply_entry(&u->header, u->bytes, &missing);
+		if (verdict == CVG_ADMIT && u->nparts > 0 && cvg_apply_wants_foresight())
+			read_parts(it, u, cvg_apply_foresee_part);
 		if (verdict == CVG_ADMIT && u->nparts > 0)
-			apply_parts(it, u);
+			read_parts(it, u, cvg_apply_part);
 	}
 	if (verdict == CVG_ADMIT)
 	{

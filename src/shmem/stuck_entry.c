@@ -110,6 +110,16 @@ cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out)
 }
 
 void
+cvg_stuck_retry_now(CvgDb *db)
+{
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int peer = 0; peer < CVG_MAX_PEERS; peer++)
+		cvg_db_peers(db)->slots[peer].retry_at = 0;
+	LWLockRelease(&db->lock);
+	cvg_wake_manager(db);
+}
+
+void
 cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry)
 {
 	CvgStuckEntry *current;

@@ -76,6 +76,9 @@ extern bool cvg_stuck_get(CvgDb *db, int peer, CvgStuckEntry *out);
 /* Have the failing changes of this entry quarantined, if the link is still stuck on it. */
 extern void cvg_stuck_order_quarantine(CvgDb *db, int peer, const CvgStuckEntry *entry);
 
+/* Have all links that have failed try again without a pause. */
+extern void cvg_stuck_retry_now(CvgDb *db);
+
 /*
  * CvgContention.priority_since of a receiver's transaction, and that of any process.  Neither takes
  * a lock, and a signal handler may call the second.  A stale answer costs one attempt.

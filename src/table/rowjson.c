@@ -16,6 +16,8 @@
 #include "table/typeform.h"
 #include "utils/builtins.h"
 #include "utils/fmgroids.h"
+#include "utils/jsonb.h"
+#include "utils/lsyscache.h"
 #include "utils/syscache.h"
 
 static Const *
@@ -220,4 +222,19 @@ cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include)
 			args = add_column(args, rel, i + 1, slot->tts_values[i], slot->tts_isnull[i]);
 	}
 	return cvg_invalid_allowed ? build_carefully(args) : build_object(args);
+}
+
+char *
+cvg_value_json(Oid type, Datum value)
+{
+	Const	   *member = makeConst(type, -1, get_typcollation(type), get_typlen(type), value, false,
+								   get_typbyval(type));
+	Datum		object = build_carefully(list_make2(make_text(""), member));
+	Jsonb	   *json;
+
+	if (object == 0)
+		return pstrdup("null");
+	json =
+		JsonbValueToJsonb(getKeyJsonValueFromContainer(&DatumGetJsonbP(object)->root, "", 0, NULL));
+	return JsonbToCString(NULL, &json->root, VARSIZE(json));
 }

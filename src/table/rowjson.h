@@ -18,6 +18,9 @@
  */
 extern Datum cvg_conflict_row(Relation rel, TupleTableSlot *slot, const bool *include);
 
+/* The JSON text of a value of a built-in type. */
+extern char *cvg_value_json(Oid type, Datum value);
+
 /*
  * The columns of an image that the table still has; 0 if the image or its descriptor is missing.
  * An invalid value is shown as text if it came as text.  This and the next function switch to the

@@ -37,6 +37,7 @@ sub test
 	my (%app) = @_;
 	subtest 'migrations are run on each node' => sub { on_each_node(%app) };
 	subtest 'migrations travel' => sub { on_one_node(%app) };
+	subtest 'migrations are started on two nodes at once' => sub { at_once(%app) };
 	subtest 'a node joins between them' => sub { joins_between(%app) } if $app{joins};
 	done_testing();
 	return;
@@ -93,6 +94,59 @@ sub on_one_node
 	$g->converged_ok('what migrations insert is there once', @{ $app{filled} }) if $app{filled};
 	is($_->sql('SELECT count(*) FROM converge.command_results WHERE error IS NOT NULL'), '0', 'no command failed on ' . $_->name)
 	  for $c, $d;
+	return;
+}
+
+# The schema as pg_dump has it, and the number of rows in the tables that migrations write to.
+sub outcome
+{
+	my ($app, $node) = @_;
+	IPC::Run::run([ qw(pg_dump -s -n public --no-security-labels), $node->connstr ], '>', \my $schema) or die "pg_dump has failed\n";
+	return join "\n", (grep { /\S/ && !/^(--|\\)|INCREMENT BY|START WITH/ } split /\n/, $schema),
+	  map { "$_: " . $node->sql("SELECT count(*) FROM $_") } @{ $app->{noted} }, @{ $app->{filled} // [] };
+}
+
+# Runs the tool on all these nodes at the same moment, and again where it fails.
+sub run_everywhere
+{
+	my ($app, @nodes) = @_;
+	for (1 .. 5)
+	{
+		my @runs = map { [ $_, start($app, $_, @{ $app->{once} }) ] } @nodes;
+		my @failed = grep { !finish($_->[1]) } @runs;
+		note 'started again after: ', ($_->[1]{err} =~ /^(.*(?:ERROR|Error|error).*)/m)[0] // $_->[1]{err} for @failed;
+		@nodes = map { $_->[0] } @failed or return 1;
+	}
+	return 0;
+}
+
+# The nodes are 150 ms apart.  The first round is a single run, which the others must equal.
+sub at_once
+{
+	my (%app) = @_;
+	my $g = new_group(names => [qw(x y)], proxied => 1, conf => $app{conf} // '');
+	my @nodes = $g->nodes;
+	my $single;
+	$g->fault('delay', @$_, 150) for [qw(x y)], [qw(y x)];
+	for my $round (0 .. $ENV{ROUNDS} // 10)
+	{
+		my $tables = $nodes[0]->sql(q{SELECT string_agg(tablename, ', ') FROM pg_tables WHERE schemaname = 'public'});
+		$g->migrate("DROP TABLE $tables CASCADE") if $tables;
+		finish(start(\%app, $nodes[0], @{ $app{first} })) or die "the first migration has failed\n";
+		$g->wait_converged;
+		my @work = map { start(\%app, $_, $app{migrations}[0]) } @nodes;
+		hears_of_other($_, 'item') for @nodes;
+		ok(run_everywhere(\%app, $round > 0 ? @nodes : $nodes[0]), "round $round: the tool succeeds");
+		finish($_) for @work;
+		$g->converged_ok("round $round: the rows are equal", 'item', @{ $app{noted} }, @{ $app{filled} // [] });
+		$single //= outcome(\%app, $nodes[0]);
+		for my $node (@nodes)
+		{
+			is(outcome(\%app, $node), $single, "round $round: a single run on " . $node->name);
+			is($node->sql('SELECT count(*), (SELECT count(error) FROM converge.command_results) FROM item'),
+				($work[0]{out} + $work[1]{out}) . '|0', "round $round: all items, and no failure");
+		}
+	}
 	return;
 }
 

@@ -326,7 +326,7 @@ commit(int n, const Command *commands, int count)
 		memcpy(&m->commands[i], &commands[i], sizeof(Command));
 		for (size_t k = 0; k < offsetof(Command, along); k++)
 			digest = (digest ^ ((const uint8 *) &commands[i])[k]) * UINT64CONST(0x100000001b3);
-		m->steps[i] = (CvgStep) {&m->record, "", digest, 0,
+		m->steps[i] = (CvgStep) {&m->record, "", "", digest, 0,
 		touches_of(&m->commands[i], m->touches[i]), m->touches[i]};
 		cvg_step_number(node->known, &m->steps[i]);
 	}
@@ -351,7 +351,7 @@ drop_thing(Schema *s, CvgThing thing)
 static void
 apply_step(Schema *s, Command cmd, const CvgStep *step, const CvgRuling *ruling)
 {
-	const CvgFate *fate = &ruling->fates[0];
+	const CvgTouchFate *fate = &ruling->fates[0];
 	bool		skip = false;
 
 	for (int i = 0; i < step->ntouches; i++)

@@ -44,6 +44,10 @@ COMMENT ON TABLE converge.seen_commands IS
 GRANT SELECT ON converge.seen_commands TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.seen_commands', '');
 
+CREATE TABLE converge.settled_commands (id text PRIMARY KEY);
+COMMENT ON TABLE converge.settled_commands IS
+    'replicated commands that converge.settle_migration() was called for on this node';
+
 -- It has no unique index, for which one command could have to wait for another.
 CREATE TABLE converge.common_objects (
     classid oid NOT NULL,
@@ -69,5 +73,11 @@ CREATE FUNCTION converge.run_ddl(id text) RETURNS void
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'run_ddl';
 COMMENT ON FUNCTION converge.run_ddl(text) IS
     'run a replicated command that was skipped or failed on this node';
+
+CREATE FUNCTION converge.settle_migration(id text) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'settle_migration';
+COMMENT ON FUNCTION converge.settle_migration(text) IS
+    'let this node settle a conflict between migrations of two nodes, as every node would';
+REVOKE ALL ON FUNCTION converge.settle_migration(text) FROM PUBLIC;
 
 REVOKE ALL ON FUNCTION converge.execute_ddl(text), converge.run_ddl(text) FROM PUBLIC;

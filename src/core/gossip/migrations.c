@@ -439,7 +439,7 @@ sets_type(const CvgTouch *touch)
 
 /* Hold a touch against one of a rival on the same object, where neither thing was dropped. */
 static void
-meet_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgFate *fate,
+meet_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgTouchFate *fate,
 		   CvgRuling *ruling)
 {
 	const CvgTouch *other = rival->touch;
@@ -458,13 +458,13 @@ meet_rival(const CvgStep *step, const CvgTouch *touch, const Link *rival, CvgFat
 		note_conflict(ruling, rival, touch);
 		fate->skip |= is_later(rival->step, step);
 		fate->converted |= other->kind == CVG_CONVERTS;
-		fate->wins = true;
+		fate->values_differ = true;
 	}
 }
 
 /* The touch gives a name, which a rival may have given to another thing. */
 static void
-meet_namesakes(const CvgKnown *known, const Link *self, CvgFate *fate, CvgRuling *ruling)
+meet_namesakes(const CvgKnown *known, const Link *self, CvgTouchFate *fate, CvgRuling *ruling)
 {
 	const Link *stronger = find_namesake(known, self, true);
 	int			room = 0;
@@ -479,17 +479,16 @@ meet_namesakes(const CvgKnown *known, const Link *self, CvgFate *fate, CvgRuling
 			is_lost(known, other->touch, 0))
 			continue;
 		*CVG_PUSH(fate->ousted, fate->nousted, room) = present_names(known, other->touch);
-		fate->wins = true;
 	}
-	fate->skip |= stronger != NULL;
+	fate->skip = fate->yields = stronger != NULL;
 	fate->loses = stronger != NULL && self->touch->kind == CVG_RENAMES;
 }
 
-static CvgFate
+static CvgTouchFate
 rule_on_touch(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch, CvgRuling *ruling)
 {
 	const Link *drop = find_drop(known, step, touch);
-	CvgFate		fate = {.now = present_names(known, touch)};
+	CvgTouchFate		fate = {.now = present_names(known, touch)};
 	bool		is_gone = drop != NULL ||
 		(strcmp(touch->detail, CVG_PROPERTY_ALL) != 0 && is_lost(known, touch, 0));
 
@@ -507,7 +506,6 @@ rule_on_touch(const CvgKnown *known, const CvgStep *step, const CvgTouch *touch,
 			meet_rival(step, touch, link, &fate, ruling);
 	}
 	fate.skip |= is_gone;
-	fate.wins &= !fate.skip;
 	return fate;
 }
 
@@ -519,7 +517,7 @@ cvg_step_rule(CvgKnown *known, const CvgStep *step)
 	foreach_link(link, known, step->identity)
 		ruling.is_twin |= step->ntouches > 0 && link->step->identity == step->identity;
 	if (!ruling.is_twin)
-		ruling.fates = palloc(sizeof(CvgFate) * Max(step->ntouches, 1));
+		ruling.fates = palloc(sizeof(CvgTouchFate) * Max(step->ntouches, 1));
 	for (int i = 0; i < step->ntouches && !ruling.is_twin; i++)
 		ruling.fates[i] = rule_on_touch(known, step, &step->touches[i], &ruling);
 	cvg_known_add(known, step);

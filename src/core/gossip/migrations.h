@@ -49,6 +49,9 @@ typedef enum CvgTouchKind
 /* The property of CREATE OR REPLACE, which also makes a thing that is missing. */
 #define CVG_PROPERTY_ALL	"definition"
 
+/* The detail of CVG_USES for a subcommand that has found nothing to drop. */
+#define CVG_NOTHING			"nothing"
+
 /* Elements of a touch that is not due to one subcommand. */
 #define CVG_WHOLE_COMMAND	(-1)
 #define CVG_BY_THE_WAY		(-2)	/* dropped with another thing; nodes may differ in these */
@@ -77,6 +80,7 @@ typedef struct CvgStep
 {
 	const CvgMigration *migration;
 	const char *command;		/* its id */
+	const char *text;			/* how it begins, for messages */
 	uint64		digest;			/* of its words */
 	uint64		identity;
 	int			ntouches;
@@ -110,7 +114,7 @@ extern void cvg_step_keys(const CvgStep *step, CvgKeyFn fn, void *arg);
 extern void cvg_step_number(CvgKnown *known, CvgStep *step);
 
 /* What another node is to do about one touch of a step. */
-typedef struct CvgFate
+typedef struct CvgTouchFate
 {
 	bool		skip;			/* leave out this part of the command */
 	bool		cascade;		/* a DROP has to take along what was added meanwhile */
@@ -120,8 +124,9 @@ typedef struct CvgFate
 	int			nousted;
 	CvgThing   *ousted;			/* what to drop first */
 	bool		loses;			/* the thing itself is ousted */
-	bool		wins;			/* the step's own node has the values that count */
-} CvgFate;
+	bool		yields;			/* another thing keeps the name that it gives */
+	bool		values_differ;	/* it and a rival have made other values of the column */
+} CvgTouchFate;
 
 typedef struct CvgRuling
 {
@@ -129,7 +134,7 @@ typedef struct CvgRuling
 	bool		has_rivals;		/* that change one of its objects */
 	const CvgStep *rival;		/* with which it conflicts, or NULL */
 	CvgThing	about;			/* and about what */
-	CvgFate    *fates;			/* by touch, unless it is a twin */
+	CvgTouchFate    *fates;			/* by touch, unless it is a twin */
 } CvgRuling;
 
 /* On any other node, for one step after the other: rule on it, and add it. */

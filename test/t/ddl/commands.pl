@@ -146,13 +146,15 @@ accept_ddl('all', $a, $c);
 $a->pause('b');
 $b->pause('a');
 my %same = map { $_->name => execute($_, 'ALTER TABLE t ADD same numeric(10,2) NOT NULL DEFAULT 0') } $a, $b;
-my %other = ($a->name => execute($a, 'ALTER TABLE made ADD other int'), $b->name => execute($b, 'ALTER TABLE made ADD other text'));
 $a->resume('b');
 $b->resume('a');
-result_ok($a, $same{b}, qr/^column "same" of relation "t" already exists; the definitions match$/, 'two nodes add the same column');
-result_ok($b, $same{a}, qr/^column "same" of relation "t" already exists; the definitions match$/, 'and both say so');
-result_ok($a, $other{b}, qr/already exists; column "other" is integer on this node, but text in the command$/, 'or one that differs');
-result_ok($b, $other{a}, qr/already exists; column "other" is text on this node, but integer in the command$/, 'and both say that');
+result_ok($a, $same{b}, 'run', 'two nodes add the same column');
+result_ok($b, $same{a}, 'run', 'which counts as done on both');
+$b->sql('ALTER TABLE made ADD alike int, ADD other text');
+result_ok($b, execute($a, 'ALTER TABLE made ADD alike int'), qr/^column "alike" of relation "made" already exists; the definitions match$/,
+	'one that was added by hand');
+result_ok($b, execute($a, 'ALTER TABLE made ADD other int'), qr/already exists; column "other" is text on this node, but integer in the command$/,
+	'or one that differs');
 
 # --- the later command holds ----------------------------------------------------------
 $_->wait_for(q{SELECT converge.all_run('0.3.0')}) for $g->nodes;

@@ -72,7 +72,7 @@ migrate($_, "BEGIN; DROP TABLE token; $make; INSERT INTO token VALUES (11, 'own'
 $g->resume;
 $g->wait_converged;
 $c->sql(q{INSERT INTO token VALUES (12, 'on')});
-rows_ok('two nodes replace it at once', 'token', '12on');
+rows_ok('two nodes replace it at once', 'token', '11own 12on');
 
 $g->all("SET ROLE app; DROP TABLE token; $make");
 $b->sql(q{INSERT INTO token VALUES (13, 'on')});

@@ -9,6 +9,11 @@ use List::Util qw(uniq);
 # The manual leaves these findings to a person, who runs the command that check() prints.
 my $DECISIONS = q{code IN ('link_paused', 'rows_quarantined')};
 
+# What was written to items while a migration went on without the node: the tokens of quarantined
+# rows, and the prices that were kept of a dropped column.  A price is the number of its transaction.
+my $LATE = q{SELECT 'item ' || ("row" ->> 'token') FROM converge.quarantined_rows WHERE "table"::text = 'item'
+	UNION SELECT concat('price ', coalesce(remote_row, local_row) ->> 'price') FROM converge.conflicts WHERE conflict_type = 'column_dropped'};
+
 # What an application has to expect: a transaction to be retried, or a node that is leaving.
 my $RETRY = qr/^40001|^40P01|\b(is leaving|has left)\b/;
 
@@ -66,6 +71,7 @@ sub check
 	my @lines;
 	for my $node ($site->members)
 	{
+		$self->{late}{$_} = 1 for $site->column($node, $LATE);
 		my $found = $site->sql($node, "SELECT d::text, code, level, CASE WHEN $DECISIONS THEN command END FROM converge.diagnostics d");
 		for (@{ $found->{results}[0] })
 		{
@@ -170,6 +176,9 @@ sub ledger
 	my %surplus;
 	$surplus{$_}++ for $site->column($node, $ROWS);
 	$surplus{$_}-- for expected_rows(\%about, @there), 'rate 1 1', 'rate 2 2', map { "migration $_" } 1 .. $self->{version};
+	my %late = map { $_->[0] => 1 } grep { $self->{late}{"item $_->[0]"} || $self->{late}{"price $_->[1]"} }
+	  map { $surplus{$_} < 0 && /^item (\S+) (\d+)$/ ? [ $1, $2 ] : () } keys %surplus;
+	delete @surplus{ grep { /^item (\S+)/ && $late{$1} } keys %surplus };
 	return (map { "lost: $_->{kind} $_->{token}" } grep { $_->{status} eq 'ok' && !$_->{at_risk} && !exists $about{ $_->{token} } } @entries),
 	  (map { "refused, but committed: $_->{token}" } grep { $_->{status} eq 'error' } @there),
 	  map { ($surplus{$_} < 0 ? 'missing: ' : 'not written: ') . $_ } grep { $surplus{$_} } sort keys %surplus;

@@ -42,12 +42,12 @@ my %SQL = map { %$_ } values %CLASSES;
 
 sub names { my (@classes) = @_; return map { sort keys %{ $CLASSES{$_} } } @classes }
 
-# As a tool runs it: under a lock, and with a row in its table of versions.  The COMMIT is left to the caller.
+# As a tool runs it: under a lock, and with a row in its table of versions.
 sub sql
 {
 	my ($name, $version) = @_;
 	my $commands = $SQL{$name} // die "there is no migration \"$name\"\n";
-	return "BEGIN; SELECT pg_advisory_xact_lock(1); $commands; INSERT INTO schema_migrations VALUES (#, '$name')" =~ s/#/$version/gr;
+	return "BEGIN; SELECT pg_advisory_xact_lock(1); $commands; INSERT INTO schema_migrations VALUES (#, '$name'); COMMIT" =~ s/#/$version/gr;
 }
 
 1;

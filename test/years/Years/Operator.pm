@@ -331,10 +331,8 @@ sub do_migrate
 	  or return 'it lacks a migration';
 	my @sessions = map { $self->session($_, user => 'app') } @nodes;
 	my @errors = $self->ask(Years::Migrations::sql($name, $self->{version} + 1), @sessions);
-	$site->let_time_pass;
-	push @errors, $self->ask('COMMIT', @sessions);
 	$self->take_stock($_) for @nodes;
-	return join '; ', grep { $_ } @errors;
+	return (all { $_ } @errors) ? join '; ', @errors : '';
 }
 
 # Rows come with their ids, and setval() follows.  As on one server, nobody else inserts meanwhile.

@@ -9,4 +9,16 @@ SELECT 'fail' AS level,
         || format('DELETE FROM converge.command_results WHERE id = %L;', r.id) AS hint,
     format('SELECT converge.run_ddl(%L);', r.id) AS command
 FROM converge.command_results r JOIN converge.commands c ON c.id = r.id
-WHERE r.error IS NOT NULL;
+WHERE r.error NOT LIKE 'migration "%" conflicts with %';
+
+-- code: migration_conflict
+SELECT 'fail' AS level,
+    'command' AS subject,
+    e.error AS finding,
+    'Run this on each node that reports the conflict. A DROP then wins, and otherwise the later '
+        || 'command; values that are dropped are kept in converge.conflicts.' AS hint,
+    format('SELECT converge.settle_migration(%L);', split_part(e.error, '"', 2)) AS command
+FROM (SELECT error FROM converge.command_results
+    UNION SELECT error FROM converge.stuck_entries
+    UNION SELECT last_error FROM converge.stat_resync WHERE ended_at IS NULL) e
+WHERE e.error LIKE 'migration "%" conflicts with %';

@@ -62,7 +62,8 @@ SELECT 'fail' AS level,
             AS hint,
     s.command || ';' AS command
 FROM converge.stuck_entries s
-WHERE s.sqlstate <> '40P01' OR s.attempts > 1;
+WHERE (s.sqlstate <> '40P01' OR s.attempts > 1)
+    AND s.error NOT LIKE 'migration "%" conflicts with %';
 
 -- code: resync_running
 SELECT 'warn' AS level,
