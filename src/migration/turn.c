@@ -136,6 +136,15 @@ is_too_far(const Awaited *a, int64 reached, int64 wanted, int limit_ms, int64 *g
 	return true;
 }
 
+/* A member that pulls from us is heard, but there may be no link at all that brings its entries. */
+static int
+time_for_arrival(const Round *r, const CvgMemberSlot *member)
+{
+	if (cvg_peer_find(r->db, member->node_name) < 0 && cvg_applied_of_member(r->db, member) == 0)
+		return ANSWER_MS;
+	return r->asked != 0 ? BACKLOG_MS : MIGRATION_MS;
+}
+
 /* Why the member is to be passed over now; NULL if it is not. */
 static const char *
 why_absent(const Round *r, const Awaited *a, const CvgMemberSlot *member, const CvgTurn *own,
@@ -159,7 +168,7 @@ why_absent(const Round *r, const Awaited *a, const CvgMemberSlot *member, const 
 				return "has changes that cannot be applied on this node";
 			if (is_too_far(a, cvg_applied_of_member(r->db, member),
 						   r->asked != 0 ? a->needed : member->turn.migrated,
-						   r->asked != 0 ? BACKLOG_MS : MIGRATION_MS, &passed->its_seq))
+						   time_for_arrival(r, member), &passed->its_seq))
 				return "is too far ahead";
 			break;
 		case CVG_TURN_HOPELESS:
