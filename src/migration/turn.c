@@ -382,6 +382,7 @@ queue_up(CvgDb *db)
 	state = cvg_db_turn(db);
 	if (state->sessions++ == 0)
 		cvg_turn_want(&state->own, now);
+	cvg_turn_is_wanted(db);
 	running = state->own.running != 0;
 	mine.db = db;
 	LWLockRelease(&db->lock);

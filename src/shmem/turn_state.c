@@ -30,7 +30,21 @@ CvgDbArea	cvg_turn_area = {"pg_converge turns", sizeof(CvgTurnState)};
  * ----------------------------------------------------------------
  */
 
-/* After a start, any entry may have been a migration.  A new replica id counts from 1 again. */
+/*
+ * After a start, any entry until now may have been a migration.  That is settled once: others would
+ * never catch up with a busy node's last entry.
+ */
+void
+cvg_turn_is_wanted(CvgDb *db)
+{
+	CvgTurnState *state = cvg_db_turn(db);
+
+	if (state->wanted_at == 0)
+		state->own.migrated = cvg_db_commits_unlocked(db)->last_committed_seq;
+	state->wanted_at = cvg_boot_clock();
+}
+
+/* A new replica id counts from 1 again. */
 CvgTurn
 cvg_turn_to_report(CvgDb *db)
 {
@@ -42,7 +56,7 @@ cvg_turn_to_report(CvgDb *db)
 		(state->wanted_at == 0 || cvg_has_passed(state->wanted_at, cvg_boot_clock(), REPORTED_MS)))
 		return turn;
 	turn = state->own;
-	turn.migrated = turn.migrated > 0 ? Min(turn.migrated, last_seq) : last_seq;
+	turn.migrated = Min(turn.migrated, last_seq);
 	return turn;
 }
 
@@ -56,7 +70,7 @@ cvg_turn_absorb(CvgDb *db, CvgMemberSlot *member, CvgSlice horizon)
 	cvg_turn_decode(horizon, &turn);
 	changed = cvg_turn_hear(&state->own, &turn);
 	if (turn.ticket != 0)
-		state->wanted_at = cvg_boot_clock();
+		cvg_turn_is_wanted(db);
 
 	/* only those who wait need this, and they are told of what else changes */
 	member->turn.migrated = turn.migrated;

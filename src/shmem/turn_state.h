@@ -94,6 +94,9 @@ cvg_db_turn(const CvgDb *db)
 	return cvg_db_area(&cvg_turn_area, db);
 }
 
+/* This node or another one wants a turn.  The caller holds CvgDb.lock exclusively. */
+extern void cvg_turn_is_wanted(CvgDb *db);
+
 /* What our next report says.  The caller holds CvgDb.lock, and reads the report's clocks later. */
 extern CvgTurn cvg_turn_to_report(CvgDb *db);
 

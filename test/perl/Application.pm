@@ -130,9 +130,10 @@ sub at_once
 	$g->fault('delay', @$_, 150) for [qw(x y)], [qw(y x)];
 	for my $round (0 .. $ENV{ROUNDS} // 10)
 	{
-		my $tables = $nodes[0]->sql(q{SELECT string_agg(tablename, ', ') FROM pg_tables WHERE schemaname = 'public'});
-		$g->migrate("DROP TABLE $tables CASCADE") if $tables;
-		finish(start(\%app, $nodes[0], @{ $app{first} })) or die "the first migration has failed\n";
+		my $drops = $nodes[0]->sql(q{SELECT format('DROP TABLE %I CASCADE;', tablename) FROM pg_tables WHERE schemaname = 'public'
+			UNION ALL SELECT DISTINCT format('DROP TYPE %s;', enumtypid::regtype) FROM pg_enum});
+		$g->migrate("BEGIN; $drops COMMIT") if $drops;
+		run_ok("round $round: the first migration", \%app, $nodes[0], @{ $app{first} }) or return;
 		$g->wait_converged;
 		my @work = map { start(\%app, $_, $app{migrations}[0]) } @nodes;
 		hears_of_other($_, 'item') for @nodes;

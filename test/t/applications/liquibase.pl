@@ -15,7 +15,7 @@ plan skip_all => 'npm does not get Liquibase, see npm.log'
   if system "cd '$dir' && npm pack liquibase\@4.28.1 --cache cache >'$PostgreSQL::Test::Utils::log_path/npm.log' 2>&1 && tar xf liquibase-*.tgz";
 local $ENV{JAVA_OPTS} = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 
-my @liquibase = ('bash', 'run.sh', "$dir/package/bin/liquibase/liquibase");
+my @liquibase = ('bash', 'run.sh', "$dir/package/dist/liquibase/liquibase");
 Application::at_once(
 	dir        => abs_path(dirname(__FILE__) . '/../../apps/liquibase'),
 	conf       => "listen_addresses = '127.0.0.1'\n",
